@@ -38,6 +38,9 @@ type Options struct {
 	Still func(s *Scene, events []trace.Event, c phrase.Catalog) Frame
 	// NoPrograms hides exercises and the Run and Edit buttons of samples.
 	NoPrograms bool
+	// BuiltIn is the built-in course, if the tree adds a user's files to it. A file that
+	// cannot be loaded falls back to the file of the same name in BuiltIn.
+	BuiltIn fs.FS
 }
 
 // Lesson is one lesson in one language.
@@ -108,7 +111,12 @@ func Load(fsys fs.FS, o Options) (*Course, error) {
 		if err != nil {
 			problems = append(problems, err)
 			c.amiss[file] = true
-			continue
+			if o.BuiltIn == nil {
+				continue
+			}
+			if l, err = load(o.BuiltIn, file, o, p); err != nil {
+				continue
+			}
 		}
 		if c.lessons[l.Slug] == nil {
 			c.lessons[l.Slug] = make(map[string]*Lesson)
