@@ -1,0 +1,17 @@
+package cli
+
+import "lockstep/server/rooms"
+
+// startRooms restores the stored rooms.
+func (c *serveCommand) startRooms(s *services) (*rooms.Rooms, error) {
+	limits := rooms.DefaultLimits()
+	limits.Silence, limits.Keep = c.RoomSilence, c.RoomKeep
+	restored, err := rooms.New(rooms.Config{Store: s.storage.db, Pushes: s.hub, Log: s.log, Limits: limits, Metrics: s.metrics})
+	if err != nil {
+		return nil, err
+	}
+	if err := s.storage.db.Skipped(); err != nil {
+		s.log.Warn("skipped unreadable rooms; they remain in the database", "err", err)
+	}
+	return restored, nil
+}

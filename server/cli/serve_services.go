@@ -1,0 +1,58 @@
+package cli
+
+import (
+	"context"
+	"errors"
+	"log/slog"
+	"runtime"
+
+	"github.com/prometheus/client_golang/prometheus"
+	"github.com/prometheus/client_golang/prometheus/collectors"
+
+	"lockstep/server/rooms"
+	"lockstep/server/runs"
+	"lockstep/server/site"
+	"lockstep/server/socket"
+	"lockstep/web"
+)
+
+// traceMemory is the size of the trace cache in bytes.
+const traceMemory = 64 << 20
+
+// services are the parts of a server that outlive a content reload: connections, rate
+// limits and metrics.
+type services struct {
+	options serveOptions
+	storage *storage
+	log     *slog.Logger
+	assets  site.Assets
+	metrics *prometheus.Registry
+	pool    *runs.Pool
+	hub     *socket.Hub
+	rooms   *rooms.Rooms
+}
+
+func (c *serveCommand) startServices(options serveOptions, storage *storage, content *content, log *slog.Logger) (s *services, err error) {
+	s = &services{options: options, storage: storage, log: log, metrics: prometheus.NewRegistry()}
+	if s.assets, err = web.Load(); err != nil {
+		return nil, err
+	}
+	s.pool = runs.NewPool(runtime.GOMAXPROCS(0), traceMemory, runs.Worlds(content.library))
+	s.hub = socket.NewHub(s.pool, content.phrases, content.course, log, socket.DefaultLimits())
+	s.metrics.MustRegister(collectors.NewGoCollector(), collectors.NewProcessCollector(collectors.ProcessCollectorOpts{}))
+	s.metrics.MustRegister(s.pool.Collectors()...)
+	if s.rooms, err = c.startRooms(s); err != nil {
+		return nil, err
+	}
+	return s, nil
+}
+
+// Shutdown runs after the listener closes. It stops connections first, then the
+// simulation pool.
+func (s *services) Shutdown(ctx context.Context) error {
+	var err error
+	if s.rooms != nil {
+		err = s.rooms.Shutdown(ctx)
+	}
+	return errors.Join(err, s.hub.Shutdown(ctx), s.pool.Close(ctx))
+}

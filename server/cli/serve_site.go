@@ -1,0 +1,46 @@
+package cli
+
+import (
+	"context"
+	"net/http"
+
+	"github.com/prometheus/client_golang/prometheus/promhttp"
+
+	"lockstep/server/internal/exploreapi"
+	"lockstep/server/site"
+	"lockstep/sim/lock"
+	"lockstep/sim/matrix"
+	"lockstep/sim/world"
+)
+
+// buildSite builds the pages and handlers that depend on content. It runs after every
+// load; ctx ends when the content is replaced or the server stops.
+func (c *serveCommand) buildSite(ctx context.Context, s *services, content *content) (http.Handler, error) {
+	config := site.Config{
+		Course: content.course, Glossary: content.glossary, Phrases: content.phrases,
+		Library: content.library, Matrix: played{content.matrix}, Source: lock.Source,
+		Habits: content.pitfalls, NoHabits: content.pitfallsErr,
+		Groups: content.groups, NoGroups: content.groupsErr,
+
+		Assets: s.assets, Runs: s.pool, Socket: s.hub, Log: s.log,
+		Rooms: s.rooms, Token: c.InstructorToken, RoomKeep: c.RoomKeep,
+		Ready: s.storage.ready, InMemory: s.storage.inMemory,
+		Metrics: promhttp.HandlerFor(s.metrics, promhttp.HandlerOpts{}), FrameAncestors: s.options.frameAncestors,
+	}
+	if s.options.public != nil {
+		config.URL = s.options.public.String()
+	}
+	searches := exploreapi.New(content.library, content.phrases, s.log)
+	context.AfterFunc(ctx, searches.Close)
+	config.Explore = searches
+	return site.New(config)
+}
+
+// played plays the matrix on an engine of its own.
+type played struct{ *matrix.Matrix }
+
+func (p played) Cells() ([]*matrix.Cell, error) {
+	engine := world.NewEngine()
+	defer engine.Close()
+	return p.All(engine)
+}

@@ -1,0 +1,59 @@
+package cli
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"io/fs"
+	"log/slog"
+	"syscall"
+
+	"lockstep/server/internal/editions"
+	"lockstep/server/store"
+)
+
+// storage holds a server's persistent state. It is closed after the services stop.
+type storage struct {
+	db       *store.Store
+	inMemory bool // nothing outlives the process
+}
+
+func (c *serveCommand) openStorage(_ context.Context, _ serveOptions, log *slog.Logger) (*storage, error) {
+	db, err := c.openDatabase(log)
+	if err != nil {
+		return nil, err
+	}
+	return &storage{db: db, inMemory: c.Data == "" || !store.Exists(c.Data)}, nil
+}
+
+// openDatabase uses memory if there is no data folder, or if the folder is read-only and
+// has no database, as when it only supplies lessons.
+func (c *serveCommand) openDatabase(log *slog.Logger) (*store.Store, error) {
+	const inMemory = "rooms are kept in memory and will be lost when the server stops"
+	if c.Data == "" {
+		log.Info(inMemory, "reason", "--data is not set")
+		return store.Open("")
+	}
+	db, err := store.Open(c.Data)
+	if (errors.Is(err, fs.ErrPermission) || errors.Is(err, syscall.EROFS)) && !store.Exists(c.Data) {
+		log.Warn(inMemory, "reason", err)
+		return store.Open("")
+	}
+	return db, err
+}
+
+// syncContent stores the content's scenario editions and gives its library the earlier
+// ones. It runs after every load, before the content is served.
+func (s *storage) syncContent(content *content) error {
+	return s.db.SyncEditions(editions.Attach(content.library))
+}
+
+// ready reports why changes cannot be stored, or nil.
+func (s *storage) ready() error { return s.db.Err() }
+
+func (s *storage) close() error {
+	if err := s.db.Close(); err != nil {
+		return fmt.Errorf("final write failed: %w", err)
+	}
+	return nil
+}
