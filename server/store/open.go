@@ -38,6 +38,12 @@ UPDATE room SET
 `, `
 CREATE TABLE scenario (id TEXT, edition INTEGER, snapshot TEXT NOT NULL, PRIMARY KEY (id, edition));
 CREATE TABLE probe (id INTEGER PRIMARY KEY, filler BLOB);
+`, `
+-- Synced progress. Expiry times are Unix milliseconds.
+CREATE TABLE profile (id TEXT PRIMARY KEY, version INTEGER NOT NULL, expires INTEGER NOT NULL, data BLOB NOT NULL);
+CREATE INDEX profile_expires ON profile (expires);
+CREATE TABLE pairing (hash TEXT PRIMARY KEY, profile TEXT NOT NULL, expires INTEGER NOT NULL) WITHOUT ROWID;
+CREATE INDEX pairing_expires ON pairing (expires);
 `}
 
 // handOver is how long a server waits for the one before it to let the file go.
@@ -69,7 +75,7 @@ func openWithin(dir string, patience time.Duration) (_ *Store, err error) {
 		}
 	}()
 	// FULL: what was acknowledged survives a power cut, too.
-	db, err := sql.Open("sqlite", source+fmt.Sprintf("?_pragma=busy_timeout(%d)&_pragma=synchronous(FULL)&_txlock=immediate", patience.Milliseconds()))
+	db, err := sql.Open("sqlite", source+fmt.Sprintf("?_pragma=busy_timeout(%d)&_pragma=synchronous(FULL)&_pragma=secure_delete(ON)&_txlock=immediate", patience.Milliseconds()))
 	if err != nil {
 		return nil, explain(path, err)
 	}
@@ -143,6 +149,9 @@ func prepare(db *sql.DB) error {
 		return err
 	}
 	if _, err := tx.Exec("SELECT room.used, room.ended, person.number, vote.choice FROM room, person, vote LIMIT 0"); err != nil {
+		return err
+	}
+	if err := purgeProgress(tx); err != nil {
 		return err
 	}
 	if err := tx.Commit(); err != nil {
