@@ -1,0 +1,64 @@
+// Package tutor answers a learner's questions from the product itself: it explains an
+// event by its causes and searches the course. docs/tutor.md describes the behaviour.
+package tutor
+
+import (
+	"errors"
+	"unicode/utf8"
+
+	"lockstep/sim/run"
+	"lockstep/sim/trace"
+)
+
+const (
+	// MaxQuestion is the length limit of a question, in characters.
+	MaxQuestion = 500
+
+	// MaxRequest is the size limit of an encoded Request, in bytes. It has room for a
+	// link and for a program in which every byte is escaped.
+	MaxRequest = run.MaxLink + 6*run.MaxProgram + 32<<10
+)
+
+// Errors of an invalid Request.
+var (
+	ErrQuestionTooLong = errors.New("the question is too long")
+	ErrNoSuchEvent     = errors.New("the run has no such event")
+)
+
+// Request is a question and what the learner was looking at. All fields are optional.
+type Request struct {
+	Question string `json:"question"` // empty for "Why did this happen?"
+	Lesson   string `json:"lesson"`   // slug
+	Section  string `json:"section"`  // id of a heading or block in the lesson
+	Run      string `json:"run"`      // link form
+	Code     string `json:"code"`     // the editor's text
+
+	// The question is about the most significant event from Since to Event, which are
+	// sequence numbers. Since defaults to Event, and Event to the end of the run.
+	Event *int `json:"event"`
+	Since *int `json:"since"`
+
+	Answered []string `json:"answered"` // predictions already made, as SLUG/ID
+	Hidden   bool     `json:"hidden"`   // the run has an open prediction: do not reveal its outcome
+}
+
+// Validate checks the limits that do not depend on the run.
+func (r Request) Validate() error {
+	if utf8.RuneCountInString(r.Question) > MaxQuestion {
+		return ErrQuestionTooLong
+	}
+	return nil
+}
+
+// Context is the content that a Request refers to, without spoilers.
+type Context struct {
+	Lang                                   string
+	LessonTitle, SectionTitle, SectionText string
+
+	// Run, Events and Selected are nil if the request has no run or hides its outcome.
+	Run      *run.Run
+	Events   []*trace.Event
+	Selected *trace.Event
+
+	Code string
+}

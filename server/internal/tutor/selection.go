@@ -1,0 +1,92 @@
+package tutor
+
+import (
+	"slices"
+
+	"lockstep/sim/because"
+	"lockstep/sim/trace"
+)
+
+// Select returns the event that the request is about. The end of a run stands for the
+// event that decided its outcome.
+func (r Request) Select(events []*trace.Event) (*trace.Event, error) {
+	last := len(events) - 1
+	if r.Event != nil {
+		last = *r.Event
+	}
+	first := last
+	if r.Since != nil {
+		first = *r.Since
+	}
+	if first < 0 || first > last || last >= len(events) {
+		return nil, ErrNoSuchEvent
+	}
+	if events[last].Kind == trace.End {
+		return decisive(events), nil
+	}
+	return mostSignificant(events[first : last+1]), nil
+}
+
+func decisive(events []*trace.Event) *trace.Event {
+	why := because.Of(events)
+	switch {
+	case len(why.Events) > 0:
+		return mostSignificant(why.Events)
+	case why.Failed != nil:
+		return why.Failed
+	}
+	if i := slices.IndexFunc(events, func(e *trace.Event) bool { return e.Kind == trace.Failure }); i >= 0 {
+		return events[i]
+	}
+	// Nothing went wrong, so explain how the last client's attempt ended.
+	for _, e := range slices.Backward(events) {
+		if e.Kind == trace.Enter || e.Kind == trace.Decide && e.Activity == "" {
+			return e
+		}
+	}
+	return mostSignificant(events)
+}
+
+// mostSignificant prefers the latest of equally significant events.
+func mostSignificant(events []*trace.Event) *trace.Event {
+	best := events[0]
+	for _, e := range events {
+		if significance(e) >= significance(best) {
+			best = e
+		}
+	}
+	return best
+}
+
+func significance(e *trace.Event) int {
+	switch e.Rule {
+	case trace.RuleDoubleCharge, trace.RuleOversold, trace.RuleLostUpdate:
+		return 12
+	case trace.RuleMutualExclusion, trace.RuleForeignRelease, trace.RuleDeadlock:
+		return 10
+	case trace.RuleOrphanKey:
+		return 4
+	}
+	if because.Refusal(e) {
+		return 11
+	}
+	switch e.Kind {
+	case trace.Violation, trace.Failure:
+		return 9
+	case trace.Hold, trace.Write, trace.Promote, trace.Fault:
+		return 8
+	case trace.Expire, trace.Lost, trace.Release, trace.Heal, trace.Demote:
+		return 7
+	case trace.Decide, trace.Extend, trace.ODown, trace.SDown:
+		return 6
+	case trace.Enter, trace.Leave, trace.Read, trace.Drop, trace.Timeout:
+		return 5
+	case trace.Exec, trace.Replicate, trace.Log, trace.ClockSet:
+		return 3
+	case trace.Deliver:
+		return 2
+	case trace.Send:
+		return 1
+	}
+	return 0
+}
