@@ -9,6 +9,7 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"slices"
 	"strconv"
 	"strings"
 	"sync"
@@ -129,7 +130,10 @@ func startOnce(ctx context.Context, path string, s Settings, args func(string, i
 		os.RemoveAll(dir)
 		return nil, err
 	}
-	list = append(list, "--port", strconv.Itoa(port), "--dir", dir, "--unixsocket", door)
+	list = append(list, "--port", strconv.Itoa(port), "--unixsocket", door)
+	if !slices.Contains(list, "--dir") { // a caller's own directory outlives the process
+		list = append(list, "--dir", dir)
+	}
 	p, err := launch(ctx, port, dir, path, list, s.Env)
 	if err != nil {
 		os.RemoveAll(dir)

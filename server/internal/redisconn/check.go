@@ -1,0 +1,85 @@
+package redisconn
+
+import (
+	"context"
+	"fmt"
+	"strconv"
+
+	"github.com/redis/go-redis/v9"
+)
+
+const (
+	// dataFormat versions everything under Prefix. Raise it for a change that an older
+	// server would misread: older servers then stop using Redis within checkInterval.
+	dataFormat = 1
+	formatKey  = Prefix + "format"
+
+	minMajor, minMinor = 6, 2
+)
+
+// check returns why Redis cannot be used, or nil.
+func (c *Client) check(ctx context.Context) *problem {
+	ctx, cancel := context.WithTimeout(context.WithValue(ctx, bypassKey{}, true), commandTimeout)
+	defer cancel()
+	if c.Err() != nil { // the address may lead to a different server after an outage
+		if err := c.checkServer(ctx); err != nil {
+			return c.config.diagnose(err)
+		}
+	}
+	if err := c.checkFormat(ctx); err != nil {
+		return c.config.diagnose(err)
+	}
+	return nil
+}
+
+// checkServer uses HELLO because, unlike INFO, no ACL rule can deny it.
+func (c *Client) checkServer(ctx context.Context) error {
+	reply, err := c.Do(ctx, "HELLO", "2").Slice()
+	if redis.HasErrorPrefix(err, "unknown command") {
+		return tooOld("it has no HELLO command")
+	} else if err != nil {
+		return err
+	}
+	hello := make(map[string]string)
+	for i := 0; i+1 < len(reply); i += 2 {
+		hello[fmt.Sprint(reply[i])] = fmt.Sprint(reply[i+1])
+	}
+	var major, minor int
+	_, err = fmt.Sscanf(hello["version"], "%d.%d", &major, &minor)
+	switch {
+	case hello["mode"] == "cluster":
+		return errCluster
+	case hello["mode"] == "sentinel":
+		return permanent("this is a sentinel; use a URL such as " + sentinelExample)
+	case err == nil && (major < minMajor || major == minMajor && minor < minMinor):
+		return tooOld(fmt.Sprintf("version %d.%d", major, minor))
+	}
+	return c.Eval(ctx, "return 1", nil).Err() // scripting may be denied
+}
+
+func tooOld(detail string) *problem {
+	return permanent(fmt.Sprintf("the server is too old (%s); use Redis %d.%d or later, or Valkey", detail, minMajor, minMinor))
+}
+
+// checkFormat always sends a write, though it changes nothing after the first time. A
+// demoted primary replies READONLY, which makes go-redis close the connection and
+// resolve the address again.
+func (c *Client) checkFormat(ctx context.Context) error {
+	err := c.SetNX(ctx, formatKey, dataFormat, 0).Err()
+	if err != nil && !redis.IsOOMError(err) { // a full server still serves reads and deletes
+		return err
+	}
+	text, err := c.Get(ctx, formatKey).Result()
+	if err == redis.Nil {
+		return nil
+	} else if err != nil {
+		return err
+	}
+	switch format, err := strconv.Atoi(text); {
+	case err != nil:
+		return errForeignKey
+	case format > dataFormat:
+		return permanent(fmt.Sprintf("the data is from a newer Lockstep (format %d; this version reads %d); upgrade this server", format, dataFormat))
+	}
+	return nil
+}

@@ -1,0 +1,81 @@
+// Package redistest starts Redis servers for tests of shared state. Clients log in as a
+// user limited to [ACLRule], so every test also verifies the documented rule.
+package redistest
+
+import (
+	"log/slog"
+	"os"
+	"path/filepath"
+	"testing"
+	"time"
+
+	"github.com/redis/go-redis/v9"
+
+	"lockstep/server/internal/redisconn"
+	"lockstep/server/real"
+	"lockstep/server/real/realtest"
+)
+
+// The application user. ACLRule is the rule in docs/scaling.md.
+const (
+	Username = "lockstep"
+	Password = "test-password"
+	ACLRule  = "~lockstep:* +@read +@write +@scripting +@transaction +@connection -@dangerous +time +info"
+)
+
+// Server is a Redis server that can be killed, paused and restarted.
+type Server struct {
+	*real.Process
+	config []string
+}
+
+// Start starts a server on a free port. config holds pairs of redis.conf directives and
+// values; pass "appendonly", "yes" to keep data across [Server.Restart].
+func Start(t testing.TB, config ...string) *Server {
+	t.Helper()
+	dir := t.TempDir()
+	acl := filepath.Join(dir, "users.acl")
+	users := "user default on nopass ~* &* +@all\nuser " + Username + " on >" + Password + " " + ACLRule + "\n"
+	realtest.Must(t, os.WriteFile(acl, []byte(users), 0o600))
+	config = append([]string{"dir", dir, "aclfile", acl}, config...)
+	return &Server{realtest.Server(t, real.Settings{Config: config}), config}
+}
+
+// Restart kills the server if it is running, and starts it with the same port and files.
+func (s *Server) Restart(t testing.TB) {
+	t.Helper()
+	s.Kill()
+	s.Process = realtest.Server(t, real.Settings{Port: s.Port(), Config: s.config})
+}
+
+// URL returns a value for --redis.
+func (s *Server) URL() string { return "redis://" + Username + ":" + Password + "@" + s.Addr() }
+
+// Client returns a new connected client, as one Lockstep server has.
+func (s *Server) Client(t testing.TB) *redisconn.Client {
+	t.Helper()
+	config, err := redisconn.ParseURL(s.URL())
+	realtest.Must(t, err)
+	client, err := redisconn.Open(t.Context(), config, slog.New(slog.DiscardHandler))
+	realtest.Must(t, err)
+	t.Cleanup(func() { client.Close() })
+	WaitFor(t, "a connection to Redis", func() bool { return client.Err() == nil })
+	return client
+}
+
+// Admin returns a client with all permissions.
+func (s *Server) Admin(t testing.TB) *redis.Client {
+	client := redis.NewClient(&redis.Options{Addr: s.Addr(), Protocol: 2, ReadTimeout: time.Minute})
+	t.Cleanup(func() { client.Close() })
+	return client
+}
+
+// WaitFor polls until the condition holds, and fails the test after a minute.
+func WaitFor(t testing.TB, what string, condition func() bool) {
+	t.Helper()
+	for deadline := time.Now().Add(time.Minute); !condition(); time.Sleep(10 * time.Millisecond) {
+		if time.Now().After(deadline) {
+			t.Fatalf("timed out waiting for %s", what)
+		}
+	}
+}
