@@ -76,6 +76,7 @@ func (f pageFlags) listen(lang string) (*pageServer, error) {
 	p.origin = "http://" + net.JoinHostPort(host, strconv.Itoa(bound.Port))
 	if f.Room {
 		p.options.RoomOrigin = "http://" + net.JoinHostPort(roomHost, strconv.Itoa(bound.Port))
+		p.options.RoomIsLocal = bound.IP.IsLoopback() || net.ParseIP(roomHost).IsLoopback()
 	}
 	return p, nil
 }
@@ -98,6 +99,9 @@ func (p *pageServer) serve(out io.Writer, source livepage.Source) {
 	fmt.Fprintln(out, words.Say("livepage.link.presenter", "url", p.origin+page.PresenterPath()))
 	if url := page.RoomURL(); url != "" {
 		fmt.Fprintln(out, words.Say("livepage.link.room", "url", url))
+	}
+	if p.options.RoomIsLocal {
+		fmt.Fprintln(out, words.Say("livepage.invite.local"))
 	}
 	fmt.Fprintln(out, words.Say("livepage.stop"))
 	flushOutput(out)

@@ -40,6 +40,10 @@ type Options struct {
 	// RoomOrigin is where viewers reach the page, such as http://192.168.1.5:8080.
 	// If it is empty, only the presenter is admitted.
 	RoomOrigin string
+
+	// RoomIsLocal means that RoomOrigin is a loopback address. The invitation then
+	// shows a warning instead of a QR code.
+	RoomIsLocal bool
 }
 
 // Page is the HTTP handler for one source.
@@ -157,8 +161,9 @@ func (p *Page) serveRoom(w http.ResponseWriter, r *http.Request) error {
 	return writeHTML(w, "room", struct {
 		phrase.Catalog
 		URL   string
+		Local bool
 		Image template.URL
-	}{p.words(r), p.RoomURL(), template.URL("data:image/png;base64," + base64.StdEncoding.EncodeToString(code.PNG()))})
+	}{p.words(r), p.RoomURL(), p.options.RoomIsLocal, template.URL("data:image/png;base64," + base64.StdEncoding.EncodeToString(code.PNG()))})
 }
 
 func writeHTML(w http.ResponseWriter, name string, data any) error {

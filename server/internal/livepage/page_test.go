@@ -159,3 +159,14 @@ func TestNarrationClaimsOnlyWhatNodesObserve(t *testing.T) {
 		}
 	}
 }
+
+func TestLocalRoomHasWarningInsteadOfQRCode(t *testing.T) {
+	p := newTestPage(t, "http://room.test")
+	for _, local := range []bool{false, true} {
+		p.options.RoomIsLocal = local
+		html := p.expect(http.StatusOK, p.key, "GET room", "")
+		if strings.Contains(html, "Phones cannot") != local || strings.Contains(html, "<img") == local || !strings.Contains(html, p.RoomURL()) {
+			t.Errorf("invitation with RoomIsLocal=%v: %s", local, html)
+		}
+	}
+}
