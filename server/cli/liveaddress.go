@@ -53,7 +53,7 @@ func (c *liveCommand) addresses(config *live.Config) (err error) {
 	switch encrypted {
 	case 0:
 	case len(values):
-		config.TLS, err = c.tlsConfig()
+		config.TLS, err = c.tlsConfig("--tls")
 	default:
 		err = usagef("%s: cannot mix TLS and plain connections; use rediss:// for all addresses or for none", flag)
 	}

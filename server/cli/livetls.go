@@ -15,27 +15,28 @@ type tlsFlags struct {
 	TLSServerName string `name:"tls-server-name" placeholder:"NAME" help:"Name to verify in server certificates. Default: each server's host."`
 }
 
-func (f tlsFlags) tlsConfig() (*tls.Config, error) {
+// tlsConfig loads the files. prefix starts the flags' names in errors, such as "--tls".
+func (f tlsFlags) tlsConfig(prefix string) (*tls.Config, error) {
 	config := &tls.Config{MinVersion: tls.VersionTLS12, ServerName: f.TLSServerName}
 	if f.TLSCA != "" {
 		pem, err := os.ReadFile(f.TLSCA)
 		if err != nil {
-			return nil, usagef("--tls-ca: %s", visible(err.Error()))
+			return nil, usagef("%s-ca: %s", prefix, visible(err.Error()))
 		}
 		config.RootCAs = x509.NewCertPool()
 		if !config.RootCAs.AppendCertsFromPEM(pem) {
-			return nil, usagef("--tls-ca: %q contains no PEM certificate", f.TLSCA)
+			return nil, usagef("%s-ca: %q contains no PEM certificate", prefix, f.TLSCA)
 		}
 	}
 	switch {
 	case f.TLSCert != "":
 		certificate, err := tls.LoadX509KeyPair(f.TLSCert, cmp.Or(f.TLSKey, f.TLSCert))
 		if err != nil {
-			return nil, usagef("--tls-cert, --tls-key: %s", visible(err.Error()))
+			return nil, usagef("%s-cert, %[1]s-key: %s", prefix, visible(err.Error()))
 		}
 		config.Certificates = []tls.Certificate{certificate}
 	case f.TLSKey != "":
-		return nil, usagef("--tls-key requires --tls-cert")
+		return nil, usagef("%s-key requires %[1]s-cert", prefix)
 	}
 	return config, nil
 }

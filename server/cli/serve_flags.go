@@ -7,6 +7,8 @@ import (
 	"regexp"
 	"strings"
 	"time"
+
+	"lockstep/server/internal/redisconn"
 )
 
 type serveCommand struct {
@@ -22,7 +24,8 @@ type serveCommand struct {
 	RoomKeep        time.Duration `default:"168h" placeholder:"DURATION" env:"LOCKSTEP_ROOM_KEEP" help:"Delete a room and its answers this long after it ends. Default: ${default}."`
 	NoPrograms      bool          `env:"LOCKSTEP_NO_PROGRAMS" help:"Do not run learners' JavaScript."`
 
-	dataFlag `embed:""`
+	redisFlags `embed:""`
+	dataFlag   `embed:""`
 }
 
 // serveOptions holds the parsed network flags.
@@ -31,6 +34,7 @@ type serveOptions struct {
 	proxies        []netip.Prefix
 	tls            *tls.Config // nil for plain HTTP
 	frameAncestors string
+	redis          *redisconn.Config // nil if not set
 }
 
 // options validates the flags before anything is created or opened.
@@ -47,6 +51,9 @@ func (c *serveCommand) options() (o serveOptions, err error) {
 		return o, err
 	}
 	if o.frameAncestors, err = parseFrameAncestors(c.FrameAncestors); err != nil {
+		return o, err
+	}
+	if o.redis, err = c.redisConfig(); err != nil {
 		return o, err
 	}
 	o.tls, err = loadTLS(c.TLSCert, c.TLSKey)

@@ -9,21 +9,34 @@ import (
 	"syscall"
 
 	"lockstep/server/internal/editions"
+	"lockstep/server/internal/progress"
+	"lockstep/server/internal/redisconn"
+	"lockstep/server/internal/redisstore"
 	"lockstep/server/store"
 )
 
 // storage holds a server's persistent state. It is closed after the services stop.
 type storage struct {
 	db       *store.Store
+	redis    *redisconn.Client // nil without --redis
+	progress progress.Store
 	inMemory bool // nothing outlives the process
 }
 
-func (c *serveCommand) openStorage(_ context.Context, _ serveOptions, log *slog.Logger) (*storage, error) {
+func (c *serveCommand) openStorage(ctx context.Context, options serveOptions, log *slog.Logger) (*storage, error) {
+	if options.redis != nil {
+		client, err := redisconn.Open(ctx, *options.redis, log)
+		if err != nil {
+			return nil, fmt.Errorf("--redis: %w", err)
+		}
+		db, err := store.Open("")
+		return &storage{db: db, redis: client, progress: redisstore.Progress(client)}, err
+	}
 	db, err := c.openDatabase(log)
 	if err != nil {
 		return nil, err
 	}
-	return &storage{db: db, inMemory: c.Data == "" || !store.Exists(c.Data)}, nil
+	return &storage{db: db, progress: db.Progress(), inMemory: c.Data == "" || !store.Exists(c.Data)}, nil
 }
 
 // openDatabase uses memory if there is no data folder, or if the folder is read-only and
@@ -49,9 +62,17 @@ func (s *storage) syncContent(content *content) error {
 }
 
 // ready reports why changes cannot be stored, or nil.
-func (s *storage) ready() error { return s.db.Err() }
+func (s *storage) ready() error {
+	if s.redis != nil {
+		return s.redis.Err()
+	}
+	return s.db.Err()
+}
 
 func (s *storage) close() error {
+	if s.redis != nil {
+		defer s.redis.Close()
+	}
 	if err := s.db.Close(); err != nil {
 		return fmt.Errorf("final write failed: %w", err)
 	}

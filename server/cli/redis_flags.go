@@ -1,0 +1,47 @@
+package cli
+
+import (
+	"cmp"
+	"os"
+
+	"lockstep/server/internal/redisconn"
+)
+
+// redisFlags select the Redis server that several Lockstep servers share.
+type redisFlags struct {
+	Redis string `placeholder:"URL" env:"LOCKSTEP_REDIS" help:"Redis or Valkey that holds the state shared by several servers: redis://HOST:PORT/DB, rediss:// for TLS, or redis+sentinel://HOST,HOST/NAME. Put the password in LOCKSTEP_REDIS_PASSWORD."`
+
+	RedisTLSCA         string `name:"redis-tls-ca" placeholder:"FILE" env:"LOCKSTEP_REDIS_TLS_CA" help:"CA certificates (PEM) to trust for Redis instead of the system's."`
+	RedisTLSCert       string `name:"redis-tls-cert" placeholder:"FILE" env:"LOCKSTEP_REDIS_TLS_CERT" help:"Client certificate (PEM) to present to Redis."`
+	RedisTLSKey        string `name:"redis-tls-key" placeholder:"FILE" env:"LOCKSTEP_REDIS_TLS_KEY" help:"Private key (PEM), unless it is in the --redis-tls-cert file."`
+	RedisTLSServerName string `name:"redis-tls-server-name" placeholder:"NAME" env:"LOCKSTEP_REDIS_TLS_SERVER_NAME" help:"Name to verify in Redis's certificate. Default: its host."`
+}
+
+// redisConfig validates the flags without connecting. It returns nil without --redis.
+func (f redisFlags) redisConfig() (*redisconn.Config, error) {
+	tls := tlsFlags{f.RedisTLSCA, f.RedisTLSCert, f.RedisTLSKey, f.RedisTLSServerName}
+	hasTLSFlags := tls != tlsFlags{}
+	if f.Redis == "" {
+		if hasTLSFlags {
+			return nil, usagef("the --redis-tls flags require --redis")
+		}
+		return nil, nil
+	}
+	config, err := redisconn.ParseURL(f.Redis)
+	if err != nil {
+		return nil, usagef("--redis: %v", err)
+	}
+	config.Username = cmp.Or(config.Username, os.Getenv("LOCKSTEP_REDIS_USERNAME"))
+	config.Password = cmp.Or(config.Password, os.Getenv("LOCKSTEP_REDIS_PASSWORD"))
+	config.SentinelUsername = os.Getenv("LOCKSTEP_SENTINEL_USERNAME")
+	config.SentinelPassword = os.Getenv("LOCKSTEP_SENTINEL_PASSWORD")
+	if config.Username != "" && config.Password == "" { // go-redis would log in as the default user
+		return nil, usagef("--redis: a username needs a password; set LOCKSTEP_REDIS_PASSWORD, or put USER:PASSWORD@ or :PASSWORD@ before the host")
+	}
+	if hasTLSFlags {
+		if config.TLS, err = tls.tlsConfig("--redis-tls"); err != nil {
+			return nil, err
+		}
+	}
+	return &config, nil
+}
