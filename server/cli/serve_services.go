@@ -30,6 +30,7 @@ type services struct {
 	pool    *runs.Pool
 	hub     *socket.Hub
 	rooms   *rooms.Rooms
+	tokens  *rooms.TokenGate
 }
 
 func (c *serveCommand) startServices(options serveOptions, storage *storage, content *content, log *slog.Logger) (s *services, err error) {
@@ -41,6 +42,10 @@ func (c *serveCommand) startServices(options serveOptions, storage *storage, con
 	s.hub = socket.NewHub(s.pool, content.phrases, content.course, log, socket.DefaultLimits())
 	s.metrics.MustRegister(collectors.NewGoCollector(), collectors.NewProcessCollector(collectors.ProcessCollectorOpts{}))
 	s.metrics.MustRegister(s.pool.Collectors()...)
+	if storage.shared != nil {
+		storage.shared.connect(s)
+	}
+	s.tokens = rooms.NewTokenGate(c.InstructorToken, storage.redis)
 	if s.rooms, err = c.startRooms(s); err != nil {
 		return nil, err
 	}

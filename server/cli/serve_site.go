@@ -23,7 +23,7 @@ func (c *serveCommand) buildSite(ctx context.Context, s *services, content *cont
 		Groups: content.groups, NoGroups: content.groupsErr,
 
 		Assets: s.assets, Runs: s.pool, Socket: s.hub, Log: s.log,
-		Rooms: s.rooms, Token: c.InstructorToken, RoomKeep: c.RoomKeep,
+		Rooms: s.rooms, Token: c.InstructorToken, TokenGate: s.tokens, RoomKeep: c.RoomKeep,
 		Ready: s.storage.ready, InMemory: s.storage.inMemory,
 		Metrics: promhttp.HandlerFor(s.metrics, promhttp.HandlerOpts{}), FrameAncestors: s.options.frameAncestors,
 	}

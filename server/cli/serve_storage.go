@@ -19,18 +19,19 @@ import (
 type storage struct {
 	db       *store.Store
 	redis    *redisconn.Client // nil without --redis
+	shared   *sharedState      // nil without --redis
 	progress progress.Store
 	inMemory bool // nothing outlives the process
 }
 
 func (c *serveCommand) openStorage(ctx context.Context, options serveOptions, log *slog.Logger) (*storage, error) {
 	if options.redis != nil {
-		client, err := redisconn.Open(ctx, *options.redis, log)
+		shared, err := c.openSharedState(ctx, *options.redis, log)
 		if err != nil {
-			return nil, fmt.Errorf("--redis: %w", err)
+			return nil, err
 		}
 		db, err := store.Open("")
-		return &storage{db: db, redis: client, progress: redisstore.Progress(client)}, err
+		return &storage{db: db, redis: shared.client, shared: shared, progress: redisstore.Progress(shared.client)}, err
 	}
 	db, err := c.openDatabase(log)
 	if err != nil {
@@ -58,6 +59,10 @@ func (c *serveCommand) openDatabase(log *slog.Logger) (*store.Store, error) {
 // syncContent stores the content's scenario editions and gives its library the earlier
 // ones. It runs after every load, before the content is served.
 func (s *storage) syncContent(content *content) error {
+	if s.shared != nil {
+		s.shared.publish(content)
+		return nil
+	}
 	return s.db.SyncEditions(editions.Attach(content.library))
 }
 
@@ -70,8 +75,8 @@ func (s *storage) ready() error {
 }
 
 func (s *storage) close() error {
-	if s.redis != nil {
-		defer s.redis.Close()
+	if s.shared != nil {
+		defer s.shared.close()
 	}
 	if err := s.db.Close(); err != nil {
 		return fmt.Errorf("final write failed: %w", err)

@@ -84,7 +84,7 @@ func TestPresenterJoinsAFullRoom(t *testing.T) {
 
 func TestTokenGuessesAreRateLimited(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		gate := NewTokenGate("right")
+		gate := NewTokenGate("right", nil)
 		try := func(address, token string, want error, delay time.Duration) {
 			start := time.Now()
 			if _, err := gate.Admit(requestFrom(address, nil), token); err != want || time.Since(start) != delay {

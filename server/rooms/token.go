@@ -9,6 +9,8 @@ import (
 	"sync"
 	"time"
 
+	"lockstep/server/internal/ratelimit"
+	"lockstep/server/internal/redisconn"
 	"lockstep/server/pace"
 	"lockstep/server/turns"
 )
@@ -23,16 +25,15 @@ type instructorKey struct{}
 
 // TokenGate checks the instructor token and rate-limits wrong ones per address.
 type TokenGate struct {
-	token string
-	wrong *limiter
-
-	mu      sync.Mutex
-	waiting map[string]bool // addresses with a delayed attempt
+	token   string
+	wrong   *ratelimit.Limiter
+	waiting sync.Map // addresses with a delayed attempt on this server
 }
 
 // NewTokenGate returns a gate for the token. With an empty token it admits everyone.
-func NewTokenGate(token string) *TokenGate {
-	return &TokenGate{token: token, wrong: newLimiter(wrongTokenRate), waiting: make(map[string]bool)}
+// With a Redis client, which may be nil, all servers share the rate limit.
+func NewTokenGate(token string, client *redisconn.Client) *TokenGate {
+	return &TokenGate{token: token, wrong: ratelimit.New(client, "wrong-tokens", wrongTokenRate)}
 }
 
 // Admit returns the request to pass to [Rooms.Open], which does not throttle instructors,
@@ -50,21 +51,28 @@ func (g *TokenGate) Admit(r *http.Request, token string) (*http.Request, error) 
 	}
 	got, want := sha256.Sum256([]byte(token)), sha256.Sum256([]byte(g.token))
 	address, refusal := turns.Place(r.RemoteAddr), ErrToken
-	g.mu.Lock()
-	defer g.mu.Unlock()
-	if g.waiting[address] {
+	if _, busy := g.waiting.Load(address); busy {
 		return nil, ErrTooOften
 	}
-	if delay := g.wrong.wait(address, time.Now()); delay > 0 {
-		g.waiting[address], refusal = true, ErrTooOften
-		g.mu.Unlock()
-		<-time.After(delay)
-		g.mu.Lock()
-		delete(g.waiting, address)
+	if delay := g.wrong.Take(r.Context(), address); delay > 0 {
+		refusal = ErrTooOften
+		if !g.takeAfter(r.Context(), address, delay) {
+			return nil, refusal
+		}
 	}
 	if subtle.ConstantTimeCompare(got[:], want[:]) != 1 {
-		g.wrong.count(address, time.Now())
 		return nil, refusal
 	}
+	g.wrong.Refund(r.Context(), address)
 	return r.WithContext(context.WithValue(r.Context(), instructorKey{}, true)), nil
+}
+
+// takeAfter waits for the address's next attempt and reports whether this request got it.
+func (g *TokenGate) takeAfter(ctx context.Context, address string, delay time.Duration) bool {
+	if _, busy := g.waiting.LoadOrStore(address, true); busy {
+		return false
+	}
+	defer g.waiting.Delete(address)
+	<-time.After(delay)
+	return g.wrong.Take(ctx, address) == 0
 }

@@ -16,7 +16,9 @@ func (s *Site) handleRooms() {
 	if s.config.Rooms == nil {
 		return
 	}
-	s.tokens = rooms.NewTokenGate(s.config.Token)
+	if s.tokens = s.config.TokenGate; s.tokens == nil {
+		s.tokens = rooms.NewTokenGate(s.config.Token, nil)
+	}
 	s.mux.Handle("GET /room/{code}/ws", s.config.Rooms)
 	s.mux.HandleFunc("GET /r", s.leadToEntry)
 	s.mux.HandleFunc("GET /r/{code}", s.leadToRoom)

@@ -46,6 +46,8 @@ type Config struct {
 	Socket  http.Handler
 	Explore http.Handler // the failure search; nil for none
 
+	TokenGate *rooms.TokenGate // checks Token; nil for a gate with a rate limit of its own
+
 	Rooms   Rooms        // nil for a server without any
 	Token   string       // without which nobody opens one; empty where everybody may
 	Metrics http.Handler // what is counted, for Prometheus; nil for nothing

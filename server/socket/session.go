@@ -20,12 +20,16 @@ const sessionBytes = 16
 
 // sessions gives out names of sessions. It knows its own again: one that is made up is
 // none, so that who wants many has to come for each.
-type sessions struct{ seal [32]byte }
+type sessions struct{ key func() []byte }
 
-func newSessions() (s sessions) {
-	rand.Read(s.seal[:]) // it never fails
-	return s
+func newSessions() sessions {
+	key := []byte(rand.Text())
+	return sessions{func() []byte { return key }}
 }
+
+// UseSessionKey sets the source of the key that signs session cookies, so that several
+// servers accept each other's. Call it before serving.
+func (h *Hub) UseSessionKey(key func() []byte) { h.sessions.key = key }
 
 // of is the session that a request is of; empty if it names none of ours.
 func (s *sessions) of(r *http.Request) string {
@@ -53,7 +57,7 @@ func (s *sessions) begin(r *http.Request) *http.Cookie {
 }
 
 func (s *sessions) sealed(name []byte) []byte {
-	mac := hmac.New(sha256.New, s.seal[:])
+	mac := hmac.New(sha256.New, s.key())
 	mac.Write(name)
 	return mac.Sum(nil)[:sessionBytes]
 }

@@ -39,7 +39,6 @@ var ErrUnavailable = errors.New("the Redis server is unavailable")
 type Client struct {
 	*redis.Client
 	config Config
-	log    *slog.Logger
 
 	stop    context.CancelFunc
 	monitor sync.WaitGroup
@@ -57,7 +56,7 @@ func Open(ctx context.Context, config Config, log *slog.Logger) (*Client, error)
 		return nil, errors.New("no Redis address")
 	}
 	disableLibraryLog()
-	c := &Client{Client: newClient(config), config: config, log: log, err: ErrUnavailable}
+	c := &Client{Client: newClient(config), config: config, err: ErrUnavailable}
 	c.AddHook(breaker{c})
 	problem := c.check(ctx)
 	if problem != nil && problem.permanent {

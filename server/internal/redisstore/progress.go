@@ -1,5 +1,6 @@
-// Package redisstore keeps synced progress, scenario editions and the list of running
-// servers in Redis, and copies a SQLite database there. Rooms are in package roomlog.
+// Package redisstore keeps what several servers share in Redis: synced progress, scenario
+// editions, browser assets and secrets. It also copies a SQLite database there. Rooms
+// are in package roomlog.
 package redisstore
 
 import (

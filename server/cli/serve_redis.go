@@ -1,0 +1,145 @@
+package cli
+
+import (
+	"context"
+	"crypto/sha256"
+	"fmt"
+	"io"
+	"io/fs"
+	"log/slog"
+	"maps"
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/prometheus/client_golang/prometheus"
+
+	"lockstep/server/internal/redisconn"
+	"lockstep/server/internal/redisstore"
+	"lockstep/server/store"
+	"lockstep/sim/world"
+	"lockstep/web"
+)
+
+// sharedState is what a server shares through Redis besides rooms, progress and limits.
+type sharedState struct {
+	client     *redisconn.Client
+	editions   *redisstore.Editions
+	assets     *redisstore.Assets
+	sessionKey *redisstore.Secret
+	heartbeat  *redisstore.Heartbeat
+	settings   map[string]string // should be equal on all servers
+}
+
+func (c *serveCommand) openSharedState(ctx context.Context, config redisconn.Config, log *slog.Logger) (*sharedState, error) {
+	assets, err := web.Load()
+	if err != nil {
+		return nil, err
+	}
+	client, err := redisconn.Open(ctx, config, log)
+	if err != nil {
+		return nil, fmt.Errorf("--redis: %w", err)
+	}
+	s := &sharedState{
+		client:     client,
+		editions:   redisstore.NewEditions(client),
+		assets:     redisstore.NewAssets(client, assets),
+		sessionKey: redisstore.NewSecret(client, "session"),
+		settings: map[string]string{
+			"engine":             world.Version,
+			"--room-silence":     c.RoomSilence.String(),
+			"--room-keep":        c.RoomKeep.String(),
+			"--no-programs":      strconv.FormatBool(c.NoPrograms),
+			"--instructor-token": strconv.FormatBool(c.InstructorToken != ""), // a hash would allow offline guessing
+		},
+	}
+	s.heartbeat = redisstore.StartHeartbeat(client, log, warnAboutDurability(client, log), warnAboutDatabase(client, c.Data, log),
+		s.editions.Sync, s.sessionKey.Sync, s.assets.Sync)
+	return s, nil
+}
+
+// publish makes content known to the other servers before this one serves it.
+func (s *sharedState) publish(content *content) {
+	s.editions.Attach(content.library)
+	settings := maps.Clone(s.settings)
+	settings["lessons"] = treeDigest(content.tree)
+	s.heartbeat.Update(context.Background(), settings)
+}
+
+// connect makes the services use the shared state.
+func (s *sharedState) connect(services *services) {
+	services.assets = s.assets
+	services.hub.UseSessionKey(s.sessionKey.Bytes)
+	up := prometheus.GaugeOpts{Name: "lockstep_redis_up", Help: "1 while Redis is usable, otherwise 0."}
+	services.metrics.MustRegister(prometheus.NewGaugeFunc(up, func() float64 {
+		if s.client.Err() != nil {
+			return 0
+		}
+		return 1
+	}))
+}
+
+func (s *sharedState) close() {
+	s.heartbeat.Close()
+	s.client.Close()
+}
+
+// warnAboutDurability logs each unsafe Redis setting once.
+func warnAboutDurability(client *redisconn.Client, log *slog.Logger) redisstore.Task {
+	var logged []string
+	return func(ctx context.Context) error {
+		warnings, err := client.DurabilityWarnings(ctx)
+		for _, warning := range warnings {
+			if !slices.Contains(logged, warning) {
+				log.Warn(warning)
+				logged = append(logged, warning)
+			}
+		}
+		return err
+	}
+}
+
+// warnAboutDatabase logs once that a SQLite database in dir is not used.
+func warnAboutDatabase(client *redisconn.Client, dir string, log *slog.Logger) redisstore.Task {
+	done := dir == "" || !store.Exists(dir)
+	return func(ctx context.Context) error {
+		if done {
+			return nil
+		}
+		checksum, _ := store.Checksum(dir) // an unreadable database counts as not copied
+		copied, err := redisstore.WasCopied(ctx, client, checksum)
+		switch {
+		case err != nil:
+			return err
+		case copied:
+			log.Info("lockstep.db was copied to Redis and is no longer updated; you can move it away", "data", dir)
+		default:
+			log.Warn("--redis ignores lockstep.db, which has not been copied; run lockstep copy-to-redis to keep its rooms and progress", "data", dir)
+		}
+		done = true
+		return nil
+	}
+}
+
+// treeDigest hashes the names and contents of the lesson files. It skips hidden files,
+// such as .git, and unreadable ones, which the loaders report.
+func treeDigest(tree fs.FS) string {
+	hash := sha256.New()
+	fs.WalkDir(tree, ".", func(path string, entry fs.DirEntry, err error) error {
+		switch {
+		case err != nil || path == ".":
+		case strings.HasPrefix(entry.Name(), ".") || entry.Name() == "node_modules":
+			if entry.IsDir() {
+				return fs.SkipDir
+			}
+		case !entry.IsDir():
+			if file, err := tree.Open(path); err == nil {
+				defer file.Close()
+				size, _ := io.Copy(hash, file)
+				fmt.Fprintf(hash, "%q %d\n", path, size)
+			}
+		}
+		return nil
+	})
+	return fmt.Sprintf("%x", hash.Sum(nil)[:8])
+}

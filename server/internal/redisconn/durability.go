@@ -1,0 +1,27 @@
+package redisconn
+
+import (
+	"context"
+
+	"github.com/redis/go-redis/v9"
+)
+
+// DurabilityWarnings describes settings under which Redis loses data. It reads INFO,
+// because managed services and the documented ACL rule deny CONFIG.
+func (c *Client) DurabilityWarnings(ctx context.Context) (warnings []string, err error) {
+	info, err := c.InfoMap(ctx).Result()
+	if err != nil && !redis.IsPermissionError(err) && !redis.HasErrorPrefix(err, "unknown command") {
+		return nil, err
+	}
+	policy, aof := info["Memory"]["maxmemory_policy"], info["Persistence"]["aof_enabled"]
+	if policy == "" || aof == "" {
+		warnings = append(warnings, "cannot read Redis's settings from INFO; make sure that maxmemory-policy is noeviction and appendonly is yes")
+	}
+	if policy != "" && policy != "noeviction" {
+		warnings = append(warnings, "Redis may evict Lockstep's data (maxmemory-policy is "+policy+"); set maxmemory-policy noeviction")
+	}
+	if aof == "0" {
+		warnings = append(warnings, "Redis has no append-only file, so a crash loses votes and progress; set appendonly yes and appendfsync always")
+	}
+	return warnings, nil
+}

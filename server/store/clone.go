@@ -1,0 +1,95 @@
+package store
+
+import (
+	"crypto/sha256"
+	"database/sql"
+	"encoding/hex"
+	"errors"
+	"io"
+	"io/fs"
+	"os"
+	"path/filepath"
+	"strings"
+
+	"modernc.org/sqlite"
+	sqlite3 "modernc.org/sqlite/lib"
+)
+
+// After a crash, the write-ahead log holds committed data.
+const walName = fileName + "-wal"
+
+// OpenClone copies the database in dir to the empty folder temp and opens it there, so
+// migrations leave the original unchanged. dir may be read-only, but not in use.
+func OpenClone(dir, temp string) (*Store, error) {
+	if err := checkUnused(dir); err != nil {
+		return nil, err
+	}
+	err := eachFile(dir, func(name string, source io.Reader) error {
+		target, err := os.OpenFile(filepath.Join(temp, name), os.O_CREATE|os.O_EXCL|os.O_WRONLY, 0o600)
+		if err != nil {
+			return err
+		}
+		_, err = io.Copy(target, source)
+		return errors.Join(err, target.Close())
+	})
+	if err != nil {
+		return nil, err
+	}
+	original := filepath.Join(dir, fileName)
+	clone, err := Open(temp)
+	if err != nil { // name the file that the user knows
+		return nil, errors.New(strings.ReplaceAll(err.Error(), filepath.Join(temp, fileName), original))
+	}
+	clone.path = original
+	return clone, nil
+}
+
+// Checksum identifies the contents of the database in dir without opening it.
+func Checksum(dir string) (string, error) {
+	hash := sha256.New()
+	err := eachFile(dir, func(_ string, file io.Reader) error {
+		_, err := io.Copy(hash, file)
+		return err
+	})
+	return hex.EncodeToString(hash.Sum(nil)), err
+}
+
+func eachFile(dir string, visit func(name string, file io.Reader) error) error {
+	for _, name := range []string{fileName, walName} {
+		file, err := os.Open(filepath.Join(dir, name))
+		if name == walName && errors.Is(err, fs.ErrNotExist) {
+			break
+		} else if err != nil {
+			return err
+		}
+		if err := errors.Join(visit(name, file), file.Close()); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// checkUnused fails if a server is running on dir.
+func checkUnused(dir string) error {
+	exists := func(name string) bool {
+		_, err := os.Stat(filepath.Join(dir, name))
+		return err == nil
+	}
+	locked := fileName + ".lock"
+	if !exists(locked) {
+		if !exists(walName) {
+			return nil
+		}
+		locked = fileName // release 27c134d locks the database itself
+	}
+	db, err := sql.Open("sqlite", fileURI(filepath.Join(dir, locked))+"?mode=ro")
+	if err != nil {
+		return err
+	}
+	defer db.Close()
+	_, err = db.Exec("PRAGMA schema_version")
+	if e, ok := errors.AsType[*sqlite.Error](err); ok && e.Code()&0xff == sqlite3.SQLITE_BUSY {
+		return explain(filepath.Join(dir, fileName), err)
+	}
+	return nil // opening the clone reports any other problem
+}
