@@ -34,13 +34,7 @@ func instant(text string) (trace.Time, error) {
 	return trace.Time(d), err
 }
 
-func boolean(text string) (bool, error) {
-	switch text {
-	case "true", "false":
-		return text == "true", nil
-	}
-	return false, errors.New("must be true or false")
-}
+func boolean(text string) (bool, error) { return strictyaml.ParseBool(text) }
 
 // count reads how many, or which in a row.
 func count(text string) (int, error) {

@@ -123,7 +123,7 @@ func (t *Text) read(v strictyaml.Value) error {
 			return nil
 		})
 	}
-	return v.Fields(known, phrase.Languages[:]...)
+	return v.Translations(known, phrase.Languages[:]...)
 }
 
 // Of returns the group that lists a scenario.

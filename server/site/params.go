@@ -60,7 +60,7 @@ var partNames = map[playground.Part]string{
 // How values of each form are written, for the browser to check: as package scenario
 // reads them, but for their bounds.
 const (
-	spanPattern = `[0-9]+([.][0-9]+)?(us|ms|s|m|h)`
+	spanPattern = `\s*([0-9]+([.][0-9]+)?\s*\p{L}+\s*)+` // the server checks the units
 	seedPattern = `[0-9]{1,20}`
 )
 

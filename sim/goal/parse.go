@@ -192,6 +192,10 @@ func (p *parser) bound(a *atom) error {
 	if !isName(p.token) {
 		return p.want("a time since the start of the run, such as 500ms")
 	}
+	// A duration may contain spaces, so it extends to the closing parenthesis.
+	if rest, _, ok := strings.Cut(p.text[p.start:], ")"); ok && !strings.ContainsAny(rest, "(,") {
+		p.token, p.end = strings.TrimSpace(rest), p.start+len(rest)
+	}
 	span, err := trace.ParseDuration(p.token)
 	if err != nil {
 		return p.fail(p.token + ": " + err.Error())

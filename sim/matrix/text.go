@@ -30,5 +30,5 @@ func (t *Text) into() map[string]strictyaml.Reader {
 	return known
 }
 
-// Read reads a text that is there in every language.
-func (t *Text) Read(v strictyaml.Value) error { return v.Fields(t.into(), Languages[:]...) }
+// Read reads a text in every language, or one text for all of them.
+func (t *Text) Read(v strictyaml.Value) error { return v.Translations(t.into(), Languages[:]...) }

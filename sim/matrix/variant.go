@@ -26,9 +26,9 @@ var Topologies = []string{"single", "replicated", "independent", "consensus"}
 
 // readVariants reads variants.yaml.
 func readVariants(file strictyaml.Value) (all []*Variant, err error) {
-	var common strictyaml.Value
+	common, _ := file.Get("common")
 	err = file.Fields(map[string]strictyaml.Reader{
-		"common": func(v strictyaml.Value) error { common = v; return nil },
+		"common": func(strictyaml.Value) error { return nil },
 		"variants": func(v strictyaml.Value) error {
 			return v.Each("[{id: C}]", func(v strictyaml.Value) error {
 				x, err := readVariant(v, common)
@@ -132,11 +132,4 @@ func oneOf(to *string, names []string) strictyaml.Reader {
 }
 
 // boolean returns a reader of true or false.
-func boolean(to *bool) strictyaml.Reader {
-	return func(v strictyaml.Value) error {
-		var text string
-		err := oneOf(&text, []string{"true", "false"})(v)
-		*to = text == "true"
-		return err
-	}
-}
+func boolean(to *bool) strictyaml.Reader { return strictyaml.Into(to, strictyaml.ParseBool) }

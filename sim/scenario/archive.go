@@ -66,7 +66,7 @@ func restore(id, snapshot string) (*Scenario, error) {
 	if err != nil {
 		return nil, err
 	}
-	return New(tree)
+	return newScenario(tree, true)
 }
 
 // Pin returns a copy of a run parsed from a link, with the engine and edition that the

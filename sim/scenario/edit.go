@@ -44,7 +44,7 @@ func (s *Scenario) Compile(params []run.Param) (*world.Config, error) {
 	if !fencing.IsZero() {
 		return s.compileFencing(params, fencing)
 	}
-	c, err := new(Scenario).read(tree)
+	c, err := (&Scenario{archived: s.archived}).read(tree)
 	var input *InputError
 	if errors.As(err, &input) && input.File != "" {
 		// The file by itself is right: what is wrong with it came of the parameters.

@@ -27,7 +27,7 @@ func allHaveTokens(c *world.Config) bool {
 // fencingParams expands the value of [FencingParam] into ordinary parameters for world c.
 func fencingParams(c *world.Config, value strictyaml.Value) ([]run.Param, error) {
 	var on bool
-	if err := strictyaml.Into(&on, oneOf(word("on", true), word("off", false), word("true", true), word("false", false)))(value); err != nil {
+	if err := strictyaml.Into(&on, boolean("on", "off"))(value); err != nil {
 		return nil, err
 	}
 	if on && Fenced(c) {

@@ -1,6 +1,7 @@
 package scenario
 
 import (
+	"cmp"
 	"strings"
 
 	"lockstep/sim/run"
@@ -60,15 +61,15 @@ func readLatency(l *world.Link) strictyaml.Reader {
 		if !ranged {
 			high = low
 		}
-		least, err := trace.ParseDuration(low)
-		if err != nil {
+		least, lowErr := trace.ParseDuration(low)
+		most, highErr := trace.ParseDuration(high)
+		switch err := cmp.Or(lowErr, highErr); err {
+		case trace.ErrTooFine:
 			return err
+		case trace.ErrNoUnit:
+			return wrong("latency", "missing unit; use a latency such as 5ms or 1ms..4ms")
 		}
-		most, err := trace.ParseDuration(high)
-		if err != nil {
-			return err
-		}
-		if least < trace.Microsecond || most < trace.Microsecond || least > run.TimeLimit || most > run.TimeLimit {
+		if lowErr != nil || highErr != nil || min(least, most) < trace.Microsecond || max(least, most) > run.TimeLimit {
 			return wrong("latency", "expected a latency such as 5ms or 1ms..4ms, from 1us to 48h")
 		}
 		if most < least {

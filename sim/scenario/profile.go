@@ -117,7 +117,7 @@ func ofTTL(ttl, least trace.Duration) func(string) (trace.Duration, error) {
 		if !relative {
 			return span(least, trace.MaxSpan)(text)
 		}
-		d := ttl
+		d, rest := ttl, strings.TrimSpace(rest)
 		if less, ok := strings.CutPrefix(rest, "-"); ok {
 			off, err := trace.ParseDuration(less)
 			if err != nil {
@@ -143,6 +143,7 @@ func ofTTL(ttl, least trace.Duration) func(string) (trace.Duration, error) {
 func fraction(text string) (part, of int, err error) {
 	times, by, divided := strings.Cut(text, "/")
 	many, multiplied := strings.CutPrefix(times, "*")
+	many, by = strings.TrimSpace(many), strings.TrimSpace(by)
 	if !divided || !multiplied && times != "" {
 		return 0, 0, wrong("part", "expected a duration relative to the TTL, such as ttl, ttl/3, ttl*4/5 or ttl-500ms")
 	}

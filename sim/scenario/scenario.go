@@ -1,6 +1,7 @@
 package scenario
 
 import (
+	"cmp"
 	"crypto/sha256"
 	"encoding/binary"
 	"errors"
@@ -26,6 +27,7 @@ type Scenario struct {
 	title, summary texts
 	tree           strictyaml.Value
 	config         world.Config // of the file as it stands
+	archived       bool         // restored from a snapshot, which must play as it always did
 }
 
 // identifier is what scenarios may be called: they stand in links and addresses.
@@ -52,7 +54,11 @@ func Parse(file string, text []byte) (*Scenario, error) {
 // New makes a scenario of a tree, which may have been put together from several
 // files: each part of it still says where it stands.
 func New(tree strictyaml.Value) (*Scenario, error) {
-	s := &Scenario{tree: tree}
+	return newScenario(tree, false)
+}
+
+func newScenario(tree strictyaml.Value, archived bool) (*Scenario, error) {
+	s := &Scenario{tree: tree, archived: archived}
 	c, err := s.read(tree)
 	if err != nil {
 		return nil, err
@@ -66,8 +72,8 @@ func New(tree strictyaml.Value) (*Scenario, error) {
 // [strictyaml.Value.Merge].
 func (s *Scenario) Tree() strictyaml.Value { return s.tree }
 
-// Title returns the scenario's title in a language, or in English where it has
-// none in that.
+// Title returns the scenario's title in a language, or else in the first language
+// that has one.
 func (s *Scenario) Title(lang string) string { return s.title.in(lang) }
 
 // Summary returns what the scenario shows, in a sentence or two, in a language as
@@ -129,10 +135,17 @@ func (s *Scenario) read(top strictyaml.Value) (*world.Config, error) {
 	if err := top.Fields(known, "id", "title", "clients", "resources"); err != nil {
 		return nil, err
 	}
-	return readWorld(top, parts)
+	c, err := readWorld(top, parts)
+	if err != nil || s.archived {
+		return c, err
+	}
+	if err := checkLookalikeKeys(top, c); err != nil {
+		return nil, err
+	}
+	return c, nil
 }
 
-// languages are those that a title can be given in, the first at least.
+// languages are those that a title can be given in, in order of fallback.
 var languages = [...]string{"en", "ms", "zh"}
 
 // texts is a text in each language, or nothing where there is none.
@@ -142,7 +155,7 @@ func (t *texts) in(lang string) string {
 	if i := slices.Index(languages[:], lang); i >= 0 && t[i] != "" {
 		return t[i]
 	}
-	return t[0]
+	return cmp.Or(t[:]...)
 }
 
 func (t *texts) read(v strictyaml.Value) error {
@@ -150,7 +163,16 @@ func (t *texts) read(v strictyaml.Value) error {
 	for i, lang := range languages {
 		known[lang] = seenText(&t[i])
 	}
-	return v.Fields(known, languages[0])
+	if _, err := v.Text(); err == nil {
+		return v.Translations(known, languages[:]...)
+	}
+	if err := v.Fields(known); err != nil {
+		return err
+	}
+	if *t == (texts{}) {
+		return v.Errorf("expected a text in at least one of en, ms and zh")
+	}
+	return nil
 }
 
 // seenText reads a text that is as its reader sees it.

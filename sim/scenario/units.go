@@ -71,7 +71,17 @@ func loss(text string) (uint64, error) {
 	return n, nil
 }
 
-func truth(text string) (bool, error) { return oneOf(word("true", true), word("false", false))(text) }
+func truth(text string) (bool, error) { return boolean("true", "false")(text) }
+
+// boolean reads any YAML boolean. Its error suggests the two given spellings.
+func boolean(yes, no string) func(string) (bool, error) {
+	return func(text string) (bool, error) {
+		if b, err := strictyaml.ParseBool(text); err == nil {
+			return b, nil
+		}
+		return oneOf(word(yes, true), word(no, false))(text)
+	}
+}
 
 // words are what a text may be, and what it then means.
 type words[T any] struct {

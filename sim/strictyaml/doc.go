@@ -2,9 +2,9 @@
 // scenarios, phrases, lessons' front matter and scenes. It knows nothing of what
 // they say, only of how it stands there.
 //
-// The YAML is plain. What makes a file say more than a reader sees is refused:
-// anchors, aliases, tags, merge keys, directives, a name given twice, a second
-// document. So are files too long or too deep to be read in little time. A single
+// Anchors, aliases, merge keys and standard tags are resolved while parsing. Duplicate
+// keys, custom tags and a second document are errors, as is a text that exceeds the
+// limits on size, depth or alias expansion. A single
 // value is the text that stands there, whatever YAML takes it for: 100 and "100"
 // are the same, and so are yes and "yes". Only null and ~ without quotes are no value,
 // as if nothing stood there.

@@ -8,8 +8,6 @@ import (
 	"testing/fstest"
 )
 
-const refused = ": YAML anchors, aliases, tags, merge keys, directives and ? keys are not supported; write the value in full"
-
 // What is no plain YAML is refused with its place.
 func TestRefused(t *testing.T) {
 	for name, row := range map[string]struct{ text, want string }{
@@ -24,20 +22,11 @@ func TestRefused(t *testing.T) {
 		"a name twice below":   {"a:\n  - b: 2\n    b: 3\n", `:3: a.0: "b" is defined twice, first on line 2`},
 		"a name twice, quoted": {"a: 1\n'a': 3\n", `:2: "a" is defined twice, first on line 1`},
 		"two documents":        {"a: 1\n---\nb: 1\n", ":2: a second YAML document starts here; only one is allowed"},
-		"an empty second":      {"a: 1\n---\n", ":2: a second YAML document starts here; only one is allowed"},
 		"not UTF-8":            {"a: 1\nb: \xff\n", ":2: invalid UTF-8; save the text as UTF-8"},
 		"too long":             {strings.Repeat("# more\n", 5000), ": the YAML exceeds the limit of 32 KiB"},
 		"too deep":             {"a: 1\nb: " + strings.Repeat("[", 16_000), ":2: lists and mappings are nested more than 16 levels deep"},
 		"too deep, closed":     {"a: " + strings.Repeat("[", 9000) + strings.Repeat("]", 9000), ":1: lists and mappings are nested more than 16 levels deep"},
 		"too deep by dashes":   {"a: 1\nb:\n" + strings.Repeat("- ", 16_000), ":3: lists and mappings are nested more than 16 levels deep"},
-		// More than stands there.
-		"an anchor":    {"a: 1\nb: &t T\n", `:2: "&"` + refused},
-		"an alias":     {"a: *t\n", `:1: "*"` + refused},
-		"a tag":        {"a: !!str T\n", `:1: "!!str"` + refused},
-		"a merge":      {"a: 1\n<<: {b: T}\n", `:2: "<<"` + refused},
-		"a directive":  {"%YAML 1.2\n---\na: 1\n", `:1: "%"` + refused},
-		"a ? key":      {"? a\n: b\n", `:1: "?"` + refused},
-		"much from it": {laughs(), `:1: "&"` + refused},
 	} {
 		_, err := Parse("dir/bad.yaml", []byte(row.text))
 		mustBe(t, name, err, "dir/bad.yaml"+row.want)
@@ -124,7 +113,6 @@ func TestParsePart(t *testing.T) {
 		"wrong":          {"name: Tom\nlives:\n  [9]\n", "x.md:10: cat.lives: expected a single value"},
 		"twice":          {"name: Tom\nname: Tom\n", `x.md:9: cat: "name" is defined twice, first on line 8`},
 		"no YAML":        {"name: Tom\nlives: 'many\n", "x.md:9: could not find end character of single-quoted text"},
-		"not plain":      {"name: *tom\n", `x.md:8: "*"` + refused},
 		"not UTF-8":      {"\n\xff\n", "x.md:9: invalid UTF-8; save the text as UTF-8"},
 		"too long":       {strings.Repeat("\n", MaxSize+1), "x.md:7: the YAML exceeds the limit of 32 KiB"},
 	} {

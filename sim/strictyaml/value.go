@@ -1,6 +1,7 @@
 package strictyaml
 
 import (
+	"cmp"
 	"encoding/binary"
 	"encoding/json"
 	"fmt"
@@ -19,6 +20,8 @@ type Value struct {
 	kind     kind
 	text     string // of a single value
 	isString bool
+	aliased  *bool   // whether an alias refers to this value; nil without an anchor
+	isRoot   bool    // of a file or a part, where x- keys may hold anchors
 	items    []Value // of a list or a mapping
 	keys     []key   // of a mapping's items
 }
@@ -100,6 +103,7 @@ func (v Value) Line() int { return v.line }
 func (v Value) Errorf(format string, args ...any) error { return v.wrong(fmt.Sprintf(format, args...)) }
 
 func (v Value) wrong(text string) *Error {
+	text = withHint(text, v.citedLookalike(text))
 	if v.way != nil {
 		text = v.way.String() + ": " + text
 	}
@@ -113,7 +117,7 @@ func (v Value) want(what string) error {
 	if v.kind == nothing {
 		return v.Errorf("missing value; expected %s", what)
 	}
-	return v.Errorf("expected %s", what)
+	return v.Errorf("expected %s", withHint(what, cmp.Or(entryTypo(v.text), Lookalike(v.text))))
 }
 
 // at returns the mapping v for an error about one of its keys.
@@ -129,7 +133,8 @@ func (v Value) at(k key) Value {
 type Reader func(Value) error
 
 // Fields reads a mapping by the names it may hold, in the order of the file. A
-// name that is not known, or is required and not there, is an error.
+// name that is not known, or is required and not there, is an error. Unknown top-level keys
+// are skipped if they start with x- or only define anchors.
 func (v Value) Fields(known map[string]Reader, required ...string) error {
 	names := slices.Sorted(maps.Keys(known))
 	if v.kind != mapping {
@@ -137,8 +142,11 @@ func (v Value) Fields(known map[string]Reader, required ...string) error {
 	}
 	for i, k := range v.keys {
 		read, ok := known[k.name]
+		if !ok && v.isRoot && (strings.HasPrefix(k.name, "x-") || v.items[i].definesAnchors() && Nearest(k.name, names) == "") {
+			continue
+		}
 		if !ok {
-			return v.at(k).Errorf("unknown key %q; %s", k.name, Others(k.name, names))
+			return v.at(k).Errorf("unknown key %q; %s", k.name, cmp.Or(entryTypo(k.name), Others(k.name, names)))
 		}
 		if err := read(v.items[i]); err != nil {
 			return err

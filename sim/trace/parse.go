@@ -17,29 +17,55 @@ var (
 	ErrTooLong    = errors.New("must be at most 100 years")
 )
 
-var units = []struct {
-	suffix string
-	unit   Duration
-}{
-	{"us", Microsecond}, {"µs", Microsecond}, {"ms", Millisecond}, {"s", Second}, {"m", Minute}, {"h", 60 * Minute},
+func unitNamed(name string) Duration {
+	switch name {
+	case "us", "µs", "μs", "微秒": // the micro sign and the Greek letter
+		return Microsecond
+	case "ms", "毫秒":
+		return Millisecond
+	case "s", "sec", "second", "seconds", "saat", "秒":
+		return Second
+	case "m", "min", "minute", "minutes", "minit", "分", "分钟":
+		return Minute
+	case "h", "hour", "hours", "jam", "小时":
+		return 60 * Minute
+	}
+	return 0
 }
 
-// ParseDuration reads a decimal number with a unit, exactly: 10s, 1.25ms, 250us,
-// 2m, 1h; and a bare 0. It takes no sign.
+// ParseDuration reads decimal numbers with units, largest unit first, exactly: 10s,
+// 1.25 ms, 1m30s; and a bare 0. It takes no sign.
 func ParseDuration(s string) (Duration, error) {
-	if s == "0" {
+	const digits = "0123456789."
+	switch s = strings.TrimSpace(s); {
+	case s == "0":
 		return 0, nil
-	}
-	number := strings.TrimRight(s, "abcdefghijklmnopqrstuvwxyzµ")
-	if number == s && strings.Trim(s, "0123456789.") == "" && s != "" {
+	case s == "":
+		return 0, ErrNoDuration
+	case strings.Trim(s, digits) == "":
 		return 0, ErrNoUnit
 	}
-	for _, u := range units {
-		if s[len(number):] == u.suffix {
-			return decimal(number, int64(u.unit))
+	var total Duration
+	for previous := MaxSpan; s != ""; {
+		rest := strings.TrimLeft(s, digits)
+		end := strings.IndexAny(rest, digits)
+		if end < 0 {
+			end = len(rest)
 		}
+		unit := unitNamed(strings.TrimSpace(rest[:end]))
+		if unit == 0 || unit >= previous {
+			return 0, ErrNoDuration
+		}
+		d, err := decimal(s[:len(s)-len(rest)], int64(unit))
+		if err != nil {
+			return 0, err
+		}
+		if total += d; total > MaxSpan {
+			return 0, ErrTooLong
+		}
+		s, previous = rest[end:], unit
 	}
-	return 0, ErrNoDuration
+	return total, nil
 }
 
 // ParseSignedDuration reads what ParseDuration does, with a - before it or without.

@@ -73,7 +73,7 @@ func TestActionRefuses(t *testing.T) {
 		{`{"at":"0s","partition":{"cut":[["A"],[]]}}`, `"partition.cut": a group is empty`},
 		{`{"at":"0s","partition":{"cut":[["A"],["n1",5]]}}`, `"partition.cut[2][2]" is a JSON number; expected a value such as "n1"`},
 		{`{"at":"0s","partition":{"cut":[["A"],["n1","A"]]}}`, `"partition.cut": "A" is listed twice`},
-		{`{"at":"0s","partition":{"cut":[["A"],["n1"]],"oneway":"yes"}}`, `"partition.oneway": "yes": must be true or false`},
+		{`{"at":"0s","partition":{"cut":[["A"],["n1"]],"oneway":"maybe"}}`, `"partition.oneway": "maybe": must be true or false`},
 		{`{"at":"0s","partition":{"cut":[["A"],["` + strings.Repeat(`n","`, run.MaxMembers) + `"]]}}`, `"partition.cut": expected at most 64 names`},
 		{`{"at":"0s","lose":{"link":["A","n1"]}}`, `"lose" needs "ppm", such as "ppm": 200000`},
 		{`{"at":"0s","lose":{"link":["A","n1"],"ppm":1000001}}`, `"lose.ppm": 1000001: must be from 0 to 1000000`},

@@ -41,7 +41,7 @@ func value(b json.RawMessage, p any) (err error) {
 	case *run.Ratio:
 		err = scalar(b, p, run.ParseRatio)
 	case *bool:
-		err = scalar(b, p, truth)
+		err = scalar(b, p, strictyaml.ParseBool)
 	case *trace.Kind:
 		err = parsed(b, p, kind)
 	case *run.Data:
@@ -102,16 +102,6 @@ func whole[T int | int64](s string) (T, error) {
 	return T(n), nil
 }
 
-func truth(s string) (bool, error) {
-	switch s {
-	case "true":
-		return true, nil
-	case "false":
-		return false, nil
-	}
-	return false, errors.New("must be true or false")
-}
-
 func kind(s string) (trace.Kind, error) {
 	if k, ok := trace.KindNamed(s); ok {
 		return k, nil
@@ -137,7 +127,8 @@ func data(s string) (run.Data, error) {
 // isAll tells whether b says that all of something is meant: all, or true.
 func isAll(b json.RawMessage) bool {
 	s, _ := text(b)
-	return s == "all" || s == "true" || string(b) == "true"
+	yes, _ := strictyaml.ParseBool(s)
+	return s == "all" || yes || string(b) == "true"
 }
 
 // allOr reads all, or an array by items; orElse says how such an array looks.
