@@ -1,11 +1,11 @@
 package cli
 
 import (
+	"io"
 	"regexp"
 	"slices"
 	"strings"
 
-	"lockstep/lessons"
 	"lockstep/server/cells"
 	"lockstep/sim/matrix"
 	"lockstep/sim/strictyaml"
@@ -40,13 +40,9 @@ func (d dataFlag) noCell(m *matrix.Matrix, name string) error {
 
 // notApplicable says what the lock of a cell lacks.
 func (d dataFlag) notApplicable(m *matrix.Matrix, s *matrix.Scenario, v *matrix.Variant) error {
-	tree, err := d.tree()
+	words, err := d.words(io.Discard, "en") // errors are in English
 	if err != nil {
 		return err
-	}
-	words, err := lessons.Phrases(tree, "en") // as are all complaints
-	if err != nil {
-		return d.blame(err)
 	}
 	cell, err := m.Run(nil, s, v) // it would be in the library if there were anything to play
 	if err != nil {

@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"lockstep/lessons"
+	"lockstep/server/internal/userfiles"
 	"lockstep/sim/matrix"
 )
 
@@ -31,14 +32,35 @@ func (d dataFlag) tree() (fs.FS, error) {
 	case !info.IsDir():
 		return nil, usagef("--data: %s is a file; it must be a folder", visible(d.Data))
 	}
-	mine, builtIn := plainFiles{os.DirFS(d.lessons())}, fs.FS(lessons.FS)
+	return layered(d.userFiles(), lessons.FS), nil
+}
+
+// layered lays the user's files over the built-in ones.
+func layered(mine, builtIn fs.FS) fs.FS {
 	if _, err := fs.Stat(mine, matrix.VariantsFile); err == nil {
 		builtIn = without{builtIn, matrix.Folder} // its scenarios are of other variants
 	}
-	return overlay{mine, builtIn}, nil
+	return overlay{mine, builtIn}
 }
 
 func (d dataFlag) lessons() string { return filepath.Join(d.Data, "lessons") }
+
+// userFiles returns the files in DIR/lessons under the names that loaders use.
+func (d dataFlag) userFiles() userfiles.FS {
+	return userfiles.FS{Disk: plainFiles{os.DirFS(d.lessons())}}
+}
+
+// realPath returns the path on disk of one of the user's files, and any other name unchanged.
+func (d dataFlag) realPath(name string) string {
+	if d.Data == "" || !fs.ValidPath(name) {
+		return name
+	}
+	path := filepath.Join(d.lessons(), filepath.FromSlash(d.userFiles().DiskName(name)))
+	if _, err := os.Lstat(path); err != nil {
+		return name
+	}
+	return path
+}
 
 // create makes the folder if it is missing.
 func (d dataFlag) create() error {
@@ -65,8 +87,7 @@ func (d dataFlag) blame(err error) error {
 	lines := strings.Split(err.Error(), "\n")
 	for i, line := range lines {
 		file, _, _ := strings.Cut(line, ":")
-		path := filepath.Join(d.lessons(), filepath.FromSlash(file))
-		if _, statErr := os.Stat(path); fs.ValidPath(file) && statErr == nil {
+		if path := d.realPath(file); path != file {
 			lines[i] = strings.Replace(line, file, visible(path), 1)
 			users = true
 		}

@@ -10,7 +10,6 @@ import (
 	"strconv"
 	"syscall"
 
-	"lockstep/lessons"
 	"lockstep/server/demo"
 	"lockstep/sim/trace"
 	"lockstep/web/phrase"
@@ -31,7 +30,7 @@ type demoListCommand struct {
 
 // Run lists the demos.
 func (c *demoListCommand) Run(env *environment) error {
-	words, err := c.words(c.Lang)
+	words, err := c.words(env.stderr, c.Lang)
 	if err != nil {
 		return err
 	}
@@ -39,19 +38,6 @@ func (c *demoListCommand) Run(env *environment) error {
 	fmt.Fprintf(env.stdout, "failover\n    %s\n    %s\n", d.say("failover.title"), d.say("failover.summary"))
 	fmt.Fprintf(env.stdout, "redlock\n    %s\n    %s\n", visible(words.Say("livepage.title.redlock")), visible(words.Say("livepage.intro.redlock")))
 	return nil
-}
-
-// words checks a language and returns what is said in it.
-func (d dataFlag) words(lang string) (phrase.Catalog, error) {
-	if err := checkLang(lang); err != nil {
-		return nil, err
-	}
-	tree, err := d.tree()
-	if err != nil {
-		return nil, err
-	}
-	words, err := lessons.Phrases(tree, lang)
-	return words, d.blame(err)
 }
 
 type failoverCommand struct {
@@ -74,11 +60,11 @@ func (c *failoverCommand) Run(env *environment) error {
 	if c.Format != "text" && c.Format != "json" {
 		return usagef("--format: unknown format %q; use text or json", c.Format)
 	}
-	words, err := c.words(c.Lang)
+	words, err := c.words(env.stderr, c.Lang)
 	if err != nil {
 		return err
 	}
-	library, err := c.library()
+	library, _, err := c.scenarios(env.stderr)
 	if err != nil {
 		return err
 	}

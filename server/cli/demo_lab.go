@@ -27,7 +27,7 @@ func (c *redlockCommand) Run(env *environment) error {
 	if c.Format != "text" && c.Format != "json" {
 		return usagef("--format: unknown format %q; use text or json", c.Format)
 	}
-	words, err := c.words(c.Lang)
+	words, err := c.words(env.stderr, c.Lang)
 	if err != nil {
 		return err
 	}
@@ -40,7 +40,7 @@ func (c *redlockCommand) Run(env *environment) error {
 			return usagef("--ttl: %q: expected a duration from 1s to %s", c.Ttl, maxTTL)
 		}
 	}
-	library, err := c.library()
+	library, _, err := c.scenarios(env.stderr)
 	if err != nil {
 		return err
 	}

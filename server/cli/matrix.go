@@ -5,7 +5,6 @@ import (
 	"fmt"
 	"io"
 
-	"lockstep/lessons"
 	"lockstep/server/cells"
 	"lockstep/sim/matrix"
 	"lockstep/sim/scenario"
@@ -29,17 +28,13 @@ func (c *matrixCommand) Run(env *environment) error {
 	if err := checkLang(c.Lang); err != nil {
 		return err
 	}
-	library, m, err := c.scenarios()
+	library, m, err := c.scenarios(env.stderr)
 	if err != nil {
 		return err
 	}
-	tree, err := c.tree()
+	words, err := c.words(env.stderr, c.Lang)
 	if err != nil {
 		return err
-	}
-	words, err := lessons.Phrases(tree, c.Lang)
-	if err != nil {
-		return c.blame(err)
 	}
 	engine := world.NewEngine()
 	defer engine.Close()

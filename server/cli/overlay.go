@@ -3,6 +3,7 @@ package cli
 import (
 	"errors"
 	"io/fs"
+	"path"
 	"slices"
 	"strings"
 
@@ -37,18 +38,31 @@ func kindOf(m fs.FileMode) string {
 // the lower, and a folder holds what either has in it.
 type overlay struct{ upper, lower fs.FS }
 
-// without is a tree that lacks a folder.
+// without is a tree that lacks a folder or a file.
 type without struct {
 	fs.FS
-	folder string
+	name string
 }
 
 // Open opens a file or a folder of what is left.
 func (w without) Open(name string) (fs.File, error) {
-	if name == w.folder || strings.HasPrefix(name, w.folder+"/") {
+	if w.hides(name) {
 		return nil, &fs.PathError{Op: "open", Path: name, Err: fs.ErrNotExist}
 	}
 	return w.FS.Open(name)
+}
+
+// ReadDir lists what is left of a folder.
+func (w without) ReadDir(name string) ([]fs.DirEntry, error) {
+	if w.hides(name) {
+		return nil, &fs.PathError{Op: "open", Path: name, Err: fs.ErrNotExist}
+	}
+	list, err := fs.ReadDir(w.FS, name)
+	return slices.DeleteFunc(list, func(e fs.DirEntry) bool { return w.hides(path.Join(name, e.Name())) }), err
+}
+
+func (w without) hides(name string) bool {
+	return name == w.name || strings.HasPrefix(name, w.name+"/")
 }
 
 // Open opens a file, or a folder of one of the trees.

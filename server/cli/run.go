@@ -9,11 +9,12 @@ import (
 	"strings"
 	"unicode/utf8"
 
-	"lockstep/lessons"
 	"lockstep/server/internal/editions"
+	"lockstep/server/internal/userfiles"
 	"lockstep/sim/run"
 	"lockstep/sim/run/runjson"
 	"lockstep/sim/scenario"
+	"lockstep/sim/strictyaml"
 	"lockstep/sim/trace"
 	"lockstep/sim/world"
 	"lockstep/web/phrase"
@@ -106,7 +107,7 @@ func (c *runCommand) load(env *environment) (*telling, *scenario.Library, error)
 	if err != nil {
 		return nil, nil, err
 	}
-	library, err := c.find(t)
+	library, err := c.find(env, t)
 	if err != nil {
 		return nil, nil, err
 	}
@@ -121,12 +122,8 @@ func (c *runCommand) load(env *environment) (*telling, *scenario.Library, error)
 	if t.until, err = c.until(); err != nil {
 		return nil, nil, err
 	}
-	tree, err := c.tree()
-	if err != nil {
+	if t.words, err = c.words(env.stderr, c.Lang); err != nil {
 		return nil, nil, err
-	}
-	if t.words, err = lessons.Phrases(tree, c.Lang); err != nil {
-		return nil, nil, c.blame(err)
 	}
 	return t, library, nil
 }
@@ -156,11 +153,8 @@ type unexpected struct{ text string }
 func (e *unexpected) Error() string { return e.text }
 
 // find fills in the scenario that is to be run, and returns a library that has it.
-func (c *runCommand) find(t *telling) (library *scenario.Library, err error) {
-	if name, ok := strings.CutSuffix(c.Scenario, ".yml"); ok {
-		return nil, usagef("SCENARIO: %q: scenario file names must end in .yaml, such as %s", c.Scenario, visible(name+".yaml"))
-	}
-	if strings.HasSuffix(c.Scenario, ".yaml") {
+func (c *runCommand) find(env *environment, t *telling) (library *scenario.Library, err error) {
+	if userfiles.IsYAML(c.Scenario) {
 		t.file = c.Scenario
 		library = &scenario.Library{}
 		library.SetProgramRunner(programWorkers)
@@ -177,7 +171,7 @@ func (c *runCommand) find(t *telling) (library *scenario.Library, err error) {
 			return library, nil
 		}
 	}
-	library, m, err := c.scenarios()
+	library, m, err := c.scenarios(env.stderr, c.Scenario)
 	if err != nil {
 		return nil, err
 	}
@@ -200,6 +194,9 @@ func (c *runCommand) run(id string) (*run.Run, error) {
 	for i, text := range c.Action {
 		a, err := runjson.Action([]byte(text))
 		if err != nil {
+			if hint := strictyaml.Lookalike(text); hint != "" {
+				err = fmt.Errorf("%w (%s)", err, hint)
+			}
 			return nil, usagef("--action %d: %s: %v", i+1, excerpt(text), err)
 		}
 		r.Actions = append(r.Actions, a)

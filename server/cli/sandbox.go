@@ -12,6 +12,7 @@ import (
 	"lockstep/server/internal/livepage"
 	"lockstep/server/internal/sandbox"
 	"lockstep/server/internal/sandbox/cluster"
+	"lockstep/server/internal/userfiles"
 	"lockstep/sim/run"
 	"lockstep/sim/scenario"
 	"lockstep/sim/trace"
@@ -53,7 +54,7 @@ func (c *sandboxCommand) Run(env *environment) error {
 			return err
 		}
 	} else {
-		box, err := c.start(source.Feed)
+		box, err := c.start(env, source.Feed)
 		if err != nil {
 			return err
 		}
@@ -94,11 +95,11 @@ func (c *sandboxCommand) replay(ctx context.Context, feed *livepage.Feed) error 
 	return nil
 }
 
-func (c *sandboxCommand) start(feed *livepage.Feed) (*sandbox.Sandbox, error) {
+func (c *sandboxCommand) start(env *environment, feed *livepage.Feed) (*sandbox.Sandbox, error) {
 	if c.Master == "" || strings.ContainsFunc(c.Master, func(r rune) bool { return r < '!' || r > '~' }) {
 		return nil, usagef("--master: %q: expected an ASCII name without spaces, such as mymaster", c.Master)
 	}
-	s, err := c.loadScenario()
+	s, err := c.loadScenario(env)
 	if err != nil {
 		return nil, err
 	}
@@ -124,11 +125,11 @@ func (c *sandboxCommand) start(feed *livepage.Feed) (*sandbox.Sandbox, error) {
 	return box, nil
 }
 
-func (c *sandboxCommand) loadScenario() (*scenario.Scenario, error) {
-	if strings.HasSuffix(c.Scenario, ".yaml") || strings.HasSuffix(c.Scenario, ".yml") {
+func (c *sandboxCommand) loadScenario(env *environment) (*scenario.Scenario, error) {
+	if userfiles.IsYAML(c.Scenario) {
 		return readScenario(c.Scenario)
 	}
-	library, err := c.library()
+	library, _, err := c.scenarios(env.stderr, c.Scenario)
 	if err != nil {
 		return nil, err
 	}

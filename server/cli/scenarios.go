@@ -9,8 +9,6 @@ import (
 	"path/filepath"
 	"strings"
 
-	"lockstep/server/internal/editions"
-	"lockstep/sim/matrix"
 	"lockstep/sim/scenario"
 	"lockstep/sim/strictyaml"
 )
@@ -26,7 +24,7 @@ func (c *scenariosCommand) Run(env *environment) error {
 	if err := checkLang(c.Lang); err != nil {
 		return err
 	}
-	library, err := c.library()
+	library, _, err := c.scenarios(env.stderr)
 	if err != nil {
 		return err
 	}
@@ -43,29 +41,6 @@ func (c *scenariosCommand) Run(env *environment) error {
 		}
 	}
 	return nil
-}
-
-// library returns the scenarios that runs can name: those of the files, and the
-// matrix's cells.
-func (d dataFlag) library() (*scenario.Library, error) {
-	library, _, err := d.scenarios()
-	return library, err
-}
-
-// scenarios returns the library, and the matrix whose cells are in it.
-func (d dataFlag) scenarios() (*scenario.Library, *matrix.Matrix, error) {
-	tree, err := d.tree()
-	if err != nil {
-		return nil, nil, err
-	}
-	library, err := scenario.Open(tree)
-	if err != nil {
-		return nil, nil, d.blame(err)
-	}
-	editions.Attach(library)
-	library.SetProgramRunner(programWorkers)
-	m, err := matrix.Load(tree, library)
-	return library, m, d.blame(err)
 }
 
 // find returns the scenario of that name, or an error that suggests a similar name or
@@ -92,7 +67,7 @@ func readScenario(file string) (*scenario.Scenario, error) {
 	if info, err := f.Stat(); err == nil && info.IsDir() {
 		return nil, usagef("SCENARIO: %s is a folder; it must be a file", visible(file))
 	}
-	text, err := io.ReadAll(io.LimitReader(f, strictyaml.MaxSize+1))
+	text, err := io.ReadAll(io.LimitReader(f, 4*strictyaml.MaxSize)) // over the limit in any encoding
 	if err != nil {
 		return nil, noFile(file, err)
 	}

@@ -49,7 +49,7 @@ func TestScripts(t *testing.T) {
 
 // Every built-in scenario has a script with its transcript, called like it.
 func TestEveryScenarioHasItsTranscript(t *testing.T) {
-	library, err := dataFlag{}.library()
+	library, _, err := dataFlag{}.scenarios(os.Stderr)
 	if err != nil {
 		t.Fatal(err)
 	}

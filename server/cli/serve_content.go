@@ -1,8 +1,10 @@
 package cli
 
 import (
+	"errors"
 	"io/fs"
 	"log/slog"
+	"strings"
 
 	"lockstep/lessons"
 	"lockstep/server/glossary"
@@ -24,54 +26,94 @@ type content struct {
 	phrases  map[string]phrase.Catalog
 	glossary *glossary.Glossary
 	course   *lesson.Course
+	pitfalls *habits.List
+	groups   []playground.Group
 
-	pitfalls    *habits.List // nil if pitfallsErr is set
-	pitfallsErr error
-	groups      []playground.Group
-	groupsErr   error
+	problems []string // "PATH:LINE: text" for each mistake in the user's files
 }
 
-func (c *serveCommand) loadContent(log *slog.Logger) (loaded *content, err error) {
-	loaded = new(content)
-	if loaded.tree, err = c.tree(); err != nil {
+// loadContent loads everything that is valid and logs the rest.
+func (c *serveCommand) loadContent(log *slog.Logger) (*content, error) {
+	l, err := c.loader()
+	if err != nil {
 		return nil, err
 	}
-	if loaded.library, loaded.matrix, err = c.scenarios(); err != nil {
+	loaded := new(content)
+	if err := loaded.loadYAML(l); err != nil {
 		return nil, err
 	}
-	if loaded.phrases, err = lessons.Catalogs(loaded.tree); err != nil {
-		return nil, c.blame(err)
+	for _, file := range l.skipped {
+		loaded.report(l.data, file.err.Error())
 	}
-	if loaded.glossary, err = glossary.Load(loaded.tree); err != nil {
-		return nil, c.blame(err)
-	}
-	if err := c.loadCourse(loaded, log); err != nil {
-		return nil, c.blame(err)
+	loaded.tree = l.tree()
+	loaded.loadGroups(l.data)
+	if err := loaded.loadCourse(l.data, c.NoPrograms, log); err != nil {
+		return nil, err
 	}
 	if c.NoPrograms {
 		loaded.library.SetProgramRunner(nil) // after loading, so that a lesson that uses one still opens
 	}
-	if loaded.pitfalls, loaded.pitfallsErr = habits.Load(loaded.tree, loaded.library); loaded.pitfallsErr != nil {
-		log.Warn("cannot load library pitfalls", "err", c.blame(loaded.pitfallsErr))
-	}
-	if loaded.groups, loaded.groupsErr = playground.Groups(loaded.tree, loaded.library); loaded.groupsErr != nil {
-		log.Warn("invalid playground scenario list", "err", c.blame(loaded.groupsErr))
+	for _, problem := range loaded.problems {
+		log.Warn("problem in a content file", "err", problem)
 	}
 	return loaded, nil
 }
 
-// loadCourse renders the lessons.
-func (c *serveCommand) loadCourse(loaded *content, log *slog.Logger) (err error) {
-	engine := world.NewEngine()
-	defer engine.Close()
-	loaded.course, err = lesson.Load(loaded.tree, lesson.Options{
-		Phrases: loaded.phrases, Glossary: loaded.glossary, Source: lock.Source,
-		Play: lesson.Playing(loaded.library, engine), Link: loaded.library.Link, NoPrograms: c.NoPrograms,
-	})
-	if err != nil {
+// report records one problem per line, with the file's path on disk.
+func (c *content) report(data dataFlag, problems string) {
+	for line := range strings.SplitSeq(problems, "\n") {
+		file, _, _ := strings.Cut(line, ":")
+		c.problems = append(c.problems, visible(data.realPath(file)+line[len(file):]))
+	}
+}
+
+func (c *content) loadYAML(l *dataLoader) (err error) {
+	if c.library, c.matrix, err = l.scenarios(); err != nil {
 		return err
 	}
-	for _, text := range loaded.course.Disagreements() {
+	return errors.Join(
+		l.load(func(tree fs.FS) (err error) {
+			c.phrases, err = lessons.Catalogs(tree)
+			return err
+		}, "phrases"),
+		l.load(func(tree fs.FS) (err error) {
+			c.glossary, err = glossary.Load(tree)
+			return err
+		}, glossary.File),
+		l.load(func(tree fs.FS) (err error) {
+			c.pitfalls, err = habits.Load(tree, c.library)
+			return err
+		}, habits.Folder),
+	)
+}
+
+// loadGroups keeps the valid groups of the playground's list, or the built-in list if there are none.
+func (c *content) loadGroups(data dataFlag) {
+	var err error
+	if c.groups, err = playground.Groups(c.tree, c.library); err == nil {
+		return
+	}
+	c.report(data, err.Error())
+	if len(c.groups) == 0 || c.groups[0].ID == "" {
+		c.groups, _ = playground.Groups(lessons.FS, c.library) // the library has every built-in id
+	}
+}
+
+// loadCourse renders the lessons.
+func (c *content) loadCourse(data dataFlag, noPrograms bool, log *slog.Logger) (err error) {
+	engine := world.NewEngine()
+	defer engine.Close()
+	c.course, err = lesson.Load(c.tree, lesson.Options{
+		Phrases: c.phrases, Glossary: c.glossary, Source: lock.Source, BuiltIn: lessons.FS,
+		Play: lesson.Playing(c.library, engine), Link: c.library.Link, NoPrograms: noPrograms,
+	})
+	if c.course == nil {
+		return data.blame(err)
+	}
+	if err != nil {
+		c.report(data, err.Error())
+	}
+	for _, text := range c.course.Disagreements() {
 		log.Warn("lesson translation is missing or inconsistent", "lesson", text)
 	}
 	return nil

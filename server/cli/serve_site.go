@@ -19,8 +19,8 @@ func (c *serveCommand) buildSite(ctx context.Context, s *services, content *cont
 	config := site.Config{
 		Course: content.course, Glossary: content.glossary, Phrases: content.phrases,
 		Library: content.library, Matrix: played{content.matrix}, Source: lock.Source,
-		Habits: content.pitfalls, NoHabits: content.pitfallsErr,
-		Groups: content.groups, NoGroups: content.groupsErr,
+		Habits: content.pitfalls,
+		Groups: content.groups,
 
 		Assets: s.assets, Runs: s.pool, Socket: s.hub, Log: s.log,
 		Rooms: s.rooms, Token: c.InstructorToken, TokenGate: s.tokens, RoomKeep: c.RoomKeep,

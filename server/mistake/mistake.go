@@ -4,6 +4,7 @@
 package mistake
 
 import (
+	"regexp"
 	"slices"
 	"strings"
 
@@ -17,7 +18,7 @@ import (
 // in English.
 func Say(c phrase.Catalog, e *scenario.InputError) string {
 	if e.Wrong == nil && e.Given == "" && e.Way == "" {
-		return c.Say("input.other", "text", e.Text) // it is about the run as a whole
+		return c.Say("input.other", "text", withoutFile(e)) // it is about the run as a whole
 	}
 	where := e.Way
 	if name, ok := strings.CutPrefix(e.Given, "parameter "); ok {
@@ -53,7 +54,7 @@ func placed(c phrase.Catalog, where, value, what string) string {
 func what(c phrase.Catalog, e *scenario.InputError) string {
 	w := e.Wrong
 	if w == nil || !c.Has("input."+w.Key) {
-		return c.Say("input.other", "text", e.Text)
+		return c.Say("input.other", "text", withoutFile(e))
 	}
 	said := c.Say("input."+w.Key, w.Args...)
 	if w.Or != "" {
@@ -73,3 +74,8 @@ func called(c phrase.Catalog, path string) string {
 	}
 	return path
 }
+
+var filePosition = regexp.MustCompile(`\S+\.yaml:[0-9]+: `)
+
+// withoutFile returns the English text without the scenario's file, which visitors cannot open.
+func withoutFile(e *scenario.InputError) string { return filePosition.ReplaceAllString(e.Text, "") }

@@ -1,0 +1,194 @@
+package cli
+
+import (
+	"errors"
+	"fmt"
+	"io"
+	"io/fs"
+	"path"
+	"slices"
+	"strings"
+
+	"lockstep/lessons"
+	"lockstep/server/internal/editions"
+	"lockstep/sim/matrix"
+	"lockstep/sim/scenario"
+	"lockstep/sim/strictyaml"
+	"lockstep/web/phrase"
+)
+
+// dataLoader reads YAML content, skipping invalid files. Where a skipped file replaced a
+// built-in one, the built-in one is used.
+type dataLoader struct {
+	data          dataFlag
+	user, builtIn fs.FS
+	skipped       []skippedFile
+}
+
+type skippedFile struct {
+	name string
+	err  error
+}
+
+func (d dataFlag) loader() (*dataLoader, error) {
+	l := &dataLoader{data: d, builtIn: lessons.FS}
+	if d.Data != "" {
+		l.user = d.userFiles()
+	}
+	_, err := d.tree()
+	return l, err
+}
+
+// tree returns the files that have not been skipped.
+func (l *dataLoader) tree() fs.FS {
+	if l.user == nil {
+		return l.builtIn
+	}
+	return layered(l.user, l.builtIn)
+}
+
+// load calls read until it succeeds, each time skipping the file that made it fail.
+// The sources are the folders and files that read opens.
+func (l *dataLoader) load(read func(fs.FS) error, sources ...string) error {
+	if l.user == nil {
+		return read(l.builtIn)
+	}
+	for {
+		suspects := l.suspects(sources)
+		err := read(l.tree())
+		if err == nil {
+			return nil
+		}
+		named := fileOf(err)
+		i := slices.Index(suspects, named)
+		if i < 0 {
+			// A conflict can be reported in the built-in file. Find the other side.
+			i = slices.IndexFunc(suspects, func(name string) bool {
+				other := read(layered(without{l.user, name}, l.builtIn))
+				return other == nil || other.Error() != err.Error()
+			})
+		}
+		if i >= 0 {
+			l.skip(suspects[i], err)
+			continue
+		}
+		// A built-in file does not fit a valid override, such as a pitfall and its scenario.
+		if _, statErr := fs.Stat(l.builtIn, named); statErr != nil {
+			return l.data.blame(err)
+		}
+		l.builtIn = without{l.builtIn, named}
+		l.skip(named, err)
+	}
+}
+
+// suspects lists the user's files among the sources, and skips unreadable folders.
+func (l *dataLoader) suspects(sources []string) (names []string) {
+	for _, source := range sources {
+		if path.Ext(source) != "" {
+			if _, err := fs.Stat(l.user, source); !errors.Is(err, fs.ErrNotExist) {
+				names = append(names, source)
+			}
+		} else if _, err := fs.ReadDir(l.user, source); err != nil && !errors.Is(err, fs.ErrNotExist) {
+			l.skip(source, err)
+		} else {
+			files, _ := fs.Glob(l.user, source+"/*.yaml")
+			names = append(names, files...)
+		}
+	}
+	return names
+}
+
+func (l *dataLoader) skip(name string, err error) {
+	if failed, ok := errors.AsType[*fs.PathError](err); ok {
+		err = fmt.Errorf("%s: %w", name, failed.Err)
+	} else if !strings.HasPrefix(err.Error(), name+":") {
+		err = fmt.Errorf("%s: conflicts with %w", name, err)
+	}
+	l.user = without{l.user, name}
+	l.skipped = append(l.skipped, skippedFile{name, err})
+}
+
+// fileOf returns the file that an error is about, or "".
+func fileOf(err error) string {
+	if invalid, ok := errors.AsType[*strictyaml.Error](err); ok {
+		return invalid.File
+	}
+	if failed, ok := errors.AsType[*fs.PathError](err); ok {
+		return failed.Path
+	}
+	return ""
+}
+
+// scenarios returns the library, and the matrix whose cells are in it.
+func (l *dataLoader) scenarios() (library *scenario.Library, m *matrix.Matrix, err error) {
+	err = l.load(func(tree fs.FS) (err error) {
+		if library, err = scenario.Open(tree); err == nil {
+			m, err = matrix.Load(tree, library)
+		}
+		return err
+	}, "scenarios", matrix.Folder)
+	if err != nil {
+		return nil, nil, err
+	}
+	editions.Attach(library)
+	library.SetProgramRunner(programWorkers)
+	return library, m, nil
+}
+
+// scenarioError returns the error of a skipped file that defines the scenario or matrix
+// cell. A command that asks for it must not play the built-in one instead.
+func (l *dataLoader) scenarioError(library *scenario.Library, id string) error {
+	files := []string{"scenarios/" + id + ".yaml"}
+	if row, _, ok := strings.Cut(id, "."); ok && !slices.Contains(library.Names(), id) {
+		files = append(files, matrix.VariantsFile, matrix.Folder+"/"+row+".yaml")
+	}
+	for _, file := range l.skipped {
+		if slices.Contains(files, file.name) {
+			return l.data.blame(file.err)
+		}
+	}
+	return nil
+}
+
+func (l *dataLoader) warn(stderr io.Writer) {
+	for _, file := range l.skipped {
+		fmt.Fprintf(stderr, "lockstep: warning: skipped %s\n", visibleLines(l.data.blame(file.err).Error()))
+	}
+}
+
+// scenarios loads the library and the matrix for a command. It warns about invalid files,
+// and fails if one of them defines a needed scenario.
+func (d dataFlag) scenarios(stderr io.Writer, needed ...string) (*scenario.Library, *matrix.Matrix, error) {
+	l, err := d.loader()
+	if err != nil {
+		return nil, nil, err
+	}
+	library, m, err := l.scenarios()
+	if err != nil {
+		return nil, nil, err
+	}
+	for _, id := range needed {
+		if err := l.scenarioError(library, id); err != nil {
+			return nil, nil, err
+		}
+	}
+	l.warn(stderr)
+	return library, m, nil
+}
+
+// words loads the phrases of a language for a command, and warns about invalid files.
+func (d dataFlag) words(stderr io.Writer, lang string) (words phrase.Catalog, err error) {
+	if err := checkLang(lang); err != nil {
+		return nil, err
+	}
+	l, err := d.loader()
+	if err != nil {
+		return nil, err
+	}
+	err = l.load(func(tree fs.FS) (err error) {
+		words, err = lessons.Phrases(tree, lang)
+		return err
+	}, "phrases")
+	l.warn(stderr)
+	return words, err
+}
