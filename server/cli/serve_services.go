@@ -9,6 +9,8 @@ import (
 	"github.com/prometheus/client_golang/prometheus"
 	"github.com/prometheus/client_golang/prometheus/collectors"
 
+	"lockstep/server/internal/ratelimit"
+	"lockstep/server/internal/tutor"
 	"lockstep/server/rooms"
 	"lockstep/server/runs"
 	"lockstep/server/site"
@@ -30,6 +32,7 @@ type services struct {
 	pool    *runs.Pool
 	hub     *socket.Hub
 	rooms   *rooms.Rooms
+	ask     *ratelimit.Limiter
 	tokens  *rooms.TokenGate
 }
 
@@ -45,6 +48,7 @@ func (c *serveCommand) startServices(options serveOptions, storage *storage, con
 	if storage.shared != nil {
 		storage.shared.connect(s)
 	}
+	s.ask = ratelimit.New(storage.redis, "ask", tutor.Rate)
 	s.tokens = rooms.NewTokenGate(c.InstructorToken, storage.redis)
 	if s.rooms, err = c.startRooms(s); err != nil {
 		return nil, err

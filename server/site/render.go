@@ -85,7 +85,7 @@ func (v *view) Asset(name string) string {
 }
 
 func parse(names ...string) (*template.Template, error) {
-	return template.New("page").ParseFS(templates.FS, append([]string{"layout.html", "share.html", "explore.html", "experiments.html"}, names...)...)
+	return template.New("page").ParseFS(templates.FS, append([]string{"layout.html", "ask.html", "share.html", "explore.html", "experiments.html"}, names...)...)
 }
 
 // render renders the lessons in every language.
@@ -175,7 +175,7 @@ func (s *Site) viewerIn(lang string) *viewer {
 func unsaid(key string) bool {
 	part, rest, _ := strings.Cut(key, ".")
 	switch part {
-	case "site", "explore", "editor", "demo", "live", "challenge", "compare", "input", "glossary", "goal", "room":
+	case "site", "ask", "explore", "editor", "demo", "live", "challenge", "compare", "input", "glossary", "goal", "room":
 		return true
 	case "verdict":
 		return !slices.Contains(trace.Outcomes, rest)

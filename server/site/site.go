@@ -12,6 +12,7 @@ import (
 
 	"lockstep/server/glossary"
 	"lockstep/server/habits"
+	"lockstep/server/internal/ratelimit"
 	"lockstep/server/lesson"
 	"lockstep/server/playground"
 	"lockstep/server/room"
@@ -45,6 +46,8 @@ type Config struct {
 	Assets  Assets
 	Socket  http.Handler
 	Explore http.Handler // the failure search; nil for none
+
+	AskLimiter *ratelimit.Limiter // of questions per address; nil for no limit
 
 	TokenGate *rooms.TokenGate // checks Token; nil for a gate with a rate limit of its own
 
@@ -171,6 +174,7 @@ func New(c Config) (*Site, error) {
 	s.mux.HandleFunc("GET /readyz", s.serveReady)
 	s.handleRooms()
 	s.handleManual()
+	s.handleAsk()
 	if err := s.handleEditor(); err != nil {
 		return nil, err
 	}

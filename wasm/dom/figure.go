@@ -23,6 +23,7 @@ type figure struct {
 	board  *board   // what is around it, where it is a stage; nil for none
 	guide  *guide   // nil unless it is a guided scene of a lesson
 	editor editorState
+	ask    askState
 
 	parts   [viewer.Parts]element
 	stage   topology

@@ -35,6 +35,7 @@ func (p *page) beginLesson(say phrase.Catalog) {
 	for _, f := range p.figures {
 		s, view := r.scene(f)
 		l.AddScene(s, view, f.driven)
+		f.ask.scene = s
 		if f.driven.Scene().Guided {
 			f.guide = newGuide(f, s)
 		}

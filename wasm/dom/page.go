@@ -70,6 +70,9 @@ func newPage() *page {
 	p.frame = js.FuncOf(func(_ js.Value, args []js.Value) any {
 		p.requested = false
 		p.viewer.Frame(wall.Span(args[0].Float() * float64(wall.Millisecond)))
+		for _, f := range p.figures {
+			f.expireSelection()
+		}
 		p.host.carryOut(&p.changes)
 		return nil
 	})

@@ -20,6 +20,7 @@ func Run() {
 		for i := range p.host.figures.Length() {
 			f := newFigure(p, p.host.figures.Index(i), say)
 			f.drive(say)
+			f.listenToAsk()
 			p.figures = append(p.figures, f)
 		}
 		p.beginLesson(say)

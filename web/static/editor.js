@@ -256,6 +256,7 @@ const linked = /[#&]r=/.test(intent) && !intent.includes(`r=${stage.dataset.run}
 if (page.faults) stage.dataset.exploreFaults = page.faults;
 if (page.goal) stage.dataset.exploreGoal = page.goal;
 stage.addEventListener("lockstep-search", (event) => { /** @type {CustomEvent} */ (event).detail.run = runToSearch(); });
+byId("program").addEventListener("lockstep-code", (event) => { /** @type {CustomEvent} */ (event).detail.code = editor.text(); });
 new MutationObserver(followStage).observe(stage, { attributeFilter: ["data-shown", "data-running"] });
 area.addEventListener("input", onEdit);
 byId("program-run").removeAttribute("disabled");

@@ -4,8 +4,10 @@ package tutor
 
 import (
 	"errors"
+	"time"
 	"unicode/utf8"
 
+	"lockstep/server/pace"
 	"lockstep/sim/run"
 	"lockstep/sim/trace"
 )
@@ -18,6 +20,9 @@ const (
 	// link and for a program in which every byte is escaped.
 	MaxRequest = run.MaxLink + 6*run.MaxProgram + 32<<10
 )
+
+// Rate limits the questions from one address, which a whole class may share.
+var Rate = pace.Rate{Each: 200 * time.Millisecond, Burst: 120}
 
 // Errors of an invalid Request.
 var (

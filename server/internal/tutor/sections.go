@@ -17,7 +17,9 @@ type Section struct {
 	Title string
 
 	paragraphs []paragraph
-	blocks     []string // ids of the omitted blocks
+	folds      []string              // titles
+	blocks     map[string]*html.Node // omitted ones, by id
+	follows    string                // SLUG/ID of a prediction that ends the previous section
 }
 
 type paragraph struct {
@@ -41,9 +43,27 @@ func (s *Section) Text(answered []string) string {
 }
 
 // FindSection returns the section with the given heading or block, or else the introduction.
+// An exercise or challenge is a section of its own that holds only the task.
 func FindSection(l *lesson.Lesson, id string) *Section {
 	all := sections(l)
-	return all[max(0, slices.IndexFunc(all, func(s *Section) bool { return s.ID == id || slices.Contains(s.blocks, id) }))]
+	s := all[max(0, slices.IndexFunc(all, func(s *Section) bool { return s.ID == id || s.blocks[id] != nil }))]
+	if block := s.blocks[id]; block != nil && hasClass(block, "exercise", "challenge") {
+		return task(id, block)
+	}
+	return s
+}
+
+func task(id string, block *html.Node) *Section {
+	s := &Section{ID: id}
+	for n := range block.ChildNodes() {
+		switch {
+		case n.DataAtom == atom.H3:
+			s.Title = plainText(n)
+		case n.DataAtom == atom.Dl, n.DataAtom == atom.P && attribute(n, "class") == "":
+			s.paragraphs = append(s.paragraphs, paragraph{text: plainText(n)})
+		}
+	}
+	return s
 }
 
 // sections reads the rendered lesson, so it sees the same text and anchors as the learner.
@@ -65,7 +85,11 @@ type sectionReader struct {
 }
 
 func (r *sectionReader) start(id, title string) {
-	r.current, r.prediction = &Section{ID: id, Title: title}, ""
+	next := &Section{ID: id, Title: title, blocks: map[string]*html.Node{}}
+	if r.prediction != "" && !slices.ContainsFunc(r.current.paragraphs, func(p paragraph) bool { return p.prediction == r.prediction }) {
+		next.follows = r.prediction
+	}
+	r.current, r.prediction = next, ""
 	r.sections = append(r.sections, r.current)
 }
 
@@ -75,7 +99,7 @@ func (r *sectionReader) read(n *html.Node) {
 		r.prediction = r.slug + "/" + id
 	}
 	if block != "" && block != "note" && block != "decision" || hasClass(n, "player", "sample", "duration", "block-kind") {
-		r.current.blocks = append(r.current.blocks, id)
+		r.current.blocks[id] = n
 		return
 	}
 	switch n.DataAtom {
@@ -83,7 +107,9 @@ func (r *sectionReader) read(n *html.Node) {
 		if id != "" && !hasClass(n.Parent, "node") { // a decision tree shows one node at a time
 			r.start(id, plainText(n))
 		}
-	case atom.P, atom.Li, atom.Tr, atom.Pre, atom.Dt, atom.Dd, atom.Summary:
+	case atom.Summary:
+		r.current.folds = append(r.current.folds, plainText(n))
+	case atom.P, atom.Li, atom.Tr, atom.Pre, atom.Dt, atom.Dd:
 		if text := plainText(n); text != "" {
 			r.current.paragraphs = append(r.current.paragraphs, paragraph{text, r.prediction})
 		}
@@ -100,7 +126,7 @@ func plainText(n *html.Node) string {
 		switch {
 		case d.Type == html.TextNode && attribute(d.Parent, "aria-hidden") != "true":
 			b.WriteString(d.Data)
-		case d.DataAtom == atom.Td || d.DataAtom == atom.Th:
+		case d.DataAtom == atom.Td || d.DataAtom == atom.Th || d.DataAtom == atom.Dd || d.DataAtom == atom.Li:
 			b.WriteString(" · ")
 		}
 	}

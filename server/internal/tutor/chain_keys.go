@@ -1,0 +1,162 @@
+package tutor
+
+import (
+	"slices"
+
+	"lockstep/sim/trace"
+)
+
+// acquisition explains why a client got or renewed the lock.
+func (c *chain) acquisition(e *trace.Event) {
+	purpose := trace.ToAcquire
+	if e.Kind == trace.Extend || e.Activity != "" {
+		purpose = trace.ToExtend
+	}
+	if e.Kind == trace.Enter || purpose == trace.ToExtend {
+		c.cite(c.previous(e, e.Who, trace.Hold))
+	}
+	if count := c.previous(e, e.Who, trace.Decide); e.Kind != trace.Decide && count != nil && count.OK && count.Need > 1 {
+		c.cite(count)
+	}
+	grant := c.before(e, func(p *trace.Event) bool {
+		return p.Kind == trace.Exec && p.Who == e.Who && p.OK && p.Purpose == purpose && len(p.Keys) > 0
+	})
+	if grant == nil {
+		return
+	}
+	c.cite(grant)
+	if purpose == trace.ToExtend || !c.previousHolder(grant) {
+		c.cite(c.about(grant, grant.Msg, trace.Send))
+	}
+}
+
+// previousHolder explains why the last holder's key did not block a grant, and reports
+// whether there was such a holder.
+func (c *chain) previousHolder(grant *trace.Event) bool {
+	key := grant.Keys[0].Name
+	hold := c.before(grant, func(p *trace.Event) bool { return p.Kind == trace.Hold && p.Key == key && p.Who != grant.Who })
+	removal := c.before(grant, func(p *trace.Event) bool { return removes(p, grant.Node, key) })
+	switch {
+	case removal != nil && removal.Kind == trace.Expire:
+		c.explain(removal)
+	case hold == nil:
+		return false
+	case removal != nil && removal.Who == hold.Who && removal.Seq > hold.Seq:
+		c.cite(hold, removal)
+	default:
+		c.lockLoss(grant, hold.Who)
+	}
+	return true
+}
+
+// failedAttempt cites one refusal and one timeout as examples, and every fault behind a timeout.
+func (c *chain) failedAttempt(e *trace.Event) {
+	var refusal, timeout, last *trace.Event
+	for _, p := range slices.Backward(c.events[:e.Seq]) {
+		if p.Who != e.Who {
+			continue
+		}
+		if p.Kind == trace.Decide && p.Activity == e.Activity {
+			break
+		}
+		name, _ := trace.ParseMsg(p.Msg)
+		switch {
+		case p.Kind == trace.Fault && e.Why == trace.WhyTooLate:
+			c.cite(p)
+		case name.Activity != e.Activity || p.Purpose == trace.ToRelease:
+		case p.Kind == trace.Timeout:
+			timeout = p
+			c.messageFaults(p, p.Msg)
+		case p.Kind == trace.Exec && !p.OK:
+			refusal = p
+		case p.Kind == trace.Deliver && last == nil:
+			last = p
+		}
+	}
+	c.cite(timeout, refusal)
+	if refusal != nil {
+		c.refusedCommand(refusal)
+	} else if timeout == nil && last != nil {
+		c.cite(last)
+		c.messageFaults(last, last.Msg)
+	}
+}
+
+func (c *chain) command(e *trace.Event) {
+	c.cite(c.about(e, e.Msg, trace.Send))
+	c.messageFaults(e, e.Msg)
+	switch {
+	case !e.OK:
+		c.refusedCommand(e)
+	case e.Purpose == trace.ToAcquire && len(e.Keys) > 0:
+		c.previousHolder(e)
+	case e.Purpose == trace.ToRelease || e.Purpose == trace.ToExtend:
+		c.cite(c.previous(e, e.Who, trace.Hold, trace.Decide))
+	}
+}
+
+func (c *chain) refusedCommand(e *trace.Event) {
+	if e.Purpose == trace.ToRelease || e.Purpose == trace.ToExtend {
+		c.lockLoss(e, e.Who)
+	}
+	if len(e.Keys) > 0 && e.Keys[0].PTTL != trace.Gone {
+		c.keyOwner(e, e.Node, e.Keys[0].Name)
+	}
+}
+
+func (c *chain) expiry(e *trace.Event) {
+	set := c.keyOwner(e, e.Node, e.Key)
+	if set == nil {
+		return
+	}
+	if hold := c.previous(e, set.Who, trace.Hold, trace.Release, trace.Decide); hold != nil && hold.Kind != trace.Release && (hold.Kind == trace.Hold || hold.Activity != "") {
+		c.knownCauses(e, trace.Event{Who: set.Who})
+	}
+	c.cite(c.before(e, func(p *trace.Event) bool {
+		return p.Kind == trace.Fault && p.What == trace.WhatClock && p.Who == string(e.Node) && (p.Offset > 0 && p.Seq > set.Seq || p.Rate > trace.Million)
+	}))
+}
+
+// keyOwner cites and returns the command that last set a key before e. It also cites
+// whatever has kept the owner from deleting the key.
+func (c *chain) keyOwner(e *trace.Event, node trace.NodeID, key string) *trace.Event {
+	set := c.before(e, func(p *trace.Event) bool {
+		changed := p.Kind == trace.Exec && (p.OK || p.Purpose == "" && p.Reply == "OK") || p.Kind == trace.Replicate
+		return changed && p.Node == node && slices.ContainsFunc(p.Keys, func(k trace.Key) bool { return k.Name == key && k.PTTL != trace.Gone })
+	})
+	if set == nil {
+		return nil
+	}
+	c.cite(set)
+	obstacle := c.before(e, func(p *trace.Event) bool {
+		if p.Who != set.Who || p.Seq < set.Seq {
+			return false
+		}
+		name, _ := trace.ParseMsg(p.Msg)
+		return halts(p) && (p.Lasts == 0 || e.Kind == trace.Expire || e.T.Sub(p.T) <= p.Lasts) || p.Kind == trace.Failure || p.Kind == trace.Timeout && name.Node == node
+	})
+	if obstacle != nil {
+		c.cite(obstacle)
+		c.messageFaults(obstacle, obstacle.Msg)
+	}
+	return set
+}
+
+func removes(e *trace.Event, node trace.NodeID, key string) bool {
+	if e.Node != node {
+		return e.Who == string(node) && wipes(e)
+	}
+	return e.Kind == trace.Expire && e.Key == key ||
+		e.OK && slices.ContainsFunc(e.Keys, func(k trace.Key) bool { return k.Name == key && k.PTTL == trace.Gone })
+}
+
+// isFault reports whether e is a fault that took effect.
+func isFault(e *trace.Event) bool { return e.Kind == trace.Fault && e.Why == "" }
+
+func wipes(e *trace.Event) bool {
+	return isFault(e) && (e.Data == trace.DataLose || e.What == trace.WhatFlush)
+}
+
+func halts(e *trace.Event) bool {
+	return isFault(e) && (e.What == trace.WhatCrash || e.What == trace.WhatPause || e.What == trace.WhatStall)
+}

@@ -1,0 +1,109 @@
+package tutor
+
+import (
+	"slices"
+
+	"lockstep/sim/trace"
+)
+
+// about returns the latest event of one of the kinds before e that concerns a message.
+func (c *chain) about(e *trace.Event, msg string, kinds ...trace.Kind) *trace.Event {
+	return c.before(e, func(p *trace.Event) bool { return msg != "" && p.Msg == msg && slices.Contains(kinds, p.Kind) })
+}
+
+func (c *chain) message(e *trace.Event) {
+	name, _ := trace.ParseMsg(e.Msg)
+	request, reply := name, name
+	request.Reply, reply.Reply = false, true
+	switch {
+	case e.Kind == trace.Drop || e.Kind == trace.Timeout:
+		c.cite(c.about(e, e.Msg, trace.Send), c.about(e, request.String(), trace.Drop), c.about(e, reply.String(), trace.Drop))
+	case name.Reply:
+		handled := c.about(e, request.String(), trace.Exec, trace.Read, trace.Write)
+		if c.explain(handled); handled == nil {
+			c.cite(c.about(e, request.String(), trace.Send))
+		}
+	case e.Kind != trace.Send:
+		c.cite(c.about(e, e.Msg, trace.Send))
+	case e.Purpose == trace.ToReplicate:
+		c.cite(c.before(e, func(p *trace.Event) bool {
+			return string(p.Node) == e.From && (p.Kind == trace.Exec && p.OK || p.Kind == trace.Expire)
+		}))
+	case e.Purpose == trace.ToVote || e.Purpose == trace.ToConfigure:
+		c.explain(c.before(e, func(p *trace.Event) bool { return p.Kind == trace.ODown }))
+	default:
+		c.nextAction(e, e.From)
+	}
+	if e.Kind != trace.Send {
+		c.messageFaults(e, e.Msg)
+	}
+}
+
+// messageFaults cites the faults before e that affected a request or its reply.
+func (c *chain) messageFaults(e *trace.Event, msg string) {
+	name, ok := trace.ParseMsg(msg)
+	if !ok {
+		return
+	}
+	name.Copy = 0
+	for _, name.Reply = range []bool{false, true} {
+		sent := c.about(e, name.String(), trace.Send)
+		if sent == nil {
+			continue
+		}
+		c.cite(c.about(e, sent.Msg, trace.Fault))
+		if slow := c.linkFault(sent, sent.From, sent.To); slow != nil && slow.What == trace.WhatSlow {
+			c.cite(slow)
+		}
+		drop := c.about(e, sent.Msg, trace.Drop)
+		if e.Kind == trace.Drop && e.Msg == sent.Msg {
+			drop = e
+		}
+		switch {
+		case drop == nil || drop.Why == trace.WhyDropped:
+		case drop.Why == trace.WhyCut || drop.Why == trace.WhyLost:
+			c.cite(c.linkFault(drop, sent.From, sent.To))
+		default:
+			c.cite(c.before(drop, func(p *trace.Event) bool {
+				return isFault(p) && p.What == trace.WhatCrash && (p.Who == sent.To || p.Who == sent.From)
+			}))
+		}
+	}
+}
+
+// linkFault returns the fault that is in effect on a link at e, or nil.
+func (c *chain) linkFault(e *trace.Event, from, to string) *trace.Event {
+	link := trace.LinkName(from, to)
+	if last := c.before(e, func(p *trace.Event) bool { return slices.Contains(p.Links, link) }); last != nil && isFault(last) {
+		return last
+	}
+	return nil
+}
+
+func (c *chain) failover(e *trace.Event) {
+	switch e.Kind {
+	case trace.Demote:
+		c.explain(c.before(e, func(p *trace.Event) bool { return p.Kind == trace.Promote }))
+	case trace.Promote:
+		c.explain(c.before(e, func(p *trace.Event) bool { return p.Kind == trace.ODown }))
+	case trace.ODown:
+		c.explain(c.before(e, func(p *trace.Event) bool { return p.Kind == trace.SDown && p.Node == e.Node && !p.OK }))
+	default:
+		node := string(e.Node)
+		c.cite(c.before(e, func(p *trace.Event) bool {
+			affected := p.Who == node && p.What != trace.WhatClock || slices.Contains(p.Links, trace.LinkName(node, e.Who)) || slices.Contains(p.Links, trace.LinkName(e.Who, node))
+			return affected && (isFault(p) || e.OK && p.Kind == trace.Heal)
+		}))
+	}
+}
+
+// lostReplication cites the update that a replica had not received when it was promoted.
+func (c *chain) lostReplication(promote *trace.Event) {
+	sent := c.before(promote, func(p *trace.Event) bool {
+		return p.Kind == trace.Send && p.Purpose == trace.ToReplicate && p.From == promote.From && p.To == string(promote.Node)
+	})
+	if sent != nil {
+		c.cite(c.about(promote, sent.Msg, trace.Drop))
+		c.messageFaults(promote, sent.Msg)
+	}
+}

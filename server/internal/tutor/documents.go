@@ -1,0 +1,76 @@
+package tutor
+
+import (
+	"net/url"
+	"strings"
+
+	"lockstep/server/glossary"
+	"lockstep/server/habits"
+	"lockstep/server/lesson"
+	"lockstep/web/phrase"
+)
+
+// furtherReading is the id of a lesson's list of links, which names many topics and explains none.
+const furtherReading = "read-on"
+
+// Content is what an Index covers. Glossary and Pitfalls may be nil.
+type Content struct {
+	Course   *lesson.Course
+	Glossary *glossary.Glossary
+	Pitfalls *habits.List
+	Phrases  map[string]phrase.Catalog
+}
+
+// document is a lesson section, glossary term or pitfall in one language.
+type document struct {
+	url        string // relative to /LANG/, and the same in every translation
+	lang       string
+	title      string
+	aliases    string // other names and titles of folds, searched like the title
+	source     string // the lesson or page that it is part of
+	paragraphs []paragraph
+	follows    string // see Section
+}
+
+// documents returns what a reader of lang sees, which includes untranslated lessons.
+func (c Content) documents(lang string) []*document {
+	var all []*document
+	for _, l := range c.Course.Lessons(lang) {
+		for _, s := range sections(l) {
+			if len(s.paragraphs) == 0 && s.ID != "" || s.ID == furtherReading {
+				continue
+			}
+			link := url.URL{Path: "lesson/" + l.Slug, Fragment: s.ID}
+			all = append(all, &document{
+				url: link.String(), lang: l.Lang, title: s.Title, aliases: strings.Join(s.folds, " "),
+				source: l.Title, paragraphs: s.paragraphs, follows: s.follows,
+			})
+		}
+	}
+	say := c.Phrases[lang]
+	for _, letter := range c.Glossary.Letters(lang) {
+		for _, e := range letter.Entries {
+			all = append(all, &document{
+				url: "glossary#" + e.ID, lang: lang, title: e.Name, aliases: strings.Join(e.Forms, " "),
+				source: say.Say("ask.source.glossary"), paragraphs: []paragraph{{text: e.Means}},
+			})
+		}
+	}
+	if c.Pitfalls != nil {
+		for _, h := range c.Pitfalls.Habits {
+			all = append(all, &document{
+				url: "libraries#" + h.ID, lang: lang, title: h.Title(lang), source: say.Say("ask.source.pitfall"),
+				paragraphs: []paragraph{{text: h.Text(lang)}, {text: h.Right(lang)}, {text: h.Releases(lang)}},
+			})
+		}
+	}
+	return all
+}
+
+func (d *document) text() string {
+	texts := []string{d.title, d.aliases, d.source}
+	for _, p := range d.paragraphs {
+		texts = append(texts, p.text)
+	}
+	return strings.Join(texts, "\n")
+}

@@ -1,0 +1,93 @@
+package tutor
+
+import (
+	"slices"
+	"strconv"
+	"strings"
+
+	"lockstep/sim/trace"
+	"lockstep/sim/unseen"
+	"lockstep/web/narrate"
+	"lockstep/web/phrase"
+	"lockstep/web/words"
+)
+
+const maxSourceLine = 120 // characters
+
+// Answer is a chain of events, a list of search results, or only a message.
+type Answer struct {
+	Title string `json:"title"`
+	Note  string `json:"note,omitempty"`
+	Steps []Step `json:"steps,omitempty"`
+	Hits  []Hit  `json:"hits,omitempty"`
+}
+
+// Step is one event of a chain.
+type Step struct {
+	Event  int    `json:"event"`
+	Time   string `json:"time"`
+	Text   string `json:"text"`
+	Fault  bool   `json:"fault,omitempty"`
+	Source string `json:"source,omitempty"` // the line of the learner's program, with its number
+}
+
+// Explain answers "Why did this happen?" for the selected event.
+func Explain(say phrase.Catalog, c *Context) Answer {
+	target := c.Selected
+	if target == nil {
+		return Answer{Title: say.Say("ask.why.no-run")}
+	}
+	if target.Kind == trace.Start {
+		return Answer{Title: say.Say("ask.why.start")}
+	}
+	answer := Answer{Note: say.Say("ask.why.steps")}
+	chain := Chain(c.Events, target)
+	program := strings.Split(c.Run.Program(), "\n")
+	var state trace.State
+	for _, e := range c.Events[:target.Seq+1] {
+		if slices.Contains(chain, e) {
+			step := Step{Event: e.Seq, Time: words.Clocked(e.T), Text: narrate.Event(say, &state, e), Fault: e.Kind == trace.Fault}
+			if e.Kind == trace.Violation {
+				step.Text = unseen.Shown(narrate.Rule(say, e))
+			}
+			if n := programLine(c.Events, e); n > 0 && n <= len(program) && program[n-1] != "" {
+				code := unseen.Shown(truncate(strings.TrimSpace(program[n-1]), maxSourceLine))
+				step.Source = say.Say("ask.why.line", "n", strconv.Itoa(n), "code", code)
+			}
+			answer.Steps, answer.Title = append(answer.Steps, step), step.Text
+		}
+		state.Apply(e)
+	}
+	if n := len(chain); n > 1 && target.Kind == trace.Violation && chain[n-2].Kind == trace.Write && chain[n-2].Msg == target.Msg {
+		// The write is the violation, which the title already states.
+		answer.Steps = answer.Steps[:n-1]
+		answer.Steps[n-2].Event = target.Seq
+	}
+	switch {
+	case target.Kind == trace.Fault && target.By == trace.ByScenario:
+		answer.Note = say.Say("ask.why.scenario")
+	case target.Kind == trace.Fault && strings.HasPrefix(target.By, trace.ByAction):
+		answer.Note = say.Say("ask.why.injected")
+	case len(chain) == 1:
+		answer.Note = say.Say("ask.why.no-cause")
+	}
+	return answer
+}
+
+// programLine returns the line of the learner's program that produced e, or 0.
+func programLine(events []*trace.Event, e *trace.Event) int {
+	if e.Kind == trace.Exec || e.Kind == trace.Read || e.Kind == trace.Write {
+		e = (&chain{events: events}).about(e, e.Msg, trace.Send)
+	}
+	if e == nil || e.File != trace.ProgramFile {
+		return 0
+	}
+	return e.Line
+}
+
+func truncate(text string, limit int) string {
+	if runes := []rune(text); len(runes) > limit {
+		return string(runes[:limit]) + "…"
+	}
+	return text
+}

@@ -1,0 +1,85 @@
+package tutor
+
+import (
+	"math"
+	"slices"
+
+	"lockstep/server/glossary"
+	"lockstep/web/phrase"
+)
+
+// BM25 parameters, and the bonus for a term in a title.
+const (
+	saturation   = 1.2
+	lengthImpact = 0.5
+	titleBonus   = 1.0
+)
+
+// Index searches the course in every language. It is safe for concurrent use.
+type Index struct {
+	glossary  *glossary.Glossary
+	phrases   map[string]phrase.Catalog
+	languages map[string]*languageIndex
+}
+
+type languageIndex struct {
+	analyzer
+	documents map[string]*document          // by URL
+	postings  map[string]map[string]float64 // by term and URL: the strength of the match
+	topics    map[string]bool               // terms that occur in titles
+}
+
+// NewIndex analyzes all content, which is slow enough to defer until the first question.
+func NewIndex(c Content) *Index {
+	x := &Index{glossary: c.Glossary, phrases: c.Phrases, languages: map[string]*languageIndex{}}
+	for _, lang := range phrase.Languages {
+		x.languages[lang] = newLanguageIndex(lang, c.documents(lang))
+	}
+	return x
+}
+
+func newLanguageIndex(lang string, documents []*document) *languageIndex {
+	x := &languageIndex{documents: map[string]*document{}, postings: map[string]map[string]float64{}, topics: map[string]bool{}}
+	if lang == "ms" {
+		x.malay = malayStemmer{}
+		for _, d := range documents {
+			x.malay.learn(d.text())
+		}
+	}
+	bodies, total := make([][]string, len(documents)), 1
+	for i, d := range documents {
+		bodies[i] = x.terms(d.text())
+		total += len(bodies[i])
+	}
+	for i, d := range documents {
+		x.add(d, bodies[i], float64(len(bodies[i])*len(documents))/float64(total))
+	}
+	return x
+}
+
+func (x *languageIndex) add(d *document, body []string, relativeLength float64) {
+	x.documents[d.url] = d
+	strength := map[string]float64{}
+	for _, term := range body {
+		strength[term]++
+	}
+	for term, count := range strength {
+		strength[term] = count * (saturation + 1) / (count + saturation*(1-lengthImpact+lengthImpact*relativeLength))
+	}
+	title := slices.Compact(slices.Sorted(slices.Values(x.terms(d.title + " " + d.aliases))))
+	for _, term := range title {
+		strength[term] += titleBonus * (1 + 1/float64(len(title))) // more for a title that says nothing else
+		x.topics[term] = true
+	}
+	for term, s := range strength {
+		if x.postings[term] == nil {
+			x.postings[term] = map[string]float64{}
+		}
+		x.postings[term][d.url] = s
+	}
+}
+
+// rarity is the inverse document frequency of a word that occurs in n documents.
+func (x *languageIndex) rarity(n int) float64 {
+	return math.Log(1 + float64(len(x.documents))/float64(n+2))
+}

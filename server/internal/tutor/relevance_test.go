@@ -1,0 +1,89 @@
+package tutor
+
+import (
+	"os"
+	"regexp"
+	"slices"
+	"strings"
+	"testing"
+
+	"lockstep/web/phrase"
+)
+
+type labelledQuestion struct {
+	lang, text string
+	want       *regexp.Regexp // nil if the question is unrelated to the course
+}
+
+func readQuestions(name string) []labelledQuestion {
+	var all []labelledQuestion
+	for line := range strings.Lines(string(must(os.ReadFile("testdata/" + name)))) {
+		if strings.HasPrefix(line, "#") {
+			continue
+		}
+		fields := strings.Split(strings.TrimSpace(line), " | ")
+		q := labelledQuestion{lang: fields[0], text: fields[1]}
+		if fields[2] != "-" {
+			q.want = regexp.MustCompile(strings.ReplaceAll(fields[2], " ", "|"))
+		}
+		all = append(all, q)
+	}
+	return all
+}
+
+func (q labelledQuestion) topThree() (urls []string, correct bool) {
+	hits := builtInIndex().Search(q.lang, Request{Question: q.text}).Hits
+	for _, hit := range hits[:min(len(hits), 3)] {
+		urls = append(urls, hit.URL)
+	}
+	if q.want == nil {
+		return urls, len(urls) == 0
+	}
+	return urls, slices.ContainsFunc(urls, q.want.MatchString)
+}
+
+func TestRelevance(t *testing.T) {
+	for _, q := range readQuestions("questions.txt") {
+		if urls, correct := q.topThree(); !correct {
+			t.Errorf("%s %q: got %v, want %v", q.lang, q.text, urls, q.want)
+		}
+	}
+}
+
+// TestHeldOutQuestions logs only totals, so that nobody tunes the search on these questions.
+func TestHeldOutQuestions(t *testing.T) {
+	for _, lang := range phrase.Languages {
+		var related, unrelated struct{ correct, total int }
+		for _, q := range readQuestions("held-out.txt") {
+			if q.lang != lang {
+				continue
+			}
+			tally := &related
+			if q.want == nil {
+				tally = &unrelated
+			}
+			tally.total++
+			if _, correct := q.topThree(); correct {
+				tally.correct++
+			}
+		}
+		t.Logf("%s: top three %d/%d; unrelated and empty %d/%d", lang, related.correct, related.total, unrelated.correct, unrelated.total)
+		if 3*related.correct < 2*related.total {
+			t.Errorf("%s: fewer than two thirds of the questions are answered", lang)
+		}
+	}
+}
+
+func BenchmarkNewIndex(b *testing.B) {
+	content := builtIn()
+	for b.Loop() {
+		NewIndex(content)
+	}
+}
+
+func BenchmarkSearch(b *testing.B) {
+	index := builtInIndex()
+	for b.Loop() {
+		index.Search("en", Request{Question: "why do I need a Lua script to unlock"})
+	}
+}

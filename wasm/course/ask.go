@@ -1,0 +1,29 @@
+package course
+
+import "lockstep/sim/trace"
+
+// AwaitsPrediction reports whether the scene has a prediction that has not been made.
+func (s *Scene) AwaitsPrediction() bool {
+	for _, q := range s.predict {
+		if !q.Answered() {
+			return true
+		}
+	}
+	return false
+}
+
+// CaptionSpan finishes any animation and returns the previous waypoint, or -1 at the
+// first: a guided caption covers everything after it. ok is false if the learner is
+// looking at a single event instead.
+func (s *Scene) CaptionSpan() (after trace.Time, ok bool) {
+	if s.guide == nil || s.guide.details {
+		return 0, false
+	}
+	if t, animating := s.figure.Player().Destination(); animating {
+		s.jump(t)
+	}
+	if passed := s.guide.waypoints.passed(s.position()); passed > 1 {
+		return s.guide.waypoints[passed-2], true
+	}
+	return -1, true
+}

@@ -1,0 +1,252 @@
+// The Ask panel. It reads and moves the playhead through two events on a figure, which
+// wasm/dom/ask.go handles, and announces every question with the event "lockstep:ask".
+
+/**
+ * @typedef {{run?: string, event?: number, since?: number, hidden?: boolean}} Playhead
+ * @typedef {{event: number, time: string, text: string, fault?: boolean, source?: string}} Step
+ * @typedef {{title: string, source: string, excerpt: string, url: string, lang: string}} Hit
+ * @typedef {{title: string, note?: string, steps?: Step[], hits?: Hit[]}} Answer
+ */
+
+const panel = /** @type {HTMLElement} */ (document.querySelector(".ask-panel"));
+const text = /** @type {Record<string, string>} */ (panel.dataset);
+const base = new URL(text.base, location.href);
+
+/** @param {string} name */
+const part = (name) => /** @type {HTMLElement} */ (panel.querySelector(`#ask-${name}`));
+
+const toggle = /** @type {HTMLElement} */ (document.getElementById("ask-open"));
+const input = /** @type {HTMLInputElement} */ (part("question"));
+const figures = [...document.querySelectorAll("figure.player")];
+
+/** @type {Element | undefined} The figure that the learner used last. */
+let lastUsed;
+/** @type {{figure: Element, run?: string} | undefined} What the chain on display is about. */
+let explained;
+/** @type {AbortController | undefined} */
+let inFlight;
+let returnFocus = toggle;
+
+/**
+ * @template {keyof HTMLElementTagNameMap} Tag
+ * @param {Tag} tag
+ * @param {Partial<HTMLElementTagNameMap[Tag]>} properties
+ * @param {...(Node | string)} children
+ */
+function element(tag, properties, ...children) {
+  const created = Object.assign(document.createElement(tag), properties);
+  created.append(...children);
+  return created;
+}
+
+// ---- What the learner is looking at ----
+
+/** The height of the window, less the panel where it is a bottom sheet. */
+const viewHeight = () => panel.getBoundingClientRect().top || innerHeight;
+
+/** @param {Element} el */
+const isUnfolded = (el) => !el.closest("details:not([open])");
+
+/**
+ * Returns how much of an element is in view, or its distance as a negative number.
+ * @param {Element} el
+ */
+function visibleHeight(el) {
+  const { top, bottom } = el.getBoundingClientRect();
+  return Math.min(bottom, viewHeight()) - Math.max(top, 0);
+}
+
+function currentFigure() {
+  if (lastUsed && isUnfolded(lastUsed) && visibleHeight(lastUsed) > 0) return lastUsed;
+  return figures.filter(isUnfolded).sort((a, b) => visibleHeight(b) - visibleHeight(a)).at(0);
+}
+
+function currentSection() {
+  return [...document.querySelectorAll("main.lesson :is(h2, h3)[id]:not([data-block] *)")]
+    .findLast((heading) => isUnfolded(heading) && heading.getBoundingClientRect().top < viewHeight() / 2)?.id;
+}
+
+/**
+ * Dispatches an event whose listener fills in its detail.
+ * @template {object} Detail
+ * @param {Element | null | undefined} target
+ * @param {string} type
+ * @param {Detail} detail
+ */
+function query(target, type, detail) {
+  target?.dispatchEvent(new CustomEvent(type, { detail }));
+  return detail;
+}
+
+function answeredQuestions() {
+  try {
+    return Object.keys(localStorage).flatMap((key) => {
+      const match = /^lockstep\.lesson\.(.+)\.answer\.([^.]+)$/.exec(key);
+      return match && localStorage.getItem(key) ? [`${match[1]}/${match[2]}`] : [];
+    });
+  } catch { // storage is disabled
+    return [];
+  }
+}
+
+// ---- Moving the picture ----
+
+/** @param {Element} figure */
+function revealPicture(figure) {
+  figure.closest("details")?.setAttribute("open", "");
+  const picture = /** @type {HTMLElement} */ (figure.querySelector("[data-part=stage]"));
+  if (!picture.offsetHeight) /** @type {HTMLElement | null} */ (figure.querySelector("#tab-topology"))?.click();
+  requestAnimationFrame(() => {
+    const fits = figure.clientHeight < viewHeight();
+    const { top, bottom } = (fits ? figure : picture).getBoundingClientRect();
+    if (top < 0 || bottom > viewHeight()) scrollBy({ top: top - 4, behavior: "instant" });
+  });
+}
+
+function clearSelection() {
+  panel.querySelector(".ask-steps [aria-current]")?.removeAttribute("aria-current");
+  document.querySelector(".ask-caption")?.remove();
+}
+
+/**
+ * @param {Step} step
+ * @param {HTMLElement} button
+ */
+function seek(step, button) {
+  if (!explained) return;
+  const { figure } = explained;
+  clearSelection();
+  button.ariaCurrent = "step";
+  query(figure, "lockstep-seek", { event: step.event });
+  // The authored captions of a guided scene describe only its stops.
+  figure.querySelector(".guided > .stops")?.append(element("li", { className: "ask-caption" }, step.text));
+  revealPicture(figure);
+}
+
+// ---- Answers ----
+
+/** @param {Step} step */
+function stepItem(step) {
+  const button = element("button", { type: "button" }, element("small", { className: "num" }, step.time), " ", step.text);
+  if (step.source) button.append(" ", element("code", {}, step.source));
+  button.onclick = () => seek(step, button);
+  return element("li", { className: step.fault ? "ask-fault" : "" }, button);
+}
+
+/** @param {Hit} hit */
+function hitItem(hit) {
+  const url = new URL(hit.url, base);
+  const link = element("a", { href: url.hash || url.pathname !== location.pathname ? url.href : "#lesson" }, hit.title);
+  return element("li", { lang: hit.lang }, link, element("small", {}, hit.source), element("p", {}, hit.excerpt));
+}
+
+/** @param {Answer} answer */
+function show({ title, note, steps, hits }) {
+  part("status").replaceChildren(element("b", {}, title), element("p", {}, note ?? ""));
+  const items = steps?.map(stepItem) ?? hits?.map(hitItem);
+  part("answer").replaceChildren(items ? element("ol", { className: steps ? "ask-steps" : "ask-hits" }, ...items) : "");
+}
+
+/** Replaces a chain whose run has left the picture, because its steps would point elsewhere. */
+function dropStaleChain() {
+  const shown = explained?.figure.getAttribute("data-shown");
+  if (!shown || shown === explained?.run) return;
+  explained = undefined;
+  show({ title: text.stale });
+}
+
+/**
+ * @param {object} request
+ * @param {AbortSignal} signal
+ * @returns {Promise<Answer>}
+ */
+async function post(request, signal) {
+  try {
+    const headers = { "Content-Type": "application/json" };
+    const response = await fetch(new URL("ask", base), { method: "POST", headers, body: JSON.stringify(request), signal });
+    return { title: text.offline, ...await response.json() };
+  } catch { // no connection, or a proxy's error page
+    return { title: text.offline };
+  }
+}
+
+/** @param {string} question Empty for "Why did this happen?". */
+async function ask(question, figure = currentFigure()) {
+  inFlight?.abort();
+  const { signal } = (inFlight = new AbortController());
+  const [lesson, block] = text.place.split("/");
+  const request = {
+    question, lesson, section: block || (!question && figure?.id) || currentSection(), answered: answeredQuestions(),
+    ...query(figure, "lockstep-playhead", /** @type {Playhead} */ ({})),
+    ...query(document.querySelector("section.program"), "lockstep-code", {}),
+  };
+  const slot = element("div", {});
+  part("slot").replaceChildren(slot);
+  explained = undefined;
+  show({ title: text.waiting });
+  panel.dispatchEvent(new CustomEvent("lockstep:ask", { bubbles: true, detail: { request, slot, signal } }));
+
+  const answer = await post(request, signal);
+  if (signal.aborted) return;
+  show(answer);
+  if (answer.steps && figure) {
+    explained = { figure, run: request.run };
+    if (!panel.hidden) revealPicture(figure);
+    dropStaleChain();
+  }
+}
+
+// ---- Opening and closing ----
+
+/**
+ * @param {boolean} open
+ * @param {HTMLElement} opener It stays in place while the page reflows.
+ */
+function setOpen(open, opener = returnFocus) {
+  const anchor = visibleHeight(opener) > 0 ? opener : currentFigure() ?? opener;
+  const { top } = anchor.getBoundingClientRect();
+  panel.hidden = !open;
+  toggle.ariaExpanded = String(open);
+  document.documentElement.classList.toggle("asking", open);
+  scrollBy({ top: anchor.getBoundingClientRect().top - top, behavior: "instant" });
+  returnFocus = opener;
+  // Focusing the field would raise a touch keyboard over the picture.
+  const typing = figures.length === 0 || (opener === toggle && !matchMedia("(pointer: coarse)").matches);
+  const first = typing ? input : part("why");
+  (open ? first : opener).focus({ preventScroll: true });
+}
+
+toggle.onclick = () => setOpen(Boolean(panel.hidden), toggle);
+part("close").onclick = () => setOpen(false);
+part("why").hidden = figures.length === 0;
+part("why").onclick = () => ask("");
+part("form").onsubmit = (event) => {
+  event.preventDefault();
+  if (input.value.trim()) ask(input.value.trim());
+  else input.focus();
+};
+panel.addEventListener("keydown", (event) => {
+  event.stopPropagation(); // keeps the player's shortcuts out of the panel
+  // Safari ends the composition before the keydown, which then only has the code 229.
+  const composing = event.isComposing || event.keyCode === 229;
+  if (composing && event.key === "Enter") event.preventDefault();
+  if (!composing && event.key === "Escape") setOpen(false);
+});
+
+for (const figure of figures) {
+  figure.addEventListener("focusin", () => { lastUsed = figure; });
+  figure.addEventListener("pointerdown", () => { lastUsed = figure; });
+  figure.addEventListener("lockstep-moved", clearSelection);
+  new MutationObserver(dropStaleChain).observe(figure, { attributeFilter: ["data-shown"] });
+
+  // The header scrolls away in a lesson, so each scene has its own button.
+  const title = figure.querySelector(":scope > .panel-head > .panel-title");
+  if (!title) continue;
+  const button = element("button", { type: "button", className: "btn ask-scene", lang: document.documentElement.lang }, text.why);
+  button.setAttribute("aria-describedby", title.id);
+  button.onclick = () => {
+    setOpen(true, button);
+    ask("", figure);
+  };
+  title.parentElement?.append(button);
+}
