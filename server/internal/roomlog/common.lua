@@ -1,0 +1,21 @@
+-- Prepended to every script.
+local room, lease, commands, updates, open, ended = unpack(KEYS)
+local code, channel, format = ARGV[1], ARGV[2], tonumber(ARGV[3])
+local time = redis.call('TIME')
+local now = time[1] .. string.format('%06d', time[2]) -- microseconds
+
+local function index(isEnded, used)
+  redis.call('ZADD', isEnded and ended or open, used, code)
+  redis.call('ZREM', isEnded and open or ended, code)
+end
+
+local function delete()
+  redis.call('DEL', room, lease, commands, updates)
+  redis.call('ZREM', open, code)
+  redis.call('ZREM', ended, code)
+end
+
+-- Notifications only reduce latency, so a failed one must not fail the write.
+local function notify(stream)
+  redis.pcall('PUBLISH', channel, stream .. ' ' .. code)
+end

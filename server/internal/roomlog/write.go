@@ -1,0 +1,55 @@
+package roomlog
+
+import (
+	"context"
+	"time"
+
+	"lockstep/server/room"
+)
+
+// minRetained is the number of updates that trimming always leaves for lagging replicas.
+const minRetained = 32
+
+// Status is a room's entry in the index.
+type Status struct {
+	Ended bool
+	Used  time.Time
+}
+
+// Create stores a new room, unless its code is taken or maxOpen rooms are open.
+func (l *Log) Create(ctx context.Context, code room.Code, snapshot []byte, status Status, maxOpen int) error {
+	return l.run(ctx, createScript, code, string(ID("").next()), snapshot, status.Ended, status.Used.UnixMilli(), maxOpen).Err()
+}
+
+// Write is one atomic write by a room's owner.
+type Write struct {
+	Lease    string        // from Reply.Lease
+	LeaseTTL time.Duration // renews the lease; 0 releases it
+	Previous ID            // must be the latest update
+	Data     []byte        // the new update
+	Consumed []Entry       // removed from the command stream
+	Urgent   bool          // notify the other replicas
+
+	Status   Status // as of Previous
+	Snapshot []byte // as of Previous; empty keeps the stored one
+	Retain   int    // with a snapshot, the number of updates to trim the stream to
+}
+
+// Append commits an update and returns it as other replicas will read it.
+func (l *Log) Append(ctx context.Context, code room.Code, w Write) (Entry, error) {
+	id := w.Previous.next()
+	args := []any{
+		w.Lease, string(w.Previous), string(id), w.Data, w.Snapshot, max(w.Retain, minRetained),
+		w.Status.Ended, w.Status.Used.UnixMilli(), w.LeaseTTL.Milliseconds(), w.Urgent,
+	}
+	for _, command := range w.Consumed {
+		args = append(args, string(command.ID))
+	}
+	now, err := l.run(ctx, appendScript, code, args...).Int64()
+	return Entry{ID: id, Time: now, Data: string(w.Data)}, err
+}
+
+// Delete removes a room with its people and votes.
+func (l *Log) Delete(ctx context.Context, code room.Code, lease string) error {
+	return l.run(ctx, deleteScript, code, lease).Err()
+}

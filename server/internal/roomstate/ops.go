@@ -1,0 +1,104 @@
+package roomstate
+
+import (
+	"errors"
+	"fmt"
+	"slices"
+
+	"lockstep/server/room"
+)
+
+// Errors in a [Result], besides a [room.Refusal].
+var (
+	ErrMembers = errors.New("connection limit reached")
+	ErrPeople  = errors.New("participant limit reached")
+	ErrTabs    = errors.New("tab limit reached")
+	ErrPanic   = errors.New("operation panicked")
+)
+
+// Result is the outcome of an operation. For a join, Conn is the new connection.
+type Result struct {
+	Op
+	room.Done
+	Session string
+	Who     room.Who
+	Err     error
+}
+
+func (s *State) execute(session string, op Op, limits Limits) (r Result) {
+	// The operation is already stored, so a panic would recur on every load of the room.
+	defer func() {
+		if v := recover(); v != nil {
+			r.Err = fmt.Errorf("%w: %v", ErrPanic, v)
+		}
+	}()
+	r = Result{Op: op, Session: session}
+	switch c := s.Conns[op.Conn]; {
+	case op.Join != nil:
+		if r.Conn, r.Err = s.join(session, op.Join, limits); r.Err == nil {
+			r.Who = s.Conns[r.Conn].who()
+			r.Changed = s.Room.Come(r.Who)
+		}
+	case c == nil:
+		r.Err = room.NotKept
+	case op.Leave:
+		r.Changed = s.leave(op.Conn)
+	default:
+		r.Who = c.who()
+		r.Done, r.Err = s.command(op.Conn, (*room.Command)(op.Command), limits)
+	}
+	return r
+}
+
+func (s *State) join(session string, j *Join, limits Limits) (number int, err error) {
+	seats := limits.Members
+	if j.Presenter {
+		seats += limits.PerPerson // reserved, so viewers cannot lock the presenter out
+	}
+	if len(s.Conns) >= seats {
+		return 0, ErrMembers
+	}
+	c := &conn{Session: session, Presenter: j.Presenter}
+	if len(j.Name) > 0 {
+		if c.Person, _, err = s.Room.Number(room.Name(j.Name)); err != nil && !j.Presenter {
+			return 0, ErrPeople
+		}
+	}
+	if c.Person > 0 && len(s.tabs[c.Person]) >= limits.PerPerson {
+		return 0, ErrTabs
+	}
+	s.LastConn++
+	s.Conns[s.LastConn] = c
+	if c.Person > 0 {
+		s.tabs[c.Person] = append(s.tabs[c.Person], s.LastConn)
+	}
+	return s.LastConn, nil
+}
+
+func (s *State) leave(number int) room.Part {
+	c := s.Conns[number]
+	delete(s.Conns, number)
+	s.tabs[c.Person] = slices.DeleteFunc(s.tabs[c.Person], func(n int) bool { return n == number })
+	return s.Room.Go(s.Now, c.who())
+}
+
+// command executes a connection's command.
+//
+// A paused server can deliver a vote after the voter has reconnected elsewhere and voted
+// again. A vote therefore blocks votes from the person's older connections on other
+// servers, for long enough that a paused server has either resumed or lost its session.
+func (s *State) command(number int, command *room.Command, limits Limits) (room.Done, error) {
+	c := s.Conns[number]
+	if command.Do == "vote" && s.Now.Sub(c.Superseded) < 2*limits.Session {
+		return room.Done{}, room.NotKept
+	}
+	done, err := s.Room.Do(s.Now, c.who(), command)
+	if done.Vote != nil {
+		for _, n := range s.tabs[c.Person] {
+			if other := s.Conns[n]; n < number && other.Session != c.Session {
+				other.Superseded = s.Now
+			}
+		}
+	}
+	return done, err
+}

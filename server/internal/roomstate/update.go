@@ -1,0 +1,76 @@
+package roomstate
+
+import (
+	"time"
+
+	"lockstep/server/room"
+)
+
+// Update is one entry of a room's update stream. Without batches, it only advances time.
+type Update struct {
+	Limits  Limits  `json:"limits"`
+	Batches []Batch `json:"batches,omitempty"`
+}
+
+// Limits are the owner's settings. Each update carries them, so that servers with
+// different flags still compute the same state.
+type Limits struct {
+	Members   int           `json:"members"`
+	PerPerson int           `json:"perPerson"`
+	Idle      time.Duration `json:"idle"`    // until a room without commands ends
+	Session   time.Duration `json:"session"` // until a session without batches expires
+}
+
+// Batch is one entry of a room's command stream. Every batch is also a heartbeat.
+type Batch struct {
+	Session string `json:"session"`
+	Seq     int    `json:"seq,omitempty"` // from 1; 0 without Ops
+	Ops     []Op   `json:"ops,omitempty"`
+	Close   bool   `json:"close,omitempty"` // ends the session and its connections
+}
+
+// Urgent reports whether the batch is more than a heartbeat.
+func (b Batch) Urgent() bool { return len(b.Ops) > 0 || b.Close }
+
+// Op is a join, or a command or leave by an existing connection.
+type Op struct {
+	Join    *Join    `json:"join,omitempty"`
+	Conn    int      `json:"conn,omitempty"`
+	Command *Command `json:"command,omitempty"`
+	Leave   bool     `json:"leave,omitempty"`
+}
+
+// Join opens a connection. It contains neither the cookie nor the presenter key.
+type Join struct {
+	Presenter bool   `json:"presenter,omitempty"`
+	Name      []byte `json:"name,omitempty"` // a room.Name; empty without a cookie
+}
+
+// Command is a [room.Command] with a compact encoding.
+type Command struct {
+	N        int        `json:"n,omitempty"`
+	Do       string     `json:"do"`
+	Poll     string     `json:"poll,omitempty"`
+	Round    int        `json:"round,omitempty"`
+	Choice   int        `json:"choice,omitempty"`
+	On       bool       `json:"on,omitempty"`
+	To       int        `json:"to,omitempty"`
+	Index    int        `json:"index,omitempty"`
+	Code     bool       `json:"code,omitempty"`
+	Black    bool       `json:"black,omitempty"`
+	Details  bool       `json:"details,omitempty"`
+	Predict  string     `json:"predict,omitempty"`
+	Ask      string     `json:"ask,omitempty"`
+	Options  []string   `json:"options,omitempty"`
+	Right    *int       `json:"right,omitempty"`
+	Fragment string     `json:"fragment,omitempty"`
+	Head     *room.Head `json:"head,omitempty"`
+}
+
+// ViewerCommand keeps only what a viewer's commands use, so that viewers cannot fill
+// Redis with padding.
+func ViewerCommand(c *room.Command) *Command {
+	const maxWord = 32 // longer than any command name or poll ID
+	cut := func(s string) string { return s[:min(len(s), maxWord)] }
+	return &Command{N: c.N, Do: cut(c.Do), Poll: cut(c.Poll), Round: c.Round, Choice: c.Choice, On: c.On}
+}

@@ -1,0 +1,73 @@
+package room
+
+import (
+	"encoding/json"
+	"maps"
+	"time"
+)
+
+// roomJSON is everything in a Room, including what a [State] leaves out.
+type roomJSON struct {
+	State       State          `json:"state"`
+	Head        Head           `json:"head"`
+	HeadSince   time.Time      `json:"headSince"`
+	Runs        int            `json:"runs"`
+	Names       map[int][]byte `json:"names"` // by person
+	LastPerson  int            `json:"lastPerson"`
+	Here        map[int]int    `json:"here"`
+	Lost        map[int]bool   `json:"lost"`
+	Asking      []int          `json:"asking"`
+	Owners      int            `json:"owners"`
+	Away        time.Time      `json:"away"`
+	Missing     bool           `json:"missing"`
+	MinutesLeft int            `json:"minutesLeft"`
+
+	Votes map[string][Rounds]map[int]int `json:"votes"` // by poll, round and person
+}
+
+// MarshalJSON encodes the whole room, with its people, votes, presence and running
+// playhead, so that a copy on another server behaves identically.
+func (r *Room) MarshalJSON() ([]byte, error) {
+	v := roomJSON{
+		State: r.state, Head: r.head.head, HeadSince: r.head.since, Runs: r.runs,
+		Names: make(map[int][]byte), LastPerson: r.people.last, Here: r.people.here,
+		Lost: r.lost, Asking: r.asking, Owners: r.owners, Away: r.away, Missing: r.missing,
+		MinutesLeft: r.minutesLeft, Votes: make(map[string][Rounds]map[int]int),
+	}
+	for name, person := range r.people.numbers {
+		v.Names[person] = name[:]
+	}
+	for _, p := range r.state.Polls {
+		v.Votes[p.ID] = p.answers
+	}
+	return json.Marshal(v)
+}
+
+// UnmarshalJSON decodes the output of [Room.MarshalJSON] and validates it with [State.Check].
+func (r *Room) UnmarshalJSON(data []byte) error {
+	var v roomJSON
+	if err := json.Unmarshal(data, &v); err != nil {
+		return err
+	}
+	if err := v.State.Check(); err != nil {
+		return err
+	}
+	*r = *Restore(v.State, v.HeadSince)
+	r.head.head, r.runs, r.people.last, r.asking = v.Head, v.Runs, v.LastPerson, v.Asking
+	r.owners, r.away, r.missing, r.minutesLeft = v.Owners, v.Away, v.Missing, v.MinutesLeft
+	maps.Copy(r.people.here, v.Here)
+	maps.Copy(r.lost, v.Lost)
+	for person, name := range v.Names {
+		if len(name) == len(Name{}) {
+			r.Recall(Name(name), person)
+		}
+	}
+	for poll, rounds := range v.Votes {
+		for i, choices := range rounds {
+			for person, choice := range choices {
+				r.RecallVote(Vote{Poll: poll, Round: i + 1, Person: person, Choice: choice})
+			}
+		}
+	}
+	return nil
+}
