@@ -6,7 +6,12 @@ import "lockstep/server/rooms"
 func (c *serveCommand) startRooms(s *services) (*rooms.Rooms, error) {
 	limits := rooms.DefaultLimits()
 	limits.Silence, limits.Keep = c.RoomSilence, c.RoomKeep
-	restored, err := rooms.New(rooms.Config{Store: s.storage.db, Pushes: s.hub, Log: s.log, Limits: limits, Metrics: s.metrics})
+	config := rooms.Config{Redis: s.storage.redis, Pushes: s.hub, Log: s.log, Limits: limits, Metrics: s.metrics}
+	if config.Redis != nil {
+		return rooms.New(config)
+	}
+	config.Store = s.storage.db
+	restored, err := rooms.New(config)
 	if err != nil {
 		return nil, err
 	}

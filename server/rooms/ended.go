@@ -76,6 +76,9 @@ func (rs *Rooms) forget(code room.Code, reason string) {
 
 // room is the one with a code, brought back to memory if it has ended; nil if there is none.
 func (rs *Rooms) room(ctx context.Context, code room.Code) (*Room, error) {
+	if rs.cluster != nil {
+		return rs.cluster.find(ctx, code)
+	}
 	rs.mu.Lock()
 	r, ended := rs.rooms[code], rs.ended[code] != nil
 	if r != nil {
@@ -120,10 +123,10 @@ func (rs *Rooms) load(code room.Code) (*Room, error) {
 
 // unload lets a room that has ended go from memory, unless somebody has just found it. All of
 // it was handed to the store, which reads it after that. It is for the room's goroutine.
-func (rs *Rooms) unload(r *Room, now time.Time) (gone bool) {
+func (rs *Rooms) unload(r *Room, now time.Time, linger time.Duration) (gone bool) {
 	rs.mu.Lock()
 	defer rs.mu.Unlock()
-	if rs.stopping || now.Sub(r.found) < rs.limits.Linger {
+	if rs.stopping || now.Sub(r.found) < linger {
 		return false
 	}
 	if rs.rooms[r.code] == r {

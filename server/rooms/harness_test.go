@@ -51,6 +51,10 @@ type server struct {
 	http   *http.Server
 	wrap   func(net.Conn) net.Conn // the server's side of a connection; nil to leave it as it is
 	gone   bool
+
+	link     *redisLink // nil without Redis
+	balanced []*server  // if set, connections go to each of these in turn
+	dials    int
 }
 
 func serve(t *testing.T, limits Limits) *server { return serveFrom(t, limits, newMemory()) }
@@ -58,10 +62,21 @@ func serve(t *testing.T, limits Limits) *server { return serveFrom(t, limits, ne
 // serveFrom serves the rooms of a store.
 func serveFrom(t *testing.T, limits Limits, store *memory) *server {
 	t.Helper()
-	s := &server{t: t, store: store, pushes: new(fakePushes), log: new(bytes.Buffer), dialed: make(chan net.Conn)}
+	s := serveWith(t, limits, func(config Config) (*Rooms, error) {
+		config.Store = store
+		return New(config)
+	})
+	s.store = store
+	return s
+}
+
+// serveWith serves the rooms that start creates from a config without storage.
+func serveWith(t *testing.T, limits Limits, start func(Config) (*Rooms, error)) *server {
+	t.Helper()
+	s := &server{t: t, pushes: new(fakePushes), log: new(bytes.Buffer), dialed: make(chan net.Conn)}
 	var err error
-	s.rooms, err = New(Config{
-		Store: store, Pushes: s.pushes, Limits: limits, Metrics: prometheus.NewPedanticRegistry(),
+	s.rooms, err = start(Config{
+		Pushes: s.pushes, Limits: limits, Metrics: prometheus.NewPedanticRegistry(),
 		Log: slog.New(slog.NewTextHandler(s.log, &slog.HandlerOptions{Level: slog.LevelDebug})),
 	})
 	if err != nil {
@@ -126,7 +141,12 @@ func (s *server) dial(context.Context, string, string) (net.Conn, error) {
 	if s.wrap != nil {
 		far = s.wrap(far)
 	}
-	s.dialed <- far
+	to := s
+	if len(s.balanced) > 0 {
+		to = s.balanced[s.dials%len(s.balanced)]
+		s.dials++
+	}
+	to.dialed <- far
 	return near, nil
 }
 

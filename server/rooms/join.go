@@ -1,6 +1,7 @@
 package rooms
 
 import (
+	"context"
 	"slices"
 	"time"
 
@@ -38,7 +39,7 @@ func (r *Room) join(m *member, by caller, p *push, now time.Time) error {
 	}
 	if by.cookie != "" {
 		var err error
-		m.who.Person, err = r.number(by.cookie, now)
+		m.who.Person, err = r.number(by.cookie)
 		if err != nil && !(m.who.Owner && err == errPeople) { // the presenter needs no number
 			return err
 		}
@@ -47,27 +48,37 @@ func (r *Room) join(m *member, by caller, p *push, now time.Time) error {
 		return errPages
 	}
 	r.numbered++
-	m.conn, m.at = r.numbered, len(r.members)
+	m.conn = r.numbered
+	r.seat(m)
+	r.change(now, r.state.Come(m.who))
+	r.greet(m, by, p, now)
+	return nil
+}
+
+// seat adds an admitted member to the fan-out.
+func (r *Room) seat(m *member) {
+	m.at = len(r.members)
 	r.members = append(r.members, m)
 	if n := m.who.Person; n > 0 {
 		r.people[n] = append(r.people[n], m)
 	}
 	r.all.metrics.members.Inc()
-	r.change(now, r.state.Come(m.who))
+}
+
+// greet sends a new member the frames it missed, or the whole room.
+func (r *Room) greet(m *member, by caller, p *push, now time.Time) {
 	if !r.resume(m, by.epoch, by.seq, now) {
 		r.catchUp(m, p, now)
 	}
-	return nil
 }
 
 // number is that of whoever has a cookie, who may not come too often: a browser that is let
 // in and breaks off, again and again, would have the room as a whole each time.
-func (r *Room) number(cookie string, now time.Time) (int, error) {
+func (r *Room) number(cookie string) (int, error) {
 	name := r.state.NameOf(cookie)
-	if r.all.comes.wait(string(name[:]), now) > 0 {
+	if r.all.comes.Take(context.Background(), string(name[:])) > 0 {
 		return 0, errAgain
 	}
-	r.all.comes.count(string(name[:]), now)
 	n, fresh, err := r.state.Number(name)
 	if err != nil {
 		return 0, errPeople
@@ -98,6 +109,10 @@ func (r *Room) part(m *member, now time.Time) {
 		if r.people[n] = slices.Delete(r.people[n], at, at+1); len(r.people[n]) == 0 {
 			delete(r.people, n)
 		}
+	}
+	if r.replica != nil {
+		r.replica.leave(m)
+		return
 	}
 	r.change(now, r.state.Go(now, m.who))
 }

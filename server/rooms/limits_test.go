@@ -30,7 +30,7 @@ func requestFrom(addr string, cookies http.Header) *http.Request {
 // Wrong codes are counted by address; who has tried too many finds the rooms alone where the
 // browser is known. A whole school finds its room meanwhile if it mistypes now and then.
 func TestWrongCodes(t *testing.T) {
-	inBubble(t, func(t *testing.T, s *server) {
+	onBothBackends(t, func(t *testing.T, s *server) {
 		c := s.open()
 		c.page(person(1))
 		right, wrong := string(c.room.code), "222222"

@@ -70,7 +70,12 @@ func (m *member) serve(by caller) {
 func (m *member) enter(by caller) bool {
 	var failed error = errFault // unless it comes to an end
 	p := m.shown(by.epoch, by.seq)
-	err := m.room.do(m.ctx, func(now time.Time) { failed = m.room.join(m, by, p, now) })
+	var err error
+	if m.room.replica != nil {
+		failed, err = m.room.replica.join(m, by, p)
+	} else {
+		err = m.room.do(m.ctx, func(now time.Time) { failed = m.room.join(m, by, p, now) })
+	}
 	no, refused := errors.AsType[*notIn](failed)
 	switch {
 	case errors.Is(err, ErrGone):

@@ -14,6 +14,10 @@ type metrics struct {
 	full, resyncs, dropped, resumed  prometheus.Counter
 	pushed, unpushed, wrong, refused prometheus.Counter
 	commit                           prometheus.Histogram
+
+	// These stay 0 without Redis.
+	owned                              prometheus.Gauge
+	takeovers, fenced, replicaFailures prometheus.Counter
 }
 
 // newMetrics makes them, and registers them if there is where.
@@ -54,6 +58,10 @@ func newMetrics(at prometheus.Registerer) *metrics {
 	m.unpushed = counter("room_pushes_missing_total", "Runs that members had to fetch.")
 	m.wrong = counter("room_wrong_codes_total", "Lookups of unknown room codes.")
 	m.refused = counter("room_members_refused_total", "Connections refused.")
+	m.owned = gauge("rooms_owned", "Rooms whose lease this server holds.")
+	m.takeovers = counter("room_takeovers_total", "Leases acquired that another server held last.")
+	m.fenced = counter("room_fenced_writes_total", "Writes rejected for a stale fencing token.")
+	m.replicaFailures = counter("room_replica_failures_total", "Times this server lost track of a room and made its viewers reconnect.")
 	m.commit = prometheus.NewHistogram(prometheus.HistogramOpts{
 		Namespace: "lockstep", Name: "room_vote_stored_seconds", Help: "Time from a vote to its acknowledgement.",
 		Buckets: []float64{.001, .002, .005, .01, .02, .05, .1, .2, .5, 1, 5},

@@ -19,7 +19,7 @@ func (r *Room) obey(m *member, c *room.Command, p *push, now time.Time) (stale b
 		return false
 	}
 	r.all.metrics.commands.WithLabelValues(c.Do).Inc()
-	r.moved(m, c, done.Changed)
+	r.moved(m.conn, c, done.Changed)
 	if p != nil && done.Changed&room.RunShown != 0 {
 		r.push = p
 	}
@@ -52,16 +52,16 @@ func (r *Room) unvote(m *member, n int, done room.Done) {
 }
 
 // moved notes who moves the playhead, unless a command did that others follow too.
-func (r *Room) moved(m *member, c *room.Command, changed room.Part) {
+func (r *Room) moved(conn int, c *room.Command, changed room.Part) {
 	const playhead = room.RunShown | room.HeadMoved
 	if changed&playhead == 0 {
 		return
 	}
 	switch {
-	case c.Do != "run" && c.Do != "head", r.by.conn != 0 && r.by.conn != m.conn:
+	case c.Do != "run" && c.Do != "head", r.by.conn != 0 && r.by.conn != conn:
 		r.by = many
 	default:
-		r.by = mover{m.conn, c.N}
+		r.by = mover{conn, c.N}
 	}
 }
 

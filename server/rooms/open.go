@@ -36,6 +36,9 @@ func (rs *Rooms) Open(from *http.Request, lang string, scenes []room.Scene, ques
 
 // open opens a room under a code that no other has.
 func (rs *Rooms) open(from *http.Request, state room.State, now time.Time) (*Room, error) {
+	if rs.cluster != nil {
+		return rs.cluster.open(from, state)
+	}
 	rs.mu.Lock()
 	defer rs.mu.Unlock()
 	switch {
@@ -55,8 +58,7 @@ func (rs *Rooms) open(from *http.Request, state room.State, now time.Time) (*Roo
 	if err != nil {
 		return nil, err
 	}
-	instructor := from.Context().Value(instructorKey{}) != nil
-	if !instructor && !rs.fresh.allow(turns.Place(from.RemoteAddr), now) {
+	if !rs.mayOpen(from) {
 		return nil, ErrTooOften
 	}
 	rs.opening[state.Code] = true
@@ -77,27 +79,31 @@ func (rs *Rooms) open(from *http.Request, state room.State, now time.Time) (*Roo
 	return rs.begin(opened), nil
 }
 
+// mayOpen counts a new room against the request's address, unless an instructor sent it.
+func (rs *Rooms) mayOpen(from *http.Request) bool {
+	ctx := from.Context()
+	return ctx.Value(instructorKey{}) != nil || rs.fresh.Take(ctx, turns.Place(from.RemoteAddr)) == 0
+}
+
 // Find returns the room of a code as people type it. A wrong code counts against the address
 // that a request comes from; who has tried too many of them finds nothing for a while, but
-// the rooms to which the browser belongs. The errors are ErrNoRoom, ErrTooOften, and others of
-// a room that has ended and cannot be brought back now.
+// the rooms to which the browser belongs. The errors are ErrNoRoom, ErrTooOften, ErrUnavailable,
+// and others of a room that has ended and cannot be brought back now.
 func (rs *Rooms) Find(from *http.Request, typed string) (*Room, error) {
 	code, err := room.ParseCode(typed)
 	if err != nil {
 		return nil, ErrNoRoom // it tells nobody anything of codes
 	}
-	place, now := turns.Place(from.RemoteAddr), time.Now()
-	r, err := rs.room(from.Context(), code)
-	often := rs.wrong.wait(place, now) > 0
+	ctx, place := from.Context(), turns.Place(from.RemoteAddr)
+	r, err := rs.room(ctx, code)
 	switch {
 	case err != nil:
 		return nil, err
-	case r != nil && (!often || r.knows(from)):
+	case r != nil && (r.knows(from) || rs.wrong.Delay(ctx, place) == 0):
 		return r, nil
-	case often:
+	case r != nil, rs.wrong.Take(ctx, place) > 0:
 		return nil, ErrTooOften
 	}
-	rs.wrong.count(place, now)
 	rs.metrics.wrong.Inc()
 	return nil, ErrNoRoom
 }

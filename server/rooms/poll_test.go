@@ -53,7 +53,7 @@ func TestReloadInEveryPhase(t *testing.T) {
 		{"closed", room.Command{Do: "poll-close"}, "round-over", true},
 		{"ended", room.Command{Do: "poll-end"}, "no-poll", false},
 	}
-	inBubble(t, func(t *testing.T, s *server) {
+	onBothBackends(t, func(t *testing.T, s *server) {
 		c := s.open()
 		owner, viewer := c.page(c.owner), c.page(person(1))
 		round, answered := 1, map[int]int{}

@@ -90,6 +90,10 @@ func (m *member) command(text []byte) {
 	case "run", "head":
 		m.heads.Pause(m.ctx, m.all.limits.Heads)
 	}
+	if m.room.replica != nil {
+		m.room.replica.command(m, c)
+		return
+	}
 	for try := 1; ; try++ {
 		p, stale := m.prepare(c), false
 		if try == tries {
@@ -105,20 +109,27 @@ func (m *member) command(text []byte) {
 // prepare makes what is to be pushed if the command shows another run, for pages that have
 // the one that they were shown last.
 func (m *member) prepare(c *room.Command) *push {
-	link, base, langs := "", "", make(map[string]bool)
+	var link, base string
+	var langs []string
 	m.room.do(m.ctx, func(time.Time) {
 		if link = m.room.state.Shows(m.who, c); link == "" {
 			return
 		}
-		base = m.room.sent
-		for _, of := range m.room.members {
-			langs[of.lang] = true
-		}
+		base, langs = m.room.sent, m.room.languages()
 	})
 	if link == "" {
 		return nil
 	}
-	return m.push(link, base, slices.Sorted(maps.Keys(langs))...)
+	return m.push(link, base, langs...)
+}
+
+// languages returns the members' languages, sorted.
+func (r *Room) languages() []string {
+	langs := make(map[string]bool)
+	for _, m := range r.members {
+		langs[m.lang] = true
+	}
+	return slices.Sorted(maps.Keys(langs))
 }
 
 // alive gives the page more time.

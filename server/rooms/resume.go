@@ -12,7 +12,7 @@ import (
 // shown if those are p's.
 func (r *Room) catchUp(m *member, p *push, now time.Time) {
 	if r.snapshot.bytes == nil {
-		view, prev := r.state.View(room.Everything, now), 0
+		view, prev := r.state.View(room.Everything, r.roomTime(now)), 0
 		r.snapshot = forMany(websocket.TextMessage, told{Seq: r.seq, Prev: &prev, Epoch: r.epoch, Room: &view}.text())
 	}
 	if p != nil && p.link != r.state.Link() {

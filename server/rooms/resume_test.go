@@ -68,7 +68,7 @@ func TestComingBack(t *testing.T) {
 
 // What a page could not notice that it missed, the next beat tells.
 func TestTheBeatTells(t *testing.T) {
-	inBubble(t, func(t *testing.T, s *server) {
+	onBothBackends(t, func(t *testing.T, s *server) {
 		c := s.open()
 		driver, viewer := c.page(c.owner), c.page(person(1))
 		for _, row := range []struct {

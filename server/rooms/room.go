@@ -25,6 +25,8 @@ type Room struct {
 	ended chan struct{} // closed once the goroutine has returned
 	found time.Time     // when somebody looked for it last: under the lock of Rooms
 
+	replica *replica // nil without Redis
+
 	// All else belongs to the goroutine.
 	state *room.Room
 	epoch string // of its life in this server
@@ -68,7 +70,7 @@ func (r *Room) Code() room.Code { return r.code }
 // Look has f look at the room's state, which nobody changes meanwhile, and which f must
 // neither keep nor change. It returns ErrGone or the context's error if f was not called.
 func (r *Room) Look(ctx context.Context, f func(state *room.Room, now time.Time)) error {
-	return r.do(ctx, func(now time.Time) { f(r.state, now) })
+	return r.do(ctx, func(now time.Time) { f(r.state, r.roomTime(now)) })
 }
 
 // Owns tells whether a key is the room's.
@@ -116,6 +118,10 @@ func (r *Room) run() {
 		}
 		wait := afterFault
 		r.safely(func() {
+			if r.replica != nil {
+				wait = r.replica.tick(time.Now())
+				return
+			}
 			r.tick(time.Now())
 			wait = time.Until(r.next())
 		})
@@ -161,7 +167,7 @@ func (r *Room) tick(now time.Time) {
 		r.keep(now)
 	}
 	if r.state.Over() && len(r.members) == 0 && r.unkept.IsZero() {
-		r.stop = r.all.unload(r, now)
+		r.stop = r.all.unload(r, now, r.all.limits.Linger)
 	}
 }
 
@@ -235,7 +241,7 @@ func (r *Room) keep(now time.Time) {
 
 // leave ends the goroutine because the server stops.
 func (r *Room) leave(now time.Time) {
-	if r.changed != 0 || !r.unkept.IsZero() || r.state.Head(now).Playing {
+	if r.replica == nil && (r.changed != 0 || !r.unkept.IsZero() || r.state.Head(now).Playing) {
 		r.keep(now)
 	}
 	r.close(CloseStopping, stoppingText)

@@ -14,6 +14,9 @@ import (
 	"github.com/prometheus/client_golang/prometheus"
 	"golang.org/x/sync/singleflight"
 
+	"lockstep/server/internal/ratelimit"
+	"lockstep/server/internal/redisconn"
+	"lockstep/server/internal/roomlog"
 	"lockstep/server/room"
 )
 
@@ -37,19 +40,23 @@ type Config struct {
 	Limits  Limits
 	Log     *slog.Logger
 	Metrics prometheus.Registerer // nil for none
+
+	// Redis, if set, replaces Store and shares rooms and limits with other servers.
+	Redis *redisconn.Client
 }
 
 // Rooms are the rooms of a server. They serve the WebSocket's address, whose pattern must
 // have a wildcard {code}.
 type Rooms struct {
 	store    Store
+	cluster  *cluster // nil without Redis
 	limits   Limits
 	log      *slog.Logger
 	metrics  *metrics
 	pusher   *pusher
-	wrong    *limiter // wrong codes, by address
-	fresh    *limiter // new rooms, by address
-	comes    *limiter // new connections, by the person's name in the room
+	wrong    *ratelimit.Limiter // wrong codes, by address
+	fresh    *ratelimit.Limiter // new rooms, by address
+	comes    *ratelimit.Limiter // new connections, by the person's name in the room
 	upgrader websocket.Upgrader
 
 	loads singleflight.Group // of rooms that have ended
@@ -64,12 +71,13 @@ type Rooms struct {
 	serving  sync.WaitGroup
 }
 
-// New returns the rooms of a store. Its error is the store's.
-func New(config Config) (*Rooms, error) {
-	rs := &Rooms{
+func newRooms(config Config) *Rooms {
+	return &Rooms{
 		store: config.Store, limits: config.Limits, log: config.Log,
 		metrics: newMetrics(config.Metrics), pusher: newPusher(config.Pushes, config.Limits),
-		wrong: newLimiter(config.Limits.WrongCodes), fresh: newLimiter(config.Limits.NewRooms), comes: newLimiter(config.Limits.Comes),
+		wrong: ratelimit.New(config.Redis, "room-codes", config.Limits.WrongCodes),
+		fresh: ratelimit.New(config.Redis, "new-rooms", config.Limits.NewRooms),
+		comes: ratelimit.New(nil, "room-joins", config.Limits.Comes), // protects this server's bandwidth
 		upgrader: websocket.Upgrader{
 			HandshakeTimeout: config.Limits.WriteWait,
 			ReadBufferSize:   256, // most of what viewers send is shorter
@@ -78,6 +86,15 @@ func New(config Config) (*Rooms, error) {
 			CheckOrigin:      func(*http.Request) bool { return true }, // ServeHTTP has
 		},
 		rooms: make(map[room.Code]*Room), ended: make(map[room.Code]*archived), opening: make(map[room.Code]bool),
+	}
+}
+
+// New returns the rooms of a store. Its error is the store's.
+func New(config Config) (*Rooms, error) {
+	rs := newRooms(config)
+	if config.Redis != nil {
+		rs.startCluster(roomlog.New(config.Redis), serverName())
+		return rs, nil
 	}
 	live, ended, err := rs.store.Load(time.Now())
 	if err != nil {
@@ -119,6 +136,9 @@ func (rs *Rooms) gone() (code int, reason string) {
 	if rs.stopping {
 		return CloseStopping, stoppingText
 	}
+	if rs.cluster != nil {
+		return CloseLater, unavailableText // only the replica is known to be gone
+	}
 	return CloseNoRoom, noRoomText
 }
 
@@ -146,6 +166,9 @@ func (rs *Rooms) Shutdown(ctx context.Context) error {
 		of.forget.Stop()
 	}
 	rs.mu.Unlock()
+	if rs.cluster != nil {
+		rs.cluster.stop()
+	}
 	gone := make(chan struct{})
 	go func() {
 		for _, r := range all {

@@ -24,7 +24,7 @@ var ask = room.Command{N: 900, Do: "poll-open", Ask: "Who holds it?", Options: [
 // Who comes late has the exact instant, run and poll at once, and the run's events before
 // the frame that shows it.
 func TestWhoComesLate(t *testing.T) {
-	inBubble(t, func(t *testing.T, s *server) {
+	onBothBackends(t, func(t *testing.T, s *server) {
 		c := s.open()
 		driver := c.page(c.owner)
 		driver.must(room.Command{N: 1, Do: "run", Fragment: fragment(7), Head: &room.Head{At: 1_000_000, Playing: true, Speed: 50}})

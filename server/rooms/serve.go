@@ -45,9 +45,11 @@ func (rs *Rooms) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 			m.turnAway(CloseLater, "Too many incorrect room codes from your address. Try again in a moment.")
 		case errors.Is(why, ErrNoRoom):
 			m.turnAway(CloseNoRoom, noRoomText)
+		case errors.Is(why, ErrUnavailable):
+			m.turnAway(CloseLater, unavailableText)
 		case why != nil:
 			rs.log.Error("rooms: cannot join room", "err", why)
-			m.turnAway(CloseLater, "The room could not be loaded. Try again in a moment.")
+			m.turnAway(CloseLater, unavailableText)
 		default:
 			m.serve(by)
 		}
@@ -78,7 +80,10 @@ func callerOf(r *http.Request, in *Room) caller {
 	return by
 }
 
-const noRoomText = "This room does not exist or has been deleted."
+const (
+	noRoomText      = "This room does not exist or has been deleted."
+	unavailableText = "The room could not be loaded. Try again in a moment."
+)
 
 // turnAway ends a connection that leads nowhere.
 func (m *member) turnAway(code int, reason string) {

@@ -28,7 +28,7 @@ func (r *Room) tell(now time.Time) {
 
 // tellAll sends a frame about the room, behind the events of the run if it shows another.
 func (r *Room) tellAll(now time.Time, changed room.Part) {
-	view := r.state.View(changed, now)
+	view := r.state.View(changed, r.roomTime(now))
 	prev := r.seq
 	r.seq++
 	t := told{Seq: r.seq, Prev: &prev, Epoch: r.epoch, Room: &view}
@@ -103,7 +103,9 @@ func (r *Room) beat(now time.Time) {
 	}
 }
 
-func (r *Room) beatNow(now time.Time) told { return told{Beat: r.seq, Head: r.state.Head(now)} }
+func (r *Room) beatNow(now time.Time) told {
+	return told{Beat: r.seq, Head: r.state.Head(r.roomTime(now))}
+}
 
 // nextBeat is when the next is due.
 func (r *Room) nextBeat(now time.Time) time.Time {

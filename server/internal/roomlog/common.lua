@@ -4,6 +4,8 @@ local code, channel, format = ARGV[1], ARGV[2], tonumber(ARGV[3])
 local time = redis.call('TIME')
 local now = time[1] .. string.format('%06d', time[2]) -- microseconds
 
+if tonumber(redis.call('HGET', room, 'format') or 0) > format then return redis.error_reply('NEWER format') end
+
 local function index(isEnded, used)
   redis.call('ZADD', isEnded and ended or open, used, code)
   redis.call('ZREM', isEnded and open or ended, code)

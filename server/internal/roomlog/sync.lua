@@ -1,12 +1,11 @@
 local position, session, server, leaseMs, maxStored, batch, urgent = unpack(ARGV, 4)
 local maxCommands = 256 -- senders repeat a batch until it is applied, so trimming loses nothing
 
-local storedFormat, base, head, lastServer = unpack(redis.call('HMGET', room, 'format', 'base', 'head', 'server'))
-if not storedFormat then
+local base, head, lastServer = unpack(redis.call('HMGET', room, 'base', 'head', 'server'))
+if not head then
   delete() -- whatever an eviction left behind
   return redis.error_reply('NOROOM with this code')
 end
-if tonumber(storedFormat) > format then return redis.error_reply('NEWER format') end
 local reply = {now = now}
 
 if position == '' then

@@ -1,0 +1,185 @@
+package rooms
+
+import (
+	"errors"
+	"fmt"
+	"strings"
+	"testing"
+	"testing/synctest"
+	"time"
+
+	"lockstep/server/room"
+	"lockstep/server/store"
+)
+
+// restartFunc stops all running servers and starts new ones on the same storage.
+type restartFunc func(Limits) *server
+
+// TestStorageContract checks what rooms guarantee on SQLite and on Redis alike.
+func TestStorageContract(t *testing.T) {
+	for name, test := range map[string]func(*testing.T, restartFunc){
+		"restart": contractRestart, "ended room": contractEndedRoom, "expiry": contractExpiry,
+		"room limits": contractRoomLimits, "connection limits": contractConnectionLimits,
+	} {
+		t.Run(name+"/sqlite", func(t *testing.T) {
+			synctest.Test(t, func(t *testing.T) { test(t, sqliteServers(t)) })
+		})
+		t.Run(name+"/redis", func(t *testing.T) {
+			withRedis(t, func(t *testing.T, v *virtualRedis) {
+				s := new(server)
+				test(t, func(limits Limits) *server {
+					for _, running := range s.balanced {
+						running.stop()
+					}
+					s = v.serveBalanced(t, limits)
+					return s
+				})
+			})
+		})
+	}
+}
+
+func sqliteServers(t *testing.T) restartFunc {
+	dir, stop := t.TempDir(), func() {}
+	t.Cleanup(func() { stop() })
+	return func(limits Limits) *server {
+		stop()
+		db, err := store.Open(dir)
+		if err != nil {
+			t.Fatal(err)
+		}
+		s := serveWith(t, limits, func(config Config) (*Rooms, error) {
+			config.Store = db
+			return New(config)
+		})
+		stop = func() {
+			s.stop()
+			expect(t, "closing the store", db.Close(), nil)
+		}
+		return s
+	}
+}
+
+// expect compares two values as they print.
+func expect(t *testing.T, what string, got, want any) {
+	t.Helper()
+	if fmt.Sprint(got) != fmt.Sprint(want) {
+		t.Errorf("%s: got %v, want %v", what, got, want)
+	}
+}
+
+// via returns the same room as reached through another server.
+func (c *class) via(s *server) *class { return &class{s, c.room, c.key, c.owner} }
+
+func (c *class) find() (*Room, error) {
+	return c.s.rooms.Find(requestFrom("192.0.2.1", nil), string(c.room.code))
+}
+
+// answers returns the first poll's answers, as the CSV export reads them.
+func (c *class) answers() (answers []room.Answer) {
+	c.s.t.Helper()
+	r, err := c.find()
+	if err != nil {
+		c.s.t.Fatal(err)
+	}
+	r.Look(c.s.t.Context(), func(state *room.Room, _ time.Time) { answers = state.Polls()[0].Answers() })
+	return answers
+}
+
+func contractRestart(t *testing.T, restart restartFunc) {
+	c := restart(DefaultLimits()).open()
+	presenter, a, b := c.page(c.owner), c.page(person(1)), c.page(person(2))
+	presenter.must(room.Command{N: 1, Do: "scene", Index: 1})
+	presenter.must(room.Command{N: 2, Do: "run", Fragment: fragment(7), Head: head(3)})
+	presenter.must(room.Command{N: 3, Do: "poll-open", Ask: `谁 "holds" <it> \ 🔒?`, Options: ask.Options, Right: new(0)})
+	a.must(vote(1, 1, 0))
+	a.must(vote(2, 1, 2))
+	b.must(vote(1, 1, 1))
+	presenter.must(room.Command{N: 4, Do: "poll-close"})
+	presenter.must(room.Command{N: 5, Do: "poll-again"})
+	presenter.must(room.Command{N: 6, Do: "wheel-give", To: 2})
+	b.must(vote(2, 2, 0))
+	pass(time.Second)
+
+	c = c.via(restart(DefaultLimits()))
+	expect(t, "a new person's number", c.page(person(3)).you.Person, 3)
+	back := c.page(person(2))
+	expect(t, "a returning person's votes", back.you.Vote, "map[1:1 2:0 poll:q1]")
+	for _, part := range []string{"scene", "head", "poll", "wheel"} {
+		expect(t, part, back.part(part), b.part(part))
+	}
+	expect(t, "same run", strings.Contains(back.part("run"), linkOf(7)), true)
+	expect(t, "key accepted", c.page(c.owner).you.Owner, true)
+	expect(t, "answers", c.answers(), "[[1 0] [2 -1]]")
+	pass(time.Second)
+	expect(t, "people present", back.part("here"), 2)
+}
+
+func contractEndedRoom(t *testing.T, restart restartFunc) {
+	c := restart(DefaultLimits()).open()
+	presenter := c.page(c.owner)
+	presenter.must(ask)
+	c.page(person(1)).must(vote(1, 1, 2))
+	presenter.must(room.Command{N: 1, Do: "end"})
+
+	c = c.via(restart(DefaultLimits()))
+	viewer := c.page(person(1))
+	expect(t, "ended", viewer.part("ended"), true)
+	expect(t, "a late vote", viewer.send(vote(1, 1, 0)), "over")
+	expect(t, "answers", c.answers(), "[[2 -1]]")
+}
+
+func contractExpiry(t *testing.T, restart restartFunc) {
+	limits := DefaultLimits()
+	limits.Silence, limits.Keep = 2*time.Minute, 2*time.Minute
+	s := restart(limits)
+	watched, unwatched := s.open(), s.open()
+	s = restart(limits)
+	presenter := watched.via(s).page(watched.owner)
+	pass(limits.Silence - time.Second)
+	expect(t, "ended early", presenter.part("ended"), "")
+	expect(t, "minutes left", presenter.own.MinutesLeft, 1)
+	pass(limits.Keep)
+	expect(t, "ended by inactivity", presenter.part("silent"), true)
+	expect(t, "closed early", presenter.closed, nil)
+	expect(t, "open rooms", gauge(s.rooms.metrics.rooms), 0)
+	pass(2*sweepInterval + time.Second)
+	expect(t, "close code", presenter.shut(), CloseNoRoom)
+
+	// With the default retention, a room that was still stored would be found.
+	_, err := unwatched.via(restart(DefaultLimits())).find()
+	expect(t, "a room that nobody had open", err, ErrNoRoom)
+}
+
+func contractRoomLimits(t *testing.T, restart restartFunc) {
+	limits := DefaultLimits()
+	limits.Rooms, limits.Kept = 2, 2
+	s := restart(limits)
+	newer, older := s.open(), s.open()
+	s = restart(limits)
+	_, _, err := s.rooms.Open(requestFrom("192.0.2.1", nil), "en", []room.Scene{{Slug: slug, Run: linkOf(1)}}, nil)
+	expect(t, "third room refused", errors.Is(err, ErrFull), true)
+	for _, c := range []*class{older, newer} {
+		c.via(s).page(c.owner).must(room.Command{N: 1, Do: "end"})
+		pass(time.Millisecond)
+	}
+	s.open()
+	pass(2 * time.Second)
+	_, err = older.via(s).find()
+	expect(t, "the room that ended first", err, ErrNoRoom)
+	_, err = newer.via(s).find()
+	expect(t, "the room that ended last", err, nil)
+}
+
+func contractConnectionLimits(t *testing.T, restart restartFunc) {
+	limits := DefaultLimits()
+	limits.Members, limits.PerPerson = 3, 2
+	c := restart(limits).open()
+	first := c.page(person(1))
+	c.page(person(1))
+	expect(t, "third tab", c.page(person(1)).shut(), CloseTooMany)
+	expect(t, "tab after a reload", first.reload(c, person(1)).you.Person, 1)
+	c.page(person(2))
+	expect(t, "fourth connection", c.page(person(3)).shut(), CloseFull)
+	expect(t, "presenter admitted", c.page(c.owner).you.Owner, true)
+}

@@ -1,0 +1,67 @@
+package rooms
+
+import (
+	"slices"
+	"sync"
+
+	"lockstep/server/internal/roomstate"
+)
+
+// maxBatch is the number of operations in one batch.
+const maxBatch = 512
+
+// outbox holds a replica's operations until they come back in an update. One batch is
+// in flight at a time, which keeps operations in order and groups them under load. Each
+// connection waits for its operation, so the outbox holds at most one per connection.
+type outbox struct {
+	mu       sync.Mutex
+	pending  []pendingOp
+	inFlight int // how many of them are in the current batch
+	seq      int // of the current batch
+}
+
+type pendingOp struct {
+	op   roomstate.Op
+	done func(roomstate.Result)
+}
+
+func (o *outbox) add(op roomstate.Op, done func(roomstate.Result)) {
+	o.mu.Lock()
+	defer o.mu.Unlock()
+	o.pending = append(o.pending, pendingOp{op, done})
+}
+
+// next returns the batch to send, or nil. A heartbeat repeats the batch in flight, in
+// case Redis lost it.
+func (o *outbox) next(session string, heartbeat bool) *roomstate.Batch {
+	o.mu.Lock()
+	defer o.mu.Unlock()
+	if o.inFlight == 0 && len(o.pending) > 0 {
+		o.inFlight = min(len(o.pending), maxBatch)
+		o.seq++
+	} else if !heartbeat || o.seq == 0 {
+		return nil
+	}
+	batch := &roomstate.Batch{Session: session}
+	for _, p := range o.pending[:o.inFlight] {
+		batch.Seq, batch.Ops = o.seq, append(batch.Ops, p.op)
+	}
+	return batch
+}
+
+// pop removes the oldest operation, and reports whether a new batch is ready to send.
+func (o *outbox) pop() (done func(roomstate.Result), ready bool) {
+	o.mu.Lock()
+	defer o.mu.Unlock()
+	done = o.pending[0].done
+	o.pending = slices.Delete(o.pending, 0, 1)
+	o.inFlight--
+	return done, o.inFlight == 0 && len(o.pending) > 0
+}
+
+// busy reports whether a batch is in flight.
+func (o *outbox) busy() bool {
+	o.mu.Lock()
+	defer o.mu.Unlock()
+	return o.inFlight > 0
+}

@@ -1,0 +1,234 @@
+package rooms
+
+import (
+	"context"
+	"crypto/rand"
+	"errors"
+	"fmt"
+	"sync/atomic"
+	"time"
+
+	"lockstep/server/internal/roomlog"
+	"lockstep/server/internal/roomstate"
+)
+
+// errOutOfSync means that a replica cannot continue and must be loaded again.
+var errOutOfSync = errors.New("replica is out of sync")
+
+// replica keeps a Room in step with Redis. Its goroutine does all the I/O, so the
+// room's goroutine never waits for Redis. Only stored updates are applied, even on the
+// owner, so nothing is ever rolled back.
+type replica struct {
+	*cluster
+	room      *Room
+	session   string
+	outbox    outbox
+	wake      chan struct{}
+	refreshes chan chan error
+	isOwner   atomic.Bool
+
+	// state changes only inside inRoom, so both goroutines may read it.
+	state *roomstate.State
+
+	// These belong to the replica's goroutine.
+	position      roomlog.ID // the last update applied
+	lease         string     // empty unless this replica believes it is the owner
+	leaseExpiry   time.Time  // of whoever holds the lease
+	nextHeartbeat time.Time
+	snapshotBytes int  // the size of the last snapshot loaded or written
+	updateBytes   int  // the size of the updates since then
+	aborted       bool // the state may be inconsistent and must not be stored
+
+	// These belong to the room's goroutine.
+	clock, clockRead time.Time // the room's clock, and the local time of that reading
+	joined           bool      // the session has appeared in the state
+	preparing        bool      // frames wait for pushRun
+}
+
+// newReplica replays a room's stored updates onto its snapshot.
+func newReplica(c *cluster, stored roomlog.Reply) (*replica, error) {
+	state, err := roomstate.Decode(stored.Snapshot)
+	if err != nil {
+		return nil, err
+	}
+	p := &replica{
+		cluster: c, session: rand.Text()[:12], wake: make(chan struct{}, 1), refreshes: make(chan chan error, inbox),
+		state: state, position: stored.Base, snapshotBytes: len(stored.Snapshot),
+	}
+	if err := p.replay(stored.Now, stored.Updates, func(roomstate.Result) {}); err != nil {
+		return nil, err
+	}
+	p.room = newRoom(c.all, state.Room)
+	p.room.replica = p
+	return p, nil
+}
+
+func (p *replica) run() {
+	defer p.resign()
+	var failingSince time.Time
+	timer := time.NewTimer(0)
+	defer timer.Stop()
+	for {
+		select {
+		case <-p.room.ended:
+			return
+		case <-p.wake:
+		case <-timer.C:
+		}
+		waiting := len(p.refreshes) // later requests need a later read
+		readErr, writeErr := p.step()
+		err := errors.Join(readErr, writeErr)
+		if err == nil {
+			failingSince = time.Time{}
+		} else if failingSince.IsZero() {
+			failingSince = time.Now()
+		}
+		if err != nil && (isFatal(err) || time.Since(failingSince) >= outageGrace) {
+			p.abort(err)
+			return
+		}
+		for range waiting {
+			<-p.refreshes <- readErr
+		}
+		if err != nil {
+			timer.Reset(retryInterval)
+		} else {
+			timer.Reset(min(time.Until(p.nextHeartbeat), time.Until(p.leaseExpiry)))
+		}
+	}
+}
+
+// isFatal reports whether retrying cannot help.
+func isFatal(err error) bool {
+	return errors.Is(err, errOutOfSync) || errors.Is(err, roomlog.ErrBehind) ||
+		errors.Is(err, roomlog.ErrNoRoom) || errors.Is(err, roomlog.ErrNewer)
+}
+
+// step submits what is waiting, applies new updates and, on the owner, commits commands.
+func (p *replica) step() (readErr, writeErr error) {
+	started := time.Now()
+	heartbeat := !started.Before(p.nextHeartbeat)
+	reply, readErr := p.sync(p.outbox.next(p.session, heartbeat), leaseTTL)
+	if readErr == nil && p.lease != "" {
+		writeErr = p.lead(reply, heartbeat)
+	}
+	if writeErr == nil && reply.Rejected != "" {
+		writeErr = errors.New(reply.Rejected)
+	}
+	if readErr != nil || writeErr != nil {
+		p.nextHeartbeat = started // the retry repeats the batch
+	} else if heartbeat {
+		p.nextHeartbeat = started.Add(heartbeatInterval)
+	}
+	return readErr, writeErr
+}
+
+// sync makes one round trip. batch may be nil. A ttl of 0 leaves a free lease alone.
+func (p *replica) sync(batch *roomstate.Batch, ttl time.Duration) (roomlog.Reply, error) {
+	request := roomlog.Request{Position: p.position, Session: p.session, Server: p.server, LeaseTTL: ttl, MaxStored: p.all.limits.Kept}
+	if batch != nil {
+		request.Batch, request.Urgent = mustMarshal(batch), batch.Urgent()
+	}
+	reply, err := p.redis.Sync(context.Background(), p.room.code, request)
+	if err != nil {
+		return reply, err
+	}
+	p.leaseExpiry = time.Now().Add(time.Duration(reply.LeaseMs+1) * time.Millisecond)
+	if reply.Lease != "" {
+		p.setLease(reply.Lease)
+	}
+	if reply.Takeover {
+		p.all.metrics.takeovers.Inc()
+		p.all.log.Info("rooms: took over room", "room", p.room.code.Log())
+	}
+	return reply, p.apply(reply.Now, reply.Updates...)
+}
+
+// apply applies stored updates and informs this server's members.
+func (p *replica) apply(redisNow int64, updates ...roomlog.Entry) error {
+	err := roomstate.ErrPanic // unless the function returns
+	p.inRoom(func() {
+		err = p.replay(redisNow, updates, p.observe)
+		if err == nil && p.joined && p.state.Sessions[p.session] == nil {
+			err = errors.New("this server missed its heartbeats")
+		}
+	})
+	if err != nil {
+		return fmt.Errorf("%w: %w", errOutOfSync, err)
+	}
+	return nil
+}
+
+func (p *replica) replay(redisNow int64, updates []roomlog.Entry, observe func(roomstate.Result)) error {
+	p.clock, p.clockRead = p.state.Time(redisNow), time.Now()
+	for _, update := range updates {
+		if err := p.state.Apply(update, observe); err != nil {
+			return err
+		}
+		p.position = update.ID
+		p.updateBytes += len(update.Data)
+	}
+	return nil
+}
+
+// roomTime converts local time to the clock of the room's state. On Redis, that is
+// derived from Redis's clock, so clock skew between servers has no effect.
+func (r *Room) roomTime(now time.Time) time.Time {
+	p := r.replica
+	if p == nil {
+		return now
+	}
+	if t := p.clock.Add(now.Sub(p.clockRead)); t.After(p.state.Now) {
+		return t
+	}
+	return p.state.Now
+}
+
+// inRoom runs f on the room's goroutine, or directly once that has exited.
+func (p *replica) inRoom(f func()) {
+	if p.room.do(context.Background(), func(time.Time) { f() }) != nil {
+		p.room.safely(f)
+	}
+}
+
+// refresh waits until the replica has applied every update stored before the call.
+func (p *replica) refresh(ctx context.Context) error {
+	done := make(chan error, 1)
+	for requests := p.refreshes; ; requests = nil {
+		select {
+		case requests <- done:
+			nudge(p.wake)
+		case err := <-done:
+			return err
+		case <-p.room.ended:
+			return ErrGone
+		case <-ctx.Done():
+			return ctx.Err()
+		}
+	}
+}
+
+// abort discards the replica. Unless the room was deleted, its members reconnect and
+// load a new one. Their pending commands get no reply, because the outcome is unknown.
+func (p *replica) abort(err error) {
+	r, deleted := p.room, errors.Is(err, roomlog.ErrNoRoom)
+	p.aborted = true
+	if deleted {
+		p.setLease("")
+	} else {
+		p.all.metrics.replicaFailures.Inc()
+		p.all.log.Warn("rooms: cannot follow room; its viewers will reconnect", "room", r.code.Log(), "err", err)
+	}
+	p.all.mu.Lock()
+	if p.all.rooms[r.code] == r {
+		delete(p.all.rooms, r.code)
+	}
+	p.all.mu.Unlock()
+	r.do(context.Background(), func(time.Time) {
+		if deleted {
+			r.close(CloseNoRoom, noRoomText)
+		} else {
+			r.close(CloseLater, unavailableText)
+		}
+	})
+}

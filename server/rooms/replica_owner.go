@@ -1,0 +1,120 @@
+package rooms
+
+import (
+	"context"
+	"encoding/json"
+	"errors"
+	"slices"
+
+	"lockstep/server/internal/roomlog"
+	"lockstep/server/internal/roomstate"
+)
+
+// minSnapshotGap is the least amount of updates between two snapshots, in bytes. A
+// larger snapshot waits for its own size in updates, so the cost per update stays
+// bounded however many people a room has.
+const minSnapshotGap = 64 << 10
+
+// lead does the owner's work after a sync. It never checks that the lease is still
+// valid: the process could pause right after the check. The fence decides.
+func (p *replica) lead(reply roomlog.Reply, heartbeat bool) error {
+	r := p.state.Room
+	switch {
+	case reply.Surplus:
+		return p.deleteRoom("stored room limit reached")
+	case r.Over() && r.Quiet(p.state.Time(reply.Now)) >= p.all.limits.Keep:
+		return p.deleteRoom("retention period expired")
+	}
+	w := p.nextWrite(reply)
+	if !w.Urgent && !heartbeat && reply.Ended == r.Over() {
+		return nil
+	}
+	if p.updateBytes >= max(minSnapshotGap, p.snapshotBytes) {
+		w.Snapshot = mustMarshal(p.state)
+	}
+	update, err := p.redis.Append(context.Background(), p.room.code, w)
+	if err != nil {
+		return p.writeFailed(err) // if it was stored after all, the next sync reads it
+	}
+	if w.Snapshot != nil {
+		p.snapshotBytes, p.updateBytes = len(w.Snapshot), 0
+	}
+	err = p.apply(update.Time, update)
+	if r.Over() != w.Status.Ended {
+		p.all.log.Info("rooms: room ended", "room", p.room.code.Log())
+		nudge(p.wake) // to update the index
+	}
+	return err
+}
+
+// nextWrite turns the waiting commands into an update that also renews the lease.
+func (p *replica) nextWrite(reply roomlog.Reply) roomlog.Write {
+	limits := p.all.limits
+	update := roomstate.Update{Limits: roomstate.Limits{
+		Members: limits.Members, PerPerson: limits.PerPerson, Idle: limits.Silence, Session: sessionTimeout,
+	}}
+	for _, entry := range reply.Commands {
+		var batch roomstate.Batch
+		if err := json.Unmarshal([]byte(entry.Data), &batch); err != nil {
+			p.all.log.Error("rooms: dropped an unreadable command", "room", p.room.code.Log(), "err", err)
+			continue
+		}
+		update.Batches = append(update.Batches, batch)
+	}
+	return roomlog.Write{
+		Lease: p.lease, LeaseTTL: leaseTTL, Previous: p.position, Data: mustMarshal(update), Consumed: reply.Commands,
+		Urgent: slices.ContainsFunc(update.Batches, roomstate.Batch.Urgent),
+		Status: p.state.Status(), Retain: p.position.Seq() - reply.Base.Seq(),
+	}
+}
+
+func (p *replica) deleteRoom(reason string) error {
+	if err := p.redis.Delete(context.Background(), p.room.code, p.lease); err != nil {
+		return p.writeFailed(err)
+	}
+	p.all.log.Info("rooms: room deleted", "room", p.room.code.Log(), "ended", p.state.Room.Used(), "reason", reason)
+	return roomlog.ErrNoRoom
+}
+
+// resign ends the session and releases the lease, so that another server takes over at
+// once. If Redis is unreachable, both expire instead.
+func (p *replica) resign() {
+	defer p.setLease("")
+	reply, err := p.sync(&roomstate.Batch{Session: p.session, Close: true}, 0)
+	if p.lease == "" {
+		return
+	}
+	w := p.nextWrite(reply)
+	w.LeaseTTL, w.Urgent = 0, true
+	if err == nil && !p.aborted {
+		w.Snapshot = mustMarshal(p.state)
+	}
+	if len(p.state.Conns) == 0 {
+		w.Retain = 0 // no viewer depends on the stream
+	}
+	if _, err := p.redis.Append(context.Background(), p.room.code, w); err != nil {
+		p.writeFailed(err)
+	}
+}
+
+// writeFailed steps down if the write was fenced, and returns any other error.
+func (p *replica) writeFailed(err error) error {
+	if !errors.Is(err, roomlog.ErrFenced) {
+		return err
+	}
+	p.all.metrics.fenced.Inc()
+	p.all.log.Warn("rooms: lost the lease", "room", p.room.code.Log(), "err", err)
+	p.setLease("")
+	nudge(p.wake)
+	return nil
+}
+
+func (p *replica) setLease(lease string) {
+	p.lease = lease
+	switch wasOwner := p.isOwner.Swap(lease != ""); {
+	case lease != "" && !wasOwner:
+		p.all.metrics.owned.Inc()
+	case lease == "" && wasOwner:
+		p.all.metrics.owned.Dec()
+	}
+}

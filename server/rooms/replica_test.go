@@ -1,0 +1,292 @@
+package rooms
+
+import (
+	"errors"
+	"fmt"
+	"strings"
+	"testing"
+	"time"
+
+	"lockstep/server/room"
+)
+
+// sharedClass is a room with an open poll on three servers. The presenter and the viewer
+// are connected to the two that do not own it.
+type sharedClass struct {
+	*class
+	redis             *virtualRedis
+	leader, b, c      *server
+	presenter, viewer *page
+}
+
+func withSharedClass(t *testing.T, test func(t *testing.T, x *sharedClass)) {
+	withRedis(t, func(t *testing.T, v *virtualRedis) {
+		limits := DefaultLimits()
+		x := &sharedClass{redis: v, leader: v.serve(t, limits), b: v.serve(t, limits), c: v.serve(t, limits)}
+		x.class = x.leader.open()
+		x.presenter, x.viewer = x.via(x.b).page(x.owner), x.via(x.c).page(person(1))
+		x.presenter.must(ask)
+		pass(time.Second)
+		test(t, x)
+	})
+}
+
+func (x *sharedClass) injectAll(f fault) {
+	for _, s := range []*server{x.leader, x.b, x.c} {
+		s.link.inject(f)
+	}
+}
+
+// pauseBefore delays calls to a method until d from now.
+func pauseBefore(method string, d time.Duration) fault {
+	until := time.Now().Add(d)
+	return func(called string, send func() error) error {
+		if called == method {
+			<-time.After(time.Until(until))
+		}
+		return send()
+	}
+}
+
+func TestTakeoverAfterOwnerDies(t *testing.T) {
+	withSharedClass(t, func(t *testing.T, x *sharedClass) {
+		x.leader.link.inject(unreachable)
+		expect(t, "reply without an owner", x.viewer.send(vote(1, 1, 2)), "")
+		x.presenter.post(room.Command{N: 1, Do: "poll-close"})
+		pass(leaseTTL + time.Second)
+		expect(t, "reply after takeover", x.viewer.acks[1], "ok")
+		expect(t, "poll closed exactly once", strings.Contains(x.viewer.part("poll"), `"talk"`), true)
+		expect(t, "counts", x.presenter.own.Counts["1"], "[0 0 1]")
+		expect(t, "takeovers", gauge(x.b.rooms.metrics.takeovers)+gauge(x.c.rooms.metrics.takeovers), 1)
+		expect(t, "owners", gauge(x.b.rooms.metrics.owned)+gauge(x.c.rooms.metrics.owned), 1)
+	})
+}
+
+func TestGracefulStopHandsOverAtOnce(t *testing.T) {
+	withSharedClass(t, func(t *testing.T, x *sharedClass) {
+		local := x.page(person(2))
+		x.leader.stop()
+		x.viewer.must(vote(1, 1, 2))
+		pass(time.Second)
+		expect(t, "close code", local.shut(), CloseStopping)
+		expect(t, "people present", x.viewer.part("here"), 1)
+	})
+}
+
+func TestStaleOwnerIsFenced(t *testing.T) {
+	withSharedClass(t, func(t *testing.T, x *sharedClass) {
+		x.leader.link.inject(pauseBefore("Append", 2*leaseTTL))
+		x.viewer.post(vote(1, 1, 0))
+		pass(leaseTTL + time.Second)
+		x.viewer.must(vote(2, 1, 2))
+		pass(leaseTTL)
+		expect(t, "fenced writes", gauge(x.leader.rooms.metrics.fenced), 1)
+		expect(t, "rooms of the stale owner", gauge(x.leader.rooms.metrics.owned), 0)
+		expect(t, "answers", x.answers(), "[[2 -1]]")
+	})
+}
+
+func TestCommandsApplyOnceOnAnUnreliableNetwork(t *testing.T) {
+	for name, f := range map[string]fault{
+		"request lost": unreachable,
+		"reply lost":   func(_ string, send func() error) error { send(); return errNetwork },
+		"sent twice":   func(_ string, send func() error) error { send(); return send() },
+	} {
+		for _, faulty := range []string{"Sync", "Append"} {
+			t.Run(faulty+" "+name, func(t *testing.T) {
+				withSharedClass(t, func(t *testing.T, x *sharedClass) {
+					x.injectAll(func(method string, send func() error) error {
+						if method == faulty {
+							return f(method, send)
+						}
+						return send()
+					})
+					x.presenter.post(room.Command{N: 1, Do: "poll-close"})
+					pass(time.Second)
+					x.injectAll(nil)
+					pass(2 * heartbeatInterval)
+					expect(t, "reply", x.presenter.acks[1], "ok")
+					expect(t, "poll closed exactly once", strings.Contains(x.viewer.part("poll"), `"talk"`), true)
+				})
+			})
+		}
+	}
+}
+
+func TestDelayedVoteDoesNotOverwriteANewerOne(t *testing.T) {
+	for _, pause := range []time.Duration{time.Second, sessionTimeout, 3 * sessionTimeout} {
+		withSharedClass(t, func(t *testing.T, x *sharedClass) {
+			x.c.link.inject(pauseBefore("Sync", pause))
+			x.viewer.send(vote(1, 1, 0))
+			x.via(x.b).page(person(1)).must(vote(1, 1, 2))
+			pass(pause + time.Second)
+			expect(t, fmt.Sprint("answers after a pause of ", pause), x.answers(), "[[2 -1]]")
+			expect(t, "old vote acknowledged", x.viewer.acks[1] == "ok", false)
+		})
+	}
+}
+
+func TestDeadServersConnectionsStopCounting(t *testing.T) {
+	withSharedClass(t, func(t *testing.T, x *sharedClass) {
+		x.via(x.b).page(person(2))
+		x.b.link.inject(unreachable)
+		pass(time.Second)
+		expect(t, "people before", x.viewer.part("here"), 2)
+		pass(20 * time.Second)
+		expect(t, "people after", x.viewer.part("here"), 1)
+		expect(t, "presenter", x.viewer.part("wheel"), `{"to":0,"away":true}`)
+	})
+}
+
+func TestRedisOutage(t *testing.T) {
+	withSharedClass(t, func(t *testing.T, x *sharedClass) {
+		x.viewer.must(vote(1, 1, 2))
+		x.injectAll(unreachable)
+		x.viewer.post(vote(2, 1, 0))
+		pass(outageGrace + 2*heartbeatInterval)
+		expect(t, "reply to an unstored vote", x.viewer.acks[2], "")
+		for _, p := range []*page{x.viewer, x.presenter, x.page(person(2))} {
+			expect(t, "close code", p.shut(), CloseLater)
+		}
+		for range 2 * DefaultLimits().WrongCodes.Burst {
+			if _, err := x.find(); !errors.Is(err, ErrUnavailable) {
+				t.Fatalf("Find during the outage: %v", err)
+			}
+		}
+		x.injectAll(nil)
+		expect(t, "answers", x.answers(), "[[2 -1]]")
+		x.page(person(1)).must(vote(3, 1, 1))
+	})
+}
+
+func TestRedisOutOfMemory(t *testing.T) {
+	withSharedClass(t, func(t *testing.T, x *sharedClass) {
+		x.viewer.must(vote(1, 1, 2))
+		x.redis.command(t, "CONFIG", "SET", "maxmemory", 1)
+		x.viewer.post(vote(2, 1, 0))
+		pass(2 * leaseTTL)
+		expect(t, "reply to an unstored vote", x.viewer.acks[2], "")
+		expect(t, "close code", x.viewer.shut(), CloseLater)
+		expect(t, "answers can still be exported", x.answers(), "[[2 -1]]")
+		x.redis.command(t, "CONFIG", "SET", "maxmemory", 0)
+		x.page(person(1)).must(vote(3, 1, 1))
+	})
+}
+
+// After the failover, the stream grows past the position that the paused server knows.
+func TestRedisFailoverLosesTheTail(t *testing.T) {
+	withSharedClass(t, func(t *testing.T, x *sharedClass) {
+		keys := []string{redisKey(x.room.code, ""), redisKey(x.room.code, ":updates")}
+		for _, key := range keys {
+			x.redis.command(t, "COPY", key, "replica:"+key)
+		}
+		x.viewer.must(vote(1, 1, 0))
+		x.c.link.inject(pauseBefore("Sync", 3*leaseTTL))
+		for _, key := range keys {
+			x.redis.command(t, "RENAME", "replica:"+key, key)
+		}
+		pass(leaseTTL)
+		x.page(person(2)).must(vote(1, 1, 2))
+		pass(3 * leaseTTL)
+		expect(t, "close code", x.viewer.shut(), CloseLater)
+		for _, s := range []*server{x.leader, x.b, x.c} {
+			expect(t, "answers", x.via(s).answers(), "[[2 -1]]")
+		}
+	})
+}
+
+func TestServerBehindATrimmedStreamReloads(t *testing.T) {
+	withSharedClass(t, func(t *testing.T, x *sharedClass) {
+		const commands = 100
+		x.c.link.inject(pauseBefore("Sync", commands*50*time.Millisecond))
+		for n := range commands {
+			x.presenter.must(room.Command{N: n, Do: "screen", Black: true, Ask: strings.Repeat("x", 4<<10)})
+			pass(50 * time.Millisecond)
+		}
+		if n := x.redis.command(t, "XLEN", redisKey(x.room.code, ":updates")).(int64); n > 64 {
+			t.Errorf("the stream has %d entries", n)
+		}
+		expect(t, "close code", x.viewer.shut(), CloseLater)
+		expect(t, "state after reconnecting", x.via(x.c).page(person(1)).place(), x.presenter.place())
+	})
+}
+
+func TestFindReflectsEveryAcknowledgedWrite(t *testing.T) {
+	withSharedClass(t, func(t *testing.T, x *sharedClass) {
+		x.b.link.Watch(t.Context(), nil) // loses all notifications
+		x.viewer.must(vote(1, 1, 2))
+		expect(t, "answers", x.via(x.b).answers(), "[[2 -1]]")
+	})
+}
+
+func TestNewerFormatIsLeftAlone(t *testing.T) {
+	withSharedClass(t, func(t *testing.T, x *sharedClass) {
+		x.redis.command(t, "HSET", redisKey(x.room.code, ""), "format", 1000)
+		pass(2 * leaseTTL)
+		expect(t, "close code", x.viewer.shut(), CloseLater)
+		_, err := x.find()
+		expect(t, "unavailable", errors.Is(err, ErrUnavailable), true)
+		expect(t, "format", x.redis.command(t, "HGET", redisKey(x.room.code, ""), "format"), 1000)
+	})
+}
+
+func TestUnusedRoomHasNoOwner(t *testing.T) {
+	withSharedClass(t, func(t *testing.T, x *sharedClass) {
+		x.presenter.ws.Close()
+		x.viewer.ws.Close()
+		pass(replicaLinger + 2*heartbeatInterval)
+		expect(t, "lease", x.redis.command(t, "GET", redisKey(x.room.code, ":lease")), nil)
+		x.page(person(1)).must(vote(1, 1, 0))
+	})
+}
+
+func TestRedisHoldsNoSecretsOrViewerPadding(t *testing.T) {
+	withSharedClass(t, func(t *testing.T, x *sharedClass) {
+		padded := vote(1, 1, 2)
+		padded.Fragment = "padding"
+		x.viewer.must(padded)
+		x.leader.stop() // writes a snapshot
+		stored := fmt.Sprint(
+			x.redis.command(t, "HGETALL", redisKey(x.room.code, "")),
+			x.redis.command(t, "XRANGE", redisKey(x.room.code, ":updates"), "-", "+"))
+		cookie := Person(requestFrom("192.0.2.1", person(1)))
+		for text, want := range map[string]bool{`"do":"vote"`: true, "padding": false, cookie: false, string(x.key): false} {
+			expect(t, "Redis contains "+text, strings.Contains(stored, text), want)
+		}
+	})
+}
+
+func TestEveryServerPushesRuns(t *testing.T) {
+	withSharedClass(t, func(t *testing.T, x *sharedClass) {
+		before := len(x.viewer.pushed)
+		x.presenter.must(room.Command{N: 1, Do: "run", Fragment: fragment(7), Head: head(1)})
+		expect(t, "frames", x.viewer.pushed[before:],
+			[]string{"events " + linkOf(7) + " after " + linkOf(1), "verdict " + linkOf(7) + " in en", "frame"})
+
+		defer x.c.pushes.hold(linkOf(8))()
+		x.presenter.must(room.Command{N: 2, Do: "run", Fragment: fragment(8), Head: head(1)})
+		pass(DefaultLimits().PushWait + time.Second)
+		expect(t, "state after a slow run", x.viewer.place(), x.presenter.place())
+	})
+}
+
+func TestRedisTrafficDoesNotGrowWithViewers(t *testing.T) {
+	withSharedClass(t, func(t *testing.T, x *sharedClass) {
+		traffic := func() int {
+			pass(0)
+			before := x.redis.bytes
+			for n, do := range []string{"head", "scene", "wheel-give", "wheel-take"} {
+				x.presenter.must(room.Command{N: n, Do: do, Head: head(1), To: 1})
+			}
+			pass(100 * time.Millisecond)
+			return x.redis.bytes - before
+		}
+		few := traffic()
+		for n := range 100 {
+			x.via(x.c).page(person(2 + n))
+		}
+		if many := traffic(); few == 0 || many > few*11/10 {
+			t.Errorf("%d bytes with 1 viewer, %d with 101", few, many)
+		}
+	})
+}
