@@ -1,0 +1,188 @@
+package model
+
+import (
+	"context"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"io"
+	"net"
+	"net/http"
+	"strings"
+
+	"github.com/prometheus/client_golang/prometheus"
+	openai "github.com/sashabaranov/go-openai"
+
+	"lockstep/server/internal/tutor"
+	"lockstep/server/remote"
+	"lockstep/server/rooms"
+	"lockstep/server/turns"
+)
+
+const (
+	maxAnswer  = 16 << 10  // bytes shown to the learner
+	maxOutput  = 128 << 10 // bytes of content, including inline reasoning
+	maxRequest = tutor.MaxRequest + 128<<10
+)
+
+// request is a question from the Ask panel. The browser holds the conversation, so any
+// server can answer a follow-up.
+type request struct {
+	tutor.Request
+	Solution bool   `json:"solution"` // false asks for a hint
+	History  []turn `json:"history"`
+}
+
+type turn struct {
+	Question string `json:"question"`
+	Answer   string `json:"answer"`
+}
+
+// Handler returns the endpoint that streams answers. It rejects other origins' pages.
+func (t *Tutor) Handler(s Site) http.Handler {
+	return http.NewCrossOriginProtection().Handler(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		out := newEventWriter(w)
+		last := event{Result: t.serve(s, out, w, r)}
+		if last.Result != resultOK && r.Context().Err() != nil {
+			last.Result = resultCancelled
+		}
+		t.requests.WithLabelValues(string(last.Result)).Inc()
+		if last.Result != resultOK {
+			last.Notice = s.Phrases.Say("model.notice." + string(last.Result))
+		}
+		out.send(last)
+	}))
+}
+
+func (t *Tutor) serve(s Site, out *eventWriter, w http.ResponseWriter, r *http.Request) result {
+	ctx, address := r.Context(), turns.Place(r.RemoteAddr)
+	if t.limits.rate.Take(ctx, address) > 0 {
+		w.WriteHeader(http.StatusTooManyRequests)
+		return resultBusy
+	}
+	req, err := readRequest(w, r)
+	var page *tutor.Context
+	if err == nil {
+		page, err = s.Resolve(ctx, s.Lang, req.Request)
+	}
+	if err != nil {
+		w.WriteHeader(http.StatusBadRequest)
+		return resultInvalid
+	}
+	refund, denied := t.limits.charge(ctx, identify(w, r), address)
+	if denied == resultError {
+		w.WriteHeader(http.StatusServiceUnavailable)
+		return denied
+	} else if denied != "" {
+		w.WriteHeader(http.StatusTooManyRequests)
+		return denied
+	}
+	defer out.keepAlive(t.keepalive)()
+
+	codeErr := s.runEditedCode(ctx, page)
+	suggested, cut, err := t.generate(ctx, s.prompt(req, page, codeErr), out)
+	if err != nil {
+		if costNothing(err) {
+			refund()
+		}
+		if ctx.Err() == nil {
+			s.Log.Warn("tutor: no answer from the model", "endpoint", t.config.URL.Host+t.config.URL.Path, "model", t.config.Model, "err", t.client.describe(err))
+		}
+		return resultOf(err)
+	}
+	if suggested != "" {
+		label := "played"
+		played, err := s.playExperiment(ctx, page, suggested)
+		if err != nil {
+			label, played = "invalid", &experiment{Invalid: clip(err.Error(), maxLine)}
+		}
+		t.experiments.WithLabelValues(label).Inc()
+		out.send(event{Experiment: played})
+	}
+	if cut {
+		return resultCut
+	}
+	return resultOK
+}
+
+func readRequest(w http.ResponseWriter, r *http.Request) (*request, error) {
+	// net/http notices a disconnected browser only after the body has been read to its end.
+	body, err := io.ReadAll(http.MaxBytesReader(w, r.Body, maxRequest))
+	if err != nil {
+		return nil, err
+	}
+	var req request
+	if err := json.Unmarshal(body, &req); err != nil {
+		return nil, err
+	}
+	if req.Solution && len(req.History) == 0 {
+		return nil, errors.New("a solution must follow a hint")
+	}
+	return &req, req.Validate()
+}
+
+// identify returns the browser's anonymous id, setting its cookie if necessary.
+func identify(w http.ResponseWriter, r *http.Request) string {
+	if id := rooms.Person(r); id != "" {
+		return id
+	}
+	cookie := rooms.NewPerson(remote.Secure(r))
+	http.SetCookie(w, cookie)
+	return cookie.Value
+}
+
+var errNoSlot = errors.New("no slot became free; see --tutor-concurrency")
+
+// generate streams the model's text to out. It returns the suggested experiment, if any,
+// and whether the answer reached a size limit.
+func (t *Tutor) generate(ctx context.Context, messages []openai.ChatCompletionMessage, out *eventWriter) (suggested string, cut bool, err error) {
+	waiting, cancel := context.WithTimeout(ctx, t.config.Timeout)
+	defer cancel()
+	release, err := t.limits.slots.Acquire(waiting)
+	if err != nil {
+		return "", false, fmt.Errorf("%w: %v", errNoSlot, err)
+	}
+	defer release()
+	t.active.Inc()
+	defer t.active.Dec()
+	defer prometheus.NewTimer(t.duration).ObserveDuration()
+
+	var raw strings.Builder
+	var text string
+	update := func(more bool) {
+		text, suggested = splitReply(hideKey(raw.String(), t.config.Key, more), more)
+		out.show(clip(text, maxAnswer))
+	}
+	cut, err = t.client.stream(ctx, messages, func(content string) bool {
+		raw.WriteString(clip(content, maxOutput))
+		update(true)
+		return len(text) <= maxAnswer && raw.Len() < maxOutput
+	})
+	if err != nil {
+		return "", false, err
+	}
+	update(false)
+	switch {
+	case text != "" || suggested != "":
+		return suggested, cut, nil
+	case cut:
+		return "", false, fmt.Errorf("%w within the token limit; raise --tutor-max-tokens for a reasoning model", errEmpty)
+	}
+	return "", false, errEmpty
+}
+
+// costNothing reports whether a request failed before the model could start on it.
+func costNothing(err error) bool {
+	network, ok := errors.AsType[*net.OpError](err)
+	return ok && network.Op == "dial" || errors.Is(err, errNoSlot) || statusOf(err) != 0
+}
+
+func resultOf(err error) result {
+	switch {
+	case errors.Is(err, errNoSlot), statusOf(err) == http.StatusTooManyRequests:
+		return resultBusy
+	case errors.Is(err, errTimeout):
+		return resultTimeout
+	}
+	return resultError
+}

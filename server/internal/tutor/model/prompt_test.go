@@ -1,0 +1,45 @@
+package model
+
+import (
+	"slices"
+	"strings"
+	"testing"
+
+	"lockstep/lessons"
+)
+
+func (f *fixture) promptFor(req request) string {
+	f.ask(req)
+	sent := f.upstream.Requests()
+	return sent[len(sent)-1].Prompt()
+}
+
+func TestPrompt(t *testing.T) {
+	f := start(t, says("Yes"))
+	req := about("late-charge")
+	req.Section, req.Event = "section-text", new(5)
+	wantContains(t, f.promptFor(req), req.Question, "section-text", `"ttl":"10s"`, "A pauses", "[selected", "charged twice", hintPrompt, "in English")
+
+	req.Solution, req.History = true, []turn{{"", "an earlier hint"}}
+	f.site.Lang, f.site.Phrases = "zh", catalogs["zh"]
+	wantContains(t, f.promptFor(req), "an earlier hint", solutionPrompt, "停顿", "Simplified Chinese")
+
+	req.Code = "let a;\nlet = = 1;"
+	prompt := f.promptFor(req)
+	wantContains(t, prompt, req.Code, "does not run: line 2")
+	if strings.Contains(prompt, "</events>") {
+		t.Error("the prompt has the events of different code")
+	}
+}
+
+func TestPromptIsBounded(t *testing.T) {
+	req := about("late-charge")
+	long := strings.Repeat("锁", 4000)
+	req.Code = "for (let i = 0; i < 40; i++) console.log('x'.repeat(400));\n" + lessons.DefaultProgram + "//" + long
+	req.History = append([]turn{{"oldest", "oldest"}}, slices.Repeat([]turn{{long, long}}, maxTurns)...)
+	prompt := start(t, says("Yes")).promptFor(req)
+	if len(prompt) > 24<<10 || strings.Contains(prompt, "oldest") || strings.Contains(prompt, "\uFFFD") {
+		t.Errorf("prompt of %d bytes:\n%s", len(prompt), prompt)
+	}
+	wantContains(t, prompt, "(20 of ", "A pauses")
+}

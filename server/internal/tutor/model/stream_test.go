@@ -1,0 +1,172 @@
+package model
+
+import (
+	"bufio"
+	"net/http"
+	"net/http/httptest"
+	"strings"
+	"testing"
+	"time"
+
+	"lockstep/server/internal/tutor/model/modeltest"
+)
+
+type reply = modeltest.Reply
+
+func TestAnswers(t *testing.T) {
+	const code = "Try:\n```js\nawait redis.set('a', 1);\n```\nand `del`.\n```json\n{}\n```"
+	for name, c := range map[string]struct {
+		respond func(*reply)
+		text    string
+		result  result
+	}{
+		"code":       {says(code), code, resultOK},
+		"think tags": {says("\n<think>private</think>\n\n锁 < 2"), "锁 < 2", resultOK},
+		"key":        {says("bad key " + testKey + " s"), "bad key [redacted] s", resultOK},
+		"reasoning fields": {func(r *reply) {
+			r.Delta("reasoning_content", "private")
+			r.Delta("reasoning", "private")
+			r.Answer("Yes")
+		}, "Yes", resultOK},
+		"comments and empty choices": {func(r *reply) {
+			r.Raw(strings.Repeat(": waiting\r\n\r\n", 400) + "data:{\"choices\":[]}\r\n\r\n")
+			r.Answer("Yes")
+		}, "Yes", resultOK},
+		"refusal": {func(r *reply) { r.Delta("refusal", "No"); r.Finish("stop") }, "No", resultOK},
+		"length":  {func(r *reply) { r.Delta("content", "The"); r.Finish("length") }, "The", resultCut},
+		"oversized": {func(r *reply) {
+			r.Delta("content", strings.Repeat("锁", maxAnswer))
+			<-r.Disconnected
+		}, strings.Repeat("锁", maxAnswer/3-1) + "…", resultCut},
+	} {
+		if a := start(t, c.respond).ask(about("late-charge")); a.streamed != c.text || a.result != c.result || a.Experiment != nil {
+			t.Errorf("%s: got %q, %s, %v; want %q, %s", name, a.streamed, a.result, a.Experiment, c.text, c.result)
+		}
+	}
+	if a := start(t, says("private</think>Yes")).ask(about("late-charge")); a.Text != "Yes" {
+		t.Errorf("reasoning without an opening tag: got %q", a.Text)
+	}
+}
+
+func TestFailures(t *testing.T) {
+	const detail = "upstream-detail "
+	elsewhere := modeltest.Start(t, says("Yes"))
+	for name, c := range map[string]struct {
+		respond  func(*reply)
+		result   result
+		logged   string
+		refunded bool
+	}{
+		"401":          {func(r *reply) { r.Fail(401, detail+testKey[:12]) }, resultError, KeyVariable, true},
+		"404":          {func(r *reply) { r.Fail(404, detail) }, resultError, "--tutor-model", true},
+		"429":          {func(r *reply) { r.Fail(429, detail) }, resultBusy, "429", true},
+		"500":          {func(r *reply) { r.Fail(500, detail+testKey) }, resultError, detail + redacted, true},
+		"proxy page":   {func(r *reply) { http.Error(r, detail+testKey, 502) }, resultError, "502", true},
+		"web page":     {func(r *reply) { r.Header().Set("Content-Type", "text/html"); r.Raw(detail) }, resultError, "text/html", false},
+		"truncated":    {func(r *reply) { r.Delta("content", "The") }, resultError, "finish_reason", false},
+		"disconnected": {func(r *reply) { r.Delta("content", "The"); panic(http.ErrAbortHandler) }, resultError, "EOF", false},
+		"malformed":    {func(r *reply) { r.Raw("data: {\n\n") }, resultError, "JSON", false},
+		"error event":  {func(r *reply) { r.Raw(`data: {"error":{"message":"` + detail + testKey + "\"}}\n\n") }, resultError, detail, false},
+		"filtered":     {func(r *reply) { r.Finish("content_filter") }, resultError, "filter", false},
+		"empty":        {says(" \n"), resultError, "no answer", false},
+		"only thought": {func(r *reply) { r.Delta("content", "<think>"+detail); r.Finish("length") }, resultError, "--tutor-max-tokens", false},
+		"no headers":   {func(r *reply) { <-r.Disconnected }, resultTimeout, "--tutor-timeout", false},
+		"stalled":      {func(r *reply) { r.Delta("content", "The"); <-r.Disconnected }, resultTimeout, "--tutor-timeout", false},
+		"endless": {func(r *reply) {
+			for {
+				select {
+				case <-r.Disconnected:
+					return
+				case <-time.After(5 * time.Millisecond):
+					r.Delta("reasoning_content", detail)
+				}
+			}
+		}, resultTimeout, "--tutor-timeout", false},
+		"redirect": {func(r *reply) {
+			r.Header().Set("Location", elsewhere.URL+"/v1/chat/completions")
+			r.WriteHeader(http.StatusTemporaryRedirect)
+		}, resultError, "not followed", false},
+	} {
+		t.Run(name, func(t *testing.T) {
+			f := start(t, c.respond, func(config *Config) { config.SiteLimit = 1 })
+			if c.result == resultTimeout {
+				f.client.config.Timeout = 150 * time.Millisecond
+			}
+			a := f.ask(about("late-charge"))
+			if a.result != c.result || f.count("lockstep_tutor_requests_total", string(c.result)) != 1 {
+				t.Errorf("result %s, want %s counted once", a.result, c.result)
+			}
+			wantContains(t, a.Notice, "built-in answer")
+			wantContains(t, f.log.String(), c.logged)
+			if strings.Contains(a.Body.String(), detail) || strings.Contains(a.Body.String()+f.log.String(), testKey[:12]) {
+				t.Errorf("leak in the response or log:\n%s\n%s", a.Body, &f.log)
+			}
+			if again := f.ask(about("late-charge")); (again.result != resultSiteLimit) != c.refunded {
+				t.Errorf("second result %s; want a refund: %v", again.result, c.refunded)
+			}
+		})
+	}
+	if len(elsewhere.Requests()) > 0 {
+		t.Error("a redirect was followed")
+	}
+}
+
+func TestTokenLimitParameter(t *testing.T) {
+	// The client library rejects max_tokens for the names it knows, without a request.
+	for name, wantRequests := range map[string]int{"my-deployment": 3, "gpt-5-mini": 2} {
+		f := start(t, func(r *reply) {
+			if r.Request.MaxTokens != 0 {
+				r.Fail(400, "Unsupported parameter: 'max_tokens'. Use 'max_completion_tokens' instead.")
+				return
+			}
+			r.Answer("Yes")
+		}, func(c *Config) { c.Model = name })
+		text := f.ask(about("late-charge")).Text + f.ask(about("late-charge")).Text
+		if sent := f.upstream.Requests(); text != "YesYes" || len(sent) != wantRequests || sent[1].MaxCompletionTokens != 100 {
+			t.Errorf("%s: got %q after %d requests", name, text, len(sent))
+		}
+	}
+}
+
+func TestOnlyTheConfiguredKeyIsSent(t *testing.T) {
+	t.Setenv("OPENAI_BASE_URL", modeltest.Start(t, says("No")).URL+"/v1")
+	t.Setenv("OPENAI_API_KEY", "ambient")
+	t.Setenv("OPENAI_ORG_ID", "ambient")
+	for key, want := range map[string]string{"": "", testKey: "Bearer " + testKey} {
+		f := start(t, says("Yes"), func(c *Config) { c.Key = key })
+		if a := f.ask(about("late-charge"), from("192.0.2.1", "a")); a.Text != "Yes" {
+			t.Fatalf("got %q", a.Text)
+		}
+		if h := f.upstream.Requests()[0].Header; h.Get("Authorization") != want || h.Get("OpenAI-Organization")+h.Get("Cookie") != "" {
+			t.Errorf("headers %v, want only Authorization %q", h, want)
+		}
+	}
+}
+
+func TestStreamOutlivesServerTimeouts(t *testing.T) {
+	const timeout = 2 * time.Second
+	cancelled := make(chan struct{})
+	f := start(t, func(r *reply) {
+		time.Sleep(timeout + timeout/4)
+		r.Delta("content", "Late")
+		<-r.Disconnected
+		close(cancelled)
+	})
+	f.keepalive = 10 * time.Millisecond
+	server := httptest.NewUnstartedServer(f.Handler(f.site))
+	server.Config.ReadTimeout, server.Config.WriteTimeout = timeout, timeout
+	server.Start()
+	defer server.Close()
+
+	response := must(http.Post(server.URL, "application/json", strings.NewReader(`{"question":"Why?"}`)))
+	received, _ := bufio.NewReader(response.Body).ReadString('}')
+	response.Body.Close()
+	wantContains(t, received, ":\n\n:\n\n", `{"text":"Late"}`)
+	wantContains(t, response.Header.Get("Cache-Control"), "no-transform")
+	wantContains(t, response.Header.Get("X-Accel-Buffering"), "no")
+	select {
+	case <-cancelled:
+	case <-time.After(30 * time.Second):
+		t.Error("the model kept running after the browser disconnected")
+	}
+}
