@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"lockstep/server/internal/redisconn"
+	"lockstep/server/internal/tutor/model"
 )
 
 type serveCommand struct {
@@ -25,6 +26,7 @@ type serveCommand struct {
 	NoPrograms      bool          `env:"LOCKSTEP_NO_PROGRAMS" help:"Do not run learners' JavaScript."`
 
 	redisFlags `embed:""`
+	tutorFlags `embed:""`
 	dataFlag   `embed:""`
 }
 
@@ -34,6 +36,7 @@ type serveOptions struct {
 	proxies        []netip.Prefix
 	tls            *tls.Config // nil for plain HTTP
 	frameAncestors string
+	tutor          *model.Config     // nil if the model is off
 	redis          *redisconn.Config // nil if not set
 }
 
@@ -54,6 +57,9 @@ func (c *serveCommand) options() (o serveOptions, err error) {
 		return o, err
 	}
 	if o.redis, err = c.redisConfig(); err != nil {
+		return o, err
+	}
+	if o.tutor, err = c.tutorConfig(); err != nil {
 		return o, err
 	}
 	o.tls, err = loadTLS(c.TLSCert, c.TLSKey)

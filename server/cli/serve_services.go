@@ -11,6 +11,7 @@ import (
 
 	"lockstep/server/internal/ratelimit"
 	"lockstep/server/internal/tutor"
+	"lockstep/server/internal/tutor/model"
 	"lockstep/server/rooms"
 	"lockstep/server/runs"
 	"lockstep/server/site"
@@ -31,6 +32,7 @@ type services struct {
 	metrics *prometheus.Registry
 	pool    *runs.Pool
 	hub     *socket.Hub
+	model   *model.Tutor // nil if off
 	rooms   *rooms.Rooms
 	ask     *ratelimit.Limiter
 	tokens  *rooms.TokenGate
@@ -50,6 +52,7 @@ func (c *serveCommand) startServices(options serveOptions, storage *storage, con
 	}
 	s.ask = ratelimit.New(storage.redis, "ask", tutor.Rate)
 	s.tokens = rooms.NewTokenGate(c.InstructorToken, storage.redis)
+	s.model = s.startTutor()
 	if s.rooms, err = c.startRooms(s); err != nil {
 		return nil, err
 	}

@@ -22,7 +22,7 @@ func (c *serveCommand) buildSite(ctx context.Context, s *services, content *cont
 		Habits: content.pitfalls,
 		Groups: content.groups,
 
-		Assets: s.assets, Runs: s.pool, Socket: s.hub, Log: s.log, AskLimiter: s.ask,
+		Assets: s.assets, Runs: s.pool, Socket: s.hub, Log: s.log, Model: s.model, AskLimiter: s.ask,
 		Rooms: s.rooms, Token: c.InstructorToken, TokenGate: s.tokens, RoomKeep: c.RoomKeep,
 		Ready: s.storage.ready, InMemory: s.storage.inMemory,
 		Metrics: promhttp.HandlerFor(s.metrics, promhttp.HandlerOpts{}), FrameAncestors: s.options.frameAncestors,

@@ -10,6 +10,7 @@ import (
 	"strconv"
 	"strings"
 
+	"lockstep/server/internal/tutor/model"
 	"lockstep/server/lesson"
 	"lockstep/sim/scenario"
 	"lockstep/sim/trace"
@@ -46,8 +47,9 @@ type view struct {
 	Opens        bool // rooms can be opened on this server
 
 	Home            *homeSceneView
-	PublicURL       string // the server's root without a trailing slash, if known
-	EmbedRestricted bool   // not every site may frame this server's pages
+	Model           *model.Tutor // nil if no language model is configured
+	PublicURL       string       // the server's root without a trailing slash, if known
+	EmbedRestricted bool         // not every site may frame this server's pages
 
 	phrases phrase.Catalog
 	assets  Assets
@@ -85,7 +87,7 @@ func (v *view) Asset(name string) string {
 }
 
 func parse(names ...string) (*template.Template, error) {
-	return template.New("page").ParseFS(templates.FS, append([]string{"layout.html", "ask.html", "share.html", "explore.html", "experiments.html"}, names...)...)
+	return template.New("page").ParseFS(templates.FS, append([]string{"layout.html", "ask.html", "ask-model.html", "share.html", "explore.html", "experiments.html"}, names...)...)
 }
 
 // render renders the lessons in every language.
@@ -135,6 +137,7 @@ func (v *view) translationsOf(l *lesson.Lesson) (list []translation) {
 func (s *Site) view(lang, rest string) *view {
 	root := strings.Repeat("../", 1+strings.Count(rest, "/"))
 	v := &view{Lang: lang, Root: root, phrases: s.config.Phrases[lang], assets: s.config.Assets, known: s.config.Library, worlds: worldsListed(s.config.Groups), Opens: s.config.Rooms != nil}
+	v.Model = s.config.Model
 	v.PublicURL = strings.TrimSuffix(s.config.URL, "/")
 	v.EmbedRestricted = s.config.FrameAncestors != "" && s.config.FrameAncestors != "*"
 	for _, l := range phrase.Languages {
@@ -175,7 +178,7 @@ func (s *Site) viewerIn(lang string) *viewer {
 func unsaid(key string) bool {
 	part, rest, _ := strings.Cut(key, ".")
 	switch part {
-	case "site", "ask", "explore", "editor", "demo", "live", "challenge", "compare", "input", "glossary", "goal", "room":
+	case "site", "ask", "explore", "model", "editor", "demo", "live", "challenge", "compare", "input", "glossary", "goal", "room":
 		return true
 	case "verdict":
 		return !slices.Contains(trace.Outcomes, rest)

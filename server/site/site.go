@@ -13,6 +13,7 @@ import (
 	"lockstep/server/glossary"
 	"lockstep/server/habits"
 	"lockstep/server/internal/ratelimit"
+	"lockstep/server/internal/tutor/model"
 	"lockstep/server/lesson"
 	"lockstep/server/playground"
 	"lockstep/server/room"
@@ -46,6 +47,7 @@ type Config struct {
 	Assets  Assets
 	Socket  http.Handler
 	Explore http.Handler // the failure search; nil for none
+	Model   *model.Tutor // the Ask panel's language model; nil for none
 
 	AskLimiter *ratelimit.Limiter // of questions per address; nil for no limit
 
@@ -174,6 +176,7 @@ func New(c Config) (*Site, error) {
 	s.mux.HandleFunc("GET /readyz", s.serveReady)
 	s.handleRooms()
 	s.handleManual()
+	s.handleModel()
 	s.handleAsk()
 	if err := s.handleEditor(); err != nil {
 		return nil, err

@@ -1,0 +1,185 @@
+// The language model's part of the Ask panel. It offers a hint above each built-in answer and
+// sends nothing until the learner accepts. Model output only ever becomes text nodes.
+
+/**
+ * @typedef {{invalid?: string, changes: string[], before: string, after: string, why?: string, outcome: string, url: string}} Experiment
+ * @typedef {{reset?: boolean, text?: string, experiment?: Experiment, result?: string, notice?: string}} ModelEvent
+ * @typedef {{request: {question?: string}, slot: HTMLElement, signal: AbortSignal}} Question
+ */
+
+const maxTurns = 3;
+const maxTurnLength = 2000;
+const stallTimeout = 45_000; // the server writes at least every 10 s
+
+const template = /** @type {HTMLTemplateElement} */ (document.getElementById("ask-model"));
+const page = /** @type {Record<string, string>} */ (template.dataset);
+
+/** @type {{question: string, answer: string}[]} */
+let turns = [];
+
+/**
+ * @param {ParentNode} parent
+ * @param {string} selector
+ */
+const find = (parent, selector) => /** @type {HTMLElement} */ (parent.querySelector(selector));
+
+/** @param {string} selector */
+const clone = (selector) => document.importNode(find(template.content, selector), true);
+
+/**
+ * @param {string} tag
+ * @param {...(Node | string)} children
+ */
+function element(tag, ...children) {
+  const created = document.createElement(tag);
+  created.append(...children);
+  return created;
+}
+
+// ---- Rendering ----
+
+/**
+ * @param {string} text
+ * @returns {(Node | string)[]}
+ */
+function renderInline(text) {
+  return text.split(/(`[^`\n]+`|\*\*[^*\n]+\*\*)/).map((part, i) => {
+    if (i % 2 === 0) return part;
+    return part.startsWith("`") ? element("code", part.slice(1, -1)) : element("strong", ...renderInline(part.slice(2, -2)));
+  });
+}
+
+/**
+ * Renders paragraphs, bold text and code. Other markup stays as it was written.
+ * @param {string} text
+ * @param {boolean} foldCode Hides code in a hint, because models do not always withhold the solution.
+ */
+function renderText(text, foldCode) {
+  return text.replaceAll("\r", "").split(/`{3,}/).flatMap((part, i) => {
+    if (i % 2 === 0) {
+      const paragraphs = part.replace(/^#+ +\**(.+?)\**$/gm, "**$1**").split(/\n\s*\n/).map((p) => p.trim());
+      return paragraphs.filter(Boolean).map((p) => element("p", ...renderInline(p)));
+    }
+    const block = element("pre", element("code", part.replace(/^[\w +#-]*\n/, "").trimEnd()));
+    block.tabIndex = 0; // it scrolls sideways
+    if (!foldCode) return block;
+    const spoiler = clone(".model-spoiler");
+    spoiler.append(block);
+    return spoiler;
+  });
+}
+
+/** @param {Experiment} experiment */
+function renderExperiment({ invalid, changes, before, after, why = "", outcome, url }) {
+  if (invalid) {
+    const notice = clone(".model-invalid");
+    find(notice, "code").append(invalid);
+    return notice;
+  }
+  const card = clone(".model-experiment");
+  card.dataset.outcome = outcome;
+  find(card, ".model-changes").append(...changes.map((change) => element("div", change)));
+  find(card, ".model-before").append(before);
+  find(card, ".model-after").append(after);
+  find(card, "p").append(why);
+  find(card, "a").setAttribute("href", page.home + url);
+  return card;
+}
+
+// ---- Streaming ----
+
+/**
+ * Passes each event to onEvent and returns the last. A broken stream becomes an error event.
+ * @param {object} body
+ * @param {AbortController} controller
+ * @param {(event: ModelEvent) => void} onEvent
+ * @returns {Promise<ModelEvent>}
+ */
+async function stream(body, controller, onEvent) {
+  const failure = { result: "error", notice: page.error };
+  const watch = () => setTimeout(() => controller.abort(failure), stallTimeout);
+  const { signal } = controller;
+  let timer = watch();
+  try {
+    const headers = { "Content-Type": "application/json" };
+    const response = await fetch(`${page.home}ask/model`, { method: "POST", headers, body: JSON.stringify(body), signal });
+    const reader = response.body?.pipeThrough(new TextDecoderStream()).getReader();
+    let pending = "";
+    for (let chunk = await reader?.read(); chunk && !chunk.done; chunk = await reader?.read()) {
+      clearTimeout(timer);
+      timer = watch();
+      const lines = (pending + chunk.value).split("\n");
+      pending = lines.pop() ?? "";
+      for (const line of lines.filter((text) => text.startsWith("data:"))) {
+        const event = /** @type {ModelEvent} */ (JSON.parse(line.slice("data:".length)));
+        if (event.result) return event;
+        onEvent(event);
+      }
+    }
+    return failure;
+  } catch { // stopped, stalled or disconnected
+    return signal.aborted && signal.reason !== failure ? { result: "cancelled", notice: page.cancelled } : failure;
+  } finally {
+    clearTimeout(timer);
+  }
+}
+
+// ---- Hint, then solution ----
+
+/** @param {Question} question */
+function offer({ request, slot, signal }) {
+  const box = clone(".model");
+  const button = find(box, "button");
+  const status = find(box, ".model-status");
+  let solution = false;
+  /** @type {AbortController | undefined} */
+  let inFlight;
+
+  async function ask() {
+    const reply = clone(".model-reply");
+    const group = element("div", reply);
+    find(reply, "b").append(solution ? page.solutionLabel : page.hintLabel);
+    group.ariaBusy = "true"; // screen readers wait for the whole answer
+    find(box, ".model-replies").append(group);
+    status.textContent = page.waiting;
+    button.textContent = page.stop;
+
+    let text = "";
+    let outcome = "";
+    inFlight = new AbortController();
+    const { result, notice } = await stream({ ...request, solution, history: turns }, inFlight, (event) => {
+      const { experiment } = event;
+      if (experiment) {
+        group.append(renderExperiment(experiment));
+        outcome = `\n(Simulator: ${experiment.invalid ?? `${experiment.changes.join("; ")}: ${experiment.after}`})`;
+      } else {
+        text = (event.reset ? "" : text) + (event.text ?? "");
+        find(reply, ".model-text").replaceChildren(...renderText(text, !solution));
+      }
+    });
+    inFlight = undefined;
+    group.ariaBusy = null;
+
+    const answered = result === "ok" || result === "cut" || (result === "cancelled" && text !== "");
+    status.textContent = notice ?? (solution ? page.followUp : "");
+    if (answered) {
+      turns = [...turns, { question: request.question ?? "", answer: (text + outcome).slice(0, maxTurnLength) }].slice(-maxTurns);
+      if (document.activeElement === button) reply.focus({ preventScroll: true });
+      button.hidden = solution;
+      find(box, "#model-sends").hidden = true;
+      solution = true;
+    } else {
+      group.remove(); // half an explanation can mislead
+    }
+    button.textContent = solution ? page.solution : page.hint;
+  }
+
+  button.onclick = ({ detail: clicks }) => {
+    if (!inFlight) ask();
+    else if (clicks < 2) inFlight.abort(); // a double click must not stop its own request
+  };
+  signal.addEventListener("abort", () => inFlight?.abort());
+  slot.replaceChildren(box);
+}
+
+document.addEventListener("lockstep:ask", (event) => offer(/** @type {CustomEvent<Question>} */ (event).detail));
