@@ -1,0 +1,152 @@
+//go:build linux
+
+package clustertest
+
+import (
+	"fmt"
+	"math/rand/v2"
+	"slices"
+	"testing"
+	"time"
+)
+
+// These benchmarks run a fixed, paced workload once, so they ignore b.N and omit ns/op.
+
+func benchCluster(b *testing.B) *cluster {
+	b.ReportMetric(0, "ns/op")
+	db := startRedis(b)
+	return startCluster(b, clusterSize, db, db.Addr())
+}
+
+func forEachRoomSize(b *testing.B, f func(b *testing.B, viewers int)) {
+	for _, viewers := range []int{30, 300, 3000} {
+		b.Run(fmt.Sprint("viewers=", viewers), func(b *testing.B) { f(b, viewers) })
+	}
+}
+
+func median(values []float64) float64 { return slices.Sorted(slices.Values(values))[len(values)/2] }
+
+// BenchmarkDelivery compares the CPU per delivered event of a cluster, Redis included,
+// with that of one server on SQLite. They take turns, so that both see the same noise.
+func BenchmarkDelivery(b *testing.B) {
+	const rounds = 10
+	forEachRoomSize(b, func(b *testing.B, viewers int) {
+		single := startServers(b, 1, "--data", b.TempDir()).openRoom().newAudience()
+		shared := benchCluster(b).openRoom().newAudience()
+		both := []*audience{single, shared}
+		play := func(a *audience, round int) {
+			actions := []action{changeRun(3 * round), seek(3*round + 1), vote(round), seek(3*round + 2)}
+			paced(len(actions), time.Second/4, func(i int) { a.perform(actions[i]) })
+		}
+		for _, a := range both {
+			a.join(viewers, time.Millisecond)
+			a.perform(openPoll)
+			play(a, rounds) // warm-up
+			a.events.Store(0)
+		}
+		cpu := make(map[*audience]float64)
+		for round := range rounds {
+			for _, a := range both {
+				u := a.measureCPU(func() { play(a, round) })
+				cpu[a] += u.serverCPU + u.redisCPU
+			}
+		}
+		events := single.events.Load()
+		if got := shared.events.Load(); got != events {
+			b.Fatalf("a viewer received %d events from the cluster and %d from the single server", got, events)
+		}
+		delivered := float64(events) * float64(viewers)
+		b.ReportMetric(float64(events)/(4*rounds), "events/action")
+		b.ReportMetric(cpu[single]/delivered, "single-µs/event")
+		b.ReportMetric(cpu[shared]/delivered, "cluster-µs/event")
+		b.ReportMetric(cpu[shared]/cpu[single], "x/single")
+	})
+}
+
+// BenchmarkPresenterTraffic measures Redis traffic per action in a room where everyone has
+// voted. Medians exclude heartbeats and snapshots; BenchmarkSustainedSeeks includes them.
+func BenchmarkPresenterTraffic(b *testing.B) {
+	forEachRoomSize(b, func(b *testing.B, viewers int) {
+		a := votedAudience(b, viewers)
+		commands, bytes := make(map[string][]float64), make(map[string][]float64)
+		for round := range 21 {
+			for _, x := range []action{changeRun(2 * round), seek(2*round + 1), openPoll, reveal, endPoll} {
+				time.Sleep(70 * time.Millisecond) // stay within the presenter's rate limit
+				u, name := a.measure(func() { a.perform(x) }), x.command.Do
+				commands[name], bytes[name] = append(commands[name], u.commands), append(bytes[name], u.bytes)
+			}
+		}
+		for name := range commands {
+			b.ReportMetric(median(commands[name]), "cmds/"+name)
+			b.ReportMetric(median(bytes[name]), "B/"+name)
+		}
+	})
+}
+
+// BenchmarkSustainedSeeks measures all costs while the presenter seeks ten times a second.
+func BenchmarkSustainedSeeks(b *testing.B) {
+	const seeks = 400
+	forEachRoomSize(b, func(b *testing.B, viewers int) {
+		a := votedAudience(b, viewers)
+		a.measure(func() { paced(seeks, time.Second/10, func(i int) { a.perform(seek(i)) }) }).report(b, seeks, "seek")
+	})
+}
+
+func votedAudience(b *testing.B, viewers int) *audience {
+	a := benchCluster(b).openRoom().newAudience()
+	a.join(viewers, time.Millisecond)
+	a.perform(openPoll)
+	a.voteAll(time.Millisecond)
+	a.perform(endPoll)
+	return a
+}
+
+// BenchmarkViewers measures a room whose viewers all join within ten seconds and then vote
+// within ten seconds. It includes sending the changing totals to everyone.
+func BenchmarkViewers(b *testing.B) {
+	forEachRoomSize(b, func(b *testing.B, viewers int) {
+		a, interval := benchCluster(b).openRoom().newAudience(), 10*time.Second/time.Duration(viewers)
+		before, _ := a.memory()
+		a.measure(func() { a.join(viewers, interval) }).report(b, viewers, "join")
+		a.perform(openPoll)
+		a.measure(func() { a.voteAll(interval) }).report(b, viewers, "vote")
+		after, redis := a.memory()
+		b.ReportMetric((after-before)/float64(viewers), "server-mem-B/viewer")
+		b.ReportMetric(redis, "redis-mem-B/room")
+	})
+}
+
+// BenchmarkIdleRooms measures rooms that have a viewer on every server and no activity.
+func BenchmarkIdleRooms(b *testing.B) {
+	const rooms, seconds = 100, 15
+	c := benchCluster(b)
+	before, _ := c.memory()
+	for range rooms {
+		(&audience{testRoom: c.openRoom()}).join(clusterSize, 0)
+	}
+	c.measure(func() { time.Sleep(seconds * time.Second) }).report(b, rooms*seconds, "room/s")
+	after, redis := c.memory()
+	b.ReportMetric((after-before)/rooms/clusterSize, "server-mem-B/replica")
+	b.ReportMetric(redis/rooms, "redis-mem-B/room")
+}
+
+// BenchmarkOwnerChange measures the time from signalling the owner until a surviving server
+// acknowledges a command sent after the owner's exit.
+func BenchmarkOwnerChange(b *testing.B) {
+	c := benchCluster(b)
+	for name, end := range map[string]func(*server){"takeover": (*server).kill, "handover": func(s *server) { s.stop(b) }} {
+		var times []float64
+		for range 5 {
+			a := c.openRoom().newAudience()
+			a.join(300, time.Millisecond)
+			time.Sleep(rand.N(2 * time.Second)) // vary the age of the lease
+			owner, start := a.owner(), time.Now()
+			end(owner)
+			waitFor(b, "an acknowledgement", func() bool { return a.presenter.do(seek(0).command) == nil })
+			times = append(times, time.Since(start).Seconds())
+			c.addServer()
+		}
+		b.ReportMetric(median(times), name+"-median-s")
+		b.ReportMetric(slices.Max(times), name+"-max-s")
+	}
+}
