@@ -1,7 +1,6 @@
 package lesson
 
 import (
-	"bytes"
 	"fmt"
 	"regexp"
 
@@ -25,18 +24,6 @@ var away = regexp.MustCompile(`^(?:[A-Za-z][A-Za-z0-9+.-]*:|//)`)
 // for /, is escaped.
 func rendered(destination []byte) []byte { return util.URLEscape(destination, true) }
 
-// picture refuses a picture of another server: a page never calls elsewhere. One
-// that is data calls nobody.
-func (c *compiler) picture(n *ast.Image) {
-	address := rendered(n.Destination)
-	at := c.at(n)
-	c.lesson.Links = append(c.lesson.Links, Link{string(address), at.line, true})
-	data := bytes.HasPrefix(bytes.ToLower(address), []byte("data:")) && !html.IsDangerousURL(address)
-	if away.Match(address) && !data {
-		c.problem(at.errorf("the picture %.80q is on another server, which is not allowed; embed it as a data:image/png URL", address))
-	}
-}
-
 // destination is where a link leads, of whatever form it is; ok tells whether n is one.
 func destination(n ast.Node, source []byte) (to []byte, ok bool) {
 	switch n := n.(type) {
@@ -57,7 +44,11 @@ func (c *compiler) link(n ast.Node, destination []byte, line int) error {
 	if err := leadsSomewhere(destination); err != nil {
 		return err
 	}
-	c.lesson.Links = append(c.lesson.Links, Link{string(rendered(destination)), line, false})
+	written := string(rendered(destination))
+	address := c.resolveLink(written, line)
+	if link, ok := n.(*ast.Link); ok && address != written {
+		link.Destination = []byte(address)
+	}
 	markForeign(n, destination)
 	return nil
 }

@@ -16,17 +16,20 @@ import (
 func (c *Course) Disagreements() []string {
 	var list []string
 	for _, slug := range c.slugs {
-		english := c.lessons[slug][phrase.Languages[0]]
-		for _, lang := range phrase.Languages[1:] {
+		english := c.original(slug)
+		for _, lang := range phrase.Languages {
 			l := c.lessons[slug][lang]
 			if l == nil {
-				if file := slug + "." + lang + ".md"; !c.amiss[file] {
+				if file := slug + "." + lang + ".md"; !c.amiss[file] && !english.Custom {
 					list = append(list, fmt.Sprintf("%s: missing translation %s", english.File, file))
 				}
 				continue
 			}
-			if l.Order != english.Order {
+			if l.Order != english.Order && l.Order != Unordered && english.Order != Unordered {
 				list = append(list, fmt.Sprintf("%s: order is %d here but %d in %s", l.File, l.Order, english.Order, english.File))
+			}
+			if english.Custom && len(english.Blocks)+len(l.Blocks) == 0 {
+				continue // plain text has no saved answers or positions to share
 			}
 			if text := l.difference(english); text != "" {
 				list = append(list, text)
@@ -46,6 +49,9 @@ type entry struct {
 func (l *Lesson) outline() []entry {
 	list := slices.Clone(l.folds)
 	for _, h := range l.Headings {
+		if l.generatedIDs[h.ID] { // it differs by language
+			h.ID = ""
+		}
 		list = append(list, entry{fmt.Sprintf("h%d#%s", h.Level, h.ID), h.Line})
 	}
 	for _, b := range l.Blocks {

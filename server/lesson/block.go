@@ -3,7 +3,6 @@ package lesson
 import (
 	"fmt"
 	"html/template"
-	"maps"
 	"slices"
 	"strings"
 
@@ -41,9 +40,6 @@ var readers = map[string]func(*compiler, place, []byte) (*section, error){
 	"decision":  (*compiler).readDecision,
 }
 
-// plainCode are the kinds of blocks that are code and nothing else, as is one of no kind.
-var plainCode = []string{"go", "js", "lua", "sql", "sh", "yaml", "json", "redis", "text"}
-
 // section is a block that a template writes.
 type section struct {
 	ast.BaseBlock
@@ -75,7 +71,7 @@ func (s spoken) Say(key string, args ...string) string { return s.phrases.Say(ke
 // block replaces a fenced block of ours by what it stands for.
 func (c *compiler) block(doc *ast.Document, n *ast.FencedCodeBlock) {
 	at, content, kind := c.at(n), n.Lines().Value(c.source), string(n.Language(c.source))
-	if kind == "" || slices.Contains(plainCode, kind) {
+	if !c.isBlock(n) {
 		return
 	}
 	switch kind {
@@ -87,8 +83,7 @@ func (c *compiler) block(doc *ast.Document, n *ast.FencedCodeBlock) {
 	default:
 		read := readers[kind]
 		if read == nil {
-			kinds := slices.Concat([]string{"scene", "source"}, slices.Sorted(maps.Keys(readers)))
-			c.problem(at.errorf("unknown block %q; %s; plain code can be %s", kind, strictyaml.Others(kind, kinds), strings.Join(plainCode, ", ")))
+			c.problem(at.errorf("unknown block %q; %s; to show it as code, label it text", kind, strictyaml.Others(kind, blockKinds())))
 			return
 		}
 		s, err := read(c, at, content)
@@ -103,7 +98,7 @@ func (c *compiler) block(doc *ast.Document, n *ast.FencedCodeBlock) {
 
 // enter enters a block in the list of the lesson's.
 func (c *compiler) enter(b Block) {
-	b.Below, b.Folded = c.below, c.fold != nil
+	b.Folded = c.fold != nil
 	c.lesson.Blocks = append(c.lesson.Blocks, b)
 }
 

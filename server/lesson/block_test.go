@@ -36,9 +36,6 @@ func TestBlockErrors(t *testing.T) {
 		{"an id with a space", fence("quiz", "id: my quiz", "kind: single"),
 			`x.en.md:8: quiz.id: "my quiz": must start with a letter and contain only lowercase letters, digits and hyphens, such as who-gets-it`},
 		{"an id of a heading", "## H {#q}\n" + quiz("single"), `x.en.md:9: quiz.id: duplicate id "q"; ids must be unique on the page`},
-		{"an id of the page", "## H {#lesson}\n", `x.en.md:7: duplicate id "lesson"; ids must be unique on the page`},
-		{"the other id of the page", "## H {#phrases}\n", `x.en.md:7: duplicate id "phrases"; ids must be unique on the page`},
-		{"a link that does something", "a\n[b](javascript:alert(1))\n", `x.en.md:8: the link "javascript:alert(1)" uses an unsafe scheme; use an https URL or a relative link, such as fencing`},
 		{"one in a text", quiz("single", "reply: a <vbscript:x>"), `x.en.md:11: quiz.reply: the link "vbscript:x" uses an unsafe scheme; use an https URL or a relative link, such as fencing`},
 		{"an id twice", played + fence("scene", "id: scene-1", "scenario: s", "title: T"), `x.en.md:12: scene.id: duplicate id "scene-1"; ids must be unique on the page`},
 		{"two paragraphs", quiz("single", "reply: \"a\\n\\nb\""), "x.en.md:11: quiz.reply: must be a single paragraph"},
@@ -120,8 +117,6 @@ func TestBlockErrors(t *testing.T) {
 		{"that leaves one out", decision("  a: {advice: x}", "  b: {advice: x}"), `x.en.md:12: decision.nodes.b: node "b" is unreachable; point an option to it or remove it`},
 		{"that asks and advises", decision("  a: {advice: x, ask: y}"), "x.en.md:11: decision.nodes.a: a node needs either ask (with options) or advice (with an optional cost)"},
 		{"with one option", decision("  a: {ask: x, options: [{text: y, to: b}]}"), "x.en.md:11: decision.nodes.a: a question needs at least two options"},
-
-		{"no digest", "source: 12", "x.en.md:6: front matter.source: \"12\": must be the first 12 hexadecimal digits of the SHA-256 of the English file"},
 	} {
 		t.Run(tt.name, func(t *testing.T) {
 			text := matter + tt.text

@@ -12,7 +12,7 @@ func renderCode(w util.BufWriter, source []byte, n ast.Node, entering bool) (ast
 		if _, err := w.WriteString(`<div class="code"><pre tabindex="0"><code>`); err != nil {
 			return ast.WalkStop, err
 		}
-		html := highlight(string(n.(*ast.FencedCodeBlock).Language(source)), string(n.Lines().Value(source)))
+		html := highlight(codeLanguage(n, source), string(n.Lines().Value(source)))
 		if _, err := w.WriteString(html + "</code></pre></div>\n"); err != nil {
 			return ast.WalkStop, err
 		}

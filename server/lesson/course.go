@@ -2,19 +2,16 @@ package lesson
 
 import (
 	"cmp"
-	"errors"
-	"fmt"
 	"html/template"
 	"io/fs"
 	"maps"
+	"math"
+	"path"
 	"slices"
-	"strings"
 	"time"
-	"unicode"
 
 	"lockstep/server/glossary"
 	"lockstep/sim/run"
-	"lockstep/sim/strictyaml"
 	"lockstep/sim/trace"
 	"lockstep/web/phrase"
 )
@@ -41,12 +38,17 @@ type Options struct {
 	// BuiltIn is the built-in course, if the tree adds a user's files to it. A file that
 	// cannot be loaded falls back to the file of the same name in BuiltIn.
 	BuiltIn fs.FS
+	// Include names a file to load even if it would be skipped, such as a README or a draft.
+	Include string
 }
+
+// Unordered is the Order of a lesson that states none. It follows the ordered lessons.
+const Unordered = math.MaxInt32
 
 // Lesson is one lesson in one language.
 type Lesson struct {
 	Slug    string
-	Lang    string // of the text: English where there is no translation
+	Lang    string // the site language that this version belongs to
 	Title   string
 	Lede    string
 	Summary string
@@ -70,6 +72,15 @@ type Lesson struct {
 	// Duration is the estimated time for the main path: everything outside folds.
 	Duration time.Duration
 
+	TextLang string   // language tag of the text; differs from Lang if the site lacks that language
+	Custom   bool     // it is not in Options.BuiltIn
+	Omitted  []string // front matter keys and heading ids that were left to their defaults
+
+	weight       float64 // position among the unordered lessons of its folder
+	fullMatter   bool    // the front matter has title, lede, summary and order
+	warnings     []Warning
+	generatedIDs map[string]bool // heading ids derived from the text
+
 	sourceAt string  // file and line
 	folds    []entry // the opening and closing markers
 }
@@ -78,7 +89,7 @@ type Lesson struct {
 type Heading struct {
 	ID    string
 	Text  string
-	Level int // 2 or 3
+	Level int // 2 to 6
 	Line  int // of the file
 }
 
@@ -90,76 +101,16 @@ type Course struct {
 	slugs   []string // in order
 	lessons map[string]map[string]*Lesson
 	amiss   map[string]bool // files that could not be read
+
+	skipped  map[string]string // reasons, by file or folder
+	images   map[string]image
+	warnings []Warning
 }
 
-// Load reads, renders and draws every lesson of fsys. The error joins all that
-// is wrong, each with file and line; the course is then what could be read.
-func Load(fsys fs.FS, o Options) (*Course, error) {
-	files, err := fs.Glob(fsys, "*.md")
-	if err != nil {
-		return nil, err
-	}
-	c := &Course{lessons: make(map[string]map[string]*Lesson), amiss: make(map[string]bool)}
-	var problems []error
-	if o.Link == nil {
-		o.Link = (*run.Run).Link
-	}
-	p := &plays{play: o.Play}
-	for _, file := range files {
-		p.begin(file)
-		l, err := load(fsys, file, o, p)
-		if err != nil {
-			problems = append(problems, err)
-			c.amiss[file] = true
-			if o.BuiltIn == nil {
-				continue
-			}
-			if l, err = load(o.BuiltIn, file, o, p); err != nil {
-				continue
-			}
-		}
-		if c.lessons[l.Slug] == nil {
-			c.lessons[l.Slug] = make(map[string]*Lesson)
-		}
-		c.lessons[l.Slug][l.Lang] = l
-	}
-	return c, errors.Join(append(problems, c.index())...)
-}
-
-// load reads one file, named slug.language.md.
-func load(fsys fs.FS, file string, o Options, p *plays) (*Lesson, error) {
-	if strings.ContainsFunc(file, func(r rune) bool { return !unicode.IsGraphic(r) }) {
-		return nil, fmt.Errorf("%q: the file name contains a non-printing character; rename the file", file)
-	}
-	slug, lang, ok := strings.Cut(strings.TrimSuffix(file, ".md"), ".")
-	if !ok || !slices.Contains(phrase.Languages[:], lang) {
-		return nil, fmt.Errorf("%s: lesson files must be named NAME.LANG.md, where LANG is one of %s", file, strings.Join(phrase.Languages[:], ", "))
-	}
-	if _, err := strictyaml.Identifier(slug); err != nil {
-		return nil, fmt.Errorf("%s: the lesson name is not valid in a URL: %w", file, err)
-	}
-	text, err := readFile(fsys, file)
-	if err != nil {
-		return nil, err
-	}
-	l := &Lesson{Slug: slug, Lang: lang, File: file, Digest: digestOf(text)}
-	return l, l.render(fsys, text, o, p)
-}
-
-// index puts the lessons in order and tells each of its translations. Those without
-// English are left out.
-func (c *Course) index() error {
-	english := phrase.Languages[0]
-	var problems []error
+// index sorts the lessons and lists each one's translations.
+func (c *Course) index() {
 	for _, slug := range slices.Sorted(maps.Keys(c.lessons)) {
 		byLang := c.lessons[slug]
-		if byLang[english] == nil {
-			if file := slug + "." + english + ".md"; !c.amiss[file] {
-				problems = append(problems, fmt.Errorf("%s: missing %s; every lesson needs an English version", slug, file))
-			}
-			delete(c.lessons, slug)
-			continue
-		}
 		c.slugs = append(c.slugs, slug)
 		var all []Translation
 		for _, lang := range phrase.Languages {
@@ -172,13 +123,27 @@ func (c *Course) index() error {
 		}
 	}
 	slices.SortFunc(c.slugs, func(a, b string) int {
-		return cmp.Or(cmp.Compare(c.lessons[a][english].Order, c.lessons[b][english].Order), cmp.Compare(a, b))
+		x, y := c.original(a), c.original(b)
+		if x.Order != Unordered || y.Order != Unordered {
+			return cmp.Or(cmp.Compare(x.Order, y.Order), cmp.Compare(a, b))
+		}
+		return cmp.Or(
+			cmp.Compare(naturalKey(path.Dir(x.File)), naturalKey(path.Dir(y.File))),
+			cmp.Compare(x.weight, y.weight), cmp.Compare(naturalKey(a), naturalKey(b)), cmp.Compare(a, b),
+		)
 	})
-	return errors.Join(problems...)
 }
 
-// Lesson returns a lesson in that language, or in English where it is not
-// translated: Lang says which.
+// original returns the version of a lesson that stands in for missing translations.
+func (c *Course) original(slug string) (l *Lesson) {
+	for _, lang := range phrase.Languages {
+		l = cmp.Or(l, c.lessons[slug][lang])
+	}
+	return l
+}
+
+// Lesson returns a lesson in that language, or else in the first of phrase.Languages
+// that it exists in: Lang says which.
 func (c *Course) Lesson(lang, slug string) (*Lesson, bool) {
 	byLang, ok := c.lessons[slug]
 	if !ok {
@@ -187,7 +152,7 @@ func (c *Course) Lesson(lang, slug string) (*Lesson, bool) {
 	if l := byLang[lang]; l != nil {
 		return l, true
 	}
-	return byLang[phrase.Languages[0]], true
+	return c.original(slug), true
 }
 
 // Challenge returns the challenge of that id.

@@ -17,13 +17,8 @@ const (
 	MaxLine = 4 << 10 // without the data: of pictures
 )
 
-// unmarked is a text without the marks of the editor that it was written with: that of
-// its encoding, and ends of lines with a carriage return. With them it is the same text,
-// so its digest is, too.
-func unmarked(text []byte) []byte {
-	text = bytes.TrimPrefix(text, []byte("\uFEFF"))
-	return bytes.ReplaceAll(text, []byte("\r\n"), []byte("\n"))
-}
+// maxFileLine allows for a long paragraph on one line. MaxLine applies to text in blocks.
+const maxFileLine = 32 << 10
 
 // readFile reads a file without the marks of its editor, and no more of it than a lesson
 // may have.
@@ -40,12 +35,14 @@ func readFile(fsys fs.FS, file string) ([]byte, error) {
 	if len(text) > MaxSize {
 		return nil, fmt.Errorf("%s: file too large; the limit is %d KiB", file, MaxSize>>10)
 	}
-	text = unmarked(text)
+	if text, err = decode(file, text); err != nil {
+		return nil, err
+	}
 	n := 0
 	for line := range bytes.Lines(text) {
 		n++
-		if bytes := overlong(line); bytes > 0 {
-			return nil, place{file, n}.errorf("this line has %d bytes and the limit is %d; split it into several lines", bytes, MaxLine)
+		if bytes := overlong(line); bytes > maxFileLine {
+			return nil, place{file, n}.errorf("this line has %d bytes and the limit is %d; split it into several lines", bytes, maxFileLine)
 		}
 	}
 	return text, nil

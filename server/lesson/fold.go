@@ -14,6 +14,7 @@ import (
 // and one for the closing marker; groupFolds moves the content into the first.
 type fold struct {
 	ast.BaseBlock
+	name    string // foldName, or the kind of an admonition
 	title   string
 	closing bool
 }
@@ -24,9 +25,11 @@ func (*fold) Kind() ast.NodeKind              { return kindFold }
 func (*fold) IsRaw() bool                     { return true }
 func (f *fold) Dump(source []byte, level int) { ast.DumpHelper(f, source, level, nil, nil) }
 
-var foldMarker = regexp.MustCompile(`^\s*:::\s*(?:(deeper)(?:\s+(.*?))?)?\s*$`)
+const foldName = "deeper"
 
-// foldParser parses the lines "::: deeper TITLE" and ":::".
+var foldMarker = regexp.MustCompile(`^\s*:{3,}\s*(?:([A-Za-z][\w-]*)(?:\s+(.*?)|\[(.*)\])?)?\s*$`)
+
+// foldParser parses the lines "::: NAME TITLE" and ":::".
 type foldParser struct{}
 
 func (foldParser) Trigger() []byte                             { return []byte{':'} }
@@ -42,7 +45,7 @@ func (foldParser) Open(_ ast.Node, r text.Reader, _ parser.Context) (ast.Node, p
 	if m == nil {
 		return nil, parser.NoChildren
 	}
-	f := &fold{title: string(m[2]), closing: m[1] == nil}
+	f := &fold{name: string(m[1]), title: string(m[2]) + string(m[3]), closing: m[1] == nil}
 	f.Lines().Append(segment)
 	r.AdvanceToEOL()
 	return f, parser.NoChildren
@@ -51,10 +54,7 @@ func (foldParser) Open(_ ast.Node, r text.Reader, _ parser.Context) (ast.Node, p
 // markFold checks a marker and records which fold is open after it.
 func (c *compiler) markFold(f *fold) {
 	at := c.at(f)
-	switch {
-	case f.closing && c.fold == nil:
-		c.problem(at.errorf(`no fold to close; open one with "::: deeper TITLE"`))
-	case !f.closing && c.fold != nil:
+	if !f.closing && c.fold != nil {
 		c.problem(at.errorf(`folds cannot be nested; close the fold on line %d with ":::" first`, c.at(c.fold).line))
 	}
 	marker := "::: deeper"

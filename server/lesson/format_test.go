@@ -27,7 +27,6 @@ func challengeWithMoments(moments string) string {
 func TestInvalidFoldsIDsAndMoments(t *testing.T) {
 	for _, tt := range []struct{ text, want string }{
 		{"::: deeper\ntext\n", "x.en.md:7: unclosed fold"},
-		{"text\n:::\n", "x.en.md:8: no fold to close"},
 		{"::: deeper\n::: deeper\n:::\n", "x.en.md:8: folds cannot be nested; close the fold on line 7"},
 		{"> ::: deeper\n", "x.en.md:7: a fold marker cannot be inside"},
 		{singleQuiz("{id: a, text: x, right: true}, {text: y, reply: r}"), "answers.1: missing id"},

@@ -27,6 +27,11 @@ func markdown(p []parser.Option, r ...renderer.Option) goldmark.Markdown {
 			extension.NewCJK(extension.WithEastAsianLineBreaks(extension.EastAsianLineBreaksSimple)),
 		),
 		goldmark.WithParserOptions(p...),
+		goldmark.WithParserOptions(parser.WithInlineParsers(
+			util.Prioritized(doubleDelimiter{parser.NewEmphasisParser()}, 499),
+			util.Prioritized(doubleDelimiter{extension.NewStrikethroughParser()}, 499),
+		)),
+		goldmark.WithRendererOptions(renderer.WithNodeRenderers(util.Prioritized(extension.NewStrikethroughHTMLRenderer(), 500))),
 		goldmark.WithParserOptions(parser.WithInlineParsers(util.Prioritized(clientNames{}, 500))),
 		goldmark.WithRendererOptions(renderer.WithNodeRenderers(util.Prioritized(clientNames{}, 500))),
 		goldmark.WithRendererOptions(append(r, html.WithWriter(unbroken{html.DefaultWriter}))...),

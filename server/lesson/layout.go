@@ -111,8 +111,10 @@ func renderChapter(w util.BufWriter, _ []byte, n ast.Node, entering bool) (ast.W
 }
 
 var leadHTML = template.Must(template.New("lead").Parse(`<div class="prose prose-lead">
-<h1>{{.Title}}</h1>
-<p class="lede">{{.Lede}}</p>
+<h1{{with .TitleID}} id="{{.}}"{{end}}>{{.Title}}</h1>
+{{- with .Lede}}
+<p class="lede">{{.}}</p>
+{{- end}}
 <p class="duration">{{.Say "guide.duration" "n" (print .Minutes)}}</p>
 `))
 
@@ -125,7 +127,8 @@ func (c *compiler) renderProse(w util.BufWriter, _ []byte, n ast.Node, entering 
 		err = leadHTML.Execute(w, struct {
 			*Lesson
 			spoken
-		}{c.lesson, spoken{c.phrases}})
+			TitleID string
+		}{c.lesson, spoken{c.phrases}, c.titleID})
 	case n.(*prose).lead:
 		_, err = w.WriteString("<div class=\"prose prose-lead\">\n")
 	default:

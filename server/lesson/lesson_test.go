@@ -98,20 +98,15 @@ func TestGolden(t *testing.T) {
 
 func TestErrorsNameFileAndLine(t *testing.T) {
 	for _, tt := range []struct{ name, text, want string }{
-		{"no front matter", "Text.\n",
-			"x.en.md:1: missing front matter; start the file with YAML between two --- lines"},
 		{"front matter without end", "---\ntitle: T\n",
-			"x.en.md:1: missing front matter; start the file with YAML between two --- lines"},
-		{"front matter lacks", "---\ntitle: T\n---\n",
-			`x.en.md:1: front matter: "lede" is missing`},
-		{"front matter misspelt", "---\ntitle: T\nleed: L\n---\n",
-			`x.en.md:3: front matter: unknown key "leed"; did you mean lede? Available: lede, order, source, summary, title`},
+			"x.en.md:1: the front matter is not closed; end it with a --- line"},
+		{"invalid TOML", "+++\na = 1\ntitle = T\n+++\n", "x.en.md:3: invalid TOML front matter"},
+		{"GBK", matter + "\xcb\xf8\n", "x.en.md:7: invalid UTF-8; the file may be in GBK"},
+		{"unclosed comment", matter + "<!-- a\n\nb\n", "x.en.md:7: unclosed comment"},
 		{"front matter is wrong YAML", "---\ntitle: \"T\n---\n",
 			"x.en.md:2: could not find end character of double-quoted text"},
-		{"order is no number", "---\ntitle: T\nlede: L\nsummary: S\norder: first\n---\n",
-			`x.en.md:5: front matter.order: "first": must be a whole number, 0 or more`},
 		{"unknown block", matter + "\n```scenery\n```\n",
-			`x.en.md:8: unknown block "scenery"; did you mean scene? Available: scene, source, challenge, code, decision, exercise, note, predict, quiz; plain code can be go, js, lua, sql, sh, yaml, json, redis, text`},
+			`x.en.md:8: unknown block "scenery"; did you mean scene? Available: scene, source, challenge, code, decision, exercise, note, predict, quiz; to show it as code, label it text`},
 		{"empty scene", matter + "```scene\n```\n",
 			"x.en.md:7: scene: missing value; expected a mapping with the keys beside, detail, id, params, scenario, seed, start, steps, stops, title, until"},
 		{"scene lacks", matter + "```scene\ntitle: T\n```\n",
@@ -139,33 +134,19 @@ func TestErrorsNameFileAndLine(t *testing.T) {
 		{"scene that cannot be drawn", matter + "\n```scene\nscenario: missing\ntitle: T\n```\n",
 			`x.en.md:8: unknown scenario "missing"`},
 		{"block in a list", matter + "- item\n\n  ```scene\n  scenario: s\n  ```\n",
-			"x.en.md:9: a fenced block cannot be inside a list or quotation; move it to the top level"},
+			"x.en.md:9: a scene block cannot be inside a list, quotation or alert; move it to the top level"},
 		{"source without a scene", matter + "```source\nfile: f.go\n```\n",
 			"x.en.md:7: a source block must come after its scene"},
 		{"source of no file", matter + scene("seed: 1") + "```source\nfile: g.go\n```\n",
 			`x.en.md:12: unknown source "g.go"; use the name of a file in sim/lock, such as redlock.go`},
 		{"the same source twice", matter + scene("seed: 1") + "```source\nfile: f.go\n```\n```source\nfile: f.go\n```\n",
 			"x.en.md:15: the preceding scene already shows f.go"},
-		{"heading without an id", matter + "\n## Why\n",
-			"x.en.md:8: missing heading id; add one such as {#why-five} and use it in every language"},
-		{"heading with a style", matter + "## Why {#why style=\"color:red\"}\n",
-			`x.en.md:7: unsupported heading attribute "style"; only an id is allowed`},
-		{"two headings with one id", matter + "## Why {#why}\n## Why not {#why}\n",
-			`x.en.md:8: two headings have the id "why"`},
-		{"title as a heading", matter + "# T {#t}\n",
-			"x.en.md:7: headings must be level 2 or 3; the title belongs in the front matter"},
-		{"an HTML block", matter + "text\n\n<script>alert(1)</script>\n",
-			"x.en.md:9: raw HTML is not allowed; use Markdown"},
-		{"HTML in a line", matter + "some\ntext <b onclick=\"x()\">bold</b>\n",
-			"x.en.md:8: raw HTML is not allowed; use Markdown"},
 		{"a file without end", matter + strings.Repeat("x", lesson.MaxSize),
 			"x.en.md: file too large; the limit is 256 KiB"},
 		{"a line without end", matter + "one\n" + strings.Repeat("[a](", 50_000) + "\n",
-			"x.en.md:8: this line has 200000 bytes and the limit is 4096; split it into several lines"},
+			"x.en.md:8: this line has 200000 bytes and the limit is 32768; split it into several lines"},
 		{"a text whose lines are one to YAML", matter + "```note\nkind: fact\ntext: >\n" + strings.Repeat("  some words\n", 400) + "```\n",
 			"x.en.md:9: note.text: a line of this text has 4399 bytes; shorten it to at most 4096"},
-		{"a picture of another server", matter + "one\n\ntwo\n![alt](http://evil.test/x.png)\n",
-			`x.en.md:10: the picture "http://evil.test/x.png" is on another server, which is not allowed; embed it as a data:image/png URL`},
 	} {
 		t.Run(tt.name, func(t *testing.T) {
 			_, err := lesson.Load(files(map[string]string{"x.en.md": tt.text}), plain)
@@ -220,20 +201,6 @@ func TestSeeds(t *testing.T) {
 	}
 }
 
-func TestFileNames(t *testing.T) {
-	for name, want := range map[string]string{
-		"x.md":      "x.md: lesson files must be named NAME.LANG.md, where LANG is one of en, ms, zh",
-		"x.fr.md":   "x.fr.md: lesson files must be named NAME.LANG.md, where LANG is one of en, ms, zh",
-		"a b.en.md": `a b.en.md: the lesson name is not valid in a URL: must start with a letter and contain only lowercase letters, digits and hyphens, such as who-gets-it`,
-		"x.ms.md":   "x: missing x.en.md; every lesson needs an English version",
-	} {
-		_, err := lesson.Load(files(map[string]string{name: matter}), plain)
-		if err == nil || err.Error() != want {
-			t.Errorf("got  %v\nwant %s", err, want)
-		}
-	}
-}
-
 // Editors differ in how they mark ends of lines and encodings; the lesson is the same.
 func TestTheMarksOfEditors(t *testing.T) {
 	text := matter + "Two\nlines.\n"
@@ -246,41 +213,9 @@ func TestTheMarksOfEditors(t *testing.T) {
 
 // What could not be read begins with its name, as all that is wrong does.
 func TestUnreadableFiles(t *testing.T) {
-	_, err := lesson.Load(files(map[string]string{"x.en.md/y": ""}), plain)
-	if err == nil || !strings.HasPrefix(err.Error(), "x.en.md: ") || !errors.Is(err, fs.ErrInvalid) {
+	_, err := lesson.Load(fstest.MapFS{"x.en.md": {Mode: fs.ModeSymlink, Data: []byte("gone")}}, plain)
+	if err == nil || !strings.HasPrefix(err.Error(), "x.en.md: ") || !errors.Is(err, fs.ErrNotExist) {
 		t.Errorf("got %v", err)
-	}
-}
-
-// However it is written, a picture is fetched from this server or from nowhere.
-func TestPictures(t *testing.T) {
-	for picture, ok := range map[string]bool{
-		"![](x.png)":                      true,
-		"![](../x.png \"title\")":         true,
-		"![](/x.png)":                     true,
-		"![](a/b:c.png)":                  true,
-		"![](data:image/png;base64,AAAA)": true,
-		"![](data:image/png;base64," + strings.Repeat("+/0A", lesson.MaxLine) + ")": true,
-		"![](https://evil.test/x.png)":                                              false,
-		"![](HTTP:evil.test/x.png)":                                                 false,
-		"![](//evil.test/x.png)":                                                    false,
-		`![](/\\evil.test/x.png)`:                                                   true, // of a name that begins with %5C
-		`![](\/\/evil.test/x.png)`:                                                  false,
-		"![](&#47;&#x2f;evil.test/x.png)":                                           false,
-		"![](h&#116;tp://evil.test/x.png)":                                          false,
-		"![](<//evil.test/a b.png>)":                                                false,
-		"![x][r]\n\n[r]: //evil.test/x.png":                                         false,
-		"[![](//evil.test/x.png)](x)":                                               false,
-		"- **one** ![](//evil.test/x.png)":                                          false,
-		"|![](//evil.test/x.png)|\n|---|\n":                                         false,
-		"![](ftp://evil.test/x.png)":                                                false,
-		"![](data:text/html,x)":                                                     false,
-		"![](javascript:x)":                                                         false,
-	} {
-		_, err := lesson.Load(files(map[string]string{"x.en.md": matter + picture + "\n"}), plain)
-		if (err == nil) != ok || err != nil && !strings.HasPrefix(err.Error(), "x.en.md:7: the picture ") {
-			t.Errorf("%s: got %v, want it taken: %v", picture, err, ok)
-		}
 	}
 }
 

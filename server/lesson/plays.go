@@ -1,8 +1,6 @@
 package lesson
 
 import (
-	"strings"
-
 	"lockstep/sim/run"
 	"lockstep/sim/trace"
 )
@@ -21,8 +19,7 @@ type outcome struct {
 
 // begin forgets the runs of other lessons when the first file of a lesson is read:
 // those of a whole course would take too much memory.
-func (p *plays) begin(file string) {
-	slug, _, _ := strings.Cut(file, ".")
+func (p *plays) begin(slug string) {
 	if p.runs == nil || slug != p.slug {
 		p.slug, p.runs = slug, make(map[string]outcome)
 	}

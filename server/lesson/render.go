@@ -2,6 +2,7 @@ package lesson
 
 import (
 	"bytes"
+	"cmp"
 	"errors"
 	"html/template"
 	"io/fs"
@@ -9,33 +10,43 @@ import (
 	"strings"
 
 	"github.com/yuin/goldmark/ast"
-	tables "github.com/yuin/goldmark/extension/ast"
+	"github.com/yuin/goldmark/extension"
+	extast "github.com/yuin/goldmark/extension/ast"
 	"github.com/yuin/goldmark/parser"
 	"github.com/yuin/goldmark/renderer"
 	"github.com/yuin/goldmark/text"
 	"github.com/yuin/goldmark/util"
 
-	"lockstep/sim/strictyaml"
 	"lockstep/web/phrase"
 )
 
-// render reads the Markdown and fills the lesson in.
-func (l *Lesson) render(fsys fs.FS, text []byte, o Options, p *plays) error {
-	body, err := l.readMatter(text)
-	if err != nil {
-		return err
+// render parses a document and fills in its lesson. Code samples are read from fsys.
+func (ld *loader) render(fsys fs.FS, d *document) error {
+	if d.err != nil {
+		return d.err
 	}
+	l := d.lesson
 	c := &compiler{
-		lesson: l, options: o, phrases: o.Phrases[l.Lang], source: body, fsys: fsys, plays: p,
-		ids: map[string]bool{"lesson": true, "phrases": true}, // of the page's main, and of what its scripts say
+		loader: ld, lesson: l, phrases: ld.options.Phrases[l.Lang], source: d.body, fsys: fsys, defaultTitle: d.defaultTitle,
+		ids:     map[string]bool{"lesson": true, "phrases": true}, // of the page's main, and of what its scripts say
+		renamed: make(map[string]bool),
 	}
 	md := markdown([]parser.Option{
-		parser.WithHeadingAttribute(),
-		parser.WithBlockParsers(util.Prioritized(foldParser{}, 100)),
-		parser.WithASTTransformers(util.Prioritized(c, 1000)),
+		parser.WithBlockParsers(
+			util.Prioritized(foldParser{}, 100),
+			// Each precedes the default parser that it wraps.
+			util.Prioritized(headingParser{parser.NewSetextHeadingParser()}, 99),
+			util.Prioritized(headingParser{parser.NewATXHeadingParser()}, 599),
+		),
+		parser.WithInlineParsers(util.Prioritized(attachedURL{}, 999)),
+		// Goldmark collects footnotes at priority 999.
+		parser.WithASTTransformers(util.Prioritized(unusedFootnotes{c}, 998), util.Prioritized(c, 1000)),
 	}, renderer.WithNodeRenderers(util.Prioritized(c, 100)))
+	extension.Footnote.Extend(md)
+	extension.TaskList.Extend(md)
+	extension.Linkify.Extend(md)
 	var out bytes.Buffer
-	err = md.Convert(body, &out)
+	err := md.Convert(d.body, &out)
 	if problems := errors.Join(c.problems...); problems != nil {
 		return problems
 	}
@@ -43,46 +54,26 @@ func (l *Lesson) render(fsys fs.FS, text []byte, o Options, p *plays) error {
 	return err
 }
 
-// readMatter reads the front matter and returns the text with that part blank,
-// so that lines keep their numbers.
-func (l *Lesson) readMatter(markdown []byte) ([]byte, error) {
-	const fence = "---\n"
-	at := place{l.File, 1}
-	rest, ok := strings.CutPrefix(string(markdown), fence)
-	matter, body, closed := strings.Cut(rest, "\n"+fence)
-	if !ok || !closed {
-		return nil, at.errorf("missing front matter; start the file with YAML between two --- lines")
-	}
-	err := readPart(at, "front matter", []byte(matter), map[string]strictyaml.Reader{
-		"title":   strictyaml.IntoText(&l.Title),
-		"lede":    strictyaml.IntoText(&l.Lede),
-		"summary": strictyaml.IntoText(&l.Summary),
-		"order":   strictyaml.Into(&l.Order, count),
-		"source": func(v strictyaml.Value) error {
-			l.sourceAt = v.Place()
-			return strictyaml.Into(&l.Source, digest)(v)
-		},
-	}, "title", "lede", "summary", "order")
-	blank := strings.Repeat("\n", strings.Count(matter, "\n")+3)
-	return []byte(blank + body), err
-}
-
 // compiler turns one lesson's syntax tree into what is rendered: it is a
 // transformer and a renderer of goldmark's.
 type compiler struct {
+	*loader
 	lesson   *Lesson
-	options  Options
 	phrases  phrase.Catalog
 	source   []byte
 	fsys     fs.FS // the lessons' tree
-	plays    *plays
 	problems []error
 
 	figures []*figure
 	codes   int             // how many code blocks there are
 	ids     map[string]bool // of the page
-	below   string          // the id of the last heading
+	renamed map[string]bool // heading ids that were given renamedSuffix
 	fold    *fold           // the open fold, or nil
+
+	defaultTitle string
+	titleID      string   // id of the heading that became the title
+	titleBlock   ast.Node // HTML block whose h1 became the title
+	remoteImages bool     // already reported
 }
 
 func (c *compiler) problem(err error) {
@@ -94,91 +85,71 @@ func (c *compiler) problem(err error) {
 // Transform checks the tree, turns fenced blocks into figures and lists into
 // steps, and lays the page out.
 func (c *compiler) Transform(doc *ast.Document, r text.Reader, _ parser.Context) {
-	err := ast.Walk(doc, func(n ast.Node, entering bool) (ast.WalkStatus, error) {
-		if !entering {
-			return ast.WalkContinue, nil
-		}
+	l := c.lesson
+	c.convertAdmonitions(doc)
+	c.prepare(doc)
+	mergeTexts(doc)
+
+	headings := descendants[*ast.Heading](doc)
+	c.claimExplicitIDs(headings)
+	for _, n := range children(doc) {
 		switch n := n.(type) {
-		case *ast.HTMLBlock, *ast.RawHTML:
-			c.problem(c.at(n).errorf("raw HTML is not allowed; use Markdown"))
-		case *ast.Image:
-			c.picture(n)
-		case *ast.Heading:
-			c.heading(n)
+		case *ast.FencedCodeBlock:
+			c.block(doc, n)
+		case *fold:
+			c.markFold(n)
+		}
+	}
+	for _, f := range c.figures {
+		c.light(f)
+	}
+	c.generateIDs(headings)
+	c.takeTitle(doc)
+	c.listHeadings(descendants[*ast.Heading](doc))
+	l.Title, l.Summary = cmp.Or(l.Title, c.defaultTitle), cmp.Or(l.Summary, c.excerpt(doc))
+
+	c.groupFolds(doc)
+	l.Duration = c.duration(doc)
+	mendBreaks(doc, c.source)
+	c.resolveChildren(doc, false)
+	slices.SortStableFunc(l.Links, func(a, b Link) int { return a.Line - b.Line })
+	c.linkTerms(doc)
+	c.layOut(doc)
+}
+
+// prepare checks and converts individual nodes. Client badges and lists of steps apply
+// only to files written for Lockstep; in ordinary Markdown the same syntax is just text.
+func (c *compiler) prepare(doc *ast.Document) {
+	native := c.lesson.fullMatter || slices.ContainsFunc(descendants[*ast.FencedCodeBlock](doc), c.isBlock)
+	for _, n := range descendants[ast.Node](doc) {
+		switch n := n.(type) {
+		case *clientName:
+			if !native {
+				name := n.FirstChild().(*ast.Text).Segment
+				replace(n, ast.NewTextSegment(name.WithStart(name.Start-len("@"))))
+			}
 		case *ast.List:
-			markSteps(n)
+			if native {
+				markSteps(n)
+			}
+		case *ast.Blockquote:
+			c.convertAlert(n)
+		case *extast.Table:
+			widen(n)
+		case *extast.TableRow:
+			c.checkRow(n)
+		case *extast.TaskCheckBox:
+			c.labelTask(n)
 		case *fold:
 			if n.Parent() != ast.Node(doc) {
 				c.problem(c.at(n).errorf("a fold marker cannot be inside a list or quotation; start it in column 1"))
 			}
 		case *ast.FencedCodeBlock:
-			if n.Parent() != ast.Node(doc) {
-				c.problem(c.at(n).errorf("a fenced block cannot be inside a list or quotation; move it to the top level"))
+			if n.Parent() != ast.Node(doc) && c.isBlock(n) {
+				c.problem(c.at(n).errorf("a %s block cannot be inside a list, quotation or alert; move it to the top level", n.Language(c.source)))
 			}
 		}
-		if to, ok := destination(n, c.source); ok {
-			at := c.at(n)
-			if err := c.link(n, to, at.line); err != nil {
-				c.problem(at.errorf("%w", err))
-			}
-		}
-		return ast.WalkContinue, nil
-	})
-	c.problem(err)
-	for n := doc.FirstChild(); n != nil; {
-		next := n.NextSibling()
-		switch n := n.(type) {
-		case *ast.FencedCodeBlock:
-			c.block(doc, n)
-		case *ast.Heading:
-			c.below = c.idOf(n)
-		case *fold:
-			c.markFold(n)
-		case *tables.Table:
-			widen(n)
-		}
-		n = next
 	}
-	for _, f := range c.figures {
-		c.light(f)
-	}
-	c.linkTerms(doc)
-	mendBreaks(doc, c.source)
-	c.groupFolds(doc)
-	c.lesson.Duration = c.duration(doc)
-	c.layOut(doc)
-}
-
-// heading checks a heading and enters it in the table of contents.
-func (c *compiler) heading(n *ast.Heading) {
-	at := c.at(n)
-	for _, a := range n.Attributes() {
-		if string(a.Name) != "id" {
-			c.problem(at.errorf("unsupported heading attribute %q; only an id is allowed", a.Name))
-		}
-	}
-	id := c.idOf(n)
-	switch {
-	case n.Level < 2 || n.Level > 3:
-		c.problem(at.errorf("headings must be level 2 or 3; the title belongs in the front matter"))
-	case id == "":
-		c.problem(at.errorf("missing heading id; add one such as {#why-five} and use it in every language"))
-	}
-	switch what := c.claim(id); {
-	case id == "" || what == "":
-	case slices.ContainsFunc(c.lesson.Headings, func(h Heading) bool { return h.ID == id }):
-		c.problem(at.errorf("two headings have the id %q", id))
-	default:
-		c.problem(at.errorf("%s", what))
-	}
-	c.lesson.Headings = append(c.lesson.Headings, Heading{ID: id, Text: plain(n, c.source), Level: n.Level, Line: at.line})
-}
-
-// idOf returns the id that a heading was given.
-func (c *compiler) idOf(n *ast.Heading) string {
-	value, _ := n.AttributeString("id")
-	id, _ := value.([]byte)
-	return string(id)
 }
 
 // plain returns the text of a node without its markup.
@@ -196,14 +167,12 @@ func plain(n ast.Node, source []byte) string {
 
 // at returns where a node begins.
 func (c *compiler) at(n ast.Node) place {
-	offset := 0
+	offset := min(max(0, n.Pos()), len(c.source))
 	switch {
 	case n.Kind() == ast.KindFencedCodeBlock && n.(*ast.FencedCodeBlock).Info != nil:
 		offset = n.(*ast.FencedCodeBlock).Info.Segment.Start
 	case n.Kind() == ast.KindRawHTML:
 		offset = n.(*ast.RawHTML).Segments.At(0).Start
-	case n.Type() == ast.TypeInline:
-		offset = max(0, n.Pos())
 	case n.Type() == ast.TypeBlock && n.Lines().Len() > 0:
 		offset = n.Lines().At(0).Start
 	}
@@ -221,4 +190,6 @@ func (c *compiler) RegisterFuncs(r renderer.NodeRendererFuncRegisterer) {
 	r.Register(kindStepName, renderStepName)
 	r.Register(kindStepText, renderStepText)
 	r.Register(ast.KindFencedCodeBlock, renderCode)
+	r.Register(ast.KindCodeBlock, renderCode)
+	r.Register(kindMarkup, renderMarkup)
 }

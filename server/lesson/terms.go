@@ -17,6 +17,10 @@ func (c *compiler) linkTerms(doc ast.Node) {
 		switch n := n.(type) {
 		case *ast.Heading, *ast.Link, *ast.Image, *ast.AutoLink, *ast.CodeSpan, *tables.Table, *stepName:
 			return ast.WalkSkipChildren, nil
+		case *markup:
+			if n.authored { // it may be a link or code
+				return ast.WalkSkipChildren, nil
+			}
 		case *ast.Text:
 			if entering {
 				texts = append(texts, n)

@@ -129,9 +129,9 @@ func TestStale(t *testing.T) {
 // What is wrong with one file hides nothing of the others, and is told once.
 func TestLoadGoesOnWithTheRest(t *testing.T) {
 	c, err := lesson.Load(files(map[string]string{
-		"a.en.md": matter + "Fine.", "a.ms.md": matter + "# Wrong", "b.en.md": matter + "# Wrong", "b.ms.md": matter + "Fine.",
+		"a.en.md": matter + "Fine.", "a.ms.md": matter + "<!--\n", "b.en.md": matter + "<!--\n", "b.ms.md": matter + "Fine.",
 	}), plain)
-	want := "a.ms.md:7: headings must be level 2 or 3; the title belongs in the front matter\n"
+	want := "a.ms.md:7: unclosed comment; end it with -->\n"
 	want += strings.ReplaceAll(strings.TrimSuffix(want, "\n"), "a.ms", "b.en")
 	if err == nil || err.Error() != want {
 		t.Errorf("got\n%v\nwant\n%s", err, want)

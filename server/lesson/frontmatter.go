@@ -1,0 +1,141 @@
+package lesson
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"maps"
+	"regexp"
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/BurntSushi/toml"
+
+	"lockstep/sim/strictyaml"
+)
+
+var (
+	matterOpening = regexp.MustCompile(`^\s*(---|\+\+\+)[\t\p{Zs}]*\n`)
+	// A closing delimiter in column 1 wins, because an indented one may be part of a value.
+	matterClosing         = regexp.MustCompile(`(?m)^(?:---|\+\+\+|\.\.\.)[\t\p{Zs}]*$`)
+	indentedMatterClosing = regexp.MustCompile(`(?m)^[ \t]+(?:---|\+\+\+)[ \t]*$`)
+	// matterStart tells front matter from text that follows a horizontal rule.
+	matterStart = regexp.MustCompile(`^(?:\s*#.*\n)*\s*(?:\{|["']?[\pL_][\pL\d_.-]*["']? *:(?:[^/]|$)|[a-z_]+：)|^\s*$`)
+
+	courseKeys = []string{"title", "lede", "summary", "order"}
+)
+
+// matterField is a top-level value of the front matter.
+type matterField struct {
+	text string // empty for a list or mapping
+	line int
+}
+
+// readFrontMatter applies the front matter, if any, and blanks it in the body so that
+// lines keep their numbers.
+func (d *document) readFrontMatter() error {
+	text := string(d.body)
+	opening := matterOpening.FindStringSubmatch(text)
+	if opening == nil {
+		d.applyFrontMatter(nil)
+		return nil
+	}
+	at, rest := place{d.lesson.File, strings.Count(opening[0], "\n")}, text[len(opening[0]):]
+	end := matterClosing.FindStringIndex(rest)
+	if end == nil {
+		end = indentedMatterClosing.FindStringIndex(rest)
+	}
+	matter, _, _ := strings.Cut(rest, "\n")
+	if end != nil {
+		matter = rest[:end[0]]
+	}
+	parse := yamlFields
+	if opening[1] == "+++" {
+		parse = tomlFields
+	} else if !matterStart.MatchString(matter) || end == nil && strings.TrimSpace(matter) == "" {
+		d.applyFrontMatter(nil)
+		return nil
+	}
+	if end == nil {
+		return at.errorf("the front matter is not closed; end it with a %s line", opening[1])
+	}
+	fields, err := parse(at, strings.TrimSuffix(matter, "\n"))
+	d.applyFrontMatter(fields)
+	d.body = []byte(strings.Repeat("\n", at.line+strings.Count(matter, "\n")) + rest[end[1]:])
+	return err
+}
+
+func yamlFields(at place, text string) (map[string]matterField, error) {
+	if strings.TrimSpace(text) == "" {
+		return nil, nil
+	}
+	v, err := strictyaml.ParsePart(at.file, at.line, "front matter", []byte(text))
+	if err != nil {
+		return nil, err
+	}
+	fields := make(map[string]matterField)
+	return fields, v.Entries("{title: My lesson}", func(name string, v strictyaml.Value) error {
+		text, err := v.Text()
+		if err != nil && !v.IsNothing() && slices.Contains(courseKeys, name) {
+			return err
+		}
+		fields[strings.ToLower(name)] = matterField{text, v.Line()}
+		return nil
+	})
+}
+
+func tomlFields(at place, text string) (map[string]matterField, error) {
+	var values map[string]any
+	if _, err := toml.Decode(text, &values); err != nil {
+		if e, ok := errors.AsType[toml.ParseError](err); ok {
+			at.line += e.Position.Line
+			err = errors.New(e.Message)
+		}
+		return nil, at.errorf("invalid TOML front matter: %w", err)
+	}
+	fields := make(map[string]matterField)
+	for name, value := range values {
+		switch value.(type) {
+		case string, bool, int64, float64:
+			fields[strings.ToLower(name)] = matterField{fmt.Sprint(value), at.line}
+		}
+	}
+	return fields, nil
+}
+
+func (d *document) applyFrontMatter(fields map[string]matterField) {
+	l := d.lesson
+	first := func(keys ...string) (text string) {
+		for _, key := range keys {
+			text = cmp.Or(text, strings.TrimSpace(fields[key].text))
+		}
+		return text
+	}
+	l.Title, l.Lede = first("title"), first("lede", "subtitle", "description")
+	l.Summary = first("summary", "description", "excerpt", "lede", "subtitle")
+	l.TextLang = cmp.Or(l.TextLang, languageTag(first("lang", "language")))
+	d.draft = strings.EqualFold(first("draft"), "true") || strings.EqualFold(first("published"), "false")
+	if weight, err := strconv.ParseFloat(first("weight", "sidebar_position", "nav_order"), 64); err == nil {
+		l.weight = weight
+	}
+	if order, err := count(first("order")); err == nil {
+		l.Order = order
+	} else if f := fields["order"]; f.text != "" {
+		l.warnf(f.line, "order %q is ignored: it %v", f.text, err)
+	}
+	if f, ok := fields["source"]; ok {
+		l.sourceAt = fmt.Sprintf("%s:%d", l.File, f.line)
+		l.Source, _ = digest(f.text) // other tools put a URL here
+	}
+	missing := slices.DeleteFunc(slices.Clone(courseKeys), func(key string) bool { return first(key) != "" })
+	l.fullMatter = len(missing) == 0
+	for _, key := range missing {
+		l.Omitted = append(l.Omitted, key+" in its front matter")
+	}
+	for _, key := range slices.Sorted(maps.Keys(fields)) {
+		if near := strictyaml.Nearest(key, missing); near != "" && near != key {
+			l.warnf(fields[key].line, "the front matter key %q is ignored; did you mean %s?", key, near)
+		}
+	}
+}

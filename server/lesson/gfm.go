@@ -1,0 +1,102 @@
+package lesson
+
+import (
+	"bytes"
+	"html"
+	"regexp"
+	"unicode"
+	"unicode/utf8"
+
+	"github.com/yuin/goldmark/ast"
+	"github.com/yuin/goldmark/extension"
+	extast "github.com/yuin/goldmark/extension/ast"
+	"github.com/yuin/goldmark/parser"
+	"github.com/yuin/goldmark/text"
+	"github.com/yuin/goldmark/util"
+)
+
+// doubleDelimiter restricts a delimiter parser to ** or ~~ and lets those work next to
+// Chinese punctuation, where CommonMark requires a space. A single ~ stays text, because
+// it usually marks a range: 10~20 ms.
+type doubleDelimiter struct{ parser.InlineParser }
+
+func (p doubleDelimiter) Parse(parent ast.Node, r text.Reader, pc parser.Context) ast.Node {
+	before := r.PrecendingCharacter()
+	line, _ := r.PeekLine()
+	if len(line) < 2 || line[0] != line[1] || line[0] == '_' {
+		return nil
+	}
+	n := p.InlineParser.Parse(parent, r, pc)
+	if d, ok := n.(*parser.Delimiter); ok {
+		after, size := utf8.DecodeRune(line[d.OriginalLength:])
+		if isCJK(before) || isCJK(after) {
+			d.CanOpen = d.CanOpen || size > 0 && !unicode.IsSpace(after) && !unicode.Is(unicode.Pe, after)
+			d.CanClose = d.CanClose || !unicode.IsSpace(before) && !unicode.Is(unicode.Ps, before)
+		}
+	}
+	return n
+}
+
+func isCJK(r rune) bool { return util.IsEastAsianWideRune(r) || r >= '！' && r <= '～' }
+
+// attachedURL links a URL that directly follows Chinese text or punctuation. Goldmark
+// looks for one only after a space.
+type attachedURL struct{}
+
+var (
+	attachedScheme = regexp.MustCompile(`[^[:ascii:]](https?)$`)
+	linkify        = extension.NewLinkifyParser()
+)
+
+func (attachedURL) Trigger() []byte { return []byte{':'} }
+
+func (attachedURL) Parse(parent ast.Node, r text.Reader, pc parser.Context) ast.Node {
+	line, position := r.Position()
+	prev, ok := parent.LastChild().(*ast.Text)
+	if !ok || prev.Segment.Stop != position.Start {
+		return nil
+	}
+	m := attachedScheme.FindSubmatch(r.Source()[max(prev.Segment.Start, position.Start-len("https")-1):position.Start])
+	if m == nil {
+		return nil
+	}
+	start := position.Start - len(m[1])
+	r.SetPosition(line, position.WithStart(start)) // goldmark restores it if the result is nil
+	link := linkify.Parse(parent, r, pc)
+	if link != nil {
+		prev.Segment.Stop = start
+	}
+	return link
+}
+
+// unusedFootnotes reports the footnotes that goldmark is about to drop.
+type unusedFootnotes struct{ *compiler }
+
+func (c unusedFootnotes) Transform(doc *ast.Document, _ text.Reader, _ parser.Context) {
+	for _, n := range descendants[*extast.Footnote](doc) {
+		if n.Index < 0 {
+			c.lesson.warnf(c.at(n).line, "the footnote [^%s] is not shown, because nothing refers to it", n.Ref)
+		}
+	}
+}
+
+// checkRow reports cells beyond the header's columns, which GitHub's Markdown drops.
+func (c *compiler) checkRow(row *extast.TableRow) {
+	last := row.LastChild()
+	if last == nil || last.Lines().Len() == 0 {
+		return
+	}
+	rest, _, _ := bytes.Cut(c.source[last.Lines().At(0).Stop:], []byte("\n"))
+	if rest = bytes.Trim(rest, " \t|"); len(rest) > 0 {
+		c.lesson.warnf(c.at(last).line, `%.40q is not shown, because the row has more cells than the header; write \| for a literal bar`, rest)
+	}
+}
+
+// labelTask gives a task's checkbox an accessible name.
+func (c *compiler) labelTask(box *extast.TaskCheckBox) {
+	input := `<input class="task" type="checkbox" disabled aria-label="` + html.EscapeString(oneLine(c.textOf(box.Parent()))) + `"`
+	if box.IsChecked {
+		input += " checked"
+	}
+	replace(box, &markup{before: input + ">"})
+}

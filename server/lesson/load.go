@@ -1,0 +1,64 @@
+package lesson
+
+import (
+	"errors"
+	"io/fs"
+
+	"lockstep/sim/run"
+)
+
+// loader holds the state shared by the lessons of one call to Load.
+type loader struct {
+	fsys     fs.FS
+	options  Options
+	course   *Course
+	plays    *plays
+	problems []error
+
+	targets    map[string]*document // by every path that a link may use
+	assets     map[string]bool      // regular files that are neither hidden nor behind a symbolic link
+	imageURLs  map[string]string    // by file
+	imageBytes int
+}
+
+// Load reads, renders and draws every lesson of fsys. The error has one line per problem,
+// starting with the file and line; the course then holds the remaining lessons.
+func Load(fsys fs.FS, o Options) (*Course, error) {
+	if o.Link == nil {
+		o.Link = (*run.Run).Link
+	}
+	c := &Course{
+		lessons: make(map[string]map[string]*Lesson), amiss: make(map[string]bool),
+		skipped: make(map[string]string), images: make(map[string]image),
+	}
+	ld := &loader{
+		fsys: fsys, options: o, course: c, plays: &plays{play: o.Play},
+		targets: make(map[string]*document), assets: make(map[string]bool), imageURLs: make(map[string]string),
+	}
+	for _, d := range ld.readAll(ld.discover()) {
+		ld.plays.begin(d.lesson.Slug)
+		if err := ld.render(fsys, d); err != nil {
+			file := d.lesson.File
+			ld.fail(file, err)
+			if !ld.isBuiltIn(file) {
+				continue
+			}
+			if d = readDocument(o.BuiltIn, file); ld.render(o.BuiltIn, d) != nil {
+				continue
+			}
+		}
+		l := d.lesson
+		if c.lessons[l.Slug] == nil {
+			c.lessons[l.Slug] = make(map[string]*Lesson)
+		}
+		c.lessons[l.Slug][l.Lang] = l
+		c.warnings = append(c.warnings, l.warnings...)
+	}
+	c.index()
+	return c, errors.Join(ld.problems...)
+}
+
+func (ld *loader) fail(file string, err error) {
+	ld.problems = append(ld.problems, err)
+	ld.course.amiss[file] = true
+}
