@@ -113,6 +113,13 @@ func (c *content) loadCourse(data dataFlag, noPrograms bool, log *slog.Logger) (
 	if err != nil {
 		c.report(data, err.Error())
 	}
+	for _, w := range c.course.Warnings() {
+		if w.Broken {
+			c.report(data, w.String())
+		} else {
+			log.Warn("lesson may not appear as intended", "file", data.realPath(w.File), "line", w.Line, "reason", w.Text)
+		}
+	}
 	for _, text := range c.course.Disagreements() {
 		log.Warn("lesson translation is missing or inconsistent", "lesson", text)
 	}

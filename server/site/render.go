@@ -32,7 +32,7 @@ type view struct {
 	Viewer       *viewer // nil where nothing moves
 
 	Lesson       *lesson.Lesson
-	Untranslated bool   // it is shown in English instead
+	Untranslated bool   // it is shown in another language
 	Status       int    // of an error
 	Detail       string // its cause, if known
 	Matrix       *matrixView
@@ -71,6 +71,7 @@ type entry struct {
 	Minutes              int
 	Lang                 string // where it differs from the page's
 	Here                 bool
+	Custom               bool // not built in
 }
 
 // viewer is what the browser's viewer finds in the page.
@@ -113,7 +114,7 @@ func (s *Site) lessonView(lang string, l *lesson.Lesson) *view {
 	v.Canonical = l.Lang + "/lesson/" + l.Slug
 	v.Translations = v.translationsOf(l)
 	v.Main, v.Course = "lesson", s.entries(lang, l.Slug)
-	v.Lesson, v.Untranslated = l, l.Lang != lang
+	v.Lesson, v.Untranslated = l, l.TextLang != lang
 	if len(l.Blocks) > 0 {
 		// The viewer speaks the lesson's language, which need not be the page's.
 		v.Viewer = s.viewerIn(l.Lang)
@@ -152,9 +153,9 @@ func (s *Site) view(lang, rest string) *view {
 func (s *Site) entries(lang, here string) []entry {
 	var list []entry
 	for i, l := range s.config.Course.Lessons(lang) {
-		e := entry{Slug: l.Slug, Title: l.Title, Summary: l.Summary, Number: strconv.Itoa(i + 1), Minutes: l.Minutes(), Here: l.Slug == here}
-		if l.Lang != lang {
-			e.Lang = l.Lang
+		e := entry{Slug: l.Slug, Title: l.Title, Summary: l.Summary, Number: strconv.Itoa(i + 1), Minutes: l.Minutes(), Here: l.Slug == here, Custom: l.Custom}
+		if l.TextLang != lang {
+			e.Lang = l.TextLang
 		}
 		list = append(list, e)
 	}

@@ -176,6 +176,7 @@ func New(c Config) (*Site, error) {
 	s.mux.HandleFunc("GET /readyz", s.serveReady)
 	s.handleRooms()
 	s.handleManual()
+	s.mux.HandleFunc("GET /media/{name}", s.serveMedia)
 	s.handleModel()
 	s.handleAsk()
 	if err := s.handleEditor(); err != nil {
