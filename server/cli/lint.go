@@ -4,40 +4,96 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
-	"strings"
 
+	"lockstep/lessons"
+	"lockstep/server/internal/userfiles"
 	"lockstep/server/lint"
 )
 
 type lintCommand struct {
-	Dir string `arg:"" optional:"" placeholder:"DIR" help:"Data folder to check. Files in DIR/lessons extend or replace the built-in ones."`
+	Path string `arg:"" optional:"" help:"Data folder, lessons folder or single file to check. Without it, only the built-in course is checked."`
 }
 
-// Run lists what is wrong, a line each, or says what there is.
+// Run prints one line per finding and fails if any is a problem.
 func (c *lintCommand) Run(env *environment) error {
-	data := dataFlag{Data: c.Dir}
-	tree, err := data.tree()
-	if err != nil {
-		return usagef("DIR: %s", strings.TrimPrefix(err.Error(), "--data: "))
+	if c.Path != "" {
+		target, err := findLintTarget(c.Path)
+		if err != nil {
+			return err
+		}
+		return target.check(env)
 	}
-	report, err := lint.Check(tree)
+	report, err := lint.Check(lessons.FS)
 	if err != nil {
 		return err
 	}
-	files := make(map[string]bool)
+	fmt.Fprintln(env.stdout, "Read only the built-in course. To check your own files, run lockstep lint PATH.")
 	for _, p := range report.Problems {
-		files[p.File] = true
-		p.File = data.path(p.File)
 		fmt.Fprintln(env.stdout, visible(p.String()))
 	}
-	switch n := len(report.Problems); {
-	case n == 1:
-		return fmt.Errorf("1 problem found")
-	case n > 1:
-		return fmt.Errorf("%d problems found in %s", n, counted(len(files), "file", "files"))
+	if len(report.Problems) > 0 {
+		return problemsFound(report.Problems)
 	}
 	fmt.Fprintln(env.stdout, lookedOver(report))
 	return nil
+}
+
+func (t lintTarget) check(env *environment) error {
+	disk := os.DirFS(t.root)
+	view := userfiles.FS{Disk: plainFiles{disk}}
+	r, err := lint.CheckFolder(lint.Folder{Disk: disk, BuiltIn: lessons.FS, Tree: layered(view, lessons.FS), Only: t.only})
+	if err != nil {
+		return err
+	}
+	say := func(line string) { fmt.Fprintln(env.stdout, visible(line)) }
+	pathOf := func(file string) string {
+		own := filepath.Join(t.root, filepath.FromSlash(view.DiskName(file)))
+		if _, err := os.Lstat(own); err != nil || file == "" {
+			return file
+		}
+		return own
+	}
+	list := func(label string, findings []lint.Problem) {
+		for _, p := range findings {
+			say(lint.Problem{File: pathOf(p.File), Line: p.Line, Text: label + p.Text}.String())
+		}
+	}
+	for _, p := range r.Read {
+		if p.Text != "" {
+			p.Text = " as " + p.Text
+		}
+		say("read " + pathOf(p.File) + p.Text)
+	}
+	for _, p := range r.Skipped {
+		say("skipped " + pathOf(p.File) + ": " + p.Text)
+	}
+	for _, file := range t.outside {
+		say("skipped " + file + ": outside " + t.root)
+	}
+	list("advice: ", r.Advice)
+	list("warning: ", r.Warnings)
+	list("", r.Problems)
+	switch {
+	case len(r.Problems) > 0:
+		return problemsFound(r.Problems)
+	case len(r.Read) == 0:
+		return fmt.Errorf("nothing was read: found no lesson (.md) or scenario (scenarios/*.yaml) in %s", visible(filepath.Join(t.root, t.only)))
+	case !t.served:
+		say("lockstep serve --data DIR reads only DIR/lessons; move the files there to serve them.")
+	}
+	say(fmt.Sprintf("No problems found: %s read, %d skipped, %s.", counted(len(r.Read), "file", "files"), len(r.Skipped)+len(t.outside), counted(len(r.Warnings), "warning", "warnings")))
+	return nil
+}
+
+func problemsFound(problems []lint.Problem) error {
+	if len(problems) == 1 {
+		return fmt.Errorf("1 problem found")
+	}
+	files := make(map[string]bool)
+	for _, p := range problems {
+		files[p.File] = true
+	}
+	return fmt.Errorf("%d problems found in %s", len(problems), counted(len(files), "file", "files"))
 }
 
 // lookedOver is what there is, where nothing is wrong with it.
@@ -47,19 +103,6 @@ func lookedOver(r *lint.Report) string {
 		counted(r.Scenes, "scene", "scenes"), counted(r.Predictions, "prediction", "predictions"),
 		counted(r.Quizzes, "quiz", "quizzes"), counted(r.Challenges, "challenge", "challenges"), counted(r.Links, "link", "links"),
 		counted(r.Scenarios, "scenario", "scenarios"), counted(r.Terms, "term", "terms"))
-}
-
-// path is how the user calls a file of the tree: one of the user's own by its path, a
-// built-in one as it is called there.
-func (d dataFlag) path(file string) string {
-	if d.Data == "" || file == "" {
-		return file
-	}
-	own := filepath.Join(d.lessons(), filepath.FromSlash(file))
-	if _, err := os.Stat(own); err != nil {
-		return file
-	}
-	return own
 }
 
 func counted(n int, one, more string) string {

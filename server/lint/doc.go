@@ -16,4 +16,7 @@
 //   - what a challenge lets its reader change has a field on its page;
 //   - every term of the glossary is used by a lesson in each language, and explained
 //     by one that is there.
+//
+// [Check] applies every rule as an error. [CheckFolder] is for a user's files: the rules
+// about a course's shape are only advice there.
 package lint

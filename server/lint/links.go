@@ -1,7 +1,10 @@
 package lint
 
 import (
+	"fmt"
+	"io/fs"
 	"net/url"
+	"path"
 	"slices"
 	"strings"
 	"unicode/utf8"
@@ -32,16 +35,38 @@ func (c *checker) checkLinks() error {
 func (c *checker) checkLinksOf(l *lesson.Lesson, pages *pages) {
 	c.Links += len(l.Links)
 	for _, link := range l.Links {
-		kind, what := "link", ""
 		if link.Picture {
-			kind, what = "picture", wrongWithPicture(link.Address)
-		} else {
-			what = c.wrongWith(l, link.Address, pages)
+			continue // checked when the lesson is loaded
 		}
-		if what != "" {
-			c.addf(l.File, link.Line, "the %s %q %s", kind, readable(link.Address), what)
+		what := c.wrongWith(l, link.Address, pages)
+		if what == "" {
+			continue
 		}
+		report := c.add
+		if reason := c.tolerated(l, link.Address, what); reason != "" {
+			report, what = c.warn, reason
+		}
+		report(Problem{l.File, link.Line, fmt.Sprintf("the link %q %s", readable(link.Address), what)})
 	}
+}
+
+// tolerated returns a warning for a dead link that need not be the user's mistake, or "".
+func (c *checker) tolerated(l *lesson.Lesson, address, what string) string {
+	to, err := url.Parse(address)
+	if c.folder == nil || err != nil {
+		return ""
+	}
+	exists := func(file string) bool {
+		_, err := fs.Stat(c.folder.Disk, file)
+		return err == nil
+	}
+	switch file := path.Join(path.Dir(l.File), to.Path); {
+	case !exists(l.File), path.IsAbs(to.Path), !fs.ValidPath(file): // built in, or written for another site
+		return what
+	case to.Path != "" && exists(file):
+		return "names a file or folder that is not served; only lessons and their images are"
+	}
+	return ""
 }
 
 // readable is an address with its letters as they are read, where that is text.
@@ -50,15 +75,6 @@ func readable(address string) string {
 		return plain
 	}
 	return address
-}
-
-// wrongWithPicture says what is wrong with a lesson's picture, or nothing. Those of other
-// servers are refused when the lesson is read.
-func wrongWithPicture(address string) string {
-	if strings.HasPrefix(strings.ToLower(address), "data:") {
-		return ""
-	}
-	return "cannot be loaded because lesson files are not served; embed it as a data:image/png;base64 URL"
 }
 
 // wrongWith says what is wrong with a lesson's link, or nothing.
@@ -71,6 +87,8 @@ func (c *checker) wrongWith(l *lesson.Lesson, address string, pages *pages) stri
 		return ""
 	case to.Scheme == "https":
 		return "has no valid host; use a URL such as https://redis.io/docs"
+	case c.folder != nil && (to.Scheme != "" || to.Host != ""):
+		return ""
 	case to.Scheme == "http":
 		return "is not encrypted; use https://"
 	case to.Scheme != "" || to.Host != "":
@@ -80,7 +98,7 @@ func (c *checker) wrongWith(l *lesson.Lesson, address string, pages *pages) stri
 	}
 	from := &url.URL{Path: "/" + l.Lang + "/lesson/" + l.Slug}
 	target := from.ResolveReference(to)
-	if !strings.HasPrefix(target.Path, "/"+l.Lang+"/") {
+	if c.folder == nil && !strings.HasPrefix(target.Path, "/"+l.Lang+"/") {
 		return "points outside this language; link to a page in " + l.Lang
 	}
 	if _, name, _ := strings.Cut(strings.TrimPrefix(target.Path, "/"), "/"); c.spoiled[name] {
@@ -92,7 +110,7 @@ func (c *checker) wrongWith(l *lesson.Lesson, address string, pages *pages) stri
 		return "" // it is the other file that is wrong
 	case !ok:
 		return "leads to " + target.Path + ", which does not exist" + c.perhaps(target.Path)
-	case target.Fragment != "" && !ids[target.Fragment]:
+	case target.Fragment != "" && target.Fragment != "top" && !ids[target.Fragment]:
 		var all []string
 		for id := range ids {
 			all = append(all, id)

@@ -61,12 +61,23 @@ type checker struct {
 	course   *lesson.Course
 
 	spoiled map[string]bool // pages, by what follows the language, whose own files are wrong
+
+	folder           *Folder   // nil for the built-in course
+	warnings, advice []Problem // always empty for the built-in course
 }
 
 // Check looks over the lessons' tree. The error is about the looking; what is wrong with
 // the tree is in the report.
 func Check(tree fs.FS) (*Report, error) {
-	c := &checker{tree: tree, engine: world.NewEngine(), spoiled: make(map[string]bool)}
+	c := &checker{tree: tree}
+	if err := c.check(); err != nil {
+		return nil, err
+	}
+	return &c.Report, nil
+}
+
+func (c *checker) check() error {
+	c.engine, c.spoiled = world.NewEngine(), make(map[string]bool)
 	defer c.engine.Close()
 	c.checkPhrases()
 	c.checkScenarios()
@@ -84,14 +95,19 @@ func Check(tree fs.FS) (*Report, error) {
 		c.checkKnobs()
 		c.checkTerms()
 		if err := c.checkLinks(); err != nil {
-			return nil, err
+			return err
 		}
 	}
-	slices.SortStableFunc(c.Problems, func(a, b Problem) int {
+	c.Problems = sorted(c.Problems)
+	return nil
+}
+
+// sorted orders problems by file and line and removes duplicates.
+func sorted(list []Problem) []Problem {
+	slices.SortStableFunc(list, func(a, b Problem) int {
 		return cmp.Or(strings.Compare(a.File, b.File), cmp.Compare(a.Line, b.Line), strings.Compare(a.Text, b.Text))
 	})
-	c.Problems = slices.Compact(c.Problems)
-	return &c.Report, nil
+	return slices.Compact(list)
 }
 
 // checkPhrases reads the phrases, and compares the languages.
@@ -115,21 +131,32 @@ func (c *checker) checkGlossary() {
 
 // checkLessons reads the lessons, which plays their scenes, and compares the languages.
 func (c *checker) checkLessons() {
-	course, err := lesson.Load(c.tree, lesson.Options{
+	options := lesson.Options{
 		Phrases: c.phrases, Source: lock.Source, Play: lesson.Playing(c.library, c.engine), Link: c.library.Link, Glossary: c.glossary,
-	})
+	}
+	if c.folder != nil {
+		options.BuiltIn, options.Include = c.folder.BuiltIn, c.folder.Only
+	}
+	course, err := lesson.Load(c.tree, options)
 	c.addAll(err)
 	if course == nil {
 		return
 	}
 	c.course, c.Languages = course, len(phrase.Languages)
 	for _, text := range slices.Concat(course.Disagreements(), course.Stale()) {
-		c.add(problemOf(text))
+		c.advise(problemOf(text))
+	}
+	for _, w := range course.Warnings() {
+		if p := (Problem{w.File, w.Line, w.Text}); w.Broken {
+			c.add(p)
+		} else {
+			c.warn(p)
+		}
 	}
 	orders := make(map[int]string)
 	for _, l := range course.Lessons(phrase.Languages[0]) {
-		if other := orders[l.Order]; other != "" {
-			c.addf(l.File, 1, "order %d is already used by %s; give each lesson a unique order", l.Order, other)
+		if other := orders[l.Order]; other != "" && l.Order != lesson.Unordered {
+			c.advise(Problem{l.File, 1, fmt.Sprintf("order %d is already used by %s; give each lesson a unique order", l.Order, other)})
 		}
 		orders[l.Order] = l.File
 		c.Lessons++
@@ -209,7 +236,7 @@ func (c *checker) addAll(err error) {
 }
 
 // told is an error's line that begins with a place.
-var told = regexp.MustCompile(`^([^\s:]+)(?::([0-9]+))?: (.+)$`)
+var told = regexp.MustCompile(`^([^\s:]+|[^:]+\.(?i:md|markdown|mdown|mkd|ya?ml))(?::([0-9]+))?: (.+)$`)
 
 // problemsOf parts an error into what it joins: a line each.
 func problemsOf(err error) []Problem {

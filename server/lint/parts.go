@@ -53,7 +53,14 @@ func heading(id string) func(*lesson.Lesson) bool {
 // checkParts looks for what a lesson has in the English ones; that translations have the
 // same is another matter.
 func (c *checker) checkParts() {
+	if c.folder == nil {
+		c.checkOmissions()
+	}
 	for _, l := range c.course.Lessons(phrase.Languages[0]) {
+		if c.folder != nil {
+			c.adviseOnShape(l)
+			continue
+		}
 		for _, p := range parts {
 			if !p.in(l) && !excepted(l.Slug, p.name) {
 				c.addf(l.File, 1, "the lesson needs %s", p.name)
@@ -69,4 +76,15 @@ func excepted(slug, part string) bool {
 		}
 	}
 	return false
+}
+
+// checkOmissions requires full front matter and explicit heading ids in every language.
+func (c *checker) checkOmissions() {
+	for _, lang := range phrase.Languages {
+		for _, l := range c.course.Lessons(lang) {
+			for _, what := range l.Omitted {
+				c.addf(l.File, 1, "the lesson needs %s", what)
+			}
+		}
+	}
 }

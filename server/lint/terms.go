@@ -1,6 +1,7 @@
 package lint
 
 import (
+	"fmt"
 	"io/fs"
 	"slices"
 	"strings"
@@ -39,15 +40,15 @@ func (c *checker) checkTerms() {
 			}
 		}
 		if len(unused) > 0 {
-			c.addf(at.File, at.Line, "terms.%s: no lesson uses it in %s; add the form that the lessons use, or remove the term", t.ID, strings.Join(unused, ", "))
+			c.advise(Problem{at.File, at.Line, fmt.Sprintf("terms.%s: no lesson uses it in %s; add the form that the lessons use, or remove the term", t.ID, strings.Join(unused, ", "))})
 		}
 		l, ok := c.course.Lesson(phrase.Languages[0], t.Lesson)
 		switch {
-		case !ok && c.isAmiss(t.Lesson, phrase.Languages[0]):
+		case c.isAmiss(t.Lesson, phrase.Languages[0]):
 		case !ok:
 			c.addf(at.File, at.Line, "terms.%s.lesson: unknown lesson %q; use a lesson name, such as fencing", t.ID, t.Lesson)
 		case t.Heading != "" && !heading(t.Heading)(l):
-			c.addf(at.File, at.Line, "terms.%s.lesson: %s has no heading {#%s}", t.ID, l.File, t.Heading)
+			c.warn(Problem{at.File, at.Line, fmt.Sprintf("terms.%s.lesson: %s has no heading {#%s}", t.ID, l.File, t.Heading)})
 		}
 	}
 }
