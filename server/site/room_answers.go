@@ -24,7 +24,7 @@ func (s *Site) serveAnswers(v *visit) {
 		}
 	})
 	if err != nil {
-		s.serveError(v.w, v.r, http.StatusServiceUnavailable)
+		s.serveReconnecting(v)
 		return
 	}
 	h := v.w.Header()

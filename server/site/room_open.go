@@ -74,6 +74,8 @@ func (s *Site) notOpened(w http.ResponseWriter, r *http.Request, err error) {
 	case errors.Is(err, rooms.ErrFull):
 	case errors.Is(err, rooms.ErrTooOften):
 		problem, status = "room.open.slow", http.StatusTooManyRequests
+	case roomUnavailable(err):
+		problem = "room.unavailable"
 	case errors.Is(err, rooms.ErrNotStored):
 		s.config.Log.Error("site: cannot open room", "err", err)
 		problem = "room.open.unsaved"

@@ -68,5 +68,6 @@ type joinView struct {
 	Example      string // what a code looks like
 	Code         string // of the room whose key is asked for; empty if it is not
 	Opens        bool   // the token is asked for with which a room is opened
+	Waiting      bool   // the page reloads by itself and has no form
 	Fields       []field
 }

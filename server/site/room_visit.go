@@ -90,6 +90,8 @@ func (s *Site) inRoom(serve func(v *visit)) http.HandlerFunc {
 		case errors.Is(err, rooms.ErrNoRoom):
 			s.serveJoin(w, r, typed, http.StatusNotFound, s.say(v.lang, "room.enter.unknown", "code", v.code.Shown()))
 		case r.Context().Err() != nil: // the client has disconnected
+		case roomUnavailable(err):
+			s.serveReconnecting(v)
 		default:
 			s.config.Log.Error("site: cannot load room", "err", err)
 			s.serveError(w, r, http.StatusServiceUnavailable)

@@ -14,6 +14,7 @@
 
   const silenceMs = 50_000; // the server says something at least every 20 s
   const sleptMs = 25_000; // the same, for a page that has just come back into sight
+  const replyMs = 12_000; // longer than a takeover by another server or a slow disk
   const apartMs = 100; // between two of a driver's commands
   const nearMs = 500; // between two looks at where a running playhead should be
   const kept = 64; // frames for a viewer that is still to come
@@ -101,6 +102,7 @@
     const n = ++numbered;
     waiting.set(n, { ok, no });
     socket.send(JSON.stringify({ n, ...command }));
+    setTimeout(() => waiting.has(n) && doubt(replyMs / 2), replyMs);
   });
 
   // Sends what a person does, and promises whether it was carried out. Why it was not stays

@@ -1,0 +1,39 @@
+package site
+
+import (
+	"errors"
+	"net/http"
+	"strings"
+
+	"lockstep/server/internal/redisconn"
+	"lockstep/server/rooms"
+)
+
+const roomRetrySeconds = "3"
+
+// roomUnavailable reports whether a room request failed because Redis is unavailable or
+// this server is stopping.
+func roomUnavailable(err error) bool {
+	return errors.Is(err, rooms.ErrUnavailable) || errors.Is(err, rooms.ErrGone) || errors.Is(err, redisconn.ErrUnavailable)
+}
+
+// serveReconnecting answers with a page that reloads until the room is back. A presenter
+// key cannot be resubmitted that way, so its form is shown again.
+func (s *Site) serveReconnecting(v *visit) {
+	v.w.Header().Set("Retry-After", roomRetrySeconds)
+	if v.r.Method == http.MethodPost {
+		s.askKey(v, http.StatusServiceUnavailable, s.say(v.lang, "room.unavailable"))
+		return
+	}
+	rest := strings.TrimPrefix(v.r.URL.EscapedPath(), "/"+v.lang+"/")
+	if len(rest) > addressMost {
+		s.serveError(v.w, v.r, http.StatusNotFound)
+		return
+	}
+	v.w.Header().Set("Refresh", roomRetrySeconds)
+	page := s.view(v.lang, rest)
+	page.Join = &joinView{
+		Title: page.Say("room.unavailable.title", "code", v.code.Shown()), About: page.Say("room.unavailable.retry"), Waiting: true,
+	}
+	s.answerJoin(v.w, page, http.StatusServiceUnavailable)
+}

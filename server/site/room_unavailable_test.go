@@ -1,0 +1,62 @@
+package site
+
+import (
+	"context"
+	"log/slog"
+	"net/http"
+	"net/url"
+	"strings"
+	"testing"
+
+	"lockstep/server/internal/redisconn/redistest"
+	"lockstep/server/rooms"
+)
+
+func TestRoomPagesOnRedis(t *testing.T) {
+	redis := redistest.Start(t, "appendonly", "yes", "appendfsync", "always")
+	serve := func() school {
+		shared, err := rooms.New(rooms.Config{Redis: redis.Client(t), Pushes: noPushes{}, Limits: rooms.DefaultLimits(), Log: slog.New(slog.DiscardHandler)})
+		if err != nil {
+			t.Fatal(err)
+		}
+		t.Cleanup(func() { shared.Shutdown(context.Background()) })
+		site, _ := newSiteWith(t, func(c *Config) { c.Rooms = shared })
+		return school{t, site}
+	}
+	other := serve()
+	code, key := serve().opens(theScene)
+	requests := []struct {
+		method, path string
+		form         url.Values
+		status       int
+		duringOutage string
+	}{
+		{"GET", "/en/room/" + code, nil, 200, "Reconnecting to room"},
+		{"GET", "/zh/room/" + code + "/screen", nil, 200, "正在重新连接课堂"},
+		{"GET", "/ms/room/" + code + "/drive", nil, 200, "Menyambung semula ke bilik"},
+		{"GET", "/en/room/" + code + "/answers.csv", nil, 200, "Reconnecting to room"},
+		{"GET", "/en/room/23456Z", nil, 404, "Reconnecting to room"},
+		{"POST", "/en/room/" + code + "/claim", url.Values{"key": {key.Value}}, 303, "temporarily unavailable"},
+		{"POST", "/en/room/open", theScene, 303, "temporarily unavailable"},
+	}
+	expectService := func() {
+		for _, r := range requests {
+			redistest.WaitFor(t, r.path, func() bool { return other.asks(r.method, r.path, r.form, key).StatusCode == r.status })
+		}
+	}
+	expectService()
+
+	redis.Kill()
+	for _, r := range requests {
+		reply := other.asks(r.method, r.path, r.form, key)
+		if reply.StatusCode != http.StatusServiceUnavailable || !strings.Contains(body(t, reply), r.duringOutage) {
+			t.Errorf("%s: status %d, want 503 with %q", r.path, reply.StatusCode, r.duringOutage)
+		}
+		if reloads := reply.Header.Get("Refresh") != ""; reloads != (r.method == "GET") {
+			t.Errorf("%s %s: reloads = %t", r.method, r.path, reloads)
+		}
+	}
+
+	redis.Restart(t)
+	expectService()
+}
