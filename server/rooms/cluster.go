@@ -1,6 +1,7 @@
 package rooms
 
 import (
+	"cmp"
 	"context"
 	"crypto/rand"
 	"encoding/json"
@@ -25,7 +26,7 @@ const (
 	sweepInterval     = 30 * time.Second
 )
 
-// ErrUnavailable means that a room cannot be read from Redis right now. It may still exist.
+// ErrUnavailable means that Redis cannot serve a room right now. The room may still exist.
 var ErrUnavailable = errors.New("rooms: room is temporarily unavailable")
 
 // sharedLog is a [roomlog.Log]. Tests wrap it to control time and inject faults.
@@ -80,7 +81,7 @@ func (c *cluster) open(from *http.Request, initial room.State) (*Room, error) {
 	open, now, err := c.redis.Count(ctx)
 	switch {
 	case err != nil:
-		return nil, fmt.Errorf("%w: %w", ErrNotStored, err)
+		return nil, fmt.Errorf("%w: %w", ErrUnavailable, err)
 	case open >= c.all.limits.Rooms:
 		return nil, ErrFull
 	case !c.all.mayOpen(from):
@@ -101,12 +102,13 @@ func (c *cluster) open(from *http.Request, initial room.State) (*Room, error) {
 		case errors.Is(err, roomlog.ErrFull):
 			return nil, ErrFull
 		case err != nil:
-			return nil, fmt.Errorf("%w: %w", ErrNotStored, err)
+			c.all.log.Error("rooms: cannot create room", "err", err)
+			return nil, fmt.Errorf("%w: %w", ErrUnavailable, err)
 		}
 		nudge(c.sweepNow) // the stored room limit may now be exceeded
 		r, err := c.find(ctx, initial.Code)
 		if r == nil {
-			return nil, errors.Join(ErrNotStored, err)
+			return nil, cmp.Or(err, ErrUnavailable)
 		}
 		return r, nil
 	}

@@ -16,6 +16,12 @@
 // alone, until [Limits.Keep] has passed. The store holds [Limits.Kept] rooms at most, also where
 // it is no file but memory.
 //
+// # Several servers
+//
+// With [Config.Redis], a [Room] is a replica. Joins and commands go through Redis to the server
+// that holds the room's lease, and take effect when they come back as a stored update. Frames,
+// queues and sequence numbers stay local. See "Rooms on several servers" in docs/architecture.md.
+//
 // # Frames
 //
 // Text frames are JSON. To pages:

@@ -1,14 +1,16 @@
 package rooms
 
 import (
-	"slices"
+	"errors"
 	"sync"
 
 	"lockstep/server/internal/roomstate"
 )
 
-// maxBatch is the number of operations in one batch.
-const maxBatch = 512
+// maxBatchBytes bounds the encoded operations of one batch. Every valid command fits.
+const maxBatchBytes = 256 << 10
+
+var errOversized = errors.New("rooms: operation does not fit in a batch")
 
 // outbox holds a replica's operations until they come back in an update. One batch is
 // in flight at a time, which keeps operations in order and groups them under load. Each
@@ -22,13 +24,19 @@ type outbox struct {
 
 type pendingOp struct {
 	op   roomstate.Op
+	size int
 	done func(roomstate.Result)
 }
 
-func (o *outbox) add(op roomstate.Op, done func(roomstate.Result)) {
+func (o *outbox) add(op roomstate.Op, done func(roomstate.Result)) error {
+	size := len(mustMarshal(op))
+	if size > maxBatchBytes {
+		return errOversized
+	}
 	o.mu.Lock()
 	defer o.mu.Unlock()
-	o.pending = append(o.pending, pendingOp{op, done})
+	o.pending = append(o.pending, pendingOp{op, size, done})
+	return nil
 }
 
 // next returns the batch to send, or nil. A heartbeat repeats the batch in flight, in
@@ -37,7 +45,13 @@ func (o *outbox) next(session string, heartbeat bool) *roomstate.Batch {
 	o.mu.Lock()
 	defer o.mu.Unlock()
 	if o.inFlight == 0 && len(o.pending) > 0 {
-		o.inFlight = min(len(o.pending), maxBatch)
+		size := 0
+		for _, p := range o.pending {
+			if size += p.size; size > maxBatchBytes {
+				break
+			}
+			o.inFlight++
+		}
 		o.seq++
 	} else if !heartbeat || o.seq == 0 {
 		return nil
@@ -54,7 +68,8 @@ func (o *outbox) pop() (done func(roomstate.Result), ready bool) {
 	o.mu.Lock()
 	defer o.mu.Unlock()
 	done = o.pending[0].done
-	o.pending = slices.Delete(o.pending, 0, 1)
+	o.pending[0] = pendingOp{}
+	o.pending = o.pending[1:]
 	o.inFlight--
 	return done, o.inFlight == 0 && len(o.pending) > 0
 }

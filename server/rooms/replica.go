@@ -133,7 +133,7 @@ func (p *replica) sync(batch *roomstate.Batch, ttl time.Duration) (roomlog.Reply
 	if err != nil {
 		return reply, err
 	}
-	p.leaseExpiry = time.Now().Add(time.Duration(reply.LeaseMs+1) * time.Millisecond)
+	p.leaseExpiry = time.Now().Add(max(time.Duration(reply.LeaseMs+1)*time.Millisecond, retryInterval))
 	if reply.Lease != "" {
 		p.setLease(reply.Lease)
 	}

@@ -14,10 +14,13 @@ import (
 // calls done on the room's goroutine, or returns ErrGone if the replica closes first.
 func (p *replica) submit(op roomstate.Op, done func(roomstate.Result)) error {
 	applied := make(chan struct{})
-	p.outbox.add(op, func(result roomstate.Result) {
+	err := p.outbox.add(op, func(result roomstate.Result) {
 		defer close(applied)
 		done(result)
 	})
+	if err != nil {
+		return err
+	}
 	if !p.outbox.busy() {
 		nudge(p.wake)
 	}
@@ -109,7 +112,7 @@ func (p *replica) command(m *member, c *room.Command) {
 	if err != nil {
 		return
 	}
-	p.submit(op, func(result roomstate.Result) {
+	err = p.submit(op, func(result roomstate.Result) {
 		if result.Err != nil {
 			m.refuse(c.N, result.Err)
 			return
@@ -121,6 +124,9 @@ func (p *replica) command(m *member, c *room.Command) {
 			m.ack(c.N)
 		}
 	})
+	if errors.Is(err, errOversized) {
+		m.refuse(c.N, room.Unknown)
+	}
 }
 
 // tick replaces [Room.tick] and returns the time until the next one. It only sends

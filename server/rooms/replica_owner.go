@@ -15,6 +15,9 @@ import (
 // bounded however many people a room has.
 const minSnapshotGap = 64 << 10
 
+// minRetained is the number of updates that trimming leaves for lagging replicas.
+const minRetained = 32
+
 // lead does the owner's work after a sync. It never checks that the lease is still
 // valid: the process could pause right after the check. The fence decides.
 func (p *replica) lead(reply roomlog.Reply, heartbeat bool) error {
@@ -64,7 +67,7 @@ func (p *replica) nextWrite(reply roomlog.Reply) roomlog.Write {
 	return roomlog.Write{
 		Lease: p.lease, LeaseTTL: leaseTTL, Previous: p.position, Data: mustMarshal(update), Consumed: reply.Commands,
 		Urgent: slices.ContainsFunc(update.Batches, roomstate.Batch.Urgent),
-		Status: p.state.Status(), Retain: p.position.Seq() - reply.Base.Seq(),
+		Status: p.state.Status(), Retain: max(minRetained, p.position.Seq()-reply.Base.Seq()),
 	}
 }
 
@@ -90,7 +93,7 @@ func (p *replica) resign() {
 		w.Snapshot = mustMarshal(p.state)
 	}
 	if len(p.state.Conns) == 0 {
-		w.Retain = 0 // no viewer depends on the stream
+		w.Retain = 4 // enough for replicas that only serve pages
 	}
 	if _, err := p.redis.Append(context.Background(), p.room.code, w); err != nil {
 		p.writeFailed(err)
@@ -114,6 +117,7 @@ func (p *replica) setLease(lease string) {
 	switch wasOwner := p.isOwner.Swap(lease != ""); {
 	case lease != "" && !wasOwner:
 		p.all.metrics.owned.Inc()
+		nudge(p.wake) // notifications for the owner were ignored until now
 	case lease == "" && wasOwner:
 		p.all.metrics.owned.Dec()
 	}

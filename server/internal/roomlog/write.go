@@ -7,8 +7,8 @@ import (
 	"lockstep/server/room"
 )
 
-// minRetained is the number of updates that trimming always leaves for lagging replicas.
-const minRetained = 32
+// minRetained covers what loading needs: the snapshot's last update and the new one.
+const minRetained = 2
 
 // Status is a room's entry in the index.
 type Status struct {
