@@ -5,6 +5,7 @@
 //	lockstep run SCENARIO|FILE.yaml [--seed N] [--action JSON]... [--set PATH=VALUE]...
 //	             [--until 10s] [--format text|json|svg] [--lang en|ms|zh]
 //	lockstep matrix [--format text|json] [--lang en|ms|zh]
+//	lockstep new lesson SLUG|scenario ID
 //	lockstep lint [DIR]
 //	lockstep demo failover [--linked] [--pause] [--format text|json] [--lang en|ms|zh]
 //	lockstep live --redis HOST:PORT,...|--sentinel HOST:PORT,... [--master NAME]
@@ -66,6 +67,7 @@ type commands struct {
 	Run       runCommand       `cmd:"" help:"Simulate a scenario and print its events and verdict."`
 	Explore   exploreCommand   `cmd:"" help:"Search for the smallest set of faults that breaks a lock."`
 	Matrix    matrixCommand    `cmd:"" help:"Run every failure scenario against every kind of lock."`
+	New       newCommand       `cmd:"" help:"Create a lesson or a scenario from a starter."`
 	Lint      lintCommand      `cmd:"" help:"Check lessons, scenarios and translations for errors."`
 	Sandbox   sandboxCommand   `cmd:"" help:"Serve a simulated cluster to real Redis clients."`
 	Demo      demoCommand      `cmd:"" help:"Run a demo with real Redis processes, or list the demos."`
@@ -184,6 +186,8 @@ func inWords(text string) string {
 		return "SCENARIO is missing; run lockstep scenarios for a list"
 	case strings.HasPrefix(text, "unexpected argument , "):
 		return `unexpected argument ""` // kong names all there are
+	case text == `expected one of "lesson", "scenario"`:
+		return "expected new lesson SLUG or new scenario ID"
 	case strings.HasPrefix(text, "expected one of "):
 		return "expected a command" // kong names the first few of those there are
 	}

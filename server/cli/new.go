@@ -1,0 +1,155 @@
+package cli
+
+import (
+	"cmp"
+	_ "embed"
+	"errors"
+	"fmt"
+	"io/fs"
+	"net"
+	"os"
+	"path/filepath"
+	"regexp"
+	"runtime"
+	"strings"
+
+	"lockstep/lessons"
+	"lockstep/server/internal/editions"
+	"lockstep/server/internal/userfiles"
+)
+
+var (
+	//go:embed starters/lesson.md
+	lessonStarter string
+	//go:embed starters/scenario.yaml
+	scenarioStarter string
+
+	lessonSlug = regexp.MustCompile(`^[a-z0-9]+(-[a-z0-9]+)*$`)
+	scenarioID = regexp.MustCompile(`^[A-Za-z0-9][A-Za-z0-9.+_-]*$`)
+	shellWord  = regexp.MustCompile(`^[\pL\pN_./:+-]+$`)
+)
+
+const maxStarterName = 64
+
+type newCommand struct {
+	Lesson   newLessonCommand   `cmd:"" help:"Create a lesson with a scene and a prediction."`
+	Scenario newScenarioCommand `cmd:"" help:"Create a scenario."`
+}
+
+type starterFolder struct {
+	Data string `placeholder:"DIR" env:"LOCKSTEP_DATA" help:"Write under DIR/lessons. Default: the current folder."`
+}
+
+type newLessonCommand struct {
+	Slug          string `arg:"" help:"Name of the file and the page, such as cache-stampede."`
+	starterFolder `embed:""`
+}
+
+// Run writes the starter lesson.
+func (c *newLessonCommand) Run(env *environment) error {
+	if !lessonSlug.MatchString(c.Slug) || len(c.Slug) > maxStarterName {
+		return usagef("SLUG: %q: use up to %d lowercase letters, digits and hyphens, such as cache-stampede", c.Slug, maxStarterName)
+	}
+	file := c.Slug + ".en.md"
+	if _, err := fs.Stat(lessons.FS, file); err == nil {
+		return c.shadows("lesson", c.Slug, file)
+	}
+	path, err := c.write(file, fillStarter(lessonStarter, c.Slug), regexp.QuoteMeta(c.Slug)+`(\.(en|ms|zh))?\.(md|markdown)`)
+	if err != nil {
+		return err
+	}
+	fmt.Fprintf(env.stdout, "Created %s\n", visible(path))
+	c.printPreview(env, "en/lesson/"+c.Slug)
+	return nil
+}
+
+type newScenarioCommand struct {
+	ID            string `arg:"" help:"Name of the file and the scenario, such as slow-worker."`
+	starterFolder `embed:""`
+}
+
+// Run writes the starter scenario.
+func (c *newScenarioCommand) Run(env *environment) error {
+	if !scenarioID.MatchString(c.ID) || len(c.ID) > maxStarterName || userfiles.IsYAML(c.ID) || isProgramFile(c.ID) {
+		return usagef("ID: %q: use up to %d letters, digits and hyphens, without a file extension, such as slow-worker", c.ID, maxStarterName)
+	}
+	file := "scenarios/" + c.ID + ".yaml"
+	if _, err := fs.Stat(lessons.FS, file); err == nil {
+		return c.shadows("scenario", c.ID, file)
+	}
+	if _, ok := editions.OpenBuiltin(c.ID); ok {
+		return usagef("%s is a built-in matrix cell; choose another name", c.ID)
+	}
+	path, err := c.write(file, fillStarter(scenarioStarter, c.ID), regexp.QuoteMeta(c.ID)+`\.ya?ml`)
+	if err != nil {
+		return err
+	}
+	fmt.Fprintf(env.stdout, "Created %s\n\nRun it:\n  lockstep run %s\n", visible(path), shellQuote(path))
+	c.printPreview(env, "en/play/"+c.ID)
+	return nil
+}
+
+func fillStarter(starter, name string) string {
+	title := strings.ToUpper(name[:1]) + strings.ReplaceAll(name[1:], "-", " ")
+	return strings.NewReplacer("{{name}}", name, "{{title}}", title).Replace(starter)
+}
+
+func (f starterFolder) path(file string) string {
+	return filepath.Join(f.Data, "lessons", filepath.FromSlash(file))
+}
+
+func (f starterFolder) shadows(kind, name, file string) error {
+	return usagef("%s is a built-in %s; choose another name, or write %s yourself to replace it", name, kind, visible(f.path(file)))
+}
+
+// write creates a file, unless its folder has one that matches the pattern in any letter case.
+func (f starterFolder) write(file, text, pattern string) (path string, err error) {
+	path = f.path(file)
+	dir := filepath.Dir(path)
+	if err := os.MkdirAll(dir, 0o755); err != nil {
+		return "", fmt.Errorf("cannot create the folder: %w", err)
+	}
+	entries, err := os.ReadDir(dir)
+	if err != nil {
+		return "", err
+	}
+	taken := regexp.MustCompile(`(?i)^` + pattern + `$`)
+	for _, e := range entries {
+		if taken.MatchString(e.Name()) {
+			return "", usagef("%s already exists; edit it, or choose another name", visible(filepath.Join(dir, e.Name())))
+		}
+	}
+	out, err := os.OpenFile(path, os.O_WRONLY|os.O_CREATE|os.O_EXCL, 0o644)
+	if err != nil {
+		return "", err
+	}
+	_, err = out.WriteString(text)
+	if err = errors.Join(err, out.Close()); err != nil {
+		os.Remove(path)
+	}
+	return path, err
+}
+
+func (f starterFolder) printPreview(env *environment, page string) {
+	command := "lockstep serve --watch"
+	if f.Data != "" {
+		command += " --data " + shellQuote(f.Data)
+	}
+	host, port, _ := net.SplitHostPort(os.Getenv("LOCKSTEP_ADDR"))
+	if host == "" || net.ParseIP(host).IsUnspecified() {
+		host = "localhost"
+	}
+	address := net.JoinHostPort(host, cmp.Or(port, "8080"))
+	fmt.Fprintf(env.stdout, "\nPreview it as you edit:\n  %s\nThen open http://%s/%s\n", command, visible(address), page)
+}
+
+// shellQuote writes a path so that it can be pasted into a shell.
+func shellQuote(path string) string {
+	switch path = visible(path); {
+	case shellWord.MatchString(path):
+		return path
+	case runtime.GOOS == "windows":
+		return `"` + path + `"`
+	}
+	return "'" + strings.ReplaceAll(path, "'", `'\''`) + "'"
+}
