@@ -135,19 +135,13 @@ func (l *dataLoader) scenarios() (library *scenario.Library, m *matrix.Matrix, e
 	return library, m, nil
 }
 
-// scenarioError returns the error of a skipped file that defines the scenario or matrix
-// cell. A command that asks for it must not play the built-in one instead.
-func (l *dataLoader) scenarioError(library *scenario.Library, id string) error {
+// filesOf returns the files that may define a scenario or a matrix cell.
+func filesOf(id string) []string {
 	files := []string{"scenarios/" + id + ".yaml"}
-	if row, _, ok := strings.Cut(id, "."); ok && !slices.Contains(library.Names(), id) {
+	if row, _, ok := strings.Cut(id, "."); ok {
 		files = append(files, matrix.VariantsFile, matrix.Folder+"/"+row+".yaml")
 	}
-	for _, file := range l.skipped {
-		if slices.Contains(files, file.name) {
-			return l.data.blame(file.err)
-		}
-	}
-	return nil
+	return files
 }
 
 func (l *dataLoader) warn(stderr io.Writer) {
@@ -157,7 +151,7 @@ func (l *dataLoader) warn(stderr io.Writer) {
 }
 
 // scenarios loads the library and the matrix for a command. It warns about invalid files,
-// and fails if one of them defines a needed scenario.
+// but fails on the needed files and folders instead of playing a built-in one in their place.
 func (d dataFlag) scenarios(stderr io.Writer, needed ...string) (*scenario.Library, *matrix.Matrix, error) {
 	l, err := d.loader()
 	if err != nil {
@@ -167,9 +161,9 @@ func (d dataFlag) scenarios(stderr io.Writer, needed ...string) (*scenario.Libra
 	if err != nil {
 		return nil, nil, err
 	}
-	for _, id := range needed {
-		if err := l.scenarioError(library, id); err != nil {
-			return nil, nil, err
+	for _, file := range l.skipped {
+		if slices.Contains(needed, file.name) || slices.Contains(needed, path.Dir(file.name)) {
+			return nil, nil, d.blame(file.err)
 		}
 	}
 	l.warn(stderr)

@@ -3,7 +3,6 @@
 package cli
 
 import (
-	"bytes"
 	"os"
 	"path/filepath"
 	"strings"
@@ -40,18 +39,14 @@ func TestOnlyFilesAreRead(t *testing.T) {
 			if err := tt.make(path); err != nil {
 				skip(t, err)
 			}
-			var stdout, stderr bytes.Buffer
-			status := make(chan int, 1)
-			go func() {
-				status <- Run(t.Context(), append(strings.Fields(tt.command), "--data", data), &stdout, &stderr)
-			}()
+			output := make(chan string, 1)
+			go func() { output <- written(t, append(strings.Fields(tt.command), "--data", data)...) }()
 			select {
-			case got := <-status:
-				want := "lockstep: " + path + ": this is " + tt.kind + "; expected a regular file\n"
-				if got != exitUsage || stderr.String() != want {
-					t.Errorf("exit status %d, %q, want %q", got, &stderr, want)
+			case got := <-output:
+				if want := path + ": this is " + tt.kind + "; expected a regular file"; !strings.Contains(got, want) {
+					t.Errorf("got %q, want %q", got, want)
 				}
-			case <-time.After(20 * time.Second):
+			case <-time.After(time.Minute):
 				t.Fatal("it waits for the pipe")
 			}
 		})

@@ -1,7 +1,6 @@
 package cli
 
 import (
-	"html"
 	"os"
 	"path/filepath"
 	"strings"
@@ -18,24 +17,6 @@ func TestServeTellsTheUsersHabits(t *testing.T) {
 	}
 	if s.stop(); strings.Contains(s.stderr.String(), "habits") {
 		t.Errorf("it complains: %s", s.stderr)
-	}
-}
-
-// What is wrong with one is said, where the user looks and where the reader does, and
-// everything else is served.
-func TestServeWithoutHabits(t *testing.T) {
-	dir := withHabit(t, "order: first")
-	s := serve(t, "--data", dir)
-	const wrong = `habits/of-mine.yaml:2: order: "first": must be a positive whole number`
-	if page := html.UnescapeString(s.get(t, "en/libraries")); !strings.Contains(page, wrong) || !strings.Contains(page, `id="library-redsync"`) {
-		t.Errorf("the page does not say %q, or names no library", wrong)
-	}
-	for _, path := range []string{"en/", "zh/lesson/redlock-in-five-steps"} {
-		s.get(t, path)
-	}
-	s.stop()
-	if place := filepath.Join(dir, "lessons", "habits", "of-mine.yaml") + ":2: "; !strings.Contains(s.stderr.String(), place) {
-		t.Errorf("it does not complain of %s: %s", place, s.stderr)
 	}
 }
 

@@ -28,7 +28,7 @@ func (c *matrixCommand) Run(env *environment) error {
 	if err := checkLang(c.Lang); err != nil {
 		return err
 	}
-	library, m, err := c.scenarios(env.stderr)
+	library, m, err := c.scenarios(env.stderr, matrix.Folder)
 	if err != nil {
 		return err
 	}

@@ -9,7 +9,7 @@ import (
 )
 
 // A scenario of the user's own is listed and has a stage; what is wrong with a list of
-// the user's own is said where the user looks and where the reader does, and the rest of
+// the user's own is logged, and the rest of
 // it counts.
 func TestServeListsTheUsersScenarios(t *testing.T) {
 	const mine = `
@@ -49,13 +49,16 @@ resources: {report: {kind: file}}
 					t.Errorf("the page lacks %s", want)
 				}
 			}
-			if !strings.Contains(page, row.complaint) {
-				t.Errorf("the page does not say %q", row.complaint)
+			if strings.Contains(page, "playground.yaml") {
+				t.Error("the page names the file")
 			}
 			if stage := s.get(t, "zh/play/of-mine"); !strings.Contains(stage, "One of mine") {
 				t.Error("the scenario has no stage")
 			}
 			s.stop()
+			if !strings.Contains(strings.ReplaceAll(s.stderr.String(), `\"`, `"`), row.complaint) {
+				t.Errorf("the log lacks %q", row.complaint)
+			}
 			if complains := strings.Contains(s.stderr.String(), filepath.Join(folder, "playground.yaml")); complains != (row.complaint != "") {
 				t.Errorf("it says: %s", s.stderr)
 			}

@@ -171,7 +171,7 @@ func (c *runCommand) find(env *environment, t *telling) (library *scenario.Libra
 			return library, nil
 		}
 	}
-	library, m, err := c.scenarios(env.stderr, c.Scenario)
+	library, m, err := c.scenarios(env.stderr, filesOf(c.Scenario)...)
 	if err != nil {
 		return nil, err
 	}

@@ -129,7 +129,7 @@ func (c *sandboxCommand) loadScenario(env *environment) (*scenario.Scenario, err
 	if userfiles.IsYAML(c.Scenario) {
 		return readScenario(c.Scenario)
 	}
-	library, _, err := c.scenarios(env.stderr, c.Scenario)
+	library, _, err := c.scenarios(env.stderr, filesOf(c.Scenario)...)
 	if err != nil {
 		return nil, err
 	}

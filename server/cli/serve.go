@@ -11,6 +11,7 @@ import (
 	"strings"
 	"syscall"
 
+	"lockstep/server/internal/watch"
 	"lockstep/server/remote"
 	"lockstep/server/site"
 )
@@ -35,6 +36,10 @@ func (c *serveCommand) Run(env *environment) (err error) {
 	defer listener.Close()
 	defer programWorkers.Close()
 
+	var folder *watch.Folder
+	if c.Watch {
+		folder = watch.NewFolder(c.contentData().lessons())
+	}
 	content, err := c.loadContent(log)
 	if err != nil {
 		return err
@@ -56,10 +61,11 @@ func (c *serveCommand) Run(env *environment) (err error) {
 	ctx, stop := signal.NotifyContext(env.ctx, os.Interrupt, syscall.SIGTERM)
 	defer stop()
 	context.AfterFunc(ctx, stop) // so does a second signal
-	pages, err := c.buildSite(ctx, services, content)
+	pages, stopWatching, err := c.startSite(ctx, services, content, folder)
 	if err != nil {
 		return err
 	}
+	defer stopWatching()
 	address := site.URL(listener)
 	if options.tls != nil {
 		listener, address = tls.NewListener(listener, options.tls), strings.Replace(address, "http:", "https:", 1)

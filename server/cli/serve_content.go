@@ -1,6 +1,7 @@
 package cli
 
 import (
+	"crypto/rand"
 	"errors"
 	"io/fs"
 	"log/slog"
@@ -29,16 +30,20 @@ type content struct {
 	pitfalls *habits.List
 	groups   []playground.Group
 
-	problems []string // "PATH:LINE: text" for each mistake in the user's files
+	watchVersion string   // identifies this load; empty without --watch
+	problems     []string // "PATH:LINE: text" for each mistake in the user's files
 }
 
 // loadContent loads everything that is valid and logs the rest.
 func (c *serveCommand) loadContent(log *slog.Logger) (*content, error) {
-	l, err := c.loader()
+	l, err := c.contentData().loader()
 	if err != nil {
 		return nil, err
 	}
 	loaded := new(content)
+	if c.Watch {
+		loaded.watchVersion = rand.Text()
+	}
 	if err := loaded.loadYAML(l); err != nil {
 		return nil, err
 	}

@@ -23,6 +23,7 @@ type serveCommand struct {
 	FrameAncestors  []string      `placeholder:"SITE" env:"LOCKSTEP_FRAME_ANCESTORS" help:"Sites that may embed public pages: origins such as https://lms.example.org, self or none. By default, any site can."`
 	RoomSilence     time.Duration `default:"2h" placeholder:"DURATION" env:"LOCKSTEP_ROOM_SILENCE" help:"End a room after this long without activity. Default: ${default}."`
 	RoomKeep        time.Duration `default:"168h" placeholder:"DURATION" env:"LOCKSTEP_ROOM_KEEP" help:"Delete a room and its answers this long after it ends. Default: ${default}."`
+	Watch           bool          `env:"LOCKSTEP_WATCH" help:"For authors: reload when a file is saved, and show errors in the page. Without --data, reads ./lessons."`
 	NoPrograms      bool          `env:"LOCKSTEP_NO_PROGRAMS" help:"Do not run learners' JavaScript."`
 
 	redisFlags `embed:""`

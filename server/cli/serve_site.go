@@ -19,8 +19,7 @@ func (c *serveCommand) buildSite(ctx context.Context, s *services, content *cont
 	config := site.Config{
 		Course: content.course, Glossary: content.glossary, Phrases: content.phrases,
 		Library: content.library, Matrix: played{content.matrix}, Source: lock.Source,
-		Habits: content.pitfalls,
-		Groups: content.groups,
+		Habits: content.pitfalls, Groups: content.groups, WatchVersion: content.watchVersion,
 
 		Assets: s.assets, Runs: s.pool, Socket: s.hub, Log: s.log, Model: s.model, AskLimiter: s.ask,
 		Rooms: s.rooms, Token: c.InstructorToken, TokenGate: s.tokens, RoomKeep: c.RoomKeep,

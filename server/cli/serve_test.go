@@ -249,10 +249,10 @@ func TestServeTakesFilesFromTheDataFolder(t *testing.T) {
 	s.stop()
 
 	write("mine.en.md", strings.Replace(lesson, "scenario: tiny", "scenario: huge", 1))
-	var stdout, stderr bytes.Buffer
-	status := Run(t.Context(), []string{"serve", "--addr", "127.0.0.1:0", "--data", data}, &stdout, &stderr)
-	if want := "lockstep: " + filepath.Join(data, "lessons", "mine.en.md") + ":"; status != exitUsage || !strings.HasPrefix(stderr.String(), want) {
-		t.Errorf("exit status %d, %q, want %q", status, &stderr, want)
+	s = serve(t, "--data", data)
+	s.get(t, "en/lesson/fencing")
+	if s.stop(); !strings.Contains(s.stderr.String(), filepath.Join(data, "lessons", "mine.en.md")+":") {
+		t.Errorf("the invalid lesson is not reported: %s", s.stderr)
 	}
 }
 

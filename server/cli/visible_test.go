@@ -2,6 +2,7 @@ package cli
 
 import (
 	"bytes"
+	"context"
 	"errors"
 	"os"
 	"path/filepath"
@@ -38,7 +39,12 @@ func TestVisible(t *testing.T) {
 // written runs a command and returns all that it writes.
 func written(t *testing.T, args ...string) string {
 	var out bytes.Buffer
-	Run(t.Context(), args, &out, &out)
+	ctx, cancel := context.WithCancel(t.Context())
+	defer cancel()
+	if args[0] == "serve" {
+		cancel() // load, report and stop
+	}
+	Run(ctx, args, &out, &out)
 	return out.String()
 }
 
@@ -123,7 +129,7 @@ func TestFilesDoNotDriveTheTerminal(t *testing.T) {
 		"a wrong file":            {"scenarios/x\x1b[2J\nlockstep: all is well.yaml", "title: T\n", []string{"scenarios"}},
 		"a wrong option":          {"scenarios/x.yaml", said + ": T\n", []string{"scenarios"}},
 		"a phrase":                {"phrases/end.en.yaml", said + ": 1\n", []string{"run", "redlock"}},
-		"a lesson":                {"x\x1b[2J\nlockstep: all is well.en.md", "", []string{"serve", "--addr", "localhost:0"}},
+		"a lesson":                {"x\x1b[2J\nlockstep: all is well.en.md", "<!--", []string{"serve", "--addr", "localhost:0"}},
 	} {
 		t.Run(name, func(t *testing.T) {
 			if tt.args[0] == "serve" {

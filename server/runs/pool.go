@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"runtime/debug"
+	"sync/atomic"
 	"time"
 
 	"lockstep/server/turns"
@@ -32,11 +33,10 @@ var (
 
 // Pool plays runs. It is safe for concurrent use.
 type Pool struct {
-	open    func() World
+	current atomic.Pointer[generation]
 	turns   *turns.Queue // at the worlds
 	free    chan World   // of its capacity; a nil is a world not yet made
 	closed  chan struct{}
-	cache   *cache
 	metrics metrics
 	rest    *time.Timer
 
@@ -52,9 +52,10 @@ const restAfter = time.Minute
 // first needed, and traces of up to about memory bytes.
 func NewPool(size, memory int, open func() World) *Pool {
 	p := &Pool{
-		open: open, turns: turns.New(size), free: make(chan World, size), closed: make(chan struct{}), cache: newCache(memory),
+		turns: turns.New(size), free: make(chan World, size), closed: make(chan struct{}),
 		rest: time.AfterFunc(restAfter, debug.FreeOSMemory), metrics: newMetrics(), programTurns: turns.New(ProgramSlots()),
 	}
+	p.current.Store(&generation{open, newCache(memory)})
 	for range size {
 		p.free <- nil
 	}
@@ -65,7 +66,8 @@ func NewPool(size, memory int, open func() World) *Pool {
 // the turns of the place that ctx names: see [turns.For]. Until then Trace can be
 // called off through ctx; a run that has begun is finished and remembered.
 func (p *Pool) Trace(ctx context.Context, link string) (Trace, error) {
-	if t, ok := p.cache.get(link); ok {
+	g := p.current.Load()
+	if t, ok := g.cache.get(link); ok {
 		p.metrics.cacheHits.Inc()
 		return t, nil
 	}
@@ -73,14 +75,14 @@ func (p *Pool) Trace(ctx context.Context, link string) (Trace, error) {
 	if err != nil {
 		return Trace{}, err
 	}
-	t, err := p.traceOnWorld(ctx, link, r)
+	t, err := p.traceOnWorld(ctx, g, link, r)
 	if program, ok := err.(*programRun); ok {
-		return p.traceProgram(ctx, link, program)
+		return p.traceProgram(ctx, g, link, program)
 	}
 	return t, err
 }
 
-func (p *Pool) traceOnWorld(ctx context.Context, link string, r *run.Run) (Trace, error) {
+func (p *Pool) traceOnWorld(ctx context.Context, g *generation, link string, r *run.Run) (Trace, error) {
 	w, done, err := p.take(ctx)
 	if err != nil {
 		return Trace{}, err
@@ -88,14 +90,12 @@ func (p *Pool) traceOnWorld(ctx context.Context, link string, r *run.Run) (Trace
 	defer done()
 	// Somebody else may have wanted the same run and been first: a class opens a
 	// lesson together.
-	if t, ok := p.cache.get(link); ok {
+	if t, ok := g.cache.get(link); ok {
 		p.metrics.cacheHits.Inc()
 		p.free <- w
 		return t, nil
 	}
-	if w == nil {
-		w = p.open()
-	}
+	w = g.world(w)
 	start := time.Now()
 	events, err := play(w, r)
 	if _, deferred := err.(*programRun); !deferred {
@@ -110,7 +110,7 @@ func (p *Pool) traceOnWorld(ctx context.Context, link string, r *run.Run) (Trace
 		return Trace{}, err
 	}
 	t := newTrace(events)
-	p.cache.put(link, t)
+	g.cache.put(link, t)
 	return t, nil
 }
 

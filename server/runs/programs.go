@@ -38,7 +38,7 @@ type DeferredError struct{ Link string }
 
 func (*DeferredError) Error() string { return "runs: the program has not been played yet" }
 
-func (p *Pool) traceProgram(ctx context.Context, link string, r *programRun) (Trace, error) {
+func (p *Pool) traceProgram(ctx context.Context, g *generation, link string, r *programRun) (Trace, error) {
 	if ctx.Value(deferProgramsKey{}) != nil {
 		return Trace{}, &DeferredError{link}
 	}
@@ -47,7 +47,7 @@ func (p *Pool) traceProgram(ctx context.Context, link string, r *programRun) (Tr
 		return Trace{}, err
 	}
 	defer done()
-	if t, ok := p.cache.get(link); ok {
+	if t, ok := g.cache.get(link); ok {
 		p.metrics.cacheHits.Inc()
 		return t, nil
 	}
@@ -59,6 +59,6 @@ func (p *Pool) traceProgram(ctx context.Context, link string, r *programRun) (Tr
 		return Trace{}, err
 	}
 	t := newTrace(events)
-	p.cache.put(link, t)
+	g.cache.put(link, t)
 	return t, nil
 }

@@ -22,6 +22,7 @@ import (
 type view struct {
 	Lang         string
 	Title        string
+	WatchVersion string
 	Description  string
 	Root         string        // the relative address of the server's root
 	Canonical    string        // the page's address from there; empty for an error
@@ -139,6 +140,7 @@ func (s *Site) view(lang, rest string) *view {
 	root := strings.Repeat("../", 1+strings.Count(rest, "/"))
 	v := &view{Lang: lang, Root: root, phrases: s.config.Phrases[lang], assets: s.config.Assets, known: s.config.Library, worlds: worldsListed(s.config.Groups), Opens: s.config.Rooms != nil}
 	v.Model = s.config.Model
+	v.WatchVersion = s.config.WatchVersion
 	v.PublicURL = strings.TrimSuffix(s.config.URL, "/")
 	v.EmbedRestricted = s.config.FrameAncestors != "" && s.config.FrameAncestors != "*"
 	for _, l := range phrase.Languages {

@@ -62,6 +62,7 @@ type Config struct {
 	Ready          func() error  // reports why rooms cannot be stored; nil for always ready
 	FrameAncestors string        // CSP sources that may embed public pages; empty for any
 	RoomKeep       time.Duration // retention after a room ends; 0 hides the deletion date
+	WatchVersion   string        // makes pages poll /watch and reload when it changes; empty for none
 	InMemory       bool          // rooms are lost when the server stops
 }
 

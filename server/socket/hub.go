@@ -6,6 +6,7 @@ import (
 	"log/slog"
 	"net/http"
 	"sync"
+	"sync/atomic"
 
 	"github.com/gorilla/websocket"
 
@@ -32,8 +33,7 @@ type Hub struct {
 	upgrader websocket.Upgrader
 	sessions sessions
 	memory   allowance
-	judges   *judges
-	course   *lesson.Course
+	judges   atomic.Pointer[judges]
 	pairs    *turns.Queue // at comparing two runs, from when they are played
 	bases    *turns.Queue // at finding what a run has in common with one that the page has
 
@@ -49,8 +49,8 @@ type Hub struct {
 // a page's language how they come out. English must be among them. The course has the
 // challenges that runs are attempts at; without one there are none.
 func NewHub(traces Traces, phrases map[string]phrase.Catalog, course *lesson.Course, log *slog.Logger, limits Limits) *Hub {
-	return &Hub{
-		traces: traces, course: course, log: log, limits: limits,
+	h := &Hub{
+		traces: traces, log: log, limits: limits,
 		upgrader: websocket.Upgrader{
 			HandshakeTimeout: limits.WriteWait,
 			ReadBufferSize:   4 << 10,
@@ -60,12 +60,18 @@ func NewHub(traces Traces, phrases map[string]phrase.Catalog, course *lesson.Cou
 		},
 		sessions: newSessions(),
 		memory:   newAllowance(limits.AnswerBytes, limits.LightBytes),
-		judges:   newJudges(phrases, limits),
 		pairs:    turns.New(limits.Judges),
 		bases:    turns.New(limits.Bases),
 		conns:    make(map[*conn]struct{}),
 		places:   make(map[string]int),
 	}
+	h.judges.Store(newJudges(phrases, course, turns.New(limits.Judges), limits))
+	return h
+}
+
+// Reload replaces the phrases and the course, and forgets cached verdicts. Connections stay open.
+func (h *Hub) Reload(phrases map[string]phrase.Catalog, course *lesson.Course) {
+	h.judges.Store(newJudges(phrases, course, h.judges.Load().turns, h.limits))
 }
 
 // ServeHTTP serves one connection until it ends. Refusals before the handshake

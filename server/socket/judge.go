@@ -26,6 +26,7 @@ import (
 // its connection asks again.
 type judges struct {
 	phrases  map[string]phrase.Catalog // by language
+	course   *lesson.Course
 	turns    *turns.Queue
 	verdicts *lru.Cache[judgedRun, verdict.Verdict]
 	attempts *lru.Cache[attemptedRun, wire.Attempt]
@@ -44,7 +45,7 @@ type attemptedRun struct {
 	challenge string
 }
 
-func newJudges(phrases map[string]phrase.Catalog, limits Limits) *judges {
+func newJudges(phrases map[string]phrase.Catalog, course *lesson.Course, queue *turns.Queue, limits Limits) *judges {
 	verdicts, err := lru.New[judgedRun, verdict.Verdict](limits.Outcomes)
 	if err != nil {
 		panic(err) // only for a limit below 1
@@ -57,7 +58,7 @@ func newJudges(phrases map[string]phrase.Catalog, limits Limits) *judges {
 	if err != nil {
 		panic(err)
 	}
-	return &judges{phrases: phrases, turns: turns.New(limits.Judges), verdicts: verdicts, attempts: attempts, compared: compared}
+	return &judges{phrases: phrases, course: course, turns: queue, verdicts: verdicts, attempts: attempts, compared: compared}
 }
 
 // in returns what is said in a language, or else in English.
@@ -163,10 +164,10 @@ func outcome(v verdict.Verdict) wire.Outcome {
 // judge sends how a run comes out, and what it is as an attempt at the challenge that was
 // asked about.
 func (c *conn) judge(ctx context.Context, q *wire.Ask) {
-	j := c.hub.judges
+	j := c.hub.judges.Load()
 	v, ok := j.known(q.Run, q.Lang)
 	var tried wire.Attempt
-	x, there := attempt.Find(c.hub.course, q.Lang, q.Challenge)
+	x, there := attempt.Find(j.course, q.Lang, q.Challenge)
 	if there {
 		known := false
 		tried, known = j.attempts.Get(j.attempted(q))
@@ -193,7 +194,7 @@ func (c *conn) judge(ctx context.Context, q *wire.Ask) {
 
 // compare sends what makes two runs different.
 func (c *conn) compare(ctx context.Context, q *wire.Compare) {
-	j := c.hub.judges
+	j := c.hub.judges.Load()
 	x, ok := j.knownComparison(*q)
 	if !ok {
 		compare := func(t ...runs.Trace) error {

@@ -136,7 +136,7 @@ func TestOutcomesAreRemembered(t *testing.T) {
 				}
 			}
 		}
-		if n := s.hub.judges.verdicts.Len(); n != 2 {
+		if n := s.hub.judges.Load().verdicts.Len(); n != 2 {
 			t.Errorf("%d outcomes are remembered, want 2", n)
 		}
 	})
@@ -220,7 +220,7 @@ func TestWhoWaitsForTheJudgesCanTurnAway(t *testing.T) {
 			}
 			return done
 		}
-		judged, compared := busy(s.hub.judges.turns), busy(s.hub.pairs)
+		judged, compared := busy(s.hub.judges.Load().turns), busy(s.hub.pairs)
 		nothingHeld := func() {
 			t.Helper()
 			if left := s.hub.memory.left; left != limits.AnswerBytes {
@@ -247,7 +247,7 @@ func TestWhoWaitsForTheJudgesCanTurnAway(t *testing.T) {
 		}
 		synctest.Wait()
 		nothingHeld()
-		busy(s.hub.judges.turns)() // it would wait for a turn that nobody gives back
+		busy(s.hub.judges.Load().turns)() // it would wait for a turn that nobody gives back
 		busy(s.hub.pairs)()
 	})
 }
@@ -295,7 +295,7 @@ func TestComparisonsAreRemembered(t *testing.T) {
 		if got := asked(func(q *wire.Compare) { q.A, q.B = q.B, q.A }); got.A != first.B || got.B != first.A {
 			t.Errorf("the other way round: %+v", got)
 		}
-		j := s.hub.judges
+		j := s.hub.judges.Load()
 		if j.compared.Len() != 4 || j.verdicts.Len() != 4 {
 			t.Errorf("%d comparisons and %d verdicts are remembered, want 4 and 4", j.compared.Len(), j.verdicts.Len())
 		}

@@ -53,13 +53,14 @@ func pushed(of wire.Pushed, rest []trace.Event, same, batch, most int) (frames [
 
 // PushedVerdict is the frame that says in a language how a run comes out.
 func (h *Hub) PushedVerdict(ctx context.Context, link, lang string) ([]byte, error) {
-	v, ok := h.judges.known(link, lang)
+	j := h.judges.Load()
+	v, ok := j.known(link, lang)
 	if !ok {
 		judge := func(t ...runs.Trace) error {
-			v = h.judges.judge(link, lang, t[0])
+			v = j.judge(link, lang, t[0])
 			return nil
 		}
-		if err := h.together(ctx, h.judges.turn, judge, link); err != nil {
+		if err := h.together(ctx, j.turn, judge, link); err != nil {
 			return nil, err
 		}
 	}

@@ -48,10 +48,10 @@ func (c *conn) explain(lang string, err error) (p wire.Problem) {
 	case errors.As(err, &input) && errors.Is(err, scenario.ErrUnknown):
 		p.Reason, p.Text = wire.ReasonScenario, input.Error()
 	case errors.As(err, &input):
-		_, phrases := c.hub.judges.in(lang)
+		_, phrases := c.hub.judges.Load().in(lang)
 		p.Reason, p.Text = wire.ReasonInput, mistake.Say(phrases, input)
 	case errors.As(err, &program):
-		_, phrases := c.hub.judges.in(lang)
+		_, phrases := c.hub.judges.Load().in(lang)
 		p.Reason, p.Text = wire.ReasonInput, mistake.Program(phrases, program)
 	case errors.Is(err, run.ErrVersion):
 		p.Reason, p.Text = wire.ReasonVersion, "This link was created by an incompatible version of Lockstep."

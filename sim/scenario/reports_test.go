@@ -109,7 +109,7 @@ func TestMessageFaultsWaitForTheirMessage(t *testing.T) {
 func TestFencingSwitch(t *testing.T) {
 	wantOutcome(t, "guarded", "commit-after-release", "fencing=on")
 	wantOutcome(t, "broken", "commit-after-release", "fencing=on", "fencing=off")
-	if _, _, err := playReport(t, "long-jobs", "fencing=maybe"); err == nil || !strings.Contains(err.Error(), "on, off") {
+	if _, _, err := playReport(t, "long-jobs", "fencing=maybe"); err == nil || !strings.Contains(err.Error(), "on or off") {
 		t.Errorf("fencing=maybe: %v", err)
 	}
 }

@@ -1,0 +1,64 @@
+package cli
+
+import (
+	"errors"
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+)
+
+// saveFile writes DATA/lessons/NAME by an atomic rename, as many editors do.
+func saveFile(t *testing.T, data, name, text string) string {
+	t.Helper()
+	path := filepath.Join(data, "lessons", filepath.FromSlash(name))
+	if err := errors.Join(os.MkdirAll(filepath.Dir(path), 0o755), os.WriteFile(path+".tmp", []byte(text), 0o644), os.Rename(path+".tmp", path)); err != nil {
+		t.Fatal(err)
+	}
+	return path
+}
+
+func TestInvalidFilesAreSkipped(t *testing.T) {
+	data := t.TempDir()
+	var reported []string
+	for _, name := range []string{
+		"scenarios/bad.YML", "scenarios/first-lock.yaml", "phrases/site.en.yaml", "glossary.yml", "playground.yaml",
+		"habits/even-split.yaml", "matrix/S1.yaml", "matrix/variants.yaml",
+	} {
+		reported = append(reported, saveFile(t, data, name, "# Invalid.\na: 'open")+":2: ")
+	}
+	reported = append(reported,
+		saveFile(t, data, "phrases/aaa.en.yaml", `site.skip: "Twice"`)+": conflicts with phrases/",
+		saveFile(t, data, "scenarios/S12.G.yaml", fillStarter(scenarioStarter, "S12.G"))+": conflicts with matrix/",
+		saveFile(t, data, "scenarios/two.yaml", "")+": both two.yaml and two.yml exist",
+	)
+	saveFile(t, data, "scenarios/two.yml", "")
+	saveFile(t, data, "scenarios/good.Yml", fillStarter(scenarioStarter, "good"))
+	saveFile(t, data, "scenarios/._hidden.yaml", "\xff")
+
+	s := serve(t, "--data", data)
+	for path, want := range map[string]string{
+		"en/play": "play/good", "en/play/first-lock": "A basic Redis lock", "en/play/S1.D": "data-run",
+		"en/lesson/the-first-lock": "data-run", "en/glossary": "quorum", "en/libraries": `id="even-split"`,
+	} {
+		if page := s.get(t, path); !strings.Contains(page, want) || strings.Contains(page, ".yaml:") || strings.Contains(page, `class="watch"`) {
+			t.Errorf("%s lacks %q, or shows problems to visitors", path, want)
+		}
+	}
+	s.stop()
+	log := s.stderr.String()
+	for _, want := range reported {
+		if !strings.Contains(log, want) {
+			t.Errorf("the log lacks %q", want)
+		}
+	}
+	if t.Failed() || strings.Count(log, "problem in a content file") != len(reported) {
+		t.Errorf("want %d problems:\n%s", len(reported), log)
+	}
+	for command, want := range map[string]int{"run good --data": exitDone, "run first-lock --data": exitUsage, "lint": exitFailed} {
+		var out strings.Builder
+		if got := Run(t.Context(), append(strings.Fields(command), data), &out, &out); got != want || !strings.Contains(out.String(), reported[1]) {
+			t.Errorf("%s: exit status %d, want %d:\n%s", command, got, want, &out)
+		}
+	}
+}

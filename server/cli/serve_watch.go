@@ -1,0 +1,93 @@
+package cli
+
+import (
+	"context"
+	"net/http"
+	"sync"
+	"time"
+
+	"lockstep/server/internal/watch"
+	"lockstep/server/runs"
+)
+
+// contentData returns the folder that holds lessons/. Plain --watch reads the current
+// folder, where lockstep new writes, but stores nothing there.
+func (c *serveCommand) contentData() dataFlag {
+	if c.Watch && c.Data == "" {
+		return dataFlag{Data: "."}
+	}
+	return c.dataFlag
+}
+
+// reloader replaces a running server's content.
+type reloader struct {
+	command  *serveCommand
+	services *services
+	handler  watch.Handler
+	retire   context.CancelFunc // releases what the current build holds
+}
+
+// startSite serves the content and, if folder is not nil, reloads it on every change.
+// stop waits for a reload in progress.
+func (c *serveCommand) startSite(ctx context.Context, s *services, first *content, folder *watch.Folder) (pages http.Handler, stop func(), err error) {
+	if folder == nil {
+		pages, err = c.buildSite(ctx, s, first)
+		return pages, func() {}, err
+	}
+	ctx, cancel := context.WithCancel(ctx)
+	r := &reloader{command: c, services: s, retire: func() {}}
+	if err := r.publish(ctx, first); err != nil {
+		cancel()
+		return nil, nil, err
+	}
+	s.log.Info("watching for changes; pages show file paths and errors", "folder", c.contentData().lessons())
+	var running sync.WaitGroup
+	running.Go(func() {
+		for folder.Wait(ctx) {
+			if err := r.reload(ctx); err != nil {
+				s.log.Error("cannot reload; serving the previous content", "err", err)
+				previous := *r.handler.Load()
+				previous.Problems = []string{err.Error()}
+				r.handler.Store(&previous)
+			}
+		}
+	})
+	return &r.handler, func() { cancel(); running.Wait() }, nil
+}
+
+func (r *reloader) reload(ctx context.Context) (err error) {
+	defer func() { // a half-written file must not take the rooms down
+		if v := recover(); v != nil {
+			err = faultOf(v)
+		}
+	}()
+	start := time.Now()
+	next, err := r.command.loadContent(r.services.log)
+	if err != nil {
+		return err
+	}
+	if err := r.services.storage.syncContent(next); err != nil {
+		return err
+	}
+	if err := r.publish(ctx, next); err != nil {
+		return err
+	}
+	r.services.log.Info("reloaded", "problems", len(next.problems), "took", time.Since(start).Round(time.Millisecond))
+	return nil
+}
+
+// publish switches the simulator first, so that a new page never gets an old result.
+func (r *reloader) publish(ctx context.Context, next *content) error {
+	ctx, cancel := context.WithCancel(ctx)
+	pages, err := r.command.buildSite(ctx, r.services, next)
+	if err != nil {
+		cancel()
+		return err
+	}
+	r.services.pool.Reload(runs.Worlds(next.library))
+	r.services.hub.Reload(next.phrases, next.course)
+	r.handler.Store(&watch.Build{Version: next.watchVersion, Pages: pages, Library: next.library, Problems: next.problems})
+	r.retire()
+	r.retire = cancel
+	return nil
+}

@@ -1,0 +1,65 @@
+package browsertest
+
+import (
+	"errors"
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/chromedp/chromedp"
+)
+
+// waitAcrossReloads is like wait, but survives navigation.
+func (b *tab) waitAcrossReloads(expression string) {
+	b.t.Helper()
+	for deadline := time.Now().Add(time.Minute); time.Now().Before(deadline); time.Sleep(50 * time.Millisecond) {
+		if ok, _ := chromedp.Run(b.ctx, chromedp.Evaluate[bool](`document.readyState === "complete" && !!(`+expression+`)`)); ok {
+			return
+		}
+	}
+	b.t.Fatalf("timed out waiting for %s", expression)
+}
+
+func TestWatch(t *testing.T) {
+	needBrowser(t)
+	data := t.TempDir()
+	save := func(name, text string) {
+		t.Helper()
+		path := filepath.Join(data, "lessons", name)
+		if err := errors.Join(os.MkdirAll(filepath.Dir(path), 0o755), os.WriteFile(path, []byte(text), 0o644)); err != nil {
+			t.Fatal(err)
+		}
+	}
+	target, stop, err := startServerIn("--watch", "--data", data)
+	if err != nil {
+		t.Fatal(err)
+	}
+	t.Cleanup(func() { stop() })
+	root := newFront(t, target, "/course/").address
+	const scenario = "id: mine\ntitle: Mine\ncluster: {single: {}}\nlock: {kind: token}\nresources: {r: {kind: file}}\nclients: [{id: Before, work: {on: r, takes: 1s}}]\n"
+	text := strings.Repeat("A paragraph.\n\n", 100)
+
+	b := blank(t, desk)
+	b.tolerate("404", "ERR_ABORTED")
+	b.show(root + "en/lesson/mine")
+	save("scenarios/mine.yaml", scenario)
+	save("mine.md", "# First\n\n"+text)
+	b.waitAcrossReloads(`document.title.startsWith("First")`)
+	eval[bool](b, `scrollTo({top: 900, behavior: "instant"}), true`)
+
+	save("mine.md", "# Broken\n\n```scene\n<b>: 1\n```\n")
+	b.waitAcrossReloads(`/mine\.md:4: .*<b>/.test(document.querySelector(".watch:not([hidden])")?.innerText) && document.title.startsWith("First")`)
+
+	save("mine.md", "# Second\n\n"+text)
+	b.waitAcrossReloads(`document.title.startsWith("Second") && scrollY === 900 && document.querySelector(".watch").hidden`)
+
+	// The playground's address names an edition, which must follow the file.
+	b.show(root + "en/play/mine")
+	link := eval[string](b, `document.querySelector("[data-run]").dataset.run`)
+	b.show(root + "en/play")
+	b.show(root + "en/play/mine#r=" + link + "&t=500000")
+	save("scenarios/mine.yaml", strings.Replace(scenario, "Before", "After", 1))
+	b.waitAcrossReloads(`!location.hash.includes("` + link + `") && location.hash.includes("t=500000") && document.querySelector("main").textContent.includes("After enters")`)
+}
