@@ -128,7 +128,7 @@ func TestErrorsNameFileAndLine(t *testing.T) {
 		{"a parameter of several", matter + scene("params: {lock.ttl: [1s, 2s]}"),
 			"x.en.md:10: scene.params.lock.ttl: expected a single value"},
 		{"an alias", matter + scene("params: *usual"),
-			`x.en.md:10: "*": YAML anchors, aliases, tags, merge keys, directives and ? keys are not supported; write the value in full`},
+			`x.en.md:10: scene.params: unknown alias *usual`},
 		{"params is a word", matter + "```scene\nscenario: s\ntitle: T\nparams: many\n```\n",
 			"x.en.md:10: scene.params: expected a mapping, such as {lock.ttl: 30s}"},
 		{"scene that cannot be drawn", matter + "\n```scene\nscenario: missing\ntitle: T\n```\n",

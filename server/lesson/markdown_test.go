@@ -36,6 +36,7 @@ func TestOrdinaryMarkdown(t *testing.T) {
 		"@A\n" + scene(""):                      `class="client-name who-a"`,
 		"3. **A**: b":                           "<ol start=\"3\">\n<li><strong>A</strong>: b",
 		"---\n\nText\n\n---\n":                  "<hr>\n<p>Text</p>\n<hr>",
+		"List<S>, a<b and c>d":                  "List&lt;S&gt;, a&lt;b and c&gt;d",
 		"a<!-- hidden -->b":                     "<p>ab</p>",
 		"List<String> <kbd>C</kbd><br/>":        "List&lt;String&gt; <kbd>C</kbd><br>",
 		"a <b onclick=x class=y>b\n\nc":         "<p>a <b>b</b></p>\n<p>c</p>",

@@ -23,7 +23,7 @@ var (
 )
 
 func isMarkdown(file string) bool {
-	return slices.Contains([]string{".md", ".markdown", ".mdown", ".mkd"}, strings.ToLower(path.Ext(file)))
+	return slices.Contains([]string{".md", ".markdown", ".mdown", ".mkd", ".mdx"}, strings.ToLower(path.Ext(file)))
 }
 
 // splitName returns a file's base name without its extension and language, and the

@@ -1,6 +1,7 @@
 package lesson
 
 import (
+	"bytes"
 	"regexp"
 	"slices"
 	"strings"
@@ -24,7 +25,7 @@ var (
 	voidTags        = strings.Fields("br col hr img wbr")
 	optionalEndTags = strings.Fields("dd dt li p td th tr")
 	activeTags      = strings.Fields("audio base button embed form iframe input link math meta object script style svg textarea video")
-	tagName         = regexp.MustCompile(`^</?([A-Za-z][\w-]*)`)
+	tagName         = regexp.MustCompile(`^</?([A-Za-z][^\s/>]*)`)
 )
 
 var sanitizer = sync.OnceValue(func() *bluemonday.Policy {
@@ -42,14 +43,21 @@ var sanitizer = sync.OnceValue(func() *bluemonday.Policy {
 	return p
 })
 
-// isLiteralTag reports whether a tag is shown as text, like <script> or the <T> of List<T>.
-func isLiteralTag(raw string) bool {
+// isLiteralTag reports whether a tag is shown as text: an unsupported one such as
+// <script>, or text that only resembles one, such as List<S> and a<b and c>d.
+func (c *compiler) isLiteralTag(raw string) bool {
 	m := tagName.FindStringSubmatch(raw)
 	if m == nil {
 		return false
 	}
 	name := strings.ToLower(m[1])
-	return renamedTags[name] == "" && !slices.Contains(allowedTags, name)
+	switch {
+	case renamedTags[name] == "" && !slices.Contains(allowedTags, name):
+		return true
+	case strings.ContainsAny(raw, "=/"), slices.Contains(voidTags, name), slices.Contains(optionalEndTags, m[1]):
+		return false
+	}
+	return !bytes.Contains(c.source, []byte("</"+m[1]+">"))
 }
 
 // rawSource returns the source of a raw HTML node, or "" for any other node.
@@ -137,7 +145,7 @@ func (f *htmlFilter) filter(n ast.Node, source string) string {
 			if inTitle = kind == html.StartTagToken; !inTitle {
 				f.titleBlock = nil
 			}
-		case kind == html.CommentToken, kind == html.DoctypeToken, renamedTags[t.Data] == "" && !slices.Contains(allowedTags, t.Data):
+		case kind == html.CommentToken, kind == html.DoctypeToken, f.isLiteralTag(raw):
 			if kind != html.EndTagToken && slices.Contains(activeTags, t.Data) {
 				f.lesson.warnf(f.line, "<%s> is not supported and is shown as text", t.Data)
 			}

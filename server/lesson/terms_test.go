@@ -136,10 +136,10 @@ func TestLoadGoesOnWithTheRest(t *testing.T) {
 	if err == nil || err.Error() != want {
 		t.Errorf("got\n%v\nwant\n%s", err, want)
 	}
-	if list := c.Lessons("en"); len(list) != 1 || list[0].Slug != "a" {
+	if list := c.Lessons("en"); len(list) != 2 || list[0].File != "a.en.md" || list[1].File != "b.ms.md" {
 		t.Errorf("the course has %v", list)
 	}
-	if got := c.Disagreements(); !slices.Equal(got, []string{"a.en.md: missing translation a.zh.md"}) {
+	if got := c.Disagreements(); !slices.Equal(got, []string{"a.en.md: missing translation a.zh.md", "b.ms.md: missing translation b.zh.md"}) {
 		t.Errorf("it disagrees: %q", got)
 	}
 }

@@ -102,7 +102,7 @@ func (c *compiler) textOf(parent ast.Node) string {
 		case *ast.AutoLink:
 			b.Write(n.Label(c.source))
 		case *ast.RawHTML:
-			if raw := c.rawSource(n); isLiteralTag(raw) {
+			if raw := c.rawSource(n); c.isLiteralTag(raw) {
 				b.WriteString(raw)
 			}
 		case *ast.Text:

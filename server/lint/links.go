@@ -65,6 +65,8 @@ func (c *checker) tolerated(l *lesson.Lesson, address, what string) string {
 		return what
 	case to.Path != "" && exists(file):
 		return "names a file or folder that is not served; only lessons and their images are"
+	case len(l.Blocks) == 0 && l.Order == lesson.Unordered: // often copied without the files around it
+		return what
 	}
 	return ""
 }

@@ -1,0 +1,49 @@
+package lint_test
+
+import (
+	"fmt"
+	"maps"
+	"strings"
+	"testing"
+	"testing/fstest"
+
+	"lockstep/server/lint"
+)
+
+func TestCheckFolder(t *testing.T) {
+	toFS := func(c course) fstest.MapFS {
+		tree := make(fstest.MapFS)
+		for name, text := range c {
+			tree[name] = &fstest.MapFile{Data: []byte(text)}
+		}
+		return tree
+	}
+	builtIn, disk := toFS(good(t)), toFS(course{
+		"My Notes.md": "![](a.gif) http://a.test [b](b.txt)\n[c](LICENSE)", "a.gif": "GIF89a", "b.txt": "b",
+		"bad one.md": "a\n\xcb\xf8", "README.md": "a", ".git/a.md": "a", "stray.yaml": "id: a",
+	})
+	tree := maps.Clone(builtIn)
+	maps.Copy(tree, disk)
+	places := func(list []lint.Problem) string {
+		var names []string
+		for _, p := range list {
+			names = append(names, strings.TrimSuffix(fmt.Sprintf("%s:%d", p.File, p.Line), ":0"))
+		}
+		return strings.Join(names, ",")
+	}
+	for only, want := range map[string][4]string{ // read, skipped, warnings, problems
+		"":            {"My Notes.md,a.gif,bad one.md", ".git,README.md,b.txt,stray.yaml", "My Notes.md:1,My Notes.md:2", "bad one.md:2"},
+		"My Notes.md": {"My Notes.md", "", "My Notes.md:1,My Notes.md:2", ""},
+		"bad one.md":  {"bad one.md", "", "", "bad one.md:2"},
+		"README.md":   {"README.md", "", "README.md:1", ""},
+		"b.txt":       {"", "b.txt", "", "bad one.md:2"},
+	} {
+		r, err := lint.CheckFolder(lint.Folder{Disk: disk, BuiltIn: builtIn, Tree: tree, Only: only})
+		if err != nil {
+			t.Fatal(err)
+		}
+		if got := [4]string{places(r.Read), places(r.Skipped), places(r.Warnings), places(r.Problems)}; got != want {
+			t.Errorf("only %q: got %q, want %q", only, got, want)
+		}
+	}
+}
