@@ -61,7 +61,6 @@ function renderText(text, foldCode) {
       return paragraphs.filter(Boolean).map((p) => element("p", ...renderInline(p)));
     }
     const block = element("pre", element("code", part.replace(/^[\w +#-]*\n/, "").trimEnd()));
-    block.tabIndex = 0; // it scrolls sideways
     if (!foldCode) return block;
     const spoiler = clone(".model-spoiler");
     spoiler.append(block);
@@ -143,6 +142,7 @@ function offer({ request, slot, signal }) {
     find(box, ".model-replies").append(group);
     status.textContent = page.waiting;
     button.textContent = page.stop;
+    if (solution) reply.scrollIntoView({ block: "start" });
 
     let text = "";
     let outcome = "";

@@ -94,3 +94,13 @@ func TestRejectedRequestsUseNoQuota(t *testing.T) {
 		t.Errorf("got %s", a.result)
 	}
 }
+
+func TestUncountedRequestsAreRateLimited(t *testing.T) {
+	f := start(t, says("Yes"))
+	for range 2 * requestRate.Burst {
+		if f.ask(request{Solution: true}).result == resultBusy {
+			return
+		}
+	}
+	t.Error("no request was rate limited")
+}
