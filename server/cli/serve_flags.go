@@ -24,6 +24,7 @@ type serveCommand struct {
 	RoomSilence     time.Duration `default:"2h" placeholder:"DURATION" env:"LOCKSTEP_ROOM_SILENCE" help:"End a room after this long without activity. Default: ${default}."`
 	RoomKeep        time.Duration `default:"168h" placeholder:"DURATION" env:"LOCKSTEP_ROOM_KEEP" help:"Delete a room and its answers this long after it ends. Default: ${default}."`
 	Watch           bool          `env:"LOCKSTEP_WATCH" help:"For authors: reload when a file is saved, and show errors in the page. Without --data, reads ./lessons."`
+	MaxSyncProfiles int           `default:"2000" placeholder:"N" env:"LOCKSTEP_MAX_SYNC_PROFILES" help:"Maximum number of learners who can sync their progress; 0 accepts no new ones. Default: ${default}."`
 	NoPrograms      bool          `env:"LOCKSTEP_NO_PROGRAMS" help:"Do not run learners' JavaScript."`
 
 	redisFlags `embed:""`
@@ -47,6 +48,9 @@ func (c *serveCommand) options() (o serveOptions, err error) {
 		if d <= 0 {
 			return o, usagef("%s: %q: expected a positive duration, such as 90m or 12h", name, d.String())
 		}
+	}
+	if c.MaxSyncProfiles < 0 {
+		return o, usagef("--max-sync-profiles: %d: expected 0 or more", c.MaxSyncProfiles)
 	}
 	if o.public, err = parsePublicURL(c.PublicURL); err != nil {
 		return o, err

@@ -9,6 +9,7 @@ import (
 	"github.com/prometheus/client_golang/prometheus"
 	"github.com/prometheus/client_golang/prometheus/collectors"
 
+	"lockstep/server/internal/progress"
 	"lockstep/server/internal/ratelimit"
 	"lockstep/server/internal/tutor"
 	"lockstep/server/internal/tutor/model"
@@ -25,17 +26,18 @@ const traceMemory = 64 << 20
 // services are the parts of a server that outlive a content reload: connections, rate
 // limits and metrics.
 type services struct {
-	options serveOptions
-	storage *storage
-	log     *slog.Logger
-	assets  site.Assets
-	metrics *prometheus.Registry
-	pool    *runs.Pool
-	hub     *socket.Hub
-	model   *model.Tutor // nil if off
-	rooms   *rooms.Rooms
-	ask     *ratelimit.Limiter
-	tokens  *rooms.TokenGate
+	options  serveOptions
+	storage  *storage
+	log      *slog.Logger
+	assets   site.Assets
+	metrics  *prometheus.Registry
+	pool     *runs.Pool
+	hub      *socket.Hub
+	model    *model.Tutor // nil if off
+	rooms    *rooms.Rooms
+	progress *progress.Handler
+	ask      *ratelimit.Limiter
+	tokens   *rooms.TokenGate
 }
 
 func (c *serveCommand) startServices(options serveOptions, storage *storage, content *content, log *slog.Logger) (s *services, err error) {
@@ -53,6 +55,7 @@ func (c *serveCommand) startServices(options serveOptions, storage *storage, con
 	s.ask = ratelimit.New(storage.redis, "ask", tutor.Rate)
 	s.tokens = rooms.NewTokenGate(c.InstructorToken, storage.redis)
 	s.model = s.startTutor()
+	s.progress = progress.New(progress.Config{Store: storage.progress, Redis: storage.redis, MaxProfiles: c.MaxSyncProfiles, Log: log})
 	if s.rooms, err = c.startRooms(s); err != nil {
 		return nil, err
 	}

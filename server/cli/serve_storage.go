@@ -43,7 +43,7 @@ func (c *serveCommand) openStorage(ctx context.Context, options serveOptions, lo
 // openDatabase uses memory if there is no data folder, or if the folder is read-only and
 // has no database, as when it only supplies lessons.
 func (c *serveCommand) openDatabase(log *slog.Logger) (*store.Store, error) {
-	const inMemory = "rooms are kept in memory and will be lost when the server stops"
+	const inMemory = "synced progress and rooms are kept in memory and will be lost when the server stops"
 	if c.Data == "" {
 		log.Info(inMemory, "reason", "--data is not set")
 		return store.Open("")

@@ -43,6 +43,7 @@ type view struct {
 	Glossary     *glossaryView
 	Stage        *stageView
 	Editor       *editorView
+	Progress     *progressView
 	Room         *roomView // of pages of rooms
 	Join         *joinView
 	Opens        bool // rooms can be opened on this server

@@ -42,12 +42,13 @@ type Config struct {
 	Groups   []playground.Group
 	NoGroups error
 
-	Runs    Runs
-	Source  func(file string) (string, bool) // of the algorithms: lock.Source
-	Assets  Assets
-	Socket  http.Handler
-	Explore http.Handler // the failure search; nil for none
-	Model   *model.Tutor // the Ask panel's language model; nil for none
+	Runs     Runs
+	Source   func(file string) (string, bool) // of the algorithms: lock.Source
+	Assets   Assets
+	Socket   http.Handler
+	Explore  http.Handler // the failure search; nil for none
+	Progress http.Handler // the sync API; nil for none
+	Model    *model.Tutor // the Ask panel's language model; nil for none
 
 	AskLimiter *ratelimit.Limiter // of questions per address; nil for no limit
 
@@ -63,7 +64,7 @@ type Config struct {
 	FrameAncestors string        // CSP sources that may embed public pages; empty for any
 	RoomKeep       time.Duration // retention after a room ends; 0 hides the deletion date
 	WatchVersion   string        // makes pages poll /watch and reload when it changes; empty for none
-	InMemory       bool          // rooms are lost when the server stops
+	InMemory       bool          // rooms and synced progress are lost when the server stops
 }
 
 // Rooms are those of a server: package rooms.
@@ -181,6 +182,9 @@ func New(c Config) (*Site, error) {
 	s.handleModel()
 	s.handleAsk()
 	if err := s.handleEditor(); err != nil {
+		return nil, err
+	}
+	if err := s.handleProgress(); err != nil {
 		return nil, err
 	}
 	s.handlePreviews()

@@ -76,17 +76,27 @@ function save(key, text) {
   }
 }
 
-let draft = load(draftKey);
+const draft = lockstepProgress.openDraft(draftKey, {
+  text: () => editor.text(),
+  show: (source) => showSource(source || starter),
+  focus: () => editor.focus(),
+  isUntouched: () => editor.text() === starter && intent !== "#run",
+});
 
 // Only typing saves the draft. Reset, the solution and shared links leave it alone.
 function onEdit() {
-  draft = editor.text();
-  save(draftKey, draft);
+  draft.save(editor.text());
   refresh();
 }
 
 /** @param {string} source */
 function replaceSource(source) {
+  draft.startFrom(source);
+  showSource(source);
+}
+
+/** @param {string} source */
+function showSource(source) {
   if (source !== editor.text()) editor.setText(source);
   refresh();
 }
@@ -100,7 +110,7 @@ const isShown = (source) => shown.source?.replace(/\r\n?/g, "\n") === source;
 function refresh(followLine = false) {
   const source = editor.text();
   const current = isShown(source);
-  byId("program-restore").hidden = !draft || draft === source;
+  draft.render();
   byId("program-stale").hidden = current || shown.source === undefined || Boolean(opening ?? inFlight);
   const lines = current && stage.dataset.running ? stage.dataset.running.split(",") : [];
   editor.showRunning(lines.map((entry) => {
@@ -267,10 +277,10 @@ byId("program").addEventListener("keydown", (event) => {
   event.stopPropagation();
   run(true);
 }, { capture: true });
-byId("program-reset").onclick = () => replaceSource(starter);
+byId("program-reset").onclick = () => showSource(starter); // typing then starts the draft over
 byId("program-solution")?.addEventListener("click", () => replaceSource(page.solution));
 byId("program-restore").onclick = () => {
-  replaceSource(draft ?? starter);
+  replaceSource(draft.saved() ?? starter);
   editor.focus();
 };
 byId("program-world")?.addEventListener("change", ({ target }) => {
@@ -287,7 +297,7 @@ checkButtons.forEach((button, i) => {
 
 if (area.value !== starter) onEdit(); // typed before this script ran
 else if (intent === "#rerun") replaceSource(load(lastRunKey) ?? starter);
-else replaceSource(intent === "#run" ? starter : draft || starter);
+else replaceSource(intent === "#run" ? starter : draft.saved() || starter);
 
 if (intent === "#edit") editor.focus();
 if (intent === "#rerun") byId("program-world")?.focus();

@@ -108,11 +108,15 @@
 
   // ---- Challenges that were met --------------------------------------------------
 
-  for (const block of document.querySelectorAll("[data-block=challenge], [data-block=exercise]")) {
-    if (load(`lockstep.lesson.${lesson}.challenge.${block.id}`) === null) continue;
-    const sign = make("span", { className: "sign", ariaHidden: "true" }, "=");
-    block.querySelector("[data-part=reply]").replaceChildren(make("p", {}, make("b", {}, sign, " ", say("course.challenge.done"))));
-  }
+  const showSolved = () => {
+    for (const block of document.querySelectorAll("[data-block=challenge], [data-block=exercise]")) {
+      if (load(`lockstep.lesson.${lesson}.challenge.${block.id}`) === null) continue;
+      const sign = make("span", { className: "sign", ariaHidden: "true" }, "=");
+      block.querySelector("[data-part=reply]").replaceChildren(make("p", {}, make("b", {}, sign, " ", say("course.challenge.done"))));
+    }
+  };
+  showSolved();
+  addEventListener("storage", ({ key }) => key?.includes(".challenge.") && showSolved());
 
   // ---- The same place in another language -----------------------------------------
 

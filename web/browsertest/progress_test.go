@@ -1,0 +1,212 @@
+package browsertest
+
+import (
+	"encoding/base64"
+	"fmt"
+	"strings"
+	"testing"
+
+	"golang.org/x/text/encoding"
+	"golang.org/x/text/encoding/unicode"
+)
+
+// learner is one browser context, with its own storage and its own connection to the server.
+type learner struct {
+	editorPage
+	network *front
+}
+
+func newLearner(t *testing.T, s screen) learner {
+	return learner{editorPage{blank(t, s)}, serveBelow(t, "/locks/", "--data", "testdata/course")}
+}
+
+func (l learner) visit(page string) { l.show(l.network.address + "en/" + page) }
+
+func (l learner) exec(script string) {
+	l.t.Helper()
+	eval[bool](l.tab, "(async () => {"+script+"; return true; })()")
+}
+
+func (l learner) importFile(content string) {
+	l.exec(fmt.Sprintf(`const transfer = new DataTransfer(), field = document.getElementById("data-file");
+		transfer.items.add(new File([Uint8Array.from(atob(%q), c => c.charCodeAt(0))], "progress.json"));
+		field.files = transfer.files;
+		field.dispatchEvent(new Event("change"))`, base64.StdEncoding.EncodeToString([]byte(content))))
+}
+
+func (l learner) deleteData() {
+	l.activate("#data-delete")
+	l.activate("#delete-dialog [value=all]")
+	l.waitText("#data-result", "has been deleted")
+	l.wait("localStorage.length === 0")
+}
+
+// syncNow saves waiting for the next poll.
+func syncNow(learners ...learner) {
+	for _, l := range learners {
+		l.exec("await lockstepProgress.sync.run()")
+	}
+}
+
+func TestProgressPairsWorksApartAndConverges(t *testing.T) {
+	t.Parallel()
+	a, b := newLearner(t, desk), newLearner(t, phone)
+	a.visit("progress")
+	a.activate("#sync-on")
+	a.wait(`document.activeElement.id === "pair-show"`)
+	a.activate("#pair-show")
+	a.waitText("#pair-localhost", "only works on this computer")
+	b.visit("progress#pair=" + a.texts("#pair-code")[0])
+	b.waitText("#pair-dialog", "your own device")
+	b.wait(`!performance.getEntriesByType("resource").some(({ name }) => name.includes("/progress/"))`)
+	b.activate("#pair-dialog [value=pair]")
+	b.waitText("#sync-status", "Devices: 2")
+	b.fits(phone)
+
+	apart := func(page string, work func()) {
+		for _, l := range []learner{a, b} {
+			l.tolerate("net::ERR_", "WebSocket", "410")
+			l.visit(page)
+			if page == "code" {
+				l.ready()
+			} else {
+				l.tab.ready()
+			}
+			l.network.slam()
+		}
+		work()
+		for _, l := range []learner{a, b} {
+			syncNow(l)
+			l.wait(`lockstepProgress.sync.settings().problem === "offline"`)
+			l.network.reopen()
+		}
+		syncNow(a, b, a)
+	}
+	apart("lesson/hands", func() {
+		a.activate("#some input")
+		a.activate("#some [data-do=check]")
+		b.activate("#order [data-do=check]")
+	})
+	for _, l := range []learner{a, b} {
+		l.waitText("#some [data-do=check]", "again")
+		l.waitText("#order [data-do=check]", "again")
+	}
+
+	apart("code", func() {
+		a.write("// laptop")
+		b.write("// phone")
+	})
+	a.waitText("#draft-list", "// phone")
+	b.waitText("#draft-list", "// laptop")
+	a.waitText(".program-source", "// laptop")
+	b.waitText(".program-source", "// phone")
+	b.fits(phone)
+
+	// Choosing on one device settles the other, and a later edit is no conflict.
+	a.exec("window.confirm = () => true")
+	a.activate("#draft-list li:last-child [data-confirm]")
+	syncNow(a, b)
+	b.waitText(".program-source", "// laptop")
+	b.write("// later")
+	b.wait("!lockstepProgress.sync.isDirty()") // the page uploads by itself
+	syncNow(b, a)
+	a.waitText(".program-source", "// later")
+	a.wait(`document.getElementById("draft-versions").hidden`)
+
+	a.visit("progress")
+	a.waitText("[data-total=questions]", "2 /")
+	a.deleteData()
+	syncNow(b)
+	b.follow("#sync-warning a")
+	b.waitText("#sync-status", "deleted from the server on another device")
+}
+
+func TestProgressFilesAndCompletion(t *testing.T) {
+	t.Parallel()
+	l := newLearner(t, desk)
+	l.visit("progress")
+	l.exec(`localStorage["lockstep.lesson.fencing.done"] = "yes"; localStorage["lockstep.draft.own"] = "// 锁\n";
+		HTMLAnchorElement.prototype.click = () => {};
+		URL.createObjectURL = blob => { window.exported = blob; return ""; }`)
+	l.activate("#data-export")
+	file := eval[string](l.tab, "exported.text()")
+	for _, e := range []encoding.Encoding{
+		unicode.UTF8, unicode.UTF8BOM,
+		unicode.UTF16(unicode.LittleEndian, unicode.UseBOM), unicode.UTF16(unicode.LittleEndian, unicode.IgnoreBOM),
+		unicode.UTF16(unicode.BigEndian, unicode.UseBOM), unicode.UTF16(unicode.BigEndian, unicode.IgnoreBOM),
+	} {
+		encoded, err := e.NewEncoder().String(strings.ReplaceAll(file, "\n", "\r\n"))
+		if err != nil {
+			t.Fatal(err)
+		}
+		l.deleteData()
+		l.importFile(encoded)
+		l.waitText("#data-result", "Imported")
+		l.wait(`localStorage["lockstep.draft.own"] === "// 锁\n"`)
+	}
+	for message, content := range map[string]string{
+		"Nothing to import":  file,
+		"is empty":           "",
+		"not valid JSON":     file[:40],
+		"not a Lockstep":     "[]",
+		"not UTF-8":          strings.Replace(file, "锁", "\xcb\xf8", 1),
+		"newer version":      strings.Replace(file, `"version": 1`, `"version": 2`, 1),
+		"lockstep.draft.own": strings.Replace(file, `"n": 1`, `"n": 9`, 1),
+	} {
+		l.importFile(content)
+		l.waitText("#data-result", message)
+	}
+
+	l.visit("progress/completion")
+	l.waitText("[data-completion=partial]", "partly")
+	l.waitText("[data-total=lessons]", "1 /")
+	l.exec(`for (const { dataset } of document.querySelectorAll("td[data-kind=lessons]")) localStorage[dataset.keys] = "yes"`)
+	l.visit("progress/completion")
+	l.waitText("[data-completion=complete]", "Course completed")
+	l.exec(`Object.assign(document.getElementById("completion-name"), { value: "<b>李</b>" }).dispatchEvent(new Event("input"))`)
+	l.waitText(".completion-name", "<b>李</b>")
+	for _, page := range []string{"progress", "progress/completion"} {
+		l.visit(page)
+		if found := l.barriers(needAxe(t)); len(found) > 0 {
+			t.Errorf("%s: accessibility: %v", page, found)
+		}
+	}
+}
+
+func TestProgressWithBlockedStorage(t *testing.T) {
+	t.Parallel()
+	l := newLearner(t, desk)
+	l.beforehand(deniedStorage)
+	l.visit("progress")
+	l.activate("#sync-on")
+	l.waitText("#sync-result", "full or blocked")
+	l.visit("code")
+	l.ready()
+	l.write("// mine")
+	l.waitText("#program-unsaved", "cannot save")
+	l.activate("#program-reset")
+	l.activate("#program-restore")
+	l.waitText(".program-source", "// mine")
+}
+
+func TestEditingSharedCodeKeepsTheDraft(t *testing.T) {
+	t.Parallel()
+	author, reader := newLearner(t, desk), newLearner(t, desk)
+	author.visit("code")
+	author.ready()
+	author.run(unlockedSource)
+	author.waitText("#program-output", "no lock")
+
+	reader.visit("progress")
+	reader.exec(`localStorage["lockstep.draft.own"] = "// my draft"`)
+	reader.visit("code" + eval[string](author.tab, "location.hash"))
+	reader.ready()
+	reader.waitText(".program-source", "no lock")
+	reader.write("// edited once")
+	reader.write("// edited twice")
+	if got := fmt.Sprint(reader.texts("#draft-list code")); got != "[// my draft // edited twice]" {
+		t.Errorf("versions = %s", got)
+	}
+	reader.activate("#draft-list button")
+	reader.waitText(".program-source", "// my draft")
+}

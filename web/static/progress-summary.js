@@ -1,0 +1,49 @@
+// Fills in the lesson table and totals of the progress and completion pages.
+
+const { local } = lockstepProgress;
+const summary = /** @type {HTMLElement} */ (document.getElementById("summary"));
+
+/** @param {string} selector */
+const all = (selector) => /** @type {HTMLElement[]} */ ([...document.querySelectorAll(selector)]);
+
+/**
+ * Counts the storage keys that the elements list, and how many of them are set.
+ * @param {HTMLElement[]} elements
+ */
+function count(elements) {
+  const keys = elements.flatMap(({ dataset }) => dataset.keys?.split("\n") ?? []).filter(Boolean);
+  return { done: keys.filter((key) => local.get(key)).length, total: keys.length };
+}
+
+function render() {
+  for (const cell of all("td[data-keys]")) {
+    const { done, total } = count([cell]);
+    cell.toggleAttribute("data-complete", total > 0 && done === total);
+    if (cell.dataset.kind !== "lessons") {
+      cell.textContent = total ? `${done} / ${total}` : "–";
+      continue;
+    }
+    const started = count([...cell.parentElement?.querySelectorAll("td") ?? []]).done > 0;
+    cell.textContent = summary.dataset[!total ? "reading" : done ? "done" : started ? "started" : "new"] ?? "";
+  }
+  for (const figure of all("[data-total]")) {
+    const { done, total } = count(all(`td[data-kind=${figure.dataset.total}]`));
+    figure.textContent = `${done} / ${total}`;
+  }
+  const { done, total } = count(all("td[data-kind=lessons]"));
+  const state = done === 0 ? "none" : done === total ? "complete" : "partial";
+  for (const part of all("[data-completion]")) part.hidden = part.dataset.completion !== state;
+}
+
+render();
+addEventListener("storage", render);
+addEventListener("pageshow", render);
+
+const nameField = document.getElementById("completion-name");
+if (nameField instanceof HTMLInputElement) {
+  const showName = () => all(".completion-name")[0].replaceChildren(nameField.value.trim());
+  nameField.oninput = showName;
+  showName();
+  all("#completion-date")[0].textContent = new Date().toLocaleDateString(document.documentElement.lang, { dateStyle: "long" });
+  all("#completion-print")[0].onclick = () => print();
+}

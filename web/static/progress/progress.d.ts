@@ -1,0 +1,94 @@
+/** One value of a key, and the write that produced it. */
+interface ProgressVersion {
+  writer: string;
+  n: number;
+  value: string;
+}
+
+/** A multi-value register. A write that is in `seen` but not in `versions` was replaced. */
+interface ProgressRegister {
+  /** The number of writes seen from each writer. */
+  seen: Record<string, number>;
+  versions: ProgressVersion[];
+}
+
+type ProgressEntries = Record<string, ProgressRegister>;
+
+/** This browser's sync settings, shared by its tabs. */
+interface SyncSettings {
+  token?: string;
+  /** Sync is off, but the token is kept so that it can resume or delete the server's copy. */
+  paused?: boolean;
+  /** The error code of the last attempt, if it failed. */
+  problem?: string;
+}
+
+/**
+ * The scripts in this folder are concatenated into progress.js, and each adds one part.
+ * They throw errors whose message is a code: the phrase site.progress.error.CODE.
+ */
+declare var lockstepProgress: {
+  entries: {
+    /** Commutative, associative and idempotent. Equal results have equal JSON. */
+    merge(a: ProgressEntries, b: ProgressEntries): ProgressEntries;
+    /** Returns its argument if it is well formed, and throws otherwise. */
+    validate(input: any): ProgressEntries;
+  };
+  local: {
+    /** Returns a stored text, or null if it is absent or storage is blocked. */
+    get(key: string): string | null;
+    /** Applies all changes (null removes a key) or none. */
+    commit(changes: Map<string, string | null>): void;
+    /** Records local changes, merges `incoming` and stores the result. */
+    update(incoming?: ProgressEntries): ProgressEntries;
+    /** Like update, but works when storage is full. */
+    snapshot(): ProgressEntries;
+    /** Returns every version of a code draft, starting with the one this browser opens. */
+    drafts(key: string): string[];
+    /** Replaces the listed versions of a code draft with `text` (null for nothing). */
+    saveDraft(key: string, replaced: string[], text: string | null): void;
+    erase(): void;
+  };
+  sync: {
+    settings(): SyncSettings;
+    isOn(): boolean;
+    /** Exchanges changes with the server. Failures are recorded in the settings. */
+    run(): Promise<void>;
+    /** Reports whether progress has changed since the last attempt. */
+    isDirty(): boolean;
+    turnOn(): Promise<void>;
+    turnOff(): void;
+    dismissProblem(): void;
+    createCode(page: string): Promise<{ code: string; seconds: number; qr: string }>;
+    pair(code: string): Promise<void>;
+    /** The number of paired devices, as of the last reply. */
+    devices(): number;
+    deleteData(includingServer: boolean): Promise<void>;
+  };
+  file: {
+    serialize(): string;
+    /** Merges an export and reports whether it added anything. */
+    merge(file: Blob): Promise<boolean>;
+  };
+  openDraft(key: string, editor: {
+    text(): string;
+    /** Shows a version, or the starter code. */
+    show(text?: string): void;
+    focus(): void;
+    /** Reports whether a draft that arrives may replace the code on display. */
+    isUntouched(): boolean;
+  }): {
+    saved(): string | undefined;
+    /** Makes the next edit replace `text` if it is a saved version, and add a version otherwise. */
+    startFrom(text: string): void;
+    save(text: string): void;
+    /** Updates the list of versions and the Restore button. */
+    render(): void;
+  };
+  /** The environment, which tests replace. */
+  host: {
+    post(action: string, body: object, token?: string): Promise<any>;
+    /** Tells this page that its stored keys have changed. */
+    notify(keys: string[]): void;
+  };
+};
