@@ -9,18 +9,16 @@ import (
 	"lockstep/server/rooms"
 )
 
-const roomRetrySeconds = "3"
-
 // roomUnavailable reports whether a room request failed because Redis is unavailable or
 // this server is stopping.
 func roomUnavailable(err error) bool {
 	return errors.Is(err, rooms.ErrUnavailable) || errors.Is(err, rooms.ErrGone) || errors.Is(err, redisconn.ErrUnavailable)
 }
 
-// serveReconnecting answers with a page that reloads until the room is back. A presenter
+// serveReconnecting answers with a page that reloads when the room is back. A presenter
 // key cannot be resubmitted that way, so its form is shown again.
 func (s *Site) serveReconnecting(v *visit) {
-	v.w.Header().Set("Retry-After", roomRetrySeconds)
+	v.w.Header().Set("Retry-After", "3")
 	if v.r.Method == http.MethodPost {
 		s.askKey(v, http.StatusServiceUnavailable, s.say(v.lang, "room.unavailable"))
 		return
@@ -30,7 +28,6 @@ func (s *Site) serveReconnecting(v *visit) {
 		s.serveError(v.w, v.r, http.StatusNotFound)
 		return
 	}
-	v.w.Header().Set("Refresh", roomRetrySeconds)
 	page := s.view(v.lang, rest)
 	page.Join = &joinView{
 		Title: page.Say("room.unavailable.title", "code", v.code.Shown()), About: page.Say("room.unavailable.retry"), Waiting: true,

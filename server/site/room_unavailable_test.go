@@ -32,7 +32,7 @@ func TestRoomPagesOnRedis(t *testing.T) {
 		duringOutage string
 	}{
 		{"GET", "/en/room/" + code, nil, 200, "Reconnecting to room"},
-		{"GET", "/zh/room/" + code + "/screen", nil, 200, "正在重新连接课堂"},
+		{"GET", "/zh/room/" + code + "/screen", nil, 200, "正在重连课堂"},
 		{"GET", "/ms/room/" + code + "/drive", nil, 200, "Menyambung semula ke bilik"},
 		{"GET", "/en/room/" + code + "/answers.csv", nil, 200, "Reconnecting to room"},
 		{"GET", "/en/room/23456Z", nil, 404, "Reconnecting to room"},
@@ -49,10 +49,11 @@ func TestRoomPagesOnRedis(t *testing.T) {
 	redis.Kill()
 	for _, r := range requests {
 		reply := other.asks(r.method, r.path, r.form, key)
-		if reply.StatusCode != http.StatusServiceUnavailable || !strings.Contains(body(t, reply), r.duringOutage) {
+		page := body(t, reply)
+		if reply.StatusCode != http.StatusServiceUnavailable || !strings.Contains(page, r.duringOutage) {
 			t.Errorf("%s: status %d, want 503 with %q", r.path, reply.StatusCode, r.duringOutage)
 		}
-		if reloads := reply.Header.Get("Refresh") != ""; reloads != (r.method == "GET") {
+		if reloads := strings.Contains(page, "room-retry"); reloads != (r.method == "GET") {
 			t.Errorf("%s %s: reloads = %t", r.method, r.path, reloads)
 		}
 	}
