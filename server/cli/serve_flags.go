@@ -25,6 +25,7 @@ type serveCommand struct {
 	RoomKeep        time.Duration `default:"168h" placeholder:"DURATION" env:"LOCKSTEP_ROOM_KEEP" help:"Delete a room and its answers this long after it ends. Default: ${default}."`
 	Watch           bool          `env:"LOCKSTEP_WATCH" help:"For authors: reload when a file is saved, and show errors in the page. Without --data, reads ./lessons."`
 	MaxSyncProfiles int           `default:"2000" placeholder:"N" env:"LOCKSTEP_MAX_SYNC_PROFILES" help:"Maximum number of learners who can sync their progress; 0 accepts no new ones. Default: ${default}."`
+	MaxRooms        int           `default:"1000" placeholder:"N" env:"LOCKSTEP_MAX_ROOMS" help:"Limit on open rooms, across all servers. Default: ${default}."`
 	NoPrograms      bool          `env:"LOCKSTEP_NO_PROGRAMS" help:"Do not run learners' JavaScript."`
 
 	redisFlags `embed:""`
@@ -44,6 +45,9 @@ type serveOptions struct {
 
 // options validates the flags before anything is created or opened.
 func (c *serveCommand) options() (o serveOptions, err error) {
+	if c.MaxRooms < 1 || c.MaxRooms > maxRoomsLimit {
+		return o, usagef("--max-rooms: %d: expected a number from 1 to %d", c.MaxRooms, maxRoomsLimit)
+	}
 	for name, d := range map[string]time.Duration{"--room-silence": c.RoomSilence, "--room-keep": c.RoomKeep} {
 		if d <= 0 {
 			return o, usagef("%s: %q: expected a positive duration, such as 90m or 12h", name, d.String())

@@ -49,6 +49,7 @@ func (c *serveCommand) openSharedState(ctx context.Context, config redisconn.Con
 			"engine":             world.Version,
 			"--room-silence":     c.RoomSilence.String(),
 			"--room-keep":        c.RoomKeep.String(),
+			"--max-rooms":        strconv.Itoa(c.MaxRooms),
 			"--no-programs":      strconv.FormatBool(c.NoPrograms),
 			"--instructor-token": strconv.FormatBool(c.InstructorToken != ""), // a hash would allow offline guessing
 		},

@@ -2,10 +2,13 @@ package cli
 
 import "lockstep/server/rooms"
 
+// maxRoomsLimit leaves half of the stored room limit for ended rooms.
+const maxRoomsLimit = 5000
+
 // startRooms restores the stored rooms.
 func (c *serveCommand) startRooms(s *services) (*rooms.Rooms, error) {
 	limits := rooms.DefaultLimits()
-	limits.Silence, limits.Keep = c.RoomSilence, c.RoomKeep
+	limits.Silence, limits.Keep, limits.Rooms = c.RoomSilence, c.RoomKeep, c.MaxRooms
 	config := rooms.Config{Redis: s.storage.redis, Pushes: s.hub, Log: s.log, Limits: limits, Metrics: s.metrics}
 	if config.Redis != nil {
 		return rooms.New(config)
