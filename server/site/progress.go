@@ -24,7 +24,6 @@ type progressView struct {
 type lessonProgress struct {
 	*lesson.Lesson
 	Number     int
-	DoneKey    string // empty if the lesson has no questions and so cannot be completed
 	AnswerKeys string
 	TaskKeys   string // challenges and exercises
 }
@@ -67,7 +66,6 @@ func (s *Site) progressView(lang string) *progressView {
 		for _, b := range l.Blocks {
 			switch b.Part.(type) {
 			case *lesson.Predict, *lesson.Quiz:
-				row.DoneKey = prefix + ".done"
 				row.AnswerKeys += prefix + ".answer." + b.ID + "\n"
 			case *lesson.Challenge, *lesson.Exercise:
 				row.TaskKeys += prefix + ".challenge." + b.ID + "\n"

@@ -24,7 +24,7 @@ function render() {
       continue;
     }
     const started = count([...cell.parentElement?.querySelectorAll("td") ?? []]).done > 0;
-    cell.textContent = summary.dataset[!total ? "reading" : done ? "done" : started ? "started" : "new"] ?? "";
+    cell.textContent = summary.dataset[done ? "done" : started ? "started" : "new"] ?? "";
   }
   for (const figure of all("[data-total]")) {
     const { done, total } = count(all(`td[data-kind=${figure.dataset.total}]`));
