@@ -210,3 +210,17 @@ func TestEditingSharedCodeKeepsTheDraft(t *testing.T) {
 	reader.activate("#draft-list button")
 	reader.waitText(".program-source", "// my draft")
 }
+
+// Malay has the longest labels, and lessons have the fullest header.
+func TestProgressLinkFitsInTheHeader(t *testing.T) {
+	t.Parallel()
+	b := open(t, serve(t).address+"ms/lesson/plain", desk)
+	for _, width := range []int64{1100, 1260} {
+		s := screen{width: width, height: 768}
+		b.resize(s)
+		b.fits(s)
+	}
+	if !b.sees("#site-nav [href$='/progress']") {
+		t.Error("the link is not visible")
+	}
+}

@@ -68,15 +68,18 @@ lockstepProgress.openDraft = (key, editor) => {
     byId("program-restore").hidden = unsaved ? unsaved === text : versions.length !== 1 || !versions[0] || versions[0] === text;
   }
 
-  addEventListener("storage", (event) => {
-    // Other tabs write the registers last; a deletion ends with the plain key.
-    if (event.key !== "lockstep.progress.entries" && event.newValue !== null) return;
+  function followStorage() {
     const [before, after] = [versions, local.drafts(key)];
     if (JSON.stringify(before) === JSON.stringify(after)) return;
     versions = after;
     const outdated = base === undefined ? before.length === 0 && editor.isUntouched() : base === editor.text() && !after.includes(base);
     if (outdated) open(after.find((text) => !before.includes(text)) ?? after[0]);
     render();
+  }
+  addEventListener("pageshow", followStorage); // a page in the back/forward cache misses events
+  addEventListener("storage", (event) => {
+    // Other tabs write the registers last; a deletion ends with the plain key.
+    if (event.key === "lockstep.progress.entries" || event.newValue === null) followStorage();
   });
 
   return {
