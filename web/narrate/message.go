@@ -40,6 +40,8 @@ func (t teller) send() string {
 		}
 	case e.Purpose == trace.ToReplicate && len(e.Cmd) == 0:
 		return t.c.Say("event.send.replicate.none", args...)
+	case fenceSent(e) != "":
+		return t.c.Say("event.send.request."+string(e.Purpose)+".fence", append(args, "fence", fenceSent(e))...)
 	case t.c.Has("event.send.request." + string(e.Purpose)):
 		return t.c.Say("event.send.request."+string(e.Purpose), args...)
 	}

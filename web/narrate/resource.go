@@ -37,6 +37,14 @@ func (t teller) use() string {
 	return text
 }
 
+// fenceSent returns the fencing token in a request to a resource, or "".
+func fenceSent(e *trace.Event) string {
+	if n := len(e.Cmd); (e.Purpose == trace.ToRead || e.Purpose == trace.ToWrite) && n > 2 && e.Cmd[n-2] == "FENCE" {
+		return e.Cmd[n-1]
+	}
+	return ""
+}
+
 // seen is the highest fencing number that the resource has seen.
 func (t teller) seen() int64 {
 	if r := t.st.Resource(t.e.Resource); r != nil {

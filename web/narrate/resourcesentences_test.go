@@ -14,9 +14,9 @@ var seen34 = []trace.Event{cast, {Kind: trace.Write, Who: "B", Resource: "invoic
 
 var resourceSentences = []sentence{
 	{"a read leaves", nil, trace.Event{Kind: trace.Send, Msg: "A/1/read>invoice-42", From: "A", To: "invoice-42", Purpose: trace.ToRead, Cmd: []string{"READ"}},
-		"A sends a read to invoice-42: READ.", "request"},
+		"A sends a read request to invoice-42.", "request"},
 	{"a write leaves", nil, trace.Event{Kind: trace.Send, Msg: "A/1/write>invoice-42", From: "A", To: "invoice-42", Purpose: trace.ToWrite, Cmd: []string{"WRITE", "charge", "paid", "BASE", "0", "KEY", tokenA, "FENCE", "33"}},
-		"A sends a write to invoice-42: WRITE charge paid BASE 0 KEY a7f3… FENCE 33.", "request"},
+		"A sends a write request to invoice-42 with fencing token 33.", "request"},
 	{"a read with a number", nil, trace.Event{Kind: trace.Read, Who: "A", Resource: "invoice-42", Op: "read", Value: "unpaid", Fence: 33, OK: true},
 		"A reads invoice-42: unpaid. The resource records fencing token 33.", "inside"},
 	{"a read of several lines", nil, trace.Event{Kind: trace.Read, Who: "A", Resource: "notes", Op: "read", Value: "A\nB\n", OK: true},
