@@ -2,7 +2,7 @@
 ask.open: "Ask"
 ask.close: "Close"
 ask.why: "Why did this happen?"
-ask.why.short: "Ask why"
+ask.why.short: "Why?"
 ask.question: "Your question"
 ask.placeholder: "What is a fencing token?"
 ask.send: "Send"

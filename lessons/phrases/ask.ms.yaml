@@ -2,7 +2,7 @@
 ask.open: "Tanya"
 ask.close: "Tutup"
 ask.why: "Mengapa ini berlaku?"
-ask.why.short: "Mengapa?"
+ask.why.short: "Kenapa?"
 ask.question: "Soalan anda"
 ask.placeholder: "Apakah token pagar?"
 ask.send: "Hantar"

@@ -99,7 +99,9 @@ function revealPicture(figure) {
   requestAnimationFrame(() => {
     const fits = figure.clientHeight < viewHeight();
     const { top, bottom } = (fits ? figure : picture).getBoundingClientRect();
-    if (top < 0 || bottom > viewHeight()) scrollBy({ top: top - 4, behavior: "instant" });
+    const controls = figure.querySelector(":scope > .controls");
+    const covered = !fits && controls && getComputedStyle(controls).position === "sticky" ? controls.clientHeight : 0;
+    if (top < 0 || bottom > viewHeight() - covered) scrollBy({ top: top - 4, behavior: "instant" });
   });
 }
 
@@ -189,6 +191,7 @@ async function ask(question, figure = currentFigure()) {
   const answer = await post(request, signal);
   if (signal.aborted) return;
   show(answer);
+  part("form").parentElement?.scrollTo(0, 0);
   if (answer.steps && figure) {
     explained = { figure, run: request.run };
     if (!panel.hidden) revealPicture(figure);
@@ -207,7 +210,7 @@ function setOpen(open, opener = returnFocus) {
   const { top } = anchor.getBoundingClientRect();
   panel.hidden = !open;
   toggle.ariaExpanded = String(open);
-  document.documentElement.classList.toggle("asking", open);
+  document.documentElement.classList.toggle("ask-docked", open);
   scrollBy({ top: anchor.getBoundingClientRect().top - top, behavior: "instant" });
   returnFocus = opener;
   // Focusing the field would raise a touch keyboard over the picture.
