@@ -12,9 +12,10 @@ import (
 // maxChain is the length limit of a chain, including the event that it explains.
 const maxChain = 10
 
-// Chain returns the causes of target in order, followed by target. It reads no later
-// event, so it cannot reveal how the run continues.
-func Chain(events []*trace.Event, target *trace.Event) []*trace.Event {
+// findChain returns the causes of target in order, followed by target, and any cause that
+// is a condition rather than an event. It reads no later event, so it cannot reveal how
+// the run continues.
+func findChain(events []*trace.Event, target *trace.Event) (steps []*trace.Event, condition because.Cause) {
 	c := chain{events: events[:target.Seq+1], cited: map[*trace.Event]bool{}}
 	c.explain(target)
 	delete(c.cited, target)
@@ -23,7 +24,7 @@ func Chain(events []*trace.Event, target *trace.Event) []*trace.Event {
 	})
 	causes = causes[:min(len(causes), maxChain-1)]
 	slices.SortFunc(causes, func(a, b *trace.Event) int { return a.Seq - b.Seq })
-	return append(causes, target)
+	return append(causes, target), c.condition
 }
 
 // retention ranks the events of a chain that is too long. Messages and reads go first.
@@ -39,8 +40,9 @@ func retention(e *trace.Event) int {
 
 // chain collects the causes of an event.
 type chain struct {
-	events []*trace.Event
-	cited  map[*trace.Event]bool
+	events    []*trace.Event
+	cited     map[*trace.Event]bool
+	condition because.Cause
 }
 
 func (c *chain) cite(events ...*trace.Event) {
@@ -207,7 +209,14 @@ func (c *chain) knownCauses(e *trace.Event, probe trace.Event) {
 	for _, cause := range because.Causes(past, &because.Why{Events: []*trace.Event{&probe}}) {
 		c.cite(cause.Event, cause.Gone, cause.Away)
 		switch cause.Kind {
+		case because.Apart, because.NoLock:
+			c.condition = cause
+		case because.Outlasted:
+			if last := c.previous(cause.Gone, cause.Who, trace.Enter, trace.Leave); last != nil && last.Kind == trace.Enter {
+				c.condition = cause
+			}
 		case because.Promoted:
+			c.condition = cause
 			c.lostReplication(cause.Event)
 		case because.Unrenewed:
 			c.messageFaults(cause.Event, cause.Event.Msg)

@@ -5,6 +5,7 @@ import (
 	"strconv"
 	"strings"
 
+	"lockstep/sim/because"
 	"lockstep/sim/trace"
 	"lockstep/sim/unseen"
 	"lockstep/web/narrate"
@@ -41,7 +42,7 @@ func Explain(say phrase.Catalog, c *Context) Answer {
 		return Answer{Title: say.Say("ask.why.start")}
 	}
 	answer := Answer{Note: say.Say("ask.why.steps")}
-	chain := Chain(c.Events, target)
+	chain, condition := findChain(c.Events, target)
 	program := strings.Split(c.Run.Program(), "\n")
 	var state trace.State
 	for _, e := range c.Events[:target.Seq+1] {
@@ -68,10 +69,23 @@ func Explain(say phrase.Catalog, c *Context) Answer {
 		answer.Note = say.Say("ask.why.scenario")
 	case target.Kind == trace.Fault && strings.HasPrefix(target.By, trace.ByAction):
 		answer.Note = say.Say("ask.why.injected")
+	case condition.Kind != "":
+		answer.Note = say.Say("sentence.and", "sentence", describeCondition(say, condition), "more", answer.Note)
 	case len(chain) == 1:
 		answer.Note = say.Say("ask.why.no-cause")
 	}
 	return answer
+}
+
+func describeCondition(say phrase.Catalog, cause because.Cause) string {
+	args := []string{"who", cause.Who, "with", cause.With}
+	if e := cause.Event; e != nil {
+		args = append(args, "nodes", string(e.Node), "t", words.Reading(say, trace.Local(e.T)))
+	}
+	if e := cause.Gone; e != nil {
+		args = append(args, "gone", words.Reading(say, trace.Local(e.T)))
+	}
+	return say.Say("verdict.cause."+cause.Kind, args...)
 }
 
 // programLine returns the line of the learner's program that produced e, or 0.

@@ -1,0 +1,56 @@
+package site
+
+import (
+	"net/http"
+	"net/http/httptest"
+	"strings"
+	"testing"
+	"time"
+
+	"lockstep/server/internal/ratelimit"
+	"lockstep/server/internal/tutor"
+	"lockstep/server/pace"
+	"lockstep/sim/run"
+)
+
+func postAsk(s *Site, body string) *httptest.ResponseRecorder {
+	w := httptest.NewRecorder()
+	s.ServeHTTP(w, httptest.NewRequest(http.MethodPost, "/en/ask", strings.NewReader(body)))
+	return w
+}
+
+func TestAskRequests(t *testing.T) {
+	s, _ := newSite(t)
+	withRun := `{"run":"` + (&run.Run{Scenario: "redlock"}).Link() + `"`
+	question := func(length int) string { return `{"question":"` + strings.Repeat("猫", length) + `"}` }
+	for _, c := range []struct {
+		body, want string
+		status     int
+	}{
+		{withRun + `}`, `"steps"`, 200},
+		{withRun + `,"question":"Why did this happen?"}`, `"steps"`, 200},
+		{withRun + `,"hidden":true,"event":20}`, `"steps"`, 200},
+		{withRun + `,"hidden":true}`, "no scene", 200},
+		{withRun + `,"event":-1}`, "cannot read", 400},
+		{withRun + `,"event":99999}`, "cannot read", 400},
+		{withRun + `,"event":3,"since":4}`, "cannot read", 400},
+		{`{"run":"!"}`, "cannot read", 400},
+		{`{`, "cannot read", 400},
+		{`{}`, "no scene", 200},
+		{question(tutor.MaxQuestion), "Nothing in the course", 200},
+		{question(tutor.MaxQuestion + 1), "500 characters", 413},
+		{question(tutor.MaxRequest), "500 characters", 413},
+	} {
+		if w := postAsk(s, c.body); w.Code != c.status || !strings.Contains(w.Body.String(), c.want) {
+			t.Errorf("%.80s: got %d %s, want %d %s", c.body, w.Code, w.Body, c.status, c.want)
+		}
+	}
+}
+
+func TestAskIsRateLimited(t *testing.T) {
+	s, _ := newSiteWith(t, func(c *Config) { c.AskLimiter = ratelimit.New(nil, "ask", pace.Rate{Each: time.Hour, Burst: 1}) })
+	first, second := postAsk(s, `{}`), postAsk(s, `{}`)
+	if first.Code != http.StatusOK || second.Code != http.StatusTooManyRequests || second.Header().Get("Retry-After") == "" {
+		t.Errorf("got %d, then %d with %v", first.Code, second.Code, second.Header())
+	}
+}

@@ -1,0 +1,121 @@
+package browsertest
+
+import (
+	"fmt"
+	"strings"
+	"testing"
+
+	"github.com/chromedp/cdproto/input"
+	"github.com/chromedp/chromedp/kb"
+)
+
+func (b *tab) submitQuestion(question string) {
+	b.t.Helper()
+	eval[bool](b, `(el => (el.focus(), el.select(), true))(document.getElementById("ask-question"))`)
+	b.do(command(input.InsertText, input.InsertTextParams{Text: question}))
+	b.press(kb.Enter)
+}
+
+// selectCause clicks the step with the text, and waits until the panel leaves the whole picture in view.
+func (b *tab) selectCause(text string) {
+	b.t.Helper()
+	b.waitForText("#ask-answer", text)
+	eval[bool](b, fmt.Sprintf(`[...document.querySelectorAll(".ask-steps button")].find(el => el.textContent.includes(%q)).click() ?? true`, text))
+	b.wait(`(() => {
+		const [picture, panel] = ["[data-part=stage] > .scene", ".ask-panel"].map(s => document.querySelector(s).getBoundingClientRect());
+		return picture.height > 0 && picture.top >= 0 && (picture.bottom <= panel.top || picture.right <= panel.left && picture.bottom <= innerHeight);
+	})()`)
+}
+
+func TestAskExplainsALessonScene(t *testing.T) {
+	t.Parallel()
+	s := screen{width: 390, height: 844, touch: true, still: true}
+	b := open(t, serve(t).address+"en/lesson/how-long", s)
+	scene := figure{b, "too-short"}
+	scene.waitMode("paused")
+	scene.click("continue")
+	b.waitForText("#too-short .guide-step", "2/5")
+	b.clickOn("#too-short .ask-scene")
+	b.waitForText("#ask-answer", "A’s key exists")
+	if text := b.texts(".ask-panel")[0]; strings.Contains(text, "charge") || strings.Contains(text, "expires") {
+		t.Errorf("the answer gives the prediction away: %s", text)
+	}
+
+	eval[bool](b, `document.querySelector("#too-short [data-do=continue]").focus() ?? true`)
+	b.press(kb.End)
+	b.waitForText("#too-short .guide-step", "5/5")
+	b.submitQuestion("why did this happen")
+	b.waitForText("#ask-status", "charged again")
+	b.selectCause("key expires")
+	b.waitForText("#too-short [data-part=clock]", "2.002")
+	b.waitForText(".ask-caption", "key expires")
+	b.clickOn("#ask-why")
+	b.waitForText("#ask-status", "key expires")
+	b.fits(s)
+
+	b.press(kb.Escape)
+	b.wait(`document.querySelector(".ask-panel").hidden && document.activeElement.matches(".ask-scene")`)
+	scene.click("continue")
+	b.wait(`!document.querySelector(".ask-caption")`)
+}
+
+func TestAskInThePlayground(t *testing.T) {
+	t.Parallel()
+	g := onStage(t, serve(t), "late-charge", desk)
+	g.enterOn("#ask-open")
+	g.submitQuestion("why?")
+	g.selectCause("A pauses")
+	g.waitForText("[data-part=clock]", "2.003")
+	for _, key := range []string{" ", "n", "?", kb.ArrowRight, kb.End} {
+		g.press(key)
+	}
+	g.frame()
+	if clock := g.texts("#stage .clock output")[0]; !strings.Contains(clock, "2.003") || g.is("dialog[open]") {
+		t.Errorf("typing operated the player; its clock reads %s", clock)
+	}
+	for _, found := range g.barriers(needAxe(t)) {
+		t.Error(found)
+	}
+	editorPage{g.tab}.activate("[data-do=seed]")
+	g.waitForText("#ask-status", "different run")
+}
+
+func TestAskShowsTheLearnersLine(t *testing.T) {
+	t.Parallel()
+	p := editorPage{open(t, serve(t).address+"en/code", screen{width: 1366, height: 768, still: true})}
+	p.ready()
+	p.run("import { work } from 'lockstep';\nawait work(); // <b>no lock</b>")
+	p.waitText("[data-part=verdict]", "charged twice")
+	p.clickOn("#ask-open")
+	p.clickOn("#ask-why")
+	p.selectCause("Line 2: await work(); // <b>no lock</b>")
+}
+
+func TestAskSearchesBelowAPathPrefix(t *testing.T) {
+	t.Parallel()
+	b := open(t, serveBelow(t, "/locks/").address+"zh/lesson/how-long/long-enough", phone)
+	stageAt(b)
+	b.clickOn("#ask-open")
+	b.submitQuestion("红烧肉怎么做")
+	b.waitForText("#ask-status", "没有")
+	for _, composing := range []string{"isComposing: true", "keyCode: 229"} {
+		if eval[bool](b, `document.activeElement.dispatchEvent(new KeyboardEvent("keydown", {key: "Enter", bubbles: true, cancelable: true, `+composing+`}))`) {
+			t.Errorf("Enter with %s would submit the question", composing)
+		}
+	}
+	b.submitQuestion("ｓｅｔｎｘ过期")
+	b.waitForText("#ask-answer", "SETNX")
+	b.follow(".ask-hits a")
+	b.waitForText(":target", "SETNX")
+}
+
+func TestAskButtonKeepsTheHeaderOnOneRow(t *testing.T) {
+	t.Parallel()
+	b := open(t, serve(t).address+"ms/lesson/fencing", phone)
+	for _, width := range []int{360, 390, 640, 800, 1100} {
+		b.resize(screen{width: width, height: 800})
+		if !eval[bool](b, `(bar => bar.offsetHeight < 60 && bar.scrollWidth <= innerWidth)(document.querySelector(".bar"))`) {
+			t.Errorf("the header does not fit in %d px", width)
+		}
+	}
+}
