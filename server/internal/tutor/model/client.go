@@ -98,15 +98,18 @@ func (c *client) stream(ctx context.Context, messages []openai.ChatCompletionMes
 }
 
 func (c *client) open(ctx context.Context, messages []openai.ChatCompletionMessage) (*openai.ChatCompletionStream, error) {
-	request := openai.ChatCompletionRequest{Model: c.config.Model, Messages: messages, MaxTokens: c.config.MaxTokens}
+	request := openai.ChatCompletionRequest{Model: c.config.Model, Messages: messages}
 	if !c.useCompletionTokens.Load() {
-		chunks, err := c.api.CreateChatCompletionStream(ctx, request)
+		legacy := request
+		//lint:ignore SA1019 Ollama documents only max_tokens.
+		legacy.MaxTokens = c.config.MaxTokens
+		chunks, err := c.api.CreateChatCompletionStream(ctx, legacy)
 		rejected := statusOf(err) == http.StatusBadRequest && strings.Contains(err.Error(), "max_completion_tokens")
 		if !rejected && !errors.Is(err, openai.ErrReasoningModelMaxTokensDeprecated) {
 			return chunks, err
 		}
 	}
-	request.MaxTokens, request.MaxCompletionTokens = 0, c.config.MaxTokens
+	request.MaxCompletionTokens = c.config.MaxTokens
 	chunks, err := c.api.CreateChatCompletionStream(ctx, request)
 	if err == nil {
 		c.useCompletionTokens.Store(true)

@@ -61,7 +61,7 @@ func TestFailures(t *testing.T) {
 		"404":          {func(r *reply) { r.Fail(404, detail) }, resultError, "--tutor-model", true},
 		"429":          {func(r *reply) { r.Fail(429, detail) }, resultBusy, "429", true},
 		"500":          {func(r *reply) { r.Fail(500, detail+testKey) }, resultError, detail + redacted, true},
-		"proxy page":   {func(r *reply) { http.Error(r, detail+testKey, 502) }, resultError, "502", true},
+		"proxy page":   {func(r *reply) { http.Error(r, detail+testKey, http.StatusBadGateway) }, resultError, "502", true},
 		"web page":     {func(r *reply) { r.Header().Set("Content-Type", "text/html"); r.Raw(detail) }, resultError, "text/html", false},
 		"truncated":    {func(r *reply) { r.Delta("content", "The") }, resultError, "finish_reason", false},
 		"disconnected": {func(r *reply) { r.Delta("content", "The"); panic(http.ErrAbortHandler) }, resultError, "EOF", false},
