@@ -8,6 +8,8 @@ import (
 	"slices"
 	"testing"
 	"time"
+
+	"lockstep/server/real/realtest"
 )
 
 // These benchmarks run a fixed, paced workload once, so they ignore b.N and omit ns/op.
@@ -116,17 +118,27 @@ func BenchmarkViewers(b *testing.B) {
 	})
 }
 
-// BenchmarkIdleRooms measures rooms that have a viewer on every server and no activity.
-func BenchmarkIdleRooms(b *testing.B) {
-	const rooms, seconds = 100, 15
+// BenchmarkManyRooms measures 100 classes of 30: first idle, then all voting within ten seconds.
+func BenchmarkManyRooms(b *testing.B) {
+	const rooms, viewers, idleSeconds = 100, 30, 15
 	c := benchCluster(b)
 	before, _ := c.memory()
-	for range rooms {
-		(&audience{testRoom: c.openRoom()}).join(clusterSize, 0)
+	classes, acks := make([]*audience, rooms), &delivery{marker: []byte(`"ack":`)}
+	for i := range classes {
+		classes[i] = c.openRoom().newAudience()
+		classes[i].join(viewers, 0)
+		classes[i].perform(openPoll)
+		classes[i].awaited.Store(acks)
 	}
-	c.measure(func() { time.Sleep(seconds * time.Second) }).report(b, rooms*seconds, "room/s")
+	c.measure(func() { time.Sleep(idleSeconds * time.Second) }).report(b, rooms*idleSeconds, "idle-room/s")
+	c.measure(func() {
+		paced(rooms*viewers, 10*time.Second/(rooms*viewers), func(i int) {
+			realtest.Must(b, classes[i%rooms].conns[i/rooms].WriteJSON(vote(i).command))
+		})
+		waitFor(b, "all acknowledgements", func() bool { return acks.received.Load() == rooms*viewers })
+	}).report(b, rooms*viewers, "vote")
 	after, redis := c.memory()
-	b.ReportMetric((after-before)/rooms/clusterSize, "server-mem-B/replica")
+	b.ReportMetric((after-before)/rooms, "server-mem-B/room")
 	b.ReportMetric(redis/rooms, "redis-mem-B/room")
 }
 

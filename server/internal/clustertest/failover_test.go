@@ -51,6 +51,7 @@ func TestFailover(t *testing.T) {
 		}
 	}
 	c.waitForPages()
+	phone := c.pairDevices()
 	stopBrowsing := c.browse()
 	defer stopBrowsing()
 
@@ -62,7 +63,7 @@ func TestFailover(t *testing.T) {
 	stopBrowsing()
 	c.waitForPages()
 
-	// After this, the append-only file holds the only copy of the votes.
+	// After this, the append-only file holds the only copy of the data.
 	c.disconnect()
 	for _, s := range c.running() {
 		c.checkExport(s)
@@ -72,6 +73,7 @@ func TestFailover(t *testing.T) {
 	c.addServer()
 	c.waitForPages()
 	c.checkExport(c.running()[0])
+	c.checkProgress(phone)
 }
 
 // Without fence.lua, the freeze in TestFailover must damage the data in Redis. Votes

@@ -98,6 +98,7 @@ func (p *poll) restartRedis() {
 			}
 		}
 	}
+	p.callProgress("create", "", syncMessage{}, "unavailable")
 	p.stop[untilTakeover]()
 	for _, v := range p.viewers {
 		v.setOutage(false)

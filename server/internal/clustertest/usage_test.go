@@ -8,6 +8,7 @@ import (
 	"testing"
 	"unsafe"
 
+	"lockstep/server/internal/redisconn"
 	"lockstep/server/real/realtest"
 )
 
@@ -71,12 +72,12 @@ func (u usage) report(b *testing.B, n int, unit string) {
 	b.ReportMetric(u.bytes/float64(n), "B/"+unit)
 }
 
-// memory returns the live bytes in all servers, and the size of all keys in Redis.
+// memory returns the live bytes in all servers, and the size of all rooms in Redis.
 func (c *cluster) memory() (servers, redis float64) {
 	for _, s := range c.running() {
 		servers += s.memory(c.t)
 	}
-	keys, err := c.admin.Keys(c.t.Context(), "*").Result()
+	keys, err := c.admin.Keys(c.t.Context(), redisconn.Prefix+"room:*").Result()
 	realtest.Must(c.t, err)
 	for _, key := range keys {
 		redis += float64(c.admin.MemoryUsage(c.t.Context(), key, 0).Val())

@@ -1,0 +1,74 @@
+package browsertest
+
+import (
+	"fmt"
+	"net/http/httptest"
+	"net/http/httputil"
+	"net/url"
+	"sync/atomic"
+	"testing"
+
+	"lockstep/server/real"
+	"lockstep/server/real/realtest"
+)
+
+// serveRoundRobin starts two servers with the same flags and alternates between them.
+func serveRoundRobin(t *testing.T, flags ...string) *front {
+	t.Helper()
+	var servers []*url.URL
+	for range 2 {
+		server, stop, err := startServer(flags...)
+		realtest.Must(t, err)
+		t.Cleanup(func() { realtest.Must(t, stop()) })
+		servers = append(servers, server)
+	}
+	var requests atomic.Int64
+	balancer := httptest.NewServer(&httputil.ReverseProxy{Rewrite: func(r *httputil.ProxyRequest) {
+		r.SetURL(servers[int(requests.Add(1))%len(servers)])
+		r.Out.Host = r.In.Host
+	}})
+	t.Cleanup(balancer.Close)
+	return newFront(t, &url.URL{Scheme: "http", Host: balancer.Listener.Addr().String()}, "/")
+}
+
+func TestRoomsResumeAfterRedisOutage(t *testing.T) {
+	t.Parallel()
+	needBrowser(t)
+	settings := real.Settings{Config: []string{"dir", t.TempDir(), "appendonly", "yes", "appendfsync", "always"}}
+	redis := realtest.Server(t, settings)
+	c := teach(t, serveRoundRobin(t, "--redis", "redis://"+redis.Addr()), "en/lesson/how-long")
+	viewer := c.joins(t, "en", phone)
+	vote := func(choice int) {
+		t.Helper()
+		viewer.wait(`document.querySelector(".poll-form button")?.checkVisibility()`)
+		eval[bool](viewer.tab, fmt.Sprintf(`(document.querySelectorAll(".poll-form input")[%d].click(), document.querySelector(".poll-form").requestSubmit(), true)`, choice))
+	}
+	waitForCount := func(choice int) {
+		t.Helper()
+		c.desk.wait(fmt.Sprintf(`document.querySelectorAll("[data-room-part=poll-bars] .num")[%d]?.textContent === "1"`, choice))
+		c.desk.says("poll-answered", "1")
+	}
+	c.desk.clicks("predict")
+	vote(0)
+	waitForCount(0)
+
+	redis.Kill()
+	vote(1)
+	for _, page := range []stage{c.desk, viewer} {
+		page.says("standing", "Reconnecting")
+		page.wait(`document.querySelector("[data-room-part=standing]").checkVisibility()`)
+	}
+	viewer.says("poll-said", "Not submitted")
+	latecomer := blank(t, phone)
+	latecomer.tolerate("503")
+	latecomer.show(c.f.address + "en/room/" + c.code)
+
+	settings.Port = redis.Port()
+	latecomer.goes(func() { realtest.Server(t, settings) })
+	for _, page := range []*tab{c.desk.tab, viewer.tab, latecomer} {
+		page.wait(`document.body?.dataset.status === "open"`)
+	}
+	waitForCount(0)
+	vote(2)
+	waitForCount(2)
+}
