@@ -112,7 +112,7 @@ func TestAskSearchesBelowAPathPrefix(t *testing.T) {
 func TestAskButtonKeepsTheHeaderOnOneRow(t *testing.T) {
 	t.Parallel()
 	b := open(t, serve(t).address+"ms/lesson/fencing", phone)
-	for _, width := range []int{360, 390, 640, 800, 1100} {
+	for _, width := range []int64{360, 390, 640, 800, 1100} {
 		b.resize(screen{width: width, height: 800})
 		if !eval[bool](b, `(bar => bar.offsetHeight < 60 && bar.scrollWidth <= innerWidth)(document.querySelector(".bar"))`) {
 			t.Errorf("the header does not fit in %d px", width)

@@ -20,7 +20,9 @@ func (m malayStemmer) learn(text string) {
 	for _, word := range split(text) {
 		m[word] = true
 		for _, prefix := range []string{"di", "ter", "ber"} {
-			m[strings.TrimSuffix(strings.TrimPrefix(word, prefix), "kan")] = true
+			if rest, ok := strings.CutPrefix(word, prefix); ok {
+				m[strings.TrimSuffix(rest, "kan")] = true
+			}
 		}
 	}
 }
