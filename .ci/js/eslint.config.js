@@ -15,6 +15,7 @@ export default [
     },
   },
   { files: ["web/**"], languageOptions: { globals: { ...globals.browser, ...globals.worker } } },
+  { files: browserFiles, languageOptions: { globals: { lockstepProgress: "readonly" } } },
   { ignores: browserFiles, languageOptions: { globals: globals.node } },
   { files: ["**/*.test.*"], languageOptions: { globals: globals.node } },
 ];
