@@ -54,7 +54,17 @@ func (c *Client) checkServer(ctx context.Context) error {
 	case err == nil && (major < minMajor || major == minMajor && minor < minMinor):
 		return tooOld(fmt.Sprintf("version %d.%d", major, minor))
 	}
-	return c.Eval(ctx, "return 1", nil).Err() // scripting may be denied
+	return c.checkPermissions(ctx)
+}
+
+// checkPermissions tries what ACL rules most often leave out: scripts, TIME and channels.
+func (c *Client) checkPermissions(ctx context.Context) error {
+	pipe := c.Pipeline()
+	pipe.Eval(ctx, "return 1", nil)
+	pipe.Time(ctx)
+	pipe.Publish(ctx, Prefix+"check", "")
+	_, err := pipe.Exec(ctx)
+	return err
 }
 
 func tooOld(detail string) *problem {
