@@ -11,17 +11,27 @@ import (
 type backupCommand struct {
 	Data string `required:"" placeholder:"DIR" env:"LOCKSTEP_DATA" help:"The server's data folder."`
 	File string `arg:"" help:"SQLite file to create. It must not exist yet."`
+
+	Redis string `hidden:"" env:"LOCKSTEP_REDIS"` // accepted only to explain that it is unsupported
+}
+
+// Validate keeps a Redis deployment from backing up a database that it no longer uses.
+func (c *backupCommand) Validate() error {
+	if c.Redis != "" {
+		return errors.New("this command copies only SQLite, which a server with --redis does not use. Back up Redis with redis-cli --rdb FILE (see docs/scaling.md). To back up lockstep.db anyway, remove --redis and unset LOCKSTEP_REDIS")
+	}
+	return nil
 }
 
 // Help explains how to restore.
 func (*backupCommand) Help() string {
-	return "To restore, place the file in a new data folder as lockstep.db. Copy DIR/lessons separately."
+	return "To restore, place the file in a new data folder as lockstep.db. Copy DIR/lessons separately. This does not cover a server that runs with --redis: back up Redis instead."
 }
 
 // Run writes the backup.
 func (c *backupCommand) Run(env *environment) error {
 	if !store.Exists(c.Data) {
-		return usagef("--data: no lockstep.db in %s; use the folder you pass to lockstep serve", visible(c.Data))
+		return usagef("--data: no lockstep.db in %s; use the folder you pass to lockstep serve. If it runs with --redis, back up Redis instead", visible(c.Data))
 	}
 	err := store.Backup(env.ctx, c.Data, c.File)
 	if errors.Is(err, fs.ErrExist) {

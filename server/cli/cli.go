@@ -61,17 +61,18 @@ func usagef(format string, args ...any) error {
 type commands struct {
 	Version kong.VersionFlag `help:"Print the version."`
 
-	Serve     serveCommand     `cmd:"" help:"Start the web server."`
-	Backup    backupCommand    `cmd:"" help:"Back up the room database, even while the server runs."`
-	Scenarios scenariosCommand `cmd:"" help:"List the available scenarios."`
-	Run       runCommand       `cmd:"" help:"Simulate a scenario and print its events and verdict."`
-	Explore   exploreCommand   `cmd:"" help:"Search for the smallest set of faults that breaks a lock."`
-	Matrix    matrixCommand    `cmd:"" help:"Run every failure scenario against every kind of lock."`
-	New       newCommand       `cmd:"" help:"Create a lesson or a scenario from a starter."`
-	Lint      lintCommand      `cmd:"" help:"Check lessons, scenarios and translations for errors."`
-	Sandbox   sandboxCommand   `cmd:"" help:"Serve a simulated cluster to real Redis clients."`
-	Demo      demoCommand      `cmd:"" help:"Run a demo with real Redis processes, or list the demos."`
-	Live      liveCommand      `cmd:"" help:"Run lock clients against your own Redis servers."`
+	Serve       serveCommand       `cmd:"" help:"Start the web server."`
+	Backup      backupCommand      `cmd:"" help:"Back up the SQLite database, even while the server runs."`
+	CopyToRedis copyToRedisCommand `cmd:"" help:"Copy the rooms and progress in a data folder to Redis."`
+	Scenarios   scenariosCommand   `cmd:"" help:"List the available scenarios."`
+	Run         runCommand         `cmd:"" help:"Simulate a scenario and print its events and verdict."`
+	Explore     exploreCommand     `cmd:"" help:"Search for the smallest set of faults that breaks a lock."`
+	Matrix      matrixCommand      `cmd:"" help:"Run every failure scenario against every kind of lock."`
+	New         newCommand         `cmd:"" help:"Create a lesson or a scenario from a starter."`
+	Lint        lintCommand        `cmd:"" help:"Check lessons, scenarios and translations for errors."`
+	Sandbox     sandboxCommand     `cmd:"" help:"Serve a simulated cluster to real Redis clients."`
+	Demo        demoCommand        `cmd:"" help:"Run a demo with real Redis processes, or list the demos."`
+	Live        liveCommand        `cmd:"" help:"Run lock clients against your own Redis servers."`
 }
 
 // environment is what commands are given besides their arguments.
@@ -98,7 +99,7 @@ func Run(ctx context.Context, args []string, stdout, stderr io.Writer) (status i
 	if errors.Is(err, errFailureFound) {
 		return exitFailed
 	}
-	fmt.Fprintf(stderr, "lockstep: %s\n", visibleLines(err.Error()))
+	fmt.Fprintf(stderr, "lockstep: %s\n", visibleLines(hideRedisCredentials(err.Error())))
 	var usage *usageError
 	var input *scenario.InputError
 	if errors.As(err, &usage) || errors.As(err, &input) {
@@ -158,7 +159,7 @@ func areText(args []string) error {
 				name = args[i-1]
 			}
 		}
-		return usagef("%s: %s is not valid UTF-8", visible(name), excerpt(value))
+		return usagef("%s: %s is not valid UTF-8", visible(name), excerpt(hideRedisCredentials(value)))
 	}
 	return nil
 }

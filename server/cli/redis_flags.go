@@ -3,6 +3,7 @@ package cli
 import (
 	"cmp"
 	"os"
+	"regexp"
 
 	"lockstep/server/internal/redisconn"
 )
@@ -44,4 +45,11 @@ func (f redisFlags) redisConfig() (*redisconn.Config, error) {
 		}
 	}
 	return &config, nil
+}
+
+var redisCredentials = regexp.MustCompile(`(?i)((?:redis|valkey)s?(?:\+sentinel)?://)\S*@`)
+
+// hideRedisCredentials is for errors that quote a misplaced argument.
+func hideRedisCredentials(text string) string {
+	return redisCredentials.ReplaceAllString(text, "${1}***@")
 }

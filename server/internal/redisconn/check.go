@@ -35,9 +35,7 @@ func (c *Client) check(ctx context.Context) *problem {
 // checkServer uses HELLO because, unlike INFO, no ACL rule can deny it.
 func (c *Client) checkServer(ctx context.Context) error {
 	reply, err := c.Do(ctx, "HELLO", "2").Slice()
-	if redis.HasErrorPrefix(err, "unknown command") {
-		return tooOld("it has no HELLO command")
-	} else if err != nil {
+	if err != nil {
 		return err
 	}
 	hello := make(map[string]string)

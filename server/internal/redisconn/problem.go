@@ -47,6 +47,8 @@ func (c Config) diagnose(err error) *problem {
 		return permanent("Sentinel monitors no primary with that name; check the name after the hosts")
 	case fromSentinel && has("unknown command"):
 		return permanent("this is not a sentinel; list the sentinels' addresses, or use redis://")
+	case has("unknown command") && has("HELLO"):
+		return tooOld("it has no HELLO command")
 	case has("NOAUTH"):
 		return permanent("the server requires a password; put it in the URL or in LOCKSTEP_REDIS_PASSWORD")
 	case has("WRONGPASS", "invalid password", "AUTH <password>"):

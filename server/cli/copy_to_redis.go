@@ -1,0 +1,102 @@
+package cli
+
+import (
+	"context"
+	"fmt"
+	"io"
+	"log/slog"
+	"os"
+	"os/signal"
+	"syscall"
+
+	"lockstep/server/internal/editions"
+	"lockstep/server/internal/redisconn"
+	"lockstep/server/internal/redisstore"
+	"lockstep/server/store"
+)
+
+type copyToRedisCommand struct {
+	Data string `required:"" placeholder:"DIR" env:"LOCKSTEP_DATA" help:"The data folder to copy. It is not modified."`
+
+	redisFlags `embed:""`
+}
+
+// Help explains when it is safe to copy.
+func (*copyToRedisCommand) Help() string {
+	return "Stop the server that uses DIR first. Nothing in Redis is overwritten, so you can interrupt the command and run it again. Lessons are not copied: give every server DIR/lessons."
+}
+
+// Run copies the database and prints the counts.
+func (c *copyToRedisCommand) Run(env *environment) error {
+	config, err := c.redisConfig()
+	switch {
+	case err != nil:
+		return err
+	case config == nil:
+		return usagef("--redis: the destination is missing; use a URL such as redis://host:6379")
+	case !store.Exists(c.Data):
+		return usagef("--data: no lockstep.db in %s; use the folder you pass to lockstep serve", visible(c.Data))
+	}
+	ctx, stop := signal.NotifyContext(env.ctx, os.Interrupt, syscall.SIGTERM) // so that the clone is removed
+	defer stop()
+	client, err := redisconn.Open(ctx, *config, slog.New(slog.DiscardHandler))
+	if err != nil {
+		return fmt.Errorf("--redis: %w", err)
+	}
+	defer client.Close()
+	warnings, err := client.DurabilityWarnings(ctx)
+	if err != nil {
+		return fmt.Errorf("--redis: %s: %w", config, err)
+	}
+	for _, warning := range warnings {
+		fmt.Fprintf(env.stderr, "lockstep: warning: %s\n", visible(warning))
+	}
+	return c.copy(ctx, env, client)
+}
+
+func (c *copyToRedisCommand) copy(ctx context.Context, env *environment, client *redisconn.Client) error {
+	temp, err := os.MkdirTemp("", "lockstep-copy-")
+	if err != nil {
+		return fmt.Errorf("cannot create a temporary folder (check TMPDIR): %w", err)
+	}
+	defer os.RemoveAll(temp)
+	db, err := store.OpenClone(c.Data, temp)
+	if err != nil {
+		return err
+	}
+	defer db.Close()
+	checksum, err := store.Checksum(c.Data)
+	if err != nil {
+		return err
+	}
+	// Schema 2 has no editions, so its rooms depend on the current scenario files.
+	library, _, err := dataFlag{Data: c.Data}.scenarios(env.stderr)
+	if err != nil {
+		return err
+	}
+	if err := db.SyncEditions(editions.Attach(library)); err != nil {
+		return err
+	}
+
+	report, err := redisstore.Copy(ctx, client, db, checksum)
+	printCopyReport(env.stdout, report)
+	if err != nil {
+		return fmt.Errorf("the copy is incomplete; run the command again to continue: %w", err)
+	}
+	if report.Unreadable != nil {
+		return fmt.Errorf("everything was copied except these rooms:\n%w", report.Unreadable)
+	}
+	return nil
+}
+
+func printCopyReport(w io.Writer, r redisstore.Report) {
+	const format = "%-17s %8v %17v\n"
+	row := func(name string, count redisstore.Count) { fmt.Fprintf(w, format, name, count.Copied, count.Existing) }
+	fmt.Fprintf(w, format, "", "Copied", "Already in Redis")
+	row("Rooms", r.Rooms)
+	// An existing room is skipped whole, so its people and votes are not compared.
+	fmt.Fprintf(w, format, "  People", r.People, "-")
+	fmt.Fprintf(w, format, "  Votes", r.Votes, "-")
+	row("Synced profiles", r.Profiles)
+	row("Scenario editions", r.Editions)
+}

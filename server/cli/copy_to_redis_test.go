@@ -1,0 +1,101 @@
+package cli
+
+import (
+	"database/sql"
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+	"time"
+
+	"lockstep/server/internal/progress"
+	"lockstep/server/internal/redisconn/redistest"
+	"lockstep/server/internal/redisstore"
+	"lockstep/server/store"
+)
+
+// copyToRedis runs the command and returns its output with single spaces.
+func copyToRedis(t *testing.T, status int, dir, url string, flags ...string) string {
+	t.Helper()
+	var out strings.Builder
+	if got := Run(t.Context(), append([]string{"copy-to-redis", "--data", dir, "--redis", url}, flags...), &out, &out); got != status {
+		t.Errorf("exit status %d, want %d:\n%s", got, status, &out)
+	}
+	return strings.Join(strings.Fields(out.String()), " ")
+}
+
+func TestCopyReleasedDataToRedis(t *testing.T) {
+	dir, rooms := releasedData(t)
+	url := redistest.Start(t).URL()
+	// The server is already running and lacks the folder's scenario.
+	s := serve(t, "--redis", url, "--room-silence", "2562047h", "--room-keep", "2562047h")
+	wantContains(t, copyToRedis(t, exitDone, dir, url), "Rooms 2 0 People 10 - Votes 21 - Synced profiles 0 0 Scenario editions 1 0")
+	checkReleasedRooms(t, s, rooms) // adds a vote
+
+	open := rooms["open"]
+	answers := func() string { return s.expect(t, 200, "/en/room/"+open.Code+"/answers.csv", open.cookie(), "") }
+	before := answers()
+	wantContains(t, copyToRedis(t, exitDone, dir, url), "Rooms 0 2 People 0 - Votes 0 - Synced profiles 0 0 Scenario editions 0 1")
+	s.stop()
+	s = serve(t, "--redis", url, "--data", dir, "--room-silence", "2562047h", "--room-keep", "2562047h")
+	if after := answers(); after != before {
+		t.Errorf("a second copy changed the answers from\n%s\nto\n%s", before, after)
+	}
+	s.stop()
+	wantContains(t, s.stderr.String(), "was copied to Redis")
+
+	files, _ := filepath.Glob(filepath.Join(dir, "lockstep.db*"))
+	if got, _ := os.ReadFile(filepath.Join(dir, "lockstep.db")); len(files) != 1 || string(got) != string(releasedFile(t, "data/lockstep.db")) {
+		t.Errorf("the source was modified: %q", files)
+	}
+}
+
+func TestCopyResumesAndKeepsNewerProgress(t *testing.T) {
+	ctx, server := t.Context(), redistest.Start(t)
+	target := redisstore.Progress(server.Client(t))
+	put := func(s progress.Store, id, data string) {
+		mustSucceed(t, s.Put(ctx, progress.Record{ID: id, Data: []byte(data), Expires: time.Now().Add(time.Hour)}))
+	}
+	dir, _ := releasedData(t)
+	db, err := store.Open(dir)
+	mustSucceed(t, err)
+	defer db.Close()
+	put(db.Progress(), "a", "old")
+	put(db.Progress(), "b", "old")
+	put(target, "b", "new")
+	wantContains(t, copyToRedis(t, exitFailed, dir, server.URL()), "in use by another Lockstep server")
+
+	crashed := t.TempDir() // the profiles are only in its write-ahead log
+	mustSucceed(t, os.CopyFS(crashed, os.DirFS(dir)))
+	allow := func(patterns ...any) {
+		mustSucceed(t, server.Admin(t).Do(ctx, append([]any{"ACL", "SETUSER", redistest.Username, "resetkeys"}, patterns...)...).Err())
+	}
+	allow("~lockstep:[^p]*") // fails at the first profile
+	wantContains(t, copyToRedis(t, exitFailed, crashed, server.URL()), "Rooms 2 0", "profiles 0 0", "run the command again")
+	allow("~lockstep:*")
+	wantContains(t, copyToRedis(t, exitDone, crashed, server.URL()), "Rooms 0 2", "profiles 1 1")
+	for id, want := range map[string]string{"a": "old", "b": "new"} {
+		if got, err := target.Get(ctx, id); string(got.Data) != want {
+			t.Errorf("profile %s is %q (%v), want %q", id, got.Data, err, want)
+		}
+	}
+}
+
+func TestCopyReportsProblems(t *testing.T) {
+	dir, rooms := releasedData(t)
+	server, file := redistest.Start(t), filepath.Join(dir, "lockstep.db")
+	wantContains(t, copyToRedis(t, exitUsage, t.TempDir(), server.URL()), "no lockstep.db")
+
+	db, err := sql.Open("sqlite", file+"?_pragma=locking_mode(EXCLUSIVE)") // as the released server does
+	mustSucceed(t, err)
+	_, err = db.Exec("UPDATE room SET state = '{' WHERE code = ?", rooms["open"].Code)
+	mustSucceed(t, err)
+	wantContains(t, copyToRedis(t, exitFailed, dir, server.URL()), "in use by another Lockstep server")
+	mustSucceed(t, db.Close())
+	wantContains(t, copyToRedis(t, exitFailed, dir, server.URL()), "Rooms 1 0", file+": cannot read room")
+
+	mustSucceed(t, os.WriteFile(file, []byte("not a database"), 0o600))
+	wantContains(t, copyToRedis(t, exitFailed, dir, server.URL()), file+" is not a Lockstep database")
+	server.Kill()
+	wantContains(t, copyToRedis(t, exitFailed, dir, server.URL()), "unavailable")
+}

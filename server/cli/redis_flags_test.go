@@ -1,0 +1,92 @@
+package cli
+
+import (
+	"fmt"
+	"log/slog"
+	"net"
+	"strconv"
+	"strings"
+	"testing"
+	"time"
+
+	"lockstep/server/internal/redisconn"
+	"lockstep/server/internal/redisconn/redistest"
+	"lockstep/server/real"
+	"lockstep/server/real/realtest"
+)
+
+func TestRedisOverTLS(t *testing.T) {
+	t.Run("Redis", testRedisOverTLS)
+	t.Run("Valkey", func(t *testing.T) {
+		t.Setenv("PATH", realtest.ValkeyPath(t))
+		testRedisOverTLS(t)
+	})
+}
+
+func testRedisOverTLS(t *testing.T) {
+	ca, cert, key := writeCertificates(t)
+	tlsListener := func() (addr string, config []string) {
+		l, err := net.Listen("tcp", "127.0.0.1:0")
+		mustSucceed(t, err)
+		defer l.Close()
+		return l.Addr().String(), []string{"tls-port", strconv.Itoa(l.Addr().(*net.TCPAddr).Port),
+			"tls-ca-cert-file", ca, "tls-cert-file", cert, "tls-key-file", key, "tls-replication", "yes"}
+	}
+	addr, config := tlsListener()
+	redistest.Start(t, config...)
+	sentinel, config := tlsListener()
+	realtest.Sentinel(t, real.Watch{Name: "main", Primary: addr, Quorum: 1, DownAfter: time.Minute},
+		real.Settings{Config: append(config, "user", "default off", "user", "watcher on >watcher-password &* +@all")})
+	t.Setenv("LOCKSTEP_REDIS_USERNAME", redistest.Username)
+	t.Setenv("LOCKSTEP_REDIS_PASSWORD", redistest.Password)
+	t.Setenv("LOCKSTEP_SENTINEL_USERNAME", "watcher")
+	t.Setenv("LOCKSTEP_SENTINEL_PASSWORD", "watcher-password")
+
+	const connected = "<nil>"
+	for flags, want := range map[redisFlags]string{
+		{"rediss://" + addr, ca, cert, key, ""}:                          connected,
+		{"redis://" + addr, ca, cert, key, "redis.test"}:                 connected,
+		{"rediss+sentinel://" + sentinel + "/main/1", ca, cert, key, ""}: connected,
+		{"rediss://" + addr, ca, cert, key, "other.test"}:                "--redis-tls-server-name",
+		{Redis: "rediss://" + addr, RedisTLSCA: ca}:                      "--redis-tls-cert",
+		{Redis: "rediss://" + addr}:                                      "--redis-tls-ca",
+		{Redis: "rediss+sentinel://" + sentinel + "/main"}:               "--redis-tls-ca",
+		{Redis: "redis://" + addr}:                                       "rediss://",
+	} {
+		config, err := flags.redisConfig()
+		mustSucceed(t, err)
+		client, err := redisconn.Open(t.Context(), *config, slog.New(slog.DiscardHandler))
+		if err == nil {
+			err = client.Err()
+			client.Close()
+		}
+		wantContains(t, fmt.Sprint(err), want)
+	}
+}
+
+func TestRedisUsageErrorsHidePasswords(t *testing.T) {
+	addr := redistest.Start(t).Addr()
+	url := "redis://app:sec@ret/secret@" + addr
+	for want, args := range map[string][]string{
+		"unexpected argument":  {"serve", url},
+		"--addr":               {"serve", "--addr", url},
+		"not valid UTF-8":      {"serve", "--redis", "redis://:secret" + strings.Repeat("\xff", 99) + "@" + addr},
+		"database must be":     {"serve", "--redis", url + "/x"},
+		"needs a password":     {"serve", "--redis", "redis://secret@" + addr},
+		"--redis-tls-ca: open": {"serve", "--redis", url, "--redis-tls-ca", "missing.pem"},
+		"require --redis":      {"serve", "--redis-tls-ca", "missing.pem"},
+		"Back up Redis":        {"backup", "--redis", url, "file.db"},
+	} {
+		var out strings.Builder
+		if status := Run(t.Context(), args, &out, &out); status != exitUsage || strings.Contains(out.String(), "secret") {
+			t.Errorf("%q: exit status %d: %s", args, status, &out)
+		}
+		wantContains(t, out.String(), want)
+	}
+}
+
+func TestBackupRefusesWhenRedisIsConfigured(t *testing.T) {
+	dir, _ := releasedData(t)
+	t.Setenv("LOCKSTEP_REDIS", redistest.Start(t).URL())
+	wantFailure(t, exitUsage, "Back up Redis", "backup", "--data", dir, dir+"/backup.db")
+}

@@ -1,0 +1,114 @@
+package cli
+
+import (
+	"net/http"
+	"os"
+	"strings"
+	"testing"
+	"testing/fstest"
+
+	"github.com/gorilla/websocket"
+
+	"lockstep/server/internal/redisconn/redistest"
+)
+
+func (s *served) waitUntilReady(t *testing.T) {
+	t.Helper()
+	redistest.WaitFor(t, "Redis", func() bool { return strings.Contains(s.get(t, "metrics"), "\nlockstep_redis_up 1") })
+}
+
+// newSession opens a socket and returns the session cookie that the server sets, if any.
+func (s *served) newSession(t *testing.T, cookie string) string {
+	t.Helper()
+	ws, response, err := websocket.DefaultDialer.Dial("ws"+strings.TrimPrefix(s.url, "http")+"ws", http.Header{"Cookie": {cookie}})
+	mustSucceed(t, err)
+	ws.Close()
+	cookie, _, _ = strings.Cut(response.Header.Get("Set-Cookie"), ";")
+	return cookie
+}
+
+func TestServersOnRedis(t *testing.T) {
+	ctx, server := t.Context(), redistest.Start(t, "maxmemory-policy", "allkeys-lru")
+	admin := server.Admin(t)
+	dir, _ := releasedData(t)
+	mustSucceed(t, server.Pause())
+	a := serve(t, "--redis", server.URL(), "--instructor-token", "right", "--data", dir)
+
+	const attempts = 20
+	t.Run("start during an outage", func(t *testing.T) {
+		for _, path := range []string{"healthz", "en/lesson/night-shift", "en/play/night-shift", "en/code"} {
+			a.get(t, path)
+		}
+		a.expect(t, 503, "/readyz", "", "")
+		wantContains(t, a.get(t, "metrics"), "\nlockstep_redis_up 0")
+		for range attempts {
+			a.expect(t, 503, "/en/room/open", "", "scene=redlock&token=right")
+		}
+	})
+	mustSucceed(t, server.Resume())
+	b := serve(t, "--redis", server.URL(), "--instructor-token", "right")
+	a.waitUntilReady(t)
+
+	t.Run("session cookie", func(t *testing.T) {
+		cookie := b.newSession(t, "")
+		wantContains(t, cookie, "lockstep-session=")
+		redistest.WaitFor(t, "the other server to accept the cookie", func() bool { return a.newSession(t, cookie) == "" })
+	})
+	t.Run("scenario of the other server", func(t *testing.T) {
+		location := a.expect(t, 303, "/en/room/open", "", "scene=night-shift&token=right")
+		b.get(t, "en/room/"+strings.TrimSuffix(location, "/drive"))
+	})
+	t.Run("asset of another version", func(t *testing.T) {
+		const prefix, other = "lockstep:asset:/", "static/style.000000000000.css"
+		keys := admin.Keys(ctx, prefix+"static/style.*").Val()
+		if len(keys) != 1 {
+			t.Fatalf("stored stylesheets: %q", keys)
+		}
+		mustSucceed(t, admin.Rename(ctx, keys[0], prefix+other).Err())
+		if a.get(t, other) != b.get(t, strings.TrimPrefix(keys[0], prefix)) {
+			t.Error("the stored stylesheet differs from the original")
+		}
+	})
+	t.Run("wrong instructor tokens", func(t *testing.T) {
+		guess := func(s *served) int {
+			response, err := http.PostForm(s.url+"en/room/open", map[string][]string{"scene": {"redlock"}, "token": {"wrong"}})
+			mustSucceed(t, err)
+			response.Body.Close()
+			return response.StatusCode
+		}
+		for i := range 20 { // separate limits would allow 10 each
+			if guess([]*served{a, b}[i%2]) == http.StatusTooManyRequests {
+				return
+			}
+		}
+		t.Error("the servers do not share the limit")
+	})
+
+	a.stop()
+	log := a.stderr.String()
+	for _, want := range []string{"Redis is unavailable", "allkeys-lru", "no append-only file", "has not been copied"} {
+		wantContains(t, log, want)
+	}
+	b.stop()
+	wantContains(t, log+b.stderr.String(), "different=lessons")
+	if strings.Count(log, "\n") >= attempts || strings.Contains(log, redistest.Password) {
+		t.Errorf("the log repeats the outage or contains the password:\n%s", log)
+	}
+}
+
+func TestTreeDigest(t *testing.T) {
+	file := func(text string) *fstest.MapFile { return &fstest.MapFile{Data: []byte(text)} }
+	original := treeDigest(fstest.MapFS{"a/one.md": file("x")})
+	if treeDigest(fstest.MapFS{"a/one.md": file("x"), ".git/index": file("y"), "a/.DS_Store": file("z")}) != original {
+		t.Error("hidden files change the digest")
+	}
+	if treeDigest(fstest.MapFS{"a/one.md": file("y")}) == original || treeDigest(fstest.MapFS{"a/two.md": file("x")}) == original {
+		t.Error("an edit or a rename does not change the digest")
+	}
+}
+
+func TestDocumentedACLRuleIsTheTestedOne(t *testing.T) {
+	page, err := os.ReadFile("../../docs/scaling.md")
+	mustSucceed(t, err)
+	wantContains(t, string(page), ">PASSWORD "+redistest.ACLRule+"\n")
+}
