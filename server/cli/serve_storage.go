@@ -17,7 +17,7 @@ import (
 
 // storage holds a server's persistent state. It is closed after the services stop.
 type storage struct {
-	db       *store.Store
+	db       *store.Store      // nil with --redis
 	redis    *redisconn.Client // nil without --redis
 	shared   *sharedState      // nil without --redis
 	progress progress.Store
@@ -30,8 +30,7 @@ func (c *serveCommand) openStorage(ctx context.Context, options serveOptions, lo
 		if err != nil {
 			return nil, err
 		}
-		db, err := store.Open("")
-		return &storage{db: db, redis: shared.client, shared: shared, progress: redisstore.Progress(shared.client)}, err
+		return &storage{redis: shared.client, shared: shared, progress: redisstore.Progress(shared.client)}, nil
 	}
 	db, err := c.openDatabase(log)
 	if err != nil {
@@ -76,7 +75,8 @@ func (s *storage) ready() error {
 
 func (s *storage) close() error {
 	if s.shared != nil {
-		defer s.shared.close()
+		s.shared.close()
+		return nil
 	}
 	if err := s.db.Close(); err != nil {
 		return fmt.Errorf("final write failed: %w", err)

@@ -9,8 +9,8 @@ import (
 )
 
 const (
-	// dataFormat versions everything under Prefix. Raise it for a change that an older
-	// server would misread: older servers then stop using Redis within checkInterval.
+	// dataFormat versions everything under Prefix. A migration that older servers would
+	// misread must raise formatKey: they then stop using Redis within checkInterval.
 	dataFormat = 1
 	formatKey  = Prefix + "format"
 
