@@ -100,9 +100,9 @@ func (l *dataLoader) suspects(sources []string) (names []string) {
 
 func (l *dataLoader) skip(name string, err error) {
 	if failed, ok := errors.AsType[*fs.PathError](err); ok {
-		err = fmt.Errorf("%s: %w", name, failed.Err)
-	} else if !strings.HasPrefix(err.Error(), name+":") {
-		err = fmt.Errorf("%s: conflicts with %w", name, err)
+		err = fmt.Errorf("%s: %w", visible(name), failed.Err)
+	} else if fileOf(err) != name && !strings.HasPrefix(err.Error(), name+":") {
+		err = fmt.Errorf("%s: conflicts with %w", visible(name), err)
 	}
 	l.user = without{l.user, name}
 	l.skipped = append(l.skipped, skippedFile{name, err})

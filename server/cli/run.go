@@ -206,6 +206,9 @@ func (c *runCommand) run(id string) (*run.Run, error) {
 	}
 	for i, text := range c.Set {
 		path, value, ok := strings.Cut(text, "=")
+		if hint := strictyaml.Lookalike(path); hint != "" {
+			return nil, usagef("--set %d: %q: %s", i+1, text, hint)
+		}
 		if !ok || path == "" {
 			return nil, usagef("--set %d: %q: expected PATH=VALUE, such as clients.B.start=3s", i+1, text)
 		}

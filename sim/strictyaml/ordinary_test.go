@@ -73,6 +73,8 @@ func TestErrorsNameLineAndCause(t *testing.T) {
 		{"x-a: &a 1\nlock: {<<: *a}", 2, "<< needs a mapping"},
 		{laughs(), 5, "aliases expand to more than"},
 		{"a: &a " + strings.Repeat("x", 30_000) + "\nb: [" + strings.Repeat("*a, ", 9) + "]", 2, "256 KiB"},
+		{"```yaml\nlock: {}\n```", 1, "Markdown code fence"},
+		{"lock: @A waits", 1, "double quotes"},
 		{"lock: !include other.yaml", 1, "tag !include is not supported"},
 		{"# a\r\n# b\r\nlock: 1\r\n", 3, "expected a mapping"},
 		{encodeUTF16("\ufeffa: 1\nb: ", binary.BigEndian) + "\xd8\x00", 2, "invalid UTF-16"},

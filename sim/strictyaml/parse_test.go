@@ -13,8 +13,8 @@ func TestRefused(t *testing.T) {
 	for name, row := range map[string]struct{ text, want string }{
 		"an open bracket":      {"a: 1\nb: [3\nc: 2\n", ":3: ',' or ']' must be specified"},
 		"an open quote":        {"a: 'T\nb: 1\n", ":1: could not find end character of single-quoted text"},
-		"an indenting tab":     {"a:\n\tb: 1\n", `:2: found character '\t' that cannot start any token`},
-		"a tab at the top":     {"a: 1\n\tb: 1\n", `:2: found character '\t' that cannot start any token`},
+		"an indenting tab":     {"a:\n\tb: 1\n", `:2: the line is indented with a tab; YAML needs spaces`},
+		"a tab at the top":     {"a: 1\n\tb: 1\n", `:2: the line is indented with a tab; YAML needs spaces`},
 		"two colons":           {"a: b: c\n", ":1: mapping value is not allowed in this context"},
 		"text after braces":    {"a: {n} ms\n", ":1: value is not allowed in this context"},
 		"a list as a name":     {"[a]: b\n", ":1: found an invalid key for this map"},

@@ -66,6 +66,15 @@ func explainSyntax(text string, line int, message string) (int, string) {
 		}
 		return lines[n-1]
 	}
+	if strings.HasPrefix(strings.TrimSpace(at(line)), "```") {
+		return line, "a Markdown code fence is not YAML; remove the ``` lines"
+	}
+	if strings.HasPrefix(strings.TrimLeft(at(line), " "), "\t") {
+		return line, "the line is indented with a tab; YAML needs spaces"
+	}
+	if strings.Contains(message, "is a reserved character") {
+		return line, message + "; put the text in double quotes"
+	}
 	for _, n := range []int{line, line - 1, line + 1} {
 		if hint := entryTypo(at(n)); hint != "" {
 			return n, hint + " (" + message + ")"
