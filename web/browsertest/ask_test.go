@@ -112,8 +112,11 @@ func TestAskSearchesBelowAPathPrefix(t *testing.T) {
 func TestAskButtonKeepsTheHeaderOnOneRow(t *testing.T) {
 	t.Parallel()
 	b := open(t, serve(t).address+"ms/lesson/fencing", phone)
-	for _, width := range []int64{360, 390, 640, 800, 1100} {
+	for _, width := range []int64{360, 390, 640, 800, 1100, 1366} {
 		b.resize(screen{width: width, height: 800})
+		if width == 1366 {
+			b.clickOn("#ask-open")
+		}
 		if !eval[bool](b, `(bar => bar.offsetHeight < 60 && bar.scrollWidth <= innerWidth)(document.querySelector(".bar"))`) {
 			t.Errorf("the header does not fit in %d px", width)
 		}
