@@ -84,6 +84,11 @@ func TestServersOnRedis(t *testing.T) {
 		t.Error("the servers do not share the limit")
 	})
 
+	for range attempts {
+		a.expect(t, 303, "/en/room/open", "", "scene=redlock&token=right")
+	}
+	server.Kill()
+	redistest.WaitFor(t, "the rooms to notice the outage", func() bool { return strings.Contains(a.get(t, "metrics"), "\nlockstep_rooms_owned 0") })
 	a.stop()
 	log := a.stderr.String()
 	for _, want := range []string{"Redis is unavailable", "allkeys-lru", "no append-only file", "has not been copied"} {
@@ -91,7 +96,7 @@ func TestServersOnRedis(t *testing.T) {
 	}
 	b.stop()
 	wantContains(t, log+b.stderr.String(), "different=lessons")
-	if strings.Count(log, "\n") >= attempts || strings.Contains(log, redistest.Password) {
+	if strings.Count(log, "level=WARN")+strings.Count(log, "level=ERROR") >= attempts || strings.Contains(log, redistest.Password) {
 		t.Errorf("the log repeats the outage or contains the password:\n%s", log)
 	}
 }

@@ -8,6 +8,7 @@ import (
 	"sync/atomic"
 	"time"
 
+	"lockstep/server/internal/redisconn"
 	"lockstep/server/internal/roomlog"
 	"lockstep/server/internal/roomstate"
 )
@@ -217,7 +218,9 @@ func (p *replica) abort(err error) {
 		p.setLease("")
 	} else {
 		p.all.metrics.replicaFailures.Inc()
-		p.all.log.Warn("rooms: cannot follow room; its viewers will reconnect", "room", r.code.Log(), "err", err)
+		if !errors.Is(err, redisconn.ErrUnavailable) { // the client logs an outage once for all rooms
+			p.all.log.Warn("rooms: cannot follow room; its viewers will reconnect", "room", r.code.Log(), "err", err)
+		}
 	}
 	p.all.mu.Lock()
 	if p.all.rooms[r.code] == r {
