@@ -20,7 +20,7 @@ import (
 const (
 	Username = "lockstep"
 	Password = "test-password"
-	ACLRule  = "~lockstep:* &lockstep:* +@read +@write +@pubsub +@scripting +@transaction +@connection -@dangerous +time +info"
+	ACLRule  = "~lockstep:* resetchannels &lockstep:* +@read +@write +@pubsub +@scripting +@transaction +@connection -@dangerous +time +info"
 )
 
 // Server is a Redis server that can be killed, paused and restarted.
