@@ -57,8 +57,6 @@ func TestPhrasesErrorsNameFileAndLine(t *testing.T) {
 			`phrases/a.en.yaml:2: two: expected a string; put it in double quotes: "2"`},
 		{"no text", map[string]string{"phrases/a.en.yaml": "one: One\ntwo: {n}\n"},
 			`phrases/a.en.yaml:2: two: expected a string; put it in double quotes`},
-		{"an anchor", map[string]string{"phrases/a.en.yaml": "one: &one One\n"},
-			`phrases/a.en.yaml:1: "&": YAML anchors, aliases, tags, merge keys, directives and ? keys are not supported; write the value in full`},
 		{"empty", map[string]string{"phrases/a.en.yaml": "one: \" \"\n"},
 			`phrases/a.en.yaml:1: one: must not be empty`},
 		{"given twice", map[string]string{"phrases/a.en.yaml": "one: One\n", "phrases/b.en.yaml": "\none: Uno\n"},

@@ -144,6 +144,17 @@ func filesOf(id string) []string {
 	return files
 }
 
+// explainUnknown rewords a problem that calls a scenario unknown when its file was skipped.
+func (l *dataLoader) explainUnknown(problem string) string {
+	for _, file := range l.skipped {
+		id := strings.TrimSuffix(strings.TrimPrefix(file.name, "scenarios/"), ".yaml")
+		if where, _, ok := strings.Cut(problem, fmt.Sprintf("unknown scenario %q", id)); ok {
+			return fmt.Sprintf("%sscenario %q is invalid; fix it first", where, id)
+		}
+	}
+	return problem
+}
+
 func (l *dataLoader) warn(stderr io.Writer) {
 	for _, file := range l.skipped {
 		fmt.Fprintf(stderr, "lockstep: warning: skipped %s\n", visibleLines(l.data.blame(file.err).Error()))

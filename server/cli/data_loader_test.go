@@ -28,6 +28,7 @@ func TestInvalidFilesAreSkipped(t *testing.T) {
 		reported = append(reported, saveFile(t, data, name, "# Invalid.\na: 'open")+":2: ")
 	}
 	reported = append(reported,
+		saveFile(t, data, "mine.md", "```scene\nscenario: bad\ntitle: Bad\n```\n")+`:1: scenario \"bad\" is invalid`,
 		saveFile(t, data, "phrases/aaa.en.yaml", `site.skip: "Twice"`)+": conflicts with phrases/",
 		saveFile(t, data, "scenarios/S12.G.yaml", fillStarter(scenarioStarter, "S12.G"))+": conflicts with matrix/",
 		saveFile(t, data, "scenarios/two.yaml", "")+": both two.yaml and two.yml exist",

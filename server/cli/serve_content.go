@@ -58,8 +58,9 @@ func (c *serveCommand) loadContent(log *slog.Logger) (*content, error) {
 	if c.NoPrograms {
 		loaded.library.SetProgramRunner(nil) // after loading, so that a lesson that uses one still opens
 	}
-	for _, problem := range loaded.problems {
-		log.Warn("problem in a content file", "err", problem)
+	for i, problem := range loaded.problems {
+		loaded.problems[i] = l.explainUnknown(problem)
+		log.Warn("problem in a content file", "err", loaded.problems[i])
 	}
 	return loaded, nil
 }

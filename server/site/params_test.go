@@ -87,7 +87,7 @@ func TestPatternsAreTheScenarios(t *testing.T) {
 		form        playground.Form
 		path, value string
 	}{
-		{playground.Span, "lock.ttl", "10"}, {playground.Span, "lock.ttl", "10 s"}, {playground.Span, "lock.ttl", "ten"}, {playground.Span, "lock.ttl", "-1s"},
+		{playground.Span, "lock.ttl", "10"}, {playground.Span, "lock.ttl", "1m30"}, {playground.Span, "lock.ttl", "ten"}, {playground.Span, "lock.ttl", "-1s"},
 		{playground.Whole, "cluster.independent", "five"}, {playground.Whole, "cluster.independent", "-5"},
 		{playground.Times, "lock.retries", "always"}, {playground.Share, "lock.drift", "1%"},
 		{playground.Spread, "network.latency", "1ms-4ms"}, {playground.Spread, "network.latency", "1ms.."},
@@ -211,6 +211,15 @@ func TestFormOfThePage(t *testing.T) {
 	for _, want := range []string{"lock.ttl", "lock.kind", "cluster.independent", "clients.B.work.takes", "resources.invoice-42.guard", "network.latency", "seed"} {
 		if !slices.Contains(names, want) {
 			t.Errorf("the form has no %s among %q", want, names)
+		}
+	}
+}
+
+func TestPatternsAcceptSpacedAndCompoundDurations(t *testing.T) {
+	pattern := regexp.MustCompile(`^(?:` + forms[playground.Spread].pattern + `)$`)
+	for _, value := range []string{"90 s", "1m30s", "90 秒", "1 ms .. 4 ms"} {
+		if !pattern.MatchString(value) {
+			t.Errorf("the form rejects %q", value)
 		}
 	}
 }

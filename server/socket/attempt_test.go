@@ -41,7 +41,7 @@ func (c *course) teach(t *testing.T, s *site) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	s.hub.course = taught
+	s.hub.judges.Load().course = taught
 }
 
 // Whether a run meets a challenge the server says, of whatever run a page sends: what is

@@ -65,13 +65,18 @@ func NewHub(traces Traces, phrases map[string]phrase.Catalog, course *lesson.Cou
 		conns:    make(map[*conn]struct{}),
 		places:   make(map[string]int),
 	}
-	h.judges.Store(newJudges(phrases, course, turns.New(limits.Judges), limits))
+	h.Reload(phrases, course)
 	return h
 }
 
 // Reload replaces the phrases and the course, and forgets cached verdicts. Connections stay open.
 func (h *Hub) Reload(phrases map[string]phrase.Catalog, course *lesson.Course) {
-	h.judges.Store(newJudges(phrases, course, h.judges.Load().turns, h.limits))
+	next := newJudges(phrases, h.limits)
+	next.course = course
+	if previous := h.judges.Load(); previous != nil {
+		next.turns = previous.turns // one concurrency limit across reloads
+	}
+	h.judges.Store(next)
 }
 
 // ServeHTTP serves one connection until it ends. Refusals before the handshake

@@ -45,7 +45,7 @@ type attemptedRun struct {
 	challenge string
 }
 
-func newJudges(phrases map[string]phrase.Catalog, course *lesson.Course, queue *turns.Queue, limits Limits) *judges {
+func newJudges(phrases map[string]phrase.Catalog, limits Limits) *judges {
 	verdicts, err := lru.New[judgedRun, verdict.Verdict](limits.Outcomes)
 	if err != nil {
 		panic(err) // only for a limit below 1
@@ -58,7 +58,7 @@ func newJudges(phrases map[string]phrase.Catalog, course *lesson.Course, queue *
 	if err != nil {
 		panic(err)
 	}
-	return &judges{phrases: phrases, course: course, turns: queue, verdicts: verdicts, attempts: attempts, compared: compared}
+	return &judges{phrases: phrases, turns: turns.New(limits.Judges), verdicts: verdicts, attempts: attempts, compared: compared}
 }
 
 // in returns what is said in a language, or else in English.
