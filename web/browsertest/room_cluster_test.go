@@ -50,6 +50,7 @@ func TestRoomsResumeAfterRedisOutage(t *testing.T) {
 	}
 	c.desk.clicks("predict")
 	vote(0)
+	viewer.says("poll-said", "Answer recorded")
 	waitForCount(0)
 
 	redis.Kill()
@@ -70,5 +71,6 @@ func TestRoomsResumeAfterRedisOutage(t *testing.T) {
 	}
 	waitForCount(0)
 	vote(2)
+	viewer.says("poll-said", "Answer recorded")
 	waitForCount(2)
 }

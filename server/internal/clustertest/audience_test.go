@@ -6,10 +6,12 @@ import (
 	"bytes"
 	"context"
 	"fmt"
+	"net/http"
 	"sync/atomic"
 	"time"
 
 	"github.com/gorilla/websocket"
+	"golang.org/x/sync/errgroup"
 
 	"lockstep/server/real/realtest"
 	"lockstep/server/room"
@@ -59,6 +61,7 @@ type audience struct {
 	*testRoom
 	presenter, voter *client
 	conns            []*websocket.Conn
+	cookies          []*http.Cookie
 	awaited          atomic.Pointer[delivery]
 	events           atomic.Int64 // received by the first viewer
 }
@@ -92,15 +95,46 @@ func (r *testRoom) follower() *server {
 
 // join connects the viewers, one per interval.
 func (a *audience) join(viewers int, interval time.Duration) {
-	servers := a.running()
-	a.deliver(`"prev":0,`, func() {
+	a.conns, a.cookies = make([]*websocket.Conn, viewers), make([]*http.Cookie, viewers)
+	a.deliver(snapshotMarker, func() {
 		paced(viewers, interval, func(i int) {
-			conn, _, err := dial(a.t.Context(), a.socketURL(servers[i%len(servers)].addr), rooms.NewPerson(false))
-			realtest.Must(a.t, err)
-			context.AfterFunc(a.t.Context(), func() { conn.Close() })
-			a.conns = append(a.conns, conn)
-			go a.watch(conn, i == 0)
+			a.cookies[i] = rooms.NewPerson(false)
+			realtest.Must(a.t, a.connect(i))
 		})
+	})
+}
+
+const snapshotMarker = `"prev":0,`
+
+func (a *audience) connect(viewer int) error {
+	servers := a.running()
+	conn, _, err := dial(a.t.Context(), a.socketURL(servers[viewer%len(servers)].addr), a.cookies[viewer])
+	if err != nil {
+		return err
+	}
+	context.AfterFunc(a.t.Context(), func() { conn.Close() })
+	a.conns[viewer] = conn
+	go a.watch(conn, viewer == 0)
+	return nil
+}
+
+// reloadAll does what browsers do after a change of scene: leave, load the page and rejoin.
+func (a *audience) reloadAll() {
+	for _, conn := range a.conns {
+		conn.Close()
+	}
+	a.deliver(snapshotMarker, func() {
+		var reloads errgroup.Group
+		reloads.SetLimit(100)
+		for i, cookie := range a.cookies {
+			reloads.Go(func() error {
+				if status, _ := get(a.pageURL(""), cookie); status != http.StatusOK {
+					return fmt.Errorf("viewer's page: status %d", status)
+				}
+				return a.connect(i)
+			})
+		}
+		realtest.Must(a.t, reloads.Wait())
 	})
 }
 

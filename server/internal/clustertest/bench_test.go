@@ -103,8 +103,8 @@ func votedAudience(b *testing.B, viewers int) *audience {
 	return a
 }
 
-// BenchmarkViewers measures a room whose viewers all join within ten seconds and then vote
-// within ten seconds. It includes sending the changing totals to everyone.
+// BenchmarkViewers measures a room whose viewers all join within ten seconds, vote within
+// ten seconds and then reload. It includes sending the changing totals to everyone.
 func BenchmarkViewers(b *testing.B) {
 	forEachRoomSize(b, func(b *testing.B, viewers int) {
 		a, interval := benchCluster(b).openRoom().newAudience(), 10*time.Second/time.Duration(viewers)
@@ -115,6 +115,7 @@ func BenchmarkViewers(b *testing.B) {
 		after, redis := a.memory()
 		b.ReportMetric((after-before)/float64(viewers), "server-mem-B/viewer")
 		b.ReportMetric(redis, "redis-mem-B/room")
+		a.measure(a.reloadAll).report(b, viewers, "reload")
 	})
 }
 
