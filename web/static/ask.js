@@ -251,5 +251,8 @@ for (const figure of figures) {
     setOpen(true, button);
     ask("", figure);
   };
+  const followMode = () => { button.disabled = (figure.getAttribute("data-mode") ?? "loading") === "loading"; };
+  followMode();
+  new MutationObserver(followMode).observe(figure, { attributeFilter: ["data-mode"] });
   title.parentElement?.append(button);
 }
