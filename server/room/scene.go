@@ -80,7 +80,9 @@ func (s *Scene) back() {
 		return
 	}
 	t.Choose(t.With(s.Run))
-	s.Fragment = fragmentOf(t)
+	if s.Fragment = fragmentOf(t); len(s.Fragment) > maxFragment {
+		s.Fragment = s.own() // the stored room would fail State.Check
+	}
 }
 
 // Place is the fragment with the instant at which it was left, as far as that is known: what

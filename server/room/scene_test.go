@@ -113,3 +113,28 @@ func TestShowsBefore(t *testing.T) {
 		t.Error("whom it knows")
 	}
 }
+
+// Opening a prediction encodes the branches again, which can make them longer.
+func TestPredictionAfterTheLongestFragment(t *testing.T) {
+	branch := func(seed, padding int) string {
+		long := run.Run{Scenario: slug, Seed: uint64(seed)}
+		for ; padding > 0; padding -= 100 {
+			long.Params = append(long.Params, run.Param{Name: "p", Value: strings.Repeat("x", min(padding, 100))})
+		}
+		return "&r=" + long.Link()
+	}
+	fragment := "r=" + linkOf(1)
+	for seed := 2; maxFragment-len(fragment) > 100; seed++ {
+		padding := 6000
+		for len(fragment)+len(branch(seed, padding)) > maxFragment {
+			padding--
+		}
+		fragment += branch(seed, padding)
+	}
+	r := opened(t)
+	do(t, r, owner, Command{Do: "run", Fragment: fragment, Head: &Head{Speed: 100}})
+	do(t, r, owner, Command{Do: "poll-open", Predict: prediction(0).ID})
+	if err := r.state.Check(); err != nil || r.Link() != linkOf(1) {
+		t.Errorf("the room shows %q; loading it again gives error %v", r.Link(), err)
+	}
+}
