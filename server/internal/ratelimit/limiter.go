@@ -76,7 +76,8 @@ func (l *Limiter) apply(ctx context.Context, key string, cost int) time.Duration
 		// A client must not escape the shared limit by disconnecting.
 		delay, err := bucketScript.Run(context.WithoutCancel(ctx), l.client, []string{l.redisKey},
 			key, l.rate.Each.Microseconds(), l.rate.Burst, cost, l.maxKeys).Int64()
-		if err == nil {
+		// When Redis is full, it answers Delay but Take is counted locally.
+		if err == nil && (cost != 0 || delay > 0) {
 			return time.Duration(delay) * time.Microsecond
 		}
 	}

@@ -131,3 +131,12 @@ func TestLimitsDuringAnOutage(t *testing.T) {
 		t.Errorf("quota: Take = %t, %v; want an error", ok, err)
 	}
 }
+
+func TestLimiterOnAFullServer(t *testing.T) {
+	server := redistest.Start(t, "maxmemory", "1")
+	l := New(server.Client(t), "test", burstOfFive)
+	wantAllowed(t, 5, takeToken(t.Context(), "x"), l)
+	if l.Delay(t.Context(), "x") == 0 {
+		t.Error("Delay reports a token that Take refuses")
+	}
+}
