@@ -37,7 +37,7 @@ type sharedLog interface {
 	Delete(ctx context.Context, code room.Code, lease string) error
 	Count(ctx context.Context) (open int, now time.Time, err error)
 	Overdue(ctx context.Context, usedBy, endedBy time.Time, maxStored int) ([]room.Code, error)
-	Watch(ctx context.Context, notify func(code room.Code, forOwner bool)) error
+	Watch(ctx context.Context, notify func(code room.Code, forOwner bool))
 }
 
 // cluster creates and finds the rooms that this server shares with others through Redis.
@@ -60,11 +60,7 @@ func (rs *Rooms) startCluster(redis sharedLog, server string) {
 	c := &cluster{all: rs, redis: redis, server: server, sweepNow: make(chan struct{}, 1), stop: stop}
 	rs.cluster = c
 	rs.running.Go(func() { c.sweep(ctx) })
-	go func() { // not awaited: closing a subscription can block for as long as a dial
-		if err := redis.Watch(ctx, c.notify); err != nil {
-			rs.log.Warn("rooms: updates from other servers will be slow", "err", err)
-		}
-	}()
+	go redis.Watch(ctx, c.notify) // not awaited: it may be in the middle of a read or a dial
 }
 
 func (c *cluster) notify(code room.Code, forOwner bool) {
@@ -149,6 +145,9 @@ func (c *cluster) load(code room.Code) (*Room, error) {
 	reply, err := c.redis.Sync(context.Background(), code, roomlog.Request{})
 	if err != nil && !errors.Is(err, roomlog.ErrNewer) && !errors.Is(err, roomlog.ErrBehind) {
 		return nil, err // the Redis client logs outages
+	}
+	if reply.Repaired {
+		rs.log.Error("rooms: Redis lost a room's recent changes; resuming from its snapshot (check maxmemory-policy)", "room", code.Log())
 	}
 	var p *replica
 	if err == nil {

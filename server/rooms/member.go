@@ -29,6 +29,8 @@ type member struct {
 
 	commands, heads, agains pace.Bucket // the reader's
 
+	barrier voteBarrier // used only with Redis
+
 	// Set on joining.
 	who  room.Who
 	conn int // the number of the connection in the room

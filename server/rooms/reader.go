@@ -19,7 +19,8 @@ const tries = 3
 // heed has whatever the page says give it more time.
 func (m *member) heed() {
 	m.alive()
-	m.ws.SetPongHandler(func(string) error {
+	m.ws.SetPongHandler(func(payload string) error {
+		m.barrier.confirm(payload)
 		m.pause()
 		return m.alive()
 	})

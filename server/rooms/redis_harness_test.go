@@ -222,7 +222,6 @@ func (l *redisLink) Overdue(_ context.Context, usedBy, endedBy time.Time, maxSto
 	return codes, err
 }
 
-func (l *redisLink) Watch(_ context.Context, notify func(room.Code, bool)) error {
+func (l *redisLink) Watch(_ context.Context, notify func(room.Code, bool)) {
 	l.do(func(context.Context) { l.notify = notify })
-	return nil
 }

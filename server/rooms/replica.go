@@ -65,7 +65,7 @@ func newReplica(c *cluster, stored roomlog.Reply) (*replica, error) {
 }
 
 func (p *replica) run() {
-	defer p.resign()
+	defer p.room.safely(p.resign)
 	var failingSince time.Time
 	timer := time.NewTimer(0)
 	defer timer.Stop()
@@ -76,8 +76,9 @@ func (p *replica) run() {
 		case <-p.wake:
 		case <-timer.C:
 		}
-		waiting := len(p.refreshes) // later requests need a later read
-		readErr, writeErr := p.step()
+		waiting := len(p.refreshes)                     // later requests need a later read
+		var readErr, writeErr error = errOutOfSync, nil // if step panics
+		p.room.safely(func() { readErr, writeErr = p.step() })
 		err := errors.Join(readErr, writeErr)
 		if err == nil {
 			failingSince = time.Time{}
@@ -148,12 +149,7 @@ func (p *replica) sync(batch *roomstate.Batch, ttl time.Duration) (roomlog.Reply
 // apply applies stored updates and informs this server's members.
 func (p *replica) apply(redisNow int64, updates ...roomlog.Entry) error {
 	err := roomstate.ErrPanic // unless the function returns
-	p.inRoom(func() {
-		err = p.replay(redisNow, updates, p.observe)
-		if err == nil && p.joined && p.state.Sessions[p.session] == nil {
-			err = errors.New("this server missed its heartbeats")
-		}
-	})
+	p.inRoom(func() { err = p.replay(redisNow, updates, p.observe) })
 	if err != nil {
 		return fmt.Errorf("%w: %w", errOutOfSync, err)
 	}
@@ -168,6 +164,10 @@ func (p *replica) replay(redisNow int64, updates []roomlog.Entry, observe func(r
 		}
 		p.position = update.ID
 		p.updateBytes += len(update.Data)
+		// Stop here: a later update could repeat the first batch and restart the session.
+		if p.joined && p.state.Sessions[p.session] == nil {
+			return errors.New("this server missed its heartbeats")
+		}
 	}
 	return nil
 }

@@ -47,6 +47,7 @@ func (p *replica) observe(result roomstate.Result) {
 	r.announce(result.Changed)
 	if result.You {
 		for _, m := range r.people[result.Who.Person] {
+			m.barrier.raise(m, p.state.RemoteVotes(m.conn))
 			r.tellYou(m)
 		}
 	}
@@ -103,7 +104,7 @@ func (p *replica) leave(m *member) {
 // command executes a member's command and replies once it is stored.
 func (p *replica) command(m *member, c *room.Command) {
 	received := time.Now()
-	op := roomstate.Op{Conn: m.conn, Command: roomstate.ViewerCommand(c)}
+	op := roomstate.Op{Conn: m.conn, Command: roomstate.ViewerCommand(c), RemoteVotes: m.barrier.confirmed}
 	err := p.room.Look(m.ctx, func(state *room.Room, _ time.Time) {
 		if m.who.Owner || state.You(m.who, m.conn).Driver {
 			op.Command = (*roomstate.Command)(c)

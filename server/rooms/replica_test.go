@@ -7,6 +7,7 @@ import (
 	"testing"
 	"time"
 
+	"lockstep/server/internal/roomstate"
 	"lockstep/server/room"
 )
 
@@ -270,6 +271,7 @@ func TestEveryServerPushesRuns(t *testing.T) {
 	})
 }
 
+// This measures the commands alone. After "scene", browsers also reload and join again.
 func TestRedisTrafficDoesNotGrowWithViewers(t *testing.T) {
 	withSharedClass(t, func(t *testing.T, x *sharedClass) {
 		traffic := func() int {
@@ -288,5 +290,93 @@ func TestRedisTrafficDoesNotGrowWithViewers(t *testing.T) {
 		if many := traffic(); few == 0 || many > few*11/10 {
 			t.Errorf("%d bytes with 1 viewer, %d with 101", few, many)
 		}
+	})
+}
+
+func TestTwoTabsTakeTurnsVoting(t *testing.T) {
+	onBothBackends(t, func(t *testing.T, s *server) {
+		c := s.open()
+		c.page(c.owner).must(ask)
+		tabs := []*page{c.page(person(1)), c.page(person(1))}
+		for n := range 6 {
+			tabs[n%2].must(vote(n, 1, n%3))
+			for _, tab := range tabs {
+				expect(t, "vote shown", tab.you.Vote["1"], n%3)
+			}
+		}
+		expect(t, "answers", c.answers(), "[[2 -1]]")
+	})
+}
+
+// The second vote stays in the socket until the paused server has caught up with the room.
+func TestUnreadVoteDoesNotOverwriteANewerOne(t *testing.T) {
+	withSharedClass(t, func(t *testing.T, x *sharedClass) {
+		stalled := x.via(x.b).page(person(1))
+		x.b.link.inject(pauseBefore("Sync", time.Second))
+		stalled.send(vote(1, 1, 0))
+		go stalled.post(vote(2, 1, 1))
+		x.viewer.must(vote(1, 1, 2))
+		pass(2 * time.Second)
+		expect(t, "replies", stalled.acks, "map[1:not-kept 2:not-kept]")
+		expect(t, "answers", x.answers(), "[[2 -1]]")
+		stalled.must(vote(3, 1, 1))
+	})
+}
+
+// A repeated first batch restarts an expired session. Its results must not be mistaken
+// for those of the operations that are waiting behind it.
+func TestRepeatedJoinDoesNotAdmitSomeoneElse(t *testing.T) {
+	withSharedClass(t, func(t *testing.T, x *sharedClass) {
+		d := x.redis.serve(t, DefaultLimits())
+		r, err := x.via(d).find()
+		expect(t, "finding the room", err, nil)
+		pass(0)
+		calls := 0 // the first submits the batch, and the second would read its result
+		d.link.inject(func(_ string, send func() error) error {
+			if calls++; calls != 2 {
+				return send()
+			}
+			time.Sleep(2 * sessionTimeout)
+			return errNetwork
+		})
+		var admitted []room.Who
+		for _, presenter := range []bool{true, false} {
+			op := roomstate.Op{Join: &roomstate.Join{Presenter: presenter}}
+			go r.replica.submit(op, func(result roomstate.Result) { admitted = append(admitted, result.Who) })
+			pass(0)
+		}
+		d.link.inject(func(_ string, send func() error) error { // the retry is stored, but its reply is lost
+			d.link.inject(nil)
+			send()
+			d.link.publish(r.code, true)
+			time.Sleep(time.Second)
+			return errNetwork
+		})
+		pass(3 * sessionTimeout)
+		expect(t, "admitted", admitted, []room.Who{{Owner: true}})
+	})
+}
+
+func TestRoomWithAnEvictedStreamResumesFromItsSnapshot(t *testing.T) {
+	withSharedClass(t, func(t *testing.T, x *sharedClass) {
+		x.viewer.must(vote(1, 1, 2))
+		for _, s := range []*server{x.b, x.c, x.leader} {
+			s.stop()
+		}
+		x.redis.command(t, "DEL", redisKey(x.room.code, ":updates"))
+		c := x.via(x.redis.serve(t, DefaultLimits()))
+		expect(t, "answers", c.answers(), "[[2 -1]]")
+		c.page(person(2)).must(vote(1, 1, 0))
+		expect(t, "loss logged", strings.Contains(c.s.log.String(), "Redis lost"), true)
+	})
+}
+
+func TestPanicInAReplicaOnlyReloadsTheRoom(t *testing.T) {
+	withSharedClass(t, func(t *testing.T, x *sharedClass) {
+		x.c.link.inject(func(string, func() error) error { panic("injected") })
+		pass(heartbeatInterval)
+		x.c.link.inject(nil)
+		expect(t, "close code", x.viewer.shut(), CloseLater)
+		x.via(x.c).page(person(1)).must(vote(1, 1, 0))
 	})
 }

@@ -11,6 +11,12 @@ local function index(isEnded, used)
   redis.call('ZREM', isEnded and open or ended, code)
 end
 
+-- Starts an empty update stream with an entry that stands for the snapshot.
+local function startStream(id)
+  redis.call('XADD', updates, id, 'token', 0, 'time', now, 'data', '')
+  redis.call('HSET', room, 'base', id, 'head', id)
+end
+
 local function delete()
   redis.call('DEL', room, lease, commands, updates)
   redis.call('ZREM', open, code)

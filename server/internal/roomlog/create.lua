@@ -5,8 +5,8 @@ if created == id then return 1 end -- a retry
 if created then return redis.error_reply('TAKEN room code') end
 if redis.call('ZCARD', open) >= tonumber(maxOpen) then return redis.error_reply('FULL of rooms') end
 
-redis.call('HSET', room, 'format', format, 'created', id, 'snapshot', snapshot, 'base', id, 'head', id)
+redis.call('HSET', room, 'format', format, 'created', id, 'snapshot', snapshot)
 redis.call('DEL', lease, commands, updates)
-redis.call('XADD', updates, id, 'token', 0, 'time', now, 'data', '')
+startStream(id)
 index(isEnded == '1', used)
 return 1

@@ -104,3 +104,20 @@ func TestWatchSurvivesADisconnect(t *testing.T) {
 		return updates.Load()
 	})
 }
+
+func TestWatchFollowsASentinelFailover(t *testing.T) {
+	t.Parallel()
+	group := redistest.StartGroup(t)
+	l := New(group.Client(t))
+	var last atomic.Value
+	go l.Watch(t.Context(), func(notified room.Code, _ bool) { last.Store(string(notified)) })
+	waitForNotification := func(when string) {
+		redistest.WaitFor(t, "a notification "+when+" the failover", func() bool {
+			l.client.Publish(t.Context(), channel, "updates "+when)
+			return last.Load() == when
+		})
+	}
+	waitForNotification("before")
+	group.FailOver(t)
+	waitForNotification("after")
+}

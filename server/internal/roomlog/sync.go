@@ -25,6 +25,7 @@ type Reply struct {
 	Snapshot string  `json:"snapshot"`   // only for an empty Request.Position
 	Base     ID      `json:"base"`       // the last update included in the stored snapshot
 	Updates  []Entry `json:"updates"`
+	Repaired bool    `json:"repaired"` // Redis had lost the updates since the snapshot
 	Rejected string  `json:"rejected"` // why the batch was not added, if it was not
 	LeaseMs  int     `json:"leaseMs"`  // until the lease expires, whoever holds it
 

@@ -11,6 +11,13 @@ local reply = {now = now}
 if position == '' then
   position = base
   reply.base, reply.snapshot = base, redis.call('HGET', room, 'snapshot')
+  -- If the stream was evicted, only an owner can still save the full state. Without one,
+  -- restart from the snapshot, or the room could never be loaded, ended or deleted.
+  if #redis.call('XRANGE', updates, base, base) == 0 and redis.call('EXISTS', lease) == 0 then
+    redis.call('DEL', updates, commands)
+    startStream(base)
+    head, reply.repaired = base, true
+  end
 end
 if position ~= head then
   local entries = redis.call('XRANGE', updates, position, '+')

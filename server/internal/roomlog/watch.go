@@ -2,37 +2,58 @@ package roomlog
 
 import (
 	"context"
-	"fmt"
+	"errors"
+	"os"
 	"strings"
+	"time"
 
 	"github.com/redis/go-redis/v9"
 
 	"lockstep/server/room"
 )
 
+const (
+	pingInterval     = 2 * time.Second // of silence before a ping, and the time allowed for its reply
+	resubscribeDelay = 200 * time.Millisecond
+)
+
 // Watch calls notify for each urgent batch (forOwner) or update in any room, until ctx
-// ends. Notifications can be lost, so callers must also poll. Watch reconnects by
-// itself and fails only if the Redis user may not use the channel.
+// ends. It reconnects by itself. Notifications can be lost, so callers must also poll.
 //
 // It uses Pub/Sub because a blocking XREAD needs either a connection per room or the
 // names of all streams in every call.
-func (l *Log) Watch(ctx context.Context, notify func(code room.Code, forOwner bool)) error {
-	if err := l.client.Publish(ctx, channel, "").Err(); redis.HasErrorPrefix(err, "NOPERM") {
-		return fmt.Errorf("the Redis user needs access to the channel %s: %w", channel, err)
-	}
-	subscription := l.client.Subscribe(ctx, channel)
-	defer subscription.Close()
-	for messages := subscription.Channel(); ; {
+func (l *Log) Watch(ctx context.Context, notify func(code room.Code, forOwner bool)) {
+	for {
+		if l.client.Err() == nil {
+			l.subscribe(ctx, notify)
+		}
 		select {
 		case <-ctx.Done():
-			return nil
-		case message, ok := <-messages:
-			if !ok {
-				return nil
-			}
-			if stream, code, ok := strings.Cut(message.Payload, " "); ok {
-				notify(room.Code(code), stream == "commands")
-			}
+			return
+		case <-time.After(resubscribeDelay):
+		}
+	}
+}
+
+// subscribe delivers notifications until the connection fails or stops replying.
+// [redis.PubSub.Channel] never waits for the replies to its pings, so it would stay
+// connected to a lost primary after a failover.
+func (l *Log) subscribe(ctx context.Context, notify func(code room.Code, forOwner bool)) {
+	subscription := l.client.Subscribe(ctx, channel)
+	defer subscription.Close()
+	for pinged := false; ctx.Err() == nil; {
+		received, err := subscription.ReceiveTimeout(ctx, pingInterval)
+		silent := errors.Is(err, os.ErrDeadlineExceeded)
+		if silent && !pinged {
+			err = subscription.Ping(ctx)
+		}
+		if err != nil {
+			return
+		}
+		pinged = silent
+		if message, ok := received.(*redis.Message); ok {
+			stream, code, _ := strings.Cut(message.Payload, " ")
+			notify(room.Code(code), stream == "commands")
 		}
 	}
 }

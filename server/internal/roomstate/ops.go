@@ -45,7 +45,7 @@ func (s *State) execute(session string, op Op, limits Limits) (r Result) {
 		r.Changed = s.leave(op.Conn)
 	default:
 		r.Who = c.who()
-		r.Done, r.Err = s.command(op.Conn, (*room.Command)(op.Command), limits)
+		r.Done, r.Err = s.command(c, op)
 	}
 	return r
 }
@@ -82,21 +82,17 @@ func (s *State) leave(number int) room.Part {
 	return s.Room.Go(s.Now, c.who())
 }
 
-// command executes a connection's command.
-//
-// A paused server can deliver a vote after the voter has reconnected elsewhere and voted
-// again. A vote therefore blocks votes from the person's older connections on other
-// servers, for long enough that a paused server has either resumed or lost its session.
-func (s *State) command(number int, command *room.Command, limits Limits) (room.Done, error) {
-	c := s.Conns[number]
-	if command.Do == "vote" && s.Now.Sub(c.Superseded) < 2*limits.Session {
+// command executes a connection's command. It refuses a vote that may have been sent
+// before the person's latest vote through another server.
+func (s *State) command(c *conn, op Op) (room.Done, error) {
+	if op.Command.Do == "vote" && op.RemoteVotes < c.RemoteVotes {
 		return room.Done{}, room.NotKept
 	}
-	done, err := s.Room.Do(s.Now, c.who(), command)
+	done, err := s.Room.Do(s.Now, c.who(), (*room.Command)(op.Command))
 	if done.Vote != nil {
 		for _, n := range s.tabs[c.Person] {
-			if other := s.Conns[n]; n < number && other.Session != c.Session {
-				other.Superseded = s.Now
+			if other := s.Conns[n]; other.Session != c.Session {
+				other.RemoteVotes++
 			}
 		}
 	}

@@ -34,10 +34,10 @@ type session struct {
 }
 
 type conn struct {
-	Session    string    `json:"session"`
-	Presenter  bool      `json:"presenter,omitempty"`
-	Person     int       `json:"person,omitempty"`
-	Superseded time.Time `json:"superseded,omitzero"` // see State.command
+	Session     string `json:"session"`
+	Presenter   bool   `json:"presenter,omitempty"`
+	Person      int    `json:"person,omitempty"`
+	RemoteVotes int    `json:"remoteVotes,omitempty"`
 }
 
 func (c *conn) who() room.Who { return room.Who{Owner: c.Presenter, Person: c.Person} }
@@ -67,6 +67,15 @@ func Decode(snapshot string) (*State, error) {
 // Status returns the room's entry in the index.
 func (s *State) Status() roomlog.Status {
 	return roomlog.Status{Ended: s.Room.Over(), Used: s.Room.Used()}
+}
+
+// RemoteVotes returns how often a connection's person has voted through other servers
+// since it joined.
+func (s *State) RemoteVotes(conn int) int {
+	if c := s.Conns[conn]; c != nil {
+		return c.RemoteVotes
+	}
+	return 0
 }
 
 // Time converts a reading of Redis's clock to the room's clock.

@@ -38,6 +38,9 @@ type Op struct {
 	Conn    int      `json:"conn,omitempty"`
 	Command *Command `json:"command,omitempty"`
 	Leave   bool     `json:"leave,omitempty"`
+
+	// RemoteVotes is how many of [State.RemoteVotes] are known to precede the command.
+	RemoteVotes int `json:"remoteVotes,omitempty"`
 }
 
 // Join opens a connection. It contains neither the cookie nor the presenter key.

@@ -52,9 +52,11 @@ func (s *Server) Restart(t testing.TB) {
 func (s *Server) URL() string { return "redis://" + Username + ":" + Password + "@" + s.Addr() }
 
 // Client returns a new connected client, as one Lockstep server has.
-func (s *Server) Client(t testing.TB) *redisconn.Client {
+func (s *Server) Client(t testing.TB) *redisconn.Client { return connect(t, s.URL()) }
+
+func connect(t testing.TB, url string) *redisconn.Client {
 	t.Helper()
-	config, err := redisconn.ParseURL(s.URL())
+	config, err := redisconn.ParseURL(url)
 	realtest.Must(t, err)
 	client, err := redisconn.Open(t.Context(), config, slog.New(slog.DiscardHandler))
 	realtest.Must(t, err)

@@ -1,0 +1,37 @@
+package rooms
+
+import (
+	"strconv"
+
+	"github.com/gorilla/websocket"
+)
+
+// voteBarrier tells a delayed vote from a new one. A paused server can read a vote long
+// after the person has given up and voted through another server.
+//
+// Each such remote vote causes a ping with their count. A browser returns the count in
+// its pong, which arrives after everything that it sent earlier. Package roomstate
+// refuses a vote that was read before the latest pong.
+type voteBarrier struct {
+	sent      int // belongs to the room's goroutine
+	confirmed int // belongs to the reader
+}
+
+// raise pings the browser if the count has changed. It does not wait.
+func (b *voteBarrier) raise(m *member, remoteVotes int) {
+	if remoteVotes <= b.sent {
+		return
+	}
+	b.sent = remoteVotes
+	go func() {
+		if m.ws.WriteControl(websocket.PingMessage, []byte(strconv.Itoa(remoteVotes)), m.patience()) != nil {
+			m.cancel(errGone) // it could never vote again
+		}
+	}()
+}
+
+// confirm records the payload of a pong.
+func (b *voteBarrier) confirm(payload string) {
+	count, _ := strconv.Atoi(payload) // 0 for a keepalive
+	b.confirmed = max(b.confirmed, count)
+}
