@@ -65,6 +65,9 @@ func (c *serveCommand) startServices(options serveOptions, storage *storage, con
 // Shutdown runs after the listener closes. It stops connections first, then the
 // simulation pool.
 func (s *services) Shutdown(ctx context.Context) error {
+	if s.model != nil {
+		s.model.Stop()
+	}
 	var err error
 	if s.rooms != nil {
 		err = s.rooms.Shutdown(ctx)

@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"io"
 	"net/http"
+	"net/http/httptrace"
 	"net/url"
 	"strings"
 	"sync/atomic"
@@ -29,6 +30,8 @@ var (
 	errTruncated = errors.New("the stream ended without a finish_reason")
 	errFiltered  = errors.New("the provider's content filter stopped the reply")
 	errEmpty     = errors.New("the reply contained no answer")
+
+	errNoConnection = errors.New("cannot connect")
 )
 
 // client streams chat completions from one endpoint.
@@ -149,8 +152,12 @@ type endpoint struct{ url *url.URL }
 
 func (e endpoint) Do(r *http.Request) (*http.Response, error) {
 	r.URL = e.url
-	response, err := http.DefaultTransport.RoundTrip(r)
-	if err != nil {
+	var connected atomic.Bool
+	trace := &httptrace.ClientTrace{GotConn: func(httptrace.GotConnInfo) { connected.Store(true) }}
+	response, err := http.DefaultTransport.RoundTrip(r.WithContext(httptrace.WithClientTrace(r.Context(), trace)))
+	if err != nil && !connected.Load() {
+		return nil, fmt.Errorf("%w: %w", errNoConnection, err)
+	} else if err != nil {
 		return nil, err
 	}
 	body, contentType := response.Body, response.Header.Get("Content-Type")

@@ -6,7 +6,6 @@ import (
 	"errors"
 	"fmt"
 	"io"
-	"net"
 	"net/http"
 	"strings"
 
@@ -131,11 +130,17 @@ func identify(w http.ResponseWriter, r *http.Request) string {
 	return cookie.Value
 }
 
-var errNoSlot = errors.New("no slot became free; see --tutor-concurrency")
+var (
+	errNoSlot   = errors.New("no slot became free; see --tutor-concurrency")
+	errStopping = errors.New("the server is stopping")
+)
 
 // generate streams the model's text to out. It returns the suggested experiment, if any,
 // and whether the answer reached a size limit.
 func (t *Tutor) generate(ctx context.Context, messages []openai.ChatCompletionMessage, out *eventWriter) (suggested string, cut bool, err error) {
+	ctx, abort := context.WithCancelCause(ctx)
+	defer abort(nil)
+	defer context.AfterFunc(t.running, func() { abort(errStopping) })()
 	waiting, cancel := context.WithTimeout(ctx, t.config.Timeout)
 	defer cancel()
 	release, err := t.limits.slots.Acquire(waiting)
@@ -173,8 +178,7 @@ func (t *Tutor) generate(ctx context.Context, messages []openai.ChatCompletionMe
 
 // costNothing reports whether a request failed before the model could start on it.
 func costNothing(err error) bool {
-	network, ok := errors.AsType[*net.OpError](err)
-	return ok && network.Op == "dial" || errors.Is(err, errNoSlot) || statusOf(err) != 0
+	return errors.Is(err, errNoConnection) || errors.Is(err, errNoSlot) || statusOf(err) != 0
 }
 
 func resultOf(err error) result {

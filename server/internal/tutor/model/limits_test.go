@@ -104,3 +104,30 @@ func TestUncountedRequestsAreRateLimited(t *testing.T) {
 	}
 	t.Error("no request was rate limited")
 }
+
+func TestFailedConnectionsUseNoQuota(t *testing.T) {
+	f := start(t, says("Yes"), func(c *Config) { c.SiteLimit, c.URL.Scheme = 1, "https" }) // the mock has no TLS
+	for range 2 {
+		if a := f.ask(about("late-charge")); a.result != resultError {
+			t.Errorf("got %s", a.result)
+		}
+	}
+}
+
+func TestStopFreesSharedSlots(t *testing.T) {
+	redis, streaming := redistest.Start(t), make(chan struct{})
+	stopping := startWithRedis(t, redis.Client(t), func(r *reply) {
+		close(streaming)
+		<-r.Disconnected
+	})
+	go func() {
+		<-streaming
+		stopping.Stop()
+	}()
+	if a := stopping.ask(about("late-charge")); a.result != resultError {
+		t.Errorf("on the stopping server: got %s", a.result)
+	}
+	if a := startWithRedis(t, redis.Client(t), says("Yes")).ask(about("late-charge")); a.result != resultOK {
+		t.Errorf("on another server: got %s", a.result)
+	}
+}

@@ -51,6 +51,8 @@ type Tutor struct {
 	client    *client
 	limits    *limits
 	keepalive time.Duration
+	running   context.Context
+	stop      context.CancelFunc
 
 	requests, experiments *prometheus.CounterVec
 	active                prometheus.Gauge
@@ -60,7 +62,9 @@ type Tutor struct {
 // New returns a tutor without contacting the endpoint. If redis is nil, limits are kept in memory.
 func New(c Config, redis *redisconn.Client, registry prometheus.Registerer) *Tutor {
 	metrics := promauto.With(registry)
+	running, stop := context.WithCancel(context.Background())
 	return &Tutor{
+		running: running, stop: stop,
 		config: c, client: newClient(c), limits: newLimits(c, redis), keepalive: 10 * time.Second,
 		requests: metrics.NewCounterVec(prometheus.CounterOpts{
 			Name: "lockstep_tutor_requests_total", Help: "Questions for the model, by result.",
@@ -77,6 +81,10 @@ func New(c Config, redis *redisconn.Client, registry prometheus.Registerer) *Tut
 		}),
 	}
 }
+
+// Stop interrupts all answers. An answer can outlast the server's shutdown timeout, and its
+// slot in Redis would then stay taken until its lease expires.
+func (t *Tutor) Stop() { t.stop() }
 
 // Model returns the model's name.
 func (t *Tutor) Model() string { return t.config.Model }
