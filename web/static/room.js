@@ -14,7 +14,6 @@
 
   const silenceMs = 50_000; // the server says something at least every 20 s
   const sleptMs = 25_000; // the same, for a page that has just come back into sight
-  const replyMs = 12_000; // longer than a takeover by another server or a slow disk
   const apartMs = 100; // between two of a driver's commands
   const nearMs = 500; // between two looks at where a running playhead should be
   const kept = 64; // frames for a viewer that is still to come
@@ -41,6 +40,7 @@
   let again = null; // the timer of the next try
   let last = { seq: 0, epoch: "" }; // the frame that came last: the server tells what came after it
   let numbered = 0;
+  let replyMs = 12_000; // longer than a takeover by another server or a slow disk
   const waiting = new Map(); // what commands wait for their answer, by number
 
   const dial = () => {
@@ -93,6 +93,20 @@
   addEventListener("pageshow", ({ persisted }) => persisted && doubt(0));
   document.addEventListener("visibilitychange", () => document.visibilityState === "visible" && doubt(sleptMs));
 
+  /**
+   * Reconnects if a command is unanswered and the socket has gone silent. Each time doubles
+   * the timeout, because on a slow link the reply may be queued behind a large frame.
+   * @param {number} n the command's number
+   */
+  const expectReply = (n) => {
+    setTimeout(() => {
+      if (!waiting.has(n)) return;
+      if (performance.now() - heard < replyMs / 2) return expectReply(n);
+      replyMs *= 2;
+      doubt(0);
+    }, replyMs);
+  };
+
   // Why nothing can be told while there is no connection.
   const away = () => new Error(state.status === "ended" ? "over" : "gone");
 
@@ -102,7 +116,7 @@
     const n = ++numbered;
     waiting.set(n, { ok, no });
     socket.send(JSON.stringify({ n, ...command }));
-    setTimeout(() => waiting.has(n) && doubt(replyMs / 2), replyMs);
+    expectReply(n);
   });
 
   // Sends what a person does, and promises whether it was carried out. Why it was not stays
