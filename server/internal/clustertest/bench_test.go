@@ -28,6 +28,14 @@ func forEachRoomSize(b *testing.B, f func(b *testing.B, viewers int)) {
 
 func median(values []float64) float64 { return slices.Sorted(slices.Values(values))[len(values)/2] }
 
+const actionsPerRound = 4
+
+// playRound performs a typical mix of actions in one second. A poll must be open.
+func (a *audience) playRound(n int) {
+	actions := [actionsPerRound]action{changeRun(3 * n), seek(3*n + 1), vote(n), seek(3*n + 2)}
+	paced(actionsPerRound, time.Second/actionsPerRound, func(i int) { a.perform(actions[i]) })
+}
+
 // BenchmarkDelivery compares the CPU per delivered event of a cluster, Redis included,
 // with that of one server on SQLite. They take turns, so that both see the same noise.
 func BenchmarkDelivery(b *testing.B) {
@@ -36,20 +44,16 @@ func BenchmarkDelivery(b *testing.B) {
 		single := startServers(b, 1, "--data", b.TempDir()).openRoom().newAudience()
 		shared := benchCluster(b).openRoom().newAudience()
 		both := []*audience{single, shared}
-		play := func(a *audience, round int) {
-			actions := []action{changeRun(3 * round), seek(3*round + 1), vote(round), seek(3*round + 2)}
-			paced(len(actions), time.Second/4, func(i int) { a.perform(actions[i]) })
-		}
 		for _, a := range both {
 			a.join(viewers, time.Millisecond)
 			a.perform(openPoll)
-			play(a, rounds) // warm-up
+			a.playRound(rounds) // warm-up
 			a.events.Store(0)
 		}
 		cpu := make(map[*audience]float64)
 		for round := range rounds {
 			for _, a := range both {
-				u := a.measureCPU(func() { play(a, round) })
+				u := a.measureCPU(func() { a.playRound(round) })
 				cpu[a] += u.serverCPU + u.redisCPU
 			}
 		}
@@ -58,7 +62,7 @@ func BenchmarkDelivery(b *testing.B) {
 			b.Fatalf("a viewer received %d events from the cluster and %d from the single server", got, events)
 		}
 		delivered := float64(events) * float64(viewers)
-		b.ReportMetric(float64(events)/(4*rounds), "events/action")
+		b.ReportMetric(float64(events)/(actionsPerRound*rounds), "events/action")
 		b.ReportMetric(cpu[single]/delivered, "single-µs/event")
 		b.ReportMetric(cpu[shared]/delivered, "cluster-µs/event")
 		b.ReportMetric(cpu[shared]/cpu[single], "x/single")
@@ -162,4 +166,23 @@ func BenchmarkOwnerChange(b *testing.B) {
 		b.ReportMetric(median(times), name+"-median-s")
 		b.ReportMetric(slices.Max(times), name+"-max-s")
 	}
+}
+
+// BenchmarkTenServers measures the unit costs for the sizing estimate in docs/scaling.md.
+func BenchmarkTenServers(b *testing.B) {
+	const servers, viewers, rooms, rounds, idleSeconds = 10, 1000, 100, 10, 15
+	c := benchCluster(b)
+	for len(c.running()) < servers {
+		c.addServer()
+	}
+	a, interval := c.openRoom().newAudience(), 10*time.Second/viewers
+	c.measure(func() { a.join(viewers, interval) }).report(b, viewers, "join")
+	a.perform(openPoll)
+	c.measure(func() { a.voteAll(interval) }).report(b, viewers, "vote")
+	c.measure(func() { paced(rounds, 0, a.playRound) }).report(b, rounds*actionsPerRound, "action")
+	c.measure(a.reloadAll).report(b, viewers, "reload")
+	for range rooms - 1 {
+		c.openRoom().newAudience().join(servers, 0)
+	}
+	c.measure(func() { time.Sleep(idleSeconds * time.Second) }).report(b, rooms*idleSeconds, "idle-room/s")
 }
