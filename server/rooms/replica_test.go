@@ -314,7 +314,7 @@ func TestUnreadVoteDoesNotOverwriteANewerOne(t *testing.T) {
 		stalled := x.via(x.b).page(person(1))
 		x.b.link.inject(pauseBefore("Sync", time.Second))
 		stalled.send(vote(1, 1, 0))
-		go stalled.post(vote(2, 1, 1))
+		go stalled.ws.WriteJSON(vote(2, 1, 1))
 		x.viewer.must(vote(1, 1, 2))
 		pass(2 * time.Second)
 		expect(t, "replies", stalled.acks, "map[1:not-kept 2:not-kept]")
