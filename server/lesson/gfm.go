@@ -100,3 +100,15 @@ func (c *compiler) labelTask(box *extast.TaskCheckBox) {
 	}
 	replace(box, &markup{before: input + ">"})
 }
+
+var mistypedMarker = regexp.MustCompile(`^(?:(#{1,6}|[-*+]|\d+\.)[\x{A0}\x{3000}]|(#{2,6})\pL)`)
+
+// checkMarkers reports lines that were probably meant as headings or list items.
+func (c *compiler) checkMarkers(p *ast.Paragraph) {
+	for i := range p.Lines().Len() {
+		line := p.Lines().At(i)
+		if m := mistypedMarker.FindSubmatch(line.Value(c.source)); m != nil {
+			c.lesson.warnf(c.at(p).line+i, `"%s%s" is shown as text; follow it with an ordinary space, not a no-break or full-width one`, m[1], m[2])
+		}
+	}
+}

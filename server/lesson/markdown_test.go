@@ -89,6 +89,7 @@ func TestWarnings(t *testing.T) {
 	for text, want := range map[string]string{
 		"---\ntitel: T\n---\na":     `2: the front matter key "titel" is ignored; did you mean title?`,
 		"---\norder: first\n---\na": `2: order "first" is ignored`,
+		"a\n#\u00a0b":               `2: "#" is shown as text`,
 		"a\n:::":                    `2: ":::" has no matching marker`,
 		"## A {#a}\n## B {#a}":      `2: the id "a" is already in use`,
 		"## A {#phrases}":           `1: the id "phrases" is already in use`,

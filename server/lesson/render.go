@@ -132,6 +132,8 @@ func (c *compiler) prepare(doc *ast.Document) {
 			if native {
 				markSteps(n)
 			}
+		case *ast.Paragraph:
+			c.checkMarkers(n)
 		case *ast.Blockquote:
 			c.convertAlert(n)
 		case *extast.Table:
