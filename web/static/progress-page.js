@@ -10,6 +10,8 @@ const phrases = JSON.parse(byId("progress").dataset.phrases ?? "{}");
 /** @type {(key: string, detail?: unknown) => string} */
 const say = (key, detail = "") => (phrases[key] ?? phrases["error.unavailable"]).replace("{detail}", () => String(detail));
 
+const doubleTapTime = 400; // ms
+
 let busy = false;
 
 /**
@@ -42,16 +44,29 @@ function choose(id) {
   const dialog = /** @type {HTMLDialogElement} */ (byId(id));
   dialog.returnValue = "";
   dialog.showModal();
+  // A dialog's button can appear under the pointer, where a double tap would confirm it unread.
+  const opened = performance.now();
+  dialog.onclick = (event) => {
+    if (event.detail > 1 || (event.detail === 1 && event.timeStamp - opened < doubleTapTime)) event.preventDefault();
+  };
   return new Promise((resolve) => { dialog.onclose = () => resolve(dialog.returnValue); });
 }
 
 /** @type {{expires: number, devices: number} | undefined} The pairing code on display. */
 let offer;
 
+function renderResume() {
+  const next = lockstepProgress.resume([...byId("summary").querySelectorAll("a")]);
+  const button = /** @type {HTMLAnchorElement} */ (byId("progress-resume"));
+  button.hidden = !next?.started;
+  if (next && button.href !== next.href) Object.assign(button, { href: next.href, textContent: next.link.dataset.resume });
+}
+
 function render() {
-  const { token, problem } = sync.settings();
+  renderResume();
+  const { token, problem, lost } = sync.settings();
   const on = sync.isOn();
-  const states = { on, off: !on, stored: token, paused: token && !on, stopped: problem && !on };
+  const states = { on, off: !on, stored: token, paused: token && !on && !lost, unsynced: token && !on, stopped: problem && !on };
   for (const [state, active] of Object.entries(states)) {
     for (const part of document.querySelectorAll(`[data-sync=${state}]`)) part.toggleAttribute("hidden", !active);
   }

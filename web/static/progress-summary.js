@@ -23,7 +23,8 @@ function render() {
       cell.textContent = total ? `${done} / ${total}` : "–";
       continue;
     }
-    const started = count([...cell.parentElement?.querySelectorAll("td") ?? []]).done > 0;
+    const slug = cell.parentElement?.querySelector("a")?.dataset.slug;
+    const started = local.get(`lockstep.lesson.${slug}.place`) || count([...cell.parentElement?.querySelectorAll("td") ?? []]).done > 0;
     cell.textContent = summary.dataset[done ? "done" : started ? "started" : "new"] ?? "";
   }
   for (const figure of all("[data-total]")) {

@@ -135,6 +135,25 @@ func TestServerLosesData(t *testing.T) {
 	a.expect("sync.run().then(drafts)", "two")
 }
 
+func TestLostProfileReturns(t *testing.T) {
+	s, a, b := pairedBrowsers(t)
+	token, original := a.run("sync.settings().token"), s.store
+	startOnceWithoutData := func() {
+		s.loseData()
+		converge(a, b)
+		a.expect(problem, "lost")
+		s.store = original
+		s.restart(maxProfiles)
+	}
+	startOnceWithoutData()
+	a.run(`type("one"); sync.dismissProblem(); sync.turnOn()`)
+	b.expect("sync.turnOn().then(() => [drafts(), sync.devices()])", "one,2")
+
+	startOnceWithoutData()
+	a.run("sync.deleteData(true)")
+	s.expect("deleted", "sync", token, "{}")
+}
+
 func TestOverTheSizeLimit(t *testing.T) {
 	_, a, b := pairedBrowsers(t)
 	a.run(`type("x".repeat(%d))`, progress.MaxBytes)

@@ -1,4 +1,4 @@
-// Points the home page's main button at the first unfinished lesson.
+// Points the home page's main button at the lesson to continue.
 (() => {
   "use strict";
 
@@ -6,26 +6,15 @@
   if (!(button instanceof HTMLAnchorElement)) return;
   const lessons = [...document.querySelectorAll("a")].filter((link) => link.dataset.slug);
 
-  /** @param {string} key */
-  const load = (key) => {
-    try {
-      return localStorage.getItem(`lockstep.${key}`);
-    } catch { // storage is disabled
-      return null;
-    }
-  };
-
   const update = () => {
-    const next = lessons.find(({ dataset }) => load(`lesson.${dataset.slug}.done`) === null);
+    const next = lockstepProgress.resume(lessons);
     if (!next) {
       button.href = "play";
       button.textContent = button.dataset.complete ?? "";
       return;
     }
-    const started = next !== lessons[0] || load("course") === next.dataset.slug;
     button.href = next.href;
-    button.hash = load(`lesson.${next.dataset.slug}.place`) ?? "";
-    button.textContent = (started ? next.dataset.resume : button.dataset.start) ?? "";
+    button.textContent = (next.started ? next.link.dataset.resume : button.dataset.start) ?? "";
   };
   update();
   addEventListener("pageshow", update);

@@ -61,7 +61,10 @@
     } catch (error) {
       remote = undefined; // the next attempt downloads first, even if uploads keep failing
       // A lost profile may have been deleted first, so only the learner may upload it again.
-      outcome = { token: isGone(error) ? undefined : token, problem: codeOf(error) };
+      // Its token is kept because the profile can return, as after one start without --data.
+      const problem = codeOf(error);
+      if (problem === "lost") outcome = { token, problem, paused: true, lost: true };
+      else outcome = { token: problem === "deleted" ? undefined : token, problem };
     }
     try {
       unsavedProblem = undefined;
@@ -95,6 +98,18 @@
     }
   }
 
+  /** Returns the stored token, unless its profile was lost and is still missing. */
+  async function resumableToken() {
+    const { token, lost } = settings();
+    try {
+      if (lost) await post("sync", {}, token);
+      return token;
+    } catch (error) {
+      if (!isGone(error)) throw error;
+      return undefined;
+    }
+  }
+
   lockstepProgress.sync = {
     settings: () => ({ problem: activeToken() && unsavedProblem, ...settings() }),
     run,
@@ -103,7 +118,7 @@
     isDirty: () => JSON.stringify(local.snapshot()) !== attempted,
     async turnOn() {
       requireStorage();
-      saveSettings({ token: settings().token ?? (await post("create", {})).token });
+      saveSettings({ token: await resumableToken() ?? (await post("create", {})).token });
       await run();
     },
     turnOff: () => saveSettings({ token: settings().token, paused: true }),

@@ -19,6 +19,8 @@ interface SyncSettings {
   token?: string;
   /** Sync is off, but the token is kept so that it can resume or delete the server's copy. */
   paused?: boolean;
+  /** Sync paused itself because the server did not know the token. */
+  lost?: boolean;
   /** The error code of the last attempt, if it failed. */
   problem?: string;
 }
@@ -85,6 +87,8 @@ declare var lockstepProgress: {
     /** Updates the list of versions and the Restore button. */
     render(): void;
   };
+  /** Picks the lesson to continue from links with `data-slug`, or nothing if all are completed. */
+  resume(lessons: HTMLAnchorElement[]): { link: HTMLAnchorElement; href: string; started: boolean } | undefined;
   /** The environment, which tests replace. */
   host: {
     post(action: string, body: object, token?: string): Promise<any>;
