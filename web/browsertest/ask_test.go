@@ -122,3 +122,45 @@ func TestAskButtonKeepsTheHeaderOnOneRow(t *testing.T) {
 		}
 	}
 }
+
+func TestAskExplainsAFailedRunFromAnyInstant(t *testing.T) {
+	t.Parallel()
+	g := onStage(t, serve(t), "late-charge", desk)
+	g.enterOn("#ask-open")
+	g.waitForText("#ask-verdict", "charged twice")
+	for _, askAboutFailure := range []func(){
+		func() { g.enterOn("#ask-verdict") },
+		func() { g.submitQuestion("why was it charged twice?") },
+		func() {
+			// One script, so that playback cannot reach the end first.
+			eval[bool](g.tab, `(async () => {
+				document.querySelector("#stage [data-do=play]").click();
+				while (`+stageData+`.mode !== "playing") await new Promise(requestAnimationFrame);
+				return document.getElementById("ask-why").click() ?? true;
+			})()`)
+		},
+	} {
+		askAboutFailure()
+		g.waitForText("#ask-status", "charged again")
+		g.wait(`document.getElementById("ask-verdict").hidden && document.activeElement.matches(".ask-panel *")`)
+		g.selectCause("A pauses")
+		g.enterOn("#ask-why")
+		g.waitForText("#ask-status", "A pauses")
+		g.wait(`document.getElementById("ask-question").value === ""`)
+	}
+}
+
+func TestAskKeepsAProgramsStepsShort(t *testing.T) {
+	t.Parallel()
+	p := editorPage{open(t, serve(t).address+"en/code", screen{width: 1366, height: 768, still: true})}
+	p.ready()
+	p.clickOn("#ask-open")
+	p.clickOn("#ask-why")
+	p.waitText("#ask-answer", "… PX 5000")
+	if text := p.texts("#ask-answer")[0]; strings.Count(text, "redis.set(") != 1 {
+		t.Errorf("want the source line once: %s", text)
+	}
+	if p.sees("#ask-verdict") {
+		t.Error("the panel offers to explain a run that did not fail")
+	}
+}

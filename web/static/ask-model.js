@@ -43,21 +43,22 @@ function element(tag, ...children) {
  * @returns {(Node | string)[]}
  */
 function renderInline(text) {
-  return text.split(/(`[^`\n]+`|\*\*[^*\n]+\*\*)/).map((part, i) => {
+  return text.split(/(`[^`\n]+`|\*\*[^*\n]+\*\*|\B\*\b[^*`\n]+\b\*\B)/).map((part, i) => {
     if (i % 2 === 0) return part;
-    return part.startsWith("`") ? element("code", part.slice(1, -1)) : element("strong", ...renderInline(part.slice(2, -2)));
+    if (part.startsWith("`")) return element("code", part.slice(1, -1));
+    return part.startsWith("**") ? element("strong", ...renderInline(part.slice(2, -2))) : element("em", part.slice(1, -1));
   });
 }
 
 /**
- * Renders paragraphs, bold text and code. Other markup stays as it was written.
+ * Renders paragraphs, bullets, emphasis and code. Other markup stays as it was written.
  * @param {string} text
  * @param {boolean} foldCode Hides code in a hint, because models do not always withhold the solution.
  */
 function renderText(text, foldCode) {
   return text.replaceAll("\r", "").split(/`{3,}/).flatMap((part, i) => {
     if (i % 2 === 0) {
-      const paragraphs = part.replace(/^#+ +\**(.+?)\**$/gm, "**$1**").split(/\n\s*\n/).map((p) => p.trim());
+      const paragraphs = part.replace(/^#+ +\**(.+?)\**$/gm, "**$1**").replace(/^( *)[-*] +/gm, "$1• ").split(/\n\s*\n/).map((p) => p.trim());
       return paragraphs.filter(Boolean).map((p) => element("p", ...renderInline(p)));
     }
     const block = element("pre", element("code", part.replace(/^[\w +#-]*\n/, "").trimEnd()));

@@ -5,7 +5,7 @@
  * @typedef {{run?: string, event?: number, since?: number, hidden?: boolean}} Playhead
  * @typedef {{event: number, time: string, text: string, fault?: boolean, source?: string}} Step
  * @typedef {{title: string, source: string, excerpt: string, url: string, lang: string}} Hit
- * @typedef {{title: string, note?: string, steps?: Step[], hits?: Hit[]}} Answer
+ * @typedef {{title: string, note?: string, steps?: Step[], hits?: Hit[], decisive?: boolean}} Answer
  */
 
 const panel = /** @type {HTMLElement} */ (document.querySelector(".ask-panel"));
@@ -18,14 +18,16 @@ const part = (name) => /** @type {HTMLElement} */ (panel.querySelector(`#ask-${n
 const toggle = /** @type {HTMLElement} */ (document.getElementById("ask-open"));
 const input = /** @type {HTMLInputElement} */ (part("question"));
 const figures = [...document.querySelectorAll("figure.player")];
+const verdict = document.querySelector("figure.player [data-part=verdict]");
 
 /** @type {Element | undefined} The figure that the learner used last. */
 let lastUsed;
-/** @type {{figure: Element, run?: string} | undefined} What the chain on display is about. */
+/** @type {{figure: Element, run?: string, decisive?: boolean} | undefined} What the chain on display is about. */
 let explained;
 /** @type {AbortController | undefined} */
 let inFlight;
 let returnFocus = toggle;
+let lastQuestion = "";
 
 /**
  * @template {keyof HTMLElementTagNameMap} Tag
@@ -78,6 +80,8 @@ function query(target, type, detail) {
   return detail;
 }
 
+const runFailed = () => Boolean(verdict?.matches(":is([data-outcome=broken], [data-outcome=stuck]):not([hidden], [hidden] *)"));
+
 function answeredQuestions() {
   try {
     return Object.keys(localStorage).flatMap((key) => {
@@ -127,10 +131,10 @@ function seek(step, button) {
 
 // ---- Answers ----
 
-/** @param {Step} step */
-function stepItem(step) {
+/** @type {(step: Step, index: number, steps: Step[]) => HTMLElement} */
+function stepItem(step, index, steps) {
   const button = element("button", { type: "button" }, element("small", { className: "num" }, step.time), " ", step.text);
-  if (step.source) button.append(" ", element("code", {}, step.source));
+  if (step.source && step.source !== steps[index - 1]?.source) button.append(" ", element("code", {}, step.source));
   button.onclick = () => seek(step, button);
   return element("li", { className: step.fault ? "ask-fault" : "" }, button);
 }
@@ -149,12 +153,19 @@ function show({ title, note, steps, hits }) {
   part("answer").replaceChildren(items ? element("ol", { className: steps ? "ask-steps" : "ask-hits" }, ...items) : "");
 }
 
+/** Offers to explain a failed run, unless the chain on display already does. */
+function offerVerdict() {
+  part("verdict").hidden = !runFailed() || Boolean(explained?.decisive);
+  part("verdict").lastElementChild?.replaceChildren(verdict?.querySelector("strong")?.textContent ?? "");
+}
+
 /** Replaces a chain whose run has left the picture, because its steps would point elsewhere. */
 function dropStaleChain() {
   const shown = explained?.figure.getAttribute("data-shown");
   if (!shown || shown === explained?.run) return;
   explained = undefined;
   show({ title: text.stale });
+  offerVerdict();
 }
 
 /**
@@ -173,15 +184,21 @@ async function post(request, signal) {
 }
 
 /** @param {string} question Empty for "Why did this happen?". */
-async function ask(question, figure = currentFigure()) {
+async function ask(question, figure = currentFigure(), aboutVerdict = false) {
+  // A run starts playing by itself, so the learner has not chosen the event on screen.
+  aboutVerdict ||= runFailed() && figure?.getAttribute("data-mode") === "playing";
+  if (!question && input.value.trim() === lastQuestion) input.value = "";
+  lastQuestion = question;
+  panel.classList.remove("ask-tall");
   inFlight?.abort();
   const { signal } = (inFlight = new AbortController());
   const [lesson, block] = text.place.split("/");
   const request = {
-    question, lesson, section: block || (!question && figure?.id) || currentSection(), answered: answeredQuestions(),
+    question, lesson, section: block || (!question && figure?.id) || currentSection(), answered: answeredQuestions(), failed: runFailed(),
     ...query(figure, "lockstep-playhead", /** @type {Playhead} */ ({})),
     ...query(document.querySelector("section.program"), "lockstep-code", {}),
   };
+  if (aboutVerdict) request.event = request.since = undefined;
   const slot = element("div", {});
   part("slot").replaceChildren(slot);
   explained = undefined;
@@ -193,10 +210,11 @@ async function ask(question, figure = currentFigure()) {
   show(answer);
   part("form").parentElement?.scrollTo(0, 0);
   if (answer.steps && figure) {
-    explained = { figure, run: request.run };
+    explained = { figure, run: request.run, decisive: answer.decisive };
     if (!panel.hidden) revealPicture(figure);
     dropStaleChain();
   }
+  offerVerdict();
 }
 
 // ---- Opening and closing ----
@@ -223,6 +241,13 @@ toggle.onclick = () => setOpen(Boolean(panel.hidden), toggle);
 part("close").onclick = () => setOpen(false);
 part("why").hidden = figures.length === 0;
 part("why").onclick = () => ask("");
+part("verdict").onclick = () => {
+  part("why").focus(); // the answer hides this button
+  ask("", currentFigure(), true);
+};
+// On a phone, a model's answer needs more room, while steps and links need the page in view.
+part("slot").onclick = () => panel.classList.toggle("ask-tall", Boolean(panel.querySelector(".model-reply")));
+part("answer").addEventListener("click", () => panel.classList.remove("ask-tall"));
 part("form").onsubmit = (event) => {
   event.preventDefault();
   if (input.value.trim()) ask(input.value.trim());
@@ -235,6 +260,9 @@ panel.addEventListener("keydown", (event) => {
   if (composing && event.key === "Enter") event.preventDefault();
   if (!composing && event.key === "Escape") setOpen(false);
 });
+
+offerVerdict();
+if (verdict) new MutationObserver(offerVerdict).observe(verdict, { attributes: true, childList: true, characterData: true, subtree: true });
 
 for (const figure of figures) {
   figure.addEventListener("focusin", () => { lastUsed = figure; });

@@ -1,6 +1,7 @@
 package tutor
 
 import (
+	"regexp"
 	"slices"
 	"strconv"
 	"strings"
@@ -15,12 +16,17 @@ import (
 
 const maxSourceLine = 120 // characters
 
+// uuid matches the usual lock token of a program, which would fill two lines of the panel.
+var uuid = regexp.MustCompile(`\b([0-9a-f]{4})[0-9a-f]{4}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}\b`)
+
 // Answer is a chain of events, a list of search results, or only a message.
 type Answer struct {
 	Title string `json:"title"`
 	Note  string `json:"note,omitempty"`
 	Steps []Step `json:"steps,omitempty"`
 	Hits  []Hit  `json:"hits,omitempty"`
+
+	Decisive bool `json:"decisive,omitempty"` // the chain explains the outcome of the run
 }
 
 // Step is one event of a chain.
@@ -41,7 +47,7 @@ func Explain(say phrase.Catalog, c *Context) Answer {
 	if target.Kind == trace.Start {
 		return Answer{Title: say.Say("ask.why.start")}
 	}
-	answer := Answer{Note: say.Say("ask.why.steps")}
+	answer := Answer{Note: say.Say("ask.why.steps"), Decisive: target == decisive(c.Events)}
 	chain, condition := findChain(c.Events, target)
 	program := strings.Split(c.Run.Program(), "\n")
 	var state trace.State
@@ -51,6 +57,7 @@ func Explain(say phrase.Catalog, c *Context) Answer {
 			if e.Kind == trace.Violation {
 				step.Text = unseen.Shown(narrate.Rule(say, e))
 			}
+			step.Text = uuid.ReplaceAllString(step.Text, "$1…")
 			if n := programLine(c.Events, e); n > 0 && n <= len(program) && program[n-1] != "" {
 				code := unseen.Shown(truncate(strings.TrimSpace(program[n-1]), maxSourceLine))
 				step.Source = say.Say("ask.why.line", "n", strconv.Itoa(n), "code", code)
@@ -74,7 +81,18 @@ func Explain(say phrase.Catalog, c *Context) Answer {
 	case len(chain) == 1:
 		answer.Note = say.Say("ask.why.no-cause")
 	}
+	if node := soleRedisNode(&state); node != "" && slices.ContainsFunc(answer.Steps, func(s Step) bool { return strings.Contains(s.Text, node) }) {
+		answer.Note = say.Say("sentence.and", "sentence", answer.Note, "more", say.Say("ask.why.node", "node", node))
+	}
 	return answer
+}
+
+// soleRedisNode returns the id of a node that the simple picture labels only "Redis", or "".
+func soleRedisNode(state *trace.State) string {
+	if len(state.Nodes) != 1 || state.Nodes[0].Role == trace.RoleConsensus {
+		return ""
+	}
+	return string(state.Nodes[0].ID)
 }
 
 func describeCondition(say phrase.Catalog, cause because.Cause) string {

@@ -27,6 +27,8 @@ func TestChains(t *testing.T) {
 	}{
 		{"late-charge", trace.End, "charged again.*A believes.*unpaid.*A pauses.*key expires.*B believes.*B charges.*A charges", "sends"},
 		{"late-charge", trace.Expire, "sets A’s key.*A pauses.*expires", "B "},
+		{"late-charge", trace.Hold, "n1 is the Redis server", "B "},
+		{"failover", trace.Hold, "n1 sets", "is the Redis server"},
 		{"late-charge", trace.Fault, "The scenario injects", "expires"},
 		{"late-charge", trace.Heal, "A pauses", "charges"},
 		{"late-charge", trace.Start, "Nothing has happened", "A "},
@@ -69,13 +71,43 @@ func TestEveryEventHasAShortChainOfEarlierEvents(t *testing.T) {
 
 func TestAsksWhy(t *testing.T) {
 	for want, questions := range map[bool][]string{
-		true:  {"", "Why did this happen?", "why", "ＷＨＹ？", "what just happened", "why does my code fail", "Mengapa ini berlaku?", "kenapa jadi macam ni", "为什么会这样？", "怎么回事"},
+		true:  {"", "Why did this happen?", "why", "ＷＨＹ？", "what just happened", "why does my code fail", "Mengapa ini berlaku?", "kenapa jadi macam ni", "为什么会这样？", "怎么回事", "I don't get it", "tak faham", "看不懂"},
 		false: {"???", "why five nodes", "what happens when Redis restarts", "kenapa kunci luput", "为什么要续期"},
 	} {
 		for _, question := range questions {
 			if got := (Request{Question: question}).AsksWhy(); got != want {
 				t.Errorf("AsksWhy(%q) = %v", question, got)
 			}
+		}
+	}
+}
+
+func TestQuestionsAboutAFailedRunSelectItsOutcome(t *testing.T) {
+	events := play(t, "late-charge")
+	for want, questions := range map[bool][]string{
+		true:  {"why was it charged twice?", "How do I fix my code", "what's wrong", "kenapa dicaj dua kali", "为什么扣了两次款？", "哪里错了"},
+		false: {"", "why?", "why five nodes", "what is wrong with SETNX", "how to fix clock drift", "怎么防止超卖"},
+	} {
+		for _, question := range questions {
+			for _, failed := range []bool{true, false} {
+				r := Request{Question: question, Event: new(3), Failed: failed}
+				if got := r.AsksWhy() && must(r.Select(events)).Rule == trace.RuleDoubleCharge; got != (want && failed) {
+					t.Errorf("%q, failed verdict %v: explains the double charge = %v", question, failed, got)
+				}
+			}
+		}
+	}
+}
+
+func TestSelectSkipsAnAcquisitionFromThePreviousStop(t *testing.T) {
+	events := play(t, "first-lock")
+	command := func(who string) int {
+		return slices.IndexFunc(events, func(e *trace.Event) bool { return e.Kind == trace.Exec && e.Who == who })
+	}
+	for since, want := range map[int]string{command("A"): "A believes", command("A") + 1: "n1 returns (nil) to B"} {
+		got := explained(events, must(Request{Since: &since, Event: new(command("B"))}.Select(events)))
+		if !strings.HasPrefix(got, want) {
+			t.Errorf("since event %d: want %q, got\n%s", since, want, got)
 		}
 	}
 }

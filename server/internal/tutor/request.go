@@ -45,6 +45,7 @@ type Request struct {
 
 	Answered []string `json:"answered"` // predictions already made, as SLUG/ID
 	Hidden   bool     `json:"hidden"`   // the run has an open prediction: do not reveal its outcome
+	Failed   bool     `json:"failed"`   // the page shows a verdict that the run failed
 }
 
 // Validate checks the limits that do not depend on the run.

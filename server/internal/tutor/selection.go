@@ -21,10 +21,22 @@ func (r Request) Select(events []*trace.Event) (*trace.Event, error) {
 	if first < 0 || first > last || last >= len(events) {
 		return nil, ErrNoSuchEvent
 	}
-	if events[last].Kind == trace.End {
+	if events[last].Kind == trace.End || r.asksAboutFailure() {
 		return decisive(events), nil
 	}
-	return mostSignificant(events[first : last+1]), nil
+	return captionedEvent(events[first : last+1]), nil
+}
+
+// captionedEvent returns the event that a caption covering the span describes.
+func captionedEvent(span []*trace.Event) *trace.Event {
+	best := mostSignificant(span)
+	// An acquisition before the span's first command was granted at the previous stop,
+	// and only its reply was still in flight.
+	i := slices.IndexFunc(span, func(e *trace.Event) bool { return e.Kind == trace.Exec })
+	if best.Kind == trace.Hold && i >= 0 && span[i].Seq > best.Seq && span[i].Who != best.Who {
+		return mostSignificant(span[i:])
+	}
+	return best
 }
 
 func decisive(events []*trace.Event) *trace.Event {
