@@ -15,7 +15,7 @@ import (
 
 // dataFlag is the option that names the folder of the user's own files.
 type dataFlag struct {
-	Data string `placeholder:"DIR" env:"LOCKSTEP_DATA" help:"Data folder. Files in DIR/lessons extend or replace the built-in ones; serve stores rooms in DIR/lockstep.db."`
+	Data string `placeholder:"DIR" env:"LOCKSTEP_DATA" help:"Data folder. Files in DIR/lessons extend or replace the built-in ones; by default, serve stores rooms and progress in DIR/lockstep.db."`
 }
 
 // tree returns the lessons' files: the built-in ones, and the user's over them.
