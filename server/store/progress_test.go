@@ -16,18 +16,8 @@ import (
 	"lockstep/server/internal/progress/storetest"
 )
 
-func openForProgress(t *testing.T, dir string) *Store {
-	t.Helper()
-	s, err := Open(dir)
-	if err != nil {
-		t.Fatal(err)
-	}
-	t.Cleanup(func() { s.Close() })
-	return s
-}
-
 func TestProgressContract(t *testing.T) {
-	storetest.Run(t, func(t *testing.T) progress.Store { return openForProgress(t, "").Progress() })
+	storetest.Run(t, func(t *testing.T) progress.Store { return open(t, "").Progress() })
 }
 
 func TestProgressAfterMigration(t *testing.T) {
@@ -45,7 +35,7 @@ func TestProgressAfterMigration(t *testing.T) {
 				if err := errors.Join(err, old.Close()); err != nil {
 					t.Fatal(err)
 				}
-				s := openForProgress(t, dir)
+				s := open(t, dir)
 				var got string
 				err = s.db.QueryRow("SELECT concat_ws(' ', state, used, number, choice) FROM room JOIN person USING (code) JOIN vote USING (code)").Scan(&got)
 				if err != nil || got != "state 5 7 2" {
@@ -59,7 +49,7 @@ func TestProgressAfterMigration(t *testing.T) {
 
 func TestProgressIsErasedFromTheFile(t *testing.T) {
 	dir, private := t.TempDir(), []byte("a private draft")
-	s := openForProgress(t, dir)
+	s := open(t, dir)
 	for _, r := range []progress.Record{
 		{ID: "deleted", Data: bytes.Repeat(private, 2000), Expires: time.Now().Add(time.Hour)},
 		{ID: "deleted", Version: 1, Data: []byte("marker"), Expires: time.Now().Add(time.Hour)},
@@ -70,7 +60,7 @@ func TestProgressIsErasedFromTheFile(t *testing.T) {
 		}
 	}
 	s.Close()
-	openForProgress(t, dir).Close()
+	open(t, dir).Close()
 	if content, err := os.ReadFile(filepath.Join(dir, fileName)); err != nil || bytes.Contains(content, private) {
 		t.Fatalf("the file still holds the data (error: %v)", err)
 	}
