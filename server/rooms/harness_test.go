@@ -244,6 +244,9 @@ func (c *class) again(header http.Header, epoch string, seq int) *page {
 	p.epoch, p.seq = epoch, seq
 	go p.listen()
 	synctest.Wait()
+	if c.s.link != nil && p.part("scene") == "" {
+		pass(flushRate.Each) // the join is waiting for others
+	}
 	return p
 }
 

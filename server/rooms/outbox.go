@@ -18,6 +18,7 @@ var errOversized = errors.New("rooms: operation does not fit in a batch")
 type outbox struct {
 	mu       sync.Mutex
 	pending  []pendingOp
+	commands int // how many of them are commands
 	inFlight int // how many of them are in the current batch
 	seq      int // of the current batch
 }
@@ -36,15 +37,18 @@ func (o *outbox) add(op roomstate.Op, done func(roomstate.Result)) error {
 	o.mu.Lock()
 	defer o.mu.Unlock()
 	o.pending = append(o.pending, pendingOp{op, size, done})
+	if op.Command != nil {
+		o.commands++
+	}
 	return nil
 }
 
 // next returns the batch to send, or nil. A heartbeat repeats the batch in flight, in
-// case Redis lost it.
-func (o *outbox) next(session string, heartbeat bool) *roomstate.Batch {
+// case Redis lost it. Joins and leaves wait for a flush, a heartbeat or a command.
+func (o *outbox) next(session string, heartbeat, flush bool) *roomstate.Batch {
 	o.mu.Lock()
 	defer o.mu.Unlock()
-	if o.inFlight == 0 && len(o.pending) > 0 {
+	if o.inFlight == 0 && len(o.pending) > 0 && (flush || heartbeat || o.commands > 0) {
 		size := 0
 		for _, p := range o.pending {
 			if size += p.size; size > maxBatchBytes {
@@ -63,15 +67,25 @@ func (o *outbox) next(session string, heartbeat bool) *roomstate.Batch {
 	return batch
 }
 
-// pop removes the oldest operation, and reports whether a new batch is ready to send.
-func (o *outbox) pop() (done func(roomstate.Result), ready bool) {
+// pop removes the oldest operation and returns its callback.
+func (o *outbox) pop() (done func(roomstate.Result)) {
 	o.mu.Lock()
 	defer o.mu.Unlock()
 	done = o.pending[0].done
+	if o.pending[0].op.Command != nil {
+		o.commands--
+	}
 	o.pending[0] = pendingOp{}
 	o.pending = o.pending[1:]
 	o.inFlight--
-	return done, o.inFlight == 0 && len(o.pending) > 0
+	return done
+}
+
+// ready reports whether a new batch can start, and whether a command is waiting.
+func (o *outbox) ready() (ready, hasCommand bool) {
+	o.mu.Lock()
+	defer o.mu.Unlock()
+	return o.inFlight == 0 && len(o.pending) > 0, o.commands > 0
 }
 
 // busy reports whether a batch is in flight.

@@ -17,9 +17,9 @@ func TestOutboxBoundsBatches(t *testing.T) {
 		o.add(op(maxBatchBytes/3), nil)
 	}
 	for seq, ops := range []int{2, 1} {
-		batch := o.next("a", false)
+		batch := o.next("a", false, false)
 		expect(t, "number and size", []int{batch.Seq, len(batch.Ops)}, []int{seq + 1, ops})
-		expect(t, "a second batch in flight", o.next("a", false) != nil, false)
+		expect(t, "a second batch in flight", o.next("a", false, true) != nil, false)
 		for range ops {
 			o.pop()
 		}

@@ -11,7 +11,12 @@ import (
 	"lockstep/server/internal/redisconn"
 	"lockstep/server/internal/roomlog"
 	"lockstep/server/internal/roomstate"
+	"lockstep/server/pace"
 )
+
+// flushRate limits the round trips that a replica makes for page loads, joins and leaves.
+// A scene change causes all three for every viewer, and a short wait lets many share one.
+var flushRate = pace.Rate{Each: 50 * time.Millisecond, Burst: 5}
 
 // errOutOfSync means that a replica cannot continue and must be loaded again.
 var errOutOfSync = errors.New("replica is out of sync")
@@ -24,7 +29,8 @@ type replica struct {
 	room      *Room
 	session   string
 	outbox    outbox
-	wake      chan struct{}
+	wake      chan struct{} // requests a step at once
+	wakeSoon  chan struct{} // requests one within flushRate
 	refreshes chan chan error
 	isOwner   atomic.Bool
 
@@ -53,7 +59,8 @@ func newReplica(c *cluster, stored roomlog.Reply) (*replica, error) {
 		return nil, err
 	}
 	p := &replica{
-		cluster: c, session: rand.Text()[:12], wake: make(chan struct{}, 1), refreshes: make(chan chan error, inbox),
+		cluster: c, session: rand.Text()[:12], refreshes: make(chan chan error, inbox),
+		wake: make(chan struct{}, 1), wakeSoon: make(chan struct{}, 1),
 		state: state, position: stored.Base, snapshotBytes: len(stored.Snapshot),
 	}
 	if err := p.replay(stored.Now, stored.Updates, func(roomstate.Result) {}); err != nil {
@@ -67,18 +74,28 @@ func newReplica(c *cluster, stored roomlog.Reply) (*replica, error) {
 func (p *replica) run() {
 	defer p.room.safely(p.resign)
 	var failingSince time.Time
+	var flushes pace.Bucket
+	var flushDue <-chan time.Time // nil unless a flush is scheduled
 	timer := time.NewTimer(0)
 	defer timer.Stop()
 	for {
+		flush := false
 		select {
 		case <-p.room.ended:
 			return
+		case <-p.wakeSoon:
+			if flushDue == nil {
+				flushDue = time.After(flushes.Take(time.Now(), flushRate))
+			}
+			continue
+		case <-flushDue:
+			flush, flushDue = true, nil
 		case <-p.wake:
 		case <-timer.C:
 		}
 		waiting := len(p.refreshes)                     // later requests need a later read
 		var readErr, writeErr error = errOutOfSync, nil // if step panics
-		p.room.safely(func() { readErr, writeErr = p.step() })
+		p.room.safely(func() { readErr, writeErr = p.step(flush) })
 		err := errors.Join(readErr, writeErr)
 		if err == nil {
 			failingSince = time.Time{}
@@ -107,10 +124,10 @@ func isFatal(err error) bool {
 }
 
 // step submits what is waiting, applies new updates and, on the owner, commits commands.
-func (p *replica) step() (readErr, writeErr error) {
+func (p *replica) step(flush bool) (readErr, writeErr error) {
 	started := time.Now()
 	heartbeat := !started.Before(p.nextHeartbeat)
-	reply, readErr := p.sync(p.outbox.next(p.session, heartbeat), leaseTTL)
+	reply, readErr := p.sync(p.outbox.next(p.session, heartbeat, flush), leaseTTL)
 	if readErr == nil && p.lease != "" {
 		writeErr = p.lead(reply, heartbeat)
 	}
@@ -198,7 +215,7 @@ func (p *replica) refresh(ctx context.Context) error {
 	for requests := p.refreshes; ; requests = nil {
 		select {
 		case requests <- done:
-			nudge(p.wake)
+			nudge(p.wakeSoon)
 		case err := <-done:
 			return err
 		case <-p.room.ended:

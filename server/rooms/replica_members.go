@@ -21,14 +21,22 @@ func (p *replica) submit(op roomstate.Op, done func(roomstate.Result)) error {
 	if err != nil {
 		return err
 	}
-	if !p.outbox.busy() {
-		nudge(p.wake)
-	}
+	p.scheduleBatch()
 	select {
 	case <-applied:
 		return nil
 	case <-p.room.ended:
 		return ErrGone
+	}
+}
+
+// scheduleBatch wakes the replica if a new batch can start. Commands are never delayed.
+func (p *replica) scheduleBatch() {
+	switch ready, hasCommand := p.outbox.ready(); {
+	case ready && hasCommand:
+		nudge(p.wake)
+	case ready:
+		nudge(p.wakeSoon)
 	}
 }
 
@@ -53,10 +61,8 @@ func (p *replica) observe(result roomstate.Result) {
 	}
 	if result.Session == p.session {
 		p.joined = true
-		done, ready := p.outbox.pop()
-		if ready {
-			nudge(p.wake)
-		}
+		done := p.outbox.pop()
+		p.scheduleBatch()
 		done(result)
 	}
 }
@@ -98,7 +104,7 @@ func (p *replica) join(m *member, by caller, events *push) (refusal, err error) 
 // leave reports a closed connection. It does not wait.
 func (p *replica) leave(m *member) {
 	p.outbox.add(roomstate.Op{Conn: m.conn, Leave: true}, func(roomstate.Result) {})
-	nudge(p.wake)
+	p.scheduleBatch()
 }
 
 // command executes a member's command and replies once it is stored.

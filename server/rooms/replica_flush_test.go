@@ -1,0 +1,73 @@
+package rooms
+
+import (
+	"sync/atomic"
+	"testing"
+	"time"
+
+	"lockstep/server/internal/roomstate"
+)
+
+func TestPageLoadsJoinsAndLeavesShareRoundTrips(t *testing.T) {
+	withSharedClass(t, func(t *testing.T, x *sharedClass) {
+		var calls atomic.Int64
+		x.injectAll(func(_ string, send func() error) error { calls.Add(1); return send() })
+		servers := []*server{x.leader, x.b, x.c}
+		visitWithinASecond := func(viewers int) int64 {
+			var joined atomic.Int64
+			calls.Store(0)
+			for n := range viewers {
+				go func() {
+					r, err := x.via(servers[n%len(servers)]).find()
+					if err != nil {
+						t.Error(err)
+						return
+					}
+					r.replica.submit(roomstate.Op{Join: new(roomstate.Join)}, func(result roomstate.Result) {
+						expect(t, "joining", result.Err, nil)
+						joined.Add(1)
+						r.replica.leave(&member{conn: result.Conn})
+					})
+				}()
+				pass(time.Second / time.Duration(viewers))
+			}
+			pass(3 * flushRate.Each) // one each for the last read, join and leave
+			expect(t, "viewers that joined", joined.Load(), viewers)
+			owner := x.room.replica
+			owner.inRoom(func() { expect(t, "remaining connections", len(owner.state.Conns), 2) })
+			pass(time.Second)
+			return calls.Load()
+		}
+		if few, many := visitWithinASecond(100), visitWithinASecond(1000); many > 2*few {
+			t.Errorf("%d round trips for 100 viewers, %d for 1,000", few, many)
+		}
+	})
+}
+
+// exhaustFlushes makes the next page load, join or leave on a server wait.
+func (x *sharedClass) exhaustFlushes(s *server) {
+	for range flushRate.Burst {
+		x.via(s).find()
+	}
+}
+
+func TestCommandDoesNotWaitForAFlush(t *testing.T) {
+	withSharedClass(t, func(t *testing.T, x *sharedClass) {
+		leaving := x.via(x.c).page(person(2))
+		x.exhaustFlushes(x.c)
+		leaving.ws.Close()
+		pass(0)
+		x.viewer.must(vote(1, 1, 2)) // lets no time pass
+	})
+}
+
+func TestDelayedFindReflectsEveryAcknowledgedWrite(t *testing.T) {
+	withSharedClass(t, func(t *testing.T, x *sharedClass) {
+		x.b.link.Watch(t.Context(), nil) // loses all notifications
+		x.exhaustFlushes(x.b)
+		x.viewer.must(vote(1, 1, 2))
+		start := time.Now()
+		expect(t, "answers", x.via(x.b).answers(), "[[2 -1]]")
+		expect(t, "delay", time.Since(start), flushRate.Each)
+	})
+}
