@@ -93,14 +93,20 @@ func (r *testRoom) follower() *server {
 	return servers[0]
 }
 
-// join connects the viewers, one per interval.
+// maxArriving is the number of viewers that load a page or connect at the same time.
+const maxArriving = 100
+
+// join connects the viewers, one per interval. Like browsers, they do not wait for each other.
 func (a *audience) join(viewers int, interval time.Duration) {
 	a.conns, a.cookies = make([]*websocket.Conn, viewers), make([]*http.Cookie, viewers)
 	a.deliver(snapshotMarker, func() {
+		var joins errgroup.Group
+		joins.SetLimit(maxArriving)
 		paced(viewers, interval, func(i int) {
 			a.cookies[i] = rooms.NewPerson(false)
-			realtest.Must(a.t, a.connect(i))
+			joins.Go(func() error { return a.connect(i) })
 		})
+		realtest.Must(a.t, joins.Wait())
 	})
 }
 
@@ -125,7 +131,7 @@ func (a *audience) reloadAll() {
 	}
 	a.deliver(snapshotMarker, func() {
 		var reloads errgroup.Group
-		reloads.SetLimit(100)
+		reloads.SetLimit(maxArriving)
 		for i, cookie := range a.cookies {
 			reloads.Go(func() error {
 				if status, _ := get(a.pageURL(""), cookie); status != http.StatusOK {

@@ -70,14 +70,16 @@ func BenchmarkDelivery(b *testing.B) {
 }
 
 // BenchmarkPresenterTraffic measures Redis traffic per action in a room where everyone has
-// voted. Medians exclude heartbeats and snapshots; BenchmarkSustainedSeeks includes them.
+// voted. Medians exclude heartbeats and snapshots; the mean of sustained seeks includes them.
 func BenchmarkPresenterTraffic(b *testing.B) {
+	const seeks = 300
+	const interval = 70 * time.Millisecond // within the presenter's rate limit
 	forEachRoomSize(b, func(b *testing.B, viewers int) {
 		a := votedAudience(b, viewers)
 		commands, bytes := make(map[string][]float64), make(map[string][]float64)
-		for round := range 21 {
+		for round := range 9 {
 			for _, x := range []action{changeRun(2 * round), seek(2*round + 1), openPoll, reveal, endPoll} {
-				time.Sleep(70 * time.Millisecond) // stay within the presenter's rate limit
+				time.Sleep(interval)
 				u, name := a.measure(func() { a.perform(x) }), x.command.Do
 				commands[name], bytes[name] = append(commands[name], u.commands), append(bytes[name], u.bytes)
 			}
@@ -86,15 +88,7 @@ func BenchmarkPresenterTraffic(b *testing.B) {
 			b.ReportMetric(median(commands[name]), "cmds/"+name)
 			b.ReportMetric(median(bytes[name]), "B/"+name)
 		}
-	})
-}
-
-// BenchmarkSustainedSeeks measures all costs while the presenter seeks ten times a second.
-func BenchmarkSustainedSeeks(b *testing.B) {
-	const seeks = 400
-	forEachRoomSize(b, func(b *testing.B, viewers int) {
-		a := votedAudience(b, viewers)
-		a.measure(func() { paced(seeks, time.Second/10, func(i int) { a.perform(seek(i)) }) }).report(b, seeks, "seek")
+		a.measure(func() { paced(seeks, interval, func(i int) { a.perform(seek(i)) }) }).report(b, seeks, "sustained-seek")
 	})
 }
 
@@ -125,7 +119,7 @@ func BenchmarkViewers(b *testing.B) {
 
 // BenchmarkManyRooms measures 100 classes of 30: first idle, then all voting within ten seconds.
 func BenchmarkManyRooms(b *testing.B) {
-	const rooms, viewers, idleSeconds = 100, 30, 15
+	const rooms, viewers, idleSeconds = 100, 30, 6
 	c := benchCluster(b)
 	before, _ := c.memory()
 	classes, acks := make([]*audience, rooms), &delivery{marker: []byte(`"ack":`)}
@@ -153,7 +147,7 @@ func BenchmarkOwnerChange(b *testing.B) {
 	c := benchCluster(b)
 	for name, end := range map[string]func(*server){"takeover": (*server).kill, "handover": func(s *server) { s.stop(b) }} {
 		var times []float64
-		for range 5 {
+		for range 3 {
 			a := c.openRoom().newAudience()
 			a.join(300, time.Millisecond)
 			time.Sleep(rand.N(2 * time.Second)) // vary the age of the lease
@@ -170,7 +164,7 @@ func BenchmarkOwnerChange(b *testing.B) {
 
 // BenchmarkTenServers measures the unit costs for the sizing estimate in docs/scaling.md.
 func BenchmarkTenServers(b *testing.B) {
-	const servers, viewers, rooms, rounds, idleSeconds = 10, 1000, 100, 10, 15
+	const servers, viewers, rooms, rounds, idleSeconds = 10, 1000, 100, 10, 6
 	c := benchCluster(b)
 	for len(c.running()) < servers {
 		c.addServer()
