@@ -29,11 +29,14 @@ func (*copyToRedisCommand) Help() string {
 // Run copies the database and prints the counts.
 func (c *copyToRedisCommand) Run(env *environment) error {
 	config, err := c.redisConfig()
+	info, statErr := os.Stat(c.Data)
 	switch {
 	case err != nil:
 		return err
 	case config == nil:
 		return usagef("--redis: the destination is missing; use a URL such as redis://host:6379")
+	case statErr == nil && !info.IsDir():
+		return usagef("--data: %s is a file; use the folder that contains lockstep.db", visible(c.Data))
 	case !store.Exists(c.Data):
 		return usagef("--data: no lockstep.db in %s; use the folder you pass to lockstep serve", visible(c.Data))
 	}

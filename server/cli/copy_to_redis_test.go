@@ -85,6 +85,7 @@ func TestCopyReportsProblems(t *testing.T) {
 	dir, rooms := releasedData(t)
 	server, file := redistest.Start(t), filepath.Join(dir, "lockstep.db")
 	wantContains(t, copyToRedis(t, exitUsage, t.TempDir(), server.URL()), "no lockstep.db")
+	wantContains(t, copyToRedis(t, exitUsage, file, server.URL()), "is a file; use the folder")
 
 	db, err := sql.Open("sqlite", file+"?_pragma=locking_mode(EXCLUSIVE)") // as the released server does
 	mustSucceed(t, err)
