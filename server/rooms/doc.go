@@ -36,6 +36,7 @@
 // which, where one page did: that page need not follow itself.
 //
 //	{"beat":13,"head":{...}}  nothing but that is new: every few seconds, and on joining
+//	{}                        a keepalive: every 3 s, if the page connected with ?keepalive
 //	{"you":{...}}             what a member is told of itself: see [room.YouView]
 //	{"own":{...}}             what the owner's pages alone are told: see [room.OwnView]
 //	{"ack":5}                 the member's command 5 was carried out and stored

@@ -56,7 +56,7 @@ func (rs *Rooms) newMember(in *Room, ws *websocket.Conn, lang string) *member {
 // serve returns when the connection has ended and nothing of it runs any more.
 func (m *member) serve(by caller) {
 	var wg sync.WaitGroup
-	wg.Go(func() { m.room.safely(m.write) })
+	wg.Go(func() { m.room.safely(func() { m.write(by.keepalive) }) })
 	if m.enter(by) {
 		m.room.safely(m.read)
 	} else {

@@ -64,12 +64,14 @@ type caller struct {
 	// Where the page was when its connection broke.
 	epoch string
 	seq   int
+
+	keepalive bool // the client wants keepalive frames
 }
 
 // callerOf is who sends a request for a room.
 func callerOf(r *http.Request, in *Room) caller {
 	query := r.URL.Query()
-	by := caller{cookie: Person(r), epoch: query.Get("epoch")}
+	by := caller{cookie: Person(r), epoch: query.Get("epoch"), keepalive: query.Has("keepalive")}
 	by.seq, _ = strconv.Atoi(query.Get("seq")) // none is 0, as is nonsense
 	if in != nil {
 		by.key = keyOf(r, in.code)

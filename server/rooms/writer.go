@@ -11,13 +11,21 @@ import (
 	"lockstep/server/farewell"
 )
 
+// keepaliveInterval must be less than half of minTimeout in web/static/room.js. Browsers
+// hide pings from scripts, so a page needs a data frame to know that its server is alive.
+const keepaliveInterval = 3 * time.Second
+
 // write writes what waits, and pings, until the connection ends, and then ends it for the
 // reader too.
-func (m *member) write() {
+func (m *member) write(keepalive bool) {
 	defer m.ws.Close()
 	m.bound()
 	ping := time.NewTicker(m.all.limits.PingEvery)
 	defer ping.Stop()
+	var keepalives <-chan time.Time
+	if keepalive {
+		keepalives = time.Tick(keepaliveInterval)
+	}
 	for {
 		var err error
 		select {
@@ -26,6 +34,8 @@ func (m *member) write() {
 			return
 		case <-m.queue.wake:
 			err = m.writeWaiting()
+		case <-keepalives:
+			err = m.writeMessage(message{kind: websocket.TextMessage, bytes: []byte("{}")})
 		case <-ping.C:
 			err = m.ws.WriteControl(websocket.PingMessage, nil, m.patience())
 		}

@@ -41,6 +41,8 @@ func (p *page) hear(what string, needs []js.Value) bool {
 			inSight[i] = p.figures[list.Index(i).Int()].driven
 		}
 		return p.viewer.Press(nil, key(needs), inSight)
+	case "redial":
+		p.viewer.Link().Redial()
 	case "nudge":
 		p.viewer.Link().Nudge()
 	case "still":

@@ -48,7 +48,8 @@ type Link struct {
 	status Status
 	up     bool
 	dialed bool
-	fails  int // connections in a row that brought no answer
+	silent bool // no frame has arrived since the last request
+	fails  int  // connections in a row that brought no answer
 	wants  []want
 	asking want   // the one that is being answered
 	lastID uint64 // of the last question
@@ -164,6 +165,16 @@ func (l *Link) Nudge() {
 	}
 }
 
+// Redial replaces a connection that may be dead, or skips the backoff. It does nothing
+// if the link has never connected.
+func (l *Link) Redial() {
+	if l.dialed && l.status != Outdated {
+		l.port.Hangup()
+		l.Closed(0)
+	}
+	l.Nudge()
+}
+
 // Opened says that the connection stands.
 func (l *Link) Opened() {
 	l.up = true
@@ -197,6 +208,8 @@ func (l *Link) Woken() {
 	case l.status == Outdated:
 	case !l.dialed:
 		l.dial()
+	case l.up && l.silent:
+		l.Redial() // a frozen server never closes its connections
 	case l.up:
 		l.asking = nil // whatever was lost, what is missing is asked for again
 		l.ask()
@@ -205,6 +218,7 @@ func (l *Link) Woken() {
 
 // Received takes a frame from the server.
 func (l *Link) Received(frame []byte) {
+	l.silent = false
 	answer, err := wire.ReadAnswer(frame)
 	switch {
 	case err == wire.ErrVersion:
@@ -270,7 +284,7 @@ func (l *Link) ask() {
 				}
 				return
 			}
-			l.asking = w
+			l.asking, l.silent = w, true
 			l.lastID++
 			l.port.Wake(Patience)
 			l.port.Send(w.question(l.lastID))

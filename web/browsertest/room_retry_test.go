@@ -8,36 +8,40 @@ import (
 	"lockstep/server/real/realtest"
 )
 
-// stallingSocket lets a test drop a room page's commands and move its clock. From the
-// first command on, long timers fire only in advance(), all at once as in a throttled tab.
+// stallingSocket records a room page's sockets and lets a test run its one-second ticks.
+// No real frame can arrive while a script runs, so tick(n) simulates n seconds of silence.
 const stallingSocket = `{
-  const { send } = WebSocket.prototype;
-  const schedule = setTimeout;
-  let sockets = [], timers = [], now = 0;
+  const interval = setInterval, timeout = setTimeout, ticks = [];
+  let latest;
+  window.socket = () => latest;
   WebSocket = class extends WebSocket {
     constructor(url) {
       super(url);
-      if (String(url).includes("/room/")) sockets.push(this);
-    }
-    send(data) {
-      if (!this.stalled) send.call(this, data);
+      if (String(url).includes("/room/")) latest = this;
+      this.addEventListener("message", ({ data }) => { window.keptAlive ||= data === "{}"; });
     }
   };
+  setInterval = (f, ms) => (ms === 1000 ? void ticks.push(f) : interval(f, ms));
+  setTimeout = (f, ms) => { window.lastTimer = { f, ms }; return timeout(f, ms); };
   addEventListener("room", ({ detail }) => { window.roomState = detail; });
-  window.hear = () => sockets.at(-1).onmessage({ data: "{}" });
-  window.command = (stalled) => {
-    performance.now = () => now;
-    setTimeout = (f, ms) => (ms >= 6000 ? void timers.push({ f, due: now + ms }) : schedule(f, ms));
-    hear();
-    sockets.at(-1).stalled = stalled;
-    return roomState.act({ do: "lost", on: true });
+  window.tick = (n) => { while (n--) ticks.forEach((f) => f()); };
+  window.hear = () => socket().onmessage({ data: "{}" });
+  window.framesEvery = (seconds, count) => { for (hear(); count--; hear()) tick(seconds); };
+  window.secondsToDrop = () => {
+    let n = 0;
+    for (; socket().readyState <= WebSocket.OPEN && n < 100; n++) tick(1);
+    return n;
   };
-  window.advance = (seconds) => {
-    now += seconds * 1000;
-    const due = timers.filter((timer) => timer.due <= now);
-    timers = timers.filter((timer) => timer.due > now);
-    due.forEach(({ f }) => f());
-    return sockets.length;
+  window.backoffAfter = (failures, code) => {
+    Math.random = () => 1;
+    let ms;
+    while (failures--) {
+      socket().close();
+      socket().onclose({ code });
+      ms = lastTimer.ms;
+      lastTimer.f();
+    }
+    return ms / 1000;
   };
 }`
 
@@ -46,22 +50,30 @@ func TestRoomRedialsAStalledSocket(t *testing.T) {
 	needBrowser(t)
 	c := teach(t, serve(t), "en/lesson/how-long")
 	viewer := blank(t, phone)
+	viewer.tolerate("WebSocket")
 	viewer.beforehand(stallingSocket)
 	viewer.show(c.f.address + "en/room/" + c.code)
+	viewer.wait(`window.keptAlive`)
 	for _, step := range []struct {
 		name, script string
-		sockets      int
+		seconds      int
 	}{
-		{"an answered command", `await command(false); return advance(13)`, 1},
-		{"a late reply behind other frames", `command(true); command(true); advance(10); hear(); return advance(3)`, 1},
-		{"silence after those frames", `return advance(13)`, 2},
-		{"a slow link gets more time", `command(true); return advance(13)`, 2},
-		{"a throttled tab redials once", `command(true); return advance(600)`, 3},
-		{"nothing is pending", `await command(false); return advance(49)`, 3},
+		{"silence after keepalives", `framesEvery(3, 40); return secondsToDrop()`, 8},
+		{"a slow link gets more time", `framesEvery(12, 10); return secondsToDrop()`, 16},
+		{"a stable link is reset", `framesEvery(3, 20); return secondsToDrop()`, 8},
+		{"a stalled handshake", `backoffAfter(1, 1006); return secondsToDrop()`, 8},
+		{"a slow handshake gets more time", `backoffAfter(1, 1006); return secondsToDrop()`, 16},
+		{"a paused tab does not count its pause", `framesEvery(3, 20); performance.now = () => 1e9;
+			const n = secondsToDrop(); delete performance.now; return n`, 8},
+		{"backoff in an outage", `return backoffAfter(6, 1006)`, 4},
+		{"backoff from a full room", `return backoffAfter(6, 4011)`, 15},
+		{"backoff in a hidden tab", `Object.defineProperty(document, "hidden", { value: true, configurable: true });
+			const n = backoffAfter(6, 1006); delete document.hidden; return n`, 15},
+		{"backoff in a long outage", `return backoffAfter(61, 1006)`, 15},
 	} {
 		viewer.wait(`window.roomState?.status === "open"`)
-		if got := eval[int](viewer, fmt.Sprintf("(async () => { %s })()", step.script)); got != step.sockets {
-			t.Fatalf("%s: %d sockets so far, want %d", step.name, got, step.sockets)
+		if got := eval[int](viewer, fmt.Sprintf("(() => { %s })()", step.script)); got != step.seconds {
+			t.Fatalf("%s: %d s, want %d", step.name, got, step.seconds)
 		}
 	}
 }

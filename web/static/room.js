@@ -12,8 +12,11 @@
   const { room: code, role, socket: address, scene: shownScene } = document.body.dataset;
   if (!code) return;
 
-  const silenceMs = 50_000; // the server says something at least every 20 s
+  const silenceMs = 50_000; // the room sends a frame at least every 20 s, not counting keepalives
   const sleptMs = 25_000; // the same, for a page that has just come back into sight
+  const minTimeout = 8; // seconds without any frame; the server sends a keepalive every 3 s
+  const stableSeconds = 60; // without a long gap, before the timeouts return to minTimeout
+  const quickRetries = 60; // about three minutes of an outage
   const apartMs = 100; // between two of a driver's commands
   const nearMs = 500; // between two looks at where a running playhead should be
   const kept = 64; // frames for a viewer that is still to come
@@ -40,7 +43,9 @@
   let again = null; // the timer of the next try
   let last = { seq: 0, epoch: "" }; // the frame that came last: the server tells what came after it
   let numbered = 0;
-  let replyMs = 12_000; // longer than a takeover by another server or a slow disk
+  let silent = 0; // seconds since the last frame or connection attempt
+  let stable = 0; // seconds since the last long gap or connection attempt
+  const timeouts = { connecting: minTimeout, open: minTimeout };
   const waiting = new Map(); // what commands wait for their answer, by number
 
   const dial = () => {
@@ -49,12 +54,16 @@
     if (socket) return;
     const url = new URL(address, location.href);
     url.protocol = url.protocol.replace("http", "ws");
-    url.search = new URLSearchParams({ lang: document.documentElement.lang, role, ...last });
+    url.search = new URLSearchParams({ lang: document.documentElement.lang, role, keepalive: 1, ...last });
     const ws = socket = new WebSocket(url);
     ws.binaryType = "arraybuffer";
     heard = performance.now();
+    silent = stable = 0;
+    ws.onopen = () => (silent = 0);
     ws.onmessage = ({ data }) => {
       if (ws !== socket) return;
+      silent = 0;
+      if (data === "{}") return; // a keepalive
       heard = performance.now();
       fails = 0;
       if (typeof data === "string") read(JSON.parse(data));
@@ -73,19 +82,23 @@
     waiting.clear();
     changed();
     if (state.status === "ended") return;
-    const wait = Math.min(500 * 2 ** Math.min(fails++, 10), 15_000);
+    const urgent = state.status === "reconnecting" && !document.hidden && fails < quickRetries;
+    const wait = Math.min(500 * 2 ** Math.min(fails++, 10), urgent ? 4_000 : 15_000);
     again = setTimeout(dial, wait / 2 + Math.random() * wait / 2);
+  };
+
+  /** Abandons the socket without waiting for a close handshake, and schedules a retry. */
+  const drop = () => {
+    const old = socket;
+    lost(0);
+    old.close();
   };
 
   // A connection that may have died unnoticed: a phone that slept, a network that changed. A
   // try that is under way is given its time.
   const doubt = (patience) => {
     const most = socket?.readyState === WebSocket.OPEN ? patience : silenceMs;
-    if (socket && performance.now() - heard > most) {
-      const old = socket;
-      lost(0);
-      old.close();
-    }
+    if (socket && performance.now() - heard > most) drop();
     if (!socket && again !== null) dial();
   };
   setInterval(() => socket && doubt(silenceMs), 5_000);
@@ -94,18 +107,21 @@
   document.addEventListener("visibilitychange", () => document.visibilityState === "visible" && doubt(sleptMs));
 
   /**
-   * Reconnects if a command is unanswered and the socket has gone silent. Each time doubles
-   * the timeout, because on a slow link the reply may be queued behind a large frame.
-   * @param {number} n the command's number
+   * Detects a frozen or powered-off server. It counts ticks instead of reading a clock, so
+   * a throttled or blocked tab does not mistake its own pause for the server's. A timeout
+   * doubles when it expires, because on a slow link a large frame also looks like silence.
    */
-  const expectReply = (n) => {
-    setTimeout(() => {
-      if (!waiting.has(n)) return;
-      if (performance.now() - heard < replyMs / 2) return expectReply(n);
-      replyMs *= 2;
-      doubt(0);
-    }, replyMs);
+  const checkLiveness = () => {
+    if (!socket) return;
+    silent++;
+    stable = silent < minTimeout ? stable + 1 : 0;
+    if (stable >= stableSeconds) timeouts.connecting = timeouts.open = minTimeout;
+    const phase = socket.readyState === WebSocket.CONNECTING ? "connecting" : "open";
+    if (silent < timeouts[phase]) return;
+    timeouts[phase] *= 2; // silenceMs still applies
+    drop();
   };
+  setInterval(checkLiveness, 1_000);
 
   // Why nothing can be told while there is no connection.
   const away = () => new Error(state.status === "ended" ? "over" : "gone");
@@ -116,7 +132,6 @@
     const n = ++numbered;
     waiting.set(n, { ok, no });
     socket.send(JSON.stringify({ n, ...command }));
-    expectReply(n);
   });
 
   // Sends what a person does, and promises whether it was carried out. Why it was not stays
@@ -179,6 +194,8 @@
   };
 
   const inStep = () => {
+    // The simulation socket has no keepalive, and may be on the server that failed.
+    if (state.status === "reconnecting") dispatchEvent(new Event("lockstep-redial"));
     state.status = "open";
     if (state.refused === "gone") state.refused = "";
   };
