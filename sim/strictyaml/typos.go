@@ -39,6 +39,8 @@ var (
 	entryStart     = regexp.MustCompile(`^[\pZ\p{Cf}\p{Pd}]*(?:[\w.\p{Cf}"“”‘’-]+\pZ*[:：][\pZ\p{Cf}]*)?`)
 	unspacedColon  = regexp.MustCompile(`^[ -]*([A-Za-z][\w.-]*:)[^\s/]`)
 	unspacedDash   = regexp.MustCompile(`^ *-[A-Za-z{\["]`)
+	colonInText    = regexp.MustCompile(`^[ -]*[\w.-]+: +[^\s{\[].*:(?: |$)`)
+	textAfterValue = regexp.MustCompile(`^[ -]*[\w.-]+: +(?:"[^"]*"|'[^']*'|\[[^\[\]]*\]|\{[^{}]*\}|\*\S+) *[\pL(]`)
 	quotedOrRemark = regexp.MustCompile(`"[^"]*"|'[^']*'|(?:^| )#.*`)
 )
 
@@ -85,7 +87,24 @@ func explainSyntax(text string, line int, message string) (int, string) {
 			return line - 1, withHint(message, Lookalike(at(line - 1)[i:]))
 		}
 	}
-	return line, withHint(message, Lookalike(quotedOrRemark.ReplaceAllString(at(line), "")))
+	bare := quotedOrRemark.ReplaceAllString(at(line), "")
+	switch {
+	case Lookalike(bare) != "":
+		return line, withHint(message, Lookalike(bare))
+	case colonInText.MatchString(bare):
+		return line, "a value contains a colon; put the text in double quotes (" + message + ")"
+	case textAfterValue.MatchString(at(line)):
+		return line, "text that starts with a quote, a bracket or * must be quoted as a whole (" + message + ")"
+	}
+	return line, message
+}
+
+// commaInText explains an unknown key that is the rest of a sentence, as in {say: No, never.}.
+func (v Value) commaInText(i int) string {
+	if i == 0 || v.items[i].kind != nothing || v.items[i-1].kind != single || v.keys[i].line != v.keys[i-1].line {
+		return ""
+	}
+	return fmt.Sprintf("a comma ends a value inside { }; if this is part of %q, put that text in double quotes", v.keys[i-1].name)
 }
 
 // citedLookalike explains a lookalike in a key or scalar of v that the message quotes.

@@ -146,7 +146,7 @@ func (v Value) Fields(known map[string]Reader, required ...string) error {
 			continue
 		}
 		if !ok {
-			return v.at(k).Errorf("unknown key %q; %s", k.name, cmp.Or(entryTypo(k.name), Others(k.name, names)))
+			return v.at(k).Errorf("unknown key %q; %s", k.name, cmp.Or(entryTypo(k.name), v.commaInText(i), Others(k.name, names)))
 		}
 		if err := read(v.items[i]); err != nil {
 			return err
