@@ -74,6 +74,11 @@ func (c *compiler) block(doc *ast.Document, n *ast.FencedCodeBlock) {
 	if !c.isBlock(n) {
 		return
 	}
+	if line := innerFence(content); line > 0 {
+		c.problem(at.errorf("the %s block is not closed; end it with a ``` line before line %d", kind, at.line+line))
+		c.sceneFailed = true
+		return
+	}
 	switch kind {
 	case "scene":
 		c.scene(doc, n, at, content)
@@ -84,6 +89,7 @@ func (c *compiler) block(doc *ast.Document, n *ast.FencedCodeBlock) {
 		read := readers[kind]
 		if read == nil {
 			c.problem(at.errorf("unknown block %q; %s; to show it as code, label it text", kind, strictyaml.Others(kind, blockKinds())))
+			c.sceneFailed = true
 			return
 		}
 		s, err := read(c, at, content)

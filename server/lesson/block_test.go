@@ -48,7 +48,7 @@ func TestBlockErrors(t *testing.T) {
 		{"stops out of order", fence("scene", "scenario: s", "title: T", "stops: [{at: 2s, say: a}, {at: 1s, say: b}]"),
 			"x.en.md:10: scene.stops.1: stops must be in time order; the previous one is at 2s"},
 		{"a stop after the end", fence("scene", "scenario: s", "title: T", "until: 3s", "stops: [{at: 4s, say: a}]"),
-			"x.en.md:7: a stop is at 4s, but the scene ends at 3s"},
+			"x.en.md:11: scene.stops.0: the stop is at 4s, but the scene ends at 3s; use that time or an earlier one"},
 		{"a start after the end", fence("scene", "scenario: s", "title: T", "start: 41s"), "x.en.md:7: the scene starts at 41s, but its run ends at 40s"},
 		{"an unknown phase", fence("scene", "scenario: s", "title: T", "steps: [asks]"), `x.en.md:10: scene.steps.0: unknown phase "asks"; did you mean ask?`},
 		{"no list of steps", fence("scene", "scenario: s", "title: T", "steps: [ask]") + "## H {#h}\n1. **A** b\n",

@@ -46,3 +46,10 @@ func codeLanguage(n ast.Node, source []byte) string {
 	}
 	return ""
 }
+
+// innerFence returns the number of the first line of a block that opens another fence, or 0.
+func innerFence(content []byte) int {
+	return 1 + slices.IndexFunc(bytes.Split(content, []byte("\n")), func(line []byte) bool {
+		return bytes.HasPrefix(line, []byte("```"))
+	})
+}

@@ -11,6 +11,8 @@ import (
 	"path"
 	"regexp"
 	"strings"
+
+	"github.com/yuin/goldmark/ast"
 )
 
 const (
@@ -21,6 +23,7 @@ const (
 var (
 	imageExtension = regexp.MustCompile(`(?i)\.(?:png|jpe?g|gif|webp|avif|bmp|ico|svg)$`)
 	dataImage      = regexp.MustCompile(`(?i)^data:image/(?:png|jpeg|gif|webp|avif|svg\+xml)[;,]`)
+	spacedImage    = regexp.MustCompile(`(?:^|[^\\])!\[[^\]]*\]\(([^<>]+? [^<>]*?\.\w+)\)`)
 	svgStart       = regexp.MustCompile(`(?s)^\x{FEFF}?\s*(?:<[?!].*?>\s*)?<svg[\s>]`)
 )
 
@@ -131,4 +134,20 @@ func (c *compiler) resolveImage(address, alt string, line int, inLink bool) (src
 		return "", substitute
 	}
 	return src, ""
+}
+
+// checkImageSpaces reports images that Markdown treats as text because their path has a
+// space, as the names of screenshots often do.
+func (c *compiler) checkImageSpaces(doc *ast.Document) {
+	for _, n := range descendants[*ast.Text](doc) {
+		if n.Parent().Kind() == ast.KindCodeSpan {
+			continue
+		}
+		for _, m := range spacedImage.FindAllSubmatch(n.Value(c.source), -1) {
+			if address := string(m[1]); c.assets[c.localPath(address)] {
+				text := fmt.Sprintf("the image path contains a space; put it in angle brackets: (<%s>)", address)
+				c.lesson.warnings = append(c.lesson.warnings, Warning{c.lesson.File, c.at(n).line, text, true})
+			}
+		}
+	}
 }

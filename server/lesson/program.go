@@ -24,6 +24,9 @@ func (c *compiler) readProgram(name string) (string, error) {
 		return "", errors.New("must be a path in the code folder, such as exercises/acquire/starter.mjs")
 	}
 	text, err := readFile(c.fsys, "code/"+name)
+	if errors.Is(err, fs.ErrNotExist) {
+		return "", fmt.Errorf("%w; paths are relative to lessons/code", err)
+	}
 	if len(text) > run.MaxProgram {
 		return "", fmt.Errorf("code/%s is too large; the limit for a program is %d KiB", name, run.MaxProgram>>10)
 	}

@@ -74,10 +74,11 @@ type compiler struct {
 	titleID      string   // id of the heading that became the title
 	titleBlock   ast.Node // HTML block whose h1 became the title
 	remoteImages bool     // already reported
+	sceneFailed  bool     // a block that may be a scene is invalid, which has been reported
 }
 
 func (c *compiler) problem(err error) {
-	if err != nil {
+	if err != nil && !errors.Is(err, errSceneFailed) {
 		c.problems = append(c.problems, err)
 	}
 }
@@ -89,6 +90,7 @@ func (c *compiler) Transform(doc *ast.Document, r text.Reader, _ parser.Context)
 	c.convertAdmonitions(doc)
 	c.prepare(doc)
 	mergeTexts(doc)
+	c.checkImageSpaces(doc)
 
 	headings := descendants[*ast.Heading](doc)
 	c.claimExplicitIDs(headings)

@@ -1,6 +1,7 @@
 package lesson
 
 import (
+	"errors"
 	"html/template"
 	"strconv"
 
@@ -30,6 +31,7 @@ type Scene struct {
 	steps   [][]string // the phases of each item of its list of steps
 	sources []string   // the files shown with it
 	at      place
+	stopsAt []strictyaml.Value // the YAML of each stop, for errors
 }
 
 // Labelled tells whether the phases of its run light the items of a list of steps.
@@ -72,6 +74,7 @@ func (c *compiler) scene(doc *ast.Document, n ast.Node, at place, text []byte) {
 	s, err := c.readScene(at, text)
 	if err != nil {
 		c.problem(err)
+		c.sceneFailed = true
 		return
 	}
 	s.Link = c.options.Link(&s.Run)
@@ -89,9 +92,9 @@ func (c *compiler) scene(doc *ast.Document, n ast.Node, at place, text []byte) {
 	if end := events[len(events)-1].T; s.Start > end {
 		c.problem(at.errorf("the scene starts at %v, but its run ends at %v", trace.Duration(s.Start), trace.Duration(end)))
 	}
-	for _, stop := range s.Stops {
+	for i, stop := range s.Stops {
 		if end := f.end(); stop.At > end {
-			c.problem(at.errorf("a stop is at %v, but the scene ends at %v", trace.Duration(stop.At), trace.Duration(end)))
+			c.problem(s.stopsAt[i].Errorf("the stop is at %v, but the scene ends at %v; use that time or an earlier one", trace.Duration(stop.At), trace.Duration(end)))
 		}
 	}
 }
@@ -105,6 +108,9 @@ func (f *figure) end() trace.Time {
 	return end
 }
 
+// errSceneFailed means that a block cannot be checked until an earlier error is fixed.
+var errSceneFailed = errors.New("an earlier scene is invalid")
+
 // figure returns the figure of the scene with that id, or of the last one for none.
 func (c *compiler) figure(at place, id string) (*figure, error) {
 	var ids []string
@@ -115,6 +121,8 @@ func (c *compiler) figure(at place, id string) (*figure, error) {
 		ids = append(ids, f.scene.ID)
 	}
 	switch {
+	case c.sceneFailed:
+		return nil, errSceneFailed
 	case len(ids) == 0:
 		return nil, at.errorf("a prediction must come after its scene")
 	case id != "":
@@ -163,7 +171,7 @@ func (c *compiler) readStop(s *Scene, v strictyaml.Value) error {
 	if n := len(s.Stops); err == nil && n > 0 && stop.At <= s.Stops[n-1].At {
 		err = v.Errorf("stops must be in time order; the previous one is at %v", trace.Duration(s.Stops[n-1].At))
 	}
-	s.Stops = append(s.Stops, stop)
+	s.Stops, s.stopsAt = append(s.Stops, stop), append(s.stopsAt, v)
 	return err
 }
 

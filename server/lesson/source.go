@@ -43,6 +43,7 @@ func (c *compiler) attach(at place, text []byte) {
 	switch {
 	case err != nil:
 		c.problem(err)
+	case c.sceneFailed:
 	case len(c.figures) == 0:
 		c.problem(at.errorf("a source block must come after its scene"))
 	default:
