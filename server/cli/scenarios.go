@@ -50,6 +50,12 @@ func find(library *scenario.Library, name string) (*scenario.Scenario, error) {
 	if ok {
 		return s, nil
 	}
+	for _, ext := range []string{".yaml", ".yml"} {
+		file := filepath.Join("lessons", "scenarios", name+ext) // where lockstep new writes
+		if _, err := os.Stat(file); err == nil {
+			return nil, usagef("SCENARIO: unknown scenario %q. To use %s, give that path or add \"--data .\".", name, visible(file))
+		}
+	}
 	names := library.Names()
 	if near := strictyaml.Nearest(strings.ToLower(name), names); near != "" {
 		return nil, usagef("SCENARIO: unknown scenario %q. Did you mean %s? Run lockstep scenarios for the full list.", name, visible(near))
