@@ -90,3 +90,19 @@ func TestLongAnimationsAreSpedUp(t *testing.T) {
 		t.Errorf("took %d µs of simulated wall time, want about 1 s", g.window.now-start)
 	}
 }
+
+func TestReloadKeepsTheStopWithReducedMotion(t *testing.T) {
+	for _, stops := range [][]Stop{{{15_000, "one"}, {52_000, "two"}, {58_000, "three"}}, {{25_000, "one"}}} {
+		g := newGuided(t, true, 0, stops...)
+		for range 3 {
+			g.Do("continue")
+			g.run()
+			reloaded := newGuided(t, true, 0, stops...)
+			reloaded.back(g.where())
+			reloaded.Framed()
+			if reloaded.position() != g.position() || reloaded.state != g.state {
+				t.Errorf("at %d with %+v, want %d with %+v", reloaded.position(), reloaded.state, g.position(), g.state)
+			}
+		}
+	}
+}

@@ -160,7 +160,11 @@ func (s *Scene) where() string {
 	if !p.Ready() || !p.Moved() {
 		return ""
 	}
-	return s.lesson.edition + " " + strconv.Itoa(int(p.Time())) + " " + strconv.Itoa(p.Happened())
+	at := p.Time()
+	if s.guide != nil {
+		at = s.position() // with reduced motion, Time is that of the last event before the stop
+	}
+	return s.lesson.edition + " " + strconv.Itoa(int(at)) + " " + strconv.Itoa(p.Happened())
 }
 
 // back goes to where it stood, if the lesson is the same and so its run.
