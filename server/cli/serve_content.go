@@ -3,6 +3,7 @@ package cli
 import (
 	"crypto/rand"
 	"errors"
+	"fmt"
 	"io/fs"
 	"log/slog"
 	"strings"
@@ -10,6 +11,7 @@ import (
 	"lockstep/lessons"
 	"lockstep/server/glossary"
 	"lockstep/server/habits"
+	"lockstep/server/internal/grading"
 	"lockstep/server/lesson"
 	"lockstep/server/playground"
 	"lockstep/sim/lock"
@@ -57,6 +59,8 @@ func (c *serveCommand) loadContent(log *slog.Logger) (*content, error) {
 	}
 	if c.NoPrograms {
 		loaded.library.SetProgramRunner(nil) // after loading, so that a lesson that uses one still opens
+	} else if c.Watch {
+		loaded.verifyPrograms(l.data)
 	}
 	for i, problem := range loaded.problems {
 		loaded.problems[i] = l.explainUnknown(problem)
@@ -130,4 +134,20 @@ func (c *content) loadCourse(data dataFlag, noPrograms bool, log *slog.Logger) (
 		log.Warn("lesson translation is missing or inconsistent", "lesson", text)
 	}
 	return nil
+}
+
+// verifyPrograms runs the samples and exercises of the user's own lessons, as lint does.
+func (c *content) verifyPrograms(data dataFlag) {
+	engine := world.NewEngine()
+	defer engine.Close()
+	for _, l := range c.course.Lessons(phrase.Languages[0]) {
+		if !l.Custom {
+			continue
+		}
+		for _, b := range l.Blocks {
+			if err := grading.Verify(lesson.Playing(c.library, engine), b); err != nil {
+				c.report(data, fmt.Sprintf("%s:%d: %s", l.File, b.Line, visible(err.Error())))
+			}
+		}
+	}
 }

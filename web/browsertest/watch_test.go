@@ -55,6 +55,26 @@ func TestWatch(t *testing.T) {
 	save("mine.md", "# Second\n\n"+text)
 	b.waitAcrossReloads(`document.title.startsWith("Second") && scrollY === 900 && document.querySelector(".watch").hidden`)
 
+	// Images and links work under the prefix, and follow their files.
+	image := func(width string) string {
+		return `<svg xmlns="http://www.w3.org/2000/svg" height="9" width="` + width + `"/>`
+	}
+	save("img/a.svg", image("10"))
+	save("code/a.js", "await require('lockstep').work(); // first")
+	save("week/练习.md", "```exercise\n{id: x, title: T, ask: A, scenario: mine, starter: a.js, solution: a.js, checks: [{name: N, goal: writes(Before)}]}\n```\n")
+	save("mine.md", "# Third\n\n![a](/img/a.svg) [next](week/练习.md)\n")
+	b.waitAcrossReloads(`document.querySelector("main img")?.naturalWidth === 10`)
+	save("img/a.svg", image("20"))
+	b.waitAcrossReloads(`document.querySelector("main img")?.naturalWidth === 20`)
+	b.show(eval[string](b, `document.querySelector("main p a").href`))
+	b.show(eval[string](b, `document.querySelector("a[href*='exercise=']").href`))
+
+	// Programs are verified, and an edited starter replaces the one in the address.
+	b.waitAcrossReloads(`location.hash.includes("r=") && /练习\.md:1: .*already passes/.test(document.querySelector(".watch").innerText)`)
+	old := eval[string](b, `document.querySelector("#stage").dataset.run`)
+	save("code/a.js", "await require('lockstep').work(); // second")
+	b.waitAcrossReloads(`(({run, shown}) => run !== "` + old + `" && shown === run)(document.querySelector("#stage").dataset)`)
+
 	// The playground's address names an edition, which must follow the file.
 	b.show(root + "en/play/mine")
 	link := eval[string](b, `document.querySelector("[data-run]").dataset.run`)

@@ -3,7 +3,7 @@
   "use strict";
 
   /** @typedef {{version: string, problems?: string[], run?: string}} Status */
-  /** @typedef {{address: string, top: number, folds: boolean[]}} Position */
+  /** @typedef {{address: string, top: number, folds: boolean[], starter?: string}} Position */
 
   const pollInterval = 500;
   const positionKey = "lockstep-watch";
@@ -11,6 +11,7 @@
   const list = /** @type {HTMLElement} */ (panel.querySelector("ul"));
   const { version, url = "", offline = "" } = panel.dataset;
   const folds = [.../** @type {NodeListOf<HTMLDetailsElement>} */ (document.querySelectorAll("main details"))];
+  const starter = document.querySelector("#program-source")?.textContent ?? undefined;
   let shown = "";
   let brokenVersion = "";
 
@@ -39,7 +40,7 @@
 
   async function reload() {
     /** @type {Position} */
-    const position = { address: await updatedAddress(), top: scrollY, folds: folds.map((fold) => fold.open) };
+    const position = { address: await updatedAddress(), top: scrollY, folds: folds.map((fold) => fold.open), starter };
     try {
       sessionStorage.setItem(positionKey, JSON.stringify(position));
     } catch {
@@ -54,7 +55,8 @@
     sessionStorage.removeItem(positionKey);
     if (!position || new URL(position.address).pathname !== location.pathname) return;
     sessionStorage.removeItem("lockstep-left"); // or boot.js would restore the old address
-    history.replaceState(null, "", position.address);
+    // The editor's fragment holds the old program, which would replace an edited starter.
+    history.replaceState(null, "", starter === position.starter ? position.address : position.address.split("#")[0]);
     if (folds.length === position.folds.length) folds.forEach((fold, i) => (fold.open = position.folds[i]));
     addEventListener("load", () => scrollTo({ top: position.top, behavior: "instant" }));
   }
