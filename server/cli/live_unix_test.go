@@ -5,6 +5,7 @@ package cli
 import (
 	"os"
 	"os/exec"
+	"os/signal"
 	"strings"
 	"syscall"
 	"testing"
@@ -61,6 +62,11 @@ func TestLiveUnread(t *testing.T) {
 // more than once, and one at which Go would rather say what all its goroutines do.
 // Whether anybody hears what it says of that does not matter.
 func TestLiveSignals(t *testing.T) {
+	// Under nohup, child processes inherit an ignored SIGHUP unless this one handles it.
+	if signal.Ignored(syscall.SIGHUP) {
+		signal.Notify(make(chan os.Signal, 1), syscall.SIGHUP)
+		t.Cleanup(func() { signal.Ignore(syscall.SIGHUP) })
+	}
 	for _, c := range []struct {
 		name    string
 		signals []os.Signal
