@@ -105,7 +105,8 @@ func TestHomePictures(t *testing.T) {
 		if !*updatePictures {
 			return
 		}
-		eval[bool](b, `document.querySelector(".hero-facts").hidden = true`) // it counts the test lessons too
+		// These count the test lessons too.
+		eval[bool](b, `document.querySelectorAll(".hero-facts, .hero-facts ~ *").forEach((e) => e.remove()); true`)
 		shot := result(b, page.CaptureScreenshot, page.CaptureScreenshotParams{Clip: &page.Viewport{Width: 1200, Height: 630, Scale: scale}})
 		if err := os.WriteFile(path, shot.Data, 0o644); err != nil {
 			t.Fatal(err)
