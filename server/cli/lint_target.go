@@ -11,7 +11,7 @@ import (
 	"lockstep/server/internal/userfiles"
 )
 
-// lintTarget is what the argument of lint refers to.
+// lintTarget is the file or folder that lint checks.
 type lintTarget struct {
 	root    string   // the folder that is read as the lessons folder
 	only    string   // a single file in it, or empty

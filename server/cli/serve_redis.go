@@ -21,7 +21,7 @@ import (
 	"lockstep/web"
 )
 
-// sharedState is what a server shares through Redis besides rooms, progress and limits.
+// sharedState is the data that a server shares through Redis besides rooms, progress and limits.
 type sharedState struct {
 	client     *redisconn.Client
 	editions   *redisstore.Editions

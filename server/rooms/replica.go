@@ -40,7 +40,7 @@ type replica struct {
 	// These belong to the replica's goroutine.
 	position      roomlog.ID // the last update applied
 	lease         string     // empty unless this replica believes it is the owner
-	leaseExpiry   time.Time  // of whoever holds the lease
+	leaseExpiry   time.Time  // of the current owner, which may be another server
 	nextHeartbeat time.Time
 	snapshotBytes int  // the size of the last snapshot loaded or written
 	updateBytes   int  // the size of the updates since then

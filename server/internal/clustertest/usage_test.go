@@ -12,7 +12,7 @@ import (
 	"lockstep/server/real/realtest"
 )
 
-// usage is what a cluster spent on some work.
+// usage holds the resources that a cluster spent on some work.
 type usage struct {
 	serverCPU, redisCPU float64 // µs, user plus system
 	commands            float64 // includes those that scripts call

@@ -27,7 +27,7 @@ type Reply struct {
 	Updates  []Entry `json:"updates"`
 	Repaired bool    `json:"repaired"` // Redis had lost the updates since the snapshot
 	Rejected string  `json:"rejected"` // why the batch was not added, if it was not
-	LeaseMs  int     `json:"leaseMs"`  // until the lease expires, whoever holds it
+	LeaseMs  int     `json:"leaseMs"`  // remaining TTL of the current owner's lease
 
 	// The rest is set only if the session holds the lease.
 	Lease    string  `json:"lease"`

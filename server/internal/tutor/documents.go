@@ -13,7 +13,7 @@ import (
 // furtherReading is the id of a lesson's list of links, which names many topics and explains none.
 const furtherReading = "read-on"
 
-// Content is what an Index covers. Glossary and Pitfalls may be nil.
+// Content is the material that an Index covers. Glossary and Pitfalls may be nil.
 type Content struct {
 	Course   *lesson.Course
 	Glossary *glossary.Glossary
