@@ -4,9 +4,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"os"
-	"os/signal"
-	"syscall"
 
 	"lockstep/server/demo"
 	"lockstep/sim/trace"
@@ -61,7 +58,7 @@ func runLab(env *environment, flags webFlags, format string, d stageDirections, 
 		}
 		defer page.close()
 	}
-	ctx, stop := signal.NotifyContext(env.ctx, os.Interrupt, syscall.SIGTERM, syscall.SIGQUIT, syscall.SIGHUP, syscall.SIGPIPE)
+	ctx, stop := demoContext(env.ctx)
 	defer stop()
 	ctx, fail := context.WithCancelCause(ctx)
 	defer fail(nil)
