@@ -52,6 +52,7 @@ func TestSourcesCanBeRead(t *testing.T) {
 		g := cell(t, f, "S21.G", s)
 		g.press(kb.Home)
 		g.waitMode("paused")
+		g.frame()
 		atOnce := map[int]int{}
 		for range 70 {
 			shown := eval[[]float64](g.tab, `[...document.querySelectorAll("#scene-1 .source")].map(e => e.getBoundingClientRect().height).filter(h => h)`)
