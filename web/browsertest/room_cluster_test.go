@@ -23,10 +23,10 @@ func serveRoundRobin(t *testing.T, flags ...string) *front {
 		servers = append(servers, server)
 	}
 	var requests atomic.Int64
-	balancer := httptest.NewServer(&httputil.ReverseProxy{Rewrite: func(r *httputil.ProxyRequest) {
+	balancer := httptest.NewServer(bufferRequests(&httputil.ReverseProxy{Rewrite: func(r *httputil.ProxyRequest) {
 		r.SetURL(servers[int(requests.Add(1))%len(servers)])
 		r.Out.Host = r.In.Host
-	}})
+	}}))
 	t.Cleanup(balancer.Close)
 	return newFront(t, &url.URL{Scheme: "http", Host: balancer.Listener.Addr().String()}, "/")
 }

@@ -191,7 +191,7 @@ func newFront(t testing.TB, target *url.URL, below string) *front {
 		},
 		ErrorHandler: func(w http.ResponseWriter, _ *http.Request, _ error) { w.WriteHeader(http.StatusBadGateway) },
 	}
-	server := &http.Server{Handler: proxy}
+	server := &http.Server{Handler: bufferRequests(proxy)}
 	go server.Serve(door{l, f})
 	t.Cleanup(func() {
 		server.Close()

@@ -3,6 +3,7 @@
 package clustertest
 
 import (
+	"bytes"
 	"errors"
 	"fmt"
 	"io"
@@ -88,6 +89,17 @@ var transport = &http.Transport{DisableKeepAlives: true, ResponseHeaderTimeout: 
 // RoundTrip sends each request to the next server. It retries a GET elsewhere after a
 // connection error, but never hides an HTTP status.
 func (c *cluster) RoundTrip(r *http.Request) (*http.Response, error) {
+	if r.Body != nil {
+		// The proxy's server closes the original body when the response starts. A transport
+		// that is still checking it for EOF would then truncate the response.
+		defer r.Body.Close()
+		body, err := io.ReadAll(r.Body)
+		if err != nil {
+			return nil, err
+		}
+		r = r.Clone(r.Context())
+		r.Body = io.NopCloser(bytes.NewReader(body))
+	}
 	servers, first := c.running(), int(c.requests.Add(1))
 	for i := range servers {
 		out := r.Clone(r.Context())
