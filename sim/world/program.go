@@ -132,17 +132,6 @@ func (p *Program) Leave(failure string) {
 // Worked reports whether the program has entered and left the critical section.
 func (p *Program) Worked() bool { return p.entries > 0 && p.depth == 0 }
 
-// triedWork reports whether the program began its work and did not abandon it by exiting.
-func (p *Program) triedWork() bool { return p.finished || p.entries > 0 && !p.ended }
-
-// onSchedule reports whether the scenario, rather than the program, accounts for its still
-// running: a fault has halted it, or its first job is not due to end yet.
-func (p *Program) onSchedule() bool {
-	process := p.env.a.p
-	working := p.depth > 0 && p.Now().Sub(p.firstEntry) <= p.Jobs()[0].Takes
-	return p.env.a.alive && (working || process.pause.on || process.stall.on && p.depth > 0)
-}
-
 // WriteCommand is [lock.Job.WriteCommand] with an idempotency key unique to this entry.
 func (p *Program) WriteCommand(job int, readReply string) []string {
 	return p.Jobs()[job].WriteCommand(readReply, p.env.a.occasion()+"/"+strconv.Itoa(p.entries))

@@ -130,32 +130,3 @@ func (c *programCommand) relabel(purpose trace.Purpose) {
 		w.programs.scripts[c.script] = purpose
 	}
 }
-
-// finish reports the failures that only the end of a run reveals, and returns the final outcome.
-func (s *programs) finish(w *world, why, outcome string) string {
-	noWork := !s.failed && !slices.ContainsFunc(s.started, (*Program).triedWork)
-	cutShort := why != trace.EndNothingLeft && outcome != trace.VerdictOK && slices.ContainsFunc(s.started, (*Program).onSchedule)
-	for _, p := range s.started {
-		e := trace.Event{Kind: trace.Failure, Who: p.ID(), File: p.env.a.file, Line: p.env.a.line}
-		switch {
-		case why == trace.EndAsked || cutShort || len(w.events) >= MaxEvents-1:
-		case outcome == trace.VerdictStuck && p.lock.trying: // it was locked out
-		case p.env.a.alive:
-			e.What = trace.FailHang
-		case p.ended && noWork:
-			e.What = trace.FailNoWork
-		}
-		if e.What != "" {
-			s.failed = true
-			w.append(&e)
-		}
-	}
-	w.engine.hash.Reset()
-	for i := range w.events {
-		w.engine.hash.Add(&w.events[i])
-	}
-	if s.failed && outcome != trace.VerdictBroken {
-		return trace.VerdictError
-	}
-	return outcome
-}
