@@ -45,7 +45,7 @@ function parseOptions(args) {
 
 /** @template T @param {Promise<T>} promise @param {Function} [callback] */
 function withCallback(promise, callback) {
-  if (callback) promise.then((value) => callback(null, value), (error) => callback(error));
+  if (callback) promise.then((value) => void callback(null, value), (error) => void callback(error));
   return promise;
 }
 
