@@ -56,7 +56,7 @@ func (n *Node) Unblock(now trace.Local) (*Session, Result) {
 	for _, s := range n.blocked {
 		b := s.blocked
 		for _, key := range b.keys {
-			if held := n.ledger.state(key); held.kind == b.kind && !held.overdue(millis(now)) {
+			if held := n.ledger.state(trace.KeyName(s.db, key)); held.kind == b.kind && !held.overdue(millis(now)) {
 				s.unblock()
 				for i := range b.keys { // part of b.args: the other keys may have the wrong type by now
 					b.keys[i] = key

@@ -105,6 +105,7 @@ func (n *Node) admit(args []string, from caller) (*command, resp.Reply) {
 
 // execute runs an admitted command and updates the ledger.
 func (n *Node) execute(c *command, args []string) resp.Reply {
+	args = n.withKeyNames(c, args)
 	for i := range c.keys(args) {
 		n.touch(args[i])
 	}
@@ -159,7 +160,7 @@ func (n *Node) lacksRoom(c *command, args []string) resp.Reply {
 		return errMemory
 	}
 	for i := range c.keys(args) {
-		if n.count(args[i])+len(args) > countMax {
+		if n.count(n.keyName(args[i]))+len(args) > countMax {
 			return errTooMany
 		}
 	}

@@ -27,7 +27,7 @@ func TestRefusals(t *testing.T) {
 		{"a range before the start", []string{"SETRANGE", "k", "-1", "x"}, "ERR offset is out of range"},
 		{"a PX that overflows", []string{"SET", "k", "v", "PX", "9223372036854775807"}, "ERR invalid expire time in 'set' command"},
 		{"a score that is no number", []string{"ZADD", "z", "1", "a", "NaN", "b"}, "ERR value is not a valid float"},
-		{"another database", []string{"SELECT", "1"}, "ERR DB index is out of range"},
+		{"another database without a connection", []string{"SELECT", "1"}, "ERR this command requires a connection"},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			n := newNode(t)

@@ -48,9 +48,10 @@ var table = [...]command{
 	{"ECHO", 2, 0, 0, 0, 0, (*Node).echo},
 	{"TIME", 1, 0, 0, 0, 0, (*Node).time},
 	{"SELECT", 2, 0, 0, 0, 0, (*Node).selectDB},
-	{"DBSIZE", 1, 0, 0, 0, 0, (*Node).dbSize},
+	{"DBSIZE", 1, 0, 0, 0, walks, (*Node).dbSize},
 	{"FLUSHALL", -1, 0, 0, 0, writes | walks, (*Node).flushAll},
-	{"FLUSHDB", -1, 0, 0, 0, writes | walks, (*Node).flushAll},
+	{"FLUSHDB", -1, 0, 0, 0, writes | walks, (*Node).flushDB},
+	{"SWAPDB", 3, 0, 0, 0, writes | walks, (*Node).swapDB},
 
 	// Connections and transactions.
 	{"CLIENT", -2, 0, 0, 0, stateful, (*Node).clientCommand},
@@ -89,6 +90,7 @@ var table = [...]command{
 	{"SCAN", -2, 0, 0, 0, walks, (*Node).scan},
 	{"RENAME", 3, 1, 2, 1, writes, (*Node).rename},
 	{"RENAMENX", 3, 1, 2, 1, writes, (*Node).renameNX},
+	{"MOVE", 3, 1, 1, 1, writes, (*Node).moveKey},
 	{"COPY", -3, 1, 2, 1, writes, (*Node).copyKey},
 
 	// Their time to live.
@@ -214,7 +216,7 @@ var refusals = map[string][]string{
 	},
 	"server administration is not simulated": {
 		"CONFIG", "COMMAND", "DEBUG", "SHUTDOWN", "SAVE", "BGSAVE", "BGREWRITEAOF", "LASTSAVE", "ACL", "MODULE", "MEMORY", "OBJECT",
-		"LATENCY", "SLOWLOG", "LOLWUT", "CLUSTER", "FAILOVER", "PSYNC", "SYNC", "REPLCONF", "SWAPDB", "MOVE",
+		"LATENCY", "SLOWLOG", "LOLWUT", "CLUSTER", "FAILOVER", "PSYNC", "SYNC", "REPLCONF",
 		"MIGRATE", "DUMP", "RESTORE", "FUNCTION", "FCALL", "FCALL_RO",
 	},
 	"only commands that locks commonly use are supported": {

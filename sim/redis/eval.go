@@ -15,7 +15,7 @@ func (n *Node) evalSource(args []string, readOnly bool) resp.Reply {
 	if failed.IsError() {
 		return failed
 	}
-	return n.scripts.Eval(script.Call{Source: args[1], Keys: keys, Argv: argv, ReadOnly: readOnly})
+	return n.runScript(script.Call{Source: args[1], Keys: keys, Argv: argv, ReadOnly: readOnly})
 }
 
 func (n *Node) evalSHA(args []string) resp.Reply   { return n.evalCached(args, false) }
@@ -30,7 +30,15 @@ func (n *Node) evalCached(args []string, readOnly bool) resp.Reply {
 	if !ok {
 		return resp.ErrorOf("NOSCRIPT No matching script. Please use EVAL.")
 	}
-	return n.scripts.Eval(script.Call{Source: source, Keys: keys, Argv: argv, ReadOnly: readOnly})
+	return n.runScript(script.Call{Source: source, Keys: keys, Argv: argv, ReadOnly: readOnly})
+}
+
+// runScript runs a script in the caller's database, and returns to it afterwards.
+func (n *Node) runScript(call script.Call) resp.Reply {
+	db := n.db
+	n.inScript = true
+	defer func() { n.db, n.inScript = db, false }()
+	return n.scripts.Eval(call)
 }
 
 // splitKeys reads "numkeys key... arg..." and notes the keys as named.
@@ -44,7 +52,9 @@ func (n *Node) splitKeys(args []string) (keys, argv []string, failed resp.Reply)
 	case count < 0:
 		return nil, nil, resp.ErrorOf("ERR Number of keys can't be negative")
 	default:
-		n.touch(rest[:count]...)
+		for _, key := range rest[:count] {
+			n.touch(n.keyName(key))
+		}
 		return rest[:count], rest[count:], resp.Reply{}
 	}
 }
@@ -75,7 +85,7 @@ func (n *Node) weight(args []string) int {
 	steps := 0
 	for i := range c.keys(args) {
 		steps++
-		if e := n.ledger.entries[args[i]]; e != nil {
+		if e := n.ledger.entries[n.keyName(args[i])]; e != nil {
 			steps += 4*e.count + e.size>>7
 		}
 	}
@@ -103,7 +113,7 @@ func (n *Node) script(args []string) resp.Reply {
 		}
 		return resp.ArrayOf(found...)
 	case "flush":
-		if len(rest) > 1 || len(rest) == 1 && !strings.EqualFold(rest[0], "SYNC") && !strings.EqualFold(rest[0], "ASYNC") {
+		if !isFlushMode(rest) {
 			return resp.ErrorOf("ERR SCRIPT FLUSH only support SYNC|ASYNC option")
 		}
 		n.scripts.Flush()

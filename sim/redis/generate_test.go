@@ -245,7 +245,7 @@ PING text
 PING text text
 TIME
 NOSUCH text key
-SELECT number
+SELECT 0
 EVAL script
 EVAL script
 EVAL script
@@ -260,6 +260,7 @@ SCRIPT FLUSH
 var words = map[string]*rapid.Generator[string]{
 	"key": key, "field": field, "text": text, "number": number, "ttl": ttl, "at": at, "expiry": expiry,
 	"score":     rapid.SampledFrom([]string{"0", "1", "-1", "1.5", "100", "+inf", "-inf", "nan", "(1", "x"}),
+	"db":        rapid.SampledFrom([]string{"0", "0", "1", "1", "15", "-1", "x", "4294967296"}),
 	"end":       rapid.SampledFrom([]string{"LEFT", "right", "MIN", "max"}),
 	"timeout":   rapid.SampledFrom([]string{"0", "1", "0.01", "-1", "x", "nan", "inf"}),
 	"condition": rapid.SampledFrom([]string{"NX", "XX", "GT", "LT", "xx", "no"}),

@@ -4,22 +4,8 @@ import (
 	"strings"
 
 	"lockstep/sim/redis/resp"
+	"lockstep/sim/trace"
 )
-
-// dbSize counts also what a replica hides.
-func (n *Node) dbSize(args []string) resp.Reply {
-	return resp.IntOf(int64(len(n.ledger.entries) + len(n.ledger.hidden)))
-}
-
-// flushAll empties the node. SYNC and ASYNC make no difference here.
-func (n *Node) flushAll(args []string) resp.Reply {
-	if len(args) > 2 || len(args) == 2 && !strings.EqualFold(args[1], "SYNC") && !strings.EqualFold(args[1], "ASYNC") {
-		return errSyntax
-	}
-	n.touch(n.ledger.names()...)
-	n.clear()
-	return resp.OK
-}
 
 // listKeys is KEYS pattern. Where Redis answers in the order of its hash table,
 // the node sorts.
@@ -70,9 +56,9 @@ func (n *Node) scan(args []string) resp.Reply {
 // matching lists the keys of a kind, or of all kinds, whose names match.
 func (n *Node) matching(pattern, kind string) (found []string, failed resp.Reply) {
 	g := globber{pattern: pattern, steps: globStepsMax}
-	for _, name := range n.ledger.names() {
-		if (kind == "" || n.ledger.entries[name].kind == kind) && g.match(name) {
-			found = append(found, name)
+	for _, name := range inDatabase(n.db, n.ledger.names()) {
+		if key := keyOf(name); (kind == "" || n.ledger.entries[name].kind == kind) && g.match(key) {
+			found = append(found, key)
 		}
 	}
 	if g.steps < 0 {
@@ -115,30 +101,38 @@ func (n *Node) renameNX(args []string) resp.Reply {
 	return resp.IntOf(1)
 }
 
-// copyKey is COPY from to [REPLACE].
+// copyKey is COPY from to [DB index] [REPLACE].
 func (n *Node) copyKey(args []string) resp.Reply {
-	replace := false
-	for _, opt := range args[3:] {
-		if !strings.EqualFold(opt, "REPLACE") {
+	target, replace := args[2], false
+	for i := 3; i < len(args); i++ {
+		switch option := lower(args[i]); {
+		case option == "replace":
+			replace = true
+		case option == "db" && i+1 < len(args):
+			i++
+			db, err := parseDatabase(args[i])
+			if err.IsError() {
+				return err
+			}
+			target = trace.KeyName(db, keyOf(args[2]))
+		default:
 			return errSyntax
 		}
-		replace = true
 	}
-	if args[1] == args[2] {
-		return resp.ErrorOf("ERR source and destination objects are the same")
+	if args[1] == target {
+		return errSameObject
 	}
+	n.touch(target)
 	from := n.ledger.entries[args[1]]
 	switch {
-	case from == nil || n.ledger.entries[args[2]] != nil && !replace:
+	case from == nil || n.ledger.entries[target] != nil && !replace:
 		return resp.IntOf(0)
-	case !n.affords(from.size + len(args[2])):
+	case !n.affords(from.size + len(target)):
 		return errMemory
 	}
-	// Miniredis would leave the old value behind if it had another type.
-	n.forget(args[2])
-	reply := n.store.dispatch(args[:3])
-	n.inherit(args[2], from.expires(), from.deadline)
-	return reply
+	n.ledger.invalidate(target)
+	n.restore(target, n.ledger.state(args[1]))
+	return resp.IntOf(1)
 }
 
 func (n *Node) inherit(name string, expires bool, deadline int64) {

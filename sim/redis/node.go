@@ -78,6 +78,9 @@ type Node struct {
 	follow  *Follow
 	output  output
 
+	db       int  // selected for the current command
+	inScript bool // a script is running
+
 	session       *Session   // that sent the current command, or nil
 	sessions      []*Session // in order of connection
 	blocked       []*Session // in order of blocking
@@ -100,7 +103,7 @@ func (n *Node) ID() trace.NodeID { return n.id }
 
 // begin starts whatever happens at an instant.
 func (n *Node) begin(now trace.Local) {
-	n.now = now
+	n.now, n.db = now, 0
 	n.touched = n.touched[:0]
 	n.wait, n.follow, n.output = nil, nil, output{}
 	n.fsync()
@@ -108,7 +111,7 @@ func (n *Node) begin(now trace.Local) {
 
 // Exec runs one command at the instant now of the node's own wall clock. It
 // never blocks and never panics: what goes wrong is an error reply. Transactions,
-// subscriptions and blocking need a connection: see [Node.Connect].
+// subscriptions, blocking and other databases than 0 need a connection: see [Node.Connect].
 func (n *Node) Exec(now trace.Local, args []string) Result {
 	n.begin(now)
 	taken := n.scripts.Taken()
@@ -140,7 +143,7 @@ func (n *Node) finish(reply Reply, steps int) Result {
 }
 
 // Evict removes one key, as a node that is short of memory does, and answers how
-// many keys that were. A replica leaves it to its primary.
+// many keys that were. The key is a [trace.KeyName]. A replica leaves it to its primary.
 func (n *Node) Evict(now trace.Local, key string) Result {
 	n.begin(now)
 	n.sweep()

@@ -11,10 +11,12 @@ import (
 // Commands that use lists and sorted sets as queues. The data operations are
 // miniredis's; arguments are checked here, in the order in which Redis checks them.
 
-// popFirst runs LPOP, RPOP, ZPOPMIN or ZPOPMAX on the first key that exists.
-func (n *Node) popFirst(command string, keys []string, count int64) (key string, popped resp.Reply) {
-	for _, key := range keys {
-		switch e := n.ledger.entries[key]; {
+// popFirst runs LPOP, RPOP, ZPOPMIN or ZPOPMAX on the first key that exists,
+// and returns that key as clients spell it.
+func (n *Node) popFirst(command string, names []string, count int64) (key string, popped resp.Reply) {
+	for _, name := range names {
+		key = keyOf(name)
+		switch e := n.ledger.entries[name]; {
 		case e == nil:
 			continue
 		case e.kind != poppedKind(command):
@@ -22,7 +24,7 @@ func (n *Node) popFirst(command string, keys []string, count int64) (key string,
 		case count == 0:
 			return key, resp.ArrayOf()
 		}
-		return key, n.change([]string{command, key, strconv.FormatInt(count, 10)}, 2, 2)
+		return key, n.change([]string{command, name, strconv.FormatInt(count, 10)}, 2, 2)
 	}
 	return "", resp.Reply{Kind: resp.NilArray}
 }
@@ -79,8 +81,9 @@ func (n *Node) multiPop(args []string) resp.Reply {
 	if _, err := parseTimeout(timeout); err.IsError() {
 		return err
 	}
-	n.touch(keys...)
-	key, popped := n.popFirst(command, keys, count)
+	names := n.keyNames(keys)
+	n.touch(names...)
+	key, popped := n.popFirst(command, names, count)
 	if popped.Kind != resp.Array {
 		return popped
 	}

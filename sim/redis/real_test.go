@@ -11,5 +11,5 @@ import (
 // node, with further settings by turns.
 func startReal(t testing.TB, settings ...string) *realtest.Clocked {
 	t.Helper()
-	return realtest.UnderClock(t, real.Settings{Config: append([]string{"databases", "1", "proto-max-bulk-len", "1048576"}, settings...)})
+	return realtest.UnderClock(t, real.Settings{Config: append([]string{"proto-max-bulk-len", "1048576"}, settings...)})
 }

@@ -1,7 +1,6 @@
 package redis
 
 import (
-	"math"
 	"strconv"
 	"strings"
 
@@ -32,17 +31,4 @@ func (n *Node) time(args []string) resp.Reply {
 		s, us = s-1, us+second
 	}
 	return resp.ArrayOf(resp.BulkOf(strconv.FormatInt(s, 10)), resp.BulkOf(strconv.FormatInt(us, 10)))
-}
-
-// selectDB accepts the one database that a node has.
-func (n *Node) selectDB(args []string) resp.Reply {
-	switch db, ok := integer(args[1]); {
-	case !ok:
-		return errNotInteger
-	case db < math.MinInt32 || db > math.MaxInt32:
-		return resp.ErrorOf("ERR value is out of range, value must between -2147483648 and 2147483647")
-	case db != 0:
-		return resp.ErrorOf("ERR DB index is out of range")
-	}
-	return resp.OK
 }

@@ -9,11 +9,12 @@ import (
 )
 
 // A Session is the state that a node keeps for one client connection: its
-// transaction, its subscriptions and the command it is blocked in.
+// database, its transaction, its subscriptions and the command it is blocked in.
 type Session struct {
 	node *Node
 	id   int64
 	name string
+	db   int
 
 	tx       *transaction // nil outside MULTI
 	watched  []string
@@ -54,11 +55,12 @@ func (s *Session) Close() {
 func (s *Session) reset() {
 	s.unwatch()
 	s.unblock()
-	s.tx, s.channels, s.patterns, s.name = nil, nil, nil, ""
+	s.tx, s.channels, s.patterns, s.name, s.db = nil, nil, nil, "", 0
 }
 
 // run applies the session's mode (subscribed or inside MULTI) to a command.
 func (s *Session) run(args []string) resp.Reply {
+	s.node.db = s.db
 	c, err := s.node.admit(args, client)
 	switch {
 	case err.IsError() && c != nil && c.name == "exec":

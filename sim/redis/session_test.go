@@ -89,7 +89,15 @@ func TestSessionsAgainstRedis(t *testing.T) {
 		"sorted sets":      `a BZPOPMIN z 0; b BZMPOP 0 2 y z MAX COUNT 5; c ZADD z 1800000000123 m 1.5 n 3 o`,
 		"pop in a script":  `a EVAL return(redis.pcall('blpop','q',0)) 0; a EVAL return(redis.pcall('blmpop',0,1,'q','left')) 0; a EVAL return(redis.pcall('bzpopmin','q',0)) 0; a EVAL return(redis.pcall('brpoplpush','q','p',0)) 0`,
 		"unchanged bit":    `a SETBIT k 1 1; a WATCH k; b SETBIT k 1 1; a MULTI; a GET k; a EXEC`,
-		"client":           `a CLIENT GETNAME; a CLIENT SETNAME pod-1; a CLIENT GETNAME; b CLIENT GETNAME; a CLIENT SETNAME é; a CLIENT SETNAME; a DISCARD`,
+		"databases": `a SELECT 1; a SET k 1; b GET k; b SET k 0; a GET k; a KEYS *; a SCAN 0; a DBSIZE; b FLUSHDB; a GET k; b SET k 0; a FLUSHDB; b GET k;
+			a SET k 1; b FLUSHALL; a DBSIZE; a SELECT -1; a SELECT x; a SELECT 4294967296; a SET k 1; a RESET; a GET k`,
+		"select in a transaction": `a MULTI; a SELECT 2; a SET k 2; a DISCARD; a SET k 0; a MULTI; a SELECT 2; a SET k 2; a EXEC; a GET k; b GET k`,
+		"select in a script": `a SELECT 1; a SET k 1; a EVAL redis.call('select',2)redis.call('set',KEYS[1],2)return(KEYS[1]) 1 k; a GET k;
+			a EVAL redis.call('select',2)error('x') 0; a EVAL return(redis.call('get','k')) 0; b SELECT 2; b GET k`,
+		"watch in a database":      `a SELECT 1; a WATCH k; b SET k 0; b FLUSHDB; a MULTI; a SET k 1; a EXEC; a WATCH k; a SELECT 0; b SELECT 1; b FLUSHDB; a MULTI; a EXEC`,
+		"block in a database":      `a SELECT 1; a BLPOP q 0; b RPUSH q 0; b SELECT 1; b RPUSH q 1; a BLMPOP 0 1 q LEFT; c MOVE q 1; a BLPOP q 0; c RPUSH q 2; c SWAPDB 0 1`,
+		"publish across databases": `a SELECT 1; a SUBSCRIBE x; b PUBLISH x 1`,
+		"client":                   `a CLIENT GETNAME; a CLIENT SETNAME pod-1; a CLIENT GETNAME; b CLIENT GETNAME; a CLIENT SETNAME é; a CLIENT SETNAME; a DISCARD`,
 	} {
 		t.Run(name, func(t *testing.T) {
 			const now = trace.Local(0)
