@@ -109,6 +109,9 @@ func (s source) parseYAML(text []byte) (Value, error) {
 	if err := s.checkDepth(tokens); err != nil {
 		return Value{}, err
 	}
+	if err := s.checkSeparators(tokens); err != nil {
+		return Value{}, err
+	}
 	// The parser's own duplicate-key error would count lines from the start of the
 	// text, not of the file.
 	f, err := parser.Parse(tokens, 0, parser.AllowDuplicateMapKey())
