@@ -22,6 +22,8 @@ var (
 	indentedMatterClosing = regexp.MustCompile(`(?m)^[ \t]+(?:---|\+\+\+)[ \t]*$`)
 	// matterStart tells front matter from text that follows a horizontal rule.
 	matterStart = regexp.MustCompile(`^(?:\s*#.*\n)*\s*(?:\{|["']?[\pL_][\pL\d_.-]*["']? *:(?:[^/]|$)|[a-z_]+：)|^\s*$`)
+	// textWithColon matches an entry whose unquoted value contains what YAML reads as another key.
+	textWithColon = regexp.MustCompile(`(?m)^([\pL_][\pL\d_.-]* *:[ \t]+)([^\s"'{\[|>&*!#].*:(?:[ \t].*)?)$`)
 
 	courseKeys = []string{"title", "lede", "summary", "order"}
 )
@@ -72,6 +74,10 @@ func yamlFields(at place, text string) (map[string]matterField, error) {
 	}
 	v, err := strictyaml.ParsePart(at.file, at.line, "front matter", []byte(text))
 	if err != nil {
+		// Only invalid YAML is repaired, so a valid file never changes its meaning.
+		v, err = strictyaml.ParsePart(at.file, at.line, "front matter", []byte(quoteColons(text)))
+	}
+	if err != nil {
 		return nil, err
 	}
 	fields := make(map[string]matterField)
@@ -82,6 +88,14 @@ func yamlFields(at place, text string) (map[string]matterField, error) {
 		}
 		fields[strings.ToLower(name)] = matterField{text, v.Line()}
 		return nil
+	})
+}
+
+// quoteColons quotes top-level text that contains a colon, as in "title: Week 3: Locks".
+func quoteColons(matter string) string {
+	return textWithColon.ReplaceAllStringFunc(matter, func(line string) string {
+		m := textWithColon.FindStringSubmatch(line)
+		return m[1] + "'" + strings.ReplaceAll(strings.TrimSpace(m[2]), "'", "''") + "'"
 	})
 }
 
