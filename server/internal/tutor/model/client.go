@@ -73,7 +73,7 @@ func (c *client) stream(ctx context.Context, messages []openai.ChatCompletionMes
 	}
 	defer chunks.Close()
 	for {
-		chunk, err := chunks.Recv()
+		chunk, err := nextChunk(chunks)
 		if errors.Is(err, io.EOF) {
 			// The library returns io.EOF both for [DONE] and for a stream that just ends.
 			return false, errTruncated
@@ -85,7 +85,7 @@ func (c *client) stream(ctx context.Context, messages []openai.ChatCompletionMes
 			continue
 		}
 		choice := chunk.Choices[0]
-		if text := choice.Delta.Content + choice.Delta.Refusal; text != "" && !onContent(text) {
+		if text := string(choice.Delta.Content) + choice.Delta.Refusal; text != "" && !onContent(text) {
 			return true, nil
 		}
 		switch choice.FinishReason {

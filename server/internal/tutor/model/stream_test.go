@@ -32,6 +32,14 @@ func TestAnswers(t *testing.T) {
 			r.Raw(strings.Repeat(": waiting\r\n\r\n", 400) + "data:{\"choices\":[]}\r\n\r\n")
 			r.Answer("Yes")
 		}, "Yes", resultOK},
+		"content parts": {func(r *reply) {
+			type part = map[string]any
+			r.Delta("content", []part{{"type": "thinking", "thinking": []part{{"type": "text", "text": "private"}}}})
+			r.Delta("content", []part{{"type": "reasoning", "text": "private"}, {"type": "text", "text": "Yes"}, {"type": "text", "text": ", "}})
+			r.Delta("content", nil)
+			r.Delta("content", []part{})
+			r.Answer("twice")
+		}, "Yes, twice", resultOK},
 		"refusal": {func(r *reply) { r.Delta("refusal", "No"); r.Finish("stop") }, "No", resultOK},
 		"length":  {func(r *reply) { r.Delta("content", "The"); r.Finish("length") }, "The", resultCut},
 		"oversized": {func(r *reply) {

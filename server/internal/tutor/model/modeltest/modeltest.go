@@ -97,7 +97,7 @@ func (r *Reply) chunk(delta object, finishReason any) {
 }
 
 // Delta sends a chunk with one field, such as content or reasoning_content.
-func (r *Reply) Delta(field, text string) { r.chunk(object{field: text}, nil) }
+func (r *Reply) Delta(field string, value any) { r.chunk(object{field: value}, nil) }
 
 // Finish sends the last chunk and the end marker.
 func (r *Reply) Finish(reason string) {
