@@ -52,6 +52,9 @@ func (c *serveCommand) openDatabase(log *slog.Logger) (*store.Store, error) {
 		log.Warn(inMemory, "reason", err)
 		return store.Open("")
 	}
+	if err == nil && db.Err() != nil {
+		log.Error("lessons are served, but rooms and synced progress cannot change until there is space", "err", db.Err())
+	}
 	return db, err
 }
 

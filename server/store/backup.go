@@ -8,6 +8,8 @@ import (
 	"io/fs"
 	"os"
 	"path/filepath"
+	"runtime"
+	"syscall"
 )
 
 // Exists reports whether dir holds a database, or might: it is false only if the file
@@ -26,7 +28,7 @@ func Backup(ctx context.Context, dir, file string) error {
 	}
 	path := filepath.Join(dir, fileName)
 	// Unlike mode=ro, mode=rw removes the -wal and -shm files if no server is running.
-	db, err := sql.Open("sqlite", fileURI(path)+"?mode=rw&_pragma=busy_timeout(5000)")
+	db, err := sql.Open("sqlite", fileURI(path)+"?mode=rw&_pragma=busy_timeout(5000)&"+durable)
 	if err != nil {
 		return explain(path, err)
 	}
@@ -54,5 +56,26 @@ func copyTo(ctx context.Context, db *sql.DB, file string) error {
 	if err := errors.Join(err, temp.Sync(), temp.Close()); err != nil {
 		return err
 	}
-	return os.Rename(temp.Name(), file)
+	if err := os.Rename(temp.Name(), file); err != nil {
+		return err
+	}
+	return syncDir(filepath.Dir(file))
+}
+
+// syncDir makes the names in a directory survive a power cut, where the system can.
+var syncDir = func(path string) error {
+	if runtime.GOOS == "windows" {
+		return nil
+	}
+	dir, err := os.Open(path)
+	if errors.Is(err, fs.ErrPermission) { // a drop folder can be written but not opened
+		return nil
+	} else if err != nil {
+		return err
+	}
+	defer dir.Close()
+	if err := dir.Sync(); !errors.Is(err, errors.ErrUnsupported) && !errors.Is(err, syscall.EINVAL) {
+		return err
+	}
+	return nil
 }

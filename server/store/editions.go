@@ -10,15 +10,18 @@ import (
 // stored edition to it. Rooms and links therefore outlive edits to the user's files.
 // Call it before serving.
 func (s *Store) SyncEditions(archive *editions.Archive) error {
-	err := s.transact(func(tx *sql.Tx) error {
-		for _, e := range archive.Missing() {
+	missing := archive.Missing()
+	insert := func(tx *sql.Tx) error {
+		for _, e := range missing {
 			if _, err := tx.Exec("INSERT INTO scenario VALUES (?, ?, ?) ON CONFLICT DO NOTHING", e.ID, e.Edition, e.Snapshot); err != nil {
 				return err
 			}
 		}
 		return nil
-	})
-	if err != nil {
+	}
+	if err := s.transact(insert); IsDiskFull(err) {
+		s.add(true, insert, func(error) {}) // the writer reports the error and retries
+	} else if err != nil {
 		return err
 	}
 	stored, err := s.Editions()

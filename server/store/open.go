@@ -74,17 +74,17 @@ func openWithin(dir string, patience time.Duration) (_ *Store, err error) {
 			unlock()
 		}
 	}()
-	// FULL: what was acknowledged survives a power cut, too.
-	db, err := sql.Open("sqlite", source+fmt.Sprintf("?_pragma=busy_timeout(%d)&_pragma=synchronous(FULL)&_pragma=secure_delete(ON)&_txlock=immediate", patience.Milliseconds()))
+	c := &connector{uri: source, timeout: patience}
+	s := &Store{db: sql.OpenDB(c), connector: c, unlock: unlock, path: path, wake: make(chan struct{}, 1), again: tryAgain, saves: make(map[room.Code]*save), ended: make(chan struct{})}
+	s.db.SetMaxOpenConns(1)
+	s.logHasDeleted = true // the last server may have crashed just after a deletion
+	if err = prepare(s.db); IsDiskFull(err) {
+		err = s.openForReading(err)
+	}
 	if err != nil {
+		s.db.Close()
 		return nil, explain(path, err)
 	}
-	db.SetMaxOpenConns(1)
-	if err := prepare(db); err != nil {
-		db.Close()
-		return nil, explain(path, err)
-	}
-	s := &Store{db: db, unlock: unlock, path: path, wake: make(chan struct{}, 1), again: tryAgain, saves: make(map[room.Code]*save), ended: make(chan struct{})}
 	go s.run()
 	return s, nil
 }
@@ -112,32 +112,40 @@ var (
 	errDamaged = errors.New("integrity check failed")
 )
 
-// prepare makes the tables of a new file, and checks those of another, which it leaves as it
-// is if it is not a store.
+// checkSchema returns the schema version of a database, or an error if it is not a sound store.
+func checkSchema(tx *sql.Tx) (version int, err error) {
+	var id, tables int
+	for query, to := range map[string]*int{"PRAGMA application_id": &id, "PRAGMA user_version": &version, "SELECT count(*) FROM sqlite_master": &tables} {
+		if err := tx.QueryRow(query).Scan(to); err != nil {
+			return 0, err
+		}
+	}
+	switch {
+	case id != ours && (id != 0 || version != 0 || tables > 0):
+		return 0, errForeign
+	case version > len(versions):
+		return 0, errNewer
+	}
+	var found string
+	if err := tx.QueryRow("PRAGMA quick_check(1)").Scan(&found); err != nil {
+		return 0, err
+	}
+	if found != "ok" {
+		return 0, fmt.Errorf("%w (%s)", errDamaged, found)
+	}
+	return version, nil
+}
+
+// prepare creates or migrates the tables. It leaves a file that is not a store unchanged.
 func prepare(db *sql.DB) error {
 	tx, err := db.Begin()
 	if err != nil {
 		return err
 	}
 	defer tx.Rollback()
-	var id, has, tables int
-	for query, to := range map[string]*int{"PRAGMA application_id": &id, "PRAGMA user_version": &has, "SELECT count(*) FROM sqlite_master": &tables} {
-		if err := tx.QueryRow(query).Scan(to); err != nil {
-			return err
-		}
-	}
-	switch {
-	case id != ours && (id != 0 || has != 0 || tables > 0):
-		return errForeign
-	case has > len(versions):
-		return errNewer
-	}
-	var found string
-	if err := tx.QueryRow("PRAGMA quick_check(1)").Scan(&found); err != nil {
+	has, err := checkSchema(tx)
+	if err != nil {
 		return err
-	}
-	if found != "ok" {
-		return fmt.Errorf("%w (%s)", errDamaged, found)
 	}
 	for _, change := range versions[has:] {
 		if _, err := tx.Exec(change); err != nil {
@@ -151,7 +159,7 @@ func prepare(db *sql.DB) error {
 	if _, err := tx.Exec("SELECT room.used, room.ended, person.number, vote.choice FROM room, person, vote LIMIT 0"); err != nil {
 		return err
 	}
-	if err := purgeProgress(tx); err != nil {
+	if _, err := purgeProgress(tx); err != nil {
 		return err
 	}
 	if err := tx.Commit(); err != nil {
@@ -177,7 +185,7 @@ func explain(path string, err error) error {
 		return fmt.Errorf("%s is damaged: %w. Restore a backup, or move the file aside to start with no rooms", path, err)
 	case code == sqlite3.SQLITE_BUSY, code == sqlite3.SQLITE_LOCKED:
 		return fmt.Errorf("%s is in use by another Lockstep server. Stop it, or choose another folder", path)
-	case code == sqlite3.SQLITE_FULL, code == sqlite3.SQLITE_IOERR:
+	case IsDiskFull(err):
 		return fmt.Errorf("%s cannot be written: %w. Is the disk full?", path, err)
 	case code == sqlite3.SQLITE_READONLY, code == sqlite3.SQLITE_CANTOPEN, code == sqlite3.SQLITE_PERM:
 		return fmt.Errorf("%s cannot be written: %w. Check the owner and permissions of the folder and its files", path, err)

@@ -14,20 +14,28 @@ func (s *Store) Progress() progress.Store { return progressStore{s} }
 
 type progressStore struct{ store *Store }
 
-// purgeProgress deletes expired profiles and pairing codes.
-func purgeProgress(tx *sql.Tx) error {
-	_, err := tx.Exec("DELETE FROM profile WHERE expires <= ?1; DELETE FROM pairing WHERE expires <= ?1", time.Now().UnixMilli())
-	return err
+// purgeProgress deletes expired profiles and pairing codes, and returns how many profiles.
+func purgeProgress(tx *sql.Tx) (int64, error) {
+	result, err := tx.Exec("DELETE FROM pairing WHERE expires <= ?1; DELETE FROM profile WHERE expires <= ?1", time.Now().UnixMilli())
+	if err != nil {
+		return 0, err
+	}
+	return result.RowsAffected()
 }
 
 // write runs a statement in the next group commit and returns the text that it selects
-// with RETURNING. If the statement affects no row, the error is noRow.
-func (p progressStore) write(ctx context.Context, noRow error, query string, args ...any) (string, error) {
+// with RETURNING. If the statement affects no row, the error is noRow. If it erases data,
+// the write-ahead log is emptied before write returns.
+func (p progressStore) write(ctx context.Context, noRow error, erases bool, query string, args ...any) (string, error) {
 	var result sql.NullString
 	done := make(chan error, 1)
 	p.store.add(false, func(tx *sql.Tx) error {
-		if err := purgeProgress(tx); err != nil {
+		expired, err := purgeProgress(tx)
+		if err != nil {
 			return err
+		}
+		if erases || expired > 0 {
+			p.store.logHasDeleted = true
 		}
 		if err := tx.QueryRow(query, args...).Scan(&result); !errors.Is(err, sql.ErrNoRows) {
 			return err
@@ -70,7 +78,7 @@ func (p progressStore) Put(ctx context.Context, r progress.Record) error {
 	if r.Version == 0 {
 		query = "INSERT INTO profile VALUES (?1, ?2 + 1, ?3, ?4) ON CONFLICT DO NOTHING RETURNING id"
 	}
-	_, err := p.write(ctx, progress.ErrConflict, query, r.ID, r.Version, r.Expires.UnixMilli(), r.Data)
+	_, err := p.write(ctx, progress.ErrConflict, r.Marker, query, r.ID, r.Version, r.Expires.UnixMilli(), r.Data)
 	return err
 }
 
@@ -96,10 +104,10 @@ func (p progressStore) Each(ctx context.Context, visit func(progress.Record) err
 }
 
 func (p progressStore) PutCode(ctx context.Context, hash, profileID string, expires time.Time) error {
-	_, err := p.write(ctx, progress.ErrConflict, "INSERT INTO pairing VALUES (?, ?, ?) ON CONFLICT DO NOTHING RETURNING hash", hash, profileID, expires.UnixMilli())
+	_, err := p.write(ctx, progress.ErrConflict, false, "INSERT INTO pairing VALUES (?, ?, ?) ON CONFLICT DO NOTHING RETURNING hash", hash, profileID, expires.UnixMilli())
 	return err
 }
 
 func (p progressStore) TakeCode(ctx context.Context, hash string) (string, error) {
-	return p.write(ctx, progress.ErrNotFound, "DELETE FROM pairing WHERE hash = ? RETURNING profile", hash)
+	return p.write(ctx, progress.ErrNotFound, false, "DELETE FROM pairing WHERE hash = ? RETURNING profile", hash)
 }

@@ -31,6 +31,9 @@ type Store struct {
 	wake    chan struct{} // has something if there is anything to do
 	again   time.Duration // after which what could not be written is tried again
 
+	connector     *connector
+	logHasDeleted bool // owned by the writer; see eraseLog
+
 	mu       sync.Mutex
 	waiting  []*job              // in the order in which they came
 	asking   int                 // of them, those that are no facts
@@ -146,6 +149,7 @@ func (s *Store) Person(code room.Code, name room.Name, number int, done func(err
 // Delete forgets a room, with all that was answered in it.
 func (s *Store) Delete(code room.Code, done func(error)) {
 	s.add(true, func(tx *sql.Tx) error {
+		s.logHasDeleted = true
 		for _, table := range []string{"room", "person", "vote"} {
 			if _, err := tx.Exec("DELETE FROM "+table+" WHERE code = ?", string(code)); err != nil {
 				return err

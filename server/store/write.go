@@ -24,7 +24,7 @@ func (s *Store) run() {
 			armed = false
 			s.maintain()
 		}
-		busy := s.Err() != nil
+		busy := s.Err() != nil || s.logHasDeleted
 		for {
 			batch, closed := s.take()
 			if len(batch) == 0 && closed {
@@ -36,6 +36,8 @@ func (s *Store) run() {
 			err := s.commit(batch)
 			if err != nil {
 				s.setErr(err)
+			} else {
+				s.eraseLog()
 			}
 			told(batch, err)
 			if err == nil {

@@ -59,7 +59,7 @@ func (p *profile) addDevice(token string) {
 func (h *Handler) save(ctx context.Context, r Record, p profile) error {
 	r.Expires = time.Now().Add(Retention)
 	if len(p.Devices) == 0 {
-		p, r.Expires = profile{}, time.Now().Add(markerRetention)
+		p, r.Expires, r.Marker = profile{}, time.Now().Add(markerRetention), true
 	}
 	var data bytes.Buffer
 	if err := encode(&data, p); err != nil {

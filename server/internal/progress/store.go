@@ -18,6 +18,7 @@ type Record struct {
 	Version int64 // 0 until it is first stored
 	Data    []byte
 	Expires time.Time // stored to the millisecond
+	Marker  bool      // set for Put when the record replaces deleted data, whose copies must be erased
 }
 
 // Store holds profiles and pairing codes. It is safe for concurrent use, and a write
