@@ -1,6 +1,7 @@
 package redis
 
 import (
+	"math"
 	"slices"
 
 	"lockstep/sim/redis/resp"
@@ -128,8 +129,11 @@ func bit(masked byte) resp.Reply {
 
 func bitOffset(arg string) (at int, failed resp.Reply) {
 	v, ok := integer(arg)
-	if !ok || v < 0 || v >= 8*valueMax {
+	switch {
+	case !ok || v < 0 || v > math.MaxUint32:
 		return 0, resp.ErrorOf("ERR bit offset is not an integer or out of range")
+	case v >= 8*valueMax:
+		return 0, resp.ErrorOf("ERR bit offset exceeds Lockstep's limit of 64 KiB per value")
 	}
 	return int(v), resp.Reply{}
 }

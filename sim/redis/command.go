@@ -4,6 +4,7 @@ import (
 	"strings"
 
 	"lockstep/sim/redis/resp"
+	"lockstep/sim/redis/script"
 )
 
 // Bounds of the sandbox. A learner's node behaves like a Redis with
@@ -15,16 +16,21 @@ const (
 	countMax  = 1 << 10  // elements of one collection
 )
 
+// Errors that name those bounds.
+var (
+	errTooLong     = resp.ErrorOf("ERR string exceeds Lockstep's limit of 64 KiB per argument, value or script")
+	errCommandSize = resp.ErrorOf("ERR command exceeds Lockstep's limit of 1024 arguments or 1 MiB")
+	errMemory      = resp.ErrorOf("OOM command not allowed when used memory > 'maxmemory'. Lockstep's limit is 1 MiB per node.")
+	errTooMany     = resp.ErrorOf("ERR the collection would hold more than 1024 elements, which this sandbox does not allow")
+)
+
 // Errors as Redis words them.
 var (
 	errSyntax     = resp.ErrorOf("ERR syntax error")
 	errNotInteger = resp.ErrorOf("ERR value is not an integer or out of range")
 	errWrongType  = resp.ErrorOf("WRONGTYPE Operation against a key holding the wrong kind of value")
-	errTooLong    = resp.ErrorOf("ERR string exceeds maximum allowed size (proto-max-bulk-len)")
-	errMemory     = resp.ErrorOf("OOM command not allowed when used memory > 'maxmemory'.")
 	errNoKey      = resp.ErrorOf("ERR no such key")
 	errOverflow   = resp.ErrorOf("ERR increment or decrement would overflow")
-	errTooMany    = resp.ErrorOf("ERR the collection would hold more than 1024 elements, which this sandbox does not allow")
 	errNoScript   = resp.ErrorOf("ERR This Redis command is not allowed from script")
 	errStumbled   = resp.ErrorOf("ERR internal error while executing the command")
 	errReadOnly   = resp.ErrorOf("ERR Write commands are not allowed from read-only scripts.")
@@ -70,6 +76,8 @@ const (
 	whileSubscribed                  // allowed on a connection with subscriptions
 	blocks                           // waits for data instead of replying nil
 	overwrites                       // counts as a modification for WATCH even if the value stays the same
+	evaluates                        // runs a script
+	slow                             // costs slowSteps more than its keys suggest
 )
 
 // run is the way of every command, a client's or a script's: is it known, well
@@ -84,8 +92,11 @@ func (n *Node) run(args []string, from caller) resp.Reply {
 
 // admit looks a command up and returns an error reply if it may not run.
 func (n *Node) admit(args []string, from caller) (*command, resp.Reply) {
-	if len(args) == 0 || len(args) > argsMax {
+	switch {
+	case len(args) == 0:
 		return nil, resp.ErrorOf("ERR Protocol error: invalid multibulk length")
+	case len(args) > argsMax:
+		return nil, errCommandSize
 	}
 	c := lookup(args[0])
 	if c == nil {
@@ -97,10 +108,22 @@ func (n *Node) admit(args []string, from caller) (*command, resp.Reply) {
 	if n.session == nil && c.flags&needsSession != 0 {
 		return c, errNoSession
 	}
-	if n.role == Replica && c.flags&writes != 0 {
+	if n.role == Replica && n.isWrite(c, args) {
 		return c, errReplica
 	}
 	return c, n.lacksRoom(c, args)
+}
+
+// isWrite reports whether a replica must refuse the command.
+func (n *Node) isWrite(c *command, args []string) bool {
+	if c.flags&evaluates == 0 {
+		return c.flags&writes != 0
+	}
+	source := args[1]
+	if strings.HasPrefix(c.name, "evalsha") {
+		source, _ = n.scripts.Source(strings.ToLower(source))
+	}
+	return script.DeclaresWrites(source)
 }
 
 // execute runs an admitted command and updates the ledger.
@@ -110,6 +133,7 @@ func (n *Node) execute(c *command, args []string) resp.Reply {
 		n.touch(args[i])
 	}
 	reply := n.perform(c, args)
+	n.processed++
 	if c.flags&writes != 0 {
 		if c.run == nil {
 			for i := range c.keys(args) {
@@ -151,7 +175,7 @@ func (n *Node) lacksRoom(c *command, args []string) resp.Reply {
 		need += elementBytes + len(a)
 	}
 	if need > memoryMax {
-		return errTooLong
+		return errCommandSize
 	}
 	if c.flags&grows == 0 {
 		return resp.Reply{}
@@ -160,7 +184,7 @@ func (n *Node) lacksRoom(c *command, args []string) resp.Reply {
 		return errMemory
 	}
 	for i := range c.keys(args) {
-		if n.count(n.keyName(args[i]))+len(args) > countMax {
+		if e := n.ledger.entries[n.keyName(args[i])]; e != nil && e.count+c.elementsAdded(args) > countMax {
 			return errTooMany
 		}
 	}
@@ -200,12 +224,15 @@ func (c *command) keys(args []string) func(yield func(int) bool) {
 	}
 }
 
-// count is the number of elements under a name.
-func (n *Node) count(name string) int {
-	if e := n.ledger.entries[name]; e != nil {
-		return e.count
+// elementsAdded returns the most elements that a command can add to a collection.
+func (c *command) elementsAdded(args []string) int {
+	switch c.name {
+	case "hset", "hmset", "zadd":
+		return (len(args) - 2) / 2
+	case "lpush", "rpush", "lpushx", "rpushx", "sadd":
+		return len(args) - 2
 	}
-	return 0
+	return 1
 }
 
 // lookup finds a command by its name in any case, or returns nil.
@@ -217,29 +244,6 @@ func lookup(name string) *command {
 		return nil
 	}
 	return commands[strings.ToUpper(name)]
-}
-
-// unknown is the answer to a command that is not in the table.
-func unknown(args []string, from caller) resp.Reply {
-	name := args[0]
-	if len(name) <= 32 {
-		if why, ok := refused[strings.ToUpper(name)]; ok {
-			return resp.ErrorOf("ERR '" + strings.ToLower(name) + "' is not available in this sandbox: " + why)
-		}
-	}
-	if from != client {
-		return resp.ErrorOf("ERR Unknown Redis command called from script")
-	}
-	const most = 128 // of the name, and of all arguments together
-	var list strings.Builder
-	for _, a := range args[1:] {
-		if list.Len() >= most {
-			break
-		}
-		a, _, _ = strings.Cut(a, "\x00") // C ends a string there
-		list.WriteString("'" + a[:min(len(a), most-list.Len())] + "' ")
-	}
-	return resp.ErrorOf("ERR unknown command '" + name[:min(len(name), most)] + "', with args beginning with: " + list.String())
 }
 
 func wrongArity(name string) resp.Reply {

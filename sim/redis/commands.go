@@ -1,28 +1,14 @@
 package redis
 
-import (
-	"maps"
-	"slices"
-)
-
 // commands is all that the node understands, by name in capitals. What is not
 // here is refused: miniredis alone would let a command take gigabytes, panic,
 // block, or answer at random.
 var commands = map[string]*command{}
 
-// refused are commands of Redis that a learner may well try, and why they are
-// not here.
-var refused = map[string]string{}
-
 func init() {
 	for i := range table {
 		c := &table[i]
 		c.name, commands[c.name] = lower(c.name), c
-	}
-	for _, why := range slices.Sorted(maps.Keys(refusals)) {
-		for _, name := range refusals[why] {
-			refused[name] = why
-		}
 	}
 }
 
@@ -73,7 +59,7 @@ var table = [...]command{
 
 	// Replication.
 	{"ROLE", 1, 0, 0, 0, noScript, (*Node).roleOf},
-	{"INFO", -1, 0, 0, 0, 0, (*Node).info},
+	{"INFO", -1, 0, 0, 0, walks, (*Node).info},
 	{"REPLICAOF", 3, 0, 0, 0, noScript, (*Node).replicaOf},
 	{"SLAVEOF", 3, 0, 0, 0, noScript, (*Node).replicaOf},
 	{"WAIT", 3, 0, 0, 0, noScript, (*Node).waitFor},
@@ -126,6 +112,7 @@ var table = [...]command{
 	{"DECR", 2, 1, 1, 1, update, (*Node).decr},
 	{"INCRBY", 3, 1, 1, 1, update, (*Node).incrBy},
 	{"DECRBY", 3, 1, 1, 1, update, (*Node).decrBy},
+	{"INCRBYFLOAT", 3, 1, 1, 1, update | slow, (*Node).incrByFloat},
 
 	// Hashes: re-entrant locks count in them.
 	{"HSET", -4, 1, 1, 1, update | overwrites, nil},
@@ -141,6 +128,8 @@ var table = [...]command{
 	{"HVALS", 2, 1, 1, 1, 0, nil},
 	{"HSTRLEN", 3, 1, 1, 1, 0, nil},
 	{"HINCRBY", 4, 1, 1, 1, update | overwrites, (*Node).hincrBy},
+	{"HINCRBYFLOAT", 4, 1, 1, 1, update | overwrites | slow, (*Node).hincrByFloat},
+	{"HSCAN", -3, 1, 1, 1, 0, (*Node).scanCollection},
 
 	// Lists, sets and sorted sets: fair locks queue in them.
 	{"LPUSH", -3, 1, 1, 1, update, nil},
@@ -161,6 +150,8 @@ var table = [...]command{
 	{"SMISMEMBER", -3, 1, 1, 1, 0, nil},
 	{"SCARD", 2, 1, 1, 1, 0, nil},
 	{"SMEMBERS", 2, 1, 1, 1, 0, nil},
+	{"SSCAN", -3, 1, 1, 1, 0, (*Node).scanCollection},
+	{"ZSCAN", -3, 1, 1, 1, 0, (*Node).scanCollection},
 	{"ZADD", -4, 1, 1, 1, update, (*Node).zadd},
 	{"ZREM", -3, 1, 1, 1, writes, nil},
 	{"ZSCORE", 3, 1, 1, 1, 0, nil},
@@ -196,36 +187,9 @@ var table = [...]command{
 	{"BZMPOP", -5, 0, 0, 0, writes | walks | blocks, (*Node).multiPop},
 
 	// Scripts.
-	{"EVAL", -3, 0, 0, 0, noScript, (*Node).eval},
-	{"EVAL_RO", -3, 0, 0, 0, noScript, (*Node).evalRO},
-	{"EVALSHA", -3, 0, 0, 0, noScript, (*Node).evalSHA},
-	{"EVALSHA_RO", -3, 0, 0, 0, noScript, (*Node).evalSHARO},
+	{"EVAL", -3, 0, 0, 0, noScript | evaluates, (*Node).eval},
+	{"EVAL_RO", -3, 0, 0, 0, noScript | evaluates, (*Node).evalRO},
+	{"EVALSHA", -3, 0, 0, 0, noScript | evaluates, (*Node).evalSHA},
+	{"EVALSHA_RO", -3, 0, 0, 0, noScript | evaluates, (*Node).evalSHARO},
 	{"SCRIPT", -2, 0, 0, 0, noScript, (*Node).script},
-}
-
-var refusals = map[string][]string{
-	"streams, AOF files and monitoring are not simulated": {
-		"XREAD", "XREADGROUP", "WAITAOF", "MONITOR",
-	},
-	"its reply is random, and runs must be repeatable": {
-		"RANDOMKEY", "SRANDMEMBER", "SPOP", "HRANDFIELD", "ZRANDMEMBER",
-	},
-	"authentication, RESP3 and sharded channels are not simulated": {
-		"AUTH", "HELLO",
-		"SSUBSCRIBE", "SUNSUBSCRIBE", "SPUBLISH",
-	},
-	"server administration is not simulated": {
-		"CONFIG", "COMMAND", "DEBUG", "SHUTDOWN", "SAVE", "BGSAVE", "BGREWRITEAOF", "LASTSAVE", "ACL", "MODULE", "MEMORY", "OBJECT",
-		"LATENCY", "SLOWLOG", "LOLWUT", "CLUSTER", "FAILOVER", "PSYNC", "SYNC", "REPLCONF",
-		"MIGRATE", "DUMP", "RESTORE", "FUNCTION", "FCALL", "FCALL_RO",
-	},
-	"only commands that locks commonly use are supported": {
-		"INCRBYFLOAT", "HINCRBYFLOAT", "SUBSTR", "LCS", "BITCOUNT", "BITFIELD", "BITFIELD_RO", "BITOP", "BITPOS",
-		"HSCAN", "SSCAN", "ZSCAN", "SORT", "SORT_RO",
-		"SDIFF", "SDIFFSTORE", "SINTER", "SINTERCARD", "SINTERSTORE", "SMOVE", "SUNION", "SUNIONSTORE",
-		"ZDIFF", "ZDIFFSTORE", "ZINTER", "ZINTERCARD", "ZINTERSTORE", "ZLEXCOUNT", "ZRANGEBYLEX",
-		"ZRANGESTORE", "ZREMRANGEBYLEX", "ZREVRANGEBYLEX", "ZUNION", "ZUNIONSTORE",
-		"GEOADD", "GEODIST", "GEOHASH", "GEOPOS", "GEORADIUS", "GEOSEARCH", "GEOSEARCHSTORE", "PFADD", "PFCOUNT", "PFMERGE",
-		"XADD", "XACK", "XAUTOCLAIM", "XCLAIM", "XDEL", "XGROUP", "XINFO", "XLEN", "XPENDING", "XRANGE", "XREVRANGE", "XSETID", "XTRIM",
-	},
 }

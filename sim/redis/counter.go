@@ -2,6 +2,7 @@ package redis
 
 import (
 	"math"
+	"math/big"
 	"strconv"
 
 	"lockstep/sim/redis/resp"
@@ -71,4 +72,61 @@ func (n *Node) hincrBy(args []string) resp.Reply {
 	n.store.dispatch([]string{"HSET", name, field, strconv.FormatInt(v, 10)})
 	n.sync(name)
 	return resp.IntOf(v)
+}
+
+var (
+	errNotFloat  = resp.ErrorOf("ERR value is not a valid float")
+	errNotFinite = resp.ErrorOf("ERR increment would produce NaN or Infinity")
+)
+
+// storedLongDouble parses a value that counts as 0 if it is missing.
+func storedLongDouble(value resp.Reply) (x *big.Float, ok bool) {
+	if value.IsNil() {
+		return new(big.Float), true
+	}
+	return parseLongDouble(value.Text)
+}
+
+func (n *Node) incrByFloat(args []string) resp.Reply {
+	old, err := n.text(args[1])
+	if err.IsError() {
+		return err
+	}
+	value, valueOK := storedLongDouble(old)
+	by, byOK := parseLongDouble(args[2])
+	if !valueOK || !byOK {
+		return errNotFloat
+	}
+	sum, ok := addLongDoubles(value, by)
+	if !ok {
+		return errNotFinite
+	}
+	n.write(args[1], sum)
+	return resp.BulkOf(sum)
+}
+
+func (n *Node) hincrByFloat(args []string) resp.Reply {
+	name, field := args[1], args[2]
+	by, ok := parseLongDouble(args[3])
+	switch {
+	case !ok:
+		return errNotFloat
+	case by.IsInf():
+		return resp.ErrorOf("ERR value is NaN or Infinity")
+	}
+	old := n.store.dispatch([]string{"HGET", name, field})
+	if old.IsError() {
+		return old
+	}
+	value, ok := storedLongDouble(old)
+	if !ok {
+		return resp.ErrorOf("ERR hash value is not a float")
+	}
+	sum, ok := addLongDoubles(value, by)
+	if !ok {
+		return errNotFinite
+	}
+	n.store.dispatch([]string{"HSET", name, field, sum})
+	n.sync(name)
+	return resp.BulkOf(sum)
 }

@@ -16,6 +16,8 @@ func (n *Node) delEx(args []string) resp.Reply {
 	case len(args) == 4 && strings.EqualFold(args[2], "IFEQ"):
 		equal = true
 	case len(args) == 4 && strings.EqualFold(args[2], "IFNE"):
+	case len(args) == 4 && isDigestCondition(args[2]):
+		return errDigestCondition
 	default:
 		return errSyntax
 	}

@@ -182,7 +182,7 @@ func TestAgainstRedisCanary(t *testing.T) {
 // sameUnordered compares replies whose order Redis leaves open: it answers in
 // the order of its hash tables, the node in that of the names.
 func sameUnordered(name string, a, b []byte) bool {
-	width := map[string]int{"KEYS": 1, "SMEMBERS": 1, "HKEYS": 1, "HVALS": 1, "HGETALL": 2}[name]
+	width := map[string]int{"KEYS": 1, "SMEMBERS": 1, "HKEYS": 1, "HVALS": 1, "HGETALL": 2, "SSCAN": 1, "HSCAN": 2}[name]
 	if width == 0 {
 		return false
 	}
@@ -195,6 +195,9 @@ func sortedItems(raw []byte, width int) []string {
 		return []string{strconv.Quote(string(raw))}
 	}
 	var items []string
+	if len(r.Array) == 2 && r.Array[1].Kind == resp.Array { // a scan: the cursor, then the elements
+		items, r = []string{"cursor " + r.Array[0].Text}, r.Array[1]
+	}
 	for part := range slices.Chunk(r.Array, width) {
 		items = append(items, resp.ArrayOf(part...).String())
 	}

@@ -28,7 +28,7 @@ func (n *Node) evalCached(args []string, readOnly bool) resp.Reply {
 	}
 	source, ok := n.scripts.Source(strings.ToLower(args[1]))
 	if !ok {
-		return resp.ErrorOf("NOSCRIPT No matching script. Please use EVAL.")
+		return n.scripts.NoScript()
 	}
 	return n.runScript(script.Call{Source: source, Keys: keys, Argv: argv, ReadOnly: readOnly})
 }
@@ -70,6 +70,9 @@ func (n *Node) callFromScript(args []string, readOnly bool) (reply resp.Reply, s
 	return n.run(args, from), steps
 }
 
+// slowSteps covers arithmetic on numerals with thousands of digits.
+const slowSteps = 200
+
 // weight estimates the work of a command, in steps of a script.
 func (n *Node) weight(args []string) int {
 	if len(args) == 0 {
@@ -83,6 +86,9 @@ func (n *Node) weight(args []string) int {
 		return 4*len(n.ledger.entries) + n.ledger.used>>6
 	}
 	steps := 0
+	if c.flags&slow != 0 {
+		steps = slowSteps
+	}
 	for i := range c.keys(args) {
 		steps++
 		if e := n.ledger.entries[n.keyName(args[i])]; e != nil {
@@ -92,7 +98,7 @@ func (n *Node) weight(args []string) int {
 	return steps
 }
 
-// script is SCRIPT LOAD, EXISTS and FLUSH.
+// script is SCRIPT LOAD, EXISTS, FLUSH and KILL.
 func (n *Node) script(args []string) resp.Reply {
 	switch sub, rest := strings.ToLower(args[1]), args[2:]; sub {
 	case "load":
@@ -112,6 +118,11 @@ func (n *Node) script(args []string) resp.Reply {
 			}
 		}
 		return resp.ArrayOf(found...)
+	case "kill": // scripts take no virtual time
+		if len(rest) > 0 {
+			return wrongArity("script|kill")
+		}
+		return resp.ErrorOf("NOTBUSY No scripts in execution right now.")
 	case "flush":
 		if !isFlushMode(rest) {
 			return resp.ErrorOf("ERR SCRIPT FLUSH only support SYNC|ASYNC option")

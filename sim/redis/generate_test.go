@@ -123,6 +123,8 @@ var script = rapid.Custom(func(t *rapid.T) []string {
 		`local t={5,3,9,1} table.sort(t) return t`,
 		`return redis.call('expire',KEYS[1],ARGV[2],'nx')`,
 		`return redis.call('time')`,
+		"#!lua\nreturn redis.call('incr',KEYS[1])",
+		"#!lua flags=no-writes,allow-stale\nreturn redis.call('del',KEYS[1])",
 	}).Draw(t, "source")
 	return []string{source, "1", key.Draw(t, "key"), text.Draw(t, "arg"), ttl.Draw(t, "ttl")}
 })
@@ -135,6 +137,7 @@ SET key text NX PX ttl
 SET key text XX [GET] EX ttl
 SET key text [NX] [XX] [GET] [KEEPTTL] [expiry at]
 SET key text expiry
+SET key text expiry ttl expiry ttl
 set key text nx px ttl
 SETNX key text
 SETEX key ttl text
@@ -159,6 +162,7 @@ INCR key
 DECR key
 INCRBY key number
 DECRBY key number
+INCRBYFLOAT key float
 DEL key [key]
 UNLINK key
 EXISTS key [key]
@@ -193,6 +197,10 @@ HKEYS key
 HVALS key
 HSTRLEN key field
 HINCRBY key field number
+HINCRBYFLOAT key field float
+HSCAN key 0 [MATCH pattern] [COUNT number]
+SSCAN key 0 [MATCH pattern] [TYPE]
+ZSCAN key 0 [MATCH pattern]
 LPUSH key text [text]
 RPUSH key text
 LPUSHX key text
@@ -239,6 +247,7 @@ ZREVRANGEBYSCORE key score score [WITHSCORES]
 ZREMRANGEBYRANK key number number
 FLUSHALL
 FLUSHALL text
+FLUSHDB
 ECHO text
 PING
 PING text
@@ -261,6 +270,7 @@ var words = map[string]*rapid.Generator[string]{
 	"key": key, "field": field, "text": text, "number": number, "ttl": ttl, "at": at, "expiry": expiry,
 	"score":     rapid.SampledFrom([]string{"0", "1", "-1", "1.5", "100", "+inf", "-inf", "nan", "(1", "x"}),
 	"db":        rapid.SampledFrom([]string{"0", "0", "1", "1", "15", "-1", "x", "4294967296"}),
+	"float":     rapid.SampledFrom([]string{"0", "1", "0.1", "-1.5", "5.0e3", "1e-17", "inf", "nan", "x", ""}),
 	"end":       rapid.SampledFrom([]string{"LEFT", "right", "MIN", "max"}),
 	"timeout":   rapid.SampledFrom([]string{"0", "1", "0.01", "-1", "x", "nan", "inf"}),
 	"condition": rapid.SampledFrom([]string{"NX", "XX", "GT", "LT", "xx", "no"}),

@@ -1,8 +1,6 @@
 package redis
 
 import (
-	"strings"
-
 	"lockstep/sim/redis/resp"
 	"lockstep/sim/trace"
 )
@@ -15,42 +13,6 @@ func (n *Node) listKeys(args []string) resp.Reply {
 		return failed
 	}
 	return resp.BulksOf(found)
-}
-
-// scan answers everything in its first round, which is all that SCAN promises.
-func (n *Node) scan(args []string) resp.Reply {
-	cursor, ok := integer(args[1])
-	if !ok || cursor < 0 {
-		return resp.ErrorOf("ERR invalid cursor")
-	}
-	pattern, kind := "*", ""
-	for opts := args[2:]; len(opts) > 0; opts = opts[2:] {
-		if len(opts) < 2 {
-			return errSyntax
-		}
-		switch strings.ToUpper(opts[0]) {
-		case "MATCH":
-			pattern = opts[1]
-		case "TYPE":
-			kind = strings.ToLower(opts[1])
-		case "COUNT":
-			if count, ok := integer(opts[1]); !ok {
-				return errNotInteger
-			} else if count < 1 {
-				return errSyntax
-			}
-		default:
-			return errSyntax
-		}
-	}
-	var found []string
-	if cursor == 0 {
-		var failed resp.Reply
-		if found, failed = n.matching(pattern, kind); failed.IsError() {
-			return failed
-		}
-	}
-	return resp.ArrayOf(resp.BulkOf("0"), resp.BulksOf(found))
 }
 
 // matching lists the keys of a kind, or of all kinds, whose names match.

@@ -85,6 +85,7 @@ type Node struct {
 	sessions      []*Session // in order of connection
 	blocked       []*Session // in order of blocking
 	lastSessionID int64
+	processed     int64 // commands since the process started
 }
 
 // New starts an empty node: a primary without persistence.

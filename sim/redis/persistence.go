@@ -71,7 +71,7 @@ func (n *Node) Restart() {
 	n.offset = 0
 	n.linked = false
 	n.followers = nil
-	n.sessions, n.blocked, n.lastSessionID = nil, nil, 0
+	n.sessions, n.blocked, n.lastSessionID, n.processed = nil, nil, 0, 0
 	clear(n.ledger.watchers)
 }
 

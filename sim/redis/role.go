@@ -41,9 +41,6 @@ func (n *Node) SetFollowers(list []Follower) { n.followers = list }
 // INFO to tell. A full copy connects it; another primary disconnects it.
 func (n *Node) SetLinked(linked bool) { n.linked = linked }
 
-// port is the one that every node is said to listen on.
-const port = 6379
-
 // replicaOf is REPLICAOF host port and REPLICAOF NO ONE.
 func (n *Node) replicaOf(args []string) resp.Reply {
 	if strings.EqualFold(args[1], "NO") && strings.EqualFold(args[2], "ONE") {
@@ -88,47 +85,19 @@ func (n *Node) waitFor(args []string) resp.Reply {
 
 // roleOf is ROLE. Offsets count effects, where Redis counts bytes.
 func (n *Node) roleOf(args []string) resp.Reply {
+	p := n.process()
 	if n.role == Replica {
+		host, port := p.address(n.primary)
 		link := "connect"
 		if n.linked {
 			link = "connected"
 		}
-		return resp.ArrayOf(resp.BulkOf("slave"), resp.BulkOf(string(n.primary)), resp.IntOf(port), resp.BulkOf(link), resp.IntOf(n.offset))
+		return resp.ArrayOf(resp.BulkOf("slave"), resp.BulkOf(host), resp.IntOf(int64(port)), resp.BulkOf(link), resp.IntOf(n.offset))
 	}
 	list := make([]resp.Reply, len(n.followers))
 	for i, f := range n.followers {
-		list[i] = resp.BulksOf([]string{string(f.ID), strconv.Itoa(port), strconv.FormatInt(f.Offset, 10)})
+		host, port := p.address(f.ID)
+		list[i] = resp.BulksOf([]string{host, strconv.Itoa(port), strconv.FormatInt(f.Offset, 10)})
 	}
 	return resp.ArrayOf(resp.BulkOf("master"), resp.IntOf(n.offset), resp.ArrayOf(list...))
-}
-
-// info is INFO replication: those of its lines that mean something here.
-func (n *Node) info(args []string) resp.Reply {
-	if len(args) != 2 || !strings.EqualFold(args[1], "replication") {
-		return resp.ErrorOf("ERR this sandbox supports only INFO replication")
-	}
-	var b strings.Builder
-	line := func(name, value string) { b.WriteString(name + ":" + value + "\r\n") }
-	offset := strconv.FormatInt(n.offset, 10)
-	b.WriteString("# Replication\r\n")
-	if n.role == Replica {
-		link := "down"
-		if n.linked {
-			link = "up"
-		}
-		line("role", "slave")
-		line("master_host", string(n.primary))
-		line("master_port", strconv.Itoa(port))
-		line("master_link_status", link)
-		line("slave_repl_offset", offset)
-		line("slave_read_only", "1")
-	} else {
-		line("role", "master")
-	}
-	line("connected_slaves", strconv.Itoa(len(n.followers)))
-	for i, f := range n.followers {
-		line("slave"+strconv.Itoa(i), "ip="+string(f.ID)+",port="+strconv.Itoa(port)+",state=online,offset="+strconv.FormatInt(f.Offset, 10))
-	}
-	line("master_repl_offset", offset)
-	return resp.BulkOf(b.String())
 }

@@ -30,7 +30,6 @@ func TestRole(t *testing.T) {
 			t.Errorf("INFO replication of the %s:\n%s\nwant\n%s", c.name, got, c.want)
 		}
 	}
-	expect(t, primary, 0, "INFO", "(error) ERR this sandbox supports only INFO replication")
 	replica.SetLinked(false)
 	expect(t, replica, 0, "ROLE", `["slave", "n1", (integer) 6379, "connect", (integer) 2]`)
 	replica.SetLinked(true)

@@ -15,7 +15,7 @@ func isNaN(arg string) bool { return strings.EqualFold(arg, "nan") }
 func (n *Node) zadd(args []string) resp.Reply {
 	for i := len(args) - 2; i > 1; i -= 2 {
 		if isNaN(args[i]) {
-			return resp.ErrorOf("ERR value is not a valid float")
+			return errNotFloat
 		}
 	}
 	before := n.ledger.state(args[1])

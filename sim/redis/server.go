@@ -8,7 +8,7 @@ import (
 )
 
 func (n *Node) ping(args []string) resp.Reply {
-	if n.session != nil && n.session.subscriptions() > 0 && len(args) <= 2 {
+	if n.session != nil && n.session.subscriberOnly() && len(args) <= 2 {
 		return resp.BulksOf([]string{"pong", strings.Join(args[1:], "")})
 	}
 	switch len(args) {

@@ -22,6 +22,9 @@ type Session struct {
 
 	channels, patterns []string // in order of subscription
 	blocked            *Block
+
+	resp3   bool
+	process func() Process
 }
 
 var errNoSession = resp.ErrorOf("ERR this command requires a connection")
@@ -45,6 +48,13 @@ func (s *Session) Exec(now trace.Local, args []string) Result {
 
 // Name returns the name set with CLIENT SETNAME.
 func (s *Session) Name() string { return s.name }
+
+// SetRESP3 records whether the connection speaks RESP3, which allows every command
+// while subscribed. Replies are RESP2 values either way.
+func (s *Session) SetRESP3(resp3 bool) { s.resp3 = resp3 }
+
+// subscriberOnly reports whether the session is limited to the commands of pub/sub.
+func (s *Session) subscriberOnly() bool { return s.subscriptions() > 0 && !s.resp3 }
 
 // Close discards the session's transaction, subscriptions and blocked command.
 func (s *Session) Close() {
@@ -71,11 +81,11 @@ func (s *Session) run(args []string) resp.Reply {
 			s.tx.failed = true
 		}
 		return err
-	case s.subscriptions() > 0 && c.flags&whileSubscribed == 0:
+	case s.subscriberOnly() && c.flags&whileSubscribed == 0:
 		return resp.ErrorOf("ERR Can't execute '" + c.name +
 			"': only (P|S)SUBSCRIBE / (P|S)UNSUBSCRIBE / PING / QUIT / RESET are allowed in this context")
 	case s.tx != nil && c.flags&unqueued == 0:
-		return s.tx.enqueue(c, args)
+		return s.tx.enqueue(args, s.node.isWrite(c, args))
 	}
 	reply := s.node.execute(c, args)
 	if c.flags&blocks != 0 && reply.IsNil() {
@@ -113,12 +123,10 @@ func (n *Node) clientCommand(args []string) resp.Reply {
 		return resp.OK
 	case sub == "id" || sub == "getname" || sub == "setname":
 		return wrongArity("client|" + sub)
+	case sub == "info" || sub == "list":
+		return unsupported("CLIENT " + strings.ToUpper(sub) + " here, only without arguments on a sandbox port, outside MULTI")
 	}
 	return unknownSubcommand(args)
-}
-
-func unknownSubcommand(args []string) resp.Reply {
-	return resp.ErrorOf("ERR unknown subcommand '" + args[1][:min(len(args[1]), 128)] + "'. Try " + strings.ToUpper(args[0]) + " HELP.")
 }
 
 // without removes x from list, in place.

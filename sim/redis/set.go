@@ -13,6 +13,7 @@ type setOptions struct {
 	match                         string // what the value must equal, or not
 
 	expires  bool
+	option   string // EX, PX, EXAT or PXAT, which may be repeated
 	expiry   string // the number as given
 	unit     int64  // milliseconds it counts
 	absolute bool   // since the clock's zero, not from now
@@ -20,7 +21,7 @@ type setOptions struct {
 
 // parseSetOptions reads options, or reports a syntax error. Redis looks at the
 // number only afterwards.
-func parseSetOptions(args []string, getEX bool) (o setOptions, ok bool) {
+func parseSetOptions(args []string, getEX bool) (o setOptions, err resp.Reply) {
 	for i := 0; i < len(args); i++ {
 		conditional := o.nx || o.xx || o.ifEQ || o.ifNE
 		switch opt := strings.ToUpper(args[i]); {
@@ -38,18 +39,21 @@ func parseSetOptions(args []string, getEX bool) (o setOptions, ok bool) {
 			o.keepTTL = true
 		case opt == "PERSIST" && !o.expires && getEX:
 			o.persist = true
-		case (opt == "EX" || opt == "PX" || opt == "EXAT" || opt == "PXAT") && !o.expires && !o.keepTTL && !o.persist && i+1 < len(args):
+		case (opt == "EX" || opt == "PX" || opt == "EXAT" || opt == "PXAT") && (!o.expires || opt == o.option) && !o.keepTTL && !o.persist && i+1 < len(args):
+			o.option = opt
 			o.expires, o.unit, o.absolute = true, 1, len(opt) == 4
 			if opt[0] == 'E' {
 				o.unit = 1000
 			}
 			i++
 			o.expiry = args[i]
+		case isDigestCondition(opt) && !getEX:
+			return o, errDigestCondition
 		default:
-			return o, false
+			return o, errSyntax
 		}
 	}
-	return o, true
+	return o, resp.Reply{}
 }
 
 // deadline works out when the key shall run out.
@@ -75,9 +79,9 @@ func invalidExpire(cmd string) resp.Reply {
 // set is SET key value [NX|XX|IFEQ match|IFNE match] [GET]
 // [EX s|PX ms|EXAT s|PXAT ms|KEEPTTL]; IFEQ and IFNE are of Redis 8.4.
 func (n *Node) set(args []string) resp.Reply {
-	o, ok := parseSetOptions(args[3:], false)
-	if !ok {
-		return errSyntax
+	o, err := parseSetOptions(args[3:], false)
+	if err.IsError() {
+		return err
 	}
 	return n.setWith("set", args[1], args[2], o)
 }
@@ -146,9 +150,9 @@ func (n *Node) getSet(args []string) resp.Reply {
 
 // getEX is GETEX key [EX s|PX ms|EXAT s|PXAT ms|PERSIST].
 func (n *Node) getEX(args []string) resp.Reply {
-	o, ok := parseSetOptions(args[2:], true)
-	if !ok {
-		return errSyntax
+	o, err := parseSetOptions(args[2:], true)
+	if err.IsError() {
+		return err
 	}
 	value, failed := n.text(args[1])
 	switch {

@@ -26,14 +26,14 @@ type transaction struct {
 	failed   bool // a command was rejected, so EXEC will abort
 }
 
-func (tx *transaction) enqueue(c *command, args []string) resp.Reply {
+func (tx *transaction) enqueue(args []string, isWrite bool) resp.Reply {
 	tx.size += sizeOf(args)
 	if len(tx.commands) == maxQueued || tx.size > maxTransactionBytes {
 		tx.failed = true
 		return errTransactionLimit
 	}
 	tx.commands = append(tx.commands, slices.Clone(args))
-	tx.writes = tx.writes || c.flags&writes != 0
+	tx.writes = tx.writes || isWrite
 	return resp.StatusOf("QUEUED")
 }
 

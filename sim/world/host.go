@@ -12,6 +12,7 @@ type host struct {
 	w          *world
 	id         trace.NodeID
 	redis      *redis.Node
+	started    trace.Time // of the latest restart
 	due        trace.Time // when a key will run out, as far as is scheduled; none if it is not
 	generation int        // of the item that will find a key run out: an earlier one is stale
 
@@ -30,6 +31,11 @@ const none = trace.Time(-1)
 // wire.
 func (h *host) now() trace.Local  { return h.w.wall(&h.endpoint) }
 func (h *host) time() trace.Local { return h.now().Add(h.w.nodeEpoch()) }
+
+// describe returns what INFO reports about the node's process.
+func (h *host) describe() redis.Process {
+	return redis.Process{Started: h.started, Now: h.w.t, MaxClients: MaxConnections}
+}
 
 // serve runs a request's command and answers, unless the answer has to wait.
 func (h *host) serve(m *message, r *request) {
@@ -177,6 +183,7 @@ func (h *host) crash(d run.Data, by string) []trace.Key {
 
 // restart brings it back with what the crash left.
 func (h *host) restart() {
+	h.started = h.w.t
 	h.redis.Restart()
 	h.expire() // what ran out while it was down
 	h.watch()

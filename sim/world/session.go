@@ -29,6 +29,7 @@ func (h *host) accept(c *connection) handler { return h.newSession(c) }
 
 func (h *host) newSession(c *connection) *session {
 	s := &session{h: h, state: h.redis.Connect(), conn: c}
+	s.state.SetProcess(h.describe)
 	h.sessions = append(h.sessions, s)
 	return s
 }

@@ -1,6 +1,8 @@
 package world
 
 import (
+	"slices"
+	"strconv"
 	"strings"
 	"unicode/utf8"
 
@@ -24,6 +26,7 @@ func shownReply(s string) string {
 // bytes; a trace holds text, or its JSON could not say the same as its binary
 // form.
 func shownCmd(cmd []string) []string {
+	cmd = abbreviateScript(cmd)
 	for i, arg := range cmd {
 		if !utf8.ValidString(arg) {
 			text := append([]string(nil), cmd[:i]...)
@@ -33,6 +36,24 @@ func shownCmd(cmd []string) []string {
 			return text
 		}
 	}
+	return cmd
+}
+
+// maxShownScript is the longest script that a trace holds in full. Every EVAL
+// repeats its script twice, so longer ones would soon reach MaxText.
+const maxShownScript = 8 << 10
+
+// abbreviateScript returns cmd with a long script cut to its beginning and its size.
+func abbreviateScript(cmd []string) []string {
+	i := 1
+	if len(cmd) == 3 && strings.EqualFold(cmd[0], "SCRIPT") {
+		i = 2
+	}
+	if len(cmd) < 3 || len(cmd[i]) <= maxShownScript || !slices.Contains([]string{"EVAL", "EVAL_RO", "SCRIPT"}, strings.ToUpper(cmd[0])) {
+		return cmd
+	}
+	cmd = slices.Clone(cmd)
+	cmd[i] = strings.ToValidUTF8(cmd[i][:shownMax], "") + "... (" + strconv.Itoa(len(cmd[i])) + " bytes)"
 	return cmd
 }
 

@@ -38,15 +38,18 @@ func readRequest(in *bufio.Reader) (args []string, err error) {
 func readLine(in *bufio.Reader) ([]byte, error) {
 	line, err := in.ReadSlice('\n')
 	if err == bufio.ErrBufferFull {
-		return nil, protocolError("too big inline request")
+		return nil, protocolError("too big inline request: the sandbox limit is 4 KiB")
 	}
 	return bytes.TrimRight(line, "\r\n"), err
 }
 
 func readArray(in *bufio.Reader, count []byte) ([]string, error) {
 	n, err := strconv.Atoi(string(count))
-	if err != nil || n > maxArgs {
+	switch {
+	case err != nil:
 		return nil, protocolError("invalid multibulk length")
+	case n > maxArgs:
+		return nil, protocolError("request exceeds the sandbox limit of 4096 arguments")
 	}
 	args, room := make([]string, max(n, 0)), maxRequestBytes
 	for i := range args {

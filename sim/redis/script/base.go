@@ -259,7 +259,7 @@ func (lib *library) unpack(l *lua.LState) int {
 	from := optInt(l, "unpack", 2, 1)
 	to := optInt(l, "unpack", 3, t.Len())
 	if to-from >= unpackMax {
-		l.RaiseError("too many results to unpack")
+		l.RaiseError(tooManyResults)
 	}
 	if to < from {
 		return 0

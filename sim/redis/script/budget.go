@@ -86,7 +86,7 @@ func (b *budget) read(l *lua.LState, v lua.LValue) {
 // of Redis may be here, so that comparing or hashing one stays cheap.
 func (b *budget) text(l *lua.LState, size int) {
 	if size > StringMax {
-		l.RaiseError("resulting string too large")
+		l.RaiseError(stringTooLarge)
 	}
 	b.memory(l, size)
 }

@@ -5,13 +5,15 @@ import (
 	"encoding/hex"
 
 	lua "github.com/yuin/gopher-lua"
+
+	"lockstep/sim/redis/resp"
 )
 
 // Bounds of what a node remembers. Redis before 7.4 keeps every script it has
 // ever seen, since then the last 500 of those that EVAL brought.
 const (
-	cacheMax      = 64
-	cacheBytesMax = 64 << 10 // of source; compiled, it takes about five times that
+	cacheMax      = 500
+	cacheBytesMax = 512 << 10 // of source; compiled, it takes about five times that
 )
 
 // A compiled script is kept under its source, for EVAL, and its hash, for
@@ -19,6 +21,7 @@ const (
 type compiled struct {
 	source string
 	sha    string
+	header header
 	proto  *lua.FunctionProto
 	fn     *lua.LFunction // on the machine at hand, once it has run
 
@@ -35,24 +38,32 @@ type cache struct {
 	bytes    int // of their sources
 	bySource map[string]*compiled
 	bySHA    map[string]*compiled
+	evicted  bool // a known script has made room
 }
 
 func newCache() cache {
 	return cache{bySource: map[string]*compiled{}, bySHA: map[string]*compiled{}}
 }
 
-// get returns a script, compiled now if it is new.
-func (c *cache) get(source string) (*compiled, error) {
+// get returns a script, compiled now if it is new, or an error reply.
+func (c *cache) get(source string) (*compiled, resp.Reply) {
 	if s := c.bySource[source]; s != nil {
 		s.known = true
 		c.use(s)
-		return s, nil
+		return s, resp.Reply{}
 	}
-	proto, err := compile(source)
+	if len(source) > SourceMax {
+		return nil, resp.ErrorOf("ERR script exceeds Lockstep's limit of 64 KiB")
+	}
+	h, code, failed := cutHeader(source)
+	if failed.IsError() {
+		return nil, failed
+	}
+	proto, err := compile(code)
 	if err != nil {
-		return nil, err
+		return nil, compileError(err)
 	}
-	s := &compiled{source: source, sha: sha1Hex(source), proto: proto, known: true}
+	s := &compiled{source: source, sha: sha1Hex(source), header: h, proto: proto, known: true}
 	for len(c.recent) == cacheMax || c.bytes+len(source) > cacheBytesMax {
 		c.dropOldest()
 	}
@@ -60,12 +71,13 @@ func (c *cache) get(source string) (*compiled, error) {
 	c.bytes += len(source)
 	c.recent = append(c.recent, s)
 	c.use(s)
-	return s, nil
+	return s, resp.Reply{}
 }
 
 func (c *cache) dropOldest() {
 	last := len(c.recent) - 1
 	s := c.recent[last]
+	c.evicted = c.evicted || s.known
 	delete(c.bySource, s.source)
 	delete(c.bySHA, s.sha)
 	c.bytes -= len(s.source)
@@ -75,6 +87,7 @@ func (c *cache) dropOldest() {
 
 // forget makes every script unknown.
 func (c *cache) forget() {
+	c.evicted = false
 	for _, s := range c.recent {
 		s.known = false
 	}

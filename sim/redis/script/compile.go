@@ -2,6 +2,7 @@ package script
 
 import (
 	"errors"
+	"slices"
 	"strconv"
 	"strings"
 
@@ -12,15 +13,12 @@ import (
 // chunkName is what Redis calls a script in messages: user_script:LINE.
 const chunkName = "user_script"
 
-// SourceMax bounds a script before it is parsed. Real ones have some hundred
-// bytes, the longest of well-known lock libraries two thousand.
-const SourceMax = 8 << 10
+// SourceMax bounds a script before it is parsed. Lock libraries need 2 KB, and
+// BullMQ 40 KB.
+const SourceMax = 64 << 10
 
 // compile makes a prototype of a script, or says what is wrong with it.
 func compile(source string) (*lua.FunctionProto, error) {
-	if len(source) > SourceMax {
-		return nil, errors.New("script is longer than " + strconv.Itoa(SourceMax) + " bytes, which this sandbox does not allow")
-	}
 	chunk, err := parse.Parse(strings.NewReader(source), chunkName)
 	if err != nil {
 		return nil, syntaxError(err)
@@ -37,7 +35,17 @@ func compile(source string) (*lua.FunctionProto, error) {
 		}
 		return nil, err
 	}
+	trim(proto)
 	return proto, nil
+}
+
+// trim frees the spare capacity that the compiler leaves in every function.
+func trim(p *lua.FunctionProto) {
+	p.Code, p.Constants = slices.Clone(p.Code), slices.Clone(p.Constants)
+	p.DbgSourcePositions, p.DbgCalls = slices.Clone(p.DbgSourcePositions), slices.Clone(p.DbgCalls)
+	for _, inner := range p.FunctionPrototypes {
+		trim(inner)
+	}
 }
 
 // syntaxError words a parser's message as Lua does.

@@ -65,7 +65,7 @@ func scalarToReply(v lua.LValue) resp.Reply {
 
 func (e *Engine) tableToReply(l *lua.LState, t *lua.LTable, depth int) resp.Reply {
 	if depth == depthMax {
-		return resp.ErrorOf("ERR reached lua stack limit")
+		return resp.ErrorOf(replyTooDeep)
 	}
 	if s, ok := t.RawGetString("err").(lua.LString); ok {
 		return resp.ErrorOf(string(s))

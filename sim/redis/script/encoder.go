@@ -19,7 +19,7 @@ func (lib *library) newEncoder(l *lua.LState) encoder { return encoder{budget: &
 
 func (e *encoder) write(s string) {
 	if len(e.out)+len(s) > StringMax {
-		e.l.RaiseError("resulting string too large")
+		e.l.RaiseError(stringTooLarge)
 	}
 	e.budget.memory(e.l, len(s))
 	e.out = append(e.out, s...)
@@ -108,7 +108,7 @@ func (lib *library) decodedTable(l *lua.LState) *lua.LTable {
 // pushDecoded adds one of a decoder's results to the stack.
 func (lib *library) pushDecoded(l *lua.LState, v lua.LValue) {
 	if l.GetTop() > unpackMax {
-		l.RaiseError("too many results to unpack")
+		l.RaiseError(tooManyResults)
 	}
 	l.Push(v)
 }

@@ -45,16 +45,19 @@ func (e *Engine) Eval(c Call) (reply resp.Reply) {
 		// run out just as a function begins, it fails to say in which line.
 		if p := recover(); p != nil {
 			e.discard()
-			reply = resp.ErrorOf("ERR the script was stopped: stack overflow")
+			reply = resp.ErrorOf("ERR the script was stopped: " + stackOverflow)
 		}
 	}()
-	s, err := e.cache.get(c.Source)
-	if err != nil {
-		return compileError(err)
+	s, err := e.load(c.Source)
+	switch {
+	case err.IsError():
+		return err
+	case c.ReadOnly && s.header.declaresWrites():
+		return resp.ErrorOf("ERR Can not execute a script with write flag using *_ro command.")
 	}
 	e.budget.reset()
 	defer func() { e.taken += StepsMax - max(e.budget.steps, 0) }()
-	e.readOnly, e.line, e.poisoned = c.ReadOnly, 1, false
+	e.readOnly, e.line, e.poisoned = c.ReadOnly || s.header.noWrites, 1, false
 	if e.machine == nil {
 		e.machine = newMachine(e)
 	}
@@ -107,11 +110,32 @@ func (e *Engine) Taken() int { return e.taken }
 
 // Load compiles a script for EVALSHA and answers its hash.
 func (e *Engine) Load(source string) resp.Reply {
-	s, err := e.cache.get(source)
-	if err != nil {
-		return compileError(err)
+	s, err := e.load(source)
+	if err.IsError() {
+		return err
 	}
 	return resp.BulkOf(s.sha)
+}
+
+// freeSourceBytes is how much of a script compiles without being charged.
+const freeSourceBytes = 8 << 10
+
+// load returns a compiled script or an error reply. A long script that is new to the
+// node is charged, since compiling it can take longer than running it.
+func (e *Engine) load(source string) (*compiled, resp.Reply) {
+	if s := e.cache.bySource[source]; s == nil || !s.known {
+		e.taken += max(0, len(source)-freeSourceBytes) / 2
+	}
+	return e.cache.get(source)
+}
+
+// NoScript returns the error for a hash that [Engine.Source] does not find.
+func (e *Engine) NoScript() resp.Reply {
+	text := "NOSCRIPT No matching script. Please use EVAL."
+	if e.cache.evicted {
+		text += " Lockstep keeps the last 500 scripts, up to 512 KiB."
+	}
+	return resp.ErrorOf(text)
 }
 
 // Source finds a script by its hash in lower case.

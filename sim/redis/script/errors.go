@@ -6,6 +6,16 @@ import (
 	lua "github.com/yuin/gopher-lua"
 )
 
+// Messages for limits that are lower than Redis's.
+const (
+	stringTooLarge    = "resulting string too large: Lockstep's limit is 64 KiB"
+	tooManyResults    = "too many results to unpack: Lockstep's limit is 1000"
+	sliceTooLong      = "string slice too long: Lockstep's limit is 1000 bytes"
+	patternTooComplex = "pattern too complex: Lockstep's limit is 200 levels"
+	stackOverflow     = "stack overflow: Lockstep's limit is 200 nested calls and 4096 values"
+	replyTooDeep      = "ERR reached lua stack limit: Lockstep's limit is 32 nested tables in a reply"
+)
+
 // caught returns the value that an error carries, and words the machine's own
 // messages as Lua does. Some of them would show an address.
 func (e *Engine) caught(err error) lua.LValue {
@@ -46,6 +56,8 @@ func reword(message string) string {
 		return where + "attempt to perform arithmetic on a " + left + " value"
 	}
 	switch text {
+	case "stack overflow", "registry overflow":
+		return where + stackOverflow
 	case "__unm undefined":
 		return where + "attempt to perform arithmetic on a non-number value"
 	case "attempt to call a non-function object":

@@ -41,6 +41,7 @@ func newMachine(e *Engine) *machine {
 	lib.openMsgpack()
 	lib.openBit()
 	lib.openStruct()
+	lib.openUnsupported()
 	for _, f := range []lua.LGFunction{lib.concat, lib.set, lib.newTable, lib.length, lib.operand, lib.power} {
 		m.hidden = append(m.hidden, l.NewFunction(f))
 	}
@@ -116,10 +117,5 @@ func (lib *library) module(name string, functions map[string]lua.LGFunction) *lu
 
 func readOnly(l *lua.LState) int {
 	l.RaiseError("Attempt to modify a readonly table")
-	return 0
-}
-
-func (lib *library) missingGlobal(l *lua.LState) int {
-	l.RaiseError("Script attempted to access nonexistent global variable '%s'", toString(l.Get(2)))
 	return 0
 }

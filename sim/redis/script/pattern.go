@@ -36,7 +36,7 @@ func (m *matcher) fail(why string) { m.l.RaiseError("%s", why) }
 // -1. Its loop goes on where C jumps back to its top.
 func (m *matcher) match(s, p int) int {
 	if m.depth++; m.depth > patternDepthMax {
-		m.fail("pattern too complex")
+		m.fail(patternTooComplex)
 	}
 	defer func() { m.depth-- }()
 	for {

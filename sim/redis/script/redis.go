@@ -12,11 +12,15 @@ func (lib *library) openRedis() {
 	t := lib.module("redis", map[string]lua.LGFunction{
 		"call": lib.call, "pcall": lib.redisPcall, "sha1hex": lib.sha1hex,
 		"error_reply": lib.errorReply, "status_reply": lib.statusReply,
-		"log": nothing, "set_repl": nothing, "setresp": setRESP, "replicate_commands": yes,
+		"log": nothing, "set_repl": setReplication, "setresp": setRESP, "replicate_commands": yes,
 	})
 	for i, level := range []string{"LOG_DEBUG", "LOG_VERBOSE", "LOG_NOTICE", "LOG_WARNING"} {
 		t.RawSetString(level, lua.LNumber(i))
 	}
+	for i, target := range []string{"REPL_NONE", "REPL_AOF", "REPL_REPLICA", "REPL_ALL"} {
+		t.RawSetString(target, lua.LNumber(i))
+	}
+	t.RawSetString("REPL_SLAVE", t.RawGetString("REPL_REPLICA"))
 	t.RawSetString("REDIS_VERSION", lua.LString("7.0.15"))
 	t.RawSetString("REDIS_VERSION_NUM", lua.LNumber(0x07000f))
 }
@@ -119,6 +123,15 @@ func yes(l *lua.LState) int {
 func setRESP(l *lua.LState) int {
 	if argInt(l, "setresp", 1) != 2 {
 		l.RaiseError("this sandbox supports only RESP2")
+	}
+	return 0
+}
+
+// setReplication is redis.set_repl. Every write is persisted and replicated.
+func setReplication(l *lua.LState) int {
+	const all = 3
+	if argInt(l, "set_repl", 1) != all {
+		raiseUnsupported(l, "redis.set_repl with anything but redis.REPL_ALL")
 	}
 	return 0
 }

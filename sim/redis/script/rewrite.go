@@ -25,7 +25,13 @@ var hidden = []string{concatName, setName, newTableName, lengthName, operandName
 // gopher-lua's compiler recurse.
 const nestingMax = 120
 
-var errNesting = errors.New("chunk has too many syntax levels")
+// maxFunctions bounds the memory of compiling, which is about 17 KB per function.
+const maxFunctions = 750
+
+var (
+	errNesting   = errors.New("chunk has too many syntax levels: Lockstep's limit is 120, counting each elseif and chained operator")
+	errFunctions = errors.New("chunk has too many functions: Lockstep's limit is 750")
+)
 
 // rewrite replaces, in a whole chunk, what would escape the budget, and wraps
 // the chunk so that running it once returns the script as a function:
@@ -35,10 +41,10 @@ var errNesting = errors.New("chunk has too many syntax levels")
 func rewrite(chunk []ast.Stmt) (wrapped []ast.Stmt, err error) {
 	defer func() {
 		if p := recover(); p != nil {
-			if p != errNesting {
+			if p != errNesting && p != errFunctions {
 				panic(p)
 			}
-			err = errNesting
+			err = p.(error)
 		}
 	}()
 	var r rewriter
@@ -64,8 +70,9 @@ func at[N ast.PositionHolder](line int, n N) N {
 
 // A rewriter walks the tree. It knows how deep it is.
 type rewriter struct {
-	depth   int
-	varargs bool // "..." occurs in the chunk
+	depth     int
+	functions int
+	varargs   bool // "..." occurs in the chunk
 }
 
 func (r *rewriter) enter() {
@@ -83,6 +90,13 @@ func (r *rewriter) block(list []ast.Stmt) []ast.Stmt {
 		list[i] = r.stmt(s)
 	}
 	return list
+}
+
+func (r *rewriter) function(f *ast.FunctionExpr) {
+	if r.functions++; r.functions > maxFunctions {
+		panic(errFunctions)
+	}
+	f.Stmts = r.block(f.Stmts)
 }
 
 func (r *rewriter) stmt(s ast.Stmt) ast.Stmt {
@@ -168,7 +182,7 @@ func (r *rewriter) expr(e ast.Expr) ast.Expr {
 	case *ast.UnaryNotOpExpr:
 		e.Expr = r.expr(e.Expr)
 	case *ast.FunctionExpr:
-		e.Stmts = r.block(e.Stmts)
+		r.function(e)
 	}
 	return e
 }
@@ -316,7 +330,7 @@ func (r *rewriter) assign(s *ast.AssignStmt) ast.Stmt {
 
 // funcDef turns "function a.b() end" and "function a:b() end" into assignments.
 func (r *rewriter) funcDef(s *ast.FuncDefStmt) ast.Stmt {
-	s.Func.Stmts = r.block(s.Func.Stmts)
+	r.function(s.Func)
 	line := s.Line()
 	if s.Name.Func == nil {
 		s.Func.ParList.Names = append([]string{"self"}, s.Func.ParList.Names...)

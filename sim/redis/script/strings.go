@@ -39,7 +39,7 @@ func (lib *library) stringByte(l *lua.LState) int {
 	from := optInt(l, "byte", 2, 1)
 	start, end := span(from, optInt(l, "byte", 3, from), len(s))
 	if end-start > unpackMax {
-		l.RaiseError("string slice too long")
+		l.RaiseError(sliceTooLong)
 	}
 	lib.budget.work(l, end-start)
 	for i := start; i < end; i++ {
@@ -261,7 +261,7 @@ func (lib *library) gsub(l *lua.LState) int {
 // write adds to a result and charges for it.
 func (lib *library) write(l *lua.LState, b *strings.Builder, s string) {
 	if b.Len()+len(s) > StringMax {
-		l.RaiseError("resulting string too large")
+		l.RaiseError(stringTooLarge)
 	}
 	lib.budget.memory(l, len(s))
 	b.WriteString(s)

@@ -12,9 +12,6 @@ import (
 	"lockstep/sim/world"
 )
 
-// redisVersion is the release whose behavior the nodes follow.
-const redisVersion = "7.0.15"
-
 // commands are the commands of a sandbox node, by name in lower case.
 var commands = func() map[string]redis.CommandInfo {
 	added := []redis.CommandInfo{{Name: "hello", Arity: -1}, {Name: "auth", Arity: -2}, {Name: "command", Arity: -1}}
@@ -27,11 +24,12 @@ var commands = func() map[string]redis.CommandInfo {
 
 // execOnNode adds the commands that client libraries need to those of a simulated node.
 func (n *conn) execOnNode(b world.Backend, c *call) redis.Result {
-	subscribed := b.Session.Subscribed()
 	if c.name == "reset" && len(c.args) == 1 {
 		n.resp3 = false
 	}
-	if b.Session.InTransaction() || subscribed && !n.resp3 {
+	b.Session.SetRESP3(n.resp3)
+	b.Session.SetProcess(func() redis.Process { return n.describe(b.Sentinel) })
+	if b.Session.InTransaction() || b.Session.Subscribed() && !n.resp3 {
 		return b.Session.Exec(b.Now, c.args)
 	}
 	switch c.name {
@@ -43,15 +41,8 @@ func (n *conn) execOnNode(b world.Backend, c *call) redis.Result {
 		return redis.Result{Reply: n.clientCommand(b, c.args)}
 	case "command":
 		return redis.Result{Reply: describeCommands(c.args)}
-	case "info":
-		return redis.Result{Reply: n.info(b, c.args[1:])}
-	case "role":
-		return redis.Result{Reply: n.cluster.role(b, c.args)}
 	case "replicaof", "slaveof":
 		return b.Session.Exec(b.Now, n.cluster.withNodeID(c.args))
-	}
-	if subscribed && c.name != "quit" && !strings.HasSuffix(c.name, "subscribe") {
-		return b.Node.Exec(b.Now, c.args) // RESP3 allows ordinary commands while subscribed
 	}
 	return b.Session.Exec(b.Now, c.args)
 }
@@ -109,7 +100,7 @@ func (n *conn) hello(b world.Backend, args []string) resp.Reply {
 	}
 	text := resp.BulkOf
 	fields := []resp.Reply{
-		text("server"), text("redis"), text("version"), text(redisVersion), text("proto"), resp.IntOf(n.protocol()),
+		text("server"), text("redis"), text("version"), text(redis.Version), text("proto"), resp.IntOf(n.protocol()),
 		text("id"), resp.IntOf(int64(n.id)), text("mode"), text(n.server.mode()),
 	}
 	if b.Sentinel == nil {
@@ -163,12 +154,12 @@ func (n *conn) clientCommand(b world.Backend, args []string) resp.Reply {
 }
 
 func (n *conn) clientInfo() string {
-	name := ""
+	name, db := "", 0
 	if n.session != nil {
-		name = n.session.Name()
+		name, db = n.session.Name(), n.session.DB()
 	}
-	return fmt.Sprintf("id=%d laddr=%s:%d name=%.256s db=0 resp=%d lib-name=%.256s lib-ver=%.256s\n",
-		n.id, Host, n.server.port, name, n.protocol(), n.libName, n.libVersion)
+	return fmt.Sprintf("id=%d laddr=%s:%d name=%.256s db=%d resp=%d lib-name=%.256s lib-ver=%.256s\n",
+		n.id, Host, n.server.port, name, db, n.protocol(), n.libName, n.libVersion)
 }
 
 // describeCommands implements COMMAND. DOCS fails, so redis-cli uses its built-in hints.

@@ -22,7 +22,7 @@ func (n *conn) execOnSentinel(b world.Backend, c *call) redis.Result {
 	if n.session == nil {
 		n.session = n.server.pubsub.Connect()
 	}
-	b.Node, b.Session = n.server.pubsub, n.session
+	b.Node, b.Session, b.Now = n.server.pubsub, n.session, trace.Local(n.cluster.setup.Started.UnixMicro()+int64(n.cluster.Now()))
 	switch c.name {
 	case "sentinel":
 		return redis.Result{Reply: n.sentinelCommand(b.Sentinel, c.args)}

@@ -1,0 +1,75 @@
+package redis
+
+import (
+	"math/big"
+	"regexp"
+	"strconv"
+	"strings"
+)
+
+// Redis computes INCRBYFLOAT with C's long double. This file reproduces the
+// x86-64 format with math/big, which gives the same digits on every machine.
+
+const (
+	longDoubleBits = 64 // of the mantissa
+
+	// The range of the exponent, as [big.Float.MantExp] returns it.
+	minLongDoubleExp = -16444
+	maxLongDoubleExp = 16384
+
+	maxLongDoubleBytes = 5<<10 - 1 // Redis rejects longer numerals
+
+	// maxWrittenExp is beyond the range whatever the digits are. It bounds the work of parsing.
+	maxWrittenExp = 40_000
+)
+
+// numeral matches the finite numbers that strtold accepts, in lower case. The
+// groups are the digits and the exponent, in decimal and then in hexadecimal.
+var numeral = regexp.MustCompile(`^[+-]?(?:(\d+\.?\d*|\.\d+)(?:e([+-]?\d+))?|0x([\da-f]+\.?[\da-f]*|\.[\da-f]+)(?:p([+-]?\d+))?)$`)
+
+func parseLongDouble(s string) (x *big.Float, ok bool) {
+	if len(s) > maxLongDoubleBytes {
+		return nil, false
+	}
+	s, x = lower(s), new(big.Float).SetPrec(longDoubleBits)
+	switch s {
+	case "inf", "+inf", "-inf", "infinity", "+infinity", "-infinity":
+		return x.SetInf(s[0] == '-'), true
+	}
+	parts := numeral.FindStringSubmatch(s)
+	if parts == nil {
+		return nil, false
+	}
+	if strings.Trim(parts[1]+parts[3], "0.") == "" {
+		return x, true
+	}
+	if exp, _ := strconv.Atoi(parts[2] + parts[4]); exp < -maxWrittenExp || exp > maxWrittenExp {
+		return nil, false
+	}
+	exact, ok := new(big.Rat).SetString(s)
+	if !ok {
+		return nil, false
+	}
+	exp := x.SetRat(exact).MantExp(nil)
+	return x, minLongDoubleExp <= exp && exp <= maxLongDoubleExp
+}
+
+// addLongDoubles returns a+b as Redis stores it: with up to 17 decimals and no
+// exponent. It fails if the sum is not finite.
+func addLongDoubles(a, b *big.Float) (text string, ok bool) {
+	if a.IsInf() || b.IsInf() {
+		return "", false
+	}
+	sum := new(big.Float).SetPrec(longDoubleBits).Add(a, b)
+	switch exp := sum.MantExp(nil); {
+	case exp > maxLongDoubleExp:
+		return "", false
+	case exp < -longDoubleBits: // rounds to zero, and is slow to format
+		return "0", true
+	}
+	text = strings.TrimSuffix(strings.TrimRight(sum.Text('f', 17), "0"), ".")
+	if text == "-0" {
+		return "0", true
+	}
+	return text, true
+}

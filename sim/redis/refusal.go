@@ -1,0 +1,106 @@
+package redis
+
+import (
+	"maps"
+	"slices"
+	"strings"
+
+	"lockstep/sim/redis/resp"
+)
+
+// What Redis has and a node lacks is refused as such. It must never look like a
+// mistake in the command.
+
+// refusals lists the unsupported commands under their reason.
+var refusals = map[string][]string{
+	"streams, AOF files and monitoring are not simulated": {
+		"XREAD", "XREADGROUP", "WAITAOF", "MONITOR",
+	},
+	"its reply is random, and runs must be repeatable": {
+		"RANDOMKEY", "SRANDMEMBER", "SPOP", "HRANDFIELD", "ZRANDMEMBER",
+	},
+	"authentication, RESP3 and sharded channels are not simulated": {
+		"AUTH", "HELLO",
+		"SSUBSCRIBE", "SUNSUBSCRIBE", "SPUBLISH",
+	},
+	"server administration is not simulated": {
+		"CONFIG", "COMMAND", "DEBUG", "SHUTDOWN", "SAVE", "BGSAVE", "BGREWRITEAOF", "LASTSAVE", "ACL", "MODULE", "MEMORY", "OBJECT",
+		"LATENCY", "SLOWLOG", "LOLWUT", "CLUSTER", "FAILOVER", "PSYNC", "SYNC", "REPLCONF",
+		"MIGRATE", "DUMP", "RESTORE", "FUNCTION", "FCALL", "FCALL_RO",
+		"ASKING", "READONLY", "READWRITE", "RESTORE-ASKING", "PFDEBUG", "PFSELFTEST",
+	},
+	"only commands that locks commonly use are supported": {
+		"SUBSTR", "LCS", "BITCOUNT", "BITFIELD", "BITFIELD_RO", "BITOP", "BITPOS",
+		"SORT", "SORT_RO",
+		"SDIFF", "SDIFFSTORE", "SINTER", "SINTERCARD", "SINTERSTORE", "SMOVE", "SUNION", "SUNIONSTORE",
+		"ZDIFF", "ZDIFFSTORE", "ZINTER", "ZINTERCARD", "ZINTERSTORE", "ZLEXCOUNT", "ZRANGEBYLEX",
+		"ZRANGESTORE", "ZREMRANGEBYLEX", "ZREVRANGEBYLEX", "ZUNION", "ZUNIONSTORE",
+		"GEOADD", "GEODIST", "GEOHASH", "GEOPOS", "GEORADIUS", "GEOSEARCH", "GEOSEARCHSTORE", "PFADD", "PFCOUNT", "PFMERGE",
+		"GEORADIUS_RO", "GEORADIUSBYMEMBER", "GEORADIUSBYMEMBER_RO",
+		"XADD", "XACK", "XAUTOCLAIM", "XCLAIM", "XDEL", "XGROUP", "XINFO", "XLEN", "XPENDING", "XRANGE", "XREVRANGE", "XSETID", "XTRIM",
+	},
+	"Lockstep does not support this command of a Redis newer than 7.0": {
+		"HEXPIRE", "HPEXPIRE", "HEXPIREAT", "HPEXPIREAT", "HEXPIRETIME", "HPEXPIRETIME", "HTTL", "HPTTL", "HPERSIST",
+		"HGETDEL", "HGETEX", "HSETEX", "MSETEX", "DIGEST", "XACKDEL", "XDELEX",
+	},
+}
+
+// refused maps an unsupported command to its reason.
+var refused = func() map[string]string {
+	reasons := map[string]string{}
+	for _, reason := range slices.Sorted(maps.Keys(refusals)) {
+		for _, name := range refusals[reason] {
+			reasons[name] = reason
+		}
+	}
+	return reasons
+}()
+
+// unsupportedSubcommands lists them by command. CLIENT SETINFO is absent because
+// clients send it unasked, and expect Redis 7.0's own error.
+var unsupportedSubcommands = map[string][]string{
+	"client": {"caching", "getredir", "help", "kill", "no-evict", "no-touch", "pause", "reply", "tracking", "trackinginfo", "unblock", "unpause"},
+	"pubsub": {"help", "shardchannels", "shardnumsub"},
+	"script": {"debug", "help"},
+}
+
+// errDigestCondition refuses the options that Redis 8.4 gave to SET and DELEX.
+var errDigestCondition = unsupported("IFDEQ and IFDNE; use IFEQ or IFNE")
+
+func isDigestCondition(option string) bool {
+	return strings.EqualFold(option, "IFDEQ") || strings.EqualFold(option, "IFDNE")
+}
+
+func unsupported(what string) resp.Reply {
+	return resp.ErrorOf("ERR Lockstep does not support " + what)
+}
+
+// unknown is the answer to a command that is not in the table.
+func unknown(args []string, from caller) resp.Reply {
+	name := args[0]
+	if len(name) <= 32 {
+		if why, ok := refused[strings.ToUpper(name)]; ok {
+			return resp.ErrorOf("ERR '" + strings.ToLower(name) + "' is not available in this sandbox: " + why)
+		}
+	}
+	if from != client {
+		return resp.ErrorOf("ERR Unknown Redis command called from script")
+	}
+	const most = 128 // of the name, and of all arguments together
+	var list strings.Builder
+	for _, a := range args[1:] {
+		if list.Len() >= most {
+			break
+		}
+		a, _, _ = strings.Cut(a, "\x00") // C ends a string there
+		list.WriteString("'" + a[:min(len(a), most-list.Len())] + "' ")
+	}
+	return resp.ErrorOf("ERR unknown command '" + name[:min(len(name), most)] + "', with args beginning with: " + list.String())
+}
+
+func unknownSubcommand(args []string) resp.Reply {
+	if slices.Contains(unsupportedSubcommands[lower(args[0])], lower(args[1])) {
+		return unsupported(strings.ToUpper(args[0] + " " + args[1]))
+	}
+	return resp.ErrorOf("ERR unknown subcommand '" + args[1][:min(len(args[1]), 128)] + "'. Try " + strings.ToUpper(args[0]) + " HELP.")
+}
