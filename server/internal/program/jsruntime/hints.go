@@ -9,12 +9,6 @@ import (
 
 var missingMethod = regexp.MustCompile(`Object has no member '(.*)'`)
 
-// missingGlobal matches globals that Node.js has and Lockstep lacks. They stay undefined so
-// that a typeof check can choose a fallback.
-var missingGlobal = regexp.MustCompile(`^(ReferenceError: (?:structuredClone|URL|URLSearchParams|TextDecoder|Intl|WebAssembly|` +
-	`fetch|Headers|Request|Response|FormData|Blob|File|WebSocket|navigator|DOMException|Event|CustomEvent|EventTarget|` +
-	`MessageChannel|BroadcastChannel|(?:Readable|Writable|Transform)Stream|Atomics|SharedArrayBuffer|WeakRef|FinalizationRegistry)) is not defined`)
-
 // explain adds the likely fix to an uncaught error that is typical of code written for
 // another version of a package.
 func (p *process) explain(message string) string {
@@ -25,14 +19,16 @@ func (p *process) explain(message string) string {
 	redlock := p.modules[redlockFile] != nil
 	nodeRedis := p.modules["lib/redis.cjs"] != nil && p.modules["lib/ioredis.cjs"] == nil
 	switch {
-	case missingGlobal.MatchString(message):
-		return missingGlobal.ReplaceAllString(message, "$1 is not supported in Lockstep")
 	case redlock && strings.HasSuffix(message, "is not a constructor"):
 		hint = `in redlock 5, the class is require("redlock").default`
 	case redlock && (method == "lock" || method == "unlock"):
 		hint = "redlock 5 renamed lock() and unlock() to acquire() and release()"
 	case redlock && nodeRedis && strings.HasPrefix(message, "ExecutionError"):
 		hint = "redlock 5 needs ioredis clients, and this program uses node-redis"
+	case p.modules[redlock4File] != nil && (method == "release" || method == "using"):
+		hint = "the program also uses the API of redlock 4, which has lock() and unlock() instead"
+	case p.modules[redlock4File] != nil && nodeRedis && method == "evalsha":
+		hint = "redlock 4 needs ioredis clients or node-redis 3, and this program uses node-redis 5"
 	case nodeRedis && version3Method.MatchString(method):
 		hint = "since version 4, node-redis uses promises and camel case, as in await client.setNX()"
 	default:

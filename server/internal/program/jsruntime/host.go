@@ -79,6 +79,10 @@ func (p *process) hostModule() *sobek.Object {
 		{"encode", p.encode},
 		{"decode", p.decode},
 		{"digest", p.digest},
+		{"randomBytes", p.randomBytes},
+		{"parseURL", p.parseURL},
+		{"unsupported", p.unsupported},
+		{"unsupportedGlobal", p.unsupportedGlobal},
 	}...)
 }
 

@@ -11,38 +11,138 @@ import (
 	"github.com/grafana/sobek"
 )
 
-// npm/node_modules exists only if npm was available at build time.
+// npm/node_modules exists only if npm was available at build time. npm/prune.mjs
+// reduces it to the files that programs load.
 //
 //go:embed lib/*.cjs npm
 var embedded embed.FS
 
-// moduleNames are the modules that a program can import.
-var moduleNames = []string{
-	"lockstep", "redis", "ioredis", "redlock", "uuid", "dotenv",
-	"assert", "assert/strict", "buffer", "console", "crypto", "events", "os", "perf_hooks", "process", "timers", "timers/promises", "util",
+const (
+	hostFile     = "lib/host"
+	npmDir       = "npm/node_modules/"
+	redlockFile  = npmDir + "redlock/dist/cjs/index.js"
+	redlock4File = npmDir + "redlock4/redlock.js"
+	nestFile     = "lib/nestjs.cjs"
+)
+
+// libraries are the embedded packages that an installed copy replaces.
+var libraries = map[string]string{
+	"@sesamecare-oss/redlock": npmDir + "@sesamecare-oss/redlock/build/index.js",
+	"ms":                      npmDir + "ms/index.js",
+	"redis-semaphore":         npmDir + "redis-semaphore/lib/index.js",
+	"redlock":                 redlockFile,
+	"redlock@4":               redlock4File,
+	"simple-redis-mutex":      npmDir + "simple-redis-mutex/dist/index.js",
 }
 
-const (
-	hostFile    = "lib/host"
-	redlockFile = "npm/node_modules/redlock/dist/cjs/index.js"
-)
+// builtins are the modules that a program gets even if it has a copy installed.
+var builtins = map[string]string{
+	"lockstep": "lib/lockstep.cjs",
+	"redis":    "lib/redis.cjs",
+	"ioredis":  "lib/ioredis.cjs",
+
+	"assert":          "lib/assert.cjs",
+	"assert/strict":   "lib/assert_strict.cjs",
+	"buffer":          "lib/buffer.cjs",
+	"console":         "lib/console.cjs",
+	"crypto":          "lib/crypto.cjs",
+	"events":          "lib/events.cjs",
+	"os":              "lib/os.cjs",
+	"path":            "lib/path.cjs",
+	"path/posix":      "lib/path.cjs",
+	"perf_hooks":      "lib/perf_hooks.cjs",
+	"process":         "lib/process.cjs",
+	"timers":          "lib/timers.cjs",
+	"timers/promises": "lib/timers_promises.cjs",
+	"url":             "lib/url.cjs",
+	"util":            "lib/util.cjs",
+
+	"@liaoliaots/nestjs-redis": nestFile,
+	"@nestjs-modules/ioredis":  nestFile,
+	"@songkeys/nestjs-redis":   nestFile,
+	"bluebird":                 "lib/bluebird.cjs",
+	"debug":                    "lib/debug.cjs",
+	"dotenv":                   "lib/dotenv.cjs",
+	"dotenv/config":            "lib/dotenv.cjs",
+	"nanoid":                   npmDir + "nanoid/index.cjs",
+	"nanoid/non-secure":        npmDir + "nanoid/non-secure/index.cjs",
+	"nestjs-redis":             nestFile,
+	"node-abort-controller":    "lib/abort.cjs",
+	"pino":                     "lib/pino.cjs",
+	"reflect-metadata":         "lib/reflect_metadata.cjs",
+	"uuid":                     "lib/uuid.cjs",
+	"uuid/v1":                  "lib/uuid_v1.cjs",
+	"uuid/v4":                  "lib/uuid_v4.cjs",
+	"winston":                  "lib/winston.cjs",
+}
+
+// unavailable are the Node.js modules that Lockstep lacks, and common packages and scopes
+// that need files or a network. Bundling one would fail a program that only imports it.
+var unavailable = strings.Fields(`
+	async_hooks child_process cluster constants dgram diagnostics_channel dns domain fs http http2 https inspector module net
+	querystring readline repl stream string_decoder tls tty v8 vm worker_threads zlib
+	@aws-sdk @google-cloud @grpc @opentelemetry @prisma @sentry amqplib aws-sdk axios body-parser bull bullmq cors express
+	fastify got kafkajs knex koa mongodb mongoose mysql mysql2 node-fetch nodemailer pg sequelize socket.io stripe typeorm undici ws`)
+
+func builtinFile(name string) string {
+	if strings.HasPrefix(name, "@nestjs/") {
+		return nestFile
+	}
+	return builtins[strings.TrimPrefix(name, "node:")]
+}
+
+// AlwaysBuiltin reports whether the runtime provides a module, or its placeholder, even
+// when a copy is installed beside the program.
+func AlwaysBuiltin(name string) bool {
+	root, _, _ := strings.Cut(name, "/")
+	return builtinFile(name) != "" || strings.HasPrefix(name, "node:") || slices.Contains(unavailable, root)
+}
 
 // moduleFile returns the embedded file of a module that a program asks for.
 func (e *Engine) moduleFile(name string) (string, error) {
-	switch bare := strings.TrimPrefix(name, "node:"); {
-	case bare == "redlock":
-		if _, err := fs.Stat(e.files, redlockFile); err != nil {
-			return "", fmt.Errorf("module %q is missing because Lockstep was built without npm; install Node.js and run make build", name)
-		}
-		return redlockFile, nil
-	case bare == "dotenv/config":
-		return "lib/dotenv.cjs", nil
-	case bare == "node-abort-controller": // redlock's polyfill
-		return "lib/abort.cjs", nil
-	case slices.Contains(moduleNames, bare):
-		return "lib/" + strings.ReplaceAll(bare, "/", "_") + ".cjs", nil
+	file := builtinFile(name)
+	if file == "" {
+		file = libraries[name]
 	}
-	return "", fmt.Errorf("module %q is not supported in Lockstep; available modules: %s", name, strings.Join(moduleNames, ", "))
+	switch {
+	case file == "" && AlwaysBuiltin(name):
+		return "", fmt.Errorf("module %q is not supported in Lockstep, which gives a program no files, threads or network besides Redis", name)
+	case file == "":
+		return "", fmt.Errorf("module %q is not supported in Lockstep unless it is installed beside a program on the command line", name)
+	case strings.HasPrefix(file, npmDir) && !e.isFile(file):
+		return "", errWithoutNPM(name)
+	}
+	return file, nil
+}
+
+func errWithoutNPM(name string) error {
+	return fmt.Errorf("module %q is not supported in Lockstep when it is built without npm; install Node.js and run make build", name)
+}
+
+func (e *Engine) isFile(file string) bool {
+	if e.builtins[file] != nil {
+		return true
+	}
+	info, err := fs.Stat(e.files, file)
+	return err == nil && !info.IsDir()
+}
+
+// requiredFile resolves a require call in an embedded file.
+func (e *Engine) requiredFile(from, name string) (string, error) {
+	if !strings.HasPrefix(name, ".") {
+		return e.moduleFile(name)
+	}
+	base := path.Join(path.Dir(from), name)
+	if base == hostFile {
+		return base, nil
+	}
+	for _, file := range [...]string{base, base + ".js", base + "/index.js"} {
+		if e.isFile(file) {
+			return file, nil
+		}
+	}
+	pkg, _, _ := strings.Cut(strings.TrimPrefix(base, npmDir), "/")
+	return "", errWithoutNPM(pkg)
 }
 
 // load returns the exports of an embedded file, running it on first use.
@@ -56,14 +156,18 @@ func (p *process) load(file string) *sobek.Object {
 		code = must(compileCommonJS(file, "module, exports, require", `"use strict";`+string(source)))
 		p.engine.builtins[file] = code
 	}
-	require := func(name string) *sobek.Object {
-		if strings.HasPrefix(name, "./") {
-			return p.load(path.Join(path.Dir(file), name))
+	require := func(call sobek.FunctionCall) sobek.Value {
+		required, err := p.engine.requiredFile(file, call.Argument(0).String())
+		if err != nil {
+			p.unsupported(err.Error())
+			return sobek.Undefined()
 		}
-		return p.load(must(p.engine.moduleFile(name)))
+		return p.load(required)
 	}
-	module := p.object(member{"exports", p.vm.NewObject()})
-	must(p.call(must(p.vm.RunProgram(code)), module, module.Get("exports"), require))
+	exports := p.vm.NewObject()
+	module := p.object(member{"exports", exports})
+	p.modules[file] = exports // a circular require sees the exports so far
+	must(p.call(must(p.vm.RunProgram(code)), module, exports, require))
 	p.modules[file] = module.Get("exports").ToObject(p.vm)
 	return p.modules[file]
 }

@@ -19,6 +19,8 @@ module.exports = {
   debug: log,
   dir: log,
   table: log,
+  group: log,
+  groupEnd() {},
   warn: printer("warn"),
   error,
   trace: error,

@@ -45,4 +45,30 @@ function createHash(algorithm) {
   };
 }
 
-module.exports = { createHash, getRandomValues, randomBytes, randomInt, randomUUID };
+/** Takes one draw for any size, because libraries fill pools of several kilobytes. @param {ArrayBufferView | ArrayBuffer} target */
+function randomFillSync(target, offset = 0, size = /** @type {number | undefined} */ (undefined)) {
+  const bytes = ArrayBuffer.isView(target) ? new Uint8Array(target.buffer, target.byteOffset, target.byteLength) : new Uint8Array(target);
+  const width = Reflect.get(target, "BYTES_PER_ELEMENT") ?? 1;
+  const start = offset * width;
+  const end = size === undefined ? bytes.length : start + size * width;
+  if (!(start >= 0 && start <= end && end <= bytes.length)) throw new RangeError('The value of "size + offset" is out of range');
+  bytes.set(new Uint8Array(host.randomBytes(end - start, Math.random())), start);
+  return target;
+}
+
+/** @param {Uint8Array} a @param {Uint8Array} b */
+function timingSafeEqual(a, b) {
+  if (a.length !== b.length) throw new RangeError("Input buffers must have the same byte length");
+  return a.every((byte, i) => byte === b[i]);
+}
+
+module.exports = {
+  createHash,
+  getRandomValues,
+  randomBytes,
+  randomFillSync,
+  randomInt,
+  randomUUID,
+  timingSafeEqual,
+  webcrypto: { getRandomValues, randomUUID },
+};

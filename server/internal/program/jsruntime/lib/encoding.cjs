@@ -11,6 +11,16 @@ module.exports = {
     }
   },
 
+  TextDecoder: class {
+    constructor(encoding = "utf-8") {
+      this.encoding = encoding;
+    }
+    /** @param {Uint8Array | ArrayBuffer} bytes */
+    decode(bytes = new Uint8Array()) {
+      return host.decode(new Uint8Array(bytes), this.encoding);
+    }
+  },
+
   /** @param {unknown} text */
   btoa(text) {
     const codes = [...String(text)].map((character) => character.charCodeAt(0));

@@ -1,41 +1,51 @@
 /** @typedef {string | symbol} Name */
 /** @typedef {(...args: any[]) => void} Listener */
 
-class EventEmitter {
-  /** @type {Map<Name, {listener: Listener, once: boolean}[]>} */
-  #events = new Map();
+const EVENTS = Symbol("events");
 
-  /** @param {Name} name */
-  #entries(name) {
-    return this.#events.get(name) ?? [];
-  }
-  /** @param {Name} name @param {Listener} listener */
-  #add(name, listener, once = false, first = false) {
-    if (typeof listener !== "function") throw new TypeError('The "listener" argument must be of type function');
-    const entries = this.#entries(name);
-    this.#events.set(name, entries.toSpliced(first ? 0 : entries.length, 0, { listener, once }));
-    return this;
-  }
+/**
+ * Creates the table on first use, because code that inherits with util.inherits may never call the constructor.
+ * @param {any} emitter
+ * @returns {Map<Name, {listener: Listener, once: boolean}[]>}
+ */
+const eventsOf = (emitter) => (emitter[EVENTS] ??= new Map());
+
+/** @param {Emitter} emitter @param {Name} name */
+const entriesOf = (emitter, name) => eventsOf(emitter).get(name) ?? [];
+
+/** @template {Emitter} T @param {T} emitter @param {Name} name @param {Listener} listener */
+function add(emitter, name, listener, once = false, first = false) {
+  if (typeof listener !== "function") throw new TypeError('The "listener" argument must be of type function');
+  const entries = entriesOf(emitter, name);
+  eventsOf(emitter).set(name, entries.toSpliced(first ? 0 : entries.length, 0, { listener, once }));
+  return emitter;
+}
+
+class Emitter {
   /** @param {Name} name @param {Listener} listener */
   on(name, listener) {
-    return this.#add(name, listener);
+    return add(this, name, listener);
   }
   /** @param {Name} name @param {Listener} listener */
   addListener(name, listener) {
-    return this.#add(name, listener);
+    return add(this, name, listener);
   }
   /** @param {Name} name @param {Listener} listener */
   once(name, listener) {
-    return this.#add(name, listener, true);
+    return add(this, name, listener, true);
   }
   /** @param {Name} name @param {Listener} listener */
   prependListener(name, listener) {
-    return this.#add(name, listener, false, true);
+    return add(this, name, listener, false, true);
+  }
+  /** @param {Name} name @param {Listener} listener */
+  prependOnceListener(name, listener) {
+    return add(this, name, listener, true, true);
   }
   /** @param {Name} name @param {Listener} listener */
   off(name, listener) {
     const index = this.listeners(name).lastIndexOf(listener);
-    if (index >= 0) this.#events.set(name, this.#entries(name).toSpliced(index, 1));
+    if (index >= 0) eventsOf(this).set(name, entriesOf(this, name).toSpliced(index, 1));
     return this;
   }
   /** @param {Name} name @param {Listener} listener */
@@ -44,20 +54,20 @@ class EventEmitter {
   }
   /** @param {Name} [name] */
   removeAllListeners(name) {
-    if (name === undefined) this.#events.clear();
-    else this.#events.delete(name);
+    if (name === undefined) eventsOf(this).clear();
+    else eventsOf(this).delete(name);
     return this;
   }
   /** @param {Name} name */
   listeners(name) {
-    return this.#entries(name).map((entry) => entry.listener);
+    return entriesOf(this, name).map((entry) => entry.listener);
   }
   /** @param {Name} name */
   listenerCount(name) {
-    return this.#entries(name).length;
+    return entriesOf(this, name).length;
   }
   eventNames() {
-    return [...this.#events.keys()].filter((name) => this.listenerCount(name) > 0);
+    return [...eventsOf(this).keys()].filter((name) => this.listenerCount(name) > 0);
   }
   /** There is no leak warning to configure. */
   setMaxListeners() {
@@ -65,7 +75,7 @@ class EventEmitter {
   }
   /** @param {Name} name @param {...unknown} args */
   emit(name, ...args) {
-    const entries = this.#entries(name);
+    const entries = entriesOf(this, name);
     if (name === "error" && entries.length === 0) throw args[0];
     for (const { listener, once } of entries) {
       if (once) this.off(name, listener);
@@ -74,9 +84,7 @@ class EventEmitter {
     return entries.length > 0;
   }
 
-  static EventEmitter = EventEmitter;
-
-  /** @type {(emitter: EventEmitter | AbortSignal, name: string, options?: {signal?: AbortSignal}) => Promise<unknown[]>} */
+  /** @type {(emitter: Emitter | AbortSignal, name: string, options?: {signal?: AbortSignal}) => Promise<unknown[]>} */
   static once = (emitter, name, { signal } = {}) =>
     new Promise((resolve, reject) => {
       if ("addEventListener" in emitter) return emitter.addEventListener(name, (event) => resolve([event]));
@@ -97,4 +105,9 @@ class EventEmitter {
     });
 }
 
-module.exports = EventEmitter;
+// Unlike a class, a function allows EventEmitter.call(this).
+function EventEmitter() {}
+Object.assign(EventEmitter, { prototype: Emitter.prototype, EventEmitter, once: Emitter.once });
+Emitter.prototype.constructor = EventEmitter;
+
+module.exports = /** @type {typeof Emitter} */ (/** @type {unknown} */ (EventEmitter));

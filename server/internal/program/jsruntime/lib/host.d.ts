@@ -47,3 +47,12 @@ export function writeCommand(resource: number, reading: string): string[];
 export function encode(text: string, encoding: string): ArrayBuffer;
 export function decode(bytes: Uint8Array, encoding: string): string;
 export function digest(algorithm: string, bytes: Uint8Array): ArrayBuffer;
+/** Expands a seed from Math.random into bytes. */
+export function randomBytes(size: number, seed: number): ArrayBuffer;
+
+export type URLParts = Record<"scheme" | "username" | "password" | "hostname" | "port" | "path" | "query" | "fragment", string> & { hierarchical: boolean };
+export function parseURL(input: string, base: string): URLParts | null;
+
+/** Fails the process with an error that the program cannot catch. */
+export function unsupported(message: string): never;
+export function unsupportedGlobal(name: string): never;

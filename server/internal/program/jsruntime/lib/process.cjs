@@ -17,6 +17,11 @@ const process = Object.assign(new EventEmitter(), {
   argv: ["node", "/program.js"],
   env: { REDIS_URL: urls[0], REDIS_URLS: urls.join(",") },
   pid: [...host.id].reduce((sum, letter) => (sum * 131 + letter.charCodeAt(0)) % 4194301, 7),
+  platform: "linux",
+  version: "v20.0.0",
+  versions: { node: "20.0.0" },
+  cwd: () => "/",
+  emitWarning: (/** @type {unknown} */ warning) => host.log("warn", String(warning)),
   stdout: stream("log"),
   stderr: stream("error"),
   exit: host.exit,
@@ -25,6 +30,10 @@ const process = Object.assign(new EventEmitter(), {
   /** @param {Function} callback @param {...unknown} args */
   nextTick: (callback, ...args) => queueMicrotask(() => callback(...args)),
 });
+
+for (const name of ["abort", "chdir", "cpuUsage", "kill", "memoryUsage"]) {
+  Reflect.set(process, name, () => host.unsupported(`process.${name} is not supported in Lockstep`));
+}
 
 host.onUncaught((error, rejection) => (rejection && process.emit("unhandledRejection", error)) || process.emit("uncaughtException", error));
 

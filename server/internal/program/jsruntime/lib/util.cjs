@@ -56,4 +56,28 @@ function promisify(original) {
   };
 }
 
-module.exports = { format, inspect, promisify };
+/** @param {(...args: any[]) => Promise<unknown>} original */
+function callbackify(original) {
+  return /** @this {unknown} @param {...any} args */ function (...args) {
+    const callback = args.pop();
+    original.apply(this, args).then((value) => callback(null, value), callback);
+  };
+}
+
+/** @param {Function} child @param {Function} parent */
+function inherits(child, parent) {
+  Object.defineProperty(child, "super_", { value: parent, writable: true, configurable: true });
+  Object.setPrototypeOf(child.prototype, parent.prototype);
+}
+
+inspect.custom = Symbol.for("nodejs.util.inspect.custom");
+
+module.exports = {
+  callbackify,
+  debuglog: () => () => {},
+  deprecate: (/** @type {Function} */ original) => original,
+  format,
+  inherits,
+  inspect,
+  promisify,
+};

@@ -1,0 +1,13 @@
+const host = require("./host");
+
+/**
+ * Returns a placeholder for a global that Lockstep lacks. It can be inspected and extended,
+ * but calling it or one of its members ends the process.
+ * @param {string} name
+ */
+module.exports = function missingGlobal(name) {
+  function use() {
+    host.unsupportedGlobal(name);
+  }
+  return new Proxy(use, { get: (target, key) => (typeof key === "symbol" || key in target ? Reflect.get(target, key) : use) });
+};

@@ -1,0 +1,1 @@
+module.exports = Reflect.get(require("./uuid.cjs"), "v1");

@@ -1,0 +1,109 @@
+package jsruntime
+
+import (
+	"regexp"
+	"slices"
+	"strings"
+)
+
+// The weights of evidence that a program was written for one version of redlock.
+const (
+	likelyCall  = 1 + iota // calls one of its methods, which the program does not define
+	importStyle            // constructs the module itself, which only version 4 allows
+	certainCall            // calls one of its methods on a Redlock or on an acquired lock
+)
+
+const identifier = `[\w$#]+`
+
+var (
+	commentOrString = regexp.MustCompile(`//.*|/\*(?s:.*?)\*/|"(?:\\.|[^"\\\n])*"|'(?:\\.|[^'\\\n])*'|` + "`(?s:\\\\.|[^`\\\\])*`")
+
+	defaultRequire = regexp.MustCompile(`require\("redlock"\)\.default\s*[^|?\s]|\bdefault\s*:[^=;]*=\s*require\("redlock"\)`)
+	wholeImport    = regexp.MustCompile(`(` + identifier + `)\s*(?:=\s*require\("redlock"\)\s*[^.\s])|\*\s*as\s+(` + identifier + `)\s+from\s*"redlock"`)
+	constructed    = regexp.MustCompile(`\bnew\s+(` + identifier + `)\s*\(`)
+
+	redlockVariable = regexp.MustCompile(`(` + identifier + `)\s*(?::\s*[\w.]+\s*)?=\s*new\s+[\w$.]*(?i:redlock)\d*(?:\.default)?\s*\(`)
+	lockVariable    = regexp.MustCompile(`(` + identifier + `)\s*(?::\s*[\w.]+\s*)?=\s*await\s+(?:[\w$]+\.)*(` + identifier + `)\s*\.(?:acquire|lock)\s*\(`)
+	methodCall      = regexp.MustCompile(`(` + identifier + `)?[!?]?\s*\.(lock|unlock|disposer|lockWithOptions|acquireWithOptions|using|release)\s*\((\s*\))?`)
+	ownFunction     = regexp.MustCompile(`(?:^|[^.\w$])(lock|unlock|using|release)\s*[(<]|\b(lock|unlock|using|release)\s*[:=]\s*(?:async\b|function\b|\(|\w+\s*=>)`)
+	version5Name    = regexp.MustCompile(`\b(?:ExecutionError|ResourceLockedError|automaticExtensionThreshold)\b`)
+)
+
+// chooseRedlock returns the module that the name "redlock" means in a program that has no
+// copy installed: "redlock@4" if the source was written for version 4, or else "redlock".
+func chooseRedlock(source string) string {
+	code := commentOrString.ReplaceAllStringFunc(source, func(text string) string {
+		if text[0] == '/' {
+			return " "
+		}
+		if text[1:len(text)-1] == "redlock" {
+			return `"redlock"`
+		}
+		return `""`
+	}) + ";"
+	if defaultRequire.MatchString(code) {
+		return "redlock"
+	}
+	v4, v5 := redlockCalls(code)
+	if constructsRedlockModule(code) {
+		v4 = max(v4, importStyle)
+	}
+	if version5Name.MatchString(code) {
+		v5 = max(v5, likelyCall)
+	}
+	if v4 > v5 {
+		return "redlock@4"
+	}
+	return "redlock"
+}
+
+// redlockCalls weighs the calls of methods that only one version has.
+func redlockCalls(code string) (v4, v5 int) {
+	receivers, own := captures(redlockVariable, code), captures(ownFunction, code)
+	for _, match := range lockVariable.FindAllStringSubmatch(code, -1) {
+		if receivers[match[2]] {
+			receivers[match[1]] = true
+		}
+	}
+	for _, match := range methodCall.FindAllStringSubmatch(code, -1) {
+		receiver, method, noArguments := match[1], match[2], match[3] != ""
+		weight := 0
+		if receivers[receiver] {
+			weight = certainCall
+		} else if !own[method] {
+			weight = likelyCall
+		}
+		switch {
+		case method == "release" && !noArguments: // both versions have redlock.release(lock)
+		case method == "using" && slices.Contains([]string{"Promise", "Bluebird", "bluebird"}, receiver):
+		case method == "release" || method == "using":
+			v5 = max(v5, weight)
+		default:
+			v4 = max(v4, weight)
+		}
+	}
+	return v4, v5
+}
+
+func constructsRedlockModule(code string) bool {
+	classes := captures(constructed, code)
+	for name := range captures(wholeImport, code) {
+		if classes[name] {
+			return true
+		}
+	}
+	return strings.Contains(code, `new (require("redlock"))`)
+}
+
+// captures returns the set of texts that the groups of pattern match.
+func captures(pattern *regexp.Regexp, code string) map[string]bool {
+	found := make(map[string]bool)
+	for _, match := range pattern.FindAllStringSubmatch(code, -1) {
+		for _, group := range match[1:] {
+			if group != "" {
+				found[group] = true
+			}
+		}
+	}
+	return found
+}
