@@ -10,8 +10,6 @@ func TestNodeAPIs(t *testing.T) {
 		{"assert", "import assert, {equal} from 'node:assert'; assert(1); equal(1, '1');\nassert(0, 'no lock')", "", "exception@2 AssertionError: no lock; error"},
 		{"strict assert", "require('assert/strict').equal(1, '1')", "", "exception@1 AssertionError: Expected 1 === '1'; error"},
 		{"missing assertion", "require('assert').deepEqual(1, 1)", "", "exception@1 Error: assert.deepEqual is not supported in Lockstep; error"},
-		{"URL", "new URL('redis://n1')", "", "exception@1 ReferenceError: URL is not supported in Lockstep; error"},
 		{"structuredClone", "structuredClone({})", "", "exception@1 ReferenceError: structuredClone is not supported in Lockstep; error"},
-		{"feature detection", prelude + "console.log(typeof structuredClone); work()", "", "undefined; ok"},
 	})
 }

@@ -9,5 +9,6 @@ module.exports = function missingGlobal(name) {
   function use() {
     host.unsupportedGlobal(name);
   }
+  Object.defineProperty(use, Symbol.hasInstance, { value: () => false }); // sobek's default rejects a proxy
   return new Proxy(use, { get: (target, key) => (typeof key === "symbol" || key in target ? Reflect.get(target, key) : use) });
 };

@@ -26,7 +26,7 @@ module.exports = {
   basename,
   delimiter: ":",
   dirname: (path = "") => trimSlashes(trimSlashes(path).replace(/[^/]*$/, "")) || ".",
-  extname: (path = "") => /.(\.[^.]*)$/.exec(basename(path))?.[1] ?? "",
+  extname: (path = "") => /(?!^\.\.$).(\.[^.]*)$/.exec(basename(path))?.[1] ?? "",
   isAbsolute: (path = "") => path.startsWith("/"),
   join: (/** @type {string[]} */ ...parts) => normalize(parts.filter(Boolean).join("/")),
   normalize,
