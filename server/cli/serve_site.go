@@ -32,7 +32,11 @@ func (c *serveCommand) buildSite(ctx context.Context, s *services, content *cont
 	searches := exploreapi.New(content.library, content.phrases, s.log)
 	context.AfterFunc(ctx, searches.Close)
 	config.Explore = searches
-	return site.New(config)
+	pages, err := site.New(config)
+	if err != nil {
+		return nil, err
+	}
+	return s.hub.WithSessions(pages), nil
 }
 
 // played plays the matrix on an engine of its own.

@@ -8,6 +8,7 @@ import (
 	"net/http"
 
 	"lockstep/server/remote"
+	"lockstep/server/turns"
 )
 
 // sessionCookie tells the browsers apart that share an address, so that each has its own
@@ -30,6 +31,18 @@ func newSessions() sessions {
 // UseSessionKey sets the source of the key that signs session cookies, so that several
 // servers accept each other's. Call it before serving.
 func (h *Hub) UseSessionKey(key func() []byte) { h.sessions.key = key }
+
+// WithSessions makes plain HTTP requests, such as the editor's runs and searches, queue
+// under the browser's session as its WebSocket does. Sessions only divide their address's
+// share, so an address gains nothing by collecting cookies.
+func (h *Hub) WithSessions(next http.Handler) http.Handler {
+	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		if session := h.sessions.of(r); session != "" {
+			r = r.WithContext(turns.As(r.Context(), session))
+		}
+		next.ServeHTTP(w, r)
+	})
+}
 
 // of is the session that a request is of; empty if it names none of ours.
 func (s *sessions) of(r *http.Request) string {
