@@ -86,5 +86,5 @@ func (s *Site) answerQuestion(w http.ResponseWriter, r *http.Request, index func
 	case r.Context().Err() == nil:
 		s.config.Log.Error("site: cannot explain an event", "err", err)
 	}
-	return tutor.Answer{Title: say.Say("ask.error.server")}, http.StatusServiceUnavailable
+	return tutor.Answer{Title: say.Say("ask.error.internal")}, http.StatusServiceUnavailable
 }

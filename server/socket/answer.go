@@ -3,6 +3,7 @@ package socket
 import (
 	"context"
 	"fmt"
+	"runtime/debug"
 
 	"lockstep/server/runs"
 	"lockstep/sim/trace"
@@ -25,9 +26,21 @@ func (c *conn) answer() {
 func (c *conn) reply(q question) {
 	switch asked := q.Question.(type) {
 	case *wire.Ask:
+		defer c.reportPanic(q.ctx, asked.ID, asked.Lang)
 		c.tell(q.ctx, asked)
 	case *wire.Compare:
+		defer c.reportPanic(q.ctx, asked.ID, asked.Lang)
 		c.compare(q.ctx, asked)
+	}
+}
+
+// reportPanic, when deferred, logs a panic and sends it as the server's fault. net/http
+// does not recover on this goroutine, so the process would exit.
+func (c *conn) reportPanic(ctx context.Context, id uint64, lang string) {
+	if v := recover(); v != nil {
+		p := c.explain(lang, fmt.Errorf("panic: %v\n%s", v, debug.Stack()))
+		p.ID = id
+		c.problem(ctx, p)
 	}
 }
 
@@ -48,16 +61,15 @@ func (c *conn) tell(ctx context.Context, q *wire.Ask) {
 		c.refuse(ctx, q.ID, q.Lang, errBusy)
 		return
 	}
-	whole := c.sendEvents(ctx, q, t)
-	c.hub.memory.giveBack(t)
-	if whole && q.Lang != "" {
+	if c.sendEvents(ctx, q, t) && q.Lang != "" {
 		c.judge(ctx, q)
 	}
 }
 
 // sendEvents sends batches as far as they are asked for. It tells whether the last of
-// them has the run's end.
+// them has the run's end. It releases the memory reserved for t.
 func (c *conn) sendEvents(ctx context.Context, q *wire.Ask, t runs.Trace) (whole bool) {
+	defer c.hub.memory.giveBack(t)
 	same := c.same(ctx, q, t)
 	rest := t.Events[q.From+same:] // one of the two is 0
 	for {

@@ -177,9 +177,9 @@ async function post(request, signal) {
   try {
     const headers = { "Content-Type": "application/json" };
     const response = await fetch(new URL("ask", base), { method: "POST", headers, body: JSON.stringify(request), signal });
-    return { title: text.offline, ...await response.json() };
-  } catch { // no connection, or a proxy's error page
-    return { title: text.offline };
+    return { title: text.serverError, ...await response.json() };
+  } catch (error) { // an error page is not JSON
+    return { title: error instanceof SyntaxError ? text.serverError : text.offline };
   }
 }
 

@@ -174,7 +174,8 @@ async function post(request, signal) {
   try {
     const headers = { "Content-Type": "application/json" };
     return await (await fetch(location.href, { method: "POST", headers, body: JSON.stringify(request), signal })).json();
-  } catch { // no connection, or a proxy's error page
+  } catch (error) { // an error page is not JSON
+    if (error instanceof SyntaxError) return { problem: { title: page.serverError, advice: page.serverAdvice } };
     return { problem: { title: page.offline } };
   }
 }

@@ -6,10 +6,12 @@ import (
 	"context"
 	"encoding/json"
 	"errors"
+	"fmt"
 	"log/slog"
 	"net/http"
 	"path"
 	"runtime"
+	"runtime/debug"
 	"sync"
 	"time"
 
@@ -34,7 +36,8 @@ const (
 	progressInterval = 100 * time.Millisecond
 )
 
-// Handler handles POST /LANG/explore.
+// Handler handles POST /LANG/explore. Its runs queue for the address and session in the
+// request's context (see package turns).
 type Handler struct {
 	library *scenario.Library
 	phrases map[string]phrase.Catalog
@@ -127,7 +130,7 @@ func (h *Handler) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	}
 	defer h.release(address)
 	// The search stops itself between batches; this timeout cuts a slow batch short.
-	ctx, cancel := context.WithTimeout(turns.For(r.Context(), address), 2*timeLimit)
+	ctx, cancel := context.WithTimeout(r.Context(), 2*timeLimit)
 	defer cancel()
 	if err := h.search(ctx, out, base, options); err != nil {
 		h.report(out, err)
@@ -152,7 +155,13 @@ func parseRequest(r *http.Request) (base *run.Run, o explore.Options, err error)
 	return base, o, err
 }
 
-func (h *Handler) search(ctx context.Context, out *response, linked *run.Run, o explore.Options) error {
+func (h *Handler) search(ctx context.Context, out *response, linked *run.Run, o explore.Options) (err error) {
+	// The site's error page cannot replace a response that has begun.
+	defer func() {
+		if v := recover(); v != nil {
+			err = fmt.Errorf("panic: %v\n%s", v, debug.Stack())
+		}
+	}()
 	base, pool := h.library.Pin(linked), h.scenarios
 	o.MaxFaults, o.Budget, o.Workers, o.Deadline = explore.DefaultMaxFaults, scenarioBudget, h.workers, time.Now().Add(timeLimit)
 	if h.library.HasProgram(base) {
@@ -188,10 +197,10 @@ func (h *Handler) report(out *response, err error) {
 	case errors.Is(err, context.DeadlineExceeded):
 		out.fail(http.StatusServiceUnavailable, "explore.timeout")
 	case errors.Is(err, context.Canceled), errors.Is(err, turns.ErrClosed):
-		out.fail(http.StatusServiceUnavailable, "explore.error.failed")
+		out.fail(http.StatusServiceUnavailable, "explore.error.stopped")
 	default:
 		h.log.Error("failure search ended with an error", "err", err)
-		out.fail(http.StatusInternalServerError, "explore.error.failed")
+		out.fail(http.StatusInternalServerError, "explore.error.server")
 	}
 }
 

@@ -40,7 +40,7 @@
     for (;;) {
       const chunk = await reader?.read();
       signal.throwIfAborted();
-      if (!chunk || chunk.done) throw new Error("the response ended without a result");
+      if (!chunk || chunk.done) return { title: text.serverError, done: true };
       const lines = (partial + chunk.value).split("\n");
       partial = lines.pop() ?? "";
       for (const line of lines) {
@@ -68,8 +68,8 @@
       if (!result.link) return;
       tell("do", stage, "failure", `${result.at ?? 0} ${result.link}`);
       dialog.addEventListener("close", () => stage.querySelector(".verdict")?.scrollIntoView({ block: "nearest" }), { once: true });
-    } catch {
-      if (!request.signal.aborted) render({ title: text.failed, done: true });
+    } catch (error) { // an error page is not JSON
+      if (!request.signal.aborted) render({ title: error instanceof SyntaxError ? text.serverError : text.failed, done: true });
     }
   };
 
