@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 	"strconv"
+	"strings"
 
 	"lockstep/sim/because"
 	"lockstep/sim/run"
@@ -41,17 +42,18 @@ func Explain(c phrase.Catalog, r *Result) []string {
 	if !r.Found {
 		return explainScope(c, r)
 	}
-	effect, claim := explainEffect(c, r)
-	sentences := []string{explainPlan(c, r), effect, claim}
+	sentences := append([]string{explainPlan(c, r)}, explainEffect(c, r)...)
+	sentences = slices.DeleteFunc(sentences, func(s string) bool { return s == "" })
 	if !r.Minimal {
 		sentences = append(sentences, c.Say("explore.not-minimal"))
 	}
 	return sentences
 }
 
-// explainEffect describes the violation that the goal names, or else the run's outcome.
-func explainEffect(c phrase.Catalog, r *Result) (effect, claim string) {
-	claim = c.Say("explore.no-claim")
+// explainEffect describes the violation that the goal names, or else the run's outcome
+// as its verdict does. Sentences that do not apply are empty.
+func explainEffect(c phrase.Catalog, r *Result) []string {
+	claim := c.Say("explore.no-claim")
 	if hasProgram(r.Events[0].Clients) {
 		claim = c.Say("explore.program-claim")
 	}
@@ -60,11 +62,56 @@ func explainEffect(c phrase.Catalog, r *Result) (effect, claim string) {
 			if e.Promised {
 				claim = c.Say("explore.claim")
 			}
-			return narrate.Rule(c, e), claim
+			return []string{narrate.Rule(c, e), explainCommandLine(c, r.Events[:i+1]), claim}
 		}
 	}
 	v := verdict.Judge(c, because.Pointers(r.Events))
-	return v.Headline, cmp.Or(v.Promise, claim)
+	return []string{v.Headline, v.Why, explainAcquireLine(c, r.Events[:v.Seq+1]), cmp.Or(v.Promise, claim)}
+}
+
+// explainCommandLine names the line of the program whose command caused the violation
+// that ends events, if a command did.
+func explainCommandLine(c phrase.Catalog, events []trace.Event) string {
+	cause := latest(events, func(e *trace.Event) bool { return e.Kind != trace.Violation })
+	if cause == nil || cause.Kind != trace.Exec {
+		return explainAcquireLine(c, events)
+	}
+	sent := latest(events, func(e *trace.Event) bool { return e.Kind == trace.Send && e.Msg == cause.Msg })
+	if sent == nil || sent.Line == 0 || !isProgram(events[0].Clients, sent.From) {
+		return ""
+	}
+	return c.Say("explore.line.command", "who", sent.From, "command", strings.ToUpper(sent.Cmd[0]), "line", strconv.Itoa(sent.Line))
+}
+
+// explainAcquireLine names the line at which a program acquired the lock that failed it
+// at the last event. Of two clients that overlap, that is the earlier one.
+func explainAcquireLine(c phrase.Catalog, events []trace.Event) string {
+	if len(events) == 0 {
+		return ""
+	}
+	last := &events[len(events)-1]
+	who := last.Who
+	if last.Rule == trace.RuleMutualExclusion || last.Rule == trace.RuleTwoBelievers {
+		who = last.With
+	}
+	hold := latest(events, func(e *trace.Event) bool { return e.Kind == trace.Hold && e.Who == who })
+	if hold == nil || hold.Line == 0 || !isProgram(events[0].Clients, who) {
+		return ""
+	}
+	return c.Say("explore.line.acquire", "who", who, "line", strconv.Itoa(hold.Line))
+}
+
+func latest(events []trace.Event, match func(*trace.Event) bool) *trace.Event {
+	for i := len(events) - 1; i >= 0; i-- {
+		if match(&events[i]) {
+			return &events[i]
+		}
+	}
+	return nil
+}
+
+func isProgram(clients []trace.ClientInfo, name string) bool {
+	return slices.ContainsFunc(clients, func(c trace.ClientInfo) bool { return string(c.ID) == name && c.Lock == trace.LockProgram })
 }
 
 func explainScope(c phrase.Catalog, r *Result) []string {
@@ -87,7 +134,9 @@ func explainScope(c phrase.Catalog, r *Result) []string {
 	if !r.wrote && r.options.Goal == nil {
 		sentences = append(sentences, c.Say("explore.no-writes"))
 	}
-	if r.Incomplete > 0 {
+	if r.repeats {
+		sentences = append(sentences, c.Say("explore.first-rounds"))
+	} else if r.Incomplete > 0 {
 		sentences = append(sentences, c.Say("explore.incomplete", "n", strconv.Itoa(r.Incomplete)))
 	}
 	if r.ProgramErrors > 0 {
@@ -104,7 +153,7 @@ func explainPlan(c phrase.Catalog, r *Result) string {
 	for i := range r.plan.faults {
 		// Unless the budget cut shrinking short, every fault has an event.
 		if e := faultEvent(r.Events, &r.base, i); e != nil {
-			clauses = append(clauses, describeFault(c, &r.plan.faults[i], e.T))
+			clauses = append(clauses, describeFault(c, &r.plan.faults[i], r.Events[:e.Seq+1]))
 		}
 	}
 	for _, s := range r.plan.starts {
@@ -127,9 +176,10 @@ func explainPlan(c phrase.Catalog, r *Result) string {
 	return c.Say("explore.cause", "changes", changes)
 }
 
-func describeFault(c phrase.Catalog, a *run.Action, t trace.Time) string {
+// describeFault describes the fault whose event ends events.
+func describeFault(c phrase.Catalog, a *run.Action, events []trace.Event) string {
 	key, size := "explore.fault."+a.Verb.String(), *duration(a)
-	args := []string{"who", a.Target, "when", describeMoment(c, a.When, t), "for", words.Span(c, max(size, -size))}
+	args := []string{"who", a.Target, "when", describeMoment(c, a, events), "for", words.Span(c, max(size, -size))}
 	switch {
 	case a.Restart > 0:
 		key += ".restart"
@@ -150,14 +200,18 @@ func describeFault(c phrase.Catalog, a *run.Action, t trace.Time) string {
 	return c.Say(key, args...)
 }
 
-func describeMoment(c phrase.Catalog, when *run.Trigger, t trace.Time) string {
-	switch {
+func describeMoment(c phrase.Catalog, a *run.Action, events []trace.Event) string {
+	switch when := a.When; {
 	case when == nil:
 		return c.Say("explore.when.start")
 	case when.Phase == trace.PhaseWrite:
 		return c.Say("explore.when.write")
 	case when.Kind == trace.Enter:
 		return c.Say("explore.when.enter", "who", when.Who)
+	case when.Kind == trace.Send && a.Of == run.OfClient && when.Node == a.Target:
+		if m, ok := trace.ParseMsg(latest(events, when.Matches).Msg); ok {
+			return c.Say("explore.when.reply", "node", when.Who, "step", m.Question().Step)
+		}
 	}
-	return c.Say("explore.when.time", "t", words.Reading(c, trace.Local(t)))
+	return c.Say("explore.when.time", "t", words.Reading(c, trace.Local(events[len(events)-1].T)))
 }

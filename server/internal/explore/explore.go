@@ -67,6 +67,7 @@ type Result struct {
 	ProgramErrors int // runs with the outcome error
 
 	wrote   bool // a resource accepted a write in some run
+	repeats bool // the program repeats its work, so only its first rounds were searched
 	base    run.Run
 	plan    plan
 	options Options
@@ -80,18 +81,19 @@ func Search(ctx context.Context, base run.Run, o Options, player Player) (*Resul
 	if o.Faults == nil {
 		o.Faults = DefaultFaults
 	}
-	s := &search{ctx: ctx, player: player, Result: Result{Run: base, base: base, options: o}}
 	f := newFrontier(&base, o)
-	s.explore(f, o.Budget)
+	s := &search{ctx: ctx, player: player, frontier: f, Result: Result{Run: base, base: base, options: o}}
+	s.explore(o.Budget)
 	// A minimal set of faults need not be the smallest, so look a little further.
 	for s.Found && len(s.plan.faults) > 1 {
 		f.maxFaults = len(s.plan.faults) - 1
-		if !s.explore(f, s.Runs+min(smallerSetRuns, (o.Budget-s.Runs)/2)) {
+		if !s.explore(s.Runs + min(smallerSetRuns, (o.Budget-s.Runs)/2)) {
 			break
 		}
 	}
 	if s.Found {
 		s.roundTimes()
+		s.completeFailure()
 	}
 	if s.err != nil {
 		return nil, s.err

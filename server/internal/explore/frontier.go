@@ -21,6 +21,7 @@ type frontier struct {
 	branches   []*branch       // best first
 	tried      map[string]bool // by plan key
 	behaviours map[behaviour]int
+	swept      map[callSite]bool
 	seeds      uint64   // how many have been used
 	suspects   []trial  // to replay in full
 	baseline   *summary // of the base run
@@ -35,13 +36,14 @@ type behaviour struct {
 // branch is a group of plans suggested by one run. They are generated on first use.
 type branch struct {
 	tier, faults int
+	sweep        int // see trial.sweep
 	parent       *summary
 	generate     func() []plan
 	plans        []plan
 }
 
 func newFrontier(base *run.Run, o Options) *frontier {
-	return &frontier{base: base, faults: o.Faults, maxFaults: o.MaxFaults, tried: map[string]bool{}, behaviours: map[behaviour]int{}}
+	return &frontier{base: base, faults: o.Faults, maxFaults: o.MaxFaults, tried: map[string]bool{}, behaviours: map[behaviour]int{}, swept: map[callSite]bool{}}
 }
 
 // take returns between 1 and n new trials.
@@ -65,7 +67,7 @@ func (f *frontier) take(n int) []trial {
 		p := b.plans[0]
 		b.plans = b.plans[1:]
 		if p.valid(f.base) && f.markTried(p) {
-			batch = append(batch, trial{plan: p, tier: b.tier, parent: b.parent, until: f.horizon(p)})
+			batch = append(batch, trial{plan: p, tier: b.tier, sweep: b.sweep, parent: b.parent, until: f.horizon(p)})
 		}
 	}
 	if len(batch) == 0 { // start, or start over, from the base run
@@ -115,7 +117,7 @@ func (f *frontier) add(t *trial) {
 	p, sum, tier := t.plan, t.summary, t.tier
 	f.baseline = cmp.Or(f.baseline, sum)
 	if t.suspect {
-		f.suspects = append(f.suspects, trial{plan: p, tier: tier, parent: t.parent})
+		f.suspects = append(f.suspects, trial{plan: p, tier: tier, sweep: t.sweep, parent: t.parent})
 		return
 	}
 	seen := behaviour{signature: sum.signature}
@@ -138,6 +140,10 @@ func (f *frontier) add(t *trial) {
 			f.push(&branch{tier: tier + rank, faults: n + 1, parent: sum, generate: m.injections})
 		}
 	}
+	if t.sweep > 0 {
+		f.refineSweep(t)
+	}
+	f.sweepGaps(t)
 }
 
 func (f *frontier) push(b *branch) {

@@ -59,10 +59,10 @@ func (m moves) timings() []plan {
 	for i, w := range m.windows {
 		for j, rival := range m.rivals(w.client) {
 			rank := unless(i == 0 && w.wrote) + unless(j == 0)
-			m.offer(rank, m.from.withStart(rival, w.weakest+1))
-			m.offer(rank+unless(m.from.empty()), m.from.withStart(rival, m.startOf(w.client)))
-			m.offer(rank+possible, m.from.withStart(rival, midpoint(w.weakest, w.to)))
-			m.offer(remote, m.from.withStart(rival, w.to+1))
+			m.offer(rank, m.arriving(m.from, rival, w.weakest+1))
+			m.offer(rank+unless(m.from.empty()), m.arriving(m.from, rival, m.startOf(w.client)))
+			m.offer(rank+possible, m.arriving(m.from, rival, midpoint(w.weakest, w.to)))
+			m.offer(remote, m.arriving(m.from, rival, w.to+1))
 		}
 	}
 	return m.plans
@@ -177,6 +177,9 @@ func (s *summary) longEnough() trace.Duration {
 }
 
 func (s *summary) startOf(client string) trace.Time {
+	if t, ok := s.attempts[client]; ok && s.lead(plan{}, client) > promptStart {
+		return t
+	}
 	if i := slices.IndexFunc(s.sites, func(s site) bool { return s.who == client }); i >= 0 {
 		return s.sites[i].t
 	}

@@ -83,6 +83,15 @@ func duration(a *run.Action) *trace.Duration {
 	return &a.For
 }
 
+// newestFault returns the event at which the plan's last fault took effect, or nil. The
+// base run's own actions are not the plan's to change.
+func (p plan) newestFault(events []trace.Event, base *run.Run) *trace.Event {
+	if len(p.faults) == 0 {
+		return nil
+	}
+	return faultEvent(events, base, len(p.faults)-1)
+}
+
 // faultEvent returns the event at which a plan's ith fault took effect, or nil.
 func faultEvent(events []trace.Event, base *run.Run, i int) *trace.Event {
 	by := trace.ByAction + strconv.Itoa(len(base.Actions)+i+1)

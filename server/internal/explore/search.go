@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"fmt"
+	"runtime/debug"
 	"slices"
 	"sync"
 	"sync/atomic"
@@ -25,15 +26,17 @@ const (
 // search is a search in progress. After an error it plays no more runs.
 type search struct {
 	Result
-	ctx    context.Context
-	player Player
-	err    error
+	ctx      context.Context
+	player   Player
+	frontier *frontier
+	err      error
 }
 
 // trial is a plan and, once it has been played, its result.
 type trial struct {
 	plan   plan
 	tier   int
+	sweep  int        // refinements still due to a fault in a gap
 	until  trace.Time // 0 to play to the end
 	parent *summary   // of the run that suggested the plan; nil if none did
 
@@ -41,19 +44,20 @@ type trial struct {
 	suspect bool     // it met the goal but was stopped early, so it must be replayed in full
 	outcome string
 	wrote   bool
+	repeats bool // the run had no faults and was summarized by its first rounds
 	err     error
 }
 
 // explore plays the frontier's plans until one fails or the search has made limit runs.
 // It reports whether it found a failure, which it then minimizes.
-func (s *search) explore(f *frontier, limit int) bool {
+func (s *search) explore(limit int) bool {
 	for s.Runs < limit && s.canPlay() {
 		// Small early batches let each result steer the next run.
-		batch := f.take(min(1+s.Runs/8, maxBatch, limit-s.Runs))
+		batch := s.frontier.take(min(1+s.Runs/8, maxBatch, limit-s.Runs))
 		failed := s.play(batch)
 		for i := range batch {
 			if batch[i].summary != nil {
-				f.add(&batch[i])
+				s.frontier.add(&batch[i])
 			}
 		}
 		if failed {
@@ -94,6 +98,7 @@ func (s *search) play(batch []trial) bool {
 		if s.err = batch[i].err; s.err != nil {
 			return false
 		}
+		s.repeats = s.repeats || batch[i].repeats && batch[i].plan.empty()
 		s.wrote = s.wrote || batch[i].wrote
 		switch batch[i].outcome {
 		case trace.VerdictIncomplete:
@@ -122,7 +127,7 @@ func (s *search) play(batch []trial) bool {
 func (s *search) playTrial(t *trial) (failure []trace.Event) {
 	defer func() {
 		if v := recover(); v != nil {
-			t.err = fmt.Errorf("internal error in a simulated run: %v", v)
+			t.err = fmt.Errorf("internal error in a simulated run: %v\n%s", v, debug.Stack())
 		}
 	}()
 	r := t.plan.apply(&s.base)
@@ -136,17 +141,37 @@ func (s *search) playTrial(t *trial) (failure []trace.Event) {
 		if t.outcome = end.Verdict; stopped {
 			t.outcome = trace.VerdictIncomplete
 		}
-		if met := s.meetsGoal(events); met && !stopped {
+		t.suspect = s.meetsGoal(events)
+		if t.suspect && (!stopped || s.trustsStoppedRuns()) {
 			failure = slices.Clone(events)
-		} else {
-			t.suspect = met
-			t.summary = summarize(events, faultEvent(events, &s.base, len(t.plan.faults)-1))
+			return
 		}
+		if rounds := firstRounds(events); rounds != nil && len(t.plan.faults) == 0 {
+			events, t.repeats = rounds, true
+		}
+		t.summary = summarize(events, t.plan.newestFault(events, &s.base))
 	})
 	if err != nil {
 		t.err = err
 	}
 	return failure
+}
+
+// trustsStoppedRuns reports whether a failure counts without a replay in full. Replaying
+// a repeating program takes hundreds of rounds, and none of them can undo damage.
+func (s *search) trustsStoppedRuns() bool { return s.repeats && s.options.Goal == nil }
+
+// completeFailure replaces a stopped failure's trace by the one that its link plays.
+func (s *search) completeFailure() {
+	if s.err != nil || s.Events[len(s.Events)-1].Why != trace.EndAsked {
+		return
+	}
+	t := trial{plan: s.plan}
+	s.Events = s.playTrial(&t)
+	s.Found, s.err = s.Events != nil, t.err
+	if !s.Found {
+		s.Run = s.base
+	}
 }
 
 func hasWrite(events []trace.Event) bool {

@@ -9,7 +9,11 @@ import (
 
 // try plays a variation of the failure, and adopts it if it still fails.
 func (s *search) try(p plan) bool {
-	return s.canPlay() && p.valid(&s.base) && s.play([]trial{{plan: p}})
+	t := trial{plan: p}
+	if s.trustsStoppedRuns() {
+		t.until = s.frontier.horizon(p)
+	}
+	return s.canPlay() && p.valid(&s.base) && s.play([]trial{t})
 }
 
 func (s *search) canPlay() bool { return s.err == nil && s.Runs < s.options.Budget }

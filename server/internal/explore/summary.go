@@ -19,9 +19,11 @@ type summary struct {
 	nodes   []trace.NodeInfo
 	clients []trace.ClientInfo
 	sites   []site
+	gaps    []gap
 	windows []window
 	end     trace.Time
 	ttl     trace.Duration // the longest seen
+	attempts
 
 	// The newest fault's duration counts from faultStart. landmarks are the expiries,
 	// entries, reads and writes after that.
@@ -61,6 +63,7 @@ type summarizer struct {
 // summarize reads a whole trace. newest is the event of the latest injected fault, or nil.
 func summarize(events []trace.Event, newest *trace.Event) *summary {
 	s := summarizer{summary: &summary{nodes: events[0].Nodes, clients: events[0].Clients, sites: findSites(events)}}
+	s.gaps, s.attempts = findGaps(events), findAttempts(events)
 	s.end = events[len(events)-1].T
 	for i := range s.clients {
 		s.ttl = max(s.ttl, s.clients[i].TTL)

@@ -1,0 +1,80 @@
+package explore
+
+import (
+	"slices"
+
+	"lockstep/sim/trace"
+)
+
+// promptStart is the longest that a program takes from its start to its first attempt
+// without counting as delayed. It covers connecting to Redis.
+const promptStart = 250 * trace.Millisecond
+
+// attempts holds the time of each program's first attempt to acquire the lock. A program
+// may prepare first or run on a timer, so a rival must start that much earlier.
+type attempts map[string]trace.Time
+
+func findAttempts(events []trace.Event) attempts {
+	if !hasProgram(events[0].Clients) {
+		return nil
+	}
+	first := attempts{}
+	for _, c := range events[0].Clients {
+		i := slices.IndexFunc(events, func(e trace.Event) bool {
+			return e.Kind == trace.Send && e.Purpose == trace.ToAcquire && e.From == string(c.ID)
+		})
+		if i >= 0 && c.Lock == trace.LockProgram {
+			first[string(c.ID)] = events[i].T
+		}
+	}
+	return first
+}
+
+// lead estimates how long after its start a client first tries to acquire the lock. A
+// trace does not show start times, so unless p sets one, the earliest program is assumed
+// to start at 0.
+func (a attempts) lead(p plan, client string) trace.Duration {
+	own, ok := a[client]
+	if !ok {
+		return 0
+	}
+	for _, st := range p.starts {
+		if st.client == client {
+			return own.Sub(st.at)
+		}
+	}
+	for _, t := range a {
+		own = min(own, t)
+	}
+	return trace.Duration(own)
+}
+
+// arriving returns p with the client started so that its first attempt comes at about t,
+// and no earlier.
+func (a attempts) arriving(p plan, client string, t trace.Time) plan {
+	if lead := a.lead(p, client); lead > promptStart {
+		t = max(0, t.Add(promptStart/4-lead))
+	}
+	return p.withStart(client, t)
+}
+
+// firstRounds returns the beginning of a trace in which programs repeat their work until
+// a limit ends the run, as scheduled jobs do. For any other trace it returns nil.
+func firstRounds(events []trace.Event) []trace.Event {
+	clients, why := events[0].Clients, events[len(events)-1].Why
+	if !hasProgram(clients) || why == trace.EndNothingLeft || why == trace.EndAsked {
+		return nil
+	}
+	kept, rounds, end := max(2, len(clients)), 0, 0
+	for i := range events {
+		if events[i].Kind != trace.Leave {
+			continue
+		}
+		if rounds++; rounds == kept {
+			end = i + 1
+		} else if rounds > 2*kept {
+			return events[:end]
+		}
+	}
+	return nil
+}
