@@ -115,7 +115,7 @@ func (c *exploreCommand) searchError(err error) error {
 	var stopped *run.ProgramError
 	switch {
 	case errors.As(err, &stopped):
-		return usagef("%s: %s", programPosition(c.Scenario, stopped.Line), visible(stopped.Message))
+		return usagef("%s: %s", programPosition(c.Scenario, stopped.File, stopped.Line), visible(stopped.Message))
 	case errors.As(err, new(*goal.Error)):
 		return usagef("--goal: %s", visible(err.Error()))
 	case explore.IsInputError(err):

@@ -2,18 +2,17 @@ package cli
 
 import (
 	"cmp"
+	"errors"
 	"fmt"
 	"io"
 	"os"
 	"path/filepath"
 	"slices"
 	"strings"
-	"unicode/utf8"
-
-	"golang.org/x/text/encoding/unicode"
-	"golang.org/x/text/transform"
 
 	"lockstep/server/internal/program"
+	"lockstep/server/internal/program/bundle"
+	"lockstep/server/internal/program/jsruntime"
 	"lockstep/server/runs"
 	"lockstep/sim/run"
 	"lockstep/sim/trace"
@@ -25,18 +24,15 @@ const defaultWorld = "redlock"
 var programWorkers = program.NewPool(runs.ProgramSlots())
 
 func isProgramFile(name string) bool {
-	return slices.Contains([]string{".js", ".mjs", ".cjs"}, strings.ToLower(filepath.Ext(name)))
+	return slices.Contains([]string{".js", ".mjs", ".cjs", ".ts", ".mts", ".cts"}, strings.ToLower(filepath.Ext(name)))
 }
 
 // takeProgram reads a program argument and replaces it with the scenario to run it in.
 // It returns no parameters if the argument is a scenario.
 func (c *runCommand) takeProgram() ([]run.Param, error) {
-	if slices.Contains([]string{".ts", ".mts", ".cts"}, strings.ToLower(filepath.Ext(c.Scenario))) {
-		return nil, usagef("%s: TypeScript is not supported; compile it with tsc and pass the .js file", visible(c.Scenario))
-	}
 	if !isProgramFile(c.Scenario) {
 		if c.World != "" {
-			return nil, usagef("--world applies only to a program (FILE.js, .mjs or .cjs), not to %s", visible(c.Scenario))
+			return nil, usagef("--world applies only to a program (a JavaScript or TypeScript file), not to %s", visible(c.Scenario))
 		}
 		return nil, nil
 	}
@@ -45,25 +41,20 @@ func (c *runCommand) takeProgram() ([]run.Param, error) {
 	return []run.Param{source}, err
 }
 
-// readProgram returns the parameter that makes every client run the file.
+// readProgram returns the parameter that makes every client run the file, with its imports.
 func readProgram(file string) (run.Param, error) {
 	f, err := (plainFiles{os.DirFS(filepath.Dir(file))}).Open(filepath.Base(file))
 	if err != nil {
 		return run.Param{}, noFile(file, err)
 	}
-	defer f.Close()
-	// Windows PowerShell's > writes UTF-16 with a byte order mark.
-	text := transform.NewReader(f, unicode.BOMOverride(transform.Nop))
-	source, err := io.ReadAll(io.LimitReader(text, run.MaxProgram+1))
-	switch {
-	case err != nil:
+	f.Close()
+	source, err := bundle.Pack(file, jsruntime.AlwaysBuiltin)
+	if refused, ok := errors.AsType[*run.ProgramError](err); ok {
+		return run.Param{}, programError(file, refused)
+	} else if err != nil {
 		return run.Param{}, noFile(file, err)
-	case len(source) > run.MaxProgram:
-		return run.Param{}, usagef("%s: the program is larger than %d KiB", visible(file), run.MaxProgram>>10)
-	case !utf8.Valid(source):
-		return run.Param{}, usagef("%s: the file is not UTF-8 text; save it as UTF-8", visible(file))
 	}
-	return run.Param{Name: run.ProgramParam, Value: string(source)}, nil
+	return run.Param{Name: run.ProgramParam, Value: source}, nil
 }
 
 // warnIgnoredSettings names the parameters that configure the lock that a program replaces.
@@ -77,7 +68,14 @@ func warnIgnoredSettings(stderr io.Writer, params []run.Param) {
 }
 
 // programPosition names a line of a program, given the argument that the program came from.
-func programPosition(argument string, line int) string {
+// file is as in [trace.Event].
+func programPosition(argument, file string, line int) string {
+	if trace.IsImportedFile(file) && isProgramFile(argument) {
+		argument = filepath.Join(filepath.Dir(argument), filepath.FromSlash(file))
+		if line > 0 {
+			return fmt.Sprintf("%s:%d", visible(argument), line) // whatever its extension
+		}
+	}
 	switch {
 	case line == 0:
 		return visible(argument)
@@ -89,7 +87,7 @@ func programPosition(argument string, line int) string {
 
 // programError is the command's error for a program that produced no trace.
 func programError(argument string, err *run.ProgramError) error {
-	text := programPosition(argument, err.Line) + ": " + visible(err.Message)
+	text := programPosition(argument, err.File, err.Line) + ": " + visible(err.Message)
 	if err.Kind == run.ProgramTimeLimit || err.Kind == run.ProgramMemoryLimit {
 		return &unexpected{text}
 	}
@@ -105,7 +103,7 @@ func programFailure(argument string, events []trace.Event) error {
 				trace.FailHang:      "hangs: it never finished",
 				trace.FailNoWork:    "never did the work; it must reach and await work() from the lockstep module",
 			}[e.What]
-			return &unexpected{fmt.Sprintf("%s: client %s %s", programPosition(argument, e.Line), e.Who, reason)}
+			return &unexpected{fmt.Sprintf("%s: client %s %s", programPosition(argument, e.File, e.Line), e.Who, reason)}
 		}
 	}
 	return nil

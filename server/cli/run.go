@@ -22,7 +22,7 @@ import (
 
 // Options are texts, read in our own words: how one is wrong is ours to say.
 type runCommand struct {
-	Scenario string   `arg:"" help:"A scenario id (see lockstep scenarios), a matrix cell such as S12.G, FILE.yaml, or a program: FILE.js, .mjs or .cjs."`
+	Scenario string   `arg:"" help:"A scenario id (see lockstep scenarios), a matrix cell such as S12.G, FILE.yaml, or a JavaScript or TypeScript program."`
 	World    string   `placeholder:"SCENARIO" help:"The scenario whose clients run the program. Default: redlock."`
 	Seed     string   `placeholder:"N" default:"0" help:"Random seed. The same seed always produces the same run."`
 	Action   []string `placeholder:"JSON" sep:"none" help:"Inject a fault, such as {\"at\":\"1.2s\",\"crash\":{\"node\":\"n3\"}}. Repeatable."`

@@ -1,8 +1,9 @@
 package run
 
 import (
-	"strconv"
 	"strings"
+
+	"lockstep/sim/trace"
 )
 
 // ProgramParam is the parameter whose value is JavaScript source for every client to run.
@@ -11,19 +12,44 @@ const ProgramParam = "program"
 // MaxProgram is the maximum size of a program in bytes. It leaves room for actions in a link.
 const MaxProgram = 32 << 10
 
+// MaxBundle is the maximum size in bytes of a program together with the files it imports.
+const MaxBundle = 1 << 20
+
+// bundlePrefix starts a program parameter that holds several files. No source code starts so.
+const bundlePrefix = "\x00bundle\n"
+
+// JoinBundle returns a value for [ProgramParam] that holds a program's entry file and the
+// files it imports. Only the interpreter reads imports, which must not contain a NUL byte.
+func JoinBundle(entry, imports string) string { return bundlePrefix + entry + "\x00" + imports }
+
+// SplitBundle reverses [JoinBundle]. Any other program is all entry.
+func SplitBundle(program string) (entry, imports string, bundled bool) {
+	rest, bundled := strings.CutPrefix(program, bundlePrefix)
+	if end := strings.LastIndexByte(rest, 0); bundled && end >= 0 {
+		return rest[:end], rest[end+1:], true
+	}
+	return program, "", false
+}
+
 // IsProgram reports whether the parameter holds source code, for all clients or for one.
 func (p Param) IsProgram() bool {
 	return p.Name == ProgramParam || strings.HasPrefix(p.Name, "clients.") && strings.HasSuffix(p.Name, ".program") && strings.Count(p.Name, ".") == 2
 }
 
-// Program returns the source that every client runs, or "".
+// Program returns the source that every client runs, without the files it imports, or "".
 func (r *Run) Program() (source string) {
+	source, _, _ = SplitBundle(r.WholeProgram())
+	return source
+}
+
+// WholeProgram returns the value of [ProgramParam], which may be a bundle, or "".
+func (r *Run) WholeProgram() (program string) {
 	for _, p := range r.Params {
 		if p.Name == ProgramParam {
-			source = p.Value
+			program = p.Value
 		}
 	}
-	return source
+	return program
 }
 
 // The kinds of [ProgramError].
@@ -40,11 +66,12 @@ type ProgramError struct {
 	Kind         string
 	Line, Column int // from 1; 0 if unknown
 	Message      string
+	File         string // as in [trace.Event]; empty for the entry file or if unknown
 }
 
 func (e *ProgramError) Error() string {
 	if e.Line == 0 {
 		return e.Message
 	}
-	return "line " + strconv.Itoa(e.Line) + ": " + e.Message
+	return "line " + trace.SourceLine(e.File, e.Line) + ": " + e.Message
 }

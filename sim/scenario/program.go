@@ -57,7 +57,8 @@ func (l *Library) ProgramsEnabled() bool { return l.programs != nil }
 // HasProgram reports whether any client of r runs a program.
 func (l *Library) HasProgram(r *run.Run) bool { return len(l.Programs(r)) > 0 }
 
-// Programs returns the source code of the programs in r, by file name.
+// Programs returns the source code of the programs in r, by file name. A value may be
+// a bundle: see [run.SplitBundle].
 // It returns nil for an invalid run.
 func (l *Library) Programs(r *run.Run) map[string]string {
 	s, err := l.Resolve(r)
@@ -84,7 +85,21 @@ func (l *Library) playProgram(r *ProgramRun) ([]trace.Event, error) {
 	return l.programs.Play(r)
 }
 
+// checkBundle is checkProgram for the program that all clients share, which may import files.
+func checkBundle(program string) (string, error) {
+	if _, _, bundled := run.SplitBundle(program); !bundled {
+		return checkProgram(program)
+	}
+	if len(program) > run.MaxBundle {
+		return "", &run.ProgramError{Kind: run.ProgramTooLarge, Message: fmt.Sprintf("the program and its imports are larger than %d MiB", run.MaxBundle>>20)}
+	}
+	return program, nil
+}
+
 func checkProgram(source string) (string, error) {
+	if _, _, bundled := run.SplitBundle(source); bundled {
+		return "", &run.ProgramError{Kind: run.ProgramSyntax, Message: "only the program that all clients share can import files"}
+	}
 	if len(source) > run.MaxProgram {
 		return "", &run.ProgramError{Kind: run.ProgramTooLarge, Message: fmt.Sprintf("the program is larger than %d KiB", run.MaxProgram>>10)}
 	}
@@ -105,7 +120,11 @@ func (s *Scenario) compilePrograms(params []run.Param) (*world.Config, error) {
 		if !p.IsProgram() {
 			continue
 		}
-		source, err := checkProgram(p.Value)
+		check := checkProgram
+		if p.Name == run.ProgramParam {
+			check = checkBundle
+		}
+		source, err := check(p.Value)
 		if err != nil {
 			return nil, err
 		}

@@ -26,9 +26,8 @@ func TestInvalidPrograms(t *testing.T) {
 	for _, tt := range [][2]string{
 		{"\nconst = 1", "line 2: SyntaxError"},
 		{"let a;\nlet a", "line 2: SyntaxError"},
-		{"\nimport fs from 'node:fs'", `line 2: module "node:fs" is not supported`},
-		{"\nimport './host'", `line 2: module "./host" is not supported`},
-		{"\nimport {createCluster} from 'redis'", "line 2: redis.createCluster is not supported"},
+		{"let a: number;\nlet b: = 1", "line 2: SyntaxError"},
+		{"\n" + strings.Repeat("(", 10_000), "line 2: brackets are nested more than 200 deep"},
 		{strings.Repeat(" ", run.MaxProgram+1), "the program is larger than 32 KiB"},
 	} {
 		for range 2 { // the second time from the cache

@@ -26,7 +26,6 @@ func TestVerdictsOfCommonMistakes(t *testing.T) {
 		{"token without a guard", fenced, pauseHolder, "report ignores fencing tokens"},
 		{"node down", simple, `{"at":"200ms","crash":{"node":"n1"}}`, "A could not reach n1."},
 		{"concurrent tasks", redis + "async function job() {" + acquire + rest + "} job(); job()", "", "A and B held the lock one at a time"},
-		{"redlock 4 import", `new (require("redlock"))([])`, "", `require("redlock").default`},
 		{"redlock 4 method", ioredis + `new (require("redlock").default)([new Redis()]).lock("a", 1)`, "", "acquire() and release()"},
 		{"redlock with node-redis", redis + `await new (require("redlock").default)([r]).acquire(["a"], 900)`, "", "needs ioredis clients"},
 		{"node-redis 3", redis + `r.setnx("a", "b")`, "", "client.setNX()"},

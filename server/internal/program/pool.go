@@ -139,11 +139,16 @@ func (w *subprocess) stop() {
 
 var outOfMemory = regexp.MustCompile(`out of memory|cannot allocate|stack exceeds|pthread_create failed|failed to create new OS thread|makeslice|growslice`)
 
+// inParser matches the top of a crash dump from parsing or compiling.
+var inParser = regexp.MustCompile(`evanw/esbuild|sobek/parser|sobek\.\(\*compile|jsruntime\.walk`)
+
 // causeOfDeath explains why a stopped worker gave no response, without its crash dump.
 func (w *subprocess) causeOfDeath() error {
 	switch status := w.cmd.ProcessState.ExitCode(); {
 	case status == exitTimeLimit:
 		return timeLimitError()
+	case status == exitCompileLimit || bytes.Contains(w.stderr, []byte("stack exceeds")) && inParser.Match(w.stderr):
+		return tooComplexError()
 	case status == exitMemoryLimit || outOfMemory.Match(w.stderr):
 		return memoryLimitError()
 	}
@@ -151,10 +156,10 @@ func (w *subprocess) causeOfDeath() error {
 	return fmt.Errorf("the program worker stopped unexpectedly (%v) %s", w.cmd.ProcessState, line)
 }
 
-// prefixWriter keeps the first kilobyte written to it.
+// prefixWriter keeps the first 8 KiB written to it.
 type prefixWriter []byte
 
 func (w *prefixWriter) Write(b []byte) (int, error) {
-	*w = append(*w, b[:min(len(b), 1024-len(*w))]...)
+	*w = append(*w, b[:min(len(b), 8<<10-len(*w))]...)
 	return len(b), nil
 }

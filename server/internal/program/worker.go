@@ -30,12 +30,17 @@ const (
 )
 
 const (
-	exitTimeLimit   = 10
-	exitMemoryLimit = 11
+	exitTimeLimit    = 10
+	exitMemoryLimit  = 11
+	exitCompileLimit = 12
 )
 
 func timeLimitError() *run.ProgramError {
 	return &run.ProgramError{Kind: run.ProgramTimeLimit, Message: "time limit exceeded; look for a loop that never ends"}
+}
+
+func tooComplexError() *run.ProgramError {
+	return &run.ProgramError{Kind: run.ProgramSyntax, Message: "the program is nested too deeply or is too complex to compile"}
 }
 
 func memoryLimitError() *run.ProgramError {
@@ -79,6 +84,7 @@ func serve() error {
 		if err := requests.Decode(&r); err != nil {
 			return err
 		}
+		prepare(engine, &r.Run)
 		done, interrupted := make(chan struct{}), make(chan bool)
 		start := cpuTime()
 		go func() { interrupted <- enforceLimits(engine, start, done) }()
@@ -90,6 +96,28 @@ func serve() error {
 			return err
 		}
 	}
+}
+
+// prepare compiles a run's programs on a budget of its own, so that the first run of a
+// large program has as much time as the later ones.
+func prepare(engine *jsruntime.Engine, r *run.Run) {
+	done, start := make(chan struct{}), cpuTime()
+	defer close(done)
+	go func() {
+		ticker := time.NewTicker(checkInterval)
+		defer ticker.Stop()
+		for {
+			select {
+			case <-done:
+				return
+			case <-ticker.C:
+			}
+			if cpuTime()-start > hardTimeLimit || memoryMetric("/memory/classes/heap/objects:bytes") > hardMemoryLimit {
+				os.Exit(exitCompileLimit)
+			}
+		}
+	}()
+	engine.Prepare(r)
 }
 
 func play(engine *jsruntime.Engine, r *scenario.ProgramRun) (result response) {

@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"errors"
 	"reflect"
-	"regexp"
 	"slices"
 	"strconv"
 
@@ -37,11 +36,11 @@ func (p *process) uncaughtError(err error) {
 	line := p.lines.task
 	var traced interface{ Stack() []sobek.StackFrame }
 	if errors.As(err, &traced) {
-		line = cmp.Or(programLine(traced.Stack()), line)
+		line = cmp.Or(p.code.ofStack(traced.Stack()), line)
 	}
 	if reason := p.engine.stop.Load(); reason != nil {
 		stopped := abort{*reason}
-		stopped.reason.Line = line
+		stopped.reason.File, stopped.reason.Line = p.code.locate(line)
 		panic(stopped)
 	}
 	switch err := err.(type) {
@@ -54,8 +53,6 @@ func (p *process) uncaughtError(err error) {
 	}
 }
 
-var stackLine = regexp.MustCompile(regexp.QuoteMeta(trace.ProgramFile) + `:(\d{1,6})`)
-
 // uncaught handles a thrown value. As in Node, it ends the process unless a handler takes it.
 func (p *process) uncaught(thrown sobek.Value, line int, rejected bool) {
 	// Evaluating a module wraps the interpreter's own errors in a rejection.
@@ -67,9 +64,7 @@ func (p *process) uncaught(thrown sobek.Value, line int, rejected bool) {
 	err := p.try(func() {
 		text = must(p.call(p.load("lib/util.cjs").Get("format"), thrown)).String()
 		if object, ok := thrown.(*sobek.Object); ok && object.Get("stack") != nil {
-			if match := stackLine.FindStringSubmatch(object.Get("stack").String()); match != nil {
-				line = must(strconv.Atoi(match[1]))
-			}
+			line = cmp.Or(p.code.ofStackText(object.Get("stack").String()), line)
 		}
 		handled = p.onUncaught != nil && must(p.call(p.onUncaught, thrown, rejected)).ToBoolean()
 	})

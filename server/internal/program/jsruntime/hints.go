@@ -3,8 +3,6 @@ package jsruntime
 import (
 	"regexp"
 	"strings"
-
-	"lockstep/sim/run"
 )
 
 var missingMethod = regexp.MustCompile(`Object has no member '(.*)'`)
@@ -39,18 +37,4 @@ func (p *process) explain(message string) string {
 
 var (
 	version3Method = regexp.MustCompile(`^(setnx|p?setex|getset|pexpire|pttl|evalsha)$`)
-	trailingAwait  = regexp.MustCompile(`\bawait\s+$`)
 )
-
-// explainSyntax recognizes an await outside an async function, which the parser takes for
-// a variable followed by an unexpected token.
-func explainSyntax(err *run.ProgramError, source string) *run.ProgramError {
-	lines := strings.Split(source, "\n")
-	if err.Line < 1 || err.Line > len(lines) || err.Column < 1 {
-		return err
-	}
-	if line := lines[err.Line-1]; trailingAwait.MatchString(line[:min(err.Column-1, len(line))]) {
-		err.Message += " after await; is the enclosing function async?"
-	}
-	return err
-}

@@ -5,6 +5,7 @@ import (
 
 	"github.com/grafana/sobek/ast"
 	"github.com/grafana/sobek/file"
+	"github.com/grafana/sobek/unistring"
 )
 
 // The global functions that instrumented code calls. No identifier can shadow these names.
@@ -14,23 +15,23 @@ const (
 )
 
 // instrument marks the places for which sobek cannot report a line: a suspended await,
-// a throw of something other than an Error, and a loop with an empty body.
-func instrument(tree *ast.Program) {
-	mark := func(marker *ast.Identifier, value ast.Expression) ast.Expression {
-		return &ast.CallExpression{Callee: marker, LeftParenthesis: marker.Idx, RightParenthesis: marker.Idx, ArgumentList: []ast.Expression{value}}
-	}
+// a throw of something other than an Error, and a loop with an empty body. A library's
+// awaits are not the program's, so it marks only those for which own is true.
+func instrument(tree *ast.Program, own func(file.Idx) bool) {
 	locate := func(at file.Idx, body ast.Statement) ast.Statement {
 		return &ast.BlockStatement{LeftBrace: at, RightBrace: at, List: []ast.Statement{positionMarker(at), body}}
 	}
 	tree.Body = markLoopHeads(tree.Body)
-	walk(reflect.ValueOf(tree.Body), make(map[any]bool), func(node any) {
+	inspect(tree.Body, func(node any) {
 		switch n := node.(type) {
 		case *ast.BlockStatement:
 			n.List = markLoopHeads(n.List)
 		case *ast.AwaitExpression:
-			n.Argument = mark(&ast.Identifier{Name: awaitMarker, Idx: n.Await}, n.Argument)
+			if own(n.Await) {
+				n.Argument = markerCall(awaitMarker, n.Await, n.Argument)
+			}
 		case *ast.ThrowStatement:
-			n.Argument = mark(&ast.Identifier{Name: throwMarker, Idx: n.Throw}, n.Argument)
+			n.Argument = markerCall(throwMarker, n.Throw, n.Argument)
 		case *ast.ForStatement:
 			n.Body = locate(n.For, n.Body)
 		case *ast.WhileStatement:
@@ -39,6 +40,10 @@ func instrument(tree *ast.Program) {
 			n.Body = locate(n.Test.Idx0(), n.Body)
 		}
 	})
+}
+
+func markerCall(marker unistring.String, at file.Idx, args ...ast.Expression) *ast.CallExpression {
+	return &ast.CallExpression{Callee: &ast.Identifier{Name: marker, Idx: at}, LeftParenthesis: at, RightParenthesis: at, ArgumentList: args}
 }
 
 // positionMarker returns a statement that records a source position by reading a global.
@@ -64,7 +69,9 @@ func markLoopHeads(list []ast.Statement) []ast.Statement {
 	return marked
 }
 
-// walk visits each node once, children first. sobek has no visitor of its own.
+// inspect visits each node once, children first. sobek has no visitor of its own.
+func inspect(root any, visit func(node any)) { walk(reflect.ValueOf(root), make(map[any]bool), visit) }
+
 func walk(v reflect.Value, seen map[any]bool, visit func(node any)) {
 	switch v.Kind() {
 	case reflect.Interface:

@@ -5,19 +5,15 @@ import (
 	"testing"
 
 	"github.com/grafana/sobek"
-
-	"lockstep/sim/trace"
 )
 
 // An interrupt can arrive at any instruction of a loop, so each loop is stopped many times.
 func TestInterruptedLoopsReportTheirLine(t *testing.T) {
 	for _, loop := range []string{"for (;;) tick()", "while (true) tick()", "do tick(); while (true)", "{ for (;;) tick() }"} {
-		tree := must(sobek.Parse(trace.ProgramFile, "Math.abs(1);\n"+loop))
-		instrument(tree)
-		code := must(sobek.CompileAST(tree, false))
+		code := must(compileProgram("Math.abs(1);\n" + loop))
 		for range 100 {
 			vm, started := sobek.New(), false
-			(&lineTracker{vm: vm}).install()
+			(&lineTracker{vm: vm, positions: &code.positions}).install()
 			must(vm, vm.Set("tick", func(sobek.FunctionCall) sobek.Value {
 				if !started {
 					started = true
@@ -25,8 +21,9 @@ func TestInterruptedLoopsReportTheirLine(t *testing.T) {
 				}
 				return nil
 			}))
-			_, err := vm.RunProgram(code)
-			if stopped, ok := errors.AsType[*sobek.InterruptedError](err); !ok || programLine(stopped.Stack()) != 2 {
+			main, _ := sobek.AssertFunction(must(vm.RunProgram(code.script)))
+			_, err := main(nil)
+			if stopped, ok := errors.AsType[*sobek.InterruptedError](err); !ok || code.ofStack(stopped.Stack()) != 2 {
 				t.Fatalf("%s: got %v, want an interrupt at line 2", loop, err)
 			}
 		}

@@ -4,17 +4,17 @@ import (
 	"container/list"
 
 	"github.com/grafana/sobek"
-
-	"lockstep/sim/trace"
 )
 
 // lineTracker knows which line of the program is responsible for the running code, even
-// inside a library's callback. It implements [sobek.AsyncContextTracker].
+// inside a library's callback. A line may also name a file: see [positions].
+// It implements [sobek.AsyncContextTracker].
 type lineTracker struct {
-	vm     *sobek.Runtime
-	task   int       // the line that scheduled the current task
-	awaits list.List // the lines of the program's unfinished awaits, oldest first
-	frames []sobek.StackFrame
+	vm        *sobek.Runtime
+	positions *positions
+	task      int       // the line that scheduled the current task
+	awaits    list.List // the lines of the program's unfinished awaits, oldest first
+	frames    []sobek.StackFrame
 
 	nextAwait int // the line of the await that is about to suspend, or 0
 }
@@ -22,15 +22,6 @@ type lineTracker struct {
 type continuation struct {
 	line  int
 	await *list.Element // nil unless the program itself awaits
-}
-
-func programLine(stack []sobek.StackFrame) int {
-	for i := range stack {
-		if stack[i].SrcName() == trace.ProgramFile {
-			return stack[i].Position().Line
-		}
-	}
-	return 0
 }
 
 // install defines the functions that [instrument] inserts. Each returns its argument.
@@ -49,7 +40,7 @@ func (t *lineTracker) install() {
 
 func (t *lineTracker) search(depth int) int {
 	t.frames = t.vm.CaptureCallStack(depth, t.frames[:0])
-	return programLine(t.frames)
+	return t.positions.ofStack(t.frames)
 }
 
 // current searches the top of the stack first, because a full capture also walks

@@ -3,12 +3,10 @@ package jsruntime
 import (
 	"fmt"
 	"slices"
-	"strings"
 
 	"github.com/grafana/sobek"
-	"github.com/grafana/sobek/ast"
 
-	"lockstep/sim/run"
+	"lockstep/server/internal/program/bundle"
 )
 
 // must panics on an error. Inside a host function, that rethrows a JavaScript exception.
@@ -19,109 +17,148 @@ func must[T any](value T, err error) T {
 	return value
 }
 
-// require is the program's require. A missing export is a function that throws an error
-// with its name, which destructuring would otherwise lose.
-func (p *process) require(name string) sobek.Value {
-	file, err := p.engine.moduleFile(name)
-	if err != nil {
-		p.throw(err.Error())
+// viewKey identifies a module's exports as require or as import sees them.
+type viewKey struct {
+	name      string
+	namespace bool
+}
+
+// installImports defines the functions that [linkImports] inserts.
+func (p *process) installImports() {
+	p.views, p.placeholders = make(map[viewKey]*sobek.Object), make(map[*sobek.Object]string)
+	define := func(name string, function any) {
+		value := p.vm.ToValue(function)
+		must(value, p.vm.GlobalObject().DefineDataProperty(name, value, sobek.FLAG_FALSE, sobek.FLAG_FALSE, sobek.FLAG_FALSE))
 	}
-	return p.vm.ToValue(p.vm.NewProxy(p.load(file), &sobek.ProxyTrapConfig{
-		Get: func(exports *sobek.Object, property string, _ sobek.Value) sobek.Value {
-			if value := exports.Get(property); value != nil {
-				return value
-			}
-			if slices.Contains([]string{"then", "default", "__esModule", "toJSON"}, property) {
-				return sobek.Undefined() // probed by promises and by interop code
-			}
-			return p.vm.ToValue(func(sobek.ConstructorCall) *sobek.Object {
-				p.throw(unsupportedExport(name, property))
-				return nil
-			})
-		},
-	}))
-}
-
-func unsupportedExport(module, name string) string {
-	return fmt.Sprintf("%s.%s is not supported in Lockstep", module, name)
-}
-
-// facade is an ES module that re-exports a CommonJS module.
-type facade struct {
-	record *sobek.SourceTextModuleRecord
-	names  []string
-}
-
-func (p *process) facade(name string) (*facade, error) {
-	file, err := p.engine.moduleFile(name)
-	if err != nil {
-		return nil, err
-	}
-	if f, ok := p.engine.facades[name]; ok {
-		return f, nil
-	}
-	// The facade outlives this run, so it takes its names from a runtime that the program cannot have changed.
-	f := &facade{names: newProcess(p.engine, p.client).load(file).Keys()}
-	f.names = slices.DeleteFunc(f.names, func(name string) bool { return name == "default" })
-	source := fmt.Sprintf("const m = require(%q); export default m.default ?? m; export const {%s} = m;", name, strings.Join(f.names, ", "))
-	f.record = must(sobek.ParseModule(name, source, nil))
-	p.engine.facades[name] = f
-	return f, nil
-}
-
-func (e *Engine) importRecord(name string) (sobek.ModuleRecord, error) {
-	f, ok := e.facades[name]
-	if !ok {
-		return nil, fmt.Errorf("cannot resolve module %q", name)
-	}
-	return f.record, nil
-}
-
-// link resolves a module's imports. It needs a process because exports are only known
-// once a CommonJS module has run.
-func (p *process) link(code *compiled) *run.ProgramError {
-	for _, entry := range code.module.ImportEntries {
-		if message := p.checkImport(entry); message != "" {
-			position := code.module.File.Position(int(entry.Idx) - code.module.File.Base())
-			return &run.ProgramError{Kind: run.ProgramSyntax, Line: position.Line, Column: position.Column, Message: message}
+	define(importMarker, func(name string) *sobek.Object { return p.view(name, true) })
+	define(dynamicImportMarker, func(name string) *sobek.Promise {
+		promise, resolve, reject := p.vm.NewPromise()
+		namespace := p.view(name, true)
+		if reason, missing := p.placeholders[namespace]; missing {
+			must(promise, reject(p.notFound(reason)))
+		} else {
+			must(promise, resolve(namespace))
 		}
-	}
-	for _, name := range code.record.RequestedModules() { // includes re-exports
-		if _, err := p.facade(name); err != nil {
-			return syntaxError(err)
-		}
-	}
-	if err := code.record.Link(); err != nil {
-		return syntaxError(err)
-	}
-	return nil
+		return promise
+	})
 }
 
-// checkImport returns what is wrong with an import declaration, or "".
-func (p *process) checkImport(entry *ast.ImportDeclaration) string {
-	module := entry.ModuleSpecifier.String()
-	if entry.FromClause != nil {
-		module = entry.FromClause.ModuleSpecifier.String()
+// require is the program's require. See [linkImports] for its second argument.
+func (p *process) require(name string, mode sobek.Value) *sobek.Object {
+	exports := p.view(name, false)
+	if reason, missing := p.placeholders[exports]; missing && mode != nil && mode.String() == eagerMarker {
+		panic(p.notFound(reason))
 	}
-	f, err := p.facade(module)
-	if err != nil {
-		return err.Error()
-	}
-	if entry.ImportClause == nil || entry.ImportClause.NamedImports == nil {
-		return ""
-	}
-	for _, specifier := range entry.ImportClause.NamedImports.ImportsList {
-		if name := specifier.IdentifierName.String(); name != "default" && !slices.Contains(f.names, name) {
-			return unsupportedExport(module, name)
-		}
-	}
-	return ""
+	return exports
 }
 
-func (p *process) importDynamically(referrer any, name sobek.Value, promise any) {
-	if f, err := p.facade(name.String()); err != nil {
-		p.vm.FinishLoadingImportModule(referrer, name, promise, nil, p.newError(err.Error()))
+func (p *process) notFound(reason string) *sobek.Object {
+	return assign(p.newError(reason), member{"code", "MODULE_NOT_FOUND"})
+}
+
+// probed are the properties that promises and interop code look for on any value.
+var probed = []string{"then", "default", "__esModule"}
+
+// view returns a module that is not part of the bundle. A missing export, or a missing
+// module, is a placeholder. A namespace always has a default export.
+func (p *process) view(name string, namespace bool) *sobek.Object {
+	key := viewKey{name, namespace}
+	if view, ok := p.views[key]; ok {
+		return view
+	}
+	var exports *sobek.Object
+	var missing func(property string) sobek.Value
+	file, err := p.moduleFile(name)
+	if err == nil {
+		exports = p.load(file)
+		missing = func(property string) sobek.Value {
+			return p.placeholder(fmt.Sprintf("%s.%s is not supported in Lockstep", name, property), false)
+		}
 	} else {
-		p.vm.FinishLoadingImportModule(referrer, name, promise, f.record, nil)
+		exports = p.failingFunction(err.Error())
+		missing = func(string) sobek.Value { return p.placeholder(err.Error(), bundle.IsPath(name)) }
 	}
+	view := p.withFallback(exports, func(property string, value sobek.Value) sobek.Value {
+		switch {
+		case value == exports: // as in Redis.Redis, whose missing members need names too
+			return p.view(name, false)
+		case value != nil:
+			return value
+		case namespace && property == "default" && err != nil && bundle.IsPath(name):
+			return missing(property)
+		case namespace && property == "default":
+			return p.view(name, false)
+		case slices.Contains(probed, property) || property == "toJSON":
+			return sobek.Undefined()
+		}
+		return missing(property)
+	})
+	if p.views[key] = view; err != nil {
+		p.placeholders[view] = err.Error()
+	}
+	return view
+}
+
+func (p *process) moduleFile(name string) (string, error) {
+	if bundle.IsPath(name) {
+		return "", fmt.Errorf("the file %q is not part of the program; paste its code in, or use lockstep run, which includes the files that a program imports by a literal path", name)
+	}
+	if name == "redlock" {
+		name = p.code.redlock()
+	}
+	return p.engine.moduleFile(name)
+}
+
+// placeholder stands for something that Lockstep lacks, and ends the process when it is
+// called, constructed or converted. Its members are placeholders too, unless it may be
+// the user's data: a setting must not silently read as true.
+func (p *process) placeholder(reason string, data bool) *sobek.Object {
+	return p.withFallback(p.failingFunction(reason), func(property string, value sobek.Value) sobek.Value {
+		switch {
+		case value != nil:
+			return value
+		case slices.Contains(probed, property):
+			return sobek.Undefined()
+		case data:
+			p.unsupported(reason)
+		}
+		return p.placeholder(reason, false)
+	})
+}
+
+func (p *process) failingFunction(reason string) *sobek.Object {
+	function := p.vm.ToValue(func(sobek.ConstructorCall) *sobek.Object {
+		p.unsupported(reason)
+		return nil
+	}).ToObject(p.vm)
+	must(function, function.SetSymbol(sobek.SymToPrimitive, func() { p.unsupported(reason) }))
+	must(function, function.DefineDataProperty("name", p.vm.ToValue("unsupported"), sobek.FLAG_FALSE, sobek.FLAG_TRUE, sobek.FLAG_FALSE))
+	return function
+}
+
+// withFallback returns a proxy whose properties pass through get; value is nil for a missing
+// one. Its prototype answers likewise, because interop helpers copy a module's own
+// properties to an object with the same prototype.
+func (p *process) withFallback(target *sobek.Object, get func(property string, value sobek.Value) sobek.Value) *sobek.Object {
+	trap := func(object *sobek.Object, property string, _ sobek.Value) sobek.Value {
+		return get(property, object.Get(property))
+	}
+	var proxy *sobek.Object
+	proxy = p.vm.ToValue(p.vm.NewProxy(target, &sobek.ProxyTrapConfig{
+		Get: trap,
+		GetSym: func(_ *sobek.Object, symbol *sobek.Symbol, receiver sobek.Value) sobek.Value {
+			value := target.GetSymbol(symbol)
+			if value != nil && symbol == sobek.SymHasInstance && receiver == proxy { // the default refuses a proxy
+				return p.vm.ToValue(func(instance sobek.Value) bool { return p.vm.InstanceOf(instance, target) })
+			}
+			return value
+		},
+		GetPrototypeOf: func(*sobek.Object) *sobek.Object {
+			if extensible := must(p.call(p.vm.Get("Object").ToObject(p.vm).Get("isExtensible"), target)); !extensible.ToBoolean() {
+				return target.Prototype() // a proxy must not disguise this one
+			}
+			return p.vm.ToValue(p.vm.NewProxy(p.vm.CreateObject(target.Prototype()), &sobek.ProxyTrapConfig{Get: trap})).ToObject(p.vm)
+		},
+	})).ToObject(p.vm)
+	return proxy
 }

@@ -24,11 +24,15 @@ const (
 // process is one client's JavaScript runtime and event loop.
 type process struct {
 	engine    *Engine
+	code      *compiled
 	client    *world.Program
 	vm        *sobek.Runtime
 	errorType sobek.Value
 	modules   map[string]*sobek.Object
 	lines     lineTracker
+
+	views        map[viewKey]*sobek.Object // the modules as the program sees them
+	placeholders map[*sobek.Object]string  // of modules that Lockstep lacks, with the reason
 
 	timers    timerQueue
 	sockets   map[world.ConnID]*socket
@@ -46,10 +50,10 @@ type process struct {
 	exited     bool
 }
 
-func newProcess(e *Engine, client *world.Program) *process {
+func newProcess(e *Engine, client *world.Program, code *compiled) *process {
 	vm := sobek.New()
 	p := &process{
-		engine: e, client: client, vm: vm, errorType: vm.Get("Error"), lines: lineTracker{vm: vm, task: 1},
+		engine: e, code: code, client: client, vm: vm, errorType: vm.Get("Error"), lines: lineTracker{vm: vm, positions: &code.positions, task: 1},
 		sockets: make(map[world.ConnID]*socket), progress: client.Now(),
 	}
 	vm.SetParserOptions(parser.WithDisableSourceMaps) // or eval could read files
@@ -61,7 +65,8 @@ func newProcess(e *Engine, client *world.Program) *process {
 	})
 	p.lines.install()
 	vm.SetPromiseRejectionTracker(p.trackRejection)
-	vm.SetImportModuleDynamically(p.importDynamically)
+	p.installImports()
+	p.installSymbols()
 
 	p.modules = map[string]*sobek.Object{hostFile: p.hostModule()}
 	p.load("lib/globals.cjs")
@@ -81,13 +86,8 @@ func newProcess(e *Engine, client *world.Program) *process {
 }
 
 // run runs the program until it exits.
-func (p *process) run(code *compiled) {
-	if code.record != nil && !code.linked {
-		code.linked, code.linkErr = true, p.link(code)
-	}
-	if code.linkErr != nil {
-		panic(abort{*code.linkErr})
-	}
+func (p *process) run() {
+	code := p.code
 	p.turn(1, func() {
 		if code.record != nil {
 			p.main = code.record.Evaluate(p.vm)
@@ -102,6 +102,18 @@ func (p *process) run(code *compiled) {
 		p.client.At(p.lines.waitingAt()).Fail(trace.FailHang, "")
 	}
 	p.client.Exit()
+}
+
+// installSymbols defines the well-known symbols of the syntax that esbuild lowers, under
+// the names that its helpers fall back to.
+func (p *process) installSymbols() {
+	symbol := p.vm.Get("Symbol").ToObject(p.vm)
+	for _, name := range []string{"asyncIterator", "dispose", "asyncDispose"} {
+		if symbol.Get(name) == nil {
+			value := must(p.call(symbol.Get("for"), "Symbol."+name))
+			must(value, symbol.DefineDataProperty(name, value, sobek.FLAG_FALSE, sobek.FLAG_FALSE, sobek.FLAG_FALSE))
+		}
+	}
 }
 
 func (p *process) mainPending() bool {

@@ -1,0 +1,97 @@
+// Package bundle turns TypeScript, newer syntax and imported files into one piece of
+// JavaScript, with esbuild.
+//
+// [Pack] reads a program and everything it imports, and returns the value of a run's
+// program parameter. It is the only function that uses the file system. [Decode] and
+// [Bundle.Compile] work on that value alone, so they are safe for a stranger's link.
+package bundle
+
+import (
+	"encoding/json"
+	"fmt"
+	"strings"
+
+	"lockstep/sim/run"
+	"lockstep/sim/trace"
+)
+
+const maxFiles = 2000
+
+// Bundle is a program with the files it imports. The first file is the entry.
+type Bundle struct {
+	Files []File `json:"files"`
+
+	// These come from tsconfig.json.
+	LegacyDecorators bool `json:"legacyDecorators,omitempty"`
+	DefineFields     bool `json:"defineFields,omitempty"`
+}
+
+// File is one module.
+type File struct {
+	// Name is [trace.ProgramFile] for the entry. For the user's other files it is a path
+	// that starts with a dot, and for a library's it starts with node_modules.
+	Name   string `json:"name"`
+	Source string `json:"source,omitempty"`
+
+	Module bool `json:"module,omitempty"` // Node.js would load it as an ES module
+	Pure   bool `json:"pure,omitempty"`   // its package declares that it has no side effects
+
+	// These map specifiers to indexes in Files. A package may resolve differently for
+	// each. Other specifiers are left to the runtime.
+	Imports  map[string]int `json:"imports,omitempty"`
+	Requires map[string]int `json:"requires,omitempty"`
+}
+
+// Library reports whether the file belongs to an installed package.
+func (f *File) Library() bool { return strings.HasPrefix(f.Name, "node_modules/") }
+
+// Decode reads a program parameter. Plain source code is a bundle of one file.
+func Decode(program string) (*Bundle, error) {
+	entry, rest, bundled := run.SplitBundle(program)
+	b := &Bundle{Files: []File{{}}}
+	if bundled && (json.Unmarshal([]byte(rest), b) != nil || !b.valid()) {
+		return nil, &run.ProgramError{Kind: run.ProgramSyntax, Message: "the program's imported files are missing or damaged; run the original file again"}
+	}
+	b.Files[0].Name, b.Files[0].Source = trace.ProgramFile, entry
+	return b, nil
+}
+
+func (b *Bundle) valid() bool {
+	for i, f := range b.Files {
+		if i > 0 && !f.Library() && !trace.IsImportedFile(f.Name) {
+			return false
+		}
+		for _, table := range []map[string]int{f.Imports, f.Requires} {
+			for _, target := range table {
+				if target < 0 || target >= len(b.Files) {
+					return false
+				}
+			}
+		}
+	}
+	return len(b.Files) > 0 && len(b.Files) <= maxFiles
+}
+
+func (b *Bundle) encode() string {
+	rest := *b
+	rest.Files = append([]File{b.Files[0]}, b.Files[1:]...)
+	rest.Files[0].Name, rest.Files[0].Source = "", ""
+	var text strings.Builder
+	encoder := json.NewEncoder(&text)
+	encoder.SetEscapeHTML(false)
+	if err := encoder.Encode(&rest); err != nil {
+		panic(fmt.Sprintf("bundle: %v", err)) // every field can be encoded
+	}
+	return run.JoinBundle(b.Files[0].Source, text.String())
+}
+
+// UserSource returns the text of all files that are not a library's.
+func (b *Bundle) UserSource() string {
+	var sources []string
+	for i := range b.Files {
+		if f := &b.Files[i]; !f.Library() {
+			sources = append(sources, f.Source)
+		}
+	}
+	return strings.Join(sources, "\n")
+}

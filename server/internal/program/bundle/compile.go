@@ -1,0 +1,194 @@
+package bundle
+
+import (
+	"encoding/json"
+	"fmt"
+	"regexp"
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/evanw/esbuild/pkg/api"
+
+	"lockstep/sim/run"
+)
+
+// namespace holds every module. In esbuild's own namespace, or with a ResolveDir, it would
+// read source maps and expand computed require paths on disk.
+const namespace = "bundle"
+
+// banner keeps code off the first line, where the runtime's wrapper shifts the columns.
+const banner = "//"
+
+// lowered is the syntax that the interpreter lacks.
+var lowered = map[string]bool{
+	"async-generator": false, "for-await": false, "using": false, "decorators": false,
+	"import-attributes": false, "import-assertions": false, "regexp-match-indices": false, "regexp-set-notation": false,
+}
+
+// Output is a compiled program. It still imports the modules that the bundle does not hold.
+type Output struct {
+	Code     string
+	Mappings string // as in a source map
+	Sources  []int  // the index in Files of each source that Mappings refers to
+}
+
+// Compile returns the program as one JavaScript file. The error is a [*run.ProgramError].
+func (b *Bundle) Compile() (*Output, error) {
+	code, sourceMap, errs := b.compile(tsconfig(b.LegacyDecorators || usesLegacyDecorators(b.UserSource()), b.DefineFields))
+	if slices.ContainsFunc(errs, func(m api.Message) bool { return strings.Contains(m.Text, "experimental decorators") }) {
+		code, sourceMap, errs = b.compile(tsconfig(true, b.DefineFields))
+	}
+	if len(errs) > 0 {
+		return nil, b.programError(errs[0])
+	}
+	var parsed struct {
+		Mappings string
+		Sources  []string
+	}
+	if err := json.Unmarshal(sourceMap, &parsed); err != nil {
+		return nil, fmt.Errorf("cannot read esbuild's source map: %w", err)
+	}
+	out := &Output{Code: string(code), Mappings: parsed.Mappings}
+	for _, module := range parsed.Sources {
+		out.Sources = append(out.Sources, fileIndex(module))
+	}
+	return out, nil
+}
+
+func (b *Bundle) compile(config string) (code, sourceMap []byte, errs []api.Message) {
+	if len(b.Files) == 1 {
+		return b.transform(config)
+	}
+	// CommonJS output keeps the entry in sloppy mode, but cannot have a top-level await.
+	if entry := &b.Files[0]; !entry.Module && !moduleSyntax.MatchString(entry.Source) {
+		if code, sourceMap, errs = b.build(config, api.FormatCommonJS); len(errs) == 0 {
+			return code, sourceMap, nil
+		}
+	}
+	return b.build(config, api.FormatESModule)
+}
+
+// transform compiles a single file. Unlike bundling, it leaves top-level declarations as they are.
+func (b *Bundle) transform(config string) (code, sourceMap []byte, errs []api.Message) {
+	entry := &b.Files[0]
+	result := api.Transform(withoutDirectives(entry.Source), api.TransformOptions{
+		Sourcefile: namespace + ":0", Loader: loaderFor(entry.Name, entry.Source, false), TsconfigRaw: config,
+		Supported: lowered, KeepNames: true, Banner: banner,
+		Sourcemap: api.SourceMapExternal, SourcesContent: api.SourcesContentExclude,
+	})
+	return result.Code, result.Map, result.Errors
+}
+
+var moduleSyntax = regexp.MustCompile(`(?m)^\s*(import\s*[\w{*'"]|export\s)|\bimport\.meta\b`)
+
+func (b *Bundle) build(config string, format api.Format) (code, sourceMap []byte, errs []api.Message) {
+	resolve := func(args api.OnResolveArgs) (api.OnResolveResult, error) {
+		target, found := 0, true
+		if args.Kind != api.ResolveEntryPoint {
+			importer := &b.Files[fileIndex(args.Importer)]
+			target, found = (*importer.table(args.Kind))[args.Path]
+		}
+		if !found {
+			return api.OnResolveResult{Path: args.Path, External: true}, nil
+		}
+		result := api.OnResolveResult{Path: strconv.Itoa(target), Namespace: namespace}
+		if b.Files[target].Module {
+			result.Path += ".mjs" // selects Node's rule for the default import of a CommonJS module
+		}
+		if b.Files[target].Pure {
+			result.SideEffects = api.SideEffectsFalse
+		}
+		return result, nil
+	}
+	load := func(args api.OnLoadArgs) (api.OnLoadResult, error) {
+		index := fileIndex(args.Path)
+		f := &b.Files[index]
+		source, loader := f.Source, loaderFor(f.Name, f.Source, f.Library())
+		if loader != api.LoaderJSON {
+			source = f.identity(index == 0) + withoutDirectives(source)
+		}
+		if index == 0 && format == api.FormatESModule {
+			source += "\nexport {}" // or esbuild would give it a module object that is not require.main
+		}
+		return api.OnLoadResult{Contents: &source, Loader: loader}, nil
+	}
+	result := api.Build(api.BuildOptions{
+		EntryPoints: []string{"entry"}, Bundle: true, Outfile: "out.js", Platform: api.PlatformNode, Format: format,
+		TsconfigRaw: config, Supported: lowered, KeepNames: true, Banner: map[string]string{"js": banner},
+		Sourcemap: api.SourceMapExternal, SourcesContent: api.SourcesContentExclude,
+		Define: map[string]string{"require.main": "__main", "import.meta": "__meta"},
+		Plugins: []api.Plugin{{Name: namespace, Setup: func(build api.PluginBuild) {
+			build.OnResolve(api.OnResolveOptions{Filter: ".*"}, resolve)
+			build.OnLoad(api.OnLoadOptions{Filter: ".*"}, load)
+		}}},
+	})
+	for _, file := range result.OutputFiles {
+		if strings.HasSuffix(file.Path, ".map") {
+			sourceMap = file.Contents
+		} else {
+			code = file.Contents
+		}
+	}
+	return code, sourceMap, result.Errors
+}
+
+func (f *File) table(kind api.ResolveKind) *map[string]int {
+	if kind == api.ResolveJSRequireCall || kind == api.ResolveJSRequireResolve {
+		return &f.Requires
+	}
+	return &f.Imports
+}
+
+var (
+	requireMain = regexp.MustCompile(`\brequire\s*\.\s*main\b`)
+	importMeta  = regexp.MustCompile(`\bimport\s*\.\s*meta\b`)
+)
+
+// identity declares the file's own require.main and import.meta, so that only the entry
+// takes itself for the main module. It adds no line.
+func (f *File) identity(entry bool) (declarations string) {
+	if requireMain.MatchString(f.Source) {
+		if declarations = "var __main = {};"; entry {
+			declarations = "var __main = globalThis.module;"
+		}
+	}
+	if importMeta.MatchString(f.Source) {
+		filename := "/" + strings.TrimPrefix(f.Name, "./")
+		meta, _ := json.Marshal(map[string]any{"url": "file://" + filename, "filename": filename, "main": entry}) // cannot fail
+		declarations += "var __meta = " + string(meta) + ";"
+	}
+	return declarations
+}
+
+// An inline source map would move positions into files that the run does not hold.
+var sourceMapComments = strings.NewReplacer("# sourceMappingURL=", "# sourceMappingUrl=", "@ sourceMappingURL=", "@ sourceMappingUrl=")
+
+func withoutDirectives(source string) string { return sourceMapComments.Replace(Normalize(source)) }
+
+// Normalize removes a byte order mark, and turns a #! line into a comment.
+func Normalize(source string) string {
+	source = strings.TrimPrefix(source, "\ufeff")
+	if rest, ok := strings.CutPrefix(source, "#!"); ok {
+		return "//" + rest
+	}
+	return source
+}
+
+// fileIndex reverses the naming of modules in build. Anything else counts as the entry.
+func fileIndex(module string) int {
+	index, _ := strconv.Atoi(strings.TrimSuffix(strings.TrimPrefix(module, namespace+":"), ".mjs"))
+	return index
+}
+
+var moduleReference = regexp.MustCompile(`"` + namespace + `:\d+(\.mjs)?"`)
+
+func (b *Bundle) programError(m api.Message) *run.ProgramError {
+	name := func(module string) string { return b.Files[min(fileIndex(module), len(b.Files)-1)].Name }
+	text := moduleReference.ReplaceAllStringFunc(m.Text, func(quoted string) string { return strconv.Quote(name(strings.Trim(quoted, `"`))) })
+	err := &run.ProgramError{Kind: run.ProgramSyntax, Message: "SyntaxError: " + text}
+	if at := m.Location; at != nil {
+		err.File, err.Line, err.Column = name(at.File), at.Line, at.Column+1
+	}
+	return err
+}

@@ -1,0 +1,121 @@
+package jsruntime
+
+import (
+	"errors"
+	"strings"
+	"sync"
+
+	"github.com/grafana/sobek"
+	"github.com/grafana/sobek/ast"
+	"github.com/grafana/sobek/file"
+	"github.com/grafana/sobek/parser"
+
+	"lockstep/server/internal/program/bundle"
+	"lockstep/sim/run"
+)
+
+// compiled is an ES module, or else a CommonJS script, or else the reason why it is neither.
+type compiled struct {
+	record *sobek.SourceTextModuleRecord
+	script *sobek.Program
+	err    error
+
+	positions
+	text      string        // of the user's own files, as written
+	redlock   func() string // the version that "redlock" means unless a copy is installed
+	callsWork bool          // they use work or enter from the lockstep module
+}
+
+// compileProgram compiles the value of a program parameter. A single file that the
+// interpreter understands runs as written; anything else goes through esbuild.
+func compileProgram(program string) (*compiled, error) {
+	files, err := bundle.Decode(program)
+	if err != nil {
+		return nil, err
+	}
+	if err := files.CheckNesting(); err != nil {
+		return nil, err
+	}
+	text := files.UserSource()
+	redlock := sync.OnceValue(func() string { return chooseRedlock(text) })
+	if len(files.Files) == 1 && !files.DefineFields && !bundle.HasTypeArguments(text) {
+		if code := (&compiled{text: text, redlock: redlock, positions: unmappedPositions()}); code.compile(bundle.Normalize(text)) == nil {
+			return code, nil
+		}
+	}
+	output, err := files.Compile()
+	if err != nil {
+		return nil, err
+	}
+	code := &compiled{text: text, redlock: redlock}
+	if code.positions, err = mappedPositions(files, output); err != nil {
+		return nil, err
+	}
+	if err := code.compile(output.Code); err != nil {
+		return nil, code.syntaxError(err)
+	}
+	return code, nil
+}
+
+func (c *compiled) compile(javaScript string) error {
+	tree, err := sobek.Parse(c.name, javaScript, parser.WithDisableSourceMaps, parser.IsModule)
+	if err != nil || !tree.HasTLA && len(tree.ImportEntries)+len(tree.ExportEntries) == 0 {
+		// CommonJS allows sloppy mode and a top-level return. On failure, the module's error is reported.
+		if script, err := parseCommonJS(c.name, "", javaScript); err == nil {
+			c.rewrite(script)
+			if c.script, err = sobek.CompileAST(script, false); err == nil {
+				return nil
+			}
+		}
+	}
+	if err != nil {
+		return err
+	}
+	c.rewrite(tree)
+	c.record, err = sobek.ModuleFromAST(tree, func(any, string) (sobek.ModuleRecord, error) {
+		return nil, errors.New("an import was not rewritten")
+	})
+	if err != nil {
+		return err
+	}
+	return c.record.Link()
+}
+
+func (c *compiled) rewrite(tree *ast.Program) {
+	tree.File.SetSourceMap(c.sourceMap)
+	own := func(at file.Idx) bool { return c.of(tree.File.Position(int(at)-tree.File.Base())) > 0 }
+	c.callsWork = strings.Contains(c.text, "lockstep") && callsWork(tree, own)
+	linkImports(tree, own)
+	instrument(tree, own)
+}
+
+func parseCommonJS(file, parameters, source string) (*ast.Program, error) {
+	return sobek.Parse(file, "(function ("+parameters+") {"+source+"\n})", parser.WithDisableSourceMaps)
+}
+
+// compileCommonJS compiles an embedded module.
+func compileCommonJS(file, parameters, source string) (*sobek.Program, error) {
+	tree, err := parseCommonJS(file, parameters, source)
+	if err != nil {
+		return nil, err
+	}
+	return sobek.CompileAST(tree, false)
+}
+
+func (c *compiled) syntaxError(err error) *run.ProgramError {
+	result := &run.ProgramError{Kind: run.ProgramSyntax, Message: err.Error()}
+	if syntax, ok := errors.AsType[*sobek.CompilerSyntaxError](err); ok {
+		result.Message = "SyntaxError: " + syntax.Message
+		if syntax.File != nil {
+			syntax.File.SetSourceMap(c.sourceMap)
+			position := syntax.File.Position(syntax.Offset)
+			if at := c.of(position); at > 0 {
+				result.File, result.Line = c.locate(at)
+				result.Column = position.Column
+			} else if strings.HasPrefix(position.Filename, "node_modules/") {
+				result.Message += " in " + position.Filename
+			}
+		}
+	}
+	return result
+}

@@ -1,0 +1,106 @@
+package jsruntime
+
+import (
+	"cmp"
+	"slices"
+
+	"github.com/grafana/sobek/ast"
+	"github.com/grafana/sobek/file"
+	"github.com/grafana/sobek/token"
+	"github.com/grafana/sobek/unistring"
+)
+
+// No identifier can shadow these names.
+const (
+	importMarker        = "<import>"   // returns a module's namespace
+	dynamicImportMarker = "<import()>" // returns a promise of it
+	eagerMarker         = "<eager>"    // a second argument of require
+)
+
+// linkImports replaces import declarations with constants. What is left to import after
+// bundling is built in, so it has no live bindings, and a missing name can wait until it
+// is used.
+//
+// A missing module still fails at once if the program imports it only for its effects, or
+// requires it in a try block to choose a fallback.
+func linkImports(tree *ast.Program, own func(file.Idx) bool) {
+	var hoisted []ast.Statement
+	for _, declaration := range tree.ImportEntries {
+		hoisted = append(hoisted, importStatements(declaration, own(declaration.Idx))...)
+	}
+	reexport := func(declaration *ast.ExportDeclaration) bool { return declaration.FromClause != nil }
+	tree.Body = append(hoisted, slices.DeleteFunc(tree.Body, func(statement ast.Statement) bool {
+		_, isImport := statement.(*ast.ImportDeclaration)
+		export, isExport := statement.(*ast.ExportDeclaration)
+		return isImport || isExport && reexport(export)
+	})...)
+	tree.ImportEntries, tree.ExportEntries = nil, slices.DeleteFunc(tree.ExportEntries, reexport)
+
+	inspect(tree.Body, func(node any) {
+		switch n := node.(type) {
+		case *ast.CallExpression:
+			if _, ok := n.Callee.(*ast.DynamicImportExpression); ok {
+				n.Callee = &ast.Identifier{Name: dynamicImportMarker, Idx: n.LeftParenthesis}
+			}
+		case *ast.ExpressionStatement:
+			if call, ok := n.Expression.(*ast.CallExpression); ok && isRequire(call) && own(call.LeftParenthesis) {
+				makeEager(call)
+			}
+		case *ast.TryStatement:
+			inspect(n.Body, func(node any) {
+				if call, ok := node.(*ast.CallExpression); ok && isRequire(call) {
+					makeEager(call)
+				}
+			})
+		}
+	})
+}
+
+func importStatements(declaration *ast.ImportDeclaration, own bool) []ast.Statement {
+	at, clause, name := declaration.Idx, declaration.ImportClause, declaration.ModuleSpecifier
+	if declaration.FromClause != nil {
+		name = declaration.FromClause.ModuleSpecifier
+	}
+	namespace := func() ast.Expression { return markerCall(importMarker, at, &ast.StringLiteral{Idx: at, Value: name}) }
+	if clause == nil {
+		effect := namespace()
+		if own {
+			require := &ast.DotExpression{Left: &ast.Identifier{Name: "globalThis", Idx: at}, Identifier: ast.Identifier{Name: "require", Idx: at}}
+			call := markerCall("", at, &ast.StringLiteral{Idx: at, Value: name})
+			call.Callee = require
+			effect = makeEager(call)
+		}
+		return []ast.Statement{&ast.ExpressionStatement{Expression: effect}}
+	}
+	var statements []ast.Statement
+	bind := func(local unistring.String, value ast.Expression) {
+		binding := &ast.Binding{Target: &ast.Identifier{Name: local, Idx: at}, Initializer: value}
+		statements = append(statements, &ast.LexicalDeclaration{Idx: at, Token: token.CONST, List: []*ast.Binding{binding}})
+	}
+	export := func(name unistring.String) ast.Expression {
+		return &ast.DotExpression{Left: namespace(), Identifier: ast.Identifier{Name: name, Idx: at}}
+	}
+	if clause.ImportedDefaultBinding != nil {
+		bind(clause.ImportedDefaultBinding.Name, export("default"))
+	}
+	if clause.NameSpaceImport != nil {
+		bind(clause.NameSpaceImport.ImportedBinding, namespace())
+	}
+	if clause.NamedImports != nil {
+		for _, specifier := range clause.NamedImports.ImportsList {
+			bind(cmp.Or(specifier.Alias, specifier.IdentifierName), export(specifier.IdentifierName))
+		}
+	}
+	return statements
+}
+
+// isRequire also recognizes the name that esbuild gives require in an ES module.
+func isRequire(call *ast.CallExpression) bool {
+	callee, ok := call.Callee.(*ast.Identifier)
+	return ok && (callee.Name == "require" || callee.Name == "__require") && len(call.ArgumentList) == 1
+}
+
+func makeEager(require *ast.CallExpression) *ast.CallExpression {
+	require.ArgumentList = append(require.ArgumentList, &ast.StringLiteral{Idx: require.LeftParenthesis, Value: eagerMarker})
+	return require
+}
