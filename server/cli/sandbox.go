@@ -2,6 +2,7 @@ package cli
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"io"
 	"math"
@@ -46,7 +47,7 @@ func (c *sandboxCommand) Run(env *environment) error {
 	source.Open = func(r io.Reader, feed *livepage.Feed) error {
 		ctx, cancel := context.WithTimeout(env.ctx, replayTimeout)
 		defer cancel()
-		return cluster.Replay(ctx, r, feed)
+		return openRecording(ctx, r, feed)
 	}
 	if strings.HasSuffix(c.Scenario, ".lockstep") {
 		source.Kind = livepage.Recording
@@ -89,10 +90,21 @@ func (c *sandboxCommand) replay(ctx context.Context, feed *livepage.Feed) error 
 		return noFile(c.Scenario, err)
 	}
 	defer file.Close()
-	if err := cluster.Replay(ctx, file, feed); err != nil {
+	if err := openRecording(ctx, file, feed); err != nil {
 		return usagef("%s: %v", visible(c.Scenario), err)
 	}
 	return nil
+}
+
+// openRecording plays a recording into feed. Like a link, one from an older engine
+// opens with a notice.
+func openRecording(ctx context.Context, r io.Reader, feed *livepage.Feed) error {
+	err := cluster.Replay(ctx, r, feed)
+	if errors.Is(err, cluster.ErrOutdated) {
+		feed.MarkOutdated()
+		return nil
+	}
+	return err
 }
 
 func (c *sandboxCommand) start(env *environment, feed *livepage.Feed) (*sandbox.Sandbox, error) {

@@ -8,6 +8,7 @@
  * @property {string} clock
  * @property {boolean} presenter
  * @property {boolean} full
+ * @property {boolean} outdated
  * @property {number} first
  * @property {number} step
  * @property {number} last
@@ -98,6 +99,7 @@ function draw(frame, settled) {
   setText("status", frame.status);
   setText("clock", frame.clock);
   element("full").hidden = !frame.full;
+  element("outdated").hidden = !frame.outdated;
   element("read-only").hidden = !past;
   element("return").toggleAttribute("disabled", !past);
   element("save").toggleAttribute("disabled", frame.mode === "recording");

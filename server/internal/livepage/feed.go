@@ -34,6 +34,7 @@ type Feed struct {
 	size     int
 	maxSize  int
 	full     bool
+	outdated bool
 }
 
 // segment is a run of encoded events and the state that precedes them.
@@ -103,6 +104,13 @@ func (f *Feed) MarkFull() {
 	f.mu.Lock()
 	defer f.mu.Unlock()
 	f.full = true
+}
+
+// MarkOutdated makes the page say that the events may differ from the recorded ones.
+func (f *Feed) MarkOutdated() {
+	f.mu.Lock()
+	defer f.mu.Unlock()
+	f.outdated = true
 }
 
 func (f *Feed) add(e trace.Event) {

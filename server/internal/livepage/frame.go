@@ -25,6 +25,7 @@ type frame struct {
 	Clock     string            `json:"clock"`
 	Presenter bool              `json:"presenter"`
 	Full      bool              `json:"full"`
+	Outdated  bool              `json:"outdated"`
 	First     int               `json:"first"`
 	Step      int               `json:"step"`
 	Last      int               `json:"last"`
@@ -97,7 +98,7 @@ func (p *Page) render(v variant) (*frame, error) {
 	f := &frame{
 		Parts: map[string]string{"picture": picture(s, say, v)},
 		Mode:  mode, Status: say.Say("livepage.mode." + mode), Clock: fmt.Sprintf("%d:%02d", seconds/60, seconds%60),
-		Presenter: v.presenter, Full: s.full, First: s.first, Step: s.step, Last: s.last,
+		Presenter: v.presenter, Full: s.full, Outdated: s.outdated, First: s.first, Step: s.step, Last: s.last,
 	}
 	parts := map[string]any{"events": s.lines, "conflict": conflict(say, s.state), "guide": guide{}, "machines": nil}
 	if mode == "live" {

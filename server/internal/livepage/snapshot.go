@@ -23,7 +23,7 @@ type snapshot struct {
 	now               trace.Time
 	lines             []line // newest first
 	first, step, last int
-	full              bool
+	full, outdated    bool
 }
 
 type line struct{ Time, Kind, Text string }
@@ -66,7 +66,7 @@ func (f *Feed) snapshot(step int, say phrase.Catalog) (*snapshot, error) {
 func (f *Feed) window(step int) (*snapshot, []segment) {
 	f.mu.Lock()
 	defer f.mu.Unlock()
-	s := &snapshot{full: f.full}
+	s := &snapshot{full: f.full, outdated: f.outdated}
 	if step == latest && f.state.Stopped == nil {
 		s.now = trace.Time(time.Since(f.began).Microseconds())
 		f.expire(s.now)

@@ -8,6 +8,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"strconv"
 
 	"lockstep/sim/run/runjson"
 	"lockstep/sim/trace"
@@ -16,6 +17,10 @@ import (
 
 // maxLineBytes fits the largest request even if JSON escapes every byte.
 const maxLineBytes = 8 << 20
+
+// ErrOutdated means that a recording was replayed to its end, but that the older engine
+// which saved it produced different events.
+var ErrOutdated = errors.New("the recording is from an older engine, and its events differ")
 
 // Replay plays a saved recording into feed, and checks that it reproduces the original events.
 func Replay(ctx context.Context, r io.Reader, feed Feed) error {
@@ -47,10 +52,18 @@ func Replay(ctx context.Context, r io.Reader, feed Feed) error {
 	switch err := c.replayUntil(ctx, h.End); {
 	case err != nil || c.Recording().header.Hash == h.Hash:
 		return err
+	case isOlderEngine(h.Engine):
+		return ErrOutdated
 	case h.Engine != world.Version:
 		return fmt.Errorf("the recording needs engine %.16q; open it with the Lockstep version that saved it", h.Engine)
 	}
 	return errors.New("the replay does not match the recording's hash; the file was edited or damaged")
+}
+
+func isOlderEngine(version string) bool {
+	saved, err := strconv.Atoi(version)
+	current, _ := strconv.Atoi(world.Version)
+	return err == nil && saved < current
 }
 
 func parseHeader(line []byte) (h header, err error) {

@@ -16,3 +16,12 @@ with client.lock("lock", timeout=60) as lock:
     assert not client.lock("lock", timeout=60).acquire(blocking=False)
     assert lock.extend(30)
 assert client.pipeline().incr("n").exists("lock").execute() == [1, 0]
+
+other = sentinel.master_for("mymaster", db=9)
+assert other.get("n") is None
+assert other.incrbyfloat("n", 0.1) == 0.1
+assert other.hset("door", "first", 1) == 1
+assert list(other.hscan_iter("door")) == [(b"first", b"1")]
+info = other.info()
+assert (info["arch_bits"], info["cluster_enabled"], info["db9"]["keys"]) == (64, 0, 2)
+assert other.flushdb() and client.get("n") == b"1"

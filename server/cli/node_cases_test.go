@@ -1,0 +1,50 @@
+package cli
+
+import (
+	"bytes"
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+
+	"lockstep/server/internal/livepage"
+)
+
+// expectInRun runs "lockstep run" among the reported cases and looks for each of want.
+func expectInRun(t *testing.T, args []string, want ...string) {
+	t.Helper()
+	t.Chdir("testdata/cases/reports")
+	var out bytes.Buffer
+	Run(t.Context(), append([]string{"run"}, args...), &out, &out)
+	for _, text := range want {
+		if !strings.Contains(out.String(), text) {
+			t.Errorf("the output lacks %q:\n%.4000s", text, &out)
+		}
+	}
+}
+
+func TestEverydayCommands(t *testing.T) {
+	expectInRun(t, []string{"everyday-commands.yaml"},
+		`“HSCAN door 0” and returns ["0", ["first", "1"]].`, "“EVAL (script) 0” and returns (integer) 1.", "“SELECT 9” and returns OK.")
+}
+
+// In full, the scripts would fill the trace twice over.
+func TestProgramRepeatsALongScript(t *testing.T) {
+	const source = `import Redis from 'ioredis';
+import { id, work } from 'lockstep';
+const redis = new Redis();
+const acquire = "#!lua\n".padEnd(65400) + "return redis.call('set', KEYS[1], ARGV[1], 'NX', 'PX', 60000)";
+while (!await redis.eval(acquire, 1, 'lock', id)) await new Promise((resolve) => setTimeout(resolve, 20));
+await work();
+await redis.del('lock');
+await redis.quit();`
+	path := filepath.Join(t.TempDir(), "long.js")
+	mustSucceed(t, os.WriteFile(path, []byte(source), 0o600))
+	expectInRun(t, []string{path, "--world", "pair.yaml", "--brief"}, "verdict ok")
+}
+
+func TestOutdatedRecordingOpens(t *testing.T) {
+	recording := string(releasedFile(t, secondRelease+"sandbox.lockstep"))
+	differing := strings.Replace(recording, "token-b", "token-c", 1)
+	mustSucceed(t, openRecording(t.Context(), strings.NewReader(differing), livepage.NewFeed()))
+}
