@@ -1,7 +1,6 @@
 package redis
 
 import (
-	"math"
 	"slices"
 
 	"lockstep/sim/redis/resp"
@@ -9,6 +8,9 @@ import (
 
 // Commands that reach into a string. Their offsets decide how long it becomes,
 // so they are checked here and never reach miniredis.
+
+// maxRedisString is the default of proto-max-bulk-len. Beyond it, Redis itself refuses.
+const maxRedisString = 512 << 20
 
 func (n *Node) appendTo(args []string) resp.Reply {
 	old, failed := n.text(args[1])
@@ -65,6 +67,8 @@ func (n *Node) setRange(args []string) resp.Reply {
 		return failed
 	case patch == "":
 		return resp.IntOf(int64(len(old.Text)))
+	case offset > int64(maxRedisString-len(patch)):
+		return resp.ErrorOf("ERR string exceeds maximum allowed size (proto-max-bulk-len)")
 	case offset > int64(valueMax-len(patch)):
 		return errTooLong
 	case !n.affords(int(offset)):
@@ -130,7 +134,7 @@ func bit(masked byte) resp.Reply {
 func bitOffset(arg string) (at int, failed resp.Reply) {
 	v, ok := integer(arg)
 	switch {
-	case !ok || v < 0 || v > math.MaxUint32:
+	case !ok || v < 0 || v >= 8*maxRedisString:
 		return 0, resp.ErrorOf("ERR bit offset is not an integer or out of range")
 	case v >= 8*valueMax:
 		return 0, resp.ErrorOf("ERR bit offset exceeds Lockstep's limit of 64 KiB per value")

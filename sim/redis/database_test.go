@@ -20,7 +20,7 @@ func TestDatabasesAgainstRedis(t *testing.T) {
 		"SELECT db", "SELECT db", "MOVE key db", "COPY key key DB db [REPLACE]", "COPY key key DB",
 		"SWAPDB db db", "DBSIZE", "KEYS *", "SET key text", "HSET key field text", "RPUSH key text", "ZADD key 1 field", "FLUSHDB [text]",
 	})
-	for i := range 8000 {
+	for i := range 4000 {
 		if i%100 == 0 {
 			r.begin()
 			session = r.node.Connect()

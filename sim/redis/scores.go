@@ -19,6 +19,10 @@ func (n *Node) zadd(args []string) resp.Reply {
 		}
 	}
 	before := n.ledger.state(args[1])
+	order, score := incrementOrder(args), resp.Reply{}
+	if order != 0 {
+		score = n.store.dispatch([]string{"ZSCORE", args[1], args[len(args)-1]})
+	}
 	reply := n.store.dispatch(args)
 	if v := n.store.value(args[1]); v.kind == "zset" {
 		for i := 1; i < len(v.parts); i += 2 {
@@ -28,8 +32,39 @@ func (n *Node) zadd(args []string) resp.Reply {
 			}
 		}
 	}
+	if score.Kind == resp.Bulk && reply.Kind == resp.Bulk && compareScores(reply.Text, score.Text) != order {
+		n.store.load(args[1], before.value)
+		return resp.Reply{}
+	}
 	n.sync(args[1])
 	return reply
+}
+
+// incrementOrder returns 1 for ZADD with INCR and GT, -1 with INCR and LT, and
+// otherwise 0. Miniredis ignores the comparison when it increments.
+func incrementOrder(args []string) (order int) {
+	incr := false
+	for _, option := range args[2 : len(args)-2] {
+		switch lower(option) {
+		case "incr":
+			incr = true
+		case "gt":
+			order = 1
+		case "lt":
+			order = -1
+		}
+	}
+	if !incr {
+		return 0
+	}
+	return order
+}
+
+// compareScores compares two scores that the store has formatted.
+func compareScores(a, b string) int {
+	x, _ := parseLongDouble(a)
+	y, _ := parseLongDouble(b)
+	return x.Cmp(y)
 }
 
 // byScore passes on a command whose arguments 2 and 3 are bounds of scores.
