@@ -5,42 +5,76 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
-
-	"lockstep/lessons"
 )
 
-// A habit of the user's own joins the page of lock libraries.
-func TestServeTellsTheUsersHabits(t *testing.T) {
-	s := serve(t, "--data", withHabit(t, "order: 1"))
-	if page := s.get(t, "en/libraries"); !strings.Contains(page, `id="of-mine"`) || !strings.Contains(page, `id="even-split"`) {
-		t.Error("the page does not tell of the user's habit, or of the built-in ones")
-	}
-	if s.stop(); strings.Contains(s.stderr.String(), "habits") {
-		t.Errorf("it complains: %s", s.stderr)
+const libraryPrograms = "testdata/libraries"
+
+// needPackage skips the test, except in CI, if npm has not installed a package.
+func needPackage(t *testing.T, dir string) {
+	t.Helper()
+	if _, err := os.Stat(dir); err != nil && os.Getenv("CI") == "" {
+		t.Skipf("%v; make test installs it", err)
 	}
 }
 
-// withHabit returns a folder with a habit of the user's own: a built-in one under
-// another name, with that line for its order.
-func withHabit(t *testing.T, order string) string {
+func wantOutput(t *testing.T, out string, parts ...string) {
 	t.Helper()
-	text, err := lessons.FS.ReadFile("habits/even-split.yaml")
-	if err != nil {
-		t.Fatal(err)
-	}
-	lines := []string{"id: of-mine", order}
-	for line := range strings.SplitSeq(string(text), "\n") {
-		if !strings.HasPrefix(line, "id:") && !strings.HasPrefix(line, "order:") {
-			lines = append(lines, line)
+	for _, part := range parts {
+		if !strings.Contains(out, part) {
+			t.Errorf("want %q in:\n%s", part, out)
 		}
 	}
-	dir := t.TempDir()
-	folder := filepath.Join(dir, "lessons", "habits")
-	if err := os.MkdirAll(folder, 0o755); err != nil {
-		t.Fatal(err)
+}
+
+// checkLibrary expects a lock that works without faults and expires during a long pause.
+func checkLibrary(t *testing.T, file string) {
+	t.Helper()
+	wantOutput(t, exitsWith(t, exitDone, "run", file, "--brief"), "charged exactly once", "held the lock one at a time", "verdict ok")
+	wantOutput(t, runOutput(t, "run", file, "--brief", "--world", "paused-redlock"), "charged twice", "A paused", "verdict broken")
+}
+
+// runOutput ignores the exit status: some libraries throw when they release a lost lock.
+func runOutput(t *testing.T, args ...string) string {
+	var out strings.Builder
+	Run(t.Context(), args, &out, &out)
+	return out.String()
+}
+
+func TestInstalledLibraries(t *testing.T) {
+	needPackage(t, libraryPrograms+"/node_modules")
+	files, err := filepath.Glob(libraryPrograms + "/*.[cm]js")
+	if err != nil || len(files) < 9 {
+		t.Fatalf("found %v (%v), want a program for each of the nine libraries", files, err)
 	}
-	if err := os.WriteFile(filepath.Join(folder, "of-mine.yaml"), []byte(strings.Join(lines, "\n")), 0o644); err != nil {
-		t.Fatal(err)
+	for _, file := range files {
+		t.Run(filepath.Base(file), func(t *testing.T) {
+			if filepath.Base(file) == "redis-lock.mjs" { // as on Node.js with node-redis 5.9
+				wantOutput(t, exitsWith(t, exitFailed, "run", file, "--brief"), "You must specify a v4 client instance")
+				return
+			}
+			checkLibrary(t, file)
+		})
 	}
-	return dir
+}
+
+func TestEmbeddedLibraries(t *testing.T) {
+	needPackage(t, "../internal/program/jsruntime/npm/node_modules/redlock4")
+	for _, name := range []string{"redis-semaphore.mjs", "redlock-4.cjs", "sesamecare-redlock.mjs", "simple-redis-mutex.mjs"} {
+		t.Run(name, func(t *testing.T) {
+			source, err := os.ReadFile(filepath.Join(libraryPrograms, name))
+			if err != nil {
+				t.Fatal(err)
+			}
+			file := filepath.Join(t.TempDir(), name) // away from node_modules
+			if err := os.WriteFile(file, source, 0o600); err != nil {
+				t.Fatal(err)
+			}
+			checkLibrary(t, file)
+		})
+	}
+	for _, name := range []string{"old-redlock.js", "time-uuid.js", "library.js"} {
+		t.Run(name, func(t *testing.T) {
+			wantOutput(t, exitsWith(t, exitDone, "run", "testdata/cases/programs/"+name, "--brief"), "charged exactly once", "verdict ok")
+		})
+	}
 }
