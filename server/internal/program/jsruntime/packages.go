@@ -59,6 +59,7 @@ var builtins = map[string]string{
 
 	"@liaoliaots/nestjs-redis": nestFile,
 	"@nestjs-modules/ioredis":  nestFile,
+	"@nestjs-redis/client":     nestFile,
 	"@songkeys/nestjs-redis":   nestFile,
 	"bluebird":                 "lib/bluebird.cjs",
 	"debug":                    "lib/debug.cjs",

@@ -20,9 +20,9 @@ var (
 
 	defaultRequire = regexp.MustCompile(`require\("redlock"\)\.default\s*[^|?\s]|\bdefault\s*:[^=;]*=\s*require\("redlock"\)`)
 	wholeImport    = regexp.MustCompile(`(` + identifier + `)\s*(?:=\s*require\("redlock"\)\s*[^.\s])|\*\s*as\s+(` + identifier + `)\s+from\s*"redlock"`)
-	constructed    = regexp.MustCompile(`\bnew\s+(` + identifier + `)\s*\(`)
+	constructed    = regexp.MustCompile(`\b(?:new|extends)\s+(` + identifier + `)\s*[({]`)
 
-	redlockVariable = regexp.MustCompile(`(` + identifier + `)\s*(?::\s*[\w.]+\s*)?=\s*new\s+[\w$.]*(?i:redlock)\d*(?:\.default)?\s*\(`)
+	redlockVariable = regexp.MustCompile(`(` + identifier + `)\s*(?::\s*[\w.]+\s*)?=\s*new\s+(?:import_)?(?i:redlock)_?\d*(?:\.default)?\s*\(`)
 	lockVariable    = regexp.MustCompile(`(` + identifier + `)\s*(?::\s*[\w.]+\s*)?=\s*await\s+(?:[\w$]+\.)*(` + identifier + `)\s*\.(?:acquire|lock)\s*\(`)
 	methodCall      = regexp.MustCompile(`(` + identifier + `)?[!?]?\s*\.(lock|unlock|disposer|lockWithOptions|acquireWithOptions|using|release)\s*\((\s*\))?`)
 	ownFunction     = regexp.MustCompile(`(?:^|[^.\w$])(lock|unlock|using|release)\s*[(<]|\b(lock|unlock|using|release)\s*[:=]\s*(?:async\b|function\b|\(|\w+\s*=>)`)

@@ -21,6 +21,7 @@ func TestChooseRedlock(t *testing.T) {
 			commonJS + both + "connection.release()",
 			"import * as Redlock from 'redlock'; const redlock: Redlock = new Redlock([redis]);" + both,
 			"new (require('redlock'))([redis])",
+			"const Redlock = require('redlock'); class Locks extends Redlock {}",
 			"const Redlock = require('redlock').default || require('redlock'); new Redlock([redis]).lock('k', 900)",
 		},
 		"redlock": {
@@ -28,6 +29,7 @@ func TestChooseRedlock(t *testing.T) {
 			esm + both + "// redlock.lock('k')\nconsole.log('held.unlock()', `redlock.lock(`)",
 			esm + wrapper + "await service.unlock(await service.lock('k'))",
 			esm + "const unlock = async (l) => redlock.release(l); module.exports = {unlock}; locks.unlock(held)",
+			esm + wrapper + "class MyRedlock extends Service {} const mine = new MyRedlock(); await mine.lock('k')",
 			esm + "await redlock.using(['k'], 900, work); mutex.unlock()",
 			commonJS + "const held = await redlock.acquire(['k'], 900); await held.release()",
 			"const Redlock = require('redlock').default; const redlock = new Redlock([redis]);" + both,

@@ -127,9 +127,9 @@ class Bluebird extends Promise {
   static each(items, visit) {
     return adopt(items).each(visit);
   }
-  /** @param {Callback} action */
-  static try(action) {
-    return new Bluebird((resolve) => resolve(action()));
+  /** @param {Callback} action @param {...unknown} args */
+  static try(action, ...args) {
+    return new Bluebird((resolve) => resolve(action(...args)));
   }
   /** @param {Callback} original */
   static method(original) {
