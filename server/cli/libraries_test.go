@@ -72,7 +72,7 @@ func TestEmbeddedLibraries(t *testing.T) {
 			checkLibrary(t, file)
 		})
 	}
-	for _, name := range []string{"old-redlock.js", "time-uuid.js", "library.js"} {
+	for _, name := range []string{"old-redlock.js", "time-uuid.js", "library.js", "till.service.ts"} {
 		t.Run(name, func(t *testing.T) {
 			wantOutput(t, exitsWith(t, exitDone, "run", "testdata/cases/programs/"+name, "--brief"), "charged exactly once", "verdict ok")
 		})

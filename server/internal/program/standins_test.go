@@ -92,3 +92,20 @@ func TestUnsupportedCannotBeCaught(t *testing.T) {
 	}
 	runCases(t, "solo", cases)
 }
+
+func TestNestService(t *testing.T) {
+	needFile(t, embeddedPackages+"redlock4")
+	source := string(check(os.ReadFile("testdata/standins/nest_service.ts")))
+	runCases(t, "pair", []programCase{{"two clients", source, "", "[Billing] Conflict on lock; [Billing] Conflict on lock; ok"}})
+}
+
+func TestRedlock4(t *testing.T) {
+	needFile(t, embeddedPackages+"redlock4")
+	const redlock4 = ioredis + `const Redlock = require("redlock@4"), redlock = new Redlock([new Redis()], {retryCount: 0});`
+	runCases(t, "solo", []programCase{
+		{"callbacks", redlock4 + `redlock.lock("k", 900, (err, lock) => lock.extend(900, () => work().then(() => lock.unlock(console.log))))`, "", "null; ok"},
+		{"disposer", redlock4 + `await require("bluebird").using(redlock.disposer("k", 900), () => work()); console.log(await new Redis().exists("k"))`, "", "0; ok"},
+		{"LockError", redlock4 + `await new Redis().set("k", "other"); await redlock.lock("k", 900).catch(Redlock.LockError, e => console.log(e.attempts)); await work()`, "", "1; ok"},
+		{"exception in a callback", redlock4 + "(await redlock.lock('k', 900)).unlock(() => {\nthrow new Error('x') })", "", "exception@3 Error: x; error"},
+	})
+}

@@ -49,4 +49,4 @@ function Legacy() {
   EventEmitter.call(this);
 }
 util.inherits(Legacy, EventEmitter);
-new Legacy().once("event", show).emit("event", new Legacy() instanceof EventEmitter.EventEmitter, new Legacy().listenerCount("event"));
+new Legacy().once("event", show).emit("event", new Legacy() instanceof EventEmitter, new Legacy().listenerCount("event"));
