@@ -99,14 +99,14 @@ func (v *view) applyClient(c *client, e *trace.Event) {
 	case trace.Extend:
 		v.extend(c, e)
 	case trace.Lost, trace.Release:
-		v.letGo(c)
+		v.endTenure(c, e.Key)
 	case trace.Enter:
-		c.inside = append(c.inside, e.Resource)
+		c.enter(e)
 		if c.tenure != nobody {
 			v.tenures[c.tenure].entered = v.seen
 		}
 	case trace.Leave:
-		c.leave(e.Resource)
+		c.leave(e)
 	}
 }
 
@@ -115,15 +115,6 @@ func (c *client) step(e *trace.Event) {
 	c.phase = e.Phase
 	if e.Attempt != 0 && e.Attempt != c.attempt {
 		c.attempt, c.unheard = e.Attempt, c.unheard[:0]
-	}
-}
-
-func (c *client) leave(resource string) {
-	for i, r := range c.inside {
-		if r == resource {
-			c.inside = append(c.inside[:i], c.inside[i+1:]...)
-			return
-		}
 	}
 }
 
@@ -167,8 +158,8 @@ func (v *view) fault(e *trace.Event) {
 
 // crash ends all that the client was about.
 func (v *view) crash(c *client) {
-	v.letGo(c)
-	c.inside = c.inside[:0]
+	v.endTenures(c)
+	c.inside, c.sections = c.inside[:0], c.sections[:0]
 	c.down = true
 	c.phase, c.acquire, c.extend, c.number = "", question{}, question{}, 0
 }

@@ -140,5 +140,9 @@ func (v *view) ranOut(n *node, h *held) bool { return !h.stays && n.wall.At(v.t)
 
 // isLock tells whether a client's key is the one that it locks with.
 func (v *view) isLock(h *held) bool {
-	return h.owner != nobody && slices.Contains(v.clients[h.owner].set.Keys, h.name)
+	if h.owner == nobody {
+		return false
+	}
+	c := &v.clients[h.owner]
+	return slices.Contains(c.set.Keys, h.name) || slices.Contains(c.locked, h.name)
 }

@@ -7,12 +7,16 @@ import "lockstep/sim/trace"
 // gone. A ledger loses nothing: it is charged twice.
 func lostUpdate(v *view, e *trace.Event, broke report) {
 	r := v.resource(e.Resource)
-	if r == nil || v.who == nil || !applied(e) || r.info.Kind == ledger {
+	if r == nil || v.who == nil || !applied(e) || e.Op == opCharge {
 		return
 	}
 	for i := range r.taken {
 		undone := &r.taken[i]
-		if undone.version <= e.Base || undone.version >= e.Version || undone.by == v.who.index {
+		if undone.version <= e.Base || undone.version >= e.Version {
+			continue
+		}
+		// The tasks of a program can undo each other's writes. A copy of a write undoes nothing.
+		if msg, _ := original(e.Msg); undone.by == v.who.index && (!v.who.isProgram() || undone.msg == msg) {
 			continue
 		}
 		with := v.name(undone.by)

@@ -1,21 +1,58 @@
 package check
 
-import "lockstep/sim/trace"
+import (
+	"slices"
 
-// mutualExclusion: at no time are two clients inside the same critical section. One
-// that is paused is inside; one that crashed is not: it does nothing. A client that
-// enters again is inside already.
+	"lockstep/sim/trace"
+)
+
+// mutualExclusion: at no time are two holders inside the same critical section. A holder
+// is a client, or one task of a program. One that is paused is inside; one that crashed is
+// not. A holder that enters again is inside already, and readers may share a key.
 func mutualExclusion(v *view, e *trace.Event, broke report) {
-	if v.who == nil || v.who.in(e.Resource) > 0 {
+	if v.who == nil {
+		return
+	}
+	reenters := func(s section) bool {
+		return s.resource == e.Resource && s.task == e.Task && (s.sharedKey == "" || e.Shared)
+	}
+	if slices.ContainsFunc(v.who.sections, reenters) {
 		return
 	}
 	for i := range v.clients {
 		other := &v.clients[i]
-		if other != v.who && other.in(e.Resource) > 0 {
+		conflicts := func(s section) bool {
+			return s.resource == e.Resource && (other != v.who || s.task != e.Task) && !(e.Shared && s.sharedKey == e.Key)
+		}
+		if slices.ContainsFunc(other.sections, conflicts) {
 			broke(trace.Event{
 				Rule: trace.RuleMutualExclusion, Who: e.Who, With: v.name(i), Resource: e.Resource, Since: e.T,
 				Detail: v.name(i) + " is inside " + e.Resource + " too",
 			})
+		}
+	}
+}
+
+// section is one open entry into a critical section.
+type section struct {
+	resource  string
+	task      int
+	sharedKey string // set if the section only reads, under a key that admits several clients
+}
+
+func (c *client) enter(e *trace.Event) {
+	s := section{resource: e.Resource, task: e.Task}
+	if e.Shared {
+		s.sharedKey = e.Key
+	}
+	c.inside, c.sections = append(c.inside, e.Resource), append(c.sections, s)
+}
+
+func (c *client) leave(e *trace.Event) {
+	for i, s := range slices.Backward(c.sections) {
+		if s.resource == e.Resource && s.task == e.Task {
+			c.inside, c.sections = slices.Delete(c.inside, i, i+1), slices.Delete(c.sections, i, i+1)
+			return
 		}
 	}
 }

@@ -56,5 +56,8 @@ func (v *view) abandoned(key *held) bool {
 	if t := v.holds(c); t != nil && slices.Contains(t.keys, key.name) && trace.HoldsToken(key.value, t.token) {
 		return false
 	}
+	if i := v.openTenure(c, key.name); i >= 0 && trace.HoldsToken(key.value, v.tenures[c.open[i]].token) {
+		return false
+	}
 	return c.down || c.idle() || key.attempt != c.attempt
 }

@@ -176,7 +176,7 @@ func (p *promise) covers(v *view, found *trace.Event) bool {
 			rests |= lockRests(c, found.Rule)
 		}
 	}
-	if r := v.resource(found.Resource); r != nil && r.info.Guard == guardIdempotency {
+	if r := v.resource(found.Resource); r != nil && r.info.Guard == guardIdempotency && r.info.Kind != provider {
 		rests &^= writesOnce
 	}
 	return p.stands(rests)

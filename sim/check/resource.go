@@ -9,7 +9,7 @@ import (
 // What resources are, what is written to them and how they guard themselves, as
 // traces name it.
 const (
-	ledger   = "ledger"
+	provider = "provider"
 	stock    = "stock"
 	file     = "file"
 	opCharge = "charge"
@@ -38,7 +38,8 @@ type resource struct {
 type taken struct {
 	by      int
 	at      trace.Time
-	version int64 // that it made
+	version int64  // that it made
+	msg     string // without the suffix of a copy
 }
 
 // sentWrite is a write that its client sent in a tenure.
@@ -106,5 +107,6 @@ func (v *view) reach(e *trace.Event) {
 	case opSell:
 		r.sold++
 	}
-	r.taken = append(r.taken, taken{c.index, e.T, e.Version})
+	msg, _ := original(e.Msg)
+	r.taken = append(r.taken, taken{c.index, e.T, e.Version, msg})
 }

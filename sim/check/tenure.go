@@ -1,6 +1,10 @@
 package check
 
-import "lockstep/sim/trace"
+import (
+	"slices"
+
+	"lockstep/sim/trace"
+)
 
 // tenure is one time that a client held a lock, as it believes: from its Hold to
 // its Lost or Release, or to its end by a crash.
@@ -26,7 +30,7 @@ type tenure struct {
 
 // hold begins a client's tenure.
 func (v *view) hold(c *client, e *trace.Event) {
-	v.letGo(c)
+	v.endTenure(c, e.Key)
 	lease := v.lease(c, &c.acquire, e)
 	begun := tenure{
 		client: c.index, keys: append([]string{e.Key}, c.set.Keys[1:]...), token: e.Token, resource: c.info.Resource, fence: e.Fence,
@@ -37,6 +41,12 @@ func (v *view) hold(c *client, e *trace.Event) {
 	c.tenure = len(v.tenures)
 	v.tenures = append(v.tenures, begun)
 	c.number = 0
+	if c.isProgram() {
+		c.open = append(c.open, c.tenure)
+		if !slices.Contains(c.locked, e.Key) {
+			c.locked = append(c.locked, e.Key)
+		}
+	}
 }
 
 // pass passes the key on to a tenure that begins, from those before. If its lease is
@@ -59,6 +69,9 @@ func (v *view) extend(c *client, e *trace.Event) {
 		return
 	}
 	t := &v.tenures[c.tenure]
+	if i := v.openTenure(c, e.Key); i >= 0 {
+		t = &v.tenures[c.open[i]]
+	}
 	t.over, t.until, t.lease = false, e.Until, v.lease(c, &c.extend, e)
 	t.spent = 0 // what counts from now on is the extension
 }
@@ -76,10 +89,32 @@ func (v *view) lease(c *client, asked *question, e *trace.Event) trace.Local {
 	return min(e.Until, from.Add(c.info.TTL))
 }
 
-func (v *view) letGo(c *client) {
+// endTenures ends all of a client's tenures.
+func (v *view) endTenures(c *client) {
 	if c.tenure != nobody {
 		v.tenures[c.tenure].over = true
 	}
+	for _, i := range c.open {
+		v.tenures[i].over = true
+	}
+	c.open = nil
+}
+
+// endTenure ends a client's tenure of key. A program keeps its other keys.
+func (v *view) endTenure(c *client, key string) {
+	if !c.isProgram() {
+		v.endTenures(c)
+	} else if i := v.openTenure(c, key); i >= 0 {
+		v.tenures[c.open[i]].over = true
+		if c.open = slices.Delete(c.open, i, i+1); len(c.open) > 0 {
+			c.tenure = c.open[len(c.open)-1]
+		}
+	}
+}
+
+// openTenure returns the position in c.open of the tenure of key, or -1.
+func (v *view) openTenure(c *client, key string) int {
+	return slices.IndexFunc(c.open, func(i int) bool { return v.tenures[i].keys[0] == key })
 }
 
 // holds returns the client's tenure if it has not ended with an event, or nil.

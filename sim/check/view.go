@@ -33,22 +33,26 @@ type node struct {
 
 // client is a client, as far as it has come.
 type client struct {
-	info    *trace.ClientInfo
-	set     trace.LockSet // all its resources and keys
-	index   int
-	clocks  trace.Clocks
-	rate    int64 // the lowest at which its clocks have run, in parts per million
-	phase   string
-	attempt int
-	need    int         // how many nodes it counts on
-	spent   trace.Local // as for a tenure, of the lock that it counted last
-	tenure  int         // its last one, over or not
-	acquire question    // the votes it asked for last
-	extend  question    // the time it asked for last
-	number  int         // what view.seen was when it asked for a number last; 0 if it has not since its last tenure
-	unheard []string    // what it asked in this attempt and has ceased to wait for
-	inside  []string    // the critical sections it is in, once for each time that it entered
-	down    bool
+	info     *trace.ClientInfo
+	set      trace.LockSet // all its resources and keys
+	index    int
+	clocks   trace.Clocks
+	rate     int64 // the lowest at which its clocks have run, in parts per million
+	phase    string
+	attempt  int
+	need     int         // how many nodes it counts on
+	spent    trace.Local // as for a tenure, of the lock that it counted last
+	tenure   int         // its last one, over or not
+	acquire  question    // the votes it asked for last
+	extend   question    // the time it asked for last
+	number   int         // what view.seen was when it asked for a number last; 0 if it has not since its last tenure
+	unheard  []string    // what it asked in this attempt and has ceased to wait for
+	inside   []string    // the critical sections it is in, once for each time that it entered
+	sections []section   // the details of each entry of inside
+	down     bool
+
+	open   []int    // of a program: its tenures that are not over, one per key
+	locked []string // of a program: every key that it has held
 
 	exitedHolding bool // its program ended without releasing the lock
 }

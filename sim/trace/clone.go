@@ -29,6 +29,8 @@ func (s *State) Clone() *State {
 func (c *ClientState) own() {
 	c.Votes = slices.Clone(c.Votes)
 	c.Others = slices.Clone(c.Others)
+	c.Sections = slices.Clone(c.Sections)
+	c.otherBeliefs = slices.Clone(c.otherBeliefs)
 	c.awaited = slices.Clone(c.awaited)
 	if c.Belief != nil {
 		belief := *c.Belief

@@ -10,7 +10,7 @@ func full() *State {
 	return &State{
 		Nodes: []NodeState{{Keys: []HeldKey{{Name: "k"}}, Ghosts: []Ghost{{Name: "k"}}, Doubters: []NodeID{"s1"}}},
 		Clients: []ClientState{{
-			Votes: []Vote{Granted}, Belief: &Belief{Key: "k"}, Others: []ActivityState{{Name: "watchdog"}}, awaited: []MsgName{{Node: "n1"}},
+			Votes: []Vote{Granted}, Belief: &Belief{Key: "k"}, Others: []ActivityState{{Name: "watchdog"}}, Sections: []*Event{{Kind: Enter}}, otherBeliefs: []Belief{{Key: "other"}}, awaited: []MsgName{{Node: "n1"}},
 		}},
 		Resources: []ResourceState{{Version: 1}},
 		Messages:  []Message{{Name: "A/1/set>n1"}},
@@ -21,7 +21,7 @@ func full() *State {
 }
 
 // eventsOwn is what belongs to events, which never change.
-var eventsOwn = map[string]bool{"Cmd": true, "ClientInfo": true, "Last": true, "Stopped": true, "Count": true, "Failure": true, "Broken[]": true, "History[]": true}
+var eventsOwn = map[string]bool{"Cmd": true, "ClientInfo": true, "Last": true, "Stopped": true, "Count": true, "Failure": true, "Broken[]": true, "History[]": true, "Sections[]": true}
 
 // shared lists what two states have in common that either may change, and what
 // is too empty to tell.
@@ -74,7 +74,8 @@ func TestSharedIsFound(t *testing.T) {
 	lazy.Clients = append([]ClientState(nil), s.Clients...)
 	got := shared(reflect.ValueOf(s), reflect.ValueOf(&lazy), "State")
 	want := []string{
-		"Keys is shared", "Ghosts is shared", "Doubters is shared", "Votes is shared", "Belief is shared", "Others is shared", "awaited is shared",
+		"Keys is shared", "Ghosts is shared", "Doubters is shared", "Votes is shared", "Belief is shared", "Others is shared",
+		"Sections is shared", "awaited is shared", "otherBeliefs is shared",
 		"Resources is shared", "Messages is shared", "Links is shared", "Broken is shared", "History is shared",
 	}
 	if !reflect.DeepEqual(got, want) {

@@ -46,6 +46,12 @@ type Event struct {
 	Until Local // by the client's clock: when its belief ends
 	Fence int64 // fencing token; 0 for none
 
+	// Task tells overlapping critical sections of one program apart: 0 for the first,
+	// then 2, 3 and so on. Shared marks a section that only reads, under a Key that
+	// admits several clients.
+	Task   int
+	Shared bool
+
 	Resource string
 	Op       string
 	Value    string

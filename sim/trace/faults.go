@@ -49,7 +49,7 @@ func (s *State) faultOfClient(c *ClientState, e *Event) {
 	case WhatCrash:
 		c.Down, c.DownAt, c.Paused, c.Stalled, c.Inside = true, e.T, false, false, false
 		c.File, c.Line = "", 0
-		c.Others = nil
+		c.Others, c.Sections, c.otherBeliefs = nil, nil, nil
 		s.forget(c)
 	case WhatPause:
 		if !c.Paused {

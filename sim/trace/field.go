@@ -61,6 +61,8 @@ const (
 	fWith
 	fVerdict
 	fHash
+	fTask
+	fShared
 )
 
 // of returns the field's name in JSON and a pointer to the member of e.
@@ -174,6 +176,10 @@ func (f field) of(e *Event) (name string, at any) {
 		return "verdict", &e.Verdict
 	case fHash:
 		return "hash", &e.Hash
+	case fTask:
+		return "task", &e.Task
+	case fShared:
+		return "shared", &e.Shared
 	}
 	panic("trace: a field without a name")
 }

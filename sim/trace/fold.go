@@ -35,7 +35,7 @@ func (s *State) Apply(e *Event) {
 		s.believe(e)
 	case Enter, Leave:
 		if c := s.Client(ClientID(e.Who)); c != nil {
-			c.Inside = e.Kind == Enter
+			c.cross(e)
 		}
 	case Read, Write:
 		s.touch(e)
@@ -283,6 +283,10 @@ func (s *State) believe(e *Event) {
 	if c == nil {
 		return
 	}
+	if c.Lock == LockProgram {
+		c.setAside(e.Key)
+		defer c.showBelief()
+	}
 	if e.Kind == Hold || e.Kind == Extend {
 		since := e.T
 		if e.Kind == Extend && c.Belief != nil {
@@ -303,6 +307,8 @@ func (s *State) forget(c *ClientState) {
 	c.Belief = nil
 	for i := range s.Nodes {
 		n := &s.Nodes[i]
-		n.Ghosts = slices.DeleteFunc(n.Ghosts, func(g Ghost) bool { return g.Owner == string(c.ID) })
+		n.Ghosts = slices.DeleteFunc(n.Ghosts, func(g Ghost) bool {
+			return g.Owner == string(c.ID) && !slices.ContainsFunc(c.otherBeliefs, func(b Belief) bool { return b.Key == g.Name })
+		})
 	}
 }

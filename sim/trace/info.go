@@ -30,7 +30,7 @@ type ClientInfo struct {
 // ResourceInfo introduces a resource in the Start event.
 type ResourceInfo struct {
 	ID    string
-	Kind  string // ledger, stock or file
+	Kind  string // ledger, stock, file or provider
 	Guard string // what it checks before it takes a write
 	Value string // at the start
 }

@@ -1,5 +1,7 @@
 package trace
 
+import "slices"
+
 // Values that occur only in runs with a user's program.
 const (
 	LockProgram = "program"    // ClientInfo.Lock; Key, TTL and Nodes are inferred
@@ -8,7 +10,9 @@ const (
 	PhaseSleep = "sleep" // waiting for a timer, other than between attempts
 	PhaseBlock = "block" // the event loop is blocked
 
-	WhyExited = "exited" // of a Lost or Leave: the process ended first
+	WhyExited   = "exited"     // of a Lost or Leave: the process ended first
+	WhyKept     = "kept"       // of a Release: the holder leaves the key in place on purpose
+	WhyNotALock = "not a lock" // of a Lost in a sandbox: the key is not shown as a lock any longer
 )
 
 // The phases of a real client in a sandbox, where only its connections can be observed.
@@ -27,4 +31,58 @@ const (
 // UsesQuorum reports whether the client's lock needs a majority of independent nodes.
 func (c *ClientInfo) UsesQuorum() bool {
 	return c.Lock == LockRedlock || c.Lock == LockProgram && len(c.Nodes) > 1
+}
+
+// SharesWith reports whether the sections that two Enter events begin may overlap: both
+// only read, under the same shared key.
+func (e *Event) SharesWith(other *Event) bool { return e.Shared && other.Shared && e.Key == other.Key }
+
+// cross applies an Enter or Leave event.
+func (c *ClientState) cross(e *Event) {
+	if c.Lock != LockProgram {
+		c.Inside = e.Kind == Enter
+		return
+	}
+	if e.Kind == Enter {
+		c.Sections = append(c.Sections, e)
+	} else {
+		c.Sections = CloseSection(c.Sections, e)
+	}
+	c.Inside = len(c.Sections) > 0
+}
+
+// CloseSection removes the Enter event that leave ends from a client's open sections.
+func CloseSection(open []*Event, leave *Event) []*Event {
+	for i := len(open) - 1; i >= 0; i-- {
+		if open[i].Task == leave.Task && open[i].Resource == leave.Resource {
+			return slices.Delete(open, i, i+1)
+		}
+	}
+	return open
+}
+
+// setAside prepares for a Hold, Extend, Lost or Release of key. A program can hold several
+// keys, so its belief in another key is kept for later.
+func (c *ClientState) setAside(key string) {
+	if c.Belief != nil && c.Belief.Key != key {
+		c.otherBeliefs = append(c.otherBeliefs, *c.Belief)
+		c.Belief = nil
+	}
+	if i := slices.IndexFunc(c.otherBeliefs, func(b Belief) bool { return b.Key == key }); i >= 0 {
+		belief := c.otherBeliefs[i]
+		c.Belief, c.otherBeliefs = &belief, slices.Delete(c.otherBeliefs, i, i+1)
+	}
+}
+
+// showBelief selects the belief that pictures show of a program: the one in Key while it
+// lasts, or else the most recent. Key follows it.
+func (c *ClientState) showBelief() {
+	if slices.ContainsFunc(c.otherBeliefs, func(b Belief) bool { return b.Key == c.Key }) {
+		c.setAside(c.Key)
+	} else if n := len(c.otherBeliefs); n > 0 && c.Belief == nil {
+		c.setAside(c.otherBeliefs[n-1].Key)
+	}
+	if c.Belief != nil {
+		c.Key = c.Belief.Key
+	}
 }

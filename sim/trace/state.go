@@ -87,8 +87,10 @@ type ClientState struct {
 	DownAt    Time
 	Others    []ActivityState // what it does beside its work
 	Failure   *Event          // of its program, if that has failed
+	Sections  []*Event        // of a program: the Enter events of its open critical sections
 
-	awaited []MsgName // the requests for a vote that it waits for an answer to
+	awaited      []MsgName // the requests for a vote that it waits for an answer to
+	otherBeliefs []Belief  // of a program that holds several keys
 }
 
 // ActivityState is an activity of a client beside its worker: its watchdog.

@@ -217,6 +217,9 @@ func (w *world) end(why string) {
 	if why == trace.EndNothingLeft {
 		w.tellUntripped()
 	}
+	if w.programs != nil {
+		w.programs.correct(w)
+	}
 	for _, v := range w.check.Finish(w.t) {
 		if len(w.events) < MaxEvents-1 {
 			w.append(&v)

@@ -5,6 +5,7 @@ import (
 	"strconv"
 	"strings"
 
+	"lockstep/sim/internal/observer"
 	"lockstep/sim/lock"
 	"lockstep/sim/trace"
 )
@@ -19,9 +20,12 @@ type Program struct {
 	w    *world
 	info *trace.ClientInfo // in the Start event; filled in as the lock is inferred
 
-	peers    []trace.NodeID    // by ConnID-1
+	conns    []*observer.Conn  // by ConnID-1
 	commands []*programCommand // by Command.ID
-	lock     inferredLock
+	lock     *observer.Client
+
+	sections, open []*programSection // all, and those that it has not left
+	task           int
 
 	depth, entries int // critical sections that are open, and ever entered
 	firstEntry     trace.Local
@@ -36,6 +40,7 @@ func NewProgram(life lock.Env) *Program {
 	w := e.a.p.w
 	p := &Program{env: e, w: w, info: &w.events[0].Clients[slices.Index(w.processes, e.a.p)]}
 	e.a.file, e.a.line = e.a.p.client.ProgramFile(), 1
+	p.lock = w.programs.locks.NewClient((*lockProcess)(p), p.info)
 	w.programs.started = append(w.programs.started, p)
 	e.Attempt()
 	return p
@@ -87,10 +92,10 @@ func (p *Program) Phase(phase string, d trace.Duration) {
 
 // Sleeping records that the program waits for a timer. After a failed attempt, that is a retry delay.
 func (p *Program) Sleeping(d trace.Duration) {
-	switch {
+	switch request, trying := p.lock.Trying(); {
 	case p.depth > 0:
-	case p.lock.trying:
-		p.Phase(trace.PhaseWait, d)
+	case trying:
+		(*lockProcess)(p).Report(trace.Event{Kind: trace.Phase, Phase: trace.PhaseWait, Lasts: d}, request)
 	default:
 		p.Phase(trace.PhaseSleep, d)
 	}
@@ -106,35 +111,6 @@ func (p *Program) Block(d trace.Duration) {
 // Stalled returns what is left of a stall, which delays the work but not the event loop.
 func (p *Program) Stalled() trace.Duration {
 	return max(0, trace.Duration(p.env.a.p.stall.until-p.w.t))
-}
-
-// Enter enters the critical section. A fence of 0 means none.
-func (p *Program) Enter(fence int64) {
-	p.holdOnEntry()
-	p.depth++
-	if p.entries++; p.entries == 1 {
-		p.firstEntry = p.Now()
-	}
-	for _, job := range p.Jobs() {
-		p.report(trace.Event{Kind: trace.Enter, Resource: job.Resource, Fence: fence})
-	}
-}
-
-// Leave leaves the critical section. failure says why the work was cut short, if it was.
-func (p *Program) Leave(failure string) {
-	p.depth--
-	p.finished = p.finished || failure != trace.WhyExited
-	for _, job := range p.Jobs() {
-		p.report(trace.Event{Kind: trace.Leave, Resource: job.Resource, Why: failure})
-	}
-}
-
-// Worked reports whether the program has entered and left the critical section.
-func (p *Program) Worked() bool { return p.entries > 0 && p.depth == 0 }
-
-// WriteCommand is [lock.Job.WriteCommand] with an idempotency key unique to this entry.
-func (p *Program) WriteCommand(job int, readReply string) []string {
-	return p.Jobs()[job].WriteCommand(readReply, p.env.a.occasion()+"/"+strconv.Itoa(p.entries))
 }
 
 // Log writes a line to the console.
@@ -156,20 +132,18 @@ func (p *Program) Fail(kind, detail string) {
 // Exit records the end of the process.
 func (p *Program) Exit() {
 	for p.depth > 0 {
-		p.Leave(trace.WhyExited)
+		p.InTask(p.open[len(p.open)-1].task).Leave(trace.WhyExited)
 	}
-	if p.lock.held {
-		p.report(trace.Event{Kind: trace.Lost, Key: p.info.Key, Token: p.lock.token, Why: trace.WhyExited})
-	}
+	p.lock.Exit()
 	p.ended = true
-	p.Phase(either(p.entries == 0 || p.lock.trying, trace.PhaseGaveUp, trace.PhaseDone), 0)
+	p.Phase(either(p.entries == 0 || p.lock.Refused(), trace.PhaseGaveUp, trace.PhaseDone), 0)
 }
 
 // Dial is [Async.Dial].
 func (p *Program) Dial(node trace.NodeID) ConnID {
-	p.peers = append(p.peers, node)
-	if _, ok := find[*host](p.w, string(node)); ok && p.w.primary() == nil && !slices.Contains(p.lock.dialed, node) {
-		p.lock.dialed = append(p.lock.dialed, node)
+	p.conns = append(p.conns, &observer.Conn{Node: node})
+	if _, ok := find[*host](p.w, string(node)); ok && p.w.primary() == nil {
+		p.lock.Dial(node)
 	}
 	return p.env.Dial(node)
 }
@@ -179,26 +153,25 @@ func (p *Program) Close(conn ConnID) { p.env.Close(conn) }
 
 // Send is [Async.Send]. args must not be empty.
 func (p *Program) Send(conn ConnID, args []string) {
-	c := &programCommand{program: p, node: p.peers[conn-1], line: p.env.a.line, name: strings.ToLower(args[0])}
-	if c.name == "" || len(c.name) > 24 || strings.Trim(c.name, "abcdefghijklmnopqrstuvwxyz") != "" {
-		c.name = "command" // it becomes part of a message name
+	c, step := &programCommand{line: p.env.a.line}, strings.ToLower(args[0])
+	if step == "" || len(step) > 24 || strings.Trim(step, "abcdefghijklmnopqrstuvwxyz") != "" {
+		step = "command" // it becomes part of a message name
 	}
-	switch p.w.machine(string(c.node)).(type) {
+	purpose := trace.ToLocate
+	switch p.w.machine(string(p.conns[conn-1].Node)).(type) {
 	case *asset:
-		c.purpose = trace.Purpose(c.name) // "read" or "write", as are the phases
-		p.finished = p.finished || c.name == trace.PhaseWrite
+		purpose = trace.Purpose(step) // "read" or "write", as are the phases
+		p.finished = p.finished || step == trace.PhaseWrite
 		if slices.Contains(args, "FENCE") {
 			p.info.Fence = trace.FenceRedis
 		}
-		p.Phase(c.name, 0)
+		p.Phase(step, 0)
 	case *host:
-		p.sending(c, args)
-	default:
-		c.purpose = trace.ToLocate
+		c.lock = p.conns[conn-1].Send(p.lock, args)
+		purpose = c.lock.Purpose()
 	}
-	c.sent, c.attempt = p.Now(), p.env.a.attempt
 	p.w.programs.sending = c
-	p.env.Send(conn, Command{ID: len(p.commands), Args: args, Step: c.name, Purpose: c.purpose, Grants: accepted})
+	p.env.Send(conn, Command{ID: len(p.commands), Args: args, Step: step, Purpose: purpose, Grants: accepted})
 	p.w.programs.sending = nil
 	p.commands = append(p.commands, c)
 	if p.w.full() != "" {
@@ -215,7 +188,9 @@ func (p *Program) Poll(deadline trace.Local) (ConnEvent, bool) {
 	event, ok := p.env.Poll(deadline)
 	if ok && event.Kind == Replied {
 		c := p.commands[event.ID]
-		p.At(c.line).replied(c, event.Reply.IsError() && strings.HasPrefix(event.Reply.Text, "NOSCRIPT"))
+		if p.At(c.line); c.lock != nil {
+			c.lock.Replied(event.Reply.IsError() && strings.HasPrefix(event.Reply.Text, "NOSCRIPT"))
+		}
 	}
 	return event, ok
 }

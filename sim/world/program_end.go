@@ -14,7 +14,7 @@ func (s *programs) finish(w *world, why, outcome string) string {
 		e := trace.Event{Kind: trace.Failure, Who: p.ID(), File: p.env.a.file, Line: p.env.a.line}
 		switch {
 		case why == trace.EndAsked || cutShort || len(w.events) >= MaxEvents-1:
-		case outcome == trace.VerdictStuck && p.lock.trying: // it was locked out
+		case outcome == trace.VerdictStuck && p.trying(): // it was locked out
 		case p.env.a.alive:
 			e.What = trace.FailHang
 		case p.ended && noWork:

@@ -1,9 +1,7 @@
 package world
 
 import (
-	"slices"
-	"strings"
-
+	"lockstep/sim/internal/observer"
 	"lockstep/sim/trace"
 )
 
@@ -20,9 +18,22 @@ type programs struct {
 	nodeAddresses, sentinelAddresses []string // in order of first use
 
 	keys     trace.State // the keys on every node, before the current event
-	scripts  map[string]trace.Purpose
+	locks    *observer.Observer
 	commands map[trace.MsgName]*programCommand
 	sending  *programCommand
+	causes   map[int]*observer.Command // of Phase events, by Seq
+}
+
+// programCommand is a command that a program sent.
+type programCommand struct {
+	line   int
+	lock   *observer.Command // nil unless it went to a Redis node
+	events []labelledEvent   // its Send and Exec events, if it did
+}
+
+type labelledEvent struct {
+	seq      int
+	accepted bool // OK before the event was labelled
 }
 
 // HasProgram reports whether any client runs a program.
@@ -40,7 +51,9 @@ func newPrograms(c *Config) *programs {
 	if !c.HasProgram() {
 		return nil
 	}
-	return &programs{scripts: make(map[string]trace.Purpose), commands: make(map[trace.MsgName]*programCommand)}
+	s := &programs{commands: make(map[trace.MsgName]*programCommand), causes: make(map[int]*observer.Command)}
+	s.locks = observer.New(&s.keys)
+	return s
 }
 
 // observe labels an event that has just been appended, if it concerns a program's command.
@@ -55,7 +68,7 @@ func (s *programs) observe(e *trace.Event) {
 
 func (s *programs) label(e *trace.Event) {
 	name, _ := trace.ParseMsg(e.Msg)
-	reply := name.Reply
+	request := e.Kind == trace.Send && !name.Reply
 	name.Reply, name.Copy = false, 0
 	if s.sending != nil {
 		s.commands[name] = s.sending
@@ -64,69 +77,17 @@ func (s *programs) label(e *trace.Event) {
 	if c == nil {
 		return
 	}
-	c.events = append(c.events, e.Seq)
-	e.Purpose = c.purpose
-	if e.Kind == trace.Exec {
-		s.executed(c, e)
-	} else if !reply {
+	if request {
 		e.Line = c.line // also for a retransmission
+	}
+	if c.lock == nil {
 		return
 	}
-	if c.purpose == trace.ToAcquire || c.purpose == trace.ToExtend || c.purpose == trace.ToRelease {
-		e.OK = c.key.Name != ""
+	c.events = append(c.events, labelledEvent{e.Seq, e.OK})
+	if e.Kind == trace.Exec {
+		c.lock.Executed(e)
 	}
-}
-
-// executed infers the purpose of a command from what it did to keys.
-func (s *programs) executed(c *programCommand, e *trace.Event) {
-	node, p := s.keys.Node(e.Node), c.program
-	if e.Reply == "QUEUED" {
-		c.relabel("") // EXEC will have the effect
-	}
-	if c.purpose == trace.ToAcquire && !p.lock.held {
-		// Of the keys that a script creates, the lock is the one with a TTL, not a counter.
-		isLease := func(key trace.Key) bool { return key.PTTL > 0 && node.Key(key.Name) == nil }
-		named := slices.ContainsFunc(e.Keys, func(key trace.Key) bool { return key.Name == p.info.Key && key.PTTL > 0 })
-		if i := slices.IndexFunc(e.Keys, isLease); i >= 0 && !named {
-			p.info.Key = e.Keys[i].Name
-		}
-	}
-	for _, key := range e.Keys {
-		before, gone := node.Key(key.Name), key.PTTL == trace.Gone
-		var effect trace.Purpose
-		switch {
-		case before == nil && gone:
-			continue
-		case gone:
-			effect = trace.ToRelease
-		case before == nil || before.Value != key.Value && before.Owner != e.Who:
-			effect = trace.ToAcquire
-		case c.name == "set" && e.Reply == "OK" && !p.lock.held: // even if the value is the same
-			effect = trace.ToAcquire
-		case key.PTTL > 0 && (before.Stays || node.Left(before, e.T) != key.PTTL):
-			effect = trace.ToExtend
-		default:
-			continue
-		}
-		if key.Name == p.info.Key && (c.purpose != "" || p.lock.held || p.lock.trying) {
-			c.key = key
-			c.relabel(effect)
-			return
-		}
-		// A key with a TTL, or named like a lock, may turn out to be the lock.
-		if c.purpose == "" && !gone && (key.PTTL > 0 || c.key.Name == "" && strings.Contains(strings.ToLower(key.Name), "lock")) {
-			c.key = key
-		}
-	}
-}
-
-func (c *programCommand) relabel(purpose trace.Purpose) {
-	w := c.program.w
-	c.purpose = purpose
-	for _, seq := range c.events {
-		w.events[seq].Purpose = purpose
-	}
-	if _, known := w.programs.scripts[c.script]; !known && c.script != "" {
-		w.programs.scripts[c.script] = purpose
+	if e.Purpose = c.lock.Purpose(); e.Purpose != "" && !request {
+		e.OK = c.lock.Effective()
 	}
 }

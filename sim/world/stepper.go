@@ -5,6 +5,7 @@ import (
 	"strconv"
 
 	"lockstep/sim/choice"
+	lockobserver "lockstep/sim/internal/observer"
 	"lockstep/sim/run"
 	"lockstep/sim/sentinel"
 	"lockstep/sim/trace"
@@ -18,7 +19,7 @@ type Stepper struct {
 	observer  Observer
 	epoch     trace.Duration
 	event     trace.Event // scratch space for emit
-	scripts   map[string]trace.Purpose
+	locks     *LockObserver
 	compactAt int // queue length at which stale items are next removed
 }
 
@@ -35,7 +36,8 @@ const maxRemembered = 1 << 14
 // Node clocks start at epoch, counted from 1970.
 func NewStepper(c *Config, choose choice.Chooser, epoch trace.Duration, observer Observer) (*Stepper, error) {
 	e := NewEngine()
-	s := &Stepper{observer: observer, epoch: epoch, scripts: make(map[string]trace.Purpose)}
+	s := &Stepper{observer: observer, epoch: epoch}
+	s.locks = lockobserver.NewExternal(&trace.State{}, s.After)
 	cluster := &Config{Nodes: c.Nodes, Replication: c.Replication, Network: c.Network}
 	s.w = &world{engine: e, config: cluster, choose: choose, queue: &e.queue, stepper: s}
 	if err := s.w.build(); err != nil {
@@ -48,6 +50,13 @@ func NewStepper(c *Config, choose choice.Chooser, epoch trace.Duration, observer
 
 // Close releases the nodes.
 func (s *Stepper) Close() { s.w.engine.Close() }
+
+// ObserveLocks returns a new observer of the clients' locks. The caller applies every event
+// that changes keys to nodes, an Exec event after the observer has seen it.
+func (s *Stepper) ObserveLocks(nodes *trace.State) *LockObserver {
+	s.locks = lockobserver.NewExternal(nodes, s.After)
+	return s.locks
+}
 
 // Now returns the virtual time.
 func (s *Stepper) Now() trace.Time { return s.w.t }

@@ -1,8 +1,6 @@
 package world
 
 import (
-	"strings"
-
 	"lockstep/sim/redis"
 	"lockstep/sim/redis/resp"
 	"lockstep/sim/sentinel"
@@ -87,12 +85,5 @@ func (s Socket) CloseWrite() {
 // Predict returns the likely purpose of a command and its key, as for a [Program].
 // held says whether the sender holds that lock.
 func (s *Stepper) Predict(args []string, held bool) (purpose trace.Purpose, key string) {
-	if len(s.scripts) > maxRemembered {
-		clear(s.scripts)
-	}
-	c := programCommand{name: strings.ToLower(args[0])}
-	if c.name == "script" && len(args) == 3 && strings.EqualFold(args[1], "load") {
-		(&programCommand{name: "eval"}).predictScript(args[2], s.scripts, held)
-	}
-	return c.predict(args, s.scripts, held)
+	return s.locks.Predict(args, held)
 }

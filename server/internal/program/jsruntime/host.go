@@ -70,11 +70,14 @@ func (p *process) hostModule() *sobek.Object {
 		{"send", p.send},
 		{"close", p.close},
 
-		{"enter", func(fence int64) { defer p.resume(); p.here().Enter(fence) }},
-		{"leave", func(failure string) { defer p.resume(); p.here().Leave(failure) }},
+		{"enter", func(task int, fence int64) { defer p.resume(); p.here().InTask(task).Enter(fence) }},
+		{"leave", func(task int, failure string) { defer p.resume(); p.here().InTask(task).Leave(failure) }},
+		{"enterToWrite", func(task int, fence int64) { defer p.resume(); p.here().InTask(task).EnterToWrite(fence) }},
 		{"working", func(ms float64) { defer p.resume(); p.here().Phase(trace.PhaseWork, duration(ms)) }},
 		{"stalled", func() float64 { return milliseconds(client.Stalled()) }},
-		{"writeCommand", func(job int, reading string) *sobek.Object { return p.array(client.WriteCommand(job, reading)) }},
+		{"writeCommand", func(task, job int, reading string) *sobek.Object {
+			return p.array(client.InTask(task).WriteCommand(job, reading))
+		}},
 
 		{"encode", p.encode},
 		{"decode", p.decode},

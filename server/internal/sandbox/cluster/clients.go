@@ -36,10 +36,12 @@ type client struct {
 	info      trace.ClientInfo
 	anonymous bool
 	phase     string
-	programs  int            // running processes that it stands for
-	dialed    []trace.NodeID // the independent nodes that it has connected to
-	opening   []string       // the first command of its latest unnamed process
-	lockState
+	programs  int      // running processes that it stands for
+	opening   []string // the first command of its latest unnamed process
+
+	lock   *world.LockClient
+	round  int          // of acquire requests, whose replies the picture counts
+	sender world.Socket // of the command being sent
 }
 
 // Exit records that a process has ended, which frees its letter for another.
@@ -136,9 +138,8 @@ func (n *conn) assign(owner *client) {
 	if isNew {
 		n.cluster.extendIsolation(owner.info.ID)
 	}
-	if n.server.Role == trace.RoleMaster && !slices.Contains(owner.dialed, n.server.ID) {
-		owner.dialed = append(owner.dialed, n.server.ID)
-		slices.Sort(owner.dialed)
+	if n.server.Role == trace.RoleMaster {
+		owner.lock.Dial(n.server.ID)
 	}
 }
 
@@ -197,8 +198,8 @@ func (c *Cluster) anonymousClient(n *conn, args []string) *client {
 			if n.program == 0 && n.server.Role == trace.RoleMaster && !candidate.connectedTo(n.server) {
 				return candidate
 			}
-		case candidate.held == nil:
-			candidate.dialed, candidate.lockState = nil, lockState{}
+		case !candidate.lock.Holding():
+			candidate.watchLocks()
 			return candidate
 		}
 	}
@@ -213,7 +214,7 @@ func (c *Cluster) anonymousClient(n *conn, args []string) *client {
 // independent node, as a shell loop over redis-cli does.
 func (cl *client) continuedBy(n *conn, args []string) bool {
 	return cl.anonymous && n.server.Role == trace.RoleMaster && slices.Equal(cl.opening, args) &&
-		!slices.Contains(cl.dialed, n.server.ID) && !slices.ContainsFunc(cl.cluster.servers, cl.connectedTo)
+		!cl.lock.Dialed(n.server.ID) && !slices.ContainsFunc(cl.cluster.servers, cl.connectedTo)
 }
 
 func (cl *client) connectedTo(s *server) bool {
@@ -238,6 +239,7 @@ func (c *Cluster) addClient(id string, anonymous bool) *client {
 		id, anonymous = overflow, false
 	}
 	added := &client{cluster: c, anonymous: anonymous, info: trace.ClientInfo{ID: trace.ClientID(id), Lock: trace.LockProgram}}
+	added.watchLocks()
 	c.clients = append(c.clients, added)
 	c.announceClients()
 	return added

@@ -81,6 +81,7 @@ type Cluster struct {
 	masters  []string        // the names that clients know the primary by
 	wire     []byte          // scratch space for encoding replies
 
+	locks     *world.LockObserver
 	keys      trace.State      // the keys on every node, before the current event
 	executing *call            // its Exec event comes next
 	replying  map[string]*call // lock commands, by the name of their reply in flight
@@ -116,6 +117,7 @@ func New(setup Setup, feed Feed) (*Cluster, error) {
 	if err != nil {
 		return nil, err
 	}
+	c.locks = c.world.ObserveLocks(&c.keys)
 	for i, node := range config.Nodes {
 		s := &server{Node: node, port: setup.Ports[i]}
 		if node.Role == trace.RoleSentinel {
@@ -198,7 +200,7 @@ func (o *observer) Event(e *trace.Event) {
 	case trace.Send:
 		name, _, _ := strings.Cut(e.Msg, "+") // a retransmission has a suffix
 		if call := c.replying[name]; call != nil {
-			e.Purpose, e.OK = call.purpose, call.effective
+			e.Purpose, e.OK = call.lock.Purpose(), call.lock.Effective()
 		}
 	case trace.Heal:
 		switch e.What {
@@ -216,7 +218,7 @@ func (o *observer) Event(e *trace.Event) {
 		c.emit(e)
 	}
 	for i := range consequences {
-		c.emit(&consequences[i])
+		c.emitInferred(&consequences[i])
 	}
 }
 

@@ -24,6 +24,7 @@ type conn struct {
 	named   naming
 	user    string // from AUTH, until it is used as the name
 	closing bool
+	lock    world.LockConn
 
 	calls    []*call // awaiting replies, oldest first
 	executed int     // how many of them have reached the server
@@ -42,7 +43,9 @@ type call struct {
 	name   string  // in lower case
 	args   []string
 	resp3  bool // the protocol of its reply
-	lockEffect
+
+	lock      *world.LockCommand // nil for a sentinel or an unidentified connection
+	replyName string             // while the reply to a lock command is in flight
 }
 
 // Dial opens connection id to a server. Connections with the same nonzero program number
@@ -54,7 +57,7 @@ func (c *Cluster) Dial(id, program int, to trace.NodeID, out Output) {
 		return
 	}
 	c.record(entry{Input: inputDial, Conn: id, Program: program, Server: to})
-	n := &conn{cluster: c, id: id, program: program, server: s, out: out}
+	n := &conn{cluster: c, id: id, program: program, server: s, out: out, lock: world.LockConn{Node: to}}
 	c.conns[id], s.conns = n, append(s.conns, n)
 	if owner := c.programs[program]; owner != nil {
 		n.socket = c.world.Dial(owner.info.ID, to, n)
@@ -78,13 +81,13 @@ func (c *Cluster) Send(id int, args []string) {
 	}
 	n.identify(name, args)
 	call := &call{conn: n, client: n.client, name: name, args: args}
-	call.predict()
+	purpose := call.observeSend()
 	n.calls = append(n.calls, call)
 	step := "command" // the step becomes part of a message name
 	if _, known := commands[name]; known || name == "sentinel" {
 		step = name
 	}
-	n.socket.Send(step, call.purpose, args)
+	n.socket.Send(step, purpose, args)
 }
 
 // Hangup ends a connection's requests. Pending replies still arrive before it closes.
@@ -108,7 +111,7 @@ func (n *conn) Exec(b world.Backend, _ []string) redis.Result {
 		result = n.execOnNode(b, call)
 	}
 	call.resp3 = n.resp3
-	if len(result.Keys) > 0 && result.Block == nil || call.key != "" {
+	if call.lock != nil && (len(result.Keys) > 0 && result.Block == nil || call.lock.Purpose() != "") {
 		n.cluster.executing = call
 	}
 	return result

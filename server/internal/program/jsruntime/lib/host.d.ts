@@ -36,13 +36,16 @@ export function dial(node: string, handler: SocketHandler): number;
 export function send(socket: number, args: string[], line: number): void;
 export function close(socket: number): void;
 
-export function enter(fence: number): void;
-export function leave(failure: string): void;
+/** Sections of one task are nested. The first task is 0, and overlapping ones count from 2. */
+export function enter(task: number, fence: number): void;
+export function leave(task: number, failure: string): void;
+/** As enter, for a section that counts as a writer's even if it never writes. */
+export function enterToWrite(task: number, fence: number): void;
 export function working(ms: number): void;
 /** The milliseconds left of a stall fault. */
 export function stalled(): number;
 /** The command that follows a READ reply; empty if there is nothing to write. */
-export function writeCommand(resource: number, reading: string): string[];
+export function writeCommand(task: number, resource: number, reading: string): string[];
 
 export function encode(text: string, encoding: string): ArrayBuffer;
 export function decode(bytes: Uint8Array, encoding: string): string;

@@ -4,7 +4,7 @@ const { Socket } = require("./socket.cjs");
 // The built-in locks wait equally long for a resource.
 const RESOURCE_TIMEOUT_MS = 120_000;
 
-/** @typedef {{fence?: number | string | bigint | null}} Options */
+/** @typedef {{fence?: number | string | bigint | null, idempotencyKey?: string | number | null}} Options */
 
 /** @param {number} ms @returns {Promise<void>} */
 const delay = (ms) => new Promise((resolve) => host.setTimer(resolve, ms, true));
@@ -18,6 +18,52 @@ function fenceOf(options, fallback = 0) {
   return fence;
 }
 
+/** @param {Options} options */
+function keyOf(options, fallback = "") {
+  const key = options?.idempotencyKey;
+  if (key == null) return fallback;
+  if (!["string", "number"].includes(typeof key) || !/^.{1,255}$/s.test(String(key))) {
+    throw new TypeError("idempotencyKey must be a string of 1 to 255 characters");
+  }
+  return String(key);
+}
+
+/**
+ * One flow of control in the critical section. Its sections are nested, as with a re-entrant
+ * lock. Sections of different tasks overlap, and so are different holders.
+ */
+class Task {
+  /** @type {Task[]} The tasks that are in the critical section, oldest first. */
+  static all = [];
+  /** @type {Task | undefined} The task whose code ran last. */
+  static latest;
+
+  /** @type {CriticalSection[]} */
+  sections = [];
+  /** Steps in progress. Code that runs meanwhile is not this task's, which awaits them. */
+  busy = 0;
+
+  constructor() {
+    this.id = 0;
+    while (Task.all.some((task) => task.id === this.id)) this.id += this.id === 0 ? 2 : 1;
+  }
+
+  /** Returns the task that the running code most likely belongs to, if any is not busy. */
+  static running() {
+    const idle = Task.all.filter((task) => task.busy === 0);
+    return idle.find((task) => task === Task.latest) ?? idle[0];
+  }
+
+  /** Counts the task as busy until a step settles. @template T @param {Promise<T>} step @returns {Promise<T>} */
+  track(step) {
+    this.busy++;
+    return step.finally(() => {
+      this.busy--;
+      Task.latest = this;
+    });
+  }
+}
+
 /** One visit to the critical section. */
 class CriticalSection {
   /** @type {string[]} */
@@ -26,10 +72,20 @@ class CriticalSection {
   written = false;
 
   /** @param {Options} options */
-  constructor(options) {
+  constructor(options, enter = host.enter) {
     this.fence = fenceOf(options);
-    host.enter(this.fence);
+    this.key = keyOf(options);
+    this.task = Task.latest = Task.running() ?? new Task();
+    if (this.task.sections.push(this) === 1) Task.all.push(this.task);
+    enter(this.task.id, this.fence);
     this.start = host.now();
+  }
+
+  leave() {
+    const { sections, id } = this.task;
+    host.leave(id, this.failure);
+    sections.splice(sections.indexOf(this), 1);
+    if (sections.length === 0) Task.all.splice(Task.all.indexOf(this.task), 1);
   }
 
   /** @param {string} resource @param {string[]} args @returns {Promise<string | null>} The reply, or null if refused. */
@@ -52,6 +108,7 @@ class CriticalSection {
 
   async read(options = {}) {
     this.fence = fenceOf(options, this.fence);
+    this.key = keyOf(options, this.key);
     this.readings = [];
     this.failure = "";
     for (const resource of host.resources) {
@@ -75,13 +132,15 @@ class CriticalSection {
 
   async write(options = {}) {
     this.fence = fenceOf(options, this.fence);
+    this.key = keyOf(options, this.key);
     if (this.readings.length < host.resources.length) {
       if (this.failure) return false;
       throw new Error("await read() before write()");
     }
     this.written = true;
     for (const [index, resource] of host.resources.entries()) {
-      const args = host.writeCommand(index, this.readings[index]);
+      const args = host.writeCommand(this.task.id, index, this.readings[index]);
+      if (this.key && args.length > 0) args[args.lastIndexOf("KEY", -2) + 1] = this.key;
       if (args.length > 0 && (await this.request(resource, args)) === null) return false;
     }
     return true;
@@ -89,38 +148,62 @@ class CriticalSection {
 }
 
 async function work(options = {}) {
-  const section = new CriticalSection(options);
+  const section = new CriticalSection(options, host.enterToWrite);
+  section.task.busy++;
   if ((await section.read()) !== null) {
     await section.wait();
     if (await section.write()) await section.wait();
   }
-  host.leave(section.failure);
+  section.task.busy--;
+  section.leave();
   return !section.failure;
 }
 
-/** @type {CriticalSection[]} */
+/** @type {CriticalSection[]} The open sections that enter() began. */
 const entered = [];
 
-/** @param {string} step */
+/** Returns the section that a step belongs to. @param {string} step */
 function current(step) {
-  const section = entered.at(-1);
+  const task = Task.running();
+  const section = entered.findLast((open) => open.task === task) ?? entered.at(-1);
   if (!section) throw new Error(`call enter() before ${step}()`);
   return section;
+}
+
+/** @template T @param {string} name @param {(section: CriticalSection) => Promise<T>} run */
+function step(name, run) {
+  const section = current(name);
+  return section.task.track(run(section));
+}
+
+function sleep(ms = 0) {
+  const task = Task.running();
+  return new Promise((resolve) => {
+    host.setTimer(
+      () => {
+        Task.latest = task ?? Task.latest;
+        resolve(undefined);
+      },
+      ms >= 1 ? ms : 1,
+      true,
+    );
+  });
 }
 
 module.exports = {
   id: host.id,
   nodes: [...host.nodes],
   sentinels: [...host.sentinels],
-  sleep: (ms = 0) => delay(ms >= 1 ? ms : 1),
+  sleep,
   block: host.block,
   work,
   enter: (options = {}) => void entered.push(new CriticalSection(options)),
-  read: (options = {}) => current("read").read(options),
-  wait: () => current("wait").wait(),
-  write: (options = {}) => current("write").write(options),
+  read: (options = {}) => step("read", (section) => section.read(options)),
+  wait: () => step("wait", (section) => section.wait()),
+  write: (options = {}) => step("write", (section) => section.write(options)),
   leave() {
-    host.leave(current("leave").failure);
-    entered.pop();
+    const section = current("leave");
+    entered.splice(entered.indexOf(section), 1);
+    section.leave();
   },
 };

@@ -1,0 +1,220 @@
+package observer
+
+import (
+	"slices"
+
+	"lockstep/sim/trace"
+)
+
+// A Process is the owner of a [Client]: it supplies the clock and receives what is inferred.
+type Process interface {
+	Now() trace.Local
+	Status() Status
+
+	// Report emits an event of the process. cause is the command that a Phase rests on, if any.
+	Report(e trace.Event, cause *Command)
+
+	// NextAttempt begins a new attempt to acquire a lock.
+	NextAttempt()
+
+	// Described is called after Key, TTL or Nodes of the client's info have changed.
+	Described()
+}
+
+// Status says whether a process can still release what it holds.
+type Status uint8
+
+// The statuses.
+const (
+	Running Status = iota
+	Halted         // by a pause or stall
+	Ended          // by a crash or exit
+)
+
+// A Client is one life of a process.
+type Client struct {
+	observer *Observer
+	process  Process
+	info     *trace.ClientInfo
+
+	dialed []trace.NodeID // the independent nodes that it has connected to
+	uses   []*use         // oldest first
+	byName map[string]*use
+	held   []*use // in order of acquisition
+
+	current *use     // the key that it requested last
+	trying  *use     // the same, until the request succeeds
+	touched *use     // the key of its last command
+	rounds  int      // attempts begun, for all keys
+	asked   []string // of an external client: node and command of each request in this attempt
+
+	depth  int // open critical sections
+	worked bool
+}
+
+// use is one client's dealings with one key.
+type use struct {
+	client *Client
+	key    *key
+
+	claimed  bool           // the client has requested or held the key as a lock
+	request  *Command       // its last request
+	since    int            // the value of Client.rounds when the current attempt began
+	asked    []trace.NodeID // in the current attempt
+	offered  []string       // arguments of its recent requests, which include their tokens
+	released bool           // in the current attempt, so late grants do not count
+	leases   []*lease
+	held     *lease
+	ttl      trace.Duration
+
+	// created is the write that stands in for a request if the client enters without one.
+	created *effect
+
+	share
+}
+
+// NewClient begins to watch a process. It keeps the lock that info describes up to date.
+func (o *Observer) NewClient(p Process, info *trace.ClientInfo) *Client {
+	c := &Client{observer: o, process: p, info: info, byName: make(map[string]*use)}
+	if o.IsLock(info.Key) && !o.external() { // the process was restarted
+		c.use(info.Key).claimed = true
+	}
+	return c
+}
+
+// Close forgets an external client that holds nothing.
+func (c *Client) Close() {
+	for len(c.uses) > 0 {
+		c.forget(c.uses[0])
+	}
+}
+
+// Dial records a connection to an independent node. A lock needs a majority of them.
+func (c *Client) Dial(node trace.NodeID) {
+	if !slices.Contains(c.dialed, node) {
+		c.dialed = append(c.dialed, node)
+		slices.Sort(c.dialed)
+	}
+}
+
+// Dialed reports whether [Client.Dial] was called for node.
+func (c *Client) Dialed(node trace.NodeID) bool { return slices.Contains(c.dialed, node) }
+
+// Holding reports whether the client holds any key.
+func (c *Client) Holding() bool { return len(c.held) > 0 }
+
+// Trying reports whether the client is kept out, and returns its refused request if it made one.
+func (c *Client) Trying() (request *Command, trying bool) {
+	if c.trying != nil {
+		return c.trying.request, true
+	}
+	return nil, c.blocked()
+}
+
+// Refused reports whether the client's last request for a lock has not succeeded.
+func (c *Client) Refused() bool { return c.trying != nil && c.trying.key.isLock() }
+
+// locked reports whether the client holds a key that it requested, as opposed to one that
+// it merely wrote before entering.
+func (c *Client) locked() bool {
+	return slices.ContainsFunc(c.held, func(u *use) bool { return u.key.conditional || u.request != nil })
+}
+
+func (c *Client) quorum() int { return len(c.dialed)/2 + 1 }
+
+// use returns the client's record of a key, adding it if necessary.
+func (c *Client) use(name string) *use {
+	u := c.byName[name]
+	if u != nil {
+		return u
+	}
+	if c.observer.external() && len(c.uses) == maxKeys {
+		c.forget(c.uses[slices.IndexFunc(c.uses, func(u *use) bool { return u.held == nil })])
+	}
+	u = &use{client: c, key: c.observer.key(name)}
+	c.byName[name], c.uses, u.key.users = u, append(c.uses, u), append(u.key.users, u)
+	return u
+}
+
+func (c *Client) forget(u *use) {
+	u.withdraw()
+	u.claimed = false
+	delete(c.byName, u.key.name)
+	c.uses = remove(c.uses, u)
+	if u.key.users = remove(u.key.users, u); len(u.key.users) == 0 {
+		delete(c.observer.keys, u.key.name)
+	}
+}
+
+func remove[T comparable](list []T, item T) []T {
+	return slices.DeleteFunc(list, func(other T) bool { return other == item })
+}
+
+// claim records that the client treats the key as a lock.
+func (u *use) claim() {
+	u.claimed, u.key.claimed = true, true
+	if u.client.observer.external() {
+		return
+	}
+	for _, other := range u.client.held {
+		u.key.accompany(other.key)
+		other.key.accompany(u.key)
+	}
+}
+
+// describe updates the lock in the client's info, unless that shows another key that it
+// holds. A program that requests a lock from several independent nodes is taken to need a
+// majority of all that it has connected to. An external client always is.
+func (u *use) describe(node trace.NodeID) {
+	c, info := u.client, u.client.info
+	name, ttl, nodes := info.Key, info.TTL, info.Nodes
+	if shown := c.byName[name]; shown == nil || shown == u || shown.held == nil {
+		if u.ttl > 0 || name != u.key.name && !c.observer.external() {
+			ttl = u.ttl
+		}
+		name = u.key.name
+	}
+	switch {
+	case c.observer.external() && len(c.dialed) > 0:
+		nodes = c.dialed
+	case c.observer.external() || len(nodes) == 0:
+		nodes = []trace.NodeID{node}
+	case len(c.dialed) > 1 && !slices.Contains(nodes, node):
+		nodes = c.dialed
+	}
+	if name != info.Key || ttl != info.TTL || !slices.Equal(nodes, info.Nodes) {
+		info.Key, info.TTL, info.Nodes = name, ttl, slices.Clone(nodes)
+		c.process.Described()
+	}
+}
+
+// Conclude makes the client's info describe its main lock, or none, and reports whether
+// that changed it. It prefers a key that was released after the work, then one that other
+// clients use too.
+func (c *Client) Conclude() (changed bool) {
+	var best *use
+	for _, u := range c.uses {
+		if u.claimed && u.key.isLock() && (best == nil || u.rank() >= best.rank()) {
+			best = u
+		}
+	}
+	switch info := c.info; {
+	case best != nil && best.key.name != info.Key:
+		info.Key, info.TTL = best.key.name, best.ttl
+	case best == nil && info.Key != "" && !c.observer.IsLock(info.Key):
+		info.Key, info.TTL, info.Nodes = "", 0, nil
+	default:
+		return false
+	}
+	return true
+}
+
+func (u *use) rank() (rank int) {
+	contended := slices.ContainsFunc(u.key.users, func(other *use) bool { return other.claimed && other.client.info != u.client.info })
+	for _, criterion := range []bool{u.key.releasedAfterWork, contended, u.key.name == u.client.info.Key} {
+		if rank *= 2; criterion {
+			rank++
+		}
+	}
+	return rank
+}

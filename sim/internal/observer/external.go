@@ -1,0 +1,152 @@
+package observer
+
+import (
+	"slices"
+	"strings"
+
+	"lockstep/sim/trace"
+)
+
+// This file holds the rules for external clients. Their beliefs and critical sections cannot
+// be seen, so a lease counts from a quorum of grants until a node deletes it or its TTL ends.
+
+// markerGrace is how long an external client may keep a key that it set under a lock after
+// releasing that lock. A key that it keeps for longer is a marker.
+const markerGrace = trace.Second
+
+// requestExternally records an external client's request for the lock.
+func (u *use) requestExternally(cmd *Command) {
+	c := u.client
+	u.noteRequest(cmd)
+	c.trying = u
+	if c.Holding() {
+		return
+	}
+	u.describe(cmd.node)
+	request := string(cmd.node) + " " + cmd.name
+	if len(c.asked) == 0 || slices.Contains(c.asked, request) {
+		c.asked = nil
+		c.process.NextAttempt()
+	}
+	c.asked = append(c.asked, request)
+}
+
+// changedExternally records what an external client's command did to one key.
+func (c *Command) changedExternally(ch *change, e *trace.Event) []trace.Event {
+	k, u := c.client.observer.keys[ch.after.Name], c.client.byName[ch.after.Name]
+	if k == nil || k.opaque {
+		return nil
+	}
+	if ch.gone() {
+		return c.deleted(k, ch.before, e)
+	}
+	if u == nil || !u.claimed {
+		return nil
+	}
+	done := &effect{cmd: c, use: u, after: ch.after}
+	if ch.before != nil && (ch.mine || !ch.modified()) {
+		done.lease = u.leaseWith(ch.before.Value)
+	}
+	requested := c.purpose == trace.ToAcquire && c.key == k.name || c.name == "exec" && c.client.trying == u
+	switch done.purpose = c.purposeOf(ch, e, done.lease != nil); {
+	case done.lease != nil:
+		done.lease.value = ch.after.Value
+	case requested && done.purpose == trace.ToAcquire:
+		done.lease = u.leaseFor(done)
+	}
+	if done.lease != nil && done.purpose != "" {
+		c.relabel(done.purpose, k.name)
+		c.effects = append(c.effects, done)
+	}
+	return nil
+}
+
+// deleted handles the removal of a key. Whoever presents the token acts for the owner.
+func (c *Command) deleted(k *key, before *trace.HeldKey, e *trace.Event) []trace.Event {
+	if before == nil {
+		return nil
+	}
+	var owner *use
+	var l *lease
+	for _, u := range k.users {
+		if string(u.client.info.ID) == before.Owner {
+			owner, l = u, u.leaseWith(before.Value)
+		}
+	}
+	known := l != nil && !strings.HasPrefix(c.name, "flush")
+	if known || c.purpose == trace.ToRelease {
+		c.purpose, c.key = trace.ToRelease, k.name
+		c.effects = append(c.effects, &effect{cmd: c, purpose: trace.ToRelease})
+	}
+	switch {
+	case !known:
+	case owner.client != c.client && !l.presentedBy(c):
+		return []trace.Event{{
+			Kind: trace.Violation, Rule: trace.RuleForeignRelease, Who: e.Who, With: before.Owner,
+			Node: e.Node, Key: k.name, Msg: e.Msg, Since: e.T, Detail: k.name + " was set by " + before.Owner,
+		}}
+	case l == owner.held:
+		return []trace.Event{owner.releaseExternally()}
+	default:
+		owner.leases = remove(owner.leases, l)
+	}
+	return nil
+}
+
+// releaseExternally ends the held lease. Keys that were set under it and stay are markers.
+func (u *use) releaseExternally() trace.Event {
+	c := u.client
+	u.key.released = true
+	for _, inner := range c.held[slices.Index(c.held, u)+1:] {
+		inner.held.timers = append(inner.held.timers, c.observer.after(markerGrace, func() {
+			if !inner.key.released && !inner.key.renewed {
+				inner.key.opaque = true
+				c.process.Report(inner.end(trace.Lost, trace.WhyNotALock), nil)
+			}
+		}))
+	}
+	return u.end(trace.Release, "")
+}
+
+// repliedExternally counts a grant once its reply has reached the client.
+func (c *Command) repliedExternally() {
+	client := c.client
+	if u := client.byName[c.key]; u != nil && c.purpose == trace.ToAcquire && !c.Effective() {
+		u.recount(c.node)
+	}
+	for _, e := range c.effects {
+		if e.lease == nil || !slices.Contains(e.use.leases, e.lease) {
+			continue
+		}
+		l, quorum := e.use.grant(e), client.quorum()
+		if len(l.grants) >= quorum && l.end(quorum) > client.process.Now() {
+			e.use.describe(c.node)
+			e.use.hold(l, quorum, e.purpose == trace.ToExtend)
+		}
+	}
+}
+
+// recount withdraws a held lock when a refusal leaves it short of a quorum. A client that
+// connects to one node after another looks like a single-node client at first.
+func (u *use) recount(node trace.NodeID) {
+	c, l := u.client, u.held
+	if l == nil || len(l.grants) >= c.quorum() {
+		return
+	}
+	asked := c.asked
+	lost := u.end(trace.Lost, "")
+	u.leases, c.asked = append(u.leases, l), asked // the attempt can still reach a quorum
+	u.describe(node)
+	c.process.Report(lost, nil)
+}
+
+// watchExpiry reports the held lease as lost when its TTL ends.
+func (u *use) watchExpiry() {
+	c, l := u.client, u.held
+	l.stopTimers()
+	if l.until != trace.Forever {
+		l.timers = append(l.timers, c.observer.after(l.until.Sub(c.process.Now()), func() {
+			c.process.Report(u.end(trace.Lost, trace.WhyValidityEnded), nil)
+		}))
+	}
+}

@@ -1,0 +1,122 @@
+// Package observer infers locks from the commands that clients send to Redis and from what
+// those commands do to keys. It serves programs in the simulator and real clients in the
+// sandbox. docs/lock-inference.md states the rules.
+//
+// A command passes through three calls: [Conn.Send] predicts its purpose from its text,
+// because it may be refused or never arrive; [Command.Executed] corrects that by its
+// effect; and [Command.Replied] reports what the client has learned.
+//
+// Any key that a client sets conditionally is reported as a lock at first. Later commands
+// can show that it is something else. A simulated run then asks [Observer.IsLock] at its
+// end and removes those events. A sandbox cannot, and reports a Lost event instead.
+package observer
+
+import (
+	"slices"
+
+	"lockstep/sim/trace"
+)
+
+// Limits on what is tracked. A sandbox runs for as long as its user likes.
+const (
+	maxScripts = 1 << 14
+	maxKeys    = 256 // per external client
+	maxHeld    = 32  // keys per client
+	maxLeases  = 32  // per client and key
+	maxOffered = 64  // remembered arguments of acquire commands, per client and key
+)
+
+// An Observer watches all clients of one cluster. It is not safe for concurrent use.
+type Observer struct {
+	nodes   *trace.State
+	keys    map[string]*key
+	scripts map[string]*script // by SHA-1
+
+	// after schedules a call. It is set only for external clients, whose critical sections
+	// and sleeps cannot be seen, and whose trace cannot be corrected.
+	after func(trace.Duration, func()) (stop func())
+}
+
+// New returns an observer of simulated programs. The caller applies every event that
+// changes keys to nodes, an Exec event after [Command.Executed].
+func New(nodes *trace.State) *Observer {
+	return &Observer{nodes: nodes, keys: make(map[string]*key), scripts: make(map[string]*script)}
+}
+
+// NewExternal is [New] for clients outside the simulation. after calls a function later,
+// unless it is stopped first.
+func NewExternal(nodes *trace.State, after func(trace.Duration, func()) (stop func())) *Observer {
+	o := New(nodes)
+	o.after = after
+	return o
+}
+
+func (o *Observer) external() bool { return o.after != nil }
+
+// key is the evidence about one key, from all clients.
+type key struct {
+	name       string
+	users      []*use
+	generation int // how often it was created
+
+	claimed     bool // it was requested or held as a lock
+	conditional bool // it was set only if a condition held
+	opaque      bool // it is a counter, a shared collection or a marker, whatever else is seen
+
+	released          bool // by a holder
+	releasedAfterWork bool
+	renewed           bool
+	retried           bool   // a client asked again after a refusal
+	polled            bool   // a client kept reading it while another held it
+	outlived          bool   // its holder kept it after the work, and released another key
+	companions        []*key // held while this one was requested, or the reverse
+
+	admits bool // clients return their share of it after the work, or wait for a share
+}
+
+func (o *Observer) key(name string) *key {
+	k := o.keys[name]
+	if k == nil {
+		k = &key{name: name}
+		o.keys[name] = k
+	}
+	return k
+}
+
+// IsLock reports whether everything seen so far makes the key a lock.
+func (o *Observer) IsLock(name string) bool {
+	k := o.keys[name]
+	return k != nil && k.isLock()
+}
+
+func (k *key) isLock() bool {
+	switch {
+	case k.opaque || !k.claimed:
+		return false
+	case k.releasedAfterWork || k.retried || k.renewed && k.conditional:
+		return true
+	case k.outlived:
+		return false
+	case k.released:
+		return true
+	case slices.ContainsFunc(k.companions, func(other *key) bool { return other.released && !other.opaque }):
+		return false
+	}
+	return k.conditional || k.polled
+}
+
+// accompany records that two keys were in use together.
+func (k *key) accompany(other *key) {
+	if k != other && len(k.companions) < maxHeld && !slices.Contains(k.companions, other) {
+		k.companions = append(k.companions, other)
+	}
+}
+
+// giveUp stops treating the key as a lock. It returns the events for external holders.
+func (k *key) giveUp() (events []trace.Event) {
+	k.opaque = true
+	for _, u := range k.users {
+		events = append(events, u.withdraw()...)
+	}
+	return events
+}

@@ -1,0 +1,123 @@
+package observer
+
+import (
+	"crypto/sha1"
+	"encoding/hex"
+	"regexp"
+	"slices"
+	"strings"
+
+	"lockstep/sim/trace"
+)
+
+var (
+	scriptSets    = regexp.MustCompile(`(?i)call\s*\(\s*["'](set|setnx|p?setex|hset|hsetnx|hincrby)["']`)
+	scriptDeletes = regexp.MustCompile(`(?i)call\s*\(\s*["'](del|unlink)["']`)
+	scriptExpires = regexp.MustCompile(`(?i)["'](p?expire|p?expireat|p?setex|px|ex|nx|setnx)["']`)
+	scriptTests   = regexp.MustCompile(`(?i)\b(if|and|or)\b|nx["']`)
+)
+
+// script is what is known about a Lua script.
+type script struct {
+	purpose     trace.Purpose
+	classified  bool // purpose is known, even if it is none
+	conditional bool
+
+	// lockKey is the key that the script locks when its first key is firstKey, if they differ.
+	firstKey, lockKey string
+}
+
+// prediction is what the text of a command suggests.
+type prediction struct {
+	purpose     trace.Purpose
+	key         string // as sent, without its database
+	conditional bool
+	script      *script
+}
+
+// Predict returns the likely purpose of a command and its key. held says whether the
+// sender holds that key.
+func (o *Observer) Predict(args []string, held bool) (purpose trace.Purpose, key string) {
+	p := o.predict(args, func(string) bool { return held })
+	return p.purpose, p.key
+}
+
+func (o *Observer) predict(args []string, held func(key string) bool) prediction {
+	if len(args) < 2 {
+		return prediction{}
+	}
+	switch name := strings.ToLower(args[0]); name {
+	case "setnx", "msetnx", "hsetnx":
+		return prediction{purpose: trace.ToAcquire, key: args[1], conditional: true}
+	case "set":
+		if slices.ContainsFunc(args[min(3, len(args)):], func(arg string) bool { return strings.EqualFold(arg, "NX") }) {
+			return prediction{purpose: trace.ToAcquire, key: args[1], conditional: true}
+		}
+	case "del", "delex", "unlink", "getdel":
+		return prediction{purpose: trace.ToRelease, key: args[1]}
+	case "expire", "pexpire", "expireat", "pexpireat":
+		return prediction{purpose: trace.ToExtend, key: args[1]}
+	case "script":
+		if len(args) == 3 && strings.EqualFold(args[1], "load") {
+			// A program's critical section shows what its script is for. An external client has none.
+			if s := o.scriptOf(args[2]); o.external() {
+				s.classify(args[2], false)
+			}
+		}
+	case "eval", "evalsha":
+		if len(args) <= 3 || args[2] == "0" {
+			break
+		}
+		var s *script
+		if name == "eval" {
+			s = o.scriptOf(args[1])
+			s.classify(args[1], held(args[3]))
+		} else {
+			s = o.script(strings.ToLower(args[1]))
+		}
+		return prediction{purpose: s.purpose, key: args[3], conditional: s.conditional, script: s}
+	}
+	return prediction{}
+}
+
+func (o *Observer) script(sha string) *script {
+	s := o.scripts[sha]
+	if s == nil {
+		if len(o.scripts) == maxScripts {
+			clear(o.scripts)
+		}
+		s = &script{}
+		if len(sha) == 2*sha1.Size {
+			o.scripts[sha] = s
+		}
+	}
+	return s
+}
+
+func (o *Observer) scriptOf(source string) *script {
+	sum := sha1.Sum([]byte(source))
+	s := o.script(hex.EncodeToString(sum[:]))
+	if !s.classified {
+		s.conditional = scriptTests.MatchString(source)
+	}
+	return s
+}
+
+// classify predicts the script's purpose from its source, unless it is known.
+func (s *script) classify(source string, held bool) {
+	if s.classified {
+		return
+	}
+	s.classified = true
+	switch sets := scriptSets.MatchString(source); {
+	case scriptDeletes.MatchString(source):
+		if !sets { // a re-entrant release may only decrement
+			s.purpose = trace.ToRelease
+		}
+	case !scriptExpires.MatchString(source):
+	case sets && !held:
+		s.purpose = trace.ToAcquire
+	default:
+		s.purpose = trace.ToExtend
+	}
+}

@@ -1,0 +1,91 @@
+package observer
+
+import (
+	"cmp"
+	"slices"
+
+	"lockstep/sim/trace"
+)
+
+// A Section is one entry of a program into the critical section.
+type Section struct {
+	held, shared []*key
+}
+
+// Gate returns the counter or collection that admitted the program, or "" if it held a lock
+// or nothing. Ask at the end of the run.
+func (s *Section) Gate() string {
+	i := slices.IndexFunc(s.shared, func(k *key) bool { return k.opaque && k.admits })
+	if i < 0 || slices.ContainsFunc(s.held, (*key).isLock) {
+		return ""
+	}
+	return s.shared[i].name
+}
+
+// Enter records that a program enters the critical section.
+func (c *Client) Enter() *Section {
+	s := &Section{}
+	for _, u := range c.uses {
+		if u.units == 0 || u.generation != u.key.generation {
+			continue
+		}
+		if u.joined && u.held == nil {
+			u.key.giveUp() // it enters while others are counted in the key
+		}
+		u.entered = true
+		s.shared = append(s.shared, u.key)
+	}
+	c.holdOnEntry()
+	for _, u := range c.held {
+		u.held.worked = true
+		s.held = append(s.held, u.key)
+	}
+	c.trying, c.worked = nil, true
+	c.depth++
+	return s
+}
+
+// Leave records that a program leaves the critical section.
+func (c *Client) Leave() { c.depth-- }
+
+// Exit reports the keys that a program still holds when it exits.
+func (c *Client) Exit() {
+	for _, u := range slices.Clone(c.held) {
+		c.process.Report(trace.Event{Kind: trace.Lost, Key: u.key.name, Token: u.held.token, Why: trace.WhyExited}, nil)
+	}
+}
+
+// maxGuesses is how many keys are provisionally taken for the lock of a program that
+// enters without having requested one.
+const maxGuesses = 4
+
+// holdOnEntry treats what the program has obtained as its lock, since it acts as the holder:
+// a minority of grants, or else the keys that it wrote last.
+func (c *Client) holdOnEntry() {
+	var guesses []*effect
+	for _, u := range c.uses {
+		if u.created != nil && u.held == nil && len(u.leases) == 0 && !u.key.opaque {
+			guesses = append(guesses, u.created)
+		}
+		u.created = nil
+	}
+	if u := c.current; u != nil && u.held == nil && len(u.leases) > 0 {
+		l := slices.MaxFunc(u.leases, func(a, b *lease) int { return len(a.grants) - len(b.grants) })
+		u.hold(l, len(l.grants), false)
+	}
+	if c.locked() {
+		return
+	}
+	slices.SortStableFunc(guesses, func(a, b *effect) int { return cmp.Compare(b.cmd.sent, a.cmd.sent) })
+	for _, e := range guesses[:min(len(guesses), maxGuesses)] {
+		u := e.use
+		if u.key.opaque { // another client may have run meanwhile
+			continue
+		}
+		u.claim()
+		u.released = false
+		u.key.conditional = u.key.conditional || e.cmd.predicted.conditional && e.after.Name == e.cmd.predicted.key
+		e.cmd.relabel(trace.ToAcquire, u.key.name)
+		u.hold(u.grant(e), 1, false)
+	}
+}

@@ -1,0 +1,81 @@
+package observer
+
+import "slices"
+
+// A share is a program's net change to a counter or collection. It says who keeps others
+// out of a key that is not a mutex, without any claim about what the key means.
+type share struct {
+	generation int  // of the key, when the client last changed or acquired it
+	units      int  // steps up minus steps down
+	entered    bool // the client has entered the critical section with these units
+	returned   bool // it has undone them afterwards, at least once
+	joined     bool // its last change modified the value in place
+	reads      int  // consecutive commands without any effect while another client held the key
+	missing    bool // the key did not exist after its last command
+}
+
+// follow updates the client's share after one of its commands.
+func (u *use) follow(cmd *Command, ch *change) {
+	c, k := u.client, u.key
+	created := ch.before == nil && !ch.gone()
+	if created {
+		k.generation++
+	}
+	if u.generation != k.generation && (created || ch.inPlace()) {
+		u.generation, u.units = k.generation, 0
+	}
+	if c.touched = u; !slices.ContainsFunc(k.users, (*use).occupies) && cmd.touched != nil {
+		c.touched = cmd.touched // of a command's keys, an occupied one matters most
+	}
+	cmd.touched = c.touched
+	u.missing = ch.gone()
+	before := u.units
+	switch {
+	case created:
+		if u.joined = false; cmd.isCounting() || isCollection(ch.after.Value) || cmd.predicted.script != nil {
+			u.units = 1
+		}
+	case ch.before != nil && ch.gone():
+		u.units, u.joined = 0, false
+	case ch.inPlace() && ch.step != 0:
+		u.units, u.joined = u.units+ch.step, true
+	case ch.inPlace() && u.held == nil: // one member replaced another
+		u.units, u.joined = 1, true
+	case u.held == nil && !ch.gone() && slices.ContainsFunc(k.users, func(other *use) bool { return other.held != nil }):
+		u.reads++
+	}
+	if ch.counted && !ch.mine && u.held == nil && u.units != 0 {
+		u.reads++
+	}
+	k.polled = k.polled || u.reads > 1
+	if u.entered && before != 0 && u.units == 0 {
+		u.entered, u.returned = false, true
+		k.admits = k.admits || ch.inPlace() || ch.before != nil && isCollection(ch.before.Value)
+	}
+}
+
+// occupies reports whether the client holds the key or a share of it.
+func (u *use) occupies() bool {
+	return u.generation == u.key.generation && (u.held != nil || u.units != 0 && (u.key.opaque || u.entered))
+}
+
+// blocked reports whether a program that made no request for a lock is polling a key whose
+// occupants cannot give it up.
+func (c *Client) blocked() bool {
+	u := c.touched
+	if u == nil || u.missing || c.trying != nil || c.depth > 0 || c.Holding() || u.occupies() || c.worked && !u.returned {
+		return false
+	}
+	stuck := false
+	for _, other := range u.key.users {
+		if !other.occupies() {
+			continue
+		}
+		// A lease with a TTL passes on during a pause, which the rules on locks cover.
+		if status := other.client.process.Status(); status == Running || status == Halted && !u.key.opaque {
+			return false
+		}
+		stuck = true
+	}
+	return stuck
+}

@@ -1,0 +1,81 @@
+package world
+
+import (
+	"slices"
+
+	"lockstep/sim/check"
+	"lockstep/sim/trace"
+)
+
+// correct applies to the whole trace what only the end of a run shows: which keys were
+// locks, and which critical sections only read. If that changes any claim, the run is
+// checked again.
+func (s *programs) correct(w *world) {
+	changed := false
+	for _, p := range s.started {
+		for _, c := range p.commands {
+			s.relabel(w, c)
+		}
+		for _, section := range p.sections {
+			changed = section.annotate(w) || changed
+		}
+		changed = p.lock.Conclude() || changed
+	}
+	programs := make(map[string]bool)
+	for _, p := range s.started {
+		programs[p.ID()] = true
+	}
+	unfounded := func(e trace.Event) bool { return programs[e.Who] && s.unfounded(&e) }
+	if changed || slices.ContainsFunc(w.events, unfounded) {
+		for i := range w.events {
+			if e := &w.events[i]; e.Phase == trace.PhaseWait && unfounded(*e) {
+				e.Phase = trace.PhaseSleep
+				delete(s.causes, e.Seq)
+			}
+		}
+		w.recheck(slices.DeleteFunc(slices.Clone(w.events), func(e trace.Event) bool {
+			return e.Kind == trace.Violation || unfounded(e)
+		}))
+	}
+}
+
+// relabel gives a command's events its final purpose.
+func (s *programs) relabel(w *world, c *programCommand) {
+	for _, label := range c.events {
+		e := &w.events[label.seq]
+		if e.Purpose = c.lock.Purpose(); e.Purpose != "" && !s.locks.IsLock(c.lock.Key()) {
+			e.Purpose, e.OK = "", label.accepted
+		}
+	}
+}
+
+// unfounded reports whether a program's event treats a key as a lock that is not one.
+func (s *programs) unfounded(e *trace.Event) bool {
+	switch e.Kind {
+	case trace.Hold, trace.Extend, trace.Lost, trace.Release:
+		return !s.locks.IsLock(e.Key)
+	case trace.Phase:
+		cause := s.causes[e.Seq]
+		return cause != nil && !s.locks.IsLock(cause.Key())
+	}
+	return false
+}
+
+// recheck replaces the trace with events, which must not include violations, and with the
+// violations that a new checker finds in them.
+func (w *world) recheck(events []trace.Event) {
+	clear(w.events)
+	w.events, w.check = w.events[:0], check.New()
+	add := func(e trace.Event) {
+		e.Seq = len(w.events)
+		w.events = append(w.events, e)
+	}
+	for i := range events {
+		add(events[i])
+		for _, violation := range w.check.Feed(&events[i]) {
+			if violation.T = events[i].T; len(w.events)+len(events)-i < MaxEvents-room {
+				add(violation)
+			}
+		}
+	}
+}

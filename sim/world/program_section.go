@@ -1,0 +1,94 @@
+package world
+
+import (
+	"slices"
+	"strconv"
+
+	"lockstep/sim/internal/observer"
+	"lockstep/sim/trace"
+)
+
+// programSection is one entry of a program into the critical section.
+type programSection struct {
+	lock   *observer.Section
+	task   int
+	events []int // its Enter events
+	writes bool  // it has written, or is meant to
+}
+
+// InTask sets the task of the Enter, Leave and WriteCommand calls that follow.
+// Tasks are as in [trace.Event]. Sections of one task are nested; those of two are two holders.
+func (p *Program) InTask(task int) *Program {
+	p.task = task
+	return p
+}
+
+// Enter enters the critical section. A fence of 0 means none.
+func (p *Program) Enter(fence int64) { p.enter(fence, false) }
+
+// EnterToWrite is [Program.Enter] for a section that counts as a writer's even if it never writes.
+func (p *Program) EnterToWrite(fence int64) { p.enter(fence, true) }
+
+func (p *Program) enter(fence int64, writes bool) {
+	section := &programSection{lock: p.lock.Enter(), task: p.task}
+	p.sections, p.open = append(p.sections, section), append(p.open, section)
+	if writes {
+ p.markWriter()
+ }
+	p.depth++
+	if p.entries++; p.entries == 1 {
+		p.firstEntry = p.Now()
+	}
+	for _, job := range p.Jobs() {
+		if p.w.full() == "" {
+			section.events = append(section.events, len(p.w.events))
+		}
+		p.report(trace.Event{Kind: trace.Enter, Resource: job.Resource, Fence: fence, Task: section.task})
+	}
+}
+
+// Leave leaves the critical section. failure says why the work was cut short, if it was.
+func (p *Program) Leave(failure string) {
+	for i, section := range slices.Backward(p.open) {
+		if section.task == p.task {
+			p.open = slices.Delete(p.open, i, i+1)
+			break
+		}
+	}
+	p.depth--
+	p.lock.Leave()
+	p.finished = p.finished || failure != trace.WhyExited
+	for _, job := range p.Jobs() {
+		p.report(trace.Event{Kind: trace.Leave, Resource: job.Resource, Why: failure, Task: p.task})
+	}
+}
+
+// Worked reports whether the program has entered and left the critical section.
+func (p *Program) Worked() bool { return p.entries > 0 && p.depth == 0 }
+
+// markWriter marks the task's open sections as those of a writer.
+func (p *Program) markWriter() {
+	for _, section := range p.open {
+		section.writes = section.writes || section.task == p.task
+	}
+}
+
+// WriteCommand is [lock.Job.WriteCommand] with an idempotency key unique to this entry.
+func (p *Program) WriteCommand(job int, readReply string) []string {
+	p.markWriter()
+	key := p.env.a.occasion() + "/" + strconv.Itoa(p.entries)
+	if p.task != 0 {
+		key += "." + strconv.Itoa(p.task)
+	}
+	return p.Jobs()[job].WriteCommand(readReply, key)
+}
+
+// annotate records in the Enter events which shared key admitted the program, and reports
+// whether there was one.
+func (s *programSection) annotate(w *world) bool {
+	gate := s.lock.Gate()
+	for _, seq := range s.events {
+		w.events[seq].Key, w.events[seq].Shared = gate, gate != "" && !s.writes
+	}
+	return gate != ""
+}
