@@ -13,6 +13,7 @@ import (
 	"lockstep/sim/run"
 	"lockstep/sim/scenario"
 	"lockstep/sim/trace"
+	"lockstep/web/narrate"
 	"lockstep/web/phrase"
 	"lockstep/web/words"
 )
@@ -54,6 +55,7 @@ type consoleLine struct {
 	Client string `json:"client"`
 	Level  string `json:"level"`
 	Text   string `json:"text"`
+	Line   int    `json:"line,omitempty"` // of a note
 }
 
 type checkResult struct {
@@ -160,7 +162,11 @@ func (s *Site) describeResult(c phrase.Catalog, result *grading.Result) programR
 	reply := programReply{Source: result.Run.Program(), Run: s.describeRun(result), Problem: describeProblem(c, result.Problem)}
 	for i := range result.Events {
 		if e := &result.Events[i]; e.Kind == trace.Log {
-			reply.Console = append(reply.Console, consoleLine{words.Clocked(e.T), e.Who, e.What, e.Detail})
+			line := consoleLine{Time: words.Clocked(e.T), Client: e.Who, Level: e.What, Text: e.Detail}
+			if e.What == trace.LevelNote {
+				line.Text, line.Line = narrate.Note(c, e), e.Line
+			}
+			reply.Console = append(reply.Console, line)
 		}
 	}
 	return reply

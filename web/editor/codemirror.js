@@ -87,12 +87,17 @@ export function createEditor(area, onEdit) {
       if (line) view.dispatch({ selection: { anchor: lineAt(line).from }, scrollIntoView: true });
       view.focus();
     },
-    showProblem(problem) {
-      if (!problem?.line) return view.dispatch(setDiagnostics(view.state, []));
-      const { to, text } = lineAt(problem.line);
-      const message = problem.message ?? problem.title;
-      view.dispatch(setDiagnostics(view.state, [{ from: to - text.trimStart().length, to, severity: "error", message }]));
-      reveal(problem.line);
+    showProblem(problem, output = []) {
+      /** @param {number | undefined} line @param {"error" | "warning"} severity @param {string} message */
+      const underline = (line, severity, message) => {
+        if (!line) return [];
+        const { to, text } = lineAt(line);
+        return [{ from: to - text.trimStart().length, to, severity, message }];
+      };
+      const notes = output.flatMap(({ line, text }) => underline(line, "warning", text));
+      const errors = problem ? underline(problem.line, "error", problem.message ?? problem.title) : [];
+      view.dispatch(setDiagnostics(view.state, [...errors, ...notes]));
+      if (problem?.line) reveal(problem.line);
     },
     reveal,
     showRunning(lines, follow) {

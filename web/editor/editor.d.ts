@@ -19,7 +19,8 @@ interface SourceEditor {
   setText(text: string): void;
   /** Takes the focus and, if given a line, moves the cursor there. */
   focus(line?: number): void;
-  showProblem(problem?: ProgramProblem): void;
+  /** Underlines the problem, and the lines that notes in the output refer to. */
+  showProblem(problem?: ProgramProblem, output?: { text: string; line?: number }[]): void;
   /** Scrolls a line into view. */
   reveal(line: number): void;
   /** Marks lines and, if follow is set, scrolls to one that was not marked before. */
@@ -38,7 +39,7 @@ interface ProgramReply {
   source?: string;
   run?: ProgramRun;
   problem?: ProgramProblem;
-  console?: { time: string; client: string; level: string; text: string }[];
+  console?: { time: string; client: string; level: string; text: string; line?: number }[];
   checks?: { passed: boolean; reason?: string; run?: ProgramRun }[];
   solved?: boolean;
 }

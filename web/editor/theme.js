@@ -17,6 +17,7 @@ export const theme = [
     ".cm-content": { caretColor: "var(--ink)" },
     ".cm-gutters": { border: "none", background: "var(--surface)", color: "var(--muted)" },
     ".cm-tooltip": { border: "1px solid var(--edge)", background: "var(--surface)" },
+    ".cm-lintRange-warning": { backgroundImage: "none", textDecoration: "underline wavy var(--fault)" },
     ".cm-lintRange-error": { backgroundImage: "none", textDecoration: "underline wavy var(--broken)" },
     ".cm-line[data-running]": { background: "var(--sunken)" },
     ".cm-line[data-running]::after": {

@@ -25,6 +25,8 @@ func (t teller) program() string {
 	switch e := t.e; {
 	case e.Kind == trace.Start:
 		return t.programStart()
+	case e.Kind == trace.Log && e.What == trace.LevelNote:
+		return Note(t.c, e)
 	case e.Kind == trace.Log:
 		return t.c.Say("program.log", "who", e.Who, "text", oneLine(e.Detail))
 	case e.Kind == trace.Failure:

@@ -139,7 +139,8 @@ function showResults(reply) {
     if (problem.message) box.append(element("pre", problem.message));
     if (problem.advice) box.append(element("p", problem.advice));
   }
-  editor.showProblem(reply.source === editor.text() ? problem : undefined);
+  if (reply.source === editor.text()) editor.showProblem(problem, output);
+  else editor.showProblem();
   byId("program-console").hidden = output.length === 0;
   byId("program-output").replaceChildren(...output.map(({ time, client, level, text }) => {
     const row = element("li", element("small", time), element("b", client), element("span", text));

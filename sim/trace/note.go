@@ -1,0 +1,43 @@
+package trace
+
+import "strings"
+
+// LevelNote is the level of a Log event that Lockstep wrote about a program. Its Detail is
+// a [Note], not console output.
+const LevelNote = "note"
+
+// Note says that a Redis client dropped or garbled part of a call, as the real package does.
+type Note struct {
+	Kind    string // "option", "argument", "callback" or "object"
+	Client  string // "node-redis" or "ioredis"
+	Call    string // such as "set()"
+	Subject string // the options or arguments concerned
+	Instead string // code that has the intended effect; may be empty
+}
+
+// maxNoteField keeps a note well below the size at which an event's Detail is cut.
+const maxNoteField = 120
+
+// String returns the note as an event's Detail: its fields, separated by "|".
+func (n Note) String() string {
+	fields := []string{n.Kind, n.Client, n.Call, n.Subject, n.Instead}
+	for i, field := range fields {
+		if len(field) > maxNoteField {
+			field = strings.ToValidUTF8(field[:maxNoteField], "") + "..."
+		}
+		fields[i] = strings.ReplaceAll(field, "|", "¦")
+	}
+	return strings.Join(fields, "|")
+}
+
+// Note returns the note that e carries, and reports whether it carries one.
+func (e *Event) Note() (Note, bool) {
+	if e.Kind != Log || e.What != LevelNote {
+		return Note{}, false
+	}
+	f := strings.Split(e.Detail, "|")
+	if len(f) != 5 {
+		return Note{}, false
+	}
+	return Note{Kind: f[0], Client: f[1], Call: f[2], Subject: f[3], Instead: f[4]}, true
+}

@@ -1,0 +1,20 @@
+package world
+
+import "lockstep/sim/trace"
+
+// maxNotes is how many notes one run may have.
+const maxNotes = 20
+
+// Note records a note about the current line, unless any process has already done so.
+// It searches the trace, so a process should call it only once for each line.
+func (p *Program) Note(note trace.Note) {
+	count := 0
+	for i := range p.w.events {
+		if e := &p.w.events[i]; e.Kind == trace.Log && e.What == trace.LevelNote {
+			if count++; count == maxNotes || e.File == p.env.a.file && e.Line == p.env.a.line {
+				return
+			}
+		}
+	}
+	p.report(trace.Event{Kind: trace.Log, What: trace.LevelNote, Detail: shownReply(note.String())})
+}

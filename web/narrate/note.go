@@ -1,0 +1,19 @@
+package narrate
+
+import (
+	"lockstep/sim/trace"
+	"lockstep/web/phrase"
+)
+
+// Note returns the text of the note that e carries, or "" if it carries none.
+func Note(c phrase.Catalog, e *trace.Event) string {
+	n, ok := e.Note()
+	if !ok {
+		return ""
+	}
+	text := c.Say("note."+n.Kind, "client", n.Client, "call", n.Call, "subject", oneLine(n.Subject))
+	if n.Instead != "" {
+		text = c.Say("sentence.and", "sentence", text, "more", c.Say("note.instead", "code", n.Instead))
+	}
+	return seen(c.Say("note.at", "line", number(e.Line), "note", text))
+}
