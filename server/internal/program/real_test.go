@@ -37,7 +37,9 @@ func TestRealClients(t *testing.T) {
 				case trace.Exec:
 					commands = append(commands, string(respio.AppendCommand(nil, e.Cmd)))
 				case trace.Log:
-					output = append(output, e.Detail)
+					if e.What != trace.LevelNote {
+						output = append(output, e.Detail)
+					}
 				case trace.Failure:
 					t.Errorf("%s at line %d: %s", e.What, e.Line, e.Detail)
 				}

@@ -69,6 +69,7 @@ func (p *process) hostModule() *sobek.Object {
 		{"dial", p.dial},
 		{"send", p.send},
 		{"close", p.close},
+		{"note", p.note},
 
 		{"enter", func(task int, fence int64) { defer p.resume(); p.here().InTask(task).Enter(fence) }},
 		{"leave", func(task int, failure string) { defer p.resume(); p.here().InTask(task).Leave(failure) }},

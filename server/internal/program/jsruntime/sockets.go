@@ -19,8 +19,15 @@ const (
 
 type socket struct {
 	handler *sobek.Object
-	line    int   // that opened it
-	pending []int // the lines of the commands that await a reply
+	line    int // that opened it
+	pending []pendingCommand
+}
+
+// pendingCommand is a command that awaits its reply.
+type pendingCommand struct {
+	line       int
+	binary     bool // the reply's strings become ArrayBuffers
+	background bool // a client's own PING, whose reply must not keep a program running
 }
 
 func (p *process) resolve(host string, port int, sentinel bool) string {
@@ -49,19 +56,30 @@ func (p *process) dial(node string, handler *sobek.Object) int {
 	return int(id)
 }
 
-func (p *process) send(id world.ConnID, args []string, line int) {
-	size := 0
-	for _, arg := range args {
-		size += len(arg) + 1
+func (p *process) send(id world.ConnID, values []sobek.Value, line int, binary, background bool) {
+	args, size := make([]string, len(values)), 0
+	for i, value := range values {
+		args[i] = argumentBytes(value)
+		size += len(args[i]) + 1
 	}
 	if size == 0 || size > maxCommandBytes {
 		p.throw(fmt.Sprintf("a command must not be empty or larger than %d KiB", maxCommandBytes>>10))
 	}
 	if s := p.sockets[id]; s != nil {
-		s.pending, p.sent = append(s.pending, line), true
+		s.pending, p.sent = append(s.pending, pendingCommand{line, binary, background}), true
 		p.client.At(line).Send(id, args)
 		p.resume()
 	}
+}
+
+// argumentBytes returns the contents of a Buffer, or any other value as UTF-8.
+func argumentBytes(value sobek.Value) string {
+	if object, ok := value.(*sobek.Object); ok {
+		if data, ok := object.Export().([]byte); ok {
+			return string(data)
+		}
+	}
+	return value.String()
 }
 
 func (p *process) close(id world.ConnID) {
@@ -77,27 +95,33 @@ func (p *process) dispatch(event world.ConnEvent) {
 	if s == nil {
 		return
 	}
-	line := s.line
+	command := pendingCommand{line: s.line}
 	if event.Kind == world.Replied {
-		line, s.pending, p.progress = s.pending[0], s.pending[1:], p.client.Now()
+		command, s.pending = s.pending[0], s.pending[1:]
+		if !command.background {
+			p.progress = p.client.Now()
+		}
 	}
-	p.turn(line, func() {
+	p.turn(command.line, func() {
 		switch event.Kind {
 		case world.Connected:
 			must(p.call(s.handler.Get("connected")))
 		case world.Replied:
-			must(p.call(s.handler.Get("replied"), p.replyValue(s, event.Reply)))
+			must(p.call(s.handler.Get("replied"), p.replyValue(s, event.Reply, command.binary)))
 		case world.Pushed:
-			must(p.call(s.handler.Get("pushed"), p.replyValue(s, event.Reply)))
+			must(p.call(s.handler.Get("pushed"), p.replyValue(s, event.Reply, false)))
 		case world.Closed:
 			must(p.call(s.handler.Get("closed"), event.Reason))
 		}
 	})
 }
 
-func (p *process) replyValue(s *socket, reply resp.Reply) any {
+func (p *process) replyValue(s *socket, reply resp.Reply, binary bool) any {
 	switch reply.Kind {
 	case resp.Status, resp.Bulk:
+		if binary {
+			return p.vm.NewArrayBuffer([]byte(reply.Text))
+		}
 		return reply.Text
 	case resp.Int:
 		return reply.Int
@@ -106,7 +130,7 @@ func (p *process) replyValue(s *socket, reply resp.Reply) any {
 	case resp.Array:
 		items := make([]any, len(reply.Array))
 		for i, item := range reply.Array {
-			items[i] = p.replyValue(s, item)
+			items[i] = p.replyValue(s, item, binary)
 		}
 		return p.vm.NewArray(items...)
 	}

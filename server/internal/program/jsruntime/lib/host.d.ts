@@ -33,8 +33,10 @@ export interface SocketHandler {
 }
 export function resolve(host: string, port: number, sentinel: boolean): string;
 export function dial(node: string, handler: SocketHandler): number;
-export function send(socket: number, args: string[], line: number): void;
+export function send(socket: number, args: (string | Uint8Array)[], line: number, binary: boolean, background: boolean): void;
 export function close(socket: number): void;
+/** Records a note about the running line. The parameters are the fields of trace.Note. */
+export function note(kind: string, client: string, call: string, subject: string, instead: string): void;
 
 /** Sections of one task are nested. The first task is 0, and overlapping ones count from 2. */
 export function enter(task: number, fence: number): void;

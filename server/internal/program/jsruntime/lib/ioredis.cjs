@@ -1,68 +1,36 @@
 // The `ioredis` package. Queueing, reconnects and errors follow ioredis 5.9.
 const host = require("./host");
-const EventEmitter = require("./events.cjs");
-const { Socket, parseURL, unsupported } = require("./socket.cjs");
-const { names, encode, decode } = require("./ioredis_commands.cjs");
+const { Commands, addMethod, withCallback, wrapResults } = require("./ioredis_commander.cjs");
+const { convert, decode } = require("./ioredis_commands.cjs");
+const { defaults, duplicateOptions, parseOptions, tables } = require("./ioredis_options.cjs");
+const { audit } = require("./redis_audit.cjs");
+const { SILENT, Socket, addUnsupported } = require("./socket.cjs");
 
-/** @typedef {{lua: string, sha: string, numberOfKeys?: number, loadedOn?: Socket}} Script */
+/** @typedef {import("./ioredis_commander.cjs").Request} Request */
+/** @typedef {import("./ioredis_commander.cjs").Script} Script */
 /** @typedef {{started: boolean}} Batch */
-/** @typedef {import("./socket.cjs").Command & {script?: Script, batch?: Batch}} Command */
+/**
+ * @typedef {object} State
+ * @property {Script} [script]
+ * @property {Batch} [batch]
+ * @property {number} [db] The database that was selected when the command was issued.
+ * @property {boolean} [handshake] Whether it belongs to one connection, and is never resent.
+ * @property {(sent: boolean) => void} [onQueued] Called when it is sent, or has to wait for a connection.
+ */
+/** @typedef {import("./socket.cjs").Command & State} Command */
 
 const CLOSED = "Connection is closed.";
-const defaults = {
-  host: "localhost",
-  port: 6379,
-  connectTimeout: 10_000,
-  retryStrategy: (times = 0) => Math.min(times * 50, 2000),
-  sentinelRetryStrategy: (times = 0) => Math.min(times * 10, 1000),
-  maxRetriesPerRequest: 20,
-  enableOfflineQueue: true,
-  autoResubscribe: true,
-  autoResendUnfulfilledCommands: true,
-};
+const BLOCKING = /^b(?:[lr]pop|rpoplpush|lmove|zpopmin|zpopmax|([lz]mpop))$/;
 
 class ReplyError extends Error {
   name = "ReplyError";
 }
 
-/** @param {any[]} args A port, a host or URL, and options, in any order. */
-function parseOptions(args) {
-  /** @type {Record<string, any>} */
-  const options = { ...defaults };
-  for (const arg of args.toReversed()) {
-    if (typeof arg === "number" || (typeof arg === "string" && /^\d+$/.test(arg))) options.port = Number(arg);
-    else if (typeof arg === "string") Object.assign(options, parseURL(arg));
-    else for (const key in arg) if (arg[key] !== undefined) options[key] = arg[key];
-  }
-  if (Number(options.db)) unsupported("A database other than 0");
-  if (options.role === "slave") unsupported('The role "slave"');
-  for (const name of ["failoverDetector", "socketTimeout", "blockingTimeout", "stringNumbers", "monitor"]) {
-    if (options[name]) unsupported(`The ${name} option`);
-  }
-  if (options.sentinels && !options.name) throw new Error("Requires the name of master.");
-  return options;
-}
-
-/** @template T @param {Promise<T>} promise @param {Function} [callback] */
-function withCallback(promise, callback) {
-  if (callback) promise.then((value) => void callback(null, value), (error) => void callback(error));
-  return promise;
-}
-
-/** @param {object} target @param {string} name */
-function addMethod(target, name) {
-  Reflect.set(target, name, /** @this {Redis | Pipeline} @param {...unknown} args */ function (...args) {
-    return this.call(name, ...args);
-  });
-}
-
-class Commands extends EventEmitter {}
-for (const name of names) addMethod(Commands.prototype, name);
-
 class Redis extends Commands {
   status = "wait";
-  /** @type {Map<string, Script>} */
-  #scripts = new Map();
+  isCluster = false;
+  /** @type {Record<string, Script>} */
+  scriptsSet = {};
   /** @type {Socket | undefined} */
   #socket;
   /** @type {Command[]} */
@@ -71,12 +39,18 @@ class Redis extends Commands {
   #unfulfilled = [];
   /** @type {Record<string, Set<string>>} */
   #subscriptions = { subscribe: new Set(), psubscribe: new Set() };
-  /** The node, or the sentinels that know it. @type {string[]} */
-  #addresses;
+  #node = "";
+  /** @type {InstanceType<typeof import("./ioredis_sentinel.cjs").Sentinels> | undefined} */
+  #sentinels;
+  /** @type {InstanceType<typeof import("./ioredis_pipeline.cjs").AutoPipeline> | undefined} */
+  #autoPipeline;
   /** Settles the connection attempt in progress. @type {((error?: Error) => void) | undefined} */
   #attempt;
   /** @type {Command | undefined} */
   #quit;
+  #db = 0;
+  /** The database of the connection that was lost. @type {number | undefined} */
+  #previousDB;
   #retries = 0;
   #retryTimer = 0;
   #closing = false;
@@ -86,16 +60,20 @@ class Redis extends Commands {
   constructor(...args) {
     super();
     const options = (this.options = parseOptions(args));
-    /** @type {{host?: string, port?: number}[]} */
-    const addresses = options.sentinels ?? [options];
-    this.#addresses = addresses.map((address) => host.resolve(address.host ?? "localhost", address.port ?? 26379, !!options.sentinels));
+    if (options.sentinels) this.#sentinels = new (require("./ioredis_sentinel.cjs").Sentinels)(options);
+    else this.#node = host.resolve(options.path || options.host || "localhost", options.port ?? 6379, false);
+    if (options.enableAutoPipelining) this.#autoPipeline = new (require("./ioredis_pipeline.cjs").AutoPipeline)(this);
     for (const [name, definition] of Object.entries(options.scripts ?? {})) this.defineCommand(name, definition);
-    host.keepAlive(() => this.status !== "end" && (this.#unsettled > 0 || this.#subscribed || this.status.endsWith("connecting")));
+    host.keepAlive(() => this.status !== "end" && (this.#unsettled > 0 || this.#subscribed || this.status.includes("connect")));
     if (!options.lazyConnect) this.#connectInBackground();
   }
 
   get #subscribed() {
     return this.#subscriptions.subscribe.size + this.#subscriptions.psubscribe.size > 0;
+  }
+
+  get mode() {
+    return this.#subscribed ? "subscriber" : "normal";
   }
 
   /** @param {string} status @param {number} [delay] */
@@ -118,60 +96,116 @@ class Redis extends Commands {
   /** @param {Function} [callback] */
   connect(callback) {
     const connected = new Promise((resolve, reject) => {
-      if (this.status === "connecting" || this.status === "ready") throw new Error("Redis is already connecting/connected");
+      if (["connecting", "connect", "ready"].includes(this.status)) throw new Error("Redis is already connecting/connected");
       this.#closing = false;
+      this.#db = this.options.db || 0;
       this.#attempt = (error) => (error ? reject(error) : resolve(undefined));
       this.#setStatus("connecting");
-      if (this.options.sentinels) this.#discover();
-      else this.#dial(this.#addresses[0]);
+      if (this.#sentinels) this.#discover();
+      else this.#dial(this.#node);
     });
     return withCallback(connected, callback);
   }
 
   async #discover() {
     const attempt = this.#attempt;
+    const wanted = () => attempt === this.#attempt;
     try {
-      const primary = await require("./ioredis_sentinel.cjs").findPrimary(this.#addresses, this.options, (error) => {
-        this.#report(error);
-        return attempt === this.#attempt;
-      });
-      if (attempt === this.#attempt) this.#dial(primary);
+      const primary = await this.#sentinels?.findPrimary((event, error) => (event === "error" ? this.#report(error) : this.emit(event, error)), wanted);
+      if (primary && wanted()) this.#dial(primary);
     } catch (error) {
-      if (attempt !== this.#attempt) return;
+      if (!wanted()) return;
       this.#flush(/** @type {Error} */ (error));
       this.#report(/** @type {Error} */ (error));
+      attempt?.(/** @type {Error} */ (error));
       this.disconnect();
     }
   }
 
   /** @param {string} node */
   #dial(node) {
+    const { connectTimeout, socketTimeout } = this.options;
     this.#socket = new Socket(node, {
-      connectTimeout: this.options.connectTimeout,
+      connectTimeout,
+      replyTimeout: socketTimeout === undefined ? 0 : Math.max(socketTimeout, 1),
       ReplyError,
-      onConnect: () => this.#ready(),
-      onPush: ([type, ...message]) => this.emit(type, ...message),
+      onConnect: () => this.#connected(),
+      onPush: ([type, ...message]) => {
+        this.emit(type, ...message);
+        if (this.listenerCount(`${type}Buffer`) === 0) return;
+        const { Buffer } = require("./buffer.cjs");
+        this.emit(`${type}Buffer`, ...message.slice(0, -2), ...message.slice(-2).map((text) => Buffer.from(text)));
+      },
       onClose: (error) => {
-        if (error.code !== "ECONNRESET") this.#report(error);
+        if (error.code === SILENT) this.#report(new Error(`Socket timeout. Expecting data, but didn't receive any in ${socketTimeout}ms.`));
+        else if (error.code !== "ECONNRESET") this.#report(error);
         this.#closed();
       },
     });
   }
 
-  #ready() {
+  /** The ready check is sent only after Sentinel discovery, where it can fail: a simulated node is never loading. */
+  #connected() {
     this.#setStatus("connect");
+    if (this.#db) this.#select(this.#db);
+    if (!this.#sentinels || !this.options.enableReadyCheck) return this.#ready();
+    const timeout = this.options.commandTimeout;
+    const socket = this.#socket;
+    let answered = false;
+    /** @param {unknown} info */
+    const settle = (info) => {
+      host.clearTimer(timer);
+      if (answered || this.status !== "connect" || socket !== this.#socket) return;
+      answered = true;
+      if (info instanceof Error) {
+        this.#flush(info);
+        this.#report(info);
+      } else if (/^role:master/m.test(String(info))) return this.#ready();
+      else this.#sentinels?.distrustLast();
+      this.#closed();
+    };
+    const timer = typeof timeout === "number" ? host.setTimer(() => settle(new Error("Command timed out")), timeout, false) : 0;
+    this.#sendHandshake(["info"], settle);
+  }
+
+  /** @param {string[]} args @param {Command["settle"]} settle */
+  #sendHandshake(args, settle) {
+    /** @type {Command} */
+    const command = { args, line: host.line(), settle, handshake: true };
+    this.#socket?.write(command);
+  }
+
+  /** @param {number} db */
+  #select(db) {
+    this.#db = db;
+    this.#sendHandshake(["select", String(db)], (reply) => {
+      if (reply instanceof ReplyError) this.#report(reply);
+      if (this.#closing && this.status !== "end") this.#closeIfDrained();
+    });
+  }
+
+  #ready() {
     this.#setStatus("ready");
     this.#retries = 0;
+    const db = this.#previousDB ?? this.#db;
+    this.#previousDB = undefined;
+    if (this.#subscribed && this.#db !== db) this.#select(db);
     for (const [name, channels] of Object.entries(this.#subscriptions)) {
       if (!this.options.autoResubscribe) channels.clear();
-      if (channels.size > 0) this.call(name, ...channels).catch((error) => this.#report(error));
+      if (channels.size > 0) this._send({ name, args: [name, ...channels] }).catch((error) => this.#report(error));
     }
-    for (const command of [...this.#unfulfilled.splice(0), ...this.#offline.splice(0)]) this.#write(command);
+    for (const command of [...this.#unfulfilled.splice(0), ...this.#offline.splice(0)]) {
+      if (command.db !== this.#db && command.args[0] !== "select") this.#select(command.db ?? 0);
+      this.#write(command);
+      this.#trackDatabase(command);
+    }
+    if (this.#db !== db && !this.#closing) this.#select(db);
     this.#attempt?.();
   }
 
   #closed() {
     if (this.status === "end") return;
+    if (this.status === "ready") this.#previousDB ??= this.#db;
     host.clearTimer(this.#retryTimer);
     this.#socket?.close();
     this.#setStatus("close");
@@ -191,7 +225,7 @@ class Redis extends Commands {
     }
     for (const command of /** @type {Command[]} */ (this.#socket?.pending.splice(0) ?? [])) {
       if (command.batch?.started) command.settle(Object.assign(new Error("Command aborted due to connection close"), { name: "AbortError" }));
-      else if (resend) this.#unfulfilled.push(command);
+      else if (resend && !command.handshake) this.#unfulfilled.push(command);
     }
   }
 
@@ -204,40 +238,48 @@ class Redis extends Commands {
   disconnect(reconnect = false) {
     this.#closing = !reconnect;
     // The real client only closes its side, so it still reads the replies in flight.
-    if (!reconnect && this.#socket?.pending.length) {
-      this.#retryTimer = host.setTimer(() => this.#closed(), this.options.disconnectTimeout ?? 2000, false);
+    if (!reconnect && this.status === "ready" && this.#socket?.pending.length) {
+      this.#retryTimer = host.setTimer(() => this.#closed(), this.options.disconnectTimeout, false);
     } else this.#closed();
   }
-
-  /** @param {string} name @param {...unknown} args */
-  call(name, ...args) {
-    return this._command(name, args);
+  end() {
+    this.disconnect();
   }
 
-  /** @param {string} method @param {any[]} given @param {Batch} [batch] @returns {Promise<any>} */
-  _command(method, given, batch) {
-    const callback = typeof given.at(-1) === "function" ? given.pop() : undefined;
-    const script = this.#scripts.get(method);
-    const name = script ? "evalsha" : method.toLowerCase();
-    const args = encode(name, script ? [script.sha, script.numberOfKeys ?? [], ...given] : given, this.options.keyPrefix);
+  /** @param {Request} request @param {string} method */
+  _run(request, method) {
+    return this.#autoPipeline?.send(request, method) ?? this._send(request);
+  }
+
+  /** @param {Request} request @param {Batch} [batch] @returns {Promise<any>} */
+  _send({ name, args, buffers = false, raw, script, callback }, batch, line = host.line()) {
+    const { commandTimeout, blockingTimeout, stringNumbers } = this.options;
     const result = new Promise((resolve, reject) => {
       let settled = false;
+      let blockingTimer = 0;
       /** @param {unknown} reply */
       const settle = (reply) => {
         if (batch) batch.started = true;
         if (reply instanceof ReplyError && this.#recover(command, reply)) return;
         if (!settled) this.#unsettled--;
         settled = true;
-        host.clearTimer(timer);
+        if (timer) host.clearTimer(timer);
+        if (blockingTimer) host.clearTimer(blockingTimer);
         if (reply instanceof Error) reject(reply);
-        else resolve(decode(name, reply));
-        if (name.endsWith("subscribe") && !(reply instanceof Error)) this.#trackSubscription(args);
+        else resolve(raw ? reply : decode(name, buffers || stringNumbers ? convert(reply, buffers, stringNumbers) : reply));
+        if (/subscribe$/i.test(name) && !(reply instanceof Error)) this.#trackSubscription(args.map(String));
         if (this.#closing) this.#closeIfDrained();
       };
-      const command = { args, line: host.line(), settle, script, batch };
+      /** @type {Command} */
+      const command = { args: [...args], line, settle, script, batch, binary: buffers };
+      if (typeof blockingTimeout === "number" && blockingTimeout > 0 && BLOCKING.test(String(args[0]))) {
+        command.onQueued = (sent) => {
+          const seconds = sent ? Number(BLOCKING.exec(String(args[0]))?.[1] ? args[1] : args.at(-1)) : 0;
+          blockingTimer ||= host.setTimer(() => settle(null), seconds > 0 ? seconds * 1000 + this.options.blockingTimeoutGrace : blockingTimeout, false);
+        };
+      }
       // A command that times out stays queued, and may still run later.
-      const timeout = this.options.commandTimeout;
-      const timer = typeof timeout === "number" ? host.setTimer(() => settle(new Error("Command timed out")), timeout, false) : 0;
+      const timer = typeof commandTimeout === "number" ? host.setTimer(() => settle(new Error("Command timed out")), commandTimeout, false) : 0;
       this.#unsettled++;
       this.#submit(command);
     });
@@ -246,15 +288,21 @@ class Redis extends Commands {
 
   /** @param {Command} command */
   #submit(command) {
-    const name = command.args[0];
+    const name = String(command.args[0]);
     if (this.status === "wait") this.#connectInBackground();
-    if (this.#closing || this.status === "end") command.settle(new Error(CLOSED));
-    else if (this.#subscribed && !/subscribe$|^ping$|^quit$/.test(name)) {
-      command.settle(new Error("Connection in subscriber mode, only subscriber commands may be used"));
-    } else if (this.status === "ready") this.#write(command);
-    else if (!this.options.enableOfflineQueue) command.settle(new Error("Stream isn't writeable and enableOfflineQueue options is false"));
+    command.db ??= this.#db;
+    if (this.#closing || this.status === "end") return command.settle(new Error(CLOSED));
+    if (this.#subscribed && !/subscribe$|^ping$|^quit$/.test(name)) {
+      return command.settle(new Error("Connection in subscriber mode, only subscriber commands may be used"));
+    }
+    if (this.status === "ready") this.#write(command);
+    else if (!this.options.enableOfflineQueue) return command.settle(new Error("Stream isn't writeable and enableOfflineQueue options is false"));
     else if (name === "quit" && this.#offline.length === 0) this.#write(command);
-    else this.#offline.push(command);
+    else {
+      this.#offline.push(command);
+      command.onQueued?.(false);
+    }
+    this.#trackDatabase(command);
   }
 
   /** @param {Command} command */
@@ -271,10 +319,11 @@ class Redis extends Commands {
       script.loadedOn = this.#socket;
     }
     this.#socket?.write(command);
+    command.onQueued?.(true);
   }
 
   #closeIfDrained() {
-    if (this.#socket?.pending.length) return;
+    if (this.status === "ready" && this.#socket?.pending.length) return;
     const quit = this.#quit;
     this.#quit = undefined;
     quit?.settle("OK");
@@ -283,15 +332,23 @@ class Redis extends Commands {
 
   /** Returns whether the command was sent again. @param {Command} command @param {Error} error */
   #recover(command, error) {
+    Reflect.set(error, "command", { name: command.args[0], args: command.args.slice(1) });
     if (command.script && command.args[0] === "evalsha" && error.message.includes("NOSCRIPT")) {
       command.script.loadedOn = undefined;
     } else {
-      const action = this.options.reconnectOnError?.(error);
-      if (action) this.disconnect(true);
+      const action = command.args[0] !== "client" && this.options.reconnectOnError && this.options.reconnectOnError(error);
+      if (action === true || action === 1 || action === 2) this.disconnect(true);
       if (action !== 2) return false;
     }
     this.#submit(command);
     return true;
+  }
+
+  /** @param {Command} command */
+  #trackDatabase({ args }) {
+    if (args[0] !== "select" || !/^\d+$/.test(String(args[1])) || Number(args[1]) === this.#db) return;
+    this.#db = Number(args[1]);
+    this.emit("select", this.#db);
   }
 
   /** @param {string[]} args */
@@ -302,74 +359,50 @@ class Redis extends Commands {
   }
 
   /** @param {string} name @param {{lua: string, numberOfKeys?: number}} definition */
-  defineCommand(name, { lua, numberOfKeys }) {
+  defineCommand(name, definition) {
+    audit("ioredis", "defineCommand", [definition, tables.script]);
+    const { lua, numberOfKeys } = definition;
     const sha = String(require("./crypto.cjs").createHash("sha1").update(lua).digest("hex"));
-    this.#scripts.set(name, { lua, sha, numberOfKeys });
-    addMethod(this, name);
+    addMethod(this, name, (this.scriptsSet[name] = { lua, sha, numberOfKeys }));
   }
 
-  /** @param {[string, ...unknown[]][]} commands */
-  pipeline(commands = []) {
-    return this.#newPipeline(commands, false);
+  /** @param {unknown[][]} [commands] */
+  pipeline(commands) {
+    return new (require("./ioredis_pipeline.cjs").Pipeline)(this, commands, false);
   }
-  /** @param {[string, ...unknown[]][] | {pipeline?: boolean}} commands */
-  multi(commands = []) {
-    if (Array.isArray(commands)) return this.#newPipeline(commands, true);
-    return commands.pipeline === false ? this.call("multi") : this.#newPipeline([], true);
+  /** @param {any} [commands] @param {{pipeline?: boolean}} [options] */
+  multi(commands, options = Array.isArray(commands) ? undefined : commands) {
+    audit("ioredis", "multi", [options, tables.multi]);
+    return options?.pipeline === false ? this.call("multi") : new (require("./ioredis_pipeline.cjs").Pipeline)(this, commands, true);
   }
-  /** @param {[string, ...unknown[]][]} commands @param {boolean} atomic */
-  #newPipeline(commands, atomic) {
-    const pipeline = new Pipeline(this, atomic);
-    for (const name of this.#scripts.keys()) addMethod(pipeline, name);
-    for (const command of commands) pipeline.call(...command);
-    return pipeline;
+  /** @param {Function} [callback] */
+  exec(callback) {
+    return withCallback(this.call("exec").then(wrapResults), callback);
   }
-  duplicate(overrides = {}) {
-    return new Redis({ ...this.options, ...overrides });
+  /** @param {object} [overrides] */
+  duplicate(overrides) {
+    return new Redis(duplicateOptions(this.options, overrides));
   }
 
   static Redis = Redis;
   static default = Redis;
   static ReplyError = ReplyError;
+  static defaultOptions = defaults;
   /** @param {...unknown} args */
   static createClient = (...args) => new Redis(...args);
+  /** @param {unknown} error @param {unknown} reply */
+  static print = (error, reply) => host.log("log", error ? `Error: ${error}` : `Reply: ${reply}`);
 }
 
-class Pipeline extends Commands {
-  /** @type {[string, unknown[]][]} */
-  #queue = [];
-  #redis;
-  #atomic;
-
-  /** @param {Redis} redis @param {boolean} atomic */
-  constructor(redis, atomic) {
-    super();
-    this.#redis = redis;
-    this.#atomic = atomic;
-  }
-  get length() {
-    return this.#queue.length;
-  }
-  /** @param {string} name @param {...unknown} args */
-  call(name, ...args) {
-    this.#queue.push([name, args]);
-    return this;
-  }
-  /** @param {Function} [callback] */
-  exec(callback) {
-    return withCallback(this.#atomic ? this.#transaction() : this.#send(this.#queue), callback);
-  }
-  /** @param {[string, unknown[]][]} commands @returns {Promise<any[][]>} */
-  #send(commands) {
-    const batch = { started: false };
-    return Promise.all(commands.map(([name, args]) => this.#redis._command(name, args, batch).then((reply) => [null, reply], (error) => [error])));
-  }
-  async #transaction() {
-    const queued = await this.#send([["multi", []], ...this.#queue, ["exec", []]]);
-    const [error, results] = /** @type {[Error | null, unknown[][] | null]} */ (queued.pop());
-    if (error) throw Object.assign(error, { previousErrors: queued.map(([failure]) => failure).filter(Boolean) });
-    return results && results.map(([failure, reply], i) => (failure ? [failure] : [null, decode(this.#queue[i][0], reply)]));
+for (const command of ["scan", "hscan", "sscan", "zscan"]) {
+  for (const method of [command, `${command}Buffer`]) {
+    Reflect.set(Redis.prototype, `${method}Stream`, /** @this {Redis} @param {...unknown} args */ function (...args) {
+      const [key, options] = command === "scan" ? [undefined, ...args] : args;
+      return new (require("./ioredis_scan.cjs").ScanStream)(this, method, key, options);
+    });
   }
 }
+
+addUnsupported(Redis, "ioredis", "Cluster Command Pipeline ScanStream AbstractConnector SentinelConnector SentinelIterator");
 
 module.exports = Redis;

@@ -1,49 +1,89 @@
-// How ioredis 5 turns method calls into commands, and replies into values.
+// How ioredis 5.9 turns method calls into commands, and replies into values.
+const { note } = require("./redis_audit.cjs");
 const { pairs } = require("./socket.cjs");
 
-/** Commands, grouped by which arguments are keys. @type {[string, (index: number, args: string[]) => boolean][]} */
+/** @typedef {string | Uint8Array} Argument */
+
+/** @param {number} at The index of the number of keys. @returns {(index: number, args: Argument[]) => boolean} */
+const counted = (at) => (index, args) => index > at && index - at - 1 < Number(String(args[at]));
+
+/** Commands, grouped by which arguments are keys. @type {[string, (index: number, args: Argument[]) => boolean][]} */
 const groups = [
   [
-    "append decr decrby delex expire expireat expiretime get getdel getex getrange getset hdel hexists hget hgetall hincrby " +
-      "hkeys hlen hmget hmset hset hsetnx hvals incr incrby incrbyfloat lindex linsert llen lpop lpos lpush lpushx lrange lrem " +
-      "lset ltrim persist pexpire pexpireat pexpiretime psetex pttl rpop rpush rpushx sadd scard set setex setnx sismember " +
-      "smembers srem strlen ttl type zadd zcard zcount zincrby zpopmax zpopmin zrange zrangebyscore zrank zrem " +
-      "zremrangebyrank zremrangebyscore zrevrange zrevrangebyscore zrevrank zscore",
+    "append decr decrby delex expire expireat expiretime get getbit getdel getex getrange getset hdel hexists hget hgetall hincrby hincrbyfloat " +
+      "hkeys hlen hmget hmset hscan hset hsetnx hstrlen hvals incr incrby incrbyfloat lindex linsert llen lpop lpos lpush lpushx lrange " +
+      "lrem lset ltrim move persist pexpire pexpireat pexpiretime psetex pttl rpop rpush rpushx sadd scard set setbit setex setnx setrange " +
+      "sismember smembers smismember srem sscan strlen ttl type zadd zcard zcount zincrby zmscore zpopmax zpopmin zrange zrangebyscore " +
+      "zrank zrem zremrangebyrank zremrangebyscore zrevrange zrevrangebyscore zrevrank zscan zscore",
     (index) => index === 0,
   ],
-  ["blmove brpoplpush lmove rename renamenx rpoplpush", (index) => index < 2],
-  ["del exists mget unlink watch", () => true],
+  ["blmove brpoplpush copy lmove rename renamenx rpoplpush", (index) => index < 2],
+  ["del exists mget touch unlink watch", () => true],
   ["blpop brpop bzpopmax bzpopmin", (index, args) => index < args.length - 1],
   ["mset msetnx", (index) => index % 2 === 0],
-  ["eval evalsha", (index, args) => index >= 2 && index < 2 + Number(args[1])],
+  ["lmpop zmpop", counted(0)],
+  ["blmpop bzmpop eval eval_ro evalsha evalsha_ro", counted(1)],
   [
     "client config dbsize discard echo exec flushall flushdb info keys ping psubscribe publish pubsub punsubscribe quit role " +
-      "scan script select sentinel subscribe time unsubscribe unwatch wait",
+      "scan script select sentinel subscribe swapdb time unsubscribe unwatch wait",
     () => false,
   ],
 ];
 
 const names = groups.flatMap(([list]) => list.split(" "));
 
-/** @param {string} name @param {any[]} given @param {string} [keyPrefix] */
-function encode(name, given, keyPrefix) {
+/** What to write in place of an object, which is usually node-redis's options. @param {string} name @param {number} index */
+function insteadOfObject(name, index) {
+  if (name.startsWith("eval")) return `${name}(script, 1, key, value)`;
+  if (name === "zadd") return "zadd(key, score, member)";
+  if (name.endsWith("scan")) return "'MATCH', pattern";
+  if (name === "getex") return "getex(key, 'PX', 5000)";
+  return (name === "set" || name === "setnx") && index > 1 ? "set(key, value, 'PX', 5000, 'NX')" : "JSON.stringify()";
+}
+
+/**
+ * As in the real client, objects are expanded only for a name in lower case.
+ * @param {string} name @param {any[]} given @param {Argument} keyPrefix @param {string} method The name that the program called.
+ * @returns {Argument[]}
+ */
+function encode(name, given, keyPrefix, method) {
   const values = given.flat();
   const last = values.at(-1);
-  if (["hset", "hmset", "mset", "msetnx"].includes(name) && values.length === (name[0] === "h" ? 2 : 1) && typeof last === "object") {
+  if (/^(hm?set|mset(nx)?)$/.test(name) && values.length === (name[0] === "h" ? 2 : 1) && last && typeof last === "object") {
     values.splice(-1, 1, ...(last instanceof Map ? [...last] : Object.entries(last)).flat());
   }
-  const args = values.map((value) => String(value ?? ""));
-  if (!keyPrefix) return [name, ...args];
-  const isKey = groups.find(([list]) => list.split(" ").includes(name))?.[1];
-  return [name, ...args.map((arg, index) => (isKey?.(index, args) ? keyPrefix + arg : arg))];
+  const command = name.toLowerCase();
+  const args = values.map((value, index) => {
+    if (typeof value === "string" || value instanceof Uint8Array) return value;
+    const text = String(value ?? "");
+    if (text === "[object Object]") note("object", "ioredis", method, "", insteadOfObject(method === name ? command : "", index));
+    return text;
+  });
+  if (!keyPrefix) return [command, ...args];
+  const isKey = groups.find(([list]) => ` ${list} `.includes(` ${command} `))?.[1];
+  return [command, ...args.map((arg, index) => (isKey?.(index, args) ? addPrefix(keyPrefix, arg) : arg))];
+}
+
+/** @param {Argument} prefix @param {Argument} key */
+function addPrefix(prefix, key) {
+  if (typeof prefix === "string" && typeof key === "string") return prefix + key;
+  const { Buffer } = require("./buffer.cjs");
+  return Buffer.concat([Buffer.from(prefix), Buffer.from(key)]);
+}
+
+/** Converts the strings of a binary reply, and numbers. @param {any} reply @param {boolean} buffers @param {boolean} stringNumbers @returns {any} */
+function convert(reply, buffers, stringNumbers) {
+  if (Array.isArray(reply)) return reply.map((item) => convert(item, buffers, stringNumbers));
+  if (!(reply instanceof ArrayBuffer)) return stringNumbers && typeof reply === "number" ? String(reply) : reply;
+  const bytes = require("./buffer.cjs").Buffer.from(reply);
+  return buffers ? bytes : bytes.toString();
 }
 
 /** @param {string} name @param {any} reply */
 function decode(name, reply) {
   if (!Array.isArray(reply)) return reply;
   if (name === "hgetall") return Object.fromEntries(pairs(reply));
-  if (name === "exec") return reply.map((item) => (item instanceof Error ? [item] : [null, item]));
-  return name.endsWith("subscribe") ? reply[2] : reply;
+  return /subscribe$/i.test(name) ? reply[2] : reply;
 }
 
-module.exports = { names, encode, decode };
+module.exports = { convert, decode, encode, names };

@@ -21,18 +21,38 @@ class MultiErrorReply extends ErrorReply {
     this.replies = replies;
     this.errorIndexes = failed;
   }
+  *errors() {
+    for (const index of this.errorIndexes) yield this.replies[index];
+  }
+}
+
+class ReconnectStrategyError extends Error {
+  /** @param {Error} originalError @param {Error} socketError */
+  constructor(originalError, socketError) {
+    super(originalError.message);
+    this.originalError = originalError;
+    this.socketError = socketError;
+  }
+}
+
+class SocketTimeoutError extends Error {
+  /** @param {number} timeout */
+  constructor(timeout) {
+    super(`Socket timeout timeout. Expecting data, but didn't receive any in ${timeout}ms.`);
+  }
 }
 
 module.exports = {
   ErrorReply,
   SimpleError,
   MultiErrorReply,
+  ReconnectStrategyError,
+  SocketTimeoutError,
   AbortError: errorClass("AbortError", "The command was aborted"),
   ClientClosedError: errorClass("ClientClosedError", "The client is closed"),
   ClientOfflineError: errorClass("ClientOfflineError", "The client is offline"),
   ConnectionTimeoutError: errorClass("ConnectionTimeoutError", "Connection timeout"),
   DisconnectsClientError: errorClass("DisconnectsClientError", "Disconnects client"),
-  ReconnectStrategyError: errorClass("ReconnectStrategyError"),
   SocketClosedUnexpectedlyError: errorClass("SocketClosedUnexpectedlyError", "Socket closed unexpectedly"),
   TimeoutError: errorClass("TimeoutError"),
   WatchError: errorClass("WatchError", "One (or more) of the watched keys has been changed"),

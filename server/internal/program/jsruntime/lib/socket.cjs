@@ -3,43 +3,53 @@ const host = require("./host");
 
 /**
  * @typedef {object} Command
- * @property {string[]} args
+ * @property {(string | Uint8Array)[]} args
  * @property {number} line The line of the program that issued it.
  * @property {(reply: any) => void} settle Receives the reply, or an Error.
+ * @property {boolean} [binary] Whether the reply's strings arrive as ArrayBuffers.
+ * @property {boolean} [background] Whether the client sent it on a timer, so that its reply is no sign of progress.
  *
  * @typedef {object} Options
  * @property {number} [connectTimeout]
+ * @property {number} [idleTimeout] Closes a connection without traffic, with the code SILENT.
+ * @property {number} [replyTimeout] Like idleTimeout, but counts only while a reply is due.
  * @property {() => void} [onConnect]
  * @property {(message: string[]) => void} [onPush]
  * @property {(error: Error & {code: string, syscall: string}) => void} [onClose]
  * @property {new (message: string) => Error} [ReplyError]
  */
 
+const SILENT = "ESILENT";
+
 class Socket {
   /** Commands that await a reply. @type {Command[]} */
   pending = [];
   #id;
   #timer = 0;
+  #options;
+  #syscall = "connect";
 
   /** @param {string} node @param {Options} options */
-  constructor(node, { connectTimeout, onConnect, onPush, onClose, ReplyError = Error } = {}) {
-    let syscall = "connect";
-    /** @param {string} code */
-    const closed = (code) => {
-      this.close();
-      const address = code === "ECONNREFUSED" ? ` ${node}:6379` : "";
-      onClose?.(Object.assign(new Error(`${syscall} ${code}${address}`), { code, syscall }));
-    };
-    if (connectTimeout) this.#timer = host.setTimer(() => closed("ETIMEDOUT"), connectTimeout, false);
+  constructor(node, options = {}) {
+    const { connectTimeout, onConnect, onPush, ReplyError = Error } = (this.#options = options);
+    if (connectTimeout) this.#timer = host.setTimer(() => this.#fail("ETIMEDOUT"), connectTimeout, false);
     this.#id = host.dial(node, {
       connected: () => {
-        syscall = "read";
+        this.#syscall = "read";
         host.clearTimer(this.#timer);
+        this.#restartTimeout();
         onConnect?.();
       },
-      replied: (reply) => this.pending.shift()?.settle(reply),
-      pushed: (message) => onPush?.(message),
-      closed,
+      replied: (reply) => {
+        const command = this.pending.shift();
+        this.#restartTimeout();
+        command?.settle(reply);
+      },
+      pushed: (message) => {
+        this.#restartTimeout();
+        onPush?.(message);
+      },
+      closed: (code) => this.#fail(code, code === "ECONNREFUSED" ? ` ${node}:6379` : ""),
       error: (message) => new ReplyError(message),
     });
   }
@@ -47,28 +57,64 @@ class Socket {
   /** @param {Command} command */
   write(command) {
     this.pending.push(command);
-    host.send(this.#id, command.args, command.line);
+    if (this.#options.idleTimeout || this.pending.length === 1) this.#restartTimeout();
+    host.send(this.#id, command.args, command.line, !!command.binary, !!command.background);
   }
 
   close() {
     host.clearTimer(this.#timer);
     host.close(this.#id);
   }
+
+  #restartTimeout() {
+    const { idleTimeout, replyTimeout } = this.#options;
+    const timeout = idleTimeout || replyTimeout;
+    if (!timeout) return;
+    host.clearTimer(this.#timer);
+    if (idleTimeout || this.pending.length > 0) this.#timer = host.setTimer(() => this.#fail(SILENT), timeout, false);
+  }
+
+  /** @param {string} code */
+  #fail(code, address = "") {
+    this.close();
+    const syscall = this.#syscall;
+    this.#options.onClose?.(Object.assign(new Error(`${syscall} ${code}${address}`), { code, syscall }));
+  }
 }
 
-/** @param {string} url */
-function parseURL(url) {
-  const match = /^(?:(?:rediss?:)?\/\/)?(?:.*@)?(\[.*\]|[^:/?]*)(?::(\d+))?(?:\/(\d*))?(?:\?.*)?$/.exec(url);
+/** Splits an address such as redis://user:password@host:6379/1?family=6. Only the host is required. @param {string} url */
+function splitURL(url) {
+  const match = /^(?:(?:(\w+):)?\/\/)?(?:[^/?]*@)?(\[.*\]|[^:/?]*)(?::(\d*))?(\/[^?]*)?(?:\?(.*))?$/.exec(url);
   if (!match) throw new TypeError(`Invalid URL: ${url}`);
-  return { host: match[1] || "localhost", ...(match[2] && { port: Number(match[2]) }), db: Number(match[3] ?? 0) };
+  const [, scheme, hostname, port, path = "", search = ""] = match;
+  const query = search.split("&").filter(Boolean).map((pair) => pair.split("=").map(decodeURIComponent));
+  return { scheme: scheme?.toLowerCase(), hostname, port, path, query: Object.fromEntries(query) };
 }
 
 /** @param {string} name @returns {never} */
 function unsupported(name) {
-  throw new Error(`${name} is not supported in Lockstep`);
+  return host.unsupported(`${name} is not supported in Lockstep`);
 }
 
-/** Groups a flat reply into pairs. @param {string[]} list */
+/**
+ * Adds exports that can be imported and used with instanceof, and fail by name on any other use.
+ * @param {object} exports @param {string} module @param {string} names
+ */
+function addUnsupported(exports, module, names) {
+  for (const name of names.split(" ")) {
+    const fail = function () {
+      unsupported(`${module}.${name}`);
+    };
+    /** @type {(target: Function, key: string | symbol) => unknown} */
+    const get = (target, key) => (typeof key === "string" && /^[A-Z]/.test(key) ? fail() : Reflect.get(target, key));
+    Reflect.set(exports, name, new Proxy(fail, { get }));
+  }
+}
+
+/** Groups a flat reply into pairs. @template T @param {T[]} list */
 const pairs = (list) => list.flatMap((item, i) => (i % 2 ? [] : [[item, list[i + 1]]]));
 
-module.exports = { Socket, pairs, parseURL, unsupported };
+/** The key that `for await` looks up, also once it has been compiled for an engine without the symbol. */
+const asyncIterator = Symbol.asyncIterator ?? Symbol.for("Symbol.asyncIterator");
+
+module.exports = { SILENT, Socket, addUnsupported, asyncIterator, pairs, splitURL, unsupported };

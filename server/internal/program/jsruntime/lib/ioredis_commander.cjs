@@ -1,0 +1,78 @@
+// The methods that ioredis clients and pipelines share.
+const host = require("./host");
+const EventEmitter = require("./events.cjs");
+const { encode, names } = require("./ioredis_commands.cjs");
+
+/** @typedef {{lua: string, sha: string, numberOfKeys?: number, loadedOn?: object}} Script */
+
+/**
+ * A call that is ready to send.
+ * @typedef {object} Request
+ * @property {string} name The command, as the program spelled it.
+ * @property {(string | Uint8Array)[]} args
+ * @property {boolean} [buffers] Whether the reply's strings become Buffers.
+ * @property {boolean} [raw] Whether the reply is left for a transaction to convert.
+ * @property {Script} [script]
+ * @property {Function} [callback]
+ */
+
+/**
+ * Also passes a promise's outcome to a callback. What the callback returns is ignored, and what it throws is uncaught.
+ * @template T @param {Promise<T>} promise @param {unknown} [callback]
+ */
+function withCallback(promise, callback) {
+  if (typeof callback !== "function") return promise;
+  /** @param {...unknown} args */
+  const invoke = (...args) => {
+    try {
+      callback(...args);
+    } catch (error) {
+      const rethrow = () => {
+        throw error;
+      };
+      host.setTimer(rethrow, 1, true);
+    }
+  };
+  promise.then((value) => (value === undefined ? invoke(null) : invoke(null, value)), invoke);
+  return promise;
+}
+
+/** @param {any} target @param {string} method @param {string} name @param {any[]} given @param {boolean} buffers @param {Script} [script] */
+function dispatch(target, method, name, given, buffers, script) {
+  const callback = typeof given.at(-1) === "function" ? given.pop() : undefined;
+  if (script) given.unshift(script.sha, typeof script.numberOfKeys === "number" ? script.numberOfKeys : []);
+  return target._run({ name, args: encode(name, given, target.options.keyPrefix, method), buffers, script, callback }, method);
+}
+
+/** Adds a method and its Buffer variant. @param {any} target @param {string} method @param {Script} [script] */
+function addMethod(target, method, script) {
+  const name = script ? "evalsha" : method;
+  target[method] = /** @param {...unknown} args */ function (...args) {
+    return dispatch(this, method, name, args, false, script);
+  };
+  target[`${method}Buffer`] = /** @param {...unknown} args */ function (...args) {
+    return dispatch(this, method, name, args, true, script);
+  };
+}
+
+/** Has a method for every command, each of which passes a Request to _run. */
+class Commands extends EventEmitter {
+  /** @param {string} name @param {...unknown} args */
+  call(name, ...args) {
+    return dispatch(this, name, name, args, false);
+  }
+  /** @param {string} name @param {...unknown} args */
+  callBuffer(name, ...args) {
+    return dispatch(this, name, name, args, true);
+  }
+  /** @param {string} name @param {...unknown} args */
+  send_command(name, ...args) {
+    return this.call(name, ...args);
+  }
+}
+for (const name of names) addMethod(Commands.prototype, name);
+
+/** Turns the reply of EXEC into [error, result] pairs. @param {unknown} replies */
+const wrapResults = (replies) => (Array.isArray(replies) ? replies.map((reply) => (reply instanceof Error ? [reply] : [null, reply])) : replies);
+
+module.exports = { Commands, addMethod, withCallback, wrapResults };

@@ -1,0 +1,109 @@
+// The options of ioredis 5.9: what Lockstep does with each, and how the constructor reads them.
+const { audit } = require("./redis_audit.cjs");
+const { splitURL, unsupported } = require("./socket.cjs");
+
+/** @type {Record<string, import("./redis_audit.cjs").Table>} */
+const tables = {
+  client: {
+    honored:
+      "host port path db keyPrefix lazyConnect scripts stringNumbers connectTimeout disconnectTimeout commandTimeout socketTimeout " +
+      "blockingTimeout blockingTimeoutGrace retryStrategy reconnectOnError maxRetriesPerRequest enableOfflineQueue enableReadyCheck " +
+      "autoResubscribe autoResendUnfulfilledCommands enableAutoPipelining autoPipeliningIgnoredCommands " +
+      "sentinels name role sentinelRetryStrategy sentinelCommandTimeout updateSentinels",
+    // The last line matters only for role: "slave" and failoverDetector, which are refused.
+    harmless:
+      "username password tls sentinelUsername sentinelPassword sentinelTLS enableTLSForSentinelMode family keepAlive noDelay natMap " +
+      "connectionName disableClientInfo clientInfoTag readOnly maxLoadingRetryTime showFriendlyErrorStack " +
+      "preferredSlaves sentinelReconnectStrategy sentinelMaxConnections",
+    refused: "Connector failoverDetector monitor",
+    dropped: "offlineQueue commandQueue",
+    instead: {
+      url: "new Redis(url)",
+      socket: "{ host, port }",
+      database: "db",
+      prefix: "keyPrefix",
+      timeout: "commandTimeout",
+      reconnectStrategy: "retryStrategy",
+      offlineQueue: "enableOfflineQueue",
+      disableOfflineQueue: "enableOfflineQueue",
+    },
+  },
+  sentinel: { honored: "host port", harmless: "family" },
+  script: { honored: "lua numberOfKeys", harmless: "readOnly", instead: { keys: "numberOfKeys" } },
+  scan: { honored: "match type count noValues", harmless: "highWaterMark", refused: "signal" },
+  multi: { honored: "pipeline" },
+};
+
+const defaults = {
+  host: "localhost",
+  port: 6379,
+  db: 0,
+  keyPrefix: "",
+  connectionName: null,
+  role: "master",
+  connectTimeout: 10_000,
+  disconnectTimeout: 2000,
+  blockingTimeoutGrace: 100,
+  retryStrategy: (times = 0) => Math.min(times * 50, 2000),
+  sentinelRetryStrategy: (times = 0) => Math.min(times * 10, 1000),
+  maxRetriesPerRequest: 20,
+  lazyConnect: false,
+  enableOfflineQueue: true,
+  enableReadyCheck: true,
+  autoResubscribe: true,
+  autoResendUnfulfilledCommands: true,
+  updateSentinels: true,
+};
+
+/** The query of a URL can set any option, as a string. @param {string} url */
+function parseURL(url) {
+  if (/^\d+$/.test(url)) return { port: url };
+  const { scheme, hostname, port, path, query } = splitURL(url);
+  const target = scheme === "redis" || scheme === "rediss" ? path.length > 1 && { db: path.slice(1) } : path && { path };
+  return { ...query, ...(hostname && { host: hostname.replace(/^\[|\]$/g, "") }), ...(port && { port }), ...target };
+}
+
+/** Options that duplicate() has already audited. @type {WeakSet<object>} */
+const audited = new WeakSet();
+
+/** @param {string} method @param {any} options */
+function auditClient(method, options) {
+  /** @type {[unknown, import("./redis_audit.cjs").Table, string][]} */
+  const sentinels = (options?.sentinels || []).map((/** @type {unknown} */ address) => [address, tables.sentinel, "sentinels."]);
+  audit("ioredis", method, [options, tables.client], ...sentinels);
+}
+
+/** @param {object} options @param {object} [overrides] */
+function duplicateOptions(options, overrides) {
+  auditClient("duplicate", overrides);
+  const merged = { ...options, ...overrides };
+  audited.add(merged);
+  return merged;
+}
+
+/** @param {any[]} args A port, a host or URL, and options, in any order. The first to set an option wins. */
+function parseOptions(args) {
+  /** @type {Record<string, any>} */
+  const options = {};
+  /** @param {any} source */
+  const fill = (source) => {
+    for (const key in source) if (options[key] === undefined) options[key] = source[key];
+  };
+  for (const arg of args) {
+    if (typeof arg === "number") options.port = arg;
+    else if (typeof arg === "string") fill(parseURL(arg));
+    else if (typeof arg === "object" || arg === undefined) fill(arg);
+    else throw new Error(`Invalid argument ${arg}`);
+  }
+  if (!audited.has(args[0])) auditClient("new Redis", options);
+  fill(defaults);
+  for (const name of ["port", "db"]) if (typeof options[name] === "string") options[name] = parseInt(options[name], 10);
+  if (options.sentinels) {
+    if (options.role === "slave") unsupported('The role "slave" of ioredis');
+    if (!options.sentinels.length) throw new Error("Requires at least one sentinel to connect to.");
+    if (!options.name) throw new Error("Requires the name of master.");
+  }
+  return options;
+}
+
+module.exports = { defaults, duplicateOptions, parseOptions, tables };

@@ -1,0 +1,146 @@
+// The methods that node-redis clients, pools and transactions share.
+const EventEmitter = require("./events.cjs");
+const { decode, encode, signatures } = require("./redis_commands.cjs");
+const { MultiErrorReply } = require("./redis_errors.cjs");
+const { auditCommand } = require("./redis_options.cjs");
+const { unsupported } = require("./socket.cjs");
+
+/**
+ * A call that is ready to send.
+ * @typedef {object} Request
+ * @property {unknown[]} args
+ * @property {(reply: any, resp3: boolean) => unknown} [decode]
+ * @property {string} [script] The source to send if the node does not know the script's hash.
+ */
+
+/** Every method has an alias in upper case. These have an underscore too. @type {Record<string, string>} */
+const upperCaseNames = {
+  evalRo: "EVAL_RO",
+  evalShaRo: "EVALSHA_RO",
+  lPopCount: "LPOP_COUNT",
+  rPopCount: "RPOP_COUNT",
+  scriptExists: "SCRIPT_EXISTS",
+  scriptFlush: "SCRIPT_FLUSH",
+  scriptLoad: "SCRIPT_LOAD",
+  zPopMaxCount: "ZPOPMAX_COUNT",
+  zPopMinCount: "ZPOPMIN_COUNT",
+  zRangeByScoreWithScores: "ZRANGEBYSCORE_WITHSCORES",
+  zRangeWithScores: "ZRANGE_WITHSCORES",
+};
+
+/** Has a method for every command. Each passes _run a function that returns its Request, or throws. */
+class Commands extends EventEmitter {
+  /** @param {Record<string, any>} [scripts] The scripts option. */
+  constructor(scripts) {
+    super();
+    if (scripts) require("./redis_scripts.cjs").addScripts(this, scripts);
+  }
+}
+const prototype = /** @type {any} */ (Commands.prototype);
+for (const [signature, methods] of Object.entries(signatures)) {
+  for (const method of methods.split(" ")) {
+    prototype[method] = prototype[upperCaseNames[method] ?? method.toUpperCase()] = /** @param {...unknown} args */ function (...args) {
+      /** @type {Request["decode"]} */
+      const decodeReply = (reply, resp3) => decode(method, reply, resp3);
+      return this._run(() => ({ args: encode(method, signature, args), decode: decodeReply }));
+    };
+  }
+}
+for (const module of ["json", "ft", "ts", "bf", "cf", "cms", "tDigest", "topK"]) {
+  Object.defineProperty(prototype, module, { get: () => unsupported(`The ${module} module of node-redis`) });
+}
+
+class Multi extends Commands {
+  /** @type {Request[]} */
+  #queue = [];
+  /** @type {unknown} */
+  #database;
+  #client;
+
+  /** @param {Commander} client */
+  constructor(client) {
+    super(client.options.scripts);
+    this.#client = client;
+  }
+  /** @param {() => Request} build */
+  _run(build) {
+    const request = build();
+    if (request.script) {
+      const loaded = this.#queue.some(({ script }) => script === request.script);
+      request.args.splice(0, 2, ...(loaded ? ["EVALSHA", request.args[1]] : ["EVAL", request.script]));
+    }
+    this.#queue.push(request);
+    return this;
+  }
+  /** @param {unknown[]} args @param {(reply: unknown) => unknown} [transformReply] */
+  addCommand(args, transformReply) {
+    refuseResp3Reply(this.#client.options, args);
+    return this._run(() => ({ args, decode: transformReply && ((reply) => transformReply(reply)) }));
+  }
+  /** @param {number} database */
+  select(database) {
+    this.#database = database;
+    return this.addCommand(["SELECT", database.toString()]);
+  }
+  async exec(asPipeline = false) {
+    const raw = await /** @type {any} */ (this.#client)._batch(this.#queue.map(({ args }) => args), !asPipeline, this.#database);
+    const replies = raw.map((/** @type {unknown} */ reply, /** @type {number} */ i) => {
+      const { decode } = this.#queue[i];
+      return decode && !(reply instanceof Error) ? decode(reply, this.#client.options.RESP === 3) : reply;
+    });
+    if (replies.some((/** @type {unknown} */ reply) => reply instanceof Error)) throw new MultiErrorReply(replies);
+    return replies;
+  }
+  execAsPipeline() {
+    return this.exec(true);
+  }
+}
+addAliases(Multi, { SELECT: "select", EXEC: "exec", execTyped: "exec", execAsPipelineTyped: "execAsPipeline" });
+
+/** A client or a pool. */
+class Commander extends Commands {
+  /** The object that withCommandOptions was first called on. */
+  _self = this;
+  /** @type {object | undefined} */
+  _commandOptions;
+
+  /** @param {Record<string, any>} options */
+  constructor(options) {
+    super(options.scripts);
+    this.options = options;
+  }
+  multi() {
+    return new Multi(this);
+  }
+  /** @param {object} options @returns {this} */
+  withCommandOptions(options) {
+    auditCommand("withCommandOptions", options);
+    const view = Object.create(this._self);
+    view._commandOptions = options;
+    for (const name of Object.getOwnPropertyNames(EventEmitter.prototype)) {
+      const method = Reflect.get(this._self, name);
+      if (name !== "constructor" && typeof method === "function") view[name] = method.bind(this._self); // listeners belong to the client
+    }
+    return view;
+  }
+  /** @param {AbortSignal} abortSignal */
+  withAbortSignal(abortSignal) {
+    return this.withCommandOptions({ abortSignal });
+  }
+}
+addAliases(Commander, { MULTI: "multi" });
+
+/** @param {Function} type @param {Record<string, string>} aliases */
+function addAliases(type, aliases) {
+  for (const [alias, method] of Object.entries(aliases)) type.prototype[alias] = type.prototype[method];
+}
+
+/**
+ * Nodes answer programs in RESP2. The methods hide the difference, but a raw command would show it.
+ * @param {Record<string, any>} options @param {unknown[]} args
+ */
+function refuseResp3Reply(options, args) {
+  if (options.RESP === 3 && /^(HGETALL|HELLO|CONFIG|EXEC|B?Z.*)$/i.test(String(args[0]))) unsupported(`A raw ${args[0]} command with RESP: 3`);
+}
+
+module.exports = { Commander, addAliases, refuseResp3Reply };

@@ -1,0 +1,77 @@
+// Finds the arguments and options of a command that node-redis drops without an error.
+const { parameters } = require("./redis_arguments.cjs");
+const { note, noteArguments } = require("./redis_audit.cjs");
+
+const SET = "set(key, value, { NX: true, PX: 5000 })";
+
+/** Correct calls, by the kind of the last parameter. METHOD stands for the method's name. @type {Record<string, string>} */
+const examples = {
+  list: "METHOD(…[a, b])",
+  fields: "hSet(key, { a: 1, b: 2 })",
+  setOptions: SET,
+  getExOptions: "getEx(key, { type: 'PX', value: 5000 })",
+  evalOptions: "METHOD(script, { keys: [key], arguments: [value] })",
+  zAddOptions: "zAdd(key, { score, value }, { NX: true })",
+  rangeOptions: "METHOD(key, min, max, { BY: 'SCORE', LIMIT: { offset, count } })",
+  limitOptions: "METHOD(key, min, max, { LIMIT: { offset, count } })",
+  scanOptions: "{ MATCH: pattern, COUNT: 100 }",
+  keyScanOptions: "{ MATCH: pattern, COUNT: 100 }",
+};
+
+/** @param {string} method @param {string} kind @param {number} count */
+function example(method, kind, count) {
+  if (["setNX", "setEx", "pSetEx"].includes(method)) return SET;
+  return examples[kind]?.replace("METHOD", method).replace("…", count > 1 ? "key, " : "");
+}
+
+/** Combinations of options in which every one has an effect. @type {Set<string>} */
+const effective = new Set();
+
+/**
+ * An option is dropped if the command is the same without it. That covers a misspelled name,
+ * and one that another option overrides.
+ * @param {string} kind @param {Record<string, unknown>} options
+ */
+function droppedOptions(kind, options) {
+  const names = Object.keys(options).filter((name) => options[name] && name !== "cursor"); // the iterators read the cursor
+  const combination = `${kind} ${names}`;
+  if (effective.has(combination)) return [];
+  /** @param {object} some */
+  const encode = (some) => {
+    try {
+      return parameters[kind](some);
+    } catch {
+      return undefined; // an option is missing or invalid, which the call itself reports
+    }
+  };
+  const all = encode(options);
+  if (!all) return [];
+  let rest = options;
+  const dropped = names.toReversed().filter((name) => {
+    const fewer = { ...rest };
+    delete fewer[name];
+    const without = encode(fewer);
+    if (name === "PERSIST" && all.includes(name)) return false; // also the default of getEx
+    if (without?.length !== all.length || without.some((arg, i) => arg !== all[i])) return false;
+    rest = fewer;
+    return true;
+  });
+  if (dropped.length === 0) effective.add(combination);
+  return dropped.reverse().filter((name) => !(kind === "evalOptions" && (name === "keys" || name === "arguments"))); // they may be empty
+}
+
+/**
+ * @param {string} method @param {string | undefined} kind The kind of its last parameter.
+ * @param {any[]} given @param {number} count How many arguments it reads.
+ */
+function noteDropped(method, kind = "", given, count) {
+  const options = kind.endsWith("Options") ? given[count - 1] : undefined;
+  if (options && (typeof options !== "object" || Array.isArray(options))) {
+    return noteArguments("node-redis", method, given.slice(count - 1), example(method, kind, count));
+  }
+  const dropped = options ? droppedOptions(kind, options) : [];
+  if (dropped.length > 0) note("option", "node-redis", method, dropped.join(", "), example(method, kind, count));
+  else if (given.length > count) noteArguments("node-redis", method, given.slice(count), example(method, kind, count));
+}
+
+module.exports = { noteDropped };

@@ -1,0 +1,82 @@
+// The options of node-redis 5.9: what Lockstep does with each, and how a URL sets them.
+const { audit, noteArguments } = require("./redis_audit.cjs");
+const { splitURL } = require("./socket.cjs");
+
+/** @type {Record<string, import("./redis_audit.cjs").Table>} */
+const tables = {
+  client: {
+    honored: "url socket database commandsQueueMaxLength disableOfflineQueue pingInterval commandOptions scripts RESP isolationPoolOptions",
+    harmless:
+      "username password credentialsProvider name disableClientInfo clientInfoTag unstableResp3 " +
+      "maintNotifications maintEndpointType maintRelaxedCommandTimeout maintRelaxedSocketTimeout",
+    refused: "modules functions readonly clientSideCache emitInvalidate legacyMode",
+    instead: {
+      host: "socket.host",
+      port: "socket.port",
+      path: "socket.path",
+      tls: "socket.tls",
+      db: "database",
+      connectTimeout: "socket.connectTimeout",
+      reconnectStrategy: "socket.reconnectStrategy",
+      retryStrategy: "socket.reconnectStrategy",
+      retry_strategy: "socket.reconnectStrategy",
+      enableOfflineQueue: "disableOfflineQueue",
+      commandTimeout: "commandOptions.timeout",
+    },
+  },
+  // Most of these are options of Node's net and tls modules.
+  socket: {
+    honored: "host port path connectTimeout reconnectStrategy socketTimeout",
+    harmless:
+      "family hints lookup localAddress localPort noDelay keepAlive keepAliveInitialDelay autoSelectFamily autoSelectFamilyAttemptTimeout " +
+      "tls ca cert key pfx passphrase crl servername rejectUnauthorized checkServerIdentity requestCert ciphers sigalgs dhparam ecdhCurve " +
+      "minDHSize minVersion maxVersion honorCipherOrder secureContext secureOptions secureProtocol session sessionIdContext sessionTimeout " +
+      "ticketKeys pskCallback enableTrace allowPartialTrustChain ALPNProtocols ALPNCallback SNICallback clientCertEngine privateKeyEngine " +
+      "privateKeyIdentifier",
+    refused: "signal fd socket allowHalfOpen blockList",
+    instead: { timeout: "socket.connectTimeout", retryStrategy: "socket.reconnectStrategy" },
+  },
+  pool: {
+    honored: "minimum maximum acquireTimeout cleanupDelay",
+    harmless: "unstableResp3Modules",
+    refused: "clientSideCache",
+    instead: { min: "minimum", max: "maximum" },
+  },
+  command: {
+    honored: "timeout abortSignal",
+    harmless: "chainId",
+    refused: "asap typeMapping",
+    instead: { signal: "abortSignal" },
+  },
+};
+
+/** @param {string} method @param {any} options @param {object} [poolOptions] */
+function auditClient(method, options, poolOptions) {
+  if (typeof options === "string") return noteArguments("node-redis", method, [options.replace(/\/\/.*@/, "//")], `${method}({ url })`);
+  const query = options?.url && splitURL(options.url).query;
+  audit(
+    "node-redis",
+    method,
+    [options, tables.client],
+    [options?.socket, tables.socket, "socket."],
+    [options?.commandOptions, tables.command, "commandOptions."],
+    [query, { honored: "", instead: tables.client.instead }, "?"],
+    [poolOptions, tables.pool],
+  );
+}
+
+/** @param {string} method @param {unknown} options */
+const auditCommand = (method, options) => audit("node-redis", method, [options, tables.command]);
+
+/** Returns the options with what their URL says, which takes precedence. @param {any} options */
+function parseOptions(options) {
+  if (!options?.url) return typeof options === "object" ? { ...options } : {};
+  const { scheme, hostname, port, path } = splitURL(options.url);
+  if (scheme !== "redis" && scheme !== "rediss") throw new TypeError("Invalid protocol");
+  const parsed = { ...options, socket: { ...options.socket, host: hostname, ...(port && { port: Number(port) }) } };
+  if (path.length > 1) parsed.database = Number(path.slice(1));
+  if (path.length > 1 && Number.isNaN(parsed.database)) throw new TypeError("Invalid pathname");
+  return parsed;
+}
+
+module.exports = { auditClient, auditCommand, parseOptions, tables };

@@ -1,0 +1,64 @@
+// node-redis's defineScript, and the methods that its scripts option adds.
+const { list } = require("./redis_arguments.cjs");
+
+/** @param {{SCRIPT: string}} script */
+function defineScript(script) {
+  return { ...script, SHA1: String(require("./crypto.cjs").createHash("sha1").update(script.SCRIPT).digest("hex")) };
+}
+
+/** What a script's parseCommand adds its arguments to. */
+class Parser {
+  /** @type {unknown[]} */
+  redisArgs = [];
+  /** Passed on to transformReply. @type {unknown} */
+  preserve;
+
+  /** @param {...unknown} args */
+  push(...args) {
+    this.redisArgs.push(...args);
+  }
+  /** @param {unknown} key */
+  pushKey(key) {
+    this.push(key);
+  }
+  /** @param {unknown} values */
+  pushVariadic(values) {
+    this.push(...list(values));
+  }
+  /** @param {unknown} values */
+  pushVariadicWithLength(values) {
+    this.push(String(list(values).length), ...list(values));
+  }
+  /** @param {unknown} values */
+  pushVariadicNumber(values) {
+    this.push(...list(values).map((value) => value.toString()));
+  }
+  pushKeys = this.pushVariadic;
+  pushKeysLength = this.pushVariadicWithLength;
+}
+
+/** @param {any} script @param {unknown[]} args @returns {import("./redis_commander.cjs").Request} */
+function request(script, args) {
+  const parser = new Parser();
+  parser.push(script.IS_READ_ONLY ? "EVALSHA_RO" : "EVALSHA", script.SHA1);
+  if (script.NUMBER_OF_KEYS !== undefined) parser.push(script.NUMBER_OF_KEYS.toString());
+  if (script.transformArguments && !script.parseCommand) parser.push(...script.transformArguments(...args)); // version 4
+  else script.parseCommand(parser, ...args);
+  /** @param {unknown} reply @param {boolean} resp3 */
+  const decode = (reply, resp3) => {
+    const transform = typeof script.transformReply === "function" ? script.transformReply : script.transformReply?.[resp3 ? 3 : 2];
+    return transform ? transform(reply, parser.preserve) : reply;
+  };
+  return { args: parser.redisArgs, decode, script: script.SCRIPT };
+}
+
+/** @param {any} target @param {Record<string, unknown>} scripts */
+function addScripts(target, scripts) {
+  for (const [name, script] of Object.entries(scripts)) {
+    target[name] = /** @param {...unknown} args */ function (...args) {
+      return this._run(() => request(script, args));
+    };
+  }
+}
+
+module.exports = { addScripts, defineScript };

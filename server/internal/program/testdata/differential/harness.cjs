@@ -1,0 +1,78 @@
+// Loads Lockstep's clients in Node.js, on a host that records commands instead of sending them.
+const { readFileSync } = require("node:fs");
+const path = require("node:path");
+
+const wire = { sent: [], reply: null };
+const handlers = [];
+const toArrayBuffer = (text, encoding) => new Uint8Array(Buffer.from(text, encoding)).buffer;
+const mapStrings = (reply, convert) => (Array.isArray(reply) ? reply.map((item) => mapStrings(item, convert)) : typeof reply === "string" ? convert(reply) : reply);
+
+const host = {
+  line: () => 1,
+  note() {},
+  keepAlive() {},
+  setTimer: () => 0,
+  clearTimer() {},
+  close() {},
+  resolve: () => "n1",
+  encode: toArrayBuffer,
+  decode: (bytes, encoding) => Buffer.from(bytes).toString(encoding),
+  dial(node, handler) {
+    queueMicrotask(handler.connected);
+    return handlers.push(handler) - 1;
+  },
+  send(socket, args, line, binary) {
+    wire.sent.push(args);
+    queueMicrotask(() => handlers[socket].replied(binary ? mapStrings(wire.reply, toArrayBuffer) : wire.reply));
+  },
+};
+
+const modules = { "./host": { exports: host } };
+function load(name) {
+  if (!modules[name]) {
+    const module = (modules[name] = { exports: {} });
+    const source = readFileSync(path.join(__dirname, "../../jsruntime/lib", name), "utf8");
+    new Function("module", "exports", "require", `"use strict";${source}`)(module, module.exports, load);
+  }
+  return modules[name].exports;
+}
+
+/** Returns the public methods of a client, other than those of an EventEmitter. */
+function methodsOf(object) {
+  const names = new Set();
+  for (let level = object; level !== Object.prototype && level !== load("./events.cjs").prototype; level = Object.getPrototypeOf(level)) {
+    for (const [name, { value }] of Object.entries(Object.getOwnPropertyDescriptors(level))) {
+      if (typeof value === "function" && name !== "constructor" && !name.startsWith("_")) names.add(name);
+    }
+  }
+  return [...names];
+}
+
+/** Reports whether a program that TestRealClients runs on a real Redis calls the method. */
+function isPlayed(programs, method) {
+  const source = programs.map((name) => readFileSync(path.join(__dirname, "../real", name), "utf8")).join();
+  return source.includes(`.${method}(`) || source.includes(`["${method}"`);
+}
+
+/** Makes a value comparable across the two Buffer classes. */
+function plain(value) {
+  if (value instanceof Uint8Array) return `Buffer ${Buffer.from(value).toString("hex")}`;
+  if (Array.isArray(value)) return value.map(plain);
+  if (!value || typeof value !== "object") return value;
+  return { hasPrototype: Object.getPrototypeOf(value) !== null, entries: Object.entries(value).map(plain) };
+}
+
+/** Returns the bytes that a call sends, and its result or error. */
+async function observe(client, method, args) {
+  wire.sent = [];
+  let outcome;
+  try {
+    outcome = { result: plain(await client[method](...args)) };
+  } catch (error) {
+    // The engine's own messages name variables, so only the packages' are compared.
+    outcome = { error: error.name, message: /^"arguments|^empty/.test(error.message) ? error.message : "" };
+  }
+  return { sent: wire.sent.map(([name, ...rest]) => [name.toLowerCase(), ...rest.map((arg) => Buffer.from(arg).toString("latin1"))]), ...outcome };
+}
+
+module.exports = { isPlayed, load, mapStrings, methodsOf, observe, wire };
