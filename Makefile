@@ -55,7 +55,7 @@ embedded-npm:
 # A local build works without npm. Releases, tests and CI require it.
 optional-npm:
 	@if command -v npm >/dev/null || [ -n "$$CI" ]; then .ci/npm-install $(EMBEDDED_NPM); \
-	else echo "npm not found: building with a plain text editor and without the redlock package" >&2; fi
+	else echo "npm not found: building with a plain text editor and without the embedded npm packages" >&2; fi
 
 install: build
 	mkdir -p "$(INSTALL_DIR)"
