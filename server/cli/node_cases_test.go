@@ -28,6 +28,26 @@ func TestEverydayCommands(t *testing.T) {
 		`“HSCAN door 0” and returns ["0", ["first", "1"]].`, "“EVAL (script) 0” and returns (integer) 1.", "“SELECT 9” and returns OK.")
 }
 
+func TestLockInAnotherDatabase(t *testing.T) {
+	for _, c := range []struct {
+		name     string
+		commands []string // at the console, after A has acquired the lock in database 1
+		verdict  string
+	}{
+		{"flush database 0", []string{`"FLUSHDB"`}, "ok"},
+		{"flush database 1", []string{`"SELECT","1"`, `"FLUSHDB"`}, "broken"},
+		{"flush all", []string{`"FLUSHALL"`}, "broken"},
+	} {
+		t.Run(c.name, func(t *testing.T) {
+			args := strings.Fields("other-database.js --world pair.yaml --brief --set clients.B.start=1500ms")
+			for _, command := range c.commands {
+				args = append(args, "--action", `{"at":"1s","command":{"node":"n1","args":[`+command+`]}}`)
+			}
+			expectInRun(t, args, "verdict "+c.verdict)
+		})
+	}
+}
+
 // In full, the scripts would fill the trace twice over.
 func TestProgramRepeatsALongScript(t *testing.T) {
 	const source = `import Redis from 'ioredis';
