@@ -48,7 +48,7 @@ editor.problem.unsupported.advice: "Lockstep implements only part of Node.js and
 editor.problem.hang: "Client {client} never finished"
 editor.problem.hang.advice: "Look for a promise that never settles, a command without a timeout or a timer that is never cleared."
 editor.problem.no-work: "No client did the work"
-editor.problem.no-work.advice: "Import work from “lockstep” and call await work() while you hold the lock. If you already do, check why the lock was never acquired."
+editor.problem.no-work.advice: "Import work from “lockstep” and call await work() while you hold the lock."
 editor.problem.unfinished: "The program was still running when the simulation ended"
 editor.problem.unfinished.advice: "Clear your timers, sleep between retries and limit their number."
 editor.problem.time-limit: "Time limit exceeded"

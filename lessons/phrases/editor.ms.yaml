@@ -48,7 +48,7 @@ editor.problem.unsupported.advice: "Lockstep hanya melaksanakan sebahagian darip
 editor.problem.hang: "Klien {client} tidak selesai"
 editor.problem.hang.advice: "Cari promise yang tidak pernah selesai, perintah tanpa had masa atau pemasa yang tidak dibatalkan."
 editor.problem.no-work: "Tiada klien melakukan kerja"
-editor.problem.no-work.advice: "Import work daripada “lockstep” dan panggil await work() semasa memegang kunci. Jika sudah, semak mengapa kunci tidak diperoleh."
+editor.problem.no-work.advice: "Import work daripada “lockstep” dan panggil await work() semasa memegang kunci."
 editor.problem.unfinished: "Program masih berjalan apabila simulasi tamat"
 editor.problem.unfinished.advice: "Batalkan pemasa, tunggu di antara cubaan semula dan hadkan bilangannya."
 editor.problem.time-limit: "Had masa dilampaui"

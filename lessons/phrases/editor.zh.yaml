@@ -48,7 +48,7 @@ editor.problem.unsupported.advice: "Lockstep 只实现了 Node.js 和 Redis 客�
 editor.problem.hang: "客户端 {client} 一直没有结束"
 editor.problem.hang.advice: "请检查是否有永不完成的 Promise、没有超时的命令或未清除的定时器。"
 editor.problem.no-work: "没有客户端执行业务"
-editor.problem.no-work.advice: "请从“lockstep”导入 work，并在持有锁时调用 await work()。如果已经调用，请检查为何没有获取到锁。"
+editor.problem.no-work.advice: "请从“lockstep”导入 work，并在持有锁时调用 await work()。"
 editor.problem.unfinished: "模拟结束时程序仍在运行"
 editor.problem.unfinished.advice: "请清除定时器，在重试之间等待，并限制重试次数。"
 editor.problem.time-limit: "运行超时"

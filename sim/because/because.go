@@ -35,6 +35,10 @@ type Why struct {
 	Failed *trace.Event
 
 	Inside string // who is inside during the wait, and stands still; empty if nobody is
+
+	// Denials are set if a run is stuck only because every program found the lock taken and
+	// gave up. Wait is then the first of them.
+	Denials []Denial
 }
 
 // Stay is a client's time inside the critical section.
@@ -69,16 +73,44 @@ func Of(events []*trace.Event) Why {
 	case trace.VerdictOK:
 		w.Delay = waitsOf(events).retried
 	case trace.VerdictStuck:
-		w.Wait, w.Forever = decidingWait(events)
-		w.Inside = w.inside()
-		w.Failed = w.failed(events)
+		w.explainWait(events, waitsOf(events))
 	}
 	return w
 }
 
-// decidingWait returns the wait that makes a run stuck, and whether it can never end.
-func decidingWait(events []*trace.Event) (wait Wait, forever bool) {
+// OfWait is [Of] for the wait that would make a run stuck if it had no worse outcome. It
+// reports false if nobody waited that long.
+func OfWait(events []*trace.Event) (Why, bool) {
 	waits := waitsOf(events)
+	if !waits.TooLong() && violation(events, trace.RuleDeadlock) == nil {
+		return Why{}, false
+	}
+	w := Why{Stays: stays(events)}
+	w.explainWait(events, waits)
+	return w, true
+}
+
+func (w *Why) explainWait(events []*trace.Event, waits *Waiting) {
+	if !waits.TooLong() && len(w.Stays) == 0 && violation(events, trace.RuleDeadlock) == nil {
+		w.Denials = LastDenials(events)
+	}
+	if len(w.Denials) > 0 {
+		w.Failed = w.Denials[0].Request
+		w.Wait = Wait{Who: w.Failed.Who, From: w.Failed.T, To: w.Failed.T, GaveUp: true}
+		for _, e := range events[w.Failed.Seq:] {
+			if e.Kind == trace.Phase && e.Who == w.Wait.Who {
+				w.Wait.To = e.T
+			}
+		}
+		return
+	}
+	w.Wait, w.Forever = decidingWait(events, waits)
+	w.Inside = w.inside()
+	w.Failed = w.failed(events)
+}
+
+// decidingWait returns the wait that makes a run stuck, and whether it can never end.
+func decidingWait(events []*trace.Event, waits *Waiting) (wait Wait, forever bool) {
 	if deadlock := violation(events, trace.RuleDeadlock); deadlock != nil {
 		// The client may have given up while the holder was still working.
 		return cmp.Or(waits.client(deadlock.Who).last, Wait{Who: deadlock.Who, From: deadlock.Since, To: deadlock.T}), true
@@ -112,7 +144,7 @@ func (w *Why) inside() string {
 func (w *Why) failed(events []*trace.Event) *trace.Event {
 	from := w.Wait.From
 	for _, c := range Causes(events, w) {
-		if c.Event != nil {
+		if c.Event != nil && c.Kind != Preceded {
 			from = max(from, c.Event.T)
 		}
 	}

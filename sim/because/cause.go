@@ -12,6 +12,7 @@ type Cause struct {
 	Kind  string         // one of the constants below
 	Who   string         // whose lock, wait or write it is about
 	With  string         // another client that has a part in it
+	Key   string         // of Peeked, Taken and Kept: the key that was in the way
 	Nodes []trace.NodeID // where
 	Event *trace.Event   // what was done or counted; nil if nothing was
 	Gone  *trace.Event   // what took the key that decided; nil where none went
@@ -66,6 +67,18 @@ const (
 	Takeover    = "takeover"    // another client replaced a timestamp lock with GETSET
 	Overwritten = "overwritten" // another client set the key although it existed
 	Skew        = "skew"        // a client of a timestamp lock has a wrong clock
+
+	// Further causes of a wait.
+	Message   = "message"        // a fault delayed, dropped or duplicated one message
+	Rejected  = "error-reply"    // nodes answered with an error
+	Commanded = "commanded"      // a console command set the key or prolonged it
+	ClockBack = "clock-back"     // a node's clock jumped back, so the key lived longer
+	SlowNode  = "slow-node"      // a node's clock runs too slowly
+	Crashed   = "holder-crashed" // a client crashed while it had or was acquiring the lock
+	Peeked    = "peeked"         // another client held the lock briefly, without doing the work
+	Taken     = "taken"          // another client had the key and never did the work
+	Kept      = "kept"           // a live client did not release the key
+	Preceded  = "preceded"       // the last fault before the wait ended; its effect is not known
 )
 
 // most is how many causes are told: a sentence or two can be taken in at a glance.
@@ -100,12 +113,13 @@ func (x *search) inOrder(nodes []trace.NodeID) (list []trace.NodeID) {
 // search goes through a run's events up to the one that is to be explained.
 type search struct {
 	start *trace.Event
+	all   []*trace.Event
 	past  []*trace.Event
 	found []Cause
 }
 
 func newSearch(events []*trace.Event) *search {
-	return &search{start: events[0], past: events}
+	return &search{start: events[0], all: events, past: events}
 }
 
 // add takes a cause, or its nodes if the like of it was found at another.
@@ -125,14 +139,22 @@ func (x *search) add(c Cause) {
 
 // severally are the kinds of which what happened at several nodes is one cause, even if
 // it did so at different times.
-var severally = []string{DataLost, Flushed, Evicted, Typed, Foreign, Overwritten, OwnDelete, Left, Dead, Down, Cut, Missed, Unheard}
+var severally = []string{DataLost, Flushed, Evicted, Typed, Foreign, Overwritten, OwnDelete, Left, Dead, Down, Cut, Missed, Unheard, Commanded}
 
 // like tells whether two causes differ in nothing but where.
 func (c *Cause) like(o *Cause) bool {
-	if c.Kind != o.Kind || c.Who != o.Who || c.With != o.With {
+	if c.Kind != o.Kind || c.Who != o.Who && c.Kind != Down && c.Kind != Moved || c.With != o.With {
 		return false
 	}
 	e, f := c.Event, o.Event
+	switch c.Kind {
+	case Rejected:
+		return ErrorReply(e) == ErrorReply(f)
+	case Message:
+		a, _ := trace.ParseMsg(e.Msg)
+		b, _ := trace.ParseMsg(f.Msg)
+		return a.Question() == b.Question() && e.What == f.What && e.Lasts == f.Lasts
+	}
 	return e == f || slices.Contains(severally, c.Kind) ||
 		e != nil && f != nil && e.T == f.T && e.Offset == f.Offset && e.Rate == f.Rate && e.Lasts == f.Lasts
 }

@@ -85,7 +85,7 @@ func TestCauses(t *testing.T) {
 		{"watchdog", "still A"},
 		{"S8.A", "frozen A n1"},
 		{"setnx-crash", "dead A n1"},
-		{"habit-renewal-overtaken", "left A n1 n2 n3"},
+		{"habit-renewal-overtaken", "message A n1 n2 n3, left A n1 n2 n3"},
 		{"S9.D", "down B n1"},
 		{"S11.D", "cut B n1"},
 		{"S20.C", "left A n1, missed A n1"},

@@ -6,22 +6,29 @@ import (
 	"lockstep/sim/trace"
 )
 
-// stuck looks for what kept a client waiting: who stands still inside, whose key is
-// in the way, which nodes are out of reach, or rivals that take each other's votes.
+// stuck looks for what kept a client waiting: a halted holder, a key in the way and the
+// faults that kept it there, unreachable nodes, error replies or a split vote.
 func (x *search) stuck(w *Why) {
 	wait := &w.Wait
 	x.past = x.past[:slices.IndexFunc(x.past, func(e *trace.Event) bool { return e.T > wait.To || e.Kind == trace.End })]
-	if w.Inside != "" {
-		x.still(w.Inside, wait.From)
+	c := x.client(wait.Who)
+	if x.still(w.Inside, wait); len(x.found) > 0 || c == nil {
 		return
 	}
+	x.rejected(c, wait, true)
 	x.frozen(wait)
 	x.deserted(wait)
-	if c := x.client(wait.Who); c != nil {
-		x.unreachable(c, wait)
-	}
+	x.unreachable(wait.Who, c.Nodes, wait.From)
 	if len(x.found) < most {
 		x.missed(wait)
+	}
+	obstacles := x.obstacles(c, wait)
+	x.injected(c, w, obstacles)
+	if len(w.Denials) > 0 {
+		if !slices.ContainsFunc(x.found, Cause.isFault) {
+			x.found = nil // a key that was left on purpose is not the cause
+		}
+		x.denied(w.Denials)
 	}
 	if !slices.ContainsFunc(x.found, func(c Cause) bool { return c.Kind != Left }) {
 		left := x.found
@@ -30,8 +37,60 @@ func (x *search) stuck(w *Why) {
 		x.found = append(x.found, left...)
 	}
 	if len(x.found) == 0 {
+		x.rejected(c, wait, false)
+	}
+	if len(x.found) == 0 {
 		x.counts(wait)
 	}
+	x.unattributed(obstacles, wait)
+}
+
+// injected adds the faults that hit the holder or the waiting client. If no other cause names
+// a fault, the first of them leads.
+func (x *search) injected(c *trace.ClientInfo, w *Why, obstacles []obstacle) {
+	wait, known := &w.Wait, len(x.found)
+	for i := range obstacles {
+		x.prolonged(&obstacles[i], wait)
+	}
+	x.messageFaults(wait.Who, func(f *trace.Event, _ trace.MsgName) bool { return overlaps(f, wait) })
+	if p := x.last(func(e *trace.Event) bool { return e.Kind == trace.Promote && e.T >= wait.From }); p != nil && len(x.found) == 0 {
+		x.promoted(Moved, c, p)
+	}
+	for _, s := range w.Stays {
+		// A holder of a permit or of a shared lock leaves no orphaned key to point at.
+		if s.Crashed && s.To <= wait.To && x.isProgram(s.Who) && !slices.ContainsFunc(x.found, func(c Cause) bool { return c.Kind == Dead }) {
+			x.crashed(x.fault(trace.WhatCrash, s.Who, s.To, s.To))
+		}
+	}
+	if len(x.found) > known && !slices.ContainsFunc(x.found[:min(known, most)], Cause.isFault) {
+		first := x.found[known]
+		x.found = slices.Insert(slices.Delete(x.found, known, known+1), 0, first)
+	}
+}
+
+// unattributed completes an explanation that names no fault: it says whose key was in the way
+// and which fault came last, without claiming that the fault caused the wait.
+func (x *search) unattributed(obstacles []obstacle, wait *Wait) {
+	for _, o := range obstacles {
+		if len(x.found) == 0 && o.owner != wait.Who && x.client(o.owner) != nil && x.kept(&o, wait) {
+			x.add(Cause{Kind: Kept, Who: o.owner, Key: o.key, Event: o.set})
+		}
+	}
+	selfContained := func(c Cause) bool { return c.isFault() || c.Kind == Peeked || c.Kind == Taken }
+	if f := x.last(IsFault); f != nil && !slices.ContainsFunc(x.found, selfContained) {
+		x.found = append(x.found[:min(len(x.found), most-1)], Cause{Kind: Preceded, Who: f.Who, Event: f})
+	}
+}
+
+// kept reports whether an obstacle is a lock that stayed for at least half of the wait.
+func (x *search) kept(o *obstacle, wait *Wait) bool {
+	held := x.last(func(e *trace.Event) bool { return e.Kind == trace.Hold && e.Who == o.owner && e.Key == o.key }) != nil
+	return held && x.stays(&trace.Event{Seq: o.set.Seq, Node: o.node, Key: o.key}, wait.From.Add(wait.Duration()/2))
+}
+
+// isFault reports whether the cause names an injected fault.
+func (c Cause) isFault() bool {
+	return c.Kind == Dead || c.Kind == Missed || c.Away != nil || c.Event != nil && IsFault(c.Event)
 }
 
 // frozen looks for clients that stand still, are not inside, and have a key in the way.
@@ -97,9 +156,9 @@ func (x *search) unheard(wait *Wait) {
 }
 
 // still looks for what makes the one who is inside stand still.
-func (x *search) still(who string, t trace.Time) {
+func (x *search) still(who string, wait *Wait) {
 	for _, what := range [...]string{trace.WhatPause, trace.WhatStall} {
-		if f := x.fault(what, who, 0, t); f != nil {
+		if f := x.fault(what, who, 0, wait.From); f != nil && f.T.Add(f.Lasts) > wait.From {
 			x.add(Cause{Kind: Still, Who: who, Event: f})
 			return
 		}
@@ -136,23 +195,23 @@ func (x *search) stays(v *trace.Event, t trace.Time) bool {
 	return true
 }
 
-// unreachable looks for nodes that the client cannot reach, or not soon: some that were
-// down, cut off from it or slow to reach when it began to wait, or have been since.
-func (x *search) unreachable(c *trace.ClientInfo, wait *Wait) {
+// unreachable looks for nodes that were down, cut off from a client or slow to reach at
+// that time, or have been since.
+func (x *search) unreachable(who string, nodes []trace.NodeID, from trace.Time) {
 	for _, f := range x.past {
-		if f.Kind != trace.Fault || f.Why != "" || x.healed(f, wait.From) {
+		if f.Kind != trace.Fault || f.Why != "" || x.healed(f, from) {
 			continue
 		}
-		for _, id := range c.Nodes {
-			there, back := trace.LinkName(string(c.ID), string(id)), trace.LinkName(string(id), string(c.ID))
+		for _, id := range nodes {
+			there, back := trace.LinkName(who, string(id)), trace.LinkName(string(id), who)
 			switch {
 			case f.What == trace.WhatCrash && f.Who == string(id):
-				x.add(Cause{Kind: Down, Who: wait.Who, Nodes: []trace.NodeID{id}, Event: f})
+				x.add(Cause{Kind: Down, Who: who, Nodes: []trace.NodeID{id}, Event: f})
 			case !slices.Contains(f.Links, there) && !slices.Contains(f.Links, back):
 			case f.What == trace.WhatPartition:
-				x.add(Cause{Kind: Cut, Who: wait.Who, Nodes: []trace.NodeID{id}, Event: f})
+				x.add(Cause{Kind: Cut, Who: who, Nodes: []trace.NodeID{id}, Event: f})
 			case f.What == trace.WhatSlow:
-				x.add(Cause{Kind: Slowed, Who: wait.Who, Nodes: []trace.NodeID{id}, Event: f})
+				x.add(Cause{Kind: Slowed, Who: who, Nodes: []trace.NodeID{id}, Event: f})
 			}
 		}
 	}

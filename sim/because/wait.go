@@ -43,12 +43,37 @@ func waitsOf(events []*trace.Event) *Waiting {
 // Waiting follows, event by event, who waits so. The zero Waiting has seen nothing.
 type Waiting struct {
 	clients []waiter
-	longest Wait
-	stuck   Wait // the longest wait that makes the run stuck
-	retried Wait // the longest wait that cost a retry round
+	waits
+	programs bool // a client runs a program
+	faulted  bool // a fault has been injected
 
 	orphans []orphan
 	members []trace.NodeID // of the consensus service
+}
+
+// waits are the longest of some finished waits.
+type waits struct {
+	longest Wait
+	stuck   Wait // the longest wait that makes the run stuck
+	retried Wait // the longest wait that cost a retry round
+}
+
+func (s *waits) add(wait Wait, stuck, retried bool) {
+	if wait.To > wait.From {
+		s.longest.keepLonger(wait)
+	}
+	if stuck {
+		s.stuck.keepLonger(wait)
+	}
+	if retried {
+		s.retried.keepLonger(wait)
+	}
+}
+
+func (s *waits) merge(other waits) {
+	s.longest.keepLonger(other.longest)
+	s.stuck.keepLonger(other.stuck)
+	s.retried.keepLonger(other.retried)
 }
 
 // waiter is a client, as far as it bears on who waits. Its wait is measured by its
@@ -72,6 +97,10 @@ type waiter struct {
 	blockedBy      []orphan       // orphaned keys that made the last attempt fail
 	currentWait
 	last Wait // the most recent finished wait
+
+	holding  holding      // of a program
+	replies  replyTracker // of a program
+	askedKey string       // the key of its last command
 }
 
 // currentWait is the wait a client is in.
@@ -84,6 +113,7 @@ type currentWait struct {
 	requests     int            // requests sent
 	retried      bool
 	stuck        bool
+	stuckBefore  bool // it was stuck when the present holder became active
 }
 
 // TooLong reports whether a client lost more than one retry round, or an orphaned key made
@@ -100,12 +130,24 @@ func (w *Waiting) Wants(client int) bool { return w.clients[client].wants }
 
 // Feed takes the next event.
 func (w *Waiting) Feed(e *trace.Event) {
+	if w.programs {
+		w.trackHolders(e)
+		w.trackReplies(e)
+	}
+	w.feed(e)
+	if w.programs {
+		w.activateHolder(e)
+	}
+}
+
+func (w *Waiting) feed(e *trace.Event) {
 	switch e.Kind {
 	case trace.Start:
 		w.clients = make([]waiter, len(e.Clients))
 		for i := range e.Clients {
 			w.clients[i].info = &e.Clients[i]
 			w.clients[i].resources = e.LockSetOf(&e.Clients[i]).Resources
+			w.programs = w.programs || w.clients[i].isProgram()
 		}
 		for _, n := range e.Nodes {
 			if n.Role == trace.RoleConsensus {
@@ -117,7 +159,7 @@ func (w *Waiting) Feed(e *trace.Event) {
 			c.requests++
 		}
 	case trace.Hold:
-		if c := w.client(e.Who); c != nil && c.info.Lock == trace.LockProgram {
+		if c := w.client(e.Who); c != nil && c.isProgram() {
 			c.wants = false // a program may do anything between acquiring and entering
 			w.watch(c, e.T)
 		}
@@ -177,7 +219,7 @@ func (c *waiter) apply(e *trace.Event) {
 func (c *waiter) step(e *trace.Event) {
 	c.gaveUp = e.Phase == trace.PhaseGaveUp
 	// A program may retry without a delay.
-	spins := c.info.Lock == trace.LockProgram && c.asking && e.Phase == trace.PhaseAsk
+	spins := c.isProgram() && c.asking && e.Phase == trace.PhaseAsk
 	c.asking = e.Phase == trace.PhaseAsk
 	if c.gaveUp || e.Phase == trace.PhaseWait || spins {
 		c.failures++
@@ -186,7 +228,7 @@ func (c *waiter) step(e *trace.Event) {
 	case trace.PhaseGaveUp, trace.PhaseDone, trace.PhaseSleep, trace.PhaseBlock:
 		c.wants, c.leaves = false, false
 	case trace.PhaseGiveBack:
-		c.wants, c.leaves = false, c.info.Lock != trace.LockProgram // a program may acquire again
+		c.wants, c.leaves = false, !c.isProgram() // a program may acquire again
 	case trace.PhaseWork, trace.PhaseRead, trace.PhaseWrite, trace.PhaseEnterAgain, trace.PhaseLeaveAgain:
 		// These come with the lock, or after it.
 	case trace.PhaseWait:
@@ -221,7 +263,7 @@ func (c *waiter) halt(what string, still bool) {
 // watch begins, carries on or ends a client's wait. A client that stands still or is
 // down wants nothing: when it goes on, it begins to wait anew.
 func (w *Waiting) watch(c *waiter, t trace.Time) {
-	c.checkWait(t)
+	w.checkWait(c, t)
 	on := c.wants && c.works() && !slices.ContainsFunc(c.resources, w.worked)
 	switch {
 	case on && !c.waiting:
@@ -239,9 +281,12 @@ func (w *Waiting) watch(c *waiter, t trace.Time) {
 // and a timeout each for the attempt and its clean-up. Until a second attempt fails,
 // every request gets its own timeout, because nodes and sentinels may be tried in turn.
 // A wait that also outlasts the TTL is too long in any case.
-func (c *waiter) checkWait(t trace.Time) {
+func (w *Waiting) checkWait(c *waiter, t trace.Time) {
 	if !c.waiting {
 		return
+	}
+	if w.programs {
+		c.longestDelay = max(c.longestDelay, w.idleTime(c, t))
 	}
 	timeouts := 1
 	if c.failures < 2 {
@@ -256,9 +301,10 @@ func (c *waiter) checkWait(t trace.Time) {
 
 // Finish looks at those who wait when the run ends, at that time. No events follow.
 func (w *Waiting) Finish(t trace.Time) {
+	w.finishHolders(t)
 	for i := range w.clients {
 		c := &w.clients[i]
-		c.checkWait(t)
+		w.checkWait(c, t)
 		if c.waiting {
 			w.waited(c, t, true)
 		}
@@ -268,16 +314,15 @@ func (w *Waiting) Finish(t trace.Time) {
 // waited takes a client's wait that is over, or is cut short by the end of the run.
 func (w *Waiting) waited(c *waiter, t trace.Time, open bool) {
 	c.last = Wait{Who: string(c.info.ID), From: c.from, To: t, Open: open, GaveUp: c.gaveUp}
-	if t > c.from {
-		w.longest.keepLonger(c.last)
-	}
-	if c.stuck {
-		w.stuck.keepLonger(c.last)
-	}
-	if c.retried {
-		w.retried.keepLonger(c.last)
+	if h := w.activeHolder(c); h != nil {
+		h.holding.ifIdle.add(c.last, c.stuck, c.retried)
+		c.addWaitBefore(&h.holding.ifBusy, h.holding.since)
+	} else {
+		w.add(c.last, c.stuck, c.retried)
 	}
 }
+
+func (c *waiter) isProgram() bool { return c.info.Lock == trace.LockProgram }
 
 // works tells whether the client's worker is up and running.
 func (c *waiter) works() bool { return !c.down && !c.paused && !c.stalled }

@@ -31,6 +31,7 @@ type Program struct {
 	firstEntry     trace.Local
 	logLines       int
 	ended          bool
+	callsWork      bool // its source code has a call to work() or enter()
 	finished       bool // it has sent a write, or left the critical section before exiting
 }
 

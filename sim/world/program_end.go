@@ -1,29 +1,28 @@
 package world
 
 import (
+	"cmp"
 	"slices"
 
 	"lockstep/sim/trace"
 )
 
+// SetCallsWork records whether the program's source code calls work() or enter().
+func (p *Program) SetCallsWork(calls bool) { p.callsWork = calls }
+
 // finish reports the failures that only the end of a run reveals, and returns the final outcome.
 func (s *programs) finish(w *world, why, outcome string) string {
-	noWork := !s.failed && !slices.ContainsFunc(s.started, (*Program).triedWork)
-	cutShort := why != trace.EndNothingLeft && outcome != trace.VerdictOK && slices.ContainsFunc(s.started, (*Program).onSchedule)
-	for _, p := range s.started {
-		e := trace.Event{Kind: trace.Failure, Who: p.ID(), File: p.env.a.file, Line: p.env.a.line}
-		switch {
-		case why == trace.EndAsked || cutShort || len(w.events) >= MaxEvents-1:
-		case outcome == trace.VerdictStuck && p.trying(): // it was locked out
-		case p.env.a.alive:
-			e.What = trace.FailHang
-		case p.ended && noWork:
-			e.What = trace.FailNoWork
+	history := reviewPrograms(w.events)
+	s.failed = history.failed
+	switch limited := why != trace.EndNothingLeft && why != trace.EndAsked; {
+	case why == trace.EndAsked:
+	case limited && s.periodic(w, history, why):
+		if !slices.ContainsFunc(w.deeds, func(d deed) bool { return d.At > w.t }) { // no fault is still to come
+			outcome = w.check.Outcome()
 		}
-		if e.What != "" {
-			s.failed = true
-			w.append(&e)
-		}
+	case limited && outcome != trace.VerdictOK && slices.ContainsFunc(s.started, (*Program).onSchedule):
+	default:
+		outcome = s.reportUnfinished(w, history, outcome)
 	}
 	w.engine.hash.Reset()
 	for i := range w.events {
@@ -33,6 +32,66 @@ func (s *programs) finish(w *world, why, outcome string) string {
 		return trace.VerdictError
 	}
 	return outcome
+}
+
+// reportUnfinished reports the programs that hang or never did the work.
+func (s *programs) reportUnfinished(w *world, history *programHistory, outcome string) string {
+	noWork := !s.failed && !slices.ContainsFunc(s.started, (*Program).triedWork)
+	if noWork && s.lockedOut(history) {
+		noWork = false
+		if outcome == trace.VerdictOK && !history.entered {
+			outcome = trace.VerdictStuck
+		}
+	}
+	// A program that waits for the lock is not to blame for a holder that hangs.
+	holderHangs := slices.ContainsFunc(s.started, func(p *Program) bool { return p.env.a.alive && !history.of(p.ID()).asking })
+	for _, p := range s.started {
+		e := trace.Event{Kind: trace.Failure, Who: p.ID(), File: p.env.a.file, Line: p.env.a.line}
+		switch {
+		case len(w.events) >= MaxEvents-1:
+		case history.of(p.ID()).asking && (outcome == trace.VerdictStuck || holderHangs): // it was locked out
+		case p.env.a.alive:
+			e.What = trace.FailHang
+		case p.ended && noWork:
+			e.What, e.Detail = trace.FailNoWork, either(p.callsWork, trace.DetailWorkNotReached, "")
+			e.Line = cmp.Or(history.of(p.ID()).outputLine, e.Line)
+		}
+		if e.What != "" {
+			s.failed = true
+			w.append(&e)
+		}
+	}
+	return outcome
+}
+
+// lockedOut reports whether every program that ended would have worked, had the lock been free.
+func (s *programs) lockedOut(history *programHistory) bool {
+	some := false
+	for _, p := range s.started {
+		if _, denied := history.denials.Of(p.ID()); p.ended && (!denied || !p.callsWork) {
+			return false
+		}
+		some = some || p.ended
+	}
+	return some
+}
+
+// periodic reports whether the programs that still run are scheduled jobs or worker loops:
+// each keeps starting new rounds, and one has come back for more after doing the work.
+func (s *programs) periodic(w *world, history *programHistory, why string) bool {
+	repeats := false
+	for _, p := range s.started {
+		if !p.env.a.alive {
+			continue
+		}
+		r := history.of(p.ID())
+		if overdue := trace.Duration(w.t-r.lastStep) > 2*r.longestGap; overdue && !p.onSchedule() {
+			return false
+		}
+		// The time limit has room for only one round of a daily job.
+		repeats = repeats || r.returned || r.worked && why == trace.EndTimeLimit
+	}
+	return repeats
 }
 
 // triedWork reports whether the program began its work and did not abandon it by exiting.

@@ -29,7 +29,7 @@ func isMilestone(e *trace.Event) bool {
 	case trace.Hold, trace.Release, trace.Lost, trace.Write, trace.Fault, trace.Heal, trace.Promote, trace.Log, trace.Failure:
 		return true
 	}
-	return e.Phase == trace.PhaseGaveUp || e.Rule == trace.RuleDeadlock || e.Who == trace.Operator
+	return e.Phase == trace.PhaseGaveUp || e.Rule == trace.RuleDeadlock || e.Rule == trace.RuleForeignRelease || e.Who == trace.Operator
 }
 
 // orphanExpiry returns the event in which the orphaned key behind a cause expired. It

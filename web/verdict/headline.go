@@ -76,6 +76,8 @@ func (j *judge) eventHeadline(e *trace.Event) {
 	switch {
 	case e.Rule == trace.RuleDoubleCharge && writes > 2:
 		name += ".charges"
+	case e.Rule == trace.RuleLostUpdate && e.With == e.Who:
+		name += ".own-update"
 	case name == "damage":
 		name += "." + e.Rule
 	case e.Kind == trace.Read:

@@ -5,15 +5,13 @@ import (
 
 	"lockstep/sim/trace"
 	"lockstep/web/narrate"
+	"lockstep/web/phrase"
 	"lockstep/web/words"
 )
 
 // failure returns the first failure of a program, or nil.
 func (j *judge) failure() *trace.Event {
-	if i := slices.IndexFunc(j.events, func(e *trace.Event) bool { return e.Kind == trace.Failure }); i >= 0 {
-		return j.events[i]
-	}
-	return nil
+	return j.first(func(e *trace.Event) bool { return e.Kind == trace.Failure })
 }
 
 // failed explains a run whose outcome is a program's failure.
@@ -22,18 +20,34 @@ func (j *judge) failed(e *trace.Event) {
 	j.is.Headline = narrate.Failure(j.c, e)
 	j.is.clause = j.c.Say("verdict.brief.failed", "who", e.Who)
 	j.is.now = j.is.clause
-	if nodes := j.unreachable(e); len(nodes) > 0 {
-		j.more(j.c.Say("verdict.unreachable", "who", e.Who, "nodes", words.List(j.c, nodes)))
+	j.advise(e)
+}
+
+// Advice explains the first failure of a program and suggests what to do about it. It returns
+// "" if no program failed.
+func Advice(c phrase.Catalog, events []*trace.Event) string {
+	j := judge{c: c, events: events}
+	if e := j.failure(); e != nil {
+		j.advise(e)
 	}
-	j.more(j.advice(e))
+	return j.is.Why
+}
+
+func (j *judge) advise(failure *trace.Event) {
+	nodes := j.unreachable(failure)
+	if len(nodes) > 0 {
+		j.more(j.c.Say("verdict.unreachable", "who", failure.Who, "nodes", words.List(j.c, nodes)))
+	}
+	if failure.What == trace.FailNoWork {
+		j.noWork(failure, len(nodes) > 0)
+	} else {
+		j.more(j.c.Say("verdict.advice." + failure.What))
+	}
 }
 
 // unreachable returns the nodes that were down or cut off from a client when it failed.
 func (j *judge) unreachable(failure *trace.Event) (names []string) {
-	var state trace.State
-	for _, e := range j.events[:slices.Index(j.events, failure)] {
-		state.Apply(e)
-	}
+	state := j.stateBefore(failure)
 	for i := range state.Nodes {
 		id := string(state.Nodes[i].ID)
 		if state.Nodes[i].Down || state.Link(failure.Who, id).Cut || state.Link(id, failure.Who).Cut {
@@ -43,31 +57,53 @@ func (j *judge) unreachable(failure *trace.Event) (names []string) {
 	return names
 }
 
-// advice suggests what to do about a failure.
-func (j *judge) advice(failure *trace.Event) string {
-	if failure.What == trace.FailNoWork {
-		for _, e := range j.events {
-			if e.Kind == trace.Leave && e.Why == trace.WhyExited {
-				return j.c.Say("verdict.advice.exited", "who", e.Who)
-			}
-		}
-		for _, e := range j.events {
-			if e.Kind == trace.Log && e.What == "error" { // as in main().catch(console.error)
-				return j.c.Say("verdict.advice.logged", "who", e.Who, "t", j.time(e.T))
-			}
+// threw mentions the first program that reported an error when it found the lock taken, and exited.
+func (j *judge) threw() {
+	if j.is.gaveUp == "" && len(j.why.Denials) == 0 {
+		return
+	}
+	for i, e := range j.events[:len(j.events)-1] {
+		if next := j.events[i+1]; e.Kind == trace.Log && e.What == "error" && next.Who == e.Who && next.Phase == trace.PhaseGaveUp {
+			j.more(j.c.Say("verdict.gave-up.error", "who", e.Who, "line", words.SourceLine(e.File, e.Line), "error", quoted(e.Detail)))
+			return
 		}
 	}
-	return j.c.Say("verdict.advice." + failure.What)
+}
+
+// repeating returns the programs that were still starting new rounds when a limit ended a run
+// that has an outcome nevertheless.
+func (j *judge) repeating() (names []string) {
+	end := j.events[len(j.events)-1]
+	if end.Why == trace.EndNothingLeft || end.Why == trace.EndAsked || end.Verdict != trace.VerdictOK && end.Verdict != trace.VerdictGuarded {
+		return nil
+	}
+	for _, e := range j.events {
+		switch known := slices.Contains(names, e.Who); {
+		case e.Phase == trace.PhaseDone, e.Phase == trace.PhaseGaveUp, e.Kind == trace.Fault && e.What == trace.WhatCrash:
+			names = slices.DeleteFunc(names, func(name string) bool { return name == e.Who })
+		case e.Kind == trace.Phase && !known && j.isProgram(e.Who):
+			names = append(names, e.Who)
+		}
+	}
+	return names
 }
 
 // ignoredToken returns a sentence if a program sent fencing tokens to a resource that was
 // damaged and does not check them.
 func (j *judge) ignoredToken() string {
 	e := j.dataEvent()
+	if nameOf(e) == "damage" && j.resource(e.Resource).Kind == "provider" {
+		return j.c.Say("verdict.open.provider", "resource", e.Resource)
+	}
 	if nameOf(e) != "damage" || !j.isProgram(e.Who) || j.client(e.Who).Fence == "" || j.resource(e.Resource).Guard == "fencing" {
 		return ""
 	}
 	return j.c.Say("verdict.open.ignored-token", "resource", e.Resource)
+}
+
+// programAcquired reports whether who is a program that has held a lock.
+func (j *judge) programAcquired(who string) bool {
+	return j.isProgram(who) && j.first(func(e *trace.Event) bool { return e.Kind == trace.Hold && e.Who == who }) != nil
 }
 
 func (j *judge) isProgram(who string) bool {

@@ -7,6 +7,7 @@
 package verdict
 
 import (
+	"cmp"
 	"slices"
 	"strconv"
 
@@ -65,7 +66,14 @@ func Judge(c phrase.Catalog, events []*trace.Event) Verdict {
 	if end.Verdict == trace.VerdictBroken && j.failure() != nil {
 		j.more(narrate.Failure(c, j.failure()))
 	}
-	if end.Why != trace.EndNothingLeft {
+	if end.Verdict == trace.VerdictGuarded || end.Verdict == trace.VerdictIncomplete {
+		j.longWait()
+	}
+	j.otherViolations()
+	j.threw()
+	if names := j.repeating(); len(names) > 0 {
+		j.more(c.Say("verdict.periodic", "names", words.List(c, names), "t", j.time(end.T)))
+	} else if end.Why != trace.EndNothingLeft {
 		j.more(c.Say("verdict.limit", "why", words.Known(c, "end", end.Why)))
 	}
 	return j.is
@@ -78,6 +86,8 @@ type judge struct {
 	why    *because.Why
 	causes []because.Cause
 	is     Verdict
+
+	mentioned []*trace.Event // the violations that the text covers so far
 }
 
 // more adds a sentence to those that say why.
@@ -113,7 +123,7 @@ func (j *judge) broken() {
 	if names := j.unlocked(); len(names) > 0 {
 		j.more(j.c.Say("verdict.unlocked", "names", words.List(j.c, names)))
 	}
-	j.because()
+	j.because(j.causes, j.why.Forever)
 	for i, e := range j.why.Events {
 		// A key that is deleted when all is done has led to nothing.
 		if e.Rule != trace.RuleForeignRelease || i+1 < len(j.why.Events) {
@@ -150,54 +160,17 @@ func (j *judge) says(e *trace.Event) string {
 		key := j.form("verdict."+nameOf(e), "."+words.Slug(e.Why))
 		return j.c.Say(key, "who", e.Who, "resource", e.Resource, "fence", strconv.FormatInt(e.Fence, 10), "why", words.Known(j.c, "why", e.Why))
 	}
+	j.mentioned = append(j.mentioned, e)
 	key := "verdict." + e.Rule
-	if e.With != "" {
+	if e.With == e.Who {
+		key = j.form(key, ".tasks")
+	} else if e.With != "" {
 		key = j.form(key, ".with")
 	}
 	if !j.c.Has(key) {
 		return narrate.Rule(j.c, e)
 	}
 	return j.c.Say(key, "who", e.Who, "with", e.With, "resource", e.Resource, "node", string(e.Node))
-}
-
-// because tells what brought it about.
-func (j *judge) because() {
-	for i := range j.causes {
-		j.more(j.cause(&j.causes[i]))
-		if e := orphanExpiry(j.events, &j.causes[i]); e != nil && i == 0 && !j.why.Forever {
-			j.more(j.c.Say("verdict.expired", "t", j.time(e.T)))
-		}
-	}
-}
-
-func (j *judge) cause(x *because.Cause) string {
-	var nodes []string
-	for _, id := range x.Nodes {
-		nodes = append(nodes, string(id))
-	}
-	key := "verdict.cause." + x.Kind
-	if len(nodes) > 1 {
-		key = j.form(key, ".many")
-	}
-	args := []string{"who", x.Who, "with", x.With, "nodes", words.List(j.c, nodes)}
-	if e := x.Event; e != nil {
-		args = append(args, "t", j.time(e.T), "for", words.Span(j.c, e.Lasts), "offset", words.Signed(j.c, e.Offset), "rate", words.Ratio(e.Rate),
-			"elapsed", words.Span(j.c, e.Elapsed), "k", strconv.Itoa(len(e.Acks)), "from", e.From)
-	}
-	if c := j.client(x.Who); c != nil {
-		args = append(args, "patience", words.Span(j.c, c.NodeTimeout))
-	}
-	if x.Gone != nil {
-		args = append(args, "gone", j.time(x.Gone.T))
-	}
-	if x.Away != nil {
-		key = j.form(key, "."+x.Away.What)
-		args = append(args, "away", j.time(x.Away.T))
-	}
-	if (x.Kind == because.Dead || x.Kind == because.Left) && j.find(trace.RuleDeadlock) != nil {
-		key = j.form(key, ".ever")
-	}
-	return j.c.Say(key, args...)
 }
 
 // client returns the client of that name, or nil.
@@ -224,9 +197,15 @@ func (j *judge) find(rule string) *trace.Event {
 func (j *judge) stuck() {
 	w := &j.why.Wait
 	j.is.At, j.is.Seq = j.shows()
-	j.because()
+	j.because(j.causes, j.why.Forever)
 	if len(j.causes) == 0 {
 		j.more(j.c.Say("verdict.unexplained"))
+	}
+	if len(j.why.Denials) > 0 {
+		j.more(j.c.Say("verdict.nobody-ran"))
+	}
+	if j.why.Forever && !j.undecided() {
+		j.mentioned = append(j.mentioned, j.find(trace.RuleDeadlock)) // by the headline
 	}
 	promised := false
 	for i := range j.causes {
@@ -236,12 +215,33 @@ func (j *judge) stuck() {
 	j.promise(promised, w.Who)
 }
 
-// shows is where a wait shows: at an attempt that fails, or else where it begins.
+// longWait mentions a wait that would have made the run stuck without its worse outcome.
+func (j *judge) longWait() {
+	w, ok := because.OfWait(j.events)
+	if !ok {
+		return
+	}
+	j.more(j.c.Say("verdict.also."+stuckName(&w), "who", w.Wait.Who, "for", rounded(j.c, w.Wait.Duration())))
+	if w.Forever {
+		j.mentioned = append(j.mentioned, j.find(trace.RuleDeadlock))
+	}
+	causes := because.Causes(j.events, &w)
+	causes = causes[:min(len(causes), 1)]
+	if !slices.ContainsFunc(j.causes, func(told because.Cause) bool { return len(causes) > 0 && told.Event == causes[0].Event }) {
+		j.because(causes, w.Forever)
+	}
+}
+
+// shows is where a wait shows: at an attempt that fails, or else where it begins. One that
+// begins with the run shows at its cause.
 func (j *judge) shows() (at trace.Time, seq int) {
 	if e := j.why.Failed; e != nil {
 		return e.T, e.Seq
 	}
 	from := j.why.Wait.From
+	if from == 0 && len(j.causes) > 0 && j.causes[0].Event != nil {
+		from = j.causes[0].Event.T
+	}
 	after := slices.IndexFunc(j.events, func(e *trace.Event) bool { return e.T > from || e.Kind == trace.End })
 	return from, after - 1
 }
@@ -314,7 +314,7 @@ func (j *judge) held() {
 		end = s.To
 	}
 	for _, e := range j.events {
-		if e.Kind == trace.Phase && e.Phase == trace.PhaseGaveUp && e.Activity == "" && !slices.Contains(names, e.Who) && !slices.Contains(tried, e.Who) {
+		if e.Kind == trace.Phase && e.Phase == trace.PhaseGaveUp && e.Activity == "" && !slices.Contains(names, e.Who) && !slices.Contains(tried, e.Who) && !j.programAcquired(e.Who) {
 			tried = append(tried, e.Who)
 		}
 	}
@@ -362,17 +362,15 @@ func (j *judge) short() {
 	}
 }
 
-// besides tells of the first rule that broke without harm.
+// besides tells of a rule that broke without harm: a foreign release, or else the first.
 func (j *judge) besides() {
-	for _, e := range j.events {
-		if e.Kind != trace.Violation {
-			continue
-		}
-		j.is.At, j.is.Seq = e.T, e.Seq
-		j.more(j.c.Say("verdict.besides", "t", j.time(e.T), "what", j.says(e)))
-		if e.Promised {
-			j.promise(true, e.Who)
-		}
+	e := cmp.Or(j.find(trace.RuleForeignRelease), j.first(isViolation))
+	if e == nil {
 		return
+	}
+	j.is.At, j.is.Seq = e.T, e.Seq
+	j.warn(e)
+	if e.Promised {
+		j.promise(true, e.Who)
 	}
 }

@@ -40,6 +40,9 @@ func TestVerdicts(t *testing.T) {
 				}
 			}
 			check(t, name+", "+lang, events, v)
+			if lang == "en" {
+				checkComplete(t, name, events, v)
+			}
 			text := v.Headline + " " + v.Why + " " + v.Promise
 			for _, n := range digits.FindAllString(v.Why, -1) {
 				if !known[n] {
@@ -56,9 +59,9 @@ func TestVerdicts(t *testing.T) {
 	}
 }
 
-// most is how wide a verdict may be: two lines of a wide page, some seven of a
+// most is how wide a verdict may be: three lines of a wide page, some nine of a
 // telephone's. A character of Chinese is as wide as two.
-var most = map[string]int{"en": 335, "ms": 375, "zh": 275}
+var most = map[string]int{"en": 445, "ms": 465, "zh": 330}
 
 var digits = regexp.MustCompile(`[0-9]+(\.[0-9]+)?`)
 
@@ -101,6 +104,9 @@ func numbersOf(events []*trace.Event) map[string]bool {
 	known := make(map[string]bool)
 	why := because.Of(events)
 	known[verdict.Label(phrase.Catalog{"verdict.label.retried": "{for}", "unit.s": "{n}", "unit.ms": "{n}"}, trace.VerdictOK, &why)] = true
+	if wait, ok := because.OfWait(events); ok {
+		known[verdict.Label(phrase.Catalog{"verdict.label.stuck": "{for}", "unit.s": "{n}", "unit.ms": "{n}"}, trace.VerdictStuck, &because.Why{Wait: because.Wait{From: wait.Wait.From, To: wait.Wait.To}})] = true
+	}
 	for _, e := range events {
 		ms := int64(e.T) / 1000
 		known[strconv.FormatInt(ms/1000, 10)+"."+strconv.FormatInt(1000+ms%1000, 10)[1:]] = true
@@ -137,7 +143,7 @@ func TestVerdictsOfMischief(t *testing.T) {
 	}
 	engine := world.NewEngine()
 	defer engine.Close()
-	outcomes := make(map[string]int)
+	outcomes, english := make(map[string]int), catalog(t, "en")
 	for i, name := range library.Names() {
 		c := catalog(t, phrase.Languages[i%len(phrase.Languages)])
 		for _, until := range []trace.Time{0, trace.Time(trace.Second), trace.Time(2500 * trace.Millisecond)} {
@@ -148,6 +154,7 @@ func TestVerdictsOfMischief(t *testing.T) {
 			events := because.Pointers(played)
 			v := verdict.Judge(c, events)
 			check(t, name, events, v)
+			checkComplete(t, name, events, verdict.Judge(english, events))
 			known := numbersOf(events)
 			for _, n := range digits.FindAllString(v.Why, -1) {
 				if !known[n] {

@@ -87,6 +87,7 @@ func newProcess(e *Engine, client *world.Program, code *compiled) *process {
 
 // run runs the program until it exits.
 func (p *process) run() {
+	p.client.SetCallsWork(p.code.callsWork)
 	code := p.code
 	p.turn(1, func() {
 		if code.record != nil {

@@ -1,0 +1,114 @@
+package because
+
+import (
+	"slices"
+	"strings"
+
+	"lockstep/sim/trace"
+)
+
+// Denial is a program's request for a lock that failed because someone else held the key.
+type Denial struct {
+	Request *trace.Event // the command, as the node ran it
+	Key     string
+	Holder  string // a client, or [trace.Operator]
+}
+
+// Denials follows a run and knows which programs were last told that the lock is taken.
+// The zero value is ready for the Start event.
+type Denials struct {
+	keys     trace.State
+	lockKeys []string // that any client has held
+	programs map[string]*applicant
+}
+
+type applicant struct {
+	denial Denial
+	used   string // the key that it acquired last, until it asks for a lock again
+}
+
+// Of returns the denial that ended a program's latest attempt, if one did.
+func (d *Denials) Of(who string) (Denial, bool) {
+	if p := d.programs[who]; p != nil {
+		return p.denial, p.denial.Request != nil
+	}
+	return Denial{}, false
+}
+
+// Feed takes the next event, which must not change afterwards.
+func (d *Denials) Feed(e *trace.Event) {
+	p := d.programs[e.Who]
+	switch {
+	case e.Kind == trace.Start:
+		d.programs = make(map[string]*applicant)
+		for i := range e.Clients {
+			if c := &e.Clients[i]; c.Lock == trace.LockProgram {
+				d.programs[string(c.ID)] = &applicant{}
+			}
+		}
+	case e.Kind == trace.Hold:
+		if !slices.Contains(d.lockKeys, e.Key) {
+			d.lockKeys = append(d.lockKeys, e.Key)
+		}
+		if p != nil {
+			*p = applicant{used: e.Key}
+		}
+	case p == nil:
+	case e.Kind == trace.Enter:
+		p.denial = Denial{}
+	case e.Kind == trace.Phase && e.Phase == trace.PhaseAsk, e.Kind == trace.Fault && e.What == trace.WhatCrash && e.Why == "":
+		*p = applicant{}
+	case e.Kind == trace.Exec:
+		d.command(p, e)
+	}
+	if e.Kind != trace.Send && e.Kind != trace.Deliver {
+		d.keys.Apply(e)
+	}
+}
+
+func (d *Denials) command(p *applicant, e *trace.Event) {
+	node := d.keys.Node(e.Node)
+	if node == nil || ErrorReply(e) != "" || e.Purpose == trace.ToRelease || e.Purpose == trace.ToExtend {
+		return
+	}
+	for _, key := range e.Keys {
+		before := node.Key(key.Name)
+		taken := before != nil && before.Owner != "" && before.Owner != e.Who && key.PTTL != trace.Gone && key.Value == before.Value
+		if taken && key.Name != p.used && (isConditional(e) || slices.Contains(d.lockKeys, key.Name)) {
+			p.denial = Denial{Request: e, Key: key.Name, Holder: before.Owner}
+			return
+		}
+	}
+}
+
+// isConditional reports whether a command asks for a key only if nobody else has it.
+func isConditional(e *trace.Event) bool {
+	return e.Purpose == trace.ToAcquire && !e.OK || isCommand(e, "SETNX", "HSETNX", "MSETNX") ||
+		isCommand(e, "SET") && slices.ContainsFunc(e.Cmd[1:], func(arg string) bool { return strings.EqualFold(arg, "NX") })
+}
+
+// ErrorReply returns the error with which a node rejected a command, or "". NOSCRIPT does
+// not count, because clients answer it by sending the script.
+func ErrorReply(e *trace.Event) string {
+	text, failed := strings.CutPrefix(e.Reply, "(error) ")
+	if e.Kind != trace.Exec || !failed || strings.HasPrefix(text, "NOSCRIPT") {
+		return ""
+	}
+	return text
+}
+
+// LastDenials returns, in order, the denials that ended the programs' last attempts.
+func LastDenials(events []*trace.Event) []Denial {
+	var d Denials
+	for _, e := range events {
+		d.Feed(e)
+	}
+	var all []Denial
+	for i := range events[0].Clients {
+		if denial, ok := d.Of(string(events[0].Clients[i].ID)); ok {
+			all = append(all, denial)
+		}
+	}
+	slices.SortFunc(all, func(a, b Denial) int { return a.Request.Seq - b.Request.Seq })
+	return all
+}

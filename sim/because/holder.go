@@ -1,0 +1,166 @@
+package because
+
+import (
+	"slices"
+
+	"lockstep/sim/trace"
+)
+
+// holding is a program's possession of locks.
+//
+// A program may sleep or talk to Redis while it holds a lock. Only hindsight tells that from
+// forgetting to release it, so the waits of other clients are provisional until the holder
+// either makes progress (it enters, leaves or releases) or fails to.
+type holding struct {
+	keys     []string
+	leaseEnd trace.Local // of the key that it acquired last, before any renewal
+	worked   bool        // it has entered the critical section
+
+	active    bool // it holds a key and is running
+	since     trace.Time
+	busyUntil trace.Time // its last request, or the end of its last timer
+	contended bool       // it has asked for another lock since
+
+	// The waits that have ended since, as they count if the holder turns out to have been
+	// busy, and if it does not.
+	ifBusy, ifIdle waits
+}
+
+// trackHolders settles provisional waits. It sees an event before the waiters do.
+func (w *Waiting) trackHolders(e *trace.Event) {
+	w.faulted = w.faulted || IsFault(e)
+	who := e.Who
+	if e.Kind == trace.Send {
+		who = e.From
+	}
+	c := w.client(who)
+	if c == nil {
+		return
+	}
+	if e.Kind == trace.Exec && len(e.Keys) > 0 {
+		c.askedKey = e.Keys[0].Name
+	}
+	if !c.isProgram() {
+		return
+	}
+	h := &c.holding
+	switch e.Kind {
+	case trace.Hold:
+		if len(h.keys) == 0 {
+			h.worked = false
+		}
+		if h.leaseEnd = e.Until; !slices.Contains(h.keys, e.Key) {
+			h.keys = append(h.keys, e.Key)
+		}
+	case trace.Enter, trace.Leave:
+		w.settle(c, e.T, e.Why != trace.WhyExited)
+		h.worked = true
+	case trace.Release, trace.Lost:
+		w.settle(c, e.T, e.Kind == trace.Release || e.Why != trace.WhyExited && !h.worked)
+		h.keys = slices.DeleteFunc(h.keys, func(key string) bool { return key == e.Key })
+	case trace.Fault:
+		if e.Why == "" && (e.What == trace.WhatCrash || e.What == trace.WhatPause || e.What == trace.WhatStall) {
+			w.settle(c, e.T, true)
+		}
+	case trace.Send, trace.Phase:
+		if h.contended = h.contended || c.wants; !h.active || c.wants || e.Purpose == trace.ToExtend {
+			break
+		}
+		if w.heldUp(c, e.T) {
+			w.settle(c, e.T, true)
+			w.activate(c, e.T)
+		}
+		h.busyUntil = max(h.busyUntil, e.T.Add(e.Lasts))
+	}
+}
+
+// activateHolder starts a provisional span if the event leaves a program running with a lock.
+func (w *Waiting) activateHolder(e *trace.Event) {
+	if c := w.client(e.Who); c != nil && !c.holding.active && len(c.holding.keys) > 0 && c.works() {
+		w.activate(c, e.T)
+	}
+}
+
+func (w *Waiting) activate(holder *waiter, t trace.Time) {
+	for i := range w.clients {
+		if c := &w.clients[i]; w.activeHolder(c) == nil {
+			w.checkWait(c, t)
+			c.stuckBefore = c.stuck
+		}
+	}
+	h := &holder.holding
+	h.active, h.since, h.busyUntil, h.contended = true, t, max(h.busyUntil, t), false
+}
+
+// heldUp reports whether a fault or another lock has kept the holder silent for longer than
+// a lost message would.
+func (w *Waiting) heldUp(holder *waiter, t trace.Time) bool {
+	h := &holder.holding
+	return (w.faulted || h.contended) && trace.Duration(t-h.busyUntil) > 2*holder.info.NodeTimeout
+}
+
+// settle ends a holder's provisional span. The time for which it was busy is nobody's wait.
+func (w *Waiting) settle(holder *waiter, t trace.Time, busy bool) {
+	h := &holder.holding
+	if !h.active {
+		return
+	}
+	until := t
+	if w.heldUp(holder, t) {
+		until = h.busyUntil
+	}
+	busy = busy && until > h.since
+	if busy && until == t {
+		w.merge(h.ifBusy)
+	} else {
+		w.merge(h.ifIdle)
+	}
+	h.active, h.ifBusy, h.ifIdle = false, waits{}, waits{}
+	for i := range w.clients {
+		if c := &w.clients[i]; busy && c.waiting && c.from < until && holder.blocks(c) {
+			c.addWaitBefore(&w.waits, h.since)
+			c.currentWait = currentWait{waiting: true, from: until, since: c.clocks.Steady.At(until), longestDelay: max(c.info.RetryDelay, c.delay)}
+			if until < t {
+				c.failures = 2 // it has been retrying all along
+			}
+		}
+	}
+}
+
+// finishHolders settles the spans that the end of the run cuts short. A holder gets the
+// benefit of the doubt until its first TTL has passed.
+func (w *Waiting) finishHolders(t trace.Time) {
+	for i := range w.clients {
+		c := &w.clients[i]
+		end := c.holding.leaseEnd
+		w.settle(c, t, end != trace.Forever && c.clocks.Steady.At(t) < end)
+	}
+}
+
+// addWaitBefore records the part of the current wait that precedes t.
+func (c *waiter) addWaitBefore(to *waits, t trace.Time) {
+	if c.from < t {
+		to.add(Wait{Who: string(c.info.ID), From: c.from, To: t}, c.stuckBefore, c.retried)
+	}
+}
+
+// activeHolder returns a running program that holds the lock that c wants, or nil.
+func (w *Waiting) activeHolder(c *waiter) *waiter {
+	for i := range w.clients {
+		if h := &w.clients[i]; h.holding.active && h.blocks(c) {
+			return h
+		}
+	}
+	return nil
+}
+
+// blocks reports whether other competes for the lock that c holds.
+func (c *waiter) blocks(other *waiter) bool {
+	shared := func(resource string) bool { return slices.Contains(other.resources, resource) }
+	return c != other && (slices.Contains(c.holding.keys, other.askedKey) || slices.ContainsFunc(c.resources, shared))
+}
+
+// IsFault reports whether an event is an injected fault that took effect, or a console command.
+func IsFault(e *trace.Event) bool {
+	return e.Kind == trace.Fault && e.Why == "" || e.Kind == trace.Exec && e.Who == trace.Operator
+}

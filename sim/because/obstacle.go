@@ -1,0 +1,209 @@
+package because
+
+import (
+	"slices"
+
+	"lockstep/sim/trace"
+)
+
+// obstacle is a key that was in a client's way during its wait.
+type obstacle struct {
+	node    trace.NodeID
+	key     string
+	owner   string
+	set     *trace.Event // the event that gave the key its value
+	command *trace.Event // the last console command that changed it, if any
+}
+
+// obstacles returns the keys that existed when the wait began or that refused its client.
+func (x *search) obstacles(c *trace.ClientInfo, wait *Wait) []obstacle {
+	var state trace.State
+	var known, found []obstacle
+	index := func(list []obstacle, node trace.NodeID, key string) int {
+		return slices.IndexFunc(list, func(o obstacle) bool { return o.node == node && o.key == key })
+	}
+	note := func(node trace.NodeID, key string) {
+		if i := index(known, node, key); i >= 0 && state.Node(node).Key(key) != nil {
+			found = append(slices.DeleteFunc(found, func(o obstacle) bool { return o.set == known[i].set && o.key == key }), known[i])
+		}
+	}
+	began := false
+	for _, e := range x.past {
+		if !began && e.T > wait.From {
+			began = true
+			for _, o := range known {
+				if slices.Contains(x.start.LockSetOf(c).Keys, o.key) {
+					note(o.node, o.key)
+				}
+			}
+		}
+		node := state.Node(e.Node)
+		if node == nil || e.Kind != trace.Exec && e.Kind != trace.Replicate {
+			state.Apply(e)
+			continue
+		}
+		before := slices.Clone(node.Keys)
+		state.Apply(e)
+		for _, key := range e.Keys {
+			now := state.Node(e.Node).Key(key.Name)
+			if now == nil {
+				continue
+			}
+			old, i := slices.IndexFunc(before, func(k trace.HeldKey) bool { return k.Name == key.Name }), index(known, e.Node, key.Name)
+			if i < 0 {
+				i, known = len(known), append(known, obstacle{})
+			}
+			changed := old < 0 || before[old].Value != now.Value || known[i].set == nil
+			if changed {
+				known[i] = obstacle{node: e.Node, key: key.Name, owner: now.Owner, set: e}
+			}
+			if e.Who == trace.Operator && (changed || before[old].Stays != now.Stays || !now.Stays && before[old].Dies < now.Dies) {
+				known[i].command = e
+			}
+			if !changed && e.Who == wait.Who && e.T >= wait.From && e.Purpose != trace.ToRelease {
+				note(e.Node, key.Name)
+			}
+		}
+	}
+	return found
+}
+
+// prolonged looks for the faults that created an obstacle or kept it in place.
+func (x *search) prolonged(o *obstacle, wait *Wait) {
+	say := func(kind string, e *trace.Event) {
+		x.add(Cause{Kind: kind, Who: o.owner, Nodes: []trace.NodeID{o.node}, Event: e})
+	}
+	if o.command != nil {
+		say(Commanded, o.command)
+	}
+	if f := x.fault(trace.WhatClock, string(o.node), 0, wait.To); f != nil {
+		if f.Rate > 0 && f.Rate < trace.Million {
+			say(SlowNode, f)
+		} else if f.Offset < 0 && f.T >= o.set.T {
+			say(ClockBack, f)
+		}
+	}
+	owner := x.client(o.owner)
+	if owner == nil {
+		return
+	}
+	if f := x.fault(trace.WhatClock, o.owner, 0, o.set.T); f != nil && f.Offset > 0 && (owner.Absolute || owner.Lock == trace.LockGetSet) {
+		say(Skew, f)
+	}
+	sent := o.set.T
+	if s := x.last(func(e *trace.Event) bool { return e.Kind == trace.Send && e.Msg == o.set.Msg }); s != nil {
+		sent = s.T
+	}
+	if f := x.fault(trace.WhatCrash, o.owner, sent, wait.To); f != nil {
+		x.crashed(f)
+		return
+	}
+	for _, what := range [...]string{trace.WhatPause, trace.WhatStall} {
+		if f := x.fault(what, o.owner, 0, wait.To); f != nil && f.T.Add(f.Lasts) > wait.From && o.owner != wait.Who {
+			say(Frozen, f)
+			return
+		}
+	}
+	orphaned := x.last(func(e *trace.Event) bool {
+		return e.Rule == trace.RuleOrphanKey && e.Who == o.owner && e.Node == o.node && e.Seq > o.set.Seq
+	}) != nil
+	acquire, _ := trace.ParseMsg(o.set.Msg)
+	x.messageFaults(o.owner, func(f *trace.Event, name trace.MsgName) bool {
+		sameKey := name.Node == o.node && (name.Activity != "" || name.Attempt >= acquire.Attempt)
+		return orphaned && sameKey || f.T >= sent && overlaps(f, wait)
+	})
+	if lost := x.last(func(e *trace.Event) bool {
+		name, _ := trace.ParseMsg(e.Msg)
+		return e.Kind == trace.Drop && e.Why == trace.WhyLost && e.T >= sent && string(name.Client) == o.owner && name.Node == o.node
+	}); lost != nil {
+		say(Missed, lost)
+	}
+	if p := x.last(func(e *trace.Event) bool { return e.Kind == trace.Promote && e.T >= o.set.T }); p != nil {
+		x.promoted(Moved, owner, p)
+	}
+	if orphaned || !slices.ContainsFunc(x.found, Cause.isFault) {
+		from := min(wait.From, x.releaseTime(o))
+		if !orphaned && owner.Lock == trace.LockProgram {
+			from = o.set.T // a program releases late if it has to reconnect first
+		}
+		x.unreachable(o.owner, []trace.NodeID{o.node}, from)
+	}
+	if e := x.last(func(e *trace.Event) bool {
+		return e.Who == o.owner && e.Node == o.node && e.Seq > o.set.Seq && ErrorReply(e) != ""
+	}); e != nil && o.owner != wait.Who {
+		say(Rejected, e)
+	}
+}
+
+// releaseTime returns when the owner first tried to remove an obstacle, or else when it set it.
+func (x *search) releaseTime(o *obstacle) trace.Time {
+	for _, e := range x.past {
+		if e.Seq > o.set.Seq && e.Kind == trace.Send && e.From == o.owner && e.Purpose == trace.ToRelease {
+			return e.T
+		}
+	}
+	return o.set.T
+}
+
+// crashed adds a client's crash, unless the key that it left is a cause already.
+func (x *search) crashed(f *trace.Event) {
+	if !slices.ContainsFunc(x.found, func(c Cause) bool { return c.Who == f.Who && (c.Kind == Dead || c.Kind == Crashed) }) {
+		x.add(Cause{Kind: Crashed, Who: f.Who, Event: f})
+	}
+}
+
+// messageFaults adds the relevant faults on single messages of a client, the latest first.
+func (x *search) messageFaults(who string, relevant func(f *trace.Event, name trace.MsgName) bool) {
+	for _, f := range slices.Backward(x.past) {
+		if f.Kind != trace.Fault || f.Why != "" {
+			continue
+		}
+		name, ok := trace.ParseMsg(f.Msg)
+		missed := func(c Cause) bool { return c.Kind == Missed && c.Event.Msg == f.Msg }
+		if ok && string(name.Client) == who && relevant(f, name) && !slices.ContainsFunc(x.found, missed) {
+			x.add(Cause{Kind: Message, Who: who, Nodes: []trace.NodeID{name.Node}, Event: f})
+		}
+	}
+}
+
+// overlaps reports whether a message was dropped during a wait, or was late during it.
+func overlaps(f *trace.Event, wait *Wait) bool {
+	return f.What != trace.WhatDuplicate && max(f.T, f.Arrive) >= wait.From
+}
+
+// rejected looks for error replies to a client's attempts. With decisive, it adds them only if
+// they alone leave too few nodes to grant the lock.
+func (x *search) rejected(c *trace.ClientInfo, wait *Wait, decisive bool) {
+	var replies []*trace.Event // the first from each node
+	for _, e := range x.past {
+		if e.Who == wait.Who && e.T >= wait.From && e.Purpose != trace.ToRelease && ErrorReply(e) != "" &&
+			!slices.ContainsFunc(replies, func(r *trace.Event) bool { return r.Node == e.Node }) {
+			replies = append(replies, e)
+		}
+	}
+	if asked, need := x.asked(c); decisive && len(asked)-len(replies) >= need {
+		return
+	}
+	for _, e := range replies {
+		x.add(Cause{Kind: Rejected, Who: wait.Who, Nodes: []trace.NodeID{e.Node}, Event: e})
+	}
+}
+
+// denied explains a run in which every program found the lock taken and gave up.
+func (x *search) denied(denials []Denial) {
+	for _, d := range denials {
+		holder := x.client(d.Holder)
+		explained := slices.ContainsFunc(x.found, func(c Cause) bool { return c.Who == d.Holder && c.Kind != Left && c.Kind != Peeked && c.Kind != Taken })
+		if holder == nil || explained {
+			continue
+		}
+		cause := Cause{Kind: Taken, Who: d.Request.Who, With: d.Holder, Key: d.Key, Event: d.Request}
+		for _, e := range x.all[d.Request.Seq:] {
+			if e.Kind == trace.Exec && e.Who == d.Holder && slices.ContainsFunc(e.Keys, func(k trace.Key) bool { return k.Name == d.Key && k.PTTL == trace.Gone }) {
+				cause.Kind, cause.Gone = Peeked, e
+				break
+			}
+		}
+		x.add(cause)
+	}
+}

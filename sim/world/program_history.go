@@ -1,0 +1,100 @@
+package world
+
+import (
+	"regexp"
+
+	"lockstep/sim/because"
+	"lockstep/sim/trace"
+)
+
+// programHistory is what a finished run shows about its programs.
+type programHistory struct {
+	clients map[string]*rounds
+	denials because.Denials
+	entered bool // any client entered the critical section
+	failed  bool
+}
+
+// rounds describes one client's attempts and visits to the critical section.
+type rounds struct {
+	asking   bool // its last attempt has not succeeded
+	inside   int
+	worked   bool // it has left the critical section
+	returned bool // and has begun another round since
+
+	lastStep   trace.Time // its latest attempt, entry or exit
+	longestGap trace.Duration
+
+	outputLine int // of its last console output, unless it has used a key since
+}
+
+func (h *programHistory) of(who string) *rounds {
+	if h.clients[who] == nil {
+		h.clients[who] = &rounds{}
+	}
+	return h.clients[who]
+}
+
+func (r *rounds) step(t trace.Time) {
+	r.lastStep, r.longestGap = t, max(r.longestGap, trace.Duration(t-r.lastStep))
+}
+
+// reviewPrograms reads a run's events. It turns each exception that only says that the lock
+// is taken into console output, because such a program has given up rather than failed.
+func reviewPrograms(events []trace.Event) *programHistory {
+	h := &programHistory{clients: make(map[string]*rounds)}
+	for i := range events {
+		e := &events[i]
+		h.denials.Feed(e)
+		switch {
+		case e.Kind == trace.Phase && e.Phase == trace.PhaseAsk:
+			r := h.of(e.Who)
+			r.asking, r.returned = true, r.worked
+			r.step(e.T)
+		case e.Kind == trace.Log && e.What != "note":
+			h.of(e.Who).outputLine = e.Line
+		case e.Kind == trace.Exec && len(e.Keys) > 0:
+			h.of(e.Who).outputLine = 0
+		case e.Kind == trace.Hold:
+			h.of(e.Who).asking = false
+		case e.Kind == trace.Enter:
+			r := h.of(e.Who)
+			r.asking, r.returned, h.entered = false, r.worked, true
+			r.inside++
+			r.step(e.T)
+		case e.Kind == trace.Leave:
+			r := h.of(e.Who)
+			r.inside--
+			r.worked = true
+			r.step(e.T)
+		case e.Kind == trace.Fault && e.What == trace.WhatCrash && e.Why == "":
+			*h.of(e.Who) = rounds{lastStep: e.T}
+		case e.Kind != trace.Failure:
+		case h.of(e.Who).inside == 0 && h.throwsBecauseTaken(events, e):
+			e.Kind, e.What = trace.Log, "error"
+		default:
+			h.failed = true
+		}
+	}
+	return h
+}
+
+// defect matches the errors that a program does not raise on purpose: those of the
+// JavaScript engine, of Lockstep and of the Redis clients.
+var defect = regexp.MustCompile(`^(Type|Reference|Syntax|Range|Eval|URI|Reply|Simple|MaxRetriesPerRequest|Watch)Error\b|ErrorReply\b|` +
+	`not supported|\(\) before |^Error: (ERR|WRONGTYPE|READONLY|NOREPLICAS|NOSCRIPT|OOM|EXECABORT) |` +
+	`(?i:connection|socket|client) (is |already |in subscriber )?(close|offline|opened|mode|timeout)|Disconnects client|` +
+	`Command timed out|ECONN|ETIMEDOUT|Stream isn't writeable|already connecting|sentinels are unreachable`)
+
+func (h *programHistory) throwsBecauseTaken(events []trace.Event, failure *trace.Event) bool {
+	denial, denied := h.denials.Of(failure.Who)
+	if !denied || failure.What != trace.FailException || defect.MatchString(failure.Detail) {
+		return false
+	}
+	for i := denial.Request.Seq; i < failure.Seq; i++ {
+		if e := &events[i]; e.Who == failure.Who && e.Purpose != trace.ToRelease && because.ErrorReply(e) != "" {
+			return false
+		}
+	}
+	return true
+}
