@@ -4,6 +4,7 @@ verdict.advice.exited: "{who} exited inside the critical section, before its wri
 verdict.open.ignored-token: "{resource} ignores fencing tokens in this scenario. Turn on Fencing (fencing=on) so that it checks them."
 explore.no-writes: "No run wrote any data, so this result says nothing about the lock. Run it once to see why no work is done."
 verdict.unreachable: "At that point, {who} could not reach {nodes}."
+verdict.held.shared: "Only readers used a resource at the same time."
 verdict.advice.logged: "{who} printed an error at line {line}: {error}."
 verdict.skipped: "{who} ended before it reached work(). Check that the function that contains it is called and awaited."
 verdict.skipped.held: "{who} acquired {key} at line {line} but ended before it reached work(). Check how the program tests the reply."

@@ -4,6 +4,7 @@ verdict.advice.exited: "{who} tamat dalam bahagian kritikal, sebelum menulis. Gu
 verdict.open.ignored-token: "{resource} mengabaikan token pagar dalam senario ini. Hidupkan fencing=on supaya token disemak."
 explore.no-writes: "Tiada larian yang menulis data, jadi hasil ini tidak menunjukkan sama ada kunci itu selamat. Jalankannya sekali untuk melihat sebab tiada kerja dilakukan."
 verdict.unreachable: "Ketika itu, {who} tidak dapat menghubungi {nodes}."
+verdict.held.shared: "Hanya pembaca menggunakan sumber yang sama serentak."
 verdict.advice.logged: "{who} mencetak ralat pada baris {line}: {error}."
 verdict.skipped: "{who} tamat sebelum sampai ke work(). Pastikan fungsi yang mengandunginya dipanggil dengan await."
 verdict.skipped.held: "{who} memperoleh {key} pada baris {line} tetapi tamat sebelum sampai ke work(). Semak cara program menguji balasan itu."

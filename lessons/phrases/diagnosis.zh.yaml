@@ -4,6 +4,7 @@ verdict.advice.exited: "{who} 还没写入就在临界区内退出了。请先 a
 verdict.open.ignored-token: "此场景中 {resource} 不校验 fencing token。请开启 Fencing（fencing=on）。"
 explore.no-writes: "所有运行都没有写入数据，因此这个结果不能说明锁是否安全。请先单独运行一次，查看业务逻辑为何没有执行。"
 verdict.unreachable: "当时 {who} 无法连接 {nodes}。"
+verdict.held.shared: "同时访问同一资源的只有读者。"
 verdict.advice.logged: "{who} 在第 {line} 行打印了错误：{error}。"
 verdict.skipped: "{who} 还没执行到 work() 就结束了。请检查它所在的函数是否被调用并 await。"
 verdict.skipped.held: "{who} 在第 {line} 行获取了 {key}，但还没执行到 work() 就结束了。请检查程序如何判断加锁结果。"

@@ -8,6 +8,10 @@ import (
 
 func TestVerdictsOfReportedCases(t *testing.T) {
 	t.Chdir("testdata/cases")
+	const (
+		crashA = ` --action {"at":"1s","crash":{"client":"A"}}`
+		crashB = ` --action {"at":"1s","crash":{"client":"B"}}`
+	)
 	for i, tt := range []struct {
 		args, outcome string
 		want, not     string // in the verdict
@@ -21,6 +25,11 @@ func TestVerdictsOfReportedCases(t *testing.T) {
 		{"reports/peek-by-locking.js --world reports/pair.yaml --set clients.B.start=10ms --set network.latency=2ms", "stuck", "B held lock:job just as A asked for it", "Call work()"},
 		{"reports/replicas-as-nodes.yaml", "stuck", "n2 and n3 are read-only replicas", "split"},
 		{"reports/replicas-as-nodes.yaml --set clients.B.start=30s", "stuck", "n2 and n3 are read-only replicas", "No injected fault"},
+		{"reports/two-tasks.js --world reports/pair.yaml --set resources.invoice.kind=file", "broken", "two overlapping tasks of A were both in the critical section. They are two holders", "A and A"},
+		{"reports/counted-permits.js --world reports/seats.yaml", "ok", "never worked on the same resource", "orphaned"},
+		{"reports/counted-permits.js --world reports/seats.yaml" + crashA + crashB, "stuck", "A crashed at 1.000 s and never released the lock.", "No injected fault"},
+		{"reports/shared-read.js --world reports/readers.yaml", "ok", "Only readers used a resource at the same time.", "overwrote"},
+		{"reports/shared-read.js --world reports/readers.yaml" + crashA, "stuck", "W was delayed 28", "No injected fault"},
 	} {
 		t.Run(tt.args, func(t *testing.T) {
 			for _, lang := range []string{"en", []string{"ms", "zh"}[i%2]} {
@@ -31,6 +40,7 @@ func TestVerdictsOfReportedCases(t *testing.T) {
 					t.Fatalf("status %d: %s%s", status, &stdout, &stderr)
 				}
 				verdict, last := parts[len(parts)-2], parts[len(parts)-1]
+				t.Log(verdict) //LOG
 				if !strings.HasPrefix(last, "verdict "+tt.outcome+",") || (status == exitDone) == (tt.outcome == "error") {
 					t.Errorf("status %d, %.20s; want %s", status, last, tt.outcome)
 				}

@@ -48,6 +48,7 @@ type Stay struct {
 	To      trace.Time // 0 if it never left
 	Crashed bool       // inside
 	Cut     bool       // it stopped before its work was done, because its lock had ended
+	Task    int        // see [trace.Event.Task]
 }
 
 // damage are the rules of which one must be broken for a run to be so, those first
@@ -213,21 +214,18 @@ func Refusal(e *trace.Event) bool {
 // stays lists who was inside and when.
 func stays(events []*trace.Event) []Stay {
 	var all []Stay
-	ends := func(who string, t trace.Time, crashed, cut bool) {
-		for i := range all {
-			if s := &all[i]; s.Who == who && s.To == 0 {
-				s.To, s.Crashed, s.Cut = t, crashed, cut
-			}
-		}
-	}
 	for _, e := range events {
-		switch {
-		case e.Kind == trace.Enter:
-			all = append(all, Stay{Who: e.Who, From: e.T})
-		case e.Kind == trace.Leave:
-			ends(e.Who, e.T, false, e.Why == trace.WhyValidityEnded || e.Why == trace.WhyRenewalRefused)
-		case e.Kind == trace.Fault && e.What == trace.WhatCrash && e.Why == "":
-			ends(e.Who, e.T, true, false)
+		crashed := e.Kind == trace.Fault && e.What == trace.WhatCrash && e.Why == ""
+		if e.Kind == trace.Enter {
+			all = append(all, Stay{Who: e.Who, From: e.T, Task: e.Task})
+		}
+		if e.Kind != trace.Leave && !crashed {
+			continue
+		}
+		for i := range all {
+			if s := &all[i]; s.Who == e.Who && s.To == 0 && (crashed || s.Task == e.Task) {
+				s.To, s.Crashed, s.Cut = e.T, crashed, e.Why == trace.WhyValidityEnded || e.Why == trace.WhyRenewalRefused
+			}
 		}
 	}
 	return all

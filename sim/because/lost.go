@@ -10,6 +10,9 @@ import (
 // broken looks for what let two in, deleted somebody's key or damaged the data.
 func (x *search) broken(first *trace.Event) {
 	x.past = x.past[:slices.Index(x.past, first)]
+	if first.Kind == trace.Violation && first.With == first.Who {
+		return // two tasks of one process: no lock was lost
+	}
 	parties := []string{first.With, first.Who}
 	if first.Rule != trace.RuleMutualExclusion {
 		if x.lateCommit(first) {
@@ -68,7 +71,9 @@ func (x *search) letter(e *trace.Event) {
 
 // lost looks for how a client's lock went, if it is not there any more.
 func (x *search) lost(c *trace.ClientInfo, key string) {
-	hold := x.last(func(e *trace.Event) bool { return e.Kind == trace.Hold && e.Who == string(c.ID) })
+	hold := x.last(func(e *trace.Event) bool {
+		return e.Kind == trace.Hold && e.Who == string(c.ID) && (e.Key == key || c.Lock != trace.LockProgram)
+	})
 	if hold == nil || key == "" {
 		return
 	}
@@ -93,7 +98,9 @@ func (x *search) lost(c *trace.ClientInfo, key string) {
 	if len(x.found) == 0 && p != nil {
 		x.promoted(Promoted, c, p)
 	}
-	over := x.last(func(e *trace.Event) bool { return e.Kind == trace.Lost && e.Who == string(c.ID) && e.T > hold.T })
+	over := x.last(func(e *trace.Event) bool {
+		return e.Kind == trace.Lost && e.Who == string(c.ID) && e.Key == hold.Key && e.T > hold.T
+	})
 	if over != nil && x.inside(string(c.ID), over.T) {
 		x.add(Cause{Kind: Heedless, Who: string(c.ID), Event: over})
 	}
@@ -243,10 +250,7 @@ func (x *search) ranOut(c *trace.ClientInfo, hold *trace.Event, k *keyCopy, say 
 
 // inside tells whether a client was in the critical section at that time.
 func (x *search) inside(who string, t trace.Time) bool {
-	e := x.last(func(e *trace.Event) bool {
-		return (e.Kind == trace.Enter || e.Kind == trace.Leave) && e.Who == who && e.T <= t
-	})
-	return e != nil && e.Kind == trace.Enter
+	return slices.ContainsFunc(stays(x.past), func(s Stay) bool { return s.Who == who && s.From <= t && (s.To == 0 || s.To > t) })
 }
 
 // promoted says how the primary that had a client's key was followed by another.

@@ -113,16 +113,23 @@ func (j *judge) isProgram(who string) bool {
 
 // unlocked returns the programs that entered the critical section without a lock key.
 func (j *judge) unlocked() (names []string) {
-	holding := make(map[string]bool)
+	holding := make(map[string][]string)
 	for _, e := range j.events {
 		switch e.Kind {
-		case trace.Hold, trace.Release, trace.Lost:
-			holding[e.Who] = e.Kind == trace.Hold
+		case trace.Hold:
+			holding[e.Who] = append(holding[e.Who], e.Key)
+		case trace.Release, trace.Lost:
+			holding[e.Who] = slices.DeleteFunc(holding[e.Who], func(key string) bool { return key == e.Key })
 		case trace.Enter:
-			if j.isProgram(e.Who) && !holding[e.Who] && !slices.Contains(names, e.Who) {
+			if j.isProgram(e.Who) && len(holding[e.Who]) == 0 && e.Key == "" && !slices.Contains(names, e.Who) {
 				names = append(names, e.Who)
 			}
 		}
 	}
 	return names
+}
+
+// gated reports whether a key that is not a mutex, such as a counter, admitted a program.
+func (j *judge) gated() bool {
+	return j.first(func(e *trace.Event) bool { return e.Kind == trace.Enter && e.Key != "" }) != nil
 }

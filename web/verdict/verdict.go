@@ -324,9 +324,11 @@ func (j *judge) held() {
 		j.more(j.c.Say("verdict.held.open", "who", names[0], "from", j.time(j.why.Stays[0].From)))
 	case n == 1:
 		j.more(j.c.Say("verdict.held.one", "who", names[0], "from", j.time(j.why.Stays[0].From), "to", j.time(end)))
+	case !apart && j.first(func(e *trace.Event) bool { return e.Shared }) != nil:
+		j.more(j.c.Say("verdict.held.shared"))
 	case len(names) == 1:
 		j.more(j.c.Say("verdict.held.same", "who", names[0]))
-	case apart && len(j.unlocked()) > 0:
+	case apart && (len(j.unlocked()) > 0 || j.gated()):
 		j.more(j.c.Say("verdict.held.unlocked", "names", words.List(j.c, names)))
 	case apart:
 		j.more(j.c.Say("verdict.held", "names", words.List(j.c, names)))
