@@ -103,7 +103,7 @@ func programFailure(argument string, events []trace.Event) error {
 				trace.FailHang:      "hangs: it never finished",
 				trace.FailNoWork:    "never did the work; call work() from the lockstep module while holding the lock",
 			}[e.What]
-			if e.What == trace.FailNoWork && e.Detail == trace.DetailWorkNotReached {
+			if e.What == trace.FailNoWork && e.Detail == trace.DetailCallsWork {
 				reason = "never did the work: it ended before it reached work(), or did not await it"
 			}
 			return &unexpected{fmt.Sprintf("%s: client %s %s", programPosition(argument, e.File, e.Line), e.Who, reason)}

@@ -40,7 +40,6 @@ func TestVerdictsOfReportedCases(t *testing.T) {
 					t.Fatalf("status %d: %s%s", status, &stdout, &stderr)
 				}
 				verdict, last := parts[len(parts)-2], parts[len(parts)-1]
-				t.Log(verdict) //LOG
 				if !strings.HasPrefix(last, "verdict "+tt.outcome+",") || (status == exitDone) == (tt.outcome == "error") {
 					t.Errorf("status %d, %.20s; want %s", status, last, tt.outcome)
 				}

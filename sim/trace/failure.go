@@ -1,5 +1,5 @@
 package trace
 
-// DetailWorkNotReached is the Detail of a [FailNoWork] failure whose program does contain
+// DetailCallsWork is the Detail of a [FailNoWork] failure whose program does contain
 // a call to work() or enter().
-const DetailWorkNotReached = "work() was not reached"
+const DetailCallsWork = "work() is in the source"

@@ -44,16 +44,16 @@ func (s *programs) reportUnfinished(w *world, history *programHistory, outcome s
 		}
 	}
 	// A program that waits for the lock is not to blame for a holder that hangs.
-	holderHangs := slices.ContainsFunc(s.started, func(p *Program) bool { return p.env.a.alive && !history.of(p.ID()).asking })
+	holderHangs := slices.ContainsFunc(s.started, func(p *Program) bool { return p.env.a.alive && !p.trying() })
 	for _, p := range s.started {
 		e := trace.Event{Kind: trace.Failure, Who: p.ID(), File: p.env.a.file, Line: p.env.a.line}
 		switch {
 		case len(w.events) >= MaxEvents-1:
-		case history.of(p.ID()).asking && (outcome == trace.VerdictStuck || holderHangs): // it was locked out
+		case p.trying() && (outcome == trace.VerdictStuck || holderHangs): // it was locked out
 		case p.env.a.alive:
 			e.What = trace.FailHang
 		case p.ended && noWork:
-			e.What, e.Detail = trace.FailNoWork, either(p.callsWork, trace.DetailWorkNotReached, "")
+			e.What, e.Detail = trace.FailNoWork, either(p.callsWork, trace.DetailCallsWork, "")
 			e.Line = cmp.Or(history.of(p.ID()).outputLine, e.Line)
 		}
 		if e.What != "" {

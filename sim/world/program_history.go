@@ -17,7 +17,6 @@ type programHistory struct {
 
 // rounds describes one client's attempts and visits to the critical section.
 type rounds struct {
-	asking   bool // its last attempt has not succeeded
 	inside   int
 	worked   bool // it has left the critical section
 	returned bool // and has begun another round since
@@ -49,17 +48,15 @@ func reviewPrograms(events []trace.Event) *programHistory {
 		switch {
 		case e.Kind == trace.Phase && e.Phase == trace.PhaseAsk:
 			r := h.of(e.Who)
-			r.asking, r.returned = true, r.worked
+			r.returned = r.worked
 			r.step(e.T)
 		case e.Kind == trace.Log && e.What != "note":
 			h.of(e.Who).outputLine = e.Line
 		case e.Kind == trace.Exec && len(e.Keys) > 0:
 			h.of(e.Who).outputLine = 0
-		case e.Kind == trace.Hold:
-			h.of(e.Who).asking = false
 		case e.Kind == trace.Enter:
 			r := h.of(e.Who)
-			r.asking, r.returned, h.entered = false, r.worked, true
+			r.returned, h.entered = r.worked, true
 			r.inside++
 			r.step(e.T)
 		case e.Kind == trace.Leave:

@@ -30,7 +30,7 @@ func (j *judge) noWork(failure *trace.Event, unreachable bool) {
 	}
 	reported := j.reportedError(who)
 	switch {
-	case failure.Detail != trace.DetailWorkNotReached:
+	case failure.Detail != trace.DetailCallsWork:
 		j.more(j.c.Say("verdict.advice.no-work"))
 	case !reported && !unreachable:
 		j.skippedWork(who)

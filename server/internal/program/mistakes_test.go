@@ -42,7 +42,7 @@ func TestVerdictsOfCommonMistakes(t *testing.T) {
 
 func TestTutorialIdioms(t *testing.T) {
 	runCases(t, "solo", []programCase{
-		{"exit before the write", prelude + "work(); process.exit(0)", "", "no-work@1; error"},
+		{"exit before the write", prelude + "work(); process.exit(0)", "", "no-work@1 work() is in the source; error"},
 		{"exit after the write", prelude + "enter(); await read(); await write(); process.exit(0)", "", "ok"},
 		{"crash before the write", prelude + "work()", `{"at":"9ms","crash":{"client":"A"}}`, "ok"},
 		{"logged error", prelude + "try {\nnope } catch (e) {\nconsole.error('failed:', e) } work()", "", "failed: ReferenceError: nope is not defined (line 2); ok"},
