@@ -5,6 +5,10 @@ func (s *State) record(e *Event) {
 	switch e.Kind {
 	case Start, Read, Write, Hold, Extend, Lost, Leave, Expire, Fault, Heal:
 		s.History = append(s.History, e)
+	case Release:
+		if e.Why == WhyKept {
+			s.History = append(s.History, e)
+		}
 	case Exec:
 		if e.Purpose == ToRelease {
 			s.History = append(s.History, e)

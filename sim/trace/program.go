@@ -12,7 +12,7 @@ const (
 
 	WhyExited   = "exited"     // of a Lost or Leave: the process ended first
 	WhyKept     = "kept"       // of a Release: the holder leaves the key in place on purpose
-	WhyNotALock = "not a lock" // of a Lost in a sandbox: the key is not shown as a lock any longer
+	WhyNotALock = "not a lock" // of a Lost in a sandbox: the key has proved to be something else
 )
 
 // The phases of a real client in a sandbox, where only its connections can be observed.
@@ -85,4 +85,15 @@ func (c *ClientState) showBelief() {
 	if c.Belief != nil {
 		c.Key = c.Belief.Key
 	}
+}
+
+// HeldKeys returns the keys that the client believes it holds. Only a program can hold several.
+func (c *ClientState) HeldKeys() (keys []string) {
+	if c.Belief != nil {
+		keys = append(keys, c.Belief.Key)
+	}
+	for i := range c.otherBeliefs {
+		keys = append(keys, c.otherBeliefs[i].Key)
+	}
+	return keys
 }

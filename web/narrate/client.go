@@ -182,6 +182,12 @@ func (t teller) forget() string {
 	if c := t.st.Client(trace.ClientID(e.Who)); c != nil && c.Lock == trace.LockFencing {
 		key = t.form(key, ".number")
 	}
+	switch e.Why {
+	case trace.WhyKept:
+		return t.c.Say("event.release.kept", "who", e.Who, "key", e.Key)
+	case trace.WhyNotALock:
+		return t.c.Say("event.lost.not-a-lock", "who", e.Who, "key", e.Key)
+	}
 	return t.reasoned(key, "who", e.Who, "key", e.Key)
 }
 
@@ -191,6 +197,9 @@ func (t teller) cross() string {
 	e := t.e
 	if e.Kind == trace.Leave {
 		return t.reasoned("event.leave", "who", e.Who, "resource", e.Resource)
+	}
+	if sentence := t.programEntry(); sentence != "" {
+		return sentence
 	}
 	others := t.inside(e.Who, e.Resource)
 	args := []string{"who", e.Who, "resource", e.Resource, "others", t.list(others), "fence", long(e.Fence)}

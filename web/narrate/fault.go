@@ -68,9 +68,13 @@ func (t teller) remains() string {
 // leavesForGood tells whether the fault is about a client that has a key without a
 // time to live.
 func (t teller) leavesForGood() bool {
+	// A program's other keys, such as a counter, are meant to stay.
+	isLock := func(name string) bool {
+		return !t.isProgram(t.e.Who) || name == t.st.Client(trace.ClientID(t.e.Who)).Key
+	}
 	for i := range t.st.Nodes {
 		for _, k := range t.st.Nodes[i].Keys {
-			if k.Stays && k.Owner == t.e.Who {
+			if k.Stays && k.Owner == t.e.Who && isLock(k.Name) {
 				return true
 			}
 		}

@@ -92,7 +92,7 @@ func (t teller) programLease() string {
 // lockEffect says what a program's command did to its lock key.
 func (t teller) lockEffect() []string {
 	e := t.e
-	key := t.st.Client(trace.ClientID(e.Who)).Key
+	key := t.lockKey()
 	owner, existed := t.owner(e.Node, key)
 	effect := "program.effect." + string(e.Purpose)
 	switch {

@@ -30,6 +30,9 @@ func (t teller) rule() string {
 
 // about is the ending of the sentence that makes do with what the event tells.
 func (t teller) about() string {
+	if t.e.With == t.e.Who && t.c.Has("rule."+t.e.Rule+".tasks") {
+		return ".tasks"
+	}
 	if t.e.With != "" {
 		return ".with"
 	}

@@ -112,6 +112,9 @@ func (v *simpleView) storeFault(n *trace.NodeState) wording {
 func (v *simpleView) abandoned(c *trace.ClientState, n *trace.NodeState) bool {
 	k := n.Key(c.Key)
 	idle := c.Phase == trace.PhaseWait || c.Phase == trace.PhaseGaveUp || c.Phase == trace.PhaseDone
+	if kept := v.lastBy(c, trace.Release); k != nil && kept != nil && kept.Key == k.Name && kept.T >= k.Set {
+		return false // the history has only releases that leave the key in place on purpose
+	}
 	return idle && c.Belief == nil && k != nil && k.Owner == string(c.ID) && !v.inFlight(k.Owner, string(n.ID))
 }
 

@@ -137,13 +137,12 @@ func conflict(say phrase.Catalog, s *trace.State) string {
 	holders := make(map[string]*trace.ClientState)
 	for i := range s.Clients {
 		c := &s.Clients[i]
-		if c.Belief == nil {
-			continue
+		for _, key := range c.HeldKeys() {
+			if other := holders[key]; other != nil {
+				return unseen.Shown(say.Say("livepage.granted-twice", "key", key, "first", string(other.ID), "second", string(c.ID)))
+			}
+			holders[key] = c
 		}
-		if other := holders[c.Belief.Key]; other != nil {
-			return unseen.Shown(say.Say("livepage.granted-twice", "key", c.Belief.Key, "first", string(other.ID), "second", string(c.ID)))
-		}
-		holders[c.Belief.Key] = c
 	}
 	return ""
 }

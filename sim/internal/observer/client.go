@@ -60,6 +60,7 @@ type use struct {
 	claimed  bool           // the client has requested or held the key as a lock
 	request  *Command       // its last request
 	since    int            // the value of Client.rounds when the current attempt began
+	began    trace.Local    // when it did: requests of that instant come from concurrent tasks, and all count
 	asked    []trace.NodeID // in the current attempt
 	offered  []string       // arguments of its recent requests, which include their tokens
 	released bool           // in the current attempt, so late grants do not count

@@ -173,7 +173,7 @@ func (c *Command) Replied(noScript bool) {
 	for _, e := range c.effects {
 		switch u := e.use; {
 		case u.key.opaque:
-		case c.round < u.since:
+		case c.round < u.since && !(e.purpose == trace.ToAcquire && c.sent == u.began):
 			if e.purpose == trace.ToAcquire {
 				u.created = e // a concurrent task may still enter with it
 			}
@@ -214,6 +214,7 @@ func (u *use) attempt(cmd *Command) {
 	}
 	if again {
 		c.rounds++
+		u.began = c.process.Now()
 		u.since, u.asked, u.leases, u.released = c.rounds, nil, nil, false
 		u.key.retried = u.key.retried || retry
 	}
@@ -243,6 +244,9 @@ func (u *use) noteRequest(cmd *Command) {
 // requests, and not that of the lease it holds.
 func (u *use) forOtherTask(cmd *Command) bool {
 	l := u.held
+	if e := u.created; l == nil && e != nil {
+		l = &lease{request: e.cmd, token: e.after.Value}
+	}
 	return l != nil && !l.presentedBy(cmd) && slices.ContainsFunc(cmd.values(), func(value string) bool {
 		return slices.Contains(u.offered, value) && !slices.Contains(l.request.args, value)
 	})

@@ -151,6 +151,15 @@ func (u *use) end(kind trace.Kind, why string) trace.Event {
 	c, l := u.client, u.held
 	l.stopTimers()
 	u.held, u.leases, c.held, c.asked = nil, remove(u.leases, l), remove(c.held, u), nil
+	if c.observer.external() && c.info.Key == u.key.name {
+		if n := len(c.held); n > 0 {
+			c.info.Key, c.info.TTL = c.held[n-1].key.name, c.held[n-1].ttl
+			c.process.Described()
+		} else if why == trace.WhyNotALock {
+			c.info.Key, c.info.TTL = "", 0
+			c.process.Described()
+		}
+	}
 	return trace.Event{Kind: kind, Who: string(c.info.ID), Key: u.key.name, Token: l.token, Why: why}
 }
 
