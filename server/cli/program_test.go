@@ -33,7 +33,7 @@ func TestRunProgram(t *testing.T) {
 		{"my.js", "\xfe\xff\x00\n\x95\x01", exitFailed, "my.js:2: client A failed: ReferenceError: 锁 is"},
 		{"my.js --set lock.ttl=30s", unlockedProgram, exitDone, "warning: --set lock.ttl does not affect"},
 		{"my.js --set clients.B.lock.ttl=30s", unlockedProgram, exitDone, "warning: --set clients.B.lock.ttl"},
-		{"my.ts", "", exitUsage, "TypeScript is not supported"},
+		{"my.ts", "type A = 1;\nnope<A>()", exitFailed, "my.ts:2: client A failed: ReferenceError"},
 		{"redlock --world one-node", "", exitUsage, "--world applies only to a program"},
 	} {
 		args := strings.Fields("run " + tt.args)

@@ -31,6 +31,7 @@ type runCommand struct {
 	Format   string   `placeholder:"text|json|svg" default:"text" help:"Print a transcript, one JSON event per line, or a picture of the final state."`
 	Brief    bool     `help:"Print only the decisive events and the verdict."`
 	Lang     string   `placeholder:"en|ms|zh" default:"en" help:"Language of the transcript or the picture."`
+	Web      bool     `help:"Also serve the run's page on this computer, even if the run is too large for a link."`
 
 	dataFlag `embed:""`
 }
@@ -66,6 +67,9 @@ func (c *runCommand) Run(env *environment) error {
 	if c.Brief && c.Format != "text" {
 		return usagef("--brief shortens the text transcript and cannot be combined with --format %s", c.Format)
 	}
+	if c.Web && (c.Format != "text" || c.Until != "") {
+		return usagef("--web shows the whole run in a browser and cannot be combined with --format or --until")
+	}
 	if err := checkLang(c.Lang); err != nil {
 		return err
 	}
@@ -90,6 +94,12 @@ func (c *runCommand) Run(env *environment) error {
 	}
 	if err := tell(env, t); err != nil {
 		return err
+	}
+	if c.Web {
+		flushOutput(env.stdout)
+		if err := serveRun(env, t); err != nil {
+			return err
+		}
 	}
 	if err := programFailure(argument, t.events); err != nil || isProgramFile(argument) {
 		return err // the scenario's expectation is about its own lock

@@ -20,6 +20,9 @@ import (
 // content and the pages built from it can be replaced.
 func (c *serveCommand) Run(env *environment) (err error) {
 	log := slog.New(slog.NewTextHandler(env.stderr, nil))
+	if c.page != nil {
+		log = slog.New(slog.NewTextHandler(env.stderr, &slog.HandlerOptions{Level: slog.LevelWarn}))
+	}
 	options, err := c.options()
 	if err != nil {
 		return err
@@ -43,6 +46,11 @@ func (c *serveCommand) Run(env *environment) (err error) {
 	content, err := c.loadContent(log)
 	if err != nil {
 		return err
+	}
+	if c.page != nil {
+		if err := c.page.admit(content.library); err != nil {
+			return err
+		}
 	}
 	storage, err := c.openStorage(env.ctx, options, log)
 	if err != nil {
@@ -70,7 +78,11 @@ func (c *serveCommand) Run(env *environment) (err error) {
 	if options.tls != nil {
 		listener, address = tls.NewListener(listener, options.tls), strings.Replace(address, "http:", "https:", 1)
 	}
-	fmt.Fprintf(env.stdout, "Lockstep is at %s (Ctrl-C stops it)\n", address)
+	if c.page != nil {
+		c.page.announce(env.stdout, address)
+	} else {
+		fmt.Fprintf(env.stdout, "Lockstep is at %s (Ctrl-C stops it)\n", address)
+	}
 	if f, ok := env.stdout.(interface{ Flush() error }); ok {
 		if err := f.Flush(); err != nil {
 			return fmt.Errorf("cannot write: %w", err)

@@ -31,6 +31,8 @@ type serveCommand struct {
 	redisFlags `embed:""`
 	tutorFlags `embed:""`
 	dataFlag   `embed:""`
+
+	page *runPage // set by run --web
 }
 
 // serveOptions holds the parsed network flags.

@@ -106,6 +106,10 @@ func writeText(env *environment, t *telling) error {
 		}
 	}
 	end := state.Stopped
+	if !isLink(t.link) {
+		_, err := fmt.Fprintf(out, "\nverdict %s, hash %s\n%s\n", end.Verdict, end.Hash, t.words.Say("links.too-large"))
+		return err
+	}
 	_, err := fmt.Fprintf(out, "\nverdict %s, hash %s, run %s\n", end.Verdict, end.Hash, t.link)
 	return err
 }

@@ -47,7 +47,7 @@ var panels = template.Must(template.New("panels").Parse(`
 {{- define "sources"}}{{if .Sources}}<div class="sources">
 {{- range .Sources}}
 <div class="panel source" data-source="{{.File}}">
-<div class="panel-head"><h3>{{$.Say "figure.source"}}</h3><span class="file push">{{if ne .File "` + trace.ProgramFile + `"}}sim/lock/{{end}}{{.File}}</span></div>
+<div class="panel-head"><h3>{{$.Say "figure.source"}}</h3><span class="file push">{{.Path}}</span></div>
 <ol class="code lines" tabindex="0" aria-label="{{$.Say "figure.source.label" "file" .File}}">
 {{- $.SourceLines .}}
 </ol>
@@ -59,6 +59,14 @@ var panels = template.Must(template.New("panels").Parse(`
 <div class="legend-{{.Name}}"><dt>{{if .Text}}{{.Text}}{{else if .Drawing}}<svg class="scene sample who-none" viewBox="0 0 30 16" aria-hidden="true">{{.Drawing}}</svg>{{else}}<span class="sample" aria-hidden="true"></span>{{end}}</dt><dd>{{$.Say (printf "legend.%s" .Name)}}</dd></div>
 {{- end}}
 </dl>{{end}}`))
+
+// Path names the file in its panel's heading.
+func (s *Source) Path() string {
+	if trace.IsImportedFile(s.File) || !strings.HasSuffix(s.File, ".go") {
+		return strings.TrimPrefix(s.File, "./")
+	}
+	return "sim/lock/" + s.File
+}
 
 // SourceLines returns the list items of a source panel. The course has thousands,
 // and rendering them with a template would slow the server's start.

@@ -5,6 +5,7 @@ import (
 
 	"lockstep/sim/run"
 	"lockstep/web/phrase"
+	"lockstep/web/words"
 )
 
 // Program explains why a program produced no run. The interpreter's message stays in English.
@@ -13,5 +14,5 @@ func Program(c phrase.Catalog, e *run.ProgramError) string {
 	if e.Line == 0 {
 		return problem
 	}
-	return c.Say("input.program.at", "line", strconv.Itoa(e.Line), "problem", problem)
+	return c.Say("input.program.at", "line", words.SourceLine(e.File, e.Line), "problem", problem)
 }

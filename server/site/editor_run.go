@@ -193,6 +193,10 @@ func describeProblem(c phrase.Catalog, p *grading.Problem) *programProblem {
 	case run.ProgramSyntax, trace.FailException, "request": // other messages repeat the title
 		described.Message = p.Message
 	}
+	if trace.IsImportedFile(p.File) { // the editor holds only the entry file
+		described.Line = 0
+		described.Message = strings.TrimSuffix(strings.TrimPrefix(p.File, "./")+":"+strconv.Itoa(p.Line)+": "+described.Message, ": ")
+	}
 	if strings.Contains(p.Message, "is not supported in Lockstep") {
 		described.Advice = c.Say("editor.problem.unsupported.advice")
 	}

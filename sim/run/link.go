@@ -3,6 +3,7 @@ package run
 import (
 	"encoding/binary"
 	"errors"
+	"slices"
 
 	"lockstep/sim/base64url"
 )
@@ -12,6 +13,7 @@ import (
 const (
 	linkVersion        = 2
 	linkVersionEdition = 3
+	linkVersionDeflate = 4 // like 3, but the edition may be 0 and programs are compressed
 )
 
 // Errors of Parse.
@@ -23,11 +25,37 @@ var (
 // Link returns the run as text that an address may hold: letters, digits, - and _.
 // Parse takes it if the run keeps to MaxActions, MaxParams and MaxChoices, each of its
 // actions passes its Check, all its texts but the arguments of commands are UTF-8, and
-// the link is no longer than MaxLink.
+// the link is no longer than MaxLink, with at most MaxLinkSource bytes of programs.
 func (r *Run) Link() string {
-	b := []byte{linkVersion}
-	if r.Edition != 0 {
-		b = binary.BigEndian.AppendUint32([]byte{linkVersionEdition}, r.Edition)
+	if !r.compresses() {
+		return r.UncompressedLink()
+	}
+	stored := *r
+	stored.Params = slices.Clone(r.Params)
+	for i := range stored.Params {
+		if p := &stored.Params[i]; p.IsProgram() {
+			compressed, ok := deflate(p.Value)
+			if !ok {
+				return r.UncompressedLink()
+			}
+			p.Value = compressed
+		}
+	}
+	return stored.encode(linkVersionDeflate)
+}
+
+// UncompressedLink is like [Run.Link], but equal runs give equal text in every release.
+func (r *Run) UncompressedLink() string {
+	if r.Edition == 0 {
+		return r.encode(linkVersion)
+	}
+	return r.encode(linkVersionEdition)
+}
+
+func (r *Run) encode(version byte) string {
+	b := []byte{version}
+	if version != linkVersion {
+		b = binary.BigEndian.AppendUint32(b, r.Edition)
 	}
 	b = appendString(b, r.Engine)
 	b = appendString(b, r.Scenario)
@@ -60,14 +88,21 @@ func Parse(link string) (*Run, error) {
 	r, d := new(Run), reader{b: b[1:]}
 	switch b[0] {
 	case linkVersion:
-	case linkVersionEdition:
+	case linkVersionEdition, linkVersionDeflate:
 		r.Edition = d.uint32()
 	default:
 		return nil, ErrVersion
 	}
 	r.Engine, r.Scenario, r.Seed = d.string(), d.string(), d.uvarint()
+	compressed := b[0] == linkVersionDeflate
 	for range d.count(MaxParams) {
-		r.Params = append(r.Params, Param{d.string(), d.string()})
+		p := Param{Name: d.string()}
+		if compressed && p.IsProgram() {
+			p.Value = d.bytes()
+		} else {
+			p.Value = d.string()
+		}
+		r.Params = append(r.Params, p)
 	}
 	for range d.count(MaxChoices) {
 		r.Choices = append(r.Choices, Choice{d.string(), d.uvarint()})
@@ -77,8 +112,11 @@ func Parse(link string) (*Run, error) {
 		d.bad = d.bad || a.Check() != nil
 		r.Actions = append(r.Actions, a)
 	}
-	// A number can be written at length: but a run has one link only.
-	if d.bad || len(d.b) > 0 || r.Link() != link {
+	// Encoding it again rejects numbers that are written at length.
+	if d.bad || len(d.b) > 0 || b[0] == linkVersionEdition && r.Edition == 0 || r.encode(b[0]) != link {
+		return nil, ErrLink
+	}
+	if compressed && !(r.inflatePrograms() && r.compresses()) {
 		return nil, ErrLink
 	}
 	return r, nil

@@ -9,7 +9,7 @@ import (
 // ProgramParam is the parameter whose value is JavaScript source for every client to run.
 const ProgramParam = "program"
 
-// MaxProgram is the maximum size of a program in bytes. It leaves room for actions in a link.
+// MaxProgram is the maximum size in bytes of a program that is not a bundle.
 const MaxProgram = 32 << 10
 
 // MaxBundle is the maximum size in bytes of a program together with the files it imports.

@@ -84,13 +84,15 @@ func (l *Library) Pin(r *run.Run) *run.Run {
 
 // ShortLink is like [Library.Link], but omits the engine and edition where a link
 // without them opens the same run.
-func (l *Library) ShortLink(r *run.Run) string {
+func (l *Library) ShortLink(r *run.Run) string { return l.short(r).Link() }
+
+func (l *Library) short(r *run.Run) *run.Run {
 	short := *r
 	short.Engine, short.Edition = "", 0
-	if full := l.Link(r); full != l.Link(l.Pin(&short)) {
+	if full, implied := l.named(r), l.named(l.Pin(&short)); full.Engine != implied.Engine || full.Edition != implied.Edition {
 		return full
 	}
-	return short.Link()
+	return &short
 }
 
 // replayable reports whether the current engine accepts links made by the given one:

@@ -16,6 +16,7 @@ func (l *Library) Play(e *world.Engine, r *run.Run, until trace.Time) ([]trace.E
 	if err := checkEngine(r); err != nil {
 		return nil, err
 	}
+	r = l.withAttachments(r)
 	s, err := l.Resolve(r)
 	if err != nil {
 		return nil, err
@@ -27,24 +28,36 @@ func (l *Library) Play(e *world.Engine, r *run.Run, until trace.Time) ([]trace.E
 	if err != nil {
 		return nil, s.clash(r.Params, err)
 	}
-	named := *r
-	named.Engine = l.Pin(&run.Run{}).Engine // the link is hashed, so it must not change with the engine
-	c.Run = l.ShortLink(&named)
+	c.Run = l.hashedLink(r)
 	if c.HasProgram() {
 		return l.playProgram(&ProgramRun{Snapshot: s.Snapshot(), Run: *r, Link: c.Run, Until: until})
 	}
 	return e.Run(c, chooser(r), r.Actions, until)
 }
 
+// hashedLink returns the link for the Start event. It is hashed, so it must not change
+// with the engine or the compressor. It is empty for a bundle larger than [run.MaxProgram].
+func (l *Library) hashedLink(r *run.Run) string {
+	program := r.WholeProgram()
+	if _, _, bundled := run.SplitBundle(program); bundled && len(program) > run.MaxProgram {
+		return ""
+	}
+	named := *r
+	named.Engine = l.Pin(&run.Run{}).Engine
+	return l.short(&named).UncompressedLink()
+}
+
 // Link is [run.Run.Link], to keep or to share: where r names no engine or edition it names
 // those that are here.
-func (l *Library) Link(r *run.Run) string {
+func (l *Library) Link(r *run.Run) string { return l.named(r).Link() }
+
+func (l *Library) named(r *run.Run) *run.Run {
 	named := *r
 	named.Engine = cmp.Or(r.Engine, world.Version)
 	if s, ok := l.Get(r.Scenario); ok {
 		named.Edition = cmp.Or(r.Edition, s.Edition)
 	}
-	return named.Link()
+	return &named
 }
 
 func chooser(r *run.Run) choice.Chooser {

@@ -65,7 +65,7 @@ func (l *Library) Programs(r *run.Run) map[string]string {
 	if err != nil {
 		return nil
 	}
-	c, err := s.Compile(r.Params)
+	c, err := s.Compile(l.withAttachments(r).Params)
 	if err != nil {
 		return nil
 	}

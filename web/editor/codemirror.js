@@ -46,7 +46,7 @@ export function createEditor(area, onEdit) {
     selection: focused ? { anchor: area.selectionStart, head: area.selectionEnd } : undefined,
     extensions: [
       lineNumbers(), highlightSpecialChars(), history(), indentOnInput(), bracketMatching(), closeBrackets(),
-      autocompletion(), javascript(), theme, running, typeOverSelection, EditorView.lineWrapping,
+      autocompletion(), javascript({ typescript: true }), theme, running, typeOverSelection, EditorView.lineWrapping,
       keymap.of([...closeBracketsKeymap, ...defaultKeymap, ...historyKeymap]),
       EditorView.contentAttributes.of({ "aria-label": area.ariaLabel ?? "", tabindex: "0" }),
       EditorView.updateListener.of(({ transactions }) => {

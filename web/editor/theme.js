@@ -8,6 +8,7 @@ export const theme = [
     { tag: tags.keyword, color: "var(--c)" },
     { tag: [tags.string, tags.regexp], color: "var(--b)" },
     { tag: [tags.number, tags.bool, tags.null], color: "var(--a)" },
+    { tag: [tags.typeName, tags.meta], color: "var(--d)" },
     { tag: tags.comment, color: "var(--muted)" },
   ])),
   EditorView.theme({

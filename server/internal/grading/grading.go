@@ -17,6 +17,7 @@ type Player func(*run.Run) ([]trace.Event, error)
 type Problem struct {
 	Kind    string // of a run.ProgramError or a trace.Failure event, or Unfinished
 	Client  string // empty if unknown
+	File    string // as in trace.Event
 	Line    int    // 0 if unknown
 	Message string
 }
@@ -32,8 +33,12 @@ type Result struct {
 	Passed  bool // set by Grade
 }
 
-// WithProgram returns a copy of r in which every client runs source.
+// WithProgram returns a copy of r in which every client runs source. If r's program
+// imports files, source replaces its entry file and can import them too.
 func WithProgram(r run.Run, source string) run.Run {
+	if _, imports, bundled := run.SplitBundle(r.WholeProgram()); bundled {
+		source = run.JoinBundle(source, imports)
+	}
 	r.Params = slices.DeleteFunc(slices.Clone(r.Params), run.Param.IsProgram)
 	r.Params = append(r.Params, run.Param{Name: run.ProgramParam, Value: source})
 	return r
@@ -43,7 +48,7 @@ func WithProgram(r run.Run, source string) run.Run {
 func Play(play Player, r run.Run) (Result, error) {
 	events, err := play(&r)
 	if e, ok := errors.AsType[*run.ProgramError](err); ok {
-		return Result{Run: r, Problem: &Problem{Kind: e.Kind, Line: e.Line, Message: e.Message}}, nil
+		return Result{Run: r, Problem: &Problem{Kind: e.Kind, File: e.File, Line: e.Line, Message: e.Message}}, nil
 	} else if err != nil {
 		return Result{}, err
 	}
@@ -54,7 +59,7 @@ func firstProblem(events []trace.Event) *Problem {
 	for i := range events {
 		switch e := &events[i]; {
 		case e.Kind == trace.Failure:
-			return &Problem{Kind: e.What, Client: e.Who, Line: e.Line, Message: e.Detail}
+			return &Problem{Kind: e.What, Client: e.Who, File: e.File, Line: e.Line, Message: e.Detail}
 		case e.Kind == trace.End && e.Verdict == trace.VerdictIncomplete:
 			return &Problem{Kind: Unfinished}
 		}

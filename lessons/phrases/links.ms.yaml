@@ -1,0 +1,2 @@
+links.too-large: "Larian ini terlalu besar untuk pautan. Tambah --web pada perintah lockstep run untuk membukanya dalam pelayar."
+links.open: "Buka larian ini di {url} (Ctrl-C menghentikan pelayan)"

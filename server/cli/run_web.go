@@ -1,0 +1,58 @@
+package cli
+
+import (
+	"fmt"
+	"io"
+	"slices"
+	"time"
+
+	"lockstep/sim/run"
+	"lockstep/sim/scenario"
+)
+
+// runPage is the page of a run that the command line has played.
+type runPage struct {
+	*telling
+	pageLink string // works on this server, and perhaps only there
+}
+
+// serveRun serves the site on loopback, without storing anything, until the user stops it.
+func serveRun(env *environment, t *telling) error {
+	server := serveCommand{Addr: "127.0.0.1:0", MaxRooms: 1, RoomSilence: 2 * time.Hour, RoomKeep: 24 * time.Hour, page: &runPage{telling: t}}
+	return server.Run(env)
+}
+
+func (p *runPage) announce(out io.Writer, address string) {
+	fmt.Fprintf(out, "\n%s\n", p.words.Say("links.open", "url", address+p.lang+"/run/"+p.pageLink))
+}
+
+// admit gives the server's library what it needs to play the run.
+func (p *runPage) admit(library *scenario.Library) error {
+	if known, ok := library.Get(p.scenario.ID); !ok {
+		if err := library.Add(p.scenario); err != nil {
+			return err
+		}
+	} else if known.Edition != p.scenario.Edition {
+		return usagef("--web: a built-in scenario is also called %s; give yours another id", visible(p.scenario.ID))
+	}
+	if p.pageLink = p.link; isLink(p.link) {
+		return nil
+	}
+	r := *p.run
+	r.Params = slices.Clone(r.Params)
+	for i := range r.Params {
+		if param := &r.Params[i]; param.Name == run.ProgramParam {
+			param.Value = library.AttachProgram(param.Value)
+		}
+	}
+	if p.pageLink = library.Link(&r); !isLink(p.pageLink) {
+		return usagef("--web: the parameters and actions are too large for a page; use fewer")
+	}
+	return nil
+}
+
+// isLink reports whether the result of Link is small enough to be opened.
+func isLink(link string) bool {
+	_, err := run.Parse(link)
+	return err == nil
+}

@@ -1,0 +1,43 @@
+package run
+
+import (
+	"bytes"
+	"compress/flate"
+	"io"
+	"slices"
+	"unicode/utf8"
+)
+
+// MaxLinkSource is how many bytes of programs a link may hold once decompressed.
+const MaxLinkSource = 256 << 10
+
+// minCompressed is the size of a program from which compression pays.
+const minCompressed = 200
+
+// compresses reports whether the run's link has the compressed form.
+func (r *Run) compresses() bool {
+	return slices.ContainsFunc(r.Params, func(p Param) bool { return p.IsProgram() && len(p.Value) >= minCompressed })
+}
+
+// inflatePrograms decompresses the programs in place, and reports whether they are valid.
+func (r *Run) inflatePrograms() bool {
+	left := MaxLinkSource
+	for i := range r.Params {
+		if p := &r.Params[i]; p.IsProgram() {
+			source, ok := inflate(p.Value, left)
+			if !ok {
+				return false
+			}
+			remember(source, p.Value)
+			p.Value, left = source, left-len(source)
+		}
+	}
+	return true
+}
+
+// inflate reports false unless compressed is exactly one stream of at most limit bytes of text.
+func inflate(compressed string, limit int) (string, bool) {
+	in := bytes.NewReader([]byte(compressed))
+	source, err := io.ReadAll(io.LimitReader(flate.NewReader(in), int64(limit)+1))
+	return string(source), err == nil && in.Len() == 0 && len(source) <= limit && utf8.Valid(source)
+}

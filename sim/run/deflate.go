@@ -1,0 +1,20 @@
+//go:build !js
+
+package run
+
+import (
+	"bytes"
+	"compress/flate"
+)
+
+// deflate compresses source, and reports whether it could. The result may differ between
+// Go releases, so nothing that is hashed may depend on it.
+func deflate(source string) (string, bool) {
+	var b bytes.Buffer
+	w, _ := flate.NewWriter(&b, flate.DefaultCompression) // fails only for an invalid level
+	w.Write([]byte(source))                               // a buffer accepts everything
+	w.Close()
+	return b.String(), true
+}
+
+func remember(source, compressed string) {}
