@@ -104,7 +104,7 @@ func TestParseRefuses(t *testing.T) {
 		"an action that passes": {act(func(a *run.Action) {}), nil},
 		"nothing":               {"", run.ErrLink},
 		"the version before":    {"AQAAAAAAAA", run.ErrVersion},
-		"a version to come":     {"BA", run.ErrVersion},
+		"a version to come":     {"BQ", run.ErrVersion},
 		"half an edition":       {"AwAB", run.ErrLink},
 		"an edition of nought":  {"AwAAAAAAAAAAAAA", run.ErrLink}, // the link of that run is of version 2
 		"cut short":             {whole[:len(whole)-2], run.ErrLink},

@@ -14,7 +14,7 @@ import (
 const (
 	importMarker        = "<import>"   // returns a module's namespace
 	dynamicImportMarker = "<import()>" // returns a promise of it
-	eagerMarker         = "<eager>"    // a second argument of require
+	eagerMarker         = "<eager>"    // a second argument of require or import()
 )
 
 // linkImports replaces import declarations with constants. What is left to import after
@@ -22,7 +22,7 @@ const (
 // is used.
 //
 // A missing module still fails at once if the program imports it only for its effects, or
-// requires it in a try block to choose a fallback.
+// if code tries to load it in order to choose a fallback.
 func linkImports(tree *ast.Program, own func(file.Idx) bool) {
 	var hoisted []ast.Statement
 	for _, declaration := range tree.ImportEntries {
@@ -41,12 +41,18 @@ func linkImports(tree *ast.Program, own func(file.Idx) bool) {
 		case *ast.CallExpression:
 			if _, ok := n.Callee.(*ast.DynamicImportExpression); ok {
 				n.Callee = &ast.Identifier{Name: dynamicImportMarker, Idx: n.LeftParenthesis}
+				if !own(n.LeftParenthesis) {
+					makeEager(n)
+				}
 			}
 		case *ast.ExpressionStatement:
 			if call, ok := n.Expression.(*ast.CallExpression); ok && isRequire(call) && own(call.LeftParenthesis) {
 				makeEager(call)
 			}
 		case *ast.TryStatement:
+			if own(n.Try) && !isProbe(n.Body) {
+				return
+			}
 			inspect(n.Body, func(node any) {
 				if call, ok := node.(*ast.CallExpression); ok && isRequire(call) {
 					makeEager(call)
@@ -54,6 +60,20 @@ func linkImports(tree *ast.Program, own func(file.Idx) bool) {
 			})
 		}
 	})
+}
+
+// isProbe reports whether a try block does no more than load a module.
+func isProbe(block *ast.BlockStatement) bool {
+	probe := true
+	inspect(block, func(node any) {
+		switch n := node.(type) {
+		case *ast.CallExpression:
+			probe = probe && isRequire(n)
+		case *ast.NewExpression, *ast.AwaitExpression:
+			probe = false
+		}
+	})
+	return probe
 }
 
 func importStatements(declaration *ast.ImportDeclaration, own bool) []ast.Statement {
@@ -97,10 +117,10 @@ func importStatements(declaration *ast.ImportDeclaration, own bool) []ast.Statem
 // isRequire also recognizes the name that esbuild gives require in an ES module.
 func isRequire(call *ast.CallExpression) bool {
 	callee, ok := call.Callee.(*ast.Identifier)
-	return ok && (callee.Name == "require" || callee.Name == "__require") && len(call.ArgumentList) == 1
+	return ok && (callee.Name == "require" || callee.Name == "__require") && len(call.ArgumentList) > 0
 }
 
 func makeEager(require *ast.CallExpression) *ast.CallExpression {
-	require.ArgumentList = append(require.ArgumentList, &ast.StringLiteral{Idx: require.LeftParenthesis, Value: eagerMarker})
+	require.ArgumentList = append(require.ArgumentList[:1], &ast.StringLiteral{Idx: require.LeftParenthesis, Value: eagerMarker})
 	return require
 }

@@ -31,11 +31,11 @@ func (p *process) installImports() {
 		must(value, p.vm.GlobalObject().DefineDataProperty(name, value, sobek.FLAG_FALSE, sobek.FLAG_FALSE, sobek.FLAG_FALSE))
 	}
 	define(importMarker, func(name string) *sobek.Object { return p.view(name, true) })
-	define(dynamicImportMarker, func(name string) *sobek.Promise {
+	define(dynamicImportMarker, func(name string, mode sobek.Value) *sobek.Promise {
 		promise, resolve, reject := p.vm.NewPromise()
 		namespace := p.view(name, true)
-		if reason, missing := p.placeholders[namespace]; missing {
-			must(promise, reject(p.notFound(reason)))
+		if err := p.notFound(name, namespace, mode); err != nil {
+			must(promise, reject(err))
 		} else {
 			must(promise, resolve(namespace))
 		}
@@ -46,13 +46,19 @@ func (p *process) installImports() {
 // require is the program's require. See [linkImports] for its second argument.
 func (p *process) require(name string, mode sobek.Value) *sobek.Object {
 	exports := p.view(name, false)
-	if reason, missing := p.placeholders[exports]; missing && mode != nil && mode.String() == eagerMarker {
-		panic(p.notFound(reason))
+	if err := p.notFound(name, exports, mode); err != nil {
+		panic(err)
 	}
 	return exports
 }
 
-func (p *process) notFound(reason string) *sobek.Object {
+// notFound returns Node's error if an eager import must fail, or nil. A module that
+// exists in production never does, because a catch block would run in its place.
+func (p *process) notFound(name string, view *sobek.Object, mode sobek.Value) *sobek.Object {
+	reason, missing := p.placeholders[view]
+	if !missing || mode == nil || mode.String() != eagerMarker || AlwaysBuiltin(name) {
+		return nil
+	}
 	return assign(p.newError(reason), member{"code", "MODULE_NOT_FOUND"})
 }
 
