@@ -39,14 +39,14 @@ func (p project) pack(t testing.TB, entry string) (string, error) {
 }
 
 func TestProjects(t *testing.T) {
-	const decorated = imports + "const count = (...args) => console.log(args.length)\nclass A { x; @count m() {} } console.log('x' in new A()); await work()"
+	const decorated = imports + "const count = (...args) => console.log(args.length)\nclass A { x } class B { @count m() {} } console.log('x' in new A()); await work()"
 	for _, tt := range []struct {
 		name, entry, want string
 		files             project
 	}{
 		{"relative, JSON and paths", "src/main.ts", "1 2 3 4; ok", project{
 			"tsconfig.json":  `{/* comment */ "compilerOptions": {"baseUrl": ".", "paths": {"@/*": ["lib/*"]}}}`,
-			"src/main.ts":    imports + `import {a} from "./a.js"; import b from "../b.json" with {type: "json"}; import c from "@/c"; console.log(a, b.b, c, (await import("./d")).d); await work()`,
+			"src/main.ts":    imports + `import {a} from "./a.js"; import b from "../b.json" with {type: "json"}; import c from "@/c"; console.log(a, b.b, c, (await import("./d.cjs")).d); await work()`,
 			"src/a.ts":       `export const a: number = await Promise.resolve(1)`,
 			"b.json":         `{"b": 2}`,
 			"lib/c/index.js": `const c: number = 3; export default c`,

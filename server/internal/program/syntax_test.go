@@ -25,7 +25,7 @@ func TestTypeScript(t *testing.T) {
 		{"main module", `const n: number = 1; if (require.main === module) require("lockstep").work()`, "", "ok"},
 		{"temporal dead zone", "interface A {}\nf(); const a = 1\nfunction f() { return a }", "", "exception@3 ReferenceError: Cannot access a variable before initialization; error"},
 		{"line of an error", "interface A {\n}\n\nenum E {}\nthrow new Error('x')", "", "exception@5 Error: x; error"},
-		{"line in an async generator", "type A = 1\nasync function* g() {\nawait 1\nthrow 1 }\nfor await (const a of g());", "", "exception@4 1; error"},
+		{"line in an async generator", "type A = 1\nasync function* g() {\nawait 1\nthrow new Error(1) }\nfor await (const a of g());", "", "exception@4 Error: 1; error"},
 		{"line of a hang", "type A = 1\n\nawait new Promise<void>(() => {})", "", "hang@3; error"},
 		{"inline source map", "type A = 1\nthrow new Error('x')\n//# sourceMappingURL=data:application/json;base64," +
 			"eyJ2ZXJzaW9uIjozLCJzb3VyY2VzIjpbIngiXSwibWFwcGluZ3MiOiJBQVFBO0FBQ0EifQ==", "", "exception@2 Error: x; error"},

@@ -106,7 +106,7 @@ func (b *Bundle) build(config string, format api.Format) (code, sourceMap []byte
 		f := &b.Files[index]
 		source, loader := f.Source, loaderFor(f.Name, f.Source, f.Library())
 		if loader != api.LoaderJSON {
-			source = f.identity(index == 0) + withoutDirectives(source)
+			source = f.identity(index == 0) + withoutGlobs(withoutDirectives(source))
 		}
 		if index == 0 && format == api.FormatESModule {
 			source += "\nexport {}" // or esbuild would give it a module object that is not require.main
@@ -165,6 +165,14 @@ func (f *File) identity(entry bool) (declarations string) {
 var sourceMapComments = strings.NewReplacer("# sourceMappingURL=", "# sourceMappingUrl=", "@ sourceMappingURL=", "@ sourceMappingUrl=")
 
 func withoutDirectives(source string) string { return sourceMapComments.Replace(Normalize(source)) }
+
+var computedPath = regexp.MustCompile(`\b((?:require|import)\(\s*)("\.\.?/[^"\n]*"\s*\+|'\.\.?/[^'\n]*'\s*\+|\x60\.\.?/[^\x60\n]*\$\{)`)
+
+// withoutGlobs leaves require("./dir/" + name) to the runtime. esbuild would take it for a
+// pattern, and fail even if the call is never reached.
+func withoutGlobs(source string) string {
+	return computedPath.ReplaceAllString(source, "${1}String() + $2")
+}
 
 // Normalize removes a byte order mark, and turns a #! line into a comment.
 func Normalize(source string) string {

@@ -101,7 +101,7 @@ type request struct {
 func requests(f *File) []request {
 	found := make(map[request]bool)
 	api.Build(api.BuildOptions{
-		Stdin:  &api.StdinOptions{Contents: f.Source, Loader: loaderFor(f.Name, f.Source, f.Library())},
+		Stdin:  &api.StdinOptions{Contents: withoutGlobs(f.Source), Loader: loaderFor(f.Name, f.Source, f.Library())},
 		Bundle: true, Platform: api.PlatformNode, Format: api.FormatESModule, TsconfigRaw: tsconfig(true, false),
 		Plugins: []api.Plugin{{Name: namespace, Setup: func(build api.PluginBuild) {
 			// esbuild resolves the imports of one file in turn.
