@@ -11,9 +11,14 @@ func Note(c phrase.Catalog, e *trace.Event) string {
 	if !ok {
 		return ""
 	}
+	return seen(c.Say("note.at", "line", number(e.Line), "note", NoteText(c, n)))
+}
+
+// NoteText returns what a note says, without its line.
+func NoteText(c phrase.Catalog, n trace.Note) string {
 	text := c.Say("note."+n.Kind, "client", n.Client, "call", n.Call, "subject", oneLine(n.Subject))
 	if n.Instead != "" {
 		text = c.Say("sentence.and", "sentence", text, "more", c.Say("note.instead", "code", n.Instead))
 	}
-	return seen(c.Say("note.at", "line", number(e.Line), "note", text))
+	return text
 }

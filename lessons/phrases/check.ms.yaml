@@ -1,0 +1,1 @@
+check.skip.missed: "Ujian tidak mencapai keadaan yang diperlukan."

@@ -1,0 +1,1 @@
+check.skip.missed: "探测未能进入所需的状态。"

@@ -1,0 +1,97 @@
+package lockcheck
+
+import (
+	"slices"
+
+	"lockstep/sim/run"
+	"lockstep/sim/trace"
+)
+
+// Report is the result of a check. Each requirement is in exactly one of Findings, Passed
+// and NotChecked, which follow the order of [Requirements].
+type Report struct {
+	Findings   []Finding
+	Passed     []ID
+	NotChecked []Skipped
+	Limits     []Limit
+	Notes      []Note
+	Lock       Lock
+	Runs       int
+}
+
+// HasErrors reports whether any finding is an error.
+func (r *Report) HasErrors() bool {
+	return slices.ContainsFunc(r.Findings, func(f Finding) bool { return f.Severity == Error })
+}
+
+// Position is a line of a program. File is as in [trace.Event]: [trace.ProgramFile] or an
+// imported file. Line is 0 if it is unknown.
+type Position struct {
+	File string
+	Line int
+}
+
+// Replay is a run and the event at which to open it. Run names neither an engine nor an
+// edition: pass it to [scenario.Library.Link].
+type Replay struct {
+	Run run.Run
+	Seq int // the event's index in the trace
+	At  trace.Time
+}
+
+// Finding is a violated requirement.
+type Finding struct {
+	ID       ID
+	Severity Severity
+	Position
+	Headline Text // one clause, without a full stop
+	Story    Text // what happened in the replay
+	Fix      Text
+	Replay   Replay // from [Observe], without a Run
+}
+
+// Skipped is a requirement that was not checked.
+type Skipped struct {
+	ID     ID
+	Reason Text
+
+	// Inapplicable marks a requirement about something that the lock does not have, such
+	// as a quorum. Otherwise a probe missed its state, or another finding ended the check.
+	Inapplicable bool
+}
+
+// Limit is a failure that no lease survives, with a run in which it defeats this lock.
+type Limit struct {
+	ID     string // "pause", "lost-key", "clock-jump" or "late-reply"
+	Text   Text
+	Replay Replay
+}
+
+// Note is a slip that explains a finding or may cause one, such as an option that the
+// Redis client drops.
+type Note struct {
+	Position
+	Text Text
+}
+
+// Lock describes the lock that was checked.
+type Lock struct {
+	Key      string
+	TTL      trace.Duration // 0 if the key has none
+	Nodes    int            // independent nodes
+	Sentinel bool
+	Renews   bool
+	Fenced   bool // it passes a fencing token to work()
+}
+
+// RunError reports a program whose lock could not be checked at all, because a single
+// client never completes work(). A program that does not compile, or that exceeds a limit
+// in its first run, yields a [*run.ProgramError] instead.
+type RunError struct {
+	Position
+	Reason Text
+	Notes  []Note
+	Replay Replay
+}
+
+func (e *RunError) Error() string { return "the lock could not be run: " + e.Reason.key }

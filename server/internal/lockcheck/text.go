@@ -1,0 +1,51 @@
+package lockcheck
+
+import (
+	"fmt"
+
+	"lockstep/sim/trace"
+	"lockstep/web/narrate"
+	"lockstep/web/phrase"
+	"lockstep/web/words"
+)
+
+// Text is a message that can be rendered in any language. It may quote the program's keys
+// and errors, so escape it like any user input.
+type Text struct {
+	key  string
+	args []any // names and values by turns
+}
+
+func text(key string, args ...any) Text { return Text{key: "check." + key, args: args} }
+
+// In renders the message. It returns "" for the zero Text.
+func (t Text) In(c phrase.Catalog) string {
+	if t.key == "" {
+		return ""
+	}
+	args := make([]string, len(t.args))
+	for i, arg := range t.args {
+		switch v := arg.(type) {
+		case Text:
+			args[i] = v.In(c)
+		case trace.Duration:
+			args[i] = words.Span(c, rounded(v))
+		case Position:
+			args[i] = words.SourceLine(v.File, v.Line)
+		case trace.Note:
+			args[i] = narrate.NoteText(c, v)
+		default:
+			args[i] = fmt.Sprint(v)
+		}
+	}
+	return c.Say(t.key, args...)
+}
+
+// rounded keeps three significant digits of a duration's milliseconds.
+func rounded(d trace.Duration) trace.Duration {
+	unit := trace.Millisecond
+	for d >= 1000*unit && unit < trace.Second {
+		unit *= 10
+	}
+	return max((d+unit/2)/unit*unit, min(d, unit))
+}
