@@ -109,3 +109,17 @@ func TestRedlock4(t *testing.T) {
 		{"exception in a callback", redlock4 + "(await redlock.lock('k', 900)).unlock(() => {\nthrow new Error('x') })", "", "exception@3 Error: x; error"},
 	})
 }
+
+func TestMissingModuleCannotBeCaught(t *testing.T) {
+	for use, name := range map[string]string{
+		`require("fs").readFileSync("x")`:                `"fs"`,
+		`await (await import("axios")).default.get("/")`: `"axios"`,
+		`await require("some-database").query()`:         `"some-database"`,
+		`require("os").cpus()`:                           "os.cpus",
+	} {
+		got := summary(mustPlay(t, newRun("solo", printing("try {\n"+use+" } catch {}"))))
+		if !strings.HasPrefix(got, "exception@2") || !strings.Contains(got, name+" is not supported") || !strings.HasSuffix(got, "; error") {
+			t.Errorf("%s: got %s, want a failure that names %s", use, got, name)
+		}
+	}
+}
