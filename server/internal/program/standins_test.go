@@ -105,7 +105,7 @@ func TestRedlock4(t *testing.T) {
 	runCases(t, "solo", []programCase{
 		{"callbacks", redlock4 + `redlock.lock("k", 900, (err, lock) => lock.extend(900, () => work().then(() => lock.unlock(console.log))))`, "", "null; ok"},
 		{"disposer", redlock4 + `await require("bluebird").using(redlock.disposer("k", 900), () => work()); console.log(await new Redis().exists("k"))`, "", "0; ok"},
-		{"LockError", redlock4 + `await new Redis().set("k", "other"); await redlock.lock("k", 900).catch(Redlock.LockError, e => console.log(e.attempts)); await work()`, "", "1; ok"},
+		{"LockError", redlock4 + `await new Redis().set("k", "other"); await redlock.lock("k", 900).catch(Redlock.LockError, e => console.log(e.attempts)); await new Redis().del("k"); await work()`, "", "1; ok"},
 		{"exception in a callback", redlock4 + "(await redlock.lock('k', 900)).unlock(() => {\nthrow new Error('x') })", "", "exception@3 Error: x; error"},
 	})
 }
