@@ -47,7 +47,7 @@ groups:
       en: Protect the resource from stale and duplicate writes.
       ms: Lindungi sumber daripada penulisan lapuk dan pendua.
       zh: 在资源端拦截过期写入和重复写入。
-    scenarios: [fenced-writer, numbered-writer, counter-forgets, consensus, duplicate-write, idempotency, late-charge, commit-after-release]
+    scenarios: [fenced-writer, numbered-writer, counter-forgets, consensus, duplicate-write, idempotency, late-charge, provider-fenced, provider-shared-key, provider-forgets, commit-after-release]
 
   - id: habits
     title: {en: Library pitfalls, ms: Perangkap pustaka, zh: 锁库的常见陷阱}

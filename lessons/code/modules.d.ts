@@ -2,6 +2,7 @@
 declare module "lockstep" {
   interface WorkOptions {
     fence?: number;
+    idempotencyKey?: string;
   }
   export const id: string;
   export const nodes: string[];

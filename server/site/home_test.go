@@ -54,7 +54,7 @@ func TestHomeFencingLeavesOneCharge(t *testing.T) {
 func TestHomeIsRenderedFromTheRun(t *testing.T) {
 	s := siteWithHomeScene(t, "for: 12s", "for: 17s")
 	body := get(s, "/en/").Body.String()
-	for _, want := range []string{"scene-wide", "holds the lock", "hits a 17", "stale token 1 is rejected"} {
+	for _, want := range []string{"scene-wide", "holds the lock", "hits a 17", "your database rejects its stale token 1"} {
 		if main, _, _ := strings.Cut(body, "</main>"); !strings.Contains(main, want) {
 			t.Errorf("the page lacks %q", want)
 		}

@@ -1,6 +1,7 @@
 package lock
 
 import (
+	"cmp"
 	"strconv"
 	"strings"
 
@@ -10,12 +11,14 @@ import (
 // Job is what a client wants the lock for.
 type Job struct {
 	Resource string         // what it works on while inside the critical section
-	Kind     string         // what sort of thing that is: ledger, stock or file; without one it only takes its time
+	Kind     string         // what sort of thing that is: ledger, stock, file or provider; without one it only takes its time
 	Line     string         // what it adds to a file; without one, its lock's token
 	Takes    trace.Duration // how long it stays inside, by its monotonic clock
 	WriteAt  trace.Duration // when it writes, from when it entered
 
 	LooksLate bool // it looks only after its write whether the lock was lost
+
+	IdempotencyKey string // sent with the write; the default is the lock's token
 }
 
 // patience is how long a client waits for the resource. It does not leave while a
@@ -54,7 +57,8 @@ func (w *worker) readRequest() Question {
 }
 
 func (w *worker) writeRequest(op, value string, version int64) Question {
-	q := w.toResource(trace.ToWrite, "write", "WRITE", op, value, "BASE", strconv.FormatInt(version, 10), "KEY", w.held.token)
+	key := cmp.Or(w.job.IdempotencyKey, w.held.token)
+	q := w.toResource(trace.ToWrite, "write", "WRITE", op, value, "BASE", strconv.FormatInt(version, 10), "KEY", key)
 	q.Cmd = w.show(q.Cmd)
 	q.Grants = func(text string) bool { return strings.HasPrefix(text, "OK") }
 	return q

@@ -31,7 +31,7 @@ func parseReading(text string) (reading, bool) {
 // nothing to do.
 func next(job Job, held *lease, read string) (op, value string, ok bool) {
 	switch job.Kind {
-	case "ledger":
+	case "ledger", "provider":
 		return "charge", "paid", read == "unpaid"
 	case "stock":
 		n, err := strconv.ParseInt(read, 10, 64)

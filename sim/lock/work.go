@@ -13,7 +13,7 @@ func (w *worker) criticalSection(env Env) (failure string) {
 		return failure
 	}
 
-	// 2. Do the slow part, such as calling a payment provider.
+	// 2. Do the slow part, such as calculating the amount.
 	if !w.workUntil(env, start.Add(w.job.WriteAt)) {
 		return w.held.lost
 	}

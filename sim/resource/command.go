@@ -29,6 +29,9 @@ func parse(k Kind, cmd []string) (req request, wrong string) {
 		if len(rest) > 0 {
 			return req, "NUMBER stands alone"
 		}
+		if k == Provider {
+			return req, "a provider does not issue fencing tokens"
+		}
 		return req, ""
 	case "READ":
 		return req, req.options(rest, "READ [FENCE n]", "FENCE")
@@ -50,7 +53,7 @@ func (req *request) write(k Kind, args []string) (wrong string) {
 	if wrong := k.check(req.value); wrong != "" {
 		return wrong
 	}
-	if k == Ledger && req.value != Paid {
+	if k.Op() == OpCharge && req.value != Paid {
 		return "a charge leaves the invoice " + Paid
 	}
 	if wrong := req.options(args[2:], usage, "BASE", "KEY", "FENCE"); wrong != "" {

@@ -2,8 +2,8 @@
 // that must not be oversold, a file whose lines must not be lost, each behind at
 // most one guard of its own.
 //
-// A [Resource] is a pure state machine. It knows nothing of locks, networks or
-// time, and is asked by textual commands, as a server is:
+// A [Resource] is a pure state machine. It knows nothing of locks or networks,
+// has no clock of its own, and is asked by textual commands, as a server is:
 //
 //	READ [FENCE n]                                    <version> <value>
 //	WRITE op value BASE version KEY key [FENCE n]     OK <version>, or REFUSED <why>
@@ -45,6 +45,12 @@
 // A write that the network delivers twice is a second charge or a second sale with
 // no guard, and with fencing too, since both copies show the same holder's number.
 // The other three guards catch it.
+//
+// # Providers
+//
+// A ledger, a stock and a file are in a store that the application owns, so they can
+// have any guard. A [Provider] is somebody else's payment API: it ignores fencing tokens
+// and honors only idempotency keys, which it forgets after [Config.KeyRetention].
 //
 // # What a checker can tell
 //

@@ -39,7 +39,7 @@ func (r *Resource) fence(who string, number int64) string {
 func (r *Resource) remember(req request) {
 	switch r.config.Guard {
 	case IdempotencyKey:
-		r.keys[req.key] = r.version
+		r.keys[req.key] = keyRecord{r.version, r.now}
 	case UniqueConstraint:
 		r.done[r.unique(req)] = true
 	}

@@ -10,9 +10,10 @@ type Kind uint8
 
 // The kinds.
 const (
-	Ledger Kind = iota // an invoice, unpaid or paid
-	Stock              // how many items are left
-	File               // text
+	Ledger   Kind = iota // an invoice in your own database, unpaid or paid
+	Stock                // how many items are left
+	File                 // text
+	Provider             // a card payment at an external provider, unpaid or paid
 )
 
 // Guard is how a resource protects itself.
@@ -36,7 +37,7 @@ const (
 // What can be asked of a resource: [Result.Op].
 const (
 	OpRead   = "read"
-	OpCharge = "charge" // a ledger
+	OpCharge = "charge" // a ledger or a provider
 	OpSell   = "sell"   // a stock
 	OpAppend = "append" // a file
 )
@@ -48,9 +49,10 @@ const (
 )
 
 var kinds = [...]struct{ name, op, initial string }{
-	Ledger: {"ledger", OpCharge, Unpaid},
-	Stock:  {"stock", OpSell, "1"},
-	File:   {"file", OpAppend, ""},
+	Ledger:   {"ledger", OpCharge, Unpaid},
+	Stock:    {"stock", OpSell, "1"},
+	File:     {"file", OpAppend, ""},
+	Provider: {"provider", OpCharge, Unpaid},
 }
 
 var guardNames = [...]string{
@@ -68,6 +70,10 @@ func (k Kind) String() string {
 
 // Op returns the one thing that can be written to a resource of the kind.
 func (k Kind) Op() string { return kinds[k].op }
+
+// Supports reports whether a resource of this kind can have the guard. An external
+// provider cannot run the checks that a store of your own can.
+func (k Kind) Supports(g Guard) bool { return k != Provider || g == None || g == IdempotencyKey }
 
 // String returns the guard's name in scenario files.
 func (g Guard) String() string {
@@ -92,7 +98,7 @@ func GuardNames() []string { return slices.Clone(guardNames[:]) }
 // check says what is wrong with a value for a resource of the kind, or "".
 func (k Kind) check(value string) string {
 	switch k {
-	case Ledger:
+	case Ledger, Provider:
 		if value != Unpaid && value != Paid {
 			return "an invoice is " + Unpaid + " or " + Paid + ", not " + strconv.Quote(value)
 		}

@@ -13,6 +13,10 @@ type Config struct {
 	Kind    Kind
 	Guard   Guard
 	Initial string // its value at first; "" is unpaid, one item, or an empty file
+
+	// KeyRetention is how long an idempotency key is remembered after its first use.
+	// Zero means forever.
+	KeyRetention trace.Duration
 }
 
 // A Resource is one thing that clients read and write.
@@ -21,10 +25,17 @@ type Resource struct {
 	value   string
 	version int64 // writes applied so far
 	issued  int64 // the last number that NUMBER gave out
+	now     trace.Time
 
-	highest holder           // the highest fencing number seen, and whose it is
-	keys    map[string]int64 // under IdempotencyKey: the version that each applied key made
-	done    map[string]bool  // under UniqueConstraint: what has been done
+	highest holder               // the highest fencing number seen, and whose it is
+	keys    map[string]keyRecord // under IdempotencyKey: the keys of applied writes
+	done    map[string]bool      // under UniqueConstraint: what has been done
+}
+
+// keyRecord is the result of the first write with an idempotency key.
+type keyRecord struct {
+	version int64
+	at      trace.Time
 }
 
 type holder struct {
@@ -35,17 +46,24 @@ type holder struct {
 // New returns a resource at version 0. The error is for whoever wrote the
 // scenario.
 func New(c Config) (*Resource, error) {
+	if !c.Kind.Supports(c.Guard) {
+		return nil, fmt.Errorf("resource %s is a %s, which cannot have the guard %s", c.ID, c.Kind, c.Guard)
+	}
 	if c.Initial == "" {
 		c.Initial = kinds[c.Kind].initial
 	}
 	if wrong := c.Kind.check(c.Initial); wrong != "" {
 		return nil, fmt.Errorf("resource %s cannot start so: %s", c.ID, wrong)
 	}
-	return &Resource{config: c, value: c.Initial, keys: make(map[string]int64), done: make(map[string]bool)}, nil
+	return &Resource{config: c, value: c.Initial, keys: make(map[string]keyRecord), done: make(map[string]bool)}, nil
 }
 
 // Value returns what the resource holds.
 func (r *Resource) Value() string { return r.value }
+
+// SetTime sets the time at which the following commands arrive. It matters only with
+// a [Config.KeyRetention].
+func (r *Resource) SetTime(now trace.Time) { r.now = now }
 
 // A Result is what a command came to.
 type Result struct {
@@ -92,8 +110,8 @@ func (r *Resource) read(who string, req request) Result {
 }
 
 func (r *Resource) write(who string, req request) Result {
-	if first, ok := r.keys[req.key]; ok {
-		return r.result(Result{Reply: accepted(first), Op: req.op, OK: true, Why: trace.WhyDoneAlready}, req)
+	if first, ok := r.keys[req.key]; ok && r.retains(first) {
+		return r.result(Result{Reply: accepted(first.version), Op: req.op, OK: true, Why: trace.WhyDoneAlready}, req)
 	}
 	if why := r.guard(who, req); why != "" {
 		return r.refused(req.op, req, why)
@@ -102,6 +120,10 @@ func (r *Resource) write(who string, req request) Result {
 	r.version++
 	r.remember(req)
 	return r.result(Result{Reply: accepted(r.version), Op: req.op, OK: true}, req)
+}
+
+func (r *Resource) retains(k keyRecord) bool {
+	return r.config.KeyRetention == 0 || r.now.Sub(k.at) < r.config.KeyRetention
 }
 
 func accepted(version int64) string { return "OK " + strconv.FormatInt(version, 10) }

@@ -2,6 +2,7 @@ package scenario
 
 import (
 	"errors"
+	"fmt"
 	"regexp"
 	"slices"
 
@@ -80,6 +81,16 @@ func (r *worldReader) readClient(v strictyaml.Value) error {
 	return nil
 }
 
+// maxIdempotencyKey is the longest idempotency key, in bytes.
+const maxIdempotencyKey = 255
+
+func idempotencyKey(key string) (string, error) {
+	if key == "" || len(key) > maxIdempotencyKey {
+		return "", fmt.Errorf("an idempotency key must have 1 to %d bytes, such as payment-7", maxIdempotencyKey)
+	}
+	return key, nil
+}
+
 // readWork reads what a client does in the critical section: one job per resource.
 func (r *worldReader) readWork(v strictyaml.Value) ([]lock.Job, error) {
 	var job lock.Job
@@ -90,9 +101,10 @@ func (r *worldReader) readWork(v strictyaml.Value) ([]lock.Job, error) {
 			targets, err = r.readTargets(v)
 			return err
 		},
-		"takes":    strictyaml.Into(&job.Takes, span(0, run.TimeLimit)),
-		"write_at": later(&writeAt),
-		"look":     strictyaml.Into(&job.LooksLate, oneOf(word("before", false), word("after", true))),
+		"takes":           strictyaml.Into(&job.Takes, span(0, run.TimeLimit)),
+		"write_at":        later(&writeAt),
+		"look":            strictyaml.Into(&job.LooksLate, oneOf(word("before", false), word("after", true))),
+		"idempotency_key": strictyaml.Into(&job.IdempotencyKey, idempotencyKey),
 	}, "on", "takes")
 	if err != nil {
 		return nil, err

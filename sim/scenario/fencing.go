@@ -15,9 +15,12 @@ import (
 // needs a guard on the resource and a token source on the clients; this sets both.
 const FencingParam = "fencing"
 
-// Fenced reports whether every resource checks fencing tokens and every client has one.
+// Fenced reports whether every client has a fencing token and every resource that can
+// check tokens does.
 func Fenced(c *world.Config) bool {
-	return allHaveTokens(c) && !slices.ContainsFunc(c.Resources, func(r resource.Config) bool { return r.Guard != resource.Fencing })
+	return allHaveTokens(c) && !slices.ContainsFunc(c.Resources, func(r resource.Config) bool {
+		return r.Kind.Supports(resource.Fencing) && r.Guard != resource.Fencing
+	})
 }
 
 func allHaveTokens(c *world.Config) bool {
@@ -36,7 +39,7 @@ func fencingParams(c *world.Config, value strictyaml.Value) ([]run.Param, error)
 	var params []run.Param
 	set := func(path, value string) { params = append(params, run.Param{Name: path, Value: value}) }
 	for _, r := range c.Resources {
-		if path := "resources." + r.ID + ".guard"; on {
+		if path := "resources." + r.ID + ".guard"; on && r.Kind.Supports(resource.Fencing) {
 			set(path, "fencing")
 		} else if r.Guard == resource.Fencing {
 			set(path, "none")
@@ -50,12 +53,21 @@ func fencingParams(c *world.Config, value strictyaml.Value) ([]run.Param, error)
 		}
 		switch {
 		case on && !allHaveTokens(c):
-			set(path+"fence", "resource") // works with every lock kind and adds no servers
+			set(path+"fence", tokenSource(client.Job))
 		case !on && client.Lock.Kind != trace.LockFencing:
 			set(path+"fence", "none")
 		}
 	}
 	return params, nil
+}
+
+// tokenSource returns a source of fencing tokens that works with every lock kind. The
+// resource is preferred because it adds no servers.
+func tokenSource(job lock.Job) string {
+	if job.Kind == resource.Provider.String() {
+		return "consensus"
+	}
+	return "resource"
 }
 
 // compileFencing compiles params with the fencing switch set to value. The switch is

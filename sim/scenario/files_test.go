@@ -179,9 +179,9 @@ var badFiles = []struct{ name, text, want string }{
 	// The resources.
 	{"resources without one", with("{invoice: {kind: ledger}}", "{}"), ":10: resources: a scenario needs at least one resource, such as {invoice-42: {kind: ledger}}"},
 	{"nine resources", with("{invoice: {kind: ledger}}", "{a: {kind: file}, b: {kind: file}, c: {kind: file}, d: {kind: file}, e: {kind: file}, f: {kind: file}, g: {kind: file}, h: {kind: file}, i: {kind: file}}"), ":10: resources.i: a scenario can have at most 8 resources"},
-	{"a resource by kind alone", with("{invoice: {kind: ledger}}", "{invoice: ledger}"), ":10: resources.invoice: expected a mapping with the keys guard, initial, kind"},
+	{"a resource by kind alone", with("{invoice: {kind: ledger}}", "{invoice: ledger}"), ":10: resources.invoice: expected a mapping with the keys forget_keys_after, guard, initial, kind"},
 	{"a resource without kind", with("{kind: ledger}", "{guard: none}"), `:10: resources.invoice: "kind" is missing`},
-	{"an unknown kind", with("kind: ledger", "kind: leger"), `:10: resources.invoice.kind: "leger": did you mean ledger? Must be ledger, stock or file`},
+	{"an unknown kind", with("kind: ledger", "kind: leger"), `:10: resources.invoice.kind: "leger": did you mean ledger? Must be ledger, stock, file or provider`},
 	{"an unknown guard", with("kind: ledger", "kind: ledger, guard: luck"), `:10: resources.invoice.guard: "luck": must be none, fencing, compare-and-set, idempotency-key or unique-constraint`},
 	{"a guard misspelt", with("kind: ledger", "kind: ledger, guard: fence"), `:10: resources.invoice.guard: "fence": must be none, fencing, compare-and-set, idempotency-key or unique-constraint`},
 	{"a stock of many", with("kind: ledger", "kind: stock, initial: many"), `:10: resources.invoice.initial: resource invoice cannot start so: a stock is a whole number from 0 to 1000000000, not "many"`},

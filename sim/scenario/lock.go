@@ -5,6 +5,7 @@ import (
 	"strconv"
 
 	"lockstep/sim/lock"
+	"lockstep/sim/resource"
 	"lockstep/sim/run"
 	"lockstep/sim/strictyaml"
 	"lockstep/sim/trace"
@@ -131,6 +132,9 @@ func (r *worldReader) readLock(v strictyaml.Value, job lock.Job) (lock.Options, 
 		return o, t.misfit("watchdog", t.watchdog, wrong("watchdog",
 			fmt.Sprintf("a lock with a TTL of %v expires before its renewal after %v; try ttl/3", o.TTL, o.Watchdog),
 			"ttl", o.TTL.String(), "after", o.Watchdog.String()))
+	}
+	if o.Fence == lock.FromResource && job.Kind == resource.Provider.String() {
+		return o, v.Refuse(wrong("provider-fence", "a provider does not issue fencing tokens; set fence to atomic, redis or consensus"))
 	}
 	if o.Kind == trace.LockFencing && o.Fence == lock.NoFence {
 		return o, v.Refuse(wrong("numbers", "kind: fencing needs a token source; set fence to resource, redis or consensus"))

@@ -4,7 +4,9 @@ import (
 	"regexp"
 
 	"lockstep/sim/resource"
+	"lockstep/sim/run"
 	"lockstep/sim/strictyaml"
+	"lockstep/sim/trace"
 	"lockstep/sim/world"
 )
 
@@ -40,18 +42,26 @@ func (r *worldReader) readResource(name string, v strictyaml.Value) error {
 	for i, name := range resource.KindNames() {
 		kinds = append(kinds, word(name, resource.Kind(i)))
 	}
-	var guards []words[resource.Guard]
-	for i, name := range resource.GuardNames() {
-		guards = append(guards, word(name, resource.Guard(i)))
-	}
-	var initial strictyaml.Value
+	var initial, guard, retention strictyaml.Value
 	err := v.Fields(map[string]strictyaml.Reader{
-		"kind":    strictyaml.Into(&c.Kind, oneOf(kinds...)),
-		"guard":   strictyaml.Into(&c.Guard, oneOf(guards...)),
-		"initial": later(&initial),
+		"kind":              strictyaml.Into(&c.Kind, oneOf(kinds...)),
+		"guard":             later(&guard),
+		"forget_keys_after": later(&retention),
+		"initial":           later(&initial),
 	}, "kind")
 	if err != nil {
 		return err
+	}
+	if c.Guard, err = readGuard(guard, c.Kind); err != nil {
+		return err
+	}
+	if !retention.IsZero() {
+		if c.Kind != resource.Provider {
+			return retention.Errorf("only a provider forgets idempotency keys; set kind: provider, or remove forget_keys_after")
+		}
+		if err := strictyaml.Into(&c.KeyRetention, span(trace.Millisecond, run.TimeLimit))(retention); err != nil {
+			return err
+		}
 	}
 	if !initial.IsZero() {
 		if c.Initial, err = initial.Text(); err != nil {
@@ -63,4 +73,28 @@ func (r *worldReader) readResource(name string, v strictyaml.Value) error {
 	}
 	r.config.Resources = append(r.config.Resources, c)
 	return nil
+}
+
+// readGuard reads the guard of a resource. A provider honors idempotency keys by default.
+func readGuard(v strictyaml.Value, kind resource.Kind) (resource.Guard, error) {
+	switch {
+	case v.IsZero() && kind == resource.Provider:
+		return resource.IdempotencyKey, nil
+	case v.IsZero():
+		return resource.None, nil
+	}
+	var guards []words[resource.Guard]
+	for i, name := range resource.GuardNames() {
+		guards = append(guards, word(name, resource.Guard(i)))
+	}
+	var guard resource.Guard
+	if err := strictyaml.Into(&guard, oneOf(guards...))(v); err != nil {
+		return guard, err
+	}
+	if !kind.Supports(guard) {
+		return guard, v.Refuse(wrong("provider-guard",
+			"a provider cannot have the guard "+guard.String()+"; use idempotency-key or none, or kind: ledger for data in your own database",
+			"guard", guard.String()))
+	}
+	return guard, nil
 }

@@ -15,6 +15,7 @@ type asset struct {
 
 func (a *asset) serve(m *message, r *request) {
 	who := m.from.end().name
+	a.resource.SetTime(a.w.t)
 	res := a.resource.Do(who, r.ask.q.Cmd)
 	if res.Op != "" {
 		e := trace.Event{

@@ -45,11 +45,12 @@ func (s *Stage) runExperiment(name string) {
 	}
 }
 
-// fenced reports whether every client has a fencing token and every resource checks it.
+// fenced reports whether every client has a fencing token and every resource that
+// can check it does.
 func (s *Stage) fenced() bool {
 	state := s.shown.player.State()
 	return !slices.ContainsFunc(state.Clients, func(c trace.ClientState) bool { return c.Fence == "" }) &&
-		!slices.ContainsFunc(state.Resources, func(r trace.ResourceState) bool { return r.Guard != "fencing" })
+		!slices.ContainsFunc(state.Resources, func(r trace.ResourceState) bool { return r.Kind != "provider" && r.Guard != "fencing" })
 }
 
 // toggleFencing replays the same faults with fencing switched. The argument is the

@@ -24,6 +24,9 @@ func (t teller) use() string {
 		return t.c.Say(t.form(key, "."+words.Slug(e.Why)), args...)
 	}
 	key = t.form(key, "."+e.Op)
+	if r := t.st.Resource(e.Resource); r != nil && r.Kind == "provider" {
+		key = t.form(key, ".provider")
+	}
 	if e.Fence != 0 {
 		key = t.form(key, ".fence")
 	}

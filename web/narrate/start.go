@@ -125,13 +125,15 @@ func (t teller) besides(all *troupe, args []string) []string {
 	return append(append(said, t.libraries()...), t.guards()...)
 }
 
-// guards says how each resource that a client works on guards itself.
+// guards describes each resource that a client works on, and its guard.
 func (t teller) guards() []string {
 	var said []string
 	for _, r := range t.e.Resources {
 		works := func(c trace.ClientInfo) bool { return c.Resource == r.ID }
-		if key := "start.guard." + r.Guard; t.c.Has(key) && slices.ContainsFunc(t.e.Clients, works) {
-			said = append(said, t.c.Say(key, "resource", r.ID))
+		for _, key := range []string{"start.resource." + r.Kind, "start.guard." + r.Guard} {
+			if t.c.Has(key) && slices.ContainsFunc(t.e.Clients, works) {
+				said = append(said, t.c.Say(key, "resource", r.ID))
+			}
 		}
 	}
 	return said

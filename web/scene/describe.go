@@ -164,7 +164,10 @@ func (d *drawing) stateOfResource(r *trace.ResourceState) {
 		d.S(", ")
 		d.Say("scene.guard-" + r.Guard)
 	}
-	if r.Fence > 0 {
+	if ignoresTokens(r) {
+		d.S(", ")
+		d.Say("scene.tokens-ignored")
+	} else if r.Fence > 0 {
 		d.S(", ")
 		d.Say("scene.has-seen", draw.Word("seen", strconv.FormatInt(r.Fence, 10)))
 	}

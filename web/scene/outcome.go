@@ -32,6 +32,20 @@ const (
 	fateBlocked     fate = "blocked"
 )
 
+// chargeable reports whether r is an invoice or a card payment.
+func chargeable(r *trace.ResourceState) bool { return r.Kind == "ledger" || r.Kind == "provider" }
+
+// location says who owns a chargeable resource, which decides the guards it can have.
+func location(r *trace.ResourceState) wording {
+	if !chargeable(r) {
+		return wording{}
+	}
+	return say("scene.location." + r.Kind)
+}
+
+// ignoresTokens reports whether r is a provider that has received a fencing token.
+func ignoresTokens(r *trace.ResourceState) bool { return r.Kind == "provider" && r.Fence > 0 }
+
 func outcomeOf(st *trace.State, r *trace.ResourceState) outcome {
 	var o outcome
 	var applied int
@@ -55,9 +69,9 @@ func outcomeOf(st *trace.State, r *trace.ResourceState) outcome {
 	}
 	n := strconv.Itoa(applied)
 	switch {
-	case r.Kind == "ledger" && applied == 0:
+	case chargeable(r) && applied == 0:
 		o.headline = say("scene." + r.Value)
-	case r.Kind == "ledger":
+	case chargeable(r):
 		o.headline = say([]string{"scene.outcome.charged-once", "scene.double-charge", "scene.outcome.charged"}[min(applied, 3)-1], "n", n)
 	case r.Kind == "stock" && applied == 0:
 		o.headline = say("scene.outcome.in-stock", "n", r.Value)
@@ -79,9 +93,9 @@ func receiptOf(e *trace.Event, r *trace.ResourceState, stock int64) receipt {
 		return receipt{e, fateBlocked, "scene.receipt.rejected"}
 	case e.Why != "":
 		return receipt{e, fateBlocked, "scene.receipt.ignored"}
-	case r.Kind == "ledger" && e.Version > 1:
+	case chargeable(r) && e.Version > 1:
 		return receipt{e, fateExcess, "scene.receipt.charged-again"}
-	case r.Kind == "ledger":
+	case chargeable(r):
 		return receipt{e, fateApplied, "scene.receipt.charged"}
 	case r.Kind == "stock" && e.Version > stock:
 		return receipt{e, fateExcess, "scene.oversold"}

@@ -94,7 +94,7 @@ func (d *drawing) valueOf(r *trace.ResourceState) string {
 	if r.Kind == "file" {
 		return strconv.Itoa(strings.Count(r.Value, "\n"))
 	}
-	if known, ok := d.o.Words["scene."+r.Value]; ok && r.Kind == "ledger" {
+	if known, ok := d.o.Words["scene."+r.Value]; ok && chargeable(r) {
 		return known
 	}
 	return draw.Shorten(r.Value, 1250, false, 45*px)
@@ -190,6 +190,8 @@ func (d *drawing) guard(r *trace.ResourceState, b, room box) {
 		d.Text("small refused-text mid", row.MidX(), row.MidY()+4*px, row.W-6*px, "scene.refused-write", draw.Word("client", e.Who))
 	case e != nil && e.Kind == trace.Write && e.Why != "":
 		d.Text("small strong mid", row.MidX(), row.MidY()+4*px, row.W, "scene.done-already")
+	case ignoresTokens(r):
+		d.Text("small strong mid", row.MidX(), row.MidY()+4*px, row.W, "scene.tokens-ignored.short")
 	case r.Fence > 0:
 		d.Text("small strong mid", row.MidX(), row.MidY()+4*px, row.W, "scene.has-seen", draw.Word("seen", strconv.FormatInt(r.Fence, 10)))
 	default:

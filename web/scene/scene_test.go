@@ -175,7 +175,7 @@ func TestPicturesSayWhatIsSo(t *testing.T) {
 		{"paused", []string{`>10.00</tspan> s to go`, "-hatch)", "8.09"}, nil},
 		{"crashed", []string{"its keys remain", "hollow", "since 1.000 s", "gave up"}, []string{"in use by A"}},
 		{"too-late", []string{"3 of 3: too late", "releasing on all"}, []string{"agree\""}},
-		{"replicating", []string{"primary-edge", "replica, 1 behind", `data-part="msg-n1/1/replicate&gt;n2" class="thing msg change"`, ">held on n1", "all up", "renew in", "invoice: unpaid"}, []string{"parted", "sure"}},
+		{"replicating", []string{"primary-edge", "replica, 1 behind", `data-part="msg-n1/1/replicate&gt;n2" class="thing msg change"`, ">held on n1", "all up", "renew in", "invoice in your database: unpaid"}, []string{"parted", "sure"}},
 		{"electing", []string{"SDOWN: 2 of 3", "n1 down", `class="thing msg answer"`, `class="thing msg word"`, "lock lost"}, []string{">held on n"}},
 		{"promoted", []string{">held on n2", "SDOWN: 3 of 3", "not-promised", "disk only"}, []string{"replica of"}},
 		{"split", []string{`data-part="link-n1-n2"`, `data-part="link-A-s1"`, `data-part="wall-A-n2"`, `data-part="wall-n1"`, `class="wall"`, ">held on n2"}, []string{"wall-way"}},

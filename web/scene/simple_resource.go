@@ -38,25 +38,34 @@ func (v *simpleView) protected() {
 	icon := iconFile
 	switch r.Kind {
 	case "ledger":
-		icon = iconInvoice
+		icon = iconDatabase
+	case "provider":
+		icon = iconCard
 	case "stock":
 		icon = iconStock
 	}
 	slips := draw.At(b.W*56/100, y, b.W*44/100-7*px, targetHeight)
-	room, warning := slips.X-16*px, v.warning(r, &o)
-	if warning.key == "" {
+	room, note, noteClass := slips.X-16*px, v.warning(r, &o), "harm"
+	if note.key == "" {
+		note, noteClass = location(r), "muted"
+	}
+	if note.key == "" {
 		y += 10 * px
 	}
 	v.Path("glyph", icon, 21*px, y+18*px)
 	v.label("", 35*px, y+18*px, v.truncate("", room-22*px, r.ID))
 	v.phrase(headline, 13*px, y+44*px, room, o.headline)
-	v.phrase("harm", 13*px, y+67*px, room, warning)
+	v.phrase(noteClass, 13*px, y+67*px, room, note)
 	v.slips(o.receipts, slips)
 	v.End()
 }
 
 func guardState(r *trace.ResourceState) wording {
 	switch {
+	case ignoresTokens(r):
+		return say("scene.tokens-ignored")
+	case r.Kind == "provider": // it may have forgotten keys, so its version does not count them
+		return say("scene.keys-only")
 	case r.Guard == "fencing" && r.Fence > 0:
 		return say("scene.fence-at", "seen", strconv.FormatInt(r.Fence, 10))
 	case r.Guard == "fencing":
@@ -163,7 +172,7 @@ func (v *simpleView) writing(c *trace.ClientState) bool {
 
 func readResult(r *trace.ResourceState, value string) wording {
 	switch lines := strings.Count(value, "\n"); {
-	case r.Kind == "ledger":
+	case chargeable(r):
 		return say("scene.read." + value)
 	case r.Kind == "stock":
 		return say("scene.read.stock", "n", value)

@@ -1,0 +1,13 @@
+# The external payment provider, a kind of resource.
+kind.provider: "payment provider"
+start.resource.provider: "{resource} is charged through an external payment provider, which ignores fencing tokens."
+event.read.read.provider: "{who} looks up {resource} at the provider: {value}."
+event.write.charge.provider: "The provider charges {resource} for {who}."
+event.write.charge.provider.fence: "The provider charges {resource} for {who}. It ignores fencing token {fence}."
+event.write.charge.provider.again: "The provider treats {who}’s request as a new payment. {resource} has now been charged {times} times."
+event.write.charge.provider.fence.again: "The provider ignores {who}’s fencing token {fence}. {resource} has now been charged {times} times."
+verdict.head.held.provider: "{resource} was charged exactly once."
+verdict.brief.held.provider: "{resource} was charged exactly once"
+verdict.open.provider: "Fencing cannot protect {resource}. A payment provider ignores a repeat only if it carries an idempotency key that the provider still remembers."
+input.provider-guard: "A payment provider cannot have the guard {guard}. Choose idempotency-key or none."
+input.provider-fence: "A payment provider does not issue fencing tokens. Set fence to atomic, redis or consensus."

@@ -1,0 +1,13 @@
+# The external payment provider, a kind of resource.
+kind.provider: "penyedia pembayaran"
+start.resource.provider: "{resource} dicaj melalui penyedia pembayaran luar, yang mengabaikan token pagar."
+event.read.read.provider: "{who} menyemak {resource} dengan penyedia: {value}."
+event.write.charge.provider: "Penyedia mengecaj {resource} atas permintaan {who}."
+event.write.charge.provider.fence: "Penyedia mengecaj {resource} atas permintaan {who}. Token pagar {fence} diabaikan."
+event.write.charge.provider.again: "Penyedia menganggap permintaan {who} sebagai bayaran baharu. {resource} kini dicaj {times} kali."
+event.write.charge.provider.fence.again: "Penyedia mengabaikan token pagar {fence} milik {who}. {resource} kini dicaj {times} kali."
+verdict.head.held.provider: "{resource} dicaj sekali sahaja."
+verdict.brief.held.provider: "{resource} dicaj sekali sahaja"
+verdict.open.provider: "Token pagar tidak dapat melindungi {resource}. Penyedia pembayaran hanya mengabaikan ulangan yang membawa key idempotensi yang masih diingatinya."
+input.provider-guard: "Penyedia pembayaran tidak menyokong kawalan {guard}. Pilih idempotency-key atau none."
+input.provider-fence: "Penyedia pembayaran tidak mengeluarkan token pagar. Tetapkan fence kepada atomic, redis atau consensus."
