@@ -221,9 +221,9 @@ terms:
   - id: fencing-token
     lesson: fencing#number
     shadows: [token]
-    en: {name: fencing token, forms: [fencing tokens, fencing], means: "An integer that increases each time a lock is acquired. The store rejects any token lower than the highest it has seen."}
-    ms: {name: token pagar, forms: [fencing token, fencing], means: "Integer yang meningkat setiap kali kunci diperoleh. Storan menolak token yang lebih rendah daripada nilai tertinggi yang pernah diterimanya."}
-    zh: {name: 防护令牌, forms: [fencing token], sort: fang hu ling pai, means: "每次加锁成功都会递增的整数。存储端记录见过的最大值，并拒绝比它小的令牌。"}
+    en: {name: fencing token, forms: [fencing tokens, fencing], means: "An integer that increases each time a lock is acquired. The store rejects any token lower than the highest it has seen. It protects your own data, not a call to a payment provider."}
+    ms: {name: token pagar, forms: [fencing token, fencing], means: "Integer yang meningkat setiap kali kunci diperoleh. Storan menolak token yang lebih rendah daripada nilai tertinggi yang pernah diterimanya. Ia melindungi data anda sendiri, bukan panggilan kepada penyedia pembayaran."}
+    zh: {name: 防护令牌, forms: [fencing token], sort: fang hu ling pai, means: "每次加锁成功都会递增的整数。存储端记录见过的最大值，并拒绝比它小的令牌。它保护的是自己的数据，管不到对支付服务商的调用。"}
 
   - id: stale-write
     lesson: fencing
@@ -240,9 +240,15 @@ terms:
   - id: idempotency-key
     lesson: locks-and-idempotency#idempotency-key
     shadows: [lock-key] # after this term, "key" may be short for it
-    en: {name: idempotency key, forms: [idempotency keys, idempotency, idempotent], means: "An identifier for an operation. The server executes it once, however many requests carry the same key."}
-    ms: {name: key idempotensi, forms: [idempotensi, idempoten], means: "Pengecam bagi sesuatu operasi. Pelayan melaksanakannya sekali sahaja, walaupun banyak permintaan membawa key yang sama."}
-    zh: {name: 幂等键, forms: [幂等], sort: mi deng jian, means: "一笔操作的唯一标识。带着同一个幂等键的请求无论来多少次，服务端都只执行一次。"}
+    en: {name: idempotency key, forms: [idempotency keys, idempotency, idempotent], means: "An identifier for an operation. The server executes it once, however many requests carry the same key, for as long as it remembers the key."}
+    ms: {name: key idempotensi, forms: [idempotensi, idempoten], means: "Pengecam bagi sesuatu operasi. Pelayan melaksanakannya sekali sahaja, walaupun banyak permintaan membawa key yang sama, selagi key itu masih diingati."}
+    zh: {name: 幂等键, forms: [幂等], sort: mi deng jian, means: "一笔操作的唯一标识。带着同一个幂等键的请求无论来多少次，只要该键还在保留期内，服务端都只执行一次。"}
+
+  - id: payment-provider
+    lesson: locks-and-idempotency#provider
+    en: {name: payment provider, means: "An external service that charges cards. Unlike a balance in your own database, it ignores fencing tokens and honors only idempotency keys."}
+    ms: {name: penyedia pembayaran, means: "Perkhidmatan luar yang mengecaj kad. Tidak seperti baki dalam pangkalan data anda, ia mengabaikan token pagar dan hanya mematuhi key idempotensi."}
+    zh: {name: 支付服务商, sort: zhi fu fu wu shang, means: "负责从银行卡扣款的外部服务。与自有数据库中的余额不同，它不检查防护令牌，只认幂等键。"}
 
   - id: unique-constraint
     lesson: locks-and-idempotency#two-more

@@ -6,16 +6,16 @@ import { runSample } from "./program.mjs";
 const { createPod } = await runSample("./why-a-distributed-lock/charge.mjs", /^charged invoice 42\ncharged invoice 42$/);
 
 test("the mutex works within one pod", async (t) => {
-  const chargeCard = t.mock.fn();
-  const pod = createPod(new Map(), chargeCard);
+  const debitBalance = t.mock.fn();
+  const pod = createPod(new Map(), debitBalance);
   await Promise.all([pod.charge(42), pod.charge(42)]);
-  assert.equal(chargeCard.mock.callCount(), 1);
+  assert.equal(debitBalance.mock.callCount(), 1);
 });
 
 test("a failed charge unlocks the mutex", async (t) => {
-  const chargeCard = t.mock.fn(() => Promise.reject(new Error("declined")));
-  const pod = createPod(new Map(), chargeCard);
+  const debitBalance = t.mock.fn(() => Promise.reject(new Error("declined")));
+  const pod = createPod(new Map(), debitBalance);
   await assert.rejects(pod.charge(42), /declined/);
   await assert.rejects(pod.charge(42), /declined/);
-  assert.equal(chargeCard.mock.callCount(), 2);
+  assert.equal(debitBalance.mock.callCount(), 2);
 });

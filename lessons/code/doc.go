@@ -10,6 +10,8 @@
 // A part has the same name in both files, does the same, and is at most 72 columns
 // wide, which is what a phone has room for.
 //
+// The parts of a file compile without the rest of it, and import nothing from Lockstep.
+//
 // The JavaScript samples connect to REDIS_URL, or to the comma-separated REDIS_URLS.
 // Those with a "usage" part are complete programs that run with node FILE.
 //

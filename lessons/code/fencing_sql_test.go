@@ -10,15 +10,15 @@ import (
 	"lockstep/lessons"
 )
 
-// The fencing lesson's two SQL statements accept what its text and quiz say
+// The fencing lesson's SQL writes and reads accept what its text and quiz say
 // they do, after the store has recorded token 33 from B.
 func TestFencingSQL(t *testing.T) {
 	t.Parallel()
 	text, err := lessons.FS.ReadFile("fencing.en.md")
 	must(t, err)
 	statements := regexp.MustCompile("(?s)```sql\n(.*?)```").FindAllStringSubmatch(string(text), -1)
-	if len(statements) != 2 {
-		t.Fatalf("the lesson has %d SQL statements, want the plain and the strict one", len(statements))
+	if len(statements) != 4 {
+		t.Fatalf("the lesson has %d SQL statements, want a plain and a strict write and read", len(statements))
 	}
 	db, err := sql.Open("sqlite", ":memory:")
 	must(t, err)
@@ -38,7 +38,7 @@ func TestFencingSQL(t *testing.T) {
 		{"C", 40, true, true},
 		{"A", nil, false, false},
 	} {
-		for i, want := range []bool{tt.plain, tt.strict} {
+		for i, want := range []bool{tt.plain, tt.plain, tt.strict, tt.strict} {
 			_, err := db.Exec("REPLACE INTO report VALUES (7, '', 33, 'B')")
 			must(t, err)
 			result, err := db.Exec(statements[i][1], sql.Named("body", "new"), sql.Named("token", tt.token), sql.Named("owner", tt.owner))
@@ -48,6 +48,20 @@ func TestFencingSQL(t *testing.T) {
 			if got := rows == 1; got != want {
 				t.Errorf("token %v from %s: accepted = %t, want %t, by\n%s", tt.token, tt.owner, got, want, statements[i][1])
 			}
+		}
+	}
+
+	// A new holder's read must stop the old holder's write.
+	for i := 0; i < len(statements); i += 2 {
+		write, read := statements[i][1], statements[i+1][1]
+		_, err := db.Exec("REPLACE INTO report VALUES (7, 'old', 33, 'B')")
+		must(t, err)
+		var body string
+		must(t, db.QueryRow(read, sql.Named("token", 34), sql.Named("owner", "C")).Scan(&body))
+		result, err := db.Exec(write, sql.Named("body", "stale"), sql.Named("token", 33), sql.Named("owner", "B"))
+		must(t, err)
+		if rows, _ := result.RowsAffected(); body != "old" || rows != 0 {
+			t.Errorf("read %q, and a stale write changed %d rows after\n%s", body, rows, read)
 		}
 	}
 }

@@ -11,55 +11,6 @@ import (
 	idempotency "lockstep/lessons/code/locks-and-idempotency"
 )
 
-// bank carries out charges of the same key once. It calls during in each.
-type bank struct {
-	charged map[string]int // cents, by key
-	asked   int
-	during  func()
-}
-
-func (b *bank) Charge(_ context.Context, c idempotency.Charge) error {
-	b.asked++
-	if b.charged[c.IdempotencyKey] == 0 {
-		b.charged[c.IdempotencyKey] = c.Cents
-	}
-	if then := b.during; then != nil {
-		b.during = nil
-		then()
-	}
-	return nil
-}
-
-// Two get in when the lock fails, and the invoice is charged once.
-func TestChargeHasAName(t *testing.T) {
-	t.Parallel()
-	rdb := idempotency.NewClient(addresses(t, 1)[0])
-	defer rdb.Close()
-	b := &bank{charged: make(map[string]int)}
-	w := &idempotency.Worker{Redis: rdb, Provider: b}
-	const key = "lock:invoice-42"
-	b.during = func() {
-		if err := w.Charge(t.Context(), "42", 4900); !errors.Is(err, idempotency.ErrBusy) {
-			t.Errorf("while somebody is at it: %v", err)
-		}
-		must(t, rdb.Del(t.Context(), key).Err()) // the lock is lost
-		must(t, w.Charge(t.Context(), "42", 4900))
-		set(t, rdb, key, "a third")
-	}
-	must(t, w.Charge(t.Context(), "42", 4900))
-	if b.asked != 2 || len(b.charged) != 1 {
-		t.Errorf("asked %d times, charged %v", b.asked, b.charged)
-	}
-	if got := value(t, rdb, key); got != "a third" {
-		t.Errorf("the lock of a third became %q", got)
-	}
-	must(t, rdb.Del(t.Context(), key).Err())
-	must(t, w.Charge(t.Context(), "43", 100))
-	if left := rdb.Keys(t.Context(), "lock:*").Val(); len(left) != 0 || len(b.charged) != 2 {
-		t.Errorf("afterwards there are %q, and the charges are %v", left, b.charged)
-	}
-}
-
 // Of two who have read the same, one sells.
 func TestSellComparesAndSets(t *testing.T) {
 	t.Parallel()

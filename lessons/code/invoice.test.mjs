@@ -1,14 +1,18 @@
 import assert from "node:assert/strict";
 import { after, test } from "node:test";
 
-import { StaleError, client, enter, write } from "./when-redlock-breaks/invoice.mjs";
+import { StaleError, charge, client, enter } from "./when-redlock-breaks/invoice.mjs";
 
-test("A enters, B enters and writes, and A's write comes too late", async () => {
+test("A and B both find the invoice unpaid, and the balance is debited once", async () => {
   after(() => client.destroy());
-  await client.set("invoice:42", "unpaid");
-  assert.equal(await enter(client, "42", "A"), "unpaid");
-  assert.equal(await enter(client, "42", "B"), "unpaid");
-  await write(client, "42", "B", "paid to B");
-  await assert.rejects(write(client, "42", "A", "paid to A"), StaleError);
-  assert.equal(await client.get("invoice:42"), "paid to B");
+  const invoice = { account: 7, id: 42 };
+  await client.mSet({ "{account:7}:invoice:42": "unpaid", "{account:7}:balance": "5000" });
+  assert.equal(await enter(client, invoice, "A"), "unpaid");
+  assert.equal(await enter(client, invoice, "B"), "unpaid");
+  await assert.rejects(charge(client, invoice, "A", 1000), StaleError);
+  await charge(client, invoice, "B", 1000);
+  await charge(client, invoice, "B", 1000); // a duplicate
+  await assert.rejects(charge(client, invoice, "A", 1000), StaleError);
+  assert.equal(await client.get("{account:7}:balance"), "4000");
+  assert.equal(await enter(client, invoice, "C"), "paid");
 });

@@ -8,23 +8,47 @@ import (
 	invoice "lockstep/lessons/code/when-redlock-breaks"
 )
 
-// A enters, B enters and writes, and A's write comes too late.
-func TestInvoiceIsTheLastWhoEntered(t *testing.T) {
+func TestInvoiceIsDebitedOnce(t *testing.T) {
 	t.Parallel()
-	rdb := invoice.NewClient(addresses(t, 1)[0])
+	rdb := invoice.NewClient(clusterNode(t))
 	defer rdb.Close()
-	set(t, rdb, "invoice:42", "unpaid")
+	set(t, rdb, "{account:7}:invoice:42", "unpaid")
+	set(t, rdb, "{account:7}:balance", "5000")
+	i := invoice.Invoice{Account: "7", ID: "42"}
 	for _, token := range []string{"A", "B"} {
-		if status, err := invoice.Enter(t.Context(), rdb, "42", token); err != nil || status != "unpaid" {
+		if status, err := i.Enter(t.Context(), rdb, token); err != nil || status != "unpaid" {
 			t.Fatalf("%s reads %q: %v", token, status, err)
 		}
 	}
-	must(t, invoice.Write(t.Context(), rdb, "42", "B", "paid to B"))
-	if err := invoice.Write(t.Context(), rdb, "42", "A", "paid to A"); !errors.Is(err, invoice.ErrLate) {
-		t.Errorf("A writes: %v", err)
+	for _, step := range []struct {
+		name, token, balance string
+		err                  error
+	}{
+		{"stale, before the holder", "A", "5000", invoice.ErrLate},
+		{"the holder", "B", "4000", nil},
+		{"a duplicate", "B", "4000", nil},
+		{"stale, after the holder", "A", "4000", invoice.ErrLate},
+	} {
+		err := i.Charge(t.Context(), rdb, step.token, 1000)
+		if balance := value(t, rdb, "{account:7}:balance"); !errors.Is(err, step.err) || balance != step.balance {
+			t.Errorf("%s: balance %s, error %v; want %s, %v", step.name, balance, err, step.balance, step.err)
+		}
 	}
-	if status := value(t, rdb, "invoice:42"); status != "paid to B" {
-		t.Errorf("the invoice is %q", status)
+	if status, err := i.Enter(t.Context(), rdb, "C"); status != "paid" {
+		t.Errorf("the invoice is %q: %v", status, err)
+	}
+}
+
+//lint:file-ignore SA1019 The deprecated functions must keep working.
+func TestDeprecatedInvoiceWriteRejectsStaleTokens(t *testing.T) {
+	t.Parallel()
+	rdb := alone(t)
+	set(t, rdb, "invoice:42", "unpaid")
+	_, err := invoice.Enter(t.Context(), rdb, "42", "B")
+	must(t, err)
+	must(t, invoice.Write(t.Context(), rdb, "42", "B", "paid"))
+	if err := invoice.Write(t.Context(), rdb, "42", "A", "void"); !errors.Is(err, invoice.ErrLate) || value(t, rdb, "invoice:42") != "paid" {
+		t.Errorf("a stale write: %v", err)
 	}
 }
 
@@ -44,5 +68,5 @@ func TestRedisExpiryIsAWallClockTime(t *testing.T) {
 
 func TestInvoiceInJavaScript(t *testing.T) {
 	t.Parallel()
-	runNode(t, "invoice.test.mjs", addresses(t, 1)...)
+	runNode(t, "invoice.test.mjs", clusterNode(t))
 }

@@ -7,14 +7,14 @@ after(() => client.destroy());
 
 test("the store takes what is as new as the newest that it has seen", async () => {
   for (const [number, taken] of [[9, true], [10, true], [9, false], [33, true], [32, false], [33, true], [40, true], [5, false], [100, true], [40, false]]) {
-    const before = await client.get("report");
+    const before = await client.get("{report}");
     const body = `by ${number}`;
     if (taken) {
       await write(client, body, number);
-      assert.equal(await client.get("report"), body);
+      assert.equal(await client.get("{report}"), body);
     } else {
       await assert.rejects(write(client, body, number), StaleError, `${number} is taken`);
-      assert.equal(await client.get("report"), before);
+      assert.equal(await client.get("{report}"), before);
     }
   }
 });
@@ -22,9 +22,9 @@ test("the store takes what is as new as the newest that it has seen", async () =
 test("who reads shows its number, and shuts out who came before", async () => {
   await client.flushAll();
   const { fence: a } = await acquire(client, 60_000);
-  assert.ok((await client.pTTL("lock:report")) > 0);
+  assert.ok((await client.pTTL("lock:{report}")) > 0);
   assert.equal(await acquire(client, 60_000), null);
-  await client.pExpire("lock:report", 0);
+  await client.pExpire("lock:{report}", 0);
   const { fence: b } = await acquire(client, 60_000);
   assert.deepEqual([a, b], [1, 2]);
   assert.equal(await read(client, b), "");
@@ -40,7 +40,7 @@ test("a client that pauses after its first command keeps the lower token", async
   const paused = new Proxy({}, {
     get: (_, command) => async (...args) => {
       const reply = await client[command](...args);
-      await client.pExpire("lock:report", 0);
+      await client.pExpire("lock:{report}", 0);
       next ??= await acquire(client, 60_000);
       return reply;
     },
@@ -55,5 +55,5 @@ test("append keeps earlier lines and releases the lock", async () => {
   assert.equal(await append(client, "B"), true);
   await acquire(client, 60_000);
   assert.equal(await append(client, "C"), false);
-  assert.equal(await client.get("report"), "A\nB\n");
+  assert.equal(await client.get("{report}"), "A\nB\n");
 });

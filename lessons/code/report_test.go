@@ -18,9 +18,9 @@ func TestReportRefusesWhatIsStale(t *testing.T) {
 		number int64
 		taken  bool
 	}{{9, true}, {10, true}, {9, false}, {33, true}, {32, false}, {33, true}, {40, true}, {5, false}, {100, true}, {40, false}} {
-		before, body := value(t, rdb, "report"), t.Name()+string(rune('a'+c.number%26))
+		before, body := value(t, rdb, "{report}"), t.Name()+string(rune('a'+c.number%26))
 		err := report.Write(t.Context(), rdb, body, c.number)
-		switch got := value(t, rdb, "report"); {
+		switch got := value(t, rdb, "{report}"); {
 		case c.taken && (err != nil || got != body):
 			t.Errorf("%d: %v, and the report is %q", c.number, err, got)
 		case !c.taken && (!errors.Is(err, report.ErrStale) || got != before):
@@ -39,7 +39,7 @@ func TestReportIsShownTheNumber(t *testing.T) {
 	if err := report.Append(t.Context(), rdb, "C"); !errors.Is(err, report.ErrBusy) {
 		t.Errorf("Append while A holds the lock: %v", err)
 	}
-	must(t, rdb.PExpire(t.Context(), "lock:report", 0).Err())
+	must(t, rdb.PExpire(t.Context(), "lock:{report}", 0).Err())
 	_, b, err := report.Acquire(t.Context(), rdb, time.Minute)
 	must(t, err)
 	if a != 1 || b != 2 {
@@ -62,16 +62,16 @@ func TestReportIsShownTheNumber(t *testing.T) {
 
 func TestReportAppendReleasesTheLock(t *testing.T) {
 	t.Parallel()
-	rdb := report.NewClient(addresses(t, 1)[0])
+	rdb := report.NewClient(clusterNode(t))
 	defer rdb.Close()
 	must(t, report.Append(t.Context(), rdb, "A"))
 	must(t, report.Append(t.Context(), rdb, "B"))
-	if got := value(t, rdb, "report"); got != "A\nB\n" {
+	if got := value(t, rdb, "{report}"); got != "A\nB\n" {
 		t.Errorf("report = %q", got)
 	}
 }
 
 func TestReportInJavaScript(t *testing.T) {
 	t.Parallel()
-	runNode(t, "report.test.mjs", addresses(t, 1)...)
+	runNode(t, "report.test.mjs", clusterNode(t))
 }

@@ -20,7 +20,8 @@ import (
 func TestRunHoldsTheLockDuringWork(t *testing.T) {
 	t.Parallel()
 	type work = func(context.Context) error
-	addr, _ := primary(t)
+	p, _ := primary(t)
+	addr := p.Addr()
 	rdb := dial(t, addr)
 	errWork := errors.New("work failed")
 	for _, c := range []struct {

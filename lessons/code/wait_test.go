@@ -11,25 +11,24 @@ import (
 	wait "lockstep/lessons/code/one-node-is-not-enough"
 )
 
-// primary starts a primary with a replica that has caught up, and a server without
-// one.
-func primary(t *testing.T) (with, without string) {
+// primary starts a primary with a replica that has caught up.
+func primary(t *testing.T) (p, replica *real.Process) {
 	t.Helper()
-	lonely, p := realtest.Server(t, real.Settings{}), realtest.Server(t, real.Settings{})
-	realtest.Server(t, real.Settings{Config: []string{"replicaof", "127.0.0.1 " + strconv.Itoa(p.Port())}})
+	p = realtest.Server(t, real.Settings{})
+	replica = realtest.Server(t, real.Settings{Config: []string{"replicaof", "127.0.0.1 " + strconv.Itoa(p.Port())}})
 	realtest.Dial(t, p.Addr()).Await("INFO replication", "state=online")
 	// Streaming starts only after the replica's first acknowledgement.
 	conn := realtest.Dial(t, p.Addr())
 	conn.Ask("SET ready 1")
 	conn.Await("WAIT 1 100", "1")
-	return p.Addr(), lonely.Addr()
+	return p, replica
 }
 
 // The lock is held once a replica has it, and not held, nor left behind, if none has.
 func TestWaitForReplica(t *testing.T) {
 	t.Parallel()
-	with, without := primary(t)
-	rdb, lonely := dial(t, with), dial(t, without)
+	p, _ := primary(t)
+	rdb, lonely := dial(t, p.Addr()), dial(t, stalledPrimary(t))
 
 	token, ok, err := wait.Acquire(t.Context(), rdb, invoiceLock, time.Hour, time.Minute)
 	if !ok || err != nil || token == "" || value(t, rdb, invoiceLock) != token {
@@ -39,12 +38,43 @@ func TestWaitForReplica(t *testing.T) {
 		t.Errorf("the second: %v, %v, and the key holds %q", ok, err, value(t, rdb, invoiceLock))
 	}
 	if _, ok, err := wait.Acquire(t.Context(), lonely, invoiceLock, time.Hour, time.Millisecond); ok || err != nil || value(t, lonely, invoiceLock) != "" {
-		t.Errorf("without a replica: %v, %v, and the key holds %q", ok, err, value(t, lonely, invoiceLock))
+		t.Errorf("with a stalled replica: %v, %v, and the key holds %q", ok, err, value(t, lonely, invoiceLock))
 	}
 }
 
 func TestWaitInJavaScript(t *testing.T) {
 	t.Parallel()
-	with, without := primary(t)
-	runNode(t, "wait.test.mjs", with, without)
+	p, _ := primary(t)
+	runNode(t, "wait.test.mjs", p.Addr(), stalledPrimary(t), promoted(t))
+}
+
+func TestWaitAfterFailoverLeavesNoReplica(t *testing.T) {
+	t.Parallel()
+	rdb := dial(t, promoted(t))
+	token, ok, err := wait.Acquire(t.Context(), rdb, invoiceLock, time.Hour, time.Millisecond)
+	if !ok || err != nil || value(t, rdb, invoiceLock) != token {
+		t.Errorf("Acquire = %q, %v, %v", token, ok, err)
+	}
+	must(t, rdb.ConfigSet(t.Context(), "min-replicas-to-write", "1").Err())
+	if _, ok, err := wait.Acquire(t.Context(), rdb, "lock:other", time.Hour, time.Millisecond); ok || err == nil {
+		t.Errorf("with min-replicas-to-write: %v, %v; want a refusal", ok, err)
+	}
+}
+
+// stalledPrimary starts a primary whose replica is online but acknowledges nothing.
+func stalledPrimary(t *testing.T) (addr string) {
+	t.Helper()
+	p, replica := primary(t)
+	must(t, replica.Pause())
+	t.Cleanup(replica.Kill)
+	return p.Addr()
+}
+
+// promoted returns the only replica of a primary, after a failover.
+func promoted(t *testing.T) (addr string) {
+	t.Helper()
+	p, replica := primary(t)
+	p.Kill()
+	realtest.Dial(t, replica.Addr()).Ask("REPLICAOF NO ONE")
+	return replica.Addr()
 }

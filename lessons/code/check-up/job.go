@@ -6,6 +6,7 @@ package job
 import (
 	"context"
 	"errors"
+	"log/slog"
 	"time"
 
 	"github.com/go-redsync/redsync/v4"
@@ -51,7 +52,12 @@ func Run(
 		return err
 	}
 	// If the release fails, the keys expire with their TTL.
-	defer mutex.UnlockContext(context.WithoutCancel(ctx))
+	defer func() {
+		ok, err := mutex.UnlockContext(context.WithoutCancel(ctx))
+		if !ok {
+			slog.Warn("lock expired or release failed", "err", err)
+		}
+	}()
 
 	message, err := j.Prepare(ctx) // the slow part
 	if err != nil {

@@ -28,7 +28,9 @@ export async function run(redlock, job, ttl = 10_000) {
     await job.send(`job:${job.id}`, message);
   } finally {
     // If the release fails, the keys expire with their TTL.
-    await redlock.release(lock, { retryCount: 0 }).catch(() => {});
+    await redlock.release(lock, { retryCount: 0 }).catch((err) => {
+      console.warn("lock expired or release failed:", err.message);
+    });
   }
 }
 

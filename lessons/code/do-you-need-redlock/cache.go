@@ -6,6 +6,7 @@ package cache
 import (
 	"context"
 	"crypto/rand"
+	"log/slog"
 	"time"
 
 	"github.com/redis/go-redis/v9"
@@ -27,6 +28,19 @@ if redis.call("get", KEYS[1]) == ARGV[1] then
 end
 return 0`)
 
+// release runs even if ctx was canceled, and logs a failure.
+func release(
+	ctx context.Context, rdb *redis.Client, key, token string,
+) {
+	ctx, cancel := context.WithTimeout(
+		context.WithoutCancel(ctx), time.Second)
+	defer cancel()
+	n, err := releaseScript.Run(ctx, rdb, []string{key}, token).Int()
+	if n == 0 {
+		slog.Warn("lock expired or release failed", "err", err)
+	}
+}
+
 // end
 
 // part rebuild
@@ -44,8 +58,7 @@ func Refresh(
 	}
 	// The lock only saves work, so continue after an error. Release
 	// in that case too: the SET may have been applied.
-	defer releaseScript.Run(
-		context.WithoutCancel(ctx), rdb, []string{key}, token)
+	defer release(ctx, rdb, key, token)
 	return rebuild(ctx)
 }
 

@@ -37,7 +37,9 @@ export async function refresh(client, name, stale, rebuild) {
     return await rebuild();
   } finally {
     // Release after a timeout too: the SET may have been applied.
-    await client.eval(RELEASE, 1, key, token).catch(() => {});
+    await client.eval(RELEASE, 1, key, token).then((deleted) => {
+      if (!deleted) console.warn("lock expired before release");
+    }, console.error);
   }
 }
 

@@ -20,5 +20,7 @@ if redis.call("get", KEYS[1]) == ARGV[1] then
   return redis.call("del", KEYS[1])
 end
 return 0`;
-await redis.eval(RELEASE, { keys: [key], arguments: [token] });
+if (!(await redis.eval(RELEASE, { keys: [key], arguments: [token] }))) {
+  console.warn("lock expired before release");
+}
 await redis.quit();

@@ -7,6 +7,7 @@ import (
 	"context"
 	"crypto/rand"
 	"errors"
+	"log/slog"
 	"time"
 
 	"github.com/redis/go-redis/v9"
@@ -26,6 +27,7 @@ func NewClient(addr string) *redis.Client {
 var ErrBusy = errors.New("the lock is already held")
 
 // One script, so that no pause can come between SET and INCR.
+// The hash tag {report} puts both keys in one Redis Cluster slot.
 var acquireScript = redis.NewScript(`
 if redis.call("set", KEYS[1], ARGV[1], "NX", "PX", ARGV[2]) then
   return redis.call("incr", KEYS[2])
@@ -37,7 +39,7 @@ func Acquire(
 	ctx context.Context, rdb *redis.Client, ttl time.Duration,
 ) (owner string, fence int64, err error) {
 	owner = rand.Text()
-	keys := []string{"lock:report", "fence:lock:report"}
+	keys := []string{"lock:{report}", "fence:lock:{report}"}
 	fence, err = acquireScript.Run(
 		ctx, rdb, keys, owner, ttl.Milliseconds()).Int64()
 	if errors.Is(err, redis.Nil) {
@@ -66,7 +68,7 @@ return redis.call("set", KEYS[1], ARGV[2])`)
 func Write(
 	ctx context.Context, rdb *redis.Client, body string, fence int64,
 ) error {
-	keys := []string{"report", "report:fence"}
+	keys := []string{"{report}", "{report}:fence"}
 	err := writeScript.Run(ctx, rdb, keys, fence, body).Err()
 	if errors.Is(err, redis.Nil) {
 		return ErrStale
@@ -91,7 +93,7 @@ return redis.call("get", KEYS[1]) or ""`)
 func Read(
 	ctx context.Context, rdb *redis.Client, fence int64,
 ) (string, error) {
-	keys := []string{"report", "report:fence"}
+	keys := []string{"{report}", "{report}:fence"}
 	body, err := readScript.Run(ctx, rdb, keys, fence).Text()
 	if errors.Is(err, redis.Nil) {
 		return "", ErrStale
@@ -109,14 +111,26 @@ if redis.call("get", KEYS[1]) == ARGV[1] then
 end
 return 0`)
 
+// release runs even if ctx was canceled, and logs a failure.
+func release(
+	ctx context.Context, rdb *redis.Client, key, token string,
+) {
+	ctx, cancel := context.WithTimeout(
+		context.WithoutCancel(ctx), time.Second)
+	defer cancel()
+	n, err := releaseScript.Run(ctx, rdb, []string{key}, token).Int()
+	if n == 0 {
+		slog.Warn("lock expired or release failed", "err", err)
+	}
+}
+
 // Append appends a line to the report.
 func Append(ctx context.Context, rdb *redis.Client, line string) error {
 	owner, fence, err := Acquire(ctx, rdb, 10*time.Second)
 	if err != nil {
 		return err
 	}
-	defer releaseScript.Run(context.WithoutCancel(ctx),
-		rdb, []string{"lock:report"}, owner)
+	defer release(ctx, rdb, "lock:{report}", owner)
 
 	body, err := Read(ctx, rdb, fence)
 	if err != nil {
@@ -132,5 +146,5 @@ func Append(ctx context.Context, rdb *redis.Client, line string) error {
 // Deprecated: A client that pauses between locking and calling Number gets a
 // higher token than the next holder. Use [Acquire].
 func Number(ctx context.Context, rdb *redis.Client) (int64, error) {
-	return rdb.Incr(ctx, "fence:lock:report").Result()
+	return rdb.Incr(ctx, "fence:lock:{report}").Result()
 }

@@ -14,6 +14,7 @@ await client.connect();
 // part acquire
 
 // One script, so that no pause can come between SET and INCR.
+// The hash tag {report} puts both keys in one Redis Cluster slot.
 const ACQUIRE = `
 if redis.call("set", KEYS[1], ARGV[1], "NX", "PX", ARGV[2]) then
   return redis.call("incr", KEYS[2])
@@ -24,7 +25,7 @@ return false`;
 export async function acquire(client, ttl) {
   const owner = randomUUID();
   const fence = await client.eval(ACQUIRE, {
-    keys: ["lock:report", "fence:lock:report"],
+    keys: ["lock:{report}", "fence:lock:{report}"],
     arguments: [owner, String(ttl)],
   });
   return fence === null ? null : { owner, fence };
@@ -47,7 +48,7 @@ return redis.call("set", KEYS[1], ARGV[2])`;
 
 export async function write(client, body, fence) {
   const reply = await client.eval(WRITE, {
-    keys: ["report", "report:fence"],
+    keys: ["{report}", "{report}:fence"],
     arguments: [String(fence), body],
   });
   if (reply === null) throw new StaleError("stale fencing token");
@@ -68,7 +69,7 @@ return redis.call("get", KEYS[1]) or ""`;
 
 export async function read(client, fence) {
   const body = await client.eval(READ, {
-    keys: ["report", "report:fence"],
+    keys: ["{report}", "{report}:fence"],
     arguments: [String(fence)],
   });
   if (body === null) throw new StaleError("stale fencing token");
@@ -95,8 +96,13 @@ export async function append(client, line) {
     return true;
   } finally {
     await client
-      .eval(RELEASE, { keys: ["lock:report"], arguments: [lock.owner] })
-      .catch(() => {}); // the key expires with its TTL
+      .eval(RELEASE, {
+        keys: ["lock:{report}"],
+        arguments: [lock.owner],
+      })
+      .then((deleted) => {
+        if (!deleted) console.warn("lock expired before release");
+      }, console.error);
   }
 }
 

@@ -5,15 +5,13 @@ package lease
 
 import (
 	"context"
+	"crypto/rand"
 	"errors"
 	"log/slog"
-	"math/rand/v2"
+	mathrand "math/rand/v2"
 	"time"
 
 	"github.com/redis/go-redis/v9"
-
-	release "lockstep/lessons/code/releasing-safely" // lesson 3
-	lock "lockstep/lessons/code/the-first-lock"      // lesson 2
 )
 
 // ErrBusy means the lock was still held when the wait ended.
@@ -24,6 +22,31 @@ type Lease struct {
 	Key, Token string
 	Until      time.Time
 }
+
+// tryAcquire makes one attempt, as in lesson 2.
+func tryAcquire(
+	ctx context.Context, rdb redis.Cmdable, key string, ttl time.Duration,
+) (token string, ok bool, err error) {
+	ctx, cancel := context.WithTimeout(ctx, time.Second)
+	defer cancel()
+	token = rand.Text()
+	ok, err = rdb.SetNX(ctx, key, token, ttl).Result()
+	if ok || err != nil {
+		return token, ok, err
+	}
+	// After a lost reply and a retry, the key may be our own.
+	owner, err := rdb.Get(ctx, key).Result()
+	if errors.Is(err, redis.Nil) {
+		return token, false, nil
+	}
+	return token, owner == token, err
+}
+
+var releaseScript = redis.NewScript(`
+if redis.call("get", KEYS[1]) == ARGV[1] then
+  return redis.call("del", KEYS[1])
+end
+return 0`)
 
 // end
 
@@ -37,7 +60,7 @@ func Acquire(
 	timeout := time.After(wait)
 	for {
 		start := time.Now() // before the TTL starts
-		token, ok, err := lock.Acquire(ctx, rdb, key, ttl)
+		token, ok, err := tryAcquire(ctx, rdb, key, ttl)
 		if err != nil {
 			return Lease{}, err
 		}
@@ -50,7 +73,7 @@ func Acquire(
 		case <-timeout:
 			return Lease{}, ErrBusy
 		case <-time.After(200*time.Millisecond +
-			rand.N(100*time.Millisecond)):
+			mathrand.N(100*time.Millisecond)):
 		}
 	}
 }
@@ -69,9 +92,15 @@ func Work(
 	defer cancel()
 	err = work(workCtx)
 
-	released, releaseErr := release.Release(
-		context.WithoutCancel(ctx), rdb, l.Key, l.Token)
-	return releaseErr == nil && !released, err
+	ctx, stop := context.WithTimeout(
+		context.WithoutCancel(ctx), time.Second)
+	defer stop()
+	n, releaseErr := releaseScript.Run(
+		ctx, rdb, []string{l.Key}, l.Token).Int()
+	if releaseErr != nil {
+		slog.Warn("release failed", "err", releaseErr)
+	}
+	return releaseErr == nil && n == 0, err
 }
 
 // end
@@ -82,7 +111,11 @@ func Work(
 func Run(
 	ctx context.Context, addr string, work func(context.Context) error,
 ) error {
-	rdb := redis.NewClient(&redis.Options{Addr: addr})
+	rdb := redis.NewClient(&redis.Options{
+		Addr: addr,
+		// Otherwise commands ignore the context's deadline.
+		ContextTimeoutEnabled: true,
+	})
 	defer rdb.Close()
 
 	const ttl, wait = 6 * time.Second, time.Second

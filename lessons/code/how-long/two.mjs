@@ -7,7 +7,18 @@ import { createClient } from "redis";
 // Connects to localhost:6379 if REDIS_URL is not set.
 export const client = createClient({ url: process.env.REDIS_URL });
 client.on("error", console.error);
-await client.connect();
+await withTimeout(client.connect(), 5000);
+
+// node-redis waits for a reply forever, even from a frozen server.
+function withTimeout(promise, ms = 1000) {
+  let timer;
+  const timeout = new Promise((_, reject) => {
+    timer = setTimeout(() => reject(new Error("Redis timed out")), ms);
+  });
+  return Promise.race([promise, timeout]).finally(() =>
+    clearTimeout(timer),
+  );
+}
 
 const RELEASE = `
 if redis.call("get", KEYS[1]) == ARGV[1] then
@@ -15,6 +26,10 @@ if redis.call("get", KEYS[1]) == ARGV[1] then
 else
   return 0
 end`;
+const release = (client, key, token) =>
+  withTimeout(
+    client.eval(RELEASE, { keys: [key], arguments: [token] }),
+  );
 
 // end
 
@@ -26,8 +41,15 @@ export async function acquire(client, key, { ttl, wait }) {
   for (;;) {
     const token = randomUUID();
     const start = performance.now(); // before the TTL starts
-    if (await client.set(key, token, { NX: true, PX: ttl })) {
-      return { key, token, expiresAt: start + ttl };
+    const reply = client.set(key, token, { NX: true, PX: ttl });
+    try {
+      if (await withTimeout(reply)) {
+        return { key, token, expiresAt: start + ttl };
+      }
+    } catch (err) {
+      // Redis may still run the SET, so queue a release behind it.
+      release(client, key, token).catch(console.error);
+      throw err;
     }
     const backoff = 200 + Math.random() * 100;
     if (performance.now() + backoff > deadline) {
@@ -53,8 +75,7 @@ export async function withLease(client, lease, task) {
   try {
     return await task(timeLeft);
   } finally {
-    const deleted = await client
-      .eval(RELEASE, { keys: [lease.key], arguments: [lease.token] })
+    const deleted = await release(client, lease.key, lease.token)
       .catch(console.error);
     if (deleted === 0) console.warn("lock expired before release");
   }
@@ -71,6 +92,6 @@ await withLease(client, lease, async (timeLeft) => {
   const signal = AbortSignal.timeout(timeLeft());
   await sleep(100, undefined, { signal }); // Do the work here.
 });
-await client.close();
+client.destroy(); // close() would wait for a frozen server
 
 // end

@@ -7,7 +7,10 @@ package idempotency
 import (
 	"context"
 	"crypto/rand"
+	"database/sql"
 	"errors"
+	"fmt"
+	"log/slog"
 	"time"
 
 	"github.com/redis/go-redis/v9"
@@ -25,12 +28,74 @@ if redis.call("get", KEYS[1]) == ARGV[1] then
 end
 return 0`)
 
+// release runs even if ctx was canceled, and logs a failure.
+func release(
+	ctx context.Context, rdb *redis.Client, key, token string,
+) {
+	ctx, cancel := context.WithTimeout(
+		context.WithoutCancel(ctx), time.Second)
+	defer cancel()
+	n, err := releaseScript.Run(ctx, rdb, []string{key}, token).Int()
+	if n == 0 {
+		slog.Warn("lock expired or release failed", "err", err)
+	}
+}
+
+// end
+
+// part payments
+
+// The no-op update makes a conflict return the existing row.
+const beginSQL = `
+INSERT INTO payments (id, invoice_id, cents, created_ms)
+SELECT $1, id, $3, $4 FROM invoices
+ WHERE id = $2 AND status = 'unpaid'
+    ON CONFLICT (invoice_id) WHERE status <> 'declined'
+    DO UPDATE SET invoice_id = excluded.invoice_id
+RETURNING id, cents, status, created_ms`
+
+type payment struct {
+	id, status string
+	cents      int
+	createdMS  int64
+}
+
+// begin returns the invoice's payment, or sql.ErrNoRows if the
+// invoice is not unpaid. Each statement commits by itself.
+func begin(
+	ctx context.Context, db *sql.DB, invoice string, cents int,
+) (p payment, err error) {
+	err = db.QueryRowContext(ctx, beginSQL,
+		rand.Text(), invoice, cents, time.Now().UnixMilli(),
+	).Scan(&p.id, &p.cents, &p.status, &p.createdMS)
+	return p, err
+}
+
+func record(ctx context.Context, db *sql.DB, id, status string) error {
+	_, err := db.ExecContext(ctx,
+		"UPDATE payments SET status = $2 WHERE id = $1", id, status)
+	return err
+}
+
+func markPaid(ctx context.Context, db *sql.DB, invoice string) error {
+	_, err := db.ExecContext(ctx,
+		"UPDATE invoices SET status = 'paid' WHERE id = $1", invoice)
+	return err
+}
+
 // end
 
 // part charge
 
-// ErrBusy means another worker holds the lock.
-var ErrBusy = errors.New("another worker is charging this invoice")
+// Errors returned by Worker.Charge.
+var (
+	ErrBusy       = errors.New("another worker has this invoice")
+	ErrDeclined   = errors.New("declined")
+	ErrUnresolved = errors.New("look up the payment at the provider")
+)
+
+// Stay well within the time for which the provider keeps its keys.
+const retryWindow = 12 * time.Hour
 
 // Charge is a request to the payment provider.
 type Charge struct {
@@ -39,15 +104,47 @@ type Charge struct {
 	IdempotencyKey string
 }
 
-// Worker charges invoices.
+// Worker charges invoices to cards.
 type Worker struct {
-	Redis    *redis.Client
+	Redis *redis.Client
+	DB    *sql.DB
+	// Any error but ErrDeclined means that the result is unknown,
+	// and the payment then stays pending.
 	Provider interface {
 		Charge(ctx context.Context, c Charge) error
 	}
 }
 
-// Charge charges an invoice once, even if the lock fails.
+func (w *Worker) pay(
+	ctx context.Context, invoice string, cents int,
+) error {
+	p, err := begin(ctx, w.DB, invoice, cents)
+	if errors.Is(err, sql.ErrNoRows) {
+		return nil
+	} else if err != nil {
+		return err
+	}
+	if p.status == "pending" {
+		if time.Since(time.UnixMilli(p.createdMS)) > retryWindow {
+			return fmt.Errorf("%w: %s", ErrUnresolved, p.id)
+		}
+		err := w.Provider.Charge(ctx, Charge{
+			Invoice: invoice, Cents: p.cents,
+			IdempotencyKey: p.id, // the same for every worker
+		})
+		if errors.Is(err, ErrDeclined) {
+			return errors.Join(err, record(ctx, w.DB, p.id, "declined"))
+		} else if err != nil {
+			return err
+		}
+		if err := record(ctx, w.DB, p.id, "succeeded"); err != nil {
+			return err
+		}
+	}
+	return markPaid(ctx, w.DB, invoice)
+}
+
+// Charge charges an invoice once. The lock only saves work.
 func (w *Worker) Charge(
 	ctx context.Context, invoice string, cents int,
 ) error {
@@ -59,14 +156,8 @@ func (w *Worker) Charge(
 	if !ok {
 		return ErrBusy
 	}
-	defer releaseScript.Run(
-		context.WithoutCancel(ctx), w.Redis, []string{key}, token)
-
-	return w.Provider.Charge(ctx, Charge{
-		Invoice: invoice, Cents: cents,
-		// Derived from the invoice: every worker sends the same key.
-		IdempotencyKey: "charge:" + invoice,
-	})
+	defer release(ctx, w.Redis, key, token)
+	return w.pay(ctx, invoice, cents)
 }
 
 // end

@@ -6,20 +6,59 @@ package wait
 
 import (
 	"context"
+	"crypto/rand"
 	"errors"
+	"log/slog"
+	"strings"
 	"time"
 
 	"github.com/redis/go-redis/v9"
-
-	release "lockstep/lessons/code/releasing-safely" // lesson 3
-	lock "lockstep/lessons/code/the-first-lock"      // lesson 2
 )
+
+// tryAcquire makes one attempt, as in lesson 2.
+func tryAcquire(
+	ctx context.Context, rdb redis.Cmdable, key string, ttl time.Duration,
+) (token string, ok bool, err error) {
+	ctx, cancel := context.WithTimeout(ctx, time.Second)
+	defer cancel()
+	token = rand.Text()
+	ok, err = rdb.SetNX(ctx, key, token, ttl).Result()
+	if ok || err != nil {
+		return token, ok, err
+	}
+	// After a lost reply and a retry, the key may be our own.
+	owner, err := rdb.Get(ctx, key).Result()
+	if errors.Is(err, redis.Nil) {
+		return token, false, nil
+	}
+	return token, owner == token, err
+}
+
+var releaseScript = redis.NewScript(`
+if redis.call("get", KEYS[1]) == ARGV[1] then
+  return redis.call("del", KEYS[1])
+end
+return 0`)
+
+// release runs even if ctx was canceled, and logs a failure.
+func release(
+	ctx context.Context, rdb redis.Cmdable, key, token string,
+) {
+	ctx, cancel := context.WithTimeout(
+		context.WithoutCancel(ctx), time.Second)
+	defer cancel()
+	n, err := releaseScript.Run(ctx, rdb, []string{key}, token).Int()
+	if n == 0 {
+		slog.Warn("lock expired or release failed", "err", err)
+	}
+}
 
 // end
 
 // part wait
 
 // Acquire succeeds only if a replica acknowledges the key in time.
+// If no replica is online, as after a failover, it skips the wait.
 func Acquire(
 	ctx context.Context, rdb *redis.Client, key string,
 	ttl, timeout time.Duration,
@@ -28,17 +67,33 @@ func Acquire(
 	conn := rdb.Conn()
 	defer conn.Close()
 
-	token, ok, err = lock.Acquire(ctx, conn, key, ttl)
+	token, ok, err = tryAcquire(ctx, conn, key, ttl)
 	if err != nil || !ok {
 		return "", false, err
 	}
-	replicas, err := conn.Wait(ctx, 1, timeout).Result()
-	if err == nil && replicas >= 1 {
+	if ok, err = confirm(ctx, conn, timeout); ok {
 		return token, true, nil
 	}
 	// A failed WAIT does not roll back the SET.
-	release.Release(context.WithoutCancel(ctx), rdb, key, token)
+	release(ctx, rdb, key, token)
 	return "", false, err
+}
+
+func confirm(
+	ctx context.Context, conn *redis.Conn, timeout time.Duration,
+) (bool, error) {
+	ctx, cancel := context.WithTimeout(ctx, timeout+time.Second)
+	defer cancel()
+	info, err := conn.Info(ctx, "replication").Result()
+	if err != nil {
+		return false, err
+	}
+	if !strings.Contains(info, "state=online") {
+		slog.Warn("no replica is online; the lock has only one copy")
+		return true, nil
+	}
+	replicas, err := conn.Wait(ctx, 1, timeout).Result()
+	return replicas > 0, err
 }
 
 // end
@@ -49,7 +104,11 @@ func Acquire(
 func Run(
 	ctx context.Context, addr string, work func(context.Context) error,
 ) error {
-	rdb := redis.NewClient(&redis.Options{Addr: addr})
+	rdb := redis.NewClient(&redis.Options{
+		Addr: addr,
+		// Otherwise commands ignore the context's deadline.
+		ContextTimeoutEnabled: true,
+	})
 	defer rdb.Close()
 
 	const key, ttl = "lock:stock-7", 30 * time.Second
@@ -60,7 +119,7 @@ func Run(
 	if !ok {
 		return errors.New("lock is busy, or no replica acknowledged it")
 	}
-	defer release.Release(context.WithoutCancel(ctx), rdb, key, token)
+	defer release(ctx, rdb, key, token)
 	return work(ctx)
 }
 

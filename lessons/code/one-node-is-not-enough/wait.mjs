@@ -11,7 +11,18 @@ export const client = createClient({
   disableOfflineQueue: true,
 });
 client.on("error", console.error);
-await client.connect();
+await withTimeout(client.connect(), 5000);
+
+// node-redis waits for a reply forever, even from a frozen server.
+function withTimeout(promise, ms = 1000) {
+  let timer;
+  const timeout = new Promise((_, reject) => {
+    timer = setTimeout(() => reject(new Error("Redis timed out")), ms);
+  });
+  return Promise.race([promise, timeout]).finally(() =>
+    clearTimeout(timer),
+  );
+}
 
 const RELEASE = `
 if redis.call("get", KEYS[1]) == ARGV[1] then
@@ -25,24 +36,39 @@ end`;
 // part wait
 
 export const release = (client, key, token) =>
-  client
-    .eval(RELEASE, { keys: [key], arguments: [token] })
-    .catch(console.error);
+  withTimeout(
+    client.eval(RELEASE, { keys: [key], arguments: [token] }),
+  ).then((deleted) => {
+    if (!deleted) console.warn("lock expired before release");
+  }, console.error);
 
 // Returns the token once a replica has acknowledged the key, or null.
+// If no replica is online, as after a failover, it skips the wait.
 export async function acquire(client, key, ttl, timeout) {
   const token = randomUUID();
-  const reply = await client.set(key, token, { NX: true, PX: ttl });
+  const reply = await withTimeout(
+    client.set(key, token, { NX: true, PX: ttl }),
+  );
   if (reply !== "OK") return null;
 
-  let replicas = 0;
+  let confirmed = false;
   try {
-    replicas = await client.wait(1, timeout);
+    confirmed = await confirm(client, timeout);
   } finally {
     // A failed WAIT does not roll back the SET.
-    if (replicas === 0) await release(client, key, token);
+    if (!confirmed) await release(client, key, token);
   }
-  return replicas > 0 ? token : null;
+  return confirmed ? token : null;
+}
+
+async function confirm(client, timeout) {
+  const info = await withTimeout(client.info("replication"));
+  if (!info.includes("state=online")) {
+    console.warn("no replica is online; the lock has only one copy");
+    return true;
+  }
+  const replicas = client.wait(1, timeout);
+  return (await withTimeout(replicas, timeout + 1000)) > 0;
 }
 
 // end
@@ -60,6 +86,6 @@ if (token) {
 } else {
   console.log("lock is busy, or no replica acknowledged it");
 }
-await client.close();
+client.destroy(); // close() would wait for a frozen server
 
 // end

@@ -14,8 +14,6 @@ import (
 	"time"
 
 	"github.com/redis/go-redis/v9"
-
-	release "lockstep/lessons/code/releasing-safely" // lesson 3
 )
 
 // Redlock holds the independent nodes and the per-node timeout.
@@ -23,6 +21,12 @@ type Redlock struct {
 	Nodes   []*redis.Client
 	Timeout time.Duration
 }
+
+var releaseScript = redis.NewScript(`
+if redis.call("get", KEYS[1]) == ARGV[1] then
+  return redis.call("del", KEYS[1])
+end
+return 0`)
 
 // end
 
@@ -68,7 +72,7 @@ func (r *Redlock) Lock(
 	if int(votes.Load()) >= quorum && validity > 0 {
 		return token, validity
 	}
-	r.Unlock(context.WithoutCancel(ctx), key, token)
+	r.deleteKeys(context.WithoutCancel(ctx), key, token)
 	return "", 0
 }
 
@@ -76,15 +80,28 @@ func (r *Redlock) Lock(
 
 // part release
 
-// Unlock releases on every node: a lost reply may hide a key that
-// was set.
+// Unlock releases the lock, and logs if a quorum did not have it.
 func (r *Redlock) Unlock(ctx context.Context, key, token string) {
+	if n := r.deleteKeys(ctx, key, token); n <= len(r.Nodes)/2 {
+		slog.Warn("lock expired or release failed", "deleted", n)
+	}
+}
+
+// deleteKeys tries every node: a lost reply may hide a key that
+// was set.
+func (r *Redlock) deleteKeys(
+	ctx context.Context, key, token string,
+) int {
+	var deleted atomic.Int64
 	r.each(ctx, func(ctx context.Context, node *redis.Client) {
-		_, err := release.Release(ctx, node, key, token)
+		n, err := releaseScript.Run(
+			ctx, node, []string{key}, token).Int64()
 		if err != nil { // the key will expire
 			slog.Info("release failed", "node", node, "error", err)
 		}
+		deleted.Add(n)
 	})
+	return int(deleted.Load())
 }
 
 // each calls fn for all nodes in parallel, with the per-node timeout.

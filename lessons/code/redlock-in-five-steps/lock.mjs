@@ -60,7 +60,7 @@ export async function acquire(nodes, key, ttl, timeout = 50) {
   const validity = ttl - elapsed - drift;
   if (votes >= quorum && validity > 0) return { token, validity };
 
-  await release(nodes, key, token, timeout);
+  await deleteKeys(nodes, key, token, timeout);
   return null;
 }
 
@@ -68,11 +68,19 @@ export async function acquire(nodes, key, ttl, timeout = 50) {
 
 // part release
 
-// Releases on every node: a lost reply may hide a key that was set.
 export async function release(nodes, key, token, timeout = 50) {
-  await onEveryNode(nodes, timeout, (node) =>
+  const deleted = await deleteKeys(nodes, key, token, timeout);
+  if (deleted <= nodes.length / 2) {
+    console.warn("lock expired or release failed");
+  }
+}
+
+// Tries every node: a lost reply may hide a key that was set.
+async function deleteKeys(nodes, key, token, timeout) {
+  const replies = await onEveryNode(nodes, timeout, (node) =>
     node.eval(RELEASE, { keys: [key], arguments: [token] }),
   );
+  return replies.filter((reply) => reply === 1).length;
 }
 
 // end

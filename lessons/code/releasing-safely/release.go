@@ -5,14 +5,32 @@ package release
 
 import (
 	"context"
+	"crypto/rand"
 	"errors"
 	"log/slog"
 	"time"
 
 	"github.com/redis/go-redis/v9"
-
-	lock "lockstep/lessons/code/the-first-lock" // lesson 2
 )
+
+// tryAcquire makes one attempt, as in lesson 2.
+func tryAcquire(
+	ctx context.Context, rdb redis.Cmdable, key string, ttl time.Duration,
+) (token string, ok bool, err error) {
+	ctx, cancel := context.WithTimeout(ctx, time.Second)
+	defer cancel()
+	token = rand.Text()
+	ok, err = rdb.SetNX(ctx, key, token, ttl).Result()
+	if ok || err != nil {
+		return token, ok, err
+	}
+	// After a lost reply and a retry, the key may be our own.
+	owner, err := rdb.Get(ctx, key).Result()
+	if errors.Is(err, redis.Nil) {
+		return token, false, nil
+	}
+	return token, owner == token, err
+}
 
 // end
 
@@ -55,11 +73,15 @@ func Delex(
 func Run(
 	ctx context.Context, addr string, work func(context.Context) error,
 ) error {
-	rdb := redis.NewClient(&redis.Options{Addr: addr})
+	rdb := redis.NewClient(&redis.Options{
+		Addr: addr,
+		// Otherwise commands ignore the context's deadline.
+		ContextTimeoutEnabled: true,
+	})
 	defer rdb.Close()
 
 	const key = "lock:stock-7"
-	token, ok, err := lock.Acquire(ctx, rdb, key, 10*time.Second)
+	token, ok, err := tryAcquire(ctx, rdb, key, 10*time.Second)
 	if err != nil {
 		return err
 	}

@@ -22,6 +22,10 @@ import (
 func Acquire(
 	ctx context.Context, rdb redis.Cmdable, key string, ttl time.Duration,
 ) (token string, ok bool, err error) {
+	// Don't hang if Redis is frozen.
+	ctx, cancel := context.WithTimeout(ctx, time.Second)
+	defer cancel()
+
 	random := make([]byte, 16)
 	rand.Read(random) // never fails
 	token = hex.EncodeToString(random)
@@ -72,10 +76,16 @@ func Wait(
 func Run(
 	ctx context.Context, addr string, work func(context.Context) error,
 ) error {
-	rdb := redis.NewClient(&redis.Options{Addr: addr})
+	rdb := redis.NewClient(&redis.Options{
+		Addr: addr,
+		// Otherwise commands ignore the context's deadline.
+		ContextTimeoutEnabled: true,
+	})
 	defer rdb.Close()
 
-	_, err := Wait(ctx, rdb, "lock:invoice-42", 10*time.Second)
+	waitCtx, cancel := context.WithTimeout(ctx, 15*time.Second)
+	defer cancel()
+	_, err := Wait(waitCtx, rdb, "lock:invoice-42", 10*time.Second)
 	if err != nil {
 		return err
 	}

@@ -7,7 +7,18 @@ import { createClient } from "redis";
 // Connects to localhost:6379 if REDIS_URL is not set.
 export const client = createClient({ url: process.env.REDIS_URL });
 client.on("error", console.error);
-await client.connect();
+await withTimeout(client.connect(), 5000);
+
+// node-redis waits for a reply forever, even from a frozen server.
+function withTimeout(promise, ms = 1000) {
+  let timer;
+  const timeout = new Promise((_, reject) => {
+    timer = setTimeout(() => reject(new Error("Redis timed out")), ms);
+  });
+  return Promise.race([promise, timeout]).finally(() =>
+    clearTimeout(timer),
+  );
+}
 
 // end
 
@@ -16,7 +27,9 @@ await client.connect();
 // Returns the token, or null if the lock is held. ttl is in ms.
 export async function acquire(client, key, ttl) {
   const token = randomUUID();
-  const reply = await client.set(key, token, { NX: true, PX: ttl });
+  const reply = await withTimeout(
+    client.set(key, token, { NX: true, PX: ttl }),
+  );
   return reply === "OK" ? token : null;
 }
 

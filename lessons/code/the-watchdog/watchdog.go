@@ -6,18 +6,55 @@ package watchdog
 
 import (
 	"context"
+	"crypto/rand"
 	"errors"
+	"log/slog"
 	"sync"
 	"time"
 
 	"github.com/redis/go-redis/v9"
-
-	release "lockstep/lessons/code/releasing-safely" // lesson 3
-	lock "lockstep/lessons/code/the-first-lock"      // lesson 2
 )
 
 // ErrLost is the cancellation cause when the lock is lost.
 var ErrLost = errors.New("lock lost")
+
+// tryAcquire makes one attempt, as in lesson 2.
+func tryAcquire(
+	ctx context.Context, rdb redis.Cmdable, key string, ttl time.Duration,
+) (token string, ok bool, err error) {
+	ctx, cancel := context.WithTimeout(ctx, time.Second)
+	defer cancel()
+	token = rand.Text()
+	ok, err = rdb.SetNX(ctx, key, token, ttl).Result()
+	if ok || err != nil {
+		return token, ok, err
+	}
+	// After a lost reply and a retry, the key may be our own.
+	owner, err := rdb.Get(ctx, key).Result()
+	if errors.Is(err, redis.Nil) {
+		return token, false, nil
+	}
+	return token, owner == token, err
+}
+
+var releaseScript = redis.NewScript(`
+if redis.call("get", KEYS[1]) == ARGV[1] then
+  return redis.call("del", KEYS[1])
+end
+return 0`)
+
+// release runs even if ctx was canceled, and logs a failure.
+func release(
+	ctx context.Context, rdb redis.Cmdable, key, token string,
+) {
+	ctx, cancel := context.WithTimeout(
+		context.WithoutCancel(ctx), time.Second)
+	defer cancel()
+	n, err := releaseScript.Run(ctx, rdb, []string{key}, token).Int()
+	if n == 0 {
+		slog.Warn("lock expired or release failed", "err", err)
+	}
+}
 
 // end
 
@@ -107,19 +144,23 @@ func (w Watchdog) Keep(
 func Run(
 	ctx context.Context, addr string, work func(context.Context) error,
 ) error {
-	rdb := redis.NewClient(&redis.Options{Addr: addr})
+	rdb := redis.NewClient(&redis.Options{
+		Addr: addr,
+		// Otherwise commands ignore the context's deadline.
+		ContextTimeoutEnabled: true,
+	})
 	defer rdb.Close()
 
 	const key, ttl = "lock:job-7", 9 * time.Second
 	start := time.Now()
-	token, ok, err := lock.Acquire(ctx, rdb, key, ttl)
+	token, ok, err := tryAcquire(ctx, rdb, key, ttl)
 	if err != nil {
 		return err
 	}
 	if !ok {
 		return errors.New("lock is busy")
 	}
-	defer release.Release(context.WithoutCancel(ctx), rdb, key, token)
+	defer release(ctx, rdb, key, token)
 
 	w := Watchdog{TTL: ttl, Bound: 1200}
 	w.Renew = func(ctx context.Context) (bool, error) {

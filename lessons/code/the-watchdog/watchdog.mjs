@@ -92,7 +92,9 @@ if (await client.set(key, token, { NX: true, PX: ttl })) {
   } finally {
     await client
       .eval(RELEASE, { keys: [key], arguments: [token] })
-      .catch(console.error);
+      .then((deleted) => {
+        if (!deleted) console.warn("lock expired before release");
+      }, console.error);
   }
 }
 await client.close();

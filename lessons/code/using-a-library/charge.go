@@ -6,6 +6,7 @@ package library
 import (
 	"context"
 	"errors"
+	"log/slog"
 	"math/rand/v2"
 	"time"
 
@@ -68,7 +69,12 @@ func Charge(
 		return err
 	}
 	// If the release fails, the keys expire with their TTL.
-	defer mutex.UnlockContext(context.WithoutCancel(ctx))
+	defer func() {
+		ok, err := mutex.UnlockContext(context.WithoutCancel(ctx))
+		if !ok {
+			slog.Warn("lock expired or release failed", "err", err)
+		}
+	}()
 
 	cents, err := billing.Prepare(ctx, invoice) // the slow part
 	if err != nil {

@@ -41,7 +41,9 @@ export async function charge(redlock, billing, invoice, ttl = 10_000) {
     await billing.charge({ invoice, cents, idempotencyKey });
   } finally {
     // If the release fails, the keys expire with their TTL.
-    await redlock.release(lock, { retryCount: 0 }).catch(() => {});
+    await redlock.release(lock, { retryCount: 0 }).catch((err) => {
+      console.warn("lock expired or release failed:", err.message);
+    });
   }
 }
 

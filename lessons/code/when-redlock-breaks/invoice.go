@@ -20,16 +20,26 @@ func NewClient(addr string) *redis.Client {
 
 // part enter
 
+// Invoice is charged to the balance of an account.
+type Invoice struct{ Account, ID string }
+
+// The hash tag in braces puts an account's keys in one Cluster slot.
+func (i Invoice) keys() (holder, status, balance string) {
+	tag := "{account:" + i.Account + "}"
+	status = tag + ":invoice:" + i.ID
+	return status + ":holder", status, tag + ":balance"
+}
+
 // Enter records the lock's token in the store first, then reads the
-// invoice. Call it after acquiring the lock.
-func Enter(
-	ctx context.Context, rdb *redis.Client, id, token string,
-) (status string, err error) {
-	err = rdb.Set(ctx, "invoice:"+id+":holder", token, 0).Err()
-	if err != nil {
+// invoice's status. Call it after acquiring the lock.
+func (i Invoice) Enter(
+	ctx context.Context, rdb redis.Cmdable, token string,
+) (string, error) {
+	holder, status, _ := i.keys()
+	if err := rdb.Set(ctx, holder, token, 0).Err(); err != nil {
 		return "", err
 	}
-	return rdb.Get(ctx, "invoice:"+id).Result()
+	return rdb.Get(ctx, status).Result()
 }
 
 // end
@@ -39,20 +49,26 @@ func Enter(
 // ErrLate means the write was rejected as stale.
 var ErrLate = errors.New("another client took over")
 
-// Tokens are compared for equality, so they need no order.
-var writeScript = redis.NewScript(`
-if redis.call("get", KEYS[1]) == ARGV[1] then
-  redis.call("set", KEYS[2], ARGV[2])
-  return 1
+// Tokens are compared for equality, so they need no order. The debit
+// is inside the script: the check protects nothing outside it.
+var chargeScript = redis.NewScript(`
+if redis.call("get", KEYS[1]) ~= ARGV[1] then
+  return 0
 end
-return 0`)
+if redis.call("get", KEYS[2]) ~= "paid" then
+  redis.call("decrby", KEYS[3], ARGV[2])
+  redis.call("set", KEYS[2], "paid")
+end
+return 1`)
 
-// Write updates the invoice unless another client has entered since.
-func Write(
-	ctx context.Context, rdb *redis.Client, id, token, status string,
+// Charge debits the balance and marks the invoice paid, unless another
+// client has entered since.
+func (i Invoice) Charge(
+	ctx context.Context, rdb redis.Cmdable, token string, cents int,
 ) error {
-	keys := []string{"invoice:" + id + ":holder", "invoice:" + id}
-	n, err := writeScript.Run(ctx, rdb, keys, token, status).Int()
+	holder, status, balance := i.keys()
+	keys := []string{holder, status, balance}
+	n, err := chargeScript.Run(ctx, rdb, keys, token, cents).Int()
 	if err == nil && n == 0 {
 		return ErrLate
 	}
@@ -60,3 +76,28 @@ func Write(
 }
 
 // end
+
+// Enter records the lock's token, then reads the invoice's status.
+//
+// Deprecated: It pairs with [Write]. Use [Invoice.Enter].
+func Enter(ctx context.Context, rdb *redis.Client, id, token string) (status string, err error) {
+	if err := rdb.Set(ctx, holderKey(id), token, 0).Err(); err != nil {
+		return "", err
+	}
+	return rdb.Get(ctx, "invoice:"+id).Result()
+}
+
+// Write sets the invoice's status unless another client has entered since.
+//
+// Deprecated: It guards only the status, so a charge made between [Enter] and Write
+// can happen twice. Use [Invoice.Charge].
+func Write(ctx context.Context, rdb *redis.Client, id, token, status string) error {
+	const script = `return redis.call("get", KEYS[1]) == ARGV[1] and redis.call("set", KEYS[2], ARGV[2])`
+	err := rdb.Eval(ctx, script, []string{holderKey(id), "invoice:" + id}, token, status).Err()
+	if errors.Is(err, redis.Nil) {
+		return ErrLate
+	}
+	return err
+}
+
+func holderKey(id string) string { return "{invoice:" + id + "}:holder" }

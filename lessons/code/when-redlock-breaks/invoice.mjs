@@ -12,11 +12,19 @@ await client.connect();
 
 // part enter
 
+// The hash tag in braces puts an account's keys in one Cluster slot.
+const keysOf = ({ account, id }) => ({
+  holder: `{account:${account}}:invoice:${id}:holder`,
+  status: `{account:${account}}:invoice:${id}`,
+  balance: `{account:${account}}:balance`,
+});
+
 // Call this after acquiring the lock. It records the lock's token
-// in the store first, then reads the invoice.
-export async function enter(client, id, token) {
-  await client.set(`invoice:${id}:holder`, token);
-  return client.get(`invoice:${id}`);
+// in the store first, then reads the invoice's status.
+export async function enter(client, invoice, token) {
+  const { holder, status } = keysOf(invoice);
+  await client.set(holder, token);
+  return client.get(status);
 }
 
 // end
@@ -25,21 +33,27 @@ export async function enter(client, id, token) {
 
 export class StaleError extends Error {}
 
-// Tokens are compared for equality, so they need no order.
-const WRITE = `
-if redis.call("get", KEYS[1]) == ARGV[1] then
-  redis.call("set", KEYS[2], ARGV[2])
-  return 1
+// Tokens are compared for equality, so they need no order. The debit
+// is inside the script: the check protects nothing outside it.
+const CHARGE = `
+if redis.call("get", KEYS[1]) ~= ARGV[1] then
+  return 0
 end
-return 0`;
+if redis.call("get", KEYS[2]) ~= "paid" then
+  redis.call("decrby", KEYS[3], ARGV[2])
+  redis.call("set", KEYS[2], "paid")
+end
+return 1`;
 
-// Updates the invoice unless another client has entered since.
-export async function write(client, id, token, status) {
-  const written = await client.eval(WRITE, {
-    keys: [`invoice:${id}:holder`, `invoice:${id}`],
-    arguments: [token, status],
+// Debits the balance and marks the invoice paid, unless another
+// client has entered since.
+export async function charge(client, invoice, token, cents) {
+  const { holder, status, balance } = keysOf(invoice);
+  const accepted = await client.eval(CHARGE, {
+    keys: [holder, status, balance],
+    arguments: [token, String(cents)],
   });
-  if (!written) throw new StaleError("another client took over");
+  if (!accepted) throw new StaleError("another client took over");
 }
 
 // end

@@ -15,7 +15,7 @@ type Invoices interface {
 	SetStatus(ctx context.Context, id, status string) error
 }
 
-// Provider charges cards.
+// Provider debits the customer's balance, in the same database.
 type Provider interface {
 	Charge(ctx context.Context, id string) error
 }

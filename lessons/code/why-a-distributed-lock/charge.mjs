@@ -2,7 +2,7 @@
 
 import { setTimeout as sleep } from "node:timers/promises";
 
-export function createPod(invoices, chargeCard) {
+export function createPod(invoices, debitBalance) {
   // An in-process mutex: each task waits for the previous one.
   // BUG: every pod has its own queue.
   let queue = Promise.resolve();
@@ -15,21 +15,21 @@ export function createPod(invoices, chargeCard) {
   const charge = (id) =>
     withMutex(async () => {
       if ((await invoices.get(id)) === "paid") return;
-      await chargeCard(id);
+      await debitBalance(id);
       await invoices.set(id, "paid");
     });
   return { charge };
 }
 
-// Stand-ins for the shared database and the payment provider.
+// Stand-ins for the invoices and balances in the shared database.
 const invoices = new Map([[42, "unpaid"]]);
-async function chargeCard(id) {
+async function debitBalance(id) {
   await sleep(500);
   console.log(`charged invoice ${id}`);
 }
 
-const podA = createPod(invoices, chargeCard);
-const podB = createPod(invoices, chargeCard);
+const podA = createPod(invoices, debitBalance);
+const podB = createPod(invoices, debitBalance);
 await Promise.all([podA.charge(42), podB.charge(42)]);
 
 // end

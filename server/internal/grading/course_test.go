@@ -34,10 +34,11 @@ var samples = map[string]struct{ goal, output string }{
 	"redlock-in-five-steps/lock.mjs":    {"outcome(ok) and writes(A)", "B valid for 98"},
 	"when-redlock-breaks/invoice.mjs":   {"writes(B) and not writes(A)", "another client took over"},
 	"fencing/report.mjs":                {"writes(B) and refused(A)", "stale fencing token"},
-	"locks-and-idempotency/charge.mjs":  {"outcome(ok) and writes(A)", "B another worker"},
+	"locks-and-idempotency/charge.mjs":  {"outcome(guarded) and writes(B) and never(double-charge)", "A invoice 42 is paid"},
 	"locks-and-idempotency/stock.mjs":   {"outcome(ok) and (writes(A) or writes(B))", "the stock changed"},
 	"do-you-need-redlock/cache.mjs":     {"outcome(ok) and writes(A)", "B served the stale copy"},
 	"using-a-library/charge.mjs":        {"outcome(ok) and writes(A) and holds(B)", ""},
+	"using-a-library/using.mjs":         {"outcome(ok) and writes(A) and holds(B, after 4s)", ""},
 	"check-up/job.mjs":                  {"outcome(ok) and writes(A) and holds(B)", ""},
 }
 

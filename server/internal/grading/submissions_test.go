@@ -9,7 +9,9 @@ type submission struct {
 
 const (
 	setNX       = "await redis.set(key, token, { NX: true, PX: 5000 })"
-	evalRelease = "await redis.eval(RELEASE, { keys: [key], arguments: [token] });"
+	evalRelease = `if (!(await redis.eval(RELEASE, { keys: [key], arguments: [token] }))) {
+  console.warn("lock expired before release");
+}`
 	evalRenew   = ".eval(RENEW, { keys: [key], arguments: [token] })"
 	evalAcquire = "await redis.eval(ACQUIRE, options)"
 	quorum      = "votes > clients.length / 2"

@@ -1,18 +1,29 @@
-// scenario: first-lock
-// set: resources.invoice-42.guard=unique-constraint
-import { BusyError, charge, client } from "../../locks-and-idempotency/charge.mjs";
-import { sleep, work } from "lockstep";
+// scenario: provider-fenced
+// set: lock.fence=none
+import { charge, client } from "../../locks-and-idempotency/charge.mjs";
+import { randomUUID } from "node:crypto";
+import { work } from "lockstep";
 
-// The simulated provider accepts one charge per invoice.
-const provider = { charge: () => work() };
-for (;;) {
-  try {
-    await charge(client, provider, 42, 1999);
-    break;
-  } catch (err) {
-    if (!(err instanceof BusyError)) throw err;
-    console.log(err.message);
-    await sleep(500);
-  }
-}
+// A Redis hash stands in for the payments table.
+const payments = {
+  /** @param {number} invoice @param {number} cents */
+  async begin(invoice, cents) {
+    await client.hSetNX("payment", "id", randomUUID());
+    const row = await client.hGetAll("payment");
+    return { cents, status: "pending", created_ms: Date.now(), ...row };
+  },
+  /** @param {string} id @param {string} status */
+  record: (id, status) => client.hSet("payment", "status", status),
+  /** @param {number} invoice */
+  markPaid: async (invoice) => console.log("invoice", invoice, "is paid"),
+};
+const provider = {
+  /** @param {{idempotencyKey: string}} request */
+  async charge({ idempotencyKey }) {
+    // A pauses here for 12 s, so B sends the same key first.
+    if (!(await work({ idempotencyKey }))) throw new Error("no reply");
+    return "succeeded";
+  },
+};
+await charge(client, { payments, provider }, 42, 1999).catch(console.error);
 await client.close();

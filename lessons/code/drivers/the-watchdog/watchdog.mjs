@@ -26,5 +26,7 @@ while (!(await client.set(key, token, { NX: true, PX: ttl }))) {
 }
 const lease = { key, token, ttl, expiresAt: start + ttl };
 await withWatchdog(client, lease, 20, task).catch(console.error);
-await client.eval(RELEASE, { keys: [key], arguments: [token] });
+if (!(await client.eval(RELEASE, { keys: [key], arguments: [token] }))) {
+  console.warn("lock expired before release");
+}
 await client.close();

@@ -1,8 +1,9 @@
 // scenario: first-lock
-import { client, enter, write } from "../../when-redlock-breaks/invoice.mjs";
+import { charge, client, enter } from "../../when-redlock-breaks/invoice.mjs";
 import { randomUUID } from "node:crypto";
 import * as job from "lockstep";
 
+const invoice = { account: 7, id: 42 };
 const token = randomUUID();
 const options = { NX: true, PX: 2000 };
 while (!(await client.set("lock:invoice-42", token, options))) {
@@ -10,11 +11,11 @@ while (!(await client.set("lock:invoice-42", token, options))) {
 }
 job.enter();
 try {
-  if ((await enter(client, 42, token)) !== "paid") {
+  if ((await enter(client, invoice, token)) !== "paid") {
     await job.read();
     if (job.id === "A") job.block(4000); // a GC pause past the TTL
-    await write(client, 42, token, "paid");
-    await job.write(); // Charge only if the store accepted the write.
+    await charge(client, invoice, token, 1999);
+    await job.write(); // Shows the debit in the picture.
   }
 } catch (err) {
   console.error(String(err));

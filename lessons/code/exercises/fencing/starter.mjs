@@ -4,7 +4,7 @@ import { sleep, work } from "lockstep";
 
 const redis = createClient().on("error", console.error);
 await redis.connect();
-const key = "lock:report";
+const key = "lock:{report}"; // {report} is a Redis Cluster hash tag
 const token = randomUUID();
 
 // TODO: get a fencing token and call work({ fence }).

@@ -15,7 +15,7 @@ async function charge(signal) {
     if ((await read()) === "paid") return;
     await wait(); // prepares the charge, which can take 8 s
     if (signal.aborted) throw new Error("lock lost");
-    await write(); // charges the card
+    await write(); // debits the customer's balance
   } finally {
     leave();
   }

@@ -13,7 +13,7 @@ async function charge() {
   try {
     if ((await read()) === "paid") return;
     await wait(); // prepares the charge, which can take 8 s
-    await write(); // charges the card
+    await write(); // debits the customer's balance
   } finally {
     leave();
   }

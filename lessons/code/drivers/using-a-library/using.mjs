@@ -1,0 +1,10 @@
+// scenario: library-call
+import { charge, nodes } from "../../using-a-library/using.mjs";
+import * as job from "lockstep";
+
+const billing = {
+  prepare: () => job.sleep(4000).then(() => 1999), // longer than the TTL
+  debitIfUnpaid: () => job.work(),
+};
+await charge(billing, "42").catch(console.error);
+for (const node of nodes) node.disconnect();

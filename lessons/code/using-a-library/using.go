@@ -1,0 +1,81 @@
+package library
+
+// part using
+
+import (
+	"context"
+	"errors"
+	"log/slog"
+	"sync"
+	"time"
+
+	"github.com/go-redsync/redsync/v4"
+)
+
+// ErrLost is the cancellation cause when a renewal fails.
+var ErrLost = errors.New("lock lost")
+
+// WithLock runs task once, under a lock that renews itself. redsync has
+// no using(), and it measures validity from the successful attempt.
+func WithLock(
+	ctx context.Context, mutex *redsync.Mutex,
+	task func(context.Context) error,
+) error {
+	if err := mutex.LockContext(ctx); err != nil {
+		return err
+	}
+	// A failed release must not hide the result of the task.
+	defer func() {
+		ok, err := mutex.UnlockContext(context.WithoutCancel(ctx))
+		if !ok {
+			slog.Warn("lock expired or release failed", "err", err)
+		}
+	}()
+
+	taskCtx, cancel := context.WithCancelCause(ctx)
+	var renewer sync.WaitGroup
+	defer renewer.Wait()
+	defer cancel(nil)
+	renewer.Go(func() {
+		for {
+			select {
+			case <-taskCtx.Done():
+				return
+			case <-time.After(time.Until(mutex.Until()) / 3):
+			}
+			if ok, err := mutex.ExtendContext(taskCtx); !ok {
+				cancel(errors.Join(ErrLost, err))
+				return
+			}
+		}
+	})
+	return task(taskCtx)
+}
+
+// Billing is your own code.
+type Billing interface {
+	Prepare(ctx context.Context, id string) (cents int, err error)
+	// DebitIfUnpaid checks, debits and marks paid in one transaction.
+	DebitIfUnpaid(ctx context.Context, id string, cents int) error
+}
+
+// Debit charges an invoice. Create rs with NewRedsync, as above.
+func Debit(
+	ctx context.Context, rs *redsync.Redsync, b Billing, id string,
+) error {
+	mutex := rs.NewMutex("lock:invoice-"+id,
+		redsync.WithExpiry(3*time.Second))
+	return WithLock(ctx, mutex, func(ctx context.Context) error {
+		cents, err := b.Prepare(ctx, id) // the slow part
+		if err != nil {
+			return err
+		}
+		if err := context.Cause(ctx); err != nil {
+			return err
+		}
+		// Cancellation can be late, so the database has the last word.
+		return b.DebitIfUnpaid(ctx, id, cents)
+	})
+}
+
+// end

@@ -1,0 +1,67 @@
+// Charges an invoice with node-redlock's using(), avoiding its pitfalls.
+
+// part using
+
+import { setTimeout as sleep } from "node:timers/promises";
+import { Redis } from "ioredis";
+import Redlock from "redlock";
+
+// Three or five independent servers: redis://a,redis://b,redis://c
+const urls = process.env.REDIS_URLS?.split(",") ?? [];
+export const nodes = urls.map((url) =>
+  new Redis(url, { commandTimeout: 200, maxRetriesPerRequest: 0 })
+    .on("error", (err) => console.error("Redis:", err.message)));
+
+// The library's own retries would count against the lock's validity.
+const redlock = new Redlock(nodes, { retryCount: 0 });
+
+/**
+ * Runs task at most once, under a lock that renews itself.
+ * @template T
+ * @param {string} key
+ * @param {{ttl: number, wait: number}} options In milliseconds.
+ * @param {(signal: AbortSignal) => Promise<T>} task
+ * @returns {Promise<T>}
+ */
+export async function withLock(key, { ttl, wait }, task) {
+  const deadline = performance.now() + wait;
+  for (;;) {
+    /** @type {Promise<T> | undefined} */
+    let started;
+    try {
+      return await redlock.using([key], ttl, (signal) => {
+        started = Promise.resolve(signal).then(task);
+        return started;
+      });
+    } catch (err) {
+      if (started) {
+        // Never retry now. This rethrows the task's own error.
+        const result = await started;
+        console.warn("lock expired or release failed:", String(err));
+        return result;
+      }
+      if (performance.now() >= deadline) throw err;
+    }
+    await sleep(100 + Math.random() * 200);
+  }
+}
+
+/**
+ * @typedef {object} Billing Your own code.
+ * @property {(id: string) => Promise<number>} prepare
+ * @property {(id: string, cents: number) => Promise<unknown>}
+ *   debitIfUnpaid Checks, debits and marks paid in one transaction.
+ */
+
+/** @param {Billing} billing @param {string} id */
+export function charge(billing, id) {
+  const options = { ttl: 3000, wait: 10_000 };
+  return withLock(`lock:invoice-${id}`, options, async (signal) => {
+    const cents = await billing.prepare(id); // the slow part
+    if (signal.aborted) throw new Error("lock lost");
+    // The signal can be late, so the database has the last word.
+    await billing.debitIfUnpaid(id, cents);
+  });
+}
+
+// end

@@ -1,0 +1,50 @@
+package code_test
+
+import (
+	"context"
+	"errors"
+	"testing"
+
+	"github.com/redis/go-redis/v9"
+
+	library "lockstep/lessons/code/using-a-library"
+)
+
+// slowBilling runs prepare as its slow part, and counts debits.
+type slowBilling struct {
+	prepare func(context.Context)
+	debits  int
+}
+
+func (b *slowBilling) Prepare(ctx context.Context, _ string) (int, error) {
+	b.prepare(ctx)
+	return 4900, nil
+}
+
+func (b *slowBilling) DebitIfUnpaid(context.Context, string, int) error {
+	b.debits++
+	return nil
+}
+
+func TestDebitRenewsAndStopsWhenTheLockIsLost(t *testing.T) {
+	t.Parallel()
+	addrs := addresses(t, 1)
+	rdb, rs := dial(t, addrs[0]), library.NewRedsync(addrs)
+	b := &slowBilling{prepare: func(context.Context) { awaitCalls(t, rdb, "pexpire", 1) }}
+	must(t, library.Debit(t.Context(), rs, b, "42"))
+	if n := holders(t, []*redis.Client{rdb}, invoiceLock); b.debits != 1 || n != 0 {
+		t.Errorf("%d debits and %d keys, want 1 and 0", b.debits, n)
+	}
+	b.prepare = func(ctx context.Context) {
+		set(t, rdb, invoiceLock, "another owner")
+		<-ctx.Done()
+	}
+	if err := library.Debit(t.Context(), rs, b, "42"); !errors.Is(err, library.ErrLost) || b.debits != 1 {
+		t.Errorf("after losing the lock: %v, %d debits", err, b.debits)
+	}
+}
+
+func TestUsingInJavaScript(t *testing.T) {
+	t.Parallel()
+	runNode(t, "using.test.mjs", addresses(t, 3)...)
+}
