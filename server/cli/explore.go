@@ -87,7 +87,7 @@ func (c *exploreCommand) Run(env *environment) error {
 	result, err := explore.Search(env.ctx, *t.run, options, pool)
 	progress.clear()
 	if err != nil {
-		return c.searchError(err)
+		return c.searchError(t.words, err)
 	}
 
 	report := exploreReport{Found: result.Found, Runs: result.Runs, Seed: result.Run.Seed, Set: []string{}, Actions: []json.RawMessage{}}
@@ -111,11 +111,15 @@ func (c *exploreCommand) Run(env *environment) error {
 }
 
 // searchError names the input that ended a search, if one did.
-func (c *exploreCommand) searchError(err error) error {
+func (c *exploreCommand) searchError(words phrase.Catalog, err error) error {
 	var stopped *run.ProgramError
 	switch {
 	case errors.As(err, &stopped):
-		return usagef("%s: %s", programPosition(c.Scenario, stopped.File, stopped.Line), visible(stopped.Message))
+		message := stopped.Message
+		if base, ok := errors.AsType[*explore.BaseError](err); ok {
+			message += ". " + strings.Join(base.Explain(words), " ")
+		}
+		return usagef("%s: %s", programPosition(c.Scenario, stopped.File, stopped.Line), visible(message))
 	case errors.As(err, new(*goal.Error)):
 		return usagef("--goal: %s", visible(err.Error()))
 	case explore.IsInputError(err):

@@ -71,7 +71,7 @@ func TestExploreRejectsBadInput(t *testing.T) {
 		"--format":            {"redlock", "--format", "svg"},
 		"--world":             {"redlock", "--world", "failover"},
 		"my.js:2: client A":   {programFile(t, "\nnull.x")},
-		"never calls work()":  {programFile(t, "1")},
+		"Call work()":         {programFile(t, "1")},
 		"time limit exceeded": {programFile(t, "for (;;);")},
 	} {
 		if got := exitsWith(t, exitUsage, append([]string{"explore"}, args...)...); !strings.Contains(got, want) {

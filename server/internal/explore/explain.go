@@ -80,7 +80,7 @@ func explainCommandLine(c phrase.Catalog, events []trace.Event) string {
 	if sent == nil || sent.Line == 0 || !isProgram(events[0].Clients, sent.From) {
 		return ""
 	}
-	return c.Say("explore.line.command", "who", sent.From, "command", strings.ToUpper(sent.Cmd[0]), "line", strconv.Itoa(sent.Line))
+	return c.Say("explore.line.command", "who", sent.From, "command", strings.ToUpper(sent.Cmd[0]), "line", words.SourceLine(sent.File, sent.Line))
 }
 
 // explainAcquireLine names the line at which a program acquired the lock that failed it
@@ -98,7 +98,7 @@ func explainAcquireLine(c phrase.Catalog, events []trace.Event) string {
 	if hold == nil || hold.Line == 0 || !isProgram(events[0].Clients, who) {
 		return ""
 	}
-	return c.Say("explore.line.acquire", "who", who, "line", strconv.Itoa(hold.Line))
+	return c.Say("explore.line.acquire", "who", who, "line", words.SourceLine(hold.File, hold.Line))
 }
 
 func latest(events []trace.Event, match func(*trace.Event) bool) *trace.Event {

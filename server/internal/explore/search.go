@@ -1,7 +1,6 @@
 package explore
 
 import (
-	"cmp"
 	"context"
 	"fmt"
 	"runtime/debug"
@@ -10,7 +9,6 @@ import (
 	"sync/atomic"
 	"time"
 
-	"lockstep/sim/run"
 	"lockstep/sim/trace"
 )
 
@@ -188,18 +186,4 @@ func (s *search) meetsGoal(events []trace.Event) bool {
 		return s.options.Goal.Met(events)
 	}
 	return events[len(events)-1].Verdict == trace.VerdictBroken
-}
-
-// checkBase rejects searches whose "nothing found" would mean nothing.
-func (s *search) checkBase(events []trace.Event) error {
-	for i := range events {
-		if e := &events[i]; e.Kind == trace.Failure && !s.meetsGoal(events) {
-			reason := cmp.Or(map[string]string{trace.FailHang: "it never finishes", trace.FailNoWork: "it never calls work(), or exits without awaiting it"}[e.What], e.Detail)
-			return &run.ProgramError{Kind: e.What, Line: e.Line, Message: "client " + e.Who + " fails before the search injects any fault: " + reason}
-		}
-	}
-	if s.options.Goal != nil {
-		return s.options.Goal.Check(events)
-	}
-	return nil
 }

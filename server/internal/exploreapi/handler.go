@@ -191,7 +191,10 @@ func (h *Handler) search(ctx context.Context, out *response, linked *run.Run, o 
 }
 
 func (h *Handler) report(out *response, err error) {
+	var base *explore.BaseError
 	switch {
+	case errors.As(err, &base):
+		out.send(http.StatusBadRequest, update{Title: out.phrases.Say("explore.error.base"), Sentences: base.Explain(out.phrases), Done: true})
 	case explore.IsInputError(err):
 		out.fail(http.StatusBadRequest, "explore.error.input", "reason", err.Error())
 	case errors.Is(err, context.DeadlineExceeded):

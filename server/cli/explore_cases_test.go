@@ -1,0 +1,49 @@
+package cli
+
+import (
+	"strings"
+	"testing"
+)
+
+func TestExploreReportedPrograms(t *testing.T) {
+	for _, c := range []struct {
+		file   string
+		flags  []string
+		status int
+		want   []string
+	}{
+		{"busy.js", []string{"--budget", "100"}, exitFailed, []string{"A pauses for", "charged twice", "A acquired the lock at line 9."}},
+		{"every-minute.js", []string{"--budget", "100"}, exitFailed, []string{"A pauses for", "charged twice", "A acquired the lock at line 10."}},
+		{"every-minute.js", []string{"--budget", "20", "--set", "resources.invoice-42.guard=unique-constraint"}, exitDone, []string{"only its first rounds"}},
+		{"look-then-delete.js", []string{"--goal", "violated(foreign-release)"}, exitFailed,
+			[]string{"just after n1 handles its get request", "A deleted B’s key on n1.", "A sent that DEL at line 11."}},
+	} {
+		t.Run(c.file, func(t *testing.T) {
+			got := exitsWith(t, c.status, append([]string{"explore", "testdata/cases/programs/" + c.file}, c.flags...)...)
+			for _, want := range c.want {
+				if !strings.Contains(got, want) {
+					t.Errorf("no %q in:\n%s", want, got)
+				}
+			}
+		})
+	}
+}
+
+func TestExploreGivesTheCauseThatRunPrints(t *testing.T) {
+	const file = "testdata/cases/programs/tiny-ttl.js"
+	var transcript strings.Builder
+	Run(t.Context(), []string{"run", file, "--brief"}, &transcript, &transcript)
+	_, cause, _ := strings.Cut(transcript.String(), "\ninvoice-42 was charged twice.\n")
+	cause, _, _ = strings.Cut(cause, "\n")
+	got := exitsWith(t, exitFailed, "explore", file)
+	if !strings.Contains(cause, "expired") || !strings.Contains(got, cause) || !strings.Contains(got, "A acquired the lock at line 9.") {
+		t.Errorf("run gives the cause %q, and explore prints:\n%s", cause, got)
+	}
+}
+
+func TestExploreSaysWhyAProgramDidNoWork(t *testing.T) {
+	got := exitsWith(t, exitUsage, "explore", "testdata/cases/programs/logs-and-skips.js")
+	if !strings.Contains(got, "setIfAbsent") || strings.Contains(got, "Call work()") {
+		t.Errorf("want the logged error and no request for a call that is there:\n%s", got)
+	}
+}

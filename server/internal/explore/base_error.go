@@ -1,0 +1,46 @@
+package explore
+
+import (
+	"slices"
+
+	"lockstep/sim/because"
+	"lockstep/sim/run"
+	"lockstep/sim/trace"
+	"lockstep/web/narrate"
+	"lockstep/web/phrase"
+	"lockstep/web/verdict"
+)
+
+// BaseError reports that a program fails in the run that a search would start from.
+// Finding no damage would then say nothing about its lock. It wraps a [*run.ProgramError].
+type BaseError struct {
+	failure *trace.Event
+	events  []*trace.Event
+}
+
+// checkBase rejects searches whose "nothing found" would mean nothing.
+func (s *search) checkBase(events []trace.Event) error {
+	for i := range events {
+		if events[i].Kind == trace.Failure && !s.meetsGoal(events) {
+			kept := because.Pointers(slices.Clone(events))
+			return &BaseError{kept[i], kept}
+		}
+	}
+	if s.options.Goal != nil {
+		return s.options.Goal.Check(events)
+	}
+	return nil
+}
+
+func (e *BaseError) Error() string {
+	return "client " + e.failure.Who + " fails before the search injects any fault"
+}
+
+func (e *BaseError) Unwrap() error {
+	return &run.ProgramError{Kind: e.failure.What, File: e.failure.File, Line: e.failure.Line, Message: e.Error()}
+}
+
+// Explain returns what went wrong and what to do about it, as the run's verdict does.
+func (e *BaseError) Explain(c phrase.Catalog) []string {
+	return []string{narrate.Failure(c, e.failure), verdict.Advice(c, e.events)}
+}
