@@ -116,9 +116,11 @@ func (c *Client) Trying() (request *Command, trying bool) {
 func (c *Client) Refused() bool { return c.trying != nil && c.trying.key.isLock() }
 
 // locked reports whether the client holds a key that it requested, as opposed to one that
-// it merely wrote before entering.
+// it merely wrote before entering or has kept as a marker.
 func (c *Client) locked() bool {
-	return slices.ContainsFunc(c.held, func(u *use) bool { return u.key.conditional || u.request != nil })
+	return slices.ContainsFunc(c.held, func(u *use) bool {
+		return (u.key.conditional || u.request != nil) && !u.key.isMarker()
+	})
 }
 
 func (c *Client) quorum() int { return len(c.dialed)/2 + 1 }
@@ -169,7 +171,7 @@ func (u *use) claim() {
 func (u *use) describe(node trace.NodeID) {
 	c, info := u.client, u.client.info
 	name, ttl, nodes := info.Key, info.TTL, info.Nodes
-	if shown := c.byName[name]; shown == nil || shown == u || shown.held == nil {
+	if shown := c.byName[name]; shown == nil || shown == u || shown.held == nil || shown.key.isMarker() {
 		if u.ttl > 0 || name != u.key.name && !c.observer.external() {
 			ttl = u.ttl
 		}

@@ -105,6 +105,8 @@ func (k *key) isLock() bool {
 	return k.conditional || k.polled
 }
 
+func (k *key) isMarker() bool { return k.outlived && !k.isLock() }
+
 // accompany records that two keys were in use together.
 func (k *key) accompany(other *key) {
 	if k != other && len(k.companions) < maxHeld && !slices.Contains(k.companions, other) {

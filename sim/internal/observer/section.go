@@ -26,7 +26,7 @@ func (s *Section) Gate() string {
 func (c *Client) Enter() *Section {
 	s := &Section{}
 	for _, u := range c.uses {
-		if u.units == 0 || u.generation != u.key.generation {
+		if u.sent, u.polls = nil, false; u.units == 0 || u.generation != u.key.generation {
 			continue
 		}
 		if u.joined && u.held == nil {

@@ -5,13 +5,15 @@ import "slices"
 // A share is a program's net change to a counter or collection. It says who keeps others
 // out of a key that is not a mutex, without any claim about what the key means.
 type share struct {
-	generation int  // of the key, when the client last changed or acquired it
-	units      int  // steps up minus steps down
-	entered    bool // the client has entered the critical section with these units
-	returned   bool // it has undone them afterwards, at least once
-	joined     bool // its last change modified the value in place
-	reads      int  // consecutive commands without any effect while another client held the key
-	missing    bool // the key did not exist after its last command
+	generation int      // of the key, when the client last changed or acquired it
+	units      int      // steps up minus steps down
+	entered    bool     // the client has entered the critical section with these units
+	returned   bool     // it has undone them afterwards, at least once
+	joined     bool     // its last change modified the value in place
+	reads      int      // commands that failed to take the key while another client held the key
+	sent       []string // names of its commands on the key since it last entered
+	polls      bool     // it has repeated one of them
+	missing    bool     // the key did not exist after its last command
 }
 
 // follow updates the client's share after one of its commands.
@@ -29,6 +31,11 @@ func (u *use) follow(cmd *Command, ch *change) {
 	}
 	cmd.touched = c.touched
 	u.missing = ch.gone()
+	if slices.Contains(u.sent, cmd.name) {
+		u.polls = true
+	} else {
+		u.sent = append(u.sent, cmd.name)
+	}
 	before := u.units
 	switch {
 	case created:
@@ -63,12 +70,13 @@ func (u *use) occupies() bool {
 // occupants cannot give it up.
 func (c *Client) blocked() bool {
 	u := c.touched
-	if u == nil || u.missing || c.trying != nil || c.depth > 0 || c.Holding() || u.occupies() || c.worked && !u.returned {
+	if u == nil || !u.polls || u.missing || c.trying != nil || c.depth > 0 || c.Holding() || u.occupies() || c.worked && !u.returned {
 		return false
 	}
 	stuck := false
 	for _, other := range u.key.users {
-		if !other.occupies() {
+		// Counting up without undoing it is a way to ask only for a key that someone holds.
+		if !other.occupies() || u.units != 0 && other.held == nil {
 			continue
 		}
 		// A lease with a TTL passes on during a pause, which the rules on locks cover.
