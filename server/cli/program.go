@@ -11,8 +11,6 @@ import (
 	"strings"
 
 	"lockstep/server/internal/program"
-	"lockstep/server/internal/program/bundle"
-	"lockstep/server/internal/program/jsruntime"
 	"lockstep/server/runs"
 	"lockstep/sim/run"
 	"lockstep/sim/trace"
@@ -48,7 +46,7 @@ func readProgram(file string) (run.Param, error) {
 		return run.Param{}, noFile(file, err)
 	}
 	f.Close()
-	source, err := bundle.Pack(file, jsruntime.AlwaysBuiltin)
+	source, err := programWorkers.Pack(file)
 	if refused, ok := errors.AsType[*run.ProgramError](err); ok {
 		return run.Param{}, programError(file, refused)
 	} else if err != nil {

@@ -9,11 +9,11 @@ import (
 	"testing"
 	"time"
 
-	"lockstep/server/internal/program/bundle"
-	"lockstep/server/internal/program/jsruntime"
 	"lockstep/sim/run"
 	"lockstep/sim/trace"
 )
+
+var packers = NewPool(1)
 
 type project map[string]string
 
@@ -30,7 +30,7 @@ func (p project) write(t testing.TB) (dir string) {
 // pack deletes the files afterwards, so a run can only succeed if it is self-contained.
 func (p project) pack(t testing.TB, entry string) (string, error) {
 	dir := p.write(t)
-	program, err := bundle.Pack(filepath.Join(dir, entry), jsruntime.AlwaysBuiltin)
+	program, err := packers.Pack(filepath.Join(dir, entry))
 	if strings.Contains(program+fmt.Sprint(err), dir[1:]) {
 		t.Errorf("the project's path is in %q, %v", program, err)
 	}
@@ -104,6 +104,7 @@ func TestProjectErrors(t *testing.T) {
 		`line 1: SyntaxError: No matching export in "./a.js"`:        {"main.js": "import {b} from './a'; b()", "a.js": "export let a"},
 		`line 1 (a.js): brackets are nested`:                         {"main.js": "import './a'", "a.js": strings.Repeat("[", 1e5)},
 		`line 1: cannot import "./a": the file is not UTF-8`:         {"main.js": "import './a'", "a.js": "\xff"},
+		`nested too deeply or is too complex`:                        {"main.js": strings.Repeat("!", 1e6) + "1"},
 		`the file is larger than 1 MiB`:                              {"main.js": large + large},
 		`larger than 1 MiB or 2000 files, and the largest part is b`: {"main.js": "import 'b'", "node_modules/b/index.js": large + ";require('./c')", "node_modules/b/c.js": large},
 	} {
@@ -170,6 +171,23 @@ func TestProgramsCannotReadFiles(t *testing.T) {
 			if got := summary(events); err != nil || strings.Contains(got, "CANARY") {
 				t.Errorf("%q: got %s, %v", program, got, err)
 			}
+		}
+	}
+}
+
+// A worker caches compiled code, so a search compiles once if it keeps its worker.
+func TestLargeBundleKeepsItsWorker(t *testing.T) {
+	var code strings.Builder
+	for i := 0; code.Len() < run.MaxBundle*3/4; i++ {
+		fmt.Fprintf(&code, "exports.f%d=function(a,b){if(a>b)return[a,b].map(c=>c+%d);for(;a<b;)a+=b.length;return{a,b}};", i, i)
+	}
+	program := check(project{"main.js": prelude + "require('big'); work()", "node_modules/big/index.js": code.String()}.pack(t, "main.js"))
+	l, pool := *library(), NewPool(1)
+	defer pool.Close()
+	l.SetProgramRunner(pool)
+	for range 3 {
+		if events, err := l.Play(nil, newRun("solo", program), 0); summary(events) != "ok" || len(pool.idle) != 1 {
+			t.Fatalf("got %q, %v and %d idle workers", summary(events), err, len(pool.idle))
 		}
 	}
 }

@@ -9,6 +9,7 @@ import (
 	"errors"
 	"fmt"
 	"os/exec"
+	"path/filepath"
 	"regexp"
 	"time"
 
@@ -19,6 +20,9 @@ import (
 // killAfter is the wall time after which a worker is killed. A worker normally stops
 // itself much earlier, by CPU time, which does not penalize programs on a busy machine.
 const killAfter = 20 * time.Second
+
+// killPackingAfter allows for a large project on a slow disk.
+const killPackingAfter = 2 * time.Minute
 
 // Pool is a [scenario.ProgramRunner]. It is safe for concurrent use.
 type Pool struct {
@@ -34,6 +38,27 @@ func NewPool(size int) *Pool {
 
 // Play plays a run as soon as a worker is free.
 func (p *Pool) Play(r *scenario.ProgramRun) ([]trace.Event, error) {
+	result, err := p.do(&request{Run: r}, killAfter, timeLimitError())
+	if err != nil {
+		return nil, err
+	}
+	return decodeEvents(result)
+}
+
+// Pack is [bundle.Pack] in a worker, where a file that exhausts the parser is refused. It
+// reads files, so the path must come from the user of this computer.
+func (p *Pool) Pack(entry string) (program string, err error) {
+	if entry, err = filepath.Abs(entry); err != nil {
+		return "", err
+	}
+	result, err := p.do(&request{Pack: entry}, killPackingAfter, tooComplexError())
+	if err != nil {
+		return "", err
+	}
+	return result.Program, nil
+}
+
+func (p *Pool) do(r *request, limit time.Duration, timeoutErr error) (*response, error) {
 	p.slots <- struct{}{}
 	defer func() { <-p.slots }()
 	w, err := p.submit(r)
@@ -41,7 +66,7 @@ func (p *Pool) Play(r *scenario.ProgramRun) ([]trace.Event, error) {
 		return nil, fmt.Errorf("cannot start a program worker: %w", err)
 	}
 	var result response
-	timeout := time.AfterFunc(killAfter, func() { w.cmd.Process.Kill() })
+	timeout := time.AfterFunc(limit, func() { w.cmd.Process.Kill() })
 	err = w.responses.Decode(&result)
 	timedOut := !timeout.Stop()
 	if err != nil || timedOut || result.Spent {
@@ -51,7 +76,7 @@ func (p *Pool) Play(r *scenario.ProgramRun) ([]trace.Event, error) {
 	}
 	switch {
 	case timedOut:
-		return nil, timeLimitError()
+		return nil, timeoutErr
 	case err != nil:
 		return nil, w.causeOfDeath()
 	case result.Error != nil:
@@ -59,11 +84,11 @@ func (p *Pool) Play(r *scenario.ProgramRun) ([]trace.Event, error) {
 	case result.Bug != "":
 		return nil, errors.New("the program worker failed: " + result.Bug)
 	}
-	return decodeEvents(&result)
+	return &result, nil
 }
 
-// submit sends a run to an idle worker that is still alive, or else to a new one.
-func (p *Pool) submit(r *scenario.ProgramRun) (w *subprocess, err error) {
+// submit sends a request to an idle worker that is still alive, or else to a new one.
+func (p *Pool) submit(r *request) (w *subprocess, err error) {
 	for started := false; !started; {
 		select {
 		case w = <-p.idle:

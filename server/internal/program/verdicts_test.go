@@ -52,7 +52,9 @@ func TestLiveHolderIsNotStuck(t *testing.T) {
 }
 
 func TestThrowingBecauseTheLockIsTaken(t *testing.T) {
-	busy := func(action string) string { return redis + tryLock + "if (!got) {" + action + "} await work();" + unlock }
+	busy := func(action string) string {
+		return redis + tryLock + "if (!got) {" + action + "} await work();" + unlock
+	}
 	runVerdictCases(t, []verdictCase{
 		{"an error", busy(`throw new Error("busy")`), "", "ok", "B gave up"},
 		{"an exit status", busy("process.exit(1)"), "", "ok", "B gave up"},

@@ -8,8 +8,10 @@ import (
 	"runtime"
 	"runtime/debug"
 	"runtime/metrics"
+	"sync/atomic"
 	"time"
 
+	"lockstep/server/internal/program/bundle"
 	"lockstep/server/internal/program/jsruntime"
 	"lockstep/sim/run"
 	"lockstep/sim/scenario"
@@ -47,12 +49,19 @@ func memoryLimitError() *run.ProgramError {
 	return &run.ProgramError{Kind: run.ProgramMemoryLimit, Message: "memory limit exceeded; look for data that grows without bound"}
 }
 
+// request asks a worker to play a run, or else to pack the program in a file.
+type request struct {
+	Run  *scenario.ProgramRun
+	Pack string
+}
+
 type response struct {
-	Events []byte // in the trace's binary form
-	Count  int
-	Error  *run.ProgramError
-	Bug    string // any other error
-	Spent  bool   // the worker must be replaced
+	Program string // that was packed
+	Events  []byte // in the trace's binary form
+	Count   int
+	Error   *run.ProgramError
+	Bug     string // any other error
+	Spent   bool   // the worker must be replaced
 }
 
 // Taking over here lets any binary that uses a Pool, including a test, be its own worker.
@@ -67,12 +76,11 @@ func init() {
 	os.Exit(1)
 }
 
-// serve plays the runs on standard input until that is closed.
+// serve answers the requests on standard input until that is closed.
 func serve() error {
 	time.Local = time.UTC // Date must not depend on the host
 	runtime.GOMAXPROCS(1)
 	debug.SetMaxStack(maxGoStack)
-	debug.SetGCPercent(400)
 	debug.SetMemoryLimit(softMemoryLimit) // so that garbage does not count against a program
 	if err := limitMemory(hardMemoryLimit); err != nil {
 		return fmt.Errorf("cannot limit memory: %w", err)
@@ -80,28 +88,63 @@ func serve() error {
 	engine := jsruntime.New()
 	requests, responses := gob.NewDecoder(os.Stdin), gob.NewEncoder(os.Stdout)
 	for {
-		var r scenario.ProgramRun
+		var r request
 		if err := requests.Decode(&r); err != nil {
 			return err
 		}
-		prepare(engine, &r.Run)
-		done, interrupted := make(chan struct{}), make(chan bool)
-		start := cpuTime()
-		go func() { interrupted <- enforceLimits(engine, start, done) }()
-		result := play(engine, &r)
-		close(done)
+		gcPercent, maxGrowth := 400, uint64(softMemoryLimit/2)
+		if r.Run != nil && len(r.Run.Run.WholeProgram()) > run.MaxProgram {
+			// Its compiled code is large, and replacing the worker would mean compiling it again.
+			gcPercent, maxGrowth = 100, softMemoryLimit
+		}
+		debug.SetGCPercent(gcPercent)
+		var result response
+		if r.Run == nil {
+			result = pack(r.Pack)
+		} else {
+			result = playWithinLimits(engine, r.Run)
+		}
 		// RLIMIT_DATA counts memory that was freed, so a worker that has grown is replaced.
-		result.Spent = <-interrupted || result.Bug != "" || memoryMetric("/memory/classes/total:bytes") > softMemoryLimit/2
+		result.Spent = result.Spent || result.Bug != "" || memoryMetric("/memory/classes/total:bytes") > maxGrowth
 		if err := responses.Encode(&result); err != nil {
 			return err
 		}
 	}
 }
 
-// prepare compiles a run's programs on a budget of its own, so that the first run of a
-// large program has as much time as the later ones.
-func prepare(engine *jsruntime.Engine, r *run.Run) {
-	done, start := make(chan struct{}), cpuTime()
+func pack(entry string) (result response) {
+	var err error
+	withCompileLimits(func(renew func()) {
+		result.Program, err = bundle.Pack(entry, func(specifier string) bool {
+			renew() // the time limit is for one file, not for the whole project
+			return jsruntime.AlwaysBuiltin(specifier)
+		})
+	})
+	if err != nil && !errors.As(err, &result.Error) {
+		result.Bug = err.Error()
+	}
+	return result
+}
+
+func playWithinLimits(engine *jsruntime.Engine, r *scenario.ProgramRun) response {
+	// Compiling has its own budget, so that a large program's first run is like the later ones.
+	withCompileLimits(func(func()) { engine.Prepare(&r.Run) })
+	done, interrupted := make(chan struct{}), make(chan bool)
+	start := cpuTime()
+	go func() { interrupted <- enforceLimits(engine, start, done) }()
+	result := play(engine, r)
+	close(done)
+	result.Spent = <-interrupted
+	return result
+}
+
+// withCompileLimits ends the worker if task, which cannot be interrupted, passes a hard
+// limit. renew restarts its time.
+func withCompileLimits(task func(renew func())) {
+	var start atomic.Int64
+	renew := func() { start.Store(int64(cpuTime())) }
+	renew()
+	done := make(chan struct{})
 	defer close(done)
 	go func() {
 		ticker := time.NewTicker(checkInterval)
@@ -112,12 +155,12 @@ func prepare(engine *jsruntime.Engine, r *run.Run) {
 				return
 			case <-ticker.C:
 			}
-			if cpuTime()-start > hardTimeLimit || memoryMetric("/memory/classes/heap/objects:bytes") > hardMemoryLimit {
+			if cpuTime()-time.Duration(start.Load()) > hardTimeLimit || memoryMetric("/memory/classes/heap/objects:bytes") > hardMemoryLimit {
 				os.Exit(exitCompileLimit)
 			}
 		}
 	}()
-	engine.Prepare(r)
+	task(renew)
 }
 
 func play(engine *jsruntime.Engine, r *scenario.ProgramRun) (result response) {
