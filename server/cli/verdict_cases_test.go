@@ -25,6 +25,8 @@ func TestVerdictsOfReportedCases(t *testing.T) {
 		{"reports/peek-by-locking.js --world reports/pair.yaml --set clients.B.start=10ms --set network.latency=2ms", "stuck", "B held lock:job just as A asked for it", "Call work()"},
 		{"reports/replicas-as-nodes.yaml", "stuck", "n2 and n3 are read-only replicas", "split"},
 		{"reports/replicas-as-nodes.yaml --set clients.B.start=30s", "stuck", "n2 and n3 are read-only replicas", "No injected fault"},
+		{`reports/pair.yaml --action {"at":"500ms","command":{"node":"n1","args":["PERSIST","lock:invoice"]}}` + crashA, "stuck", "The console command PERSIST lock:invoice", "No injected fault"},
+		{`reports/pair.yaml --set lock.retries=99 --action {"at":"2s","clock":{"node":"n1","jump":"-5s"}}` + crashA, "stuck", "which extended the TTL of A’s key", "No injected fault"},
 		{"reports/two-tasks.js --world reports/pair.yaml --set resources.invoice.kind=file", "broken", "two overlapping tasks of A were both in the critical section. They are two holders", "A and A"},
 		{"reports/counted-permits.js --world reports/seats.yaml", "ok", "never worked on the same resource", "orphaned"},
 		{"reports/counted-permits.js --world reports/seats.yaml" + crashA + crashB, "stuck", "A crashed at 1.000 s and never released the lock.", "No injected fault"},

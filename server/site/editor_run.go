@@ -10,11 +10,13 @@ import (
 
 	"lockstep/server/attempt"
 	"lockstep/server/internal/grading"
+	"lockstep/sim/because"
 	"lockstep/sim/run"
 	"lockstep/sim/scenario"
 	"lockstep/sim/trace"
 	"lockstep/web/narrate"
 	"lockstep/web/phrase"
+	"lockstep/web/verdict"
 	"lockstep/web/words"
 )
 
@@ -160,6 +162,9 @@ func (s *Site) gradeProgram(ctx context.Context, c phrase.Catalog, x *editorView
 
 func (s *Site) describeResult(c phrase.Catalog, result *grading.Result) programReply {
 	reply := programReply{Source: result.Run.Program(), Run: s.describeRun(result), Problem: describeProblem(c, result.Problem)}
+	if p := result.Problem; p != nil && p.Kind == trace.FailNoWork && p.Message == trace.DetailCallsWork {
+		reply.Problem.Advice = verdict.Advice(c, because.Pointers(result.Events))
+	}
 	for i := range result.Events {
 		if e := &result.Events[i]; e.Kind == trace.Log {
 			line := consoleLine{Time: words.Clocked(e.T), Client: e.Who, Level: e.What, Text: e.Detail}

@@ -149,8 +149,11 @@ func (w *Why) failed(events []*trace.Event) *trace.Event {
 			from = max(from, c.Event.T)
 		}
 	}
+	isProgram := newSearch(events).isProgram(w.Wait.Who)
 	i := slices.IndexFunc(events, func(e *trace.Event) bool {
-		return e.Kind == trace.Decide && !e.OK && e.Activity == "" && e.Who == w.Wait.Who && from <= e.T && e.T <= w.Wait.To
+		// A program makes no decision that the trace could show: the node's refusal stands for it.
+		attempt := e.Kind == trace.Decide || isProgram && e.Kind == trace.Exec && e.Purpose == trace.ToAcquire
+		return attempt && !e.OK && e.Activity == "" && e.Who == w.Wait.Who && from <= e.T && e.T <= w.Wait.To
 	})
 	if i < 0 {
 		return nil

@@ -28,14 +28,17 @@ func (x *search) obstacles(c *trace.ClientInfo, wait *Wait) []obstacle {
 		}
 	}
 	began := false
+	begin := func() {
+		began = true
+		for _, o := range known {
+			if slices.Contains(x.start.LockSetOf(c).Keys, o.key) {
+				note(o.node, o.key)
+			}
+		}
+	}
 	for _, e := range x.past {
 		if !began && e.T > wait.From {
-			began = true
-			for _, o := range known {
-				if slices.Contains(x.start.LockSetOf(c).Keys, o.key) {
-					note(o.node, o.key)
-				}
-			}
+			begin()
 		}
 		node := state.Node(e.Node)
 		if node == nil || e.Kind != trace.Exec && e.Kind != trace.Replicate {
@@ -64,6 +67,9 @@ func (x *search) obstacles(c *trace.ClientInfo, wait *Wait) []obstacle {
 				note(e.Node, key.Name)
 			}
 		}
+	}
+	if !began {
+		begin()
 	}
 	return found
 }

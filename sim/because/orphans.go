@@ -68,6 +68,22 @@ func (w *Waiting) commandOnOrphans(e *trace.Event) {
 	}
 }
 
+// programRefused does for a program what a Decide event does for a built-in lock. Only a crash
+// counts, because a program may leave its key on purpose, so that others skip the job.
+func (w *Waiting) programRefused(c *waiter, e *trace.Event) {
+	if !c.isProgram() || e.Kind != trace.Phase {
+		return
+	}
+	switch nodes := len(c.info.Nodes); e.Phase {
+	case trace.PhaseAsk:
+		c.refusedBy, c.blockedBy = nil, nil
+	case trace.PhaseGaveUp:
+		if nodes-len(c.refusedBy) <= nodes/2 && slices.ContainsFunc(w.clients, func(other waiter) bool { return other.down }) {
+			c.blockedBy = c.refusedBy
+		}
+	}
+}
+
 func (w *Waiting) forget(o orphan) {
 	w.orphans = slices.DeleteFunc(w.orphans, func(other orphan) bool { return other == o })
 }

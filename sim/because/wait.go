@@ -169,6 +169,7 @@ func (w *Waiting) feed(e *trace.Event) {
 		c := w.client(e.Who)
 		if c != nil {
 			c.apply(e)
+			w.programRefused(c, e)
 		}
 		switch {
 		case e.Kind == trace.ClockSet:

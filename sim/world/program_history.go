@@ -50,7 +50,7 @@ func reviewPrograms(events []trace.Event) *programHistory {
 			r := h.of(e.Who)
 			r.returned = r.worked
 			r.step(e.T)
-		case e.Kind == trace.Log && e.What != "note":
+		case e.Kind == trace.Log && e.What != trace.LevelNote:
 			h.of(e.Who).outputLine = e.Line
 		case e.Kind == trace.Exec && len(e.Keys) > 0:
 			h.of(e.Who).outputLine = 0

@@ -6,11 +6,12 @@ import (
 
 	"lockstep/sim/trace"
 	"lockstep/web/phrase"
+	"lockstep/web/words"
 )
 
 // Failure returns the sentence for a Failure event.
 func Failure(c phrase.Catalog, e *trace.Event) string {
-	return seen(c.Say("program.failure."+e.What, "who", e.Who, "line", number(e.Line), "error", strings.TrimSuffix(oneLine(e.Detail), ".")))
+	return seen(c.Say("program.failure."+e.What, "who", e.Who, "line", words.SourceLine(e.File, e.Line), "error", strings.TrimSuffix(oneLine(e.Detail), ".")))
 }
 
 func (t teller) isProgram(who string) bool {

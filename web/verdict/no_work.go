@@ -70,7 +70,7 @@ func (j *judge) skippedWork(who string) {
 }
 
 // isOutput reports whether an event is something that a program printed.
-func isOutput(e *trace.Event) bool { return e.Kind == trace.Log && e.What != "note" }
+func isOutput(e *trace.Event) bool { return e.Kind == trace.Log && e.What != trace.LevelNote }
 
 // first returns the first matching event, or nil.
 func (j *judge) first(matches func(*trace.Event) bool) *trace.Event {

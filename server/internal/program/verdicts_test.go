@@ -61,6 +61,8 @@ func TestThrowingBecauseTheLockIsTaken(t *testing.T) {
 		{"after retries", redis + `for (let i = 0; !await r.set("lock", id, {NX: true, PX: 5000}); await sleep(50)) if (++i > 2) throw "timeout"; await work();` + unlock, "", "ok", "B gave up"},
 		{"redlock", strings.Replace(redlock, "retryCount: 50", "retryCount: 0", 1), "", "ok", "unable to achieve a quorum"},
 		{"behind a crashed holder", redis + tryLock + `if (!got) throw new Error("busy"); await sleep(900); await work()`, `{"at":"50ms","crash":{"client":"A"}}`, "stuck", "A crashed"},
+		{"behind a holder that crashed at work", busy(`throw new Error("busy")`), `{"at":"50ms","crash":{"client":"A"}}`, "stuck", "A crashed"},
+		{"behind a key that was left on purpose", redis + tryLock + `if (!got) throw new Error("done"); await work()`, "clients.B.start=1s", "ok", "B gave up"},
 		{"a TypeError", busy("got.release()"), "", "error", "TypeError"},
 		{"a ReferenceError", busy("retry()"), "", "error", "ReferenceError"},
 		{"a closed client", busy(`await r.quit(); await r.get("k")`), "", "error", "closed"},
