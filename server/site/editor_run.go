@@ -169,7 +169,10 @@ func (s *Site) describeResult(c phrase.Catalog, result *grading.Result) programR
 		if e := &result.Events[i]; e.Kind == trace.Log {
 			line := consoleLine{Time: words.Clocked(e.T), Client: e.Who, Level: e.What, Text: e.Detail}
 			if e.What == trace.LevelNote {
-				line.Text, line.Line = narrate.Note(c, e), e.Line
+				line.Text = narrate.Note(c, e)
+				if e.File == trace.ProgramFile {
+					line.Line = e.Line
+				}
 			}
 			reply.Console = append(reply.Console, line)
 		}

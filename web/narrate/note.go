@@ -3,6 +3,7 @@ package narrate
 import (
 	"lockstep/sim/trace"
 	"lockstep/web/phrase"
+	"lockstep/web/words"
 )
 
 // Note returns the text of the note that e carries, or "" if it carries none.
@@ -11,7 +12,7 @@ func Note(c phrase.Catalog, e *trace.Event) string {
 	if !ok {
 		return ""
 	}
-	return seen(c.Say("note.at", "line", number(e.Line), "note", NoteText(c, n)))
+	return seen(c.Say("note.at", "line", words.SourceLine(e.File, e.Line), "note", NoteText(c, n)))
 }
 
 // NoteText returns what a note says, without its line.

@@ -11,6 +11,7 @@ import (
 	"lockstep/sim/unseen"
 	"lockstep/web/narrate"
 	"lockstep/web/phrase"
+	"lockstep/web/verdict"
 	"lockstep/web/words"
 )
 
@@ -80,6 +81,12 @@ func Explain(say phrase.Catalog, c *Context) Answer {
 		answer.Note = say.Say("sentence.and", "sentence", describeCondition(say, condition), "more", answer.Note)
 	case len(chain) == 1:
 		answer.Note = say.Say("ask.why.no-cause")
+	}
+	if answer.Decisive {
+		// The chain of one event does not show what prolonged a wait, or why work was skipped.
+		if v := verdict.Judge(say, c.Events); v.Outcome == trace.VerdictStuck || v.Outcome == trace.VerdictError {
+			answer.Note = say.Say("sentence.and", "sentence", v.Why, "more", say.Say("ask.why.steps"))
+		}
 	}
 	if node := soleRedisNode(&state); node != "" && slices.ContainsFunc(answer.Steps, func(s Step) bool { return strings.Contains(s.Text, node) }) {
 		answer.Note = say.Say("sentence.and", "sentence", answer.Note, "more", say.Say("ask.why.node", "node", node))

@@ -38,6 +38,7 @@ func TestChains(t *testing.T) {
 		{"clock-jump", trace.End, "n3’s wall clock jumps.*expires on n3.*B believes.*A charges", "on n1"},
 		{"fenced-writer", trace.End, "token 1.*A pauses.*expires.*saves report with fencing token 2.*rejects A", "reads report"},
 		{"holder-crash", trace.End, "sets A’s key.*A crashes.*A’s key exists.*B fails", "expires on"},
+		{"lost-reply-left", trace.End, "An injected fault dropped the reply to A’s acquire request", "pauses"},
 		{"redlock-node-down", trace.Timeout, "n1 crashes.*times out", "n2"},
 		{"first-lock", trace.End, "A believes.*deletes the key.*sets B’s key.*B enters", "fails"},
 		{"own-mutex", trace.End, "did not share a lock.*B reads.*A charges.*B charges", "key expires"},
