@@ -101,8 +101,8 @@ func (c *exploreCommand) Run(env *environment) error {
 	for _, a := range result.Run.Actions {
 		report.Actions = append(report.Actions, runjson.Append(nil, a))
 	}
-	if result.Found {
-		report.Link = library.Link(&result.Run)
+	if link := library.Link(&result.Run); result.Found && isLink(link) {
+		report.Link = link
 	}
 	if err := c.print(env.stdout, t.words, result, &report); err != nil || !result.Found {
 		return err
@@ -158,8 +158,12 @@ func (c *exploreCommand) print(w io.Writer, words phrase.Catalog, result *explor
 	}
 	lines := append([]string{explore.Title(words, result), ""}, explore.Explain(words, result)...)
 	if result.Found {
-		lines = append(lines, "", words.Say("explore.replay"), "  "+c.replayCommand(report),
-			words.Say("explore.open"), "  /"+c.Lang+"/run/"+report.Link)
+		lines = append(lines, "", words.Say("explore.replay"), "  "+c.replayCommand(report))
+		if report.Link == "" {
+			lines = append(lines, words.Say("links.too-large"))
+		} else {
+			lines = append(lines, words.Say("explore.open"), "  /"+c.Lang+"/run/"+report.Link)
+		}
 	}
 	_, err := fmt.Fprintln(w, visibleLines(strings.Join(lines, "\n")))
 	return err

@@ -1,6 +1,9 @@
 package cli
 
 import (
+	"crypto/rand"
+	"os"
+	"path/filepath"
 	"strings"
 	"testing"
 )
@@ -45,5 +48,17 @@ func TestExploreSaysWhyAProgramDidNoWork(t *testing.T) {
 	got := exitsWith(t, exitUsage, "explore", "testdata/cases/programs/logs-and-skips.js")
 	if !strings.Contains(got, "setIfAbsent") || strings.Contains(got, "Call work()") {
 		t.Errorf("want the logged error and no request for a call that is there:\n%s", got)
+	}
+}
+
+func TestExploreOmitsALinkThatIsTooLarge(t *testing.T) {
+	entry := programFile(t, `import { work } from "lockstep"; import text from "./large.js"; if (text.length) await work();`)
+	var incompressible strings.Builder
+	for incompressible.Len() < 200<<10 {
+		incompressible.WriteString(rand.Text())
+	}
+	mustSucceed(t, os.WriteFile(filepath.Join(filepath.Dir(entry), "large.js"), []byte(`export default "`+incompressible.String()+`";`), 0o600))
+	if got := exitsWith(t, exitFailed, "explore", entry); !strings.Contains(got, "--web") || strings.Contains(got, "/en/run/") {
+		t.Errorf("%.600s", got)
 	}
 }
