@@ -4,6 +4,7 @@
 //	lockstep scenarios [--lang en|ms|zh]
 //	lockstep run SCENARIO|FILE.yaml [--seed N] [--action JSON]... [--set PATH=VALUE]...
 //	             [--until 10s] [--format text|json|svg] [--lang en|ms|zh]
+//	lockstep check FILE... [--allow ID]... [--format text|json|sarif] [--web] [--lang en|ms|zh]
 //	lockstep matrix [--format text|json] [--lang en|ms|zh]
 //	lockstep new lesson SLUG|scenario ID
 //	lockstep lint [DIR]
@@ -66,6 +67,7 @@ type commands struct {
 	CopyToRedis copyToRedisCommand `cmd:"" help:"Copy the rooms and progress in a data folder to Redis."`
 	Scenarios   scenariosCommand   `cmd:"" help:"List the available scenarios."`
 	Run         runCommand         `cmd:"" help:"Simulate a scenario and print its events and verdict."`
+	Check       checkCommand       `cmd:"" help:"Check the lock in a JavaScript or TypeScript file, and point at its bugs."`
 	Explore     exploreCommand     `cmd:"" help:"Search for the smallest set of faults that breaks a lock."`
 	Matrix      matrixCommand      `cmd:"" help:"Run every failure scenario against every kind of lock."`
 	New         newCommand         `cmd:"" help:"Create a lesson or a scenario from a starter."`

@@ -41,18 +41,23 @@ func (c *runCommand) takeProgram() ([]run.Param, error) {
 
 // readProgram returns the parameter that makes every client run the file, with its imports.
 func readProgram(file string) (run.Param, error) {
-	f, err := (plainFiles{os.DirFS(filepath.Dir(file))}).Open(filepath.Base(file))
-	if err != nil {
-		return run.Param{}, noFile(file, err)
-	}
-	f.Close()
-	source, err := programWorkers.Pack(file)
+	source, err := packProgram(file)
 	if refused, ok := errors.AsType[*run.ProgramError](err); ok {
 		return run.Param{}, programError(file, refused)
 	} else if err != nil {
 		return run.Param{}, noFile(file, err)
 	}
 	return run.Param{Name: run.ProgramParam, Value: source}, nil
+}
+
+// packProgram returns a regular file and its imports as a value for [run.ProgramParam].
+func packProgram(file string) (string, error) {
+	f, err := (plainFiles{os.DirFS(filepath.Dir(file))}).Open(filepath.Base(file))
+	if err != nil {
+		return "", err
+	}
+	f.Close()
+	return programWorkers.Pack(file)
 }
 
 // warnIgnoredSettings names the parameters that configure the lock that a program replaces.

@@ -97,7 +97,7 @@ func (c *runCommand) Run(env *environment) error {
 	}
 	if c.Web {
 		flushOutput(env.stdout)
-		if err := serveRun(env, t); err != nil {
+		if err := serveLocally(env, &runPage{telling: t}); err != nil {
 			return err
 		}
 	}

@@ -10,15 +10,23 @@ import (
 	"lockstep/sim/scenario"
 )
 
+// localPages are runs that a command shows on a server of its own.
+type localPages interface {
+	// admit gives the server's library what it needs to play the runs.
+	admit(library *scenario.Library) error
+	// announce prints their addresses.
+	announce(out io.Writer, address string)
+}
+
 // runPage is the page of a run that the command line has played.
 type runPage struct {
 	*telling
 	pageLink string // works on this server, and perhaps only there
 }
 
-// serveRun serves the site on loopback, without storing anything, until the user stops it.
-func serveRun(env *environment, t *telling) error {
-	server := serveCommand{Addr: "127.0.0.1:0", MaxRooms: 1, RoomSilence: 2 * time.Hour, RoomKeep: 24 * time.Hour, page: &runPage{telling: t}}
+// serveLocally serves the site on loopback, without storing anything, until the user stops it.
+func serveLocally(env *environment, pages localPages) error {
+	server := serveCommand{Addr: "127.0.0.1:0", MaxRooms: 1, RoomSilence: 2 * time.Hour, RoomKeep: 24 * time.Hour, page: pages}
 	return server.Run(env)
 }
 
@@ -26,7 +34,6 @@ func (p *runPage) announce(out io.Writer, address string) {
 	fmt.Fprintf(out, "\n%s\n", p.words.Say("links.open", "url", address+p.lang+"/run/"+p.pageLink))
 }
 
-// admit gives the server's library what it needs to play the run.
 func (p *runPage) admit(library *scenario.Library) error {
 	if known, ok := library.Get(p.scenario.ID); !ok {
 		if err := library.Add(p.scenario); err != nil {
@@ -35,20 +42,28 @@ func (p *runPage) admit(library *scenario.Library) error {
 	} else if known.Edition != p.scenario.Edition {
 		return usagef("--web: a built-in scenario is also called %s; give yours another id", visible(p.scenario.ID))
 	}
-	if p.pageLink = p.link; isLink(p.link) {
-		return nil
+	if p.pageLink = localLink(library, *p.run); p.pageLink == "" {
+		return usagef("--web: the parameters and actions are too large for a page; use fewer")
 	}
-	r := *p.run
+	return nil
+}
+
+// localLink returns a link to r that works on the library's server even if the program is
+// too large for an ordinary one. It returns "" if the rest of the run is too large.
+func localLink(library *scenario.Library, r run.Run) string {
+	if link := library.Link(&r); isLink(link) {
+		return link
+	}
 	r.Params = slices.Clone(r.Params)
 	for i := range r.Params {
 		if param := &r.Params[i]; param.Name == run.ProgramParam {
 			param.Value = library.AttachProgram(param.Value)
 		}
 	}
-	if p.pageLink = library.Link(&r); !isLink(p.pageLink) {
-		return usagef("--web: the parameters and actions are too large for a page; use fewer")
+	if link := library.Link(&r); isLink(link) {
+		return link
 	}
-	return nil
+	return ""
 }
 
 // isLink reports whether the result of Link is small enough to be opened.

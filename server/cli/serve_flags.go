@@ -32,7 +32,7 @@ type serveCommand struct {
 	tutorFlags `embed:""`
 	dataFlag   `embed:""`
 
-	page *runPage // set by run --web
+	page localPages // set by run --web and check --web
 }
 
 // serveOptions holds the parsed network flags.

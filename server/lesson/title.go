@@ -3,6 +3,7 @@ package lesson
 import (
 	"cmp"
 	"html"
+	"io/fs"
 	"regexp"
 	"strings"
 
@@ -116,3 +117,6 @@ func (c *compiler) textOf(parent ast.Node) string {
 	}
 	return b.String()
 }
+
+// DeclaredTitle returns the title in a lesson file's front matter, or "", without compiling the lesson.
+func DeclaredTitle(fsys fs.FS, file string) string { return readDocument(fsys, file).lesson.Title }

@@ -1,0 +1,13 @@
+# The output of lockstep check.
+check-output.summary: "{passed} requirements passed, {failed}, {skipped} not checked."
+check-output.summary.one: "{passed} requirement passed, {failed}, {skipped} not checked."
+check-output.failed: "{n} failed"
+check-output.failed-with-warnings: "{n} failed ({warnings} only with a warning)"
+check-output.not-checked: "Not checked: {ids}. {reason}"
+check-output.lesson: "Lesson: {title} ({url})"
+check-output.replay: "Replay: {url}"
+check-output.too-large: "The replay is too large for a link. Add --web to watch it."
+check-output.web-hint: "Add --web to open the replays in a browser."
+check-output.serving: "The replays stay available until you press Ctrl-C."
+check-output.driver: "{file} does not call work(), so it was checked with this driver:"
+check-output.sarif: "{headline}. {detail} {fix}"
