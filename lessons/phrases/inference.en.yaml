@@ -7,3 +7,5 @@ event.release.kept: "{who} has finished with {key} and deliberately leaves it in
 event.lost.not-a-lock: "{key} is no longer shown as {who}’s lock."
 why.kept: "it deliberately leaves the key in place"
 why.not-a-lock: "the key is not tracked as a lock"
+scene.shares-key: "shares a key"
+scene.key-changed-by: "key last changed by {client}"

@@ -7,3 +7,5 @@ event.release.kept: "{who} selesai menggunakan {key} dan sengaja membiarkannya k
 event.lost.not-a-lock: "{key} tidak lagi dipaparkan sebagai kunci {who}."
 why.kept: "ia sengaja membiarkan key itu kekal"
 why.not-a-lock: "key itu tidak dijejak sebagai kunci"
+scene.shares-key: "berkongsi key"
+scene.key-changed-by: "key terakhir diubah oleh {client}"

@@ -74,14 +74,14 @@ func TestInferenceOfReportedPrograms(t *testing.T) {
 		{"readers", "shared-read.js", "readers.yaml", nil, "lock [] held [] ok", "to read it, alongside A"},
 		{"a reader crashes", "shared-read.js", "readers.yaml", crashAction("A", "1s"), "lock [] held [] stuck", "W was delayed"},
 		{"a writer joins readers", "shared-read.js", "readers.yaml", flush[2:], "lock [] held [] mutual-exclusion guarded", "already occupied by A and B"},
-		{"peek", "peek-by-locking.js", "pair.yaml", []string{"--set", "clients.B.start=10ms", "--set", "network.latency=2ms"}, "lock [lock:job] held [lock:job] ", ""},
+		{"peek", "peek-by-locking.js", "pair.yaml", []string{"--set", "clients.B.start=10ms", "--set", "network.latency=2ms"}, "lock [lock:job] held [lock:job] stuck", ""},
 		{"peek without a race", "peek-by-locking.js", "pair.yaml", nil, "lock [lock:job] held [lock:job] ok", ""},
 		{"a key that is kept", "keep-a-while.js", "tick.yaml", nil, "lock [lock:digest] held [lock:digest] ok", "deliberately leaves it in place"},
 		{"another database", "other-database.js", "pair.yaml", flush, "lock [[db1] lock:job] held [[db1] lock:job] ok", ""},
 	} {
 		t.Run(tt.name, func(t *testing.T) {
 			args := append([]string{tt.program, "--world", tt.world}, tt.flags...)
-			if got := inferred(t, args...); !strings.HasPrefix(got, tt.want) {
+			if got := inferred(t, args...); got != tt.want {
 				t.Errorf("got  %s\nwant %s", got, tt.want)
 			}
 			if tt.says == "" {

@@ -118,7 +118,7 @@ func (d *drawing) cardOf(c *trace.ClientState, who *draw.Identity, w unit, title
 			y = rows.cells + 12*px
 		}
 		d.Text("muted", pad, y, w-2*pad, "scene.no-lock")
-	} else {
+	} else if !lacksLock(c) {
 		d.answers(c, w)
 	}
 	if c.Watchdog > 0 {
@@ -163,7 +163,11 @@ func (d *drawing) belief(c *trace.ClientState, w unit) {
 		if rows.beside == 0 {
 			d.Rect("belief-track", bar, 3*px)
 		}
-		d.Text("muted", pad, y, w-2*pad, "scene.believes-nothing")
+		if admitted(c) {
+			d.Text("muted", pad, y, w-2*pad, "scene.shares-key")
+		} else {
+			d.Text("muted", pad, y, w-2*pad, "scene.believes-nothing")
+		}
 		return
 	}
 	d.Rect("belief-track", bar, 3*px)

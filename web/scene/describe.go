@@ -94,6 +94,8 @@ func (d *drawing) stateOfNode(n *trace.NodeState) {
 		d.Say("scene.no-key")
 	case d.clientIndex(key.Owner) < 0:
 		d.Say("scene.other-key")
+	case d.isProgramData(key):
+		d.Say("scene.key-changed-by", draw.Word("client", key.Owner))
 	default:
 		d.Say("scene.key-of", draw.Word("client", key.Owner))
 	}

@@ -1,6 +1,8 @@
 package scene
 
 import (
+	"slices"
+
 	"lockstep/sim/trace"
 	"lockstep/web/draw"
 )
@@ -54,4 +56,23 @@ func programDoing(c *trace.ClientState) (title, line said) {
 		return said{key: key}, said{key: "scene.program.exited"}
 	}
 	return said{key: key}, said{key: "scene.program.line", a: draw.Count("n", at)}
+}
+
+// lacksLock reports whether the client is a simulated program that uses no key as a lock.
+// A sandbox's client may still request one.
+func lacksLock(c *trace.ClientState) bool {
+	return runsProgram(c) && c.Key == "" && c.Phase != trace.PhaseConnected && c.Phase != trace.PhaseDisconnected
+}
+
+// admitted reports whether a program is in the critical section with a share of a counter
+// or collection.
+func admitted(c *trace.ClientState) bool {
+	return slices.ContainsFunc(c.Sections, func(enter *trace.Event) bool { return enter.Key != "" })
+}
+
+// isProgramData reports whether a program last changed k, and k is not its lock. Such a key
+// has no owner.
+func (d *drawing) isProgramData(k *trace.HeldKey) bool {
+	c := d.st.Client(trace.ClientID(k.Owner))
+	return c != nil && c.Lock == trace.LockProgram && c.Key != k.Name && !slices.Contains(c.HeldKeys(), k.Name)
 }

@@ -67,7 +67,7 @@ func (d *drawing) standing(c *trace.ClientState) said {
 		return said{}
 	case c.Count != nil && !c.Count.OK && tooFew(c.Count.Why) != "":
 		return said{tooFew(c.Count.Why), n1, of}
-	case c.Lock == trace.LockFencing:
+	case c.Lock == trace.LockFencing || lacksLock(c):
 		return said{}
 	case votes(c):
 		return said{"scene.needed", n1, of}
