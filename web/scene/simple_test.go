@@ -162,6 +162,8 @@ func TestDamageAndRescueAreDrawn(t *testing.T) {
 		{"numbered-writer", "32 &lt; 33", "applied who-b,blocked who-a,"},
 		{"numbered-writer", "=33<", "applied who-b,blocked who-a,"},
 		{"idempotency", "duplicate", "applied who-a,blocked who-a,"},
+		{"provider-fenced", ">ignores ", "applied who-b,excess who-a,"},
+		{"provider-shared-key", "charged once", "applied who-b,blocked who-a,"},
 	} {
 		events := simulate(&run.Run{Scenario: tt.scenario})
 		st := trace.Fold(events, events[len(events)-1].T)
@@ -170,7 +172,7 @@ func TestDamageAndRescueAreDrawn(t *testing.T) {
 				p := scene.Draw(st, st.T, scene.Options{Layout: layout, Detail: detail, Words: words(t, "en")})
 				checkMarkup(t, p.Standalone(style.Scene()))
 				_, svg, _ := strings.Cut(string(p.SVG()), "</desc>")
-				if got := strings.Contains(svg, "data intact"); got != (detail == scene.DetailFull && tt.scenario == "numbered-writer") {
+				if got := strings.Contains(svg, "data intact"); got != (detail == scene.DetailFull && (tt.scenario == "numbered-writer" || tt.scenario == "provider-shared-key")) {
 					t.Errorf("%s, %s, %s: marked as rescued: %t", tt.scenario, detail, name, got)
 				}
 				slips := ""
@@ -194,6 +196,8 @@ func TestSimplePicturesNameTheCause(t *testing.T) {
 		count    int
 	}{
 		{"late-charge", 10100 * ms, "A’s lock expired", 1},
+		{"late-charge", sec, "in your database", 1},
+		{"provider-fenced", sec, "external payment provider", 1},
 		{"setnx-crash", sec, "never sent EXPIRE", 1},
 		{"foreign-release", 12100 * ms, ">deleted<", 1},
 		{"foreign-release-spared", 12100 * ms, "didn’t delete", 1},
