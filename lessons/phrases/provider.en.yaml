@@ -8,6 +8,6 @@ event.write.charge.provider.again: "The provider treats {who}’s request as a n
 event.write.charge.provider.fence.again: "The provider ignores {who}’s fencing token {fence}. {resource} has now been charged {times} times."
 verdict.head.held.provider: "{resource} was charged exactly once."
 verdict.brief.held.provider: "{resource} was charged exactly once"
-verdict.open.provider: "Fencing cannot protect {resource}. A payment provider ignores a repeat only if it carries an idempotency key that the provider still remembers."
+verdict.open.provider: "Fencing cannot protect {resource}: a payment provider checks only the idempotency keys that it remembers."
 input.provider-guard: "A payment provider cannot have the guard {guard}. Choose idempotency-key or none."
 input.provider-fence: "A payment provider does not issue fencing tokens. Set fence to atomic, redis or consensus."

@@ -8,6 +8,6 @@ event.write.charge.provider.again: "Penyedia menganggap permintaan {who} sebagai
 event.write.charge.provider.fence.again: "Penyedia mengabaikan token pagar {fence} milik {who}. {resource} kini dicaj {times} kali."
 verdict.head.held.provider: "{resource} dicaj sekali sahaja."
 verdict.brief.held.provider: "{resource} dicaj sekali sahaja"
-verdict.open.provider: "Token pagar tidak dapat melindungi {resource}. Penyedia pembayaran hanya mengabaikan ulangan yang membawa key idempotensi yang masih diingatinya."
+verdict.open.provider: "Token pagar tidak melindungi {resource}: penyedia hanya menyemak key idempotensi yang masih diingatinya."
 input.provider-guard: "Penyedia pembayaran tidak menyokong kawalan {guard}. Pilih idempotency-key atau none."
 input.provider-fence: "Penyedia pembayaran tidak mengeluarkan token pagar. Tetapkan fence kepada atomic, redis atau consensus."

@@ -8,6 +8,6 @@ event.write.charge.provider.again: "支付服务商把 {who} 的请求当作一�
 event.write.charge.provider.fence.again: "支付服务商不检查 {who} 的 fencing token {fence}，{resource} 累计扣款 {times} 次。"
 verdict.head.held.provider: "{resource} 只扣款一次。"
 verdict.brief.held.provider: "{resource} 只扣款一次"
-verdict.open.provider: "防护令牌保护不了 {resource}。只有重复请求携带的幂等键仍在保留期内，支付服务商才会忽略它。"
+verdict.open.provider: "防护令牌保护不了 {resource}：支付服务商只认保留期内的幂等键。"
 input.provider-guard: "支付服务商不支持 {guard} 防护。请选择 idempotency-key 或 none。"
 input.provider-fence: "支付服务商不签发防护令牌。请把 fence 设为 atomic、redis 或 consensus。"

@@ -116,7 +116,7 @@ var outside = map[string]map[string]string{
 	"using-a-library": {
 		"50ms": "redsync's shortest wait", "250ms": "its longest", "100ms": "node-redlock's shortest wait", "300ms": "its longest",
 		"500ms": "before the end, when it renews", "30s": "Redisson's TTL", "400ms": "RedLock.net's longest wait", "200ms": "redlock-py's wait",
-		"2s": "how long a customer waits",
+		"2s": "how long a customer waits", "3s": "the TTL of the overlap in using.test.mjs", "3.5s": "its wait",
 	},
 	"when-redlock-breaks": {"9.903s": "10.002 s, by a clock that runs 1 % fast"},
 }
