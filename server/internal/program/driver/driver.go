@@ -1,0 +1,84 @@
+// Package driver supplies the calls that a lock module lacks. Pasted code usually only
+// defines functions; a driver acquires the lock with them, calls work() and releases it.
+//
+// The package never parses or runs a program itself. It learns about one by playing runs.
+package driver
+
+import (
+	"context"
+
+	"lockstep/sim/run"
+	"lockstep/sim/trace"
+	"lockstep/web/phrase"
+)
+
+// File is the [trace.Event] file of a driver's lines, which count from the top of
+// [Result.Source]. The program's own lines keep their files and numbers.
+const File = "./lockstep-driver.js"
+
+// MaxRuns is the most runs that one call of [Prepare] plays.
+const MaxRuns = 40
+
+// Player plays runs. Any explore.Player is one, if its library has the built-in scenarios.
+type Player interface {
+	// Play passes the trace of r to inspect, which must not retain the slice. It stops
+	// the run at until, unless that is 0.
+	Play(ctx context.Context, r *run.Run, until trace.Time, inspect func([]trace.Event)) error
+}
+
+// Result is a program that is ready to run.
+type Result struct {
+	// Program is a value for [run.ProgramParam]. It includes the driver, so links replay it.
+	Program string
+	// Source is the driver, or "" if the program calls work() itself and is unchanged.
+	Source string
+	// Assumptions are the guesses behind a generated driver. Show them with Source.
+	Assumptions []Text
+	// NoRelease is set if the code has no release function, so release cannot be judged.
+	NoRelease bool
+	// Runs is the number of runs played.
+	Runs int
+}
+
+// Kind classifies a [Refusal].
+type Kind string
+
+// The kinds of [Refusal].
+const (
+	NoLock      Kind = "no-lock"      // nothing in the program looks like a lock
+	NoWork      Kind = "no-work"      // it holds a key, and the line is where work() belongs
+	Missing     Kind = "missing"      // the lock depends on an import or a name that is missing
+	CannotDrive Kind = "cannot-drive" // no driver worked, or the result would rest on a guess
+)
+
+// Refusal explains why a program has no driver. It is not a finding about the lock.
+type Refusal struct {
+	Kind   Kind
+	File   string // as in [trace.Event]
+	Line   int    // or 0
+	Reason Text
+	Source string // the closest driver, for the user to correct, or ""
+}
+
+func (r *Refusal) Error() string { return "cannot generate a driver: " + string(r.Kind) }
+
+// Text is a message that can be rendered in any language. It may quote the program, so
+// escape it like any user input.
+type Text struct {
+	key  string
+	args []string // names and values by turns
+}
+
+// In renders the message.
+func (t Text) In(c phrase.Catalog) string { return c.Say(t.key, t.args...) }
+
+// Prepare returns the program to run. program is a value for [run.ProgramParam]. own is
+// the user's driver, or "" to generate one if the program does not call work().
+//
+// The error is a [*Refusal], a [*run.ProgramError] or an error of the player.
+func Prepare(ctx context.Context, program, own string, player Player) (*Result, error) {
+	return &Result{Program: program}, nil
+}
+
+// Split reverses [Prepare]: it returns the program without its driver, and the driver or "".
+func Split(driven string) (program, source string) { return driven, "" }
