@@ -28,6 +28,7 @@ func TestRedisClientReports(t *testing.T) {
 		{"member of a named import", "cluster-import.js", defaultImport, "import { Redis } from 'ioredis'", []string{cluster}},
 		{"require", "cluster-import.js", defaultImport, "const Redis = require('ioredis').default", []string{cluster}},
 		{"node-redis", "cluster-import.js", defaultImport, "import * as nodeRedis from 'redis'; nodeRedis.createSentinel()", []string{"redis.createSentinel is not supported"}},
+		{"another module", "cluster-import.js", defaultImport, "import c from 'crypto'; new c.X509Certificate()", []string{"crypto.X509Certificate is not supported"}},
 		{"note", "other-database.js --world pair.yaml", "db: 1", "database: 1", []string{"Note on line 3: ioredis ignores database", "Use db."}},
 		{"note in Chinese", "other-database.js --world pair.yaml --lang zh", "db: 1", "database: 1", []string{"第 3 行提示：ioredis 会忽略"}},
 	} {
@@ -49,5 +50,24 @@ func TestRedisClientReports(t *testing.T) {
 				}
 			}
 		})
+	}
+}
+
+func TestNoteNamesAnImportedFile(t *testing.T) {
+	t.Chdir(t.TempDir())
+	for name, source := range map[string]string{
+		"main.js": "import { r } from './lock.js';\nawait r.unlink('a', 'b');",
+		"lock.js": "import { createClient } from 'redis';\nexport const r = await createClient({ db: 1 }).connect();",
+	} {
+		if err := os.WriteFile(name, []byte(source), 0o600); err != nil {
+			t.Fatal(err)
+		}
+	}
+	var out bytes.Buffer
+	Run(t.Context(), []string{"run", "--brief", "main.js"}, &out, &out)
+	for _, want := range []string{"Note on line 2 (lock.js): node-redis ignores db", "Note on line 2: node-redis ignores 'b'"} {
+		if strings.Count(out.String(), want) != 1 {
+			t.Errorf("want %q once in:\n%s", want, &out)
+		}
 	}
 }

@@ -86,6 +86,20 @@ func TestOptionsUnderFaults(t *testing.T) {
 	})
 }
 
+func TestClientIdioms(t *testing.T) {
+	runCases(t, "solo", []programCase{
+		{"instanceof an unsupported class", ioRedis("") + "console.log(r instanceof Redis.Cluster, r instanceof Redis); await work()", "", "false true; ok"},
+		{"reflection", ioRedis("") + `const names = []; for (const name in r) names.push(name); const {get} = Redis.prototype; Redis.prototype.get = () => 1;
+			console.log(names.includes("setnx"), "pttl" in r, "nope" in r, r.get(), await get.call(r, "k"), r instanceof require("events")); await work()`, "", "true true false 1 null true; ok"},
+		{"a subclass overrides a command", ioredis + `class Mine extends Redis { get(key) { return super.get(key + "!") } }
+			const r = new Mine(); r.set = () => "own"; await r.setnx("k!", "v"); console.log(await r.get("k"), r.set()); await r.del("k!"); await work()`, "", "v own; ok"},
+		{"for await", redis + `await r.sAdd("s", "a"); for await (const members of r.sScanIterator("s")) console.log(members);
+			for await (const members of new (require("ioredis"))().sscanStream("s")) console.log(members); await work()`, "", "[ 'a' ]; [ 'a' ]; ok"},
+		{"paused stream", ioRedis("") + `await r.sadd("s", "a"); const stream = r.sscanStream("s").on("end", () => console.log("end"));
+			stream.on("data", async () => { stream.pause(); await sleep(50); console.log("resume"); stream.resume() }); await work()`, "", "resume; end; ok"},
+	})
+}
+
 func TestDatabaseIsSelectedAgain(t *testing.T) {
 	const restart = `{"at":"100ms","crash":{"node":"n1","data":"keep","restart":"100ms"}}`
 	const rest = `await r.get("a"); await sleep(2000); await r.get("b"); await work()`

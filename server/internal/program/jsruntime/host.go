@@ -70,6 +70,7 @@ func (p *process) hostModule() *sobek.Object {
 		{"send", p.send},
 		{"close", p.close},
 		{"note", p.note},
+		{"lazyObject", p.newLazyObject},
 
 		{"enter", func(task int, fence int64) { defer p.resume(); p.here().InTask(task).Enter(fence) }},
 		{"leave", func(task int, failure string) { defer p.resume(); p.here().InTask(task).Leave(failure) }},

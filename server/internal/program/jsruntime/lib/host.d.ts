@@ -35,6 +35,8 @@ export function resolve(host: string, port: number, sentinel: boolean): string;
 export function dial(node: string, handler: SocketHandler): number;
 export function send(socket: number, args: (string | Uint8Array)[], line: number, binary: boolean, background: boolean): void;
 export function close(socket: number): void;
+/** Returns an object that calls get for each property that is read. undefined means that there is none. */
+export function lazyObject(names: () => string[], get: (name: string) => unknown): object;
 /** Records a note about the running line. The parameters are the fields of trace.Note. */
 export function note(kind: string, client: string, call: string, subject: string, instead: string): void;
 

@@ -1,6 +1,6 @@
 // The `ioredis` package. Queueing, reconnects and errors follow ioredis 5.9.
 const host = require("./host");
-const { Commands, addMethod, withCallback, wrapResults } = require("./ioredis_commander.cjs");
+const { Commands, addScript, withCallback, wrapResults } = require("./ioredis_commander.cjs");
 const { convert, decode } = require("./ioredis_commands.cjs");
 const { defaults, duplicateOptions, parseOptions, tables } = require("./ioredis_options.cjs");
 const { audit } = require("./redis_audit.cjs");
@@ -363,7 +363,7 @@ class Redis extends Commands {
     audit("ioredis", "defineCommand", [definition, tables.script]);
     const { lua, numberOfKeys } = definition;
     const sha = String(require("./crypto.cjs").createHash("sha1").update(lua).digest("hex"));
-    addMethod(this, name, (this.scriptsSet[name] = { lua, sha, numberOfKeys }));
+    addScript(this, name, (this.scriptsSet[name] = { lua, sha, numberOfKeys }));
   }
 
   /** @param {unknown[][]} [commands] */

@@ -2,6 +2,7 @@
 const host = require("./host");
 const EventEmitter = require("./events.cjs");
 const { encode, names } = require("./ioredis_commands.cjs");
+const { addLazyMethods } = require("./socket.cjs");
 
 /** @typedef {{lua: string, sha: string, numberOfKeys?: number, loadedOn?: object}} Script */
 
@@ -44,15 +45,17 @@ function dispatch(target, method, name, given, buffers, script) {
   return target._run({ name, args: encode(name, given, target.options.keyPrefix, method), buffers, script, callback }, method);
 }
 
-/** Adds a method and its Buffer variant. @param {any} target @param {string} method @param {Script} [script] */
-function addMethod(target, method, script) {
-  const name = script ? "evalsha" : method;
-  target[method] = /** @param {...unknown} args */ function (...args) {
-    return dispatch(this, method, name, args, false, script);
+/** @param {string} method @param {boolean} buffers @param {Script} [script] */
+function newMethod(method, buffers, script) {
+  return /** @this {Commands} @param {...unknown} args */ function (...args) {
+    return dispatch(this, method, script ? "evalsha" : method, args, buffers, script);
   };
-  target[`${method}Buffer`] = /** @param {...unknown} args */ function (...args) {
-    return dispatch(this, method, name, args, true, script);
-  };
+}
+
+/** Adds the method that runs a script, and its Buffer variant. @param {any} target @param {string} method @param {Script} script */
+function addScript(target, method, script) {
+  target[method] = newMethod(method, false, script);
+  target[`${method}Buffer`] = newMethod(method, true, script);
 }
 
 /** Has a method for every command, each of which passes a Request to _run. */
@@ -70,9 +73,12 @@ class Commands extends EventEmitter {
     return this.call(name, ...args);
   }
 }
-for (const name of names) addMethod(Commands.prototype, name);
+addLazyMethods(Commands, () => names.trim().split(" ").flatMap((name) => [name, `${name}Buffer`]), (method) => {
+  const name = method.endsWith("Buffer") ? method.slice(0, -"Buffer".length) : method;
+  return names.includes(` ${name} `) ? newMethod(name, name !== method) : undefined;
+});
 
 /** Turns the reply of EXEC into [error, result] pairs. @param {unknown} replies */
 const wrapResults = (replies) => (Array.isArray(replies) ? replies.map((reply) => (reply instanceof Error ? [reply] : [null, reply])) : replies);
 
-module.exports = { Commands, addMethod, withCallback, wrapResults };
+module.exports = { Commands, addScript, withCallback, wrapResults };

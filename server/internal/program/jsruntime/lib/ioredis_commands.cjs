@@ -30,7 +30,8 @@ const groups = [
   ],
 ];
 
-const names = groups.flatMap(([list]) => list.split(" "));
+/** Every command, with a space on either side. */
+const names = ` ${groups.map(([list]) => list).join(" ")} `;
 
 /** What to write in place of an object, which is usually node-redis's options. @param {string} name @param {number} index */
 function insteadOfObject(name, index) {

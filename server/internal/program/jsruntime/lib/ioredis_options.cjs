@@ -96,7 +96,12 @@ function parseOptions(args) {
     else throw new Error(`Invalid argument ${arg}`);
   }
   if (!audited.has(args[0])) auditClient("new Redis", options);
-  fill(defaults);
+  for (const key in options) if (options[key] === undefined) delete options[key];
+  return validate({ ...defaults, ...options });
+}
+
+/** @param {Record<string, any>} options */
+function validate(options) {
   for (const name of ["port", "db"]) if (typeof options[name] === "string") options[name] = parseInt(options[name], 10);
   if (options.sentinels) {
     if (options.role === "slave") unsupported('The role "slave" of ioredis');

@@ -1,6 +1,6 @@
 // Pipelines, transactions and automatic pipelining in ioredis.
 const host = require("./host");
-const { Commands, addMethod, withCallback, wrapResults } = require("./ioredis_commander.cjs");
+const { Commands, addScript, withCallback, wrapResults } = require("./ioredis_commander.cjs");
 const { convert, decode } = require("./ioredis_commands.cjs");
 
 /** @typedef {import("./ioredis_commander.cjs").Request} Request */
@@ -22,7 +22,7 @@ class Pipeline extends Commands {
     this.#redis = redis;
     this.#atomic = atomic;
     this.options = redis.options;
-    for (const [name, script] of Object.entries(redis.scriptsSet)) addMethod(this, name, script);
+    for (const [name, script] of Object.entries(redis.scriptsSet)) addScript(this, name, script);
     if (atomic) this.multi();
     if (Array.isArray(commands)) for (const [method, ...args] of commands) Reflect.get(this, method).apply(this, args);
   }

@@ -3,7 +3,7 @@ const EventEmitter = require("./events.cjs");
 const { decode, encode, signatures } = require("./redis_commands.cjs");
 const { MultiErrorReply } = require("./redis_errors.cjs");
 const { auditCommand } = require("./redis_options.cjs");
-const { unsupported } = require("./socket.cjs");
+const { addLazyMethods, unsupported } = require("./socket.cjs");
 
 /**
  * A call that is ready to send.
@@ -36,18 +36,29 @@ class Commands extends EventEmitter {
     if (scripts) require("./redis_scripts.cjs").addScripts(this, scripts);
   }
 }
-const prototype = /** @type {any} */ (Commands.prototype);
-for (const [signature, methods] of Object.entries(signatures)) {
-  for (const method of methods.split(" ")) {
-    prototype[method] = prototype[upperCaseNames[method] ?? method.toUpperCase()] = /** @param {...unknown} args */ function (...args) {
-      /** @type {Request["decode"]} */
-      const decodeReply = (reply, resp3) => decode(method, reply, resp3);
-      return this._run(() => ({ args: encode(method, signature, args), decode: decodeReply }));
-    };
+
+const allMethods = ` ${Object.values(signatures).join(" ")} `;
+const methodNames = () => allMethods.trim().split(" ");
+/** @param {string} method */
+const upperCase = (method) => upperCaseNames[method] ?? method.toUpperCase();
+
+addLazyMethods(Commands, () => methodNames().flatMap((method) => [method, upperCase(method)]), (method) => {
+  if (method === method.toUpperCase()) {
+    const original = methodNames().find((name) => upperCase(name) === method);
+    return original && Reflect.get(Commands.prototype, original);
   }
-}
+  const word = ` ${method} `;
+  const signature = allMethods.includes(word) ? Object.entries(signatures).find(([, names]) => ` ${names} `.includes(word))?.[0] : undefined;
+  if (signature === undefined) return undefined;
+  /** @type {Request["decode"]} */
+  const decodeReply = (reply, resp3) => decode(method, reply, resp3);
+  return /** @this {any} @param {...unknown} args */ function (...args) {
+    return this._run(() => ({ args: encode(method, signature, args), decode: decodeReply }));
+  };
+});
+
 for (const module of ["json", "ft", "ts", "bf", "cf", "cms", "tDigest", "topK"]) {
-  Object.defineProperty(prototype, module, { get: () => unsupported(`The ${module} module of node-redis`) });
+  Object.defineProperty(Commands.prototype, module, { get: () => unsupported(`The ${module} module of node-redis`), configurable: true });
 }
 
 class Multi extends Commands {

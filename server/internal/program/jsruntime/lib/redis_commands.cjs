@@ -46,6 +46,9 @@ function commandName(method) {
   return name.startsWith("SCRIPT") ? ["SCRIPT", name.slice(6)] : [name];
 }
 
+/** Calls whose options are known to have an effect, which spares most programs the search for dropped ones. */
+const USUAL_OPTIONS = /^(set (NX,[EP]X|[EP]X,NX|condition,expiration|expiration,condition)|eval(Sha)? keys,arguments)$/;
+
 /** @type {Record<string, {name: string[], kinds: string[]}>} */
 const parsed = {};
 
@@ -54,15 +57,15 @@ function encode(method, signature, given) {
   const { name, kinds } = (parsed[method] ??= { name: commandName(method), kinds: signature ? signature.split(" ") : [] });
   const last = kinds.length - 1;
   const count = kinds[last] === "fields" && isField(given[last]) ? last + 2 : last + 1;
-  if (given.length > count || (given[last] && kinds[last].endsWith("Options"))) noteDropped(method, kinds[last], given, count);
+  const hasOptions = given[last] && kinds[last].endsWith("Options");
+  if (given.length > count || (hasOptions && !USUAL_OPTIONS.test(`${method} ${Object.keys(/** @type {object} */ (given[last]))}`))) {
+    require("./redis_dropped.cjs").noteDropped(method, kinds[last], given, count);
+  }
   const parts = kinds.map((kind, i) => parameters[kind](given[i], given[i + 1]));
   if (method === "zAdd") parts.push(...parts.splice(1, 1)); // Redis takes the options first
   if (method.endsWith("WithScores")) parts.push(["WITHSCORES"]);
   return [...name, ...parts.flat()];
 }
-
-/** @type {typeof import("./redis_dropped.cjs").noteDropped} */
-const noteDropped = (...args) => require("./redis_dropped.cjs").noteDropped(...args);
 
 /** Under RESP2, the real client reads an infinite score as NaN. @param {string | null} text @param {boolean} resp3 */
 const score = (text, resp3) => (text === null ? null : Number(resp3 ? text.replace("inf", "Infinity") : text));

@@ -105,10 +105,28 @@ function addUnsupported(exports, module, names) {
     const fail = function () {
       unsupported(`${module}.${name}`);
     };
-    /** @type {(target: Function, key: string | symbol) => unknown} */
-    const get = (target, key) => (typeof key === "string" && /^[A-Z]/.test(key) ? fail() : Reflect.get(target, key));
-    Reflect.set(exports, name, new Proxy(fail, { get }));
+    const isConstant = name === name.toUpperCase();
+    Reflect.set(exports, name, isConstant ? new Proxy({}, { get: fail }) : fail);
   }
+}
+
+/**
+ * Gives a class methods that are created on first use. Every process loads its own client, and
+ * calls only a few of the hundreds of commands.
+ * @param {Function} type @param {() => string[]} names @param {(name: string) => Function | undefined} create
+ */
+function addLazyMethods(type, names, create) {
+  /** @type {Map<string, Function>} */
+  const created = new Map();
+  const methods = host.lazyObject(names, (name) => {
+    const method = created.get(name) ?? create(name);
+    if (method && !created.has(name)) {
+      created.set(name, method);
+      Object.defineProperty(type.prototype, name, { value: method, writable: true, enumerable: true, configurable: true }); // for speed
+    }
+    return method;
+  });
+  Object.setPrototypeOf(type.prototype, Object.setPrototypeOf(methods, Object.getPrototypeOf(type.prototype)));
 }
 
 /** Groups a flat reply into pairs. @template T @param {T[]} list */
@@ -117,4 +135,4 @@ const pairs = (list) => list.flatMap((item, i) => (i % 2 ? [] : [[item, list[i +
 /** The key that `for await` looks up, also once it has been compiled for an engine without the symbol. */
 const asyncIterator = Symbol.asyncIterator ?? Symbol.for("Symbol.asyncIterator");
 
-module.exports = { SILENT, Socket, addUnsupported, asyncIterator, pairs, splitURL, unsupported };
+module.exports = { SILENT, Socket, addLazyMethods, addUnsupported, asyncIterator, pairs, splitURL, unsupported };
