@@ -37,7 +37,8 @@ func TestEditorExplainsErrors(t *testing.T) {
 		line               int
 	}{
 		{"\nlet = = 1", "", "Syntax", 2},
-		{"\nimport fs from 'node:fs';", "", "fs", 2},
+		{"import fs from 'node:fs';\nfs.readFileSync('a')", "", "node:fs", 2},
+		{"interface A {}\n\nmissing<A>()", "", "ReferenceError: missing", 3},
 		{"\n\nmissing()", "", "client A ReferenceError: missing", 3},
 		{"structuredClone({})", "", "only part of Node.js", 1},
 		{"await new Promise(() => {})", "", "never finished", 0},
