@@ -97,7 +97,7 @@ func Causes(events []*trace.Event, w *Why) []Cause {
 	for i := range x.found {
 		x.found[i].Nodes = x.inOrder(x.found[i].Nodes)
 	}
-	return x.found[:min(len(x.found), most)]
+	return x.found[:min(len(x.found), x.limit)]
 }
 
 // inOrder lists nodes as the cast does.
@@ -116,10 +116,11 @@ type search struct {
 	all   []*trace.Event
 	past  []*trace.Event
 	found []Cause
+	limit int // how many of them are told
 }
 
 func newSearch(events []*trace.Event) *search {
-	return &search{start: events[0], all: events, past: events}
+	return &search{start: events[0], all: events, past: events, limit: most}
 }
 
 // add takes a cause, or its nodes if the like of it was found at another.

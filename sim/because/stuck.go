@@ -45,8 +45,8 @@ func (x *search) stuck(w *Why) {
 	x.unattributed(obstacles, wait)
 }
 
-// injected adds the faults that hit the holder or the waiting client. If no other cause names
-// a fault, the first of them leads.
+// injected adds the faults that hit the holder or the waiting client. The first of them leads
+// if no other cause names a fault, or if an orphaned key would otherwise go unexplained.
 func (x *search) injected(c *trace.ClientInfo, w *Why, obstacles []obstacle) {
 	wait, known := &w.Wait, len(x.found)
 	for i := range obstacles {
@@ -62,10 +62,19 @@ func (x *search) injected(c *trace.ClientInfo, w *Why, obstacles []obstacle) {
 			x.crashed(x.fault(trace.WhatCrash, s.Who, s.To, s.To))
 		}
 	}
-	if len(x.found) > known && !slices.ContainsFunc(x.found[:min(known, most)], Cause.isFault) {
-		first := x.found[known]
-		x.found = slices.Insert(slices.Delete(x.found, known, known+1), 0, first)
+	if len(x.found) == known {
+		return
 	}
+	first, told := x.found[known], x.found[:min(known, most)]
+	credited := slices.ContainsFunc(told, Cause.isFault)
+	explainsOrphan := slices.ContainsFunc(told, func(c Cause) bool { return c.Kind == Left && c.Who == first.Who }) &&
+		!slices.ContainsFunc(told, func(c Cause) bool { return c.Who == first.Who && c.Kind != Down && c.isFault() })
+	if credited && explainsOrphan && known >= most {
+		x.limit++
+	} else if credited {
+		return
+	}
+	x.found = slices.Insert(slices.Delete(x.found, known, known+1), 0, first)
 }
 
 // unattributed completes an explanation that names no fault: it says whose key was in the way

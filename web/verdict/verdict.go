@@ -137,8 +137,9 @@ func (j *judge) broken() {
 	for _, e := range j.why.Events {
 		promised = promised || e.Promised
 	}
-	j.is.Promise = j.ignoredToken()
-	j.promise(promised, first.With, first.Who)
+	if j.is.Promise = j.ignoredToken(); j.is.Promise == "" || promised {
+		j.promise(promised, first.With, first.Who)
+	}
 }
 
 // nameOf is what the phrases call an event that decides.

@@ -110,6 +110,7 @@ func numbersOf(events []*trace.Event) map[string]bool {
 	for _, e := range events {
 		ms := int64(e.T) / 1000
 		known[strconv.FormatInt(ms/1000, 10)+"."+strconv.FormatInt(1000+ms%1000, 10)[1:]] = true
+		known[strconv.FormatInt(ms/3_600_000, 10)] = true // hours
 		known[strconv.FormatInt(e.Fence, 10)] = true
 		known[strconv.Itoa(len(e.Acks))] = true
 		for _, text := range []string{
