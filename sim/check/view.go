@@ -128,16 +128,6 @@ func (c *client) idle() bool {
 	return false
 }
 
-// in tells how often the client has entered the critical section without leaving.
-func (c *client) in(resource string) (times int) {
-	for _, r := range c.inside {
-		if r == resource {
-			times++
-		}
-	}
-	return times
-}
-
 // questionOf returns what the messages of one question have in common in their
 // names.
 func questionOf(msg string) string {

@@ -33,8 +33,8 @@ func (p *Program) enter(fence int64, writes bool) {
 	section := &programSection{lock: p.lock.Enter(), task: p.task}
 	p.sections, p.open = append(p.sections, section), append(p.open, section)
 	if writes {
- p.markWriter()
- }
+		p.markWriter()
+	}
 	p.depth++
 	if p.entries++; p.entries == 1 {
 		p.firstEntry = p.Now()
