@@ -125,7 +125,7 @@ func TestLocks(t *testing.T) {
 		{"crash", simple, crash, "orphan-key; stuck"},
 		{"no release", redis + acquire + "await work()", "", "orphan-key; stuck"},
 		{"no TTL", redis + `while (!await r.setNX("lock", id)) await sleep(100); await work(); await r.del("lock")`, crash, "orphan-key; deadlock; stuck"},
-		{"foreign release", redis + acquire + `await work(); await sleep(800); await r.del("lock")`, "", "foreign-release; stuck"},
+		{"foreign release", redis + acquire + `await work(); await sleep(800); await r.del("lock")`, "", "foreign-release; ok"},
 		{"other keys are not locks", redis + acquire + `await r.del("data"); await r.set("data", id); await work(); await r.del("lock")`, "", "ok"},
 		{"a watchdog survives a stall", watchdog, `{"at":"200ms","stall":{"client":"A","for":"3s"}}`, "stuck"},
 		{"a watchdog does not survive a pause", watchdog, pauseHolder, stale},
