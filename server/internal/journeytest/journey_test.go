@@ -35,7 +35,12 @@ var (
 	firstSeed = flag.Uint64("first-seed", 0, "seed of the first journey")
 )
 
-const searchBudget = 12
+const (
+	searchBudget = 12
+
+	// longRun is the number of events above which a run is too slow for a full search.
+	longRun = 3000
+)
 
 // fixture is what all journeys share.
 type fixture struct {
@@ -249,6 +254,9 @@ func (j *journey) typeCommand() {
 
 func (j *journey) search() {
 	options := explore.Options{MaxFaults: explore.DefaultMaxFaults, Budget: searchBudget}
+	if len(j.events) > longRun {
+		options.Budget = 2
+	}
 	if j.random.IntN(3) == 0 { // as in an exercise; it also reaches rarer faults within the budget
 		options.Faults = []run.Verb{pick(j, explore.DefaultFaults)}
 	}
