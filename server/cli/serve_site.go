@@ -31,7 +31,7 @@ func (c *serveCommand) buildSite(ctx context.Context, s *services, content *cont
 	}
 	searches := exploreapi.New(content.library, content.phrases, s.log)
 	context.AfterFunc(ctx, searches.Close)
-	config.Explore = searches
+	config.Explore, config.Checks = searches, searches
 	pages, err := site.New(config)
 	if err != nil {
 		return nil, err

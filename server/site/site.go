@@ -12,6 +12,7 @@ import (
 
 	"lockstep/server/glossary"
 	"lockstep/server/habits"
+	"lockstep/server/internal/exploreapi"
 	"lockstep/server/internal/ratelimit"
 	"lockstep/server/internal/tutor/model"
 	"lockstep/server/lesson"
@@ -46,9 +47,10 @@ type Config struct {
 	Source   func(file string) (string, bool) // of the algorithms: lock.Source
 	Assets   Assets
 	Socket   http.Handler
-	Explore  http.Handler // the failure search; nil for none
-	Progress http.Handler // the sync API; nil for none
-	Model    *model.Tutor // the Ask panel's language model; nil for none
+	Explore  http.Handler        // the failure search; nil for none
+	Checks   *exploreapi.Handler // checks locks and generates drivers; nil for neither
+	Progress http.Handler        // the sync API; nil for none
+	Model    *model.Tutor        // the Ask panel's language model; nil for none
 
 	AskLimiter *ratelimit.Limiter // of questions per address; nil for no limit
 

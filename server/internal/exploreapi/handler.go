@@ -1,5 +1,5 @@
-// Package exploreapi serves failure searches to the browser. docs/explore.md describes
-// the protocol and its limits.
+// Package exploreapi runs the server's failure searches and lock checks, which share one
+// queue. docs/explore.md and docs/editor.md describe the protocols and their limits.
 package exploreapi
 
 import (
