@@ -59,8 +59,8 @@ func TestVerdicts(t *testing.T) {
 	}
 }
 
-// most is how wide a verdict may be: three lines of a wide page, some nine of a
-// telephone's. A character of Chinese is as wide as two.
+// most is how wide a verdict may be: five lines on a laptop, some twelve on a
+// telephone. A character of Chinese is as wide as two.
 var most = map[string]int{"en": 445, "ms": 465, "zh": 330}
 
 var digits = regexp.MustCompile(`[0-9]+(\.[0-9]+)?`)
