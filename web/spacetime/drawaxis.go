@@ -11,7 +11,6 @@ const (
 	axisText  = 15 * px // baseline of what stands above the rows
 	underAxis = 22 * px
 	tickRoom  = 64 * px // at least between two ticks
-	tagWidth  = 58 * px
 )
 
 // tornEdge is the edge of a fold.
@@ -59,10 +58,18 @@ func (d *drawing) tick(t trace.Time, x unit, places int) {
 	size, mono := d.SizeOf("num")
 	w := draw.TextWidth(text, size, mono)
 	inside := x-w/2 > d.left-8*px && x+w/2 <= d.right+rightMargin/2
-	if d.clearOfNow(x, (tagWidth+w)/2+3*px+1) && inside && d.take(draw.At(x-w/2-3*px, 0, w+6*px, axisText)) {
+	if d.clearOfNow(x, (d.tagWidth()+w)/2+3*px+1) && inside && d.take(draw.At(x-w/2-3*px, 0, w+6*px, axisText)) {
 		d.Named("num muted mid", x, axisText, w, text)
 	}
 	d.End()
+}
+
+// tagWidth is the width of the playhead's label. Runs of many hours need more digits.
+func (d *drawing) tagWidth() unit {
+	if d.last >= trace.Time(10_000*trace.Second) {
+		return 72 * px
+	}
+	return 58 * px
 }
 
 // clearOfNow tells whether now stands at least so far from x.
@@ -130,7 +137,7 @@ func (d *drawing) foldLengths() {
 		text := length(f.to.Sub(f.from))
 		size, mono := d.SizeOf("small")
 		w := draw.TextWidth(text, size, mono) + 8*px
-		if !d.clearOfNow(mid, (tagWidth+w)/2) || !d.take(draw.At(mid-w/2-4*px, 0, w+8*px, axisText)) {
+		if !d.clearOfNow(mid, (d.tagWidth()+w)/2) || !d.take(draw.At(mid-w/2-4*px, 0, w+8*px, axisText)) {
 			return
 		}
 		d.Begin("quiet", strconv.FormatInt(int64(f.from), 10), "tick", 0, 0)
@@ -227,15 +234,15 @@ func (d *drawing) present() {
 	d.Line("now", 0, underAxis-2*px, 0, d.bottom-2*px)
 	d.S(`</g><g data-slot="move"`)
 	d.Slot(draw.Move, func(t trace.Time) (x, y unit) {
-		return min(max(d.x(t), tagWidth/2+px), d.right+rightMargin/2-tagWidth/2-px), 0
+		return min(max(d.x(t), d.tagWidth()/2+px), d.right+rightMargin/2-d.tagWidth()/2-px), 0
 	})
 	d.S(">")
-	d.Rect("now-head", draw.At(-tagWidth/2, 2*px, tagWidth, 18*px), 5*px)
+	d.Rect("now-head", draw.At(-d.tagWidth()/2, 2*px, d.tagWidth(), 18*px), 5*px)
 	d.OpenText("now-text", 0, axisText)
 	d.S(`<tspan data-slot="` + draw.Thousandths.String() + `">`)
 	d.Slot(draw.Thousandths, func(t trace.Time) (a, none int32) { return draw.Fit(int64(t / 1000)), 0 })
 	d.S("</tspan>")
-	d.CloseText(tagWidth)
+	d.CloseText(d.tagWidth())
 	d.S("</g>")
 	d.End()
 }
