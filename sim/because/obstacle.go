@@ -15,6 +15,9 @@ type obstacle struct {
 	command *trace.Event // the last console command that changed it, if any
 }
 
+// maxObstacles bounds the cost of explaining a long wait. Its first and last obstacles are kept.
+const maxObstacles = 16
+
 // obstacles returns the keys that existed when the wait began or that refused its client.
 func (x *search) obstacles(c *trace.ClientInfo, wait *Wait) []obstacle {
 	var state trace.State
@@ -25,6 +28,9 @@ func (x *search) obstacles(c *trace.ClientInfo, wait *Wait) []obstacle {
 	note := func(node trace.NodeID, key string) {
 		if i := index(known, node, key); i >= 0 && state.Node(node).Key(key) != nil {
 			found = append(slices.DeleteFunc(found, func(o obstacle) bool { return o.set == known[i].set && o.key == key }), known[i])
+			if len(found) > maxObstacles {
+				found = slices.Delete(found, maxObstacles/2, maxObstacles/2+1)
+			}
 		}
 	}
 	began := false
@@ -119,8 +125,11 @@ func (x *search) prolonged(o *obstacle, wait *Wait) {
 		return orphaned && sameKey || f.T >= sent && overlaps(f, wait)
 	})
 	if lost := x.last(func(e *trace.Event) bool {
+		if e.Kind != trace.Drop || e.Why != trace.WhyLost || e.T < sent {
+			return false
+		}
 		name, _ := trace.ParseMsg(e.Msg)
-		return e.Kind == trace.Drop && e.Why == trace.WhyLost && e.T >= sent && string(name.Client) == o.owner && name.Node == o.node
+		return string(name.Client) == o.owner && name.Node == o.node
 	}); lost != nil {
 		say(Missed, lost)
 	}
