@@ -5,6 +5,7 @@ declare module "lockstep" {
     idempotencyKey?: string;
   }
   export const id: string;
+  export const calls: number;
   export const nodes: string[];
   export function sleep(ms: number): Promise<void>;
   export function block(ms: number): void;

@@ -5,3 +5,4 @@ note.argument: "{client} ignores {subject} in the arguments of {call}, without a
 note.callback: "{client} never calls the callback given to {call}. Await the result instead."
 note.object: "{client} sends the object given to {call} as the text “[object Object]”."
 note.instead: "Use {code}."
+note.timer: "A timer of {subject} fires."

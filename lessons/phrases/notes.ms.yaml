@@ -5,3 +5,4 @@ note.argument: "{client} mengabaikan argumen {subject} dalam {call} tanpa sebara
 note.callback: "{client} tidak akan memanggil callback yang diberikan kepada {call}. Gunakan await untuk mendapatkan hasilnya."
 note.object: "{client} menghantar objek yang diberikan kepada {call} sebagai teks “[object Object]”."
 note.instead: "Gunakan {code}."
+note.timer: "Pemasa {subject} tercetus."

@@ -48,6 +48,7 @@ func (r *worldReader) readClient(v strictyaml.Value) error {
 		"start":   strictyaml.Into(&c.Start, moment),
 		"lock":    later(&own),
 		"work":    later(&work),
+		"process": readProcess(&c.Process),
 		"program": strictyaml.Into(&c.Program, checkProgram),
 	}, "id", "work")
 	if err != nil {

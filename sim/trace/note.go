@@ -6,9 +6,12 @@ import "strings"
 // a [Note], not console output.
 const LevelNote = "note"
 
+// NoteTimer is the kind of a [Note] that says that a timer fires. Its Subject is the delay.
+const NoteTimer = "timer"
+
 // Note says that a Redis client dropped or garbled part of a call, as the real package does.
 type Note struct {
-	Kind    string // "option", "argument", "callback" or "object"
+	Kind    string // "option", "argument", "callback", "object" or NoteTimer
 	Client  string // "node-redis" or "ioredis"
 	Call    string // such as "set()"
 	Subject string // the options or arguments concerned

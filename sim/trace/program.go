@@ -11,6 +11,7 @@ const (
 	PhaseBlock = "block" // the event loop is blocked
 
 	WhyExited   = "exited"     // of a Lost or Leave: the process ended first
+	WhyThrew    = "threw"      // of a Leave: work() threw, as the scenario asked
 	WhyKept     = "kept"       // of a Release: the holder leaves the key in place on purpose
 	WhyNotALock = "not a lock" // of a Lost in a sandbox: the key has proved to be something else
 )

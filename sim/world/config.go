@@ -86,6 +86,7 @@ type Client struct {
 	// Program is the source code that Life interprets, if any. See [NewProgram].
 	Program       string
 	SharedProgram bool // it was given to all clients
+	Process       ProcessOptions
 }
 
 // Network says how messages travel.

@@ -52,6 +52,9 @@ func (p *process) hostModule() *sobek.Object {
 		{"resources", p.array(resources)},
 		{"writeAt", milliseconds(jobs[0].WriteAt)},
 		{"takes", milliseconds(jobs[0].Takes)},
+		{"pid", client.Options().PID},
+		{"calls", max(client.Options().Calls, 1)},
+		{"workThrows", client.Options().WorkThrows},
 
 		{"line", p.lines.current},
 		{"now", p.now},
@@ -127,7 +130,7 @@ func (p *process) block(ms float64) {
 }
 
 func (p *process) setTimer(callback sobek.Value, ms float64, ref bool) int {
-	t := &timer{due: p.client.Now().Add(duration(ms)), callback: callback, line: p.lines.current()}
+	t := &timer{due: p.client.Now().Add(duration(ms)), delay: duration(ms), callback: callback, line: p.lines.current()}
 	p.timers.add(t, ref)
 	if ref {
 		p.newTimer = t

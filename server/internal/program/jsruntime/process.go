@@ -88,6 +88,7 @@ func newProcess(e *Engine, client *world.Program, code *compiled) *process {
 // run runs the program until it exits.
 func (p *process) run() {
 	p.client.SetCallsWork(p.code.callsWork)
+	p.keepUp()
 	code := p.code
 	p.turn(1, func() {
 		if code.record != nil {
@@ -150,6 +151,7 @@ func (p *process) step() bool {
 		if t.ref {
 			p.progress = now
 		}
+		p.traceTimer(&t)
 		p.turn(t.line, func() { must(p.call(t.callback)) })
 	}
 	if received && !p.exited {

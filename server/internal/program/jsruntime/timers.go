@@ -11,6 +11,7 @@ import (
 type timer struct {
 	id       int
 	due      trace.Local
+	delay    trace.Duration
 	callback sobek.Value
 	line     int
 	ref      bool // it keeps the process running
@@ -23,6 +24,7 @@ type timerQueue struct {
 	byID   map[int]*timer
 	lastID int
 	refs   int
+	traced int // timers whose firing is in the trace
 }
 
 func (q *timerQueue) add(t *timer, ref bool) {

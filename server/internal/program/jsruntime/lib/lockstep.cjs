@@ -4,6 +4,9 @@ const { Socket } = require("./socket.cjs");
 // The built-in locks wait equally long for a resource.
 const RESOURCE_TIMEOUT_MS = 120_000;
 
+// As trace.WhyThrew.
+const THREW = "threw";
+
 /** @typedef {{fence?: number | string | bigint | null, idempotencyKey?: string | number | null}} Options */
 
 /** @param {number} ms @returns {Promise<void>} */
@@ -152,10 +155,12 @@ async function work(options = {}) {
   section.task.busy++;
   if ((await section.read()) !== null) {
     await section.wait();
-    if (await section.write()) await section.wait();
+    if (host.workThrows) section.failure = THREW;
+    else if (await section.write()) await section.wait();
   }
   section.task.busy--;
   section.leave();
+  if (section.failure === THREW) throw new Error("the work failed");
   return !section.failure;
 }
 
@@ -192,6 +197,7 @@ function sleep(ms = 0) {
 
 module.exports = {
   id: host.id,
+  calls: host.calls,
   nodes: [...host.nodes],
   sentinels: [...host.sentinels],
   sleep,

@@ -16,7 +16,7 @@ const stream = (level) => ({ write: (text = "") => host.log(level, String(text).
 const process = Object.assign(new EventEmitter(), {
   argv: ["node", "/program.js"],
   env: { REDIS_URL: urls[0], REDIS_URLS: urls.join(",") },
-  pid: [...host.id].reduce((sum, letter) => (sum * 131 + letter.charCodeAt(0)) % 4194301, 7),
+  pid: host.pid || [...host.id].reduce((sum, letter) => (sum * 131 + letter.charCodeAt(0)) % 4194301, 7),
   platform: "linux",
   version: "v20.0.0",
   versions: { node: "20.0.0" },

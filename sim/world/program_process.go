@@ -1,0 +1,27 @@
+package world
+
+import "lockstep/sim/trace"
+
+// MaxCalls is the largest value of [ProcessOptions.Calls].
+const MaxCalls = 8
+
+// MaxTimerNotes is how many timers one process reports under [ProcessOptions.TraceTimers].
+const MaxTimerNotes = 1000
+
+// ProcessOptions configures the process that runs a client's program.
+type ProcessOptions struct {
+	PID         int            // 0 derives one from the client's name
+	Calls       int            // overlapping calls that the program is asked to make; 0 for one
+	MinUptime   trace.Duration // it stays up this long even when idle, as a server does
+	WorkThrows  bool           // work() throws instead of writing
+	TraceTimers bool           // each timer that fires leaves a note
+}
+
+// Options returns the configuration of the process.
+func (p *Program) Options() ProcessOptions { return p.env.a.p.client.Process }
+
+// TimerFired records that a timer set for d, at the current line, is about to run.
+func (p *Program) TimerFired(d trace.Duration) {
+	note := trace.Note{Kind: trace.NoteTimer, Subject: d.String()}
+	p.report(trace.Event{Kind: trace.Log, What: trace.LevelNote, Detail: note.String()})
+}
