@@ -1,5 +1,8 @@
 # The scenario groups in the picker, in display order. The playground opens on the first scenario.
 
+# Scenarios that only links open.
+unlisted: [check]
+
 groups:
   - id: first
     title: {en: Basic Redis locks, ms: Kunci Redis asas, zh: Redis 锁基础}

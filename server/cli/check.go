@@ -17,8 +17,6 @@ import (
 	"lockstep/sim/strictyaml"
 )
 
-const checkScenario = "redlock"
-
 type checkCommand struct {
 	Files  []string `arg:"" name:"file" help:"JavaScript or TypeScript files, each with one lock."`
 	Allow  []string `placeholder:"ID" help:"Report this requirement's finding without failing. Repeatable."`
@@ -49,7 +47,7 @@ func (c *checkCommand) Run(env *environment) error {
 	if err != nil {
 		return err
 	}
-	library, ok := editions.OpenBuiltin(checkScenario)
+	library, ok := editions.OpenBuiltin(lockcheck.Scenario)
 	if !ok {
 		return errors.New("the built-in scenario for checks is missing")
 	}

@@ -34,7 +34,7 @@ func Groups(fsys fs.FS, library *scenario.Library) ([]Group, error) {
 	r := reader{library: library, named: make(map[string]bool)}
 	top, err := strictyaml.ReadFile(fsys, File)
 	if err == nil {
-		err = top.Fields(map[string]strictyaml.Reader{"groups": r.readGroups}, "groups")
+		err = top.Fields(map[string]strictyaml.Reader{"groups": r.readGroups, "unlisted": r.readUnlisted}, "groups")
 	}
 	if r.amiss == nil {
 		r.amiss = err
@@ -73,6 +73,15 @@ func (r *reader) readGroups(v strictyaml.Value) error {
 			r.groups = append(r.groups, g)
 		}
 		return nil
+	})
+}
+
+// readUnlisted reads the scenarios that are only opened by links.
+func (r *reader) readUnlisted(v strictyaml.Value) error {
+	return v.Each("[check]", func(v strictyaml.Value) error {
+		name, err := v.Text()
+		r.named[name] = true
+		return err
 	})
 }
 

@@ -1,10 +1,17 @@
 // Package lockcheck judges a program's lock against the requirements in
 // docs/requirements.md. It plays probes, which are runs with chosen faults, and reads only
 // their traces.
+//
+// Runs with one client come first and give the lock's keys, nodes, TTL and steps. Each probe
+// then derives its faults from those, and confirms from its own trace that it reached the
+// state it was after. Only then can a requirement pass.
 package lockcheck
 
 import (
 	"context"
+	"errors"
+	"slices"
+	"sync"
 
 	"lockstep/sim/run"
 	"lockstep/sim/trace"
@@ -12,6 +19,14 @@ import (
 
 // MaxRuns is the most runs that one check plays.
 const MaxRuns = 120
+
+const (
+	// maxSteps is how many steps of one part of a lock are probed. It keeps a check below MaxRuns.
+	maxSteps = 6
+
+	// maxOverruns is how many runs may exceed a time or memory limit before the check plays no more.
+	maxOverruns = 3
+)
 
 // Player plays runs. It must be safe for concurrent use. Any explore.Player is one.
 type Player interface {
@@ -23,22 +38,123 @@ type Player interface {
 // Options configures a check.
 type Options struct {
 	Workers int // concurrent runs, at least 1; never affects the result
+
+	// NoRelease says that the code under test has no release function, so nothing about
+	// releasing is checked.
+	NoRelease bool
 }
 
 // Check judges a program, which is a value for [run.ProgramParam] that calls work() under
 // its lock. The error is a [*RunError], a [*run.ProgramError] or an error of the player.
 func Check(ctx context.Context, program string, o Options, player Player) (*Report, error) {
-	r := run.Run{Scenario: "redlock", Params: []run.Param{{Name: run.ProgramParam, Value: program}}}
-	if err := player.Play(ctx, &r, 0, func([]trace.Event) {}); err != nil {
+	c := &checker{ctx: ctx, player: player, program: program, slots: make(chan struct{}, max(o.Workers, 1))}
+	if err := c.runAlone(); err != nil {
 		return nil, err
 	}
-	report := &Report{Runs: 1}
-	for _, id := range Requirements {
-		report.NotChecked = append(report.NotChecked, Skipped{ID: id, Reason: text("skip.missed")})
+	results := c.probe()
+	if c.err != nil {
+		return nil, c.err
 	}
-	return report, nil
+	if o.NoRelease {
+		results = withoutRelease(results)
+	}
+	return c.report(results), nil
 }
 
-// Observe returns the findings that need no probe: a key without a TTL, a shared token, and
-// deleting or renewing another client's key. It accepts any trace, including a sandbox's.
-func Observe(events []trace.Event) []Finding { return nil }
+type checker struct {
+	ctx     context.Context
+	player  Player
+	program string
+	slots   chan struct{}
+	baseline
+
+	mu       sync.Mutex
+	runs     int
+	overruns []error
+	err      error // ends the check
+}
+
+// A probe plays some runs and judges them.
+type probe func() []result
+
+// probe plays the probes in stages. Each stage needs what the one before has measured.
+func (c *checker) probe() []result {
+	results := c.judgeSolo()
+	if stopper(results) != nil {
+		return results
+	}
+	c.align()
+	results = append(results, c.all(c.probeContention, c.probeSimultaneousStart, c.runLong, c.findLease)...)
+	if stopper(results) != nil || c.section.held == 0 {
+		return results
+	}
+	return append(results, c.all(
+		c.probeAcquireSteps, c.probeExhaustedRetries, c.probeOverlappingCalls, c.probeQuorum, c.probeFailedNodes,
+		c.probeRecovery, c.probeOwnership, c.probeRenewal, c.probeRelease, c.probeValidity, c.probeFencing, c.probeLimits,
+	)...)
+}
+
+// all plays probes concurrently, and returns their results in order. It passes on a panic.
+func (c *checker) all(probes ...probe) []result {
+	results, panics := make([][]result, len(probes)), make([]any, len(probes))
+	var group sync.WaitGroup
+	for i, p := range probes {
+		group.Go(func() {
+			defer func() { panics[i] = recover() }()
+			results[i] = p()
+		})
+	}
+	group.Wait()
+	for _, p := range panics {
+		if p != nil {
+			panic(p)
+		}
+	}
+	return slices.Concat(results...)
+}
+
+// eachStep plays a probe for each step. The requirement cannot pass if there are too many.
+func (c *checker) eachStep(id ID, steps [][]*command, p func(step []*command) []result) []result {
+	var probes []probe
+	for _, step := range steps[:min(len(steps), maxSteps)] {
+		probes = append(probes, func() []result { return p(step) })
+	}
+	results := c.all(probes...)
+	if len(steps) > maxSteps {
+		results = append(results, skip(id, text("skip.steps", "max", maxSteps)))
+	}
+	return results
+}
+
+// play plays a run. If that fails, the history is empty, so its probe misses.
+func (c *checker) play(p plan) *history {
+	c.slots <- struct{}{}
+	defer func() { <-c.slots }()
+	h, r := &history{}, c.compile(p)
+	if !c.admit() {
+		return h
+	}
+	err := c.player.Play(c.ctx, &r, min(p.until, trace.Time(run.TimeLimit)), func(events []trace.Event) {
+		h = readHistory(events, c.keys, false)
+	})
+	h.run = r
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	if e, ok := errors.AsType[*run.ProgramError](err); ok && (e.Kind == run.ProgramTimeLimit || e.Kind == run.ProgramMemoryLimit) {
+		c.overruns = append(c.overruns, err)
+	} else if c.err == nil {
+		c.err = err
+	}
+	return h
+}
+
+// admit counts a run, and reports whether it may be played.
+func (c *checker) admit() bool {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	if c.err != nil || c.runs == MaxRuns || len(c.overruns) >= maxOverruns {
+		return false
+	}
+	c.runs++
+	return true
+}

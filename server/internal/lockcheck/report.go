@@ -12,6 +12,7 @@ import (
 type Report struct {
 	Findings   []Finding
 	Passed     []ID
+	Trivial    []ID // those of Passed that concern something the lock lacks, such as renewal
 	NotChecked []Skipped
 	Limits     []Limit
 	Notes      []Note
@@ -55,8 +56,8 @@ type Skipped struct {
 	ID     ID
 	Reason Text
 
-	// Inapplicable marks a requirement about something that the lock does not have, such
-	// as a quorum. Otherwise a probe missed its state, or another finding ended the check.
+	// Inapplicable marks a requirement about a TTL or a release that the lock lacks.
+	// Otherwise a probe missed its state, or another finding ended the check.
 	Inapplicable bool
 }
 

@@ -12,8 +12,8 @@ import (
 // Text is a message that can be rendered in any language. It may quote the program's keys
 // and errors, so escape it like any user input.
 type Text struct {
-	key  string
-	args []any // names and values by turns
+	key, fallback string // of the phrase, and of the one to use if the catalog lacks it
+	args          []any  // names and values by turns
 }
 
 func text(key string, args ...any) Text { return Text{key: "check." + key, args: args} }
@@ -30,6 +30,8 @@ func (t Text) In(c phrase.Catalog) string {
 			args[i] = v.In(c)
 		case trace.Duration:
 			args[i] = words.Span(c, rounded(v))
+		case long:
+			args[i] = v.in(c)
 		case Position:
 			args[i] = words.SourceLine(v.File, v.Line)
 		case trace.Note:
@@ -38,7 +40,21 @@ func (t Text) In(c phrase.Catalog) string {
 			args[i] = fmt.Sprint(v)
 		}
 	}
+	if t.fallback != "" && !c.Has(t.key) {
+		return c.Say(t.fallback, args...)
+	}
 	return c.Say(t.key, args...)
+}
+
+// long is a duration that is shown in minutes or hours.
+type long trace.Duration
+
+func (d long) in(c phrase.Catalog) string {
+	key, unit := "check.minutes", long(trace.Minute)
+	if d >= long(2*hour) {
+		key, unit = "check.hours", long(hour)
+	}
+	return c.Say(key, "n", fmt.Sprint(int64((d+unit/2)/unit)))
 }
 
 // rounded keeps three significant digits of a duration's milliseconds.

@@ -1,0 +1,271 @@
+package lockcheck
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"lockstep/sim/trace"
+)
+
+const (
+	// soloTime is enough for most programs, and spares a worker loop from running for days.
+	soloTime = trace.Time(10 * trace.Second)
+
+	// assumedTTL scales the probes of a lock whose key has no TTL.
+	assumedTTL = 20 * trace.Second
+)
+
+// baseline is what the runs without faults show about the lock.
+type baseline struct {
+	cluster cluster
+	keys    []string
+	nodes   []string // that the lock uses; one under Sentinel
+
+	solo    *history // A alone, arriving at origin once the clients are aligned
+	section *section // A's first in solo
+	ttl     trace.Duration
+	ttlBy   *command       // the command that set it
+	lease   trace.Duration // after which a rival can take over; 0 for never
+
+	timing map[string]timing
+	origin trace.Time // the earliest time at which every client can arrive
+
+	contended *history // B arrives while A works
+	long      *history // A alone, with work of three TTLs
+	renewals  [][]*command
+	renews    bool
+
+	tokensCollide bool // for clients that start together
+}
+
+// timing is how a client proceeds when it starts at time 0 and finds the lock free.
+type timing struct {
+	arrive  trace.Time
+	acquire trace.Duration // from then until it enters
+}
+
+// runAlone finds a cluster in which one client does its work, and measures the lock there.
+func (c *checker) runAlone() error {
+	var failure *history
+	for _, candidate := range []cluster{{nodes: 5}, {nodes: 2, sentinel: true}, {nodes: 9}} {
+		h := c.playAlone(candidate, role{id: clientA})
+		if c.err != nil || len(c.overruns) > 0 {
+			return cmp.Or(c.err, c.firstOverrun())
+		}
+		if h.section(clientA) == nil {
+			failure = cmp.Or(failure, h)
+			continue
+		}
+		c.cluster, c.solo = candidate, h
+		c.shrinkCluster()
+		c.keys = c.solo.keys
+		c.measure()
+		if c.err == nil && (!c.section.finished() || c.section.cutShort == trace.WhyExited) && stopper(c.judgeSolo()) == nil {
+			return runError(c.solo)
+		}
+		return c.err
+	}
+	return runError(failure)
+}
+
+func (c *checker) firstOverrun() error {
+	if len(c.overruns) == 0 {
+		return nil
+	}
+	return c.overruns[0]
+}
+
+func (c *checker) playAlone(cl cluster, r role) *history {
+	h := c.play(plan{cluster: cl, roles: []role{r}, until: r.arrive + soloTime})
+	// A client that has asked for the lock and still has not got it never will.
+	if h.endedBy == trace.EndAsked && !h.section(r.id).finished() && len(h.lockCommands(r.id, moment{}, moment{})) < 20 {
+		return c.play(plan{cluster: cl, roles: []role{r}})
+	}
+	return h
+}
+
+// shrinkCluster leaves out the nodes that the program does not need.
+func (c *checker) shrinkCluster() {
+	used := cluster{nodes: 1}
+	for i, node := range c.cluster.names() {
+		if slices.Contains(c.solo.dialed, node) || slices.ContainsFunc(c.solo.commands, func(cmd *command) bool { return cmd.node == node }) {
+			used.nodes = i + 1
+		}
+	}
+	if c.cluster.sentinel || used == c.cluster {
+		return
+	}
+	if h := c.playAlone(used, role{id: clientA}); h.section(clientA) != nil {
+		c.cluster, c.solo = used, h
+	}
+}
+
+// measure reads the lock's nodes and TTL from the solo run.
+func (c *checker) measure() {
+	c.section, c.nodes = c.solo.section(clientA), lockNodes(c.solo)
+	c.ttl, c.ttlBy = 0, nil
+	for _, cmd := range c.solo.lockCommands(clientA, moment{}, c.section.leave) {
+		e := cmd.effect(created, replaced, repaired, extended, shortened)
+		if e != nil && e.ttl > 0 && (c.ttl == 0 || e.ttl != c.ttl && cmd.sent.precedes(c.section.enter)) {
+			c.ttl, c.ttlBy = e.ttl, cmd
+		}
+	}
+	c.lease = c.ttl
+}
+
+// lockNodes returns the nodes of A's lock. One that stops asking at its quorum also has the
+// nodes that it connected to and did not use for anything else.
+func lockNodes(h *history) []string {
+	nodes := slices.Clone(h.nodes)
+	for _, node := range h.dialed {
+		otherUse := slices.ContainsFunc(h.commands, func(c *command) bool { return c.node == node })
+		if len(h.nodes) > 1 && !slices.Contains(nodes, node) && !otherUse {
+			nodes = append(nodes, node)
+		}
+	}
+	slices.Sort(nodes)
+	return nodes
+}
+
+// period is the TTL, or a stand-in for a lock without one.
+func (c *checker) period() trace.Duration { return cmp.Or(c.ttl, assumedTTL) }
+
+func timingOf(h *history, who string) (timing, bool) {
+	s := h.section(who)
+	if s == nil {
+		return timing{}, false
+	}
+	arrive := s.enter.at
+	if cmd := h.arrival(who); cmd != nil {
+		arrive = min(arrive, cmd.sent.at)
+	}
+	return timing{arrive, s.enter.at.Sub(arrive)}, true
+}
+
+// align measures when each client first uses the lock, so that probes can start it early
+// enough whatever its random delays.
+func (c *checker) align() {
+	ids := []string{clientA, clientB, clientC}
+	alone := []*history{c.solo, nil, nil}
+	measure := func(i int) probe {
+		return func() []result {
+			alone[i] = c.playAlone(c.cluster, role{id: ids[i]})
+			return nil
+		}
+	}
+	c.all(measure(1), measure(2))
+	c.timing = make(map[string]timing)
+	for i, id := range ids {
+		t, ok := timingOf(alone[i], id)
+		if !ok {
+			t = c.timing[clientA]
+		}
+		c.timing[id], c.origin = t, max(c.origin, t.arrive)
+	}
+	if c.origin == c.timing[clientA].arrive {
+		return
+	}
+	if h := c.playAlone(c.cluster, c.holder(0)); h.section(clientA).finished() {
+		c.solo = h
+		c.measure()
+	}
+}
+
+// working returns a time early in A's work.
+func (c *checker) working() trace.Time { return c.section.enter.at.Add(margin) }
+
+// acquireSteps returns a client's steps from its first command on the lock until it enters.
+func acquireSteps(h *history, s *section) [][]*command {
+	arrival := h.arrival(s.who)
+	return h.steps(filter(h.commands, func(c *command) bool {
+		return arrival != nil && c.who == s.who && c.sent.seq >= arrival.sent.seq && c.sent.precedes(s.enter)
+	}))
+}
+
+// findLease looks for the lease of a lock without a TTL, which may keep a deadline in its value.
+func (c *checker) findLease() []result {
+	if c.ttl > 0 {
+		return nil
+	}
+	for _, lease := range []trace.Duration{2 * trace.Minute, maxLease} {
+		rival := role{id: clientB, arrive: c.working().Add(lease)}
+		h := c.play(plan{roles: []role{c.holder(0), rival}, actions: c.crashHolder(), until: rival.arrive.Add(settle)})
+		if h.section(clientB) != nil {
+			c.lease = lease
+			break
+		}
+	}
+	return nil
+}
+
+// judgeSolo judges what one client with short work can show.
+func (c *checker) judgeSolo() []result {
+	h, s := c.solo, c.section
+	for _, e := range h.expiries {
+		if s.grant != nil && e.precedes(s.leave) && s.enter.precedes(e.moment) || s.held == 0 && e.precedes(s.enter) {
+			cause := cmp.Or(last(h.commands, func(cmd *command) bool {
+				return cmd.ran.precedes(e.moment) && cmd.did(created, repaired, extended, shortened)
+			}), e.key.grants[clientA])
+			return []result{fail(TTLCoversWork, "expired", cause.pos, h.replay(e.moment),
+				"command", cause.ref(), "ttl", cause.effects[len(cause.effects)-1].ttl, "work", shortWork)}
+		}
+	}
+	if release := earlyRelease(h, s); release != nil {
+		return []result{fail(HoldUntilDone, "early", release.pos, h.replay(release.ran), "command", release.ref(), "work", s.pos)}
+	}
+	results := []result{pass(HoldUntilDone)}
+	if c.ttl == 0 {
+		return append(results, inapplicable(TTLCoversWork, text("skip.no-ttl")), inapplicable(TTLBounded, text("skip.no-ttl")))
+	}
+	results = append(results, pass(TTLCoversWork), pass(TTLBounded))
+	if c.ttl > 24*hour || c.ttl >= 1000*trace.Second && c.ttl%(500*trace.Second) == 0 {
+		results = append(results, warn(TTLBounded, "acquire", c.ttlBy.pos, h.replay(c.ttlBy.ran), "command", c.ttlBy.ref(), "ttl", long(c.ttl)))
+	}
+	return results
+}
+
+// earlyRelease returns the command that leaves a client without its key before its work is
+// done, or nil. Deleting a key that only guarded the acquisition does not count.
+func earlyRelease(h *history, s *section) *command {
+	return last(h.lockCommands(s.who, moment{}, s.leave), func(cmd *command) bool {
+		e := cmd.effect(deleted)
+		if e == nil || !e.own || e.before.key != h.keys[0] {
+			return false
+		}
+		return s.during(cmd.ran) || s.held == 0 && cmd.ran.precedes(s.enter) || s.cutShort == trace.WhyExited
+	})
+}
+
+// runError explains why A did not complete its work.
+func runError(h *history) error {
+	a := h.client(clientA)
+	err := &RunError{Notes: h.notes, Replay: h.replay(h.end), Reason: text("run.no-work")}
+	if a.failure != nil {
+		err.Position, err.Replay = Position{a.failure.File, a.failure.Line}, h.replay(moment{a.failure.Seq, a.failure.T})
+	}
+	refused := last(h.commands, func(c *command) bool {
+		return strings.HasPrefix(c.reply, "(error)") && !strings.Contains(c.reply, "NOSCRIPT")
+	})
+	granted := first(h.commands, (*command).acquired)
+	switch s := h.section(clientA); {
+	case a.failure != nil && a.failure.What == trace.FailException:
+		err.Reason = text("run.exception", "error", firstLine(a.failure.Detail))
+	case s != nil:
+		err.Position, err.Reason = s.pos, text("run.unfinished")
+	case refused != nil:
+		err.Position, err.Replay = refused.pos, h.replay(refused.ran)
+		err.Reason = text("run.refused", "command", refused.name, "error", strings.TrimPrefix(refused.reply, "(error) "))
+	case granted != nil:
+		err.Position, err.Replay = granted.pos, h.replay(granted.ran)
+		err.Reason = text("run.granted", "command", granted.name, "reply", firstLine(granted.reply))
+	case a.lastOutput != nil:
+		err.Position, err.Reason = Position{a.lastOutput.File, a.lastOutput.Line}, text("run.output", "output", firstLine(a.lastOutput.Detail))
+	}
+	return err
+}
+
+func firstLine(s string) string {
+	line, _, _ := strings.Cut(s, "\n")
+	return line
+}

@@ -1,0 +1,219 @@
+package lockcheck
+
+import (
+	"cmp"
+	"slices"
+	"strconv"
+
+	"lockstep/sim/run"
+	"lockstep/sim/trace"
+)
+
+// patience is how long a waiter is kept out, to exhaust its retries.
+const patience = 32 * trace.Second
+
+// judgeContention judges a run in which no lease is meant to end.
+func (c *checker) judgeContention(h *history) []result {
+	return append(judgeOwnership(h), c.judgeEntries(h)...)
+}
+
+// judgeEntries returns the results for the first client that enters when it must not.
+func (c *checker) judgeEntries(h *history) []result {
+	for _, s := range h.sections {
+		if minority(h, s) && !s.lostEarlier {
+			return []result{minorityEntry(h, s), causedBy(MutualExclusion, MajorityQuorum)}
+		}
+		if s.overlaps != nil && !s.excused {
+			return overlap(h, s)
+		}
+		if c.section.held > 0 && !s.keyExists && !s.lostEarlier {
+			return []result{fail(MutualExclusion, "no-key", s.pos, h.replay(s.enter), "who", s.who, "work", s.pos)}
+		}
+	}
+	return nil
+}
+
+func causedBy(id, cause ID) result { return skip(id, text("skip.caused", "id", cause)) }
+
+// overlap finds out why s could enter while another section was open.
+func overlap(h *history, s *section) []result {
+	other := s.overlaps
+	report := func(kind string, pos Position, more ...any) []result {
+		args := append([]any{"who", s.who, "holder", other.who, "work", s.pos}, more...)
+		return []result{fail(MutualExclusion, kind, pos, h.replay(s.enter), args...)}
+	}
+	if arrival := h.arrival(s.who); arrival == nil {
+		return report("no-lock", s.pos)
+	} else if !arrival.replied.precedes(s.enter) && s.held == 0 {
+		return report("unawaited", arrival.pos, "command", arrival.ref())
+	}
+	before := filter(h.commands, func(c *command) bool { return c.onLock && c.ran.precedes(s.enter) })
+	inside := func(who string) bool { return who == s.who || who == other.who }
+	theft := last(before, func(c *command) bool {
+		e := c.effect(deleted, replaced)
+		return e != nil && !e.own && inside(e.before.owner) && (e.before.grants[s.who] == s.grant || e.before.grants[other.who] == other.grant)
+	})
+	if theft != nil && !inside(theft.who) {
+		return []result{causedBy(MutualExclusion, OwnerOnlyRelease)}
+	}
+	decision := cmp.Or(theft, last(before, func(c *command) bool { return c.who == s.who }), h.arrival(s.who))
+	if other.grant != nil && !decision.isPlainSet() {
+		if value := other.grant.effects[0].value; recognizes(h, decision, value) && sharedToken(other.grant, value, h, s) {
+			r := fail(UniqueToken, "enters", other.grant.pos, h.replay(s.enter), "who", s.who, "holder", other.who, "token", shown(value))
+			if s.who == other.who {
+				r = fail(UniqueToken, "calls-enter", other.grant.pos, h.replay(s.enter), "who", s.who, "token", shown(value))
+			}
+			r.stops = true
+			return []result{r}
+		}
+	}
+	switch {
+	case s.who == other.who:
+		return report("calls", decision.pos)
+	case theft != nil && theft.did(deleted):
+		return report("deleted", theft.pos, "command", theft.ref(), "thief", theft.who, "owner", theft.effect(deleted).before.owner)
+	case theft != nil:
+		return report("overwritten", theft.pos, "command", theft.ref(), "thief", theft.who, "owner", theft.effect(replaced).before.owner)
+	case s.held == 0:
+		refusal := cmp.Or(last(before, func(c *command) bool { return c.who == s.who && c.purpose == trace.ToAcquire }), decision)
+		return report("refused", refusal.pos, "command", refusal.ref())
+	case other.grant != nil && s.grant.did(created) && s.grant.node == other.grant.node && s.grant.effects[0].key != other.grant.effects[0].key:
+		return report("keys", s.grant.pos, "command", s.grant.ref())
+	}
+	return report("granted", s.grant.pos, "command", s.grant.ref())
+}
+
+// sharedToken reports whether the client of s uses the value that another grant stored. For
+// two calls of one process, the second call's commands count.
+func sharedToken(grant *command, value string, h *history, s *section) bool {
+	return slices.ContainsFunc(h.lockCommands(s.who, moment{}, s.enter), func(c *command) bool {
+		return c != grant && c.node == grant.node && c.signature() == grant.signature() && c.presents(value)
+	})
+}
+
+// probeContention starts a rival while A works.
+func (c *checker) probeContention() []result {
+	rival := role{id: clientB, arrive: c.working()}
+	takes := shortWork + c.timing[clientB].acquire
+	h := c.play(plan{roles: []role{c.holder(takes), rival}, until: rival.arrive.Add(takes + settle)})
+	c.contended = h
+	met := h.arrival(clientB) != nil && h.section(clientA).during(h.arrival(clientB).ran)
+	results := append(c.judgeContention(h), confirm(MutualExclusion, met, "contention"))
+	return append(results, confirm(OwnerOnlyRelease, met, "contention"), confirm(OwnerOnlyRenewal, met, "contention"))
+}
+
+// probeSimultaneousStart lets three clients ask for the lock at the same instant.
+func (c *checker) probeSimultaneousStart() []result {
+	roles := []role{c.holder(0), {id: clientB, arrive: c.origin}, {id: clientC, arrive: c.origin}}
+	h := c.play(plan{roles: roles, until: c.section.leave.at.Add(settle)})
+	a, b := h.arrival(clientA), h.arrival(clientB)
+	together := a != nil && b != nil && max(a.sent.at, b.sent.at).Sub(min(a.sent.at, b.sent.at)) < latency
+	tokens := judgeTokens(h)
+	c.tokensCollide = failed(tokens)
+	results := append(c.judgeContention(h), tokens...)
+	return append(results, confirm(MutualExclusion, together, "together"), confirm(UniqueToken, together, "together"))
+}
+
+// probeAcquireSteps lets a rival try between each two steps of A's acquisition.
+func (c *checker) probeAcquireSteps() []result {
+	steps := acquireSteps(c.solo, c.section)
+	return c.eachStep(MutualExclusion, steps[min(1, len(steps)):], func(step []*command) []result {
+		rival := role{id: clientB, arrive: step[0].sent.at.Add(latency)}
+		h := c.play(plan{roles: []role{c.holder(0), rival}, actions: delay(step, c.midWork(rival)), until: c.midWork(rival).Add(settle)})
+		return append(c.judgeContention(h), confirm(MutualExclusion, overtakes(h, clientB, step), "between"))
+	})
+}
+
+// overtakes reports whether a client's first command on the lock ran while a step was delayed.
+func overtakes(h *history, who string, step []*command) bool {
+	delayed, arrival := h.find(step[0]), h.arrival(who)
+	return delayed != nil && arrival != nil && arrival.ran.precedes(delayed.ran) && delayed.ran.happened()
+}
+
+// find returns the command that has the same name as one of another run, or nil.
+func (h *history) find(other *command) *command {
+	return first(h.commands, func(c *command) bool { return c.msg == other.msg })
+}
+
+// probeExhaustedRetries keeps a rival waiting until it runs out of attempts or time.
+func (c *checker) probeExhaustedRetries() []result {
+	rival := role{id: clientB, arrive: c.working()}
+	deadline := rival.arrive.Add(patience)
+	// Until natural, the run needs no help. From then on the key is kept alive.
+	natural := min(c.origin.Add(c.ttl*9/10), deadline)
+	var actions []run.Action
+	if c.ttl > 0 && !c.renews && natural < deadline {
+		for _, node := range c.nodes {
+			if db, key := trace.SplitKeyName(c.keys[0]); db == 0 {
+				actions = append(actions, operate(node, natural, "PEXPIRE", key, strconv.Itoa(int(2*patience/trace.Millisecond))))
+			}
+		}
+	} else if c.ttl > 0 {
+		natural = deadline
+	}
+	actions = append(actions, jumpClock(run.OfClient, clientB, deadline, hour))
+	h := c.play(plan{roles: []role{c.holder(patience + 2*settle), rival}, actions: actions, until: deadline.Add(settle)})
+	s := h.section(clientB)
+	// After that, a rival may rightly take over a lock whose value says that it is stale.
+	if s != nil && s.overlaps != nil && !s.excused && (s.enter.at < natural || s.held == 0) {
+		h.run.Actions = filter(actions, func(a run.Action) bool { return a.At <= s.enter.at })
+		return c.judgeEntries(h)
+	}
+	results := filter(judgeOwnership(h), func(r result) bool { return r.finding != nil && r.finding.Replay.At < natural })
+	if gaveUp := h.client(clientB).ended; s == nil && gaveUp.happened() {
+		results = judgeOwnership(h) // what it does on giving up
+	}
+	return append(results, confirm(MutualExclusion, h.arrival(clientB) != nil, "contention"))
+}
+
+// probeOverlappingCalls asks one process for two calls at once. A program that ignores the
+// request shows nothing.
+func (c *checker) probeOverlappingCalls() []result {
+	a := c.holder(0)
+	a.process = "calls: 2"
+	h := c.play(plan{roles: []role{a}, until: c.section.leave.at.Add(settle)})
+	if s := first(h.sections, func(s *section) bool { return s.overlaps != nil && !s.excused }); s != nil {
+		return overlap(h, s)
+	}
+	if s := h.section(clientA); s != nil && s.grant != nil && len(h.lockCommands(clientA, moment{}, s.enter)) > len(c.solo.lockCommands(clientA, moment{}, c.section.enter)) {
+		value := s.grant.effects[0].value
+		twin := first(h.commands, func(cmd *command) bool {
+			return cmd != s.grant && cmd.node == s.grant.node && cmd.sent.at == s.grant.sent.at && sameRequest(cmd, s.grant, value)
+		})
+		if twin != nil {
+			return []result{warn(UniqueToken, "calls", twin.pos, h.replay(twin.ran), "who", clientA, "token", shown(value))}
+		}
+	}
+	return nil
+}
+
+// probeTakeover races two clients for the key that A left behind in a run. It applies to a
+// lock that replaces or removes a stale key itself.
+func (c *checker) probeTakeover(h *history, base plan) []result {
+	s, arrival := h.section(clientB), h.arrival(clientB)
+	stale := slices.ContainsFunc(h.lockCommands(clientB, moment{}, s.enter), func(cmd *command) bool {
+		e := cmd.effect(replaced, deleted)
+		return e != nil && e.before.owner == clientA
+	})
+	if !stale {
+		return nil
+	}
+	race := func(arrive trace.Time, delays []run.Action) *history {
+		p := base
+		p.roles = append(slices.Clone(base.roles), role{id: clientC, arrive: arrive})
+		p.actions, p.until = slices.Concat(base.actions, delays), s.leave.at.Add(2*settle)
+		for _, a := range base.actions {
+			if a.Verb == run.Clock && a.Target == clientB {
+				a.Target = clientC
+				p.actions = append(p.actions, a)
+			}
+		}
+		return c.play(p)
+	}
+	steps := acquireSteps(h, s)
+	return append(c.judgeEntries(race(arrival.sent.at, nil)), c.eachStep(MutualExclusion, steps[1:], func(step []*command) []result {
+		rival := role{id: clientC, arrive: step[0].sent.at.Add(latency)}
+		raced := race(rival.arrive, delay(step, c.midWork(rival)))
+		return append(c.judgeEntries(raced), confirm(MutualExclusion, overtakes(raced, clientC, step), "between"))
+	})...)
+}

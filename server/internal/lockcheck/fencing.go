@@ -1,0 +1,98 @@
+package lockcheck
+
+import (
+	"regexp"
+	"slices"
+	"strconv"
+
+	"lockstep/sim/run"
+	"lockstep/sim/trace"
+)
+
+// judgeFences compares the fencing tokens of sections in the order of their grants. kind
+// names what the run did to upset them.
+func judgeFences(h *history, kind string) []result {
+	type granted struct {
+		*section
+		at moment
+	}
+	var fenced []granted
+	for _, s := range h.sections {
+		// Its key may have expired by the time that it enters.
+		if grant := last(h.lockCommands(s.who, moment{}, s.enter), (*command).acquired); grant != nil && s.fence != 0 && !s.entry.Shared {
+			fenced = append(fenced, granted{s, grant.ran})
+		}
+	}
+	slices.SortStableFunc(fenced, func(a, b granted) int { return a.at.seq - b.at.seq })
+	for i := 1; i < len(fenced); i++ {
+		earlier, later := fenced[i-1], fenced[i]
+		if earlier.at == later.at || later.fence > earlier.fence {
+			continue
+		}
+		at := later.enter
+		if at.precedes(earlier.enter) {
+			at = earlier.enter
+		}
+		return []result{fail(FencingOrder, kind, fenceSource(h, earlier.section), h.replay(at),
+			"first", earlier.who, "high", earlier.fence, "second", later.who, "low", later.fence)}
+	}
+	return nil
+}
+
+// fenceSource returns the line of the command that returned a section's token, or else the
+// line at which the token is used.
+func fenceSource(h *history, s *section) Position {
+	token := regexp.MustCompile(`\b` + strconv.FormatInt(s.fence, 10) + `\b`)
+	source := last(h.commands, func(c *command) bool {
+		counts := c.script != "" || c.name == "EXEC" || !c.onLock
+		return c.who == s.who && c.replied.precedes(s.enter) && counts && token.MatchString(c.reply)
+	})
+	if source == nil {
+		return s.pos
+	}
+	return source.pos
+}
+
+// probeFencing tries to give a later holder a token that is not higher.
+func (c *checker) probeFencing() []result {
+	if c.section.fence == 0 {
+		return []result{passTrivially(FencingOrder)}
+	}
+	judge := func(kind string, p plan) []result {
+		p.fencing, p.until = true, p.roles[1].arrive.Add(c.timing[clientB].acquire+2*settle)
+		h := c.play(p)
+		// A client whose steps were delayed may rightly refuse to enter.
+		reached := h.section(clientB) != nil && (h.section(clientA) != nil || kind == "late")
+		return append(judgeFences(h, kind), confirm(FencingOrder, reached, "second"))
+	}
+	next := role{id: clientB, arrive: c.section.leave.at.Add(shortWork)}
+	if !c.released(c.solo, c.section) {
+		next = c.rivalAfterLease(c.solo, c.section.leave.at)
+	}
+	grant := grantsOf(c.solo, c.section)[0]
+	return c.all(
+		func() []result { return judge("order", plan{roles: []role{c.holder(0), next}}) },
+		func() []result {
+			ahead := jumpClock(run.OfClient, clientA, 0, trace.Minute)
+			return judge("clock", plan{roles: []role{c.holder(0), next}, actions: []run.Action{ahead}})
+		},
+		func() []result {
+			rival, jumps := c.later(clientB, c.section.leave.at, nextDay)
+			return judge("reset", plan{roles: []role{c.holder(0), rival}, actions: jumps})
+		},
+		func() []result {
+			return c.eachStep(FencingOrder, acquireSteps(c.solo, c.section), func(step []*command) []result {
+				rival := role{id: clientB, arrive: step[0].sent.at.Add(margin)}
+				arrive := c.midWork(rival).Add(shortWork) // the rival has come and gone
+				if grant.sent.at < step[0].sent.at {
+					if c.lease == 0 || c.lease > maxLease {
+						return nil
+					}
+					rival = c.rivalAfterLease(c.solo, step[0].sent.at)
+					arrive = c.midWork(rival)
+				}
+				return judge("late", plan{roles: []role{c.holder(0), rival}, actions: delay(step, arrive)})
+			})
+		},
+	)
+}

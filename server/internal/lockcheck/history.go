@@ -1,0 +1,332 @@
+package lockcheck
+
+import (
+	"slices"
+	"time"
+
+	"lockstep/sim/run"
+	"lockstep/sim/trace"
+)
+
+// A moment identifies an event. The zero moment stands for one that never happened.
+type moment struct {
+	seq int
+	at  trace.Time
+}
+
+func (m moment) happened() bool { return m.seq > 0 }
+
+// precedes reports whether m happened, and other did so later or never.
+func (m moment) precedes(other moment) bool {
+	return m.happened() && (!other.happened() || m.seq < other.seq)
+}
+
+// A history is what a trace says about a lock: its commands, keys and critical sections.
+type history struct {
+	run      run.Run
+	keys     []string // the lock's keys, the main one first
+	dialed   []string // the nodes that the first client takes for its lock's
+	nodes    []string // the nodes that were sent a command on the lock
+	commands []*command
+	sections []*section // without nested ones
+	expiries []expiry
+	ticks    []*tick
+	notes    []Note
+	clients  map[string]*client
+	stored   map[location]*storedKey // at the end of the run
+	end      moment
+	endedBy  string // Why of the End event
+}
+
+type client struct {
+	ended, crashed moment
+	failure        *trace.Event
+	lastOutput     *trace.Event
+	paused         bool
+	lostKey        bool     // a key of its own has expired or was evicted
+	holds          []string // keys that an external client holds
+	deliveries     int
+	tick           *tick // the latest
+}
+
+// A section is one stay in the critical section.
+type section struct {
+	who          string
+	task, depth  int
+	pos          Position
+	entry        trace.Event
+	enter, leave moment
+	cutShort     string   // Why of the Leave event
+	fence        int64    // 0 for none
+	held         int      // nodes on which it had the key when it entered
+	keyExists    bool     // on any node, when it entered
+	grant        *command // the latest one that gave it the key
+	lostEarlier  bool     // a key of its client was lost before it entered
+	lost         bool     // its key expired, was evicted or was released while it worked
+	overlaps     *section // a section that was open when it entered
+	excused      bool     // that section's lease had ended
+}
+
+type expiry struct {
+	moment
+	key storedKey
+}
+
+// A tick is one firing of a timer.
+type tick struct {
+	moment
+	who   string
+	timer timerID
+}
+
+// A timerID tells a program's timers apart. A chain of equal timeouts is one timer.
+type timerID struct {
+	pos   Position
+	delay trace.Duration
+}
+
+func (h *history) client(id string) *client {
+	if h.clients[id] == nil {
+		if h.clients == nil {
+			h.clients = make(map[string]*client)
+		}
+		h.clients[id] = &client{}
+	}
+	return h.clients[id]
+}
+
+// section returns the client's first section, or nil.
+func (h *history) section(who string) *section {
+	return first(h.sections, func(s *section) bool { return s.who == who })
+}
+
+// nextSection returns the first section of the same client that begins after s has ended, or nil.
+func (h *history) nextSection(s *section) *section {
+	return first(h.sections, func(next *section) bool { return next.who == s.who && s.leave.precedes(next.enter) })
+}
+
+// lockCommands returns the client's commands on the lock that were sent between two
+// moments. The zero moment leaves that end open.
+func (h *history) lockCommands(who string, from, to moment) []*command {
+	return filter(h.commands, func(c *command) bool {
+		return c.onLock && c.who == who && c.sent.seq > from.seq && c.sent.precedes(to)
+	})
+}
+
+// arrival returns the client's first command on the lock, or nil.
+func (h *history) arrival(who string) *command {
+	return first(h.commands, func(c *command) bool { return c.onLock && c.who == who })
+}
+
+// during reports whether m lies in the section.
+func (s *section) during(m moment) bool {
+	return s != nil && s.enter.precedes(m) && m.precedes(s.leave)
+}
+
+// finished reports whether the section exists and has ended.
+func (s *section) finished() bool { return s != nil && s.leave.happened() }
+
+func (h *history) replay(m moment) Replay { return Replay{Run: h.run, Seq: m.seq, At: m.at} }
+
+// lockKeys returns the keys that a trace shows to be locks, the main one first.
+func lockKeys(events []trace.Event) (keys []string) {
+	add := func(key string) {
+		if key != "" && !slices.Contains(keys, key) {
+			keys = append(keys, key)
+		}
+	}
+	var withdrawn []string
+	for i := range events {
+		switch e := &events[i]; {
+		case e.Kind == trace.Start:
+			for _, c := range e.Clients {
+				add(c.Key)
+			}
+		case e.Kind == trace.Hold || e.Kind == trace.Enter:
+			add(e.Key)
+		case e.Kind == trace.Lost && e.Why == trace.WhyNotALock:
+			withdrawn = append(withdrawn, e.Key)
+		}
+	}
+	return slices.DeleteFunc(keys, func(key string) bool { return slices.Contains(withdrawn, key) })
+}
+
+// reader folds events into a history.
+type reader struct {
+	*history
+	external bool // holding a key counts as working, because sections are invisible
+	redis    map[string]bool
+	inFlight map[string]*command // by request name
+	queued   map[[2]string][]string
+	open     []*section
+}
+
+// readHistory reads a trace. known names keys that are locks whatever the trace shows.
+func readHistory(events []trace.Event, known []string, external bool) *history {
+	keys := slices.Clone(known)
+	for _, key := range lockKeys(events) {
+		if !slices.Contains(keys, key) {
+			keys = append(keys, key)
+		}
+	}
+	r := &reader{
+		history: &history{keys: keys, stored: make(map[location]*storedKey)}, external: external,
+		redis: make(map[string]bool), inFlight: make(map[string]*command), queued: make(map[[2]string][]string),
+	}
+	for i := range events {
+		r.end = moment{i, events[i].T}
+		r.apply(&events[i], r.end)
+	}
+	return r.history
+}
+
+func (r *reader) apply(e *trace.Event, now moment) {
+	switch e.Kind {
+	case trace.Start:
+		r.start(e)
+	case trace.Send:
+		r.send(e, now)
+	case trace.Deliver:
+		r.deliver(e, now)
+	case trace.Exec:
+		r.exec(e, now)
+	case trace.Expire:
+		if k := r.lose(location{string(e.Node), e.Key}); k != nil {
+			r.expiries = append(r.expiries, expiry{now, *k})
+		}
+	case trace.Replicate, trace.Demote:
+		r.overwrite(string(e.Node), e)
+	case trace.Fault:
+		r.fault(e, now)
+	case trace.Heal:
+		if e.What == trace.WhatPause {
+			r.client(e.Who).paused = false
+		}
+	case trace.Hold:
+		r.client(e.Who).holds = append(r.client(e.Who).holds, e.Key)
+	case trace.Release, trace.Lost:
+		r.client(e.Who).holds = slices.DeleteFunc(r.client(e.Who).holds, func(key string) bool { return key == e.Key })
+	case trace.Enter:
+		r.enter(e, now)
+	case trace.Leave:
+		r.leave(e, now)
+	case trace.Read, trace.Write:
+		if s := first(r.open, func(s *section) bool { return s.who == e.Who }); s != nil && s.fence == 0 {
+			s.fence = e.Fence
+		}
+	case trace.Log:
+		r.log(e, now)
+	case trace.Failure:
+		r.client(e.Who).failure = new(*e)
+	case trace.Phase:
+		if e.Phase == trace.PhaseDone || e.Phase == trace.PhaseGaveUp {
+			r.client(e.Who).ended = now
+		}
+	case trace.End:
+		r.endedBy = e.Why
+	}
+}
+
+func (r *reader) start(e *trace.Event) {
+	for _, n := range e.Nodes {
+		r.redis[string(n.ID)] = n.Role != trace.RoleSentinel && n.Role != trace.RoleConsensus
+	}
+	if len(e.Clients) > 0 {
+		for _, node := range e.Clients[0].Nodes {
+			r.dialed = append(r.dialed, string(node))
+		}
+	}
+}
+
+func (r *reader) fault(e *trace.Event, now moment) {
+	switch {
+	case e.Why != "":
+	case r.redis[e.Who]:
+		r.overwrite(e.Who, e)
+	case e.What == trace.WhatPause:
+		r.client(e.Who).paused = true
+	case e.What == trace.WhatCrash:
+		r.client(e.Who).crashed = now
+		r.open = slices.DeleteFunc(r.open, func(s *section) bool { return s.who == e.Who })
+	}
+}
+
+func (r *reader) enter(e *trace.Event, now moment) {
+	if s := r.openSection(e); s != nil {
+		s.depth++
+		return
+	}
+	s := &section{
+		who: e.Who, task: e.Task, depth: 1, pos: Position{e.File, e.Line}, entry: *e, enter: now,
+		fence: e.Fence, lostEarlier: r.client(e.Who).lostKey,
+	}
+	s.held, s.grant, s.keyExists = r.holding(e.Who)
+	if other := first(r.open, func(other *section) bool { return !e.SharesWith(&other.entry) }); other != nil {
+		s.overlaps, s.excused = other, other.lost || other.lostEarlier || s.lostEarlier
+	}
+	r.sections, r.open = append(r.sections, s), append(r.open, s)
+}
+
+func (r *reader) leave(e *trace.Event, now moment) {
+	s := r.openSection(e)
+	if s == nil {
+		return
+	}
+	if s.depth--; s.depth == 0 {
+		s.leave, s.cutShort = now, e.Why
+		r.open = slices.DeleteFunc(r.open, func(other *section) bool { return other == s })
+	}
+}
+
+func (r *reader) openSection(e *trace.Event) *section {
+	return first(r.open, func(s *section) bool { return s.who == e.Who && s.task == e.Task })
+}
+
+// working reports whether a client is in the critical section of a key, and not paused.
+func (r *reader) working(who, key string) bool {
+	if r.external {
+		return slices.Contains(r.client(who).holds, key)
+	}
+	return !r.client(who).paused && slices.ContainsFunc(r.open, func(s *section) bool { return s.who == who })
+}
+
+func (r *reader) log(e *trace.Event, now moment) {
+	pos := Position{e.File, e.Line}
+	switch note, ok := e.Note(); {
+	case !ok:
+		r.client(e.Who).lastOutput = new(*e)
+	case note.Kind == trace.NoteTimer:
+		delay, _ := time.ParseDuration(note.Subject)
+		t := &tick{now, e.Who, timerID{pos, trace.Duration(delay.Microseconds())}}
+		r.ticks, r.client(e.Who).tick = append(r.ticks, t), t
+	default:
+		r.notes = append(r.notes, Note{pos, text("note", "note", note)})
+	}
+}
+
+// first returns the first item that matches, or nil.
+func first[T any](items []*T, match func(*T) bool) *T {
+	if i := slices.IndexFunc(items, match); i >= 0 {
+		return items[i]
+	}
+	return nil
+}
+
+// last returns the last item that matches, or nil.
+func last[T any](items []*T, match func(*T) bool) *T {
+	for _, item := range slices.Backward(items) {
+		if match(item) {
+			return item
+		}
+	}
+	return nil
+}
+
+func filter[T any](items []T, keep func(T) bool) (kept []T) {
+	for _, item := range items {
+		if keep(item) {
+			kept = append(kept, item)
+		}
+	}
+	return kept
+}

@@ -1,0 +1,63 @@
+package lockcheck
+
+import (
+	"lockstep/sim/run"
+	"lockstep/sim/trace"
+)
+
+// limit reports a limit if its run puts two clients in the critical section.
+func (c *checker) limit(id string, h *history) []result {
+	s := first(h.sections, func(s *section) bool { return s.overlaps != nil })
+	if s == nil {
+		return nil
+	}
+	key := "limit." + id
+	if id == "lost-key" && len(c.nodes) > 1 {
+		key += ".quorum"
+	} else if id == "lost-key" && c.cluster.sentinel {
+		key += ".failover"
+	}
+	var lease any = c.ttl
+	if c.ttl == 0 {
+		lease = text("limit.lease")
+	}
+	sentence := text(key, "ttl", lease)
+	if s.fence != 0 && id == "pause" {
+		sentence = text("limit.pause.fenced", "ttl", lease)
+	}
+	return []result{{limit: &Limit{ID: id, Text: sentence, Replay: h.replay(s.enter)}}}
+}
+
+// probeLimits plays the failures that defeat every lease, except the pause, which
+// probeOwnership plays.
+func (c *checker) probeLimits() []result {
+	show := func(id string, takes trace.Duration, rival role, actions ...run.Action) probe {
+		return func() []result {
+			return c.limit(id, c.play(plan{
+				roles: []role{c.holder(takes), rival}, actions: actions, fencing: c.section.fence != 0, until: c.midWork(rival).Add(shortWork),
+			}))
+		}
+	}
+	majority, at := c.nodes[:len(c.nodes)/2+1], c.section.enter.at.Add(margin/2)
+	rival := role{id: clientB, arrive: c.working()}
+	var flushes, jumps []run.Action
+	for _, node := range majority {
+		flushes = append(flushes, run.Action{At: at, Verb: run.Flush, Of: run.OfNode, Target: node})
+		jumps = append(jumps, jumpClock(run.OfNode, node, at, c.ttl+margin))
+	}
+	probes := []probe{show("lost-key", 0, rival, flushes...)}
+	if c.cluster.sentinel {
+		const failover = 4 * trace.Second
+		primaryDies := run.Action{At: at, Verb: run.Crash, Of: run.OfNode, Target: c.nodes[0]}
+		probes[0] = show("lost-key", failover+settle, role{id: clientB, arrive: at.Add(failover)}, primaryDies)
+	}
+	if c.ttl == 0 || c.ttl > maxLease {
+		return c.all(probes...)
+	}
+	probes = append(probes, show("clock-jump", 0, rival, jumps...))
+	if len(c.nodes) == 1 {
+		late := delayReply(c.section.grant, c.outlast())
+		probes = append(probes, show("late-reply", 0, c.rivalAfterLease(c.solo, c.section.enter.at), late))
+	}
+	return c.all(probes...)
+}

@@ -1,0 +1,25 @@
+package lockcheck
+
+import (
+	"slices"
+
+	"lockstep/sim/trace"
+)
+
+// Observe returns the findings that need no probe: a key without a TTL, a shared token, and
+// deleting or changing another client's key. It accepts any trace, including a sandbox's,
+// where holding a key stands in for working.
+func Observe(events []trace.Event) (findings []Finding) {
+	h := readHistory(events, nil, true)
+	results := slices.Concat(judgeOwnership(h), judgeTokens(h))
+	if c := first(h.commands, func(c *command) bool { return c.did(created) && c.effect(created).ttl == 0 }); c != nil {
+		// Only a crash could show whether waiters repair the key or read a deadline from it.
+		results = append(results, warn(CrashRecovery, "observed", c.pos, h.replay(c.ran), "who", c.who, "command", c.ref(), "key", shown(c.effect(created).key)))
+	}
+	for _, id := range Requirements {
+		if r, ok := heaviest(results, id); ok && r.finding != nil {
+			findings = append(findings, *r.finding)
+		}
+	}
+	return findings
+}

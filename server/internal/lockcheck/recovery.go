@@ -1,0 +1,116 @@
+package lockcheck
+
+import (
+	"cmp"
+	"slices"
+
+	"lockstep/sim/run"
+	"lockstep/sim/trace"
+)
+
+const (
+	nextDay = 25 * hour
+
+	// waiterGrace, plus two TTLs, is how long a waiter may take to enter or give up after a crash.
+	waiterGrace = trace.Minute
+)
+
+func (c *checker) crashHolder() []run.Action { return []run.Action{crash(clientA, c.working())} }
+
+// probeRecovery crashes A during its work, and wherever its key has no TTL.
+func (c *checker) probeRecovery() []result {
+	if c.ttl > 24*hour {
+		return []result{causedBy(CrashRecovery, TTLBounded)}
+	}
+	probes := []probe{func() []result { return c.probeCrash(c.working(), 0, cmp.Or(c.ttlBy, c.section.grant)) }, c.probeWaiter}
+	var seen []signature
+	for _, h := range []*history{c.solo, c.long} {
+		for _, cmd := range h.commands {
+			persists := slices.ContainsFunc(cmd.effects, func(e effect) bool { return e.kind != deleted && e.ttl == 0 })
+			if c.ttl == 0 || !persists || slices.Contains(seen, cmd.signature()) || len(seen) == maxSteps {
+				continue
+			}
+			seen = append(seen, cmd.signature())
+			takes := map[*history]trace.Duration{c.long: c.longWork()}[h]
+			probes = append(probes, func() []result { return c.probeCrash(cmd.ran.at.Add(latency/2), takes, cmd) })
+		}
+	}
+	return c.all(probes...)
+}
+
+// probeCrash crashes A at a given time and starts a rival a day later. cause is the command
+// to blame if the key stays.
+func (c *checker) probeCrash(at trace.Time, takes trace.Duration, cause *command) []result {
+	rival, jumps := c.later(clientB, at, nextDay)
+	p := plan{
+		roles: []role{c.holder(takes), rival}, actions: append([]run.Action{crash(clientA, at)}, jumps...),
+		until: rival.arrive.Add(c.timing[clientB].acquire + settle),
+	}
+	h := c.play(p)
+	if h.section(clientB) == nil && h.endedBy == trace.EndAsked {
+		p.until = rival.arrive.Add(min(2*c.period(), waiterGrace) + waiterGrace)
+		h = c.play(p)
+	}
+	crashed, arrival := h.client(clientA).crashed, h.arrival(clientB)
+	if !crashed.happened() || arrival == nil || !arrival.ran.happened() {
+		return []result{confirm(CrashRecovery, false, "crash")}
+	}
+	if h.section(clientB) != nil {
+		return slices.Concat(c.probeTakeover(h, p), []result{pass(CrashRecovery)})
+	}
+	if c.repairedFor(h, p) {
+		return []result{pass(CrashRecovery)}
+	}
+	if held, _, _ := h.holding(clientA); held == 0 && c.ttl > 0 {
+		return []result{confirm(CrashRecovery, false, "crash")} // something else keeps the rival out
+	}
+	kind := "window"
+	if c.ttl == 0 {
+		kind = "no-ttl"
+	}
+	return []result{fail(CrashRecovery, kind, cause.pos, h.replay(crashed), "command", cause.ref())}
+}
+
+// repairedFor reports whether B, which did not get in, freed the lock for a later client.
+func (c *checker) repairedFor(h *history, p plan) bool {
+	if !slices.ContainsFunc(h.commands, func(cmd *command) bool { return cmd.who == clientB && len(cmd.effects) > 0 }) {
+		return false
+	}
+	third, jumps := c.later(clientC, p.until, maxLease-hour)
+	p.roles, p.actions = append(slices.Clone(p.roles), third), slices.Concat(p.actions, []run.Action{crash(clientB, p.until)}, jumps)
+	p.until = third.arrive.Add(c.timing[clientC].acquire + settle)
+	return c.play(p).section(clientC) != nil
+}
+
+// probeWaiter lets a rival wait for a holder that has crashed. It arrives shortly before the
+// key expires, because the wait until then shows nothing.
+func (c *checker) probeWaiter() []result {
+	if c.lease == 0 || c.lease > maxLease/2 || c.ttl == 0 && c.lease > 2*trace.Minute {
+		return nil
+	}
+	rival := role{id: clientB, arrive: c.working().Add(margin)}
+	if c.ttl > 0 {
+		rival.arrive = max(rival.arrive, c.origin.Add(c.ttl-shortWork))
+	}
+	limit := 2*c.lease + waiterGrace
+	p := plan{roles: []role{c.holder(0), rival}, actions: c.crashHolder(), until: rival.arrive.Add(settle)}
+	h := c.play(p)
+	waits := func() bool { return h.section(clientB) == nil && !h.client(clientB).ended.happened() }
+	if waits() && h.endedBy == trace.EndAsked {
+		p.until = c.working().Add(limit)
+		h = c.play(p)
+	}
+	b, arrival := h.client(clientB), h.arrival(clientB)
+	hangs := h.section(clientB) == nil && b.failure != nil && b.failure.What == trace.FailHang
+	// A process that stays up after its work may also stay up after giving up.
+	timedOut := waits() && c.solo.client(clientA).ended.happened() && (h.endedBy == trace.EndAsked || h.endedBy == trace.EndNothingLeft)
+	if arrival != nil && (hangs || timedOut) {
+		wait := last(h.commands, func(cmd *command) bool { return cmd.who == clientB })
+		at := wait.sent
+		if len(h.expiries) > 0 {
+			at = h.expiries[0].moment
+		}
+		return []result{fail(CrashRecovery, "waiter", wait.pos, h.replay(at), "command", wait.ref(), "wait", limit)}
+	}
+	return []result{confirm(CrashRecovery, arrival != nil && !waits(), "waiter")}
+}

@@ -1,0 +1,98 @@
+package lockcheck
+
+import (
+	"cmp"
+	"slices"
+
+	"lockstep/sim/trace"
+)
+
+// releases reports whether a command gives up the sender's key, at once or soon.
+func releases(c *command) bool {
+	e := c.effect(deleted, shortened)
+	if e == nil && !c.did(extended) {
+		e = c.effect(updated) // a tombstone, or its entry in a collection
+	}
+	return e != nil && e.own
+}
+
+// releaseOf returns the first command that releases the lock after a section, or nil.
+func releaseOf(h *history, s *section) *command {
+	return first(h.lockCommands(s.who, moment{}, moment{}), func(c *command) bool { return s.leave.precedes(c.ran) && releases(c) })
+}
+
+// released reports whether the key is gone or shortened, after a section, on enough nodes
+// for another client to get a majority. Counting down alone does not release it.
+func (c *checker) released(h *history, s *section) bool {
+	var nodes []string
+	for _, cmd := range h.lockCommands(s.who, moment{}, moment{}) {
+		if !s.leave.precedes(cmd.ran) || !releases(cmd) || slices.Contains(nodes, cmd.node) {
+			continue
+		}
+		if e := cmd.effect(deleted, shortened, updated); e.key == c.keys[0] && (e.kind != updated || !isCollection(e.value) || len(e.value) < len(e.before.value)) {
+			nodes = append(nodes, cmd.node)
+		}
+	}
+	return 2*(s.held-len(nodes)) < max(len(c.nodes), 1)
+}
+
+func (c *checker) probeRelease() []result {
+	h := c.solo
+	if !c.released(h, c.section) && h.endedBy == trace.EndAsked { // the release may be delayed
+		h = c.play(plan{roles: []role{c.holder(0)}, until: c.section.leave.at.Add(c.period() + settle)})
+	}
+	s := h.section(clientA)
+	switch {
+	case !s.finished():
+		return []result{confirm(ReleaseAfterWork, false, "long"), confirm(ReleaseOnError, false, "throws")}
+	case c.released(h, s):
+		return append(c.probeFailedWork(), pass(ReleaseAfterWork))
+	}
+	return []result{c.unreleased(h, s), causedBy(ReleaseOnError, ReleaseAfterWork)}
+}
+
+func (c *checker) unreleased(h *history, s *section) result {
+	value := s.grant.effects[0].value
+	attempt := last(h.commands, func(cmd *command) bool {
+		expired := slices.ContainsFunc(h.expiries, func(e expiry) bool { return e.precedes(cmd.ran) })
+		tries := cmd.onLock && (cmd.purpose == trace.ToRelease || cmd.script != "" || cmd.read(value)) || cmd.script != "" && cmd.presents(value)
+		return tries && s.leave.precedes(cmd.sent) && !expired && !renewed(cmd) && cmd.purpose != trace.ToAcquire
+	})
+	switch {
+	case attempt != nil:
+		return fail(ReleaseAfterWork, "ineffective", attempt.pos, h.replay(cmp.Or(attempt.ran, attempt.sent)), "command", attempt.ref(), "reply", shown(attempt.reply))
+	case c.ttl == 0 || c.keptAlive(h, s):
+		return fail(ReleaseAfterWork, "forever", s.grant.pos, h.replay(s.leave), "command", s.grant.ref())
+	}
+	return warn(ReleaseAfterWork, "never", s.grant.pos, h.replay(s.leave), "command", s.grant.ref(), "ttl", c.ttl)
+}
+
+// keptAlive reports whether renewals keep A's key for more than a TTL after its work.
+func (c *checker) keptAlive(h *history, s *section) bool {
+	held, _, _ := h.holding(clientA)
+	return held > 0 && slices.ContainsFunc(h.commands, func(cmd *command) bool {
+		return renewed(cmd) && cmd.ran.at > s.leave.at.Add(c.period())
+	})
+}
+
+// probeFailedWork makes work() throw.
+func (c *checker) probeFailedWork() []result {
+	h := c.playLingering(shortWork, "work_throws: true, ")
+	s, failure := h.section(clientA), h.client(clientA).failure
+	switch {
+	case !s.finished() || s.cutShort != trace.WhyThrew:
+		return []result{confirm(ReleaseOnError, false, "throws")}
+	case c.released(h, s) && len(c.renewals) > 0:
+		return append(c.judgeRenewalStops(h, "after-error"), pass(ReleaseOnError))
+	case c.released(h, s), failure != nil && failure.What == trace.FailException: // a crash is left to the TTL
+		return []result{pass(ReleaseOnError)}
+	}
+	pos := s.pos
+	if release := releaseOf(c.solo, c.section); release != nil {
+		pos = release.pos
+	}
+	if c.lease == 0 || c.keptAlive(h, s) {
+		return []result{fail(ReleaseOnError, "forever", pos, h.replay(s.leave), "work", s.pos, "line", pos)}
+	}
+	return []result{warn(ReleaseOnError, "kept", pos, h.replay(s.leave), "work", s.pos, "line", pos)}
+}

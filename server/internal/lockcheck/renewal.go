@@ -1,0 +1,169 @@
+package lockcheck
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+
+	"lockstep/sim/run"
+	"lockstep/sim/trace"
+	"lockstep/sim/world"
+)
+
+// longWork is three TTLs, or as much as a run has room for.
+func (c *checker) longWork() trace.Duration { return min(3*c.period(), maxLease) }
+
+// playLingering plays A alone, and watches its timers for two TTLs after its work.
+func (c *checker) playLingering(takes trace.Duration, options string, actions ...run.Action) *history {
+	until := c.section.enter.at.Add(takes + min(2*c.period(), maxLease) + settle)
+	a := c.holder(takes)
+	a.process = fmt.Sprintf("%strace_timers: true, min_uptime: %s", options, until.Sub(0))
+	return c.play(plan{roles: []role{a}, actions: actions, until: until})
+}
+
+// runLong finds the steps of a renewal.
+func (c *checker) runLong() []result {
+	c.long = c.playLingering(c.longWork(), "")
+	if s := c.long.section(clientA); s != nil {
+		during := c.long.lockCommands(clientA, s.enter, s.leave)
+		c.renewals = c.long.steps(during)
+		c.renews = slices.ContainsFunc(during, renewed)
+	}
+	return nil
+}
+
+func renewed(c *command) bool { return c.did(extended, updated) }
+
+// triesToRenew reports whether a command that is sent during the work is a renewal, even a failed one.
+func triesToRenew(c *command) bool {
+	return c.purpose == trace.ToExtend || c.purpose == trace.ToAcquire || c.did(extended, shortened)
+}
+
+func (c *checker) probeRenewal() []result {
+	s := c.long.section(clientA)
+	if !s.finished() {
+		reason := text("skip.missed", "state", text("state.long"))
+		return []result{skip(TimelyRenewal, reason), skip(RenewalStops, reason), skip(OwnerOnlyRenewal, reason)}
+	}
+	results := slices.Concat(c.judgeTimeliness(s), c.judgeRenewedTTL(s))
+	if len(c.renewals) == 0 {
+		return append(results, passTrivially(RenewalStops))
+	}
+	results = append(results, c.judgeRenewalStops(c.long, "continues")...)
+	return append(results, c.eachStep(RenewalStops, c.renewals, c.probeReleaseDuringRenewal)...)
+}
+
+func (c *checker) judgeTimeliness(s *section) []result {
+	h := c.long
+	attempts := filter(h.lockCommands(clientA, s.enter, s.leave), triesToRenew)
+	i := slices.IndexFunc(h.expiries, func(e expiry) bool { return s.during(e.moment) })
+	switch {
+	case c.longWork() < 3*c.period():
+		return []result{confirm(TimelyRenewal, false, "long")}
+	case len(attempts) == 0 && !c.renews:
+		return []result{passTrivially(TimelyRenewal)}
+	case c.ttl == 0:
+		return []result{inapplicable(TimelyRenewal, text("skip.no-ttl"))}
+	case i < 0:
+		return []result{pass(TimelyRenewal)}
+	}
+	expired := h.expiries[i].moment
+	before := last(attempts, func(cmd *command) bool { return cmd.ran.precedes(expired) })
+	after := first(attempts, func(cmd *command) bool { return expired.precedes(cmd.ran) })
+	switch {
+	case before != nil && before.did(shortened) && after != nil:
+		return []result{fail(TimelyRenewal, "shortens", before.pos, h.replay(expired), "command", before.ref(), "ttl", before.effect(shortened).ttl)}
+	case before != nil && before.purpose == trace.ToExtend && !slices.ContainsFunc(attempts, func(cmd *command) bool { return len(cmd.effects) > 0 }):
+		return []result{fail(TimelyRenewal, "ineffective", before.pos, h.replay(expired), "command", before.ref(), "reply", shown(before.reply))}
+	case after != nil:
+		return []result{fail(TimelyRenewal, "late", after.pos, h.replay(expired), "command", after.ref(), "ttl", c.ttl, "late", after.ran.at.Sub(expired.at))}
+	}
+	return []result{pass(TimelyRenewal)} // renewals may be capped
+}
+
+// judgeRenewedTTL judges the TTL in the light of its renewals.
+func (c *checker) judgeRenewedTTL(s *section) []result {
+	if c.ttl == 0 {
+		return nil
+	}
+	if c.ttl < trace.Second && !c.renews {
+		at := s.leave
+		if len(c.long.expiries) > 0 {
+			at = c.long.expiries[0].moment
+		}
+		return []result{warn(TTLCoversWork, "short", c.ttlBy.pos, c.long.replay(at), "command", c.ttlBy.ref(), "ttl", c.ttl)}
+	}
+	for _, cmd := range c.long.lockCommands(clientA, s.enter, s.leave) {
+		if e := cmd.effect(extended); e != nil && e.ttl >= max(100*c.ttl, 1000*trace.Second) {
+			return []result{warn(TTLBounded, "renewal", cmd.pos, c.long.replay(cmd.ran), "command", cmd.ref(), "ttl", long(e.ttl), "first", c.ttl)}
+		}
+	}
+	return nil
+}
+
+// probeReleaseDuringRenewal ends the work while the reply to a step of a renewal is under way.
+func (c *checker) probeReleaseDuringRenewal(step []*command) []result {
+	if !slices.ContainsFunc(c.long.ticks, func(t *tick) bool { return t.at <= step[0].sent.at && c.section.enter.at < t.at }) {
+		return nil // the work waits for this step
+	}
+	var delays []run.Action
+	for _, cmd := range step {
+		delays = append(delays, delayReply(cmd, 20*latency))
+	}
+	h := c.playLingering(step[0].sent.at.Sub(c.section.enter.at)+5*latency, "", delays...)
+	s, renewal := h.section(clientA), h.find(step[0])
+	reached := s.finished() && renewal != nil && renewal.sent.precedes(s.leave) && s.leave.precedes(renewal.replied)
+	return append(c.judgeRenewalStops(h, "restarts"), confirm(RenewalStops, reached, "renewing"))
+}
+
+// renewalTimers returns the timers that send commands on the lock during long work, with
+// the first such command. A timer that predates the lock serves other locks too.
+func (c *checker) renewalTimers() map[timerID]*command {
+	h, timers := c.long, make(map[timerID]*command)
+	s := h.section(clientA)
+	if s == nil {
+		return nil
+	}
+	for _, cmd := range h.lockCommands(clientA, s.enter, s.leave) {
+		if cmd.tick == nil || timers[cmd.tick.timer] != nil {
+			continue
+		}
+		earliest := first(h.ticks, func(t *tick) bool { return t.timer == cmd.tick.timer })
+		if earliest.at.Add(-earliest.timer.delay) > h.arrival(clientA).sent.at {
+			timers[cmd.tick.timer] = cmd
+		}
+	}
+	return timers
+}
+
+// judgeRenewalStops looks for renewals or their timer one TTL after A's first section. kind
+// says what the run adds to a plain release.
+func (c *checker) judgeRenewalStops(h *history, kind string) []result {
+	s := h.section(clientA)
+	if !s.finished() {
+		return []result{confirm(RenewalStops, false, "long")}
+	}
+	var reacquired moment
+	if next := h.nextSection(s); next != nil {
+		reacquired = cmp.Or(next.grant.sentOrZero(), next.enter)
+	}
+	deadline := s.leave.at.Add(c.period())
+	if release := releaseOf(h, s); release != nil {
+		deadline = release.ran.at.Add(c.period())
+	}
+	renewals := filter(h.lockCommands(clientA, s.leave, reacquired), func(cmd *command) bool {
+		return slices.ContainsFunc(c.renewals, func(step []*command) bool { return step[0].signature() == cmd.signature() && step[0].node == cmd.node })
+	})
+	if late := first(renewals, func(cmd *command) bool { return cmd.sent.at >= deadline }); late != nil && late.sent.at > renewals[0].sent.at.Add(margin) {
+		return []result{fail(RenewalStops, kind, late.pos, h.replay(late.sent), "what", late.ref(), "after", late.sent.at.Sub(s.leave.at))}
+	}
+	timers := c.renewalTimers()
+	ticks := filter(h.ticks, func(t *tick) bool {
+		return timers[t.timer] != nil && s.leave.precedes(t.moment) && t.precedes(reacquired)
+	})
+	if late := first(ticks[min(1, len(ticks)):], func(t *tick) bool { return t.at >= deadline }); late != nil {
+		pos := late.timer.pos
+		return []result{fail(RenewalStops, kind, pos, h.replay(late.moment), "what", text("timer-at", "line", pos), "after", late.at.Sub(s.leave.at))}
+	}
+	return []result{confirm(RenewalStops, len(h.ticks) < world.MaxTimerNotes, "timers")}
+}

@@ -1,0 +1,162 @@
+package lockcheck
+
+import (
+	"cmp"
+	"slices"
+)
+
+// A result is what one probe says about one requirement, or a limit that it found.
+type result struct {
+	id      ID
+	finding *Finding
+	skipped *Skipped
+	trivial bool // it passes because the lock lacks the feature
+	stops   bool // the lock does not exclude, so other results mean nothing
+	limit   *Limit
+}
+
+func pass(id ID) result { return result{id: id} }
+
+func passTrivially(id ID) result { return result{id: id, trivial: true} }
+
+func skip(id ID, reason Text) result {
+	return result{id: id, skipped: &Skipped{ID: id, Reason: reason}}
+}
+
+func inapplicable(id ID, reason Text) result {
+	return result{id: id, skipped: &Skipped{ID: id, Reason: reason, Inapplicable: true}}
+}
+
+// confirm passes a requirement if its probe reached the state that the phrase
+// check.state.STATE describes.
+func confirm(id ID, reached bool, state string) result {
+	if reached {
+		return pass(id)
+	}
+	return skip(id, text("skip.missed", "state", text("state."+state)))
+}
+
+// fail reports an error in the words of the phrases check.ID.KIND.headline, .story and .fix.
+// The last falls back to check.ID.fix.
+func fail(id ID, kind string, pos Position, replay Replay, args ...any) result {
+	key := string(id) + "." + kind
+	fix := text(key+".fix", args...)
+	fix.fallback = "check." + string(id) + ".fix"
+	return result{
+		id: id, stops: id == MutualExclusion || id == HoldUntilDone || id == TTLCoversWork,
+		finding: &Finding{
+			ID: id, Severity: Error, Position: pos, Replay: replay,
+			Headline: text(key+".headline", args...), Story: text(key+".story", args...), Fix: fix,
+		},
+	}
+}
+
+// warn is fail for a warning.
+func warn(id ID, kind string, pos Position, replay Replay, args ...any) result {
+	r := fail(id, kind, pos, replay, args...)
+	r.finding.Severity, r.stops = Warning, false
+	return r
+}
+
+// stopper returns the first result that ends a check, or nil.
+func stopper(results []result) *result {
+	if i := slices.IndexFunc(results, func(r result) bool { return r.stops }); i >= 0 {
+		return &results[i]
+	}
+	return nil
+}
+
+func failed(results []result) bool {
+	return slices.ContainsFunc(results, func(r result) bool { return r.finding != nil })
+}
+
+// weight orders the results about one requirement. The heaviest is reported.
+func (r result) weight() int {
+	switch {
+	case r.finding != nil && r.finding.Severity == Error:
+		return 4
+	case r.finding != nil:
+		return 3
+	case r.skipped != nil:
+		return 2
+	case !r.trivial:
+		return 1
+	}
+	return 0
+}
+
+// heaviest returns the result to report for a requirement, and reports whether there is one.
+func heaviest(results []result, id ID) (result, bool) {
+	about := filter(results, func(r result) bool { return r.id == id })
+	if len(about) == 0 {
+		return result{}, false
+	}
+	return slices.MaxFunc(about, func(a, b result) int { return cmp.Compare(a.weight(), b.weight()) }), true
+}
+
+func (c *checker) report(results []result) *Report {
+	report := &Report{Runs: c.runs, Notes: c.notes(), Lock: Lock{
+		TTL: c.ttl, Nodes: len(c.nodes), Sentinel: c.cluster.sentinel, Renews: c.renews, Fenced: c.section.fence != 0,
+	}}
+	if len(c.keys) > 0 {
+		report.Lock.Key = c.keys[0]
+	}
+	unprobed := text("skip.no-key")
+	if stop := stopper(results); stop != nil {
+		unprobed, results = text("skip.stopped", "id", stop.id), []result{*stop}
+	} else if c.section.held == 0 {
+		results = nil
+	}
+	for _, id := range Requirements {
+		switch r, ok := heaviest(results, id); {
+		case !ok:
+			report.NotChecked = append(report.NotChecked, Skipped{ID: id, Reason: unprobed})
+		case r.finding != nil:
+			report.Findings = append(report.Findings, explained(*r.finding, report.Notes))
+		case r.skipped != nil:
+			report.NotChecked = append(report.NotChecked, *r.skipped)
+		default:
+			if report.Passed = append(report.Passed, id); r.trivial {
+				report.Trivial = append(report.Trivial, id)
+			}
+		}
+	}
+	for _, r := range results {
+		if r.limit != nil {
+			report.Limits = append(report.Limits, *r.limit)
+		}
+	}
+	return report
+}
+
+// notes returns the notes of the runs that cover the program's ordinary paths, one per line.
+func (c *checker) notes() (notes []Note) {
+	for _, h := range []*history{c.solo, c.contended, c.long} {
+		if h == nil {
+			continue
+		}
+		for _, n := range h.notes {
+			if !slices.ContainsFunc(notes, func(other Note) bool { return other.Position == n.Position }) {
+				notes = append(notes, n)
+			}
+		}
+	}
+	return notes
+}
+
+// explained replaces the general fix of a finding with a note about its line, if there is one.
+func explained(f Finding, notes []Note) Finding {
+	if i := slices.IndexFunc(notes, func(n Note) bool { return n.Position == f.Position }); i >= 0 {
+		f.Fix = notes[i].Text
+	}
+	return f
+}
+
+// withoutRelease replaces the results about releasing.
+func withoutRelease(results []result) []result {
+	for _, id := range []ID{OwnerOnlyRelease, RenewalStops, ReleaseAfterWork, ReleaseOnError, FailedAttemptCleanup} {
+		results = slices.DeleteFunc(results, func(r result) bool { return r.id == id })
+		results = append(results, inapplicable(id, text("skip.no-release")))
+	}
+	return results
+}

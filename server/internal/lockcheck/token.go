@@ -1,0 +1,47 @@
+package lockcheck
+
+import (
+	"slices"
+	"strings"
+)
+
+// sameRequest reports whether two commands ask for the lock with the same owner value, which
+// the second one stored. A value that the server generates is in neither.
+func sameRequest(c, grant *command, value string) bool {
+	return grant != nil && c.signature() == grant.signature() && grant.presents(value) && slices.Equal(c.args, grant.args)
+}
+
+// judgeTokens warns if two clients sent or stored the same owner value.
+func judgeTokens(h *history) []result {
+	grants := filter(h.commands, func(c *command) bool { return c.did(created) })
+	for _, grant := range grants[:min(len(grants), maxComparedGrants)] {
+		e := grant.effect(created)
+		twin := first(h.commands, func(c *command) bool {
+			if c.who == grant.who || !c.ran.happened() || c.node != grant.node {
+				return false
+			}
+			stored := c.effect(created)
+			return sameRequest(c, grant, e.value) || stored != nil && stored.key == e.key && stored.value == e.value
+		})
+		if twin != nil {
+			later := twin
+			if twin.ran.precedes(grant.ran) {
+				later = grant
+			}
+			return []result{warn(UniqueToken, "equal", grant.pos, h.replay(later.ran), "who", twin.who, "owner", grant.who, "token", shown(e.value))}
+		}
+	}
+	return nil
+}
+
+// maxComparedGrants keeps the comparison of tokens linear in the length of a trace.
+const maxComparedGrants = 64
+
+// shown abbreviates a value for a sentence.
+func shown(value string) string {
+	const maxLength = 60
+	if len(value) > maxLength {
+		return strings.ToValidUTF8(value[:maxLength], "") + "…"
+	}
+	return value
+}

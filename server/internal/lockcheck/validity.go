@@ -1,0 +1,101 @@
+package lockcheck
+
+import (
+	"slices"
+
+	"lockstep/sim/run"
+	"lockstep/sim/trace"
+)
+
+// probeValidity lets the keys of a lock on several nodes expire while it is being acquired.
+func (c *checker) probeValidity() []result {
+	switch {
+	case len(c.nodes) < 2:
+		return []result{passTrivially(ValidityCheck)}
+	case c.ttl == 0 || c.ttl > maxLease:
+		return []result{skip(ValidityCheck, text("skip.no-lease"))}
+	}
+	grants := grantsOf(c.solo, c.section)
+	return c.all(
+		func() []result { return c.probeSlowNode(grants[len(grants)-1]) },
+		func() []result { return c.probePausedAcquisition(grants) },
+	)
+}
+
+// grantsOf returns the commands that gave a client its keys before it entered, in order.
+func grantsOf(h *history, s *section) []*command {
+	return filter(h.lockCommands(s.who, moment{}, s.enter), (*command).acquired)
+}
+
+// playExpiring plays A with faults that outlast its keys. If it enters after its keys have
+// expired, the replay also has a rival that acquires the lock meanwhile.
+func (c *checker) playExpiring(actions ...run.Action) (h *history, expired *section) {
+	play := func(roles ...role) (*history, *section) {
+		h := c.play(plan{roles: roles, actions: actions, until: c.section.leave.at.Add(c.ttl + 2*settle)})
+		if s := h.section(clientA); s != nil && s.lostEarlier && 2*s.held <= len(c.nodes) {
+			return h, s
+		}
+		return h, nil
+	}
+	if h, expired = play(c.holder(0)); expired != nil {
+		if contended, s := play(c.holder(0), c.rivalAfterLease(c.solo, c.section.enter.at)); s != nil {
+			return contended, s
+		}
+	}
+	return h, expired
+}
+
+// outlast is a delay during the acquisition after which that rival is working.
+func (c *checker) outlast() trace.Duration {
+	return c.midWork(c.rivalAfterLease(c.solo, c.section.enter.at)).Sub(c.section.enter.at)
+}
+
+func (c *checker) probeSlowNode(grant *command) []result {
+	h, s := c.playExpiring(delayReply(grant, c.outlast()))
+	if s != nil {
+		return []result{fail(ValidityCheck, "slow", grant.pos, h.replay(s.enter), "node", grant.node, "ttl", c.ttl, "work", s.pos)}
+	}
+	slow := h.find(grant)
+	return []result{confirm(ValidityCheck, slow != nil && slow.ran.happened() && (!slow.replied.happened() || slow.replied.at > slow.ran.at.Add(c.ttl)), "slow")}
+}
+
+func (c *checker) probePausedAcquisition(grants []*command) []result {
+	// Replies that arrive one by one show which of them the client waits for.
+	var actions []run.Action
+	for i, grant := range grants[1:] {
+		if grant.sent.at == grants[0].sent.at {
+			actions = append(actions, delayReply(grant, trace.Duration(i+1)*latency))
+		}
+	}
+	h := c.play(plan{roles: []role{c.holder(0)}, actions: actions, until: c.section.leave.at})
+	decisive := decisiveGrant(h, len(c.nodes)/2+1)
+	if decisive == nil {
+		return []result{confirm(ValidityCheck, false, "acquiring")}
+	}
+	h, s := c.playExpiring(append(actions, pauseAtReply(decisive, c.outlast()))...)
+	if s != nil {
+		return []result{warn(ValidityCheck, "pause", decisive.pos, h.replay(s.enter), "ttl", c.ttl, "work", s.pos)}
+	}
+	return []result{confirm(ValidityCheck, len(h.expiries) > 0, "acquiring")}
+}
+
+// decisiveGrant returns the last grant whose reply A receives before it acts on its quorum, or nil.
+func decisiveGrant(h *history, quorum int) *command {
+	s := h.section(clientA)
+	if s == nil {
+		return nil
+	}
+	grants := filter(grantsOf(h, s), func(c *command) bool { return c.replied.precedes(s.enter) })
+	if len(grants) == 0 {
+		return nil
+	}
+	slices.SortFunc(grants, func(a, b *command) int { return a.replied.seq - b.replied.seq })
+	reached := grants[min(quorum, len(grants))-1]
+	next := first(h.commands, func(c *command) bool { return !c.onLock && reached.replied.precedes(c.sent) })
+	return last(grants, func(c *command) bool { return c.replied.precedes(next.sentOrZero()) })
+}
+
+// pauseAtReply pauses a client when the reply to a command arrives, before it can read it.
+func pauseAtReply(c *command, d trace.Duration) run.Action {
+	return run.Action{When: &run.Trigger{Kind: trace.Deliver, Who: c.who, Nth: c.delivery}, Verb: run.Pause, Of: run.OfClient, Target: c.who, For: d}
+}
