@@ -8,9 +8,14 @@ import (
 	"lockstep/sim/trace"
 )
 
+// soloTimes are tried in turn until a client has done its work. A worker loop would
+// otherwise run for days, and a scheduled job may take a day to start.
+var soloTimes = []trace.Duration{10 * trace.Second, 6 * trace.Minute, nextDay}
+
 const (
-	// soloTime is enough for most programs, and spares a worker loop from running for days.
-	soloTime = trace.Time(10 * trace.Second)
+	// futileCommands is after how many commands a client that has a free lock to itself is
+	// taken never to get it.
+	futileCommands = 50
 
 	// assumedTTL scales the probes of a lock whose key has no TTL.
 	assumedTTL = 20 * trace.Second
@@ -76,11 +81,12 @@ func (c *checker) firstOverrun() error {
 	return c.overruns[0]
 }
 
-func (c *checker) playAlone(cl cluster, r role) *history {
-	h := c.play(plan{cluster: cl, roles: []role{r}, until: r.arrive + soloTime})
-	// A client that has asked for the lock and still has not got it never will.
-	if h.endedBy == trace.EndAsked && !h.section(r.id).finished() && len(h.lockCommands(r.id, moment{}, moment{})) < 20 {
-		return c.play(plan{cluster: cl, roles: []role{r}})
+func (c *checker) playAlone(cl cluster, r role) (h *history) {
+	for _, d := range soloTimes {
+		h = c.play(plan{cluster: cl, roles: []role{r}, until: r.arrive.Add(d)})
+		if h.endedBy != trace.EndAsked || h.section(r.id).finished() || len(h.lockCommands(r.id, moment{}, moment{})) > futileCommands {
+			break
+		}
 	}
 	return h
 }

@@ -3,7 +3,6 @@ package lockcheck
 import (
 	"cmp"
 	"slices"
-	"strconv"
 
 	"lockstep/sim/run"
 	"lockstep/sim/trace"
@@ -143,11 +142,7 @@ func (c *checker) probeExhaustedRetries() []result {
 	natural := min(c.origin.Add(c.ttl*9/10), deadline)
 	var actions []run.Action
 	if c.ttl > 0 && !c.renews && natural < deadline {
-		for _, node := range c.nodes {
-			if db, key := trace.SplitKeyName(c.keys[0]); db == 0 {
-				actions = append(actions, operate(node, natural, "PEXPIRE", key, strconv.Itoa(int(2*patience/trace.Millisecond))))
-			}
-		}
+		actions = c.keepAlive(c.nodes, natural)
 	} else if c.ttl > 0 {
 		natural = deadline
 	}
@@ -175,14 +170,20 @@ func (c *checker) probeOverlappingCalls() []result {
 	if s := first(h.sections, func(s *section) bool { return s.overlaps != nil && !s.excused }); s != nil {
 		return overlap(h, s)
 	}
-	if s := h.section(clientA); s != nil && s.grant != nil && len(h.lockCommands(clientA, moment{}, s.enter)) > len(c.solo.lockCommands(clientA, moment{}, c.section.enter)) {
-		value := s.grant.effects[0].value
-		twin := first(h.commands, func(cmd *command) bool {
-			return cmd != s.grant && cmd.node == s.grant.node && cmd.sent.at == s.grant.sent.at && sameRequest(cmd, s.grant, value)
-		})
-		if twin != nil {
-			return []result{warn(UniqueToken, "calls", twin.pos, h.replay(twin.ran), "who", clientA, "token", shown(value))}
-		}
+	s := h.section(clientA)
+	if !s.finished() || s.grant == nil {
+		return nil
+	}
+	value := s.grant.effects[0].value
+	twin := first(h.commands, func(cmd *command) bool {
+		refused := cmd.ran.happened() && len(cmd.effects) == 0 && s.grant.ran.precedes(cmd.ran) && cmd.ran.precedes(s.leave)
+		return refused && cmd.node == s.grant.node && sameRequest(cmd, s.grant, value)
+	})
+	if twin != nil {
+		return []result{warn(UniqueToken, "calls", twin.pos, h.replay(twin.ran), "who", clientA, "token", shown(value))}
+	}
+	if release := releaseOf(c.solo, c.section); release != nil && release.sent.at == c.section.leave.at && !c.released(h, s) {
+		return []result{warn(ReleaseAfterWork, "calls", release.pos, h.replay(s.leave), "command", release.ref())}
 	}
 	return nil
 }

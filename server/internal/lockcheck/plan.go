@@ -144,6 +144,22 @@ func operate(node string, at trace.Time, args ...string) run.Action {
 	return run.Action{At: at, Verb: run.Command, Of: run.OfNode, Target: node, Args: args}
 }
 
+// onKey runs a command on the lock's main key, as an operator would. It does nothing for a
+// key outside database 0.
+func (c *checker) onKey(nodes []string, at trace.Time, name string, args ...string) (actions []run.Action) {
+	if db, key := trace.SplitKeyName(c.keys[0]); db == 0 {
+		for _, node := range nodes {
+			actions = append(actions, operate(node, at, append([]string{name, key}, args...)...))
+		}
+	}
+	return actions
+}
+
+// keepAlive makes the lock's main key outlast a waiter's patience.
+func (c *checker) keepAlive(nodes []string, at trace.Time) []run.Action {
+	return c.onKey(nodes, at, "PEXPIRE", fmt.Sprint(int64(2*patience/trace.Millisecond)))
+}
+
 // evict removes the lock's keys from nodes.
 func (c *checker) evict(nodes []string, at trace.Time) (actions []run.Action) {
 	for _, node := range nodes {

@@ -45,40 +45,52 @@ func (c *checker) probeHalf(solo *history, cl cluster) []result {
 	evicted := held[:max(0, len(held)-(len(nodes)-len(nodes)/2))]
 	rival := role{id: clientB, arrive: s.enter.at.Add(margin)}
 	takes := max(shortWork, min(c.period()/2, trace.Second))
-	h := c.play(plan{
+	p := plan{
 		cluster: cl, roles: []role{c.holder(takes), rival}, actions: c.evict(evicted, s.enter.at.Add(margin/2)),
 		until: rival.arrive.Add(takes + settle),
-	})
+	}
+	h := c.play(p)
 	holder, entry := h.section(clientA), h.section(clientB)
 	tried := h.arrival(clientB) != nil && holder.during(h.arrival(clientB).ran)
 	if entry != nil && minority(h, entry) && !entry.lostEarlier {
 		return []result{minorityEntry(h, entry), causedBy(FailedAttemptCleanup, MajorityQuorum)}
 	}
 	results := append(judgeOwnership(h), confirm(MajorityQuorum, tried, "half"), confirm(FailedAttemptCleanup, tried, "half"))
-	if tried {
-		results = append(results, judgeCleanup(h, holder)...)
+	if !tried {
+		return results
+	}
+	left, kept := leftover(h, holder)
+	if left == nil && kept && c.ttl > 0 && c.ttl < patience {
+		// It keeps its keys between attempts. See whether they expire before it gives up.
+		p.roles[0].takes, p.until = c.ttl+settle, rival.arrive.Add(c.ttl+shortWork)
+		p.actions = append(p.actions, c.keepAlive(held[len(evicted):], rival.arrive)...)
+		h = c.play(p)
+		if i := slices.IndexFunc(h.expiries, func(e expiry) bool { return e.key.owner == clientB }); i >= 0 && h.section(clientB) == nil {
+			left = h.expiries[i].key.grants[clientB]
+		}
+	}
+	if left != nil {
+		results = append(results, warn(FailedAttemptCleanup, "left", left.pos, h.replay(left.ran), "command", left.ref(), "node", left.node))
 	}
 	return results
 }
 
-// judgeCleanup looks for a key that B got during the holder's work and then neither used nor removed.
-func judgeCleanup(h *history, holder *section) []result {
+// leftover returns the command by which B got a key during the holder's work that it never
+// removed, or nil. It also reports whether B kept such a key until the holder had left.
+func leftover(h *history, holder *section) (left *command, kept bool) {
 	commands := h.lockCommands(clientB, moment{}, moment{})
 	for _, grant := range commands {
 		if !grant.did(created) || !holder.during(grant.ran) {
 			continue
 		}
-		later := filter(commands, func(c *command) bool { return c.node == grant.node && grant.ran.precedes(c.ran) })
-		next := slices.IndexFunc(later, func(c *command) bool { return len(c.effects) > 0 })
-		if next >= 0 {
-			later = later[:next+1]
+		next := first(commands, func(c *command) bool { return c.node == grant.node && grant.ran.precedes(c.ran) && len(c.effects) > 0 })
+		settled := h.client(clientB).ended.happened() || h.section(clientB).finished()
+		if next == nil && settled || next != nil && next.did(created) {
+			return grant, true
 		}
-		blocked := filter(later, func(c *command) bool { return c.signature() == grant.signature() && len(c.effects) == 0 })
-		if next < 0 && h.end.at > grant.ran.at.Add(settle) || next < 0 && h.endedBy == trace.EndNothingLeft || next >= 0 && later[next].did(created) || len(blocked) > 1 {
-			return []result{warn(FailedAttemptCleanup, "left", grant.pos, h.replay(grant.ran), "command", grant.ref(), "node", grant.node)}
-		}
+		kept = kept || next == nil || holder.leave.precedes(next.ran) && next.ran.at > grant.ran.at.Add(margin)
 	}
-	return nil
+	return nil, kept
 }
 
 // probeFailedNodes lets acquisition fail with errors and with lost connections.
@@ -94,22 +106,16 @@ func (c *checker) probeFailedNodes() []result {
 	if c.cluster.sentinel {
 		all = c.cluster.names()
 	}
-	results := c.all(
-		func() []result { return c.probeReadOnly(before) },
-		func() []result {
-			h := c.play(plan{roles: []role{c.holder(0)}, actions: crashAll(all), until: c.origin.Add(patience)})
-			return judgeFailOpen(h, "down", h.arrival(clientA) != nil && !h.arrival(clientA).ran.happened())
-		},
-	)
-	if len(c.nodes) < 2 || failed(results) {
-		return results
+	h := c.play(plan{roles: []role{c.holder(0)}, actions: crashAll(all), until: c.origin.Add(patience)})
+	results := judgeFailOpen(h, "down", h.arrival(clientA) != nil && !h.arrival(clientA).ran.happened())
+	if len(c.nodes) > 1 && !failed(results) {
+		// A quorum must not be counted among the nodes that answer.
+		h = c.play(plan{roles: []role{c.holder(0)}, actions: crashAll(c.nodes[len(c.nodes)/2:]), until: c.origin.Add(patience / 2)})
+		if s := h.section(clientA); s != nil && minority(h, s) && !s.lostEarlier {
+			return []result{minorityEntry(h, s), causedBy(FailClosed, MajorityQuorum)}
+		}
 	}
-	// A quorum must not be counted among the nodes that answer.
-	h := c.play(plan{roles: []role{c.holder(0)}, actions: crashAll(c.nodes[len(c.nodes)/2:]), until: c.origin.Add(patience / 2)})
-	if s := h.section(clientA); s != nil && minority(h, s) && !s.lostEarlier {
-		results = append(results, minorityEntry(h, s))
-	}
-	return results
+	return append(c.probeReadOnly(before), results...)
 }
 
 // probeReadOnly turns the lock's nodes into replicas, as a failover does. One node has to

@@ -11,6 +11,9 @@ import (
 const (
 	nextDay = 25 * hour
 
+	// maxWindows is how many commands that leave the key without a TTL are probed.
+	maxWindows = 2
+
 	// waiterGrace, plus two TTLs, is how long a waiter may take to enter or give up after a crash.
 	waiterGrace = trace.Minute
 )
@@ -27,11 +30,14 @@ func (c *checker) probeRecovery() []result {
 	for _, h := range []*history{c.solo, c.long} {
 		for _, cmd := range h.commands {
 			persists := slices.ContainsFunc(cmd.effects, func(e effect) bool { return e.kind != deleted && e.ttl == 0 })
-			if c.ttl == 0 || !persists || slices.Contains(seen, cmd.signature()) || len(seen) == maxSteps {
+			if c.ttl == 0 || !persists || slices.Contains(seen, cmd.signature()) || len(seen) == maxWindows {
 				continue
 			}
 			seen = append(seen, cmd.signature())
-			takes := map[*history]trace.Duration{c.long: c.longWork()}[h]
+			takes := shortWork
+			if h == c.long {
+				takes = c.longWork()
+			}
 			probes = append(probes, func() []result { return c.probeCrash(cmd.ran.at.Add(latency/2), takes, cmd) })
 		}
 	}

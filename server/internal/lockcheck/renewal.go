@@ -61,7 +61,7 @@ func (c *checker) judgeTimeliness(s *section) []result {
 	case c.longWork() < 3*c.period():
 		return []result{confirm(TimelyRenewal, false, "long")}
 	case len(attempts) == 0 && !c.renews:
-		return []result{passTrivially(TimelyRenewal)}
+		return c.probeDistantRenewal()
 	case c.ttl == 0:
 		return []result{inapplicable(TimelyRenewal, text("skip.no-ttl"))}
 	case i < 0:
@@ -76,9 +76,37 @@ func (c *checker) judgeTimeliness(s *section) []result {
 	case before != nil && before.purpose == trace.ToExtend && !slices.ContainsFunc(attempts, func(cmd *command) bool { return len(cmd.effects) > 0 }):
 		return []result{fail(TimelyRenewal, "ineffective", before.pos, h.replay(expired), "command", before.ref(), "reply", shown(before.reply))}
 	case after != nil:
-		return []result{fail(TimelyRenewal, "late", after.pos, h.replay(expired), "command", after.ref(), "ttl", c.ttl, "late", after.ran.at.Sub(expired.at))}
+		return []result{c.lateRenewal(h, after, expired)}
 	}
 	return []result{pass(TimelyRenewal)} // renewals may be capped
+}
+
+// probeDistantRenewal looks for a renewal that long work does not show: one whose interval is
+// in the wrong unit, or one that is skipped because the key has expired. It removes the key's
+// TTL and waits for the program to set one.
+func (c *checker) probeDistantRenewal() []result {
+	if c.ttl == 0 {
+		return []result{passTrivially(TimelyRenewal)}
+	}
+	takes := min(600*c.ttl, maxLease)
+	if c.cluster.sentinel {
+		takes = c.longWork()
+	}
+	h := c.play(plan{roles: []role{c.holder(takes)}, actions: c.onKey(c.nodes, c.working(), "PERSIST"), until: c.working().Add(takes)})
+	renewal := first(h.commands, func(cmd *command) bool {
+		return cmd.did(repaired) && h.section(clientA).during(cmd.ran) && cmd.ran.at > c.working()
+	})
+	if renewal != nil {
+		h = c.play(plan{roles: []role{c.holder(renewal.ran.at.Sub(c.origin) + shortWork)}, until: renewal.ran.at})
+	}
+	if renewal == nil || len(h.expiries) == 0 {
+		return []result{passTrivially(TimelyRenewal)}
+	}
+	return []result{c.lateRenewal(h, renewal, h.expiries[0].moment)}
+}
+
+func (c *checker) lateRenewal(h *history, renewal *command, expired moment) result {
+	return fail(TimelyRenewal, "late", renewal.pos, h.replay(expired), "command", renewal.ref(), "ttl", c.ttl, "late", renewal.ran.at.Sub(expired.at))
 }
 
 // judgeRenewedTTL judges the TTL in the light of its renewals.

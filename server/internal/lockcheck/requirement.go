@@ -37,7 +37,7 @@ var Requirements = []ID{
 	ValidityCheck, FailedAttemptCleanup, TTLCoversWork, TTLBounded, FencingOrder,
 }
 
-var lessons = map[ID]string{
+var lessonSlugs = map[ID]string{
 	MutualExclusion:      "the-first-lock",
 	MajorityQuorum:       "redlock-in-five-steps",
 	FailClosed:           "the-first-lock",
@@ -64,7 +64,7 @@ func (id ID) Valid() bool { return slices.Contains(Requirements, id) }
 func (id ID) Title(c phrase.Catalog) string { return c.Say("check." + string(id) + ".title") }
 
 // Lesson returns the slug of the lesson that teaches the requirement.
-func (id ID) Lesson() string { return lessons[id] }
+func (id ID) Lesson() string { return lessonSlugs[id] }
 
 // Severity says whether a finding is a defect or may be deliberate.
 type Severity string
