@@ -10,3 +10,6 @@ check-output.web-hint: "Tambah --web untuk memainkan semula larian dalam pelayar
 check-output.serving: "Larian boleh dimainkan semula sehingga anda menekan Ctrl-C."
 check-output.driver: "{file} tidak memanggil work(), jadi ia disemak dengan pemacu (driver) ini:"
 check-output.sarif: "{headline}. {detail} {fix}"
+check-output.finding: "Baris {line}: {headline} ({id})."
+check-output.open-lesson: "Baca pelajaran"
+check-output.from-explore: "Setiap pajakan (lease) boleh gagal akibat kegagalan tertentu. Untuk mencari pepijat dalam program ini, jalankan lockstep check."

@@ -165,6 +165,9 @@ func (c *exploreCommand) print(w io.Writer, words phrase.Catalog, result *explor
 			lines = append(lines, words.Say("explore.open"), "  /"+c.Lang+"/run/"+report.Link)
 		}
 	}
+	if isProgramFile(c.Scenario) {
+		lines = append(lines, "", words.Say("check-output.from-explore"))
+	}
 	_, err := fmt.Fprintln(w, visibleLines(strings.Join(lines, "\n")))
 	return err
 }

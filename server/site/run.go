@@ -27,11 +27,12 @@ type Runs interface {
 type runView struct {
 	Title, Summary string
 	Scenario       string
-	Notice         string   // set if the run is from an earlier engine or edition
-	Changes        []string // of the scenario, by the run's link
-	Outcome        *outcome // nil while the engine says none
-	Cell           []string // of a cell's run, or a habit's, what its page says of it: its reason first
-	Habit          *anchor  // of a habit's run, where the page of lock libraries tells of it
+	Notice         string         // set if the run is from an earlier engine or edition
+	Changes        []string       // of the scenario, by the run's link
+	Outcome        *outcome       // nil while the engine says none
+	Cell           []string       // of a cell's run, or a habit's, what its page says of it: its reason first
+	Habit          *anchor        // of a habit's run, where the page of lock libraries tells of it
+	Findings       []shownFinding // if the run is the replay of a lock check
 	Figure         template.HTML
 	Told           []stretch
 	Cut            string // that not every step is told, if so
@@ -41,7 +42,7 @@ type runView struct {
 
 // serveRun answers with the page of the run that the address spells.
 func (s *Site) serveRun(w http.ResponseWriter, r *http.Request) {
-	p, err := s.renderRun(r.Context(), langOf(r), r.PathValue("link"))
+	p, err := s.renderRun(r.Context(), langOf(r), r.PathValue("link"), r.RemoteAddr)
 	s.serveRunPage(w, r, p, err)
 }
 
@@ -69,7 +70,7 @@ func (s *Site) serveRunPage(w http.ResponseWriter, r *http.Request, p *page, err
 // that the link survives an upgrade.
 func (v *view) runPath(r *run.Run) string { return "run/" + v.known.Link(r) }
 
-func (s *Site) renderRun(ctx context.Context, lang, link string) (*page, error) {
+func (s *Site) renderRun(ctx context.Context, lang, link, remoteAddr string) (*page, error) {
 	of, err := run.Parse(link)
 	if err != nil {
 		return nil, err
@@ -82,9 +83,14 @@ func (s *Site) renderRun(ctx context.Context, lang, link string) (*page, error) 
 		return nil, err
 	}
 	shown.Start = telling(played.Events)
+	findings := s.findingsOf(ctx, v, remoteAddr, of)
+	if len(findings) > 0 {
+		shown.Start = findings[0].At
+	}
 	if v.Run, err = s.runView(v, shown, played.Events); err != nil {
 		return nil, err
 	}
+	v.Run.Findings = findings
 	v.Title, v.Description, v.Main = v.Run.Title+" · Lockstep", v.Run.Summary, "run"
 	v.Viewer = s.viewerIn(lang)
 	return rendered(s.run, v)

@@ -1,0 +1,47 @@
+package site
+
+import (
+	"context"
+
+	"lockstep/server/internal/lockcheck"
+	"lockstep/sim/run"
+	"lockstep/sim/trace"
+)
+
+// shownFinding is a finding or a limit of a lock check, on the page of its replay.
+type shownFinding struct {
+	Title, Story, Fix string
+	Lesson            string // a slug; empty for a limit
+	At                trace.Time
+}
+
+// findingsOf returns what a check reports about a run, if the run is one of its replays. The
+// program is checked again, so that a link cannot make the page claim anything. The result is
+// empty if that fails, as on a busy server: the page then shows an ordinary run.
+func (s *Site) findingsOf(ctx context.Context, v *view, remoteAddr string, r *run.Run) (shown []shownFinding) {
+	checks := s.config.Checks
+	if checks == nil || r.Scenario != lockcheck.Scenario || r.Program() == "" {
+		return nil
+	}
+	_, report, err := checks.Check(ctx, checks.JobOf(ctx, remoteAddr, r))
+	if err != nil {
+		return nil
+	}
+	inputs := func(r run.Run) string {
+		same := run.Run{Scenario: r.Scenario, Seed: r.Seed, Params: r.Params, Choices: r.Choices, Actions: r.Actions}
+		return same.UncompressedLink()
+	}
+	c, want := v.phrases, inputs(*r)
+	for _, f := range report.Findings {
+		if inputs(f.Replay.Run) == want {
+			title := c.Say("check-output.finding", "headline", f.Headline.In(c), "id", string(f.ID), "line", trace.SourceLine(f.File, f.Line))
+			shown = append(shown, shownFinding{title, f.Story.In(c), f.Fix.In(c), f.ID.Lesson(), f.Replay.At})
+		}
+	}
+	for _, l := range report.Limits {
+		if inputs(l.Replay.Run) == want {
+			shown = append(shown, shownFinding{Story: l.Text.In(c), At: l.Replay.At})
+		}
+	}
+	return shown
+}
