@@ -14,6 +14,7 @@ type Result struct {
 	File       string         `json:"file"`
 	Findings   []Finding      `json:"findings"`
 	Passed     []lockcheck.ID `json:"passed"`
+	Trivial    []lockcheck.ID `json:"trivial"` // those of Passed that concern a feature the lock lacks
 	NotChecked []NotChecked   `json:"not_checked"`
 	Limits     []Limit        `json:"limits"`
 	Notes      []Note         `json:"notes"`
@@ -83,7 +84,7 @@ type Builder struct {
 
 // Empty returns a result that claims nothing about file.
 func Empty(file string) *Result {
-	return &Result{File: file, Findings: []Finding{}, Passed: []lockcheck.ID{}, NotChecked: []NotChecked{}, Limits: []Limit{}, Notes: []Note{}}
+	return &Result{File: file, Findings: []Finding{}, Passed: []lockcheck.ID{}, Trivial: []lockcheck.ID{}, NotChecked: []NotChecked{}, Limits: []Limit{}, Notes: []Note{}}
 }
 
 // AddReport fills in r from a report.
@@ -97,6 +98,7 @@ func (b *Builder) AddReport(r *Result, report *lockcheck.Report) {
 		})
 	}
 	r.Passed = append(r.Passed, report.Passed...)
+	r.Trivial = append(r.Trivial, report.Trivial...)
 	for _, s := range report.NotChecked {
 		r.NotChecked = append(r.NotChecked, NotChecked{s.ID, s.Reason.In(c), s.Inapplicable})
 	}

@@ -60,6 +60,13 @@ func (t Text) Render(r *Result) []string {
 		add(1, t.replay(f.Replay))
 	}
 	add(0, r.File+": "+t.summary(r))
+	if len(r.Trivial) > 0 {
+		var ids []string
+		for _, id := range r.Trivial {
+			ids = append(ids, string(id))
+		}
+		add(1, t.say("trivial", "ids", strings.Join(ids, ", ")))
+	}
 	for _, group := range groupByReason(r.NotChecked) {
 		add(1, t.say("not-checked", "ids", strings.Join(group.ids, ", "), "reason", group.reason))
 	}
@@ -94,11 +101,9 @@ func (t Text) summary(r *Result) string {
 			warnings++
 		}
 	}
-	failed := strconv.Itoa(len(r.Findings))
+	failed := t.say("failed", "n", strconv.Itoa(len(r.Findings)-warnings))
 	if warnings > 0 {
-		failed = t.say("failed-with-warnings", "n", failed, "warnings", strconv.Itoa(warnings))
-	} else {
-		failed = t.say("failed", "n", failed)
+		failed = t.say("failed-with-warnings", "failed", failed, "n", strconv.Itoa(warnings))
 	}
 	return t.say(key, "passed", strconv.Itoa(len(r.Passed)), "failed", failed, "skipped", strconv.Itoa(len(r.NotChecked)))
 }

@@ -1,0 +1,163 @@
+package cli
+
+import (
+	"context"
+	"encoding/json"
+	"html"
+	"io"
+	"net/http"
+	"path/filepath"
+	"regexp"
+	"slices"
+	"strconv"
+	"strings"
+	"testing"
+
+	"lockstep/server/internal/lockcheck"
+	"lockstep/server/internal/lockcheck/output"
+)
+
+const (
+	checkCases = "../internal/lockcheck/testdata/cases/"
+	buggyLock  = checkCases + "b02-get-then-del.js"
+	warnedLock = checkCases + "b10-ttl-ms-as-seconds.js"
+	cleanLock  = checkCases + "c1-token.js"
+)
+
+// checkOutput runs lockstep check and returns its standard output.
+func checkOutput(t *testing.T, wantStatus int, args ...string) string {
+	t.Helper()
+	var stdout, stderr strings.Builder
+	if status := Run(t.Context(), append([]string{"check"}, args...), &stdout, &stderr); status != wantStatus {
+		t.Fatalf("check %q: exit status %d, want %d:\n%s%s", args, status, wantStatus, &stdout, &stderr)
+	}
+	return stdout.String()
+}
+
+func TestCheckText(t *testing.T) {
+	for _, tt := range []struct {
+		args   []string
+		status int
+		want   string
+	}{
+		{[]string{cleanLock}, 0, "c1-token.js: 17 requirements passed, 0 failed, 0 not checked."},
+		{[]string{warnedLock}, 0, "16 requirements passed, 0 failed, 1 with a warning"},
+		{[]string{cleanLock, buggyLock}, 1, "b02-get-then-del.js:11: error: A deletes B’s lock (owner-only-release)"},
+		{[]string{buggyLock, "--allow", "ttl-bounded,owner-only-release"}, 0, ":11: allowed: "},
+		{[]string{buggyLock, "--allow", "ttl-bounded", "--lang", "zh"}, 1, "课程：安全地释放锁"},
+		{[]string{"missing.js", buggyLock}, 2, "(owner-only-release)"},
+		{[]string{"missing.js"}, 2, "lockstep: missing.js: no such file"},
+		{[]string{"lock.py"}, 2, "lock.py: expected a JavaScript or TypeScript file"},
+		{[]string{programFile(t, "\nlet = = 1")}, 2, ".js:2: SyntaxError"},
+		{[]string{cleanLock, "--allow", "owner-only-relase"}, 2, "did you mean owner-only-release"},
+		{[]string{cleanLock, "--format", "xml"}, 2, "use text, json or sarif"},
+		{[]string{cleanLock, "--format", "json", "--web"}, 2, "cannot be combined"},
+	} {
+		if got := exitsWith(t, tt.status, append([]string{"check"}, tt.args...)...); !strings.Contains(got, tt.want) {
+			t.Errorf("check %q prints\n%s\nwant %q", tt.args, got, tt.want)
+		}
+	}
+}
+
+func TestCheckJSONAndReplay(t *testing.T) {
+	dir := writeProject(t, map[string]string{
+		"main.js": "import {work} from 'lockstep'\nimport {withLock} from './lock.ts'\nawait withLock(work)",
+		"lock.ts": `import Redis from 'ioredis'
+			export async function withLock(job: () => Promise<unknown>) {
+				const redis = new Redis()
+				if (!await redis.set('lock', crypto.randomUUID(), 'PX', 5000, 'NX')) return
+				try { await job() } finally { await redis.del('lock') }
+			}`,
+	})
+	lines := strings.Split(strings.TrimSpace(checkOutput(t, 2, filepath.Join(dir, "main.js"), "missing.js", "--format", "json")), "\n")
+	if len(lines) != 2 {
+		t.Fatalf("want one line per file, got %q", lines)
+	}
+	var keys map[string]any
+	var result, missing output.Result
+	for i, into := range []any{&keys, &result, &missing} {
+		mustSucceed(t, json.Unmarshal([]byte(lines[i/2]), into))
+	}
+	for _, key := range []string{"findings", "passed", "not_checked", "limits", "driver", "runs"} {
+		if _, ok := keys[key]; !ok {
+			t.Errorf("the JSON lacks %s", key)
+		}
+	}
+	if missing.Error == nil || len(missing.Passed) > 0 {
+		t.Errorf("a missing file gives %s", lines[1])
+	}
+	if len(result.Findings) != 1 || len(result.Passed)+len(result.NotChecked) != len(lockcheck.Requirements)-1 || len(result.Limits) == 0 {
+		t.Fatalf("got %s", lines[0])
+	}
+	f := result.Findings[0]
+	if want := (output.Position{File: filepath.Join(dir, "lock.ts"), Line: 5}); f.ID != lockcheck.OwnerOnlyRelease || f.Position != want {
+		t.Errorf("got %s at %s, want owner-only-release at %s", f.ID, f.Position, want)
+	}
+
+	s := serve(t)
+	page := html.UnescapeString(s.get(t, "en/run/"+f.Link))
+	for _, want := range []string{f.Message, f.Detail, `"` + strconv.FormatInt(int64(f.At), 10) + `"`} {
+		if !strings.Contains(page, want) {
+			t.Errorf("the replay's page lacks %q", want)
+		}
+	}
+	if page := html.UnescapeString(s.get(t, "en/run/"+result.Limits[0].Link)); !strings.Contains(page, result.Limits[0].Message) {
+		t.Errorf("the page of a limit lacks %q", result.Limits[0].Message)
+	}
+}
+
+func TestCheckSARIF(t *testing.T) {
+	type location struct {
+		PhysicalLocation struct {
+			ArtifactLocation struct{ URI string }
+			Region           struct{ StartLine int }
+		}
+	}
+	var log struct {
+		Version string
+		Runs    []struct {
+			Tool struct {
+				Driver struct{ Rules []struct{ ID string } }
+			}
+			Invocations []struct{ ExecutionSuccessful bool }
+			Results     []struct {
+				RuleID, Level string
+				Locations     []location
+				Suppressions  []any
+			}
+		}
+	}
+	mustSucceed(t, json.Unmarshal([]byte(checkOutput(t, 1, buggyLock, warnedLock, "--allow", "ttl-bounded", "--format", "sarif")), &log))
+	run := log.Runs[0]
+	var got []string
+	for _, r := range run.Results {
+		at := r.Locations[0].PhysicalLocation
+		got = append(got, strings.Join([]string{r.RuleID, r.Level, at.ArtifactLocation.URI, strconv.Itoa(at.Region.StartLine), strconv.Itoa(len(r.Suppressions))}, " "))
+	}
+	want := []string{"owner-only-release error " + buggyLock + " 11 0", "ttl-bounded warning " + warnedLock + " 10 1"}
+	if !slices.Equal(got, want) || log.Version != "2.1.0" || len(run.Tool.Driver.Rules) != len(lockcheck.Requirements) || !run.Invocations[0].ExecutionSuccessful {
+		t.Errorf("got %q in %+v, want %q", got, log, want)
+	}
+}
+
+func TestCheckWeb(t *testing.T) {
+	needClient(t)
+	ctx, stop := context.WithCancel(t.Context())
+	defer stop()
+	printed, stdout := io.Pipe()
+	status := make(chan int, 1)
+	go func() {
+		defer stdout.Close()
+		status <- Run(ctx, []string{"check", buggyLock, "--web"}, stdout, stdout)
+	}()
+	text := readThrough(t, printed, "The replays stay available")
+	response, err := http.Get(regexp.MustCompile(`http://localhost:\d+/en/run/\S+`).FindString(text))
+	mustSucceed(t, err)
+	defer response.Body.Close()
+	if page, _ := io.ReadAll(response.Body); !strings.Contains(string(page), "(owner-only-release)") {
+		t.Errorf("the replay (%s) does not show the finding", response.Status)
+	}
+	if stop(); <-status != exitFailed {
+		t.Error("--web hides the exit status of an error")
+	}
+}
