@@ -24,6 +24,9 @@ type Bundle struct {
 	// These come from tsconfig.json.
 	LegacyDecorators bool `json:"legacyDecorators,omitempty"`
 	DefineFields     bool `json:"defineFields,omitempty"`
+
+	// Outline asks for a run that describes the program instead of running it.
+	Outline bool `json:"outline,omitempty"`
 }
 
 // File is one module.

@@ -41,10 +41,7 @@ func Pack(entry string, builtin func(specifier string) bool) (string, error) {
 		p.LegacyDecorators, p.DefineFields = compilerOptions(entry)
 		p.LegacyDecorators = p.LegacyDecorators && decoratorUse.MatchString(user) && !usesLegacyDecorators(user)
 	}
-	if len(p.Files) == 1 && len(source) <= run.MaxProgram && !p.LegacyDecorators && !p.DefineFields {
-		return source, nil
-	}
-	program := p.encode()
+	program := p.Program()
 	if len(program) > run.MaxBundle {
 		return "", p.tooLarge()
 	}
@@ -123,7 +120,9 @@ func (p *packer) addImport(resolve resolver, importer int, r request) error {
 		return nil
 	}
 	found := resolve(r.specifier, api.ResolveOptions{Importer: p.paths[importer], ResolveDir: filepath.Dir(p.paths[importer]), Kind: r.kind})
-	if f := &p.Files[importer]; len(found.Errors) > 0 && !f.Library() && r.kind == api.ResolveJSImportStatement && IsPath(r.specifier) {
+	// A driver may stand in for a file that the entry imports.
+	drivable := importer == 0 && !MentionsLockstep(p.Files[0].Source)
+	if f := &p.Files[importer]; len(found.Errors) > 0 && !drivable && !f.Library() && r.kind == api.ResolveJSImportStatement && IsPath(r.specifier) {
 		return f.importError(r.specifier, fmt.Sprintf("cannot find the file %q", r.specifier))
 	}
 	if len(found.Errors) > 0 || found.External || !slices.Contains(sourceExtensions, strings.ToLower(filepath.Ext(found.Path))) {
@@ -151,6 +150,11 @@ func (p *packer) addImport(resolve resolver, importer int, r request) error {
 	}
 	(*table)[r.specifier] = target
 	return nil
+}
+
+// MentionsLockstep reports whether source may import the lockstep module.
+func MentionsLockstep(source string) bool {
+	return strings.Contains(source, `"lockstep"`) || strings.Contains(source, "'lockstep'") || strings.Contains(source, "`lockstep`")
 }
 
 // IsPath reports whether a specifier names a file rather than a package.

@@ -6,7 +6,11 @@ package driver
 
 import (
 	"context"
+	"fmt"
+	"regexp"
+	"strings"
 
+	"lockstep/server/internal/program/bundle"
 	"lockstep/sim/run"
 	"lockstep/sim/trace"
 	"lockstep/web/phrase"
@@ -14,7 +18,7 @@ import (
 
 // File is the [trace.Event] file of a driver's lines, which count from the top of
 // [Result.Source]. The program's own lines keep their files and numbers.
-const File = "./lockstep-driver.js"
+const File = bundle.DriverFile
 
 // MaxRuns is the most runs that one call of [Prepare] plays.
 const MaxRuns = 40
@@ -69,6 +73,8 @@ type Text struct {
 	args []string // names and values by turns
 }
 
+func text(key string, args ...string) Text { return Text{"driver." + key, args} }
+
 // In renders the message.
 func (t Text) In(c phrase.Catalog) string { return c.Say(t.key, t.args...) }
 
@@ -77,8 +83,45 @@ func (t Text) In(c phrase.Catalog) string { return c.Say(t.key, t.args...) }
 //
 // The error is a [*Refusal], a [*run.ProgramError] or an error of the player.
 func Prepare(ctx context.Context, program, own string, player Player) (*Result, error) {
-	return &Result{Program: program}, nil
+	files, err := bundle.Decode(program)
+	if err != nil {
+		return nil, err
+	}
+	if strings.TrimSpace(own) == "" {
+		own = files.Driver()
+	}
+	if len(own) > run.MaxProgram {
+		return nil, &run.ProgramError{Kind: run.ProgramTooLarge, File: File, Message: fmt.Sprintf("the driver is larger than %d KiB", run.MaxProgram>>10)}
+	}
+	entry := files.Files[0].Source
+	if own == "" && importsWork.MatchString(entry) && awaitsWork.MatchString(entry) {
+		return &Result{Program: program}, nil
+	}
+	g := &generator{ctx: ctx, player: player, files: files.WithDriver(""), text: entry}
+	// This also reports the program's syntax errors, which a driver at its end would displace.
+	if err := g.readOutline(); err != nil {
+		return nil, err
+	}
+	switch {
+	case own != "":
+		return &Result{Program: files.WithDriver(own).Program(), Source: own, Runs: g.runs}, nil
+	case g.outline.CallsWork:
+		return &Result{Program: program, Runs: g.runs}, nil
+	}
+	return g.generate()
 }
 
+// These recognize the usual way to call work(), which saves a run.
+var (
+	importsWork = regexp.MustCompile(`(?m)^(import|const) \{[^}]*\bwork\b[^}]*\} (from |= require\()['"]lockstep['"]`)
+	awaitsWork  = regexp.MustCompile(`(?m)^[^/*'"\n]*\bawait work\(`)
+)
+
 // Split reverses [Prepare]: it returns the program without its driver, and the driver or "".
-func Split(driven string) (program, source string) { return driven, "" }
+func Split(driven string) (program, source string) {
+	files, err := bundle.Decode(driven)
+	if err != nil || files.Driver() == "" {
+		return driven, ""
+	}
+	return files.WithDriver("").Program(), files.Driver()
+}

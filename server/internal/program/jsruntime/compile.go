@@ -11,6 +11,7 @@ import (
 	"github.com/grafana/sobek/parser"
 
 	"lockstep/server/internal/program/bundle"
+	"lockstep/server/internal/program/outline"
 	"lockstep/sim/run"
 )
 
@@ -19,6 +20,9 @@ type compiled struct {
 	record *sobek.SourceTextModuleRecord
 	script *sobek.Program
 	err    error
+
+	setup   *sobek.Program                  // the part of a driver that runs first, or nil
+	outline func(*process) *outline.Outline // if set, it is printed and nothing runs
 
 	positions
 	text      string        // of the user's own files, as written
@@ -36,10 +40,21 @@ func compileProgram(program string) (*compiled, error) {
 	if err := files.CheckNesting(); err != nil {
 		return nil, err
 	}
-	text := files.UserSource()
+	switch {
+	case files.Outline:
+		return compileOutline(files)
+	case files.Driver() != "":
+		return compileDriven(files)
+	}
+	return compileFiles(files, files.UserSource(), nil)
+}
+
+// compileFiles compiles files whose own source is text. driven is nil without a driver.
+func compileFiles(files *bundle.Bundle, text string, driven *bundle.Driven) (*compiled, error) {
 	redlock := sync.OnceValue(func() string { return chooseRedlock(text) })
-	if len(files.Files) == 1 && !files.DefineFields && !bundle.HasTypeArguments(text) {
-		if code := (&compiled{text: text, redlock: redlock, positions: unmappedPositions()}); code.compile(bundle.Normalize(text)) == nil {
+	if len(files.Files) == 1 && !files.DefineFields && !bundle.HasTypeArguments(files.Files[0].Source) {
+		code := &compiled{text: text, redlock: redlock, positions: unmappedPositions()}
+		if code.addDriver(driven); code.compile(bundle.Normalize(files.Files[0].Source)) == nil {
 			return code, nil
 		}
 	}
@@ -51,6 +66,7 @@ func compileProgram(program string) (*compiled, error) {
 	if code.positions, err = mappedPositions(files, output); err != nil {
 		return nil, err
 	}
+	code.addDriver(driven)
 	if err := code.compile(output.Code); err != nil {
 		return nil, code.syntaxError(err)
 	}
@@ -62,7 +78,7 @@ func (c *compiled) compile(javaScript string) error {
 	if err != nil || !tree.HasTLA && len(tree.ImportEntries)+len(tree.ExportEntries) == 0 {
 		// CommonJS allows sloppy mode and a top-level return. On failure, the module's error is reported.
 		if script, err := parseCommonJS(c.name, "", javaScript); err == nil {
-			c.rewrite(script)
+			c.rewrite(script, true)
 			if c.script, err = sobek.CompileAST(script, false); err == nil {
 				return nil
 			}
@@ -71,7 +87,7 @@ func (c *compiled) compile(javaScript string) error {
 	if err != nil {
 		return err
 	}
-	c.rewrite(tree)
+	c.rewrite(tree, false)
 	c.record, err = sobek.ModuleFromAST(tree, func(any, string) (sobek.ModuleRecord, error) {
 		return nil, errors.New("an import was not rewritten")
 	})
@@ -81,8 +97,11 @@ func (c *compiled) compile(javaScript string) error {
 	return c.record.Link()
 }
 
-func (c *compiled) rewrite(tree *ast.Program) {
+func (c *compiled) rewrite(tree *ast.Program, wrapped bool) {
 	tree.File.SetSourceMap(c.sourceMap)
+	if c.driven != nil && c.driven.HasCalls {
+		c.removeDemonstrations(tree, wrapped)
+	}
 	own := func(at file.Idx) bool { return c.of(tree.File.Position(int(at)-tree.File.Base())) > 0 }
 	c.callsWork = strings.Contains(c.text, "lockstep") && callsWork(tree, own)
 	linkImports(tree, own)

@@ -8,6 +8,8 @@ import (
 	"github.com/grafana/sobek/file"
 	"github.com/grafana/sobek/token"
 	"github.com/grafana/sobek/unistring"
+
+	"lockstep/server/internal/program/astwalk"
 )
 
 // No identifier can shadow these names.
@@ -36,7 +38,7 @@ func linkImports(tree *ast.Program, own func(file.Idx) bool) {
 	})...)
 	tree.ImportEntries, tree.ExportEntries = nil, slices.DeleteFunc(tree.ExportEntries, reexport)
 
-	inspect(tree.Body, func(node any) {
+	astwalk.Post(tree.Body, func(node any) {
 		switch n := node.(type) {
 		case *ast.CallExpression:
 			if _, ok := n.Callee.(*ast.DynamicImportExpression); ok {
@@ -53,7 +55,7 @@ func linkImports(tree *ast.Program, own func(file.Idx) bool) {
 			if own(n.Try) && !isProbe(n.Body) {
 				return
 			}
-			inspect(n.Body, func(node any) {
+			astwalk.Post(n.Body, func(node any) {
 				if call, ok := node.(*ast.CallExpression); ok && isRequire(call) {
 					makeEager(call)
 				}
@@ -65,7 +67,7 @@ func linkImports(tree *ast.Program, own func(file.Idx) bool) {
 // isProbe reports whether a try block does no more than load a module.
 func isProbe(block *ast.BlockStatement) bool {
 	probe := true
-	inspect(block, func(node any) {
+	astwalk.Post(block, func(node any) {
 		switch n := node.(type) {
 		case *ast.CallExpression:
 			probe = probe && isRequire(n)

@@ -1,11 +1,11 @@
 package jsruntime
 
 import (
-	"reflect"
-
 	"github.com/grafana/sobek/ast"
 	"github.com/grafana/sobek/file"
 	"github.com/grafana/sobek/unistring"
+
+	"lockstep/server/internal/program/astwalk"
 )
 
 // The global functions that instrumented code calls. No identifier can shadow these names.
@@ -22,7 +22,7 @@ func instrument(tree *ast.Program, own func(file.Idx) bool) {
 		return &ast.BlockStatement{LeftBrace: at, RightBrace: at, List: []ast.Statement{positionMarker(at), body}}
 	}
 	tree.Body = markLoopHeads(tree.Body)
-	inspect(tree.Body, func(node any) {
+	astwalk.Post(tree.Body, func(node any) {
 		switch n := node.(type) {
 		case *ast.BlockStatement:
 			n.List = markLoopHeads(n.List)
@@ -67,28 +67,4 @@ func markLoopHeads(list []ast.Statement) []ast.Statement {
 		marked = append(marked, statement)
 	}
 	return marked
-}
-
-// inspect visits each node once, children first. sobek has no visitor of its own.
-func inspect(root any, visit func(node any)) { walk(reflect.ValueOf(root), make(map[any]bool), visit) }
-
-func walk(v reflect.Value, seen map[any]bool, visit func(node any)) {
-	switch v.Kind() {
-	case reflect.Interface:
-		walk(v.Elem(), seen, visit)
-	case reflect.Pointer:
-		if !v.IsNil() && v.CanInterface() && !seen[v.Interface()] {
-			seen[v.Interface()] = true
-			walk(v.Elem(), seen, visit)
-			visit(v.Interface())
-		}
-	case reflect.Slice:
-		for i := range v.Len() {
-			walk(v.Index(i), seen, visit)
-		}
-	case reflect.Struct:
-		for i := range v.NumField() {
-			walk(v.Field(i), seen, visit)
-		}
-	}
 }

@@ -30,6 +30,7 @@ type positions struct {
 	sourceMap *sourcemap.Consumer // nil if the code runs as written
 	fileNames []string            // as in [trace.Event], by index
 	indexes   map[string]int      // by the name that the interpreter reports
+	driven    *bundle.Driven      // nil without a driver
 	cache     map[sobek.StackFrame]int
 }
 
@@ -71,6 +72,9 @@ func (p *positions) of(place file.Position) int {
 	index, ok := p.indexes[place.Filename]
 	if !ok {
 		return 0
+	}
+	if index == 0 && p.driven != nil && place.Line > p.driven.EntryLines {
+		index, place.Line = p.indexes[bundle.DriverFile], p.driven.DriverLine(place.Line)
 	}
 	return index<<lineBits | min(place.Line, maxLine)
 }

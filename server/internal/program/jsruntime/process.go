@@ -91,9 +91,15 @@ func (p *process) run() {
 	p.keepUp()
 	code := p.code
 	p.turn(1, func() {
-		if code.record != nil {
+		if code.setup != nil {
+			p.setUpDriver()
+		}
+		switch {
+		case code.outline != nil:
+			p.printOutline()
+		case code.record != nil:
 			p.main = code.record.Evaluate(p.vm)
-		} else {
+		default:
 			must(p.call(must(p.vm.RunProgram(code.script))))
 		}
 	})

@@ -7,6 +7,8 @@ import (
 	"github.com/grafana/sobek/ast"
 	"github.com/grafana/sobek/file"
 	"github.com/grafana/sobek/unistring"
+
+	"lockstep/server/internal/program/astwalk"
 )
 
 // workName allows for the number that esbuild appends to a name that several files declare.
@@ -19,7 +21,7 @@ func callsWork(tree *ast.Program, own func(file.Idx) bool) bool {
 	ownFunctions := make(map[unistring.String]bool)
 	var references []*ast.Identifier
 	found := false
-	inspect(tree.Body, func(node any) {
+	astwalk.Post(tree.Body, func(node any) {
 		switch n := node.(type) {
 		case *ast.Identifier:
 			references = append(references, n)

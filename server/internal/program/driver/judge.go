@@ -1,0 +1,122 @@
+package driver
+
+import (
+	"regexp"
+	"slices"
+
+	"lockstep/server/internal/program/outline"
+	"lockstep/sim/trace"
+)
+
+// flawless reports whether the lock did everything right in its trial.
+func (c *candidate) flawless() bool {
+	return c.entered && c.held && !c.overlapped && c.plausibleTTL() && (c.released || !c.releases()) && len(c.dropped)+len(c.errors) == 0
+}
+
+func (c *candidate) releases() bool { return c.style != pairStyle || c.releaseCall != "" }
+
+// score orders the drivers of one target.
+func (c *candidate) score() (score int) {
+	for _, good := range []bool{c.refusal == nil, c.key != "", len(c.dropped) == 0, c.entered, !c.overlapped, c.plausibleTTL(), c.released, len(c.errors) == 0} {
+		if score *= 2; good {
+			score++
+		}
+	}
+	return score
+}
+
+var (
+	missingValueError = regexp.MustCompile(`the lock needs the value of (.*), which is missing`)
+	missingFileError  = regexp.MustCompile(`the file ("[^"]*") is not part of the program`)
+	wrongCall         = regexp.MustCompile(`TypeError|ReferenceError|^ERR (syntax|wrong number|value is not|unknown command|Number of keys)`)
+	semaphore         = regexp.MustCompile(`(?i)semaphore|permits|maxConcurren`)
+)
+
+// judge returns why a driver cannot be used, or nil. A flaw in the trial counts against the
+// driver only if one of its guesses could have caused it.
+func (g *generator) judge(c *candidate) *Refusal {
+	name, here := "", position{}
+	if c.acquire != nil {
+		name, here = c.acquire.Name, position{trace.ProgramFile, c.acquire.Line}
+	} else {
+		name = c.work.Name
+	}
+	refuse := func(kind Kind, at position, key string, args ...string) *Refusal {
+		if at.file == File || at.line == 0 {
+			at = here
+		}
+		return &Refusal{Kind: kind, File: at.file, Line: at.line, Reason: text("refuse."+key, append(args, "function", name)...)}
+	}
+	if c.failure != nil {
+		if match := missingValueError.FindStringSubmatch(c.failure.text); match != nil {
+			return refuse(Missing, c.failure.position, "missing", "name", match[1])
+		} else if match := missingFileError.FindStringSubmatch(c.failure.text); match != nil {
+			return refuse(Missing, c.failure.position, "no-file", "name", match[1])
+		}
+	}
+	for _, call := range c.skipped {
+		decides := slices.ContainsFunc(c.missing, func(m missingValue) bool { return m.label == call.text && usesResult(m.Value, call.line) })
+		if decides || !c.flawless() || renewName.matches(call.text) {
+			return refuse(Missing, call.position, "missing", "name", call.text)
+		}
+	}
+	if c.key == "" && c.failure == nil {
+		// A marked value that is read as a condition or passed on leaves no other sign.
+		for _, m := range c.missing {
+			if len(c.errors) > 0 && c.acquire != nil && slices.Contains(c.acquire.Reaches, m.Name) {
+				return refuse(Missing, position{trace.ProgramFile, m.Line}, "missing", "name", m.label)
+			}
+		}
+	}
+	guessedClient := c.legacyClient || c.usesClient && (len(g.clientGuesses()) > 1 || c.wrapsClient())
+	wrong := slices.IndexFunc(c.errors, func(r remark) bool { return wrongCall.MatchString(r.text) })
+	switch {
+	case guessedClient && len(c.dropped) > 0:
+		return refuse(CannotDrive, c.dropped[0].position, "client", "error", c.dropped[0].text)
+	case guessedClient && wrong >= 0:
+		return refuse(CannotDrive, c.errors[wrong].position, "client", "error", c.errors[wrong].text)
+	case c.failure != nil && (!c.entered || c.failure.file == File):
+		return refuse(CannotDrive, c.failure.position, "error", "error", c.failure.text)
+	case len(c.errors) > 0 && (!c.entered || c.key == ""):
+		return refuse(CannotDrive, c.errors[0].position, "error", "error", c.errors[0].text)
+	case c.key == "":
+		return refuse(CannotDrive, here, "no-key")
+	case c.style == pairStyle && c.releasedEarly:
+		return c.noWork()
+	case c.style == pairStyle && (c.test == "" || c.overlapped && c.guess.result.Type == "undefined"):
+		return refuse(CannotDrive, here, "result")
+	case !c.entered || c.unfinished:
+		return refuse(CannotDrive, here, "no-entry")
+	case !c.held && (c.style == inlineStyle || !lockName.matches(name) && !acquireName.matches(name)), !c.locked && !lockName.matches(name) && !acquireName.matches(name):
+		return refuse(CannotDrive, here, "no-key")
+	case c.keysDiffer && c.overlapped:
+		return refuse(CannotDrive, c.acquired, "keys")
+	case c.overlapped && semaphore.MatchString(g.text):
+		return refuse(CannotDrive, here, "semaphore")
+	case c.style == wrapperStyle && c.reportsToCallback():
+		return refuse(CannotDrive, here, "callback")
+	case c.style == pairStyle && c.releases() && !c.released && (c.guessedToken || c.guessedName && !c.touched):
+		return refuse(CannotDrive, position{trace.ProgramFile, c.release.Line}, "release", "call", c.releaseCall)
+	}
+	return nil
+}
+
+// usesResult reports whether the code uses what a call of v, or of a member, returns on a line.
+func usesResult(v *outline.Value, line int) bool {
+	return slices.Contains(v.ResultLines, line) || slices.ContainsFunc(v.Members, func(m *outline.Value) bool { return usesResult(m, line) })
+}
+
+// wrapsClient reports whether the driver's client replaces a service, which may have its own commands.
+func (c *candidate) wrapsClient() bool {
+	return slices.ContainsFunc(slices.Concat(c.group.Params, c.group.Injected), func(v *outline.Value) bool {
+		return isClient(v) && !clientName.matches(v.Name)
+	})
+}
+
+// reportsToCallback reports whether the callback is told the outcome, instead of being the work.
+func (c *candidate) reportsToCallback() bool {
+	first := c.guess.result
+	outcome := first.Type == "null" || first.Type == "boolean" || first.Type == "error" || first.Type == "undefined" && c.errorFirst
+	handle := first.Type != "undefined" && !c.released // the callback is expected to release
+	return outcome || handle || !c.released && releaseFor(c.group, c.acquire) != nil && !slices.Contains(c.acquire.Reaches, releaseFor(c.group, c.acquire).Name)
+}

@@ -1,0 +1,128 @@
+package driver
+
+import (
+	"slices"
+	"strconv"
+	"strings"
+)
+
+// shape is a value as report() in lockstep/driver describes it. Type is "" if it is unknown.
+type shape struct {
+	Name    string // of a member
+	Type    string // as typeof, or "null" or "error"
+	Text    string // of a primitive
+	Members []shape
+}
+
+func (s *shape) member(name string) *shape {
+	return s.first(func(m *shape) bool { return strings.EqualFold(m.Name, name) })
+}
+
+// find returns the first member with a matching name that holds text or a number.
+func (s *shape) find(p pattern) *shape {
+	return s.first(func(m *shape) bool { return p.matches(m.Name) && m.isText() && !fenceName.matches(m.Name) })
+}
+
+// findText returns a string member, after skipping some.
+func (s *shape) findText(skip int) *shape {
+	return s.first(func(m *shape) bool {
+		if m.Type == "string" {
+			skip -= 2
+		}
+		return m.Type == "string" && skip < 0
+	})
+}
+
+func (s *shape) first(match func(*shape) bool) *shape {
+	for i := range s.Members {
+		if match(&s.Members[i]) {
+			return &s.Members[i]
+		}
+	}
+	return nil
+}
+
+func (s *shape) isText() bool { return s.Type == "string" && s.Text != "OK" || s.Type == "number" }
+
+func (s *shape) truthy() bool {
+	switch s.Type {
+	case "", "undefined", "null":
+		return false
+	case "string":
+		return s.Text != ""
+	}
+	return !slices.Contains([]string{"false", "0", "NaN"}, s.Text)
+}
+
+// access returns the suffix that reads this member.
+func (s *shape) access() string {
+	if _, err := strconv.ParseUint(s.Name, 10, 8); err == nil {
+		return "[" + s.Name + "]"
+	}
+	switch {
+	case s.Name == "[Symbol.asyncDispose]":
+		return s.Name
+	case identifier.MatchString(s.Name):
+		return "." + s.Name
+	}
+	return "[" + quote(s.Name) + "]"
+}
+
+func (s *shape) literal() string {
+	if s.Type == "string" {
+		return quote(s.Text)
+	}
+	return s.Text
+}
+
+var (
+	flagName    = anyWord(`status|acquired|success(ful)?|succeeded|ok|locked|granted|obtained|held|got|result|^$`)
+	statusName  = lastWord(`status|state|code|outcome|result|type|kind`)
+	successWord = anyWord(`^(acquired|success|locked|granted)$`)
+	fenceName   = anyWord(`fenc\w+`)
+)
+
+// successTest returns the condition under which the variable holds a successful result. It
+// compares what the holder got with what a rival got meanwhile, which may be unknown. source
+// tells a fixed word from a token. It returns "" if success cannot be told from failure.
+func successTest(variable string, holder, rival *shape, source string) string {
+	fixed := func(s *shape) bool {
+		return s.Type == "string" && (strings.Contains(source, "'"+s.Text+"'") || strings.Contains(source, `"`+s.Text+`"`))
+	}
+	switch {
+	case holder.Type == "undefined" && rival.Type != "undefined":
+		return variable + " === undefined"
+	case !holder.truthy() || holder.Type == "error":
+		return ""
+	case rival.Type == "error":
+		return variable + " && !(" + variable + " instanceof Error)"
+	case rival.truthy() && rival.Type != holder.Type:
+		return variable + " && typeof " + variable + " === " + quote(holder.Type)
+	case fixed(holder) && (successWord.matches(holder.Text) || fixed(rival) && rival.Text != holder.Text):
+		return variable + " === " + holder.literal()
+	case fixed(rival) && !fixed(holder) && rival.truthy():
+		return variable + " && " + variable + " !== " + rival.literal()
+	case holder.Type == "number" && strings.HasPrefix(rival.Text, "-"):
+		return variable + " > 0"
+	case holder.Type == "number" && rival.truthy() && rival.Text != holder.Text && len(holder.Text) < 10 && !strings.Contains(strings.ToLower(source), "fenc"):
+		return "" // the number may be a code or a time to wait
+	}
+	conditions := []string{variable}
+	for i := range holder.Members {
+		m := &holder.Members[i]
+		value, other := variable+m.access(), rival.member(m.Name)
+		if other == nil {
+			other = &shape{}
+		}
+		differs := rival.Type == "object" && m.truthy() != other.truthy()
+		switch {
+		case m.Type == "boolean" && m.truthy() && flagName.matches(m.Name), differs && m.truthy() && len(conditions) == 1:
+			conditions = append(conditions, value)
+		case !m.truthy() && (anyWord(`err|error`).matches(m.Name) || differs && m.Type == "boolean"):
+			conditions = append(conditions, "!"+value)
+		case statusName.matches(m.Name) && (fixed(m) || m.Type == "number" && len(m.Text) < 4):
+			conditions = append(conditions, value+" === "+m.literal())
+		}
+	}
+	return strings.Join(conditions, " && ")
+}

@@ -1,0 +1,160 @@
+package driver
+
+import (
+	"cmp"
+	"fmt"
+	"regexp"
+	"slices"
+	"strings"
+
+	"lockstep/server/internal/program/outline"
+)
+
+var (
+	redisCommand  = regexp.MustCompile(`(?i)^(p?set(nx|ex)?|getset|eval(sha)?|del|unlink|p?expire|multi|watch|send_?command|defineCommand|script(Load)?|hsetnx|incr)$`)
+	telemetryName = anyWord(`log|logger|logging|debug|metrics?|tracer?|tracing|sentry|telemetry|statsd|monitor(ing)?|chalk|colors`)
+	sleepName     = anyWord(`^(sleep|delay|wait|pause)( (ms|for|async))?$`)
+	randomName    = anyWord(`^(uuid ?v?|v|nanoid|ulid|cuid|random uuid|(generate|gen|create|new|get|make) (random |unique |lock )*(token|id|uuid|string|value)|random (id|token|string))$`)
+	errorName     = lastWord(`error|exception`)
+
+	// usualImports are the packages that snippets use without importing them.
+	usualImports = map[string]string{
+		"Redis": "require('ioredis')", "IORedis": "require('ioredis')", "Redlock": "require('redlock').default",
+		"createClient": "require('redis').createClient", "promisify": "require('util').promisify",
+		"randomBytes": "require('crypto').randomBytes", "os": "require('os')", "util": "require('util')",
+		"EventEmitter": "require('events')", "Injectable": "require('@nestjs/common').Injectable",
+	}
+)
+
+// nameOf returns the name by which the code knows a value.
+func nameOf(v *outline.Value) string {
+	if v.Name == "default" || v.Name == outline.Result || !identifier.MatchString(v.Name) {
+		return cmp.Or(v.Alias, v.Name)
+	}
+	return v.Name
+}
+
+var identifier = regexp.MustCompile(`^[\pL_$][\pL\d_$]*$`)
+
+// isClient reports whether the code sends Redis commands to a value.
+func isClient(v *outline.Value) bool {
+	commands := false
+	for _, m := range v.Members {
+		if strings.EqualFold(m.Name, "setnx") && m.Arguments > 2 {
+			return false // a wrapper, whose meaning is unknown
+		}
+		commands = commands || redisCommand.MatchString(m.Name) && (m.Called || m.Member("bind") != nil || len(m.Members) == 0)
+	}
+	return commands && !telemetryName.matches(nameOf(v))
+}
+
+// holdsClient reports whether a value is a client, or leads to one.
+func holdsClient(v *outline.Value) bool {
+	named := !v.Called && !v.Constructed && clientName.matches(nameOf(v)) && (len(v.Members) == 0 || v.Member("duplicate") != nil)
+	getter := v.Called && lastWord(`redis|redis (client|connection|instance)|get client`).matches(nameOf(v)) && len(v.Members) == 1 && len(v.Members[0].Members) == 0
+	return isClient(v) || named || getter || slices.ContainsFunc(v.Members, holdsClient)
+}
+
+func isConfigService(v *outline.Value) bool {
+	get := v.Member("get")
+	return anyWord(`config\w*`).matches(nameOf(v)) && get != nil && get.Called
+}
+
+// knownStandIn returns an expression for a value that is not part of the lock, or "".
+func knownStandIn(v *outline.Value) string {
+	switch name := nameOf(v); {
+	case v.Member("createClient") != nil && name == "redis":
+		return "require('redis')"
+	case usualImports[name] != "" && !isClient(v):
+		return usualImports[name]
+	case name == "uuid" && !v.Called:
+		return "require('uuid')"
+	case v.Called && sleepName.matches(name):
+		return "lockstep.sleep"
+	case v.Called && randomName.matches(name):
+		return "() => require('crypto').randomUUID()"
+	case errorName.matches(name) && !v.Called && len(v.Members) == 0 && identifier.MatchString(name) && name[0] >= 'A' && name[0] <= 'Z':
+		return "class extends Error {}"
+	case telemetryName.matches(name):
+		return "driver.ignored"
+	}
+	return ""
+}
+
+// standIn returns an expression for a value that the code lacks. label names it in messages.
+func (w *writer) standIn(v *outline.Value, label string) string {
+	if v == w.work {
+		return "() => lockstep.work()"
+	}
+	if known := knownStandIn(v); known != "" {
+		w.replaced = append(w.replaced, nameOf(v))
+		return known
+	}
+	switch {
+	case isClient(v) || holdsClient(v) && !v.Called && !slices.ContainsFunc(v.Members, holdsClient):
+		return w.client()
+	case holdsClient(v) && v.Called:
+		if result := v.Member(outline.Result); result != nil && len(result.Members) > 0 {
+			return "() => (" + w.standIn(result, label+"()") + ")"
+		}
+		return "() => " + w.client()
+	case isConfigService(v):
+		w.replaced = append(w.replaced, nameOf(v))
+		return fmt.Sprintf("{ get: (name, fallback = driver.missing(%s)) => fallback }", quote(label+".get()"))
+	case holdsClient(v):
+		return w.standInObject(v, func(m *outline.Value) string { return label + "." + m.Name })
+	}
+	w.missing = append(w.missing, missingValue{label, v})
+	return "driver.missing(" + quote(label) + ")"
+}
+
+func (w *writer) standInObject(v *outline.Value, label func(member *outline.Value) string) string {
+	var members []string
+	for _, m := range v.Members {
+		if identifier.MatchString(m.Name) {
+			members = append(members, m.Name+": "+w.standIn(m, label(m)))
+		}
+	}
+	return objectLiteral(members)
+}
+
+func objectLiteral(members []string) string {
+	if len(members) == 0 {
+		return "{}"
+	}
+	return "{ " + strings.Join(members, ", ") + " }"
+}
+
+// missingValue is something that the driver replaced with a marked value.
+type missingValue struct {
+	label string
+	*outline.Value
+}
+
+// setup returns the statements that run before the program.
+func (w *writer) setup() (lines []string) {
+	for _, v := range w.outline.Undefined {
+		lines = append(lines, fmt.Sprintf("globalThis.%s = %s;", v.Name, w.standIn(v, v.Name)))
+	}
+	for _, module := range w.outline.Imports {
+		var exports string
+		if whole := module.Called || module.Constructed || isClient(module) || module.Alias != "" && (len(module.Members) == 0 || knownStandIn(module) != ""); whole {
+			exports = w.standIn(module, module.Name)
+		} else {
+			exports = w.standInObject(module, func(m *outline.Value) string { return nameOf(m) + " (" + module.Name + ")" })
+			if module.Member("default") != nil {
+				exports = "{ __esModule: true," + exports[1:]
+			}
+		}
+		lines = append(lines, fmt.Sprintf("driver.provide(%s, %s);", quote(module.Name), exports))
+	}
+	if w.legacyClient {
+		lines = append(lines, "driver.provide('redis', { __esModule: true, get default() { return this; }, createClient: () => driver.connect('ioredis') });")
+	}
+	return lines
+}
+
+var escapes = strings.NewReplacer(`\`, `\\`, `'`, `\'`, "\n", `\n`, "\r", `\r`, "\u2028", `\u2028`, "\u2029", `\u2029`)
+
+// quote returns a JavaScript string literal.
+func quote(text string) string { return "'" + escapes.Replace(text) + "'" }

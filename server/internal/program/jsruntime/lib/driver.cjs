@@ -1,0 +1,108 @@
+// The module lockstep/driver: stand-ins for what pasted code lacks. The runtime adds provide().
+const host = require("./host");
+
+const READY_TIMEOUT_MS = 200;
+
+/** @type {Promise<unknown>[]} */
+const connecting = [];
+
+/**
+ * Returns a client that is connecting. Its own connect() does nothing more.
+ * @param {"ioredis" | "redis"} name @param {string} [node]
+ */
+function connect(name, node = host.nodes[0]) {
+  if (name !== "ioredis" && name !== "redis") throw new TypeError(`expected "ioredis" or "redis", not ${name}`);
+  /** @type {any} */
+  const library = name === "ioredis" ? require("./ioredis.cjs") : require("./redis.cjs");
+  const client = name === "ioredis" ? new library({ host: node }) : library.createClient({ url: `redis://${node}` });
+  client.on("error", () => {});
+  const connected = name === "ioredis" ? new Promise((resolve) => client.once("ready", resolve)) : client.connect().catch(() => {});
+  connecting.push(connected);
+  client.connect = () => connected.then(() => client);
+  return client;
+}
+
+/**
+ * Connects the node-redis clients that are closed, and waits briefly for all connections.
+ * @param {...any} clients
+ */
+async function ready(...clients) {
+  for (const client of clients) {
+    if (client?.isOpen === false) connecting.push(client.connect().catch(() => {}));
+  }
+  await new Promise((resolve) => {
+    const timer = host.setTimer(resolve, READY_TIMEOUT_MS, true);
+    Promise.all(connecting).then(() => resolve(host.clearTimer(timer)));
+  });
+}
+
+/** @param {unknown[]} args */
+const decorates = ([target, key, descriptor]) =>
+  typeof target === "function" || typeof descriptor === "number" || Reflect.has(Object(key), "addInitializer") ||
+  (typeof key === "string" && Object.hasOwn(Object(target), "constructor"));
+
+/** @param {() => void} called @param {() => unknown} converted @returns {any} */
+function inert(called, converted) {
+  /** @type {any} */
+  const value = new Proxy(function () {}, {
+    get(target, key) {
+      if (key === Symbol.toPrimitive || key === "toJSON") return converted;
+      if (key === Symbol.hasInstance) return () => false;
+      if (key === "prototype") return target.prototype;
+      return typeof key === "symbol" || key === "then" || key === "__esModule" ? undefined : value;
+    },
+    set: () => true,
+    apply(_target, _this, args) {
+      called();
+      return decorates(args) ? undefined : value;
+    },
+    construct: (_target, _args, subclass) => (subclass === value ? value : Object.create(subclass.prototype)),
+  });
+  return value;
+}
+
+/**
+ * Returns a marked value. Calls of it do nothing, and using it as text or as a number ends
+ * the process, so that it never reaches Redis.
+ * @param {string} name
+ */
+const missing = (name) =>
+  inert(
+    () => host.log("debug", `[driver] skipped a call of ${name}`),
+    () => host.unsupported(`the lock needs the value of ${name}, which is missing`),
+  );
+
+/** @param {unknown} value @returns {{type: string, text?: string}} */
+function describe(value) {
+  if (value === null) return { type: "null" };
+  if (typeof value === "object" || typeof value === "function") return { type: value instanceof Error ? "error" : typeof value };
+  return { type: typeof value, text: String(value).slice(0, 40) };
+}
+
+/**
+ * Logs a value's type and members for the generator, which reads them from a trial run.
+ * @param {string} event @param {any} [value]
+ */
+function report(event, value) {
+  const members = [];
+  if (typeof value === "object" && value !== null && !(value instanceof Error)) {
+    for (const name of new Set([...Object.keys(value).slice(0, 8), "release", "unlock", "dispose", "acquired", "isAcquired", "locked", "isLocked"])) {
+      if (value[name] !== undefined) members.push({ name: name.slice(0, 24), ...describe(value[name]) });
+    }
+    if (value[Reflect.get(Symbol, "asyncDispose")]) members.push({ name: "[Symbol.asyncDispose]", type: "function" });
+  }
+  host.log("report", JSON.stringify({ event, ...describe(value), members }));
+}
+
+/**
+ * Stops a watchdog, given what starting it returned: a function, an object or a timer.
+ * @param {any} watchdog
+ */
+function stop(watchdog) {
+  if (typeof watchdog === "function") return watchdog();
+  if (typeof watchdog?.then === "function") return watchdog.then(stop);
+  const method = ["stop", "cancel", "abort", "clear"].find((name) => typeof watchdog?.[name] === "function");
+  return method ? watchdog[method]() : clearInterval(watchdog);
+}
+
+module.exports = { connect, ready, stop, missing, report, ignored: inert(() => {}, () => "") };

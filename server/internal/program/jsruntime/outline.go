@@ -1,0 +1,71 @@
+package jsruntime
+
+import (
+	"encoding/base64"
+	"encoding/json"
+	"slices"
+	"strings"
+
+	"github.com/grafana/sobek"
+	"github.com/grafana/sobek/file"
+	"github.com/grafana/sobek/parser"
+
+	"lockstep/server/internal/program/bundle"
+	"lockstep/server/internal/program/outline"
+)
+
+// outlineChunk fits in one line of console output.
+const outlineChunk = 960
+
+// compileOutline returns a program that only prints the outline of the files.
+func compileOutline(files *bundle.Bundle) (*compiled, error) {
+	whole, err := compileFiles(files, files.UserSource(), nil)
+	if err != nil {
+		return nil, err
+	}
+	code := &compiled{positions: unmappedPositions()}
+	if whole.callsWork {
+		code.outline = func(*process) *outline.Outline { return &outline.Outline{CallsWork: true} }
+		return code, nil
+	}
+	entry := *files
+	entry.Files = []bundle.File{files.Files[0]}
+	entry.Files[0].Source = bundle.NameDefaultExport(entry.Files[0].Source)
+	output, err := entry.Compile()
+	if err != nil {
+		return nil, err
+	}
+	lines, err := mappedPositions(&entry, output)
+	if err != nil {
+		return nil, err
+	}
+	tree, err := sobek.Parse(lines.name, output.Code, parser.WithDisableSourceMaps, parser.IsModule)
+	wrapped := err != nil
+	if wrapped {
+		if tree, err = parseCommonJS(lines.name, "", output.Code); err != nil {
+			return nil, code.syntaxError(err)
+		}
+	}
+	tree.File.SetSourceMap(lines.sourceMap)
+	code.outline = func(p *process) *outline.Outline {
+		globals := slices.Concat(p.vm.GlobalObject().GetOwnPropertyNames(), []string{"undefined", "globalThis"})
+		return outline.Read(*topLevel(tree, wrapped), outline.Environment{
+			Line:      func(at file.Idx) int { return lines.of(tree.File.Position(max(0, int(at)-tree.File.Base()))) },
+			HasGlobal: func(name string) bool { return slices.Contains(globals, name) },
+			HasModule: func(specifier string) bool {
+				_, imported := entry.Files[0].Imports[specifier]
+				_, required := entry.Files[0].Requires[specifier]
+				_, err := p.engine.moduleFile(specifier)
+				return imported || required || !bundle.IsPath(specifier) && (err == nil || strings.HasPrefix(specifier, "redlock"))
+			},
+		})
+	}
+	return code, nil
+}
+
+func (p *process) printOutline() {
+	text := base64.StdEncoding.EncodeToString(must(json.Marshal(p.code.outline(p))))
+	for chunk := range slices.Chunk([]byte(text), outlineChunk) {
+		p.client.Log(outline.LogLevel, string(chunk))
+	}
+}

@@ -1,0 +1,239 @@
+package outline
+
+import (
+	"regexp"
+	"strings"
+
+	"github.com/grafana/sobek/ast"
+	"github.com/grafana/sobek/file"
+
+	"lockstep/server/internal/program/astwalk"
+)
+
+// unwrap removes the syntax that does not change which value an expression means.
+func unwrap(e ast.Expression) ast.Expression {
+	for {
+		switch n := e.(type) {
+		case *ast.AwaitExpression:
+			e = n.Argument
+		case *ast.OptionalChain:
+			e = n.Expression
+		case *ast.Optional:
+			e = n.Expression
+		case *ast.CallExpression:
+			if callee := path(n.Callee); callee != "__name" && callee != "Object.freeze" || len(n.ArgumentList) == 0 {
+				return e
+			}
+			e = n.ArgumentList[0]
+		default:
+			return e
+		}
+	}
+}
+
+// member splits a property access. The object is nil for any other expression.
+func member(e ast.Expression) (object ast.Expression, name string) {
+	switch n := e.(type) {
+	case *ast.DotExpression:
+		return n.Left, n.Identifier.Name.String()
+	case *ast.PrivateDotExpression:
+		return n.Left, "#" + n.Identifier.Name.String()
+	}
+	return nil, ""
+}
+
+// path returns an expression such as a.b.c as text, or "" if it is more than names.
+func path(e ast.Expression) string {
+	switch n := e.(type) {
+	case *ast.Identifier:
+		return n.Name.String()
+	case *ast.ThisExpression:
+		return "this"
+	}
+	if object, name := member(e); object != nil {
+		if prefix := path(object); prefix != "" {
+			return prefix + "." + name
+		}
+	}
+	return ""
+}
+
+// lastName returns c for c and for a().b.c.
+func lastName(e ast.Expression) string {
+	if object, name := member(unwrap(e)); object != nil {
+		return name
+	}
+	return path(unwrap(e))
+}
+
+var identifier = regexp.MustCompile(`^[\pL_$][\pL\d_$]*$`)
+
+// keyName returns the name of a property if it can follow a dot, or "".
+func keyName(key ast.Expression) string {
+	if literal, ok := key.(*ast.StringLiteral); ok && identifier.MatchString(literal.Value.String()) {
+		return literal.Value.String()
+	}
+	return ""
+}
+
+// function returns the parts of a function literal. The parameters are nil for anything else.
+func function(node any) (params *ast.ParameterList, body any) {
+	switch n := node.(type) {
+	case *ast.FunctionLiteral:
+		return n.ParameterList, n.Body
+	case *ast.ArrowFunctionLiteral:
+		return n.ParameterList, n.Body
+	}
+	return nil, nil
+}
+
+func isFunction(node any) bool {
+	params, _ := function(node)
+	return params != nil
+}
+
+// names returns the variables and properties that code mentions, with repetitions.
+func names(root any) (found []string) {
+	astwalk.Post(root, func(node any) {
+		switch n := node.(type) {
+		case *ast.Identifier:
+			found = append(found, n.Name.String())
+		case *ast.PropertyShort:
+			found = append(found, n.Name.Name.String())
+		case ast.Expression:
+			if object, name := member(n); object != nil {
+				found = append(found, strings.TrimPrefix(name, "#"))
+			}
+		}
+	})
+	return found
+}
+
+// bound returns the names that a binding target declares.
+func bound(target ast.Expression) (found []string) {
+	switch n := target.(type) {
+	case *ast.Identifier:
+		return []string{n.Name.String()}
+	case *ast.AssignExpression:
+		return bound(n.Left)
+	case *ast.ArrayPattern:
+		for _, element := range n.Elements {
+			found = append(found, bound(element)...)
+		}
+		return append(found, bound(n.Rest)...)
+	case *ast.ObjectPattern:
+		for _, property := range n.Properties {
+			switch p := property.(type) {
+			case *ast.PropertyShort:
+				found = append(found, p.Name.Name.String())
+			case *ast.PropertyKeyed:
+				found = append(found, bound(p.Value)...)
+			}
+		}
+		return append(found, bound(n.Rest)...)
+	}
+	return nil
+}
+
+// declaration returns the statement that an export declaration wraps, or else the statement.
+func declaration(statement ast.Statement) ast.Statement {
+	export, ok := statement.(*ast.ExportDeclaration)
+	switch {
+	case !ok:
+	case export.Variable != nil:
+		return export.Variable
+	case export.LexicalDeclaration != nil:
+		return export.LexicalDeclaration
+	case export.ClassDeclaration != nil:
+		return export.ClassDeclaration
+	case export.HoistableDeclaration != nil && export.HoistableDeclaration.FunctionDeclaration != nil:
+		return export.HoistableDeclaration.FunctionDeclaration
+	}
+	return statement
+}
+
+func bindings(statement ast.Statement) []*ast.Binding {
+	switch n := declaration(statement).(type) {
+	case *ast.VariableStatement:
+		return n.List
+	case *ast.LexicalDeclaration:
+		return n.List
+	}
+	return nil
+}
+
+// Start returns where a statement begins. The parser leaves that unset for some kinds.
+func Start(statement ast.Statement) (first file.Idx) {
+	astwalk.Post(statement, func(node any) {
+		if n, ok := node.(*ast.Identifier); ok && n.Idx > 0 && (first == 0 || n.Idx < first) {
+			first = n.Idx
+		}
+	})
+	if n, ok := statement.(*ast.ExpressionStatement); ok && n.Idx0() > 0 {
+		return n.Idx0()
+	}
+	return first
+}
+
+// scope holds what a list of statements declares or assigns, by path.
+type scope struct {
+	values map[string]ast.Expression
+	order  []string
+	parent *scope
+}
+
+func declarations(statements []ast.Statement) *scope {
+	s := &scope{values: make(map[string]ast.Expression)}
+	for _, statement := range statements {
+		switch n := declaration(statement).(type) {
+		case *ast.FunctionDeclaration:
+			if n.Function.Name != nil {
+				s.define(n.Function.Name.Name.String(), n.Function)
+			}
+		case *ast.ClassDeclaration:
+			if n.Class.Name != nil {
+				s.define(n.Class.Name.Name.String(), n.Class)
+			}
+		case *ast.ExpressionStatement:
+			if assignment, ok := n.Expression.(*ast.AssignExpression); ok {
+				s.define(path(assignment.Left), assignment.Right)
+			}
+		}
+		for _, b := range bindings(statement) {
+			s.define(path(b.Target), b.Initializer)
+		}
+	}
+	return s
+}
+
+// define keeps a name's first value, since a later one is usually a decorated copy.
+func (s *scope) define(name string, value ast.Expression) {
+	for assignment, ok := value.(*ast.AssignExpression); ok; assignment, ok = value.(*ast.AssignExpression) {
+		value = assignment.Right
+	}
+	if name == "" || value == nil || strings.HasPrefix(name, "__") {
+		return
+	}
+	if old, ok := s.values[name]; !ok {
+		s.order = append(s.order, name)
+	} else if _, unset := old.(*ast.UnaryExpression); !unset { // as in exports.lock = void 0
+		return
+	}
+	s.values[name] = value
+}
+
+// resolve follows variables to the expression that defines a value.
+func (s *scope) resolve(e ast.Expression) ast.Expression {
+	for range 8 {
+		e = unwrap(e)
+		owner, name := s, path(e)
+		for owner != nil && owner.values[name] == nil {
+			owner = owner.parent
+		}
+		if owner == nil {
+			break
+		}
+		e = owner.values[name]
+	}
+	return e
+}

@@ -1,0 +1,133 @@
+package outline
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"github.com/grafana/sobek/ast"
+	"github.com/grafana/sobek/token"
+
+	"lockstep/server/internal/program/astwalk"
+)
+
+// unknowns returns the names that the file does not define and the modules it cannot load.
+func (r *reader) unknowns() (undefined, imports []*Value) {
+	u := r.newUsage()
+	u.modules = func(specifier string) *Value {
+		if r.HasModule(specifier) {
+			return nil
+		}
+		if i := slices.IndexFunc(imports, func(v *Value) bool { return v.Name == specifier }); i >= 0 {
+			return imports[i]
+		}
+		imports = append(imports, &Value{Name: specifier})
+		return imports[len(imports)-1]
+	}
+	global := make(map[string]bool)
+	for _, name := range r.top.order {
+		global[name] = true
+	}
+	for _, statement := range r.statements {
+		for _, b := range bindings(statement) {
+			for _, name := range bound(b.Target) {
+				global[name] = true
+			}
+		}
+		if n, ok := statement.(*ast.ImportDeclaration); ok {
+			for _, name := range u.bindImport(n) {
+				global[name] = true
+			}
+		}
+	}
+	for _, statement := range r.statements {
+		for _, name := range freeNames(statement) {
+			if !global[name] && u.roots[name] == nil && !r.HasGlobal(name) && !strings.HasPrefix(name, "__") {
+				u.roots[name] = &Value{Name: name}
+				undefined = append(undefined, u.roots[name])
+			}
+		}
+	}
+	u.read(r.statements)
+	u.read(r.statements) // a function may precede the variable that it uses
+	return undefined, imports
+}
+
+// bindImport follows the names that a declaration imports from a missing module, and returns all its names.
+func (u *usage) bindImport(n *ast.ImportDeclaration) (locals []string) {
+	specifier := n.ModuleSpecifier
+	if n.FromClause != nil {
+		specifier = n.FromClause.ModuleSpecifier
+	}
+	module, line := u.modules(specifier.String()), u.Line(n.Idx)
+	if module != nil {
+		module.Line = line
+	}
+	bind := func(local *ast.Identifier, v *Value) {
+		locals = append(locals, local.Name.String())
+		u.bind(local, v)
+	}
+	clause := n.ImportClause
+	if clause == nil {
+		return nil
+	}
+	if clause.ImportedDefaultBinding != nil {
+		bind(clause.ImportedDefaultBinding, u.member(module, "default", line))
+	}
+	if clause.NameSpaceImport != nil {
+		bind(&ast.Identifier{Name: clause.NameSpaceImport.ImportedBinding}, module)
+	}
+	if clause.NamedImports != nil {
+		for _, s := range clause.NamedImports.ImportsList {
+			bind(&ast.Identifier{Name: cmp.Or(s.Alias, s.IdentifierName)}, u.member(module, s.IdentifierName.String(), line))
+		}
+	}
+	return locals
+}
+
+// freeNames returns the variables that a statement reads, and nowhere declares, assigns or
+// tests with typeof.
+func freeNames(statement ast.Statement) []string {
+	var read []string
+	known := []string{"arguments"}
+	astwalk.Pre(statement, func(node any) bool {
+		switch n := node.(type) {
+		case *ast.Identifier:
+			read = append(read, n.Name.String())
+		case *ast.PropertyShort:
+			read = append(read, n.Name.Name.String())
+		case *ast.Binding:
+			known = append(known, bound(n.Target)...)
+		case *ast.ParameterList:
+			known = append(known, bound(n.Rest)...)
+		case *ast.ForDeclaration:
+			known = append(known, bound(n.Target)...)
+		case *ast.CatchStatement:
+			known = append(known, bound(n.Parameter)...)
+		case *ast.AssignExpression:
+			known = append(known, bound(n.Left)...)
+		case *ast.LabelledStatement:
+			known = append(known, n.Label.Name.String())
+		case *ast.FunctionLiteral:
+			if n.Name != nil {
+				known = append(known, n.Name.Name.String())
+			}
+		case *ast.ClassLiteral:
+			if n.Name != nil {
+				known = append(known, n.Name.Name.String())
+			}
+		case *ast.UnaryExpression:
+			if n.Operator == token.TYPEOF {
+				known = append(known, path(n.Operand))
+			}
+		case *ast.MetaProperty:
+			return false
+		}
+		return true
+	})
+	slices.Sort(known)
+	return slices.DeleteFunc(read, func(name string) bool {
+		_, found := slices.BinarySearch(known, name)
+		return found
+	})
+}
