@@ -42,7 +42,8 @@ type exploreCommand struct {
 	Format    string   `placeholder:"text|json" default:"text" help:"Print an explanation or one JSON object."`
 	Lang      string   `placeholder:"en|ms|zh" default:"en" help:"Language of the explanation."`
 
-	dataFlag `embed:""`
+	driverFlag `embed:""`
+	dataFlag   `embed:""`
 }
 
 // Help adds to lockstep explore --help.
@@ -69,8 +70,8 @@ func (c *exploreCommand) Run(env *environment) error {
 	if err != nil {
 		return err
 	}
-	base := runCommand{Scenario: c.Scenario, World: c.World, Seed: c.Seed, Set: c.Set, Lang: c.Lang, dataFlag: c.dataFlag}
-	t, library, err := base.load(env)
+	base := runCommand{Scenario: c.Scenario, World: c.World, Seed: c.Seed, Set: c.Set, Lang: c.Lang, driverFlag: c.driverFlag, dataFlag: c.dataFlag}
+	t, library, err := base.load(env, c.Format == "text")
 	if err != nil {
 		return err
 	}
@@ -86,7 +87,9 @@ func (c *exploreCommand) Run(env *environment) error {
 	options.Progress = func(p explore.Progress) { progress.show(p.Text(t.words)) }
 	result, err := explore.Search(env.ctx, *t.run, options, pool)
 	progress.clear()
-	if err != nil {
+	if errors.As(err, new(*explore.BaseError)) && t.refusal != "" {
+		return &usageError{t.refusal}
+	} else if err != nil {
 		return c.searchError(t.words, err)
 	}
 
@@ -179,6 +182,9 @@ func (c *exploreCommand) replayCommand(report *exploreReport) string {
 	args := []string{"lockstep", "run", c.Scenario}
 	if c.World != "" {
 		args = append(args, "--world", c.World)
+	}
+	if c.Driver != "" {
+		args = append(args, "--driver", c.Driver)
 	}
 	if c.Data != "" {
 		args = append(args, "--data", c.Data)

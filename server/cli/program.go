@@ -11,6 +11,7 @@ import (
 	"strings"
 
 	"lockstep/server/internal/program"
+	"lockstep/server/internal/program/driver"
 	"lockstep/server/runs"
 	"lockstep/sim/run"
 	"lockstep/sim/trace"
@@ -73,6 +74,9 @@ func warnIgnoredSettings(stderr io.Writer, params []run.Param) {
 // programPosition names a line of a program, given the argument that the program came from.
 // file is as in [trace.Event].
 func programPosition(argument, file string, line int) string {
+	if file == driver.File {
+		return fmt.Sprintf("%s: driver line %d", visible(argument), line)
+	}
 	if trace.IsImportedFile(file) && isProgramFile(argument) {
 		argument = filepath.Join(filepath.Dir(argument), filepath.FromSlash(file))
 		if line > 0 {

@@ -33,7 +33,8 @@ type runCommand struct {
 	Lang     string   `placeholder:"en|ms|zh" default:"en" help:"Language of the transcript or the picture."`
 	Web      bool     `help:"Also serve the run's page on this computer, even if the run is too large for a link."`
 
-	dataFlag `embed:""`
+	driverFlag `embed:""`
+	dataFlag   `embed:""`
 }
 
 // Help is what lockstep run --help says beside the options.
@@ -53,7 +54,8 @@ type telling struct {
 	events   []trace.Event
 	words    phrase.Catalog
 	lang     string
-	brief    bool // print only the decisive events
+	brief    bool   // print only the decisive events
+	refusal  string // why the program has no driver, if it seems to need one
 }
 
 var formats = map[string]func(*environment, *telling) error{"text": writeText, "json": writeJSON, "svg": writeSVG}
@@ -74,7 +76,7 @@ func (c *runCommand) Run(env *environment) error {
 		return err
 	}
 	argument := c.Scenario
-	t, library, err := c.load(env)
+	t, library, err := c.load(env, c.Format == "text")
 	if err != nil {
 		return err
 	}
@@ -101,7 +103,9 @@ func (c *runCommand) Run(env *environment) error {
 			return err
 		}
 	}
-	if err := programFailure(argument, t.events); err != nil || isProgramFile(argument) {
+	if err := programFailure(argument, t.events); err != nil && t.refusal != "" {
+		return &unexpected{t.refusal}
+	} else if err != nil || isProgramFile(argument) {
 		return err // the scenario's expectation is about its own lock
 	}
 	if miss := t.scenario.Expect.Miss(t.events); miss != "" {
@@ -111,7 +115,9 @@ func (c *runCommand) Run(env *environment) error {
 }
 
 // load reads the scenario, program and phrases, and builds the run that the flags describe.
-func (c *runCommand) load(env *environment) (*telling, *scenario.Library, error) {
+// A generated driver goes to standard output if that is text, and otherwise to standard error.
+func (c *runCommand) load(env *environment, text bool) (*telling, *scenario.Library, error) {
+	argument := c.Scenario
 	t := &telling{lang: c.Lang, brief: c.Brief}
 	source, err := c.takeProgram()
 	if err != nil {
@@ -128,13 +134,20 @@ func (c *runCommand) load(env *environment) (*telling, *scenario.Library, error)
 		warnIgnoredSettings(env.stderr, t.run.Params)
 	}
 	t.run.Params = append(source, t.run.Params...)
-	t.link = library.Link(t.run)
 	if t.until, err = c.until(); err != nil {
 		return nil, nil, err
 	}
 	if t.words, err = c.words(env.stderr, c.Lang); err != nil {
 		return nil, nil, err
 	}
+	out := env.stderr
+	if text {
+		out = env.stdout
+	}
+	if err := c.driveProgram(env, out, argument, t); err != nil {
+		return nil, nil, err
+	}
+	t.link = library.Link(t.run)
 	return t, library, nil
 }
 

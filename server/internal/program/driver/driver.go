@@ -23,7 +23,11 @@ const File = bundle.DriverFile
 // MaxRuns is the most runs that one call of [Prepare] plays.
 const MaxRuns = 40
 
-// Player plays runs. Any explore.Player is one, if its library has the built-in scenarios.
+// Scenario is the built-in scenario of trials. Its second client asks for the lock while the
+// first one works.
+const Scenario = "redlock"
+
+// Player plays runs. Any explore.Player is one, if its library has [Scenario].
 type Player interface {
 	// Play passes the trace of r to inspect, which must not retain the slice. It stops
 	// the run at until, unless that is 0.

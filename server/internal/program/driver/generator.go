@@ -19,9 +19,7 @@ import (
 )
 
 const (
-	// In this scenario, the second client asks for the lock while the first one works.
-	trialScenario = "redlock"
-	trialLength   = trace.Time(8 * trace.Second)
+	trialLength = trace.Time(8 * trace.Second)
 
 	maxRefinements = 8 // trials of one target with one client package
 	maxWorkSites   = 4 // trials that look for where work() belongs
@@ -39,7 +37,7 @@ type generator struct {
 
 func (g *generator) play(files *bundle.Bundle, inspect func([]trace.Event)) error {
 	g.runs++
-	r := &run.Run{Scenario: trialScenario, Params: []run.Param{{Name: run.ProgramParam, Value: files.Program()}}}
+	r := &run.Run{Scenario: Scenario, Params: []run.Param{{Name: run.ProgramParam, Value: files.Program()}}}
 	return g.player.Play(g.ctx, r, trialLength, inspect)
 }
 

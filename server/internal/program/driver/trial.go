@@ -80,7 +80,7 @@ func observe(events []trace.Event) *trial {
 		case trace.Send:
 			if own && !exists && t.value == "" {
 				t.acquired = at
-			} else if own && exists && t.workSite.line == 0 && e.Purpose == trace.PurposeRelease {
+			} else if own && exists && t.workSite.line == 0 && e.Purpose == trace.ToRelease {
 				t.workSite = at
 			}
 		case trace.Phase:

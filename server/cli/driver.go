@@ -1,0 +1,123 @@
+package cli
+
+import (
+	"errors"
+	"fmt"
+	"io"
+	"os"
+	"path/filepath"
+	"strings"
+	"unicode/utf8"
+
+	"lockstep/server/internal/editions"
+	"lockstep/server/internal/explore"
+	"lockstep/server/internal/program/driver"
+	"lockstep/sim/run"
+	"lockstep/web/phrase"
+)
+
+type driverFlag struct {
+	Driver string `placeholder:"FILE" help:"Code that calls the program's lock functions and work(), instead of a generated driver."`
+}
+
+// drive gives a program the user's driver, or a generated one if it needs one. The errors
+// are those of [driver.Prepare], or a usage error about the flag.
+func (f driverFlag) drive(env *environment, program string) (*driver.Result, error) {
+	own, err := f.readDriver()
+	if err != nil {
+		return nil, err
+	}
+	library, ok := editions.OpenBuiltin(driver.Scenario)
+	if !ok {
+		return nil, errors.New("the built-in scenario for trials is missing")
+	}
+	library.SetProgramRunner(programWorkers)
+	pool := explore.NewPool(library, 1)
+	defer pool.Close()
+	return driver.Prepare(env.ctx, program, own, pool)
+}
+
+func (f driverFlag) readDriver() (string, error) {
+	if f.Driver == "" {
+		return "", nil
+	}
+	file, err := (plainFiles{os.DirFS(filepath.Dir(f.Driver))}).Open(filepath.Base(f.Driver))
+	if err != nil {
+		return "", noFile(f.Driver, err)
+	}
+	defer file.Close()
+	data, err := io.ReadAll(io.LimitReader(file, run.MaxProgram+1))
+	switch source := string(data); {
+	case err != nil:
+		return "", noFile(f.Driver, err)
+	case len(data) > run.MaxProgram:
+		return "", usagef("--driver: %s is larger than %d KiB", visible(f.Driver), run.MaxProgram>>10)
+	case !utf8.Valid(data) || strings.Contains(source, "\x00"):
+		return "", usagef("--driver: %s is not UTF-8 text", visible(f.Driver))
+	case strings.TrimSpace(source) == "":
+		return "", usagef("--driver: %s is empty; omit the flag to generate a driver", visible(f.Driver))
+	default:
+		return source, nil
+	}
+}
+
+// printDriver shows a generated driver with its assumptions. It prints nothing for any other result.
+func printDriver(w io.Writer, words phrase.Catalog, result *driver.Result) {
+	if len(result.Assumptions) == 0 {
+		return
+	}
+	text := words.Say("driver.title") + "\n" + indentDriver(result.Source) + words.Say("driver.assumptions") + "\n"
+	for _, assumption := range result.Assumptions {
+		text += "  - " + assumption.In(words) + "\n"
+	}
+	fmt.Fprintln(w, visibleLines(text+words.Say("driver.edit")+"\n"))
+}
+
+func indentDriver(source string) (text string) {
+	for line := range strings.Lines(source) {
+		text += strings.TrimRight("    "+line, " \n") + "\n"
+	}
+	return text
+}
+
+// refusalText gives the position and reason of a refusal.
+func refusalText(words phrase.Catalog, argument string, refusal *driver.Refusal) string {
+	return programPosition(argument, refusal.File, refusal.Line) + ": " + visible(refusal.Reason.In(words))
+}
+
+// printSuggestion shows the closest driver of a refusal, if it has one.
+func printSuggestion(w io.Writer, words phrase.Catalog, refusal *driver.Refusal) {
+	if refusal.Source != "" {
+		fmt.Fprintln(w, visibleLines(words.Say("driver.suggestion")+"\n"+indentDriver(refusal.Source)))
+	}
+}
+
+// driveProgram replaces the program in t's run with the driven one, and prints its driver to
+// w. A program that cannot be driven stays as it is, and t records why.
+func (c *runCommand) driveProgram(env *environment, w io.Writer, argument string, t *telling) error {
+	if !isProgramFile(argument) {
+		if c.Driver != "" {
+			return usagef("--driver applies only to a program (a JavaScript or TypeScript file), not to %s", visible(argument))
+		}
+		return nil
+	}
+	program := &t.run.Params[0].Value
+	result, err := c.drive(env, *program)
+	if stopped, ok := errors.AsType[*run.ProgramError](err); ok {
+		return programError(argument, stopped)
+	}
+	if refusal, ok := errors.AsType[*driver.Refusal](err); ok {
+		printSuggestion(env.stderr, t.words, refusal)
+		if refusal.Kind == driver.Missing {
+			return &usageError{refusalText(t.words, argument, refusal)}
+		} else if refusal.Kind != driver.NoLock {
+			t.refusal = refusalText(t.words, argument, refusal)
+		}
+		return nil
+	}
+	if err == nil {
+		*program = result.Program
+		printDriver(w, t.words, result)
+	}
+	return err
+}
