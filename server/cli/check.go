@@ -12,6 +12,7 @@ import (
 	"lockstep/server/internal/lockcheck"
 	"lockstep/server/internal/lockcheck/output"
 	"lockstep/server/internal/program"
+	"lockstep/server/internal/program/driver"
 	"lockstep/sim/run"
 	"lockstep/sim/scenario"
 	"lockstep/sim/strictyaml"
@@ -23,6 +24,8 @@ type checkCommand struct {
 	Format string   `placeholder:"text|json|sarif" default:"text" help:"Print an explanation, one JSON object per file, or a SARIF log."`
 	Web    bool     `help:"Also serve the replays on this computer."`
 	Lang   string   `placeholder:"en|ms|zh" default:"en" help:"Language of the messages."`
+
+	driverFlag `embed:""`
 }
 
 // Help adds to lockstep check --help.
@@ -32,9 +35,11 @@ func (c *checkCommand) Help() string {
 
 // checkedFile is the outcome of checking one file: a report or an error.
 type checkedFile struct {
-	name   string
-	report *lockcheck.Report
-	err    error
+	name       string
+	driverFile string         // of --driver
+	driven     *driver.Result // nil if the file could not be read or driven
+	report     *lockcheck.Report
+	err        error
 }
 
 // Run checks each file, even after one that cannot be run, and prints the results.
@@ -92,6 +97,9 @@ func (c *checkCommand) validate() (allowed []lockcheck.ID, err error) {
 		}
 		allowed = append(allowed, id)
 	}
+	if _, err := c.readDriver(); err != nil {
+		return nil, err
+	}
 	return allowed, checkLang(c.Lang)
 }
 
@@ -104,17 +112,26 @@ func (c *checkCommand) checkFiles(env *environment, library *scenario.Library) (
 	defer pool.Close()
 	files := make([]checkedFile, len(c.Files))
 	for i, name := range c.Files {
-		f := &files[i]
-		f.name = name
-		var source string
-		if source, f.err = readLockFile(name); f.err == nil {
-			f.report, f.err = lockcheck.Check(env.ctx, source, options, pool)
-		}
+		files[i] = c.checkFile(env, name, options, pool)
 		if err := env.ctx.Err(); err != nil {
 			return nil, err
 		}
 	}
 	return files, nil
+}
+
+func (c *checkCommand) checkFile(env *environment, name string, options lockcheck.Options, player lockcheck.Player) checkedFile {
+	f := checkedFile{name: name, driverFile: c.Driver}
+	var source string
+	if source, f.err = readLockFile(name); f.err != nil {
+		return f
+	}
+	if f.driven, f.err = c.drive(env, source); f.err != nil {
+		return f
+	}
+	options.NoRelease = f.driven.NoRelease
+	f.report, f.err = lockcheck.Check(env.ctx, f.driven.Program, options, player)
+	return f
 }
 
 func readLockFile(name string) (string, error) {

@@ -1,10 +1,12 @@
 package cli
 
 import (
+	"cmp"
 	"encoding/json"
 	"errors"
 	"fmt"
 	"io"
+	"path"
 	"path/filepath"
 	"slices"
 	"strings"
@@ -12,6 +14,7 @@ import (
 	"lockstep/lessons"
 	"lockstep/server/internal/lockcheck"
 	"lockstep/server/internal/lockcheck/output"
+	"lockstep/server/internal/program/driver"
 	"lockstep/server/lesson"
 	"lockstep/sim/run"
 	"lockstep/sim/scenario"
@@ -33,6 +36,12 @@ func (p *checkPrinter) build(link func(run.Run) string) {
 	for _, f := range p.files {
 		p.builder.Locate = f.locate
 		result := output.Empty(f.name)
+		if f.driven != nil && f.driven.Source != "" {
+			result.Driver = &output.Driver{Source: f.driven.Source, Assumptions: []string{}}
+			for _, assumption := range f.driven.Assumptions {
+				result.Driver.Assumptions = append(result.Driver.Assumptions, assumption.In(p.builder.Phrases))
+			}
+		}
 		if f.err == nil {
 			p.builder.AddReport(result, f.report)
 		} else {
@@ -43,6 +52,9 @@ func (p *checkPrinter) build(link func(run.Run) string) {
 }
 
 func (f checkedFile) locate(at lockcheck.Position) output.Position {
+	if at.File == driver.File {
+		return output.Position{File: cmp.Or(f.driverFile, path.Base(driver.File)), Line: at.Line}
+	}
 	if trace.IsImportedFile(at.File) {
 		return output.Position{File: filepath.Join(filepath.Dir(f.name), filepath.FromSlash(at.File)), Line: at.Line}
 	}
@@ -54,6 +66,11 @@ func (p *checkPrinter) addError(result *output.Result, f checkedFile) {
 	if failed, ok := errors.AsType[*lockcheck.RunError](f.err); ok {
 		result.Error = &output.Note{Position: f.locate(failed.Position), Message: failed.Reason.In(p.builder.Phrases)}
 		p.builder.AddNotes(result, failed.Notes)
+	} else if refusal, ok := errors.AsType[*driver.Refusal](f.err); ok {
+		result.Error = &output.Note{Position: f.locate(lockcheck.Position{File: refusal.File, Line: refusal.Line}), Message: refusal.Reason.In(p.builder.Phrases)}
+		if refusal.Source != "" {
+			result.Driver = &output.Driver{Source: refusal.Source, Assumptions: []string{}}
+		}
 	} else if refused, ok := errors.AsType[*run.ProgramError](f.err); ok {
 		result.Error = &output.Note{Position: f.locate(lockcheck.Position{File: refused.File, Line: refused.Line}), Message: refused.Message}
 	}

@@ -35,6 +35,7 @@ func checkOutput(t *testing.T, wantStatus int, args ...string) string {
 }
 
 func TestCheckText(t *testing.T) {
+	const module = "testdata/cases/programs/exports-only.js"
 	for _, tt := range []struct {
 		args   []string
 		status int
@@ -47,6 +48,11 @@ func TestCheckText(t *testing.T) {
 		{[]string{buggyLock, "--allow", "ttl-bounded", "--lang", "zh"}, 1, "课程：安全地释放锁"},
 		{[]string{"missing.js", buggyLock}, 2, "(owner-only-release)"},
 		{[]string{"missing.js"}, 2, "lockstep: missing.js: no such file"},
+		{[]string{module}, 1, "does not call work(), so it was checked with this driver:\n    "},
+		{[]string{module}, 1, "exports-only.js:5: error: A deletes B’s lock"},
+		{[]string{module, "--driver", programFile(t, "import {work} from 'lockstep'\nawait work()")}, 1, ".js:2: error: "},
+		{[]string{module, "--driver", "missing.js"}, 2, "no such file: missing.js"},
+		{[]string{"testdata/cases/programs/timer-as-work.js"}, 2, "call await work() at line 5"},
 		{[]string{"lock.py"}, 2, "lock.py: expected a JavaScript or TypeScript file"},
 		{[]string{programFile(t, "\nlet = = 1")}, 2, ".js:2: SyntaxError"},
 		{[]string{cleanLock, "--allow", "owner-only-relase"}, 2, "did you mean owner-only-release"},

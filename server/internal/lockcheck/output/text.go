@@ -27,19 +27,10 @@ func (p Position) String() string {
 // Render returns the lines for one result, without its Error. Severities stay in English,
 // so that editors and CI problem matchers recognize them.
 func (t Text) Render(r *Result) []string {
-	var lines []string
+	lines := t.driver(r)
 	add := func(indent int, text string) {
 		if text != "" {
 			lines = append(lines, strings.Repeat("  ", indent)+text)
-		}
-	}
-	if d := r.Driver; d != nil {
-		add(0, t.say("driver", "file", r.File))
-		for line := range strings.SplitSeq(strings.TrimSpace(d.Source), "\n") {
-			lines = append(lines, strings.TrimRight("  | "+line, " "))
-		}
-		for _, assumption := range d.Assumptions {
-			add(1, "- "+assumption)
 		}
 	}
 	for _, n := range r.Notes {
@@ -77,6 +68,29 @@ func (t Text) Render(r *Result) []string {
 		}
 	}
 	return lines
+}
+
+// driver shows a generated driver, or the closest one if none worked. The user's own needs no showing.
+func (t Text) driver(r *Result) []string {
+	d := r.Driver
+	if d == nil || len(d.Assumptions) == 0 && r.Error == nil {
+		return nil
+	}
+	lines := []string{t.say("driver", "file", r.File)}
+	if r.Error != nil {
+		lines[0] = t.Phrases.Say("driver.suggestion")
+	}
+	for line := range strings.Lines(d.Source) {
+		lines = append(lines, strings.TrimRight("    "+line, " \r\n"))
+	}
+	if len(d.Assumptions) > 0 {
+		lines = append(lines, t.Phrases.Say("driver.assumptions"))
+		for _, assumption := range d.Assumptions {
+			lines = append(lines, "  - "+assumption)
+		}
+		lines = append(lines, t.Phrases.Say("driver.edit"))
+	}
+	return append(lines, "")
 }
 
 func (t Text) say(key string, args ...string) string {
