@@ -71,13 +71,16 @@ var kinds = []kind{
 
 func breaks(a *atom, e *trace.Event) bool { return e.Kind == trace.Violation && e.Rule == a.name }
 
-func (a *atom) met(events []trace.Event) bool {
+func (a *atom) met(events []trace.Event) bool { return (a.find(events) == nil) == a.kind.none }
+
+// find returns the first event that the atom asks about, or nil.
+func (a *atom) find(events []trace.Event) *trace.Event {
 	for i := range events {
 		if e := &events[i]; a.within(e.T) && a.kind.is(a, e) {
-			return !a.kind.none
+			return e
 		}
 	}
-	return a.kind.none
+	return nil
 }
 
 // within tells whether an instant is within the bound: either before it or after it,

@@ -68,10 +68,12 @@ func (d *disjunction) tell(w Words, not bool) string {
 
 func (n *negation) tell(w Words, not bool) string { return n.of.tell(w, !not) }
 
-func (a *atom) tell(w Words, not bool) string {
+func (a *atom) tell(w Words, not bool) string { return w.Claim(a.claim(not)) }
+
+func (a *atom) claim(not bool) Claim {
 	c := Claim{Kind: a.kind.name, Name: a.name, Not: not, Bound: words[a.when], Span: a.span}
 	if a.kind.none {
 		c.Kind, c.Not = kindViolated, !not
 	}
-	return w.Claim(c)
+	return c
 }
