@@ -48,7 +48,8 @@ func TestCourse(t *testing.T) {
 	defer workers.Close()
 	library.SetProgramRunner(workers)
 	play := lesson.Playing(library, engine)
-	course := must(lesson.Load(lessons.FS, lesson.Options{Phrases: must(lessons.Catalogs(lessons.FS)), Source: lock.Source, Play: play}))
+	phrases := must(lessons.Catalogs(lessons.FS))
+	course := must(lesson.Load(lessons.FS, lesson.Options{Phrases: phrases, Source: lock.Source, Play: play}))
 
 	tested := map[string]bool{}
 	for _, l := range course.Lessons("en") {
@@ -57,6 +58,10 @@ func TestCourse(t *testing.T) {
 			case *lesson.Exercise:
 				tested[part.ID] = true
 				t.Run(part.ID, func(t *testing.T) { testExercise(t, play, part) })
+				t.Run(part.ID+" submissions", func(t *testing.T) { testSubmissions(t, play, phrases, part) })
+				if part.ID == "write-acquire" {
+					t.Run("other goals", func(t *testing.T) { testOtherGoals(t, play, phrases, part) })
+				}
 				t.Run(part.ID+" search", func(t *testing.T) { testCounterexamples(t, library, part) })
 			case *lesson.Code:
 				if p := part.Program; p == nil {
@@ -99,25 +104,6 @@ func testExercise(t *testing.T, play grading.Player, x *lesson.Exercise) {
 		t.Error("the starter code passes")
 	} else if p := starter[i].Problem; p != nil {
 		t.Errorf("the starter code should fail by its behaviour, not with %+v", p)
-	}
-	for _, s := range append([]submission{{name: "the solution"}}, submissions[x.ID]...) {
-		source := x.Solution
-		for i := 0; i < len(s.edits); i += 2 {
-			if !strings.Contains(source, s.edits[i]) {
-				t.Fatalf("%s: the solution does not contain %q", s.name, s.edits[i])
-			}
-			source = strings.Replace(source, s.edits[i], s.edits[i+1], 1)
-		}
-		checks := x.Checks
-		if s.fails > 0 {
-			checks = checks[s.fails-1 : s.fails]
-		}
-		for i, result := range must(grading.Grade(play, checks, source)) {
-			crashed := result.Problem != nil && (result.Problem.Kind == "syntax" || result.Problem.Kind == trace.FailException)
-			if result.Passed != (s.fails == 0) || crashed {
-				t.Errorf("%s, check %d: passed %t, problem %+v%s", s.name, max(s.fails, i+1), result.Passed, result.Problem, summary(result.Events))
-			}
-		}
 	}
 }
 

@@ -2,6 +2,7 @@
 package grading
 
 import (
+	"cmp"
 	"errors"
 	"slices"
 
@@ -68,7 +69,7 @@ func firstProblem(events []trace.Event) *Problem {
 }
 
 // Grade runs source through the checks in order. It stops after a run without a trace,
-// so a runaway program uses its time limit only once.
+// so a runaway program uses its limits on only one check.
 func Grade(play Player, checks []lesson.Check, source string) ([]Result, error) {
 	var results []Result
 	for _, check := range checks {
@@ -76,13 +77,40 @@ func Grade(play Player, checks []lesson.Check, source string) ([]Result, error) 
 		if err != nil {
 			return nil, err
 		}
+		if result.Events == nil {
+			result, err = cutShort(play, result)
+			return append(results, result), err
+		}
 		result.Passed = result.Problem == nil && check.Goal.Met(result.Events)
 		results = append(results, result)
-		if result.Events == nil {
-			break
-		}
 	}
 	return results, nil
+}
+
+// cutoff is when cutShort stops the clients.
+const cutoff = trace.Time(2 * trace.Minute)
+
+// cutShort plays the start of a run that exceeded the time limit, so that a timer that
+// never stops has a replay. It returns any other result as it is.
+func cutShort(play Player, result Result) (Result, error) {
+	if result.Problem.Kind != run.ProgramTimeLimit {
+		return result, nil
+	}
+	empty, err := Play(play, WithProgram(result.Run, ";"))
+	if empty.Events == nil {
+		return result, err
+	}
+	r := result.Run
+	r.Actions = slices.Clone(r.Actions)
+	for _, c := range empty.Events[0].Clients {
+		r.Actions = append(r.Actions, run.Action{At: cutoff, Verb: run.Crash, Of: run.OfClient, Target: string(c.ID)})
+	}
+	short, err := Play(play, r)
+	if !slices.ContainsFunc(short.Events, func(e trace.Event) bool { return e.Line > 0 && e.T > cutoff/2 }) {
+		return result, err
+	}
+	short.Problem = cmp.Or(short.Problem, &Problem{Kind: Unfinished})
+	return short, nil
 }
 
 // FirstFailure returns the index of the first failed check, or -1.

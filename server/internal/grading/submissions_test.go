@@ -2,9 +2,17 @@ package grading_test
 
 // submission is a learner's answer, written as edits to the exercise's solution.
 type submission struct {
-	name  string
-	fails int      // the check that must reject it, counting from 1; 0 if it is correct
-	edits []string // pairs of old and new text
+	name   string
+	fails  int      // the check that must reject it, counting from 1; 0 if it is correct
+	blames string   // text on the line that this check's feedback must point at
+	says   string   // text in that feedback
+	edits  []string // pairs of old and new text
+}
+
+func right(name string, edits ...string) submission { return submission{name: name, edits: edits} }
+
+func wrong(name string, fails int, blames, says string, edits ...string) submission {
+	return submission{name, fails, blames, says, edits}
 }
 
 const (
@@ -16,56 +24,103 @@ const (
 	evalAcquire = "await redis.eval(ACQUIRE, options)"
 	quorum      = "votes > clients.length / 2"
 	checkSignal = `if (signal.aborted) throw new Error("lock lost");`
+	using       = "await redlock.using(keys, 3000, charge);"
 )
+
+// withIORedis returns edits that also replace node-redis with ioredis.
+func withIORedis(edits ...string) []string {
+	return append(edits, `{ createClient } from "redis"`, `Redis from "ioredis"`, "createClient()", "new Redis()", "await redis.connect();", "")
+}
 
 var submissions = map[string][]submission{
 	"write-acquire": {
-		{"a Lua script", 0, []string{setNX, `await redis.eval("if redis.call('setnx', KEYS[1], ARGV[1]) == 0 then return 0 end return redis.call('expire', KEYS[1], 5)", {keys: [key], arguments: [token]})`}},
-		{"node-redis 5 options", 0, []string{"NX: true, PX: 5000", `condition: "NX", expiration: {type: "EX", value: 5}`}},
-		{"no NX", 1, []string{"NX: true, ", ""}},
-		{"no await", 1, []string{"await redis.set", "redis.set"}},
-		{"GET, then SET", 2, []string{setNX, "!(await redis.get(key)) && await redis.set(key, token, {PX: 5000})"}},
-		{"no TTL", 3, []string{", PX: 5000", ""}},
-		{"seconds instead of milliseconds", 3, []string{"PX", "EX"}},
-		{"SETNX, then EXPIRE", 4, []string{setNX, "await redis.setNX(key, token) && await redis.expire(key, 5)"}},
+		right("a Lua script", setNX, `await redis.eval("if redis.call('setnx', KEYS[1], ARGV[1]) == 0 then return 0 end return redis.call('expire', KEYS[1], 5)", {keys: [key], arguments: [token]})`),
+		right("node-redis 5 options", "NX: true, PX: 5000", `condition: "NX", expiration: {type: "EX", value: 5}`),
+		right("ioredis", withIORedis("{ NX: true, PX: 5000 }", `"EX", 5, "NX"`)...),
+		right("retries with jitter", "sleep(300)", "sleep(500 + Math.random() * 500)"),
+		wrong("no NX", 1, "redis.set", "B overwrote A’s key", "NX: true, ", ""),
+		wrong("no await", 1, "redis.set", "await is probably missing", "await redis.set", "redis.set"),
+		wrong("no await with ioredis", 1, "redis.set", "await is probably missing", withIORedis("await redis.set", "redis.set", "{ NX: true, PX: 5000 }", `"EX", 5, "NX"`)...),
+		wrong("work is not awaited", 1, "work()", "Await the work", "await work()", "work()"),
+		wrong("ioredis options", 1, "redis.set", "node-redis ignores", "{ NX: true, PX: 5000 }", `"PX", 5000, "NX"`),
+		wrong("node-redis options with ioredis", 1, "redis.set", "[object Object]", withIORedis()...),
+		wrong("options in lower case", 1, "redis.set", "node-redis ignores", "NX: true, PX", "nx: true, px"),
+		wrong("one retry", 1, "redis.set", "did not give B the lock", "while (", "if ("),
+		wrong("giving up", 1, "process.exit", "did not try again", "await sleep(300)", "await sleep(1); process.exit(0)"),
+		wrong("a key for each client", 1, "redis.set", "same key", `"lock:report"`, `"lock:" + randomUUID()`),
+		wrong("a TTL of 5 ms", 1, "redis.set", "TTL of 5", "5000", "5"),
+		wrong("no release", 1, "work()", "did not release", "await redis.del(key);", ""),
+		wrong("GET, then SET", 2, "redis.set", "not atomic", setNX, "!(await redis.get(key)) &&\nawait redis.set(key, token, {PX: 5000})"),
+		wrong("no TTL", 3, "redis.set", "without a TTL", ", PX: 5000", ""),
+		wrong("seconds instead of milliseconds", 3, "redis.set", "TTL of 5000", "PX", "EX"),
+		wrong("SETNX, then EXPIRE", 4, "redis.setNX", "without a TTL", setNX, "await redis.setNX(key, token) &&\nawait redis.expire(key, 5)"),
 	},
 	"write-release": {
-		{"DELEX", 0, []string{evalRelease, `await redis.sendCommand(["DELEX", key, "IFEQ", token]);`}},
-		{"WATCH and MULTI", 0, []string{evalRelease, "await redis.watch(key); if (await redis.get(key) === token) await redis.multi().del(key).exec().catch(() => {});"}},
-		{"no release", 1, []string{evalRelease, ""}},
-		{"a shared token", 2, []string{"randomUUID()", `"locked"`}},
-		{"DEL with a long TTL", 2, []string{evalRelease, "await redis.del(key);", "5000", "60000"}},
-		{"GET, then DEL", 3, []string{evalRelease, "if (await redis.get(key) === token) await redis.del(key);"}},
+		right("DELEX", evalRelease, `await redis.sendCommand(["DELEX", key, "IFEQ", token]);`),
+		right("WATCH and MULTI", evalRelease, "await redis.watch(key); if (await redis.get(key) === token) await redis.multi().del(key).exec().catch(() => {});"),
+		right("ioredis", withIORedis("{ NX: true, PX: 5000 }", `"PX", 5000, "NX"`, "{ keys: [key], arguments: [token] }", "1, key, token")...),
+		right("EVALSHA", "redis.eval(RELEASE", "redis.evalSha(await redis.scriptLoad(RELEASE)"),
+		wrong("no release", 1, "work()", "did not release", evalRelease, ""),
+		wrong("GET is not awaited", 1, "redis.get", "its key stayed", evalRelease, "if (redis.get(key) === token)\nawait redis.del(key);"),
+		wrong("ioredis arguments", 1, "redis.eval", "node-redis ignores", "{ keys: [key], arguments: [token] }", "1, key, token"),
+		wrong("args instead of arguments", 1, "redis.eval", "node-redis ignores", "arguments:", "args:"),
+		wrong("a shared token", 2, "redis.set", "both use the token “locked”", "randomUUID()", `"locked"`),
+		wrong("DEL", 2, "redis.del", "although it held B’s token", evalRelease, "await redis.del(key);"),
+		wrong("a script that only checks for the key", 2, "redis.eval", "although it held B’s token", " == ARGV[1]", ""),
+		wrong("DEL with a long TTL", 2, "redis.set", "TTL of 60", evalRelease, "await redis.del(key);", "5000", "60000"),
+		wrong("GET, then DEL", 3, "redis.del", "still saw A’s token", evalRelease, "if (await redis.get(key) === token)\nawait redis.del(key);"),
 	},
 	"write-watchdog": {
-		{"a loop that stops when the lock is lost", 0, []string{"const timer = setInterval(() => {\n  redis", "let held = true; (async () => { while (held) { await sleep(1500); held &&= await redis", "}, 1000);", "} })();", "clearInterval(timer)", "held = false"}},
-		{"one renewal", 1, []string{"setInterval", "setTimeout"}},
-		{"renewing too late", 1, []string{"}, 1000)", "}, 3500)"}},
-		{"a timer that is never cleared", 1, []string{"clearInterval(timer);", ""}},
-		{"a long TTL", 2, []string{"PX: 3000", "PX: 60000"}},
-		{"PEXPIRE without the token", 3, []string{evalRenew, ".pExpire(key, 3000)"}},
-		{"SET without the token", 3, []string{evalRenew, ".set(key, token, {PX: 3000})"}},
+		right("a loop that stops when the lock is lost", "const timer = setInterval(() => {\n  redis", "let held = true; (async () => { while (held) { await sleep(1500); held &&= await redis", "}, 1000);", "} })();", "clearInterval(timer)", "held = false"),
+		right("frequent renewals", "}, 1000)", "}, 250)"),
+		right("renewing every 2.5 s", "}, 1000)", "}, 2500)"),
+		right("ioredis", withIORedis("{ NX: true, PX: 3000 }", `"PX", 3000, "NX"`, "{ keys: [key], arguments: [token] }", "1, key, token", "{ keys: [key], arguments: [token] }", "1, key, token")...),
+		wrong("one renewal", 1, ".eval(RENEW", "nothing renewed it in time", "setInterval", "setTimeout"),
+		wrong("renewing too late", 1, "redis.set", "nothing renewed it in time", "}, 1000)", "}, 3500)"),
+		wrong("a timer that is never cleared", 1, "", "Clear the timer", "clearInterval(timer);", ""),
+		wrong("a timer and a connection that stay open", 1, ".eval(RENEW", "Clear the timer", "clearInterval(timer);", "", "await redis.quit();", ""),
+		wrong("work is not awaited", 1, "work()", "Await the work", "await work()", "work()"),
+		wrong("ioredis arguments", 1, ".eval(RENEW", "node-redis ignores", evalRenew, ".eval(RENEW, 1, key, token)"),
+		wrong("PEXPIRE in seconds", 1, ".eval(RENEW", "TTL of 3", "KEYS[1], 3000", "KEYS[1], 3"),
+		wrong("a long TTL", 2, "redis.set", "TTL of 60", "PX: 3000", "PX: 60000"),
+		wrong("PEXPIRE without the token", 3, ".pExpire", "A changed the TTL of B’s key", evalRenew, ".pExpire(key, 3000)"),
+		wrong("SET without the token", 3, ".set(key, token, {PX", "A overwrote B’s key", evalRenew, ".set(key, token, {PX: 3000})"),
+		wrong("EXPIRE in milliseconds", 4, ".eval(RENEW", "TTL of 3000", "pexpire", "expire"),
+		wrong("GET, then PEXPIRE", 5, ".pExpire", "A changed the TTL of B’s key", evalRenew, ".get(key).then((value) => value === token &&\nredis.pExpire(key, 3000))"),
 	},
 	"write-redlock": {
-		{"one node after another", 0, []string{"await Promise.all(\n    clients.map((client) =>", "[]; for (const client of clients) replies.push(await Promise.resolve("}},
-		{"all nodes required", 1, []string{quorum, "votes === clients.length"}},
-		{"a quorum of two", 2, []string{quorum, "votes >= Math.floor(clients.length / 2)"}},
-		{"no cleanup", 3, []string{"  await release();", ""}},
-		{"no validity check", 4, []string{" && validity > 0", ""}},
+		right("one node after another", "await Promise.all(\n    clients.map((client) =>", "[]; for (const client of clients) replies.push(await Promise.resolve("),
+		right("Date.now and a fixed quorum", "performance.now()", "Date.now()", "performance.now()", "Date.now()", quorum, "votes >= 3"),
+		wrong("all nodes required", 1, "client.set", "3 of 5 nodes granted", quorum, "votes === clients.length"),
+		wrong("acquire is not awaited", 1, "client.set", "await is probably missing", "await acquire()", "acquire()"),
+		wrong("the replies are not awaited", 1, "replies.filter", "TypeError", "await Promise.all(", "Promise.all("),
+		wrong("node-redis options", 1, "client.set", "[object Object]", `"PX", ttl, "NX"`, "{ NX: true, PX: ttl }"),
+		wrong("counting refusals as votes", 1, "client.set", "did not give B the lock", `replies.filter((reply) => reply === "OK").length`, "replies.length"),
+		wrong("a quorum of two", 2, "client.set", "2 of 5 nodes", quorum, "votes >= Math.floor(clients.length / 2)"),
+		wrong("no cleanup", 3, "client.set", "A missed the quorum", "  await release();", ""),
+		wrong("no validity check", 4, "work()", "without checking the remaining validity", " && validity > 0", ""),
 	},
 	"write-using": {
-		{"an abort listener", 0, []string{"  enter();", `let lost = false; signal.addEventListener("abort", () => { lost = true; }); enter();`, checkSignal, "if (lost) return;"}},
-		{"no extension", 1, []string{"await redlock.using(keys, 3000, charge);", "await redlock.acquire(keys, 3000); await charge({});"}},
-		{"a long TTL", 2, []string{"3000", "15000"}},
-		{"ignoring the signal", 3, []string{checkSignal, ""}},
-		{"checking too early", 3, []string{checkSignal, "", "await wait();", checkSignal + "await wait();"}},
-		{"checking after the charge", 3, []string{checkSignal, "", "await write();", "await write();" + checkSignal}},
+		right("an abort listener", "  enter();", `let lost = false; signal.addEventListener("abort", () => { lost = true; }); enter();`, checkSignal, "if (lost) return;"),
+		right("throwIfAborted", checkSignal, "signal.throwIfAborted();"),
+		wrong("no extension", 1, "redlock.acquire", "nothing renewed it in time", using, "await redlock.acquire(keys, 3000); await charge({});"),
+		wrong("the charge is not awaited", 1, "redlock.using", "Await the work", using, "await redlock.using(keys, 3000, async (signal) => { charge(signal); });"),
+		wrong("using is not awaited", 1, "redlock.using", "exception at line", using, "redlock.using(keys, 3000, charge);"),
+		wrong("a long TTL", 2, "redlock.using", "TTL of 15", "3000", "15000"),
+		wrong("ignoring the signal", 3, "write()", "still wrote", checkSignal, ""),
+		wrong("checking too early", 3, "write()", "still wrote", checkSignal, "", "await wait();", checkSignal+"await wait();"),
+		wrong("checking after the charge", 3, "write()", "still wrote", checkSignal, "", "await write();", "await write();"+checkSignal),
 	},
 	"write-fencing": {
-		{"SET and INCR in a transaction", 0, []string{evalAcquire, `await redis.multi().set(key, token, {NX: true, PX: 5000}).incr("fence").exec().then(([ok, n]) => ok && n)`}},
-		{"a constant", 1, []string{"{ fence }", "{ fence: 1 }"}},
-		{"a counter without a lock", 1, []string{evalAcquire, `await redis.incr("fence")`}},
-		{"SET, then INCR", 3, []string{evalAcquire, setNX + ` && await redis.incr("fence")`}},
-		{"a timestamp", 4, []string{"{ fence }", "{ fence: Date.now() }"}},
+		right("SET and INCR in a transaction", evalAcquire, `await redis.multi().set(key, token, {NX: true, PX: 5000}).incr("fence").exec().then(([ok, n]) => ok && n)`),
+		right("EVALSHA", "redis.eval(ACQUIRE", "redis.evalSha(await redis.scriptLoad(ACQUIRE)"),
+		wrong("no token", 1, "work(", "token is missing", "work({ fence })", "work()"),
+		wrong("a constant", 1, "work(", "got the token 7", "{ fence }", "{ fence: 7 }"),
+		wrong("INCR is not awaited", 1, "work(", "[object Promise]", "{ fence }", `{ fence: redis.incr("fence") }`),
+		wrong("ioredis arguments", 1, "redis.eval(ACQUIRE", "node-redis ignores", "ACQUIRE, options", `ACQUIRE, 2, key, "fence", token`),
+		wrong("a counter without a lock", 1, "work(", "without acquiring a lock", evalAcquire, `await redis.incr("fence")`),
+		wrong("SET, then INCR", 3, "redis.incr", "only after B had acquired the lock", evalAcquire, setNX+" &&\n"+`await redis.incr("fence")`),
+		wrong("a timestamp", 4, "work(", "not come from a shared counter", "{ fence }", "{ fence: Date.now() }"),
+		wrong("INCR, then SET", 5, "redis.incr", "before it had the lock", "let fence;", `let fence; const next = await redis.incr("fence");`, evalAcquire, setNX+" && next"),
 	},
 }
