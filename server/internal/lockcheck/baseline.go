@@ -23,9 +23,10 @@ const (
 
 // baseline is what the runs without faults show about the lock.
 type baseline struct {
-	cluster cluster
-	keys    []string
-	nodes   []string // that the lock uses; one under Sentinel
+	cluster   cluster
+	keys      []string
+	nodes     []string // that the lock uses; one under Sentinel
+	asksFewer bool     // it stops asking them at its quorum
 
 	solo    *history // A alone, arriving at origin once the clients are aligned
 	section *section // A's first in solo
@@ -65,6 +66,7 @@ func (c *checker) runAlone() error {
 		c.cluster, c.solo = candidate, h
 		c.shrinkCluster()
 		c.keys = c.solo.keys
+		c.asksFewer = c.stopsAtQuorum()
 		c.measure()
 		if c.err == nil && (!c.section.finished() || c.section.cutShort == trace.WhyExited) && stopper(c.judgeSolo()) == nil {
 			return runError(c.solo)
@@ -109,7 +111,7 @@ func (c *checker) shrinkCluster() {
 
 // measure reads the lock's nodes and TTL from the solo run.
 func (c *checker) measure() {
-	c.section, c.nodes = c.solo.section(clientA), lockNodes(c.solo)
+	c.section, c.nodes = c.solo.section(clientA), c.lockNodes(c.solo)
 	c.ttl, c.ttlBy = 0, nil
 	for _, cmd := range c.solo.lockCommands(clientA, moment{}, c.section.leave) {
 		e := cmd.effect(created, replaced, repaired, extended, shortened)
@@ -120,18 +122,24 @@ func (c *checker) measure() {
 	c.lease = c.ttl
 }
 
-// lockNodes returns the nodes of A's lock. One that stops asking at its quorum also has the
-// nodes that it connected to and did not use for anything else.
-func lockNodes(h *history) []string {
-	nodes := slices.Clone(h.nodes)
-	for _, node := range h.dialed {
-		otherUse := slices.ContainsFunc(h.commands, func(c *command) bool { return c.node == node })
-		if len(h.nodes) > 1 && !slices.Contains(nodes, node) && !otherUse {
-			nodes = append(nodes, node)
-		}
+// stopsAtQuorum reports whether the lock has more nodes than it asks when all of them grant
+// it: it turns to another one if the first refuses.
+func (c *checker) stopsAtQuorum() bool {
+	asked := c.solo.nodes
+	if len(asked) < 2 || len(c.solo.dialed) <= len(asked) {
+		return false
 	}
-	slices.Sort(nodes)
-	return nodes
+	taken := c.onKey(asked[:1], 0, "SET", "taken")
+	h := c.play(plan{roles: []role{{id: clientA}}, actions: taken, until: c.solo.section(clientA).enter.at.Add(settle)})
+	return len(h.nodes) > len(asked)
+}
+
+// lockNodes returns the nodes of A's lock in a run without a rival.
+func (c *checker) lockNodes(h *history) []string {
+	if c.asksFewer {
+		return slices.Sorted(slices.Values(h.dialed))
+	}
+	return slices.Sorted(slices.Values(h.nodes))
 }
 
 // period is the TTL, or a stand-in for a lock without one.
@@ -214,7 +222,7 @@ func (c *checker) judgeSolo() []result {
 				return cmd.ran.precedes(e.moment) && cmd.did(created, repaired, extended, shortened)
 			}), e.key.grants[clientA])
 			return []result{fail(TTLCoversWork, "expired", cause.pos, h.replay(e.moment),
-				"command", cause.ref(), "ttl", cause.effects[len(cause.effects)-1].ttl, "work", shortWork)}
+				"command", cause.ref(), "ttl", cause.effects[len(cause.effects)-1].ttl, "work", cmp.Or(s.leave, h.end).at.Sub(s.enter.at))}
 		}
 	}
 	if release := earlyRelease(h, s); release != nil {

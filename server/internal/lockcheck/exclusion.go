@@ -52,7 +52,7 @@ func overlap(h *history, s *section) []result {
 		e := c.effect(deleted, replaced)
 		return e != nil && !e.own && inside(e.before.owner) && (e.before.grants[s.who] == s.grant || e.before.grants[other.who] == other.grant)
 	})
-	if theft != nil && !inside(theft.who) {
+	if theft != nil && !inside(theft.who) && theft.did(deleted) && theft.effect(deleted).rival {
 		return []result{causedBy(MutualExclusion, OwnerOnlyRelease)}
 	}
 	decision := cmp.Or(theft, last(before, func(c *command) bool { return c.who == s.who }), h.arrival(s.who))

@@ -126,7 +126,15 @@ func (s *section) during(m moment) bool {
 // finished reports whether the section exists and has ended.
 func (s *section) finished() bool { return s != nil && s.leave.happened() }
 
-func (h *history) replay(m moment) Replay { return Replay{Run: h.run, Seq: m.seq, At: m.at} }
+func (h *history) replay(m moment) Replay {
+	r := Replay{Run: h.run, Seq: m.seq, At: m.at}
+	for _, id := range []string{clientA, clientB, clientC} {
+		if c := h.clients[id]; c != nil && h.endedBy == trace.EndAsked && !c.ended.happened() && !c.crashed.happened() {
+			r.stops = append(r.stops, crash(id, h.end.at.Add(latency)))
+		}
+	}
+	return r
+}
 
 // lockKeys returns the keys that a trace shows to be locks, the main one first.
 func lockKeys(events []trace.Event) (keys []string) {

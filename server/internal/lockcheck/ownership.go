@@ -124,9 +124,12 @@ func (c *checker) rivalAfterLease(reference *history, t trace.Time) role {
 // whether that happened.
 func (c *checker) playLate(reference *history, step []*command, takes trace.Duration) (*history, bool) {
 	rival := c.rivalAfterLease(reference, step[0].sent.at)
-	h := c.play(plan{
-		roles: []role{c.holder(takes), rival}, actions: delay(step, c.midWork(rival)), until: c.midWork(rival).Add(settle),
-	})
+	p := plan{roles: []role{c.holder(takes), rival}, actions: delay(step, c.midWork(rival)), until: c.midWork(rival).Add(settle)}
+	h := c.play(p)
+	if s := h.section(clientB); s.finished() && s.leave.at < c.midWork(rival) { // it found the work done
+		p.actions = append(p.actions, run.Action{When: &run.Trigger{Kind: trace.Enter, Who: clientB, Nth: 1}, Verb: run.Stall, Of: run.OfClient, Target: clientB, For: shortWork})
+		h = c.play(p)
+	}
 	late := h.find(step[0])
 	return h, late != nil && h.section(clientB).during(late.ran)
 }
@@ -143,7 +146,7 @@ func (c *checker) playPaused(rival role, resume trace.Time, takes trace.Duration
 		fencing: c.section.fence != 0, until: resume.Add(settle),
 	})
 	s := h.section(clientB)
-	return h, s != nil && s.overlaps != nil && s.enter.at < resume && resume < s.leave.at
+	return h, s != nil && s.overlaps != nil && s.enter.at < resume && (!s.finished() || resume < s.leave.at)
 }
 
 func (c *checker) probePause() []result {

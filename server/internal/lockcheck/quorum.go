@@ -27,7 +27,7 @@ func (c *checker) probeQuorum() []result {
 	probes := []probe{func() []result { return c.probeHalf(c.solo, c.cluster) }}
 	if even := (cluster{nodes: 4}); len(c.nodes) == 5 {
 		probes = append(probes, func() []result {
-			if h := c.playAlone(even, c.holder(0)); h.section(clientA).finished() && len(lockNodes(h)) == even.nodes {
+			if h := c.playAlone(even, c.holder(0)); h.section(clientA).finished() && len(c.lockNodes(h)) == even.nodes {
 				return c.probeHalf(h, even)
 			}
 			return nil
@@ -38,7 +38,7 @@ func (c *checker) probeQuorum() []result {
 
 // probeHalf evicts A's key until ⌊N/2⌋ nodes are free, and lets a rival try.
 func (c *checker) probeHalf(solo *history, cl cluster) []result {
-	nodes, s := lockNodes(solo), solo.section(clientA)
+	nodes, s := c.lockNodes(solo), solo.section(clientA)
 	held := filter(nodes, func(node string) bool {
 		return slices.ContainsFunc(solo.commands, func(cmd *command) bool { return cmd.node == node && cmd.acquired() })
 	})
@@ -51,12 +51,12 @@ func (c *checker) probeHalf(solo *history, cl cluster) []result {
 	}
 	h := c.play(p)
 	holder, entry := h.section(clientA), h.section(clientB)
-	tried := h.arrival(clientB) != nil && holder.during(h.arrival(clientB).ran)
+	tried := h.arrival(clientB) != nil && holder.during(h.arrival(clientB).ran) && (holder.lost || len(evicted) == 0)
 	if entry != nil && minority(h, entry) && !entry.lostEarlier {
 		return []result{minorityEntry(h, entry), causedBy(FailedAttemptCleanup, MajorityQuorum)}
 	}
 	results := append(judgeOwnership(h), confirm(MajorityQuorum, tried, "half"), confirm(FailedAttemptCleanup, tried, "half"))
-	if !tried {
+	if !tried || cl != c.cluster {
 		return results
 	}
 	left, kept := leftover(h, holder)

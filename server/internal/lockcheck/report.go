@@ -38,6 +38,18 @@ type Replay struct {
 	Run run.Run
 	Seq int // the event's index in the trace
 	At  trace.Time
+
+	stops []run.Action // end the clients that were still running where the probe stopped
+}
+
+// finite makes a replay end where its probe did, if its program would otherwise run for
+// days and might exceed a time limit.
+func (r Replay) finite(endless bool) Replay {
+	if endless {
+		r.Run.Actions = slices.Concat(r.Run.Actions, r.stops)
+	}
+	r.stops = nil
+	return r
 }
 
 // Finding is a violated requirement.

@@ -3,6 +3,8 @@ package lockcheck
 import (
 	"cmp"
 	"slices"
+
+	"lockstep/sim/trace"
 )
 
 // A result is what one probe says about one requirement, or a limit that it found.
@@ -101,6 +103,7 @@ func (c *checker) report(results []result) *Report {
 	if len(c.keys) > 0 {
 		report.Lock.Key = c.keys[0]
 	}
+	endless := c.solo.endedBy == trace.EndAsked
 	unprobed := text("skip.no-key")
 	if stop := stopper(results); stop != nil {
 		unprobed, results = text("skip.stopped", "id", stop.id), []result{*stop}
@@ -112,7 +115,9 @@ func (c *checker) report(results []result) *Report {
 		case !ok:
 			report.NotChecked = append(report.NotChecked, Skipped{ID: id, Reason: unprobed})
 		case r.finding != nil:
-			report.Findings = append(report.Findings, explained(*r.finding, report.Notes))
+			f := explained(*r.finding, report.Notes)
+			f.Replay = f.Replay.finite(endless || id == RenewalStops || id == ReleaseOnError)
+			report.Findings = append(report.Findings, f)
 		case r.skipped != nil:
 			report.NotChecked = append(report.NotChecked, *r.skipped)
 		default:
@@ -123,7 +128,7 @@ func (c *checker) report(results []result) *Report {
 	}
 	for _, r := range results {
 		if r.limit != nil {
-			report.Limits = append(report.Limits, *r.limit)
+			report.Limits = append(report.Limits, Limit{r.limit.ID, r.limit.Text, r.limit.Replay.finite(endless)})
 		}
 	}
 	return report

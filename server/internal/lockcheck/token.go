@@ -8,7 +8,13 @@ import (
 // sameRequest reports whether two commands ask for the lock with the same owner value, which
 // the second one stored. A value that the server generates is in neither.
 func sameRequest(c, grant *command, value string) bool {
-	return grant != nil && c.signature() == grant.signature() && grant.presents(value) && slices.Equal(c.args, grant.args)
+	if grant == nil || c.signature() != grant.signature() || !grant.presents(value) {
+		return false
+	}
+	if isCollection(value) { // its field names are the same for everyone
+		return slices.Equal(c.args, grant.args)
+	}
+	return c.presents(value)
 }
 
 // judgeTokens warns if two clients sent or stored the same owner value.

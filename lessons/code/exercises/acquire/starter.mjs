@@ -12,5 +12,11 @@ while (await redis.get(key)) await sleep(300);
 await redis.set(key, token);
 
 await work();
-await redis.del(key);
+
+// Deletes the key only if it is still ours. The next lesson says why.
+const RELEASE = `
+if redis.call("get", KEYS[1]) == ARGV[1] then
+  return redis.call("del", KEYS[1])
+end`;
+await redis.eval(RELEASE, { keys: [key], arguments: [token] });
 await redis.quit();

@@ -133,6 +133,12 @@ class CriticalSection {
     while (host.stalled() > 0) await delay(host.stalled());
   }
 
+  /** @returns {Promise<never>} */
+  async fail() {
+    this.failure = THREW;
+    throw new Error("the work failed");
+  }
+
   async write(options = {}) {
     this.fence = fenceOf(options, this.fence);
     this.key = keyOf(options, this.key);
@@ -160,8 +166,7 @@ async function work(options = {}) {
   }
   section.task.busy--;
   section.leave();
-  if (section.failure === THREW) throw new Error("the work failed");
-  return !section.failure;
+  return section.failure === THREW ? section.fail() : !section.failure;
 }
 
 /** @type {CriticalSection[]} The open sections that enter() began. */
@@ -206,7 +211,7 @@ module.exports = {
   enter: (options = {}) => void entered.push(new CriticalSection(options)),
   read: (options = {}) => step("read", (section) => section.read(options)),
   wait: () => step("wait", (section) => section.wait()),
-  write: (options = {}) => step("write", (section) => section.write(options)),
+  write: (options = {}) => step("write", (section) => (host.workThrows ? section.fail() : section.write(options))),
   leave() {
     const section = current("leave");
     entered.splice(entered.indexOf(section), 1);

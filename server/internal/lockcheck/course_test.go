@@ -1,0 +1,57 @@
+package lockcheck
+
+import (
+	"slices"
+	"strings"
+	"testing"
+
+	"lockstep/lessons"
+	"lockstep/server/lesson"
+	"lockstep/sim/lock"
+	"lockstep/sim/world"
+)
+
+// shownAsWrong lists the findings of the samples that demonstrate a flaw on purpose.
+var shownAsWrong = map[string]ID{
+	"why-a-distributed-lock/charge.mjs": MutualExclusion,  // it has no lock
+	"the-first-lock/lock.mjs":           ReleaseAfterWork, // releasing is the next lesson
+	"do-you-need-redlock/cache.mjs":     FailClosed,       // "A lock that fails open"
+	"when-redlock-breaks/invoice.mjs":   TTLCoversWork,    // its driver blocks past the TTL
+	"fencing/report.mjs":                TTLCoversWork,    // so does this one's
+}
+
+func TestCourseIsClean(t *testing.T) {
+	engine := world.NewEngine()
+	defer engine.Close()
+	course := must(lesson.Load(lessons.FS, lesson.Options{Phrases: catalogs(), Source: lock.Source, Play: lesson.Playing(library(), engine)}))
+	programs := map[string]string{"default": lessons.DefaultProgram}
+	for _, l := range course.Lessons("en") {
+		for _, b := range l.Blocks {
+			switch part := b.Part.(type) {
+			case *lesson.Exercise:
+				programs[part.ID] = part.Solution
+			case *lesson.Code:
+				programs[part.Program.File] = part.Program.Source
+			}
+		}
+	}
+	for name, source := range programs {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			var got, want []ID
+			r := check(t, source)
+			for _, f := range r.Findings {
+				got = append(got, f.ID)
+			}
+			if id, ok := shownAsWrong[name]; ok {
+				want = []ID{id}
+			}
+			if !slices.Equal(got, want) {
+				t.Errorf("got %v, want %v", summarize(r), want)
+			}
+			if isSample := strings.HasSuffix(name, ".mjs"); !isSample && len(r.NotChecked) > 0 {
+				t.Errorf("did not check %v", r.NotChecked)
+			}
+		})
+	}
+}
