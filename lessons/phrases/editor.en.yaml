@@ -1,7 +1,7 @@
 # The code page and exercises.
 editor.nav: "Code"
 editor.title: "Write your own lock"
-editor.lede: "Every pod runs this Node.js code. Edit it, run it, then inject a fault."
+editor.lede: "Paste or write a Node.js lock, then check it for bugs."
 editor.run: "Run"
 editor.edit: "Edit"
 editor.check: "Run checks"

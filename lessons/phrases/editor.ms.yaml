@@ -1,7 +1,7 @@
 # The code page and exercises.
 editor.nav: "Kod"
 editor.title: "Tulis kunci anda sendiri"
-editor.lede: "Setiap pod menjalankan kod Node.js ini. Sunting, jalankan, kemudian suntik kegagalan."
+editor.lede: "Tampal atau tulis kunci Node.js, kemudian semak pepijatnya."
 editor.run: "Jalankan"
 editor.edit: "Sunting"
 editor.check: "Jalankan semakan"

@@ -1,7 +1,7 @@
 # The code page and exercises.
 editor.nav: "写代码"
 editor.title: "自己写一把锁"
-editor.lede: "每个 Pod 都运行这段 Node.js 代码。修改并运行它，再注入故障试试。"
+editor.lede: "粘贴或编写一把 Node.js 锁，然后检查它有没有 bug。"
 editor.run: "运行"
 editor.edit: "编辑"
 editor.check: "运行测试"

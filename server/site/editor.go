@@ -43,7 +43,8 @@ func (s *Site) handleEditor() error {
 	}
 	for _, lang := range phrase.Languages {
 		s.mux.HandleFunc("GET /"+lang+"/code", func(w http.ResponseWriter, r *http.Request) { s.serveEditor(w, r, t) })
-		s.mux.Handle("POST /"+lang+"/code", s.cross.Handler(http.HandlerFunc(s.serveProgramRun)))
+		s.mux.Handle("POST /"+lang+"/code", s.programHandler(s.submitProgram))
+		s.mux.Handle("POST /"+lang+"/check", s.programHandler(s.checkProgram))
 		s.mux.HandleFunc("GET /"+lang+"/code/{$}", func(w http.ResponseWriter, r *http.Request) {
 			redirect(w, r, "../code", http.StatusMovedPermanently)
 		})

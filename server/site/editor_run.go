@@ -5,11 +5,15 @@ import (
 	"encoding/json"
 	"errors"
 	"net/http"
+	"slices"
 	"strconv"
 	"strings"
 
 	"lockstep/server/attempt"
+	"lockstep/server/internal/exploreapi"
 	"lockstep/server/internal/grading"
+	"lockstep/server/internal/lockcheck/output"
+	"lockstep/server/internal/program/driver"
 	"lockstep/sim/because"
 	"lockstep/sim/run"
 	"lockstep/sim/scenario"
@@ -20,14 +24,17 @@ import (
 	"lockstep/web/words"
 )
 
-// maxProgramRequest has room for a link and for a program in which every byte is escaped.
-const maxProgramRequest = 10 * run.MaxProgram
+// maxProgramRequest has room for a link and for a program and a driver in which every byte is escaped.
+const maxProgramRequest = 16 * run.MaxProgram
 
 // programRequest runs Source with the faults and parameters of Link. Without Source, it
 // asks for the program and console output of Link itself.
 type programRequest struct {
-	Source *string `json:"source"`
-	Link   string  `json:"link"`
+	Source  *string `json:"source"`
+	Link    string  `json:"link"`
+	Driver  string  `json:"driver"`  // the user's own, or "" to generate one if Source needs it
+	Known   string  `json:"known"`   // without Source: the driver that the page shows
+	Fencing *bool   `json:"fencing"` // whether the resource checks tokens; nil to follow Link
 }
 
 type programReply struct {
@@ -37,6 +44,11 @@ type programReply struct {
 	Console []consoleLine   `json:"console,omitempty"`
 	Checks  []checkResult   `json:"checks,omitempty"`
 	Solved  bool            `json:"solved,omitempty"`
+	Driver  *programDriver  `json:"driver,omitempty"`
+	Check   *checkReport    `json:"check,omitempty"`
+	Notes   []output.Note   `json:"notes,omitempty"`   // of a check
+	Fencing string          `json:"fencing,omitempty"` // see fencingSwitch
+	Probe   bool            `json:"probe,omitempty"`   // the link is a replay from a check
 }
 
 type programRun struct {
@@ -49,7 +61,17 @@ type programProblem struct {
 	Title   string `json:"title"`
 	Message string `json:"message,omitempty"` // from the JavaScript engine, in English
 	Advice  string `json:"advice,omitempty"`
+	File    string `json:"file,omitempty"` // the editor that holds Line
 	Line    int    `json:"line,omitempty"`
+}
+
+// locate sets the problem's line. The message names a line in a file that no editor holds.
+func (p *programProblem) locate(file string, line int) {
+	if name := editorFile(file); name == programEditor || name == driverEditor {
+		p.File, p.Line = name, line
+	} else {
+		p.Message = strings.TrimSuffix(name+":"+strconv.Itoa(line)+": "+p.Message, ": ")
+	}
 }
 
 type consoleLine struct {
@@ -73,15 +95,20 @@ func (s *Site) programPlayer(ctx context.Context) grading.Player {
 	}
 }
 
-func (s *Site) serveProgramRun(w http.ResponseWriter, r *http.Request) {
-	reply, status := s.answerProgram(w, r)
-	w.Header().Set("Content-Type", "application/json")
-	w.Header().Set("Cache-Control", "no-store")
-	w.WriteHeader(status)
-	_ = json.NewEncoder(w).Encode(reply) // fails only if the browser has disconnected
+// programAction answers a valid request from the page x.
+type programAction func(r *http.Request, x *editorView, request programRequest) (programReply, error)
+
+func (s *Site) programHandler(action programAction) http.Handler {
+	return s.cross.Handler(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		reply, status := s.answerProgram(w, r, action)
+		w.Header().Set("Content-Type", "application/json")
+		w.Header().Set("Cache-Control", "no-store")
+		w.WriteHeader(status)
+		_ = json.NewEncoder(w).Encode(reply) // fails only if the browser has disconnected
+	}))
 }
 
-func (s *Site) answerProgram(w http.ResponseWriter, r *http.Request) (reply programReply, status int) {
+func (s *Site) answerProgram(w http.ResponseWriter, r *http.Request, action programAction) (reply programReply, status int) {
 	c := s.config.Phrases[langOf(r)]
 	refuse := func(kind string) programReply {
 		return programReply{Problem: describeProblem(c, &grading.Problem{Kind: kind})}
@@ -93,22 +120,23 @@ func (s *Site) answerProgram(w http.ResponseWriter, r *http.Request) (reply prog
 	switch {
 	case !s.config.Library.ProgramsEnabled():
 		return refuse(run.ProgramDisabled), http.StatusNotFound
-	case tooLarge || request.Source != nil && len(*request.Source) > run.MaxProgram:
+	case tooLarge || len(request.Driver) > run.MaxProgram || request.Source != nil && len(*request.Source) > run.MaxProgram:
 		return refuse(run.ProgramTooLarge), http.StatusRequestEntityTooLarge
 	case err != nil || x == nil:
 		return refuse("request"), http.StatusBadRequest
 	case request.Source != nil && strings.TrimSpace(*request.Source) == "":
 		return refuse("empty"), http.StatusOK
-	case request.Source != nil && x.Exercise != nil:
-		reply, err = s.gradeProgram(r.Context(), c, x, *request.Source)
-	default:
-		reply, err = s.runProgram(r.Context(), c, x.base, request)
 	}
+	reply, err = action(r, x, request)
 	_, invalid := errors.AsType[*scenario.InputError](err)
 	switch {
 	case err == nil:
 		return reply, http.StatusOK
-	case invalid || errors.Is(err, run.ErrLink) || errors.Is(err, run.ErrVersion):
+	case errors.Is(err, exploreapi.ErrBusy):
+		return refuse("busy"), http.StatusTooManyRequests
+	case errors.Is(err, context.DeadlineExceeded):
+		return refuse("busy"), http.StatusServiceUnavailable
+	case invalid || errors.Is(err, errNoCheck) || errors.Is(err, run.ErrLink) || errors.Is(err, run.ErrVersion):
 		return programReply{Problem: describeProblem(c, &grading.Problem{Kind: "request", Message: err.Error()})}, http.StatusBadRequest
 	case r.Context().Err() == nil:
 		s.config.Log.Error("site: cannot run a program", "err", err)
@@ -116,22 +144,75 @@ func (s *Site) answerProgram(w http.ResponseWriter, r *http.Request) (reply prog
 	return refuse("server"), http.StatusServiceUnavailable
 }
 
-func (s *Site) runProgram(ctx context.Context, c phrase.Catalog, base run.Run, request programRequest) (programReply, error) {
-	if request.Link != "" {
-		linked, err := run.Parse(request.Link)
-		if err != nil {
-			return programReply{}, err
-		}
-		base = *s.config.Library.Pin(linked)
+// submitProgram answers POST /LANG/code.
+func (s *Site) submitProgram(r *http.Request, x *editorView, request programRequest) (programReply, error) {
+	c := s.config.Phrases[langOf(r)]
+	if request.Source != nil && x.Exercise != nil {
+		return s.gradeProgram(r.Context(), c, x, *request.Source)
+	}
+	base, err := s.linkedRun(x.base, request.Link)
+	if err != nil {
+		return programReply{}, err
 	}
 	if request.Source != nil {
-		base = grading.WithProgram(base, *request.Source)
+		return s.runSource(r, x, base, request)
 	}
+	reply, err := s.runProgram(r.Context(), c, x, base)
+	reply.Driver, reply.Probe = s.linkedDriver(r, &base, request.Known), base.Scenario == probeScenario
+	return reply, err
+}
+
+// linkedRun returns the run of a link, or fallback if the link is empty.
+func (s *Site) linkedRun(fallback run.Run, link string) (run.Run, error) {
+	if link == "" {
+		return fallback, nil
+	}
+	linked, err := run.Parse(link)
+	if err != nil {
+		return run.Run{}, err
+	}
+	return *s.config.Library.Pin(linked), nil
+}
+
+// runSource runs the request's code, with a driver if it needs one, in the world of base.
+func (s *Site) runSource(r *http.Request, x *editorView, base run.Run, request programRequest) (programReply, error) {
+	c, job := s.config.Phrases[langOf(r)], request.job(r, base)
+	if base.Scenario == probeScenario && x.base.Scenario != probeScenario {
+		base = x.base // a probe's faults are timed for the code that was checked
+	}
+	if request.Fencing != nil {
+		base = withFencing(base, *request.Fencing)
+	}
+	prepared := &driver.Result{Program: job.Program}
+	var refusal *driver.Refusal
+	if s.config.Checks != nil {
+		result, err := s.config.Checks.Prepare(r.Context(), job)
+		if err == nil {
+			prepared = result
+		} else if !errors.As(err, &refusal) {
+			reply := programReply{Source: *request.Source, Driver: describeDriver(c, nil, job.Driver)}
+			return reply, reply.reject(c, err)
+		}
+	}
+	base.Params = slices.DeleteFunc(slices.Clone(base.Params), run.Param.IsProgram)
+	reply, err := s.runProgram(r.Context(), c, x, grading.WithProgram(base, prepared.Program))
+	reply.Driver = describeDriver(c, prepared, job.Driver)
+	// A refused program runs as it is, for its console. Without a lock, its own error says more.
+	if err == nil && refusal != nil && reply.Problem != nil && refusal.Kind != driver.NoLock {
+		err = reply.reject(c, refusal)
+	}
+	return reply, err
+}
+
+func (s *Site) runProgram(ctx context.Context, c phrase.Catalog, x *editorView, base run.Run) (programReply, error) {
 	result, err := grading.Play(s.programPlayer(ctx), base)
 	if err != nil {
 		return programReply{}, err
 	}
 	reply := s.describeResult(c, &result)
+	if x.Exercise == nil && base.Scenario != probeScenario {
+		reply.Fencing = fencingSwitch(s.programPlayer(ctx), &result)
+	}
 	if reply.Run != nil && len(base.Actions) > 0 {
 		base.Actions = nil
 		reply.Run.Parent = s.config.Library.Link(&base)
@@ -195,16 +276,12 @@ func describeProblem(c phrase.Catalog, p *grading.Problem) *programProblem {
 	described := &programProblem{
 		Title:  c.Say(key, "client", p.Client),
 		Advice: c.Say(key+".advice", "max", strconv.Itoa(run.MaxProgram>>10)),
-		Line:   p.Line,
 	}
 	switch p.Kind {
 	case run.ProgramSyntax, trace.FailException, "request": // other messages repeat the title
 		described.Message = p.Message
 	}
-	if trace.IsImportedFile(p.File) { // the editor holds only the entry file
-		described.Line = 0
-		described.Message = strings.TrimSuffix(strings.TrimPrefix(p.File, "./")+":"+strconv.Itoa(p.Line)+": "+described.Message, ": ")
-	}
+	described.locate(p.File, p.Line)
 	if strings.Contains(p.Message, "is not supported in Lockstep") {
 		described.Advice = c.Say("editor.problem.unsupported.advice")
 	}

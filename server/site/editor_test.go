@@ -21,7 +21,7 @@ func newProgramSite(t *testing.T) *Site {
 
 func postProgram(t *testing.T, s *Site, source, link string) (reply programReply) {
 	t.Helper()
-	body, _ := json.Marshal(programRequest{&source, link})
+	body, _ := json.Marshal(programRequest{Source: &source, Link: link})
 	w := httptest.NewRecorder()
 	s.ServeHTTP(w, httptest.NewRequest(http.MethodPost, "/en/code?world=redlock", strings.NewReader(string(body))))
 	if err := json.Unmarshal(w.Body.Bytes(), &reply); err != nil {

@@ -15,6 +15,9 @@ import (
 // pages that change it without pause for broken.
 const settled = 500 * wall.Millisecond
 
+// probeScenario is the scenario of a lock check's replays, which every editor page shows.
+const probeScenario = "check"
+
 // address is what the page's address holds.
 type address struct {
 	own      *run.Run // the run that the page came with
@@ -217,11 +220,13 @@ func (s *Stage) read(fragment string) reading {
 		return own
 	}
 	x := reading{tree: s.remembered(t), view: v}
-	if name := t.Branches()[t.Present()].Run.Scenario; name != s.address.own.Scenario {
+	page, _, _ := strings.Cut(strings.Replace(s.page.Address(), "?", "#", 1), "#")
+	editor := strings.HasSuffix(page, "/code")
+	if name := t.Branches()[t.Present()].Run.Scenario; name != s.address.own.Scenario && !(editor && name == probeScenario) {
 		x.elsewhere = "../play/" + name + "#" + fragment
 		if s.challenge.Name != "" {
 			x.elsewhere = "../" + x.elsewhere // its address is one deeper
-		} else if page, _, _ := strings.Cut(strings.Replace(s.page.Address(), "?", "#", 1), "#"); strings.HasSuffix(page, "/play") || strings.HasSuffix(page, "/code") {
+		} else if editor || strings.HasSuffix(page, "/play") {
 			x.elsewhere = strings.TrimPrefix(x.elsewhere, "../") // these pages are one level up
 		}
 	}

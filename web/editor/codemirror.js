@@ -6,6 +6,7 @@ import { bracketMatching, indentOnInput } from "@codemirror/language";
 import { setDiagnostics } from "@codemirror/lint";
 import { Annotation, StateEffect, StateField } from "@codemirror/state";
 import { Decoration, EditorView, highlightSpecialChars, keymap, lineNumbers } from "@codemirror/view";
+import { marks, setMarks } from "./marks.js";
 import { theme } from "./theme.js";
 
 /** Marks a change made by setText rather than by the user. */
@@ -16,7 +17,7 @@ const setRunning = StateEffect.define();
 
 const running = StateField.define({
   create: () => Decoration.none,
-  update: (marks, change) => change.effects.find((effect) => effect.is(setRunning))?.value ?? marks.map(change.changes),
+  update: (lines, change) => change.effects.find((effect) => effect.is(setRunning))?.value ?? lines.map(change.changes),
   provide: (field) => EditorView.decorations.from(field),
 });
 
@@ -46,7 +47,7 @@ export function createEditor(area, onEdit) {
     selection: focused ? { anchor: area.selectionStart, head: area.selectionEnd } : undefined,
     extensions: [
       lineNumbers(), highlightSpecialChars(), history(), indentOnInput(), bracketMatching(), closeBrackets(),
-      autocompletion(), javascript({ typescript: true }), theme, running, typeOverSelection, EditorView.lineWrapping,
+      autocompletion(), javascript({ typescript: true }), theme, running, marks, typeOverSelection, EditorView.lineWrapping,
       keymap.of([...closeBracketsKeymap, ...defaultKeymap, ...historyKeymap]),
       EditorView.contentAttributes.of({ "aria-label": area.ariaLabel ?? "", tabindex: "0" }),
       EditorView.updateListener.of(({ transactions }) => {
@@ -75,9 +76,11 @@ export function createEditor(area, onEdit) {
   }
 
   let previous = new Set();
+  let marked = "[]";
   return {
     text: () => view.state.doc.toString(),
     setText(insert) {
+      this.showMarks([]);
       view.dispatch({
         changes: { from: 0, to: view.state.doc.length, insert },
         annotations: [replaced.of(true), isolateHistory.of("full")],
@@ -99,12 +102,17 @@ export function createEditor(area, onEdit) {
       view.dispatch(setDiagnostics(view.state, [...errors, ...notes]));
       if (problem?.line) reveal(problem.line);
     },
+    showMarks(next) {
+      const key = JSON.stringify(next);
+      if (key !== marked) view.dispatch({ effects: setMarks.of(next) });
+      marked = key;
+    },
     reveal,
     showRunning(lines, follow) {
-      const marks = lines.map(({ line, clients }) => (
+      const decorations = lines.map(({ line, clients }) => (
         Decoration.line({ attributes: { "data-running": clients.join(" ") } }).range(lineAt(line).from)
       ));
-      view.dispatch({ effects: setRunning.of(Decoration.set(marks, true)) });
+      view.dispatch({ effects: setRunning.of(Decoration.set(decorations, true)) });
       const moved = lines.find(({ line }) => !previous.has(line));
       if (follow && moved && !view.hasFocus) reveal(moved.line);
       previous = new Set(lines.map(({ line }) => line));

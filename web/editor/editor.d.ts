@@ -9,7 +9,16 @@ interface ProgramProblem {
   title: string;
   message?: string;
   advice?: string;
+  /** The editor that holds the line: "program" or "driver". */
+  file?: string;
   line?: number;
+}
+
+/** A message to show below a line. */
+interface SourceMark {
+  line: number;
+  severity: "error" | "warning" | "note";
+  text: string;
 }
 
 /** What the code page needs from CodeMirror or from the plain text area. */
@@ -21,6 +30,8 @@ interface SourceEditor {
   focus(line?: number): void;
   /** Underlines the problem, and the lines that notes in the output refer to. */
   showProblem(problem?: ProgramProblem, output?: { text: string; line?: number }[]): void;
+  /** Highlights lines, and shows a message below each. */
+  showMarks(marks: SourceMark[]): void;
   /** Scrolls a line into view. */
   reveal(line: number): void;
   /** Marks lines and, if follow is set, scrolls to one that was not marked before. */
@@ -42,4 +53,54 @@ interface ProgramReply {
   console?: { time: string; client: string; level: string; text: string; line?: number }[];
   checks?: { passed: boolean; reason?: string; run?: ProgramRun }[];
   solved?: boolean;
+  driver?: ProgramDriver;
+  check?: CheckReport;
+  notes?: CheckNote[];
+  fencing?: "on" | "off";
+  probe?: boolean;
+}
+
+/** The code that calls the lock functions of a program without work(). */
+interface ProgramDriver {
+  source: string;
+  own?: boolean;
+  assumptions?: string[];
+}
+
+/** A line of "program", of "driver" or of an imported file. The line is 0 if it is unknown. */
+interface CheckPosition {
+  file: string;
+  line: number;
+}
+
+/** A run and its offending moment. The link is empty if the run is too large for one. */
+interface CheckReplay {
+  link: string;
+  at: number;
+}
+
+interface CheckNote extends CheckPosition {
+  message: string;
+}
+
+interface CheckFinding extends CheckNote, CheckReplay {
+  id: string;
+  severity: "error" | "warning";
+  detail: string;
+  fix: string;
+  lesson: string;
+}
+
+/** See server/site/editor_check.go. */
+interface CheckReport {
+  outcome: string;
+  headline: string;
+  summary: string;
+  findings: CheckFinding[];
+  passed: string[];
+  not_checked: { id: string; reason: string }[];
+  limits: (CheckReplay & { message: string })[];
+  notes: CheckNote[];
+  titles: Record<string, string>;
+  lessons: Record<string, string>;
 }

@@ -20,6 +20,11 @@ export const theme = [
     ".cm-tooltip": { border: "1px solid var(--edge)", background: "var(--surface)" },
     ".cm-lintRange-warning": { backgroundImage: "none", textDecoration: "underline wavy var(--fault)" },
     ".cm-lintRange-error": { backgroundImage: "none", textDecoration: "underline wavy var(--broken)" },
+    "[data-mark]": { "--mark": "var(--fault)", boxShadow: "inset 3px 0 var(--mark)" },
+    "[data-mark=error]": { "--mark": "var(--broken)" },
+    ".cm-message": {
+      padding: "2px 8px 3px 12px", color: "var(--mark)", fontFamily: "var(--ui)", fontWeight: "600", whiteSpace: "normal",
+    },
     ".cm-line[data-running]": { background: "var(--sunken)" },
     ".cm-line[data-running]::after": {
       content: "attr(data-running)", float: "right", padding: "0 6px", borderRadius: "4px",

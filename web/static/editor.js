@@ -22,27 +22,54 @@ const starter = area.defaultValue;
 const checkButtons = [...byId("program").querySelectorAll(".program-checks button")]
   .map((button) => /** @type {HTMLButtonElement} */ (button));
 
-/** @type {SourceEditor} The text area, until CodeMirror has loaded. */
-let editor = {
-  text: () => area.value,
-  setText(text) { area.value = text; },
-  focus(line) {
-    if (line) {
-      const lines = area.value.split("\n").slice(0, line);
-      const end = lines.join("\n").length;
-      area.setSelectionRange(end - lines[lines.length - 1].length, end);
-    }
-    area.focus();
-  },
-  reveal() {},
-  showProblem() {},
-  showRunning() {},
-};
+const intent = location.hash; // before the viewer rewrites it
 
-/** @type {{link?: string, source?: string}} The run in the picture. */
+/**
+ * Stands in for CodeMirror until it has loaded.
+ * @param {string} id
+ * @returns {SourceEditor}
+ */
+function plainEditor(id) {
+  const field = /** @type {HTMLTextAreaElement} */ (byId(id));
+  return {
+    text: () => field.value,
+    setText(text) { field.value = text; },
+    focus(line) {
+      if (line) {
+        const lines = field.value.split("\n").slice(0, line);
+        const end = lines.join("\n").length;
+        field.setSelectionRange(end - lines[lines.length - 1].length, end);
+      }
+      field.focus();
+    },
+    reveal() {},
+    showProblem() {},
+    showMarks() {},
+    showRunning() {},
+  };
+}
+
+/** @param {string} url */
+const importAsset = (url) => import(new URL(url, location.href).href);
+
+let editor = plainEditor("program-source");
+
+// Exercises have neither a driver nor a check report.
+/** @type {[typeof import("./editor-driver.js"), typeof import("./editor-check.js")] | undefined} */
+const modules = page.progress ? undefined : await Promise.all([importAsset(page.driverModule), importAsset(page.checkModule)]);
+const driver = modules?.[0].createDriver(plainEditor("driver-source"), onDriverEdit);
+const report = modules?.[1].createReport({ play: playReplay, reveal: revealLine });
+
+/** @typedef {Pick<ProgramReply, "source" | "driver">} Code A program and its driver. */
+
+/** @type {Code & {link?: string}} The run in the picture. */
 let shown = {};
-/** @type {{link: string, source?: string, onShown?: () => void} | undefined} The run that the viewer is loading. */
+/** @type {{link: string, code: Code, onShown?: () => void} | undefined} The run that the viewer is loading. */
 let opening;
+/** @type {ProgramReply} The last check. */
+let checked = {};
+/** @type {string | undefined} The last run shown that did not come from a check. */
+let ownLink;
 /** @type {ProgramReply} The results on display. */
 let results = {};
 /** @type {ProgramReply} The last graded submission. */
@@ -54,6 +81,8 @@ let inFlight;
 
 const draftKey = `lockstep.draft.${page.draft}`;
 const lastRunKey = `${draftKey}.run`;
+const driverKey = `lockstep.driver.${page.draft}`;
+const lastDriverKey = `${driverKey}.run`;
 
 /** @param {string} key */
 function load(key) {
@@ -89,8 +118,27 @@ function onEdit() {
   refresh();
 }
 
-/** @param {string} source */
-function replaceSource(source) {
+function onDriverEdit() {
+  save(driverKey, driver?.own() ?? "");
+  if (document.getElementById("driver-panel")?.hidden) editor.focus(); // it was discarded
+  refresh();
+}
+
+/**
+ * @param {string} source
+ * @param {string} [own] The user's driver.
+ */
+function saveLastRun(source, own) {
+  save(lastRunKey, source);
+  if (own || load(lastDriverKey)) save(lastDriverKey, own ?? "");
+}
+
+/**
+ * @param {string} source
+ * @param {string | null} [own] The user's driver for it.
+ */
+function replaceSource(source, own) {
+  driver?.show(own ? { source: own, own: true } : undefined);
   draft.startFrom(source);
   showSource(source);
 }
@@ -103,14 +151,45 @@ function showSource(source) {
 
 // ---- Results ----
 
-/** @param {string} source */
-const isShown = (source) => shown.source?.replace(/\r\n?/g, "\n") === source;
+/** @param {string} [text] */
+const normalize = (text = "") => text.replace(/\r\n?/g, "\n");
 
-/** Updates everything that depends on whether the picture shows the code in the editor. */
+/**
+ * Reports whether code is what the editors hold.
+ * @param {Code} code
+ */
+const isCurrent = (code) => (
+  code.source !== undefined && normalize(code.source) === editor.text() && normalize(code.driver?.source) === (driver?.text() ?? "")
+);
+
+/** Shows findings and notes at their lines, unless the code has changed since. */
+function showMarks() {
+  /** @type {(SourceMark & CheckPosition)[]} */
+  const marks = [];
+  if (isCurrent(checked)) {
+    marks.push(...report?.marks() ?? []);
+    for (const { file, line, message } of checked.notes ?? []) marks.push({ file, line, severity: "note", text: message });
+  }
+  for (const { line, text } of isCurrent(results) && marks.length === 0 ? results.console ?? [] : []) {
+    if (line && !marks.some((mark) => mark.line === line)) marks.push({ file: "program", line, severity: "note", text });
+  }
+  editor.showMarks(marks.filter(({ file, line }) => line && file === "program"));
+  driver?.editor().showMarks(marks.filter(({ file, line }) => line && file === "driver"));
+}
+
+/** @param {Partial<CheckPosition>} at */
+function revealLine({ file, line }) {
+  if (line && file === "program") editor.reveal(line);
+  if (line && file === "driver") driver?.editor().reveal(line);
+}
+
+/** Updates everything that depends on whether the results are about the code in the editor. */
 function refresh(followLine = false) {
-  const source = editor.text();
-  const current = isShown(source);
+  const current = isCurrent(shown);
   draft.render();
+  report?.render(isCurrent(checked), shown.link);
+  showMarks();
+  byId("program-picture").classList.toggle("probe", shown.link !== ownLink && ownLink !== undefined);
   byId("program-stale").hidden = current || shown.source === undefined || Boolean(opening ?? inFlight);
   const lines = current && stage.dataset.running ? stage.dataset.running.split(",") : [];
   editor.showRunning(lines.map((entry) => {
@@ -126,27 +205,39 @@ function refresh(followLine = false) {
 function showResults(reply) {
   results = reply;
   const { problem, console: output = [] } = reply;
+  const inDriver = problem?.file === "driver";
   const box = byId("program-problem");
   box.replaceChildren();
   if (problem) {
     box.append(element("b", problem.title));
     if (problem.line) {
-      const jump = element("button", page.line.replace("{n}", String(problem.line)));
+      const { line } = problem;
+      const jump = element("button", (inDriver ? page.driverLine : page.line).replace("{n}", String(line)));
       jump.className = "btn btn-line";
-      jump.onclick = () => editor.focus(problem.line);
+      jump.onclick = () => (inDriver ? driver : editor)?.focus(line);
       box.append(jump);
     }
     if (problem.message) box.append(element("pre", problem.message));
     if (problem.advice) box.append(element("p", problem.advice));
   }
-  if (reply.source === editor.text()) editor.showProblem(problem, output);
+  if (reply.source === editor.text()) editor.showProblem(inDriver ? undefined : problem, output);
   else editor.showProblem();
+  driver?.editor().showProblem(inDriver && isCurrent(reply) ? problem : undefined);
+  if (report) showFencing(reply.fencing);
   byId("program-console").hidden = output.length === 0;
   byId("program-output").replaceChildren(...output.map(({ time, client, level, text }) => {
     const row = element("li", element("small", time), element("b", client), element("span", text));
     row.dataset.level = level;
     return row;
   }));
+}
+
+/** @param {ProgramReply["fencing"]} state */
+function showFencing(state) {
+  byId("program-fencing").hidden = !state;
+  byId("fencing-off").hidden = state !== "off";
+  byId("fencing-on").hidden = state !== "on";
+  /** @type {HTMLInputElement} */ (byId("fencing-switch")).checked = state === "on";
 }
 
 /** @param {ProgramReply} reply */
@@ -166,15 +257,17 @@ function showGrade(reply) {
 
 // ---- Running ----
 
+/** @typedef {{source?: string, link?: string, driver?: string, known?: string, fencing?: boolean}} ProgramRequest */
+
 /**
- * @param {{source?: string, link?: string}} request
+ * @param {ProgramRequest} request
  * @param {AbortSignal} [signal]
  * @returns {Promise<ProgramReply>}
  */
-async function post(request, signal) {
+async function post(request, signal, url = location.href) {
   try {
     const headers = { "Content-Type": "application/json" };
-    return await (await fetch(location.href, { method: "POST", headers, body: JSON.stringify(request), signal })).json();
+    return await (await fetch(url, { method: "POST", headers, body: JSON.stringify(request), signal })).json();
   } catch (error) { // an error page is not JSON
     if (error instanceof SyntaxError) return { problem: { title: page.serverError, advice: page.serverAdvice } };
     return { problem: { title: page.offline } };
@@ -184,41 +277,92 @@ async function post(request, signal) {
 /**
  * Plays a run from its start, or opens it paused at its decisive moment.
  * @param {ProgramRun} run
- * @param {string | undefined} source
+ * @param {Code} code
  * @param {boolean} play
  */
-function openRun({ link, parent, at }, source, play) {
+function openRun({ link, parent, at }, code, play) {
   play &&= !matchMedia("(prefers-reduced-motion: reduce)").matches;
-  opening = { link, source, onShown: play ? startPlayback : undefined };
+  opening = { link, code, onShown: play ? startPlayback : undefined };
   const branches = parent ? `r=${parent}&r=0.${link}&p=1` : `r=${link}`;
   history.replaceState(null, "", `#${branches}&t=${play ? 0 : at}`);
   dispatchEvent(new PopStateEvent("popstate"));
   requestAnimationFrame(followStage); // no attribute changes if the run is already shown
 }
 
-/** @param {boolean} requested Whether the user pressed Run, and so expects playback. */
-async function run(requested) {
+/**
+ * Sends the code in the editors. It returns nothing if a later submission has replaced this one.
+ * @param {"run" | "check"} action
+ * @param {ProgramRequest} [options]
+ */
+async function submit(action, options) {
   inFlight?.abort();
   const { signal } = (inFlight = new AbortController());
-  const source = editor.text();
-  byId("program-run").ariaBusy = "true";
-  const reply = await post({ source, link: stage.dataset.shown }, signal);
-  if (signal.aborted) return;
+  const own = driver?.own();
+  markBusy(action);
+  const request = { source: editor.text(), driver: own, link: ownLink ?? stage.dataset.shown, ...options };
+  const reply = await post(request, signal, action === "check" ? `check${location.search}` : location.href);
+  if (signal.aborted) return undefined;
   inFlight = undefined;
-  byId("program-run").ariaBusy = null;
+  markBusy();
+  if (reply.source && own === "" && driver?.own() === "") driver.show(reply.driver);
+  if (reply.run || reply.check) saveLastRun(request.source, own);
   showResults(reply);
+  return reply;
+}
+
+/** @param {string} [action] */
+function markBusy(action) {
+  for (const name of ["run", "check"]) {
+    const button = document.getElementById(`program-${name}`);
+    if (button) button.ariaBusy = name === action ? "true" : null;
+  }
+}
+
+/**
+ * @param {boolean} requested Whether the user pressed Run, and so expects playback.
+ * @param {ProgramRequest} [options]
+ */
+async function run(requested, options) {
+  const reply = await submit("run", options);
+  if (!reply) return;
   if (page.progress) showGrade(reply);
   if (reply.run) {
-    save(lastRunKey, source);
-    openRun(reply.run, source, requested && !reply.problem && !reply.checks);
+    ownLink = reply.run.link;
+    openRun(reply.run, reply, requested && !reply.problem && !reply.checks);
   }
   refresh();
   if (requested) reveal(reply.problem ? "program-problem" : reply.checks ? "program-grade" : "program-picture");
 }
 
+/** @param {boolean} requested Whether the user pressed Check. Otherwise the picture stays. */
+async function check(requested) {
+  const reply = await submit("check");
+  if (!reply) return;
+  if (reply.source) { // otherwise the server never saw the code
+    checked = reply;
+    if (reply.check) report?.show(reply.check);
+    else report?.hide();
+  }
+  const finding = reply.check?.findings[0];
+  const first = finding?.link ? finding : reply.run;
+  if (first && requested) openRun(first, reply, false);
+  refresh();
+  if (finding) revealLine(finding);
+  if (requested) reveal(reply.problem ? "program-problem" : "check-status");
+}
+
+/**
+ * @param {CheckReplay} replay
+ * @param {boolean} fromStart
+ */
+function playReplay(replay, fromStart) {
+  openRun(fromStart ? { link: replay.link, at: 0 } : replay, checked, fromStart);
+  reveal("program-picture");
+}
+
 /** Returns the link for "Find a failure", running any edits first; nothing if they cannot run. */
 async function runToSearch() {
-  if (isShown(editor.text())) return shown.link;
+  if (isCurrent(shown) && shown.link === ownLink) return shown.link;
   await run(false);
   if (!results.run) reveal("program-problem");
   return results.run?.link;
@@ -239,30 +383,35 @@ async function followStage() {
   const link = stage.dataset.shown;
   const previous = shown;
   const arrived = opening?.link === link ? opening : undefined;
-  if (link !== previous.link) shown = { link, source: arrived?.source ?? previous.source };
+  if (link !== previous.link) shown = { ...previous, link };
   if (arrived) {
     opening = undefined;
-    shown.source = arrived.source;
+    shown = { link, source: arrived.code.source, driver: arrived.code.driver };
     arrived.onShown?.();
   }
   refresh(link === previous.link && !arrived);
   if (link === previous.link || (arrived && results.run?.link === link)) return;
 
   const before = results;
-  const reply = await post({ link });
+  const reply = await post({ link, known: arrived?.code.driver?.source ?? driver?.text() });
   if (shown.link !== link) return;
-  shown.source = reply.source;
-  // Show the run's code, unless the editor has newer edits of it.
+  shown = { link, source: reply.source, driver: reply.driver };
+  if (!reply.probe || stage.dataset.scenario === "check") ownLink = link;
+  else ownLink ??= stage.dataset.run;
+  // Show the run's code, unless the editor has newer edits of it or the report opened it.
   const foreign = previous.link ? reply.source !== previous.source : linked && reply.source !== load(lastRunKey);
-  if (foreign && reply.source && !inFlight) replaceSource(reply.source);
-  // The page's first run must not hide an error in the draft.
-  if (results === before && (previous.link || !results.problem)) showResults(reply);
+  const replace = foreign && !inFlight && !(arrived && reply.probe);
+  if (replace && reply.source) replaceSource(reply.source, "");
+  const adopt = replace || (!arrived && !inFlight && !driver?.own() && normalize(reply.source) === editor.text());
+  if (adopt && reply.source && normalize(reply.driver?.source) !== driver?.text()) driver?.show(reply.driver);
+  // The page's first run must not hide an error in the draft, nor a replay the check's own.
+  if (results === before && (previous.link || !results.problem)) showResults(arrived && reply.probe ? { ...reply, problem: undefined } : reply);
   refresh();
+  if (reply.probe && !previous.link && !inFlight && report) check(false); // for the replay's story
 }
 
 // ---- Start ----
 
-const intent = location.hash;
 const linked = /[#&]r=/.test(intent) && !intent.includes(`r=${stage.dataset.run}&`);
 
 if (page.faults) stage.dataset.exploreFaults = page.faults;
@@ -273,42 +422,54 @@ new MutationObserver(followStage).observe(stage, { attributeFilter: ["data-shown
 area.addEventListener("input", onEdit);
 byId("program-run").removeAttribute("disabled");
 byId("program-run").onclick = () => run(true);
+if (report) {
+  byId("program-check").removeAttribute("disabled");
+  byId("program-check").onclick = () => check(true);
+  byId("fencing-switch").onchange = ({ target }) => run(false, { fencing: /** @type {HTMLInputElement} */ (target).checked });
+}
 byId("program").addEventListener("keydown", (event) => {
   if (event.key !== "Enter" || !(event.ctrlKey || event.metaKey)) return;
   event.preventDefault();
   event.stopPropagation();
-  run(true);
+  if (event.shiftKey && report) check(true);
+  else run(true);
 }, { capture: true });
-byId("program-reset").onclick = () => showSource(starter); // typing then starts the draft over
+byId("program-reset").onclick = () => { // typing then starts the draft over
+  driver?.show();
+  showSource(starter);
+};
 byId("program-solution")?.addEventListener("click", () => replaceSource(page.solution));
 byId("program-restore").onclick = () => {
-  replaceSource(draft.saved() ?? starter);
+  replaceSource(draft.saved() ?? starter, load(driverKey));
   editor.focus();
 };
 byId("program-world")?.addEventListener("change", ({ target }) => {
-  save(lastRunKey, editor.text());
+  saveLastRun(editor.text(), driver?.own());
   location.assign(`?world=${encodeURIComponent(/** @type {HTMLSelectElement} */ (target).value)}#rerun`);
 });
 checkButtons.forEach((button, i) => {
   button.onclick = () => {
-    const checked = graded.checks?.[i].run;
-    if (checked) openRun(checked, graded.source, false);
+    const played = graded.checks?.[i].run;
+    if (played) openRun(played, graded, false);
     reveal("program-picture");
   };
 });
 
 if (area.value !== starter) onEdit(); // typed before this script ran
-else if (intent === "#rerun") replaceSource(load(lastRunKey) ?? starter);
-else replaceSource(intent === "#run" ? starter : draft.saved() || starter);
+else if (intent === "#rerun") replaceSource(load(lastRunKey) ?? starter, load(lastDriverKey));
+else if (intent === "#run" || !draft.saved()) replaceSource(starter);
+else replaceSource(draft.saved() ?? starter, load(driverKey));
+if (stage.dataset.shown) followStage(); // the viewer started first
 
 if (intent === "#edit") editor.focus();
 if (intent === "#rerun") byId("program-world")?.focus();
 if (intent === "#run" || intent === "#rerun") run(true);
 else if (!intent.includes("=") && editor.text() !== starter) run(false);
 
-import(new URL(page.codemirror, location.href).href).then(({ createEditor }) => {
+importAsset(page.codemirror).then(({ createEditor }) => {
   if (!createEditor) return; // built without npm
   editor = createEditor(area, onEdit);
+  driver?.upgrade(createEditor);
   const todo = editor.text().split("\n").findIndex((line) => line.includes("// TODO"));
   if (todo >= 0) editor.reveal(todo + 1);
   showResults(results);

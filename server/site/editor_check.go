@@ -1,0 +1,135 @@
+package site
+
+import (
+	"errors"
+	"net/http"
+	"slices"
+	"strings"
+
+	"lockstep/server/internal/grading"
+	"lockstep/server/internal/lockcheck"
+	"lockstep/server/internal/lockcheck/output"
+	"lockstep/server/internal/program/driver"
+	"lockstep/sim/run"
+	"lockstep/sim/trace"
+)
+
+// checkReport is a lock check as the editor shows it.
+type checkReport struct {
+	*output.Result
+	Outcome  string                  `json:"outcome"` // error, warning, incomplete or clean
+	Headline string                  `json:"headline"`
+	Summary  string                  `json:"summary"`
+	Titles   map[lockcheck.ID]string `json:"titles"`
+	Lessons  map[string]string       `json:"lessons"` // titles by slug
+}
+
+// The names by which replies refer to the page's two editors.
+const (
+	programEditor = "program"
+	driverEditor  = "driver"
+)
+
+// editorFile returns the editor that holds a file of a trace, or else the file's name.
+func editorFile(file string) string {
+	switch {
+	case file == driver.File:
+		return driverEditor
+	case trace.IsImportedFile(file):
+		return strings.TrimPrefix(file, "./")
+	}
+	return programEditor
+}
+
+// checkProgram answers POST /LANG/check.
+func (s *Site) checkProgram(r *http.Request, x *editorView, request programRequest) (programReply, error) {
+	if request.Source == nil || x.Exercise != nil || s.config.Checks == nil {
+		return programReply{}, errNoCheck
+	}
+	base, err := s.linkedRun(x.base, request.Link)
+	if err != nil {
+		return programReply{}, err
+	}
+	c := s.config.Phrases[langOf(r)]
+	prepared, report, err := s.config.Checks.Check(r.Context(), request.job(r, base))
+	reply := programReply{Source: *request.Source, Driver: describeDriver(c, prepared, request.Driver)}
+	builder := output.Builder{
+		Phrases: c,
+		Locate: func(at lockcheck.Position) output.Position {
+			return output.Position{File: editorFile(at.File), Line: at.Line}
+		},
+		Link: func(replay lockcheck.Replay) string { return s.openableLink(replay.Run) },
+	}
+	result := output.Empty(programEditor)
+	if failed, ok := errors.AsType[*lockcheck.RunError](err); ok {
+		reply.Problem = &programProblem{Title: c.Say("editor.problem.uncheckable"), Advice: failed.Reason.In(c)}
+		reply.Problem.locate(failed.File, failed.Line)
+		builder.AddNotes(result, failed.Notes)
+		reply.Notes = result.Notes
+		if link := s.openableLink(failed.Replay.Run); link != "" {
+			reply.Run = &programRun{Link: link, At: failed.Replay.At}
+		}
+		return reply, nil
+	} else if err != nil {
+		return reply, reply.reject(c, err)
+	}
+	builder.AddReport(result, report)
+	reply.Check, reply.Notes = s.describeCheck(langOf(r), result), result.Notes
+	if link := s.openableLink(faultlessRun(report, prepared.Program)); link != "" && len(report.Findings) == 0 {
+		reply.Run = &programRun{Link: link}
+	}
+	return reply, nil
+}
+
+var errNoCheck = errors.New("a check needs source, and does not apply to exercises")
+
+func (s *Site) describeCheck(lang string, result *output.Result) *checkReport {
+	c := s.config.Phrases[lang]
+	report := &checkReport{
+		Result: result, Outcome: "clean", Summary: output.Summary(c, result),
+		Titles: map[lockcheck.ID]string{}, Lessons: map[string]string{},
+	}
+	switch {
+	case result.Fails():
+		report.Outcome = "error"
+	case len(result.Findings) > 0:
+		report.Outcome = "warning"
+	case slices.ContainsFunc(result.NotChecked, func(n output.NotChecked) bool { return !n.Inapplicable }):
+		report.Outcome = "incomplete"
+	}
+	report.Headline = c.Say("editor.outcome." + report.Outcome)
+	for _, id := range lockcheck.Requirements {
+		report.Titles[id] = id.Title(c)
+	}
+	for _, f := range result.Findings {
+		if l, ok := s.config.Course.Lesson(lang, f.Lesson); ok {
+			report.Lessons[f.Lesson] = l.Title
+		}
+	}
+	return report
+}
+
+// faultlessRun returns a run of two clients on the deployment that the check chose.
+func faultlessRun(report *lockcheck.Report, program string) run.Run {
+	r := run.Run{Scenario: probeScenario}
+	if len(report.Limits) > 0 {
+		r.Params = slices.DeleteFunc(slices.Clone(report.Limits[0].Replay.Run.Params), func(p run.Param) bool { return p.Name != "cluster" })
+	} else if report.Lock.Nodes > 1 || report.Lock.Sentinel {
+		return run.Run{}
+	}
+	return grading.WithProgram(r, program)
+}
+
+// openableLink returns the link of r, or "" if there is no run or it is too large for a link.
+func (s *Site) openableLink(r run.Run) string {
+	if r.Scenario == "" {
+		return ""
+	}
+	link := s.config.Library.Link(&r)
+	if _, err := run.Parse(link); err != nil {
+		return ""
+	}
+	return link
+}
+
+const probeScenario = "check"

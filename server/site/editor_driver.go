@@ -1,0 +1,78 @@
+package site
+
+import (
+	"errors"
+	"net/http"
+
+	"lockstep/server/internal/exploreapi"
+	"lockstep/server/internal/grading"
+	"lockstep/server/internal/program/driver"
+	"lockstep/sim/run"
+	"lockstep/web/phrase"
+)
+
+// programDriver is the code that calls the lock functions of a program without work().
+type programDriver struct {
+	Source      string   `json:"source"`
+	Own         bool     `json:"own,omitempty"` // written by the user
+	Assumptions []string `json:"assumptions,omitempty"`
+}
+
+// job returns the request's code, with the files that the program of base imports.
+func (request programRequest) job(r *http.Request, base run.Run) exploreapi.Job {
+	undriven, _ := driver.Split(base.WholeProgram())
+	edited := grading.WithProgram(run.Run{Params: []run.Param{{Name: run.ProgramParam, Value: undriven}}}, *request.Source)
+	return exploreapi.Job{RemoteAddr: r.RemoteAddr, Program: edited.WholeProgram(), Driver: request.Driver}
+}
+
+func describeDriver(c phrase.Catalog, prepared *driver.Result, own string) *programDriver {
+	if own != "" {
+		return &programDriver{Source: own, Own: true}
+	}
+	if prepared == nil || prepared.Source == "" {
+		return nil
+	}
+	described := &programDriver{Source: prepared.Source}
+	for _, assumption := range prepared.Assumptions {
+		described.Assumptions = append(described.Assumptions, assumption.In(c))
+	}
+	return described
+}
+
+// linkedDriver describes the driver in a run, if it has one. A driver that the page already
+// shows is not generated again for its assumptions.
+func (s *Site) linkedDriver(r *http.Request, linked *run.Run, known string) *programDriver {
+	program, source := driver.Split(linked.WholeProgram())
+	if source == "" {
+		return nil
+	}
+	if source != known && s.config.Checks != nil {
+		generated, err := s.config.Checks.Prepare(r.Context(), exploreapi.Job{RemoteAddr: r.RemoteAddr, Program: program})
+		if err == nil && generated.Source == source {
+			return describeDriver(s.config.Phrases[langOf(r)], generated, "")
+		}
+	}
+	return &programDriver{Source: source, Own: true}
+}
+
+// reject makes an error in the program, or a refusal to drive it, the reply's problem. It
+// returns any other error.
+func (reply *programReply) reject(c phrase.Catalog, err error) error {
+	if e, ok := errors.AsType[*run.ProgramError](err); ok {
+		reply.Problem = describeProblem(c, &grading.Problem{Kind: e.Kind, File: e.File, Line: e.Line, Message: e.Message})
+		return nil
+	}
+	refusal, ok := errors.AsType[*driver.Refusal](err)
+	if !ok {
+		return err
+	}
+	reply.Problem = &programProblem{Title: c.Say("editor.problem.undriven"), Advice: refusal.Reason.In(c)}
+	if refusal.Kind == driver.NoLock || refusal.Kind == driver.NoWork {
+		reply.Problem.Title = c.Say("editor.problem.no-work")
+	}
+	reply.Problem.locate(refusal.File, refusal.Line)
+	if reply.Driver == nil && refusal.Source != "" {
+		reply.Driver = &programDriver{Source: refusal.Source}
+	}
+	return nil
+}
