@@ -111,7 +111,7 @@ func (s *Site) describeCheck(lang string, result *output.Result) *checkReport {
 
 // faultlessRun returns a run of two clients on the deployment that the check chose.
 func faultlessRun(report *lockcheck.Report, program string) run.Run {
-	r := run.Run{Scenario: probeScenario}
+	r := run.Run{Scenario: lockcheck.Scenario}
 	if len(report.Limits) > 0 {
 		r.Params = slices.DeleteFunc(slices.Clone(report.Limits[0].Replay.Run.Params), func(p run.Param) bool { return p.Name != "cluster" })
 	} else if report.Lock.Nodes > 1 || report.Lock.Sentinel {
@@ -131,5 +131,3 @@ func (s *Site) openableLink(r run.Run) string {
 	}
 	return link
 }
-
-const probeScenario = "check"

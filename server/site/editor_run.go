@@ -12,6 +12,7 @@ import (
 	"lockstep/server/attempt"
 	"lockstep/server/internal/exploreapi"
 	"lockstep/server/internal/grading"
+	"lockstep/server/internal/lockcheck"
 	"lockstep/server/internal/lockcheck/output"
 	"lockstep/server/internal/program/driver"
 	"lockstep/sim/because"
@@ -158,7 +159,7 @@ func (s *Site) submitProgram(r *http.Request, x *editorView, request programRequ
 		return s.runSource(r, x, base, request)
 	}
 	reply, err := s.runProgram(r.Context(), c, x, base)
-	reply.Driver, reply.Probe = s.linkedDriver(r, &base, request.Known), base.Scenario == probeScenario
+	reply.Driver, reply.Probe = s.linkedDriver(r, &base, request.Known), base.Scenario == lockcheck.Scenario
 	return reply, err
 }
 
@@ -177,7 +178,7 @@ func (s *Site) linkedRun(fallback run.Run, link string) (run.Run, error) {
 // runSource runs the request's code, with a driver if it needs one, in the world of base.
 func (s *Site) runSource(r *http.Request, x *editorView, base run.Run, request programRequest) (programReply, error) {
 	c, job := s.config.Phrases[langOf(r)], request.job(r, base)
-	if base.Scenario == probeScenario && x.base.Scenario != probeScenario {
+	if base.Scenario == lockcheck.Scenario && x.base.Scenario != lockcheck.Scenario {
 		base = x.base // a probe's faults are timed for the code that was checked
 	}
 	if request.Fencing != nil {
@@ -210,7 +211,7 @@ func (s *Site) runProgram(ctx context.Context, c phrase.Catalog, x *editorView, 
 		return programReply{}, err
 	}
 	reply := s.describeResult(c, &result)
-	if x.Exercise == nil && base.Scenario != probeScenario {
+	if x.Exercise == nil && base.Scenario != lockcheck.Scenario {
 		reply.Fencing = fencingSwitch(s.programPlayer(ctx), &result)
 	}
 	if reply.Run != nil && len(base.Actions) > 0 {

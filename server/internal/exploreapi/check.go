@@ -34,7 +34,7 @@ func (h *Handler) Check(ctx context.Context, job Job) (prepared *driver.Result, 
 	if prepared, err = driver.Prepare(ctx, job.Program, job.Driver, player); err != nil {
 		return nil, nil, err
 	}
-	report, err = lockcheck.Check(ctx, prepared.Program, lockcheck.Options{Workers: 1}, player)
+	report, err = lockcheck.Check(ctx, prepared.Program, lockcheck.Options{Workers: 1, NoRelease: prepared.NoRelease}, player)
 	return prepared, report, err
 }
 
