@@ -4,6 +4,7 @@ import (
 	"errors"
 	"net/http"
 	"slices"
+	"strconv"
 	"strings"
 
 	"lockstep/server/internal/grading"
@@ -12,6 +13,7 @@ import (
 	"lockstep/server/internal/program/driver"
 	"lockstep/sim/run"
 	"lockstep/sim/trace"
+	"lockstep/web/phrase"
 )
 
 // checkReport is a lock check as the editor shows it.
@@ -20,6 +22,7 @@ type checkReport struct {
 	Outcome  string                  `json:"outcome"` // error, warning, incomplete or clean
 	Headline string                  `json:"headline"`
 	Summary  string                  `json:"summary"`
+	Scope    string                  `json:"scope"`
 	Titles   map[lockcheck.ID]string `json:"titles"`
 	Lessons  map[string]string       `json:"lessons"` // titles by slug
 }
@@ -75,6 +78,7 @@ func (s *Site) checkProgram(r *http.Request, x *editorView, request programReque
 	}
 	builder.AddReport(result, report)
 	reply.Check, reply.Notes = s.describeCheck(langOf(r), result), result.Notes
+	reply.Check.Scope = describeScope(c, report)
 	if link := s.openableLink(faultlessRun(report, prepared.Program)); link != "" && len(report.Findings) == 0 {
 		reply.Run = &programRun{Link: link}
 	}
@@ -107,6 +111,20 @@ func (s *Site) describeCheck(lang string, result *output.Result) *checkReport {
 		}
 	}
 	return report
+}
+
+// describeScope says which key was checked and where, or "" if the program holds none.
+func describeScope(c phrase.Catalog, report *lockcheck.Report) string {
+	lock, nodes := report.Lock, c.Say("editor.report.scope.single")
+	switch {
+	case lock.Key == "":
+		return ""
+	case lock.Sentinel:
+		nodes = c.Say("editor.report.scope.sentinel")
+	case lock.Nodes > 1:
+		nodes = c.Say("editor.report.scope.independent", "n", strconv.Itoa(lock.Nodes))
+	}
+	return c.Say("editor.report.scope", "key", lock.Key, "runs", strconv.Itoa(report.Runs), "nodes", nodes)
 }
 
 // faultlessRun returns a run of two clients on the deployment that the check chose.

@@ -96,8 +96,10 @@ interface CheckReport {
   outcome: string;
   headline: string;
   summary: string;
+  scope: string;
   findings: CheckFinding[];
   passed: string[];
+  trivial: string[];
   not_checked: { id: string; reason: string }[];
   limits: (CheckReplay & { message: string })[];
   notes: CheckNote[];

@@ -104,8 +104,9 @@ export function createReport({ play, reveal }) {
   function show(next) {
     report = next;
     items = [];
-    const { findings, passed, limits, notes, titles, outcome } = next;
-    part("report").hidden = false;
+    const { findings, passed, trivial, limits, notes, titles, outcome } = next;
+    part("report").hidden = part("rest").hidden = false;
+    part("scope").textContent = findings.length === 0 ? next.scope : "";
     part("report").dataset.outcome = outcome;
     part("status").replaceChildren(element("b", {}, next.headline), " ", next.summary);
     fill("findings", findings.map((finding) => findingRow(finding, next)));
@@ -113,7 +114,8 @@ export function createReport({ play, reveal }) {
     const fixed = passed.filter((id) => failing.delete(id));
     for (const { id } of findings) failing.add(id);
     fill("fixed", fixed.map((id) => element("li", {}, element("b", {}, text.fixed), " ", titles[id])));
-    fill("passed", passed.map((id) => element("li", {}, titles[id])));
+    fill("passed", passed.filter((id) => !trivial.includes(id)).map((id) => element("li", {}, titles[id])));
+    fill("trivial", trivial.map((id) => element("li", {}, titles[id])));
     fill("unchecked", uncheckedRows(next));
     fill("limits", outcome === "error" ? [] : limits.map((limit) => element("li", {}, replayButton(
       { kind: "limit", headline: text.limit, story: limit.message, replay: limit },
@@ -128,7 +130,7 @@ export function createReport({ play, reveal }) {
     hide() {
       report = selected = undefined;
       items = [];
-      part("report").hidden = true;
+      part("report").hidden = part("rest").hidden = true;
       part("status").replaceChildren();
     },
     /** @returns {(SourceMark & CheckPosition)[]} */
@@ -138,7 +140,7 @@ export function createReport({ play, reveal }) {
      * @param {string | undefined} link The run in the picture.
      */
     render(current, link) {
-      part("report").classList.toggle("stale", !current);
+      for (const name of ["report", "rest", "replay"]) part(name).classList.toggle("stale", !current);
       part("stale").hidden = current || !report;
       const matching = items.filter(({ replay }) => replay.link === link);
       const playing = matching.find((item) => item === selected) ?? matching[0];

@@ -70,6 +70,8 @@ let opening;
 let checked = {};
 /** @type {string | undefined} The last run shown that did not come from a check. */
 let ownLink;
+/** Whether the picture shows a run from a check instead. */
+let probing = false;
 /** @type {ProgramReply} The results on display. */
 let results = {};
 /** @type {ProgramReply} The last graded submission. */
@@ -189,7 +191,7 @@ function refresh(followLine = false) {
   draft.render();
   report?.render(isCurrent(checked), shown.link);
   showMarks();
-  byId("program-picture").classList.toggle("probe", shown.link !== ownLink && ownLink !== undefined);
+  byId("program-picture").classList.toggle("probe", probing);
   byId("program-stale").hidden = current || shown.source === undefined || Boolean(opening ?? inFlight);
   const lines = current && stage.dataset.running ? stage.dataset.running.split(",") : [];
   editor.showRunning(lines.map((entry) => {
@@ -328,6 +330,7 @@ async function run(requested, options) {
   if (page.progress) showGrade(reply);
   if (reply.run) {
     ownLink = reply.run.link;
+    probing = false;
     openRun(reply.run, reply, requested && !reply.problem && !reply.checks);
   }
   refresh();
@@ -345,9 +348,10 @@ async function check(requested) {
   }
   const finding = reply.check?.findings[0];
   const first = finding?.link ? finding : reply.run;
-  if (first && requested) openRun(first, reply, false);
+  if (first && requested) openProbe(first, false);
   refresh();
   if (finding) revealLine(finding);
+  byId("check-status").parentElement?.scrollTo(0, 0);
   if (requested) reveal(reply.problem ? "program-problem" : "check-status");
 }
 
@@ -355,14 +359,20 @@ async function check(requested) {
  * @param {CheckReplay} replay
  * @param {boolean} fromStart
  */
+function openProbe({ link, at }, fromStart) {
+  probing = true;
+  openRun({ link, at: fromStart ? 0 : at }, checked, fromStart);
+}
+
+/** @type {typeof openProbe} */
 function playReplay(replay, fromStart) {
-  openRun(fromStart ? { link: replay.link, at: 0 } : replay, checked, fromStart);
+  openProbe(replay, fromStart);
   reveal("program-picture");
 }
 
 /** Returns the link for "Find a failure", running any edits first; nothing if they cannot run. */
 async function runToSearch() {
-  if (isCurrent(shown) && shown.link === ownLink) return shown.link;
+  if (isCurrent(shown) && !probing) return shown.link;
   await run(false);
   if (!results.run) reveal("program-problem");
   return results.run?.link;
@@ -396,8 +406,8 @@ async function followStage() {
   const reply = await post({ link, known: arrived?.code.driver?.source ?? driver?.text() });
   if (shown.link !== link) return;
   shown = { link, source: reply.source, driver: reply.driver };
-  if (!reply.probe || stage.dataset.scenario === "check") ownLink = link;
-  else ownLink ??= stage.dataset.run;
+  probing = Boolean(reply.probe);
+  if (!probing) ownLink = link;
   // Show the run's code, unless the editor has newer edits of it or the report opened it.
   const foreign = previous.link ? reply.source !== previous.source : linked && reply.source !== load(lastRunKey);
   const replace = foreign && !inFlight && !(arrived && reply.probe);

@@ -8,7 +8,7 @@ func UpgradeNotice(saved, current *run.Run) string {
 	switch {
 	case saved.Engine != "" && current.Engine != "" && saved.Engine != current.Engine:
 		return "upgrade.engine"
-	case saved.Edition != 0 && current.Edition != 0 && saved.Edition != current.Edition:
+	case saved.Scenario == current.Scenario && saved.Edition != 0 && current.Edition != 0 && saved.Edition != current.Edition:
 		return "upgrade.edition"
 	}
 	return ""

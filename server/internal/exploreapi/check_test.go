@@ -1,0 +1,48 @@
+package exploreapi
+
+import (
+	"context"
+	"errors"
+	"log/slog"
+	"testing"
+
+	"lockstep/lessons"
+	"lockstep/server/internal/program"
+	"lockstep/server/turns"
+	"lockstep/sim/scenario"
+)
+
+func TestChecksShareTheLimitsOfSearches(t *testing.T) {
+	library, err := scenario.Open(lessons.FS)
+	if err != nil {
+		t.Fatal(err)
+	}
+	workers := program.NewPool(1)
+	defer workers.Close()
+	library.SetProgramRunner(workers)
+	h := New(library, nil, slog.New(slog.DiscardHandler))
+	defer h.Close()
+	school := Job{RemoteAddr: "192.0.2.1:1", Program: lessons.DefaultProgram}
+	home := Job{RemoteAddr: "192.0.2.2:1", Program: lessons.DefaultProgram}
+
+	for range maxPerAddress {
+		h.admit(turns.Place(school.RemoteAddr))
+	}
+	if _, _, err := h.Check(t.Context(), school); !errors.Is(err, ErrBusy) {
+		t.Errorf("check from a busy address: %v", err)
+	}
+	if _, err := h.Prepare(t.Context(), school); err != nil {
+		t.Errorf("a program that needs no driver was refused: %v", err)
+	}
+	if _, report, err := h.Check(t.Context(), home); err != nil || len(report.Passed) == 0 {
+		t.Errorf("check from another address: %+v, %v", report, err)
+	}
+	canceled, cancel := context.WithCancel(t.Context())
+	cancel()
+	if _, _, err := h.Check(canceled, home); !errors.Is(err, context.Canceled) {
+		t.Errorf("canceled check: %v", err)
+	}
+	if h.total != maxPerAddress {
+		t.Errorf("%d jobs are counted, want %d", h.total, maxPerAddress)
+	}
+}

@@ -1,0 +1,124 @@
+package site
+
+import (
+	"encoding/json"
+	"log/slog"
+	"net/http"
+	"net/http/httptest"
+	"slices"
+	"strings"
+	"testing"
+
+	"lockstep/server/internal/exploreapi"
+	"lockstep/server/internal/lockcheck"
+	"lockstep/server/internal/program"
+	"lockstep/sim/run"
+)
+
+const (
+	lockPrelude = `import Redis from "ioredis";
+import { id, sleep, work } from "lockstep";
+const redis = new Redis(), token = crypto.randomUUID();
+`
+	blindRelease = lockPrelude + `while (!await redis.set("lock", token, "PX", 5000, "NX")) await sleep(100);
+await work();
+await redis.del("lock");
+await redis.quit();`
+	fencedLock = lockPrelude + `const ACQUIRE = "if redis.call('set', KEYS[1], ARGV[1], 'NX', 'PX', 5000) then return redis.call('incr', KEYS[2]) end";
+let fence;
+while (!(fence = await redis.eval(ACQUIRE, 2, "lock", "fence", token))) await sleep(100);
+await work({ fence });
+await redis.eval("if redis.call('get', KEYS[1]) == ARGV[1] then redis.call('del', KEYS[1]) end", 1, "lock", token);
+await redis.quit();`
+)
+
+func newCheckingSite(t *testing.T) *Site {
+	workers := program.NewPool(1)
+	t.Cleanup(func() { workers.Close() })
+	s, _ := newSiteWith(t, func(c *Config) {
+		c.Library.SetProgramRunner(workers)
+		c.Checks = exploreapi.New(c.Library, c.Phrases, slog.New(slog.DiscardHandler))
+		t.Cleanup(c.Checks.Close)
+	})
+	return s
+}
+
+func submit(t *testing.T, s *Site, path string, request programRequest, status int) (reply programReply) {
+	t.Helper()
+	body, _ := json.Marshal(request)
+	w := httptest.NewRecorder()
+	s.ServeHTTP(w, httptest.NewRequest(http.MethodPost, path, strings.NewReader(string(body))))
+	if err := json.Unmarshal(w.Body.Bytes(), &reply); err != nil || w.Code != status {
+		t.Fatalf("status %d, want %d (%v): %s", w.Code, status, err, w.Body)
+	}
+	return reply
+}
+
+func TestEditorChecksALock(t *testing.T) {
+	s := newCheckingSite(t)
+	report := submit(t, s, "/en/check", programRequest{Source: new(blindRelease)}, http.StatusOK).Check
+	if report == nil || report.Outcome != "error" || len(report.Findings) != 1 {
+		t.Fatalf("report %+v", report)
+	}
+	f := report.Findings[0]
+	if f.ID != lockcheck.OwnerOnlyRelease || f.File != programEditor || f.Line != 6 || f.At == 0 {
+		t.Errorf("finding %+v", f)
+	}
+	if replay := submit(t, s, "/en/code", programRequest{Link: f.Link}, http.StatusOK); !replay.Probe || replay.Source != blindRelease {
+		t.Errorf("replay %+v", replay)
+	}
+	again, err := run.Parse(submit(t, s, "/en/code", programRequest{Source: new(fencedLock), Link: f.Link}, http.StatusOK).Run.Link)
+	if err != nil || again.Scenario != editorWorlds[0] || len(again.Actions) > 0 {
+		t.Errorf("Run kept the probe: %+v, %v", again, err)
+	}
+
+	clean := submit(t, s, "/zh/check", programRequest{Source: new(fencedLock)}, http.StatusOK)
+	if c := clean.Check; c.Outcome != "clean" || !slices.Contains(c.Passed, f.ID) || len(c.Limits) == 0 || !strings.Contains(c.Scope, "单个") || clean.Run == nil {
+		t.Errorf("reply %+v, report %+v", clean, c)
+	}
+}
+
+func TestEditorCheckRefusals(t *testing.T) {
+	s := newCheckingSite(t)
+	for _, c := range []struct {
+		request      programRequest
+		status, line int
+		want         string
+	}{
+		{programRequest{Source: new("\nlet = = 1")}, http.StatusOK, 2, "Syntax"},
+		{programRequest{Source: new(lockPrelude + "missing();\nawait work();")}, http.StatusOK, 4, "could not be checked"},
+		{programRequest{Source: new(" ")}, http.StatusOK, 0, "no code"},
+		{programRequest{}, http.StatusBadRequest, 0, "rejected"},
+		{programRequest{Source: new(";"), Link: "!"}, http.StatusBadRequest, 0, "rejected"},
+		{programRequest{Source: new(";"), Driver: strings.Repeat(";", run.MaxProgram+1)}, http.StatusRequestEntityTooLarge, 0, "too large"},
+	} {
+		reply := submit(t, s, "/en/check", c.request, c.status)
+		if p := reply.Problem; p == nil || reply.Check != nil || !strings.Contains(p.Title, c.want) || p.Line != c.line {
+			t.Errorf("got %+v, want %q at line %d", p, c.want, c.line)
+		}
+	}
+	disabled, _ := newSite(t)
+	if p := submit(t, disabled, "/en/check", programRequest{Source: new(blindRelease)}, http.StatusNotFound).Problem; !strings.Contains(p.Advice, "--no-programs") {
+		t.Errorf("problem %+v", p)
+	}
+}
+
+func TestEditorOffersFencingOnlyIfItHelps(t *testing.T) {
+	s := newCheckingSite(t)
+	const paused = "/en/code?world=late-charge"
+	for _, c := range []struct {
+		name, path, source string
+		fencing            *bool
+		want               string
+	}{
+		{"ignored token", paused, fencedLock, nil, "off"},
+		{"switched on", paused, fencedLock, new(true), "on"},
+		{"no damage", "/en/code", fencedLock, nil, ""},
+		{"no token", paused, blindRelease, nil, ""},
+		{"constant token", paused, strings.Replace(fencedLock, "{ fence }", "{ fence: 1 }", 1), nil, ""},
+	} {
+		if got := submit(t, s, c.path, programRequest{Source: &c.source, Fencing: c.fencing}, http.StatusOK).Fencing; got != c.want {
+			t.Errorf("%s: switch %q, want %q", c.name, got, c.want)
+		}
+	}
+}

@@ -1,0 +1,90 @@
+package browsertest
+
+import (
+	"strings"
+	"testing"
+
+	"github.com/chromedp/chromedp"
+	"github.com/chromedp/chromedp/kb"
+)
+
+const (
+	racyRelease = `if (await redis.get("lock") === token) await redis.del("lock");`
+	safeRelease = `await redis.eval("if redis.call('get', KEYS[1]) == ARGV[1] then redis.call('del', KEYS[1]) end", 1, "lock", token);`
+	racyLock    = `import Redis from "ioredis";
+import { sleep, work } from "lockstep";
+const redis = new Redis(), token = crypto.randomUUID();
+while (!await redis.set("lock", token, "PX", 5000, "NX")) await sleep(100);
+await work();
+` + racyRelease + `
+await redis.quit();`
+)
+
+var laptopStill = screen{width: 1366, height: 768, still: true}
+
+func (p editorPage) checkLock(source string) {
+	p.t.Helper()
+	p.write(source)
+	p.press(kb.Enter, chromedp.ModifierCtrl, chromedp.ModifierShift)
+}
+
+func (p editorPage) accessible(axe string) {
+	p.t.Helper()
+	if found := p.barriers(axe); len(found) > 0 {
+		p.t.Errorf("accessibility: %v", found)
+	}
+}
+
+func TestEditorCheckJourney(t *testing.T) {
+	t.Parallel()
+	axe, f := needAxe(t), serve(t)
+	p := editorPage{open(t, f.address+"en/code", laptopStill)}
+	p.ready()
+	p.checkLock(racyLock)
+	p.waitText("#check-status", "This lock has a bug")
+	p.waitText("#check-passed", "Only one client works at a time")
+	p.wait(codeMirror + `.querySelector(".cm-line[data-mark=error]")?.textContent.includes("redis.del") === true`)
+
+	// Run returns to the page's scenario, and the finding brings its replay back.
+	p.waitText("#check-replay", "A deletes B’s lock")
+	p.enterOn("#program-run")
+	p.waitText("[data-part=verdict]", "exactly once")
+	p.enterOn("#check-findings button")
+	p.waitText("#check-replay", "The key expired between GET")
+	p.waitText("[data-part=stage]", "lock was deleted")
+	p.wait(`!document.querySelector("[data-part=verdict]").checkVisibility() && !document.querySelector("[data-part=status]").textContent.includes("earlier version")`)
+	p.accessible(axe)
+
+	p.reload()
+	p.waitText("#check-replay", "A deletes B’s lock")
+
+	p.write(strings.Replace(racyLock, racyRelease, safeRelease, 1))
+	p.waitText("#check-stale", "earlier code")
+	p.wait(codeMirror + `.querySelector("[data-mark]") === null`)
+	p.accessible(axe)
+	p.enterOn("#program-check")
+	p.waitText("#check-status", "No bugs found.")
+	p.waitText("#check-fixed", "Only the owner can release the lock")
+	p.wait(`document.getElementById("check-stale").hidden && document.getElementById("check-findings").hidden`)
+
+	p.enterOn("#check-limits button")
+	p.waitText("#check-replay", "does not survive a pause")
+	p.waitText("[data-part=stage]", "2 pods at once")
+	p.resize(phone)
+	p.fits(phone)
+	p.accessible(axe)
+}
+
+func TestEditorOffersTheFencingSwitch(t *testing.T) {
+	t.Parallel()
+	p := editorPage{open(t, serve(t).address+"en/code?world=late-charge", laptopStill)}
+	p.ready()
+	p.run(strings.Replace(racyLock, "await work();", `await work({ fence: await redis.incr("fence") });`, 1))
+	p.waitText("#program-fencing #fencing-off", "the resource ignores it")
+	p.waitText("[data-part=verdict]", "charged twice")
+	p.activate("#fencing-switch")
+	p.wait(`document.querySelector("[data-part=verdict]").dataset.outcome === "guarded"`)
+	p.waitText("#fencing-on", "rejects writes")
+	p.activate("#fencing-switch")
+	p.waitText("[data-part=verdict]", "charged twice")
+}
