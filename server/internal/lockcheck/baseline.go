@@ -264,7 +264,7 @@ func runError(h *history) error {
 	granted := first(h.commands, (*command).acquired)
 	switch s := h.section(clientA); {
 	case a.failure != nil && a.failure.What == trace.FailException:
-		err.Reason = text("run.exception", "error", firstLine(a.failure.Detail))
+		err.Reason = text("run.exception", "error", brief(a.failure.Detail))
 	case s != nil:
 		err.Position, err.Reason = s.pos, text("run.unfinished")
 	case refused != nil:
@@ -272,14 +272,16 @@ func runError(h *history) error {
 		err.Reason = text("run.refused", "command", refused.name, "error", strings.TrimPrefix(refused.reply, "(error) "))
 	case granted != nil:
 		err.Position, err.Replay = granted.pos, h.replay(granted.ran)
-		err.Reason = text("run.granted", "command", granted.name, "reply", firstLine(granted.reply))
+		err.Reason = text("run.granted", "command", granted.name, "reply", brief(granted.reply))
 	case a.lastOutput != nil:
-		err.Position, err.Reason = Position{a.lastOutput.File, a.lastOutput.Line}, text("run.output", "output", firstLine(a.lastOutput.Detail))
+		err.Position, err.Reason = Position{a.lastOutput.File, a.lastOutput.Line}, text("run.output", "output", brief(a.lastOutput.Detail))
 	}
 	return err
 }
 
-func firstLine(s string) string {
-	line, _, _ := strings.Cut(s, "\n")
-	return line
+// brief puts a program's message on one line, without its stack trace.
+func brief(message string) string {
+	const maxLength = 300
+	message, _, _ = strings.Cut(message, "\n    at ")
+	return abbreviate(strings.Join(strings.Fields(message), " "), maxLength)
 }

@@ -39,14 +39,14 @@ type history struct {
 }
 
 type client struct {
-	ended, crashed moment
-	failure        *trace.Event
-	lastOutput     *trace.Event
-	paused         bool
-	lostKey        bool     // a key of its own has expired or was evicted
-	holds          []string // keys that an external client holds
-	deliveries     int
-	tick           *tick // the latest
+	ended, crashed, resumed moment
+	failure                 *trace.Event
+	lastOutput              *trace.Event
+	paused                  bool
+	lostKey                 bool     // a key of its own has expired or was evicted
+	holds                   []string // keys that an external client holds
+	deliveries              int
+	tick                    *tick // the latest
 }
 
 // A section is one stay in the critical section.
@@ -208,7 +208,7 @@ func (r *reader) apply(e *trace.Event, now moment) {
 		r.fault(e, now)
 	case trace.Heal:
 		if e.What == trace.WhatPause {
-			r.client(e.Who).paused = false
+			r.client(e.Who).paused, r.client(e.Who).resumed = false, now
 		}
 	case trace.Hold:
 		r.client(e.Who).holds = append(r.client(e.Who).holds, e.Key)

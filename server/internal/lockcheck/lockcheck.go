@@ -18,7 +18,7 @@ import (
 )
 
 // MaxRuns is the most runs that one check plays.
-const MaxRuns = 140
+const MaxRuns = 150
 
 const (
 	// maxSteps is how many steps of one part of a lock are probed. It keeps a check below MaxRuns.

@@ -120,16 +120,29 @@ func (c *checker) rivalAfterLease(reference *history, t trace.Time) role {
 	return role{id: clientB, arrive: t.Add(lease + margin)}
 }
 
+// playIntoWork plays a plan with faults that end at a time when B should be working. If B
+// is faster or slower than it was alone, it aims again.
+func (c *checker) playIntoWork(p plan, t trace.Time, faults func(end trace.Time) []run.Action) *history {
+	p.actions, p.until = faults(t), t.Add(settle)
+	h := c.play(p)
+	s := h.section(clientB)
+	if !s.finished() || s.enter.at < t && t < s.leave.at {
+		return h
+	}
+	t = s.enter.at.Add(shortWork / 2)
+	p.actions, p.until = faults(t), t.Add(settle)
+	if s.leave.at <= t { // it found the work done
+		entry := &run.Trigger{Kind: trace.Enter, Who: clientB, Nth: 1}
+		p.actions = append(p.actions, run.Action{When: entry, Verb: run.Stall, Of: run.OfClient, Target: clientB, For: shortWork})
+	}
+	return c.play(p)
+}
+
 // playLate delays a step of A until its lease has ended and a rival is working. It reports
 // whether that happened.
 func (c *checker) playLate(reference *history, step []*command, takes trace.Duration) (*history, bool) {
 	rival := c.rivalAfterLease(reference, step[0].sent.at)
-	p := plan{roles: []role{c.holder(takes), rival}, actions: delay(step, c.midWork(rival)), until: c.midWork(rival).Add(settle)}
-	h := c.play(p)
-	if s := h.section(clientB); s.finished() && s.leave.at < c.midWork(rival) { // it found the work done
-		p.actions = append(p.actions, run.Action{When: &run.Trigger{Kind: trace.Enter, Who: clientB, Nth: 1}, Verb: run.Stall, Of: run.OfClient, Target: clientB, For: shortWork})
-		h = c.play(p)
-	}
+	h := c.playIntoWork(plan{roles: []role{c.holder(takes), rival}}, c.midWork(rival), func(t trace.Time) []run.Action { return delay(step, t) })
 	late := h.find(step[0])
 	return h, late != nil && h.section(clientB).during(late.ran)
 }
@@ -141,12 +154,12 @@ func (c *checker) probeLate(id ID, reference *history, step []*command, takes tr
 
 // playPaused pauses A during its work until a rival is working, and reports whether that happened.
 func (c *checker) playPaused(rival role, resume trace.Time, takes trace.Duration) (*history, bool) {
-	h := c.play(plan{
-		roles: []role{c.holder(takes), rival}, actions: []run.Action{pause(clientA, c.working(), resume)},
-		fencing: c.section.fence != 0, until: resume.Add(settle),
+	p := plan{roles: []role{c.holder(takes), rival}, fencing: c.section.fence != 0}
+	h := c.playIntoWork(p, resume, func(t trace.Time) []run.Action {
+		return []run.Action{pause(clientA, c.working(), max(t, c.working()+1))}
 	})
 	s := h.section(clientB)
-	return h, s != nil && s.overlaps != nil && s.enter.at < resume && (!s.finished() || resume < s.leave.at)
+	return h, s != nil && s.overlaps != nil && s.during(h.client(clientA).resumed)
 }
 
 func (c *checker) probePause() []result {

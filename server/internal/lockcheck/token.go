@@ -46,6 +46,10 @@ const maxComparedGrants = 64
 // shown abbreviates a value for a sentence.
 func shown(value string) string {
 	const maxLength = 60
+	return abbreviate(value, maxLength)
+}
+
+func abbreviate(value string, maxLength int) string {
 	if len(value) > maxLength {
 		return strings.ToValidUTF8(value[:maxLength], "") + "…"
 	}
