@@ -69,3 +69,7 @@ livepage.step.expiry: "Wait for A’s lock to expire, then let B request it."
 livepage.step.resume: "Resume A. It has already checked its lock, so it sends a stale write."
 livepage.step.reacquire: "The next step needs the lock, but the client does not hold it. Acquire it again, and continue before it expires."
 livepage.step.done: "That was the last step. Rewind to review it, or keep experimenting."
+
+livepage.findings: "Findings ({n})"
+livepage.findings.error: "Error"
+livepage.findings.warning: "Warning"

@@ -69,3 +69,7 @@ livepage.step.expiry: "Tunggu kunci A luput, kemudian biarkan B memintanya."
 livepage.step.resume: "Sambung A. A sudah menyemak kuncinya, jadi ia menghantar penulisan lapuk."
 livepage.step.reacquire: "Langkah seterusnya memerlukan kunci, tetapi klien tidak memegangnya. Peroleh kunci semula dan teruskan sebelum ia luput."
 livepage.step.done: "Itu langkah terakhir. Undur untuk menyemaknya, atau teruskan mencuba."
+
+livepage.findings: "Penemuan ({n})"
+livepage.findings.error: "Ralat"
+livepage.findings.warning: "Amaran"

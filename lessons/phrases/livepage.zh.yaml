@@ -69,3 +69,7 @@ livepage.step.expiry: "等待 A 的锁过期，然后让 B 请求加锁。"
 livepage.step.resume: "恢复 A。它已经检查过锁，因此会发出过期写入。"
 livepage.step.reacquire: "下一步需要锁，但客户端当前未持有锁。请重新加锁，并在锁过期前继续。"
 livepage.step.done: "演示步骤已完成。可以回看，也可以继续实验。"
+
+livepage.findings: "发现的问题（{n}）"
+livepage.findings.error: "错误"
+livepage.findings.warning: "警告"

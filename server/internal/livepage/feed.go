@@ -5,6 +5,7 @@ import (
 	"sync"
 	"time"
 
+	"lockstep/server/internal/lockwatch"
 	"lockstep/sim/trace"
 )
 
@@ -30,6 +31,7 @@ type Feed struct {
 	state    trace.State
 	segments []segment
 	encoder  trace.Encoder
+	watcher  lockwatch.Watcher
 	steps    int
 	size     int
 	maxSize  int
@@ -116,6 +118,7 @@ func (f *Feed) MarkOutdated() {
 func (f *Feed) add(e trace.Event) {
 	e.Seq, e.T = f.state.Seq, max(e.T, f.state.T)
 	f.state.Apply(&e)
+	f.watcher.Add(&e)
 	if isStep(&e) {
 		f.steps++
 	}

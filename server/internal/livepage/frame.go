@@ -100,7 +100,10 @@ func (p *Page) render(v variant) (*frame, error) {
 		Mode:  mode, Status: say.Say("livepage.mode." + mode), Clock: fmt.Sprintf("%d:%02d", seconds/60, seconds%60),
 		Presenter: v.presenter, Full: s.full, Outdated: s.outdated, First: s.first, Step: s.step, Last: s.last,
 	}
-	parts := map[string]any{"events": s.lines, "conflict": conflict(say, s.state), "guide": guide{}, "machines": nil}
+	parts := map[string]any{"events": s.lines, "conflict": conflict(say, s.state), "guide": guide{}, "machines": nil, "findings": nil}
+	if p.source.Kind == Sandbox || p.source.Kind == Recording {
+		parts["findings"] = describeFindings(say, p.shown.findings(s.now))
+	}
 	if mode == "live" {
 		parts["guide"] = p.guide(say, s.state, v.presenter)
 		if v.presenter {
