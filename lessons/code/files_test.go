@@ -17,7 +17,7 @@ func TestSamplesComeInPairs(t *testing.T) {
 	t.Parallel()
 	parts := make(map[string][]string)
 	err := fs.WalkDir(lessons.FS, "code", func(name string, d fs.DirEntry, err error) error {
-		if name == "code/drivers" || name == "code/exercises" {
+		if name == "code/drivers" || name == "code/exercises" || name == "code/libraries" {
 			return fs.SkipDir // JavaScript only
 		}
 		if err != nil || d.IsDir() {

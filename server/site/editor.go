@@ -54,6 +54,9 @@ func (s *Site) handleEditor() error {
 
 // findEditor returns the page that a query selects, or nil.
 func (s *Site) findEditor(lang string, query url.Values) *editorView {
+	if query.Has("library") {
+		return libraryEditor(query.Get("library"))
+	}
 	exercise, sample := query.Get("exercise"), query.Get("sample")
 	if exercise == "" && sample == "" {
 		return s.ownEditor(lang, cmp.Or(query.Get("world"), editorWorlds[0]))

@@ -6,12 +6,16 @@ import (
 	"strconv"
 
 	"lockstep/server/habits"
+	"lockstep/server/internal/librarycheck"
 	"lockstep/sim/lock"
 	"lockstep/sim/strictyaml"
 )
 
 // librariesView is the lock libraries for their template.
 type librariesView struct {
+	Packages []packageView
+	Profiles []languageView
+
 	Counted []string // how many libraries and habits there are, for a phrase
 	Columns []string // the heads of the tables
 	Groups  []libraryGroup
@@ -47,8 +51,10 @@ type defaultCell struct {
 // anchor is a place on the page.
 type anchor struct{ ID, Title string }
 
-// renderLibraries plays the habits and renders the page in every language.
-func (s *Site) renderLibraries() (playedPages, error) {
+// renderLibraries plays the habits and renders the page in every language. It does not
+// wait for the checks of packages: the page is rendered again until they have ended.
+func (s *Site) renderLibraries(checker *librarycheck.Checker) (playedPages, error) {
+	results, final := checker.Results()
 	tables, err := families()
 	if err != nil {
 		return playedPages{}, err
@@ -57,8 +63,12 @@ func (s *Site) renderLibraries() (playedPages, error) {
 	pages, err := s.renderEach("libraries", func(v *view) {
 		v.Libraries = v.libraries(tables, all)
 		v.Libraries.Amiss = amiss(s.config.NoHabits, habits.Folder)
+		v.Libraries.Profiles = profilesByLanguage()
+		for _, r := range results {
+			v.Libraries.Packages = append(v.Libraries.Packages, v.checkedPackage(r, s.config.Course))
+		}
 	})
-	return playedPages{pages, whole}, err
+	return playedPages{pages, whole && final}, err
 }
 
 // amiss is what a reader is told of an error: where a file is wrong, and how. Of any

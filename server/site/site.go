@@ -133,7 +133,8 @@ func New(c Config) (*Site, error) {
 	})
 	matrix := &playedPage{site: s, name: "matrix", render: s.renderMatrix}
 	home := &playedPage{site: s, name: "home", render: s.renderHome}
-	libraries := &playedPage{site: s, name: "libraries", render: s.renderLibraries}
+	checker := s.newLibraryChecker()
+	libraries := &playedPage{site: s, name: "libraries", render: func() (playedPages, error) { return s.renderLibraries(checker) }}
 	for _, lang := range phrase.Languages {
 		// Addresses that people write, and the ones that relative links need.
 		s.mux.HandleFunc("GET /"+lang, func(w http.ResponseWriter, r *http.Request) {

@@ -1,0 +1,16 @@
+import Redis from "ioredis";
+import { Mutex } from "redis-semaphore";
+import { work } from "lockstep";
+
+const redis = new Redis(String(process.env.REDIS_URL));
+const mutex = new Mutex(redis, "invoice-42");
+try {
+  await mutex.acquire(); // renews the lock until release()
+  try {
+    await work();
+  } finally {
+    await mutex.release();
+  }
+} finally {
+  await redis.quit();
+}

@@ -1,0 +1,16 @@
+import Redis from "ioredis";
+import { RedlockMutex } from "redis-semaphore";
+import { work } from "lockstep";
+
+const clients = String(process.env.REDIS_URLS).split(",").map((url) => new Redis(url));
+const mutex = new RedlockMutex(clients, "invoice-42");
+try {
+  await mutex.acquire(); // renews the lock until release()
+  try {
+    await work();
+  } finally {
+    await mutex.release();
+  }
+} finally {
+  await Promise.all(clients.map((client) => client.quit()));
+}

@@ -1,0 +1,16 @@
+import { createClient } from "redis";
+import { lock } from "simple-redis-mutex";
+import { work } from "lockstep";
+
+const redis = createClient({ url: process.env.REDIS_URL }).on("error", console.error);
+await redis.connect();
+const release = await lock(redis, "invoice-42");
+// Both refreshTimeout() and fencingToken are optional. The default TTL is 30 s.
+const watchdog = setInterval(() => release.refreshTimeout().catch(console.error), 10_000);
+try {
+  await work({ fence: release.fencingToken });
+} finally {
+  clearInterval(watchdog);
+  await release();
+  await redis.close();
+}

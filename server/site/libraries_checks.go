@@ -1,0 +1,147 @@
+package site
+
+import (
+	"context"
+	"slices"
+	"strconv"
+	"strings"
+
+	"lockstep/server/internal/exploreapi"
+	"lockstep/server/internal/librarycheck"
+	"lockstep/server/internal/lockcheck"
+	"lockstep/server/lesson"
+	"lockstep/sim/profile"
+	"lockstep/sim/run"
+)
+
+// packageView is the check of an embedded lock library.
+type packageView struct {
+	ID, Name, API, Version string
+	State                  librarycheck.State
+	Badge                  outcome
+	Lines                  []string // of the program
+	Editable               bool
+
+	Summary    string // of the report, or why there is none
+	Findings   []findingView
+	Passed     []string
+	NotChecked []string
+	Limits     []limitView
+}
+
+type findingView struct {
+	ID              lockcheck.ID
+	Badge           outcome
+	Headline, Story string
+	Replay          string
+	Lesson          *lesson.Lesson // nil if the course lacks it
+}
+
+type limitView struct{ Text, Replay string }
+
+// languageView lists the profiled libraries of one programming language.
+type languageView struct {
+	Name      string
+	Libraries []library
+}
+
+// newLibraryChecker returns a checker that shares the queue of the editor's checks.
+func (s *Site) newLibraryChecker() *librarycheck.Checker {
+	if s.config.Checks == nil || !s.config.Library.ProgramsEnabled() {
+		return librarycheck.New(nil, s.config.Log)
+	}
+	return librarycheck.New(func(ctx context.Context, program string) (*lockcheck.Report, error) {
+		_, report, err := s.config.Checks.Check(ctx, exploreapi.Job{Program: program})
+		return report, err
+	}, s.config.Log)
+}
+
+// libraryEditor returns the code page for a library's program, or nil if id is unknown.
+func libraryEditor(id string) *editorView {
+	for _, l := range librarycheck.Libraries {
+		if l.ID == id {
+			query := "library=" + id
+			return &editorView{Title: strings.TrimSpace(l.Package + " " + l.Version()), Query: query, Draft: query, Source: l.Program(), base: run.Run{Scenario: l.World}}
+		}
+	}
+	return nil
+}
+
+func (v *view) checkedPackage(r librarycheck.Result, course *lesson.Course) packageView {
+	x := packageView{
+		ID: r.ID, Name: r.Package, API: r.API, Version: r.Version(), State: r.State,
+		Lines: slices.Collect(strings.Lines(r.Program())), Editable: v.Programs() && r.State != librarycheck.Missing,
+	}
+	report := r.Report
+	if report == nil {
+		x.Badge, x.Summary = outcome{Sign: "–", Word: v.Say("site.libraries.badge.unchecked")}, v.Say("site.libraries.state."+string(r.State))
+		if r.State == librarycheck.Pending {
+			x.Badge = outcome{Sign: "…", Word: v.Say("site.libraries.badge.pending")}
+		}
+		return x
+	}
+	for _, f := range report.Findings {
+		l, _ := course.Lesson(v.Lang, f.ID.Lesson())
+		x.Findings = append(x.Findings, findingView{
+			ID: f.ID, Badge: severityBadge(f.Severity, v.Say("site.libraries.severity."+string(f.Severity))),
+			Headline: f.Headline.In(v.phrases), Story: f.Story.In(v.phrases), Replay: v.libraryReplay(f.Replay), Lesson: l,
+		})
+	}
+	for _, id := range report.Passed {
+		if !slices.Contains(report.Trivial, id) {
+			x.Passed = append(x.Passed, id.Title(v.phrases))
+		}
+	}
+	for _, s := range report.NotChecked {
+		x.NotChecked = append(x.NotChecked, v.Say("check-output.not-checked", "ids", string(s.ID), "reason", s.Reason.In(v.phrases)))
+	}
+	for _, l := range report.Limits {
+		x.Limits = append(x.Limits, limitView{l.Text.In(v.phrases), v.libraryReplay(l.Replay)})
+	}
+	x.Badge = v.reportBadge(report)
+	x.Summary = v.Say("site.libraries.summary"+pick(report.Lock.Nodes > 1, "", ".one-node"), "nodes", strconv.Itoa(report.Lock.Nodes), "runs", strconv.Itoa(report.Runs), "passed", strconv.Itoa(len(x.Passed)),
+		"failed", strconv.Itoa(len(x.Findings)), "inapplicable", strconv.Itoa(len(report.Passed)-len(x.Passed)), "skipped", strconv.Itoa(len(x.NotChecked)))
+	return x
+}
+
+// libraryReplay returns the address of a replay, opened at its event.
+func (v *view) libraryReplay(r lockcheck.Replay) string {
+	return "code?world=" + r.Run.Scenario + "#r=" + v.known.Link(&r.Run) + "&t=" + strconv.FormatInt(int64(r.At), 10)
+}
+
+func severityBadge(severity lockcheck.Severity, word string) outcome {
+	if severity == lockcheck.Error {
+		return outcome{Class: "broken", Sign: signs["broken"], Word: word}
+	}
+	return outcome{Class: "warning", Sign: "△", Word: word}
+}
+
+// reportBadge counts the findings of the highest severity.
+func (v *view) reportBadge(report *lockcheck.Report) outcome {
+	for _, severity := range []lockcheck.Severity{lockcheck.Error, lockcheck.Warning} {
+		n := 0
+		for _, f := range report.Findings {
+			if f.Severity == severity {
+				n++
+			}
+		}
+		if n > 0 {
+			return severityBadge(severity, v.Say("site.libraries.badge."+string(severity)+pick(n == 1, ".one", ""), "n", strconv.Itoa(n)))
+		}
+	}
+	return outcome{Class: "ok", Sign: signs["ok"], Word: v.Say("site.libraries.badge.clean")}
+}
+
+// profilesByLanguage groups the profiled libraries, in alphabetical order of language.
+func profilesByLanguage() (languages []languageView) {
+	all := slices.Clone(profile.All())
+	slices.SortStableFunc(all, func(a, b profile.Profile) int { return strings.Compare(a.Language, b.Language) })
+	for _, p := range all {
+		if len(languages) == 0 || languages[len(languages)-1].Name != p.Language {
+			languages = append(languages, languageView{Name: p.Language})
+		}
+		last := &languages[len(languages)-1]
+		last.Libraries = append(last.Libraries, library{p.ID, p.Name})
+	}
+	return languages
+}

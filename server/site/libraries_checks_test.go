@@ -1,0 +1,97 @@
+package site
+
+import (
+	"context"
+	"html"
+	"net/http"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"lockstep/lessons"
+	"lockstep/server/internal/exploreapi"
+	"lockstep/server/internal/librarycheck"
+	"lockstep/server/internal/program"
+	"lockstep/server/runs"
+	"lockstep/sim/run"
+	"lockstep/sim/scenario"
+	"lockstep/web/phrase"
+)
+
+func TestLibraryChecks(t *testing.T) {
+	if librarycheck.Libraries[0].Version() == "" {
+		t.Skip("built without npm")
+	}
+	s, log := newSiteWith(t, func(c *Config) {
+		var err error
+		if c.Library, err = scenario.Open(lessons.FS); err != nil {
+			t.Fatal(err)
+		}
+		workers := program.NewPool(1)
+		t.Cleanup(workers.Close)
+		c.Library.SetProgramRunner(workers)
+		pool := runs.NewPool(1, 1<<20, runs.Worlds(c.Library))
+		t.Cleanup(func() { pool.Close(context.Background()) })
+		c.Runs, c.Habits, c.Checks = pool, nil, exploreapi.New(c.Library, c.Phrases, c.Log)
+		t.Cleanup(c.Checks.Close)
+	})
+	body := get(s, "/en/libraries").Body.String()
+	if !strings.Contains(body, `data-state="pending"`) {
+		t.Error("the first request waited for the checks")
+	}
+	for strings.Contains(body, `data-state="pending"`) {
+		time.Sleep(250 * time.Millisecond)
+		body = get(s, "/en/libraries").Body.String()
+	}
+	// These findings were confirmed on real Redis.
+	for id, want := range map[string][]string{
+		"redlock":                 {"Warning validity-check"},
+		"redlock-4":               nil,
+		"sesamecare-redlock":      {"Warning validity-check"},
+		"redis-semaphore-mutex":   nil,
+		"redis-semaphore-redlock": {"Error validity-check"},
+		"simple-redis-mutex":      {"Error owner-only-renewal", "Error fencing-order"},
+	} {
+		article, _ := cutOut(body, `id="result-`+id+`" data-state="checked"`, "</section>")
+		var got []string
+		for _, panel := range strings.Split(article, `<div class="panel">`)[1:] {
+			head, _ := cutOut(panel, "</span>", "</code>")
+			got = append(got, strings.NewReplacer("</span>", "", "<code>", "").Replace(head))
+			link, _ := cutOut(html.UnescapeString(panel), "#r=", "&t=")
+			if r, err := run.Parse(strings.TrimPrefix(link, "#r=")); err != nil || r.WholeProgram() != libraryEditor(id).Source {
+				t.Errorf("%s: the replay is not of its program: %v", id, err)
+			}
+		}
+		if article == "" || !slices.Equal(got, want) {
+			t.Errorf("%s: findings %q, want %q\n%s", id, got, want, log)
+		}
+		if w := get(s, "/en/code?library="+id); w.Code != http.StatusOK || !strings.Contains(html.UnescapeString(w.Body.String()), libraryEditor(id).Source) {
+			t.Errorf("%s: the editor does not open the program: status %d", id, w.Code)
+		}
+	}
+	for _, lang := range phrase.Languages {
+		section, _ := cutOut(get(s, "/"+lang+"/libraries").Body.String(), `id="pick"`, `id="defaults"`)
+		if strings.Contains(section, "site.libraries") || !strings.Contains(section, "redlock 4.") || !strings.Contains(section, "redlock 5.") {
+			t.Errorf("%s: a phrase or a version is missing", lang)
+		}
+	}
+	if w := get(s, "/en/code?library=unknown"); w.Code != http.StatusNotFound {
+		t.Errorf("an unknown library has status %d", w.Code)
+	}
+}
+
+func TestLibrariesWithoutPrograms(t *testing.T) {
+	s, _ := newSite(t)
+	body := get(s, "/en/libraries").Body.String()
+	for _, text := range []string{`data-state="pending"`, `data-state="checked"`, `href="code`} {
+		if strings.Contains(body, text) {
+			t.Errorf("the page has %s", text)
+		}
+	}
+	for _, text := range []string{"Not checked", "new RedlockMutex(", `<dd><a href="#library-redisson">`} {
+		if !strings.Contains(body, text) {
+			t.Errorf("the page lacks %s", text)
+		}
+	}
+}
