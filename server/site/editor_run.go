@@ -9,7 +9,6 @@ import (
 	"strconv"
 	"strings"
 
-	"lockstep/server/attempt"
 	"lockstep/server/internal/exploreapi"
 	"lockstep/server/internal/grading"
 	"lockstep/server/internal/lockcheck"
@@ -81,12 +80,6 @@ type consoleLine struct {
 	Level  string `json:"level"`
 	Text   string `json:"text"`
 	Line   int    `json:"line,omitempty"` // of a note
-}
-
-type checkResult struct {
-	Passed bool        `json:"passed"`
-	Reason string      `json:"reason,omitempty"`
-	Run    *programRun `json:"run,omitempty"`
 }
 
 func (s *Site) programPlayer(ctx context.Context) grading.Player {
@@ -217,27 +210,6 @@ func (s *Site) runProgram(ctx context.Context, c phrase.Catalog, x *editorView, 
 	if reply.Run != nil && len(base.Actions) > 0 {
 		base.Actions = nil
 		reply.Run.Parent = s.config.Library.Link(&base)
-	}
-	return reply, nil
-}
-
-// gradeProgram replies with every check, and with the run of the first one that failed.
-func (s *Site) gradeProgram(ctx context.Context, c phrase.Catalog, x *editorView, source string) (programReply, error) {
-	results, err := grading.Grade(s.programPlayer(ctx), x.Exercise.Checks, source)
-	if err != nil {
-		return programReply{}, err
-	}
-	failed := grading.FirstFailure(results)
-	reply := s.describeResult(c, &results[max(failed, 0)])
-	reply.Solved = failed < 0
-	for i, result := range results {
-		check := checkResult{Passed: result.Passed, Run: s.describeRun(&result)}
-		if result.Problem != nil {
-			check.Reason = describeProblem(c, result.Problem).Title
-		} else if !result.Passed {
-			check.Reason = c.Say("editor.expected", "goal", attempt.Unmet(c, x.Exercise.Checks[i].Goal, result.Events))
-		}
-		reply.Checks = append(reply.Checks, check)
 	}
 	return reply, nil
 }

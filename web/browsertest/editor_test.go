@@ -125,7 +125,7 @@ func TestEditorFromALesson(t *testing.T) {
 	p.ready()
 	p.activate("#program-run")
 	p.wait(`document.querySelector(".program-checks [aria-current=true]")?.dataset.state === "failed"`)
-	p.wait(`document.querySelector("[data-part=verdict]").dataset.outcome === "broken"`)
+	p.waitText("#exercise-failure", "both in the critical section")
 	if found := p.barriers(needAxe(t)); len(found) > 0 {
 		t.Errorf("accessibility: %v", found)
 	}

@@ -45,13 +45,30 @@ interface ProgramRun {
   at: number;
 }
 
+/** What happened in a failed check of an exercise. */
+interface ExerciseFailure {
+  actual: string;
+  cause?: string;
+  line?: number;
+  time: string;
+  where: string;
+}
+
+/** See server/site/exercise.go. */
+interface ExerciseCheck {
+  passed: boolean;
+  reason?: string;
+  failure?: ExerciseFailure;
+  run?: ProgramRun;
+}
+
 /** The reply to POST /LANG/code; see server/site/editor_run.go. */
 interface ProgramReply {
   source?: string;
   run?: ProgramRun;
   problem?: ProgramProblem;
   console?: { time: string; client: string; level: string; text: string; line?: number }[];
-  checks?: { passed: boolean; reason?: string; run?: ProgramRun }[];
+  checks?: ExerciseCheck[];
   solved?: boolean;
   driver?: ProgramDriver;
   check?: CheckReport;

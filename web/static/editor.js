@@ -19,8 +19,6 @@ const page = /** @type {Record<string, string>} */ (byId("program").dataset);
 const stage = byId("stage");
 const area = /** @type {HTMLTextAreaElement} */ (byId("program-source"));
 const starter = area.defaultValue;
-const checkButtons = [...byId("program").querySelectorAll(".program-checks button")]
-  .map((button) => /** @type {HTMLButtonElement} */ (button));
 
 const intent = location.hash; // before the viewer rewrites it
 
@@ -59,6 +57,16 @@ let editor = plainEditor("program-source");
 const modules = page.progress ? undefined : await Promise.all([importAsset(page.driverModule), importAsset(page.checkModule)]);
 const driver = modules?.[0].createDriver(plainEditor("driver-source"), onDriverEdit);
 const report = modules?.[1].createReport({ play: playReplay, reveal: revealLine });
+/** @type {typeof import("./exercise.js") | undefined} */
+const exercise = page.progress ? await importAsset(page.exerciseModule) : undefined;
+const checks = exercise?.createChecks({
+  open(replay, code) {
+    openRun(replay, code, false);
+    reveal("program-picture");
+  },
+  focus: (line) => editor.focus(line),
+  reveal: (line) => editor.reveal(line),
+});
 
 /** @typedef {Pick<ProgramReply, "source" | "driver">} Code A program and its driver. */
 
@@ -74,8 +82,6 @@ let ownLink;
 let probing = false;
 /** @type {ProgramReply} The results on display. */
 let results = {};
-/** @type {ProgramReply} The last graded submission. */
-let graded = {};
 /** @type {AbortController | undefined} */
 let inFlight;
 
@@ -167,7 +173,7 @@ const isCurrent = (code) => (
 /** Shows findings and notes at their lines, unless the code has changed since. */
 function showMarks() {
   /** @type {(SourceMark & CheckPosition)[]} */
-  const marks = [];
+  const marks = checks?.render(shown.link, isCurrent) ?? [];
   if (isCurrent(checked)) {
     marks.push(...report?.marks() ?? []);
     for (const { file, line, message } of checked.notes ?? []) marks.push({ file, line, severity: "note", text: message });
@@ -198,9 +204,6 @@ function refresh(followLine = false) {
     const [line, ...clients] = entry.split(" ");
     return { line: Number(line), clients };
   }), followLine);
-  checkButtons.forEach((button, i) => {
-    button.ariaCurrent = String(!button.disabled && graded.checks?.[i]?.run?.link === shown.link);
-  });
 }
 
 /** @param {ProgramReply} reply */
@@ -244,16 +247,7 @@ function showFencing(state) {
 
 /** @param {ProgramReply} reply */
 function showGrade(reply) {
-  graded = reply;
-  checkButtons.forEach((button, i) => {
-    const check = reply.checks?.[i];
-    const state = check ? (check.passed ? "passed" : "failed") : "";
-    button.disabled = !check?.run;
-    button.dataset.state = state;
-    button.firstElementChild?.replaceChildren(page[state] ?? "");
-    button.querySelector("small")?.replaceChildren(check?.reason ?? "");
-  });
-  byId("program-solved").hidden = !reply.solved;
+  checks?.show(reply);
   if (reply.solved && reply.source !== page.solution) save(page.progress, "yes");
 }
 
@@ -456,13 +450,6 @@ byId("program-restore").onclick = () => {
 byId("program-world")?.addEventListener("change", ({ target }) => {
   saveLastRun(editor.text(), driver?.own());
   location.assign(`?world=${encodeURIComponent(/** @type {HTMLSelectElement} */ (target).value)}#rerun`);
-});
-checkButtons.forEach((button, i) => {
-  button.onclick = () => {
-    const played = graded.checks?.[i].run;
-    if (played) openRun(played, graded, false);
-    reveal("program-picture");
-  };
 });
 
 if (area.value !== starter) onEdit(); // typed before this script ran

@@ -191,7 +191,7 @@ func (x *explainer) unfinished() finding {
 
 // shorten cuts text that comes from the program to a length that fits in a sentence.
 func shorten(text string) string {
-	const maxRunes = 100
+	const maxRunes = 60
 	if runes := []rune(text); len(runes) > maxRunes {
 		return string(runes[:maxRunes]) + "…"
 	}

@@ -1,0 +1,56 @@
+package browsertest
+
+import (
+	"strings"
+	"testing"
+
+	"github.com/chromedp/chromedp/kb"
+)
+
+func TestFailedExerciseOpensAtItsMistake(t *testing.T) {
+	t.Parallel()
+	p := editorPage{open(t, serve(t).address+"en/code?exercise=releasing-safely/write-release", desk)}
+	p.ready()
+	solution := eval[string](p.tab, `document.getElementById("program").dataset.solution`)
+	before, _, _ := strings.Cut(solution, "const RELEASE")
+	p.run(before + "if (await redis.get(key) === token)\nawait redis.del(key);\nawait redis.quit();")
+
+	const failed = ".program-checks [aria-current=true]"
+	p.wait(`document.querySelector("` + failed + `")?.dataset.state === "failed"`)
+	for _, text := range []string{"Expected: no client deletes", "Actual: A deleted B’s key", "Line 16, at 7.010 s"} {
+		p.waitText(failed, text)
+	}
+	p.waitText("#exercise-failure", "GET on line 15 still saw A’s token")
+	p.waitText(".program-source", "A deleted B’s key")
+	p.waitText("[data-part=clock]", "7.010")
+	for _, hidden := range []string{"[data-part=verdict]", ".branches"} {
+		if p.sees(hidden) {
+			t.Errorf("%s is visible", hidden)
+		}
+	}
+	p.activate("#stage .more")
+	p.wait(`document.querySelector("#tools [data-do=keys]").checkVisibility()`)
+	if eval[bool](p.tab, `[...document.querySelectorAll("[data-do=seed], [data-do=compare], .open-room")].some((e) => e.checkVisibility())`) {
+		t.Error("the seed, comparison or room is offered")
+	}
+	p.press(kb.Escape)
+	if found := p.barriers(needAxe(t)); len(found) > 0 {
+		t.Errorf("accessibility: %v", found)
+	}
+
+	eval[bool](p.tab, `document.getElementById("exercise-line").focus() ?? true`)
+	p.press(kb.Enter)
+	p.wait(codeMirror + `.activeElement?.matches(".cm-content")`)
+
+	// A check that passed has the run's own verdict.
+	p.activate(".program-checks [data-state=passed]")
+	p.wait(`document.getElementById("exercise-failure").hidden && document.querySelector("[data-part=verdict]").checkVisibility()`)
+}
+
+func TestHomeOffersTheLockCheck(t *testing.T) {
+	t.Parallel()
+	p := editorPage{open(t, serve(t).address+"ms/", desk)}
+	p.waitText("#check-lock", "Semak kunci")
+	p.follow("#check-lock")
+	p.wait(`location.pathname === "/ms/code"`)
+}

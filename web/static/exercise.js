@@ -1,0 +1,80 @@
+// The checks of an exercise. While the picture shows a failed check, its explanation replaces
+// the run's verdict, which is about the data rather than the check's goal.
+
+/** @param {string} id */
+const byId = (id) => /** @type {HTMLElement} */ (document.getElementById(id));
+
+/**
+ * @param {object} page
+ * @param {(run: ProgramRun, code: ProgramReply) => void} page.open Opens a run at its moment.
+ * @param {(line: number) => void} page.focus Moves the cursor to a line.
+ * @param {(line: number) => void} page.reveal Scrolls a line into view.
+ */
+export function createChecks({ open, focus, reveal }) {
+  const words = /** @type {Record<string, string>} */ (byId("program-grade").dataset);
+  const buttons = [...byId("program-grade").querySelectorAll("button")];
+  /** @type {ProgramReply} The last graded submission. */
+  let graded = {};
+  /** @type {ExerciseCheck | undefined} The check in the picture. */
+  let selected;
+
+  /** @param {ExerciseCheck | undefined} check */
+  function replay(check) {
+    if (check?.run) open(check.run, graded);
+  }
+
+  /** @param {ExerciseFailure | undefined} failure */
+  function explain(failure) {
+    byId("exercise-failure").hidden = !failure;
+    byId("exercise-actual").textContent = failure?.actual ?? "";
+    byId("exercise-cause").textContent = failure?.cause ?? "";
+    byId("exercise-line").textContent = words.line.replace("{n}", String(failure?.line));
+    byId("exercise-moment").textContent = words.moment.replace("{t}", String(failure?.time));
+    const line = failure?.line;
+    // The editor keeps its scroll position while it lays out the mark, so wait for that frame.
+    if (line) requestAnimationFrame(() => setTimeout(() => reveal(line)));
+  }
+
+  buttons.forEach((button, i) => {
+    button.onclick = () => replay(graded.checks?.[i]);
+  });
+  byId("exercise-moment").onclick = () => replay(selected);
+  byId("exercise-line").onclick = () => focus(selected?.failure?.line ?? 1);
+
+  return {
+    /** @param {ProgramReply} reply */
+    show(reply) {
+      graded = reply;
+      buttons.forEach((button, i) => {
+        const { passed, reason, failure, run } = reply.checks?.[i] ?? {};
+        const state = passed === undefined ? "" : passed ? "passed" : "failed";
+        const details = [reason, failure && words.actual.replace("{what}", () => failure.actual), failure?.where];
+        button.disabled = !run;
+        button.dataset.state = state;
+        button.firstElementChild?.replaceChildren(words[state] ?? "");
+        button.querySelectorAll("small").forEach((small, j) => small.replaceChildren(details[j] ?? ""));
+      });
+      byId("program-solved").hidden = !reply.solved;
+    },
+
+    /**
+     * Follows the picture.
+     * @param {string | undefined} link The run that it shows.
+     * @param {(code: ProgramReply) => boolean} isCurrent Reports whether the editor holds that code.
+     * @returns {(SourceMark & CheckPosition)[]} The line to blame, unless the code has changed.
+     */
+    render(link, isCurrent) {
+      const shown = graded.checks?.filter(({ run }) => run && run.link === link) ?? [];
+      const check = shown.find(({ passed }) => !passed) ?? shown[0]; // checks can share a run
+      if (check !== selected) explain(check?.failure);
+      selected = check;
+      buttons.forEach((button, i) => {
+        button.ariaCurrent = String(check !== undefined && graded.checks?.[i] === check);
+      });
+      const { line, actual = "" } = check?.failure ?? {};
+      const marks = line && isCurrent(graded) ? [{ file: "program", line, severity: /** @type {const} */ ("error"), text: actual }] : [];
+      byId("exercise-line").hidden = marks.length === 0;
+      return marks;
+    },
+  };
+}
