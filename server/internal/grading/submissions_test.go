@@ -20,6 +20,7 @@ const (
 	evalRelease = `if (!(await redis.eval(RELEASE, { keys: [key], arguments: [token] }))) {
   console.warn("lock expired before release");
 }`
+	bareRelease = "await redis.eval(RELEASE, { keys: [key], arguments: [token] });"
 	evalRenew   = ".eval(RENEW, { keys: [key], arguments: [token] })"
 	evalAcquire = "await redis.eval(ACQUIRE, options)"
 	quorum      = "votes > clients.length / 2"
@@ -36,7 +37,7 @@ var submissions = map[string][]submission{
 	"write-acquire": {
 		right("a Lua script", setNX, `await redis.eval("if redis.call('setnx', KEYS[1], ARGV[1]) == 0 then return 0 end return redis.call('expire', KEYS[1], 5)", {keys: [key], arguments: [token]})`),
 		right("node-redis 5 options", "NX: true, PX: 5000", `condition: "NX", expiration: {type: "EX", value: 5}`),
-		right("ioredis", withIORedis("{ NX: true, PX: 5000 }", `"EX", 5, "NX"`)...),
+		right("ioredis", withIORedis("{ NX: true, PX: 5000 }", `"EX", 5, "NX"`, bareRelease, "await redis.del(key);")...),
 		right("retries with jitter", "sleep(300)", "sleep(500 + Math.random() * 500)"),
 		wrong("no NX", 1, "redis.set", "B overwrote A’s key", "NX: true, ", ""),
 		wrong("no await", 1, "redis.set", "await is probably missing", "await redis.set", "redis.set"),
@@ -49,7 +50,7 @@ var submissions = map[string][]submission{
 		wrong("giving up", 1, "process.exit", "did not try again", "await sleep(300)", "await sleep(1); process.exit(0)"),
 		wrong("a key for each client", 1, "redis.set", "same key", `"lock:report"`, `"lock:" + randomUUID()`),
 		wrong("a TTL of 5 ms", 1, "redis.set", "TTL of 5", "5000", "5"),
-		wrong("no release", 1, "work()", "did not release", "await redis.del(key);", ""),
+		wrong("no release", 1, "work()", "did not release", bareRelease, ""),
 		wrong("GET, then SET", 2, "redis.set", "not atomic", setNX, "!(await redis.get(key)) &&\nawait redis.set(key, token, {PX: 5000})"),
 		wrong("no TTL", 3, "redis.set", "without a TTL", ", PX: 5000", ""),
 		wrong("seconds instead of milliseconds", 3, "redis.set", "TTL of 5000", "PX", "EX"),
