@@ -63,6 +63,7 @@ func TestLessonScenarios(t *testing.T) {
 		"provider-shared-key":    "A B",
 		"provider-forgets":       "A B",
 		"commit-after-release":   "A B",
+		"check":                  "A B",
 		"late-replies":           "B A",
 		"library-call":           "A B",
 		"lost-reply":             "A",
