@@ -69,6 +69,7 @@ func TestCourse(t *testing.T) {
 				} else if !tested[p.File] {
 					tested[p.File] = true
 					t.Run(p.File, func(t *testing.T) { testSample(t, play, p) })
+					t.Run(p.File+" search", func(t *testing.T) { testSampleSearch(t, library, play, p) })
 				}
 			}
 		}

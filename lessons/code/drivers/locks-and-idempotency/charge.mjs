@@ -1,19 +1,19 @@
 // scenario: provider-fenced
 // set: lock.fence=none
 import { charge, client } from "../../locks-and-idempotency/charge.mjs";
-import { randomUUID } from "node:crypto";
 import { work } from "lockstep";
 
-// A Redis hash stands in for the payments table.
+// The database is not simulated. This stand-in assumes what its unique
+// index guarantees: every worker gets the same row, whatever Redis loses.
+// It records no result, so only the provider can stop a second charge.
 const payments = {
   /** @param {number} invoice @param {number} cents */
   async begin(invoice, cents) {
-    await client.hSetNX("payment", "id", randomUUID());
-    const row = await client.hGetAll("payment");
-    return { cents, status: "pending", created_ms: Date.now(), ...row };
+    const id = `payment-of-${invoice}`;
+    return { id, cents, status: "pending", created_ms: Date.now() };
   },
   /** @param {string} id @param {string} status */
-  record: (id, status) => client.hSet("payment", "status", status),
+  record: async (id, status) => console.log(id, status),
   /** @param {number} invoice */
   markPaid: async (invoice) => console.log("invoice", invoice, "is paid"),
 };
