@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { once } from "node:events";
-import { after, test } from "node:test";
+import { after, mock, test } from "node:test";
 
 import { calls, until } from "./servers.mjs";
 import { charge, nodes, redlock } from "./using-a-library/charge.mjs";
@@ -15,11 +15,21 @@ async function holders() {
 }
 
 test("the eleventh refusal is the last", async () => {
-  await Promise.all(nodes.map((node) => node.set("lock:taken", "somebody")));
-  await assert.rejects(redlock.acquire(["lock:taken"], 10_000));
+  await Promise.all(nodes.map((node) => node.set("lock:invoice-taken", "somebody")));
+  await assert.rejects(charge(redlock, {}, "taken"), /unable to achieve a quorum/);
   for (const node of nodes) {
     assert.equal(await calls(node, "exists"), 11); // by which its script begins
   }
+});
+
+test("a failed attempt leaves no key that blocks the next", async () => {
+  const contested = "lock:invoice-contested";
+  // Only the first node is free at first, and the last never is.
+  await Promise.all(nodes.slice(1, -1).map((node) => node.set(contested, "somebody", "PX", 300)));
+  await nodes.at(-1).set(contested, "somebody");
+  const billing = { prepare: () => 4900, charge: mock.fn() };
+  await charge(redlock, billing, "contested");
+  assert.equal(billing.charge.mock.callCount(), 1);
 });
 
 test("1 % and 2 ms are set aside", async () => {

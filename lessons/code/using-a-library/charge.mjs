@@ -2,6 +2,7 @@
 
 // part setup
 
+import { setTimeout as sleep } from "node:timers/promises";
 import Redis from "ioredis";
 import Redlock from "redlock";
 
@@ -15,11 +16,22 @@ export const nodes = process.env.REDIS_URLS.split(",").map((url) =>
 // part lock
 
 export const redlock = new Redlock(nodes, {
-  retryCount: 10, // 11 attempts, including the first
-  retryDelay: 200,
-  retryJitter: 100, // each delay is 100 to 300 ms
+  retryCount: 0, // the default is 10, with a retryDelay of 200 ms
   driftFactor: 0.01, // 1% of the TTL
 });
+
+// Retry outside the library, so that each attempt measures its own
+// validity and removes its keys if it fails.
+async function acquire(redlock, key, ttl, retries = 10) {
+  for (let attempt = 0; ; attempt++) {
+    try {
+      return await redlock.acquire([key], ttl);
+    } catch (err) {
+      if (attempt === retries) throw err;
+    }
+    await sleep(100 + Math.random() * 200); // 200 ms with jitter
+  }
+}
 
 // end
 
@@ -27,7 +39,7 @@ export const redlock = new Redlock(nodes, {
 
 // billing is your own code, with prepare() and charge().
 export async function charge(redlock, billing, invoice, ttl = 10_000) {
-  let lock = await redlock.acquire([`lock:invoice-${invoice}`], ttl);
+  let lock = await acquire(redlock, `lock:invoice-${invoice}`, ttl);
   try {
     const cents = await billing.prepare(invoice); // the slow part
 
