@@ -2,6 +2,7 @@ package verdict
 
 import (
 	"slices"
+	"strings"
 
 	"lockstep/sim/trace"
 	"lockstep/web/narrate"
@@ -88,17 +89,33 @@ func (j *judge) repeating() (names []string) {
 	return names
 }
 
-// ignoredToken returns a sentence if a program sent fencing tokens to a resource that was
-// damaged and does not check them.
-func (j *judge) ignoredToken() string {
+// ignoredOption returns a sentence if a program sent a fencing token or an idempotency key to a
+// resource that was damaged and does not check it.
+func (j *judge) ignoredOption() string {
 	e := j.dataEvent()
-	if nameOf(e) == "damage" && j.resource(e.Resource).Kind == "provider" {
-		return j.c.Say("verdict.open.provider", "resource", e.Resource)
-	}
-	if nameOf(e) != "damage" || !j.isProgram(e.Who) || j.client(e.Who).Fence == "" || j.resource(e.Resource).Guard == "fencing" {
+	if nameOf(e) != "damage" {
 		return ""
 	}
-	return j.c.Say("verdict.open.ignored-token", "resource", e.Resource)
+	resource := j.resource(e.Resource)
+	provider := resource.Kind == "provider"
+	switch {
+	case !provider && j.isProgram(e.Who) && j.client(e.Who).Fence != "" && resource.Guard != "fencing":
+		return j.c.Say("verdict.open.ignored-token", "resource", e.Resource)
+	case j.isProgram(e.Who) && resource.Guard != "idempotency-key" && j.choseKey(e.Who, e.Resource):
+		return j.c.Say("verdict.open.ignored-key", "resource", e.Resource)
+	case provider:
+		return j.c.Say("verdict.open.provider", "resource", e.Resource)
+	}
+	return ""
+}
+
+// choseKey reports whether a program wrote to a resource with an idempotency key of its own.
+// The key that it gets by default begins with its name, as in A/1/1.
+func (j *judge) choseKey(who, resource string) bool {
+	return j.first(func(e *trace.Event) bool {
+		const keyAt = 6 // WRITE op value BASE version KEY key
+		return e.Kind == trace.Send && e.From == who && e.To == resource && len(e.Cmd) > keyAt && !strings.HasPrefix(e.Cmd[keyAt], who+"/")
+	}) != nil
 }
 
 // programAcquired reports whether who is a program that has held a lock.

@@ -137,7 +137,7 @@ func (j *judge) broken() {
 	for _, e := range j.why.Events {
 		promised = promised || e.Promised
 	}
-	if j.is.Promise = j.ignoredToken(); j.is.Promise == "" || promised {
+	if j.is.Promise = j.ignoredOption(); j.is.Promise == "" || promised {
 		j.promise(promised, first.With, first.Who)
 	}
 }

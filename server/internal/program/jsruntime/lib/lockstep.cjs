@@ -1,4 +1,5 @@
 const host = require("./host");
+const { audit } = require("./redis_audit.cjs");
 const { Socket } = require("./socket.cjs");
 
 // The built-in locks wait equally long for a resource.
@@ -11,6 +12,21 @@ const THREW = "threw";
 
 /** @param {number} ms @returns {Promise<void>} */
 const delay = (ms) => new Promise((resolve) => host.setTimer(resolve, ms, true));
+
+const OPTIONS = {
+  honored: "fence idempotencyKey",
+  instead: { fencingToken: "fence", fencing_token: "fence", fenceToken: "fence", fencing: "fence", key: "idempotencyKey", idempotency: "idempotencyKey" },
+};
+
+/**
+ * Notes the names that a call ignores. An instance of a class is not a list of options: a library
+ * passes its lock or signal when work is itself the callback.
+ * @param {string} call @param {Options} options
+ */
+function audited(call, options) {
+  if (options && Object.getPrototypeOf(options) === Object.prototype) audit("Lockstep", call, [options, OPTIONS]);
+  return options;
+}
 
 /** @param {Options} options */
 function fenceOf(options, fallback = 0) {
@@ -157,7 +173,7 @@ class CriticalSection {
 }
 
 async function work(options = {}) {
-  const section = new CriticalSection(options, host.enterToWrite);
+  const section = new CriticalSection(audited("work", options), host.enterToWrite);
   section.task.busy++;
   if ((await section.read()) !== null) {
     await section.wait();
@@ -208,10 +224,10 @@ module.exports = {
   sleep,
   block: host.block,
   work,
-  enter: (options = {}) => void entered.push(new CriticalSection(options)),
-  read: (options = {}) => step("read", (section) => section.read(options)),
+  enter: (options = {}) => void entered.push(new CriticalSection(audited("enter", options))),
+  read: (options = {}) => step("read", (section) => section.read(audited("read", options))),
   wait: () => step("wait", (section) => section.wait()),
-  write: (options = {}) => step("write", (section) => (host.workThrows ? section.fail() : section.write(options))),
+  write: (options = {}) => step("write", (section) => (host.workThrows ? section.fail() : section.write(audited("write", options)))),
   leave() {
     const section = current("leave");
     entered.splice(entered.indexOf(section), 1);

@@ -1,4 +1,4 @@
-// Checks the options given to either Redis client, and writes notes on what the client drops.
+// Checks the options given to either Redis client or to the lockstep module, and writes notes on what is dropped.
 const host = require("./host");
 const { unsupported } = require("./socket.cjs");
 
