@@ -9,6 +9,7 @@ import (
 	"lockstep/server/playground"
 	"lockstep/sim/profile"
 	"lockstep/sim/scenario"
+	"lockstep/web/words"
 )
 
 // knobs are what can be set of each scenario, found when somebody first wants it. That
@@ -125,14 +126,8 @@ func (v *view) field(k playground.Knob, id string) field {
 
 // option is what an option is called.
 func (v *view) option(topic, value string) string {
-	switch topic {
-	case "kind":
-		return v.Say("lock." + value)
-	case "guard":
-		return v.Say("guard." + value)
-	case "profile":
-	default:
-		return v.Say("play.param." + topic + "." + value)
+	if topic != "profile" {
+		return v.Say(words.OptionKey(topic, value))
 	}
 	if value == "" {
 		return v.Say("play.param.profile.none")

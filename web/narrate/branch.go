@@ -83,7 +83,7 @@ func (d *differ) params(before, now []run.Param) {
 		case has && run.Param{Name: name}.IsProgram():
 			d.found = append(d.found, d.c.Say("program.changed"))
 		case has:
-			d.found = append(d.found, d.c.Say("branch.param", "name", d.param(name), "value", cut(v, longestBranch)))
+			d.found = append(d.found, d.c.Say("branch.param", "name", d.param(name), "value", cut(d.value(name, v), longestBranch)))
 		default:
 			d.found = append(d.found, d.c.Say("branch.param.default", "name", d.param(name)))
 		}
@@ -106,6 +106,20 @@ func (d *differ) param(path string) string {
 		return d.c.Say("branch.param.of", "who", who, "name", name)
 	}
 	return name
+}
+
+// value returns a parameter's value as the form labels it, without the explanation that
+// follows a colon. A value that has no label, such as a duration, is returned unchanged.
+func (d *differ) value(path, value string) string {
+	key := words.OptionKey(path[strings.LastIndexByte(path, '.')+1:], value)
+	if !d.c.Has(key) {
+		return value
+	}
+	label := d.c.Say(key)
+	if i := strings.IndexAny(label, ":："); i >= 0 {
+		return label[:i]
+	}
+	return label
 }
 
 // without lists the actions that other has not.
