@@ -229,7 +229,7 @@ terms:
     lesson: fencing
     en: {name: stale write, forms: [stale writes], means: "A write from a client whose lock has already passed to another client."}
     ms: {name: penulisan lapuk, means: "Penulisan daripada klien yang kuncinya sudah beralih kepada klien lain."}
-    zh: {name: 过期写入, sort: guo qi xie ru, means: "锁已经被其他客户端获取之后，来自原持有者的写入。"}
+    zh: {name: 陈旧写入, sort: chen jiu xie ru, means: "锁已经被其他客户端获取之后，来自原持有者的写入。"}
 
   - id: pause
     lesson: fencing

@@ -49,7 +49,7 @@ groups:
     about:
       en: Protect the resource from stale and duplicate writes.
       ms: Lindungi sumber daripada penulisan lapuk dan pendua.
-      zh: 在资源端拦截过期写入和重复写入。
+      zh: 在资源端拦截陈旧写入和重复写入。
     scenarios: [fenced-writer, numbered-writer, counter-forgets, consensus, duplicate-write, idempotency, late-charge, provider-fenced, provider-shared-key, provider-forgets, commit-after-release]
 
   - id: habits

@@ -66,7 +66,7 @@ livepage.step.first-writes: "让 A 完成业务逻辑，它并不知道发生了
 livepage.step.kill-node: "终止一个节点。红锁只需要半数以上，即五个节点中的三个。"
 livepage.step.pause: "在 A 持有锁时，让它在写入前停顿，模拟长时间的 GC 停顿。"
 livepage.step.expiry: "等待 A 的锁过期，然后让 B 请求加锁。"
-livepage.step.resume: "恢复 A。它已经检查过锁，因此会发出过期写入。"
+livepage.step.resume: "恢复 A。它已经检查过锁，因此会发出陈旧写入。"
 livepage.step.reacquire: "下一步需要锁，但客户端当前未持有锁。请重新加锁，并在锁过期前继续。"
 livepage.step.done: "演示步骤已完成。可以回看，也可以继续实验。"
 
