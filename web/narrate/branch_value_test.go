@@ -12,10 +12,10 @@ func TestBranchLabelsTranslateValues(t *testing.T) {
 		{"en", "fencing", "on", "Fencing on"},
 		{"ms", "fencing", "on", "Token pagar hidup"},
 		{"ms", "fencing", "off", "Token pagar mati"},
-		{"zh", "fencing", "on", "防护令牌 开"},
-		{"zh", "fencing", "off", "防护令牌 关"},
-		{"zh", "resources.report.guard", "idempotency-key", "report：防护方式 幂等键"},
-		{"zh", "lock.ttl", "5s", "TTL 5s"},
+		{"zh", "fencing", "on", "防护令牌设为开"},
+		{"zh", "fencing", "off", "防护令牌设为关"},
+		{"zh", "resources.report.guard", "idempotency-key", "report：防护设为幂等键"},
+		{"zh", "lock.ttl", "5s", "TTL 设为 5s"},
 	} {
 		child := run.Run{Params: []run.Param{{Name: tt.name, Value: tt.value}}}
 		if got := narrate.Changed(catalog(t, tt.lang), &run.Run{}, &child); got != tt.want {
