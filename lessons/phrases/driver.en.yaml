@@ -37,3 +37,4 @@ driver.refuse.semaphore: "{function}() admits several clients, like a semaphore.
 driver.refuse.callback: "The callback of {function}() seems to receive the outcome or to release the lock, so it is not simply the critical section."
 driver.refuse.release: "{call} left the key in place, but Lockstep had to guess its arguments."
 driver.refuse.too-large: "The file defines too much to generate a driver. Keep only the lock’s code."
+driver.refuse.value: "The key has no TTL, so its value may have to be an expiry time. Lockstep does not know what to pass to {function}()."

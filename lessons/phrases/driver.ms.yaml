@@ -37,3 +37,4 @@ driver.refuse.semaphore: "{function}() membenarkan beberapa klien masuk, seperti
 driver.refuse.callback: "Callback bagi {function}() nampaknya menerima hasil atau perlu melepaskan kunci, jadi ia bukan sekadar bahagian kritikal."
 driver.refuse.release: "{call} tidak memadam kunci, tetapi argumennya hanya tekaan Lockstep."
 driver.refuse.too-large: "Fail ini terlalu besar untuk menjana pemacu. Tinggalkan kod kunci sahaja."
+driver.refuse.value: "Kunci ini tiada TTL, jadi nilainya mungkin perlu berupa masa luput. Lockstep tidak tahu argumen yang sesuai untuk {function}()."

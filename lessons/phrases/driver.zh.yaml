@@ -37,3 +37,4 @@ driver.refuse.semaphore: "{function}() 像信号量一样允许多个客户端�
 driver.refuse.callback: "{function}() 的回调似乎用于接收结果或释放锁，而不只是临界区。"
 driver.refuse.release: "{call} 没有删除键，但它的参数是 Lockstep 猜测的。"
 driver.refuse.too-large: "文件内容过多，无法生成驱动代码。请只保留锁的代码。"
+driver.refuse.value: "该键没有过期时间，它的值可能应当是到期时刻。Lockstep 不知道该给 {function}() 传什么参数。"

@@ -72,12 +72,7 @@ func (w *writer) fill(v *outline.Value, name string, r role) string {
 	case optionsRole:
 		return w.options(v, w.optionField)
 	case addressRole:
-		if lastWord(`port`).matches(name) {
-			return "6379"
-		} else if lastWord(`host`).matches(name) {
-			return "lockstep.nodes[0]"
-		}
-		return "`redis://${lockstep.nodes[0]}:6379`"
+		return address(name)
 	case tokenRole:
 		variable := w.fresh(name)
 		w.tokens = append(w.tokens, name)
@@ -101,7 +96,7 @@ func (w *writer) fill(v *outline.Value, name string, r role) string {
 		return ""
 	}
 	constant := quote(lockKey)
-	if w.hasKey && r != keyRole || anyWord(`prefix|namespace`).matches(name) {
+	if w.hasKey || anyWord(`prefix|namespace`).matches(name) {
 		constant, w.constants = quote(name+"-1"), append(w.constants, name)
 	} else {
 		w.hasKey = true
@@ -113,6 +108,16 @@ func (w *writer) fill(v *outline.Value, name string, r role) string {
 		return "[" + constant + "]"
 	}
 	return constant
+}
+
+func address(name string) string {
+	switch {
+	case lastWord(`port`).matches(name):
+		return "6379"
+	case lastWord(`host`).matches(name):
+		return "lockstep.nodes[0]"
+	}
+	return "`redis://${lockstep.nodes[0]}:6379`"
 }
 
 // options returns an object with the members that fill supplies, or "" for the default.

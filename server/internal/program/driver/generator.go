@@ -123,7 +123,7 @@ func (g *generator) generate() (*Result, error) {
 func (g *generator) suggestion(c *candidate) string {
 	guess := c.guess
 	if c.key == "" {
-		guess.initialize, guess.addresses = false, false
+		guess.initialize, guess.addresses, guess.curried = false, false, false
 	}
 	if c.test == "" {
 		guess.test, guess.result = c.variable("lock"), shape{Type: "string"}

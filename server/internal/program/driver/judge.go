@@ -17,7 +17,7 @@ func (c *candidate) releases() bool { return c.style != pairStyle || c.releaseCa
 
 // score orders the drivers of one target.
 func (c *candidate) score() (score int) {
-	for _, good := range []bool{c.refusal == nil, c.key != "", len(c.dropped) == 0, c.entered, !c.overlapped, c.plausibleTTL(), c.released, len(c.errors) == 0} {
+	for _, good := range []bool{c.refusal == nil, c.refusal == nil || c.refusal.Kind == Missing, c.key != "", len(c.dropped) == 0, c.entered, !c.overlapped, c.plausibleTTL(), c.released, len(c.errors) == 0} {
 		if score *= 2; good {
 			score++
 		}
@@ -29,6 +29,8 @@ var (
 	missingValueError = regexp.MustCompile(`the lock needs the value of (.*), which is missing`)
 	missingFileError  = regexp.MustCompile(`the file ("[^"]*") is not part of the program`)
 	wrongCall         = regexp.MustCompile(`TypeError|ReferenceError|^ERR (syntax|wrong number|value is not|unknown command|Number of keys)`)
+	expiryInValue     = regexp.MustCompile(`(?i)\.getset\(`)
+	timestamp         = regexp.MustCompile(`^\d{10}`)
 	semaphore         = regexp.MustCompile(`(?i)semaphore|permits|maxConcurren`)
 )
 
@@ -60,12 +62,13 @@ func (g *generator) judge(c *candidate) *Refusal {
 			return refuse(Missing, call.position, "missing", "name", call.text)
 		}
 	}
-	if c.key == "" && c.failure == nil {
-		// A marked value that is read as a condition or passed on leaves no other sign.
-		for _, m := range c.missing {
-			if len(c.errors) > 0 && c.acquire != nil && slices.Contains(c.acquire.Reaches, m.Name) {
-				return refuse(Missing, position{trace.ProgramFile, m.Line}, "missing", "name", m.label)
-			}
+	// A marked value leaves no sign if it is a condition, or if a client rejects it.
+	for _, m := range c.missing {
+		if tested := c.condition(m.Value); tested != nil {
+			return refuse(Missing, position{trace.ProgramFile, tested.Line}, "missing", "name", m.label)
+		}
+		if c.key == "" && c.failure == nil && c.reaches(m.Value) && len(c.dropped) == 0 {
+			return refuse(Missing, position{trace.ProgramFile, m.Line}, "missing", "name", m.label)
 		}
 	}
 	guessedClient := c.legacyClient || c.usesClient && (len(g.clientGuesses()) > 1 || c.wrapsClient())
@@ -91,12 +94,38 @@ func (g *generator) judge(c *candidate) *Refusal {
 		return refuse(CannotDrive, here, "no-key")
 	case c.keysDiffer && c.overlapped:
 		return refuse(CannotDrive, c.acquired, "keys")
+	case c.ttl <= 0 && len(c.tokens)+len(c.durations) > 0 && expiryInValue.MatchString(g.text) && !timestamp.MatchString(c.value):
+		return refuse(CannotDrive, c.acquired, "value")
 	case c.overlapped && semaphore.MatchString(g.text):
 		return refuse(CannotDrive, here, "semaphore")
 	case c.style == wrapperStyle && c.reportsToCallback():
 		return refuse(CannotDrive, here, "callback")
 	case c.style == pairStyle && c.releases() && !c.released && (c.guessedToken || c.guessedName && !c.touched):
 		return refuse(CannotDrive, position{trace.ProgramFile, c.release.Line}, "release", "call", c.releaseCall)
+	}
+	return nil
+}
+
+// reaches reports whether the functions that the driver calls may use a value.
+func (c *candidate) reaches(v *outline.Value) bool {
+	if c.acquire == nil {
+		return true
+	}
+	return slices.ContainsFunc([]*outline.Function{c.acquire, c.release, c.watchdog}, func(f *outline.Function) bool {
+		return f != nil && (slices.Contains(f.Reaches, v.Name) || slices.Contains(f.Reaches, v.Alias))
+	}) || slices.Contains(c.group.Params, v) || slices.Contains(c.group.Injected, v)
+}
+
+// condition returns the part of a marked value on which the lock's code branches, or nil. A
+// marked value is truthy, which suits a switch that enables locking or a test that it exists.
+func (c *candidate) condition(v *outline.Value) *outline.Value {
+	if !c.reaches(v) {
+		return nil
+	}
+	for pending := []*outline.Value{v}; len(pending) > 0; pending = append(pending[1:], pending[0].Members...) {
+		if p := pending[0]; p.Tested && len(p.Members) == 0 && p.Name != outline.Result && !anyWord(`enabled?`).matches(p.Name) && !p.Constructed {
+			return p
+		}
 	}
 	return nil
 }

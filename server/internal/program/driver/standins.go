@@ -43,16 +43,25 @@ func isClient(v *outline.Value) bool {
 		if strings.EqualFold(m.Name, "setnx") && m.Arguments > 2 {
 			return false // a wrapper, whose meaning is unknown
 		}
-		commands = commands || redisCommand.MatchString(m.Name) && (m.Called || m.Member("bind") != nil || len(m.Members) == 0)
+		commands = commands || redisCommand.MatchString(m.Name) && (m.Called || m.Member("bind") != nil || m.Name == "set" || m.Name == "eval")
 	}
 	return commands && !telemetryName.matches(nameOf(v))
 }
 
 // holdsClient reports whether a value is a client, or leads to one.
 func holdsClient(v *outline.Value) bool {
-	named := !v.Called && !v.Constructed && clientName.matches(nameOf(v)) && (len(v.Members) == 0 || v.Member("duplicate") != nil)
+	named := !v.Called && !v.Connection && !v.Constructed && clientName.matches(nameOf(v)) && (len(v.Members) == 0 || v.Member("duplicate") != nil)
 	getter := v.Called && lastWord(`redis|redis (client|connection|instance)|get client`).matches(nameOf(v)) && len(v.Members) == 1 && len(v.Members[0].Members) == 0
 	return isClient(v) || named || getter || slices.ContainsFunc(v.Members, holdsClient)
+}
+
+// isSetting reports whether a missing value can be left unset, or is a client's address.
+func isSetting(v *outline.Value) bool {
+	return !v.Called && !v.Constructed && len(v.Members) == 0 && (v.Optional || v.Connection)
+}
+
+func hasSettings(v *outline.Value) bool {
+	return !v.Called && !v.Constructed && slices.ContainsFunc(v.Members, func(m *outline.Value) bool { return isSetting(m) || hasSettings(m) })
 }
 
 func isConfigService(v *outline.Value) bool {
@@ -101,7 +110,13 @@ func (w *writer) standIn(v *outline.Value, label string) string {
 	case isConfigService(v):
 		w.replaced = append(w.replaced, nameOf(v))
 		return fmt.Sprintf("{ get: (name, fallback = driver.missing(%s)) => fallback }", quote(label+".get()"))
-	case holdsClient(v):
+	case isSetting(v):
+		w.replaced = append(w.replaced, nameOf(v))
+		if v.Optional || !addressName.matches(nameOf(v)) {
+			return "undefined"
+		}
+		return address(nameOf(v))
+	case holdsClient(v) || hasSettings(v):
 		return w.standInObject(v, func(m *outline.Value) string { return label + "." + m.Name })
 	}
 	w.missing = append(w.missing, missingValue{label, v})
@@ -140,6 +155,9 @@ func (w *writer) setup() (lines []string) {
 		var exports string
 		if whole := module.Called || module.Constructed || isClient(module) || module.Alias != "" && (len(module.Members) == 0 || knownStandIn(module) != ""); whole {
 			exports = w.standIn(module, module.Name)
+			if exports == "undefined" {
+				exports = "{}"
+			}
 		} else {
 			exports = w.standInObject(module, func(m *outline.Value) string { return nameOf(m) + " (" + module.Name + ")" })
 			if module.Member("default") != nil {

@@ -112,7 +112,7 @@ func ranked(g *outline.Group) (found []*outline.Function) {
 	for i := range g.Functions {
 		f := &g.Functions[i]
 		releases := releaseName.matches(f.Name) || renewName.matches(f.Name) && !acquireName.matches(f.Name) && !strings.Contains(words(f.Name), "lock with")
-		if f.Locks && !releases && !notAcquiring.matches(f.Name) && !initName.matches(f.Name) {
+		if (f.Locks || lastWord(`lock`).matches(f.Name)) && !releases && !notAcquiring.matches(f.Name) && !initName.matches(f.Name) {
 			found = append(found, f)
 		}
 	}

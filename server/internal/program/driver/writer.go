@@ -134,7 +134,8 @@ func (w *writer) call(f *outline.Function, fill func(*outline.Value) string) str
 // calls returns the statements that run after the program.
 func (w *writer) calls() (lines []string) {
 	instance := w.instance()
-	ownInstance := w.hasKey || len(w.tokens) > 0 // the constructor got something that belongs to one call
+	// An instance belongs to one call if it gets the key or token, or must remember them.
+	ownInstance := w.hasKey || len(w.tokens) > 0 || w.release != nil && len(w.release.Params) == 0
 	var body []string
 	switch w.style {
 	case pairStyle:

@@ -4,7 +4,6 @@ import (
 	"encoding/base64"
 	"encoding/json"
 	"slices"
-	"strings"
 
 	"github.com/grafana/sobek"
 	"github.com/grafana/sobek/file"
@@ -56,7 +55,7 @@ func compileOutline(files *bundle.Bundle) (*compiled, error) {
 				_, imported := entry.Files[0].Imports[specifier]
 				_, required := entry.Files[0].Requires[specifier]
 				_, err := p.engine.moduleFile(specifier)
-				return imported || required || !bundle.IsPath(specifier) && (err == nil || strings.HasPrefix(specifier, "redlock"))
+				return imported || required || !bundle.IsPath(specifier) && (err == nil || specifier == "redlock")
 			},
 		})
 	}

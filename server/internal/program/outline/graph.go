@@ -62,6 +62,14 @@ func newGraph(statements []ast.Statement) *graph {
 	return g
 }
 
+// note makes reaches report the names of values and of their members.
+func (g *graph) note(values []*Value) {
+	for _, v := range values {
+		g.notable[v.Name], g.notable[v.Alias] = true, true
+		g.note(v.Members)
+	}
+}
+
 // closure returns the names that code mentions, directly or through functions.
 func (g *graph) closure(pending []string) map[string]bool {
 	seen := make(map[string]bool)

@@ -197,7 +197,8 @@ func (r *reader) injected(class ast.Expression, methods []property) []*Value {
 	astwalk.Post(r.statements, func(node any) {
 		switch n := node.(type) {
 		case *ast.AssignExpression:
-			set[lastName(n.Left)] = true
+			// esbuild initializes every field that has a standard decorator.
+			set[lastName(n.Left)] = set[lastName(n.Left)] || !slices.Contains(names(n.Right), "__runInitializers")
 		case *ast.MethodDefinition:
 			set[keyName(n.Key)] = true
 		case *ast.FieldDefinition:

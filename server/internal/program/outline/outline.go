@@ -70,6 +70,8 @@ type Value struct {
 	Arguments   int   `json:",omitempty"` // the most that a call passes
 	ResultLines []int `json:",omitempty"` // of the calls whose result is used
 	Constructed bool  `json:",omitempty"`
+	Tested      bool  `json:",omitempty"` // it is a condition, or is compared with something
+	Connection  bool  `json:",omitempty"` // it is a setting for a new Redis client
 	Number      bool  `json:",omitempty"` // it takes part in arithmetic, or is given as a TTL
 	Seconds     bool  `json:",omitempty"` // it is multiplied by 1000, or given as EX
 }
@@ -94,9 +96,7 @@ func Read(statements []ast.Statement, env Environment) *Outline {
 	r := &reader{Environment: env, statements: statements, top: declarations(statements), graph: newGraph(statements), listed: make(map[any]bool)}
 	o := &Outline{}
 	o.Undefined, o.Imports = r.unknowns()
-	for _, v := range o.Undefined {
-		r.graph.notable[v.Name] = true
-	}
+	r.graph.note(slices.Concat(o.Undefined, o.Imports))
 	o.Groups = r.groups()
 	demos := r.graph.demonstrations(statements)
 	for _, statement := range demos {

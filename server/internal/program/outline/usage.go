@@ -146,8 +146,20 @@ func (u *usage) read(code any) {
 			if v := u.value(n.Callee); v != nil {
 				v.Constructed = true
 			}
+			u.connection(n.Callee, n.ArgumentList)
 		case *ast.CallExpression:
 			u.call(n)
+			u.connection(n.Callee, n.ArgumentList)
+		case *ast.IfStatement:
+			u.test(n.Test)
+		case *ast.ConditionalExpression:
+			u.test(n.Test)
+		case *ast.WhileStatement:
+			u.test(n.Test)
+		case *ast.ReturnStatement:
+			if _, call := unwrap(n.Argument).(*ast.CallExpression); !call {
+				u.test(n.Argument) // as in return config.failOpen
+			}
 		case *ast.BinaryExpression:
 			u.arithmetic(n)
 		}
@@ -170,6 +182,40 @@ func (u *usage) call(n *ast.CallExpression) {
 	}
 	if len(n.ArgumentList) > 1 {
 		u.expiry(lastName(n.Callee), n.ArgumentList[1])
+	}
+}
+
+// connection notes the values in the arguments of a call that creates a client.
+func (u *usage) connection(callee ast.Expression, args []ast.Expression) {
+	if !slices.Contains([]string{"Redis", "IORedis", "createClient"}, lastName(callee)) {
+		return
+	}
+	astwalk.Pre(args, func(node any) bool {
+		e, _ := node.(ast.Expression)
+		if short, ok := node.(*ast.PropertyShort); ok {
+			e = &short.Name
+		}
+		_, literal := node.(*ast.ObjectLiteral)
+		if v := u.value(e); v != nil && !literal {
+			v.Connection = true
+			return false
+		}
+		return true
+	})
+}
+
+// test notes the values on which a condition depends.
+func (u *usage) test(e ast.Expression) {
+	switch n := unwrap(e).(type) {
+	case *ast.UnaryExpression:
+		u.test(n.Operand)
+	case *ast.BinaryExpression:
+		u.test(n.Left)
+		u.test(n.Right)
+	default:
+		if v := u.value(e); v != nil {
+			v.Tested = true
+		}
 	}
 }
 

@@ -5,6 +5,7 @@ const READY_TIMEOUT_MS = 200;
 
 /** @type {Promise<unknown>[]} */
 const connecting = [];
+const inertValues = new WeakSet();
 
 /**
  * Returns a client that is connecting. Its own connect() does nothing more.
@@ -36,12 +37,12 @@ async function ready(...clients) {
   });
 }
 
-/** @param {unknown[]} args */
-const decorates = ([target, key, descriptor]) =>
-  typeof target === "function" || typeof descriptor === "number" || Reflect.has(Object(key), "addInitializer") ||
-  (typeof key === "string" && Object.hasOwn(Object(target), "constructor"));
+/** Reports whether a call's arguments are those of a decorator. @param {unknown[]} args */
+const decorates = ([target, key]) =>
+  Reflect.has(Object(key), "addInitializer") ||
+  (typeof target === "function" ? /^class\b/.test(String(target)) : typeof key === "string" && Object.hasOwn(Object(target), "constructor"));
 
-/** @param {() => void} called @param {() => unknown} converted @returns {any} */
+/** @param {(args: unknown[]) => unknown} called @param {() => unknown} converted @returns {any} */
 function inert(called, converted) {
   /** @type {any} */
   const value = new Proxy(function () {}, {
@@ -52,12 +53,10 @@ function inert(called, converted) {
       return typeof key === "symbol" || key === "then" || key === "__esModule" ? undefined : value;
     },
     set: () => true,
-    apply(_target, _this, args) {
-      called();
-      return decorates(args) ? undefined : value;
-    },
+    apply: (_target, _this, args) => (decorates(args) ? undefined : (called(args) ?? value)),
     construct: (_target, _args, subclass) => (subclass === value ? value : Object.create(subclass.prototype)),
   });
+  inertValues.add(value);
   return value;
 }
 
@@ -68,9 +67,18 @@ function inert(called, converted) {
  */
 const missing = (name) =>
   inert(
-    () => host.log("debug", `[driver] skipped a call of ${name}`),
+    () => void host.log("debug", `[driver] skipped a call of ${name}`),
     () => host.unsupported(`the lock needs the value of ${name}, which is missing`),
   );
+
+/** Stands in for a logger or a tracer. It runs a callback, as tracer.span(name, callback) does. @type {any} */
+const ignored = inert(
+  (args) => {
+    const callback = args.at(-1);
+    return typeof callback === "function" && !inertValues.has(callback) ? callback(ignored) : undefined;
+  },
+  () => "",
+);
 
 /** @param {unknown} value @returns {{type: string, text?: string}} */
 function describe(value) {
@@ -105,4 +113,4 @@ function stop(watchdog) {
   return method ? watchdog[method]() : clearInterval(watchdog);
 }
 
-module.exports = { connect, ready, stop, missing, report, ignored: inert(() => {}, () => "") };
+module.exports = { connect, ready, stop, missing, report, ignored };
