@@ -21,6 +21,7 @@ driver.assume.token: "Each call gets a new random value for: {names}."
 driver.assume.constant: "All clients pass the same value for: {names}."
 driver.assume.replaced: "Stand-ins replace: {names}."
 driver.assume.missing: "These are missing, and calls of them do nothing: {names}."
+driver.assume.passed-over: "{name}() could not be driven, so it is not checked."
 driver.assume.demos: "The driver replaces the top-level calls on these lines: {names}."
 
 driver.refuse.no-lock: "No lock was found. Define a function such as acquire() or withLock(), or call await work() from the lockstep module while holding the lock."

@@ -21,6 +21,7 @@ driver.assume.token: "Setiap panggilan mendapat nilai rawak baharu untuk: {names
 driver.assume.constant: "Semua klien memberikan nilai yang sama untuk: {names}."
 driver.assume.replaced: "Pengganti digunakan untuk: {names}."
 driver.assume.missing: "Nama berikut tiada, dan panggilan kepadanya diabaikan: {names}."
+driver.assume.passed-over: "{name}() tidak dapat dipacu, jadi ia tidak disemak."
 driver.assume.demos: "Pemacu menggantikan panggilan aras atas pada baris berikut: {names}."
 
 driver.refuse.no-lock: "Tiada kunci ditemui. Takrifkan fungsi seperti acquire() atau withLock(), atau panggil await work() daripada modul lockstep semasa memegang kunci."

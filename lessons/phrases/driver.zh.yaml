@@ -21,6 +21,7 @@ driver.assume.token: "每次调用都为以下参数生成新的随机值：{nam
 driver.assume.constant: "所有客户端为以下参数传入相同的值：{names}。"
 driver.assume.replaced: "以下名称使用替代实现：{names}。"
 driver.assume.missing: "以下名称缺失，对它们的调用会被忽略：{names}。"
+driver.assume.passed-over: "无法驱动 {name}()，因此未检查它。"
 driver.assume.demos: "驱动代码取代了以下各行的顶层调用：{names}。"
 
 driver.refuse.no-lock: "未找到锁。请定义 acquire() 或 withLock() 之类的函数，或在持有锁期间调用 lockstep 模块的 await work()。"

@@ -91,7 +91,7 @@ func TestExploreLinkReplaysDriver(t *testing.T) {
 	library.SetProgramRunner(programWorkers)
 	engine := world.NewEngine()
 	defer engine.Close()
-	events, err := library.Play(engine, &r, 0)
+	events, err := library.Play(engine, r, 0)
 	if err != nil || events[len(events)-1].Verdict != trace.VerdictBroken {
 		t.Errorf("the link does not replay the failure: %v", err)
 	}
@@ -132,5 +132,5 @@ func TestPrintedDriverCanBePassedBack(t *testing.T) {
 	if err := os.WriteFile(saved, []byte(printed), 0o600); err != nil {
 		t.Fatal(err)
 	}
-	expectOutput(t, []string{"run", file, "--brief", "--driver", saved}, 0, regexp.MustCompile(`verdict ok, hash \w+`).FindString(out))
+	expectOutput(t, []string{"run", file, "--brief", "--driver", saved}, 0, regexp.MustCompile(`(?s)redlock, seed 0.*verdict ok`).FindString(out), "exactly once")
 }

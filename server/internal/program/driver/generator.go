@@ -84,6 +84,7 @@ func (g *generator) try(t target, guess guess) (*candidate, error) {
 // its trial: preferring one that passes would hide the bug.
 func (g *generator) generate() (*Result, error) {
 	var refusal *Refusal
+	var passedOver []Text
 	for _, t := range findTargets(g.outline) {
 		if g.runs+maxWorkSites >= MaxRuns {
 			break
@@ -95,12 +96,14 @@ func (g *generator) generate() (*Result, error) {
 		if c.refusal == nil {
 			w := write(g.outline, t, c.guess, false)
 			return &Result{
-				Program: g.files.WithDriver(w.source).Program(), Source: w.source, Assumptions: w.assumptions(),
+				Program: g.files.WithDriver(w.source).Program(), Source: w.source, Assumptions: append(w.assumptions(), passedOver...),
 				NoRelease: t.style == pairStyle && w.releaseCall == "", Runs: g.runs,
 			}, nil
 		}
 		if refusal == nil {
-			refusal = c.refusal
+			if refusal = c.refusal; t.acquire != nil {
+				passedOver = []Text{text("assume.passed-over", "name", t.acquire.Name)}
+			}
 			if refusal.Kind != NoWork {
 				refusal.Source = g.suggestion(c)
 			}

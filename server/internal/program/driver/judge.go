@@ -145,7 +145,7 @@ func (c *candidate) wrapsClient() bool {
 // reportsToCallback reports whether the callback is told the outcome, instead of being the work.
 func (c *candidate) reportsToCallback() bool {
 	first := c.guess.result
-	outcome := first.Type == "null" || first.Type == "boolean" || first.Type == "error" || first.Type == "undefined" && c.errorFirst
+	outcome := first.Type == "null" || first.Type == "boolean" || first.Type == "error" || successWord.matches(first.Text) || first.Type == "undefined" && c.errorFirst
 	handle := first.Type != "undefined" && !c.released // the callback is expected to release
 	return outcome || handle || !c.released && releaseFor(c.group, c.acquire) != nil && !slices.Contains(c.acquire.Reaches, releaseFor(c.group, c.acquire).Name)
 }

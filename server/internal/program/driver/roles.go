@@ -63,7 +63,7 @@ func roleOf(v *outline.Value) role {
 	switch {
 	case clientsName.matches(name):
 		return clientsRole
-	case isClient(v) || len(members) == 0 && !v.Called && clientName.matches(name):
+	case isClient(v) || isNamedClient(v):
 		return clientRole
 	case !optionsName.matches(name) && name != "" && (holdsClient(v) || knownStandIn(v) != "" && (v.Called || len(members) > 0 || telemetryName.matches(name))):
 		return dependencyRole

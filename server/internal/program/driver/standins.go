@@ -12,6 +12,7 @@ import (
 
 var (
 	redisCommand  = regexp.MustCompile(`(?i)^(p?set(nx|ex)?|getset|eval(sha)?|del|unlink|p?expire|multi|watch|send_?command|defineCommand|script(Load)?|hsetnx|incr)$`)
+	clientMember  = regexp.MustCompile(`^(status|isOpen|isReady|on|once|connect|quit|disconnect|duplicate|ping|get|exists|p?ttl)$`)
 	telemetryName = anyWord(`log|logger|logging|debug|metrics?|tracer?|tracing|sentry|telemetry|statsd|monitor(ing)?|chalk|colors`)
 	sleepName     = anyWord(`^(sleep|delay|wait|pause)( (ms|for|async))?$`)
 	randomName    = anyWord(`^(uuid ?v?|v|nanoid|ulid|cuid|random uuid|(generate|gen|create|new|get|make) (random |unique |lock )*(token|id|uuid|string|value)|random (id|token|string))$`)
@@ -48,9 +49,16 @@ func isClient(v *outline.Value) bool {
 	return commands && !telemetryName.matches(nameOf(v))
 }
 
+// isNamedClient reports whether a value is named like a client, and used like nothing else.
+func isNamedClient(v *outline.Value) bool {
+	name := nameOf(v)
+	return !v.Called && !v.Connection && !v.Constructed && clientName.matches(name) && name != strings.ToUpper(name) &&
+		!slices.ContainsFunc(v.Members, func(m *outline.Value) bool { return !clientMember.MatchString(m.Name) })
+}
+
 // holdsClient reports whether a value is a client, or leads to one.
 func holdsClient(v *outline.Value) bool {
-	named := !v.Called && !v.Connection && !v.Constructed && clientName.matches(nameOf(v)) && (len(v.Members) == 0 || v.Member("duplicate") != nil)
+	named := isNamedClient(v)
 	getter := v.Called && lastWord(`redis|redis (client|connection|instance)|get client`).matches(nameOf(v)) && len(v.Members) == 1 && len(v.Members[0].Members) == 0
 	return isClient(v) || named || getter || slices.ContainsFunc(v.Members, holdsClient)
 }
@@ -65,7 +73,7 @@ func hasSettings(v *outline.Value) bool {
 }
 
 func isConfigService(v *outline.Value) bool {
-	get := v.Member("get")
+	get := cmp.Or(v.Member("get"), v.Member("getOrThrow"))
 	return anyWord(`config\w*`).matches(nameOf(v)) && get != nil && get.Called
 }
 
@@ -109,7 +117,10 @@ func (w *writer) standIn(v *outline.Value, label string) string {
 		return "() => " + w.client()
 	case isConfigService(v):
 		w.replaced = append(w.replaced, nameOf(v))
-		return fmt.Sprintf("{ get: (name, fallback = driver.missing(%s)) => fallback }", quote(label+".get()"))
+		if result := cmp.Or(v.Member("get"), &outline.Value{}).Member(outline.Result); result != nil && result.Optional {
+			return "{ get: (name, fallback) => fallback, getOrThrow: driver.setting }"
+		}
+		return "{ get: driver.setting, getOrThrow: driver.setting }"
 	case isSetting(v):
 		w.replaced = append(w.replaced, nameOf(v))
 		if v.Optional || !addressName.matches(nameOf(v)) {

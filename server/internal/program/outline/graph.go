@@ -22,15 +22,22 @@ var (
 // so it may find more than a function really uses.
 type graph struct {
 	mentions map[string][]string
+	literals map[string][]ast.Expression
 	notable  map[string]bool // the names that reaches reports
 	commands map[string]bool // made by defineCommand
 }
 
 func newGraph(statements []ast.Statement) *graph {
-	g := &graph{mentions: make(map[string][]string), notable: map[string]bool{"connect": true}, commands: make(map[string]bool)}
+	g := &graph{
+		mentions: make(map[string][]string), literals: make(map[string][]ast.Expression),
+		notable: map[string]bool{"connect": true}, commands: make(map[string]bool),
+	}
 	add := func(name string, value ast.Expression) {
 		if name != "" && !strings.HasPrefix(name, "__") && isFunction(unwrap(value)) {
 			g.mentions[name], g.notable[name] = append(g.mentions[name], names(value)...), true
+			if !slices.Contains(g.literals[name], unwrap(value)) {
+				g.literals[name] = append(g.literals[name], unwrap(value))
+			}
 		}
 	}
 	astwalk.Post(statements, func(node any) {

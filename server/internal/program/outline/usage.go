@@ -12,8 +12,10 @@ import (
 	"lockstep/server/internal/program/astwalk"
 )
 
-// maxValues bounds the members that one usage records.
-const maxValues = 400
+const (
+	maxValues    = 400 // members that one usage records
+	maxCallDepth = 2   // calls that it follows
+)
 
 // usage follows values through variables, properties of this and destructuring.
 type usage struct {
@@ -22,6 +24,7 @@ type usage struct {
 	modules   func(specifier string) *Value
 	discarded map[ast.Expression]bool // calls that are statements
 	size      int
+	depth     int // of calls followed
 }
 
 func (r *reader) newUsage() *usage {
@@ -177,11 +180,31 @@ func (u *usage) call(n *ast.CallExpression) {
 			v.ResultLines = append(v.ResultLines, line)
 		}
 	}
+	u.follow(n)
 	for i := 1; i < len(n.ArgumentList); i++ {
 		u.expiry(keyName(n.ArgumentList[i-1]), n.ArgumentList[i])
 	}
 	if len(n.ArgumentList) > 1 {
 		u.expiry(lastName(n.Callee), n.ArgumentList[1])
+	}
+}
+
+// follow reads one of the file's own functions that a call passes values to.
+func (u *usage) follow(call *ast.CallExpression) {
+	literals := u.graph.literals[strings.TrimPrefix(lastName(call.Callee), "#")]
+	if len(literals) != 1 || u.depth == maxCallDepth || u.modules != nil || u.value(call.Callee) != nil {
+		return
+	}
+	params, body := function(literals[0])
+	inner := u.newUsage()
+	inner.depth = u.depth + 1
+	for i, arg := range call.ArgumentList[:min(len(call.ArgumentList), len(params.List))] {
+		if _, literal := arg.(*ast.ObjectLiteral); !literal {
+			inner.bind(params.List[i].Target, u.value(arg))
+		}
+	}
+	if len(inner.roots) > 0 {
+		inner.read(body)
 	}
 }
 

@@ -71,6 +71,18 @@ const missing = (name) =>
     () => host.unsupported(`the lock needs the value of ${name}, which is missing`),
   );
 
+/**
+ * Stands in for a configuration service's get(). Only connection settings have values.
+ * @param {string} name @param {unknown} [fallback]
+ */
+function setting(name, fallback) {
+  if (fallback !== undefined) return fallback;
+  if (/host$/i.test(name)) return host.nodes[0];
+  if (/port$/i.test(name)) return 6379;
+  if (/ur[il]$/i.test(name)) return `redis://${host.nodes[0]}:6379`;
+  return /(pass(word)?|user(name)?|db|tls)$/i.test(name) ? undefined : missing(String(name));
+}
+
 /** Stands in for a logger or a tracer. It runs a callback, as tracer.span(name, callback) does. @type {any} */
 const ignored = inert(
   (args) => {
@@ -113,4 +125,4 @@ function stop(watchdog) {
   return method ? watchdog[method]() : clearInterval(watchdog);
 }
 
-module.exports = { connect, ready, stop, missing, report, ignored };
+module.exports = { connect, ready, stop, missing, setting, report, ignored };
