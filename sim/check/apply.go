@@ -78,6 +78,9 @@ func (v *view) applyClient(c *client, e *trace.Event) {
 		if e.Activity == "" {
 			c.step(e)
 		}
+		if e.Phase == trace.PhaseAsk {
+			c.asked = v.seen
+		}
 	case trace.Send:
 		v.send(c, e)
 	case trace.Timeout:

@@ -49,6 +49,7 @@ var (
 	before = []rule{
 		{of(trace.Enter), mutualExclusion},
 		{of(trace.Hold), fencingOrder},
+		{of(trace.Enter, trace.Send), programFencingOrder},
 		{of(trace.Decide), doubleVote},
 		{of(trace.Exec), foreignRelease},
 		{of(trace.Write), staleWrite},

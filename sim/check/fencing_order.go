@@ -21,26 +21,31 @@ func fencingOrder(v *view, e *trace.Event, broke report) {
 	}
 	for i := len(v.tenures) - 1; i >= 0; i-- {
 		t := &v.tenures[i]
-		how := ""
-		switch {
-		case t.resource != c.info.Resource || t.client == c.index && t.token == e.Token:
-		case t.fence == e.Fence:
-			how = " was given out before"
-		case t.fence > e.Fence && t.seen < asked:
-			how = " comes after " + strconv.FormatInt(t.fence, 10)
-		}
-		if how == "" {
+		if t.resource != c.info.Resource || t.client == c.index && t.token == e.Token {
 			continue
 		}
-		found := trace.Event{
-			Rule: trace.RuleFencingOrder, Who: e.Who, Key: e.Key, Resource: t.resource, Since: e.T,
-			Detail: "number " + strconv.FormatInt(e.Fence, 10) + how,
+		if t.fence == e.Fence || t.fence > e.Fence && t.seen < asked {
+			found := v.tokenOutOfOrder(c, e.Fence, usedToken{t.client, t.resource, t.fence, t.seen})
+			found.Key = e.Key
+			broke(found)
+			return
 		}
-		if t.client != c.index {
-			found.With = v.name(t.client)
-			found.Detail += ", to " + found.With
-		}
-		broke(found)
-		return
 	}
+}
+
+// tokenOutOfOrder returns the violation of a token that does not exceed an earlier one.
+func (v *view) tokenOutOfOrder(c *client, fence int64, earlier usedToken) trace.Event {
+	how := " was given out before"
+	if earlier.fence > fence {
+		how = " comes after " + strconv.FormatInt(earlier.fence, 10)
+	}
+	found := trace.Event{
+		Rule: trace.RuleFencingOrder, Who: v.name(c.index), Resource: earlier.resource, Since: v.t,
+		Detail: "number " + strconv.FormatInt(fence, 10) + how,
+	}
+	if earlier.client != c.index {
+		found.With = v.name(earlier.client)
+		found.Detail += ", to " + found.With
+	}
+	return found
 }

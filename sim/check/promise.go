@@ -186,7 +186,7 @@ func (p *promise) stands(rests assumptions) bool { return rests&(p.broken|unclai
 
 // lockRests is what the promise of a rule by a client's lock rests on.
 func lockRests(c *client, rule string) assumptions {
-	if rule == trace.RuleFencingOrder {
+	if rule == trace.RuleFencingOrder && !c.isProgram() {
 		return numberPromise(c.info.Fence)
 	}
 	kind := c.claims()

@@ -17,6 +17,7 @@ type tenure struct {
 	attempt   int
 	since     trace.Time
 	seen      int         // view.seen when it began
+	asked     int         // of a program: client.asked when it began
 	until     trace.Local // when the client believes it ends, by the clock its lock goes by
 	lease     trace.Local // until when the keys live for sure, by that clock
 	stillborn bool        // its lease was over when it began
@@ -34,7 +35,7 @@ func (v *view) hold(c *client, e *trace.Event) {
 	lease := v.lease(c, &c.acquire, e)
 	begun := tenure{
 		client: c.index, keys: append([]string{e.Key}, c.set.Keys[1:]...), token: e.Token, resource: c.info.Resource, fence: e.Fence,
-		attempt: c.attempt, since: e.T, seen: v.seen, until: e.Until,
+		attempt: c.attempt, since: e.T, seen: v.seen, asked: c.asked, until: e.Until,
 		lease: lease, stillborn: v.now(c) >= lease, spent: c.spent, next: nobody,
 	}
 	v.pass(&begun)

@@ -15,6 +15,7 @@ type view struct {
 	resources []resource
 	tenures   []tenure    // in the order in which they began
 	writes    []sentWrite // that are or were under way to a resource
+	tokens    []usedToken // the fencing tokens that programs have passed
 	primary   *node       // of replicated nodes the one that was promoted last, or nil
 	service   *node       // the members of the lock service, or nil
 }
@@ -53,6 +54,7 @@ type client struct {
 
 	open   []int    // of a program: its tenures that are not over, one per key
 	locked []string // of a program: every key that it has held
+	asked  int      // of a program: view.seen when its last attempt began; 0 if none did
 
 	exitedHolding bool // its program ended without releasing the lock
 }

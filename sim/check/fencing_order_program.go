@@ -1,0 +1,60 @@
+package check
+
+import (
+	"slices"
+	"strconv"
+
+	"lockstep/sim/trace"
+)
+
+// usedToken is a fencing token that a program passed to work(), enter() or write().
+type usedToken struct {
+	client   int
+	resource string
+	fence    int64
+	seen     int // view.seen when it was passed
+}
+
+// programFencingOrder is [fencingOrder] for programs, whose tokens show only when they are used.
+// A stale holder may use its token late, so a lower token is wrong only if the higher one was in
+// use before the program asked for its lock. Readers that share a lock may share a token.
+func programFencingOrder(v *view, e *trace.Event, broke report) {
+	c := v.who
+	if c == nil || !c.isProgram() || e.Shared {
+		return
+	}
+	resource, fence := passedToken(e)
+	if fence == 0 {
+		return
+	}
+	asked := 0
+	if len(c.open) > 0 {
+		asked = v.tenures[c.open[0]].asked
+	}
+	// A token is judged once for each acquisition, and not again for each write.
+	judged := func(t usedToken) bool {
+		return t.client == c.index && t.resource == resource && t.fence == fence && (t.seen > asked || e.Kind == trace.Send)
+	}
+	if slices.ContainsFunc(v.tokens, judged) {
+		return
+	}
+	earlier := v.tokens
+	v.tokens = append(v.tokens, usedToken{c.index, resource, fence, v.seen})
+	for _, t := range slices.Backward(earlier) {
+		if t.resource == resource && (t.fence == fence || t.fence > fence && t.seen < asked) {
+			broke(v.tokenOutOfOrder(c, fence, t))
+			return
+		}
+	}
+}
+
+// passedToken returns the token of an Enter event or of a write request, or 0.
+func passedToken(e *trace.Event) (resource string, fence int64) {
+	if e.Kind == trace.Enter {
+		return e.Resource, e.Fence
+	}
+	if n := len(e.Cmd); e.Purpose == trace.ToWrite && n > 2 && e.Cmd[n-2] == "FENCE" {
+		fence, _ = strconv.ParseInt(e.Cmd[n-1], 10, 64) // 0 if it is not a number
+	}
+	return e.To, fence
+}
