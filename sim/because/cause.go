@@ -12,7 +12,7 @@ type Cause struct {
 	Kind  string         // one of the constants below
 	Who   string         // whose lock, wait or write it is about
 	With  string         // another client that has a part in it
-	Key   string         // of Peeked, Taken and Kept: the key that was in the way
+	Key   string         // the key that it is about, if its phrase names one
 	Nodes []trace.NodeID // where
 	Event *trace.Event   // what was done or counted; nil if nothing was
 	Gone  *trace.Event   // what took the key that decided; nil where none went
@@ -63,10 +63,13 @@ const (
 	TooLate   = "too-late" // votes came when nothing was left of the lock
 	Split     = "split"    // nobody has a majority
 
-	LateCommit  = "late-commit" // the writer released the lock before it committed
-	Takeover    = "takeover"    // another client replaced a timestamp lock with GETSET
-	Overwritten = "overwritten" // another client set the key although it existed
-	Skew        = "skew"        // a client of a timestamp lock has a wrong clock
+	LateCommit   = "late-commit"   // the writer released the lock before it committed
+	Takeover     = "takeover"      // another client replaced a timestamp lock with GETSET
+	Overwritten  = "overwritten"   // another client set the key although it existed
+	ShareRemoved = "share-removed" // another client removed the holder's entry from a shared key
+	ShareExpired = "share-expired" // a shared key expired with the holder's entry in it
+	BothAdmitted = "both-admitted" // a shared key let a second client in
+	Skew         = "skew"          // a client of a timestamp lock has a wrong clock
 
 	// Further causes of a wait.
 	Message   = "message"        // a fault delayed, dropped or duplicated one message
@@ -78,6 +81,7 @@ const (
 	Peeked    = "peeked"         // another client held the lock briefly, without doing the work
 	Taken     = "taken"          // another client had the key and never did the work
 	Kept      = "kept"           // a live client did not release the key
+	Refreshed = "refreshed"      // the waiting client's retries reset the TTL of the key in its way
 	Preceded  = "preceded"       // the last fault before the wait ended; its effect is not known
 )
 

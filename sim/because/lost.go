@@ -34,6 +34,9 @@ func (x *search) broken(first *trace.Event) {
 		}
 	}
 	if len(x.found) == 0 && len(parties) > 1 {
+		x.lostShare(first.With, first.Who)
+	}
+	if len(x.found) == 0 && len(parties) > 1 {
 		x.never(x.client(first.With), x.client(first.Who))
 	}
 }

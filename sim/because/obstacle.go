@@ -1,6 +1,7 @@
 package because
 
 import (
+	"cmp"
 	"slices"
 
 	"lockstep/sim/trace"
@@ -13,6 +14,9 @@ type obstacle struct {
 	owner   string
 	set     *trace.Event // the event that gave the key its value
 	command *trace.Event // the last console command that changed it, if any
+
+	resets int          // how often the waiting client put off its expiry
+	reset  *trace.Event // the first command that did
 }
 
 // maxObstacles bounds the cost of explaining a long wait. Its first and last obstacles are kept.
@@ -63,6 +67,9 @@ func (x *search) obstacles(c *trace.ClientInfo, wait *Wait) []obstacle {
 				i, known = len(known), append(known, obstacle{})
 			}
 			changed := old < 0 || before[old].Value != now.Value || known[i].set == nil
+			if owner := x.client(known[i].owner); changed && old >= 0 && owner != nil && owner.Key == key.Name {
+				changed = !Counts(e, before[old].Value, now.Value)
+			}
 			if changed {
 				known[i] = obstacle{node: e.Node, key: key.Name, owner: now.Owner, set: e}
 			}
@@ -70,6 +77,9 @@ func (x *search) obstacles(c *trace.ClientInfo, wait *Wait) []obstacle {
 				known[i].command = e
 			}
 			if !changed && e.Who == wait.Who && e.T >= wait.From && e.Purpose != trace.ToRelease {
+				if !now.Stays && !before[old].Stays && now.Dies.Sub(before[old].Dies) > trace.Millisecond {
+					known[i].resets, known[i].reset = known[i].resets+1, cmp.Or(known[i].reset, e)
+				}
 				note(e.Node, key.Name)
 			}
 		}

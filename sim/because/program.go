@@ -2,6 +2,7 @@ package because
 
 import (
 	"slices"
+	"strconv"
 	"strings"
 
 	"lockstep/sim/trace"
@@ -22,6 +23,14 @@ func isCommand(e *trace.Event, names ...string) bool {
 }
 
 func isCounting(e *trace.Event) bool { return isCommand(e, "INCR", "INCRBY", "DECR", "DECRBY") }
+
+// Counts reports whether a command changed a key's value by counting one step in it.
+func Counts(e *trace.Event, before, after string) bool {
+	from, fromErr := strconv.ParseInt(before, 10, 64)
+	to, toErr := strconv.ParseInt(after, 10, 64)
+	return fromErr == nil && toErr == nil && (to-from == 1 || from-to == 1) &&
+		(isCounting(e) || isCommand(e, "EXEC", "EVAL", "EVALSHA") && !slices.Contains(e.Cmd, after))
+}
 
 func (x *search) overwritten(holder string, e *trace.Event) {
 	x.add(Cause{Kind: Overwritten, Who: holder, With: e.Who, Nodes: []trace.NodeID{e.Node}, Event: e, Gone: e})

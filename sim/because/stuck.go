@@ -43,6 +43,18 @@ func (x *search) stuck(w *Why) {
 		x.counts(wait)
 	}
 	x.unattributed(obstacles, wait)
+	x.refreshed(obstacles, wait)
+}
+
+// refreshed looks for another client's key that the waiting client's own retries kept alive.
+func (x *search) refreshed(obstacles []obstacle, wait *Wait) {
+	for _, o := range obstacles {
+		if o.resets > 1 && o.owner != wait.Who && x.client(o.owner) != nil {
+			cause := Cause{Kind: Refreshed, Who: wait.Who, With: o.owner, Key: o.key, Event: o.reset}
+			x.found = slices.Insert(x.found, min(len(x.found), 1), cause)
+			return
+		}
+	}
 }
 
 // injected adds the faults that hit the holder or the waiting client. The first of them leads

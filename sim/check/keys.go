@@ -3,6 +3,7 @@ package check
 import (
 	"slices"
 
+	"lockstep/sim/because"
 	"lockstep/sim/trace"
 )
 
@@ -77,6 +78,9 @@ func (v *view) exec(n *node, e *trace.Event) {
 		k := &e.Keys[i]
 		if e.Purpose == trace.ToAcquire && !e.OK {
 			by = v.ownerOf(k, nil)
+		}
+		if h := n.key(k.Name); h != nil && v.who != nil && v.who.isProgram() && v.isLock(h) && because.Counts(e, h.value, k.Value) {
+			h.value = k.Value // counting in a lock does not take it from its owner
 		}
 		v.put(n, k, by)
 	}

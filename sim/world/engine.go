@@ -218,7 +218,7 @@ func (w *world) end(why string) {
 		w.tellUntripped()
 	}
 	if w.programs != nil {
-		w.programs.correct(w)
+		w.programs.correct(w, why)
 	}
 	for _, v := range w.check.Finish(w.t) {
 		if len(w.events) < MaxEvents-1 {

@@ -8,10 +8,14 @@ import (
 )
 
 // correct applies to the whole trace what only the end of a run shows: which keys were
-// locks, and which critical sections only read. If that changes any claim, the run is
-// checked again.
-func (s *programs) correct(w *world) {
+// locks, which critical sections only read, and which loops were waits. If that changes any
+// claim, the run is checked again.
+func (s *programs) correct(w *world, why string) {
+	var attempts []int
 	changed := false
+	if why != trace.EndNothingLeft {
+		attempts, changed = s.markLockedOut(w)
+	}
 	for _, p := range s.started {
 		for _, c := range p.commands {
 			s.relabel(w, c)
@@ -33,7 +37,7 @@ func (s *programs) correct(w *world) {
 				delete(s.causes, e.Seq)
 			}
 		}
-		w.recheck(slices.DeleteFunc(slices.Clone(w.events), func(e trace.Event) bool {
+		w.recheck(slices.DeleteFunc(withAttempts(w.events, attempts), func(e trace.Event) bool {
 			return e.Kind == trace.Violation || unfounded(e)
 		}))
 	}

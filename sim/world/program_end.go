@@ -49,7 +49,7 @@ func (s *programs) reportUnfinished(w *world, history *programHistory, outcome s
 		e := trace.Event{Kind: trace.Failure, Who: p.ID(), File: p.env.a.file, Line: p.env.a.line}
 		switch {
 		case len(w.events) >= MaxEvents-1:
-		case p.trying() && (outcome == trace.VerdictStuck || holderHangs): // it was locked out
+		case p.trying() && (outcome == trace.VerdictStuck || holderHangs || p.lock.Polls() != nil): // it was locked out
 		case p.env.a.alive:
 			e.What = trace.FailHang
 		case p.ended && noWork:

@@ -48,8 +48,9 @@ type Client struct {
 	rounds  int      // attempts begun, for all keys
 	asked   []string // of an external client: node and command of each request in this attempt
 
-	depth  int // open critical sections
-	worked bool
+	depth     int // open critical sections
+	worked    bool
+	lockedOut bool // see [Client.LockOut]
 }
 
 // use is one client's dealings with one key.
@@ -72,6 +73,7 @@ type use struct {
 	created *effect
 
 	share
+	streak streak
 }
 
 // NewClient begins to watch a process. It keeps the lock that info describes up to date.
@@ -109,7 +111,7 @@ func (c *Client) Trying() (request *Command, trying bool) {
 	if c.trying != nil {
 		return c.trying.request, true
 	}
-	return nil, c.blocked()
+	return nil, c.lockedOut || c.blocked()
 }
 
 // Refused reports whether the client's last request for a lock has not succeeded.

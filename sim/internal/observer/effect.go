@@ -184,10 +184,11 @@ func (c *Command) changed(ch *change, e *trace.Event) {
 			done.purpose = trace.ToExtend
 		}
 	}
-	// Giving a TTL to another client's key, as a waiter may, does not acquire it.
-	repairs := done.purpose == trace.ToExtend && u.held == nil && !ch.mine && (c.predicted.purpose == trace.ToExtend || ch.before.Stays)
+	foreign := done.purpose == trace.ToExtend && u.held == nil && (!ch.mine || ch.counted && u.heldByAnother())
 	switch named := c.purpose != "" && c.key == u.key.name; {
-	case done.purpose == "" || repairs:
+	case done.purpose == "":
+	case foreign:
+		c.changedForeignTTL(done, ch)
 	case u.claimed && (named || u.held != nil || client.trying == u):
 		if named || !c.Effective() {
 			c.relabel(done.purpose, u.key.name)
@@ -195,5 +196,16 @@ func (c *Command) changed(ch *change, e *trace.Event) {
 		c.effects = append(c.effects, done)
 	default:
 		c.writes = append(c.writes, done)
+	}
+}
+
+// changedForeignTTL records a change to the TTL of another client's key, which does not acquire it.
+func (c *Command) changedForeignTTL(done *effect, ch *change) {
+	switch u := done.use; {
+	case c.predicted.purpose == trace.ToExtend:
+	case c.name == "exec" && c.client.trying == u: // the request in the transaction was refused
+		c.relabel(trace.ToAcquire, u.key.name)
+	case !ch.before.Stays && (!u.claimed || slices.Contains(c.values(), ch.after.Value)):
+		c.writes = append(c.writes, done) // it may have overwritten the key with the same value
 	}
 }

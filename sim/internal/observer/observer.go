@@ -31,6 +31,7 @@ type Observer struct {
 	nodes   *trace.State
 	keys    map[string]*key
 	scripts map[string]*script // by SHA-1
+	epoch   int                // entries into and exits from the critical section so far
 
 	// after schedules a call. It is set only for external clients, whose critical sections
 	// and sleeps cannot be seen, and whose trace cannot be corrected.
@@ -57,7 +58,8 @@ func (o *Observer) external() bool { return o.after != nil }
 type key struct {
 	name       string
 	users      []*use
-	generation int // how often it was created
+	generation int  // how often it was created
+	setter     *use // who created it or replaced its value last
 
 	claimed     bool // it was requested or held as a lock
 	conditional bool // it was set only if a condition held

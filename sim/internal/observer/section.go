@@ -42,11 +42,15 @@ func (c *Client) Enter() *Section {
 	}
 	c.trying, c.worked = nil, true
 	c.depth++
+	c.observer.epoch++
 	return s
 }
 
 // Leave records that a program leaves the critical section.
-func (c *Client) Leave() { c.depth-- }
+func (c *Client) Leave() {
+	c.depth--
+	c.observer.epoch++
+}
 
 // Exit reports the keys that a program still holds when it exits.
 func (c *Client) Exit() {

@@ -31,6 +31,7 @@ func (u *use) follow(cmd *Command, ch *change) {
 	}
 	cmd.touched = c.touched
 	u.missing = ch.gone()
+	u.notePoll(cmd, ch)
 	if slices.Contains(u.sent, cmd.name) {
 		u.polls = true
 	} else {

@@ -1,0 +1,83 @@
+package observer
+
+import (
+	"slices"
+
+	"lockstep/sim/trace"
+)
+
+// MinPolls is how many fruitless commands on one key make a polling loop.
+const MinPolls = 3
+
+// A streak is a program's commands on one key since anyone entered or left the critical
+// section, none of which created, replaced or deleted the key.
+type streak struct {
+	commands   []*Command
+	epoch      int // Observer.epoch when it began
+	longestGap trace.Duration
+	up, down   bool // it has counted in that direction
+}
+
+// notePoll extends or ends the client's streak on the key.
+func (u *use) notePoll(cmd *Command, ch *change) {
+	s, epoch := &u.streak, u.client.observer.epoch
+	if (ch.before == nil) != ch.gone() || ch.modified() && !ch.inPlace() {
+		*s = streak{epoch: epoch}
+		if u.key.setter = u; ch.gone() {
+			u.key.setter = nil
+		}
+		return
+	}
+	if s.epoch != epoch {
+		*s = streak{epoch: epoch}
+	}
+	if n := len(s.commands); n > 0 {
+		s.longestGap = max(s.longestGap, cmd.sent.Sub(s.commands[n-1].sent))
+	}
+	s.commands = append(s.commands, cmd)
+	s.up, s.down = s.up || ch.step > 0, s.down || ch.step < 0
+}
+
+// Polls returns the commands of the polling loop that a program is in, or nil. Only the end
+// of a run shows that such a loop is a wait: before that, it may be counting page views.
+func (c *Client) Polls() []*Command {
+	u := c.touched
+	if u == nil || c.depth > 0 || c.Holding() {
+		return nil
+	}
+	s := &u.streak
+	if s.epoch != c.observer.epoch || len(s.commands) < MinPolls {
+		return nil
+	}
+	// After its work, a program may only have forgotten a timer.
+	if c.worked && c.trying == nil && (!u.returned || !u.key.abandoned()) {
+		return nil
+	}
+	const backoff = 4 // by how much one delay may exceed those before it
+	if c.process.Now().Sub(s.commands[len(s.commands)-1].sent) > backoff*s.longestGap {
+		return nil
+	}
+	return s.commands
+}
+
+// LockOut records that the run ends with the program in the loop that [Client.Polls] returned.
+// The key is then a lock if the client that set it has ended, unless it is a semaphore.
+func (c *Client) LockOut() {
+	u := c.touched
+	c.lockedOut = true
+	if k := u.key; !k.opaque && !u.missing && k.abandoned() && !(u.streak.up && u.streak.down) {
+		k.polled = true
+		for _, user := range []*use{u, k.setter} {
+			user.claim()
+			user.describe(u.streak.commands[0].node)
+		}
+	}
+}
+
+// abandoned reports whether the client that gave the key its value has crashed or exited.
+func (k *key) abandoned() bool { return k.setter != nil && k.setter.client.process.Status() == Ended }
+
+// heldByAnother reports whether a client other than u's holds the key.
+func (u *use) heldByAnother() bool {
+	return slices.ContainsFunc(u.key.users, func(other *use) bool { return other != u && other.held != nil })
+}
