@@ -84,9 +84,9 @@ func writeText(env *environment, t *telling) error {
 	state := &trace.State{}
 	line := textLines(t.words, state)
 	events := because.Pointers(t.events)
-	shown := events
+	shown, omitted := events, 0
 	if t.brief {
-		shown = verdict.Decisive(events)
+		shown, omitted = verdict.Brief(events)
 	}
 	for _, e := range events {
 		if len(shown) == 0 || shown[0] != e {
@@ -97,6 +97,9 @@ func writeText(env *environment, t *telling) error {
 		if err := line(out, e); err != nil {
 			return err
 		}
+	}
+	if omitted > 0 {
+		fmt.Fprintln(out, t.words.Say("transcript.omitted", "n", strconv.Itoa(omitted)))
 	}
 	fmt.Fprintln(out)
 	v := verdict.Judge(t.words, events)

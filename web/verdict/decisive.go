@@ -10,11 +10,20 @@ import (
 // Decisive returns, in order, the events of a finished run that explain its outcome:
 // acquisitions, releases, faults, writes, and the causes that package because finds.
 func Decisive(events []*trace.Event) []*trace.Event {
+	return decisiveEvents(events, citedEvents(events))
+}
+
+// citedEvents returns the events that the verdict rests on. Some may be nil.
+func citedEvents(events []*trace.Event) []*trace.Event {
 	why := because.Of(events)
 	cited := append([]*trace.Event{why.Failed}, why.Events...)
 	for _, cause := range because.Causes(events, &why) {
 		cited = append(cited, cause.Event, cause.Gone, cause.Away, orphanExpiry(events, &cause))
 	}
+	return cited
+}
+
+func decisiveEvents(events, cited []*trace.Event) []*trace.Event {
 	var decisive []*trace.Event
 	for _, e := range events {
 		if isMilestone(e) || slices.Contains(cited, e) {
