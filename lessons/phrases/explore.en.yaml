@@ -16,7 +16,7 @@ explore.scope.timing: "The search looked for {target} by varying start times and
 explore.target.damage: "damaged data"
 explore.incomplete: "{n} of the runs had not finished when a limit stopped them."
 explore.first-rounds: "The program repeats its work, so the search covered only its first rounds."
-explore.errors: "In {n} of the runs the program threw an exception, hung or never did its work."
+explore.errors: "In {n} of the runs the program threw an exception, hung or never did its work. To find one, run lockstep explore with --goal 'outcome(error)'."
 explore.no-proof: "This is not a proof: other faults or timings may still cause a failure."
 explore.no-claim: "The lock does not claim to prevent this."
 explore.claim: "The lock claims to prevent this, so its implementation is at fault."

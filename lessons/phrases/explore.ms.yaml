@@ -16,7 +16,7 @@ explore.scope.timing: "Carian ini mencari {target} dengan mengubah masa mula dan
 explore.target.damage: "data yang rosak"
 explore.incomplete: "{n} daripada larian itu dihentikan oleh had sebelum selesai."
 explore.first-rounds: "Program ini mengulangi kerjanya, jadi carian hanya meliputi beberapa pusingan pertama."
-explore.errors: "Dalam {n} daripada larian itu, program melontar pengecualian, tergantung atau tidak melakukan kerjanya."
+explore.errors: "Dalam {n} daripada larian itu, program melontar pengecualian, tergantung atau tidak melakukan kerjanya. Untuk mencari salah satunya, jalankan lockstep explore dengan --goal 'outcome(error)'."
 explore.no-proof: "Ini bukan bukti: kegagalan atau pemasaan lain mungkin masih menimbulkan masalah."
 explore.no-claim: "Kunci ini tidak menjamin bahawa hal ini dapat dielakkan."
 explore.claim: "Kunci ini sepatutnya mencegah hal ini, jadi pelaksanaannya yang salah."

@@ -16,7 +16,7 @@ explore.scope.timing: "搜索目标是 {target}，只改变了启动时间和随
 explore.target.damage: "数据损坏"
 explore.incomplete: "其中 {n} 次运行因达到上限而提前结束。"
 explore.first-rounds: "程序会重复执行任务，因此只搜索了最初几轮。"
-explore.errors: "其中 {n} 次运行中，程序抛出了异常、卡死或没有执行业务逻辑。"
+explore.errors: "其中 {n} 次运行中，程序抛出了异常、卡死或没有执行业务逻辑。要找出这样的运行，请给 lockstep explore 加上 --goal 'outcome(error)'。"
 explore.no-proof: "这不是正确性证明：其他故障或时序仍可能导致出错。"
 explore.no-claim: "这种锁并不保证避免这种情况。"
 explore.claim: "这种锁本应避免这种情况，说明实现有缺陷。"

@@ -130,6 +130,21 @@ func (j *judge) isProgram(who string) bool {
 
 // unlocked returns the programs that entered the critical section without a lock key.
 func (j *judge) unlocked() (names []string) {
+	for _, e := range j.unlockedEntries() {
+		if !slices.Contains(names, e.Who) {
+			names = append(names, e.Who)
+		}
+	}
+	return names
+}
+
+// EnteredUnlocked reports whether enter, one of events, is a program's entry without a lock key.
+func EnteredUnlocked(events []*trace.Event, enter *trace.Event) bool {
+	j := judge{events: events}
+	return slices.Contains(j.unlockedEntries(), enter)
+}
+
+func (j *judge) unlockedEntries() (entries []*trace.Event) {
 	holding := make(map[string][]string)
 	for _, e := range j.events {
 		switch e.Kind {
@@ -138,12 +153,12 @@ func (j *judge) unlocked() (names []string) {
 		case trace.Release, trace.Lost:
 			holding[e.Who] = slices.DeleteFunc(holding[e.Who], func(key string) bool { return key == e.Key })
 		case trace.Enter:
-			if j.isProgram(e.Who) && len(holding[e.Who]) == 0 && e.Key == "" && !slices.Contains(names, e.Who) {
-				names = append(names, e.Who)
+			if j.isProgram(e.Who) && len(holding[e.Who]) == 0 && e.Key == "" {
+				entries = append(entries, e)
 			}
 		}
 	}
-	return names
+	return entries
 }
 
 // gated reports whether a key that is not a mutex, such as a counter, admitted a program.

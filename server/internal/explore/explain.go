@@ -9,6 +9,7 @@ import (
 	"lockstep/sim/because"
 	"lockstep/sim/run"
 	"lockstep/sim/trace"
+	"lockstep/sim/unseen"
 	"lockstep/web/narrate"
 	"lockstep/web/phrase"
 	"lockstep/web/verdict"
@@ -83,8 +84,8 @@ func explainCommandLine(c phrase.Catalog, events []trace.Event) string {
 	return c.Say("explore.line.command", "who", sent.From, "command", strings.ToUpper(sent.Cmd[0]), "line", words.SourceLine(sent.File, sent.Line))
 }
 
-// explainAcquireLine names the line at which a program acquired the lock that failed it
-// at the last event. Of two clients that overlap, that is the earlier one.
+// explainAcquireLine names the line at which a program got the lock that failed it at the
+// last event. Of two clients that overlap, that is the earlier one, unless one had no lock.
 func explainAcquireLine(c phrase.Catalog, events []trace.Event) string {
 	if len(events) == 0 {
 		return ""
@@ -94,11 +95,46 @@ func explainAcquireLine(c phrase.Catalog, events []trace.Event) string {
 	if last.Rule == trace.RuleMutualExclusion || last.Rule == trace.RuleTwoBelievers {
 		who = last.With
 	}
-	hold := latest(events, func(e *trace.Event) bool { return e.Kind == trace.Hold && e.Who == who })
-	if hold == nil || hold.Line == 0 || !isProgram(events[0].Clients, who) {
+	return cmp.Or(explainUnlockedLine(c, events, last.Who), explainUnlockedLine(c, events, who), explainGrantLine(c, events, who))
+}
+
+// explainUnlockedLine names the line at which a program last entered, if it held nothing then.
+func explainUnlockedLine(c phrase.Catalog, events []trace.Event, who string) string {
+	enter := latest(events, func(e *trace.Event) bool { return e.Kind == trace.Enter && e.Who == who })
+	if enter == nil || enter.Line == 0 || !verdict.EnteredUnlocked(because.Pointers(events), enter) {
 		return ""
 	}
-	return c.Say("explore.line.acquire", "who", who, "line", words.SourceLine(hold.File, hold.Line))
+	before, line := events[:enter.Seq], words.SourceLine(enter.File, enter.Line)
+	request := latest(before, func(e *trace.Event) bool {
+		return e.Kind == trace.Send && e.From == who && e.Purpose == trace.ToAcquire
+	})
+	if request == nil || request.Line == 0 || latest(before[request.Seq:], func(e *trace.Event) bool { return e.Kind == trace.Hold && e.Who == who }) != nil {
+		return c.Say("explore.line.unlocked", "who", who, "line", line)
+	}
+	return c.Say("explore.line.refused", "who", who, "line", line, "request", words.SourceLine(request.File, request.Line))
+}
+
+// explainGrantLine names the line of the command that gave a program its lock or its share of a key.
+func explainGrantLine(c phrase.Catalog, events []trace.Event, who string) string {
+	got := latest(events, func(e *trace.Event) bool {
+		return e.Who == who && (e.Kind == trace.Hold || e.Kind == trace.Enter && e.Key != "")
+	})
+	if got == nil || got.Line == 0 || !isProgram(events[0].Clients, who) {
+		return ""
+	}
+	key, at := "explore.line.acquire", got
+	if got.Kind == trace.Enter {
+		key = "explore.line.admitted"
+	}
+	// A lock that shows only when the program enters has the line of that call.
+	grant := latest(events[:got.Seq], func(e *trace.Event) bool {
+		return e.Kind == trace.Exec && e.Who == who && (got.Kind == trace.Enter || e.Purpose == trace.ToAcquire) &&
+			slices.ContainsFunc(e.Keys, func(k trace.Key) bool { return k.Name == got.Key })
+	})
+	if grant != nil {
+		at = cmp.Or(latest(events, func(e *trace.Event) bool { return e.Kind == trace.Send && e.Msg == grant.Msg && e.Line != 0 }), got)
+	}
+	return c.Say(key, "who", who, "key", unseen.Shown(got.Key), "line", words.SourceLine(at.File, at.Line))
 }
 
 func latest(events []trace.Event, match func(*trace.Event) bool) *trace.Event {
