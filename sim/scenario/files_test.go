@@ -164,7 +164,7 @@ var badFiles = []struct{ name, text, want string }{
 	{"clients without one", with("  - {id: A, work: {on: invoice, takes: 1s}}", "  []"), ":9: clients: a scenario needs at least one client, such as {id: A, lock: {kind: redlock}, work: {on: invoice-42, takes: 1s}}"},
 	{"clients of nothing", with("  - {id: A, work: {on: invoice, takes: 1s}}\n", ""), ":8: clients: missing value; expected a list, such as [{id: A, lock: {kind: redlock}, work: {on: invoice-42, takes: 1s}}]"},
 	{"25 clients", crowd(25), ":33: clients.C24: a scenario can have at most 24 clients"},
-	{"a client by letter", with("{id: A, work: {on: invoice, takes: 1s}}", "A"), ":9: clients.0: expected a mapping with the keys id, lock, program, start, work"},
+	{"a client by letter", with("{id: A, work: {on: invoice, takes: 1s}}", "A"), ":9: clients.0: expected a mapping with the keys id, lock, process, program, start, work"},
 	{"a small name", with("id: A", "id: a"), `:9: clients.a.id: "a": a client id must be a capital letter followed by up to 15 letters, digits, - or _`},
 	{"a name like a path", with("id: A", "id: A/1"), `:9: clients.A/1.id: "A/1": a client id must be a capital letter followed by up to 15 letters, digits, - or _`},
 	{"no name", with("id: A, ", ""), `:9: clients.0: "id" is missing`},

@@ -127,8 +127,14 @@ func TestCausesHavePhrases(t *testing.T) {
 	for _, lang := range phrase.Languages {
 		c := catalog(t, lang)
 		for name, kind := range kinds {
-			if !c.Has("verdict.cause." + kind) {
-				t.Errorf("%s: because.%s has no phrase", lang, name)
+			forms := []string{""}
+			if kind == because.Message {
+				forms = []string{".delay", ".drop", ".duplicate"}
+			}
+			for _, form := range forms {
+				if !c.Has("verdict.cause." + kind + form) {
+					t.Errorf("%s: because.%s has no phrase%s", lang, name, form)
+				}
 			}
 		}
 		for name, lock := range locks {
