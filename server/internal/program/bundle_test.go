@@ -99,7 +99,7 @@ func TestProjects(t *testing.T) {
 func TestProjectErrors(t *testing.T) {
 	large := "exports.a = '" + strings.Repeat("a", run.MaxBundle/2) + "'"
 	for want, files := range map[string]project{
-		`line 2: cannot find the file "./b"`:                         {"main.js": "\nimport './b'"},
+		`line 2: cannot find the file "./b"`:                         {"main.js": "import 'lockstep'\nimport './b'"},
 		`line 3 (a.ts): SyntaxError: Unexpected "="`:                 {"main.js": "import './a'", "a.ts": "\n\nlet a: = 1"},
 		`line 1: SyntaxError: No matching export in "./a.js"`:        {"main.js": "import {b} from './a'; b()", "a.js": "export let a"},
 		`line 1 (a.js): brackets are nested`:                         {"main.js": "import './a'", "a.js": strings.Repeat("[", 1e5)},

@@ -60,7 +60,7 @@ func observe(events []trace.Event) *trial {
 	var ready, left, exists bool
 	for i := range events {
 		e := &events[i]
-		at, own := position{e.File, e.Line}, e.Who == holder
+		at, own := position{e.File, e.Line}, cmp.Or(e.Who, e.From) == holder
 		switch e.Kind {
 		case trace.Enter:
 			inside++

@@ -32,7 +32,7 @@ async function ready(...clients) {
     if (client?.isOpen === false) connecting.push(client.connect().catch(() => {}));
   }
   await new Promise((resolve) => {
-    const timer = host.setTimer(resolve, READY_TIMEOUT_MS, true);
+    const timer = host.setTimer(() => resolve(undefined), READY_TIMEOUT_MS, true);
     Promise.all(connecting).then(() => resolve(host.clearTimer(timer)));
   });
 }
