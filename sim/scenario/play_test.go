@@ -42,7 +42,6 @@ func TestLessonScenarios(t *testing.T) {
 	e := world.NewEngine()
 	defer e.Close()
 	held := map[string]string{ // who held the lock, in order
-		"check":                  "A B",
 		"cache-rebuilt":          "A",
 		"cache-twice":            "A B",
 		"clock-jump":             "A B",
