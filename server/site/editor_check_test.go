@@ -1,6 +1,7 @@
 package site
 
 import (
+	"context"
 	"encoding/json"
 	"log/slog"
 	"net/http"
@@ -9,10 +10,13 @@ import (
 	"strings"
 	"testing"
 
+	"lockstep/lessons"
 	"lockstep/server/internal/exploreapi"
 	"lockstep/server/internal/lockcheck"
 	"lockstep/server/internal/program"
+	"lockstep/server/runs"
 	"lockstep/sim/run"
+	"lockstep/sim/scenario"
 )
 
 const (
@@ -36,7 +40,14 @@ func newCheckingSite(t *testing.T) *Site {
 	workers := program.NewPool(1)
 	t.Cleanup(func() { workers.Close() })
 	s, _ := newSiteWith(t, func(c *Config) {
-		c.Library.SetProgramRunner(workers)
+		library, err := scenario.Open(lessons.FS)
+		if err != nil {
+			t.Fatal(err)
+		}
+		library.SetProgramRunner(workers)
+		pool := runs.NewPool(1, 1<<20, runs.Worlds(library))
+		t.Cleanup(func() { pool.Close(context.Background()) })
+		c.Library, c.Runs = library, pool
 		c.Checks = exploreapi.New(c.Library, c.Phrases, slog.New(slog.DiscardHandler))
 		t.Cleanup(c.Checks.Close)
 	})

@@ -63,6 +63,8 @@ type programProblem struct {
 	Advice  string `json:"advice,omitempty"`
 	File    string `json:"file,omitempty"` // the editor that holds Line
 	Line    int    `json:"line,omitempty"`
+
+	kind string // of the grading.Problem, if it describes one
 }
 
 // locate sets the problem's line. The message names a line in a file that no editor holds.
@@ -191,8 +193,8 @@ func (s *Site) runSource(r *http.Request, x *editorView, base run.Run, request p
 	base.Params = slices.DeleteFunc(slices.Clone(base.Params), run.Param.IsProgram)
 	reply, err := s.runProgram(r.Context(), c, x, grading.WithProgram(base, prepared.Program))
 	reply.Driver = describeDriver(c, prepared, job.Driver)
-	// A refused program runs as it is, for its console. Without a lock, its own error says more.
-	if err == nil && refusal != nil && reply.Problem != nil && refusal.Kind != driver.NoLock {
+	// A refused program runs as it is, for its console. Without a lock, an exception says more.
+	if p := reply.Problem; p != nil && refusal != nil && (refusal.Kind != driver.NoLock || p.kind == trace.FailNoWork) {
 		err = reply.reject(c, refusal)
 	}
 	return reply, err
@@ -247,6 +249,7 @@ func describeProblem(c phrase.Catalog, p *grading.Problem) *programProblem {
 	}
 	key := "editor.problem." + p.Kind
 	described := &programProblem{
+		kind:   p.Kind,
 		Title:  c.Say(key, "client", p.Client),
 		Advice: c.Say(key+".advice", "max", strconv.Itoa(run.MaxProgram>>10)),
 	}

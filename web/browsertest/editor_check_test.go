@@ -4,6 +4,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/chromedp/cdproto/input"
 	"github.com/chromedp/chromedp"
 	"github.com/chromedp/chromedp/kb"
 )
@@ -87,4 +88,41 @@ func TestEditorOffersTheFencingSwitch(t *testing.T) {
 	p.waitText("#fencing-on", "rejects writes")
 	p.activate("#fencing-switch")
 	p.waitText("[data-part=verdict]", "charged twice")
+}
+
+func TestEditorDrivesAModule(t *testing.T) {
+	t.Parallel()
+	const module = `import Redis from "ioredis";
+const redis = new Redis();
+export const acquire = async (key, token) => await redis.set(key, token, "PX", 5000, "NX") === "OK";
+export const release = (key) => redis.del(key);`
+	const driver = "#driver-panel .program-source"
+	axe, f := needAxe(t), serve(t)
+	p := editorPage{open(t, f.address+"en/code", laptopStill)}
+	p.ready()
+	p.checkLock(module)
+	p.waitText("#check-findings", "line 4")
+	p.waitText(driver, "work(")
+	p.waitText("#driver-assumptions", "acquire() has acquired the lock")
+	p.accessible(axe)
+
+	eval[bool](p.tab, `document.querySelector("`+driver+`").shadowRoot.querySelector(".cm-content").focus() ?? true`)
+	p.press(kb.End, chromedp.ModifierCtrl)
+	p.do(command(input.InsertText, input.InsertTextParams{Text: "\nconsole.log('my driver');"}))
+	p.waitText("#check-stale", "earlier code")
+	p.press(kb.Enter, chromedp.ModifierCtrl)
+	p.waitText("#program-output", "my driver")
+	p.waitText("[data-part=verdict]", "exactly once")
+
+	reader := editorPage{open(t, f.address+"en/code"+eval[string](p.tab, "location.hash"), laptopStill)}
+	reader.waitText(".program-source", "export const release")
+	reader.waitText("#driver-own", "Your driver")
+	reader.waitText("#program-output", "my driver")
+
+	p.show(f.address + "en/code")
+	p.waitText("#program-output", "my driver")
+	p.activate("#driver-discard")
+	p.activate("#program-run")
+	p.waitText("#driver-generated", "Generated driver")
+	p.wait(`!document.getElementById("program-output").textContent.includes("my driver")`)
 }
