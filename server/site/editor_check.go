@@ -14,6 +14,7 @@ import (
 	"lockstep/sim/run"
 	"lockstep/sim/trace"
 	"lockstep/web/phrase"
+	"lockstep/web/words"
 )
 
 // checkReport is a lock check as the editor shows it.
@@ -77,6 +78,9 @@ func (s *Site) checkProgram(r *http.Request, x *editorView, request programReque
 		return reply, reply.reject(c, err)
 	}
 	builder.AddReport(result, report)
+	for i := range result.Limits {
+		result.Limits[i].Message = words.Unbroken(result.Limits[i].Message)
+	}
 	reply.Check, reply.Notes = s.describeCheck(langOf(r), result), result.Notes
 	reply.Check.Scope = describeScope(c, report)
 	if link := s.openableLink(faultlessRun(report, prepared.Program)); link != "" && len(report.Findings) == 0 {

@@ -126,7 +126,7 @@ func TestEditorOffersFencingOnlyIfItHelps(t *testing.T) {
 		{"switched on", paused, fencedLock, new(true), "on"},
 		{"no damage", "/en/code", fencedLock, nil, ""},
 		{"no token", paused, blindRelease, nil, ""},
-		{"constant token", paused, strings.Replace(fencedLock, "{ fence }", "{ fence: 1 }", 1), nil, ""},
+		{"a provider cannot check tokens", "/en/code?world=provider-fenced", fencedLock, nil, ""},
 	} {
 		if got := submit(t, s, c.path, programRequest{Source: &c.source, Fencing: c.fencing}, http.StatusOK).Fencing; got != c.want {
 			t.Errorf("%s: switch %q, want %q", c.name, got, c.want)

@@ -48,6 +48,7 @@ type programReply struct {
 	Check   *checkReport    `json:"check,omitempty"`
 	Notes   []output.Note   `json:"notes,omitempty"`   // of a check
 	Fencing string          `json:"fencing,omitempty"` // see fencingSwitch
+	Suspect bool            `json:"suspect,omitempty"` // the data was damaged without any fault
 	Probe   bool            `json:"probe,omitempty"`   // the link is a replay from a check
 }
 
@@ -208,6 +209,8 @@ func (s *Site) runProgram(ctx context.Context, c phrase.Catalog, x *editorView, 
 	reply := s.describeResult(c, &result)
 	if x.Exercise == nil && base.Scenario != lockcheck.Scenario {
 		reply.Fencing = fencingSwitch(s.programPlayer(ctx), &result)
+		reply.Suspect = verdictOf(result.Events) == trace.VerdictBroken &&
+			!slices.ContainsFunc(result.Events, func(e trace.Event) bool { return e.Kind == trace.Fault })
 	}
 	if reply.Run != nil && len(base.Actions) > 0 {
 		base.Actions = nil

@@ -76,6 +76,16 @@ func TestEditorCheckJourney(t *testing.T) {
 	p.accessible(axe)
 }
 
+func TestEditorPointsAtAMissingAwaitOnRun(t *testing.T) {
+	t.Parallel()
+	p := editorPage{open(t, serve(t).address+"en/code", laptopStill)}
+	p.ready()
+	p.run(strings.Replace(racyLock, "!await redis.set", "!redis.set", 1))
+	p.waitText("#check-findings", "An await is probably missing")
+	p.wait(codeMirror + `.querySelector(".cm-line[data-mark=error]")?.textContent.includes("!redis.set") === true`)
+	p.waitText("[data-part=verdict]", "charged twice")
+}
+
 func TestEditorOffersTheFencingSwitch(t *testing.T) {
 	t.Parallel()
 	p := editorPage{open(t, serve(t).address+"en/code?world=late-charge", laptopStill)}

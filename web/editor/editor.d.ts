@@ -74,6 +74,7 @@ interface ProgramReply {
   check?: CheckReport;
   notes?: CheckNote[];
   fencing?: "on" | "off";
+  suspect?: boolean;
   probe?: boolean;
 }
 

@@ -302,7 +302,6 @@ async function submit(action, options) {
   markBusy();
   if (reply.source && own === "" && driver?.own() === "") driver.show(reply.driver);
   if (reply.run || reply.check) saveLastRun(request.source, own);
-  showResults(reply);
   return reply;
 }
 
@@ -321,6 +320,7 @@ function markBusy(action) {
 async function run(requested, options) {
   const reply = await submit("run", options);
   if (!reply) return;
+  showResults(reply);
   if (page.progress) showGrade(reply);
   if (reply.run) {
     ownLink = reply.run.link;
@@ -328,13 +328,16 @@ async function run(requested, options) {
     openRun(reply.run, reply, requested && !reply.problem && !reply.checks);
   }
   refresh();
+  if (requested && reply.suspect && !isCurrent(checked)) check(false); // for the line that is to blame
+  else if (requested && reply.console && reply.driver === undefined && report) reveal("program-console");
   if (requested) reveal(reply.problem ? "program-problem" : reply.checks ? "program-grade" : "program-picture");
 }
 
-/** @param {boolean} requested Whether the user pressed Check. Otherwise the picture stays. */
+/** @param {boolean} requested Whether the user pressed Check. Otherwise the picture and the console stay. */
 async function check(requested) {
   const reply = await submit("check");
   if (!reply) return;
+  if (requested) showResults(reply);
   if (reply.source) { // otherwise the server never saw the code
     checked = reply;
     if (reply.check) report?.show(reply.check);
@@ -345,7 +348,7 @@ async function check(requested) {
   if (first && requested) openProbe(first, false);
   refresh();
   if (finding) revealLine(finding);
-  byId("check-status").parentElement?.scrollTo(0, 0);
+  if (reply.check) byId("check-status").parentElement?.scrollTo(0, 0);
   if (requested) reveal(reply.problem ? "program-problem" : "check-status");
 }
 
