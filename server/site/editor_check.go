@@ -75,7 +75,9 @@ func (s *Site) checkProgram(r *http.Request, x *editorView, request programReque
 		}
 		return reply, nil
 	} else if err != nil {
-		return reply, reply.reject(c, err)
+		reply.Console = s.refusalNotes(r, x, request.job(r, base), err)
+		err = reply.reject(c, err)
+		return reply, err
 	}
 	builder.AddReport(result, report)
 	for i := range result.Limits {

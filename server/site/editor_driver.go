@@ -3,6 +3,7 @@ package site
 import (
 	"errors"
 	"net/http"
+	"slices"
 
 	"lockstep/server/internal/exploreapi"
 	"lockstep/server/internal/grading"
@@ -53,6 +54,26 @@ func (s *Site) linkedDriver(r *http.Request, linked *run.Run, known string) *pro
 		}
 	}
 	return &programDriver{Source: source, Own: true}
+}
+
+// refusalNotes returns the notes from a run of the driver that a refusal suggests. A slip such
+// as the other client's option style is often why that driver failed.
+func (s *Site) refusalNotes(r *http.Request, x *editorView, job exploreapi.Job, err error) []consoleLine {
+	refusal, ok := errors.AsType[*driver.Refusal](err)
+	if !ok || refusal.Source == "" {
+		return nil
+	}
+	job.Driver = refusal.Source
+	prepared, err := s.config.Checks.Prepare(r.Context(), job)
+	if err != nil {
+		return nil
+	}
+	result, err := grading.Play(s.programPlayer(r.Context()), grading.WithProgram(x.base, prepared.Program))
+	if err != nil {
+		return nil
+	}
+	console := s.describeResult(s.config.Phrases[langOf(r)], &result).Console
+	return slices.DeleteFunc(console, func(line consoleLine) bool { return line.Line == 0 })
 }
 
 // reject makes an error in the program, or a refusal to drive it, the reply's problem. It

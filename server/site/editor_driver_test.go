@@ -58,6 +58,10 @@ func TestEditorExplainsARefusedDriver(t *testing.T) {
 		if p == nil || !strings.Contains(p.Advice, "never calls work()") || p.File != programEditor || p.Line < 3 || p.Line > 5 {
 			t.Errorf("%s: problem %+v", path, p)
 		}
+		wrongStyle := strings.Replace(lockModule, `"PX", 5000, "NX"`, "{ NX: true, PX: 5000 }", 1)
+		if reply := submit(t, s, path, programRequest{Source: &wrongStyle}, http.StatusOK); reply.Problem == nil || len(reply.Console) == 0 || reply.Console[0].Line != 4 {
+			t.Errorf("%s: problem %+v, notes %+v", path, reply.Problem, reply.Console)
+		}
 	}
 	if p := submit(t, s, "/en/code", programRequest{Source: new("\nmissing()")}, http.StatusOK).Problem; p == nil || p.Line != 2 || !strings.Contains(p.Message, "ReferenceError") {
 		t.Errorf("an exception in code without a lock: %+v", p)

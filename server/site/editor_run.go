@@ -188,7 +188,8 @@ func (s *Site) runSource(r *http.Request, x *editorView, base run.Run, request p
 			prepared = result
 		} else if !errors.As(err, &refusal) {
 			reply := programReply{Source: *request.Source, Driver: describeDriver(c, nil, job.Driver)}
-			return reply, reply.reject(c, err)
+			err = reply.reject(c, err)
+			return reply, err
 		}
 	}
 	base.Params = slices.DeleteFunc(slices.Clone(base.Params), run.Param.IsProgram)
@@ -196,6 +197,7 @@ func (s *Site) runSource(r *http.Request, x *editorView, base run.Run, request p
 	reply.Driver = describeDriver(c, prepared, job.Driver)
 	// A refused program runs as it is, for its console. Without a lock, an exception says more.
 	if p := reply.Problem; p != nil && refusal != nil && (refusal.Kind != driver.NoLock || p.kind == trace.FailNoWork) {
+		reply.Console = append(reply.Console, s.refusalNotes(r, x, job, refusal)...)
 		err = reply.reject(c, refusal)
 	}
 	return reply, err

@@ -126,10 +126,9 @@ export function createReport({ play, reveal }) {
 
   return {
     show,
-    /** Removes the report, for code that could not be checked. */
+    /** Removes the report, for code that could not be checked. An open replay keeps its story. */
     hide() {
-      report = selected = undefined;
-      items = [];
+      report = undefined;
       part("report").hidden = part("rest").hidden = true;
       part("status").replaceChildren();
     },
@@ -140,7 +139,7 @@ export function createReport({ play, reveal }) {
      * @param {string | undefined} link The run in the picture.
      */
     render(current, link) {
-      for (const name of ["report", "rest", "replay"]) part(name).classList.toggle("stale", !current);
+      for (const name of ["report", "rest", "replay"]) part(name).classList.toggle("stale", !current || !report);
       part("stale").hidden = current || !report;
       const matching = items.filter(({ replay }) => replay.link === link);
       const playing = matching.find((item) => item === selected) ?? matching[0];
