@@ -79,7 +79,7 @@ func reviewPrograms(events []trace.Event) *programHistory {
 // defect matches the errors that a program does not raise on purpose: those of the
 // JavaScript engine, of Lockstep and of the Redis clients.
 var defect = regexp.MustCompile(`^(Type|Reference|Syntax|Range|Eval|URI|Reply|Simple|MaxRetriesPerRequest|Watch)Error\b|ErrorReply\b|` +
-	`not supported|\(\) before |^Error: (ERR|WRONGTYPE|READONLY|NOREPLICAS|NOSCRIPT|OOM|EXECABORT) |` +
+	`not supported|is not part of the program|cannot find the file|the lock needs the value of|\(\) before |^Error: (ERR|WRONGTYPE|READONLY|NOREPLICAS|NOSCRIPT|OOM|EXECABORT) |` +
 	`(?i:connection|socket|client) (is |already |in subscriber )?(close|offline|opened|mode|timeout)|Disconnects client|` +
 	`Command timed out|ECONN|ETIMEDOUT|Stream isn't writeable|already connecting|sentinels are unreachable`)
 

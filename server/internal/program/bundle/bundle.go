@@ -25,6 +25,9 @@ type Bundle struct {
 	LegacyDecorators bool `json:"legacyDecorators,omitempty"`
 	DefineFields     bool `json:"defineFields,omitempty"`
 
+	// BrokenAliases are the specifiers that tsconfig.json maps to files that do not exist.
+	BrokenAliases []string `json:"brokenAliases,omitempty"`
+
 	// Outline asks for a run that describes the program instead of running it.
 	Outline bool `json:"outline,omitempty"`
 }

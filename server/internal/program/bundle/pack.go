@@ -125,6 +125,9 @@ func (p *packer) addImport(resolve resolver, importer int, r request) error {
 	if f := &p.Files[importer]; len(found.Errors) > 0 && !drivable && !f.Library() && r.kind == api.ResolveJSImportStatement && IsPath(r.specifier) {
 		return f.importError(r.specifier, fmt.Sprintf("cannot find the file %q", r.specifier))
 	}
+	if len(found.Errors) > 0 && !p.Files[importer].Library() && !slices.Contains(p.BrokenAliases, r.specifier) && isAlias(p.paths[importer], r.specifier) {
+		p.BrokenAliases = append(p.BrokenAliases, r.specifier)
+	}
 	if len(found.Errors) > 0 || found.External || !slices.Contains(sourceExtensions, strings.ToLower(filepath.Ext(found.Path))) {
 		return nil // it fails when it is used
 	}

@@ -28,6 +28,9 @@ type compiled struct {
 	text      string        // of the user's own files, as written
 	redlock   func() string // the version that "redlock" means unless a copy is installed
 	callsWork bool          // they use work or enter from the lockstep module
+
+	missing       []string // the modules that they import and Lockstep lacks
+	brokenAliases []string // see [bundle.Bundle]
 }
 
 // compileProgram compiles the value of a program parameter. A single file that the
@@ -53,7 +56,7 @@ func compileProgram(program string) (*compiled, error) {
 func compileFiles(files *bundle.Bundle, text string, driven *bundle.Driven) (*compiled, error) {
 	redlock := sync.OnceValue(func() string { return chooseRedlock(text) })
 	if len(files.Files) == 1 && !files.DefineFields && !bundle.HasTypeArguments(files.Files[0].Source) {
-		code := &compiled{text: text, redlock: redlock, positions: unmappedPositions()}
+		code := &compiled{text: text, redlock: redlock, brokenAliases: files.BrokenAliases, positions: unmappedPositions()}
 		if code.addDriver(driven); code.compile(bundle.Normalize(files.Files[0].Source)) == nil {
 			return code, nil
 		}
@@ -62,7 +65,7 @@ func compileFiles(files *bundle.Bundle, text string, driven *bundle.Driven) (*co
 	if err != nil {
 		return nil, err
 	}
-	code := &compiled{text: text, redlock: redlock}
+	code := &compiled{text: text, redlock: redlock, brokenAliases: files.BrokenAliases}
 	if code.positions, err = mappedPositions(files, output); err != nil {
 		return nil, err
 	}
@@ -104,7 +107,11 @@ func (c *compiled) rewrite(tree *ast.Program, wrapped bool) {
 	}
 	own := func(at file.Idx) bool { return c.of(tree.File.Position(int(at)-tree.File.Base())) > 0 }
 	c.callsWork = strings.Contains(c.text, "lockstep") && callsWork(tree, own)
+	c.missing = missingImports(tree, own)
 	linkImports(tree, own)
+	if len(c.missing) > 0 {
+		guardDecisions(tree, own)
+	}
 	instrument(tree, own)
 }
 
@@ -112,11 +119,14 @@ func parseCommonJS(file, parameters, source string) (*ast.Program, error) {
 	return sobek.Parse(file, "(function ("+parameters+") {"+source+"\n})", parser.WithDisableSourceMaps)
 }
 
-// compileCommonJS compiles an embedded module.
-func compileCommonJS(file, parameters, source string) (*sobek.Program, error) {
-	tree, err := parseCommonJS(file, parameters, source)
+// compileCommonJS compiles an embedded module, with [guardDecisions] if guarded is set.
+func compileCommonJS(name, parameters, source string, guarded bool) (*sobek.Program, error) {
+	tree, err := parseCommonJS(name, parameters, source)
 	if err != nil {
 		return nil, err
+	}
+	if guarded {
+		guardDecisions(tree, func(file.Idx) bool { return false })
 	}
 	return sobek.CompileAST(tree, false)
 }

@@ -26,7 +26,7 @@ func compileDriven(files *bundle.Bundle) (*compiled, error) {
 		return nil, err
 	}
 	code.callsWork = true
-	if code.setup, err = compileCommonJS(bundle.DriverFile, "", driven.Setup); err != nil {
+	if code.setup, err = compileCommonJS(bundle.DriverFile, "", driven.Setup, false); err != nil {
 		return nil, &run.ProgramError{Kind: run.ProgramSyntax, File: bundle.DriverFile, Line: 1,
 			Message: "the part of the driver before your code must be plain JavaScript, without import or await: " + err.Error()}
 	}

@@ -25,11 +25,13 @@ type viewKey struct {
 
 // installImports defines the functions that [linkImports] inserts.
 func (p *process) installImports() {
-	p.views, p.placeholders = make(map[viewKey]*sobek.Object), make(map[*sobek.Object]string)
+	p.views, p.placeholders = make(map[viewKey]*sobek.Object), make(map[*sobek.Object]missingValue)
 	define := func(name string, function any) {
 		value := p.vm.ToValue(function)
 		must(value, p.vm.GlobalObject().DefineDataProperty(name, value, sobek.FLAG_FALSE, sobek.FLAG_FALSE, sobek.FLAG_FALSE))
 	}
+	define(decisionMarker, p.decide)
+	define(libraryDecisionMarker, p.decideInLibrary)
 	define(importMarker, func(name string) *sobek.Object { return p.view(name, true) })
 	define(dynamicImportMarker, func(name string, mode sobek.Value) *sobek.Promise {
 		promise, resolve, reject := p.vm.NewPromise()
@@ -55,11 +57,11 @@ func (p *process) require(name string, mode sobek.Value) *sobek.Object {
 // notFound returns Node's error if an eager import must fail, or nil. A module that
 // exists in production never does, because a catch block would run in its place.
 func (p *process) notFound(name string, view *sobek.Object, mode sobek.Value) *sobek.Object {
-	reason, missing := p.placeholders[view]
+	value, missing := p.placeholders[view]
 	if !missing || mode == nil || mode.String() != eagerMarker || AlwaysBuiltin(name) {
 		return nil
 	}
-	return assign(p.newError(reason), member{"code", "MODULE_NOT_FOUND"})
+	return assign(p.newError(value.reason), member{"code", "MODULE_NOT_FOUND"})
 }
 
 // probed are the properties that promises and interop code look for on any value.
@@ -78,17 +80,17 @@ func (p *process) view(name string, namespace bool) *sobek.Object {
 	if err == nil {
 		exports = p.load(file)
 		missing = func(property string) sobek.Value {
-			return p.placeholder(fmt.Sprintf("%s.%s is not supported in Lockstep", name, property), false)
+			return p.placeholder(fmt.Sprintf("%s.%s is not supported in Lockstep", name, property), "")
 		}
 	} else {
 		exports = p.failingFunction(err.Error())
-		missing = func(string) sobek.Value { return p.placeholder(err.Error(), bundle.IsPath(name)) }
+		missing = func(string) sobek.Value { return p.placeholder(err.Error(), name) }
 	}
 	view := p.withFallback(exports, func(property string, value sobek.Value) sobek.Value {
 		switch {
 		case value == exports: // as in Redis.Redis, whose missing members need names too
 			return p.view(name, false)
-		case value != nil:
+		case value != nil && (err == nil || !p.readsAsData(property)):
 			return value
 		case namespace && property == "default" && err != nil && bundle.IsPath(name):
 			return missing(property)
@@ -100,7 +102,7 @@ func (p *process) view(name string, namespace bool) *sobek.Object {
 		return missing(property)
 	})
 	if p.views[key] = view; err != nil {
-		p.placeholders[view] = err.Error()
+		p.placeholders[view] = missingValue{module: name, reason: err.Error(), whole: true}
 	}
 	return view
 }
@@ -109,6 +111,9 @@ func (p *process) moduleFile(name string) (string, error) {
 	if bundle.IsPath(name) {
 		return "", fmt.Errorf("the file %q is not part of the program; paste its code in, or use lockstep run, which includes the files that a program imports by a literal path", name)
 	}
+	if slices.Contains(p.code.brokenAliases, name) {
+		return "", fmt.Errorf("cannot find the file %q; check its spelling and the paths option in tsconfig.json", name)
+	}
 	if name == "redlock" {
 		name = p.code.redlock()
 	}
@@ -116,20 +121,31 @@ func (p *process) moduleFile(name string) (string, error) {
 }
 
 // placeholder stands for something that Lockstep lacks, and ends the process when it is
-// called, constructed or converted. Its members are placeholders too, unless it may be
-// the user's data: a setting must not silently read as true.
-func (p *process) placeholder(reason string, data bool) *sobek.Object {
-	return p.withFallback(p.failingFunction(reason), func(property string, value sobek.Value) sobek.Value {
+// called, constructed or converted. Its members are placeholders too, unless it comes from
+// one of the user's files. module is the missing module, or "" for a missing export; see
+// [guardDecisions] for the former.
+func (p *process) placeholder(reason, module string) *sobek.Object {
+	placeholder := p.withFallback(p.failingFunction(reason), func(property string, value sobek.Value) sobek.Value {
 		switch {
-		case value != nil:
+		case value != nil && !p.readsAsData(property):
 			return value
 		case slices.Contains(probed, property):
 			return sobek.Undefined()
-		case data:
+		case bundle.IsPath(module):
 			p.unsupported(reason)
 		}
-		return p.placeholder(reason, false)
+		return p.placeholder(reason, module)
 	})
+	if module != "" {
+		p.placeholders[placeholder] = missingValue{module: module, reason: reason}
+	}
+	return placeholder
+}
+
+// readsAsData reports whether the program itself reads a property that a placeholder has only
+// because it is a function, as in config.name.
+func (p *process) readsAsData(property string) bool {
+	return (property == "name" || property == "length" || property == "toString") && p.lines.search(1) > 0
 }
 
 func (p *process) failingFunction(reason string) *sobek.Object {

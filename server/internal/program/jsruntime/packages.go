@@ -151,11 +151,15 @@ func (p *process) load(file string) *sobek.Object {
 	if exports, ok := p.modules[file]; ok {
 		return exports
 	}
-	code := p.engine.builtins[file]
+	key, guarded := file, p.code.guardsEmbedded(file)
+	if guarded {
+		key += libraryDecisionMarker
+	}
+	code := p.engine.builtins[key]
 	if code == nil {
 		source := must(fs.ReadFile(p.engine.files, file))
-		code = must(compileCommonJS(file, "module, exports, require", `"use strict";`+string(source)))
-		p.engine.builtins[file] = code
+		code = must(compileCommonJS(file, "module, exports, require", `"use strict";`+string(source), guarded))
+		p.engine.builtins[key] = code
 	}
 	require := func(call sobek.FunctionCall) sobek.Value {
 		required, err := p.engine.requiredFile(file, call.Argument(0).String())

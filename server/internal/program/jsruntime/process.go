@@ -31,8 +31,8 @@ type process struct {
 	modules   map[string]*sobek.Object
 	lines     lineTracker
 
-	views        map[viewKey]*sobek.Object // the modules as the program sees them
-	placeholders map[*sobek.Object]string  // of modules that Lockstep lacks, with the reason
+	views        map[viewKey]*sobek.Object      // the modules as the program sees them
+	placeholders map[*sobek.Object]missingValue // of modules that Lockstep lacks
 
 	timers    timerQueue
 	sockets   map[world.ConnID]*socket
