@@ -6,3 +6,8 @@ note.callback: "{client} never calls the callback given to {call}. Await the res
 note.object: "{client} sends the object given to {call} as the text “[object Object]”."
 note.instead: "Use {code}."
 note.timer: "A timer of {subject} fires."
+note.idle: "Only this timer keeps the program alive, and it does not use the lock, so Lockstep stops the program here."
+note.env: "The program read unset environment variables: {subject}. In Lockstep, process.env holds only REDIS_URL and REDIS_URLS, and .env files are not read. Set others at the start of the program, or in a file that it imports first."
+note.connect: "This client is never connected. node-redis 3 connected by itself and took callbacks. Lockstep runs node-redis 5, which needs await client.connect() and returns promises."
+note.see: "The note on line {line} may explain this."
+verdict.advice.unsupported: "Lockstep cannot run this part of the program, although it may work in Node.js."

@@ -6,3 +6,8 @@ note.callback: "{client} tidak akan memanggil callback yang diberikan kepada {ca
 note.object: "{client} menghantar objek yang diberikan kepada {call} sebagai teks “[object Object]”."
 note.instead: "Gunakan {code}."
 note.timer: "Pemasa {subject} tercetus."
+note.idle: "Hanya pemasa ini yang memastikan program terus berjalan, dan ia tidak menggunakan kunci, jadi Lockstep menghentikan program di sini."
+note.env: "Program membaca pemboleh ubah persekitaran yang tidak ditetapkan: {subject}. Dalam Lockstep, process.env hanya mengandungi REDIS_URL dan REDIS_URLS, dan fail .env tidak dibaca. Tetapkan yang lain pada permulaan program, atau dalam fail yang diimport paling awal."
+note.connect: "Klien ini tidak pernah disambungkan. node-redis 3 bersambung sendiri dan menerima callback. Lockstep menjalankan node-redis 5, yang memerlukan await client.connect() dan memulangkan promise."
+note.see: "Nota pada baris {line} mungkin menjelaskan puncanya."
+verdict.advice.unsupported: "Lockstep tidak dapat menjalankan bahagian program ini, walaupun ia mungkin berfungsi dalam Node.js."

@@ -6,3 +6,8 @@ note.callback: "{client} 不会调用传给 {call} 的回调函数，请用 awai
 note.object: "{client} 会把传给 {call} 的对象当作字符串“[object Object]”发送。"
 note.instead: "请改用 {code}。"
 note.timer: "{subject} 的定时器触发。"
+note.idle: "程序仅因这个定时器而保持运行，而它与锁无关，因此 Lockstep 在此结束程序。"
+note.env: "程序读取了未设置的环境变量：{subject}。在 Lockstep 中，process.env 只有 REDIS_URL 和 REDIS_URLS，也不会读取 .env 文件。请在程序开头或最先导入的文件中设置其他变量。"
+note.connect: "这个客户端从未建立连接。node-redis 3 会自动连接并使用回调；Lockstep 运行的是 node-redis 5，需要先 await client.connect()，命令返回 Promise。"
+note.see: "原因可能见第 {line} 行的提示。"
+verdict.advice.unsupported: "Lockstep 无法运行这部分代码，但它在 Node.js 中可能是正常的。"

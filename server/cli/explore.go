@@ -162,7 +162,7 @@ func (c *exploreCommand) print(w io.Writer, words phrase.Catalog, result *explor
 	lines := append([]string{explore.Title(words, result), ""}, explore.Explain(words, result)...)
 	if result.Found {
 		lines = append(lines, "", words.Say("explore.replay"), "  "+c.replayCommand(report))
-		if report.Link == "" {
+		if !isPrintable(report.Link) {
 			lines = append(lines, words.Say("links.too-large"))
 		} else {
 			lines = append(lines, words.Say("explore.open"), "  /"+c.Lang+"/run/"+report.Link)

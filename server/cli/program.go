@@ -15,6 +15,7 @@ import (
 	"lockstep/server/runs"
 	"lockstep/sim/run"
 	"lockstep/sim/trace"
+	"lockstep/web/narrate"
 )
 
 const defaultWorld = "redlock"
@@ -106,7 +107,7 @@ func programFailure(argument string, events []trace.Event) error {
 	for i := range events {
 		if e := &events[i]; e.Kind == trace.Failure {
 			reason := map[string]string{
-				trace.FailException: "failed: " + visible(e.Detail),
+				trace.FailException: "failed: " + visible(narrate.ErrorText(e.Detail)),
 				trace.FailHang:      "hangs: it never finished",
 				trace.FailNoWork:    "never did the work; call work() from the lockstep module while holding the lock",
 			}[e.What]

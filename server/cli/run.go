@@ -55,6 +55,7 @@ type telling struct {
 	words    phrase.Catalog
 	lang     string
 	brief    bool   // print only the decisive events
+	web      bool   // the run is also served
 	refusal  string // why the program has no driver, if it seems to need one
 }
 
@@ -118,7 +119,7 @@ func (c *runCommand) Run(env *environment) error {
 // A generated driver goes to standard output if that is text, and otherwise to standard error.
 func (c *runCommand) load(env *environment, text bool) (*telling, *scenario.Library, error) {
 	argument := c.Scenario
-	t := &telling{lang: c.Lang, brief: c.Brief}
+	t := &telling{lang: c.Lang, brief: c.Brief, web: c.Web}
 	source, err := c.takeProgram()
 	if err != nil {
 		return nil, nil, err

@@ -51,7 +51,7 @@ func (p *runPage) admit(library *scenario.Library) error {
 // localLink returns a link to r that works on the library's server even if the program is
 // too large for an ordinary one. It returns "" if the rest of the run is too large.
 func localLink(library *scenario.Library, r run.Run) string {
-	if link := library.Link(&r); isLink(link) {
+	if link := library.Link(&r); isPrintable(link) {
 		return link
 	}
 	r.Params = slices.Clone(r.Params)
@@ -71,3 +71,9 @@ func isLink(link string) bool {
 	_, err := run.Parse(link)
 	return err == nil
 }
+
+// maxPrintedLink keeps a link from flooding the terminal. Proxies commonly refuse longer ones too.
+const maxPrintedLink = 8000
+
+// isPrintable reports whether a transcript shows a link.
+func isPrintable(link string) bool { return len(link) <= maxPrintedLink && isLink(link) }

@@ -263,7 +263,7 @@ func describeProblem(c phrase.Catalog, p *grading.Problem) *programProblem {
 		described.Message = p.Message
 	}
 	described.locate(p.File, p.Line)
-	if strings.Contains(p.Message, "is not supported in Lockstep") {
+	if trace.Unsupported(p.Message) {
 		described.Advice = c.Say("editor.problem.unsupported.advice")
 	}
 	return described

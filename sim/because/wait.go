@@ -101,6 +101,10 @@ type waiter struct {
 	holding  holding      // of a program
 	replies  replyTracker // of a program
 	askedKey string       // the key of its last command
+
+	// These describe a program's last attempt.
+	lastAsk   trace.Time
+	atLastAsk currentWait
 }
 
 // currentWait is the wait a client is in.
@@ -137,6 +141,7 @@ func (w *Waiting) Feed(e *trace.Event) {
 	w.feed(e)
 	if w.programs {
 		w.activateHolder(e)
+		w.trackIdle(e)
 	}
 }
 

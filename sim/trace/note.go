@@ -9,13 +9,32 @@ const LevelNote = "note"
 // NoteTimer is the kind of a [Note] that says that a timer fires. Its Subject is the delay.
 const NoteTimer = "timer"
 
-// Note says that a Redis client dropped or garbled part of a call, as the real package does.
+// The kinds of a [Note] about the process.
+const (
+	NoteIdle        = "idle"    // it was stopped, because only an unrelated timer kept it alive
+	NoteEnvironment = "env"     // it failed after reading the unset variables in Subject
+	NoteConnect     = "connect" // it never connected its node-redis client
+)
+
+// Note is Lockstep's remark about a line, usually that a Redis client dropped or garbled part
+// of a call, as the real package does.
 type Note struct {
-	Kind    string // "option", "argument", "callback", "object" or NoteTimer
+	Kind    string // "option", "argument", "callback", "object" or one of the constants
 	Client  string // "node-redis" or "ioredis"
 	Call    string // such as "set()"
 	Subject string // the options or arguments concerned
 	Instead string // code that has the intended effect; may be empty
+}
+
+// Dropped reports whether the note is about a call that a Redis client dropped or garbled in part.
+func (n Note) Dropped() bool {
+	return n.Kind == "option" || n.Kind == "argument" || n.Kind == "callback" || n.Kind == "object"
+}
+
+// Unsupported reports whether an error message is about something that Lockstep or the run's
+// files lack, rather than an error that the program would also have in Node.js.
+func Unsupported(message string) bool {
+	return strings.Contains(message, "is not supported in Lockstep") || strings.Contains(message, "is not part of the program")
 }
 
 // maxNoteField keeps a note well below the size at which an event's Detail is cut.

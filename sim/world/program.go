@@ -27,6 +27,8 @@ type Program struct {
 	sections, open []*programSection // all, and those that it has not left
 	task           int
 
+	activity programActivity
+
 	depth, entries int // critical sections that are open, and ever entered
 	firstEntry     trace.Local
 	logLines       int
@@ -166,10 +168,14 @@ func (p *Program) Send(conn ConnID, args []string) {
 		if slices.Contains(args, "FENCE") {
 			p.info.Fence = trace.FenceRedis
 		}
+		p.noteActivity()
 		p.Phase(step, 0)
 	case *host:
 		c.lock = p.conns[conn-1].Send(p.lock, args)
 		purpose = c.lock.Purpose()
+		if c.lock.NamesLock() {
+			p.noteActivity()
+		}
 	}
 	p.w.programs.sending = c
 	p.env.Send(conn, Command{ID: len(p.commands), Args: args, Step: step, Purpose: purpose, Grants: accepted})

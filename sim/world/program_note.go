@@ -11,10 +11,16 @@ func (p *Program) Note(note trace.Note) {
 	count := 0
 	for i := range p.w.events {
 		if e := &p.w.events[i]; e.Kind == trace.Log && e.What == trace.LevelNote {
-			if count++; count == maxNotes || e.File == p.env.a.file && e.Line == p.env.a.line {
+			if count++; count == maxNotes || e.File == p.env.a.file && e.Line == p.env.a.line && sameTopic(e, note) {
 				return
 			}
 		}
 	}
 	p.report(trace.Event{Kind: trace.Log, What: trace.LevelNote, Detail: shownReply(note.String())})
+}
+
+// sameTopic reports whether an earlier note on the same line makes note redundant.
+func sameTopic(earlier *trace.Event, note trace.Note) bool {
+	other, _ := earlier.Note()
+	return other.Kind == note.Kind || other.Dropped() && note.Dropped()
 }

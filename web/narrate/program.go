@@ -11,7 +11,23 @@ import (
 
 // Failure returns the sentence for a Failure event.
 func Failure(c phrase.Catalog, e *trace.Event) string {
-	return seen(c.Say("program.failure."+e.What, "who", e.Who, "line", words.SourceLine(e.File, e.Line), "error", strings.TrimSuffix(oneLine(e.Detail), ".")))
+	return seen(c.Say("program.failure."+e.What, "who", e.Who, "line", words.SourceLine(e.File, e.Line), "error", strings.TrimSuffix(ErrorText(e.Detail), ".")))
+}
+
+// maxMultilineError is how many characters of an error with several lines are shown.
+const maxMultilineError = 100
+
+// ErrorText returns a program's error as one line. A message with several lines is usually a
+// dump of data, so it keeps only its beginning.
+func ErrorText(detail string) string {
+	if !strings.Contains(strings.TrimSpace(detail), "\n") {
+		return oneLine(detail)
+	}
+	text := strings.Join(strings.Fields(detail), " ")
+	if runes := []rune(text); len(runes) > maxMultilineError {
+		text = string(runes[:maxMultilineError]) + "…"
+	}
+	return oneLine(text)
 }
 
 func (t teller) isProgram(who string) bool {

@@ -39,9 +39,13 @@ func (j *judge) advise(failure *trace.Event) {
 	if len(nodes) > 0 {
 		j.more(j.c.Say("verdict.unreachable", "who", failure.Who, "nodes", words.List(j.c, nodes)))
 	}
-	if failure.What == trace.FailNoWork {
+	switch {
+	case failure.What == trace.FailException && trace.Unsupported(failure.Detail):
+		j.more(j.c.Say("verdict.advice.unsupported"))
+	case j.explainedByNote():
+	case failure.What == trace.FailNoWork:
 		j.noWork(failure, len(nodes) > 0)
-	} else {
+	default:
 		j.more(j.c.Say("verdict.advice." + failure.What))
 	}
 }

@@ -58,6 +58,7 @@ func Judge(c phrase.Catalog, events []*trace.Event) Verdict {
 		j.more(c.Say(key, "resource", e.Resource))
 	case len(w.Events) > 0:
 		j.broken()
+		j.pointToNote()
 	case w.Wait != because.Wait{}:
 		j.stuck()
 	default:

@@ -307,7 +307,7 @@ func (r *reader) log(e *trace.Event, now moment) {
 		delay, _ := time.ParseDuration(note.Subject)
 		t := &tick{now, e.Who, timerID{pos, trace.Duration(delay.Microseconds())}}
 		r.ticks, r.client(e.Who).tick = append(r.ticks, t), t
-	default:
+	case note.Kind != trace.NoteIdle:
 		r.notes = append(r.notes, Note{pos, text("note", "note", note)})
 	}
 }

@@ -21,7 +21,7 @@ func notesOf(events []trace.Event, lang string) (notes []string) {
 }
 
 func TestNotes(t *testing.T) {
-	const set = " Use set(key, value, { NX: true, PX: 5000 })."
+	set := func(options string) string { return " Use set(key, value, { " + options + " })." }
 	options := func(names, call string) string {
 		return "ignores " + names + " in the options of " + call + "(), without an error."
 	}
@@ -30,12 +30,15 @@ func TestNotes(t *testing.T) {
 	}
 	words := check(lessons.Phrases(lessons.FS, "en"))
 	for _, tt := range [][2]string{
-		{redis + `r.set("k", "v", {nx: true, px: 900})`, "node-redis " + options("nx, px", "set") + set},
-		{redis + `r.set("k", "v", {type: "PX", value: 900})`, "node-redis " + options("type, value", "set") + set},
-		{redis + `r.multi().set("k", "v", {EX: 9, PX: 900})`, "node-redis " + options("PX", "set") + set},
-		{redis + `r.set("k", "v", {"a|<b>": 1})`, "node-redis " + options("a¦<b>", "set") + set},
-		{redis + `r.set("k", "v", "PX", 900, "NX")`, arguments("'PX', 900, 'NX'", "set") + set},
-		{redis + `r.setNX("k", "v", {PX: 900})`, arguments("{ PX }", "setNX") + set},
+		{redis + `r.set("k", "v", {nx: true, px: 900})`, "node-redis " + options("nx, px", "set") + set("NX: true, PX: 900")},
+		{redis + `r.set("k", "v", {type: "PX", value: 900})`, "node-redis " + options("type, value", "set") + set("PX: 900")},
+		{redis + `r.multi().set("k", "v", {EX: 9, PX: 900})`, "node-redis " + options("PX", "set") + set("EX: 9")},
+		{redis + `r.set("k", "v", {"a|<b>": 1})`, "node-redis " + options("a¦<b>", "set")},
+		{redis + `r.set("k", "v", "PX", 900, "NX")`, arguments("'PX', 900, 'NX'", "set") + set("PX: 900, NX: true")},
+		{redis + `r.set("k", "v", "EX", 30, "NX")`, arguments("'EX', 30, 'NX'", "set") + set("EX: 30, NX: true")},
+		{redis + `r.setEx("k", 30, "v", "NX")`, arguments("'NX'", "setEx") + set("EX: 30, NX: true")},
+		{ioRedis("") + `r.set("k", "v", {condition: "NX", expiration: {type: "EX", value: 30}})`, "ioredis sends the object given to set() as the text “[object Object]”. Use set(key, value, 'EX', 30, 'NX')."},
+		{redis + `r.setNX("k", "v", {PX: 900})`, arguments("{ PX }", "setNX") + set("NX: true, PX: 900")},
 		{redis + `r.unlink("a", "b")`, arguments("'b'", "unlink") + " Use unlink([a, b])."},
 		{redis + `r.sAdd("s", "a", "b")`, arguments("'b'", "sAdd") + " Use sAdd(key, [a, b])."},
 		{redis + `r.watch("a", "b")`, arguments("'b'", "watch") + " Use watch([a, b])."},
@@ -48,7 +51,7 @@ func TestNotes(t *testing.T) {
 		{redis + `require("redis").createClientPool({}, {max: 2})`, "node-redis " + options("max", "createClientPool") + " Use maximum."},
 		{ioRedis(`{database: 1, colour: 1}`) + "\nr.duplicate()", "ioredis " + options("database, colour", "new Redis") + " Use db."},
 		{ioRedis("") + `r.defineCommand("f", {lua: "return 1", numberofkeys: 1})`, "ioredis " + options("numberofkeys", "defineCommand") + " Use numberOfKeys."},
-		{ioRedis("") + `r.set("k", "v", {NX: true})`, "ioredis sends the object given to set() as the text “[object Object]”. Use set(key, value, 'PX', 5000, 'NX')."},
+		{ioRedis("") + `r.set("k", "v", {NX: true})`, "ioredis sends the object given to set() as the text “[object Object]”. Use set(key, value, 'NX')."},
 		{ioRedis("") + `r.set("k", {id})`, "ioredis sends the object given to set() as the text “[object Object]”. Use JSON.stringify()."},
 	} {
 		var got []string

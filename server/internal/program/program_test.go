@@ -160,7 +160,7 @@ func TestFailures(t *testing.T) {
 		{"promise", redis + "await work();\nawait new Promise(() => {})", "", "hang@3; error"},
 		{"promise in main", "async function main() {\nawait new Promise(() => {}) }\nmain()", "", "hang@2; error"},
 		{"blocking command", redis + "await r.blPop('q', 0)", "", "hang@2; error"},
-		{"interval", redis + "setInterval(() => {}, 1000);\nawait work()", "", "hang@2; error"},
+		{"interval", redis + "setInterval(() => {}, 1000);\nawait work()", "", "idle||||; ok"},
 		{"node stays down", redis, `{"at":"0s","crash":{"node":"n1"}}`, "hang@1; error"},
 		{"exit", redis + "await work(); process.exit(); console.log('unreachable')", "", "ok"},
 		{"exit at once", "export {};\nprocess.exit(3)", "", "exception@2 process.exit(3); error"},

@@ -78,8 +78,8 @@ func TestPeriodicWorkers(t *testing.T) {
 		{"hourly", redis + round + "setInterval(round, 3600e3)", "", "ok", "kept starting new rounds"},
 		{"daily", redis + round + "setInterval(round, 86400e3)", "", "ok", "kept starting new rounds"},
 		{"a loop", redis + round + "for (;;) { await round(); await sleep(3600e3) }", "", "ok", "kept starting new rounds"},
-		{"a forgotten timer", redis + longLock + "await work();" + unlock + "setInterval(() => {}, 3600e3)", "", "error", "hangs"},
-		{"rounds that stop", redis + round + "await round(); await round(); setInterval(() => {}, 3600e3)", "", "error", "hangs"},
+		{"a forgotten timer", redis + longLock + "await work();" + unlock + "setInterval(() => {}, 3600e3)", "", "ok", "one at a time"},
+		{"rounds that stop", redis + round + "await round(); await round(); setInterval(() => {}, 3600e3)", "", "ok", "B gave up"},
 	})
 }
 

@@ -97,7 +97,9 @@ func observe(events []trace.Event) *trial {
 				shape
 			}
 			if note, ok := e.Note(); ok {
-				t.dropped = append(t.dropped, remark{at, note.Call + ": " + note.Subject})
+				if note.Dropped() {
+					t.dropped = append(t.dropped, remark{at, note.Call + ": " + note.Subject})
+				}
 			} else if name, ok := strings.CutPrefix(e.Detail, skippedPrefix); ok && ready && own {
 				t.skipped = append(t.skipped, remark{at, name})
 			} else if e.What == "error" && own {

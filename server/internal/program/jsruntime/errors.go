@@ -64,13 +64,14 @@ func (p *process) uncaught(thrown sobek.Value, line int, rejected bool) {
 	err := p.try(func() {
 		text = must(p.call(p.load("lib/util.cjs").Get("format"), thrown)).String()
 		if object, ok := thrown.(*sobek.Object); ok && object.Get("stack") != nil {
-			line = cmp.Or(p.code.ofStackText(object.Get("stack").String()), line)
+			line = cmp.Or(p.code.ofStackText(object.Get("stack").String()), p.lines.origins[object], line)
 		}
 		handled = p.onUncaught != nil && must(p.call(p.onUncaught, thrown, rejected)).ToBoolean()
 	})
 	if _, ordinary := err.(*sobek.Exception); err != nil && !ordinary {
 		p.uncaughtError(err)
 	} else if !handled {
+		p.noteCause(line, text)
 		p.fail(line, p.explain(text))
 	}
 }
@@ -85,7 +86,9 @@ func (p *process) fail(line int, text string) {
 // exit implements process.exit.
 func (p *process) exit(code int) {
 	if code != 0 {
-		p.fail(p.lines.current(), "process.exit("+strconv.Itoa(code)+")")
+		line, text := p.lines.current(), "process.exit("+strconv.Itoa(code)+")"
+		p.noteCause(line, text)
+		p.fail(line, text)
 	}
 	p.exited = true
 	p.vm.Interrupt(nil)

@@ -28,7 +28,7 @@ func (p *process) explain(message string) string {
 	case p.modules[redlock4File] != nil && nodeRedis && method == "evalsha":
 		hint = "redlock 4 needs ioredis clients or node-redis 3, and this program uses node-redis 5"
 	case nodeRedis && version3Method.MatchString(method):
-		hint = "since version 4, node-redis uses promises and camel case, as in await client.setNX()"
+		hint = "this is the API of node-redis 3; since version 4, node-redis needs connect() and uses promises and camel case, as in await client.setNX()"
 	default:
 		return missingMethod.ReplaceAllString(message, "$1 is not a function, or is not supported in Lockstep")
 	}

@@ -1,6 +1,7 @@
 package jsruntime
 
 import (
+	"cmp"
 	"math"
 
 	"github.com/grafana/sobek"
@@ -73,6 +74,9 @@ func (p *process) hostModule() *sobek.Object {
 		{"send", p.send},
 		{"close", p.close},
 		{"note", p.note},
+		{"createdNodeRedis", func() { p.nodeRedisLine = cmp.Or(p.nodeRedisLine, p.lines.current()) }},
+		{"connectedNodeRedis", func() { p.connected = true }},
+		{"readUnset", p.readUnset},
 		{"lazyObject", p.newLazyObject},
 
 		{"enter", func(task int, fence int64) { defer p.resume(); p.here().InTask(task).Enter(fence) }},

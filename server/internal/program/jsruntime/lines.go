@@ -2,6 +2,7 @@ package jsruntime
 
 import (
 	"container/list"
+	"reflect"
 
 	"github.com/grafana/sobek"
 )
@@ -17,11 +18,19 @@ type lineTracker struct {
 	frames    []sobek.StackFrame
 
 	nextAwait int // the line of the await that is about to suspend, or 0
+	awaited   sobek.Value
+
+	// origins holds the first line whose await threw each recent error. A library's error
+	// has no line of the program in its stack.
+	origins map[*sobek.Object]int
 }
 
+const maxOrigins = 256
+
 type continuation struct {
-	line  int
-	await *list.Element // nil unless the program itself awaits
+	line    int
+	await   *list.Element // nil unless the program itself awaits
+	awaited sobek.Value
 }
 
 // install defines the functions that [instrument] inserts. Each returns its argument.
@@ -29,6 +38,9 @@ func (t *lineTracker) install() {
 	define := func(name string, line *int) {
 		marker := t.vm.ToValue(func(call sobek.FunctionCall) sobek.Value {
 			*line = t.current()
+			if name == awaitMarker {
+				t.awaited = call.Argument(0)
+			}
 			return call.Argument(0)
 		})
 		must(marker, t.vm.GlobalObject().DefineDataProperty(name, marker, sobek.FLAG_FALSE, sobek.FLAG_FALSE, sobek.FLAG_FALSE))
@@ -67,7 +79,7 @@ func (t *lineTracker) waitingAt() int {
 func (t *lineTracker) Grab() any {
 	if line := t.nextAwait; line > 0 {
 		t.nextAwait = 0
-		return continuation{line, t.awaits.PushBack(line)}
+		return continuation{line, t.awaits.PushBack(line), t.awaited}
 	}
 	return continuation{line: t.current()}
 }
@@ -76,10 +88,26 @@ func (t *lineTracker) Resumed(grabbed any) {
 	c := grabbed.(continuation)
 	if c.await != nil {
 		t.awaits.Remove(c.await)
+		t.recordOrigin(c)
 	}
 	// The reaction that settles a module belongs to no line.
 	if c.line > 1 || c.await != nil {
 		t.task = c.line
+	}
+}
+
+var promiseType = reflect.TypeFor[*sobek.Promise]()
+
+func (t *lineTracker) recordOrigin(c continuation) {
+	if c.awaited.ExportType() != promiseType {
+		return
+	}
+	promise := c.awaited.Export().(*sobek.Promise)
+	if thrown, ok := promise.Result().(*sobek.Object); ok && promise.State() == sobek.PromiseStateRejected && t.origins[thrown] == 0 {
+		if t.origins == nil || len(t.origins) == maxOrigins {
+			t.origins = make(map[*sobek.Object]int)
+		}
+		t.origins[thrown] = c.line
 	}
 }
 

@@ -39,6 +39,12 @@ type process struct {
 	keepAlive []sobek.Value // functions that report whether a Redis client is busy
 	progress  trace.Local   // when a reply or one of the program's own timers last came
 
+	quiet quietPeriod
+
+	unsetVariables []string // that it has read from process.env, latest last
+	nodeRedisLine  int      // where it first created a node-redis client
+	connected      bool     // it has called connect() on one
+
 	// These describe the current turn of the event loop.
 	newTimer   *timer
 	sent       bool
@@ -105,6 +111,9 @@ func (p *process) run() {
 	})
 	for !p.exited && p.step() {
 	}
+	if !p.exited && !p.client.Worked() {
+		p.noteUnconnected()
+	}
 	// An await that never ends is harmless once the work is done, as in a lost Promise.race.
 	if !p.exited && (p.mainPending() || !p.client.Worked() && p.lines.awaiting()) {
 		p.client.At(p.lines.waitingAt()).Fail(trace.FailHang, "")
@@ -146,16 +155,24 @@ func (p *process) step() bool {
 			deadline = trace.Forever
 		}
 	}
+	keepAlive := p.keepAliveLine()
+	if keepAlive > 0 {
+		deadline = min(deadline, p.client.Now().Add(idleTime))
+	}
 	// As in Node, due timers run before replies that arrived during a pause.
 	var event world.ConnEvent
 	received := false
 	if deadline > p.client.Now() {
 		event, received = p.client.At(p.lines.waitingAt()).Poll(deadline)
 	}
+	if keepAlive > 0 && !received {
+		p.stopIfIdle(keepAlive)
+	}
 	for now := p.client.Now(); !p.exited && p.timers.nextDue() <= now; {
 		t := p.timers.pop()
 		if t.ref {
 			p.progress = now
+			p.countFiring(&t)
 		}
 		p.traceTimer(&t)
 		p.turn(t.line, func() { must(p.call(t.callback)) })

@@ -41,6 +41,10 @@ export function close(socket: number): void;
 export function lazyObject(names: () => string[], get: (name: string) => unknown): object;
 /** Records a note about the running line. The parameters are the fields of trace.Note. */
 export function note(kind: string, client: string, call: string, subject: string, instead: string): void;
+/** These record what may explain a later failure. */
+export function createdNodeRedis(): void;
+export function connectedNodeRedis(): void;
+export function readUnset(variable: string): void;
 
 /** Sections of one task are nested. The first task is 0, and overlapping ones count from 2. */
 export function enter(task: number, fence: number): void;

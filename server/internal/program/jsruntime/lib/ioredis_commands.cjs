@@ -33,13 +33,15 @@ const groups = [
 /** Every command, with a space on either side. */
 const names = ` ${groups.map(([list]) => list).join(" ")} `;
 
-/** What to write in place of an object, which is usually node-redis's options. @param {string} name @param {number} index */
-function insteadOfObject(name, index) {
+/** What to write in place of an object, which is usually node-redis's options. @param {string} name @param {number} index @param {unknown[]} values */
+function insteadOfObject(name, index, values) {
+  const { restateGetEx, restateSet } = require("./redis_restate.cjs");
   if (name.startsWith("eval")) return `${name}(script, 1, key, value)`;
   if (name === "zadd") return "zadd(key, score, member)";
   if (name.endsWith("scan")) return "'MATCH', pattern";
-  if (name === "getex") return "getex(key, 'PX', 5000)";
-  return (name === "set" || name === "setnx") && index > 1 ? "set(key, value, 'PX', 5000, 'NX')" : "JSON.stringify()";
+  if (name === "getex") return restateGetEx("ioredis", values.slice(1));
+  if (index < 2 || (name !== "set" && name !== "setnx")) return "JSON.stringify()";
+  return restateSet("ioredis", [name === "setnx" && "NX", ...values.slice(2)]);
 }
 
 /**
@@ -57,7 +59,7 @@ function encode(name, given, keyPrefix, method) {
   const args = values.map((value, index) => {
     if (typeof value === "string" || value instanceof Uint8Array) return value;
     const text = String(value ?? "");
-    if (text === "[object Object]") note("object", "ioredis", method, "", insteadOfObject(method === name ? command : "", index));
+    if (text === "[object Object]") note("object", "ioredis", method, "", insteadOfObject(method === name ? command : "", index, values));
     return text;
   });
   if (!keyPrefix) return [command, ...args];

@@ -61,8 +61,29 @@ class ConfigService {
 const HttpStatus = { OK: 200, CREATED: 201, ACCEPTED: 202, NO_CONTENT: 204, LOCKED: 423, TOO_MANY_REQUESTS: 429 };
 const dynamicModule = { forFeature: ignored, forRoot: ignored, forRootAsync: ignored, register: ignored, registerAsync: ignored };
 
+class ConfigurableModuleBuilder {
+  #method = "register";
+
+  /** @param {string} method */
+  setClassMethodName(method) {
+    this.#method = method;
+    return this;
+  }
+  setFactoryMethodName() {
+    return this;
+  }
+  setExtras() {
+    return this;
+  }
+  build() {
+    const ConfigurableModuleClass = Object.assign(class {}, { [this.#method]: ignored, [`${this.#method}Async`]: ignored });
+    return { ConfigurableModuleClass, MODULE_OPTIONS_TOKEN: Symbol("MODULE_OPTIONS_TOKEN"), OPTIONS_TYPE: {}, ASYNC_OPTIONS_TYPE: {} };
+  }
+}
+
 /** @type {Record<string, unknown>} */
 const nest = {
+  ConfigurableModuleBuilder,
   ConfigModule: dynamicModule,
   ConfigService,
   ConsoleLogger: Logger,

@@ -15,7 +15,15 @@ const stream = (level) => ({ write: (text = "") => host.log(level, String(text).
 
 const process = Object.assign(new EventEmitter(), {
   argv: ["node", "/program.js"],
-  env: { REDIS_URL: urls[0], REDIS_URLS: urls.join(",") },
+  env: new Proxy(
+    { REDIS_URL: urls[0], REDIS_URLS: urls.join(",") },
+    {
+      get(variables, name) {
+        if (typeof name === "string" && !(name in variables)) host.readUnset(name);
+        return Reflect.get(variables, name);
+      },
+    },
+  ),
   pid: host.pid || [...host.id].reduce((sum, letter) => (sum * 131 + letter.charCodeAt(0)) % 4194301, 7),
   platform: "linux",
   version: "v20.0.0",

@@ -1,4 +1,5 @@
 // The `redis` package, which follows node-redis 5.9.
+const host = require("./host");
 const { RedisClient } = require("./redis_client.cjs");
 const errors = require("./redis_errors.cjs");
 const { auditClient } = require("./redis_options.cjs");
@@ -9,6 +10,7 @@ module.exports = {
   /** @param {object} [options] */
   createClient(options) {
     auditClient("createClient", options);
+    host.createdNodeRedis();
     return new RedisClient(options);
   },
   /** @param {object} [options] @param {object} [poolOptions] */

@@ -1,4 +1,5 @@
 // The client that node-redis's createClient returns.
+const host = require("./host");
 const { Commander, addAliases, refuseResp3Reply } = require("./redis_commander.cjs");
 const { Connection } = require("./redis_connection.cjs");
 const { list } = require("./redis_arguments.cjs");
@@ -56,6 +57,7 @@ class RedisClient extends Commander {
   }
 
   async connect() {
+    host.connectedNodeRedis();
     await this._connection.connect();
     return this;
   }

@@ -2,14 +2,10 @@
 const { parameters } = require("./redis_arguments.cjs");
 const { note, noteArguments } = require("./redis_audit.cjs");
 
-const SET = "set(key, value, { NX: true, PX: 5000 })";
-
 /** Correct calls, by the kind of the last parameter. METHOD stands for the method's name. @type {Record<string, string>} */
 const examples = {
   list: "METHOD(…[a, b])",
   fields: "hSet(key, { a: 1, b: 2 })",
-  setOptions: SET,
-  getExOptions: "getEx(key, { type: 'PX', value: 5000 })",
   evalOptions: "METHOD(script, { keys: [key], arguments: [value] })",
   zAddOptions: "zAdd(key, { score, value }, { NX: true })",
   rangeOptions: "METHOD(key, min, max, { BY: 'SCORE', LIMIT: { offset, count } })",
@@ -18,9 +14,13 @@ const examples = {
   keyScanOptions: "{ MATCH: pattern, COUNT: 100 }",
 };
 
-/** @param {string} method @param {string} kind @param {number} count */
-function example(method, kind, count) {
-  if (["setNX", "setEx", "pSetEx"].includes(method)) return SET;
+/** @param {string} method @param {string} kind @param {number} count @param {unknown[]} given */
+function example(method, kind, count, given) {
+  const { restateGetEx, restateSet } = require("./redis_restate.cjs");
+  if (kind === "getExOptions") return restateGetEx("node-redis", given.slice(1));
+  if (kind === "setOptions") return restateSet("node-redis", given.slice(2));
+  if (method === "setNX") return restateSet("node-redis", ["NX", ...given.slice(2)]);
+  if (method === "setEx" || method === "pSetEx") return restateSet("node-redis", [method === "setEx" ? "EX" : "PX", given[1], ...given.slice(3)]);
   return examples[kind]?.replace("METHOD", method).replace("…", count > 1 ? "key, " : "");
 }
 
@@ -67,11 +67,11 @@ function droppedOptions(kind, options) {
 function noteDropped(method, kind = "", given, count) {
   const options = kind.endsWith("Options") ? given[count - 1] : undefined;
   if (options && (typeof options !== "object" || Array.isArray(options))) {
-    return noteArguments("node-redis", method, given.slice(count - 1), example(method, kind, count));
+    return noteArguments("node-redis", method, given.slice(count - 1), example(method, kind, count, given));
   }
   const dropped = options ? droppedOptions(kind, options) : [];
-  if (dropped.length > 0) note("option", "node-redis", method, dropped.join(", "), example(method, kind, count));
-  else if (given.length > count) noteArguments("node-redis", method, given.slice(count), example(method, kind, count));
+  if (dropped.length > 0) note("option", "node-redis", method, dropped.join(", "), example(method, kind, count, given));
+  else if (given.length > count) noteArguments("node-redis", method, given.slice(count), example(method, kind, count, given));
 }
 
 module.exports = { noteDropped };

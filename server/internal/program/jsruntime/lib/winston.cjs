@@ -32,6 +32,16 @@ function createLogger(options = {}) {
   return logger;
 }
 
+/** It never emits an event, such as "rotate". */
+class Transport {
+  on() {
+    return this;
+  }
+  once() {
+    return this;
+  }
+}
+
 const format = () => ignored;
 for (const name of "align cli colorize combine errors json label logstash metadata ms padLevels prettyPrint printf simple splat timestamp uncolorize".split(" ")) {
   Reflect.set(format, name, ignored);
@@ -43,5 +53,5 @@ module.exports = Object.assign(createLogger(), {
   config,
   createLogger,
   format,
-  transports: { Console: ignored, DailyRotateFile: ignored, File: ignored, Http: ignored, Stream: ignored },
+  transports: { Console: Transport, DailyRotateFile: Transport, File: Transport, Http: Transport, Stream: Transport },
 });

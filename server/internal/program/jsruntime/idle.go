@@ -1,0 +1,71 @@
+package jsruntime
+
+import (
+	"container/list"
+
+	"lockstep/sim/run"
+	"lockstep/sim/trace"
+)
+
+// A service that has had its turn with the lock may stay alive forever, on a heartbeat for
+// example. It is stopped once each of its timers has fired idleFirings times without using
+// the lock, and either idleTime has passed or maxIdleFirings have happened in all.
+const (
+	idleFirings    = 10
+	idleTime       = 2 * trace.Minute
+	maxIdleFirings = 600
+
+	// idleHorizon is the part of a run in which a slow timer has to fire.
+	idleHorizon = trace.Duration(run.TimeLimit) - 60*trace.Minute
+)
+
+// quietPeriod is what has happened since the program last used the lock.
+type quietPeriod struct {
+	activity int
+	start    trace.Local
+	firings  map[int]int // of referenced timers, by the line that set them
+	total    int
+	await    *list.Element // the oldest one at the previous firing
+	blocked  bool          // it was also the oldest at the firing before
+}
+
+// countFiring is called before a referenced timer fires.
+func (p *process) countFiring(t *timer) {
+	q := &p.quiet
+	if q.firings == nil {
+		q.firings = make(map[int]int)
+	}
+	q.firings[t.line]++
+	q.total++
+	oldest := p.lines.awaits.Front()
+	q.await, q.blocked = oldest, oldest == q.await
+}
+
+// keepAliveLine returns the line of a timer if only timers that leave the lock alone keep the
+// program alive, and otherwise 0.
+func (p *process) keepAliveLine() (line int) {
+	q := &p.quiet
+	if activity := p.client.Activity(); q.activity != activity {
+		*q = quietPeriod{activity: activity, start: p.client.Now()}
+	}
+	p.client.SetBlocked(p.lines.awaiting() && (q.total < 2 || q.blocked && q.await != nil))
+	if p.timers.refs == 0 || !p.client.Settled() {
+		return 0
+	}
+	for _, t := range p.timers.timers {
+		if t.ref {
+			if line = t.line; q.firings[line] < int(min(idleFirings, idleHorizon/max(t.delay, 1))) {
+				return 0
+			}
+		}
+	}
+	return line
+}
+
+// stopIfIdle ends a service that has been quiet for long enough. line is from keepAliveLine.
+func (p *process) stopIfIdle(line int) {
+	if q := &p.quiet; q.total >= maxIdleFirings || p.client.Now().Sub(q.start) >= idleTime {
+		p.client.At(line).NoteIdle()
+		p.exited = true
+	}
+}

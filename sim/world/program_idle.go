@@ -1,0 +1,53 @@
+package world
+
+import "lockstep/sim/trace"
+
+// programActivity tells a service that merely stays alive from one that still uses the lock.
+type programActivity struct {
+	uses    int        // commands on the lock or a resource, and critical sections
+	last    trace.Time // of the latest one
+	blocked bool
+}
+
+func (p *Program) noteActivity() {
+	p.activity.uses++
+	p.activity.last = p.w.t
+}
+
+// Activity returns a count that grows whenever the program uses the lock or a resource.
+func (p *Program) Activity() int { return p.activity.uses + p.entries }
+
+// SetBlocked records whether the program has been in the same await while its timers fired.
+func (p *Program) SetBlocked(blocked bool) { p.activity.blocked = blocked }
+
+// Settled reports whether the program has had its turn: it has worked or given up, and
+// does not wait in the middle of using the lock.
+func (p *Program) Settled() bool {
+	if p.depth > 0 {
+		return false
+	}
+	if p.activity.blocked {
+		return p.Worked() && !p.lock.Holding() && !p.trying()
+	}
+	return p.Activity() > 0 || p.trying()
+}
+
+// onlyIdle reports whether some programs still run, and each is settled and has left the
+// lock alone for most of the run.
+func (s *programs) onlyIdle(w *world) bool {
+	some := false
+	for _, p := range s.started {
+		if p.env.a.alive {
+			if some = true; !p.Settled() || p.activity.last >= w.t/2 {
+				return false
+			}
+		}
+	}
+	return some
+}
+
+// NoteIdle records that the process is about to be stopped, because only the timer at the
+// current line and others like it keep it alive.
+func (p *Program) NoteIdle() {
+	p.report(trace.Event{Kind: trace.Log, What: trace.LevelNote, Detail: trace.Note{Kind: trace.NoteIdle}.String()})
+}
