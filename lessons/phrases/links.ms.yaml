@@ -1,2 +1,3 @@
 links.too-large: "Larian ini terlalu besar untuk pautan. Tambah --web pada perintah lockstep run untuk membukanya dalam pelayar."
 links.open: "Buka larian ini di {url} (Ctrl-C menghentikan pelayan)"
+links.until: "Keputusan di bawah hanya meliputi peristiwa sehingga --until."

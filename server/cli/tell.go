@@ -109,8 +109,14 @@ func writeText(env *environment, t *telling) error {
 		}
 	}
 	end := state.Stopped
-	if !isLink(t.link) {
-		_, err := fmt.Fprintf(out, "\nverdict %s, hash %s\n%s\n", end.Verdict, end.Hash, t.words.Say("links.too-large"))
+	if end.Why == trace.EndAsked && end.Verdict != trace.VerdictBroken {
+		fmt.Fprintln(out, t.words.Say("links.until"))
+	}
+	if !isPrintable(t.link) {
+		_, err := fmt.Fprintf(out, "\nverdict %s, hash %s\n", end.Verdict, end.Hash)
+		if err == nil && !t.web {
+			_, err = fmt.Fprintln(out, t.words.Say("links.too-large"))
+		}
 		return err
 	}
 	_, err := fmt.Fprintf(out, "\nverdict %s, hash %s, run %s\n", end.Verdict, end.Hash, t.link)

@@ -74,7 +74,7 @@ func TestRunWeb(t *testing.T) {
 			status <- Run(ctx, []string{"run", filepath.Join(dir, "main.js"), "--brief", "--web"}, stdout, stdout)
 		}()
 		transcript, url, _ := strings.Cut(readThrough(t, printed, "Open the run at"), "Open the run at ")
-		if tooLarge := strings.Contains(transcript, "too large for a link"); tooLarge != (padding != "") || !strings.HasPrefix(url, "http://localhost:") {
+		if strings.Contains(transcript, ", run ") != (padding == "") || strings.Contains(transcript, "Add --web") || !strings.HasPrefix(url, "http://localhost:") {
 			t.Fatalf("got:\n%s\n%s", transcript, url)
 		}
 		os.RemoveAll(dir)

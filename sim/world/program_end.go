@@ -21,6 +21,7 @@ func (s *programs) finish(w *world, why, outcome string) string {
 			outcome = w.check.Outcome()
 		}
 	case limited && outcome != trace.VerdictOK && slices.ContainsFunc(s.started, (*Program).onSchedule):
+	case limited && s.onlyIdle(w):
 	default:
 		outcome = s.reportUnfinished(w, history, outcome)
 	}
