@@ -49,7 +49,7 @@ func (x *search) stuck(w *Why) {
 // refreshed looks for another client's key that the waiting client's own retries kept alive.
 func (x *search) refreshed(obstacles []obstacle, wait *Wait) {
 	for _, o := range obstacles {
-		if o.resets > 1 && o.owner != wait.Who && x.client(o.owner) != nil {
+		if o.resets > 1 && x.isProgram(wait.Who) && o.owner != wait.Who && x.client(o.owner) != nil {
 			cause := Cause{Kind: Refreshed, Who: wait.Who, With: o.owner, Key: o.key, Event: o.reset}
 			x.found = slices.Insert(x.found, min(len(x.found), 1), cause)
 			return
