@@ -40,7 +40,7 @@ func (j *judge) advise(failure *trace.Event) {
 		j.more(j.c.Say("verdict.unreachable", "who", failure.Who, "nodes", words.List(j.c, nodes)))
 	}
 	switch {
-	case failure.What == trace.FailException && trace.Unsupported(failure.Detail):
+	case trace.Unsupported(failure.Detail) && !strings.HasPrefix(failure.Detail, "TypeError"): // that may be a misspelled method
 		j.more(j.c.Say("verdict.advice.unsupported"))
 	case j.explainedByNote():
 	case failure.What == trace.FailNoWork:

@@ -42,6 +42,7 @@ func TestAdviceOnCommonFailures(t *testing.T) {
 		{"node-redis 3 callback", version3 + `client.set("k", id, "NX", () => work())`, "", "error", "node-redis 3 connected by itself"},
 		{"node-redis 3 event", version3 + `client.on("ready", () => work())`, "", "error", "needs await client.connect()"},
 		{"a limit of Lockstep", printing(`require("fs").readFileSync("a")`), "", "error", "may work in Node.js"},
+		{"a misspelled method", redis + "r.sett()", "", "error", "Nothing handled"},
 		{"dropped NX", redis + `await r.set("lock", id, "EX", 30, "NX"); await work();` + unlock, "", "broken", "The note on line 2"},
 	})
 }
