@@ -4,9 +4,10 @@ import "lockstep/sim/trace"
 
 // programActivity tells a service that merely stays alive from one that still uses the lock.
 type programActivity struct {
-	uses    int        // commands on the lock or a resource, and critical sections
-	last    trace.Time // of the latest one
-	blocked bool
+	uses int        // commands on the lock or a resource, and critical sections
+	last trace.Time // of the latest one
+
+	blocked, disconnected bool
 }
 
 func (p *Program) noteActivity() {
@@ -20,10 +21,13 @@ func (p *Program) Activity() int { return p.activity.uses + p.entries }
 // SetBlocked records whether the program has been in the same await while its timers fired.
 func (p *Program) SetBlocked(blocked bool) { p.activity.blocked = blocked }
 
+// SetDisconnected records whether the program has closed all of its connections.
+func (p *Program) SetDisconnected(disconnected bool) { p.activity.disconnected = disconnected }
+
 // Settled reports whether the program has had its turn: it has worked or given up, and
 // does not wait in the middle of using the lock.
 func (p *Program) Settled() bool {
-	if p.depth > 0 {
+	if p.depth > 0 || p.activity.disconnected {
 		return false
 	}
 	if p.activity.blocked {

@@ -23,6 +23,9 @@ func TestServicesThatStayAlive(t *testing.T) {
 		{"an endless await after the release", redis + ping + longLock + "await work();" + unlock + "await new Promise(() => {})", "", "ok", "one at a time"},
 		{"a later job still runs", redis + ping + "setTimeout(() => { throw new TypeError('later') }, 3600e3);" + once, "", "error", "later"},
 		{"a watchdog that outlives the lock", redis + `setInterval(() => r.pExpire("lock", 5000), 3600e3);` + once, "", "error", "hangs"},
+		{"a timer that outlives the connection", redis + "setInterval(() => {}, 3600e3);" + longLock + "await work();" + unlock + "await r.quit()", "", "error", "hangs"},
+		{"a node that stays down", ioredis + `const r = new Redis(); r.on("error", () => {}); setInterval(() => r.ping().catch(() => {}), 30e3);
+			if (await r.set("lock", id, "PX", 5000, "NX")) { await work();` + unlock + "}", `{"at":"2s","crash":{"node":"n1"}}`, "ok", "B gave up"},
 		{"a hang before the work", redis + "setInterval(() => r.ping(), 3600e3);" + longLock + "await new Promise(() => {}); await work()", "", "error", "hangs"},
 		{"a hang after a refusal", redis + "setInterval(() => r.ping(), 3600e3);" + once + "else await new Promise(() => {})", "", "stuck", "B was still blocked"},
 		{"behind a crashed holder", redis + ping + once, `{"at":"50ms","crash":{"client":"A"}}`, "stuck", "A crashed"},

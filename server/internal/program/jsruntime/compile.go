@@ -107,8 +107,7 @@ func (c *compiled) rewrite(tree *ast.Program, wrapped bool) {
 	}
 	own := func(at file.Idx) bool { return c.of(tree.File.Position(int(at)-tree.File.Base())) > 0 }
 	c.callsWork = strings.Contains(c.text, "lockstep") && callsWork(tree, own)
-	c.missing = missingImports(tree, own)
-	linkImports(tree, own)
+	c.missing = linkImports(tree, own)
 	if len(c.missing) > 0 {
 		guardDecisions(tree, own)
 	}

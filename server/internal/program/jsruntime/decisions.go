@@ -25,33 +25,19 @@ type missingValue struct {
 	whole          bool // it is the module itself
 }
 
-// missingImports returns the specifiers in the user's own code that no embedded file provides.
-// Call it before [linkImports].
-func missingImports(tree *ast.Program, own func(file.Idx) bool) (names []string) {
-	add := func(at file.Idx, name string) {
-		if builtinFile(name) == "" && libraries[name] == "" && name != driverModule && own(at) {
-			names = append(names, name)
+// isMissing reports whether no embedded file provides a module.
+func isMissing(name string) bool {
+	return builtinFile(name) == "" && libraries[name] == "" && name != driverModule
+}
+
+// specifier returns the module that a call of require or import names, or "" if it is computed.
+func specifier(call *ast.CallExpression) string {
+	if len(call.ArgumentList) > 0 {
+		if literal, ok := call.ArgumentList[0].(*ast.StringLiteral); ok {
+			return literal.Value.String()
 		}
 	}
-	for _, declaration := range tree.ImportEntries {
-		if declaration.FromClause != nil {
-			add(declaration.Idx, declaration.FromClause.ModuleSpecifier.String())
-		}
-	}
-	astwalk.Post(tree.Body, func(node any) {
-		call, ok := node.(*ast.CallExpression)
-		if !ok || len(call.ArgumentList) == 0 {
-			return
-		}
-		if _, dynamic := call.Callee.(*ast.DynamicImportExpression); dynamic || isRequire(call) {
-			name := "" // computed
-			if literal, ok := call.ArgumentList[0].(*ast.StringLiteral); ok {
-				name = literal.Value.String()
-			}
-			add(call.LeftParenthesis, name)
-		}
-	})
-	return names
+	return ""
 }
 
 // inspectors are the built-in functions that examine an argument without converting it.

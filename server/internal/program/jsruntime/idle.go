@@ -49,6 +49,9 @@ func (p *process) keepAliveLine() (line int) {
 		*q = quietPeriod{activity: activity, start: p.client.Now()}
 	}
 	p.client.SetBlocked(p.lines.awaiting() && (q.total < 2 || q.blocked && q.await != nil))
+	// A program that has closed its connections meant to exit, so its timer is a leak. A client
+	// that is about to reconnect has an unreferenced timer.
+	p.client.SetDisconnected(len(p.sockets) == 0 && p.timers.Len() == p.timers.refs)
 	if p.timers.refs == 0 || !p.client.Settled() {
 		return 0
 	}

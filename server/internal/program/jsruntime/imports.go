@@ -24,10 +24,19 @@ const (
 // is used.
 //
 // A missing module still fails at once if the program imports it only for its effects, or
-// if code tries to load it in order to choose a fallback.
-func linkImports(tree *ast.Program, own func(file.Idx) bool) {
+// if code tries to load it in order to choose a fallback. The result lists the missing modules
+// that the user's own code imports.
+func linkImports(tree *ast.Program, own func(file.Idx) bool) (missing []string) {
+	record := func(at file.Idx, name string) {
+		if isMissing(name) && own(at) {
+			missing = append(missing, name)
+		}
+	}
 	var hoisted []ast.Statement
 	for _, declaration := range tree.ImportEntries {
+		if declaration.FromClause != nil {
+			record(declaration.Idx, declaration.FromClause.ModuleSpecifier.String())
+		}
 		hoisted = append(hoisted, importStatements(declaration, own(declaration.Idx))...)
 	}
 	reexport := func(declaration *ast.ExportDeclaration) bool { return declaration.FromClause != nil }
@@ -41,7 +50,11 @@ func linkImports(tree *ast.Program, own func(file.Idx) bool) {
 	astwalk.Post(tree.Body, func(node any) {
 		switch n := node.(type) {
 		case *ast.CallExpression:
-			if _, ok := n.Callee.(*ast.DynamicImportExpression); ok {
+			_, dynamic := n.Callee.(*ast.DynamicImportExpression)
+			if dynamic || isRequire(n) {
+				record(n.LeftParenthesis, specifier(n))
+			}
+			if dynamic {
 				n.Callee = &ast.Identifier{Name: dynamicImportMarker, Idx: n.LeftParenthesis}
 				if !own(n.LeftParenthesis) {
 					makeEager(n)
@@ -62,6 +75,7 @@ func linkImports(tree *ast.Program, own func(file.Idx) bool) {
 			})
 		}
 	})
+	return missing
 }
 
 // isProbe reports whether a try block does no more than load a module.
