@@ -38,12 +38,24 @@ func (c Catalog) Say(key string, args ...string) string {
 		}
 		b = join(b, before)
 		if value, given := lookUp(args, name); given {
+			value, after = placeFile(before, value, after)
 			b = join(b, value)
 		} else {
 			b = append(append(append(b, '{'), name...), '}')
 		}
 		text = after
 	}
+}
+
+// placeFile moves the file of a source line such as "4 (lock.js)" out of the Chinese
+// 第 … 行, which may enclose only a number. It returns the value and the text after it.
+func placeFile(before, value, after string) (string, string) {
+	rest, isLine := strings.CutPrefix(after, " 行")
+	line, file, hasFile := strings.Cut(value, " (")
+	if !isLine || !hasFile || !strings.HasSuffix(before, "第 ") {
+		return value, after
+	}
+	return line + " 行（" + strings.TrimSuffix(file, ")") + "）", rest
 }
 
 // join appends text, without the space between two characters that are written without
