@@ -22,6 +22,8 @@ driver.assume.constant: "所有客户端为以下参数传入相同的值：{nam
 driver.assume.replaced: "以下名称使用替代实现：{names}。"
 driver.assume.missing: "以下名称缺失，对它们的调用会被忽略：{names}。"
 driver.assume.passed-over: "无法驱动 {name}()，因此未检查它。"
+driver.assume.unused: "驱动代码没有调用以下锁函数，因此未检查它们：{names}。"
+driver.assume.unused-pair: "驱动代码没有调用 {release}，因此未检查 {acquire} 与 {release} 这对函数。"
 driver.assume.demos: "驱动代码取代了以下各行的顶层调用：{names}。"
 
 driver.refuse.no-lock: "未找到锁。请定义 acquire() 或 withLock() 之类的函数，或在持有锁期间调用 lockstep 模块的 await work()。"
@@ -30,6 +32,7 @@ driver.refuse.no-file: "Lockstep 找不到文件 {name}。请添加该文件，�
 driver.refuse.missing: "锁依赖 {name}，但它不存在。请在代码或驱动代码中定义它。"
 driver.refuse.client: "{function}() 中的调用既不符合 ioredis，也不符合 node-redis（{error}）。请在代码或驱动代码中创建客户端。"
 driver.refuse.error: "Lockstep 调用 {function}() 时出错：{error}"
+driver.refuse.note: "{function}() 未能获取锁。{note}"
 driver.refuse.no-key: "Lockstep 调用 {function}() 时，它没有持有任何 Redis 键。"
 driver.refuse.no-entry: "{function}() 写入了键，但客户端始终没有进入临界区。"
 driver.refuse.result: "Lockstep 无法根据 {function}() 的返回值判断是否获取到锁。"

@@ -5,6 +5,7 @@ import (
 	"os"
 	"path/filepath"
 	"regexp"
+	"slices"
 	"strconv"
 	"strings"
 	"testing"
@@ -48,7 +49,13 @@ func TestDriverStyles(t *testing.T) {
 				t.Fatal(err)
 			}
 			dir := writeProject(t, map[string]string{name: strings.ReplaceAll(source, "RELEASE", releaseScript)})
-			expectOutput(t, []string{"check", filepath.Join(dir, name)}, status, want[1:]...)
+			present := slices.DeleteFunc(slices.Clone(want[1:]), func(text string) bool { return strings.HasPrefix(text, "!") })
+			out := expectOutput(t, []string{"check", filepath.Join(dir, name)}, status, present...)
+			for _, text := range want[1:] {
+				if absent, ok := strings.CutPrefix(text, "!"); ok && strings.Contains(out, absent) {
+					t.Errorf("the output has %q:\n%s", absent, out)
+				}
+			}
 		})
 	}
 }

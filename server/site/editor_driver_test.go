@@ -59,8 +59,8 @@ func TestEditorExplainsARefusedDriver(t *testing.T) {
 			t.Errorf("%s: problem %+v", path, p)
 		}
 		wrongStyle := strings.Replace(lockModule, `"PX", 5000, "NX"`, "{ NX: true, PX: 5000 }", 1)
-		if reply := submit(t, s, path, programRequest{Source: &wrongStyle}, http.StatusOK); reply.Problem == nil || len(reply.Console) == 0 || reply.Console[0].Line != 4 {
-			t.Errorf("%s: problem %+v, notes %+v", path, reply.Problem, reply.Console)
+		if reply := submit(t, s, path, programRequest{Source: &wrongStyle}, http.StatusOK); reply.Problem == nil || reply.Problem.Line != 4 || !strings.Contains(reply.Problem.Advice, "[object Object]") || reply.Driver != nil {
+			t.Errorf("%s: problem %+v, driver %+v", path, reply.Problem, reply.Driver)
 		}
 	}
 	if p := submit(t, s, "/en/code", programRequest{Source: new("\nmissing()")}, http.StatusOK).Problem; p == nil || p.Line != 2 || !strings.Contains(p.Message, "ReferenceError") {

@@ -13,6 +13,7 @@ import (
 	"lockstep/server/internal/program/bundle"
 	"lockstep/sim/run"
 	"lockstep/sim/trace"
+	"lockstep/web/narrate"
 	"lockstep/web/phrase"
 )
 
@@ -74,13 +75,19 @@ func (r *Refusal) Error() string { return "cannot generate a driver: " + string(
 // escape it like any user input.
 type Text struct {
 	key  string
-	args []string // names and values by turns
+	args []string    // names and values by turns
+	note *trace.Note // fills {note}
 }
 
-func text(key string, args ...string) Text { return Text{"driver." + key, args} }
+func text(key string, args ...string) Text { return Text{key: "driver." + key, args: args} }
 
 // In renders the message.
-func (t Text) In(c phrase.Catalog) string { return c.Say(t.key, t.args...) }
+func (t Text) In(c phrase.Catalog) string {
+	if t.note == nil {
+		return c.Say(t.key, t.args...)
+	}
+	return c.Say(t.key, append([]string{"note", narrate.NoteText(c, *t.note)}, t.args...)...)
+}
 
 // Prepare returns the program to run. program is a value for [run.ProgramParam]. own is
 // the user's driver, or "" to generate one if the program does not call work().

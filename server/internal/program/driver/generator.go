@@ -84,7 +84,7 @@ func (g *generator) try(t target, guess guess) (*candidate, error) {
 // its trial: preferring one that passes would hide the bug.
 func (g *generator) generate() (*Result, error) {
 	var refusal *Refusal
-	var passedOver []Text
+	var passedOver *outline.Function
 	for _, t := range findTargets(g.outline) {
 		if g.runs+maxWorkSites >= MaxRuns {
 			break
@@ -95,16 +95,18 @@ func (g *generator) generate() (*Result, error) {
 		}
 		if c.refusal == nil {
 			w := write(g.outline, t, c.guess, false)
+			assumptions := w.assumptions()
+			if passedOver != nil {
+				assumptions = append(assumptions, text("assume.passed-over", "name", passedOver.Name))
+			}
 			return &Result{
-				Program: g.files.WithDriver(w.source).Program(), Source: w.source, Assumptions: append(w.assumptions(), passedOver...),
+				Program: g.files.WithDriver(w.source).Program(), Source: w.source, Assumptions: append(assumptions, w.unchecked(passedOver)...),
 				NoRelease: t.style == pairStyle && w.releaseCall == "", Runs: g.runs,
 			}, nil
 		}
 		if refusal == nil {
-			if refusal = c.refusal; t.acquire != nil {
-				passedOver = []Text{text("assume.passed-over", "name", t.acquire.Name)}
-			}
-			if refusal.Kind != NoWork {
+			refusal, passedOver = c.refusal, t.acquire
+			if refusal.Kind != NoWork && !g.isOwnSlip(c, refusal.Reason.note) {
 				refusal.Source = g.suggestion(c)
 			}
 		}

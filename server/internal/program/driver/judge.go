@@ -1,6 +1,7 @@
 package driver
 
 import (
+	"cmp"
 	"regexp"
 	"slices"
 
@@ -73,11 +74,16 @@ func (g *generator) judge(c *candidate) *Refusal {
 	}
 	guessedClient := c.legacyClient || c.usesClient && (len(g.clientGuesses()) > 1 || c.wrapsClient())
 	wrong := slices.IndexFunc(c.errors, func(r remark) bool { return wrongCall.MatchString(r.text) })
+	cause := c.cause()
 	switch {
 	case guessedClient && len(c.dropped) > 0:
-		return refuse(CannotDrive, c.dropped[0].position, "client", "error", c.dropped[0].text)
+		return refuse(CannotDrive, c.dropped[0].position, "client", "error", c.dropped[0].Call+": "+cmp.Or(c.dropped[0].Subject, "[object Object]"))
 	case guessedClient && wrong >= 0:
 		return refuse(CannotDrive, c.errors[wrong].position, "client", "error", c.errors[wrong].text)
+	case cause != nil:
+		refusal := refuse(CannotDrive, cause.position, "note")
+		refusal.Reason.note = &cause.Note
+		return refusal
 	case c.failure != nil && (!c.entered || c.failure.file == File):
 		return refuse(CannotDrive, c.failure.position, "error", "error", c.failure.text)
 	case len(c.errors) > 0 && (!c.entered || c.key == ""):
@@ -104,6 +110,33 @@ func (g *generator) judge(c *candidate) *Refusal {
 		return refuse(CannotDrive, position{trace.ProgramFile, c.release.Line}, "release", "call", c.releaseCall)
 	}
 	return nil
+}
+
+// cause returns the slip that kept the holder from locking, or nil: one on the line that failed,
+// or a callback that is never called.
+func (c *candidate) cause() *slip {
+	if c.entered && (c.key != "" || len(c.errors) == 0) {
+		return nil
+	}
+	for i, s := range c.dropped {
+		failed := c.failure != nil && c.failure.position == s.position || len(c.errors) > 0 && c.errors[0].position == s.position
+		if failed || s.Kind == "callback" && c.failure == nil && len(c.errors) == 0 {
+			return &c.dropped[i]
+		}
+	}
+	return nil
+}
+
+// isOwnSlip reports whether a note, which may be nil, is about the code rather than its driver.
+// An object that reaches Redis may be one that the driver made up.
+func (g *generator) isOwnSlip(c *candidate, note *trace.Note) bool {
+	if note == nil {
+		return false
+	}
+	if c.acquire == nil || note.Kind != "object" || nodeRedisStyle.MatchString(g.text) {
+		return true
+	}
+	return !slices.ContainsFunc(slices.Concat(c.acquire.Params, c.group.Params), func(v *outline.Value) bool { return roleOf(v) == optionsRole })
 }
 
 // reaches reports whether the functions that the driver calls may use a value.

@@ -21,6 +21,12 @@ type remark struct {
 	text string
 }
 
+// slip is a call that the client package dropped or garbled in part.
+type slip struct {
+	position
+	trace.Note
+}
+
 // trial is what happened when two clients ran a driver. The holder is the first to write
 // a key or, failing that, to enter the critical section.
 type trial struct {
@@ -40,7 +46,7 @@ type trial struct {
 
 	failure  *remark  // that ended a process
 	errors   []remark // that the holder logged or Redis gave it
-	dropped  []remark // options that the client package ignored
+	dropped  []slip
 	skipped  []remark // calls of marked values during an attempt
 	acquired position
 	workSite position // where the holder waits or releases, if it never enters
@@ -56,6 +62,7 @@ func observe(events []trace.Event) *trial {
 	for _, key := range keys {
 		t.keysDiffer = t.keysDiffer || key != t.key
 	}
+	sentAt := make(map[string]position) // by message
 	var inside int
 	var ready, left, exists bool
 	for i := range events {
@@ -75,12 +82,16 @@ func observe(events []trace.Event) *trial {
 			left = left || own
 		case trace.Exec:
 			if own {
-				exists = t.observeCommand(e, exists, left)
+				exists = t.observeCommand(e, cmp.Or(sentAt[e.Msg], t.acquired), exists, left)
 			}
 		case trace.Send:
-			if own && !exists && t.value == "" {
+			if !own || e.Line == 0 {
+				continue
+			}
+			sentAt[e.Msg] = at
+			if !exists && t.value == "" {
 				t.acquired = at
-			} else if own && exists && t.workSite.line == 0 && e.Purpose == trace.ToRelease {
+			} else if exists && t.workSite.line == 0 && e.Purpose == trace.ToRelease {
 				t.workSite = at
 			}
 		case trace.Phase:
@@ -98,7 +109,7 @@ func observe(events []trace.Event) *trial {
 			}
 			if note, ok := e.Note(); ok {
 				if note.Dropped() {
-					t.dropped = append(t.dropped, remark{at, note.Call + ": " + note.Subject})
+					t.dropped = append(t.dropped, slip{at, note})
 				}
 			} else if name, ok := strings.CutPrefix(e.Detail, skippedPrefix); ok && ready && own {
 				t.skipped = append(t.skipped, remark{at, name})
@@ -130,9 +141,9 @@ func (t *trial) record(event string, value shape) {
 }
 
 // observeCommand applies a command of the holder, and reports whether its key exists then.
-func (t *trial) observeCommand(e *trace.Event, exists, afterWork bool) bool {
+func (t *trial) observeCommand(e *trace.Event, sentAt position, exists, afterWork bool) bool {
 	if message, failed := strings.CutPrefix(e.Reply, "(error) "); failed && !strings.HasPrefix(message, "NOSCRIPT") {
-		t.errors = append(t.errors, remark{t.acquired, message})
+		t.errors = append(t.errors, remark{sentAt, message})
 	}
 	t.touched = t.touched || afterWork && slices.Contains(e.Cmd, t.key)
 	for _, key := range e.Keys {
