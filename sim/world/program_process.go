@@ -12,6 +12,7 @@ const MaxTimerNotes = 1000
 type ProcessOptions struct {
 	PID         int            // 0 derives one from the client's name
 	Calls       int            // overlapping calls that the program is asked to make; 0 for one
+	CallDelay   trace.Duration // from the first call's entry to the start of the others; 0 starts all at once
 	MinUptime   trace.Duration // it stays up this long even when idle, as a server does
 	WorkThrows  bool           // work() throws instead of writing
 	TraceTimers bool           // each timer that fires leaves a note

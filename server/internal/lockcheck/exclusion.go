@@ -6,10 +6,18 @@ import (
 
 	"lockstep/sim/run"
 	"lockstep/sim/trace"
+	"lockstep/sim/world"
 )
 
-// patience is how long a waiter is kept out, to exhaust its retries.
-const patience = 32 * trace.Second
+const (
+	// patience is how long a waiter is kept out at first, to exhaust its retries.
+	patience = 32 * trace.Second
+
+	// One that still waits is kept out until the first of these, at the pace it has shown.
+	maxWait       = hour
+	maxAttempts   = 1100
+	maxWaitEvents = world.MaxEvents * 3 / 4
+)
 
 // judgeContention judges a run in which no lease is meant to end.
 func (c *checker) judgeContention(h *history) []result {
@@ -155,35 +163,37 @@ func (c *checker) probeExhaustedRetries() []result {
 		return c.judgeEntries(h)
 	}
 	results := filter(judgeOwnership(h), func(r result) bool { return r.finding != nil && r.finding.Replay.At < natural })
-	if gaveUp := h.client(clientB).ended; s == nil && gaveUp.happened() {
+	gaveUp := h.client(clientB).ended
+	if s == nil && gaveUp.happened() {
 		results = judgeOwnership(h) // what it does on giving up
+	}
+	if s == nil && !gaveUp.happened() && h.arrival(clientB) != nil {
+		results = append(results, c.probeLongWait(h, rival)...)
 	}
 	return append(results, confirm(MutualExclusion, h.arrival(clientB) != nil, "contention"))
 }
 
-// probeOverlappingCalls asks one process for two calls at once. A program that ignores the
-// request shows nothing.
-func (c *checker) probeOverlappingCalls() []result {
-	a := c.holder(0)
-	a.process = "calls: 2"
-	h := c.play(plan{roles: []role{a}, until: c.section.leave.at.Add(settle)})
-	if s := first(h.sections, func(s *section) bool { return s.overlaps != nil && !s.excused }); s != nil {
-		return overlap(h, s)
-	}
-	s := h.section(clientA)
-	if !s.finished() || s.grant == nil {
+// probeLongWait keeps out a rival that was still waiting at the end of a run, for as many
+// attempts as another run has room for.
+func (c *checker) probeLongWait(short *history, rival role) []result {
+	arrival := short.arrival(clientB)
+	attempts := filter(short.commands, func(cmd *command) bool {
+		return cmd.who == clientB && cmd.node == arrival.node && cmd.signature() == arrival.signature()
+	})
+	wait := min(patience*maxAttempts/trace.Duration(len(attempts)), patience*maxWaitEvents/trace.Duration(short.end.seq), maxWait)
+	if wait = wait / trace.Second * trace.Second; wait <= patience {
 		return nil
 	}
-	value := s.grant.effects[0].value
-	twin := first(h.commands, func(cmd *command) bool {
-		refused := cmd.ran.happened() && len(cmd.effects) == 0 && s.grant.ran.precedes(cmd.ran) && cmd.ran.precedes(s.leave)
-		return refused && cmd.node == s.grant.node && sameRequest(cmd, s.grant, value)
-	})
-	if twin != nil {
-		return []result{warn(UniqueToken, "calls", twin.pos, h.replay(twin.ran), "who", clientA, "token", shown(value))}
+	takes := wait + 2*settle
+	var actions []run.Action
+	if c.ttl > 0 && c.ttl < takes+settle && !c.renews {
+		actions = c.keepAliveFor(c.nodes, c.origin.Add(c.ttl*9/10), takes+settle)
 	}
-	if release := releaseOf(c.solo, c.section); release != nil && release.sent.at == c.section.leave.at && !c.released(h, s) {
-		return []result{warn(ReleaseAfterWork, "calls", release.pos, h.replay(s.leave), "command", release.ref())}
+	h := c.play(plan{roles: []role{c.holder(takes), rival}, actions: actions, until: rival.arrive.Add(wait + settle)})
+	// A rival that has the key may have rightly taken over a lock whose value says that it is stale.
+	if s := h.section(clientB); s != nil && s.overlaps != nil && !s.excused && s.held == 0 {
+		h.run.Actions = filter(actions, func(a run.Action) bool { return a.At <= s.enter.at })
+		return c.judgeEntries(h)
 	}
 	return nil
 }

@@ -91,6 +91,7 @@ func (c *checker) probe() []result {
 	return append(results, c.all(
 		c.probeAcquireSteps, c.probeExhaustedRetries, c.probeOverlappingCalls, c.probeQuorum, c.probeFailedNodes,
 		c.probeRecovery, c.probeOwnership, c.probeRenewal, c.probeRelease, c.probeValidity, c.probeFencing, c.probeLimits,
+		c.probeLateCall, // last, because a release that also harms other processes has a simpler explanation
 	)...)
 }
 

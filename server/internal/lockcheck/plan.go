@@ -157,7 +157,11 @@ func (c *checker) onKey(nodes []string, at trace.Time, name string, args ...stri
 
 // keepAlive makes the lock's main key outlast a waiter's patience.
 func (c *checker) keepAlive(nodes []string, at trace.Time) []run.Action {
-	return c.onKey(nodes, at, "PEXPIRE", fmt.Sprint(int64(2*patience/trace.Millisecond)))
+	return c.keepAliveFor(nodes, at, 2*patience)
+}
+
+func (c *checker) keepAliveFor(nodes []string, at trace.Time, ttl trace.Duration) []run.Action {
+	return c.onKey(nodes, at, "PEXPIRE", fmt.Sprint(int64(ttl/trace.Millisecond)))
 }
 
 // evict removes the lock's keys from nodes.

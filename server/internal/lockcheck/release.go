@@ -2,7 +2,9 @@ package lockcheck
 
 import (
 	"cmp"
+	"regexp"
 	"slices"
+	"strings"
 
 	"lockstep/sim/trace"
 )
@@ -55,7 +57,7 @@ func (c *checker) unreleased(h *history, s *section) result {
 	value := s.grant.effects[0].value
 	attempt := last(h.commands, func(cmd *command) bool {
 		expired := slices.ContainsFunc(h.expiries, func(e expiry) bool { return e.precedes(cmd.ran) })
-		tries := cmd.onLock && (cmd.purpose == trace.ToRelease || cmd.script != "" || cmd.read(value)) || cmd.script != "" && cmd.presents(value)
+		tries := cmd.onLock && (cmd.purpose == trace.ToRelease || cmd.script != "" || cmd.read(value)) || cmd.script != "" && cmd.presents(value) || malformedRelease(h, cmd)
 		return tries && s.leave.precedes(cmd.sent) && !expired && !renewed(cmd) && cmd.purpose != trace.ToAcquire
 	})
 	switch {
@@ -66,6 +68,17 @@ func (c *checker) unreleased(h *history, s *section) result {
 	}
 	return warn(ReleaseAfterWork, "never", s.grant.pos, h.replay(s.leave), "command", s.grant.ref(), "ttl", c.ttl)
 }
+
+// malformedRelease reports whether a script may be a release that lost its key and token on the
+// way: Redis rejected it, and it deletes a key or the client library misread its arguments.
+func malformedRelease(h *history, c *command) bool {
+	if c.script == "" || !strings.HasPrefix(c.reply, "(error)") || strings.Contains(c.reply, "NOSCRIPT") {
+		return false
+	}
+	return deletingCall.MatchString(c.script) || slices.ContainsFunc(h.notes, func(n Note) bool { return n.Position == c.pos })
+}
+
+var deletingCall = regexp.MustCompile(`(?i)["'](del|unlink)["']`)
 
 // keptAlive reports whether renewals keep A's key for more than a TTL after its work.
 func (c *checker) keptAlive(h *history, s *section) bool {

@@ -171,7 +171,7 @@ func (w *writer) calls() (lines []string) {
 	for _, line := range slices.Concat(w.perCall, body) {
 		lines = append(lines, "  "+line)
 	}
-	return append(lines, "}", "await Promise.all(Array.from({ length: lockstep.calls }, () => "+attempt+"().catch(console.error)));")
+	return append(lines, "}", "await lockstep.makeCalls(() => "+attempt+"().catch(console.error));")
 }
 
 func initializer(g *outline.Group) *outline.Function {

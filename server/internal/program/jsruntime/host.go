@@ -55,6 +55,7 @@ func (p *process) hostModule() *sobek.Object {
 		{"takes", milliseconds(jobs[0].Takes)},
 		{"pid", client.Options().PID},
 		{"calls", max(client.Options().Calls, 1)},
+		{"callDelay", milliseconds(client.Options().CallDelay)},
 		{"workThrows", client.Options().WorkThrows},
 
 		{"line", p.lines.current},

@@ -7,7 +7,7 @@ export const resources: string[];
 /** When the client writes and leaves, in milliseconds after entering. */
 export const writeAt: number, takes: number;
 /** The scenario's options for the process. A pid of 0 means that it sets none. */
-export const pid: number, calls: number, workThrows: boolean;
+export const pid: number, calls: number, callDelay: number, workThrows: boolean;
 
 /** The line of the program that is running, or that started the current task. */
 export function line(): number;

@@ -83,6 +83,9 @@ class Task {
   }
 }
 
+/** @type {(() => void)[]} Callbacks for the next entry into the critical section. */
+const entryWaiters = [];
+
 /** One visit to the critical section. */
 class CriticalSection {
   /** @type {string[]} */
@@ -98,6 +101,7 @@ class CriticalSection {
     if (this.task.sections.push(this) === 1) Task.all.push(this.task);
     enter(this.task.id, this.fence);
     this.start = host.now();
+    for (const wake of entryWaiters.splice(0)) wake();
   }
 
   leave() {
@@ -216,9 +220,23 @@ function sleep(ms = 0) {
   });
 }
 
+/**
+ * Makes the overlapping calls that the process is asked for, and waits for them all.
+ * @template T @param {() => T | Promise<T>} call @returns {Promise<T[]>}
+ */
+async function makeCalls(call) {
+  if (typeof call !== "function") throw new TypeError("makeCalls expects a function, such as () => withLock(key, work)");
+  if (host.callDelay === 0) return Promise.all(Array.from({ length: host.calls }, () => call()));
+  const entry = new Promise((resolve) => entryWaiters.push(() => resolve(undefined)));
+  const first = call();
+  const due = Promise.race([entry, first]).then(() => delay(host.callDelay));
+  return Promise.all([first, ...Array.from({ length: host.calls - 1 }, () => due.then(() => call()))]);
+}
+
 module.exports = {
   id: host.id,
   calls: host.calls,
+  makeCalls,
   nodes: [...host.nodes],
   sentinels: [...host.sentinels],
   sleep,

@@ -1,0 +1,77 @@
+package lockcheck
+
+import (
+	"fmt"
+
+	"lockstep/sim/trace"
+)
+
+// twoCalls returns A's role with a second call, which starts a given time after the first has
+// entered, or together with it for 0. A program that ignores the request shows nothing.
+func (c *checker) twoCalls(takes, after trace.Duration) []role {
+	a := c.holder(takes)
+	a.process = fmt.Sprintf("calls: 2, call_delay: %s", after)
+	return []role{a}
+}
+
+// probeOverlappingCalls starts a second call together with the first, and during its work.
+func (c *checker) probeOverlappingCalls() []result {
+	startAfter := func(d trace.Duration) probe {
+		return func() []result {
+			return c.judgeCalls(c.play(plan{roles: c.twoCalls(0, d), until: c.section.leave.at.Add(settle)}))
+		}
+	}
+	return c.all(startAfter(0), startAfter(margin))
+}
+
+// judgeCalls judges two calls of one process in a run without faults.
+func (c *checker) judgeCalls(h *history) []result {
+	if s := first(h.sections, func(s *section) bool { return s.overlaps != nil && !s.excused }); s != nil {
+		return overlap(h, s)
+	}
+	s := h.section(clientA)
+	if !s.finished() || s.grant == nil {
+		return nil
+	}
+	value := s.grant.effects[0].value
+	twin := first(h.commands, func(cmd *command) bool {
+		refused := cmd.ran.happened() && len(cmd.effects) == 0 && s.grant.ran.precedes(cmd.ran) && cmd.ran.precedes(s.leave)
+		return refused && cmd.node == s.grant.node && sameRequest(cmd, s.grant, value)
+	})
+	if twin != nil {
+		return []result{warn(UniqueToken, "calls", twin.pos, h.replay(twin.ran), "who", clientA, "token", shown(value))}
+	}
+	if release := releaseOf(c.solo, c.section); release != nil && release.sent.at == c.section.leave.at && !s.lost && !c.released(h, s) {
+		return []result{warn(ReleaseAfterWork, "calls", release.pos, h.replay(s.leave), "command", release.ref())}
+	}
+	return nil
+}
+
+// probeLateCall lets the first call's lease end and a second call acquire the lock. The first
+// then releases while the second works.
+func (c *checker) probeLateCall() []result {
+	var p plan
+	lease := c.ttl
+	if c.ttl == 0 || c.ttl > 5*trace.Minute || c.renews { // too long to wait for
+		lease, p.actions = margin, c.evict(c.nodes, c.working())
+	}
+	takes := lease + shortWork + c.timing[clientA].acquire
+	p.roles, p.until = c.twoCalls(takes, lease+margin), c.section.enter.at.Add(takes+settle)
+	h := c.play(p)
+	stale := h.section(clientA)
+	next := first(h.sections, func(s *section) bool { return stale.during(s.enter) })
+	if next == nil || !stale.lost || stale.grant == nil || next.grant == nil || !stale.during(next.grant.ran) {
+		return nil
+	}
+	release := first(h.lockCommands(clientA, stale.leave, next.leave), func(cmd *command) bool {
+		e := cmd.effect(deleted)
+		return e != nil && e.key == c.keys[0] && stale.leave.precedes(cmd.sent) && next.during(cmd.ran) && stale.during(e.before.grants[clientA].sentOrZero())
+	})
+	if release == nil {
+		return nil
+	}
+	if value := stale.grant.effects[0].value; value == next.grant.effects[0].value {
+		return []result{warn(UniqueToken, "calls", next.grant.pos, h.replay(release.ran), "who", clientA, "token", shown(value))}
+	}
+	return []result{fail(OwnerOnlyRelease, "calls", release.pos, h.replay(release.ran), "who", clientA, "command", release.ref())}
+}
