@@ -102,7 +102,7 @@ func TestCheckJSONAndReplay(t *testing.T) {
 
 	s := serve(t)
 	page := html.UnescapeString(s.get(t, "en/run/"+f.Link))
-	for _, want := range []string{f.Message, f.Detail, `"` + strconv.FormatInt(int64(f.At), 10) + `"`} {
+	for _, want := range []string{f.Message, f.Detail, "<code>try { await job() } finally", `"` + strconv.FormatInt(int64(f.At), 10) + `"`} {
 		if !strings.Contains(page, want) {
 			t.Errorf("the replay's page lacks %q", want)
 		}

@@ -84,7 +84,7 @@ func (v *view) checkedPackage(r librarycheck.Result, course *lesson.Course) pack
 		l, _ := course.Lesson(v.Lang, f.ID.Lesson())
 		x.Findings = append(x.Findings, findingView{
 			ID: f.ID, Badge: severityBadge(f.Severity, v.Say("site.libraries.severity."+string(f.Severity))),
-			Headline: f.Headline.In(v.phrases), Story: f.Story.In(v.phrases), Replay: v.libraryReplay(f.Replay), Lesson: l,
+			Headline: f.Headline.In(v.phrases), Story: f.Story.In(v.phrases), Replay: v.runPath(&f.Replay.Run), Lesson: l,
 		})
 	}
 	for _, id := range report.Passed {
@@ -96,17 +96,12 @@ func (v *view) checkedPackage(r librarycheck.Result, course *lesson.Course) pack
 		x.NotChecked = append(x.NotChecked, v.Say("check-output.not-checked", "ids", string(s.ID), "reason", s.Reason.In(v.phrases)))
 	}
 	for _, l := range report.Limits {
-		x.Limits = append(x.Limits, limitView{l.Text.In(v.phrases), v.libraryReplay(l.Replay)})
+		x.Limits = append(x.Limits, limitView{l.Text.In(v.phrases), v.runPath(&l.Replay.Run)})
 	}
 	x.Badge = v.reportBadge(report)
 	x.Summary = v.Say("site.libraries.summary"+pick(report.Lock.Nodes > 1, "", ".one-node"), "nodes", strconv.Itoa(report.Lock.Nodes), "runs", strconv.Itoa(report.Runs), "passed", strconv.Itoa(len(x.Passed)),
 		"failed", strconv.Itoa(len(x.Findings)), "inapplicable", strconv.Itoa(len(report.Passed)-len(x.Passed)), "skipped", strconv.Itoa(len(x.NotChecked)))
 	return x
-}
-
-// libraryReplay returns the address of a replay, opened at its event.
-func (v *view) libraryReplay(r lockcheck.Replay) string {
-	return "code?world=" + r.Run.Scenario + "#r=" + v.known.Link(&r.Run) + "&t=" + strconv.FormatInt(int64(r.At), 10)
 }
 
 func severityBadge(severity lockcheck.Severity, word string) outcome {

@@ -58,8 +58,8 @@ func TestLibraryChecks(t *testing.T) {
 		for _, panel := range strings.Split(article, `<div class="panel">`)[1:] {
 			head, _ := cutOut(panel, "</span>", "</code>")
 			got = append(got, strings.NewReplacer("</span>", "", "<code>", "").Replace(head))
-			link, _ := cutOut(html.UnescapeString(panel), "#r=", "&t=")
-			if r, err := run.Parse(strings.TrimPrefix(link, "#r=")); err != nil || r.WholeProgram() != libraryEditor(id).Source {
+			link, _ := cutOut(html.UnescapeString(panel), `href="run/`, `">`)
+			if r, err := run.Parse(strings.TrimPrefix(link, `href="run/`)); err != nil || r.WholeProgram() != libraryEditor(id).Source {
 				t.Errorf("%s: the replay is not of its program: %v", id, err)
 			}
 		}

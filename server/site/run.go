@@ -90,7 +90,9 @@ func (s *Site) renderRun(ctx context.Context, lang, link, remoteAddr string) (*p
 	if v.Run, err = s.runView(v, shown, played.Events); err != nil {
 		return nil, err
 	}
-	v.Run.Findings = findings
+	if v.Run.Findings = findings; len(findings) > 0 {
+		v.Run.Changes = nil // the finding describes the probe in words
+	}
 	v.Title, v.Description, v.Main = v.Run.Title+" · Lockstep", v.Run.Summary, "run"
 	v.Viewer = s.viewerIn(lang)
 	return rendered(s.run, v)

@@ -2,6 +2,7 @@ package site
 
 import (
 	"context"
+	"strings"
 
 	"lockstep/server/internal/lockcheck"
 	"lockstep/sim/run"
@@ -11,6 +12,7 @@ import (
 // shownFinding is a finding or a limit of a lock check, on the page of its replay.
 type shownFinding struct {
 	Title, Story, Fix string
+	Code              string // the offending line
 	Lesson            string // a slug; empty for a limit
 	At                trace.Time
 }
@@ -35,7 +37,7 @@ func (s *Site) findingsOf(ctx context.Context, v *view, remoteAddr string, r *ru
 	for _, f := range report.Findings {
 		if inputs(f.Replay.Run) == want {
 			title := c.Say("check-output.finding", "headline", f.Headline.In(c), "id", string(f.ID), "line", trace.SourceLine(f.File, f.Line))
-			shown = append(shown, shownFinding{title, f.Story.In(c), f.Fix.In(c), f.ID.Lesson(), f.Replay.At})
+			shown = append(shown, shownFinding{title, f.Story.In(c), f.Fix.In(c), s.sourceLine(r, f.Position), f.ID.Lesson(), f.Replay.At})
 		}
 	}
 	for _, l := range report.Limits {
@@ -44,4 +46,13 @@ func (s *Site) findingsOf(ctx context.Context, v *view, remoteAddr string, r *ru
 		}
 	}
 	return shown
+}
+
+// sourceLine returns a line of a run's program without its indentation, or "".
+func (s *Site) sourceLine(r *run.Run, at lockcheck.Position) string {
+	source, _ := s.sourcesOf(r)(at.File)
+	if lines := strings.Split(source, "\n"); at.Line >= 1 && at.Line <= len(lines) {
+		return strings.TrimSpace(lines[at.Line-1])
+	}
+	return ""
 }
