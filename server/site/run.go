@@ -92,6 +92,9 @@ func (s *Site) renderRun(ctx context.Context, lang, link, remoteAddr string) (*p
 	}
 	if v.Run.Findings = findings; len(findings) > 0 {
 		v.Run.Changes = nil // the finding describes the probe in words
+		if played.Events[len(played.Events)-1].Verdict == trace.VerdictOK {
+			v.Run.Outcome = nil // a check mark for the data would contradict the finding
+		}
 	}
 	v.Title, v.Description, v.Main = v.Run.Title+" · Lockstep", v.Run.Summary, "run"
 	v.Viewer = s.viewerIn(lang)
