@@ -36,6 +36,10 @@ func (p *Program) Settled() bool {
 	return p.Activity() > 0 || p.trying()
 }
 
+// PollsBeforeWork reports whether the program keeps sending commands on one key, and has yet
+// to enter the critical section. It may be waiting for a lock such as an INCR lock.
+func (p *Program) PollsBeforeWork() bool { return p.entries == 0 && p.lock.Polls() != nil }
+
 // onlyIdle reports whether some programs still run, and each is settled and has left the
 // lock alone for most of the run.
 func (s *programs) onlyIdle(w *world) bool {

@@ -52,7 +52,7 @@ func (p *process) keepAliveLine() (line int) {
 	// A program that has closed its connections meant to exit, so its timer is a leak. A client
 	// that is about to reconnect has an unreferenced timer.
 	p.client.SetDisconnected(len(p.sockets) == 0 && p.timers.Len() == p.timers.refs)
-	if p.timers.refs == 0 || !p.client.Settled() {
+	if p.timers.refs == 0 || !p.client.Settled() || p.lines.awaiting() && p.client.PollsBeforeWork() {
 		return 0
 	}
 	for _, t := range p.timers.timers {
