@@ -20,6 +20,9 @@ import (
 	"lockstep/web"
 )
 
+// callsWork keeps a program from getting a driver, whose trials would start a real worker.
+const callsWork = "import { work } from 'lockstep'\nawait work() // "
+
 // gatedWorld reports each program that it is given, and ends it when the gate opens.
 type gatedWorld struct {
 	gate   <-chan struct{}
@@ -27,7 +30,7 @@ type gatedWorld struct {
 }
 
 func (w gatedWorld) Play(r *run.Run) ([]trace.Event, error) {
-	*w.played = append(*w.played, r.Program())
+	*w.played = append(*w.played, strings.TrimPrefix(r.Program(), callsWork))
 	<-w.gate
 	return nil, &run.ProgramError{Kind: run.ProgramSyntax}
 }
@@ -62,7 +65,7 @@ func TestEditorRunsQueueFairly(t *testing.T) {
 
 		var requests sync.WaitGroup
 		post := func(address, cookie, source string) {
-			r := httptest.NewRequest("POST", "/en/code", strings.NewReader(fmt.Sprintf(`{"source":%q}`, source)))
+			r := httptest.NewRequest("POST", "/en/code", strings.NewReader(fmt.Sprintf(`{"source":%q}`, callsWork+source)))
 			r.RemoteAddr, r.Header = address, http.Header{"Cookie": {cookie}}
 			requests.Go(func() { handler.ServeHTTP(httptest.NewRecorder(), r) })
 			synctest.Wait()

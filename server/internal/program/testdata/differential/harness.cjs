@@ -10,6 +10,7 @@ const mapStrings = (reply, convert) => (Array.isArray(reply) ? reply.map((item) 
 const host = {
   line: () => 1,
   note() {},
+  createdNodeRedis() {},
   keepAlive() {},
   setTimer: () => 0,
   clearTimer() {},
