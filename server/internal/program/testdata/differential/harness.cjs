@@ -11,6 +11,7 @@ const host = {
   line: () => 1,
   note() {},
   createdNodeRedis() {},
+  connectedNodeRedis() {},
   keepAlive() {},
   setTimer: () => 0,
   clearTimer() {},
