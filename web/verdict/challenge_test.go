@@ -13,7 +13,9 @@ import (
 	"lockstep/sim/trace"
 	"lockstep/sim/world"
 	"lockstep/web/narrate"
+	"lockstep/web/phrase"
 	"lockstep/web/verdict"
+	"lockstep/web/words"
 )
 
 func must[T any](value T, err error) T {
@@ -59,7 +61,7 @@ func TestChallengeSolutions(t *testing.T) {
 				t.Errorf("%s: got %q, want %q", c.ID, headline, want)
 			}
 			delete(headlines, c.ID)
-			if !namesChange(branch, &c.Solved) {
+			if !namesChange(english, branch, &c.Solved) {
 				t.Errorf("%s: the branch name %q does not say what changed", c.ID, branch)
 			}
 		}
@@ -69,11 +71,13 @@ func TestChallengeSolutions(t *testing.T) {
 	}
 }
 
-// namesChange reports whether a branch name mentions a parameter's value or a fault's target.
-func namesChange(branch string, r *run.Run) bool {
+// namesChange reports whether a branch name mentions a parameter's value, by itself or by its
+// label in the form, or a fault's target.
+func namesChange(c phrase.Catalog, branch string, r *run.Run) bool {
 	var names []string
 	for _, p := range r.Params {
-		names = append(names, p.Value)
+		label, _, _ := strings.Cut(c[words.OptionKey(p.Name[strings.LastIndex(p.Name, ".")+1:], p.Value)], ":")
+		names = append(names, p.Value, label)
 	}
 	for _, a := range r.Actions {
 		msg, _ := trace.ParseMsg(a.Msg)
