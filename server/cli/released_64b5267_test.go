@@ -42,7 +42,7 @@ func secondReleaseCopy(t *testing.T) string {
 // profileExpiry replaces the stored expiry of the released profiles, which is in 2027.
 func profileExpiry() int64 { return time.Now().Add(time.Hour).UnixMilli() }
 
-// heldData is what the presenter, the viewers and one paired device hold for a store.
+// heldData holds the credentials and expected replies for one released store.
 type heldData struct {
 	Token string
 	Room  struct {

@@ -42,7 +42,7 @@ const (
 	longRun = 3000
 )
 
-// fixture is what all journeys share.
+// fixture holds the state that all journeys share.
 type fixture struct {
 	library  *scenario.Library
 	catalogs map[string]phrase.Catalog

@@ -68,7 +68,7 @@ const (
 	Disabled State = "disabled" // the server runs no programs
 )
 
-// Result is what is known about a library.
+// Result is the current state of a library check.
 type Result struct {
 	Library
 	State  State

@@ -21,7 +21,7 @@ const (
 	assumedTTL = 20 * trace.Second
 )
 
-// baseline is what the runs without faults show about the lock.
+// baseline describes the lock as observed in runs without faults.
 type baseline struct {
 	cluster   cluster
 	keys      []string

@@ -21,7 +21,7 @@ func (m moment) precedes(other moment) bool {
 	return m.happened() && (!other.happened() || m.seq < other.seq)
 }
 
-// A history is what a trace says about a lock: its commands, keys and critical sections.
+// A history holds a lock's commands, keys and critical sections in one trace.
 type history struct {
 	run      run.Run
 	keys     []string // the lock's keys, the main one first

@@ -33,7 +33,7 @@ const (
 	repaired // a key without a TTL got one
 )
 
-// An effect is what a command did to one lock key.
+// An effect is a command's change to one lock key.
 type effect struct {
 	kind   effectKind
 	key    string

@@ -7,7 +7,7 @@ import (
 	"lockstep/sim/trace"
 )
 
-// A result is what one probe says about one requirement, or a limit that it found.
+// A result is one probe's judgment of one requirement, or a limit that it found.
 type result struct {
 	id      ID
 	finding *Finding

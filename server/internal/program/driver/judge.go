@@ -175,7 +175,7 @@ func (c *candidate) wrapsClient() bool {
 	})
 }
 
-// reportsToCallback reports whether the callback is told the outcome, instead of being the work.
+// reportsToCallback reports whether the callback receives the outcome, instead of being the work.
 func (c *candidate) reportsToCallback() bool {
 	first := c.guess.result
 	outcome := first.Type == "null" || first.Type == "boolean" || first.Type == "error" || successWord.matches(first.Text) || first.Type == "undefined" && c.errorFirst
