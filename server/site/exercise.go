@@ -19,7 +19,7 @@ type checkResult struct {
 	Run     *programRun   `json:"run,omitempty"`     // opens at the failure
 }
 
-// checkFailure is what happened instead.
+// checkFailure describes the actual result of a failed check.
 type checkFailure struct {
 	Actual string `json:"actual"`
 	Cause  string `json:"cause,omitempty"`

@@ -16,7 +16,7 @@ const Version = "7.0.15"
 // defaultPort is where every node is said to listen, unless a [Process] has addresses.
 const defaultPort = 6379
 
-// Process is what INFO and ROLE report that only the node's host knows.
+// Process holds the fields of INFO and ROLE that only the node's host knows.
 type Process struct {
 	Started, Now trace.Time
 	MaxClients   int

@@ -49,7 +49,7 @@
 // # Providers
 //
 // A ledger, a stock and a file are in a store that the application owns, so they can
-// have any guard. A [Provider] is somebody else's payment API: it ignores fencing tokens
+// have any guard. A [Provider] is an external payment API: it ignores fencing tokens
 // and honors only idempotency keys, which it forgets after [Config.KeyRetention].
 //
 // # What a checker can tell

@@ -7,7 +7,7 @@ import (
 	"lockstep/sim/trace"
 )
 
-// programHistory is what a finished run shows about its programs.
+// programHistory summarizes the programs of a finished run.
 type programHistory struct {
 	clients map[string]*rounds
 	denials because.Denials

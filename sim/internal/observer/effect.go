@@ -9,7 +9,7 @@ import (
 	"lockstep/sim/trace"
 )
 
-// An effect is what a command did to one key.
+// An effect is a command's change to one key.
 type effect struct {
 	cmd     *Command
 	use     *use

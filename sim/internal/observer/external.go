@@ -61,7 +61,7 @@ func (c *Command) changedExternally(ch *change, e *trace.Event) []trace.Event {
 	return nil
 }
 
-// deleted handles the removal of a key. Whoever presents the token acts for the owner.
+// deleted handles the removal of a key. A client that presents the token acts for the owner.
 func (c *Command) deleted(k *key, before *trace.HeldKey, e *trace.Event) []trace.Event {
 	if before == nil {
 		return nil

@@ -17,7 +17,7 @@ var (
 	scriptTests   = regexp.MustCompile(`(?i)\b(if|and|or)\b|nx["']`)
 )
 
-// script is what is known about a Lua script.
+// script holds the known properties of a Lua script.
 type script struct {
 	purpose     trace.Purpose
 	classified  bool // purpose is known, even if it is none
@@ -27,7 +27,7 @@ type script struct {
 	firstKey, lockKey string
 }
 
-// prediction is what the text of a command suggests.
+// prediction is the reading of a command from its text alone.
 type prediction struct {
 	purpose     trace.Purpose
 	key         string // as sent, without its database

@@ -6,7 +6,7 @@ import (
 	"lockstep/sim/redis/resp"
 )
 
-// A header is what the first line of a script declares, as in "#!lua flags=no-writes".
+// A header is the declaration on a script's first line, as in "#!lua flags=no-writes".
 type header struct {
 	present  bool
 	noWrites bool

@@ -7,7 +7,7 @@ import (
 	"lockstep/server/internal/program/outline"
 )
 
-// role is what a parameter is for, judging by its name and how the code uses it.
+// role is a parameter's purpose, judging by its name and how the code uses it.
 type role int
 
 const (

@@ -27,7 +27,7 @@ type slip struct {
 	trace.Note
 }
 
-// trial is what happened when two clients ran a driver. The holder is the first to write
+// trial records a run of a driver with two clients. The holder is the first to write
 // a key or, failing that, to enter the critical section.
 type trial struct {
 	entered, overlapped bool

@@ -12,7 +12,7 @@ import (
 	"lockstep/server/internal/program/outline"
 )
 
-// guess is what trials can correct about a driver.
+// guess holds the assumptions of a driver that trials can correct.
 type guess struct {
 	clientPackage string
 	legacyClient  bool            // the code is for node-redis 3, whose commands ioredis accepts

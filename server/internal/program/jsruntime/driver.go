@@ -12,7 +12,7 @@ import (
 	"lockstep/sim/run"
 )
 
-// driverModule is what a driver imports for its stand-ins. Other programs cannot import it.
+// driverModule provides a driver's stand-ins. Other programs cannot import it.
 const driverModule = "lockstep/driver"
 
 // compileDriven compiles a program that has a driver.

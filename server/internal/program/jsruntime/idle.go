@@ -19,7 +19,7 @@ const (
 	idleHorizon = trace.Duration(run.TimeLimit) - 60*trace.Minute
 )
 
-// quietPeriod is what has happened since the program last used the lock.
+// quietPeriod records timer activity since the program last used the lock.
 type quietPeriod struct {
 	activity int
 	start    trace.Local

@@ -84,7 +84,7 @@ func (v *Value) Member(name string) *Value {
 	return nil
 }
 
-// Environment is what [Read] needs to know about the runtime.
+// Environment describes the runtime to [Read].
 type Environment struct {
 	Line      func(file.Idx) int // in the user's file, or 0 for generated code
 	HasGlobal func(name string) bool
