@@ -4,6 +4,7 @@ import (
 	"context"
 	"html"
 	"net/http"
+	"os"
 	"slices"
 	"strings"
 	"testing"
@@ -20,7 +21,7 @@ import (
 )
 
 func TestLibraryChecks(t *testing.T) {
-	if librarycheck.Libraries[0].Version() == "" {
+	if librarycheck.Libraries[0].Version() == "" && os.Getenv("CI") == "" {
 		t.Skip("built without npm")
 	}
 	s, log := newSiteWith(t, func(c *Config) {

@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"log/slog"
+	"os"
 	"testing"
 	"testing/synctest"
 
@@ -11,7 +12,7 @@ import (
 )
 
 func TestOnlyFailedChecksAreRepeated(t *testing.T) {
-	if Libraries[0].Version() == "" {
+	if Libraries[0].Version() == "" && os.Getenv("CI") == "" {
 		t.Skip("built without npm")
 	}
 	synctest.Test(t, func(t *testing.T) {
