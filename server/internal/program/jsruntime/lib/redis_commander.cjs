@@ -45,8 +45,10 @@ const upperCase = (method) => upperCaseNames[method] ?? method.replace(/^(script
 
 addLazyMethods(Commands, () => methodNames().flatMap((method) => [method, upperCase(method)]), (method) => {
   if (method === method.toUpperCase()) {
-    const original = methodNames().find((name) => upperCase(name) === method);
-    return original && Reflect.get(Commands.prototype, original);
+    const letters = method.replace("_", "");
+    const start = allMethods.toUpperCase().indexOf(` ${letters} `) + 1;
+    const original = allMethods.slice(start, start + letters.length);
+    return start > 0 && upperCase(original) === method ? Reflect.get(Commands.prototype, original) : undefined;
   }
   const word = ` ${method} `;
   const signature = allMethods.includes(word) ? signatures.find(([, names]) => ` ${names} `.includes(word))?.[0] : undefined;
@@ -142,9 +144,14 @@ class Commander extends Commands {
 }
 addAliases(Commander, { MULTI: "multi" });
 
-/** @param {Function} type @param {Record<string, string>} aliases */
-function addAliases(type, aliases) {
-  for (const [alias, method] of Object.entries(aliases)) type.prototype[alias] = type.prototype[method];
+/**
+ * Defines the aliases instead of assigning them, because an assignment first searches the lazy methods for a setter.
+ * @param {Function} type @param {Record<string, string>} aliases
+ */
+function addAliases({ prototype }, aliases) {
+  for (const alias of Object.keys(aliases)) {
+    Object.defineProperty(prototype, alias, { value: prototype[aliases[alias]], writable: true, enumerable: true, configurable: true });
+  }
 }
 
 /**
