@@ -181,7 +181,7 @@ func timingOf(h *history, who string) (timing, bool) {
 func (c *checker) alignClients(n int) {
 	alone := make([]*history, n)
 	alone[0] = c.solo
-	var probes []probe
+	var probes []task
 	for i := 1; i < n; i++ {
 		probes = append(probes, func() []result {
 			alone[i] = c.playAlone(c.cluster, role{id: clientID(i)})
@@ -259,7 +259,7 @@ func (c *checker) judgeTTL() []result {
 	}
 	results := []result{pass(TTLCoversWork), pass(TTLBounded)}
 	if c.ttl > 24*hour || c.ttl >= 1000*trace.Second && c.ttl%(500*trace.Second) == 0 {
-		results = append(results, warn(TTLBounded, "acquire", c.ttlBy.pos, c.solo.replay(c.ttlBy.ran), "command", c.ttlBy.ref(), "ttl", long(c.ttl)))
+		results = append(results, fail(TTLBounded, "acquire", c.ttlBy.pos, c.solo.replay(c.ttlBy.ran), "command", c.ttlBy.ref(), "ttl", long(c.ttl)))
 	}
 	return results
 }

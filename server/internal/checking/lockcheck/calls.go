@@ -17,7 +17,7 @@ func (c *checker) twoCalls(takes, after trace.Duration) []role {
 
 // probeOverlappingCalls starts a second call together with the first, and during its work.
 func (c *checker) probeOverlappingCalls() []result {
-	startAfter := func(d trace.Duration) probe {
+	startAfter := func(d trace.Duration) task {
 		return func() []result {
 			return c.judgeCalls(c.play(plan{roles: c.twoCalls(0, d), until: c.section.leave.at.Add(settle)}))
 		}

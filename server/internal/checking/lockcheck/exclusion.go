@@ -41,8 +41,6 @@ func (c *checker) judgeEntries(h *history) []result {
 	return nil
 }
 
-func causedBy(id, cause ID) result { return skip(id, text("skip.caused", "id", cause)) }
-
 // overlap finds out why s could enter while another section was open.
 func overlap(h *history, s *section) []result {
 	other := s.overlaps

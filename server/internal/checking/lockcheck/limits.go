@@ -36,7 +36,7 @@ func (c *checker) limit(id string, h *history) []result {
 // probeLimits plays the failures that defeat any lease-based lock, except the pause, which
 // probeOwnership plays.
 func (c *checker) probeLimits() []result {
-	show := func(id string, takes trace.Duration, rival role, actions ...run.Action) probe {
+	show := func(id string, takes trace.Duration, rival role, actions ...run.Action) task {
 		return func() []result {
 			return c.limit(id, c.play(plan{
 				roles:   append([]role{c.holder(cmp.Or(takes, shortWork) + c.fillTime())}, c.rivals(rival)...),
@@ -51,7 +51,7 @@ func (c *checker) probeLimits() []result {
 		flushes = append(flushes, run.Action{At: at, Verb: run.Flush, Of: run.OfNode, Target: node})
 		jumps = append(jumps, jumpClock(run.OfNode, node, at, c.ttl+margin))
 	}
-	probes := []probe{show("lost-key", 0, rival, flushes...)}
+	probes := []task{show("lost-key", 0, rival, flushes...)}
 	if c.cluster.sentinel {
 		const failover = 4 * trace.Second
 		primaryDies := run.Action{At: at, Verb: run.Crash, Of: run.OfNode, Target: c.nodes[0]}

@@ -9,6 +9,7 @@ package lockcheck
 import (
 	"context"
 	"errors"
+	"fmt"
 	"slices"
 	"sync"
 
@@ -38,6 +39,11 @@ type Player interface {
 type Options struct {
 	Workers int // concurrent runs, at least 1; never affects the result
 
+	// Only limits the check to these requirements, and to the probes that they need. The report
+	// then has no [Limit] and covers no other requirement, except for a finding that kept one of
+	// these from being checked. If it is empty, every requirement is checked.
+	Only []ID
+
 	// NoRelease says that the code under test has no release function, so nothing about
 	// releasing is checked.
 	NoRelease bool
@@ -54,6 +60,11 @@ type Options struct {
 // Check judges a program, which is a value for [run.ProgramParam] that calls work() under
 // its lock. The error is a [*RunError], a [*run.ProgramError] or an error of the player.
 func Check(ctx context.Context, program string, o Options, player Player) (*Report, error) {
+	for _, id := range o.Only {
+		if !id.Valid() {
+			return nil, fmt.Errorf("unknown requirement %q; the requirements are %v", id, Requirements)
+		}
+	}
 	c := &checker{ctx: ctx, player: player, program: program, options: o, permits: o.Permits, slots: make(chan struct{}, max(o.Workers, 1))}
 	if err := c.runAlone(); err != nil {
 		return nil, err
@@ -84,10 +95,11 @@ type checker struct {
 	err      error // ends the check
 }
 
-// A probe plays some runs and judges them.
-type probe func() []result
+// A task plays some runs and judges them.
+type task func() []result
 
-// probe plays the probes in stages. Each stage needs what the one before has measured.
+// probe measures the lock and plays the probes in stages. Each stage needs what the one before
+// has measured.
 func (c *checker) probe() []result {
 	if c.permits > 0 {
 		return c.probePermits()
@@ -100,20 +112,15 @@ func (c *checker) probe() []result {
 		return results
 	}
 	c.alignClients(3)
-	results = append(results, c.all(c.probeContention, c.probeSimultaneousStart, c.runLong, c.findLease)...)
+	results = append(results, c.all(c.probeContention, func() []result { return c.playProbes(nil, true) }, c.runLong, c.findLease)...)
 	if stopper(results) != nil || c.section.held == 0 {
 		return results
 	}
-	return append(results, c.all(
-		c.probeAcquireSteps, c.probeExhaustedRetries, c.probeOverlappingCalls, c.probeQuorum, c.probeFailedNodes,
-		c.probeRecovery, c.probeOwnership, func() []result { return c.probeRenewal(c.judgeRenewals) },
-		c.probeRelease, c.probeValidity, c.probeFencing, c.probeLimits, c.probeReaders,
-		c.probeLateCall, // last, because a release that also harms other processes has a simpler explanation
-	)...)
+	return append(results, c.playProbes(nil, false)...)
 }
 
-// all plays probes concurrently, and returns their results in order. It propagates a panic.
-func (c *checker) all(probes ...probe) []result {
+// all plays tasks concurrently, and returns their results in order. It propagates a panic.
+func (c *checker) all(probes ...task) []result {
 	results, panics := make([][]result, len(probes)), make([]any, len(probes))
 	var group sync.WaitGroup
 	for i, p := range probes {
@@ -134,7 +141,7 @@ func (c *checker) all(probes ...probe) []result {
 // eachStep plays a probe for each step. The requirement cannot pass if there are too many
 // steps.
 func (c *checker) eachStep(id ID, steps [][]*command, p func(step []*command) []result) []result {
-	var probes []probe
+	var probes []task
 	for _, step := range steps[:min(len(steps), maxSteps)] {
 		probes = append(probes, func() []result { return p(step) })
 	}

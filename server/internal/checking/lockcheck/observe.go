@@ -18,7 +18,7 @@ func Observe(events []trace.Event) (findings []Finding) {
 	}
 	for _, id := range Requirements {
 		if r, ok := heaviest(results, id); ok && r.finding != nil {
-			findings = append(findings, *r.finding)
+			findings = append(findings, r.reported())
 		}
 	}
 	return findings

@@ -51,15 +51,11 @@ func (c *checker) probePermits() []result {
 	full := s.probeFull()
 	if results = append(results, full...); !failed(full) && s.grant != nil {
 		results = append(results, pass(HoldUntilDone))
-		results = append(results, c.all(s.probeClientClocks, s.probeRaces, s.probeHandover)...)
+		results = append(results, c.all(func() []result { return c.playProbes(s, true) }, s.probeHandover)...)
 		if stopper(results) != nil {
 			return results
 		}
-		results = append(results, c.all(
-			s.probePatience, s.probeStaggeredLeases, s.probeCalls, s.probeQuorum, c.probeFailedNodes,
-			s.probeLeaks, s.probeOwnership, func() []result { return c.probeRenewal(s.judgeRenewals) },
-			s.probeFailedWork, c.probeValidity, c.probeFencing, c.probeLimits,
-		)...)
+		results = append(results, c.playProbes(s, false)...)
 	}
 	if failed(full) && c.ttl == 0 { // a lease can be measured only on a full semaphore
 		results = slices.DeleteFunc(results, func(r result) bool { return r.skipped != nil && r.skipped.Inapplicable })

@@ -33,7 +33,7 @@ func (s *semaphore) probeOwnership() []result {
 	if again := s.solo.nextSection(s.section); again != nil {
 		next = s.solo.grantBefore(clientA, again.enter).sentOrZero()
 	}
-	probes := []probe{
+	probes := []task{
 		func() []result { return s.probeStaleRelease(s.paused()) },
 		func() []result {
 			steps := s.solo.steps(s.solo.lockCommands(clientA, s.section.leave, next))

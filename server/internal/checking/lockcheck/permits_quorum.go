@@ -13,7 +13,7 @@ func (s *semaphore) probeQuorum() []result {
 		return []result{passTrivially(MajorityQuorum), passTrivially(FailedAttemptCleanup)}
 	}
 	results := s.probeHalf()
-	if r, _ := heaviest(results, MajorityQuorum); r.finding != nil {
+	if slices.ContainsFunc(results, func(r result) bool { return r.id == MajorityQuorum && r.finding != nil }) {
 		return results
 	}
 	return append(results, s.probeSplitQuorums()...)
@@ -45,7 +45,7 @@ func (s *semaphore) probeHalf() []result {
 		return append(results, confirm(FailedAttemptCleanup, false, "gives-up"))
 	}
 	left := changes[0]
-	return append(results, warn(FailedAttemptCleanup, "permits", left.pos, h.replay(left.ran), "who", rival, "command", left.ref(), "node", left.node))
+	return append(results, fail(FailedAttemptCleanup, "permits", left.pos, h.replay(left.ran), "who", rival, "command", left.ref(), "node", left.node))
 }
 
 // probeSplitQuorums lets one client too many arrive together, with a different one last on
@@ -62,7 +62,7 @@ func (s *semaphore) probeSplitQuorums() []result {
 	h := s.play(p)
 	if x := s.excess(h, ""); x != nil {
 		r := s.overAdmitted(h, x, "permits-quorums")
-		r[0].stops = false // each node is a working semaphore, so the other results hold
+		r[0].stops, r[0].isolated = false, true // each node is a working semaphore, so the other results hold
 		return r
 	}
 	return nil

@@ -93,6 +93,6 @@ func (s *semaphore) probeRenewedLease(attempts []*command) []result {
 	}
 	final := last(attempts, func(c *command) bool { return c.ran.happened() && c.ran.at < renewal.ran.at.Add(margin) })
 	return s.probeCrashAfter(final, s.longWork(), wait-s.ttl, func(h *history, cmd *command) result {
-		return warn(TTLBounded, "permits", cmd.pos, h.replay(cmd.ran), "command", cmd.ref(), "wait", long(wait-s.ttl), "first", s.ttl)
+		return fail(TTLBounded, "permits", cmd.pos, h.replay(cmd.ran), "command", cmd.ref(), "wait", long(wait-s.ttl), "first", s.ttl)
 	})
 }

@@ -24,7 +24,7 @@ func (c *checker) probeQuorum() []result {
 	if len(c.nodes) < 2 {
 		return []result{passTrivially(MajorityQuorum), passTrivially(FailedAttemptCleanup)}
 	}
-	probes := []probe{func() []result { return c.probeHalf(c.solo, c.cluster) }}
+	probes := []task{func() []result { return c.probeHalf(c.solo, c.cluster) }}
 	if even := (cluster{nodes: 4}); len(c.nodes) == 5 {
 		probes = append(probes, func() []result {
 			if h := c.playAlone(even, c.holder(0)); h.section(clientA).finished() && len(c.lockNodes(h)) == even.nodes {
@@ -71,7 +71,7 @@ func (c *checker) probeHalf(solo *history, cl cluster) []result {
 		}
 	}
 	if left != nil {
-		results = append(results, warn(FailedAttemptCleanup, "left", left.pos, h.replay(left.ran), "command", left.ref(), "node", left.node))
+		results = append(results, fail(FailedAttemptCleanup, "left", left.pos, h.replay(left.ran), "command", left.ref(), "node", left.node))
 	}
 	return results
 }

@@ -25,7 +25,7 @@ func (c *checker) probeRecovery() []result {
 	if c.ttl > 24*hour {
 		return []result{causedBy(CrashRecovery, TTLBounded)}
 	}
-	probes := []probe{func() []result { return c.probeCrash(c.working(), 0, cmp.Or(c.ttlBy, c.section.grant)) }, c.probeWaiter}
+	probes := []task{func() []result { return c.probeCrash(c.working(), 0, cmp.Or(c.ttlBy, c.section.grant)) }, c.probeWaiter}
 	var seen []signature
 	for _, h := range []*history{c.solo, c.long} {
 		for _, cmd := range h.commands {

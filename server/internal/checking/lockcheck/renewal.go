@@ -134,7 +134,7 @@ func (c *checker) judgeRenewedTTL(s *section) []result {
 	}
 	for _, cmd := range c.long.lockCommands(clientA, s.enter, s.leave) {
 		if e := cmd.effect(extended); e != nil && e.ttl >= max(100*c.ttl, 1000*trace.Second) {
-			return []result{warn(TTLBounded, "renewal", cmd.pos, c.long.replay(cmd.ran), "command", cmd.ref(), "ttl", long(e.ttl), "first", c.ttl)}
+			return []result{fail(TTLBounded, "renewal", cmd.pos, c.long.replay(cmd.ran), "command", cmd.ref(), "ttl", long(e.ttl), "first", c.ttl)}
 		}
 	}
 	return nil

@@ -7,7 +7,7 @@ import (
 	"lockstep/sim/trace"
 )
 
-// Report is the result of a check. Each requirement is in exactly one of Findings, Passed
+// Report is the result of a check. Each chosen requirement is in exactly one of Findings, Passed
 // and NotChecked, which follow the order of [Requirements].
 type Report struct {
 	Findings   []Finding

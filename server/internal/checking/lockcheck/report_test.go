@@ -128,6 +128,35 @@ func TestNoRelease(t *testing.T) {
 	}
 }
 
+func TestOnlyChosenRequirements(t *testing.T) {
+	for _, row := range []struct {
+		name             string
+		only             ID
+		found            string
+		passed, unproven bool
+	}{
+		{name: "b02-get-then-del.js", only: OwnerOnlyRelease, found: "owner-only-release"},
+		{name: "b02-get-then-del.js", only: FailClosed, passed: true},
+		{name: "b04-shared-token.js", only: OwnerOnlyRelease, found: "unique-token", unproven: true},
+		{name: "b12-missing-await.js", only: CrashRecovery, found: "hold-until-done", unproven: true},
+	} {
+		r := must(Check(t.Context(), readCase(row.name), Options{Only: []ID{row.only}}, player()))
+		var found []string
+		for _, f := range r.Findings {
+			found = append(found, string(f.ID))
+		}
+		if strings.Join(found, " ") != row.found || (len(r.Passed) == 1) != row.passed || (len(r.NotChecked) == 1) != row.unproven || len(r.Limits) > 0 {
+			t.Errorf("%s, only %s: found %v, passed %v, not checked %v", row.name, row.only, found, r.Passed, r.NotChecked)
+		}
+		if row.only == FailClosed && r.Runs > 8 {
+			t.Errorf("%s alone takes %d runs", row.only, r.Runs)
+		}
+	}
+	if _, err := Check(t.Context(), "", Options{Only: []ID{"fail-open"}}, player()); err == nil || !strings.Contains(err.Error(), `"fail-open"`) {
+		t.Errorf("an unknown requirement gives %v", err)
+	}
+}
+
 // playerFunc adapts a function to [Player].
 type playerFunc func(context.Context, *run.Run, trace.Time, func([]trace.Event)) error
 

@@ -30,31 +30,105 @@ const (
 	FencingOrder         ID = "fencing-order"
 )
 
-// Requirements lists every requirement, in the order of a report.
-var Requirements = []ID{
-	MutualExclusion, MajorityQuorum, FailClosed, HoldUntilDone, CrashRecovery, OwnerOnlyRelease,
-	OwnerOnlyRenewal, UniqueToken, TimelyRenewal, RenewalStops, ReleaseAfterWork, ReleaseOnError,
-	ValidityCheck, FailedAttemptCleanup, TTLCoversWork, TTLBounded, FencingOrder,
+// A requirement is one thing that a check verifies.
+type requirement struct {
+	id       ID
+	severity Severity // of its findings, unless a probe reports a milder case with [warn]
+	lesson   string   // the slug of the lesson that teaches it
+
+	fundamental  bool // an error ends the check, because other results would mean nothing
+	needsRelease bool // it does not apply to code without a release function
+
+	// probes lists every probe that can judge it, besides the runs that measure the lock. Among
+	// findings of equal severity, the earliest probe's is reported.
+	probes []*probe
 }
 
-var lessonSlugs = map[ID]string{
-	MutualExclusion:      "the-first-lock",
-	MajorityQuorum:       "redlock-in-five-steps",
-	FailClosed:           "the-first-lock",
-	HoldUntilDone:        "releasing-safely",
-	CrashRecovery:        "the-first-lock",
-	OwnerOnlyRelease:     "releasing-safely",
-	OwnerOnlyRenewal:     "the-watchdog",
-	UniqueToken:          "releasing-safely",
-	TimelyRenewal:        "the-watchdog",
-	RenewalStops:         "the-watchdog",
-	ReleaseAfterWork:     "releasing-safely",
-	ReleaseOnError:       "releasing-safely",
-	ValidityCheck:        "redlock-in-five-steps",
-	FailedAttemptCleanup: "redlock-in-five-steps",
-	TTLCoversWork:        "how-long",
-	TTLBounded:           "how-long",
-	FencingOrder:         "fencing",
+// table defines the requirements, in the order of a report.
+var table = []requirement{
+	{
+		id: MutualExclusion, severity: Error, lesson: "the-first-lock", fundamental: true,
+		probes: []*probe{clientClocks, simultaneousStart, betweenSteps, exhaustedRetries, staggeredLeases, overlappingCalls, halfOfNodes, crashes, readers},
+	},
+	{
+		id: MajorityQuorum, severity: Error, lesson: "redlock-in-five-steps",
+		probes: []*probe{simultaneousStart, betweenSteps, exhaustedRetries, halfOfNodes, failedNodes, crashes},
+	},
+	{
+		id: FailClosed, severity: Error, lesson: "the-first-lock",
+		probes: []*probe{failedNodes},
+	},
+	{
+		id: HoldUntilDone, severity: Error, lesson: "releasing-safely", fundamental: true,
+	},
+	{
+		id: CrashRecovery, severity: Error, lesson: "the-first-lock",
+		probes: []*probe{crashes, longWork, readers},
+	},
+	{
+		id: OwnerOnlyRelease, severity: Error, lesson: "releasing-safely", needsRelease: true,
+		probes: []*probe{simultaneousStart, betweenSteps, exhaustedRetries, halfOfNodes, staleHolder, lateCall},
+	},
+	{
+		id: OwnerOnlyRenewal, severity: Error, lesson: "the-watchdog",
+		probes: []*probe{simultaneousStart, betweenSteps, exhaustedRetries, halfOfNodes, staleHolder, longWork},
+	},
+	{
+		id: UniqueToken, severity: Error, lesson: "releasing-safely",
+		probes: []*probe{clientClocks, simultaneousStart, betweenSteps, exhaustedRetries, overlappingCalls, halfOfNodes, crashes, staleHolder, lateCall},
+	},
+	{
+		id: TimelyRenewal, severity: Error, lesson: "the-watchdog",
+		probes: []*probe{longWork},
+	},
+	{
+		id: RenewalStops, severity: Error, lesson: "the-watchdog", needsRelease: true,
+		probes: []*probe{longWork, endOfWork},
+	},
+	{
+		id: ReleaseAfterWork, severity: Error, lesson: "releasing-safely", needsRelease: true,
+		probes: []*probe{overlappingCalls, endOfWork},
+	},
+	{
+		id: ReleaseOnError, severity: Error, lesson: "releasing-safely", needsRelease: true,
+		probes: []*probe{endOfWork},
+	},
+	{
+		id: ValidityCheck, severity: Error, lesson: "redlock-in-five-steps",
+		probes: []*probe{slowAcquisition},
+	},
+	{
+		id: FailedAttemptCleanup, severity: Warning, lesson: "redlock-in-five-steps", needsRelease: true,
+		probes: []*probe{halfOfNodes},
+	},
+	{
+		id: TTLCoversWork, severity: Error, lesson: "how-long", fundamental: true,
+		probes: []*probe{longWork},
+	},
+	{
+		id: TTLBounded, severity: Warning, lesson: "how-long",
+		probes: []*probe{longWork},
+	},
+	{
+		id: FencingOrder, severity: Error, lesson: "fencing",
+		probes: []*probe{fencingTokens},
+	},
+}
+
+// Requirements lists every requirement, in the order of a report.
+var Requirements = func() (ids []ID) {
+	for _, r := range table {
+		ids = append(ids, r.id)
+	}
+	return ids
+}()
+
+// requirement returns the entry of id, or the zero entry if there is none.
+func (id ID) requirement() requirement {
+	if i := slices.Index(Requirements, id); i >= 0 {
+		return table[i]
+	}
+	return requirement{}
 }
 
 // Valid reports whether id names a requirement.
@@ -64,7 +138,7 @@ func (id ID) Valid() bool { return slices.Contains(Requirements, id) }
 func (id ID) Title(c phrase.Catalog) string { return c.Say("check." + string(id) + ".title") }
 
 // Lesson returns the slug of the lesson that teaches the requirement.
-func (id ID) Lesson() string { return lessonSlugs[id] }
+func (id ID) Lesson() string { return id.requirement().lesson }
 
 // Severity says whether a finding is a defect or may be deliberate.
 type Severity string

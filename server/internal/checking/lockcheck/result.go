@@ -10,12 +10,27 @@ import (
 // A result is one probe's judgment of one requirement, or a limit that it found.
 type result struct {
 	id      ID
-	finding *Finding
+	probe   *probe   // nil for a run that measures the lock
+	finding *Finding // its Severity is empty unless it differs from the requirement's
 	skipped *Skipped
+	cause   ID   // the requirement whose violation kept this one from being checked
 	trivial bool // it passes because the lock lacks the feature
-	stops   bool // the lock lacks mutual exclusion, so other results mean nothing
 	limit   *Limit
+
+	stops    bool // the finding ends the check, although its requirement is not fundamental
+	isolated bool // the finding leaves other results valid, although its requirement is fundamental
 }
+
+// reported returns the result's finding with its severity.
+func (r result) reported() Finding {
+	f := *r.finding
+	f.Severity = cmp.Or(f.Severity, r.id.requirement().severity)
+	return f
+}
+
+func (r result) isError() bool { return r.finding != nil && r.reported().Severity == Error }
+
+func (r result) isWarning() bool { return r.finding != nil && !r.isError() }
 
 func pass(id ID) result { return result{id: id} }
 
@@ -23,6 +38,12 @@ func passTrivially(id ID) result { return result{id: id, trivial: true} }
 
 func skip(id ID, reason Text) result {
 	return result{id: id, skipped: &Skipped{ID: id, Reason: reason}}
+}
+
+func causedBy(id, cause ID) result {
+	r := skip(id, text("skip.caused", "id", cause))
+	r.cause = cause
+	return r
 }
 
 func inapplicable(id ID, reason Text) result {
@@ -38,16 +59,16 @@ func confirm(id ID, reached bool, state string) result {
 	return skip(id, text("skip.missed", "state", text("state."+state)))
 }
 
-// fail reports an error with the phrases check.ID.KIND.headline, .story and .fix. The last
+// fail reports a violation with the phrases check.ID.KIND.headline, .story and .fix. The last
 // falls back to check.ID.fix.
 func fail(id ID, kind string, pos Position, replay Replay, args ...any) result {
 	key := string(id) + "." + kind
 	fix := text(key+".fix", args...)
 	fix.fallback = "check." + string(id) + ".fix"
 	return result{
-		id: id, stops: id == MutualExclusion || id == HoldUntilDone || id == TTLCoversWork,
+		id: id,
 		finding: &Finding{
-			ID: id, Severity: Error, Position: pos, Replay: replay,
+			ID: id, Position: pos, Replay: replay,
 			Headline: text(key+".headline", args...), Story: text(key+".story", args...), Fix: fix,
 		},
 	}
@@ -56,13 +77,14 @@ func fail(id ID, kind string, pos Position, replay Replay, args ...any) result {
 // warn is like [fail], but reports a warning, which does not end the check.
 func warn(id ID, kind string, pos Position, replay Replay, args ...any) result {
 	r := fail(id, kind, pos, replay, args...)
-	r.finding.Severity, r.stops = Warning, false
+	r.finding.Severity = Warning
 	return r
 }
 
 // stopper returns the first result that ends a check, or nil.
 func stopper(results []result) *result {
-	if i := slices.IndexFunc(results, func(r result) bool { return r.stops }); i >= 0 {
+	stops := func(r result) bool { return r.stops || r.isError() && r.id.requirement().fundamental && !r.isolated }
+	if i := slices.IndexFunc(results, stops); i >= 0 {
 		return &results[i]
 	}
 	return nil
@@ -76,7 +98,7 @@ func failed(results []result) bool {
 // reported.
 func (r result) weight() int {
 	switch {
-	case r.finding != nil && r.finding.Severity == Error:
+	case r.isError():
 		return 4
 	case r.finding != nil:
 		return 3
@@ -94,6 +116,7 @@ func heaviest(results []result, id ID) (result, bool) {
 	if len(about) == 0 {
 		return result{}, false
 	}
+	slices.SortStableFunc(about, byPrecedence)
 	return slices.MaxFunc(about, func(a, b result) int { return cmp.Compare(a.weight(), b.weight()) }), true
 }
 
@@ -111,12 +134,12 @@ func (c *checker) report(results []result) *Report {
 	} else if c.section.held == 0 && c.permits == 0 {
 		results = nil
 	}
-	for _, id := range Requirements {
+	for _, id := range c.reportedIDs(results) {
 		switch r, ok := heaviest(results, id); {
 		case !ok:
 			report.NotChecked = append(report.NotChecked, Skipped{ID: id, Reason: unprobed})
 		case r.finding != nil:
-			f := explained(*r.finding, report.Notes)
+			f := explained(r.reported(), report.Notes)
 			f.Headline.permit, f.Story.permit, f.Fix.permit = c.permits > 0, c.permits > 0, c.permits > 0
 			f.Replay = f.Replay.finite(endless || c.permits > 0 || id == RenewalStops || id == ReleaseOnError)
 			report.Findings = append(report.Findings, f)
@@ -129,11 +152,28 @@ func (c *checker) report(results []result) *Report {
 		}
 	}
 	for _, r := range results {
-		if r.limit != nil {
+		if r.limit != nil && len(c.options.Only) == 0 {
 			report.Limits = append(report.Limits, Limit{r.limit.ID, r.limit.Text, r.limit.Replay.finite(endless || c.permits > 0)})
 		}
 	}
 	return report
+}
+
+// reportedIDs returns the chosen requirements, and those whose violation kept one of them from
+// being checked.
+func (c *checker) reportedIDs(results []result) []ID {
+	var ids []ID
+	if stop := stopper(results); stop != nil {
+		ids = append(ids, stop.id)
+	}
+	for _, chosen := range c.chosen() {
+		r, _ := heaviest(results, chosen.id)
+		if cause, _ := heaviest(results, r.cause); cause.finding != nil {
+			ids = append(ids, r.cause)
+		}
+		ids = append(ids, chosen.id)
+	}
+	return filter(Requirements, func(id ID) bool { return slices.Contains(ids, id) })
 }
 
 // notes returns the notes of the runs that cover the program's ordinary paths, one per line.
@@ -161,7 +201,7 @@ func explained(f Finding, notes []Note) Finding {
 
 // withoutRelease replaces the results about releasing.
 func withoutRelease(results []result) []result {
-	for _, id := range []ID{OwnerOnlyRelease, RenewalStops, ReleaseAfterWork, ReleaseOnError, FailedAttemptCleanup} {
+	for _, id := range filter(Requirements, func(id ID) bool { return id.requirement().needsRelease }) {
 		results = slices.DeleteFunc(results, func(r result) bool { return r.id == id })
 		results = append(results, inapplicable(id, text("skip.no-release")))
 	}

@@ -73,11 +73,11 @@ func (c *checker) judgeAsScheduledJob(results []result) []result {
 		}
 		return results
 	}
-	if kept, _ := heaviest(results, ReleaseAfterWork); !perTick || kept.finding == nil || kept.finding.Severity != Warning {
+	if kept, _ := heaviest(results, ReleaseAfterWork); !perTick || !kept.isWarning() {
 		return results
 	}
 	for _, id := range []ID{UniqueToken, ReleaseAfterWork, ReleaseOnError, TTLBounded, CrashRecovery} {
-		if r, _ := heaviest(results, id); r.skipped != nil || r.finding != nil && r.finding.Severity == Warning {
+		if r, _ := heaviest(results, id); r.skipped != nil || r.isWarning() {
 			results = append(filter(results, func(r result) bool { return r.id != id }), inapplicable(id, text("skip.tick-key")))
 		}
 	}
