@@ -7,8 +7,17 @@ import (
 
 func TestReleasedProgressOpens(t *testing.T) {
 	t.Parallel()
+	for _, r := range []struct{ release, answered, editor, draft string }{
+		{"64b5267", "2 /", "code", "My draft: 草稿"},
+		{"9c785f0", "2 /", "code?world=stampede", "My handler: 草稿"},
+	} {
+		t.Run(r.release, func(t *testing.T) { testReleasedProgress(t, r.release, r.answered, r.editor, r.draft) })
+	}
+}
+
+func testReleasedProgress(t *testing.T, release, answered, editor, draft string) {
 	read := func(name string) string {
-		content, err := os.ReadFile("../../server/testdata/released/64b5267/" + name)
+		content, err := os.ReadFile("../../server/testdata/released/" + release + "/" + name)
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -29,10 +38,10 @@ func TestReleasedProgressOpens(t *testing.T) {
 			l := learner{editorPage{blankTab(t, desktop)}, serve(t)}
 			l.visit("progress")
 			load(l)
-			l.waitText("[data-total=questions]", "2 /")
-			l.visit("code")
+			l.waitText("[data-total=questions]", answered)
+			l.visit(editor)
 			l.waitEditorReady()
-			l.waitText(".program-source", "My draft: 草稿")
+			l.waitText(".program-source", draft)
 		})
 	}
 }

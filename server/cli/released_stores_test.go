@@ -1,0 +1,197 @@
+package cli
+
+import (
+	"database/sql"
+	"encoding/json"
+	"io"
+	"net/http"
+	"os"
+	"path/filepath"
+	"reflect"
+	"slices"
+	"strconv"
+	"strings"
+	"testing"
+	"time"
+
+	"lockstep/server/internal/livepage"
+	"lockstep/server/internal/redisconn/redistest"
+	"lockstep/server/internal/sandbox/cluster"
+	"lockstep/web/phrase"
+)
+
+// This file has the checks that releases 64b5267 and 9c785f0 share.
+
+func releasedJSON[T any](t *testing.T, name string) (value T) {
+	t.Helper()
+	mustSucceed(t, json.Unmarshal(releasedFile(t, name), &value))
+	return value
+}
+
+// releasedCopy returns a folder with a copy of a release's files. Scripts that are not valid
+// by themselves are stored as .txt, and get their original names back.
+func releasedCopy(t *testing.T, release string) string {
+	dir := filepath.Join(t.TempDir(), "release")
+	mustSucceed(t, os.CopyFS(dir, os.DirFS(released+release)))
+	scripts, err := filepath.Glob(filepath.Join(dir, "programs", "*.js.txt"))
+	mustSucceed(t, err)
+	for _, script := range scripts {
+		mustSucceed(t, os.Rename(script, strings.TrimSuffix(script, ".txt")))
+	}
+	return dir
+}
+
+// serveReleasedSQLite serves a copy of a release's data folder, after renewing the rows of the
+// given tables, which would otherwise have expired.
+func serveReleasedSQLite(t *testing.T, release string, tables ...string) *testServer {
+	dir := filepath.Join(releasedCopy(t, release), "data")
+	db, err := sql.Open("sqlite", filepath.Join(dir, "lockstep.db"))
+	mustSucceed(t, err)
+	for _, table := range tables {
+		_, err := db.Exec("UPDATE "+table+" SET expires = ?", time.Now().Add(time.Hour).UnixMilli())
+		mustSucceed(t, err)
+	}
+	mustSucceed(t, db.Close())
+	return serveWithoutExpiry(t, dir)
+}
+
+// renewReleasedKeys sets the expiry of every profile and roster, given in milliseconds and as text.
+const renewReleasedKeys = `
+for _, index in ipairs({'profiles', 'rosters:class', 'rosters:room'}) do
+  for _, id in ipairs(redis.call('ZRANGE', 'lockstep:' .. index, 0, -1)) do
+    redis.call('ZADD', 'lockstep:' .. index, ARGV[1], id)
+    if index == 'profiles' then
+      redis.call('HSET', 'lockstep:profile:' .. id, 'expires', ARGV[1])
+    else
+      local key = 'lockstep:roster:' .. id
+      local roster = redis.call('HGET', key, 'roster'):gsub('"expires":"[^"]*"', '"expires":"' .. ARGV[2] .. '"')
+      redis.call('HSET', key, 'roster', roster)
+    end
+  end
+end
+return 1`
+
+// serveReleasedRedis serves a copy of a release's Redis snapshot, with the release's lessons.
+func serveReleasedRedis(t *testing.T, release string) *testServer {
+	dir := releasedCopy(t, release)
+	mustSucceed(t, os.Remove(filepath.Join(dir, "data", "lockstep.db")))
+	server := redistest.Start(t, "dir", dir, "dbfilename", "redis.rdb")
+	expires := time.Now().Add(time.Hour).UTC()
+	mustSucceed(t, server.Admin(t).Eval(t.Context(), renewReleasedKeys, nil, expires.UnixMilli(), expires.Format(time.RFC3339)).Err())
+	s := serve(t, "--redis", server.URL(), "--data", filepath.Join(dir, "data"), "--room-silence", "2562047h", "--room-keep", "2562047h")
+	s.waitUntilReady(t)
+	return s
+}
+
+// storedData holds the credentials and expected replies for one released store.
+type storedData struct {
+	Token string
+	Room  struct {
+		releasedRoom
+		Told    any
+		Answers []string
+		Tally   any
+	}
+	Class releasedClass
+}
+
+type progressEntries struct {
+	Entries map[string]struct{ Versions []struct{ Value string } }
+}
+
+func checkStoredData(t *testing.T, s *testServer, release string, stored storedData) {
+	room, path := stored.Room, "/en/room/"+stored.Room.Code
+	csv := strings.NewReplacer("\ufeff", "", "\r", "").Replace(s.expect(t, 200, path+"/answers.csv", room.cookie(), ""))
+	if want := strings.Join(room.Answers, "\n") + "\n"; csv != want {
+		t.Errorf("the room exports\n%s\nwant\n%s", csv, want)
+	}
+	s.expect(t, 200, path, "", "")
+	if frames := s.roomCommand(t, room.Code, room.person(1), `{"n":1,"do":"lost"}`); !jsonSubset(room.Told, frames) {
+		t.Errorf("a returning viewer gets %v, want %v", frames, room.Told)
+	}
+	if frames := s.roomCommand(t, room.Code, room.person(4), `{"n":1,"do":"vote","poll":"q2","round":1,"choice":0}`); frames["ack"] == nil {
+		t.Errorf("the open poll refuses a vote: %v", frames)
+	}
+
+	request, err := http.NewRequest("POST", s.url+"progress/sync", strings.NewReader("{}"))
+	mustSucceed(t, err)
+	request.Header.Set("Lockstep-Sync-Token", stored.Token)
+	response, err := http.DefaultClient.Do(request)
+	mustSucceed(t, err)
+	defer response.Body.Close()
+	var got progressEntries
+	mustSucceed(t, json.NewDecoder(response.Body).Decode(&got))
+	if want := releasedJSON[progressEntries](t, release+"lockstep-progress.json"); len(want.Entries) == 0 || !reflect.DeepEqual(got, want) {
+		t.Errorf("the synced profile is %v, want %v", got, want)
+	}
+}
+
+// checkReleasedRoutes requests each route in every language. Codes replace placeholders in the routes.
+func checkReleasedRoutes(t *testing.T, s *testServer, release string, codes ...string) {
+	for _, row := range releasedTable(t, release+"routes.tsv")[1:] {
+		status, err := strconv.Atoi(row[2])
+		mustSucceed(t, err)
+		paths := make(map[string]bool)
+		for _, lang := range phrase.Languages {
+			paths[strings.NewReplacer(append([]string{"{lang}", lang}, codes...)...).Replace(row[1])] = true
+		}
+		for path := range paths {
+			s.expect(t, status, path, "", map[string]string{"POST": "?"}[row[0]])
+		}
+	}
+}
+
+// releasedCommand runs a command on the files in dir, and returns its lines of JSON, with paths relative to dir.
+func releasedCommand(t *testing.T, dir string, args []string, wantStatus int) (objects []any) {
+	t.Helper()
+	args = slices.Clone(args)
+	for i, arg := range args {
+		if strings.HasPrefix(arg, "programs/") {
+			args[i] = filepath.Join(dir, arg)
+		}
+	}
+	var out strings.Builder
+	if status := Run(t.Context(), args, &out, io.Discard); status != wantStatus {
+		t.Errorf("lockstep %q: exit status %d, want %d", args, status, wantStatus)
+	}
+	relative := strings.NewReplacer("file://"+dir+"/", "", dir+"/", "").Replace(out.String())
+	for decoder := json.NewDecoder(strings.NewReader(relative)); decoder.More(); {
+		var object any
+		mustSucceed(t, decoder.Decode(&object))
+		objects = append(objects, object)
+	}
+	return objects
+}
+
+// lastReleasedObject runs a command with the lessons in dir, and returns its last line of JSON.
+func lastReleasedObject(t *testing.T, dir, command string, args []string, wantStatus int) (object map[string]any) {
+	t.Helper()
+	args = slices.Concat([]string{command}, args, []string{"--format", "json", "--data", filepath.Join(dir, "data")})
+	if objects := releasedCommand(t, dir, args, wantStatus); len(objects) > 0 {
+		object, _ = objects[len(objects)-1].(map[string]any)
+	}
+	return object
+}
+
+// checkReleasedRuns repeats the lockstep run commands of a release whose files are in dir.
+func checkReleasedRuns(t *testing.T, release, dir string) {
+	corrected := correctedLinks(t)
+	for _, want := range releasedJSON[[]releasedRun](t, release+"runs.json") {
+		if want.Args == nil || corrected[want.Link] {
+			continue
+		}
+		end := lastReleasedObject(t, dir, "run", want.Args, want.Exit)
+		if want.Link != "" && (end["verdict"] != want.Outcome || end["hash"] != want.Hash) {
+			t.Errorf("run %q ends with %v, want %s and hash %s", want.Args, end, want.Outcome, want.Hash)
+		}
+	}
+}
+
+func TestReleasedRecordings(t *testing.T) {
+	for _, release := range []string{secondRelease, thirdRelease} {
+		recording := strings.NewReader(string(releasedFile(t, release+"sandbox.lockstep")))
+		if err := cluster.Replay(t.Context(), recording, livepage.NewFeed()); err != nil {
+			t.Errorf("%s: %v", release, err)
+		}
+	}
+}
