@@ -1,6 +1,9 @@
 package because
 
-import "lockstep/sim/trace"
+import (
+	"lockstep/internal/admission"
+	"lockstep/sim/trace"
+)
 
 // Figures summarize a run with traffic.
 type Figures struct {
@@ -18,6 +21,8 @@ type Figures struct {
 func Measure(events []*trace.Event) Figures {
 	log := readTraffic(events)
 	f := Figures{Requests: len(log.requests), Queries: len(log.queries), Window: log.window()}
+	calls := admission.Of(events)
+	f.Calls, f.Admitted, f.Burst = len(calls.Calls), calls.Admitted(), calls.Peak(f.Window)
 	sent := make(map[string]bool)
 	for _, r := range log.requests {
 		if r.answer != nil && r.answer.OK {
@@ -27,30 +32,13 @@ func Measure(events []*trace.Event) Figures {
 		if r.answer == nil && (r.arrival.Why == trace.WhyClientDown || log.crash(r.arrival.Who, r.arrival, nil) != nil) {
 			f.Lost++
 		}
-		switch r.arrival.Op {
-		case trace.OpSend:
+		if r.arrival.Op == trace.OpSend {
 			sent[r.arrival.Value] = true
-		case trace.OpCall:
-			f.Calls++
-			if len(r.queries) > 0 {
-				f.Admitted++
-				f.Burst = max(f.Burst, log.burst(r))
-			}
 		}
 	}
 	f.Messages = len(sent)
 	f.Effects = len(filter(events, func(e *trace.Event) bool { return e.Kind == trace.Result && e.Op == trace.OpInsert && e.OK }))
 	return f
-}
-
-// burst counts the user's calls that both arrived and were admitted in the window that ends when
-// the given call is admitted. As in the over-limit rule, latency cannot inflate the count.
-func (l *trafficLog) burst(call *requestLog) int {
-	end := call.queries[0].arrival.T
-	return len(filter(l.requests, func(r *requestLog) bool {
-		admitted := len(r.queries) > 0 && r.queries[0].arrival.T <= end
-		return admitted && r.arrival.Key == call.arrival.Key && end.Sub(r.arrival.T) < l.window()-trace.Millisecond
-	}))
 }
 
 // PeakLoad returns the peak, over the whole run, of the query count that the overload violation v

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"lockstep/internal/admission"
 	"lockstep/sim/trace"
 )
 

@@ -6,51 +6,30 @@ import (
 	"lockstep/sim/trace"
 )
 
-// maxDecisionHops is how many messages may separate a limiter's decision from the query that
-// it admits.
-const maxDecisionHops = 8
-
-// admissions are the admitted calls of one user.
-type admissions struct {
-	earliest []trace.Time // for each call, the earliest time at which the limiter can have decided
-	exceeded bool         // the limit was exceeded at the last admission
-}
-
-// admit counts a call's first query against the over-limit rule. The limiter decided at some
-// time between the call's arrival and its query. Calls count toward one window only if these
-// intervals lie entirely within it, so latency cannot make a correct limiter fail.
-func (x *traffic) admit(query *trace.Event) {
-	r := x.request(query.Request)
-	if r == nil || r.op != trace.OpCall || r.admitted {
+// checkOverLimit counts the call that e shows to be admitted, if any, against the over-limit rule.
+// It reports only the first of consecutive calls that exceed the limit.
+func (x *traffic) checkOverLimit(e *trace.Event) {
+	if e.Kind == trace.Request || e.Kind == trace.Query {
+		kept := *e // the caller may reuse the event
+		e = &kept
+	}
+	call := x.calls.Feed(e)
+	if call == nil {
 		return
 	}
-	r.admitted = true
 	rule := x.start.Declared(trace.RuleOverLimit)
 	if rule == nil {
 		return
 	}
-	earliest := r.arrived
-	if !x.faulted { // without this bound, a program could widen the interval by sleeping
-		earliest = max(earliest, query.T.Add(-maxDecisionHops*x.latency))
-	}
-	if x.admitted[r.key] == nil {
-		x.admitted[r.key] = &admissions{}
-	}
-	user := x.admitted[r.key]
-	user.earliest = append(user.earliest, earliest)
-	count, since := 0, query.T
-	for _, t := range user.earliest {
-		if query.T.Sub(t) < rule.Per-trace.Millisecond { // limiters round times to milliseconds
-			count, since = count+1, min(since, t)
-		}
-	}
-	if count > rule.Calls && !user.exceeded {
-		x.violate(r, trace.Event{
-			Rule: trace.RuleOverLimit, Count: count, Need: rule.Calls, Since: since, Lasts: rule.Per, Msg: query.Msg,
+	burst := x.calls.BurstAt(call, rule.Per)
+	count := len(burst.Calls)
+	if count > rule.Calls && !x.exceeded[call.User()] {
+		x.violate(x.request(call.Arrival.Request), trace.Event{
+			Rule: trace.RuleOverLimit, Count: count, Need: rule.Calls, Since: burst.Since, Lasts: rule.Per, Msg: call.Query.Msg,
 			Detail: strconv.Itoa(count) + " calls were admitted within " + rule.Per.String(),
 		})
 	}
-	user.exceeded = count > rule.Calls
+	x.exceeded[call.User()] = count > rule.Calls
 }
 
 // checkUnderLimit checks that enough calls were admitted. Without faults, a program that admits
@@ -67,11 +46,12 @@ func (x *traffic) checkUnderLimit() {
 	calls, admitted := 0, 0
 	for _, r := range x.requests {
 		excused := r.lost || !r.closed && x.pod(r.who).paused
-		if r.op != trace.OpCall || r.arrived < trace.Time(rule.After) || excused && !r.admitted {
+		call := x.calls.Call(r.number)
+		if call == nil || r.arrived < trace.Time(rule.After) || excused && call.Query == nil {
 			continue
 		}
 		calls++
-		if r.admitted {
+		if call.Query != nil {
 			admitted++
 		} else if refused == nil {
 			refused = r
@@ -81,7 +61,11 @@ func (x *traffic) checkUnderLimit() {
 	if rule.Admitted > 0 {
 		need = min(need, rule.Admitted)
 	}
-	if admitted < need {
+	switch {
+	case admitted >= need:
+	case admitted+len(x.calls.Untraced()) >= need:
+		x.unproven = true
+	default:
 		x.violate(refused, trace.Event{
 			Rule: trace.RuleUnderLimit, Count: admitted, Need: need, Since: refused.arrived,
 			Detail: strconv.Itoa(admitted) + " of " + strconv.Itoa(calls) + " calls were admitted",

@@ -1,6 +1,9 @@
 package check
 
-import "lockstep/sim/trace"
+import (
+	"lockstep/internal/admission"
+	"lockstep/sim/trace"
+)
 
 // traffic checks a run in which programs serve requests. No lock rule applies to such a run.
 type traffic struct {
@@ -9,20 +12,21 @@ type traffic struct {
 
 	requests []*request // all requests, in order of their numbers, which start at 1
 	pods     map[string]*pod
-	writes   map[string][]*request  // write requests, by row
-	fetched  map[trace.Row]bool     // the values that a query has returned, without versions
-	preloads []string               // the arguments of console commands
-	effects  map[string]*effect     // applied messages, by their value
-	admitted map[string]*admissions // admitted calls, by user
+	writes   map[string][]*request // write requests, by row
+	fetched  map[trace.Row]bool    // the values that a query has returned, without versions
+	preloads []string              // the arguments of console commands
+	effects  map[string]*effect    // applied messages, by their value
+	calls    admission.Log
+	exceeded map[string]bool // by user: the last admission exceeded the rate limit
 	load     load
 
-	latency trace.Duration // the highest message latency so far
 	faulted bool
 	shed    int // requests that were allowed to throw
 
 	violated bool
 	harmed   bool // a violation is worse than a missing answer or effect
 	failed   bool // a program failed
+	unproven bool // whether a rate limit held depends on queries that cannot be traced to a call
 }
 
 // request is the state of one request.
@@ -36,7 +40,6 @@ type request struct {
 	closedAt trace.Time
 	answered bool // its handler returned without throwing
 	lost     bool // a fault stopped the client that was handling it
-	admitted bool
 
 	version     int64 // for a write: the latest version that it committed
 	committedAt trace.Time
@@ -66,7 +69,7 @@ func newTraffic(start trace.Event, report reportFunc) *traffic {
 	return &traffic{
 		start: &start, report: report,
 		pods: make(map[string]*pod), writes: make(map[string][]*request), fetched: make(map[trace.Row]bool),
-		effects: make(map[string]*effect), admitted: make(map[string]*admissions),
+		effects: make(map[string]*effect), exceeded: make(map[string]bool),
 	}
 }
 
@@ -95,14 +98,11 @@ func (x *traffic) feed(e *trace.Event) {
 		}
 	case trace.Query:
 		x.checkLoad(e)
-		x.admit(e)
 	case trace.Result:
 		x.load.inFlight--
 		if e.OK {
 			x.complete(e)
 		}
-	case trace.Send:
-		x.latency = max(x.latency, e.Arrive.Sub(e.T))
 	case trace.Exec:
 		if e.Who == trace.Operator {
 			x.preloads = append(x.preloads, e.Cmd...)
@@ -114,6 +114,7 @@ func (x *traffic) feed(e *trace.Event) {
 	case trace.Failure:
 		x.failed = true
 	}
+	x.checkOverLimit(e)
 }
 
 func (x *traffic) arrive(e *trace.Event) {
@@ -186,6 +187,9 @@ func (x *traffic) finish(t trace.Time) {
 			x.checkOverdue(r, t)
 		}
 	}
+	if rule := x.start.Declared(trace.RuleOverLimit); rule != nil {
+		x.unproven = x.calls.MayExceed(rule.Calls, rule.Per)
+	}
 	if drained {
 		x.checkLostMessages()
 		x.checkUnderLimit()
@@ -212,6 +216,8 @@ func (x *traffic) outcome() string {
 		return trace.VerdictError
 	case x.violated:
 		return trace.VerdictBroken
+	case x.unproven:
+		return trace.VerdictIncomplete
 	}
 	return trace.VerdictOK
 }

@@ -4,6 +4,7 @@ import (
 	"math"
 	"strconv"
 
+	"lockstep/internal/admission"
 	"lockstep/sim/trace"
 )
 
@@ -12,6 +13,7 @@ type meter struct {
 	value int64
 	open  map[int]*trace.Event // requests that may still change the metric, by request number
 	last  int                  // the highest of those numbers
+	calls admission.Log
 }
 
 func (m *meter) queries(e *trace.Event) int64 {
@@ -23,10 +25,7 @@ func (m *meter) queries(e *trace.Event) int64 {
 
 // admitted counts the calls for which a query reached the table.
 func (m *meter) admitted(e *trace.Event) int64 {
-	if e.Kind == trace.Request && e.Op == trace.OpCall {
-		m.open[e.Request] = e
-	} else if e.Kind == trace.Query && m.open[e.Request] != nil {
-		delete(m.open, e.Request)
+	if m.calls.Feed(e) != nil {
 		m.value++
 	}
 	return m.value

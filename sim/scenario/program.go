@@ -155,5 +155,9 @@ func (l *Library) HasTraffic(r *run.Run) bool {
 		return false
 	}
 	c, err := s.Compile(slices.DeleteFunc(slices.Clone(r.Params), run.Param.IsProgram))
-	return err == nil && c.Traffic != nil
+	if err != nil { // playing the run reports the mistake, so do not let a refusal of the program hide it
+		_, written := s.Tree().Get("traffic")
+		return written || slices.ContainsFunc(r.Params, func(p run.Param) bool { return p.Name == "traffic" })
+	}
+	return c.Traffic != nil
 }

@@ -111,8 +111,8 @@ func (r *worldReader) readFlow(v strictyaml.Value) (f world.Flow, err error) {
 		return f, v.Errorf(`use either "count" or "for", not both`)
 	case f.Rate > 0 && f.Period > 0:
 		return f, v.Errorf(`use either "rate" or "every", not both`)
-	case paced && f.Count == 0 && f.For == 0:
-		return f, v.Errorf(`requests at a rate need an end; add "count" or "for"`)
+	case paced && f.Count == 0 && f.For == 0 && max(len(f.Keys), len(f.Values)) < 2:
+		return f, v.Errorf(`requests at a rate need an end; add "count" or "for", or list several keys or values`)
 	case !paced && (f.For > 0 || f.Poisson):
 		return f, v.Errorf(`"for" and Poisson arrivals need a pace; add "rate" (per second) or "every"`)
 	case usesRow && len(f.Keys) == 0:

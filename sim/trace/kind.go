@@ -78,7 +78,7 @@ var kinds = [...]struct {
 	Log:       {"log", fieldList{fWho, fWhat, fDetail}, fieldList{fLocal, fFile, fLine}},
 	Failure:   {"failure", fieldList{fWho, fWhat}, fieldList{fDetail, fLocal, fFile, fLine}},
 	Request:   {"request", fieldList{fWho, fRequest, fOp}, fieldList{fKey, fValue, fWhy}},
-	Answer:    {"answer", fieldList{fWho, fRequest, fOp, fOk, fElapsed}, fieldList{fKey, fValue, fVersion, fDetail, fLocal, fFile, fLine}},
+	Answer:    {"answer", fieldList{fWho, fRequest, fOp, fOk, fElapsed}, fieldList{fKey, fValue, fVersion, fDetail, fLocal, fFile, fLine, fMsg}},
 	Query:     {"query", fieldList{fWho, fResource, fOp, fMsg}, fieldList{fRequest, fKey, fValue, fWhy, fFile, fLine}},
 	Result:    {"result", fieldList{fWho, fResource, fOp, fMsg, fOk, fElapsed}, fieldList{fRequest, fKey, fValue, fVersion, fWhy}},
 }

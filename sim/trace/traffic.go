@@ -23,7 +23,8 @@ const (
 // ToQuery is the purpose of the messages to and from a table.
 const ToQuery Purpose = "query"
 
-// Values of Event.Why in a Query event: why the query did not start on arrival.
+// Values of Event.Why in a Query event: why the query did not start on arrival. It is
+// [WhyNodeDown] if the table was down; a failed Result then follows at once.
 const (
 	WhyQueued    = "queued"
 	WhyQueueFull = "queue full" // it was rejected, and has no Result

@@ -200,6 +200,7 @@ func isAccepted(reply string) bool {
 
 // Poll is [Async.Poll].
 func (p *Program) Poll(deadline trace.Local) (ConnEvent, bool) {
+	p.traffic.resumed = 0
 	event, ok := p.env.Poll(deadline)
 	if ok && event.Kind == Replied {
 		c := p.commands[event.ID]

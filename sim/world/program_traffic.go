@@ -6,8 +6,18 @@ import "lockstep/sim/trace"
 type programTraffic struct {
 	request int // the request being handled, or 0
 	serving bool
-	queries int
 	results map[int]QueryResult // results that the program has not collected yet, by query ID
+
+	sent    []sentQuery  // indexed by query ID - 1
+	queried map[int]bool // the requests that have sent a query
+	resumed int          // the ID of the query whose result the program is handling, or 0
+}
+
+// sentQuery is what [Program.awaitedQuery] needs to know about a query.
+type sentQuery struct {
+	name  trace.MsgName
+	at    trace.Time
+	first bool // it is the first query of a request
 }
 
 // HasTraffic reports whether the program serves requests instead of acquiring a lock.
@@ -51,25 +61,41 @@ func (p *Program) Reject(number int, detail string) {
 
 func (p *Program) answer(number int) trace.Event {
 	r := p.Request(number)
-	return trace.Event{Kind: trace.Answer, Request: number, Op: r.Op, Key: r.Key, Elapsed: p.w.now.Sub(p.w.traffic.arrivals[number-1].at)}
+	arrived := p.w.traffic.arrivals[number-1].at
+	return trace.Event{Kind: trace.Answer, Request: number, Op: r.Op, Key: r.Key, Elapsed: p.w.now.Sub(arrived), Msg: p.awaitedQuery(r, arrived)}
+}
+
+// awaitedQuery returns the name of the query whose result leads to a call's answer, if other code
+// may have sent that query on the call's behalf, as a queue does. Otherwise it returns "".
+func (p *Program) awaitedQuery(r Request, arrived trace.Time) string {
+	t := &p.traffic
+	if r.Op != trace.OpCall || t.resumed == 0 || t.queried[r.Number] {
+		return ""
+	}
+	if q := t.sent[t.resumed-1]; !q.first && q.at >= arrived {
+		return q.name.String()
+	}
+	return ""
 }
 
 // Query sends a query to the table, and returns the ID of the [Queried] event that will follow.
 func (p *Program) Query(q Query) int {
 	a, table := p.env.a, p.w.traffic.table
 	q.Key, q.Value.Text = shownText(q.Key), shownText(q.Value.Text)
-	if p.traffic.queries++; p.traffic.results == nil {
-		p.traffic.results = make(map[int]QueryResult)
+	if p.traffic.results == nil {
+		p.traffic.results, p.traffic.queried = make(map[int]QueryResult), make(map[int]bool)
 	}
-	id := p.traffic.queries
+	id, request := len(p.traffic.sent)+1, p.traffic.request
 	call := &tableCall{
-		Query: q, table: table, client: a, clientIncarnation: a.p.incarnation, request: p.traffic.request, line: a.line,
+		Query: q, table: table, client: a, clientIncarnation: a.p.incarnation, request: request, line: a.line,
 		name: a.messageName("query", trace.NodeID(table.name)),
 		done: func(result QueryResult) {
 			p.traffic.results[id] = result
 			a.post(ConnEvent{Kind: Queried, ID: id})
 		},
 	}
+	p.traffic.sent = append(p.traffic.sent, sentQuery{call.name, p.w.now, request > 0 && !p.traffic.queried[request]})
+	p.traffic.queried[request] = true
 	call.send()
 	p.yield()
 	return id
@@ -79,6 +105,7 @@ func (p *Program) Query(q Query) int {
 // collected only once.
 func (p *Program) QueryResult(id int) QueryResult {
 	defer delete(p.traffic.results, id)
+	p.traffic.resumed = id
 	return p.traffic.results[id]
 }
 

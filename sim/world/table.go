@@ -139,6 +139,23 @@ func (t *table) accept(c *tableCall) {
 	}
 }
 
+// refuse records a query that found the table down. It counts as load, because a failing backend
+// is the one that most needs to be spared.
+func (t *table) refuse(c *tableCall) {
+	e := c.event(trace.Query)
+	e.Why, e.File, e.Line = trace.WhyNodeDown, c.client.file, c.line
+	c.arrived = t.w.now
+	t.w.emit(e)
+	t.abort(c)
+}
+
+// abort records that a query failed because the table is down.
+func (t *table) abort(c *tableCall) {
+	e := c.event(trace.Result)
+	e.Why, e.Elapsed = trace.WhyNodeDown, t.w.now.Sub(c.arrived)
+	t.w.emit(e)
+}
+
 func (t *table) start(c *tableCall) {
 	spread := uint64(t.config.MaxQuery-t.config.MinQuery) + 1
 	latency := t.config.MinQuery + trace.Duration(t.w.chooser.Choose("query "+c.name.String(), spread))
@@ -189,9 +206,7 @@ func (t *table) crash(_ run.Data, by string) []trace.Key {
 	for _, c := range slices.Concat(t.running, t.queued) {
 		c.completion.stop()
 		t.w.after(0, func() { // report the abort after the crash event
-			e := c.event(trace.Result)
-			e.Why, e.Elapsed = trace.WhyNodeDown, t.w.now.Sub(c.arrived)
-			t.w.emit(e)
+			t.abort(c)
 			c.fail("ECONNRESET")
 		})
 	}

@@ -90,6 +90,7 @@ func (t *transmission) lost() {
 		return
 	}
 	if !isReply && c.table.down && !w.faultOn(t.first).cut {
+		w.after(0, func() { c.table.refuse(c) }) // report it after the Drop event
 		t.giveUp("ECONNREFUSED")
 		return
 	}

@@ -52,7 +52,7 @@ func (nr narrator) traffic() string {
 		}
 	case trace.End:
 		outcome := nr.known("verdict", e.Verdict)
-		if nr.phrases.Has("event.traffic.end." + e.Verdict) {
+		if nr.phrases.Has("event.traffic.end."+e.Verdict) && (e.Verdict != trace.VerdictIncomplete || e.Why == trace.EndNothingLeft) {
 			outcome = say("end." + e.Verdict)
 		}
 		if e.Why == trace.EndNothingLeft {
@@ -78,6 +78,8 @@ func trafficSuffix(e *trace.Event) string {
 		return ".queued"
 	case e.Why == trace.WhyQueueFull:
 		return ".rejected"
+	case e.Kind == trace.Query && e.Why == trace.WhyNodeDown:
+		return ".down"
 	case e.Why == trace.WhyChanged:
 		return ".conflict"
 	case e.Why == trace.WhyNotUnique:

@@ -5,6 +5,7 @@ import (
 	"strconv"
 	"strings"
 
+	"lockstep/internal/admission"
 	"lockstep/sim/trace"
 	"lockstep/web/draw"
 	"lockstep/web/thing"
@@ -115,12 +116,18 @@ func limitsCalls(start *trace.Event) bool {
 	return start.Declared(trace.RuleOverLimit) != nil || start.Declared(trace.RuleUnderLimit) != nil
 }
 
-// firstQueries returns the first query that each request caused, by request number.
+// firstQueries returns the first query that each request caused, by request number. For a call, that
+// is the query that admitted it.
 func firstQueries(s *trace.State) []*trace.Event {
 	first := make([]*trace.Event, len(s.Requests)+1)
 	for _, q := range queriesOf(s) {
 		if n := q.Query.Request; n > 0 && n < len(first) && first[n] == nil {
 			first[n] = q.Query
+		}
+	}
+	if slices.ContainsFunc(s.Requests, func(r trace.RequestState) bool { return r.Answer != nil && r.Answer.Msg != "" }) {
+		for _, c := range admission.Of(s.History).Calls { // some call waited for a query that other code sent
+			first[c.Arrival.Request] = c.Query
 		}
 	}
 	return first

@@ -6,6 +6,7 @@ import (
 	"strconv"
 	"strings"
 
+	"lockstep/internal/admission"
 	"lockstep/sim/because"
 	"lockstep/sim/trace"
 	"lockstep/web/narrate"
@@ -45,6 +46,8 @@ func (x *explainer) explainTraffic() {
 	x.verdict.clause = x.phrases.Say("verdict.traffic.clause"+x.figuresForm(figures), append(x.figureArgs(figures), "label", label)...)
 	x.verdict.presentClause = x.verdict.clause
 	switch {
+	case end.Verdict == trace.VerdictIncomplete && end.Why == trace.EndNothingLeft:
+		x.verdict.Headline = x.phrases.Say("verdict.traffic.unproven")
 	case x.undecided():
 		x.setHeadline("incomplete")
 	case end.Verdict == trace.VerdictOK:
@@ -128,6 +131,10 @@ func (x *explainer) addFigures(f because.Figures) {
 	x.say("verdict.traffic.figures"+form, x.figureArgs(f)...)
 	if f.Lost > 0 {
 		x.say("verdict.traffic.figures.lost", "lost", strconv.Itoa(f.Lost))
+	}
+	if untraced := admission.Of(x.events).Untraced(); len(untraced) > 0 && (x.limitsCalls() || f.Admitted == 0) {
+		q := untraced[0]
+		x.say("verdict.traffic.figures.untraced", "n", strconv.Itoa(len(untraced)), "cmd", "db."+q.Op, "line", words.SourceLine(q.File, q.Line))
 	}
 }
 

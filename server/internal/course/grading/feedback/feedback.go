@@ -139,6 +139,10 @@ func (x *explainer) failure(e *trace.Event) finding {
 
 // unfinished explains a run that met its goal, but in which a program never exited.
 func (x *explainer) unfinished() finding {
+	if x.events[0].HasTraffic() && x.end().Why == trace.EndNothingLeft { // some queries could not be traced to a call
+		v := verdict.Judge(x.c, x.events)
+		return finding{expected: x.c.Say("verdict.traffic.unproven.expected"), actual: v.Headline, cause: v.Why, event: x.end()}
+	}
 	f := finding{actual: x.c.Say("goal.sentence", "clause", x.c.Say("editor.problem.unfinished")), event: x.end()}
 	if symptom, ok := x.review.Unfinished(); ok {
 		f = x.describe(symptom)

@@ -1,0 +1,183 @@
+// Package admission decides which calls of a run with traffic a rate limiter admitted. The rules,
+// the goals, the explanations and the pictures all count with it, so their numbers agree.
+//
+// A call is admitted when a query made for it reaches the table, and a query admits at most one
+// call. A Query event names the request whose handler started the code that sent it. That is
+// the right call unless the program passes work from one handler to another, as a queue does:
+// the handler that finds the queue idle then appears to send every query. A [Log] therefore
+// does not trust a query that repeats a step of its request. It gives that query to the call
+// whose answer waited for it, and otherwise reports it as untraced.
+//
+// The package is deterministic, and reads only events that [trace.State] keeps in its History.
+package admission
+
+import (
+	"slices"
+
+	"lockstep/sim/trace"
+)
+
+// A Call is a request that a rate limiter may admit or refuse.
+type Call struct {
+	Arrival *trace.Event
+	Query   *trace.Event // the query that admitted it, or nil
+
+	earliest trace.Time // the earliest time at which the limiter can have admitted it
+	answered bool
+	ops      []string     // the operations of its queries so far
+	previous *trace.Event // its latest query, unless that failed
+}
+
+// User returns the key by which the call is limited.
+func (c *Call) User() string { return c.Arrival.Key }
+
+// A laterQuery is a query that is not the first of its request, or has no request.
+type laterQuery struct {
+	*trace.Event
+	earliest trace.Time
+	repeat   bool // its request had already run this operation
+	detached bool // the request that it names cannot have been waiting for it
+	untraced bool
+}
+
+// A Log follows the calls of one run. The zero value is ready for use.
+type Log struct {
+	Calls []*Call // in order of arrival
+
+	byNumber map[int]*Call
+	other    map[int]bool       // the requests that are not calls
+	admitted map[string][]*Call // by user
+	later    []*laterQuery
+
+	latency trace.Duration // the highest message latency so far
+	faulted bool
+}
+
+// Of returns the log of a list of events.
+func Of(events []*trace.Event) *Log {
+	l := &Log{}
+	for _, e := range events {
+		l.Feed(e)
+	}
+	return l
+}
+
+// Call returns the call with a request's number, or nil.
+func (l *Log) Call(request int) *Call { return l.byNumber[request] }
+
+// Admitted returns the number of calls that were admitted.
+func (l *Log) Admitted() (n int) {
+	for _, c := range l.Calls {
+		if c.Query != nil {
+			n++
+		}
+	}
+	return n
+}
+
+// Feed reads the next event, and returns the call that it shows to be admitted, or nil. The log
+// keeps the pointer.
+func (l *Log) Feed(e *trace.Event) *Call {
+	switch e.Kind {
+	case trace.Request:
+		l.arrive(e)
+	case trace.Query:
+		return l.query(e)
+	case trace.Result:
+		if c := l.byNumber[e.Request]; c != nil && !e.OK {
+			c.previous = nil // a retry is not a repeat
+		}
+	case trace.Answer:
+		return l.answer(e)
+	case trace.Send:
+		l.latency = max(l.latency, e.Arrive.Sub(e.T))
+	case trace.Fault, trace.Heal:
+		l.faulted = l.faulted || e.Why == ""
+	}
+	return nil
+}
+
+func (l *Log) arrive(e *trace.Event) {
+	if l.byNumber == nil {
+		l.byNumber, l.other, l.admitted = make(map[int]*Call), make(map[int]bool), make(map[string][]*Call)
+	}
+	if e.Op != trace.OpCall {
+		l.other[e.Request] = true
+		return
+	}
+	c := &Call{Arrival: e}
+	l.Calls, l.byNumber[e.Request] = append(l.Calls, c), c
+}
+
+func (l *Log) query(e *trace.Event) *Call {
+	if len(l.Calls) == 0 || l.other[e.Request] {
+		return nil
+	}
+	q := &laterQuery{Event: e, earliest: l.earliestDecision(e), detached: true, untraced: true}
+	if c := l.byNumber[e.Request]; c != nil {
+		again := c.previous != nil && c.previous.Op == e.Op && c.previous.Key == e.Key
+		q.repeat = slices.Contains(c.ops, e.Op)
+		q.detached = q.repeat && c.answered && c.previous != nil
+		q.untraced = q.detached || again
+		if c.previous = e; e.Why == trace.WhyQueueFull {
+			c.previous = nil
+		}
+		if !q.repeat {
+			c.ops = append(c.ops, e.Op)
+		}
+		if c.Query == nil {
+			return l.admit(c, q)
+		}
+	}
+	l.later = append(l.later, q)
+	return nil
+}
+
+// answer reads an Answer event, whose Msg names a query of other code that the call waited for.
+func (l *Log) answer(e *trace.Event) *Call {
+	c := l.byNumber[e.Request]
+	if c == nil {
+		return nil
+	}
+	if c.answered = true; e.Msg == "" || c.Query != nil {
+		return nil
+	}
+	i := slices.IndexFunc(l.later, func(q *laterQuery) bool { return q.Msg == e.Msg })
+	if i < 0 {
+		return nil // the query has admitted another call
+	}
+	q := l.later[i]
+	if !q.detached { // the call may only have waited its turn, and then been refused
+		q.untraced = q.untraced || q.repeat
+		return nil
+	}
+	l.later = slices.Delete(l.later, i, i+1)
+	return l.admit(c, q)
+}
+
+func (l *Log) admit(c *Call, q *laterQuery) *Call {
+	c.Query, c.earliest = q.Event, max(c.Arrival.T, q.earliest)
+	l.admitted[c.User()] = append(l.admitted[c.User()], c)
+	return c
+}
+
+// Untraced returns the queries that may have been made for a call that does not count as
+// admitted, in order.
+func (l *Log) Untraced() (queries []*trace.Event) {
+	for _, q := range l.later {
+		if q.untraced && slices.ContainsFunc(l.Calls, func(c *Call) bool { return l.mayAdmit(q, c) }) {
+			queries = append(queries, q.Event)
+		}
+	}
+	return queries
+}
+
+// mayAdmit reports whether an untraced query can have been made for a call. If the user's
+// admitted calls query the row named after the user, a query for another row is other work.
+func (l *Log) mayAdmit(q *laterQuery, c *Call) bool {
+	if c.Query != nil || c.Arrival.Why != "" || c.Arrival.T > q.T {
+		return false
+	}
+	admitted := l.admitted[c.User()]
+	return len(admitted) == 0 || admitted[0].Query.Key != c.User() || q.Key == c.User()
+}
