@@ -1,5 +1,12 @@
 # Why a check of an exercise failed.
 feedback.command: "{command} on line {line}"
+sweep.pause: "The check paused {who} for {for} after {command}."
+sweep.late-command: "The check delayed {command} by {for} for {who}."
+sweep.late-reply: "The check delayed the reply to {who}’s {command} by {for}."
+sweep.crash: "The check crashed {who} after {command}."
+sweep.redis-error: "The check made Redis answer {who}’s {command} with an error."
+sweep.database-error: "The check made {who}’s {command} fail."
+sweep.published: "a published message"
 feedback.actual: "Actual: {what}"
 feedback.where: "Line {line}, at {t}"
 feedback.when: "At {t}"

@@ -1,5 +1,12 @@
 # Why a check of an exercise failed.
 feedback.command: "{command} pada baris {line}"
+sweep.pause: "Semakan ini menjeda {who} selama {for} selepas {command}."
+sweep.late-command: "Semakan ini melewatkan {command} selama {for} bagi {who}."
+sweep.late-reply: "Semakan ini melewatkan balasan kepada {command} selama {for} bagi {who}."
+sweep.crash: "Semakan ini meranapkan {who} selepas {command}."
+sweep.redis-error: "Semakan ini membuat Redis menjawab {command} daripada {who} dengan ralat."
+sweep.database-error: "Semakan ini menggagalkan {command} daripada {who}."
+sweep.published: "mesej yang diterbitkan"
 feedback.actual: "Sebenar: {what}"
 feedback.where: "Baris {line}, pada {t}"
 feedback.when: "Pada {t}"

@@ -1,5 +1,12 @@
 # Why a check of an exercise failed.
 feedback.command: "第 {line} 行的 {command}"
+sweep.pause: "这项检查让 {who} 在{command} 之后停顿了 {for}。"
+sweep.late-command: "这项检查把 {who} 在{command} 延迟了 {for}。"
+sweep.late-reply: "这项检查把 {who} 在{command} 的响应延迟了 {for}。"
+sweep.crash: "这项检查让 {who} 在{command} 之后崩溃。"
+sweep.redis-error: "这项检查让 Redis 对 {who} 在{command} 返回错误。"
+sweep.database-error: "这项检查让 {who} 在{command} 失败。"
+sweep.published: "订阅消息"
 feedback.actual: "实际：{what}"
 feedback.where: "第 {line} 行，{t}"
 feedback.when: "时间：{t}"

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"lockstep/server/internal/checking/explore"
+	"lockstep/server/internal/checking/faultsweep"
 	"lockstep/sim/goal"
 	"lockstep/sim/run"
 	"lockstep/sim/run/runjson"
@@ -36,6 +37,8 @@ type Check struct {
 	Name template.HTML
 	Run  run.Run // excludes the learner's program
 	Goal *goal.Goal
+
+	Sweep *faultsweep.Sweep // faults under each of which the goal must also be met; nil for none
 }
 
 func (c *compiler) readExercise(at location, text []byte) (*blockNode, error) {
@@ -90,22 +93,27 @@ func (c *compiler) readExercise(at location, text []byte) (*blockNode, error) {
 func (c *compiler) readCheck(v strictyaml.Value, base run.Run) (Check, error) {
 	check := Check{Run: base}
 	var params []run.Param
+	var sweep strictyaml.Value // read last, because it names clients
 	err := v.Fields(map[string]strictyaml.Reader{
 		"name":   c.inline(&check.Name),
 		"params": readParams(&params),
 		"seed":   strictyaml.Into(&check.Run.Seed, parseSeed),
 		"goal":   strictyaml.Into(&check.Goal, parseGoal),
 		"faults": readActions(&check.Run.Actions),
+		"sweep":  func(v strictyaml.Value) error { sweep = v; return nil },
 	}, "name", "goal")
 	if err != nil {
 		return check, err
 	}
 	check.Run.Params = mergeParams(base.Params, params)
 	events, err := c.traces.get(&check.Run)
-	if errors.Is(err, errDeferred) {
-		return check, nil
-	} else if err != nil {
+	if err != nil && !errors.Is(err, errDeferred) {
 		return check, v.Errorf("%v", err)
+	}
+	if !sweep.IsZero() {
+		if check.Sweep, err = readSweep(sweep, events); err != nil {
+			return check, err
+		}
 	}
 	if err := check.Goal.Check(events); err != nil {
 		return check, v.Errorf("the goal %v", err)
@@ -139,6 +147,9 @@ func (x *Exercise) structure() string {
 	}
 	for _, check := range x.Checks {
 		parts = append(parts, "check", check.Run.Link(), check.Goal)
+		if check.Sweep != nil {
+			parts = append(parts, "sweep", *check.Sweep)
+		}
 	}
 	return joinStructure(parts...)
 }

@@ -47,6 +47,19 @@ func (s *Session) Exec(now trace.Local, args []string) Result {
 	return s.node.Exec(now, args)
 }
 
+// Refuse answers a command with err instead of running it. Inside MULTI, it aborts the
+// transaction, as any command that Redis refuses does.
+func (s *Session) Refuse(args []string, err Reply) Result {
+	switch {
+	case strings.EqualFold(args[0], "exec"):
+		s.endTransaction()
+		err = resp.ErrorOf("EXECABORT Transaction discarded because of: " + err.Text)
+	case s.tx != nil:
+		s.tx.failed = true
+	}
+	return Result{Reply: err}
+}
+
 // Name returns the name set with CLIENT SETNAME.
 func (s *Session) Name() string { return s.name }
 

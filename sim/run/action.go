@@ -25,7 +25,7 @@ type Action struct {
 	Link [2]string      // lose, slow: sender and receiver; one direction only
 	PPM  int64          // lose: messages lost per million
 	By   trace.Duration // slow, delay: added latency
-	Msg  string         // drop, delay, duplicate: the message name
+	Msg  string         // drop, delay, duplicate, reject: the message name
 
 	Jump trace.Duration // clock: wall-clock step, backward if negative
 	Rate int64          // clock: new rate in parts per million; 0 to keep the rate

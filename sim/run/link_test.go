@@ -66,6 +66,7 @@ var sampleActions = []run.Action{
 	{Verb: run.Duplicate, Msg: "A/1/set>n3"},
 	{At: 1_000_000, Verb: run.Clock, Target: "n3", Jump: -60 * trace.Second},
 	{At: 1_000_000, Verb: run.Clock, Of: run.OfClient, Target: "A", Rate: 1_020_000},
+	{Verb: run.Reject, Msg: "A/1/set>n3"},
 	{Verb: run.Flush, Target: "n2"},
 	{Verb: run.Evict, Target: "n2", Key: "lock:invoice:42"},
 	{Verb: run.Command, Target: "n1", Args: []string{"SET", "k", "\xff\x00"}},

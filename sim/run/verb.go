@@ -23,6 +23,7 @@ const (
 	Command                   // a node executes a console command
 	Heal                      // link faults are removed
 	Terminate                 // a client receives SIGTERM, and SIGKILL after a grace period
+	Reject                    // one command or query is answered with an error
 )
 
 // DefaultGrace is the grace period of a [Terminate] action that sets none. It matches the
@@ -57,6 +58,7 @@ var forms = [...]Form{
 	Command:   {Name: trace.WhatCommand, Of: []Of{OfNode}, Required: fields{fieldArgs}},
 	Heal:      {Name: trace.WhatHeal, AnyOf: fields{fieldHealCut, fieldHealSlow, fieldHealLose}},
 	Terminate: {Name: trace.WhatTerminate, Of: []Of{OfClient}, Optional: fields{fieldGrace}},
+	Reject:    {Name: trace.WhatReject, Required: fields{fieldMsg}},
 }
 
 // Fields returns all of the verb's fields except the target, in encoding order.

@@ -119,7 +119,7 @@ func TestBadParameters(t *testing.T) {
 		"an unknown node":               {"lock.nodes", "[n1, n9]", `parameter lock.nodes: 1: unknown node "n9"; available: n1, n2, n3`},
 		"fewer nodes":                   {"cluster.independent", "2", `with parameter cluster.independent: x.yaml:12: faults.0.flush.node: unknown node "n3"; available: n1, n2`},
 		"an unknown fault target":       {"faults.0.flush.node", "n9", `parameter faults.0.flush.node: unknown node "n9"; available: n1, n2, n3`},
-		"an unknown verb":               {"faults.0", "{at: 1s, fulsh: {node: n1}}", `parameter faults.0: unknown key "fulsh"; did you mean flush? Available: at, when, after, crash, restart, pause, stall, partition, lose, slow, drop, delay, duplicate, clock, flush, evict, command, heal, terminate`},
+		"an unknown verb":               {"faults.0", "{at: 1s, fulsh: {node: n1}}", `parameter faults.0: unknown key "fulsh"; did you mean flush? Available: at, when, after, crash, restart, pause, stall, partition, lose, slow, drop, delay, duplicate, clock, flush, evict, command, heal, terminate, reject`},
 		"renewal after expiry":          {"clients.A.lock", "{watchdog: 20s}", "parameter clients.A.lock: watchdog: a lock with a TTL of 10s expires before its renewal after 20s; try ttl/3"},
 		"another cluster":               {"cluster", "{replicated: {}}", "with parameter cluster: x.yaml:6: lock: redlock needs independent nodes, but this cluster is replicated; use a cluster such as {independent: 5}, or set nodes: [n1, n2] to demonstrate the mistake"},
 	} {

@@ -106,6 +106,7 @@ const (
 	WhatDrop      = "drop"      // one message is lost
 	WhatDelay     = "delay"     // one message is delayed
 	WhatDuplicate = "duplicate" // one message is delivered twice
+	WhatReject    = "reject"    // one command or query is answered with an error
 	WhatClock     = "clock"     // a clock jumps, or changes its rate
 	WhatFlush     = "flush"     // a node loses all its keys
 	WhatEvict     = "evict"     // a node evicts one key under memory pressure
@@ -148,8 +149,9 @@ const (
 	WhyNoSuchLink    = "no such link"         // one of its ends does not exist
 	WhyNeverCame     = "its event never came" // the fault's trigger never occurred
 	WhyNothingToHeal = "nothing to heal"
-	WhyNoRedis       = "no redis node" // the target is a sentinel or a consensus member
-	WhyNotPrimary    = "no primary"    // a replica can only follow a primary
+	WhyNotRejectable = "not rejectable" // the message is not a command or query that can be refused
+	WhyNoRedis       = "no redis node"  // the target is a sentinel or a consensus member
+	WhyNotPrimary    = "no primary"     // a replica can only follow a primary
 	WhyReplica       = "a replica takes no writes"
 )
 
@@ -258,7 +260,7 @@ var (
 	}
 	FaultKinds = []string{
 		WhatCrash, WhatRestart, WhatPause, WhatStall, WhatPartition, WhatLose, WhatSlow, WhatDrop,
-		WhatDelay, WhatDuplicate, WhatClock, WhatFlush, WhatEvict, WhatCommand, WhatHeal, WhatTerminate,
+		WhatDelay, WhatDuplicate, WhatClock, WhatFlush, WhatEvict, WhatCommand, WhatHeal, WhatTerminate, WhatReject,
 	}
 	DataPolicies = []string{
 		DataKeep, DataLose, DataPolicy,
@@ -270,6 +272,7 @@ var (
 		WhyNoMajority, WhyTooLate, WhyRefused, WhyNoAnswer, WhyNotCopied, WhyNoNumber, WhyNodeFailed,
 		WhyNoPrimary, WhyDeadline, WhyRaised, WhySubscribed, WhyValidityEnded, WhyRenewalRefused,
 		WhyStaleNumber, WhyAnothers, WhyNoFence, WhyChanged, WhyDoneAlready, WhyNotUnique, WhyFullCopy,
+		WhyNotRejectable,
 	}
 	EndReasons = []string{
 		EndNothingLeft, EndAsked, EndTime, EndTimeLimit, EndEvents, EndText, EndScriptSteps, EndWork,

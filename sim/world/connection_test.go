@@ -52,6 +52,7 @@ func TestConnections(t *testing.T) {
 	heal := run.Action{At: 500 * ms, Verb: run.Heal}
 	heal.Heal.Cut.All = true
 	const count = "incr k; get k"
+	const busy = "(error) BUSY Redis is busy running a script. You can only call SCRIPT KILL or SHUTDOWN NOSAVE."
 	for _, tt := range []struct {
 		name, a, b string // A connects at 10 ms and B at 50 ms
 		faults     faults
@@ -61,6 +62,11 @@ func TestConnections(t *testing.T) {
 		{"delayed request", count, "", faults{{Verb: run.Delay, Msg: "A/1/incr>n1", By: trace.Second}}, `1014 (integer) 1; 1014 "1"`},
 		{"delayed reply", count, "", faults{{Verb: run.Delay, Msg: "A/1/incr<n1", By: trace.Second}}, `1014 (integer) 1; 1014 "1"`},
 		{"duplicate", count, "get k", faults{{Verb: run.Duplicate, Msg: "A/1/incr>n1"}}, `14 (integer) 1; 14 "1"; 54 "1"`},
+		{"rejected request", count, "", faults{{Verb: run.Reject, Msg: "A/1/incr>n1"}}, "14 " + busy + "; 14 (nil)"},
+		{"rejected in a transaction", "multi; incr k; exec; get k", "", faults{{Verb: run.Reject, Msg: "A/1/incr>n1"}},
+			"14 OK; 14 " + busy + "; 14 (error) EXECABORT Transaction discarded because of previous errors.; 14 (nil)"},
+		{"MULTI and replies are never rejected", "multi; incr k; exec", "", faults{{Verb: run.Reject, Msg: "A/1/multi>n1"}, {Verb: run.Reject, Msg: "A/1/incr<n1"}},
+			`14 OK; 14 QUEUED; 14 [(integer) 1]`},
 		{"lost request", count, "", faults{{Verb: run.Drop, Msg: "A/1/incr>n1"}}, `214 (integer) 1; 214 "1"`},
 		{"lost reply", count, "", faults{{Verb: run.Drop, Msg: "A/1/incr<n1"}}, `214 (integer) 1; 214 "1"`},
 		{"healed partition", count, "", faults{cut(13 * ms), heal}, `616 (integer) 1; 617 "1"`},

@@ -98,6 +98,7 @@ type world struct {
 	faults       []scheduledFault
 	triggers     []trigger        // faults that wait for an event
 	triggered    []int            // indexes of triggered faults that are yet to be applied
+	rejected     []trace.MsgName  // requests that a fault has marked for an error reply
 	awaitingSend map[string][]int // indexes of faults that wait for a message, by its name
 
 	programs *programs // nil unless a client runs a program

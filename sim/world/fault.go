@@ -95,7 +95,7 @@ func (w *world) applyFault(index int) {
 		w.applyLinkFault(f, e)
 	case run.Heal:
 		w.heal(f, e)
-	case run.Drop, run.Delay, run.Duplicate:
+	case run.Drop, run.Delay, run.Duplicate, run.Reject:
 		w.applyMessageFault(f, index, e)
 	default:
 		w.applyMachineFault(f, index, e)
@@ -129,6 +129,11 @@ func (w *world) applyMessageFault(f *scheduledFault, index int, e trace.Event) {
 	case run.Duplicate:
 		w.emit(e)
 		w.duplicate(m)
+	case run.Reject:
+		if !w.reject(m) {
+			e.Why = trace.WhyNotRejectable
+		}
+		w.emit(e)
 	}
 }
 

@@ -40,6 +40,10 @@ func (h *redisHost) processInfo() redis.Process {
 // serve executes a request and replies. The reply to WAIT may be deferred.
 func (h *redisHost) serve(m *message, r *request) {
 	h.expire() // a key that expires at this instant is deleted first
+	if h.w.isRejected(m.name) {
+		h.respond(m, r, redis.Result{Reply: errBusy})
+		return
+	}
 	res := h.redis.Exec(h.unixTime(), r.call.question.Cmd)
 	if res.Wait != nil {
 		h.startWait(m, r, res)

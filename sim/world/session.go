@@ -65,7 +65,7 @@ func (s *session) drain() {
 		cmd := s.queue[0]
 		s.queue = s.queue[1:]
 		h.expire()
-		switch res := s.exec(cmd.args); {
+		switch res := s.exec(&cmd); {
 		case res.Block != nil:
 			s.block(&cmd, res.Block.Timeout)
 		case res.Wait != nil && s.conn != nil:
@@ -77,7 +77,11 @@ func (s *session) drain() {
 	}
 }
 
-func (s *session) exec(args []string) redis.Result {
+func (s *session) exec(cmd *queuedCommand) redis.Result {
+	args := cmd.args
+	if cmd.m != nil && s.h.w.isRejected(cmd.m.name) {
+		return s.state.Refuse(args, errBusy)
+	}
 	if s.conn != nil && s.conn.peer != nil {
 		return s.conn.peer.Exec(Backend{Node: s.h.redis, Session: s.state, Now: s.h.unixTime()}, args)
 	}

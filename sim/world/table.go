@@ -69,7 +69,7 @@ type QueryResult struct {
 	Value   Value // the row's value after the query
 	Version int64
 	Refusal string // [trace.WhyChanged] or [trace.WhyNotUnique], if it was not applied
-	Error   string // [ErrQueueFull], or the code of a connection error
+	Error   string // [ErrQueueFull], or the code of a failed query or connection
 }
 
 // ErrQueueFull is the error code of a query that the table has no room for.
@@ -78,6 +78,8 @@ const ErrQueueFull = "EQUEUEFULL"
 // text returns the result as its reply shows it.
 func (r *QueryResult) text(op string) string {
 	switch {
+	case r.Error == errRejected:
+		return "(error) query failed"
 	case r.Error != "":
 		return "(error) " + trace.WhyQueueFull
 	case r.Refusal != "":
@@ -169,8 +171,15 @@ func (t *table) complete(c *tableCall) {
 		t.start(t.queued[0])
 		t.queued = t.queued[1:]
 	}
-	result := t.execute(&c.Query)
 	e := c.event(trace.Result)
+	if t.w.isRejected(c.name) {
+		e.Why, e.Elapsed = trace.WhyRefused, t.w.now.Sub(c.arrived)
+		t.w.emit(e)
+		t.w.applyTriggered()
+		c.reply(QueryResult{Error: errRejected})
+		return
+	}
+	result := t.execute(&c.Query)
 	e.OK, e.Why, e.Version, e.Elapsed = result.Refusal == "", result.Refusal, result.Version, t.w.now.Sub(c.arrived)
 	if c.Op == trace.OpGet {
 		e.Value = result.Value.Text

@@ -21,6 +21,8 @@ func (nr narrator) fault() string {
 	if e.Why != "" {
 		suffixes := []string{"." + e.What}
 		switch {
+		case e.Why == trace.WhyNotRejectable:
+			suffixes = append(suffixes, ".nobody")
 		case e.Msg != "":
 			suffixes = append(suffixes, ".message")
 		case e.Who == "":

@@ -84,6 +84,8 @@ func trafficSuffix(e *trace.Event) string {
 		return ".conflict"
 	case e.Why == trace.WhyNotUnique:
 		return ".repeated"
+	case e.Kind == trace.Result && e.Why == trace.WhyRefused:
+		return ".error"
 	case e.Kind == trace.Result && !e.OK:
 		return ".failed"
 	case e.Kind == trace.Result && e.Op == trace.OpGet && e.Value == "":

@@ -10,7 +10,7 @@ import (
 
 // Each error must name the mistake, its location and the fix.
 func TestActionErrors(t *testing.T) {
-	const verbs = "crash, restart, pause, stall, partition, lose, slow, drop, delay, duplicate, clock, flush, evict, command, heal, terminate"
+	const verbs = "crash, restart, pause, stall, partition, lose, slow, drop, delay, duplicate, clock, flush, evict, command, heal, terminate, reject"
 	for _, row := range [][2]string{
 		{``, `unexpected end of JSON: a brace, bracket or quote is not closed`},
 		{`{"at":"1s"`, `unexpected end of JSON: a brace, bracket or quote is not closed`},

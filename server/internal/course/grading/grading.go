@@ -6,6 +6,7 @@ import (
 	"errors"
 	"slices"
 
+	"lockstep/server/internal/checking/faultsweep"
 	"lockstep/server/lesson"
 	"lockstep/sim/run"
 	"lockstep/sim/trace"
@@ -38,6 +39,9 @@ type Result struct {
 	Events  []trace.Event // nil if the program did not compile or was stopped
 	Problem *Problem
 	Passed  bool // set by Grade
+
+	Swept    int                   // how many runs the check's sweep played
+	Injected *faultsweep.Injection // the fault of the sweep that Run failed under, or nil
 }
 
 // WithProgram returns a copy of r in which every client runs source. If r's program
@@ -83,11 +87,16 @@ func Grade(play Player, checks []lesson.Check, source string) ([]Result, error) 
 		if err != nil {
 			return nil, err
 		}
+		result.Passed = result.Problem == nil && check.Goal.Met(result.Events)
+		if result.Passed && check.Sweep != nil {
+			if result, err = sweep(play, check, result); err != nil {
+				return nil, err
+			}
+		}
 		if result.Events == nil {
 			result, err = cutShort(play, result)
 			return append(results, result), err
 		}
-		result.Passed = result.Problem == nil && check.Goal.Met(result.Events)
 		results = append(results, result)
 	}
 	return results, nil

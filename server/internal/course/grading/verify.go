@@ -44,6 +44,11 @@ func verifyExercise(play Player, x *lesson.Exercise) error {
 		}
 		return fmt.Errorf("the solution fails check %d: it does not meet the goal %s", i+1, x.Checks[i].Goal)
 	}
+	for i, check := range x.Checks {
+		if check.Sweep != nil && results[i].Swept == 0 {
+			return fmt.Errorf("the sweep of check %d finds no command of the solution to inject a fault at; change its clients or faults", i+1)
+		}
+	}
 	results, err = Grade(play, x.Checks, x.Starter)
 	if err == nil && FirstFailure(results) < 0 {
 		return fmt.Errorf("the starter code of %s already passes every check; add a check that it fails", x.ID)

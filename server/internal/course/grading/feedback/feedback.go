@@ -32,13 +32,13 @@ type Feedback struct {
 // trace. Of several failures it explains the earliest, since later ones often follow from it.
 func Explain(c phrase.Catalog, g *goal.Goal, result grading.Result) *Feedback {
 	events := result.Events
-	if len(events) == 0 {
+	if len(events) == 0 || result.Problem != nil && result.Problem.Kind == grading.NotSwept {
 		return nil
 	}
 	x := &explainer{c: c, events: because.Pointers(events)}
 	x.review = because.NewReview(x.events)
 	var found []finding
-	if e := because.FirstFailure(x.events); e != nil && !x.ranForever(e) {
+	if e := because.FirstFailure(x.events); e != nil && result.Problem != nil && !x.ranForever(e) {
 		found = append(found, x.failure(e))
 	}
 	for _, part := range g.Parts() {
@@ -56,6 +56,9 @@ func Explain(c phrase.Catalog, g *goal.Goal, result grading.Result) *Feedback {
 	}
 	f := slices.MinFunc(found, func(a, b finding) int { return cmp.Compare(a.event.T, b.event.T) })
 	line := x.review.Line(cmp.Or(f.blamed, f.event))
+	if result.Injected != nil {
+		f.cause = verdict.Join(c, result.Injected.Describe(c), f.cause)
+	}
 	return &Feedback{
 		Expected: c.Say("editor.expected", "goal", f.expected),
 		Actual:   f.actual,

@@ -62,7 +62,8 @@ async function query(op, key, value, ifVersion = -1) {
   /** @type {import("./host").QueryResult} */
   const result = await new Promise((settle) => host.query(origin, op, key, textOf(value), typeof value === "string", ifVersion, settle));
   if (result.error) {
-    const message = result.error === "EQUEUEFULL" ? "the database has no free connection, and its queue is full" : `the database is unreachable: ${result.error}`;
+    const known = new Map([["EQUEUEFULL", "the database has no free connection, and its queue is full"], ["EQUERYFAILED", "the database could not run the query"]]);
+    const message = known.get(result.error) ?? `the database is unreachable: ${result.error}`;
     throw Object.assign(new Error(message), { code: result.error });
   }
   return result;
