@@ -41,6 +41,7 @@ var importRules = []struct {
 	{"lockstep/sim/redis", []string{"lockstep/sim/world", "lockstep/sim/lock", "lockstep/sim/check", "lockstep/sim/scenario"}, "a node is independent of its clients"},
 	{"lockstep/sim/check", []string{"lockstep/sim/world", "lockstep/sim/lock", "lockstep/sim/redis", "lockstep/sim/scenario"}, "a check only reads the trace"},
 	{"lockstep/sim/world", []string{"lockstep/sim/scenario"}, "a world depends only on its Config"},
+	{"lockstep/internal/history", []string{"lockstep/sim/run", "lockstep/sim/redis/...", "lockstep/sim/because", "lockstep/sim/check", "lockstep/sim/world", "lockstep/server/...", "lockstep/web/...", "lockstep/wasm/..."}, "it only reads traces, and every judge depends on it"},
 	{"lockstep/sim/...", consumers, "they depend on the simulator, not the reverse"},
 	{"lockstep/web/draw", []string{"lockstep/sim/world", "lockstep/sim/redis", "lockstep/sim/scenario", "lockstep/sim/run", "lockstep/web/scene", "lockstep/web/narrate"}, "drawing primitives are independent of their subject, and run in the browser"},
 	{"lockstep/web/truth", []string{"lockstep/sim/world", "lockstep/sim/redis", "lockstep/sim/scenario", "lockstep/sim/run", "lockstep/web/draw"}, "it derives facts from the trace, independently of any picture"},
@@ -119,7 +120,7 @@ func matches(path, pattern string) bool {
 
 func TestImports(t *testing.T) {
 	for _, env := range [][]string{nil, {"GOOS=js", "GOARCH=wasm"}} {
-		list := goList(t, env, "./sim/...", "./web/...", "./wasm/...")
+		list := goList(t, env, "./sim/...", "./web/...", "./wasm/...", "./internal/history")
 		if env == nil {
 			list = goList(t, nil, "./...")
 		}
@@ -293,11 +294,12 @@ func exportImporter(fset *token.FileSet, list []pkg) types.Importer {
 
 func TestBannedCalls(t *testing.T) {
 	fset := token.NewFileSet()
-	all := goList(t, nil, "-export", "-deps", "./sim/...")
+	all := goList(t, nil, "-export", "-deps", "./sim/...", "./internal/history")
 	conf := types.Config{Importer: exportImporter(fset, all)}
 	checked := 0
 	for _, p := range all {
-		if !matches(p.ImportPath, "lockstep/sim/...") || len(p.GoFiles) == 0 {
+		// This includes every package of Lockstep that the simulator imports.
+		if !matches(p.ImportPath, "lockstep/...") || len(p.GoFiles) == 0 {
 			continue
 		}
 		checked++

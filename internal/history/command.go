@@ -1,0 +1,128 @@
+package history
+
+import (
+	"slices"
+	"strconv"
+	"strings"
+
+	"lockstep/sim/trace"
+)
+
+// A Command is a request from a client, or from the console, to a node that stores keys.
+type Command struct {
+	Who    string
+	Node   trace.NodeID
+	Name   string   // in upper case
+	Script string   // a script's source or hash
+	Args   []string // see [Arguments]; for EXEC and DISCARD, those of the queued commands
+
+	// Sent is nil for a console command, and for a second execution of one request, which counts as
+	// a command of its own. Ran and Replied are nil until the node has run the command and the
+	// reply has been delivered.
+	Sent, Ran, Replied *trace.Event
+
+	Request *Request  // the request whose handler sent it, if any
+	Effects []*Effect // one for each key that it touched
+}
+
+// Is reports whether the command has one of the names, which must be in upper case.
+func (c *Command) Is(names ...string) bool { return c != nil && slices.Contains(names, c.Name) }
+
+// Arguments returns the arguments of a command that can carry a value: those after its first key,
+// or a script's ARGV.
+func Arguments(cmd []string) []string {
+	first := 2
+	if isScript(cmd) && len(cmd) > 2 {
+		keys, _ := strconv.Atoi(cmd[2])
+		first = 3 + min(max(keys, 0), len(cmd))
+	}
+	return cmd[min(first, len(cmd)):]
+}
+
+// IsCounting reports whether a command is INCR, DECR or one of their variants.
+func IsCounting(cmd []string) bool { return hasPrefix(cmd, "INCR") || hasPrefix(cmd, "DECR") }
+
+func isScript(cmd []string) bool { return hasPrefix(cmd, "EVAL") }
+
+func isNamed(cmd []string, name string) bool { return len(cmd) > 0 && strings.EqualFold(cmd[0], name) }
+
+func hasPrefix(cmd []string, prefix string) bool {
+	return len(cmd) > 0 && len(cmd[0]) >= len(prefix) && strings.EqualFold(cmd[0][:len(prefix)], prefix)
+}
+
+// requestName returns the name of the request that a message repeats or answers.
+func requestName(msg string) string {
+	name, _, _ := strings.Cut(msg, "+")
+	return strings.Replace(name, "<", ">", 1)
+}
+
+// CommandOf returns the latest command that a Send, Exec or Deliver event belongs to, or nil.
+func (h *History) CommandOf(e *trace.Event) *Command {
+	if c := h.ran[e]; c != nil {
+		return c
+	}
+	return h.commands[requestName(e.Msg)]
+}
+
+// Send returns the Send event of a message, or nil.
+func (h *History) Send(msg string) *trace.Event { return h.sends[msg] }
+
+func (h *History) newCommand(e *trace.Event, who string, node trace.NodeID) *Command {
+	c := &Command{Who: who, Node: node, Args: Arguments(e.Cmd)}
+	if len(e.Cmd) > 0 {
+		c.Name = strings.ToUpper(e.Cmd[0])
+	}
+	if isScript(e.Cmd) && len(e.Cmd) > 2 {
+		c.Script = e.Cmd[1]
+	}
+	if send := h.sends[e.Msg]; send != nil {
+		c.Request = h.Request(send.Request)
+	}
+	if h.Commands = append(h.Commands, c); e.Msg != "" {
+		h.commands[requestName(e.Msg)] = c
+	}
+	return c
+}
+
+func (h *History) send(e *trace.Event) {
+	h.sends[e.Msg] = e
+	repeated := strings.Contains(e.Msg, "+")
+	if to := h.node(e.To); to != nil && to.Role != trace.RoleSentinel && h.node(e.From) == nil && len(e.Cmd) > 0 && !repeated {
+		h.newCommand(e, e.From, to.ID).Sent = e
+	}
+}
+
+func (h *History) deliver(e *trace.Event) {
+	if h.node(e.Who) != nil {
+		return
+	}
+	if c := h.commands[requestName(e.Msg)]; c != nil && c.Who == e.Who {
+		c.Replied = e
+	}
+}
+
+// A connection identifies a client's link to a node, on which it can queue a transaction.
+type connection struct {
+	who  string
+	node trace.NodeID
+}
+
+// exec records that a node ran a command, and returns the command.
+func (h *History) exec(e *trace.Event) *Command {
+	c := h.commands[requestName(e.Msg)]
+	if c == nil || c.Ran != nil {
+		c = h.newCommand(e, e.Who, e.Node)
+	}
+	c.Ran, h.ran[e] = e, c
+	switch on := (connection{e.Who, e.Node}); {
+	case e.Reply == "QUEUED":
+		h.queued[on] = append(h.queued[on], c.Args...)
+	case c.Is("EXEC", "DISCARD"):
+		c.Args = h.queued[on]
+		delete(h.queued, on)
+	}
+	if r := c.Request; r != nil {
+		r.Commands = append(r.Commands, e)
+	}
+	return c
+}

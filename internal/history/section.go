@@ -1,0 +1,78 @@
+package history
+
+import (
+	"slices"
+
+	"lockstep/sim/trace"
+)
+
+// A Hold is the time during which a client believes that it holds a lock key. A [Lease] is the time
+// during which it does.
+type Hold struct {
+	Start *trace.Event // the Hold event, which names the client, the key and the token
+	End   *trace.Event // a Release or Lost event, the client's crash or its next Hold of the key; nil while it lasts
+}
+
+// A Section is one entry into the critical section.
+type Section struct {
+	Enter *trace.Event
+	End   *trace.Event // the Leave event or the client's crash; nil while it lasts
+
+	Nested bool    // the same task of the client was in a critical section already
+	Holds  []*Hold // what the client held on entry
+}
+
+// Holding returns the holds of a client that have not ended.
+func (h *History) Holding(who string) (holds []*Hold) {
+	for _, hold := range h.held {
+		if hold.Start.Who == who {
+			holds = append(holds, hold)
+		}
+	}
+	return holds
+}
+
+func (h *History) hold(e *trace.Event) {
+	h.endHolds(e, func(start *trace.Event) bool { return start.Key == e.Key })
+	if e.Kind == trace.Hold {
+		hold := &Hold{Start: e}
+		h.Holds, h.held = append(h.Holds, hold), append(h.held, hold)
+	}
+}
+
+// endHolds ends the matching holds of e's client.
+func (h *History) endHolds(e *trace.Event, match func(start *trace.Event) bool) {
+	h.held = slices.DeleteFunc(h.held, func(hold *Hold) bool {
+		if hold.Start.Who == e.Who && match(hold.Start) {
+			hold.End = e
+		}
+		return hold.End != nil
+	})
+}
+
+func (h *History) enter(e *trace.Event) {
+	nested := slices.ContainsFunc(h.open, func(s *Section) bool { return s.Enter.Who == e.Who && s.Enter.Task == e.Task })
+	s := &Section{Enter: e, Nested: nested, Holds: h.Holding(e.Who)}
+	h.Sections, h.open = append(h.Sections, s), append(h.open, s)
+}
+
+// leave ends the task's innermost section on the resource.
+func (h *History) leave(e *trace.Event) {
+	for i, s := range slices.Backward(h.open) {
+		if s.Enter.Who == e.Who && s.Enter.Task == e.Task && s.Enter.Resource == e.Resource {
+			s.End, h.open = e, slices.Delete(h.open, i, i+1)
+			return
+		}
+	}
+}
+
+// crash ends a client's holds and sections.
+func (h *History) crash(e *trace.Event) {
+	h.endHolds(e, func(*trace.Event) bool { return true })
+	h.open = slices.DeleteFunc(h.open, func(s *Section) bool {
+		if s.Enter.Who == e.Who {
+			s.End = e
+		}
+		return s.End != nil
+	})
+}
