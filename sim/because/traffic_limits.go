@@ -28,16 +28,19 @@ const (
 func (d *Diagnosis) overLimit() {
 	l, v := d.log, d.Violation
 	d.Subject = l.queryByMsg[v.Msg].arrival
+	calls := admission.Of(l.events)
+	queryOf := func(r *requestLog) *queryLog { return l.queryByMsg[calls.Call(r.arrival.Request).Query.Msg] }
 	admitted := filter(l.requests, func(r *requestLog) bool {
-		return r.arrival.Op == trace.OpCall && r.arrival.Key == v.Key && len(r.queries) > 0 && r.queries[0].arrival.T >= v.Since
+		c := calls.Call(r.arrival.Request)
+		return c != nil && c.User() == v.Key && c.Query != nil && c.Query.T >= v.Since
 	})
 	start := admitted[0].arrival
 	var uses []*keyUse // the key uses that precede each call's query
 	for _, r := range admitted {
-		own := filter(r.uses, func(u *keyUse) bool { return u.Seq < r.queries[0].send.Seq })
+		own := filter(r.uses, func(u *keyUse) bool { return u.Seq < queryOf(r).send.Seq })
 		if len(own) == 0 {
 			d.addFault(l.outage(r.arrival.Who, r.arrival, d.Subject))
-			d.add(Finding{Kind: LimitLocal, Event: r.queries[0].arrival})
+			d.add(Finding{Kind: LimitLocal, Event: queryOf(r).arrival})
 			return
 		}
 		uses = append(uses, own...)
