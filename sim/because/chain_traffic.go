@@ -34,7 +34,7 @@ func (c *chain) requestSoFar(e *trace.Event) {
 	const maxSteps = 4
 	log := readTraffic(c.events)
 	requestOf := func(e *trace.Event) int {
-		if sent := log.sends[e.Msg]; sent != nil {
+		if sent := log.Send(e.Msg); sent != nil {
 			return sent.Request
 		}
 		return 0

@@ -48,8 +48,8 @@ func Diagnose(events []*trace.Event, violation *trace.Event) *Diagnosis {
 	}
 	log := readTraffic(events)
 	d := &Diagnosis{Violation: violation, log: log}
-	if r := log.request(violation.Request); r != nil {
-		d.Request, d.Subject = r.arrival, cmp.Or(r.answer, r.arrival)
+	if r := log.Request(violation.Request); r != nil {
+		d.Request, d.Subject = r.Arrival, cmp.Or(r.Answer, r.Arrival)
 	}
 	switch violation.Rule {
 	case trace.RuleStaleRead:
@@ -83,11 +83,11 @@ func (d *Diagnosis) addFault(fault *trace.Event) {
 // Source returns the event that has the program's line for e: the Send of a command, or the
 // Query of a result.
 func (d *Diagnosis) Source(e *trace.Event) *trace.Event {
-	if q := d.log.queryByMsg[e.Msg]; q != nil && e.Kind == trace.Result {
-		return q.arrival
+	if q := d.log.Query(e.Msg); q != nil && e.Kind == trace.Result {
+		return q.Arrival
 	}
 	if e.Kind == trace.Exec {
-		return cmp.Or(d.log.sends[e.Msg], e)
+		return cmp.Or(d.log.Send(e.Msg), e)
 	}
 	return e
 }

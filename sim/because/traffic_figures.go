@@ -20,20 +20,20 @@ type Figures struct {
 // Measure computes the figures of a run with traffic.
 func Measure(events []*trace.Event) Figures {
 	log := readTraffic(events)
-	f := Figures{Requests: len(log.requests), Queries: len(log.queries), Window: log.window()}
+	f := Figures{Requests: len(log.Requests), Queries: len(log.Queries), Window: log.window()}
 	calls := admission.Of(events)
 	f.Calls, f.Admitted, f.Burst = len(calls.Calls), calls.Admitted(), calls.Peak(f.Window)
 	sent := make(map[string]bool)
-	for _, r := range log.requests {
-		if r.answer != nil && r.answer.OK {
+	for _, r := range log.Requests {
+		if r.Answer != nil && r.Answer.OK {
 			f.Answered++
-			f.Slowest = max(f.Slowest, r.answer.Elapsed)
+			f.Slowest = max(f.Slowest, r.Answer.Elapsed)
 		}
-		if r.answer == nil && (r.arrival.Why == trace.WhyClientDown || log.crash(r.arrival.Who, r.arrival, nil) != nil) {
+		if r.Answer == nil && (r.Arrival.Why == trace.WhyClientDown || log.crash(r.Arrival.Who, r.Arrival, nil) != nil) {
 			f.Lost++
 		}
-		if r.arrival.Op == trace.OpSend {
-			sent[r.arrival.Value] = true
+		if r.Arrival.Op == trace.OpSend {
+			sent[r.Arrival.Value] = true
 		}
 	}
 	f.Messages = len(sent)

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"lockstep/internal/admission"
+	"lockstep/internal/history"
 	"lockstep/sim/trace"
 )
 
@@ -27,25 +28,25 @@ const (
 
 func (d *Diagnosis) overLimit() {
 	l, v := d.log, d.Violation
-	d.Subject = l.queryByMsg[v.Msg].arrival
+	d.Subject = l.Query(v.Msg).Arrival
 	calls := admission.Of(l.events)
-	queryOf := func(r *requestLog) *queryLog { return l.queryByMsg[calls.Call(r.arrival.Request).Query.Msg] }
-	admitted := filter(l.requests, func(r *requestLog) bool {
-		c := calls.Call(r.arrival.Request)
+	queryOf := func(r *history.Request) *history.Query { return l.Query(calls.Call(r.Arrival.Request).Query.Msg) }
+	admitted := filter(l.Requests, func(r *history.Request) bool {
+		c := calls.Call(r.Arrival.Request)
 		return c != nil && c.User() == v.Key && c.Query != nil && c.Query.T >= v.Since
 	})
-	start := admitted[0].arrival
-	var uses []*keyUse // the key uses that precede each call's query
+	start := admitted[0].Arrival
+	var uses []*history.Effect // the key uses that precede each call's query
 	for _, r := range admitted {
-		own := filter(r.uses, func(u *keyUse) bool { return u.Seq < queryOf(r).send.Seq })
+		own := filter(r.Effects, func(u *history.Effect) bool { return u.Seq < queryOf(r).Send.Seq })
 		if len(own) == 0 {
-			d.addFault(l.outage(r.arrival.Who, r.arrival, d.Subject))
-			d.add(Finding{Kind: LimitLocal, Event: queryOf(r).arrival})
+			d.addFault(l.outage(r.Arrival.Who, r.Arrival, d.Subject))
+			d.add(Finding{Kind: LimitLocal, Event: queryOf(r).Arrival})
 			return
 		}
 		uses = append(uses, own...)
 	}
-	slices.SortStableFunc(uses, func(a, b *keyUse) int { return a.Seq - b.Seq })
+	slices.SortStableFunc(uses, func(a, b *history.Effect) int { return a.Seq - b.Seq })
 	latest := uses[len(uses)-1]
 	if loss := l.dataLoss(start, d.Subject); loss != nil {
 		d.addFault(loss)
@@ -56,19 +57,19 @@ func (d *Diagnosis) overLimit() {
 		d.add(Finding{Kind: FindClock, Event: latest.Event, Other: clock})
 		return
 	}
-	unrecorded := filter(admitted, func(r *requestLog) bool { return first(r.uses, (*keyUse).stored) == nil })
-	restart := first(uses, func(u *keyUse) bool {
-		return u.created() && slices.ContainsFunc(uses, func(p *keyUse) bool { return p.stored() && p.Seq < u.Seq && p.request != u.request })
+	unrecorded := filter(admitted, func(r *history.Request) bool { return first(r.Effects, (*history.Effect).Stored) == nil })
+	restart := first(uses, func(u *history.Effect) bool {
+		return u.Created() && slices.ContainsFunc(uses, func(p *history.Effect) bool { return p.Stored() && p.Seq < u.Seq && p.Request != u.Request })
 	})
 	switch a, b := l.separateKeys(uses); {
 	case a != nil:
-		d.add(Finding{Kind: LimitPerPod, Event: a.Event, Other: b.Event, Key: a.key.Name})
+		d.add(Finding{Kind: LimitPerPod, Event: a.Event, Other: b.Event, Key: a.After.Name})
 	case d.checkThenUpdate(admitted):
 	case len(unrecorded) > 0:
-		u := unrecorded[0].uses[len(unrecorded[0].uses)-1]
-		d.add(Finding{Kind: LimitUnrecorded, Event: u.Event, Key: u.key.Name, Count: len(unrecorded)})
+		u := unrecorded[0].Effects[len(unrecorded[0].Effects)-1]
+		d.add(Finding{Kind: LimitUnrecorded, Event: u.Event, Key: u.After.Name, Count: len(unrecorded)})
 	case restart != nil:
-		d.add(Finding{Kind: LimitNewWindow, Event: restart.Event, Key: restart.key.Name})
+		d.add(Finding{Kind: LimitNewWindow, Event: restart.Event, Key: restart.After.Name})
 	default:
 		d.add(Finding{Kind: LimitBurst, Event: latest.Event})
 	}
@@ -76,13 +77,13 @@ func (d *Diagnosis) overLimit() {
 
 // separateKeys returns one key use from each of two clients, if several clients kept counters and
 // none shared a key.
-func (l *trafficLog) separateKeys(uses []*keyUse) (a, b *keyUse) {
+func (l *trafficLog) separateKeys(uses []*history.Effect) (a, b *history.Effect) {
 	for _, u := range uses {
-		if slices.ContainsFunc(l.keys[u.key.Name], func(p *keyUse) bool { return p.request != nil && p.Who != u.Who }) {
+		if slices.ContainsFunc(l.keys[u.After.Name], func(p *history.Effect) bool { return p.Request != nil && p.Who != u.Who }) {
 			return nil, nil
 		}
 	}
-	if b = first(uses, func(u *keyUse) bool { return u.Who != uses[0].Who }); b == nil {
+	if b = first(uses, func(u *history.Effect) bool { return u.Who != uses[0].Who }); b == nil {
 		return nil, nil
 	}
 	return uses[0], b
@@ -90,20 +91,22 @@ func (l *trafficLog) separateKeys(uses []*keyUse) (a, b *keyUse) {
 
 // checkThenUpdate looks for a check-then-act race: another call wrote the key between one
 // call's check and its update. It adds the finding and reports whether there was one.
-func (d *Diagnosis) checkThenUpdate(admitted []*requestLog) bool {
+func (d *Diagnosis) checkThenUpdate(admitted []*history.Request) bool {
 	for _, r := range slices.Backward(admitted) {
-		update := last(r.uses, func(u *keyUse) bool { return u.stored() || isCommand(u.Event, "SET", "HSET") })
+		update := last(r.Effects, func(u *history.Effect) bool { return u.Stored() || isCommand(u.Event, "SET", "HSET") })
 		if update == nil {
 			continue
 		}
-		check := last(r.uses, func(u *keyUse) bool { return u.key.Name == update.key.Name && u.Seq < update.Seq && !u.stored() })
+		check := last(r.Effects, func(u *history.Effect) bool {
+			return u.After.Name == update.After.Name && u.Seq < update.Seq && !u.Stored()
+		})
 		if check == nil {
 			continue
 		}
-		if rival := first(d.log.keys[update.key.Name], func(u *keyUse) bool {
-			return u.stored() && u.request != r && between(u.Event, check.Event, update.Event)
+		if rival := first(d.log.keys[update.After.Name], func(u *history.Effect) bool {
+			return u.Stored() && u.Request != r && between(u.Event, check.Event, update.Event)
 		}); rival != nil {
-			d.add(Finding{Kind: LimitRace, Event: check.Event, Other: update.Event, Key: update.key.Name, Context: []*trace.Event{rival.Event}})
+			d.add(Finding{Kind: LimitRace, Event: check.Event, Other: update.Event, Key: update.After.Name, Context: []*trace.Event{rival.Event}})
 			return true
 		}
 	}
@@ -112,8 +115,8 @@ func (d *Diagnosis) checkThenUpdate(admitted []*requestLog) bool {
 
 func (d *Diagnosis) underLimit() {
 	l := d.log
-	refused := filter(l.requests, func(r *requestLog) bool {
-		return r.arrival.Op == trace.OpCall && r.answer != nil && len(r.queries) == 0 && r.arrival.T >= d.Violation.Since
+	refused := filter(l.Requests, func(r *history.Request) bool {
+		return r.Arrival.Op == trace.OpCall && r.Answer != nil && len(r.Queries) == 0 && r.Arrival.T >= d.Violation.Since
 	})
 	if len(refused) == 0 {
 		return
@@ -124,24 +127,24 @@ func (d *Diagnosis) underLimit() {
 		counts[i] = l.recentlyAdmitted(r)
 	}
 	r := refused[slices.Index(counts, slices.Min(counts))]
-	d.Subject = r.answer
-	use := cmp.Or(last(r.uses, (*keyUse).exists), last(r.uses, func(*keyUse) bool { return true }))
+	d.Subject = r.Answer
+	use := cmp.Or(last(r.Effects, (*history.Effect).Exists), last(r.Effects, func(*history.Effect) bool { return true }))
 	if use == nil {
-		d.addFault(l.outage(r.arrival.Who, r.arrival, r.answer))
-		d.add(Finding{Kind: LimitUnchecked, Event: r.answer})
+		d.addFault(l.outage(r.Arrival.Who, r.Arrival, r.Answer))
+		d.add(Finding{Kind: LimitUnchecked, Event: r.Answer})
 		return
 	}
-	key := use.key.Name
-	creation := last(l.keys[key], func(u *keyUse) bool { return u.Seq <= use.Seq && u.created() })
-	life := filter(l.keys[key], func(u *keyUse) bool { return creation != nil && u.Seq > creation.Seq && u.Seq <= use.Seq })
-	renewals := filter(life, func(u *keyUse) bool { return u.renewed })
-	logged := filter(life, func(u *keyUse) bool {
-		return slices.Contains(refused, u.request) && u.stored() && u.previous.exists() && addsMember(u)
+	key := use.After.Name
+	creation := last(l.keys[key], func(u *history.Effect) bool { return u.Seq <= use.Seq && u.Created() })
+	life := filter(l.keys[key], func(u *history.Effect) bool { return creation != nil && u.Seq > creation.Seq && u.Seq <= use.Seq })
+	renewals := filter(life, func(u *history.Effect) bool { return renews(u) })
+	logged := filter(life, func(u *history.Effect) bool {
+		return slices.Contains(refused, u.Request) && u.Step > 0 && !u.Counted
 	})
-	counter := use.exists() && strings.Trim(use.key.Value, "-0123456789") == ""
+	counter := use.Exists() && strings.Trim(use.After.Value, "-0123456789") == ""
 	switch clock := l.skewedClock(use.Event); {
-	case counter && use.persistent():
-		if crash := l.crash(creation.Who, cmp.Or(l.sends[creation.Msg], creation.Event), use.Event); crash != nil {
+	case counter && use.After.Persistent():
+		if crash := l.crash(creation.Who, cmp.Or(l.Send(creation.Msg), creation.Event), use.Event); crash != nil {
 			d.add(Finding{Kind: LimitNoExpire, Event: creation.Event, Other: crash, Key: key})
 		}
 		d.add(Finding{Kind: FindNoTTL, Event: creation.Event, Key: key})
@@ -156,11 +159,6 @@ func (d *Diagnosis) underLimit() {
 	}
 }
 
-// addsMember reports whether a collection, which traces show as a list, became longer.
-func addsMember(u *keyUse) bool {
-	return strings.HasPrefix(u.key.Value, "[") && strings.Count(u.key.Value, ", ") > strings.Count(u.previous.key.Value, ", ")
-}
-
 // window returns the length of the limiter's window, or a second if the scenario has none.
 func (l *trafficLog) window() trace.Duration {
 	if rule := l.events[0].Declared(trace.RuleOverLimit); rule != nil {
@@ -170,11 +168,11 @@ func (l *trafficLog) window() trace.Duration {
 }
 
 // recentlyAdmitted counts the user's calls that were admitted in the window before a call's answer.
-func (l *trafficLog) recentlyAdmitted(call *requestLog) (n int) {
-	user, t := call.arrival.Key, call.answer.T
+func (l *trafficLog) recentlyAdmitted(call *history.Request) (n int) {
+	user, t := call.Arrival.Key, call.Answer.T
 	from := t.Add(-l.window())
-	for _, r := range l.requests {
-		if len(r.queries) > 0 && r.arrival.Key == user && r.arrival.T > from && r.arrival.T <= t {
+	for _, r := range l.Requests {
+		if len(r.Queries) > 0 && r.Arrival.Key == user && r.Arrival.T > from && r.Arrival.T <= t {
 			n++
 		}
 	}

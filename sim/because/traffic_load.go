@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 
+	"lockstep/internal/history"
 	"lockstep/sim/trace"
 )
 
@@ -33,12 +34,12 @@ const (
 // overload finds the commonest cause among the queries that exceeded the threshold.
 func (d *Diagnosis) overload() {
 	l, v := d.log, d.Violation
-	d.Subject = l.queryByMsg[v.Msg].arrival
-	counted := filter(l.queries, func(q *queryLog) bool {
+	d.Subject = l.Query(v.Msg).Arrival
+	counted := filter(l.Queries, func(q *history.Query) bool {
 		if v.Why == trace.LoadTotal || v.Why == trace.LoadRate {
-			return q.arrival.T >= v.Since && (v.Lasts == 0 || q.arrival.T.Sub(v.Since) < v.Lasts)
+			return q.Arrival.T >= v.Since && (v.Lasts == 0 || q.Arrival.T.Sub(v.Since) < v.Lasts)
 		}
-		return q.arrival.Why != trace.WhyQueueFull && between(v, q.arrival, q.result) || q.arrival == d.Subject
+		return q.Arrival.Why != trace.WhyQueueFull && between(v, q.Arrival, q.Result) || q.Arrival == d.Subject
 	})
 	var groups [][]Finding
 	for _, q := range counted {
@@ -89,7 +90,7 @@ func (d *Diagnosis) avalanche(expired []Finding) {
 	d.add(Finding{Kind: LoadAvalanche, Event: found.Event, Other: found.Other, Count: len(expired), Span: to.Sub(from)})
 	// If each client has its own TTL, another client's keys may expire outside this overload.
 	var all []Finding
-	for _, q := range d.log.queries {
+	for _, q := range d.log.Queries {
 		if f := d.log.whyQueried(q); f.Kind == LoadExpired {
 			all = append(all, f)
 		}
@@ -123,93 +124,93 @@ func nearly(a, b trace.Duration) bool { return max(a-b, b-a) <= trace.Millisecon
 
 // onePerClient reports whether each client ran one query for a row at a time, although it had
 // more requests for it.
-func (l *trafficLog) onePerClient(queries []*queryLog, example *trace.Event) bool {
-	running := make(map[string]*queryLog)
+func (l *trafficLog) onePerClient(queries []*history.Query, example *trace.Event) bool {
+	running := make(map[string]*history.Query)
 	shared := false
 	for _, q := range queries {
-		if q.arrival.Key != example.Key {
+		if q.Arrival.Key != example.Key {
 			continue
 		}
-		if p := running[q.arrival.Who]; p != nil && (p.result == nil || p.result.Seq > q.send.Seq) {
+		if p := running[q.Arrival.Who]; p != nil && (p.Result == nil || p.Result.Seq > q.Send.Seq) {
 			return false
 		}
-		running[q.arrival.Who] = q
-		shared = shared || slices.ContainsFunc(l.requests, func(r *requestLog) bool {
-			joined := r.answer != nil && len(r.queries) == 0 && between(r.arrival, q.send, q.result)
-			return joined && r.arrival.Who == q.arrival.Who && r.arrival.Key == example.Key
+		running[q.Arrival.Who] = q
+		shared = shared || slices.ContainsFunc(l.Requests, func(r *history.Request) bool {
+			joined := r.Answer != nil && len(r.Queries) == 0 && between(r.Arrival, q.Send, q.Result)
+			return joined && r.Arrival.Who == q.Arrival.Who && r.Arrival.Key == example.Key
 		})
 	}
 	return shared
 }
 
 // whyQueried returns the reason for one query. For an ordinary write, the finding's Kind is empty.
-func (l *trafficLog) whyQueried(q *queryLog) Finding {
-	row := q.arrival.Key
-	f := Finding{Event: q.arrival, Key: l.cacheKeys[row]}
-	conflict := func(p *queryLog) bool { return p.result != nil && p.result.Why == trace.WhyChanged }
-	if q.request != nil {
-		if p := first(q.request.queries, conflict); p != nil {
-			return Finding{Kind: LoadConflicts, Event: p.result}
+func (l *trafficLog) whyQueried(q *history.Query) Finding {
+	row := q.Arrival.Key
+	f := Finding{Event: q.Arrival, Key: l.cacheKeys[row]}
+	conflict := func(p *history.Query) bool { return p.Result != nil && p.Result.Why == trace.WhyChanged }
+	if q.Request != nil {
+		if p := first(q.Request.Queries, conflict); p != nil {
+			return Finding{Kind: LoadConflicts, Event: p.Result}
 		}
 	}
-	if q.arrival.Op != trace.OpGet || q.request != nil && q.request.arrival.Op != trace.OpRead {
+	if q.Arrival.Op != trace.OpGet || q.Request != nil && q.Request.Arrival.Op != trace.OpRead {
 		return Finding{}
 	}
-	var own []*keyUse
-	if q.request != nil {
-		own = filter(q.request.uses, func(u *keyUse) bool { return u.Seq < q.send.Seq })
+	var own []*history.Effect
+	if q.Request != nil {
+		own = filter(q.Request.Effects, func(u *history.Effect) bool { return u.Seq < q.Send.Seq })
 	}
-	if len(own) == 0 && q.request != nil {
-		if f.Other = l.outage(q.request.arrival.Who, q.request.arrival, q.send); f.Other != nil {
+	if len(own) == 0 && q.Request != nil {
+		if f.Other = l.outage(q.Request.Arrival.Who, q.Request.Arrival, q.Send); f.Other != nil {
 			f.Kind = LoadNoRedis
 			return f
 		}
 	}
 	if f.Key == "" && len(own) > 0 { // the first rebuild has not stored the cache key yet
-		f.Key = own[0].key.Name
+		f.Key = own[0].After.Name
 	}
-	lookup := last(own, func(u *keyUse) bool { return u.key.Name == f.Key })
-	lock := last(own, func(u *keyUse) bool {
-		return u.key.Name != f.Key && u.created() && (ifAbsent(u.Event) || isScript(u.Event))
+	lookup := last(own, func(u *history.Effect) bool { return u.After.Name == f.Key })
+	lock := last(own, func(u *history.Effect) bool {
+		return u.After.Name != f.Key && u.Created() && (ifAbsent(u.Event) || isScript(u.Event))
 	})
-	earlier := filter(l.queries, func(p *queryLog) bool {
-		return p.arrival.Op == trace.OpGet && p.arrival.Key == row && p.arrival.Seq < q.arrival.Seq
+	earlier := filter(l.Queries, func(p *history.Query) bool {
+		return p.Arrival.Op == trace.OpGet && p.Arrival.Key == row && p.Arrival.Seq < q.Arrival.Seq
 	})
-	looked := cmp.Or(lookup.event(), q.send)
-	rebuild := first(earlier, func(p *queryLog) bool { return p.rebuilding(looked) })
-	cached := l.keyAt(f.Key, q.send)
+	looked := cmp.Or(eventOf(lookup), q.Send)
+	rebuild := first(earlier, func(p *history.Query) bool { return l.rebuilding(p, looked) })
+	cached := l.keyAt(f.Key, q.Send)
 	absent := l.isAbsent(row)
 	switch {
-	case lock != nil && cached.exists() && cached.setter.Seq < lock.Seq && (lookup == nil || lookup.Seq < cached.setter.Seq):
-		f.Kind, f.Other, f.Context = LoadNoReread, lock.Event, []*trace.Event{cached.setter.Event}
+	case lock != nil && cached.Exists() && cached.Setter.Seq < lock.Seq && (lookup == nil || lookup.Seq < cached.Setter.Seq):
+		f.Kind, f.Other, f.Context = LoadNoReread, lock.Event, []*trace.Event{cached.Setter.Event}
 	case len(own) == 0 && len(earlier) > 0 && (rebuild == nil || len(l.commands) == 0):
 		f.Kind = LoadNoLookup
-	case rebuild != nil && lock != nil && lock.previous != nil && lock.previous.setter.Kind == trace.Expire:
-		expiry := lock.previous.setter
-		taken := expiry.previous.setter
-		return Finding{Kind: LoadLockExpired, Event: taken.Event, Other: expiry.Event, Key: lock.key.Name, Span: taken.ttl(), Context: []*trace.Event{rebuild.arrival, lock.Event}}
-	case rebuild != nil && lookup.exists() && !absent:
-		f.Kind, f.Other = LoadRefresh, rebuild.arrival
-	case lookup.exists() && !lookup.changed:
+	case rebuild != nil && lock != nil && lock.Previous != nil && lock.Previous.Setter.Kind == trace.Expire:
+		expiry := lock.Previous.Setter
+		taken := expiry.Previous.Setter
+		return Finding{Kind: LoadLockExpired, Event: taken.Event, Other: expiry.Event, Key: lock.After.Name, Span: taken.TTL(), Context: []*trace.Event{rebuild.Arrival, lock.Event}}
+	case rebuild != nil && lookup.Exists() && !absent:
+		f.Kind, f.Other = LoadRefresh, rebuild.Arrival
+	case lookup.Exists() && !lookup.Changed():
 		f.Kind, f.Other = LoadIgnored, lookup.Event
 		if absent {
 			f.Kind = LoadAbsenceMiss
 		}
 	case rebuild != nil:
-		f.Kind, f.Other = LoadStampede, rebuild.arrival
-		if lookup != nil && lookup.setter.Kind == trace.Expire {
-			f.Context = []*trace.Event{lookup.setter.Event}
+		f.Kind, f.Other = LoadStampede, rebuild.Arrival
+		if lookup != nil && lookup.Setter.Kind == trace.Expire {
+			f.Context = []*trace.Event{lookup.Setter.Event}
 		}
-	case cached != nil && !cached.exists() && cached.setter.changed:
-		return whyGone(cached.setter, f)
+	case cached != nil && !cached.Exists() && cached.Setter.Changed():
+		return whyGone(cached.Setter, f)
 	case absent && (len(earlier) > 0 || len(own) > 0):
 		f.Kind = LoadAbsent
 	case len(earlier) > 0:
 		f.Kind = LoadUncached
 	default:
 		f.Kind = LoadCold
-		if del := last(l.keys[f.Key], func(u *keyUse) bool {
-			return u.Seq < q.send.Seq && u.request != nil && u.request.arrival.Op == trace.OpWrite && u.deletes()
+		if del := last(l.keys[f.Key], func(u *history.Effect) bool {
+			return u.Seq < q.Send.Seq && u.Request != nil && u.Request.Arrival.Op == trace.OpWrite && mayDelete(u)
 		}); del != nil {
 			f.Kind, f.Event = LoadDeleted, del.Event // the writer could have cached the row
 		}
@@ -218,11 +219,11 @@ func (l *trafficLog) whyQueried(q *queryLog) Finding {
 }
 
 // whyGone completes the finding about a query whose key had been removed.
-func whyGone(removal *keyUse, f Finding) Finding {
+func whyGone(removal *history.Effect, f Finding) Finding {
 	switch removal.Kind {
 	case trace.Expire:
-		store := removal.previous.setter
-		return Finding{Kind: LoadExpired, Event: store.Event, Other: removal.Event, Key: f.Key, Span: store.ttl()}
+		store := removal.Previous.Setter
+		return Finding{Kind: LoadExpired, Event: store.Event, Other: removal.Event, Key: f.Key, Span: store.TTL()}
 	case trace.Exec:
 		return Finding{Kind: LoadDeleted, Event: removal.Event, Key: f.Key}
 	}
@@ -231,20 +232,20 @@ func whyGone(removal *keyUse, f Finding) Finding {
 }
 
 // rebuilding reports whether the query had yet to deliver its result to the cache at e.
-func (q *queryLog) rebuilding(e *trace.Event) bool {
+func (l *trafficLog) rebuilding(q *history.Query, e *trace.Event) bool {
 	switch {
-	case q.stored != nil:
-		return q.stored.Seq > e.Seq
-	case q.result == nil:
-		return q.arrival.Why != trace.WhyQueueFull
-	case q.request != nil && q.request.answer != nil:
-		return max(q.result.Seq, q.request.answer.Seq) > e.Seq
+	case l.cached[q] != nil:
+		return l.cached[q].Seq > e.Seq
+	case q.Result == nil:
+		return q.Arrival.Why != trace.WhyQueueFull
+	case q.Request != nil && q.Request.Answer != nil:
+		return max(q.Result.Seq, q.Request.Answer.Seq) > e.Seq
 	}
-	return q.result.Seq > e.Seq
+	return q.Result.Seq > e.Seq
 }
 
 // isAbsent reports whether a row has never existed.
 func (l *trafficLog) isAbsent(row string) bool {
 	return !slices.ContainsFunc(l.events[0].Tables, func(t trace.TableInfo) bool { return t.Row(row) != nil }) &&
-		!slices.ContainsFunc(l.queries, func(q *queryLog) bool { return q.arrival.Op == trace.OpSet && q.arrival.Key == row })
+		!slices.ContainsFunc(l.Queries, func(q *history.Query) bool { return q.Arrival.Op == trace.OpSet && q.Arrival.Key == row })
 }

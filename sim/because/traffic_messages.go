@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"lockstep/internal/history"
 	"lockstep/sim/trace"
 )
 
@@ -48,12 +49,12 @@ type messagePath struct {
 }
 
 // pathOf follows the message of a send request, or returns nil if Redis never saw it.
-func (l *trafficLog) pathOf(r *requestLog) *messagePath {
-	value := r.arrival.Value
+func (l *trafficLog) pathOf(r *history.Request) *messagePath {
+	value := r.Arrival.Value
 	carries := func(e *trace.Event) bool {
 		return !strings.HasPrefix(e.Reply, "(error)") && slices.ContainsFunc(e.Cmd[1:], func(arg string) bool { return mentions(arg, value) })
 	}
-	j := &messagePath{stored: last(r.commands, carries)}
+	j := &messagePath{stored: last(r.Commands, carries)}
 	if j.stored == nil {
 		return nil
 	}
@@ -89,7 +90,7 @@ func quotes(reply, value string) bool {
 
 // requestOf returns the Send of the command that a reply answers, or nil for a push.
 func (l *trafficLog) requestOf(reply *trace.Event) *trace.Event {
-	if send := l.sends[strings.Replace(reply.Msg, "<", ">", 1)]; send != nil && send != reply && len(send.Cmd) > 0 {
+	if send := l.Send(strings.Replace(reply.Msg, "<", ">", 1)); send != nil && send != reply && len(send.Cmd) > 0 {
 		return send
 	}
 	return nil
@@ -111,23 +112,23 @@ func (l *trafficLog) ack(j *messagePath) *trace.Event {
 
 func (d *Diagnosis) lostMessage() {
 	l := d.log
-	r := l.request(d.Violation.Request)
-	if r.arrival.Op == trace.OpWrite {
-		d.add(Finding{Kind: LostWriteBehind, Event: r.answer})
-		d.addFault(cmp.Or(l.dataLoss(r.arrival, nil), l.crash(r.arrival.Who, r.arrival, nil)))
+	r := l.Request(d.Violation.Request)
+	if r.Arrival.Op == trace.OpWrite {
+		d.add(Finding{Kind: LostWriteBehind, Event: r.Answer})
+		d.addFault(cmp.Or(l.dataLoss(r.Arrival, nil), l.crash(r.Arrival.Who, r.Arrival, nil)))
 		return
 	}
-	refused := first(l.queries, func(q *queryLog) bool {
-		return q.result != nil && q.result.Why == trace.WhyNotUnique && q.arrival.Value == r.arrival.Value
+	refused := first(l.Queries, func(q *history.Query) bool {
+		return q.Result != nil && q.Result.Why == trace.WhyNotUnique && q.Arrival.Value == r.Arrival.Value
 	})
 	switch j := l.pathOf(r); {
 	case refused != nil:
-		d.add(Finding{Kind: LostWrongID, Event: refused.result, Key: refused.result.Key})
+		d.add(Finding{Kind: LostWrongID, Event: refused.Result, Key: refused.Result.Key})
 	case j == nil && l.unawaited(r) != nil:
-		d.addFault(l.outage(r.arrival.Who, r.arrival, d.Violation))
-		d.add(Finding{Kind: FindUnawaited, Event: l.unawaited(r), Other: r.answer})
+		d.addFault(l.outage(r.Arrival.Who, r.Arrival, d.Violation))
+		d.add(Finding{Kind: FindUnawaited, Event: l.unawaited(r), Other: r.Answer})
 	case j == nil:
-		d.add(Finding{Kind: LostUnsent, Event: r.answer})
+		d.add(Finding{Kind: LostUnsent, Event: r.Answer})
 	case len(j.deliveries) == 0:
 		d.neverDelivered(j)
 	default:
@@ -252,12 +253,12 @@ func (l *trafficLog) blockedForever(who string) *trace.Event {
 
 func (d *Diagnosis) duplicateEffect() {
 	l, value := d.log, d.Violation.Value
-	effects := filter(l.queries, func(q *queryLog) bool {
-		return q.result != nil && q.result.OK && q.result.Op == trace.OpInsert && q.result.Value == value
+	effects := filter(l.Queries, func(q *history.Query) bool {
+		return q.Result != nil && q.Result.OK && q.Result.Op == trace.OpInsert && q.Result.Value == value
 	})
-	earlier, later := effects[0].result, effects[1].result
+	earlier, later := effects[0].Result, effects[1].Result
 	d.Subject = later
-	sends := filter(l.requests, func(r *requestLog) bool { return r.arrival.Op == trace.OpSend && r.arrival.Value == value })
+	sends := filter(l.Requests, func(r *history.Request) bool { return r.Arrival.Op == trace.OpSend && r.Arrival.Value == value })
 	var repeated *messagePath
 	for _, r := range sends {
 		if j := l.pathOf(r); j != nil && len(j.deliveries) > 1 && (j.id != "" || len(sends) == 1) {
@@ -268,7 +269,7 @@ func (d *Diagnosis) duplicateEffect() {
 	case repeated != nil:
 		d.redelivered(repeated, effects[0])
 	case len(sends) > 1:
-		d.add(Finding{Kind: TwiceResent, Event: sends[1].arrival, Other: sends[0].arrival})
+		d.add(Finding{Kind: TwiceResent, Event: sends[1].Arrival, Other: sends[0].Arrival})
 	default:
 		d.addFault(last(l.faults, func(f *trace.Event) bool { return f.What == trace.WhatDuplicate }))
 	}
@@ -280,11 +281,11 @@ func (d *Diagnosis) duplicateEffect() {
 }
 
 // redelivered explains why one message reached a consumer twice.
-func (d *Diagnosis) redelivered(j *messagePath, effect *queryLog) {
+func (d *Diagnosis) redelivered(j *messagePath, effect *history.Query) {
 	l, delivery, again := d.log, j.deliveries[0], j.deliveries[1]
 	read := l.readBy(again)
-	if crash := l.crash(effect.result.Who, effect.send, again); crash != nil && j.id != "" {
-		d.add(Finding{Kind: TwiceCrashed, Event: effect.result, Other: crash, Context: []*trace.Event{l.readBy(delivery), read}})
+	if crash := l.crash(effect.Result.Who, effect.Send, again); crash != nil && j.id != "" {
+		d.add(Finding{Kind: TwiceCrashed, Event: effect.Result, Other: crash, Context: []*trace.Event{l.readBy(delivery), read}})
 		return
 	}
 	switch {

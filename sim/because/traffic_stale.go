@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 
+	"lockstep/internal/history"
 	"lockstep/sim/trace"
 )
 
@@ -37,74 +38,74 @@ const (
 
 func (d *Diagnosis) staleRead() {
 	l, old := d.log, d.Violation.Value
-	read, write := l.request(d.Violation.Request), l.request(d.Violation.Need)
-	d.Newer = write.arrival
+	read, write := l.Request(d.Violation.Request), l.Request(d.Violation.Need)
+	d.Newer = write.Arrival
 	var commit *trace.Event
-	if q := first(l.queries, func(q *queryLog) bool {
-		return q.result != nil && q.result.OK && q.result.Op == trace.OpSet && q.result.Key == d.Newer.Key && q.result.Version == d.Violation.Version
+	if q := first(l.Queries, func(q *history.Query) bool {
+		return q.Result != nil && q.Result.OK && q.Result.Op == trace.OpSet && q.Result.Key == d.Newer.Key && q.Result.Version == d.Violation.Version
 	}); q != nil {
-		commit = q.result
+		commit = q.Result
 	}
-	hit := last(read.uses, func(u *keyUse) bool { return u.holds(old) && u.key.Name == l.cacheKeys[d.Newer.Key] })
-	hit = cmp.Or(hit, last(read.uses, func(u *keyUse) bool { return u.holds(old) && !u.changed }))
+	hit := last(read.Effects, func(u *history.Effect) bool { return holdsRow(u, old) && u.After.Name == l.cacheKeys[d.Newer.Key] })
+	hit = cmp.Or(hit, last(read.Effects, func(u *history.Effect) bool { return holdsRow(u, old) && !u.Changed() }))
 	switch {
-	case commit == nil || commit.Seq > read.arrival.Seq:
-		d.add(Finding{Kind: StaleUncommitted, Event: write.answer})
-		d.addFault(l.dataLoss(write.arrival, read.answer))
+	case commit == nil || commit.Seq > read.Arrival.Seq:
+		d.add(Finding{Kind: StaleUncommitted, Event: write.Answer})
+		d.addFault(l.dataLoss(write.Arrival, read.Answer))
 	case hit == nil:
 		d.staleWithoutRedis(read, commit)
-	case hit.setter.Seq > commit.Seq:
-		d.lateStore(hit.setter, write, commit)
+	case hit.Setter.Seq > commit.Seq:
+		d.lateStore(hit.Setter, write, commit)
 	default:
 		d.notInvalidated(hit, write, commit)
 	}
 	if hit != nil && commit != nil {
-		d.Findings[0].Context = append(d.Findings[0].Context, commit, hit.setter.Event, hit.Event)
+		d.Findings[0].Context = append(d.Findings[0].Context, commit, hit.Setter.Event, hit.Event)
 		d.staleLifetime(hit)
 	}
 }
 
-func (d *Diagnosis) staleWithoutRedis(read *requestLog, commit *trace.Event) {
-	shared := last(d.log.queries, func(q *queryLog) bool {
-		open := q.request != nil && q.request.answer != nil && q.request.answer.Seq > read.arrival.Seq
-		return open && q.result != nil && q.result.Who == read.arrival.Who && q.result.Key == commit.Key && q.result.Seq < commit.Seq
+func (d *Diagnosis) staleWithoutRedis(read *history.Request, commit *trace.Event) {
+	shared := last(d.log.Queries, func(q *history.Query) bool {
+		open := q.Request != nil && q.Request.Answer != nil && q.Request.Answer.Seq > read.Arrival.Seq
+		return open && q.Result != nil && q.Result.Who == read.Arrival.Who && q.Result.Key == commit.Key && q.Result.Seq < commit.Seq
 	})
 	if shared != nil {
-		d.add(Finding{Kind: StaleJoined, Event: shared.result, Other: commit})
+		d.add(Finding{Kind: StaleJoined, Event: shared.Result, Other: commit})
 	} else {
-		d.add(Finding{Kind: StaleMemory, Event: read.answer, Other: commit})
+		d.add(Finding{Kind: StaleMemory, Event: read.Answer, Other: commit})
 	}
 }
 
 // lateStore explains an old value that reached the cache after the newer one was committed.
-func (d *Diagnosis) lateStore(store *keyUse, write *requestLog, commit *trace.Event) {
-	l, key := d.log, store.key.Name
-	if store.request == nil || len(store.request.queries) == 0 {
+func (d *Diagnosis) lateStore(store *history.Effect, write *history.Request, commit *trace.Event) {
+	l, key := d.log, store.After.Name
+	if store.Request == nil || len(store.Request.Queries) == 0 {
 		if loss := l.dataLoss(commit, d.Subject); loss != nil {
 			d.addFault(loss) // a restart or a replica brought the value back
 			return
 		}
 	}
-	var source *trace.Event // where the old value came from
-	var own []*keyUse       // the storing request's earlier commands
-	if store.request != nil {
-		own = filter(store.request.uses, func(u *keyUse) bool { return u.Seq < store.Seq })
-		if q := last(store.request.queries, func(q *queryLog) bool { return q.result != nil && q.result.Seq < store.Seq }); q != nil {
-			source = q.result
-			d.addFault(l.delayingFault(store.Who, q.send, store.Event))
+	var source *trace.Event   // where the old value came from
+	var own []*history.Effect // the storing request's earlier commands
+	if store.Request != nil {
+		own = filter(store.Request.Effects, func(u *history.Effect) bool { return u.Seq < store.Seq })
+		if q := last(store.Request.Queries, func(q *history.Query) bool { return q.Result != nil && q.Result.Seq < store.Seq }); q != nil {
+			source = q.Result
+			d.addFault(l.delayingFault(store.Who, q.Send, store.Event))
 		}
 	}
-	deletes := filter(write.uses, func(u *keyUse) bool { return u.key.Name == key && u.deletes() && u.Seq < store.Seq })
-	lastDelete := last(deletes, func(*keyUse) bool { return true })
-	newer := last(write.uses, func(u *keyUse) bool {
-		return u.key.Name == key && u.stored() && u.holds(write.arrival.Value) && u.Seq < store.Seq
+	deletes := filter(write.Effects, func(u *history.Effect) bool { return u.After.Name == key && mayDelete(u) && u.Seq < store.Seq })
+	lastDelete := last(deletes, func(*history.Effect) bool { return true })
+	newer := last(write.Effects, func(u *history.Effect) bool {
+		return u.After.Name == key && u.Stored() && holdsRow(u, write.Arrival.Value) && u.Seq < store.Seq
 	})
 	found := Finding{Kind: StaleAfterCommit, Event: store.Event, Other: commit, Key: key, Context: []*trace.Event{source}}
 	switch {
-	case store.previous.holds(write.arrival.Value):
-		found.Kind, found.Other = StaleOverwrote, store.previous.setter.Event
-	case newer != nil && !store.previous.exists():
-		found.Kind, found.Other = StaleErased, store.previous.setter.Event
+	case holdsRow(store.Previous, write.Arrival.Value):
+		found.Kind, found.Other = StaleOverwrote, store.Previous.Setter.Event
+	case newer != nil && !store.Previous.Exists():
+		found.Kind, found.Other = StaleErased, store.Previous.Setter.Event
 		found.Context = append(found.Context, newer.Event)
 		d.addFault(l.dataLoss(newer.Event, store.Event))
 	case lastDelete != nil && lastDelete.Seq < commit.Seq:
@@ -117,10 +118,10 @@ func (d *Diagnosis) lateStore(store *keyUse, write *requestLog, commit *trace.Ev
 	}
 	d.add(found)
 
-	lease := last(own, func(u *keyUse) bool { return u.stored() })
-	check := last(own, func(u *keyUse) bool { return u.key.Name == key && source != nil && u.Seq > source.Seq })
-	revoked := first(write.uses, func(u *keyUse) bool {
-		return lease != nil && u.key.Name == lease.key.Name && u.deletes() && u.Seq > store.Seq
+	lease := last(own, func(u *history.Effect) bool { return u.Stored() })
+	check := last(own, func(u *history.Effect) bool { return u.After.Name == key && source != nil && u.Seq > source.Seq })
+	revoked := first(write.Effects, func(u *history.Effect) bool {
+		return lease != nil && u.After.Name == lease.After.Name && mayDelete(u) && u.Seq > store.Seq
 	})
 	watch, unwatch := l.endedWatch(store)
 	switch clock := l.skewedClock(store.Event); {
@@ -135,50 +136,50 @@ func (d *Diagnosis) lateStore(store *keyUse, write *requestLog, commit *trace.Ev
 		d.add(Finding{Kind: StaleIfAbsent, Event: store.Event})
 	case lease == nil || source == nil:
 	case lease.Seq > lastDelete.Seq && lease.Seq > source.Seq:
-		d.add(Finding{Kind: StaleLateToken, Event: lease.Event, Other: source, Key: lease.key.Name})
+		d.add(Finding{Kind: StaleLateToken, Event: lease.Event, Other: source, Key: lease.After.Name})
 	case revoked != nil && isScript(store.Event):
-		d.add(Finding{Kind: StaleLeaseLast, Event: revoked.Event, Other: store.Event, Key: lease.key.Name})
-	case l.keyAt(lease.key.Name, store.Event).setter == lease && isScript(store.Event):
-		d.add(Finding{Kind: StaleKeptToken, Event: lastDelete.Event, Key: lease.key.Name})
+		d.add(Finding{Kind: StaleLeaseLast, Event: revoked.Event, Other: store.Event, Key: lease.After.Name})
+	case l.keyAt(lease.After.Name, store.Event).Setter == lease && isScript(store.Event):
+		d.add(Finding{Kind: StaleKeptToken, Event: lastDelete.Event, Key: lease.After.Name})
 	case isScript(store.Event):
-		next := l.keyAt(lease.key.Name, store.Event).setter
-		if next.exists() && next.request != store.request && next.key.Value != "" && next.key.Value == lease.key.Value {
-			d.add(Finding{Kind: StaleSharedToken, Event: lease.Event, Other: next.Event, Key: lease.key.Name})
+		next := l.keyAt(lease.After.Name, store.Event).Setter
+		if next.Exists() && next.Request != store.Request && next.After.Value != "" && next.After.Value == lease.After.Value {
+			d.add(Finding{Kind: StaleSharedToken, Event: lease.Event, Other: next.Event, Key: lease.After.Name})
 		}
 	default:
-		if check := last(own, func(u *keyUse) bool { return u.setter == lease && u.Seq > source.Seq }); check != nil {
-			d.add(Finding{Kind: StaleChecked, Event: check.Event, Other: store.Event, Key: lease.key.Name})
+		if check := last(own, func(u *history.Effect) bool { return u.Setter == lease && u.Seq > source.Seq }); check != nil {
+			d.add(Finding{Kind: StaleChecked, Event: check.Event, Other: store.Event, Key: lease.After.Name})
 		}
 	}
 }
 
 // endedWatch returns the WATCH that should have aborted a store, and the command with which another
 // request of the same client ended it. Both are nil if the watched keys did not change.
-func (l *trafficLog) endedWatch(store *keyUse) (watch, end *trace.Event) {
-	if store.request == nil || !isCommand(store.Event, "EXEC") {
+func (l *trafficLog) endedWatch(store *history.Effect) (watch, end *trace.Event) {
+	if store.Request == nil || !isCommand(store.Event, "EXEC") {
 		return nil, nil
 	}
-	watch = last(store.request.commands, func(e *trace.Event) bool { return isCommand(e, "WATCH") && e.Seq < store.Seq })
+	watch = last(store.Request.Commands, func(e *trace.Event) bool { return isCommand(e, "WATCH") && e.Seq < store.Seq })
 	if watch == nil || !slices.ContainsFunc(watch.Cmd[1:], func(key string) bool {
-		return slices.ContainsFunc(l.keys[key], func(u *keyUse) bool { return u.changed && between(u.Event, watch, store.Event) })
+		return slices.ContainsFunc(l.keys[key], func(u *history.Effect) bool { return u.Changed() && between(u.Event, watch, store.Event) })
 	}) {
 		return nil, nil
 	}
 	return watch, first(l.commands, func(e *trace.Event) bool {
-		return e.Who == store.Who && between(e, watch, store.Event) && isCommand(e, "EXEC", "UNWATCH", "DISCARD") && !slices.Contains(store.request.commands, e)
+		return e.Who == store.Who && between(e, watch, store.Event) && isCommand(e, "EXEC", "UNWATCH", "DISCARD") && !slices.Contains(store.Request.Commands, e)
 	})
 }
 
 // notInvalidated explains an old value that was cached before the commit and survived it.
-func (d *Diagnosis) notInvalidated(hit *keyUse, write *requestLog, commit *trace.Event) {
-	l, key := d.log, hit.key.Name
-	deleted := last(write.uses, func(u *keyUse) bool { return u.key.Name == key && u.deletes() && u.Seq < hit.setter.Seq })
-	touched := last(write.uses, func(u *keyUse) bool {
-		return u.key.Name == key && !isCommand(u.Event, "GET") && between(u.Event, commit, hit.Event)
+func (d *Diagnosis) notInvalidated(hit *history.Effect, write *history.Request, commit *trace.Event) {
+	l, key := d.log, hit.After.Name
+	deleted := last(write.Effects, func(u *history.Effect) bool { return u.After.Name == key && mayDelete(u) && u.Seq < hit.Setter.Seq })
+	touched := last(write.Effects, func(u *history.Effect) bool {
+		return u.After.Name == key && !isCommand(u.Event, "GET") && between(u.Event, commit, hit.Event)
 	})
-	elsewhere := last(write.uses, func(u *keyUse) bool { return u.key.Name != key && u.Seq > commit.Seq })
-	switch crash := l.crash(commit.Who, write.arrival, hit.Event); {
-	case write.answer == nil && crash != nil:
+	elsewhere := last(write.Effects, func(u *history.Effect) bool { return u.After.Name != key && u.Seq > commit.Seq })
+	switch crash := l.crash(commit.Who, write.Arrival, hit.Event); {
+	case write.Answer == nil && crash != nil:
 		d.add(Finding{Kind: StaleCrashed, Event: commit, Other: crash, Key: key})
 	case touched != nil:
 		d.add(Finding{Kind: StaleRefused, Event: touched.Event, Key: key})
@@ -186,12 +187,12 @@ func (d *Diagnosis) notInvalidated(hit *keyUse, write *requestLog, commit *trace
 			d.add(Finding{Kind: FindClock, Event: touched.Event, Other: clock})
 		}
 	case deleted != nil:
-		d.add(Finding{Kind: StaleDeletedFirst, Event: deleted.Event, Other: hit.setter.Event, Key: key})
+		d.add(Finding{Kind: StaleDeletedFirst, Event: deleted.Event, Other: hit.Setter.Event, Key: key})
 	case elsewhere != nil:
 		d.add(Finding{Kind: StaleOtherKey, Event: elsewhere.Event, Key: key})
 	case l.unawaited(write) != nil:
 		d.addFault(l.outage(commit.Who, commit, hit.Event))
-		d.add(Finding{Kind: FindUnawaited, Event: l.unawaited(write), Other: write.answer})
+		d.add(Finding{Kind: FindUnawaited, Event: l.unawaited(write), Other: write.Answer})
 	default:
 		d.addFault(l.outage(commit.Who, commit, hit.Event))
 		d.add(Finding{Kind: StaleUntouched, Event: commit, Key: key})
@@ -199,16 +200,16 @@ func (d *Diagnosis) notInvalidated(hit *keyUse, write *requestLog, commit *trace
 }
 
 // staleLifetime explains why expiry did not remove an old value in time.
-func (d *Diagnosis) staleLifetime(hit *keyUse) {
-	key, store := hit.key.Name, hit.setter
-	renewals := filter(d.log.keys[key], func(u *keyUse) bool { return u.renewed && u.Seq > store.Seq && u.Seq < hit.Seq })
+func (d *Diagnosis) staleLifetime(hit *history.Effect) {
+	key, store := hit.After.Name, hit.Setter
+	renewals := filter(d.log.keys[key], func(u *history.Effect) bool { return renews(u) && u.Seq > store.Seq && u.Seq < hit.Seq })
 	switch {
-	case hit.persistent():
+	case hit.After.Persistent():
 		d.add(Finding{Kind: FindNoTTL, Event: store.Event, Key: key})
 	case d.Violation.Lasts == 0: // the rule allows no staleness, so no TTL would be short enough
 	case len(renewals) > 0:
 		d.add(Finding{Kind: StaleRenewed, Event: renewals[len(renewals)-1].Event, Key: key, Count: len(renewals)})
-	case store.ttl() > d.Violation.Lasts:
-		d.add(Finding{Kind: StaleLongTTL, Event: store.Event, Key: key, Span: store.ttl()})
+	case store.TTL() > d.Violation.Lasts:
+		d.add(Finding{Kind: StaleLongTTL, Event: store.Event, Key: key, Span: store.TTL()})
 	}
 }

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 
+	"lockstep/internal/history"
 	"lockstep/sim/trace"
 )
 
@@ -26,27 +27,27 @@ const (
 
 func (d *Diagnosis) unanswered() {
 	l, v := d.log, d.Violation
-	r := l.request(v.Request)
-	end := cmp.Or(r.answer, v)
-	conflicts := filter(r.queries, func(q *queryLog) bool { return q.result != nil && q.result.Why == trace.WhyChanged })
+	r := l.Request(v.Request)
+	end := cmp.Or(r.Answer, v)
+	conflicts := filter(r.Queries, func(q *history.Query) bool { return q.Result != nil && q.Result.Why == trace.WhyChanged })
 	switch v.Why {
 	case trace.AnswerThrew:
-		d.addFault(l.outage(r.arrival.Who, r.arrival, end))
+		d.addFault(l.outage(r.Arrival.Who, r.Arrival, end))
 	case trace.AnswerWrong:
 		if mentions(v.Value, "value") {
-			d.add(Finding{Kind: WaitRow, Event: r.answer})
+			d.add(Finding{Kind: WaitRow, Event: r.Answer})
 		}
 	case trace.AnswerUncommitted:
 		if len(conflicts) > 0 {
-			d.add(Finding{Kind: WaitConflict, Event: conflicts[len(conflicts)-1].result})
+			d.add(Finding{Kind: WaitConflict, Event: conflicts[len(conflicts)-1].Result})
 		}
 	case trace.AnswerNull:
-		if u := last(r.uses, l.foundLocked); u != nil {
-			d.add(Finding{Kind: WaitGaveUp, Event: u.Event, Key: u.key.Name, Context: []*trace.Event{u.setter.Event}})
+		if u := last(r.Effects, l.foundLocked); u != nil {
+			d.add(Finding{Kind: WaitGaveUp, Event: u.Event, Key: u.After.Name, Context: []*trace.Event{u.Setter.Event}})
 		}
 	case trace.AnswerLate, trace.AnswerMissing:
 		if len(conflicts) > 0 {
-			d.add(Finding{Kind: WaitRetries, Event: conflicts[0].result, Count: len(conflicts)})
+			d.add(Finding{Kind: WaitRetries, Event: conflicts[0].Result, Count: len(conflicts)})
 		} else {
 			d.slowRequest(r, end)
 		}
@@ -54,57 +55,57 @@ func (d *Diagnosis) unanswered() {
 }
 
 // foundLocked reports whether a command failed to take a key that another request had set.
-func (l *trafficLog) foundLocked(u *keyUse) bool {
-	return u.request != nil && u.exists() && !u.changed && u.setter.request != u.request &&
-		u.key.Name != l.cacheKeys[u.request.arrival.Key] && (ifAbsent(u.Event) || isScript(u.Event) && u.request.arrival.Op == trace.OpRead)
+func (l *trafficLog) foundLocked(u *history.Effect) bool {
+	return u.Request != nil && u.Exists() && !u.Changed() && u.Setter.Request != u.Request &&
+		u.After.Name != l.cacheKeys[u.Request.Arrival.Key] && (ifAbsent(u.Event) || isScript(u.Event) && u.Request.Arrival.Op == trace.OpRead)
 }
 
 // slowRequest explains a request that was answered late or never.
-func (d *Diagnosis) slowRequest(r *requestLog, end *trace.Event) {
-	l, who := d.log, r.arrival.Who
+func (d *Diagnosis) slowRequest(r *history.Request, end *trace.Event) {
+	l, who := d.log, r.Arrival.Who
 	exit := last(l.events, func(e *trace.Event) bool {
 		return e.Who == who && (e.Kind == trace.Failure || e.Kind == trace.Phase && e.Phase == trace.PhaseDone)
 	})
-	if exit != nil && r.answer == nil {
+	if exit != nil && r.Answer == nil {
 		d.add(Finding{Kind: WaitExited, Event: exit})
 		return
 	}
-	if fault := l.outage(who, r.arrival, end); fault != nil {
+	if fault := l.outage(who, r.Arrival, end); fault != nil {
 		d.addFault(fault)
 		return
 	}
-	refused := last(r.uses, l.foundLocked)
-	if refused == nil && len(r.queries) == 0 { // the request may be awaiting another request's promise
-		for _, other := range l.requests {
-			concurrent := other.arrival.Seq < end.Seq && (other.answer == nil || other.answer.Seq > r.arrival.Seq)
-			if concurrent && other.arrival.Who == who && other.arrival.Key == r.arrival.Key {
-				refused = cmp.Or(refused, last(other.uses, l.foundLocked))
+	refused := last(r.Effects, l.foundLocked)
+	if refused == nil && len(r.Queries) == 0 { // the request may be awaiting another request's promise
+		for _, other := range l.Requests {
+			concurrent := other.Arrival.Seq < end.Seq && (other.Answer == nil || other.Answer.Seq > r.Arrival.Seq)
+			if concurrent && other.Arrival.Who == who && other.Arrival.Key == r.Arrival.Key {
+				refused = cmp.Or(refused, last(other.Effects, l.foundLocked))
 			}
 		}
 	}
-	if refused != nil && d.lockWait(r, refused.key.Name, end) {
+	if refused != nil && d.lockWait(r, refused.After.Name, end) {
 		return
 	}
-	if fault := l.delayingFault(who, r.arrival, end); fault != nil && fault.What != trace.WhatPause {
+	if fault := l.delayingFault(who, r.Arrival, end); fault != nil && fault.What != trace.WhatPause {
 		d.addFault(fault)
 		return
 	}
-	if q := first(r.queries, func(q *queryLog) bool { return q.arrival.Why == trace.WhyQueued }); q != nil {
-		d.add(Finding{Kind: WaitQueued, Event: q.arrival, Span: cmp.Or(q.result, end).T.Sub(q.arrival.T)})
+	if q := first(r.Queries, func(q *history.Query) bool { return q.Arrival.Why == trace.WhyQueued }); q != nil {
+		d.add(Finding{Kind: WaitQueued, Event: q.Arrival, Span: cmp.Or(q.Result, end).T.Sub(q.Arrival.T)})
 		return
 	}
 	if refused != nil {
-		d.add(Finding{Kind: WaitLocked, Event: refused.Event, Other: refused.setter.Event, Key: refused.key.Name})
+		d.add(Finding{Kind: WaitLocked, Event: refused.Event, Other: refused.Setter.Event, Key: refused.After.Name})
 	}
-	steps := slices.Clone(r.commands)
-	for _, q := range r.queries {
-		steps = append(steps, cmp.Or(q.result, q.arrival))
+	steps := slices.Clone(r.Commands)
+	for _, q := range r.Queries {
+		steps = append(steps, cmp.Or(q.Result, q.Arrival))
 	}
 	slices.SortFunc(steps, func(a, b *trace.Event) int { return a.Seq - b.Seq })
 	switch {
 	case len(steps) == 0:
-		d.add(Finding{Kind: WaitIdle, Event: r.arrival})
-	case r.answer == nil:
+		d.add(Finding{Kind: WaitIdle, Event: r.Arrival})
+	case r.Answer == nil:
 		d.add(Finding{Kind: WaitStopped, Event: steps[len(steps)-1]})
 	default:
 		d.longestSilence(steps, end)
@@ -131,31 +132,33 @@ func (d *Diagnosis) longestSilence(steps []*trace.Event, end *trace.Event) {
 
 // lockWait explains a wait by what the holders of a lock did, and reports whether it found an
 // explanation.
-func (d *Diagnosis) lockWait(r *requestLog, key string, end *trace.Event) bool {
+func (d *Diagnosis) lockWait(r *history.Request, key string, end *trace.Event) bool {
 	l := d.log
-	holders := filter(l.keys[key], func(u *keyUse) bool { return u.stored() && u.request != nil && between(u.Event, r.arrival, end) })
-	if held := l.keyAt(key, r.arrival); held.exists() && held.setter.request != nil {
-		holders = append([]*keyUse{held.setter}, holders...)
+	holders := filter(l.keys[key], func(u *history.Effect) bool {
+		return u.Stored() && u.Request != nil && between(u.Event, r.Arrival, end)
+	})
+	if held := l.keyAt(key, r.Arrival); held.Exists() && held.Setter.Request != nil {
+		holders = append([]*history.Effect{held.Setter}, holders...)
 	}
 	for _, taken := range holders {
-		freed := first(l.keys[key], func(u *keyUse) bool { return u.Seq > taken.Seq && u.changed })
-		crash := l.crash(taken.Who, taken.request.arrival, freed.event())
+		freed := first(l.keys[key], func(u *history.Effect) bool { return u.Seq > taken.Seq && u.Changed() })
+		crash := l.crash(taken.Who, taken.Request.Arrival, eventOf(freed))
 		if crash == nil {
 			continue
 		}
 		d.add(Finding{Kind: WaitDead, Event: taken.Event, Other: crash, Key: key})
-		if held := l.keyAt(key, cmp.Or(freed.event(), end)); held.persistent() {
+		if held := l.keyAt(key, cmp.Or(eventOf(freed), end)); held.After.Persistent() {
 			d.add(Finding{Kind: FindNoTTL, Event: taken.Event, Key: key})
-		} else if !taken.persistent() {
-			d.add(Finding{Kind: WaitLongTTL, Event: taken.Event, Key: key, Span: taken.ttl()})
+		} else if !taken.After.Persistent() {
+			d.add(Finding{Kind: WaitLongTTL, Event: taken.Event, Key: key, Span: taken.TTL()})
 		}
 		return true
 	}
-	queried := filter(holders, func(u *keyUse) bool {
-		return len(u.request.queries) > 0 && u.request.arrival.Key == r.arrival.Key
+	queried := filter(holders, func(u *history.Effect) bool {
+		return len(u.Request.Queries) > 0 && u.Request.Arrival.Key == r.Arrival.Key
 	})
 	if len(queried) > 1 {
-		d.add(Finding{Kind: WaitInTurn, Event: queried[1].request.queries[0].arrival, Key: key, Count: len(queried)})
+		d.add(Finding{Kind: WaitInTurn, Event: queried[1].Request.Queries[0].Arrival, Key: key, Count: len(queried)})
 	}
 	return len(queried) > 1
 }
