@@ -25,6 +25,7 @@ type Engine struct {
 	files    fs.FS
 	programs *lru.Cache[string, *compiled]
 	builtins map[string]*sobek.Program // by file
+	required map[requireCall]string    // the files that embedded files have required
 
 	running atomic.Pointer[sobek.Runtime]
 	stop    atomic.Pointer[run.ProgramError]
@@ -35,7 +36,7 @@ func New() *Engine {
 	programs, _ := lru.New[string, *compiled](cachedPrograms) // fails only for a size below 1
 	return &Engine{
 		world: world.NewEngine(), files: embedded, programs: programs,
-		builtins: make(map[string]*sobek.Program),
+		builtins: make(map[string]*sobek.Program), required: make(map[requireCall]string),
 	}
 }
 

@@ -46,7 +46,7 @@ func (p *process) hostModule() *sobek.Object {
 	for _, job := range jobs {
 		resources = append(resources, job.Resource)
 	}
-	return p.object([]member{
+	return p.lazyMembers([]member{
 		{"id", client.ID()},
 		{"nodes", p.array(client.Hosts(false))},
 		{"sentinels", p.array(client.Hosts(true))},
@@ -110,7 +110,8 @@ func (p *process) hostModule() *sobek.Object {
 		{"parseURL", p.parseURL},
 		{"unsupported", p.unsupported},
 		{"unsupportedGlobal", p.unsupportedGlobal},
-	}...)
+		{"portableMath", p.portableMath},
+	})
 }
 
 // here returns the client, after setting its source position to the running line.

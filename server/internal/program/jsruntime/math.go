@@ -16,9 +16,8 @@ const powerMarker = "<**>"
 
 var nativePower = sobek.MustCompile(generatedFile+powerMarker, "(x, y) => x ** y", true)
 
-// installMath replaces the functions of Math whose last bits depend on the platform.
-func (p *process) installMath() {
-	object := p.vm.Get("Math").ToObject(p.vm)
+// portableMath replaces the functions of the Math object whose last bits depend on the platform.
+func (p *process) portableMath(object *sobek.Object) *sobek.Object {
 	define := func(name string, f func(sobek.FunctionCall) float64) {
 		must(object, object.Set(name, func(call sobek.FunctionCall) sobek.Value { return p.vm.ToValue(f(call)) }))
 	}
@@ -38,6 +37,11 @@ func (p *process) installMath() {
 	})
 	nativePow := object.Get("pow")
 	must(object, object.Set("pow", p.power(func() sobek.Value { return nativePow })))
+	return object
+}
+
+// installPowerOperator defines the function that [rewritePowers] inserts.
+func (p *process) installPowerOperator() {
 	operator := p.vm.ToValue(p.power(func() sobek.Value { return must(p.vm.RunProgram(nativePower)) }))
 	must(operator, p.vm.GlobalObject().DefineDataProperty(powerMarker, operator, sobek.FLAG_FALSE, sobek.FLAG_FALSE, sobek.FLAG_FALSE))
 }

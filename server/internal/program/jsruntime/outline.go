@@ -47,7 +47,8 @@ func compileOutline(files *bundle.Bundle) (*compiled, error) {
 	}
 	tree.File.SetSourceMap(lines.sourceMap)
 	code.outline = func(p *process) *outline.Outline {
-		globals := slices.Concat(p.vm.GlobalObject().GetOwnPropertyNames(), []string{"undefined", "globalThis"})
+		global := p.vm.GlobalObject() // it inherits Node's globals
+		globals := slices.Concat(global.GetOwnPropertyNames(), global.Prototype().Keys(), []string{"undefined", "globalThis"})
 		return outline.Read(*topLevel(tree, wrapped), outline.Environment{
 			Line:      func(at file.Idx) int { return lines.of(tree.File.Position(max(0, int(at)-tree.File.Base()))) },
 			HasGlobal: func(name string) bool { return slices.Contains(globals, name) },

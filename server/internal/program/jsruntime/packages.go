@@ -131,8 +131,21 @@ func (e *Engine) isFile(file string) bool {
 	return err == nil && !info.IsDir()
 }
 
+// requireCall is a call of require(name) in the embedded file from.
+type requireCall struct{ from, name string }
+
 // requiredFile resolves a require call in an embedded file.
-func (e *Engine) requiredFile(from, name string) (string, error) {
+func (e *Engine) requiredFile(from, name string) (file string, err error) {
+	call := requireCall{from, name}
+	if file = e.required[call]; file == "" {
+		if file, err = e.findRequired(from, name); err == nil {
+			e.required[call] = file
+		}
+	}
+	return file, err
+}
+
+func (e *Engine) findRequired(from, name string) (string, error) {
 	if !strings.HasPrefix(name, ".") {
 		return e.moduleFile(name)
 	}

@@ -32,6 +32,9 @@ type process struct {
 	modules   map[string]*sobek.Object
 	lines     lineTracker
 
+	task    func()         // the latest argument of try
+	runTask sobek.Callable // calls task
+
 	views        map[viewKey]*sobek.Object      // the modules as the program sees them
 	placeholders map[*sobek.Object]missingValue // placeholders for modules that Lockstep lacks
 
@@ -79,16 +82,16 @@ func newProcess(e *Engine, client *world.Program, code *compiled) *process {
 	vm.SetPromiseRejectionTracker(p.trackRejection)
 	p.installImports()
 	p.installSymbols()
-	p.installMath()
+	p.installPowerOperator()
 
-	p.modules = map[string]*sobek.Object{hostFile: p.hostModule()}
-	p.load("lib/globals.cjs")
 	module := p.object(member{"exports", vm.NewObject()})
 	p.module = module
 	require := assign(vm.ToValue(p.require).ToObject(vm), member{"main", module})
 	assign(vm.GlobalObject(), member{"require", require}, member{"module", module}, member{"exports", module.Get("exports")})
 	const filename = "/" + trace.ProgramFile
 	assign(vm.GlobalObject(), member{"__filename", filename}, member{"__dirname", "/"})
+	p.modules = map[string]*sobek.Object{hostFile: p.hostModule()}
+	p.load("lib/globals.cjs")
 	vm.SetGetImportMetaProperties(func(sobek.ModuleRecord) []sobek.MetaProperty {
 		return []sobek.MetaProperty{
 			{Key: "url", Value: vm.ToValue("file://" + filename)},
@@ -240,10 +243,14 @@ func (p *process) resume() {
 
 // try runs Go code as if JavaScript had called it, so that exceptions become errors.
 func (p *process) try(task func()) error {
-	_, err := p.call(p.vm.ToValue(func(sobek.FunctionCall) sobek.Value {
-		task()
-		return sobek.Undefined()
-	}))
+	if p.runTask == nil {
+		p.runTask, _ = sobek.AssertFunction(p.vm.ToValue(func(sobek.FunctionCall) sobek.Value {
+			p.task()
+			return sobek.Undefined()
+		}))
+	}
+	p.task = task
+	_, err := p.runTask(sobek.Undefined())
 	return err
 }
 

@@ -6,18 +6,18 @@ const EVENTS = Symbol("events");
 /**
  * Creates the table on first use, because code that inherits with util.inherits may never call the constructor.
  * @param {any} emitter
- * @returns {Map<Name, {listener: Listener, once: boolean}[]>}
+ * @returns {Record<Name, {listener: Listener, once: boolean}[]>}
  */
-const eventsOf = (emitter) => (emitter[EVENTS] ??= new Map());
+const eventsOf = (emitter) => (emitter[EVENTS] ??= Object.create(null));
 
 /** @param {Emitter} emitter @param {Name} name */
-const entriesOf = (emitter, name) => eventsOf(emitter).get(name) ?? [];
+const entriesOf = (emitter, name) => eventsOf(emitter)[name] ?? [];
 
 /** @template {Emitter} T @param {T} emitter @param {Name} name @param {Listener} listener */
 function add(emitter, name, listener, once = false, first = false) {
   if (typeof listener !== "function") throw new TypeError('The "listener" argument must be of type function');
   const entries = entriesOf(emitter, name);
-  eventsOf(emitter).set(name, entries.toSpliced(first ? 0 : entries.length, 0, { listener, once }));
+  eventsOf(emitter)[name] = entries.toSpliced(first ? 0 : entries.length, 0, { listener, once });
   return emitter;
 }
 
@@ -45,7 +45,7 @@ class Emitter {
   /** @param {Name} name @param {Listener} listener */
   off(name, listener) {
     const index = this.listeners(name).lastIndexOf(listener);
-    if (index >= 0) eventsOf(this).set(name, entriesOf(this, name).toSpliced(index, 1));
+    if (index >= 0) eventsOf(this)[name] = entriesOf(this, name).toSpliced(index, 1);
     return this;
   }
   /** @param {Name} name @param {Listener} listener */
@@ -54,8 +54,8 @@ class Emitter {
   }
   /** @param {Name} [name] */
   removeAllListeners(name) {
-    if (name === undefined) eventsOf(this).clear();
-    else eventsOf(this).delete(name);
+    const events = eventsOf(this);
+    for (const key of name === undefined ? Reflect.ownKeys(events) : [name]) delete events[key];
     return this;
   }
   /** @param {Name} name */
@@ -67,7 +67,7 @@ class Emitter {
     return entriesOf(this, name).length;
   }
   eventNames() {
-    return [...eventsOf(this).keys()].filter((name) => this.listenerCount(name) > 0);
+    return Reflect.ownKeys(eventsOf(this)).filter((name) => this.listenerCount(name) > 0);
   }
   /** There is no leak warning to configure. */
   setMaxListeners() {
@@ -77,7 +77,8 @@ class Emitter {
   emit(name, ...args) {
     const entries = entriesOf(this, name);
     if (name === "error" && entries.length === 0) throw args[0];
-    for (const { listener, once } of entries) {
+    for (let i = 0; i < entries.length; i++) {
+      const { listener, once } = entries[i];
       if (once) this.off(name, listener);
       listener.apply(this, args);
     }

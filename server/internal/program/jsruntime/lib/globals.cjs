@@ -1,36 +1,54 @@
 // Installs Node's globals. Each loads on first use, because every client has its own runtime.
+const host = require("./host");
 
-/** @param {string} name @param {() => unknown} load */
-function lazy(name, load) {
-  /** @param {unknown} value */
-  function set(value) {
-    Object.defineProperty(globalThis, name, { value, writable: true, configurable: true });
-    return value;
-  }
-  Object.defineProperty(globalThis, name, { get: () => set(load()), set, configurable: true });
-}
+const nativeMath = Math;
 
-for (const name of ["setTimeout", "setInterval", "setImmediate", "clearTimeout", "clearInterval", "clearImmediate"]) {
-  lazy(name, () => Reflect.get(require("./timers.cjs"), name));
-}
-for (const name of ["TextEncoder", "TextDecoder", "atob", "btoa"]) {
-  lazy(name, () => Reflect.get(require("./encoding.cjs"), name));
-}
-lazy("AbortController", () => require("./abort.cjs").AbortController);
-lazy("AbortSignal", () => require("./abort.cjs").AbortSignal);
-lazy("Buffer", () => require("./buffer.cjs").Buffer);
-lazy("console", () => require("./console.cjs"));
-lazy("crypto", () => require("./crypto.cjs"));
-lazy("performance", () => require("./perf_hooks.cjs").performance);
-lazy("process", () => require("./process.cjs"));
-lazy("URL", () => require("./url.cjs").URL);
-lazy("URLSearchParams", () => require("./url.cjs").URLSearchParams);
-lazy("global", () => globalThis);
-lazy("queueMicrotask", () => (/** @type {Function} */ callback) => void Promise.resolve().then(() => callback()));
+/** The globals that are exports of a module. @type {Record<string, string>} */
+const exported = {
+  setTimeout: "./timers.cjs",
+  setInterval: "./timers.cjs",
+  setImmediate: "./timers.cjs",
+  clearTimeout: "./timers.cjs",
+  clearInterval: "./timers.cjs",
+  clearImmediate: "./timers.cjs",
+  TextEncoder: "./encoding.cjs",
+  TextDecoder: "./encoding.cjs",
+  atob: "./encoding.cjs",
+  btoa: "./encoding.cjs",
+  AbortController: "./abort.cjs",
+  AbortSignal: "./abort.cjs",
+  Buffer: "./buffer.cjs",
+  performance: "./perf_hooks.cjs",
+  URL: "./url.cjs",
+  URLSearchParams: "./url.cjs",
+};
+
+/** @type {Record<string, () => unknown>} */
+const loaders = {
+  console: () => require("./console.cjs"),
+  crypto: () => require("./crypto.cjs"),
+  process: () => require("./process.cjs"),
+  global: () => globalThis,
+  Math: () => host.portableMath(nativeMath),
+  queueMicrotask() {
+    const resolved = Promise.resolve();
+    return (/** @type {Function} */ callback) => void resolved.then(() => callback());
+  },
+};
 
 // A call of a missing global must end the process: a ReferenceError could be caught.
 const missing = ["fetch", "structuredClone", "Atomics", "Blob", "BroadcastChannel", "CustomEvent", "Event", "EventTarget", "FormData", "Headers"];
 missing.push("Intl", "MessageChannel", "ReadableStream", "Request", "Response", "SharedArrayBuffer", "WebAssembly", "WebSocket");
-for (const name of missing) lazy(name, () => require("./missing_global.cjs")(name));
+
+/** @param {string} name */
+function load(name) {
+  if (Object.hasOwn(exported, name)) return require(exported[name])[name];
+  if (Object.hasOwn(loaders, name)) return loaders[name]();
+  return missing.includes(name) ? require("./missing_global.cjs")(name) : undefined;
+}
+
+// The global object inherits them, which costs far less than an accessor for each.
+Reflect.deleteProperty(globalThis, "Math");
+Object.setPrototypeOf(globalThis, host.lazyObject(() => [...Object.keys(exported), ...Object.keys(loaders), ...missing], load));
 
 Error.captureStackTrace = (target) => void Reflect.set(target, "stack", Reflect.get(target, "stack") ?? new Error().stack);

@@ -46,7 +46,7 @@ export function slots(args: string[]): number[];
 export function dial(node: string, handler: SocketHandler): number;
 export function send(socket: number, args: (string | Uint8Array)[], line: number, binary: boolean, background: boolean): void;
 export function close(socket: number): void;
-/** Returns an object that calls get for each property that is read. undefined means that there is none. */
+/** Returns an object that calls get when a property is first read. undefined means that there is none. */
 export function lazyObject(names: () => string[], get: (name: string) => unknown): object;
 /** Records a note about the running line. The parameters are the fields of trace.Note. */
 export function note(kind: string, client: string, call: string, subject: string, instead: string): void;
@@ -75,6 +75,9 @@ export function reject(request: number, thrown: unknown): void;
 export type QueryResult = { text: string; isString: boolean; version: number; refused: boolean; error: string };
 /** A negative ifVersion makes a query unconditional. */
 export function query(line: number, op: string, key: string, text: string, isString: boolean, ifVersion: number, settle: (result: QueryResult) => void): void;
+
+/** Replaces the functions whose last bits depend on the platform, and returns its argument. */
+export function portableMath(math: Math): Math;
 
 export function encode(text: string, encoding: string): ArrayBuffer;
 export function decode(bytes: Uint8Array, encoding: string): string;

@@ -1,7 +1,7 @@
 // The `ioredis` package. Queueing, reconnects and errors follow ioredis 5.9.
 const host = require("./host");
 const { Commands, addScript, withCallback, wrapResults } = require("./ioredis_commander.cjs");
-const { convert, decode } = require("./ioredis_commands.cjs");
+const { convert, decode, isSubscription } = require("./ioredis_commands.cjs");
 const { defaults, duplicateOptions, parseOptions, tables } = require("./ioredis_options.cjs");
 const { audit } = require("./redis_audit.cjs");
 const { SILENT, Socket, addUnsupported } = require("./socket.cjs");
@@ -45,8 +45,8 @@ class Redis extends Commands {
   #offline = [];
   /** Commands that had no reply when the connection closed. @type {Command[]} */
   #unfulfilled = [];
-  /** @type {Record<string, Set<string>>} */
-  #subscriptions = { subscribe: new Set(), psubscribe: new Set() };
+  /** Channels by command, once the client has used Pub/Sub. @type {Record<string, Set<string>> | undefined} */
+  #subscriptions;
   #node = "";
   /** @type {InstanceType<typeof import("./ioredis_sentinel.cjs").Sentinels> | undefined} */
   #sentinels;
@@ -77,7 +77,7 @@ class Redis extends Commands {
   }
 
   get #subscribed() {
-    return this.#subscriptions.subscribe.size + this.#subscriptions.psubscribe.size > 0;
+    return this.#subscriptions !== undefined && this.#subscriptions.subscribe.size + this.#subscriptions.psubscribe.size > 0;
   }
 
   get mode() {
@@ -198,11 +198,11 @@ class Redis extends Commands {
     const db = this.#previousDB ?? this.#db;
     this.#previousDB = undefined;
     if (this.#subscribed && this.#db !== db) this.#select(db);
-    for (const [name, channels] of Object.entries(this.#subscriptions)) {
+    for (const [name, channels] of Object.entries(this.#subscriptions ?? {})) {
       if (!this.options.autoResubscribe) channels.clear();
       if (channels.size > 0) this._send({ name, args: [name, ...channels] }).catch((error) => this.#report(error));
     }
-    for (const command of [...this.#unfulfilled.splice(0), ...this.#offline.splice(0)]) {
+    for (const command of this.#unfulfilled.splice(0).concat(this.#offline.splice(0))) {
       if (command.db !== this.#db && command.args[0] !== "select") this.#select(command.db ?? 0);
       this.#write(command);
       this.#trackDatabase(command);
@@ -275,11 +275,11 @@ class Redis extends Commands {
         if (blockingTimer) host.clearTimer(blockingTimer);
         if (reply instanceof Error) reject(reply);
         else resolve(raw ? reply : decode(name, buffers || stringNumbers ? convert(reply, buffers, stringNumbers) : reply));
-        if (/subscribe$/i.test(name) && !(reply instanceof Error)) this.#trackSubscription(args.map(String));
+        if (isSubscription(name) && !(reply instanceof Error)) this.#trackSubscription(args.map(String));
         if (this.#closing) this.#closeIfDrained();
       };
       /** @type {Command} */
-      const command = { args: [...args], line, settle, script, batch, binary: buffers };
+      const command = { args: args.slice(), line, settle, script, batch, binary: buffers };
       if (typeof blockingTimeout === "number" && blockingTimeout > 0 && BLOCKING.test(String(args[0]))) {
         command.onQueued = (sent) => {
           const ms = sent ? blocksFor(args) : 0;
@@ -361,6 +361,7 @@ class Redis extends Commands {
 
   /** @param {string[]} args */
   #trackSubscription([name, ...listed]) {
+    this.#subscriptions ??= { subscribe: new Set(), psubscribe: new Set() };
     const channels = this.#subscriptions[name.replace("un", "")];
     if (listed.length === 0) channels.clear();
     for (const channel of listed) channels[name.includes("un") ? "delete" : "add"](channel);

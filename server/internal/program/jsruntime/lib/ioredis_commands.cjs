@@ -41,7 +41,7 @@ const groups = [
 ];
 
 /** Every command, with a space on either side. */
-const names = ` ${groups.map(([list]) => list).join(" ")} `;
+const names = ` ${groups.map((group) => group[0]).join(" ")} `;
 
 /** What to write in place of an object, which is usually node-redis's options. @param {string} name @param {number} index @param {unknown[]} values */
 function insteadOfObject(name, index, values) {
@@ -65,7 +65,7 @@ function insteadOfObject(name, index, values) {
 function encode(name, given, keyPrefix, method) {
   const values = given.flat();
   const last = values.at(-1);
-  if (/^(hm?set|mset(nx)?)$/.test(name) && values.length === (name[0] === "h" ? 2 : 1) && last && typeof last === "object") {
+  if (last && typeof last === "object" && /^(hm?set|mset(nx)?)$/.test(name) && values.length === (name[0] === "h" ? 2 : 1)) {
     values.splice(-1, 1, ...(last instanceof Map ? [...last] : Object.entries(last)).flat());
   }
   const command = name.toLowerCase();
@@ -75,7 +75,7 @@ function encode(name, given, keyPrefix, method) {
     if (text === "[object Object]") note("object", "ioredis", method, "", insteadOfObject(method === name ? command : "", index, values));
     return text;
   });
-  if (!keyPrefix) return [command, ...args];
+  if (!keyPrefix) return args.toSpliced(0, 0, command);
   const isKey = groups.find(([list]) => ` ${list} `.includes(` ${command} `))?.[1];
   return [command, ...args.map((arg, index) => (isKey?.(index, args) ? addPrefix(keyPrefix, arg) : arg))];
 }
@@ -95,11 +95,14 @@ function convert(reply, buffers, stringNumbers) {
   return buffers ? bytes : bytes.toString();
 }
 
+/** @param {string} name */
+const isSubscription = (name) => name.toLowerCase().endsWith("subscribe");
+
 /** @param {string} name @param {any} reply */
 function decode(name, reply) {
   if (!Array.isArray(reply)) return reply;
   if (name === "hgetall") return Object.fromEntries(pairs(reply));
-  return /subscribe$/i.test(name) ? reply[2] : reply;
+  return isSubscription(name) ? reply[2] : reply;
 }
 
-module.exports = { convert, decode, encode, names };
+module.exports = { convert, decode, encode, isSubscription, names };

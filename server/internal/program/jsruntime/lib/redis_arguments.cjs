@@ -15,7 +15,10 @@ const seconds = (at) => String(typeof at === "number" ? at : Math.floor(at.getTi
 const milliseconds = (at) => String(typeof at === "number" ? at : at.getTime());
 
 /** Returns the first of the flags that is set. @param {any} options @param {...string} names */
-const flag = (options, ...names) => names.filter((name) => options?.[name]).slice(0, 1);
+function flag(options, ...names) {
+  for (let i = 0; i < names.length; i++) if (options?.[names[i]]) return [names[i]];
+  return [];
+}
 /** @param {any} options @param {string} name */
 const named = (options, name) => (options?.[name] === undefined ? [] : [name, number(options[name])]);
 /** @param {any} options */
@@ -79,7 +82,7 @@ const parameters = {
   keyValues,
   fields,
 
-  setOptions: (options) => [...expiry(options), ...condition(options), ...flag(options, "GET")],
+  setOptions: (options) => expiry(options).concat(condition(options), flag(options, "GET")),
   getExOptions,
   delExOptions: (options) => (options ? [options.condition, options.matchValue] : []),
   evalOptions(options) {

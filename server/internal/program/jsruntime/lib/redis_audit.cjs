@@ -12,8 +12,8 @@ const { unsupported } = require("./socket.cjs");
  * @property {Record<string, string>} [instead] What to write for an option that is dropped.
  */
 
-/** @type {Set<number>} */
-const notedLines = new Set();
+/** @type {Record<number, boolean>} */
+const notedLines = {};
 
 /**
  * Records a note about the running line. Only a line's first note is kept.
@@ -21,8 +21,8 @@ const notedLines = new Set();
  */
 function note(kind, client, method, subject = "", instead = "") {
   const line = host.line() % 2 ** 40; // the higher bits number the request
-  if (notedLines.has(line)) return;
-  notedLines.add(line);
+  if (notedLines[line]) return;
+  notedLines[line] = true;
   host.note(kind, client, `${method}()`, subject, instead);
 }
 
@@ -50,8 +50,9 @@ const isOff = (value) => !value || (Object.getPrototypeOf(value) === Object.prot
 function audit(client, method, ...groups) {
   const dropped = [];
   const fixes = [];
-  for (const [options, table, prefix = ""] of groups) {
-    if (!options) continue;
+  for (const group of groups) {
+    if (!group[0]) continue;
+    const [options, table, prefix = ""] = group;
     if (typeof options !== "object") return noteArguments(client, method, [options]);
     const accepted = ` ${table.honored} ${table.harmless ?? ""} `;
     for (const name of Object.keys(options)) {

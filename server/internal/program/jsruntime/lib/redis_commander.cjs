@@ -1,7 +1,6 @@
 // The methods that node-redis clients, pools and transactions share.
 const EventEmitter = require("./events.cjs");
-const { decode, encode, signatures } = require("./redis_commands.cjs");
-const { MultiErrorReply } = require("./redis_errors.cjs");
+const { decode, encode, methodNames, methodSpelled, signatureOf } = require("./redis_commands.cjs");
 const { auditCommand } = require("./redis_options.cjs");
 const { addLazyMethods, unsupported } = require("./socket.cjs");
 
@@ -38,20 +37,15 @@ class Commands extends EventEmitter {
   }
 }
 
-const allMethods = ` ${signatures.map(([, names]) => names).join(" ")} `;
-const methodNames = () => allMethods.trim().split(" ");
 /** @param {string} method */
 const upperCase = (method) => upperCaseNames[method] ?? method.replace(/^(script|xGroup|xInfo)/, "$1_").toUpperCase();
 
 addLazyMethods(Commands, () => methodNames().flatMap((method) => [method, upperCase(method)]), (method) => {
   if (method === method.toUpperCase()) {
-    const letters = method.replace("_", "");
-    const start = allMethods.toUpperCase().indexOf(` ${letters} `) + 1;
-    const original = allMethods.slice(start, start + letters.length);
-    return start > 0 && upperCase(original) === method ? Reflect.get(Commands.prototype, original) : undefined;
+    const original = methodSpelled(method.replace("_", ""));
+    return original && upperCase(original) === method ? Reflect.get(Commands.prototype, original) : undefined;
   }
-  const word = ` ${method} `;
-  const signature = allMethods.includes(word) ? signatures.find(([, names]) => ` ${names} `.includes(word))?.[0] : undefined;
+  const signature = signatureOf(method);
   if (signature === undefined) return undefined;
   /** @type {Request["decode"]} */
   const decodeReply = (reply, resp3) => decode(method, reply, resp3);
@@ -63,53 +57,6 @@ addLazyMethods(Commands, () => methodNames().flatMap((method) => [method, upperC
 for (const module of ["json", "ft", "ts", "bf", "cf", "cms", "tDigest", "topK"]) {
   Object.defineProperty(Commands.prototype, module, { get: () => unsupported(`The ${module} module of node-redis`), configurable: true });
 }
-
-class Multi extends Commands {
-  /** @type {Request[]} */
-  #queue = [];
-  /** @type {unknown} */
-  #database;
-  #client;
-
-  /** @param {Commander} client */
-  constructor(client) {
-    super(client.options.scripts);
-    this.#client = client;
-  }
-  /** @param {() => Request} build */
-  _run(build) {
-    const request = build();
-    if (request.script) {
-      const loaded = this.#queue.some(({ script }) => script === request.script);
-      request.args.splice(0, 2, ...(loaded ? ["EVALSHA", request.args[1]] : ["EVAL", request.script]));
-    }
-    this.#queue.push(request);
-    return this;
-  }
-  /** @param {unknown[]} args @param {(reply: unknown) => unknown} [transformReply] */
-  addCommand(args, transformReply) {
-    refuseResp3Reply(this.#client.options, args);
-    return this._run(() => ({ args, decode: transformReply && ((reply) => transformReply(reply)) }));
-  }
-  /** @param {number} database */
-  select(database) {
-    this.#database = database;
-    return this.addCommand(["SELECT", database.toString()]);
-  }
-  async exec(asPipeline = false) {
-    const raw = await /** @type {any} */ (this.#client)._batch(this.#queue.map(({ args }) => args), !asPipeline, this.#database);
-    const replies = raw.map((/** @type {unknown} */ reply, /** @type {number} */ i) => {
-      const { decode } = this.#queue[i];
-      return decode && !(reply instanceof Error) ? decode(reply, this.#client.options.RESP === 3) : reply;
-    });
-    if (replies.some((/** @type {unknown} */ reply) => reply instanceof Error)) throw new MultiErrorReply(replies);
-    return replies;
-  }
-  execAsPipeline() {
-    return this.exec(true);
-  }
-}
-addAliases(Multi, { SELECT: "select", EXEC: "exec", execTyped: "exec", execAsPipelineTyped: "execAsPipeline" });
 
 /** A client or a pool. */
 class Commander extends Commands {
@@ -124,7 +71,7 @@ class Commander extends Commands {
     this.options = options;
   }
   multi() {
-    return new Multi(this);
+    return new (require("./redis_multi.cjs").Multi)(this);
   }
   /** @param {object} options @returns {this} */
   withCommandOptions(options) {
@@ -162,4 +109,4 @@ function refuseResp3Reply(options, args) {
   if (options.RESP === 3 && /^(HGETALL|HELLO|CONFIG|EXEC|XREAD(GROUP)?|XINFO|B?Z.*)$/i.test(String(args[0]))) unsupported(`A raw ${args[0]} command with RESP: 3`);
 }
 
-module.exports = { Commander, addAliases, refuseResp3Reply };
+module.exports = { Commander, Commands, addAliases, refuseResp3Reply };

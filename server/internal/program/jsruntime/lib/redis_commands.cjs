@@ -2,62 +2,74 @@
 const { isField, parameters } = require("./redis_arguments.cjs");
 const { pairs } = require("./socket.cjs");
 
-/** Methods, by the kinds of their parameters. redis_arguments.cjs and redis_streams.cjs define the kinds. */
-const signatures = {
-  "": "dbSize time",
-  optional: "flushAll flushDb info ping scriptFlush",
-  text:
-    "decr echo expireTime get getDel hGetAll hKeys hLen hVals incr keys lLen lPop persist pExpireTime pTTL rPop sCard " +
-    "scriptLoad sMembers strLen ttl type zCard zPopMax zPopMin",
-  list: "del exists mGet scriptExists touch unlink",
-  keyValues: "mSet mSetNX",
-  "text text": "append getSet hExists hGet publish rename renameNX rPopLPush setNX sIsMember zRank zRevRank zScore",
-  "text list": "hDel hmGet lPush lPushX rPush rPushX sAdd smIsMember sRem zmScore zRem",
-  "text number": "decrBy getBit incrBy incrByFloat lIndex lPopCount rPopCount zPopMaxCount zPopMinCount",
-  "text fields": "hSet",
-  "list number": "blPop brPop bzPopMax bzPopMin",
-  "number number": "wait",
-  "text text text": "hSetNX",
-  "text text number": "brPopLPush hIncrBy hIncrByFloat",
-  "text number text": "lRem lSet pSetEx setEx setRange",
-  "text number number": "getRange lRange lTrim setBit zRemRangeByRank",
-  "text number optional": "expire pExpire",
-  "text seconds optional": "expireAt",
-  "text milliseconds optional": "pExpireAt",
-  "text score text": "zIncrBy",
-  "text bound bound": "zCount zRemRangeByScore",
-  "text text text text": "lInsert lMove",
-  "text text text text number": "blMove",
-  "text scalar setOptions": "set",
-  "text getExOptions": "getEx",
-  "text delExOptions": "delEx",
-  "text evalOptions": "eval evalRo evalSha evalShaRo",
-  "text text lPosOptions": "lPos",
-  "text members zAddOptions": "zAdd",
-  "text bound bound rangeOptions": "zRange zRangeWithScores",
-  "text bound bound limitOptions": "zRangeByScore zRangeByScoreWithScores",
-  "text keyScanOptions": "scan",
-  "text text scanOptions": "hScan sScan zScan",
-};
+/**
+ * Methods, followed by the kinds of their parameters. redis_arguments.cjs and redis_streams.cjs define the kinds.
+ * The table is a string because every client would have to build an object anew.
+ */
+const METHODS = `
+  dbSize time ()
+  flushAll flushDb info ping scriptFlush (optional)
+  decr echo expireTime get getDel hGetAll hKeys hLen hVals incr keys lLen lPop persist pExpireTime pTTL rPop (text)
+  sCard scriptLoad sMembers strLen ttl type zCard zPopMax zPopMin (text)
+  del exists mGet scriptExists touch unlink (list)
+  mSet mSetNX (keyValues)
+  append getSet hExists hGet publish rename renameNX rPopLPush setNX sIsMember zRank zRevRank zScore (text,text)
+  hDel hmGet lPush lPushX rPush rPushX sAdd smIsMember sRem zmScore zRem (text,list)
+  decrBy getBit incrBy incrByFloat lIndex lPopCount rPopCount zPopMaxCount zPopMinCount (text,number)
+  hSet (text,fields)
+  blPop brPop bzPopMax bzPopMin (list,number)
+  wait (number,number)
+  hSetNX (text,text,text)
+  brPopLPush hIncrBy hIncrByFloat (text,text,number)
+  lRem lSet pSetEx setEx setRange (text,number,text)
+  getRange lRange lTrim setBit zRemRangeByRank (text,number,number)
+  expire pExpire (text,number,optional)
+  expireAt (text,seconds,optional)
+  pExpireAt (text,milliseconds,optional)
+  zIncrBy (text,score,text)
+  zCount zRemRangeByScore (text,bound,bound)
+  lInsert lMove (text,text,text,text)
+  blMove (text,text,text,text,number)
+  set (text,scalar,setOptions)
+  getEx (text,getExOptions)
+  delEx (text,delExOptions)
+  eval evalRo evalSha evalShaRo (text,evalOptions)
+  lPos (text,text,lPosOptions)
+  zAdd (text,members,zAddOptions)
+  zRange zRangeWithScores (text,bound,bound,rangeOptions)
+  zRangeByScore zRangeByScoreWithScores (text,bound,bound,limitOptions)
+  scan (text,keyScanOptions)
+  hScan sScan zScan (text,text,scanOptions)
+  xInfoGroups xInfoStream xLen (text)
+  xDel (text,list)
+  xGroupDestroy xInfoConsumers xPending (text,text)
+  xAck (text,text,list)
+  xGroupCreateConsumer xGroupDelConsumer (text,text,text)
+  xAdd xAddNoMkStream (text,text,message,xAddOptions)
+  xTrim (text,text,number,xTrimOptions)
+  xRange xRevRange (text,text,text,xCountOptions)
+  xRead (streams,xReadOptions)
+  xReadGroup (text,text,streams,xReadGroupOptions)
+  xGroupCreate (text,text,text,xCreateOptions)
+  xGroupSetId (text,text,text,xSetIdOptions)
+  xPendingRange (text,text,text,text,number,xPendingOptions)
+  xClaim xClaimJustId (text,text,text,number,list,xClaimOptions)
+  xAutoClaim xAutoClaimJustId (text,text,text,number,text,xCountOptions)
+`;
 
-/** The same for streams, whose code is loaded on first use. @type {Record<string, string>} */
-const streamSignatures = {
-  text: "xInfoGroups xInfoStream xLen",
-  "text list": "xDel",
-  "text text": "xGroupDestroy xInfoConsumers xPending",
-  "text text list": "xAck",
-  "text text text": "xGroupCreateConsumer xGroupDelConsumer",
-  "text text message xAddOptions": "xAdd xAddNoMkStream",
-  "text text number xTrimOptions": "xTrim",
-  "text text text xCountOptions": "xRange xRevRange",
-  "streams xReadOptions": "xRead",
-  "text text streams xReadGroupOptions": "xReadGroup",
-  "text text text xCreateOptions": "xGroupCreate",
-  "text text text xSetIdOptions": "xGroupSetId",
-  "text text text text number xPendingOptions": "xPendingRange",
-  "text text text number list xClaimOptions": "xClaim xClaimJustId",
-  "text text text number text xCountOptions": "xAutoClaim xAutoClaimJustId",
-};
+const methodNames = () => METHODS.replace(/\(.*\)/g, "").trim().split(/\s+/);
+
+/** Returns the method that is spelled with these upper-case letters, if there is one. @param {string} letters */
+function methodSpelled(letters) {
+  const start = METHODS.toUpperCase().indexOf(` ${letters} `) + 1;
+  return start > 0 ? METHODS.slice(start, start + letters.length) : undefined;
+}
+
+/** Returns the kinds of a method's parameters, or undefined if there is no such method. @param {string} method */
+function signatureOf(method) {
+  const at = method ? METHODS.indexOf(` ${method} `) : -1;
+  return at < 0 ? undefined : METHODS.slice(METHODS.indexOf("(", at) + 1, METHODS.indexOf(")", at));
+}
 
 /** @param {string} method @returns {string[]} */
 function commandName(method) {
@@ -68,12 +80,12 @@ function commandName(method) {
 /** Calls whose options are known to have an effect, which spares most programs the search for dropped ones. */
 const USUAL_OPTIONS = /^(set (NX,[EP]X|[EP]X,NX|condition,expiration|expiration,condition)|eval(Sha)? keys,arguments)$/;
 
-/** @type {Record<string, {name: string[], kinds: string[]}>} */
+/** @type {Record<string, {name: unknown[], kinds: string[]}>} */
 const parsed = {};
 
 /** @param {string} method @param {string} signature @param {unknown[]} given */
 function encode(method, signature, given) {
-  const { name, kinds } = (parsed[method] ??= { name: commandName(method), kinds: signature ? signature.split(" ") : [] });
+  const { name, kinds } = (parsed[method] ??= { name: commandName(method), kinds: signature ? signature.split(",") : [] });
   const streams = method[0] === "x" && require("./redis_streams.cjs");
   const last = kinds.length - 1;
   const count = kinds[last] === "fields" && isField(given[last]) ? last + 2 : last + 1;
@@ -84,7 +96,7 @@ function encode(method, signature, given) {
   const parts = kinds.map((kind, i) => parameters[kind](given[i], given[i + 1]));
   if (method === "zAdd") parts.push(...parts.splice(1, 1)); // Redis takes the options first
   if (method.endsWith("WithScores")) parts.push(["WITHSCORES"]);
-  return [...name, ...(streams ? streams.arrange(method, parts, given) : parts).flat()];
+  return name.concat((streams ? streams.arrange(method, parts, given) : parts).flat());
 }
 
 /** Under RESP2, the real client reads an infinite score as NaN. @param {string | null} text @param {boolean} resp3 */
@@ -131,4 +143,4 @@ function decode(method, reply, resp3) {
   }
 }
 
-module.exports = { decode, encode, signatures: [...Object.entries(signatures), ...Object.entries(streamSignatures)] };
+module.exports = { decode, encode, methodNames, methodSpelled, signatureOf };

@@ -11,9 +11,15 @@ function defaultStrategy(retries, cause) {
   return cause instanceof errors.SocketTimeoutError ? false : Math.min(2 ** retries * 50, 2000) + Math.floor(Math.random() * 200);
 }
 
+/** @param {Command} command */
+const isForeground = (command) => !command.background;
+
+/** @param {unknown} arg */
+const isUnencodable = (arg) => typeof arg !== "string" && !(arg instanceof Uint8Array);
+
 /** Rejects what the real encoder rejects, such as a number. @param {unknown[]} args */
 function checkTypes(args) {
-  const index = args.findIndex((arg) => typeof arg !== "string" && !(arg instanceof Uint8Array));
+  const index = args.findIndex(isUnencodable);
   if (index >= 0) throw new TypeError(`"arguments[${index}]" must be of type "string | Buffer", got ${typeof args[index]} instead.`);
   return /** @type {Command["args"]} */ ([...args]);
 }
@@ -34,8 +40,8 @@ class Connection {
   #socket;
   /** @type {Command[]} */
   #offline = [];
-  /** @type {Record<string, Map<string, Set<Function>>>} */
-  #subscriptions = { "": new Map(), P: new Map() };
+  /** Listeners by prefix and channel, once the client has used Pub/Sub. @type {Record<string, Map<string, Set<Function>>> | undefined} */
+  #subscriptions;
   #connecting = false;
   #pingTimer = 0;
   /** @type {Promise<unknown>} */
@@ -51,11 +57,17 @@ class Connection {
   }
 
   get #queued() {
-    return this.#offline.length + (this.#socket?.pending.filter((command) => !command.background).length ?? 0);
+    return this.#offline.length + (this.#socket?.pending.filter(isForeground).length ?? 0);
   }
 
   get isPubSubActive() {
-    return this.#subscriptions[""].size + this.#subscriptions.P.size > 0;
+    return this.#subscriptions !== undefined && this.#subscriptions[""].size + this.#subscriptions.P.size > 0;
+  }
+
+  /** @param {string} prefix "P" for patterns, or "". */
+  #channels(prefix) {
+    this.#subscriptions ??= { "": new Map(), P: new Map() };
+    return this.#subscriptions[prefix];
   }
 
   async connect() {
@@ -100,7 +112,7 @@ class Connection {
         },
         onPush: (push) => {
           const [channel, message] = push.slice(-2);
-          const listeners = this.#subscriptions[push[0] === "pmessage" ? "P" : ""].get(push[1]);
+          const listeners = this.#channels(push[0] === "pmessage" ? "P" : "").get(push[1]);
           for (const listener of listeners ?? []) listener(message, channel);
         },
         onClose: (error) => {
@@ -118,7 +130,7 @@ class Connection {
 
   #ready() {
     this.isReady = true;
-    for (const [prefix, channels] of Object.entries(this.#subscriptions)) {
+    for (const [prefix, channels] of Object.entries(this.#subscriptions ?? {})) {
       if (channels.size > 0) this.send([`${prefix}SUBSCRIBE`, ...channels.keys()]).catch(() => {});
     }
     for (const command of this.#offline.splice(0)) this.#socket?.write(command);
@@ -241,7 +253,7 @@ class Connection {
 
   /** @param {string} prefix @param {string[]} names @param {Function} listener */
   async subscribe(prefix, names, listener) {
-    const channels = this.#subscriptions[prefix];
+    const channels = this.#channels(prefix);
     const added = names.filter((name) => !channels.has(name));
     if (added.length > 0) await this.#submit([`${prefix}SUBSCRIBE`, ...added], {});
     for (const name of names) channels.set(name, (channels.get(name) ?? new Set()).add(listener));
@@ -249,7 +261,7 @@ class Connection {
 
   /** @param {string} prefix @param {string[]} names @param {Function} [listener] */
   async unsubscribe(prefix, names, listener) {
-    const channels = this.#subscriptions[prefix];
+    const channels = this.#channels(prefix);
     if (listener) {
       for (const name of names) channels.get(name)?.delete(listener);
       names = names.filter((name) => !channels.get(name)?.size);

@@ -116,16 +116,7 @@ function addUnsupported(exports, module, names) {
  * @param {Function} type @param {() => string[]} names @param {(name: string) => Function | undefined} create
  */
 function addLazyMethods(type, names, create) {
-  /** @type {Map<string, Function>} */
-  const created = new Map();
-  const methods = host.lazyObject(names, (name) => {
-    const method = created.get(name) ?? create(name);
-    if (method && !created.has(name)) {
-      created.set(name, method);
-      Object.defineProperty(type.prototype, name, { value: method, writable: true, enumerable: true, configurable: true }); // for speed
-    }
-    return method;
-  });
+  const methods = host.lazyObject(names, create);
   Object.setPrototypeOf(type.prototype, Object.setPrototypeOf(methods, Object.getPrototypeOf(type.prototype)));
 }
 

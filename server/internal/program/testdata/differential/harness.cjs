@@ -16,11 +16,15 @@ const host = {
   setTimer: () => 0,
   clearTimer() {},
   close() {},
-  lazyObject: (names, get) => new Proxy({}, {
-    get: (target, key, receiver) => (typeof key === "string" && get(key)) || Reflect.get(target, key, receiver),
-    ownKeys: names,
-    getOwnPropertyDescriptor: (_, key) => get(key) && { value: get(key), writable: true, configurable: true },
-  }),
+  lazyObject(names, create) {
+    const values = Object.create(null);
+    const get = (key) => (values[key] ??= create(key));
+    return new Proxy({}, {
+      get: (target, key, receiver) => (typeof key === "string" && get(key)) || Reflect.get(target, key, receiver),
+      ownKeys: names,
+      getOwnPropertyDescriptor: (_, key) => get(key) && { value: get(key), writable: true, configurable: true },
+    });
+  },
   resolve: () => "n1",
   encode: toArrayBuffer,
   decode: (bytes, encoding) => Buffer.from(bytes).toString(encoding),
