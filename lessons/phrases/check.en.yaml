@@ -39,10 +39,10 @@ check.majority-quorum.minority.story: "{who} entered the critical section on lin
 
 check.fail-closed.title: "A Redis error does not count as acquiring"
 check.fail-closed.fix: "Treat an error or a timeout as not acquired: retry, return or throw."
-check.fail-closed.error.headline: "A works after Redis returns an error"
-check.fail-closed.error.story: "{command} failed with READONLY, as it does after a failover. A still entered the critical section on line {work}, and so would every other client."
-check.fail-closed.down.headline: "A works while Redis is down"
-check.fail-closed.down.story: "{command} got no reply. A still entered the critical section on line {work}, and so would every other client."
+check.fail-closed.error.headline: "{who} works after Redis returns an error"
+check.fail-closed.error.story: "{command} failed with READONLY, as it does after a failover. {who} still entered the critical section on line {work}, and so would every other client."
+check.fail-closed.down.headline: "{who} works while Redis is down"
+check.fail-closed.down.story: "{command} got no reply. {who} still entered the critical section on line {work}, and so would every other client."
 
 check.hold-until-done.title: "The lock is held until the work ends"
 check.hold-until-done.fix: "An await is probably missing. Await the work before releasing; inside try, write return await fn()."
@@ -144,10 +144,10 @@ check.release-on-error.forever.story: "The work on line {work} threw. The proces
 
 check.validity-check.title: "A lock on several nodes is still valid once acquired"
 check.validity-check.fix: "Subtract the time spent acquiring from the TTL, and give up if nothing is left. Give each node a short timeout."
-check.validity-check.slow.headline: "One slow node makes A work with an expired lock"
-check.validity-check.slow.story: "A waited for {node} for longer than the TTL of {ttl}. Its keys expired meanwhile, but it entered the critical section on line {work}."
-check.validity-check.pause.headline: "A does not check how long acquiring took"
-check.validity-check.pause.story: "A paused for longer than the TTL of {ttl} while it collected the replies. Its keys expired meanwhile, but it entered the critical section on line {work}."
+check.validity-check.slow.headline: "One slow node makes {who} work with an expired lock"
+check.validity-check.slow.story: "{who} waited for {node} for longer than the TTL of {ttl}. Its keys expired meanwhile, but it entered the critical section on line {work}."
+check.validity-check.pause.headline: "{who} does not check how long acquiring took"
+check.validity-check.pause.story: "{who} paused for longer than the TTL of {ttl} while it collected the replies. Its keys expired meanwhile, but it entered the critical section on line {work}."
 
 check.failed-attempt-cleanup.title: "A failed attempt leaves no keys behind"
 check.failed-attempt-cleanup.fix: "After a failed attempt, release on every node."
@@ -178,6 +178,10 @@ check.fencing-order.reset.headline: "The fencing token starts again"
 check.fencing-order.reset.story: "{first} got the token {high}. {second} acquired the lock 25 hours later and got {low}."
 check.fencing-order.late.headline: "An earlier holder gets the higher fencing token"
 check.fencing-order.late.story: "The lock and the token come from separate steps, and one was delayed. {first} acquired the lock first and got {high}; {second} came later and got {low}."
+
+check.rejected.fix: "Redis answered this command with an error. Correct the call or the script according to that error."
+check.key-count.missing: "{command} needs the number of keys after the script, followed by that many keys and then the other arguments, as in eval(script, 1, key, token). Here the number is missing or too high, so Redis rejects the command."
+check.key-count.wrong: "The script reads {name}, but the call leaves it empty. Pass the number of keys, that many keys and then the other arguments, as in eval(script, 1, key, token)."
 
 check.skip.missed: "The probe did not reach its state: {state}."
 check.skip.stopped: "The check stopped at {id}. Fix that first."

@@ -39,10 +39,10 @@ check.majority-quorum.minority.story: "{who} memasuki bahagian kritikal pada bar
 
 check.fail-closed.title: "Ralat Redis tidak dikira sebagai memperoleh kunci"
 check.fail-closed.fix: "Anggap ralat atau tamat masa sebagai gagal memperoleh kunci: cuba lagi, pulang atau lontar ralat."
-check.fail-closed.error.headline: "A bekerja selepas Redis memulangkan ralat"
-check.fail-closed.error.story: "{command} gagal dengan READONLY, seperti selepas failover. A tetap memasuki bahagian kritikal pada baris {work}, begitu juga semua klien lain."
-check.fail-closed.down.headline: "A bekerja semasa Redis tergendala"
-check.fail-closed.down.story: "{command} tidak mendapat balasan. A tetap memasuki bahagian kritikal pada baris {work}, begitu juga semua klien lain."
+check.fail-closed.error.headline: "{who} bekerja selepas Redis memulangkan ralat"
+check.fail-closed.error.story: "{command} gagal dengan READONLY, seperti selepas failover. {who} tetap memasuki bahagian kritikal pada baris {work}, begitu juga semua klien lain."
+check.fail-closed.down.headline: "{who} bekerja semasa Redis tergendala"
+check.fail-closed.down.story: "{command} tidak mendapat balasan. {who} tetap memasuki bahagian kritikal pada baris {work}, begitu juga semua klien lain."
 
 check.hold-until-done.title: "Kunci dipegang sehingga kerja selesai"
 check.hold-until-done.fix: "Mungkin await tertinggal. Tunggu kerja selesai sebelum melepaskan kunci; di dalam try, tulis return await fn()."
@@ -144,10 +144,10 @@ check.release-on-error.forever.story: "Kerja pada baris {work} melontar ralat. P
 
 check.validity-check.title: "Kunci pada beberapa nod masih sah selepas diperoleh"
 check.validity-check.fix: "Tolak masa memperoleh kunci daripada TTL, dan batalkan cubaan jika tiada baki. Tetapkan tamat masa yang singkat bagi setiap nod."
-check.validity-check.slow.headline: "Satu nod yang perlahan menyebabkan A bekerja dengan kunci yang luput"
-check.validity-check.slow.story: "A menunggu {node} lebih lama daripada TTL {ttl}. Key miliknya luput sementara itu, tetapi ia memasuki bahagian kritikal pada baris {work}."
-check.validity-check.pause.headline: "A tidak menyemak masa yang diambil untuk memperoleh kunci"
-check.validity-check.pause.story: "A terjeda lebih lama daripada TTL {ttl} semasa mengumpul balasan. Key miliknya luput sementara itu, tetapi ia memasuki bahagian kritikal pada baris {work}."
+check.validity-check.slow.headline: "Satu nod yang perlahan menyebabkan {who} bekerja dengan kunci yang luput"
+check.validity-check.slow.story: "{who} menunggu {node} lebih lama daripada TTL {ttl}. Key miliknya luput sementara itu, tetapi ia memasuki bahagian kritikal pada baris {work}."
+check.validity-check.pause.headline: "{who} tidak menyemak masa yang diambil untuk memperoleh kunci"
+check.validity-check.pause.story: "{who} terjeda lebih lama daripada TTL {ttl} semasa mengumpul balasan. Key miliknya luput sementara itu, tetapi ia memasuki bahagian kritikal pada baris {work}."
 
 check.failed-attempt-cleanup.title: "Cubaan yang gagal tidak meninggalkan key"
 check.failed-attempt-cleanup.fix: "Selepas cubaan gagal, lepaskan kunci pada setiap nod."
@@ -178,6 +178,10 @@ check.fencing-order.reset.headline: "Token pagar bermula semula"
 check.fencing-order.reset.story: "{first} mendapat token {high}. {second} memperoleh kunci 25 jam kemudian dan mendapat {low}."
 check.fencing-order.late.headline: "Pemegang terdahulu mendapat token pagar yang lebih tinggi"
 check.fencing-order.late.story: "Kunci dan token datang daripada langkah berasingan, dan satu daripadanya lewat. {first} memperoleh kunci dahulu dan mendapat {high}; {second} datang kemudian dan mendapat {low}."
+
+check.rejected.fix: "Redis membalas perintah ini dengan ralat. Betulkan panggilan atau skrip berdasarkan ralat itu."
+check.key-count.missing: "{command} memerlukan bilangan key selepas skrip, diikuti key sebanyak itu dan kemudian argumen lain, seperti eval(script, 1, key, token). Di sini bilangan itu tiada atau terlalu besar, jadi Redis menolak perintah ini."
+check.key-count.wrong: "Skrip membaca {name}, tetapi panggilan ini membiarkannya kosong. Berikan bilangan key, key sebanyak itu dan kemudian argumen lain, seperti eval(script, 1, key, token)."
 
 check.skip.missed: "Ujian tidak mencapai keadaan yang diperlukan: {state}."
 check.skip.stopped: "Semakan berhenti pada {id}. Baiki perkara itu dahulu."

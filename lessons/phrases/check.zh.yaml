@@ -39,10 +39,10 @@ check.majority-quorum.minority.story: "{who} 未达到 {quorum} 个节点就在�
 
 check.fail-closed.title: "Redis 出错不算加锁成功"
 check.fail-closed.fix: "把错误和超时都当作加锁失败：重试、返回或抛出异常。"
-check.fail-closed.error.headline: "Redis 返回错误后 A 仍执行业务"
-check.fail-closed.error.story: "{command} 返回 READONLY 错误，故障转移后就会这样。A 仍在第 {work} 行进入临界区，其他客户端也都会如此。"
-check.fail-closed.down.headline: "Redis 宕机时 A 仍执行业务"
-check.fail-closed.down.story: "{command} 没有得到响应。A 仍在第 {work} 行进入临界区，其他客户端也都会如此。"
+check.fail-closed.error.headline: "Redis 返回错误后 {who} 仍执行业务"
+check.fail-closed.error.story: "{command} 返回 READONLY 错误，故障转移后就会这样。{who} 仍在第 {work} 行进入临界区，其他客户端也都会如此。"
+check.fail-closed.down.headline: "Redis 宕机时 {who} 仍执行业务"
+check.fail-closed.down.story: "{command} 没有得到响应。{who} 仍在第 {work} 行进入临界区，其他客户端也都会如此。"
 
 check.hold-until-done.title: "业务结束前一直持有锁"
 check.hold-until-done.fix: "很可能漏了 await。等业务完成再解锁；在 try 中要写 return await fn()。"
@@ -144,10 +144,10 @@ check.release-on-error.forever.story: "第 {work} 行的业务抛出异常。进
 
 check.validity-check.title: "多节点的锁在获取完成时仍然有效"
 check.validity-check.fix: "从过期时间中减去加锁耗时，没有剩余就放弃。给每个节点设置较短的超时。"
-check.validity-check.slow.headline: "一个慢节点就让 A 拿着过期的锁执行业务"
-check.validity-check.slow.story: "A 等待 {node} 的时间超过了 {ttl}的过期时间。它的键在此期间过期，它却仍在第 {work} 行进入临界区。"
-check.validity-check.pause.headline: "A 没有检查加锁耗时"
-check.validity-check.pause.story: "A 在收集响应时停顿，时间超过了 {ttl}的过期时间。它的键在此期间过期，它却仍在第 {work} 行进入临界区。"
+check.validity-check.slow.headline: "一个慢节点就让 {who} 拿着过期的锁执行业务"
+check.validity-check.slow.story: "{who} 等待 {node} 的时间超过了 {ttl}的过期时间。它的键在此期间过期，它却仍在第 {work} 行进入临界区。"
+check.validity-check.pause.headline: "{who} 没有检查加锁耗时"
+check.validity-check.pause.story: "{who} 在收集响应时停顿，时间超过了 {ttl}的过期时间。它的键在此期间过期，它却仍在第 {work} 行进入临界区。"
 
 check.failed-attempt-cleanup.title: "加锁失败后不留下键"
 check.failed-attempt-cleanup.fix: "加锁失败后，在所有节点上释放锁。"
@@ -178,6 +178,10 @@ check.fencing-order.reset.headline: "防护令牌重新开始计数"
 check.fencing-order.reset.story: "{first} 拿到 {high}，{second} 在 25 小时后获取锁，却拿到 {low}。"
 check.fencing-order.late.headline: "先持有锁的客户端拿到了更大的防护令牌"
 check.fencing-order.late.story: "加锁和取防护令牌是两个步骤，其中一步被延迟。{first} 先获取锁，拿到 {high}；{second} 后获取锁，却拿到 {low}。"
+
+check.rejected.fix: "Redis 对这条命令返回了错误。请根据错误信息修正调用或脚本。"
+check.key-count.missing: "{command} 的脚本之后必须先传键的数量，再传相应个数的键，最后是其他参数，例如 eval(script, 1, key, token)。这里的数量缺失或过大，所以 Redis 拒绝了这条命令。"
+check.key-count.wrong: "脚本读取了 {name}，但这次调用没有给它传值。请依次传入键的数量、相应个数的键和其他参数，例如 eval(script, 1, key, token)。"
 
 check.skip.missed: "探测未能进入所需的状态：{state}。"
 check.skip.stopped: "检查在 {id} 处停止，请先修复它。"

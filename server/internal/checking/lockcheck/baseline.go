@@ -38,8 +38,10 @@ type baseline struct {
 	timing map[string]timing
 	origin trace.Time // the earliest time at which every client can arrive
 
-	// For a semaphore: gap is the spacing that keeps two arrivals from racing, and slowest is
-	// the longest time that a client took to enter.
+	alone map[string]*history // each client's run without a rival
+
+	// For a role that is judged by counting: gap is the spacing that keeps two arrivals from racing, and
+	// slowest is the longest time that a client took to enter.
 	gap, slowest trace.Duration
 
 	contended *history // a run in which B arrives while A works
@@ -48,6 +50,14 @@ type baseline struct {
 	renews    bool
 
 	tokensCollide bool // clients that start together use the same token
+
+	// These are measured only for a role that is judged by counting.
+	grant     *command       // the command that admits A in the solo run
+	takeover  trace.Duration // the time a client needs to take over an expired place and enter
+	minLease  trace.Duration // the minimum lifetime of a place
+	lag       trace.Duration // the time from the end of the work until the release
+	slotted   bool           // each permit is a key with one owner, like a lock
+	handsOver bool           // a release admits the next client
 }
 
 // timing is how a client proceeds when it starts at time 0 and finds the lock free.
@@ -60,15 +70,15 @@ type timing struct {
 func (c *checker) runAlone() error {
 	var failure *history
 	for _, candidate := range []cluster{{nodes: 5}, {nodes: 2, sentinel: true}, {nodes: 9}} {
-		h := c.playAlone(candidate, role{id: clientA})
-		if f := h.client(clientA).failure; f != nil && trace.LacksCluster(*f) {
+		h := c.playAlone(candidate, role{id: c.subject})
+		if f := h.client(c.subject).failure; f != nil && trace.LacksCluster(*f) {
 			candidate = redisCluster
-			h = c.playAlone(candidate, role{id: clientA})
+			h = c.playAlone(candidate, role{id: c.subject})
 		}
 		if c.err != nil || len(c.overruns) > 0 {
 			return cmp.Or(c.err, c.firstOverrun())
 		}
-		if h.section(clientA) == nil {
+		if h.section(c.subject) == nil {
 			failure = cmp.Or(failure, h)
 			continue
 		}
@@ -89,8 +99,8 @@ func (c *checker) runAlone() error {
 // failsAlone reports whether the solo run has a finding that explains why the work did not complete.
 func (c *checker) failsAlone() bool {
 	if c.permits > 0 {
-		c.findPermitKeys()
-		return c.section.cutShort == trace.WhyExited && (&semaphore{checker: c}).earlyRelease() != nil
+		c.findSharedKeys()
+		return c.section.cutShort == trace.WhyExited && c.earlyRelease() != nil
 	}
 	return stopper(c.judgeSolo()) != nil
 }
@@ -123,16 +133,16 @@ func (c *checker) shrinkCluster() {
 	if c.cluster.sentinel || c.cluster.shards > 0 || used == c.cluster {
 		return
 	}
-	if h := c.playAlone(used, role{id: clientA}); h.section(clientA) != nil {
+	if h := c.playAlone(used, role{id: c.subject}); h.section(c.subject) != nil {
 		c.cluster, c.solo = used, h
 	}
 }
 
 // measure reads the lock's nodes and TTL from the single-client run.
 func (c *checker) measure() {
-	c.section, c.nodes = c.solo.section(clientA), c.lockNodes(c.solo)
+	c.section, c.nodes = c.solo.section(c.subject), c.lockNodes(c.solo)
 	c.ttl, c.ttlBy = 0, nil
-	for _, cmd := range c.solo.lockCommands(clientA, moment{}, c.section.leave) {
+	for _, cmd := range c.solo.lockCommands(c.subject, moment{}, c.section.leave) {
 		e := cmd.effect(created, replaced, repaired, extended, shortened)
 		if e != nil && e.ttl > 0 && (c.ttl == 0 || e.ttl != c.ttl && cmd.sent.precedes(c.section.enter)) {
 			c.ttl, c.ttlBy = e.ttl, cmd
@@ -149,7 +159,7 @@ func (c *checker) stopsAtQuorum() bool {
 		return false
 	}
 	taken := c.onKey(asked[:1], 0, "SET", "taken")
-	h := c.play(plan{roles: []role{{id: clientA}}, actions: taken, until: c.solo.section(clientA).enter.at.Add(settle)})
+	h := c.play(plan{roles: []role{{id: c.subject}}, actions: taken, until: c.solo.section(c.subject).enter.at.Add(settle)})
 	return len(h.nodes) > len(asked)
 }
 
@@ -176,35 +186,48 @@ func timingOf(h *history, who string) (timing, bool) {
 	return timing{arrive, s.enter.at.Sub(arrive)}, true
 }
 
-// alignClients measures when each of n clients first uses the lock, so that probes can start it early
-// enough whatever its random delays.
-func (c *checker) alignClients(n int) {
-	alone := make([]*history, n)
+// alignClients measures when each client first uses the lock, so that probes can start it early
+// enough whatever its random delays. The first is the subject.
+func (c *checker) alignClients(ids []string) {
+	alone := make([]*history, len(ids))
 	alone[0] = c.solo
-	var probes []task
-	for i := 1; i < n; i++ {
-		probes = append(probes, func() []result {
-			alone[i] = c.playAlone(c.cluster, role{id: clientID(i)})
+	var tasks []task
+	for i := 1; i < len(ids); i++ {
+		tasks = append(tasks, func() []result {
+			alone[i] = c.playAlone(c.cluster, role{id: ids[i]})
 			return nil
 		})
 	}
-	c.all(probes...)
-	c.timing = make(map[string]timing)
-	for i := range alone {
-		id := clientID(i)
+	c.all(tasks...)
+	c.timing, c.alone = make(map[string]timing), make(map[string]*history)
+	for i, id := range ids {
 		t, ok := timingOf(alone[i], id)
 		if !ok {
-			t = c.timing[clientA]
+			t = c.timing[c.subject]
 		}
-		c.timing[id], c.origin = t, max(c.origin, t.arrive)
+		c.timing[id], c.alone[id], c.origin = t, alone[i], max(c.origin, t.arrive)
 	}
-	if c.origin == c.timing[clientA].arrive {
-		return
+	c.gap = c.timing[c.subject].acquire + 5*latency
+	if c.origin != c.timing[c.subject].arrive {
+		c.replaySolo()
 	}
-	if h := c.playAlone(c.cluster, c.holder(0)); h.section(clientA).finished() {
+}
+
+// replaySolo measures the lock again, with A arriving at the origin.
+func (c *checker) replaySolo() {
+	if h := c.playAlone(c.cluster, c.holder(0)); h.section(c.subject).finished() {
 		c.solo = h
 		c.measure()
 	}
+}
+
+// ordinaryRuns returns the runs that cover the program's paths without faults.
+func (c *checker) ordinaryRuns() []*history {
+	runs := filter([]*history{c.solo, c.contended, c.long}, func(h *history) bool { return h != nil })
+	if c.reader != nil {
+		runs = append(runs, c.reader.ordinaryRuns()...)
+	}
+	return runs
 }
 
 // working returns a time early in A's work.
@@ -241,7 +264,7 @@ func (c *checker) judgeSolo() []result {
 		if s.grant != nil && e.precedes(s.leave) && s.enter.precedes(e.moment) || s.held == 0 && e.precedes(s.enter) {
 			cause := cmp.Or(last(h.commands, func(cmd *command) bool {
 				return cmd.ran.precedes(e.moment) && cmd.did(created, repaired, extended, shortened)
-			}), e.key.grants[clientA])
+			}), e.key.grants[c.subject])
 			return []result{fail(TTLCoversWork, "expired", cause.pos, h.replay(e.moment),
 				"command", cause.ref(), "ttl", cause.effects[len(cause.effects)-1].ttl, "work", cmp.Or(s.leave, h.end).at.Sub(s.enter.at))}
 		}
@@ -279,13 +302,11 @@ func earlyRelease(h *history, s *section) *command {
 // runError explains why A did not complete its work.
 func runError(h *history) error {
 	a := h.client(clientA)
-	err := &RunError{Notes: h.notes, Replay: h.replay(h.end), Reason: text("run.no-work")}
+	err := &RunError{Notes: h.allNotes(), Replay: h.replay(h.end), Reason: text("run.no-work")}
 	if a.failure != nil {
 		err.Position, err.Replay = Position{a.failure.File, a.failure.Line}, h.replay(moment{a.failure.Seq, a.failure.T})
 	}
-	refused := last(h.commands, func(c *command) bool {
-		return strings.HasPrefix(c.reply, "(error)") && !strings.Contains(c.reply, "NOSCRIPT")
-	})
+	refused := last(h.commands, rejected)
 	granted := first(h.commands, (*command).acquired)
 	switch s := h.section(clientA); {
 	case a.failure != nil && a.failure.What == trace.FailException:

@@ -30,7 +30,7 @@ func (c *checker) judgeCalls(h *history) []result {
 	if s := first(h.sections, func(s *section) bool { return s.overlaps != nil && !s.excused }); s != nil {
 		return overlap(h, s)
 	}
-	s := h.section(clientA)
+	s := h.section(c.subject)
 	if !s.finished() || s.grant == nil {
 		return nil
 	}
@@ -40,7 +40,7 @@ func (c *checker) judgeCalls(h *history) []result {
 		return refused && cmd.node == s.grant.node && sameRequest(cmd, s.grant, value)
 	})
 	if twin != nil {
-		return []result{warn(UniqueToken, "calls", twin.pos, h.replay(twin.ran), "who", clientA, "token", shown(value))}
+		return []result{warn(UniqueToken, "calls", twin.pos, h.replay(twin.ran), "who", c.subject, "token", shown(value))}
 	}
 	if release := releaseOf(c.solo, c.section); release != nil && release.sent.at == c.section.leave.at && !s.lost && !c.released(h, s) {
 		return []result{warn(ReleaseAfterWork, "calls", release.pos, h.replay(s.leave), "command", release.ref())}
@@ -56,23 +56,23 @@ func (c *checker) probeLateCall() []result {
 	if c.ttl == 0 || c.ttl > 5*trace.Minute || c.renews { // the TTL is absent or too long to wait for
 		lease, p.actions = margin, c.evict(c.nodes, c.working())
 	}
-	takes := lease + shortWork + c.timing[clientA].acquire
+	takes := lease + shortWork + c.timing[c.subject].acquire
 	p.roles, p.until = c.twoCalls(takes, lease+margin), c.section.enter.at.Add(takes+settle)
 	h := c.play(p)
-	stale := h.section(clientA)
+	stale := h.section(c.subject)
 	next := first(h.sections, func(s *section) bool { return stale.during(s.enter) })
 	if next == nil || !stale.lost || stale.grant == nil || next.grant == nil || !stale.during(next.grant.ran) {
 		return nil
 	}
-	release := first(h.lockCommands(clientA, stale.leave, next.leave), func(cmd *command) bool {
+	release := first(h.lockCommands(c.subject, stale.leave, next.leave), func(cmd *command) bool {
 		e := cmd.effect(deleted)
-		return e != nil && e.key == c.keys[0] && stale.leave.precedes(cmd.sent) && next.during(cmd.ran) && stale.during(e.before.grants[clientA].sentOrZero())
+		return e != nil && e.key == c.keys[0] && stale.leave.precedes(cmd.sent) && next.during(cmd.ran) && stale.during(e.before.grants[c.subject].sentOrZero())
 	})
 	if release == nil {
 		return nil
 	}
 	if value := stale.grant.effects[0].value; value == next.grant.effects[0].value {
-		return []result{warn(UniqueToken, "calls", next.grant.pos, h.replay(release.ran), "who", clientA, "token", shown(value))}
+		return []result{warn(UniqueToken, "calls", next.grant.pos, h.replay(release.ran), "who", c.subject, "token", shown(value))}
 	}
-	return []result{fail(OwnerOnlyRelease, "calls", release.pos, h.replay(release.ran), "who", clientA, "command", release.ref())}
+	return []result{fail(OwnerOnlyRelease, "calls", release.pos, h.replay(release.ran), "who", c.subject, "command", release.ref())}
 }

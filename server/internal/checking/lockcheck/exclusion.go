@@ -107,31 +107,81 @@ func (c *checker) probeContention() []result {
 	takes := shortWork + c.timing[clientB].acquire
 	h := c.play(plan{roles: []role{c.holder(takes), rival}, until: rival.arrive.Add(takes + settle)})
 	c.contended = h
-	met := h.arrival(clientB) != nil && h.section(clientA).during(h.arrival(clientB).ran)
+	met := h.arrival(clientB) != nil && h.section(c.subject).during(h.arrival(clientB).ran)
 	results := append(c.judgeContention(h), confirm(MutualExclusion, met, "contention"))
 	return append(results, confirm(OwnerOnlyRelease, met, "contention"), confirm(OwnerOnlyRenewal, met, "contention"))
 }
 
-// probeSimultaneousStart lets three clients ask for the lock at the same instant.
-func (c *checker) probeSimultaneousStart() []result {
-	roles := []role{c.holder(0), {id: clientB, arrive: c.origin}, {id: clientC, arrive: c.origin}}
-	h := c.play(plan{roles: roles, until: c.section.leave.at.Add(settle)})
-	a, b := h.arrival(clientA), h.arrival(clientB)
-	together := a != nil && b != nil && max(a.sent.at, b.sent.at).Sub(min(a.sent.at, b.sent.at)) < latency
-	tokens := judgeTokens(h)
-	c.tokensCollide = failed(tokens)
-	results := append(c.judgeContention(h), tokens...)
-	return append(results, confirm(MutualExclusion, together, "together"), confirm(UniqueToken, together, "together"))
+// judgeRace judges a run in which clients compete for the last place.
+func (c *checker) judgeRace(h *history) []result {
+	if !c.counts() {
+		return c.judgeContention(h)
+	}
+	if x := c.excess(h, ""); x != nil {
+		return c.overAdmitted(h, x, "permits-race")
+	}
+	return c.judgeSlots(h)
 }
 
-// probeAcquireSteps lets a rival try between each two steps of A's acquisition.
+// watchUntil returns when to stop a race whose first holder finishes at the given time. A count
+// cannot tell a race from a wrong release, so it stops before that.
+func (c *checker) watchUntil(finish trace.Time) trace.Time {
+	if c.counts() {
+		return finish.Add(-latency)
+	}
+	return finish.Add(settle)
+}
+
+// probeSimultaneousStart lets more clients than there are places ask at the same instant.
+func (c *checker) probeSimultaneousStart() []result {
+	n, extra := c.places()+1, c.fillTime()+c.slowest
+	if !c.counts() {
+		n++
+	}
+	h := c.play(plan{roles: c.together(0, n, c.origin, shortWork+extra), until: c.watchUntil(c.section.leave.at.Add(extra))})
+	a, b := h.arrival(c.subject), h.arrival(c.id(c.places()))
+	together := a != nil && b != nil && max(a.sent.at, b.sent.at).Sub(min(a.sent.at, b.sent.at)) < latency
+	results := append(c.judgeRace(h), confirm(MutualExclusion, together, "together"), confirm(UniqueToken, together, "together"))
+	if !c.counts() {
+		tokens := judgeTokens(h)
+		c.tokensCollide, results = failed(tokens), append(results, tokens...)
+	}
+	return results
+}
+
+// probeAcquireSteps lets a rival try between each two steps of the client that takes the last place.
 func (c *checker) probeAcquireSteps() []result {
-	steps := acquireSteps(c.solo, c.section)
-	return c.eachStep(MutualExclusion, steps[min(1, len(steps)):], func(step []*command) []result {
-		rival := role{id: clientB, arrive: step[0].sent.at.Add(latency)}
-		h := c.play(plan{roles: []role{c.holder(0), rival}, actions: delay(step, c.midWork(rival)), until: c.midWork(rival).Add(settle)})
-		return append(c.judgeContention(h), confirm(MutualExclusion, overtakes(h, clientB, step), "between"))
-	})
+	others, takes := c.places()-1, shortWork+2*c.slowest
+	racer, rival := role{id: c.id(others), arrive: c.origin, takes: takes}, role{id: c.id(others + 1), takes: takes}
+	race := func(finish trace.Time, actions []run.Action, racers ...role) *history {
+		return c.play(plan{roles: append(c.arrivals(0, others, c.origin, finish), racers...), actions: actions, until: c.watchUntil(finish)})
+	}
+	alone := c.solo
+	if others > 0 {
+		racer.arrive = c.after(c.origin, others)
+		alone = race(racer.arrive.Add(takes), nil, racer)
+	}
+	s := alone.section(racer.id)
+	if s == nil {
+		return []result{confirm(MutualExclusion, false, "between")}
+	}
+	var results []result
+	steps := acquireSteps(alone, s)
+	if !c.counts() {
+		steps = steps[min(1, len(steps)):]
+	} else if final := alone.grantBefore(racer.id, s.enter); final != nil && !slices.Contains(slices.Concat(steps...), final) {
+		steps = append(steps, []*command{final}) // of one statement for each slot, the one that finds the free slot
+	}
+	if others > 0 { // otherwise this is the simultaneous start
+		rival.arrive = racer.arrive
+		results = c.judgeRace(race(racer.arrive.Add(takes), nil, racer, rival))
+	}
+	return append(results, c.eachStep(MutualExclusion, steps, func(step []*command) []result {
+		rival := role{id: rival.id, arrive: step[0].sent.at.Add(latency), takes: takes}
+		resume := c.midWork(rival).Add(c.slowest)
+		h := race(resume.Add(takes/2), delay(step, resume), racer, rival)
+		return append(c.judgeRace(h), confirm(MutualExclusion, overtakes(h, rival.id, step), "between"))
+	})...)
 }
 
 // overtakes reports whether a client's first command on the lock ran while a step was delayed.
@@ -216,7 +266,7 @@ func (c *checker) probeTakeover(h *history, base plan) []result {
 	s, arrival := h.section(clientB), h.arrival(clientB)
 	stale := slices.ContainsFunc(h.lockCommands(clientB, moment{}, s.enter), func(cmd *command) bool {
 		e := cmd.effect(replaced, deleted)
-		return e != nil && e.before.owner == clientA
+		return e != nil && e.before.owner == c.subject
 	})
 	if !stale {
 		return nil

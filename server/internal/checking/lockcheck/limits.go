@@ -64,7 +64,7 @@ func (c *checker) probeLimits() []result {
 		return c.all(probes...)
 	}
 	probes = append(probes, show("clock-jump", 0, rival, jumps...))
-	if grant := cmp.Or(c.section.grant, c.solo.grantBefore(clientA, c.section.enter)); len(c.nodes) == 1 {
+	if grant := cmp.Or(c.section.grant, c.solo.grantBefore(c.subject, c.section.enter)); len(c.nodes) == 1 {
 		late := delayReply(grant, c.outlast())
 		probes = append(probes, show("late-reply", 0, c.rivalAfterLease(c.solo, c.section.enter.at), late))
 	}

@@ -65,29 +65,43 @@ func Check(ctx context.Context, program string, o Options, player Player) (*Repo
 			return nil, fmt.Errorf("unknown requirement %q; the requirements are %v", id, Requirements)
 		}
 	}
-	c := &checker{ctx: ctx, player: player, program: program, options: o, permits: o.Permits, slots: make(chan struct{}, max(o.Workers, 1))}
-	if err := c.runAlone(); err != nil {
+	c, results, err := judge(ctx, program, o, player)
+	if err != nil {
 		return nil, err
 	}
-	results := c.probe()
+	return c.report(results), nil
+}
+
+// judge plays the probes of a check, and returns all their results.
+func judge(ctx context.Context, program string, o Options, player Player) (*checker, []result, error) {
+	c := &checker{
+		session: &session{ctx: ctx, player: player, program: program, options: o, slots: make(chan struct{}, max(o.Workers, 1))},
+		subject: clientA, permits: o.Permits,
+	}
+	if o.Permits > 0 {
+		c.role = asPermitHolder
+	}
+	if err := c.runAlone(); err != nil {
+		return nil, nil, err
+	}
+	results := c.probeRoles()
 	if c.err != nil {
-		return nil, c.err
+		return nil, nil, c.err
 	}
 	results = append(results, c.slotLimits()...)
 	if o.NoRelease {
 		results = withoutRelease(results)
 	}
-	return c.report(c.judgeAsScheduledJob(results)), nil
+	return c, c.judgeAsScheduledJob(results), nil
 }
 
-type checker struct {
+// A session holds what the roles of one check share.
+type session struct {
 	ctx     context.Context
 	player  Player
 	program string
 	options Options
-	permits int
 	slots   chan struct{}
-	baseline
 
 	mu       sync.Mutex
 	runs     int
@@ -95,29 +109,21 @@ type checker struct {
 	err      error // ends the check
 }
 
+// A checker probes a program in one role.
+type checker struct {
+	*session
+	role    lockRole
+	subject string   // the client that holds the lock first; comments call it A
+	cast    []string // the clients of a probe, unless they are A, B, C and so on
+	permits int      // a semaphore's capacity, 1 for a reader, and 0 for a holder
+	baseline
+
+	reader  *checker // for a writer: the checker of its readers, once they are known to work
+	swapped *checker // for a reader: the checker whose writer comes first, with the reader as its rival
+}
+
 // A task plays some runs and judges them.
 type task func() []result
-
-// probe measures the lock and plays the probes in stages. Each stage needs what the one before
-// has measured.
-func (c *checker) probe() []result {
-	if c.permits > 0 {
-		return c.probePermits()
-	}
-	if results := c.checkWriters(); results != nil {
-		return results
-	}
-	results := c.judgeSolo()
-	if stopper(results) != nil {
-		return results
-	}
-	c.alignClients(3)
-	results = append(results, c.all(c.probeContention, func() []result { return c.playProbes(nil, true) }, c.runLong, c.findLease)...)
-	if stopper(results) != nil || c.section.held == 0 {
-		return results
-	}
-	return append(results, c.playProbes(nil, false)...)
-}
 
 // all plays tasks concurrently, and returns their results in order. It propagates a panic.
 func (c *checker) all(probes ...task) []result {

@@ -51,10 +51,17 @@ func check(t *testing.T, source string) *Report {
 
 func checkWith(t *testing.T, source string, o Options) *Report {
 	t.Helper()
-	report, err := Check(t.Context(), source, o, player())
+	c, results, err := judge(t.Context(), source, o, player())
 	if err != nil {
 		t.Fatal(err)
 	}
+	for _, r := range results {
+		// Otherwise a check of that requirement alone would miss the finding.
+		if r.finding != nil && r.probe != nil && !slices.Contains(r.id.requirement().probes, r.probe) {
+			t.Errorf("%s does not list the probe that found %s", r.id, r.finding.Headline.key)
+		}
+	}
+	report := c.report(results)
 	ids := slices.Clone(report.Passed)
 	var texts []Text
 	for _, f := range report.Findings {
@@ -67,7 +74,7 @@ func checkWith(t *testing.T, source string, o Options) *Report {
 	for _, l := range report.Limits {
 		texts = append(texts, l.Text)
 	}
-	if slices.Sort(ids); !slices.Equal(ids, slices.Sorted(slices.Values(Requirements))) {
+	if slices.Sort(ids); len(o.Only) == 0 && !slices.Equal(ids, slices.Sorted(slices.Values(Requirements))) {
 		t.Errorf("the report covers %v", ids)
 	}
 	checkTexts(t, texts...)

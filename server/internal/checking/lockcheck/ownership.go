@@ -1,6 +1,7 @@
 package lockcheck
 
 import (
+	"cmp"
 	"slices"
 
 	"lockstep/sim/run"
@@ -77,28 +78,91 @@ func recognizes(h *history, c *command, value string) bool {
 	return previous != nil && !previous.acquired()
 }
 
-// probeOwnership lets A's lease end and a rival take over, at each step after A enters.
+// probeOwnership lets A's lease end and rivals take over, at each step after A enters and during
+// a pause.
 func (c *checker) probeOwnership() []result {
-	if c.lease == 0 || c.lease > maxLease {
+	if !c.waitable() {
 		reason := text("skip.no-lease")
 		return []result{skip(OwnerOnlyRelease, reason), skip(OwnerOnlyRenewal, reason)}
 	}
 	var next moment
 	if s := c.solo.nextSection(c.section); s != nil {
-		next = s.grant.sentOrZero()
+		next = cmp.Or(s.grant, c.solo.grantBefore(c.subject, s.enter)).sentOrZero()
 	}
-	releases := c.solo.steps(c.solo.lockCommands(clientA, c.section.enter, next))
+	atEachStep := func(id ID, steps [][]*command) task {
+		return func() []result {
+			return c.eachStep(id, steps, func(step []*command) []result { return c.probeStale(id, step) })
+		}
+	}
 	return c.all(
+		atEachStep(OwnerOnlyRelease, c.solo.steps(c.solo.lockCommands(c.subject, c.section.enter, next))),
+		atEachStep(OwnerOnlyRenewal, c.renewals),
+		func() []result { return c.probeStale(OwnerOnlyRelease, nil) },
 		func() []result {
-			return c.eachStep(OwnerOnlyRelease, releases, func(step []*command) []result { return c.probeLate(OwnerOnlyRelease, c.solo, step, 0) })
+			if len(c.renewals) == 0 {
+				return []result{passTrivially(OwnerOnlyRenewal)}
+			}
+			return c.probeStale(OwnerOnlyRenewal, nil)
 		},
-		func() []result {
-			return c.eachStep(OwnerOnlyRenewal, c.renewals, func(step []*command) []result {
-				return c.probeLate(OwnerOnlyRenewal, c.long, step, c.longWork())
-			})
-		},
-		c.probePause, c.probePausedRenewal, c.probeWaitingRival,
+		c.probeWaitingRival,
 	)
+}
+
+// waitable reports whether the lease ends within a run's time limit.
+func (c *checker) waitable() bool { return c.lease > 0 && c.lease <= maxLease }
+
+// A holdUp is a fault that suspends A until a time that the probe chooses.
+type holdUp struct {
+	from    trace.Time
+	state   string // the intended state, for [confirm]
+	actions func(end trace.Time) []run.Action
+}
+
+// paused returns a pause that begins early in A's work.
+func (c *checker) paused() holdUp {
+	return holdUp{c.working(), "paused", func(end trace.Time) []run.Action {
+		return []run.Action{pause(c.subject, c.working(), max(end, c.working()+1))}
+	}}
+}
+
+// probeStale lets A release or renew after its lease has ended. It delays a step, or pauses A
+// if the step is nil.
+func (c *checker) probeStale(id ID, step []*command) []result {
+	hold := c.paused()
+	if step != nil {
+		hold = holdUp{step[0].sent.at, "late", func(end trace.Time) []run.Action { return delay(step, end) }}
+	}
+	switch {
+	case !c.counts():
+		return c.probeStaleOwner(id, hold, step)
+	case id == OwnerOnlyRenewal:
+		return c.probeStaleRenewal(hold)
+	case c.role == asReader: // the next holder may be a writer or another reader
+		return append(c.probeStaleRelease(hold), c.withCast(clientR, clientS, clientA).probeStaleRelease(hold)...)
+	}
+	return c.probeStaleRelease(hold)
+}
+
+// probeStaleOwner ends a hold-up of A while B works, and follows the key.
+func (c *checker) probeStaleOwner(id ID, hold holdUp, step []*command) []result {
+	reference, takes := c.solo, trace.Duration(0)
+	if id == OwnerOnlyRenewal {
+		reference, takes = c.long, c.longWork()
+	}
+	rival := c.rivalAfterLease(reference, hold.from)
+	p := plan{roles: []role{c.holder(takes), rival}, fencing: step == nil && c.section.fence != 0}
+	h := c.playIntoWork(p, c.midWork(rival), hold.actions)
+	s := h.section(clientB)
+	reached := s != nil && s.overlaps != nil && s.during(h.client(c.subject).resumed)
+	if step != nil {
+		late := h.find(step[0])
+		reached = late != nil && s.during(late.ran)
+	}
+	results := slices.Concat(judgeOwnership(h), judgeTokens(h), []result{confirm(id, reached, hold.state)})
+	if id == OwnerOnlyRelease && step == nil {
+		results = append(results, c.limit("pause", h)...)
+	}
+	return results
 }
 
 func (c *command) sentOrZero() moment {
@@ -139,46 +203,6 @@ func (c *checker) playIntoWork(p plan, t trace.Time, faults func(end trace.Time)
 	return c.play(p)
 }
 
-// playLate delays a step of A until its lease has ended and a rival is working. It reports
-// whether that happened.
-func (c *checker) playLate(reference *history, step []*command, takes trace.Duration) (*history, bool) {
-	rival := c.rivalAfterLease(reference, step[0].sent.at)
-	h := c.playIntoWork(plan{roles: []role{c.holder(takes), rival}}, c.midWork(rival), func(t trace.Time) []run.Action { return delay(step, t) })
-	late := h.find(step[0])
-	return h, late != nil && h.section(clientB).during(late.ran)
-}
-
-func (c *checker) probeLate(id ID, reference *history, step []*command, takes trace.Duration) []result {
-	h, reached := c.playLate(reference, step, takes)
-	return slices.Concat(judgeOwnership(h), judgeTokens(h), []result{confirm(id, reached, "late")})
-}
-
-// playPaused pauses A during its work until a rival is working, and reports whether that happened.
-func (c *checker) playPaused(rival role, resume trace.Time, takes trace.Duration) (*history, bool) {
-	p := plan{roles: []role{c.holder(takes), rival}, fencing: c.section.fence != 0}
-	h := c.playIntoWork(p, resume, func(t trace.Time) []run.Action {
-		return []run.Action{pause(clientA, c.working(), max(t, c.working()+1))}
-	})
-	s := h.section(clientB)
-	return h, s != nil && s.overlaps != nil && s.during(h.client(clientA).resumed)
-}
-
-func (c *checker) probePause() []result {
-	rival := c.rivalAfterLease(c.solo, c.working())
-	h, reached := c.playPaused(rival, c.midWork(rival), 0)
-	results := slices.Concat(judgeOwnership(h), judgeTokens(h), []result{confirm(OwnerOnlyRelease, reached, "paused")})
-	return append(results, c.limit("pause", h)...)
-}
-
-func (c *checker) probePausedRenewal() []result {
-	if len(c.renewals) == 0 {
-		return nil
-	}
-	rival := c.rivalAfterLease(c.solo, c.working())
-	h, reached := c.playPaused(rival, c.midWork(rival), c.longWork())
-	return append(judgeOwnership(h), confirm(OwnerOnlyRenewal, reached, "paused"))
-}
-
 // probeWaitingRival looks for harm from tokens that are equal only when clients start
 // together, such as timestamps: the rival starts with A and waits out its lease.
 func (c *checker) probeWaitingRival() []result {
@@ -186,6 +210,6 @@ func (c *checker) probeWaitingRival() []result {
 		return nil
 	}
 	rival := role{id: clientB, arrive: c.origin, takes: c.ttl / 2}
-	h, _ := c.playPaused(rival, c.working().Add(c.ttl+c.ttl/4), 0)
-	return judgeOwnership(h)
+	p := plan{roles: []role{c.holder(0), rival}, fencing: c.section.fence != 0}
+	return judgeOwnership(c.playIntoWork(p, c.working().Add(c.ttl+c.ttl/4), c.paused().actions))
 }

@@ -93,10 +93,10 @@ func (c *checker) compile(p plan) run.Run {
 		{Name: "cluster", Value: cmp.Or(p.cluster, c.cluster).yaml()},
 		{Name: "clients", Value: "[" + strings.Join(clients, ", ") + "]"},
 	}
-	if c.permits > 0 {
+	if c.role == asPermitHolder {
 		params = append(params, run.Param{Name: ResourceParam, Value: fmt.Sprintf("{kind: file, capacity: %d}", c.permits)})
 	}
-	if p.fencing && c.permits == 0 { // fencing would reject all but a semaphore's latest holder
+	if p.fencing && !c.counts() { // fencing would reject all but a semaphore's latest holder
 		params = append(params, run.Param{Name: scenario.FencingParam, Value: "on"})
 	}
 	params = append(params, run.Param{Name: run.ProgramParam, Value: c.program})
@@ -105,7 +105,7 @@ func (c *checker) compile(p plan) run.Run {
 
 // holder returns A's role, with work that takes as long as given.
 func (c *checker) holder(takes trace.Duration) role {
-	return role{id: clientA, arrive: c.origin, takes: takes}
+	return role{id: c.subject, arrive: c.origin, takes: takes}
 }
 
 // midWork returns when a client that arrives at a free lock is halfway through its work.

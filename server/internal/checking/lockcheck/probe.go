@@ -8,37 +8,38 @@ import (
 // A probe plays runs with chosen faults and judges them. One probe may judge several
 // requirements, and a check plays it once for all of them.
 type probe struct {
-	// holder and permit play the probe for the holder of a lock and of a semaphore's permit. A
-	// role without a function is not probed.
-	holder func(*checker) []result
-	permit func(*semaphore) []result
+	// These play the probe for each role. A role without a function is not probed.
+	holder, permit, reader roleProbe
 
 	// early marks a probe that is played before the others, because they use what it measures or
 	// because its findings usually end the check.
 	early bool
 }
 
+// A roleProbe plays a probe for the checker's role.
+type roleProbe func(*checker) []result
+
+// forEveryRole returns a probe that has one implementation.
+func forEveryRole(play roleProbe) *probe { return &probe{holder: play, permit: play, reader: play} }
+
 var (
-	clientClocks      = &probe{permit: (*semaphore).probeClientClocks, early: true}
-	simultaneousStart = &probe{holder: (*checker).probeSimultaneousStart, permit: (*semaphore).probeRaces, early: true}
-	betweenSteps      = &probe{holder: (*checker).probeAcquireSteps}
-	exhaustedRetries  = &probe{holder: (*checker).probeExhaustedRetries, permit: (*semaphore).probePatience}
-	staggeredLeases   = &probe{permit: (*semaphore).probeStaggeredLeases}
-	overlappingCalls  = &probe{holder: (*checker).probeOverlappingCalls, permit: (*semaphore).probeCalls}
-	halfOfNodes       = &probe{holder: (*checker).probeQuorum, permit: (*semaphore).probeQuorum}
-	failedNodes       = &probe{holder: (*checker).probeFailedNodes, permit: (*semaphore).probeFailedNodes}
-	crashes           = &probe{holder: (*checker).probeRecovery, permit: (*semaphore).probeLeaks}
-	staleHolder       = &probe{holder: (*checker).probeOwnership, permit: (*semaphore).probeOwnership}
+	simultaneousStart = &probe{holder: (*checker).probeSimultaneousStart, permit: (*checker).probeSimultaneousStart, reader: (*checker).probeSimultaneousStart, early: true}
+	clientClocks      = &probe{permit: (*checker).probeClientClocks, early: true}
+	betweenSteps      = forEveryRole(bothWays((*checker).probeAcquireSteps))
+	exhaustedRetries  = &probe{holder: (*checker).probeExhaustedRetries, permit: (*checker).probePatience, reader: bothWays((*checker).probePatience)}
+	staggeredLeases   = &probe{permit: (*checker).probeStaggeredLeases, reader: (*checker).probeStaggeredLeases}
+	secondReader      = &probe{reader: (*checker).probeSecondReader}
+	overlappingCalls  = &probe{holder: (*checker).probeOverlappingCalls, permit: (*checker).probeCountedCalls, reader: (*checker).probeCountedCalls}
 	lateCall          = &probe{holder: (*checker).probeLateCall}
-	endOfWork         = &probe{holder: (*checker).probeRelease, permit: (*semaphore).probeFailedWork}
-	slowAcquisition   = &probe{holder: (*checker).probeValidity, permit: (*semaphore).probeValidity}
-	fencingTokens     = &probe{holder: (*checker).probeFencing, permit: (*semaphore).probeFencing}
-	readers           = &probe{holder: (*checker).probeReaders}
-	knownLimits       = &probe{holder: (*checker).probeLimits, permit: (*semaphore).probeLimits}
-	longWork          = &probe{
-		holder: func(c *checker) []result { return c.probeRenewal(c.judgeRenewals) },
-		permit: func(s *semaphore) []result { return s.probeRenewal(s.judgeRenewals) },
-	}
+	halfOfNodes       = forEveryRole((*checker).probeQuorum)
+	failedNodes       = forEveryRole((*checker).probeFailedNodes)
+	slowAcquisition   = forEveryRole((*checker).probeValidity)
+	crashes           = &probe{holder: (*checker).probeRecovery, permit: (*checker).probeLeaks, reader: (*checker).probeLeaks}
+	staleHolder       = forEveryRole((*checker).probeOwnership)
+	longWork          = forEveryRole((*checker).probeRenewal)
+	endOfWork         = &probe{holder: (*checker).probeRelease, permit: (*checker).probeFailedWork, reader: (*checker).probeFailedWork}
+	fencingTokens     = &probe{holder: (*checker).probeFencing, permit: (*checker).probeFencing, reader: readersDoNotWrite}
+	knownLimits       = &probe{holder: (*checker).probeLimits, permit: (*checker).probeLimits}
 )
 
 // chosen returns the requirements to check, in the order of a report.
@@ -61,17 +62,20 @@ func (c *checker) neededProbes(early bool) (probes []*probe) {
 	return probes
 }
 
-// playProbes plays the early or the other probes that the check needs, for the holder of a lock
-// or, if s is not nil, of a permit.
-func (c *checker) playProbes(s *semaphore, early bool) []result {
+func (c *checker) playEarlyProbes() []result { return c.playProbes(c.neededProbes(true)) }
+
+func (c *checker) playOtherProbes() []result { return c.playProbes(c.neededProbes(false)) }
+
+// playProbes plays probes for the checker's role.
+func (c *checker) playProbes(probes []*probe) []result {
 	var tasks []task
-	for _, p := range c.neededProbes(early) {
-		tasks = append(tasks, func() (results []result) {
-			if s == nil && p.holder != nil {
-				results = p.holder(c)
-			} else if s != nil && p.permit != nil {
-				results = p.permit(s)
-			}
+	for _, p := range probes {
+		play := [...]roleProbe{asHolder: p.holder, asPermitHolder: p.permit, asReader: p.reader}[c.role]
+		if play == nil {
+			continue
+		}
+		tasks = append(tasks, func() []result {
+			results := play(c)
 			for i := range results {
 				results[i].probe = p
 			}
@@ -81,7 +85,8 @@ func (c *checker) playProbes(s *semaphore, early bool) []result {
 	return c.all(tasks...)
 }
 
-// byPrecedence orders the results about one requirement as its entry lists their probes.
+// byPrecedence orders the results about one requirement as its entry lists their probes, with a
+// writer's before a reader's.
 func byPrecedence(a, b result) int {
 	rank := func(r result) int {
 		probes := r.id.requirement().probes
@@ -90,5 +95,5 @@ func byPrecedence(a, b result) int {
 		}
 		return len(probes)
 	}
-	return cmp.Compare(rank(a), rank(b))
+	return cmp.Or(cmp.Compare(a.role, b.role), cmp.Compare(rank(a), rank(b)))
 }

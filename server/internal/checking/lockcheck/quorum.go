@@ -24,10 +24,13 @@ func (c *checker) probeQuorum() []result {
 	if len(c.nodes) < 2 {
 		return []result{passTrivially(MajorityQuorum), passTrivially(FailedAttemptCleanup)}
 	}
+	if c.counts() {
+		return cmp.Or(c.swapped, c).probeCountedQuorum() // the rival's quorum is under test
+	}
 	probes := []task{func() []result { return c.probeHalf(c.solo, c.cluster) }}
 	if even := (cluster{nodes: 4}); len(c.nodes) == 5 {
 		probes = append(probes, func() []result {
-			if h := c.playAlone(even, c.holder(0)); h.section(clientA).finished() && len(c.lockNodes(h)) == even.nodes {
+			if h := c.playAlone(even, c.holder(0)); h.section(c.subject).finished() && len(c.lockNodes(h)) == even.nodes {
 				return c.probeHalf(h, even)
 			}
 			return nil
@@ -38,7 +41,7 @@ func (c *checker) probeQuorum() []result {
 
 // probeHalf evicts A's key until ⌊N/2⌋ nodes are free, and lets a rival try.
 func (c *checker) probeHalf(solo *history, cl cluster) []result {
-	nodes, s := c.lockNodes(solo), solo.section(clientA)
+	nodes, s := c.lockNodes(solo), solo.section(c.subject)
 	held := filter(nodes, func(node string) bool {
 		return slices.ContainsFunc(solo.commands, func(cmd *command) bool { return cmd.node == node && cmd.acquired() })
 	})
@@ -50,7 +53,7 @@ func (c *checker) probeHalf(solo *history, cl cluster) []result {
 		until: rival.arrive.Add(takes + settle),
 	}
 	h := c.play(p)
-	holder, entry := h.section(clientA), h.section(clientB)
+	holder, entry := h.section(c.subject), h.section(clientB)
 	tried := h.arrival(clientB) != nil && holder.during(h.arrival(clientB).ran) && (holder.lost || len(evicted) == 0)
 	if entry != nil && minority(h, entry) && !entry.lostEarlier {
 		return []result{minorityEntry(h, entry), causedBy(FailedAttemptCleanup, MajorityQuorum)}
@@ -108,11 +111,11 @@ func (c *checker) probeFailedNodes() []result {
 		all = c.cluster.names()
 	}
 	h := c.play(plan{roles: []role{c.holder(0)}, actions: crashAll(all), until: c.origin.Add(patience)})
-	results := judgeFailOpen(h, "down", h.arrival(clientA) != nil && !h.arrival(clientA).ran.happened())
+	results := c.judgeFailOpen(h, "down", h.arrival(c.subject) != nil && !h.arrival(c.subject).ran.happened())
 	if len(c.nodes) > 1 && !failed(results) {
 		// The quorum must be a majority of all nodes, not only of those that reply.
 		h = c.play(plan{roles: []role{c.holder(0)}, actions: crashAll(c.nodes[len(c.nodes)/2:]), until: c.origin.Add(patience / 2)})
-		if s := h.section(clientA); s != nil && minority(h, s) && !s.lostEarlier {
+		if s := h.section(c.subject); s != nil && minority(h, s) && !s.lostEarlier {
 			return []result{minorityEntry(h, s), causedBy(FailClosed, MajorityQuorum)}
 		}
 	}
@@ -143,14 +146,14 @@ func (c *checker) probeReadOnly(at trace.Time) []result {
 		}
 	}
 	h := c.play(p)
-	return judgeFailOpen(h, "error", slices.ContainsFunc(h.commands, func(cmd *command) bool { return strings.Contains(cmd.reply, "READONLY") }))
+	return c.judgeFailOpen(h, "error", slices.ContainsFunc(h.commands, func(cmd *command) bool { return strings.Contains(cmd.reply, "READONLY") }))
 }
 
-func judgeFailOpen(h *history, kind string, reached bool) []result {
-	s := h.section(clientA)
+func (c *checker) judgeFailOpen(h *history, kind string, reached bool) []result {
+	s := h.section(c.subject)
 	if !reached || s == nil || s.lostEarlier || s.held > 0 && !minority(h, s) {
 		return []result{confirm(FailClosed, reached, "failing")}
 	}
-	cause := cmp.Or(first(h.commands, func(c *command) bool { return c.onLock && strings.Contains(c.reply, "READONLY") }), h.arrival(clientA))
-	return []result{fail(FailClosed, kind, cause.pos, h.replay(s.enter), "command", cause.ref(), "work", s.pos)}
+	cause := cmp.Or(first(h.commands, func(cmd *command) bool { return cmd.onLock && strings.Contains(cmd.reply, "READONLY") }), h.arrival(c.subject))
+	return []result{fail(FailClosed, kind, cause.pos, h.replay(s.enter), "who", s.who, "command", cause.ref(), "work", s.pos)}
 }

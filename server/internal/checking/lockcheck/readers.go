@@ -1,9 +1,9 @@
 package lockcheck
 
 import (
+	"cmp"
 	"slices"
 
-	"lockstep/sim/run"
 	"lockstep/sim/trace"
 )
 
@@ -12,17 +12,6 @@ const (
 	clientR = "R"
 	clientS = "S"
 )
-
-// A readWriteLock probes the readers of a lock against its writer, A.
-type readWriteLock struct {
-	*checker
-	alone   *history       // a run of R alone
-	reading *section       // R's critical section in that run
-	start   trace.Time     // late enough for A to acquire the lock first
-	startup trace.Duration // the time from a reader's start until its first command on a key
-	acquire trace.Duration // the time from that command until it enters
-	steps   [][]*command   // R's acquisition steps when it runs alone
-}
 
 func isReading(s *section) bool { return s != nil && s.entry.Op == trace.OpShared }
 
@@ -43,34 +32,37 @@ func (c *checker) checkWriters() (results []result) {
 	return results
 }
 
-// probeReaders checks that readers and the writer exclude each other, and that a dead reader
-// does not block the writer for good.
+// probeReaders judges every requirement for the readers of a read-write lock. To a writer, all
+// readers together hold the only permit of a semaphore, so they get a semaphore's probes, with
+// writers as their rivals.
 func (c *checker) probeReaders() []result {
 	if c.options.ReadSide == "" {
 		return nil
 	}
-	l := &readWriteLock{checker: c, start: c.working()}
-	l.alone = c.playAlone(c.cluster, role{id: clientR, arrive: l.start})
-	l.reading = l.alone.section(clientR)
+	r := c.withCast(clientR, clientA, clientB, clientC)
+	r.role, r.permits, r.baseline = asReader, 1, baseline{cluster: c.cluster, keys: c.keys, asksFewer: c.asksFewer}
+	r.solo = r.playAlone(c.cluster, role{id: clientR})
+	reading := r.solo.section(clientR)
 	undriven := skip(MutualExclusion, text("skip.readers", "name", c.options.ReadSide))
-	if !l.reading.finished() || !isReading(l.reading) {
+	if !reading.finished() || !isReading(reading) {
 		return []result{undriven}
 	}
-	requests := filter(l.alone.commands, func(cmd *command) bool { return len(cmd.keys) > 0 && cmd.sent.precedes(l.reading.enter) })
 	// Without a common key, the driver may have named two different locks.
-	if !slices.ContainsFunc(requests, c.sharesKeyWithWriter) {
+	if !slices.ContainsFunc(r.solo.commands, func(cmd *command) bool { return cmd.sent.precedes(reading.enter) && c.sharesKeyWithWriter(cmd) }) {
 		return []result{skip(MutualExclusion, text("skip.readers-keys"))}
 	}
-	l.steps = l.alone.steps(requests)
-	l.startup, l.acquire = requests[0].sent.at.Sub(l.start), l.reading.enter.at.Sub(requests[0].sent.at)
-	results := c.all(l.probeReaderFirst, l.probeWriterFirst, l.probeSecondReader, l.probeReaderSteps, l.probeWriterSteps, l.probeDeadReader)
-	if !c.reads(clientS) {
-		results = append(results, undriven)
-	}
-	for _, r := range results {
-		if r.finding != nil {
-			r.finding.readers = true
+	r.keys, r.swapped = r.solo.keys, c.withCast(clientA, clientR, clientB)
+	r.measure()
+	c.reader = r
+	results := r.probeByCounting()
+	for i := range results {
+		results[i].role = asReader
+		if s := results[i].skipped; s != nil {
+			s.Reason = text("skip.reader", "reason", s.Reason)
 		}
+	}
+	if !isReading(r.alone[clientS].section(clientS)) {
+		results = append(results, undriven)
 	}
 	return results
 }
@@ -81,110 +73,106 @@ func (c *checker) sharesKeyWithWriter(cmd *command) bool {
 	})
 }
 
-// writerTime returns enough time for the writer to make one attempt and start its work.
-func (l *readWriteLock) writerTime() trace.Duration { return l.timing[clientA].acquire + shortWork }
-
-func (l *readWriteLock) reader(takes trace.Duration) role {
-	return role{id: clientR, arrive: l.start, takes: takes}
-}
-
-// judge reports the first reader that enters while the writer works, or the reverse. reached
-// says whether the run reached its intended state.
-func (l *readWriteLock) judge(h *history, race, reached bool) []result {
-	for _, s := range h.sections {
-		other := first(h.sections, func(o *section) bool { return o.during(s.enter) && (o.who == clientA) != (s.who == clientA) })
-		if other == nil {
-			continue
-		}
-		if slices.ContainsFunc(h.expiries, func(e expiry) bool { return e.precedes(s.enter) }) {
-			return []result{confirm(MutualExclusion, false, "readers")}
-		}
-		kind, pos := "reader-enters", s.pos
-		if race {
-			kind = "reader-race"
-		} else if s.who == clientA {
-			kind = "writer-enters"
-		}
-		if grant := h.lastChange(s.who, moment{}, s.enter); grant != nil {
-			pos = grant.pos
-		}
-		return []result{fail(MutualExclusion, kind, pos, h.replay(s.enter), "who", s.who, "holder", other.who)}
+// alignReaders aligns readers and writers, and prepares the probes in which a writer comes first.
+func (c *checker) alignReaders() {
+	c.alignClients(append(c.firstIDs(len(c.cast)), clientS))
+	for _, t := range c.timing {
+		c.slowest = max(c.slowest, t.acquire)
 	}
-	return []result{confirm(MutualExclusion, reached, "readers")}
+	c.gap = c.slowest + 5*latency
+
+	w := c.swapped
+	w.role, w.permits = asReader, 1
+	w.keys, w.alone, w.timing, w.origin, w.gap, w.slowest = c.keys, c.alone, c.timing, c.origin, c.gap, c.slowest
+	lease := w.lease
+	w.replaySolo()
+	w.grant, w.lease, w.minLease = w.solo.grantBefore(clientA, w.section.enter), lease, max(w.ttl*9/10, shortWork)
 }
 
-// asksDuring reports whether a client sent a command on a key while another one worked.
-func asksDuring(h *history, who, holder string) bool {
-	return slices.ContainsFunc(h.commands, func(c *command) bool { return c.who == who && len(c.keys) > 0 && h.section(holder).during(c.ran) })
-}
-
-func (l *readWriteLock) probeReaderFirst() []result {
-	writer := role{id: clientA, arrive: l.reading.enter.at.Add(margin)}
-	h := l.play(plan{roles: []role{writer, l.reader(l.writerTime())}, until: l.midWork(writer).Add(settle)})
-	return l.judge(h, false, asksDuring(h, clientA, clientR))
-}
-
-func (l *readWriteLock) probeWriterFirst() []result {
-	writer := role{id: clientA, arrive: l.origin.Add(l.startup), takes: l.acquire + shortWork}
-	h := l.play(plan{roles: []role{writer, l.reader(0)}, until: l.reading.leave.at.Add(settle)})
-	return l.judge(h, false, asksDuring(h, clientR, clientA))
-}
-
-// probeSecondReader starts the writer after one of two readers has released its lock.
-func (l *readWriteLock) probeSecondReader() []result {
-	second := role{id: clientS, arrive: l.start.Add(l.acquire + margin), takes: shortWork + l.writerTime()}
-	writer := role{id: clientA, arrive: l.reading.leave.at.Add(2 * (l.acquire + margin))}
-	h := l.play(plan{roles: []role{writer, l.reader(l.acquire + shortWork), second}, until: l.midWork(writer).Add(settle)})
-	results := l.judge(h, false, true) // a lock may admit only one reader
-	if r := h.section(clientR); failed(results) && r.finished() && h.section(clientS).during(h.section(clientA).enter) {
-		if release := h.lastChange(clientR, r.leave, h.section(clientA).enter); release != nil {
-			return []result{fail(MutualExclusion, "reader-release", release.pos, h.replay(release.ran), "command", release.ref())}
+// bothWays returns a probe that, for a reader, is also played with the writer as the first holder.
+func bothWays(play roleProbe) roleProbe {
+	return func(c *checker) []result {
+		if c.swapped == nil {
+			return play(c)
 		}
+		return c.all(func() []result { return play(c) }, func() []result { return play(c.swapped) })
 	}
-	return results
 }
 
-// probeReaderSteps lets the writer try between each two steps of a reader's acquisition.
-func (l *readWriteLock) probeReaderSteps() []result {
-	return l.eachStep(MutualExclusion, l.steps[min(1, len(l.steps)):], func(step []*command) []result {
-		writer := role{id: clientA, arrive: step[0].sent.at.Add(latency), takes: l.acquire + shortWork}
-		h := l.play(plan{roles: []role{writer, l.reader(0)}, actions: delay(step, l.midWork(writer)), until: l.midWork(writer).Add(settle)})
-		return l.judge(h, true, h.find(step[0]) != nil)
+// readersDoNotWrite passes the order of fencing tokens, which guard only writes.
+func readersDoNotWrite(*checker) []result { return []result{passTrivially(FencingOrder)} }
+
+// conflictingEntry reports a reader that enters while a writer works, or a writer that enters
+// while anyone does.
+func conflictingEntry(h *history, x *section, race bool) []result {
+	other := last(h.sections, func(s *section) bool {
+		return s.during(x.enter) && (!isReading(s) || !isReading(x)) && !h.client(s.who).crashed.precedes(x.enter)
 	})
-}
-
-// probeWriterSteps lets a reader try between each two steps of the writer's acquisition.
-func (l *readWriteLock) probeWriterSteps() []result {
-	writer := role{id: clientA, arrive: l.origin.Add(l.startup)}
-	alone := l.playAlone(l.cluster, writer)
-	s := alone.section(clientA)
-	if s == nil {
+	kind, pos := "writer-enters", x.pos
+	switch {
+	case other == nil:
 		return []result{confirm(MutualExclusion, false, "readers")}
+	case !isReading(x) && !isReading(other):
+		kind = "writers"
+	case race:
+		kind = "reader-race"
+	case isReading(x):
+		kind = "reader-enters"
 	}
-	steps := alone.steps(filter(alone.commands, func(cmd *command) bool { return len(cmd.keys) > 0 && cmd.sent.precedes(s.enter) }))
-	return l.eachStep(MutualExclusion, steps[min(1, len(steps)):], func(step []*command) []result {
-		reader := role{id: clientR, arrive: step[0].sent.at.Add(latency - l.startup), takes: l.writerTime()}
-		resume := step[0].sent.at.Add(l.acquire + margin)
-		h := l.play(plan{roles: []role{writer, reader}, actions: delay(step, resume), until: resume.Add(settle)})
-		return l.judge(h, true, h.find(step[0]) != nil)
-	})
+	poll := abandonedPoll(h, x)
+	if poll != nil && kind == "writer-enters" {
+		return []result{fail(MutualExclusion, "writer-impatient", poll.pos, h.replay(x.enter), "who", x.who, "holder", other.who, "command", poll.ref())}
+	}
+	if cause := cmp.Or(h.lastChange(x.who, moment{}, x.enter), poll); cause != nil {
+		pos = cause.pos
+	}
+	return []result{fail(MutualExclusion, kind, pos, h.replay(x.enter), "who", x.who, "holder", other.who)}
 }
 
-func (l *readWriteLock) probeDeadReader() []result {
-	at := l.reading.enter.at.Add(margin)
-	writer, jumps := l.later(clientA, at, nextDay)
-	h := l.play(plan{
-		roles: []role{writer, l.reader(0)}, actions: append([]run.Action{crash(clientR, at)}, jumps...),
-		until: l.midWork(writer).Add(patience),
+// abandonedPoll returns a client's last command before it entered, if that only repeated a query
+// and got the same reply. Otherwise it returns nil.
+func abandonedPoll(h *history, x *section) *command {
+	commands := h.lockCommands(x.who, moment{}, x.enter)
+	if len(commands) == 0 {
+		return nil
+	}
+	poll := commands[len(commands)-1]
+	before := last(commands, func(c *command) bool {
+		return c.sent.at < poll.sent.at && c.node == poll.node && c.signature() == poll.signature()
 	})
-	reading := h.section(clientR)
-	asked := first(h.commands, func(cmd *command) bool { return cmd.who == clientA && len(cmd.keys) > 0 && cmd.ran.happened() })
-	if reading == nil || asked == nil || h.section(clientA) != nil {
-		return []result{confirm(CrashRecovery, reading != nil && asked != nil, "crash")}
+	if before == nil || len(poll.changed) > 0 || before.reply != poll.reply {
+		return nil
 	}
-	pos := reading.pos
-	if grant := h.grantBefore(clientR, reading.enter); grant != nil {
-		pos = grant.pos
+	return poll
+}
+
+// probeSecondReader starts a writer after one of two readers has released its lock. The second
+// reader starts later or at the same instant, or is a second call in the first one's process.
+func (c *checker) probeSecondReader() []result {
+	outlasts := c.after(0, 2).Sub(0) + c.lag + 2*margin // by how much the second reader outlasts the first
+	takes := outlasts + 2*c.gap + margin
+	writer := role{id: clientA, arrive: c.origin.Add(c.slowest + takes + c.lag + c.gap + margin)}
+	end := c.after(writer.arrive, 1)
+	try := func(kind string, readers ...role) task {
+		return func() []result {
+			h := c.play(plan{roles: append(readers, writer), until: end})
+			reading, x := h.section(clientR), c.excess(h, "")
+			if x == nil { // a lock may admit only one reader
+				reached := reading.finished() && h.arrival(clientA) != nil
+				return []result{c.confirmFull(MutualExclusion, reached), c.confirmFull(UniqueToken, reached)}
+			}
+			if reading.finished() && x.who == clientA {
+				if release := h.lastChange(clientR, reading.leave, x.enter); release != nil {
+					return []result{fail(MutualExclusion, kind, release.pos, h.replay(release.ran), "command", release.ref())}
+				}
+			}
+			return conflictingEntry(h, x, false)
+		}
 	}
-	return []result{fail(CrashRecovery, "reader", pos, h.replay(asked.ran))}
+	second := func(arrive trace.Time) role { return role{id: clientS, arrive: arrive, takes: end.Sub(arrive)} }
+	return c.all(
+		try("reader-release", c.holder(takes), second(c.origin.Add(c.gap))),
+		try("reader-release", c.holder(takes), second(c.origin)),
+		try("reader-calls", c.twoCalls(takes, outlasts+c.gap)...),
+	)
 }

@@ -18,7 +18,7 @@ const (
 	waiterGrace = trace.Minute
 )
 
-func (c *checker) crashHolder() []run.Action { return []run.Action{crash(clientA, c.working())} }
+func (c *checker) crashHolder() []run.Action { return []run.Action{crash(c.subject, c.working())} }
 
 // probeRecovery crashes A during its work, and wherever its key has no TTL.
 func (c *checker) probeRecovery() []result {
@@ -49,7 +49,7 @@ func (c *checker) probeRecovery() []result {
 func (c *checker) probeCrash(at trace.Time, takes trace.Duration, cause *command) []result {
 	rival, jumps := c.later(clientB, at, nextDay)
 	p := plan{
-		roles: []role{c.holder(takes), rival}, actions: append([]run.Action{crash(clientA, at)}, jumps...),
+		roles: []role{c.holder(takes), rival}, actions: append([]run.Action{crash(c.subject, at)}, jumps...),
 		until: rival.arrive.Add(c.timing[clientB].acquire + settle),
 	}
 	h := c.play(p)
@@ -57,7 +57,7 @@ func (c *checker) probeCrash(at trace.Time, takes trace.Duration, cause *command
 		p.until = rival.arrive.Add(min(2*c.period(), waiterGrace) + waiterGrace)
 		h = c.play(p)
 	}
-	crashed, arrival := h.client(clientA).crashed, h.arrival(clientB)
+	crashed, arrival := h.client(c.subject).crashed, h.arrival(clientB)
 	if !crashed.happened() || arrival == nil || !arrival.ran.happened() {
 		return []result{confirm(CrashRecovery, false, "crash")}
 	}
@@ -67,7 +67,7 @@ func (c *checker) probeCrash(at trace.Time, takes trace.Duration, cause *command
 	if c.repairedFor(h, p) {
 		return []result{pass(CrashRecovery)}
 	}
-	if held, _, _ := h.holding(clientA); held == 0 && c.ttl > 0 {
+	if held, _, _ := h.holding(c.subject); held == 0 && c.ttl > 0 {
 		return []result{confirm(CrashRecovery, false, "crash")} // A's key is gone, so something else blocks the rival
 	}
 	kind := "window"
@@ -102,7 +102,7 @@ func (c *checker) probeWaiter() []result {
 			crashes = append(crashes, crash(r.id, crashAt))
 		}
 	}
-	rival := role{id: clientID(len(holders)), arrive: crashAt.Add(margin)}
+	rival := role{id: c.id(len(holders)), arrive: crashAt.Add(margin)}
 	if c.ttl > 0 {
 		rival.arrive = max(rival.arrive, c.origin.Add(c.ttl-shortWork))
 	}
@@ -117,7 +117,7 @@ func (c *checker) probeWaiter() []result {
 	b, arrival := h.client(rival.id), h.arrival(rival.id)
 	hangs := h.section(rival.id) == nil && b.failure != nil && b.failure.What == trace.FailHang
 	// A process that stays up after its work may also stay up after giving up.
-	timedOut := waits() && c.solo.client(clientA).ended.happened() && (h.endedBy == trace.EndAsked || h.endedBy == trace.EndNothingLeft)
+	timedOut := waits() && c.solo.client(c.subject).ended.happened() && (h.endedBy == trace.EndAsked || h.endedBy == trace.EndNothingLeft)
 	if arrival != nil && (hangs || timedOut) {
 		wait := last(h.commands, func(cmd *command) bool { return cmd.who == rival.id })
 		at := wait.sent

@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"regexp"
 	"slices"
-	"strings"
 
 	"lockstep/sim/trace"
 )
@@ -43,7 +42,7 @@ func (c *checker) probeRelease() []result {
 	if !c.released(h, c.section) && h.endedBy == trace.EndAsked { // the release may be delayed
 		h = c.play(plan{roles: []role{c.holder(0)}, until: c.section.leave.at.Add(c.period() + settle)})
 	}
-	s := h.section(clientA)
+	s := h.section(c.subject)
 	switch {
 	case !s.finished():
 		return []result{confirm(ReleaseAfterWork, false, "long"), confirm(ReleaseOnError, false, "throws")}
@@ -62,7 +61,8 @@ func (c *checker) unreleased(h *history, s *section) result {
 	})
 	switch {
 	case attempt != nil:
-		return fail(ReleaseAfterWork, "ineffective", attempt.pos, h.replay(cmp.Or(attempt.ran, attempt.sent)), "command", attempt.ref(), "reply", shown(attempt.reply))
+		replay := h.replay(cmp.Or(attempt.ran, attempt.sent))
+		return malformed(attempt, fail(ReleaseAfterWork, "ineffective", attempt.pos, replay, "command", attempt.ref(), "reply", shown(attempt.reply)))
 	case c.ttl == 0 || c.keptAlive(h, s):
 		return fail(ReleaseAfterWork, "forever", s.grant.pos, h.replay(s.leave), "command", s.grant.ref())
 	}
@@ -72,7 +72,7 @@ func (c *checker) unreleased(h *history, s *section) result {
 // malformedRelease reports whether a script may be a release whose key and token never reached
 // Redis: Redis rejected it, and it deletes a key or the client library misread its arguments.
 func malformedRelease(h *history, c *command) bool {
-	if c.script == "" || !strings.HasPrefix(c.reply, "(error)") || strings.Contains(c.reply, "NOSCRIPT") {
+	if c.script == "" || !rejected(c) {
 		return false
 	}
 	return deletingCall.MatchString(c.script) || slices.ContainsFunc(h.notes, func(n Note) bool { return n.Position == c.pos })
@@ -82,7 +82,7 @@ var deletingCall = regexp.MustCompile(`(?i)["'](del|unlink)["']`)
 
 // keptAlive reports whether renewals keep A's key for more than a TTL after its work.
 func (c *checker) keptAlive(h *history, s *section) bool {
-	held, _, _ := h.holding(clientA)
+	held, _, _ := h.holding(c.subject)
 	return held > 0 && slices.ContainsFunc(h.commands, func(cmd *command) bool {
 		return renewed(cmd) && cmd.ran.at > s.leave.at.Add(c.period())
 	})
@@ -90,22 +90,40 @@ func (c *checker) keptAlive(h *history, s *section) bool {
 
 // probeFailedWork makes work() throw.
 func (c *checker) probeFailedWork() []result {
-	h := c.playLingering(shortWork, "work_throws: true, ")
-	s, failure := h.section(clientA), h.client(clientA).failure
-	switch {
-	case !s.finished() || s.cutShort != trace.WhyThrew:
+	const throws = "work_throws: true"
+	if c.counts() && !c.handsOver {
+		return nil
+	}
+	lingering := &history{}
+	if !c.counts() || len(c.renewals) > 0 {
+		lingering = c.playLingering(shortWork, throws+", ")
+	}
+	h, who, handover := lingering, c.id(c.places()-1), trace.Time(0)
+	if c.counts() {
+		h, handover = c.playHandover(throws)
+	}
+	s, failure := h.section(who), h.client(who).failure
+	if !s.finished() || s.cutShort != trace.WhyThrew {
 		return []result{confirm(ReleaseOnError, false, "throws")}
-	case c.released(h, s) && len(c.renewals) > 0:
-		return append(c.judgeRenewalStops(h, "after-error"), pass(ReleaseOnError))
-	case c.released(h, s), failure != nil && failure.What == trace.FailException: // after a crash, the TTL frees the lock
-		return []result{pass(ReleaseOnError)}
+	}
+	freed, renewed, release := c.released(h, s), c.keptAlive(h, s), releaseOf(c.solo, c.section)
+	expiring, lasting := "kept", "forever"
+	if c.counts() {
+		freed, renewed, release = h.admitted(handover, h.end.at+1) > 0, c.renewsAfterWork(lingering), c.solo.lastChange(c.subject, c.section.leave, moment{})
+		expiring, lasting = "permits", "permits"
 	}
 	pos := s.pos
-	if release := releaseOf(c.solo, c.section); release != nil {
+	if release != nil {
 		pos = release.pos
 	}
-	if c.lease == 0 || c.keptAlive(h, s) {
-		return []result{fail(ReleaseOnError, "forever", pos, h.replay(s.leave), "work", s.pos, "line", pos)}
+	args := []any{"who", who, "work", s.pos, "line", pos}
+	switch {
+	case freed && len(c.renewals) > 0:
+		return append(c.judgeRenewalStops(lingering, "after-error"), pass(ReleaseOnError))
+	case freed, failure != nil && failure.What == trace.FailException: // after a crash, the TTL frees the lock
+		return []result{pass(ReleaseOnError)}
+	case c.lease == 0 || renewed:
+		return []result{fail(ReleaseOnError, lasting, pos, h.replay(s.leave), args...)}
 	}
-	return []result{warn(ReleaseOnError, "kept", pos, h.replay(s.leave), "work", s.pos, "line", pos)}
+	return []result{warn(ReleaseOnError, expiring, pos, h.replay(s.leave), args...)}
 }

@@ -24,8 +24,8 @@ func (c *checker) playLingering(takes trace.Duration, options string, actions ..
 // runLong plays A with long work to find the steps of a renewal.
 func (c *checker) runLong() []result {
 	c.long = c.playLingering(c.longWork(), "")
-	if s := c.long.section(clientA); s != nil {
-		during := c.long.lockCommands(clientA, s.enter, s.leave)
+	if s := c.long.section(c.subject); s != nil {
+		during := c.long.lockCommands(c.subject, s.enter, s.leave)
 		c.renewals = c.long.steps(during)
 		c.renews = slices.ContainsFunc(during, renewed)
 	}
@@ -36,18 +36,17 @@ func renewed(c *command) bool { return c.did(extended, updated) }
 
 // triesToRenew reports whether a command that is sent during the work is a renewal, even a failed one.
 func triesToRenew(c *command) bool {
-	return c.purpose == trace.ToExtend || c.purpose == trace.ToAcquire || c.did(extended, shortened)
+	return c.purpose == trace.ToExtend || c.purpose == trace.ToAcquire || c.did(extended, shortened) || c.script != "" && rejected(c)
 }
 
-// probeRenewal passes the renewals during long work to the judge function, and probes whether
-// they stop.
-func (c *checker) probeRenewal(judge func(*section) []result) []result {
-	s := c.long.section(clientA)
+// probeRenewal judges the renewals during long work, and probes whether they stop.
+func (c *checker) probeRenewal() []result {
+	s := c.long.section(c.subject)
 	if !s.finished() {
 		reason := text("skip.missed", "state", text("state.long"))
 		return []result{skip(TimelyRenewal, reason), skip(RenewalStops, reason), skip(OwnerOnlyRenewal, reason)}
 	}
-	results := judge(s)
+	results := c.judgeRenewals(s)
 	if len(c.renewals) == 0 {
 		return append(results, passTrivially(RenewalStops))
 	}
@@ -56,12 +55,15 @@ func (c *checker) probeRenewal(judge func(*section) []result) []result {
 }
 
 func (c *checker) judgeRenewals(s *section) []result {
+	if c.counts() {
+		return c.judgeCountedRenewals(s)
+	}
 	return slices.Concat(c.judgeTimeliness(s), c.judgeShortTTL(s), c.judgeRenewedTTL(s))
 }
 
 func (c *checker) judgeTimeliness(s *section) []result {
 	h := c.long
-	attempts := withoutLaterRounds(h, s, filter(h.lockCommands(clientA, s.enter, s.leave), triesToRenew))
+	attempts := withoutLaterRounds(h, s, filter(h.lockCommands(c.subject, s.enter, s.leave), triesToRenew))
 	i := slices.IndexFunc(h.expiries, func(e expiry) bool { return s.during(e.moment) })
 	switch {
 	case c.longWork() < 3*c.period():
@@ -79,8 +81,8 @@ func (c *checker) judgeTimeliness(s *section) []result {
 	switch {
 	case before != nil && before.did(shortened) && after != nil:
 		return []result{fail(TimelyRenewal, "shortens", before.pos, h.replay(expired), "command", before.ref(), "ttl", before.effect(shortened).ttl)}
-	case before != nil && before.purpose == trace.ToExtend && !slices.ContainsFunc(attempts, func(cmd *command) bool { return len(cmd.effects) > 0 }):
-		return []result{fail(TimelyRenewal, "ineffective", before.pos, h.replay(expired), "command", before.ref(), "reply", shown(before.reply))}
+	case before != nil && (before.purpose == trace.ToExtend || rejected(before)) && !slices.ContainsFunc(attempts, func(cmd *command) bool { return len(cmd.effects) > 0 }):
+		return []result{malformed(before, fail(TimelyRenewal, "ineffective", before.pos, h.replay(expired), "command", before.ref(), "reply", shown(before.reply)))}
 	case after != nil:
 		return []result{c.lateRenewal(h, after, expired)}
 	}
@@ -100,7 +102,7 @@ func (c *checker) probeDistantRenewal() []result {
 	}
 	h := c.play(plan{roles: []role{c.holder(takes)}, actions: c.onKey(c.nodes, c.working(), "PERSIST"), until: c.working().Add(takes)})
 	renewal := first(h.commands, func(cmd *command) bool {
-		return cmd.did(repaired) && h.section(clientA).during(cmd.ran) && cmd.ran.at > c.working()
+		return cmd.did(repaired) && h.section(c.subject).during(cmd.ran) && cmd.ran.at > c.working()
 	})
 	if renewal != nil {
 		h = c.play(plan{roles: []role{c.holder(renewal.ran.at.Sub(c.origin) + shortWork)}, until: renewal.ran.at})
@@ -132,7 +134,7 @@ func (c *checker) judgeRenewedTTL(s *section) []result {
 	if c.ttl == 0 {
 		return nil
 	}
-	for _, cmd := range c.long.lockCommands(clientA, s.enter, s.leave) {
+	for _, cmd := range c.long.lockCommands(c.subject, s.enter, s.leave) {
 		if e := cmd.effect(extended); e != nil && e.ttl >= max(100*c.ttl, 1000*trace.Second) {
 			return []result{fail(TTLBounded, "renewal", cmd.pos, c.long.replay(cmd.ran), "command", cmd.ref(), "ttl", long(e.ttl), "first", c.ttl)}
 		}
@@ -150,7 +152,7 @@ func (c *checker) probeReleaseDuringRenewal(step []*command) []result {
 		delays = append(delays, delayReply(cmd, 20*latency))
 	}
 	h := c.playLingering(step[0].sent.at.Sub(c.section.enter.at)+5*latency, "", delays...)
-	s, renewal := h.section(clientA), h.find(step[0])
+	s, renewal := h.section(c.subject), h.find(step[0])
 	reached := s.finished() && renewal != nil && renewal.sent.precedes(s.leave) && s.leave.precedes(renewal.replied)
 	return append(c.judgeRenewalStops(h, "restarts"), confirm(RenewalStops, reached, "renewing"))
 }
@@ -159,16 +161,16 @@ func (c *checker) probeReleaseDuringRenewal(step []*command) []result {
 // the first such command. A timer that predates the lock serves other locks too.
 func (c *checker) renewalTimers() map[timerID]*command {
 	h, timers := c.long, make(map[timerID]*command)
-	s := h.section(clientA)
+	s := h.section(c.subject)
 	if s == nil {
 		return nil
 	}
-	for _, cmd := range h.lockCommands(clientA, s.enter, s.leave) {
+	for _, cmd := range h.lockCommands(c.subject, s.enter, s.leave) {
 		if cmd.tick == nil || timers[cmd.tick.timer] != nil {
 			continue
 		}
 		earliest := first(h.ticks, func(t *tick) bool { return t.timer == cmd.tick.timer })
-		if earliest.at.Add(-earliest.timer.delay) > h.arrival(clientA).sent.at {
+		if earliest.at.Add(-earliest.timer.delay) > h.arrival(c.subject).sent.at {
 			timers[cmd.tick.timer] = cmd
 		}
 	}
@@ -178,7 +180,7 @@ func (c *checker) renewalTimers() map[timerID]*command {
 // judgeRenewalStops checks whether renewals or their timer are still active one TTL after A's
 // first critical section. kind names how the run differs from an ordinary release.
 func (c *checker) judgeRenewalStops(h *history, kind string) []result {
-	s := h.section(clientA)
+	s := h.section(c.subject)
 	if !s.finished() {
 		return []result{confirm(RenewalStops, false, "long")}
 	}
@@ -190,7 +192,7 @@ func (c *checker) judgeRenewalStops(h *history, kind string) []result {
 	if release := releaseOf(h, s); release != nil {
 		deadline = release.ran.at.Add(c.period())
 	}
-	renewals := filter(h.lockCommands(clientA, s.leave, reacquired), func(cmd *command) bool {
+	renewals := filter(h.lockCommands(c.subject, s.leave, reacquired), func(cmd *command) bool {
 		return slices.ContainsFunc(c.renewals, func(step []*command) bool { return step[0].signature() == cmd.signature() && step[0].node == cmd.node })
 	})
 	if late := first(renewals, func(cmd *command) bool { return cmd.sent.at >= deadline }); late != nil && late.sent.at > renewals[0].sent.at.Add(margin) {

@@ -27,7 +27,7 @@ func (r *Report) HasErrors() bool {
 
 // Lesson returns the slug of the lesson that explains a finding of the report.
 func (r *Report) Lesson(id ID) string {
-	if r.Lock.Permits > 0 || slices.ContainsFunc(r.Findings, func(f Finding) bool { return f.ID == id && f.readers }) {
+	if r.Lock.Permits > 0 || slices.ContainsFunc(r.Findings, func(f Finding) bool { return f.ID == id && f.role == asReader }) {
 		return "shared-locks"
 	}
 	return id.Lesson()
@@ -70,7 +70,7 @@ type Finding struct {
 	Fix      Text
 	Replay   Replay // has no Run if the finding comes from [Observe]
 
-	readers bool // it concerns the readers of a read-write lock
+	role lockRole
 }
 
 // Skipped is a requirement that was not checked.

@@ -48,7 +48,7 @@ type requirement struct {
 var table = []requirement{
 	{
 		id: MutualExclusion, severity: Error, lesson: "the-first-lock", fundamental: true,
-		probes: []*probe{clientClocks, simultaneousStart, betweenSteps, exhaustedRetries, staggeredLeases, overlappingCalls, halfOfNodes, crashes, readers},
+		probes: []*probe{clientClocks, simultaneousStart, betweenSteps, exhaustedRetries, staggeredLeases, secondReader, overlappingCalls, halfOfNodes, crashes},
 	},
 	{
 		id: MajorityQuorum, severity: Error, lesson: "redlock-in-five-steps",
@@ -63,7 +63,7 @@ var table = []requirement{
 	},
 	{
 		id: CrashRecovery, severity: Error, lesson: "the-first-lock",
-		probes: []*probe{crashes, longWork, readers},
+		probes: []*probe{crashes, longWork},
 	},
 	{
 		id: OwnerOnlyRelease, severity: Error, lesson: "releasing-safely", needsRelease: true,
@@ -75,7 +75,7 @@ var table = []requirement{
 	},
 	{
 		id: UniqueToken, severity: Error, lesson: "releasing-safely",
-		probes: []*probe{clientClocks, simultaneousStart, betweenSteps, exhaustedRetries, overlappingCalls, halfOfNodes, crashes, staleHolder, lateCall},
+		probes: []*probe{clientClocks, simultaneousStart, betweenSteps, exhaustedRetries, secondReader, overlappingCalls, halfOfNodes, crashes, staleHolder, lateCall},
 	},
 	{
 		id: TimelyRenewal, severity: Error, lesson: "the-watchdog",

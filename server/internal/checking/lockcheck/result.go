@@ -10,6 +10,7 @@ import (
 // A result is one probe's judgment of one requirement, or a limit that it found.
 type result struct {
 	id      ID
+	role    lockRole // set for a reader only
 	probe   *probe   // nil for a run that measures the lock
 	finding *Finding // its Severity is empty unless it differs from the requirement's
 	skipped *Skipped
@@ -140,8 +141,10 @@ func (c *checker) report(results []result) *Report {
 			report.NotChecked = append(report.NotChecked, Skipped{ID: id, Reason: unprobed})
 		case r.finding != nil:
 			f := explained(r.reported(), report.Notes)
-			f.Headline.permit, f.Story.permit, f.Fix.permit = c.permits > 0, c.permits > 0, c.permits > 0
-			f.Replay = f.Replay.finite(endless || c.permits > 0 || id == RenewalStops || id == ReleaseOnError)
+			f.role = max(c.role, r.role)
+			suffix := f.role.phraseSuffix()
+			f.Headline.suffix, f.Story.suffix, f.Fix.suffix = suffix, suffix, suffix
+			f.Replay = f.Replay.finite(endless || f.role != asHolder || id == RenewalStops || id == ReleaseOnError)
 			report.Findings = append(report.Findings, f)
 		case r.skipped != nil:
 			report.NotChecked = append(report.NotChecked, *r.skipped)
@@ -178,11 +181,8 @@ func (c *checker) reportedIDs(results []result) []ID {
 
 // notes returns the notes of the runs that cover the program's ordinary paths, one per line.
 func (c *checker) notes() (notes []Note) {
-	for _, h := range []*history{c.solo, c.contended, c.long} {
-		if h == nil {
-			continue
-		}
-		for _, n := range h.notes {
+	for _, h := range c.ordinaryRuns() {
+		for _, n := range h.allNotes() {
 			if !slices.ContainsFunc(notes, func(other Note) bool { return other.Position == n.Position }) {
 				notes = append(notes, n)
 			}

@@ -42,10 +42,7 @@ func (c *checker) slotLimits() (results []result) {
 		return nil
 	}
 	var seen []Position
-	for _, h := range []*history{c.solo, c.contended, c.long} {
-		if h == nil {
-			continue
-		}
+	for _, h := range c.ordinaryRuns() {
 		for _, cmd := range h.commands {
 			other := otherSlot(cmd.keys)
 			if other < 0 || slices.Contains(seen, cmd.pos) {
@@ -88,5 +85,5 @@ func (c *checker) probeClusterDown(at trace.Time) []result {
 	actions := append(delay(steps[0], at.Add(settle)), run.Action{At: at, Verb: run.Crash, Of: run.OfNode, Target: spare[0]})
 	h := c.play(plan{roles: []role{c.holder(0)}, actions: actions, until: c.origin.Add(patience / 4)})
 	refused := first(h.commands, func(cmd *command) bool { return strings.Contains(cmd.reply, "CLUSTERDOWN") })
-	return judgeFailOpen(h, "cluster-down", refused != nil)
+	return c.judgeFailOpen(h, "cluster-down", refused != nil)
 }

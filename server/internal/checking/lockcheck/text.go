@@ -14,7 +14,7 @@ import (
 type Text struct {
 	key, fallback string // the phrase's key, and the key to use if the catalog lacks it
 	args          []any  // alternating names and values
-	permit        bool   // prefer the phrase KEY.permit, which is worded for a semaphore
+	suffix        string // added to the key if the catalog words the phrase for a role
 }
 
 func text(key string, args ...any) Text { return Text{key: "check." + key, args: args} }
@@ -45,8 +45,8 @@ func (t Text) In(c phrase.Catalog) string {
 	if t.fallback != "" && !c.Has(key) {
 		key = t.fallback
 	}
-	if t.permit && c.Has(key+".permit") {
-		key += ".permit"
+	if c.Has(key + t.suffix) {
+		key += t.suffix
 	}
 	return c.Say(key, args...)
 }

@@ -22,10 +22,10 @@ func (c *checker) findTickKey() {
 	if len(c.keys) > 0 || c.permits > 0 {
 		return
 	}
-	for _, cmd := range c.solo.changes(clientA, moment{}, c.section.enter) {
+	for _, cmd := range c.solo.changes(c.subject, moment{}, c.section.enter) {
 		if i := slices.IndexFunc(cmd.changed, c.namesTick); i >= 0 {
 			c.keys = []string{cmd.changed[i]}
-			if h := c.playAlone(c.cluster, role{id: clientA}); h.section(clientA) != nil {
+			if h := c.playAlone(c.cluster, role{id: c.subject}); h.section(c.subject) != nil {
 				c.solo = h
 				c.measure()
 			}

@@ -35,7 +35,7 @@ func grantsOf(h *history, s *section) []*command {
 func (c *checker) playExpiring(actions ...run.Action) (h *history, expired *section) {
 	play := func(roles ...role) (*history, *section) {
 		h := c.play(plan{roles: roles, actions: actions, until: c.section.leave.at.Add(max(c.ttl, c.lease) + 2*settle)})
-		if s := h.section(clientA); s != nil && (s.lostEarlier && 2*s.held <= len(c.nodes) || c.permits > 0 && c.outlived(h, s)) {
+		if s := h.section(c.subject); s != nil && (s.lostEarlier && 2*s.held <= len(c.nodes) || c.counts() && c.outlived(h, s)) {
 			return h, s
 		}
 		return h, nil
@@ -57,7 +57,7 @@ func (c *checker) outlast() trace.Duration {
 func (c *checker) probeSlowNode(grant *command) []result {
 	h, s := c.playExpiring(delayReply(grant, c.outlast()))
 	if s != nil {
-		return []result{fail(ValidityCheck, "slow", grant.pos, h.replay(s.enter), "node", grant.node, "ttl", c.ttl, "work", s.pos)}
+		return []result{fail(ValidityCheck, "slow", grant.pos, h.replay(s.enter), "who", s.who, "node", grant.node, "ttl", c.ttl, "work", s.pos)}
 	}
 	slow := h.find(grant)
 	return []result{confirm(ValidityCheck, slow != nil && slow.ran.happened() && (!slow.replied.happened() || slow.replied.at > slow.ran.at.Add(c.ttl)), "slow")}
@@ -72,20 +72,20 @@ func (c *checker) probePausedAcquisition(grants []*command) []result {
 		}
 	}
 	h := c.play(plan{roles: []role{c.holder(0)}, actions: actions, until: c.section.leave.at})
-	decisive := decisiveGrant(h, len(c.nodes)/2+1)
+	decisive := decisiveGrant(h, c.subject, len(c.nodes)/2+1)
 	if decisive == nil {
 		return []result{confirm(ValidityCheck, false, "acquiring")}
 	}
 	h, s := c.playExpiring(append(actions, pauseAtReply(decisive, c.outlast()))...)
 	if s != nil {
-		return []result{warn(ValidityCheck, "pause", decisive.pos, h.replay(s.enter), "ttl", c.ttl, "work", s.pos)}
+		return []result{warn(ValidityCheck, "pause", decisive.pos, h.replay(s.enter), "who", s.who, "ttl", c.ttl, "work", s.pos)}
 	}
-	return []result{confirm(ValidityCheck, len(h.expiries) > 0 || c.permits > 0 && h.client(clientA).resumed.happened(), "acquiring")}
+	return []result{confirm(ValidityCheck, len(h.expiries) > 0 || c.counts() && h.client(c.subject).resumed.happened(), "acquiring")}
 }
 
-// decisiveGrant returns the last grant whose reply A receives before it acts on its quorum, or nil.
-func decisiveGrant(h *history, quorum int) *command {
-	s := h.section(clientA)
+// decisiveGrant returns the last grant whose reply a client receives before it acts on its quorum, or nil.
+func decisiveGrant(h *history, who string, quorum int) *command {
+	s := h.section(who)
 	if s == nil {
 		return nil
 	}

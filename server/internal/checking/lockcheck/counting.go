@@ -17,60 +17,9 @@ const MaxPermits = scenario.MaxCapacity
 // spareClients is how many clients a probe may have beyond the number of permits.
 const spareClients = 4
 
-// A semaphore probes a lock that admits several clients. Its permits may be members of a set,
-// units of a counter or separate keys, so most probes ignore the data: they send newcomers,
-// and count how many are admitted.
-type semaphore struct {
-	*checker
-	grant     *command       // the command that gives A its permit in the single-client run
-	takeover  trace.Duration // the time a client needs to take over an expired permit and enter
-	minLease  trace.Duration // the minimum lifetime of a permit
-	lag       trace.Duration // the time from the end of the work until the release
-	slotted   bool           // each permit is a key with one owner, like a lock
-	handsOver bool           // a release admits the next client
-}
-
-// clientID names the ith client of a probe.
-func clientID(i int) string { return string(rune('A' + i)) }
-
-// probePermits plays the probes of a semaphore. Each stage needs what the one before has measured.
-func (c *checker) probePermits() []result {
-	c.findPermitKeys()
-	c.alignClients(c.permits + spareClients)
-	c.gap = c.timing[clientA].acquire + 5*latency
-	s := &semaphore{checker: c, grant: c.solo.grantBefore(clientA, c.section.enter), minLease: nextDay}
-	if release := s.earlyRelease(); release != nil && (c.section.during(release.ran) || c.section.cutShort == trace.WhyExited) {
-		return s.releasedEarly(release)
-	}
-	results := s.measureLease()
-	c.runLong()
-	c.renews = slices.ContainsFunc(slices.Concat(c.renewals...), renewsPermit)
-	if results = append(results, s.judgeLease()...); stopper(results) != nil {
-		return results
-	}
-	full := s.probeFull()
-	if results = append(results, full...); !failed(full) && s.grant != nil {
-		results = append(results, pass(HoldUntilDone))
-		results = append(results, c.all(func() []result { return c.playProbes(s, true) }, s.probeHandover)...)
-		if stopper(results) != nil {
-			return results
-		}
-		results = append(results, c.playProbes(s, false)...)
-	}
-	if failed(full) && c.ttl == 0 { // a lease can be measured only on a full semaphore
-		results = slices.DeleteFunc(results, func(r result) bool { return r.skipped != nil && r.skipped.Inapplicable })
-	}
-	for _, id := range Requirements {
-		if _, judged := heaviest(results, id); !judged {
-			results = append(results, confirm(id, false, "full"))
-		}
-	}
-	return results
-}
-
-// findPermitKeys adds the keys that A changes before it enters. One client alone does not show
+// findSharedKeys adds the keys that A changes before it enters. One client alone does not show
 // that a counter or a set admits it.
-func (c *checker) findPermitKeys() {
+func (c *checker) findSharedKeys() {
 	known := len(c.keys)
 	for _, cmd := range c.solo.commands {
 		for _, key := range cmd.changed {
@@ -82,7 +31,7 @@ func (c *checker) findPermitKeys() {
 	if len(c.keys) == known {
 		return
 	}
-	if h := c.playAlone(c.cluster, role{id: clientA}); h.section(clientA) != nil {
+	if h := c.playAlone(c.cluster, role{id: c.subject}); h.section(c.subject) != nil {
 		c.solo = h
 		c.measure()
 	}
@@ -93,15 +42,15 @@ func (c *checker) findPermitKeys() {
 func (c *checker) arrivals(i, n int, from, end trace.Time) (roles []role) {
 	for k := range n {
 		at := from.Add(trace.Duration(k) * c.gap)
-		roles = append(roles, role{id: clientID(i + k), arrive: at, takes: max(end.Sub(at), shortWork)})
+		roles = append(roles, role{id: c.id(i + k), arrive: at, takes: max(end.Sub(at), shortWork)})
 	}
 	return roles
 }
 
 // together returns n clients, starting with client i, that arrive at the same instant.
-func together(i, n int, at trace.Time, takes trace.Duration) (roles []role) {
+func (c *checker) together(i, n int, at trace.Time, takes trace.Duration) (roles []role) {
 	for k := range n {
-		roles = append(roles, role{id: clientID(i + k), arrive: at, takes: takes})
+		roles = append(roles, role{id: c.id(i + k), arrive: at, takes: takes})
 	}
 	return roles
 }
@@ -131,13 +80,17 @@ func (c *checker) overfull(h *history) *section {
 
 // excess returns the first section that exceeds the limit although no lease had ended, or nil.
 // It does not count the stale client, if one is named.
-func (s *semaphore) excess(h *history, stale string) *section {
+func (c *checker) excess(h *history, stale string) *section {
 	return first(h.sections, func(x *section) bool {
 		holders := filter(h.sections, func(other *section) bool {
-			valid := s.renews || x.enter.at.Sub(other.enter.at) < s.minLease
+			valid := c.renews || x.enter.at.Sub(other.enter.at) < c.minLease
 			return other.who != stale && (other == x || valid && other.during(x.enter) && !h.client(other.who).crashed.precedes(x.enter))
 		})
-		return len(holders) > s.permits
+		readers := 0
+		if c.role == asReader {
+			readers = len(filter(holders, isReading))
+		}
+		return len(holders)-readers+min(readers, 1) > c.permits // all readers share one place
 	})
 }
 
@@ -220,76 +173,92 @@ func callsOverlap(h *history, who string) bool {
 }
 
 // blameToken reports an excess entry as the result of a shared token, or returns nil.
-func (s *semaphore) blameToken(h *history, x *section) []result {
+func (c *checker) blameToken(h *history, x *section) []result {
 	grant, twin, member := sharedMember(h)
-	if grant == nil || s.grant != nil && popsToken.MatchString(s.grant.name) { // a list of free permits does not record owners
+	if grant == nil || c.role == asReader || c.grant != nil && popsToken.MatchString(c.grant.name) { // a list of free permits does not record owners
 		return nil
 	}
 	kind := "permits"
 	if twin.who == grant.who {
 		kind = "permits-calls"
 	}
-	r := fail(UniqueToken, kind, grant.pos, h.replay(x.enter), "who", twin.who, "holder", grant.who, "token", shown(member), "permits", s.permits)
+	r := fail(UniqueToken, kind, grant.pos, h.replay(x.enter), "who", twin.who, "holder", grant.who, "token", shown(member), "permits", c.permits)
 	r.stops = true
 	return []result{r}
 }
 
 // overAdmitted reports the entry of one client too many, at the command that admitted it.
-func (s *semaphore) overAdmitted(h *history, x *section, kind string) []result {
-	if results := s.blameToken(h, x); results != nil {
+func (c *checker) overAdmitted(h *history, x *section, kind string) []result {
+	if c.role == asReader {
+		return conflictingEntry(h, x, kind == "permits-race")
+	}
+	if results := c.blameToken(h, x); results != nil {
 		return results
 	}
-	pos := x.pos
-	if grant := h.grantBefore(x.who, x.enter); grant != nil {
-		pos = grant.pos
-	}
-	if kind == "permits-exceeded" && s.lacksPermit(h, x) {
+	pos := h.admissionLine(x)
+	if kind == "permits-exceeded" && c.lacksPermit(h, x) {
 		kind, pos = "permits-unchanged", x.pos
 	}
-	return []result{fail(MutualExclusion, kind, pos, h.replay(x.enter), "who", x.who, "n", x.holders, "permits", s.permits, "work", x.pos)}
+	return []result{fail(MutualExclusion, kind, pos, h.replay(x.enter), "who", x.who, "n", x.holders, "permits", c.permits, "work", x.pos)}
+}
+
+// admissionLine returns the line of the command that admitted a client, or else that of its work.
+func (h *history) admissionLine(x *section) Position {
+	if grant := h.grantBefore(x.who, x.enter); grant != nil {
+		return grant.pos
+	}
+	return x.pos
 }
 
 // lacksPermit reports whether a client entered without changing Redis, or after undoing its request.
-func (s *semaphore) lacksPermit(h *history, x *section) bool {
+func (c *checker) lacksPermit(h *history, x *section) bool {
 	change := h.lastChange(x.who, moment{}, x.enter)
-	usual := s.solo.lastChange(clientA, moment{}, s.section.enter)
-	return change == nil || usual != nil && shrinks(change) && !shrinks(usual)
+	if c.role == asReader && c.renews && abandonedPoll(h, x) != nil { // outwaiting a lease is sound unless it is renewed
+		return true
+	}
+	var usual *command
+	if s := c.alone[x.who].section(x.who); s != nil {
+		usual = c.alone[x.who].lastChange(x.who, moment{}, s.enter)
+	}
+	return change == nil || usual != nil && shrinks(change) && !shrinks(usual) && (c.role != asReader || !change.acquired())
 }
 
 // judgeExcess blames an excess entry on a client that changed the semaphore without holding a
 // permit, if one did, and otherwise on the acquisition.
-func (s *semaphore) judgeExcess(h *history) []result {
-	x := s.excess(h, "")
+func (c *checker) judgeExcess(h *history) []result {
+	x := c.excess(h, "")
 	if x == nil {
 		return nil
 	}
-	if release := s.earlyRelease(); release != nil {
-		return s.releasedEarly(release)
+	if release := c.earlyRelease(); release != nil {
+		return c.releasedEarly(release)
 	}
 	for _, cmd := range slices.Backward(h.commands) {
 		own := h.section(cmd.who)
 		if len(cmd.changed) == 0 || !cmd.onLock || cmd.who == x.who || !cmd.ran.precedes(x.enter) {
 			continue
 		}
-		if own.finished() && own.leave.precedes(cmd.sent) || (own == nil || x.enter.precedes(own.enter)) && s.isRelease(cmd) {
-			return s.foreignRelease(OwnerOnlyRelease, h, x, cmd)
+		if own.finished() && own.leave.precedes(cmd.sent) || (own == nil || x.enter.precedes(own.enter)) && c.isRelease(cmd) {
+			return c.foreignRelease(OwnerOnlyRelease, h, x, cmd)
 		}
 	}
-	return s.overAdmitted(h, x, "permits-exceeded")
+	return c.overAdmitted(h, x, "permits-exceeded")
 }
 
 // isRelease reports whether a client that runs alone sends the same statement as this command
 // after its work.
-func (s *semaphore) isRelease(cmd *command) bool {
-	return slices.ContainsFunc(s.solo.commands, func(other *command) bool {
-		return other.signature() == cmd.signature() && s.section.leave.precedes(other.sent)
+func (c *checker) isRelease(cmd *command) bool {
+	alone := c.alone[cmd.who]
+	s := alone.section(cmd.who)
+	return s != nil && slices.ContainsFunc(alone.commands, func(other *command) bool {
+		return other.signature() == cmd.signature() && s.leave.precedes(other.sent)
 	})
 }
 
 // foreignRelease reports a command that freed another client's permit, so that x could enter.
-func (s *semaphore) foreignRelease(id ID, h *history, x *section, cmd *command) []result {
-	if results := s.blameToken(h, x); results != nil {
+func (c *checker) foreignRelease(id ID, h *history, x *section, cmd *command) []result {
+	if results := c.blameToken(h, x); results != nil {
 		return results
 	}
-	return []result{fail(id, "permits", cmd.pos, h.replay(cmd.ran), "who", cmd.who, "command", cmd.ref(), "rival", x.who, "permits", s.permits)}
+	return []result{fail(id, "permits", cmd.pos, h.replay(cmd.ran), "who", cmd.who, "command", cmd.ref(), "rival", x.who, "permits", c.permits)}
 }

@@ -1,0 +1,136 @@
+package lockcheck
+
+import (
+	"fmt"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+	"testing"
+)
+
+// readWriteDriver is the driver that is generated for withReadLock and withWriteLock.
+const readWriteDriver = `
+import * as lockstep from 'lockstep';
+const shared = ['R', 'S'].includes(lockstep.id);
+await lockstep.makeCalls(() => (shared ? withReadLock : withWriteLock)('invoice-42', () => lockstep.work({ shared })).catch(console.error));
+redis.disconnect();`
+
+// checkReaders returns the findings about a read-write lock, as "ID SEVERITY LINE KIND".
+func checkReaders(t *testing.T, source string, only ...ID) (*Report, string) {
+	t.Helper()
+	r := checkWith(t, source+readWriteDriver, Options{Workers: 2, ReadSide: "withReadLock", Only: only})
+	var found []string
+	for _, f := range r.Findings {
+		found = append(found, fmt.Sprintf("%s %s %d %s", f.ID, f.Severity, f.Line, strings.Split(f.Headline.key, ".")[2]))
+		if lesson := r.Lesson(f.ID); lesson != "shared-locks" {
+			t.Errorf("%s links to %s", f.ID, lesson)
+		}
+		for _, text := range []Text{f.Headline, f.Story, f.Fix} {
+			if s := text.In(catalogs()["en"]); strings.Contains(s, "permit") {
+				t.Errorf("%q is worded for a semaphore", s)
+			}
+		}
+	}
+	return r, strings.Join(found, ", ")
+}
+
+// The programs in testdata/readers are model-written and model-labelled.
+func TestReaderCases(t *testing.T) {
+	for name, want := range map[string]string{
+		"reader-late-release.js":   "owner-only-release error 18 permits",
+		"reader-fails-open.js":     "fail-closed error 14 error",
+		"reader-never-releases.js": "release-after-work error 19 permits-ineffective",
+		"reader-process-token.js":  "mutual-exclusion error 19 reader-calls",
+		"writer-stops-waiting.js":  "mutual-exclusion error 24 writer-impatient",
+	} {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			if _, got := checkReaders(t, string(must(os.ReadFile(filepath.Join("testdata", "readers", name))))); got != want {
+				t.Errorf("got %q, want %q", got, want)
+			}
+		})
+	}
+}
+
+const renewedReaders = `import Redis from 'ioredis';
+const redis = new Redis(), NOW = "local t = redis.call('TIME') local now = t[1] * 1000 + math.floor(t[2] / 1000) ";
+const SWEEP = NOW + "redis.call('ZREMRANGEBYSCORE', KEYS[2], '-inf', now) ";
+const run = (script, token) => [SWEEP + script, 2, '{k}:w', '{k}:r', token];
+const join = (token) => redis.eval(...run("if redis.call('EXISTS', KEYS[1]) == 1 then return 0 end return redis.call('ZADD', KEYS[2], now + 4000, ARGV[1])", token));
+const renew = (token) => redis.eval(...run("return redis.call('ZADD', KEYS[2], 'XX', 'CH', now + 4000, ARGV[1])", token));
+const leave = (token) => redis.zrem('{k}:r', token);
+const take = (token) => redis.eval(...run("if redis.call('ZCARD', KEYS[2]) > 0 then return 0 end return redis.call('SET', KEYS[1], ARGV[1], 'NX', 'PX', 4000) and 1 or 0", token));
+const drop = (token) => redis.eval("if redis.call('GET', KEYS[1]) == ARGV[1] then redis.call('DEL', KEYS[1]) end", 1, '{k}:w', token);
+async function withReadLock(key, fn) {
+  const token = crypto.randomUUID();
+  if (!(await join(token))) return;
+  const timer = setInterval(() => renew(token).catch(console.error), 1300);
+  try { await fn(); } finally { clearInterval(timer); await leave(token); }
+}
+async function withWriteLock(key, fn) {
+  const mine = crypto.randomUUID();
+  if (!(await take(mine))) return;
+  try { await fn(); } finally { await drop(mine); }
+}`
+
+func TestReaderVariants(t *testing.T) {
+	type edit = []string
+	unrenewed := edit{"setInterval(() => renew(token).catch(console.error), 1300)", "undefined"}
+	const wait = "await new Promise((go) => setTimeout(go, 500))"
+	preferWriters := func(giveUp string) edit {
+		return edit{
+			"if redis.call('ZCARD', KEYS[2]) > 0 then return 0 end ", "", "'PX', 4000", "'PX', 60000",
+			"try { await fn(); } finally { await drop", `try { for (let i = 0; await redis.eval(...run("return redis.call('ZCARD', KEYS[2])", mine)); i++) { if (i === 30) ` + giveUp + "; " + wait + "; } await fn(); } finally { await drop",
+		}
+	}
+	inSet := func(expire string) edit {
+		return edit{"return redis.call('ZADD', KEYS[2], now + 4000, ARGV[1])", "redis.call('ZADD', KEYS[2], '+inf', ARGV[1]) " + expire + " return 1"}
+	}
+	for _, tt := range []struct {
+		name  string
+		edits edit
+		want  string // empty for a correct lock
+	}{
+		{"renewed", nil, ""},
+		{"one TTL for the set", slices.Concat(unrenewed, inSet("redis.call('PEXPIRE', KEYS[2], 4000)")), ""},
+		{"prefers writers", preferWriters("return"), ""},
+		{"both sides retry after a random start", edit{
+			"if (!(await join(token))) return;", "await lockstep.sleep(Math.random() * 900); for (let i = 0; !(await join(token)); i++) { if (i === 5) return; " + wait + "; }",
+			"if (!(await take(mine))) return;", "await lockstep.sleep(Math.random() * 900); for (let i = 0; !(await take(mine)); i++) { if (i === 5) return; " + wait + "; }",
+		}, ""},
+
+		{"writer outwaits one TTL", preferWriters("break"), "mutual-exclusion error 19 writer-impatient"},
+		{"reader falls through", edit{"if (!(await join(token))) return;", "for (let i = 0; i < 20 && !(await join(token)); i++) " + wait + ";"}, "mutual-exclusion error 5 reader-enters"},
+		{"timestamp as the token", edit{"token = crypto.randomUUID()", "token = Date.now()", "return redis.call('ZADD', KEYS[2], now + 4000, ARGV[1])", "redis.call('ZADD', KEYS[2], now + 4000, ARGV[1]) return 1"}, "mutual-exclusion error 7 reader-release"},
+		{"only the first sets the TTL", slices.Concat(unrenewed, inSet("redis.call('PEXPIRE', KEYS[2], 4000, 'NX')")), "mutual-exclusion error 5 permits-early"},
+		{"read is not awaited", edit{"await fn(); } finally { clear", "fn(); } finally { clear"}, "hold-until-done error 7 permits"},
+		{"TTL in a second step", slices.Concat(unrenewed, inSet(""), edit{"await join(token))) return;", "await join(token))) return; await redis.pexpire('{k}:r', 4000);"}), "crash-recovery error 5 permits-window"},
+		{"refused reader deletes the writer", edit{"await join(token))) return;", "await join(token))) return leave(token);", "redis.zrem('{k}:r', token)", "redis.multi().zrem('{k}:r', token).del('{k}:w').exec()"}, "owner-only-release error 7 permits"},
+		{"revives", edit{"'XX', ", ""}, "owner-only-renewal error 6 permits-revived"},
+		{"renews too late", edit{"1300", "4500"}, "timely-renewal error 6 permits-late"},
+		{"renews another token", edit{"renew(token).catch", "renew('x').catch"}, "timely-renewal error 6 permits"},
+		{"keeps renewing", edit{"clearInterval(timer); ", ""}, "renewal-stops error 13 continues"},
+		{"never releases", edit{"await leave(token);", ""}, "release-after-work warning 5 permits"},
+		{"token in a shared variable", edit{"const leave = (token)", "let latest; const leave = (_, token = latest)", "const token = crypto", "const token = latest = crypto"}, "release-after-work warning 7 permits-calls"},
+		{"no finally", slices.Concat(unrenewed, edit{"try { await fn(); } finally { clear", "await fn(); { clear"}), "release-on-error warning 7 permits"},
+		{"seconds as milliseconds", slices.Concat(unrenewed, edit{"now + 4000", "now + 30"}), "ttl-covers-work error 5 permits"},
+		{"renews for too long", edit{"'CH', now + 4000", "'CH', now + 4000000"}, "ttl-bounded warning 6 permits"},
+	} {
+		t.Run(tt.name, func(t *testing.T) {
+			t.Parallel()
+			var only []ID
+			if id, _, wrong := strings.Cut(tt.want, " "); wrong {
+				only = []ID{ID(id)}
+			}
+			r, got := checkReaders(t, strings.NewReplacer(tt.edits...).Replace(renewedReaders), only...)
+			if got != tt.want {
+				t.Errorf("got %q, want %q", got, tt.want)
+			}
+			for _, s := range r.NotChecked {
+				t.Errorf("did not check %s: %s", s.ID, s.Reason.In(catalogs()["en"]))
+			}
+			t.Logf("%d runs", r.Runs)
+		})
+	}
+}
