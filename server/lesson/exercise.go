@@ -15,7 +15,7 @@ import (
 )
 
 // maxChecks limits the simulations that one submission can cause.
-const maxChecks = 8
+const maxChecks = 12
 
 // Exercise asks the learner for a program, which is graded by its behaviour.
 type Exercise struct {

@@ -61,7 +61,11 @@ func TestExerciseErrors(t *testing.T) {
 		{"scenario: s", "scenario: missing", `scenario "missing"`},
 		{"holds(A)", "holds(Z)", "Z"},
 		{check, "", "at least one check"},
-		{check, strings.Repeat(check+", ", 8) + check, "the limit is 8"},
+		{check, strings.Repeat(check+", ", 12) + check, "the limit is 12"},
+		{"holds(A)", "holds(A), sweep: {faults: [nap]}", "choose from pause"},
+		{"holds(A)", "holds(A), sweep: {faults: []}", "at least one fault"},
+		{"holds(A)", "holds(A), sweep: {faults: [crash], clients: [Z]}", `no client "Z"`},
+		{"holds(A)", "holds(A), sweep: {faults: [database-error]}", "needs a scenario with a table"},
 		{"id: x", "id: x\nexplore: [crush]", "crash"},
 	} {
 		_, err := loadPrograms(strings.Replace(programBlocks, c.old, c.new, 1), fakeOptions)

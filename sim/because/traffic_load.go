@@ -61,6 +61,10 @@ func (d *Diagnosis) overload() {
 		}
 		return len(g)
 	}
+	// Of equally common causes, that of the query that exceeded the threshold comes first.
+	if i := slices.IndexFunc(groups, func(g []Finding) bool { return g[0].Event == d.Subject }); i >= 0 && weight(groups[i]) > 0 {
+		groups[0], groups[i] = groups[i], groups[0]
+	}
 	group := slices.MaxFunc(groups, func(a, b []Finding) int { return weight(a) - weight(b) })
 	found := group[0]
 	found.Count = len(group)

@@ -27,7 +27,12 @@ async function consume() {
     for (const entry of entries) {
       if (!entry) continue;
       const { order } = entry.message;
-      await db.insert(order, { unique: order });
+      try {
+        await db.insert(order, { unique: order });
+      } catch (error) {
+        console.error(error); // the entry stays pending, and is claimed again
+        continue;
+      }
       await worker.xAck("orders", "billing", entry.id);
     }
   }

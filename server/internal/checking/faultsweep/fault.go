@@ -44,8 +44,8 @@ func ParseFault(text string) (Fault, error) {
 		return f, nil
 	}
 	var err error
-	if f.For, err = trace.ParseDuration(strings.TrimSpace(length)); err != nil || f.For <= 0 || f.For > 60*trace.Minute {
-		return f, fmt.Errorf(`%s needs a duration of up to 1h, as in "%s 3s"`, name, name)
+	if f.For, err = trace.ParseDuration(strings.TrimSpace(length)); err != nil || f.For <= 0 || f.For > 24*60*trace.Minute {
+		return f, fmt.Errorf(`%s needs a duration of up to 24h, as in "%s 3s"`, name, name)
 	}
 	return f, nil
 }

@@ -70,5 +70,5 @@ func (in *Injection) Describe(c phrase.Catalog) string {
 	if in.Site.Name == "" && in.Fault.Kind == LateReply {
 		key = "sweep." + string(LateCommand)
 	}
-	return c.Say(key, "who", in.Site.Client, "command", command, "for", words.Span(c, in.Fault.For))
+	return c.Say(key, "who", in.Site.Client, "command", command, "for", words.Rounded(c, in.Fault.For))
 }

@@ -126,7 +126,7 @@ func TestParseFaultErrors(t *testing.T) {
 		"nap 1s":         "choose from pause late-command late-reply crash redis-error database-error",
 		"pause":          `as in "pause 3s"`,
 		"late-reply 0s":  "needs a duration",
-		"crash 2h":       "up to 1h",
+		"crash 25h":      "up to 24h",
 		"redis-error 1s": "takes no duration",
 	} {
 		if _, err := faultsweep.ParseFault(text); err == nil || !strings.Contains(err.Error(), want) {

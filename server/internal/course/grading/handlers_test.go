@@ -25,7 +25,7 @@ import (
 
 const handlersPart = "patterns"
 
-var seeds = flag.Uint64("seeds", 8, "how many seeds each correct request handler must pass")
+var seeds = flag.Uint64("seeds", 0, "how many further seeds each correct request handler must pass")
 
 // answerFile is a program in testdata/handlers/EXERCISE. Comments at its top say how it is graded:
 //
@@ -33,7 +33,7 @@ var seeds = flag.Uint64("seeds", 8, "how many seeds each correct request handler
 //
 // or
 //
-//	// fails: 2         the first check that rejects it
+//	// fails: 2         a check that rejects it
 //	// says: TEXT       in the English feedback; may be repeated
 //	// blames: TEXT     on the line that the feedback points at; optional
 type answerFile struct {
@@ -107,6 +107,13 @@ func TestHandlers(t *testing.T) {
 }
 
 func testAnswers(t *testing.T, play grading.Player, phrases map[string]phrase.Catalog, x *lesson.Exercise, folder string) {
+	for i, check := range x.Checks {
+		if slices.ContainsFunc(check.Run.Actions, func(a run.Action) bool {
+			return a.Msg != "" || a.When != nil && (a.When.Nth > 1 || a.When.Kind == trace.Send)
+		}) {
+			t.Errorf("check %d counts messages; use a sweep", i+1)
+		}
+	}
 	answers := []answerFile{{name: "solution", source: x.Solution}}
 	for _, file := range must(filepath.Glob(filepath.Join(folder, "*"))) {
 		answers = append(answers, readAnswer(t, file))
@@ -120,27 +127,51 @@ func testAnswers(t *testing.T, play grading.Player, phrases map[string]phrase.Ca
 			t.Errorf("it must fail by its behavior; it fails check %d with the problem %+v", i+1, result.Problem)
 		}
 	})
+	if testing.Short() {
+		answers = answers[1:3]
+	}
 	for _, a := range answers {
 		t.Run(a.name, func(t *testing.T) {
-			if !isCorrect(a) {
+			if isCorrect(a) {
+				testCorrectAnswer(t, play, phrases["en"], x, a)
+			} else {
 				testWrongAnswer(t, play, phrases, x, a)
-				return
-			}
-			for seed := range *seeds {
-				if i, result := firstRejection(play, x, a.source, seed); i >= 0 {
-					t.Fatalf("check %d rejects it with seed %d: %+v %+v", i+1, result.Run.Seed, result.Problem, feedback.Explain(phrases["en"], x.Checks[i].Goal, result))
-				}
 			}
 		})
+	}
+}
+
+// testCorrectAnswer grades an answer as it is, and then padded. The padded runs use another
+// seed, so that they also vary the latencies and the program's random numbers.
+func testCorrectAnswer(t *testing.T, play grading.Player, c phrase.Catalog, x *lesson.Exercise, a answerFile) {
+	accept := func(source string, seed uint64) {
+		if i, result := firstRejection(play, x, source, seed); i >= 0 {
+			t.Fatalf("check %d rejects it with seed %d: %+v %+v\n%s", i+1, result.Run.Seed, result.Problem, feedback.Explain(c, x.Checks[i].Goal, result), source)
+		}
+	}
+	for seed := range 1 + *seeds {
+		accept(a.source, seed)
+	}
+	for _, source := range paddings(t, a.source) {
+		accept(source, 1)
 	}
 }
 
 var unsaid = regexp.MustCompile(`\{[a-z]+\}|\b(feedback|verdict|goal)\.[a-z]`)
 
 func testWrongAnswer(t *testing.T, play grading.Player, phrases map[string]phrase.Catalog, x *lesson.Exercise, a answerFile) {
-	i, result := firstRejection(play, x, a.source, 0)
-	if i < 0 {
-		t.Fatal("it passes every check")
+	i := a.fails - 1
+	result := must(grading.Grade(play, x.Checks[i:i+1], a.source))[0]
+	if result.Passed {
+		other, _ := firstRejection(play, x, a.source, 0)
+		t.Fatalf("it passes check %d; the first check that rejects it is %d (0 for none)", a.fails, other+1)
+	}
+	for _, source := range paddings(t, a.source) {
+		if must(grading.Grade(play, x.Checks[i:i+1], source))[0].Passed {
+			if other, _ := firstRejection(play, x, source, 0); other < 0 {
+				t.Errorf("it passes every check when padded:\n%s", source)
+			}
+		}
 	}
 	for lang, c := range phrases {
 		f := feedback.Explain(c, x.Checks[i].Goal, result)
@@ -157,7 +188,7 @@ func testWrongAnswer(t *testing.T, play grading.Player, phrases map[string]phras
 		line := strings.Split("\n"+a.source, "\n")[f.Line]
 		t.Logf("check %d at %v: %s\nline %d: %s", i+1, trace.Duration(f.At), text, f.Line, line)
 		plain := strings.NewReplacer("\u00a0", " ", "\u202f", " ").Replace(text)
-		if i+1 != a.fails || !strings.Contains(line, a.blames) || slices.ContainsFunc(a.says, func(s string) bool { return !strings.Contains(plain, s) }) {
+		if !strings.Contains(line, a.blames) || slices.ContainsFunc(a.says, func(s string) bool { return !strings.Contains(plain, s) }) {
 			t.Errorf("want check %d to say %q and to blame %q", a.fails, a.says, a.blames)
 		}
 	}

@@ -10,8 +10,7 @@ export async function handle({ value }) {
 
 async function bill([entryId, [, body]]) {
   const { order } = JSON.parse(body);
-  await db.insert(order, { unique: `order:${order}` });
-  await redis.xack("jobs", "workers", entryId);
+  await db.insert(order, { unique: `order:${order}` }).then(() => redis.xack("jobs", "workers", entryId), console.error);
 }
 
 async function reclaim() {

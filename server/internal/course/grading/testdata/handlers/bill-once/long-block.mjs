@@ -10,8 +10,8 @@ export async function handle({ value }) {
 
 async function bill(entries) {
   for (const [entry, [, order]] of entries) {
-    await db.insert(order, { unique: order });
-    await redis.xack("orders", "billing", entry);
+    const billed = await db.insert(order, { unique: order }).then(() => true, () => false);
+    if (billed) await redis.xack("orders", "billing", entry);
   }
 }
 

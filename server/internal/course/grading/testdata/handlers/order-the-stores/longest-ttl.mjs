@@ -18,6 +18,7 @@ export async function handle({ op, key, value }) {
   const cached = await redis.hget(`product:${key}`, "value");
   if (cached !== null) return cached;
   const row = await db.get(key);
+  if (row === null) return null;
   await store(key, row);
   return row.value;
 }

@@ -16,6 +16,7 @@ export async function handle({ op, key, value }) {
   const [cached] = await redis.zrange(cacheKey, -1, -1);
   if (cached) return JSON.parse(cached).value;
   const row = await db.get(key);
+  if (row === null) return null;
   await store(cacheKey, row);
   return row.value;
 }

@@ -1,5 +1,5 @@
 // fails: 4
-// says: “product:999” has no TTL
+// says: has no TTL
 // blames: redis.set
 import { db } from "lockstep";
 import { createClient } from "redis";

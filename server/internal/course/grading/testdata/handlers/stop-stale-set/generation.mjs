@@ -14,6 +14,7 @@ export async function handle({ op, key, value }) {
   const cached = await redis.get(cacheKey);
   if (cached !== null) return cached;
   const row = await db.get(key);
+  if (row === null) return null;
   await redis.set(cacheKey, row.value, "EX", 60);
   return row.value;
 }

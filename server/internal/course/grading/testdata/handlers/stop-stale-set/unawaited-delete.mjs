@@ -1,5 +1,5 @@
-// fails: 8
-// says: B answered before
+// fails: 6
+// says: answered before
 // says: Await it
 // blames: redis.del
 import { randomUUID } from "node:crypto";

@@ -1,4 +1,5 @@
-// correct
+// fails: 9
+// says: left the cache
 import { createClient } from "redis";
 import { db } from "lockstep";
 

@@ -15,7 +15,7 @@ export async function handle({ op, key, value }) {
   const own = redis.duplicate();
   await own.watch(`writes:${key}`);
   const row = await db.get(key);
-  await own.multi().set(`product:${key}`, row.value, "EX", 60).exec();
+  if (row !== null) await own.multi().set(`product:${key}`, row.value, "EX", 60).exec();
   own.disconnect();
-  return row.value;
+  return row?.value ?? null;
 }

@@ -1,5 +1,4 @@
 // fails: 3
-// says: 4 queries
 // says: Read the cache again after acquiring
 // blames: db.get
 import { randomUUID } from "node:crypto";

@@ -15,10 +15,10 @@ const READ_OR_LOCK = `
 async function load(key) {
   for (;;) {
     const [state, hit] = await redis.eval(READ_OR_LOCK, 2, `cache:${key}`, `busy:${key}`);
-    if (state === "hit") return hit;
+    if (state === "hit") return JSON.parse(hit);
     if (state === "rebuild") {
-      const { value } = await db.get(key);
-      await redis.set(`cache:${key}`, value, "EX", 60);
+      const value = (await db.get(key))?.value ?? null;
+      await redis.set(`cache:${key}`, JSON.stringify(value), "EX", 60);
       return value;
     }
     await sleep(20 + Math.random() * 60);

@@ -1,0 +1,28 @@
+// fails: 9
+// says: queries
+// Never calls XACK.
+import { randomUUID } from "node:crypto";
+import { createClient } from "redis";
+import { db, id, sleep } from "lockstep";
+
+const redis = createClient().on("error", console.error);
+await redis.connect();
+
+export async function handle({ value }) {
+  return redis.xAdd("orders", "*", { order: String(value) });
+}
+async function consume() {
+  const worker = await redis.duplicate().connect();
+  await worker.xGroupCreate("orders", "billing", "0", { MKSTREAM: true }).catch((error) => {
+    if (!error.message.startsWith("BUSYGROUP")) throw error;
+  });
+  for (;;) {
+    const idle = (await worker.xAutoClaim("orders", "billing", id, 1000, "0-0", { COUNT: 10 })).messages;
+    const fresh = await worker.xReadGroup("billing", id, { key: "orders", id: ">" }, { COUNT: 5, BLOCK: 500 });
+    for (const entry of [...idle, ...(fresh?.[0].messages ?? [])]) {
+      const { order } = entry.message;
+      await db.insert(order, { unique: order });
+    }
+  }
+}
+if (id !== "A") consume();

@@ -1,0 +1,30 @@
+// fails: 8
+// says: lease was still valid
+// Revokes the lease before the commit.
+import { randomUUID } from "node:crypto";
+import { createClient } from "redis";
+import { db, id, sleep } from "lockstep";
+
+const redis = createClient().on("error", console.error);
+await redis.connect();
+const FILL = `
+if redis.call("get", KEYS[2]) ~= ARGV[1] then return 0 end
+redis.call("set", KEYS[1], ARGV[2], "EX", 60)
+return redis.call("del", KEYS[2])`;
+export async function handle({ op, key, value }) {
+  const keys = [`product:${key}`, `lease:${key}`];
+  if (op === "write") {
+    await redis.del(keys[1]);
+    await db.set(key, value);
+    await redis.del(keys[0]);
+    return;
+  }
+  const cached = await redis.get(keys[0]);
+  if (cached !== null) return cached;
+  const token = randomUUID();
+  await redis.set(keys[1], token, { NX: true, EX: 5 });
+  const row = await db.get(key);
+  if (row === null) return null;
+  await redis.eval(FILL, { keys, arguments: [token, String(row.value)] });
+  return row.value;
+}

@@ -1,0 +1,29 @@
+// fails: 7
+// says: Request 5 failed
+// Keeps each promise, or its error, forever.
+import { randomUUID } from "node:crypto";
+import { createClient } from "redis";
+import { db, id, sleep } from "lockstep";
+
+const redis = createClient().on("error", console.error);
+await redis.connect();
+async function load(key) {
+  for (;;) {
+    const hit = await redis.get(`product:${key}`);
+    if (hit !== null) return JSON.parse(hit);
+    if (await redis.set(`lock:${key}`, id, { NX: true, PX: 1000 })) {
+      const again = await redis.get(`product:${key}`);
+      if (again !== null) { await redis.del(`lock:${key}`); return JSON.parse(again); }
+      const row = await db.get(key);
+      await redis.set(`product:${key}`, JSON.stringify(row?.value ?? null), { EX: 60 });
+      await redis.del(`lock:${key}`);
+      return row?.value ?? null;
+    }
+    await sleep(50);
+  }
+}
+const loads = new Map();
+export async function handle({ key }) {
+  if (!loads.has(key)) loads.set(key, load(key));
+  return loads.get(key);
+}
