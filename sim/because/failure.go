@@ -4,8 +4,8 @@ import (
 	"cmp"
 	"regexp"
 	"slices"
-	"strings"
 
+	"lockstep/internal/refusal"
 	"lockstep/sim/trace"
 )
 
@@ -48,7 +48,7 @@ func OfFailure(events []*trace.Event, failure *trace.Event) FailureCause {
 		return n.Kind == trace.NoteConnect || n.Kind == trace.NoteEnvironment
 	})
 	switch {
-	case trace.Unsupported(failure.Detail) && !strings.HasPrefix(failure.Detail, "TypeError"): // a TypeError may be a misspelled method
+	case refusal.Ended(failure):
 		c.Kind = FailureUnsupported
 	case note != nil:
 		c.Kind, c.Event = FailureNoted, note

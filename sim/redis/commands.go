@@ -167,6 +167,10 @@ var table = [...]command{
 	{"ZRANGE", -4, 1, 1, 1, 0, (*Node).zrange},
 	{"ZRANGEBYSCORE", -4, 1, 1, 1, 0, (*Node).byScore},
 	{"ZREMRANGEBYSCORE", 4, 1, 1, 1, writes, (*Node).removeByScore},
+	{"ZLEXCOUNT", 4, 1, 1, 1, 0, (*Node).zlexCount},
+	{"ZRANGEBYLEX", -4, 1, 1, 1, 0, (*Node).zrangeByLex},
+	{"ZREVRANGEBYLEX", -4, 1, 1, 1, 0, (*Node).zrangeByLex},
+	{"ZREMRANGEBYLEX", 4, 1, 1, 1, writes, (*Node).zremRangeByLex},
 
 	// Queues. The MPOP commands have no fixed key positions, so they are charged as a scan
 	// of all keys.

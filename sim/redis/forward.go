@@ -46,7 +46,7 @@ func (n *Node) zrange(args []string) resp.Reply {
 		case strings.EqualFold(opt, "BYSCORE"):
 			return n.byScore(args)
 		case strings.EqualFold(opt, "BYLEX"):
-			return n.store.dispatch(args)
+			return n.zrangeByLex(args)
 		}
 	}
 	return n.forwardClamped(args, 2, 3)

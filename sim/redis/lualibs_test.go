@@ -76,3 +76,25 @@ func TestLuaLibrariesStayWithinBudget(t *testing.T) {
 		}
 	}
 }
+
+// The sequence starts with the process, and continues across scripts and SCRIPT FLUSH.
+func TestMathRandomAgainstRedis(t *testing.T) {
+	r := newComparison(t)
+	r.execNode(0, []string{"EVAL", "math.random()", "0"})
+	r.node.Restart()
+	for _, seed := range []string{"", "math.randomseed(7)", "math.randomseed(-1.5)", "math.randomseed(1800000000123)", "math.randomseed()"} {
+		r.compare(t, "SCRIPT", "FLUSH")
+		for _, args := range strings.Split("; 6; 1000000000; '10'; -5, 5; 3, 3; 1e10; 1e12; -2e9, 2e9; 0; 2, 1; 1, 2, 3; nil", ";") {
+			r.compare(t, "EVAL", seed+" return string.format('%.17g', math.random("+args+"))", "0")
+		}
+	}
+}
+
+func TestLongUnpackAgainstRedis(t *testing.T) {
+	r := newComparison(t)
+	for _, count := range []string{"1600", "7997", "7998", "7999", "8000"} {
+		for _, expression := range []string{"math.max(unpack(t))", "#{unpack(t, 1, #t)}", "(function(...) return select('#', ...) end)(unpack(t))"} {
+			r.compare(t, "EVAL", "local t = {} for i = 1, "+count+" do t[i] = i end return "+expression, "0")
+		}
+	}
+}

@@ -202,9 +202,10 @@ func TestPanicBecomesErrorReply(t *testing.T) {
 	commands["BREAK"] = broken
 	defer delete(commands, "BREAK")
 
+	const inScript = " script: c525c9fa194f9548050696cc00fbe5b27557a420, on @user_script:1."
 	for _, c := range []struct{ name, line, reply, after string }{
 		{"by a client", "BREAK k", errInternal.String(), `"half done"`},
-		{"in a script", "EVAL redis.pcall('break','k')return(redis.call('get','k')) 0", `"half done"`, `"half done"`},
+		{"in a script", "EVAL redis.pcall('break','k')return(redis.call('get','k')) 0", errInternal.String() + inScript, `"half done"`},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			n := newNode(t)

@@ -64,7 +64,7 @@ func (n *Node) rollBackUnsynced() {
 // downtime counts against TTLs. The script cache and the replication offset are lost, and
 // the role is kept.
 func (n *Node) Restart() {
-	n.scripts.Flush()
+	n.scripts.Restart()
 	n.syncedAt = neverSynced
 	n.offset = 0
 	n.linked = false

@@ -94,8 +94,9 @@ var attacks = []struct{ name, script, want string }{
 	{"unpack of a huge range", `return unpack({}, 1, 1e7)`, "too many results to unpack"},
 	{"unpack of a range that wraps", `return unpack({}, -1e300, 1e300)`, "too many results to unpack"},
 	{"byte of a huge range", `return string.byte(('x'):rep(60000), 1, 60000)`, "string slice too long"},
-	{"arguments that pile up", `local function f(...) return f(1, ...) end return f()`, tooDeep},
-	{"arguments that pile up, caught", `local function f(...) return f(1, ...) end return pcall(pcall, f)`, tooDeep},
+	{"arguments that pile up", `local function f(...) return f(1, ...) end return f()`, outOfSteps},
+	{"many arguments that pile up, caught", `local function f(...) return 1 + f(1, ...) end return pcall(pcall, f, unpack({}, 1, 7000))`, tooDeep},
+	{"many arguments passed on", `local function g() end local function f(...) while true do g(...) end end f(unpack({}, 1, 7000))`, outOfSteps},
 	{"reply that branches", `local t = {} for i = 1, 30 do t = {t, t} end return t`, outOfMemory},
 	{"reply that contains itself", `local t = {} t[1] = t return t`, "reached lua stack limit"},
 	{"values stored until the node is full", `local s = ('x'):rep(60000) for i = 1, 100 do redis.call('set', 'k' .. i, s) end`, errMemory.Text},
@@ -104,7 +105,7 @@ var attacks = []struct{ name, script, want string }{
 	// Scripts that nest or recurse too deeply.
 	{"recursion", `local function f() return f() + 1 end return f()`, tooDeep},
 	{"recursion through __index", `local t = setmetatable({}, {__index = function(t, k) return t[k + 1] end}) return t[1]`, tooDeep},
-	{"recursion through pcall", `local function f() pcall(f) return 1 end return f()`, ""},
+	{"recursion through pcall", `local function f() pcall(f) return 1 end return f()`, tooDeep},
 	{"recursion through gsub", `local function f() return (('x'):gsub('x', f)) end return f()`, tooDeep},
 	{"recursion through sort", `local function f() table.sort({1, 2}, f) return true end return f()`, tooDeep},
 	{"recursion through tostring", `local t = {} setmetatable(t, {__tostring = tostring}) return tostring(t)`, tooDeep},
@@ -145,7 +146,6 @@ var attacks = []struct{ name, script, want string }{
 	{"setfenv", `setfenv(1, {})`, noGlobal},
 	{"newproxy", `newproxy()`, noGlobal},
 	{"string.dump", `return string.dump(function() end)`, "does not support string.dump"},
-	{"math.random", `return math.random()`, "math.random is not available"},
 	{"rewriter helpers", "local t = {} return _G['bounded set']", noGlobal},
 
 	// State that would leak into the next script.

@@ -1,6 +1,7 @@
 package redis
 
 import (
+	"slices"
 	"strings"
 
 	"lockstep/sim/redis/resp"
@@ -70,9 +71,13 @@ func compareScores(a, b string) int {
 // byScore checks the score range in arguments 2 and 3, and forwards the command to
 // miniredis.
 func (n *Node) byScore(args []string) resp.Reply {
-	for _, bound := range args[2:4] {
+	args = slices.Clone(args)
+	for i, bound := range args[2:4] {
 		if isNaN(strings.TrimPrefix(bound, "(")) {
 			return resp.ErrorOf("ERR min or max is not a float")
+		}
+		if strings.EqualFold(bound, "(+inf") || strings.EqualFold(bound, "(-inf") {
+			args[2+i] += "inity" // miniredis ignores the parenthesis before the short spelling
 		}
 	}
 	return n.store.dispatch(args)

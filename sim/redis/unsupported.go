@@ -9,7 +9,7 @@ import (
 )
 
 // A valid Redis command that the node does not support gets an error that says so. It must
-// never look like a mistake in the command.
+// never look like a mistake in the command, and package refusal must recognize it.
 
 // refusals lists the unsupported commands under their reason.
 var refusals = map[string][]string{
@@ -33,8 +33,7 @@ var refusals = map[string][]string{
 		"SUBSTR", "LCS", "BITCOUNT", "BITFIELD", "BITFIELD_RO", "BITOP", "BITPOS",
 		"SORT", "SORT_RO",
 		"SDIFF", "SDIFFSTORE", "SINTER", "SINTERCARD", "SINTERSTORE", "SMOVE", "SUNION", "SUNIONSTORE",
-		"ZDIFF", "ZDIFFSTORE", "ZINTER", "ZINTERCARD", "ZINTERSTORE", "ZLEXCOUNT", "ZRANGEBYLEX",
-		"ZRANGESTORE", "ZREMRANGEBYLEX", "ZREVRANGEBYLEX", "ZUNION", "ZUNIONSTORE",
+		"ZDIFF", "ZDIFFSTORE", "ZINTER", "ZINTERCARD", "ZINTERSTORE", "ZRANGESTORE", "ZUNION", "ZUNIONSTORE",
 		"GEOADD", "GEODIST", "GEOHASH", "GEOPOS", "GEORADIUS", "GEOSEARCH", "GEOSEARCHSTORE", "PFADD", "PFCOUNT", "PFMERGE",
 		"GEORADIUS_RO", "GEORADIUSBYMEMBER", "GEORADIUSBYMEMBER_RO",
 		"XSETID",

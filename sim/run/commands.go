@@ -14,6 +14,7 @@ var arities = map[string]int{
 	"HINCRBY": 4, "HINCRBYFLOAT": 4, "LPUSH": -3, "RPUSH": -3, "LPUSHX": -3, "RPUSHX": -3, "LPOP": -2, "RPOP": -2,
 	"LSET": 4, "LREM": 4, "LTRIM": 4, "SADD": -3, "SREM": -3, "ZADD": -4, "ZREM": -3, "ZREMRANGEBYSCORE": 4, "LINSERT": 5,
 	"LMOVE": 5, "RPOPLPUSH": 3, "LMPOP": -4, "ZMPOP": -4, "ZPOPMIN": -2, "ZPOPMAX": -2, "ZINCRBY": 4, "ZREMRANGEBYRANK": 4,
+	"ZREMRANGEBYLEX": 4,
 	"BLPOP": -3, "BRPOP": -3, "BZPOPMIN": -3, "BZPOPMAX": -3, "BLMOVE": 6, "BRPOPLPUSH": 4, "BLMPOP": -5, "BZMPOP": -5,
 	"XADD": -5, "XDEL": -3, "XTRIM": -4, "XREADGROUP": -7, "XACK": -4, "XCLAIM": -6, "XAUTOCLAIM": -6, "XGROUP": -2,
 	"EVAL": -3, "EVALSHA": -3, "SCRIPT": -2,

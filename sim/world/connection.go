@@ -90,6 +90,7 @@ func (c *connection) notify(e ConnEvent) {
 
 // reply sends the replies to a request: one, or one per channel for (UN)SUBSCRIBE.
 func (c *connection) reply(m *message, r *request, replies ...resp.Reply) {
+	c.reportRefusal(r, replies[0])
 	name, last := m.name, len(replies)-1
 	name.Reply, name.Copy = true, 0
 	text := replies[last].String()

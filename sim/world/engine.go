@@ -169,6 +169,7 @@ func (w *world) emit(e trace.Event) {
 	w.appendEvent(&e)
 	if w.programs != nil {
 		w.programs.observe(&w.events[len(w.events)-1])
+		w.programs.noteRefusal(w, &w.events[len(w.events)-1])
 	}
 	for _, v := range w.checker.Feed(&w.events[len(w.events)-1]) {
 		if w.limitReached() == "" {

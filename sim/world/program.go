@@ -36,6 +36,7 @@ type Program struct {
 	tickKeys       []string    // the keys from which a critical section's cron tick has been read
 	logLines       int
 	ended          bool
+	refused        bool // Lockstep has refused one of its commands
 	callsWork      bool // its source code has a call to work() or enter()
 	finished       bool // it has sent a write, or left the critical section before exiting
 }

@@ -31,7 +31,7 @@ func (s *programs) finish(w *world, reason, outcome string) string {
 	for i := range w.events {
 		w.engine.hash.Add(&w.events[i])
 	}
-	if s.failed && outcome != trace.VerdictBroken {
+	if s.unjudged || s.failed && outcome != trace.VerdictBroken {
 		return trace.VerdictError
 	}
 	return outcome

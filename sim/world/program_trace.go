@@ -12,9 +12,10 @@ const programTimeout = 150 * trace.Millisecond
 // programs is the state shared by the programs of a run. What it infers may correct
 // earlier events, so such a run is hashed at its end.
 type programs struct {
-	started []*Program
-	failed  bool
-	infers  bool // whether locks are inferred; false in a run with traffic
+	started  []*Program
+	failed   bool
+	unjudged bool // Lockstep refused something before the data was damaged; see noteRefusal
+	infers   bool // whether locks are inferred; false in a run with traffic
 
 	nodeAddresses, sentinelAddresses []string // the addresses that programs have used, in order of first use
 

@@ -153,7 +153,7 @@ func TestFailures(t *testing.T) {
 		{"handled", prelude + "process.on('unhandledRejection', console.log); Promise.reject(1); work()", "", "1; ok"},
 		{"recursion", "\nfunction f() { f() } f()", "", "exception@2 RangeError: Maximum call stack size exceeded; error"},
 		{"recursion in a module", "export {};\nfunction f() { f() } f()", "", "exception@2 RangeError: Maximum call stack size exceeded; error"},
-		{"method", redis + "r.geoAdd()", "", "exception@2 TypeError: geoAdd is not a function, or is not supported in Lockstep; error"},
+		{"method", redis + "r.nosuch()", "", "exception@2 TypeError: nosuch is not a function, or is not supported in Lockstep; error"},
 		{"export", "const {createSentinel} = require('redis');\ncreateSentinel()", "", "exception@2 Error: redis.createSentinel is not supported in Lockstep; error"},
 		{"class", ioredis + "new Redis.Command([])", "", "exception@2 Error: ioredis.Command is not supported in Lockstep; error"},
 		{"too many hosts", ioredis + "[1, 2, 3, 4].map(port => new Redis(port))", "",

@@ -4,6 +4,8 @@ import (
 	"strings"
 
 	lua "github.com/yuin/gopher-lua"
+
+	"lockstep/internal/refusal"
 )
 
 func (lib *library) openBase() {
@@ -55,17 +57,12 @@ func callerLine(l *lua.LState) int {
 // caughtErrorSteps is the cost of a caught error, for which the VM builds a stack trace.
 const caughtErrorSteps = 150
 
-// pcall calls a function and catches its errors, unless the budget is exhausted. An error
-// reply raised by redis.call is caught as a string.
+// pcall calls a function and catches its errors. An error reply raised by redis.call is
+// caught as a string.
 func (lib *library) pcall(l *lua.LState) int {
 	argAny(l, "pcall", 1)
 	if err := l.PCall(l.GetTop()-1, lua.MultRet, nil); err != nil {
-		value := lib.catch(l, err)
-		if t, ok := value.(*lua.LTable); ok {
-			if text, ok := t.RawGetString("err").(lua.LString); ok {
-				value = text
-			}
-		}
+		value := errorMessage(lib.catch(l, err))
 		l.Push(lua.LFalse)
 		l.Push(value)
 		return 2
@@ -90,12 +87,25 @@ func (lib *library) xpcall(l *lua.LState) int {
 	return l.GetTop()
 }
 
+// errorMessage returns the text of an error reply, and any other value as it is.
+func errorMessage(value lua.LValue) lua.LValue {
+	if t, ok := value.(*lua.LTable); ok {
+		if text, ok := t.RawGetString("err").(lua.LString); ok {
+			return text
+		}
+	}
+	return value
+}
+
 // catch returns the value of a caught error. It raises the error again if the budget is
-// exhausted.
+// exhausted or the error is a refusal, since the script would not get either from Redis.
 func (lib *library) catch(l *lua.LState, err error) lua.LValue {
 	value := lib.errorValue(err)
 	if lib.budget.err != nil {
 		lib.budget.fail(l, lib.budget.err)
+	}
+	if text, ok := errorMessage(value).(lua.LString); ok && refusal.Is(string(text)) {
+		l.Error(value, 0)
 	}
 	lib.budget.chargeSteps(l, caughtErrorSteps)
 	return value
@@ -249,16 +259,17 @@ func (lib *library) typeOf(l *lua.LState) int {
 	return 1
 }
 
-// maxUnpack bounds the values unpack returns: each takes a register.
-const maxUnpack = 1000
+// maxUnpack bounds the arguments and results of a library function together, as Lua's
+// LUAI_MAXCSTACK does.
+const maxUnpack = 8000
 
 func (lib *library) unpack(l *lua.LState) int {
 	t := argTable(l, "unpack", 1)
 	lib.budget.chargeScan(l)
 	from := optInt(l, "unpack", 2, 1)
 	to := optInt(l, "unpack", 3, t.Len())
-	if to-from >= maxUnpack {
-		l.RaiseError(tooManyResults)
+	if to-from+l.GetTop() >= maxUnpack {
+		l.RaiseError("too many results to unpack")
 	}
 	if to < from {
 		return 0

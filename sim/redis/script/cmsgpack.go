@@ -202,7 +202,7 @@ func (d *msgpackDecoder) value(depth int) lua.LValue {
 
 func (d *msgpackDecoder) table(count uint64, isMap bool, depth int) lua.LValue {
 	if depth == maxNesting {
-		d.l.RaiseError("input is nested more than %d levels deep", maxNesting)
+		d.l.RaiseError("input is nested too deeply: Lockstep's limit is %d levels", maxNesting)
 	}
 	t := d.lib.decodedTable(d.l)
 	for i := range count {

@@ -23,6 +23,7 @@ type Engine struct {
 	budget     budget
 	totalSteps int // steps of all scripts so far
 	vm         *vm // built on first use
+	rand       rand48
 
 	readOnly bool // the running script may not write
 	line     int  // line at which the running script last raised an error
@@ -35,7 +36,7 @@ type Command func(args []string, readOnly bool) (reply resp.Reply, steps int)
 
 // New returns an engine whose scripts execute Redis commands through command.
 func New(command Command) *Engine {
-	return &Engine{command: command, cache: newCache()}
+	return &Engine{command: command, cache: newCache(), rand: newRand48(initialSeed)}
 }
 
 // Eval runs a script until it returns, fails or exhausts its budget.
@@ -149,6 +150,12 @@ func (e *Engine) Source(sha string) (source string, ok bool) {
 
 // Flush empties the script cache, as SCRIPT FLUSH does.
 func (e *Engine) Flush() { e.cache.flush() }
+
+// Restart empties the script cache and resets math.random, as a new Redis process does.
+func (e *Engine) Restart() {
+	e.Flush()
+	e.rand = newRand48(initialSeed)
+}
 
 // Close releases the VM. The next script builds a new one.
 func (e *Engine) Close() { e.discard() }

@@ -9,10 +9,10 @@ import (
 // Messages for limits that are lower than Redis's.
 const (
 	stringTooLarge    = "resulting string too large: Lockstep's limit is 64 KiB"
-	tooManyResults    = "too many results to unpack: Lockstep's limit is 1000"
-	sliceTooLong      = "string slice too long: Lockstep's limit is 1000 bytes"
+	tooManyResults    = "too many results to unpack: Lockstep's limit is 8000"
+	sliceTooLong      = "string slice too long: Lockstep's limit is 8000 bytes"
 	patternTooComplex = "pattern too complex: Lockstep's limit is 200 levels"
-	stackOverflow     = "stack overflow: Lockstep's limit is 200 nested calls and 4096 values"
+	stackOverflow     = "stack overflow: Lockstep's limit is 200 nested calls and 32768 values"
 	replyTooDeep      = "ERR reached lua stack limit: Lockstep's limit is 32 nested tables in a reply"
 )
 

@@ -6,7 +6,7 @@ import (
 	lua "github.com/yuin/gopher-lua"
 )
 
-// openMath omits random numbers, and the functions whose last digit depends on the platform.
+// openMath omits the functions whose last digit depends on the platform.
 func (lib *library) openMath() {
 	t := lib.module("math", map[string]lua.LGFunction{
 		"abs":   unary("abs", math.Abs),
@@ -17,7 +17,7 @@ func (lib *library) openMath() {
 		"pow":   binary("pow", power),
 		"max":   fold("max", func(best, n lua.LNumber) bool { return n > best }),
 		"min":   fold("min", func(best, n lua.LNumber) bool { return n < best }),
-		"modf":  modf, "random": random, "randomseed": random,
+		"modf":  modf, "random": lib.random, "randomseed": lib.randomSeed,
 	})
 	t.RawSetString("huge", lua.LNumber(math.Inf(1)))
 	t.RawSetString("pi", lua.LNumber(math.Pi))
@@ -80,9 +80,4 @@ func modf(l *lua.LState) int {
 	l.Push(lua.LNumber(whole))
 	l.Push(lua.LNumber(fraction))
 	return 2
-}
-
-func random(l *lua.LState) int {
-	l.RaiseError("math.random is not available in this sandbox: every run must be repeatable")
-	return 0
 }

@@ -177,3 +177,9 @@ func (lib *library) operand(l *lua.LState) int {
 	lib.budget.chargeRead(l, l.Get(1))
 	return 1
 }
+
+// varargs returns its arguments, after charging for the copies that "..." makes of them.
+func (lib *library) varargs(l *lua.LState) int {
+	lib.budget.chargeSteps(l, l.GetTop()>>5)
+	return l.GetTop()
+}

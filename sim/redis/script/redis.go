@@ -5,6 +5,7 @@ import (
 
 	lua "github.com/yuin/gopher-lua"
 
+	"lockstep/internal/refusal"
 	"lockstep/sim/redis/resp"
 )
 
@@ -32,17 +33,27 @@ const commandSteps = 20
 func (lib *library) call(l *lua.LState) int {
 	reply := lib.runCommand(l)
 	if reply.IsError() {
-		lib.line = callerLine(l)
-		l.Error(lib.replyTable("err", reply.Text), 0)
+		lib.raiseReply(l, reply.Text)
 	}
 	l.Push(lib.fromReply(l, reply))
 	return 1
 }
 
-// redisPcall implements redis.pcall, which returns an error reply as a table.
+// redisPcall implements redis.pcall, which returns an error reply as a table, unless it is a
+// refusal.
 func (lib *library) redisPcall(l *lua.LState) int {
-	l.Push(lib.fromReply(l, lib.runCommand(l)))
+	reply := lib.runCommand(l)
+	if reply.IsError() && refusal.Is(reply.Text) {
+		lib.raiseReply(l, reply.Text)
+	}
+	l.Push(lib.fromReply(l, reply))
 	return 1
+}
+
+// raiseReply raises an error reply as a Lua error.
+func (lib *library) raiseReply(l *lua.LState, text string) {
+	lib.line = callerLine(l)
+	l.Error(lib.replyTable("err", text), 0)
 }
 
 func (lib *library) runCommand(l *lua.LState) resp.Reply {
@@ -70,8 +81,7 @@ func (lib *library) runCommand(l *lua.LState) resp.Reply {
 
 func (lib *library) sha1hex(l *lua.LState) int {
 	if l.GetTop() != 1 {
-		lib.line = callerLine(l)
-		l.Error(lib.replyTable("err", "ERR wrong number of arguments"), 0)
+		lib.raiseReply(l, "ERR wrong number of arguments")
 	}
 	s := toString(l.Get(1))
 	lib.budget.chargeSteps(l, len(s)>>4)

@@ -17,10 +17,11 @@ const (
 	lengthName   = "bounded length"
 	operandName  = "bounded operand"
 	powerName    = "portable power"
+	varargsName  = "bounded varargs"
 )
 
 // helperNames lists the helpers in the order in which vm.link passes them.
-var helperNames = []string{concatName, setName, newTableName, lengthName, operandName, powerName}
+var helperNames = []string{concatName, setName, newTableName, lengthName, operandName, powerName, varargsName}
 
 // maxSyntaxDepth bounds the depth of the syntax tree, over which the rewriter and
 // gopher-lua's compiler recurse.
@@ -37,7 +38,7 @@ var (
 // rewrite replaces the operations that would bypass the budget, and wraps
 // the chunk so that running it once returns the script as a function:
 //
-//	local concat, set, table, length, operand, power = ...
+//	local concat, set, table, length, operand, power, varargs = ...
 //	return function() <chunk> end
 func rewrite(chunk []ast.Stmt) (wrapped []ast.Stmt, err error) {
 	defer func() {
@@ -149,7 +150,9 @@ func (r *rewriter) expr(e ast.Expr) ast.Expr {
 	defer r.leave()
 	switch e := e.(type) {
 	case *ast.Comma3Expr:
-		r.varargs = true
+		if r.varargs = true; !e.AdjustRet {
+			return at(e.Line(), &ast.FuncCallExpr{Func: ident(e.Line(), varargsName), Args: []ast.Expr{e}})
+		}
 	case *ast.StringConcatOpExpr:
 		return r.concat(e)
 	case *ast.UnaryLenOpExpr:

@@ -11,7 +11,8 @@ import (
 // on the Go stack, so maxCallDepth bounds that too.
 const (
 	maxCallDepth = 200
-	maxRegisters = 4096
+	maxRegisters = 32768 // enough to pass the results of the longest unpack through a vararg function
+	registerStep = 4096  // the initial number of registers, and how many are added at a time
 )
 
 // A vm is a Lua state with the sandboxed libraries and the set of read-only tables.
@@ -25,7 +26,9 @@ type vm struct {
 }
 
 func newVM(e *Engine) *vm {
-	l := lua.NewState(lua.Options{SkipOpenLibs: true, CallStackSize: maxCallDepth, RegistrySize: maxRegisters})
+	l := lua.NewState(lua.Options{
+		SkipOpenLibs: true, CallStackSize: maxCallDepth, RegistrySize: registerStep, RegistryGrowStep: registerStep, RegistryMaxSize: maxRegisters,
+	})
 	l.SetContext(&e.budget)
 	m := &vm{state: l, env: l.NewTable(), globals: l.NewTable(), protected: map[*lua.LTable]bool{}}
 	lib := library{Engine: e, vm: m}
@@ -41,7 +44,7 @@ func newVM(e *Engine) *vm {
 	lib.openBit()
 	lib.openStruct()
 	lib.openUnsupported()
-	for _, f := range []lua.LGFunction{lib.concat, lib.set, lib.newTable, lib.length, lib.operand, lib.power} {
+	for _, f := range []lua.LGFunction{lib.concat, lib.set, lib.newTable, lib.length, lib.operand, lib.power, lib.varargs} {
 		m.helpers = append(m.helpers, l.NewFunction(f))
 	}
 

@@ -167,10 +167,14 @@ func (c *checker) play(p plan) *history {
 	if !c.admit() {
 		return h
 	}
+	var refused *trace.Event
 	err := c.player.Play(c.ctx, &r, min(p.until, trace.Time(run.TimeLimit)), func(events []trace.Event) {
+		refused = firstRefusal(events)
 		h = readHistory(events, c.keys, false)
 	})
-	h.run = r
+	if h.run = r; refused != nil {
+		err = refusalError(h, refused)
+	}
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	if e, ok := errors.AsType[*run.ProgramError](err); ok && (e.Kind == run.ProgramTimeLimit || e.Kind == run.ProgramMemoryLimit) {

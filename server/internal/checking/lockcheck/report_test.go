@@ -103,6 +103,7 @@ func TestLockThatCannotBeRun(t *testing.T) {
 		{"if (await redis.set('k', 'v', 'NX') === 1) await work()", "SET acquires the lock and returns OK"},
 		{"if (await redis.set('k', 'v', { NX: true }).catch(() => {})) await work()", "Redis rejects SET: ERR syntax error"},
 		{"if (await redis.get('k')) await work(); else console.log('skipped')", "last output is: skipped"},
+		{"while (!await redis.set('k', Math.random(), 'NX', 'PX', 5000)) await redis.call('spop', 's').catch(() => {}); await work(); await redis.del('k')", "SPOP command is not supported"},
 		{"await redis.set('k', 'v', 'NX'); work(); process.exit(0)", "never finishes it"},
 	} {
 		_, err := Check(t.Context(), prelude+row.source, Options{}, player())

@@ -29,8 +29,6 @@ func (p *process) newError(message string) *sobek.Object {
 	return must(p.vm.New(p.errorType, p.vm.ToValue(message)))
 }
 
-func (p *process) throw(message string) { panic(p.newError(message)) }
-
 // uncaughtError handles an error that the interpreter returned.
 func (p *process) uncaughtError(err error) {
 	line := p.lines.task

@@ -39,9 +39,10 @@ var libraries = map[string]string{
 
 // builtins are the modules that a program gets even if it has a copy installed.
 var builtins = map[string]string{
-	"lockstep": "lib/lockstep.cjs",
-	"redis":    "lib/redis.cjs",
-	"ioredis":  "lib/ioredis.cjs",
+	"lockstep":      "lib/lockstep.cjs",
+	"redis":         "lib/redis.cjs",
+	"@redis/client": "lib/redis.cjs",
+	"ioredis":       "lib/ioredis.cjs",
 
 	"assert":          "lib/assert.cjs",
 	"assert/strict":   "lib/assert_strict.cjs",
@@ -49,6 +50,7 @@ var builtins = map[string]string{
 	"console":         "lib/console.cjs",
 	"crypto":          "lib/crypto.cjs",
 	"events":          "lib/events.cjs",
+	"net":             "lib/net.cjs",
 	"os":              "lib/os.cjs",
 	"path":            "lib/path.cjs",
 	"path/posix":      "lib/path.cjs",
@@ -83,7 +85,7 @@ var builtins = map[string]string{
 // unavailable are the Node.js modules that Lockstep lacks, and common packages and scopes
 // that need files or a network. Bundling one would fail a program that only imports it.
 var unavailable = strings.Fields(`
-	async_hooks child_process cluster constants dgram diagnostics_channel dns domain fs http http2 https inspector module net
+	async_hooks child_process cluster constants dgram diagnostics_channel dns domain fs http http2 https inspector module
 	querystring readline repl stream string_decoder tls tty v8 vm worker_threads zlib
 	@aws-sdk @google-cloud @grpc @opentelemetry @prisma @sentry amqplib aws-sdk axios body-parser bull bullmq cors express
 	fastify got kafkajs knex koa mongodb mongoose mysql mysql2 node-fetch nodemailer pg sequelize socket.io stripe typeorm undici ws`)

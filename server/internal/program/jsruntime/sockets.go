@@ -6,6 +6,7 @@ import (
 
 	"github.com/grafana/sobek"
 
+	"lockstep/internal/refusal"
 	"lockstep/sim/lock"
 	"lockstep/sim/redis/resp"
 	"lockstep/sim/trace"
@@ -39,7 +40,7 @@ func (p *process) resolve(host string, port int, sentinel bool) string {
 		if sentinel {
 			kind, scenario = "sentinels", "a scenario such as failover"
 		}
-		p.throw(fmt.Sprintf("cannot connect to %s:%d: the program uses more %s than the scenario has (%d); choose %s or change its cluster", host, port, kind, len(p.client.Hosts(sentinel)), scenario))
+		p.unsupported(fmt.Sprintf("cannot connect to %s:%d: the program uses more %s than the scenario has (%d); choose %s or change its cluster", host, port, kind, len(p.client.Hosts(sentinel)), scenario))
 	}
 	return node
 }
@@ -50,7 +51,10 @@ func (p *process) dial(node string, handler *sobek.Object) int {
 		node = p.resolve(node, 6379, false)
 	}
 	if len(p.sockets) == maxSockets {
-		p.throw(fmt.Sprintf("too many open connections (the limit is %d)", maxSockets))
+		p.unsupported(fmt.Sprintf("too many open connections: opening more than %d %s", maxSockets, trace.NotSupported))
+	}
+	if p.exited {
+		return 0
 	}
 	id := p.client.Dial(trace.NodeID(node))
 	p.sockets[id] = &socket{handler: handler, line: p.lines.current()}
@@ -66,7 +70,8 @@ func (p *process) send(id world.ConnID, values []sobek.Value, origin int64, bina
 		size += len(args[i]) + 1
 	}
 	if size == 0 || size > maxCommandBytes {
-		p.throw(fmt.Sprintf("a command must not be empty or larger than %d KiB", maxCommandBytes>>10))
+		p.unsupported(fmt.Sprintf("a command that is empty or larger than %d KiB %s", maxCommandBytes>>10, trace.NotSupported))
+		return
 	}
 	if s := p.sockets[id]; s != nil {
 		s.pending, p.sent = append(s.pending, pendingCommand{line, request, binary, background, blocks(args[0])}), true
@@ -100,6 +105,10 @@ func (p *process) dispatch(event world.ConnEvent) {
 		return
 	case world.Queried:
 		p.queried(event.ID)
+		return
+	}
+	if refusal.In(event.Reply) != "" { // the world has recorded the failure
+		p.exited = true
 		return
 	}
 	s := p.sockets[event.Conn]

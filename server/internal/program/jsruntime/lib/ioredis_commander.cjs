@@ -2,6 +2,7 @@
 const host = require("./host");
 const EventEmitter = require("./events.cjs");
 const { encode, names } = require("./ioredis_commands.cjs");
+const { missingInIORedis } = require("./redis_missing.cjs");
 const { addLazyMethods } = require("./socket.cjs");
 
 /** @typedef {{lua: string, sha: string, numberOfKeys?: number, loadedOn?: object}} Script */
@@ -75,7 +76,7 @@ class Commands extends EventEmitter {
 }
 addLazyMethods(Commands, () => names.trim().split(" ").flatMap((name) => [name, `${name}Buffer`]), (method) => {
   const name = method.endsWith("Buffer") ? method.slice(0, -"Buffer".length) : method;
-  return names.includes(` ${name} `) ? newMethod(name, name !== method) : undefined;
+  return names.includes(` ${name} `) ? newMethod(name, name !== method) : missingInIORedis(method, name);
 });
 
 /** Turns the reply of EXEC into [error, result] pairs. @param {unknown} replies */

@@ -21,6 +21,7 @@ const groups = [
       "lrem lset ltrim move persist pexpire pexpireat pexpiretime psetex pttl rpop rpush rpushx sadd scard set setbit setex setnx setrange " +
       "sismember smembers smismember srem sscan strlen ttl type xack xadd xautoclaim xclaim xdel xlen xpending xrange xrevrange xtrim " +
       "zadd zcard zcount zincrby zmscore zpopmax zpopmin zrange zrangebyscore " +
+      "zlexcount zrangebylex zremrangebylex zrevrangebylex " +
       "zrank zrem zremrangebyrank zremrangebyscore zrevrange zrevrangebyscore zrevrank zscan zscore",
     (index) => index === 0,
   ],

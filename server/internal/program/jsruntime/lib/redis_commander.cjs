@@ -1,6 +1,7 @@
 // The methods that node-redis clients, pools and transactions share.
 const EventEmitter = require("./events.cjs");
 const { decode, encode, methodNames, methodSpelled, signatureOf } = require("./redis_commands.cjs");
+const { missingInNodeRedis } = require("./redis_missing.cjs");
 const { auditCommand } = require("./redis_options.cjs");
 const { addLazyMethods, unsupported } = require("./socket.cjs");
 
@@ -43,10 +44,10 @@ const upperCase = (method) => upperCaseNames[method] ?? method.replace(/^(script
 addLazyMethods(Commands, () => methodNames().flatMap((method) => [method, upperCase(method)]), (method) => {
   if (method === method.toUpperCase()) {
     const original = methodSpelled(method.replace("_", ""));
-    return original && upperCase(original) === method ? Reflect.get(Commands.prototype, original) : undefined;
+    return original && upperCase(original) === method ? Reflect.get(Commands.prototype, original) : missingInNodeRedis(method);
   }
   const signature = signatureOf(method);
-  if (signature === undefined) return undefined;
+  if (signature === undefined) return missingInNodeRedis(method);
   /** @type {Request["decode"]} */
   const decodeReply = (reply, resp3) => decode(method, reply, resp3);
   return /** @this {any} @param {...unknown} args */ function (...args) {

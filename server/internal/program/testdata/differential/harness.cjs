@@ -10,6 +10,10 @@ const mapStrings = (reply, convert) => (Array.isArray(reply) ? reply.map((item) 
 const host = {
   line: () => 1,
   note() {},
+  notSupported: "is not supported",
+  unsupported(message) {
+    throw new Error(message);
+  },
   createdNodeRedis() {},
   connectedNodeRedis() {},
   keepAlive() {},

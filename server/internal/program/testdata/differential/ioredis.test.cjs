@@ -51,6 +51,16 @@ test("ioredis encodes and decodes every command as the real package does", async
   assert.deepEqual(uncovered, [], "call these in testdata/real");
 });
 
+test("ioredis refuses the real commands that it lacks", () => {
+  const ours = new (load("./ioredis.cjs"))({ lazyConnect: true });
+  const supported = methodsOf(ours);
+  const missing = newReal().getBuiltinCommands().filter((name) => !supported.includes(name));
+  assert.ok(missing.length > 50);
+  for (const method of missing.flatMap((name) => [name, `${name}Buffer`])) {
+    assert.throws(() => ours[method](), { message: `The ${method} method of ioredis is not supported` });
+  }
+});
+
 test("ioredis reads its constructor's arguments as the real package does", () => {
   const { parseOptions } = load("./ioredis_options.cjs");
   const forms = [

@@ -1,4 +1,5 @@
 const assert = require("node:assert/strict");
+const EventEmitter = require("node:events");
 const { readFileSync } = require("node:fs");
 const { test } = require("node:test");
 const { createClient } = require("redis");
@@ -47,6 +48,14 @@ test("node-redis encodes and decodes every command as the real package does", as
     const uncovered = methodsOf(object).filter((method) => !compared.has(object[method]) && !played.includes(object[method]));
     assert.deepEqual(uncovered.filter((method) => !otherVersions.includes(method)), [], "call these in testdata/real");
   }
+});
+
+test("node-redis refuses the real methods that it lacks", () => {
+  const ours = load("./redis.cjs").createClient();
+  const supported = methodsOf(ours);
+  const missing = methodsOf(real).filter((method) => !supported.includes(method) && !(method in EventEmitter.prototype) && method !== "Multi");
+  assert.ok(missing.length > 400);
+  for (const method of missing) assert.throws(() => ours[method](), { message: `The ${method} method of node-redis is not supported` });
 });
 
 test("node-redis rejects and drops what the real package does", async () => {
