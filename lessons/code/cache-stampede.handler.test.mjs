@@ -1,8 +1,8 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { setTimeout as sleep } from "node:timers/promises";
 
 import { startPods } from "./pods.mjs";
+import { until } from "./servers.mjs";
 
 const options = { pods: 4, rows: { 42: 100 }, queryMs: 200 };
 
@@ -49,7 +49,7 @@ test("soft: the old value is served during one refresh", { timeout: 20_000 }, as
   const { pods, table, redis } = await startPods(t, "cache-stampede/soft.mjs", options);
   await redis.set("product:42", JSON.stringify({ value: 99, freshUntil: Date.now() - 1 }));
   assert.deepEqual(await burst(pods), Array(12).fill(99));
-  while ((await pods[0].handle("read", "42")) !== 100) await sleep(20);
+  await until(async () => (await pods[0].handle("read", "42")) === 100);
   assert.equal(table.queries, 1);
 });
 

@@ -1,5 +1,7 @@
 // Server addresses and helpers shared by the JavaScript tests.
 
+import { setTimeout as sleep } from "node:timers/promises";
+
 export const servers = process.env.REDIS.split(",").filter(Boolean);
 
 // How often a server has carried out a command, named in small letters.
@@ -8,7 +10,11 @@ export async function calls(client, command) {
   return Number(info.match(new RegExp(`cmdstat_${command}:calls=(\\d+)`))?.[1] ?? 0);
 }
 
-// Waits until a condition holds; what never comes is ended from outside.
+// Waits until a condition holds, and throws after a minute.
 export async function until(condition) {
-  while (!(await condition()));
+  const deadline = Date.now() + 60_000;
+  while (!(await condition())) {
+    if (Date.now() > deadline) throw new Error(`timed out waiting for ${condition}`);
+    await sleep(10);
+  }
 }

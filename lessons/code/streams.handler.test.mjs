@@ -1,12 +1,8 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { setTimeout as sleep } from "node:timers/promises";
 
 import { startPods } from "./pods.mjs";
-
-async function until(condition) {
-  while (!(await condition())) await sleep(10);
-}
+import { until } from "./servers.mjs";
 
 const options = { timeout: 60_000 };
 

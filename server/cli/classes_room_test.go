@@ -6,6 +6,7 @@ import (
 	"regexp"
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/gorilla/websocket"
 )
@@ -42,6 +43,7 @@ func testRoomTasks(t *testing.T, a, b *testServer) {
 	command := func(c fields) {
 		t.Helper()
 		c["n"] = 1
+		ws.SetReadDeadline(time.Now().Add(time.Minute))
 		mustSucceed(t, ws.WriteJSON(c))
 		for {
 			_, frame, err := ws.ReadMessage()

@@ -7,6 +7,7 @@ import (
 	"os"
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/gorilla/websocket"
 
@@ -78,6 +79,7 @@ func expectRefusal(t *testing.T, s *testServer, link, reason string) {
 		t.Fatal(err)
 	}
 	defer ws.Close()
+	ws.SetReadDeadline(time.Now().Add(time.Minute))
 	if err := ws.WriteMessage(websocket.BinaryMessage, wire.AppendAsk(nil, wire.Ask{ID: 1, Run: link, Until: 1e9})); err != nil {
 		t.Fatal(err)
 	}

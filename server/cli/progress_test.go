@@ -10,6 +10,7 @@ import (
 	"strings"
 	"sync"
 	"testing"
+	"time"
 )
 
 type syncReply struct {
@@ -34,6 +35,7 @@ func startSyncServer(t *testing.T, dir string) syncServer {
 		cmd.Wait()
 	})
 	t.Cleanup(kill)
+	defer time.AfterFunc(2*time.Minute, kill).Stop()
 	line, err := bufio.NewReader(stdout).ReadString('\n')
 	mustSucceed(t, err)
 	return syncServer{regexp.MustCompile(`http://[^/\s]+`).FindString(line), kill}

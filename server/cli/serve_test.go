@@ -119,6 +119,7 @@ func testSocketThenStop(t *testing.T, s *testServer) {
 		t.Fatal(err)
 	}
 	defer ws.Close()
+	ws.SetReadDeadline(time.Now().Add(time.Minute))
 	if err := ws.WriteMessage(websocket.BinaryMessage, wire.AppendAsk(nil, wire.Ask{ID: 1, Run: link, Until: 1e9})); err != nil {
 		t.Fatal(err)
 	}

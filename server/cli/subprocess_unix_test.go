@@ -14,6 +14,7 @@ import (
 	"strings"
 	"syscall"
 	"testing"
+	"time"
 
 	"lockstep/server/real/realtest"
 )
@@ -64,6 +65,7 @@ func startLockstepWith(t *testing.T, args []string, change ...func(*exec.Cmd)) *
 // readUntil reads through the first line that contains text, or to EOF if text is empty.
 func (p *subprocess) readUntil(text string) {
 	p.t.Helper()
+	defer time.AfterFunc(2*time.Minute, func() { p.pipe.Close() }).Stop() // fails the read
 	for {
 		line, err := p.stdout.ReadString('\n')
 		p.output.WriteString(line)

@@ -12,6 +12,7 @@ import (
 	"regexp"
 	"strings"
 	"testing"
+	"time"
 )
 
 func runAndCapture(t *testing.T, args ...string) (output string, status int) {
@@ -97,7 +98,8 @@ func TestRunWeb(t *testing.T) {
 }
 
 // readThrough reads up to the end of the first line that starts with prefix, and discards the rest.
-func readThrough(t *testing.T, r io.Reader, prefix string) (text string) {
+func readThrough(t *testing.T, r io.ReadCloser, prefix string) (text string) {
+	defer time.AfterFunc(2*time.Minute, func() { r.Close() }).Stop() // fails the read
 	for lines := bufio.NewReader(r); ; {
 		line, err := lines.ReadString('\n')
 		if text += line; strings.HasPrefix(line, prefix) {

@@ -43,6 +43,7 @@ func TestSendClose(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
+		ws.SetReadDeadline(time.Now().Add(time.Minute))
 		_, _, err = ws.ReadMessage()
 		var closed *websocket.CloseError
 		if errors.As(err, &closed); closed == nil && !errors.Is(err, io.ErrUnexpectedEOF) || closed != nil && closed.Code != row.want {

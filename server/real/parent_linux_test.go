@@ -66,6 +66,7 @@ func TestServersDieWithParent(t *testing.T) {
 	}
 	defer cmd.Wait()
 	defer cmd.Process.Kill()
+	defer time.AfterFunc(2*time.Minute, func() { out.Close() }).Stop() // fails the reads
 	lines := bufio.NewReader(out)
 	pids := make([]int, 3)
 	line, _ := lines.ReadString('\n')

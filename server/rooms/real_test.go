@@ -92,6 +92,7 @@ func (a *realServer) connect(code room.Code, header http.Header, epoch string, s
 
 // readUntil reads frames until the condition holds or the connection closes.
 func (f *traceClient) readUntil(condition func() bool) {
+	f.ws.SetReadDeadline(time.Now().Add(time.Minute))
 	for !condition() {
 		kind, b, err := f.ws.ReadMessage()
 		if err != nil {

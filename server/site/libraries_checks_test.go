@@ -41,7 +41,10 @@ func TestLibraryChecks(t *testing.T) {
 	if !strings.Contains(body, `data-state="pending"`) {
 		t.Error("the first request waited for the checks")
 	}
-	for strings.Contains(body, `data-state="pending"`) {
+	for deadline := time.Now().Add(5 * time.Minute); strings.Contains(body, `data-state="pending"`); {
+		if time.Now().After(deadline) {
+			t.Fatal("timed out waiting for the checks")
+		}
 		time.Sleep(250 * time.Millisecond)
 		body = get(s, "/en/libraries").Body.String()
 	}

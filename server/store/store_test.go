@@ -144,7 +144,7 @@ func TestAcknowledgedVotesSurviveAKill(t *testing.T) {
 		return
 	}
 	dir := t.TempDir()
-	ctx, cancel := context.WithCancel(context.Background())
+	ctx, cancel := context.WithTimeout(t.Context(), 2*time.Minute)
 	defer cancel()
 	cmd := exec.CommandContext(ctx, os.Args[0], "-test.run=^TestAcknowledgedVotesSurviveAKill$")
 	cmd.Env = append(os.Environ(), "STORE_TO_BE_KILLED="+dir)
@@ -164,6 +164,9 @@ func TestAcknowledgedVotesSurviveAKill(t *testing.T) {
 		if acknowledged = append(acknowledged, person); len(acknowledged) == 300 {
 			cmd.Process.Kill() // while more votes are being written
 		}
+	}
+	if ctx.Err() != nil {
+		t.Fatalf("timed out after %d votes", len(acknowledged))
 	}
 	if err := cmd.Wait(); err == nil {
 		t.Fatal("it was not killed")

@@ -174,6 +174,16 @@ func (n *testCluster) run(until trace.Duration) {
 	n.now = end
 }
 
+// runUntil advances in steps until a state change of the given kind has been logged.
+func (n *testCluster) runUntil(t *testing.T, kind What, step trace.Duration) {
+	t.Helper()
+	for deadline := n.now + trace.Local(60*trace.Second); len(n.facts(kind)) == 0; n.run(trace.Duration(n.now) + step) {
+		if n.now > deadline {
+			t.Fatalf("no %v within a minute:\n%s", kind, n.transcript())
+		}
+	}
+}
+
 func (n *testCluster) crash(id string) { n.down[id] = true }
 
 func (n *testCluster) restart(id string) {

@@ -219,13 +219,9 @@ func TestOldPrimaryBackEarly(t *testing.T) {
 	forEachSeed(t, func(t *testing.T, seed uint64) {
 		n := newTestCluster(t, seed, 3, 3, fast)
 		n.crash("n1")
-		for len(n.facts(Selected)) == 0 {
-			n.run(trace.Duration(n.now) + trace.Millisecond)
-		}
+		n.runUntil(t, Selected, trace.Millisecond)
 		n.restart("n1")
-		for len(n.facts(Promoted)) == 0 {
-			n.run(trace.Duration(n.now) + trace.Millisecond)
-		}
+		n.runUntil(t, Promoted, trace.Millisecond)
 		if leader := n.facts(Promoted)[0].sentinel; !n.sentinels[leader].node("n1").down {
 			earlyRestarts++
 		}
@@ -244,9 +240,7 @@ func TestLeaderDies(t *testing.T) {
 	forEachSeed(t, func(t *testing.T, seed uint64) {
 		n := newTestCluster(t, seed, 3, 3, fast)
 		n.crash("n1")
-		for len(n.facts(Selected)) == 0 {
-			n.run(trace.Duration(n.now) + trace.Millisecond)
-		}
+		n.runUntil(t, Selected, trace.Millisecond)
 		first := n.facts(Selected)[0]
 		n.crash(first.sentinel)
 		n.run(trace.Minute)
@@ -267,9 +261,7 @@ func TestSelectedReplicaDies(t *testing.T) {
 	forEachSeed(t, func(t *testing.T, seed uint64) {
 		n := newTestCluster(t, seed, 3, 3, fast)
 		n.crash("n1")
-		for len(n.facts(Selected)) == 0 {
-			n.run(trace.Duration(n.now) + 100*trace.Microsecond)
-		}
+		n.runUntil(t, Selected, 100*trace.Microsecond)
 		n.crash("n2")
 		n.run(trace.Minute)
 		if !slices.ContainsFunc(n.facts(Aborted), func(e entry) bool { return e.fact.Why == WhyNotPromoted }) {

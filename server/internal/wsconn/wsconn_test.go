@@ -58,6 +58,7 @@ func TestSlowPeerIsDropped(t *testing.T) {
 	if n*frame > 512<<10 {
 		t.Errorf("%d KiB were written to a page that reads nothing", n*frame>>10)
 	}
+	ws.SetReadDeadline(time.Now().Add(time.Minute))
 	read := 0
 	for {
 		if _, _, err = ws.ReadMessage(); err != nil {
