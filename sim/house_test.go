@@ -42,6 +42,7 @@ var importRules = []struct {
 	{"lockstep/sim/check", []string{"lockstep/sim/world", "lockstep/sim/lock", "lockstep/sim/redis", "lockstep/sim/scenario"}, "a check only reads the trace"},
 	{"lockstep/sim/world", []string{"lockstep/sim/scenario"}, "a world depends only on its Config"},
 	{"lockstep/internal/history", []string{"lockstep/sim/run", "lockstep/sim/redis/...", "lockstep/sim/because", "lockstep/sim/check", "lockstep/sim/world", "lockstep/server/...", "lockstep/web/...", "lockstep/wasm/..."}, "it only reads traces, and every judge depends on it"},
+	{"lockstep/internal/diagnosis", []string{"lockstep/sim/run", "lockstep/sim/because", "lockstep/sim/world", "lockstep/server/...", "lockstep/web/...", "lockstep/wasm/..."}, "it only reads a history, and both checks and feedback depend on it"},
 	{"lockstep/sim/...", consumers, "they depend on the simulator, not the reverse"},
 	{"lockstep/web/draw", []string{"lockstep/sim/world", "lockstep/sim/redis", "lockstep/sim/scenario", "lockstep/sim/run", "lockstep/web/scene", "lockstep/web/narrate"}, "drawing primitives are independent of their subject, and run in the browser"},
 	{"lockstep/web/truth", []string{"lockstep/sim/world", "lockstep/sim/redis", "lockstep/sim/scenario", "lockstep/sim/run", "lockstep/web/draw"}, "it derives facts from the trace, independently of any picture"},

@@ -2,9 +2,8 @@ package because
 
 import (
 	"cmp"
-	"strconv"
-	"strings"
 
+	"lockstep/internal/history"
 	"lockstep/sim/trace"
 )
 
@@ -36,20 +35,20 @@ func (r *Review) tokenOrder(earlier, later string) Mistake {
 	if high == nil || low == nil || high.Fence < low.Fence {
 		return Mistake{}
 	}
-	granted := func(e *trace.Event) *lease {
-		return r.lastLease(func(l *lease) bool { return l.owner == e.Who && l.start.Seq < e.Seq })
+	granted := func(e *trace.Event) *history.Lease {
+		return r.lastLease(func(l *history.Lease) bool { return l.Owner == e.Who && l.Start.Seq < e.Seq })
 	}
 	first, second := granted(high), granted(low)
-	if first == nil || second == nil || first.start.Seq > second.start.Seq {
+	if first == nil || second == nil || first.Start.Seq > second.Start.Seq {
 		return Mistake{}
 	}
 	var m Mistake
 	switch late, early := r.tokenSource(high), r.tokenSource(low); {
 	case late == nil || early == nil:
 		m = Mistake{Kind: MistakeTokenLocal, Blamed: low}
-	case late.Seq > second.start.Seq:
+	case late.Seq > second.Start.Seq:
 		m = Mistake{Kind: MistakeTokenLate, Blamed: late, Who: earlier, With: later, Command: late}
-	case early.Seq < first.start.Seq || early.Seq < late.Seq && early != second.start:
+	case early.Seq < first.Start.Seq || early.Seq < late.Seq && early != second.Start.Event:
 		m = Mistake{Kind: MistakeTokenEarly, Blamed: early, Who: later, Command: early}
 	default:
 		m = Mistake{Kind: MistakeTokenCounter, Blamed: early, Command: early}
@@ -60,8 +59,5 @@ func (r *Review) tokenOrder(earlier, later string) Mistake {
 
 // tokenSource returns the command whose reply held the fencing token of a read or write, or nil.
 func (r *Review) tokenSource(use *trace.Event) *trace.Event {
-	token := strconv.FormatInt(use.Fence, 10)
-	return r.lastUpTo(use, func(e *trace.Event) bool {
-		return e.Kind == trace.Exec && e.Who == use.Who && strings.HasSuffix(" "+strings.Trim(e.Reply, `"`), " "+token)
-	})
+	return ran(r.lock.TokenSource(use.Who, use.Fence, use))
 }

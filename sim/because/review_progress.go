@@ -2,7 +2,9 @@ package because
 
 import (
 	"cmp"
+	"strings"
 
+	"lockstep/internal/history"
 	"lockstep/sim/trace"
 )
 
@@ -41,8 +43,8 @@ func (r *Review) NoWrite(who string) Symptom {
 		return s
 	}
 	s.Event, s.Mistake = hold, Mistake{Kind: MistakeUnused, Blamed: hold, Who: who}
-	if grant := r.lastLease(func(l *lease) bool { return l.owner == who && l.covers(hold) }); grant != nil && r.independent > 1 {
-		s.Mistake = Mistake{Kind: MistakeUnusedQuorum, Blamed: hold, Who: who, Votes: r.grants(grant.start), Nodes: r.independent}
+	if grant := r.lock.LeaseOf(who, hold); grant != nil && r.lock.Nodes() > 1 {
+		s.Mistake = Mistake{Kind: MistakeUnusedQuorum, Blamed: hold, Who: who, Votes: r.grants(grant.Start.Event), Nodes: r.lock.Nodes()}
 	}
 	return s
 }
@@ -71,8 +73,8 @@ func (r *Review) Unfinished() (Symptom, bool) {
 // grants counts the nodes that granted the attempt to which a command belongs.
 func (r *Review) grants(command *trace.Event) (n int) {
 	attempt, _ := trace.ParseMsg(command.Msg)
-	for _, l := range r.leases {
-		if name, _ := trace.ParseMsg(l.start.Msg); name.Client == attempt.Client && name.Attempt == attempt.Attempt {
+	for _, l := range r.lock.Leases {
+		if name, _ := trace.ParseMsg(l.Start.Msg); name.Client == attempt.Client && name.Attempt == attempt.Attempt {
 			n++
 		}
 	}
@@ -99,11 +101,11 @@ func (r *Review) redisError(e *trace.Event) Mistake {
 // whyBlocked explains why a client has not acquired the lock by the deadline, and returns
 // the event that shows it.
 func (r *Review) whyBlocked(who string, deadline *trace.Event) (*trace.Event, Mistake) {
-	blocker := func(e *trace.Event) *lease {
-		if !r.onLock(e, who) || e.Purpose == trace.ToRelease {
+	blocker := func(e *trace.Event) *history.Lease {
+		if e.Kind != trace.Exec || e.Who != who || e.Purpose == trace.ToRelease || strings.HasPrefix(e.Reply, "(error) NOSCRIPT") || !r.lock.Uses(r.history.CommandOf(e)) {
 			return nil
 		}
-		return r.lastLease(func(l *lease) bool { return l.owner != who && l.node == e.Node && l.covers(e) })
+		return r.lastLease(func(l *history.Lease) bool { return l.Owner != who && l.Node == e.Node && l.Covers(e) })
 	}
 	refusal := r.lastUpTo(deadline, func(e *trace.Event) bool { return blocker(e) != nil })
 	if refusal == nil {
@@ -114,52 +116,49 @@ func (r *Review) whyBlocked(who string, deadline *trace.Event) (*trace.Event, Mi
 		return last, r.lastError(who)
 	}
 	l := blocker(refusal)
-	if m := r.whyStillHeld(l, refusal); m.Kind != "" && (l.end == nil || l.end.Seq >= deadline.Seq || r.isOverdue(l, refusal) || r.lastUpTo(l.end, crashOf(who)) != nil) {
+	if m := r.whyStillHeld(l, refusal); m.Kind != "" && (l.End == nil || l.End.Seq >= deadline.Seq || r.isOverdue(l, refusal) || r.lastUpTo(l.End.Event, crashOf(who)) != nil) {
 		return refusal, m
 	}
-	if l.end != nil && l.end.Seq <= deadline.Seq {
+	if l.End != nil && l.End.Seq <= deadline.Seq {
 		next := cmp.Or(r.first(func(e *trace.Event) bool { return e.Seq > refusal.Seq && e.Kind == trace.Phase && e.Who == who }), refusal)
-		return l.end, Mistake{Kind: MistakeNoRetry, Blamed: next, Who: who, At: l.end.T, Then: refusal.T}
+		return l.End.Event, Mistake{Kind: MistakeNoRetry, Blamed: next, Who: who, At: l.End.T, Then: refusal.T}
 	}
-	return refusal, Mistake{Kind: MistakeBusy, Blamed: refusal, Who: who, With: l.owner, Command: refusal}
+	return refusal, Mistake{Kind: MistakeBusy, Blamed: refusal, Who: who, With: l.Owner, Command: refusal}
 }
 
 // isOverdue reports whether a lease remained after it was needed, for a reason other than its
 // owner's crash.
-func (r *Review) isOverdue(l *lease, at *trace.Event) bool {
-	return r.lastUpTo(at, crashOf(l.owner)) == nil || l.ttlAt(at).event.Who != l.owner
+func (r *Review) isOverdue(l *history.Lease, at *trace.Event) bool {
+	return r.lastUpTo(at, crashOf(l.Owner)) == nil || ttlSetter(l, at).Who != l.Owner
 }
 
 // whyStillHeld explains why a lease that is not in use still exists at an event. It returns the
 // zero Mistake if its owner is still working.
-func (r *Review) whyStillHeld(l *lease, at *trace.Event) Mistake {
-	owner, set := l.owner, l.ttlAt(at)
+func (r *Review) whyStillHeld(l *history.Lease, at *trace.Event) Mistake {
+	owner, set := l.Owner, ttlSetter(l, at)
 	since := func(kind trace.Kind) *trace.Event {
-		return r.lastUpTo(at, func(e *trace.Event) bool { return e.Kind == kind && e.Who == owner && e.Seq > l.start.Seq })
+		return r.lastUpTo(at, func(e *trace.Event) bool { return e.Kind == kind && e.Who == owner && e.Seq > l.Start.Seq })
 	}
 	entry, left, crash := since(trace.Enter), since(trace.Leave), r.lastUpTo(at, crashOf(owner))
-	sent := r.Source(l.start)
-	switch previous := r.lastLease(func(p *lease) bool { return p.end == l.start }); {
-	case set.event.Who != owner:
-		return Mistake{Kind: MistakeForeignRenewal, Blamed: set.event, Who: set.event.Who, With: owner, Command: set.event}
+	switch previous := l.Start.Prior; {
+	case set.Who != owner:
+		return Mistake{Kind: MistakeForeignRenewal, Blamed: set.Event, Who: set.Who, With: owner, Command: set.Event}
 	case previous != nil:
-		return Mistake{Kind: MistakeOverwritten, Blamed: l.start, Who: owner, With: previous.owner, Command: l.start}
-	case left != nil && l.end != nil && l.end.Who == owner && set.ttl != trace.NoExpiry:
-		return Mistake{Kind: MistakeReleasedLate, Blamed: set.event, With: owner, Command: set.event, At: l.end.T, TTL: set.ttl}
+		return Mistake{Kind: MistakeOverwritten, Blamed: l.Start.Event, Who: owner, With: previous.Owner, Command: l.Start.Event}
+	case left != nil && l.End != nil && l.End.Who == owner && set.PTTL != trace.NoExpiry:
+		return Mistake{Kind: MistakeReleasedLate, Blamed: set.Event, With: owner, Command: set.Event, At: l.End.T, TTL: set.PTTL}
 	case left != nil:
-		release := r.lastUpTo(at, func(e *trace.Event) bool {
-			return e.Kind == trace.Exec && e.Who == owner && e.Node == l.node && e.Seq > left.Seq
-		})
+		release := ran(r.lock.ReleaseAttempt(l, left))
 		if release == nil {
 			return Mistake{Kind: MistakeUnreleased, Blamed: left, With: owner}
 		}
 		return Mistake{Kind: MistakeReleaseFailed, Blamed: release, With: owner, Command: release}
-	case entry == nil && !r.hasQuorum(owner, at) && r.reply(sent) != nil:
-		return Mistake{Kind: MistakeNoCleanup, Blamed: l.start, With: owner, Command: set.event, Node: l.node}
-	case crash != nil && set.ttl == trace.NoExpiry:
-		return Mistake{Kind: MistakeCrashedNoTTL, Blamed: set.event, With: owner, Command: set.event, At: crash.T}
+	case entry == nil && !r.lock.HasQuorum(owner, at) && l.Start.Command.Replied != nil:
+		return Mistake{Kind: MistakeNoCleanup, Blamed: l.Start.Event, With: owner, Command: set.Event, Node: l.Node}
+	case crash != nil && set.PTTL == trace.NoExpiry:
+		return Mistake{Kind: MistakeCrashedNoTTL, Blamed: set.Event, With: owner, Command: set.Event, At: crash.T}
 	case crash != nil:
-		return Mistake{Kind: MistakeCrashedTTL, Blamed: set.event, With: owner, Command: set.event, At: crash.T, TTL: set.ttl}
+		return Mistake{Kind: MistakeCrashedTTL, Blamed: set.Event, With: owner, Command: set.Event, At: crash.T, TTL: set.PTTL}
 	}
 	return Mistake{}
 }

@@ -1,0 +1,157 @@
+package diagnosis
+
+import (
+	"fmt"
+	"strings"
+	"testing"
+
+	"lockstep/internal/history"
+	"lockstep/sim/trace"
+)
+
+// play builds the history of a lock on the key k from steps that are 1 ms apart:
+//
+//	A SET k a NX -> OK = a   A's command, its reply, and the value of k afterwards ("-" if absent)
+//	A sends SET k a NX       a command that never arrives
+//	A enters, A leaves       the ends of a critical section
+//	expire, evict            k is removed
+//
+// A command goes to n1 unless its client is written as A@n2.
+func play(nodes int, steps ...string) (*Lock, *trace.Event) {
+	h, seq := history.New(), 0
+	var latest *trace.Event
+	var now trace.Time
+	add := func(e trace.Event) {
+		e.Seq, e.T, latest = seq, now, &e
+		seq++
+		h.Add(&e)
+	}
+	start := trace.Event{Kind: trace.Start}
+	for i := range nodes {
+		start.Nodes = append(start.Nodes, trace.NodeInfo{ID: trace.NodeID(fmt.Sprint("n", i+1)), Role: trace.RoleMaster})
+	}
+	add(start)
+	for i, step := range steps {
+		now = now.Add(trace.Millisecond)
+		who, rest, _ := strings.Cut(step, " ")
+		who, node, named := strings.Cut(who, "@")
+		if !named {
+			node = "n1"
+		}
+		msg := fmt.Sprintf("%s/%d/c>%s", who, i, node)
+		command, result, answered := strings.Cut(strings.TrimPrefix(rest, "sends "), " -> ")
+		send := trace.Event{Kind: trace.Send, From: who, To: node, Msg: msg, Cmd: strings.Fields(command)}
+		switch {
+		case step == "expire":
+			add(trace.Event{Kind: trace.Expire, Node: "n1", Key: "k"})
+		case step == "evict":
+			add(trace.Event{Kind: trace.Fault, Who: "n1", What: trace.WhatEvict, Keys: []trace.Key{{Name: "k", PTTL: trace.Gone}}})
+		case rest == "enters":
+			add(trace.Event{Kind: trace.Enter, Who: who})
+		case rest == "leaves":
+			add(trace.Event{Kind: trace.Leave, Who: who})
+		case !answered:
+			add(send)
+		default:
+			reply, value, touches := strings.Cut(result, " = ")
+			exec := trace.Event{Kind: trace.Exec, Who: who, Node: trace.NodeID(node), Msg: msg, Cmd: send.Cmd, Reply: reply}
+			if value == "-" {
+				exec.Keys = []trace.Key{{Name: "k", PTTL: trace.Gone}}
+			} else if touches {
+				exec.Keys = []trace.Key{{Name: "k", Value: value, PTTL: trace.NoExpiry}}
+			}
+			add(send)
+			add(exec)
+			add(trace.Event{Kind: trace.Deliver, Who: who, Msg: strings.Replace(msg, ">", "<", 1)})
+		}
+	}
+	return NewLock(h, []string{"k"}, nodes), latest
+}
+
+func name(c *history.Command) string {
+	if c == nil {
+		return ""
+	}
+	return c.Who + " " + c.Name
+}
+
+const (
+	aLocks = "A SET k a NX -> OK = a"
+	bLocks = "B SET k b NX -> OK = b"
+)
+
+func TestStanding(t *testing.T) {
+	for _, row := range []struct {
+		name           string
+		nodes          int
+		steps          []string
+		reason         Reason
+		command, check string
+	}{
+		{"locked", 1, []string{aLocks, "A enters"}, Locked, "A SET", ""},
+		{"no request", 1, []string{"A PING -> PONG", "A enters"}, NoRequest, "", ""},
+		{"unawaited", 1, []string{"A sends SET k a NX", "A enters"}, Unawaited, "A SET", ""},
+		{"unawaited after a ping", 1, []string{"A PING -> PONG", "A sends SET k a NX", "A enters"}, Unawaited, "A SET", ""},
+		{"refused", 1, []string{bLocks, "A SET k a NX -> (nil) = b", "A PING -> PONG", "A enters"}, NotGranted, "A SET", ""},
+		{"minority", 3, []string{aLocks, "A enters"}, Minority, "A SET", ""},
+		{"quorum with a silent node", 3, []string{"A sends SET k a NX", "A@n2 SET k a NX -> OK = a", "A@n3 SET k a NX -> OK = a", "A enters"}, Locked, "A SET", ""},
+		{"expired", 1, []string{aLocks, "A enters", "expire"}, Expired, "", ""},
+		{"evicted", 1, []string{aLocks, "A enters", "evict"}, KeyLost, "", ""},
+		{"released", 1, []string{aLocks, "A enters", "A DEL k -> (integer) 1 = -"}, Released, "A DEL", ""},
+		{"deleted", 1, []string{aLocks, "A enters", "B DEL k -> (integer) 1 = -"}, Deleted, "B DEL", ""},
+		{"overwritten", 1, []string{aLocks, "A enters", "B SET k b -> OK = b"}, Overwritten, "B SET", ""},
+		{"check, then set", 1, []string{"B GET k -> (nil) = -", aLocks, "A enters", "B SET k b -> OK = b"}, Overwritten, "B SET", "B GET"},
+	} {
+		l, end := play(row.nodes, row.steps...)
+		if s := l.StandingAt(l.history.Sections[0], end); s.Reason != row.reason || name(s.Command) != row.command || name(s.Check) != row.check {
+			t.Errorf("%s: got reason %d, command %q and check %q", row.name, s.Reason, name(s.Command), name(s.Check))
+		}
+	}
+}
+
+func TestIntrusion(t *testing.T) {
+	const del, get = "A DEL k -> (integer) 1 = -", `A GET k -> "a" = a`
+	for _, row := range []struct {
+		name  string
+		steps []string
+		want  IntrusionKind
+	}{
+		{"never held", []string{bLocks, del}, NeverHeld},
+		{"no check", []string{aLocks, "expire", bLocks, del}, Blind},
+		{"check after the work", []string{aLocks, "A enters", "A leaves", get, "expire", bLocks, del}, Race},
+		{"check before the work", []string{aLocks, get, "A enters", "expire", bLocks, "A leaves", del}, Blind},
+		{"shared token", []string{aLocks, "expire", "B SET k a NX -> OK = a", "A EVAL script 1 k a -> (integer) 1 = -"}, SharedToken},
+		{"shared token that is read", []string{aLocks, "expire", "B SET k a NX -> OK = a", get, del}, SharedToken},
+		{"shared token that is never compared", []string{aLocks, "expire", "B SET k a NX -> OK = a", del}, Blind},
+	} {
+		l, _ := play(1, row.steps...)
+		if got := l.IntrusionOf(l.history.Effects[len(l.history.Effects)-1]).Kind; got != row.want {
+			t.Errorf("%s: got kind %d, want %d", row.name, got, row.want)
+		}
+	}
+}
+
+func TestReleaseAttempt(t *testing.T) {
+	for step, want := range map[string]string{
+		"A EVAL script 1 k other -> (integer) 0 = a":        "A EVAL",
+		"A EVAL script 1 elsewhere a -> (integer) 0":        "A EVAL",
+		"A EVAL redis.call('del') 0 -> (error) ERR no key":  "A EVAL",
+		"A EVAL redis.call('incr') 0 -> (error) ERR no key": "",
+		"A PING -> PONG": "",
+	} {
+		l, _ := play(1, aLocks, "A enters", "A leaves", step, "A QUIT -> OK")
+		if got := name(l.ReleaseAttempt(l.Leases[0], l.history.Sections[0].End)); got != want {
+			t.Errorf("%s: got %q, want %q", step, got, want)
+		}
+	}
+}
+
+func TestTokenSource(t *testing.T) {
+	l, entry := play(1, "A INCR fence -> (integer) 1", "A INCR visits -> (integer) 11", "A SETNX k a -> (integer) 1 = a", "A enters")
+	if got := l.TokenSource("A", 1, entry); got == nil || got.Ran.Cmd[1] != "fence" {
+		t.Errorf("the token 1 comes from %s", name(got))
+	}
+	if got := l.TokenSource("A", 2, entry); got != nil {
+		t.Errorf("the token 2 comes from %s", name(got))
+	}
+}

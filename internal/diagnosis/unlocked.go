@@ -1,0 +1,134 @@
+package diagnosis
+
+import (
+	"cmp"
+
+	"lockstep/internal/history"
+	"lockstep/sim/trace"
+)
+
+// A Reason is why a client that is in the critical section does not have the lock.
+type Reason uint8
+
+// The reasons. From Expired on, the client had the lock and lost it.
+const (
+	Locked      Reason = iota // it does have the lock
+	NoRequest                 // it never asked for one
+	Unawaited                 // it did not wait for the reply to Command
+	NotGranted                // Command did not give it the key
+	Minority                  // it has the key on at most half of the nodes
+	Expired                   // its key expired
+	KeyLost                   // a fault or an operator removed its key
+	Released                  // it gave up the key itself, with Command
+	Deleted                   // another client's Command deleted its key
+	Overwritten               // another client's Command replaced its key
+)
+
+// A Standing says whether a client that is in the critical section has the lock, and if not, why.
+type Standing struct {
+	Reason  Reason
+	Command *history.Command // see the reasons; for Minority, the same as Attempt
+	Attempt *history.Command // the client's last request for the lock before it entered, if any
+	Held    int              // the nodes on which it had the key when it entered
+	Lost    *history.Lease   // the lease whose end cost it the lock
+
+	// Check is set if Overwritten results from a race: the other client looked at the key with
+	// this command before the lease began.
+	Check *history.Command
+}
+
+// StandingAt judges the client of a section at an event.
+func (l *Lock) StandingAt(section *history.Section, at *trace.Event) Standing {
+	entry, who := section.Enter, section.Enter.Who
+	s := Standing{Held: l.nodesHeld(who, entry.Seq), Attempt: cmp.Or(
+		l.lastRun(entry, func(c *history.Command) bool { return c.Who == who && purpose(c) == trace.ToAcquire && l.Uses(c) }),
+		l.lastRun(entry, func(c *history.Command) bool { return c.Who == who && (l.Uses(c) || Rejected(c)) }),
+	)}
+	if s.Command = l.unawaited(section); s.Command != nil && s.Held == 0 {
+		s.Reason = Unawaited
+		return s
+	}
+	s.Command, s.Lost = s.Attempt, l.LostLease(who, at)
+	switch {
+	case l.HasQuorum(who, at):
+	case s.Lost != nil:
+		s.Command = s.Lost.End.Command
+		s.Reason, s.Check = l.whyEnded(s.Lost, who)
+	case s.Held > 0:
+		s.Reason = Minority
+	case s.Attempt != nil:
+		s.Reason = NotGranted
+	default:
+		s.Reason = NoRequest
+	}
+	return s
+}
+
+// LostLease returns the lease whose end left a client without the lock at an event, or nil.
+func (l *Lock) LostLease(who string, at *trace.Event) (lost *history.Lease) {
+	if l.HasQuorum(who, at) {
+		return nil
+	}
+	for _, lease := range l.Leases {
+		ended := lease.Grant(who) != nil && lease.End != nil && lease.End.Seq <= at.Seq
+		if ended && (lost == nil || lease.End.Seq > lost.End.Seq) && l.hasQuorum(who, lease.End.Seq-1) {
+			lost = lease
+		}
+	}
+	return lost
+}
+
+func (l *Lock) whyEnded(lease *history.Lease, who string) (reason Reason, check *history.Command) {
+	switch end := lease.End; {
+	case end.Kind == trace.Expire:
+		return Expired, nil
+	case end.Command == nil || end.Who == trace.Operator:
+		return KeyLost, nil
+	case end.Who == who:
+		return Released, nil
+	case end.Verb == history.Deleted:
+		return Deleted, nil
+	}
+	if check = l.previous(lease.End.Command); check != nil && check.Ran.Seq < lease.Start.Seq {
+		return Overwritten, check
+	}
+	return Overwritten, nil
+}
+
+// unawaited returns the request whose reply a client had not seen when it entered, or nil. A request
+// can wait in the client's queue until after the entry.
+func (l *Lock) unawaited(section *history.Section) *history.Command {
+	entry := section.Enter
+	var first, firstOnLock, latest *history.Command
+	var replied, repliedOnLock bool
+	for _, c := range l.history.Commands {
+		if c.Who != entry.Who || !precedes(c.Sent, section.End) || purpose(c) == trace.ToRelease {
+			continue
+		}
+		first, replied = cmp.Or(first, c), replied || precedes(c.Replied, entry)
+		if l.Uses(c) {
+			firstOnLock, repliedOnLock = cmp.Or(firstOnLock, c), repliedOnLock || precedes(c.Replied, entry)
+		}
+		if purpose(c) == trace.ToAcquire && precedes(c.Sent, entry) {
+			latest = c
+		}
+	}
+	switch {
+	case firstOnLock != nil && !repliedOnLock:
+		return firstOnLock
+	case !replied:
+		return first
+	case latest != nil && latest.Sent.T == entry.T && !precedes(latest.Replied, entry) && len(section.Holds) == 0:
+		return latest
+	}
+	return nil
+}
+
+// DifferentKeys returns the leases of two clients that each hold a key at an event, if those keys
+// differ. Otherwise it returns nil for both.
+func (l *Lock) DifferentKeys(who, other string, at *trace.Event) (own, theirs *history.Lease) {
+	if own, theirs = l.LeaseOf(who, at), l.LeaseOf(other, at); own == nil || theirs == nil || own.Key == theirs.Key {
+		return nil, nil
+	}
+	return own, theirs
+}
