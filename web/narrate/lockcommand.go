@@ -1,6 +1,7 @@
 package narrate
 
 import (
+	"slices"
 	"strings"
 
 	"lockstep/sim/trace"
@@ -59,17 +60,24 @@ func (nr narrator) granted(setNX bool, args []string) string {
 // expiredOnWrite reports whether a command succeeded but left no key, because its expiry time
 // had already passed on the node's clock.
 func (nr narrator) expiredOnWrite() bool {
-	return nr.e.OK && len(nr.e.Keys) > 0 && nr.e.Keys[0].PTTL == trace.Gone
+	return nr.e.OK && len(nr.e.Keys) > 0 && nr.lockKeyState().PTTL == trace.Gone
 }
 
-// remainingTTL returns the TTL of the command's first key, or false if the event has no keys.
+// lockKeyState returns the state of the command's lock key, or else of the event's first key,
+// which must exist. A script may also touch other keys, such as a fencing counter.
+func (nr narrator) lockKeyState() *trace.Key {
+	name, _ := lockKey(nr.e.Cmd)
+	return &nr.e.Keys[max(0, slices.IndexFunc(nr.e.Keys, func(k trace.Key) bool { return k.Name == name }))]
+}
+
+// remainingTTL returns the TTL of the command's lock key, or false if the event has no keys.
 // Nodes count whole milliseconds, so the TTL can exceed the requested one by up to 1 ms. In
 // that case it returns the requested TTL.
 func (nr narrator) remainingTTL() (trace.Duration, bool) {
 	if len(nr.e.Keys) == 0 {
 		return 0, false
 	}
-	left := nr.e.Keys[0].PTTL
+	left := nr.lockKeyState().PTTL
 	for _, word := range nr.e.Cmd {
 		n, ok := trace.ParseWhole(word, uint64(trace.MaxSpan/trace.Millisecond))
 		if !ok || n == 0 {

@@ -103,6 +103,10 @@ var lockSentences = []sentence{
 		"n1 sets the TTL of lock:invoice:42 to 10 s and returns (integer) 1.", "key"},
 	{"exec accepts its own token", []trace.Event{setExec}, trace.Event{Kind: trace.Exec, T: setExec.T, Node: "n1", Who: "A", Purpose: trace.ToAcquire, Cmd: append(renewCmd[:len(renewCmd):len(renewCmd)], "PX"), Reply: "OK", OK: true, Keys: liveKey},
 		"n1 already has A’s token, accepts it again and returns OK.", "same"},
+	{"exec also increments a fencing counter", []trace.Event{setpx}, trace.Event{
+		Kind: trace.Exec, Node: "n1", Who: "A", Purpose: trace.ToAcquire, Cmd: []string{"EVAL", script, "2", key, "fence", tokenA, "PX", "10000"}, Reply: "(integer) 1", OK: true,
+		Keys: []trace.Key{{Name: "fence", Value: "1", PTTL: trace.NoExpiry}, liveKey[0]},
+	}, "n1 grants A the lock for 10 s and returns (integer) 1.", "key"},
 	{"exec decrements the hold count", []trace.Event{reentrant, setExec}, trace.Event{Kind: trace.Exec, T: at(5 * ms), Node: "n1", Who: "A", Purpose: trace.ToRelease, Cmd: renewCmd[:5], Reply: "(integer) 1", OK: true, Keys: liveKey},
 		"n1 decrements A’s hold count, keeps the key and returns (integer) 1.", "key"},
 	{"exec of a fencing token", []trace.Event{fencingStart}, trace.Event{Kind: trace.Exec, Node: "c1", Who: "A", Purpose: trace.ToNumber, Cmd: []string{"NUMBER", key}, Reply: "(integer) 33", OK: true},
