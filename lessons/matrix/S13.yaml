@@ -25,10 +25,6 @@ on:
   database:
     faults: [{at: 1s, crash: {node: db1, restart: 100ms}}]
 assumed:
-  - for: [DF]
-    en: "The token counter is lost too, so token 1 is issued twice. This resource rejects an equal token from another client; a resource that accepts it would charge twice."
-    ms: "Pembilang token turut hilang, jadi token 1 dikeluarkan dua kali. Sumber ini menolak token yang sama daripada klien lain; sumber yang menerimanya akan mengecaj dua kali."
-    zh: "令牌计数器也一起丢失，令牌 1 被发放了两次。这里的资源会拒绝其他客户端的相同令牌；如果接受，就会重复扣款。"
   - for: [A, B, C, D, D+, DI, E]
     en: "The only node restarts."
     ms: "Satu-satunya nod dimulakan semula."

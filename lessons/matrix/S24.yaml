@@ -17,10 +17,6 @@ on:
   sharded:
     faults: [{at: 1s, flush: {node: n3}}]
 assumed:
-  - for: [DF]
-    en: "The token counter is lost too, so token 1 is issued twice. This resource rejects an equal token from another client; a resource that accepts it would charge twice."
-    ms: "Pembilang token turut hilang, jadi token 1 dikeluarkan dua kali. Sumber ini menolak token yang sama daripada klien lain; sumber yang menerimanya akan mengecaj dua kali."
-    zh: "令牌计数器也一起丢失，令牌 1 被发放了两次。这里的资源会拒绝其他客户端的相同令牌；如果接受，就会重复扣款。"
   - for: [FC]
     en: "Only one primary stores the key, and that one loses it."
     ms: "Hanya satu induk menyimpan key itu, dan induk itulah yang kehilangannya."

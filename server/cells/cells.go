@@ -55,10 +55,15 @@ func Options(c phrase.Catalog, cell *matrix.Cell) string {
 	return c.Say("site.matrix.options", "options", strings.Join(all, ", "))
 }
 
-// Assumed returns a cell's assumptions in a language, or "".
+// Assumed returns a cell's assumptions in a language, or "". They are the row's note and any
+// reliance on a fencing counter in Redis.
 func Assumed(c phrase.Catalog, cell *matrix.Cell, lang string) string {
-	if cell.Assumed.IsZero() {
+	text := cell.Assumed.In(lang)
+	if risk := counterRisk(cell); risk != "" {
+		text = verdict.Join(c, text, c.Say("site.matrix.counter."+risk+".means"))
+	}
+	if text == "" {
 		return ""
 	}
-	return c.Say("site.matrix.assumed", "text", cell.Assumed.In(lang))
+	return c.Say("site.matrix.assumed", "text", text)
 }

@@ -1,6 +1,7 @@
 package cells_test
 
 import (
+	"strings"
 	"testing"
 
 	"lockstep/lessons"
@@ -55,6 +56,30 @@ func TestReason(t *testing.T) {
 	} {
 		if got := cells.Reason(words, &row.cell); got != row.want {
 			t.Errorf("%s: %q, want %q", name, got, row.want)
+		}
+	}
+}
+
+func TestCounterCaveat(t *testing.T) {
+	words := english(t)
+	rejected := func(why string) because.Why {
+		return because.Why{Events: []*trace.Event{{Kind: trace.Write, Fence: 1, Why: why}}}
+	}
+	reissued := []string{trace.RuleFencingOrder}
+	for name, row := range map[string]struct {
+		cell         matrix.Cell
+		caveat, note string
+	}{
+		"an equal token":    {matrix.Cell{Outcome: "guarded", RedisCounter: true, Rules: reissued, Why: rejected(trace.WhyAnothers)}, "only by an owner check", "also compares owners"},
+		"a harmless reset":  {matrix.Cell{Outcome: "stuck", RedisCounter: true, Rules: reissued}, "counter went back", "issued an old token again"},
+		"a lower token":     {matrix.Cell{Outcome: "guarded", RedisCounter: true, Why: rejected(trace.WhyStaleNumber)}, "if the counter survives", "can set it back"},
+		"consensus tokens":  {matrix.Cell{Outcome: "guarded", Why: rejected(trace.WhyStaleNumber)}, "", ""},
+		"an unused counter": {matrix.Cell{Outcome: "ok", RedisCounter: true}, "", ""},
+		"damaged data":      {matrix.Cell{Outcome: "broken", RedisCounter: true, Rules: reissued}, "", ""},
+	} {
+		caveat, note := cells.Caveat(words, &row.cell), cells.Assumed(words, &row.cell, "en")
+		if caveat != row.caveat || !strings.Contains(note, row.note) || (note == "") != (row.note == "") {
+			t.Errorf("%s: got %q and %q, want %q and %q", name, caveat, note, row.caveat, row.note)
 		}
 	}
 }

@@ -32,6 +32,10 @@ type Cell struct {
 	Rules    []string // violated rules, in order of first violation
 	Promised bool     // a deciding violation breaks a guarantee that held under the run's faults
 	Why      because.Why
+
+	// RedisCounter reports that the fencing tokens come from a counter in Redis, which a crash or
+	// a failover can set back.
+	RedisCounter bool
 }
 
 // Run plays one cell on e.
@@ -90,6 +94,9 @@ func (c *Cell) setResult(events []trace.Event) {
 			c.Rules = append(c.Rules, e.Rule)
 		}
 	}
+	c.RedisCounter = slices.ContainsFunc(events[0].Clients, func(client trace.ClientInfo) bool {
+		return client.Fence == trace.FenceRedis || client.Fence == trace.FenceAtomic
+	})
 	c.Why = because.Of(because.Pointers(events))
 	c.Promised = slices.ContainsFunc(c.Why.Events, func(e *trace.Event) bool { return e.Promised })
 }
