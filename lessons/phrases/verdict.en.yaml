@@ -84,7 +84,7 @@ verdict.refused.stale-number: "{resource} rejected {who}’s outdated fencing to
 verdict.repeated: "{resource} recognized {who}’s write as a duplicate."
 verdict.then: "At {t}, {what}"
 verdict.intact: "No writes conflicted in this run."
-verdict.no-token: "{resource} rejects every write that has no token. Turn on Fencing (fencing=on) to set both the guard and a token source."
+verdict.no-token: "{resource} rejects every write that has no token. A fencing guard works only if the lock also issues tokens."
 verdict.expired: "The key did not expire until {t}."
 verdict.retried: "Retrying cost {who} {for}."
 

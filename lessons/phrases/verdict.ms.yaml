@@ -84,7 +84,7 @@ verdict.refused.stale-number: "{resource} menolak token pagar lapuk {fence} mili
 verdict.repeated: "{resource} mengesan penulisan {who} sebagai pendua."
 verdict.then: "Pada {t}, {what}"
 verdict.intact: "Tiada penulisan bercanggah kali ini."
-verdict.no-token: "{resource} menolak setiap penulisan tanpa token. Hidupkan Fencing (fencing=on) untuk menetapkan semakan dan sumber token sekali gus."
+verdict.no-token: "{resource} menolak setiap penulisan tanpa token. Semakan fencing hanya berguna jika kunci turut mengeluarkan token."
 verdict.expired: "Kunci itu hanya luput pada {t}."
 verdict.retried: "Cubaan semula melengahkan {who} selama {for}."
 

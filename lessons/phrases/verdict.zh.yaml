@@ -84,7 +84,7 @@ verdict.refused.stale-number: "{resource} 拒绝了 {who} 的旧令牌 {fence}�
 verdict.repeated: "{resource} 识别出 {who} 的写入是重复请求。"
 verdict.then: "{t} 时，{what}"
 verdict.intact: "本次运行没有发生写冲突。"
-verdict.no-token: "{resource} 会拒绝所有不带令牌的写入。打开 Fencing 开关（fencing=on）可同时配置校验和令牌来源。"
+verdict.no-token: "{resource} 会拒绝所有不带令牌的写入。只有锁同时发放令牌，fencing 校验才有用。"
 verdict.expired: "这把锁直到 {t} 才过期。"
 verdict.retried: "{who} 因重试耗时 {for}。"
 

@@ -27,7 +27,7 @@ func TestHeadlinesLeadWithTheData(t *testing.T) {
 	for _, tt := range []struct{ run, label, headline, why string }{
 		{"paused-redlock", "broken", "invoice-42 was charged twice.", "A paused for 12 s"},
 		{"paused-redlock fencing=on", "guarded", "A’s stale write was rejected.", "fencing token 1"},
-		{"paused-redlock resources.invoice-42.guard=fencing", "guarded", "No work was done, because no client has a fencing token.", "Turn on Fencing"},
+		{"paused-redlock resources.invoice-42.guard=fencing", "guarded", "No work was done, because no client has a fencing token.", "only if the lock also issues tokens"},
 		{"fenced-writer fencing=off", "broken", "B’s update was lost.", "A overwrote"},
 		{"failover", "broken", "stock-7 was oversold (2 sold, 1 available).", "n2 was promoted"},
 		{"first-lock clients.A.work.write_at=1.5s", "broken", "invoice-42 was charged twice.", "before committing"},
