@@ -109,6 +109,9 @@ func (s *Site) describeCheck(lang string, result *output.Result) *checkReport {
 		report.Outcome = "incomplete"
 	}
 	report.Headline = c.Say("editor.outcome." + report.Outcome)
+	if report.Outcome == "clean" && len(result.Limits) > 0 {
+		report.Headline = c.Say("editor.outcome.clean.limits")
+	}
 	for _, id := range lockcheck.Requirements {
 		report.Titles[id] = id.Title(c)
 	}

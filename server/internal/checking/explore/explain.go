@@ -59,7 +59,7 @@ func explainEffect(c phrase.Catalog, r *Result) []string {
 	}
 	claim := c.Say("explore.no-claim")
 	if hasProgram(r.Events[0].Clients) {
-		claim = c.Say("explore.program-claim")
+		claim = c.Say(programClaim(r.Events))
 	}
 	for i := range r.Events {
 		if e, g := &r.Events[i], r.options.Goal; e.Kind == trace.Violation && g != nil && slices.Contains(g.Rules(), e.Rule) {

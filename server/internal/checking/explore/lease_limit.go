@@ -1,0 +1,28 @@
+package explore
+
+import (
+	"slices"
+
+	"lockstep/sim/because"
+	"lockstep/sim/trace"
+)
+
+// leaseLimits are the causes that also break a correct lock with a TTL.
+var leaseLimits = []string{
+	because.Paused, because.NodeClock, because.DataLost, because.Flushed, because.Evicted, because.Promoted,
+	because.WriteDelayed, because.WriteDuplicated,
+}
+
+// programClaim returns the phrase that relates a program's failure to the lock check, which
+// reports the limits of a lease separately from bugs.
+func programClaim(events []trace.Event) string {
+	pointers := because.Pointers(events)
+	why := because.Of(pointers)
+	causes := because.Causes(pointers, &why)
+	other := func(c because.Cause) bool { return !slices.Contains(leaseLimits, c.Kind) }
+	ownFault := slices.ContainsFunc(why.Events, func(e *trace.Event) bool { return e.Rule == trace.RuleForeignRelease })
+	if len(causes) == 0 || ownFault || slices.ContainsFunc(causes, other) || len(because.UnlockedEntries(pointers)) > 0 {
+		return "explore.program-claim"
+	}
+	return "explore.program-limit"
+}
