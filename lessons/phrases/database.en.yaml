@@ -2,6 +2,7 @@
 
 lock.row-lock: "row lock (FOR UPDATE)"
 lock.advisory: "session advisory lock"
+lock.advisory-xact: "transaction advisory lock (pg_advisory_xact_lock)"
 role.database: "database"
 why.session-ended: "its session has ended"
 input.row-key: "A row lock covers the resource’s own row. Remove the key, or use an advisory lock."
@@ -34,6 +35,7 @@ event.write.refused.session-ended: "{who}’s write to {resource} fails: its ses
 event.read.refused.session-ended: "{who}’s read of {resource} fails: its session ended, together with its lock."
 verdict.lock.row-lock: "A row lock"
 verdict.lock.advisory: "A session advisory lock"
+verdict.lock.advisory-xact: "A transaction advisory lock"
 verdict.open.session: "{lock} lasts only as long as its session, and protects only the statements sent in that session."
 verdict.open.pooler: "{lock} does not work through a transaction pooler."
 verdict.cause.session-paused: "{who} paused for {for} at {t}, and the database ended its idle session at {gone}."

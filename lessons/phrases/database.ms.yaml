@@ -2,6 +2,7 @@
 
 lock.row-lock: "kunci baris (FOR UPDATE)"
 lock.advisory: "advisory lock sesi"
+lock.advisory-xact: "advisory lock transaksi (pg_advisory_xact_lock)"
 role.database: "pangkalan data"
 why.session-ended: "sesinya telah tamat"
 input.row-key: "Kunci baris meliputi baris sumber itu sendiri. Buang key, atau gunakan advisory lock."
@@ -34,6 +35,7 @@ event.write.refused.session-ended: "Penulisan {who} ke {resource} gagal: sesinya
 event.read.refused.session-ended: "Bacaan {who} daripada {resource} gagal: sesinya telah tamat bersama kuncinya."
 verdict.lock.row-lock: "Kunci baris"
 verdict.lock.advisory: "Advisory lock sesi"
+verdict.lock.advisory-xact: "Advisory lock transaksi"
 verdict.open.session: "{lock} hanya kekal selagi sesinya wujud, dan hanya melindungi pernyataan dalam sesi itu."
 verdict.open.pooler: "{lock} tidak berfungsi melalui pooler mod transaksi."
 verdict.cause.session-paused: "{who} terjeda selama {for} pada {t}, dan pangkalan data menamatkan sesinya yang melahu pada {gone}."

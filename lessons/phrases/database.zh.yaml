@@ -2,6 +2,7 @@
 
 lock.row-lock: "行锁（FOR UPDATE）"
 lock.advisory: "会话级建议锁"
+lock.advisory-xact: "事务级建议锁（pg_advisory_xact_lock）"
 role.database: "数据库"
 why.session-ended: "会话已结束"
 input.row-key: "行锁锁定的是资源所在的行。请去掉 key，或改用建议锁。"
@@ -34,6 +35,7 @@ event.write.refused.session-ended: "{who} 写入 {resource} 失败：它的会�
 event.read.refused.session-ended: "{who} 读取 {resource} 失败：它的会话已经和锁一起结束。"
 verdict.lock.row-lock: "行锁"
 verdict.lock.advisory: "会话级建议锁"
+verdict.lock.advisory-xact: "事务级建议锁"
 verdict.open.session: "{lock}只在会话存续期间有效，也只保护该会话中的语句。"
 verdict.open.pooler: "{lock}不能通过事务模式的连接池使用。"
 verdict.cause.session-paused: "{who} 在 {t} 停顿 {for}，数据库在 {gone} 结束了它的空闲会话。"

@@ -45,6 +45,8 @@ goal.writes: "{name} completes its write"
 goal.writes.not: "{name} writes nothing"
 goal.refused: "the resource rejects a write from {name}"
 goal.refused.not: "the resource rejects no write from {name}"
+goal.finishes: "{name} finishes its work while it still holds the lock"
+goal.finishes.not: "{name} does not finish its work while it holds the lock"
 goal.promoted: "{name} becomes the primary"
 goal.promoted.not: "{name} does not become the primary"
 

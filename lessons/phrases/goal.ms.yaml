@@ -45,6 +45,8 @@ goal.writes: "{name} berjaya menulis"
 goal.writes.not: "{name} tidak menulis apa-apa"
 goal.refused: "sumber menolak penulisan daripada {name}"
 goal.refused.not: "sumber tidak menolak penulisan daripada {name}"
+goal.finishes: "{name} menyiapkan kerjanya semasa masih memegang kunci"
+goal.finishes.not: "{name} tidak menyiapkan kerjanya semasa memegang kunci"
 goal.promoted: "{name} menjadi induk"
 goal.promoted.not: "{name} tidak menjadi induk"
 

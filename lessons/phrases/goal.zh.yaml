@@ -45,6 +45,8 @@ goal.writes: "{name} 写入成功"
 goal.writes.not: "{name} 没有写入任何数据"
 goal.refused: "资源拒绝了 {name} 的写入"
 goal.refused.not: "资源没有拒绝 {name} 的写入"
+goal.finishes: "{name} 在持锁期间执行完毕"
+goal.finishes.not: "{name} 没能在持锁期间执行完毕"
 goal.promoted: "{name} 成为主节点"
 goal.promoted.not: "{name} 没有成为主节点"
 

@@ -36,10 +36,14 @@ func Judge(c phrase.Catalog, x *lesson.Challenge, r *run.Run, events []trace.Eve
 	if b := x.Breach(r); b != nil {
 		return wire.Attempt{Judge: words.Unbroken(breachText(c, x, b, r.Interventions()))}
 	}
-	if x.Goal.Met(events) {
-		return wire.Attempt{Met: true, Judge: c.Say("challenge.met")}
+	if !x.Goal.Met(events) {
+		return wire.Attempt{Judge: words.Unbroken(progressText(c, x.Goal, events))}
 	}
-	return wire.Attempt{Judge: words.Unbroken(progressText(c, x.Goal, events))}
+	// A run that stops early violates no rule, without having repaired anything.
+	if outcome := events[len(events)-1].Verdict; x.Kind == lesson.ChallengeRepair && (outcome == trace.VerdictIncomplete || outcome == trace.VerdictError) {
+		return wire.Attempt{Judge: c.Say("challenge.undecided")}
+	}
+	return wire.Attempt{Met: true, Judge: c.Say("challenge.met")}
 }
 
 // Gone returns the result for an attempt at a challenge that does not exist.
@@ -49,12 +53,10 @@ func Gone(c phrase.Catalog) wire.Attempt { return wire.Attempt{Judge: c.Say("cha
 func breachText(c phrase.Catalog, x *lesson.Challenge, b *lesson.Breach, actions int) string {
 	key := "challenge.breach." + b.Of
 	switch b.Of {
-	case lesson.BreachKnobs:
-		return c.Say(key, "name", b.Name)
 	case lesson.BreachAllow:
 		return c.Say(key, "do", c.Say("lesson.do."+b.Name))
 	case lesson.BreachMost:
 		return c.Say(key, "n", strconv.Itoa(actions), "most", x.ActionLimitIn(c))
 	}
-	return c.Say(key)
+	return c.Say(key, "name", b.Name)
 }

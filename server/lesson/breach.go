@@ -19,6 +19,8 @@ const (
 	BreachKnobs = "knobs" // a parameter that Challenge.Knobs does not list is changed
 	BreachAllow = "allow" // an action that Challenge.Allow does not list is used
 	BreachMost  = "most"  // the number of actions exceeds Challenge.Most
+
+	breachChoices = "choices" // a parameter has a value that Challenge.Choices does not list
 )
 
 // Breach returns the first rule of the challenge that r breaks, or nil. It does not check the
@@ -30,6 +32,11 @@ func (x *Challenge) Breach(r *run.Run) *Breach {
 	for _, p := range r.Params {
 		if !slices.Contains(x.Run.Params, p) && !slices.Contains(x.Knobs, p.Name) {
 			return &Breach{BreachKnobs, p.Name}
+		}
+	}
+	for _, p := range r.Params {
+		if values, limited := x.Choices[p.Name]; limited && !slices.Contains(x.Run.Params, p) && !slices.Contains(values, p.Value) {
+			return &Breach{breachChoices, p.Name}
 		}
 	}
 	// Omitting a parameter also changes it, back to the scenario's default.
@@ -56,6 +63,8 @@ func (b *Breach) text(x *Challenge) string {
 	switch b.Of {
 	case BreachKnobs:
 		return fmt.Sprintf("%s is not listed in knobs", b.Name)
+	case breachChoices:
+		return fmt.Sprintf("its value of %s is not listed in choices", b.Name)
 	case BreachAllow:
 		return fmt.Sprintf("%s is not listed in allow", b.Name)
 	case BreachMost:

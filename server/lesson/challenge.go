@@ -4,6 +4,7 @@ import (
 	"errors"
 	"fmt"
 	"html/template"
+	"maps"
 	"slices"
 	"strconv"
 	"strings"
@@ -44,6 +45,9 @@ type Challenge struct {
 	Moments []Moment     // in time order
 	Detail  scene.Detail // how much the picture shows
 
+	// Choices lists the only values that some of the Knobs may take, by path.
+	Choices map[string][]string
+
 	solution solution
 	localizer
 }
@@ -69,6 +73,11 @@ func (c *compiler) readChallenge(at location, text []byte) (*blockNode, error) {
 	}
 	if x.Allow != nil && len(x.Allow) == 0 && len(x.Knobs) == 0 {
 		return nil, at.errorf("the challenge has no controls; add an action to allow or a parameter to knobs")
+	}
+	for _, path := range slices.Sorted(maps.Keys(x.Choices)) {
+		if !slices.Contains(x.Knobs, path) {
+			return nil, at.errorf("choices lists %s, which is not editable; add it to knobs", path)
+		}
 	}
 	x.Solved = x.Run
 	x.Solved.Actions = x.solution.actions
@@ -99,8 +108,9 @@ func (c *compiler) challengeFields(x *Challenge) map[string]strictyaml.Reader {
 				return err
 			}))
 		},
-		"knobs": func(v strictyaml.Value) error { return v.Each("[lock.ttl]", appendText(&x.Knobs)) },
-		"most":  strictyaml.Into(&x.Most, parseCount),
+		"knobs":   func(v strictyaml.Value) error { return v.Each("[lock.ttl]", appendText(&x.Knobs)) },
+		"choices": x.readChoices,
+		"most":    strictyaml.Into(&x.Most, parseCount),
 		"hints": func(v strictyaml.Value) error {
 			return v.Each("[Look at the clock of n3.]", func(v strictyaml.Value) error {
 				var h template.HTML
@@ -114,6 +124,18 @@ func (c *compiler) challengeFields(x *Challenge) map[string]strictyaml.Reader {
 		"solution": x.solution.read,
 		"after":    c.inline(&x.After),
 	}
+}
+
+func (x *Challenge) readChoices(v strictyaml.Value) error {
+	x.Choices = make(map[string][]string)
+	return v.Entries("{lock.ttl: [3s, 30s]}", func(path string, v strictyaml.Value) error {
+		var values []string
+		err := v.Each("[3s, 30s]", appendText(&values))
+		if x.Choices[path] = values; err == nil && len(values) == 0 {
+			err = v.Errorf("list at least one value, such as [3s, 30s]")
+		}
+		return err
+	})
 }
 
 // mergeParams returns a copy of params with overrides replaced or appended.
@@ -194,6 +216,9 @@ func (x *Challenge) structure() string {
 	parts := []any{x.Run.Link(), x.Kind, x.Goal, "allow", x.Allow, "knobs", x.Knobs, "most", x.Most, "hints", len(x.Hints), "solution", x.Solved.Link()}
 	for _, m := range x.Moments {
 		parts = append(parts, "moment", trace.Duration(m.At))
+	}
+	if len(x.Choices) > 0 {
+		parts = append(parts, "choices", x.Choices)
 	}
 	if x.Detail != "" {
 		parts = append(parts, "detail", x.Detail)

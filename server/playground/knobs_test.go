@@ -123,7 +123,7 @@ func TestKnobsOfOtherKinds(t *testing.T) {
 		{"redlock", "lock.ttl", "setnx-expire setpx token watchdog reentrant redlock consensus getset"},
 		{"setnx-crash", "lock.ttl", "setnx-expire setpx token watchdog reentrant redlock consensus getset"},
 		{"setnx-crash", "lock.drift", "redlock"},
-		{"setnx-crash", "lock.retries", "setnx setnx-expire setpx token watchdog reentrant redlock consensus getset row-lock advisory"},
+		{"setnx-crash", "lock.retries", "setnx setnx-expire setpx token watchdog reentrant redlock consensus getset row-lock advisory advisory-xact"},
 		{"setnx-crash", "lock.kind", ""},
 	} {
 		ks := knobsOf(t, row.scenario)

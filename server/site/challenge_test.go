@@ -9,7 +9,6 @@ import (
 
 	"lockstep/lessons"
 	"lockstep/server/lesson"
-	"lockstep/server/playground"
 	"lockstep/sim/lock"
 	"lockstep/sim/run"
 	"lockstep/sim/scenario"
@@ -132,10 +131,15 @@ func TestChallengeParametersHaveFields(t *testing.T) {
 			}
 			challenges++
 			about, _ := library.Get(x.Run.Scenario)
-			knobs, err := playground.KnobsByPath(about, x.Run.Params, x.Knobs)
+			knobs, err := challengeKnobs(about, x)
 			if err != nil {
 				t.Errorf("%s/%s: %v", l.Slug, x.ID, err)
 				continue
+			}
+			for _, k := range knobs {
+				if choices, limited := x.Choices[k.Path]; limited && !slices.Equal(k.Options, choices) {
+					t.Errorf("%s/%s: %s offers %v, want %v", l.Slug, x.ID, k.Path, k.Options, choices)
+				}
 			}
 			for _, lang := range phrase.Languages {
 				for _, f := range allFields((&view{phrases: said[lang]}).fieldsets(knobs)) {

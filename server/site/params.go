@@ -3,12 +3,15 @@ package site
 import (
 	"net/url"
 	"path"
+	"slices"
 	"strconv"
 	"strings"
 	"sync"
 
+	"lockstep/server/lesson"
 	"lockstep/server/playground"
 	"lockstep/sim/profile"
+	"lockstep/sim/run"
 	"lockstep/sim/scenario"
 	"lockstep/web/words"
 )
@@ -26,9 +29,31 @@ func (k *knobCache) get(s *scenario.Scenario) ([]playground.Knob, error) {
 // its own.
 func (s *Site) editableKnobs(spec *stageSpec) ([]playground.Knob, error) {
 	if x := spec.challenge; x != nil {
-		return playground.KnobsByPath(spec.scenario, x.Run.Params, x.Knobs)
+		return challengeKnobs(spec.scenario, x)
 	}
 	return s.knobs.get(spec.scenario)
+}
+
+// challengeKnobs returns a challenge's parameters. One with a list of choices becomes a menu of
+// those values and the scenario's own.
+func challengeKnobs(s *scenario.Scenario, x *lesson.Challenge) ([]playground.Knob, error) {
+	knobs, err := playground.KnobsByPath(s, x.Run.Params, x.Knobs)
+	for i := range knobs {
+		k := &knobs[i]
+		values, limited := x.Choices[k.Path]
+		if !limited {
+			continue
+		}
+		k.Form, k.Options = playground.Choice, values
+		own := []string{k.Default}
+		if j := slices.IndexFunc(x.Run.Params, func(p run.Param) bool { return p.Name == k.Path }); j >= 0 {
+			own[0] = x.Run.Params[j].Value
+		}
+		if !slices.Contains(values, own[0]) {
+			k.Options = append(own, values...)
+		}
+	}
+	return knobs, err
 }
 
 // fieldset groups the parameter fields of one part of a scenario.
@@ -133,6 +158,8 @@ func (v *view) optionLabel(topic, value string) string {
 		return v.Say("play.param.wait.off")
 	case topic == scenario.ProgramFileParam:
 		return path.Base(value)
+	case topic != "profile" && !v.phrases.Has(words.OptionKey(topic, value)): // such as a duration
+		return value
 	case topic != "profile":
 		return v.Say(words.OptionKey(topic, value))
 	}

@@ -48,6 +48,9 @@ type kind struct {
 	matches func(a *atom, e *trace.Event) bool
 	negated bool // met when no event matches
 
+	// search, if set, replaces matches for a predicate that depends on several events.
+	search func(a *atom, events []trace.Event) *trace.Event
+
 	// add, set only for metrics, processes one event and returns the metric's new value.
 	add func(m *meter, e *trace.Event) int64
 }
@@ -70,6 +73,7 @@ var kinds = []kind{
 	{name: "refused", subject: subjectClient, matches: func(a *atom, e *trace.Event) bool {
 		return e.Kind == trace.Write && e.Who == a.name && !e.OK
 	}},
+	{name: "finishes", subject: subjectClient, search: finishUnderLock},
 	{name: "promoted", subject: subjectNode, matches: func(a *atom, e *trace.Event) bool {
 		return e.Kind == trace.Promote && string(e.Node) == a.name
 	}},
@@ -88,6 +92,9 @@ func (a *atom) met(events []trace.Event) bool {
 func (a *atom) find(events []trace.Event) *trace.Event {
 	if a.kind.add != nil {
 		return a.findExcess(events)
+	}
+	if a.kind.search != nil {
+		return a.kind.search(a, events)
 	}
 	for i := range events {
 		if e := &events[i]; a.inBound(e.T) && a.kind.matches(a, e) {

@@ -93,8 +93,8 @@ func TestString(t *testing.T) {
 
 func TestErrors(t *testing.T) {
 	for text, want := range map[string]string{
-		"":                           ", column 1: unexpected end of goal; expected one of violated, never, holds, outcome, writes, refused, promoted, queries, admitted, slowest, not or (",
-		"wins(A)":                    "wins(A), column 1: expected one of violated, never, holds, outcome, writes, refused, promoted, queries, admitted, slowest, not or (, got wins",
+		"":                           ", column 1: unexpected end of goal; expected one of violated, never, holds, outcome, writes, refused, finishes, promoted, queries, admitted, slowest, not or (",
+		"wins(A)":                    "wins(A), column 1: expected one of violated, never, holds, outcome, writes, refused, finishes, promoted, queries, admitted, slowest, not or (, got wins",
 		"holds":                      "holds, column 6: unexpected end of goal; expected (",
 		"holds A":                    "holds A, column 7: expected (, got A",
 		"holds()":                    "holds(), column 7: expected the name of a client, such as A, got )",
@@ -106,7 +106,7 @@ func TestErrors(t *testing.T) {
 		"writes(A, before 5s)":       "writes(A, before 5s), column 9: expected ), got ,",
 		"outcome(good)":              "outcome(good), column 9: expected one of ok, stuck, guarded, broken, incomplete, error, got good",
 		"holds(A) holds(B)":          "holds(A) holds(B), column 10: expected \"and\", \"or\" or the end of the goal, got holds",
-		"holds(A) and":               "holds(A) and, column 13: unexpected end of goal; expected one of violated, never, holds, outcome, writes, refused, promoted, queries, admitted, slowest, not or (",
+		"holds(A) and":               "holds(A) and, column 13: unexpected end of goal; expected one of violated, never, holds, outcome, writes, refused, finishes, promoted, queries, admitted, slowest, not or (",
 		"(holds(A)":                  "(holds(A), column 10: unexpected end of goal; expected )",
 		"holds(A))":                  "holds(A)), column 9: expected \"and\", \"or\" or the end of the goal, got )",
 		"violated(mutual-exclusion,": "violated(mutual-exclusion,, column 26: expected ), got ,",

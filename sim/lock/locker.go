@@ -47,7 +47,7 @@ func abort(env Env, o *Options, result attemptResult) *lease {
 
 // Do runs one client: it acquires the lock, does the job and releases the lock.
 func Do(env Env, o Options, job Job) {
-	if o.Kind == trace.LockRow && job.Kind != "provider" {
+	if o.endsWithTransaction() && job.Kind != "provider" {
 		job = job.committedUnderLock()
 	}
 	if job.WriteAt > job.Takes {
@@ -77,7 +77,7 @@ func newLocker(o Options, job Job) locker {
 		return newSharedLocker(c, job)
 	case trace.LockConsensus:
 		return &consensus{c}
-	case trace.LockRow, trace.LockAdvisory:
+	case trace.LockRow, trace.LockAdvisory, trace.LockAdvisoryXact:
 		return newSessionLock(c)
 	case trace.LockFencing:
 		return &fencing{single{baseLock: c}}

@@ -195,7 +195,7 @@ func Defaults(kind string) Options {
 	case trace.LockRedlock:
 		o.DriftPPM, o.DriftConst = 10_000, 2*ms
 		o.ElapsedCheck, o.StopAtValidity = true, true
-	case trace.LockRow, trace.LockAdvisory:
+	case trace.LockRow, trace.LockAdvisory, trace.LockAdvisoryXact:
 		o.TTL = 0
 	case trace.LockFencing:
 		o.TTL, o.Fence, o.FenceOnRead = 0, FromConsensus, true

@@ -24,7 +24,12 @@ func newSessionLock(c baseLock) *sessionLock {
 	return &sessionLock{c}
 }
 
-// committedUnderLock returns the job as a row lock runs it. The commit both applies the
+// endsWithTransaction reports whether a commit releases the lock.
+func (o *Options) endsWithTransaction() bool {
+	return o.Kind == trace.LockRow || o.Kind == trace.LockAdvisoryXact
+}
+
+// committedUnderLock returns the job as such a lock runs it. The commit both applies the
 // write and releases the lock, so neither can come before the other.
 func (j Job) committedUnderLock() Job {
 	j.Takes = max(j.Takes, j.WriteAt)
@@ -34,15 +39,18 @@ func (j Job) committedUnderLock() Job {
 
 func (s *sessionLock) lockStatement(session string) Question {
 	sql := "SELECT pg_try_advisory_lock(" + s.Key + ")"
-	if s.Kind == trace.LockRow {
+	switch s.Kind {
+	case trace.LockRow:
 		sql = "SELECT " + string(s.resource) + " FOR UPDATE NOWAIT"
+	case trace.LockAdvisoryXact:
+		sql = "SELECT pg_try_advisory_xact_lock(" + s.Key + ")"
 	}
 	return s.statement(trace.ToAcquire, "set", session, sql)
 }
 
 func (s *sessionLock) unlockStatement(session string) Question {
 	sql := "SELECT pg_advisory_unlock(" + s.Key + ")"
-	if s.Kind == trace.LockRow {
+	if s.endsWithTransaction() {
 		sql = "COMMIT"
 	}
 	return s.statement(trace.ToRelease, "del", session, sql)

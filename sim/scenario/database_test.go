@@ -77,7 +77,7 @@ func TestSessionLockNeverChargesTwice(t *testing.T) {
 		"partition: {cut: [[A], [db1]]}", "heal: all", "delay: {msg: A/1/write>invoice, by: 9s}",
 		"duplicate: {msg: A/1/write>invoice}", "drop: {msg: A/1/del>db1}",
 	}
-	for _, kind := range []string{trace.LockRow, trace.LockAdvisory} {
+	for _, kind := range []string{trace.LockRow, trace.LockAdvisory, trace.LockAdvisoryXact} {
 		for _, first := range faults {
 			for _, second := range faults {
 				params := []string{

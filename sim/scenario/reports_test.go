@@ -70,7 +70,7 @@ func TestCommitAfterRelease(t *testing.T) {
 	const id = "commit-after-release"
 	for _, kind := range trace.LockKinds {
 		want := "broken"
-		if kind == trace.LockRow { // only the commit releases a row lock
+		if kind == trace.LockRow || kind == trace.LockAdvisoryXact { // only the commit releases these
 			want = "ok"
 		}
 		wantOutcome(t, want, id, "lock.kind="+kind)

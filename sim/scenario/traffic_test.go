@@ -30,7 +30,7 @@ func TestTrafficMistakes(t *testing.T) {
 		"traffic.requests.0={op: call, count: 50, every: 1h}":     "after 48 virtual hours",
 		"traffic.requests.0={op: write, key: 1}":                  `a write needs a "value"`,
 		"traffic.requests.0={op: read}":                           `needs the "key"`,
-		"traffic.requests.0.rate=5":                               "need an end",
+		"traffic.requests.0={op: call, key: a, rate: 5}":          "need an end",
 		"traffic.requests.0.arrivals=poisson":                     "need a pace",
 		"traffic.requests.0.value=1":                              `a read has no "value"`,
 		"traffic.requests.0.to=[A, Z]":                            `unknown client "Z"`,

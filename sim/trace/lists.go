@@ -4,7 +4,7 @@ package trace
 // order. Callers must not modify them.
 var (
 	// LockKinds are all kinds of lock.
-	LockKinds = append(Locks[:], LockGetSet, LockRow, LockAdvisory)
+	LockKinds = append(Locks[:], LockGetSet, LockRow, LockAdvisory, LockAdvisoryXact)
 
 	// Locks are the kinds of lock that make guarantees or that a library may claim to be.
 	Locks = [...]string{

@@ -21,7 +21,9 @@ const PooledSuffix = " pooled"
 func Pooled(value string) bool { return strings.HasSuffix(value, PooledSuffix) }
 
 // IsSessionLock reports whether locks of that kind live in a database session.
-func IsSessionLock(kind string) bool { return kind == LockRow || kind == LockAdvisory }
+func IsSessionLock(kind string) bool {
+	return kind == LockRow || kind == LockAdvisory || kind == LockAdvisoryXact
+}
 
 // LocksOutsideRedis reports whether the consensus service or the database holds the client's lock.
 func (c *ClientInfo) LocksOutsideRedis() bool {

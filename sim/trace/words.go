@@ -64,6 +64,8 @@ const (
 	LockGetSet      = "getset"    // SETNX of an expiry timestamp, taken over with GETSET
 	LockRow         = "row-lock"  // SELECT FOR UPDATE in a transaction
 	LockAdvisory    = "advisory"  // an advisory lock of a database session
+
+	LockAdvisoryXact = "advisory-xact" // an advisory lock that ends with its transaction
 )
 
 // WatchdogActivity is the Event.Activity of the task that renews a client's lock.

@@ -38,7 +38,7 @@ type dbClaim struct {
 func (c dbClaim) key() string { return c.client.client.Lock.Key }
 
 // sharesSession reports whether the client's statements run in the pooler's session. A
-// transaction keeps a server session to itself, so this never applies to a row lock.
+// transaction keeps a server session to itself, so this never applies to a lock that ends with it.
 func sharesSession(p *process) bool {
 	return p.client.Lock.Database.Pooled && p.client.Lock.Kind == trace.LockAdvisory
 }
