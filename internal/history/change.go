@@ -27,7 +27,7 @@ func (k *Key) Persistent() bool { return k.Exists && k.Expires == trace.Forever 
 // A Change is one key before and after an event. A command that only reads a key, or is refused,
 // leaves the two equal.
 type Change struct {
-	Node          trace.NodeID
+	Node          trace.NodeID // for a consensus service, its first member
 	Before, After Key
 
 	// PTTL is the remaining TTL after the event, [trace.NoExpiry] or [trace.Gone].

@@ -13,7 +13,7 @@ import (
 type Effect struct {
 	*trace.Event
 	Change
-	Node trace.NodeID // the key's node, also for a fault
+	Node trace.NodeID // that of the Change, which unlike the event's is also set for a fault
 	Verb Verb
 
 	Command *Command // nil unless the event is an Exec

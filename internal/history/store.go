@@ -146,8 +146,11 @@ func (s *Store[T]) Preview(e *trace.Event, after trace.Key) (c Change) {
 
 // compare sets c to the change from n.Entries[i] to after. i is -1 if the key does not exist.
 func (s *Store[T]) compare(c *Change, n *Node[T], i int, e *trace.Event, after trace.Key) {
-	*c = Change{Node: NodeOf(e), PTTL: after.PTTL}
+	*c = Change{PTTL: after.PTTL}
 	c.Before.Name, c.After.Name = after.Name, after.Name
+	if n != nil {
+		c.Node = n.id
+	}
 	if i >= 0 {
 		c.Before = n.Entries[i].Key
 	}

@@ -4,15 +4,19 @@ import "lockstep/sim/trace"
 
 // apply updates the view with the current event.
 func (v *view) apply(e *trace.Event) {
+	v.applyKeys(e)
 	switch e.Kind {
 	case trace.Start:
 		v.start(e)
-	case trace.Exec, trace.Expire, trace.Replicate, trace.Promote, trace.Demote:
-		v.applyNode(e)
+	case trace.Exec, trace.Expire, trace.Replicate: // these change only keys
+	case trace.Promote, trace.Demote:
+		v.changeRole(e)
 	case trace.Read, trace.Write:
 		v.applyAccess(e)
 	case trace.Fault:
-		v.fault(e)
+		if v.who != nil && e.What == trace.WhatCrash && e.Why == "" {
+			v.crash(v.who)
+		}
 	case trace.Heal:
 		v.heal(e)
 	case trace.ClockSet:
@@ -31,7 +35,7 @@ func (v *view) start(e *trace.Event) {
 	for i := range e.Nodes {
 		n := &v.nodes[i]
 		n.info, n.role, n.rate = &e.Nodes[i], e.Nodes[i].Role, trace.Million
-		n.shard = v.shards.OfNode(i)
+		n.shard, n.keys = v.shards.OfNode(i), v.keys.Node(n.info.ID)
 		if n.role == trace.RolePrimary {
 			v.setPrimary(n)
 		}
@@ -150,15 +154,14 @@ func (q *callStart) begin(msg string, now trace.Local) {
 	}
 }
 
-func (v *view) fault(e *trace.Event) {
-	switch {
-	case e.Why != "": // the fault was not applied
-	case v.node != nil:
-		v.applyNodeFault(v.node, e)
-	case v.who != nil:
-		if e.What == trace.WhatCrash {
-			v.crash(v.who)
-		}
+func (v *view) changeRole(e *trace.Event) {
+	switch n := v.node; {
+	case n == nil:
+	case e.Kind == trace.Demote:
+		n.role = trace.RoleReplica
+	default:
+		n.role = trace.RolePrimary
+		v.setPrimary(n)
 	}
 }
 

@@ -3,6 +3,7 @@ package check
 import (
 	"slices"
 
+	"lockstep/internal/history"
 	"lockstep/sim/trace"
 )
 
@@ -174,10 +175,8 @@ func (g *guarantees) exec(v *view, e *trace.Event) {
 		return
 	}
 	if c == nil {
-		for i := range e.Keys {
-			if v.changesLock(n, &e.Keys[i]) {
-				g.violated |= keysIntact
-			}
+		if v.changesLock(e) {
+			g.violated |= keysIntact
 		}
 		return
 	}
@@ -196,17 +195,13 @@ func (g *guarantees) exec(v *view, e *trace.Event) {
 	}
 }
 
-// changesLock reports whether setting k on n would create, change or delete a client's key.
-func (v *view) changesLock(n *node, k *trace.Key) bool {
-	h := n.key(k.Name)
-	if h == nil {
-		return k.PTTL != trace.Gone && v.isLockKey(k.Name)
-	}
-	if h.owner == noIndex && !v.isLockKey(h.name) {
-		return false
-	}
-	return k.PTTL == trace.Gone || k.Value != h.value || (k.PTTL == trace.NoExpiry) != h.persistent ||
-		!h.persistent && n.wall.At(v.t).Add(k.PTTL) != h.expiresAt
+// changesLock reports whether e creates, changes or deletes a client's key on the current node.
+func (v *view) changesLock(e *trace.Event) bool {
+	return slices.ContainsFunc(e.Keys, func(after trace.Key) bool {
+		key, c := v.node.keys.Get(after.Name), v.keys.Preview(e, after)
+		ofClient := key != nil && key.Note.owner != noIndex || v.isLockKey(after.Name)
+		return ofClient && (c.Changed() || c.TTLChange() != history.TTLKept)
+	})
 }
 
 // isLockKey reports whether any client uses key as a lock.
@@ -234,14 +229,12 @@ func (g *guarantees) fault(v *view, e *trace.Event) {
 	case v.who != nil && e.What == trace.WhatCrash:
 		g.violated |= noClientCrash
 	case v.node != nil:
-		for i := range e.Keys {
-			if v.changesLock(v.node, &e.Keys[i]) {
-				g.violated |= keysIntact
-			}
+		if v.changesLock(e) {
+			g.violated |= keysIntact
 		}
 		if e.What == trace.WhatCrash && e.Data == trace.DataLose {
-			for i := range v.node.keys {
-				if h := &v.node.keys[i]; h.owner != noIndex || v.isLockKey(h.name) {
+			for i := range v.node.keys.Entries {
+				if h := &v.node.keys.Entries[i]; h.Note.owner != noIndex || v.isLockKey(h.Name) {
 					g.violated |= keysIntact
 				}
 			}
@@ -317,9 +310,9 @@ func (g *guarantees) promote(v *view, e *trace.Event) {
 
 // lacksKeyOf reports whether n lacks an unexpired client key that other has.
 func (v *view) lacksKeyOf(n, other *node) bool {
-	for i := range other.keys {
-		there, here := &other.keys[i], n.key(other.keys[i].name)
-		if there.owner != noIndex && !v.expired(other, there) && (here == nil || here.value != there.value) {
+	for i := range other.keys.Entries {
+		there, here := &other.keys.Entries[i], n.keys.Get(other.keys.Entries[i].Name)
+		if there.Note.owner != noIndex && !v.expired(other, there) && (here == nil || here.Value != there.Value) {
 			return true
 		}
 	}

@@ -22,11 +22,11 @@ func deadlock(v *view, waiting *because.Waiting, report reportFunc) {
 		if key == nil {
 			continue
 		}
-		reported = append(reported, key.name)
+		reported = append(reported, key.Name)
 		report(trace.Event{
-			Rule: trace.RuleDeadlock, Who: v.name(i), With: v.name(key.owner), Node: n.info.ID, Key: key.name,
-			Resource: c.info.Resource, Since: key.abandonedAt(),
-			Detail: key.name + " stays on " + string(n.info.ID) + " for ever, and nobody will give it back",
+			Rule: trace.RuleDeadlock, Who: v.name(i), With: v.name(key.Note.owner), Node: n.info.ID, Key: key.Name,
+			Resource: c.info.Resource, Since: key.Note.abandonedAt(),
+			Detail: key.Name + " stays on " + string(n.info.ID) + " for ever, and nobody will give it back",
 		})
 	}
 }
@@ -47,7 +47,7 @@ func (v *view) blockingOrphan(c *client) (last *storedKey, lastNode *node) {
 		key := v.permanentOrphan(c, n)
 		if key == nil {
 			free++
-		} else if last == nil || key.abandonedAt() > last.abandonedAt() {
+		} else if last == nil || key.Note.abandonedAt() > last.Note.abandonedAt() {
 			last, lastNode = key, n
 		}
 	}
@@ -60,12 +60,12 @@ func (v *view) blockingOrphan(c *client) (last *storedKey, lastNode *node) {
 // permanentOrphan returns one of the client's keys that will stay on n forever, or nil.
 func (v *view) permanentOrphan(c *client, n *node) *storedKey {
 	for _, name := range c.set.Keys {
-		key := n.key(name)
-		if key == nil || !key.persistent || !v.abandoned(key) {
+		key := n.keys.Get(name)
+		if key == nil || !key.Persistent() || !v.abandoned(key) {
 			continue
 		}
 		// A timestamp has no TTL either, but a timestamp lock can take it over.
-		if _, err := strconv.ParseInt(key.value, 10, 64); err != nil || c.info.Lock != trace.LockGetSet {
+		if _, err := strconv.ParseInt(key.Value, 10, 64); err != nil || c.info.Lock != trace.LockGetSet {
 			return key
 		}
 	}
@@ -86,4 +86,4 @@ func (v *view) lockNodes(c *client) []trace.NodeID {
 }
 
 // abandonedAt returns when the key was abandoned, or when it was set if that is later.
-func (k *storedKey) abandonedAt() trace.Time { return max(k.since, k.orphanedAt) }
+func (c *claim) abandonedAt() trace.Time { return max(c.since, c.orphanedAt) }

@@ -42,7 +42,7 @@ func (l *tickLog) observe(v *view, e *trace.Event) {
 
 // keeps reports whether the key's owner has left it in place on purpose.
 func (l *tickLog) keeps(key *storedKey) bool {
-	return !key.persistent && slices.ContainsFunc(l.kept, func(k keptKey) bool { return k.client == key.owner && k.at >= key.since })
+	return !key.Persistent() && slices.ContainsFunc(l.kept, func(k keptKey) bool { return k.client == key.Note.owner && k.at >= key.Note.since })
 }
 
 // duplicateRun checks that each tick of a scheduled job runs at most once.

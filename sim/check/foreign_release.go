@@ -12,14 +12,14 @@ func foreignRelease(v *view, e *trace.Event, report reportFunc) {
 		if e.Keys[i].PTTL != trace.Gone {
 			continue
 		}
-		key := v.node.key(e.Keys[i].Name)
-		if key == nil || key.owner == noIndex || key.owner == v.who.index || v.who.isProgram() && !v.isLock(key) {
+		key := v.node.keys.Get(e.Keys[i].Name)
+		if key == nil || key.Note.owner == noIndex || key.Note.owner == v.who.index || v.who.isProgram() && !v.isLock(key) {
 			continue
 		}
-		owner := v.name(key.owner)
+		owner := v.name(key.Note.owner)
 		report(trace.Event{
-			Rule: trace.RuleForeignRelease, Who: e.Who, With: owner, Node: e.Node, Key: key.name, Msg: e.Msg, Since: e.T,
-			Detail: key.name + " on " + string(e.Node) + " was " + owner + "'s",
+			Rule: trace.RuleForeignRelease, Who: e.Who, With: owner, Node: e.Node, Key: key.Name, Msg: e.Msg, Since: e.T,
+			Detail: key.Name + " on " + string(e.Node) + " was " + owner + "'s",
 		})
 	}
 }

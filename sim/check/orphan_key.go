@@ -31,19 +31,19 @@ func (v *view) orphansOn(n *node, e *trace.Event, report reportFunc) {
 	if n.role == trace.RoleReplica || n.role == trace.RolePrimary && n != v.primaryOf(n) {
 		return
 	}
-	for i := range n.keys {
-		key := &n.keys[i]
-		if key.orphan || !v.isLock(key) || v.clients[key.owner].mayWantKeys() || !v.abandoned(key) || v.expired(n, key) || v.ticks.keeps(key) {
+	for i := range n.keys.Entries {
+		key := &n.keys.Entries[i]
+		if key.Note.orphan || !v.isLock(key) || v.clients[key.Note.owner].mayWantKeys() || !v.abandoned(key) || v.expired(n, key) || v.ticks.keeps(key) {
 			continue
 		}
-		key.orphan, key.orphanedAt = true, v.t
-		owner := v.name(key.owner)
+		key.Note.orphan, key.Note.orphanedAt = true, v.t
+		owner := v.name(key.Note.owner)
 		found := trace.Event{
-			Rule: trace.RuleOrphanKey, Who: owner, Node: n.info.ID, Key: key.name, Msg: e.Msg, Since: v.t,
-			Detail: owner + " is done with " + key.name + ", and it is on " + string(n.info.ID) + " yet",
+			Rule: trace.RuleOrphanKey, Who: owner, Node: n.info.ID, Key: key.Name, Msg: e.Msg, Since: v.t,
+			Detail: owner + " is done with " + key.Name + ", and it is on " + string(n.info.ID) + " yet",
 		}
-		if v.clients[key.owner].down {
-			found.Detail = owner + " is down, and its " + key.name + " is on " + string(n.info.ID) + " yet"
+		if v.clients[key.Note.owner].down {
+			found.Detail = owner + " is down, and its " + key.Name + " is on " + string(n.info.ID) + " yet"
 		}
 		report(found)
 	}
@@ -51,18 +51,18 @@ func (v *view) orphansOn(n *node, e *trace.Event, report reportFunc) {
 
 // abandoned reports whether the key's owner is neither holding, acquiring nor releasing it.
 func (v *view) abandoned(key *storedKey) bool {
-	if key.owner == noIndex {
+	if key.Note.owner == noIndex {
 		return true
 	}
-	c := &v.clients[key.owner]
-	if t := v.currentTenure(c); t != nil && slices.Contains(t.keys, key.name) && trace.HoldsToken(key.value, t.token) {
+	c := &v.clients[key.Note.owner]
+	if t := v.currentTenure(c); t != nil && slices.Contains(t.keys, key.Name) && trace.HoldsToken(key.Value, t.token) {
 		return false
 	}
-	if i := v.openTenure(c, key.name); i >= 0 && trace.HoldsToken(key.value, v.tenures[c.open[i]].token) {
+	if i := v.openTenure(c, key.Name); i >= 0 && trace.HoldsToken(key.Value, v.tenures[c.open[i]].token) {
 		return false
 	}
 	if c.info.Lock == trace.LockNested { // a nested lock keeps its keys between attempts
 		return c.down || c.idle() && c.phase != trace.PhaseWait
 	}
-	return c.down || c.idle() || key.attempt != c.attempt
+	return c.down || c.idle() || key.Note.attempt != c.attempt
 }

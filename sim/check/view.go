@@ -1,6 +1,9 @@
 package check
 
-import "lockstep/sim/trace"
+import (
+	"lockstep/internal/history"
+	"lockstep/sim/trace"
+)
 
 // view is the state that the rules need, built from the events. It is a leaner trace.State,
 // because it is updated in every run. Clients and holding periods are referred to by index.
@@ -10,6 +13,7 @@ type view struct {
 	who       *client    // the client that the current event concerns, or nil
 	node      *node      // the node that the current event concerns, or nil
 	nodes     []node
+	keys      history.Store[claim]
 	clients   []client
 	resources []resource
 	ticks     tickLog
@@ -30,7 +34,7 @@ type node struct {
 	role string      // current role
 	wall trace.Clock // the clock that expires its keys
 	rate int64       // highest clock rate so far, in parts per million
-	keys []storedKey
+	keys *history.Node[claim]
 
 	shard int
 }
