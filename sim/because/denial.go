@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strings"
 
+	"lockstep/internal/history"
 	"lockstep/sim/trace"
 )
 
@@ -17,7 +18,7 @@ type Denial struct {
 // Denials tracks which programs found the lock held on their latest attempt. The zero value is
 // ready for the Start event.
 type Denials struct {
-	keys     trace.State
+	keys     history.Keys
 	lockKeys []string // the keys that any client has held
 	programs map[string]*programAttempt
 }
@@ -61,21 +62,18 @@ func (d *Denials) Feed(e *trace.Event) {
 	case e.Kind == trace.Exec:
 		d.command(p, e)
 	}
-	if e.Kind != trace.Send && e.Kind != trace.Deliver {
-		d.keys.Apply(e)
-	}
+	d.keys.Apply(e, nil)
 }
 
 func (d *Denials) command(p *programAttempt, e *trace.Event) {
-	node := d.keys.Node(e.Node)
-	if node == nil || ErrorReply(e) != "" || e.Purpose == trace.ToRelease || e.Purpose == trace.ToExtend {
+	if ErrorReply(e) != "" || e.Purpose == trace.ToRelease || e.Purpose == trace.ToExtend {
 		return
 	}
 	for _, key := range e.Keys {
-		before := node.Key(key.Name)
-		taken := before != nil && before.Owner != "" && before.Owner != e.Who && key.PTTL != trace.Gone && key.Value == before.Value
+		c := d.keys.Preview(e, key)
+		taken := c.Before.Writer != "" && c.Before.Writer != e.Who && !c.Changed()
 		if taken && key.Name != p.used && (isConditional(e) || slices.Contains(d.lockKeys, key.Name)) {
-			p.denial = Denial{Request: e, Key: key.Name, Holder: before.Owner}
+			p.denial = Denial{Request: e, Key: key.Name, Holder: c.Before.Writer}
 			return
 		}
 	}

@@ -1,6 +1,7 @@
 package world
 
 import (
+	"lockstep/internal/history"
 	"lockstep/sim/internal/observer"
 	"lockstep/sim/trace"
 )
@@ -19,7 +20,7 @@ type programs struct {
 
 	nodeAddresses, sentinelAddresses []string // the addresses that programs have used, in order of first use
 
-	keys     trace.State // the keys on every node, before the current event
+	keys     history.Keys // the keys on every node, before the current event
 	locks    *observer.Observer
 	commands map[trace.MsgName]*programCommand
 	sending  *programCommand
@@ -64,8 +65,8 @@ func (s *programs) observe(e *trace.Event) {
 	if e.Kind == trace.Send || e.Kind == trace.Exec {
 		s.label(e)
 	}
-	if e.Kind != trace.Send && e.Kind != trace.Deliver && s.infers {
-		s.keys.Apply(e)
+	if s.infers {
+		s.keys.Apply(e, nil)
 	}
 }
 

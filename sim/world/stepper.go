@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strconv"
 
+	"lockstep/internal/history"
 	"lockstep/sim/choice"
 	lockobserver "lockstep/sim/internal/observer"
 	"lockstep/sim/run"
@@ -18,7 +19,8 @@ type Stepper struct {
 	w         *world
 	observer  Observer
 	epoch     trace.Duration
-	event     trace.Event // scratch space for emit
+	event     trace.Event  // scratch space for emit
+	keys      history.Keys // the keys on every node, before the current event
 	locks     *LockObserver
 	compactAt int // queue length at which stale items are next removed
 }
@@ -38,7 +40,7 @@ const maxCopyCounts = 1 << 14
 func NewStepper(c *Config, choose choice.Chooser, epoch trace.Duration, observer Observer) (*Stepper, error) {
 	e := NewEngine()
 	s := &Stepper{observer: observer, epoch: epoch}
-	s.locks = lockobserver.NewExternal(&trace.State{}, s.After)
+	s.locks = lockobserver.NewExternal(&s.keys, s.After)
 	cluster := &Config{Nodes: c.Nodes, Replication: c.Replication, Network: c.Network}
 	s.w = &world{engine: e, config: cluster, chooser: choose, queue: &e.queue, stepper: s}
 	if err := s.w.build(); err != nil {
@@ -52,11 +54,10 @@ func NewStepper(c *Config, choose choice.Chooser, epoch trace.Duration, observer
 // Close releases the nodes.
 func (s *Stepper) Close() { s.w.engine.Close() }
 
-// ObserveLocks returns a new observer of the clients' locks. The caller must keep nodes up to
-// date by applying every event that changes keys. It must apply an Exec event only after the
-// observer has seen it.
-func (s *Stepper) ObserveLocks(nodes *trace.State) *LockObserver {
-	s.locks = lockobserver.NewExternal(nodes, s.After)
+// ObserveLocks returns a new observer of the clients' locks. The caller must show it each Exec event
+// during [Observer.Event]. The state is not used and may be nil, because the Stepper tracks the keys.
+func (s *Stepper) ObserveLocks(*trace.State) *LockObserver {
+	s.locks = lockobserver.NewExternal(&s.keys, s.After)
 	return s.locks
 }
 
@@ -120,6 +121,7 @@ func (s *Stepper) emit(e *trace.Event) {
 	s.event = *e
 	s.event.T = s.w.now
 	s.observer.Event(&s.event)
+	s.keys.Apply(&s.event, nil)
 }
 
 // nodeEpoch returns what the nodes' wall clocks show at the start, counted from 1970.

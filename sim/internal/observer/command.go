@@ -166,7 +166,7 @@ func (c *Command) Replied(noScript bool) {
 		u.asked = remove(u.asked, c.node) // the EVAL that follows is the same attempt
 	}
 	for _, e := range c.writes {
-		if e.use.created = e; e.after.PTTL == trace.Gone {
+		if e.use.created = e; !e.change.After.Exists {
 			e.use.created = nil
 		}
 	}
@@ -246,7 +246,7 @@ func (u *keyUse) noteRequest(cmd *Command) {
 func (u *keyUse) forOtherTask(cmd *Command) bool {
 	l := u.held
 	if e := u.created; l == nil && e != nil {
-		l = &lease{request: e.cmd, token: e.after.Value}
+		l = &lease{request: e.cmd, token: e.change.After.Value}
 	}
 	return l != nil && !l.presentedBy(cmd) && slices.ContainsFunc(cmd.values(), func(value string) bool {
 		return slices.Contains(u.requestArgs, value) && !slices.Contains(l.request.args, value)

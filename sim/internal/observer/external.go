@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strings"
 
+	"lockstep/internal/history"
 	"lockstep/sim/trace"
 )
 
@@ -34,24 +35,24 @@ func (u *keyUse) requestExternally(cmd *Command) {
 
 // changedExternally records what an external client's command did to one key.
 func (c *Command) changedExternally(ch *change, e *trace.Event) []trace.Event {
-	k, u := c.client.observer.keys[ch.after.Name], c.client.byName[ch.after.Name]
+	k, u := c.client.observer.keys[ch.After.Name], c.client.byName[ch.After.Name]
 	if k == nil || k.notLock {
 		return nil
 	}
-	if ch.gone() {
-		return c.deleted(k, ch.before, e)
+	if !ch.After.Exists {
+		return c.deleted(k, &ch.Before, e)
 	}
 	if u == nil || !u.claimed {
 		return nil
 	}
-	done := &effect{cmd: c, use: u, after: ch.after}
-	if ch.before != nil && (ch.mine || !ch.modified()) {
-		done.lease = u.leaseWith(ch.before.Value)
+	done := &effect{cmd: c, use: u, change: ch}
+	if ch.Before.Exists && (ch.mine || !ch.Modified()) {
+		done.lease = u.leaseWith(ch.Before.Value)
 	}
 	requested := c.purpose == trace.ToAcquire && c.key == k.name || c.name == "exec" && c.client.trying == u
 	switch done.purpose = c.purposeOf(ch, e, done.lease != nil); {
 	case done.lease != nil:
-		done.lease.value = ch.after.Value
+		done.lease.value = ch.After.Value
 	case requested && done.purpose == trace.ToAcquire:
 		done.lease = u.leaseFor(done)
 	}
@@ -63,14 +64,14 @@ func (c *Command) changedExternally(ch *change, e *trace.Event) []trace.Event {
 }
 
 // deleted handles the removal of a key. A client that presents the token acts for the owner.
-func (c *Command) deleted(k *key, before *trace.HeldKey, e *trace.Event) []trace.Event {
-	if before == nil {
+func (c *Command) deleted(k *key, before *history.Key, e *trace.Event) []trace.Event {
+	if !before.Exists {
 		return nil
 	}
 	var owner *keyUse
 	var l *lease
 	for _, u := range k.users {
-		if string(u.client.info.ID) == before.Owner {
+		if string(u.client.info.ID) == before.Writer {
 			owner, l = u, u.leaseWith(before.Value)
 		}
 	}
@@ -83,8 +84,8 @@ func (c *Command) deleted(k *key, before *trace.HeldKey, e *trace.Event) []trace
 	case !known:
 	case owner.client != c.client && !l.presentedBy(c):
 		return []trace.Event{{
-			Kind: trace.Violation, Rule: trace.RuleForeignRelease, Who: e.Who, With: before.Owner,
-			Node: e.Node, Key: k.name, Msg: e.Msg, Since: e.T, Detail: k.name + " was set by " + before.Owner,
+			Kind: trace.Violation, Rule: trace.RuleForeignRelease, Who: e.Who, With: before.Writer,
+			Node: e.Node, Key: k.name, Msg: e.Msg, Since: e.T, Detail: k.name + " was set by " + before.Writer,
 		}}
 	case l == owner.held:
 		return []trace.Event{owner.releaseExternally()}

@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strings"
 
+	"lockstep/internal/history"
 	"lockstep/sim/trace"
 )
 
@@ -33,7 +34,7 @@ type grant struct {
 // presentedBy reports whether a command carries the lease's token, or a field of its hash.
 func (l *lease) presentedBy(cmd *Command) bool {
 	return slices.ContainsFunc(cmd.values(), func(value string) bool {
-		return value == l.token || isCollection(l.token) && len(value) > 1 && strings.Contains(l.token, `"`+value+`"`)
+		return value == l.token || history.IsCollection(l.token) && len(value) > 1 && strings.Contains(l.token, `"`+value+`"`)
 	})
 }
 
@@ -66,15 +67,15 @@ func (u *keyUse) leaseWith(value string) *lease {
 
 // leaseFor returns the lease that an effect belongs to, adding it if necessary.
 func (u *keyUse) leaseFor(e *effect) *lease {
-	if l := u.leaseWith(e.after.Value); l != nil {
+	if l := u.leaseWith(e.change.After.Value); l != nil {
 		return l
 	}
 	if e.purpose == trace.ToExtend && u.held != nil {
 		return u.held
 	}
 	id := ""
-	if slices.Contains(e.cmd.values(), e.after.Value) {
-		id = e.after.Value
+	if slices.Contains(e.cmd.values(), e.change.After.Value) {
+		id = e.change.After.Value
 	}
 	// A value that the nodes compute may differ between them.
 	sameAttempt := func(l *lease) bool { return l.id == id && !l.grantedBy(e.cmd.node) }
@@ -84,7 +85,7 @@ func (u *keyUse) leaseFor(e *effect) *lease {
 	if len(u.leases) == maxLeases {
 		u.leases = remove(u.leases, u.leases[slices.IndexFunc(u.leases, func(l *lease) bool { return l != u.held })])
 	}
-	l := &lease{request: e.cmd, id: id, token: e.after.Value}
+	l := &lease{request: e.cmd, id: id, token: e.change.After.Value}
 	u.leases = append(u.leases, l)
 	return l
 }
@@ -99,12 +100,12 @@ func (u *keyUse) grant(e *effect) *lease {
 	if l == nil {
 		l = u.leaseFor(e)
 	}
-	if e.after.PTTL > 0 {
-		u.ttl = (e.after.PTTL - 1) / trace.Millisecond * trace.Millisecond // Redis rounds deadlines up
+	if e.change.PTTL > 0 {
+		u.ttl = e.change.TTL()
 		until = e.cmd.sent.Add(u.ttl)
 	}
 	if l != u.held {
-		l.token = e.after.Value
+		l.token = e.change.After.Value
 	}
 	// Without independent nodes, only the current primary counts.
 	l.grants = slices.DeleteFunc(l.grants, func(g grant) bool { return g.node == node || len(c.dialed) == 0 })

@@ -14,6 +14,7 @@ package observer
 import (
 	"slices"
 
+	"lockstep/internal/history"
 	"lockstep/sim/trace"
 )
 
@@ -28,7 +29,7 @@ const (
 
 // An Observer watches all clients of one cluster. It is not safe for concurrent use.
 type Observer struct {
-	nodes   *trace.State
+	nodes   *history.Keys
 	keys    map[string]*key
 	scripts map[string]*script // by SHA-1
 	epoch   int                // entries into and exits from the critical section so far
@@ -41,13 +42,13 @@ type Observer struct {
 // New returns an observer of simulated programs. The caller must keep nodes up to date by
 // applying every event that changes keys. An Exec event must be applied after the call of
 // [Command.Executed].
-func New(nodes *trace.State) *Observer {
+func New(nodes *history.Keys) *Observer {
 	return &Observer{nodes: nodes, keys: make(map[string]*key), scripts: make(map[string]*script)}
 }
 
 // NewExternal is [New] for clients outside the simulation. after calls a function later,
 // unless it is stopped first.
-func NewExternal(nodes *trace.State, after func(trace.Duration, func()) (stop func())) *Observer {
+func NewExternal(nodes *history.Keys, after func(trace.Duration, func()) (stop func())) *Observer {
 	o := New(nodes)
 	o.after = after
 	return o

@@ -21,9 +21,9 @@ type streak struct {
 // notePoll extends or ends the client's streak on the key.
 func (u *keyUse) notePoll(cmd *Command, ch *change) {
 	s, epoch := &u.streak, u.client.observer.epoch
-	if (ch.before == nil) != ch.gone() || ch.modified() && !ch.inPlace() {
+	if ch.Changed() && !ch.InPlace() {
 		*s = streak{epoch: epoch}
-		if u.key.setter = u; ch.gone() {
+		if u.key.setter = u; !ch.After.Exists {
 			u.key.setter = nil
 		}
 		return
@@ -35,7 +35,7 @@ func (u *keyUse) notePoll(cmd *Command, ch *change) {
 		s.longestGap = max(s.longestGap, cmd.sent.Sub(s.commands[n-1].sent))
 	}
 	s.commands = append(s.commands, cmd)
-	s.up, s.down = s.up || ch.step > 0, s.down || ch.step < 0
+	s.up, s.down = s.up || ch.Step > 0, s.down || ch.Step < 0
 }
 
 // Polls returns the commands of the polling loop that a program is in, or nil. Only the end of a

@@ -98,7 +98,7 @@ func (c *Client) holdOnEntry() {
 		}
 		u.claim()
 		u.released = false
-		u.key.conditional = u.key.conditional || e.cmd.predicted.conditional && e.after.Name == e.cmd.predicted.key
+		u.key.conditional = u.key.conditional || e.cmd.predicted.conditional && e.change.After.Name == e.cmd.predicted.key
 		e.cmd.relabel(trace.ToAcquire, u.key.name)
 		u.hold(u.grant(e), 1, false)
 	}

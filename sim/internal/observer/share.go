@@ -1,6 +1,10 @@
 package observer
 
-import "slices"
+import (
+	"slices"
+
+	"lockstep/internal/history"
+)
 
 // A share is a program's net change to a counter or collection. It identifies the clients
 // that block others on a key that is not a mutex, without assuming what the key means.
@@ -19,18 +23,18 @@ type share struct {
 // updateShare updates the client's share after one of its commands.
 func (u *keyUse) updateShare(cmd *Command, ch *change) {
 	c, k := u.client, u.key
-	created := ch.before == nil && !ch.gone()
+	created := ch.Created()
 	if created {
 		k.generation++
 	}
-	if u.generation != k.generation && (created || ch.inPlace()) {
+	if u.generation != k.generation && (created || ch.InPlace()) {
 		u.generation, u.units = k.generation, 0
 	}
 	if c.touched = u; !slices.ContainsFunc(k.users, (*keyUse).occupies) && cmd.touched != nil {
 		c.touched = cmd.touched // if a command touches several keys, prefer one that a client holds or shares
 	}
 	cmd.touched = c.touched
-	u.missing = ch.gone()
+	u.missing = !ch.After.Exists
 	u.notePoll(cmd, ch)
 	if slices.Contains(u.sent, cmd.name) {
 		u.polls = true
@@ -40,25 +44,25 @@ func (u *keyUse) updateShare(cmd *Command, ch *change) {
 	before := u.units
 	switch {
 	case created:
-		if u.joined = false; cmd.isCounting() || isCollection(ch.after.Value) || cmd.predicted.script != nil {
+		if u.joined = false; history.IsCounting(cmd.args) || history.IsCollection(ch.After.Value) || cmd.predicted.script != nil {
 			u.units = 1
 		}
-	case ch.before != nil && ch.gone():
+	case ch.Deleted():
 		u.units, u.joined = 0, false
-	case ch.inPlace() && ch.step != 0:
-		u.units, u.joined = u.units+ch.step, true
-	case ch.inPlace() && u.held == nil: // one member replaced another
+	case ch.InPlace() && ch.Step != 0:
+		u.units, u.joined = u.units+ch.Step, true
+	case ch.InPlace() && u.held == nil: // one member replaced another
 		u.units, u.joined = 1, true
-	case u.held == nil && !ch.gone() && slices.ContainsFunc(k.users, func(other *keyUse) bool { return other.held != nil }):
+	case u.held == nil && ch.After.Exists && slices.ContainsFunc(k.users, func(other *keyUse) bool { return other.held != nil }):
 		u.reads++
 	}
-	if ch.counted && !ch.mine && u.held == nil && u.units != 0 {
+	if ch.Counted && !ch.mine && u.held == nil && u.units != 0 {
 		u.reads++
 	}
 	k.polled = k.polled || u.reads > 1
 	if u.entered && before != 0 && u.units == 0 {
 		u.entered, u.returned = false, true
-		k.limitsEntry = k.limitsEntry || ch.inPlace() || ch.before != nil && isCollection(ch.before.Value)
+		k.limitsEntry = k.limitsEntry || ch.InPlace() || history.IsCollection(ch.Before.Value)
 	}
 }
 

@@ -82,7 +82,7 @@ type Cluster struct {
 	wire     []byte          // scratch space for encoding replies
 
 	locks     *world.LockObserver
-	keys      trace.State      // the keys on every node, before the current event
+	down      map[trace.NodeID]bool
 	executing *call            // the call whose Exec event comes next
 	replying  map[string]*call // lock commands, by the name of their reply in flight
 
@@ -111,13 +111,13 @@ func New(setup Setup, feed Feed) (*Cluster, error) {
 	}
 	c := &Cluster{
 		setup: setup, config: config, feed: feed, masters: []string{setup.Master}, recording: newRecording(),
-		conns: map[int]*conn{}, programs: map[int]*client{}, replying: map[string]*call{},
+		conns: map[int]*conn{}, programs: map[int]*client{}, replying: map[string]*call{}, down: map[trace.NodeID]bool{},
 	}
 	c.world, err = world.NewStepper(config, choice.Seeded(1), trace.Duration(setup.Started.UnixMicro()), (*observer)(c))
 	if err != nil {
 		return nil, err
 	}
-	c.locks = c.world.ObserveLocks(&c.keys)
+	c.locks = c.world.ObserveLocks(nil)
 	for i, node := range config.Nodes {
 		s := &server{Node: node, port: setup.Ports[i]}
 		if node.Role == trace.RoleSentinel {
@@ -148,7 +148,7 @@ func (c *Cluster) Now() trace.Time { return c.world.Now() }
 func (c *Cluster) Next() (trace.Time, bool) { return c.world.Next() }
 
 // Down reports whether a server has crashed and not restarted.
-func (c *Cluster) Down(id trace.NodeID) bool { return c.keys.Node(id).Down }
+func (c *Cluster) Down(id trace.NodeID) bool { return c.down[id] }
 
 // Advance moves the clock to t, unless it is already later.
 func (c *Cluster) Advance(t trace.Time) {
@@ -202,17 +202,18 @@ func (o *observer) Event(e *trace.Event) {
 		if call := c.replying[name]; call != nil {
 			e.Purpose, e.OK = call.lock.Purpose(), call.lock.Effective()
 		}
+	case trace.Fault:
+		if e.What == trace.WhatCrash && e.Why == "" {
+			c.down[trace.NodeID(e.Who)] = true
+		}
 	case trace.Heal:
 		switch e.What {
 		case trace.WhatRestart:
+			delete(c.down, trace.NodeID(e.Who))
 			c.server(e.Who).started = e.T
 		case trace.WhatPartition:
 			c.endIsolation(e.Links)
 		}
-	}
-	if e.Kind != trace.Send && e.Kind != trace.Deliver {
-		c.keys.Apply(e)
-		c.keys.History = c.keys.History[:0]
 	}
 	if !strings.HasPrefix(e.Msg, unidentified+"/") {
 		c.emit(e)
