@@ -1,4 +1,5 @@
-// Package testenv decides what happens to a test whose tool or package is not installed.
+// Package testenv gives tests the programs that make tools has unpacked, and decides what
+// happens to a test whose tool or package is missing.
 package testenv
 
 import (

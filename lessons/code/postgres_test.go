@@ -16,6 +16,7 @@ import (
 
 	"github.com/jackc/pgx/v5"
 
+	"lockstep/internal/testenv"
 	"lockstep/server/real/realtest"
 )
 
@@ -48,6 +49,7 @@ func startPostgres(t *testing.T) *postgres {
 		must(t, err)
 		must(t, os.Chown(dir, uid, gid))
 		p.owner = &syscall.Credential{Uid: uint32(uid), Gid: uint32(gid)}
+		initdb, pgbouncer = testenv.CopyIfUnpacked(t, initdb, dir), testenv.CopyIfUnpacked(t, pgbouncer, dir)
 	}
 	if out, err := p.command(initdb, "-D", "data", "-U", "test", "-A", "trust", "--no-sync", "--no-locale", "-E", "UTF8").CombinedOutput(); err != nil {
 		t.Fatalf("initdb: %v\n%s", err, out)

@@ -15,21 +15,10 @@ func ValkeyPath(t testing.TB) string {
 	t.Helper()
 	program, err := exec.LookPath("valkey-server")
 	if err != nil { // .ci/tools installs conda-forge's build here
-		program, err = exec.LookPath(filepath.Join(moduleRoot(t), ".cache", "valkey", "bin", "valkey-server"))
+		program, err = exec.LookPath(filepath.Join(testenv.ModuleRoot(), ".cache", "valkey", "bin", "valkey-server"))
 	}
 	testenv.Require(t, err)
 	dir := t.TempDir()
 	Must(t, os.Symlink(program, filepath.Join(dir, "valkey-server")))
-	return dir
-}
-
-func moduleRoot(t testing.TB) string {
-	dir, err := os.Getwd()
-	Must(t, err)
-	for ; dir != filepath.Dir(dir); dir = filepath.Dir(dir) {
-		if _, err := os.Stat(filepath.Join(dir, "go.mod")); err == nil {
-			break
-		}
-	}
 	return dir
 }
