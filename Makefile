@@ -1,9 +1,9 @@
 # make run         build and serve on http://localhost:8080 (PORT=9000, ADDR=:8080)
-# make build       build bin/lockstep (FAST=1 for quick, light compression)
+# make build       build bin/lockstep (FAST=1 for quick, light compression, as make run uses)
 # make install     build and copy it to PREFIX/bin (default /usr/local)
 # make release     write archives to bin/release (TARGETS="linux/amd64 ...")
 # make test        run every check and test, installing the tools they need
-# make test-short  run the quick tests, without a browser
+# make test-short  run the quick tests of every package
 # make bench       run every benchmark
 # make clean       remove build output
 #
@@ -31,10 +31,6 @@ RACE_SITE_TESTS    = PageCache|KnobCache|QueuedByAddress|TestServe|TestRoom
 RACE_PROGRAM_TESTS = DuringRunaway|IdleWorker|InAnyWorker|TestProjects|TestFailures|WorkersDoNotChange|Ends?The(Search|Check)|TestLimits$$|PlaysARace
 RACE_PROGRAM_PACKAGES = $(addprefix ./server/internal/,program checking/explore checking/lockcheck)
 RACE_TEST = CGO_ENABLED=1 $(GO) test -vet=off -race -cpu 1 -short
-# make test-short leaves out these packages and those below them.
-SLOW_PACKAGES = lessons/code sim/profile sim/sweep sim/redis web/browsertest web/scene web/spacetime wasm/stage \
-	$(addprefix server/,cli demo lint live playground real rooms site) \
-	$(addprefix server/internal/,classroom/clustertest course/grading program progress redisconn storage/redisstore sandbox)
 
 # Every step uses -trimpath so that builds, checks and tests share compiled packages.
 export GOFLAGS := $(shell $(GO) env GOFLAGS) -trimpath
@@ -42,6 +38,7 @@ export GOFLAGS := $(shell $(GO) env GOFLAGS) -trimpath
 .PHONY: run build client embedded-npm optional-npm install release test test-short test-race lint lint-js apidiff tools bench clean
 .NOTPARALLEL:
 
+run: FAST ?= 1
 run: build
 	@bin/lockstep serve --addr $(ADDR)
 
@@ -74,7 +71,7 @@ test: tools client lint apidiff test-race
 	$(GO) test -vet=off -timeout 45m -v ./sim/sweep # -v reports what the random scenarios covered
 
 test-short: client
-	$(GO) test -short $$($(GO) list ./... | grep -v $(SLOW_PACKAGES:%=-e ^lockstep/%))
+	$(GO) test -vet=off -short ./...
 
 # In Go 1.26, the timers of a synctest bubble share one race detector context, and the process
 # crashes if two threads fire them at once. Races are still detected with -cpu 1.
@@ -104,6 +101,7 @@ tools:
 bench: embedded-npm
 	$(GO) run ./web/build -best
 	$(GO) test -p 1 -run '^$$' -bench . ./...
+	$(GO) -C server/rooms/benchrooms test -bench . # a module of its own, because of its dependencies
 
 clean:
 	rm -rf bin .cache

@@ -1,6 +1,9 @@
 // Package benchrooms measures delivery from a presenter to up to 5,000 viewers, who connect
 // over loopback from a second process.
 //
+// It is a module of its own, so that building and checking Lockstep does not download centrifuge.
+// After changing Lockstep's dependencies, run go mod tidy here too.
+//
 // Three servers send the same batches: a real [rooms.Rooms] with the engine behind it; raw
 // TCP, with one reader, one writer and a bounded queue per connection; and centrifuge, with
 // one publication per batch. Only the first also executes commands and simulates runs.
