@@ -57,7 +57,7 @@ func (c *serveCommand) loadContent(log *slog.Logger) (*content, error) {
 	}
 	loaded.tree = l.tree()
 	loaded.loadGroups(l.data)
-	if err := loaded.loadCourse(l.data, c.NoPrograms, log); err != nil {
+	if err := loaded.loadCourse(l, c.NoPrograms, log); err != nil {
 		return nil, err
 	}
 	if c.NoPrograms {
@@ -113,12 +113,13 @@ func (c *content) loadGroups(data dataFlag) {
 }
 
 // loadCourse renders the lessons.
-func (c *content) loadCourse(data dataFlag, noPrograms bool, log *slog.Logger) (err error) {
+func (c *content) loadCourse(l *dataLoader, noPrograms bool, log *slog.Logger) (err error) {
+	data := l.data
 	engine := world.NewEngine()
 	defer engine.Close()
 	c.course, err = lesson.Load(c.tree, lesson.Options{
 		Phrases: c.phrases, Glossary: c.glossary, Source: lock.Source, BuiltIn: lessons.FS,
-		Play: lesson.Playing(c.library, engine), Link: c.library.Link, NoPrograms: noPrograms, Defer: c.deferral(),
+		Play: lesson.Playing(c.library, engine), Link: c.library.Link, NoPrograms: noPrograms, Defer: c.deferral(l),
 	})
 	if c.course == nil {
 		return data.attributeError(err)
@@ -139,20 +140,22 @@ func (c *content) loadCourse(data dataFlag, noPrograms bool, log *slog.Logger) (
 	return nil
 }
 
-// deferral postpones the simulation of built-in program files, to speed up start-up and
-// reloads. It applies only to unchanged built-in lessons and scenarios, so it hides none of an
-// author's mistakes.
-func (c *content) deferral() *lesson.Deferral {
-	return &lesson.Deferral{
-		Slow: func(r *run.Run) bool {
-			s, ok := c.library.Get(r.Scenario)
-			return ok && len(s.ProgramFiles()) > 0 && editions.IsBuiltin(s)
-		},
+// deferral postpones work on the built-in lessons, to speed up start-up and reloads. It hides none
+// of an author's mistakes: once a built-in file is replaced, only unchanged program scenes wait.
+func (c *content) deferral(l *dataLoader) *lesson.Deferral {
+	d := &lesson.Deferral{
 		NewPlayer: func() (func(*run.Run) ([]trace.Event, error), func()) {
 			engine := world.NewEngine()
 			return lesson.Playing(c.library, engine), engine.Close
 		},
 	}
+	if l.user != nil && !l.data.userFiles().OnlyAdds(l.builtIn) {
+		d.Slow = func(r *run.Run) bool {
+			s, ok := c.library.Get(r.Scenario)
+			return ok && len(s.ProgramFiles()) > 0 && editions.IsBuiltin(s)
+		}
+	}
+	return d
 }
 
 // verifyPrograms runs the samples and exercises of the user's own lessons, as lint does.

@@ -1,34 +1,66 @@
 package cli
 
 import (
-	"context"
+	"bufio"
+	"io"
+	"net/http"
+	"os/exec"
+	"path/filepath"
 	"strings"
 	"testing"
+	"time"
 )
 
-// cancelOnWrite stops the server as soon as it prints its address.
-type cancelOnWrite context.CancelFunc
-
-func (c cancelOnWrite) Write(b []byte) (int, error) {
-	c()
-	return len(b), nil
-}
-
-// BenchmarkStartup measures loading content. It leaves out process start and package
-// initialization, which lockstep --version shows.
+// BenchmarkStartup compares whole processes with lockstep --version, which only starts and
+// initializes its packages. For serve, it measures the time until the home page has arrived.
 func BenchmarkStartup(b *testing.B) {
+	binary := filepath.Join(b.TempDir(), "lockstep")
+	if out, err := exec.Command("go", "build", "-o", binary, "lockstep/server").CombinedOutput(); err != nil {
+		b.Fatalf("%v\n%s", err, out)
+	}
 	for _, command := range []string{"run redlock", "run S12.G", "serve --addr localhost:0"} {
 		b.Run(command, func(b *testing.B) {
-			b.ReportAllocs()
+			var baseline, total time.Duration
 			for b.Loop() {
-				var stderr strings.Builder
-				ctx, cancel := context.WithCancel(b.Context())
-				status := Run(ctx, strings.Fields(command), cancelOnWrite(cancel), &stderr)
-				cancel()
-				if status != 0 {
-					b.Fatal(stderr.String())
-				}
+				baseline += timeToResult(b, binary, "--version")
+				total += timeToResult(b, binary, strings.Fields(command)...)
 			}
+			b.ReportMetric(float64(total)/float64(b.N), "ns/op")
+			b.ReportMetric(float64(total)/float64(baseline), "x-version")
 		})
 	}
+}
+
+// timeToResult runs a command until it exits or, if it is a server, until its home page has arrived.
+func timeToResult(b *testing.B, binary string, args ...string) time.Duration {
+	cmd := exec.Command(binary, args...)
+	cmd.Dir = b.TempDir()
+	stdout, err := cmd.StdoutPipe()
+	if err != nil {
+		b.Fatal(err)
+	}
+	start := time.Now()
+	if err := cmd.Start(); err != nil {
+		b.Fatal(err)
+	}
+	if args[0] != "serve" {
+		io.Copy(io.Discard, stdout)
+		if err := cmd.Wait(); err != nil {
+			b.Fatalf("%s: %v", cmd, err)
+		}
+		return time.Since(start)
+	}
+	defer cmd.Wait()
+	defer cmd.Process.Kill()
+	line, _ := bufio.NewReader(stdout).ReadString('\n')
+	address, _, _ := strings.Cut(strings.TrimPrefix(line, "Lockstep is at "), " ")
+	response, err := http.Get(address + "en/")
+	if err != nil {
+		b.Fatal(err)
+	}
+	defer response.Body.Close()
+	if _, err := io.Copy(io.Discard, response.Body); err != nil || response.StatusCode != http.StatusOK {
+		b.Fatalf("the home page: %s, %v", response.Status, err)
+	}
+	return time.Since(start)
 }

@@ -8,6 +8,7 @@ import (
 	"math"
 	"path"
 	"slices"
+	"sync"
 	"time"
 
 	"lockstep/server/glossary"
@@ -39,13 +40,15 @@ type Options struct {
 	BuiltIn fs.FS
 	// Include names a file to load even if it would be skipped, such as a README or a draft.
 	Include string
-	// Defer postpones the slow runs of built-in lessons until [Lesson.Played] is called. If it
-	// is nil, Load simulates every run.
+	// Defer postpones work on built-in lessons. If it is nil, Load simulates every run.
 	Defer *Deferral
 }
 
-// Deferral says which runs Load postpones, and how they are simulated later.
+// Deferral says which runs of built-in lessons wait for [Lesson.Played], and how they are
+// simulated then.
 type Deferral struct {
+	// Slow selects the runs. If it is nil, all of them wait, and Load reads only the front
+	// matter of a built-in lesson. It then cannot report that another file has broken the lesson.
 	Slow      func(r *run.Run) bool
 	NewPlayer func() (play func(*run.Run) ([]trace.Event, error), done func())
 }
@@ -95,6 +98,7 @@ type Lesson struct {
 	generatedIDs    map[string]bool // heading ids derived from the text
 
 	deferred *deferredLesson // nil if every run has been simulated
+	parse    func()          // parses the text on its first call; nil if Load has done so
 
 	sourceAt string         // file and line of the front matter's source key
 	folds    []outlineEntry // the opening and closing markers of "Going deeper" sections
@@ -165,10 +169,11 @@ func (c *Course) Lesson(lang, slug string) (*Lesson, bool) {
 	if !ok {
 		return nil, false
 	}
-	if l := byLang[lang]; l != nil {
-		return l, true
+	l := cmp.Or(byLang[lang], c.original(slug))
+	if l.parse != nil {
+		l.parse()
 	}
-	return c.original(slug), true
+	return l, true
 }
 
 // Challenge returns the challenge with the given id.
@@ -184,8 +189,12 @@ func (l *Lesson) Challenge(id string) (*Challenge, bool) {
 // Lessons returns all lessons in order, with the same language fallback as [Course.Lesson].
 func (c *Course) Lessons(lang string) []*Lesson {
 	list := make([]*Lesson, len(c.slugs))
+	var group sync.WaitGroup
 	for i, slug := range c.slugs {
-		list[i], _ = c.Lesson(lang, slug)
+		if list[i] = cmp.Or(c.lessons[slug][lang], c.original(slug)); list[i].parse != nil {
+			group.Go(list[i].parse)
+		}
 	}
+	group.Wait()
 	return slices.DeleteFunc(list, (*Lesson).IsCheatSheet)
 }

@@ -7,6 +7,7 @@ import (
 	"sync"
 
 	_ "lockstep/server/internal/program" // registers the interpreter for the program files in scenes
+	"lockstep/sim/run"
 )
 
 // errDeferred means that a run is postponed until [Lesson.Played] is called.
@@ -24,9 +25,9 @@ type deferredLesson struct {
 // Deferred reports whether some of the lesson's runs have been postponed; see [Lesson.Played].
 func (l *Lesson) Deferred() bool { return l.deferred != nil }
 
-// Played returns the lesson with the pictures and the predictions' correct answers that
-// [Options.Defer] left out. The first call simulates the runs. If that fails, it returns l and
-// the error.
+// Played returns the lesson with what [Options.Defer] left out: the pictures, the predictions'
+// correct answers, and perhaps highlighting and glossary links. The first call simulates the
+// runs. If that fails, it returns l and the error.
 func (l *Lesson) Played() (*Lesson, error) {
 	d := l.deferred
 	if d == nil {
@@ -42,14 +43,18 @@ func (l *Lesson) Played() (*Lesson, error) {
 	return d.played[l], nil
 }
 
-// play renders the lesson again in every language, using a loader that shares no mutable
-// state.
+// fork returns a loader that shares no mutable state with ld, for use after Load has returned.
+func (ld *loader) fork(traces *traceCache) *loader {
+	fork := *ld
+	fork.course, fork.imageURLs, fork.traces = &Course{images: make(map[string]image)}, maps.Clone(ld.imageURLs), traces
+	return &fork
+}
+
+// play renders the lesson again in every language.
 func (d *deferredLesson) play() error {
-	ld := *d.loader
-	ld.course, ld.imageURLs = &Course{images: make(map[string]image)}, maps.Clone(ld.imageURLs)
-	play, done := ld.options.Defer.NewPlayer()
+	play, done := d.loader.options.Defer.NewPlayer()
 	defer done()
-	ld.traces = &traceCache{play: play}
+	ld := d.loader.fork(&traceCache{play: play})
 	played := make(map[*Lesson]*Lesson)
 	for _, l := range d.versions {
 		ld.traces.begin(l.Slug)
@@ -72,6 +77,27 @@ func (ld *loader) mayDefer(l *Lesson) bool {
 	}
 	text, err := readFile(ld.options.BuiltIn, l.File)
 	return err == nil && digestOf(text) == l.Digest
+}
+
+// changedLessons returns the slugs of the lessons that have a version which is not a built-in file.
+func (ld *loader) changedLessons(docs []*document) map[string]bool {
+	changed := make(map[string]bool)
+	for _, d := range docs {
+		if d.err != nil || !ld.mayDefer(d.lesson) {
+			changed[d.lesson.Slug] = true
+		}
+	}
+	return changed
+}
+
+// parseLater postpones parsing a built-in lesson until it is looked up, and its runs until it is played.
+func (ld *loader) parseLater(d *document) {
+	ld.markDeferred(d.lesson)
+	d.lesson.parse = sync.OnceFunc(func() {
+		fork := ld.fork(&traceCache{slow: func(*run.Run) bool { return true }})
+		fork.textOnly = true
+		_ = fork.render(fork.fsys, d) // Played renders the lesson again, and returns any error
+	})
 }
 
 // markDeferred records that some of a lesson's runs were not simulated.

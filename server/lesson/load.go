@@ -15,6 +15,7 @@ type loader struct {
 	traces   *traceCache
 	problems []error
 	deferred map[string]*deferredLesson // by slug
+	textOnly bool                       // leave out highlighting and glossary links, which [Lesson.Played] adds
 
 	targets    map[string]*document // by every path that a link may use
 	assets     map[string]bool      // regular files that are neither hidden nor behind a symbolic link
@@ -36,7 +37,14 @@ func Load(fsys fs.FS, o Options) (*Course, error) {
 		fsys: fsys, options: o, course: c, traces: &traceCache{play: o.Play}, deferred: make(map[string]*deferredLesson),
 		targets: make(map[string]*document), assets: make(map[string]bool), imageURLs: make(map[string]string),
 	}
-	for _, d := range ld.readAll(ld.discover()) {
+	docs := ld.readAll(ld.discover())
+	changed := ld.changedLessons(docs)
+	for _, d := range docs {
+		if o.Defer != nil && o.Defer.Slow == nil && !changed[d.lesson.Slug] {
+			ld.parseLater(d)
+			c.add(d.lesson)
+			continue
+		}
 		ld.traces.begin(d.lesson.Slug)
 		ld.traces.slow, ld.traces.skipped = nil, false
 		if ld.mayDefer(d.lesson) {
@@ -57,15 +65,19 @@ func Load(fsys fs.FS, o Options) (*Course, error) {
 		if ld.traces.skipped {
 			ld.markDeferred(l)
 		}
-		if c.lessons[l.Slug] == nil {
-			c.lessons[l.Slug] = make(map[string]*Lesson)
-		}
-		c.lessons[l.Slug][l.Lang] = l
-		c.warnings = append(c.warnings, l.warnings...)
+		c.add(l)
 	}
 	c.index()
 	ld.traces = nil // free the traces, because deferred lessons keep a reference to the loader
 	return c, errors.Join(ld.problems...)
+}
+
+func (c *Course) add(l *Lesson) {
+	if c.lessons[l.Slug] == nil {
+		c.lessons[l.Slug] = make(map[string]*Lesson)
+	}
+	c.lessons[l.Slug][l.Lang] = l
+	c.warnings = append(c.warnings, l.warnings...)
 }
 
 func (ld *loader) fail(file string, err error) {

@@ -98,7 +98,7 @@ func (c *compiler) readCode(at location, text []byte) (*blockNode, error) {
 				return nil, at.errorf("%w", err)
 			}
 		}
-		s.Lines = splitLines(s.Lang, code)
+		s.Lines = c.splitLines(s.Lang, code)
 		x.Samples = append(x.Samples, s)
 	}
 	structure := strings.TrimSpace(joinStructure(files["go"], files["js"], x.Part, js.Install, golang.Install))

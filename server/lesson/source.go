@@ -40,7 +40,7 @@ func (c *compiler) readSource(at location, text []byte) (*Source, error) {
 	if !ok {
 		return nil, at.errorf("unknown source %q; use the name of a file in sim/lock, such as redlock.go, or the scene's program", s.File)
 	}
-	s.Lines = splitLines("go", code)
+	s.Lines = c.splitLines("go", code)
 	return s, nil
 }
 
@@ -65,6 +65,14 @@ func (c *compiler) attachSource(at location, text []byte) {
 		f.scene.sources = append(f.scene.sources, src.File)
 		c.addBlock(Block{Kind: "source", Line: at.line, Part: src, structure: cmp.Or(src.path, src.File)})
 	}
+}
+
+// splitLines splits and highlights code, unless the highlighting can wait.
+func (c *compiler) splitLines(lang, code string) []Line {
+	if c.textOnly {
+		return nil
+	}
+	return splitLines(lang, code)
 }
 
 // splitLines splits and highlights code. Tabs become two spaces, to fit on a phone.

@@ -130,7 +130,7 @@ func (c *compiler) programSource(at location, name string) (*Source, error) {
 	if err != nil {
 		return nil, at.errorf("file: %w", err)
 	}
-	return &Source{File: trace.ProgramFile, Lines: splitLines(strings.TrimPrefix(path.Ext(trace.ProgramFile), "."), code), path: name}, nil
+	return &Source{File: trace.ProgramFile, Lines: c.splitLines(strings.TrimPrefix(path.Ext(trace.ProgramFile), "."), code), path: name}, nil
 }
 
 // checkProgramSource rejects a program that the scene evidently does not run.

@@ -16,6 +16,9 @@ func (c *Course) Disagreements() []string {
 	var list []string
 	for _, slug := range c.slugs {
 		english := c.original(slug)
+		if english.parse != nil {
+			continue // every version is a built-in file
+		}
 		for _, lang := range phrase.Languages {
 			l := c.lessons[slug][lang]
 			if l == nil {

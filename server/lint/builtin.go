@@ -1,10 +1,7 @@
 package lint
 
 import (
-	"bytes"
-	"errors"
 	"io/fs"
-	"strings"
 
 	"lockstep/server/lesson"
 	"lockstep/sim/run"
@@ -12,35 +9,6 @@ import (
 	"lockstep/sim/trace"
 	"lockstep/sim/world"
 )
-
-// onlyAdds reports whether the user's files leave the built-in course as it was released:
-// none replaces a built-in file or gives a built-in sample a driver. The built-in programs
-// and links, which take most of a check's time, then need no second check.
-func (f *Folder) onlyAdds() bool {
-	if f.BuiltIn == nil {
-		return false
-	}
-	errAffected := errors.New("a user's file affects the built-in course")
-	err := fs.WalkDir(f.BuiltIn, ".", func(file string, entry fs.DirEntry, err error) error {
-		if err != nil || entry.IsDir() {
-			return err
-		}
-		sample, isCode := strings.CutPrefix(file, "code/")
-		if exists(f.Disk, file) || isCode && exists(f.Disk, "code/drivers/"+sample) {
-			return errAffected
-		}
-		// The tree also accepts other spellings of a name, such as .yml for .yaml.
-		original, err := fs.ReadFile(f.BuiltIn, file)
-		if err != nil {
-			return err
-		}
-		if served, err := fs.ReadFile(f.Tree, file); err != nil || !bytes.Equal(served, original) {
-			return errAffected
-		}
-		return nil
-	})
-	return err == nil
-}
 
 func exists(fsys fs.FS, file string) bool {
 	_, err := fs.Stat(fsys, file)

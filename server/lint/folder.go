@@ -33,7 +33,7 @@ type FolderReport struct {
 // programs and links only if the user's files can affect them.
 func CheckFolder(f Folder) (*FolderReport, error) {
 	tree := &recordingFS{f.Tree, make(map[string]bool)}
-	c := &checker{tree: tree, folder: &f, trustBuiltIn: f.onlyAdds()}
+	c := &checker{tree: tree, folder: &f, trustBuiltIn: f.BuiltIn != nil && userfiles.FS{Disk: f.Disk}.OnlyAdds(f.BuiltIn)}
 	if err := c.check(); err != nil {
 		return nil, err
 	}

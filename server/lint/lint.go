@@ -68,7 +68,7 @@ type checker struct {
 	invalidLesson bool            // a lesson failed to load, so some of its files may not have been opened
 
 	folder           *Folder   // nil for the built-in course
-	trustBuiltIn     bool      // see [Folder.onlyAdds]
+	trustBuiltIn     bool      // see [userfiles.FS.OnlyAdds]
 	warnings, advice []Problem // always empty for the built-in course
 }
 

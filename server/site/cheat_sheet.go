@@ -7,7 +7,7 @@ import (
 	"lockstep/web/phrase"
 )
 
-// handleCheatSheet renders and routes the cheat sheet, if the course has one.
+// handleCheatSheet routes the cheat sheet, if the course has one.
 func (s *Site) handleCheatSheet() error {
 	t, err := parseTemplates("cheat-sheet.html")
 	if err != nil {
@@ -18,14 +18,15 @@ func (s *Site) handleCheatSheet() error {
 		if sheet == nil {
 			continue
 		}
-		v, path := s.view(lang, lesson.CheatSheetPage), lang+"/"+lesson.CheatSheetPage
-		v.Title, v.Description = sheet.Title+" · Lockstep", sheet.Summary
-		v.Main, v.Canonical, v.Translations = "cheat-sheet", sheet.Lang+"/"+lesson.CheatSheetPage, v.translationsOf(sheet)
-		v.Lesson = sheet
-		if err := s.addPage(t, path, v); err != nil {
-			return err
-		}
-		s.mux.HandleFunc("GET /"+path, s.servePage)
+		path := lang + "/" + lesson.CheatSheetPage
+		s.mux.Handle("GET /"+path, s.lazyView(t, lesson.CheatSheetPage, func() (*view, error) {
+			v := s.view(lang, lesson.CheatSheetPage)
+			v.Title, v.Description = sheet.Title+" · Lockstep", sheet.Summary
+			v.Main, v.Canonical, v.Translations = "cheat-sheet", sheet.Lang+"/"+lesson.CheatSheetPage, v.translationsOf(sheet)
+			var err error
+			v.Lesson, err = sheet.Played()
+			return v, err
+		}))
 		s.mux.HandleFunc("GET /"+path+"/{$}", func(w http.ResponseWriter, r *http.Request) {
 			redirect(w, r, "../"+lesson.CheatSheetPage, http.StatusMovedPermanently)
 		})

@@ -4,6 +4,7 @@ import (
 	"context"
 	"encoding/json"
 	"net/http"
+	"slices"
 	"sync"
 
 	"lockstep/server/lesson"
@@ -24,21 +25,19 @@ type cachedControl struct {
 // handleControls serves the results of the course's controls.
 func (s *Site) handleControls() {
 	for _, lang := range phrase.Languages {
-		controls := make(map[[2]string]*cachedControl)
-		for _, l := range s.config.Course.Lessons(lang) {
-			for i, scene := range l.Scenes {
-				if scene.Control != nil {
-					controls[[2]string{l.Slug, scene.ID}] = &cachedControl{lesson: l, scene: i}
-				}
-			}
-		}
+		var controls sync.Map // *cachedControl by *lesson.Scene
 		s.mux.HandleFunc("GET /"+lang+"/control/{slug}/{scene}", func(w http.ResponseWriter, r *http.Request) {
-			control := controls[[2]string{r.PathValue("slug"), r.PathValue("scene")}]
-			if control == nil {
+			l, ok := s.config.Course.Lesson(lang, r.PathValue("slug"))
+			i := -1
+			if ok {
+				i = slices.IndexFunc(l.Scenes, func(c *lesson.Scene) bool { return c.ID == r.PathValue("scene") && c.Control != nil })
+			}
+			if i < 0 {
 				s.serveError(w, r, http.StatusNotFound)
 				return
 			}
-			body, err := s.controlResults(r.Context(), control)
+			control, _ := controls.LoadOrStore(l.Scenes[i], &cachedControl{lesson: l, scene: i})
+			body, err := s.controlResults(r.Context(), control.(*cachedControl))
 			if err != nil {
 				if r.Context().Err() == nil {
 					s.config.Log.Error("site: cannot compute a lesson's control", "lesson", r.PathValue("slug"), "scene", r.PathValue("scene"), "err", err)

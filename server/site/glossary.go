@@ -31,20 +31,20 @@ type lessonLink struct {
 	Lang    string // the lesson's language, if it differs from the page's
 }
 
-// renderGlossary renders the glossary in every language.
-func (s *Site) renderGlossary() error {
+// handleGlossary routes the glossary in every language.
+func (s *Site) handleGlossary() error {
 	t, err := parseTemplates("glossary.html")
 	if err != nil {
 		return err
 	}
 	for _, lang := range phrase.Languages {
-		v := s.view(lang, "glossary")
-		v.Glossary = s.glossary(lang)
-		v.Title, v.Description = v.Say("glossary.title")+" · Lockstep", v.Say("glossary.lede")
-		v.Main, v.Canonical, v.Translations = "glossary", lang+"/glossary", v.Languages
-		if err := s.addPage(t, lang+"/glossary", v); err != nil {
-			return err
-		}
+		s.mux.Handle("GET /"+lang+"/glossary", s.lazyView(t, "glossary", func() (*view, error) {
+			v := s.view(lang, "glossary")
+			v.Glossary = s.glossary(lang)
+			v.Title, v.Description = v.Say("glossary.title")+" · Lockstep", v.Say("glossary.lede")
+			v.Main, v.Canonical, v.Translations = "glossary", lang+"/glossary", v.Languages
+			return v, nil
+		}))
 	}
 	return nil
 }

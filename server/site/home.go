@@ -3,13 +3,11 @@ package site
 import (
 	"context"
 	"errors"
-
-	"lockstep/web/phrase"
 )
 
-// renderHome renders the home page in every language. The lessons stay reachable if the scene
+// renderHome renders the home page in one language. The lessons stay reachable if the scene
 // cannot be simulated.
-func (s *Site) renderHome() (translatedPages, error) {
+func (s *Site) renderHome(lang string) (translatedPages, error) {
 	t, err := parseTemplates("course.html", "home-scene.html")
 	if err != nil {
 		return translatedPages{}, err
@@ -19,18 +17,14 @@ func (s *Site) renderHome() (translatedPages, error) {
 	if !result.complete {
 		s.config.Log.Error("site: cannot play the home page's scene", "err", err)
 	}
-	for _, lang := range phrase.Languages {
-		v := s.view(lang, "")
-		v.Title = "Lockstep · " + v.Say("site.course")
-		v.Description = v.Say("site.course.lede")
-		v.Main, v.Course = "course", s.lessonEntries(lang, "")
-		v.Canonical, v.Translations = lang+"/", v.Languages
-		if runs != nil {
-			v.Home, v.Viewer = v.homeScene(runs), s.viewerIn(lang)
-		}
-		if result.pages[lang], err = renderPage(t, v); err != nil {
-			return translatedPages{}, err
-		}
+	v := s.view(lang, "")
+	v.Title = "Lockstep · " + v.Say("site.course")
+	v.Description = v.Say("site.course.lede")
+	v.Main, v.Course = "course", s.lessonEntries(lang, "")
+	v.Canonical, v.Translations = lang+"/", v.Languages
+	if runs != nil {
+		v.Home, v.Viewer = v.homeScene(runs), s.viewerIn(lang)
 	}
-	return result, nil
+	result.pages[lang], err = renderPage(t, v)
+	return result, err
 }

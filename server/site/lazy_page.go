@@ -2,6 +2,7 @@ package site
 
 import (
 	"fmt"
+	"html/template"
 	"net/http"
 	"strings"
 	"sync"
@@ -9,8 +10,7 @@ import (
 	"lockstep/web/phrase"
 )
 
-// lazyPage is a page that needs many simulations. Its first request renders it in every
-// language.
+// lazyPage is a page that its first request renders, in one or all languages.
 type lazyPage struct {
 	site   *Site
 	name   string                          // the page's name in log messages
@@ -24,6 +24,18 @@ type lazyPage struct {
 type translatedPages struct {
 	pages    map[string]*page
 	complete bool // no result is missing, so the pages can be cached
+}
+
+// lazyView returns a page in one language, whose data comes from build.
+func (s *Site) lazyView(t *template.Template, name string, build func() (*view, error)) *lazyPage {
+	return &lazyPage{site: s, name: name, render: func() (translatedPages, error) {
+		v, err := build()
+		if err != nil {
+			return translatedPages{}, err
+		}
+		p, err := renderPage(t, v)
+		return translatedPages{pages: map[string]*page{v.Lang: p}, complete: true}, err
+	}}
 }
 
 // get returns the pages, rendering them if necessary. Errors and incomplete results are not

@@ -3,11 +3,52 @@ package site
 import (
 	"html/template"
 	"net/http"
+	"net/url"
 	"slices"
-	"strings"
+	"sync"
 
 	"lockstep/server/lesson"
+	"lockstep/web/phrase"
 )
+
+// handleLessons routes the lessons' pages, each of which is rendered on its first request.
+func (s *Site) handleLessons() error {
+	t, err := parseTemplates("lesson.html", "part-end.html")
+	if err != nil {
+		return err
+	}
+	for _, lang := range phrase.Languages {
+		var pages sync.Map // *lazyPage by slug
+		withLesson := func(serve func(http.ResponseWriter, *http.Request, *lesson.Lesson)) http.HandlerFunc {
+			return func(w http.ResponseWriter, r *http.Request) {
+				if l, ok := s.config.Course.Lesson(lang, r.PathValue("slug")); ok && !l.IsCheatSheet() {
+					serve(w, r, l)
+				} else {
+					s.serveError(w, r, http.StatusNotFound)
+				}
+			}
+		}
+		s.mux.Handle("GET /"+lang+"/lesson/{slug}", withLesson(func(w http.ResponseWriter, r *http.Request, l *lesson.Lesson) {
+			p, _ := pages.LoadOrStore(l.Slug, s.lessonPage(t, lang, l))
+			p.(*lazyPage).ServeHTTP(w, r)
+		}))
+		s.mux.Handle("GET /"+lang+"/lesson/{slug}/{$}", withLesson(func(w http.ResponseWriter, r *http.Request, l *lesson.Lesson) {
+			redirect(w, r, "../"+url.PathEscape(l.Slug), http.StatusMovedPermanently)
+		}))
+	}
+	return nil
+}
+
+func (s *Site) lessonPage(t *template.Template, lang string, l *lesson.Lesson) *lazyPage {
+	return s.lazyView(t, l.Slug, func() (*view, error) {
+		for _, shown := range s.shownLessons(lang, l) {
+			if _, err := shown.Played(); err != nil {
+				return nil, err
+			}
+		}
+		return s.lessonView(lang, s.played(l)), nil
+	})
+}
 
 // shownLessons returns the lessons whose runs l's page depends on: l itself, or all lessons in
 // its part of the course if the page ends with that part's score.
@@ -17,33 +58,6 @@ func (s *Site) shownLessons(lang string, l *lesson.Lesson) []*lesson.Lesson {
 		return []*lesson.Lesson{l}
 	}
 	return slices.DeleteFunc(all, func(other *lesson.Lesson) bool { return other.Part != l.Part })
-}
-
-// needsPlaying reports whether l's page depends on runs that were not simulated at start-up.
-func (s *Site) needsPlaying(lang string, l *lesson.Lesson) bool {
-	return slices.ContainsFunc(s.shownLessons(lang, l), (*lesson.Lesson).Deferred)
-}
-
-// deferLesson arranges for l's page to be rendered on its first request.
-func (s *Site) deferLesson(t *template.Template, lang string, l *lesson.Lesson) {
-	render := func() (translatedPages, error) {
-		for _, shown := range s.shownLessons(lang, l) {
-			if _, err := shown.Played(); err != nil {
-				return translatedPages{}, err
-			}
-		}
-		p, err := renderPage(t, s.lessonView(lang, s.played(l)))
-		return translatedPages{pages: map[string]*page{lang: p}, complete: true}, err
-	}
-	s.deferred[lang+"/lesson/"+l.Slug] = &lazyPage{site: s, name: l.Slug, render: render}
-}
-
-func (s *Site) serveLesson(w http.ResponseWriter, r *http.Request) {
-	if p := s.deferred[strings.TrimPrefix(r.URL.Path, "/")]; p != nil {
-		p.ServeHTTP(w, r)
-	} else {
-		s.servePage(w, r)
-	}
 }
 
 // played returns l with the correct answers of its predictions. If its runs fail, it logs

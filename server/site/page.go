@@ -53,15 +53,6 @@ func (p *page) bodyAt(origin string) *pageBody {
 	return body
 }
 
-func (s *Site) servePage(w http.ResponseWriter, r *http.Request) {
-	p, ok := s.pages[strings.TrimPrefix(r.URL.Path, "/")]
-	if !ok {
-		s.serveError(w, r, http.StatusNotFound)
-		return
-	}
-	p.serve(w, r)
-}
-
 // serve writes the page, with gzip and conditional request support.
 func (p *page) serve(w http.ResponseWriter, r *http.Request) {
 	h := w.Header()

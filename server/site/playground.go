@@ -24,20 +24,21 @@ type scenarioGroup struct {
 
 type scenarioEntry struct{ ID, Title, Summary string }
 
-// renderPlayground renders the page that is shown when no scenario is listed.
-func (s *Site) renderPlayground() error {
+// handlePlayground renders the page that is shown when no scenario is listed.
+func (s *Site) handlePlayground() error {
 	t, err := parseTemplates("playground.html")
 	if err != nil {
 		return err
 	}
 	for _, lang := range phrase.Languages {
-		v := s.view(lang, "play")
-		v.Playground = v.playground(s.config.Groups, s.config.NoGroups)
-		v.Title, v.Description = v.Say("play.title")+" · Lockstep", v.Say("play.lede")
-		v.Main, v.Canonical, v.Translations = "playground", lang+"/play", v.Languages
-		if err := s.addPage(t, lang+"/play", v); err != nil {
-			return err
-		}
+		list := s.lazyView(t, "playground", func() (*view, error) {
+			v := s.view(lang, "play")
+			v.Playground = v.playground(s.config.Groups, s.config.NoGroups)
+			v.Title, v.Description = v.Say("play.title")+" · Lockstep", v.Say("play.lede")
+			v.Main, v.Canonical, v.Translations = "playground", lang+"/play", v.Languages
+			return v, nil
+		})
+		s.mux.HandleFunc("GET /"+lang+"/play", func(w http.ResponseWriter, r *http.Request) { s.servePlayground(w, r, list) })
 	}
 	return nil
 }
@@ -68,10 +69,10 @@ func countScenarios(groups []playground.Group) int {
 	return n
 }
 
-// servePlayground opens the first listed scenario.
-func (s *Site) servePlayground(w http.ResponseWriter, r *http.Request) {
+// servePlayground opens the first listed scenario, or serves list if there is none.
+func (s *Site) servePlayground(w http.ResponseWriter, r *http.Request, list http.Handler) {
 	if len(s.config.Groups) == 0 || len(s.config.Groups[0].Scenarios) == 0 {
-		s.servePage(w, r)
+		list.ServeHTTP(w, r)
 		return
 	}
 	lang, _, _ := strings.Cut(strings.TrimPrefix(r.URL.Path, "/"), "/")

@@ -2,7 +2,6 @@ package site
 
 import (
 	"bytes"
-	"fmt"
 	"html/template"
 	"net/http"
 	"strconv"
@@ -97,24 +96,6 @@ func parseTemplates(names ...string) (*template.Template, error) {
 	return template.New("page").ParseFS(templates.FS, append([]string{"layout.html", "ask.html", "ask-model.html", "share.html", "explore.html", "experiments.html"}, names...)...)
 }
 
-// renderLessons renders the lessons in every language, deferring those that need slow runs.
-func (s *Site) renderLessons() error {
-	lessons, err := parseTemplates("lesson.html", "part-end.html")
-	if err != nil {
-		return err
-	}
-	for _, lang := range phrase.Languages {
-		for _, l := range s.config.Course.Lessons(lang) {
-			if s.needsPlaying(lang, l) {
-				s.deferLesson(lessons, lang, l)
-			} else if err := s.addPage(lessons, lang+"/lesson/"+l.Slug, s.lessonView(lang, l)); err != nil {
-				return err
-			}
-		}
-	}
-	return nil
-}
-
 func (s *Site) lessonView(lang string, l *lesson.Lesson) *view {
 	v := s.view(lang, "lesson/"+l.Slug)
 	v.Title = l.Title + " · Lockstep"
@@ -184,15 +165,6 @@ func (s *Site) viewerIn(lang string) *viewerData {
 	v := &viewerData{Phrases: playerphrases.Select(s.config.Phrases[lang]).Lines()}
 	s.viewers.Store(lang, v)
 	return v
-}
-
-func (s *Site) addPage(t *template.Template, path string, v *view) error {
-	p, err := renderPage(t, v)
-	if err != nil {
-		return fmt.Errorf("page %s: %w", path, err)
-	}
-	s.pages[path] = p
-	return nil
 }
 
 func renderPage(t *template.Template, v *view) (*page, error) {

@@ -4,7 +4,6 @@ import (
 	"html/template"
 	"log/slog"
 	"net/http"
-	"net/url"
 	"path"
 	"strings"
 	"sync"
@@ -97,15 +96,12 @@ type Site struct {
 	viewers       sync.Map // *viewerData by language
 	knobs         *knobCache
 	tokens        *rooms.TokenGate
-	pages         map[string]*page // by path, without the leading slash
 	mux           *http.ServeMux
-
-	deferred map[string]*lazyPage // lessons that are rendered on first request, by path
 }
 
-// New renders the static pages and registers all routes.
+// New registers all routes. Pages are rendered on their first request.
 func New(c Config) (*Site, error) {
-	s := &Site{config: c, cache: newPageCache(), knobs: new(knobCache), pages: make(map[string]*page), deferred: make(map[string]*lazyPage), mux: http.NewServeMux(), csrf: http.NewCrossOriginProtection()}
+	s := &Site{config: c, cache: newPageCache(), knobs: new(knobCache), mux: http.NewServeMux(), csrf: http.NewCrossOriginProtection()}
 	var err error
 	if s.errorTemplate, err = parseTemplates("error.html"); err != nil {
 		return nil, err
@@ -122,13 +118,13 @@ func New(c Config) (*Site, error) {
 	if s.joinTemplate, err = parseTemplates("join.html"); err != nil {
 		return nil, err
 	}
-	if err := s.renderLessons(); err != nil {
+	if err := s.handleLessons(); err != nil {
 		return nil, err
 	}
-	if err := s.renderPlayground(); err != nil {
+	if err := s.handlePlayground(); err != nil {
 		return nil, err
 	}
-	if err := s.renderGlossary(); err != nil {
+	if err := s.handleGlossary(); err != nil {
 		return nil, err
 	}
 	s.mux.HandleFunc("GET /{$}", func(w http.ResponseWriter, r *http.Request) {
@@ -136,7 +132,6 @@ func New(c Config) (*Site, error) {
 		redirect(w, r, preferredLang(r)+"/", http.StatusFound)
 	})
 	matrix := &lazyPage{site: s, name: "matrix", render: s.renderMatrix}
-	home := &lazyPage{site: s, name: "home", render: s.renderHome}
 	checker := s.newLibraryChecker()
 	libraries := &lazyPage{site: s, name: "libraries", render: func() (translatedPages, error) { return s.renderLibraries(checker) }}
 	for _, lang := range phrase.Languages {
@@ -144,19 +139,10 @@ func New(c Config) (*Site, error) {
 		s.mux.HandleFunc("GET /"+lang, func(w http.ResponseWriter, r *http.Request) {
 			redirect(w, r, lang+"/", http.StatusMovedPermanently)
 		})
-		s.mux.HandleFunc("GET /"+lang+"/lesson/{slug}/{$}", func(w http.ResponseWriter, r *http.Request) {
-			slug := r.PathValue("slug")
-			if path := lang + "/lesson/" + slug; s.pages[path] == nil && s.deferred[path] == nil {
-				s.serveError(w, r, http.StatusNotFound)
-				return
-			}
-			redirect(w, r, "../"+url.PathEscape(slug), http.StatusMovedPermanently)
-		})
 		s.mux.HandleFunc("GET /"+lang+"/play/{$}", func(w http.ResponseWriter, r *http.Request) {
 			redirect(w, r, "../play", http.StatusMovedPermanently)
 		})
-		s.mux.Handle("GET /"+lang+"/{$}", home)
-		s.mux.HandleFunc("GET /"+lang+"/lesson/{slug}", s.serveLesson)
+		s.mux.Handle("GET /"+lang+"/{$}", &lazyPage{site: s, name: "home", render: func() (translatedPages, error) { return s.renderHome(lang) }})
 		s.mux.HandleFunc("GET /"+lang+"/lesson/{slug}/{id}", s.serveChallenge)
 		if c.Explore != nil {
 			s.mux.Handle("POST /"+lang+"/explore", c.Explore)
@@ -164,8 +150,6 @@ func New(c Config) (*Site, error) {
 		s.mux.Handle("GET /"+lang+"/matrix", matrix)
 		s.mux.Handle("GET /"+lang+"/libraries", libraries)
 		s.mux.HandleFunc("GET /"+lang+"/run/{link}", s.serveRun)
-		s.mux.HandleFunc("GET /"+lang+"/glossary", s.servePage)
-		s.mux.HandleFunc("GET /"+lang+"/play", s.servePlayground)
 		s.mux.HandleFunc("GET /"+lang+"/play/{scenario}", s.serveStage)
 	}
 	s.mux.HandleFunc("GET /icon.svg", func(w http.ResponseWriter, r *http.Request) {

@@ -1,0 +1,37 @@
+package userfiles
+
+import (
+	"errors"
+	"io/fs"
+	"strings"
+)
+
+// OnlyAdds reports whether the folder leaves the built-in course as it was released:
+// no file replaces a built-in one or gives a built-in sample a driver. The built-in course then
+// needs no second check, because the tests have checked it.
+func (f FS) OnlyAdds(builtIn fs.FS) bool {
+	errAffected := errors.New("a user's file affects the built-in course")
+	err := fs.WalkDir(builtIn, ".", func(file string, entry fs.DirEntry, err error) error {
+		if err != nil {
+			return err
+		}
+		if entry.IsDir() {
+			if file != "." && !f.mayExist(file) && !strings.HasPrefix(file, "code/") {
+				return fs.SkipDir
+			}
+			return nil
+		}
+		sample, isCode := strings.CutPrefix(file, "code/")
+		if f.mayExist(file) || isCode && f.mayExist("code/drivers/"+sample) {
+			return errAffected
+		}
+		return nil
+	})
+	return err == nil
+}
+
+// mayExist reports whether a file exists under any spelling, or cannot be examined.
+func (f FS) mayExist(file string) bool {
+	_, err := fs.Stat(f.Disk, f.DiskName(file))
+	return !errors.Is(err, fs.ErrNotExist)
+}
