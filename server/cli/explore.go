@@ -35,7 +35,7 @@ type exploreCommand struct {
 	World     string   `placeholder:"SCENARIO" help:"The scenario that a program runs in (default: redlock)."`
 	Set       []string `placeholder:"PATH=VALUE" sep:"none" help:"Override a scenario value; faults=[] removes its own faults. Repeatable."`
 	Seed      string   `placeholder:"N" default:"0" help:"The first random seed to try."`
-	Faults    *string  `placeholder:"KIND,..." help:"Faults to inject (default: pause,stall,crash,flush,clock,partition,drop,delay, and terminate if the program handles SIGTERM; with traffic, pause,crash,clock,delay); duplicate is also available."`
+	Faults    *string  `placeholder:"KIND,..." help:"Faults to inject (default: pause,stall,crash,flush,clock,partition,drop,delay, and terminate if the program handles SIGTERM; with traffic, pause,crash,clock,delay); duplicate and reject are also available."`
 	MaxFaults string   `placeholder:"3" default:"3" help:"Maximum number of injected faults per run."`
 	Budget    string   `placeholder:"RUNS" default:"2000" help:"Maximum number of runs, including shrinking (default: ${default})."`
 	Goal      string   `placeholder:"PREDICATE" help:"What counts as a failure, such as violated(deadlock) (default: outcome(broken))."`

@@ -55,7 +55,7 @@ func BenchmarkMatrix(b *testing.B) {
 					if mode == "original" && cell.kinds != nil {
 						o.Faults = cell.kinds
 					} else if slices.Contains(cell.kinds, run.Duplicate) {
-						o.Faults = knownFaults
+						o.Faults = slices.Concat(DefaultFaults, []run.Verb{run.Duplicate, run.Terminate})
 					}
 					started := time.Now()
 					result := mustSearch(b, cell.base, o, pool)

@@ -28,8 +28,9 @@ const (
 // DefaultFaults lists the kinds of fault that a search injects unless told otherwise.
 var DefaultFaults = []run.Verb{run.Pause, run.Stall, run.Crash, run.Flush, run.Clock, run.Partition, run.Drop, run.Delay}
 
-// knownFaults adds duplicated messages, which defeat every lock and even fencing, and SIGTERM.
-var knownFaults = slices.Concat(DefaultFaults, []run.Verb{run.Duplicate, run.Terminate})
+// knownFaults adds duplicated messages, which defeat every lock and even fencing, SIGTERM and error
+// replies.
+var knownFaults = slices.Concat(DefaultFaults, []run.Verb{run.Duplicate, run.Terminate, run.Reject})
 
 // Player plays runs. It must be safe for concurrent use.
 type Player interface {

@@ -121,6 +121,9 @@ func (m *moves) messageFaults(rank int, s *site, main *window, long trace.Durati
 	}
 	m.inject(rank+unless(s.stage == writing), s.trigger(), run.Action{Verb: run.Duplicate, Msg: s.msg})
 	m.inject(rank+unless(denies), s.trigger(), run.Action{Verb: run.Drop, Msg: s.msg})
+	if m.isClient(s.who) && slices.Contains(m.nodeNames(), s.detail) {
+		m.inject(rank+possible, s.trigger(), run.Action{Verb: run.Reject, Msg: s.msg})
+	}
 	if m.isClient(s.detail) { // the server has acted, but the client does not know yet
 		m.inject(rank+possible, s.trigger(), run.Action{Verb: run.Pause, Of: run.OfClient, Target: s.detail, For: long})
 		m.inject(rank+possible, s.trigger(), run.Action{Verb: run.Crash, Of: run.OfClient, Target: s.detail})

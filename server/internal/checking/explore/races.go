@@ -3,6 +3,7 @@ package explore
 import (
 	"slices"
 
+	"lockstep/server/internal/checking/faultsweep"
 	"lockstep/sim/run"
 	"lockstep/sim/trace"
 )
@@ -19,8 +20,9 @@ const (
 // A gap is the interval between a node's reply and the client's next command that changes a
 // key. What the client learned from the reply may be false by the time the command arrives.
 type gap struct {
+	client         string
 	command        callSite
-	reply, request site
+	reply, request faultsweep.Message
 	acrossWork     bool // the client entered or left the critical section in between
 }
 
@@ -32,56 +34,27 @@ type callSite struct {
 
 // findGaps returns the first gap before each distinct command.
 func findGaps(events []trace.Event) (gaps []gap) {
-	type nodeKey struct {
-		node trace.NodeID
-		name string
-	}
-	var (
-		sent     = map[step]int{}
-		latest   = map[string]gap{} // by client: the gap that its last reply opened
-		inFlight = map[string]gap{} // by message
-		keys     = map[nodeKey]trace.Key{}
-	)
-	for i := 0; i < len(events) && len(gaps) < maxGaps; i++ {
-		switch e := &events[i]; e.Kind {
-		case trace.Enter, trace.Leave:
-			if g, ok := latest[e.Who]; ok {
-				g.acrossWork = true
-				latest[e.Who] = g
-			}
-		case trace.Send:
-			st, _ := stepOf(e)
-			sent[st]++
-			here := site{step: st, nth: sent[st], msg: e.Msg, t: e.T}
-			if len(e.Cmd) == 0 && e.Purpose != trace.ToRead && e.Purpose != trace.ToWrite {
-				latest[e.To] = gap{reply: here}
-			} else if g, ok := latest[e.From]; ok && len(e.Cmd) > 0 {
-				g.request, g.command = here, callSite{name: e.Cmd[0], line: e.Line}
-				if len(e.Cmd) > 1 {
-					g.command.subject = e.Cmd[1]
-				}
-				inFlight[e.Msg] = g
-			}
-		case trace.Expire:
-			delete(keys, nodeKey{e.Node, e.Key})
-		case trace.Exec:
-			changed := false
-			for _, key := range e.Keys {
-				old, existed := keys[nodeKey{e.Node, key.Name}]
-				if key.PTTL == trace.Gone {
-					changed = changed || existed
-					delete(keys, nodeKey{e.Node, key.Name})
-					continue
-				}
-				changed = changed || !existed || key.Value != old.Value || key.PTTL > old.PTTL
-				keys[nodeKey{e.Node, key.Name}] = key
-			}
-			g, ok := inFlight[e.Msg]
-			delete(inFlight, e.Msg)
-			if ok && changed && g.request.who == e.Who && !slices.ContainsFunc(gaps, func(known gap) bool { return known.command == g.command }) {
-				gaps = append(gaps, g)
+	sites := faultsweep.Sites(events)
+	for i := 0; i < len(sites) && len(gaps) < maxGaps; i++ {
+		s := &sites[i]
+		g := gap{client: s.Client, command: callSite{s.Name, s.Subject, s.Line}, request: s.Command}
+		if !s.Changed || slices.ContainsFunc(gaps, func(known gap) bool { return known.command == g.command }) {
+			continue
+		}
+		for j := range i {
+			earlier := &sites[j]
+			fromNode := earlier.Purpose != trace.ToRead && earlier.Purpose != trace.ToWrite
+			if earlier.Client == s.Client && fromNode && earlier.Reply.Seq > g.reply.Seq && earlier.Reply.Seq < s.Command.Seq {
+				g.reply = earlier.Reply
 			}
 		}
+		if g.reply.Name == "" {
+			continue
+		}
+		g.acrossWork = slices.ContainsFunc(events[g.reply.Seq:g.request.Seq], func(e trace.Event) bool {
+			return e.Who == s.Client && (e.Kind == trace.Enter || e.Kind == trace.Leave)
+		})
+		gaps = append(gaps, g)
 	}
 	return gaps
 }
@@ -95,11 +68,11 @@ func (f *frontier) sweepGaps(t *trial) {
 		return
 	}
 	for _, g := range sum.gaps {
-		if f.swept[g.command] || len(f.swept) == maxGaps || !sum.isClient(g.request.who) {
+		if f.swept[g.command] || len(f.swept) == maxGaps {
 			continue
 		}
 		f.swept[g.command] = true
-		client, long, first := g.request.who, sum.longEnough(), t.tier+unless(!g.acrossWork)
+		client, long, first := g.client, sum.longEnough(), t.tier+unless(!g.acrossWork)
 		// queue adds alternative faults, each one tier below the previous, because a pause and
 		// a delay mostly find the same races.
 		queue := func(depth int, alternatives ...run.Action) {
@@ -112,11 +85,11 @@ func (f *frontier) sweepGaps(t *trial) {
 			}
 		}
 		queue(sweepDepth,
-			run.Action{When: g.reply.trigger(), Verb: run.Pause, Of: run.OfClient, Target: client, For: long},
-			run.Action{When: g.request.trigger(), Verb: run.Delay, Msg: g.request.msg, By: long})
+			run.Action{When: g.reply.When(), Verb: run.Pause, Of: run.OfClient, Target: client, For: long},
+			run.Action{When: g.request.When(), Verb: run.Delay, Msg: g.request.Name, By: long})
 		queue(0,
-			run.Action{When: g.reply.trigger(), Verb: run.Crash, Of: run.OfClient, Target: client},
-			run.Action{When: g.request.trigger(), Verb: run.Drop, Msg: g.request.msg})
+			run.Action{When: g.reply.When(), Verb: run.Crash, Of: run.OfClient, Target: client},
+			run.Action{When: g.request.When(), Verb: run.Drop, Msg: g.request.Name})
 	}
 }
 

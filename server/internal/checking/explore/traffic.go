@@ -3,6 +3,10 @@ package explore
 import (
 	"slices"
 
+	"lockstep/internal/admission"
+	"lockstep/internal/history"
+	"lockstep/server/internal/checking/faultsweep"
+	"lockstep/sim/because"
 	"lockstep/sim/run"
 	"lockstep/sim/trace"
 )
@@ -12,91 +16,36 @@ import (
 var trafficFaults = []run.Verb{run.Pause, run.Crash, run.Clock, run.Delay}
 
 const (
-	maxHandlerGaps = 48 // per trace
-	gapSamples     = 3  // occurrences of one pair of commands: the first two and the last
-	restartDelay   = 100 * trace.Millisecond
-	settleTime     = 10 * trace.Millisecond // time allowed for a delayed command to arrive
+	siteSamples  = 3 // occurrences of one pair of commands
+	restartDelay = 100 * trace.Millisecond
+	settleTime   = 10 * trace.Millisecond // time allowed for a delayed command to arrive
 )
 
 // trafficSummary holds the parts of a traffic trace that the search uses.
 type trafficSummary struct {
-	gaps        []handlerGap
+	sites       []faultsweep.Site
 	writes      []trace.Time // when each write was answered
 	lastArrival trace.Time
 	end         trace.Time
 }
 
-// A handlerGap is the interval between two consecutive commands or queries of one request, or
-// of a client's top-level code.
-type handlerGap struct {
-	reply, next site
-	sample      int // 0 for the first occurrence of this pair of commands
-}
-
 func summarizeTraffic(events []trace.Event) *summary {
 	start := &events[0]
-	t := &trafficSummary{lastArrival: start.Arrive, end: events[len(events)-1].T}
-	s := &summary{nodes: start.Nodes, clients: start.Clients, end: t.end, traffic: t}
-	t.gaps = s.findHandlerGaps(events)
+	t := &trafficSummary{sites: sampleSites(faultsweep.Sites(events)), lastArrival: start.Arrive, end: events[len(events)-1].T}
 	for i := range events {
 		if e := &events[i]; e.Kind == trace.Answer && e.Op == trace.OpWrite && e.OK {
 			t.writes = append(t.writes, e.T)
 		}
 	}
-	return s
+	return &summary{nodes: start.Nodes, clients: start.Clients, end: t.end, traffic: t}
 }
 
-func (s *summary) findHandlerGaps(events []trace.Event) (gaps []handlerGap) {
-	type task struct {
-		client  string
-		request int // 0 for top-level code
-	}
-	type command struct {
-		task
-		callSite
-	}
-	type pending struct {
-		reply site
-		to    callSite
-	}
-	var (
-		sent     = map[step]int{}
-		commands = map[string]command{} // by message
-		open     = map[task]pending{}
-		samples  = map[[2]callSite][]int{} // indexes in gaps
-	)
-	for i := range events {
-		e := &events[i]
-		if e.Kind != trace.Send {
-			continue
-		}
-		st, _ := stepOf(e)
-		sent[st]++
-		here := site{step: st, nth: sent[st], msg: e.Msg, t: e.T}
-		if s.isClient(e.To) {
-			answered := commands[requestName(e.Msg)] // zero for a published message
-			open[task{e.To, answered.request}] = pending{here, answered.callSite}
-			continue
-		}
-		if !s.isClient(e.From) || len(e.Cmd) == 0 {
-			continue
-		}
-		c := command{task{e.From, int(e.Request)}, callSite{name: e.Cmd[0], line: e.Line}}
-		commands[e.Msg] = c
-		before, ok := open[c.task]
-		if !ok {
-			continue
-		}
-		delete(open, c.task)
-		pair := [2]callSite{before.to, c.callSite}
-		switch kept := samples[pair]; {
-		case len(kept) == gapSamples:
-			gaps[kept[gapSamples-1]] = handlerGap{before.reply, here, gapSamples - 1}
-		case len(gaps) < maxHandlerGaps*(gapSamples-len(kept))/gapSamples: // leave room for new pairs
-			samples[pair], gaps = append(kept, len(gaps)), append(gaps, handlerGap{before.reply, here, len(kept)})
-		}
-	}
-	return gaps
+// sampleSites keeps the first two occurrences and the last of each pair of commands, up to
+// maxSites in all. First occurrences have priority.
+func sampleSites(sites []faultsweep.Site) []faultsweep.Site {
+	sites = slices.DeleteFunc(sites, func(s faultsweep.Site) bool { return s.Repeat >= siteSamples-1 && !s.Last })
+	slices.SortStableFunc(sites, func(a, b faultsweep.Site) int { return min(a.Repeat, 1) - min(b.Repeat, 1) })
+	return slices.Clone(sites[:min(len(sites), maxSites)])
 }
 
 // requestName returns the name of the message that a reply answers, or a request's own.
@@ -106,46 +55,61 @@ func requestName(msg string) string {
 	return m.String()
 }
 
-// holdTimes returns durations by which to delay a request at the given time, most likely to
-// fail first: until just after each of the next two writes, until just before the last
-// request, and for half of the remaining run.
-func (t *trafficSummary) holdTimes(from trace.Time) (times []trace.Duration) {
+// holdTimes returns durations by which to delay a request at a site, most likely to fail first:
+// until just after each of the next two writes, until the command's key has expired, until just
+// before the last request, and for half of the remaining run.
+func (t *trafficSummary) holdTimes(s *faultsweep.Site) (times []trace.Duration) {
+	from := max(s.Command.Sent, s.Reply.Sent)
 	next, _ := slices.BinarySearch(t.writes, from)
-	ends := slices.Concat(t.writes[next:min(next+2, len(t.writes))], []trace.Time{t.lastArrival.Add(-2 * settleTime), midpoint(from, t.end)})
+	ends := slices.Concat(t.writes[next:min(next+2, len(t.writes))], []trace.Time{s.Expiry, t.lastArrival.Add(-2 * settleTime), midpoint(from, t.end)})
 	for _, end := range ends {
-		if end > from {
+		if end > from && end < t.end {
 			times = append(times, end.Sub(from)+trace.Millisecond)
 		}
 	}
 	return times
 }
 
-// handlerFaults returns plans that add one fault, between two commands or at the start of the
-// run.
+// sweep offers the plans that inject a fault at a site.
+func (m *moves) sweep(rank int, s *faultsweep.Site, kind faultsweep.Kind, d trace.Duration) {
+	for _, a := range s.Actions(faultsweep.Fault{Kind: kind, For: d}) {
+		m.inject(rank+unless(s.Repeat == 0), a.When, a)
+	}
+}
+
+// handlerFaults returns plans that add one fault, at a command or at the start of the run.
 func (m moves) handlerFaults() []plan {
 	// Races come first, because most strategies have some crash that they cannot survive.
-	for _, g := range m.traffic.gaps {
-		for _, d := range m.traffic.holdTimes(g.reply.t) {
-			rank := unless(g.sample == 0)
-			m.inject(rank, g.reply.trigger(), run.Action{Verb: run.Pause, Of: run.OfClient, Target: g.next.who, For: d})
+	for i := range m.traffic.sites {
+		s := &m.traffic.sites[i]
+		for _, d := range m.traffic.holdTimes(s) {
+			m.sweep(likely, s, faultsweep.Pause, d)
 			// Unlike a pause, these let the same client handle other requests meanwhile.
-			m.inject(rank+possible, g.reply.trigger(), run.Action{Verb: run.Delay, Msg: g.reply.msg, By: d})
-			m.inject(rank+possible, g.next.trigger(), run.Action{Verb: run.Delay, Msg: g.next.msg, By: d})
+			m.sweep(possible, s, faultsweep.LateReply, d)
+			m.sweep(possible, s, faultsweep.LateCommand, d)
 		}
 	}
-	for _, g := range m.traffic.gaps {
-		rank, when, client := unless(g.sample == 0), g.reply.trigger(), g.next.who
-		m.inject(rank, when, run.Action{Verb: run.Crash, Of: run.OfClient, Target: client, Restart: restartDelay})
+	for i := range m.traffic.sites {
+		s := &m.traffic.sites[i]
+		m.sweep(likely, s, faultsweep.Crash, restartDelay)
 		if len(m.clients) > 1 && m.from.empty() { // another client can take over
-			m.inject(rank+possible, when, run.Action{Verb: run.Crash, Of: run.OfClient, Target: client})
+			m.sweep(possible, s, faultsweep.Crash, 0)
 		}
-		m.inject(rank+possible, when, run.Action{Verb: run.Terminate, Of: run.OfClient, Target: client})
-		m.inject(rank+possible, when, partition([]string{client}, m.nodeNames()))
-		m.inject(rank+possible, g.next.trigger(), run.Action{Verb: run.Drop, Msg: g.next.msg})
-		m.inject(rank+possible, g.next.trigger(), run.Action{Verb: run.Duplicate, Msg: g.next.msg})
+		m.sweep(possible, s, faultsweep.RedisError, 0)
+		m.sweep(possible, s, faultsweep.DatabaseError, 0)
+		rank := possible + unless(s.Repeat == 0)
+		if s.Reply.Name != "" {
+			m.inject(rank, s.Reply.When(), run.Action{Verb: run.Terminate, Of: run.OfClient, Target: s.Client})
+			m.inject(rank, s.Reply.When(), partition([]string{s.Client}, m.nodeNames()))
+		}
+		if s.Command.Name == "" {
+			continue
+		}
+		m.inject(rank, s.Command.When(), run.Action{Verb: run.Drop, Msg: s.Command.Name})
+		m.inject(rank, s.Command.When(), run.Action{Verb: run.Duplicate, Msg: s.Command.Name})
 		for _, node := range m.nodes {
 			if node.Role != trace.RoleSentinel {
-				m.inject(rank+possible, g.next.trigger(), run.Action{Verb: run.Flush, Target: string(node.ID)})
+				m.inject(rank, s.Command.When(), run.Action{Verb: run.Flush, Target: string(node.ID)})
 			}
 		}
 	}
@@ -187,7 +151,7 @@ func trafficViolation(events []trace.Event, faults []run.Action) *trace.Event {
 		case e.Rule == trace.RuleOverload: // avoiding stale reads costs extra queries
 			return events[0].Declared(trace.RuleStaleRead) == nil && only(run.Crash, run.Terminate, run.Clock)
 		case e.Rule == trace.RuleUnderLimit: // calls that were held back arrive as a burst
-			return only(run.Crash, run.Terminate, run.Clock)
+			return only(run.Crash, run.Terminate, run.Clock) || only(run.Pause, run.Delay, run.Reject, run.Crash) && lockedOut(events)
 		case e.Rule != trace.RuleUnanswered:
 			return true
 		case e.Why == trace.AnswerLate:
@@ -203,4 +167,27 @@ func trafficViolation(events []trace.Event, faults []run.Action) *trace.Event {
 		}
 	}
 	return nil
+}
+
+// lockedOut reports whether an under-limit violation outlasts the faults: in the second half
+// of the time after them, some user is refused every time, on the strength of a key without a TTL.
+func lockedOut(events []trace.Event) bool {
+	var healed trace.Time
+	for i := range events {
+		if e := &events[i]; e.Kind == trace.Fault && e.Why == "" {
+			healed = max(healed, e.T.Add(e.Lasts))
+		}
+	}
+	if healed > midpoint(events[0].Since, events[0].Arrive) { // too little traffic is left to tell
+		return false
+	}
+	from, admitted := midpoint(healed, events[0].Arrive), map[string]bool{}
+	pointers := because.Pointers(events)
+	for _, call := range admission.Of(pointers).Calls {
+		admitted[call.User()] = admitted[call.User()] || call.Arrival.T >= from && call.Query != nil
+	}
+	return slices.ContainsFunc(history.Read(pointers).Requests, func(r *history.Request) bool {
+		return r.Arrival.Op == trace.OpCall && r.Arrival.T >= from && !admitted[r.Arrival.Key] &&
+			slices.ContainsFunc(r.Effects, func(f *history.Effect) bool { return f.PTTL == trace.NoExpiry })
+	})
 }

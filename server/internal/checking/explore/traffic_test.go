@@ -25,6 +25,10 @@ func TestSearchBetweenCommands(t *testing.T) {
 		{"cache", "lease.mjs", "pause,delay,clock", "", []string{"did not count"}},
 		{"limit", "incr.mjs", "", "under-limit", []string{"A crashes", "INCR at line 7"}},
 		{"limit", "multi.mjs", "", "", nil},
+		{"limit", "log.mjs", "pause,delay", "", nil},
+		{"expires-between", "expires-between.mjs", "", "under-limit", []string{"pauses for", "GET at line 8"}},
+		{"overtaken-reply", "overtaken-reply.mjs", "delay", "stale-read", []string{"reply to A’s get request is delayed"}},
+		{"orders", "unique.mjs", "reject", "", nil},
 		{"orders", "ack.mjs", "crash", "duplicate-effect", []string{"crashes", "db.insert at line 13"}},
 		{"orders", "unique.mjs", "", "", nil},
 	} {

@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strings"
 
+	"lockstep/internal/history"
 	"lockstep/sim/run"
 	"lockstep/sim/trace"
 )
@@ -11,29 +12,36 @@ import (
 // A Site is a command or query of a client together with its reply, or a published message.
 type Site struct {
 	Client  string
-	Request int     // the request that it serves, or 0
-	Name    string  // such as "GET" or "db.get"; empty for a published message
+	Request int    // the request that it serves, or 0
+	Name    string // such as "GET" or "db.get"; empty for a published message
+	Subject string // the first argument: a key or a script
+	Purpose trace.Purpose
 	File    string  // as in trace.Event
 	Line    int     // 0 if unknown
 	Command Message // zero for a published message
 	Reply   Message // zero if there was none
 
 	// Repeat counts the earlier sites, of any client or request, that have the same name and
-	// line and are followed by the same command.
+	// line and are followed by the same command. Last reports that no later site does.
 	Repeat int
+	Last   bool
+
+	// Changed reports whether the command changed a key or extended its TTL.
+	Changed bool
 
 	// Expiry is when the first of the keys that the command touched was due to expire, or 0.
 	Expiry trace.Time
 
 	server     server
-	subject    string // the first argument: a key or a script
-	overlapped bool   // the client sent another command later, but before the reply
+	queued     bool // it is part of a transaction
+	overlapped bool // the client sent another command later, but before the reply
 }
 
 // A Message is one transmission of a run.
 type Message struct {
 	Name    string
 	Sent    trace.Time
+	Seq     int // of its Send event
 	trigger run.Trigger
 }
 
@@ -65,7 +73,7 @@ func Sites(events []trace.Event) []Site {
 		return nil
 	}
 	return dropRepeats(slices.DeleteFunc(exchanges(events), func(s Site) bool {
-		return slices.Contains(inert, s.Name) || events[0].HasTraffic() && s.Reply.Name != "" && s.Reply.Sent < events[0].Since
+		return s.queued || slices.Contains(inert, s.Name) || events[0].HasTraffic() && s.Reply.Name != "" && s.Reply.Sent < events[0].Since
 	}))
 }
 
@@ -76,23 +84,28 @@ func exchanges(events []trace.Event) (sites []Site) {
 		sent    = map[[2]string]int{} // by sender and recipient
 		open    = map[string]int{}    // indexes of unanswered sites, by their command's name
 		latest  = map[string]int{}    // the index of each client's latest command
-		queued  = map[string]bool{}   // by the command's name
 		clients = map[string]bool{}
+		keys    history.Store[struct{}]
 	)
 	for _, c := range start.Clients {
 		clients[string(c.ID)] = true
 	}
 	for i := range events {
 		e := &events[i]
+		changed := false
+		keys.Apply(e, func(c *history.Change, _ *struct{}) {
+			changed = changed || c.Changed() || c.TTLChange() == history.TTLAdded || c.TTLChange() == history.TTLExtended
+		})
 		if index, ok := open[e.Msg]; ok && e.Kind == trace.Exec {
-			sites[index].Expiry, queued[e.Msg] = firstExpiry(e), e.Reply == "QUEUED"
+			s := &sites[index]
+			s.Changed, s.Expiry, s.queued = changed, firstExpiry(e), e.Reply == "QUEUED"
 		}
 		if e.Kind != trace.Send {
 			continue
 		}
 		link := [2]string{e.From, e.To}
 		sent[link]++
-		m := Message{e.Msg, e.T, run.Trigger{Kind: trace.Send, Who: e.From, Node: e.To, Nth: sent[link]}}
+		m := Message{e.Msg, e.T, e.Seq, run.Trigger{Kind: trace.Send, Who: e.From, Node: e.To, Nth: sent[link]}}
 		name, _ := trace.ParseMsg(e.Msg)
 		name.Reply = false
 		switch index, answers := open[name.String()]; {
@@ -112,13 +125,13 @@ func exchanges(events []trace.Event) (sites []Site) {
 			sites = append(sites, site)
 		}
 	}
-	return slices.DeleteFunc(sites, func(s Site) bool { return queued[s.Command.Name] })
+	return sites
 }
 
 func newSite(start, send *trace.Event, m Message) Site {
-	s := Site{Client: send.From, Request: send.Request, Name: strings.ToUpper(send.Cmd[0]), File: send.File, Line: send.Line, Command: m}
+	s := Site{Client: send.From, Request: send.Request, Name: strings.ToUpper(send.Cmd[0]), Purpose: send.Purpose, File: send.File, Line: send.Line, Command: m}
 	if len(send.Cmd) > 1 {
-		s.subject = send.Cmd[1]
+		s.Subject = send.Cmd[1]
 	}
 	switch {
 	case send.Purpose == trace.ToQuery:
@@ -141,7 +154,7 @@ func firstExpiry(exec *trace.Event) (first trace.Time) {
 }
 
 // dropRepeats keeps the first and the last of the sites at which one request sends the same
-// command, followed by the same next command. It also sets Repeat.
+// command, followed by the same next command. It also sets Repeat and Last.
 func dropRepeats(sites []Site) (kept []Site) {
 	type task struct {
 		client  string
@@ -162,15 +175,17 @@ func dropRepeats(sites []Site) (kept []Site) {
 	rounds, next := make([]round, len(sites)), map[task]step{}
 	first, last := map[round]int{}, map[round]int{}
 	for i, s := range slices.Backward(sites) {
-		t, this := task{s.Client, s.Request}, step{code{s.Name, s.File, s.Line}, s.Command.trigger.Node, s.subject}
+		t, this := task{s.Client, s.Request}, step{code{s.Name, s.File, s.Line}, s.Command.trigger.Node, s.Subject}
 		r := round{t, this, next[t]}
 		rounds[i], next[t], first[r], last[r] = r, this, i, max(last[r], i)
 	}
-	repeats := map[[2]code]int{}
+	latest := map[[2]code]int{} // indexes in kept
 	for i, r := range rounds {
 		if pair := [2]code{r.this.code, r.next.code}; i == first[r] || i == last[r] {
-			sites[i].Repeat = repeats[pair]
-			repeats[pair]++
+			if previous, ok := latest[pair]; ok {
+				sites[i].Repeat, kept[previous].Last = kept[previous].Repeat+1, false
+			}
+			sites[i].Last, latest[pair] = true, len(kept)
 			kept = append(kept, sites[i])
 		}
 	}

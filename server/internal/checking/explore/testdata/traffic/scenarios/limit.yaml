@@ -2,7 +2,7 @@ id: limit
 title: Calls below the limit
 cluster: {single: {}}
 program_file: incr.mjs
-program_alternatives: [multi.mjs]
+program_alternatives: [multi.mjs, log.mjs]
 clients: [{id: A}, {id: B}]
 table: {query: 1ms}
 traffic:
