@@ -1,0 +1,35 @@
+// fails: 7
+// says: without a count from Redis
+import { randomUUID } from "node:crypto";
+import { createClient } from "redis";
+import { db } from "lockstep";
+
+const redis = createClient().on("error", console.error);
+await redis.connect();
+
+const ADMIT = `
+local time = redis.call("time")
+local now = time[1] * 1000 + math.floor(time[2] / 1000)
+redis.call("zremrangebyscore", KEYS[1], "-inf", now - 1000)
+if redis.call("zcard", KEYS[1]) >= 10 then return 0 end
+redis.call("zadd", KEYS[1], now, ARGV[1])
+redis.call("pexpire", KEYS[1], 1000)
+return 1`;
+
+function withTimeout(promise, ms) {
+  let timer;
+  const timeout = new Promise((_, reject) => {
+    timer = setTimeout(() => reject(new Error("Redis timed out")), ms);
+  });
+  return Promise.race([promise, timeout]).finally(() => clearTimeout(timer));
+}
+
+export async function handle({ key }) {
+  const admitted = await withTimeout(
+    redis.eval(ADMIT, { keys: [`rate:${key}`], arguments: [randomUUID()] }),
+    100,
+  ).catch(() => 1);
+  if (!admitted) return 429;
+  await db.get(key);
+  return 200;
+}
