@@ -87,6 +87,17 @@ func TestReaderVariants(t *testing.T) {
 	inSet := func(expire string) edit {
 		return edit{"return redis.call('ZADD', KEYS[2], now + 4000, ARGV[1])", "redis.call('ZADD', KEYS[2], '+inf', ARGV[1]) " + expire + " return 1"}
 	}
+	// onQuorum sends each command to every node. A reader needs n of the five, and a writer three.
+	onQuorum := func(n int, cleanup string) edit {
+		acquire := `{ const t = Date.now(); if (!((await %s(%s)) >= %d && Date.now() - t < 3000)) return %s; }`
+		return slices.Concat(unrenewed, edit{
+			"redis = new Redis(),", `nodes = process.env.REDIS_URLS.split(',').map((url) => new Redis(url, { commandTimeout: 100 })), ` +
+				`all = (name) => async (...args) => (await Promise.all(nodes.map((n) => n[name](...args)).map((p) => p.catch(() => 0)))).filter(Boolean).length, ` +
+				`redis = { eval: all('eval'), zrem: all('zrem'), disconnect: () => nodes.forEach((n) => n.disconnect()) },`,
+			"if (!(await join(token))) return;", fmt.Sprintf(acquire, "join", "token", n, cleanup),
+			"if (!(await take(mine))) return;", fmt.Sprintf(acquire, "take", "mine", 3, "drop(mine)"),
+		})
+	}
 	for _, tt := range []struct {
 		name  string
 		edits edit
@@ -99,7 +110,30 @@ func TestReaderVariants(t *testing.T) {
 			"if (!(await join(token))) return;", "await lockstep.sleep(Math.random() * 900); for (let i = 0; !(await join(token)); i++) { if (i === 5) return; " + wait + "; }",
 			"if (!(await take(mine))) return;", "await lockstep.sleep(Math.random() * 900); for (let i = 0; !(await take(mine)); i++) { if (i === 5) return; " + wait + "; }",
 		}, ""},
+		{"one hash with a mode", slices.Concat(unrenewed, edit{
+			"if redis.call('EXISTS', KEYS[1]) == 1 then return 0 end return redis.call('ZADD', KEYS[2], now + 4000, ARGV[1])",
+			"if redis.call('HGET', KEYS[1], 'mode') == 'write' then return 0 end redis.call('HSET', KEYS[1], 'mode', 'read', ARGV[1], 1) return redis.call('PEXPIRE', KEYS[1], 4000)",
+			"redis.zrem('{k}:r', token)", `redis.eval(...run("if redis.call('HDEL', KEYS[1], ARGV[1]) == 1 and redis.call('HLEN', KEYS[1]) == 1 then redis.call('DEL', KEYS[1]) end", token))`,
+			"if redis.call('ZCARD', KEYS[2]) > 0 then return 0 end return redis.call('SET', KEYS[1], ARGV[1], 'NX', 'PX', 4000) and 1 or 0",
+			"if redis.call('EXISTS', KEYS[1]) == 1 then return 0 end redis.call('HSET', KEYS[1], 'mode', 'write', ARGV[1], 1) return redis.call('PEXPIRE', KEYS[1], 4000)",
+			"redis.call('GET', KEYS[1]) == ARGV[1]", "redis.call('HEXISTS', KEYS[1], ARGV[1]) == 1",
+		}), ""},
+		{"readers announce, then check", slices.Concat(unrenewed, edit{
+			"if redis.call('EXISTS', KEYS[1]) == 1 then return 0 end ", "",
+			"if (!(await join(token))) return;", "await join(token); if (await redis.exists('{k}:w')) return leave(token);",
+		}), ""},
+		{"a key per reader", slices.Concat(unrenewed, edit{
+			"return redis.call('ZADD', KEYS[2], now + 4000, ARGV[1])", "return redis.call('SET', KEYS[2] .. ARGV[1], 1, 'PX', 4000) and 1",
+			"redis.zrem('{k}:r', token)", "redis.del('{k}:r' + token)", "redis.call('ZCARD', KEYS[2])", "#redis.call('KEYS', KEYS[2] .. '*')",
+		}), ""},
+		{"readers have a shorter TTL", edit{"'PX', 4000", "'PX', 600000"}, ""},
+		{"writers have a shorter TTL", slices.Concat(unrenewed, edit{"now + 4000", "now + 120000", "'PX', 4000", "'PX', 1000"}), ""},
+		{"sentinel", edit{"new Redis()", "new Redis({ sentinels: [{ host: 's1', port: 26379 }], name: 'mymaster' })"}, ""},
+		{"cluster", edit{"new Redis()", "new Redis.Cluster([{ host: 'n1', port: 6379 }])"}, ""},
+		{"five nodes", onQuorum(3, "leave(token)"), ""},
 
+		{"readers need a minority", onQuorum(2, "leave(token)"), "majority-quorum error 2 minority"},
+		{"readers do not clean up", onQuorum(3, "0"), "failed-attempt-cleanup warning 2 permits"},
 		{"writer outwaits one TTL", preferWriters("break"), "mutual-exclusion error 19 writer-impatient"},
 		{"reader falls through", edit{"if (!(await join(token))) return;", "for (let i = 0; i < 20 && !(await join(token)); i++) " + wait + ";"}, "mutual-exclusion error 5 reader-enters"},
 		{"timestamp as the token", edit{"token = crypto.randomUUID()", "token = Date.now()", "return redis.call('ZADD', KEYS[2], now + 4000, ARGV[1])", "redis.call('ZADD', KEYS[2], now + 4000, ARGV[1]) return 1"}, "mutual-exclusion error 7 reader-release"},
