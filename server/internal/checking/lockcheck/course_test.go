@@ -21,6 +21,9 @@ var shownAsWrong = map[string]ID{
 }
 
 func TestCourseIsClean(t *testing.T) {
+	if testing.Short() {
+		t.Skip("loads and checks the whole course")
+	}
 	engine := world.NewEngine()
 	defer engine.Close()
 	course := must(lesson.Load(lessons.FS, lesson.Options{Phrases: catalogs(), Source: lock.Source, Play: lesson.Playing(library(), engine)}))
@@ -46,7 +49,7 @@ func TestCourseIsClean(t *testing.T) {
 			var got, want []ID
 			var r *Report
 			if name == "shared-locks/semaphore.mjs" {
-				r = must(Check(t.Context(), source, Options{Workers: 2, Permits: 2}, player()))
+				r = checkWith(t, source, Options{Workers: 2, Permits: 2})
 			} else {
 				r = check(t, source)
 			}

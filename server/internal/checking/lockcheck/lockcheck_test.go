@@ -1,6 +1,7 @@
 package lockcheck
 
 import (
+	"context"
 	"fmt"
 	"os"
 	"path/filepath"
@@ -49,19 +50,36 @@ func check(t *testing.T, source string) *Report {
 	return checkWith(t, source, Options{Workers: 2})
 }
 
+// checks holds a func() (*Report, error) for each program and options, so that tests share their runs.
+var checks sync.Map
+
+// checkOnce is like [Check], but also fails if a requirement's entry lacks a probe that found it
+// violated. A check of that requirement alone would miss the finding.
+func checkOnce(source string, o Options) (*Report, error) {
+	once, _ := checks.LoadOrStore(fmt.Sprint(o, source), sync.OnceValues(func() (*Report, error) {
+		c, results, err := judge(context.Background(), source, o, player())
+		if err != nil {
+			return nil, err
+		}
+		for _, r := range results {
+			if r.finding != nil && r.probe != nil && !slices.Contains(r.id.requirement().probes, r.probe) {
+				return nil, fmt.Errorf("%s does not list the probe that found %s", r.id, r.finding.Headline.key)
+			}
+		}
+		return c.report(results), nil
+	}))
+	return once.(func() (*Report, error))()
+}
+
 func checkWith(t *testing.T, source string, o Options) *Report {
 	t.Helper()
-	c, results, err := judge(t.Context(), source, o, player())
+	if testing.Short() && source != readCase("c1-token.js") && source != readCase("b02-get-then-del.js") {
+		t.Skip("-short checks one correct lock and one wrong one")
+	}
+	report, err := checkOnce(source, o)
 	if err != nil {
 		t.Fatal(err)
 	}
-	for _, r := range results {
-		// Otherwise a check of that requirement alone would miss the finding.
-		if r.finding != nil && r.probe != nil && !slices.Contains(r.id.requirement().probes, r.probe) {
-			t.Errorf("%s does not list the probe that found %s", r.id, r.finding.Headline.key)
-		}
-	}
-	report := c.report(results)
 	ids := slices.Clone(report.Passed)
 	var texts []Text
 	for _, f := range report.Findings {

@@ -78,7 +78,7 @@ func TestLockIsDescribed(t *testing.T) {
 
 func TestWorkersDoNotChangeTheReport(t *testing.T) {
 	source := variants()["simple-redis-mutex.js"]
-	one, many := must(Check(t.Context(), source, Options{}, player())), must(Check(t.Context(), source, Options{Workers: 8}, player()))
+	one, many := checkWith(t, source, Options{}), checkWith(t, source, Options{Workers: 8})
 	if !reflect.DeepEqual(one, many) {
 		t.Errorf("one worker finds %v in %d runs, and eight find %v in %d", summarize(one), one.Runs, summarize(many), many.Runs)
 	}
