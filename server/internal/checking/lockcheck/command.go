@@ -2,14 +2,14 @@ package lockcheck
 
 import (
 	"slices"
-	"strconv"
-	"strings"
 
+	facts "lockstep/internal/history"
 	"lockstep/sim/trace"
 )
 
 // A command is a request from a client to a Redis node.
 type command struct {
+	fact         *facts.Command
 	who, node    string
 	msg          trace.MsgName
 	name         string   // in upper case
@@ -67,35 +67,23 @@ func (c *command) isPlainSet() bool {
 const minTokenLength = 7
 
 // presents reports whether the command's arguments include a key's owner token.
-func (c *command) presents(value string) bool {
-	return slices.ContainsFunc(c.args, func(arg string) bool {
-		if isCollection(value) {
-			return strings.HasPrefix(value, "["+strconv.Quote(arg)) || len(arg) >= minTokenLength && strings.Contains(value, strconv.Quote(arg))
-		}
-		return arg == value || strconv.Quote(arg) == value
-	})
-}
+func (c *command) presents(value string) bool { return facts.Presents(c.args, value) }
 
-func (r *reader) newCommand(e *trace.Event, who, node string, now moment) *command {
+// newCommand adds the command whose first event is e.
+func (r *reader) newCommand(fact *facts.Command, e *trace.Event, now moment) *command {
 	c := &command{
-		who: who, node: node, name: strings.ToUpper(e.Cmd[0]), args: e.Cmd[1:],
+		fact: fact, who: fact.Who, node: string(fact.Node), name: fact.Name, args: fact.Args, script: fact.Script,
 		pos: Position{e.File, e.Line}, purpose: e.Purpose, sent: now,
 	}
 	c.msg, _ = trace.ParseMsg(e.Msg)
 	c.onLock = slices.ContainsFunc(r.keys, func(name string) bool {
 		_, key := trace.SplitKeyName(name)
-		return slices.Contains(c.args, key)
+		return slices.Contains(e.Cmd[1:], key)
 	})
-	if strings.HasPrefix(c.name, "EVAL") && len(c.args) >= 2 {
-		keys, _ := strconv.Atoi(c.args[1])
-		c.script, c.args = c.args[0], c.args[2+min(max(keys, 0), len(c.args)-2):]
-	} else if len(c.args) > 0 {
-		c.args = c.args[1:] // the key
-	}
-	if t := r.client(who).tick; t != nil && t.at == now.at {
+	if t := r.client(c.who).tick; t != nil && t.at == now.at {
 		c.tick = t
 	}
-	r.commands, r.inFlight[requestName(e.Msg)] = append(r.commands, c), c
+	r.commands, r.commandOf[fact] = append(r.commands, c), c
 	r.noteNode(c)
 	return c
 }
@@ -106,16 +94,9 @@ func (r *reader) noteNode(c *command) {
 	}
 }
 
-// requestName returns the name of the request that a message repeats or answers.
-func requestName(msg string) string {
-	name, _, _ := strings.Cut(msg, "+")
-	return strings.Replace(name, "<", ">", 1)
-}
-
 func (r *reader) send(e *trace.Event, now moment) {
-	retransmitted := strings.Contains(e.Msg, "+")
-	if _, fromNode := r.redis[e.From]; r.redis[e.To] && !fromNode && len(e.Cmd) > 0 && !retransmitted {
-		r.newCommand(e, e.From, e.To, now)
+	if fact := r.facts.CommandOf(e); fact != nil && fact.Sent == e && r.redis[e.To] {
+		r.newCommand(fact, e, now)
 	}
 }
 
@@ -125,40 +106,29 @@ func (r *reader) deliver(e *trace.Event, now moment) {
 	}
 	client := r.client(e.Who)
 	client.deliveries++
-	if c := r.inFlight[requestName(e.Msg)]; c != nil && c.who == e.Who {
+	if c := r.commandOf[r.facts.CommandOf(e)]; c != nil && c.fact.Replied == e {
 		c.replied, c.delivery = now, client.deliveries
 	}
 }
 
 func (r *reader) exec(e *trace.Event, now moment) {
-	node := string(e.Node)
-	if e.Who == trace.Operator || len(e.Cmd) == 0 {
-		r.overwrite(node, e)
-		return
+	fact := r.facts.CommandOf(e)
+	c := r.commandOf[fact]
+	if c == nil {
+		c = r.newCommand(fact, e, now)
 	}
-	c := r.inFlight[requestName(e.Msg)]
-	if c == nil || c.ran.happened() {
-		c = r.newCommand(e, e.Who, node, now)
-	}
-	c.ran, c.reply = now, e.Reply
+	c.ran, c.reply, c.args = now, e.Reply, fact.Args
 	c.keys, c.declaresKeys = keysOf(e)
 	if e.Purpose != "" {
 		c.purpose = e.Purpose
 	}
-	switch connection := [2]string{e.Who, node}; {
-	case e.Reply == "QUEUED":
-		r.queued[connection] = append(r.queued[connection], c.args...)
-	case c.name == "EXEC" || c.name == "DISCARD":
-		c.args = r.queued[connection]
-		delete(r.queued, connection)
-	}
-	for _, after := range e.Keys {
-		if at := (location{node, after.Name}); r.values[at] != after.Value {
-			c.changed, r.values[at] = append(c.changed, after.Name), after.Value
+	for _, f := range fact.Effects {
+		if f.Changed() {
+			c.changed = append(c.changed, f.After.Name)
 		}
-		if slices.Contains(r.keys, after.Name) {
+		if slices.Contains(r.keys, f.After.Name) {
 			c.onLock = true
-			r.change(c, after, e.At.Local)
+			r.change(c, f)
 		}
 	}
 	r.noteNode(c)

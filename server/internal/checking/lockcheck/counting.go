@@ -139,10 +139,7 @@ func (h *history) grantBefore(who string, enter moment) *command {
 
 // shrinks reports whether a command deletes a key, removes a member or counts down.
 func shrinks(c *command) bool {
-	return slices.ContainsFunc(c.effects, func(e effect) bool {
-		step, inPlace := growth(c, e.before.value, e.value)
-		return e.kind == deleted || inPlace && step < 0
-	})
+	return slices.ContainsFunc(c.effects, func(e effect) bool { return e.kind == deleted || e.fact.Step < 0 })
 }
 
 // sharedMember returns the first grant of a run and the member that it stored, if a later

@@ -35,7 +35,7 @@ func hasSlots(h *history, permits int) bool {
 		counts := e != nil && e.value == "1" && !c.isPlainSet()
 		return c.did(joined, replaced) || counts || e != nil && isCollection(e.value)
 	}
-	return len(h.stored) >= permits && !slices.ContainsFunc(h.commands, shares)
+	return len(h.stored()) >= permits && !slices.ContainsFunc(h.commands, shares)
 }
 
 // judgeSlots checks a semaphore that has one key per permit, treating each key as a lock.

@@ -4,6 +4,7 @@ import (
 	"slices"
 	"time"
 
+	facts "lockstep/internal/history"
 	"lockstep/sim/run"
 	"lockstep/sim/trace"
 )
@@ -21,8 +22,12 @@ func (m moment) precedes(other moment) bool {
 	return m.happened() && (!other.happened() || m.seq < other.seq)
 }
 
-// A history holds a lock's commands, keys and critical sections in one trace.
+// A history is the part of a trace's facts that concerns the lock, with what the probes need to
+// know about its programs.
 type history struct {
+	facts     *facts.History
+	commandOf map[*facts.Command]*command
+
 	run      run.Run
 	keys     []string // the lock's keys, the main one first
 	dialed   []string // the nodes that the first client treats as the lock's nodes
@@ -33,7 +38,6 @@ type history struct {
 	ticks    []*tick
 	notes    []Note
 	clients  map[string]*client
-	stored   map[location]*storedKey // at the end of the run
 	end      moment
 	endedBy  string // the End event's Why field
 }
@@ -43,16 +47,15 @@ type client struct {
 	failure                 *trace.Event
 	lastOutput              *trace.Event
 	paused                  bool
-	lostKey                 bool     // one of the client's keys has expired or was evicted
-	holds                   []string // keys that an external client holds
+	lostKey                 bool // one of the client's keys has expired or was evicted
 	deliveries              int
 	tick                    *tick // the latest timer firing
 }
 
 // A section is one execution of the critical section by a client.
 type section struct {
+	fact         *facts.Section
 	who          string
-	task, depth  int
 	holders      int // sections that were open when it began, including itself
 	pos          Position
 	entry        trace.Event
@@ -166,10 +169,7 @@ type reader struct {
 	*history
 	external bool // holding a key counts as working, because sections are invisible
 	redis    map[string]bool
-	inFlight map[string]*command // by request name
-	queued   map[[2]string][]string
 	open     []*section
-	values   map[location]string // every key's value, as last set by a command
 }
 
 // readHistory reads a trace. The keys in known count as locks whatever the trace shows.
@@ -181,18 +181,25 @@ func readHistory(events []trace.Event, known []string, external bool) *history {
 		}
 	}
 	r := &reader{
-		history: &history{keys: keys, stored: make(map[location]*storedKey)}, external: external,
-		redis: make(map[string]bool), inFlight: make(map[string]*command), queued: make(map[[2]string][]string),
-		values: make(map[location]string),
+		history: &history{facts: facts.New(), commandOf: make(map[*facts.Command]*command), keys: keys}, external: external,
+		redis: make(map[string]bool),
 	}
+	// The facts point to their events, and the caller may reuse its own or pass an excerpt.
+	events = slices.Clone(events)
 	for i := range events {
-		r.end = moment{i, events[i].T}
+		events[i].Seq, r.end = i, moment{i, events[i].T}
 		r.apply(&events[i], r.end)
 	}
 	return r.history
 }
 
 func (r *reader) apply(e *trace.Event, now moment) {
+	byClient := e.Kind == trace.Exec && e.Who != trace.Operator && len(e.Cmd) > 0
+	for _, f := range r.facts.Add(e) {
+		if !byClient && f.Deleted() && f.Prior != nil && slices.Contains(r.keys, f.After.Name) {
+			r.lose(f, now)
+		}
+	}
 	switch e.Kind {
 	case trace.Start:
 		r.start(e)
@@ -201,24 +208,15 @@ func (r *reader) apply(e *trace.Event, now moment) {
 	case trace.Deliver:
 		r.deliver(e, now)
 	case trace.Exec:
-		r.exec(e, now)
-	case trace.Expire:
-		delete(r.values, location{string(e.Node), e.Key})
-		if k := r.lose(location{string(e.Node), e.Key}); k != nil {
-			r.expiries = append(r.expiries, expiry{now, *k})
+		if byClient {
+			r.exec(e, now)
 		}
-	case trace.Replicate, trace.Demote:
-		r.overwrite(string(e.Node), e)
 	case trace.Fault:
 		r.fault(e, now)
 	case trace.Heal:
 		if e.What == trace.WhatPause {
 			r.client(e.Who).paused, r.client(e.Who).resumed = false, now
 		}
-	case trace.Hold:
-		r.client(e.Who).holds = append(r.client(e.Who).holds, e.Key)
-	case trace.Release, trace.Lost:
-		r.client(e.Who).holds = slices.DeleteFunc(r.client(e.Who).holds, func(key string) bool { return key == e.Key })
 	case trace.Enter:
 		r.enter(e, now)
 	case trace.Leave:
@@ -230,7 +228,7 @@ func (r *reader) apply(e *trace.Event, now moment) {
 	case trace.Log:
 		r.log(e, now)
 	case trace.Failure:
-		r.client(e.Who).failure = new(*e)
+		r.client(e.Who).failure = e
 	case trace.Phase:
 		if e.Phase == trace.PhaseDone || e.Phase == trace.PhaseGaveUp {
 			r.client(e.Who).ended = now
@@ -253,9 +251,7 @@ func (r *reader) start(e *trace.Event) {
 
 func (r *reader) fault(e *trace.Event, now moment) {
 	switch {
-	case e.Why != "":
-	case r.redis[e.Who]:
-		r.overwrite(e.Who, e)
+	case e.Why != "" || r.redis[e.Who]:
 	case e.What == trace.WhatPause:
 		r.client(e.Who).paused = true
 	case e.What == trace.WhatCrash:
@@ -265,12 +261,12 @@ func (r *reader) fault(e *trace.Event, now moment) {
 }
 
 func (r *reader) enter(e *trace.Event, now moment) {
-	if s := r.openSection(e); s != nil {
-		s.depth++
+	fact := r.facts.Sections[len(r.facts.Sections)-1]
+	if fact.Nested {
 		return
 	}
 	s := &section{
-		who: e.Who, task: e.Task, depth: 1, pos: Position{e.File, e.Line}, entry: *e, enter: now,
+		fact: fact, who: e.Who, pos: Position{e.File, e.Line}, entry: *e, enter: now,
 		holders: len(r.open) + 1, fence: e.Fence, lostEarlier: r.client(e.Who).lostKey,
 	}
 	s.held, s.grant, s.keyExists = r.holding(e.Who)
@@ -281,24 +277,16 @@ func (r *reader) enter(e *trace.Event, now moment) {
 }
 
 func (r *reader) leave(e *trace.Event, now moment) {
-	s := r.openSection(e)
-	if s == nil {
-		return
-	}
-	if s.depth--; s.depth == 0 {
+	if s := first(r.open, func(s *section) bool { return s.fact.End == e }); s != nil {
 		s.leave, s.cutShort = now, e.Why
 		r.open = slices.DeleteFunc(r.open, func(other *section) bool { return other == s })
 	}
 }
 
-func (r *reader) openSection(e *trace.Event) *section {
-	return first(r.open, func(s *section) bool { return s.who == e.Who && s.task == e.Task })
-}
-
 // working reports whether a client is in the critical section of a key, and not paused.
 func (r *reader) working(who, key string) bool {
 	if r.external {
-		return slices.Contains(r.client(who).holds, key)
+		return slices.ContainsFunc(r.facts.Holding(who), func(hold *facts.Hold) bool { return hold.Start.Key == key })
 	}
 	return !r.client(who).paused && slices.ContainsFunc(r.open, func(s *section) bool { return s.who == who })
 }
@@ -307,7 +295,7 @@ func (r *reader) log(e *trace.Event, now moment) {
 	pos := Position{e.File, e.Line}
 	switch note, ok := e.Note(); {
 	case !ok:
-		r.client(e.Who).lastOutput = new(*e)
+		r.client(e.Who).lastOutput = e
 	case note.Kind == trace.NoteTimer:
 		delay, _ := time.ParseDuration(note.Subject)
 		t := &tick{now, e.Who, timerID{pos, trace.Duration(delay.Microseconds())}}

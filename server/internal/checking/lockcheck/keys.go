@@ -1,23 +1,17 @@
 package lockcheck
 
 import (
-	"maps"
 	"slices"
-	"strconv"
-	"strings"
 
+	facts "lockstep/internal/history"
 	"lockstep/sim/trace"
 )
 
-type location struct{ node, key string }
-
-// A storedKey is a lock key on one node.
+// A storedKey is a lock key on one node, just before an effect.
 type storedKey struct {
-	location
-	value   string
-	expires trace.Local         // by the node's clock; trace.Forever without a TTL
-	owner   string              // the client that created it or last replaced its value
-	grants  map[string]*command // the granting command of the owner, and of each client counted or queued in the key
+	key, value string
+	owner      string              // the client that created it or last replaced its value
+	grants     map[string]*command // the granting command of the owner, and of each client counted or queued in the key
 }
 
 type effectKind uint8
@@ -33,8 +27,18 @@ const (
 	repaired // a key without a TTL got one
 )
 
-// An effect is a command's change to one lock key.
+var (
+	valueKinds = map[facts.Verb]effectKind{
+		facts.Created: created, facts.Replaced: replaced, facts.Joined: joined, facts.Deleted: deleted, facts.Updated: updated,
+	}
+	ttlKinds = map[facts.TTLChange]effectKind{
+		facts.TTLAdded: repaired, facts.TTLExtended: extended, facts.TTLRemoved: extended, facts.TTLShortened: shortened,
+	}
+)
+
+// An effect is a command's change to the value or the TTL of one lock key.
 type effect struct {
+	fact   *facts.Effect
 	kind   effectKind
 	key    string
 	before storedKey      // zero if the command created the key
@@ -45,114 +49,50 @@ type effect struct {
 }
 
 // isCollection reports whether a value in a trace is a hash, list, set or sorted set.
-func isCollection(value string) bool { return strings.HasPrefix(value, `["`) }
+func isCollection(value string) bool { return facts.IsCollection(value) }
 
-// growth returns the direction in which a counter or the size of a collection moved. It
-// reports false if the value was replaced instead.
-func growth(c *command, before, after string) (int, bool) {
-	if isCollection(before) && isCollection(after) {
-		return strings.Count(after, `", "`) - strings.Count(before, `", "`), true
+// before returns the key as it was before an effect.
+func (r *reader) before(f *facts.Effect) storedKey {
+	if f.Prior == nil {
+		return storedKey{}
 	}
-	from, fromErr := strconv.Atoi(before)
-	to, toErr := strconv.Atoi(after)
-	counting := strings.HasPrefix(c.name, "INCR") || strings.HasPrefix(c.name, "DECR")
-	return to - from, fromErr == nil && toErr == nil && counting
-}
-
-func expiryOf(k trace.Key, clock trace.Local) trace.Local {
-	if k.PTTL == trace.NoExpiry {
-		return trace.Forever
-	}
-	return clock.Add(k.PTTL)
-}
-
-// change records a command's effect on a lock key. clock is the node's local time.
-func (r *reader) change(c *command, after trace.Key, clock trace.Local) {
-	at := location{c.node, after.Name}
-	k, expires := r.stored[at], expiryOf(after, clock)
-	// A key lives through the last millisecond of its TTL.
-	e := effect{key: after.Name, value: after.Value, ttl: max(after.PTTL-1, 0) / trace.Millisecond * trace.Millisecond}
-	if k != nil {
-		e.before, e.own = *k, k.grants[c.who] != nil
-		e.rival = k.owner != c.who && k.owner != "" && r.working(k.owner, k.key)
-	}
-	record := func(kind effectKind) {
-		e.kind = kind
-		c.effects = append(c.effects, e)
-	}
-	own := func(kind effectKind) {
-		r.stored[at] = &storedKey{at, after.Value, expires, c.who, map[string]*command{c.who: c}}
-		record(kind)
-	}
-	switch {
-	case after.PTTL == trace.Gone && k == nil:
-		return
-	case after.PTTL == trace.Gone:
-		delete(r.stored, at)
-		if e.own {
-			r.endLease(c.who)
-		}
-		record(deleted)
-		return
-	case k == nil:
-		own(created)
-		return
-	}
-	rewritten := c.isPlainSet() && c.reply == "OK" // even if the value is unchanged
-	switch step, inPlace := growth(c, k.value, after.Value); {
-	case k.value == after.Value && (e.own || !rewritten):
-	case e.own && (inPlace || k.owner == c.who), inPlace && step < 0:
-		record(updated)
-	case inPlace && step > 0:
-		k.grants = maps.Clone(k.grants)
-		k.grants[c.who], e.own = c, true
-		record(joined)
-	default:
-		own(replaced)
-		return
-	}
-	switch {
-	case expires == k.expires:
-	case k.expires == trace.Forever:
-		record(repaired)
-	case expires > k.expires:
-		record(extended)
-	default:
-		record(shortened)
-	}
-	k.value, k.expires = after.Value, expires
-}
-
-// overwrite applies changes that no client made.
-func (r *reader) overwrite(node string, e *trace.Event) {
-	for _, after := range e.Keys {
-		at := location{node, after.Name}
-		r.values[at] = after.Value
-		switch k := r.stored[at]; {
-		case !slices.Contains(r.keys, after.Name):
-		case after.PTTL == trace.Gone:
-			r.lose(at)
-		case k != nil && k.value == after.Value:
-			if e.At.Read {
-				k.expires = expiryOf(after, e.At.Local)
-			}
-		default:
-			r.stored[at] = &storedKey{at, after.Value, expiryOf(after, e.At.Local), "", map[string]*command{}}
-		}
-	}
-}
-
-// lose removes a key that has expired or was evicted, and returns it, or nil.
-func (r *reader) lose(at location) *storedKey {
-	k := r.stored[at]
-	if k != nil {
-		delete(r.stored, at)
-		for who := range k.grants {
-			r.client(who).lostKey = true
-			r.endLease(who)
+	k := storedKey{f.Before.Name, f.Before.Value, f.Prior.Owner, make(map[string]*command)}
+	for _, grant := range f.Prior.Grants() {
+		if c := r.commandOf[grant.Command]; c != nil && grant != f {
+			k.grants[c.who] = c
 		}
 	}
 	return k
+}
+
+// change records a client's effect on a lock key.
+func (r *reader) change(c *command, f *facts.Effect) {
+	e := effect{fact: f, key: f.After.Name, before: r.before(f), value: f.After.Value, ttl: f.TTL(), own: f.Own || f.Verb == facts.Joined}
+	e.rival = e.before.owner != c.who && e.before.owner != "" && r.working(e.before.owner, e.key)
+	var changed bool
+	if e.kind, changed = valueKinds[f.Verb]; changed {
+		c.effects = append(c.effects, e)
+	}
+	if e.kind, changed = ttlKinds[f.TTLChange()]; changed && f.Verb != facts.Replaced {
+		c.effects = append(c.effects, e)
+	}
+	if f.Deleted() && f.Own {
+		r.endLease(c.who)
+	}
+}
+
+// lose records that a lock key has expired, or was removed by a fault or from the console.
+func (r *reader) lose(f *facts.Effect, now moment) {
+	k := r.before(f)
+	if f.Kind == trace.Expire {
+		r.expiries = append(r.expiries, expiry{now, k})
+	} else if f.Prior.Start.Command == nil {
+		return // only a replica's copy is gone
+	}
+	for who := range k.grants {
+		r.client(who).lostKey = true
+		r.endLease(who)
+	}
 }
 
 func (r *reader) endLease(who string) {
@@ -161,18 +101,26 @@ func (r *reader) endLease(who string) {
 	}
 }
 
+// stored returns the leases on lock keys that have not ended.
+func (h *history) stored() []*facts.Lease {
+	if h.facts == nil { // the run could not be played
+		return nil
+	}
+	return filter(h.facts.Leases, func(l *facts.Lease) bool { return l.End == nil && slices.Contains(h.keys, l.Key) })
+}
+
 // holding returns on how many nodes a client has a lock key and the latest command that
-// gave it one, and reports whether any node has a lock key at all.
+// gave it one, and reports whether any node has a lock key at all. Replicas' copies do not count.
 func (h *history) holding(who string) (nodes int, grant *command, exists bool) {
-	counts := make(map[string]int)
-	for at, k := range h.stored {
-		if c := k.grants[who]; c != nil {
-			counts[at.key]++
-			nodes = max(nodes, counts[at.key])
-			if grant == nil || c.ran.seq > grant.ran.seq {
+	counts, stored := make(map[string]int), h.stored()
+	for _, l := range stored {
+		if f := l.Grant(who); f != nil && f.Lease == l && h.commandOf[f.Command] != nil {
+			counts[l.Key]++
+			nodes = max(nodes, counts[l.Key])
+			if c := h.commandOf[f.Command]; grant == nil || c.ran.seq > grant.ran.seq {
 				grant = c
 			}
 		}
 	}
-	return nodes, grant, len(h.stored) > 0
+	return nodes, grant, len(stored) > 0
 }
