@@ -1,12 +1,10 @@
 package lockwatch
 
 import (
-	"cmp"
 	"maps"
 	"slices"
-	"strconv"
-	"strings"
 
+	"lockstep/internal/history"
 	"lockstep/server/internal/checking/lockcheck"
 	"lockstep/sim/trace"
 )
@@ -28,17 +26,12 @@ type key struct {
 	isData   bool                // it is a cache entry, a counter or a marker
 	used     bool                // a client has released it, renewed it or waited for it
 	requests map[string]*request // by client
-	stored   map[location]*stored
+	stored   history.Store[*stored]
 	holds    map[string]trace.Event // by client
 	past     []trace.Event          // grants that have ended, at most one per client and node
 
 	dirty    bool
 	findings []lockcheck.Finding
-}
-
-type location struct {
-	node trace.NodeID
-	name string
 }
 
 // A request is a client's latest attempt to acquire a key.
@@ -47,17 +40,13 @@ type request struct {
 	refusals map[trace.NodeID]int
 }
 
-// stored is the state of a key on one node, represented by the events that produced it.
-type stored struct {
-	grant, latest trace.Event
-	value         string
-}
+// stored holds the events that gave a key its state on one node.
+type stored struct{ grant, latest trace.Event }
 
 func newKey(name string, start *trace.Event) *key {
-	return &key{
-		name: name, events: []trace.Event{*start},
-		requests: map[string]*request{}, stored: map[location]*stored{}, holds: map[string]trace.Event{},
-	}
+	k := &key{name: name, events: []trace.Event{*start}, requests: map[string]*request{}, holds: map[string]trace.Event{}}
+	k.stored.Apply(start, nil)
+	return k
 }
 
 func (k *key) isLock() bool { return k.used && !k.isData }
@@ -79,12 +68,8 @@ func (k *key) add(event *trace.Event) {
 		k.holds[e.Who] = e
 	case trace.Release, trace.Lost:
 		delete(k.holds, e.Who)
-	case trace.Expire:
-		k.remove(location{e.Node, e.Key})
 	}
-	for _, touched := range e.Keys {
-		k.store(&e, touched)
-	}
+	k.stored.Apply(&e, func(c *history.Change, s **stored) { *s = k.store(&e, c, *s) })
 	k.events, k.dirty = append(k.events, e), true
 }
 
@@ -94,7 +79,7 @@ func (k *key) follows(e *trace.Event, touched trace.Key) bool {
 	if bareName(touched.Name) != k.name {
 		return false
 	}
-	return e.Kind != trace.Exec || e.Who == trace.Operator || isGrant(e) || k.stored[location{e.Node, touched.Name}] != nil
+	return e.Kind != trace.Exec || e.Who == trace.Operator || isGrant(e) || k.stored.Node(e.Node).Get(touched.Name) != nil
 }
 
 func isGrant(e *trace.Event) bool { return e.Purpose == trace.ToAcquire && e.OK }
@@ -108,8 +93,7 @@ func provesData(e *trace.Event) bool {
 	for _, arg := range e.Cmd {
 		size += len(arg)
 	}
-	name := strings.ToUpper(e.Cmd[0])
-	return size > maxCommandBytes || strings.HasPrefix(name, "INCR") || strings.HasPrefix(name, "DECR")
+	return size > maxCommandBytes || history.IsCounting(e.Cmd)
 }
 
 // noteCommand looks for signs of a lock. It attributes a command to the key's owner if the
@@ -132,49 +116,34 @@ func (k *key) noteCommand(e *trace.Event) {
 		return
 	}
 	for _, touched := range e.Keys {
-		s := k.stored[location{e.Node, touched.Name}]
+		s := k.stored.Node(e.Node).Get(touched.Name)
 		if s == nil {
 			continue
 		}
-		handedOver := s.grant.Kind == trace.Exec && presents(e.Cmd, s.value) && (r == nil || !presents(r.cmd, s.value))
+		handedOver := s.Note.grant.Kind == trace.Exec && presents(e.Cmd, s.Value) && (r == nil || !presents(r.cmd, s.Value))
 		if handedOver {
-			e.Who = s.grant.Who
+			e.Who = s.Note.grant.Who
 		}
 		k.used = k.used || (r != nil || handedOver) && (touched.PTTL == trace.Gone || e.Purpose == trace.ToExtend)
 	}
 }
 
-// presents reports whether a script is passed a key's value, or a field of its hash.
 func presents(cmd []string, value string) bool {
-	args := cmd[min(2, len(cmd)):]
-	if strings.HasPrefix(strings.ToUpper(cmd[0]), "EVAL") {
-		args = cmd[min(3, len(cmd)):]
-	}
-	return slices.ContainsFunc(args, func(arg string) bool {
-		quoted := strconv.Quote(arg)
-		return arg == value || quoted == value || strings.HasPrefix(value, "["+quoted)
-	})
+	return history.Presents(history.Arguments(cmd), value)
 }
 
-func (k *key) store(e *trace.Event, touched trace.Key) {
-	at := location{cmp.Or(e.Node, trace.NodeID(e.Who)), touched.Name}
-	switch s := k.stored[at]; {
-	case touched.PTTL == trace.Gone:
-		k.remove(at)
-	case s == nil:
-		k.stored[at] = &stored{*e, *e, touched.Value}
-	case touched.Value != s.value || e.Purpose == trace.ToExtend && e.OK:
-		s.latest, s.value = *e, touched.Value
+// store returns the events that a key's state depends on after a change, given those before it.
+func (k *key) store(e *trace.Event, c *history.Change, s *stored) *stored {
+	switch {
+	case c.Created():
+		return &stored{*e, *e}
+	case c.Deleted() && s.grant.Kind == trace.Exec:
+		k.past = slices.DeleteFunc(k.past, func(e trace.Event) bool { return e.Who == s.grant.Who && e.Node == c.Node })
+		k.past = append(k.past[max(0, len(k.past)+1-maxPastGrants):], s.grant)
+	case c.Modified() || c.After.Exists && e.Purpose == trace.ToExtend && e.OK:
+		s.latest = *e
 	}
-}
-
-func (k *key) remove(at location) {
-	s := k.stored[at]
-	if delete(k.stored, at); s == nil || s.grant.Kind != trace.Exec {
-		return
-	}
-	k.past = slices.DeleteFunc(k.past, func(e trace.Event) bool { return e.Who == s.grant.Who && e.Node == at.node })
-	k.past = append(k.past[max(0, len(k.past)+1-maxPastGrants):], s.grant)
+	return s
 }
 
 // judge returns the findings about the key, if it is a lock.
@@ -204,9 +173,12 @@ func (k *key) compact() {
 		}
 	}
 	current := len(k.events)
-	for _, s := range k.stored {
-		if k.events = append(k.events, s.grant); s.latest.Seq != s.grant.Seq {
-			k.events = append(k.events, s.latest)
+	for _, node := range k.events[0].Nodes {
+		for _, entry := range k.stored.Node(node.ID).Entries {
+			s := entry.Note
+			if k.events = append(k.events, s.grant); s.latest.Seq != s.grant.Seq {
+				k.events = append(k.events, s.latest)
+			}
 		}
 	}
 	slices.SortFunc(k.events[current:], func(a, b trace.Event) int { return a.Seq - b.Seq })
