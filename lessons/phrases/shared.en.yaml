@@ -64,6 +64,7 @@ verdict.cause.holder-crashed.reader: "{who} crashed at {t} and never released it
 verdict.cause.entry-expired: "{who}’s entry in {key} had expired by {gone}, before its work was done."
 verdict.cause.entry-expired.permit: "{who}’s permit had expired by {gone}, before its work was done."
 verdict.cause.over-admitted: "{key} granted {who} a permit that the resource had no room for."
+verdict.cause.counter-reset: "At {t}, {with}’s {cmd} refilled {key}, although {with} had no permit to return and {who} still held one."
 verdict.cause.unreturned: "A message between {who} and Redis was lost or late at {t}, so its entry stayed in {key}."
 verdict.cause.circular: "The clients deadlocked: {who} waited for {key}, while its holder {with} waited for {who}. Acquire locks in one order everywhere."
 scene.over-capacity: "over capacity"

@@ -64,6 +64,7 @@ verdict.cause.holder-crashed.reader: "{who} ranap pada {t} dan tidak pernah mele
 verdict.cause.entry-expired: "Entri {who} dalam {key} sudah luput pada {gone}, sebelum kerjanya selesai."
 verdict.cause.entry-expired.permit: "Permit {who} sudah luput pada {gone}, sebelum kerjanya selesai."
 verdict.cause.over-admitted: "{key} memberi {who} permit walaupun sumber sudah penuh."
+verdict.cause.counter-reset: "Pada {t}, {cmd} oleh {with} mengisi semula {key}, walaupun {with} tiada permit untuk dipulangkan dan {who} masih memegang satu."
 verdict.cause.unreturned: "Mesej antara {who} dan Redis hilang atau lewat pada {t}, jadi entrinya kekal dalam {key}."
 verdict.cause.circular: "Berlaku deadlock: {who} menunggu {key}, manakala pemegangnya {with} menunggu {who}. Peroleh kunci mengikut susunan yang sama di semua tempat."
 scene.over-capacity: "lebih kapasiti"

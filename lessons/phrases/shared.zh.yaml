@@ -64,6 +64,7 @@ verdict.cause.holder-crashed.reader: "{who} 在 {t} 崩溃，没有释放读锁�
 verdict.cause.entry-expired: "到 {gone} 时，{who} 在 {key} 中的条目已过期，而它的工作还没完成。"
 verdict.cause.entry-expired.permit: "到 {gone} 时，{who} 的许可已过期，而它的工作还没完成。"
 verdict.cause.over-admitted: "{key} 向 {who} 发放了许可，但资源已经没有余量。"
+verdict.cause.counter-reset: "{t} 时，{with} 的 {cmd} 补回了 {key} 的额度，但 {with} 并没有许可可还，{who} 也仍持有许可。"
 verdict.cause.unreturned: "{who} 与 Redis 之间的消息在 {t} 丢失或超时，它的条目因此留在了 {key} 中。"
 verdict.cause.circular: "发生了死锁：{who} 等待 {key}，而它的持有者 {with} 在等待 {who}。请在所有地方按同一顺序加锁。"
 scene.over-capacity: "超出容量"

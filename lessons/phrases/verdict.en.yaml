@@ -138,6 +138,8 @@ verdict.cause.dead.ever: "{who} crashed at {t}, and its key on {nodes} never exp
 verdict.cause.left: "{who} left an orphaned key on {nodes}."
 verdict.cause.left.ever: "{who} left an orphaned key on {nodes} that never expires."
 verdict.cause.down: "{nodes} had crashed."
+verdict.cause.unconfirmed: "WAIT reported too few replicas of {nodes} in {n} of {who}’s {attempts} attempts."
+verdict.cause.no-replica: "The promoted {nodes} had no replica left, so WAIT failed in {n} of {who}’s {attempts} attempts."
 verdict.cause.cut: "A network partition separated {who} from {nodes}."
 verdict.cause.missed: "A request or reply between {who} and {nodes} was lost."
 verdict.cause.unheard: "The round trip to {nodes} exceeded {who}’s {patience} timeout."

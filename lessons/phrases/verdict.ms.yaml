@@ -138,6 +138,8 @@ verdict.cause.dead.ever: "{who} ranap pada {t}, dan kuncinya di {nodes} tidak ak
 verdict.cause.left: "{who} meninggalkan key terbiar di {nodes}."
 verdict.cause.left.ever: "{who} meninggalkan key terbiar di {nodes} yang tidak akan luput."
 verdict.cause.down: "{nodes} telah ranap."
+verdict.cause.unconfirmed: "WAIT melaporkan replika {nodes} tidak mencukupi dalam {n} daripada {attempts} cubaan {who}."
+verdict.cause.no-replica: "{nodes} yang dinaikkan sebagai induk tiada replika lagi, jadi WAIT gagal dalam {n} daripada {attempts} cubaan {who}."
 verdict.cause.cut: "Pemisahan rangkaian memutuskan {who} daripada {nodes}."
 verdict.cause.missed: "Permintaan atau balasan antara {who} dan {nodes} hilang."
 verdict.cause.unheard: "Masa pergi balik ke {nodes} melebihi had masa {who}, iaitu {patience}."

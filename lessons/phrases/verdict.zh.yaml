@@ -138,6 +138,8 @@ verdict.cause.dead.ever: "{who} 在 {t} 崩溃，{nodes} 上的锁永不过期�
 verdict.cause.left: "{who} 的锁残留在 {nodes} 上。"
 verdict.cause.left.ever: "{who} 的锁残留在 {nodes} 上，且永不过期。"
 verdict.cause.down: "{nodes} 已宕机。"
+verdict.cause.unconfirmed: "{who} 的 {attempts} 次尝试中，有 {n} 次 WAIT 报告 {nodes} 的从节点确认数不足。"
+verdict.cause.no-replica: "晋升为主节点的 {nodes} 已没有从节点，{who} 的 {attempts} 次尝试中有 {n} 次因此在 WAIT 上失败。"
 verdict.cause.cut: "网络分区导致 {who} 无法访问 {nodes}。"
 verdict.cause.missed: "{who} 与 {nodes} 之间的请求或响应丢失。"
 verdict.cause.unheard: "到 {nodes} 的往返耗时超过了 {who} 的超时时间 {patience}。"

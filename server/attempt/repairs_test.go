@@ -109,12 +109,14 @@ func must[T any](value T, err error) T {
 }
 
 func TestBuiltinRepairs(t *testing.T) {
-	if testing.Short() {
-		t.Skip("loads the whole course")
-	}
 	library, engine, phrases := must(scenario.Open(lessons.FS)), world.NewEngine(), catalogs(t)
 	defer engine.Close()
-	course := must(lesson.Load(lessons.FS, lesson.Options{Phrases: phrases, Source: lock.Source, Play: lesson.Playing(library, engine)}))
+	play := lesson.Playing(library, engine)
+	unplayed := &lesson.Deferral{ // the lessons' own runs are tested elsewhere
+		Slow:      func(*run.Run) bool { return true },
+		NewPlayer: func() (func(*run.Run) ([]trace.Event, error), func()) { return play, func() {} },
+	}
+	course := must(lesson.Load(lessons.FS, lesson.Options{Phrases: phrases, Source: lock.Source, Play: play, Defer: unplayed}))
 	for _, l := range course.Lessons("en") {
 		for _, b := range l.Blocks {
 			x, ok := b.Part.(*lesson.Challenge)

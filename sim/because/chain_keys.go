@@ -33,7 +33,7 @@ func (c *chain) acquisition(e *trace.Event) {
 // previousHolder explains why the last holder's key did not block a grant, and reports
 // whether there was such a holder.
 func (c *chain) previousHolder(grant *trace.Event) bool {
-	key := grant.Keys[0].Name
+	key := c.lockKey(grant).Name
 	hold := c.before(grant, func(p *trace.Event) bool { return p.Kind == trace.Hold && p.Key == key && p.Who != grant.Who })
 	removal := c.before(grant, func(p *trace.Event) bool {
 		// A refused command may find the key absent without having removed it.
@@ -102,9 +102,17 @@ func (c *chain) refusedCommand(e *trace.Event) {
 	if e.Purpose == trace.ToRelease || e.Purpose == trace.ToExtend {
 		c.lockLoss(e, e.Who)
 	}
-	if len(e.Keys) > 0 && e.Keys[0].PTTL != trace.Gone {
-		c.keyOwner(e, e.Node, e.Keys[0].Name)
+	if len(e.Keys) > 0 && c.lockKey(e).PTTL != trace.Gone {
+		c.keyOwner(e, e.Node, c.lockKey(e).Name)
 	}
+}
+
+// lockKey returns the state of its sender's lock key after a command, or else of its first key.
+func (c *chain) lockKey(e *trace.Event) *trace.Key {
+	if sender := Client(c.events[0], e.Who); sender != nil {
+		return commandKey(e, sender.Key)
+	}
+	return &e.Keys[0]
 }
 
 func (c *chain) expiry(e *trace.Event) {

@@ -36,10 +36,14 @@ func (s *search) duplicateRun(v *trace.Event) bool {
 		s.add(Cause{Kind: NoLock, Who: v.Who})
 		return true
 	}
+	if first == nil && second == nil {
+		return s.differentMarkers(earlier, v.Who, ranAt)
+	}
 	if first == nil || second == nil || first.Seq >= second.Seq {
 		return false
 	}
 	if first.Key != second.Key {
+		s.lateForTick(v.Who, first, second)
 		s.add(Cause{Kind: TickKeys, Who: earlier, With: v.Who, Key: first.Key, Event: second})
 		return true
 	}

@@ -14,6 +14,7 @@ var CauseKinds = []string{
 	EntryExpired, OverAdmitted, CircularWait, ReleaseLost,
 	SessionPaused, SessionCut, SessionIdle, SessionCrashed, SessionShared, SessionKept, SessionLeaked,
 	SessionOutside,
+	counterReset, tickMarkers, tickLate, unconfirmed, noReplica,
 }
 
 // FindingKinds lists the values of Finding.Kind. Each needs a verdict.finding phrase.
@@ -21,6 +22,7 @@ var FindingKinds = []string{
 	FindFault, FindNoTTL, FindClock, FindUnawaited,
 	LimitLocal, LimitPerPod, LimitRace, LimitUnrecorded, LimitNewWindow, LimitBurst, LimitNoExpire,
 	LimitRenewed, LimitLogged, LimitRefused, LimitUnchecked,
+	limitFailed, limitLostCount, limitDeferred, limitUnchanged, limitNoQuery, loadFailed,
 	LoadStampede, LoadPerPod, LoadRefresh, LoadLockExpired, LoadNoReread, LoadIgnored, LoadAbsenceMiss,
 	LoadNoLookup, LoadUncached, LoadAbsent, LoadAvalanche, LoadExpired, LoadDeleted, LoadNoRedis,
 	LoadConflicts, LoadCold, LoadSameTTL, LoadProcessTTL,

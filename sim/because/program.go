@@ -5,6 +5,7 @@ import (
 	"strconv"
 	"strings"
 
+	"lockstep/internal/history"
 	"lockstep/sim/trace"
 )
 
@@ -62,7 +63,8 @@ func heldAfter(keys []string, e *trace.Event) []string {
 	return keys
 }
 
-// UnlockedEntries returns the Enter events of programs that held no lock key at the time.
+// UnlockedEntries returns the Enter events of programs that held no lock key at the time, and no
+// permit or marker in its place.
 func UnlockedEntries(events []*trace.Event) (entries []*trace.Event) {
 	held := make(map[string][]string)
 	for _, e := range events {
@@ -75,7 +77,11 @@ func UnlockedEntries(events []*trace.Event) (entries []*trace.Event) {
 			}
 		}
 	}
-	return entries
+	if len(entries) == 0 {
+		return nil
+	}
+	h := history.Read(events)
+	return slices.DeleteFunc(entries, func(enter *trace.Event) bool { return hasClaim(h, events[0], enter) })
 }
 
 // DroppedSetOption returns the note that a Redis client dropped part of a SET, if one of the

@@ -15,64 +15,140 @@ const (
 	LimitLocal      = "limit.local"      // a call was admitted and ran its query (Event) without using Redis
 	LimitPerPod     = "limit.per-pod"    // two clients counted in different keys (Event and Other)
 	LimitRace       = "limit.race"       // another call updated Key between this call's read (Event) and its update (Other)
-	LimitUnrecorded = "limit.unrecorded" // a command (Event) admitted Count calls without changing Key
+	LimitUnrecorded = "limit.unrecorded" // a command (Event) admitted Count calls without adding to the collection Key
 	LimitNewWindow  = "limit.new-window" // a command (Event) started a new count in Key
-	LimitBurst      = "limit.burst"      // a command (Event) admitted all the calls
+	LimitBurst      = "limit.burst"      // a command (Event) recorded every call in Key; the trace shows no cause
+
+	limitFailed    = "limit.failed"     // a call was admitted although its command (Event) had failed
+	limitLostCount = "limit.lost-count" // a command (Event) ran after a fault had changed Key
+	limitDeferred  = "limit.deferred"   // Count calls queried long (Span) after their last command (Event)
+	limitUnchanged = "limit.unchanged"  // a command (Event) admitted Count calls without changing Key
 
 	LimitNoExpire  = "limit.no-expire" // a client created Key (Event) and crashed (Other)
 	LimitRenewed   = "limit.renewed"   // a command (Event) renewed the TTL of the counter Key, Count times
 	LimitLogged    = "limit.logged"    // a command (Event) added Count refused calls to Key
-	LimitRefused   = "limit.refused"   // a command (Event) refused a call when Count had been admitted in the window
+	LimitRefused   = "limit.refused"   // a call made no query after a command (Event), when Count had been admitted in the window
 	LimitUnchecked = "limit.unasked"   // a call was answered (Event) without a command or a query
+
+	limitNoQuery = "limit.no-query" // calls were answered (Event), but the program never queried the table
 )
+
+// admittedCall is a call with the query that admitted it.
+type admittedCall struct {
+	*history.Request
+	query  *history.Query
+	checks []*history.Effect // its effects before that query
+}
+
+// decisive returns the call's last check that did more than set a TTL, or else its last one.
+func (c *admittedCall) decisive() *history.Effect {
+	return cmp.Or(last(c.checks, (*history.Effect).Stored),
+		last(c.checks, func(u *history.Effect) bool { return !u.Command.Is("EXPIRE", "PEXPIRE", "EXPIREAT", "PEXPIREAT") }),
+		c.checks[len(c.checks)-1])
+}
+
+// burstOf returns the calls that an over-limit violation counts.
+func (l *trafficLog) burstOf(v *trace.Event) (burst []*admittedCall) {
+	calls := admission.Of(l.events)
+	for _, c := range calls.BurstAt(calls.Call(v.Request), v.Lasts).Calls {
+		r, q := l.Request(c.Arrival.Request), l.Query(c.Query.Msg)
+		burst = append(burst, &admittedCall{r, q, filter(r.Effects, func(u *history.Effect) bool { return u.Seq < q.Send.Seq })})
+	}
+	return burst
+}
 
 func (d *Diagnosis) overLimit() {
 	l, v := d.log, d.Violation
 	d.Subject = l.Query(v.Msg).Arrival
-	calls := admission.Of(l.events)
-	queryOf := func(r *history.Request) *history.Query { return l.Query(calls.Call(r.Arrival.Request).Query.Msg) }
-	admitted := filter(l.Requests, func(r *history.Request) bool {
-		c := calls.Call(r.Arrival.Request)
-		return c != nil && c.User() == v.Key && c.Query != nil && c.Query.T >= v.Since
-	})
-	start := admitted[0].Arrival
-	var uses []*history.Effect // the key uses that precede each call's query
-	for _, r := range admitted {
-		own := filter(r.Effects, func(u *history.Effect) bool { return u.Seq < queryOf(r).Send.Seq })
-		if len(own) == 0 {
-			d.addFault(l.outage(r.Arrival.Who, r.Arrival, d.Subject))
-			d.add(Finding{Kind: LimitLocal, Event: queryOf(r).Arrival})
-			return
-		}
-		uses = append(uses, own...)
+	burst := l.burstOf(v)
+	if d.unchecked(burst) || d.deferred(burst) {
+		return
 	}
-	slices.SortStableFunc(uses, func(a, b *history.Effect) int { return a.Seq - b.Seq })
-	latest := uses[len(uses)-1]
-	if loss := l.dataLoss(start, d.Subject); loss != nil {
+	var checks []*history.Effect
+	for _, c := range burst {
+		checks = append(checks, c.checks...)
+	}
+	slices.SortStableFunc(checks, func(a, b *history.Effect) int { return a.Seq - b.Seq })
+	latest := burst[len(burst)-1].decisive()
+	if loss := l.dataLoss(checks[0].Event, latest.Event, latest.After.Name); loss != nil {
 		d.addFault(loss)
-		d.add(Finding{Kind: LimitBurst, Event: latest.Event})
+		d.add(Finding{Kind: limitLostCount, Event: latest.Event, Key: latest.After.Name})
 		return
 	}
 	if clock := l.skewedClock(latest.Event); clock != nil {
 		d.add(Finding{Kind: FindClock, Event: latest.Event, Other: clock})
 		return
 	}
-	unrecorded := filter(admitted, func(r *history.Request) bool { return first(r.Effects, (*history.Effect).Stored) == nil })
-	restart := first(uses, func(u *history.Effect) bool {
-		return u.Created() && slices.ContainsFunc(uses, func(p *history.Effect) bool { return p.Stored() && p.Seq < u.Seq && p.Request != u.Request })
-	})
-	switch a, b := l.separateKeys(uses); {
+	unrecorded := filter(burst, func(c *admittedCall) bool { return first(c.Effects, (*history.Effect).Stored) == nil })
+	switch a, b := l.separateKeys(checks); {
 	case a != nil:
 		d.add(Finding{Kind: LimitPerPod, Event: a.Event, Other: b.Event, Key: a.After.Name})
-	case d.checkThenUpdate(admitted):
+	case d.checkThenUpdate(burst):
 	case len(unrecorded) > 0:
-		u := unrecorded[0].Effects[len(unrecorded[0].Effects)-1]
-		d.add(Finding{Kind: LimitUnrecorded, Event: u.Event, Key: u.After.Name, Count: len(unrecorded)})
-	case restart != nil:
-		d.add(Finding{Kind: LimitNewWindow, Event: restart.Event, Key: restart.After.Name})
+		u, kind := unrecorded[0].decisive(), limitUnchanged
+		if history.IsCollection(u.After.Value) && u.Command.Is("ZADD", "SADD", "EXEC", "EVAL", "EVALSHA") {
+			kind = LimitUnrecorded
+		}
+		d.add(Finding{Kind: kind, Event: u.Event, Key: u.After.Name, Count: len(unrecorded)})
+	case d.newCount(burst):
 	default:
-		d.add(Finding{Kind: LimitBurst, Event: latest.Event})
+		d.add(Finding{Kind: LimitBurst, Event: latest.Event, Key: latest.After.Name})
 	}
+}
+
+// unchecked looks for a call that was admitted without any count from Redis. It adds the finding
+// and reports whether there was such a call.
+func (d *Diagnosis) unchecked(burst []*admittedCall) bool {
+	l := d.log
+	for _, c := range burst {
+		failed := last(c.Commands, func(e *trace.Event) bool { return e.Seq < c.query.Send.Seq && ErrorReply(e) != "" })
+		switch {
+		case failed != nil && first(c.checks, func(u *history.Effect) bool { return u.Seq > failed.Seq || u.Seq < failed.Seq && u.Stored() }) == nil:
+			d.addFault(l.outage(c.Arrival.Who, c.Arrival, failed))
+			d.add(Finding{Kind: limitFailed, Event: failed})
+			return true
+		case len(c.checks) == 0:
+			d.addFault(l.outage(c.Arrival.Who, c.Arrival, d.Subject))
+			d.add(Finding{Kind: LimitLocal, Event: c.query.Arrival})
+			return true
+		}
+	}
+	return false
+}
+
+// deferred looks for calls that queried at least half a window after their last check, if the
+// others are within the limit. It adds the finding and reports whether there were any.
+func (d *Diagnosis) deferred(burst []*admittedCall) bool {
+	delay := func(c *admittedCall) trace.Duration { return c.query.Send.T.Sub(c.checks[len(c.checks)-1].T) }
+	late := filter(burst, func(c *admittedCall) bool { return delay(c) >= d.Violation.Lasts/2 })
+	if len(late) == 0 || len(burst)-len(late) > d.Violation.Need {
+		return false
+	}
+	shortest := slices.MinFunc(late, func(a, b *admittedCall) int { return cmp.Compare(delay(a), delay(b)) })
+	d.add(Finding{Kind: limitDeferred, Event: shortest.decisive().Event, Count: len(late), Span: delay(shortest)})
+	return true
+}
+
+// newCount looks for a call that created a key instead of updating one in which earlier calls of
+// the burst were counted. It adds the finding and reports whether there was one.
+func (d *Diagnosis) newCount(burst []*admittedCall) bool {
+	var restart *history.Effect
+	for _, c := range burst {
+		u := first(c.checks, (*history.Effect).Created)
+		if u == nil || slices.ContainsFunc(c.checks, func(p *history.Effect) bool { return p.Modified() && p.After.Name != u.After.Name }) {
+			continue
+		}
+		counted := slices.ContainsFunc(burst, func(other *admittedCall) bool {
+			return other != c && slices.ContainsFunc(other.checks, func(p *history.Effect) bool { return p.Stored() && p.Seq < u.Seq })
+		})
+		if counted && (restart == nil || u.Seq < restart.Seq) {
+			restart = u
+		}
+	}
+	if restart != nil {
+		d.add(Finding{Kind: LimitNewWindow, Event: restart.Event, Key: restart.After.Name})
+	}
+	return restart != nil
 }
 
 // separateKeys returns one key use from each of two clients, if several clients kept counters and
@@ -91,20 +167,20 @@ func (l *trafficLog) separateKeys(uses []*history.Effect) (a, b *history.Effect)
 
 // checkThenUpdate looks for a check-then-act race: another call wrote the key between one
 // call's check and its update. It adds the finding and reports whether there was one.
-func (d *Diagnosis) checkThenUpdate(admitted []*history.Request) bool {
-	for _, r := range slices.Backward(admitted) {
-		update := last(r.Effects, func(u *history.Effect) bool { return u.Stored() || isCommand(u.Event, "SET", "HSET") })
+func (d *Diagnosis) checkThenUpdate(burst []*admittedCall) bool {
+	for _, c := range slices.Backward(burst) {
+		update := last(c.Effects, func(u *history.Effect) bool { return u.Stored() || isCommand(u.Event, "SET", "HSET") })
 		if update == nil {
 			continue
 		}
-		check := last(r.Effects, func(u *history.Effect) bool {
+		check := last(c.Effects, func(u *history.Effect) bool {
 			return u.After.Name == update.After.Name && u.Seq < update.Seq && !u.Stored()
 		})
 		if check == nil {
 			continue
 		}
 		if rival := first(d.log.keys[update.After.Name], func(u *history.Effect) bool {
-			return u.Stored() && u.Request != r && between(u.Event, check.Event, update.Event)
+			return u.Stored() && u.Request != c.Request && between(u.Event, check.Event, update.Event)
 		}); rival != nil {
 			d.add(Finding{Kind: LimitRace, Event: check.Event, Other: update.Event, Key: update.After.Name, Context: []*trace.Event{rival.Event}})
 			return true
@@ -114,9 +190,10 @@ func (d *Diagnosis) checkThenUpdate(admitted []*history.Request) bool {
 }
 
 func (d *Diagnosis) underLimit() {
-	l := d.log
+	l, calls := d.log, admission.Of(d.log.events)
 	refused := filter(l.Requests, func(r *history.Request) bool {
-		return r.Arrival.Op == trace.OpCall && r.Answer != nil && len(r.Queries) == 0 && r.Arrival.T >= d.Violation.Since
+		c := calls.Call(r.Arrival.Request)
+		return c != nil && c.Query == nil && r.Answer != nil && r.Arrival.T >= d.Violation.Since
 	})
 	if len(refused) == 0 {
 		return
@@ -124,39 +201,54 @@ func (d *Diagnosis) underLimit() {
 	// The clearest example is the refusal with the fewest admitted calls in its window.
 	counts := make([]int, len(refused))
 	for i, r := range refused {
-		counts[i] = l.recentlyAdmitted(r)
+		counts[i] = recentlyAdmitted(calls, r, l.window())
 	}
-	r := refused[slices.Index(counts, slices.Min(counts))]
+	fewest := slices.Min(counts)
+	r := refused[slices.Index(counts, fewest)]
 	d.Subject = r.Answer
 	use := cmp.Or(last(r.Effects, (*history.Effect).Exists), last(r.Effects, func(*history.Effect) bool { return true }))
-	if use == nil {
+	switch {
+	case len(r.Commands) == 0:
 		d.addFault(l.outage(r.Arrival.Who, r.Arrival, r.Answer))
 		d.add(Finding{Kind: LimitUnchecked, Event: r.Answer})
-		return
+	case len(l.Queries) == 0:
+		d.add(Finding{Kind: limitNoQuery, Event: r.Answer})
+	case use == nil:
+		d.addFault(l.outage(r.Arrival.Who, r.Arrival, r.Answer))
+		d.add(Finding{Kind: LimitRefused, Event: r.Commands[len(r.Commands)-1], Count: fewest, Span: l.window()})
+	case !d.stuckCount(use, refused):
+		d.add(Finding{Kind: LimitRefused, Event: use.Event, Key: use.After.Name, Count: fewest, Span: l.window()})
 	}
-	key := use.After.Name
+}
+
+// stuckCount looks for the reason why the key that a refused call used was still full. It adds
+// the findings and reports whether there were any.
+func (d *Diagnosis) stuckCount(use *history.Effect, refused []*history.Request) bool {
+	l, key := d.log, use.After.Name
 	creation := last(l.keys[key], func(u *history.Effect) bool { return u.Seq <= use.Seq && u.Created() })
 	life := filter(l.keys[key], func(u *history.Effect) bool { return creation != nil && u.Seq > creation.Seq && u.Seq <= use.Seq })
-	renewals := filter(life, func(u *history.Effect) bool { return renews(u) })
+	renewals := filter(life, renews)
 	logged := filter(life, func(u *history.Effect) bool {
 		return slices.Contains(refused, u.Request) && u.Step > 0 && !u.Counted
 	})
-	counter := use.Exists() && strings.Trim(use.After.Value, "-0123456789") == ""
+	// A counter that is younger than the window is not expected to have reset.
+	oldCounter := use.Exists() && strings.Trim(use.After.Value, "-0123456789") == "" && creation != nil && use.T.Sub(creation.T) >= l.window()
 	switch clock := l.skewedClock(use.Event); {
-	case counter && use.After.Persistent():
+	case oldCounter && use.After.Persistent():
 		if crash := l.crash(creation.Who, cmp.Or(l.Send(creation.Msg), creation.Event), use.Event); crash != nil {
 			d.add(Finding{Kind: LimitNoExpire, Event: creation.Event, Other: crash, Key: key})
 		}
 		d.add(Finding{Kind: FindNoTTL, Event: creation.Event, Key: key})
-	case counter && len(renewals) > 0:
+	case oldCounter && len(renewals) > 0:
 		d.add(Finding{Kind: LimitRenewed, Event: renewals[0].Event, Key: key, Count: len(renewals)})
 	case len(logged) > 0:
 		d.add(Finding{Kind: LimitLogged, Event: logged[0].Event, Key: key, Count: len(logged)})
 	case clock != nil:
 		d.add(Finding{Kind: FindClock, Event: use.Event, Other: clock})
 	default:
-		d.add(Finding{Kind: LimitRefused, Event: use.Event, Key: key, Count: l.recentlyAdmitted(r), Span: l.window()})
+		return false
 	}
+	return true
 }
 
 // window returns the length of the limiter's window, or a second if the scenario has none.
@@ -168,13 +260,9 @@ func (l *trafficLog) window() trace.Duration {
 }
 
 // recentlyAdmitted counts the user's calls that were admitted in the window before a call's answer.
-func (l *trafficLog) recentlyAdmitted(call *history.Request) (n int) {
-	user, t := call.Arrival.Key, call.Answer.T
-	from := t.Add(-l.window())
-	for _, r := range l.Requests {
-		if len(r.Queries) > 0 && r.Arrival.Key == user && r.Arrival.T > from && r.Arrival.T <= t {
-			n++
-		}
-	}
-	return n
+func recentlyAdmitted(calls *admission.Log, call *history.Request, window trace.Duration) int {
+	end := call.Answer.T
+	return len(filter(calls.Calls, func(c *admission.Call) bool {
+		return c.Query != nil && c.User() == call.Arrival.Key && c.Arrival.T > end.Add(-window) && c.Arrival.T <= end
+	}))
 }

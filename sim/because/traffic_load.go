@@ -27,6 +27,8 @@ const (
 	LoadConflicts   = "load.conflicts"    // a write (Event) failed with a conflict
 	LoadCold        = "load.cold"         // a query (Event) was the first for its row
 
+	loadFailed = "load.failed" // a query (Event) followed a failed one (Other) for the same row
+
 	LoadSameTTL    = "load.same-ttl"    // all the expired keys had the same TTL (Span)
 	LoadProcessTTL = "load.process-ttl" // each client gave all its keys one TTL
 )
@@ -75,6 +77,8 @@ func (d *Diagnosis) overload() {
 		}
 	case LoadNoRedis:
 		d.addFault(found.Other)
+	case loadFailed:
+		d.addFault(l.outage(found.Other.Who, l.Query(found.Other.Msg).Send, found.Other))
 	case LoadExpired:
 		if slices.ContainsFunc(group, func(f Finding) bool { return f.Key != found.Key }) {
 			d.avalanche(group)
@@ -165,7 +169,7 @@ func (l *trafficLog) whyQueried(q *history.Query) Finding {
 		own = filter(q.Request.Effects, func(u *history.Effect) bool { return u.Seq < q.Send.Seq })
 	}
 	if len(own) == 0 && q.Request != nil {
-		if f.Other = l.outage(q.Request.Arrival.Who, q.Request.Arrival, q.Send); f.Other != nil {
+		if f.Other = l.outage(q.Request.Arrival.Who, q.Request.Arrival, q.Send); f.Other != nil && !l.isTable(f.Other.Who) {
 			f.Kind = LoadNoRedis
 			return f
 		}
@@ -205,6 +209,8 @@ func (l *trafficLog) whyQueried(q *history.Query) Finding {
 		if lookup != nil && lookup.Setter.Kind == trace.Expire {
 			f.Context = []*trace.Event{lookup.Setter.Event}
 		}
+	case len(earlier) > 0 && readFailed(earlier[len(earlier)-1]):
+		f.Kind, f.Other = loadFailed, earlier[len(earlier)-1].Result
 	case cached != nil && !cached.Exists() && cached.Setter.Changed():
 		return whyGone(cached.Setter, f)
 	case absent && (len(earlier) > 0 || len(own) > 0):
@@ -221,6 +227,9 @@ func (l *trafficLog) whyQueried(q *history.Query) Finding {
 	}
 	return f
 }
+
+// readFailed reports whether a read ended in an error.
+func readFailed(q *history.Query) bool { return q.Result != nil && !q.Result.OK }
 
 // whyGone completes the finding about a query whose key had been removed.
 func whyGone(removal *history.Effect, f Finding) Finding {

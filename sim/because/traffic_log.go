@@ -116,25 +116,31 @@ func (l *trafficLog) delayingFault(who string, from, to *trace.Event) *trace.Eve
 	})
 }
 
-// dataLoss returns the last event in the given range at which Redis may have lost writes, or nil.
-func (l *trafficLog) dataLoss(from, to *trace.Event) *trace.Event {
-	return last(l.faults, func(f *trace.Event) bool {
-		crashed := f.What == trace.WhatCrash && l.isNode(f.Who) && f.Data != trace.DataKeep
-		return between(f, from, to) && (crashed || f.Kind == trace.Promote || f.What == trace.WhatFlush || f.What == trace.WhatEvict)
-	})
+// dataLoss returns the last fault or promotion in the given range that changed a key, or nil. If
+// key is "", any key will do.
+func (l *trafficLog) dataLoss(from, to *trace.Event, key string) *trace.Event {
+	return eventOf(last(l.Effects, func(f *history.Effect) bool {
+		crashed := f.What == trace.WhatCrash && f.Data != trace.DataKeep
+		loses := crashed || f.Kind == trace.Promote || f.What == trace.WhatFlush || f.What == trace.WhatEvict
+		return loses && f.Changed() && between(f.Event, from, to) && (key == "" || f.After.Name == key)
+	}))
 }
 
-// outage returns the last fault before e that stopped a server or impaired one of the client's
-// links. It ignores faults that had healed by the time of the event passed as since, and returns
-// nil if none remains.
+// outage returns the last fault before e that stopped a server which the client uses, impaired one
+// of its links, or rejected one of its messages. It ignores faults that had ended by the time of
+// the event passed as since, and returns nil if none remains.
 func (l *trafficLog) outage(who string, since, e *trace.Event) *trace.Event {
 	return last(l.faults, func(f *trace.Event) bool {
-		server := l.isNode(f.Who) || slices.ContainsFunc(l.events[0].Tables, func(t trace.TableInfo) bool { return t.ID == f.Who })
-		linked := slices.ContainsFunc(f.Links, func(link string) bool {
-			from, to, _ := trace.ParseLink(link)
-			return from == who || to == who
-		})
-		if f.Seq > e.Seq || !server && !linked || f.What == trace.WhatClock || len(f.Keys) > 0 && f.What != trace.WhatCrash {
+		if f.Seq > e.Seq || f.What == trace.WhatClock || len(f.Keys) > 0 && f.What != trace.WhatCrash {
+			return false
+		}
+		if f.Msg != "" {
+			send := l.Send(f.Msg)
+			own := send != nil && send.From == who && (since.Kind != trace.Request || send.Request == since.Request)
+			return f.What == trace.WhatReject && own && f.Seq > since.Seq
+		}
+		server := (l.isNode(f.Who) || l.isTable(f.Who)) && l.hasSent(who, f.Who, e)
+		if !server && !touches(f.Links, who) {
 			return false
 		}
 		return f.Seq > since.Seq || !slices.ContainsFunc(l.events[f.Seq:since.Seq], func(h *trace.Event) bool {
@@ -143,17 +149,37 @@ func (l *trafficLog) outage(who string, since, e *trace.Event) *trace.Event {
 	})
 }
 
+// hasSent reports whether a client had sent a message to a server before e.
+func (l *trafficLog) hasSent(who, server string, e *trace.Event) bool {
+	return slices.ContainsFunc(l.events, func(s *trace.Event) bool {
+		return s.Kind == trace.Send && s.From == who && s.To == server && s.Seq < e.Seq
+	})
+}
+
+func (l *trafficLog) isTable(name string) bool {
+	return slices.ContainsFunc(l.events[0].Tables, func(t trace.TableInfo) bool { return t.ID == name })
+}
+
 func (l *trafficLog) isNode(name string) bool {
 	return slices.ContainsFunc(l.events[0].Nodes, func(n trace.NodeInfo) bool { return string(n.ID) == name })
 }
 
-// skewedClock returns the fault that had set a client's clock, if the command carries a Unix time.
+// skewedClock returns the fault that had set a client's clock, if the command carries a Unix time
+// and that client has sent one since the fault. Otherwise it returns nil.
 func (l *trafficLog) skewedClock(command *trace.Event) *trace.Event {
-	isTime := func(word string) bool { return len(word) >= 10 && strings.Trim(word, "0123456789") == "" }
-	if !slices.ContainsFunc(command.Cmd, func(arg string) bool { return slices.ContainsFunc(strings.FieldsFunc(arg, isSeparator), isTime) }) {
+	if !carriesTime(command) {
 		return nil
 	}
-	return last(l.faults, func(f *trace.Event) bool { return f.What == trace.WhatClock && !l.isNode(f.Who) && f.Seq < command.Seq })
+	return last(l.faults, func(f *trace.Event) bool {
+		return f.What == trace.WhatClock && slices.ContainsFunc(l.commands, func(e *trace.Event) bool {
+			return e.Who == f.Who && f.Seq < e.Seq && e.Seq <= command.Seq && carriesTime(e)
+		})
+	})
+}
+
+func carriesTime(command *trace.Event) bool {
+	isTime := func(word string) bool { return len(word) >= 10 && strings.Trim(word, "0123456789") == "" }
+	return slices.ContainsFunc(command.Cmd, func(arg string) bool { return slices.ContainsFunc(strings.FieldsFunc(arg, isSeparator), isTime) })
 }
 
 func isSeparator(r rune) bool {

@@ -3,6 +3,7 @@ package because
 import (
 	"cmp"
 	"slices"
+	"strconv"
 	"strings"
 
 	"lockstep/internal/history"
@@ -115,7 +116,7 @@ func (d *Diagnosis) lostMessage() {
 	r := l.Request(d.Violation.Request)
 	if r.Arrival.Op == trace.OpWrite {
 		d.add(Finding{Kind: LostWriteBehind, Event: r.Answer})
-		d.addFault(cmp.Or(l.dataLoss(r.Arrival, nil), l.crash(r.Arrival.Who, r.Arrival, nil)))
+		d.addFault(cmp.Or(l.dataLoss(r.Arrival, nil, ""), l.crash(r.Arrival.Who, r.Arrival, nil)))
 		return
 	}
 	refused := first(l.Queries, func(q *history.Query) bool {
@@ -140,9 +141,26 @@ func (d *Diagnosis) lostMessage() {
 func (l *trafficLog) trim(j *messagePath) *trace.Event {
 	return first(l.commands, func(e *trace.Event) bool {
 		trims := isCommand(e, "XTRIM") && e.Reply != "(integer) 0" || isCommand(e, "XDEL") && slices.Contains(e.Cmd, j.id) ||
-			isCommand(e, "XADD") && (hasArgument(e, "MAXLEN") || hasArgument(e, "MINID"))
+			isCommand(e, "XADD") && (hasArgument(e, "MINID") || l.outgrows(j, e))
 		return j.id != "" && e.Seq > j.stored.Seq && trims
 	})
+}
+
+// outgrows reports whether an XADD has a MAXLEN that leaves no room for the message's entry.
+func (l *trafficLog) outgrows(j *messagePath, add *trace.Event) bool {
+	i := slices.IndexFunc(add.Cmd, func(arg string) bool { return strings.EqualFold(arg, "MAXLEN") })
+	if i < 0 {
+		return false
+	}
+	newer := filter(l.commands, func(e *trace.Event) bool {
+		return isCommand(e, "XADD") && e.Seq > j.stored.Seq && e.Seq <= add.Seq && e.Cmd[1] == j.stored.Cmd[1]
+	})
+	for _, arg := range add.Cmd[i+1:] { // "=" or "~" may precede the length
+		if length, err := strconv.Atoi(arg); err == nil {
+			return len(newer) >= length
+		}
+	}
+	return false
 }
 
 func (d *Diagnosis) neverDelivered(j *messagePath) {
@@ -151,10 +169,14 @@ func (d *Diagnosis) neverDelivered(j *messagePath) {
 		return isCommand(e, "XGROUP") && hasArgument(e, "$") && e.Reply == "OK" && e.Seq > j.stored.Seq
 	})
 	unread := Finding{Kind: LostUnread, Event: j.stored}
-	switch loss, trim := l.dataLoss(j.stored, nil), l.trim(j); {
+	switch loss, trim := l.dataLoss(j.stored, nil, j.stored.Cmd[1]), l.trim(j); {
 	case isCommand(j.stored, "PUBLISH"):
 		d.addFault(last(l.faults, func(f *trace.Event) bool {
-			return f.Seq < j.stored.Seq && (f.What == trace.WhatCrash || len(f.Links) > 0)
+			affects := func(e *trace.Event) bool {
+				return isCommand(e, "SUBSCRIBE", "PSUBSCRIBE") && e.Seq < f.Seq &&
+					(f.What == trace.WhatCrash && (f.Who == e.Who || f.Who == string(e.Node)) || touches(f.Links, e.Who))
+			}
+			return f.Seq < j.stored.Seq && slices.ContainsFunc(l.commands, affects)
 		}))
 		d.add(Finding{Kind: LostNoSubscriber, Event: j.stored})
 	case loss != nil:
@@ -217,7 +239,7 @@ func (d *Diagnosis) neverReclaimed(j *messagePath, read *trace.Event) {
 	claim := last(later, func(e *trace.Event) bool {
 		return isCommand(e, "XAUTOCLAIM", "XCLAIM", "XPENDING") || isCommand(e, "XREADGROUP") && !hasArgument(e, ">")
 	})
-	switch loss, trim := l.dataLoss(read, nil), l.trim(j); {
+	switch loss, trim := l.dataLoss(read, nil, j.stored.Cmd[1]), l.trim(j); {
 	case removal != nil:
 		d.add(Finding{Kind: LostConsumer, Event: removal})
 	case loss != nil:
@@ -293,7 +315,7 @@ func (d *Diagnosis) redelivered(j *messagePath, effect *history.Query) {
 		d.addFault(l.delayingFault(delivery.To, delivery, again))
 		d.add(Finding{Kind: TwiceClaimed, Event: read, Other: l.readBy(delivery)})
 	case again.To != delivery.To:
-		d.addFault(l.dataLoss(delivery, again))
+		d.addFault(l.dataLoss(delivery, again, ""))
 		d.add(Finding{Kind: TwiceBroadcast, Event: read, Other: l.readBy(delivery)})
 	default:
 		d.add(Finding{Kind: TwiceReread, Event: read})

@@ -51,7 +51,7 @@ func (d *Diagnosis) staleRead() {
 	switch {
 	case commit == nil || commit.Seq > read.Arrival.Seq:
 		d.add(Finding{Kind: StaleUncommitted, Event: write.Answer})
-		d.addFault(l.dataLoss(write.Arrival, read.Answer))
+		d.addFault(l.dataLoss(write.Arrival, read.Answer, ""))
 	case hit == nil:
 		d.staleWithoutRedis(read, commit)
 	case hit.Setter.Seq > commit.Seq:
@@ -70,9 +70,10 @@ func (d *Diagnosis) staleWithoutRedis(read *history.Request, commit *trace.Event
 		open := q.Request != nil && q.Request.Answer != nil && q.Request.Answer.Seq > read.Arrival.Seq
 		return open && q.Result != nil && q.Result.Who == read.Arrival.Who && q.Result.Key == commit.Key && q.Result.Seq < commit.Seq
 	})
-	if shared != nil {
+	switch {
+	case shared != nil:
 		d.add(Finding{Kind: StaleJoined, Event: shared.Result, Other: commit})
-	} else {
+	case first(read.Effects, (*history.Effect).Exists) == nil: // otherwise Redis may hold the value in another encoding
 		d.add(Finding{Kind: StaleMemory, Event: read.Answer, Other: commit})
 	}
 }
@@ -81,7 +82,11 @@ func (d *Diagnosis) staleWithoutRedis(read *history.Request, commit *trace.Event
 func (d *Diagnosis) lateStore(store *history.Effect, write *history.Request, commit *trace.Event) {
 	l, key := d.log, store.After.Name
 	if store.Request == nil || len(store.Request.Queries) == 0 {
-		if loss := l.dataLoss(commit, d.Subject); loss != nil {
+		loss := l.dataLoss(commit, d.Subject, key)
+		if loss == nil && store.Command == nil {
+			loss = l.crash(string(store.Node), commit, store.Event)
+		}
+		if loss != nil {
 			d.addFault(loss) // a restart or a replica brought the value back
 			return
 		}
@@ -107,7 +112,7 @@ func (d *Diagnosis) lateStore(store *history.Effect, write *history.Request, com
 	case newer != nil && !store.Previous.Exists():
 		found.Kind, found.Other = StaleErased, store.Previous.Setter.Event
 		found.Context = append(found.Context, newer.Event)
-		d.addFault(l.dataLoss(newer.Event, store.Event))
+		d.addFault(l.dataLoss(newer.Event, store.Event, key))
 	case lastDelete != nil && lastDelete.Seq < commit.Seq:
 		found.Kind, found.Event, found.Other = StaleDeletedFirst, lastDelete.Event, store.Event
 	case len(deletes) > 1:

@@ -149,7 +149,7 @@ func (d *Diagnosis) lockWait(r *history.Request, key string, end *trace.Event) b
 		d.add(Finding{Kind: WaitDead, Event: taken.Event, Other: crash, Key: key})
 		if held := l.keyAt(key, cmp.Or(eventOf(freed), end)); held.After.Persistent() {
 			d.add(Finding{Kind: FindNoTTL, Event: taken.Event, Key: key})
-		} else if !taken.After.Persistent() {
+		} else if !taken.After.Persistent() && (freed == nil || freed.Kind == trace.Expire) {
 			d.add(Finding{Kind: WaitLongTTL, Event: taken.Event, Key: key, Span: taken.TTL()})
 		}
 		return true

@@ -26,6 +26,7 @@ func (s *search) explainWait(w *Why) {
 	s.rejected(c, wait, true)
 	s.pausedWithKey(wait)
 	s.orphanedKeys(wait)
+	s.unconfirmedKeys(wait)
 	s.unreachable(wait.Who, c.Nodes, wait.From)
 	if len(s.found) < maxCauses {
 		s.lostVotes(wait)
@@ -134,17 +135,23 @@ func (s *search) pausedWithKey(wait *Wait) {
 				e.T <= wait.From && e.T+trace.Time(e.Lasts) > wait.From
 		})
 		set := s.last(func(e *trace.Event) bool {
-			return e.Kind == trace.Exec && e.Who == who && e.Purpose == trace.ToAcquire && e.OK && len(e.Keys) > 0 && e.T <= wait.From
+			return e.Kind == trace.Exec && e.Who == who && e.Purpose == trace.ToAcquire && e.OK && leavesKey(e, c.Key) && e.T <= wait.From
 		})
 		if f == nil || set == nil || who == wait.Who {
 			continue
 		}
-		for _, k := range s.keyCopies(c, c.Key, set.Keys[0].Value) {
+		for _, k := range s.keyCopies(c, c.Key, commandKey(set, c.Key).Value) {
 			if k.removal == nil || k.removal.T > wait.From {
 				s.add(Cause{Kind: PausedWithKey, Who: who, Nodes: []trace.NodeID{k.node}, Event: f})
 			}
 		}
 	}
+}
+
+// commandKey returns the state of the named key after a command, or else of its first key. A
+// script may also touch other keys, such as a fencing counter.
+func commandKey(e *trace.Event, name string) *trace.Key {
+	return &e.Keys[max(0, slices.IndexFunc(e.Keys, func(k trace.Key) bool { return k.Name == name }))]
 }
 
 // lostVotes looks for acquire requests, or replies to them, that were lost.
@@ -269,7 +276,7 @@ func (s *search) failedQuorums(wait *Wait) {
 		case e.Why == trace.WhyTooLate && e.Who == wait.Who:
 			s.add(Cause{Kind: TooLate, Who: e.Who, Event: e})
 			return
-		case e.Why != trace.WhyNoMajority:
+		case e.Why != trace.WhyNoMajority, len(e.Acks) == 0: // a client without a vote has split nothing
 		case first == nil:
 			first = e
 		case e.Who != first.Who:

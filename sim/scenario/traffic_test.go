@@ -17,6 +17,24 @@ table: {rows: {1..3: 100}}
 traffic: {requests: [{op: read, key: 1..3}]}
 `
 
+// A wrong parameter must be reported as such, and not make a request handler look like a lock.
+func TestHasTrafficDespiteAMistake(t *testing.T) {
+	s, err := scenario.Parse("load.yaml", []byte(trafficFile))
+	if err != nil {
+		t.Fatal(err)
+	}
+	var library scenario.Library
+	if err := library.Add(s); err != nil {
+		t.Fatal(err)
+	}
+	for _, p := range []run.Param{{Name: "traffic.requests.0.rat", Value: "3"}, {Name: "traffic.requests.0.count", Value: "2000"}} {
+		r := &run.Run{Scenario: "load", Params: []run.Param{p}}
+		if _, err := s.Compile(r.Params); err == nil || !library.HasTraffic(r) {
+			t.Errorf("%s: got the error %v, and HasTraffic %t", p.Name, err, library.HasTraffic(r))
+		}
+	}
+}
+
 func TestTrafficMistakes(t *testing.T) {
 	s, err := scenario.Parse("load.yaml", []byte(trafficFile))
 	if err != nil {

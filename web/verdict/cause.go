@@ -1,6 +1,7 @@
 package verdict
 
 import (
+	"cmp"
 	"slices"
 	"strconv"
 	"strings"
@@ -85,6 +86,12 @@ func (x *explainer) describeCause(cause *because.Cause) string {
 	case because.LastFault:
 		args = append(args, "fault", x.narration(e))
 	}
+	if e := cause.Event; e != nil && e.Kind == trace.Exec && because.IsProgram(x.events[0], e.Who) {
+		args = append(args, "cmd", x.operation(e, cmp.Or(because.SendOf(x.events, e.Msg), e)))
+	}
+	if e := cause.Event; e != nil && e.Why == trace.WhyNotCopied {
+		args = append(args, x.attemptCounts(e)...)
+	}
 	if len(cause.Nodes) > 1 {
 		key = x.form(key, ".many")
 	}
@@ -113,6 +120,20 @@ func (x *explainer) describeCause(cause *because.Cause) string {
 		key = x.form(key, ".ever")
 	}
 	return x.phrases.Say(key, args...)
+}
+
+// attemptCounts returns, as phrase arguments, how many attempts a client made and how many of
+// them ended like the given one.
+func (x *explainer) attemptCounts(decision *trace.Event) []string {
+	attempts, alike := 0, 0
+	for _, e := range x.events {
+		if e.Kind == trace.Decide && e.Who == decision.Who && e.Activity == "" {
+			if attempts++; e.Why == decision.Why {
+				alike++
+			}
+		}
+	}
+	return []string{"n", strconv.Itoa(alike), "attempts", strconv.Itoa(attempts)}
 }
 
 // describeMessage names the request or reply that a fault hit.

@@ -36,7 +36,7 @@ func (x *explainer) explainOK() {
 		x.say("verdict.held.shared")
 	case len(names) == 1:
 		x.say("verdict.held.same", "who", names[0])
-	case sequential && (len(x.unlockedPrograms()) > 0 || x.admittedBySharedKey()):
+	case sequential && (len(x.unlockedPrograms()) > 0 || slices.ContainsFunc(names, x.neverLocked)):
 		x.say("verdict.held.unlocked", "names", words.List(x.phrases, names))
 	case sequential:
 		x.say("verdict.held", "names", words.List(x.phrases, names))

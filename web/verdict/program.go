@@ -41,10 +41,11 @@ func (x *explainer) unlockedPrograms() (names []string) {
 	return names
 }
 
-// admittedBySharedKey reports whether a key that is not a mutex, such as a counter, admitted a
-// program.
-func (x *explainer) admittedBySharedKey() bool {
-	return x.first(func(e *trace.Event) bool { return e.Kind == trace.Enter && e.Key != "" }) != nil
+// neverLocked reports whether a client entered through a key that is not a mutex, such as a
+// counter, or is a program that never held a lock.
+func (x *explainer) neverLocked(who string) bool {
+	shared := x.first(func(e *trace.Event) bool { return e.Kind == trace.Enter && e.Who == who && e.Key != "" })
+	return shared != nil || because.IsProgram(x.events[0], who) && !x.programAcquired(who)
 }
 
 // addErrorOnDenial quotes the first program that reported an error when it found the lock held.

@@ -179,11 +179,12 @@ func (x *explainer) describeFinding(d *because.Diagnosis, f because.Finding, sha
 		key = x.form(key, ".one")
 	}
 	args := slices.Concat(shared, []string{
-		"who", cmp.Or(e.Who, e.To), "cmd", x.operation(d, e), "t", x.exactTime(e.T), "row", narrate.Value(e.Key),
+		"who", cmp.Or(e.Who, e.To), "cmd", x.operation(e, d.Source(e)), "t", x.exactTime(e.T), "row", narrate.Value(e.Key),
 		"key", "“" + narrate.Value(f.Key) + "”", "n", strconv.Itoa(f.Count), "for", words.Rounded(x.phrases, f.Span),
+		"error", quoted(because.ErrorReply(e)),
 	})
 	if o := f.Other; o != nil {
-		args = append(args, "with", cmp.Or(o.Who, o.To), "other", x.operation(d, o), "t2", x.exactTime(o.T), "row2", narrate.Value(o.Key))
+		args = append(args, "with", cmp.Or(o.Who, o.To), "other", x.operation(o, d.Source(o)), "t2", x.exactTime(o.T), "row2", narrate.Value(o.Key))
 	}
 	return x.phrases.Say(key, args...)
 }
@@ -207,8 +208,8 @@ func (x *explainer) exactTime(t trace.Time) string {
 	return words.Span(x.phrases, trace.Duration(t)/trace.Millisecond*trace.Millisecond)
 }
 
-// operation names a command or a query with its line, as in "SET on line 12".
-func (x *explainer) operation(d *because.Diagnosis, e *trace.Event) string {
+// operation names a command or a query with the line of its source event, as in "SET on line 12".
+func (x *explainer) operation(e, source *trace.Event) string {
 	name := "db." + e.Op
 	if len(e.Cmd) > 0 {
 		name = narrate.Value(strings.ToUpper(e.Cmd[0]))
@@ -221,7 +222,7 @@ func (x *explainer) operation(d *because.Diagnosis, e *trace.Event) string {
 	case e.Kind == trace.Send && e.Reply != "": // a pub/sub message from the server
 		return x.phrases.Say("verdict.traffic.subscription")
 	}
-	if source := d.Source(e); source.Line > 0 {
+	if source.Line > 0 {
 		return x.phrases.Say("verdict.traffic.command", "command", name, "line", words.SourceLine(source.File, source.Line))
 	}
 	return name

@@ -1,5 +1,5 @@
 // fails: 3
-// says: a call was refused
+// says: answered without a query
 // blames: redis.eval
 
 import { randomUUID } from "node:crypto";

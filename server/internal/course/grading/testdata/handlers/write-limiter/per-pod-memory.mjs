@@ -1,5 +1,5 @@
 // fails: 1
-// says: the clients shared no limit
+// says: without a count from Redis
 // blames: db.get
 
 import { db } from "lockstep";

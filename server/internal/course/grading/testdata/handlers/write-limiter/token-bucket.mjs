@@ -1,5 +1,5 @@
 // fails: 1
-// says: without counting every call
+// says: including any burst or refill
 
 import { createClient } from "redis";
 import { db } from "lockstep";

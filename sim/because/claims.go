@@ -1,0 +1,118 @@
+package because
+
+import (
+	"cmp"
+	"slices"
+	"strconv"
+
+	"lockstep/internal/history"
+	"lockstep/sim/trace"
+)
+
+// Causes that concern a program's claim: an entry in a counter or a collection, which it uses
+// in place of a lock key.
+const (
+	counterReset = "counter-reset" // a client without a permit moved the counter back
+	tickMarkers  = "tick-markers"  // the two runs of a tick added different members to one key
+	tickLate     = "tick-late"     // the second client was paused when the first one claimed the tick
+)
+
+// claimBefore returns the effect with which a program last changed a counter or a collection
+// before entering the critical section. It returns nil if there is none since its previous entry,
+// or if that effect removed the key.
+func claimBefore(h *history.History, enter *trace.Event, matches func(*history.Effect) bool) *history.Effect {
+	since := 0
+	for _, s := range h.Sections {
+		if s.Enter.Who == enter.Who && s.End != nil && s.End.Seq < enter.Seq {
+			since = s.End.Seq
+		}
+	}
+	claim := last(h.Effects, func(f *history.Effect) bool {
+		return f.Command != nil && f.Who == enter.Who && since < f.Seq && f.Seq < enter.Seq && f.Changed() && matches(f)
+	})
+	if !claim.Exists() {
+		return nil
+	}
+	return claim
+}
+
+func addsMember(f *history.Effect) bool {
+	return history.IsCollection(f.After.Value) && (f.Created() || f.Step > 0)
+}
+
+// hasClaim reports whether a program that holds no lock key entered with a permit, or with a
+// marker for a tick. An Enter event does not name a semaphore that its own client has created.
+func hasClaim(h *history.History, start, enter *trace.Event) bool {
+	isCron := Resource(start, enter.Resource).Kind == trace.ResourceCron
+	return claimBefore(h, enter, func(f *history.Effect) bool {
+		return isCron && addsMember(f) || slices.ContainsFunc(h.Sections, func(s *history.Section) bool { return s.Enter.Key == f.After.Name })
+	}) != nil
+}
+
+// resetCounter looks for a command that made room in a counter although its sender had taken no
+// permit. It considers the time since the oldest of the current holders entered.
+func (s *search) resetCounter(enter *trace.Event) {
+	h := history.Read(s.past)
+	grant := claimBefore(h, enter, func(f *history.Effect) bool { return f.After.Name == enter.Key })
+	oldest := first(h.Sections, func(open *history.Section) bool { return open.End == nil && open.Enter.Resource == enter.Resource })
+	if grant == nil || grant.Step == 0 || history.IsCollection(grant.After.Value) || oldest == nil {
+		return
+	}
+	took := func(who string, before int) bool {
+		return slices.ContainsFunc(h.Effects, func(f *history.Effect) bool {
+			return f.Who == who && f.Seq < before && f.After.Name == enter.Key && (f.Created() || f.Step == grant.Step)
+		})
+	}
+	reset := last(h.Effects, func(f *history.Effect) bool {
+		return f.Command != nil && f.After.Name == enter.Key && between(f.Event, oldest.Enter, grant.Event) &&
+			f.Modified() && movesAgainst(f, grant.Step) && s.client(f.Who) != nil && !took(f.Who, f.Seq)
+	})
+	if reset != nil {
+		s.add(Cause{Kind: counterReset, Who: oldest.Enter.Who, With: reset.Who, Key: enter.Key, Event: reset.Event})
+	}
+}
+
+// movesAgainst reports whether an effect moved a number in the direction opposite to step.
+func movesAgainst(f *history.Effect, step int) bool {
+	from, fromErr := strconv.Atoi(f.Before.Value)
+	to, toErr := strconv.Atoi(f.After.Value)
+	return fromErr == nil && toErr == nil && cmp.Compare(to, from) == -step
+}
+
+// lostInFailover returns the last promotion of a node whose copy of a key differed from the old
+// primary's, or nil.
+func (s *search) lostInFailover(key string) *trace.Event {
+	return eventOf(last(history.Read(s.past).Effects, func(f *history.Effect) bool { return f.Kind == trace.Promote && f.After.Name == key }))
+}
+
+// differentMarkers explains a tick that two programs ran after each had added its own member to
+// one collection. It reports whether they did.
+func (s *search) differentMarkers(earlier, later string, ranAt trace.Time) bool {
+	h := history.Read(s.past)
+	enterA := s.last(func(e *trace.Event) bool { return e.Kind == trace.Enter && e.Who == earlier && e.T <= ranAt })
+	enterB := s.lastEnter(later)
+	if enterA == nil || enterB == nil || enterA == enterB {
+		return false
+	}
+	a, b := claimBefore(h, enterA, addsMember), claimBefore(h, enterB, addsMember)
+	if a == nil || b == nil || a.Lease != b.Lease {
+		return false
+	}
+	added := func(f *history.Effect) []string {
+		return missingFrom(history.Members(f.Before.Value), history.Members(f.After.Value))
+	}
+	if slices.Equal(added(a), added(b)) { // the first marker was removed
+		return false
+	}
+	s.lateForTick(later, a.Event, b.Event)
+	s.add(Cause{Kind: tickMarkers, Who: earlier, With: later, Key: a.After.Name, Event: b.Event, Gone: a.Event})
+	return true
+}
+
+// lateForTick looks for a pause that held a client from before another claimed a tick until it
+// made its own claim.
+func (s *search) lateForTick(who string, theirs, own *trace.Event) {
+	if f := s.fault(trace.WhatPause, who, 0, theirs.T); f != nil && theirs.T < f.T.Add(f.Lasts) && f.T.Add(f.Lasts) <= own.T {
+		s.add(Cause{Kind: tickLate, Who: who, Event: f})
+	}
+}

@@ -1,0 +1,47 @@
+package because
+
+import (
+	"cmp"
+	"slices"
+
+	"lockstep/sim/trace"
+)
+
+// Causes of a wait that WAIT prolonged. Their Event is the first attempt that it failed.
+const (
+	unconfirmed = "unconfirmed" // too few replicas confirmed the key in time
+	noReplica   = "no-replica"  // the promoted primary had no replica left
+)
+
+// unconfirmedKeys looks for attempts that set the key, but failed because WAIT reported too few
+// replicas. They explain a wait only if they are at least half of its attempts.
+func (s *search) unconfirmedKeys(wait *Wait) {
+	attempts := filter(s.past, func(e *trace.Event) bool {
+		return e.Kind == trace.Decide && e.Who == wait.Who && e.T >= wait.From && !e.OK && e.Activity == ""
+	})
+	short := filter(attempts, func(e *trace.Event) bool { return e.Why == trace.WhyNotCopied && len(e.Acks) > 0 })
+	replied := s.last(func(e *trace.Event) bool { return e.Who == wait.Who && e.T >= wait.From && isCommand(e, "WAIT") })
+	if len(short) == 0 || 2*len(short) < len(attempts) || replied == nil {
+		return
+	}
+	failed := short[0]
+	cause := Cause{Kind: unconfirmed, Who: wait.Who, Nodes: slices.Clone(failed.Acks), Event: failed}
+	promotion := last(s.past[:failed.Seq], func(e *trace.Event) bool { return e.Kind == trace.Promote && e.Node == failed.Acks[0] })
+	if promotion != nil && s.aloneAt(promotion.Node, failed) {
+		cause.Kind = noReplica
+	}
+	s.add(cause)
+}
+
+// aloneAt reports whether every other node of a node's replication group was down at e.
+func (s *search) aloneAt(node trace.NodeID, e *trace.Event) bool {
+	group := func(n trace.NodeInfo) trace.NodeID { return cmp.Or(n.Follows, n.ID) }
+	own := s.start.Nodes[slices.IndexFunc(s.start.Nodes, func(n trace.NodeInfo) bool { return n.ID == node })]
+	return !slices.ContainsFunc(s.start.Nodes, func(n trace.NodeInfo) bool {
+		if n.ID == node || n.Role == trace.RoleSentinel || group(n) != group(own) {
+			return false
+		}
+		crash := s.fault(trace.WhatCrash, string(n.ID), 0, e.T)
+		return crash == nil || s.healed(crash, e.T)
+	})
+}
