@@ -13,35 +13,43 @@ import (
 // mapping of keys to texts. Missing keys fall back to English, so that users never see a bare
 // key. Errors name the file and line.
 func Phrases(tree fs.FS, lang string) (phrase.Catalog, error) {
-	all := make(phrase.Catalog)
-	if lang != phrase.Languages[0] {
-		english, _, err := readCatalog(tree, phrase.Languages[0])
-		if err != nil {
+	english, _, err := readCatalog(tree, phrase.Languages[0])
+	if err != nil {
+		return nil, err
+	}
+	return translate(english, tree, lang)
+}
+
+// Catalogs reads the phrases of every language.
+func Catalogs(tree fs.FS) (map[string]phrase.Catalog, error) {
+	english, _, err := readCatalog(tree, phrase.Languages[0])
+	if err != nil {
+		return nil, err
+	}
+	all := make(map[string]phrase.Catalog)
+	for _, lang := range phrase.Languages {
+		if all[lang], err = translate(english, tree, lang); err != nil {
 			return nil, err
 		}
-		all = english
+	}
+	return all, nil
+}
+
+// translate reads the catalog of a language, and fills its gaps from the English one.
+func translate(english phrase.Catalog, tree fs.FS, lang string) (phrase.Catalog, error) {
+	if lang == phrase.Languages[0] {
+		return english, nil
 	}
 	c, _, err := readCatalog(tree, lang)
 	if err != nil {
 		return nil, err
 	}
-	for key, text := range c {
-		all[key] = text
-	}
-	return all, nil
-}
-
-// Catalogs reads the phrases of every language.
-func Catalogs(tree fs.FS) (map[string]phrase.Catalog, error) {
-	all := make(map[string]phrase.Catalog)
-	for _, lang := range phrase.Languages {
-		c, err := Phrases(tree, lang)
-		if err != nil {
-			return nil, err
+	for key, text := range english {
+		if c[key] == "" {
+			c[key] = text
 		}
-		all[lang] = c
 	}
-	return all, nil
+	return c, nil
 }
 
 // readCatalog reads one language without fallback. It also returns each key's file and line.

@@ -11,6 +11,7 @@ import (
 	"testing"
 
 	"lockstep/lessons"
+	"lockstep/server/internal/tutor"
 	"lockstep/server/lesson"
 	"lockstep/sim/lock"
 	"lockstep/sim/world"
@@ -34,7 +35,7 @@ func contentWith(t *testing.T, files map[string]string) *content {
 
 // This test is not parallel, because it counts the allocations of the whole process.
 func TestStartupAllocations(t *testing.T) {
-	const limit = 2_300_000 // compiling the whole course would add two million
+	const limit = 2_000_000 // compiling the whole course would add more than two million
 	var before, after runtime.MemStats
 	runtime.ReadMemStats(&before)
 	s := serve(t)
@@ -77,6 +78,9 @@ func TestDeferredCourseMatchesCheckedCourse(t *testing.T) {
 		list := []any{l.Slug, l.Title, l.Summary, l.Part, l.Duration, l.Headings, l.Translations}
 		for _, b := range l.Blocks {
 			list = append(list, b.Kind, b.ID, b.Below, b.Folded)
+		}
+		if n := len(l.Scenes); n > 0 {
+			list = append(list, tutor.FindSection(l, l.Scenes[n-1].ID).ID)
 		}
 		return list
 	}

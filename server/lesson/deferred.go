@@ -3,6 +3,7 @@ package lesson
 import (
 	"errors"
 	"fmt"
+	"io/fs"
 	"maps"
 	"sync"
 
@@ -75,7 +76,7 @@ func (ld *loader) mayDefer(l *Lesson) bool {
 	if ld.options.Defer == nil || !ld.isBuiltIn(l.File) {
 		return false
 	}
-	text, err := readFile(ld.options.BuiltIn, l.File)
+	text, err := fs.ReadFile(ld.options.BuiltIn, l.File)
 	return err == nil && digestOf(text) == l.Digest
 }
 

@@ -36,6 +36,10 @@ func (c *compiler) renderFigure(w util.BufWriter, _ []byte, n ast.Node, entering
 		return ast.WalkContinue, nil
 	}
 	f := n.(*figure)
+	if c.textOnly {
+		_, err := w.WriteString(`<div class="player" id="` + template.HTMLEscapeString(f.scene.ID) + `"></div>`)
+		return ast.WalkContinue, err
+	}
 	draw := c.options.Still
 	if len(f.events) == 0 { // see Options.Defer
 		draw = func(*Scene, []trace.Event, phrase.Catalog) Frame { return Frame{} }

@@ -15,7 +15,7 @@ type loader struct {
 	traces   *traceCache
 	problems []error
 	deferred map[string]*deferredLesson // by slug
-	textOnly bool                       // leave out highlighting and glossary links, which [Lesson.Played] adds
+	textOnly bool                       // leave out figures, highlighting and glossary links, which [Lesson.Played] adds
 
 	targets    map[string]*document // by every path that a link may use
 	assets     map[string]bool      // regular files that are neither hidden nor behind a symbolic link

@@ -137,17 +137,17 @@ type Reader func(Value) error
 // and missing required keys are errors. Unknown top-level keys are skipped if they start with
 // x- or only define anchors.
 func (v Value) Fields(known map[string]Reader, required ...string) error {
-	names := slices.Sorted(maps.Keys(known))
+	names := func() []string { return slices.Sorted(maps.Keys(known)) }
 	if v.kind != kindMapping {
-		return v.expected("a mapping with the keys " + strings.Join(names, ", "))
+		return v.expected("a mapping with the keys " + strings.Join(names(), ", "))
 	}
 	for i, k := range v.keys {
 		read, ok := known[k.name]
-		if !ok && v.isRoot && (strings.HasPrefix(k.name, "x-") || v.items[i].definesAnchors() && Nearest(k.name, names) == "") {
+		if !ok && v.isRoot && (strings.HasPrefix(k.name, "x-") || v.items[i].definesAnchors() && Nearest(k.name, names()) == "") {
 			continue
 		}
 		if !ok {
-			return v.at(k).Errorf("unknown key %q; %s", k.name, cmp.Or(entryTypo(k.name), v.commaInText(i), Suggest(k.name, names)))
+			return v.at(k).Errorf("unknown key %q; %s", k.name, cmp.Or(entryTypo(k.name), v.commaInText(i), Suggest(k.name, names())))
 		}
 		if err := read(v.items[i]); err != nil {
 			return err
