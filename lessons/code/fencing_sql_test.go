@@ -17,8 +17,8 @@ func TestFencingSQL(t *testing.T) {
 	text, err := lessons.FS.ReadFile("fencing.en.md")
 	must(t, err)
 	statements := regexp.MustCompile("(?s)```sql\n(.*?)```").FindAllStringSubmatch(string(text), -1)
-	if len(statements) != 4 {
-		t.Fatalf("the lesson has %d SQL statements, want a plain and a strict write and read", len(statements))
+	if len(statements) != 2 {
+		t.Fatalf("the lesson has %d SQL statements, want a write and a read", len(statements))
 	}
 	db, err := sql.Open("sqlite", ":memory:")
 	must(t, err)
@@ -27,41 +27,39 @@ func TestFencingSQL(t *testing.T) {
 	_, err = db.Exec("CREATE TABLE report (id INTEGER PRIMARY KEY, body, fence, owner)")
 	must(t, err)
 	for _, tt := range []struct {
-		owner         string
-		token         any
-		plain, strict bool
+		owner    string
+		token    any
+		accepted bool
 	}{
-		{"A", 32, false, false},
-		{"A", 33, true, false},
-		{"B", 33, true, true},
-		{"C", 34, true, true},
-		{"C", 40, true, true},
-		{"A", nil, false, false},
+		{"A", 32, false},
+		{"A", 33, false},
+		{"B", 33, true},
+		{"C", 34, true},
+		{"C", 40, true},
+		{"A", nil, false},
 	} {
-		for i, want := range []bool{tt.plain, tt.plain, tt.strict, tt.strict} {
+		for _, statement := range statements {
 			_, err := db.Exec("REPLACE INTO report VALUES (7, '', 33, 'B')")
 			must(t, err)
-			result, err := db.Exec(statements[i][1], sql.Named("body", "new"), sql.Named("token", tt.token), sql.Named("owner", tt.owner))
+			result, err := db.Exec(statement[1], sql.Named("body", "new"), sql.Named("token", tt.token), sql.Named("owner", tt.owner))
 			must(t, err)
 			rows, err := result.RowsAffected()
 			must(t, err)
-			if got := rows == 1; got != want {
-				t.Errorf("token %v from %s: accepted = %t, want %t, by\n%s", tt.token, tt.owner, got, want, statements[i][1])
+			if got := rows == 1; got != tt.accepted {
+				t.Errorf("token %v from %s: accepted = %t, want %t, by\n%s", tt.token, tt.owner, got, tt.accepted, statement[1])
 			}
 		}
 	}
 
 	// A new holder's read must stop the old holder's write.
-	for i := 0; i < len(statements); i += 2 {
-		write, read := statements[i][1], statements[i+1][1]
-		_, err := db.Exec("REPLACE INTO report VALUES (7, 'old', 33, 'B')")
-		must(t, err)
-		var body string
-		must(t, db.QueryRow(read, sql.Named("token", 34), sql.Named("owner", "C")).Scan(&body))
-		result, err := db.Exec(write, sql.Named("body", "stale"), sql.Named("token", 33), sql.Named("owner", "B"))
-		must(t, err)
-		if rows, _ := result.RowsAffected(); body != "old" || rows != 0 {
-			t.Errorf("read %q, and a stale write changed %d rows after\n%s", body, rows, read)
-		}
+	write, read := statements[0][1], statements[1][1]
+	_, err = db.Exec("REPLACE INTO report VALUES (7, 'old', 33, 'B')")
+	must(t, err)
+	var body string
+	must(t, db.QueryRow(read, sql.Named("token", 34), sql.Named("owner", "C")).Scan(&body))
+	result, err := db.Exec(write, sql.Named("body", "stale"), sql.Named("token", 33), sql.Named("owner", "B"))
+	must(t, err)
+	if rows, _ := result.RowsAffected(); body != "old" || rows != 0 {
+		t.Errorf("read %q, and a stale write changed %d rows after\n%s", body, rows, read)
 	}
 }

@@ -10,10 +10,10 @@ test("the store takes what is as new as the newest that it has seen", async () =
     const before = await client.get("{report}");
     const body = `by ${number}`;
     if (taken) {
-      await write(client, body, number);
+      await write(client, body, { fence: number, owner: "A" });
       assert.equal(await client.get("{report}"), body);
     } else {
-      await assert.rejects(write(client, body, number), StaleError, `${number} is taken`);
+      await assert.rejects(write(client, body, { fence: number, owner: "A" }), StaleError, `${number} is taken`);
       assert.equal(await client.get("{report}"), before);
     }
   }
@@ -21,16 +21,29 @@ test("the store takes what is as new as the newest that it has seen", async () =
 
 test("who reads shows its number, and shuts out who came before", async () => {
   await client.flushAll();
-  const { fence: a } = await acquire(client, 60_000);
+  const a = await acquire(client, 60_000);
   assert.ok((await client.pTTL("lock:{report}")) > 0);
   assert.equal(await acquire(client, 60_000), null);
   await client.pExpire("lock:{report}", 0);
-  const { fence: b } = await acquire(client, 60_000);
-  assert.deepEqual([a, b], [1, 2]);
+  const b = await acquire(client, 60_000);
+  assert.deepEqual([a.fence, b.fence], [1, 2]);
   assert.equal(await read(client, b), "");
   await assert.rejects(write(client, "A's", a), StaleError);
   await assert.rejects(read(client, a), StaleError);
   await write(client, "B's", b);
+  assert.equal(await read(client, b), "B's");
+});
+
+test("a token that Redis issues twice works only for the owner that used it first", async () => {
+  await client.flushAll();
+  const a = await acquire(client, 60_000);
+  await client.del(["lock:{report}", "fence:lock:{report}"]); // a failover loses the key and the increment
+  const b = await acquire(client, 60_000);
+  assert.equal(a.fence, b.fence);
+  assert.equal(await read(client, b), "");
+  await assert.rejects(read(client, a), StaleError);
+  await write(client, "B's", b);
+  await assert.rejects(write(client, "A's", a), StaleError);
   assert.equal(await read(client, b), "B's");
 });
 

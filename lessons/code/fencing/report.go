@@ -52,28 +52,37 @@ func Acquire(
 
 // part write
 
-// ErrStale means the store has seen a higher token.
+// ErrStale means the store has seen a higher token, or the same
+// token from another owner.
 var ErrStale = errors.New("stale fencing token")
 
-// The store rejects a lower token and accepts an equal or higher one.
-var writeScript = redis.NewScript(`
+var storeKeys = []string{"{report}", "{report}:fence", "{report}:owner"}
+
+// The store accepts a higher token, or an equal one from the same
+// owner. A failover can make Redis issue one token to two clients.
+const checkFence = `
+local fence = tonumber(ARGV[1])
 local highest = tonumber(redis.call("get", KEYS[2]) or "0")
-if tonumber(ARGV[1]) < highest then
+local owner = redis.call("get", KEYS[3]) or ""
+if fence < highest or (fence == highest and ARGV[2] ~= owner) then
   return false
 end
-redis.call("set", KEYS[2], ARGV[1])
-return redis.call("set", KEYS[1], ARGV[2])`)
+redis.call("mset", KEYS[2], ARGV[1], KEYS[3], ARGV[2])
+`
 
-// Write replaces the report unless the token is stale.
-func Write(
-	ctx context.Context, rdb *redis.Client, body string, fence int64,
+var writeScript = redis.NewScript(
+	checkFence + `return redis.call("set", KEYS[1], ARGV[3])`)
+
+// WriteAs replaces the report unless the token is stale.
+func WriteAs(
+	ctx context.Context, rdb *redis.Client,
+	owner string, fence int64, body string,
 ) error {
-	keys := []string{"{report}", "{report}:fence"}
-	err := writeScript.Run(ctx, rdb, keys, fence, body).Err()
-	if errors.Is(err, redis.Nil) {
+	cmd := writeScript.Run(ctx, rdb, storeKeys, fence, owner, body)
+	if errors.Is(cmd.Err(), redis.Nil) {
 		return ErrStale
 	}
-	return err
+	return cmd.Err()
 }
 
 // end
@@ -81,24 +90,18 @@ func Write(
 // part read
 
 // Reading records the token too, which fences off earlier holders.
-var readScript = redis.NewScript(`
-local highest = tonumber(redis.call("get", KEYS[2]) or "0")
-if tonumber(ARGV[1]) < highest then
-  return false
-end
-redis.call("set", KEYS[2], ARGV[1])
-return redis.call("get", KEYS[1]) or ""`)
+var readScript = redis.NewScript(
+	checkFence + `return redis.call("get", KEYS[1]) or ""`)
 
-// Read returns the report unless the token is stale.
-func Read(
-	ctx context.Context, rdb *redis.Client, fence int64,
+// ReadAs returns the report unless the token is stale.
+func ReadAs(
+	ctx context.Context, rdb *redis.Client, owner string, fence int64,
 ) (string, error) {
-	keys := []string{"{report}", "{report}:fence"}
-	body, err := readScript.Run(ctx, rdb, keys, fence).Text()
-	if errors.Is(err, redis.Nil) {
+	cmd := readScript.Run(ctx, rdb, storeKeys, fence, owner)
+	if errors.Is(cmd.Err(), redis.Nil) {
 		return "", ErrStale
 	}
-	return body, err
+	return cmd.Text()
 }
 
 // end
@@ -132,14 +135,34 @@ func Append(ctx context.Context, rdb *redis.Client, line string) error {
 	}
 	defer release(ctx, rdb, "lock:{report}", owner)
 
-	body, err := Read(ctx, rdb, fence)
+	body, err := ReadAs(ctx, rdb, owner, fence)
 	if err != nil {
 		return err
 	}
-	return Write(ctx, rdb, body+line+"\n", fence)
+	return WriteAs(ctx, rdb, owner, fence, body+line+"\n")
 }
 
 // end
+
+// Write is like [WriteAs] without an owner.
+//
+// Deprecated: It accepts a token that Redis has issued twice from both
+// clients. Use [WriteAs].
+func Write(
+	ctx context.Context, rdb *redis.Client, body string, fence int64,
+) error {
+	return WriteAs(ctx, rdb, "", fence, body)
+}
+
+// Read is like [ReadAs] without an owner.
+//
+// Deprecated: It accepts a token that Redis has issued twice from both
+// clients. Use [ReadAs].
+func Read(
+	ctx context.Context, rdb *redis.Client, fence int64,
+) (string, error) {
+	return ReadAs(ctx, rdb, "", fence)
+}
 
 // Number increments the token counter without acquiring the lock.
 //

@@ -37,19 +37,26 @@ export async function acquire(client, ttl) {
 
 export class StaleError extends Error {}
 
-// The store rejects a lower token and accepts an equal or higher one.
-const WRITE = `
+const keys = ["{report}", "{report}:fence", "{report}:owner"];
+
+// The store accepts a higher token, or an equal one from the same
+// owner. A failover can make Redis issue one token to two clients.
+const CHECK = `
+local fence = tonumber(ARGV[1])
 local highest = tonumber(redis.call("get", KEYS[2]) or "0")
-if tonumber(ARGV[1]) < highest then
+local owner = redis.call("get", KEYS[3]) or ""
+if fence < highest or (fence == highest and ARGV[2] ~= owner) then
   return false
 end
-redis.call("set", KEYS[2], ARGV[1])
-return redis.call("set", KEYS[1], ARGV[2])`;
+redis.call("mset", KEYS[2], ARGV[1], KEYS[3], ARGV[2])
+`;
 
-export async function write(client, body, fence) {
+const WRITE = CHECK + `return redis.call("set", KEYS[1], ARGV[3])`;
+
+export async function write(client, body, { fence, owner }) {
   const reply = await client.eval(WRITE, {
-    keys: ["{report}", "{report}:fence"],
-    arguments: [String(fence), body],
+    keys,
+    arguments: [String(fence), owner, body],
   });
   if (reply === null) throw new StaleError("stale fencing token");
 }
@@ -59,18 +66,12 @@ export async function write(client, body, fence) {
 // part read
 
 // Reading records the token too, which fences off earlier holders.
-const READ = `
-local highest = tonumber(redis.call("get", KEYS[2]) or "0")
-if tonumber(ARGV[1]) < highest then
-  return false
-end
-redis.call("set", KEYS[2], ARGV[1])
-return redis.call("get", KEYS[1]) or ""`;
+const READ = CHECK + `return redis.call("get", KEYS[1]) or ""`;
 
-export async function read(client, fence) {
+export async function read(client, { fence, owner }) {
   const body = await client.eval(READ, {
-    keys: ["{report}", "{report}:fence"],
-    arguments: [String(fence)],
+    keys,
+    arguments: [String(fence), owner],
   });
   if (body === null) throw new StaleError("stale fencing token");
   return body;
@@ -91,8 +92,8 @@ export async function append(client, line) {
   const lock = await acquire(client, 10_000);
   if (lock === null) return false;
   try {
-    const body = await read(client, lock.fence);
-    await write(client, `${body}${line}\n`, lock.fence);
+    const body = await read(client, lock);
+    await write(client, `${body}${line}\n`, lock);
     return true;
   } finally {
     await client

@@ -12,10 +12,10 @@ console.log("fencing token", fence);
 job.enter({ fence });
 try {
   await job.read();
-  const body = await read(client, fence);
+  const body = await read(client, lock);
   if (job.id === "A") job.block(4000); // a GC pause past the TTL
   await job.write({ fence });
-  await write(client, `${body}${job.id}\n`, fence);
+  await write(client, `${body}${job.id}\n`, lock);
 } catch (err) {
   console.error(String(err));
 }
