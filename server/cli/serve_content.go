@@ -167,7 +167,7 @@ func (c *content) verifyPrograms(data dataFlag) {
 			continue
 		}
 		for _, b := range l.Blocks {
-			if err := grading.Verify(lesson.Playing(c.library, engine), b); err != nil {
+			if err := grading.NewGrader(c.library, 1).Verify(lesson.Playing(c.library, engine), b); err != nil {
 				c.report(data, fmt.Sprintf("%s:%d: %s", l.File, b.Line, escape(err.Error())))
 			}
 		}

@@ -8,13 +8,16 @@ import (
 
 	"lockstep/server/internal/checking/explore"
 	"lockstep/server/internal/checking/faultsweep"
+	"lockstep/server/internal/checking/lockcheck"
 	"lockstep/sim/goal"
 	"lockstep/sim/run"
 	"lockstep/sim/run/runjson"
 	"lockstep/sim/strictyaml"
+	"lockstep/sim/trace"
 )
 
-// maxChecks limits the simulations that one submission can cause.
+// maxChecks limits the checks with a run of their own, and so the simulations that one
+// submission can cause. Checks of requirements all share one lock check.
 const maxChecks = 12
 
 // Exercise asks the learner for a program, which is graded by its behaviour.
@@ -32,11 +35,16 @@ type Exercise struct {
 	localizer
 }
 
-// Check is a run in which the learner's program must meet a goal.
+// Check is either a run in which the learner's program must meet a goal, or a list of
+// requirements for its lock.
 type Check struct {
 	Name template.HTML
-	Run  run.Run // excludes the learner's program
-	Goal *goal.Goal
+	Run  run.Run    // excludes the learner's program
+	Goal *goal.Goal // nil if the check has Requires, or only a TTL
+
+	Requires []lockcheck.ID // what a lock check must confirm; Run then serves only as the scenario
+	TTL      trace.Duration // the TTL that the lock must have in the run; 0 for any
+	MayThrow []string       // clients whose uncaught exception is not a failure in itself
 
 	Sweep *faultsweep.Sweep // faults under each of which the goal must also be met; nil for none
 }
@@ -72,11 +80,14 @@ func (c *compiler) readExercise(at location, text []byte) (*blockNode, error) {
 	if err != nil {
 		return nil, err
 	}
+	runs := 0
 	err = checks.Each("[{name: No faults, goal: writes(A)}]", func(v strictyaml.Value) error {
-		if len(x.Checks) == maxChecks {
-			return v.Errorf("too many checks; the limit is %d", maxChecks)
+		if _, ok := v.Get("requires"); !ok {
+			if runs++; runs > maxChecks {
+				return v.Errorf("too many checks with a goal or a ttl; the limit is %d", maxChecks)
+			}
 		}
-		check, err := c.readCheck(v, x.Run)
+		check, err := c.readCheck(v, x)
 		x.Checks = append(x.Checks, check)
 		return err
 	})
@@ -90,30 +101,51 @@ func (c *compiler) readExercise(at location, text []byte) (*blockNode, error) {
 }
 
 // readCheck reads a check and validates it by running it with the scenario's own lock or program.
-func (c *compiler) readCheck(v strictyaml.Value, base run.Run) (Check, error) {
-	check := Check{Run: base}
+func (c *compiler) readCheck(v strictyaml.Value, x *Exercise) (Check, error) {
+	check := Check{Run: x.Run}
 	var params []run.Param
-	var sweep strictyaml.Value // read last, because it names clients
+	var sweep, mayThrow strictyaml.Value // read last, because they name clients
 	err := v.Fields(map[string]strictyaml.Reader{
-		"name":   c.inline(&check.Name),
-		"params": readParams(&params),
-		"seed":   strictyaml.Into(&check.Run.Seed, parseSeed),
-		"goal":   strictyaml.Into(&check.Goal, parseGoal),
-		"faults": readActions(&check.Run.Actions),
-		"sweep":  func(v strictyaml.Value) error { sweep = v; return nil },
-	}, "name", "goal")
+		"name":      c.inline(&check.Name),
+		"params":    readParams(&params),
+		"seed":      strictyaml.Into(&check.Run.Seed, parseSeed),
+		"goal":      strictyaml.Into(&check.Goal, parseGoal),
+		"faults":    readActions(&check.Run.Actions),
+		"sweep":     func(v strictyaml.Value) error { sweep = v; return nil },
+		"may_throw": func(v strictyaml.Value) error { mayThrow = v; return nil },
+		"requires":  readRequirements(&check.Requires, x.Checks),
+		"ttl":       strictyaml.Into(&check.TTL, parseTTL),
+	}, "name")
+	switch {
+	case err != nil:
+	case len(check.Requires) > 0:
+		err = refuseRunKeys(v)
+	case check.Goal == nil && check.TTL == 0:
+		err = v.Errorf("missing goal; a check needs a goal, a ttl or requires")
+	}
 	if err != nil {
 		return check, err
 	}
-	check.Run.Params = mergeParams(base.Params, params)
+	check.Run.Params = mergeParams(x.Run.Params, params)
 	events, err := c.traces.get(&check.Run)
 	if err != nil && !errors.Is(err, errDeferred) {
 		return check, v.Errorf("%v", err)
+	}
+	if (len(check.Requires) > 0 || check.TTL > 0) && len(events) > 0 && events[0].HasTraffic() {
+		return check, v.Errorf("requires and ttl judge a lock around work(), so they need a scenario without traffic; use a goal")
+	}
+	if !mayThrow.IsZero() {
+		if err := readClients(&check.MayThrow, events)(mayThrow); err != nil {
+			return check, err
+		}
 	}
 	if !sweep.IsZero() {
 		if check.Sweep, err = readSweep(sweep, events); err != nil {
 			return check, err
 		}
+	}
+	if check.Goal == nil {
+		return check, nil
 	}
 	if err := check.Goal.Check(events); err != nil {
 		return check, v.Errorf("the goal %v", err)
@@ -146,7 +178,19 @@ func (x *Exercise) structure() string {
 		parts = append(parts, "explore_goal", x.ExploreGoal)
 	}
 	for _, check := range x.Checks {
-		parts = append(parts, "check", check.Run.Link(), check.Goal)
+		parts = append(parts, "check", check.Run.Link())
+		if check.Goal != nil {
+			parts = append(parts, check.Goal)
+		}
+		if len(check.Requires) > 0 {
+			parts = append(parts, "requires", check.Requires)
+		}
+		if check.TTL > 0 {
+			parts = append(parts, "ttl", check.TTL)
+		}
+		if len(check.MayThrow) > 0 {
+			parts = append(parts, "may_throw", check.MayThrow)
+		}
 		if check.Sweep != nil {
 			parts = append(parts, "sweep", *check.Sweep)
 		}

@@ -27,26 +27,31 @@ func readSweep(v strictyaml.Value, events []trace.Event) (*faultsweep.Sweep, err
 				return nil
 			})
 		},
-		"clients": func(v strictyaml.Value) error {
-			return v.Each("[A]", func(v strictyaml.Value) error {
-				name, err := v.Text()
-				if s.Clients = append(s.Clients, name); err != nil || len(events) == 0 {
-					return err
-				}
-				var names []string
-				for _, c := range events[0].Clients {
-					names = append(names, string(c.ID))
-				}
-				if !slices.Contains(names, name) {
-					return v.Errorf("no client %.40q in this run; available: %s", name, strings.Join(names, ", "))
-				}
-				return nil
-			})
-		},
+		"clients":   readClients(&s.Clients, events),
 		"may_throw": strictyaml.Into(&s.MayThrow, strictyaml.ParseBool),
 	}, "faults")
 	if err == nil && len(s.Faults) == 0 {
 		err = v.Errorf("a sweep needs at least one fault, as in {faults: [pause 3s, crash]}")
 	}
 	return s, err
+}
+
+// readClients reads a list of the clients of a run. events is as for readSweep.
+func readClients(to *[]string, events []trace.Event) strictyaml.Reader {
+	return func(v strictyaml.Value) error {
+		return v.Each("[A]", func(v strictyaml.Value) error {
+			name, err := v.Text()
+			if *to = append(*to, name); err != nil || len(events) == 0 {
+				return err
+			}
+			var names []string
+			for _, c := range events[0].Clients {
+				names = append(names, string(c.ID))
+			}
+			if !slices.Contains(names, name) {
+				return v.Errorf("no client %.40q in this run; available: %s", name, strings.Join(names, ", "))
+			}
+			return nil
+		})
+	}
 }

@@ -66,6 +66,16 @@ func TestExerciseErrors(t *testing.T) {
 		{"holds(A)", "holds(A), sweep: {faults: []}", "at least one fault"},
 		{"holds(A)", "holds(A), sweep: {faults: [crash], clients: [Z]}", `no client "Z"`},
 		{"holds(A)", "holds(A), sweep: {faults: [database-error]}", "needs a scenario with a table"},
+		{check, "{name: N}", "needs a goal, a ttl or requires"},
+		{check, "{name: N, requires: [crash-recovry]}", "did you mean crash-recovery?"},
+		{check, "{name: N, requires: []}", "at least one requirement"},
+		{check, "{name: N, requires: crash-recovery}", "a list, such as"},
+		{check, "{name: N, requires: [fail-closed]}, {name: M, requires: [fail-closed]}", "name each requirement once"},
+		{check, "{name: N, requires: [fail-closed], goal: holds(A)}", "cannot have goal"},
+		{check, "{name: N, requires: [fail-closed], params: {a: b}}", "cannot have params"},
+		{check, "{name: N, ttl: 0s}", "at least 1ms"},
+		{check, "{name: N, ttl: 5}", "5"},
+		{check, "{name: N, goal: holds(A), may_throw: [Z]}", `no client "Z"`},
 		{"id: x", "id: x\nexplore: [crush]", "crash"},
 	} {
 		_, err := loadPrograms(strings.Replace(programBlocks, c.old, c.new, 1), fakeOptions)

@@ -10,12 +10,13 @@ import (
 
 // checkPrograms runs the samples and exercises of the English lessons.
 func (c *checker) checkPrograms() {
+	grader := grading.NewGrader(c.library, 1)
 	for _, l := range c.course.Lessons(phrase.Languages[0]) {
 		if c.isTrusted(l.File) {
 			continue
 		}
 		for _, b := range l.Blocks {
-			if err := grading.Verify(c.play, b); err != nil {
+			if err := grader.Verify(c.play, b); err != nil {
 				c.addf(l.File, b.Line, "%v", err)
 			}
 		}

@@ -157,14 +157,15 @@ func (s *Site) gradeExercise(ctx context.Context, lang string, task *gradebook.T
 	case trimmed == strings.TrimSpace(task.Exercise.Solution):
 		return graded, sampleSolution
 	}
-	results, err := grading.Grade(s.programPlayer(ctx), task.Exercise.Checks, source)
+	results, err := s.grader.Grade(ctx, s.programPlayer(ctx), task.Exercise.Checks, source)
 	if err != nil {
 		return graded, err
 	}
 	failed := grading.FirstFailure(results)
 	graded.Passed = failed < 0
 	for i, result := range results {
-		if !result.Passed && result.Events != nil {
+		// A check that another failure kept from being judged is not a mistake of its own.
+		if !result.Passed && !result.DidNotRun() && (result.Unverified == nil || i == failed) {
 			graded.Failed = append(graded.Failed, i)
 		}
 	}

@@ -13,10 +13,11 @@ import (
 
 // checkResult is the result of one check of an exercise.
 type checkResult struct {
-	Passed  bool          `json:"passed"`
-	Reason  string        `json:"reason,omitempty"`  // what was expected, or why the program did not run
-	Failure *checkFailure `json:"failure,omitempty"` // nil if the check passed or has no trace
-	Run     *programRun   `json:"run,omitempty"`     // the run, which opens at the time of the failure
+	Passed    bool          `json:"passed"`
+	Unchecked bool          `json:"unchecked,omitempty"` // it could not be judged, so it did not pass
+	Reason    string        `json:"reason,omitempty"`    // what was expected, or why there is no verdict
+	Failure   *checkFailure `json:"failure,omitempty"`   // nil if the check passed or has no trace
+	Run       *programRun   `json:"run,omitempty"`       // the run, which opens at the time of the failure
 }
 
 // checkFailure describes the actual result of a failed check.
@@ -30,25 +31,38 @@ type checkFailure struct {
 
 // gradeProgram replies with every check, and with the run of the first one that failed.
 func (s *Site) gradeProgram(ctx context.Context, c phrase.Catalog, x *editorView, source string) (programReply, error) {
-	results, err := grading.Grade(s.programPlayer(ctx), x.Exercise.Checks, source)
+	play := s.programPlayer(ctx)
+	results, err := s.grader.Grade(ctx, play, x.Exercise.Checks, source)
 	if err != nil {
 		return programReply{}, err
 	}
 	failed := grading.FirstFailure(results)
-	shown := max(failed, 0)
-	reply := s.describeResult(c, &results[shown])
+	shown := results[max(failed, 0)]
+	if shown.Events == nil && shown.Problem == nil { // a lock check keeps no traces
+		replay, err := grading.Play(play, shown.Run)
+		if err != nil {
+			return programReply{}, err
+		}
+		shown.Events = replay.Events
+	}
+	reply := s.describeResult(c, &shown)
 	for i, result := range results {
 		reply.Checks = append(reply.Checks, s.describeExerciseCheck(c, x.Exercise.Checks[i], result))
 	}
-	reply.Run, reply.Solved = reply.Checks[shown].Run, failed < 0
+	if run := reply.Checks[max(failed, 0)].Run; run != nil {
+		reply.Run = run
+	}
+	reply.Solved = failed < 0
 	return reply, nil
 }
 
 func (s *Site) describeExerciseCheck(c phrase.Catalog, check lesson.Check, result grading.Result) checkResult {
-	described := checkResult{Passed: result.Passed, Run: s.describeRun(&result)}
-	f := feedback.Explain(c, check.Goal, result)
+	described := checkResult{Passed: result.Passed, Unchecked: result.Unverified != nil && result.Finding == nil, Run: s.describeRun(&result)}
+	f := feedback.OfCheck(c, check, result)
 	if f == nil {
-		if result.Problem != nil {
+		if result.Unverified != nil {
+			described.Reason = feedback.WhyUnverified(c, result.Unverified)
+		} else if result.Problem != nil {
 			described.Reason = describeProblem(c, result.Problem).Title
 		}
 		return described
@@ -57,7 +71,10 @@ func (s *Site) describeExerciseCheck(c phrase.Catalog, check lesson.Check, resul
 	if f.Line == 0 {
 		where = "feedback.when"
 	}
-	described.Reason, described.Run.At = f.Expected, f.At
+	if link := s.openableLink(result.Run); link != "" {
+		described.Run = &programRun{Link: link, At: f.At}
+	}
+	described.Reason = f.Expected
 	described.Failure = &checkFailure{
 		Actual: f.Actual, Cause: f.Cause, Line: f.Line, Time: time,
 		Where: c.Say(where, "line", strconv.Itoa(f.Line), "t", time),

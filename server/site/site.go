@@ -13,12 +13,14 @@ import (
 	"lockstep/server/habits"
 	"lockstep/server/internal/checking/exploreapi"
 	"lockstep/server/internal/classroom/classes"
+	"lockstep/server/internal/course/grading"
 	"lockstep/server/internal/ratelimit"
 	"lockstep/server/internal/tutor/model"
 	"lockstep/server/lesson"
 	"lockstep/server/playground"
 	"lockstep/server/room"
 	"lockstep/server/rooms"
+	"lockstep/server/runs"
 	"lockstep/sim/scenario"
 	"lockstep/web"
 	"lockstep/web/phrase"
@@ -95,6 +97,7 @@ type Site struct {
 	cache         *pageCache
 	viewers       sync.Map // *viewerData by language
 	knobs         *knobCache
+	grader        *grading.Grader
 	tokens        *rooms.TokenGate
 	mux           *http.ServeMux
 }
@@ -102,6 +105,7 @@ type Site struct {
 // New registers all routes. Pages are rendered on their first request.
 func New(c Config) (*Site, error) {
 	s := &Site{config: c, cache: newPageCache(), knobs: new(knobCache), mux: http.NewServeMux(), csrf: http.NewCrossOriginProtection()}
+	s.grader = grading.NewGrader(c.Library, runs.ProgramSlots())
 	var err error
 	if s.errorTemplate, err = parseTemplates("error.html"); err != nil {
 		return nil, err

@@ -57,6 +57,7 @@ interface ExerciseFailure {
 /** See server/site/exercise.go. */
 interface ExerciseCheck {
   passed: boolean;
+  unchecked?: boolean;
   reason?: string;
   failure?: ExerciseFailure;
   run?: ProgramRun;

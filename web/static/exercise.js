@@ -46,8 +46,8 @@ export function createChecks({ open, focus, reveal }) {
     show(reply) {
       graded = reply;
       buttons.forEach((button, i) => {
-        const { passed, reason, failure, run } = reply.checks?.[i] ?? {};
-        const state = passed === undefined ? "" : passed ? "passed" : "failed";
+        const { passed, unchecked, reason, failure, run } = reply.checks?.[i] ?? {};
+        const state = passed === undefined ? "" : passed ? "passed" : unchecked ? "unchecked" : "failed";
         const details = [reason, failure && words.actual.replace("{what}", () => failure.actual), failure?.where];
         button.disabled = !run;
         button.dataset.state = state;

@@ -1,4 +1,4 @@
-package lockcheck
+package lockcheck_test
 
 import (
 	"slices"
@@ -6,18 +6,19 @@ import (
 	"testing"
 
 	"lockstep/lessons"
+	"lockstep/server/internal/checking/lockcheck"
 	"lockstep/server/lesson"
 	"lockstep/sim/lock"
 	"lockstep/sim/world"
 )
 
 // shownAsWrong lists the findings of the samples that demonstrate a flaw on purpose.
-var shownAsWrong = map[string]ID{
-	"why-a-distributed-lock/charge.mjs": MutualExclusion,  // it has no lock
-	"the-first-lock/lock.mjs":           ReleaseAfterWork, // releasing is the next lesson
-	"do-you-need-redlock/cache.mjs":     FailClosed,       // "A lock that fails open"
-	"when-redlock-breaks/invoice.mjs":   TTLCoversWork,    // its driver blocks past the TTL
-	"fencing/report.mjs":                TTLCoversWork,    // its driver also blocks past the TTL
+var shownAsWrong = map[string]lockcheck.ID{
+	"why-a-distributed-lock/charge.mjs": lockcheck.MutualExclusion,  // it has no lock
+	"the-first-lock/lock.mjs":           lockcheck.ReleaseAfterWork, // releasing is the next lesson
+	"do-you-need-redlock/cache.mjs":     lockcheck.FailClosed,       // "A lock that fails open"
+	"when-redlock-breaks/invoice.mjs":   lockcheck.TTLCoversWork,    // its driver blocks past the TTL
+	"fencing/report.mjs":                lockcheck.TTLCoversWork,    // its driver also blocks past the TTL
 }
 
 func TestCourseIsClean(t *testing.T) {
@@ -26,7 +27,10 @@ func TestCourseIsClean(t *testing.T) {
 	}
 	engine := world.NewEngine()
 	defer engine.Close()
-	course := must(lesson.Load(lessons.FS, lesson.Options{Phrases: catalogs(), Source: lock.Source, Play: lesson.Playing(library(), engine)}))
+	course, err := lesson.Load(lessons.FS, lesson.Options{Phrases: lockcheck.Catalogs(), Source: lock.Source, Play: lesson.Playing(lockcheck.SharedLibrary(), engine)})
+	if err != nil {
+		t.Fatal(err)
+	}
 	programs := map[string]string{"default": lessons.DefaultProgram}
 	for _, l := range course.Lessons("en") {
 		if l.Part == "patterns" {
@@ -46,21 +50,20 @@ func TestCourseIsClean(t *testing.T) {
 	for name, source := range programs {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			var got, want []ID
-			var r *Report
+			var got, want []lockcheck.ID
+			options := lockcheck.Options{Workers: 2}
 			if name == "shared-locks/semaphore.mjs" {
-				r = checkWith(t, source, Options{Workers: 2, Permits: 2})
-			} else {
-				r = check(t, source)
+				options.Permits = 2
 			}
+			r := lockcheck.CheckWith(t, source, options)
 			for _, f := range r.Findings {
 				got = append(got, f.ID)
 			}
 			if id, ok := shownAsWrong[name]; ok {
-				want = []ID{id}
+				want = []lockcheck.ID{id}
 			}
 			if !slices.Equal(got, want) {
-				t.Errorf("got %v, want %v", summarize(r), want)
+				t.Errorf("got %v, want %v", lockcheck.Summarize(r), want)
 			}
 			if isSample := strings.HasSuffix(name, ".mjs"); !isSample && len(r.NotChecked) > 0 {
 				t.Errorf("did not check %v", r.NotChecked)

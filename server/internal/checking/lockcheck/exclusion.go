@@ -3,6 +3,7 @@ package lockcheck
 import (
 	"cmp"
 	"slices"
+	"strings"
 
 	"lockstep/sim/run"
 	"lockstep/sim/trace"
@@ -213,7 +214,7 @@ func (c *checker) probeExhaustedRetries() []result {
 	s := h.section(clientB)
 	// Once the original TTL has passed, a rival may rightly take over a lock whose value says
 	// that it is stale.
-	if s != nil && s.overlaps != nil && !s.excused && (s.enter.at < natural || s.held == 0) {
+	if s != nil && s.overlaps != nil && !s.excused && (s.enter.at < natural || s.held == 0 || tookBlindly(h, s)) {
 		h.run.Actions = filter(actions, func(a run.Action) bool { return a.At <= s.enter.at })
 		return c.judgeEntries(h)
 	}
@@ -226,6 +227,15 @@ func (c *checker) probeExhaustedRetries() []result {
 		results = append(results, c.probeLongWait(h, rival)...)
 	}
 	return append(results, confirm(MutualExclusion, h.arrival(clientB) != nil, "contention"))
+}
+
+// tookBlindly reports whether a client entered without ever learning who held the lock. However
+// long it has waited, it then cannot tell one stale holder from a series of live ones.
+func tookBlindly(h *history, s *section) bool {
+	return !slices.ContainsFunc(h.lockCommands(s.who, moment{}, s.enter), func(c *command) bool {
+		blind := c.isPlainSet() || c.name == "DEL" || c.name == "UNLINK" || c.name == "EXISTS"
+		return !blind || c.reply != "OK" && c.reply != "(nil)" && !strings.HasPrefix(c.reply, "(integer)")
+	})
 }
 
 // longWait returns the longest wait that fits within the limits of one run, estimated from the
@@ -253,7 +263,7 @@ func (c *checker) probeLongWait(short *history, rival role) []result {
 	}
 	h := c.play(plan{roles: []role{c.holder(takes), rival}, actions: actions, until: rival.arrive.Add(wait + settle)})
 	// A rival that has the key may have rightly taken over a lock whose value says that it is stale.
-	if s := h.section(clientB); s != nil && s.overlaps != nil && !s.excused && s.held == 0 {
+	if s := h.section(clientB); s != nil && s.overlaps != nil && !s.excused && (s.held == 0 || tookBlindly(h, s)) {
 		h.run.Actions = filter(actions, func(a run.Action) bool { return a.At <= s.enter.at })
 		return c.judgeEntries(h)
 	}

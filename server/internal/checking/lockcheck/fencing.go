@@ -81,6 +81,13 @@ func (c *checker) probeFencing() []result {
 			return judge("clock", plan{roles: []role{c.holder(0), next}, actions: []run.Action{ahead}})
 		},
 		func() []result {
+			var jumps []run.Action
+			for _, node := range c.nodes {
+				jumps = append(jumps, jumpClock(run.OfNode, node, 0, trace.Minute), jumpClock(run.OfNode, node, next.arrive.Add(-latency), -trace.Minute))
+			}
+			return judge("node-clock", plan{roles: []role{c.holder(0), next}, actions: jumps})
+		},
+		func() []result {
 			rival, jumps := c.later(clientB, c.section.leave.at, nextDay)
 			return judge("reset", plan{roles: []role{c.holder(0), rival}, actions: jumps})
 		},

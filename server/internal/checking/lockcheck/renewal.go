@@ -153,7 +153,11 @@ func (c *checker) probeReleaseDuringRenewal(step []*command) []result {
 	}
 	h := c.playLingering(step[0].sent.at.Sub(c.section.enter.at)+5*latency, "", delays...)
 	s, renewal := h.section(c.subject), h.find(step[0])
-	reached := s.finished() && renewal != nil && renewal.sent.precedes(s.leave) && s.leave.precedes(renewal.replied)
+	// Work that ends with a command of its own on that connection cannot end before the reply.
+	queued := func(cmd *command) bool {
+		return !cmd.onLock && cmd.node == renewal.node && renewal.sent.precedes(cmd.sent) && cmd.sent.precedes(renewal.replied)
+	}
+	reached := s.finished() && renewal != nil && renewal.sent.precedes(s.leave) && (s.leave.precedes(renewal.replied) || slices.ContainsFunc(h.commands, queued))
 	return append(c.judgeRenewalStops(h, "restarts"), confirm(RenewalStops, reached, "renewing"))
 }
 

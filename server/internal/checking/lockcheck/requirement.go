@@ -71,7 +71,7 @@ var table = []requirement{
 	},
 	{
 		id: OwnerOnlyRenewal, severity: Error, lesson: "the-watchdog",
-		probes: []*probe{simultaneousStart, betweenSteps, exhaustedRetries, halfOfNodes, staleHolder, longWork},
+		probes: []*probe{simultaneousStart, betweenSteps, exhaustedRetries, halfOfNodes, staleHolder, longWork, expiredKey},
 	},
 	{
 		id: UniqueToken, severity: Error, lesson: "releasing-safely",
@@ -99,7 +99,7 @@ var table = []requirement{
 	},
 	{
 		id: FailedAttemptCleanup, severity: Warning, lesson: "redlock-in-five-steps", needsRelease: true,
-		probes: []*probe{halfOfNodes},
+		probes: []*probe{halfOfNodes, lateGrants},
 	},
 	{
 		id: TTLCoversWork, severity: Error, lesson: "how-long", fundamental: true,

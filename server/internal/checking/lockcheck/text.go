@@ -19,6 +19,9 @@ type Text struct {
 
 func text(key string, args ...any) Text { return Text{key: "check." + key, args: args} }
 
+// IsZero reports whether t is the zero Text.
+func (t Text) IsZero() bool { return t.key == "" }
+
 // In renders the message. It returns "" for the zero Text.
 func (t Text) In(c phrase.Catalog) string {
 	if t.key == "" {

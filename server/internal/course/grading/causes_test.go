@@ -50,7 +50,7 @@ var overlaps = map[string][]struct {
 		{name: "jumps that cancel out", edits: []string{"5000", "50"}, faults: []run.Action{clockJump("n1", 20*ms, 10*ms), clockJump("n1", 25*ms, -10*ms)}, feedback: blamesTTL},
 	},
 	"write-redlock": {
-		{name: "no await", check: 2, edits: []string{"await acquire()", "acquire()"}, feedback: "await is probably missing"},
+		{name: "no await", check: 1, edits: []string{"await acquire()", "acquire()"}, feedback: "await is probably missing"},
 		{name: "the jump that cost the quorum", faults: []run.Action{clockJump("n3", 50*ms, 30000*ms), clockJump("n4", 55*ms, 30000*ms), clockJump("n5", 60*ms, 30000*ms)}, feedback: "n3 jumped +30 s at 50 ms"},
 	},
 }
@@ -58,14 +58,7 @@ var overlaps = map[string][]struct {
 // testOverlaps checks that the feedback and the verdict blame only what the trace shows.
 func testOverlaps(t *testing.T, play grading.Player, phrases map[string]phrase.Catalog, x *lesson.Exercise) {
 	for _, c := range overlaps[x.ID] {
-		source := x.Solution
-		for i := 0; i < len(c.edits); i += 2 {
-			if !strings.Contains(source, c.edits[i]) {
-				t.Fatalf("%s: the solution does not contain %q", c.name, c.edits[i])
-			}
-			source = strings.Replace(source, c.edits[i], c.edits[i+1], 1)
-		}
-		r := grading.WithProgram(x.Checks[c.check].Run, source)
+		r := grading.WithProgram(x.Checks[c.check].Run, edited(t, x.Solution, c.edits))
 		r.Actions = append(c.faults, r.Actions...)
 		result := must(grading.Play(play, r))
 		f := explain(t, phrases, must(goal.Parse("never(mutual-exclusion)")), result)

@@ -54,6 +54,7 @@ func TestCourse(t *testing.T) {
 	phrases := must(lessons.Catalogs(lessons.FS))
 	course := must(lesson.Load(lessons.FS, lesson.Options{Phrases: phrases, Source: lock.Source, Play: play}))
 
+	grader := grading.NewGrader(library, 1)
 	tested := map[string]bool{}
 	for _, l := range course.Lessons("en") {
 		for _, b := range l.Blocks {
@@ -63,8 +64,8 @@ func TestCourse(t *testing.T) {
 					continue // see TestHandlers
 				}
 				tested[part.ID] = true
-				t.Run(part.ID, func(t *testing.T) { testExercise(t, play, part) })
-				t.Run(part.ID+" submissions", func(t *testing.T) { testSubmissions(t, play, phrases, part) })
+				t.Run(part.ID, func(t *testing.T) { testExercise(t, grader, play, part) })
+				t.Run(part.ID+" submissions", func(t *testing.T) { testSubmissions(t, grader, play, phrases, part) })
 				if part.ID == "write-acquire" {
 					t.Run("other goals", func(t *testing.T) { testOtherGoals(t, play, phrases, part) })
 				}
@@ -108,9 +109,14 @@ func testSample(t *testing.T, play grading.Player, p *lesson.Program) {
 	}
 }
 
-func testExercise(t *testing.T, play grading.Player, x *lesson.Exercise) {
-	starter := must(grading.Grade(play, x.Checks, x.Starter))
+func testExercise(t *testing.T, grader *grading.Grader, play grading.Player, x *lesson.Exercise) {
+	starter := must(grader.Grade(t.Context(), play, x.Checks, x.Starter))
 	for i, result := range starter {
+		for _, a := range x.Checks[i].Run.Actions {
+			if a.Msg != "" || a.When != nil && (a.When.Nth > 1 || a.When.Kind == trace.Send || a.When.Kind == trace.Deliver || a.When.Kind == trace.Exec) {
+				t.Errorf("check %d counts messages, so one more command evades it", i+1)
+			}
+		}
 		hasFault := slices.ContainsFunc(result.Events, func(e trace.Event) bool { return e.Kind == trace.Fault })
 		if hasFault && strings.Contains(string(x.Checks[i].Name), "No faults") {
 			t.Errorf("check %d injects a fault, contrary to its name", i+1)

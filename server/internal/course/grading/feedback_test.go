@@ -16,50 +16,95 @@ import (
 )
 
 // unfilled matches a placeholder or the key of a missing phrase.
-var unfilled = regexp.MustCompile(`\{[a-z]+\}(?:[^"]|$)|\b(?:feedback|goal|editor|rule|why)\.[a-z]`)
+var unfilled = regexp.MustCompile(`\{[a-z]+\}(?:[^"]|$)|\b(?:check|grading|feedback|goal|editor|rule|why)\.[a-z]`)
 
-// testSubmissions grades right and wrong answers. Every failed check must be explained in
-// every language, and the check that is meant to catch a mistake must point at it.
-func testSubmissions(t *testing.T, play grading.Player, phrases map[string]phrase.Catalog, x *lesson.Exercise) {
+// testSubmissions grades right and wrong answers. A right one must pass every check. A wrong one
+// must fail the check that is meant to catch it, with feedback that points at its mistake in
+// every language. Harmless changes to an answer must not change that.
+func testSubmissions(t *testing.T, grader *grading.Grader, play grading.Player, phrases map[string]phrase.Catalog, x *lesson.Exercise) {
 	var report strings.Builder
-	for _, s := range append([]submission{right("the solution")}, submissions[x.ID]...) {
-		source := x.Solution
-		for i := 0; i < len(s.edits); i += 2 {
-			if !strings.Contains(source, s.edits[i]) {
-				t.Fatalf("%s: the solution does not contain %q", s.name, s.edits[i])
-			}
-			source = strings.Replace(source, s.edits[i], s.edits[i+1], 1)
-		}
-		checks := x.Checks
+	all := append([]submission{right("the solution")}, submissions[x.ID]...)
+	if testing.Short() {
+		all = all[len(all)-1:]
+	}
+	for i, s := range all {
+		source, checks := s.source(t, x.Solution), x.Checks
 		if s.fails > 0 {
-			checks = checks[:s.fails]
+			checks = checks[s.fails-1 : s.fails]
 		}
-		results := must(grading.Grade(play, checks, source))
-		if s.fails > 0 && results[len(results)-1].Passed {
-			t.Errorf("%s passes check %d", s.name, s.fails)
+		grade := func(source string) (lesson.Check, grading.Result) {
+			results := must(grader.Grade(t.Context(), play, checks, source))
+			failed := max(grading.FirstFailure(results), 0)
+			return checks[failed], results[failed]
 		}
-		for i, result := range results {
-			f := explain(t, phrases, checks[i].Goal, result)
-			if f == nil {
-				continue
-			}
+		check, result := grade(source)
+		if result.Passed != (s.fails == 0) {
+			t.Errorf("%s: want failed check %d; %q passed: %t, %+v, %+v", s.name, s.fails, check.Name, result.Passed, result.Unverified, feedback.OfCheck(phrases["en"], check, result))
+			continue
+		}
+		if f := explainCheck(t, phrases, check, result); f != nil {
 			line := strings.TrimSpace(strings.Split(source, "\n")[max(f.Line, 1)-1])
-			text := fmt.Sprintf("%s, check %d, at %s\n\t%d: %s\n\t%s\n\t%s\n\t%s\n", s.name, i+1, words.Clocked(f.At), f.Line, line, f.Expected, f.Actual, f.Cause)
-			if s.fails == 0 || s.blames != "" { // which limit stops an endless run depends on the machine
+			text := fmt.Sprintf("%s, check %d, at %s\n\t%d: %s\n\t%s\n\t%s\n\t%s\n", s.name, s.fails, words.Clocked(f.At), f.Line, line, f.Expected, f.Actual, f.Cause)
+			if s.blames != "" { // which limit stops an endless run depends on the machine
 				report.WriteString(text)
 			}
-			if s.fails == 0 || i+1 == s.fails && (!strings.Contains(line, s.blames) || !strings.Contains(f.Actual+f.Cause, s.says)) {
+			if !strings.Contains(line, s.blames) || !strings.Contains(f.Actual+f.Cause, s.says) {
 				t.Errorf("want check %d to blame %q and say %q; got %s", s.fails, s.blames, s.says, text)
 			}
 		}
+		if !*padEach && (testing.Short() || i > 0 && !s.stored) {
+			continue
+		}
+		for _, padded := range lockPaddings(t, source) {
+			if check, again := grade(padded); again.Passed != result.Passed || (again.Unverified == nil) != (result.Unverified == nil) {
+				t.Errorf("%s: %q passed: %t, %+v, %+v, after harmless changes:\n%s", s.name, check.Name, again.Passed, again.Unverified, feedback.OfCheck(phrases["en"], check, again), padded)
+			}
+		}
 	}
-	golden.Compare(t, "testdata/"+x.ID+".txt", report.String())
+	if !testing.Short() {
+		golden.Compare(t, "testdata/"+x.ID+".txt", report.String())
+	}
+}
+
+var (
+	lockConnection = regexp.MustCompile(`(?m)^(await redis\.connect\(\);|const redis = new Redis.*|const clients = (.*\n)+?\);)\n`)
+	workStatement  = regexp.MustCompile(`(?m)^ *await (work|wait)\(.*\n`)
+)
+
+// lockPaddings returns a lock with a PING after connecting and around its work, a log line and a
+// start-up delay of 100 ms.
+func lockPaddings(t *testing.T, source string) (sources []string) {
+	ping := "await redis.ping().catch(() => {});\n"
+	if strings.Contains(source, "const clients =") {
+		ping = "await Promise.allSettled(clients.map((client) => client.ping()));\n"
+	}
+	if !lockConnection.MatchString(source) {
+		t.Error("name the Redis client redis, or the list of them clients, so that a PING can be added")
+	}
+	all := source
+	for _, pad := range []func(string) string{
+		func(s string) string { return lockConnection.ReplaceAllString(s, "${0}"+ping) },
+		func(s string) string { return workStatement.ReplaceAllString(s, ping+"${0}"+ping) },
+		func(s string) string { return "console.log('starting');\n" + s },
+		func(s string) string { return "await new Promise((resolve) => setTimeout(resolve, 100));\n" + s },
+	} {
+		if all = pad(all); *padEach {
+			sources = append(sources, pad(source))
+		}
+	}
+	return append(sources, all)
 }
 
 // explain returns the English feedback on a result, after checking that of every language.
 func explain(t *testing.T, phrases map[string]phrase.Catalog, g *goal.Goal, result grading.Result) *feedback.Feedback {
 	t.Helper()
-	english := feedback.Explain(phrases["en"], g, result)
+	return explainCheck(t, phrases, lesson.Check{Goal: g}, result)
+}
+
+func explainCheck(t *testing.T, phrases map[string]phrase.Catalog, check lesson.Check, result grading.Result) *feedback.Feedback {
+	t.Helper()
+	g := fmt.Sprint(check.Name, check.Goal)
+	english := feedback.OfCheck(phrases["en"], check, result)
 	if result.Passed != (english == nil) {
 		t.Fatalf("%s: passed %t with problem %+v and feedback %+v", g, result.Passed, result.Problem, english)
 	}
@@ -67,7 +112,7 @@ func explain(t *testing.T, phrases map[string]phrase.Catalog, g *goal.Goal, resu
 		return nil
 	}
 	for lang, c := range phrases {
-		f := feedback.Explain(c, g, result)
+		f := feedback.OfCheck(c, check, result)
 		translated := lang == "en" || f.Expected != english.Expected && f.Actual != english.Actual && (f.Cause == "" || f.Cause != english.Cause)
 		if f.Actual == "" || f.Line == 0 || f.Line != english.Line || f.At != english.At || !translated ||
 			unfilled.MatchString(strings.ReplaceAll(f.Expected+f.Actual+f.Cause, "{report}", "")) {

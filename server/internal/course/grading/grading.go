@@ -7,6 +7,7 @@ import (
 	"slices"
 
 	"lockstep/server/internal/checking/faultsweep"
+	"lockstep/server/internal/checking/lockcheck"
 	"lockstep/server/lesson"
 	"lockstep/sim/run"
 	"lockstep/sim/trace"
@@ -33,16 +34,24 @@ func ProblemOf(e *run.ProgramError) *Problem {
 // Unfinished is the kind of problem where the simulation ended before the program did.
 const Unfinished = "unfinished"
 
-// Result is the outcome of one run of a program.
+// Result is the outcome of one run of a program, or of one check.
 type Result struct {
 	Run     run.Run
-	Events  []trace.Event // nil if the program did not compile or was stopped
+	Events  []trace.Event // nil if the program did not compile or was stopped, and for a check of requirements
 	Problem *Problem
 	Passed  bool // set by Grade
 
 	Swept    int                   // how many runs the check's sweep played
 	Injected *faultsweep.Injection // the fault of the sweep that Run failed under, or nil
+
+	Finding    *lockcheck.Finding // the requirement or the TTL that Run violates, or nil
+	Unverified *Unverified        // why the check could not be judged, or nil
+
+	runaway bool // the program was still running when a limit ended the run
 }
+
+// DidNotRun reports whether the program did not compile or was stopped.
+func (r *Result) DidNotRun() bool { return r.Events == nil && r.Problem != nil }
 
 // WithProgram returns a copy of r in which every client runs source. If r's program
 // imports files, source replaces its entry file and can import them too.
@@ -63,35 +72,39 @@ func Play(play Player, r run.Run) (Result, error) {
 	} else if err != nil {
 		return Result{}, err
 	}
-	return Result{Run: r, Events: events, Problem: firstProblem(events)}, nil
+	return Result{Run: r, Events: events, Problem: firstProblem(events, nil)}, nil
 }
 
-func firstProblem(events []trace.Event) *Problem {
+// firstProblem returns the first problem in a trace, or nil. It passes over the uncaught
+// exceptions of the clients in mayThrow, unless Lockstep refused an unsupported feature.
+func firstProblem(events []trace.Event, mayThrow []string) *Problem {
 	for i := range events {
 		switch e := &events[i]; {
+		case e.Kind == trace.Failure && e.What == trace.FailException && slices.Contains(mayThrow, e.Who) && !trace.Unsupported(e.Detail):
 		case e.Kind == trace.Failure:
 			return &Problem{Kind: e.What, Client: e.Who, File: e.File, Line: e.Line, Message: e.Detail, Cause: trace.CauseOf(e.Detail)}
-		case e.Kind == trace.End && e.Verdict == trace.VerdictIncomplete:
+		// After an exception, the verdict no longer says whether the run reached its end.
+		case e.Kind == trace.End && (e.Verdict == trace.VerdictIncomplete || e.Verdict == trace.VerdictError && e.Why != trace.EndNothingLeft):
 			return &Problem{Kind: Unfinished}
 		}
 	}
 	return nil
 }
 
-// Grade runs source through the checks in order. It stops after a run without a trace,
-// so a runaway program uses its limits on only one check.
+// Grade runs source through checks that name no requirements, in order. It stops after a run
+// without a trace, so a runaway program uses its limits on only one check.
 func Grade(play Player, checks []lesson.Check, source string) ([]Result, error) {
 	var results []Result
 	for _, check := range checks {
-		result, err := Play(play, WithProgram(check.Run, source))
+		if len(check.Requires) > 0 {
+			return nil, errors.New("grading: a check with requirements needs a Grader")
+		}
+		result, err := judge(play, check, WithProgram(check.Run, source), check.MayThrow)
+		if result.Passed && check.Sweep != nil {
+			result, err = sweep(play, check, result)
+		}
 		if err != nil {
 			return nil, err
-		}
-		result.Passed = result.Problem == nil && check.Goal.Met(result.Events)
-		if result.Passed && check.Sweep != nil {
-			if result, err = sweep(play, check, result); err != nil {
-				return nil, err
-			}
 		}
 		if result.Events == nil {
 			result, err = cutShort(play, result)
@@ -100,6 +113,21 @@ func Grade(play Player, checks []lesson.Check, source string) ([]Result, error) 
 		results = append(results, result)
 	}
 	return results, nil
+}
+
+// judge plays one run of a check, and tests it against the check's goal and TTL.
+func judge(play Player, check lesson.Check, r run.Run, mayThrow []string) (Result, error) {
+	result, err := Play(play, r)
+	if result.Events == nil {
+		return result, err
+	}
+	result.Problem = firstProblem(result.Events, mayThrow)
+	result.runaway = result.Problem != nil && result.Events[len(result.Events)-1].Why != trace.EndNothingLeft
+	result.Passed = result.Problem == nil && (check.Goal == nil || check.Goal.Met(result.Events))
+	if result.Passed && check.TTL > 0 {
+		result = result.withTTL(check.TTL)
+	}
+	return result, nil
 }
 
 // cutoff is the time at which cutShort stops the clients.
@@ -124,11 +152,15 @@ func cutShort(play Player, result Result) (Result, error) {
 	if !slices.ContainsFunc(short.Events, func(e trace.Event) bool { return e.Line > 0 && e.T > cutoff/2 }) {
 		return result, err
 	}
-	short.Problem = cmp.Or(short.Problem, &Problem{Kind: Unfinished})
+	short.Problem, short.runaway = cmp.Or(short.Problem, &Problem{Kind: Unfinished}), true
 	return short, nil
 }
 
-// FirstFailure returns the index of the first failed check, or -1.
+// FirstFailure returns the index of the first check that failed, or else of the first that could
+// not be judged. It returns -1 if every check passed.
 func FirstFailure(results []Result) int {
+	if i := slices.IndexFunc(results, func(r Result) bool { return !r.Passed && (r.Unverified == nil || r.Finding != nil) }); i >= 0 {
+		return i
+	}
 	return slices.IndexFunc(results, func(r Result) bool { return !r.Passed })
 }

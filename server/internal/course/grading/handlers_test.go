@@ -93,7 +93,7 @@ func TestHandlers(t *testing.T) {
 			case *lesson.Code:
 				if l.Part == handlersPart && part.Program != nil {
 					t.Run(l.Slug+" "+filepath.Base(part.Program.File), func(t *testing.T) {
-						if err := grading.Verify(play, b); err != nil {
+						if err := grading.NewGrader(library, 1).Verify(play, b); err != nil {
 							t.Error(err)
 						}
 					})

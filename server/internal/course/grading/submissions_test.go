@@ -1,18 +1,47 @@
 package grading_test
 
-// submission is a learner's answer, written as edits to the exercise's solution.
+import (
+	"os"
+	"strings"
+	"testing"
+)
+
+// submission is a learner's answer: a file, or edits to the exercise's solution.
 type submission struct {
 	name   string
 	fails  int      // the check that must reject it, counting from 1; 0 if it is correct
 	blames string   // text on the line that this check's feedback must point at
 	says   string   // text in that feedback
 	edits  []string // pairs of old and new text
+	stored bool     // the source is testdata/locks/NAME.mjs, which is model-written and model-labelled
+}
+
+func (s submission) source(t *testing.T, solution string) string {
+	if s.stored {
+		return string(must(os.ReadFile("testdata/locks/" + s.name + ".mjs")))
+	}
+	return edited(t, solution, s.edits)
+}
+
+func edited(t *testing.T, source string, edits []string) string {
+	t.Helper()
+	for i := 0; i < len(edits); i += 2 {
+		if !strings.Contains(source, edits[i]) {
+			t.Fatalf("the solution does not contain %q", edits[i])
+		}
+		source = strings.Replace(source, edits[i], edits[i+1], 1)
+	}
+	return source
+}
+
+func stored(name string, fails int, blames, says string) submission {
+	return submission{name, fails, blames, says, nil, true}
 }
 
 func right(name string, edits ...string) submission { return submission{name: name, edits: edits} }
 
 func wrong(name string, fails int, blames, says string, edits ...string) submission {
-	return submission{name, fails, blames, says, edits}
+	return submission{name, fails, blames, says, edits, false}
 }
 
 const (
@@ -37,7 +66,7 @@ var submissions = map[string][]submission{
 	"write-acquire": {
 		right("a Lua script", setNX, `await redis.eval("if redis.call('setnx', KEYS[1], ARGV[1]) == 0 then return 0 end return redis.call('expire', KEYS[1], 5)", {keys: [key], arguments: [token]})`),
 		right("node-redis 5 options", "NX: true, PX: 5000", `condition: "NX", expiration: {type: "EX", value: 5}`),
-		right("ioredis", withIORedis("{ NX: true, PX: 5000 }", `"EX", 5, "NX"`, bareRelease, "await redis.del(key);")...),
+		right("ioredis", withIORedis("{ NX: true, PX: 5000 }", `"EX", 5, "NX"`, "{ keys: [key], arguments: [token] }", "1, key, token")...),
 		right("retries with jitter", "sleep(300)", "sleep(500 + Math.random() * 500)"),
 		wrong("no NX", 1, "redis.set", "B overwrote A’s key", "NX: true, ", ""),
 		wrong("no await", 1, "redis.set", "await is probably missing", "await redis.set", "redis.set"),
@@ -50,31 +79,42 @@ var submissions = map[string][]submission{
 		wrong("giving up", 1, "process.exit", "did not try again", "await sleep(300)", "await sleep(1); process.exit(0)"),
 		wrong("a key for each client", 1, "redis.set", "same key", `"lock:report"`, `"lock:" + randomUUID()`),
 		wrong("a TTL of 5 ms", 1, "redis.set", "TTL of 5", "5000", "5"),
-		wrong("no release", 1, "work()", "did not release", bareRelease, ""),
-		wrong("GET, then SET", 2, "redis.set", "not atomic", setNX, "!(await redis.get(key)) &&\nawait redis.set(key, token, {PX: 5000})"),
+		wrong("no release", 7, "redis.set", "not released", bareRelease, ""),
+		wrong("GET, then SET", 2, "redis.set", "overwrites", setNX, "!(await redis.get(key)) &&\nawait redis.set(key, token, {PX: 5000})"),
 		wrong("no TTL", 3, "redis.set", "without a TTL", ", PX: 5000", ""),
 		wrong("seconds instead of milliseconds", 3, "redis.set", "TTL of 5000", "PX", "EX"),
 		wrong("SETNX, then EXPIRE", 4, "redis.setNX", "without a TTL", setNX, "await redis.setNX(key, token) &&\nawait redis.expire(key, 5)"),
+		wrong("stealing after 10 s", 2, "redis.del", "deletes A’s lock", "await sleep(300);", "await sleep(300); if (performance.now() > 10000) await redis.del(key);"),
+		wrong("a plain DEL", 7, "redis.del", "deletes B’s lock", bareRelease, "await redis.del(key);"),
+		wrong("an error counts as OK", 5, "redis.set", "works after Redis returns an error", setNX, setNX+".catch(() => true)"),
+		wrong("a TTL of 5 ms, for the lock check", 2, "redis.set", "expires after 5", "5000", "5"),
+		stored("acquire-falls-through", 2, "redis.set", "did not get the lock"),
+		stored("acquire-steals", 2, "redis.del", "deletes A’s lock"),
+		stored("acquire-wrong-ttl", 6, "redis.set", "instead of 5"),
 	},
 	"write-release": {
 		right("DELEX", evalRelease, `await redis.sendCommand(["DELEX", key, "IFEQ", token]);`),
 		right("WATCH and MULTI", evalRelease, "await redis.watch(key); if (await redis.get(key) === token) await redis.multi().del(key).exec().catch(() => {});"),
 		right("ioredis", withIORedis("{ NX: true, PX: 5000 }", `"PX", 5000, "NX"`, "{ keys: [key], arguments: [token] }", "1, key, token")...),
 		right("EVALSHA", "redis.eval(RELEASE", "redis.evalSha(await redis.scriptLoad(RELEASE)"),
-		wrong("no release", 1, "work()", "did not release", evalRelease, ""),
-		wrong("GET is not awaited", 1, "redis.get", "its key stayed", evalRelease, "if (redis.get(key) === token)\nawait redis.del(key);"),
+		wrong("no release", 4, "redis.set", "not released", evalRelease, ""),
+		wrong("GET is not awaited", 4, "redis.get", "the key stayed", evalRelease, "if (redis.get(key) === token)\nawait redis.del(key);"),
 		wrong("ioredis arguments", 1, "redis.eval", "node-redis ignores", "{ keys: [key], arguments: [token] }", "1, key, token"),
-		wrong("args instead of arguments", 1, "redis.eval", "node-redis ignores", "arguments:", "args:"),
+		wrong("args instead of arguments", 4, "redis.eval", "node-redis ignores", "arguments:", "args:"),
 		wrong("a shared token", 2, "redis.set", "both use the token “locked”", "randomUUID()", `"locked"`),
 		wrong("DEL", 2, "redis.del", "although it held B’s token", evalRelease, "await redis.del(key);"),
 		wrong("a script that only checks for the key", 2, "redis.eval", "although it held B’s token", " == ARGV[1]", ""),
-		wrong("DEL with a long TTL", 2, "redis.set", "TTL of 60", evalRelease, "await redis.del(key);", "5000", "60000"),
-		wrong("GET, then DEL", 3, "redis.del", "still saw A’s token", evalRelease, "if (await redis.get(key) === token)\nawait redis.del(key);"),
+		wrong("DEL with a long TTL", 6, "redis.set", "TTL to 60", evalRelease, "await redis.del(key);", "5000", "60000"),
+		wrong("GET, then DEL", 3, "redis.del", "expired between GET", evalRelease, "if (await redis.get(key) === token)\nawait redis.del(key);"),
+		stored("release-by-elapsed-time", 3, "redis.del", "deletes B’s lock"),
+		stored("release-by-remaining-ttl", 3, "redis.del", "deletes B’s lock"),
+		stored("release-get-then-expire", 3, "pExpire", "expired between GET"),
 	},
 	"write-watchdog": {
-		right("a loop that stops when the lock is lost", "const timer = setInterval(() => {\n  redis", "let held = true; (async () => { while (held) { await sleep(1500); held &&= await redis", "}, 1000);", "} })();", "clearInterval(timer)", "held = false"),
+		right("a loop that stops when the lock is lost", "const timer = setInterval(() => {\n  redis", "let held = true; (async () => { while (held) { await sleep(1000); if (0 === await redis", ".catch(console.error);", ".catch(console.error)) held = false;", "}, 1000);", "} })();", "clearInterval(timer)", "held = false"),
 		right("frequent renewals", "}, 1000)", "}, 250)"),
-		right("renewing every 2.5 s", "}, 1000)", "}, 2500)"),
+		wrong("renewing every 2.5 s", 5, "redis.set", "nothing renewed it in time", "}, 1000)", "}, 2500)"),
+		wrong("renewing every 2 s", 6, ".eval(RENEW", "with an error", "}, 1000)", "}, 2000)"),
 		right("ioredis", withIORedis("{ NX: true, PX: 3000 }", `"PX", 3000, "NX"`, "{ keys: [key], arguments: [token] }", "1, key, token", "{ keys: [key], arguments: [token] }", "1, key, token")...),
 		wrong("one renewal", 1, ".eval(RENEW", "nothing renewed it in time", "setInterval", "setTimeout"),
 		wrong("renewing too late", 1, "redis.set", "nothing renewed it in time", "}, 1000)", "}, 3500)"),
@@ -83,11 +123,15 @@ var submissions = map[string][]submission{
 		wrong("work is not awaited", 1, "work()", "Await the work", "await work()", "work()"),
 		wrong("ioredis arguments", 1, ".eval(RENEW", "node-redis ignores", evalRenew, ".eval(RENEW, 1, key, token)"),
 		wrong("PEXPIRE in seconds", 1, ".eval(RENEW", "TTL of 3", "KEYS[1], 3000", "KEYS[1], 3"),
-		wrong("a long TTL", 2, "redis.set", "TTL of 60", "PX: 3000", "PX: 60000"),
-		wrong("PEXPIRE without the token", 3, ".pExpire", "A changed the TTL of B’s key", evalRenew, ".pExpire(key, 3000)"),
-		wrong("SET without the token", 3, ".set(key, token, {PX", "A overwrote B’s key", evalRenew, ".set(key, token, {PX: 3000})"),
-		wrong("EXPIRE in milliseconds", 4, ".eval(RENEW", "TTL of 3000", "pexpire", "expire"),
-		wrong("GET, then PEXPIRE", 5, ".pExpire", "A changed the TTL of B’s key", evalRenew, ".get(key).then((value) => value === token &&\nredis.pExpire(key, 3000))"),
+		wrong("a long TTL", 2, "redis.set", "TTL to 60", "PX: 3000", "PX: 60000"),
+		wrong("PEXPIRE without the token", 3, ".pExpire", "changes B’s lock", evalRenew, ".pExpire(key, 3000)"),
+		wrong("SET without the token", 3, ".set(key, token, {PX", "changes B’s lock", evalRenew, ".set(key, token, {PX: 3000})"),
+		wrong("EXPIRE in milliseconds", 2, ".eval(RENEW", "take seconds", "pexpire", "expire"),
+		wrong("GET, then PEXPIRE", 3, ".pExpire", "expired between GET", evalRenew, ".get(key).then((value) => value === token &&\nredis.pExpire(key, 3000))"),
+		wrong("recreating an expired key", 3, ".eval(RENEW", "recreates an expired lock", "end\nreturn 0", `end redis.call("set", KEYS[1], ARGV[1], "NX", "PX", 3000) return 0`),
+		stored("watchdog-exits-when-lost", 0, "", ""),
+		stored("watchdog-get-then-expire", 3, "pExpire", "expired between GET"),
+		stored("watchdog-no-margin", 5, "redis.set", "nothing renewed it in time"),
 	},
 	"write-redlock": {
 		right("one node after another", "await Promise.all(\n    clients.map((client) =>", "[]; for (const client of clients) replies.push(await Promise.resolve("),
@@ -98,8 +142,13 @@ var submissions = map[string][]submission{
 		wrong("node-redis options", 1, "client.set", "[object Object]", `"PX", ttl, "NX"`, "{ NX: true, PX: ttl }"),
 		wrong("counting refusals as votes", 1, "client.set", "did not give B the lock", `replies.filter((reply) => reply === "OK").length`, "replies.length"),
 		wrong("a quorum of two", 2, "client.set", "2 of 5 nodes", quorum, "votes >= Math.floor(clients.length / 2)"),
-		wrong("no cleanup", 3, "client.set", "A missed the quorum", "  await release();", ""),
-		wrong("no validity check", 4, "work()", "without checking the remaining validity", " && validity > 0", ""),
+		wrong("no cleanup", 3, "client.set", "leaves its keys behind", "  await release();", ""),
+		wrong("no validity check", 4, "client.set", "how long acquiring took", " && validity > 0", ""),
+		wrong("cleaning up only after an OK", 3, "client.set", "replied late", "  await release();", `await Promise.allSettled(clients.filter((_, i) => replies[i]).map((c) => c.eval(RELEASE, 1, key, token)));`),
+		stored("redlock-returns-at-quorum", 0, "", ""),
+		stored("redlock-no-ttl", 7, "client.set", "never expires"),
+		stored("redlock-no-validity-check", 4, "client.set", "how long acquiring took"),
+		stored("redlock-validity-from-first-try", 5, "client.set", "That is a quorum"),
 	},
 	"write-using": {
 		right("an abort listener", "  enter();", `let lost = false; signal.addEventListener("abort", () => { lost = true; }); enter();`, checkSignal, "if (lost) return;"),
@@ -107,10 +156,12 @@ var submissions = map[string][]submission{
 		wrong("no extension", 1, "redlock.acquire", "nothing renewed it in time", using, "await redlock.acquire(keys, 3000); await charge({});"),
 		wrong("the charge is not awaited", 1, "redlock.using", "Await the work", using, "await redlock.using(keys, 3000, async (signal) => { charge(signal); });"),
 		wrong("using is not awaited", 1, "redlock.using", "exception at line", using, "redlock.using(keys, 3000, charge);"),
-		wrong("a long TTL", 2, "redlock.using", "TTL of 15", "3000", "15000"),
+		wrong("a long TTL", 2, "redlock.using", "TTL to 15", "3000", "15000"),
 		wrong("ignoring the signal", 3, "write()", "still wrote", checkSignal, ""),
 		wrong("checking too early", 3, "write()", "still wrote", checkSignal, "", "await wait();", checkSignal+"await wait();"),
 		wrong("checking after the charge", 3, "write()", "still wrote", checkSignal, "", "await write();", "await write();"+checkSignal),
+		stored("using-ignores-signal", 3, "write()", "still wrote"),
+		stored("using-pings-instead", 3, "write()", "still wrote"),
 	},
 	"write-fencing": {
 		right("SET and INCR in a transaction", evalAcquire, `await redis.multi().set(key, token, {NX: true, PX: 5000}).incr("fence").exec().then(([ok, n]) => ok && n)`),
@@ -122,6 +173,11 @@ var submissions = map[string][]submission{
 		wrong("a counter without a lock", 1, "work(", "without acquiring a lock", evalAcquire, `await redis.incr("fence")`),
 		wrong("SET, then INCR", 3, "redis.incr", "only after B had acquired the lock", evalAcquire, setNX+" &&\n"+`await redis.incr("fence")`),
 		wrong("a timestamp", 4, "work(", "not come from a shared counter", "{ fence }", "{ fence: Date.now() }"),
-		wrong("INCR, then SET", 5, "redis.incr", "before it had the lock", "let fence;", `let fence; const next = await redis.incr("fence");`, evalAcquire, setNX+" && next"),
+		wrong("INCR, then SET", 5, "redis.incr", "separate steps", "let fence;", `let fence; const next = await redis.incr("fence");`, evalAcquire, setNX+" && next"),
+		wrong("the microseconds of TIME", 5, "ACQUIRE", "Redis’s clock", `return redis.call("incr", KEYS[2])`, `local t = redis.call("time") return t[1] * 1000000 + t[2]`),
+		stored("fencing-clock-as-token", 5, "ACQUIRE", "does not increase"),
+		stored("fencing-counter-expires", 5, "ACQUIRE", "starts again"),
+		stored("fencing-incr-before-set", 5, "redis.incr", "separate steps"),
+		stored("fencing-rereads-counter", 5, "redis.get", "separate steps"),
 	},
 }

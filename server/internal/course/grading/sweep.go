@@ -1,9 +1,6 @@
 package grading
 
-import (
-	"lockstep/server/lesson"
-	"lockstep/sim/trace"
-)
+import "lockstep/server/lesson"
 
 // NotSwept is the kind of problem where a program sends too many commands to inject a fault at
 // each of them.
@@ -13,15 +10,19 @@ const NotSwept = "not-swept"
 // first run that fails, or else base. A sweep that reaches its limit does not pass.
 func sweep(play Player, check lesson.Check, base Result) (Result, error) {
 	injections, complete := check.Sweep.Injections(base.Events)
+	mayThrow := check.MayThrow
+	if check.Sweep.MayThrow {
+		mayThrow = nil
+		for _, c := range base.Events[0].Clients {
+			mayThrow = append(mayThrow, string(c.ID))
+		}
+	}
 	for i := range injections {
-		result, err := Play(play, injections[i].Apply(base.Run))
+		result, err := judge(play, check, injections[i].Apply(base.Run), mayThrow)
 		if err != nil {
 			return result, err
 		}
-		if check.Sweep.MayThrow && onlyThrew(result.Events) {
-			result.Problem = nil
-		}
-		if result.Problem != nil || !check.Goal.Met(result.Events) {
+		if !result.Passed {
 			result.Injected, result.Swept = &injections[i], i+1
 			return result, nil
 		}
@@ -30,18 +31,4 @@ func sweep(play Player, check lesson.Check, base Result) (Result, error) {
 		base.Passed, base.Problem = false, &Problem{Kind: NotSwept}
 	}
 	return base, nil
-}
-
-// onlyThrew reports whether a run was played to its end, and its programs have no problem other
-// than uncaught exceptions. Lockstep's refusal of an unsupported feature is not such an exception.
-func onlyThrew(events []trace.Event) bool {
-	for i := range events {
-		switch e := &events[i]; {
-		case e.Kind == trace.Failure && (e.What != trace.FailException || trace.CauseOf(e.Detail) == trace.CauseUnsupported):
-			return false
-		case e.Kind == trace.End:
-			return e.Verdict != trace.VerdictIncomplete && (e.Why == trace.EndNothingLeft || e.Verdict != trace.VerdictError)
-		}
-	}
-	return false
 }

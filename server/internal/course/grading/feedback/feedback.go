@@ -38,10 +38,14 @@ func Explain(c phrase.Catalog, g *goal.Goal, result grading.Result) *Feedback {
 	x := &explainer{c: c, events: because.Pointers(events)}
 	x.review = because.NewReview(x.events)
 	var found []finding
-	if e := because.FirstFailure(x.events); e != nil && result.Problem != nil && !x.ranForever(e) {
+	if e := x.failureOf(result.Problem); e != nil && !x.ranForever(e) {
 		found = append(found, x.failure(e))
 	}
-	for _, part := range g.Parts() {
+	var parts []goal.Part
+	if g != nil {
+		parts = g.Parts()
+	}
+	for _, part := range parts {
 		for _, miss := range part.Misses(events) {
 			f := x.miss(miss)
 			f.expected = cmp.Or(f.expected, part.Describe(goaltext.Words(c)))
@@ -124,6 +128,14 @@ func (x *explainer) miss(m goal.Miss) finding {
 	return finding{actual: string(unicode.ToUpper(initial)) + text[size:], event: x.counterexample(m)}
 }
 
+// failureOf returns the Failure event behind a problem, or nil. It need not be the first, because
+// a check may allow a client to throw.
+func (x *explainer) failureOf(p *grading.Problem) *trace.Event {
+	return x.first(func(e *trace.Event) bool {
+		return p != nil && e.Kind == trace.Failure && e.What == p.Kind && e.Who == p.Client
+	})
+}
+
 // ranForever reports whether a failure is that of a program that was busy until a limit ended the run.
 func (x *explainer) ranForever(failure *trace.Event) bool {
 	return failure.What == trace.FailHang && x.end().Why != trace.EndNothingLeft
@@ -131,7 +143,8 @@ func (x *explainer) ranForever(failure *trace.Event) bool {
 
 func (x *explainer) failure(e *trace.Event) finding {
 	f := finding{expected: x.say("no-error"), actual: narrate.Failure(x.c, e), event: e}
-	if e.What != trace.FailException || x.note(e.Line) == "" { // a note is more specific than the general advice
+	// The advice is about the first failure, and a note is more specific.
+	if e == because.FirstFailure(x.events) && (e.What != trace.FailException || x.note(e.Line) == "") {
 		f.cause = verdict.Advice(x.c, x.events)
 	}
 	if e.What == trace.FailNoWork {

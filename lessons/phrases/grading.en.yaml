@@ -1,0 +1,12 @@
+# The checks of an exercise that name requirements or a TTL.
+grading.not-checked: "Not checked"
+grading.not-checked.reason: "{requirement}: {reason}"
+grading.absent: "Your lock does not have this feature yet."
+grading.ttl: "the lock’s TTL is {ttl}"
+grading.no-lock: "No client acquired a lock, so there was no TTL to check."
+check.stated-ttl.wrong.headline: "The TTL is {ttl}"
+check.stated-ttl.wrong.story: "{command} set the TTL to {ttl} instead of {want}."
+check.stated-ttl.unit.fix: "PX and PEXPIRE take milliseconds, and EX and EXPIRE take seconds."
+check.stated-ttl.none.headline: "The key has no TTL"
+check.stated-ttl.none.story: "{command} wrote the key without a TTL."
+check.stated-ttl.none.fix: "Set the TTL of {want} in the same command."

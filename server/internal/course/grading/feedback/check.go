@@ -1,0 +1,61 @@
+package feedback
+
+import (
+	"strings"
+	"unicode"
+	"unicode/utf8"
+
+	"lockstep/server/internal/course/grading"
+	"lockstep/server/lesson"
+	"lockstep/sim/trace"
+	"lockstep/web/phrase"
+	"lockstep/web/verdict"
+	"lockstep/web/words"
+)
+
+// OfCheck returns the feedback on a check's result, or nil if it passed or has no run that
+// shows why it did not.
+func OfCheck(c phrase.Catalog, check lesson.Check, result grading.Result) *Feedback {
+	f := result.Finding
+	if f == nil {
+		if result.Passed || result.Unverified != nil {
+			return nil
+		}
+		return Explain(c, check.Goal, result)
+	}
+	feedback := &Feedback{At: f.Replay.At, Cause: verdict.Join(c, f.Story.In(c), f.Fix.In(c))}
+	if f.File == trace.ProgramFile {
+		feedback.Line = f.Line
+	}
+	headline, expected := f.Headline.In(c), c.Say("grading.ttl", "ttl", words.Span(c, check.TTL))
+	if f.ID != "" {
+		expected = asClause(f.ID.Title(c))
+	}
+	feedback.Actual = c.Say("goal.sentence", "clause", headline)
+	if headline == "" { // the program fails on its own
+		feedback.Actual, expected = result.Unverified.Reason.In(c), c.Say("feedback.works")
+	}
+	feedback.Expected = c.Say("editor.expected", "goal", expected)
+	return feedback
+}
+
+// WhyUnverified says why a check could not be judged.
+func WhyUnverified(c phrase.Catalog, u *grading.Unverified) string {
+	if u.Requirement == "" {
+		return c.Say("grading.no-lock")
+	}
+	reason := u.Reason.In(c)
+	if reason == "" {
+		reason = c.Say("grading.absent")
+	}
+	return c.Say("grading.not-checked.reason", "requirement", string(u.Requirement), "reason", reason)
+}
+
+// asClause lowers the first letter of a title, unless it starts with an abbreviation or a name.
+func asClause(title string) string {
+	first, size := utf8.DecodeRuneInString(title)
+	if second, _ := utf8.DecodeRuneInString(title[size:]); unicode.IsUpper(second) || strings.HasPrefix(title, "Redis") {
+		return title
+	}
+	return string(unicode.ToLower(first)) + title[size:]
+}

@@ -1,0 +1,139 @@
+package grading
+
+import (
+	"context"
+	"errors"
+	"slices"
+	"time"
+
+	"lockstep/server/internal/checking/explore"
+	"lockstep/server/internal/checking/lockcheck"
+	"lockstep/server/lesson"
+	"lockstep/sim/run"
+	"lockstep/sim/scenario"
+	"lockstep/sim/trace"
+)
+
+// probeTimeLimit bounds the lock check of one submission, including the time that it queues.
+const probeTimeLimit = time.Minute
+
+// Grader grades every kind of check. It is safe for concurrent use.
+type Grader struct {
+	library *scenario.Library
+	probes  lockcheck.Player
+}
+
+// NewGrader returns a grader that plays up to slots probes of lock checks at once. They queue
+// fairly among the clients named in their contexts.
+func NewGrader(library *scenario.Library, slots int) *Grader {
+	return &Grader{library, explore.NewPool(library, slots)} // programs run elsewhere, so it has nothing to close
+}
+
+// Grade runs source through the checks in order. It stops at a program that does not run or never
+// ends. All requirements share one lock check, of at most [lockcheck.MaxRuns] runs.
+func (g *Grader) Grade(ctx context.Context, play Player, checks []lesson.Check, source string) ([]Result, error) {
+	var results []Result
+	var verdict *lockVerdict
+	for i, check := range checks {
+		var err error
+		if len(check.Requires) > 0 && verdict == nil {
+			if verdict, err = g.checkLock(ctx, checks, WithProgram(check.Run, source)); err != nil {
+				return nil, err
+			}
+		}
+		if len(check.Requires) > 0 {
+			results = append(results, verdict.result(check.Requires))
+		} else if graded, err := Grade(play, checks[i:i+1], source); err != nil {
+			return nil, err
+		} else {
+			results = append(results, graded[0])
+		}
+		if last := &results[i]; last.DidNotRun() || last.runaway {
+			break
+		}
+	}
+	return results, nil
+}
+
+// Unverified says why a check did not pass although nothing showed that it fails.
+type Unverified struct {
+	Requirement lockcheck.ID   // empty for a check of the TTL
+	Reason      lockcheck.Text // zero if the lock lacks what the check is about
+}
+
+// A lockVerdict is the outcome of the one lock check that serves all requirements of an exercise.
+type lockVerdict struct {
+	base   run.Run
+	named  []lockcheck.ID
+	report *lockcheck.Report
+	failed *lockcheck.RunError // set instead of report if the lock does not work for a single client
+	broken *run.ProgramError   // set instead of report if the program cannot run
+}
+
+func (g *Grader) checkLock(ctx context.Context, checks []lesson.Check, base run.Run) (*lockVerdict, error) {
+	ctx, cancel := context.WithTimeout(ctx, probeTimeLimit)
+	defer cancel()
+	v := &lockVerdict{base: base}
+	for _, check := range checks {
+		v.named = append(v.named, check.Requires...)
+	}
+	var err error
+	options := lockcheck.Options{Workers: 1, Only: v.named, Permits: PermitsOf(g.library, &base)}
+	v.report, err = lockcheck.Check(ctx, base.WholeProgram(), options, g.probes)
+	if errors.As(err, &v.failed) || errors.As(err, &v.broken) {
+		return v, nil
+	}
+	return v, err
+}
+
+// result grades one check. A warning fails it, and so does a requirement that was not checked or
+// that holds only because the lock lacks the feature.
+func (v *lockVerdict) result(requires []lockcheck.ID) Result {
+	result := Result{Run: v.base}
+	switch {
+	case v.broken != nil:
+		result.Problem = ProblemOf(v.broken)
+		return result
+	case v.failed != nil:
+		result.Unverified = &Unverified{Requirement: requires[0], Reason: v.failed.Reason}
+		return result.withFinding(lockcheck.Finding{Position: v.failed.Position, Replay: v.failed.Replay})
+	}
+	for _, f := range v.report.Findings {
+		if slices.Contains(requires, f.ID) {
+			return result.withFinding(f)
+		}
+	}
+	for _, id := range requires {
+		if slices.Contains(v.report.Passed, id) && !slices.Contains(v.report.Trivial, id) {
+			continue
+		}
+		result.Unverified = &Unverified{Requirement: id}
+		i := slices.IndexFunc(v.report.NotChecked, func(s lockcheck.Skipped) bool { return s.ID == id })
+		if i < 0 {
+			return result
+		}
+		result.Unverified.Reason = v.report.NotChecked[i].Reason
+		// No other check shows a finding that the exercise does not name.
+		if i := slices.IndexFunc(v.report.Findings, func(f lockcheck.Finding) bool { return !slices.Contains(v.named, f.ID) }); i >= 0 {
+			return result.withFinding(v.report.Findings[i])
+		}
+		return result
+	}
+	result.Passed = true
+	return result
+}
+
+func (r Result) withFinding(f lockcheck.Finding) Result {
+	r.Finding, r.Run = &f, f.Replay.Run
+	return r
+}
+
+// withTTL fails a result whose run shows a TTL other than want, or shows no lock.
+func (r Result) withTTL(want trace.Duration) Result {
+	finding, acquired := lockcheck.ObserveTTL(r.Events, want)
+	r.Finding, r.Passed = finding, acquired && finding == nil
+	if !acquired {
+		r.Unverified = &Unverified{}
+	}
+	return r
+}
