@@ -175,7 +175,7 @@ func (n *testCluster) run(until trace.Duration) {
 }
 
 // runUntil advances in steps until a state change of the given kind has been logged.
-func (n *testCluster) runUntil(t *testing.T, kind What, step trace.Duration) {
+func (n *testCluster) runUntil(t rapid.TB, kind What, step trace.Duration) {
 	t.Helper()
 	for deadline := n.now + trace.Local(60*trace.Second); len(n.facts(kind)) == 0; n.run(trace.Duration(n.now) + step) {
 		if n.now > deadline {
