@@ -3,8 +3,8 @@ package course
 import (
 	"testing"
 
+	"lockstep/internal/coursetest"
 	"lockstep/internal/playerphrases"
-	"lockstep/lessons"
 	"lockstep/web/phrase"
 )
 
@@ -73,11 +73,7 @@ func (v *fakeQuestionView) Ask(message string) {
 
 func english(t *testing.T) phrase.Catalog {
 	t.Helper()
-	phrases, err := lessons.Phrases(lessons.FS, "en")
-	if err != nil {
-		t.Fatal(err)
-	}
-	return playerphrases.Select(phrases)
+	return playerphrases.Select(coursetest.Phrases(t, "en"))
 }
 
 // quizFixture is a lesson of four questions.

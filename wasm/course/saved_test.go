@@ -9,6 +9,7 @@ import (
 	"strings"
 	"testing"
 
+	"lockstep/internal/testenv"
 	"lockstep/lessons"
 	"lockstep/server/lesson"
 	"lockstep/sim/lock"
@@ -107,6 +108,7 @@ func questionsOf(l *lesson.Lesson) (list []*Question) {
 }
 
 func TestReleasedProgressSurvives(t *testing.T) {
+	testenv.Long(t)
 	engine := world.NewEngine()
 	defer engine.Close()
 	course := make(map[string]*lesson.Lesson)

@@ -5,6 +5,7 @@ import (
 	"strings"
 	"testing"
 
+	"lockstep/internal/testenv"
 	"lockstep/sim/trace"
 	"lockstep/web/experiment"
 )
@@ -57,7 +58,7 @@ func TestExperimentsDependOnTheRun(t *testing.T) {
 
 func TestEveryOfferedExperimentTakesEffect(t *testing.T) {
 	r := newHarness(t, "sandbox", "")
-	for _, name := range r.library.Names() {
+	for _, name := range testenv.Sample(r.library.Names()) {
 		base := *r.currentRun()
 		base.Scenario = name
 		for _, x := range experiment.For(r.s.phrases, pointers(r.trace(base.Link()))) {

@@ -5,8 +5,8 @@ import (
 	"strings"
 	"testing"
 
+	"lockstep/internal/coursetest"
 	"lockstep/internal/playerphrases"
-	"lockstep/lessons"
 	"lockstep/sim/run"
 	"lockstep/sim/scenario"
 	"lockstep/sim/trace"
@@ -56,10 +56,7 @@ func newHarness(t *testing.T, name, fragment string) *harness {
 // newRoomHarness is newHarness for a room's page.
 func newRoomHarness(t *testing.T, room, name, fragment string) *harness {
 	t.Helper()
-	library, err := scenario.Open(lessons.FS)
-	if err != nil {
-		t.Fatal(err)
-	}
+	library := coursetest.Library(t)
 	r := &harness{T: t, page: &fakePage{}, fig: &fakeFigure{}, view: newFakeView(), room: room, library: library, engine: world.NewEngine(), traces: make(map[string][]trace.Event)}
 	t.Cleanup(r.engine.Close)
 	r.view.harness = r
@@ -73,22 +70,13 @@ func (r *harness) open(name, fragment string) {
 	if fragment != "" {
 		r.page.address += "#" + fragment
 	}
-	r.serverPhrases = english(r.T)
+	r.serverPhrases = coursetest.Phrases(r.T, "en")
 	r.v = viewer.New(r.page, playerphrases.Select(r.serverPhrases), false)
 	own := run.Run{Scenario: name}
 	r.s, r.f = New(r.v, r.fig, r.view, r.page, viewer.Scene{Run: own.Link(), Lang: "en", Speeds: []int{100}}, r.challenge, r.room)
 	r.v.Start(false)
 	r.v.Link().Opened()
 	r.settle()
-}
-
-func english(t *testing.T) phrase.Catalog {
-	t.Helper()
-	phrases, err := lessons.Phrases(lessons.FS, "en")
-	if err != nil {
-		t.Fatal(err)
-	}
-	return phrases
 }
 
 // settle answers requests and draws frames until the stage is idle.

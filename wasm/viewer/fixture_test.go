@@ -4,8 +4,8 @@ import (
 	"strconv"
 	"testing"
 
+	"lockstep/internal/coursetest"
 	"lockstep/internal/playerphrases"
-	"lockstep/lessons"
 	"lockstep/sim/trace"
 	"lockstep/web/phrase"
 	"lockstep/web/running"
@@ -98,10 +98,7 @@ type fixture struct {
 // english returns the English catalog, with a short phrase for phases.
 func english(t *testing.T) phrase.Catalog {
 	t.Helper()
-	phrases, err := lessons.Phrases(lessons.FS, "en")
-	if err != nil {
-		t.Fatal(err)
-	}
+	phrases := coursetest.Phrases(t, "en")
 	phrases = playerphrases.Select(phrases)
 	phrases["phase"] = "{who}: {phase}."
 	return phrases

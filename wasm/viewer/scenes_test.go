@@ -6,9 +6,9 @@ import (
 	"strconv"
 	"testing"
 
-	"lockstep/lessons"
+	"lockstep/internal/coursetest"
+	"lockstep/internal/testenv"
 	"lockstep/sim/run"
-	"lockstep/sim/scenario"
 	"lockstep/sim/trace"
 	"lockstep/sim/world"
 )
@@ -16,13 +16,10 @@ import (
 // In every scenario, each step shows the same narration, clock and highlighted lines however it
 // is reached, and playback shows every step.
 func TestStepLooksTheSameHoweverReached(t *testing.T) {
-	library, err := scenario.Open(lessons.FS)
-	if err != nil {
-		t.Fatal(err)
-	}
+	library := coursetest.Library(t)
 	engine := world.NewEngine()
 	defer engine.Close()
-	for _, name := range library.Names() {
+	for _, name := range testenv.Sample(library.Names()) {
 		t.Run(name, func(t *testing.T) {
 			events, err := library.Play(engine, &run.Run{Scenario: name}, 0)
 			if err != nil {

@@ -7,7 +7,8 @@ import (
 
 	"pgregory.net/rapid"
 
-	"lockstep/lessons"
+	"lockstep/internal/coursetest"
+	"lockstep/internal/testenv"
 	"lockstep/sim/run"
 	"lockstep/sim/scenario"
 	"lockstep/sim/trace"
@@ -26,10 +27,7 @@ type simulator struct {
 
 func newSimulator(t *testing.T) *simulator {
 	t.Helper()
-	library, err := scenario.Open(lessons.FS)
-	if err != nil {
-		t.Fatal(err)
-	}
+	library := coursetest.Library(t)
 	engine := world.NewEngine()
 	t.Cleanup(engine.Close)
 	return &simulator{library, engine, catalog(t, "en")}
@@ -207,6 +205,7 @@ const ignoredTail = 64
 // Every menu item in the course's scenarios has a valid action, and together they cover every
 // run.Verb.
 func TestEveryOfferIsAnAction(t *testing.T) {
+	testenv.Long(t)
 	p := newSimulator(t)
 	offered := make(map[run.Verb]bool)
 	for _, name := range p.library.Names() {

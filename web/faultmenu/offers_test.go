@@ -5,8 +5,8 @@ import (
 	"strings"
 	"testing"
 
+	"lockstep/internal/coursetest"
 	"lockstep/internal/playerphrases"
-	"lockstep/lessons"
 	"lockstep/sim/run"
 	"lockstep/sim/trace"
 	"lockstep/web/faultmenu"
@@ -16,11 +16,7 @@ import (
 
 func catalog(t testing.TB, lang string) phrase.Catalog {
 	t.Helper()
-	c, err := lessons.Phrases(lessons.FS, lang)
-	if err != nil {
-		t.Fatal(err)
-	}
-	return playerphrases.Select(c)
+	return playerphrases.Select(coursetest.Phrases(t, lang))
 }
 
 // sampleState returns a state with an object of every kind.

@@ -6,10 +6,9 @@ import (
 	"testing"
 	"unicode/utf8"
 
-	"lockstep/lessons"
+	"lockstep/internal/coursetest"
 	"lockstep/sim/because"
 	"lockstep/sim/run"
-	"lockstep/sim/scenario"
 	"lockstep/sim/trace"
 	"lockstep/sim/world"
 	"lockstep/web/narrate"
@@ -19,10 +18,7 @@ import (
 // play simulates a run and returns its events.
 func play(t *testing.T, r *run.Run) []*trace.Event {
 	t.Helper()
-	library, err := scenario.Open(lessons.FS)
-	if err != nil {
-		t.Fatal(err)
-	}
+	library := coursetest.Library(t)
 	engine := world.NewEngine()
 	defer engine.Close()
 	events, err := library.Play(engine, r, 0)

@@ -4,8 +4,8 @@ import (
 	"strings"
 	"testing"
 
+	"lockstep/internal/coursetest"
 	"lockstep/internal/playerphrases"
-	"lockstep/lessons"
 	"lockstep/sim/trace"
 	"lockstep/web/narrate"
 	"lockstep/web/phrase"
@@ -177,9 +177,5 @@ func state(e trace.Event, before []trace.Event) *trace.State {
 
 func catalog(t *testing.T, lang string) phrase.Catalog {
 	t.Helper()
-	c, err := lessons.Phrases(lessons.FS, lang)
-	if err != nil {
-		t.Fatal(err)
-	}
-	return playerphrases.Select(c)
+	return playerphrases.Select(coursetest.Phrases(t, lang))
 }

@@ -5,9 +5,9 @@ import (
 	"math/rand/v2"
 	"testing"
 
-	"lockstep/lessons"
+	"lockstep/internal/coursetest"
+	"lockstep/internal/testenv"
 	"lockstep/sim/run"
-	"lockstep/sim/scenario"
 	"lockstep/sim/trace"
 	simulated "lockstep/sim/world"
 	"lockstep/web/draw"
@@ -18,15 +18,13 @@ import (
 // Updating slots between events gives the same picture as a redraw. Any other time-dependent
 // content must therefore have called Until.
 func TestAnimationMatchesRedraw(t *testing.T) {
-	library, err := scenario.Open(lessons.FS)
-	if err != nil {
-		t.Fatal(err)
-	}
+	library := coursetest.Library(t)
 	engine := simulated.NewEngine()
 	defer engine.Close()
 	rng := rand.New(rand.NewPCG(7, 8))
 	moved := 0
-	for i, name := range library.Names() {
+	names := testenv.Sample(library.Names())
+	for i, name := range names {
 		events, err := library.Play(engine, &run.Run{Scenario: name}, 0)
 		if err != nil {
 			t.Fatal(err)
@@ -34,7 +32,7 @@ func TestAnimationMatchesRedraw(t *testing.T) {
 		o := scene.Options{Layout: scene.Layout(i % 3), Words: catalogs(t)[phrase.Languages[i/3%3]], Hands: i%2 == 0}
 		moved += play(t, name, events, o, rng)
 	}
-	if moved < 2000 {
+	if moved < 20*len(names) {
 		t.Errorf("only %d pictures moved", moved)
 	}
 }

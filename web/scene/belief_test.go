@@ -4,9 +4,8 @@ import (
 	"strings"
 	"testing"
 
-	"lockstep/lessons"
+	"lockstep/internal/coursetest"
 	"lockstep/sim/run"
-	"lockstep/sim/scenario"
 	"lockstep/sim/trace"
 	simulated "lockstep/sim/world"
 	"lockstep/web/scene"
@@ -15,10 +14,7 @@ import (
 // The picture and its description distinguish a lock that was never held from one that was
 // lost.
 func TestBeliefsThatWereNeverTrue(t *testing.T) {
-	library, err := scenario.Open(lessons.FS)
-	if err != nil {
-		t.Fatal(err)
-	}
+	library := coursetest.Library(t)
 	engine := simulated.NewEngine()
 	defer engine.Close()
 	for _, row := range []struct {
@@ -54,10 +50,7 @@ func TestBeliefsThatWereNeverTrue(t *testing.T) {
 }
 
 func TestRecreatedKeyHasNoGhost(t *testing.T) {
-	library, err := scenario.Open(lessons.FS)
-	if err != nil {
-		t.Fatal(err)
-	}
+	library := coursetest.Library(t)
 	engine := simulated.NewEngine()
 	defer engine.Close()
 	events, err := library.Play(engine, &run.Run{Scenario: "habit-recreated"}, 0)

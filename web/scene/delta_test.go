@@ -7,6 +7,7 @@ import (
 	"strings"
 	"testing"
 
+	"lockstep/internal/testenv"
 	"lockstep/sim/trace"
 	"lockstep/web/draw"
 	"lockstep/web/scene"
@@ -109,6 +110,7 @@ func setSlot(t *testing.T, all string, n draw.Number) string {
 
 // Applying the delta between any two instants of a run yields the second picture.
 func TestDeltaReproducesPicture(t *testing.T) {
+	testenv.Long(t)
 	rng := rand.New(rand.NewPCG(3, 4))
 	inserted, numbers := 0, 0
 	for i, name := range []string{"asking", "refused", "releasing", "broken", "crowd", "electing", "split", "fenced", "partitioned", "stalled", "rooms", "multitude"} {

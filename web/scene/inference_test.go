@@ -4,16 +4,13 @@ import (
 	"strings"
 	"testing"
 
-	"lockstep/lessons"
+	"lockstep/internal/coursetest"
 	"lockstep/sim/trace"
 	"lockstep/web/scene"
 )
 
 func TestSharedKeyHasNoOwner(t *testing.T) {
-	words, err := lessons.Phrases(lessons.FS, "en")
-	if err != nil {
-		t.Fatal(err)
-	}
+	words := coursetest.Phrases(t, "en")
 	state := trace.Fold([]trace.Event{
 		{
 			Kind: trace.Start, Nodes: []trace.NodeInfo{{ID: "n1"}}, Resources: []trace.ResourceInfo{{ID: "page", Kind: "file"}},

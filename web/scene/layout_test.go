@@ -5,15 +5,16 @@ import (
 	"strings"
 	"testing"
 
+	"lockstep/internal/testenv"
 	"lockstep/sim/trace"
 	"lockstep/web/draw"
 	"lockstep/web/phrase"
 	"lockstep/web/scene"
 )
 
-// forEachTopology calls f with combinations of independent or replicated nodes, sentinels,
-// members of a lock service, clients and resources, up to their limits.
-func forEachTopology(f func(w topology)) {
+// topologies returns combinations of independent or replicated nodes, sentinels, members of a
+// lock service, clients and resources, up to their limits.
+func topologies() (all []topology) {
 	for _, data := range [][]trace.NodeInfo{
 		nil, makeNodes("n", 1, ""), makeNodes("n", 5, ""), makeNodes("n", 9, ""), replicated(1), replicated(4), replicated(8),
 	} {
@@ -24,36 +25,38 @@ func forEachTopology(f func(w topology)) {
 						w := largestTopology()
 						w.nodes = concat(data, makeNodes("s", sentinels, trace.RoleSentinel), makeNodes("c", members, trace.RoleConsensus))
 						w.clients, w.resources = w.clients[:clients], w.resources[:resources]
-						f(w)
+						all = append(all, w)
 					}
 				}
 			}
 		}
 	}
+	return all
 }
 
 func TestCardsDoNotOverlap(t *testing.T) {
 	w := words(t, "en")
 	p := new(draw.Picture)
-	forEachTopology(func(topo topology) {
+	for _, topo := range testenv.Sample(topologies()) {
 		st := trace.Fold(topo.start().events, 0)
 		for _, layout := range layouts {
 			scene.Redraw(p, st, 0, scene.Options{Words: w, Layout: layout})
-			checkNoOverlap(t, p, topo)
 			svg := p.SVG()
+			checkNoOverlap(t, p, svg, topo)
 			for kind, want := range map[string]int{"client-": len(topo.clients), "node-": len(topo.nodes), "resource-": len(topo.resources)} {
 				if got := bytes.Count(svg, []byte(`data-part="`+kind)); got != want {
 					t.Errorf("%v: %d parts %q, want %d", topologySize(topo), got, kind, want)
 				}
 			}
 		}
-	})
+	}
 }
 
 // topologySize returns the numbers of nodes, clients and resources.
 func topologySize(w topology) [3]int { return [3]int{len(w.nodes), len(w.clients), len(w.resources)} }
 
 func TestMessagesStayInThePicture(t *testing.T) {
+	testenv.Long(t)
 	w := words(t, "en")
 	for _, layout := range layouts {
 		for _, clients := range []int{2, 3, 24} {
@@ -119,6 +122,7 @@ func catalogs(t *testing.T) map[string]phrase.Catalog {
 
 // This covers the phases and failure reasons that the golden cases omit.
 func TestPhrasesOfEveryPhaseFit(t *testing.T) {
+	testenv.Long(t)
 	phases := []string{
 		"", trace.PhaseReadClock, trace.PhaseAsk, trace.PhaseReadClockAgain, trace.PhaseCount, trace.PhaseWork, trace.PhaseLetGo,
 		trace.PhaseWait, trace.PhaseGiveBack, trace.PhaseDone, trace.PhaseGaveUp, trace.PhaseLocate, trace.PhaseExpire,
@@ -167,6 +171,7 @@ func TestUndecidedVotes(t *testing.T) {
 
 // Every rule name fits, with its count of further violations, as does every guard message.
 func TestRulesAndGuardsFit(t *testing.T) {
+	testenv.Long(t)
 	for _, guard := range []string{"none", "fencing", "compare-and-set", "idempotency-key", "unique-constraint"} {
 		for _, kind := range []trace.ResourceInfo{{Kind: "ledger", Value: "unpaid"}, {Kind: "ledger", Value: "paid"}, {Kind: "stock", Value: "1000000000"}, {Kind: "file", Value: "x\ny\n"}} {
 			for _, clients := range []int{1, 2, 3, 5} {

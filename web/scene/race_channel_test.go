@@ -4,9 +4,8 @@ import (
 	"strings"
 	"testing"
 
-	"lockstep/lessons"
+	"lockstep/internal/coursetest"
 	"lockstep/sim/run"
-	"lockstep/sim/scenario"
 	"lockstep/sim/trace"
 	simulated "lockstep/sim/world"
 	"lockstep/web/phrase"
@@ -14,10 +13,7 @@ import (
 )
 
 func TestChannelShowsUnreceivedMessages(t *testing.T) {
-	library, err := scenario.Open(lessons.FS)
-	if err != nil {
-		t.Fatal(err)
-	}
+	library := coursetest.Library(t)
 	engine := simulated.NewEngine()
 	defer engine.Close()
 	events, err := library.Play(engine, &run.Run{Scenario: "missed-messages"}, 0)

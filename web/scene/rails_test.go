@@ -4,9 +4,8 @@ import (
 	"regexp"
 	"testing"
 
-	"lockstep/lessons"
+	"lockstep/internal/coursetest"
 	"lockstep/sim/run"
-	"lockstep/sim/scenario"
 	"lockstep/sim/trace"
 	simulated "lockstep/sim/world"
 	"lockstep/web/scene"
@@ -16,10 +15,7 @@ var railMessagePattern = regexp.MustCompile(`data-part="msg-([AB]/[^"]+)"[^>]*>.
 
 // In the Narrow layout, concurrent messages of two clients never overlap.
 func TestMessagesDoNotOverlapOnRails(t *testing.T) {
-	library, err := scenario.Open(lessons.FS)
-	if err != nil {
-		t.Fatal(err)
-	}
+	library := coursetest.Library(t)
 	engine := simulated.NewEngine()
 	defer engine.Close()
 	const arrowLength = 28 // length of a vertical arrow

@@ -14,8 +14,9 @@ import (
 	"strings"
 	"testing"
 
+	"lockstep/internal/coursetest"
 	"lockstep/internal/playerphrases"
-	"lockstep/lessons"
+	"lockstep/internal/testenv"
 	"lockstep/sim/trace"
 	"lockstep/web/draw"
 	"lockstep/web/phrase"
@@ -40,10 +41,7 @@ func words(t testing.TB, lang string) phrase.Catalog {
 	if c, ok := catalogCache[lang]; ok {
 		return c
 	}
-	c, err := lessons.Phrases(lessons.FS, lang)
-	if err != nil {
-		t.Fatal(err)
-	}
+	c := coursetest.Phrases(t, lang)
 	c = playerphrases.Select(c)
 	catalogCache[lang] = c
 	return c
@@ -54,7 +52,7 @@ func forEachCase(t *testing.T, f func(t *testing.T, name string, st *trace.State
 	for _, lang := range phrase.Languages {
 		w := words(t, lang)
 		for layoutName, layout := range layouts {
-			for _, c := range allCases() {
+			for _, c := range testenv.Sample(allCases()) {
 				name := c.name + "-" + layoutName + "-" + lang
 				t.Run(name, func(t *testing.T) {
 					st := trace.Fold(c.build().events, c.at)
@@ -349,19 +347,21 @@ func TestHugeTTL(t *testing.T) {
 }
 
 var (
-	cardPattern = regexp.MustCompile(`<g data-part="((?:client|node|resource)[^"]*)" class="[^"]*" transform="translate\(([0-9.]+) ([0-9.]+)\)"><rect class="card" height="([0-9.]+)" width="([0-9.]+)"`)
+	cardPattern = regexp.MustCompile(`^(?:<g data-part=")?((?:client|node|resource)[^"]*)" class="[^"]*" transform="translate\(([0-9.]+) ([0-9.]+)\)"><rect class="card" height="([0-9.]+)" width="([0-9.]+)"`)
 	movePattern = regexp.MustCompile(`data-slot="move" transform="translate\((-?[0-9.]+) (-?[0-9.]+)\)"`)
 )
 
-func checkNoOverlap(t *testing.T, p *draw.Picture, w topology) {
+func checkNoOverlap(t *testing.T, p *draw.Picture, svg []byte, w topology) {
 	t.Helper()
 	type box struct {
 		name       string
 		x, y, h, w float64
 	}
 	var boxes []box
-	for _, m := range cardPattern.FindAllStringSubmatch(string(p.SVG()), -1) {
-		boxes = append(boxes, box{m[1], number(t, m[2]), number(t, m[3]), number(t, m[4]), number(t, m[5])})
+	for part := range strings.SplitSeq(string(svg), `<g data-part="`) {
+		if m := cardPattern.FindStringSubmatch(part); m != nil {
+			boxes = append(boxes, box{m[1], number(t, m[2]), number(t, m[3]), number(t, m[4]), number(t, m[5])})
+		}
 	}
 	if want := len(w.nodes) + len(w.clients) + len(w.resources); len(boxes) != want {
 		t.Fatalf("%v: found %d cards, want %d", topologySize(w), len(boxes), want)

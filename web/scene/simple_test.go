@@ -9,11 +9,12 @@ import (
 	"strings"
 	"testing"
 
+	"lockstep/internal/coursetest"
+	"lockstep/internal/testenv"
 	"lockstep/lessons"
 	"lockstep/server/lesson"
 	"lockstep/sim/lock"
 	"lockstep/sim/run"
-	"lockstep/sim/scenario"
 	"lockstep/sim/trace"
 	simulated "lockstep/sim/world"
 	"lockstep/web/draw"
@@ -24,10 +25,7 @@ import (
 
 // simulator returns a function that plays built-in scenarios.
 func simulator(t *testing.T) func(*run.Run) []trace.Event {
-	library, err := scenario.Open(lessons.FS)
-	if err != nil {
-		t.Fatal(err)
-	}
+	library := coursetest.Library(t)
 	engine := simulated.NewEngine()
 	t.Cleanup(func() { engine.Close() })
 	return func(r *run.Run) []trace.Event {
@@ -95,6 +93,7 @@ func simpleLabels(t *testing.T, where string, p *draw.Picture) (all []label) {
 }
 
 func TestLessonStopsAreLegible(t *testing.T) {
+	testenv.Long(t)
 	simulate := simulator(t)
 	course, err := lesson.Load(lessons.FS, lesson.Options{
 		Phrases: catalogs(t), Source: lock.Source,
@@ -110,9 +109,15 @@ func TestLessonStopsAreLegible(t *testing.T) {
 			if !detail.Simple() {
 				detail = scene.DetailKeys
 			}
+			var previous []byte
 			for _, stop := range s.Stops {
 				stops++
 				st := trace.Fold(events, stop.At)
+				picture := scene.Draw(st, stop.At, scene.Options{Detail: detail, Words: words(t, "en")}).SVG()
+				if bytes.Equal(picture, previous) {
+					t.Errorf("%s#%s: the picture at %s is the same as at the stop before", l.Slug, s.ID, stop.Clock())
+				}
+				previous = picture
 				for _, lang := range phrase.Languages {
 					for _, layout := range []string{"narrow", "stage"} {
 						p := scene.Draw(st, stop.At, scene.Options{Layout: layouts[layout], Detail: detail, Words: words(t, lang)})

@@ -10,6 +10,7 @@ import (
 	"strings"
 	"testing"
 
+	"lockstep/internal/testenv"
 	"lockstep/sim/run"
 	"lockstep/sim/scenario"
 	"lockstep/sim/trace"
@@ -83,6 +84,7 @@ var (
 
 // Either picture can be chosen for any run, in any layout and language.
 func TestTrafficPicturesAtAnyTime(t *testing.T) {
+	testenv.Long(t)
 	runs := [][]string{
 		{"race"}, {"stream"}, {"limit"}, {"load", "traffic.requests.0.for", "1s"},
 		{"race", "cluster", "{replicated: {replicas: 2, sentinels: 3}}"},

@@ -4,9 +4,8 @@ import (
 	"strings"
 	"testing"
 
-	"lockstep/lessons"
+	"lockstep/internal/coursetest"
 	"lockstep/sim/run"
-	"lockstep/sim/scenario"
 	"lockstep/sim/trace"
 	simulated "lockstep/sim/world"
 	"lockstep/web/scene"
@@ -15,10 +14,7 @@ import (
 // With several violations, Stage and Narrow name the latest. Figure has space only for a
 // count.
 func TestMultipleViolations(t *testing.T) {
-	library, err := scenario.Open(lessons.FS)
-	if err != nil {
-		t.Fatal(err)
-	}
+	library := coursetest.Library(t)
 	engine := simulated.NewEngine()
 	defer engine.Close()
 	events, err := library.Play(engine, &run.Run{Scenario: "failover"}, 0)

@@ -2,13 +2,11 @@ package spacetime_test
 
 import (
 	"strconv"
-	"sync"
 	"testing"
 
+	"lockstep/internal/coursetest"
 	"lockstep/internal/playerphrases"
-	"lockstep/lessons"
 	"lockstep/sim/run"
-	"lockstep/sim/scenario"
 	"lockstep/sim/trace"
 	"lockstep/sim/world"
 	"lockstep/web/phrase"
@@ -20,17 +18,6 @@ const (
 	sec = trace.Time(trace.Second)
 )
 
-var openLibrary = sync.OnceValues(func() (*scenario.Library, error) { return scenario.Open(lessons.FS) })
-
-func courseLibrary(t testing.TB) *scenario.Library {
-	t.Helper()
-	library, err := openLibrary()
-	if err != nil {
-		t.Fatal(err)
-	}
-	return library
-}
-
 // traces caches the events by scenario. Tests must not modify them.
 var traces = make(map[string][]*trace.Event)
 
@@ -41,7 +28,7 @@ func scenarioEvents(t testing.TB, name string) []*trace.Event {
 	}
 	engine := world.NewEngine()
 	defer engine.Close()
-	events, err := courseLibrary(t).Play(engine, &run.Run{Scenario: name}, 0)
+	events, err := coursetest.Library(t).Play(engine, &run.Run{Scenario: name}, 0)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -109,10 +96,7 @@ func phrases(t testing.TB, lang string) phrase.Catalog {
 	if c, ok := catalogs[lang]; ok {
 		return c
 	}
-	c, err := lessons.Phrases(lessons.FS, lang)
-	if err != nil {
-		t.Fatal(err)
-	}
+	c := coursetest.Phrases(t, lang)
 	c = playerphrases.Select(c)
 	catalogs[lang] = c
 	return c

@@ -6,6 +6,8 @@ import (
 	"strings"
 	"testing"
 
+	"lockstep/internal/coursetest"
+	"lockstep/internal/testenv"
 	"lockstep/sim/trace"
 	"lockstep/web/draw"
 	"lockstep/web/phrase"
@@ -20,7 +22,8 @@ var (
 // At any width and scale, no text crosses an edge of the picture and no two violation icons
 // overlap.
 func TestTextsAndIconsDoNotOverflow(t *testing.T) {
-	library := courseLibrary(t)
+	testenv.Long(t)
+	library := coursetest.Library(t)
 	texts, octagons := 0, 0
 	for i, name := range library.Names() {
 		events := scenarioEvents(t, name)

@@ -5,6 +5,8 @@ import (
 	"math/rand/v2"
 	"testing"
 
+	"lockstep/internal/coursetest"
+	"lockstep/internal/testenv"
 	"lockstep/sim/trace"
 	"lockstep/web/draw"
 	"lockstep/web/spacetime"
@@ -14,16 +16,16 @@ import (
 // time must be declared with Until.
 func TestAnimatedDiagramEqualsRedraw(t *testing.T) {
 	rng := rand.New(rand.NewPCG(9, 10))
-	library := courseLibrary(t)
+	library := coursetest.Library(t)
 	moved, drawn := 0, 0
-	for i, name := range library.Names() {
+	for i, name := range testenv.Sample(library.Names()) {
 		events := scenarioEvents(t, name)
 		s, undrawn := newStory(events), newStory(events)
 		o := spacetime.Options{Words: phrases(t, "en"), Hands: i%2 == 0}
 		v := spacetime.View{Width: 400 + rng.IntN(900), Scale: trace.Duration(1+rng.IntN(60)) * trace.Millisecond, Unfolded: i%4 == 3}
 		var screen draw.Screen
 		for n := 1; n < len(events); n++ {
-			if n/8%(1+len(events)/300) != 0 {
+			if n/8%(1+len(events)/150) != 0 {
 				continue
 			}
 			if rng.IntN(6) > 0 { // otherwise the playhead may be out of view

@@ -11,6 +11,8 @@ import (
 	"strings"
 	"testing"
 
+	"lockstep/internal/coursetest"
+	"lockstep/internal/testenv"
 	"lockstep/sim/trace"
 	"lockstep/web/draw"
 	"lockstep/web/phrase"
@@ -134,7 +136,8 @@ func TestFutureEventsAreNotDrawn(t *testing.T) {
 
 // Every message in flight, key, belief and violation of the state is drawn.
 func TestWholeStateIsDrawn(t *testing.T) {
-	library := courseLibrary(t)
+	testenv.Long(t)
+	library := coursetest.Library(t)
 	w := phrases(t, "en")
 	seen := make(map[string]int)
 	for _, name := range library.Names() {
@@ -264,7 +267,7 @@ func checkMarkup(t *testing.T, svg []byte) {
 
 // No text is cut off, in any language or width.
 func TestTextsFit(t *testing.T) {
-	library := courseLibrary(t)
+	library := coursetest.Library(t)
 	byLanguage := make(map[string]phrase.Catalog)
 	for _, lang := range phrase.Languages {
 		byLanguage[lang] = phrases(t, lang)

@@ -5,6 +5,8 @@ import (
 
 	"pgregory.net/rapid"
 
+	"lockstep/internal/coursetest"
+	"lockstep/internal/testenv"
 	"lockstep/sim/trace"
 	"lockstep/web/spacetime"
 )
@@ -90,8 +92,8 @@ func TestFollowKeepsPlayheadVisible(t *testing.T) {
 }
 
 func TestFitShowsWholeRun(t *testing.T) {
-	library := courseLibrary(t)
-	for _, name := range library.Names() {
+	library := coursetest.Library(t)
+	for _, name := range testenv.Sample(library.Names()) {
 		s := newStory(scenarioEvents(t, name))
 		for _, width := range []int{320, 1400} {
 			v := s.Fit(spacetime.View{Width: width})

@@ -4,6 +4,7 @@ import (
 	"strings"
 	"testing"
 
+	"lockstep/internal/testenv"
 	"lockstep/lessons"
 	"lockstep/server/lesson"
 	"lockstep/sim/because"
@@ -20,6 +21,7 @@ import (
 // Comparing a challenge with its solution must report a changed outcome, and the verdict of a
 // solved repair challenge must not describe a failure.
 func TestChallengeSolutions(t *testing.T) {
+	testenv.Long(t)
 	headlines := map[string]string{
 		"who-looks":         "A’s stale write was rejected.",
 		"sell-once":         "stock-7 was not oversold (1 sold, 1 available).",

@@ -7,6 +7,7 @@ import (
 	"strings"
 	"testing"
 
+	"lockstep/internal/testenv"
 	"lockstep/lessons"
 	"lockstep/sim/because"
 	"lockstep/sim/run"
@@ -111,6 +112,7 @@ func singleFaults(events []trace.Event) (faults []run.Action) {
 
 // A run that is ok without faults and stuck with one is stuck because of that fault.
 func TestWaitsAreAttributedToTheirFault(t *testing.T) {
+	testenv.Long(t)
 	english := catalog("en")
 	library, err := scenario.Open(lessons.FS)
 	if err != nil {

@@ -8,6 +8,7 @@ import (
 	"testing"
 	"unicode"
 
+	"lockstep/internal/testenv"
 	"lockstep/sim/because"
 	"lockstep/sim/golden"
 	"lockstep/sim/run"
@@ -152,6 +153,7 @@ func displayWidth(text string) (n int) {
 // A verdict stays well formed and uses only the trace's numbers when faults are injected and the
 // run is stopped early.
 func TestVerdictsUnderFaults(t *testing.T) {
+	testenv.Long(t)
 	engine := world.NewEngine()
 	defer engine.Close()
 	outcomes, english := make(map[string]int), catalog("en")
