@@ -71,7 +71,7 @@ var table = [...]command{
 	{"ASKING", 1, 0, 0, 0, stateful, (*Node).setReadMode},
 
 	// Keys.
-	{"DEL", -2, 1, -1, 1, writes, nil},
+	{"DEL", -2, 1, -1, 1, writes, (*Node).del},
 	{"UNLINK", -2, 1, -1, 1, writes, nil},
 	{"DELEX", -2, 1, 1, 1, writes, (*Node).delEx},
 	{"DELIFEQ", 3, 1, 1, 1, writes, (*Node).delIfEq},
@@ -101,7 +101,7 @@ var table = [...]command{
 	{"SETNX", 3, 1, 1, 1, update, (*Node).setNX},
 	{"SETEX", 4, 1, 1, 1, update, (*Node).setEX},
 	{"PSETEX", 4, 1, 1, 1, update, (*Node).psetEX},
-	{"GET", 2, 1, 1, 1, 0, nil},
+	{"GET", 2, 1, 1, 1, 0, (*Node).get},
 	{"GETSET", 3, 1, 1, 1, update, (*Node).getSet},
 	{"GETDEL", 2, 1, 1, 1, writes, nil},
 	{"GETEX", -2, 1, 1, 1, writes, (*Node).getEX},

@@ -46,3 +46,11 @@ func (n *Node) deleteKey(name string) resp.Reply {
 	n.remove(name)
 	return resp.IntOf(1)
 }
+
+func (n *Node) del(args []string) resp.Reply {
+	deleted := int64(0)
+	for _, name := range args[1:] {
+		deleted += n.deleteKey(name).Int
+	}
+	return resp.IntOf(deleted)
+}

@@ -212,6 +212,13 @@ func (n *Node) readString(name string) (value, errReply resp.Reply) {
 	if e.kind != "string" {
 		return resp.Reply{}, errWrongType
 	}
-	v, _ := n.store.db.Get(name)
-	return resp.BulkOf(v), resp.Reply{}
+	return resp.BulkOf(e.text), resp.Reply{}
+}
+
+func (n *Node) get(args []string) resp.Reply {
+	value, errReply := n.readString(args[1])
+	if errReply.IsError() {
+		return errReply
+	}
+	return value
 }

@@ -43,3 +43,13 @@ func TestMemoryAtTheLimits(t *testing.T) {
 		t.Errorf("the run allocates %d MiB and retains %d; the limit for retention is %d", allocated/mib, withEngine/mib, limitMiB)
 	}
 }
+
+// A lesson's run on a warm engine must stay cheap. The limit is about a tenth above the measured count.
+func TestAllocationsOfALessonRun(t *testing.T) {
+	e, w := world.NewEngine(), lessonWorld()
+	defer e.Close()
+	const limit = 800
+	if got := testing.AllocsPerRun(5, func() { play(t, e, w) }); got > limit {
+		t.Errorf("the run allocates %.0f times; the limit is %d", got, limit)
+	}
+}

@@ -24,7 +24,7 @@ func (h *redisHost) printAtConsole(args []string, res redis.Result) {
 	if res.Wait != nil {
 		res.Reply = countReply(h.asPrimary.acknowledged(h.redis.Offset()))
 	}
-	h.recordExec(res, trace.Event{Who: trace.Operator, Cmd: shownCmd(args)})
+	h.recordExec(res, &trace.Event{Who: trace.Operator, Cmd: shownCmd(args), Reply: res.Reply.String()})
 	for _, reply := range res.More {
 		h.emitConsoleReply([]string{args[0], reply.Array[1].Text}, reply)
 	}

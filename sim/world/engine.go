@@ -155,18 +155,22 @@ func (w *world) idle() bool {
 }
 
 // emit appends an event to the trace, followed by any violations that it causes.
-func (w *world) emit(e trace.Event) {
+func (w *world) emit(e trace.Event) { w.emitFrom(&e) }
+
+// emitFrom is like emit, but saves copies of the event, which has about a kilobyte. It sets the
+// event's number and time.
+func (w *world) emitFrom(e *trace.Event) {
 	if w.sharding != nil {
 		w.sharding.observe(e.Kind)
 	}
 	if w.stepper != nil {
-		w.stepper.emit(&e)
+		w.stepper.emit(e)
 		return
 	}
 	if w.limitReached() != "" {
 		return // the run is being cut off
 	}
-	w.appendEvent(&e)
+	w.appendEvent(e)
 	if w.programs != nil {
 		w.programs.observe(&w.events[len(w.events)-1])
 		w.programs.noteRefusal(w, &w.events[len(w.events)-1])
@@ -182,7 +186,7 @@ func (w *world) appendEvent(e *trace.Event) {
 	e.Seq, e.T = len(w.events), w.now
 	w.textBytes += textSize(e)
 	w.events = append(w.events, *e)
-	if !w.probe {
+	if !w.probe && w.programs == nil { // a run with programs is hashed at its end
 		w.engine.hash.Add(&w.events[e.Seq])
 	}
 	if len(w.triggers) > 0 {

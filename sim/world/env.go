@@ -42,7 +42,7 @@ func (e *env) recordCallSite() {
 // recordCallSiteAbove is like recordCallSite, but skips depth wrapper frames.
 func (e *env) recordCallSiteAbove(depth int) {
 	var pc [1]uintptr
-	if runtime.Callers(3+depth, pc[:]) == 1 {
+	if !e.a.p.w.probe && runtime.Callers(3+depth, pc[:]) == 1 {
 		e.a.file, e.a.line = e.a.p.w.engine.callSiteAt(pc[0])
 	}
 }
@@ -154,7 +154,7 @@ func (a *activity) report(ev trace.Event) {
 	if a.p.client.Lock.Clock == lock.WallClock && ev.Until != 0 && ev.Until != trace.Forever {
 		ev.Until = ev.Until.Add(-epoch)
 	}
-	a.p.w.emit(ev)
+	a.p.w.emitFrom(&ev)
 }
 
 // qualifiedName returns the name used in messages and choice keys, such as A or A.watchdog.

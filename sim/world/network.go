@@ -1,6 +1,9 @@
 package world
 
-import "lockstep/sim/trace"
+import (
+	"lockstep/sim/choice"
+	"lockstep/sim/trace"
+)
 
 // A message is a payload in transit between two machines.
 type message struct {
@@ -123,7 +126,7 @@ func (w *world) sendRequest(m *message) {
 func (w *world) send(m *message) {
 	from, to := m.from.base(), m.to.base()
 	link, fault := w.config.Network.link(from.name, to.name), w.faultOn(m)
-	latency := link.Min + fault.extraLatency + trace.Duration(w.chooser.Choose("latency "+m.id, uint64(link.Max-link.Min)+1))
+	latency := link.Min + fault.extraLatency + trace.Duration(w.drawLatency(m, uint64(link.Max-link.Min)+1))
 	m.arriveAt = w.now.Add(latency)
 	if o, ok := m.payload.(orderedPayload); ok {
 		m.arriveAt = o.orderedArrival(m.arriveAt)
@@ -150,6 +153,16 @@ func (w *world) send(m *message) {
 		}
 	}
 	w.scheduleArrival(m)
+}
+
+// drawLatency returns a number in [0, n) for a message. It calls the usual chooser directly,
+// because a key that is passed through the interface must be allocated.
+func (w *world) drawLatency(m *message, n uint64) uint64 {
+	const prefix = "latency "
+	if seeded, ok := w.chooser.(choice.Seeded); ok {
+		return seeded.Choose(prefix+m.id, n)
+	}
+	return w.chooser.Choose(prefix+m.id, n)
 }
 
 // scheduleArrival queues the arrival or loss of a message.

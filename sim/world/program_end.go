@@ -27,7 +27,6 @@ func (s *programs) finish(w *world, reason, outcome string) string {
 	default:
 		outcome = s.reportUnfinished(w, history, outcome)
 	}
-	w.engine.hash.Reset()
 	for i := range w.events {
 		w.engine.hash.Add(&w.events[i])
 	}

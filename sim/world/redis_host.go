@@ -60,9 +60,9 @@ func (h *redisHost) respond(m *message, r *request, res redis.Result) {
 		return
 	}
 	text, incarnation := res.Reply.String(), h.incarnation
-	h.recordExec(res, trace.Event{
+	h.recordExec(res, &trace.Event{
 		Msg: m.id, Who: m.from.base().name, Cmd: shownCmd(r.call.question.Cmd),
-		Purpose: m.purpose, OK: r.call.question.Granted(text),
+		Reply: text, Purpose: m.purpose, OK: r.call.question.Granted(text),
 	})
 	if h.incarnation == incarnation {
 		h.w.reply(m, r, text)
@@ -86,12 +86,12 @@ func (h *redisHost) replicaOf(primary trace.NodeID) {
 }
 
 // recordExec emits a command's Exec event, then propagates its effects unless the event
-// triggered a crash.
-func (h *redisHost) recordExec(res redis.Result, e trace.Event) {
+// triggered a crash. e.Reply is the whole text of the reply.
+func (h *redisHost) recordExec(res redis.Result, e *trace.Event) {
 	e.Kind, e.Node = trace.Exec, h.id
-	e.Reply, e.Keys, e.At = shownReply(res.Reply.String()), shownKeys(res.Keys), trace.ReadAt(h.now())
+	e.Reply, e.Keys, e.At = shownReply(e.Reply), shownKeys(res.Keys), trace.ReadAt(h.now())
 	incarnation := h.incarnation
-	h.w.emit(e)
+	h.w.emitFrom(e)
 	h.w.applyTriggered()
 	if h.incarnation == incarnation {
 		h.propagate(res)

@@ -128,9 +128,10 @@ func (s *session) complete(cmd *queuedCommand, res redis.Result) {
 		h.printAtConsole(cmd.args, res)
 	} else {
 		who = s.conn.client.p.name
-		h.recordExec(res, trace.Event{
+		text := res.Reply.String()
+		h.recordExec(res, &trace.Event{
 			Msg: cmd.m.id, Who: who, Cmd: shownCmd(cmd.args),
-			Purpose: cmd.m.purpose, OK: cmd.r.call.question.Granted(res.Reply.String()),
+			Reply: text, Purpose: cmd.m.purpose, OK: cmd.r.call.question.Granted(text),
 		})
 		s.conn.reply(cmd.m, cmd.r, append([]redis.Reply{res.Reply}, res.More...)...)
 	}

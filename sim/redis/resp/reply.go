@@ -55,7 +55,12 @@ func (r Reply) IsOK() bool { return r.Kind == Status && r.Text == "OK" }
 // String prints r as redis-cli does, but always on one line:
 //
 //	OK   (nil)   (integer) 1   "text"   (error) ERR ...   ["a", (integer) 1]
-func (r Reply) String() string { return string(r.Append(nil)) }
+func (r Reply) String() string {
+	if r.IsOK() {
+		return r.Text
+	}
+	return string(r.Append(make([]byte, 0, 32)))
+}
 
 // Append appends what String returns.
 func (r Reply) Append(b []byte) []byte {

@@ -94,16 +94,17 @@ func (e *Engine) run(s *compiledScript, c Call) resp.Reply {
 
 // convertResult converts a script's return value to a reply. Traversing a table can exhaust
 // the budget, which raises a Lua error, so it runs in a protected call.
-func (e *Engine) convertResult(v lua.LValue) (reply resp.Reply, err error) {
+func (e *Engine) convertResult(v lua.LValue) (resp.Reply, error) {
 	if _, ok := v.(*lua.LTable); !ok {
 		return scalarToReply(v), nil
 	}
+	var reply resp.Reply
 	l := e.vm.state
 	l.Push(l.NewFunction(func(l *lua.LState) int {
 		reply = e.toReply(l, v, 0)
 		return 0
 	}))
-	err = l.PCall(0, 0, nil)
+	err := l.PCall(0, 0, nil)
 	return reply, err
 }
 
