@@ -57,7 +57,7 @@ func isSeparator(r rune) bool { return strings.ContainsRune(" \n\",:[]()", r) }
 func (l *Lock) FailedRenewal(lease *history.Lease, entry *trace.Event) *history.Command {
 	set := lease.TTLAt(lease.End.Event)
 	return l.lastRun(lease.End.Event, func(c *history.Command) bool {
-		tries := purpose(c) == trace.ToExtend || c.Script != "" && (l.Uses(c) || Rejected(c)) || l.Uses(c) && !c.Is("GET", "EXISTS", "TTL", "PTTL")
+		tries := purpose(c) == trace.ToExtend || Rejected(c) && (c.Script != "" || l.Uses(c))
 		return tries && c.Who == entry.Who && c.Node == lease.Node && precedes(entry, c.Sent) && c.Sent.T > set.T
 	})
 }

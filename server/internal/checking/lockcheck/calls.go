@@ -3,6 +3,7 @@ package lockcheck
 import (
 	"fmt"
 
+	"lockstep/internal/diagnosis"
 	"lockstep/sim/trace"
 )
 
@@ -37,7 +38,7 @@ func (c *checker) judgeCalls(h *history) []result {
 	value := s.grant.effects[0].value
 	twin := first(h.commands, func(cmd *command) bool {
 		refused := cmd.ran.happened() && len(cmd.effects) == 0 && s.grant.ran.precedes(cmd.ran) && cmd.ran.precedes(s.leave)
-		return refused && cmd.node == s.grant.node && sameRequest(cmd, s.grant, value)
+		return refused && cmd.node == s.grant.node && diagnosis.SameRequest(cmd.fact, s.grant.fact, value)
 	})
 	if twin != nil {
 		return []result{warn(UniqueToken, "calls", twin.pos, h.replay(twin.ran), "who", c.subject, "token", shown(value))}

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"lockstep/internal/diagnosis"
 	"lockstep/sim/run"
 	"lockstep/sim/trace"
 	"lockstep/sim/world"
@@ -53,23 +54,29 @@ func overlap(h *history, s *section) []result {
 		}
 		return []result{r}
 	}
-	if arrival := h.arrival(s.who); arrival == nil {
+	lock := h.lock()
+	own := lock.StandingAt(s.fact, s.fact.Enter)
+	switch {
+	case h.arrival(s.who) == nil || own.Reason == diagnosis.NoRequest:
 		return report("no-lock", s.pos)
-	} else if !arrival.replied.precedes(s.enter) && s.held == 0 {
-		return report("unawaited", arrival.pos, "command", arrival.ref())
+	case own.Reason == diagnosis.Unawaited:
+		request := cmp.Or(h.commandOf[own.Command], h.arrival(s.who))
+		return report("unawaited", request.pos, "command", request.ref())
 	}
-	before := filter(h.commands, func(c *command) bool { return c.onLock && c.ran.precedes(s.enter) })
-	inside := func(who string) bool { return who == s.who || who == other.who }
-	theft := last(before, func(c *command) bool {
-		e := c.effect(deleted, replaced)
-		return e != nil && !e.own && inside(e.before.owner) && (e.before.grants[s.who] == s.grant || e.before.grants[other.who] == other.grant)
-	})
-	if theft != nil && !inside(theft.who) && theft.did(deleted) && theft.effect(deleted).rival {
+	var theft *command
+	var victim string
+	for _, standing := range []diagnosis.Standing{lock.StandingAt(other.fact, s.fact.Enter), own} {
+		stolen := standing.Reason == diagnosis.Deleted || standing.Reason == diagnosis.Overwritten
+		if c := h.commandOf[standing.Command]; stolen && (theft == nil || theft.ran.precedes(c.ran)) {
+			theft, victim = c, standing.Lost.Owner
+		}
+	}
+	if theft != nil && theft.who != s.who && theft.who != other.who && theft.did(deleted) && theft.effect(deleted).rival {
 		return []result{causedBy(MutualExclusion, OwnerOnlyRelease)}
 	}
-	decision := cmp.Or(theft, last(before, func(c *command) bool { return c.who == s.who }), h.arrival(s.who))
-	if other.grant != nil && !decision.isPlainSet() {
-		if value := other.grant.effects[0].value; recognizes(h, decision, value) && sharedToken(other.grant, value, h, s) {
+	decision := cmp.Or(theft, last(h.lockCommands(s.who, moment{}, s.enter), func(c *command) bool { return c.ran.precedes(s.enter) }), h.arrival(s.who))
+	if other.grant != nil {
+		if value := other.grant.effects[0].value; lock.Recognizes(decision.fact, value) && sharedToken(other.grant, value, h, s) {
 			r := fail(UniqueToken, "enters", other.grant.pos, h.replay(s.enter), "who", s.who, "holder", other.who, "token", shown(value))
 			if s.who == other.who {
 				r = fail(UniqueToken, "calls-enter", other.grant.pos, h.replay(s.enter), "who", s.who, "token", shown(value))
@@ -82,13 +89,14 @@ func overlap(h *history, s *section) []result {
 	case s.who == other.who:
 		return report("calls", decision.pos)
 	case theft != nil && theft.did(deleted):
-		return report("deleted", theft.pos, "command", theft.ref(), "thief", theft.who, "owner", theft.effect(deleted).before.owner)
+		return report("deleted", theft.pos, "command", theft.ref(), "thief", theft.who, "owner", victim)
 	case theft != nil:
-		return report("overwritten", theft.pos, "command", theft.ref(), "thief", theft.who, "owner", theft.effect(replaced).before.owner)
+		return report("overwritten", theft.pos, "command", theft.ref(), "thief", theft.who, "owner", victim)
 	case s.held == 0:
-		refusal := cmp.Or(last(before, func(c *command) bool { return c.who == s.who && c.purpose == trace.ToAcquire }), decision)
+		refusal := cmp.Or(h.commandOf[own.Attempt], decision)
 		return report("refused", refusal.pos, "command", refusal.ref())
-	case other.grant != nil && s.grant.did(created) && s.grant.node == other.grant.node && s.grant.effects[0].key != other.grant.effects[0].key:
+	}
+	if lease, _ := lock.DifferentKeys(s.who, other.who, s.fact.Enter); lease != nil && s.grant.did(created) {
 		return report("keys", s.grant.pos, "command", s.grant.ref())
 	}
 	return report("granted", s.grant.pos, "command", s.grant.ref())

@@ -1,9 +1,7 @@
 package lockcheck
 
 import (
-	"regexp"
 	"slices"
-	"strconv"
 
 	"lockstep/sim/run"
 	"lockstep/sim/trace"
@@ -42,15 +40,10 @@ func judgeFences(h *history, kind string) []result {
 // fenceSource returns the line of the command that returned a section's token, or else the
 // line at which the token is used.
 func fenceSource(h *history, s *section) Position {
-	token := regexp.MustCompile(`\b` + strconv.FormatInt(s.fence, 10) + `\b`)
-	source := last(h.commands, func(c *command) bool {
-		counts := c.script != "" || c.name == "EXEC" || !c.onLock
-		return c.who == s.who && c.replied.precedes(s.enter) && counts && token.MatchString(c.reply)
-	})
-	if source == nil {
-		return s.pos
+	if source := h.commandOf[h.lock().TokenSource(s.who, s.fence, s.fact.Enter)]; source != nil {
+		return source.pos
 	}
-	return source.pos
+	return s.pos
 }
 
 // probeFencing tries to give a later holder a token that is not higher.

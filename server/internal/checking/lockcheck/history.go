@@ -4,6 +4,7 @@ import (
 	"slices"
 	"time"
 
+	"lockstep/internal/diagnosis"
 	facts "lockstep/internal/history"
 	"lockstep/sim/run"
 	"lockstep/sim/trace"
@@ -98,6 +99,9 @@ func (h *history) client(id string) *client {
 	}
 	return h.clients[id]
 }
+
+// lock returns the lock whose mistakes can be diagnosed.
+func (h *history) lock() *diagnosis.Lock { return diagnosis.NewLock(h.facts, h.keys, len(h.nodes)) }
 
 // section returns the client's first section, or nil.
 func (h *history) section(who string) *section {

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 
+	"lockstep/internal/diagnosis"
 	"lockstep/sim/run"
 	"lockstep/sim/trace"
 )
@@ -38,44 +39,18 @@ func offence(e *effect) (ID, bool) {
 }
 
 func describeOffence(h *history, c *command, e *effect, id ID) []result {
-	victim, value := e.before.owner, e.before.value
-	args := []any{"who", c.who, "owner", victim, "command", c.ref(), "token", shown(value)}
-	earlier := filter(h.commands, func(other *command) bool {
-		return other.onLock && other.who == c.who && other.node == c.node && other.ran.precedes(c.ran)
-	})
-	theirs := e.before.grants[victim]
-	mine := last(earlier, func(other *command) bool { return sameRequest(other, theirs, value) })
-	if mine != nil && !c.isPlainSet() && recognizes(h, c, value) {
-		kind := map[ID]string{OwnerOnlyRelease: "deletes", OwnerOnlyRenewal: "renews"}[id]
-		return []result{fail(UniqueToken, kind, mine.pos, h.replay(c.ran), args...), causedBy(id, UniqueToken)}
-	}
-	kind, grant := "never-held", last(earlier, (*command).acquired)
-	if grant != nil {
+	args := []any{"who", c.who, "owner", e.before.owner, "command", c.ref(), "token", shown(e.before.value)}
+	kind := "never-held"
+	switch in := h.lock().IntrusionOf(e.fact); in.Kind {
+	case diagnosis.SharedToken:
+		kind = map[ID]string{OwnerOnlyRelease: "deletes", OwnerOnlyRenewal: "renews"}[id]
+		return []result{fail(UniqueToken, kind, h.commandOf[in.Twin].pos, h.replay(c.ran), args...), causedBy(id, UniqueToken)}
+	case diagnosis.Race:
+		kind, args = "race", append(args, "check", h.commandOf[in.Check].ref())
+	case diagnosis.Blind:
 		kind = "blind"
-		own := grant.effects[0].value
-		if check := last(earlier, func(other *command) bool { return grant.ran.precedes(other.ran) && other.read(own) }); check != nil && check.replied.at == c.sent.at {
-			kind, args = "race", append(args, "check", check.ref())
-		}
 	}
 	return []result{fail(id, kind, c.pos, h.replay(c.ran), args...)}
-}
-
-// read reports whether the command returned the value and changed nothing.
-func (c *command) read(value string) bool {
-	return len(c.effects) == 0 && (c.reply == value || c.reply == `"`+value+`"` || c.name == "HGET" || c.name == "HEXISTS")
-}
-
-// recognizes reports whether a command depends on a key's current value: it carries the
-// value, or follows a command that read it after the key was last acquired.
-func recognizes(h *history, c *command, value string) bool {
-	if c.presents(value) {
-		return true
-	}
-	previous := last(h.commands, func(other *command) bool {
-		return other.node == c.node && other.ran.happened() && other.ran.seq <= c.ran.seq &&
-			(other != c && other.acquired() || other.who == c.who && other.read(value))
-	})
-	return previous != nil && !previous.acquired()
 }
 
 // probeOwnership lets A's lease end and rivals take over, at each step after A enters and during

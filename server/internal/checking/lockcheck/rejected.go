@@ -3,13 +3,11 @@ package lockcheck
 import (
 	"slices"
 	"strings"
+
+	"lockstep/internal/diagnosis"
 )
 
-// rejected reports whether Redis answered a command with an error. NOSCRIPT is not one: clients
-// expect it, and then send the script's source.
-func rejected(c *command) bool {
-	return strings.HasPrefix(c.reply, "(error)") && !strings.Contains(c.reply, "NOSCRIPT")
-}
+func rejected(c *command) bool { return diagnosis.Rejected(c.fact) }
 
 // keyCountErrors are Redis's replies to a script whose number of keys is absent or too high. An
 // error from inside a script also names the script, so it never equals one of them.

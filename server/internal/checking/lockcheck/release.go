@@ -2,7 +2,6 @@ package lockcheck
 
 import (
 	"cmp"
-	"regexp"
 	"slices"
 
 	"lockstep/sim/trace"
@@ -53,12 +52,13 @@ func (c *checker) probeRelease() []result {
 }
 
 func (c *checker) unreleased(h *history, s *section) result {
-	value := s.grant.effects[0].value
-	attempt := last(h.commands, func(cmd *command) bool {
-		expired := slices.ContainsFunc(h.expiries, func(e expiry) bool { return e.precedes(cmd.ran) })
-		tries := cmd.onLock && (cmd.purpose == trace.ToRelease || cmd.script != "" || cmd.read(value)) || cmd.script != "" && cmd.presents(value) || malformedRelease(h, cmd)
-		return tries && s.leave.precedes(cmd.sent) && !expired && !renewed(cmd) && cmd.purpose != trace.ToAcquire
-	})
+	var attempt *command
+	lock := h.lock()
+	for _, lease := range lock.Leases {
+		if lease.Covers(s.fact.End) && (lease.End == nil || lease.End.Command == nil) {
+			attempt = cmp.Or(h.commandOf[lock.ReleaseAttempt(lease, s.fact.End)], attempt)
+		}
+	}
 	switch {
 	case attempt != nil:
 		replay := h.replay(cmp.Or(attempt.ran, attempt.sent))
@@ -68,17 +68,6 @@ func (c *checker) unreleased(h *history, s *section) result {
 	}
 	return warn(ReleaseAfterWork, "never", s.grant.pos, h.replay(s.leave), "command", s.grant.ref(), "ttl", c.ttl)
 }
-
-// malformedRelease reports whether a script may be a release whose key and token never reached
-// Redis: Redis rejected it, and it deletes a key or the client library misread its arguments.
-func malformedRelease(h *history, c *command) bool {
-	if c.script == "" || !rejected(c) {
-		return false
-	}
-	return deletingCall.MatchString(c.script) || slices.ContainsFunc(h.notes, func(n Note) bool { return n.Position == c.pos })
-}
-
-var deletingCall = regexp.MustCompile(`(?i)["'](del|unlink)["']`)
 
 // keptAlive reports whether renewals keep A's key for more than a TTL after its work.
 func (c *checker) keptAlive(h *history, s *section) bool {

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"slices"
 
+	facts "lockstep/internal/history"
 	"lockstep/sim/run"
 	"lockstep/sim/trace"
 	"lockstep/sim/world"
@@ -78,11 +79,17 @@ func (c *checker) judgeTimeliness(s *section) []result {
 	expired := h.expiries[i].moment
 	before := last(attempts, func(cmd *command) bool { return cmd.ran.precedes(expired) })
 	after := first(attempts, func(cmd *command) bool { return expired.precedes(cmd.ran) })
+	lock := h.lock()
+	lease := first(lock.Leases, func(l *facts.Lease) bool { return l.End != nil && l.End.Seq == expired.seq })
+	var futile *command
+	if lease != nil {
+		futile = h.commandOf[lock.FailedRenewal(lease, s.fact.Enter)]
+	}
 	switch {
 	case before != nil && before.did(shortened) && after != nil:
 		return []result{fail(TimelyRenewal, "shortens", before.pos, h.replay(expired), "command", before.ref(), "ttl", before.effect(shortened).ttl)}
-	case before != nil && (before.purpose == trace.ToExtend || rejected(before)) && !slices.ContainsFunc(attempts, func(cmd *command) bool { return len(cmd.effects) > 0 }):
-		return []result{malformed(before, fail(TimelyRenewal, "ineffective", before.pos, h.replay(expired), "command", before.ref(), "reply", shown(before.reply)))}
+	case futile != nil && !slices.ContainsFunc(attempts, func(cmd *command) bool { return len(cmd.effects) > 0 }):
+		return []result{malformed(futile, fail(TimelyRenewal, "ineffective", futile.pos, h.replay(expired), "command", futile.ref(), "reply", shown(futile.reply)))}
 	case after != nil:
 		return []result{c.lateRenewal(h, after, expired)}
 	}

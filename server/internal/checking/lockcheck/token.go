@@ -1,21 +1,10 @@
 package lockcheck
 
 import (
-	"slices"
 	"strings"
-)
 
-// sameRequest reports whether two commands request the lock with the same owner value, which
-// the second one stored. A value that the server generates appears in neither command.
-func sameRequest(c, grant *command, value string) bool {
-	if grant == nil || c.signature() != grant.signature() || !grant.presents(value) {
-		return false
-	}
-	if isCollection(value) { // all clients use the same field names
-		return slices.Equal(c.args, grant.args)
-	}
-	return c.presents(value)
-}
+	"lockstep/internal/diagnosis"
+)
 
 // judgeTokens warns if two clients sent or stored the same owner value.
 func judgeTokens(h *history) []result {
@@ -27,7 +16,7 @@ func judgeTokens(h *history) []result {
 				return false
 			}
 			stored := c.effect(created)
-			return sameRequest(c, grant, e.value) || stored != nil && stored.key == e.key && stored.value == e.value
+			return diagnosis.SameRequest(c.fact, grant.fact, e.value) || stored != nil && stored.key == e.key && stored.value == e.value
 		})
 		if twin != nil {
 			later := twin
