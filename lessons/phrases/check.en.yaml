@@ -227,6 +227,7 @@ check.limit.late-reply: "If the reply to the acquire command takes longer than {
 
 check.run.no-work: "A client that runs alone never reaches work(). Call it while holding the lock."
 check.run.exception: "A client that runs alone fails before its work is done: {error}"
+check.run.unsupported: "The lock cannot be checked, because it uses something that Lockstep does not support: {error}"
 check.run.unfinished: "A client that runs alone starts its work but never finishes it. Await work(), or call leave() after enter()."
 check.run.refused: "A client that runs alone never reaches work(), because Redis rejects {command}: {error}"
 check.run.granted: "{command} acquires the lock and returns {reply}, but the client never reaches work(). Check what the reply is compared with, and that it is awaited."

@@ -227,6 +227,7 @@ check.limit.late-reply: "Jika balasan kepada perintah memperoleh kunci mengambil
 
 check.run.no-work: "Klien yang berjalan bersendirian tidak pernah sampai ke work(). Panggilnya semasa memegang kunci."
 check.run.exception: "Klien yang berjalan bersendirian gagal sebelum kerjanya selesai: {error}"
+check.run.unsupported: "Kunci ini tidak dapat disemak kerana ia menggunakan ciri yang tidak disokong oleh Lockstep: {error}"
 check.run.unfinished: "Klien yang berjalan bersendirian memulakan kerja tetapi tidak menyiapkannya. Gunakan await pada work(), atau panggil leave() selepas enter()."
 check.run.refused: "Klien yang berjalan bersendirian tidak pernah sampai ke work(), kerana Redis menolak {command}: {error}"
 check.run.granted: "{command} memperoleh kunci dan memulangkan {reply}, tetapi klien tidak pernah sampai ke work(). Semak nilai yang dibandingkan dengan balasan itu, dan pastikan await digunakan."

@@ -20,6 +20,6 @@ func firstRefusal(events []trace.Event) *trace.Event {
 func refusalError(h *history, failure *trace.Event) error {
 	return &RunError{
 		Position: Position{failure.File, failure.Line}, Notes: h.notes, Replay: h.replay(moment{failure.Seq, failure.T}),
-		Reason: text("run.exception", "error", brief(failure.Detail)),
+		Reason: text("run.unsupported", "error", failure.Detail),
 	}
 }

@@ -111,8 +111,9 @@ type Lock struct {
 }
 
 // RunError reports a program whose lock could not be checked at all, because a single
-// client never completes work(). A program that does not compile, or that exceeds a limit
-// in its first run, yields a [*run.ProgramError] instead.
+// client never completes work(), or because Lockstep refuses something that it uses. A program
+// that does not compile, or that exceeds a limit in its first run, yields a
+// [*run.ProgramError] instead.
 type RunError struct {
 	Position
 	Reason Text
