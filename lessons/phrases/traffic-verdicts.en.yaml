@@ -91,6 +91,7 @@ verdict.finding.load.same-ttl: "They all had the same TTL, {for}. Add random jit
 verdict.finding.load.process-ttl: "Each client gave all its keys the same TTL. Draw the jitter for each key, not once per process."
 verdict.finding.load.expired: "The {cmd} caches {key} for {for}, and each expiry costs another query."
 verdict.finding.load.deleted: "The {cmd} deletes {key}, and each delete costs another query."
+verdict.finding.load.unstored: "After a write, the {cmd} did not store {key}, so the next read needed a query."
 verdict.finding.load.no-redis: "Without the cached values, reads fell through to the {cmd}."
 verdict.finding.load.conflicts: "Writers competed for row {row}: the {cmd} met conflicts, and their retries added to the load."
 verdict.finding.load.cold.one: "The cache was cold: the {cmd} read row {row} for the first time."

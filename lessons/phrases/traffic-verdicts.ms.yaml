@@ -91,6 +91,7 @@ verdict.finding.load.same-ttl: "Semuanya mempunyai TTL yang sama, {for}. Tambah 
 verdict.finding.load.process-ttl: "Setiap klien memberikan TTL yang sama kepada semua keynya. Jana jitter bagi setiap key, bukan sekali bagi setiap proses."
 verdict.finding.load.expired: "{key} disimpan oleh {cmd} selama {for}, dan setiap kali ia luput, satu lagi pertanyaan diperlukan."
 verdict.finding.load.deleted: "{key} dipadam oleh {cmd}, dan setiap pemadaman memerlukan satu lagi pertanyaan."
+verdict.finding.load.unstored: "Selepas penulisan, {cmd} tidak menyimpan {key}, jadi bacaan seterusnya memerlukan pertanyaan."
 verdict.finding.load.no-redis: "Tanpa nilai dalam cache, bacaan terus sampai ke {cmd}."
 verdict.finding.load.conflicts: "Penulis bersaing untuk baris {row}: {cmd} menghadapi konflik, dan cubaan semula menambah beban."
 verdict.finding.load.cold.one: "Cache masih kosong: baris {row} dibaca buat kali pertama oleh {cmd}."

@@ -91,6 +91,7 @@ verdict.finding.load.same-ttl: "它们的 TTL 都是 {for}。应给每个键加�
 verdict.finding.load.process-ttl: "每个客户端给自己的键设置了相同的 TTL。抖动应为每个键单独生成，而不是每个进程只生成一次。"
 verdict.finding.load.expired: "{cmd} 只把 {key} 缓存 {for}，每过期一次就要再查询一次。"
 verdict.finding.load.deleted: "{cmd} 会删除 {key}，每删除一次就要再查询一次。"
+verdict.finding.load.unstored: "写入之后，{cmd} 没有写入 {key}，下一次读取只好查询数据库。"
 verdict.finding.load.no-redis: "缓存的值不可用，读请求都落到 {cmd}。"
 verdict.finding.load.conflicts: "多个写请求争用记录 {row}：{cmd} 发生冲突，重试又加重了负载。"
 verdict.finding.load.cold.one: "缓存尚未预热：{cmd} 首次读取了记录 {row}。"

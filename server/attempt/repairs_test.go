@@ -116,7 +116,7 @@ func TestBuiltinRepairs(t *testing.T) {
 		Slow:      func(*run.Run) bool { return true },
 		NewPlayer: func() (func(*run.Run) ([]trace.Event, error), func()) { return play, func() {} },
 	}
-	course := must(lesson.Load(lessons.FS, lesson.Options{Phrases: phrases, Source: lock.Source, Play: play, Defer: unplayed}))
+	course := must(lesson.Load(lessons.FS, lesson.Options{Phrases: phrases, Source: lock.Source, Play: play, BuiltIn: lessons.FS, Defer: unplayed}))
 	for _, l := range course.Lessons("en") {
 		for _, b := range l.Blocks {
 			x, ok := b.Part.(*lesson.Challenge)

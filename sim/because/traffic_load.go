@@ -27,7 +27,8 @@ const (
 	LoadConflicts   = "load.conflicts"    // a write (Event) failed with a conflict
 	LoadCold        = "load.cold"         // a query (Event) was the first for its row
 
-	loadFailed = "load.failed" // a query (Event) followed a failed one (Other) for the same row
+	loadFailed   = "load.failed"   // a query (Event) followed a failed one (Other) for the same row
+	loadUnstored = "load.unstored" // a writer's script or transaction (Event) left Key absent
 
 	LoadSameTTL    = "load.same-ttl"    // all the expired keys had the same TTL (Span)
 	LoadProcessTTL = "load.process-ttl" // each client gave all its keys one TTL
@@ -58,7 +59,7 @@ func (d *Diagnosis) overload() {
 	// Every strategy must load a row once, and again after a write. Such queries are the cause
 	// only if they exceed the threshold by themselves.
 	weight := func(g []Finding) int {
-		if (g[0].Kind == LoadCold || g[0].Kind == LoadDeleted) && len(g) <= v.Need {
+		if (g[0].Kind == LoadCold || g[0].Kind == LoadDeleted || g[0].Kind == loadUnstored) && len(g) <= v.Need {
 			return 0
 		}
 		return len(g)
@@ -211,7 +212,8 @@ func (l *trafficLog) whyQueried(q *history.Query) Finding {
 		}
 	case len(earlier) > 0 && readFailed(earlier[len(earlier)-1]):
 		f.Kind, f.Other = loadFailed, earlier[len(earlier)-1].Result
-	case cached != nil && !cached.Exists() && cached.Setter.Changed():
+	case cached != nil && !cached.Exists() && cached.Setter.Changed() && (len(earlier) == 0 || earlier[len(earlier)-1].Send.Seq < cached.Setter.Seq):
+		// A removal explains only the first query after it, which could have cached the row again.
 		return whyGone(cached.Setter, f)
 	case absent && (len(earlier) > 0 || len(own) > 0):
 		f.Kind = LoadAbsent
@@ -223,6 +225,9 @@ func (l *trafficLog) whyQueried(q *history.Query) Finding {
 			return u.Seq < q.Send.Seq && u.Request != nil && u.Request.Arrival.Op == trace.OpWrite && mayDelete(u)
 		}); del != nil {
 			f.Kind, f.Event = LoadDeleted, del.Event // the writer could have cached the row
+			if !del.Deleted() && !del.Command.Is("DEL", "UNLINK", "GETDEL") {
+				f.Kind = loadUnstored
+			}
 		}
 	}
 	return f

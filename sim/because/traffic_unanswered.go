@@ -157,8 +157,18 @@ func (d *Diagnosis) lockWait(r *history.Request, key string, end *trace.Event) b
 	queried := filter(holders, func(u *history.Effect) bool {
 		return len(u.Request.Queries) > 0 && u.Request.Arrival.Key == r.Arrival.Key
 	})
-	if len(queried) > 1 {
-		d.add(Finding{Kind: WaitInTurn, Event: queried[1].Request.Queries[0].Arrival, Key: key, Count: len(queried)})
+	if len(queried) < 2 {
+		return false
 	}
-	return len(queried) > 1
+	holder := queried[1]
+	query := holder.Request.Queries[0]
+	reread := slices.ContainsFunc(holder.Request.Effects, func(u *history.Effect) bool {
+		return u.After.Name != key && between(u.Event, holder.Event, query.Send)
+	})
+	if f := l.whyQueried(query); reread && f.Kind != "" {
+		d.add(f) // it did read the cache again, so something else made it query
+	} else {
+		d.add(Finding{Kind: WaitInTurn, Event: query.Arrival, Key: key, Count: len(queried)})
+	}
+	return true
 }

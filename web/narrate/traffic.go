@@ -105,11 +105,16 @@ func (nr narrator) trafficRule() string {
 		"for", Exceeding(nr.phrases, e.Elapsed, e.Lasts), "per", words.Span(nr.phrases, e.Lasts))
 }
 
-// Exceeding formats a duration that exceeds limit. It rounds d, unless d and limit would then
-// look equal.
+// Exceeding formats a duration that exceeds limit. It rounds d, but keeps enough digits for d
+// and limit to differ.
 func Exceeding(c phrase.Catalog, d, limit trace.Duration) string {
 	if rounded := words.Rounded(c, d); rounded != words.Rounded(c, limit) {
 		return rounded
+	}
+	for _, unit := range [...]trace.Duration{100 * trace.Millisecond, trace.Millisecond} {
+		if truncated := d / unit * unit; truncated > limit {
+			return words.Span(c, truncated)
+		}
 	}
 	return words.Span(c, d)
 }

@@ -179,14 +179,23 @@ func (x *explainer) describeFinding(d *because.Diagnosis, f because.Finding, sha
 		key = x.form(key, ".one")
 	}
 	args := slices.Concat(shared, []string{
-		"who", cmp.Or(e.Who, e.To), "cmd", x.operation(e, d.Source(e)), "t", x.exactTime(e.T), "row", narrate.Value(e.Key),
+		"who", clientOf(e), "cmd", x.operation(e, d.Source(e)), "t", x.exactTime(e.T), "row", narrate.Value(e.Key),
 		"key", "“" + narrate.Value(f.Key) + "”", "n", strconv.Itoa(f.Count), "for", words.Rounded(x.phrases, f.Span),
 		"error", quoted(because.ErrorReply(e)),
 	})
 	if o := f.Other; o != nil {
-		args = append(args, "with", cmp.Or(o.Who, o.To), "other", x.operation(o, d.Source(o)), "t2", x.exactTime(o.T), "row2", narrate.Value(o.Key))
+		args = append(args, "with", clientOf(o), "other", x.operation(o, d.Source(o)), "t2", x.exactTime(o.T), "row2", narrate.Value(o.Key))
 	}
 	return x.phrases.Say(key, args...)
+}
+
+// clientOf returns the client that an event concerns: for a message, the one that sent a command
+// or receives a reply.
+func clientOf(e *trace.Event) string {
+	if e.Kind == trace.Send && len(e.Cmd) > 0 {
+		return e.From
+	}
+	return cmp.Or(e.Who, e.To)
 }
 
 func (x *explainer) describeFault(e *trace.Event) string {

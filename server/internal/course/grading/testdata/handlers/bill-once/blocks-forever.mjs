@@ -1,5 +1,5 @@
 // fails: 6
-// says: BLOCK 0
+// says: BLOCK 0, so C never claimed
 // blames: xreadgroup
 import Redis from "ioredis";
 import { db, id } from "lockstep";

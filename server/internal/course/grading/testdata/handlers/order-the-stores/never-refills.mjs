@@ -1,5 +1,6 @@
 // fails: 10
 // says: the limit is 3
+// says: was not cached
 // The version outlives the value, so readers never refill the cache.
 import { randomUUID } from "node:crypto";
 import { createClient } from "redis";

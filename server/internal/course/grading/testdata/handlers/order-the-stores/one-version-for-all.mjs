@@ -1,5 +1,6 @@
 // fails: 7
 // says: the limit is 13
+// says: did not store
 // All products share one version key.
 import { randomUUID } from "node:crypto";
 import { createClient } from "redis";

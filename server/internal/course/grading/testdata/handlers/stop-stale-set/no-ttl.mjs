@@ -1,5 +1,6 @@
 // fails: 12
 // says: has no TTL
+// says: 301.3 s
 import { randomUUID } from "node:crypto";
 import { createClient } from "redis";
 import { db } from "lockstep";
