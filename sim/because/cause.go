@@ -3,6 +3,7 @@ package because
 import (
 	"slices"
 
+	"lockstep/internal/history"
 	"lockstep/sim/trace"
 )
 
@@ -128,6 +129,22 @@ type search struct {
 	past  []*trace.Event // the events before the one to explain
 	found []Cause
 	limit int // the number of causes to return
+
+	facts     *history.History // see [search.history]
+	factsSize int              // the number of events in facts
+}
+
+// history returns the history of s.past.
+func (s *search) history() *history.History {
+	if s.facts == nil || s.factsSize != len(s.past) {
+		s.facts, s.factsSize = history.Read(s.past), len(s.past)
+	}
+	return s.facts
+}
+
+// effectsOn returns what the events in s.past did to a key on each node.
+func (s *search) effectsOn(key string) []*history.Effect {
+	return filter(s.history().Effects, func(f *history.Effect) bool { return f.After.Name == key && f.Kind != trace.Promote })
 }
 
 func newSearch(events []*trace.Event) *search {

@@ -3,6 +3,7 @@ package because
 import (
 	"slices"
 
+	"lockstep/internal/history"
 	"lockstep/sim/trace"
 )
 
@@ -37,7 +38,7 @@ func (c *chain) previousHolder(grant *trace.Event) bool {
 	hold := c.before(grant, func(p *trace.Event) bool { return p.Kind == trace.Hold && p.Key == key && p.Who != grant.Who })
 	removal := c.before(grant, func(p *trace.Event) bool {
 		// A refused command may find the key absent without having removed it.
-		return nodeOf(p) == grant.Node && leavesAbsent(p, key) && (p.Kind != trace.Exec || p.OK)
+		return history.NodeOf(p) == grant.Node && leavesAbsent(p, key) && (p.Kind != trace.Exec || p.OK)
 	})
 	switch {
 	case removal != nil && removal.Kind == trace.Expire:

@@ -107,20 +107,12 @@ func isHalt(e *trace.Event) bool {
 	return isCrash(e) || isInjected(e) && (e.What == trace.WhatPause || e.What == trace.WhatStall)
 }
 
-// nodeOf returns the node whose keys e can change.
-func nodeOf(e *trace.Event) trace.NodeID {
-	if e.Kind == trace.Fault {
-		return trace.NodeID(e.Who)
-	}
-	return e.Node
-}
-
 // wipesNode reports whether e is a fault in which a node loses all its keys.
 func wipesNode(e *trace.Event) bool {
 	return isCrash(e) && e.Data == trace.DataLose || isInjected(e) && e.What == trace.WhatFlush
 }
 
-// leavesAbsent reports whether e shows that a key no longer exists on nodeOf(e). The key may
+// leavesAbsent reports whether e shows that a key no longer exists on its node. The key may
 // have been absent before e too.
 func leavesAbsent(e *trace.Event, key string) bool {
 	return e.Kind == trace.Expire && e.Key == key || wipesNode(e) ||

@@ -3,6 +3,7 @@ package because
 import (
 	"slices"
 
+	"lockstep/internal/history"
 	"lockstep/sim/trace"
 )
 
@@ -43,7 +44,7 @@ func (c Cause) OrphanExpiry(events []*trace.Event) *trace.Event {
 	orphan := c.Event
 	end := first(events[orphan.Seq:], func(e *trace.Event) bool {
 		changed := e.Kind == trace.Exec && e.OK && slices.ContainsFunc(e.Keys, func(k trace.Key) bool { return k.Name == orphan.Key })
-		return nodeOf(e) == orphan.Node && (changed || leavesAbsent(e, orphan.Key))
+		return history.NodeOf(e) == orphan.Node && (changed || leavesAbsent(e, orphan.Key))
 	})
 	if end == nil || end.Kind != trace.Expire {
 		return nil

@@ -266,7 +266,7 @@ func (s *search) keyExpiry(c *trace.ClientInfo, hold *trace.Event, k *keyCopy, a
 
 // inSection reports whether a client was in the critical section at t.
 func (s *search) inSection(who string, t trace.Time) bool {
-	return slices.ContainsFunc(staysOf(s.past), func(stay Stay) bool {
+	return slices.ContainsFunc(staysOf(s.history()), func(stay Stay) bool {
 		return stay.Who == who && stay.From <= t && (stay.To == 0 || stay.To > t)
 	})
 }
@@ -346,9 +346,10 @@ func (s *search) lockKeys(c *trace.ClientInfo) (keys []string) {
 	if c.Lock != trace.LockProgram {
 		return s.start.LockSetOf(c).Keys
 	}
-	for _, e := range s.past {
-		if e.Who == string(c.ID) {
-			keys = heldAfter(keys, e)
+	for _, hold := range s.history().Holds {
+		// The write of a client that has crashed may still arrive.
+		if hold.Start.Who == string(c.ID) && (hold.End == nil || isCrash(hold.End)) {
+			keys = append(keys, hold.Start.Key)
 		}
 	}
 	if enter := s.lastEnter(string(c.ID)); enter != nil && enter.Key != "" {

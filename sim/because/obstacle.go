@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 
+	"lockstep/internal/history"
 	"lockstep/sim/trace"
 )
 
@@ -12,8 +13,9 @@ type obstacle struct {
 	node    trace.NodeID
 	key     string
 	owner   string
-	set     *trace.Event // the event that gave the key its value
-	command *trace.Event // the last console command that changed it, if any
+	set     *trace.Event   // the event that gave the key its value
+	command *trace.Event   // the last console command that changed it, if any
+	lease   *history.Lease // the key's latest lease
 
 	resets int          // how often the waiting client postponed its expiry
 	reset  *trace.Event // the first command that postponed it
@@ -24,64 +26,59 @@ const maxObstacles = 16
 
 // obstacles returns the keys that existed when the wait began or that refused its client.
 func (s *search) obstacles(c *trace.ClientInfo, wait *Wait) []obstacle {
-	var state trace.State
 	var known, found []obstacle
 	index := func(list []obstacle, node trace.NodeID, key string) int {
 		return slices.IndexFunc(list, func(o obstacle) bool { return o.node == node && o.key == key })
 	}
-	note := func(node trace.NodeID, key string) {
-		if i := index(known, node, key); i >= 0 && state.Node(node).Key(key) != nil {
-			found = append(slices.DeleteFunc(found, func(o obstacle) bool { return o.set == known[i].set && o.key == key }), known[i])
-			if len(found) > maxObstacles {
-				found = slices.Delete(found, maxObstacles/2, maxObstacles/2+1)
-			}
+	note := func(key obstacle) {
+		found = append(slices.DeleteFunc(found, func(o obstacle) bool { return o.set == key.set && o.key == key.key }), key)
+		if len(found) > maxObstacles {
+			found = slices.Delete(found, maxObstacles/2, maxObstacles/2+1)
 		}
 	}
 	began := false
 	begin := func() {
 		began = true
 		for _, o := range known {
-			if slices.Contains(s.start.LockSetOf(c).Keys, o.key) {
-				note(o.node, o.key)
+			if slices.Contains(s.start.LockSetOf(c).Keys, o.key) && (o.lease.End == nil || o.lease.End.T > wait.From) {
+				note(o)
 			}
 		}
 	}
-	for _, e := range s.past {
-		if !began && e.T > wait.From {
+	for _, f := range s.history().Effects {
+		if !began && f.T > wait.From {
 			begin()
 		}
-		node := state.Node(e.Node)
-		if node == nil || e.Kind != trace.Exec && e.Kind != trace.Replicate {
-			state.Apply(e)
+		if f.Lease == nil {
 			continue
 		}
-		before := slices.Clone(node.Keys)
-		state.Apply(e)
-		for _, key := range e.Keys {
-			current := state.Node(e.Node).Key(key.Name)
-			if current == nil {
-				continue
+		e, name := f.Event, f.After.Name
+		i := index(known, history.NodeOf(e), name)
+		if e.Kind == trace.Fault { // a restart brought back an earlier value
+			if i >= 0 {
+				known[i].lease = f.Lease
 			}
-			old, i := slices.IndexFunc(before, func(k trace.HeldKey) bool { return k.Name == key.Name }), index(known, e.Node, key.Name)
-			if i < 0 {
-				i, known = len(known), append(known, obstacle{})
+			continue
+		}
+		if i < 0 {
+			i, known = len(known), append(known, obstacle{})
+		}
+		o := &known[i]
+		owner := s.client(o.owner)
+		countsLock := f.Counted && owner != nil && owner.Key == name // that does not change the lock's owner
+		changed := o.set == nil || f.Stored() && !countsLock
+		if changed {
+			*o = obstacle{node: e.Node, key: name, owner: f.After.Writer, set: e}
+		}
+		o.lease = f.Lease
+		if ttl := f.TTLChange(); e.Who == trace.Operator && (changed || ttl != history.TTLKept && ttl != history.TTLShortened) {
+			o.command = e
+		}
+		if !changed && e.Who == wait.Who && e.T >= wait.From && e.Purpose != trace.ToRelease {
+			if f.TTLChange() == history.TTLExtended && f.After.Expires.Sub(f.Before.Expires) > trace.Millisecond {
+				o.resets, o.reset = o.resets+1, cmp.Or(o.reset, e)
 			}
-			changed := old < 0 || before[old].Value != current.Value || known[i].set == nil
-			if owner := s.client(known[i].owner); changed && old >= 0 && owner != nil && owner.Key == key.Name {
-				changed = !IsCounterStep(e, before[old].Value, current.Value)
-			}
-			if changed {
-				known[i] = obstacle{node: e.Node, key: key.Name, owner: current.Owner, set: e}
-			}
-			if e.Who == trace.Operator && (changed || before[old].Stays != current.Stays || !current.Stays && before[old].Dies < current.Dies) {
-				known[i].command = e
-			}
-			if !changed && e.Who == wait.Who && e.T >= wait.From && e.Purpose != trace.ToRelease {
-				if !current.Stays && !before[old].Stays && current.Dies.Sub(before[old].Dies) > trace.Millisecond {
-					known[i].resets, known[i].reset = known[i].resets+1, cmp.Or(known[i].reset, e)
-				}
-				note(e.Node, key.Name)
-			}
+			note(*o)
 		}
 	}
 	if !began {

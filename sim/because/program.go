@@ -18,14 +18,12 @@ func isCommand(e *trace.Event, names ...string) bool {
 	return e.Kind == trace.Exec && len(e.Cmd) > 0 && slices.Contains(names, strings.ToUpper(e.Cmd[0]))
 }
 
-func isCounting(e *trace.Event) bool { return isCommand(e, "INCR", "INCRBY", "DECR", "DECRBY") }
-
 // IsCounterStep reports whether a command incremented or decremented a key's value by one.
 func IsCounterStep(e *trace.Event, before, after string) bool {
 	from, fromErr := strconv.ParseInt(before, 10, 64)
 	to, toErr := strconv.ParseInt(after, 10, 64)
 	return fromErr == nil && toErr == nil && (to-from == 1 || from-to == 1) &&
-		(isCounting(e) || isCommand(e, "EXEC", "EVAL", "EVALSHA") && !slices.Contains(e.Cmd, after))
+		(isCommand(e, "INCR", "INCRBY", "DECR", "DECRBY") || isCommand(e, "EXEC", "EVAL", "EVALSHA") && !slices.Contains(e.Cmd, after))
 }
 
 func (s *search) overwritten(holder string, e *trace.Event) {
@@ -35,46 +33,22 @@ func (s *search) overwritten(holder string, e *trace.Event) {
 // sameValue finds an overwrite that left the key unchanged, because two programs set the
 // same value on one node.
 func (s *search) sameValue(a, b *trace.ClientInfo) {
-	lastSet := func(c *trace.ClientInfo) *trace.Event {
-		return s.last(func(e *trace.Event) bool {
-			return e.Who == string(c.ID) && isCommand(e, "SET", "SETEX", "PSETEX") && e.Reply == "OK" && leavesKey(e, c.Key)
-		})
+	takes := func(f *history.Effect, sender, owner *trace.ClientInfo) bool {
+		return f.Who == string(sender.ID) && f.Prior.Owner == string(owner.ID) && f.After.Name == sender.Key
 	}
-	first, second := lastSet(a), lastSet(b)
-	if first == nil || second == nil || first.Who == second.Who || first.Node != second.Node {
-		return
+	if f := last(s.history().Effects, func(f *history.Effect) bool {
+		return f.Verb == history.Replaced && !f.Modified() && s.isProgram(f.Who) && (takes(f, a, b) || takes(f, b, a))
+	}); f != nil {
+		s.overwritten(f.Prior.Owner, f.Event)
 	}
-	if first.Seq > second.Seq {
-		first, second = second, first
-	}
-	if s.isProgram(second.Who) && !slices.ContainsFunc(second.Cmd, func(arg string) bool { return strings.EqualFold(arg, "NX") }) {
-		s.overwritten(first.Who, second)
-	}
-}
-
-// heldAfter updates the keys that a client holds with one of its events.
-func heldAfter(keys []string, e *trace.Event) []string {
-	switch e.Kind {
-	case trace.Hold:
-		return append(keys, e.Key)
-	case trace.Release, trace.Lost:
-		return slices.DeleteFunc(keys, func(key string) bool { return key == e.Key })
-	}
-	return keys
 }
 
 // UnlockedEntries returns the Enter events of programs that held no lock key at the time, and no
 // permit or marker in its place.
 func UnlockedEntries(events []*trace.Event) (entries []*trace.Event) {
-	held := make(map[string][]string)
-	for _, e := range events {
-		switch e.Kind {
-		case trace.Hold, trace.Release, trace.Lost:
-			held[e.Who] = heldAfter(held[e.Who], e)
-		case trace.Enter:
-			if IsProgram(events[0], e.Who) && len(held[e.Who]) == 0 && e.Key == "" {
-				entries = append(entries, e)
-			}
+	for _, s := range history.Read(events).Sections {
+		if IsProgram(events[0], s.Enter.Who) && len(s.Holds) == 0 && s.Enter.Key == "" {
+			entries = append(entries, s.Enter)
 		}
 	}
 	if len(entries) == 0 {

@@ -3,6 +3,7 @@ package because
 import (
 	"cmp"
 
+	"lockstep/internal/history"
 	"lockstep/sim/trace"
 )
 
@@ -28,7 +29,7 @@ func (s *search) sessionLost(c *trace.ClientInfo, hold *trace.Event) {
 		return
 	}
 	gone := s.firstAfter(granted, func(e *trace.Event) bool {
-		return nodeOf(e) == granted.Node && (e.Kind == trace.Expire && e.Key == hold.Key || e.What == trace.WhatCrash && e.Why == "")
+		return history.NodeOf(e) == granted.Node && (e.Kind == trace.Expire && e.Key == hold.Key || e.What == trace.WhatCrash && e.Why == "")
 	})
 	cause := Cause{Kind: SessionIdle, Who: who, Nodes: c.Nodes, Gone: gone}
 	if gone == nil {

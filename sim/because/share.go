@@ -2,8 +2,8 @@ package because
 
 import (
 	"slices"
-	"strings"
 
+	"lockstep/internal/history"
 	"lockstep/sim/trace"
 )
 
@@ -39,36 +39,22 @@ func (s *search) lostShare(holder, rival string) {
 // followShare returns the command that admitted a program, and the event that removed the
 // program's entry from the key, if any.
 func (s *search) followShare(enter *trace.Event) (grant, gone *trace.Event) {
-	var members, added []string
-	for _, e := range s.past {
-		i := slices.IndexFunc(e.Keys, func(k trace.Key) bool { return k.Name == enter.Key })
-		deleted := leavesAbsent(e, enter.Key)
-		if i < 0 && !deleted || e.Kind == trace.Send || e.Kind == trace.Replicate || e.Seq > enter.Seq && grant != nil && nodeOf(e) != grant.Node {
+	var added []string
+	for _, f := range s.effectsOn(enter.Key) {
+		if f.Kind == trace.Replicate || f.Seq > enter.Seq && grant != nil && f.Node != grant.Node {
 			continue
 		}
-		before := members
-		if members = nil; !deleted {
-			members = membersOf(e.Keys[i].Value)
-		}
-		switch fresh := missingFrom(before, members); {
-		case e.Seq < enter.Seq && e.Kind == trace.Exec && e.Who == enter.Who && !deleted:
-			if grant, gone = e, nil; len(fresh) > 0 {
+		switch members := history.Members(f.After.Value); {
+		case f.Seq < enter.Seq && f.Command != nil && f.Who == enter.Who && f.Exists():
+			grant, gone = f.Event, nil
+			if fresh := missingFrom(history.Members(f.Before.Value), members); len(fresh) > 0 {
 				added = fresh
 			}
-		case grant != nil && gone == nil && (deleted || len(added) > 0 && len(missingFrom(members, added)) == len(added)):
-			gone = e
+		case grant != nil && gone == nil && (!f.Exists() || len(added) > 0 && len(missingFrom(members, added)) == len(added)):
+			gone = f.Event
 		}
 	}
 	return grant, gone
-}
-
-// membersOf returns the elements of a collection as a trace shows it, or nil for a string.
-func membersOf(value string) []string {
-	list, ok := strings.CutPrefix(value, `["`)
-	if !ok {
-		return nil
-	}
-	return strings.Split(strings.TrimSuffix(list, `"]`), `", "`)
 }
 
 // missingFrom returns the items that list lacks.

@@ -3,6 +3,7 @@ package because
 import (
 	"slices"
 
+	"lockstep/internal/history"
 	"lockstep/sim/trace"
 )
 
@@ -134,13 +135,16 @@ func (s *search) pausedWithKey(wait *Wait) {
 			return e.Kind == trace.Fault && (e.What == trace.WhatPause || e.What == trace.WhatStall) && e.Why == "" && e.Who == who &&
 				e.T <= wait.From && e.T+trace.Time(e.Lasts) > wait.From
 		})
-		set := s.last(func(e *trace.Event) bool {
-			return e.Kind == trace.Exec && e.Who == who && e.Purpose == trace.ToAcquire && e.OK && leavesKey(e, c.Key) && e.T <= wait.From
-		})
-		if f == nil || set == nil || who == wait.Who {
+		if f == nil || who == wait.Who {
 			continue
 		}
-		for _, k := range s.keyCopies(c, c.Key, commandKey(set, c.Key).Value) {
+		set := last(s.effectsOn(c.Key), func(f *history.Effect) bool {
+			return f.Command != nil && f.Who == who && f.Purpose == trace.ToAcquire && f.OK && f.T <= wait.From
+		})
+		if set == nil {
+			continue
+		}
+		for _, k := range s.keyCopies(c, c.Key, set.After.Value) {
 			if k.removal == nil || k.removal.T > wait.From {
 				s.add(Cause{Kind: PausedWithKey, Who: who, Nodes: []trace.NodeID{k.node}, Event: f})
 			}
@@ -218,15 +222,9 @@ func (s *search) orphanedKeys(wait *Wait) {
 
 // keySurvives reports whether the key that v names was still on v's node at t.
 func (s *search) keySurvives(v *trace.Event, t trace.Time) bool {
-	for _, e := range s.past {
-		if e.Seq <= v.Seq || e.T > t {
-			continue
-		}
-		if leavesAbsent(e, v.Key) && s.canonicalNode(nodeOf(e)) == s.canonicalNode(v.Node) {
-			return false
-		}
-	}
-	return true
+	return !slices.ContainsFunc(s.effectsOn(v.Key), func(f *history.Effect) bool {
+		return f.Deleted() && f.Node == v.Node && f.Seq > v.Seq && f.T <= t
+	})
 }
 
 // unreachable looks for nodes that were down, partitioned from a client or slow to reach at or

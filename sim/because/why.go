@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 
+	"lockstep/internal/history"
 	"lockstep/sim/trace"
 )
 
@@ -55,7 +56,7 @@ func Of(events []*trace.Event) Why {
 	if events[0].HasTraffic() {
 		return Why{Events: FirstViolations(events)}
 	}
-	w := Why{Stays: staysOf(events)}
+	w := Why{Stays: staysOf(history.Read(events))}
 	switch events[len(events)-1].Verdict {
 	case trace.VerdictBroken:
 		w.add(firstViolation(events, trace.RuleMutualExclusion, trace.RuleReaderWrites))
@@ -84,7 +85,7 @@ func OfWait(events []*trace.Event) (Why, bool) {
 	if !waits.TooLong() && firstViolation(events, trace.RuleDeadlock) == nil {
 		return Why{}, false
 	}
-	w := Why{Stays: staysOf(events)}
+	w := Why{Stays: staysOf(history.Read(events))}
 	w.explainWait(events, waits)
 	return w, true
 }
@@ -201,21 +202,13 @@ func firstViolation(events []*trace.Event, rules ...string) *trace.Event {
 }
 
 // staysOf returns the visits to critical sections, in order of entry.
-func staysOf(events []*trace.Event) []Stay {
-	var all []Stay
-	for _, e := range events {
-		crashed := isCrash(e)
-		if e.Kind == trace.Enter {
-			all = append(all, Stay{Who: e.Who, From: e.T, Task: e.Task})
+func staysOf(h *history.History) (all []Stay) {
+	for _, s := range h.Sections {
+		stay := Stay{Who: s.Enter.Who, From: s.Enter.T, Task: s.Enter.Task}
+		if e := s.End; e != nil {
+			stay.To, stay.Crashed, stay.Cut = e.T, isCrash(e), e.Why == trace.WhyValidityEnded || e.Why == trace.WhyRenewalRefused
 		}
-		if e.Kind != trace.Leave && !crashed {
-			continue
-		}
-		for i := range all {
-			if s := &all[i]; s.Who == e.Who && s.To == 0 && (crashed || s.Task == e.Task) {
-				s.To, s.Crashed, s.Cut = e.T, crashed, e.Why == trace.WhyValidityEnded || e.Why == trace.WhyRenewalRefused
-			}
-		}
+		all = append(all, stay)
 	}
 	return all
 }
