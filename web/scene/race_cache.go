@@ -5,6 +5,7 @@ import (
 	"strconv"
 	"strings"
 
+	"lockstep/internal/history"
 	"lockstep/sim/trace"
 	"lockstep/web/draw"
 )
@@ -96,7 +97,7 @@ func (v *trafficView) keys(n *trace.NodeState, area box) (about []string) {
 // cachedKey draws a key: its name and TTL above its value. It returns the text alternative.
 func (v *trafficView) cachedKey(n *trace.NodeState, k *trace.HeldKey, b box) string {
 	value, note, class := storedText(k.Value), "", "key-slot"
-	if _, _, isRow := cachedRow(k.Value); !isRow && strings.HasPrefix(k.Value, `["`) {
+	if _, _, isRow := cachedRow(k.Value); !isRow && history.IsCollection(k.Value) {
 		value = v.collectionText(k.Value)
 	}
 	if row := v.outdatedRow(k); row != nil {

@@ -5,6 +5,7 @@ import (
 	"strconv"
 	"strings"
 
+	"lockstep/internal/history"
 	"lockstep/sim/trace"
 )
 
@@ -40,7 +41,7 @@ const maxShownValue = 1 << 10
 // trace does not record the type, so a list of pairs counts as a hash if the first element of
 // each pair is a word.
 func (v *trafficView) collectionText(stored string) string {
-	elements := strings.Split(strings.Trim(stored, `["]`), `", "`)
+	elements := history.Members(stored)
 	var fields []string
 	for i := 1; i < len(elements); i += 2 {
 		if strings.Trim(strings.ToLower(elements[i-1]), "abcdefghijklmnopqrstuvwxyz_") == "" {
