@@ -149,6 +149,9 @@ func TestCacheOrderings(t *testing.T) {
 	play := newCachePlayer(t)
 	for _, tt := range tests {
 		t.Run(tt.name, func(t *testing.T) {
+			if testing.Short() && tt.total > 10 {
+				t.Skipf("plays %d runs", tt.total)
+			}
 			if stale, total := countOrderings(t, play, tt.source, tt.actors, nil); stale != tt.stale || total != tt.total {
 				t.Errorf("%d of %d orderings end stale, want %d of %d", stale, total, tt.stale, tt.total)
 			}

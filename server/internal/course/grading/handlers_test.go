@@ -68,9 +68,9 @@ func readAnswer(t *testing.T, file string) answerFile {
 
 // TestHandlers grades the answers to every exercise with traffic, and runs the samples.
 func TestHandlers(t *testing.T) {
-	library, engine, workers := must(scenario.Open(lessons.FS)), world.NewEngine(), program.NewPool(1)
+	library, engine, workers := must(scenario.Open(lessons.FS)), world.NewEngine(), program.NewPool(2)
 	defer engine.Close()
-	defer workers.Close()
+	t.Cleanup(func() { workers.Close() })
 	library.SetProgramRunner(workers)
 	play, phrases := lesson.Playing(library, engine), must(lessons.Catalogs(lessons.FS))
 	course, err := lesson.Load(lessons.FS, lesson.Options{
@@ -88,7 +88,12 @@ func TestHandlers(t *testing.T) {
 				if library.HasTraffic(&part.Run) {
 					folder := filepath.Join("testdata", "handlers", part.ID)
 					unused = slices.DeleteFunc(unused, func(other string) bool { return other == folder })
-					t.Run(part.ID, func(t *testing.T) { testAnswers(t, play, phrases, part, folder) })
+					t.Run(part.ID, func(t *testing.T) {
+						t.Parallel()
+						own := world.NewEngine()
+						defer own.Close()
+						testAnswers(t, lesson.Playing(library, own), phrases, part, folder)
+					})
 				}
 			case *lesson.Code:
 				if l.Part == handlersPart && part.Program != nil {
@@ -127,8 +132,8 @@ func testAnswers(t *testing.T, play grading.Player, phrases map[string]phrase.Ca
 			t.Errorf("it must fail by its behavior; it fails check %d with the problem %+v", i+1, result.Problem)
 		}
 	})
-	if testing.Short() {
-		answers = answers[1:3]
+	if testing.Short() { // one wrong answer
+		answers = slices.DeleteFunc(answers, isCorrect)[:1]
 	}
 	for _, a := range answers {
 		t.Run(a.name, func(t *testing.T) {

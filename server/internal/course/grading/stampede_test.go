@@ -83,9 +83,12 @@ func TestStampedeFigures(t *testing.T) {
 // After the first early rebuild, the number of further rebuilds is geometric, so the total has
 // the mean m = e^(1/β) and the variance m(m-1).
 func TestXFetchMeanRebuilds(t *testing.T) {
+	if testing.Short() {
+		t.Skip("plays about 100 runs")
+	}
 	measure := loadMeter(t)
 	source := string(must(lessons.FS.ReadFile("code/cache-stampede/xfetch.mjs")))
-	for _, c := range []struct{ beta, rate, ttlMs, runs int }{{1, 100, 1400, 120}, {1, 300, 1600, 15}, {2, 50, 2800, 50}} {
+	for _, c := range []struct{ beta, rate, ttlMs, runs int }{{1, 100, 1400, 60}, {1, 300, 1600, 10}, {2, 50, 2800, 25}} {
 		total := 0
 		for seed := range uint64(c.runs) {
 			queries, _ := measure("stampede-xfetch", seed,

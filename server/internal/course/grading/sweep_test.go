@@ -47,6 +47,7 @@ func TestSweep(t *testing.T) {
 		{"two steps", twoSteps, "crash", false, "SETNX"},
 		{"padded", `for (let i = 0; i < 99; i++) { await redis.ping(); await redis.get("x") }` + twoSteps, "crash", false, "SETNX"},
 		{"an uncaught error", uncaught, "redis-error", false, "GET"},
+		{"a refusal after an error", atomic + `; redis.get(key).catch(() => redis.debug("sleep", 0))`, "redis-error", true, "GET"},
 		{"a tolerated error", uncaught, "redis-error", true, ""},
 	} {
 		result, got := must(grading.Grade(play, check(c.fault, c.mayThrow), source(c.body)))[0], ""
