@@ -121,7 +121,7 @@ func matches(path, pattern string) bool {
 
 func TestImports(t *testing.T) {
 	for _, env := range [][]string{nil, {"GOOS=js", "GOARCH=wasm"}} {
-		list := goList(t, env, "./sim/...", "./web/...", "./wasm/...", "./internal/history")
+		list := goList(t, env, "./sim/...", "./web/...", "./wasm/...", "./internal/...")
 		if env == nil {
 			list = goList(t, nil, "./...")
 		}
