@@ -1,7 +1,7 @@
 # Explanations of common mistakes in programs.
 verdict.cause.overwritten: "{with} overwrote {who}’s key on {nodes} at {t}. SET with NX would have left it in place."
 verdict.advice.exited: "{who} exited inside the critical section, before its write. Await work() before exiting."
-verdict.open.ignored-token: "{resource} ignores fencing tokens in this scenario. A token protects the data only if the resource checks it."
+verdict.open.ignored-token: "{resource} ignores fencing tokens in this scenario. It checks them only with the fencing guard (resources.{resource}.guard=fencing)."
 explore.no-writes: "No run wrote any data, so this result says nothing about the lock. Run it once to see why no work is done."
 verdict.unreachable: "At that point, {who} could not reach {nodes}."
 verdict.held.shared: "Only readers used a resource at the same time."

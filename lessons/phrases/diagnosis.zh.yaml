@@ -1,7 +1,7 @@
 # Explanations of common mistakes in programs.
 verdict.cause.overwritten: "{with} 在 {t} 覆盖了 {nodes} 上 {who} 的锁。带 NX 的 SET 不会覆盖已有的锁。"
 verdict.advice.exited: "{who} 还没写入就在临界区内退出了。请先 await work() 再退出。"
-verdict.open.ignored-token: "此场景中 {resource} 不校验防护令牌。只有资源校验令牌，它才能保护数据。"
+verdict.open.ignored-token: "此场景中 {resource} 不校验防护令牌。只有写入保护为 fencing（resources.{resource}.guard=fencing）时才会校验。"
 explore.no-writes: "所有运行都没有写入数据，因此这个结果不能说明锁是否安全。请先单独运行一次，查看业务逻辑为何没有执行。"
 verdict.unreachable: "当时 {who} 无法连接 {nodes}。"
 verdict.held.shared: "同时访问同一资源的只有读者。"

@@ -70,9 +70,9 @@ func TestCounterCaveat(t *testing.T) {
 		cell         matrix.Cell
 		caveat, note string
 	}{
-		"an equal token":    {matrix.Cell{Outcome: "guarded", RedisCounter: true, Rules: reissued, Why: rejected(trace.WhyAnothers)}, "only by an owner check", "also compares owners"},
-		"a harmless reset":  {matrix.Cell{Outcome: "stuck", RedisCounter: true, Rules: reissued}, "counter went back", "issued an old token again"},
-		"a lower token":     {matrix.Cell{Outcome: "guarded", RedisCounter: true, Why: rejected(trace.WhyStaleNumber)}, "if the counter survives", "can set it back"},
+		"an equal token":    {matrix.Cell{Outcome: "guarded", RedisCounter: true, Rules: reissued, Why: rejected(trace.WhyAnothers)}, "by owner", "also compares owners"},
+		"a harmless reset":  {matrix.Cell{Outcome: "stuck", RedisCounter: true, Rules: reissued}, "reissued", "issued an old token again"},
+		"a lower token":     {matrix.Cell{Outcome: "guarded", RedisCounter: true, Why: rejected(trace.WhyStaleNumber)}, "fragile", "can set it back"},
 		"consensus tokens":  {matrix.Cell{Outcome: "guarded", Why: rejected(trace.WhyStaleNumber)}, "", ""},
 		"an unused counter": {matrix.Cell{Outcome: "ok", RedisCounter: true}, "", ""},
 		"damaged data":      {matrix.Cell{Outcome: "broken", RedisCounter: true, Rules: reissued}, "", ""},
