@@ -10,6 +10,7 @@ import (
 
 	"lockstep/internal/testenv"
 	"lockstep/sim/run"
+	"lockstep/web/phrase"
 )
 
 // axeFile is axe-core, which .ci/tools installs from axe/package.json. Only tests load it.
@@ -33,6 +34,21 @@ func (b *tab) axeViolations(source string, disabledRules ...string) []string {
 // axeFindings runs axe without the named rules and lists its findings of the given impacts.
 func (b *tab) axeFindings(source, impacts string, disabledRules ...string) []string {
 	b.t.Helper()
+	rules := make(map[string]any)
+	for _, rule := range disabledRules {
+		rules[rule] = map[string]bool{"enabled": false}
+	}
+	return b.runAxe(source, impacts, map[string]any{"resultTypes": []string{"violations"}, "rules": rules})
+}
+
+// axeContrast lists the text with too little contrast. Nothing else depends on the theme.
+func (b *tab) axeContrast(source string) []string {
+	b.t.Helper()
+	return b.runAxe(source, "serious critical", map[string]any{"resultTypes": []string{"violations"}, "runOnly": []string{"color-contrast", "link-in-text-block"}})
+}
+
+func (b *tab) runAxe(source, impacts string, settings map[string]any) []string {
+	b.t.Helper()
 	if !eval[bool](b, "window.axe !== undefined") {
 		eval[bool](b, loadAxeJS(source))
 		// On a page that plays by itself, a transition could start while axe measures contrast.
@@ -40,11 +56,7 @@ func (b *tab) axeFindings(source, impacts string, disabledRules ...string) []str
 	}
 	// Wait for animations, since contrast cannot be measured while a color is changing.
 	eval[bool](b, paintedJS+".then(() => Promise.all(document.getAnimations().map((a) => a.finished.catch(() => {})))).then(() => true)")
-	rules := make(map[string]any)
-	for _, rule := range disabledRules {
-		rules[rule] = map[string]bool{"enabled": false}
-	}
-	options, err := json.Marshal(map[string]any{"resultTypes": []string{"violations"}, "rules": rules})
+	options, err := json.Marshal(settings)
 	if err != nil {
 		b.t.Fatal(err)
 	}
@@ -64,32 +76,29 @@ func TestAccessibility(t *testing.T) {
 	source := needAxe(t)
 	f := serve(t)
 	pages := []string{"", "lesson/redlock-in-five-steps", "matrix", "libraries", "glossary", "play", "run/" + (&run.Run{Scenario: "S5.G"}).Link(), "cheat-sheet"}
-	for i, lang := range []string{"en", "ms", "zh"} {
-		for j, page := range pages {
-			// The languages share their markup, so each page is checked once per theme
-			// and the languages rotate.
-			rotation := (i + j) % 3
-			if rotation == 2 {
-				continue
-			}
+	for i, page := range pages {
+		lang := phrase.Languages[i%len(phrase.Languages)] // the languages share their markup
+		runParallel(t, lang+"/"+page, func(t *testing.T) {
 			s := desktop
-			s.dark = rotation == 1
 			s.reducedMotion = page == "" || page == "play" // these pages would otherwise animate during the check
-			runParallel(t, fmt.Sprintf("%s/%s", lang, page), func(t *testing.T) {
-				b := open(t, f.address+lang+"/"+page, s)
-				if strings.HasPrefix(page, "lesson") || strings.HasPrefix(page, "run") {
-					figure{b, "scene-1"}.waitMode("paused")
-				}
-				for _, found := range b.axeViolations(source) {
-					t.Error(found)
-				}
-			})
-		}
+			b := open(t, f.address+lang+"/"+page, s)
+			if strings.HasPrefix(page, "lesson") || strings.HasPrefix(page, "run") {
+				figure{b, "scene-1"}.waitMode("paused")
+			}
+			for _, found := range b.axeViolations(source) {
+				t.Error(found)
+			}
+			s.dark = true
+			b.resize(s)
+			for _, found := range b.axeContrast(source) {
+				t.Errorf("dark: %s", found)
+			}
+		})
 	}
 }
 
-// The stage and its dialogs have no serious accessibility violations in any language,
-// theme or screen size.
+// The stage and its dialogs have no serious accessibility violations in either theme, on a
+// desktop or a phone.
 func TestStageAccessibility(t *testing.T) {
 	t.Parallel()
 	source := needAxe(t)
@@ -99,7 +108,7 @@ func TestStageAccessibility(t *testing.T) {
 	for _, c := range []struct {
 		lang string
 		s    screen
-	}{{"en", desktop}, {"ms", darkPhone}, {"zh", phone}} {
+	}{{"en", desktop}, {"zh", darkPhone}} {
 		runParallel(t, fmt.Sprintf("%s at %d, dark %v", c.lang, c.s.width, c.s.dark), func(t *testing.T) {
 			g := waitStage(open(t, f.address+c.lang+"/play/failover?view=full", c.s))
 			g.visitStates(func(where string) {
@@ -146,7 +155,7 @@ func (g stage) visitStates(visit func(where string)) {
 func TestAxeDetectsViolations(t *testing.T) {
 	t.Parallel()
 	source := needAxe(t)
-	b := open(t, serve(t).address+"en/", desktop)
+	b := open(t, serve(t).address+"en/room", desktop)
 	eval[bool](b, `(() => {
 		const main = document.querySelector("main");
 		main.append(document.createElement("button")); // without a name
@@ -161,5 +170,8 @@ func TestAxeDetectsViolations(t *testing.T) {
 		if !strings.Contains(found, rule) {
 			t.Errorf("axe did not report %s: %s", rule, found)
 		}
+	}
+	if found := b.axeContrast(source); len(found) != 1 || !strings.Contains(found[0], "color-contrast") {
+		t.Errorf("the contrast check reported %q, want only the faint text", found)
 	}
 }

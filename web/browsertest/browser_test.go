@@ -7,8 +7,10 @@ import (
 	"fmt"
 	"os"
 	"os/exec"
+	"reflect"
 	goruntime "runtime"
 	"strconv"
+	"strings"
 	"sync"
 	"sync/atomic"
 	"testing"
@@ -97,14 +99,33 @@ var browser struct {
 	err   error
 }
 
+// smokeTests are the tests that run with -short. They cover a lesson, the playground, the editor
+// and a room.
+var smokeTests = []func(*testing.T){
+	TestFirstFrameMatchesServerRendering, TestBackAndForward, TestEditorShowsNotes, TestRoomControlHandover,
+}
+
+// runPattern returns the value of -run that selects exactly the given tests.
+func runPattern(tests []func(*testing.T)) string {
+	var names []string
+	for _, test := range tests {
+		name := goruntime.FuncForPC(reflect.ValueOf(test).Pointer()).Name()
+		names = append(names, name[strings.LastIndex(name, ".")+1:])
+	}
+	return "^(" + strings.Join(names, "|") + ")$"
+}
+
 // TestMain runs more tests in parallel than there are CPUs, because they spend much of
 // their time waiting for a frame. It stops the shared browser and servers at the end.
 func TestMain(m *testing.M) {
 	flag.Parse()
-	parallelSet := false
-	flag.Visit(func(f *flag.Flag) { parallelSet = parallelSet || f.Name == "test.parallel" })
-	if !parallelSet {
+	isSet := make(map[string]bool)
+	flag.Visit(func(f *flag.Flag) { isSet[f.Name] = true })
+	if !isSet["test.parallel"] {
 		flag.Set("test.parallel", strconv.Itoa(2*goruntime.GOMAXPROCS(0)))
+	}
+	if testing.Short() && !isSet["test.run"] {
+		flag.Set("test.run", runPattern(smokeTests))
 	}
 	code := m.Run()
 	if browser.stop != nil {
@@ -150,6 +171,12 @@ func needBrowser(t testing.TB) context.Context {
 		testenv.Missing(t, "Chromium or Chrome")
 	}
 	browser.start.Do(func() {
+		// Compile only the WebAssembly functions that a test calls, which halves the cost of a
+		// page load. Only a benchmark's page lives long enough to repay optimizing them.
+		jsFlags := "--wasm-lazy-compilation"
+		if flag.Lookup("test.bench").Value.String() == "" {
+			jsFlags += " --wasm-lazy-validation --liftoff-only --single-threaded-gc"
+		}
 		options := []chromedp.ExecAllocatorOption{
 			chromedp.ExecPath(path), chromedp.Headless, chromedp.NoSandbox, chromedp.NoFirstRun, chromedp.DisableGPU,
 			chromedp.Flag("disable-quic", true),
@@ -166,9 +193,8 @@ func needBrowser(t testing.TB) context.Context {
 			chromedp.Flag("disable-renderer-backgrounding", true),
 			chromedp.Flag("disable-backgrounding-occluded-windows", true),
 			chromedp.Flag("disable-background-timer-throttling", true),
-			// Compile only the WebAssembly functions that a test calls. This halves the cost
-			// of a page load.
-			chromedp.Flag("js-flags", "--wasm-lazy-compilation"),
+			chromedp.Flag("enable-features", "NetworkServiceInProcess2"),
+			chromedp.Flag("js-flags", jsFlags),
 		}
 		allocator, stopAllocator := chromedp.NewExecAllocator(context.Background(), options...)
 		ctx, stop := chromedp.NewContext(allocator)

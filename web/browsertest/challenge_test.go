@@ -22,7 +22,9 @@ const (
 // openChallenge opens the challenge at 2 s and waits until it can be played.
 func openChallenge(t *testing.T, f *frontend, lang string, s screen) stage {
 	t.Helper()
-	return waitStage(open(t, f.address+lang+"/"+challengePath+"#t=2000000", s))
+	g := waitStage(open(t, f.address+lang+"/"+challengePath+"#t=2000000", s))
+	g.speedUp()
+	return g
 }
 
 // solvedJS is true when the page shows the challenge as solved.
@@ -47,11 +49,7 @@ func TestChallenge(t *testing.T) {
 	}
 	runParallel(t, "sample solution", func(t *testing.T) { testWatchSolution(t, serve(t), mouse) })
 	runParallel(t, "server-side validation", func(t *testing.T) { testServerRejectsForbiddenFault(t, serve(t)) })
-	for _, lang := range []string{"en", "ms", "zh"} {
-		for _, s := range layoutScreens(lang) {
-			runParallel(t, fmt.Sprintf("%s at %d", lang, s.width), func(t *testing.T) { testChallengeLayout(t, serve(t), lang, s) })
-		}
-	}
+	forEachLayout(t, func(t *testing.T, lang string, s screen) { testChallengeLayout(t, serve(t), lang, s) })
 }
 
 func testSolveChallenge(t *testing.T, f *frontend, device inputDevice, s screen) {

@@ -123,29 +123,36 @@ func (b *tab) answerPredictions() {
 		document.querySelectorAll(".predict:not([data-result])").forEach((q) => { q.querySelector("input").click(); q.querySelector("[data-do=check]").click(); }), true)`)
 }
 
-// checkControls moves each control of the lesson until the outcome changes, checks the
-// result's layout, and resets the control.
-func checkControls(b *tab, slug string, s screen) {
+// crossControls moves each control of the lesson until the outcome changes.
+func crossControls(b *tab, s screen) (controls []control) {
 	b.t.Helper()
-	ids := eval[[]string](b, `[...document.querySelectorAll("figure:has(.scene-control)")].map((figure) => figure.id)`)
-	if len(ids) == 0 {
-		b.t.Errorf("%s has no control", slug)
-	}
-	for _, id := range ids {
+	for _, id := range eval[[]string](b, `[...document.querySelectorAll("figure:has(.scene-control)")].map((figure) => figure.id)`) {
 		c := waitControl(b, "#"+id)
 		c.cross(s.touch)
-		for problem, expression := range map[string]string{
-			"an authored caption is visible":         `[...figure.querySelectorAll(".stops [data-at]")].some((li) => li.checkVisibility({visibilityProperty: true}))`,
-			"the picture and the control do not fit": `root.getBoundingClientRect().bottom - figure.querySelector(".stage").getBoundingClientRect().top > innerHeight`,
-			"the outcome overflows the caption":      `(li => li.scrollHeight > li.clientHeight + 1)(figure.querySelector(".control-caption"))`,
-		} {
-			if eval[bool](b, c.script(expression)) {
-				b.t.Errorf("%s #%s at %d px: %s", slug, id, s.width, problem)
-			}
-		}
-		c.run(`figure.querySelector("[data-do=previous]").click()`)
-		c.waitFor(`!("variant" in figure.dataset) && figure.querySelector(".control-outcome").hidden && (!slider || slider.value === slider.defaultValue)`)
+		controls = append(controls, c)
 	}
+	return controls
+}
+
+// checkFits checks the layout of a scene that shows one of its control's variants.
+func (c control) checkFits(s screen) {
+	c.t.Helper()
+	for problem, expression := range map[string]string{
+		"an authored caption is visible":         `[...figure.querySelectorAll(".stops [data-at]")].some((li) => li.checkVisibility({visibilityProperty: true}))`,
+		"the picture and the control do not fit": `root.getBoundingClientRect().bottom - figure.querySelector(".stage").getBoundingClientRect().top > innerHeight`,
+		"the outcome overflows the caption":      `(li => li.scrollHeight > li.clientHeight + 1)(figure.querySelector(".control-caption"))`,
+	} {
+		if eval[bool](c.tab, c.script(expression)) {
+			c.t.Errorf("%s at %d px: %s", c.figure, s.width, problem)
+		}
+	}
+}
+
+// reset presses Back, and waits until the scene shows its own run again.
+func (c control) reset() {
+	c.t.Helper()
+	c.run(`figure.querySelector("[data-do=previous]").click()`)
+	c.waitFor(`!("variant" in figure.dataset) && figure.querySelector(".control-outcome").hidden && (!slider || slider.value === slider.defaultValue)`)
 }
 
 func TestClickingANodeInThePictureCrashesIt(t *testing.T) {

@@ -2,67 +2,111 @@ package browsertest
 
 import (
 	_ "embed"
+	"io"
 	"io/fs"
+	"net/http"
 	"path"
+	"regexp"
+	"slices"
 	"strings"
 	"testing"
 
 	"lockstep/lessons"
+	"lockstep/server/real/realtest"
 )
 
 //go:embed testdata/fit.js
 var measureScenes string
 
+// lessonSlugs lists the built-in lessons.
+func lessonSlugs(t *testing.T) (slugs []string) {
+	t.Helper()
+	files, err := fs.Glob(lessons.FS, "*.en.md")
+	if err != nil || len(files) == 0 {
+		t.Fatalf("no lessons: %v", err)
+	}
+	for _, file := range files {
+		slugs = append(slugs, strings.TrimSuffix(file, ".en.md"))
+	}
+	return slugs
+}
+
+func TestNextLinksReachEveryLesson(t *testing.T) {
+	t.Parallel()
+	nextLink := regexp.MustCompile(`class="next lesson-next" rel="next" href="([^"]+)"`)
+	root, slug := serve(t).address, path.Base(firstLesson)
+	for unvisited := lessonSlugs(t); len(unvisited) > 0; {
+		at := slices.Index(unvisited, slug)
+		if at < 0 {
+			t.Fatalf("Next links to %q before reaching %v", slug, unvisited)
+		}
+		unvisited = slices.Delete(unvisited, at, at+1)
+		response, err := (&http.Client{Timeout: waitTimeout}).Get(root + "en/lesson/" + slug)
+		realtest.Must(t, err)
+		page, err := io.ReadAll(response.Body)
+		response.Body.Close()
+		realtest.Must(t, err)
+		if slug = ""; nextLink.Match(page) {
+			slug = string(nextLink.FindSubmatch(page)[1])
+		}
+	}
+}
+
 // Every scene fits a laptop and a phone at each point where it pauses, and every control can
-// change its scene's outcome. The test follows the Next buttons through the course. Loading
-// and resizing a lesson are expensive, so both checks use the same page loads.
+// change its scene's outcome. Loading and resizing a lesson are expensive, so all checks use one
+// page load. The lessons take turns to move their controls by touch and by keyboard.
 func TestEverySceneAndControl(t *testing.T) {
 	t.Parallel()
-	files, err := fs.Glob(lessons.FS, "*.en.md")
-	if err != nil {
-		t.Fatal(err)
-	}
-	unvisited := make(map[string]bool)
-	for _, file := range files {
-		unvisited[strings.TrimSuffix(file, ".en.md")] = true
-	}
-	wide := screen{width: 1366, height: 650, reducedMotion: true}
-	narrow := screen{width: 390, height: 700, reducedMotion: true, touch: true}
-	b := blankTab(t, wide)
-	address := serve(t).address + firstLesson
-	for len(unvisited) > 0 {
-		slug := path.Base(address)
-		if !unvisited[slug] {
-			t.Fatalf("Next links to %s before reaching %v", address, unvisited)
+	f, slugs := serve(t), lessonSlugs(t)
+	for slug := range repairs {
+		if !slices.Contains(slugs, slug) {
+			t.Errorf("there is no lesson %s", slug)
 		}
-		delete(unvisited, slug)
-		b.navigate(address)
-		b.waitLessonReady()
-		if b.exists("[data-unanswered] .scene-control:not([hidden])") {
-			t.Errorf("%s: a control reveals an unanswered prediction", slug)
-		}
-		checkScenes(b, slug, wide)
-		b.resize(narrow)
-		checkScenes(b, slug, narrow)
-
-		hasControls := slug != "check-up"
-		if hasControls {
+	}
+	for i, slug := range slugs {
+		runParallel(t, slug, func(t *testing.T) {
+			narrow, wide := smallScreens[0], smallScreens[1]
+			b := open(t, f.address+"en/lesson/"+slug, wide)
+			b.waitLessonReady()
+			if b.exists("[data-unanswered] .scene-control:not([hidden])") {
+				t.Error("a control reveals an unanswered prediction")
+			}
+			checkScenes(b, wide)
+			b.resize(narrow)
+			checkScenes(b, narrow)
+			if slug == "check-up" {
+				return // it has no controls
+			}
 			b.answerPredictions()
-			checkControls(b, slug, narrow)
-		}
-		b.resize(wide)
-		if hasControls {
-			checkControls(b, slug, wide)
-		}
-		address = eval[string](b, `document.querySelector("main > .lesson-next:last-child").href`)
+			first, second := narrow, wide
+			if i%2 == 0 {
+				first, second = wide, narrow
+				b.resize(first)
+			}
+			controls := crossControls(b, first)
+			if len(controls) == 0 {
+				t.Error("the lesson has no control")
+			}
+			for _, c := range controls {
+				c.checkFits(first)
+			}
+			b.resize(second)
+			for _, c := range controls {
+				c.checkFits(second)
+			}
+			checkRepairs(b, repairs[slug])
+			for _, c := range controls {
+				c.reset()
+			}
+		})
 	}
 }
 
 // checkScenes steps through every scene of the lesson and reports what does not fit.
-func checkScenes(b *tab, slug string, s screen) {
+func checkScenes(b *tab, s screen) {
 	b.t.Helper()
 	for _, problem := range eval[[]string](b, measureScenes) {
-		b.t.Errorf("%s at %dx%d: %s", slug, s.width, s.height, problem)
+		b.t.Errorf("at %dx%d: %s", s.width, s.height, problem)
 	}
 	b.checkWidth(s)
 }

@@ -93,9 +93,10 @@ func (g figure) click(do string) {
 	g.waitPaint()
 }
 
-// setSpeed sets the playback speed.
+// setSpeed sets the playback speed, relative to real time.
 func (g figure) setSpeed(factor string) {
 	g.t.Helper()
+	g.setTimeRate(1)
 	eval[bool](g.tab, fmt.Sprintf(`(s => { s.value = %q; return s.dispatchEvent(new Event("input", {bubbles: true})); })(%s)`, factor, g.part("speed")))
 }
 

@@ -3,6 +3,7 @@ package browsertest
 import "testing"
 
 func TestFirefoxSmoke(t *testing.T) {
+	t.Parallel()
 	address := serve(t).address
 	f := startFirefox(t)
 

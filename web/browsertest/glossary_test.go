@@ -23,23 +23,20 @@ func TestGlossary(t *testing.T) {
 				t.Errorf("%s at %d px: content overflows: %s", lang, s.width, overflow)
 			}
 		}
-		b.navigate(f.address + lang + "/lesson/redlock-in-five-steps")
-		const term = `.term[href$="glossary#token"]`
-		if n := b.count(term); n != 1 {
-			t.Fatalf("%s: a term is linked %d times, want once", lang, n)
-		}
-		b.waitNavigation(func() { b.do(chromedp.Click(chromedp.CSS(term))) })
-		b.wait(`location.pathname.endsWith("/` + lang + `/glossary") && document.querySelector("#token:target") !== null`)
-		if !eval[bool](b, `(() => { const r = document.querySelector("#token").getBoundingClientRect(); return r.top >= 0 && r.bottom <= innerHeight })()`) {
-			t.Errorf("%s: the entry is off screen", lang)
-		}
-		for _, to := range phrase.Languages {
-			if to == lang {
-				continue
-			}
-			b.waitNavigation(func() { b.clickOn(`.langs a[hreflang="` + to + `"]`) })
-			b.wait(`location.pathname.endsWith("/` + to + `/glossary") && document.querySelector("#token:target") !== null`)
-			eval[bool](b, "(scrollTo(0, 0), true)")
-		}
+	}
+	b.navigate(f.address + "zh/lesson/redlock-in-five-steps")
+	const term = `.term[href$="glossary#token"]`
+	if n := b.count(term); n != 1 {
+		t.Fatalf("a term is linked %d times, want once", n)
+	}
+	b.waitNavigation(func() { b.do(chromedp.Click(chromedp.CSS(term))) })
+	b.wait(`location.pathname.endsWith("/zh/glossary") && document.querySelector("#token:target") !== null`)
+	if !eval[bool](b, `(() => { const r = document.querySelector("#token").getBoundingClientRect(); return r.top >= 0 && r.bottom <= innerHeight })()`) {
+		t.Error("the entry is off screen")
+	}
+	for _, to := range []string{"ms", "en"} {
+		b.waitNavigation(func() { b.clickOn(`.langs a[hreflang="` + to + `"]`) })
+		b.wait(`location.pathname.endsWith("/` + to + `/glossary") && document.querySelector("#token:target") !== null`)
+		eval[bool](b, "(scrollTo(0, 0), true)")
 	}
 }

@@ -26,6 +26,7 @@ func homeEndsWith(label string) string {
 func TestHomePlaysAndFencingRepairsIt(t *testing.T) {
 	t.Parallel()
 	b := open(t, serve(t).address+"en/", desktop)
+	b.speedUp()
 	b.wait(`document.querySelector(".home-captions li + .shown") !== null`) // without any input
 	b.enterOn(homeLastStep)
 	b.wait(homeEndsWith("charged twice"))

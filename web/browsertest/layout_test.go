@@ -65,6 +65,9 @@ func TestVisibleSourcesDependOnHeight(t *testing.T) {
 					t.Errorf("%dx%d at %s: the visible source is not that of the last event's client", s.width, s.height, g.text("clock"))
 				}
 			}
+			if eval[bool](g.tab, g.modeIs("ended")) {
+				break
+			}
 			g.dispatchClick("#scene-1 [data-do=next]")
 		}
 		if len(visibleCounts) != 1 {

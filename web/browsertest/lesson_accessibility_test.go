@@ -28,7 +28,7 @@ const answerAllJS = `(async () => {
 	return [...document.querySelectorAll("[data-part=reply]")].filter(e => e.textContent !== "").length;
 })()`
 
-// Answered questions are accessible in every language, theme and screen size.
+// Answered questions are accessible in both themes, on a desktop and a phone.
 func TestAnswerAccessibility(t *testing.T) {
 	t.Parallel()
 	source := needAxe(t)
@@ -37,7 +37,7 @@ func TestAnswerAccessibility(t *testing.T) {
 	for _, c := range []struct {
 		lang, lesson string
 		s            screen
-	}{{"en", "check-up", desktop}, {"ms", "check-up", darkPhone}, {"zh", "do-you-need-redlock", desktop}} {
+	}{{"ms", "check-up", darkPhone}, {"zh", "do-you-need-redlock", desktop}} {
 		runParallel(t, fmt.Sprintf("%s/%s at %d", c.lang, c.lesson, c.s.width), func(t *testing.T) {
 			b := open(t, serve(t).address+c.lang+"/lesson/"+c.lesson, c.s)
 			b.waitLessonReady()

@@ -53,6 +53,7 @@ func openBlocksLesson(t *testing.T, f *frontend, s screen) *tab {
 func (b *tab) waitLessonReady() {
 	b.t.Helper()
 	b.wait(`[...document.querySelectorAll("[data-block] [data-do=check], figure [data-do=play]")].every(e => !e.disabled)`)
+	b.speedUp()
 	b.waitPaint()
 }
 
@@ -117,7 +118,7 @@ func testQuestionInput(t *testing.T, f *frontend) {
 				at := func() int {
 					return eval[int](b, fmt.Sprintf("[...document.querySelectorAll('#order .order > li')].findIndex(e => e.dataset.of === '%d')", want))
 				}
-				for at() > want {
+				for range at() - want {
 					device.press(b, fmt.Sprintf("#order [data-of='%d'] [data-do=up]", want))
 				}
 				if !eval[bool](b, "document.activeElement === document.body || document.activeElement.closest('#order') !== null") {
@@ -450,10 +451,10 @@ func testLessonWithoutScript(t *testing.T, f *frontend) {
 
 // A completed lesson is due for review after one day, one week and three weeks, once each.
 func testReviewReminders(t *testing.T, f *frontend) {
-	b := open(t, f.address+"en/", desktop)
+	b := open(t, f.address+"en/", laptop)
 	due := func() bool {
 		t.Helper()
-		b.navigate(f.address + "en/")
+		eval[bool](b, `dispatchEvent(new Event("pageshow"))`)
 		b.wait(`document.querySelector("[data-slug=hands]").hasAttribute("data-done")`)
 		return eval[bool](b, `document.querySelector("[data-slug=hands] [data-part=review]").checkVisibility()`)
 	}
@@ -475,6 +476,7 @@ func testReviewReminders(t *testing.T, f *frontend) {
 	}
 	setCompleted(8, 0)
 	b.navigate(f.address + "en/lesson/hands")
+	b.navigate(f.address + "en/")
 	if due() {
 		t.Error("the lesson is still due right after a review")
 	}

@@ -35,6 +35,7 @@ func TestChallengeStateIsRestored(t *testing.T) {
 	}
 	g.dispatchClick(".challenge .hint-asked .hint-asked .hint-asked > summary")
 	g.wait("localStorage.getItem('lockstep.lesson.releasing-safely.hints.sell-twice') === '3'")
+	g.speedUp()
 	eval[string](b, "location.hash = 't=2000000'")
 	g.wait(g.part("clock") + ".textContent.startsWith('2.000')")
 	g.injectFault(mouse, "client:A", "Pause the whole process for: 10s")

@@ -8,6 +8,7 @@ import (
 	"regexp"
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/chromedp/chromedp/kb"
 
@@ -29,10 +30,16 @@ func openLiveRoom(t *testing.T, args ...string) (presenter, viewer *tab) {
 	}()
 	t.Cleanup(func() {
 		cancel()
-		if got := <-status; got != 0 {
-			t.Errorf("%v exited with %d", args, got)
+		select {
+		case got := <-status:
+			if got != 0 {
+				t.Errorf("%v exited with %d", args, got)
+			}
+		case <-time.After(timeouts.timeout()):
+			t.Errorf("%v did not exit", args)
 		}
 	})
+	stalled := time.AfterFunc(timeouts.timeout(), func() { out.Close() }) // ends the scan
 	var printed strings.Builder
 	var links []string
 	link := regexp.MustCompile(`http://\S+#\w+`)
@@ -40,6 +47,7 @@ func openLiveRoom(t *testing.T, args ...string) (presenter, viewer *tab) {
 		fmt.Fprintln(&printed, lines.Text())
 		links = append(links, link.FindAllString(lines.Text(), 1)...)
 	}
+	stalled.Stop()
 	if len(links) < 2 {
 		t.Fatalf("%v printed no links:\n%s", args, &printed)
 	}

@@ -21,7 +21,10 @@ type testRoom struct {
 // openRoom creates a room from a page and waits until the presenter's page is connected.
 func openRoom(t testing.TB, f *frontend, page string) testRoom {
 	t.Helper()
-	b := open(t, f.address+page, desktop)
+	s := desktop
+	s.noScript = strings.Contains(page, "/lesson/") // the form is plain HTML, and starting the lesson's players is slow
+	b := open(t, f.address+page, s)
+	b.emulate(desktop)
 	b.waitNavigation(func() { eval[bool](b, `(document.querySelector("form.open-room").requestSubmit(), true)`) })
 	g := waitStage(b)
 	at := eval[string](b, `location.pathname`)

@@ -17,18 +17,16 @@ import (
 func TestStageFaultMenus(t *testing.T) {
 	t.Parallel()
 	f := serve(t)
-	for _, c := range []struct {
+	devices := []struct {
 		device inputDevice
 		screen screen
-		faults []faultCase
-	}{
-		{mouse, desktop, faultCases}, {touch, phone, faultCases[:6]}, {keyboard, desktop, faultCases[:6]},
-	} {
+	}{{mouse, desktop}, {keyboard, desktop}, {touch, phone}}
+	for i, c := range devices {
 		runParallel(t, c.device.name, func(t *testing.T) {
 			g := openStage(t, f, "redlock", c.screen)
 			g.stepTo("n2 sets A’s key")
-			for _, fault := range c.faults {
-				g.checkFault(c.device, fault)
+			for k := i; k < len(faultCases); k += len(devices) { // the devices take turns
+				g.checkFault(c.device, faultCases[k])
 			}
 		})
 	}

@@ -36,27 +36,23 @@ func (b *tab) checkLayout(s screen, where string) {
 // allScreens are the screens on which every label must fit.
 var allScreens = []screen{phone, {width: 768, height: 1024, dark: true}, desktop}
 
-// layoutScreens returns the screens for an expensive layout test: the narrowest for
-// every language, and all of them for Malay, which has the longest labels.
-func layoutScreens(lang string) []screen {
-	if lang == "ms" {
-		return allScreens
+// forEachLayout runs an expensive layout test once on each of allScreens. Malay has the longest
+// labels, so it gets two of them.
+func forEachLayout(t *testing.T, test func(t *testing.T, lang string, s screen)) {
+	for i, lang := range []string{"ms", "zh", "ms"} {
+		runParallel(t, fmt.Sprintf("%s at %d", lang, allScreens[i].width), func(t *testing.T) { test(t, lang, allScreens[i]) })
 	}
-	return []screen{phone}
 }
 
 // Every label fits its box in each view, menu and dialog of the stage.
 func TestStageLabelsFit(t *testing.T) {
 	t.Parallel()
 	f := serve(t)
-	for _, lang := range phrase.Languages {
-		for _, s := range layoutScreens(lang) {
-			runParallel(t, fmt.Sprintf("%s at %d", lang, s.width), func(t *testing.T) {
-				g := waitStage(open(t, f.address+lang+"/play/failover?view=full", s))
-				g.checkAllLayouts(s)
-			})
-		}
-	}
+	forEachLayout(t, func(t *testing.T, lang string, s screen) {
+		g := waitStage(open(t, f.address+lang+"/play/failover?view=full", s))
+		g.speedUp()
+		g.checkAllLayouts(s)
+	})
 }
 
 func (g stage) checkAllLayouts(s screen) {

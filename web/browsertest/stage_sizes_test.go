@@ -20,7 +20,11 @@ func TestStageTextIsLegible(t *testing.T) {
 	stage{figure{b, "stage"}}.waitMode("paused")
 	var layouts []string
 	for _, width := range []int64{340, 360, 480, 639, 640, 768, 1024, 1239, 1240, 1339, 1440, 1600, 1920} {
-		for _, height := range []int64{700, 879, 880, 960, 1200} {
+		heights := []int64{700, 879, 880, 960, 1200}
+		if width < 1240 { // the layout no longer changes with the height
+			heights = []int64{700}
+		}
+		for _, height := range heights {
 			b.do(chromedp.EmulateViewport(width, height))
 			// One frame for the page to report its size, and one for the viewer to redraw.
 			b.waitPaint()
@@ -66,7 +70,11 @@ func TestPhoneFirstScreenShowsANode(t *testing.T) {
 	f := serve(t)
 	b := blankTab(t, phone)
 	for _, lang := range phrase.Languages {
-		for _, scenario := range []string{"failover", "redlock", "clock-jump", "paused-writer"} {
+		scenarios := []string{"failover"}
+		if lang == "ms" { // Malay has the longest text
+			scenarios = append(scenarios, "redlock", "clock-jump", "paused-writer")
+		}
+		for _, scenario := range scenarios {
 			b.navigate(f.address + lang + "/play/" + scenario + "?view=full")
 			stage{figure{b, "stage"}}.waitMode("paused")
 			b.waitPaint()

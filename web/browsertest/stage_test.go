@@ -19,7 +19,9 @@ type stage struct{ figure }
 // openStage opens a scenario in the English full view and waits until it can be played.
 func openStage(t testing.TB, f *frontend, scenario string, s screen) stage {
 	t.Helper()
-	return waitStage(open(t, f.address+"en/play/"+scenario+"?view=full", s))
+	g := waitStage(open(t, f.address+"en/play/"+scenario+"?view=full", s))
+	g.speedUp()
+	return g
 }
 
 // waitStage waits until the tab's stage can be played.

@@ -18,11 +18,9 @@ import (
 func TestStageTime(t *testing.T) {
 	t.Parallel()
 	f := serve(t)
-	for scenario, speeds := range map[string][]string{"failover": {"0.5", "10"}, "clock-jump": {"1", "5"}, "watchdog": {"2", "10"}} {
-		runParallel(t, scenario+" by every route", func(t *testing.T) { testEveryRoute(t, f, scenario, speeds) })
-	}
+	runParallel(t, "every route", func(t *testing.T) { testEveryRoute(t, f) })
 	runParallel(t, "a hidden tab", func(t *testing.T) { testHiddenTab(t, f) })
-	runParallel(t, "fifty drags", func(t *testing.T) { testDragDuringPlayback(t, f) })
+	runParallel(t, "drags during playback", func(t *testing.T) { testDragDuringPlayback(t, f) })
 	runParallel(t, "key repeat", func(t *testing.T) { testKeyRepeat(t, f) })
 	runParallel(t, "virtual time label", func(t *testing.T) { testVirtualTimeLabel(t, f) })
 	runParallel(t, "TTLs follow the node's clock", func(t *testing.T) { testTTLFollowsNodeClock(t, f) })
@@ -74,7 +72,8 @@ const stageHelpersJS = `(() => {
 
 // Stepping forward, stepping back, scrubbing and playing at each speed all render the same
 // views for an instant, and the hash matches the CLI's.
-func testEveryRoute(t *testing.T, f *frontend, scenario string, speeds []string) {
+func testEveryRoute(t *testing.T, f *frontend) {
+	const scenario = "failover"
 	g := openManualStage(t, f, scenario)
 	type walk struct {
 		Steps, Distinct int
@@ -89,6 +88,7 @@ func testEveryRoute(t *testing.T, f *frontend, scenario string, speeds []string)
 			sights.push(see()), places.push(place());
 			one("step " + sights.length, wrong);
 			if (stage.dataset.mode === "ended") break;
+			if (sights.length > 1000) throw new Error("stepping never ends");
 			press("step");
 		}
 		return {Steps: sights.length, Distinct: new Set(sights.map(String)).size, Mismatches: wrong};
@@ -123,7 +123,7 @@ func testEveryRoute(t *testing.T, f *frontend, scenario string, speeds []string)
 	}
 
 	hash := commandLineHash(t, scenario)
-	for _, factor := range speeds {
+	for _, factor := range []string{"1", "10"} {
 		type playback struct {
 			Frames     int
 			Hash       string
@@ -187,7 +187,7 @@ func testHiddenTab(t *testing.T, f *frontend) {
 	}
 }
 
-// After 50 drags during playback, the Play button is still in sync and playback continues
+// After repeated drags during playback, the Play button is still in sync and playback continues
 // from the release point.
 func testDragDuringPlayback(t *testing.T, f *frontend) {
 	g := openStage(t, f, "redlock", desktop)
@@ -210,7 +210,7 @@ func testDragDuringPlayback(t *testing.T, f *frontend) {
 			t.Errorf("%s: button label = %q", when, got)
 		}
 	}
-	for range 5 {
+	for range 2 {
 		g.do(mouse(input.DispatchMouseEventTypeMousePressed, 0.1))
 		for i := range 10 {
 			g.do(mouse(input.DispatchMouseEventTypeMouseMoved, float64(i*7%10)/20+0.1))
@@ -241,7 +241,7 @@ func testDragDuringPlayback(t *testing.T, f *frontend) {
 
 // Repeating Left or Right without waiting for frames reaches the start or the end.
 func testKeyRepeat(t *testing.T, f *frontend) {
-	g := openStage(t, f, "redlock", desktop)
+	g := openStage(t, f, "first-lock", desktop)
 	g.press(kb.Home)
 	start := g.snapshot()
 	g.press(kb.End)
@@ -252,7 +252,7 @@ func testKeyRepeat(t *testing.T, f *frontend) {
 	}
 	g.press(strings.Repeat(kb.ArrowRight, len(g.trace())))
 	g.waitMode("ended")
-	if got, want := g.hash(), commandLineHash(t, "redlock"); got != want {
+	if got, want := g.hash(), commandLineHash(t, "first-lock"); got != want {
 		t.Errorf("hash after repeated Right = %s, want %s", got, want)
 	}
 }

@@ -208,34 +208,48 @@ func TestInvalidRunURLs(t *testing.T) {
 	t.Parallel()
 	f := serve(t)
 	valid := (&run.Run{Scenario: "failover", Seed: 7}).Link()
-	for name, c := range map[string]struct{ fragment, wantStatus string }{
-		"old":               {"r=AQdmYWlsb3Zlcg", "incompatible version of Lockstep"},
-		"truncated":         {"r=" + valid[:len(valid)-3], "This link is invalid"},
-		"bad characters":    {"r=" + valid + "%F0%9F%94%92&t=5", "This link is invalid"},
-		"bad time":          {"r=" + valid + "&t=soon", "This link is invalid"},
-		"bad branch":        {"r=" + valid + "&p=3", "This link is invalid"},
-		"no run":            {"x=5", "does not contain a run"},
-		"too long":          {"r=" + strings.Repeat("A", 1<<17), "This link is invalid"},
-		"unknown parameter": {"r=" + (&run.Run{Scenario: "failover", Params: []run.Param{{Name: "colour", Value: "red"}}}).Link(), "This run cannot be shown"},
-		"other edition":     {"r=" + (&run.Run{Scenario: "failover", Edition: 1}).Link(), "This run cannot be shown"},
-		"other engine":      {"r=" + (&run.Run{Scenario: "failover", Engine: "0"}).Link(), "This run cannot be shown"},
+	const page = "en/play/failover?view=full#"
+	type invalidURL struct{ fragment, wantStatus string }
+	check := func(g stage, name, wantStatus string) {
+		g.t.Helper()
+		g.wait(fmt.Sprintf("%s.textContent.includes(%q)", g.part("status"), wantStatus))
+		if !strings.HasPrefix(g.picture(), "<") {
+			g.t.Errorf("%s: the picture is missing", name)
+		}
+		g.wait("!" + g.element("[data-do=play]") + ".disabled")
+	}
+	for name, c := range map[string]invalidURL{
+		"old":          {"r=AQdmYWlsb3Zlcg", "incompatible version of Lockstep"},
+		"truncated":    {"r=" + valid[:len(valid)-3], "This link is invalid"},
+		"other engine": {"r=" + (&run.Run{Scenario: "failover", Engine: "0"}).Link(), "This run cannot be shown"},
 	} {
 		runParallel(t, name, func(t *testing.T) {
-			g := stage{figure{open(t, f.address+"en/play/failover?view=full#"+c.fragment, desktop), "stage"}}
-			g.wait(fmt.Sprintf("%s.textContent.includes(%q)", g.part("status"), c.wantStatus))
-			if !strings.HasPrefix(g.picture(), "<") {
-				t.Error("the picture is missing")
-			}
-			g.wait("!" + g.element("[data-do=play]") + ".disabled")
-			if name != "truncated" && name != "old" && name != "other engine" {
-				return // the remaining errors recover in the same way as these three
-			}
+			g := stage{figure{open(t, f.address+page+c.fragment, desktop), "stage"}}
+			check(g, name, c.wantStatus)
 			g.injectFault(keyboard, "node:n2", "Crash", "Stay down")
 			if got := g.text("status"); strings.TrimSpace(got) != "" {
 				t.Errorf("the error %q is still shown after switching runs", got)
 			}
 		})
 	}
+	runParallel(t, "in an open page", func(t *testing.T) {
+		g := openStage(t, f, "failover", desktop)
+		for name, c := range map[string]invalidURL{
+			"bad characters":    {"r=" + valid + "%F0%9F%94%92&t=5", "This link is invalid"},
+			"bad time":          {"r=" + valid + "&t=soon", "This link is invalid"},
+			"bad branch":        {"r=" + valid + "&p=3", "This link is invalid"},
+			"no run":            {"x=5", "does not contain a run"},
+			"too long":          {"r=" + strings.Repeat("A", 1<<17), "This link is invalid"},
+			"unknown parameter": {"r=" + (&run.Run{Scenario: "failover", Params: []run.Param{{Name: "colour", Value: "red"}}}).Link(), "This run cannot be shown"},
+			"other edition":     {"r=" + (&run.Run{Scenario: "failover", Edition: 1}).Link(), "This run cannot be shown"},
+		} {
+			g.setLocation(f.address + page + c.fragment)
+			check(g, name, c.wantStatus)
+			g.setLocation(f.address + page + "r=" + valid + "&t=5000")
+			g.wait(g.part("status") + ".textContent.trim() === ''")
+			g.waitURLSynced()
+		}
+	})
 }
 
 func TestValidURLAfterAnInvalidOne(t *testing.T) {

@@ -9,6 +9,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/chromedp/cdproto/animation"
 	"github.com/chromedp/cdproto/cdp"
 	"github.com/chromedp/cdproto/emulation"
 	"github.com/chromedp/cdproto/input"
@@ -114,7 +115,7 @@ func (b *tab) release() {
 	}
 	ctx, cancel := withTimeout(b.ctx)
 	defer cancel()
-	var actions []chromedp.Action[chromedp.Void]
+	actions := []chromedp.Action[chromedp.Void]{command(animation.SetPlaybackRate, animation.SetPlaybackRateParams{PlaybackRate: 1})}
 	for _, id := range b.scripts {
 		actions = append(actions, command(page.RemoveScriptToEvaluateOnNewDocument, page.RemoveScriptToEvaluateOnNewDocumentParams{Identifier: id}))
 	}
@@ -165,6 +166,21 @@ func (b *tab) resize(s screen) {
 	b.emulate(s)
 	b.waitPaint() // the page reports its new size
 	b.waitPaint() // the viewer redraws
+}
+
+// setTimeRate changes how fast animations and playback advance, until the tab navigates.
+func (b *tab) setTimeRate(rate float64) {
+	b.t.Helper()
+	b.do(command(animation.SetPlaybackRate, animation.SetPlaybackRateParams{PlaybackRate: rate}))
+}
+
+// speedUp makes transitions and playback take a sixth of their frames. A higher rate would not
+// help, because one frame advances a player by at most 100 ms.
+func (b *tab) speedUp() {
+	b.t.Helper()
+	if _, benchmark := b.t.(*testing.B); !benchmark {
+		b.setTimeRate(6)
+	}
 }
 
 // injectScript runs a script at the start of every page that the tab loads from now on.

@@ -9,6 +9,7 @@ import (
 )
 
 func TestWatch(t *testing.T) {
+	t.Parallel()
 	needBrowser(t)
 	data := t.TempDir()
 	save := func(name, text string) {
