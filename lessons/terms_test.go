@@ -9,6 +9,8 @@ import (
 	"testing"
 
 	"github.com/goccy/go-yaml"
+
+	"lockstep/internal/testenv"
 )
 
 // concept is a row of testdata/terms.yaml.
@@ -32,6 +34,7 @@ var (
 )
 
 func TestTermsAgree(t *testing.T) {
+	testenv.Long(t)
 	var table []concept
 	if err := yaml.UnmarshalWithOptions(must(os.ReadFile("testdata/terms.yaml")), &table, yaml.Strict()); err != nil {
 		t.Fatal(err)

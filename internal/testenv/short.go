@@ -2,10 +2,14 @@ package testenv
 
 import "testing"
 
-// Long skips a test under -short. It marks sweeps whose assertions need all of their cases.
+// Long skips a test under -short. It marks tests that take about a second or more, so that make
+// test-short can cover every package.
+//
+// The test still runs under the race detector. make test-race passes -short only to leave out
+// the few tests that call [testing.Short] themselves.
 func Long(t testing.TB) {
 	t.Helper()
-	if testing.Short() {
+	if testing.Short() && !raceDetector {
 		t.Skip("skipped with -short")
 	}
 }

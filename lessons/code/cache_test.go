@@ -7,6 +7,7 @@ import (
 
 	"github.com/redis/go-redis/v9"
 
+	"lockstep/internal/testenv"
 	"lockstep/server/real"
 	"lockstep/server/real/realtest"
 
@@ -42,6 +43,7 @@ func TestRefresh(t *testing.T) {
 }
 
 func TestRefreshInJavaScript(t *testing.T) {
+	testenv.Long(t)
 	t.Parallel()
 	runNode(t, "cache.test.mjs", startServers(t, 1)...)
 }

@@ -7,6 +7,8 @@ import (
 	"testing"
 
 	charge "lockstep/lessons/code/why-a-distributed-lock"
+
+	"lockstep/internal/testenv"
 )
 
 // fakeBackend is the database and payment provider that the pods share.
@@ -83,6 +85,7 @@ func TestTwoProcessesChargeTwice(t *testing.T) {
 }
 
 func TestChargeInJavaScript(t *testing.T) {
+	testenv.Long(t)
 	t.Parallel()
 	runNode(t, "charge.test.mjs")
 }

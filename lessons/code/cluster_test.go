@@ -6,6 +6,7 @@ import (
 	"testing"
 	"time"
 
+	"lockstep/internal/testenv"
 	clusterlock "lockstep/lessons/code/redis-cluster"
 	"lockstep/server/real/realtest"
 )
@@ -22,6 +23,7 @@ func clusterNode(t *testing.T) (addr string) {
 }
 
 func TestClusterLock(t *testing.T) {
+	testenv.Long(t)
 	t.Parallel()
 	addrs, ctx := realtest.Sharded(t, 3), t.Context()
 	rdb := clusterlock.NewClient(addrs[0])

@@ -11,9 +11,12 @@ import (
 	"github.com/jackc/pgx/v5/pgxpool"
 
 	dblocks "lockstep/lessons/code/database-locks"
+
+	"lockstep/internal/testenv"
 )
 
 func TestDatabaseLocks(t *testing.T) {
+	testenv.Long(t)
 	t.Parallel()
 	p := startPostgres(t)
 	for name, port := range map[string]int{"direct": postgresPort, "pooled": poolerPort} {

@@ -7,6 +7,7 @@ import (
 	"testing"
 	"time"
 
+	"lockstep/internal/testenv"
 	lease "lockstep/lessons/code/how-long"
 	wait "lockstep/lessons/code/one-node-is-not-enough"
 	lock "lockstep/lessons/code/the-first-lock"
@@ -15,6 +16,7 @@ import (
 )
 
 func TestAcquireGivesUpOnAFrozenServer(t *testing.T) {
+	testenv.Long(t)
 	t.Parallel()
 	for name, run := range map[string]func(context.Context, string, func(context.Context) error) error{
 		"lesson 2": lock.Run, "lesson 4": lease.Run, "lesson 6": wait.Run,
@@ -37,6 +39,7 @@ func TestAcquireGivesUpOnAFrozenServer(t *testing.T) {
 }
 
 func TestFrozenServerInJavaScript(t *testing.T) {
+	testenv.Long(t)
 	t.Parallel()
 	runNode(t, "frozen.test.mjs", startServers(t, 1)...)
 }

@@ -9,6 +9,8 @@ import (
 	"github.com/redis/go-redis/v9"
 
 	idempotency "lockstep/lessons/code/locks-and-idempotency"
+
+	"lockstep/internal/testenv"
 )
 
 // When two clients read the same stock, only one sells it.
@@ -51,6 +53,7 @@ func (b beforeExec) ProcessPipelineHook(next redis.ProcessPipelineHook) redis.Pr
 }
 
 func TestIdempotencyInJavaScript(t *testing.T) {
+	testenv.Long(t)
 	t.Parallel()
 	runNode(t, "idempotency.test.mjs", startServers(t, 1)...)
 }

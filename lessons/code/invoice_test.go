@@ -6,9 +6,12 @@ import (
 	"time"
 
 	invoice "lockstep/lessons/code/when-redlock-breaks"
+
+	"lockstep/internal/testenv"
 )
 
 func TestInvoiceIsDebitedOnce(t *testing.T) {
+	testenv.Long(t)
 	t.Parallel()
 	rdb := invoice.NewClient(clusterNode(t))
 	defer rdb.Close()
@@ -67,6 +70,7 @@ func TestRedisExpiryIsAWallClockTime(t *testing.T) {
 }
 
 func TestInvoiceInJavaScript(t *testing.T) {
+	testenv.Long(t)
 	t.Parallel()
 	runNode(t, "invoice.test.mjs", clusterNode(t))
 }

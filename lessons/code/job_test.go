@@ -10,6 +10,8 @@ import (
 	"github.com/redis/go-redis/v9"
 
 	job "lockstep/lessons/code/check-up"
+
+	"lockstep/internal/testenv"
 )
 
 // startRedsync starts five independent servers and connects to them with a sample's
@@ -76,6 +78,7 @@ func TestJob(t *testing.T) {
 }
 
 func TestJobInJavaScript(t *testing.T) {
+	testenv.Long(t)
 	t.Parallel()
 	runNode(t, "job.test.mjs", startServers(t, 5)...)
 }

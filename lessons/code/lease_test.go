@@ -7,6 +7,8 @@ import (
 	"time"
 
 	lease "lockstep/lessons/code/how-long"
+
+	"lockstep/internal/testenv"
 )
 
 // The acquire timeout is independent of the lock's TTL.
@@ -62,6 +64,7 @@ func TestWorkDeadlineIsTheLockExpiry(t *testing.T) {
 }
 
 func TestLeaseInJavaScript(t *testing.T) {
+	testenv.Long(t)
 	t.Parallel()
 	runNode(t, "lease.test.mjs", startServers(t, 1)...)
 }

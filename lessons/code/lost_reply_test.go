@@ -9,6 +9,8 @@ import (
 
 	redlock "lockstep/lessons/code/redlock-in-five-steps"
 	lock "lockstep/lessons/code/the-first-lock"
+
+	"lockstep/internal/testenv"
 )
 
 // loseFirstSetReply starts a proxy that forwards the first SET to Redis and then
@@ -85,6 +87,7 @@ func TestRedlockReleasesAfterLostReply(t *testing.T) {
 }
 
 func TestLostReplyInJavaScript(t *testing.T) {
+	testenv.Long(t)
 	t.Parallel()
 	addr := startServers(t, 1)[0]
 	runNode(t, "lost-reply.test.mjs", addr, loseFirstSetReply(t, addr), loseFirstSetReply(t, addr))

@@ -9,6 +9,8 @@ import (
 	"time"
 
 	once "lockstep/lessons/code/run-once"
+
+	"lockstep/internal/testenv"
 )
 
 func TestEachTickIsClaimedOnce(t *testing.T) {
@@ -47,6 +49,7 @@ func TestSIGTERMReleasesAfterTheWorkStops(t *testing.T) {
 }
 
 func TestRunOnceInJavaScript(t *testing.T) {
+	testenv.Long(t)
 	t.Parallel()
 	runNode(t, "once.test.mjs", startServers(t, 1)[0])
 }

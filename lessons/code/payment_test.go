@@ -10,6 +10,7 @@ import (
 	"regexp"
 	"testing"
 
+	"lockstep/internal/testenv"
 	"lockstep/lessons"
 	idempotency "lockstep/lessons/code/locks-and-idempotency"
 )
@@ -136,6 +137,7 @@ func TestCardIsChargedOnce(t *testing.T) {
 
 // Node.js 20 has no SQL driver, so the JavaScript test sends its statements to this Go test.
 func TestCardIsChargedOnceInJavaScript(t *testing.T) {
+	testenv.Long(t)
 	t.Parallel()
 	db := paymentsDB(t)
 	server := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {

@@ -4,6 +4,7 @@ import (
 	"testing"
 	"time"
 
+	"lockstep/internal/testenv"
 	redlock "lockstep/lessons/code/redlock-in-five-steps"
 	"lockstep/server/real"
 	"lockstep/server/real/realtest"
@@ -54,6 +55,7 @@ func TestRedlock(t *testing.T) {
 
 // Three of five nodes are a quorum, and two are not.
 func TestRedlockWithDeadNodes(t *testing.T) {
+	testenv.Long(t)
 	t.Parallel()
 	list, r := startRedlock(t, generousTimeout)
 	list[0].Kill()
@@ -102,6 +104,7 @@ func TestRedlockWithUnresponsiveNode(t *testing.T) {
 }
 
 func TestRedlockInJavaScript(t *testing.T) {
+	testenv.Long(t)
 	t.Parallel()
 	runNode(t, "redlock.test.mjs", startServers(t, 5)...)
 }

@@ -20,6 +20,8 @@ import (
 	release "lockstep/lessons/code/releasing-safely"
 	watchdog "lockstep/lessons/code/the-watchdog"
 	library "lockstep/lessons/code/using-a-library"
+
+	"lockstep/internal/testenv"
 )
 
 // Not parallel: it captures the default logger.
@@ -101,6 +103,7 @@ func (b beforeReport) ProcessHook(next redis.ProcessHook) redis.ProcessHook {
 }
 
 func TestSamplesLogALostLockInJavaScript(t *testing.T) {
+	testenv.Long(t)
 	t.Parallel()
 	runNode(t, "release-log.test.mjs", startServers(t, 1)...)
 }

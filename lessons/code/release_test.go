@@ -8,6 +8,8 @@ import (
 	"github.com/redis/go-redis/v9"
 
 	release "lockstep/lessons/code/releasing-safely"
+
+	"lockstep/internal/testenv"
 )
 
 // Only the owner's token deletes the key.
@@ -38,6 +40,7 @@ func TestRelease(t *testing.T) {
 }
 
 func TestReleaseInJavaScript(t *testing.T) {
+	testenv.Long(t)
 	t.Parallel()
 	runNode(t, "release.test.mjs", startServers(t, 1)[0], miniredis.RunT(t).Addr())
 }

@@ -6,6 +6,8 @@ import (
 	"time"
 
 	report "lockstep/lessons/code/fencing"
+
+	"lockstep/internal/testenv"
 )
 
 // The store accepts a fencing token at least as high as the highest it has seen, comparing
@@ -86,6 +88,7 @@ func TestReportRejectsAReissuedToken(t *testing.T) {
 }
 
 func TestReportAppendReleasesTheLock(t *testing.T) {
+	testenv.Long(t)
 	t.Parallel()
 	rdb := report.NewClient(clusterNode(t))
 	defer rdb.Close()
@@ -97,6 +100,7 @@ func TestReportAppendReleasesTheLock(t *testing.T) {
 }
 
 func TestReportInJavaScript(t *testing.T) {
+	testenv.Long(t)
 	t.Parallel()
 	runNode(t, "report.test.mjs", clusterNode(t))
 }

@@ -8,6 +8,8 @@ import (
 	"github.com/redis/go-redis/v9"
 
 	library "lockstep/lessons/code/using-a-library"
+
+	"lockstep/internal/testenv"
 )
 
 // slowBilling is a fake that counts debits. Its slow step calls the function in the prepare
@@ -28,6 +30,7 @@ func (b *slowBilling) DebitIfUnpaid(context.Context, string, int) error {
 }
 
 func TestDebitRenewsAndStopsWhenTheLockIsLost(t *testing.T) {
+	testenv.Long(t)
 	t.Parallel()
 	addrs := startServers(t, 1)
 	rdb, rs := dial(t, addrs[0]), library.NewRedsync(addrs)
@@ -46,6 +49,7 @@ func TestDebitRenewsAndStopsWhenTheLockIsLost(t *testing.T) {
 }
 
 func TestUsingInJavaScript(t *testing.T) {
+	testenv.Long(t)
 	t.Parallel()
 	runNode(t, "using.test.mjs", startServers(t, 3)...)
 }

@@ -5,6 +5,7 @@ import (
 	"testing"
 	"time"
 
+	"lockstep/internal/testenv"
 	"lockstep/server/real"
 	"lockstep/server/real/realtest"
 
@@ -26,6 +27,7 @@ func startPrimary(t *testing.T) (p, replica *real.Process) {
 
 // The lock is acquired once a replica acknowledges it. Otherwise the key is removed.
 func TestWaitForReplica(t *testing.T) {
+	testenv.Long(t)
 	t.Parallel()
 	p, _ := startPrimary(t)
 	rdb, stalled := dial(t, p.Addr()), dial(t, stalledPrimary(t))
@@ -43,6 +45,7 @@ func TestWaitForReplica(t *testing.T) {
 }
 
 func TestWaitInJavaScript(t *testing.T) {
+	testenv.Long(t)
 	t.Parallel()
 	p, _ := startPrimary(t)
 	runNode(t, "wait.test.mjs", p.Addr(), stalledPrimary(t), promoted(t))

@@ -8,6 +8,8 @@ import (
 	"time"
 
 	watchdog "lockstep/lessons/code/the-watchdog"
+
+	"lockstep/internal/testenv"
 )
 
 // Renew extends the owner's key. It neither extends another client's key nor recreates a
@@ -86,6 +88,7 @@ func TestKeep(t *testing.T) {
 }
 
 func TestWatchdogInJavaScript(t *testing.T) {
+	testenv.Long(t)
 	t.Parallel()
 	runNode(t, "watchdog.test.mjs", startServers(t, 1)...)
 }

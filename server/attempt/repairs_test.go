@@ -5,6 +5,7 @@ import (
 	"strings"
 	"testing"
 
+	"lockstep/internal/testenv"
 	"lockstep/lessons"
 	"lockstep/server/lesson"
 	"lockstep/server/playground"
@@ -109,6 +110,7 @@ func must[T any](value T, err error) T {
 }
 
 func TestBuiltinRepairs(t *testing.T) {
+	testenv.Long(t)
 	library, engine, phrases := must(scenario.Open(lessons.FS)), world.NewEngine(), catalogs(t)
 	defer engine.Close()
 	play := lesson.Playing(library, engine)

@@ -14,6 +14,7 @@ import (
 	"strings"
 	"testing"
 
+	"lockstep/internal/testenv"
 	"lockstep/server/internal/checking/lockcheck"
 	"lockstep/server/internal/checking/lockcheck/output"
 )
@@ -38,6 +39,7 @@ func checkOutput(t *testing.T, wantStatus int, args ...string) string {
 }
 
 func TestCheckText(t *testing.T) {
+	testenv.Long(t)
 	const module = "testdata/cases/programs/exports-only.js"
 	for _, tt := range []struct {
 		args   []string
@@ -115,6 +117,7 @@ func testCheckJSONAndReplay(t *testing.T, s *testServer) {
 }
 
 func TestCheckSARIF(t *testing.T) {
+	testenv.Long(t)
 	type location struct {
 		PhysicalLocation struct {
 			ArtifactLocation struct{ URI string }
@@ -149,6 +152,7 @@ func TestCheckSARIF(t *testing.T) {
 }
 
 func TestCheckWeb(t *testing.T) {
+	testenv.Long(t)
 	needClient(t)
 	ctx, stop := context.WithCancel(t.Context())
 	defer stop()

@@ -10,6 +10,7 @@ import (
 	"strings"
 	"testing"
 
+	"lockstep/internal/testenv"
 	"lockstep/server/internal/redisconn/redistest"
 )
 
@@ -94,6 +95,7 @@ func exerciseFile(t *testing.T, name string) string {
 }
 
 func TestClassOnEveryStore(t *testing.T) {
+	testenv.Long(t)
 	for name, start := range map[string]func(t *testing.T) (a, b *testServer){
 		"memory": func(t *testing.T) (a, b *testServer) { a = serve(t); return a, a },
 		"SQLite": func(t *testing.T) (a, b *testServer) { a = serve(t, "--data", t.TempDir()); return a, a },
@@ -164,6 +166,7 @@ func TestCreatingAClassNeedsTheTokenAndSpace(t *testing.T) {
 }
 
 func TestClassSurvivesBackupAndCopyToRedis(t *testing.T) {
+	testenv.Long(t)
 	dir, _ := releasedData(t)
 	s := serveWithoutExpiry(t, dir)
 	class := createClass(t, s, "title=Locks")

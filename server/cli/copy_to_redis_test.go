@@ -8,6 +8,7 @@ import (
 	"testing"
 	"time"
 
+	"lockstep/internal/testenv"
 	"lockstep/server/internal/progress"
 	"lockstep/server/internal/redisconn/redistest"
 	"lockstep/server/internal/storage/redisstore"
@@ -25,6 +26,7 @@ func copyToRedis(t *testing.T, status int, dir, url string, flags ...string) str
 }
 
 func TestCopyReleasedDataToRedis(t *testing.T) {
+	testenv.Long(t)
 	dir, rooms := releasedData(t)
 	url := redistest.Start(t).URL()
 	// The server is already running and lacks the folder's scenario.
@@ -51,6 +53,7 @@ func TestCopyReleasedDataToRedis(t *testing.T) {
 }
 
 func TestCopyResumesAndKeepsNewerProgress(t *testing.T) {
+	testenv.Long(t)
 	ctx, server := t.Context(), redistest.Start(t)
 	target := redisstore.Progress(server.Client(t))
 	put := func(s progress.Store, id, data string) {

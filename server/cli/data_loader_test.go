@@ -6,6 +6,8 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
+
+	"lockstep/internal/testenv"
 )
 
 // saveFile writes DATA/lessons/NAME by an atomic rename, as many editors do.
@@ -19,6 +21,7 @@ func saveFile(t *testing.T, data, name, text string) string {
 }
 
 func TestInvalidFilesAreSkipped(t *testing.T) {
+	testenv.Long(t)
 	data := t.TempDir()
 	var reported []string
 	for _, name := range []string{

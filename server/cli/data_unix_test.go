@@ -15,6 +15,7 @@ import (
 
 // Named pipes and devices are rejected, because reading them can block forever.
 func TestSpecialFilesAreRejected(t *testing.T) {
+	testenv.Long(t)
 	needClient(t)
 	pipe := func(path string) error { return syscall.Mkfifo(path, 0o644) }
 	device := func(path string) error { return os.Symlink(os.DevNull, path) }

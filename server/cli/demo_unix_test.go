@@ -11,6 +11,7 @@ import (
 	"syscall"
 	"testing"
 
+	"lockstep/internal/testenv"
 	"lockstep/sim/trace"
 	"lockstep/sim/trace/tracejson"
 )
@@ -38,6 +39,7 @@ func maskDemoTranscript(transcript string) string {
 
 // With --pause, the demo waits for Enter before each step.
 func TestDemoFailover(t *testing.T) {
+	testenv.Long(t)
 	t.Parallel()
 	p := startLockstep(t, "demo", "failover", "--pause")
 	for range 6 {
@@ -68,6 +70,7 @@ func TestDemoFailover(t *testing.T) {
 // With --format json, stdout is a complete trace and the narration goes to stderr. With
 // stdin closed, --pause does not wait.
 func TestDemoFailoverJSON(t *testing.T) {
+	testenv.Long(t)
 	t.Parallel()
 	p := startLockstep(t, "demo", "failover", "--linked", "--pause", "--format", "json", "--lang", "ms")
 	p.stdin.Close()
@@ -94,6 +97,7 @@ func TestDemoFailoverJSON(t *testing.T) {
 
 // Ctrl-C, a second Ctrl-C and a closed terminal all leave no process behind.
 func TestDemoInterrupted(t *testing.T) {
+	testenv.Long(t)
 	for _, c := range []struct {
 		name    string
 		at      string
@@ -121,6 +125,7 @@ func TestDemoInterrupted(t *testing.T) {
 
 // The demo stops cleanly when its reader, such as head, exits.
 func TestDemoWithClosedStdout(t *testing.T) {
+	testenv.Long(t)
 	t.Parallel()
 	p := startLockstep(t, "demo", "failover")
 	p.readUntil("» Starting the Redis servers")

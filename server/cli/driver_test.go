@@ -10,6 +10,7 @@ import (
 	"strings"
 	"testing"
 
+	"lockstep/internal/testenv"
 	"lockstep/server/internal/editions"
 	"lockstep/server/internal/program/driver"
 	"lockstep/sim/run"
@@ -35,6 +36,7 @@ func expectOutput(t *testing.T, args []string, wantStatus int, want ...string) s
 }
 
 func TestDriverStyles(t *testing.T) {
+	testenv.Long(t)
 	archive, err := os.ReadFile("testdata/drivers/styles.txt")
 	if err != nil {
 		t.Fatal(err)
@@ -105,6 +107,7 @@ func TestExploreLinkReplaysDriver(t *testing.T) {
 }
 
 func TestOwnDriver(t *testing.T) {
+	testenv.Long(t)
 	dir := writeProject(t, map[string]string{
 		"lock.ts": "import { store } from './store';\nconst take = (id: string) => store.set('k', id, 'PX', 5000, 'NX');\n" +
 			"const drop = () => store.del('k');\nexport { take as begin };\nexport default { drop };\n",

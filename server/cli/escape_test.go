@@ -113,6 +113,7 @@ func TestArgumentsAreEscaped(t *testing.T) {
 
 // File names and contents are untrusted too.
 func TestFileContentsAreEscaped(t *testing.T) {
+	testenv.Long(t)
 	const rest = "\nid: x\ncluster: {single: {}}\nlock: {kind: redlock}\nclients: [{id: A, work: {on: r, takes: 1ms}}]\n"
 	const text = hostileYAML
 	const good = "title: {en: T}\nresources: {r: {kind: ledger}}" + rest

@@ -6,9 +6,12 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
+
+	"lockstep/internal/testenv"
 )
 
 func TestExploreReportedPrograms(t *testing.T) {
+	testenv.Long(t)
 	for _, c := range []struct {
 		file   string
 		flags  []string
@@ -52,6 +55,7 @@ func TestExploreSaysWhyAProgramDidNoWork(t *testing.T) {
 }
 
 func TestExploreOmitsALinkThatIsTooLarge(t *testing.T) {
+	testenv.Long(t)
 	entry := programFile(t, `import { work } from "lockstep"; import text from "./large.js"; if (text.length) await work();`)
 	var incompressible strings.Builder
 	for incompressible.Len() < 200<<10 {

@@ -7,6 +7,8 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
+
+	"lockstep/internal/testenv"
 )
 
 // exitsWith runs a command, checks its status and returns both of its outputs.
@@ -40,6 +42,7 @@ await new Redlock(clients, { retryCount: 0 }).using(["lock"], 2000, { retryCount
 for (const client of clients) client.disconnect();`
 
 func TestExploreResultReplays(t *testing.T) {
+	testenv.Long(t)
 	lateCheck := programFile(t, lateCheckSource)
 	for _, args := range [][]string{{"redlock", "--set", "lock.ttl=3s", "--seed", "5"}, {"S7.D", "--set", "faults=[]", "--faults", "delay"}, {lateCheck}} {
 		var report exploreReport
@@ -61,6 +64,7 @@ func TestExploreResultReplays(t *testing.T) {
 }
 
 func TestExploreRejectsBadInput(t *testing.T) {
+	testenv.Long(t)
 	for want, args := range map[string][]string{
 		"SCENARIO":            {"missing"},
 		"--faults":            {"redlock", "--faults", "pause,fire"},

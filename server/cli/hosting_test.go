@@ -20,6 +20,8 @@ import (
 
 	"github.com/alecthomas/kong"
 	"github.com/gorilla/websocket"
+
+	"lockstep/internal/testenv"
 )
 
 func wantContains(t *testing.T, text string, parts ...string) {
@@ -44,6 +46,7 @@ func wantFailure(t *testing.T, status int, message string, args ...string) {
 
 // The restored folder has neither the lesson nor the scenario that the open room uses.
 func TestBackupOfARunningServerRestoresRooms(t *testing.T) {
+	testenv.Long(t)
 	dir, rooms := releasedData(t)
 	s := serveWithoutExpiry(t, dir)
 	code := strings.TrimSuffix(s.expect(t, 303, "/en/room/open", "", "scene=redlock"), "/drive")
@@ -60,6 +63,7 @@ func TestBackupOfARunningServerRestoresRooms(t *testing.T) {
 }
 
 func TestRoomsSurviveEditedFiles(t *testing.T) {
+	testenv.Long(t)
 	dir, rooms := releasedData(t)
 	serveWithoutExpiry(t, dir).stop()
 	for name, text := range map[string]string{
@@ -78,6 +82,7 @@ func TestRoomsSurviveEditedFiles(t *testing.T) {
 }
 
 func TestWriteFailures(t *testing.T) {
+	testenv.Long(t)
 	dir, rooms := releasedData(t)
 	s := serveWithoutExpiry(t, dir)
 	db, err := sql.Open("sqlite", filepath.Join(dir, "lockstep.db")+"?_pragma=busy_timeout(30000)")
@@ -145,6 +150,7 @@ func TestInvalidHostingFlags(t *testing.T) {
 }
 
 func TestHTTPSServerConfiguredByEnvironment(t *testing.T) {
+	testenv.Long(t)
 	donor := httptest.NewTLSServer(nil) // supplies a certificate and a client that trusts it
 	defer donor.Close()
 	key, err := x509.MarshalPKCS8PrivateKey(donor.TLS.Certificates[0].PrivateKey)

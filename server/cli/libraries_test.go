@@ -36,6 +36,7 @@ func checkLibrary(t *testing.T, file string) {
 }
 
 func TestInstalledLibraries(t *testing.T) {
+	testenv.Long(t)
 	needPackage(t, libraryPrograms+"/node_modules")
 	files, err := filepath.Glob(libraryPrograms + "/*.[cm]js")
 	if err != nil || len(files) < 9 {
@@ -53,6 +54,7 @@ func TestInstalledLibraries(t *testing.T) {
 }
 
 func TestEmbeddedLibraries(t *testing.T) {
+	testenv.Long(t)
 	needPackage(t, "../internal/program/jsruntime/npm/node_modules/redlock4")
 	for _, name := range []string{"redis-semaphore.mjs", "redlock-4.cjs", "sesamecare-redlock.mjs", "simple-redis-mutex.mjs"} {
 		t.Run(name, func(t *testing.T) {

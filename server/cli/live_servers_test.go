@@ -14,6 +14,7 @@ import (
 	"testing"
 	"time"
 
+	"lockstep/internal/testenv"
 	"lockstep/server/real"
 	"lockstep/server/real/realtest"
 )
@@ -33,6 +34,7 @@ func expectLive(t *testing.T, want string, flags ...string) string {
 const liveAcquired = "A acquires the lock"
 
 func TestLiveServerSetups(t *testing.T) {
+	testenv.Long(t)
 	for _, product := range []string{"redis", "valkey"} {
 		t.Run(product, func(t *testing.T) {
 			if product == "valkey" {
@@ -140,6 +142,7 @@ func TestLiveDeadlineKeepsSourceLines(t *testing.T) {
 }
 
 func TestDemoOnValkey(t *testing.T) {
+	testenv.Long(t)
 	t.Setenv("PATH", realtest.ValkeyPath(t))
 	var stdout, stderr strings.Builder
 	status := Run(t.Context(), []string{"demo", "failover"}, &stdout, &stderr)

@@ -5,6 +5,8 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
+
+	"lockstep/internal/testenv"
 )
 
 // lockProgram writes a program whose own code starts at line 3.
@@ -40,6 +42,7 @@ func runBriefCases(t *testing.T, cases []briefCase) {
 }
 
 func TestLockoutByResetTTL(t *testing.T) {
+	testenv.Long(t)
 	const reset = "B’s retries kept resetting the TTL of a, so A’s key could not expire"
 	runBriefCases(t, []briefCase{
 		{"no fault", setnxInTransaction, "", "ok", "one at a time", "stale write"},
@@ -56,6 +59,7 @@ func TestLockoutByResetTTL(t *testing.T) {
 }
 
 func TestLockoutByPolling(t *testing.T) {
+	testenv.Long(t)
 	const forever = "B is blocked forever.\nA crashed at"
 	runBriefCases(t, []briefCase{
 		{"INCR", incrThenExpire, crashOnFirstReply, "stuck", forever, "until they expire"},
@@ -70,6 +74,7 @@ func TestLockoutByPolling(t *testing.T) {
 }
 
 func TestLockoutIsFoundBySearch(t *testing.T) {
+	testenv.Long(t)
 	for source, goal := range map[string]string{setnxInTransaction: "outcome(stuck)", incrThenExpire: "violated(deadlock)"} {
 		out, _ := runAndCapture(t, "explore", lockProgram(t, source), "--faults", "crash", "--goal", goal, "--budget", "40")
 		wantOutput(t, out, "Found a failure", "A crashes")
@@ -96,6 +101,7 @@ func TestFencingOrderOfPrograms(t *testing.T) {
 }
 
 func TestSearchNamesCauseAndLine(t *testing.T) {
+	testenv.Long(t)
 	const semaphore = `const script = "local t = redis.call('time') local now = t[1] + t[2] / 1e6 redis.call('zremrangebyscore', KEYS[1], '-inf', now - 2) if redis.call('zcard', KEYS[1]) < 1 then return redis.call('zadd', KEYS[1], now, ARGV[1]) end";
 while (!(await r.eval(script, 1, 'sem', id))) await sleep(200);
 await work(); await r.zrem('sem', id)`

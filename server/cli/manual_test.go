@@ -8,6 +8,8 @@ import (
 	"strconv"
 	"strings"
 	"testing"
+
+	"lockstep/internal/testenv"
 )
 
 var (
@@ -21,6 +23,7 @@ var (
 
 // TestManualExamples follows the conventions at the end of docs/architecture.md.
 func TestManualExamples(t *testing.T) {
+	testenv.Long(t)
 	pages, _ := filepath.Glob("../../docs/*.md")
 	if len(pages) == 0 {
 		t.Fatal("no manual pages found")

@@ -4,6 +4,8 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
+
+	"lockstep/internal/testenv"
 )
 
 const readWriteLock = `import Redis from 'ioredis'; import { randomUUID } from 'node:crypto';
@@ -28,6 +30,7 @@ func writeLock(t *testing.T, source string, edits ...string) string {
 }
 
 func TestCheckReadWriteLock(t *testing.T) {
+	testenv.Long(t)
 	for _, tt := range []struct {
 		name   string
 		edits  []string
@@ -62,6 +65,7 @@ export const release = (key, token) => redis.zrem(key, token);
 `
 
 func TestDriverSetsSemaphoreLimit(t *testing.T) {
+	testenv.Long(t)
 	expectOutput(t, []string{"check", writeLock(t, semaphoreModule, "limit", "max"), "--permits", "2"}, 0, "max is the number of permits", allPassed)
 	expectOutput(t, []string{"run", writeLock(t, semaphoreModule), "--world", "two-permits", "--brief"}, 0, "token, 2)", "at most 2 at once")
 	computed := writeLock(t, semaphoreModule, "export const acquire = (key, token, limit = 6)", "export const create = (capacity) => ({ acquire: (key, token)",
@@ -71,6 +75,7 @@ func TestDriverSetsSemaphoreLimit(t *testing.T) {
 }
 
 func TestSemaphoreFindingsSayPermit(t *testing.T) {
+	testenv.Long(t)
 	const slots = `import Redis from 'ioredis';
 const redis = new Redis();
 export async function withPermit(name, token, fn) {
@@ -95,6 +100,7 @@ func TestCheckListSemaphore(t *testing.T) {
 }
 
 func TestCheckRunOnceModule(t *testing.T) {
+	testenv.Long(t)
 	const source = `import Redis from 'ioredis';
 const redis = new Redis();
 export async function runOnce(job, fn) {

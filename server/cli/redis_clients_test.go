@@ -6,9 +6,12 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
+
+	"lockstep/internal/testenv"
 )
 
 func TestRedisClientReports(t *testing.T) {
+	testenv.Long(t)
 	const flush = ` --world pair.yaml --set clients.B.start=1500ms --action {"at":"1s","command":{"node":"n1","args":["FLUSHDB"]}}`
 	const slow = " --world pair.yaml --set clients.A.work.takes=8s"
 	const cluster = "never did the work. It ended after line 2"

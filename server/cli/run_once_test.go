@@ -6,9 +6,12 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
+
+	"lockstep/internal/testenv"
 )
 
 func TestCronTicksAndSIGTERM(t *testing.T) {
+	testenv.Long(t)
 	dir := t.TempDir()
 	program := func(name, body string) string {
 		path := filepath.Join(dir, name+".js")

@@ -6,6 +6,7 @@ import (
 	"flag"
 	"os"
 	"os/exec"
+	"path/filepath"
 	"regexp"
 	"runtime/debug"
 	"strconv"
@@ -30,8 +31,13 @@ var sourcePosition = regexp.MustCompile(`,"file":"[^"]*","line":\d+`)
 
 // TestScripts runs the testscript files, which compare the command's whole output.
 func TestScripts(t *testing.T) {
+	files, err := filepath.Glob("testdata/script/*.txtar")
+	mustSucceed(t, err)
+	if testing.Short() {
+		files = []string{"testdata/script/redlock.txtar", "testdata/script/late-charge.txtar", "testdata/script/bad-action.txtar"}
+	}
 	testscript.Run(t, testscript.Params{
-		Dir:                 "testdata/script",
+		Files:               files,
 		UpdateScripts:       *update,
 		RequireExplicitExec: true,
 		Setup:               exposeTest,

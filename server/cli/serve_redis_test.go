@@ -9,6 +9,7 @@ import (
 
 	"github.com/gorilla/websocket"
 
+	"lockstep/internal/testenv"
 	"lockstep/server/internal/redisconn/redistest"
 )
 
@@ -28,6 +29,7 @@ func (s *testServer) newSession(t *testing.T, cookie string) string {
 }
 
 func TestServersOnRedis(t *testing.T) {
+	testenv.Long(t)
 	ctx, server := t.Context(), redistest.Start(t, "maxmemory-policy", "allkeys-lru")
 	admin := server.Admin(t)
 	dir, _ := releasedData(t)

@@ -91,6 +91,7 @@ func (s *testServer) get(t *testing.T, path string) string {
 
 // TestServe shares one server among its subtests, because each start loads the whole course.
 func TestServe(t *testing.T) {
+	testenv.Long(t)
 	s := serve(t)
 	t.Run("pages have no inline code", func(t *testing.T) { testNoInlineCode(t, s) })
 	t.Run("programs", func(t *testing.T) { testServePrograms(t, s) })
@@ -211,6 +212,7 @@ func TestServeReportsPortInUse(t *testing.T) {
 }
 
 func TestServeReadsTheDataFolder(t *testing.T) {
+	testenv.Long(t)
 	data := filepath.Join(t.TempDir(), "new", "data")
 	s := serve(t, "--data", data)
 	if s.stop(); strings.Contains(s.stderr.String(), inMemoryNotice) {
@@ -274,6 +276,7 @@ func TestShutdownDoesNotWaitForSimulations(t *testing.T) {
 }
 
 func TestServeLeaksNoGoroutines(t *testing.T) {
+	testenv.Long(t)
 	_, stop := signal.NotifyContext(t.Context(), os.Interrupt) // starts a goroutine that never exits
 	stop()
 	http.DefaultClient.CloseIdleConnections()

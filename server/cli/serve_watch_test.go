@@ -13,6 +13,7 @@ import (
 
 	"github.com/gorilla/websocket"
 
+	"lockstep/internal/testenv"
 	"lockstep/sim/run"
 	"lockstep/web/wire"
 )
@@ -45,6 +46,7 @@ func (s *testServer) save(t *testing.T, name, text string) string {
 }
 
 func TestWatchKeepsConnectionsAndDropsCaches(t *testing.T) {
+	testenv.Long(t)
 	t.Chdir(t.TempDir())
 	const file = "scenarios/mine.yaml"
 	starter := fillStarter(scenarioStarter, "mine")

@@ -10,6 +10,7 @@ import (
 	"strings"
 	"testing"
 
+	"lockstep/internal/testenv"
 	"lockstep/lessons"
 	"lockstep/server/internal/tutor"
 	"lockstep/server/lesson"
@@ -47,6 +48,7 @@ func TestStartupAllocations(t *testing.T) {
 }
 
 func TestStartupChecksAuthorsFiles(t *testing.T) {
+	testenv.Long(t)
 	t.Parallel()
 	const scene = "# Mine\n\n```scene\nscenario: first-lock\ntitle: T\nstart: 5m\n```\n"
 	other, err := lessons.FS.ReadFile("scenarios/first-lock.yaml")
@@ -65,6 +67,7 @@ func TestStartupChecksAuthorsFiles(t *testing.T) {
 }
 
 func TestDeferredCourseMatchesCheckedCourse(t *testing.T) {
+	testenv.Long(t)
 	t.Parallel()
 	c := contentWith(t, nil)
 	engine := world.NewEngine()
@@ -98,6 +101,7 @@ func TestDeferredCourseMatchesCheckedCourse(t *testing.T) {
 }
 
 func TestLessonsPlayWithoutPrograms(t *testing.T) {
+	testenv.Long(t)
 	t.Parallel()
 	c := serveCommand{NoPrograms: true}
 	loaded, err := c.loadContent(slog.New(slog.DiscardHandler))

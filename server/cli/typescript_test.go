@@ -13,6 +13,8 @@ import (
 	"strings"
 	"testing"
 	"time"
+
+	"lockstep/internal/testenv"
 )
 
 func runAndCapture(t *testing.T, args ...string) (output string, status int) {
@@ -57,6 +59,7 @@ func TestErrorsCiteImportedFiles(t *testing.T) {
 }
 
 func TestRunWeb(t *testing.T) {
+	testenv.Long(t)
 	var noise strings.Builder
 	for range 4000 {
 		noise.WriteString(rand.Text())

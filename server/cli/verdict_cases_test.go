@@ -4,9 +4,12 @@ import (
 	"bytes"
 	"strings"
 	"testing"
+
+	"lockstep/internal/testenv"
 )
 
 func TestVerdictsOfReportedCases(t *testing.T) {
+	testenv.Long(t)
 	t.Chdir("testdata/cases")
 	const (
 		crashA = ` --action {"at":"1s","crash":{"client":"A"}}`

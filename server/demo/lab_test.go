@@ -7,6 +7,7 @@ import (
 	"strings"
 	"testing"
 
+	"lockstep/internal/testenv"
 	"lockstep/lessons"
 	"lockstep/server/internal/livepage"
 	"lockstep/server/real/realtest"
@@ -47,6 +48,7 @@ func perform(t *testing.T, l *Lab, target string, verbs ...string) {
 }
 
 func TestRedlockLabScript(t *testing.T) {
+	testenv.Long(t)
 	for want, fencing := range map[string]bool{trace.VerdictGuarded: true, trace.VerdictBroken: false} {
 		t.Run(want, func(t *testing.T) {
 			t.Parallel()
@@ -74,6 +76,7 @@ func TestRedlockLabScript(t *testing.T) {
 }
 
 func TestLabControlsItsOwnProcesses(t *testing.T) {
+	testenv.Long(t)
 	t.Parallel()
 	l := openLab(t, func(library *scenario.Library) (*Lab, error) {
 		return RedlockLab(t.Context(), library, 10*trace.Minute, true, func(*trace.Event) {})
@@ -97,6 +100,7 @@ func TestLabControlsItsOwnProcesses(t *testing.T) {
 }
 
 func TestLinkedFailoverLabKeepsTheLock(t *testing.T) {
+	testenv.Long(t)
 	t.Parallel()
 	l := openLab(t, func(library *scenario.Library) (*Lab, error) {
 		return Config{Library: library, Linked: true, Lease: 10 * trace.Minute}.FailoverLab(t.Context(), false, func(*trace.Event) {})
@@ -112,6 +116,7 @@ func TestLinkedFailoverLabKeepsTheLock(t *testing.T) {
 }
 
 func TestFailoverLabFencesAndRecovers(t *testing.T) {
+	testenv.Long(t)
 	t.Parallel()
 	l := openLab(t, func(library *scenario.Library) (*Lab, error) {
 		return Config{Library: library, Lease: 10 * trace.Minute}.FailoverLab(t.Context(), true, func(*trace.Event) {})
@@ -145,6 +150,7 @@ func TestGuideRecoversFromALostLock(t *testing.T) {
 }
 
 func TestShortTTLAdvancesAutomatically(t *testing.T) {
+	testenv.Long(t)
 	t.Parallel()
 	l := openLab(t, func(library *scenario.Library) (*Lab, error) {
 		return RedlockLab(t.Context(), library, minManualTTL-trace.Second, true, func(*trace.Event) {})

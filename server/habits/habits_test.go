@@ -7,6 +7,7 @@ import (
 	"testing"
 	"testing/fstest"
 
+	"lockstep/internal/testenv"
 	"lockstep/lessons"
 	"lockstep/server/habits"
 	"lockstep/sim/matrix"
@@ -166,6 +167,7 @@ resources: {invoice: {kind: ledger}}
 
 // Errors name the file and line, and suggest a fix.
 func TestBadFiles(t *testing.T) {
+	testenv.Long(t)
 	const names = "cure, habit, id, order, profiles, releases, right, scenario, title"
 	for name, row := range map[string]struct{ old, new, want string }{
 		"invalid YAML":                  {"title: {en: T", "title: {en: T}", ":5: "},

@@ -4,6 +4,7 @@ import (
 	"strings"
 	"testing"
 
+	"lockstep/internal/testenv"
 	"lockstep/lessons"
 	"lockstep/server/lesson"
 	"lockstep/sim/run"
@@ -89,6 +90,7 @@ func TestControlValidityBar(t *testing.T) {
 }
 
 func TestControlErrors(t *testing.T) {
+	testenv.Long(t)
 	slider := func(old, replacement string) string { return strings.Replace(pauseSlider, old, replacement, 1) }
 	for _, tt := range []struct{ control, want string }{
 		{"at: 1s", "needs a slider, a switch or nodes"},

@@ -3,9 +3,12 @@ package lint_test
 import (
 	"strings"
 	"testing"
+
+	"lockstep/internal/testenv"
 )
 
 func TestControlOfAProgramSceneIsPlayed(t *testing.T) {
+	testenv.Long(t)
 	c := validCourse(t)
 	c["scenarios/unlocked.yaml"] = `
 id: unlocked

@@ -3,6 +3,7 @@ package lint_test
 import (
 	"testing"
 
+	"lockstep/internal/testenv"
 	"lockstep/lessons"
 	"lockstep/server/lint"
 )
@@ -12,6 +13,7 @@ const minLessons = 23
 
 // The built-in course has no problems in any language.
 func TestCourse(t *testing.T) {
+	testenv.Long(t)
 	r, err := lint.Check(lessons.FS)
 	if err != nil {
 		t.Fatal(err)

@@ -4,6 +4,7 @@ import (
 	"io/fs"
 	"testing"
 
+	"lockstep/internal/testenv"
 	"lockstep/lessons"
 	"lockstep/server/lesson"
 	"lockstep/sim/lock"
@@ -37,6 +38,7 @@ func loadLessons(t *testing.T, tree fs.FS) []*lesson.Lesson {
 }
 
 func TestDurationOfBuiltInLessons(t *testing.T) {
+	testenv.Long(t)
 	for _, l := range loadLessons(t, lessons.FS) {
 		t.Logf("%s: %d min", l.File, l.Minutes())
 		if l.Minutes() < 5 || l.Minutes() > 10 {

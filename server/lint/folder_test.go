@@ -8,6 +8,7 @@ import (
 	"testing"
 	"testing/fstest"
 
+	"lockstep/internal/testenv"
 	"lockstep/server/lint"
 )
 
@@ -52,6 +53,7 @@ func TestCheckFolder(t *testing.T) {
 
 // The exercise's starter passes, so it is reported whenever its lesson's programs are run.
 func TestBuiltInProgramsRunOnlyIfAffected(t *testing.T) {
+	testenv.Long(t)
 	exercise := func(id string) string {
 		return "```exercise\nid: " + id + "\ntitle: T\nask: Fix it.\nscenario: first-lock\nstarter: works.mjs\nsolution: works.mjs\n" +
 			"checks: [{name: N, goal: writes(A)}]\n```\n"

@@ -15,6 +15,7 @@ import (
 
 	"github.com/rogpeppe/go-internal/txtar"
 
+	"lockstep/internal/testenv"
 	"lockstep/lessons"
 	"lockstep/server/lint"
 )
@@ -112,6 +113,7 @@ func TestValidCourse(t *testing.T) {
 // expected output in its "want" section. An "edit FILE" section holds the old text, a line
 // with =>, and the new text. Other sections add or replace files.
 func TestCanaries(t *testing.T) {
+	testenv.Long(t)
 	files, err := filepath.Glob("testdata/wrong/*.txtar")
 	if err != nil || len(files) == 0 {
 		t.Fatalf("no canaries: %v", err)
@@ -157,6 +159,7 @@ func maskCatalogLines(s string) string { return builtinCatalogLine.ReplaceAllStr
 
 // Each missing required part is reported.
 func TestRequiredParts(t *testing.T) {
+	testenv.Long(t)
 	fenced := func(kind, with string) *regexp.Regexp {
 		return regexp.MustCompile("(?m)^```" + kind + "\n(?:[^`].*\n)*" + with + "(?:[^`].*\n)*```\n")
 	}

@@ -7,6 +7,7 @@ import (
 	"strings"
 	"testing"
 
+	"lockstep/internal/testenv"
 	"lockstep/server/real"
 	"lockstep/server/real/realtest"
 	"lockstep/sim/choice"
@@ -20,6 +21,7 @@ import (
 // client takes the same steps at the same source lines, and each message has the same
 // outcome.
 func TestSameAsSimulated(t *testing.T) {
+	testenv.Long(t)
 	short := job(40 * trace.Millisecond)
 	for _, c := range []struct {
 		name string
@@ -67,6 +69,7 @@ func TestSameAsSimulated(t *testing.T) {
 // B starts while A holds the lock and is refused. Its retry comes after A's release and
 // succeeds.
 func TestContendedSameAsSimulated(t *testing.T) {
+	testenv.Long(t)
 	for _, kind := range []string{trace.LockToken, trace.LockRedlock} {
 		t.Run(kind, func(t *testing.T) {
 			t.Parallel()

@@ -8,6 +8,7 @@ import (
 	"strings"
 	"testing"
 
+	"lockstep/internal/testenv"
 	"lockstep/lessons"
 	"lockstep/sim/matrix"
 	"lockstep/sim/run"
@@ -41,6 +42,7 @@ func allScenarios(t *testing.T) []*scenario.Scenario {
 // Deriving the editable parameters is slow, so one pass over the scenarios checks every
 // property.
 func TestKnobsOfEveryScenario(t *testing.T) {
+	testenv.Long(t)
 	for _, s := range allScenarios(t) {
 		t.Run(s.ID, func(t *testing.T) {
 			base, err := s.Compile(nil)
@@ -203,6 +205,7 @@ func maxClientsScenario(t *testing.T) *scenario.Scenario {
 // When the compilation budget is spent, the remaining values are offered unverified, so all
 // clients have the same options.
 func TestBudgetExhaustion(t *testing.T) {
+	testenv.Long(t)
 	s := maxClientsScenario(t)
 	list, err := Knobs(s)
 	if err != nil {

@@ -6,12 +6,14 @@ import (
 	"testing/synctest"
 	"time"
 
+	"lockstep/internal/testenv"
 	"lockstep/server/room"
 )
 
 // One of 300 viewers never reads. The others still get every frame without delay or overflow.
 // It is dropped, and catches up when it reconnects.
 func TestOneOf300NeverReads(t *testing.T) {
+	testenv.Long(t)
 	onAllStores(t, func(t *testing.T, s *testServer) {
 		c := s.open()
 		presenter, stuck := c.connect(c.owner), c.connectWithoutReading(person(0), "lang=en")

@@ -7,6 +7,7 @@ import (
 	"testing"
 	"testing/fstest"
 
+	"lockstep/internal/testenv"
 	"lockstep/lessons"
 	"lockstep/server/lesson"
 	"lockstep/sim/lock"
@@ -108,6 +109,7 @@ func TestChallengePage(t *testing.T) {
 
 // Every parameter that a built-in challenge allows has a field with a label and a default.
 func TestChallengeParametersHaveFields(t *testing.T) {
+	testenv.Long(t)
 	said, err := lessons.Catalogs(lessons.FS)
 	if err != nil {
 		t.Fatal(err)

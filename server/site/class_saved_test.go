@@ -4,6 +4,7 @@ import (
 	"strings"
 	"testing"
 
+	"lockstep/internal/testenv"
 	"lockstep/lessons"
 	"lockstep/server/internal/classroom/gradebook"
 	"lockstep/server/lesson"
@@ -15,6 +16,7 @@ import (
 // In every built-in lesson, the lesson page marks a saved vote as correct if and only if the
 // room did.
 func TestVotesAreSavedAsLessonAnswers(t *testing.T) {
+	testenv.Long(t)
 	catalogs, err := lessons.Catalogs(lessons.FS)
 	if err != nil {
 		t.Fatal(err)

@@ -10,6 +10,7 @@ import (
 	"strings"
 	"testing"
 
+	"lockstep/internal/testenv"
 	"lockstep/lessons"
 	"lockstep/server/internal/checking/exploreapi"
 	"lockstep/server/internal/checking/lockcheck"
@@ -66,6 +67,7 @@ func submit(t *testing.T, s *Site, path string, request programRequest, status i
 }
 
 func TestEditorChecksALock(t *testing.T) {
+	testenv.Long(t)
 	s := newCheckingSite(t)
 	report := submit(t, s, "/en/check", programRequest{Source: new(blindRelease)}, http.StatusOK).Check
 	if report == nil || report.Outcome != "error" || len(report.Findings) != 1 {

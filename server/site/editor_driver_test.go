@@ -5,6 +5,7 @@ import (
 	"strings"
 	"testing"
 
+	"lockstep/internal/testenv"
 	"lockstep/server/internal/checking/lockcheck"
 )
 
@@ -18,6 +19,7 @@ export async function release(key) {
 }`
 
 func TestEditorDrivesAModule(t *testing.T) {
+	testenv.Long(t)
 	s := newCheckingSite(t)
 	post := func(path string, request programRequest) programReply {
 		t.Helper()

@@ -7,6 +7,7 @@ import (
 	"strings"
 	"testing"
 
+	"lockstep/internal/testenv"
 	"lockstep/lessons"
 	"lockstep/server/internal/program"
 	"lockstep/sim/run"
@@ -31,6 +32,7 @@ func postProgram(t *testing.T, s *Site, source, link string) (reply programReply
 }
 
 func TestEditorExplainsErrors(t *testing.T) {
+	testenv.Long(t)
 	s := newProgramSite(t)
 	for _, c := range []struct {
 		source, link, want string

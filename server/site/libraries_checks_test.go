@@ -21,6 +21,7 @@ import (
 )
 
 func TestLibraryChecks(t *testing.T) {
+	testenv.Long(t)
 	if librarycheck.Libraries[0].Version() == "" {
 		testenv.Missing(t, "the embedded npm packages")
 	}

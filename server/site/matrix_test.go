@@ -7,6 +7,7 @@ import (
 	"strings"
 	"testing"
 
+	"lockstep/internal/testenv"
 	"lockstep/lessons"
 	"lockstep/server/cells"
 	"lockstep/sim/matrix"
@@ -76,6 +77,7 @@ func TestMatrixPage(t *testing.T) {
 
 // No cell of the built-in matrix has a missing phrase in any language.
 func TestBuiltInMatrixIsTranslated(t *testing.T) {
+	testenv.Long(t)
 	m, err := matrix.Load(lessons.FS, &scenario.Library{})
 	if err != nil {
 		t.Fatal(err)

@@ -6,6 +6,7 @@ import (
 	"strings"
 	"testing"
 
+	"lockstep/internal/testenv"
 	"lockstep/lessons"
 	"lockstep/server/playground"
 	"lockstep/sim/run"
@@ -17,6 +18,7 @@ import (
 // In every scenario's form, each field has a label, and its default and bounds match its
 // pattern. Package playground tests that the values compile.
 func TestFormsOfAllScenarios(t *testing.T) {
+	testenv.Long(t)
 	s, _ := newSite(t)
 	library, err := scenario.Open(lessons.FS)
 	if err != nil {

@@ -5,6 +5,7 @@ import (
 	"strings"
 	"testing"
 
+	"lockstep/internal/testenv"
 	"lockstep/server/internal/checking/lockcheck"
 	"lockstep/sim/run"
 )
@@ -20,6 +21,7 @@ export async function release(redis, key, token) {
 }`
 
 func TestEditorChecksASemaphore(t *testing.T) {
+	testenv.Long(t)
 	s := newCheckingSite(t)
 	world := s.config.Library.Link(&run.Run{Scenario: semaphoreWorld})
 	clean := submit(t, s, "/en/check", programRequest{Source: new(pastedSemaphore), Link: world}, http.StatusOK)

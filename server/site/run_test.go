@@ -8,6 +8,7 @@ import (
 	"strings"
 	"testing"
 
+	"lockstep/internal/testenv"
 	"lockstep/lessons"
 	"lockstep/server/cells"
 	"lockstep/sim/run"
@@ -88,6 +89,7 @@ func TestKeyMoment(t *testing.T) {
 
 // No built-in scenario opens at time 0, where there is nothing to see.
 func TestScenariosOpenAfterTimeZero(t *testing.T) {
+	testenv.Long(t)
 	library, err := scenario.Open(lessons.FS)
 	if err != nil {
 		t.Fatal(err)

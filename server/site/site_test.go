@@ -11,6 +11,7 @@ import (
 	"strings"
 	"testing"
 
+	"lockstep/internal/testenv"
 	"lockstep/web/phrase"
 )
 
@@ -99,6 +100,7 @@ func TestOpenerPolicyRequiresTLS(t *testing.T) {
 }
 
 func TestPageMetadata(t *testing.T) {
+	testenv.Long(t)
 	for _, tt := range []struct {
 		path        string
 		lang        string // language of the html element
@@ -293,6 +295,7 @@ func TestErrorsArePages(t *testing.T) {
 
 // Every link on every page resolves, with and without a path prefix.
 func TestLinksResolve(t *testing.T) {
+	testenv.Long(t)
 	s, _ := newSite(t)
 	for _, prefix := range []string{"", "/teaching/locks"} {
 		h := http.StripPrefix(prefix, s)

@@ -5,6 +5,7 @@ import (
 	"sync"
 	"testing"
 
+	"lockstep/internal/testenv"
 	"lockstep/lessons"
 	"lockstep/sim/matrix"
 	"lockstep/sim/run"
@@ -43,6 +44,7 @@ func cellOf(t *testing.T, name string) *matrix.Cell {
 // Every fault must take effect in every cell that runs. A mistyped trigger would otherwise
 // make a cell pass.
 func TestEveryFaultTakesEffect(t *testing.T) {
+	testenv.Long(t)
 	library, e := setup(t)
 	for _, c := range allCells(t) {
 		if c.Lacks != "" {
@@ -85,6 +87,7 @@ func faultName(e *trace.Event) string {
 
 // A cell lists every option that its scenario sets, from any section.
 func TestOptions(t *testing.T) {
+	testenv.Long(t)
 	for name, want := range map[string][]matrix.Option{
 		"S12.G":  nil,
 		"S26.K":  nil,

@@ -9,6 +9,7 @@ import (
 	"testing"
 	"testing/fstest"
 
+	"lockstep/internal/testenv"
 	"lockstep/lessons"
 	"lockstep/sim/matrix"
 	"lockstep/sim/run"
@@ -78,6 +79,7 @@ func isExclusionFailure(e *trace.Event) bool {
 
 // A link to a cell opens the cell's run, in any library that has the matrix.
 func TestLinksOpenTheRun(t *testing.T) {
+	testenv.Long(t)
 	library, err := scenario.Open(lessons.FS)
 	if err != nil {
 		t.Fatal(err)

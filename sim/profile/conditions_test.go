@@ -4,6 +4,7 @@ import (
 	"strings"
 	"testing"
 
+	"lockstep/internal/testenv"
 	"lockstep/sim/choice"
 	"lockstep/sim/trace"
 	"lockstep/sim/world"
@@ -24,6 +25,7 @@ var nodeConditions = []func(s *fixture, n trace.NodeID){
 
 // The nodes are interchangeable, so combinations suffice instead of permutations.
 func TestAllNodeConditionCombinations(t *testing.T) {
+	testenv.Long(t)
 	e := world.NewEngine()
 	defer e.Close()
 	var counts outcomeCounts

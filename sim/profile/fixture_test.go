@@ -215,16 +215,14 @@ func (s *fixture) neverReply(targets ...trace.NodeID) {
 
 // fillMemory exhausts the targets' memory, so that SET fails.
 func (s *fixture) fillMemory(targets ...trace.NodeID) {
-	s.runCommand(0, targets, "EVAL", fillMemoryScript, "0")
+	for _, size := range []string{"60000", "1000", "10"} {
+		s.runCommand(0, targets, "EVAL", fillMemoryScript, "0", size)
+	}
 }
 
-const fillMemoryScript = `local i = 0
-for _, size in ipairs({60000, 1000, 10}) do
-	local text = ('x'):rep(size)
-	repeat
-		i = i + 1
-		local r = redis.pcall('set', 'full' .. i, text)
-	until r.err
+const fillMemoryScript = `local text = ('x'):rep(tonumber(ARGV[1]))
+for i = 1, math.huge do
+	redis.call('set', 'full' .. #text .. ':' .. i, text)
 end`
 
 // Choose implements choice.Chooser for a world that uses unrestrictedLink.

@@ -8,6 +8,7 @@ import (
 
 	"pgregory.net/rapid"
 
+	"lockstep/internal/testenv"
 	"lockstep/sim/choice"
 	"lockstep/sim/run"
 	"lockstep/sim/trace"
@@ -15,6 +16,7 @@ import (
 )
 
 func TestRandomFixtures(t *testing.T) {
+	testenv.Long(t)
 	e := world.NewEngine()
 	defer e.Close()
 	var counts outcomeCounts

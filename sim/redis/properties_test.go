@@ -8,6 +8,7 @@ import (
 
 	"pgregory.net/rapid"
 
+	"lockstep/internal/testenv"
 	"lockstep/sim/redis"
 	"lockstep/sim/trace"
 )
@@ -31,6 +32,7 @@ func changedKeys(a, b []string) []string {
 // skewed clock. The replica must always equal a past state of the primary, and the effects
 // must name exactly the keys that changed.
 func TestReplicaFollows(t *testing.T) {
+	testenv.Long(t)
 	setChecks(t, "1000")
 	primary, replica := newNode(t, "n1"), newNode(t, "n2")
 	applied, expired := 0, 0

@@ -5,6 +5,8 @@ import (
 	"runtime"
 	"strings"
 	"testing"
+
+	"lockstep/internal/testenv"
 )
 
 // Errors that stop a hostile script.
@@ -173,6 +175,7 @@ const (
 )
 
 func TestSandbox(t *testing.T) {
+	testenv.Long(t)
 	n := newNode(t)
 	for _, a := range attacks {
 		t.Run(a.name, func(t *testing.T) {
@@ -227,6 +230,7 @@ func TestSandboxCommands(t *testing.T) {
 
 // TestManyScripts checks that 20,000 distinct scripts do not accumulate in memory.
 func TestManyScripts(t *testing.T) {
+	testenv.Long(t)
 	n := newNode(t)
 	filler := strings.Repeat(" ", 1000)
 	held := heapInUse()

@@ -8,6 +8,7 @@ import (
 
 	"pgregory.net/rapid"
 
+	"lockstep/internal/testenv"
 	"lockstep/server/real/realtest"
 	"lockstep/sim/redis"
 	"lockstep/sim/redis/resp"
@@ -16,6 +17,7 @@ import (
 
 // Each round watches a key and runs generated commands before and inside MULTI.
 func TestTransactionsAgainstRedis(t *testing.T) {
+	testenv.Long(t)
 	setChecks(t, "400")
 	if f := flag.Lookup("rapid.seed"); f.Value.String() == f.DefValue {
 		// A fixed seed avoids a known difference from Redis, which appears when a ZADD undoes

@@ -8,6 +8,7 @@ import (
 	"strings"
 	"testing"
 
+	"lockstep/internal/testenv"
 	"lockstep/sim/redis"
 	"lockstep/sim/trace"
 )
@@ -81,6 +82,7 @@ func (r *comparison) mustAgree(t *testing.T, commands ...[]string) {
 
 // One command in eight is not a stream command, and usually hits a key that holds a stream.
 func TestStreamsAgainstRedis(t *testing.T) {
+	testenv.Long(t)
 	r := newComparison(t)
 	commands := commandOf(streamShapes)
 	for i := range 20_000 {

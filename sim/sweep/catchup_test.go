@@ -8,6 +8,7 @@ import (
 	"strings"
 	"testing"
 
+	"lockstep/internal/testenv"
 	"lockstep/sim/run"
 	"lockstep/sim/sweep"
 	"lockstep/sim/trace"
@@ -28,6 +29,7 @@ const (
 // A replica that is undisturbed for two resync intervals must match its primary, whatever was
 // lost earlier.
 func TestReplicasCatchUp(t *testing.T) {
+	testenv.Long(t)
 	t.Parallel()
 	e := world.NewEngine()
 	defer e.Close()

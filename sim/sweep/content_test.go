@@ -8,6 +8,7 @@ import (
 	"strings"
 	"testing"
 
+	"lockstep/internal/testenv"
 	"lockstep/sim/run"
 	"lockstep/sim/sweep"
 	"lockstep/sim/trace"
@@ -17,6 +18,7 @@ import (
 // The state folded from a trace must match the nodes' real contents, which the test dumps at
 // the end of each run.
 func TestFoldedStateMatchesNodes(t *testing.T) {
+	testenv.Long(t)
 	t.Parallel()
 	e := world.NewEngine()
 	defer e.Close()

@@ -8,6 +8,7 @@ import (
 	"strings"
 	"testing"
 
+	"lockstep/internal/testenv"
 	"lockstep/sim/sweep"
 	"lockstep/sim/trace"
 	"lockstep/sim/world"
@@ -16,6 +17,7 @@ import (
 // A connected replica that has acknowledged its primary's last change must have the same keys.
 // The test dumps both at the end of each run.
 func TestReplicasConverge(t *testing.T) {
+	testenv.Long(t)
 	t.Parallel()
 	e := world.NewEngine()
 	defer e.Close()

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"testing"
 
+	"lockstep/internal/testenv"
 	"lockstep/sim/sweep"
 	"lockstep/sim/trace"
 	"lockstep/sim/world"
@@ -33,6 +34,7 @@ var invariants = []invariant{
 
 // Every invariant holds in random and stressed worlds, and detects some mutated trace.
 func TestInvariants(t *testing.T) {
+	testenv.Long(t)
 	t.Parallel()
 	e := world.NewEngine()
 	defer e.Close()

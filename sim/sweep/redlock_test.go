@@ -7,6 +7,7 @@ import (
 	"sync"
 	"testing"
 
+	"lockstep/internal/testenv"
 	"lockstep/sim/sweep"
 	"lockstep/sim/trace"
 	"lockstep/sim/world"
@@ -25,7 +26,7 @@ var guaranteedRules = []string{
 func TestRedlockWithinAssumptions(t *testing.T) {
 	n := 100_000
 	if testing.Short() {
-		n = 5000
+		n = 2000
 	}
 	counts := sweepAll(t, n, sweep.Within, func(w *sweep.World, events []trace.Event) {
 		for i := range events {
@@ -85,6 +86,7 @@ func sweepAll(t *testing.T, n int, newWorld func(uint64) *sweep.World, inspect f
 // Each breach must violate mutual exclusion in some run. The violation counts as a broken
 // guarantee only if the breach is an implementation bug.
 func TestRedlockOutsideAssumptions(t *testing.T) {
+	testenv.Long(t)
 	const n = 200
 	rules := make(map[string]int)
 	for i := range sweep.Breaches {

@@ -34,6 +34,7 @@ func hash(events []trace.Event) string { return events[len(events)-1].Hash }
 // A run must produce the same trace on a reused engine and on a fresh one. The sweep must also
 // reach every situation.
 func TestSameRunSameTrace(t *testing.T) {
+	testenv.Long(t)
 	used := world.NewEngine()
 	defer used.Close()
 	before := runtime.NumGoroutine()
@@ -92,6 +93,7 @@ func checkWellFormed(t *testing.T, seed uint64, events []trace.Event) {
 
 // Every generated fault must be valid and survive a round trip through a link.
 func TestLinksCarryTheFaults(t *testing.T) {
+	testenv.Long(t)
 	t.Parallel()
 	e := world.NewEngine()
 	defer e.Close()
@@ -124,6 +126,7 @@ func TestLinksCarryTheFaults(t *testing.T) {
 
 // Native and WebAssembly builds must produce the same hashes.
 func TestNativeAgainstWASM(t *testing.T) {
+	testenv.Long(t)
 	t.Parallel()
 	_, err := exec.LookPath("node")
 	testenv.Require(t, err)

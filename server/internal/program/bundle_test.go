@@ -9,6 +9,7 @@ import (
 	"testing"
 	"time"
 
+	"lockstep/internal/testenv"
 	"lockstep/sim/run"
 	"lockstep/sim/trace"
 )
@@ -177,6 +178,7 @@ func TestProgramsCannotReadFiles(t *testing.T) {
 
 // A worker caches compiled code, so a search compiles once if it keeps its worker.
 func TestLargeBundleKeepsItsWorker(t *testing.T) {
+	testenv.Long(t)
 	var code strings.Builder
 	// Code this dense reaches the compile time limit at about twice this size.
 	for i := 0; code.Len() < run.MaxBundle*3/8; i++ {

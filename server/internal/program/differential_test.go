@@ -6,6 +6,7 @@ import (
 	"path/filepath"
 	"testing"
 
+	"lockstep/internal/testenv"
 	"lockstep/server/real/realtest"
 )
 
@@ -13,6 +14,7 @@ import (
 // It compares every method on generated arguments, and checks that every option is classified.
 // The environment variable SEED selects other arguments.
 func TestClientsAgainstRealPackages(t *testing.T) {
+	testenv.Long(t)
 	node := realtest.Need(t, "node", "to compare the Redis clients with the real packages")
 	packages := check(filepath.Abs("../../../lessons/code/node_modules"))
 	needFile(t, packages)

@@ -8,6 +8,7 @@ import (
 	"strings"
 	"testing"
 
+	"lockstep/internal/testenv"
 	"lockstep/lessons"
 	"lockstep/sim/trace"
 )
@@ -35,6 +36,7 @@ func herdProgram(name string) string {
 // The expected means come from the model of aws-samples/aws-arch-backoff-simulator. Its
 // latency is normal; the scenario's is uniform with the same mean and deviation.
 func TestBackoffMatchesAWSModel(t *testing.T) {
+	testenv.Long(t)
 	const runs = 20
 	lesson := string(check(fs.ReadFile(lessons.FS, "thundering-herds.en.md")))
 	for _, c := range []struct {
@@ -70,6 +72,7 @@ func TestBackoffMatchesAWSModel(t *testing.T) {
 }
 
 func TestJitterSpreadsExpiries(t *testing.T) {
+	testenv.Long(t)
 	busiestSecond := func(source string, seed uint64) int {
 		events := playHerd(t, "cache-avalanche", seed, source, "table.query=1ms", "table.connections=200",
 			"traffic.drain=30s", "traffic.requests=[{at: 50ms, op: read, key: 1..200}]")

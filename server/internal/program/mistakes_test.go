@@ -4,6 +4,7 @@ import (
 	"strings"
 	"testing"
 
+	"lockstep/internal/testenv"
 	"lockstep/lessons"
 	"lockstep/sim/because"
 	"lockstep/web/verdict"
@@ -60,6 +61,7 @@ func TestAwaitOutsideAsyncFunction(t *testing.T) {
 }
 
 func TestLongWaits(t *testing.T) {
+	testenv.Long(t)
 	const spin = redis + `while (!await r.set("lock", id, {NX: true, PX: 1000})); await work(); await r.del("lock")`
 	patient := strings.Replace(simple, "PX: 1000", "EX: 3600", 1)
 	runCases(t, "pair", []programCase{

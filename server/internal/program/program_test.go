@@ -116,6 +116,7 @@ func runCases(t *testing.T, world string, cases []programCase) {
 }
 
 func TestLocks(t *testing.T) {
+	testenv.Long(t)
 	const watchdog = redis + acquire + `const timer = setInterval(() => r.pExpire("lock", 1000), 300); await work(); clearInterval(timer); await r.del("lock");`
 	const crash = `{"when":{"kind":"hold","who":"A"},"crash":{"client":"A"}}`
 	const stale = "mutual-exclusion; stale-write; lost-update; broken"

@@ -16,6 +16,7 @@ import (
 	"testing"
 	"time"
 
+	"lockstep/internal/testenv"
 	"lockstep/server/real"
 	"lockstep/server/real/realtest"
 	"lockstep/server/respio"
@@ -25,6 +26,7 @@ import (
 // TestRealClients runs each program in the simulator, and in Node.js against a real
 // Redis. The commands must match, and so must the output, which shows the replies.
 func TestRealClients(t *testing.T) {
+	testenv.Long(t)
 	node := realtest.Need(t, "node", "to run programs with the real Redis clients")
 	packages := check(filepath.Abs("../../../lessons/code/node_modules"))
 	needFile(t, packages)

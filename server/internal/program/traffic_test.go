@@ -6,6 +6,7 @@ import (
 	"strings"
 	"testing"
 
+	"lockstep/internal/testenv"
 	"lockstep/sim/scenario"
 	"lockstep/sim/trace"
 	"lockstep/sim/world"
@@ -203,6 +204,7 @@ func TestStampedeIsNotALock(t *testing.T) {
 
 // Every request misses the cache, and most queries wait for a connection.
 func TestFiveHundredRequestsFitAndRepeat(t *testing.T) {
+	testenv.Long(t)
 	load := []string{fourPods, "network.latency=1ms..4ms", "table={query: 5ms..15ms, connections: 2, rows: {1..500: 1}}",
 		"traffic.requests=[{count: 500, rate: 300, arrivals: poisson, op: read, key: 1..500}]"}
 	events := playTraffic(t, 1, cacheAside, load...)

@@ -73,6 +73,7 @@ func expectWho(t *testing.T, feed *memoryFeed, kind trace.Kind, want ...string) 
 }
 
 func TestNodeClients(t *testing.T) {
+	testenv.Long(t)
 	t.Parallel()
 	node := realtest.Need(t, "node", "to run Node.js clients")
 	_, err := os.Stat("../../../lessons/code/node_modules/redlock")
@@ -155,6 +156,7 @@ func TestRedsync(t *testing.T) {
 }
 
 func TestGoRedisThroughFailover(t *testing.T) {
+	testenv.Long(t)
 	t.Parallel()
 	s, _ := start(t, "failover", slowReplication)
 	sentinel := redis.NewSentinelClient(&redis.Options{Addr: s.Servers[2].Addr})

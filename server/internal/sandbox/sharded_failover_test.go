@@ -5,6 +5,7 @@ import (
 	"strings"
 	"testing"
 
+	"lockstep/internal/testenv"
 	"lockstep/server/real/realtest"
 	"lockstep/sim/run"
 )
@@ -44,6 +45,7 @@ func (c failingCluster) transcript(t *testing.T) (replies []string) {
 }
 
 func TestClusterFailoverMatchesRedis(t *testing.T) {
+	testenv.Long(t)
 	t.Parallel()
 	nodes := realtest.ShardedWithReplica(t, 3)
 	want := failingCluster{

@@ -8,6 +8,7 @@ import (
 
 	"github.com/redis/go-redis/v9"
 
+	"lockstep/internal/testenv"
 	"lockstep/server/real/realtest"
 	"lockstep/sim/run"
 	"lockstep/sim/trace"
@@ -28,6 +29,7 @@ EVAL "return redis.call('get','b')" 1 a;EVAL "return redis.pcall('mget','a','x')
 EVAL "#!lua flags=allow-cross-slot-keys\nreturn redis.call('get','x')" 1 a;EVAL "#!lua flags=no-cluster\nreturn 1" 0;INFO cluster`
 
 func TestClusterRepliesMatchRedis(t *testing.T) {
+	testenv.Long(t)
 	t.Parallel()
 	s, _ := start(t, "cluster-votes")
 	reference := realtest.Sharded(t, 3)
@@ -52,6 +54,7 @@ func TestClusterRepliesMatchRedis(t *testing.T) {
 }
 
 func TestGoRedisClusterClient(t *testing.T) {
+	testenv.Long(t)
 	t.Parallel()
 	s, feed := start(t, "cluster-failover", run.Param{Name: "cluster.lag", Value: "1h"})
 	client := redis.NewClusterClient(&redis.ClusterOptions{Addrs: []string{s.Servers[0].Addr}, ClientName: "pod"})
@@ -72,6 +75,7 @@ func TestGoRedisClusterClient(t *testing.T) {
 }
 
 func TestNodeClusterClients(t *testing.T) {
+	testenv.Long(t)
 	t.Parallel()
 	s, feed := start(t, "cluster-failover")
 	runClient(t, s, realtest.Need(t, "node", "to run cluster clients"), "testdata/clients.mjs", "cluster")

@@ -6,6 +6,7 @@ import (
 	"strings"
 	"testing"
 
+	"lockstep/internal/testenv"
 	"lockstep/sim/because"
 	"lockstep/sim/run"
 	"lockstep/sim/trace"
@@ -57,6 +58,7 @@ func TestChains(t *testing.T) {
 }
 
 func TestEveryEventHasAShortChainOfEarlierEvents(t *testing.T) {
+	testenv.Long(t)
 	needCause := []trace.Kind{trace.Violation, trace.Hold, trace.Decide, trace.Write, trace.Timeout, trace.Drop, trace.Promote}
 	for _, name := range library().Names() {
 		events := play(t, name)

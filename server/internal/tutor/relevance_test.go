@@ -7,6 +7,7 @@ import (
 	"strings"
 	"testing"
 
+	"lockstep/internal/testenv"
 	"lockstep/web/phrase"
 )
 
@@ -43,6 +44,7 @@ func (q labelledQuestion) topThree() (urls []string, correct bool) {
 }
 
 func TestRelevance(t *testing.T) {
+	testenv.Long(t)
 	for _, q := range readQuestions("questions.txt") {
 		if urls, correct := q.topThree(); !correct {
 			t.Errorf("%s %q: got %v, want %v", q.lang, q.text, urls, q.want)
@@ -56,6 +58,7 @@ func (q labelledQuestion) answeredFirst() (urls []string, correct bool) {
 }
 
 func TestEverydayQuestionsAreAnsweredFirst(t *testing.T) {
+	testenv.Long(t)
 	for _, q := range readQuestions("everyday.txt") {
 		if urls, correct := q.answeredFirst(); !correct {
 			t.Errorf("%s %q: got %v, want %v first", q.lang, q.text, urls, q.want)

@@ -9,6 +9,7 @@ import (
 	"testing"
 	"time"
 
+	"lockstep/internal/testenv"
 	"lockstep/lessons"
 	"lockstep/sim/goal"
 	"lockstep/sim/matrix"
@@ -141,6 +142,7 @@ func TestFindsMinimalFailures(t *testing.T) {
 }
 
 func TestGuardsHold(t *testing.T) {
+	testenv.Long(t)
 	pool := newPool(t, 2)
 	for _, guard := range []string{"fencing=on", "resources.invoice-42.guard=compare-and-set", "resources.invoice-42.guard=unique-constraint"} {
 		result := mustSearch(t, runOf("redlock", guard), Options{MaxFaults: 3, Budget: 300, Workers: 2}, pool)

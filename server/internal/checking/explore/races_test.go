@@ -6,6 +6,7 @@ import (
 	"strings"
 	"testing"
 
+	"lockstep/internal/testenv"
 	"lockstep/server/internal/program"
 	"lockstep/sim/goal"
 	"lockstep/sim/run"
@@ -31,6 +32,7 @@ const free = () => redis.eval("if redis.call('get', KEYS[1]) == ARGV[1] then ret
 }
 
 func TestFindsRacesBetweenTwoCommands(t *testing.T) {
+	testenv.Long(t)
 	pool := newProgramPool(t)
 	const getThenDel = "await work(); if (await redis.get(key) === mine) await redis.del(key);"
 	for _, c := range []struct {
@@ -72,6 +74,7 @@ func (p watchedPlayer) Play(ctx context.Context, r *run.Run, until trace.Time, i
 // No violation is reported for renewing another client's key, so this test inspects the
 // traces.
 func TestPlaysARaceInARenewal(t *testing.T) {
+	testenv.Long(t)
 	base := programRun(`while (!await take()) await sleep(500);
 const timer = setInterval(async () => { if (await redis.get(key) === mine) await redis.pexpire(key, 4000); }, 150);
 await work(); clearInterval(timer); await free();`, "resources.invoice-42.guard=unique-constraint")

@@ -6,11 +6,13 @@ import (
 	"strings"
 	"testing"
 
+	"lockstep/internal/testenv"
 	_ "lockstep/server/internal/program" // plays the program files
 	"lockstep/sim/scenario"
 )
 
 func TestSearchBetweenCommands(t *testing.T) {
+	testenv.Long(t)
 	pool := NewPool(must(scenario.Open(os.DirFS("testdata/traffic"))), 1)
 	defer pool.Close()
 	for _, c := range []struct {

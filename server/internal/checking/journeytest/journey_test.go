@@ -105,6 +105,9 @@ var steps = map[string]func(*journey){
 
 func TestJourneys(t *testing.T) {
 	f, names := newFixture(t), slices.Sorted(maps.Keys(steps))
+	if testing.Short() {
+		*seeds = min(*seeds, 4)
+	}
 	for seed := *firstSeed; seed < *firstSeed+*seeds; seed++ {
 		t.Run(strconv.FormatUint(seed, 10), func(t *testing.T) {
 			j := &journey{fixture: f, t: t, random: rand.New(rand.NewPCG(seed, 0))}

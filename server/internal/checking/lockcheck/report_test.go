@@ -9,6 +9,7 @@ import (
 	"testing"
 	"time"
 
+	"lockstep/internal/testenv"
 	"lockstep/lessons"
 	"lockstep/sim/run"
 	"lockstep/sim/trace"
@@ -130,6 +131,7 @@ func TestNoRelease(t *testing.T) {
 }
 
 func TestOnlyChosenRequirements(t *testing.T) {
+	testenv.Long(t)
 	for _, row := range []struct {
 		name             string
 		only             ID

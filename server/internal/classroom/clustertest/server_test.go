@@ -114,6 +114,12 @@ func (s *server) freeze(t testing.TB) {
 	t.Helper()
 	s.down.Store(true)
 	realtest.Must(t, s.cmd.Process.Signal(syscall.SIGSTOP))
+	// The signal is asynchronous: until every thread has stopped, the server can still pass a health check.
+	waitFor(t, "the server to stop", func() bool {
+		var status syscall.WaitStatus
+		pid, err := syscall.Wait4(s.cmd.Process.Pid, &status, syscall.WUNTRACED|syscall.WNOHANG, nil)
+		return err == nil && pid != 0 && status.Stopped()
+	})
 }
 
 func (s *server) resume(t testing.TB) {

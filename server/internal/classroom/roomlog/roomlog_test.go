@@ -8,6 +8,7 @@ import (
 
 	"github.com/redis/go-redis/v9"
 
+	"lockstep/internal/testenv"
 	"lockstep/server/internal/redisconn/redistest"
 	"lockstep/server/room"
 )
@@ -106,6 +107,7 @@ func TestWatchSurvivesADisconnect(t *testing.T) {
 }
 
 func TestWatchFollowsASentinelFailover(t *testing.T) {
+	testenv.Long(t)
 	t.Parallel()
 	group := redistest.StartGroup(t)
 	l := New(group.Client(t))

@@ -9,6 +9,7 @@ import (
 	"testing"
 	"time"
 
+	"lockstep/internal/testenv"
 	"lockstep/server/internal/classroom/roomlog"
 	"lockstep/server/room"
 	"lockstep/sim/run"
@@ -75,6 +76,7 @@ func observed(t *testing.T, s *State, entry roomlog.Entry) (results []Result, vi
 }
 
 func TestSnapshotPlusReplayEqualsReplay(t *testing.T) {
+	testenv.Long(t)
 	succeeded := make(map[string]bool)
 	for seed := range uint64(40) {
 		opened, err := room.New(room.State{

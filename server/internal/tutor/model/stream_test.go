@@ -8,6 +8,7 @@ import (
 	"testing"
 	"time"
 
+	"lockstep/internal/testenv"
 	"lockstep/server/internal/tutor/model/modeltest"
 )
 
@@ -152,6 +153,7 @@ func TestOnlyTheConfiguredKeyIsSent(t *testing.T) {
 }
 
 func TestStreamOutlivesServerTimeouts(t *testing.T) {
+	testenv.Long(t)
 	const timeout = 2 * time.Second
 	cancelled := make(chan struct{})
 	f := start(t, func(r *reply) {
