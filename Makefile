@@ -32,8 +32,12 @@ RACE_PROGRAM_TESTS = DuringRunaway|IdleWorker|InAnyWorker|TestProjects|TestFailu
 RACE_PROGRAM_PACKAGES = $(addprefix ./server/internal/,program checking/explore checking/lockcheck)
 RACE_TEST = CGO_ENABLED=1 $(GO) test -vet=off -race -cpu 1 -short
 
-# Every step uses -trimpath so that builds, checks and tests share compiled packages.
-export GOFLAGS := $(shell $(GO) env GOFLAGS) -trimpath
+# Every step uses the same flags, so that builds, checks and tests share compiled packages.
+# The linker would discard the debug information anyway.
+export GOFLAGS := $(shell $(GO) env GOFLAGS) -trimpath -gcflags=all=-dwarf=false
+
+# The analyzers allocate heavily. This trades their memory for time.
+ANALYZE = GOGC=300 GOMEMLIMIT=4GiB
 
 .PHONY: run build client embedded-npm optional-npm install release test test-short test-race lint lint-js apidiff tools bench clean
 .NOTPARALLEL:
@@ -71,7 +75,7 @@ test: tools client lint apidiff test-race
 	$(GO) test -vet=off -timeout 45m -v ./sim/sweep # -v reports what the random scenarios covered
 
 test-short: client
-	$(GO) test -vet=off -short ./...
+	$(GO) test -vet=off -short -p 3 ./... # many of the tests wait for other processes
 
 # In Go 1.26, the timers of a synctest bubble share one race detector context, and the process
 # crashes if two threads fire them at once. Races are still detected with -cpu 1.
@@ -84,9 +88,9 @@ test-race: client
 lint: lint-js
 	@unformatted=$$("$$($(GO) env GOROOT)/bin/gofmt" -l docs internal lessons server sim wasm web | grep -v /node_modules/); \
 	if [ -n "$$unformatted" ]; then echo "Run gofmt -w on:" $$unformatted >&2; exit 1; fi
-	$(GO) vet ./...
-	$(GO) tool staticcheck ./...
-	GOOS=js GOARCH=wasm $(GO) vet ./wasm/... ./web/scene/... ./sim/trace/...
+	$(ANALYZE) $(GO) vet ./...
+	$(ANALYZE) $(GO) tool staticcheck ./...
+	$(ANALYZE) GOOS=js GOARCH=wasm $(GO) vet ./wasm/... ./web/scene/... ./sim/trace/...
 
 lint-js: embedded-npm
 	@.ci/npm-install .ci/js lessons/code
