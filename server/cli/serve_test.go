@@ -63,7 +63,11 @@ func serve(t *testing.T, args ...string) *testServer {
 		return <-ended
 	})
 	t.Cleanup(func() { s.stop() })
+	deadline := time.AfterFunc(2*time.Minute, func() { out.CloseWithError(os.ErrDeadlineExceeded) })
 	line, err := bufio.NewReader(out).ReadString('\n')
+	if !deadline.Stop() {
+		t.Fatal("the server printed no address")
+	}
 	if err != nil {
 		t.Fatalf("the server exited with status %d: %s", s.stop(), s.stderr)
 	}
