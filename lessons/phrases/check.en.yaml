@@ -186,6 +186,8 @@ check.fencing-order.late.headline: "An earlier holder gets the higher fencing to
 check.fencing-order.late.story: "The lock and the token come from separate steps, and one was delayed. {first} acquired the lock first and got {high}; {second} came later and got {low}."
 check.fencing-order.node-clock.headline: "The fencing token depends on Redis’s clock"
 check.fencing-order.node-clock.story: "{first} got the token {high}, and Redis’s clock was then set back by one minute. {second} acquired the lock after that and got {low}."
+check.fencing-order.expiry.headline: "The fencing token starts again when its counter expires"
+check.fencing-order.expiry.story: "{first} got the token {high}. The lock then stayed unused for longer than the counter’s TTL, and {second} got {low}."
 
 check.rejected.fix: "Redis answered this command with an error. Correct the call or the script according to that error."
 check.key-count.missing: "{command} needs the number of keys after the script, followed by that many keys and then the other arguments, as in eval(script, 1, key, token). Here the number is missing or too high, so Redis rejects the command."
@@ -215,6 +217,7 @@ check.state.failing: "the request for the lock fails"
 check.state.slow: "one node replies after the TTL"
 check.state.acquiring: "the keys expire while the client collects its replies"
 check.state.second: "a second client gets a fencing token"
+check.state.idle: "the lock stays unused until every key has expired"
 
 check.limit.lease: "its lease"
 check.limit.pause: "Like every lease, this lock does not survive a pause longer than {ttl}. Fencing does."

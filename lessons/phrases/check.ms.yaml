@@ -186,6 +186,8 @@ check.fencing-order.late.headline: "Pemegang terdahulu mendapat token pagar yang
 check.fencing-order.late.story: "Kunci dan token datang daripada langkah berasingan, dan satu daripadanya lewat. {first} memperoleh kunci dahulu dan mendapat {high}; {second} datang kemudian dan mendapat {low}."
 check.fencing-order.node-clock.headline: "Token pagar bergantung pada jam Redis"
 check.fencing-order.node-clock.story: "{first} mendapat token {high}, kemudian jam Redis diundurkan seminit. {second} memperoleh kunci selepas itu dan mendapat {low}."
+check.fencing-order.expiry.headline: "Token pagar bermula semula apabila pembilangnya luput"
+check.fencing-order.expiry.story: "{first} mendapat token {high}. Kunci kemudian tidak digunakan lebih lama daripada TTL pembilang, dan {second} mendapat {low}."
 
 check.rejected.fix: "Redis membalas perintah ini dengan ralat. Betulkan panggilan atau skrip berdasarkan ralat itu."
 check.key-count.missing: "{command} memerlukan bilangan key selepas skrip, diikuti key sebanyak itu dan kemudian argumen lain, seperti eval(script, 1, key, token). Di sini bilangan itu tiada atau terlalu besar, jadi Redis menolak perintah ini."
@@ -215,6 +217,7 @@ check.state.failing: "permintaan kunci gagal"
 check.state.slow: "satu nod membalas selepas TTL"
 check.state.acquiring: "key luput semasa klien mengumpul balasan"
 check.state.second: "klien kedua mendapat token pagar"
+check.state.idle: "kunci tidak digunakan sehingga semua key luput"
 
 check.limit.lease: "tempohnya"
 check.limit.pause: "Seperti semua kunci yang boleh luput, kunci ini tidak tahan jeda melebihi {ttl}. Token pagar dapat mengatasinya."

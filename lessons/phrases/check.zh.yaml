@@ -186,6 +186,8 @@ check.fencing-order.late.headline: "先持有锁的客户端拿到了更大的�
 check.fencing-order.late.story: "加锁和取防护令牌是两个步骤，其中一步被延迟。{first} 先获取锁，拿到 {high}；{second} 后获取锁，却拿到 {low}。"
 check.fencing-order.node-clock.headline: "防护令牌依赖 Redis 的时钟"
 check.fencing-order.node-clock.story: "{first} 拿到 {high}，随后 Redis 的时钟回拨了一分钟。{second} 在这之后获取锁，却拿到 {low}。"
+check.fencing-order.expiry.headline: "计数器过期后，防护令牌重新开始计数"
+check.fencing-order.expiry.story: "{first} 拿到 {high}。之后锁的闲置时间超过了计数器的过期时间，{second} 拿到了 {low}。"
 
 check.rejected.fix: "Redis 对这条命令返回了错误。请根据错误信息修正调用或脚本。"
 check.key-count.missing: "{command} 的脚本之后必须先传键的数量，再传相应个数的键，最后是其他参数，例如 eval(script, 1, key, token)。这里的数量缺失或过大，所以 Redis 拒绝了这条命令。"
@@ -215,6 +217,7 @@ check.state.failing: "加锁请求失败"
 check.state.slow: "一个节点在过期时间之后才响应"
 check.state.acquiring: "键在客户端收集响应期间过期"
 check.state.second: "第二个客户端拿到防护令牌"
+check.state.idle: "锁一直闲置到所有键都过期"
 
 check.limit.lease: "有效期"
 check.limit.pause: "和所有会过期的锁一样，这把锁扛不住超过 {ttl}的停顿。防护令牌可以。"

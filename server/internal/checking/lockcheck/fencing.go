@@ -7,6 +7,13 @@ import (
 	"lockstep/sim/trace"
 )
 
+const (
+	day = 24 * hour // the most that a clock can jump at once
+
+	// maxIdleJumps keeps the clock jumps that outlast a counter's TTL below [run.MaxActions].
+	maxIdleJumps = 400
+)
+
 // judgeFences compares the fencing tokens of critical sections in the order in which the lock
 // was granted. kind names the fault with which the run tried to put the tokens out of order.
 func judgeFences(h *history, kind string) []result {
@@ -46,6 +53,16 @@ func fenceSource(h *history, s *section) Position {
 	return s.pos
 }
 
+// longestTTL returns the longest TTL that a lone client leaves on any key, such as its counter.
+func (c *checker) longestTTL() (ttl trace.Duration) {
+	for _, cmd := range c.solo.commands {
+		for _, f := range cmd.fact.Effects {
+			ttl = max(ttl, f.TTL())
+		}
+	}
+	return ttl
+}
+
 // probeFencing tries to give a later holder a token that is not higher.
 func (c *checker) probeFencing() []result {
 	if c.section.fence == 0 {
@@ -83,6 +100,21 @@ func (c *checker) probeFencing() []result {
 		func() []result {
 			rival, jumps := c.later(clientB, c.section.leave.at, nextDay)
 			return judge("reset", plan{roles: []role{c.holder(0), rival}, actions: jumps})
+		},
+		func() []result {
+			days := c.longestTTL()/day + 1
+			if days < 2 {
+				return nil // the previous probe waits long enough
+			} else if int(days)*len(c.nodes) > maxIdleJumps {
+				return []result{confirm(FencingOrder, false, "idle")}
+			}
+			var jumps []run.Action
+			for range days {
+				for _, node := range c.nodes {
+					jumps = append(jumps, jumpClock(run.OfNode, node, next.arrive.Add(-latency), day))
+				}
+			}
+			return judge("expiry", plan{roles: []role{c.holder(0), next}, actions: jumps})
 		},
 		func() []result {
 			return c.eachStep(FencingOrder, acquireSteps(c.solo, c.section), func(step []*command) []result {

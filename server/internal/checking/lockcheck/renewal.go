@@ -151,7 +151,8 @@ func (c *checker) judgeRenewedTTL(s *section) []result {
 
 // probeReleaseDuringRenewal ends the work while the reply to a step of a renewal is under way.
 func (c *checker) probeReleaseDuringRenewal(step []*command) []result {
-	if !slices.ContainsFunc(c.long.ticks, func(t *tick) bool { return t.at <= step[0].sent.at && c.section.enter.at < t.at }) {
+	timed := slices.ContainsFunc(c.long.ticks, func(t *tick) bool { return t.at <= step[0].sent.at && c.section.enter.at < t.at })
+	if !timed || step[0].sent.at >= c.section.enter.at.Add(c.longWork()) {
 		return nil // the work waits for this step
 	}
 	var delays []run.Action
@@ -162,7 +163,7 @@ func (c *checker) probeReleaseDuringRenewal(step []*command) []result {
 	s, renewal := h.section(c.subject), h.find(step[0])
 	// Work that ends with a command of its own on that connection cannot end before the reply.
 	queued := func(cmd *command) bool {
-		return !cmd.onLock && cmd.node == renewal.node && renewal.sent.precedes(cmd.sent) && cmd.sent.precedes(renewal.replied)
+		return cmd.node == renewal.node && renewal.sent.precedes(cmd.sent) && cmd.sent.precedes(renewal.replied)
 	}
 	reached := s.finished() && renewal != nil && renewal.sent.precedes(s.leave) && (s.leave.precedes(renewal.replied) || slices.ContainsFunc(h.commands, queued))
 	return append(c.judgeRenewalStops(h, "restarts"), confirm(RenewalStops, reached, "renewing"))

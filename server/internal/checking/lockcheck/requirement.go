@@ -52,7 +52,7 @@ var table = []requirement{
 	},
 	{
 		id: MajorityQuorum, severity: Error, lesson: "redlock-in-five-steps",
-		probes: []*probe{simultaneousStart, betweenSteps, exhaustedRetries, halfOfNodes, failedNodes, crashes},
+		probes: []*probe{simultaneousStart, betweenSteps, exhaustedRetries, halfOfNodes, failedNodes, mixedQuorum, crashes},
 	},
 	{
 		id: FailClosed, severity: Error, lesson: "the-first-lock",

@@ -11,9 +11,11 @@ import (
 	"lockstep/server/lesson"
 	"lockstep/sim/goal"
 	"lockstep/sim/lock"
+	"lockstep/sim/run"
 	"lockstep/sim/scenario"
 	"lockstep/sim/trace"
 	"lockstep/sim/world"
+	"lockstep/web/phrase"
 )
 
 func must[T any](x T, err error) T {
@@ -45,16 +47,32 @@ var samples = map[string]struct{ goal, output string }{
 	"check-up/job.mjs":                  {"outcome(ok) and writes(A) and holds(B)", ""},
 }
 
-func TestCourse(t *testing.T) {
-	library, engine, workers := must(scenario.Open(lessons.FS)), world.NewEngine(), program.NewPool(1)
-	defer engine.Close()
-	defer workers.Close()
-	library.SetProgramRunner(workers)
-	play := lesson.Playing(library, engine)
-	phrases := must(lessons.Catalogs(lessons.FS))
-	course := must(lesson.Load(lessons.FS, lesson.Options{Phrases: phrases, Source: lock.Source, Play: play}))
+// testCourse is the built-in course with the means to grade it.
+type testCourse struct {
+	library *scenario.Library
+	play    grading.Player
+	grader  *grading.Grader
+	phrases map[string]phrase.Catalog
+	course  *lesson.Course
+}
 
-	grader := grading.NewGrader(library, 1)
+// loadCourse loads the course without playing its scenes.
+func loadCourse(t testing.TB) testCourse {
+	library, engine, workers := must(scenario.Open(lessons.FS)), world.NewEngine(), program.NewPool(1)
+	t.Cleanup(engine.Close)
+	t.Cleanup(workers.Close)
+	library.SetProgramRunner(workers)
+	play, phrases := lesson.Playing(library, engine), must(lessons.Catalogs(lessons.FS))
+	course := must(lesson.Load(lessons.FS, lesson.Options{
+		Phrases: phrases, Source: lock.Source, Play: play, BuiltIn: lessons.FS,
+		Defer: &lesson.Deferral{Slow: func(*run.Run) bool { return true }},
+	}))
+	return testCourse{library, play, grading.NewGrader(library, 1), phrases, course}
+}
+
+func TestCourse(t *testing.T) {
+	c := loadCourse(t)
+	library, play, grader, phrases, course := c.library, c.play, c.grader, c.phrases, c.course
 	tested := map[string]bool{}
 	for _, l := range course.Lessons("en") {
 		for _, b := range l.Blocks {
@@ -95,6 +113,12 @@ func TestCourse(t *testing.T) {
 	}
 }
 
+func skipIfShort(t *testing.T) {
+	if testing.Short() {
+		t.Skip("plays many runs")
+	}
+}
+
 func testSample(t *testing.T, play grading.Player, p *lesson.Program) {
 	want, ok := samples[p.File]
 	if !ok {
@@ -110,6 +134,7 @@ func testSample(t *testing.T, play grading.Player, p *lesson.Program) {
 }
 
 func testExercise(t *testing.T, grader *grading.Grader, play grading.Player, x *lesson.Exercise) {
+	skipIfShort(t)
 	starter := must(grader.Grade(t.Context(), play, x.Checks, x.Starter))
 	for i, result := range starter {
 		for _, a := range x.Checks[i].Run.Actions {

@@ -16,14 +16,14 @@ type submission struct {
 	stored bool     // the source is testdata/locks/NAME.mjs, which is model-written and model-labelled
 }
 
-func (s submission) source(t *testing.T, solution string) string {
+func (s submission) source(t testing.TB, solution string) string {
 	if s.stored {
 		return string(must(os.ReadFile("testdata/locks/" + s.name + ".mjs")))
 	}
 	return edited(t, solution, s.edits)
 }
 
-func edited(t *testing.T, source string, edits []string) string {
+func edited(t testing.TB, source string, edits []string) string {
 	t.Helper()
 	for i := 0; i < len(edits); i += 2 {
 		if !strings.Contains(source, edits[i]) {
@@ -90,6 +90,7 @@ var submissions = map[string][]submission{
 		wrong("a TTL of 5 ms, for the lock check", 2, "redis.set", "expires after 5", "5000", "5"),
 		stored("acquire-falls-through", 2, "redis.set", "did not get the lock"),
 		stored("acquire-steals", 2, "redis.del", "deletes A’s lock"),
+		stored("acquire-trusts-its-clock", 8, "TAKE_OVER", "B overwrote A’s key"),
 		stored("acquire-wrong-ttl", 6, "redis.set", "instead of 5"),
 	},
 	"write-release": {
@@ -135,7 +136,7 @@ var submissions = map[string][]submission{
 	},
 	"write-redlock": {
 		right("one node after another", "await Promise.all(\n    clients.map((client) =>", "[]; for (const client of clients) replies.push(await Promise.resolve("),
-		right("Date.now and a fixed quorum", "performance.now()", "Date.now()", "performance.now()", "Date.now()", quorum, "votes >= 3"),
+		right("a fixed quorum", quorum, "votes >= 3"),
 		wrong("all nodes required", 1, "client.set", "3 of 5 nodes granted", quorum, "votes === clients.length"),
 		wrong("acquire is not awaited", 1, "client.set", "await is probably missing", "await acquire()", "acquire()"),
 		wrong("the replies are not awaited", 1, "replies.filter", "TypeError", "await Promise.all(", "Promise.all("),
@@ -146,6 +147,8 @@ var submissions = map[string][]submission{
 		wrong("no validity check", 4, "client.set", "how long acquiring took", " && validity > 0", ""),
 		wrong("cleaning up only after an OK", 3, "client.set", "replied late", "  await release();", `await Promise.allSettled(clients.filter((_, i) => replies[i]).map((c) => c.eval(RELEASE, 1, key, token)));`),
 		stored("redlock-returns-at-quorum", 0, "", ""),
+		stored("redlock-majority-of-replies", 6, "client.set", "2 of 5 nodes"),
+		stored("redlock-wall-clock", 10, "client.set", "That is a quorum"),
 		stored("redlock-no-ttl", 7, "client.set", "never expires"),
 		stored("redlock-no-validity-check", 4, "client.set", "how long acquiring took"),
 		stored("redlock-validity-from-first-try", 5, "client.set", "That is a quorum"),
@@ -160,6 +163,8 @@ var submissions = map[string][]submission{
 		wrong("ignoring the signal", 3, "write()", "still wrote", checkSignal, ""),
 		wrong("checking too early", 3, "write()", "still wrote", checkSignal, "", "await wait();", checkSignal+"await wait();"),
 		wrong("checking after the charge", 3, "write()", "still wrote", checkSignal, "", "await write();", "await write();"+checkSignal),
+		stored("using-confirms-by-extending", 0, "", ""),
+		stored("using-library-retries", 5, "using", "nothing renewed it"),
 		stored("using-ignores-signal", 3, "write()", "still wrote"),
 		stored("using-pings-instead", 3, "write()", "still wrote"),
 	},
@@ -175,6 +180,8 @@ var submissions = map[string][]submission{
 		wrong("a timestamp", 4, "work(", "not come from a shared counter", "{ fence }", "{ fence: Date.now() }"),
 		wrong("INCR, then SET", 5, "redis.incr", "separate steps", "let fence;", `let fence; const next = await redis.incr("fence");`, evalAcquire, setNX+" && next"),
 		wrong("the microseconds of TIME", 5, "ACQUIRE", "Redis’s clock", `return redis.call("incr", KEYS[2])`, `local t = redis.call("time") return t[1] * 1000000 + t[2]`),
+		wrong("a counter that expires after 30 days", 5, "ACQUIRE", "counter’s TTL", `return redis.call("incr", KEYS[2])`, `local n = redis.call("incr", KEYS[2]) redis.call("expire", KEYS[2], 30 * 86400) return n`),
+		stored("fencing-token-if-still-owner", 0, "", ""),
 		stored("fencing-clock-as-token", 5, "ACQUIRE", "does not increase"),
 		stored("fencing-counter-expires", 5, "ACQUIRE", "starts again"),
 		stored("fencing-incr-before-set", 5, "redis.incr", "separate steps"),
