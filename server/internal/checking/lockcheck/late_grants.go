@@ -8,14 +8,22 @@ import (
 
 var lateGrants = &probe{holder: (*checker).probeLateGrants}
 
-// probeLateGrants makes a majority of the nodes set A's key but reply late. A client whose
-// timeout fails that attempt has keys on nodes from which it saw no OK, and must remove those too.
+// probeLateGrants makes a majority of the nodes, and then all of them, set A's key but reply late.
+// A client whose timeout fails that attempt has keys on nodes from which it saw no OK, and must
+// remove those too.
 func (c *checker) probeLateGrants() []result {
 	grants := grantsOf(c.solo, c.section)
 	if len(c.nodes) < 2 || c.ttl == 0 || c.ttl > maxLease {
 		return nil
 	}
-	grants = grants[:min(len(grants), len(c.nodes)-len(c.nodes)/2)]
+	majority := grants[:min(len(grants), len(c.nodes)-len(c.nodes)/2)]
+	if results := c.playLateGrants(majority); results != nil || len(majority) == len(grants) {
+		return results
+	}
+	return c.playLateGrants(grants)
+}
+
+func (c *checker) playLateGrants(grants []*command) []result {
 	var actions []run.Action
 	for _, grant := range grants {
 		actions = append(actions, delayReply(grant, min(c.ttl/4, settle)))
