@@ -17,12 +17,12 @@ func TestFailedExerciseOpensAtItsMistake(t *testing.T) {
 
 	const failed = ".program-checks [aria-current=true]"
 	p.wait(`document.querySelector("` + failed + `")?.dataset.state === "failed"`)
-	for _, text := range []string{"Expected: only the owner can release", "Actual: A deletes B’s lock", "Line 16, at 5.35"} {
+	for _, text := range []string{"Expected: only the owner can release", "Actual: A deletes B’s lock", "Line 16, at 5.360"} {
 		p.waitText(failed, text)
 	}
 	p.waitText("#exercise-failure", "expired between GET on line 15 and DEL on line 16")
 	p.waitText(".program-source", "A deletes B’s lock")
-	p.waitText("[data-part=clock]", "5.35")
+	p.waitText("[data-part=clock]", "5.360")
 	for _, hidden := range []string{"[data-part=verdict]", ".branches"} {
 		if p.visible(hidden) {
 			t.Errorf("%s is visible", hidden)
