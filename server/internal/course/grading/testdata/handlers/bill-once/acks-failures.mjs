@@ -3,9 +3,8 @@
 // says: no db.insert applied
 // blames: xAck
 // Acknowledges in `finally`, even if the insert failed.
-import { randomUUID } from "node:crypto";
 import { createClient } from "redis";
-import { db, id, sleep } from "lockstep";
+import { db, id } from "lockstep";
 
 const redis = createClient().on("error", console.error);
 await redis.connect();

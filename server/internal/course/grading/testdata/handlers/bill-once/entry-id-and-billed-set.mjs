@@ -1,6 +1,6 @@
 // fails: 4
 // says: took effect twice
-import { db, id, sleep } from "lockstep";
+import { db, id } from "lockstep";
 import { createClient } from "redis";
 
 const redis = await createClient().on("error", console.error).connect();

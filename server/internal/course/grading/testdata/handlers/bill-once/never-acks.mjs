@@ -1,9 +1,8 @@
 // fails: 9
 // says: queries
 // Never calls XACK.
-import { randomUUID } from "node:crypto";
 import { createClient } from "redis";
-import { db, id, sleep } from "lockstep";
+import { db, id } from "lockstep";
 
 const redis = createClient().on("error", console.error);
 await redis.connect();

@@ -2,9 +2,8 @@
 // says: never took effect
 // blames: xAdd
 // MAXLEN 20 drops unread orders.
-import { randomUUID } from "node:crypto";
 import { createClient } from "redis";
-import { db, id, sleep } from "lockstep";
+import { db, id } from "lockstep";
 
 const redis = createClient().on("error", console.error);
 await redis.connect();

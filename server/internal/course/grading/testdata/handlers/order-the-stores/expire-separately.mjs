@@ -2,9 +2,8 @@
 // says: has no TTL
 // blames: redis.eval
 // Sets the TTL in a second command.
-import { randomUUID } from "node:crypto";
 import { createClient } from "redis";
-import { db, id, sleep } from "lockstep";
+import { db } from "lockstep";
 
 const redis = createClient().on("error", console.error);
 await redis.connect();

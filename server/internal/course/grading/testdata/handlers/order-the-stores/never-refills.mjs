@@ -2,9 +2,8 @@
 // says: the limit is 3
 // says: was not cached
 // The version outlives the value, so readers never refill the cache.
-import { randomUUID } from "node:crypto";
 import { createClient } from "redis";
-import { db, id, sleep } from "lockstep";
+import { db } from "lockstep";
 
 const redis = createClient().on("error", console.error);
 await redis.connect();
@@ -14,7 +13,7 @@ redis.call("set", KEYS[2], ARGV[2])
 redis.call("set", KEYS[1], ARGV[1], "EX", 5)
 return 1`;
 async function store(key, row) {
-  const stored = await redis.eval(STORE, { keys: [`product:${key}`, `version:${key}`], arguments: [String(row.value), String(row.version)] });
+  await redis.eval(STORE, { keys: [`product:${key}`, `version:${key}`], arguments: [String(row.value), String(row.version)] });
 }
 
 export async function handle({ op, key, value }) {

@@ -1,8 +1,7 @@
 // fails: 7
 // says: the limit is 13
-import { randomUUID } from "node:crypto";
 import { createClient } from "redis";
-import { db, sleep } from "lockstep";
+import { db } from "lockstep";
 
 const redis = createClient().on("error", console.error);
 await redis.connect();

@@ -2,9 +2,8 @@
 // says: paused B for 1 s after WATCH
 // says: stale value
 // Drops the newer value when WATCH conflicts.
-import { randomUUID } from "node:crypto";
 import { createClient } from "redis";
-import { db, id, sleep } from "lockstep";
+import { db } from "lockstep";
 
 const redis = createClient().on("error", console.error);
 await redis.connect();

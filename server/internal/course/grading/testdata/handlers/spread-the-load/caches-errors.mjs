@@ -1,9 +1,8 @@
 // fails: 5
 // says: answered null, but row 1 exists
 // Caches a database error as an absent row.
-import { randomUUID } from "node:crypto";
 import { createClient } from "redis";
-import { db, id, sleep } from "lockstep";
+import { db } from "lockstep";
 
 const redis = createClient().on("error", console.error);
 await redis.connect();

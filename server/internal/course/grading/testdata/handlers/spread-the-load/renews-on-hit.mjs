@@ -2,9 +2,8 @@
 // says: renewed the TTL
 // blames: pExpire
 // No jitter; every hit renews the TTL.
-import { randomUUID } from "node:crypto";
 import { createClient } from "redis";
-import { db, id, sleep } from "lockstep";
+import { db } from "lockstep";
 
 const redis = createClient().on("error", console.error);
 await redis.connect();

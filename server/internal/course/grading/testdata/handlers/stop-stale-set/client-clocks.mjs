@@ -1,9 +1,8 @@
 // fails: 10
 // says: stale value
 // Compares Date.now() across clients.
-import { randomUUID } from "node:crypto";
 import { createClient } from "redis";
-import { db, id, sleep } from "lockstep";
+import { db } from "lockstep";
 
 const redis = createClient().on("error", console.error);
 await redis.connect();

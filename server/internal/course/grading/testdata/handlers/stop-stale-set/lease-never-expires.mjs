@@ -4,7 +4,7 @@
 // The lease has no TTL, so a crash turns the cache off.
 import { randomUUID } from "node:crypto";
 import { createClient } from "redis";
-import { db, id, sleep } from "lockstep";
+import { db } from "lockstep";
 
 const redis = createClient().on("error", console.error);
 await redis.connect();

@@ -2,9 +2,8 @@
 // says: paused A for 2 h
 // says: stale value
 // Remembers a write for only 5 s.
-import { randomUUID } from "node:crypto";
 import { createClient } from "redis";
-import { db, id, sleep } from "lockstep";
+import { db } from "lockstep";
 
 const redis = createClient().on("error", console.error);
 await redis.connect();

@@ -1,7 +1,6 @@
 // fails: 7
 // says: answered null, but row 42 exists
 // Caches a database error as an absent row.
-import { randomUUID } from "node:crypto";
 import { createClient } from "redis";
 import { db, id, sleep } from "lockstep";
 

@@ -1,7 +1,6 @@
 // fails: 7
 // says: Request 5 failed
 // Keeps each promise, or its error, forever.
-import { randomUUID } from "node:crypto";
 import { createClient } from "redis";
 import { db, id, sleep } from "lockstep";
 
