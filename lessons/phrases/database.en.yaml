@@ -2,7 +2,7 @@
 
 lock.row-lock: "row lock (FOR UPDATE)"
 lock.advisory: "session advisory lock"
-lock.advisory-xact: "transaction advisory lock (pg_advisory_xact_lock)"
+lock.advisory-xact: "transaction advisory lock"
 role.database: "database"
 why.session-ended: "its session has ended"
 input.row-key: "A row lock covers the resource’s own row. Remove the key, or use an advisory lock."

@@ -2,7 +2,7 @@
 
 lock.row-lock: "kunci baris (FOR UPDATE)"
 lock.advisory: "advisory lock sesi"
-lock.advisory-xact: "advisory lock transaksi (pg_advisory_xact_lock)"
+lock.advisory-xact: "advisory lock transaksi"
 role.database: "pangkalan data"
 why.session-ended: "sesinya telah tamat"
 input.row-key: "Kunci baris meliputi baris sumber itu sendiri. Buang key, atau gunakan advisory lock."

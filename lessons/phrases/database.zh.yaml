@@ -2,7 +2,7 @@
 
 lock.row-lock: "行锁（FOR UPDATE）"
 lock.advisory: "会话级建议锁"
-lock.advisory-xact: "事务级建议锁（pg_advisory_xact_lock）"
+lock.advisory-xact: "事务级建议锁"
 role.database: "数据库"
 why.session-ended: "会话已结束"
 input.row-key: "行锁锁定的是资源所在的行。请去掉 key，或改用建议锁。"
