@@ -152,4 +152,5 @@ verdict.finding.limit.renewed: "The {cmd} keeps renewing the TTL of {key}, so th
 verdict.finding.limit.logged: "The {cmd} also adds refused calls to {key}, so they use up the limit. Record only admitted calls."
 verdict.finding.limit.refused: "At {t}, a call was answered without a query after the {cmd}. Calls admitted in the previous {for}: {n}."
 verdict.finding.limit.unasked: "{who} answered a call without using Redis or the table. A call counts as admitted when it queries the table."
+verdict.finding.limit.failed-closed: "{who} answered a call without a query after the {cmd} had failed: {error}."
 verdict.finding.limit.no-query: "The program never queried the table. A call counts as admitted only when it does, for example with db.get(key), whatever it answers."

@@ -152,4 +152,5 @@ verdict.finding.limit.renewed: "TTL {key} terus diperbaharui oleh {cmd}, jadi pe
 verdict.finding.limit.logged: "Panggilan yang ditolak turut ditambah pada {key} oleh {cmd}, lalu menghabiskan had. Rekod panggilan yang diterima sahaja."
 verdict.finding.limit.refused: "Pada {t}, satu panggilan dijawab tanpa pertanyaan selepas {cmd}. Panggilan yang diterima dalam {for} sebelumnya: {n}."
 verdict.finding.limit.unasked: "{who} menjawab panggilan tanpa menggunakan Redis atau jadual. Panggilan dikira diterima apabila ia membuat pertanyaan kepada jadual."
+verdict.finding.limit.failed-closed: "{who} menjawab panggilan tanpa pertanyaan selepas {cmd} gagal: {error}."
 verdict.finding.limit.no-query: "Program tidak pernah membuat pertanyaan kepada jadual. Panggilan dikira diterima hanya apabila ia berbuat demikian, contohnya dengan db.get(key), walau apa pun jawapannya."

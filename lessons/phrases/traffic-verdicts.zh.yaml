@@ -152,4 +152,5 @@ verdict.finding.limit.renewed: "{cmd} 不断给 {key} 续期，计数器因此�
 verdict.finding.limit.logged: "{cmd} 把被拒绝的调用也写入 {key}，它们占用了限额。应只记录已放行的调用。"
 verdict.finding.limit.refused: "{t} 时，一次调用在 {cmd} 之后没有查询数据库就返回了，而此前 {for} 内放行了 {n} 次。"
 verdict.finding.limit.unasked: "{who} 没有访问 Redis 或数据库就响应了调用。调用查询了数据库才算放行。"
+verdict.finding.limit.failed-closed: "{cmd} 执行失败（{error}），{who} 随后没有查询数据库就返回了。"
 verdict.finding.limit.no-query: "程序从未查询数据库。无论返回什么，调用只有查询了数据库（例如 db.get(key)）才算放行。"

@@ -62,6 +62,8 @@ type exploreReport struct {
 	Set     []string          `json:"set"`
 	Actions []json.RawMessage `json:"actions"`
 	Link    string            `json:"link"`
+
+	NotChecked int `json:"not_checked,omitempty"`
 }
 
 // Run searches for a failure and prints the result.
@@ -94,7 +96,7 @@ func (c *exploreCommand) Run(env *environment) error {
 		return c.searchError(t.phrases, err)
 	}
 
-	report := exploreReport{Found: result.Found, Runs: result.Runs, Seed: result.Run.Seed, Set: []string{}, Actions: []json.RawMessage{}}
+	report := exploreReport{Found: result.Found, Runs: result.Runs, NotChecked: result.NotChecked, Seed: result.Run.Seed, Set: []string{}, Actions: []json.RawMessage{}}
 	params := result.Run.Params
 	if isProgramFile(c.Scenario) {
 		params = params[1:] // lockstep run reads the source from the file too
@@ -108,10 +110,16 @@ func (c *exploreCommand) Run(env *environment) error {
 	if link := library.Link(&result.Run); result.Found && isLink(link) {
 		report.Link = link
 	}
-	if err := c.print(env.stdout, t.phrases, result, &report); err != nil || !result.Found {
+	if err := c.print(env.stdout, t.phrases, result, &report); err != nil {
 		return err
 	}
-	return errFailureFound
+	switch {
+	case result.Found:
+		return errFailureFound
+	case result.Inconclusive:
+		return usagef("%s", t.phrases.Say("verdict.traffic.unproven"))
+	}
+	return nil
 }
 
 // searchError names the input that ended a search, if one did.

@@ -66,3 +66,21 @@ func TestExploreOmitsALinkThatIsTooLarge(t *testing.T) {
 		t.Errorf("%.600s", got)
 	}
 }
+
+func TestExploreDoesNotPassAnUncheckedLimit(t *testing.T) {
+	// A fixed window admits 20 calls at its boundary, and the queue hides which calls they are.
+	entry := programFile(t, `import { db } from "lockstep";
+import Redis from "ioredis";
+const redis = new Redis(), queue = [];
+setInterval(() => { for (const key of queue.splice(0)) db.get(key); }, 20);
+export async function handle({ key }) {
+  if (await redis.incr(key + Math.floor(Date.now() / 1000)) <= 10) queue.push(key);
+}`)
+	args := []string{"explore", entry, "--world", "window-boundary", "--budget", "2"}
+	if got := exitsWith(t, exitUsage, args...); strings.Contains(got, "No failure found") || !strings.Contains(got, "could not be checked: 2 of 2") {
+		t.Errorf("got:\n%s", got)
+	}
+	if got := exitsWith(t, exitUsage, append(args, "--format", "json")...); !strings.Contains(got, `"not_checked":2`) {
+		t.Errorf("got:\n%s", got)
+	}
+}

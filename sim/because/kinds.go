@@ -22,7 +22,7 @@ var FindingKinds = []string{
 	FindFault, FindNoTTL, FindClock, FindUnawaited,
 	LimitLocal, LimitPerPod, LimitRace, LimitUnrecorded, LimitNewWindow, LimitBurst, LimitNoExpire,
 	LimitRenewed, LimitLogged, LimitRefused, LimitUnchecked,
-	limitFailed, limitLostCount, limitDeferred, limitUnchanged, limitNoQuery, loadFailed, loadUnstored,
+	limitFailed, limitLostCount, limitDeferred, limitUnchanged, limitNoQuery, limitFailedClosed, loadFailed, loadUnstored,
 	LoadStampede, LoadPerPod, LoadRefresh, LoadLockExpired, LoadNoReread, LoadIgnored, LoadAbsenceMiss,
 	LoadNoLookup, LoadUncached, LoadAbsent, LoadAvalanche, LoadExpired, LoadDeleted, LoadNoRedis,
 	LoadConflicts, LoadCold, LoadSameTTL, LoadProcessTTL,

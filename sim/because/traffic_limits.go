@@ -30,7 +30,8 @@ const (
 	LimitRefused   = "limit.refused"   // a call made no query after a command (Event), when Count had been admitted in the window
 	LimitUnchecked = "limit.unasked"   // a call was answered (Event) without a command or a query
 
-	limitNoQuery = "limit.no-query" // calls were answered (Event), but the program never queried the table
+	limitFailedClosed = "limit.failed-closed" // a call made no query after its last command (Event) had failed
+	limitNoQuery      = "limit.no-query"      // calls were answered (Event), but the program never queried the table
 )
 
 // admittedCall is a call with the query that admitted it.
@@ -211,6 +212,9 @@ func (d *Diagnosis) underLimit() {
 	case len(r.Commands) == 0:
 		d.addFault(l.outage(r.Arrival.Who, r.Arrival, r.Answer))
 		d.add(Finding{Kind: LimitUnchecked, Event: r.Answer})
+	case ErrorReply(r.Commands[len(r.Commands)-1]) != "":
+		d.addFault(l.outage(r.Arrival.Who, r.Arrival, r.Answer))
+		d.add(Finding{Kind: limitFailedClosed, Event: r.Commands[len(r.Commands)-1]})
 	case len(l.Queries) == 0:
 		d.add(Finding{Kind: limitNoQuery, Event: r.Answer})
 	case use == nil:

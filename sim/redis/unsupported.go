@@ -23,10 +23,13 @@ var refusals = map[string][]string{
 		"AUTH", "HELLO",
 		"SSUBSCRIBE", "SUNSUBSCRIBE", "SPUBLISH",
 	},
+	"Redis functions are not simulated; use EVAL": {
+		"FUNCTION", "FCALL", "FCALL_RO",
+	},
 	"server administration is not simulated": {
 		"CONFIG", "COMMAND", "DEBUG", "SHUTDOWN", "SAVE", "BGSAVE", "BGREWRITEAOF", "LASTSAVE", "ACL", "MODULE", "MEMORY", "OBJECT",
 		"LATENCY", "SLOWLOG", "LOLWUT", "FAILOVER", "PSYNC", "SYNC", "REPLCONF",
-		"MIGRATE", "DUMP", "RESTORE", "FUNCTION", "FCALL", "FCALL_RO",
+		"MIGRATE", "DUMP", "RESTORE",
 		"RESTORE-ASKING", "PFDEBUG", "PFSELFTEST",
 	},
 	"only commands that locks commonly use are supported": {

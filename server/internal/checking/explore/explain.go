@@ -30,6 +30,8 @@ func Title(c phrase.Catalog, r *Result) string {
 	key := "explore.none"
 	if r.Found {
 		key = "explore.found"
+	} else if r.Inconclusive {
+		return c.Say("verdict.traffic.unproven")
 	}
 	if r.Runs == 1 {
 		key += ".one"
@@ -188,6 +190,9 @@ func explainScope(c phrase.Catalog, r *Result) []string {
 		sentences = append(sentences, c.Say("explore.first-rounds"))
 	} else if r.Incomplete > 0 {
 		sentences = append(sentences, c.Say("explore.incomplete", "n", strconv.Itoa(r.Incomplete)))
+	}
+	if r.NotChecked > 0 {
+		sentences = append(sentences, c.Say("explore.not-checked", "n", strconv.Itoa(r.NotChecked), "runs", strconv.Itoa(r.Runs)))
 	}
 	if r.ProgramErrors > 0 {
 		sentences = append(sentences, c.Say("explore.errors", "n", strconv.Itoa(r.ProgramErrors)))

@@ -46,6 +46,8 @@ type trial struct {
 	wrote   bool
 	repeats bool // the run had no faults and was summarized by its first rounds
 	err     error
+
+	untraced bool // the run has no verdict, because some queries could not be traced to a call
 }
 
 // explore plays the frontier's plans until one fails or the search has made limit runs.
@@ -111,10 +113,13 @@ func (s *search) play(batch []trial) bool {
 		}
 		s.repeats = s.repeats || batch[i].repeats && batch[i].plan.empty()
 		s.wrote = s.wrote || batch[i].wrote
-		switch batch[i].outcome {
-		case trace.VerdictIncomplete:
+		switch outcome := batch[i].outcome; {
+		case batch[i].untraced:
+			s.NotChecked++
+			s.Inconclusive = s.Inconclusive || len(batch[i].plan.faults) == 0
+		case outcome == trace.VerdictIncomplete:
 			s.Incomplete++
-		case trace.VerdictError:
+		case outcome == trace.VerdictError:
 			s.ProgramErrors++
 		}
 	}
@@ -152,6 +157,7 @@ func (s *search) playTrial(t *trial) (failure []trace.Event) {
 		if t.outcome = end.Verdict; stopped {
 			t.outcome = trace.VerdictIncomplete
 		}
+		t.untraced = events[0].HasTraffic() && end.Verdict == trace.VerdictIncomplete && end.Why == trace.EndNothingLeft
 		t.suspect = s.meetsGoal(events, t.plan)
 		if t.suspect && (!stopped || s.trustsStoppedRuns()) {
 			failure = slices.Clone(events)
