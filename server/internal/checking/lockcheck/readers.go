@@ -43,13 +43,13 @@ func (c *checker) probeReaders() []result {
 	r.role, r.permits, r.baseline = asReader, 1, baseline{cluster: c.cluster, keys: c.keys, asksFewer: c.asksFewer}
 	r.solo = r.playAlone(c.cluster, role{id: clientR})
 	reading := r.solo.section(clientR)
-	undriven := skip(MutualExclusion, text("skip.readers", "name", c.options.ReadSide))
+	undriven := skipForReaders(text("skip.readers", "name", c.options.ReadSide))
 	if !reading.finished() || !isReading(reading) {
-		return []result{undriven}
+		return undriven
 	}
 	// Without a common key, the driver may have named two different locks.
 	if !slices.ContainsFunc(r.solo.commands, func(cmd *command) bool { return cmd.sent.precedes(reading.enter) && c.sharesKeyWithWriter(cmd) }) {
-		return []result{skip(MutualExclusion, text("skip.readers-keys"))}
+		return skipForReaders(text("skip.readers-keys"))
 	}
 	r.keys, r.swapped = r.solo.keys, c.withCast(clientA, clientR, clientB)
 	r.measure()
@@ -62,7 +62,18 @@ func (c *checker) probeReaders() []result {
 		}
 	}
 	if !isReading(r.alone[clientS].section(clientS)) {
-		results = append(results, undriven)
+		results = append(undriven, results...)
+	}
+	return results
+}
+
+// skipForReaders skips every requirement that applies to readers, so that none passes on the
+// writer's results alone. A finding outweighs a skip.
+func skipForReaders(reason Text) (results []result) {
+	for _, id := range Requirements {
+		if id != FencingOrder { // see readersDoNotWrite
+			results = append(results, skip(id, reason))
+		}
 	}
 	return results
 }

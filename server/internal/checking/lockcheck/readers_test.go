@@ -74,6 +74,38 @@ async function withWriteLock(key, fn) {
   try { await fn(); } finally { await drop(mine); }
 }`
 
+func TestNothingPassesOnTheWriterAlone(t *testing.T) {
+	for _, tt := range []struct {
+		name    string
+		edits   []string
+		reason  string
+		finding ID
+	}{
+		{"no reader enters", []string{"if (!(await join(token))) return;", "return;"}, "check.skip.readers", ""},
+		{"only R enters", []string{"if (!(await join(token))) return;", "if (lockstep.id === 'S' || !(await join(token))) return;"}, "check.skip.readers", ""},
+		{"no key in common", []string{"2, '{k}:w', '{k}:r', token]", "2, ...['w', 'r'].map((k) => (shared ? '{j}:' : '{k}:') + k), token]"}, "check.skip.readers-keys", ""},
+		{"the writer has a finding", []string{"if (!(await join(token))) return;", "return;", "await drop(mine);", "await redis.del('{k}:w');"}, "check.skip.readers", OwnerOnlyRelease},
+	} {
+		t.Run(tt.name, func(t *testing.T) {
+			t.Parallel()
+			only := []ID{FailClosed, OwnerOnlyRelease, FencingOrder}
+			r := checkWith(t, strings.NewReplacer(tt.edits...).Replace(renewedReaders)+readWriteDriver, Options{Workers: 2, ReadSide: "withReadLock", Only: only})
+			var found ID
+			for _, f := range r.Findings {
+				found += f.ID
+			}
+			if found != tt.finding || !slices.Equal(r.Passed, []ID{FencingOrder}) {
+				t.Errorf("found %q and passed %v, want %q and only %s", found, r.Passed, tt.finding, FencingOrder)
+			}
+			for _, s := range r.NotChecked {
+				if s.Reason.key != tt.reason || s.Inapplicable {
+					t.Errorf("did not check %s: %s", s.ID, s.Reason.In(catalogs()["en"]))
+				}
+			}
+		})
+	}
+}
+
 func TestReaderVariants(t *testing.T) {
 	type edit = []string
 	unrenewed := edit{"setInterval(() => renew(token).catch(console.error), 1300)", "undefined"}
