@@ -15,9 +15,9 @@ type Key struct {
 	Expires trace.Local // the first instant at which it is expired, by the node's clock; trace.Forever without a TTL
 	Exists  bool
 
-	// Writer is the client that last changed the value, or [trace.Operator]. If the trace does not
-	// show where the value came from, it is the first client that has used the value since, or "".
-	// [Lease.Owner] says who holds the key.
+	// Writer is the client that last changed the value, or [trace.Operator]. A value that replication
+	// or a restart brings keeps its writer. If that is unknown, Writer is "" until a client presents
+	// the value as its token. [Lease.Owner] says who holds the key.
 	Writer string
 }
 
@@ -61,6 +61,15 @@ func (c *Change) Changed() bool { return c.Stored() || c.Deleted() }
 // InPlace reports whether a counter or collection was modified, rather than replaced.
 func (c *Change) InPlace() bool {
 	return c.Counted || c.Modified() && IsCollection(c.Before.Value) && IsCollection(c.After.Value)
+}
+
+// CopiesCounter reports whether e, which made the change, is a script or transaction that stored the
+// value of another key that it touched. A lock whose value is a fencing token looks like a counter,
+// but is overwritten.
+func (c *Change) CopiesCounter(e *trace.Event) bool {
+	return c.Counted && c.PTTL != trace.NoExpiry && slices.ContainsFunc(e.Keys, func(k trace.Key) bool {
+		return k.Name != c.After.Name && k.Value == c.After.Value && k.PTTL == trace.NoExpiry
+	})
 }
 
 // TTL returns the remaining TTL in whole milliseconds, or 0 if there is none. After a command that
@@ -109,11 +118,7 @@ func (c *Change) measure(cmd []string) {
 	}
 	from, fromErr := strconv.ParseInt(c.Before.Value, 10, 64)
 	to, toErr := strconv.ParseInt(c.After.Value, 10, 64)
-	given := Arguments(cmd)
-	if len(cmd) > 2 && cmd[2] == "0" {
-		given = cmd[2:] // inferred locks, and so trace hashes, count the 0 of a script without keys
-	}
-	if !counter && fromErr == nil && toErr == nil && !slices.Contains(given, c.After.Value) {
+	if !counter && fromErr == nil && toErr == nil && !slices.Contains(Arguments(cmd), c.After.Value) {
 		// A trace does not show the commands in a script or transaction. A number that it was not
 		// given is a count if it moved by one, or if the TTL survived, as it would not after a SET.
 		counter = to-from == 1 || from-to == 1 || !c.Before.Persistent() && (c.PTTL <= 0 || c.TTLChange() == TTLKept)

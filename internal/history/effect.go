@@ -1,10 +1,6 @@
 package history
 
-import (
-	"slices"
-
-	"lockstep/sim/trace"
-)
+import "lockstep/sim/trace"
 
 // An Effect is what one event did to one key: a command, an expiry, replication or a fault.
 //
@@ -83,7 +79,7 @@ func (f *Effect) classify() Verb {
 	case f.Command == nil:
 		return Replaced
 	}
-	inPlace := f.InPlace() && !f.copiesCounter()
+	inPlace := f.InPlace() && !f.CopiesCounter(f.Event)
 	switch {
 	case f.Own && (inPlace || f.Prior.Owner == f.Who), inPlace && f.Step < 0:
 		return Updated
@@ -97,14 +93,6 @@ func (f *Effect) classify() Verb {
 // all clients use one token.
 func (f *Effect) overwrites() bool {
 	return f.Command.Is("SET", "SETEX", "PSETEX") && f.Reply == "OK" || f.Command.Is("GETSET") && f.PTTL == trace.NoExpiry
-}
-
-// copiesCounter reports whether a script or transaction stored the value of another key that it
-// touched. A lock whose value is a fencing token looks like a counter, but is overwritten.
-func (f *Effect) copiesCounter() bool {
-	return f.Counted && f.PTTL != trace.NoExpiry && slices.ContainsFunc(f.Keys, func(k trace.Key) bool {
-		return k.Name != f.After.Name && k.Value == f.After.Value && k.PTTL == trace.NoExpiry
-	})
 }
 
 // link appends an effect to the history, after the key's previous one.

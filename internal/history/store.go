@@ -15,7 +15,17 @@ type Store[T any] struct {
 	nodes  []Node[T]
 	change Change   // the argument of Apply's callback, which would otherwise be allocated
 	absent Entry[T] // likewise, for a key that exists neither before nor after the event
+
+	// past is a ring of the values that were last replaced or deleted. Late replication or a restart
+	// can bring one back.
+	past     [maxPastValues]pastValue
+	nextPast int
 }
+
+// maxPastValues is how many former values a [Store] remembers the writer of.
+const maxPastValues = 16
+
+type pastValue struct{ key, value, writer string }
 
 // Keys is a [Store] without notes.
 type Keys = Store[struct{}]
@@ -108,6 +118,7 @@ func (s *Store[T]) start(e *trace.Event) {
 	if e.ListsClients() {
 		return
 	}
+	clear(s.past[:])
 	s.nodes = make([]Node[T], len(e.Nodes))
 	first := make([]Entry[T], len(e.Nodes)) // most nodes never store more than one key
 	for i := range e.Nodes {
@@ -129,6 +140,9 @@ func (s *Store[T]) put(n *Node[T], e *trace.Event, after trace.Key, visit func(*
 		*entry = Entry[T]{}
 	}
 	entry.Key = c.After
+	if old := &c.Before; c.Changed() && old.Writer != "" {
+		s.past[s.nextPast], s.nextPast = pastValue{old.Name, old.Value, old.Writer}, (s.nextPast+1)%maxPastValues
+	}
 	if visit != nil {
 		visit(c, &entry.Note)
 	}
@@ -164,16 +178,27 @@ func (s *Store[T]) compare(c *Change, n *Node[T], i int, e *trace.Event, after t
 	switch {
 	case c.Before.Writer != "" && c.Before.Value == after.Value:
 		c.After.Writer = c.Before.Writer
-	case e.Kind == trace.Exec:
+	case e.Kind != trace.Exec:
+		c.After.Writer = s.writerOfCopy(e, &c.After)
+	case c.Stored() || Presents(Arguments(e.Cmd), after.Value):
 		c.After.Writer = e.Who
-	default:
-		if original := s.Original(e, &c.After); original != nil {
-			c.After.Writer = original.Writer
-		}
 	}
 	if e.Kind == trace.Exec && c.Modified() {
 		c.measure(e.Cmd)
 	}
+}
+
+// writerOfCopy returns the writer of a value that replication or a restart brings, or "".
+func (s *Store[T]) writerOfCopy(e *trace.Event, k *Key) string {
+	if original := s.Original(e, k); original != nil {
+		return original.Writer
+	}
+	for age := 1; age <= maxPastValues; age++ {
+		if p := &s.past[(s.nextPast+maxPastValues-age)%maxPastValues]; p.key == k.Name && p.value == k.Value {
+			return p.writer
+		}
+	}
+	return ""
 }
 
 // Original returns the primary's entry for a key that e copies to a replica. It returns nil if e is

@@ -26,6 +26,8 @@ func TestChange(t *testing.T) {
 		{"increment", "1", none, "incrby k 5", "6", none, true, 1, history.TTLKept},
 		{"next number set", "1", none, "SET k 2", "2", none, false, 0, history.TTLKept},
 		{"script counts down to its number of keys", "2", none, "EVAL s 1 k", "1", none, true, -1, history.TTLKept},
+		{"script without keys counts down to 0", "1", none, "EVAL s 0", "0", none, true, -1, history.TTLKept},
+		{"script without keys sets 0", "1", none, "EVAL s 0 0", "0", none, false, 0, history.TTLKept},
 		{"script counts within the TTL", "2", second, "EVAL s 1 k 3", "5", second, true, 1, history.TTLKept},
 		{"script sets its argument", "1", none, "EVAL s 1 k 2", "2", none, false, 0, history.TTLKept},
 		{"script sets a deadline", "1000", none, "EVAL s 1 k", "2000", none, false, 0, history.TTLKept},
@@ -84,6 +86,34 @@ func TestStoreFollowsEveryChange(t *testing.T) {
 		}
 		if got.Value != c.value || got.Writer != c.writer || got.Exists != (c.value != "") {
 			t.Errorf("%s leaves %+v", c.name, got)
+		}
+	}
+}
+
+func TestWriterOfAValueThatComesBack(t *testing.T) {
+	replicate := func(value string) *trace.Event {
+		return &trace.Event{Kind: trace.Replicate, Node: "n2", From: "n1", Keys: key(value, second)}
+	}
+	restart := &trace.Event{Kind: trace.Fault, What: trace.WhatCrash, Who: "n2", Keys: key("a", second)}
+	for _, c := range []struct {
+		name           string
+		arrival        *trace.Event
+		who, cmd, want string
+	}{
+		{"late replication", replicate("a"), "B", "SET k b NX", "A"},
+		{"restart", restart, "B", "GET k", "A"},
+		{"unknown value, refusal", replicate("old"), "B", "SET k b NX", ""},
+		{"unknown value, read", replicate("old"), "B", "GET k", ""},
+		{"unknown value, presented as a token", replicate("old"), "C", "EVAL s 1 k old", "C"},
+	} {
+		touch := exec(c.who, c.cmd, c.arrival.Keys[0].Value, second)
+		touch.Node = "n2"
+		var keys history.Keys
+		for _, e := range []*trace.Event{start(), exec("A", "SET k a", "a", second), exec("A", "DEL k", "", trace.Gone), c.arrival, touch} {
+			keys.Apply(e, nil)
+		}
+		if got := keys.Node("n2").Get("k").Writer; got != c.want {
+			t.Errorf("%s: the writer is %q, want %q", c.name, got, c.want)
 		}
 	}
 }

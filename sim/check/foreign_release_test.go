@@ -1,6 +1,7 @@
 package check_test
 
 import (
+	"strings"
 	"testing"
 
 	"lockstep/sim/trace"
@@ -33,5 +34,25 @@ func TestForeignRelease(t *testing.T) {
 		{"a hash", begin().exec("A", "n1", "A/1/set>n1", trace.ToAcquire, hash("A"), 10*s).del("B", "n1"), "1s B+A n1"},
 		{"the replica follows", copied, "1s B+A n1"},
 		{"a promoted replica", promoted, "1s B+A n2"},
+	})
+}
+
+func TestForeignReleaseOfACountedLock(t *testing.T) {
+	command := func(tb *traceBuilder, who, cmd, value string, others ...trace.Key) *traceBuilder {
+		keys := append([]trace.Key{{Name: "lock", Value: value, PTTL: 10 * s}}, others...)
+		return tb.event(trace.Event{Kind: trace.Exec, Who: who, Node: "n1", Cmd: strings.Fields(cmd), Keys: keys})
+	}
+	held := func() *traceBuilder {
+		tb := newTrace(trace.LockProgram).at(s)
+		return command(tb, "A", "INCR lock", "1").hold("A")
+	}
+	refused := func() *traceBuilder {
+		return command(command(held(), "B", "INCR lock", "2"), "B", "EVAL s 1 lock", "1")
+	}
+	fence := trace.Key{Name: "fence", Value: "2", PTTL: trace.NoExpiry}
+	checkRule(t, trace.RuleForeignRelease, []ruleCase{
+		{"the owner, after a rival's script counted down", refused().del("A", "n1"), ""},
+		{"that rival", refused().del("B", "n1"), "1s B+A n1"},
+		{"a client that stored the next fencing token", command(held(), "B", "EVAL s 2 lock fence", "2", fence).hold("B").del("B", "n1"), ""},
 	})
 }

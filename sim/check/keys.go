@@ -4,7 +4,6 @@ import (
 	"slices"
 
 	"lockstep/internal/history"
-	"lockstep/sim/because"
 	"lockstep/sim/trace"
 )
 
@@ -24,7 +23,7 @@ type claim struct {
 // value keeps its claim, even if another client renews it.
 func (v *view) applyKeys(e *trace.Event) {
 	v.keys.Apply(e, func(c *history.Change, current *claim) {
-		if !c.Stored() || c.Counted && v.countsLock(e, c, current) {
+		if !c.Stored() || v.countsLock(e, c, current) {
 			return
 		}
 		// A reentrant lock's hash changes with its count, but keeps its owner.
@@ -36,9 +35,9 @@ func (v *view) applyKeys(e *trace.Event) {
 	})
 }
 
-// countsLock reports whether a program moved a lock's count by one, which does not change its owner.
+// countsLock reports whether a program changed a lock's count, which does not change its owner.
 func (v *view) countsLock(e *trace.Event, c *history.Change, current *claim) bool {
-	return v.who != nil && v.who.isProgram() && v.locksWith(current.owner, c.After.Name) && because.IsCounterStep(e, c.Before.Value, c.After.Value)
+	return c.Counted && !c.CopiesCounter(e) && v.who != nil && v.who.isProgram() && v.locksWith(current.owner, c.After.Name)
 }
 
 // setterOf returns the client and the attempt that gave a key the value that e reports. A value that

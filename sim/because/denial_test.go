@@ -1,0 +1,35 @@
+package because_test
+
+import (
+	"testing"
+
+	"lockstep/sim/because"
+	"lockstep/sim/trace"
+)
+
+func TestDenialNamesTheHolderOfALateCopy(t *testing.T) {
+	held := []trace.Key{{Name: "k", Value: "A", PTTL: trace.Second}}
+	acquire := func(who string, node trace.NodeID) *trace.Event {
+		return &trace.Event{Kind: trace.Exec, Who: who, Node: node, Cmd: []string{"SET", "k", who, "NX"}, Keys: held}
+	}
+	var denials because.Denials
+	for _, e := range []*trace.Event{
+		{
+			Kind: trace.Start, Nodes: []trace.NodeInfo{{ID: "n1"}, {ID: "n2"}},
+			Clients: []trace.ClientInfo{{ID: "B", Lock: trace.LockProgram}, {ID: "C", Lock: trace.LockProgram}},
+		},
+		acquire("A", "n1"),
+		{Kind: trace.Exec, Who: "A", Node: "n1", Cmd: []string{"DEL", "k"}, Keys: []trace.Key{{Name: "k", PTTL: trace.Gone}}},
+		{Kind: trace.Replicate, Node: "n2", From: "n1", Keys: held},
+		{Kind: trace.Promote, Node: "n2", From: "n1"},
+		acquire("B", "n2"),
+		acquire("C", "n2"),
+	} {
+		denials.Feed(e)
+	}
+	for _, who := range []string{"B", "C"} {
+		if d, _ := denials.Of(who); d.Holder != "A" {
+			t.Errorf("%s is denied by %q, want A", who, d.Holder)
+		}
+	}
+}
