@@ -109,6 +109,49 @@ func TestStanding(t *testing.T) {
 	}
 }
 
+func TestLostTooSoon(t *testing.T) {
+	const del = "A DEL k -> (integer) 1 = -"
+	for _, row := range []struct {
+		name              string
+		steps             []string
+		expired, released int
+	}{
+		{"released after the work", []string{aLocks, "A enters", "A leaves", del}, 0, 0},
+		{"expired after the work", []string{aLocks, "A enters", "A leaves", "expire"}, 0, 0},
+		{"released during the work", []string{aLocks, "A enters", del, "A leaves"}, 0, 1},
+		{"released and acquired again", []string{aLocks, "A enters", del, aLocks, "A leaves"}, 0, 1},
+		{"released before the work", []string{aLocks, del, "A enters"}, 0, 1},
+		{"an earlier attempt", []string{aLocks, del, aLocks, "expire", aLocks, "A enters"}, 0, 0},
+		{"expired during the work", []string{aLocks, "A enters", "expire"}, 1, 0},
+		{"expired before the work", []string{aLocks, "expire", "A enters"}, 1, 0},
+		{"another client's key", []string{bLocks, "A enters", "expire"}, 0, 0},
+	} {
+		l, _ := play(1, row.steps...)
+		s := l.history.Sections[0]
+		if expired, released := len(l.LostTooSoon(s, Expired)), len(l.LostTooSoon(s, Released)); expired != row.expired || released != row.released {
+			t.Errorf("%s: %d expired and %d were released", row.name, expired, released)
+		}
+	}
+}
+
+func TestFromFailedAttempt(t *testing.T) {
+	for step, want := range map[string]bool{"A PING -> PONG": true, "B enters": true, "A enters": false, "A@n2 SET k a NX -> OK = a": false} {
+		if l, end := play(3, aLocks, step); l.FromFailedAttempt(l.Leases[0], end) != want {
+			t.Errorf("%s: want %v", step, want)
+		}
+	}
+}
+
+func TestWithoutTTL(t *testing.T) {
+	l, _ := play(1, aLocks)
+	lease := l.Leases[0]
+	expire := &trace.Event{Seq: 10, Kind: trace.Exec, Who: "A", Node: "n1", Cmd: []string{"EXPIRE", "k", "1"}, Keys: []trace.Key{{Name: "k", Value: "a", PTTL: trace.Second}}}
+	l.history.Add(expire)
+	if WithoutTTL(lease, lease.Start.Event) != lease.Start || WithoutTTL(lease, expire) != nil {
+		t.Error("the key should lack a TTL only until EXPIRE")
+	}
+}
+
 func TestIntrusion(t *testing.T) {
 	const del, get = "A DEL k -> (integer) 1 = -", `A GET k -> "a" = a`
 	for _, row := range []struct {

@@ -1,7 +1,7 @@
 // Package diagnosis finds the mistake behind a lock's failure in the history of one run: why a
 // client worked without the lock, why it changed another client's key, which command should have
-// released its own, and where its fencing token came from. It produces no text. A check and an
-// exercise's feedback both word its results, so they cannot disagree.
+// released its own, why a key remains, and where its fencing token came from. It produces no text.
+// A check and an exercise's feedback both word its results, so they cannot disagree.
 //
 // The simulator imports this package, so it follows the simulator's determinism rules.
 package diagnosis

@@ -2,6 +2,7 @@ package diagnosis
 
 import (
 	"cmp"
+	"slices"
 
 	"lockstep/internal/history"
 	"lockstep/sim/trace"
@@ -75,6 +76,28 @@ func (l *Lock) LostLease(who string, at *trace.Event) (lost *history.Lease) {
 			lost = lease
 		}
 	}
+	return lost
+}
+
+// LostTooSoon returns the leases of a section's client that ended for a reason before its work was
+// done, in the order in which they ended. That is during the work, or before it if the client
+// entered without a key. If the process exited during the work, a command that it had sent by then
+// counts too. Unlike [Lock.StandingAt], it includes leases that the client did not need for a quorum.
+func (l *Lock) LostTooSoon(section *history.Section, reason Reason) (lost []*history.Lease) {
+	entry, who := section.Enter, section.Enter.Who
+	keyless, exited := l.nodesHeld(who, entry.Seq) == 0, section.End != nil && section.End.Why == trace.WhyExited
+	for _, lease := range l.Leases {
+		end := lease.End
+		if end == nil || lease.Grant(who) == nil {
+			continue
+		}
+		early := precedes(end.Event, section.End) && (keyless || entry.Seq < end.Seq) ||
+			exited && end.Command != nil && precedes(end.Command.Sent, section.End)
+		if why, _ := l.whyEnded(lease, who); early && why == reason {
+			lost = append(lost, lease)
+		}
+	}
+	slices.SortStableFunc(lost, func(a, b *history.Lease) int { return cmp.Compare(a.End.Seq, b.End.Seq) })
 	return lost
 }
 

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"strings"
 
+	"lockstep/internal/diagnosis"
 	"lockstep/internal/history"
 	"lockstep/sim/trace"
 )
@@ -129,17 +130,15 @@ func (r *Review) whyBlocked(who string, deadline *trace.Event) (*trace.Event, Mi
 // isOverdue reports whether a lease remained after it was needed, for a reason other than its
 // owner's crash.
 func (r *Review) isOverdue(l *history.Lease, at *trace.Event) bool {
-	return r.lastUpTo(at, crashOf(l.Owner)) == nil || ttlSetter(l, at).Who != l.Owner
+	return r.lastUpTo(at, crashOf(l.Owner)) == nil || diagnosis.TTLSetter(l, at).Who != l.Owner
 }
 
 // whyStillHeld explains why a lease that is not in use still exists at an event. It returns the
 // zero Mistake if its owner is still working.
 func (r *Review) whyStillHeld(l *history.Lease, at *trace.Event) Mistake {
-	owner, set := l.Owner, ttlSetter(l, at)
-	since := func(kind trace.Kind) *trace.Event {
-		return r.lastUpTo(at, func(e *trace.Event) bool { return e.Kind == kind && e.Who == owner && e.Seq > l.Start.Seq })
-	}
-	entry, left, crash := since(trace.Enter), since(trace.Leave), r.lastUpTo(at, crashOf(owner))
+	owner, set := l.Owner, diagnosis.TTLSetter(l, at)
+	left := r.lastUpTo(at, func(e *trace.Event) bool { return e.Kind == trace.Leave && e.Who == owner && e.Seq > l.Start.Seq })
+	crash := r.lastUpTo(at, crashOf(owner))
 	switch previous := l.Start.Prior; {
 	case set.Who != owner:
 		return Mistake{Kind: MistakeForeignRenewal, Blamed: set.Event, Who: set.Who, With: owner, Command: set.Event}
@@ -153,9 +152,9 @@ func (r *Review) whyStillHeld(l *history.Lease, at *trace.Event) Mistake {
 			return Mistake{Kind: MistakeUnreleased, Blamed: left, With: owner}
 		}
 		return Mistake{Kind: MistakeReleaseFailed, Blamed: release, With: owner, Command: release}
-	case entry == nil && !r.lock.HasQuorum(owner, at) && l.Start.Command.Replied != nil:
+	case r.lock.FromFailedAttempt(l, at):
 		return Mistake{Kind: MistakeNoCleanup, Blamed: l.Start.Event, With: owner, Command: set.Event, Node: l.Node}
-	case crash != nil && set.PTTL == trace.NoExpiry:
+	case crash != nil && diagnosis.WithoutTTL(l, at) != nil:
 		return Mistake{Kind: MistakeCrashedNoTTL, Blamed: set.Event, With: owner, Command: set.Event, At: crash.T}
 	case crash != nil:
 		return Mistake{Kind: MistakeCrashedTTL, Blamed: set.Event, With: owner, Command: set.Event, At: crash.T, TTL: set.PTTL}

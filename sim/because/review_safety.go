@@ -120,13 +120,8 @@ func (r *Review) whyExpired(l *history.Lease, entry *trace.Event) Mistake {
 	if tried := ran(r.lock.FailedRenewal(l, entry)); tried != nil {
 		return Mistake{Kind: MistakeRenewalFailed, Blamed: tried, Who: who, At: end.T, Command: tried}
 	}
-	set := ttlSetter(l, end)
+	set := diagnosis.TTLSetter(l, end)
 	return Mistake{Kind: MistakeExpired, Blamed: set.Event, Who: who, At: end.T, Command: set.Event, TTL: set.PTTL}
-}
-
-// ttlSetter returns the command's effect that last set or removed a lease's TTL, up to e.
-func ttlSetter(l *history.Lease, e *trace.Event) *history.Effect {
-	return cmp.Or(last(l.TTLs, func(f *history.Effect) bool { return f.Command != nil && f.Seq <= e.Seq }), l.Start)
 }
 
 // earlyExpiry returns the fault of a node's clock that made a lease expire before its TTL had

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"lockstep/internal/diagnosis"
 	"lockstep/sim/trace"
 )
 
@@ -260,17 +261,19 @@ func (c *checker) findLease() []result {
 // judgeSolo checks the requirements that a run of one client with short work can test.
 func (c *checker) judgeSolo() []result {
 	h, s := c.solo, c.section
-	for _, e := range h.expiries {
-		if s.grant != nil && e.precedes(s.leave) && s.enter.precedes(e.moment) || s.held == 0 && e.precedes(s.enter) {
-			cause := cmp.Or(last(h.commands, func(cmd *command) bool {
-				return cmd.ran.precedes(e.moment) && cmd.did(created, repaired, extended, shortened)
-			}), e.key.grants[c.subject])
-			return []result{fail(TTLCoversWork, "expired", cause.pos, h.replay(e.moment),
-				"command", cause.ref(), "ttl", cause.effects[len(cause.effects)-1].ttl, "work", cmp.Or(s.leave, h.end).at.Sub(s.enter.at))}
-		}
+	lock := h.lock()
+	if expired := lock.LostTooSoon(s.fact, diagnosis.Expired); len(expired) > 0 {
+		end := expired[0].End
+		set := diagnosis.TTLSetter(expired[0], end.Event)
+		cause := h.commandOf[set.Command]
+		return []result{fail(TTLCoversWork, "expired", cause.pos, h.replay(moment{end.Seq, end.T}),
+			"command", cause.ref(), "ttl", set.TTL(), "work", cmp.Or(s.leave, h.end).at.Sub(s.enter.at))}
 	}
-	if release := earlyRelease(h, s); release != nil {
-		return []result{fail(HoldUntilDone, "early", release.pos, h.replay(release.ran), "command", release.ref(), "work", s.pos)}
+	for _, lease := range slices.Backward(lock.LostTooSoon(s.fact, diagnosis.Released)) {
+		if lease.Key == h.keys[0] { // another key may only have guarded the acquisition
+			release := h.commandOf[lease.End.Command]
+			return []result{fail(HoldUntilDone, "early", release.pos, h.replay(release.ran), "command", release.ref(), "work", s.pos)}
+		}
 	}
 	return append(c.judgeTTL(), pass(HoldUntilDone))
 }
@@ -285,18 +288,6 @@ func (c *checker) judgeTTL() []result {
 		results = append(results, fail(TTLBounded, "acquire", c.ttlBy.pos, c.solo.replay(c.ttlBy.ran), "command", c.ttlBy.ref(), "ttl", long(c.ttl)))
 	}
 	return results
-}
-
-// earlyRelease returns the command that leaves a client without its key before its work is
-// done, or nil. Deleting a key that only guarded the acquisition does not count.
-func earlyRelease(h *history, s *section) *command {
-	return last(h.lockCommands(s.who, moment{}, s.leave), func(cmd *command) bool {
-		e := cmd.effect(deleted)
-		if e == nil || !e.own || e.before.key != h.keys[0] {
-			return false
-		}
-		return s.during(cmd.ran) || s.held == 0 && cmd.ran.precedes(s.enter) || s.cutShort == trace.WhyExited
-	})
 }
 
 // runError explains why A did not complete its work.

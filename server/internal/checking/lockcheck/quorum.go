@@ -82,9 +82,10 @@ func (c *checker) probeHalf(solo *history, cl cluster) []result {
 // leftover returns the command by which B got a key during the holder's work that it never
 // removed, or nil. It also reports whether B kept such a key until the holder had left.
 func leftover(h *history, holder *section) (left *command, kept bool) {
-	commands := h.lockCommands(clientB, moment{}, moment{})
-	for _, grant := range commands {
-		if !grant.did(created) || !holder.during(grant.ran) {
+	lock, commands := h.lock(), h.lockCommands(clientB, moment{}, moment{})
+	for _, lease := range lock.Leases {
+		grant := h.commandOf[lease.Start.Command]
+		if lease.Owner != clientB || !lease.Start.Created() || !holder.during(grant.ran) || !lock.FromFailedAttempt(lease, cmp.Or(holder.fact.End, lease.Start.Event)) {
 			continue
 		}
 		next := first(commands, func(c *command) bool { return c.node == grant.node && grant.ran.precedes(c.ran) && len(c.effects) > 0 })

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 
+	"lockstep/internal/diagnosis"
 	"lockstep/sim/run"
 	"lockstep/sim/trace"
 )
@@ -25,7 +26,7 @@ func (c *checker) probeRecovery() []result {
 	if c.ttl > 24*hour {
 		return []result{causedBy(CrashRecovery, TTLBounded)}
 	}
-	probes := []task{func() []result { return c.probeCrash(c.working(), 0, cmp.Or(c.ttlBy, c.section.grant)) }, c.probeWaiter}
+	probes := []task{func() []result { return c.probeCrash(c.working(), 0) }, c.probeWaiter}
 	var seen []signature
 	for _, h := range []*history{c.solo, c.long} {
 		for _, cmd := range h.commands {
@@ -38,15 +39,14 @@ func (c *checker) probeRecovery() []result {
 			if h == c.long {
 				takes = c.longWork()
 			}
-			probes = append(probes, func() []result { return c.probeCrash(cmd.ran.at.Add(latency/2), takes, cmd) })
+			probes = append(probes, func() []result { return c.probeCrash(cmd.ran.at.Add(latency/2), takes) })
 		}
 	}
 	return c.all(probes...)
 }
 
-// probeCrash crashes A at a given time and starts a rival a day later. cause is the command
-// to blame if the key stays.
-func (c *checker) probeCrash(at trace.Time, takes trace.Duration, cause *command) []result {
+// probeCrash crashes A at a given time and starts a rival a day later.
+func (c *checker) probeCrash(at trace.Time, takes trace.Duration) []result {
 	rival, jumps := c.later(clientB, at, nextDay)
 	p := plan{
 		roles: []role{c.holder(takes), rival}, actions: append([]run.Action{crash(c.subject, at)}, jumps...),
@@ -67,12 +67,18 @@ func (c *checker) probeCrash(at trace.Time, takes trace.Duration, cause *command
 	if c.repairedFor(h, p) {
 		return []result{pass(CrashRecovery)}
 	}
-	if held, _, _ := h.holding(c.subject); held == 0 && c.ttl > 0 {
-		return []result{confirm(CrashRecovery, false, "crash")} // A's key is gone, so something else blocks the rival
+	kind, cause := "no-ttl", c.section.grant
+	if c.ttl > 0 {
+		kind, cause = "window", nil
 	}
-	kind := "window"
-	if c.ttl == 0 {
-		kind = "no-ttl"
+	arrived := cmp.Or(arrival.fact.Sent, arrival.fact.Ran)
+	for _, lease := range h.lock().Leases {
+		if set := diagnosis.WithoutTTL(lease, arrived); set != nil && lease.Grant(c.subject) != nil && lease.Covers(arrived) {
+			cause = h.commandOf[set.Command]
+		}
+	}
+	if cause == nil {
+		return []result{confirm(CrashRecovery, false, "crash")} // A's key is gone, so something else blocks the rival
 	}
 	return []result{fail(CrashRecovery, kind, cause.pos, h.replay(crashed), "command", cause.ref())}
 }
