@@ -115,7 +115,7 @@ func TestEditorFromALesson(t *testing.T) {
 	p.waitEditorReady()
 	p.activate("#program-run")
 	p.wait(`document.querySelector(".program-checks [aria-current=true]")?.dataset.state === "failed"`)
-	p.waitText("#exercise-failure", "both in the critical section")
+	p.waitText("#exercise-failure", "Both then worked at the same time")
 	if found := p.axeViolations(needAxe(t)); len(found) > 0 {
 		t.Errorf("accessibility: %v", found)
 	}

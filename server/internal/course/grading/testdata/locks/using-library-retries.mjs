@@ -1,6 +1,6 @@
 import Redis from "ioredis";
 import Redlock from "redlock";
-import { nodes, sleep, enter, read, wait, write, leave } from "lockstep";
+import { nodes, enter, read, wait, write, leave } from "lockstep";
 
 const clients = nodes.map((host) =>
   new Redis({ host, commandTimeout: 100 }).on("error", () => {}),
