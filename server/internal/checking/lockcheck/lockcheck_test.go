@@ -14,6 +14,7 @@ import (
 
 	"github.com/rogpeppe/go-internal/txtar"
 
+	"lockstep/internal/testenv"
 	"lockstep/lessons"
 	"lockstep/server/internal/checking/explore"
 	"lockstep/server/internal/program"
@@ -73,8 +74,8 @@ func checkOnce(source string, o Options) (*Report, error) {
 
 func checkWith(t *testing.T, source string, o Options) *Report {
 	t.Helper()
-	if testing.Short() && source != readCase("c1-token.js") && source != readCase("b02-get-then-del.js") {
-		t.Skip("-short checks one correct lock and one wrong one")
+	if source != readCase("c1-token.js") && source != readCase("b02-get-then-del.js") {
+		testenv.Long(t) // -short checks one correct lock and one wrong one
 	}
 	report, err := checkOnce(source, o)
 	if err != nil {
