@@ -56,7 +56,8 @@ func (s *Site) checkProgram(r *http.Request, x *editorView, request programReque
 		return programReply{}, err
 	}
 	c := s.config.Phrases[langOf(r)]
-	prepared, report, err := s.config.Checks.Check(r.Context(), request.job(r, base, s.permitsOf(&base)))
+	outcome, err := s.config.Checks.Check(r.Context(), request.job(r, base, s.permitsOf(&base)))
+	prepared, report := outcome.MainDriver(), outcome.Report
 	reply := programReply{Source: *request.Source, Driver: describeDriver(c, prepared, request.Driver)}
 	builder := output.Builder{
 		Phrases: c,

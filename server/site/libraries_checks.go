@@ -51,8 +51,8 @@ func (s *Site) newLibraryChecker() *librarycheck.Checker {
 		return librarycheck.New(nil, s.config.Log)
 	}
 	return librarycheck.New(func(ctx context.Context, program string) (*lockcheck.Report, error) {
-		_, report, err := s.config.Checks.Check(ctx, exploreapi.Job{Program: program})
-		return report, err
+		outcome, err := s.config.Checks.Check(ctx, exploreapi.Job{Program: program})
+		return outcome.Report, err
 	}, s.config.Log)
 }
 

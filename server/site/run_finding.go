@@ -26,10 +26,11 @@ func (s *Site) findingsOf(ctx context.Context, v *view, remoteAddr string, r *ru
 	if checks == nil || r.Scenario != lockcheck.Scenario || r.Program() == "" {
 		return nil
 	}
-	_, report, err := checks.Check(ctx, checks.JobOf(ctx, remoteAddr, r, s.permitsOf(r)))
+	outcome, err := checks.Check(ctx, checks.JobOf(ctx, remoteAddr, r, s.permitsOf(r)))
 	if err != nil {
 		return nil
 	}
+	report := outcome.Report
 	inputs := func(r run.Run) string {
 		same := run.Run{Scenario: r.Scenario, Seed: r.Seed, Params: r.Params, Choices: r.Choices, Actions: r.Actions}
 		return same.UncompressedLink()

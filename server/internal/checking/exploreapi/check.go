@@ -5,7 +5,7 @@ import (
 	"errors"
 	"sync"
 
-	"lockstep/server/internal/checking/lockcheck"
+	"lockstep/server/internal/checking/filecheck"
 	"lockstep/server/internal/program/driver"
 	"lockstep/server/turns"
 	"lockstep/sim/run"
@@ -24,21 +24,14 @@ type Job struct {
 	Permits    int    // of a semaphore; 0 for a lock
 }
 
-// Check judges a lock. Its runs share the worker, the queue and the admission limits of
-// searches, and end with ctx. prepared is set whenever the program got as far as the check.
+// Check judges the locks in a program. Its runs share the worker, the queue and the admission
+// limits of searches, and end with ctx.
 //
-// Besides the errors of [driver.Prepare] and [lockcheck.Check], it returns [ErrBusy] and
-// [context.DeadlineExceeded].
-func (h *Handler) Check(ctx context.Context, job Job) (prepared *driver.Result, report *lockcheck.Report, err error) {
+// Besides the errors of [filecheck.Check], it returns [ErrBusy] and [context.DeadlineExceeded].
+func (h *Handler) Check(ctx context.Context, job Job) (*filecheck.Outcome, error) {
 	ctx, player, done := h.begin(ctx, job)
 	defer done()
-	if prepared, err = driver.PrepareSemaphore(ctx, job.Program, job.Driver, job.Permits, player); err != nil {
-		return nil, nil, err
-	}
-	report, err = lockcheck.Check(ctx, prepared.Program, lockcheck.Options{
-		Workers: 1, Permits: job.Permits, NoRelease: prepared.NoRelease, ReadSide: prepared.ReadSide,
-	}, player)
-	return prepared, report, err
+	return filecheck.Check(ctx, filecheck.Job{Program: job.Program, Driver: job.Driver, Permits: job.Permits, Workers: 1}, player)
 }
 
 // Prepare adds a driver to a program that needs one, under the limits of [Handler.Check].

@@ -28,18 +28,18 @@ func TestChecksShareTheLimitsOfSearches(t *testing.T) {
 	for range maxPerAddress {
 		h.admit(turns.ClientID(school.RemoteAddr))
 	}
-	if _, _, err := h.Check(t.Context(), school); !errors.Is(err, ErrBusy) {
+	if _, err := h.Check(t.Context(), school); !errors.Is(err, ErrBusy) {
 		t.Errorf("check from a busy address: %v", err)
 	}
 	if _, err := h.Prepare(t.Context(), school); err != nil {
 		t.Errorf("a program that needs no driver was refused: %v", err)
 	}
-	if _, report, err := h.Check(t.Context(), home); err != nil || len(report.Passed) == 0 {
-		t.Errorf("check from another address: %+v, %v", report, err)
+	if outcome, err := h.Check(t.Context(), home); err != nil || len(outcome.Report.Passed) == 0 {
+		t.Errorf("check from another address: %+v, %v", outcome.Report, err)
 	}
 	canceled, cancel := context.WithCancel(t.Context())
 	cancel()
-	if _, _, err := h.Check(canceled, home); !errors.Is(err, context.Canceled) {
+	if _, err := h.Check(canceled, home); !errors.Is(err, context.Canceled) {
 		t.Errorf("canceled check: %v", err)
 	}
 	if h.total != maxPerAddress {

@@ -73,6 +73,9 @@ type Finding struct {
 	role lockRole
 }
 
+// SameAs reports whether two findings concern the same requirement and line.
+func (f Finding) SameAs(other Finding) bool { return f.ID == other.ID && f.Position == other.Position }
+
 // Skipped is a requirement that was not checked.
 type Skipped struct {
 	ID     ID
