@@ -1,0 +1,104 @@
+// Package lockfinder searches a folder for the JavaScript and TypeScript files that define or use
+// a Redis lock.
+//
+// It only chooses the files to check, from the commands and names in their code. Whether a file
+// really has a lock, and whether that lock is correct, is decided by running it.
+package lockfinder
+
+import (
+	"context"
+	"runtime"
+	"slices"
+	"strings"
+	"sync"
+
+	"golang.org/x/sync/errgroup"
+)
+
+// Evidence says why a file was chosen.
+type Evidence int
+
+// The kinds of evidence.
+const (
+	none Evidence = iota
+
+	// Suspected files write and delete a key in the way of a lock, but lack a command or a name that
+	// would make this certain.
+	Suspected
+	// Caller files call a lock function that another file defines.
+	Caller
+	// Definition files acquire a lock with a conditional write or a lock library.
+	Definition
+)
+
+// File is a file that should be checked.
+type File struct {
+	Path     string // starts with the folder's path as it was given
+	Evidence Evidence
+}
+
+// Unread is a file or folder that the search could not read. It may hold a lock.
+type Unread struct {
+	Path string
+	Err  error
+}
+
+// Result is the outcome of a search.
+type Result struct {
+	Files    []File   // sorted by path
+	Unread   []Unread // sorted by path
+	Searched int      // the number of source files
+}
+
+// Search looks for locks in folder and below it. It skips tests, generated code, hidden folders,
+// node_modules, what .gitignore files list, and the paths that match an exclude pattern. Those
+// patterns have the syntax of .gitignore, and are relative to folder. It follows no links.
+func Search(ctx context.Context, folder string, exclude []string) (*Result, error) {
+	paths, unread, err := listSources(ctx, folder, exclude)
+	if err != nil {
+		return nil, err
+	}
+	result := &Result{Unread: unread, Searched: len(paths)}
+	sources := make([]*source, len(paths))
+	var mu sync.Mutex
+	var group errgroup.Group
+	group.SetLimit(runtime.GOMAXPROCS(0))
+	for i, path := range paths {
+		group.Go(func() error {
+			var err error
+			if sources[i], err = readSource(path); err != nil {
+				mu.Lock()
+				defer mu.Unlock()
+				result.Unread = append(result.Unread, Unread{path, err})
+			}
+			return ctx.Err()
+		})
+	}
+	if err := group.Wait(); err != nil {
+		return nil, err
+	}
+	result.Files = choose(slices.DeleteFunc(sources, func(s *source) bool { return s == nil }))
+	slices.SortFunc(result.Unread, func(a, b Unread) int { return strings.Compare(a.Path, b.Path) })
+	return result, nil
+}
+
+// choose returns the sources that define a lock, and those that call one of them.
+func choose(sources []*source) (files []File) {
+	var locks []*source
+	for _, s := range sources {
+		if s.evidence != none {
+			locks = append(locks, s)
+		}
+	}
+	for _, s := range sources {
+		evidence := s.evidence
+		if evidence < Caller && slices.ContainsFunc(locks, s.calls) {
+			evidence = Caller
+		}
+		if evidence != none {
+			files = append(files, File{s.path, evidence})
+		}
+	}
+	slices.SortFunc(files, func(a, b File) int { return strings.Compare(a.Path, b.Path) })
+	return files
+}

@@ -1,0 +1,112 @@
+package lockfinder
+
+import (
+	"maps"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+	"testing"
+
+	"golang.org/x/text/encoding/unicode"
+)
+
+const lock = `export async function acquireLock(redis, key) { return redis.set(key, 'x', 'PX', 5000, 'NX') }`
+
+func writeFiles(t *testing.T, files map[string]string) string {
+	t.Helper()
+	root := t.TempDir()
+	for name, text := range files {
+		file := filepath.Join(root, filepath.FromSlash(name))
+		if err := os.MkdirAll(filepath.Dir(file), 0o755); err != nil {
+			t.Fatal(err)
+		}
+		if err := os.WriteFile(file, []byte(text), 0o644); err != nil {
+			t.Fatal(err)
+		}
+	}
+	return root
+}
+
+func search(t *testing.T, folder string, exclude ...string) map[string]Evidence {
+	t.Helper()
+	result, err := Search(t.Context(), folder, exclude)
+	if err != nil || len(result.Unread) > 0 {
+		t.Fatal(err, result)
+	}
+	found := map[string]Evidence{}
+	for _, f := range result.Files {
+		found[filepath.ToSlash(strings.TrimPrefix(f.Path, folder+string(filepath.Separator)))] = f.Evidence
+	}
+	return found
+}
+
+func TestEvidence(t *testing.T) {
+	utf16, _ := unicode.UTF16(unicode.LittleEndian, unicode.UseBOM).NewEncoder().String(lock)
+	files := map[string]struct {
+		source string
+		want   Evidence
+	}{
+		"lock.js":       {lock, Definition},
+		"utf16.js":      {utf16, Definition},
+		"options.ts":    {"class JobLock { constructor(@Inject() private r: Redis) {}\n take() { return this.r.set('k', 1, {\n nx: true }) } }", Definition},
+		"lua.js":        {"const mutex = `return redis.call('set', KEYS[1], ARGV[1], \"NX\")`", Definition},
+		"library.ts":    {"import Redlock from 'redlock'\nexport const guard = new Redlock([redis])", Definition},
+		"unnamed.js":    {`const a = (r, k) => r.set(k, 1, 'NX'), b = "redis.call('del', KEYS[1])"`, Definition},
+		"route.tsx":     {"export async function action() { await redis.set('lock', 1, 'NX'); return <p>it's done</p> }", Definition},
+		"broken.js":     {"const lock = = redis.set('k', 1, 'NX')", Definition},
+		"in-flight.js":  {"if (await r.set('busy', 1, 'NX')) try { await job() } finally { await r.del('busy') }", Suspected},
+		"check-then.js": {"async function f() { if (await redis.get('lock')) return; await redis.set('lock', 1); try { await job() } finally { await redis.del('lock') } }", Suspected},
+		"caller.js":     {"import { acquireLock as getLock } from './lock.js'\nawait getLock()", Caller},
+		"barrel.ts":     {"import { acquireLock } from '@app/shared'\nawait acquireLock()", Caller},
+		"injected.ts":   {"import { JobLock } from '@app/shared'\nclass A { constructor(private l: JobLock) {}\n async run() { await this.l.acquire() } }", Caller},
+
+		"comment.js":   {"// A lock would use redis.set(key, 1, 'NX').\nexport const x = 1", none},
+		"dedupe.js":    {"export const first = (id) => redis.set(`seen:${id}`, 1, 'EX', 60, 'NX')", none},
+		"wrapper.js":   {"export const setnx = (k, v) => redis.setnx(k, v), del = (k) => redis.del(k)", none},
+		"blocklist.js": {"export const blockUser = (id, clock) => redis.set('BLOCKED:' + id, clock, 'NX')", none},
+		"account.js":   {"export const lockAccount = (id) => redis.setex(id, 60, 1), unlockAccount = (id) => redis.del(id)", none},
+		"status.js":    {"import { isLocked } from './lock.js'\nawait isLocked()", none},
+		"screen.js":    {"import { screen } from './device.js'\nawait screen.lock()", none},
+	}
+	sources := map[string]string{}
+	for name, f := range files {
+		sources[name] = f.source
+	}
+	found := search(t, writeFiles(t, sources))
+	for name, f := range files {
+		if found[name] != f.want {
+			t.Errorf("%s has evidence %d, want %d", name, found[name], f.want)
+		}
+	}
+}
+
+func TestSkippedFiles(t *testing.T) {
+	files := map[string]string{
+		".git/HEAD": "", ".gitignore": "dist/\r\n*.gen.js\n!kept.gen.js\n/top.js\n", "app/.gitignore": "local.js",
+		"app/bundle.js": lock + strings.Repeat(";a()", 5000),
+	}
+	for name := range strings.FieldsSeq(`app/lock.js app/kept.gen.js app/top.js app/legacy/lock.js local.js top.js app/local.js app/a.gen.js app/dist/lock.js
+		app/node_modules/x/lock.js app/.next/lock.js app/lock.test.js app/test/lock.js app/lock.d.ts app/lock.py`) {
+		files[name] = lock
+	}
+	root := writeFiles(t, files)
+	if err := os.Symlink(writeFiles(t, map[string]string{"lock.js": lock}), filepath.Join(root, "app", "outside")); err != nil {
+		t.Log("no link:", err)
+	}
+	for _, tt := range []struct {
+		folder, want string
+		exclude      []string
+	}{
+		{".", "app/kept.gen.js app/legacy/lock.js app/lock.js app/top.js local.js", nil},
+		{"app", "kept.gen.js legacy/lock.js lock.js top.js", nil},
+		{"app", "lock.js top.js", []string{"legacy/", "*.gen.js"}},
+		{"app/dist", "lock.js", nil},
+		{"app/test", "lock.js", nil},
+	} {
+		found := search(t, filepath.Join(root, tt.folder), tt.exclude...)
+		if got := strings.Join(slices.Sorted(maps.Keys(found)), " "); got != tt.want {
+			t.Errorf("%s without %q: found %s, want %s", tt.folder, tt.exclude, got, tt.want)
+		}
+	}
+}

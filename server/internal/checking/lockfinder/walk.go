@@ -1,0 +1,99 @@
+package lockfinder
+
+import (
+	"context"
+	"io/fs"
+	"os"
+	"path"
+	"path/filepath"
+	"slices"
+	"strings"
+
+	"github.com/git-pkgs/gitignore"
+
+	"lockstep/sim/scenario"
+)
+
+var (
+	skippedFolders = []string{"node_modules", "bower_components", "test", "tests", "__tests__", "__test__", "__mocks__", "__fixtures__", "e2e"}
+
+	// skippedKinds are the parts of a name before its extension, as in lock.test.ts.
+	skippedKinds = []string{".d", ".min", ".test", ".spec", ".e2e", ".e2e-spec", ".integration-spec", ".mock", ".stories"}
+)
+
+// listSources returns the paths of the source files in a folder.
+func listSources(ctx context.Context, folder string, exclude []string) (paths []string, unread []Unread, err error) {
+	ignored, prefix := enclosingIgnores(folder)
+	excluded := gitignore.New("")
+	excluded.AddPatterns([]byte(strings.Join(exclude, "\n")), "")
+	err = fs.WalkDir(os.DirFS(folder), ".", func(name string, entry fs.DirEntry, err error) error {
+		file, inRepository := filepath.Join(folder, filepath.FromSlash(name)), path.Join(prefix, name)
+		switch {
+		case err != nil && name == ".":
+			return err
+		case err != nil:
+			unread = append(unread, Unread{file, err})
+			return nil
+		}
+		skipped := func() bool {
+			return ignored.MatchPath(inRepository, entry.IsDir()) || excluded.MatchPath(name, entry.IsDir())
+		}
+		if entry.IsDir() {
+			if name != "." && (strings.HasPrefix(entry.Name(), ".") || slices.Contains(skippedFolders, entry.Name()) || skipped()) {
+				return fs.SkipDir
+			}
+			addIgnores(ignored, file, inRepository)
+		} else if entry.Type().IsRegular() && isSource(entry.Name()) && !skipped() {
+			paths = append(paths, file)
+		}
+		return ctx.Err()
+	})
+	return paths, unread, err
+}
+
+func isSource(name string) bool {
+	extension := path.Ext(name)
+	kind := path.Ext(strings.TrimSuffix(name, extension))
+	return (scenario.IsProgramFile(name) || extension == ".tsx" || extension == ".jsx") && !slices.Contains(skippedKinds, kind)
+}
+
+// enclosingIgnores returns the rules of the .gitignore files between a folder and the root of its
+// Git repository, and the folder's path in that repository. If those rules ignore the folder
+// itself, they are dropped, because the user has asked for it.
+func enclosingIgnores(folder string) (ignored *gitignore.Matcher, prefix string) {
+	absolute, err := filepath.Abs(folder)
+	if err != nil {
+		return gitignore.New(""), "."
+	}
+	var names []string
+	root := absolute
+	for {
+		if _, err := os.Lstat(filepath.Join(root, ".git")); err == nil {
+			break
+		} else if filepath.Dir(root) == root {
+			return gitignore.New(""), "."
+		}
+		root, names = filepath.Dir(root), slices.Insert(names, 0, filepath.Base(root))
+	}
+	ignored, prefix = gitignore.New(""), "."
+	for _, name := range names {
+		addIgnores(ignored, filepath.Join(root, filepath.FromSlash(prefix)), prefix)
+		prefix = path.Join(prefix, name)
+	}
+	if prefix != "." && ignored.MatchPath(prefix, true) {
+		return gitignore.New(""), "."
+	}
+	return ignored, prefix
+}
+
+// addIgnores adds a folder's .gitignore. Like Git, it does not follow a link of that name.
+func addIgnores(ignored *gitignore.Matcher, folder, inRepository string) {
+	file := filepath.Join(folder, ".gitignore")
+	if info, err := os.Lstat(file); err != nil || !info.Mode().IsRegular() {
+		return
+	}
+	if inRepository == "." {
+		inRepository = ""
+	}
+	ignored.AddFromFile(file, inRepository)
+}
