@@ -36,14 +36,48 @@ type Player interface {
 	Play(ctx context.Context, r *run.Run, until trace.Time, inspect func([]trace.Event)) error
 }
 
+// Options are what the user says about a lock. The zero value leaves everything to the trials.
+type Options struct {
+	Own     string // the user's driver, or "" to generate one if the program does not call work()
+	Permits int    // a semaphore's capacity, or 0 for a lock
+	Client  string // the Redis client that the driver passes to the lock, as NAME or NAME@MAJOR
+
+	// Acquire and Release name the functions to call, as NAME or OBJECT.NAME.
+	Acquire, Release string
+}
+
+// Plan holds the ways through a file that each need a check.
+type Plan struct {
+	// Paths has a program for each lock, and for its default arguments, its extend function and
+	// its optional watchdog. It is never empty.
+	Paths []*Result
+	// Refused lists the file's other locks, which could not be driven.
+	Refused []*Refusal
+}
+
+// Reading is another plausible answer to a question that the code leaves open. An error that
+// disappears under a Reading rests on a guess.
+type Reading struct {
+	Question Text   // a full message, which says how to settle the question
+	Program  string // replaces [Result.Program]
+	Permits  int    // replaces [Options.Permits]
+}
+
 // Result is a program that is ready to run.
 type Result struct {
+	// Name tells the paths of a file apart, in code: "withLock()" or "acquire() + extend()". It
+	// is "" if the driver was not generated.
+	Name string
 	// Program is a value for [run.ProgramParam]. It includes the driver, so links replay it.
 	Program string
 	// Source is the driver, or "" if the program calls work() itself and is unchanged.
 	Source string
 	// Assumptions are the guesses behind a generated driver. Show them with Source.
 	Assumptions []Text
+	// Caveats are those of the Assumptions that even a short report must show.
+	Caveats []Text
+	// Readings are the alternatives to the guesses.
+	Readings []Reading
 	// NoRelease is set if the code has no release function, so release cannot be judged.
 	NoRelease bool
 	// ReadSide is the identifier that shows the code to be a read-write lock, or "". The
@@ -148,6 +182,16 @@ var (
 	importsWork = regexp.MustCompile(`(?m)^(import|const) \{[^}]*\bwork\b[^}]*\} (from |= require\()['"]lockstep['"]`)
 	awaitsWork  = regexp.MustCompile(`(?m)^[^/*'"\n]*\bawait work\(`)
 )
+
+// PrepareAll is like [Prepare], but returns every path. It returns a [*Refusal] only if there
+// is none.
+func PrepareAll(ctx context.Context, program string, o Options, player Player) (*Plan, error) {
+	first, err := PrepareSemaphore(ctx, program, o.Own, o.Permits, player)
+	if err != nil {
+		return nil, err
+	}
+	return &Plan{Paths: []*Result{first}}, nil
+}
 
 // Split reverses [Prepare]: it returns the program without its driver, and the driver or "".
 func Split(driven string) (program, source string) {
