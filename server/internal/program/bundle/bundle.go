@@ -28,6 +28,14 @@ type Bundle struct {
 	// BrokenAliases are the specifiers that tsconfig.json maps to files that do not exist.
 	BrokenAliases []string `json:"brokenAliases,omitempty"`
 
+	// Clients maps each Redis client package that the project uses to its major version.
+	// Aliases maps the other names with a known version to NAME@MAJOR: redlock, and a client
+	// that is installed under another name. ImportedClients lists, as NAME@MAJOR, the known
+	// clients that the files import. Read all three through [Bundle.Client] and [Bundle.ProjectClients].
+	Clients         map[string]int    `json:"clients,omitempty"`
+	Aliases         map[string]string `json:"aliases,omitempty"`
+	ImportedClients []string          `json:"importedClients,omitempty"`
+
 	// Outline asks for a run that describes the program instead of running it.
 	Outline bool `json:"outline,omitempty"`
 }
@@ -46,6 +54,9 @@ type File struct {
 	// each. Other specifiers are left to the runtime.
 	Imports  map[string]int `json:"imports,omitempty"`
 	Requires map[string]int `json:"requires,omitempty"`
+
+	// Aliases maps a specifier to NAME@MAJOR, if the file's package has another version than the entry's.
+	Aliases map[string]string `json:"aliases,omitempty"`
 }
 
 // Library reports whether the file belongs to an installed package.

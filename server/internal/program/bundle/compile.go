@@ -1,6 +1,7 @@
 package bundle
 
 import (
+	"cmp"
 	"encoding/json"
 	"fmt"
 	"regexp"
@@ -90,7 +91,7 @@ func (b *Bundle) build(config string, format api.Format) (code, sourceMap []byte
 			target, found = (*importer.table(args.Kind))[args.Path]
 		}
 		if !found {
-			return api.OnResolveResult{Path: args.Path, External: true}, nil
+			return api.OnResolveResult{Path: cmp.Or(b.Files[fileIndex(args.Importer)].Aliases[args.Path], args.Path), External: true}, nil
 		}
 		result := api.OnResolveResult{Path: strconv.Itoa(target), Namespace: namespace}
 		if b.Files[target].Module {

@@ -22,7 +22,8 @@ const (
 
 // Program returns the bundle as a program parameter.
 func (b *Bundle) Program() string {
-	if source := b.Files[0].Source; len(b.Files) == 1 && len(source) <= run.MaxProgram && !b.LegacyDecorators && !b.DefineFields && !b.Outline && b.BrokenAliases == nil {
+	if source := b.Files[0].Source; len(b.Files) == 1 && len(source) <= run.MaxProgram && !b.LegacyDecorators && !b.DefineFields && !b.Outline && b.BrokenAliases == nil &&
+		b.Clients == nil && b.Aliases == nil {
 		return source
 	}
 	return b.encode()

@@ -11,6 +11,7 @@ import (
 
 	"github.com/evanw/esbuild/pkg/api"
 
+	"lockstep/server/internal/program/manifest"
 	"lockstep/sim/run"
 	"lockstep/sim/trace"
 )
@@ -34,9 +35,11 @@ func Pack(entry string, builtin func(specifier string) bool) (string, error) {
 	}
 	p := &packer{builtin: builtin, root: filepath.Dir(entry), indexes: map[string]int{entry: 0}, paths: []string{entry}}
 	p.Files = []File{{Name: trace.ProgramFile, Source: source, Module: isModule(entry)}}
+	p.addDeclaredClients()
 	if err := p.addImports(); err != nil {
 		return "", err
 	}
+	p.forgetUsualClients()
 	if user := p.UserSource(); strings.Contains(user, "class") && slices.ContainsFunc(p.paths, isTypeScriptFile) {
 		p.LegacyDecorators, p.DefineFields = compilerOptions(entry)
 		p.LegacyDecorators = p.LegacyDecorators && decoratorUse.MatchString(user) && !usesLegacyDecorators(user)
@@ -56,6 +59,8 @@ type packer struct {
 	paths   []string       // on disk, parallel to Files
 	indexes map[string]int // by path
 	size    int
+
+	manifests *manifest.Reader
 }
 
 func (p *packer) addImports() error {
@@ -116,7 +121,7 @@ func requests(f *File) []request {
 var sourceExtensions = []string{".js", ".mjs", ".cjs", ".ts", ".mts", ".cts", ".json"}
 
 func (p *packer) addImport(resolve resolver, importer int, r request) error {
-	if p.builtin(r.specifier) {
+	if p.addClientImport(importer, r.specifier) || p.builtin(r.specifier) {
 		return nil
 	}
 	found := resolve(r.specifier, api.ResolveOptions{Importer: p.paths[importer], ResolveDir: filepath.Dir(p.paths[importer]), Kind: r.kind})

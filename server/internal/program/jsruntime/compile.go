@@ -25,9 +25,10 @@ type compiled struct {
 	outline func(*process) *outline.Outline // if set, it is printed and nothing runs
 
 	positions
-	text      string        // the source of the user's own files, as written
-	redlock   func() string // the version that "redlock" means unless a copy is installed
-	callsWork bool          // the user's files use work() or enter() from the lockstep module
+	text      string         // the source of the user's own files, as written
+	redlock   func() string  // the version that "redlock" means unless a copy is installed
+	project   *bundle.Bundle // says which versions of the Redis clients the program uses
+	callsWork bool           // the user's files use work() or enter() from the lockstep module
 
 	missing       []string // the imported modules that Lockstep lacks
 	brokenAliases []string // see [bundle.Bundle]
@@ -57,7 +58,7 @@ func compileProgram(program string) (*compiled, error) {
 func compileFiles(files *bundle.Bundle, text string, driven *bundle.Driven) (*compiled, error) {
 	redlock := sync.OnceValue(func() string { return chooseRedlock(text) })
 	if len(files.Files) == 1 && !files.DefineFields && !bundle.HasTypeArguments(files.Files[0].Source) {
-		code := &compiled{text: text, redlock: redlock, brokenAliases: files.BrokenAliases, positions: unmappedPositions()}
+		code := &compiled{text: text, redlock: redlock, project: files, brokenAliases: files.BrokenAliases, positions: unmappedPositions()}
 		if code.addDriver(driven); code.compile(bundle.Normalize(files.Files[0].Source)) == nil {
 			return code, nil
 		}
@@ -66,7 +67,7 @@ func compileFiles(files *bundle.Bundle, text string, driven *bundle.Driven) (*co
 	if err != nil {
 		return nil, err
 	}
-	code := &compiled{text: text, redlock: redlock, brokenAliases: files.BrokenAliases}
+	code := &compiled{text: text, redlock: redlock, project: files, brokenAliases: files.BrokenAliases}
 	if code.positions, err = mappedPositions(files, output); err != nil {
 		return nil, err
 	}

@@ -74,6 +74,7 @@ func (p *process) hostModule() *sobek.Object {
 		{"clearTimer", p.timers.remove},
 		{"keepAlive", func(busy sobek.Value) { p.keepAlive = append(p.keepAlive, busy) }},
 
+		{"client", p.clientNamed},
 		{"resolve", p.resolve},
 		{"slots", p.slots},
 		{"dial", p.dial},

@@ -117,10 +117,7 @@ func (p *process) moduleFile(name string) (string, error) {
 	if slices.Contains(p.code.brokenAliases, name) {
 		return "", fmt.Errorf("cannot find the file %q; check its spelling and the paths option in tsconfig.json", name)
 	}
-	if name == "redlock" {
-		name = p.code.redlock()
-	}
-	return p.engine.moduleFile(name)
+	return p.engine.moduleFile(p.code.versioned(name))
 }
 
 // placeholder returns a stand-in for something that Lockstep lacks, which ends the process

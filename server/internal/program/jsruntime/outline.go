@@ -22,7 +22,7 @@ func compileOutline(files *bundle.Bundle) (*compiled, error) {
 	if err != nil {
 		return nil, err
 	}
-	code := &compiled{positions: unmappedPositions()}
+	code := &compiled{project: files, positions: unmappedPositions()}
 	if whole.callsWork {
 		code.outline = func(*process) *outline.Outline { return &outline.Outline{CallsWork: true} }
 		return code, nil
@@ -55,7 +55,7 @@ func compileOutline(files *bundle.Bundle) (*compiled, error) {
 			HasModule: func(specifier string) bool {
 				_, imported := entry.Files[0].Imports[specifier]
 				_, required := entry.Files[0].Requires[specifier]
-				_, err := p.engine.moduleFile(specifier)
+				_, err := p.engine.moduleFile(whole.versioned(specifier))
 				return imported || required || !bundle.IsPath(specifier) && (err == nil || specifier == "redlock")
 			},
 		})

@@ -34,15 +34,13 @@ var libraries = map[string]string{
 	"redis-semaphore":         npmDir + "redis-semaphore/lib/index.js",
 	"redlock":                 redlockFile,
 	"redlock@4":               redlock4File,
+	"redlock@5":               redlockFile,
 	"simple-redis-mutex":      npmDir + "simple-redis-mutex/dist/index.js",
 }
 
 // builtins are the modules that a program gets even if it has a copy installed.
 var builtins = map[string]string{
-	"lockstep":      "lib/lockstep.cjs",
-	"redis":         "lib/redis.cjs",
-	"@redis/client": "lib/redis.cjs",
-	"ioredis":       "lib/ioredis.cjs",
+	"lockstep": "lib/lockstep.cjs",
 
 	"assert":          "lib/assert.cjs",
 	"assert/strict":   "lib/assert_strict.cjs",
@@ -94,7 +92,10 @@ func builtinFile(name string) string {
 	if strings.HasPrefix(name, "@nestjs/") {
 		return nestFile
 	}
-	return builtins[strings.TrimPrefix(name, "node:")]
+	if file := builtins[strings.TrimPrefix(name, "node:")]; file != "" {
+		return file
+	}
+	return clientFile(name)
 }
 
 // AlwaysBuiltin reports whether the runtime provides a module, or its placeholder, even

@@ -10,18 +10,20 @@ const inertValues = new WeakSet();
 /**
  * Returns a client that is connecting. Its own connect() does nothing more.
  * On a Redis Cluster, it is a cluster client unless a node is given.
- * @param {"ioredis" | "redis"} name @param {string} [node]
+ * @param {string} name A client package, with or without its major version, as in "redis@4". @param {string} [node]
  */
 function connect(name, node) {
-  if (name !== "ioredis" && name !== "redis") throw new TypeError(`expected "ioredis" or "redis", not ${name}`);
+  const found = host.client(String(name));
+  if (!found) throw new TypeError(`expected a Redis client such as "ioredis", "redis", "redis@4" or "@upstash/redis", not ${name}`);
   /** @type {any} */
-  const library = name === "ioredis" ? require("./ioredis.cjs") : require("./redis.cjs");
+  const library = require(found.module);
   const url = `redis://${node ?? host.nodes[0]}`;
+  const ioredis = found.style === "ioredis";
   let client;
-  if (host.shards > 0 && !node) client = name === "ioredis" ? new library.Cluster(host.nodes) : library.createCluster({ rootNodes: [{ url }] });
-  else client = name === "ioredis" ? new library(url) : library.createClient({ url });
+  if (host.shards > 0 && !node) client = ioredis ? new library.Cluster(host.nodes) : library.createCluster({ rootNodes: [{ url }] });
+  else client = ioredis ? new library(url) : library.createClient({ url });
   client.on("error", () => {});
-  const connected = name === "ioredis" ? new Promise((resolve) => client.once("ready", resolve)) : client.connect().catch(() => {});
+  const connected = ioredis ? new Promise((resolve) => client.once("ready", resolve)) : client.connect().catch(() => {});
   connecting.push(connected);
   client.connect = () => connected.then(() => client);
   return client;

@@ -40,6 +40,8 @@ export interface SocketHandler {
   /** Converts an error reply. */
   error(message: string): Error;
 }
+/** Finds a Redis client by any of its names. module is NAME@MAJOR, and style is a bundle.Style. */
+export function client(name: string): { module: string; style: string } | null;
 export function resolve(host: string, port: number, sentinel: boolean): string;
 /** The hash slot of each key of a command. */
 export function slots(args: string[]): number[];

@@ -1,0 +1,55 @@
+package jsruntime
+
+import (
+	"strings"
+
+	"lockstep/server/internal/program/bundle"
+)
+
+// clientFiles implement the Redis clients, by package or by NAME@MAJOR.
+var clientFiles = map[string]string{
+	"ioredis":  "lib/ioredis.cjs",
+	"iovalkey": "lib/ioredis.cjs",
+	"redis":    "lib/redis.cjs",
+}
+
+// withoutProject resolves names as a pasted program does.
+var withoutProject bundle.Bundle
+
+// clientFile returns the file of a Redis client, or "" if the specifier names none.
+func clientFile(specifier string) string {
+	client, ok := withoutProject.Client(specifier)
+	if !ok {
+		return ""
+	}
+	if client = client.Played(); client.Package == "@redis/client" {
+		client.Package = "redis"
+	}
+	if file, ok := clientFiles[client.String()]; ok {
+		return file
+	}
+	return clientFiles[client.Package]
+}
+
+// versioned adds the version that the program uses to the name of a Redis client or of redlock.
+func (c *compiled) versioned(specifier string) string {
+	if client, ok := c.project.Client(specifier); ok {
+		return client.String()
+	}
+	if target := c.project.Aliases[specifier]; strings.HasPrefix(target, "redlock@") {
+		return target
+	}
+	if specifier == "redlock" {
+		return c.redlock()
+	}
+	return specifier
+}
+
+// clientNamed implements host.client.
+func (p *process) clientNamed(name string) any {
+	client, ok := p.code.project.Client(name)
+	if !ok {
+		return nil
+	}
+	return p.object(member{"module", client.String()}, member{"style", string(client.Style())})
+}

@@ -1,0 +1,141 @@
+package manifest
+
+import (
+	"cmp"
+	"encoding/json"
+	"path"
+	"path/filepath"
+	"regexp"
+	"slices"
+	"strings"
+)
+
+// lockfiles return the exact version that a lockfile has for a requirement, or "". member is
+// the path from the lockfile's folder to the package that declares it. Only npm's is parsed
+// whole: the others have one fact a line, and can be megabytes of YAML.
+var lockfiles = []struct {
+	name    string
+	version func(text, member string, q requirement) string
+}{
+	{"pnpm-lock.yaml", pnpmVersion},
+	{"yarn.lock", yarnVersion},
+	{"bun.lock", bunVersion},
+	{"npm-shrinkwrap.json", npmVersion},
+	{"package-lock.json", npmVersion},
+}
+
+// locked returns the major version in the folder's lockfile.
+func (f *folder) locked(q requirement) (int, bool) {
+	member := "."
+	if q.owner != nil {
+		if relative, err := filepath.Rel(f.path, q.owner.path); err == nil && filepath.IsLocal(relative) {
+			member = filepath.ToSlash(relative)
+		}
+	}
+	for _, lockfile := range lockfiles {
+		if text := readFile(filepath.Join(f.path, lockfile.name), maxLockfileBytes); strings.Contains(text, q.name) {
+			version := lockfile.version(text, member, q)
+			version, _, _ = strings.Cut(version, "(") // pnpm appends peer dependencies
+			if major, ok := leadingNumber(version[strings.LastIndexAny(version, "@/")+1:]); ok {
+				return major, true
+			}
+		}
+	}
+	return 0, false
+}
+
+func npmVersion(text, member string, q requirement) string {
+	var lockfile struct {
+		Packages, Dependencies map[string]struct{ Version string }
+	}
+	if json.Unmarshal([]byte(text), &lockfile) != nil {
+		return ""
+	}
+	for ; member != "."; member = path.Dir(member) {
+		if nested, ok := lockfile.Packages[member+"/node_modules/"+q.name]; ok {
+			return nested.Version
+		}
+	}
+	return cmp.Or(lockfile.Packages["node_modules/"+q.name].Version, lockfile.Dependencies[q.name].Version)
+}
+
+// bunVersion reads lines such as "redis": ["redis@4.7.0", …]. A member's own copy has its name as a prefix.
+func bunVersion(text, _ string, q requirement) string {
+	keys := []string{q.name}
+	if q.owner != nil {
+		keys = []string{q.owner.name + "/" + q.name, q.name}
+	}
+	for _, key := range keys {
+		if _, rest, ok := strings.Cut(text, `"`+key+`": ["`); ok {
+			version, _, _ := strings.Cut(rest, `"`)
+			return version
+		}
+	}
+	return ""
+}
+
+func unquote(text string) string { return strings.Trim(text, " \r\n\"'") }
+
+// yarnVersion reads entries that start with the ranges that they satisfy, as in redis@^4.0.0, redis@*:
+func yarnVersion(text, _ string, q requirement) string {
+	var versions, ranges []string
+	for line := range strings.Lines(text) {
+		if line[0] != ' ' {
+			ranges = nil
+			for pattern := range strings.SplitSeq(strings.TrimRight(line, ":\r\n"), ", ") {
+				if written, ok := strings.CutPrefix(unquote(pattern), q.name+"@"); ok {
+					ranges = append(ranges, strings.TrimPrefix(written, "npm:"))
+				}
+			}
+		} else if version, ok := strings.CutPrefix(line, "  version"); ok && ranges != nil {
+			version = unquote(strings.TrimPrefix(version, ":"))
+			if slices.Contains(ranges, strings.TrimPrefix(q.written, "npm:")) || slices.Contains(ranges, q.versions) {
+				return version
+			}
+			versions = append(versions, version)
+		}
+	}
+	return highestVersion(versions)
+}
+
+var pnpmPackage = regexp.MustCompile(`^/?(@?[^@]+)[@/](\d+\.\d+\.\d+)`)
+
+// pnpmVersion looks among the member's dependencies, and then among all packages.
+func pnpmVersion(text, member string, q requirement) string {
+	var versions, keys []string
+	for line := range strings.Lines(text) {
+		content := strings.TrimLeft(line, " ")
+		depth := (len(line) - len(content)) / 2
+		key, value, ok := strings.Cut(content, ":")
+		if !ok || depth > len(keys) {
+			continue
+		}
+		keys = append(keys[:depth], unquote(key))
+		below := keys
+		switch {
+		case keys[0] == "packages" && depth == 1 && strings.Contains(key, q.name):
+			if match := pnpmPackage.FindStringSubmatch(keys[1]); match != nil && match[1] == q.name {
+				versions = append(versions, match[2])
+			}
+		case keys[0] == "importers" && depth > 1 && keys[1] == member:
+			below = keys[2:]
+		}
+		if len(below) > 1 && strings.HasSuffix(below[0], "ependencies") && below[1] == q.name && unquote(value) != "" && (len(below) == 2 || below[2] == "version") {
+			version, _, _ := strings.Cut(unquote(value), "_") // how version 5 appends peer dependencies
+			return version
+		}
+	}
+	return highestVersion(versions)
+}
+
+// highestVersion chooses among the copies of a package that only other packages depend on.
+func highestVersion(versions []string) string {
+	if len(versions) == 0 {
+		return ""
+	}
+	return slices.MaxFunc(versions, func(a, b string) int {
+		first, _ := leadingNumber(a)
+		second, _ := leadingNumber(b)
+		return first - second
+	})
+}
