@@ -16,6 +16,19 @@ const (
 	NoteConnect     = "connect" // it never connected its node-redis client
 )
 
+// The kinds of a [Note] about what a run assumes in place of the program's surroundings.
+const (
+	NoteUnset    = "unset"    // the program read the environment variable Subject, which is not set
+	NoteReplaced = "replaced" // a stand-in replaces the module Subject or a part of it; Call says why
+	NoteSkipped  = "skipped"  // the program called the stand-in Subject, which did nothing
+	NoteDefault  = "default"  // the value of the stand-in Subject was assumed to be Call
+)
+
+// Assumed reports whether the note is about an unset variable or a stand-in.
+func (n Note) Assumed() bool {
+	return n.Kind == NoteUnset || n.Kind == NoteReplaced || n.Kind == NoteSkipped || n.Kind == NoteDefault
+}
+
 // Note is Lockstep's remark about a line, usually that a Redis client dropped or garbled part
 // of a call, as the real package does.
 type Note struct {

@@ -11,6 +11,9 @@ func (p *Program) Note(note trace.Note) {
 	count := 0
 	for i := range p.w.events {
 		if e := &p.w.events[i]; e.Kind == trace.Log && e.What == trace.LevelNote {
+			if earlier, _ := e.Note(); earlier.Assumed() {
+				continue
+			}
 			if count++; count == maxNotes || e.File == p.env.a.file && e.Line == p.env.a.line && sameTopic(e, note) {
 				return
 			}

@@ -23,6 +23,11 @@ func (p *Program) Options() ProcessOptions { return p.env.a.p.client.Process }
 
 // TimerFired records that a timer set for d, at the current line, is about to run.
 func (p *Program) TimerFired(d trace.Duration) {
-	note := trace.Note{Kind: trace.NoteTimer, Subject: d.String()}
+	p.Record(trace.Note{Kind: trace.NoteTimer, Subject: d.String()})
+}
+
+// Record adds a note at the current line. Unlike [Program.Note], it never drops one, so the
+// caller must limit their number.
+func (p *Program) Record(note trace.Note) {
 	p.report(trace.Event{Kind: trace.Log, What: trace.LevelNote, Detail: note.String()})
 }

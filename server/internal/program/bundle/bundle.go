@@ -36,9 +36,23 @@ type Bundle struct {
 	Aliases         map[string]string `json:"aliases,omitempty"`
 	ImportedClients []string          `json:"importedClients,omitempty"`
 
+	// Production marks a check. NODE_ENV is then "production", variables such as REDIS_HOST lead
+	// to the simulated nodes, and what cannot be loaded gets a stand-in.
+	Production bool `json:"production,omitempty"`
+
+	// Env holds environment variables, which override the runtime's own.
+	Env map[string]string `json:"env,omitempty"`
+
+	// Partial says that [Pack] kept only the files that the entry's code can reach. The others
+	// get stand-ins, as in a check.
+	Partial bool `json:"partial,omitempty"`
+
 	// Outline asks for a run that describes the program instead of running it.
 	Outline bool `json:"outline,omitempty"`
 }
+
+// UsesStandIns reports whether a module that is missing or fails to load gets a stand-in.
+func (b *Bundle) UsesStandIns() bool { return b.Production || b.Partial }
 
 // File is one module.
 type File struct {
@@ -55,8 +69,25 @@ type File struct {
 	Imports  map[string]int `json:"imports,omitempty"`
 	Requires map[string]int `json:"requires,omitempty"`
 
+	Injections []Injection `json:"injections,omitempty"`
+
 	// Aliases maps a specifier to NAME@MAJOR, if the file's package has another version than the entry's.
 	Aliases map[string]string `json:"aliases,omitempty"`
+}
+
+// Injection is a constructor parameter, or a decorated property, that a framework would fill in.
+type Injection struct {
+	Class    string `json:"class"`
+	Param    int    `json:"param"` // -1 for a property
+	Property string `json:"property,omitempty"`
+	Type     string `json:"type,omitempty"`  // the first name in its type annotation
+	Token    string `json:"token,omitempty"` // the names and strings in its decorators
+
+	// Specifier and Export say where Type is imported from. They are "" if it is not imported.
+	Specifier string `json:"specifier,omitempty"`
+	Export    string `json:"export,omitempty"`
+
+	Real bool `json:"real,omitempty"` // Type is a class in the bundle
 }
 
 // Library reports whether the file belongs to an installed package.

@@ -1,6 +1,7 @@
 package bundle
 
 import (
+	"reflect"
 	"regexp"
 	"slices"
 	"strings"
@@ -22,8 +23,7 @@ const (
 
 // Program returns the bundle as a program parameter.
 func (b *Bundle) Program() string {
-	if source := b.Files[0].Source; len(b.Files) == 1 && len(source) <= run.MaxProgram && !b.LegacyDecorators && !b.DefineFields && !b.Outline && b.BrokenAliases == nil &&
-		b.Clients == nil && b.Aliases == nil {
+	if source := b.Files[0].Source; len(b.Files) == 1 && len(source) <= run.MaxProgram && reflect.DeepEqual(*b, Bundle{Files: b.Files}) {
 		return source
 	}
 	return b.encode()

@@ -83,6 +83,8 @@ func (p *process) hostModule() *sobek.Object {
 		{"note", p.note},
 		{"createdNodeRedis", func() { p.nodeRedisLine = cmp.Or(p.nodeRedisLine, p.lines.current()) }},
 		{"connectedNodeRedis", func() { p.connected = true }},
+		{"environment", p.environment},
+		{"impliedVariable", p.impliedVariable},
 		{"readUnset", p.readUnset},
 		{"lazyObject", p.newLazyObject},
 

@@ -22,15 +22,18 @@ func (p *process) noteUnconnected() {
 	}
 }
 
-// The most unset environment variables that a process records, and that a note names.
-const maxUnset, maxUnsetShown = 64, 3
+// maxAssumptions is the most notes of one kind that [process.assume] records.
+const maxAssumptions = 100
 
-var variableName = regexp.MustCompile(`^[A-Z][A-Z0-9_]{1,63}$`)
-
-// readUnset records that the program read an environment variable that is not set.
-func (p *process) readUnset(name string) {
-	if len(p.unsetVariables) < maxUnset && !slices.Contains(p.unsetVariables, name) && variableName.MatchString(name) {
-		p.unsetVariables = append(p.unsetVariables, name)
+// assume records what the run assumes about the program's surroundings, once for each subject.
+func (p *process) assume(kind, subject, detail string) {
+	if p.assumed == nil {
+		p.assumed = make(map[string][]string)
+	}
+	if subjects := p.assumed[kind]; !p.exited && len(subjects) < maxAssumptions && !slices.Contains(subjects, subject) {
+		defer p.resume()
+		p.assumed[kind] = append(subjects, subject)
+		p.here().Record(trace.Note{Kind: kind, Subject: subject, Call: detail})
 	}
 }
 

@@ -46,6 +46,8 @@ type process struct {
 	quiet  quietPeriod
 	server server
 
+	assumed map[string][]string // by kind: the subjects of the notes from assume
+
 	unsetVariables []string // unset variables read from process.env, latest last
 	nodeRedisLine  int      // where it first created a node-redis client
 	connected      bool     // the program has called connect() on a node-redis client

@@ -56,6 +56,9 @@ export function note(kind: string, client: string, call: string, subject: string
 export function createdNodeRedis(): void;
 export function connectedNodeRedis(): void;
 export function readUnset(variable: string): void;
+/** The variables that process.env lists, and the value of one that it does not, or "". */
+export function environment(): Record<string, string>;
+export function impliedVariable(name: string): string;
 
 /** Sections of one task are nested. The first task is 0, and overlapping ones count from 2. */
 export function enter(task: number, fence: number): void;

@@ -1,7 +1,6 @@
 const host = require("./host");
 const EventEmitter = require("./events.cjs");
 
-const urls = host.nodes.map((node) => `redis://${node}:6379`);
 const nanoseconds = () => Math.round(host.now() * 1e6);
 
 function hrtime(since = [0, 0]) {
@@ -15,15 +14,13 @@ const stream = (level) => ({ write: (text = "") => host.log(level, String(text).
 
 const process = Object.assign(new EventEmitter(), {
   argv: ["node", "/program.js"],
-  env: new Proxy(
-    { REDIS_URL: urls[0], REDIS_URLS: urls.join(",") },
-    {
-      get(variables, name) {
-        if (typeof name === "string" && !(name in variables)) host.readUnset(name);
-        return Reflect.get(variables, name);
-      },
+  env: new Proxy(host.environment(), {
+    has: (variables, name) => name in variables || (typeof name === "string" && host.impliedVariable(name) !== ""),
+    get(variables, name) {
+      if (typeof name !== "string" || name in variables) return Reflect.get(variables, name);
+      return host.impliedVariable(name) || void host.readUnset(name);
     },
-  ),
+  }),
   pid: host.pid || [...host.id].reduce((sum, letter) => (sum * 131 + letter.charCodeAt(0)) % 4194301, 7),
   platform: "linux",
   version: "v20.0.0",
