@@ -1,46 +1,40 @@
 package cli
 
 import (
-	"errors"
-	"io/fs"
-	"runtime"
+	"os"
+	"regexp"
+	"slices"
 	"strings"
 
 	"lockstep/lessons"
-	"lockstep/server/internal/checking/explore"
 	"lockstep/server/internal/checking/lockcheck"
-	"lockstep/server/internal/checking/lockcheck/output"
-	"lockstep/server/internal/editions"
-	"lockstep/server/internal/program"
-	"lockstep/server/internal/program/driver"
-	"lockstep/sim/run"
-	"lockstep/sim/scenario"
+	"lockstep/server/internal/program/bundle"
 	"lockstep/sim/strictyaml"
 )
 
 type checkCommand struct {
-	Files   []string `arg:"" name:"file" help:"JavaScript or TypeScript files, each with one lock."`
-	Allow   []string `placeholder:"ID" help:"Report this requirement's finding without failing. Repeatable."`
-	Format  string   `placeholder:"text|json|sarif" default:"text" help:"Print an explanation, one JSON object per file, or a SARIF log."`
-	Permits *int     `placeholder:"N" help:"Judge a semaphore that admits N clients at once."`
-	Web     bool     `help:"Also serve the replays on this computer."`
-	Lang    string   `placeholder:"en|ms|zh" default:"en" help:"Language of the messages."`
+	Files []string `arg:"" name:"path" help:"Folders to search for locks, or JavaScript or TypeScript files."`
 
+	Allow       []string `placeholder:"ID" help:"Report this requirement's findings without failing. Repeatable."`
+	Strict      bool     `help:"Also fail if anything was not checked."`
+	Exclude     []string `placeholder:"PATTERN" sep:"none" help:"Skip what matches in a folder, as in .gitignore. Repeatable."`
+	Format      string   `placeholder:"text|json|sarif" default:"text" help:"Print an explanation, one JSON object per file, or a SARIF log."`
+	OmitAllowed bool     `help:"Leave allowed findings out of the SARIF log, because GitHub would show them."`
+	Verbose     bool     `short:"v" help:"Also print drivers, links and every limit of the lock."`
+	Web         bool     `help:"Also serve the replays on this computer."`
+	Lang        string   `placeholder:"en|ms|zh" default:"en" help:"Language of the messages."`
+
+	Client     string   `placeholder:"PACKAGE[@MAJOR]" help:"The Redis client that the lock is given, such as ioredis or redis@4."`
+	Env        []string `placeholder:"NAME=VALUE" sep:"none" help:"Set an environment variable for the lock. Repeatable."`
+	Acquire    string   `placeholder:"FUNCTION" help:"The function that acquires the lock."`
+	Release    string   `placeholder:"FUNCTION" help:"The function that releases the lock."`
+	Permits    *int     `placeholder:"N" help:"Judge a semaphore that admits N clients at once."`
 	driverFlag `embed:""`
 }
 
 // Help adds to lockstep check --help.
 func (c *checkCommand) Help() string {
-	return "Exits with 1 if a lock has an error, 0 if there are only warnings or no findings, and 2 if the input is invalid or a lock could not be run."
-}
-
-// checkedFile is the outcome of checking one file: a report or an error.
-type checkedFile struct {
-	name       string
-	driverFile string         // the value of --driver
-	driven     *driver.Result // nil if reading the file or preparing its driver failed
-	report     *lockcheck.Report
-	err        error
+	return "Exits with 1 if a lock has an error, 0 if there are only warnings or no findings, and 2 if the input is invalid, a lock could not be run, or no lock was found."
 }
 
 // Run checks each file, even after one that cannot be run, and prints the results.
@@ -53,22 +47,11 @@ func (c *checkCommand) Run(env *environment) error {
 	if err != nil {
 		return err
 	}
-	library, ok := editions.OpenBuiltin(lockcheck.Scenario)
-	if !ok {
-		return errors.New("the built-in scenario for checks is missing")
-	}
-	editions.Attach(library)
-	files, err := c.checkFiles(env, library)
+	checked, err := c.checkFiles(env, phrases)
 	if err != nil {
 		return err
 	}
-	printer := &checkPrinter{command: c, files: files, builder: output.Builder{Phrases: phrases, Allowed: allowed}}
-	printer.build(func(r run.Run) string {
-		if link := library.Link(&r); isLink(link) {
-			return link
-		}
-		return ""
-	})
+	printer := newCheckPrinter(c, env, phrases, allowed, checked)
 	if c.Web && printer.hasReplays() {
 		err = serveLocally(env, printer)
 	} else {
@@ -88,6 +71,15 @@ func (c *checkCommand) validate() (allowed []lockcheck.ID, err error) {
 		return nil, usagef("--permits: %d is not from 1 to %d; check a larger semaphore with a lower limit", *c.Permits, lockcheck.MaxPermits)
 	case c.Web && c.Format != "text":
 		return nil, usagef("--web shows the replays in a browser and cannot be combined with --format %s", c.Format)
+	case c.OmitAllowed && c.Format != "sarif":
+		return nil, usagef("--omit-allowed applies only to --format sarif")
+	case c.Client != "" && !slices.Contains(bundle.ClientNames, c.Client):
+		return nil, usagef("--client: unknown client %q; use one of %s", c.Client, strings.Join(bundle.ClientNames, ", "))
+	case c.Driver != "" && c.Acquire+c.Release != "":
+		return nil, usagef("--driver already says which functions to call; omit it, or --acquire and --release")
+	}
+	if err := c.validateFolders(); err != nil {
+		return nil, err
 	}
 	for _, name := range c.Allow {
 		id := lockcheck.ID(strings.TrimSpace(name))
@@ -100,55 +92,49 @@ func (c *checkCommand) validate() (allowed []lockcheck.ID, err error) {
 		}
 		allowed = append(allowed, id)
 	}
-	if _, err := c.readDriver(); err != nil {
-		return nil, err
-	}
 	return allowed, checkLang(c.Lang)
 }
 
-func (c *checkCommand) checkFiles(env *environment, library *scenario.Library) ([]checkedFile, error) {
-	options := lockcheck.Options{Workers: min(runtime.GOMAXPROCS(0), maxProgramWorkers)}
-	if c.Permits != nil {
-		options.Permits = *c.Permits
+// validateFolders refuses the flags that describe one lock if a folder is given, and those that
+// need a folder if none is.
+func (c *checkCommand) validateFolders() error {
+	i := slices.IndexFunc(c.Files, isFolder)
+	if i < 0 {
+		if c.Exclude != nil {
+			return usagef("--exclude applies only to folders; a file that you name is always checked")
+		}
+		return nil
 	}
-	workers := program.NewPool(options.Workers)
-	defer workers.Close()
-	library.SetProgramRunner(workers)
-	pool := explore.NewPool(library, options.Workers)
-	defer pool.Close()
-	files := make([]checkedFile, len(c.Files))
-	for i, name := range c.Files {
-		files[i] = c.checkFile(env, name, options, pool)
-		if err := env.ctx.Err(); err != nil {
-			return nil, err
+	for _, flag := range []struct {
+		name string
+		set  bool
+	}{{"--driver", c.Driver != ""}, {"--acquire", c.Acquire != ""}, {"--release", c.Release != ""}, {"--permits", c.Permits != nil}} {
+		if flag.set {
+			return usagef("%s describes one lock, but %s is a folder; name the lock's file instead", flag.name, escape(c.Files[i]))
 		}
 	}
-	return files, nil
+	return nil
 }
 
-func (c *checkCommand) checkFile(env *environment, name string, options lockcheck.Options, player lockcheck.Player) checkedFile {
-	f := checkedFile{name: name, driverFile: c.Driver}
-	var source string
-	if source, f.err = readLockFile(name); f.err != nil {
-		return f
-	}
-	if f.driven, f.err = c.drive(env, source, options.Permits); f.err != nil {
-		return f
-	}
-	options.NoRelease, options.ReadSide = f.driven.NoRelease, f.driven.ReadSide
-	f.report, f.err = lockcheck.Check(env.ctx, f.driven.Program, options, player)
-	return f
+func isFolder(name string) bool {
+	info, err := os.Stat(name)
+	return err == nil && info.IsDir()
 }
 
-func readLockFile(name string) (string, error) {
-	if !isProgramFile(name) {
-		return "", errors.New("expected a JavaScript or TypeScript file: .js, .mjs, .cjs, .ts, .mts or .cts")
+var variableName = regexp.MustCompile(`^[A-Za-z_]\w*$`)
+
+// variables returns the values of --env. Its errors quote no value, which may be a secret.
+func (c *checkCommand) variables() (map[string]string, error) {
+	if c.Env == nil {
+		return nil, nil
 	}
-	source, err := packProgram(name)
-	if errors.Is(err, fs.ErrNotExist) {
-		err = errors.New("no such file")
-	} else if failed, ok := errors.AsType[*fs.PathError](err); ok {
-		err = failed.Err // the caller names the file
+	variables := map[string]string{}
+	for _, setting := range c.Env {
+		name, value, ok := strings.Cut(setting, "=")
+		if !ok || !variableName.MatchString(name) {
+			return nil, usagef("--env: expected NAME=VALUE, such as --env LOCK_TTL=30; the name has only letters, digits and _")
+		}
+		variables[name] = value
 	}
-	return source, err
+	return variables, nil
 }

@@ -3,57 +3,97 @@ package cli
 import (
 	"cmp"
 	"encoding/json"
-	"errors"
 	"fmt"
 	"io"
 	"path"
 	"path/filepath"
 	"slices"
 	"strings"
+	"sync"
 
 	"lockstep/lessons"
 	"lockstep/server/internal/checking/lockcheck"
 	"lockstep/server/internal/checking/lockcheck/output"
+	"lockstep/server/internal/checking/lockfinder"
+	"lockstep/server/internal/program/bundle"
 	"lockstep/server/internal/program/driver"
 	"lockstep/server/lesson"
 	"lockstep/sim/run"
 	"lockstep/sim/scenario"
 	"lockstep/sim/trace"
+	"lockstep/web/phrase"
 )
 
 // checkPrinter writes the results of lockstep check.
 type checkPrinter struct {
+	*checkedFiles
 	command *checkCommand
-	files   []checkedFile
+	color   bool
 	builder output.Builder
 	results []*output.Result
 }
+
+func newCheckPrinter(c *checkCommand, env *environment, phrases phrase.Catalog, allowed []lockcheck.ID, checked *checkedFiles) *checkPrinter {
+	p := &checkPrinter{checkedFiles: checked, command: c, color: env.color, builder: output.Builder{Phrases: phrases, Allowed: allowed}}
+	p.build(func(r run.Run) string {
+		if p.private() || c.Format == "text" && !c.Verbose {
+			return ""
+		}
+		if link := checked.library.Link(&r); isLink(link) {
+			return link
+		}
+		return ""
+	})
+	return p
+}
+
+// private reports whether the programs contain values that must stay out of links and SARIF.
+func (p *checkPrinter) private() bool { return p.command.Env != nil }
 
 // build creates the localized results. The link function supplies each replay's link.
 func (p *checkPrinter) build(link func(run.Run) string) {
 	p.results = nil
 	p.builder.Link = func(r lockcheck.Replay) string { return link(r.Run) }
 	for _, f := range p.files {
-		p.builder.Locate = f.locate
+		p.builder.Locate = func(at lockcheck.Position) output.Position { return p.locate(f, at) }
+		p.builder.Lines = sourceLines(f.program)
 		result := output.Empty(f.name)
-		if f.driven != nil && f.driven.Source != "" {
-			result.Driver = &output.Driver{Source: f.driven.Source, Assumptions: []string{}}
-			for _, assumption := range f.driven.Assumptions {
-				result.Driver.Assumptions = append(result.Driver.Assumptions, assumption.In(p.builder.Phrases))
-			}
-		}
+		result.Found = f.found
 		if f.err == nil {
-			p.builder.AddReport(result, f.report)
+			p.builder.AddOutcome(result, f.outcome)
 		} else {
-			p.addError(result, f)
+			if f.outcome != nil {
+				p.builder.AddDrivers(result, f.outcome)
+			}
+			p.builder.AddError(result, f.err)
+			result.Tolerated = f.found && (f.evidence != lockfinder.Definition || f.hasNoLock())
 		}
 		p.results = append(p.results, result)
 	}
+	output.MarkRepeats(p.results)
 }
 
-func (f checkedFile) locate(at lockcheck.Position) output.Position {
+// sourceLines returns a function that gives the lines of a program's files.
+func sourceLines(program string) func(file string) []string {
+	decode := sync.OnceValues(func() (*bundle.Bundle, error) { return bundle.Decode(program) })
+	return func(file string) []string {
+		files, err := decode()
+		if err != nil {
+			return nil
+		}
+		i := slices.IndexFunc(files.Files, func(f bundle.File) bool { return f.Name == cmp.Or(file, trace.ProgramFile) })
+		if i < 0 {
+			return nil
+		}
+		return strings.Split(lineEnds.Replace(files.Files[i].Source), "\n")
+	}
+}
+
+var lineEnds = strings.NewReplacer("\r\n", "\n", "\r", "\n")
+
+func (p *checkPrinter) locate(f *checkedFile, at lockcheck.Position) output.Position {
 	if at.File == driver.File {
-		return output.Position{File: cmp.Or(f.driverFile, path.Base(driver.File)), Line: at.Line}
+		return output.Position{File: cmp.Or(p.command.Driver, path.Base(driver.File)), Line: at.Line}
 	}
 	if trace.IsImportedFile(at.File) {
 		return output.Position{File: filepath.Join(filepath.Dir(f.name), filepath.FromSlash(at.File)), Line: at.Line}
@@ -61,27 +101,17 @@ func (f checkedFile) locate(at lockcheck.Position) output.Position {
 	return output.Position{File: f.name, Line: at.Line}
 }
 
-func (p *checkPrinter) addError(result *output.Result, f checkedFile) {
-	result.Error = &output.Note{Position: output.Position{File: f.name}, Message: f.err.Error()}
-	if failed, ok := errors.AsType[*lockcheck.RunError](f.err); ok {
-		result.Error = &output.Note{Position: f.locate(failed.Position), Message: failed.Reason.In(p.builder.Phrases)}
-		p.builder.AddNotes(result, failed.Notes)
-	} else if refusal, ok := errors.AsType[*driver.Refusal](f.err); ok {
-		result.Error = &output.Note{Position: f.locate(lockcheck.Position{File: refusal.File, Line: refusal.Line}), Message: refusal.Reason.In(p.builder.Phrases)}
-		if refusal.Source != "" {
-			result.Driver = &output.Driver{Source: refusal.Source, Assumptions: []string{}}
-		}
-	} else if refused, ok := errors.AsType[*run.ProgramError](f.err); ok {
-		result.Error = &output.Note{Position: f.locate(lockcheck.Position{File: refused.File, Line: refused.Line}), Message: refused.Message}
-	}
-}
-
 func (p *checkPrinter) hasReplays() bool {
 	return slices.ContainsFunc(p.results, func(r *output.Result) bool { return len(r.Findings)+len(r.Limits) > 0 })
 }
 
 func (p *checkPrinter) register(library *scenario.Library) error {
-	p.build(func(r run.Run) string { return localLink(library, r) })
+	p.build(func(r run.Run) string {
+		if p.private() {
+			return attachedLink(library, r)
+		}
+		return localLink(library, r)
+	})
 	return nil
 }
 
@@ -97,7 +127,8 @@ func (p *checkPrinter) print(out io.Writer, root string) error {
 	switch p.command.Format {
 	case "sarif":
 		encoder.SetIndent("", "  ")
-		return encoder.Encode(output.SARIF(p.builder.Phrases, versionLine(buildCommit), p.results))
+		sarif := output.SARIF{Phrases: p.builder.Phrases, Version: versionLine(buildCommit), OmitAllowed: p.command.OmitAllowed, Private: p.private()}
+		return encoder.Encode(sarif.Log(p.results))
 	case "json":
 		for _, result := range p.results {
 			if err := encoder.Encode(result); err != nil {
@@ -106,42 +137,84 @@ func (p *checkPrinter) print(out io.Writer, root string) error {
 		}
 		return nil
 	}
-	lang := p.command.Lang
-	text := output.Text{Phrases: p.builder.Phrases, Site: root + lang + "/", LessonTitle: func(slug string) string {
-		return lesson.DeclaredTitle(lessons.FS, slug+"."+lang+".md")
-	}}
-	var lines []string
+	text := p.text(root)
+	var blocks []string
 	for _, result := range p.results {
-		block := text.Render(result)
-		if len(lines) > 0 && len(block) > 0 {
-			lines = append(lines, "")
-		}
-		lines = append(lines, block...)
-	}
-	if !p.command.Web && p.hasReplays() {
-		lines = append(lines, p.builder.Phrases.Say("check-output.web-hint"))
-	}
-	for _, line := range lines {
-		if _, err := fmt.Fprintln(out, escape(line)); err != nil {
-			return err
+		if result.Error == nil || result.Found { // otherwise it is the command's error
+			blocks = append(blocks, strings.Join(text.Render(result), "\n"))
 		}
 	}
-	return nil
+	blocks = slices.DeleteFunc(append(blocks, strings.Join(p.closingLines(text), "\n")), func(block string) bool { return block == "" })
+	if len(blocks) == 0 {
+		return nil
+	}
+	_, err := fmt.Fprintln(out, strings.Join(blocks, "\n\n"))
+	return err
 }
 
-// status returns the error that sets the exit status. A file that could not be checked takes
+func (p *checkPrinter) text(root string) output.Text {
+	lang := p.command.Lang
+	return output.Text{
+		Phrases: p.builder.Phrases, Site: root + lang + "/", Escape: escape,
+		Color: p.color, Verbose: p.command.Verbose, Serving: root != "/", Private: p.private(),
+		LessonTitle: func(slug string) string { return lesson.DeclaredTitle(lessons.FS, slug+"."+lang+".md") },
+	}
+}
+
+// closingLines returns the hints that apply, and the totals of several files.
+func (p *checkPrinter) closingLines(text output.Text) (lines []string) {
+	some := func(test func(*output.Result) bool) bool { return slices.ContainsFunc(p.results, test) }
+	if !text.Verbose && !text.Serving && some(func(r *output.Result) bool {
+		return slices.ContainsFunc(r.Findings, func(f output.Finding) bool { return !f.Allowed })
+	}) {
+		lines = append(lines, text.Hint("web-hint"))
+	}
+	if some(func(r *output.Result) bool { return r.Error != nil && r.Found }) {
+		lines = append(lines, text.Hint("refusal-hint"))
+	}
+	if p.command.Strict && some((*output.Result).Incomplete) {
+		lines = append(lines, text.Hint("strict-hint"))
+	}
+	if len(p.results) > 1 || len(p.results) == 1 && p.folders != nil {
+		lines = append(lines, text.Totals(p.results, p.searched))
+	}
+	return lines
+}
+
+// problem says why a file that the user named could not be checked and, in text, how to go on.
+func (p *checkPrinter) problem(r *output.Result) string {
+	lines := []string{escape(r.Error.Position.String() + ": " + r.Error.Message)}
+	if p.command.Format == "text" {
+		text := p.text("/")
+		text.Color = false
+		lines = append(lines, text.Conclusion(r)...)
+	}
+	return strings.Join(lines, "\n")
+}
+
+// status returns the error that sets the exit status. A lock that could not be checked takes
 // precedence over a finding, so that a broken CI job is not mistaken for a broken lock.
 func (p *checkPrinter) status() error {
-	var problems []string
+	var problems, refused []string
 	for _, r := range p.results {
-		if r.Error != nil {
-			problems = append(problems, escape(r.Error.Position.String()+": "+r.Error.Message))
+		switch {
+		case r.Error == nil || r.Tolerated:
+		case r.Found:
+			refused = append(refused, escape(r.File))
+		default:
+			problems = append(problems, p.problem(r))
 		}
+	}
+	if refused != nil {
+		problems = append(problems, "could not check the lock in "+strings.Join(refused, ", "))
 	}
 	switch {
 	case problems != nil:
 		return usagef("%s", strings.Join(problems, "\nlockstep: "))
-	case slices.ContainsFunc(p.results, (*output.Result).Fails):
+	case !slices.ContainsFunc(p.results, func(r *output.Result) bool { return r.Error == nil }):
+		return usagef("found no Redis lock to check in %s (JavaScript and TypeScript files searched: %d); name the lock's file, or run lockstep new check for another language",
+			escape(strings.Join(p.folders, ", ")), p.searched)
+	case slices.ContainsFunc(p.results, (*output.Result).Fails), p.command.Strict && slices.ContainsFunc(p.results, (*output.Result).Incomplete):
 		return errFailureFound
 	}
 	return nil

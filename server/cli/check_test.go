@@ -3,7 +3,6 @@ package cli
 import (
 	"context"
 	"encoding/json"
-	"fmt"
 	"html"
 	"io"
 	"net/http"
@@ -26,7 +25,7 @@ const (
 	cleanLock  = checkCases + "c1-token.js"
 )
 
-var allPassed = fmt.Sprint(len(lockcheck.Requirements), " requirements passed")
+const allPassed = " requirements passed, 0 failed, 0 not checked."
 
 // checkOutput runs lockstep check and returns its standard output.
 func checkOutput(t *testing.T, wantStatus int, args ...string) string {
@@ -46,14 +45,14 @@ func TestCheckText(t *testing.T) {
 		status int
 		want   string
 	}{
-		{[]string{cleanLock}, 0, "c1-token.js: " + allPassed + ", 0 failed, 0 not checked."},
-		{[]string{warnedLock}, 0, fmt.Sprint(len(lockcheck.Requirements)-1, " requirements passed, 0 failed, 1 with a warning")},
+		{[]string{cleanLock}, 0, "c1-token.js: 11" + allPassed + " 6 do not apply."},
+		{[]string{warnedLock}, 0, "10 requirements passed, 0 failed, 1 with a warning"},
 		{[]string{cleanLock, buggyLock}, 1, "b02-get-then-del.js:11: error: A deletes B’s lock (owner-only-release)"},
 		{[]string{buggyLock, "--allow", "ttl-bounded,owner-only-release"}, 0, ":11: allowed: "},
-		{[]string{buggyLock, "--allow", "ttl-bounded", "--lang", "zh"}, 1, "课程：安全地释放锁"},
+		{[]string{buggyLock, "--allow", "ttl-bounded", "--lang", "zh", "-v"}, 1, "课程：安全地释放锁"},
 		{[]string{"missing.js", buggyLock}, 2, "(owner-only-release)"},
 		{[]string{"missing.js"}, 2, "lockstep: missing.js: no such file"},
-		{[]string{module}, 1, "does not call work(), so it was checked with this driver:\n    "},
+		{[]string{module, "--verbose"}, 1, "does not call work(), so it was checked with this driver:\n    "},
 		{[]string{module}, 1, "exports-only.js:5: error: A deletes B’s lock"},
 		{[]string{module, "--driver", programFile(t, "import {work} from 'lockstep'\nawait work()")}, 1, ".js:2: error: "},
 		{[]string{module, "--driver", "missing.js"}, 2, "no such file: missing.js"},
@@ -61,6 +60,12 @@ func TestCheckText(t *testing.T) {
 		{[]string{"lock.py"}, 2, "lock.py: expected a JavaScript or TypeScript file"},
 		{[]string{programFile(t, "\nlet = = 1")}, 2, ".js:2: SyntaxError"},
 		{[]string{cleanLock, "--allow", "owner-only-relase"}, 2, "did you mean owner-only-release"},
+		{nil, 2, "run lockstep check . to search"},
+		{[]string{".", "--acquire", "lock"}, 2, "--acquire describes one lock, but . is a folder"},
+		{[]string{cleanLock, "--exclude", "old"}, 2, "--exclude applies only to folders"},
+		{[]string{cleanLock, "--omit-allowed"}, 2, "applies only to --format sarif"},
+		{[]string{cleanLock, "--client", "jedis"}, 2, "use one of "},
+		{[]string{cleanLock, "--env", "TTL"}, 2, "expected NAME=VALUE"},
 		{[]string{cleanLock, "--format", "xml"}, 2, "use text, json or sarif"},
 		{[]string{cleanLock, "--format", "json", "--web"}, 2, "cannot be combined"},
 	} {

@@ -6,7 +6,7 @@
 // names the flag, or the file and line, and says what is expected. It is 1 for any other
 // failure, including an unexpected outcome or a finding of check or explore.
 //
-// Text output never contains terminal control characters, whatever their source. They are
+// Text output contains no terminal control characters except its own colors. All others are
 // escaped, as in \x1b or \u202e.
 package cli
 
@@ -51,7 +51,7 @@ type commands struct {
 	CopyToRedis copyToRedisCommand `cmd:"" help:"Copy the rooms and progress in a data folder to Redis."`
 	Scenarios   scenariosCommand   `cmd:"" help:"List the available scenarios."`
 	Run         runCommand         `cmd:"" help:"Simulate a scenario and print its events and verdict."`
-	Check       checkCommand       `cmd:"" help:"Check the lock in a JavaScript or TypeScript file, and point at its bugs."`
+	Check       checkCommand       `cmd:"" help:"Check the Redis locks in a project or a file, and point at their bugs."`
 	Explore     exploreCommand     `cmd:"" help:"Search for the smallest set of faults that breaks a lock."`
 	Matrix      matrixCommand      `cmd:"" help:"Run every failure scenario against every kind of lock."`
 	New         newCommand         `cmd:"" help:"Create a lesson or a scenario from a starter."`
@@ -66,6 +66,7 @@ type environment struct {
 	ctx    context.Context
 	stdout io.Writer
 	stderr io.Writer
+	color  bool // stdout may be colored
 }
 
 // exitRequest is the panic value that stops kong after --help and --version.
@@ -75,7 +76,7 @@ type exitRequest int
 // ends. It returns the exit status.
 func Run(ctx context.Context, args []string, stdout, stderr io.Writer) (status int) {
 	out := bufio.NewWriter(stdout)
-	err := execute(&environment{ctx, out, stderr}, args)
+	err := execute(&environment{ctx: ctx, stdout: out, stderr: stderr, color: wantsColor(stdout)}, args)
 	if flushErr := out.Flush(); (err == nil || errors.Is(err, errFailureFound)) && flushErr != nil {
 		err = fmt.Errorf("cannot write: %w", flushErr)
 	}
@@ -171,6 +172,8 @@ func rewordParseError(text string) string {
 	switch {
 	case text == `expected "<scenario>"`:
 		return "SCENARIO is missing; run lockstep scenarios for a list"
+	case text == `expected "<path> ..."`:
+		return "PATH is missing; run lockstep check . to search this folder"
 	case strings.HasPrefix(text, "unexpected argument , "):
 		return `unexpected argument ""` // kong would list every command
 	case strings.HasPrefix(text, `expected one of "lesson", `):

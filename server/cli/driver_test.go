@@ -52,7 +52,7 @@ func TestDriverStyles(t *testing.T) {
 			}
 			dir := writeProject(t, map[string]string{name: strings.ReplaceAll(source, "RELEASE", releaseScript)})
 			present := slices.DeleteFunc(slices.Clone(want[1:]), func(text string) bool { return strings.HasPrefix(text, "!") })
-			out := expectOutput(t, []string{"check", filepath.Join(dir, name)}, status, present...)
+			out := expectOutput(t, []string{"check", "--verbose", filepath.Join(dir, name)}, status, present...)
 			for _, text := range want[1:] {
 				if absent, ok := strings.CutPrefix(text, "!"); ok && strings.Contains(out, absent) {
 					t.Errorf("the output has %q:\n%s", absent, out)

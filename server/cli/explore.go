@@ -11,9 +11,6 @@ import (
 	"runtime/debug"
 	"strconv"
 	"strings"
-	"time"
-
-	"github.com/mattn/go-isatty"
 
 	"lockstep/server/internal/checking/explore"
 	"lockstep/server/internal/program"
@@ -216,25 +213,3 @@ func (c *exploreCommand) replayCommand(report *exploreReport) string {
 	}
 	return strings.Join(args, " ")
 }
-
-// progressLine rewrites one line of a terminal. It prints nothing to a file or pipe.
-type progressLine struct {
-	terminal io.Writer
-	shown    time.Time
-}
-
-func newProgressLine(w io.Writer) *progressLine {
-	if f, ok := w.(*os.File); !ok || !isatty.IsTerminal(f.Fd()) {
-		w = io.Discard
-	}
-	return &progressLine{terminal: w}
-}
-
-func (p *progressLine) show(text string) {
-	if time.Since(p.shown) >= 100*time.Millisecond {
-		p.shown = time.Now()
-		fmt.Fprint(p.terminal, "\r", escape(text), "\x1b[K")
-	}
-}
-
-func (p *progressLine) clear() { fmt.Fprint(p.terminal, "\r\x1b[K") }

@@ -51,7 +51,7 @@ func TestCheckReadWriteLock(t *testing.T) {
 			if tt.status == 1 {
 				want = append(want, "/lesson/shared-locks")
 			}
-			expectOutput(t, []string{"check", writeLock(t, readWriteLock, tt.edits...)}, tt.status, want...)
+			expectOutput(t, []string{"check", "--verbose", writeLock(t, readWriteLock, tt.edits...)}, tt.status, want...)
 		})
 	}
 }
@@ -66,7 +66,7 @@ export const release = (key, token) => redis.zrem(key, token);
 
 func TestDriverSetsSemaphoreLimit(t *testing.T) {
 	testenv.Long(t)
-	expectOutput(t, []string{"check", writeLock(t, semaphoreModule, "limit", "max"), "--permits", "2"}, 0, "max is the number of permits", allPassed)
+	expectOutput(t, []string{"check", "--verbose", writeLock(t, semaphoreModule, "limit", "max"), "--permits", "2"}, 0, "max is the number of permits", allPassed)
 	expectOutput(t, []string{"run", writeLock(t, semaphoreModule), "--world", "two-permits", "--brief"}, 0, "token, 2)", "at most 2 at once")
 	computed := writeLock(t, semaphoreModule, "export const acquire = (key, token, limit = 6)", "export const create = (capacity) => ({ acquire: (key, token)",
 		"token, limit);", "token, capacity(key)),", "export const release =", "release:", "zrem(key, token);", "zrem(key, token) });")
@@ -84,8 +84,8 @@ export async function withPermit(name, token, fn) {
   }
 }
 `
-	expectOutput(t, []string{"check", writeLock(t, slots), "--permits", "2"}, 1, "’s permit (owner-only-release)", "acquired the same permit")
-	if out := expectOutput(t, []string{"check", writeLock(t, slots), "--permits", "3"}, 0, "admits 2 at once, not 3"); strings.Contains(out, "has no TTL") {
+	expectOutput(t, []string{"check", "--verbose", writeLock(t, slots), "--permits", "2"}, 1, "’s permit (owner-only-release)", "acquired the same permit")
+	if out := expectOutput(t, []string{"check", "--verbose", writeLock(t, slots), "--permits", "3"}, 0, "admits 2 at once, not 3"); strings.Contains(out, "has no TTL") {
 		t.Errorf("the keys have a TTL:\n%s", out)
 	}
 }
@@ -96,7 +96,7 @@ func TestCheckListSemaphore(t *testing.T) {
   if (await redis.brpop(key, 10)) await fn().finally(() => redis.rpush(key, 'free'));
 }
 `
-	expectOutput(t, []string{"check", writeLock(t, refills), "--permits", "2"}, 1, "3 clients work at once, with a limit of 2")
+	expectOutput(t, []string{"check", "--verbose", writeLock(t, refills), "--permits", "2"}, 1, "3 clients work at once, with a limit of 2")
 }
 
 func TestCheckRunOnceModule(t *testing.T) {
@@ -108,9 +108,9 @@ export async function runOnce(job, fn) {
   if (await redis.set(key, '1', 'EX', 86400, 'NX')) await fn();
 }
 `
-	expectOutput(t, []string{"check", writeLock(t, source)}, 0, "runOnce('invoice-42', ", "0 failed")
+	expectOutput(t, []string{"check", "--verbose", writeLock(t, source)}, 0, "runOnce('invoice-42', ", "0 failed")
 	racy := writeLock(t, source, "await redis.set(key, '1', 'EX', 86400, 'NX')", "!await redis.get(key) && await redis.set(key, '1', 'EX', 86400)")
-	expectOutput(t, []string{"check", racy}, 1, "lock.js:5: error: ", "SET on line 5 replaced the key")
+	expectOutput(t, []string{"check", "--verbose", racy}, 1, "lock.js:5: error: ", "SET on line 5 replaced the key")
 }
 
 func TestClusterRefusalsSuggestNoDriver(t *testing.T) {
@@ -124,7 +124,7 @@ export async function withLock(name, fn) {
 		"same hash tag, as in lock:{42}": writeLock(t, source),
 		"scaleReads option":              writeLock(t, source, "{})", "{ scaleReads: 'slave' })"),
 	} {
-		if out := expectOutput(t, []string{"check", file}, 2, want); strings.Contains(out, "Correct this driver") {
+		if out := expectOutput(t, []string{"check", "--verbose", file}, 2, want); strings.Contains(out, "Correct this driver") {
 			t.Errorf("no driver can help:\n%s", out)
 		}
 	}

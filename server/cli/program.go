@@ -42,7 +42,7 @@ func (c *runCommand) takeProgram() ([]run.Param, error) {
 
 // readProgram returns the parameter that makes every client run the file, with its imports.
 func readProgram(file string) (run.Param, error) {
-	source, err := packProgram(file)
+	source, err := packProgram(programWorkers, file)
 	if refused, ok := errors.AsType[*run.ProgramError](err); ok {
 		return run.Param{}, programError(file, refused)
 	} else if err != nil {
@@ -52,13 +52,13 @@ func readProgram(file string) (run.Param, error) {
 }
 
 // packProgram returns a regular file and its imports as a value for [run.ProgramParam].
-func packProgram(file string) (string, error) {
+func packProgram(workers *program.Pool, file string) (string, error) {
 	f, err := (plainFiles{os.DirFS(filepath.Dir(file))}).Open(filepath.Base(file))
 	if err != nil {
 		return "", err
 	}
 	f.Close()
-	return programWorkers.Pack(file)
+	return workers.Pack(file)
 }
 
 // warnIgnoredSettings warns about parameters that have no effect because a program replaces

@@ -83,7 +83,7 @@ func TestCheckReadWriteShapes(t *testing.T) {
 	} {
 		check := func(t *testing.T, source string, o outcome) {
 			dir := writeProject(t, map[string]string{"lock.js": source, "driver.js": tt.driver})
-			args := []string{"check", filepath.Join(dir, "lock.js")}
+			args := []string{"check", "--verbose", filepath.Join(dir, "lock.js")}
 			if tt.driver != "" {
 				args = append(args, "--driver", filepath.Join(dir, "driver.js"))
 			}
@@ -110,7 +110,7 @@ const token = crypto.randomUUID();
 if (await acquire('page', token)) try { await work({ shared: false }); } finally { await release('page', token); }
 `
 	for _, program := range []string{source, source + calls} {
-		if out := expectOutput(t, []string{"check", writeLock(t, program)}, 0, allPassed); strings.Contains(out, "attemptRead") {
+		if out := expectOutput(t, []string{"check", "--verbose", writeLock(t, program)}, 0, allPassed); strings.Contains(out, "attemptRead") {
 			t.Errorf("the driver starts readers:\n%s", out)
 		}
 	}

@@ -55,6 +55,12 @@ func localLink(library *scenario.Library, r run.Run) string {
 	if link := library.Link(&r); isPrintable(link) {
 		return link
 	}
+	return attachedLink(library, r)
+}
+
+// attachedLink is like localLink, but the link always leaves everything except the program's
+// entry file in the library.
+func attachedLink(library *scenario.Library, r run.Run) string {
 	r.Params = slices.Clone(r.Params)
 	for i := range r.Params {
 		if param := &r.Params[i]; param.Name == run.ProgramParam {

@@ -81,7 +81,7 @@ func (s *Site) checkProgram(r *http.Request, x *editorView, request programReque
 		err = reply.reject(c, err)
 		return reply, err
 	}
-	builder.AddReport(result, report)
+	builder.AddOutcome(result, outcome)
 	for i := range result.Limits {
 		result.Limits[i].Message = words.Unbroken(result.Limits[i].Message)
 	}
@@ -106,7 +106,7 @@ func (s *Site) describeCheck(lang string, result *output.Result) *checkReport {
 		report.Outcome = "error"
 	case len(result.Findings) > 0:
 		report.Outcome = "warning"
-	case slices.ContainsFunc(result.NotChecked, func(n output.NotChecked) bool { return !n.Inapplicable }):
+	case result.Incomplete():
 		report.Outcome = "incomplete"
 	}
 	report.Headline = c.Say("editor.outcome." + report.Outcome)

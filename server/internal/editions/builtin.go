@@ -11,11 +11,12 @@ import (
 )
 
 // OpenBuiltin returns a library with the built-in scenario or matrix cell of that id,
-// reading only the files it needs. It reports false if there is none.
-func OpenBuiltin(id string) (*scenario.Library, bool) {
-	library, err := scenario.Open(oneListed{lessons.FS, id})
+// reading only the files it needs. It reports false if there is none. The library also has any
+// further scenarios that are named.
+func OpenBuiltin(id string, further ...string) (*scenario.Library, bool) {
+	library, err := scenario.Open(fewListed{lessons.FS, append([]string{id}, further...)})
 	if row, _, isCell := strings.Cut(id, "."); err == nil && isCell {
-		_, err = matrix.Load(oneListed{lessons.FS, row}, library)
+		_, err = matrix.Load(fewListed{lessons.FS, []string{row}}, library)
 	}
 	if err != nil {
 		return nil, false
@@ -24,13 +25,15 @@ func OpenBuiltin(id string) (*scenario.Library, bool) {
 	return library, ok
 }
 
-// oneListed is a tree whose folders list only NAME.yaml. Other files can still be opened.
-type oneListed struct {
+// fewListed is a tree whose folders list only NAME.yaml for each name. Other files can still be opened.
+type fewListed struct {
 	fs.FS
-	name string
+	names []string
 }
 
-func (o oneListed) ReadDir(folder string) ([]fs.DirEntry, error) {
+func (o fewListed) ReadDir(folder string) ([]fs.DirEntry, error) {
 	entries, err := fs.ReadDir(o.FS, folder)
-	return slices.DeleteFunc(entries, func(e fs.DirEntry) bool { return e.Name() != o.name+".yaml" }), err
+	return slices.DeleteFunc(entries, func(e fs.DirEntry) bool {
+		return !slices.ContainsFunc(o.names, func(name string) bool { return e.Name() == name+".yaml" })
+	}), err
 }

@@ -2,11 +2,12 @@
 package output
 
 import (
+	"fmt"
+	"path/filepath"
 	"slices"
 
 	"lockstep/server/internal/checking/lockcheck"
 	"lockstep/sim/trace"
-	"lockstep/web/phrase"
 )
 
 // Result is the check of one file, in one language. It is also the JSON format.
@@ -21,6 +22,19 @@ type Result struct {
 	Driver     *Driver        `json:"driver"` // nil if the program calls work() itself
 	Runs       int            `json:"runs"`
 	Error      *Note          `json:"error,omitempty"` // why the lock could not be checked
+
+	// UncheckedCode lists the Redis calls that never ran, and the locks that could not be driven
+	// although another in the file was.
+	UncheckedCode []Note `json:"unchecked_code,omitempty"`
+	// Drivers lists every driver, if there are several. Driver is then that of the first finding.
+	Drivers []*Driver `json:"drivers,omitempty"`
+	// Caveats are the assumptions on which the verdict may depend.
+	Caveats []string `json:"caveats,omitempty"`
+
+	// Found is set if a search of a folder chose the file.
+	Found bool `json:"-"`
+	// Tolerated is set if Error does not fail the command, because the file may have no lock of its own.
+	Tolerated bool `json:"-"`
 }
 
 // Position is a line of a file on disk. Line is 0 if it is unknown.
@@ -29,7 +43,14 @@ type Position struct {
 	Line int    `json:"line"`
 }
 
-// Replay opens a run. Link is empty if the run is too large for one.
+func (p Position) String() string {
+	if p.Line == 0 {
+		return p.File
+	}
+	return fmt.Sprintf("%s:%d", p.File, p.Line)
+}
+
+// Replay opens a run. Link is empty if the run is too large for one, or must stay private.
 type Replay struct {
 	Link string     `json:"link"`
 	At   trace.Time `json:"at"`
@@ -46,6 +67,18 @@ type Finding struct {
 	Lesson  string `json:"lesson"`
 	Allowed bool   `json:"allowed,omitempty"`
 	Replay
+
+	// Commands show what happened if there is no source line.
+	Commands []string `json:"commands,omitempty"`
+
+	frame     []sourceLine
+	commented bool // a comment allows it
+	repeated  bool // another result reports it
+}
+
+type sourceLine struct {
+	number int
+	text   string
 }
 
 // NotChecked is a requirement that neither passed nor failed.
@@ -70,16 +103,9 @@ type Note struct {
 
 // Driver is the code that calls a module's lock functions.
 type Driver struct {
+	Name        string   `json:"name,omitempty"` // the path through the file, if there are several
 	Source      string   `json:"source"`
 	Assumptions []string `json:"assumptions"`
-}
-
-// Builder turns reports into results.
-type Builder struct {
-	Phrases phrase.Catalog
-	Allowed []lockcheck.ID
-	Locate  func(lockcheck.Position) Position
-	Link    func(lockcheck.Replay) string
 }
 
 // Empty returns a result for the file, with no findings or passed requirements.
@@ -87,36 +113,32 @@ func Empty(file string) *Result {
 	return &Result{File: file, Findings: []Finding{}, Passed: []lockcheck.ID{}, Trivial: []lockcheck.ID{}, NotChecked: []NotChecked{}, Limits: []Limit{}, Notes: []Note{}}
 }
 
-// AddReport fills in r from a report.
-func (b *Builder) AddReport(r *Result, report *lockcheck.Report) {
-	c := b.Phrases
-	for _, f := range report.Findings {
-		r.Findings = append(r.Findings, Finding{
-			ID: f.ID, Severity: f.Severity, Position: b.Locate(f.Position),
-			Message: f.Headline.In(c), Detail: f.Story.In(c), Fix: f.Fix.In(c), Lesson: report.Lesson(f.ID),
-			Allowed: slices.Contains(b.Allowed, f.ID), Replay: Replay{b.Link(f.Replay), f.Replay.At},
-		})
-	}
-	r.Passed = append(r.Passed, report.Passed...)
-	r.Trivial = append(r.Trivial, report.Trivial...)
-	for _, s := range report.NotChecked {
-		r.NotChecked = append(r.NotChecked, NotChecked{s.ID, s.Reason.In(c), s.Inapplicable})
-	}
-	for _, l := range report.Limits {
-		r.Limits = append(r.Limits, Limit{l.ID, l.Text.In(c), Replay{b.Link(l.Replay), l.Replay.At}})
-	}
-	b.AddNotes(r, report.Notes)
-	r.Runs += report.Runs
-}
-
-// AddNotes appends notes to r.
-func (b *Builder) AddNotes(r *Result, notes []lockcheck.Note) {
-	for _, n := range notes {
-		r.Notes = append(r.Notes, Note{b.Locate(n.Position), n.Text.In(b.Phrases)})
-	}
-}
-
 // Fails reports whether r has an error that is not allowed.
 func (r *Result) Fails() bool {
 	return slices.ContainsFunc(r.Findings, func(f Finding) bool { return f.Severity == lockcheck.Error && !f.Allowed })
+}
+
+// Incomplete reports whether some code, or a requirement that applies, was not checked.
+func (r *Result) Incomplete() bool {
+	return r.Error != nil || len(r.UncheckedCode) > 0 || slices.ContainsFunc(r.NotChecked, func(n NotChecked) bool { return !n.Inapplicable })
+}
+
+// MarkRepeats makes text and SARIF report a finding only once when several files import its
+// line. The file that has the line keeps it.
+func MarkRepeats(results []*Result) {
+	type key struct {
+		id lockcheck.ID
+		at Position
+	}
+	seen := map[key]bool{}
+	for _, own := range []bool{true, false} {
+		for _, r := range results {
+			for i := range r.Findings {
+				if f := &r.Findings[i]; (f.File == r.File) == own {
+					k := key{f.ID, Position{filepath.Clean(f.File), f.Line}}
+					f.repeated, seen[k] = seen[k], true
+				}
+			}
+		}
+	}
 }

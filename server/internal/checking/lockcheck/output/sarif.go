@@ -1,7 +1,9 @@
 package output
 
 import (
+	"cmp"
 	"net/url"
+	"os"
 	"path/filepath"
 	"strings"
 
@@ -9,65 +11,121 @@ import (
 	"lockstep/web/phrase"
 )
 
+const sarifSchema = "https://json.schemastore.org/sarif-2.1.0.json"
+
 type object = map[string]any
 
-// SARIF returns a SARIF 2.1.0 log for encoding as JSON. Requirements that were not checked
-// and files that could not be checked are notifications, so they raise no alert on the code.
-func SARIF(c phrase.Catalog, version string, results []*Result) any {
+// SARIF writes results as a SARIF 2.1.0 log, with the properties that GitHub requires.
+type SARIF struct {
+	Phrases phrase.Catalog
+	Version string
+
+	// OmitAllowed leaves allowed findings out instead of suppressing them, which GitHub ignores.
+	OmitAllowed bool
+	// Private replaces every message that could quote a value of the program with a fixed one.
+	Private bool
+}
+
+// Log returns the log for encoding as JSON. What was not checked becomes a notification, so that it
+// raises no alert on the code.
+func (s SARIF) Log(results []*Result) any {
 	var rules []object
 	for _, id := range lockcheck.Requirements {
-		rules = append(rules, object{"id": id, "shortDescription": message(id.Title(c))})
+		rules = append(rules, object{
+			"id": id, "shortDescription": message(id.Title(s.Phrases)),
+			"fullDescription": message(s.describe(id)), "help": message(s.fix(id)),
+		})
 	}
 	findings, notifications, succeeded := []object{}, []object{}, true
-	notify := func(level string, at Position, text string) {
-		notifications = append(notifications, object{"level": level, "message": message(text), "locations": locations(at)})
-	}
 	for _, r := range results {
-		for _, f := range r.Findings {
-			text := c.Say("check-output.sarif", "headline", f.Message, "detail", f.Detail, "fix", f.Fix)
-			finding := object{
-				"ruleId": f.ID, "level": f.Severity, "message": message(text), "locations": locations(f.Position),
-				"properties": object{"link": f.Link, "lesson": f.Lesson},
+		for i := range r.Findings {
+			if f := &r.Findings[i]; !f.repeated && !(f.Allowed && s.OmitAllowed) {
+				findings = append(findings, s.finding(r, f))
 			}
-			if f.Allowed {
-				finding["suppressions"] = []object{{"kind": "external", "justification": "--allow " + string(f.ID)}}
-			}
-			findings = append(findings, finding)
 		}
-		for _, n := range r.Notes {
-			notify("warning", n.Position, n.Message)
-		}
-		for _, group := range groupByReason(r.NotChecked) {
-			notify("note", Position{File: r.File}, c.Say("check-output.not-checked", "ids", strings.Join(group.ids, ", "), "reason", group.reason))
-		}
-		if d := r.Driver; d != nil {
-			notify("note", Position{File: r.File}, strings.Join(append([]string{c.Say("check-output.driver", "file", r.File), d.Source}, d.Assumptions...), "\n"))
-		}
-		if r.Error != nil {
-			succeeded = false
-			notify("error", r.Error.Position, r.Error.Message)
-		}
+		notifications = append(notifications, s.notifications(r)...)
+		succeeded = succeeded && (r.Error == nil || r.Tolerated)
 	}
-	return object{"version": "2.1.0", "runs": []object{{
-		"tool":        object{"driver": object{"name": "Lockstep", "version": version, "rules": rules}},
+	return object{"$schema": sarifSchema, "version": "2.1.0", "runs": []object{{
+		"tool":        object{"driver": object{"name": "Lockstep", "version": s.Version, "rules": rules}},
 		"invocations": []object{{"executionSuccessful": succeeded, "toolExecutionNotifications": notifications}},
 		"results":     findings,
 	}}}
 }
 
-// linkEscaper keeps a program's keys from being read as SARIF's embedded links.
-var linkEscaper = strings.NewReplacer(`\`, `\\`, "[", `\[`, "]", `\]`)
+func (s SARIF) fix(id lockcheck.ID) string { return s.Phrases.Say("check." + string(id) + ".fix") }
 
-func message(text string) object { return object{"text": linkEscaper.Replace(text)} }
+func (s SARIF) describe(id lockcheck.ID) string {
+	return s.Phrases.Say("check-output.sarif.rule", "title", id.Title(s.Phrases), "fix", s.fix(id))
+}
 
-func locations(at Position) []object {
-	uri := url.URL{Path: filepath.ToSlash(filepath.Clean(at.File))}
-	if filepath.IsAbs(at.File) {
-		uri.Scheme, uri.Path = "file", "/"+strings.TrimPrefix(uri.Path, "/")
+func (s SARIF) finding(r *Result, f *Finding) object {
+	text := s.Phrases.Say("check-output.sarif", "headline", f.Message, "detail", f.Detail, "fix", f.Fix)
+	if text = strings.Join(append([]string{text}, f.Commands...), "\n"); s.Private {
+		text = s.describe(f.ID)
 	}
-	location := object{"artifactLocation": object{"uri": uri.String()}}
-	if at.Line > 0 {
-		location["region"] = object{"startLine": at.Line}
+	finding := located(r, f.Position, object{
+		"ruleId": f.ID, "level": f.Severity, "message": message(text), "properties": object{"link": f.Link, "lesson": f.Lesson},
+	})
+	if f.commented {
+		finding["suppressions"] = []object{{"kind": "inSource", "justification": "lockstep-allow " + string(f.ID)}}
+	} else if f.Allowed {
+		finding["suppressions"] = []object{{"kind": "external", "justification": "--allow " + string(f.ID)}}
 	}
-	return []object{{"physicalLocation": location}}
+	return finding
+}
+
+func (s SARIF) notifications(r *Result) (notifications []object) {
+	c, file := s.Phrases, Position{File: r.File}
+	quote := func(text string) string {
+		if s.Private {
+			return c.Say("check-output.sarif.private")
+		}
+		return text
+	}
+	notify := func(level string, at Position, text string) {
+		notifications = append(notifications, located(r, at, object{"level": level, "message": message(text)}))
+	}
+	for _, n := range r.Notes {
+		notify("warning", n.Position, quote(n.Message))
+	}
+	for _, n := range r.UncheckedCode {
+		notify("warning", n.Position, c.Say("check-output.not-checked", "ids", n.Position.String(), "reason", quote(n.Message)))
+	}
+	for _, group := range groupByReason(r.NotChecked) {
+		notify("note", file, c.Say("check-output.not-checked", "ids", strings.Join(group.ids, ", "), "reason", quote(group.reason)))
+	}
+	if d := r.Driver; d != nil && !s.Private {
+		notify("note", file, strings.Join(append([]string{c.Say("check-output.driver", "file", r.File), d.Source}, d.Assumptions...), "\n"))
+	}
+	if r.Error != nil && r.Tolerated {
+		notify("warning", r.Error.Position, quote(r.Error.Message))
+	} else if r.Error != nil {
+		notify("error", r.Error.Position, quote(r.Error.Message))
+	}
+	return notifications
+}
+
+// messageEscaper keeps a program's keys from being read as SARIF's embedded links or placeholders.
+var messageEscaper = strings.NewReplacer(`\`, `\\`, "[", `\[`, "]", `\]`, "{", "{{", "}", "}}")
+
+func message(text string) object { return object{"text": messageEscaper.Replace(text)} }
+
+// located adds a position to a result or notification. A generated driver and an embedded library
+// are not files on disk, so the checked file stands in for them, if it exists itself.
+func located(r *Result, at Position, o object) object {
+	for _, at := range []Position{at, {File: r.File}} {
+		if info, err := os.Stat(at.File); err != nil || !info.Mode().IsRegular() {
+			continue
+		}
+		uri := url.URL{Path: filepath.ToSlash(filepath.Clean(at.File))}
+		if filepath.IsAbs(at.File) {
+			uri.Scheme, uri.Path = "file", "/"+strings.TrimPrefix(uri.Path, "/")
+		}
+		o["locations"] = []object{{"physicalLocation": object{
+			"artifactLocation": object{"uri": uri.String()}, "region": object{"startLine": cmp.Or(at.Line, 1)},
+		}}}
+		break
+	}
+	return o
 }

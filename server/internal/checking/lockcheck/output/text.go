@@ -1,139 +1,215 @@
 package output
 
 import (
-	"fmt"
 	"slices"
-	"strconv"
 	"strings"
 
 	"lockstep/server/internal/checking/lockcheck"
 	"lockstep/web/phrase"
 )
 
-// Text renders results for a terminal. It does not escape control characters.
+// Text renders results for a terminal. Severities stay in English, so that editors and CI problem
+// matchers recognize them.
 type Text struct {
 	Phrases     phrase.Catalog
 	Site        string // the prefix of run/LINK in a URL, such as /en/
 	LessonTitle func(slug string) string
+	Escape      func(string) string // removes control characters from text that may quote a program
+
+	Color   bool
+	Verbose bool // show drivers, links, every limit and the requirements that do not apply
+	Serving bool // Site is a running server, so show links and every limit
+	Private bool // links are empty on purpose
 }
 
-func (p Position) String() string {
-	if p.Line == 0 {
-		return p.File
-	}
-	return fmt.Sprintf("%s:%d", p.File, p.Line)
-}
+// A style is the parameter of an ANSI escape sequence.
+type style string
 
-// Render returns the lines for one result, without its Error. Severities stay in English,
-// so that editors and CI problem matchers recognize them.
-func (t Text) Render(r *Result) []string {
-	lines := t.driver(r)
-	add := func(indent int, text string) {
-		if text != "" {
-			lines = append(lines, strings.Repeat("  ", indent)+text)
-		}
-	}
-	for _, n := range r.Notes {
-		add(0, fmt.Sprintf("%s: note: %s", n.Position, n.Message))
-	}
-	if r.Error != nil {
-		return lines
-	}
-	for _, f := range r.Findings {
-		level := string(f.Severity)
-		if f.Allowed {
-			level = "allowed"
-		}
-		add(0, fmt.Sprintf("%s: %s: %s (%s)", f.Position, level, f.Message, f.ID))
-		add(1, f.Detail)
-		add(1, f.Fix)
-		add(1, t.say("lesson", "title", t.LessonTitle(f.Lesson), "url", t.Site+"lesson/"+f.Lesson))
-		add(1, t.replay(f.Replay))
-	}
-	add(0, r.File+": "+t.summary(r))
-	if len(r.Trivial) > 0 {
-		var ids []string
-		for _, id := range r.Trivial {
-			ids = append(ids, string(id))
-		}
-		add(1, t.say("trivial", "ids", strings.Join(ids, ", ")))
-	}
-	for _, group := range groupByReason(r.NotChecked) {
-		add(1, t.say("not-checked", "ids", strings.Join(group.ids, ", "), "reason", group.reason))
-	}
-	for _, l := range r.Limits {
-		add(0, l.Message)
-		if strings.HasPrefix(t.Site, "http") { // otherwise several long links would bury the findings
-			add(1, t.replay(l.Replay))
-		}
-	}
-	return lines
-}
+const (
+	plain  style = ""
+	bold   style = "1"
+	dim    style = "2"
+	red    style = "1;31"
+	green  style = "1;32"
+	yellow style = "1;33"
+	cyan   style = "1;36"
+)
 
-// driver shows a generated driver, or the closest one if none worked. It omits the user's own.
-func (t Text) driver(r *Result) []string {
-	d := r.Driver
-	if d == nil || len(d.Assumptions) == 0 && r.Error == nil {
-		return nil
+// paint escapes text, and colors it. All text passes through it once.
+func (t Text) paint(s style, text string) string {
+	if text = t.Escape(text); t.Color && s != plain {
+		return "\x1b[" + string(s) + "m" + text + "\x1b[0m"
 	}
-	lines := []string{t.say("driver", "file", r.File)}
-	if r.Error != nil {
-		lines[0] = t.Phrases.Say("driver.suggestion")
-	}
-	for line := range strings.Lines(d.Source) {
-		lines = append(lines, strings.TrimRight("    "+line, " \r\n"))
-	}
-	if len(d.Assumptions) > 0 {
-		lines = append(lines, t.Phrases.Say("driver.assumptions"))
-		for _, assumption := range d.Assumptions {
-			lines = append(lines, "  - "+assumption)
-		}
-		lines = append(lines, t.Phrases.Say("driver.edit"))
-	}
-	return append(lines, "")
+	return text
 }
 
 func (t Text) say(key string, args ...string) string {
 	return t.Phrases.Say("check-output."+key, args...)
 }
 
-func (t Text) replay(r Replay) string {
-	if r.Link == "" {
-		return t.say("too-large")
-	}
-	return t.say("replay", "url", t.Site+"run/"+r.Link)
+func (t Text) diagnostic(at Position, level string, color style, message string) string {
+	return t.paint(bold, at.String()+":") + " " + t.paint(color, level+":") + " " + t.paint(plain, message)
 }
 
-func (t Text) summary(r *Result) string {
-	key := "summary"
-	if len(r.Passed) == 1 {
-		key = "summary.one"
+// indented returns a line for each text that is not empty.
+func (t Text) indented(depth int, texts ...string) (lines []string) {
+	for _, text := range texts {
+		if text != "" {
+			lines = append(lines, strings.Repeat("  ", depth)+t.paint(plain, text))
+		}
 	}
-	warnings := 0
+	return lines
+}
+
+// Render returns the lines for one result. It omits the Error of a file that the user named, which
+// the caller prints on standard error.
+func (t Text) Render(r *Result) (lines []string) {
+	for i := range r.Findings {
+		if f := &r.Findings[i]; !f.repeated {
+			lines = append(append(lines, t.Finding(f)...), "")
+		}
+	}
+	return append(lines, t.Conclusion(r)...)
+}
+
+// Finding returns the lines for one finding.
+func (t Text) Finding(f *Finding) []string {
+	level, color := string(f.Severity), red
+	if f.Allowed {
+		level, color = "allowed", cyan
+	} else if f.Severity == lockcheck.Warning {
+		color = yellow
+	}
+	headline := t.paint(color, level+":") + " " + t.paint(plain, f.Message) + " " + t.paint(dim, "("+string(f.ID)+")")
+	if f.Commands == nil {
+		headline = t.paint(bold, f.Position.String()+":") + " " + headline
+	}
+	if f.Allowed && !t.Verbose && !t.Serving {
+		return []string{headline}
+	}
+	lines := slices.Concat([]string{headline}, t.frame(f, color), t.indented(1, f.Commands...), t.indented(1, f.Detail, f.Fix))
+	if t.Verbose || t.Serving {
+		lines = append(lines, t.indented(1, t.say("lesson", "title", t.LessonTitle(f.Lesson), "url", t.Site+"lesson/"+f.Lesson), t.replay(f.Replay))...)
+	}
+	return lines
+}
+
+// Conclusion returns the lines that follow a result's findings.
+func (t Text) Conclusion(r *Result) (lines []string) {
+	if r.Error != nil && r.Found {
+		lines = append(lines, t.diagnostic(r.Error.Position, "not checked", yellow, r.Error.Message))
+	}
+	for _, n := range r.Notes {
+		lines = append(lines, t.diagnostic(n.Position, "note", cyan, n.Message))
+	}
+	if r.Error != nil {
+		if t.Verbose || !r.Found {
+			lines = append(lines, t.drivers(r)...)
+		}
+		return lines
+	}
+	for _, n := range r.UncheckedCode {
+		lines = append(lines, t.diagnostic(n.Position, "not checked", yellow, n.Message))
+	}
+	color := green
+	if r.Fails() {
+		color = red
+	} else if r.Incomplete() || len(r.Findings) > 0 {
+		color = yellow
+	}
+	lines = append(lines, t.paint(color, r.File+":")+" "+t.paint(plain, Summary(t.Phrases, r)))
 	for _, f := range r.Findings {
-		if f.Severity == lockcheck.Warning {
-			warnings++
+		if f.repeated {
+			lines = append(lines, t.indented(1, t.say("repeated", "id", string(f.ID), "position", f.Position.String()))...)
 		}
 	}
-	failed := t.say("failed", "n", strconv.Itoa(len(r.Findings)-warnings))
-	if warnings > 0 {
-		failed = t.say("failed-with-warnings", "failed", failed, "n", strconv.Itoa(warnings))
+	lines = slices.Concat(lines, t.unchecked(r), t.limits(r))
+	if t.Verbose || t.Serving {
+		lines = append(lines, t.drivers(r)...)
 	}
-	return t.say(key, "passed", strconv.Itoa(len(r.Passed)), "failed", failed, "skipped", strconv.Itoa(len(r.NotChecked)))
-}
-
-type reasonGroup struct {
-	reason string
-	ids    []string
-}
-
-func groupByReason(skipped []NotChecked) (groups []reasonGroup) {
-	for _, s := range skipped {
-		i := slices.IndexFunc(groups, func(g reasonGroup) bool { return g.reason == s.Reason })
-		if i < 0 {
-			i, groups = len(groups), append(groups, reasonGroup{reason: s.Reason})
+	for _, caveat := range r.Caveats {
+		if !t.Verbose && !t.Serving || r.Driver == nil || !slices.Contains(r.Driver.Assumptions, caveat) {
+			lines = append(lines, t.indented(1, t.say("caveat", "text", caveat))...)
 		}
-		groups[i].ids = append(groups[i].ids, string(s.ID))
 	}
-	return groups
+	return lines
 }
+
+// unchecked gives the reasons for requirements that neither passed nor failed. Beside an error,
+// the reason is usually that error.
+func (t Text) unchecked(r *Result) (lines []string) {
+	if r.Fails() && !t.Verbose {
+		return nil
+	}
+	for _, group := range groupByReason(r.NotChecked) {
+		key := "not-checked"
+		if group.inapplicable {
+			key = "inapplicable"
+		}
+		lines = append(lines, t.indented(1, t.say(key, "ids", strings.Join(group.ids, ", "), "reason", group.reason))...)
+	}
+	if t.Verbose && len(r.Trivial) > 0 {
+		var ids []string
+		for _, id := range r.Trivial {
+			ids = append(ids, string(id))
+		}
+		lines = append(lines, t.indented(1, t.say("trivial", "ids", strings.Join(ids, ", ")))...)
+	}
+	return lines
+}
+
+func (t Text) limits(r *Result) (lines []string) {
+	for _, l := range r.Limits {
+		if t.Verbose || t.Serving || l.ID == "pause" && !r.Fails() {
+			lines = append(lines, t.indented(1, l.Message)...)
+		}
+		if t.Serving { // otherwise several long links would bury the findings
+			lines = append(lines, t.indented(2, t.replay(l.Replay))...)
+		}
+	}
+	return lines
+}
+
+// drivers shows the generated drivers, or the closest one if none worked. It omits the user's own.
+func (t Text) drivers(r *Result) (lines []string) {
+	drivers := r.Drivers
+	if drivers == nil && r.Driver != nil {
+		drivers = []*Driver{r.Driver}
+	}
+	for _, d := range drivers {
+		title := t.say("driver", "file", r.File)
+		switch {
+		case r.Error != nil:
+			title = t.Phrases.Say("driver.suggestion")
+		case d.Name != "":
+			title = t.say("driver.path", "name", d.Name)
+		case len(d.Assumptions) == 0:
+			continue
+		}
+		lines = append(lines, "", t.paint(plain, title))
+		for line := range strings.Lines(d.Source) {
+			lines = append(lines, t.paint(plain, strings.TrimRight("    "+strings.ReplaceAll(line, "\t", "  "), " \r\n")))
+		}
+		if len(d.Assumptions) > 0 {
+			lines = append(lines, t.Phrases.Say("driver.assumptions"))
+			for _, assumption := range d.Assumptions {
+				lines = append(lines, t.indented(1, "- "+assumption)...)
+			}
+			lines = append(lines, t.Phrases.Say("driver.edit"))
+		}
+	}
+	return lines
+}
+
+func (t Text) replay(r Replay) string {
+	switch {
+	case r.Link != "":
+		return t.say("replay", "url", t.Site+"run/"+r.Link)
+	case t.Private:
+		return t.say("private")
+	}
+	return t.say("too-large")
+}
+
+// Hint renders a remark that follows all results.
+func (t Text) Hint(key string) string { return t.paint(dim, t.say(key)) }

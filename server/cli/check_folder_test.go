@@ -1,0 +1,125 @@
+package cli
+
+import (
+	"encoding/json"
+	"path/filepath"
+	"strings"
+	"testing"
+
+	"lockstep/internal/testenv"
+)
+
+const (
+	plainDelete = `import Redis from 'ioredis'
+const redis = new Redis()
+export async function withLock(key, job) {
+  if (!await redis.set('lock:' + key, crypto.randomUUID(), 'PX', 5000, 'NX')) return
+  try { await job() } finally { await redis.del('lock:' + key) }
+}`
+	plainDeleteCaller = "import {work} from 'lockstep'\nimport {withLock} from './lock.js'\nawait withLock('a', work)"
+)
+
+func TestCheckFolder(t *testing.T) {
+	testenv.Long(t)
+	t.Chdir(writeProject(t, map[string]string{
+		".gitignore": "dist\n", "dist/lock.js": plainDelete, "src/lock.js": plainDelete, "src/job.js": plainDeleteCaller,
+		"src/math.js": "export const two = 2", "old/lock.js": "const lock = = redis.set('k', 1, 'NX')", "docs/x.js": "1",
+	}))
+	out := filepath.ToSlash(checkOutput(t, 1, ".", "--exclude", "old/"))
+	for _, want := range []string{
+		"src/lock.js:5: error: A deletes B’s lock (owner-only-release)\n    4 | if (!await",
+		"  > 5 | try { await job() }",
+		"The finding owner-only-release is reported at src/lock.js:5.",
+		"Errors: 1, warnings: 0, allowed: 0. Files checked: 2 fully, 0 in part, 0 not at all. Files searched: 4.\n",
+	} {
+		if !strings.Contains(out, want) {
+			t.Errorf("the output lacks %q:\n%s", want, out)
+		}
+	}
+	if strings.Count(out, ": error: ") != 1 || strings.Contains(out, "/run/") || strings.Contains(out, "\x1b") {
+		t.Errorf("want one error, without links or color:\n%s", out)
+	}
+	expectOutput(t, []string{"check", "old"}, 2, "lock.js:1: not checked: SyntaxError", "could not check the lock in old")
+	expectOutput(t, []string{"check", "docs"}, 2, "found no Redis lock to check in docs")
+}
+
+func TestCheckPrintsTwoLinesForACleanLock(t *testing.T) {
+	t.Setenv("FORCE_COLOR", "1")
+	if out := checkOutput(t, 0, cleanLock, "--strict"); strings.Count(out, "\n") != 2 || !strings.Contains(out, "a pause longer than 5 s") || !strings.HasPrefix(out, "\x1b[") {
+		t.Errorf("got %q", out)
+	}
+	t.Setenv("NO_COLOR", "1")
+	if wantsColor(nil) {
+		t.Error("NO_COLOR is ignored")
+	}
+}
+
+func TestCheckStrictFailsOnWhatWasNotChecked(t *testing.T) {
+	testenv.Long(t)
+	// An error that ends the check leaves the other requirements unchecked, even if it is allowed.
+	file := programFile(t, strings.Replace(plainDelete, ", 'NX'", "", 1))
+	checkOutput(t, 0, file, "--allow", "mutual-exclusion")
+	expectOutput(t, []string{"check", file, "--allow", "mutual-exclusion", "--strict"}, 1, "Not checked: ", "--strict fails")
+}
+
+func TestCheckAllowComments(t *testing.T) {
+	testenv.Long(t)
+	for _, tt := range []struct {
+		from, to string
+		status   int
+		want     string
+	}{
+		{"key) }", "key) } // lockstep-allow owner-only-release -- the job is short", 0, ":5: allowed: "},
+		{"  try", "  // lockstep-allow ttl-bounded, owner-only-release\r\n  try", 0, ":6: allowed: "},
+		{"return\n", "return // lockstep-allow owner-only-release\n", 1, ":4: note: There is no owner-only-release finding here"},
+		{"key) }", "key) } // lockstep-allow owner-only", 1, "owner-only, which is not a requirement"},
+		{"key) }", "key) } // lockstep-allow", 1, "names no requirement"},
+	} {
+		expectOutput(t, []string{"check", programFile(t, strings.Replace(plainDelete, tt.from, tt.to, 1))}, tt.status, tt.want)
+	}
+}
+
+func TestCheckKeepsEnvOutOfLinksAndSARIF(t *testing.T) {
+	testenv.Long(t)
+	file := programFile(t, strings.Replace(plainDelete, "crypto.randomUUID()", "process.env.OWNER", 1))
+	args := []string{file, "--env", "OWNER=s3cret,x"}
+	if out := checkOutput(t, 1, append(args, "--verbose")...); !strings.Contains(out, "s3cret") || strings.Contains(out, "/run/") {
+		t.Errorf("want the token in the story, and no link:\n%s", out)
+	}
+	if out := checkOutput(t, 1, append(args, "--format", "sarif")...); strings.Contains(out, "s3cret") || strings.Count(out, `"link": "`) != strings.Count(out, `"link": ""`) {
+		t.Errorf("the log has the value or a link:\n%s", out)
+	}
+}
+
+func TestCheckSARIFForGitHub(t *testing.T) {
+	testenv.Long(t)
+	t.Chdir(writeProject(t, map[string]string{"lock.js": strings.Replace(plainDelete, "crypto.randomUUID()", "'{0}'", 1)}))
+	out := checkOutput(t, 2, "lock.js", "missing.js", "--format", "sarif", "--allow", "owner-only-release", "--omit-allowed")
+	var log struct {
+		Schema string `json:"$schema"`
+		Runs   []struct {
+			Tool struct {
+				Driver struct {
+					Rules []struct{ FullDescription, Help struct{ Text string } }
+				}
+			}
+			Results []struct {
+				RuleID  string
+				Message struct{ Text string }
+			}
+		}
+	}
+	mustSucceed(t, json.Unmarshal([]byte(out), &log))
+	for _, rule := range log.Runs[0].Tool.Driver.Rules {
+		if rule.Help.Text == "" || !strings.HasSuffix(rule.FullDescription.Text, rule.Help.Text) || strings.Contains(rule.Help.Text, "check.") {
+			t.Errorf("a rule has the descriptions %+v", rule)
+		}
+	}
+	results := log.Runs[0].Results
+	if len(results) != 1 || results[0].RuleID != "unique-token" || !strings.Contains(results[0].Message.Text, "{{0}}") {
+		t.Errorf("want only unique-token, with doubled braces: %+v", results)
+	}
+	if log.Schema == "" || strings.Count(out, `"uri": `) != strings.Count(out, `"uri": "lock.js"`) {
+		t.Errorf("want a schema, and no file that does not exist:\n%s", out)
+	}
+}

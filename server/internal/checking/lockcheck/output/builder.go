@@ -1,0 +1,128 @@
+package output
+
+import (
+	"errors"
+	"slices"
+
+	"lockstep/server/internal/checking/filecheck"
+	"lockstep/server/internal/checking/lockcheck"
+	"lockstep/server/internal/program/driver"
+	"lockstep/sim/run"
+	"lockstep/web/phrase"
+)
+
+// Builder turns reports into results.
+type Builder struct {
+	Phrases phrase.Catalog
+	Allowed []lockcheck.ID
+	Locate  func(lockcheck.Position) Position
+	Link    func(lockcheck.Replay) string
+
+	// Lines returns the lines of a program's file, for code frames and lockstep-allow comments.
+	// It may be nil.
+	Lines func(file string) []string
+}
+
+// AddOutcome fills in r from the check of a file that returned no error.
+func (b *Builder) AddOutcome(r *Result, outcome *filecheck.Outcome) {
+	b.AddReport(r, outcome.Report)
+	b.AddDrivers(r, outcome)
+	for _, refusal := range outcome.Refused {
+		r.UncheckedCode = append(r.UncheckedCode, b.refusal(refusal))
+	}
+	for _, call := range outcome.Unreached {
+		r.UncheckedCode = append(r.UncheckedCode, Note{b.Locate(call.Position), call.Text.In(b.Phrases)})
+	}
+	b.noteUnusedComments(r)
+}
+
+// AddDrivers records the drivers of a check, and the assumptions behind them.
+func (b *Builder) AddDrivers(r *Result, outcome *filecheck.Outcome) {
+	main := outcome.MainDriver()
+	for _, path := range outcome.Paths {
+		if path.Source == "" {
+			continue
+		}
+		d := &Driver{Source: path.Source, Assumptions: []string{}}
+		for _, assumption := range path.Assumptions {
+			d.Assumptions = append(d.Assumptions, assumption.In(b.Phrases))
+		}
+		for _, caveat := range path.Caveats {
+			if text := caveat.In(b.Phrases); !slices.Contains(r.Caveats, text) {
+				r.Caveats = append(r.Caveats, text)
+			}
+		}
+		if path.Result == main {
+			r.Driver = d
+		}
+		if len(outcome.Paths) > 1 {
+			d.Name, r.Drivers = path.Name, append(r.Drivers, d)
+		}
+	}
+}
+
+// AddReport fills in r from a report.
+func (b *Builder) AddReport(r *Result, report *lockcheck.Report) {
+	c := b.Phrases
+	for _, f := range report.Findings {
+		r.Findings = append(r.Findings, b.Finding(f, report.Lesson(f.ID)))
+	}
+	r.Passed = append(r.Passed, report.Passed...)
+	r.Trivial = append(r.Trivial, report.Trivial...)
+	for _, s := range report.NotChecked {
+		r.NotChecked = append(r.NotChecked, NotChecked{s.ID, s.Reason.In(c), s.Inapplicable})
+	}
+	for _, l := range report.Limits {
+		r.Limits = append(r.Limits, Limit{l.ID, l.Text.In(c), Replay{b.Link(l.Replay), l.Replay.At}})
+	}
+	b.AddNotes(r, report.Notes)
+	r.Runs += report.Runs
+}
+
+// Finding words one finding, which the lesson of that slug explains.
+func (b *Builder) Finding(f lockcheck.Finding, lesson string) Finding {
+	c, lines := b.Phrases, b.lines(f.File)
+	worded := Finding{
+		ID: f.ID, Severity: f.Severity, Position: b.Locate(f.Position),
+		Message: f.Headline.In(c), Detail: f.Story.In(c), Fix: f.Fix.In(c), Lesson: lesson,
+		Replay: Replay{b.Link(f.Replay), f.Replay.At},
+		frame:  frame(lines, f.Line), commented: allowedByComment(lines, f.Line, f.ID),
+	}
+	worded.Allowed = worded.commented || slices.Contains(b.Allowed, f.ID)
+	return worded
+}
+
+func (b *Builder) lines(file string) []string {
+	if b.Lines == nil {
+		return nil
+	}
+	return b.Lines(file)
+}
+
+// AddNotes appends notes to r.
+func (b *Builder) AddNotes(r *Result, notes []lockcheck.Note) {
+	for _, n := range notes {
+		r.Notes = append(r.Notes, Note{b.Locate(n.Position), n.Text.In(b.Phrases)})
+	}
+}
+
+// AddError records why r's file could not be checked.
+func (b *Builder) AddError(r *Result, err error) {
+	note := Note{Position{File: r.File}, err.Error()}
+	if failed, ok := errors.AsType[*lockcheck.RunError](err); ok {
+		note = Note{b.Locate(failed.Position), failed.Reason.In(b.Phrases)}
+		b.AddNotes(r, failed.Notes)
+	} else if refusal, ok := errors.AsType[*driver.Refusal](err); ok {
+		note, r.Driver, r.Drivers = b.refusal(refusal), nil, nil
+		if refusal.Source != "" {
+			r.Driver = &Driver{Source: refusal.Source, Assumptions: []string{}}
+		}
+	} else if refused, ok := errors.AsType[*run.ProgramError](err); ok {
+		note = Note{b.Locate(lockcheck.Position{File: refused.File, Line: refused.Line}), refused.Message}
+	}
+	r.Error = &note
+}
+
+func (b *Builder) refusal(refusal *driver.Refusal) Note {
+	return Note{b.Locate(lockcheck.Position{File: refusal.File, Line: refusal.Line}), refusal.Reason.In(b.Phrases)}
+}
