@@ -47,6 +47,8 @@ type Replay struct {
 	Seq int // the event's index in the trace
 	At  trace.Time
 
+	Recording []byte // a sandbox recording, if the clients were real processes
+
 	stops []run.Action // actions that end the clients still running when the probe stopped
 }
 
@@ -69,6 +71,10 @@ type Finding struct {
 	Story    Text // what happened in the replay
 	Fix      Text
 	Replay   Replay // has no Run if the finding comes from [Observe]
+
+	// Commands shows what the clients did, one line each, if they are real processes. Such a
+	// finding has no Position, and its Replay has a Recording instead of a Run.
+	Commands []Text
 
 	role lockRole
 }
