@@ -26,6 +26,7 @@ func runAndCapture(t *testing.T, args ...string) (output string, status int) {
 func writeProject(t *testing.T, files map[string]string) string {
 	dir := t.TempDir()
 	for name, text := range files {
+		mustSucceed(t, os.MkdirAll(filepath.Dir(filepath.Join(dir, name)), 0o700))
 		if err := os.WriteFile(filepath.Join(dir, name), []byte(text), 0o600); err != nil {
 			t.Fatal(err)
 		}
