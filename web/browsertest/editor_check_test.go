@@ -26,7 +26,7 @@ var laptop = screen{width: 1366, height: 768, reducedMotion: true}
 func (p editorPage) checkLock(source string) {
 	p.t.Helper()
 	p.write(source)
-	p.press(kb.Enter, chromedp.ModifierCtrl, chromedp.ModifierShift)
+	p.press(kb.Enter, chromedp.ModifierCtrl)
 }
 
 func (p editorPage) checkAccessibility(axe string) {
@@ -43,7 +43,7 @@ func TestCheckPausesAPlayingRun(t *testing.T) {
 	p.run(strings.Replace(racyLock, racyRelease, racyRelease+"\nfor (let i = 0; i < 300; i++) await redis.ping(), await sleep(20);", 1))
 	p.wait(stageDataJS + `.mode === "playing"`)
 	playing := eval[string](p.tab, stageDataJS+`.shown`)
-	p.press(kb.Enter, chromedp.ModifierCtrl, chromedp.ModifierShift)
+	p.press(kb.Enter, chromedp.ModifierCtrl)
 	p.waitText("#check-replay", "A deletes B’s lock")
 	p.wait(stageDataJS + `.shown !== "` + playing + `"`)
 	if mode := eval[string](p.tab, stageDataJS+`.mode`); mode == "playing" {
@@ -129,6 +129,8 @@ export const release = (key) => redis.del(key);`
 	p.waitEditorReady()
 	p.checkLock(module)
 	p.waitText("#check-findings", "line 4")
+	p.wait(`!document.getElementById("driver-panel").open`)
+	p.enterOn("#driver-panel summary")
 	p.waitText(driver, "work(")
 	p.waitText("#driver-assumptions", "acquire() has acquired the lock")
 	p.checkAccessibility(axe)
@@ -137,7 +139,7 @@ export const release = (key) => redis.del(key);`
 	p.press(kb.End, chromedp.ModifierCtrl)
 	p.do(command(input.InsertText, input.InsertTextParams{Text: "\nconsole.log('my driver');"}))
 	p.waitText("#check-stale", "earlier code")
-	p.press(kb.Enter, chromedp.ModifierCtrl)
+	p.pressRun()
 	p.waitText("#program-output", "my driver")
 	p.waitText("[data-part=verdict]", "exactly once")
 

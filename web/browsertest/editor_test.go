@@ -46,7 +46,17 @@ func (p editorPage) write(source string) {
 func (p editorPage) run(source string) {
 	p.t.Helper()
 	p.write(source)
-	p.press(kb.Enter, chromedp.ModifierCtrl)
+	p.pressRun()
+}
+
+// pressRun presses the shortcut of Run, which needs Shift where Check is the main action.
+func (p editorPage) pressRun() {
+	p.t.Helper()
+	if eval[bool](p.tab, `document.getElementById("program-check") !== null`) {
+		p.press(kb.Enter, chromedp.ModifierCtrl, chromedp.ModifierShift)
+	} else {
+		p.press(kb.Enter, chromedp.ModifierCtrl)
+	}
 }
 
 func TestEditorRunsAndKeepsCode(t *testing.T) {

@@ -120,6 +120,8 @@ interface CheckReport {
   passed: string[];
   trivial: string[];
   not_checked: { id: string; reason: string }[];
+  unchecked_code?: CheckNote[];
+  caveats?: string[];
   limits: (CheckReplay & { message: string })[];
   notes: CheckNote[];
   titles: Record<string, string>;

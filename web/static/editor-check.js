@@ -94,10 +94,13 @@ export function createReport({ play, reveal }) {
   }
 
   /** @param {CheckReport} report */
-  function uncheckedRows({ not_checked: unchecked, titles }) {
+  function uncheckedRows({ not_checked: unchecked, unchecked_code: code = [], titles }) {
     const reasons = [...new Set(unchecked.map(({ reason }) => reason))];
-    return reasons.map((reason) => element("li", {}, element("p", {}, reason), element("ul", { className: "check-titles" },
-      ...unchecked.filter((skipped) => skipped.reason === reason).map(({ id }) => element("li", {}, titles[id])))));
+    return [
+      ...code.map((note) => element("li", {}, element("p", {}, note.message, " ", element("small", {}, place(note))))),
+      ...reasons.map((reason) => element("li", {}, element("p", {}, reason), element("ul", { className: "check-titles" },
+        ...unchecked.filter((skipped) => skipped.reason === reason).map(({ id }) => element("li", {}, titles[id]))))),
+    ];
   }
 
   /** @param {CheckReport} next */
@@ -117,6 +120,7 @@ export function createReport({ play, reveal }) {
     fill("passed", passed.filter((id) => !trivial.includes(id)).map((id) => element("li", {}, titles[id])));
     fill("trivial", trivial.map((id) => element("li", {}, titles[id])));
     fill("unchecked", uncheckedRows(next));
+    fill("caveats", (next.caveats ?? []).map((caveat) => element("li", {}, caveat)));
     fill("limits", outcome === "error" ? [] : limits.map((limit) => element("li", {}, replayButton(
       { kind: "limit", headline: text.limit, story: limit.message, replay: limit },
       element("span", {}, limit.message), " ", element("small", {}, text.watch),
@@ -133,7 +137,10 @@ export function createReport({ play, reveal }) {
       part("status").replaceChildren();
     },
     /** @returns {(SourceMark & CheckPosition)[]} */
-    marks: () => (report?.findings ?? []).map(({ file, line, severity, message }) => ({ file, line, severity, text: message })),
+    marks: () => [
+      ...(report?.findings ?? []).map(({ file, line, severity, message }) => ({ file, line, severity, text: message })),
+      ...(report?.unchecked_code ?? []).map(({ file, line, message }) => ({ file, line, severity: /** @type {const} */ ("note"), text: message })),
+    ],
     /**
      * @param {boolean} current Whether the report is about the code in the editor.
      * @param {string | undefined} link The run in the picture.

@@ -31,7 +31,7 @@ export function createDriver(plain, onChange) {
     const source = driver?.source ?? "";
     if (source !== editor.text()) {
       editor.setText(source);
-      panel.open = true;
+      panel.open = Boolean(driver?.own);
     }
     own = Boolean(driver?.own);
     panel.hidden = !driver;
@@ -48,6 +48,8 @@ export function createDriver(plain, onChange) {
 
   return {
     show,
+    /** A generated driver starts folded, so that it does not hide the results. */
+    unfold() { panel.open = true; },
     editor: () => editor,
     text: () => editor.text(),
     /** Returns the user's driver, or "" if the server should generate one. */

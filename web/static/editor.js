@@ -189,7 +189,10 @@ function showMarks() {
 /** @param {Partial<CheckPosition>} at */
 function revealLine({ file, line }) {
   if (line && file === "program") editor.reveal(line);
-  if (line && file === "driver") driver?.editor().reveal(line);
+  if (line && file === "driver") {
+    driver?.unfold();
+    driver?.editor().reveal(line);
+  }
 }
 
 /** Updates everything that depends on whether the results are about the code in the editor. */
@@ -308,6 +311,7 @@ async function submit(action, options) {
   inFlight = undefined;
   markBusy();
   if (reply.source && own === "" && driver?.own() === "") driver.show(reply.driver);
+  if (reply.problem && reply.driver) driver?.unfold();
   if (reply.run || reply.check) saveLastRun(request.source, own);
   return reply;
 }
@@ -445,7 +449,7 @@ byId("program").addEventListener("keydown", (event) => {
   if (event.key !== "Enter" || !(event.ctrlKey || event.metaKey)) return;
   event.preventDefault();
   event.stopPropagation();
-  if (event.shiftKey && report) check(true);
+  if (report && !event.shiftKey) check(true);
   else run(true);
 }, { capture: true });
 byId("program-reset").onclick = () => { // typing then starts the draft over
