@@ -27,8 +27,8 @@ func TestCheckFolder(t *testing.T) {
 	}))
 	out := filepath.ToSlash(checkOutput(t, 1, ".", "--exclude", "old/"))
 	for _, want := range []string{
-		"src/lock.js:5: error: A deletes B’s lock (owner-only-release)\n    4 | if (!await",
-		"  > 5 | try { await job() }",
+		"src/lock.js:5: error: A deletes B’s lock (owner-only-release)\n    4 |   if (!await",
+		"  > 5 |   try { await job() }",
 		"The finding owner-only-release is reported at src/lock.js:5.",
 		"Errors: 1, warnings: 0, allowed: 0. Files checked: 2 fully, 0 in part, 0 not at all. Files searched: 4.\n",
 	} {
