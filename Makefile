@@ -39,7 +39,7 @@ export GOFLAGS := $(shell $(GO) env GOFLAGS) -trimpath -gcflags=all=-dwarf=false
 # The analyzers allocate heavily. This trades their memory for time.
 ANALYZE = GOGC=300 GOMEMLIMIT=4GiB
 
-.PHONY: run build client embedded-npm optional-npm install release test test-short test-race lint lint-js apidiff tools bench clean
+.PHONY: run build client embedded-npm optional-npm install release test test-short test-race lint lint-js lint-java lint-python apidiff tools bench clean
 .NOTPARALLEL:
 
 run: FAST ?= 1
@@ -85,7 +85,7 @@ test-race: client
 	$(RACE_TEST) -run '$(RACE_PROGRAM_TESTS)' $(RACE_PROGRAM_PACKAGES)
 	$(RACE_TEST) ./server/internal/classroom/clustertest # alone, because its servers start slowly
 
-lint: lint-js
+lint: lint-js lint-java lint-python
 	@unformatted=$$("$$($(GO) env GOROOT)/bin/gofmt" -l docs internal lessons server sim wasm web | grep -v /node_modules/); \
 	if [ -n "$$unformatted" ]; then echo "Run gofmt -w on:" $$unformatted >&2; exit 1; fi
 	$(ANALYZE) $(GO) vet ./...
@@ -95,6 +95,13 @@ lint: lint-js
 lint-js: embedded-npm
 	@.ci/npm-install .ci/js lessons/code
 	node .ci/js/check.js
+
+lint-java:
+	.ci/lint-java
+
+lint-python:
+	@.ci/libraries ruff
+	.cache/libraries/ruff/bin/ruff check --no-cache --config .ci/python/ruff.toml
 
 apidiff:
 	.ci/apidiff

@@ -1,0 +1,26 @@
+import java.net.URI;
+import org.redisson.Redisson;
+import org.redisson.api.RLock;
+import org.redisson.api.RedissonClient;
+import org.redisson.config.Config;
+
+public class RedissonJob {
+  public static void main(String[] args) throws Exception {
+    Config config = new Config();
+    config.useSingleServer().setAddress(System.getenv("REDIS_URL"));
+    config.setLockWatchdogTimeout(3000); // 30 s by default
+    RedissonClient redisson = Redisson.create(config);
+    try {
+      RLock lock = redisson.getLock("lock:invoice-42");
+      // Without a lease time, the watchdog renews the lock.
+      lock.lock();
+      try {
+        URI.create(System.getenv("LOCKSTEP_WORK_URL")).toURL().openStream().close();
+      } finally {
+        lock.unlock();
+      }
+    } finally {
+      redisson.shutdown();
+    }
+  }
+}

@@ -1,0 +1,37 @@
+// Command redislock does its work under a lock on one node.
+package main
+
+import (
+	"context"
+	"log"
+	"net/http"
+	"os"
+	"time"
+
+	"github.com/bsm/redislock"
+	"github.com/redis/go-redis/v9"
+)
+
+func main() {
+	if err := run(context.Background()); err != nil {
+		log.Fatal(err)
+	}
+}
+
+func run(ctx context.Context) error {
+	options, err := redis.ParseURL(os.Getenv("REDIS_URL"))
+	if err != nil {
+		return err
+	}
+	lock, err := redislock.Obtain(ctx, redis.NewClient(options), "lock:invoice-42", 2*time.Second, nil)
+	if err != nil {
+		return err
+	}
+	defer lock.Release(ctx)
+
+	response, err := http.Get(os.Getenv("LOCKSTEP_WORK_URL"))
+	if err != nil {
+		return err
+	}
+	return response.Body.Close()
+}
