@@ -13,6 +13,17 @@ func Post(root any, visit func(node any)) {
 	walk(reflect.ValueOf(root), make(map[any]bool), func(any) bool { return true }, visit)
 }
 
+// WithAncestors is like [Pre], and also passes the nodes that enclose each node, outermost
+// first. visit must not retain that slice.
+func WithAncestors(root any, visit func(node any, ancestors []any)) {
+	var ancestors []any
+	walk(reflect.ValueOf(root), make(map[any]bool), func(node any) bool {
+		visit(node, ancestors)
+		ancestors = append(ancestors, node)
+		return true
+	}, func(any) { ancestors = ancestors[:len(ancestors)-1] })
+}
+
 func walk(v reflect.Value, seen map[any]bool, enter func(node any) bool, leave func(node any)) {
 	switch v.Kind() {
 	case reflect.Interface:

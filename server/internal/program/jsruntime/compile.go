@@ -23,6 +23,7 @@ type compiled struct {
 
 	setup   *sobek.Program                  // the part of a driver that runs first, or nil
 	outline func(*process) *outline.Outline // if set, it is printed and nothing runs
+	inline  inlineCode
 
 	positions
 	text      string         // the source of the user's own files, as written
@@ -104,9 +105,11 @@ func (c *compiled) compile(javaScript string) error {
 
 func (c *compiled) rewrite(tree *ast.Program, wrapped bool) {
 	tree.File.SetSourceMap(c.sourceMap)
-	if c.driven != nil && c.driven.HasCalls {
-		c.removeDemonstrations(tree, wrapped)
-	}
+	c.markSites(tree, wrapped, func() {
+		if c.driven != nil && c.driven.HasCalls {
+			c.removeDemonstrations(tree, wrapped)
+		}
+	})
 	own := func(at file.Idx) bool { return c.of(tree.File.Position(int(at)-tree.File.Base())) > 0 }
 	c.callsWork = strings.Contains(c.text, "lockstep") && callsWork(tree, own)
 	c.missing = linkImports(tree, own)

@@ -10,6 +10,7 @@ import (
 	"github.com/grafana/sobek/token"
 
 	"lockstep/server/internal/program/astwalk"
+	"lockstep/server/internal/program/inline/sites"
 )
 
 // A placeholder can intercept calls and conversions, but JavaScript has no hook for a test or
@@ -27,7 +28,7 @@ type missingValue struct {
 
 // isMissing reports whether no embedded file provides a module.
 func isMissing(name string) bool {
-	return builtinFile(name) == "" && libraries[name] == "" && name != driverModule
+	return builtinFile(name) == "" && libraries[name] == "" && name != driverModule && name != sites.Module
 }
 
 // specifier returns the module that a call of require or import names, or "" if it is computed.

@@ -68,6 +68,7 @@ func topLevel(tree *ast.Program, wrapped bool) *[]ast.Statement {
 
 // setUpDriver runs the part of the driver that precedes the program.
 func (p *process) setUpDriver() {
+	p.setUpInline()
 	helpers := p.load("lib/driver.cjs")
 	p.provide(driverModule, helpers)
 	assign(helpers, member{"provide", p.provide})

@@ -85,6 +85,7 @@ func (p *process) describe(thrown sobek.Value) (text string, line int) {
 func (p *process) fail(line int, text string) {
 	if !p.exited {
 		p.exited = true
+		p.flushRecords()
 		p.client.At(line).Fail(trace.FailException, text)
 	}
 }

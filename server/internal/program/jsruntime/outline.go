@@ -49,7 +49,7 @@ func compileOutline(files *bundle.Bundle) (*compiled, error) {
 	code.outline = func(p *process) *outline.Outline {
 		global := p.vm.GlobalObject() // it inherits Node's globals
 		globals := slices.Concat(global.GetOwnPropertyNames(), global.Prototype().Keys(), []string{"undefined", "globalThis"})
-		return outline.Read(*topLevel(tree, wrapped), outline.Environment{
+		o := outline.Read(*topLevel(tree, wrapped), outline.Environment{
 			Line:      func(at file.Idx) int { return lines.of(tree.File.Position(max(0, int(at)-tree.File.Base()))) },
 			HasGlobal: func(name string) bool { return slices.Contains(globals, name) },
 			HasModule: func(specifier string) bool {
@@ -59,6 +59,8 @@ func compileOutline(files *bundle.Bundle) (*compiled, error) {
 				return imported || required || !bundle.IsPath(specifier) && (err == nil || specifier == "redlock")
 			},
 		})
+		o.Inline = whole.inline.functions
+		return o
 	}
 	return code, nil
 }

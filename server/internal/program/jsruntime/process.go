@@ -45,6 +45,7 @@ type process struct {
 
 	quiet  quietPeriod
 	server server
+	inline inlineRecorder
 
 	assumed map[string][]string // by kind: the subjects of the notes from assume
 
@@ -233,6 +234,7 @@ func (p *process) turnFor(request, line int, task func()) {
 		p.rejections = p.rejections[1:]
 		p.uncaught(r.promise.Result(), r.line, true)
 	}
+	p.flushRecords()
 }
 
 // resume directs interrupts to this process. Call it whenever another one may have run.

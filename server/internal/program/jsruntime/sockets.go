@@ -63,6 +63,7 @@ func (p *process) dial(node string, handler *sobek.Object) int {
 }
 
 func (p *process) send(id world.ConnID, values []sobek.Value, origin int64, binary, background bool) {
+	p.flushRecords()
 	line, request := splitOrigin(origin)
 	args, size := make([]string, len(values)), 0
 	for i, value := range values {

@@ -8,6 +8,8 @@ import (
 
 	"github.com/grafana/sobek/ast"
 	"github.com/grafana/sobek/file"
+
+	"lockstep/server/internal/program/inline/sites"
 )
 
 // LogLevel marks the Log events that carry an outline, as JSON in base64.
@@ -24,6 +26,8 @@ type Outline struct {
 	Redlocks  []string `json:",omitempty"` // top-level variables that hold a Redlock
 	Demos     []int    `json:",omitempty"` // the lines of the [Demonstrations]
 	DemoNames []string `json:",omitempty"` // the functions and undefined names that those statements may use
+
+	Inline []sites.Function `json:",omitempty"` // the functions that may hold a lock of their own
 }
 
 // The ways to obtain the object of a [Group].

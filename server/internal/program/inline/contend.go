@@ -1,0 +1,203 @@
+package inline
+
+import (
+	"cmp"
+	"maps"
+	"slices"
+	"strconv"
+
+	"lockstep/internal/history"
+	"lockstep/server/internal/program/inline/sites"
+	"lockstep/sim/trace"
+)
+
+// maxFlips is the most readings that reverse one condition each.
+const maxFlips = 6
+
+// Doubt is the kind of a [Reading].
+type Doubt string
+
+// The kinds of reading.
+const (
+	OtherOutcome Doubt = "outcome" // a condition that a stand-in decided goes the other way
+	OtherWork    Doubt = "work"    // another await is the work
+	OtherTTL     Doubt = "ttl"     // the stand-in for the TTL is longer
+	OtherNumbers Doubt = "numbers" // the stand-ins in arithmetic are small
+	OtherPaths   Doubt = "paths"   // on the paths that a lone client does not take, stand-ins throw or decide otherwise
+)
+
+// Reading is another plausible set of choices. An error that disappears under it rests on a guess.
+type Reading struct {
+	Doubt   Doubt
+	Site    Site // the condition, the await or the stand-in in question
+	Choices Choices
+}
+
+// contend makes the last candidate the work, and lets a rival arrive during it. If the rival
+// gets there too but not to every candidate, the work is the last that it does not reach.
+func (s *search) contend(solo *attempt, r *Result) error {
+	c, candidates := solo.clone(), solo.candidates
+	solo.holder.keepGuesses(&c)
+	for {
+		work := candidates[len(candidates)-1]
+		solo.section.choose(&c, work, candidates, solo.kind)
+		a, err := s.try(c.clone(), false)
+		if err != nil {
+			return err
+		}
+		if a.section == nil || a.holder.left == 0 {
+			r.refuse(solo, Failed)
+			r.Error, r.At = a.holder.error()
+			return nil
+		}
+		// The stand-in for the work's result may lead to awaits that the real result did not.
+		if o := first(a.holder.obstacles(), func(o *span) bool { return o.began > a.holder.left && a.section.covers(o.began) }); o != nil && s.trials < MaxTrials && !slices.Contains(c.Skipped, o.label) {
+			c.Skipped = append(c.Skipped, o.label)
+			continue
+		}
+		exclusive := filter(candidates, func(candidate *span) bool { return !a.rival.reaches(candidate) })
+		if a.rival.overlapped && len(exclusive) > 0 && len(exclusive) < len(candidates) && s.trials < MaxTrials {
+			for _, shared := range filter(candidates, a.rival.reaches) {
+				r.Outside = append(r.Outside, shared.site())
+			}
+			candidates = exclusive
+			continue
+		}
+		s.judge(a, solo, r)
+		if r.Verdict == Found {
+			a.holder.keepGuesses(&c)
+			c.trial = false
+			r.Choices, r.Work = c, work.site()
+			r.describe(a, solo, work)
+			r.addReadings(a, solo, work, candidates)
+		}
+		return nil
+	}
+}
+
+func (a *span) site() Site { return Site{a.Place, a.Text} }
+
+// reaches reports whether the client began an await, or one of its twins.
+func (l *timeline) reaches(a *span) bool {
+	return l.awaits[a.label] != nil || slices.ContainsFunc(a.Twins, func(twin sites.Twin) bool { return l.awaits[twin.Label] != nil })
+}
+
+// keepGuesses makes every client decide as this one did.
+func (l *timeline) keepGuesses(c *Choices) {
+	for _, n := range l.notesOf(sites.Guessed) {
+		if _, known := c.Assumed[n.Label]; !known {
+			c.Assumed[n.Label] = n.Outcome
+		}
+	}
+}
+
+// judge decides whether a trial with a rival shows a lock that can be checked.
+func (s *search) judge(a, solo *attempt, r *Result) {
+	key := a.section.Name
+	attempts := filter(a.rival.commands, func(c *command) bool { return c.touches(key) && c.sent < cmp.Or(a.rival.entered, never) })
+	wrote := slices.ContainsFunc(attempts, func(c *command) bool { return slices.Contains(c.changed, key) })
+	counts := first(attempts, func(c *command) bool { return slices.Contains(c.changed, key) && sharesKey(c, key) })
+	r.Verdict, r.Key, r.At = Found, key, a.section.acquire.Place
+	switch {
+	case !a.releases() && (solo.releases() || !a.section.conditional || !a.section.named && !a.holder.triesToRelease(a.section.hold, a.holder.left) || !a.finished()):
+		r.refuse(a, NotALock)
+	case !a.rival.overlapped:
+	case len(attempts) == 0:
+		r.refuse(a, KeysDiffer)
+	case s.Semaphore:
+	case counts != nil || !wrote && len(a.rival.holds()) > 0 && a.rival.holds()[0].acquire.Place == r.At:
+		r.refuse(a, Shared)
+	case !a.section.conditional && !a.section.named:
+		r.Verdict = NotALock
+	default:
+		if n := a.undecided(); n != nil {
+			r.Verdict, r.At = Undecided, n.Condition.Place
+		}
+	}
+	r.NoRelease = !a.releases() && a.section.PTTL > 0 && !a.holder.triesToRelease(a.section.hold, a.holder.left)
+}
+
+// sharesKey reports whether a command left a key as a collection, or counted in it.
+func sharesKey(c *command, key string) bool {
+	return slices.ContainsFunc(c.keys, func(k trace.Key) bool {
+		count, err := strconv.Atoi(k.Value)
+		return k.Name == key && (history.IsCollection(k.Value) || err == nil && count == 2 && c.name() != "INCR")
+	})
+}
+
+// undecided returns a condition in which the holder and the rival compared different values with
+// a stand-in, and yet went the same way, or nil.
+func (a *attempt) undecided() *note {
+	for _, theirs := range a.rival.notesOf(sites.Guessed) {
+		for _, ours := range a.holder.notesOf(sites.Guessed) {
+			if ours.Label == theirs.Label && ours.Text != theirs.Text && theirs.at < a.rival.entered {
+				return &theirs
+			}
+		}
+	}
+	return nil
+}
+
+// describe lists what the driver assumes.
+func (r *Result) describe(a, solo *attempt, work *span) {
+	for _, label := range r.Choices.Skipped {
+		if site := a.holder.awaits[label]; site != nil {
+			r.Skipped = append(r.Skipped, Site{site.Place, site.Text})
+		}
+	}
+	for _, n := range a.holder.notesOf(sites.Guessed) {
+		if site := (Site{Place: n.Condition.Place}); !n.Condition.Default && !slices.Contains(r.Guesses, site) {
+			r.Guesses = append(r.Guesses, site)
+		}
+	}
+	for _, label := range slices.Sorted(maps.Keys(r.Choices.Forced)) {
+		r.Forced = append(r.Forced, Site{Place: sites.PlaceOf(label)})
+	}
+	for _, s := range solo.holder.spans {
+		if s.label != work.label && s.Protected && s.Function == work.Function && solo.section.likeness(s) == unawaited {
+			r.Unawaited = append(r.Unawaited, s.site())
+		}
+	}
+	for _, h := range solo.holder.holds() {
+		if h.Name != r.Key && h.conditional && h.release != nil && !h.onError && !h.covers(work.began) {
+			r.Others = append(r.Others, h.Name)
+		}
+	}
+}
+
+func (r *Result) addReadings(a, solo *attempt, work *span, candidates []*span) {
+	add := func(doubt Doubt, site Site, change func(c *Choices)) {
+		c := r.Choices.clone()
+		change(&c)
+		r.Readings = append(r.Readings, Reading{doubt, site, c})
+	}
+	// The conditions next to the lock's commands are the likeliest to be a part of the lock.
+	distance := func(n note) step {
+		nearest := never
+		for _, c := range filter(a.holder.commands, a.section.locking) {
+			nearest = min(nearest, max(c.sent-n.at, n.at-c.sent))
+		}
+		return nearest
+	}
+	guesses := filter(a.holder.notesOf(sites.Guessed), func(n note) bool { return !n.Condition.Guard && !n.Condition.Default })
+	slices.SortStableFunc(guesses, func(x, y note) int { return cmp.Compare(distance(x), distance(y)) })
+	var flipped []string
+	for _, n := range guesses {
+		if !slices.Contains(flipped, n.Label) && len(flipped) < maxFlips {
+			flipped = append(flipped, n.Label)
+			add(OtherOutcome, Site{Place: n.Condition.Place}, func(c *Choices) { c.Assumed[n.Label] = !n.Outcome })
+		}
+	}
+	if other := last(candidates, func(s *span) bool { return s.Function == work.Function && s.Branch != 0 && s.Branch != work.Branch }); other != nil && !work.Returned {
+		add(OtherWork, other.site(), func(c *Choices) { solo.section.choose(c, other, candidates, solo.kind) })
+	}
+	for _, name := range slices.Sorted(maps.Keys(r.Choices.TTLs)) {
+		add(OtherTTL, Site{Text: name}, func(c *Choices) { c.TTLs[name] *= 20 })
+	}
+	if i := slices.IndexFunc(a.holder.notes, func(n note) bool { return n.Kind == sites.Converted && n.Outcome && n.at < a.holder.entered }); i >= 0 {
+		add(OtherNumbers, Site{Text: a.holder.notes[i].Label}, func(c *Choices) { c.Numbers = 2 })
+	}
+	known := each(a.holder.notesOf(sites.Called), func(n note) string { return n.Label })
+	slices.Sort(known)
+	add(OtherPaths, Site{}, func(c *Choices) { c.Doubts, c.KnownCalls = true, slices.Compact(known) })
+}

@@ -1,0 +1,121 @@
+package inline
+
+import (
+	"regexp"
+	"slices"
+	"strings"
+
+	"lockstep/server/internal/program/inline/sites"
+	"lockstep/sim/trace"
+)
+
+var (
+	lockKey = regexp.MustCompile(`(^|[^a-zA-Z])((red)?locks?|LOCKS?|mutex|MUTEX|lease)([^a-z]|$)|(Lock|Mutex|Lease)s?([^a-z]|$)`)
+
+	// markerKey matches the names of keys that record that something has happened.
+	markerKey = regexp.MustCompile(`(?i)idempot|dedup|debounce|throttl|cooldown|rate.?limit|nonce|seen|processed|attempt|login`)
+
+	// conditional matches the commands that may or may not write, depending on the key.
+	conditional = regexp.MustCompile(`^([HM]?SETNX|GETSET|EVAL(SHA)?|FCALL|INCR(BY)?|SADD|EXEC)$`)
+	unlocks     = regexp.MustCompile(`^(DEL|UNLINK|GETDEL|GET|EVAL(SHA)?|FCALL)$`)
+)
+
+// hold is the time for which a client has a key that it created.
+type hold struct {
+	trace.Key
+	acquire *command
+	release *command // nil if the key stays
+
+	conditional bool // the command would not have overwritten the key
+	checked     bool // the client read the key first
+	named       bool // the key is called a lock
+	onError     bool // the key was only deleted because something failed
+}
+
+func (h *hold) until() step {
+	if h.release == nil {
+		return never
+	}
+	return h.release.sent
+}
+
+func (h *hold) covers(at step) bool { return h.acquire.ran < at && at < h.until() }
+
+// rank orders holds by how much they look like a lock. It is 0 for one that does not at all.
+func (h *hold) rank() (rank int) {
+	released := h.release != nil && !h.onError
+	if !h.conditional && !h.named && !(h.checked && released) {
+		return 0
+	}
+	for _, sign := range []bool{released, h.conditional, h.named, true} {
+		if rank *= 2; sign {
+			rank++
+		}
+	}
+	return rank
+}
+
+// holds returns the first hold of each key that the client created in its call.
+func (l *timeline) holds() (found []*hold) {
+	for _, c := range l.commands {
+		for _, key := range c.created {
+			if c.sent < l.started || slices.ContainsFunc(found, func(h *hold) bool { return h.Name == key.Name }) {
+				continue
+			}
+			h := &hold{Key: key, acquire: c, named: lockKey.MatchString(key.Name) && !markerKey.MatchString(key.Name)}
+			h.conditional = l.dropped || conditional.MatchString(c.name()) || slices.ContainsFunc(c.args[1:], func(arg string) bool { return strings.EqualFold(arg, "NX") })
+			h.checked = l.sends(l.started, c.sent, func(read *command) bool { return read.touches(key.Name) })
+			if h.release = first(l.commands, func(end *command) bool { return end.ran > c.ran && slices.Contains(end.ended, key.Name) }); h.release != nil {
+				h.onError = slices.ContainsFunc(l.spans, func(s *span) bool { return s.InCatch && s.began > c.ran && s.during(h.release.sent) })
+			}
+			for _, later := range l.commands { // as with SETNX and then EXPIRE
+				if i := slices.IndexFunc(later.keys, func(k trace.Key) bool { return k.Name == key.Name }); i >= 0 && h.PTTL <= 0 && h.covers(later.sent) {
+					h.PTTL = later.keys[i].PTTL
+				}
+			}
+			if h.rank() > 0 {
+				found = append(found, h)
+			}
+		}
+	}
+	return found
+}
+
+// lock returns the hold that is most likely a lock, or nil. It ignores the keys in except.
+func (l *timeline) lock(except []string) (best *hold) {
+	for _, h := range l.holds() {
+		if !slices.Contains(except, h.Name) && (best == nil || h.rank() > best.rank()) {
+			best = h
+		}
+	}
+	return best
+}
+
+// triesToRelease reports whether the client goes back to a key after its work, without
+// changing it.
+func (l *timeline) triesToRelease(h *hold, after step) bool {
+	back := filter(l.commands, func(c *command) bool { return c.sent > after && c.touches(h.Name) })
+	return len(back) > 0 && !slices.ContainsFunc(back, func(c *command) bool { return slices.Contains(c.changed, h.Name) }) &&
+		slices.ContainsFunc(back, func(c *command) bool { return unlocks.MatchString(c.name()) })
+}
+
+// fillsCache reports whether the client looks for another key before it acquires the lock, and
+// writes that key while it holds the lock.
+func (l *timeline) fillsCache(h *hold) bool {
+	return slices.ContainsFunc(l.commands, func(write *command) bool {
+		return h.covers(write.sent) && slices.ContainsFunc(write.changed, func(key string) bool {
+			return key != h.Name && l.sends(l.started, h.acquire.sent, func(read *command) bool { return read.touches(key) })
+		})
+	})
+}
+
+// standInsIn returns the stand-ins whose numbers appear in a text.
+func (l *timeline) standInsIn(text string) (names []string) {
+	numbers := strings.FieldsFunc(text, func(r rune) bool { return r < '0' || r > '9' })
+	for _, n := range l.notesOf(sites.Converted) {
+		if len(n.Text) > 4 && slices.Contains(numbers, n.Text) && !slices.Contains(names, n.Label) {
+			names = append(names, n.Label)
+		}
+	}
+	return names
+}

@@ -1,0 +1,318 @@
+// Package inline finds the work of a function that holds a lock of its own: a route handler, a
+// job, a decorator or the caller of an imported lock. It calls the function in trials, with
+// stand-ins for its data and services, and sees what it awaits between acquiring and releasing.
+//
+// The package never parses or runs a program itself. Its result is the [Choices] that a driver
+// states.
+package inline
+
+import (
+	"cmp"
+	"errors"
+	"slices"
+	"strconv"
+	"strings"
+
+	"lockstep/server/internal/program/inline/sites"
+	"lockstep/sim/run"
+	"lockstep/sim/trace"
+)
+
+// MaxTrials is the most trials that one call of [Search] plays.
+const MaxTrials = 16
+
+// maxSoloTrials leaves some of [MaxTrials] for the trials with a rival.
+const maxSoloTrials = 12
+
+// Player plays a trial: the function's driver with the given choices, for a client A and a
+// client B that arrives during A's work. It passes the trace to inspect.
+type Player func(c Choices, inspect func([]trace.Event)) error
+
+// Options configures a [Search].
+type Options struct {
+	Semaphore bool     // several clients may hold the lock
+	Except    []string // the keys of locks that have already been found in the function
+}
+
+// Verdict says what a [Search] found.
+type Verdict string
+
+// The verdicts.
+const (
+	Found      Verdict = "found"
+	NoKey      Verdict = "no-key"      // the function creates no key that could be a lock
+	NotALock   Verdict = "not-a-lock"  // the key is a marker or data: it stays, or keeps nobody out
+	NoWork     Verdict = "no-work"     // nothing is awaited while the key exists
+	Failed     Verdict = "failed"      // the function failed, possibly because of a stand-in
+	KeysDiffer Verdict = "keys-differ" // two clients used different keys
+	Shared     Verdict = "shared"      // the key admits several clients on purpose
+	Undecided  Verdict = "undecided"   // a stand-in decides whether the lock was acquired
+)
+
+// Site is an await or a condition, for messages.
+type Site struct {
+	sites.Place
+	Text string
+}
+
+// Result is the outcome of a [Search].
+type Result struct {
+	Verdict Verdict
+	Choices Choices
+	Key     string
+	At      sites.Place // the command that acquires the lock, or else what went wrong
+	Error   string      // for Failed and NoKey, if there was one
+	Ran     []string    // the labels of the awaits that the function reached
+
+	// These are set for Found.
+	Work      Site
+	NoRelease bool     // the function leaves the key to expire
+	Others    []string // the keys of other locks that the function holds at other times
+	Outside   []Site   // what a refused client awaits too, and so was not taken for the work
+	Unawaited []Site   // returned calls that may be promises which outlive the lock
+	Skipped   []Site
+	Guesses   []Site // the conditions that stand-ins decided
+	Forced    []Site
+	Readings  []Reading
+}
+
+type search struct {
+	Options
+	play   Player
+	trials int
+	seen   map[string]bool // the sites that any trial has reached
+}
+
+// attempt is a trial of some choices.
+type attempt struct {
+	*trial
+	Choices
+	section    *section // nil if the holder created no key
+	candidates []*span
+	kind       likeness
+}
+
+// Search finds the work of one function. The error is the player's.
+func Search(play Player, o Options) (*Result, error) {
+	s := &search{Options: o, play: play, seen: make(map[string]bool)}
+	solo, err := s.explore()
+	if err != nil {
+		return nil, err
+	}
+	r := &Result{Verdict: NoKey, Choices: solo.Choices, Ran: each(solo.holder.spans, func(a *span) string { return a.label })}
+	switch {
+	case solo.section == nil:
+		r.Error, r.At = solo.holder.error()
+	case len(solo.candidates) == 0:
+		r.refuse(solo, NoWork)
+	case solo.finished() && !solo.releases() && !solo.mayKeep():
+		r.refuse(solo, NotALock)
+	default:
+		err = s.contend(solo, r)
+	}
+	r.Choices.trial, r.Choices.alone = false, false
+	return r, err
+}
+
+// refuse gives a verdict about the key, unless an error explains what was seen.
+func (r *Result) refuse(a *attempt, verdict Verdict) {
+	r.Verdict, r.Key, r.At = verdict, a.section.Name, a.section.acquire.Place
+	if message, at := a.holder.error(); message != "" && (verdict == NoWork || verdict == NotALock) {
+		r.Verdict, r.Error, r.At = Failed, message, cmp.Or(at, r.At)
+	} else if verdict == NoWork && !a.releases() && !a.section.named {
+		r.Verdict = NotALock
+	}
+}
+
+func (s *search) try(c Choices, alone bool) (*attempt, error) {
+	s.trials++
+	c.trial, c.alone = true, alone
+	a := &attempt{trial: newTrial(), Choices: c}
+	err := s.play(c, a.read)
+	if stopped, ok := errors.AsType[*run.ProgramError](err); ok {
+		a.holder.failure, a.holder.failedAt, err = stopped.Message, sites.Place{File: stopped.File, Line: stopped.Line}, nil
+		s.trials = max(s.trials, maxSoloTrials) // it may have used up a time limit
+	}
+	if h := a.holder.lock(s.Except); h != nil {
+		a.section = newSection(a.holder, h)
+		a.candidates, a.kind = a.section.candidates()
+	}
+	return a, err
+}
+
+func (a *attempt) releases() bool {
+	return a.section != nil && a.section.release != nil && !a.section.onError
+}
+
+// mayKeep reports whether a key that stays is a lock all the same.
+func (a *attempt) mayKeep() bool {
+	return a.section.conditional && (a.section.named || len(a.candidates) > 0 && a.holder.triesToRelease(a.section.hold, a.candidates[len(a.candidates)-1].began))
+}
+
+// finished reports whether the function ran to its end without an error.
+func (a *attempt) finished() bool {
+	message, _ := a.holder.error()
+	return message == "" && len(a.holder.obstacles()) == 0
+}
+
+// progress measures how far the holder got.
+func (a *attempt) progress() (score int) {
+	held := a.section != nil
+	for _, reached := range []bool{held, held && a.releases(), len(a.candidates) > 0, a.kind > trivial, held && a.finished()} {
+		if score *= 2; reached {
+			score++
+		}
+	}
+	return score
+}
+
+// done reports whether no other choice could show more.
+func (a *attempt) done() bool {
+	if a.section == nil || a.kind <= trivial && len(a.holder.notesOf(sites.Guessed))+len(a.holder.obstacles()) > 0 || len(a.candidates) == 0 {
+		return false
+	}
+	if a.releases() {
+		return !slices.ContainsFunc(a.holder.obstacles(), func(o *span) bool { return a.section.covers(o.began) })
+	}
+	return a.finished() && !a.section.named // deleting a marker after a bad result does not make it a lock
+}
+
+// explore looks for choices under which a lone client acquires the lock, works and releases it.
+// It goes depth first, and only follows a choice that leads somewhere new.
+func (s *search) explore() (best *attempt, err error) {
+	for pending := []Choices{Choices{}.clone()}; len(pending) > 0 && s.trials < maxSoloTrials; {
+		a, err := s.try(pending[0], true)
+		if err != nil {
+			return nil, err
+		}
+		pending = pending[1:]
+		if corrected, changed := a.corrected(); changed {
+			best, pending = a, []Choices{corrected}
+			clear(s.seen)
+			continue
+		}
+		if best == nil || len(s.seen) == 0 || a.progress() > best.progress() {
+			best = a
+		}
+		if best.done() {
+			break
+		}
+		if s.visit(a) || a == best {
+			pending = append(a.alternatives(), pending...)
+		}
+	}
+	return best, nil
+}
+
+// visit reports whether a trial reached a site that no other did.
+func (s *search) visit(a *attempt) bool {
+	before := len(s.seen)
+	s.seen[""] = true
+	for _, span := range a.holder.spans {
+		s.seen["await "+span.label] = true
+	}
+	for _, n := range a.holder.notes {
+		if n.Condition != nil {
+			s.seen["condition "+n.Label] = true
+		}
+	}
+	return len(s.seen) > before
+}
+
+// ttlUnits are the milliseconds in the units that a TTL may have.
+var ttlUnits = []int{1, 1000, 60_000, 3_600_000}
+
+// guessedTTL is the TTL in milliseconds of a lock that takes it from a stand-in.
+const guessedTTL = 30_000
+
+// corrected gives real values to the stand-ins that turned out to be a client, a token or a TTL.
+func (a *attempt) corrected() (c Choices, changed bool) {
+	c = a.clone()
+	for _, n := range a.holder.notesOf(sites.Called) {
+		if dot := strings.LastIndex(n.Label, "."); n.Text != "" && dot > 0 && c.Clients[n.Label[:dot]] == "" {
+			c.Clients[n.Label[:dot]], changed = n.Text, true
+		}
+	}
+	if a.section == nil {
+		return c, changed
+	}
+	inKey := a.holder.standInsIn(a.section.Name)
+	for _, name := range a.holder.standInsIn(a.section.Value) {
+		if !slices.Contains(inKey, name) && !slices.Contains(c.Unique, name) && !a.section.isTTL(name) {
+			c.Unique, changed = append(c.Unique, name), true
+		}
+	}
+	for _, n := range a.holder.notesOf(sites.Converted) {
+		if unit := a.section.ttlUnit(n); unit > 0 && c.TTLs[n.Label] == 0 {
+			c.TTLs[n.Label], changed = max(guessedTTL/unit, 1), true
+		}
+	}
+	return c, changed
+}
+
+// ttlUnit returns the milliseconds by which a stand-in was multiplied to give the TTL, or 0.
+func (s *section) ttlUnit(converted note) int {
+	number, _ := strconv.Atoi(converted.Text)
+	for _, unit := range ttlUnits {
+		if len(converted.Text) > 4 && s.PTTL == trace.Duration(number*unit)*trace.Millisecond {
+			return unit
+		}
+	}
+	return 0
+}
+
+func (s *section) isTTL(name string) bool {
+	return slices.ContainsFunc(s.notesOf(sites.Converted), func(n note) bool { return n.Label == name && s.ttlUnit(n) > 0 })
+}
+
+// alternatives returns the choices that differ in one respect, the most promising first.
+func (a *attempt) alternatives() (list []Choices) {
+	vary := func(change func(c *Choices)) {
+		c := a.clone()
+		change(&c)
+		list = append(list, c)
+	}
+	from := a.holder.started
+	if a.section != nil {
+		from = a.section.acquire.ran
+	}
+	varied := make(map[string]bool)
+	var conditions []note
+	for _, n := range slices.Backward(a.holder.notes) {
+		_, assumed := a.Assumed[n.Label]
+		// Without a stand-in, only a condition before the lock may be overruled. One that follows a
+		// Redis command may be a part of the lock.
+		forcible := n.Kind == sites.Diverted && a.section == nil && !n.Condition.Connection && n.Condition.Loop == 0 &&
+			!a.holder.sends(from, n.at, func(c *command) bool { return conditional.MatchString(c.name()) || c.name() == "SET" })
+		if n.at > from && !varied[n.Label] && (n.Kind == sites.Guessed && !assumed || forcible) {
+			conditions, varied[n.Label] = append(conditions, n), true
+		}
+	}
+	flip := func(n note) {
+		if n.Kind == sites.Guessed {
+			vary(func(c *Choices) { c.Assumed[n.Label] = !n.Outcome })
+		} else {
+			vary(func(c *Choices) { c.Forced[n.Label] = !n.Outcome })
+		}
+	}
+	// The last condition, if it left the function, is the likeliest reason for not getting on.
+	if len(conditions) > 0 && conditions[0].Kind == sites.Diverted && conditions[0].Condition.Exits && conditions[0].Condition.File == trace.ProgramFile {
+		flip(conditions[0])
+		conditions = conditions[1:]
+	}
+	for _, o := range a.holder.obstacles() {
+		if o.began > from && !slices.Contains(a.Skipped, o.label) && !varied["await "+o.label] {
+			varied["await "+o.label] = true
+			vary(func(c *Choices) { c.Skipped = append(c.Skipped, o.label) })
+		}
+	}
+	// A guard that was passed only hides an early exit, so it comes last.
+	for _, guards := range []bool{false, true} {
+		for _, n := range conditions {
+			if passed := n.Kind == sites.Guessed && n.Condition.Guard; passed == guards && (!passed || !n.Condition.Throws) {
+				flip(n)
+			}
+		}
+	}
+	return list
+}

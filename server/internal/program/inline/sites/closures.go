@@ -1,0 +1,147 @@
+package sites
+
+import (
+	"slices"
+	"strings"
+
+	"github.com/grafana/sobek/ast"
+
+	"lockstep/server/internal/program/astwalk"
+	"lockstep/sim/trace"
+)
+
+// closure is a function of the entry file.
+type closure struct {
+	literal   ast.Expression
+	ancestors []any
+	parent    *closure // the innermost function around it, or nil
+	label     string
+	line      int
+}
+
+func findClosures(statements []ast.Statement, locate Locator) (found []*closure) {
+	labels, byLiteral := labeler{}, make(map[any]*closure)
+	astwalk.WithAncestors(statements, func(node any, ancestors []any) {
+		params, _ := function(node)
+		if params == nil {
+			return
+		}
+		if name, line := locate(params.Opening); name == trace.ProgramFile && line > 0 {
+			c := &closure{literal: node.(ast.Expression), ancestors: slices.Clone(ancestors), label: labels.next(Place{name, line}), line: line}
+			for _, outer := range slices.Backward(ancestors) {
+				if c.parent = byLiteral[outer]; c.parent != nil {
+					break
+				}
+			}
+			found, byLiteral[node] = append(found, c), c
+		}
+	})
+	return found
+}
+
+// holder returns the node that holds a function, apart from esbuild's call that names it.
+func (c *closure) holder() any {
+	for _, node := range slices.Backward(c.ancestors) {
+		if call, ok := node.(*ast.CallExpression); !ok || lastName(call.Callee) != "__name" {
+			return node
+		}
+	}
+	return nil
+}
+
+// receiver returns the callee and the arguments of the call to which a function is passed,
+// possibly in an object or an array. The callee is nil if there is no such call.
+func (c *closure) receiver() (callee ast.Expression, args []ast.Expression) {
+	for _, node := range slices.Backward(c.ancestors) {
+		switch n := node.(type) {
+		case *ast.CallExpression:
+			if !strings.HasPrefix(lastName(n.Callee), "__") {
+				return n.Callee, n.ArgumentList
+			}
+		case *ast.NewExpression:
+			return n.Callee, n.ArgumentList
+		case *ast.PropertyKeyed, *ast.ObjectLiteral, *ast.ArrayLiteral:
+		default:
+			return nil, nil
+		}
+	}
+	return nil, nil
+}
+
+// slot returns where a function is stored in the tree, or nil if it cannot be wrapped there.
+func (c *closure) slot() *ast.Expression {
+	var slots []*ast.Expression
+	list := func(expressions []ast.Expression) {
+		for i := range expressions {
+			slots = append(slots, &expressions[i])
+		}
+	}
+	if len(c.ancestors) == 0 {
+		return nil
+	}
+	switch n := c.ancestors[len(c.ancestors)-1].(type) {
+	case *ast.CallExpression:
+		slots = append(slots, &n.Callee)
+		list(n.ArgumentList)
+	case *ast.NewExpression:
+		list(n.ArgumentList)
+	case *ast.ArrayLiteral:
+		list(n.Value)
+	case *ast.ReturnStatement:
+		slots = append(slots, &n.Argument)
+	case *ast.ExpressionBody:
+		slots = append(slots, &n.Expression)
+	case *ast.AssignExpression:
+		slots = append(slots, &n.Right)
+	case *ast.Binding:
+		if c.parent != nil {
+			slots = append(slots, &n.Initializer)
+		}
+	case *ast.PropertyKeyed:
+		if callee, _ := c.receiver(); n.Kind == ast.PropertyKindValue || n.Kind == ast.PropertyKindMethod && callee != nil && !contains[*ast.SuperExpression](n.Value) {
+			slots = append(slots, &n.Value)
+		}
+	}
+	if i := slices.IndexFunc(slots, func(slot *ast.Expression) bool { return *slot == c.literal }); i >= 0 {
+		return slots[i]
+	}
+	return nil
+}
+
+// block returns the block in which a nested function is declared, or nil.
+func (c *closure) block() *ast.BlockStatement {
+	if _, declared := c.holder().(*ast.FunctionDeclaration); !declared || c.parent == nil {
+		return nil
+	}
+	block, _ := c.ancestors[len(c.ancestors)-2].(*ast.BlockStatement)
+	return block
+}
+
+// exposure returns a function that hands a closure to [Marker] whenever it is created. The
+// function must be called after the other edits of the tree.
+func (c *closure) exposure(statements *[]ast.Statement) func() {
+	at := c.literal.Idx0()
+	expose := func(method string, value ast.Expression) *ast.CallExpression {
+		return hook(method, at, stringAt(at, c.label), value)
+	}
+	slot, block := c.slot(), c.block()
+	callee, _ := c.receiver()
+	return func() {
+		switch {
+		case c.parent == nil && slot != nil && !slices.Contains(*statements, c.ancestors[0].(ast.Statement)):
+			*statements = slices.Insert(*statements, 0, ast.Statement(&ast.ExpressionStatement{Expression: expose("created", c.literal)}))
+		case block != nil:
+			name := &ast.Identifier{Name: c.literal.(*ast.FunctionLiteral).Name.Name, Idx: at}
+			block.List = slices.Insert(block.List, 0, ast.Statement(&ast.ExpressionStatement{Expression: expose("created", name)}))
+		case slot != nil:
+			if property, ok := c.ancestors[len(c.ancestors)-1].(*ast.PropertyKeyed); ok {
+				property.Kind = ast.PropertyKindValue
+			}
+			if callee != nil {
+				*slot = expose("passed", *slot)
+			} else {
+				*slot = expose("created", *slot)
+			}
+		}
+	}
+}

@@ -1,0 +1,247 @@
+package sites
+
+import (
+	"regexp"
+	"slices"
+	"strings"
+
+	"github.com/grafana/sobek/ast"
+	"github.com/grafana/sobek/file"
+
+	"lockstep/server/internal/program/astwalk"
+	"lockstep/sim/trace"
+)
+
+// maxTwins bounds the size of a [Record].
+const maxTwins = 8
+
+// takesText matches the methods of Redis clients and of Redlock, which reject a stand-in or
+// mistake it for a callback.
+var takesText = regexp.MustCompile(`(?i)^(p?set(nx|ex)?|m?get(set|del)?|del|unlink|exists|eval(sha)?|p?expire(at)?|p?ttl|(h?incr|decr)(by)?|` +
+	`h(set(nx)?|get(all)?|del)|s(add|rem|ismember)|z(add|rem|score)|[lr]push|publish|watch|acquire|lock|using|extend)$`)
+
+// marker finds the sites of a tree. It changes the tree only after it has read all of it.
+type marker struct {
+	Table
+	locate             Locator
+	awaits, conditions labeler
+	edits              []func()
+	handled            map[ast.Expression]bool // the parts of conditions that already have sites
+	twins              map[twinKey][]string
+	ids                map[any]int
+}
+
+type twinKey struct {
+	function    any
+	fingerprint string
+}
+
+// Mark makes the user's code call [Marker] at every site. statements are the top-level
+// statements that will run, and written are all that the file has. Functions in the others are
+// kept, so that a driver can call them.
+func Mark(statements *[]ast.Statement, written []ast.Statement, locate Locator) *Table {
+	m := &marker{
+		Table:  Table{Awaits: make(map[string]*Await), Conditions: make(map[string]*Condition)},
+		locate: locate, awaits: labeler{}, conditions: labeler{},
+		handled: make(map[ast.Expression]bool), twins: make(map[twinKey][]string), ids: make(map[any]int),
+	}
+	for _, c := range findClosures(written, locate) {
+		m.edits = append(m.edits, c.exposure(statements))
+	}
+	astwalk.WithAncestors(written, m.visit)
+	for _, edit := range slices.Backward(m.edits) {
+		edit()
+	}
+	for _, labels := range m.twins {
+		labels = labels[:min(len(labels), maxTwins)]
+		for _, label := range labels {
+			for _, other := range labels {
+				if other != label {
+					m.Awaits[label].Twins = append(m.Awaits[label].Twins, Twin{other, m.Awaits[other].InCatch})
+				}
+			}
+		}
+	}
+	return &m.Table
+}
+
+func (m *marker) place(at file.Idx) (Place, bool) {
+	name, line := m.locate(at)
+	return Place{name, line}, line > 0
+}
+
+func (m *marker) id(node any) int {
+	if m.ids[node] == 0 {
+		m.ids[node] = len(m.ids) + 1
+	}
+	return m.ids[node]
+}
+
+// wrap passes an expression through a method of [Marker], after the given arguments.
+func (m *marker) wrap(slot *ast.Expression, method string, at file.Idx, args ...ast.Expression) {
+	m.edits = append(m.edits, func() { *slot = hook(method, at, append(args, *slot)...) })
+}
+
+func (m *marker) visit(node any, ancestors []any) {
+	switch n := node.(type) {
+	case *ast.AwaitExpression:
+		m.await(&n.Argument, n.Await, ancestors, false)
+	case *ast.ReturnStatement:
+		m.returned(&n.Argument, ancestors)
+	case *ast.ExpressionBody:
+		m.returned(&n.Expression, ancestors)
+	case *ast.CallExpression:
+		if _, promise := chained(n); promise != nil && !isOptional(*promise) {
+			m.await(promise, (*promise).Idx0(), append(slices.Clip(ancestors), n), false)
+		}
+		m.command(n)
+	case *ast.Binding:
+		m.destructuring(n)
+	}
+	m.visitCondition(node, ancestors)
+}
+
+func (m *marker) returned(slot *ast.Expression, ancestors []any) {
+	if call, ok := bare(*slot).(*ast.CallExpression); ok && !strings.HasPrefix(lastName(call.Callee), "__") { // not one of esbuild's helpers
+		m.await(slot, call.Idx0(), ancestors, true)
+	}
+}
+
+// await makes a site of an expression, unless it is a promise chain, whose start is the site.
+func (m *marker) await(slot *ast.Expression, at file.Idx, ancestors []any, returned bool) {
+	place, own := m.place(at)
+	if _, promise := chained(*slot); !own || promise != nil && !isOptional(*promise) {
+		return
+	}
+	label, site := m.awaits.next(place), &Await{Place: place, Text: describe(*slot), Returned: returned}
+	site.Caught = site.Text == "Promise.allSettled()"
+	m.Awaits[label] = site
+	m.readContext(site, ancestors)
+	if _, call := bare(*slot).(*ast.CallExpression); call && place.File == trace.ProgramFile {
+		key := twinKey{fingerprint: fingerprint(*slot)}
+		if i := slices.IndexFunc(ancestors, m.isEntryFunction); i >= 0 {
+			key.function = ancestors[i]
+		}
+		m.twins[key] = append(m.twins[key], label)
+	}
+	evaluated := "awaited"
+	if returned {
+		evaluated = "returned"
+	}
+	m.edits = append(m.edits, func() {
+		*slot = &ast.ConditionalExpression{
+			Test:       hook("begin", at, stringAt(at, label)),
+			Consequent: hook("replace", at, stringAt(at, label)),
+			Alternate:  hook(evaluated, at, stringAt(at, label), *slot),
+		}
+	})
+}
+
+func (m *marker) isEntryFunction(node any) bool {
+	params, _ := function(node)
+	if params == nil {
+		return false
+	}
+	place, own := m.place(params.Opening)
+	return own && place.File == trace.ProgramFile
+}
+
+// readContext notes the statements and handlers that surround an await.
+func (m *marker) readContext(site *Await, ancestors []any) {
+	inside := local(ancestors)
+	if len(inside) > 0 && isFunction(inside[0]) {
+		site.Function = m.id(inside[0])
+		if outside := ancestors[:len(ancestors)-len(inside)]; len(outside) > 0 {
+			call, _ := outside[len(outside)-1].(ast.Expression)
+			method, _ := chained(call)
+			site.InCatch, site.InFinally = method == "catch", method == "finally"
+		}
+	}
+	for i, node := range inside {
+		var child any
+		if i+1 < len(inside) {
+			child = inside[i+1]
+		}
+		switch n := node.(type) {
+		case *ast.TryStatement:
+			site.InFinally = site.InFinally || n.Finally != nil && child == any(n.Finally)
+			if child == any(n.Body) {
+				site.Protected = true
+				site.Caught = site.Caught || !site.Returned && n.Catch != nil && !contains[*ast.ThrowStatement](n.Catch)
+			}
+		case *ast.CatchStatement:
+			site.InCatch = true
+		case *ast.IfStatement:
+			if _, arm := child.(ast.Statement); arm {
+				site.Branch = m.id(child)
+			}
+		case *ast.CallExpression:
+			if method, _ := chained(n); method == "catch" || method == "finally" {
+				site.Protected = true
+				site.Caught = site.Caught || method == "catch" && !contains[*ast.ThrowStatement](n.ArgumentList)
+			}
+		}
+	}
+}
+
+// command converts the stand-ins among the arguments of what may be a Redis command.
+func (m *marker) command(call *ast.CallExpression) {
+	dot, ok := call.Callee.(*ast.DotExpression)
+	if !ok || len(call.ArgumentList) == 0 || !takesText.MatchString(lastName(dot)) {
+		return
+	}
+	at := call.LeftParenthesis
+	if _, own := m.place(at); !own {
+		return
+	}
+	var receiver ast.Expression = &ast.NullLiteral{Idx: at}
+	if isPath(dot.Left) {
+		receiver = dot.Left
+	}
+	m.edits = append(m.edits, func() {
+		args := &ast.ArrayLiteral{LeftBracket: at, RightBracket: at, Value: call.ArgumentList}
+		call.ArgumentList = []ast.Expression{&ast.SpreadElement{Expression: hook("command", at, receiver, stringAt(at, lastName(dot)), args)}}
+	})
+}
+
+// destructuring gives a stand-in as many items as a pattern needs, and lets the pattern's
+// defaults apply.
+func (m *marker) destructuring(b *ast.Binding) {
+	if b.Initializer == nil {
+		return
+	}
+	at := b.Target.Idx0()
+	var method string
+	var argument ast.Expression
+	switch pattern := b.Target.(type) {
+	case *ast.ArrayPattern:
+		method, argument = "items", numberAt(at, len(pattern.Elements))
+	case *ast.ObjectPattern:
+		if names := defaults(pattern); len(names) > 0 {
+			method, argument = "without", stringAt(at, strings.Join(names, " "))
+		}
+	}
+	if method == "" {
+		return
+	}
+	if _, own := m.place(at); own {
+		m.wrap(&b.Initializer, method, at, argument)
+	}
+}
+
+// defaults returns the properties for which a pattern has a default.
+func defaults(pattern *ast.ObjectPattern) (names []string) {
+	for _, property := range pattern.Properties {
+		switch p := property.(type) {
+		case *ast.PropertyShort:
+			if p.Initializer != nil {
+				names = append(names, p.Name.Name.String())
+			}
+		case *ast.PropertyKeyed:
+			if _, assigned := p.Value.(*ast.AssignExpression); assigned && !p.Computed {
+				names = append(names, lastName(p.Key))
+			}
+		}
+	}
+	return names
+}

@@ -1,0 +1,189 @@
+package inline
+
+import (
+	"cmp"
+	"regexp"
+	"slices"
+
+	"lockstep/server/internal/program/inline/sites"
+	"lockstep/sim/trace"
+)
+
+var (
+	// responds matches the calls that build or send a response, or report something.
+	responds = regexp.MustCompile(`(?i)^(res|response|reply|NextResponse|console)\.|(^|\.)_?(log|logger)\.|(^|\.)(json|status|code|end|redirect|render|ok|error|success|\w*response|to[A-Z]\w*)\(\)$`)
+	reads    = regexp.MustCompile(`(^|\.)(get|find|fetch|load|read|query|select)\w*\(\)$`)
+)
+
+// likeness says how much an await that happens under the lock looks like the work.
+type likeness int
+
+const (
+	notWork   likeness = iota
+	trivial            // it awaits something that is already there
+	unawaited          // it returns what a stand-in returned, which may be a promise
+	internal           // it sleeps, or uses other Redis keys
+	external           // it waits for a stand-in, or needs something that Lockstep lacks
+	given              // it is the method that the driver has decorated
+)
+
+// section relates the awaits of a client to one hold.
+type section struct {
+	*timeline
+	*hold
+	lockKeys []string
+}
+
+func newSection(l *timeline, h *hold) *section {
+	s := &section{timeline: l, hold: h, lockKeys: []string{h.Name}}
+	for _, other := range l.holds() {
+		if other.conditional && other.release != nil {
+			s.lockKeys = append(s.lockKeys, other.Name)
+		}
+	}
+	return s
+}
+
+func (s *section) locking(c *command) bool { return slices.ContainsFunc(s.lockKeys, c.touches) }
+
+func (s *section) waitsForStandIn(from, to step) bool {
+	return slices.ContainsFunc(s.notes, func(n note) bool { return n.Kind == sites.Awaited && from < n.at && n.at < to }) ||
+		slices.ContainsFunc(s.spans, func(inner *span) bool {
+			return from <= inner.began && inner.began < to && inner.value == "stand-in" && !inner.Returned
+		})
+}
+
+// partOfLock reports whether an await belongs to acquiring, to releasing or to cleaning up.
+func (s *section) partOfLock(a *span) bool {
+	return a.InCatch || a.InFinally || slices.ContainsFunc(s.spans, func(outer *span) bool {
+		if !outer.encloses(a) || outer.settled == never {
+			return false
+		}
+		acquires := outer.during(s.acquire.sent)
+		return acquires && s.release != nil && !outer.during(s.release.sent) || !acquires && outer.began > s.acquire.ran && (outer.InCatch || outer.InFinally)
+	})
+}
+
+// inRelease reports whether an await happens in a function that releases the lock and did not
+// acquire it.
+func (s *section) inRelease(a *span) bool {
+	return s.release != nil && slices.ContainsFunc(s.spans, func(outer *span) bool {
+		return outer.encloses(a) && outer.began > s.acquire.ran && outer.during(s.release.sent)
+	})
+}
+
+func (s *section) likeness(a *span) likeness {
+	if a.label == sites.Method {
+		return given
+	}
+	end := s.end(a)
+	if a.Returned && a.value == "promise" && s.release != nil && a.evaluated < s.release.sent && s.release.sent < end && a.Protected {
+		end = a.evaluated // try { return work() } finally { release() }
+	}
+	sleeps := (a.slept || a.settled == never) && a.value == "promise" && !s.sends(a.began, a.evaluated, s.locking) && !s.enclosesAny(a)
+	switch {
+	case a.File != trace.ProgramFile || !s.covers(a.began) || s.partOfLock(a) || a.value == "callback" || a.Returned && a.value == "value":
+		return notWork
+	case s.sends(a.began, end, s.locking):
+		if sleeps && !a.during(s.until()) && s.sendsFromElsewhere(a) { // a watchdog ran meanwhile
+			return internal
+		}
+		return notWork
+	case responds.MatchString(a.Text):
+		return notWork
+	case a.Returned && a.value == "stand-in":
+		return unawaited
+	case s.waitsForStandIn(a.began, end) || a.evaluated == never || a.failure != "":
+		return external
+	case a.settled == never && s.failure != "":
+		return external
+	case a.slept || a.settled == never:
+		return internal
+	case s.inRelease(a):
+		return notWork
+	}
+	return trivial
+}
+
+func (s *section) enclosesAny(a *span) bool {
+	return slices.ContainsFunc(s.spans, func(inner *span) bool { return a.encloses(inner) && s.sends(inner.began, inner.evaluated, s.locking) })
+}
+
+// sendsFromElsewhere reports whether none of the lock's commands during an await come from its line.
+func (s *section) sendsFromElsewhere(a *span) bool {
+	return !s.sends(a.began, a.settled, func(c *command) bool { return s.locking(c) && c.Place == a.Place })
+}
+
+// candidates returns the outermost awaits that look most like the work, in order, one for each site.
+func (s *section) candidates() (best []*span, kind likeness) {
+	likeness := make(map[*span]likeness)
+	var eligible []*span
+	for _, a := range s.spans {
+		if likeness[a] = s.likeness(a); likeness[a] == given {
+			return []*span{a}, given
+		}
+		elsewhere := slices.ContainsFunc(s.spans, func(b *span) bool { return b.label == a.label && b.began < s.acquire.ran })
+		if likeness[a] != notWork && !elsewhere {
+			eligible = append(eligible, a)
+		}
+	}
+	if outside := filter(eligible, func(a *span) bool { return !s.inRelease(a) && likeness[a] > trivial }); len(outside) > 0 {
+		eligible = outside
+	}
+	for _, a := range eligible {
+		nested := slices.ContainsFunc(eligible, func(outer *span) bool { return outer.encloses(a) && likeness[outer] > trivial })
+		repeated := slices.ContainsFunc(best, func(b *span) bool { return b.label == a.label })
+		switch {
+		case nested || repeated || likeness[a] < kind:
+		case likeness[a] > kind:
+			best, kind = []*span{a}, likeness[a]
+		default:
+			best = append(best, a)
+		}
+	}
+	return best, kind
+}
+
+// canThrow reports whether an error of something that an await waits for would reach it.
+func (s *section) canThrow(a *span) bool {
+	inner := filter(s.spans, a.encloses)
+	children := filter(inner, func(child *span) bool {
+		return !slices.ContainsFunc(inner, func(parent *span) bool { return parent.encloses(child) })
+	})
+	waiting := filter(children, func(child *span) bool { return child.value != "value" })
+	return a.Text != "Promise.allSettled()" && (len(waiting) == 0 || slices.ContainsFunc(waiting, func(child *span) bool { return !child.Caught && s.canThrow(child) }))
+}
+
+// choose makes one of the candidates the work.
+func (s *section) choose(c *Choices, work *span, candidates []*span, kind likeness) {
+	c.Work, c.FailsAt, c.Caught = []string{work.label}, "", !s.canThrow(work)
+	c.Once = slices.ContainsFunc(s.spans, func(a *span) bool { return a != work && a.label == work.label && s.covers(a.began) })
+	c.Skipped = slices.DeleteFunc(c.Skipped, func(label string) bool { return label == work.label })
+	if kind != external && kind != unawaited {
+		return
+	}
+	// An await between acquiring and the try block is where an error does the most harm.
+	if exposed := first(candidates, func(a *span) bool { return !a.Protected && a.Function == work.Function && s.canThrow(a) }); exposed != nil && work.Protected {
+		c.FailsAt = exposed.label
+	}
+	// Code that repeats the whole of the work elsewhere does it without the lock, unless it is a
+	// refused client that reads the result, or computes what a cache lacks.
+	if slices.ContainsFunc(candidates, func(a *span) bool { return len(a.Twins) == 0 }) {
+		return
+	}
+	harmless := s.fillsCache(s.hold) || reads.MatchString(work.Text)
+	for _, twin := range work.Twins {
+		if s.awaits[twin.Label] == nil && (!harmless || twin.InCatch && !s.fillsCache(s.hold)) {
+			c.Work = append(c.Work, twin.Label)
+		}
+	}
+}
+
+// obstacles returns the awaits that failed or never ended without having used Redis, outermost
+// first.
+func (l *timeline) obstacles() []*span {
+	return filter(l.spans, func(a *span) bool {
+		stuck := a.failure != "" || a.settled == never
+		return stuck && a.began > l.started && a.label != sites.Method && !l.sends(a.began, cmp.Or(l.end(a), never), func(*command) bool { return true })
+	})
+}

@@ -1,0 +1,282 @@
+// The module lockstep/inline, with which a driver runs a function that holds a lock of its own.
+// Package sites describes the labels, and inserts the calls of the hooks.
+const host = require("./host");
+const { fromText, promiseOf, settings, standIn, stateOf } = require("./inline_standins.cjs");
+
+// As sites.Method.
+const METHOD = "method";
+
+/** A trial records each kind of event this often for one site or stand-in. */
+const MAX_RECORDS = 12;
+
+const START_TIMEOUT_MS = 200;
+
+/** The globals that a business function may use and that Lockstep lacks. */
+const GLOBALS = ["fetch", "Blob", "FormData", "Headers", "Intl", "Request", "Response"];
+
+/** @type {Record<string, (a: any, b: any) => boolean>} */
+const OPERATORS = {
+  "==": (a, b) => a == b,
+  "!=": (a, b) => a != b,
+  "===": (a, b) => a === b,
+  "!==": (a, b) => a !== b,
+  "<": (a, b) => a < b,
+  "<=": (a, b) => a <= b,
+  ">": (a, b) => a > b,
+  ">=": (a, b) => a >= b,
+  instanceof: (a, b) => a instanceof b,
+};
+
+/**
+ * @typedef {{Steered: boolean, Usual: boolean, Wary: boolean, Exits: boolean, Default: boolean, Loop: number}} Condition
+ * @typedef {object} Sites
+ * @property {(kind: string, label: string, text: string, outcome: boolean) => void} record
+ * @property {(label: string) => Condition | null} condition
+ * @property {(label: string) => string} awaitText Returns "" if there is no such await.
+ * @typedef {string | number} Label
+ */
+
+/** @param {any} error */
+const messageOf = (error) => (stateOf(error) ? `${stateOf(error)?.name} was thrown` : String(error).slice(0, 200) || "an error");
+
+/** Replaces stand-ins with text, also inside a list or a plain object. @param {any} value @returns {any} */
+function asText(value, depth = 2) {
+  if (stateOf(value)) return String(value);
+  if (depth === 0 || typeof value !== "object" || value === null) return value;
+  if (Array.isArray(value)) return value.map((item) => asText(item, depth - 1));
+  if (Object.getPrototypeOf(value) !== Object.prototype) return value;
+  return Object.fromEntries(Object.entries(value).map(([key, item]) => [key, asText(item, depth - 1)]));
+}
+
+/** @param {Sites} sites */
+module.exports = function install(sites) {
+  /** @type {Set<string>} */
+  const work = new Set();
+  /** @type {Set<string>} */
+  const skipped = new Set();
+  /** @type {Map<string, boolean>} */
+  const assumed = new Map();
+  /** @type {Map<string, boolean>} */
+  const forced = new Map();
+  /** The first outcome of each condition in the loops that are running. @type {Map<number, Map<string, boolean>>} */
+  const rounds = new Map();
+  /** @type {Map<string, Function>} */
+  const closures = new Map();
+  /** @type {Set<string>} */
+  const intercepted = new Set();
+  let options = { once: false, caught: false };
+  let inTrial = false;
+  let leads = false;
+  let doubts = false;
+  let unworked = 0;
+  /** @type {unknown} */
+  let discriminant;
+
+  /** @param {Label} label */
+  function awaitLabel(label) {
+    if (label !== METHOD && !sites.awaitText(String(label))) host.unsupported(`the driver names an await at line ${label}, but there is none`);
+    return String(label);
+  }
+
+  /** @param {Map<string, boolean>} into @param {Record<string, boolean>} outcomes */
+  function addOutcomes(into, outcomes) {
+    for (const [label, outcome] of Object.entries(outcomes)) {
+      if (!sites.condition(label)) host.unsupported(`the driver names a condition at line ${label}, but there is none`);
+      into.set(label, outcome);
+    }
+  }
+
+  /** Returns the outcome of a condition that depends on a stand-in. @param {string} label @param {boolean} natural */
+  function guess(label, natural, other = "") {
+    const site = /** @type {Condition} */ (sites.condition(label));
+    const first = rounds.get(site.Loop)?.get(label);
+    if (first !== undefined) return !first;
+    let outcome = assumed.get(label) ?? forced.get(label);
+    if (outcome === undefined) {
+      outcome = site.Steered ? (leads ? site.Usual : site.Wary) : natural;
+      if (doubts && !site.Default && !site.Exits) outcome = !outcome;
+    }
+    if (site.Loop) rounds.set(site.Loop, (rounds.get(site.Loop) ?? new Map()).set(label, outcome));
+    settings.record("guessed", label, other, outcome);
+    return outcome;
+  }
+
+  /** Returns the outcome of a condition that does not depend on a stand-in. @param {string} label @param {boolean} outcome */
+  function observe(label, outcome) {
+    if (forced.has(label)) return forced.get(label);
+    const site = inTrial ? sites.condition(label) : null;
+    if (site?.Steered && !site.Default && site.Usual !== outcome) settings.record("diverted", label, "", outcome);
+    return outcome;
+  }
+
+  /** @param {string} label @param {any} value @param {boolean} awaited */
+  function evaluated(label, value, awaited) {
+    const state = stateOf(value);
+    if (state?.callback && awaited) value = promiseOf(state);
+    if (!inTrial) return value;
+    const pending = value instanceof Promise;
+    settings.record("evaluated", label, pending ? "promise" : state ? (state.callback ? "callback" : "stand-in") : "value");
+    const settled = (text = "") => settings.record("settled", label, text);
+    if (pending) value.then(() => settled(), (error) => settled(messageOf(error)));
+    else settled();
+    return value;
+  }
+
+  const hooks = {
+    standIn,
+    /** Reports whether an await's expression is to be replaced. @param {string} label */
+    begin(label) {
+      settings.record("began", label);
+      return work.has(label) || skipped.has(label);
+    },
+    /** @param {string} label */
+    replace(label) {
+      const result = standIn(sites.awaitText(label) || label);
+      if (!work.has(label) || (options.once && unworked === 0)) return evaluated(label, result, true) && Promise.resolve(result);
+      unworked = Math.max(unworked - 1, 0);
+      const done = require("./lockstep.cjs").work();
+      return evaluated(label, (options.caught ? done.catch(() => {}) : done).then(() => result), true);
+    },
+    awaited: (/** @type {string} */ label, /** @type {unknown} */ value) => evaluated(label, value, true),
+    returned: (/** @type {string} */ label, /** @type {unknown} */ value) => evaluated(label, value, false),
+
+    /** @param {string} label @param {unknown} value @param {unknown} [inspected] The argument of a function such as Array.isArray. */
+    test(label, value, inspected) {
+      const outcome = stateOf(value) || stateOf(inspected) ? guess(label, true) : observe(label, !!value);
+      return outcome === !!value ? value : outcome || undefined;
+    },
+    /** @param {string} label @param {string} operator @param {unknown} a @param {unknown} b */
+    compare(label, operator, a, b) {
+      const natural = OPERATORS[operator](a, b);
+      const known = operator === "instanceof" ? natural || !stateOf(a) : a === b || !(stateOf(a) || stateOf(b));
+      if (known) return observe(label, natural);
+      const other = stateOf(a) ? b : a;
+      return guess(label, natural, stateOf(other) || Object(other) === other ? "" : String(other).slice(0, 40));
+    },
+    typeOf: (/** @type {unknown} */ value) => (stateOf(value) ? value : typeof value),
+    switching: (/** @type {unknown} */ value) => (discriminant = value),
+    matches: (/** @type {string} */ label, /** @type {unknown} */ value) => (stateOf(discriminant) && guess(label, true) ? discriminant : value),
+    loop: (/** @type {number} */ loop) => rounds.delete(loop),
+
+    items: (/** @type {number} */ count, /** @type {any} */ value) => (stateOf(value) ? Array.from({ length: count }, (_, i) => value[i]) : value),
+    /** @param {string} names @param {any} value */
+    without(names, value) {
+      const unset = names.split(" ");
+      return stateOf(value) ? new Proxy({}, { get: (_target, key) => (unset.includes(String(key)) ? undefined : value[key]) }) : value;
+    },
+    /** @param {any} receiver @param {string} method @param {any[]} args */
+    command(receiver, method, args) {
+      if (stateOf(receiver)) return args;
+      if (!/^(acquire|lock|using|extend)$/.test(method)) return receiver === null || typeof receiver?.eval === "function" ? args.map((arg) => asText(arg)) : args;
+      if (!receiver?.clients && !receiver?.servers && !receiver?.redlock) return args;
+      const duration = method === "extend" ? 0 : 1;
+      return args.map((arg, i) => (i < duration ? asText(arg) : i === duration && stateOf(arg) ? Number(arg) : arg));
+    },
+
+    /** @param {string} label @param {Function} closure */
+    created(label, closure) {
+      closures.set(label, closure);
+      return closure;
+    },
+    /** @param {string} label @param {Function} closure */
+    passed(label, closure) {
+      closures.set(label, closure);
+      return intercepted.has(label) ? async () => {} : closure;
+    },
+  };
+
+  const api = {
+    /** Returns the stand-in with a name. @param {string} name @param {...string} unset The properties that it lacks. */
+    standIn: (name, ...unset) => (unset.length > 0 ? hooks.without(unset.join(" "), standIn(name)) : standIn(name)),
+
+    /**
+     * Replaces the expressions that are awaited at some lines with work(). Their result is a stand-in.
+     * @param {Label | Label[]} labels
+     * @param {{once?: boolean, caught?: boolean, failsAt?: Label}} [how] once: only the first time in each call.
+     *   caught: the real expression never throws. failsAt: where the work is in a run in which it throws.
+     */
+    workAt(labels, { once = false, caught = false, failsAt } = {}) {
+      const early = failsAt !== undefined && host.workThrows;
+      for (const label of [early ? failsAt : labels].flat()) work.add(awaitLabel(label));
+      options = { once, caught: caught && !early };
+    },
+    /** Replaces the expressions that are awaited at some lines with stand-ins. @param {...Label} labels */
+    skip(...labels) {
+      for (const label of labels) skipped.add(awaitLabel(label));
+    },
+    /** Sets the outcomes of conditions that depend on stand-ins. @param {Record<string, boolean>} outcomes */
+    assume: (outcomes) => addOutcomes(assumed, outcomes),
+    /** Sets the outcomes of conditions whatever their values. @param {Record<string, boolean>} outcomes */
+    force: (outcomes) => addOutcomes(forced, outcomes),
+    /** Gives a real value to the stand-in with a name. @param {string} name @param {unknown} value */
+    set: (name, value) => void settings.values.set(name, value),
+    /** Makes stand-ins texts that differ between clients and calls. @param {...string} names */
+    unique: (...names) => void settings.unique.push(...names),
+    /** Gives one value to all stand-ins in arithmetic. @param {number} number */
+    numbers: (number) => void (settings.number = number),
+    /** Reverses the default guesses for the other conditions, and makes all other calls of stand-ins throw. @param {string[]} knownCalls */
+    doubt(knownCalls) {
+      doubts = true;
+      settings.knownCalls = new Set(knownCalls);
+    },
+
+    /** Keeps the functions at some lines from the code that they are passed to. @param {...Label} labels */
+    intercept(...labels) {
+      for (const label of labels) intercepted.add(String(label));
+    },
+    /** Returns the function that was last created at a line. @param {Label} label */
+    functionAt: (label) => closures.get(String(label)) ?? host.unsupported(`the function at line ${label} has not been created`),
+    /** Applies a decorator, legacy or standard, to a method that is the await named "method". @param {Function} decorator */
+    decorate(decorator) {
+      const method = async function run() {
+        return hooks.begin(METHOD) ? hooks.replace(METHOD) : hooks.awaited(METHOD, standIn(METHOD)());
+      };
+      const descriptor = { value: method, writable: true, configurable: true, enumerable: false };
+      const context = { kind: "method", name: "run", static: false, private: false, addInitializer() {} };
+      const decorated = decorator.length < 3 ? (decorator(method, context) ?? method) : (decorator(class Service {}.prototype, "run", descriptor) ?? descriptor).value;
+      return () => decorated.call(standIn("this"), standIn("argument"), standIn("secondArgument"), standIn("thirdArgument"));
+    },
+
+    /** Calls a function that creates the one under test. It may never return. @param {() => unknown} call */
+    start(call) {
+      return new Promise((resolve) => {
+        const timer = host.setTimer(() => resolve(undefined), START_TIMEOUT_MS, true);
+        const done = () => resolve(host.clearTimer(timer));
+        new Promise((started) => started(call())).then(done, done);
+      });
+    },
+    /** Makes one call of the function under test, and logs what it throws. @param {() => unknown} call */
+    async run(call) {
+      settings.record("started");
+      unworked++;
+      try {
+        await call();
+      } catch (error) {
+        settings.record("rejected", "", messageOf(error));
+        console.error(stateOf(error) ? messageOf(error) : error);
+      }
+    },
+
+    /** Records what the first client does, and what the second does unless it is left out. @param {boolean} alone */
+    trial(alone) {
+      inTrial = true;
+      leads = host.id === "A";
+      if (alone && !leads) host.exit(0);
+      /** @type {Map<string, number>} */
+      const counts = new Map();
+      let latest = "";
+      settings.record = (kind, label = "", text = "", outcome = false) => {
+        const key = `${kind} ${label}`;
+        const count = (counts.get(key) ?? 0) + 1;
+        const wanted = kind === "awaited" ? latest !== kind : count <= (kind === "converted" || kind === "called" ? 2 : MAX_RECORDS);
+        counts.set(key, count);
+        if (wanted) sites.record((latest = kind), label, text, outcome);
+      };
+    },
+  };
+
+  for (const name of GLOBALS) Reflect.set(globalThis, name, standIn(name));
+  const parse = JSON.parse;
+  JSON.parse = (text, reviver) => (stateOf(text) ? text : (fromText(text) ?? parse(text, reviver)));
+  return { api, hooks };
+};

@@ -1,0 +1,179 @@
+// Stand-ins for the data and services of a business function. Each has a name, such as
+// req.params.id or db.orders.find(), from which its number follows, so all clients agree on it.
+const host = require("./host");
+
+const MAX_NAME = 120;
+const MAX_CALLS = 5000;
+
+const LISTS = /^(map|flatMap|forEach|reduce)$/;
+const SLEEPS = /^(sleep|delay|wait|pause)(Ms|For|Async)?$/;
+const INTERVALS = /interval|delay|heartbeat|renew|backoff/i;
+const THROWS = /(^|\.)(throw|raise)([A-Z]\w*)?$|^(notFound|redirect|forbidden|unauthorized)$/;
+const ASSERTS = /(^|\.)(assert|invariant)$/;
+const SERIALIZES = /mutex|exclusive|lock|queue|limit/i;
+/** Calls that report or respond, and so are known not to throw. */
+const HARMLESS = /log|metric|sentry|span|trac(e|er|ing)\b|stats|\.(debug|info|warn|error|capture\w*|inc|increment|emit|status|code|json|send|sendStatus|end|reply)$/i;
+
+/**
+ * @typedef {object} State
+ * @property {string} name
+ * @property {number} serial Tells apart the stand-ins that must differ from call to call.
+ * @property {Map<string | symbol, unknown>} members
+ * @property {any} [result] For the result of a call, what awaiting it gives.
+ * @property {() => unknown} [callback] For the result of a call, runs the function that the call was given.
+ * @property {Promise<unknown>} [promise] For the result of a call, its outcome. For a function, its latest callback.
+ */
+
+/** @type {WeakMap<object, State>} */
+const states = new WeakMap();
+/** @type {Map<string, any>} */
+const roots = new Map();
+/** The names of the stand-ins that have been converted, by their text. @type {Map<unknown, string>} */
+const texts = new Map();
+let serials = 0;
+let calls = 0;
+
+/** What the driver has chosen. */
+const settings = {
+  /** @type {Map<string, unknown>} */
+  values: new Map(),
+  /** @type {string[]} */
+  unique: [],
+  /** The value of every stand-in in arithmetic, or 0. */
+  number: 0,
+  /** If set, the calls that are not in it throw. @type {Set<string> | undefined} */
+  knownCalls: undefined,
+  /** @type {(kind: string, label?: string, text?: string, outcome?: boolean) => void} */
+  record: () => {},
+};
+
+/** @param {any} value */
+const stateOf = (value) => (typeof value === "function" ? states.get(value) : undefined);
+
+/** @param {string} name */
+const lastPart = (name) => name.slice(name.lastIndexOf(".") + 1);
+
+/** Returns a number that works as an id, as seconds and as milliseconds. @param {string} name */
+function numberOf(name) {
+  let hash = 0;
+  for (let i = 0; i < name.length; i++) hash = (hash * 131 + name.charCodeAt(i)) % 24001;
+  return 10001 + 2 * hash;
+}
+
+/** @param {string} name @param {string} hint */
+function convert(name, hint) {
+  if (lastPart(name) === "length") return hint === "string" ? "1" : 1;
+  let number = numberOf(name);
+  if (hint === "number" && INTERVALS.test(lastPart(name))) number = /sec/i.test(lastPart(name)) ? 1 : 1000;
+  if (hint === "number" && settings.number) number = settings.number;
+  if (hint === "string") texts.set(String(number), name);
+  settings.record("converted", name, String(number), hint === "number");
+  return hint === "string" ? String(number) : number;
+}
+
+/** @param {string} name */
+const varies = (name) => settings.unique.some((unique) => unique.startsWith(name));
+
+/** Returns the stand-in with a name, or the value that the driver has chosen for it. @param {string} name @param {number} serial @returns {any} */
+function valueOf(name, serial) {
+  if (settings.values.has(name)) return settings.values.get(name);
+  if (settings.unique.includes(name)) return `${host.id}-${serial}-${numberOf(name)}`;
+  return create({ name: name.slice(0, MAX_NAME), serial, members: new Map() });
+}
+
+/** Returns the one stand-in with a name, or a new one if a part of it differs from call to call. @param {string} name */
+function standIn(name) {
+  if (varies(name)) return valueOf(name, ++serials);
+  if (!roots.has(name)) roots.set(name, valueOf(name, 0));
+  return roots.get(name);
+}
+
+/** Returns a stand-in for what the text of a stand-in contains, or undefined for any other text. @param {unknown} text */
+const fromText = (text) => (texts.has(text) ? standIn(`${texts.get(text)}.parsed`) : undefined);
+
+/** Returns the style of a call that can only be a Redis command, or "". @param {string} method @param {any[]} args */
+function commandStyle(method, args) {
+  const options = args.length === 3 && typeof args[2] === "object" ? Object(args[2]) : {};
+  if (method === "set" && args.slice(2).some((arg) => arg === "NX" || arg === "nx")) return "ioredis";
+  if (method === "set" && (options.NX || options.condition)) return "redis";
+  if (method === "set" && options.nx) return "@upstash/redis";
+  if (args.length === 2 && (method === "setnx" || method === "setNX")) return method === "setnx" ? "ioredis" : "redis";
+  return method === "eval" && typeof args[0] === "string" && args[0].includes("redis.call") && typeof args[1] === "number" ? "ioredis" : "";
+}
+
+/** Throws if the real function is likely to. @param {string} name @param {any[]} args @param {string} signature */
+function throwIfExpected(name, args, signature) {
+  const doubted = settings.knownCalls && !settings.knownCalls.has(signature) && !HARMLESS.test(name.replace(/\(.*?\)/g, ""));
+  if (doubted || THROWS.test(name) || (ASSERTS.test(name) && args.length > 0 && !args[0])) throw new Error(`${name}() threw`);
+}
+
+/** @param {State} state @param {any[]} args @param {boolean} constructs */
+function call(state, args, constructs) {
+  const { name } = state;
+  if (++calls > MAX_CALLS) host.unsupported(`calling stand-ins such as ${name} more than ${MAX_CALLS} times ${host.notSupported}`);
+  const method = lastPart(name);
+  if (SLEEPS.test(method)) return new Promise((resolve) => setTimeout(resolve, args[0]));
+  if (/^get/.test(method) && /config|setting|env/i.test(name) && ["number", "string", "boolean"].includes(typeof args[1])) return args[1];
+  if (!constructs) {
+    const signature = args.some((arg) => arg === null || arg === false || arg === 0) ? `${name}!` : name;
+    settings.record("called", signature, commandStyle(method, args));
+    throwIfExpected(name, args, signature);
+  }
+  const word = typeof args[0] === "string" && /^[A-Za-z][A-Za-z_.:-]{0,39}$/.test(args[0]) ? args[0] : "";
+  const result = standIn(`${name}(${word})`);
+  if (constructs || !stateOf(result)) return result;
+  const given = args.findLast((arg) => typeof arg === "function" && !stateOf(arg));
+  const run = () => given(standIn(`${name}.argument`));
+  const inTurn = () => (state.promise = Promise.resolve(state.promise).then(run, run));
+  return create({ .../** @type {State} */ (stateOf(result)), result, callback: given && (SERIALIZES.test(name) ? inTurn : run) });
+}
+
+/** Returns the promise for which the result of a call stands. @param {State} state */
+function promiseOf(state) {
+  settings.record("awaited");
+  return (state.promise ??= new Promise((resolve) => resolve(state.callback ? state.callback() : state.result)));
+}
+
+/** @param {State} state @param {string | symbol} key @param {any} self */
+function member(state, key, self) {
+  const { name, members } = state;
+  if (members.has(key)) return members.get(key);
+  switch (key) {
+    case Symbol.toPrimitive:
+      return (/** @type {string} */ hint) => convert(name, hint);
+    case "toString":
+    case "toJSON":
+      return () => convert(name, "string");
+    case Symbol.iterator:
+      return () => [self[0]][Symbol.iterator]();
+    case Symbol.hasInstance:
+      return (/** @type {unknown} */ value) => !!stateOf(value)?.name.startsWith(`${name}(`);
+    case Symbol.for("Symbol.dispose"):
+    case Symbol.for("Symbol.asyncDispose"):
+      return () => {};
+    case "then":
+    case "catch":
+    case "finally":
+      return state.result && ((/** @type {any[]} */ ...handlers) => promiseOf(state)[key](...handlers));
+  }
+  if (typeof key === "symbol" || key === "__esModule") return undefined;
+  if (LISTS.test(key)) return (/** @type {any[]} */ ...args) => Reflect.apply(Reflect.get([], key), [self[0]], args);
+  members.set(key, key === "prototype" ? {} : valueOf(`${name}.${key}`, state.serial));
+  return members.get(key);
+}
+
+/** @param {State} state @returns {any} */
+function create(state) {
+  /** @type {any} */
+  const self = new Proxy(function () {}.bind(null), {
+    get: (_target, key) => member(state, key, self),
+    set: (_target, key, value) => !!state.members.set(key, value),
+    has: (_target, key) => typeof key === "string",
+    apply: (_target, _this, args) => call(state, args, false),
+    construct: (_target, args, subclass) => (subclass === self ? Object(call(state, args, true)) : Object.create(subclass.prototype)),
+  });
+  states.set(self, state);
+  return self;
+}
+
+module.exports = { fromText, promiseOf, settings, standIn, stateOf };
