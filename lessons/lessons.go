@@ -13,6 +13,8 @@
 //	phrases/narrate.zh.yaml         interface text by key
 //	code/the-first-lock/lock.go     a code sample; see package code
 //
+// The exception is questions/, which helps to search the built-in lessons and cannot be overridden.
+//
 // This package parses only the phrases. Package lesson renders the Markdown, and package
 // scenario reads the scenarios.
 package lessons
@@ -21,5 +23,5 @@ import "embed"
 
 // FS is the embedded tree.
 //
-//go:embed *.md code/*/*.go code/*/*.mjs code/drivers code/exercises habits matrix pages phrases scenarios glossary.yaml playground.yaml
+//go:embed *.md code/*/*.go code/*/*.mjs code/drivers code/exercises habits matrix pages phrases questions scenarios glossary.yaml playground.yaml
 var FS embed.FS

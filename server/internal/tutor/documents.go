@@ -45,22 +45,26 @@ type document struct {
 	aliases    string // other names and titles of collapsible sections, searched like the title
 	source     string // the lesson or page that it is part of
 	paragraphs []paragraph
-	follows    string  // see Section
-	weight     float64 // scales its score
+	questions  []string // what learners ask when they need it
+	code       string   // its samples, which are searched but never quoted
+	follows    string   // see Section
+	weight     float64  // scales its score
 }
 
 // documents returns what a reader of lang sees, which includes untranslated lessons.
 func (c Content) documents(lang string) []*document {
 	var all []*document
+	questions := builtInQuestions(lang)
 	for _, l := range c.Course.Pages(lang) {
 		for _, s := range sections(l) {
-			if len(s.paragraphs) == 0 && s.ID != "" || s.ID == furtherReading {
+			link := url.URL{Path: l.Page(), Fragment: s.ID}
+			if len(s.paragraphs) == 0 && s.ID != "" && questions[link.String()] == nil || s.ID == furtherReading {
 				continue
 			}
-			link := url.URL{Path: l.Page(), Fragment: s.ID}
 			all = append(all, &document{
 				url: link.String(), lang: l.Lang, title: s.Title, aliases: strings.Join(s.folds, " "),
 				source: l.Title, paragraphs: s.paragraphs, follows: s.follows, weight: sectionWeight(l, s),
+				questions: questions[link.String()], code: strings.Join(s.code, "\n"),
 			})
 		}
 	}
@@ -85,7 +89,7 @@ func (c Content) documents(lang string) []*document {
 }
 
 func (d *document) text() string {
-	texts := []string{d.title, d.aliases, d.source}
+	texts := append([]string{d.title, d.aliases, d.source}, d.questions...)
 	for _, p := range d.paragraphs {
 		texts = append(texts, p.text)
 	}

@@ -28,6 +28,7 @@ type Answer struct {
 	Hits  []Hit  `json:"hits,omitempty"`
 
 	Decisive bool `json:"decisive,omitempty"` // the chain explains the outcome of the run
+	Nearest  bool `json:"nearest,omitempty"`  // no section answers the question, and the hits only come closest
 }
 
 // Step is one event of a chain.

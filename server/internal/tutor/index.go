@@ -15,6 +15,9 @@ const (
 	titleBonus   = 1.0
 )
 
+// codeStrength is the strength of a term that a document has only in its code.
+const codeStrength = 0.5
+
 // Index searches the course in every language. It is safe for concurrent use.
 type Index struct {
 	glossary  *glossary.Glossary
@@ -26,6 +29,7 @@ type languageIndex struct {
 	analyzer
 	documents map[string]*document          // by URL
 	postings  map[string]map[string]float64 // by term and URL: the strength of the match
+	questions map[string][]*question        // by term
 	topics    map[string]bool               // terms that occur in titles
 }
 
@@ -39,7 +43,7 @@ func NewIndex(c Content) *Index {
 }
 
 func newLanguageIndex(lang string, documents []*document) *languageIndex {
-	x := &languageIndex{documents: map[string]*document{}, postings: map[string]map[string]float64{}, topics: map[string]bool{}}
+	x := &languageIndex{documents: map[string]*document{}, postings: map[string]map[string]float64{}, questions: map[string][]*question{}, topics: map[string]bool{}}
 	if lang == "ms" {
 		x.malay = malayStemmer{}
 		for _, d := range documents {
@@ -66,7 +70,13 @@ func (x *languageIndex) add(d *document, body []string, relativeLength float64) 
 	for term, count := range strength {
 		strength[term] = count * (saturation + 1) / (count + saturation*(1-lengthImpact+lengthImpact*relativeLength))
 	}
-	title := slices.Compact(slices.Sorted(slices.Values(x.terms(d.title + " " + d.aliases))))
+	for _, term := range x.terms(d.code) {
+		strength[term] = max(strength[term], codeStrength)
+	}
+	for _, text := range append([]string{d.title}, d.questions...) {
+		x.addQuestion(d.url, text)
+	}
+	title := distinct(x.terms(d.title + " " + d.aliases))
 	for _, term := range title {
 		strength[term] += titleBonus * (1 + 1/float64(len(title))) // the shorter the title, the higher the bonus
 		x.topics[term] = true
@@ -78,6 +88,8 @@ func (x *languageIndex) add(d *document, body []string, relativeLength float64) 
 		x.postings[term][d.url] = s
 	}
 }
+
+func distinct(terms []string) []string { return slices.Compact(slices.Sorted(slices.Values(terms))) }
 
 // rarity is the inverse document frequency of a word that occurs in n documents.
 func (x *languageIndex) rarity(n int) float64 {

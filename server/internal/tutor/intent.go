@@ -31,6 +31,9 @@ var failureQuestion = regexp.MustCompile(`^(?:` + strings.Join([]string{
 	`(?:我的代码(?:为什么|怎么)|为什么我的代码)会?(?:失败|不对|改)[了呢]?|(?:我的代码)?哪里出?错了`,
 }, "|") + `)$`)
 
+// figureWords occur in questions about a picture on the page, which the section beside it describes.
+var figureWords = regexp.MustCompile(`(?i)\b(?:graphs?|charts?|pictures?|diagrams?|figures?|animation|axis|graf|carta|gambar|rajah)\b|[这那张个的]图|图[里中上表]|动画`)
+
 func (r Request) matches(pattern *regexp.Regexp) bool {
 	return pattern.MatchString(strings.Join(split(r.Question), ""))
 }

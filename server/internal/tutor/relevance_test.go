@@ -33,12 +33,13 @@ func readQuestions(name string) []labelledQuestion {
 }
 
 func (q labelledQuestion) topThree() (urls []string, correct bool) {
-	hits := builtInIndex().Search(q.lang, Request{Question: q.text}).Hits
+	answer := builtInIndex().Search(q.lang, Request{Question: q.text})
+	hits := answer.Hits
 	for _, hit := range hits[:min(len(hits), 3)] {
 		urls = append(urls, hit.URL)
 	}
 	if q.want == nil {
-		return urls, len(urls) == 0
+		return urls, len(urls) == 0 || answer.Nearest
 	}
 	return urls, slices.ContainsFunc(urls, q.want.MatchString)
 }

@@ -3,6 +3,7 @@ package tutor
 import (
 	"cmp"
 	"maps"
+	"net/url"
 	"slices"
 	"strconv"
 	"strings"
@@ -13,10 +14,14 @@ import (
 )
 
 const (
-	maxHits = 5
+	maxHits    = 5
+	maxNearest = 3
 
 	translationWeight = 0.7 // the weight of a match in another language's version of a document
 	synonymWeight     = 0.8
+
+	questionBonus     = 2.5 // for a document with a question that has all the words of the query
+	currentLessonGain = 1.6 // scales the scores in the lesson that the learner is reading
 
 	// A result must match this share of the question's weight. The bar is lower if the
 	// question is evidently about the course.
@@ -41,6 +46,8 @@ type keyword struct {
 	weight  float64
 	matches map[string]float64 // strength by URL
 	topic   bool               // it occurs in a title
+
+	questions map[*question]float64 // the questions that have it, and how much each match counts
 }
 
 // Search answers a typed question with the best passages in lang.
@@ -52,8 +59,9 @@ func (x *Index) Search(lang string, r Request) Answer {
 		query = append(query, x.lookUp(lang, word))
 	}
 	say := x.phrases[lang]
+	urls, nearest := x.rank(lang, r, query)
 	var hits []Hit
-	for _, url := range x.rank(strings.Join(split(r.Question), " "), query) {
+	for _, url := range urls {
 		d := x.languages[lang].documents[url]
 		excerpt := x.excerpt(d, query, r)
 		if excerpt == "" && len(d.paragraphs) > 0 {
@@ -65,14 +73,19 @@ func (x *Index) Search(lang string, r Request) Answer {
 		}
 		hits = append(hits, hit)
 	}
-	if len(hits) == 0 {
+	switch {
+	case len(hits) == 0:
 		return Answer{Title: say.Say("ask.search.none"), Note: say.Say("ask.search.none.advice")}
+	case nearest:
+		return Answer{Title: say.Say("ask.search.nearest"), Note: say.Say("ask.search.none.advice"), Hits: hits, Nearest: true}
+	case figureWords.MatchString(r.Question) && urls[0] == x.currentSection(lang, r):
+		return Answer{Title: say.Say("ask.search.figure"), Note: say.Say("ask.search.figure.advice"), Hits: hits}
 	}
 	return Answer{Title: say.Say("ask.search.found", "n", strconv.Itoa(len(hits))), Hits: hits}
 }
 
 func (x *Index) lookUp(lang, word string) keyword {
-	k := keyword{forms: append([]string{word}, synonyms[analyzer{}.stem(word)]...), matches: map[string]float64{}}
+	k := keyword{forms: append([]string{word}, synonyms[analyzer{}.stem(word)]...), matches: map[string]float64{}, questions: map[*question]float64{}}
 	own := x.languages[lang]
 	for _, index := range x.languages {
 		for i, form := range k.forms {
@@ -84,6 +97,9 @@ func (x *Index) lookUp(lang, word string) keyword {
 				factor *= synonymWeight
 			}
 			k.topic = k.topic || index.topics[term]
+			for _, q := range index.questions[term] {
+				k.questions[q] = max(k.questions[q], factor)
+			}
 			for url, strength := range index.postings[term] {
 				if d := own.documents[url]; d != nil {
 					k.matches[url] = max(k.matches[url], factor*strength*d.weight)
@@ -95,8 +111,9 @@ func (x *Index) lookUp(lang, word string) keyword {
 	return k
 }
 
-// rank returns the URLs of the relevant documents, best first.
-func (x *Index) rank(text string, query []keyword) []string {
+// rank returns the URLs of the relevant documents, best first. If there is none, it returns the
+// nearest ones instead, and true.
+func (x *Index) rank(lang string, r Request, query []keyword) (urls []string, nearest bool) {
 	scores, covered, total := map[string]float64{}, map[string]float64{}, 0.0
 	for _, k := range query {
 		total += k.weight
@@ -105,21 +122,57 @@ func (x *Index) rank(text string, query []keyword) []string {
 			covered[url] += k.weight
 		}
 	}
-	needed := minCoverage
+	shares := resemblance(query)
+	for url := range scores {
+		scores[url] += questionBonus * total * shares[url] * shares[url]
+		if page, _, _ := strings.Cut(url, "#"); page == "lesson/"+r.Lesson {
+			scores[url] *= currentLessonGain
+		}
+	}
+	all := slices.SortedFunc(maps.Keys(scores), func(a, b string) int { return cmp.Or(cmp.Compare(scores[b], scores[a]), cmp.Compare(a, b)) })
+
+	text, needed := strings.Join(split(r.Question), " "), minCoverage
 	if x.onTopic(text, query) {
 		needed = minCoverageOnTopic
 	}
-	maps.DeleteFunc(scores, func(url string, _ float64) bool { return covered[url] < needed*total })
-	urls := slices.SortedFunc(maps.Keys(scores), func(a, b string) int { return cmp.Or(cmp.Compare(scores[b], scores[a]), cmp.Compare(a, b)) })
-	if i := slices.Index(urls, x.definition(text)); i > 0 {
-		urls = slices.Concat(urls[i:i+1], urls[:i], urls[i+1:])
-	}
-	for i, url := range urls {
-		if i == maxHits || scores[url] < minRelativeScore*scores[urls[0]] {
-			return urls[:i]
+	urls = slices.DeleteFunc(slices.Clone(all), func(url string) bool { return covered[url] < needed*total })
+	if len(urls) > 0 {
+		best, defined := scores[urls[0]], x.definition(text)
+		urls = slices.DeleteFunc(urls, func(url string) bool { return url != defined && scores[url] < minRelativeScore*best })
+		if slices.Contains(urls, defined) {
+			urls = withFirst(defined, urls)
 		}
 	}
-	return urls
+	current := x.currentSection(lang, r)
+	if figureWords.MatchString(r.Question) {
+		urls = withFirst(current, urls)
+	}
+	if len(urls) > 0 {
+		return urls[:min(len(urls), maxHits)], false
+	}
+	if all = all[:min(len(all), maxNearest)]; len(all) == 0 {
+		all = withFirst(current, nil)
+	}
+	return all, true
+}
+
+// withFirst moves or adds a URL to the front, unless it is empty.
+func withFirst(first string, urls []string) []string {
+	if first == "" {
+		return urls
+	}
+	return append([]string{first}, slices.DeleteFunc(urls, func(url string) bool { return url == first })...)
+}
+
+// currentSection returns the URL of the section that the learner is reading, or else of its lesson,
+// or "".
+func (x *Index) currentSection(lang string, r Request) string {
+	for _, id := range []string{r.Section, ""} {
+		if link := (&url.URL{Path: "lesson/" + r.Lesson, Fragment: id}).String(); x.languages[lang].documents[link] != nil {
+			return link
+		}
+	}
+	return ""
 }
 
 // onTopic reports whether a question uses the course's terminology, or mostly words from its titles.

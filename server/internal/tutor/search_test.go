@@ -2,9 +2,12 @@ package tutor
 
 import (
 	"fmt"
+	"regexp"
 	"strings"
 	"testing"
 	"testing/fstest"
+
+	"lockstep/web/phrase"
 )
 
 const ownLesson = `# Batch jobs
@@ -59,9 +62,9 @@ func TestSearchOfOwnLessons(t *testing.T) {
 		{"en", "zebra", "batch/first", "two zebras", "Not quoted"},
 		{"en", "giraffe", "batch/first", "Not quoted", "giraffes"},
 		{"en", "giraffe", "batch/second", "Three giraffes", "Not quoted"},
-		{"en", "walrus", "", "Nothing in the course", "batch"},
-		{"en", "penguin", "", "Nothing in the course", "batch"},
-		{"en", "albatross", "", "Nothing in the course", "batch"},
+		{"en", "walrus", "", "No section answers", "walrus"},
+		{"en", "penguin", "", "No section answers", "penguin"},
+		{"en", "albatross", "", "No section answers", "albatross"},
 	} {
 		got := fmt.Sprint(index.Search(c.lang, Request{Question: c.question, Lesson: "batch", Answered: []string{c.answered}}))
 		if !strings.Contains(got, c.want) || strings.Contains(got, c.absent) {
@@ -84,6 +87,50 @@ func TestSolutionsAreNeverQuoted(t *testing.T) {
 		if !strings.Contains(string(l.Body), secret) || strings.Contains(text, secret) {
 			t.Errorf("%q must be in the lesson, but not in an answer", secret)
 		}
+	}
+}
+
+func TestQuestionsBelongToSections(t *testing.T) {
+	for _, lang := range phrase.Languages {
+		questions := builtInQuestions(lang)
+		for url := range builtInQuestions("en") {
+			if builtInIndex().languages[lang].documents[url] == nil || len(questions[url]) == 0 {
+				t.Errorf("%s: %s is not a section, or has no questions", lang, url)
+			}
+			delete(questions, url)
+		}
+		if len(questions) > 0 {
+			t.Errorf("%s has sections that English lacks: %v", lang, questions)
+		}
+	}
+}
+
+func TestFirstAnswer(t *testing.T) {
+	for _, c := range []struct{ lang, lesson, section, question, url, excerpt string }{
+		{"en", "", "", "which npm package should I use for a redis lock?", "cheat-sheet#package", "start with"},
+		{"en", "", "", "is simple-redis-mutex any good", "cheat-sheet#package", "simple-redis-mutex"},
+		{"en", "database-locks", "", "how do I do select for update with prisma", "lesson/database-locks", ""},
+		{"en", "", "", "should I just use BullMQ instead of streams?", "lesson/streams#q-", ""},
+		{"en", "cache-stampede", "promise", "I don't understand this graph, what is the purple area?", "lesson/cache-stampede#promise$", ""},
+		{"zh", "", "", "锁过期了但是业务还没执行完怎么办", "lesson/the-watchdog", ""},
+		{"ms", "", "", "macam mana nak hadkan request setiap user?", "lesson/rate-limiting", ""},
+		{"en", "", "", "xAutoClaim", "lesson/streams", ""},
+		{"en", "", "", "pgxpool", "lesson/database-locks", ""}, // only in a sample
+		{"en", "thundering-herds", "", "why add jitter", "lesson/thundering-herds", ""},
+		{"en", "rate-limiting", "", "what if Redis is down", "lesson/rate-limiting#remains", ""},
+		{"en", "", "", "what if Redis is down", "lesson/check-up#q-down", ""},
+	} {
+		answer := builtInIndex().Search(c.lang, Request{Question: c.question, Lesson: c.lesson, Section: c.section})
+		if answer.Nearest || len(answer.Hits) == 0 || !regexp.MustCompile("^"+c.url).MatchString(answer.Hits[0].URL) || !strings.Contains(answer.Hits[0].Excerpt, c.excerpt) {
+			t.Errorf("%q in %q: got %+v, want %s with %q first", c.question, c.lesson, answer, c.url, c.excerpt)
+		}
+	}
+}
+
+func TestNearestSectionsInsteadOfNothing(t *testing.T) {
+	answer := builtInIndex().Search("en", Request{Question: "how do I shard my MongoDB collection with Terraform"})
+	if !answer.Nearest || len(answer.Hits) == 0 {
+		t.Errorf("got %+v", answer)
 	}
 }
 

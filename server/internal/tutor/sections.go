@@ -17,6 +17,7 @@ type Section struct {
 	Title string
 
 	paragraphs []paragraph
+	code       []string              // the text of its samples
 	folds      []string              // the titles of collapsible sections
 	blocks     map[string]*html.Node // the blocks omitted from the text, by id
 	follows    string                // SLUG/ID of a prediction that ends the previous section
@@ -24,6 +25,7 @@ type Section struct {
 
 type paragraph struct {
 	text       string
+	row        bool   // it is a row of a table, which means little alone
 	prediction string // SLUG/ID of the preceding prediction, whose answer the paragraph may reveal
 }
 
@@ -100,6 +102,9 @@ func (r *sectionReader) read(n *html.Node) {
 	}
 	if block != "" && block != "note" && block != "decision" || hasClass(n, "player", "sample", "duration", "block-kind") {
 		r.current.blocks[id] = n
+		if block == "code" {
+			r.current.code = append(r.current.code, sampleText(n))
+		}
 		return
 	}
 	switch n.DataAtom {
@@ -111,13 +116,23 @@ func (r *sectionReader) read(n *html.Node) {
 		r.current.folds = append(r.current.folds, plainText(n))
 	case atom.P, atom.Li, atom.Tr, atom.Pre, atom.Dt, atom.Dd:
 		if text := plainText(n); text != "" {
-			r.current.paragraphs = append(r.current.paragraphs, paragraph{text, r.prediction})
+			r.current.paragraphs = append(r.current.paragraphs, paragraph{text: text, row: n.DataAtom == atom.Tr, prediction: r.prediction})
 		}
 	default:
 		for child := range n.ChildNodes() {
 			r.read(child)
 		}
 	}
+}
+
+// sampleText returns the code in a sample's block, without its buttons.
+func sampleText(block *html.Node) (text string) {
+	for n := range block.Descendants() {
+		if n.DataAtom == atom.Pre {
+			text += plainText(n) + "\n"
+		}
+	}
+	return text
 }
 
 func plainText(n *html.Node) string {

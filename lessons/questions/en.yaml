@@ -1,0 +1,301 @@
+# The questions that each section answers, as learners would type them. The Ask panel searches
+# them and never shows them. A key is a lesson, or a lesson and the id of one of its headings.
+why-a-distributed-lock:
+  - "what is a distributed lock for"
+  - "my mutex works locally but not with several instances"
+  - "customer was charged twice after we scaled to two pods"
+why-a-distributed-lock#gap:
+  - "what is a race condition between check and update"
+  - "two requests read the same value and both write"
+why-a-distributed-lock#one-place:
+  - "how do several servers share one lock"
+  - "why keep the lock in Redis and not in memory"
+why-a-distributed-lock#waste-or-damage:
+  - "is it ok if my lock fails sometimes"
+  - "efficiency lock versus correctness lock"
+why-a-distributed-lock#who-asks:
+  - "does the lock stop other code from writing to the data"
+  - "another service ignores the lock"
+the-first-lock:
+  - "how do I implement a simple redis lock"
+  - "simplest way to lock with ioredis or node-redis"
+the-first-lock#command:
+  - "what do NX, PX and EX do in SET"
+  - "why must the lock value be a random unique id or uuid"
+  - "how should I name the lock key"
+the-first-lock#crash:
+  - "the server crashed while it held the lock, who releases it"
+  - "why does a lock need an expiry"
+the-first-lock#no-ttl:
+  - "SETNX versus SET NX"
+  - "is SETNX deprecated"
+the-first-lock#setnx-expire:
+  - "is it safe to call SETNX and then EXPIRE"
+  - "my lock key has TTL -1 and never expires"
+releasing-safely:
+  - "how do I unlock correctly"
+  - "can I just DEL the key in finally"
+  - "my code deleted another process's lock"
+releasing-safely#get-del:
+  - "why is GET then DEL not safe"
+  - "I compare the token before deleting, is that enough"
+releasing-safely#script:
+  - "why do I need a Lua script to unlock"
+  - "atomic compare and delete with EVAL"
+releasing-safely#delex:
+  - "can I release without Lua"
+  - "delete only if the value is equal"
+releasing-safely#zero:
+  - "my unlock script returned 0, what should I do"
+  - "release says that the lock was already gone"
+how-long#stop-in-time:
+  - "what happens if the work takes longer than the TTL"
+  - "what is a lease"
+how-long#too-long:
+  - "why not set the expiry to one hour to be safe"
+  - "downside of a long timeout"
+how-long#choose:
+  - "how many seconds should the lock timeout be"
+  - "how do I pick a good expiry value from p99"
+how-long#waiting:
+  - "how long should a client wait for the lock"
+  - "wait time versus lease time"
+the-watchdog:
+  - "my lock expires before the job is finished"
+  - "how do I keep a lock alive during a long task"
+  - "I don't know how long the job takes"
+  - "heartbeat to auto extend a lock"
+the-watchdog#still-mine:
+  - "can I renew with a plain PEXPIRE"
+  - "what to do when a renewal fails"
+  - "how often should I extend"
+the-watchdog#pause:
+  - "the lock was lost although it is renewed"
+  - "setInterval does not fire during heavy CPU work or GC"
+the-watchdog#stuck-worker:
+  - "the job hangs and the watchdog renews forever"
+the-watchdog#a-bound:
+  - "should there be a maximum hold time or number of extensions"
+the-watchdog#re-entrance:
+  - "how do I make a reentrant lock"
+  - "nested call deadlocks on its own lock"
+one-node-is-not-enough:
+  - "can I lose the lock when the master fails over"
+  - "two clients got the lock after a Sentinel failover"
+one-node-is-not-enough#asynchronous:
+  - "is Redis replication synchronous"
+  - "does OK mean that the replica has the key"
+one-node-is-not-enough#wait:
+  - "how do I wait until the replica has the lock"
+one-node-is-not-enough#two-replicas:
+  - "does the WAIT command make the lock strongly consistent"
+one-node-is-not-enough#one-node:
+  - "does the lock survive a Redis restart"
+  - "my lock disappeared when memory was full"
+  - "which persistence and eviction policy for locks, AOF or RDB"
+one-node-is-not-enough#no-votes:
+  - "can I use replicas as Redlock nodes"
+redlock-in-five-steps:
+  - "how does the Redlock algorithm work"
+  - "steps of Redlock"
+redlock-in-five-steps#why-five:
+  - "how many Redis instances do I need for Redlock"
+  - "can I use two, three or four servers"
+  - "why an odd number"
+redlock-in-five-steps#steps:
+  - "does Redlock still work if one or two servers are offline"
+redlock-in-five-steps#ask:
+  - "one slow instance makes acquiring hang"
+redlock-in-five-steps#count:
+  - "why subtract elapsed time and drift from the TTL"
+  - "what is the drift factor"
+redlock-in-five-steps#read-clock:
+  - "Date.now or performance.now to measure elapsed time"
+redlock-in-five-steps#let-go:
+  - "SET timed out, do I hold the lock or not"
+redlock-in-five-steps#release:
+  - "why unlock on servers where acquiring failed"
+using-a-library:
+  - "how do I use the redlock npm package"
+  - "should I write my own lock or use a library"
+using-a-library#four-numbers:
+  - "what should retryCount, retryDelay and retryJitter be"
+using-a-library#signal:
+  - "what does signal.aborted mean"
+  - "how do I know that I lost the lock in the middle of the work"
+using-a-library#check-first:
+  - "is it enough to check that I still hold the lock before writing"
+when-redlock-breaks:
+  - "is Redlock safe"
+  - "why do people say not to use Redlock"
+when-redlock-breaks#clock-jump:
+  - "what if the system time changes on a Redis server"
+when-redlock-breaks#delayed-packet:
+  - "can network delay make a write arrive after the lock expired"
+when-redlock-breaks#restart:
+  - "what is a delayed restart"
+when-redlock-breaks#consensus-locks:
+  - "would ZooKeeper or etcd solve the pause problem"
+fencing:
+  - "how do I stop a paused client from overwriting newer data"
+  - "an old holder wrote after losing the lock"
+fencing#number:
+  - "how do I implement fencing tokens"
+  - "fencing token versus random lock token"
+fencing#atomic:
+  - "can I call INCR separately after SET to get the token"
+fencing#cost:
+  - "how do I check the fencing token in SQL"
+  - "which column does my table need"
+fencing#origin:
+  - "can I use a timestamp as the fencing token"
+  - "can the counter go backwards"
+locks-and-idempotency#idempotency-key:
+  - "how do I make an API idempotent"
+  - "user double clicks submit and creates duplicate orders"
+  - "if I have a lock, do I still need idempotency"
+locks-and-idempotency#which-key:
+  - "what should I use as the idempotency key"
+  - "can I generate a new key for every retry"
+locks-and-idempotency#provider:
+  - "how do I avoid charging a card twice with Stripe"
+  - "a payment webhook is delivered twice"
+locks-and-idempotency#transactions:
+  - "the lock is released before the transaction commits"
+  - "stock is still oversold although I lock"
+locks-and-idempotency#commit-first:
+  - "should the lock be outside or inside the transaction"
+do-you-need-redlock#decide:
+  - "which kind of lock is right for my use case"
+do-you-need-redlock#cost:
+  - "compare Redis, database, ZooKeeper and etcd locks, pros and cons"
+do-you-need-redlock#when-redlock:
+  - "is Redlock overkill, or is a single instance enough"
+run-once:
+  - "my scheduled task runs on every replica"
+  - "daily email is sent several times by several instances"
+run-once#keep-the-key:
+  - "my cron job still runs twice with a lock"
+  - "should I release the lock after a scheduled job"
+run-once#deploy:
+  - "the lock stays after a rolling deploy or pod restart"
+  - "graceful shutdown in Kubernetes or Docker"
+run-once#leader:
+  - "how do I do leader election with Redis"
+  - "two leaders at once, split brain"
+redis-cluster#crossslot:
+  - "keys in request don't hash to the same slot"
+  - "what is a hash tag"
+redis-cluster#not-votes:
+  - "is a three-master cluster the same as Redlock"
+redis-cluster#failover:
+  - "is a lock safe in cluster mode"
+redis-cluster#managed:
+  - "are locks safe on AWS ElastiCache, MemoryDB, Azure, Memorystore or Upstash"
+shared-locks#permits:
+  - "allow at most 5 jobs at the same time across servers"
+  - "my INCR and DECR counter never goes back down"
+shared-locks#readers:
+  - "many readers and one writer"
+  - "how do I build a read-write lock"
+shared-locks#lock-order:
+  - "how do I lock two accounts for a transfer without a deadlock"
+  - "locking multiple keys"
+shared-locks#hot-lock:
+  - "the lock is a bottleneck and throughput is low"
+  - "how do I reduce contention"
+database-locks:
+  - "how do I do SELECT FOR UPDATE with Prisma, TypeORM, Knex or Sequelize"
+  - "pessimistic row locking in Postgres or MySQL"
+database-locks#paused:
+  - "queries are blocked waiting for a row lock"
+database-locks#idle-timeout:
+  - "does a row lock need a timeout or a fencing token"
+  - "idle in transaction"
+database-locks#pooler:
+  - "pg_advisory_lock does not work with a connection pool or Supabase"
+database-locks#conditional-update:
+  - "can I use optimistic locking with a version column instead"
+  - "decrement stock without overselling and without a lock"
+database-locks#compare:
+  - "how does a Kubernetes Lease compare with ZooKeeper and etcd"
+cache-aside:
+  - "how do I keep the cache consistent with the database"
+  - "users see old data after an update"
+cache-aside#stale-set:
+  - "how do I invalidate the cache after a write"
+cache-aside#stale-read:
+  - "I deleted the key but the old value came back"
+cache-aside#double-delete:
+  - "does delayed double delete work"
+cache-aside#lease:
+  - "how do I stop a slow reader from caching a stale value"
+write-through:
+  - "should I update the cache instead of deleting it"
+  - "write-through versus cache-aside"
+write-through#versions:
+  - "two writers update the cache in the wrong order"
+write-through#ttl:
+  - "does every cache entry need an expiry"
+  - "should a hit refresh the expiry"
+write-through#hit-ratio:
+  - "how long should I cache data"
+  - "my hit rate is low"
+cache-stampede:
+  - "the database is overloaded when a popular key expires"
+  - "what is the dogpile effect"
+cache-stampede#promise:
+  - "how do I deduplicate concurrent fetches in one process, singleflight or request coalescing"
+cache-stampede#lock:
+  - "let only one server rebuild the cache"
+cache-stampede#soft-expiry:
+  - "stale-while-revalidate, or refreshing in the background"
+cache-stampede#xfetch:
+  - "probabilistic early refresh"
+thundering-herds#avalanche:
+  - "many keys expire at the same time and the load spikes"
+  - "why add randomness to expiry"
+thundering-herds#penetration:
+  - "requests for missing ids always reach the database"
+  - "should I cache null or not found"
+thundering-herds#bloom:
+  - "when should I use a Bloom filter"
+thundering-herds#retries:
+  - "how do I retry with exponential backoff and jitter"
+  - "retries overload the server after an outage"
+streams:
+  - "my subscriber missed messages while it was disconnected"
+  - "can I use Redis as a message queue"
+streams#groups:
+  - "how do consumer groups and XREADGROUP work"
+  - "share jobs between workers"
+streams#redelivery:
+  - "a worker died before acknowledging"
+  - "messages are stuck in pending"
+streams#idempotent:
+  - "the same message is processed twice"
+streams#min-idle:
+  - "what min-idle time should XAUTOCLAIM use"
+streams#remains:
+  - "a poison message fails forever, do I need a dead letter queue"
+  - "can a stream lose messages"
+streams#q-pubsub-or-streams:
+  - "should I use BullMQ, Kafka or RabbitMQ instead of streams"
+rate-limiting:
+  - "how do I limit requests per user or IP address"
+  - "throttle an API to 100 calls per minute and return 429"
+rate-limiting#boundary:
+  - "my limiter lets twice the limit through"
+  - "what is wrong with a fixed window"
+rate-limiting#sliding-log:
+  - "how do I build a sliding window with a sorted set"
+rate-limiting#cheaper:
+  - "how does a token bucket or leaky bucket work"
+  - "allow short bursts"
+rate-limiting#remains:
+  - "should the rate limiter fail open or closed when Redis is down"
+cheat-sheet#package:
+  - "which npm package should I use for a redis lock"
+  - "what is the best maintained Node.js locking library"
+cheat-sheet#checklist:
+  - "what are the common mistakes and best practices with Redis locks"

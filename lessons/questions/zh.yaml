@@ -1,0 +1,292 @@
+# The questions that each section answers, as learners would type them. The Ask panel searches
+# them and never shows them. A key is a lesson, or a lesson and the id of one of its headings.
+why-a-distributed-lock:
+  - "分布式锁有什么用"
+  - "本地锁 synchronized 在多实例集群下失效"
+  - "多台机器部署后重复扣款"
+why-a-distributed-lock#gap:
+  - "并发请求先查后改导致数据不一致"
+  - "两个请求同时读到同一个值"
+why-a-distributed-lock#one-place:
+  - "多个服务如何共用一把锁"
+  - "为什么把锁放在 Redis 而不是内存里"
+why-a-distributed-lock#waste-or-damage:
+  - "锁偶尔失效有关系吗"
+  - "效率锁和正确性锁"
+why-a-distributed-lock#who-asks:
+  - "加了锁别的服务还能改数据吗"
+  - "不加锁的代码会被挡住吗"
+the-first-lock:
+  - "Redis 分布式锁怎么实现"
+  - "最简单的加锁写法 setIfAbsent"
+the-first-lock#command:
+  - "SET 命令的 NX PX EX 参数含义"
+  - "锁的 value 为什么要用随机唯一值 UUID"
+  - "锁的 key 怎么命名"
+the-first-lock#crash:
+  - "持有锁的服务宕机了锁怎么释放"
+  - "锁为什么要设置过期时间"
+the-first-lock#no-ttl:
+  - "SETNX 和 SET NX 的区别"
+  - "只用 SETNX 加锁会死锁吗"
+the-first-lock#setnx-expire:
+  - "先 SETNX 再 EXPIRE 是原子的吗"
+  - "锁的 TTL 是 -1 永不过期"
+releasing-safely:
+  - "怎么正确释放锁"
+  - "直接在 finally 里 DEL 可以吗"
+  - "误删了别的线程的锁"
+releasing-safely#get-del:
+  - "先 GET 判断再 DEL 为什么不安全"
+  - "删除前比较了 value 还会误删吗"
+releasing-safely#script:
+  - "解锁为什么要用 Lua 脚本"
+  - "怎么保证判断和删除的原子性"
+releasing-safely#delex:
+  - "不用 Lua 能安全解锁吗"
+releasing-safely#zero:
+  - "解锁脚本返回 0 怎么处理"
+  - "释放时发现锁已经不在了"
+how-long#stop-in-time:
+  - "业务执行时间超过锁的过期时间会怎样"
+  - "租约是什么"
+how-long#too-long:
+  - "过期时间设置很长有什么坏处"
+  - "直接设成一小时行不行"
+how-long#choose:
+  - "锁的过期时间设置多少秒合适"
+  - "超时时间怎么估算"
+how-long#waiting:
+  - "获取锁应该等待多久"
+  - "等待时间和过期时间的区别"
+the-watchdog:
+  - "锁过期了但是业务还没执行完"
+  - "任务耗时很长或不确定，锁不够用"
+  - "看门狗自动续期的原理"
+  - "业务没跑完锁就超时释放了"
+the-watchdog#still-mine:
+  - "续期直接用 PEXPIRE 可以吗"
+  - "续期失败怎么处理"
+  - "多久续期一次"
+the-watchdog#pause:
+  - "有看门狗锁为什么还是丢了"
+  - "Full GC 或 CPU 密集任务时续期不执行"
+the-watchdog#stuck-worker:
+  - "业务卡死了看门狗一直续期不释放"
+the-watchdog#a-bound:
+  - "续期次数或持有时间要不要设上限"
+the-watchdog#re-entrance:
+  - "可重入锁怎么实现"
+  - "同一个线程嵌套加锁把自己锁死"
+one-node-is-not-enough:
+  - "主从切换时锁会丢失吗"
+  - "哨兵模式下主节点挂了两个客户端都拿到锁"
+one-node-is-not-enough#asynchronous:
+  - "主从复制是异步的吗"
+  - "返回 OK 时从节点有数据吗"
+one-node-is-not-enough#wait:
+  - "怎么等锁同步到从节点"
+one-node-is-not-enough#two-replicas:
+  - "WAIT 命令能保证强一致吗"
+one-node-is-not-enough#one-node:
+  - "Redis 重启后锁还在吗"
+  - "内存满了锁会被淘汰吗"
+  - "锁要不要开 AOF 持久化"
+one-node-is-not-enough#no-votes:
+  - "从节点可以当红锁的节点吗"
+redlock-in-five-steps:
+  - "红锁 Redlock 算法的原理和流程"
+redlock-in-five-steps#why-five:
+  - "红锁至少需要几个节点"
+  - "为什么是奇数个、要过半"
+redlock-in-five-steps#steps:
+  - "红锁有节点挂了还能加锁吗"
+redlock-in-five-steps#ask:
+  - "某个节点响应很慢导致加锁卡住"
+redlock-in-five-steps#count:
+  - "锁的有效时间怎么算，为什么要减去耗时和漂移"
+redlock-in-five-steps#read-clock:
+  - "计时用 currentTimeMillis 还是 nanoTime"
+redlock-in-five-steps#let-go:
+  - "加锁请求超时了到底加没加上"
+redlock-in-five-steps#release:
+  - "加锁失败的节点为什么也要解锁"
+using-a-library:
+  - "redlock 这个 npm 包怎么用"
+  - "自己写锁还是用现成的库"
+using-a-library#four-numbers:
+  - "重试次数和重试间隔怎么配置"
+using-a-library#signal:
+  - "执行到一半怎么知道锁已经丢了"
+using-a-library#check-first:
+  - "写入前检查一下是否还持有锁够不够"
+when-redlock-breaks:
+  - "红锁安全吗"
+  - "为什么不推荐使用红锁，有什么争议"
+when-redlock-breaks#clock-jump:
+  - "服务器时间跳变或时钟回拨对锁有什么影响"
+when-redlock-breaks#delayed-packet:
+  - "网络延迟导致请求在锁过期后才到达"
+when-redlock-breaks#restart:
+  - "节点为什么要延迟重启"
+when-redlock-breaks#consensus-locks:
+  - "换成 ZooKeeper 或 etcd 就绝对安全吗"
+fencing:
+  - "GC 停顿后旧的持锁者覆盖了新数据"
+  - "锁失效后还在写库怎么防"
+fencing#number:
+  - "fencing token 怎么实现"
+  - "递增的令牌和随机 value 的区别"
+fencing#atomic:
+  - "加锁后再单独 INCR 取令牌可以吗"
+fencing#cost:
+  - "数据库怎么校验令牌，表要加什么字段"
+fencing#origin:
+  - "能用时间戳当令牌吗"
+  - "计数器会回退吗"
+locks-and-idempotency#idempotency-key:
+  - "接口幂等性怎么保证"
+  - "用户重复点击、重复提交订单"
+  - "有了锁还需要幂等吗"
+locks-and-idempotency#which-key:
+  - "幂等键用什么生成"
+  - "每次重试生成新的幂等号行吗"
+locks-and-idempotency#provider:
+  - "怎么防止重复支付"
+  - "支付回调重复通知"
+locks-and-idempotency#transactions:
+  - "事务还没提交锁就释放了"
+  - "加了锁还是超卖"
+locks-and-idempotency#commit-first:
+  - "锁应该放在事务外面还是里面"
+do-you-need-redlock#decide:
+  - "分布式锁方案怎么选型"
+do-you-need-redlock#cost:
+  - "Redis、数据库、ZooKeeper 实现分布式锁的优缺点对比"
+do-you-need-redlock#when-redlock:
+  - "生产环境有必要上红锁吗"
+run-once:
+  - "定时任务在多个实例上重复执行"
+  - "多节点部署只想让一台机器跑任务"
+run-once#keep-the-key:
+  - "定时任务加了锁还是执行两次"
+  - "任务跑完要不要删 key"
+run-once#deploy:
+  - "发布重启后锁没释放"
+  - "优雅停机时怎么释放锁"
+run-once#leader:
+  - "用 Redis 选主"
+  - "出现两个主、脑裂"
+redis-cluster#crossslot:
+  - "集群下 Lua 脚本报 CROSSSLOT"
+  - "多个 key 怎么落到同一个槽 hash tag"
+redis-cluster#not-votes:
+  - "三主三从的集群等于红锁吗"
+redis-cluster#failover:
+  - "集群模式下分布式锁会丢吗"
+redis-cluster#managed:
+  - "云厂商托管的 Redis（阿里云、AWS）做锁可靠吗"
+shared-locks#permits:
+  - "限制同时最多 N 个任务并发"
+  - "分布式信号量的许可泄漏"
+shared-locks#readers:
+  - "读写锁怎么实现"
+  - "读多写少用什么锁"
+shared-locks#lock-order:
+  - "转账要同时锁两个账户怎么避免死锁"
+  - "一次锁多个资源"
+shared-locks#hot-lock:
+  - "锁竞争激烈性能差怎么优化"
+  - "分段锁、锁粒度"
+database-locks:
+  - "悲观锁 SELECT FOR UPDATE 怎么用"
+  - "MySQL 行锁能代替分布式锁吗"
+database-locks#paused:
+  - "行锁一直不释放，其他事务被阻塞"
+database-locks#idle-timeout:
+  - "行锁需要超时或令牌吗"
+database-locks#pooler:
+  - "连接池下咨询锁失效"
+database-locks#conditional-update:
+  - "乐观锁版本号能代替分布式锁吗"
+  - "不加锁怎么扣库存防超卖"
+database-locks#compare:
+  - "ZooKeeper 临时节点和 etcd 租约锁的区别"
+cache-aside:
+  - "缓存和数据库一致性怎么保证"
+  - "更新后还读到旧数据"
+cache-aside#stale-set:
+  - "先更新数据库还是先删缓存"
+cache-aside#stale-read:
+  - "删了缓存旧值又被写回去"
+cache-aside#double-delete:
+  - "延迟双删有用吗，延迟多久"
+cache-aside#lease:
+  - "怎么防止慢请求回填脏数据"
+write-through:
+  - "更新缓存还是删除缓存"
+  - "双写不一致"
+write-through#versions:
+  - "并发写缓存顺序错乱，旧值覆盖新值"
+write-through#ttl:
+  - "缓存一定要设过期时间吗"
+  - "命中时要不要刷新过期时间"
+write-through#hit-ratio:
+  - "缓存时间设多久"
+  - "命中率太低"
+cache-stampede:
+  - "热点 key 过期瞬间大量请求打到数据库"
+  - "缓存击穿怎么解决"
+cache-stampede#promise:
+  - "进程内合并相同的并发请求 singleflight"
+cache-stampede#lock:
+  - "用互斥锁重建缓存"
+cache-stampede#soft-expiry:
+  - "逻辑过期、后台异步刷新缓存"
+cache-stampede#xfetch:
+  - "按概率提前刷新缓存"
+thundering-herds#avalanche:
+  - "大量 key 同时过期"
+  - "缓存雪崩怎么解决，过期时间加随机值"
+thundering-herds#penetration:
+  - "查询不存在的数据每次都查库"
+  - "缓存穿透怎么解决，缓存空值"
+thundering-herds#bloom:
+  - "布隆过滤器什么时候用，会误判吗"
+thundering-herds#retries:
+  - "指数退避加抖动怎么重试"
+  - "重试风暴"
+streams:
+  - "发布订阅会丢消息吗"
+  - "Redis 能当消息队列用吗"
+streams#groups:
+  - "消费者组怎么用"
+  - "多个消费者分摊消息"
+streams#redelivery:
+  - "消费者挂了没确认的消息怎么办"
+  - "pending 消息堆积"
+streams#idempotent:
+  - "消息重复消费怎么处理"
+streams#min-idle:
+  - "XAUTOCLAIM 的空闲时间设多少"
+streams#remains:
+  - "消息一直消费失败，死信队列怎么做"
+  - "Stream 会丢消息吗"
+streams#q-pubsub-or-streams:
+  - "用 Stream 还是 BullMQ、Kafka、RabbitMQ"
+rate-limiting:
+  - "怎么限制每个用户或 IP 的请求次数"
+  - "接口限流防刷，每分钟 100 次"
+rate-limiting#boundary:
+  - "固定窗口的临界问题，放过两倍请求"
+rate-limiting#sliding-log:
+  - "用 ZSET 实现滑动窗口限流"
+rate-limiting#cheaper:
+  - "令牌桶和漏桶的原理"
+  - "允许突发流量"
+rate-limiting#remains:
+  - "Redis 挂了限流是放行还是拒绝"
+cheat-sheet#package:
+  - "Node.js 的 Redis 分布式锁推荐用哪个库"
+cheat-sheet#checklist:
+  - "分布式锁有哪些坑和注意事项"
