@@ -1,7 +1,8 @@
 # The lesson page: folds, guided scenes and the Next button.
 guide.deeper: "Going deeper"
 guide.deeper.titled: "Going deeper: {title}"
-guide.duration: "About {n} min"
+guide.duration: "{n} min to read"
+guide.duration.exercise: "about {n} min for the code exercise"
 guide.continue: "Continue"
 guide.back: "Back"
 guide.replay: "Replay"

@@ -1,7 +1,8 @@
 # The lesson page: folds, guided scenes and the Next button.
 guide.deeper: "Lebih mendalam"
 guide.deeper.titled: "Lebih mendalam: {title}"
-guide.duration: "Kira-kira {n} minit"
+guide.duration: "Bacaan {n} minit"
+guide.duration.exercise: "latihan kod kira-kira {n} minit"
 guide.continue: "Teruskan"
 guide.back: "Kembali"
 guide.replay: "Main semula"

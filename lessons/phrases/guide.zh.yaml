@@ -1,7 +1,8 @@
 # The lesson page: folds, guided scenes and the Next button.
 guide.deeper: "深入了解"
 guide.deeper.titled: "深入了解：{title}"
-guide.duration: "约 {n} 分钟"
+guide.duration: "阅读约 {n} 分钟"
+guide.duration.exercise: "编程练习约 {n} 分钟"
 guide.continue: "继续"
 guide.back: "上一步"
 guide.replay: "重播"

@@ -17,10 +17,21 @@ const (
 	perQuestion  = 15 * time.Second
 	perSample    = 30 * time.Second // also used for a decision tree
 	perChallenge = time.Minute
+	perExercise  = 20 * time.Minute
 )
 
 // Minutes is the lesson's Duration in whole minutes, at least 1.
 func (l *Lesson) Minutes() int { return max(1, int(l.Duration.Round(time.Minute).Minutes())) }
+
+// exerciseMinutes estimates the time for a lesson's code exercises, including those in folds.
+func exerciseMinutes(blocks []Block) (minutes int) {
+	for _, b := range blocks {
+		if _, ok := b.Part.(*Exercise); ok {
+			minutes += int(perExercise.Minutes())
+		}
+	}
+	return minutes
+}
 
 // duration estimates the time a learner spends on a node, skipping "Going deeper" sections.
 func (c *compiler) duration(n ast.Node) (d time.Duration) {
@@ -53,7 +64,7 @@ func blockDuration(part any) time.Duration {
 	case *Note:
 		return htmlReadingTime(p.Text)
 	case *Exercise:
-		return 0 // optional, like a "Going deeper" section
+		return 0 // stated separately
 	case *Challenge:
 		return perChallenge
 	}

@@ -111,12 +111,12 @@ func renderChapter(w util.BufWriter, _ []byte, n ast.Node, entering bool) (ast.W
 	return writeTag(w, entering, `<div class="`+class+"\">\n", "</div>\n")
 }
 
-var leadHTML = template.Must(template.New("lead").Parse(`<div class="prose prose-lead">
+var leadHTML = template.Must(template.New("lead").Funcs(template.FuncMap{"exerciseMinutes": exerciseMinutes}).Parse(`<div class="prose prose-lead">
 <h1{{with .TitleID}} id="{{.}}"{{end}}>{{.Title}}</h1>
 {{- with .Lede}}
 <p class="lede">{{.}}</p>
 {{- end}}
-<p class="duration">{{.Say "guide.duration" "n" (print .Minutes)}}</p>
+<p class="duration">{{.Say "guide.duration" "n" (print .Minutes)}}{{with exerciseMinutes .Blocks}} · {{$.Say "guide.duration.exercise" "n" (print .)}}{{end}}</p>
 {{- if .Blocks}}{{/* blocks have level 3 headings, and may precede the first section */}}
 <span class="hidden" role="heading" aria-level="2">{{.Say "guide.intro"}}</span>
 {{- end}}
