@@ -3,22 +3,20 @@ package program
 import (
 	"os"
 	"os/exec"
-	"path/filepath"
 	"testing"
 
 	"lockstep/internal/testenv"
 	"lockstep/server/real/realtest"
 )
 
-// TestClientsAgainstRealPackages loads both Redis clients in Node.js beside the real packages.
+// TestClientsAgainstRealPackages loads the Redis clients in Node.js beside the real packages.
 // It compares every method on generated arguments, and checks that every option is classified.
 // The environment variable SEED selects other arguments.
 func TestClientsAgainstRealPackages(t *testing.T) {
 	testenv.Long(t)
 	node := realtest.Need(t, "node", "to compare the Redis clients with the real packages")
-	packages := check(filepath.Abs("../../../lessons/code/node_modules"))
-	needFile(t, packages)
-	for _, name := range []string{"redis", "ioredis", "options"} {
+	packages := realPackages(t)
+	for _, name := range []string{"redis", "ioredis", "upstash", "options"} {
 		t.Run(name, func(t *testing.T) {
 			cmd := exec.CommandContext(t.Context(), node, "testdata/differential/"+name+".test.cjs")
 			cmd.Env = append(os.Environ(), "NODE_PATH="+packages)

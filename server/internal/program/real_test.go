@@ -23,43 +23,92 @@ import (
 	"lockstep/sim/trace"
 )
 
+// realPackages returns a NODE_PATH that finds every real Redis client.
+func realPackages(t *testing.T) string {
+	var folders []string
+	for _, folder := range []string{"../../../lessons/code/node_modules", "testdata/clients/node_modules", "testdata/node"} {
+		needFile(t, folder)
+		folders = append(folders, check(filepath.Abs(folder)))
+	}
+	return strings.Join(folders, string(filepath.ListSeparator))
+}
+
+var (
+	// A program's first line can list packages. It requires the first, and runs with each.
+	clientsLine = regexp.MustCompile(`^// clients: (.*)`)
+	// The package redis4 is what a program in Lockstep calls redis@4.
+	aliasedPackage = regexp.MustCompile(`require\("(\w*redis)(\d)"\)`)
+)
+
 // TestRealClients runs each program in the simulator, and in Node.js against a real
 // Redis. The commands must match, and so must the output, which shows the replies.
+// The programs whose names start with down find that Redis is not running.
 func TestRealClients(t *testing.T) {
 	testenv.Long(t)
 	node := realtest.Need(t, "node", "to run programs with the real Redis clients")
-	packages := check(filepath.Abs("../../../lessons/code/node_modules"))
-	needFile(t, packages)
+	packages := realPackages(t)
 	for _, file := range check(os.ReadDir("testdata/real")) {
-		t.Run(file.Name(), func(t *testing.T) {
-			path := filepath.Join("testdata/real", file.Name())
-			var commands, output []string
-			for _, e := range mustPlay(t, newRun("solo", string(check(os.ReadFile(path))))) {
-				switch e.Kind {
-				case trace.Exec:
-					commands = append(commands, string(respio.AppendCommand(nil, e.Cmd)))
-				case trace.Log:
-					if e.What != trace.LevelNote {
-						output = append(output, e.Detail)
-					}
-				case trace.Failure:
-					t.Errorf("%s at line %d: %s", e.What, e.Line, e.Detail)
-				}
-			}
+		source := string(check(os.ReadFile(filepath.Join("testdata/real", file.Name()))))
+		clients := []string{""}
+		if match := clientsLine.FindStringSubmatch(source); match != nil {
+			clients = strings.Fields(match[1])
+		}
+		for _, client := range clients {
+			t.Run(strings.TrimSpace(file.Name()+" "+client), func(t *testing.T) {
+				source := strings.ReplaceAll(source, `require("`+clients[0]+`")`, `require("`+client+`")`)
+				down := strings.HasPrefix(file.Name(), "down")
+				commands, output := simulate(t, aliasedPackage.ReplaceAllString(source, `require("$1@$2")`), down)
 
-			address, recorded := recordCommands(t, realtest.Server(t, real.Settings{}).Addr())
-			ctx, cancel := context.WithTimeout(t.Context(), 2*time.Minute)
-			defer cancel()
-			cmd := exec.CommandContext(ctx, node, path)
-			cmd.Env = []string{"REDIS_URL=redis://" + address, "NODE_PATH=" + packages + string(filepath.ListSeparator) + "testdata/node"}
-			printed, err := cmd.CombinedOutput()
-			if err != nil {
-				t.Fatalf("node: %v\n%s", err, printed)
-			}
-			compare(t, "output", output, strings.Split(strings.TrimSpace(string(printed)), "\n"))
-			compare(t, "command", foldNames(commands), foldNames(slices.DeleteFunc(recorded(), handshake.MatchString)))
-		})
+				address, recorded := closedAddress(t), func() []string { return nil }
+				if !down {
+					address, recorded = recordCommands(t, realtest.Server(t, real.Settings{}).Addr())
+				}
+				ctx, cancel := context.WithTimeout(t.Context(), 2*time.Minute)
+				defer cancel()
+				cmd := exec.CommandContext(ctx, node, "--no-warnings", "--input-type=commonjs")
+				cmd.Stdin, cmd.Env = strings.NewReader(source), []string{"REDIS_URL=redis://" + address, "NODE_PATH=" + packages}
+				printed, err := cmd.CombinedOutput()
+				if err != nil {
+					t.Fatalf("node: %v\n%s", err, printed)
+				}
+				compare(t, "output", output, strings.Split(strings.TrimSpace(string(printed)), "\n"))
+				compare(t, "command", foldNames(commands), foldNames(slices.DeleteFunc(recorded(), handshake.MatchString)))
+			})
+		}
 	}
+}
+
+// simulate returns the commands that a program ran, and the lines that it printed.
+func simulate(t *testing.T, source string, down bool) (commands, output []string) {
+	var crash string
+	if down {
+		crash = `{"at":"0s","crash":{"node":"n1"}}`
+	}
+	for _, e := range mustPlay(t, newRun("solo", source, crash)) {
+		switch e.Kind {
+		case trace.Exec:
+			commands = append(commands, string(respio.AppendCommand(nil, e.Cmd)))
+		case trace.Log:
+			if e.What != trace.LevelNote {
+				output = append(output, e.Detail)
+			}
+		case trace.Failure:
+			if !down || e.What != trace.FailNoWork {
+				t.Errorf("%s at line %d: %s", e.What, e.Line, e.Detail)
+			}
+		}
+	}
+	return commands, output
+}
+
+// closedAddress returns an address that refuses connections. Its port stays reserved until the
+// test ends, as the local end of a connection.
+func closedAddress(t *testing.T) string {
+	listener := check(net.Listen("tcp", "127.0.0.1:0"))
+	t.Cleanup(func() { listener.Close() })
+	conn := check(net.Dial("tcp", listener.Addr().String()))
+	t.Cleanup(func() { conn.Close() })
+	return conn.LocalAddr().String()
 }
 
 var (

@@ -8,9 +8,15 @@ import (
 
 // clientFiles implement the Redis clients, by package or by NAME@MAJOR.
 var clientFiles = map[string]string{
-	"ioredis":  "lib/ioredis.cjs",
-	"iovalkey": "lib/ioredis.cjs",
-	"redis":    "lib/redis.cjs",
+	"ioredis@5":      "lib/ioredis.cjs",
+	"ioredis@6":      "lib/ioredis6.cjs",
+	"iovalkey":       "lib/iovalkey.cjs",
+	"redis@3":        "lib/redis3.cjs",
+	"redis@4":        "lib/redis4.cjs",
+	"redis@5":        "lib/redis.cjs",
+	"redis@6":        "lib/redis6.cjs",
+	"@upstash/redis": "lib/upstash.cjs",
+	"@vercel/kv":     "lib/vercel_kv.cjs",
 }
 
 // withoutProject resolves names as a pasted program does.

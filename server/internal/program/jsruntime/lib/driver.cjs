@@ -18,12 +18,14 @@ function connect(name, node) {
   /** @type {any} */
   const library = require(found.module);
   const url = `redis://${node ?? host.nodes[0]}`;
+  if (found.style === "upstash") return (library.createClient ?? ((/** @type {object} */ options) => new library.Redis(options)))({ url });
   const ioredis = found.style === "ioredis";
+  const callbacks = found.style === "callback";
   let client;
-  if (host.shards > 0 && !node) client = ioredis ? new library.Cluster(host.nodes) : library.createCluster({ rootNodes: [{ url }] });
+  if (host.shards > 0 && !node && !callbacks) client = ioredis ? new library.Cluster(host.nodes) : library.createCluster({ rootNodes: [{ url }] });
   else client = ioredis ? new library(url) : library.createClient({ url });
   client.on("error", () => {});
-  const connected = ioredis ? new Promise((resolve) => client.once("ready", resolve)) : client.connect().catch(() => {});
+  const connected = ioredis || callbacks ? new Promise((resolve) => client.once("ready", resolve)) : client.connect().catch(() => {});
   connecting.push(connected);
   client.connect = () => connected.then(() => client);
   return client;

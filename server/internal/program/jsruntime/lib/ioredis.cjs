@@ -1,10 +1,10 @@
-// The `ioredis` package. Queueing, reconnects and errors follow ioredis 5.9.
+// The `ioredis` package. Queueing, reconnects and errors follow ioredis 5.9. ioredis_versions.cjs derives the others.
 const host = require("./host");
 const { Commands, addScript, withCallback, wrapResults } = require("./ioredis_commander.cjs");
 const { convert, decode, isSubscription } = require("./ioredis_commands.cjs");
 const { defaults, duplicateOptions, parseOptions, tables } = require("./ioredis_options.cjs");
 const { audit } = require("./redis_audit.cjs");
-const { SILENT, Socket, addUnsupported } = require("./socket.cjs");
+const { SILENT, Socket, VERSION, addUnsupported, unsupported } = require("./socket.cjs");
 
 /** @typedef {import("./ioredis_commander.cjs").Request} Request */
 /** @typedef {import("./ioredis_commander.cjs").Script} Script */
@@ -33,6 +33,8 @@ function blocksFor(args) {
 class ReplyError extends Error {
   name = "ReplyError";
 }
+
+const aborted = () => Object.assign(new Error("Command aborted due to connection close"), { name: "AbortError" });
 
 class Redis extends Commands {
   status = "wait";
@@ -67,7 +69,7 @@ class Redis extends Commands {
   /** @param {...unknown} args */
   constructor(...args) {
     super();
-    const options = (this.options = parseOptions(args));
+    const options = (this.options = parseOptions(args, Reflect.get(new.target, VERSION)));
     if (options.sentinels) this.#sentinels = new (require("./ioredis_sentinel.cjs").Sentinels)(options);
     else this.#node = host.resolve(options.path || options.host || "localhost", options.port ?? 6379, false);
     if (options.enableAutoPipelining) this.#autoPipeline = new (require("./ioredis_pipeline.cjs").AutoPipeline)(this);
@@ -80,8 +82,16 @@ class Redis extends Commands {
     return this.#subscriptions !== undefined && this.#subscriptions.subscribe.size + this.#subscriptions.psubscribe.size > 0;
   }
 
+  get #isVersion6() {
+    return this.options[VERSION]?.major === 6;
+  }
+
+  get #usesResp3() {
+    return this.#isVersion6 && this.options.protocol === 3;
+  }
+
   get mode() {
-    return this.#subscribed ? "subscriber" : "normal";
+    return this.#subscribed && !this.#usesResp3 ? "subscriber" : "normal";
   }
 
   /** @param {string} status @param {number} [delay] */
@@ -106,7 +116,8 @@ class Redis extends Commands {
     const connected = new Promise((resolve, reject) => {
       if (["connecting", "connect", "ready"].includes(this.status)) throw new Error("Redis is already connecting/connected");
       this.#closing = false;
-      this.#db = this.options.db || 0;
+      this.#db = (this.#isVersion6 && this.#socket ? this.#db : this.options.db) || 0;
+      if (this.#isVersion6 && this.status === "end") this.#retries = 0;
       this.#attempt = (error) => (error ? reject(error) : resolve(undefined));
       this.#setStatus("connecting");
       if (this.#sentinels) this.#discover();
@@ -202,6 +213,7 @@ class Redis extends Commands {
       if (!this.options.autoResubscribe) channels.clear();
       if (channels.size > 0) this._send({ name, args: [name, ...channels] }).catch((error) => this.#report(error));
     }
+    if (!this.options.autoResendUnfulfilledCommands) for (const command of this.#unfulfilled.splice(0)) command.settle(aborted());
     for (const command of this.#unfulfilled.splice(0).concat(this.#offline.splice(0))) {
       if (command.db !== this.#db && command.args[0] !== "select") this.#select(command.db ?? 0);
       this.#write(command);
@@ -229,11 +241,12 @@ class Redis extends Commands {
     this.#retryTimer = host.setTimer(() => this.#connectInBackground(), Math.max(delay, 1), false);
     if (typeof max === "number" && max >= 0 && this.#retries % (max + 1) === 0) {
       const message = `Reached the max retries per request limit (which is ${max}). Refer to "maxRetriesPerRequest" option for details.`;
-      this.#flush(Object.assign(new Error(message), { name: "MaxRetriesPerRequestError" }));
+      const type = this.#isVersion6 ? require("./ioredis6.cjs").MaxRetriesPerRequestError : Error;
+      this.#flush(Object.assign(new type(message), { name: "MaxRetriesPerRequestError" }));
     }
     for (const command of /** @type {Command[]} */ (this.#socket?.pending.splice(0) ?? [])) {
-      if (command.batch?.started) command.settle(Object.assign(new Error("Command aborted due to connection close"), { name: "AbortError" }));
-      else if (resend && !command.handshake) this.#unfulfilled.push(command);
+      if (command.batch?.started) command.settle(aborted());
+      else if ((resend || this.#isVersion6) && !command.handshake) this.#unfulfilled.push(command);
     }
   }
 
@@ -301,6 +314,7 @@ class Redis extends Commands {
     command.db ??= this.#db;
     if (this.#closing || this.status === "end") return command.settle(new Error(CLOSED));
     if (this.#subscribed && !/subscribe$|^ping$|^quit$/.test(name)) {
+      if (this.#usesResp3) unsupported("A command on a subscribed connection with protocol: 3");
       return command.settle(new Error("Connection in subscriber mode, only subscriber commands may be used"));
     }
     if (this.status === "ready") this.#write(command);
@@ -390,7 +404,8 @@ class Redis extends Commands {
   }
   /** @param {object} [overrides] */
   duplicate(overrides) {
-    return new Redis(duplicateOptions(this.options, overrides));
+    const type = /** @type {typeof Redis} */ (Reflect.get(this.constructor, "Redis")); // not a program's subclass
+    return new type(duplicateOptions(this.options, overrides));
   }
 
   static Redis = Redis;

@@ -5,7 +5,7 @@ const Redis = require("./ioredis.cjs");
 const { Commands, withCallback } = require("./ioredis_commander.cjs");
 const { clusterDefaults, duplicateOptions, tables } = require("./ioredis_options.cjs");
 const { audit } = require("./redis_audit.cjs");
-const { Socket, splitURL, unsupported } = require("./socket.cjs");
+const { Socket, VERSION, splitURL, unsupported } = require("./socket.cjs");
 
 /** @typedef {import("./ioredis_commander.cjs").Request} Request */
 /** @typedef {{left: number, slot?: number, anyNode?: boolean}} Route Where the next attempt goes, and how many are left. */
@@ -20,6 +20,9 @@ const sleep = (ms) => new Promise((resolve) => host.setTimer(() => resolve(undef
 const hostOf = (address) => (typeof address === "string" ? splitURL(address).hostname : address?.host);
 
 class Cluster extends Commands {
+  /** The class of the clients of its nodes. */
+  static _Redis = Redis;
+
   status = "wait";
   isCluster = true;
   /** @type {Record<string, import("./ioredis_commander.cjs").Script>} */
@@ -36,6 +39,7 @@ class Cluster extends Commands {
   #subscriber;
   /** @type {Record<string, Set<string>>} */
   #subscriptions = { subscribe: new Set(), psubscribe: new Set() };
+  #Redis;
   #epoch = 0;
   #retries = 0;
   #timer = 0;
@@ -45,7 +49,11 @@ class Cluster extends Commands {
   /** @param {any[]} startupNodes @param {Record<string, any>} [options] */
   constructor(startupNodes, options = {}) {
     super();
-    audit("ioredis", "new Cluster", [options, tables.cluster], [options.redisOptions, tables.client, "redisOptions."]);
+    /** @type {import("./ioredis_options.cjs").Version | undefined} */
+    const version = Reflect.get(new.target._Redis, VERSION);
+    const known = version?.tables ?? tables;
+    this.#Redis = new.target._Redis;
+    audit(version?.title ?? "ioredis", "new Cluster", [options, known.cluster], [options.redisOptions, known.client, "redisOptions."]);
     if ((options.scaleReads ?? "master") !== "master") unsupported("The scaleReads option of ioredis");
     if (options.redisOptions?.sentinels) unsupported("The redisOptions.sentinels option of ioredis");
     requireCluster("ioredis.Cluster");
@@ -145,7 +153,7 @@ class Cluster extends Commands {
   #newClient(name) {
     const { redisOptions, enableAutoPipelining, autoPipeliningIgnoredCommands } = this.options;
     const fixed = { host: name, port: 6379, path: undefined, retryStrategy: null, enableOfflineQueue: true };
-    const client = new Redis(duplicateOptions({ lazyConnect: true, ...redisOptions, enableAutoPipelining, autoPipeliningIgnoredCommands, ...fixed }));
+    const client = new this.#Redis(duplicateOptions({ lazyConnect: true, ...redisOptions, enableAutoPipelining, autoPipeliningIgnoredCommands, ...fixed }));
     client.on("error", (/** @type {Error} */ error) => this.emit("node error", error, `${name}:6379`));
     return client;
   }
@@ -352,7 +360,7 @@ class Cluster extends Commands {
 
   /** @param {any[]} [startupNodes] @param {object} [overrides] */
   duplicate(startupNodes = [], overrides = {}) {
-    return new Cluster(startupNodes.length > 0 ? startupNodes : this.startupNodes, { ...this.options, ...overrides });
+    return new (Reflect.get(this.#Redis, "Cluster"))(startupNodes.length > 0 ? startupNodes : this.startupNodes, { ...this.options, ...overrides });
   }
 }
 

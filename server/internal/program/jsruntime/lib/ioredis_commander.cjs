@@ -3,7 +3,7 @@ const host = require("./host");
 const EventEmitter = require("./events.cjs");
 const { encode, names } = require("./ioredis_commands.cjs");
 const { missingInIORedis } = require("./redis_missing.cjs");
-const { addLazyMethods } = require("./socket.cjs");
+const { VERSION, addLazyMethods } = require("./socket.cjs");
 
 /** @typedef {{lua: string, sha: string, numberOfKeys?: number, loadedOn?: object}} Script */
 
@@ -43,7 +43,8 @@ function withCallback(promise, callback) {
 function dispatch(target, method, name, given, buffers, script) {
   const callback = typeof given.at(-1) === "function" ? given.pop() : undefined;
   if (script) given.unshift(script.sha, typeof script.numberOfKeys === "number" ? script.numberOfKeys : []);
-  return target._run({ name, args: encode(name, given, target.options.keyPrefix, method), buffers, script, callback }, method);
+  const { keyPrefix, [VERSION]: version } = target.options;
+  return target._run({ name, args: encode(name, given, keyPrefix, method, version), buffers, script, callback }, method);
 }
 
 /** @param {string} method @param {boolean} buffers @param {Script} [script] */

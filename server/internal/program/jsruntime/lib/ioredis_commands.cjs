@@ -44,6 +44,18 @@ const groups = [
 /** Every command, with a space on either side. */
 const names = ` ${groups.map((group) => group[0]).join(" ")} `;
 
+/**
+ * Returns a function that reports whether an argument of the command is a key.
+ * @param {string} command In lower case. @param {boolean} [subcommands] Whether the client knows the keys of xgroup and xinfo, as version 6 does.
+ * @returns {((index: number, args: Argument[]) => boolean) | undefined}
+ */
+function keysOf(command, subcommands) {
+  if (subcommands && (command === "xgroup" || command === "xinfo")) {
+    return (index, args) => index === 1 && /^(create|(create|del)consumer|destroy|setid|consumers|groups|stream)$/i.test(String(args[0]));
+  }
+  return groups.find(([list]) => ` ${list} `.includes(` ${command} `))?.[1];
+}
+
 /** What to write in place of an object, which is usually node-redis's options. @param {string} name @param {number} index @param {unknown[]} values */
 function insteadOfObject(name, index, values) {
   const { restateGetEx, restateSet } = require("./redis_restate.cjs");
@@ -61,9 +73,9 @@ function insteadOfObject(name, index, values) {
 /**
  * As in the real client, objects are expanded only for a name in lower case.
  * @param {string} name @param {any[]} given @param {Argument} keyPrefix @param {string} method The name that the program called.
- * @returns {Argument[]}
+ * @param {import("./ioredis_options.cjs").Version} [version] @returns {Argument[]}
  */
-function encode(name, given, keyPrefix, method) {
+function encode(name, given, keyPrefix, method, version) {
   const values = given.flat();
   const last = values.at(-1);
   if (last && typeof last === "object" && /^(hm?set|mset(nx)?)$/.test(name) && values.length === (name[0] === "h" ? 2 : 1)) {
@@ -76,8 +88,9 @@ function encode(name, given, keyPrefix, method) {
     if (text === "[object Object]") note("object", "ioredis", method, "", insteadOfObject(method === name ? command : "", index, values));
     return text;
   });
-  if (!keyPrefix) return args.toSpliced(0, 0, command);
-  const isKey = groups.find(([list]) => ` ${list} `.includes(` ${command} `))?.[1];
+  // iovalkey finds the keys only of a name in lower case.
+  if (!keyPrefix || (version?.title === "iovalkey" && name !== command)) return args.toSpliced(0, 0, command);
+  const isKey = keysOf(command, version?.major === 6);
   return [command, ...args.map((arg, index) => (isKey?.(index, args) ? addPrefix(keyPrefix, arg) : arg))];
 }
 
@@ -106,4 +119,4 @@ function decode(name, reply) {
   return isSubscription(name) ? reply[2] : reply;
 }
 
-module.exports = { convert, decode, encode, isSubscription, names };
+module.exports = { addPrefix, convert, decode, encode, isSubscription, keysOf, names };

@@ -1,6 +1,17 @@
 // The options of ioredis 5.9: what Lockstep does with each, and how the constructor reads them.
 const { audit } = require("./redis_audit.cjs");
-const { splitURL, unsupported } = require("./socket.cjs");
+const { VERSION, splitURL, unsupported } = require("./socket.cjs");
+
+/**
+ * How another major version, or a fork, differs from ioredis 5.
+ * @typedef {object} Version
+ * @property {string} title
+ * @property {number} major
+ * @property {typeof tables} tables
+ * @property {Record<string, unknown>} defaults
+ * @property {string[]} [schemes] Those of a URL that mean redis: too.
+ * @property {(options: Record<string, any>) => void} validate
+ */
 
 /** @type {Record<string, import("./redis_audit.cjs").Table>} */
 const tables = {
@@ -83,34 +94,34 @@ const clusterDefaults = {
   slotsRefreshTimeout: 1000,
 };
 
-/** The query of a URL can set any option, as a string. @param {string} url */
-function parseURL(url) {
+/** The query of a URL can set any option, as a string. @param {string} url @param {Version} [version] */
+function parseURL(url, version) {
   if (/^\d+$/.test(url)) return { port: url };
   const { scheme, hostname, port, path, query } = splitURL(url);
-  const target = scheme === "redis" || scheme === "rediss" ? path.length > 1 && { db: path.slice(1) } : path && { path };
+  const target = scheme === "redis" || scheme === "rediss" || version?.schemes?.includes(scheme ?? "") ? path.length > 1 && { db: path.slice(1) } : path && { path };
   return { ...query, ...(hostname && { host: hostname.replace(/^\[|\]$/g, "") }), ...(port && { port }), ...target };
 }
 
 /** Options that duplicate() has already audited. @type {WeakSet<object>} */
 const audited = new WeakSet();
 
-/** @param {string} method @param {any} options */
-function auditClient(method, options) {
+/** @param {string} method @param {any} options @param {Version} [version] */
+function auditClient(method, options, version) {
   /** @type {[unknown, import("./redis_audit.cjs").Table, string][]} */
   const sentinels = (options?.sentinels || []).map((/** @type {unknown} */ address) => [address, tables.sentinel, "sentinels."]);
-  audit("ioredis", method, [options, tables.client], ...sentinels);
+  audit(version?.title ?? "ioredis", method, [options, (version?.tables ?? tables).client], ...sentinels);
 }
 
-/** @param {object} options @param {object} [overrides] */
+/** @param {any} options @param {object} [overrides] */
 function duplicateOptions(options, overrides) {
-  auditClient("duplicate", overrides);
+  auditClient("duplicate", overrides, options[VERSION]);
   const merged = { ...options, ...overrides };
   audited.add(merged);
   return merged;
 }
 
-/** @param {any[]} args A port, a host or URL, and options, in any order. The first to set an option wins. */
-function parseOptions(args) {
+/** @param {any[]} args A port, a host or URL, and options, in any order. The first to set an option wins. @param {Version} [version] */
+function parseOptions(args, version) {
   /** @type {Record<string, any>} */
   const options = {};
   /** @param {any} source */
@@ -119,16 +130,19 @@ function parseOptions(args) {
   };
   for (const arg of args) {
     if (typeof arg === "number") options.port = arg;
-    else if (typeof arg === "string") fill(parseURL(arg));
+    else if (typeof arg === "string") fill(parseURL(arg, version));
     else if (typeof arg === "object" || arg === undefined) fill(arg);
     else throw new Error(`Invalid argument ${arg}`);
   }
-  if (!audited.has(args[0])) auditClient("new Redis", options);
+  if (!audited.has(args[0])) auditClient("new Redis", options, version);
   for (const key in options) if (options[key] === undefined) delete options[key];
-  return validate({ ...defaults, ...options });
+  if (!version) return validate({ ...defaults, ...options });
+  const complete = validate({ ...version.defaults, ...options, [VERSION]: version });
+  version.validate(complete);
+  return complete;
 }
 
-/** @param {Record<string, any>} options */
+/** @param {any} options */
 function validate(options) {
   for (const name of ["port", "db"]) if (typeof options[name] === "string") options[name] = parseInt(options[name], 10);
   if (options.sentinels) {

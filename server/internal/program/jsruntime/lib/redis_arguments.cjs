@@ -21,12 +21,14 @@ function flag(options, ...names) {
 }
 /** @param {any} options @param {string} name */
 const named = (options, name) => (options?.[name] === undefined ? [] : [name, number(options[name])]);
+/** Like named, but also omits 0. @param {any} options @param {string} name */
+const nonZero = (options, name) => (options?.[name] ? named(options, name) : []);
 /** @param {any} options */
 const condition = (options) => (options?.condition ? [options.condition] : flag(options, "NX", "XX"));
 /** @param {any} options */
 const limit = (options) => (options?.LIMIT ? ["LIMIT", number(options.LIMIT.offset), number(options.LIMIT.count)] : []);
 /** @param {any} options */
-const scan = (options) => [...(options?.MATCH ? ["MATCH", options.MATCH] : []), ...(options?.COUNT ? named(options, "COUNT") : [])];
+const scan = (options) => [...(options?.MATCH ? ["MATCH", options.MATCH] : []), ...nonZero(options, "COUNT")];
 
 /** @param {any} options */
 function expiry(options) {
@@ -97,4 +99,4 @@ const parameters = {
   keyScanOptions: (options) => [...scan(options), ...(options?.TYPE ? ["TYPE", options.TYPE] : [])],
 };
 
-module.exports = { flag, isField, list, named, number, parameters };
+module.exports = { expiry, flag, isField, list, named, nonZero, number, parameters };

@@ -1,4 +1,4 @@
-// Checks the options given to either Redis client or to the lockstep module, and writes notes on what is dropped.
+// Checks the options given to a Redis client or to the lockstep module, and writes notes on what is dropped.
 const host = require("./host");
 const { unsupported } = require("./socket.cjs");
 
@@ -69,4 +69,20 @@ function audit(client, method, ...groups) {
   if (dropped.length > 0) note("option", client, method, dropped.join(", "), [...new Set(fixes)].filter(Boolean).join(", "));
 }
 
-module.exports = { audit, note, noteArguments };
+/**
+ * Returns the tables of another version.
+ * @param {Record<string, Table>} tables @param {Record<string, Partial<Table> & {removed?: string}>} changes Options to add, reclassify or remove.
+ */
+function deriveTables(tables, changes) {
+  const derived = { ...tables };
+  for (const [group, change] of Object.entries(changes)) {
+    const table = (derived[group] = { ...tables[group], instead: change.instead ?? tables[group].instead });
+    const changed = [change.honored, change.harmless, change.refused, change.removed].join(" ").split(" ");
+    for (const kind of /** @type {const} */ (["honored", "harmless", "refused"])) {
+      table[kind] = `${(table[kind] ?? "").split(" ").filter((name) => !changed.includes(name)).join(" ")} ${change[kind] ?? ""}`;
+    }
+  }
+  return derived;
+}
+
+module.exports = { audit, deriveTables, note, noteArguments };

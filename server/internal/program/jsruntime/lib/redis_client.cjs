@@ -5,7 +5,7 @@ const { Connection } = require("./redis_connection.cjs");
 const { list } = require("./redis_arguments.cjs");
 const { noteArguments } = require("./redis_audit.cjs");
 const { auditClient, auditCommand, parseOptions } = require("./redis_options.cjs");
-const { asyncIterator, unsupported } = require("./socket.cjs");
+const { VERSION, asyncIterator, unsupported } = require("./socket.cjs");
 
 /** @typedef {import("./redis_commander.cjs").Request} Request */
 
@@ -64,28 +64,34 @@ class RedisClient extends Commander {
 
   /** @param {unknown[]} args @param {object} [options] */
   sendCommand(args, options) {
-    if (options) auditCommand("sendCommand", options);
+    if (options) auditCommand("sendCommand", options, this.options[VERSION]);
     refuseResp3Reply(this.options, args);
-    return this._connection.send(args, { ...this._self._commandOptions, ...options });
+    const inherited = this.options[VERSION]?.major === 6 ? this._commandOptions : this._self._commandOptions;
+    return this._send(args, { ...inherited, ...options });
+  }
+
+  /** @param {unknown[]} args @param {object} options */
+  _send(args, options) {
+    return this._connection.send(args, options);
   }
 
   /** @param {() => Request} build @param {object} [given] */
   async _run(build, given = this._commandOptions) {
-    const { args, decode, script } = build();
-    const options = { ...this._self._commandOptions, ...given };
+    const { args, decode, script, options: own } = build();
+    const options = { ...this._self._commandOptions, ...given, ...own };
     let reply;
     try {
-      reply = await this._connection.send(args, options);
+      reply = await this._send(args, options);
     } catch (error) {
       if (!script || !(error instanceof Error) || !error.message.startsWith("NOSCRIPT")) throw error;
-      reply = await this._connection.send(["EVAL", script, ...args.slice(2)], options);
+      reply = await this._send(["EVAL", script, ...args.slice(2)], options);
     }
     return decode ? decode(reply, this.options.RESP === 3) : reply;
   }
 
   /** @param {unknown[][]} batch @param {boolean} atomic @param {unknown} database Selected by the batch. @param {number} [line] */
   async _batch(batch, atomic, database, line) {
-    const replies = await this._connection.sendBatch(batch, atomic, line);
+    const replies = await this._connection.sendBatch(batch, atomic, line, this._commandOptions);
     this._connection.database = database ?? this._connection.database;
     return replies;
   }
@@ -98,7 +104,8 @@ class RedisClient extends Commander {
   /** @param {unknown} keys @param {...unknown} ignored */
   watch(keys, ...ignored) {
     noteArguments("node-redis", "watch", ignored, "watch([a, b])");
-    return this._connection.watch(list(keys), { ...this._self._commandOptions });
+    const args = ["WATCH", ...list(keys)];
+    return this._connection.watch(this.options[VERSION]?.prefixKeys?.(args, this.options.keyPrefix) ?? args, { ...this._self._commandOptions });
   }
   async unwatch() {
     const reply = await this.sendCommand(["UNWATCH"]);
@@ -125,12 +132,13 @@ class RedisClient extends Commander {
 
   /** @param {object} [overrides] */
   duplicate(overrides) {
-    auditClient("duplicate", overrides);
-    return new RedisClient({ ...this.options, commandOptions: this._commandOptions, ...overrides });
+    auditClient("duplicate", overrides, undefined, this.options[VERSION]);
+    const type = /** @type {typeof RedisClient} */ (this.constructor);
+    return new type({ ...this.options, commandOptions: this._commandOptions, ...overrides });
   }
   /** @param {object} [options] */
   createPool(options) {
-    auditClient("createPool", undefined, options);
+    auditClient("createPool", undefined, options, this.options[VERSION]);
     return new (require("./redis_pool.cjs").Pool)(this.options, options);
   }
   /** From node-redis 4. @param {(client: RedisClient) => unknown} task */
@@ -194,4 +202,4 @@ addAliases(RedisClient, {
   QUIT: "quit",
 });
 
-module.exports = { RedisClient };
+module.exports = { RedisClient, iterate };

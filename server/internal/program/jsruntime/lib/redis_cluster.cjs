@@ -5,6 +5,7 @@ const { RedisClient } = require("./redis_client.cjs");
 const { Commander, addAliases } = require("./redis_commander.cjs");
 const { RootNodesUnavailableError } = require("./redis_errors.cjs");
 const { auditCluster, parseOptions } = require("./redis_options.cjs");
+const { VERSION } = require("./socket.cjs");
 
 /** @typedef {{host: string, port: number, address: string, client?: RedisClient, connecting?: Promise<RedisClient>}} Node */
 
@@ -35,7 +36,7 @@ class Topology {
   #newClient(name, own, socket = {}) {
     const { defaults, RESP } = this.#options;
     const merged = parseOptions({ ...defaults, ...own, socket: { ...defaults?.socket, ...own?.socket } });
-    return new RedisClient({ ...merged, RESP, url: undefined, socket: { ...merged.socket, host: name, path: undefined, ...socket } });
+    return new RedisClient({ ...merged, RESP, [VERSION]: Reflect.get(this.#options, VERSION), url: undefined, socket: { ...merged.socket, host: name, path: undefined, ...socket } });
   }
 
   /** @param {Node} node */
@@ -187,7 +188,7 @@ class RedisCluster extends Commander {
 
   /** @param {object} [overrides] */
   duplicate(overrides) {
-    auditCluster("duplicate", overrides);
+    auditCluster("duplicate", overrides, this.options[VERSION]);
     return new RedisCluster({ ...this.options, commandOptions: this._commandOptions, ...overrides });
   }
 

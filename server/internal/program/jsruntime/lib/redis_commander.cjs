@@ -3,13 +3,14 @@ const EventEmitter = require("./events.cjs");
 const { decode, encode, methodNames, methodSpelled, signatureOf } = require("./redis_commands.cjs");
 const { missingInNodeRedis } = require("./redis_missing.cjs");
 const { auditCommand } = require("./redis_options.cjs");
-const { addLazyMethods, unsupported } = require("./socket.cjs");
+const { VERSION, addLazyMethods, unsupported } = require("./socket.cjs");
 
 /**
  * A call that is ready to send.
  * @typedef {object} Request
  * @property {unknown[]} args
  * @property {(reply: any, resp3: boolean) => unknown} [decode]
+ * @property {object} [options] The command options that node-redis 4 takes as a first argument.
  * @property {string} [script] The source to send if the node does not know the script's hash.
  */
 
@@ -31,10 +32,11 @@ const upperCaseNames = {
 
 /** Has a method for every command. Each passes _run a function that returns its Request, or throws. */
 class Commands extends EventEmitter {
-  /** @param {Record<string, any>} [scripts] The scripts option. */
-  constructor(scripts) {
+  /** @param {any} options Those of the client. */
+  constructor(options) {
     super();
-    if (scripts) require("./redis_scripts.cjs").addScripts(this, scripts);
+    this.options = options;
+    if (options.scripts) require("./redis_scripts.cjs").addScripts(this, options.scripts);
   }
 }
 
@@ -51,9 +53,26 @@ addLazyMethods(Commands, () => methodNames().flatMap((method) => [method, upperC
   /** @type {Request["decode"]} */
   const decodeReply = (reply, resp3) => decode(method, reply, resp3);
   return /** @this {any} @param {...unknown} args */ function (...args) {
+    const { options } = this;
+    if (options[VERSION]) return this._run(() => versionedRequest(options, method, signature, args));
     return this._run(() => ({ args: encode(method, signature, args), decode: decodeReply }));
   };
 });
+
+/** Marks the result of commandOptions() in node-redis 4. */
+const COMMAND_OPTIONS = Symbol("Command Options");
+
+/** Removes command options from the start of a call's arguments. @param {any[]} given */
+const takeOptions = (given) => (given[0]?.[COMMAND_OPTIONS] === true ? given.shift() : undefined);
+
+/** @param {any} client Its options. @param {string} method @param {string} signature @param {unknown[]} given @returns {Request} */
+function versionedRequest(client, method, signature, given) {
+  /** @type {import("./redis_commands.cjs").Version} */
+  const version = client[VERSION];
+  const options = takeOptions(given);
+  const args = encode(method, signature, given, version);
+  return { args: version.prefixKeys?.(args, client.keyPrefix) ?? args, options, decode: (reply, resp3) => version.decode(method, reply, resp3) };
+}
 
 for (const module of ["json", "ft", "ts", "bf", "cf", "cms", "tDigest", "topK"]) {
   Object.defineProperty(Commands.prototype, module, { get: () => unsupported(`The ${module} module of node-redis`), configurable: true });
@@ -66,19 +85,15 @@ class Commander extends Commands {
   /** @type {object | undefined} */
   _commandOptions;
 
-  /** @param {Record<string, any>} options */
-  constructor(options) {
-    super(options.scripts);
-    this.options = options;
-  }
   multi() {
     return new (require("./redis_multi.cjs").Multi)(this);
   }
   /** @param {object} options @returns {this} */
   withCommandOptions(options) {
-    auditCommand("withCommandOptions", options);
+    const version = this.options[VERSION];
+    auditCommand("withCommandOptions", options, version);
     const view = Object.create(this._self);
-    view._commandOptions = options;
+    view._commandOptions = version?.major === 6 ? { ...this._commandOptions, ...options } : options;
     for (const name of Object.getOwnPropertyNames(EventEmitter.prototype)) {
       const method = Reflect.get(this._self, name);
       if (name !== "constructor" && typeof method === "function") view[name] = method.bind(this._self); // listeners belong to the client
@@ -104,10 +119,13 @@ function addAliases({ prototype }, aliases) {
 
 /**
  * Nodes answer programs in RESP2. The methods hide the difference, but a raw command would show it.
- * @param {Record<string, any>} options @param {unknown[]} args
+ * @param {any} options @param {unknown[]} args
  */
 function refuseResp3Reply(options, args) {
-  if (options.RESP === 3 && /^(HGETALL|HELLO|CONFIG|EXEC|XREAD(GROUP)?|XINFO|B?Z.*)$/i.test(String(args[0]))) unsupported(`A raw ${args[0]} command with RESP: 3`);
+  if (options.RESP !== 3) return;
+  const name = String(args[0]);
+  const differs = /^(HGETALL|HELLO|CONFIG|EXEC|XREAD(GROUP)?|XINFO|ZM?SCORE|ZINCRBY|B?ZM?POP.*)$/i.test(name);
+  if (differs || (/^Z/i.test(name) && args.some((arg) => /^(WITHSCORES?|INCR)$/i.test(String(arg))))) unsupported(`A raw ${name} command with RESP: 3`);
 }
 
-module.exports = { Commander, Commands, addAliases, refuseResp3Reply };
+module.exports = { COMMAND_OPTIONS, Commander, Commands, addAliases, refuseResp3Reply, takeOptions };

@@ -3,6 +3,17 @@ const { isField, parameters } = require("./redis_arguments.cjs");
 const { pairs } = require("./socket.cjs");
 
 /**
+ * How another major version differs from version 5.
+ * @typedef {object} Version
+ * @property {number} major
+ * @property {typeof parameters} parameters It inherits the kinds that are the same.
+ * @property {Record<string, string>} signatures Those that differ from METHODS.
+ * @property {(method: string, reply: any, resp3: boolean) => unknown} decode
+ * @property {Record<string, import("./redis_audit.cjs").Table>} tables See redis_options.cjs.
+ * @property {(args: unknown[], prefix: any) => unknown[]} [prefixKeys] Applies the keyPrefix option.
+ */
+
+/**
  * Methods, followed by the kinds of their parameters. redis_arguments.cjs and redis_streams.cjs define the kinds.
  * The table is a string because every client would have to build an object anew.
  */
@@ -80,32 +91,41 @@ function commandName(method) {
 /** Calls whose options are known to have an effect, which spares most programs the search for dropped ones. */
 const USUAL_OPTIONS = /^(set (NX,[EP]X|[EP]X,NX|condition,expiration|expiration,condition)|eval(Sha)? keys,arguments)$/;
 
+/** @param {string} method @param {any} options @param {Version} [version] */
+const isUsual = (method, options, version) => USUAL_OPTIONS.test(`${method} ${Object.keys(options)}`) && !(version?.major === 4 && options.condition);
+
 /** @type {Record<string, {name: unknown[], kinds: string[]}>} */
 const parsed = {};
 
-/** @param {string} method @param {string} signature @param {unknown[]} given */
-function encode(method, signature, given) {
-  const { name, kinds } = (parsed[method] ??= { name: commandName(method), kinds: signature ? signature.split(",") : [] });
+/** @param {string} method @param {string} signature @param {unknown[]} given @param {Version} [version] */
+function encode(method, signature, given, version) {
+  const encoders = version?.parameters ?? parameters;
+  signature = version?.signatures[method] ?? signature;
+  const { name, kinds } = (parsed[version ? method + version.major : method] ??= { name: commandName(method), kinds: signature ? signature.split(",") : [] });
   const streams = method[0] === "x" && require("./redis_streams.cjs");
   const last = kinds.length - 1;
   const count = kinds[last] === "fields" && isField(given[last]) ? last + 2 : last + 1;
   const hasOptions = given[last] && kinds[last].endsWith("Options");
-  if (given.length > count || (hasOptions && !USUAL_OPTIONS.test(`${method} ${Object.keys(/** @type {object} */ (given[last]))}`))) {
-    require("./redis_dropped.cjs").noteDropped(method, kinds[last], given, count);
+  if (given.length > count || (hasOptions && !isUsual(method, given[last], version))) {
+    require("./redis_dropped.cjs").noteDropped(method, kinds[last], given, count, version);
   }
-  const parts = kinds.map((kind, i) => parameters[kind](given[i], given[i + 1]));
+  const parts = kinds.map((kind, i) => encoders[kind](given[i], given[i + 1]));
   if (method === "zAdd") parts.push(...parts.splice(1, 1)); // Redis takes the options first
   if (method.endsWith("WithScores")) parts.push(["WITHSCORES"]);
-  return name.concat((streams ? streams.arrange(method, parts, given) : parts).flat());
+  return name.concat((streams ? streams.arrange(method, parts, given, encoders) : parts).flat());
 }
 
-/** Under RESP2, the real client reads an infinite score as NaN. @param {string | null} text @param {boolean} resp3 */
-const score = (text, resp3) => (text === null ? null : Number(resp3 ? text.replace("inf", "Infinity") : text));
-/** @param {string[]} reply @param {boolean} resp3 */
-const members = (reply, resp3) => pairs(reply).map(([value, text]) => ({ value, score: score(text, resp3) }));
+/** @param {string} text */
+const exactScore = (text) => Number(text.replace("inf", "Infinity"));
+/** @param {string[]} reply @param {(text: string) => number} score */
+const members = (reply, score) => pairs(reply).map(([value, text]) => ({ value, score: score(text) }));
 
-/** @param {string} method @param {any} reply @param {boolean} resp3 */
-function decode(method, reply, resp3) {
+/**
+ * @param {string} method @param {any} reply @param {boolean} resp3
+ * @param {(text: string) => number} [score] Without it, an infinite score is NaN unless Redis sends it as a RESP3 double.
+ * @returns {any}
+ */
+function decode(method, reply, resp3, score = resp3 && method !== "zScan" ? exactScore : Number) {
   if (method[0] === "x") return require("./redis_streams.cjs").decode(method, reply, resp3);
   if (reply === null) return null;
   switch (method) {
@@ -116,20 +136,20 @@ function decode(method, reply, resp3) {
       return { key: reply[0], element: reply[1] };
     case "zScore":
     case "zIncrBy":
-      return score(reply, resp3);
+      return score(reply);
     case "zmScore":
-      return reply.map((/** @type {string | null} */ text) => score(text, resp3));
+      return reply.map((/** @type {string | null} */ text) => text && score(text));
     case "zRangeWithScores":
     case "zRangeByScoreWithScores":
     case "zPopMinCount":
     case "zPopMaxCount":
-      return members(reply, resp3);
+      return members(reply, score);
     case "zPopMin":
     case "zPopMax":
-      return members(reply, resp3)[0] ?? null;
+      return members(reply, score)[0] ?? null;
     case "bzPopMin":
     case "bzPopMax":
-      return { key: reply[0], ...members(reply.slice(1), resp3)[0] };
+      return { key: reply[0], ...members(reply.slice(1), score)[0] };
     case "scan":
       return { cursor: reply[0], keys: reply[1] };
     case "hScan":
@@ -137,10 +157,10 @@ function decode(method, reply, resp3) {
     case "sScan":
       return { cursor: reply[0], members: reply[1] };
     case "zScan":
-      return { cursor: reply[0], members: members(reply[1], false) };
+      return { cursor: reply[0], members: members(reply[1], score) };
     default:
       return reply;
   }
 }
 
-module.exports = { decode, encode, methodNames, methodSpelled, signatureOf };
+module.exports = { decode, encode, exactScore, methodNames, methodSpelled, signatureOf };

@@ -1,15 +1,18 @@
-// The connection behind a node-redis 5.9 client: its queue, reconnects and subscriptions.
+// The connection behind a node-redis client: its queue, reconnects and subscriptions.
 const host = require("./host");
-const { SILENT, Socket, unsupported } = require("./socket.cjs");
+const { SILENT, Socket, VERSION, unsupported } = require("./socket.cjs");
 const errors = require("./redis_errors.cjs");
 
 /** @typedef {import("./socket.cjs").Command} Command */
-/** @typedef {{timeout?: number, abortSignal?: AbortSignal, line?: number, background?: boolean}} CommandOptions */
+/** @typedef {{timeout?: number, abortSignal?: AbortSignal, rejectInFlight?: boolean, line?: number, background?: boolean}} CommandOptions */
 
 /** @param {number} retries @param {unknown} cause */
 function defaultStrategy(retries, cause) {
   return cause instanceof errors.SocketTimeoutError ? false : Math.min(2 ** retries * 50, 2000) + Math.floor(Math.random() * 200);
 }
+
+/** @param {number} retries */
+const defaultStrategy4 = (retries) => Math.min(retries * 50, 500);
 
 /** @param {Command} command */
 const isForeground = (command) => !command.background;
@@ -17,9 +20,10 @@ const isForeground = (command) => !command.background;
 /** @param {unknown} arg */
 const isUnencodable = (arg) => typeof arg !== "string" && !(arg instanceof Uint8Array);
 
-/** Rejects what the real encoder rejects, such as a number. @param {unknown[]} args */
-function checkTypes(args) {
+/** Rejects what the real encoder rejects, such as a number. @param {unknown[]} args @param {number} major */
+function checkTypes(args, major) {
   const index = args.findIndex(isUnencodable);
+  if (index >= 0 && major === 4) throw new TypeError("Invalid argument type");
   if (index >= 0) throw new TypeError(`"arguments[${index}]" must be of type "string | Buffer", got ${typeof args[index]} instead.`);
   return /** @type {Command["args"]} */ ([...args]);
 }
@@ -35,6 +39,7 @@ class Connection {
   watching;
   #node;
   #options;
+  #major;
   #emit;
   /** @type {Socket | undefined} */
   #socket;
@@ -50,6 +55,7 @@ class Connection {
   /** @param {any} options @param {(event: string, value?: unknown) => void} emit */
   constructor(options, emit) {
     this.#options = options;
+    this.#major = options[VERSION]?.major ?? 5;
     this.#emit = emit;
     this.database = options.database || 0;
     this.#node = host.resolve(options.socket?.path || options.socket?.host || "localhost", options.socket?.port ?? 6379, false);
@@ -80,14 +86,15 @@ class Connection {
     }
   }
 
-  async #connectWithRetries() {
-    for (let retries = 0; this.isOpen; retries++) {
+  async #connectWithRetries(retries = 0) {
+    for (; this.isOpen; retries++) {
       const error = await this.#dial();
       if (!error) return this.#ready();
       const delay = this.#retryDelay(retries, error);
       if (typeof delay !== "number") throw delay;
       this.#fail(error);
       await new Promise((resolve) => host.setTimer(() => resolve(null), Math.max(delay, 1), false));
+      if (!this.isOpen && this.#major === 6) throw error;
       this.#emit("reconnecting");
     }
   }
@@ -103,8 +110,8 @@ class Connection {
       };
       this.#socket = new Socket(this.#node, {
         connectTimeout: connectTimeout ?? 5000,
-        idleTimeout: socketTimeout,
-        ReplyError: errors.SimpleError,
+        idleTimeout: this.#major === 4 ? undefined : socketTimeout,
+        ReplyError: this.#major === 4 ? errors.ErrorReply : errors.SimpleError,
         onConnect: () => {
           this.#emit("connect");
           if (this.database === 0) resolve();
@@ -153,15 +160,19 @@ class Connection {
   /** @param {Error} error */
   #lost(error) {
     this.isReady = false;
+    // Version 6 asks the strategy first, and counts that as an attempt.
+    const asksFirst = this.#major === 6 && this.isOpen;
+    if (asksFirst && typeof this.#retryDelay(0, error) !== "number") return;
     this.#fail(error);
-    if (!this.isOpen || typeof this.#retryDelay(0, error) !== "number") return;
+    if (!this.isOpen || (!asksFirst && typeof this.#retryDelay(0, error) !== "number")) return;
     this.#emit("reconnecting");
-    this.#connectWithRetries().catch(() => {}); // already emitted as an error event
+    this.#connectWithRetries(asksFirst ? 1 : 0).catch(() => {}); // already emitted as an error event
   }
 
   /** @param {number} retries @param {Error} cause @returns {number | Error} */
   #retryDelay(retries, cause) {
-    const strategy = this.#options.socket?.reconnectStrategy ?? defaultStrategy;
+    const fallback = this.#major === 4 ? defaultStrategy4 : defaultStrategy;
+    const strategy = this.#options.socket?.reconnectStrategy ?? fallback;
     let delay;
     try {
       delay = strategy === false || typeof strategy === "number" ? strategy : strategy(retries, cause);
@@ -170,12 +181,14 @@ class Connection {
       }
     } catch (error) {
       this.#fail(/** @type {Error} */ (error));
-      delay = defaultStrategy(retries, error);
+      delay = fallback(retries, error);
     }
     if (typeof delay === "number") return delay;
     this.isOpen = false;
+    const reason = delay ? new errors.ReconnectStrategyError(delay, cause) : cause;
+    if (this.#major === 6) this.#emit("terminated", reason);
     this.#fail(cause);
-    return delay ? new errors.ReconnectStrategyError(delay, cause) : cause;
+    return reason;
   }
 
   /** Throws if there is no error listener, as in Node. @param {Error} error */
@@ -207,46 +220,48 @@ class Connection {
       const maxLength = this.#options.commandsQueueMaxLength;
       if (maxLength && this.#queued >= maxLength) throw new Error("The queue is full");
       if (options.abortSignal?.aborted) throw new errors.AbortError();
-      const encoded = checkTypes(args);
+      const encoded = checkTypes(args, this.#major);
       this.#lastReply = new Promise((settled) => {
         /** @param {unknown} reply */
         const settle = (reply) => settled(reply instanceof Error ? reject(reply) : resolve(reply));
         const command = { args: encoded, line: options.line ?? host.line(), settle, background: options.background };
         if (this.isReady) this.#socket?.write(command);
-        else this.#enqueue(command, options);
+        else this.#offline.push(command);
+        if (!this.isReady || options.rejectInFlight) this.#cancelLater(command, options);
       });
     });
   }
 
-  /** Only unsent commands can time out or be aborted. @param {Command} command @param {CommandOptions} options */
-  #enqueue(command, options) {
-    this.#offline.push(command);
-    /** @param {Error} error */
-    const cancel = (error) => {
+  /** Only unsent commands can time out or be aborted, except with version 6's rejectInFlight. @param {Command} command @param {CommandOptions} options */
+  #cancelLater(command, { timeout, abortSignal, rejectInFlight }) {
+    /** @param {Error} error @param {(late: typeof import("./redis6.cjs")) => Error} inFlight */
+    const cancel = (error, inFlight) => {
       const index = this.#offline.indexOf(command);
       if (index >= 0) this.#offline.splice(index, 1)[0].settle(error);
+      else if (rejectInFlight && this.#major === 6) command.settle(inFlight(require("./redis6.cjs")));
     };
-    if (options.timeout) host.setTimer(() => cancel(new errors.TimeoutError()), options.timeout, false);
-    options.abortSignal?.addEventListener("abort", () => cancel(new errors.AbortError()));
+    const message = this.#major === 6 ? `Command timed out after ${timeout}ms waiting to be sent` : "";
+    if (timeout) host.setTimer(() => cancel(new errors.TimeoutError(message), (late) => new late.TimeoutReadError(timeout)), timeout, false);
+    abortSignal?.addEventListener("abort", () => cancel(new errors.AbortError(), (late) => new late.AbortReadError()));
   }
 
-  /** @param {unknown[]} keys @param {CommandOptions} options */
-  async watch(keys, options) {
-    const reply = await this.send(["WATCH", ...keys], options);
+  /** @param {unknown[]} args @param {CommandOptions} options */
+  async watch(args, options) {
+    const reply = await this.send(args, options);
     this.watching ??= this.#socket;
     return reply;
   }
 
   /**
-   * As in the real client, a batch ignores command options and disableOfflineQueue.
-   * @param {unknown[][]} batch @param {boolean} atomic @param {number} [line] @returns {Promise<unknown[]>}
+   * Before version 6, a batch ignores command options and disableOfflineQueue. Version 4 does not notice that a reconnect has lost its WATCH.
+   * @param {unknown[][]} batch @param {boolean} atomic @param {number} [line] @param {CommandOptions} [options] @returns {Promise<unknown[]>}
    */
-  async sendBatch(batch, atomic, line) {
-    if (!atomic) return Promise.all(batch.map((args) => this.#submit(args, { line })));
+  async sendBatch(batch, atomic, line, options) {
+    if (!atomic) return Promise.all(batch.map((args) => (this.#major === 6 ? this.send(args, { ...options, line }) : this.#submit(args, { line }))));
     const watching = this.watching;
     this.watching = undefined;
-    if (this.isOpen && watching && watching !== this.#socket) throw new errors.WatchError("Client reconnected after WATCH");
-    const replies = (await this.sendBatch([["MULTI"], ...batch, ["EXEC"]], false, line)).at(-1);
+    if (this.isOpen && this.#major > 4 && watching && watching !== this.#socket) throw new errors.WatchError("Client reconnected after WATCH");
+    const replies = (await this.sendBatch([["MULTI"], ...batch, ["EXEC"]], false, line, options)).at(-1);
     if (!Array.isArray(replies)) throw new errors.WatchError();
     return replies;
   }
@@ -278,6 +293,7 @@ class Connection {
   }
 
   destroy() {
+    if (!this.isOpen && this.#major === 6) return;
     this.#stopAccepting();
     this.#rejectCommands(new errors.DisconnectsClientError());
     this.#end();

@@ -2,6 +2,8 @@
 const { parameters } = require("./redis_arguments.cjs");
 const { note, noteArguments } = require("./redis_audit.cjs");
 
+/** @typedef {import("./redis_commands.cjs").Version} Version */
+
 /** Correct calls, by the kind of the last parameter. METHOD stands for the method's name. @type {Record<string, string>} */
 const examples = {
   list: "METHOD(…[a, b])",
@@ -19,10 +21,10 @@ const examples = {
   xReadGroupOptions: "xReadGroup(group, consumer, { key, id: '>' }, { COUNT: 10, BLOCK: 1000 })",
 };
 
-/** @param {string} method @param {string} kind @param {number} count @param {unknown[]} given */
-function example(method, kind, count, given) {
+/** @param {string} method @param {string} kind @param {number} count @param {unknown[]} given @param {Version} [version] */
+function example(method, kind, count, given, version) {
   const { restateGetEx, restateSet } = require("./redis_restate.cjs");
-  if (kind === "getExOptions") return restateGetEx("node-redis", given.slice(1));
+  if (kind === "getExOptions") return restateGetEx(version?.major === 4 ? "node-redis 4" : "node-redis", given.slice(1));
   if (kind === "setOptions") return restateSet("node-redis", given.slice(2));
   if (method === "xAck") return "xAck(key, group, [a, b])";
   if (method === "setNX") return restateSet("node-redis", ["NX", ...given.slice(2)]);
@@ -36,16 +38,16 @@ const effective = new Set();
 /**
  * An option is dropped if the command is the same without it. That covers a misspelled name,
  * and one that another option overrides.
- * @param {string} kind @param {Record<string, unknown>} options
+ * @param {string} kind @param {Record<string, unknown>} options @param {Version} [version]
  */
-function droppedOptions(kind, options) {
+function droppedOptions(kind, options, version) {
   const names = Object.keys(options).filter((name) => options[name] && name !== "cursor"); // the iterators read the cursor
-  const combination = `${kind} ${names}`;
+  const combination = `${version?.major} ${kind} ${names}`;
   if (effective.has(combination)) return [];
   /** @param {object} some */
   const encode = (some) => {
     try {
-      return parameters[kind](some);
+      return (version?.parameters ?? parameters)[kind](some);
     } catch {
       return undefined; // an option is missing or invalid, which the call itself reports
     }
@@ -68,16 +70,18 @@ function droppedOptions(kind, options) {
 
 /**
  * @param {string} method @param {string | undefined} kind The kind of its last parameter.
- * @param {any[]} given @param {number} count How many arguments it reads.
+ * @param {any[]} given @param {number} count How many arguments it reads. @param {Version} [version]
  */
-function noteDropped(method, kind = "", given, count) {
+function noteDropped(method, kind = "", given, count, version) {
+  const client = version ? `node-redis ${version.major}` : "node-redis";
+  const instead = () => example(method, kind, count, given, version);
   const options = kind.endsWith("Options") ? given[count - 1] : undefined;
   if (options && (typeof options !== "object" || Array.isArray(options))) {
-    return noteArguments("node-redis", method, given.slice(count - 1), example(method, kind, count, given));
+    return noteArguments(client, method, given.slice(count - 1), instead());
   }
-  const dropped = options ? droppedOptions(kind, options) : [];
-  if (dropped.length > 0) note("option", "node-redis", method, dropped.join(", "), example(method, kind, count, given));
-  else if (given.length > count) noteArguments("node-redis", method, given.slice(count), example(method, kind, count, given));
+  const dropped = options ? droppedOptions(kind, options, version) : [];
+  if (dropped.length > 0) note("option", client, method, dropped.join(", "), instead());
+  else if (given.length > count) noteArguments(client, method, given.slice(count), instead());
 }
 
 module.exports = { noteDropped };

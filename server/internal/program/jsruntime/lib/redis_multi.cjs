@@ -14,7 +14,7 @@ class Multi extends Commands {
 
   /** @param {Commander} client */
   constructor(client) {
-    super(client.options.scripts);
+    super(client.options);
     this.#client = client;
   }
   /** @param {() => Request} build */

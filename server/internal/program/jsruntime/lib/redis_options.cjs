@@ -1,6 +1,6 @@
 // The options of node-redis 5.9: what Lockstep does with each, and how a URL sets them.
 const { audit, noteArguments } = require("./redis_audit.cjs");
-const { splitURL } = require("./socket.cjs");
+const { VERSION, splitURL } = require("./socket.cjs");
 
 /** @type {Record<string, import("./redis_audit.cjs").Table>} */
 const tables = {
@@ -56,35 +56,46 @@ const tables = {
   },
 };
 
-/** @param {string} method @param {any} options @param {object} [poolOptions] */
-function auditClient(method, options, poolOptions) {
-  if (typeof options === "string") return noteArguments("node-redis", method, [options.replace(/\/\/.*@/, "//")], `${method}({ url })`);
+/** @typedef {import("./redis_commands.cjs").Version} Version */
+
+/** @param {Version} [version] */
+const titleOf = (version) => (version ? `node-redis ${version.major}` : "node-redis");
+
+/** @param {string} method @param {any} options @param {object} [poolOptions] @param {Version} [version] */
+function auditClient(method, options, poolOptions, version) {
+  const known = version?.tables ?? tables;
+  if (typeof options === "string") return noteArguments(titleOf(version), method, [options.replace(/\/\/.*@/, "//")], `${method}({ url })`);
   const query = options?.url && splitURL(options.url).query;
   audit(
-    "node-redis",
+    titleOf(version),
     method,
-    [options, tables.client],
-    [options?.socket, tables.socket, "socket."],
-    [options?.commandOptions, tables.command, "commandOptions."],
-    [query, { honored: "", instead: tables.client.instead }, "?"],
-    [poolOptions, tables.pool],
+    [options, known.client],
+    [options?.socket, known.socket, "socket."],
+    [options?.commandOptions, known.command, "commandOptions."],
+    [query, { honored: "", instead: known.client.instead }, "?"],
+    [poolOptions, known.pool],
   );
 }
 
-/** @param {string} method @param {any} options */
-function auditCluster(method, options) {
-  audit("node-redis", method, [options, tables.cluster], [options?.commandOptions, tables.command, "commandOptions."]);
-  for (const client of [options?.defaults, ...(options?.rootNodes ?? [])]) auditClient(method, client);
+/** @param {string} method @param {any} options @param {Version} [version] */
+function auditCluster(method, options, version) {
+  const known = version?.tables ?? tables;
+  audit(titleOf(version), method, [options, known.cluster], [options?.commandOptions, known.command, "commandOptions."]);
+  for (const client of [options?.defaults, ...(options?.rootNodes ?? [])]) auditClient(method, client, undefined, version);
 }
 
-/** @param {string} method @param {unknown} options */
-const auditCommand = (method, options) => audit("node-redis", method, [options, tables.command]);
+/** @param {string} method @param {unknown} options @param {Version} [version] */
+const auditCommand = (method, options, version) => audit(titleOf(version), method, [options, (version?.tables ?? tables).command]);
 
 /** Returns the options with what their URL says, which takes precedence. @param {any} options */
 function parseOptions(options) {
   if (!options?.url) return typeof options === "object" ? { ...options } : {};
   const { scheme, hostname, port, path } = splitURL(options.url);
-  if (scheme !== "redis" && scheme !== "rediss") throw new TypeError("Invalid protocol");
+  if (scheme !== "redis" && scheme !== "rediss") {
+    if (options[VERSION]?.major !== 6) throw new TypeError("Invalid protocol");
+    if (scheme === "unix") return { ...options, socket: { ...options.socket, path } };
+    throw new TypeError(`Protocol - ${scheme ?? hostname}: - is not a valid Redis protocol. Expected redis: or rediss:`);
+  }
   const parsed = { ...options, socket: { ...options.socket, host: hostname, ...(port && { port: Number(port) }) } };
   if (path.length > 1) parsed.database = Number(path.slice(1));
   if (path.length > 1 && Number.isNaN(parsed.database)) throw new TypeError("Invalid pathname");

@@ -4,6 +4,7 @@ const { RedisClient } = require("./redis_client.cjs");
 const { Commander, refuseResp3Reply } = require("./redis_commander.cjs");
 const { TimeoutError } = require("./redis_errors.cjs");
 const { auditCommand, parseOptions } = require("./redis_options.cjs");
+const { VERSION } = require("./socket.cjs");
 
 /** @typedef {{run: (client: RedisClient) => unknown, resolve: (value: any) => void, reject: (error: unknown) => void, timer?: number}} Task */
 
@@ -75,7 +76,7 @@ class Pool extends Commander {
       }
       const expire = () => {
         this._waiting.splice(this._waiting.indexOf(task), 1);
-        reject(new TimeoutError("Timeout waiting for a client"));
+        reject(new TimeoutError(`Timeout waiting for a client${this.options[VERSION] ? ` after ${this._limits.acquireTimeout}ms` : ""}`));
       };
       if (this._limits.acquireTimeout > 0) task.timer = host.setTimer(expire, this._limits.acquireTimeout, false);
       this._waiting.push(task);
@@ -127,7 +128,7 @@ class Pool extends Commander {
   }
   /** @param {unknown[]} args @param {object} [options] */
   sendCommand(args, options) {
-    auditCommand("sendCommand", options);
+    auditCommand("sendCommand", options, this.options[VERSION]);
     refuseResp3Reply(this.options, args);
     const located = { ...options, line: host.line() };
     return this.execute((client) => client._run(() => ({ args }), located));

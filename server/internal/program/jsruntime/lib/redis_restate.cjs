@@ -32,19 +32,22 @@ function parse(given) {
 
 /**
  * Returns a correct call of set, or undefined if given has no option of SET.
- * @param {"node-redis" | "ioredis"} client @param {unknown[]} given
+ * @param {"node-redis" | "ioredis" | "upstash"} client @param {unknown[]} given
  */
 function restateSet(client, given) {
   const options = [...parse(given)];
   if (options.length === 0) return undefined;
-  if (client === "node-redis") return `set(key, value, { ${options.map(([name, value]) => `${name}: ${value || true}`).join(", ")} })`;
+  /** @param {string} name */
+  const spell = (name) => (client === "upstash" ? name.toLowerCase().replace("ttl", "Ttl") : name);
+  if (client !== "ioredis") return `set(key, value, { ${options.map(([name, value]) => `${spell(name)}: ${value || true}`).join(", ")} })`;
   options.sort(([, a], [, b]) => Number(!a) - Number(!b)); // its type declarations put the TTL first
   return `set(key, value, ${options.map(([name, value]) => (value ? `'${name}', ${value}` : `'${name}'`)).join(", ")})`;
 }
 
-/** Returns a correct call of getEx with the same TTL. @param {"node-redis" | "ioredis"} client @param {unknown[]} given */
+/** Returns a correct call of getEx with the same TTL. @param {"node-redis" | "node-redis 4" | "ioredis"} client @param {unknown[]} given */
 function restateGetEx(client, given) {
   const [unit, ttl] = [...parse(given)].find(([, value]) => value) ?? ["PX", "ttl"];
+  if (client === "node-redis 4") return `getEx(key, { ${unit}: ${ttl} })`;
   return client === "ioredis" ? `getex(key, '${unit}', ${ttl})` : `getEx(key, { type: '${unit}', value: ${ttl} })`;
 }
 

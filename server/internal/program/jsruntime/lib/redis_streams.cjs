@@ -1,11 +1,9 @@
 // How node-redis 5.9 encodes the stream commands and decodes their replies.
-const { flag, list, named, number, parameters } = require("./redis_arguments.cjs");
+const { flag, list, named, nonZero, number, parameters } = require("./redis_arguments.cjs");
 const { pairs, unsupported } = require("./socket.cjs");
 
 /** @param {unknown} value */
 const optional = (value) => (value ? [value] : []);
-/** Like named, but also omits 0. @param {any} options @param {string} name */
-const nonZero = (options, name) => (options?.[name] ? named(options, name) : []);
 
 /** @param {any} trim */
 function addTrim({ strategy, strategyModifier, threshold, limit, policy }) {
@@ -36,22 +34,22 @@ Object.assign(parameters, /** @type {typeof parameters} */ ({
 /**
  * Puts a command's arguments in the order that Redis expects.
  * @param {string} method @param {unknown[][]} parts The encoded parameters, in the method's order. @param {any[]} given
- * @returns {unknown[][]}
+ * @param {typeof parameters} encoders @returns {unknown[][]}
  */
-function arrange(method, parts, given) {
+function arrange(method, parts, given, encoders) {
   const [first, second, third, fourth] = parts;
   switch (method) {
     case "xAdd":
     case "xAddNoMkStream":
       return [first, method === "xAdd" ? [] : ["NOMKSTREAM"], fourth, second, third];
     case "xTrim":
-      return [first, second, parameters.xTrimOptions(given[3], third[0])];
+      return [first, second, encoders.xTrimOptions(given[3], third[0])];
     case "xRead":
       return [second, first];
     case "xReadGroup":
       return [["GROUP"], first, second, fourth, third];
     case "xPendingRange":
-      return [first, second, named(given[5], "IDLE"), ...parts.slice(2, 5), optional(given[5]?.consumer)];
+      return [first, second, encoders.xPendingOptions({ IDLE: given[5]?.IDLE }), ...parts.slice(2, 5), encoders.xPendingOptions({ consumer: given[5]?.consumer })];
     default:
       return method.endsWith("JustId") ? [...parts, ["JUSTID"]] : parts;
   }

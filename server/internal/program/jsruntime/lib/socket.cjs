@@ -1,4 +1,4 @@
-// What both Redis clients share: a connection that matches replies to commands.
+// What the Redis clients share: a connection that matches replies to commands.
 const host = require("./host");
 
 /**
@@ -20,6 +20,12 @@ const host = require("./host");
  */
 
 const SILENT = "ESILENT";
+
+/**
+ * The key under which a client's options hold its version, so that it reaches every copy of them.
+ * The options of node-redis 5 and ioredis 5 have none.
+ */
+const VERSION = Symbol("version");
 
 class Socket {
   /** Commands that await a reply. @type {Command[]} */
@@ -126,4 +132,4 @@ const pairs = (list) => list.flatMap((item, i) => (i % 2 ? [] : [[item, list[i +
 /** The key that `for await` looks up, also once it has been compiled for an engine without the symbol. */
 const asyncIterator = Symbol.asyncIterator ?? Symbol.for("Symbol.asyncIterator");
 
-module.exports = { SILENT, Socket, addLazyMethods, addUnsupported, asyncIterator, pairs, splitURL, unsupported };
+module.exports = { SILENT, Socket, VERSION, addLazyMethods, addUnsupported, asyncIterator, pairs, splitURL, unsupported };

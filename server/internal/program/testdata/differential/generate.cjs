@@ -52,24 +52,30 @@ const replies = [
   [/^zscore/i, [null, "2.5", "inf"]],
   [/^zincrby/i, ["2.5", "-inf"]],
   [/^zadd/i, [0, 1]],
+  [/^(smismember|script_?exists)/i, [[], [0, 1]]],
+  [/^time/i, [["1700000000", "123456"]]],
   [/^/, [null, 0, 1, "OK", ["a", null, 3]]],
 ];
 
 const CALLS = 60;
 
+/** The other versions share most of their code with version 5, so they get fewer calls unless a SEED is given. */
+const FEWER_CALLS = process.env.SEED ? CALLS : 15;
+
 /**
  * Makes the same calls on both clients, and fails at the first difference. Half of the calls
  * change one argument of a call that worked, which reaches the options at the end of long ones.
  */
-async function compare(ours, real, method, optionNames = [], prefix = []) {
+async function compare(ours, real, method, { optionNames = [], prefix = [], kinds = replies, derived = false }) {
+  const calls = derived ? FEWER_CALLS : CALLS;
   const valid = [];
-  for (let call = 0; call < CALLS * (1 + 3 * optionNames.length) || (valid.length < 20 && call < 300 * CALLS); call++) {
+  for (let call = 0; call < calls * (1 + 3 * optionNames.length) || (valid.length < calls / 3 && call < 300 * CALLS); call++) {
     let args = Array.from({ length: random(7) }, () => value(optionNames));
     if (valid.length > 0 && random(2)) {
       args = [...pick(valid)];
       args[random(args.length + 1)] = value(optionNames);
     }
-    wire.reply = pick(replies.find(([pattern]) => pattern.test(prefix[0] ?? method))[1]);
+    wire.reply = pick(kinds.find(([pattern]) => pattern.test(prefix[0] ?? method))[1]);
     const want = await observe(real, method, [...prefix, ...args]);
     const got = await observe(ours, method, [...prefix, ...args]);
     try {
@@ -79,7 +85,7 @@ async function compare(ours, real, method, optionNames = [], prefix = []) {
     }
     if (want.sent.length > 0) valid.push(args);
   }
-  assert.ok(valid.length >= 20, `too few generated calls of ${method} are valid`);
+  assert.ok(valid.length >= calls / 3, `too few generated calls of ${method} are valid`);
 }
 
 module.exports = { compare };

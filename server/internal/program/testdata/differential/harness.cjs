@@ -1,6 +1,9 @@
 // Loads Lockstep's clients in Node.js, on a host that records commands instead of sending them.
 const { readFileSync } = require("node:fs");
+const { createRequire } = require("node:module");
 const path = require("node:path");
+
+Error.stackTraceLimit = 0; // most generated calls throw, and stack traces would take most of the time
 
 const wire = { sent: [], reply: null };
 const handlers = [];
@@ -29,6 +32,7 @@ const host = {
       getOwnPropertyDescriptor: (_, key) => get(key) && { value: get(key), writable: true, configurable: true },
     });
   },
+  nodes: ["n1"],
   resolve: () => "n1",
   encode: toArrayBuffer,
   decode: (bytes, encoding) => Buffer.from(bytes).toString(encoding),
@@ -52,12 +56,15 @@ function load(name) {
   return modules[name].exports;
 }
 
+/** Returns a require that finds a real package's own dependencies, whose versions differ between the packages. */
+const requireIn = (name) => createRequire(require.resolve(name));
+
 /** Returns the public methods of a client, other than those of an EventEmitter. */
 function methodsOf(object) {
   const names = new Set();
   for (let level = object; level !== Object.prototype && level !== load("./events.cjs").prototype; level = Object.getPrototypeOf(level)) {
     for (const [name, { value }] of Object.entries(Object.getOwnPropertyDescriptors(level))) {
-      if (typeof value === "function" && name !== "constructor" && !name.startsWith("_")) names.add(name);
+      if (typeof value === "function" && object[name] && name !== "constructor" && !name.startsWith("_")) names.add(name);
     }
   }
   return [...names];
@@ -73,6 +80,7 @@ function isPlayed(programs, method) {
 function plain(value) {
   if (value instanceof Uint8Array) return `Buffer ${Buffer.from(value).toString("hex")}`;
   if (Array.isArray(value)) return value.map(plain);
+  if (value instanceof Date) return `Date ${value.getTime()} ${value.microseconds}`;
   if (!value || typeof value !== "object") return value;
   return { hasPrototype: Object.getPrototypeOf(value) !== null, entries: Object.entries(value).map(plain) };
 }
@@ -85,9 +93,9 @@ async function observe(client, method, args) {
     outcome = { result: plain(await client[method](...args)) };
   } catch (error) {
     // The engine's own messages name variables, so only the packages' are compared.
-    outcome = { error: error.name, message: /^"arguments|^empty/.test(error.message) ? error.message : "" };
+    outcome = { error: error.name, message: /^"arguments|^empty|^Invalid argument/.test(error.message) ? error.message : "" };
   }
   return { sent: wire.sent.map(([name, ...rest]) => [name.toLowerCase(), ...rest.map((arg) => Buffer.from(arg).toString("latin1"))]), ...outcome };
 }
 
-module.exports = { isPlayed, load, mapStrings, methodsOf, observe, wire };
+module.exports = { isPlayed, load, mapStrings, methodsOf, observe, requireIn, wire };

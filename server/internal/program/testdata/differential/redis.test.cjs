@@ -2,63 +2,86 @@ const assert = require("node:assert/strict");
 const EventEmitter = require("node:events");
 const { readFileSync } = require("node:fs");
 const { test } = require("node:test");
-const { createClient } = require("redis");
-const commands = require("@redis/client/dist/lib/commands").default;
-const encodeCommand = require("@redis/client/dist/lib/RESP/encoder").default;
 const { compare } = require("./generate.cjs");
-const { isPlayed, load, methodsOf, observe, wire } = require("./harness.cjs");
+const { isPlayed, load, methodsOf, observe, requireIn, wire } = require("./harness.cjs");
 
-const real = createClient(); // never connects
-real._self.sendCommand = async (args) => {
-  encodeCommand(args);
-  wire.sent.push(args);
-  return wire.reply;
-};
+const PROGRAMS = ["redis.cjs", "redis_options.cjs"];
 
-/** Returns the options that a command's source reads, and those of the commands that it imports. */
-function optionsOf(method) {
-  if (!commands[method]) return [];
-  const file = Object.values(require.cache).find((module) => module.exports?.default === commands[method]);
-  const files = [file, ...file.children.filter((child) => /\/[A-Z_]+\.js$/.test(child.id))];
-  const source = files.map(({ id }) => readFileSync(id, "utf8")).join();
-  return [...new Set([...source.matchAll(/options\??\.(\w+)|'(\w+)' in options/g)].map((match) => match[1] ?? match[2]))];
+/** Returns a real client that never connects, and its table of commands. */
+function loadReal(name, options) {
+  const internal = (file) => requireIn(name)(`@redis/client/dist/lib/${file}`).default;
+  const real = require(name).createClient({ ...options });
+  const encodeCommand = internal(name === "redis4" ? "client/RESP2/encoder" : "RESP/encoder");
+  const send = async (args) => {
+    encodeCommand(args);
+    wire.sent.push(args);
+    return wire.reply;
+  };
+  if (name !== "redis4") {
+    real._self.sendCommand = send;
+    return { real, commands: internal("commands") };
+  }
+  // Version 4 sends through a private method.
+  const commands = internal("client/commands");
+  for (const [method, { transformArguments, transformReply = (reply) => reply }] of Object.entries(commands)) {
+    real[method] = async (...args) => transformReply(await send(transformArguments(...args)));
+  }
+  return { real, commands };
 }
 
-// These come from other versions of the package. TestClientsOfOtherVersions runs them.
+/** Returns the options that a command's source reads, and those of the commands that it imports. */
+function optionsOf(command) {
+  if (!command) return [];
+  const file = Object.values(require.cache).find((module) => module.exports?.default === command || module.exports === command);
+  const files = [file, ...file.children.filter((child) => /\/[A-Z_]+\.js$/.test(child.id))];
+  const source = files.map(({ id }) => readFileSync(id, "utf8")).join();
+  return [...new Set([...source.matchAll(/options\??\.(\w+)|'(\w+)' in (?:options|mode)/g)].map((match) => match[1] ?? match[2]))];
+}
+
+// Without a known version, a program also gets these. TestClientsOfOtherVersions runs them.
 const otherVersions = ["delEx", "DELEX", "executeIsolated"];
 
-test("node-redis encodes and decodes every command as the real package does", async () => {
-  const ours = await load("./redis.cjs").createClient().connect();
-  const compared = new Set();
-  for (const method of methodsOf(ours).filter((name) => !otherVersions.includes(name))) {
-    assert.equal(typeof real[method], "function", `the real client has no ${method}`);
-    if (!commands[method] && !/^(un)?watch$|^select$/i.test(method)) continue;
-    if (compared.has(ours[method])) {
-      const twin = methodsOf(ours).find((name) => ours[name] === ours[method]);
-      assert.equal(commands[method], commands[twin], `${method} is not an alias of ${twin}`);
-      continue;
+// Replies in RESP3 are compared on a real Redis.
+for (const [name, options, programs] of [
+  ["redis", {}, PROGRAMS],
+  ["redis4", {}, ["redis4.cjs", ...PROGRAMS]],
+  ["redis6", { RESP: 2, keyPrefix: "app:" }, PROGRAMS],
+]) {
+  const { real, commands } = loadReal(name, options);
+  const extra = name === "redis" ? otherVersions : [];
+
+  test(`${name} encodes and decodes every command as the real package does`, async () => {
+    const ours = await load(`./${name}.cjs`).createClient(options).connect();
+    const methods = methodsOf(ours).filter((method) => !extra.includes(method));
+    const twins = new Map();
+    for (const method of methods) {
+      assert.equal(typeof real[method], "function", `the real client has no ${method}`);
+      if (!commands[method] && (name === "redis4" || !/^(un)?watch$|^select$/i.test(method))) continue;
+      const twin = twins.get(ours[method]);
+      if (twin) assert.equal(commands[method], commands[twin], `${method} is not an alias of ${twin}`);
+      else await compare(ours, real, method, { optionNames: optionsOf(commands[method]), derived: name !== "redis" });
+      twins.set(ours[method], method);
     }
-    await compare(ours, real, method, optionsOf(method));
-    compared.add(ours[method]);
-  }
 
-  const pool = load("./redis.cjs").createClientPool();
-  for (const object of [ours, ours.multi(), pool]) {
-    const played = methodsOf(object).filter((method) => isPlayed(["redis.cjs", "redis_options.cjs"], method)).map((method) => object[method]);
-    const uncovered = methodsOf(object).filter((method) => !compared.has(object[method]) && !played.includes(object[method]));
-    assert.deepEqual(uncovered.filter((method) => !otherVersions.includes(method)), [], "call these in testdata/real");
-  }
-});
+    for (const object of name === "redis" ? [ours, ours.multi(), load("./redis.cjs").createClientPool()] : [ours]) {
+      const played = methodsOf(object).filter((method) => isPlayed(programs, method)).map((method) => object[method]);
+      const uncovered = methodsOf(object).filter((method) => !twins.has(object[method]) && !played.includes(object[method]));
+      assert.deepEqual(uncovered.filter((method) => !extra.includes(method)), [], "call these in testdata/real");
+    }
+  });
 
-test("node-redis refuses the real methods that it lacks", () => {
-  const ours = load("./redis.cjs").createClient();
-  const supported = methodsOf(ours);
-  const missing = methodsOf(real).filter((method) => !supported.includes(method) && !(method in EventEmitter.prototype) && method !== "Multi");
-  assert.ok(missing.length > 400);
-  for (const method of missing) assert.throws(() => ours[method](), { message: `The ${method} method of node-redis is not supported` });
-});
+  test(`${name} refuses the real methods that it lacks`, () => {
+    const ours = load(`./${name}.cjs`).createClient();
+    const supported = methodsOf(ours);
+    const missing = methodsOf(real).filter((method) => !supported.includes(method) && !(method in EventEmitter.prototype) && method !== "Multi");
+    assert.ok(missing.length > 300);
+    assert.deepEqual(missing.filter((method) => !ours[method]), [], "add these to redis_missing.cjs");
+    for (const method of missing) assert.throws(() => ours[method](), { message: `The ${method} method of node-redis is not supported` });
+  });
+}
 
 test("node-redis rejects and drops what the real package does", async () => {
+  const { real } = loadReal("redis");
   const ours = await load("./redis.cjs").createClient().connect();
   for (const [method, args, sent] of [
     ["setNX", ["lock", 5], []],

@@ -1,3 +1,4 @@
+// clients: ioredis ioredis6 iovalkey
 const Redis = require("ioredis");
 const { once } = require("events");
 const { promisify } = require("util");
@@ -39,7 +40,7 @@ async function main() {
   await show(r.multi().del("n").exec());
 
   await show(other.subscribe("a", "b"));
-  await show(other.get("n"));
+  if (other.mode === "subscriber") await show(other.get("n"));
   await show(Promise.all([once(other, "message"), r.publish("b", "hello")]));
   await show(other.unsubscribe("a", "b"));
   await show(other.get("n"));

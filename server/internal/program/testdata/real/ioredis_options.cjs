@@ -1,3 +1,4 @@
+// clients: ioredis ioredis6 iovalkey
 const Redis = require("ioredis");
 const { once } = require("events");
 const { work } = require("lockstep");

@@ -1,3 +1,4 @@
+// clients: redis redis6
 const { createClient, createClientPool } = require("redis");
 const { randomUUID } = require("node:crypto");
 const { work } = require("lockstep");

@@ -1,3 +1,4 @@
+// clients: redis redis6
 const { createClient, createClientPool, defineScript } = require("redis");
 const { sleep, work } = require("lockstep");
 

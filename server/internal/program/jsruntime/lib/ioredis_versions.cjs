@@ -1,0 +1,28 @@
+// Derives a package from the ioredis 5 client.
+const Redis5 = require("./ioredis.cjs");
+const { VERSION } = require("./socket.cjs");
+
+/** Returns the package's exports, which are its Redis class. @param {import("./ioredis_options.cjs").Version} version @returns {any} */
+function derivePackage(version) {
+  const Redis = class Redis extends Redis5 {};
+  /** @type {Function | undefined} */
+  let cluster;
+  function deriveCluster() {
+    return class Cluster extends require("./ioredis_cluster.cjs").Cluster {
+      static _Redis = Redis;
+    };
+  }
+  // Imports copy only own properties.
+  Object.assign(Redis, Object.fromEntries(Object.keys(Redis5).filter((name) => name !== "Cluster").map((name) => [name, Reflect.get(Redis5, name)])));
+  Object.defineProperty(Redis, "Cluster", { get: () => (cluster ??= deriveCluster()), enumerable: true });
+  return Object.assign(Redis, {
+    [VERSION]: version,
+    Redis,
+    default: Redis,
+    defaultOptions: version.defaults,
+    /** @param {...unknown} args */
+    createClient: (...args) => new Redis(...args),
+  });
+}
+
+module.exports = { derivePackage };
