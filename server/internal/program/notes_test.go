@@ -52,6 +52,9 @@ func TestNotes(t *testing.T) {
 		{ioRedis(`{database: 1, colour: 1}`) + "\nr.duplicate()", "ioredis " + options("database, colour", "new Redis") + " Use db."},
 		{ioRedis("") + `r.defineCommand("f", {lua: "return 1", numberofkeys: 1})`, "ioredis " + options("numberofkeys", "defineCommand") + " Use numberOfKeys."},
 		{ioRedis("") + `r.set("k", "v", {NX: true})`, "ioredis sends the object given to set() as the text “[object Object]”. Use set(key, value, 'NX')."},
+		{version("redis@4", "") + `r.set("k", "v", {condition: "NX", expiration: {type: "PX", value: 900}})`, "node-redis 4 " + options("condition, expiration", "set") + set("NX: true, PX: 900")},
+		{version("redis@4", `{commandOptions: {timeout: 5}}`), "node-redis 4 " + options("commandOptions", "createClient")},
+		{upstash("") + `r.set("k", "v", {NX: true, px: "900"})`, "@upstash/redis " + options("NX, px", "set") + set("nx: true, px: 900")},
 		{ioRedis("") + `r.set("k", {id})`, "ioredis sends the object given to set() as the text “[object Object]”. Use JSON.stringify()."},
 	} {
 		var got []string

@@ -28,7 +28,7 @@ func (p *process) explain(message string) string {
 	case p.modules[redlock4File] != nil && (method == "release" || method == "using"):
 		hint = "the program also uses the API of redlock 4, which has lock() and unlock() instead"
 	case p.modules[redlock4File] != nil && nodeRedis && method == "evalsha":
-		hint = "redlock 4 needs ioredis clients or node-redis 3, and this program uses node-redis 5"
+		hint = "redlock 4 needs ioredis clients or node-redis 3, and this program uses node-redis " + p.nodeRedisVersion()
 	case nodeRedis && version3Method.MatchString(method):
 		hint = "this is the API of node-redis 3; since version 4, node-redis needs connect() and uses promises and camel case, as in await client.setNX()"
 	default:
@@ -40,3 +40,13 @@ func (p *process) explain(message string) string {
 var (
 	version3Method = regexp.MustCompile(`^(setnx|p?setex|getset|pexpire|pttl|evalsha)$`)
 )
+
+// nodeRedisVersion returns the major version of the node-redis with promises that the program loaded.
+func (p *process) nodeRedisVersion() string {
+	for _, major := range []string{"4", "6"} {
+		if p.modules[clientFiles["redis@"+major]] != nil {
+			return major
+		}
+	}
+	return "5"
+}

@@ -146,6 +146,7 @@ class Bluebird extends Promise {
     for (let object = target; object && object !== Object.prototype && object !== Function.prototype; object = Object.getPrototypeOf(object)) {
       for (const [name, { value }] of Object.entries(Object.getOwnPropertyDescriptors(object))) {
         if (name === "prototype") Bluebird.promisifyAll(value, { suffix });
+        else if (object === target && /^[A-Z][a-z]/.test(name) && value?.prototype) Bluebird.promisifyAll(value.prototype, { suffix }); // a module's class
         else if (typeof value === "function" && !name.endsWith(suffix)) target[name + suffix] ??= Bluebird.promisify(value);
       }
     }

@@ -4,9 +4,11 @@ const { VERSION } = require("./socket.cjs");
 
 /** Returns the package's exports, which are its Redis class. @param {import("./ioredis_options.cjs").Version} version @returns {any} */
 function derivePackage(version) {
+  /** @type {any} */
   const Redis = class Redis extends Redis5 {};
   /** @type {Function | undefined} */
   let cluster;
+  /** @returns {Function} */
   function deriveCluster() {
     return class Cluster extends require("./ioredis_cluster.cjs").Cluster {
       static _Redis = Redis;

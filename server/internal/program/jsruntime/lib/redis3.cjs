@@ -262,7 +262,7 @@ class Multi {
   constructor(client, commands, atomic) {
     this.#client = client;
     this.#atomic = atomic;
-    for (const [name, ...args] of commands ?? []) Reflect.get(this, String(name)).apply(this, args);
+    for (const [name, ...args] of commands ?? []) /** @type {any} */ (this)[String(name)](...args);
   }
   /** @param {Call} call */
   _run(call) {

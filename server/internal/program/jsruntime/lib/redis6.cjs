@@ -1,13 +1,14 @@
 // The `redis` package in version 6.4. It speaks RESP3 by default, and gives up on a command that waits 5 s to be sent.
 const host = require("./host");
 const redis5 = require("./redis.cjs");
-const { expiry, flag, named, nonZero, parameters } = require("./redis_arguments.cjs");
+const { expiry, flag, named, nonZero, number, parameters } = require("./redis_arguments.cjs");
 const { deriveTables } = require("./redis_audit.cjs");
 const { RedisClient: RedisClient5 } = require("./redis_client.cjs");
 const { decode: decode5, exactScore } = require("./redis_commands.cjs");
 const { auditClient, auditCluster, tables } = require("./redis_options.cjs");
 const { VERSION, addUnsupported, pairs } = require("./socket.cjs");
 
+const { optional } = parameters;
 /** @param {unknown} value */
 const defined = (value) => (value === undefined ? [] : [value]);
 /** @param {any} options */
@@ -27,11 +28,17 @@ const changedParameters = {
   getExOptions: (options) => parameters.getExOptions(options.type === "PXAT" ? { PXAT: options.value } : options),
   scanOptions,
   keyScanOptions: (options) => [...scanOptions(options), ...(options?.TYPE === undefined ? [] : ["TYPE", options.TYPE])],
+  xAddOptions(options) {
+    const { policy, IDMPAUTO, IDMP, TRIM } = options ?? {};
+    const idempotency = IDMPAUTO ? ["IDMPAUTO", IDMPAUTO.pid] : IDMP ? ["IDMP", IDMP.pid, IDMP.iid] : [];
+    const trim = TRIM && [TRIM.strategy, ...optional(TRIM.strategyModifier), number(TRIM.threshold), ...named({ LIMIT: TRIM.limit }, "LIMIT"), ...optional(TRIM.policy)];
+    return [...optional(policy), ...idempotency, ...(trim || [])];
+  },
   xTrimOptions: (options, threshold = "") => [
     ...defined(options?.strategyModifier),
     threshold,
     ...(options?.strategyModifier === "~" ? named(options, "LIMIT") : []),
-    ...(options?.policy ? [options.policy] : []),
+    ...optional(options?.policy),
   ],
   xReadOptions: readLimits,
   xReadGroupOptions: (options) => [...readLimits(options), ...named(options, "CLAIM"), ...flag(options, "NOACK")],
@@ -107,7 +114,7 @@ function withDefaults(options) {
 }
 
 class RedisClient extends RedisClient5 {}
-Object.defineProperty(RedisClient.prototype, "executeIsolated", { value: undefined, writable: true });
+Reflect.set(RedisClient.prototype, "executeIsolated", undefined);
 
 class TimeoutReadError extends Error {
   /** @param {number} timeout */

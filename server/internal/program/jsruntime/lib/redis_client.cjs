@@ -130,10 +130,10 @@ class RedisClient extends Commander {
     return iterate(options, "members", (cursor) => this.zScan(key, cursor, options));
   }
 
-  /** @param {object} [overrides] */
+  /** @param {object} [overrides] @returns {RedisClient} */
   duplicate(overrides) {
     auditClient("duplicate", overrides, undefined, this.options[VERSION]);
-    const type = /** @type {typeof RedisClient} */ (this.constructor);
+    const type = /** @type {any} */ (this.constructor);
     return new type({ ...this.options, commandOptions: this._commandOptions, ...overrides });
   }
   /** @param {object} [options] */

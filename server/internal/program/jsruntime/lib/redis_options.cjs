@@ -71,7 +71,7 @@ function auditClient(method, options, poolOptions, version) {
     method,
     [options, known.client],
     [options?.socket, known.socket, "socket."],
-    [options?.commandOptions, known.command, "commandOptions."],
+    [version?.major !== 4 && options?.commandOptions, known.command, "commandOptions."],
     [query, { honored: "", instead: known.client.instead }, "?"],
     [poolOptions, known.pool],
   );
