@@ -6,6 +6,7 @@ import (
 	"sync"
 
 	"lockstep/server/internal/checking/filecheck"
+	"lockstep/server/internal/checking/lockcheck"
 	"lockstep/server/internal/program/driver"
 	"lockstep/server/turns"
 	"lockstep/sim/run"
@@ -25,13 +26,13 @@ type Job struct {
 }
 
 // Check judges the locks in a program. Its runs share the worker, the queue and the admission
-// limits of searches, and end with ctx.
+// limits of searches, and end with ctx. All paths together get the runs of one lock check.
 //
 // Besides the errors of [filecheck.Check], it returns [ErrBusy] and [context.DeadlineExceeded].
 func (h *Handler) Check(ctx context.Context, job Job) (*filecheck.Outcome, error) {
 	ctx, player, done := h.begin(ctx, job)
 	defer done()
-	return filecheck.Check(ctx, filecheck.Job{Program: job.Program, Driver: job.Driver, Permits: job.Permits, Workers: 1}, player)
+	return filecheck.Check(ctx, filecheck.Job{Program: job.Program, Driver: job.Driver, Permits: job.Permits, Workers: 1, MaxRuns: lockcheck.MaxRuns}, player)
 }
 
 // Prepare adds a driver to a program that needs one, under the limits of [Handler.Check].

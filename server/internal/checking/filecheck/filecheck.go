@@ -6,16 +6,25 @@
 package filecheck
 
 import (
+	"cmp"
 	"context"
+	"errors"
 	"slices"
+	"sync/atomic"
 
 	"lockstep/server/internal/checking/lockcheck"
+	"lockstep/server/internal/program/bundle"
 	"lockstep/server/internal/program/driver"
+	"lockstep/sim/run"
+	"lockstep/sim/trace"
 )
 
 // Player plays runs of [driver.Scenario] and [lockcheck.Scenario]. It must be safe for
 // concurrent use.
 type Player = lockcheck.Player
+
+// DefaultMaxRuns is the usual value of [Job.MaxRuns].
+const DefaultMaxRuns = 1000
 
 // Job is a file to check.
 type Job struct {
@@ -32,6 +41,10 @@ type Job struct {
 	Env map[string]string
 
 	Workers int // concurrent runs; never affects the outcome
+
+	// MaxRuns limits the runs that judge the paths, together. It is [DefaultMaxRuns] if 0. The
+	// runs that prepare the drivers have a limit of their own.
+	MaxRuns int
 }
 
 // Outcome is the result of checking a file.
@@ -49,6 +62,7 @@ type Outcome struct {
 type Path struct {
 	*driver.Result
 	Report *lockcheck.Report // nil if the path could not be checked
+	Err    error             // why not
 }
 
 // Unreached is a Redis call on a lock's key that ran in no probe.
@@ -82,19 +96,126 @@ func (o *Outcome) MainDriver() *driver.Result {
 // Check judges the locks in a file. The outcome is never nil: with an error, it has the paths
 // that were prepared.
 //
-// The error is a [*driver.Refusal], a [*lockcheck.RunError], a [*run.ProgramError] or an error of
-// the player.
+// The error is a [*driver.Refusal], a [*lockcheck.RunError], a [*run.ProgramError],
+// [lockcheck.ErrTooManyRuns] or an error of the player.
 func Check(ctx context.Context, job Job, player Player) (*Outcome, error) {
 	outcome := &Outcome{}
-	prepared, err := driver.PrepareSemaphore(ctx, job.Program, job.Driver, job.Permits, player)
+	plan, err := prepare(ctx, job, player)
 	if err != nil {
 		return outcome, err
 	}
-	path := &Path{Result: prepared}
-	outcome.Paths = []*Path{path}
-	path.Report, err = lockcheck.Check(ctx, prepared.Program, lockcheck.Options{
-		Workers: job.Workers, Permits: job.Permits, NoRelease: prepared.NoRelease, ReadSide: prepared.ReadSide,
-	}, player)
-	outcome.Report = path.Report
-	return outcome, err
+	outcome.Refused = plan.Refused
+	for _, result := range plan.Paths {
+		outcome.Paths = append(outcome.Paths, &Path{Result: result})
+	}
+	// One run is kept for the question which calls never ran.
+	c := &checker{ctx: ctx, job: job, player: player, budget: cmp.Or(job.MaxRuns, DefaultMaxRuns) - 1}
+	report, err := c.checkPaths(outcome.Paths)
+	if err != nil {
+		return outcome, err
+	}
+	if !report.Stopped { // otherwise the finding explains why calls did not run
+		if outcome.Unreached, err = c.findUnreached(outcome.Paths, report); err != nil {
+			return outcome, err
+		}
+	}
+	for _, p := range outcome.Paths {
+		if p.Err != nil {
+			withdrawPasses(report, lockcheck.NewText("skip.path", "path", p.Name, "reason", c.reasonOf(p.Err)))
+		}
+	}
+	for _, refusal := range plan.Refused {
+		withdrawPasses(report, lockcheck.NewText("skip.other-lock", "reason", refusal.Reason))
+	}
+	report.Runs, outcome.Report = c.runs, report
+	return outcome, nil
+}
+
+func prepare(ctx context.Context, job Job, player Player) (*driver.Plan, error) {
+	files, err := bundle.Decode(job.Program)
+	if err != nil {
+		return nil, err
+	}
+	if files.Production = true; len(job.Env) > 0 {
+		files.Env = job.Env
+	}
+	options := driver.Options{Own: job.Driver, Permits: job.Permits, Client: job.Client, Acquire: job.Acquire, Release: job.Release}
+	return driver.PrepareAll(ctx, files.Program(), options, player)
+}
+
+type checker struct {
+	ctx          context.Context
+	job          Job
+	player       Player
+	runs, budget int
+}
+
+// checkPaths judges each path and merges the reports. It fails if no path can be checked, or if
+// the only errors rest on guesses.
+func (c *checker) checkPaths(paths []*Path) (*lockcheck.Report, error) {
+	var reports []*lockcheck.Report
+	var doubt error
+	for _, p := range paths {
+		if p.Report, p.Err = c.judge(p.Result, p.Program, lockcheck.Options{Permits: c.job.Permits, Coverage: true}); p.Err != nil {
+			if !concernsProgram(p.Err) {
+				return nil, p.Err
+			}
+			continue
+		}
+		doubts, err := c.findDoubts(p)
+		if err != nil {
+			return nil, err
+		}
+		for _, d := range doubts {
+			doubt = cmp.Or(doubt, d.refusal)
+			withdrawFinding(p.Report, d.finding, lockcheck.NewText("skip.guess", "question", d.question))
+		}
+		reports = append(reports, p.Report)
+	}
+	if len(reports) == 0 {
+		return nil, paths[0].Err
+	}
+	merged := merge(reports)
+	if doubt != nil && !merged.HasErrors() {
+		return nil, doubt
+	}
+	return merged, nil
+}
+
+// judge checks a program that has the driver of a path, or a reading of it.
+func (c *checker) judge(path *driver.Result, program string, o lockcheck.Options) (*lockcheck.Report, error) {
+	if c.runs >= c.budget {
+		return nil, lockcheck.ErrTooManyRuns
+	}
+	o.Workers, o.MaxRuns, o.NoRelease, o.ReadSide = c.job.Workers, c.budget-c.runs, path.NoRelease, path.ReadSide
+	player := &countingPlayer{Player: c.player}
+	report, err := lockcheck.Check(c.ctx, program, o, player)
+	c.runs += int(player.runs.Load())
+	return report, err
+}
+
+// countingPlayer counts runs, including those of a check that ends without a report.
+type countingPlayer struct {
+	Player
+	runs atomic.Int64
+}
+
+func (p *countingPlayer) Play(ctx context.Context, r *run.Run, until trace.Time, inspect func([]trace.Event)) error {
+	p.runs.Add(1)
+	return p.Player.Play(ctx, r, until, inspect)
+}
+
+// concernsProgram reports whether an error of [lockcheck.Check] leaves other programs worth checking.
+func concernsProgram(err error) bool {
+	return errors.Is(err, lockcheck.ErrTooManyRuns) || errors.As(err, new(*lockcheck.RunError)) || errors.As(err, new(*run.ProgramError))
+}
+
+func (c *checker) reasonOf(err error) lockcheck.Text {
+	if failed, ok := errors.AsType[*lockcheck.RunError](err); ok {
+		return failed.Reason
+	}
+	if broken, ok := errors.AsType[*run.ProgramError](err); ok {
+		return lockcheck.NewText("run.exception", "error", broken.Message)
+	}
+	return lockcheck.NewText("skip.runs", "max", c.budget+1)
 }

@@ -35,6 +35,7 @@ type baseline struct {
 	ttl     trace.Duration
 	ttlBy   *command       // the command that set the TTL
 	lease   trace.Duration // the time after which a rival can take over; 0 for never
+	evicts  bool           // see withEviction
 
 	timing map[string]timing
 	origin trace.Time // the earliest time at which every client can arrive

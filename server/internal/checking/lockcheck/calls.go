@@ -54,11 +54,17 @@ func (c *checker) judgeCalls(h *history) []result {
 func (c *checker) probeLateCall() []result {
 	var p plan
 	lease := c.ttl
+	if c.counts() {
+		lease = c.lease
+	}
 	if c.ttl == 0 || c.ttl > 5*trace.Minute || c.renews { // the TTL is absent or too long to wait for
 		lease, p.actions = margin, c.evict(c.nodes, c.working())
 	}
 	takes := lease + shortWork + c.timing[c.subject].acquire
 	p.roles, p.until = c.twoCalls(takes, lease+margin), c.section.enter.at.Add(takes+settle)
+	if c.counts() {
+		return c.judgeCountedLateCall(p, c.section.enter.at.Add(takes))
+	}
 	h := c.play(p)
 	stale := h.section(c.subject)
 	next := first(h.sections, func(s *section) bool { return stale.during(s.enter) })
@@ -74,6 +80,23 @@ func (c *checker) probeLateCall() []result {
 	}
 	if value := stale.grant.effects[0].value; value == next.grant.effects[0].value {
 		return []result{warn(UniqueToken, "calls", next.grant.pos, h.replay(release.ran), "who", c.subject, "token", shown(value))}
+	}
+	return []result{fail(OwnerOnlyRelease, "calls", release.pos, h.replay(release.ran), "who", c.subject, "command", release.ref())}
+}
+
+// judgeCountedLateCall adds rivals to a plan of [checker.probeLateCall]. They arrive once the
+// first call has finished, and must find the second call's place taken.
+func (c *checker) judgeCountedLateCall(p plan, finish trace.Time) []result {
+	arrive := finish.Add(c.lag + c.gap)
+	p.roles, p.until = append(p.roles, c.rivals(role{arrive: arrive})...), c.after(arrive, c.permits)
+	h := c.play(p)
+	stale, x := h.section(c.subject), c.excess(h, "")
+	if x == nil || x.who == c.subject || !stale.finished() || !callsOverlap(h, c.subject) {
+		return nil
+	}
+	release := h.lastChange(c.subject, stale.leave, x.enter)
+	if _, twin, _ := sharedMember(h); release == nil || twin != nil && twin.who == c.subject {
+		return nil // a token that calls share has a finding of its own
 	}
 	return []result{fail(OwnerOnlyRelease, "calls", release.pos, h.replay(release.ran), "who", c.subject, "command", release.ref())}
 }

@@ -146,16 +146,20 @@ func (c *checker) probeClientClocks() []result {
 	for i := range c.permits {
 		ahead = append(ahead, jumpClock(run.OfClient, c.id(i), 0, skew))
 	}
+	if c.grant == nil {
+		return nil
+	}
 	h := play(ahead...)
 	if x := c.excess(h, ""); x != nil {
 		return []result{fail(MutualExclusion, "permits-skew", c.grant.pos, h.replay(x.enter), "who", x.who, "command", c.grant.ref(), "skew", skew, "permits", c.permits)}
 	}
-	if !c.waitable() {
+	if !c.waitable() || c.role == asReader && !isReading(c.section) {
 		return nil
 	}
 	h = play(jumpClock(run.OfClient, rival, 0, c.lease))
 	if x := c.excess(h, ""); x != nil {
 		sentence := text("limit.client-clock", "command", c.grant.ref(), "ttl", c.ttl)
+		sentence.suffix = c.role.phraseSuffix()
 		return []result{{limit: &Limit{ID: "client-clock", Text: sentence, Replay: h.replay(x.enter)}}}
 	}
 	return nil

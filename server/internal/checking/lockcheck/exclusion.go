@@ -49,7 +49,7 @@ func overlap(h *history, s *section) []result {
 	report := func(kind string, pos Position, more ...any) []result {
 		args := append([]any{"who", s.who, "holder", other.who, "work", s.pos}, more...)
 		r := fail(MutualExclusion, kind, pos, h.replay(s.enter), args...)
-		if s.entry.Key != "" && s.entry.Key == other.entry.Key {
+		if r.isolated = kind == "calls"; !r.isolated && s.entry.Key != "" && s.entry.Key == other.entry.Key {
 			r.finding.Fix = text("mutual-exclusion.semaphore", "fix", r.finding.Fix)
 		}
 		return []result{r}
@@ -78,10 +78,10 @@ func overlap(h *history, s *section) []result {
 	if other.grant != nil {
 		if value := other.grant.effects[0].value; lock.Recognizes(decision.fact, value) && sharedToken(other.grant, value, h, s) {
 			r := fail(UniqueToken, "enters", other.grant.pos, h.replay(s.enter), "who", s.who, "holder", other.who, "token", shown(value))
-			if s.who == other.who {
+			r.stops = true
+			if s.who == other.who { // between processes the lock may work, so the check goes on
 				r = fail(UniqueToken, "calls-enter", other.grant.pos, h.replay(s.enter), "who", s.who, "token", shown(value))
 			}
-			r.stops = true
 			return []result{r}
 		}
 	}

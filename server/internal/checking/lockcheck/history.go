@@ -6,6 +6,7 @@ import (
 
 	"lockstep/internal/diagnosis"
 	facts "lockstep/internal/history"
+	"lockstep/server/internal/program/coverage"
 	"lockstep/sim/run"
 	"lockstep/sim/trace"
 )
@@ -38,6 +39,8 @@ type history struct {
 	expiries []expiry
 	ticks    []*tick
 	notes    []Note
+	assumed  []assumption
+	marks    []coverage.Mark
 	clients  map[string]*client
 	end      moment
 	endedBy  string // the End event's Why field
@@ -135,7 +138,7 @@ func (s *section) during(m moment) bool {
 func (s *section) finished() bool { return s != nil && s.leave.happened() }
 
 func (h *history) replay(m moment) Replay {
-	r := Replay{Run: h.run, Seq: m.seq, At: m.at}
+	r := Replay{Run: h.run, Seq: m.seq, At: m.at, skipped: h.skippedCalls()}
 	for i := range MaxPermits + spareClients {
 		id := clientID(i)
 		if c := h.clients[id]; c != nil && h.endedBy == trace.EndAsked && !c.ended.happened() && !c.crashed.happened() {
@@ -304,6 +307,8 @@ func (r *reader) log(e *trace.Event, now moment) {
 		delay, _ := time.ParseDuration(note.Subject)
 		t := &tick{now, e.Who, timerID{pos, trace.Duration(delay.Microseconds())}}
 		r.ticks, r.client(e.Who).tick = append(r.ticks, t), t
+	case note.Assumed():
+		r.assumed = append(r.assumed, assumption{now, e.Who, Assumption{Note{pos, text("note", "note", note)}, note.Kind, note.Subject}})
 	case note.Kind != trace.NoteIdle:
 		r.notes = append(r.notes, Note{pos, text("note", "note", note)})
 	}

@@ -6,8 +6,6 @@ import (
 	"lockstep/sim/run"
 )
 
-var lateGrants = &probe{holder: (*checker).probeLateGrants}
-
 // probeLateGrants makes a majority of the nodes, and then all of them, set A's key but reply late.
 // A client whose timeout fails that attempt has keys on nodes from which it saw no OK, and must
 // remove those too.
@@ -30,12 +28,12 @@ func (c *checker) playLateGrants(grants []*command) []result {
 	}
 	h := c.play(plan{roles: []role{c.holder(0)}, actions: actions, until: c.section.leave.at.Add(c.ttl + settle)})
 	for _, e := range h.expiries {
-		left := e.key.grants[clientA]
+		left := e.key.grants[c.subject]
 		late := left != nil && slices.ContainsFunc(grants, func(grant *command) bool { return grant.msg == left.msg })
 		// A key that the client went on to work with belongs to no failed attempt. A release that
 		// it sent may have timed out in the same way, which is no mistake.
-		s := h.section(clientA)
-		if late && (s == nil || e.precedes(s.enter)) && !slices.ContainsFunc(h.lockCommands(clientA, left.sent, e.moment), func(cmd *command) bool {
+		s := h.section(c.subject)
+		if late && (s == nil || e.precedes(s.enter)) && !slices.ContainsFunc(h.lockCommands(c.subject, left.sent, e.moment), func(cmd *command) bool {
 			return cmd.node == left.node && cmd.signature() != left.signature()
 		}) {
 			return []result{warn(FailedAttemptCleanup, "late", left.pos, h.replay(left.ran), "command", left.ref(), "node", left.node)}

@@ -25,6 +25,8 @@ func (c *checker) limit(id string, h *history) []result {
 	var lease any = c.ttl
 	if c.ttl == 0 {
 		lease = text("limit.lease")
+	} else if c.ttl >= 2*hour {
+		lease = long(c.ttl)
 	}
 	sentence := text(key, "ttl", lease)
 	if s.fence != 0 && id == "pause" && c.permits == 0 {

@@ -7,12 +7,14 @@
 package lockcheck
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
 	"slices"
 	"sync"
 
+	"lockstep/server/internal/program/coverage"
 	"lockstep/sim/run"
 	"lockstep/sim/trace"
 )
@@ -55,10 +57,20 @@ type Options struct {
 	// ReadSide is the identifier that shows the code to be a read-write lock, or "". If it is
 	// set, mutual exclusion can pass only if the clients R and S work as readers.
 	ReadSide string
+
+	// MaxRuns lowers the limit on runs from [MaxRuns], unless it is 0.
+	MaxRuns int
+
+	// Coverage makes the check record [Report.Evidence].
+	Coverage bool
 }
 
+// ErrTooManyRuns reports that [Options.MaxRuns] did not suffice to measure the lock.
+var ErrTooManyRuns = errors.New("the check has reached its limit on runs")
+
 // Check judges a program, which is a value for [run.ProgramParam] that calls work() under
-// its lock. The error is a [*RunError], a [*run.ProgramError] or an error of the player.
+// its lock. The error is a [*RunError], a [*run.ProgramError], [ErrTooManyRuns] or an error of
+// the player.
 func Check(ctx context.Context, program string, o Options, player Player) (*Report, error) {
 	for _, id := range o.Only {
 		if !id.Valid() {
@@ -81,10 +93,19 @@ func judge(ctx context.Context, program string, o Options, player Player) (*chec
 	if o.Permits > 0 {
 		c.role = asPermitHolder
 	}
-	if err := c.runAlone(); err != nil {
+	if err := c.requestCoverage(); err != nil {
+		return nil, nil, err
+	}
+	if err := c.runAlone(); c.exhausted {
+		return nil, nil, ErrTooManyRuns
+	} else if err != nil {
 		return nil, nil, err
 	}
 	results := c.probeRoles()
+	if c.exhausted {
+		results = withoutPasses(results, text("skip.runs", "max", c.runs))
+	}
+	c.locateFallback(results)
 	if c.err != nil {
 		return nil, nil, c.err
 	}
@@ -100,13 +121,16 @@ type session struct {
 	ctx     context.Context
 	player  Player
 	program string
+	marked  string // the program that is played: with [Options.Coverage], it also reports its calls
 	options Options
 	slots   chan struct{}
 
-	mu       sync.Mutex
-	runs     int
-	overruns []error
-	err      error // ends the check
+	mu        sync.Mutex
+	runs      int
+	exhausted bool // a run was denied because of the limit on runs
+	overruns  []error
+	evidence  coverage.Evidence
+	err       error // ends the check
 }
 
 // A checker probes a program in one role.
@@ -161,16 +185,30 @@ func (c *checker) eachStep(id ID, steps [][]*command, p func(step []*command) []
 // play plays a run. If that fails, it returns an empty history, so the calling probe reports
 // that it did not reach its intended state.
 func (c *checker) play(p plan) *history {
+	h := c.playRun(c.compile(p), c.marked, p.until)
+	c.addEvidence(h)
+	return h
+}
+
+// playRun plays a run with a variant of its program that has the same trace, apart from marks of
+// coverage. The history's replays keep the run's own program.
+func (c *checker) playRun(r run.Run, variant string, until trace.Time) *history {
 	c.slots <- struct{}{}
 	defer func() { <-c.slots }()
-	h, r := &history{}, c.compile(p)
+	h, played := &history{}, r
 	if !c.admit() {
 		return h
 	}
+	played.Params = append(slices.Clone(r.Params[:len(r.Params)-1]), run.Param{Name: run.ProgramParam, Value: variant})
 	var refused *trace.Event
-	err := c.player.Play(c.ctx, &r, min(p.until, trace.Time(run.TimeLimit)), func(events []trace.Event) {
+	err := c.player.Play(c.ctx, &played, min(until, trace.Time(run.TimeLimit)), func(events []trace.Event) {
+		var marks []coverage.Mark
+		if variant != c.program {
+			events, marks = coverage.Split(events)
+		}
 		refused = firstRefusal(events)
 		h = readHistory(events, c.keys, false)
+		h.marks = marks
 	})
 	if h.run = r; refused != nil {
 		err = refusalError(h, refused)
@@ -189,7 +227,10 @@ func (c *checker) play(p plan) *history {
 func (c *checker) admit() bool {
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	if c.err != nil || c.runs == MaxRuns || len(c.overruns) >= maxOverruns {
+	if c.err != nil || len(c.overruns) >= maxOverruns {
+		return false
+	}
+	if c.exhausted = c.runs == min(cmp.Or(c.options.MaxRuns, MaxRuns), MaxRuns); c.exhausted {
 		return false
 	}
 	c.runs++

@@ -96,6 +96,10 @@ func checkWith(t *testing.T, source string, o Options) *Report {
 	if slices.Sort(ids); len(o.Only) == 0 && !slices.Equal(ids, slices.Sorted(slices.Values(Requirements))) {
 		t.Errorf("the report covers %v", ids)
 	}
+	hasPause := slices.ContainsFunc(report.Limits, func(l Limit) bool { return l.ID == "pause" })
+	if len(o.Only) == 0 && !report.HasErrors() && report.Lock.TTL > 0 && len(report.Passed) > 1 && !hasPause {
+		t.Error("the report does not say which pause the lease cannot survive")
+	}
 	checkTexts(t, texts...)
 	return report
 }

@@ -1,9 +1,5 @@
 package lockcheck
 
-import "lockstep/sim/run"
-
-var mixedQuorum = &probe{holder: (*checker).probeMixedQuorum}
-
 // probeMixedQuorum offers A ⌊N/2⌋ free nodes and one that is taken, while the rest have been down
 // from the start. The free nodes are a majority of those that A can reach, but not a quorum.
 func (c *checker) probeMixedQuorum() []result {
@@ -11,13 +7,10 @@ func (c *checker) probeMixedQuorum() []result {
 	if free < 2 {
 		return nil
 	}
-	actions := c.onKey(c.nodes[free:free+1], 0, "SET", "taken")
-	for _, node := range c.nodes[free+1:] {
-		actions = append(actions, run.Action{Verb: run.Crash, Of: run.OfNode, Target: node})
-	}
+	actions := append(c.onKey(c.nodes[free:free+1], 0, "SET", "taken"), crashNodes(c.nodes[free+1:], 0)...)
 	h := c.play(plan{roles: []role{c.holder(0)}, actions: actions, until: c.origin.Add(patience / 4)})
 	h.nodes = c.nodes // including those that A gave up on before it sent them a command
-	if s := h.section(clientA); s != nil && minority(h, s) && !s.lostEarlier {
+	if s := h.section(c.subject); s != nil && minority(h, s) && !s.lostEarlier {
 		return []result{minorityEntry(h, s)}
 	}
 	return nil

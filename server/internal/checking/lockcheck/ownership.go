@@ -56,9 +56,12 @@ func describeOffence(h *history, c *command, e *effect, id ID) []result {
 // probeOwnership lets A's lease end and rivals take over, at each step after A enters and during
 // a pause.
 func (c *checker) probeOwnership() []result {
-	if !c.waitable() {
+	if c.lease == 0 {
 		reason := text("skip.no-lease")
 		return []result{skip(OwnerOnlyRelease, reason), skip(OwnerOnlyRenewal, reason)}
+	}
+	if !c.waitable() {
+		c = c.withEviction()
 	}
 	var next moment
 	if s := c.solo.nextSection(c.section); s != nil {
@@ -86,6 +89,14 @@ func (c *checker) probeOwnership() []result {
 // waitable reports whether the lease ends within a run's time limit.
 func (c *checker) waitable() bool { return c.lease > 0 && c.lease <= maxLease }
 
+// withEviction returns a copy of the checker for a lease that is too long to wait out. Each
+// [holdUp] ends the lease at once, by evicting the keys.
+func (c *checker) withEviction() *checker {
+	other := *c
+	other.lease, other.evicts = margin, true
+	return &other
+}
+
 // A holdUp is a fault that suspends A until a time that the probe chooses.
 type holdUp struct {
 	from    trace.Time
@@ -106,6 +117,11 @@ func (c *checker) probeStale(id ID, step []*command) []result {
 	hold := c.paused()
 	if step != nil {
 		hold = holdUp{step[0].sent.at, "late", func(end trace.Time) []run.Action { return delay(step, end) }}
+	}
+	if suspend := hold.actions; c.evicts {
+		hold.actions = func(end trace.Time) []run.Action {
+			return append(suspend(end), c.evict(c.nodes, hold.from.Add(margin/2))...)
+		}
 	}
 	switch {
 	case !c.counts():
@@ -152,7 +168,7 @@ func (c *command) sentOrZero() moment {
 func (c *checker) rivalAfterLease(reference *history, t trace.Time) role {
 	lease := c.lease
 	for _, cmd := range reference.commands {
-		if e := cmd.effect(extended); e != nil && cmd.sent.at < t && c.permits == 0 {
+		if e := cmd.effect(extended); e != nil && cmd.sent.at < t && c.permits == 0 && !c.evicts {
 			lease = max(lease, min(e.ttl, maxLease))
 		}
 	}

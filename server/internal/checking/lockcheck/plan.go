@@ -141,6 +141,13 @@ func crash(who string, at trace.Time) run.Action {
 	return run.Action{At: at, Verb: run.Crash, Of: run.OfClient, Target: who}
 }
 
+func crashNodes(nodes []string, at trace.Time) (actions []run.Action) {
+	for _, node := range nodes {
+		actions = append(actions, run.Action{At: at, Verb: run.Crash, Of: run.OfNode, Target: node})
+	}
+	return actions
+}
+
 func pause(who string, from, to trace.Time) run.Action {
 	return run.Action{At: from, Verb: run.Pause, Of: run.OfClient, Target: who, For: to.Sub(from)}
 }

@@ -23,24 +23,33 @@ type roleProbe func(*checker) []result
 func forEveryRole(play roleProbe) *probe { return &probe{holder: play, permit: play, reader: play} }
 
 var (
-	simultaneousStart = &probe{holder: (*checker).probeSimultaneousStart, permit: (*checker).probeSimultaneousStart, reader: (*checker).probeSimultaneousStart, early: true}
-	clientClocks      = &probe{permit: (*checker).probeClientClocks, early: true}
+	simultaneousStart = early(forEveryRole((*checker).probeSimultaneousStart))
+	clientClocks      = early(&probe{permit: (*checker).probeClientClocks, reader: bothWays((*checker).probeClientClocks)})
 	betweenSteps      = forEveryRole(bothWays((*checker).probeAcquireSteps))
 	exhaustedRetries  = &probe{holder: (*checker).probeExhaustedRetries, permit: (*checker).probePatience, reader: bothWays((*checker).probePatience)}
 	staggeredLeases   = &probe{permit: (*checker).probeStaggeredLeases, reader: (*checker).probeStaggeredLeases}
 	secondReader      = &probe{reader: (*checker).probeSecondReader}
 	overlappingCalls  = &probe{holder: (*checker).probeOverlappingCalls, permit: (*checker).probeCountedCalls, reader: (*checker).probeCountedCalls}
-	lateCall          = &probe{holder: (*checker).probeLateCall}
+	lateCall          = forEveryRole((*checker).probeLateCall)
 	halfOfNodes       = forEveryRole((*checker).probeQuorum)
+	mixedQuorum       = forEveryRole((*checker).probeMixedQuorum)
+	lateGrants        = forEveryRole((*checker).probeLateGrants)
 	failedNodes       = forEveryRole((*checker).probeFailedNodes)
+	disconnected      = forEveryRole((*checker).probeDisconnected)
 	slowAcquisition   = forEveryRole((*checker).probeValidity)
 	crashes           = &probe{holder: (*checker).probeRecovery, permit: (*checker).probeLeaks, reader: (*checker).probeLeaks}
 	staleHolder       = forEveryRole((*checker).probeOwnership)
+	expiredKey        = forEveryRole((*checker).probeExpiredKey)
 	longWork          = forEveryRole((*checker).probeRenewal)
 	endOfWork         = &probe{holder: (*checker).probeRelease, permit: (*checker).probeFailedWork, reader: (*checker).probeFailedWork}
 	fencingTokens     = &probe{holder: (*checker).probeFencing, permit: (*checker).probeFencing, reader: readersDoNotWrite}
 	knownLimits       = &probe{holder: (*checker).probeLimits, permit: (*checker).probeLimits}
 )
+
+func early(p *probe) *probe {
+	p.early = true
+	return p
+}
 
 // chosen returns the requirements to check, in the order of a report.
 func (c *checker) chosen() []requirement {
@@ -48,15 +57,15 @@ func (c *checker) chosen() []requirement {
 }
 
 // neededProbes returns the early or the other probes of the chosen requirements.
-func (c *checker) neededProbes(early bool) (probes []*probe) {
+func (c *checker) neededProbes(isEarly bool) (probes []*probe) {
 	for _, r := range c.chosen() {
 		for _, p := range r.probes {
-			if p.early == early && !slices.Contains(probes, p) {
+			if p.early == isEarly && !slices.Contains(probes, p) {
 				probes = append(probes, p)
 			}
 		}
 	}
-	if !early && len(c.options.Only) == 0 {
+	if !isEarly && len(c.options.Only) == 0 {
 		probes = append(probes, knownLimits)
 	}
 	return probes

@@ -3,9 +3,7 @@ package lockcheck
 import (
 	"cmp"
 	"slices"
-	"strings"
 
-	"lockstep/sim/run"
 	"lockstep/sim/trace"
 )
 
@@ -96,65 +94,4 @@ func leftover(h *history, holder *section) (left *command, kept bool) {
 		kept = kept || next == nil || holder.leave.precedes(next.ran) && next.ran.at > grant.ran.at.Add(margin)
 	}
 	return nil, kept
-}
-
-// probeFailedNodes lets acquisition fail with errors and with lost connections.
-func (c *checker) probeFailedNodes() []result {
-	before := c.origin.Add(latency / 2) // while the first request is under way
-	crashAll := func(nodes []string) (actions []run.Action) {
-		for _, node := range nodes {
-			actions = append(actions, run.Action{At: before, Verb: run.Crash, Of: run.OfNode, Target: node})
-		}
-		return actions
-	}
-	all := c.nodes
-	if c.cluster.sentinel {
-		all = c.cluster.names()
-	}
-	h := c.play(plan{roles: []role{c.holder(0)}, actions: crashAll(all), until: c.origin.Add(patience)})
-	results := c.judgeFailOpen(h, "down", h.arrival(c.subject) != nil && !h.arrival(c.subject).ran.happened())
-	if len(c.nodes) > 1 && !failed(results) {
-		// The quorum must be a majority of all nodes, not only of those that reply.
-		h = c.play(plan{roles: []role{c.holder(0)}, actions: crashAll(c.nodes[len(c.nodes)/2:]), until: c.origin.Add(patience / 2)})
-		if s := h.section(c.subject); s != nil && minority(h, s) && !s.lostEarlier {
-			return []result{minorityEntry(h, s), causedBy(FailClosed, MajorityQuorum)}
-		}
-	}
-	return append(c.probeReadOnly(before), results...)
-}
-
-// probeReadOnly turns the lock's nodes into replicas, as a failover does. One node has to
-// remain as their primary.
-func (c *checker) probeReadOnly(at trace.Time) []result {
-	if c.cluster.shards > 0 {
-		return c.probeClusterDown(at)
-	}
-	p := plan{cluster: c.cluster, roles: []role{c.holder(0)}, until: c.origin.Add(patience / 4)}
-	if len(c.nodes) == c.cluster.nodes && len(c.nodes) < 3 {
-		p.cluster.nodes++
-	}
-	names := p.cluster.names()
-	primary := names[len(names)-1]
-	if spare := filter(names, func(node string) bool { return !slices.Contains(c.nodes, node) }); len(spare) > 0 {
-		primary = spare[0]
-	}
-	if c.cluster.sentinel {
-		p.actions = append(p.actions, operate(primary, at, "REPLICAOF", "NO", "ONE"))
-	}
-	for _, node := range c.nodes {
-		if node != primary {
-			p.actions = append(p.actions, operate(node, at, "REPLICAOF", primary, "6379"))
-		}
-	}
-	h := c.play(p)
-	return c.judgeFailOpen(h, "error", slices.ContainsFunc(h.commands, func(cmd *command) bool { return strings.Contains(cmd.reply, "READONLY") }))
-}
-
-func (c *checker) judgeFailOpen(h *history, kind string, reached bool) []result {
-	s := h.section(c.subject)
-	if !reached || s == nil || s.lostEarlier || s.held > 0 && !minority(h, s) {
-		return []result{confirm(FailClosed, reached, "failing")}
-	}
-	cause := cmp.Or(first(h.commands, func(cmd *command) bool { return cmd.onLock && strings.Contains(cmd.reply, "READONLY") }), h.arrival(c.subject))
-	return []result{fail(FailClosed, kind, cause.pos, h.replay(s.enter), "who", s.who, "command", cause.ref(), "work", s.pos)}
 }

@@ -59,6 +59,8 @@ func (c *checker) probeReaders() []result {
 		results[i].role = asReader
 		if s := results[i].skipped; s != nil {
 			s.Reason = text("skip.reader", "reason", s.Reason)
+		} else if f := results[i].finding; f != nil {
+			r.adviseReader(f)
 		}
 	}
 	if !isReading(r.alone[clientS].section(clientS)) {
@@ -174,7 +176,7 @@ func (c *checker) probeSecondReader() []result {
 			}
 			if reading.finished() && x.who == clientA {
 				if release := h.lastChange(clientR, reading.leave, x.enter); release != nil {
-					return []result{fail(MutualExclusion, kind, release.pos, h.replay(release.ran), "command", release.ref())}
+					return []result{releasedOtherReader(h, kind, release)}
 				}
 			}
 			return conflictingEntry(h, x, false)

@@ -2,7 +2,9 @@ package lockcheck
 
 import (
 	"slices"
+	"strings"
 
+	"lockstep/server/internal/program/coverage"
 	"lockstep/sim/run"
 	"lockstep/sim/trace"
 )
@@ -18,6 +20,10 @@ type Report struct {
 	Notes      []Note
 	Lock       Lock
 	Runs       int
+
+	Assumptions []Assumption
+	Stopped     bool              // a finding ended the check, so most probes were not played
+	Evidence    coverage.Evidence // empty without [Options.Coverage]
 }
 
 // HasErrors reports whether any finding is an error.
@@ -49,7 +55,8 @@ type Replay struct {
 
 	Recording []byte // a sandbox recording, if the clients were real processes
 
-	stops []run.Action // actions that end the clients still running when the probe stopped
+	stops   []run.Action // actions that end the clients still running when the probe stopped
+	skipped skippedCalls
 }
 
 // finite makes a replay end where its probe did, if its program would otherwise run for
@@ -58,7 +65,7 @@ func (r Replay) finite(endless bool) Replay {
 	if endless {
 		r.Run.Actions = slices.Concat(r.Run.Actions, r.stops)
 	}
-	r.stops = nil
+	r.stops, r.skipped = nil, skippedCalls{}
 	return r
 }
 
@@ -76,7 +83,20 @@ type Finding struct {
 	// finding has no Position, and its Replay has a Recording instead of a Run.
 	Commands []Text
 
+	// Doubt is a call of a stand-in that may have caused the finding, or nil.
+	Doubt *Assumption
+
 	role lockRole
+}
+
+// SaysNeverReleased reports whether the finding is that the program does not try to release.
+func (f Finding) SaysNeverReleased() bool {
+	return f.ID == ReleaseAfterWork && slices.Contains([]string{"never", "forever", "permits"}, f.kind())
+}
+
+// kind returns the argument of [fail] that chose the finding's phrases.
+func (f Finding) kind() string {
+	return strings.TrimSuffix(strings.TrimPrefix(f.Headline.key, "check."+string(f.ID)+"."), ".headline")
 }
 
 // SameAs reports whether two findings concern the same requirement and line.
@@ -90,6 +110,8 @@ type Skipped struct {
 	// Inapplicable marks a requirement about a TTL or a release that the lock lacks. Otherwise
 	// a probe did not reach its intended state, or another finding ended the check.
 	Inapplicable bool
+
+	Cause ID // the requirement whose finding kept this one from being checked, if there is one
 }
 
 // Limit is a failure that defeats any lease-based lock, with a run in which it defeats this

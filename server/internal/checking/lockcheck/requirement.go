@@ -56,7 +56,7 @@ var table = []requirement{
 	},
 	{
 		id: FailClosed, severity: Error, lesson: "the-first-lock",
-		probes: []*probe{failedNodes},
+		probes: []*probe{failedNodes, disconnected},
 	},
 	{
 		id: HoldUntilDone, severity: Error, lesson: "releasing-safely", fundamental: true,
@@ -139,6 +139,9 @@ func (id ID) Title(c phrase.Catalog) string { return c.Say("check." + string(id)
 
 // Lesson returns the slug of the lesson that teaches the requirement.
 func (id ID) Lesson() string { return id.requirement().lesson }
+
+// NeedsRelease reports whether the requirement applies only to code that releases its lock.
+func (id ID) NeedsRelease() bool { return id.requirement().needsRelease }
 
 // Severity says whether a finding is a defect or may be deliberate.
 type Severity string

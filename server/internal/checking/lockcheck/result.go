@@ -14,7 +14,6 @@ type result struct {
 	probe   *probe   // nil for a run that measures the lock
 	finding *Finding // its Severity is empty unless it differs from the requirement's
 	skipped *Skipped
-	cause   ID   // the requirement whose violation kept this one from being checked
 	trivial bool // it passes because the lock lacks the feature
 	limit   *Limit
 
@@ -43,7 +42,7 @@ func skip(id ID, reason Text) result {
 
 func causedBy(id, cause ID) result {
 	r := skip(id, text("skip.caused", "id", cause))
-	r.cause = cause
+	r.skipped.Cause = cause
 	return r
 }
 
@@ -122,26 +121,28 @@ func heaviest(results []result, id ID) (result, bool) {
 }
 
 func (c *checker) report(results []result) *Report {
-	report := &Report{Runs: c.runs, Notes: c.notes(), Lock: Lock{
+	report := &Report{Runs: c.runs, Notes: c.notes(), Assumptions: c.assumptions(), Evidence: c.sortedEvidence(), Lock: Lock{
 		Permits: c.permits, TTL: c.ttl, Nodes: len(c.nodes), Sentinel: c.cluster.sentinel, Cluster: c.cluster.shards > 0, Renews: c.renews, Fenced: c.section.fence != 0,
 	}}
 	if len(c.keys) > 0 {
 		report.Lock.Key = c.keys[0]
 	}
 	endless := c.solo.endedBy == trace.EndAsked
-	unprobed := text("skip.no-key")
+	unprobed := Skipped{Reason: text("skip.no-key")}
 	if stop := stopper(results); stop != nil {
-		unprobed, results = text("skip.stopped", "id", stop.id), []result{*stop}
+		unprobed, results = Skipped{Reason: text("skip.stopped", "id", stop.id), Cause: stop.id}, []result{*stop}
+		report.Stopped = true
 	} else if c.section.held == 0 && c.permits == 0 {
 		results = nil
 	}
 	for _, id := range c.reportedIDs(results) {
 		switch r, ok := heaviest(results, id); {
 		case !ok:
-			report.NotChecked = append(report.NotChecked, Skipped{ID: id, Reason: unprobed})
+			unprobed.ID = id
+			report.NotChecked = append(report.NotChecked, unprobed)
 		case r.finding != nil:
 			f := explained(r.reported(), report.Notes)
-			f.role = max(c.role, r.role)
+			f.role, f.Doubt = max(c.role, r.role), c.doubt(f)
 			suffix := f.role.phraseSuffix()
 			f.Headline.suffix, f.Story.suffix, f.Fix.suffix = suffix, suffix, suffix
 			f.Replay = f.Replay.finite(endless || f.role != asHolder || id == RenewalStops || id == ReleaseOnError)
@@ -170,9 +171,10 @@ func (c *checker) reportedIDs(results []result) []ID {
 		ids = append(ids, stop.id)
 	}
 	for _, chosen := range c.chosen() {
-		r, _ := heaviest(results, chosen.id)
-		if cause, _ := heaviest(results, r.cause); cause.finding != nil {
-			ids = append(ids, r.cause)
+		if r, _ := heaviest(results, chosen.id); r.skipped != nil {
+			if cause, _ := heaviest(results, r.skipped.Cause); cause.finding != nil {
+				ids = append(ids, cause.id)
+			}
 		}
 		ids = append(ids, chosen.id)
 	}
@@ -204,6 +206,15 @@ func withoutRelease(results []result) []result {
 	for _, id := range filter(Requirements, func(id ID) bool { return id.requirement().needsRelease }) {
 		results = slices.DeleteFunc(results, func(r result) bool { return r.id == id })
 		results = append(results, inapplicable(id, text("skip.no-release")))
+	}
+	return results
+}
+
+// withoutPasses skips every requirement that has no finding.
+func withoutPasses(results []result, reason Text) []result {
+	results = filter(results, func(r result) bool { return r.finding != nil || r.limit != nil })
+	for _, id := range Requirements {
+		results = append(results, skip(id, reason))
 	}
 	return results
 }

@@ -1,8 +1,10 @@
 package lockcheck
 
-import "lockstep/sim/run"
+import (
+	"slices"
 
-var expiredKey = &probe{holder: (*checker).probeExpiredKey}
+	"lockstep/sim/run"
+)
 
 // probeExpiredKey pauses A until its key has expired, with no rival to take its place, and looks
 // for a renewal that creates the key again. The work would then go on as if the lock had never
@@ -13,19 +15,27 @@ func (c *checker) probeExpiredKey() []result {
 	}
 	resume := c.rivalAfterLease(c.long, c.working()).arrive
 	h := c.play(plan{
-		roles: []role{c.holder(c.longWork())}, actions: []run.Action{pause(clientA, c.working(), resume)},
+		roles: []role{c.holder(c.longWork())}, actions: []run.Action{pause(c.subject, c.working(), resume)},
 		until: resume.Add(c.ttl + settle),
 	})
-	s := h.section(clientA)
-	if s == nil || len(h.expiries) == 0 {
-		return nil // the key outlived the pause; other probes decide whether the requirement passes
+	// If the key outlived the pause, other probes decide whether the requirement passes.
+	s, resumed := h.section(c.subject), h.client(c.subject).resumed
+	if s == nil || len(h.expiries) == 0 && !c.counts() || !resumed.happened() {
+		return nil
 	}
-	revival := first(h.lockCommands(clientA, h.expiries[0].moment, s.leave), func(cmd *command) bool {
-		e := cmd.effect(created)
-		return e != nil && e.key == c.keys[0] && s.during(cmd.ran)
+	revival := first(h.lockCommands(c.subject, resumed, s.leave), func(cmd *command) bool {
+		return s.during(cmd.ran) && slices.ContainsFunc(cmd.effects, func(e effect) bool { return e.kind == created && e.key == c.ownKey() })
 	})
 	if revival == nil {
 		return nil
 	}
-	return []result{warn(OwnerOnlyRenewal, "revived", revival.pos, h.replay(revival.ran), "command", revival.ref())}
+	return []result{warn(OwnerOnlyRenewal, "revived", revival.pos, h.replay(revival.ran), "who", c.subject, "command", revival.ref())}
+}
+
+// ownKey returns the key that records A as a holder.
+func (c *checker) ownKey() string {
+	if c.counts() && c.grant.did(created) {
+		return c.grant.effect(created).key
+	}
+	return c.keys[0]
 }

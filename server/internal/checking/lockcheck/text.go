@@ -19,6 +19,10 @@ type Text struct {
 
 func text(key string, args ...any) Text { return Text{key: "check." + key, args: args} }
 
+// NewText returns the phrase check.KEY. args alternates names and values. A value may be a
+// [Position], or anything that renders itself as a Text does.
+func NewText(key string, args ...any) Text { return text(key, args...) }
+
 // IsZero reports whether t is the zero Text.
 func (t Text) IsZero() bool { return t.key == "" }
 
@@ -30,7 +34,7 @@ func (t Text) In(c phrase.Catalog) string {
 	args := make([]string, len(t.args))
 	for i, arg := range t.args {
 		switch v := arg.(type) {
-		case Text:
+		case interface{ In(phrase.Catalog) string }:
 			args[i] = v.In(c)
 		case trace.Duration:
 			args[i] = words.Span(c, rounded(v))

@@ -47,6 +47,9 @@ type Bundle struct {
 	// get stand-ins, as in a check.
 	Partial bool `json:"partial,omitempty"`
 
+	// Coverage asks for runs that report which calls ran. Package coverage defines its content.
+	Coverage json.RawMessage `json:"coverage,omitempty"`
+
 	// Outline asks for a run that describes the program instead of running it.
 	Outline bool `json:"outline,omitempty"`
 }

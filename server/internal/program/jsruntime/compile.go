@@ -11,6 +11,7 @@ import (
 	"github.com/grafana/sobek/parser"
 
 	"lockstep/server/internal/program/bundle"
+	"lockstep/server/internal/program/coverage"
 	"lockstep/server/internal/program/outline"
 	"lockstep/sim/run"
 )
@@ -24,6 +25,8 @@ type compiled struct {
 	setup   *sobek.Program                  // the part of a driver that runs first, or nil
 	outline func(*process) *outline.Outline // if set, it is printed and nothing runs
 	inline  inlineCode
+
+	coverage *coverage.Answer // nil unless the bundle asks for it
 
 	positions
 	text      string         // the source of the user's own files, as written
@@ -122,6 +125,7 @@ func (c *compiled) rewrite(tree *ast.Program, wrapped bool) {
 	if strings.Contains(tree.File.Source(), "**") {
 		rewritePowers(tree)
 	}
+	c.applyCoverage(tree)
 	instrument(tree, own)
 }
 

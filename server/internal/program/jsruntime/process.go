@@ -111,6 +111,7 @@ func (p *process) run() {
 	p.keepUp()
 	code := p.code
 	p.turn(1, func() {
+		p.startCoverage()
 		if code.setup != nil {
 			p.setUpDriver()
 		}

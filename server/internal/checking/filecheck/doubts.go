@@ -1,0 +1,86 @@
+package filecheck
+
+import (
+	"errors"
+	"slices"
+
+	"lockstep/server/internal/checking/lockcheck"
+	"lockstep/server/internal/program/driver"
+	"lockstep/web/phrase"
+)
+
+// A doubt is an error that may result from a guess of Lockstep's instead of from the code.
+type doubt struct {
+	finding  lockcheck.Finding
+	question interface{ In(phrase.Catalog) string }
+	refusal  error // what the check returns if no other error stands
+}
+
+// findDoubts returns the errors of a path that depend on a stand-in, or that disappear under one
+// of its readings. It withdraws the warnings that depend on a stand-in.
+func (c *checker) findDoubts(p *Path) (doubts []doubt, err error) {
+	var standing []lockcheck.Finding
+	for _, f := range slices.Clone(p.Report.Findings) {
+		if f.Doubt == nil {
+			if f.Severity == lockcheck.Error {
+				standing = append(standing, f)
+			}
+			continue
+		}
+		question := lockcheck.NewText("doubt.skipped", "name", f.Doubt.Subject)
+		if f.Severity == lockcheck.Error {
+			doubts = append(doubts, doubt{f, question, &lockcheck.RunError{Position: f.Doubt.Position, Reason: question, Replay: f.Replay}})
+		} else {
+			withdrawFinding(p.Report, f, question)
+		}
+	}
+	for _, reading := range p.Readings {
+		if len(standing) == 0 {
+			break
+		}
+		clears, err := c.tryReading(p, reading, standing)
+		if err != nil {
+			return nil, err
+		}
+		standing = slices.DeleteFunc(standing, func(f lockcheck.Finding) bool {
+			if clears(f.ID) {
+				refusal := &driver.Refusal{Kind: driver.CannotDrive, File: f.File, Line: f.Line, Reason: reading.Question, Source: p.Source}
+				doubts = append(doubts, doubt{f, reading.Question, refusal})
+			}
+			return clears(f.ID)
+		})
+	}
+	return doubts, nil
+}
+
+// tryReading checks the requirements of some findings under a reading. The function that it
+// returns reports whether an error has disappeared.
+func (c *checker) tryReading(p *Path, reading driver.Reading, findings []lockcheck.Finding) (clears func(lockcheck.ID) bool, err error) {
+	o := lockcheck.Options{Permits: c.job.Permits}
+	if reading.Permits > 0 {
+		o.Permits = reading.Permits
+	}
+	for _, f := range findings {
+		o.Only = append(o.Only, f.ID)
+	}
+	program := reading.Program
+	if program == "" {
+		program = p.Program
+	}
+	report, err := c.judge(p.Result, program, o)
+	switch {
+	case errors.Is(err, lockcheck.ErrTooManyRuns): // nothing rules the reading out
+		return func(lockcheck.ID) bool { return true }, nil
+	case concernsProgram(err): // a reading under which the lock does not run is not plausible
+		return func(lockcheck.ID) bool { return false }, nil
+	case err != nil:
+		return nil, err
+	}
+	isError := func(id lockcheck.ID) bool {
+		return slices.ContainsFunc(report.Findings, func(f lockcheck.Finding) bool { return f.ID == id && f.Severity == lockcheck.Error })
+	}
+	// An error that another one hides has not disappeared.
+	return func(id lockcheck.ID) bool {
+		return !isError(id) && !slices.ContainsFunc(report.NotChecked, func(s lockcheck.Skipped) bool { return s.ID == id && isError(s.Cause) })
+	}, nil
+}

@@ -1,0 +1,118 @@
+package filecheck
+
+import (
+	"errors"
+	"slices"
+	"strings"
+	"testing"
+
+	"lockstep/internal/testenv"
+	"lockstep/server/internal/checking/lockcheck"
+	"lockstep/server/internal/program/driver"
+)
+
+// lockWith returns a program that calls work() itself.
+func lockWith(acquire, release string) string {
+	return `import Redis from 'ioredis'; import { work } from 'lockstep';
+const redis = new Redis(), token = crypto.randomUUID();
+if (await redis.set('job', token, 'PX', 5000` + acquire + `))
+  try { await work(); } finally { await redis.` + release + `; }`
+}
+
+const ownersRelease = `eval("if redis.call('get', KEYS[1]) == ARGV[1] then redis.call('del', KEYS[1]) end", 1, 'job', token)`
+
+var (
+	correct     = lockWith(", 'NX'", ownersRelease)
+	blindDelete = lockWith(", 'NX'", "del('job')")
+	withoutNX   = lockWith("", ownersRelease)
+)
+
+func pathWith(program string, readings ...string) *Path {
+	p := &Path{Result: &driver.Result{Program: program}}
+	for _, reading := range readings {
+		p.Readings = append(p.Readings, driver.Reading{Program: reading})
+	}
+	return p
+}
+
+func TestAnErrorMustSurviveEveryReading(t *testing.T) {
+	type row struct {
+		name  string
+		paths []*Path
+		want  string // empty for a refusal
+	}
+	for _, tt := range testenv.Sample([]row{
+		{"it disappears under the second", []*Path{pathWith(withoutNX, withoutNX, correct)}, ""},
+		{"another path is clean", []*Path{pathWith(correct), pathWith(withoutNX, correct)}, ""},
+		{"the reading does not run", []*Path{pathWith(withoutNX, "throw new Error('no')")}, "mutual-exclusion 3"},
+		{"another error hides it", []*Path{pathWith(blindDelete, withoutNX)}, "owner-only-release 4"},
+		{"another path's error stands", []*Path{pathWith(withoutNX, correct), pathWith(blindDelete)}, "owner-only-release 4"},
+	}) {
+		t.Run(tt.name, func(t *testing.T) {
+			t.Parallel()
+			c := &checker{ctx: t.Context(), player: player(), budget: DefaultMaxRuns}
+			report, err := c.checkPaths(tt.paths)
+			if refusal, ok := errors.AsType[*driver.Refusal](err); tt.want == "" && (!ok || refusal.Line != 3) {
+				t.Errorf("got %v, want a refusal on line 3", err)
+			} else if tt.want != "" && (err != nil || errorsOf(report) != tt.want) {
+				t.Fatalf("got %+v, %v, want %s", report, err, tt.want)
+			}
+			if len(tt.paths) > 1 && err == nil && len(report.Passed) > 0 {
+				t.Errorf("%v pass, although one path was not judged", report.Passed)
+			}
+		})
+	}
+}
+
+func TestRunsAreLimited(t *testing.T) {
+	const limit = 12
+	outcome, err := Check(t.Context(), Job{Program: correct, MaxRuns: limit}, player())
+	if err != nil || outcome.Report.Runs != limit || len(outcome.Report.Passed) > 0 {
+		t.Fatalf("got %+v, %v", outcome.Report, err)
+	}
+	if reason := english(outcome.Report.NotChecked[0].Reason); !strings.Contains(reason, "limit") {
+		t.Errorf("the reason is %q", reason)
+	}
+	if _, err := Check(t.Context(), Job{Program: correct, MaxRuns: 2}, player()); !errors.Is(err, lockcheck.ErrTooManyRuns) {
+		t.Errorf("with two runs: %v", err)
+	}
+}
+
+func TestMerge(t *testing.T) {
+	const id = lockcheck.TimelyRenewal
+	finding := func(severity lockcheck.Severity, line int) *lockcheck.Report {
+		return &lockcheck.Report{Findings: []lockcheck.Finding{{ID: id, Severity: severity, Position: lockcheck.Position{Line: line}}}}
+	}
+	reports := map[string]*lockcheck.Report{
+		"passed":       {Passed: []lockcheck.ID{id}},
+		"trivial":      {Passed: []lockcheck.ID{id}, Trivial: []lockcheck.ID{id}},
+		"inapplicable": {NotChecked: []lockcheck.Skipped{{ID: id, Inapplicable: true}}},
+		"skipped":      {NotChecked: []lockcheck.Skipped{{ID: id}}},
+		"warning":      finding(lockcheck.Warning, 1),
+		"error":        finding(lockcheck.Error, 1),
+		"elsewhere":    finding(lockcheck.Error, 2),
+	}
+	describe := func(r *lockcheck.Report) (states []string) {
+		for _, f := range r.Findings {
+			states = append(states, string(f.Severity))
+		}
+		for _, s := range r.NotChecked {
+			states = append(states, map[bool]string{true: "inapplicable", false: "skipped"}[s.Inapplicable])
+		}
+		if slices.Contains(r.Passed, id) {
+			states = append(states, map[bool]string{true: "trivial", false: "passed"}[slices.Contains(r.Trivial, id)])
+		}
+		return states
+	}
+	for pair, want := range map[string]string{
+		"trivial trivial": "trivial", "trivial passed": "passed", "inapplicable passed": "passed", "inapplicable trivial": "inapplicable",
+		"skipped passed": "skipped", "skipped inapplicable": "skipped", "warning skipped": "warning", "warning error": "error", "error elsewhere": "error error",
+	} {
+		a, b, _ := strings.Cut(pair, " ")
+		for _, order := range [][]*lockcheck.Report{{reports[a], reports[b]}, {reports[b], reports[a]}} {
+			if got := strings.Join(describe(merge(order)), " "); got != want {
+				t.Errorf("%s: got %q, want %q", pair, got, want)
+			}
+		}
+	}
+}

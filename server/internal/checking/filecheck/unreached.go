@@ -1,0 +1,66 @@
+package filecheck
+
+import (
+	"slices"
+
+	"lockstep/server/internal/checking/lockcheck"
+	"lockstep/server/internal/program/coverage"
+	"lockstep/sim/run"
+	"lockstep/sim/trace"
+)
+
+// findUnreached lists the calls on a lock's key that no path ran, and withdraws what the report
+// says about features that those calls may provide.
+func (c *checker) findUnreached(paths []*Path, report *lockcheck.Report) (unreached []Unreached, err error) {
+	checked := paths[slices.IndexFunc(paths, func(p *Path) bool { return p.Report != nil })]
+	program, err := coverage.Request{Mode: coverage.Unreached, Evidence: report.Evidence}.Program(checked.Program)
+	if err != nil {
+		return nil, err
+	}
+	question := run.Run{Scenario: lockcheck.Scenario, Seed: 1, Params: []run.Param{
+		{Name: "clients", Value: "[{id: A, work: {on: invoice-42, takes: 200ms}}]"}, {Name: run.ProgramParam, Value: program},
+	}}
+	var marks []coverage.Mark
+	c.runs++
+	// The answer comes before the program's first line runs.
+	if err := c.player.Play(c.ctx, &question, trace.Time(trace.Microsecond), func(events []trace.Event) { _, marks = coverage.Split(events) }); err != nil {
+		return nil, err
+	}
+	for _, mark := range marks {
+		at := lockcheck.Position{File: mark.File, Line: mark.Line}
+		if !slices.ContainsFunc(unreached, func(u Unreached) bool { return u.Position == at }) {
+			unreached = append(unreached, Unreached{at, lockcheck.NewText("unreached", "call", mark.Name+"()")})
+		}
+		withdrawAbsences(report, mark.Effects, lockcheck.NewText("skip.unreached", "line", at))
+	}
+	return unreached, nil
+}
+
+// aboutExpiry lists the requirements that a call which sets a TTL can make applicable.
+var aboutExpiry = []lockcheck.ID{
+	lockcheck.OwnerOnlyRenewal, lockcheck.TimelyRenewal, lockcheck.RenewalStops, lockcheck.TTLCoversWork, lockcheck.TTLBounded,
+}
+
+// withdrawAbsences withdraws the claims that the lock lacks what a call with these effects may do.
+func withdrawAbsences(r *lockcheck.Report, effects coverage.Effects, reason lockcheck.Text) {
+	for _, f := range slices.Clone(r.Findings) {
+		if effects&coverage.Releases != 0 && f.SaysNeverReleased() {
+			withdrawFinding(r, f, reason)
+			withdraw(r, lockcheck.OwnerOnlyRelease, reason)
+		}
+	}
+	// Without a renewal, this passes because waiters leave the key alone.
+	if effects&(coverage.Acquires|coverage.Renews) != 0 && !r.Lock.Renews {
+		withdraw(r, lockcheck.OwnerOnlyRenewal, reason)
+	}
+	for _, id := range lockcheck.Requirements {
+		trivial := slices.Contains(r.Trivial, id)
+		inapplicable := slices.ContainsFunc(r.NotChecked, func(s lockcheck.Skipped) bool { return s.ID == id && s.Inapplicable })
+		provided := effects&coverage.Acquires != 0 ||
+			effects&coverage.Renews != 0 && slices.Contains(aboutExpiry, id) ||
+			effects&coverage.Releases != 0 && inapplicable && id.NeedsRelease()
+		if (trivial || inapplicable) && provided {
+			withdraw(r, id, reason)
+		}
+	}
+}

@@ -1,0 +1,45 @@
+package lockcheck
+
+import (
+	"cmp"
+	"slices"
+
+	"lockstep/server/internal/program/coverage"
+)
+
+func (c *checker) requestCoverage() (err error) {
+	if c.marked = c.program; c.options.Coverage {
+		c.marked, err = coverage.Request{Mode: coverage.Calls}.Program(c.program)
+	}
+	return err
+}
+
+// addEvidence records which calls ran in a run, and which lines used the lock.
+func (c *checker) addEvidence(h *history) {
+	if !c.options.Coverage {
+		return
+	}
+	var e coverage.Evidence
+	for _, mark := range h.marks {
+		e.Ran = append(e.Ran, mark.Place)
+	}
+	for _, cmd := range h.commands {
+		if place := (coverage.Place{File: cmd.pos.File, Line: cmd.pos.Line}); cmd.onLock && !slices.Contains(e.OnLock, place) {
+			e.OnLock, e.Keys = append(e.OnLock, place), append(e.Keys, cmd.keys...)
+		}
+	}
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	c.evidence.Add(e)
+}
+
+// sortedEvidence returns the evidence in an order that does not depend on the workers.
+func (c *checker) sortedEvidence() coverage.Evidence {
+	byPlace := func(a, b coverage.Place) int {
+		return cmp.Or(cmp.Compare(a.File, b.File), a.Line-b.Line, cmp.Compare(a.Name, b.Name), a.Nth-b.Nth)
+	}
+	slices.SortFunc(c.evidence.Ran, byPlace)
+	slices.SortFunc(c.evidence.OnLock, byPlace)
+	slices.Sort(c.evidence.Keys)
+	return c.evidence
+}

@@ -1,0 +1,110 @@
+package lockcheck
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"lockstep/server/internal/program/coverage"
+	"lockstep/sim/run"
+	"lockstep/sim/trace"
+)
+
+// probeFailedNodes lets acquisition fail with errors and with lost connections.
+func (c *checker) probeFailedNodes() []result {
+	before := c.origin.Add(latency / 2) // while the first request is under way
+	all := c.nodes
+	if c.cluster.sentinel {
+		all = c.cluster.names()
+	}
+	h := c.play(plan{roles: []role{c.holder(0)}, actions: crashNodes(all, before), until: c.origin.Add(patience)})
+	results := c.judgeFailOpen(h, "down", h.arrival(c.subject) != nil && !h.arrival(c.subject).ran.happened())
+	if len(c.nodes) > 1 && !failed(results) {
+		// The quorum must be a majority of all nodes, not only of those that reply.
+		h = c.play(plan{roles: []role{c.holder(0)}, actions: crashNodes(c.nodes[len(c.nodes)/2:], before), until: c.origin.Add(patience / 2)})
+		if s := h.section(c.subject); s != nil && minority(h, s) && !s.lostEarlier {
+			return []result{minorityEntry(h, s), causedBy(FailClosed, MajorityQuorum)}
+		}
+	}
+	return append(c.probeReadOnly(before), results...)
+}
+
+// probeDisconnected starts A while every node is down. Code that asks its client whether it is
+// connected then takes a path that a failed request never shows.
+func (c *checker) probeDisconnected() []result {
+	h := c.play(plan{roles: []role{c.holder(0)}, actions: crashNodes(c.cluster.names(), 0), until: c.origin.Add(patience)})
+	reached := h.end.happened() && !slices.ContainsFunc(h.commands, func(cmd *command) bool { return cmd.onLock && cmd.ran.happened() })
+	return c.judgeFailOpen(h, "disconnected", reached)
+}
+
+// probeReadOnly turns the lock's nodes into replicas, as a failover does. One node has to
+// remain as their primary.
+func (c *checker) probeReadOnly(at trace.Time) []result {
+	if c.cluster.shards > 0 {
+		return c.probeClusterDown(at)
+	}
+	p := plan{cluster: c.cluster, roles: []role{c.holder(0)}, until: c.origin.Add(patience / 4)}
+	if len(c.nodes) == c.cluster.nodes && len(c.nodes) < 3 {
+		p.cluster.nodes++
+	}
+	names := p.cluster.names()
+	primary := names[len(names)-1]
+	if spare := filter(names, func(node string) bool { return !slices.Contains(c.nodes, node) }); len(spare) > 0 {
+		primary = spare[0]
+	}
+	if c.cluster.sentinel {
+		p.actions = append(p.actions, operate(primary, at, "REPLICAOF", "NO", "ONE"))
+	}
+	for _, node := range c.nodes {
+		if node != primary {
+			p.actions = append(p.actions, operate(node, at, "REPLICAOF", primary, "6379"))
+		}
+	}
+	h := c.play(p)
+	return c.judgeFailOpen(h, "error", slices.ContainsFunc(h.commands, func(cmd *command) bool { return strings.Contains(cmd.reply, "READONLY") }))
+}
+
+func (c *checker) judgeFailOpen(h *history, kind string, reached bool) []result {
+	s := h.section(c.subject)
+	if !reached || s == nil || s.lostEarlier || s.held > 0 && !minority(h, s) {
+		return []result{confirm(FailClosed, reached, "failing")}
+	}
+	if kind == "disconnected" {
+		return []result{fail(FailClosed, kind, s.pos, h.replay(s.enter), "who", s.who)}
+	}
+	cause := cmp.Or(first(h.commands, func(cmd *command) bool { return cmd.onLock && strings.Contains(cmd.reply, "READONLY") }), h.arrival(c.subject))
+	return []result{fail(FailClosed, kind, cause.pos, h.replay(s.enter), "who", s.who, "command", cause.ref(), "work", s.pos)}
+}
+
+// locateFallback moves the finding about [FailClosed] from the command that failed to the line
+// that goes on without the lock. That is the last branch before the work that the same run does
+// not take without its faults. If there is none, the code ignores the command's reply.
+func (c *checker) locateFallback(results []result) {
+	r, _ := heaviest(results, FailClosed)
+	if r.finding == nil || stopper(results) != nil {
+		return
+	}
+	program, err := coverage.Request{Mode: coverage.Branches}.Program(c.program)
+	if err != nil {
+		return
+	}
+	branches := func(probe run.Run) (taken []coverage.Place, entered bool) {
+		h := c.playRun(probe, program, r.finding.Replay.At.Add(settle))
+		for _, mark := range h.marks {
+			if len(h.sections) > 0 && mark.Before <= h.sections[0].enter.seq {
+				taken = append(taken, mark.Place)
+			}
+		}
+		return taken, len(h.sections) > 0
+	}
+	faultless := r.finding.Replay.Run
+	faultless.Actions = nil
+	usual, entered := branches(faultless)
+	failing, _ := branches(r.finding.Replay.Run)
+	for _, place := range slices.Backward(failing) {
+		if entered && !slices.Contains(usual, place) {
+			r.finding.Position = Position{place.File, place.Line}
+			return
+		}
+	}
+}

@@ -1,0 +1,159 @@
+package coverage
+
+import (
+	"encoding/json"
+	"slices"
+
+	"github.com/grafana/sobek/ast"
+	"github.com/grafana/sobek/file"
+
+	"lockstep/server/internal/program/astwalk"
+)
+
+// Marker is the global function that instrumented code calls, with an index into
+// [Answer.Reached]. It must return an empty array. No identifier can shadow its name.
+const Marker = "<mark>"
+
+// An Answer holds the text of a program's Log events.
+type Answer struct {
+	AtStart []string
+	Reached []string // each is logged when [Marker] is first called with its index
+}
+
+// A Locator returns the file and line of a node, or line 0 if it is not in the user's files.
+type Locator func(file.Idx) (file string, line int)
+
+// Apply answers the encoded [Request] of a bundle, and instruments the statements as needed. It
+// returns nil if the request is not valid.
+func Apply(request []byte, statements []ast.Statement, locate Locator) *Answer {
+	var r Request
+	if json.Unmarshal(request, &r) != nil {
+		return nil
+	}
+	code, answer := read(statements, locate), &Answer{}
+	switch r.Mode {
+	case Calls:
+		for _, c := range code.sites {
+			// Spreading an empty array runs the marker without changing the call.
+			marker := &ast.SpreadElement{Expression: answer.marker(c.Place, c.node.LeftParenthesis)}
+			c.node.ArgumentList = slices.Insert(c.node.ArgumentList, 0, ast.Expression(marker))
+		}
+	case Branches:
+		code.markBranches(answer)
+	case Unreached:
+		for _, c := range code.unreached(r.Evidence) {
+			answer.AtStart = append(answer.AtStart, encode(Mark{Place: c.Place, Effects: c.effects}))
+		}
+	}
+	return answer
+}
+
+func encode(m Mark) string {
+	text, _ := json.Marshal(m) // every field can be encoded
+	return string(text)
+}
+
+// marker returns a call that reports a place.
+func (a *Answer) marker(place Place, at file.Idx) ast.Expression {
+	index := &ast.NumberLiteral{Idx: at, Value: int64(len(a.Reached))}
+	a.Reached = append(a.Reached, encode(Mark{Place: place}))
+	return &ast.CallExpression{Callee: &ast.Identifier{Name: Marker, Idx: at}, LeftParenthesis: at, RightParenthesis: at, ArgumentList: []ast.Expression{index}}
+}
+
+// markBranches instruments the places at which a function that uses Redis can decide to go on:
+// a handler of errors, a branch, a return, and setting a flag.
+func (c *code) markBranches(answer *Answer) {
+	counts := make(map[Place]int)
+	before := func(at file.Idx, value ast.Expression) ast.Expression {
+		var place Place
+		if place.File, place.Line = c.locate(at); place.Line == 0 {
+			return value
+		}
+		counts[place]++
+		place.Nth = counts[place] - 1
+		return &ast.SequenceExpression{Sequence: []ast.Expression{answer.marker(place, at), value}}
+	}
+	undefined := func(at file.Idx) ast.Expression { return &ast.Identifier{Name: "undefined", Idx: at} }
+	block := func(at file.Idx, body ast.Statement) *ast.BlockStatement {
+		marker := &ast.ExpressionStatement{Expression: before(at, undefined(at))}
+		return &ast.BlockStatement{LeftBrace: at, RightBrace: at, List: []ast.Statement{marker, body}}
+	}
+	mark := func(node any) {
+		switch n := node.(type) {
+		case *ast.CatchStatement:
+			n.Body = block(n.Catch, n.Body)
+		case *ast.IfStatement:
+			at := n.Test.Idx0()
+			if n.Consequent = block(at, n.Consequent); n.Alternate != nil {
+				n.Alternate = block(at, n.Alternate)
+			}
+		case *ast.ReturnStatement:
+			if n.Argument == nil {
+				n.Argument = undefined(n.Return)
+			}
+			n.Argument = before(n.Return, n.Argument)
+		case *ast.AssignExpression:
+			if flag, ok := n.Right.(*ast.BooleanLiteral); ok && flag.Value {
+				n.Right = before(flag.Idx, flag)
+			}
+		case *ast.CallExpression:
+			switch handler := errorHandler(n).(type) {
+			case *ast.FunctionLiteral:
+				handler.Body.List = slices.Insert(handler.Body.List, 0, ast.Statement(block(handler.Function, &ast.EmptyStatement{})))
+			case *ast.ArrowFunctionLiteral:
+				if body, ok := handler.Body.(*ast.ExpressionBody); ok {
+					body.Expression = before(handler.Start, body.Expression)
+				} else if body, ok := handler.Body.(*ast.BlockStatement); ok {
+					body.List = slices.Insert(body.List, 0, ast.Statement(block(handler.Start, &ast.EmptyStatement{})))
+				}
+			}
+		}
+	}
+	// The nodes are collected first, so that the walk does not meet the markers.
+	var nodes []any
+	for _, f := range c.usingRedis() {
+		astwalk.Pre(f.body, func(node any) bool {
+			nodes = append(nodes, node)
+			return c.functionAt[node] == nil
+		})
+	}
+	for _, node := range nodes {
+		mark(node)
+	}
+}
+
+// errorHandler returns the argument of catch() or then() that handles a rejection, or nil.
+func errorHandler(call *ast.CallExpression) ast.Expression {
+	switch _, name := callee(call.Callee); {
+	case name == "catch" && len(call.ArgumentList) == 1:
+		return call.ArgumentList[0]
+	case name == "then" && len(call.ArgumentList) == 2:
+		return call.ArgumentList[1]
+	}
+	return nil
+}
+
+// usingRedis returns the functions that have a site, and those that call them, directly or not.
+func (c *code) usingRedis() (functions []*function) {
+	seen := make(map[*function]bool)
+	add := func(f *function) {
+		if !seen[f] {
+			seen[f], functions = true, append(functions, f)
+		}
+	}
+	for _, s := range c.sites {
+		add(s.in)
+	}
+	callers := make(map[string][]*function)
+	for _, call := range c.calls {
+		callers[call.Name] = append(callers[call.Name], call.in)
+	}
+	for i := 0; i < len(functions); i++ {
+		name := functions[i].name
+		for _, caller := range callers[name] {
+			add(caller)
+		}
+		delete(callers, name)
+	}
+	return functions
+}

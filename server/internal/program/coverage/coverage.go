@@ -1,0 +1,117 @@
+// Package coverage finds out which of a program's Redis calls and branches ran.
+//
+// A [Request] travels in the program's bundle. The worker that compiles the program passes its
+// syntax tree to [Apply], and the run's trace carries the answer in Log events. Those events are
+// the only difference from a run without the request.
+package coverage
+
+import (
+	"encoding/json"
+	"slices"
+
+	"lockstep/server/internal/program/bundle"
+	"lockstep/sim/trace"
+)
+
+// LogLevel marks the Log events that carry a [Mark], as JSON.
+const LogLevel = "coverage"
+
+// MaxMarks is the most marks that one process reports.
+const MaxMarks = 100
+
+// A Mode is what a [Request] asks for.
+type Mode string
+
+// The modes.
+const (
+	Calls     Mode = "calls"     // a mark when a call that may write to Redis first runs
+	Branches  Mode = "branches"  // a mark when a branch of a function that uses Redis first runs
+	Unreached Mode = "unreached" // a mark at the start for each call on the lock that the evidence lacks
+)
+
+// A Request asks a run for marks.
+type Request struct {
+	Mode Mode
+	Evidence
+}
+
+// Evidence is what the runs of a check have shown.
+type Evidence struct {
+	Ran    []Place  `json:",omitempty"` // the calls that ran
+	OnLock []Place  `json:",omitempty"` // the lines that sent a command on a lock's key
+	Keys   []string `json:",omitempty"` // the keys of those commands
+}
+
+// Add merges other evidence into e.
+func (e *Evidence) Add(other Evidence) {
+	e.Ran, e.OnLock, e.Keys = union(e.Ran, other.Ran), union(e.OnLock, other.OnLock), union(e.Keys, other.Keys)
+}
+
+// maxEvidence bounds each list of an [Evidence], because a program can invent keys without end.
+const maxEvidence = 500
+
+func union[T comparable](list, more []T) []T {
+	for _, item := range more {
+		if len(list) < maxEvidence && !slices.Contains(list, item) {
+			list = append(list, item)
+		}
+	}
+	return list
+}
+
+// A Place identifies a call or a branch, whichever driver the program has.
+type Place struct {
+	File string // as in [trace.Event]
+	Line int
+	Name string `json:",omitempty"` // of the called function or method
+	Nth  int    `json:",omitempty"` // among the places with the same line and name
+}
+
+// Effects is a set of things that a call may do to a lock.
+type Effects uint8
+
+// The effects.
+const (
+	Acquires Effects = 1 << iota
+	Renews
+	Releases
+)
+
+// A Mark reports a place.
+type Mark struct {
+	Place
+	Effects Effects `json:",omitempty"` // set only for [Unreached]
+
+	Who    string `json:"-"` // the client
+	Before int    `json:"-"` // the index of the next event that is not a mark
+}
+
+// Program returns a program parameter whose runs answer the request.
+func (r Request) Program(program string) (string, error) {
+	files, err := bundle.Decode(program)
+	if err != nil {
+		return "", err
+	}
+	if files.Coverage, err = json.Marshal(r); err != nil {
+		return "", err
+	}
+	return files.Program(), nil
+}
+
+// Split separates a trace's marks from its other events. It returns copies of those, numbered
+// as in a run without a request.
+func Split(events []trace.Event) (rest []trace.Event, marks []Mark) {
+	rest = make([]trace.Event, 0, len(events))
+	for i := range events {
+		e := &events[i]
+		if e.Kind != trace.Log || e.What != LogLevel {
+			rest = append(rest, *e)
+			rest[len(rest)-1].Seq = len(rest) - 1
+			continue
+		}
+		if mark := (Mark{Who: e.Who, Before: len(rest)}); json.Unmarshal([]byte(e.Detail), &mark) == nil {
+			marks = append(marks, mark)
+		}
+	}
+	return rest, marks
+}

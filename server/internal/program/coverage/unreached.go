@@ -1,0 +1,134 @@
+package coverage
+
+import (
+	"slices"
+
+	"github.com/grafana/sobek/ast"
+
+	"lockstep/sim/trace"
+)
+
+// A module is a class, or the rest of a file.
+type module struct {
+	file  string
+	class *ast.ClassLiteral
+}
+
+func (s *call) module() module { return module{s.File, s.in.class} }
+
+// lockUse describes the sites that ran on a lock's key. A site that did not run has no key, so it
+// is judged by how much it resembles them.
+type lockUse struct {
+	*code
+	keys      []string
+	shapes    map[shape]bool
+	receivers map[string]bool
+	functions map[*function]bool
+	modules   map[module]bool
+	shared    map[module]bool // those that also keep other data
+	library   bool            // a lock library sent the commands
+}
+
+// unreached returns the sites on a lock's key that did not run, with the entry file's first.
+func (c *code) unreached(e Evidence) (sites []*call) {
+	ran := make(map[Place]bool)
+	for _, place := range e.Ran {
+		ran[place] = true
+	}
+	use := c.lockUse(e, ran)
+	candidates := slices.DeleteFunc(slices.Clone(c.sites), func(s *call) bool { return ran[s.Place] })
+	for _, s := range candidates { // the calls of a lock that never ran are recognized by its key
+		if key := c.shapeOf(s.key); !s.library && !key.bare() && use.isAnotherLock(s) {
+			use.shapes[key] = true
+		}
+	}
+	for _, s := range candidates {
+		if len(sites) == MaxMarks || !use.concerns(s) {
+			continue
+		}
+		// The fallback after NOSCRIPT repeats a script that did run.
+		if s.script && s.effects == unknown && slices.ContainsFunc(s.in.sites, func(other *call) bool { return other.script && ran[other.Place] && other.Name != s.Name }) {
+			s.effects = 0
+		}
+		sites = append(sites, s)
+	}
+	return sites
+}
+
+func (c *code) lockUse(e Evidence, ran map[Place]bool) *lockUse {
+	u := &lockUse{
+		code: c, keys: e.Keys, shapes: make(map[shape]bool), receivers: make(map[string]bool),
+		functions: make(map[*function]bool), modules: make(map[module]bool), shared: make(map[module]bool),
+	}
+	add := func(s *call) {
+		u.shapes[c.shapeOf(s.key)], u.receivers[s.receiver], u.functions[s.in], u.modules[s.module()] = true, true, true, true
+		u.library = u.library || s.library
+	}
+	for _, s := range c.sites {
+		if ran[s.Place] && slices.ContainsFunc(e.OnLock, func(at Place) bool { return at.File == s.File && s.Line <= at.Line && at.Line <= s.lastLine }) {
+			add(s)
+		}
+	}
+	for _, s := range c.sites {
+		key := c.shapeOf(s.key)
+		if ran[s.Place] && slices.ContainsFunc(s.wraps, func(f *function) bool { return u.functions[f] }) && (key.bare() || slices.ContainsFunc(u.keys, key.fits)) {
+			add(s)
+		}
+	}
+	for _, s := range c.sites {
+		key := c.shapeOf(s.key)
+		otherKey := !key.bare() && !key.derived() && !u.shapes[key] && !u.functions[s.in] && !s.lockNamed()
+		if !s.library && (s.in.isDataMethod() || otherKey && !s.vague) {
+			u.shared[s.module()] = true
+		}
+	}
+	return u
+}
+
+// lockNamed reports whether the names of a site's function or key speak of a lock.
+func (s *call) lockNamed() bool {
+	if hasWord(pathOf(unwrap(s.key.Expression)), lockWords) {
+		return true
+	}
+	for f := s.in; f != nil && !f.isDataMethod(); f = f.parent {
+		if hasWord(f.name, lockWords) {
+			return true
+		}
+	}
+	return false
+}
+
+// isAnotherLock reports whether a site acquires a lock, whatever its key.
+func (u *lockUse) isAnotherLock(s *call) bool {
+	sets := s.command == "set" || s.command == "setnx"
+	if s.effects == Acquires && sets && s.File == trace.ProgramFile && !s.in.isDataMethod() {
+		return true
+	}
+	return (s.script || sets) && s.effects&Acquires != 0 && s.lockNamed() && (s.File == trace.ProgramFile || u.modules[s.module()])
+}
+
+// concerns reports whether a site is likely to use a lock's key.
+func (u *lockUse) concerns(s *call) bool {
+	switch {
+	case s.library:
+		return u.library && (u.receivers[s.receiver] || s.effects&Acquires == 0 && (hasWord(s.receiver, lockWords) || s.lockNamed()) && u.modules[s.module()])
+	case s.vague && !u.receivers[s.receiver]:
+		return false
+	case u.isAnotherLock(s):
+		return true
+	}
+	key := u.shapeOf(s.key)
+	if !key.bare() && (u.shapes[key] || slices.ContainsFunc(u.keys, key.fits)) {
+		return true
+	}
+	// The key is the caller's, so the surroundings decide. A general wrapper's callers are sites
+	// themselves, and the locks of another module are checked with that module.
+	if !key.derived() || s.in.isDataMethod() || s.File != trace.ProgramFile && !u.modules[s.module()] {
+		return false
+	}
+	if s.lockNamed() {
+		return true
+	}
+	inLock := u.functions[s.in] || u.functions[s.in.parent] && s.in.parent.name != ""
+	return (u.shapes[key] || u.shapes[hole] || !key.bare()) && (inLock || u.modules[s.module()] && !u.shared[s.module()])
+}

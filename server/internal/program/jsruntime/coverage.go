@@ -1,0 +1,48 @@
+package jsruntime
+
+import (
+	"github.com/grafana/sobek"
+	"github.com/grafana/sobek/ast"
+	"github.com/grafana/sobek/file"
+
+	"lockstep/server/internal/program/bundle"
+	"lockstep/server/internal/program/coverage"
+)
+
+// applyCoverage answers the bundle's request for coverage, if it has one.
+func (c *compiled) applyCoverage(tree *ast.Program) {
+	if c.project == nil || c.project.Coverage == nil {
+		return
+	}
+	c.coverage = coverage.Apply(c.project.Coverage, tree.Body, func(at file.Idx) (string, int) {
+		name, line := c.locate(c.of(tree.File.Position(max(0, int(at)-tree.File.Base()))))
+		if name == bundle.DriverFile {
+			return "", 0
+		}
+		return name, line
+	})
+}
+
+// startCoverage logs the marks that are known at the start, and defines the marker.
+func (p *process) startCoverage() {
+	answer := p.code.coverage
+	if answer == nil {
+		return
+	}
+	log := func(text string) {
+		defer p.resume()
+		p.client.Log(coverage.LogLevel, text)
+	}
+	for _, text := range answer.AtStart {
+		log(text)
+	}
+	logged := make(map[int64]bool)
+	marker := p.vm.ToValue(func(call sobek.FunctionCall) sobek.Value {
+		if i := call.Argument(0).ToInteger(); i >= 0 && i < int64(len(answer.Reached)) && !logged[i] && len(logged) < coverage.MaxMarks {
+			logged[i] = true
+			log(answer.Reached[i])
+		}
+		return p.vm.NewArray()
+	})
+	must(marker, p.vm.GlobalObject().DefineDataProperty(coverage.Marker, marker, sobek.FLAG_FALSE, sobek.FLAG_FALSE, sobek.FLAG_FALSE))
+}
