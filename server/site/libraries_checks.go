@@ -51,7 +51,7 @@ func (s *Site) newLibraryChecker() *librarycheck.Checker {
 		return librarycheck.New(nil, s.config.Log)
 	}
 	return librarycheck.New(func(ctx context.Context, program string) (*lockcheck.Report, error) {
-		outcome, err := s.config.Checks.Check(ctx, exploreapi.Job{Program: program})
+		outcome, err := s.config.Checks.Check(ctx, exploreapi.Job{Program: program, AsIs: true})
 		return outcome.Report, err
 	}, s.config.Log)
 }

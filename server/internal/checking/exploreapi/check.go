@@ -23,6 +23,7 @@ type Job struct {
 	Program    string // a value for run.ProgramParam, without a driver
 	Driver     string // the user's own, or "" to generate one if the program needs it
 	Permits    int    // of a semaphore; 0 for a lock
+	AsIs       bool   // as in [filecheck.Job]
 }
 
 // Check judges the locks in a program. Its runs share the worker, the queue and the admission
@@ -32,7 +33,7 @@ type Job struct {
 func (h *Handler) Check(ctx context.Context, job Job) (*filecheck.Outcome, error) {
 	ctx, player, done := h.begin(ctx, job)
 	defer done()
-	return filecheck.Check(ctx, filecheck.Job{Program: job.Program, Driver: job.Driver, Permits: job.Permits, Workers: 1, MaxRuns: lockcheck.MaxRuns}, player)
+	return filecheck.Check(ctx, filecheck.Job{Program: job.Program, Driver: job.Driver, Permits: job.Permits, AsIs: job.AsIs, Workers: 1, MaxRuns: lockcheck.MaxRuns}, player)
 }
 
 // Prepare adds a driver to a program that needs one, under the limits of [Handler.Check].
@@ -45,7 +46,7 @@ func (h *Handler) Prepare(ctx context.Context, job Job) (*driver.Result, error) 
 // JobOf returns the job that produced a run's program. It omits the driver if Lockstep would
 // generate the same one, so that the job's result lists the driver's assumptions.
 func (h *Handler) JobOf(ctx context.Context, remoteAddr string, r *run.Run, permits int) Job {
-	job := Job{RemoteAddr: remoteAddr, Permits: permits}
+	job := Job{RemoteAddr: remoteAddr, Permits: permits, AsIs: true}
 	program, source := driver.Split(r.WholeProgram())
 	if job.Program = program; source != "" {
 		if generated, err := h.Prepare(ctx, job); err != nil || generated.Source != source {

@@ -40,6 +40,10 @@ type Job struct {
 	// the outcome.
 	Env map[string]string
 
+	// AsIs leaves the program's environment alone, so that its replays have the same program.
+	// Otherwise it runs as in production; see [bundle.Bundle.Production].
+	AsIs bool
+
 	Workers int // concurrent runs; never affects the outcome
 
 	// MaxRuns limits the runs that judge the paths, together. It is [DefaultMaxRuns] if 0. The
@@ -136,7 +140,7 @@ func prepare(ctx context.Context, job Job, player Player) (*driver.Plan, error) 
 	if err != nil {
 		return nil, err
 	}
-	if files.Production = true; len(job.Env) > 0 {
+	if files.Production = files.Production || !job.AsIs; len(job.Env) > 0 {
 		files.Env = job.Env
 	}
 	options := driver.Options{Own: job.Driver, Permits: job.Permits, Client: job.Client, Acquire: job.Acquire, Release: job.Release}
