@@ -37,6 +37,7 @@ type Reading struct {
 // gets there too but not to every candidate, the work is the last that it does not reach.
 func (s *search) contend(solo *attempt, r *Result) error {
 	c, candidates := solo.clone(), solo.candidates
+	s.key = solo.section.Name
 	solo.holder.keepGuesses(&c)
 	for {
 		work := candidates[len(candidates)-1]
@@ -97,15 +98,16 @@ func (s *search) judge(a, solo *attempt, r *Result) {
 	attempts := filter(a.rival.commands, func(c *command) bool { return c.touches(key) && c.sent < cmp.Or(a.rival.entered, never) })
 	wrote := slices.ContainsFunc(attempts, func(c *command) bool { return slices.Contains(c.changed, key) })
 	counts := first(attempts, func(c *command) bool { return slices.Contains(c.changed, key) && sharesKey(c, key) })
-	r.Verdict, r.Key, r.At = Found, key, a.section.acquire.Place
+	releases := a.releases() || !a.section.onError && a.holder.triesToRelease(a.section.hold, a.holder.left)
+	r.Verdict, r.Key, r.At, r.NoRelease = Found, key, a.section.acquire.Place, !releases
 	switch {
-	case !a.releases() && (solo.releases() || !a.section.conditional || !a.section.named && !a.holder.triesToRelease(a.section.hold, a.holder.left) || !a.finished()):
+	case !releases && (solo.releases() || !a.section.conditional || !a.section.named || !a.finished() || a.rival.overlapped || solo.kind != external):
 		r.refuse(a, NotALock)
 	case !a.rival.overlapped:
 	case len(attempts) == 0:
 		r.refuse(a, KeysDiffer)
 	case s.Semaphore:
-	case counts != nil || !wrote && len(a.rival.holds()) > 0 && a.rival.holds()[0].acquire.Place == r.At:
+	case counts != nil || !wrote && slices.ContainsFunc(a.rival.holds(), func(h *hold) bool { return h.acquire.Place == r.At && h.covers(a.rival.entered) }):
 		r.refuse(a, Shared)
 	case !a.section.conditional && !a.section.named:
 		r.Verdict = NotALock
@@ -114,7 +116,6 @@ func (s *search) judge(a, solo *attempt, r *Result) {
 			r.Verdict, r.At = Undecided, n.Condition.Place
 		}
 	}
-	r.NoRelease = !a.releases() && a.section.PTTL > 0 && !a.holder.triesToRelease(a.section.hold, a.holder.left)
 }
 
 // sharesKey reports whether a command left a key as a collection, or counted in it.

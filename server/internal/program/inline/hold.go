@@ -17,6 +17,7 @@ var (
 
 	// conditional matches the commands that may or may not write, depending on the key.
 	conditional = regexp.MustCompile(`^([HM]?SETNX|GETSET|EVAL(SHA)?|FCALL|INCR(BY)?|SADD|EXEC)$`)
+	lookup      = regexp.MustCompile(`^([HM]?GET(ALL)?|HMGET|B?[LR]POP|SPOP|LRANGE|SMEMBERS|Z(REV)?RANGE(BYSCORE)?|KEYS|SCAN|EXISTS|LLEN)$`)
 	unlocks     = regexp.MustCompile(`^(DEL|UNLINK|GETDEL|GET|EVAL(SHA)?|FCALL)$`)
 )
 
@@ -73,9 +74,7 @@ func (l *timeline) holds() (found []*hold) {
 					h.PTTL = later.keys[i].PTTL
 				}
 			}
-			if h.rank() > 0 {
-				found = append(found, h)
-			}
+			found = append(found, h)
 		}
 	}
 	return found
@@ -84,7 +83,7 @@ func (l *timeline) holds() (found []*hold) {
 // lock returns the hold that is most likely a lock, or nil. It ignores the keys in except.
 func (l *timeline) lock(except []string) (best *hold) {
 	for _, h := range l.holds() {
-		if !slices.Contains(except, h.Name) && (best == nil || h.rank() > best.rank()) {
+		if !slices.Contains(except, h.Name) && h.rank() > 0 && (best == nil || h.rank() > best.rank()) {
 			best = h
 		}
 	}

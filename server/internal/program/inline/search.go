@@ -31,6 +31,7 @@ type Player func(c Choices, inspect func([]trace.Event)) error
 // Options configures a [Search].
 type Options struct {
 	Semaphore bool     // several clients may hold the lock
+	Unlikely  bool     // the function is not worth a search unless it creates a key at once
 	Except    []string // the keys of locks that have already been found in the function
 }
 
@@ -80,6 +81,7 @@ type search struct {
 	Options
 	play   Player
 	trials int
+	key    string          // the lock's key, once the trials of a lone client are over
 	seen   map[string]bool // the sites that any trial has reached
 }
 
@@ -133,7 +135,11 @@ func (s *search) try(c Choices, alone bool) (*attempt, error) {
 		a.holder.failure, a.holder.failedAt, err = stopped.Message, sites.Place{File: stopped.File, Line: stopped.Line}, nil
 		s.trials = max(s.trials, maxSoloTrials) // it may have used up a time limit
 	}
-	if h := a.holder.lock(s.Except); h != nil {
+	h := a.holder.lock(s.Except)
+	if !alone { // the rival may release the key, so that it looks less like a lock
+		h = cmp.Or(first(a.holder.holds(), func(h *hold) bool { return h.Name == s.key }), h)
+	}
+	if h != nil {
 		a.section = newSection(a.holder, h)
 		a.candidates, a.kind = a.section.candidates()
 	}
@@ -194,7 +200,7 @@ func (s *search) explore() (best *attempt, err error) {
 		if best == nil || len(s.seen) == 0 || a.progress() > best.progress() {
 			best = a
 		}
-		if best.done() {
+		if best.done() || s.Unlikely && best.section == nil && s.trials >= 2 {
 			break
 		}
 		if s.visit(a) || a == best {
@@ -265,6 +271,19 @@ func (s *section) isTTL(name string) bool {
 	return slices.ContainsFunc(s.notesOf(sites.Converted), func(n note) bool { return n.Label == name && s.ttlUnit(n) > 0 })
 }
 
+// lastRead returns the last await that found nothing in Redis, such as a job to take from a
+// queue, if the function never got to a lock.
+func (a *attempt) lastRead() *span {
+	l := a.holder
+	if a.section != nil || len(l.notesOf(sites.Diverted))+len(l.notesOf(sites.Rejected)) == 0 {
+		return nil
+	}
+	return last(l.spans, func(s *span) bool {
+		return s.File == trace.ProgramFile && s.began > l.started && l.sends(s.began, s.settled, func(*command) bool { return true }) &&
+			!l.sends(s.began, s.settled, func(c *command) bool { return !lookup.MatchString(c.name()) })
+	})
+}
+
 // alternatives returns the choices that differ in one respect, the most promising first.
 func (a *attempt) alternatives() (list []Choices) {
 	vary := func(change func(c *Choices)) {
@@ -305,6 +324,9 @@ func (a *attempt) alternatives() (list []Choices) {
 			varied["await "+o.label] = true
 			vary(func(c *Choices) { c.Skipped = append(c.Skipped, o.label) })
 		}
+	}
+	if read := a.lastRead(); read != nil && !slices.Contains(a.Skipped, read.label) {
+		vary(func(c *Choices) { c.Skipped = append(c.Skipped, read.label) })
 	}
 	// A guard that was passed only hides an early exit, so it comes last.
 	for _, guards := range []bool{false, true} {

@@ -221,6 +221,11 @@ func (l *timeline) notesOf(kind string) []note {
 	return filter(l.notes, func(n note) bool { return n.Kind == kind })
 }
 
+// noted reports whether there is a note of a kind between two steps.
+func (l *timeline) noted(kind string, from, to step) bool {
+	return slices.ContainsFunc(l.notes, func(n note) bool { return n.Kind == kind && from < n.at && n.at < to })
+}
+
 // sends reports whether a command that satisfies match was sent between two steps.
 func (l *timeline) sends(from, to step, match func(*command) bool) bool {
 	return slices.ContainsFunc(l.commands, func(c *command) bool { return from < c.sent && c.sent < to && match(c) })

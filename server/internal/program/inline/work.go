@@ -10,8 +10,10 @@ import (
 )
 
 var (
-	// responds matches the calls that build or send a response, or report something.
-	responds = regexp.MustCompile(`(?i)^(res|response|reply|NextResponse|console)\.|(^|\.)_?(log|logger)\.|(^|\.)(json|status|code|end|redirect|render|ok|error|success|\w*response|to[A-Z]\w*)\(\)$`)
+	// responds matches the calls that send a response or log something, and formats those that
+	// only build a result.
+	responds = regexp.MustCompile(`^(res|response|reply|NextResponse|Response|console)\.|(^|\.)_?(log|[lL]ogger)\.`)
+	formats  = regexp.MustCompile(`(^|\.)(json|text|status|code|end|redirect|ok|error|success|format\w*|serialize\w*|\w*[rR]esponse|to[A-Z]\w*)\(\)$|\.render\(\)$`)
 	reads    = regexp.MustCompile(`(^|\.)(get|find|fetch|load|read|query|select)\w*\(\)$`)
 )
 
@@ -47,7 +49,7 @@ func newSection(l *timeline, h *hold) *section {
 func (s *section) locking(c *command) bool { return slices.ContainsFunc(s.lockKeys, c.touches) }
 
 func (s *section) waitsForStandIn(from, to step) bool {
-	return slices.ContainsFunc(s.notes, func(n note) bool { return n.Kind == sites.Awaited && from < n.at && n.at < to }) ||
+	return s.noted(sites.Awaited, from, to) ||
 		slices.ContainsFunc(s.spans, func(inner *span) bool {
 			return from <= inner.began && inner.began < to && inner.value == "stand-in" && !inner.Returned
 		})
@@ -89,8 +91,12 @@ func (s *section) likeness(a *span) likeness {
 			return internal
 		}
 		return notWork
-	case responds.MatchString(a.Text):
+	case responds.MatchString(a.Text) || a.Returned && a.value == "stand-in" && formats.MatchString(a.Text):
 		return notWork
+	case a.Detached && (a.value != "stand-in" || len(s.notesOf(sites.Listened)) == 0):
+		return notWork
+	case a.Returned && a.value == "stand-in" && s.noted(sites.Listened, s.started, a.began):
+		return external
 	case a.Returned && a.value == "stand-in":
 		return unawaited
 	case s.waitsForStandIn(a.began, end) || a.evaluated == never || a.failure != "":
@@ -114,6 +120,19 @@ func (s *section) sendsFromElsewhere(a *span) bool {
 	return !s.sends(a.began, a.settled, func(c *command) bool { return s.locking(c) && c.Place == a.Place })
 }
 
+// keyAt returns the key that the lock's command has created and that the client still has at a
+// step, or "". It is not the section's key if the function locks several things in turn.
+func (s *section) keyAt(at step) string {
+	if s.covers(at) {
+		return s.Name
+	}
+	acquire := last(s.commands, func(c *command) bool { return c.Place == s.acquire.Place && len(c.created) > 0 && c.ran < at })
+	if acquire == nil || s.sends(acquire.ran, at, func(c *command) bool { return slices.Contains(c.ended, acquire.created[0].Name) }) {
+		return ""
+	}
+	return acquire.created[0].Name
+}
+
 // candidates returns the outermost awaits that look most like the work, in order, one for each site.
 func (s *section) candidates() (best []*span, kind likeness) {
 	likeness := make(map[*span]likeness)
@@ -122,11 +141,17 @@ func (s *section) candidates() (best []*span, kind likeness) {
 		if likeness[a] = s.likeness(a); likeness[a] == given {
 			return []*span{a}, given
 		}
-		elsewhere := slices.ContainsFunc(s.spans, func(b *span) bool { return b.label == a.label && b.began < s.acquire.ran })
-		if likeness[a] != notWork && !elsewhere {
+		if likeness[a] != notWork && !slices.ContainsFunc(s.spans, func(b *span) bool { return b.label == a.label && s.keyAt(b.began) == "" }) {
 			eligible = append(eligible, a)
 		}
 	}
+	// A function that sets a timer may be a watchdog, which must run around the work.
+	all := eligible
+	eligible = filter(all, func(a *span) bool {
+		return !s.noted(sites.Scheduled, a.began, a.evaluated) || !slices.ContainsFunc(all, func(inner *span) bool {
+			return a.encloses(inner) && (likeness[inner] == external || likeness[inner] == unawaited)
+		})
+	})
 	if outside := filter(eligible, func(a *span) bool { return !s.inRelease(a) && likeness[a] > trivial }); len(outside) > 0 {
 		eligible = outside
 	}
@@ -156,8 +181,10 @@ func (s *section) canThrow(a *span) bool {
 
 // choose makes one of the candidates the work.
 func (s *section) choose(c *Choices, work *span, candidates []*span, kind likeness) {
-	c.Work, c.FailsAt, c.Caught = []string{work.label}, "", !s.canThrow(work)
-	c.Once = slices.ContainsFunc(s.spans, func(a *span) bool { return a != work && a.label == work.label && s.covers(a.began) })
+	c.Work, c.FailsAt, c.Caught = []string{work.label}, "", !s.canThrow(work) || work.Returned && s.noted(sites.Listened, s.started, work.began)
+	c.Once = slices.ContainsFunc(s.spans, func(a *span) bool {
+		return a != work && a.label == work.label && (s.covers(a.began) || s.keyAt(a.began) != s.Name)
+	})
 	c.Skipped = slices.DeleteFunc(c.Skipped, func(label string) bool { return label == work.label })
 	if kind != external && kind != unawaited {
 		return

@@ -56,6 +56,7 @@ func (p *process) setUpInline() {
 	p.inline.described = make(map[any]bool)
 	module := must(p.call(p.load("lib/inline.cjs"), p.object(
 		member{"record", p.addRecord},
+		member{"flush", p.flushRecords},
 		member{"condition", func(label string) *sites.Condition { return table.Conditions[label] }},
 		member{"awaitText", func(label string) string {
 			if site := table.Awaits[label]; site != nil {

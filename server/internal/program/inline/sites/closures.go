@@ -22,11 +22,10 @@ type closure struct {
 func findClosures(statements []ast.Statement, locate Locator) (found []*closure) {
 	labels, byLiteral := labeler{}, make(map[any]*closure)
 	astwalk.WithAncestors(statements, func(node any, ancestors []any) {
-		params, _ := function(node)
-		if params == nil {
+		if !isFunction(node) {
 			return
 		}
-		if name, line := locate(params.Opening); name == trace.ProgramFile && line > 0 {
+		if name, line := locate(opening(node)); name == trace.ProgramFile && line > 0 {
 			c := &closure{literal: node.(ast.Expression), ancestors: slices.Clone(ancestors), label: labels.next(Place{name, line}), line: line}
 			for _, outer := range slices.Backward(ancestors) {
 				if c.parent = byLiteral[outer]; c.parent != nil {

@@ -53,7 +53,8 @@ func (m *marker) visitCondition(node any, ancestors []any) {
 		case n.Operator == token.LOGICAL_AND:
 			m.condition(&n.Left, Condition{}, 0)
 		case n.Operator == token.LOGICAL_OR || n.Operator == token.COALESCE:
-			_, compared := n.Left.(*ast.BinaryExpression)
+			left, compared := n.Left.(*ast.BinaryExpression)
+			compared = compared && left.Operator != n.Operator
 			m.condition(&n.Left, Condition{Steered: !compared && !isEmpty(n.Right), Default: !compared}, 0)
 		}
 	}

@@ -90,6 +90,10 @@ func (m *marker) visit(node any, ancestors []any) {
 		m.returned(&n.Argument, ancestors)
 	case *ast.ExpressionBody:
 		m.returned(&n.Expression, ancestors)
+	case *ast.ExpressionStatement:
+		if callsParameter(n.Expression, ancestors) {
+			m.returned(&n.Expression, append(slices.Clip(ancestors), n))
+		}
 	case *ast.CallExpression:
 		if _, promise := chained(n); promise != nil && !isOptional(*promise) {
 			m.await(promise, (*promise).Idx0(), append(slices.Clip(ancestors), n), false)
@@ -99,6 +103,29 @@ func (m *marker) visit(node any, ancestors []any) {
 		m.destructuring(n)
 	}
 	m.visitCondition(node, ancestors)
+}
+
+// callsParameter recognizes a call such as next(), with which a middleware passes a request on.
+func callsParameter(e ast.Expression, ancestors []any) bool {
+	call, ok := e.(*ast.CallExpression)
+	if !ok || len(call.ArgumentList) > 0 {
+		return false
+	}
+	callee, ok := call.Callee.(*ast.Identifier)
+	return ok && slices.ContainsFunc(ancestors, func(node any) bool {
+		params, _ := function(node)
+		return params != nil && slices.ContainsFunc(params.List, func(b *ast.Binding) bool { return lastName(b.Target) == callee.Name.String() })
+	})
+}
+
+// contenders returns the variables in a call of Promise.race.
+func contenders(e ast.Expression) []ast.Expression {
+	if call, ok := e.(*ast.CallExpression); ok && describe(call) == "Promise.race()" && len(call.ArgumentList) == 1 {
+		if list, ok := call.ArgumentList[0].(*ast.ArrayLiteral); ok {
+			return slices.DeleteFunc(slices.Clone(list.Value), func(item ast.Expression) bool { return !isPath(item) })
+		}
+	}
+	return nil
 }
 
 func (m *marker) returned(slot *ast.Expression, ancestors []any) {
@@ -115,6 +142,9 @@ func (m *marker) await(slot *ast.Expression, at file.Idx, ancestors []any, retur
 	}
 	label, site := m.awaits.next(place), &Await{Place: place, Text: describe(*slot), Returned: returned}
 	site.Caught = site.Text == "Promise.allSettled()"
+	if len(ancestors) > 0 && returned {
+		_, site.Detached = ancestors[len(ancestors)-1].(*ast.ExpressionStatement)
+	}
 	m.Awaits[label] = site
 	m.readContext(site, ancestors)
 	if _, call := bare(*slot).(*ast.CallExpression); call && place.File == trace.ProgramFile {
@@ -131,18 +161,17 @@ func (m *marker) await(slot *ast.Expression, at file.Idx, ancestors []any, retur
 	m.edits = append(m.edits, func() {
 		*slot = &ast.ConditionalExpression{
 			Test:       hook("begin", at, stringAt(at, label)),
-			Consequent: hook("replace", at, stringAt(at, label)),
+			Consequent: hook("replace", at, append([]ast.Expression{stringAt(at, label)}, contenders(*slot)...)...),
 			Alternate:  hook(evaluated, at, stringAt(at, label), *slot),
 		}
 	})
 }
 
 func (m *marker) isEntryFunction(node any) bool {
-	params, _ := function(node)
-	if params == nil {
+	if !isFunction(node) {
 		return false
 	}
-	place, own := m.place(params.Opening)
+	place, own := m.place(opening(node))
 	return own && place.File == trace.ProgramFile
 }
 

@@ -46,6 +46,7 @@ type Await struct {
 	Place
 	Text      string `json:",omitempty"` // such as db.invoices.create()
 	Returned  bool   `json:",omitempty"` // it is returned without await, so it may not be a promise
+	Detached  bool   `json:",omitempty"` // it is not even returned, like a middleware's call of next()
 	Protected bool   `json:",omitempty"` // it is in a try block
 	Caught    bool   `json:",omitempty"` // its function swallows its errors
 	InCatch   bool   `json:",omitempty"`
@@ -95,6 +96,8 @@ const (
 	Called    = "called"    // Label is the name of a stand-in, and Text the style of its Redis command, if it is one
 	Awaited   = "awaited"   // the result of a stand-in was awaited
 	Converted = "converted" // Label is the name of a stand-in, Text its number, and Outcome is set for arithmetic
+	Listened  = "listened"  // the function waits for the end of a response
+	Scheduled = "scheduled" // it set a timer
 	Rejected  = "rejected"  // the function threw the error in Text
 )
 

@@ -24,7 +24,8 @@ type Function struct {
 	Parent string      `json:",omitempty"` // the label of the function around it
 	Params []Parameter `json:",omitempty"`
 
-	Locks     bool `json:",omitempty"` // it may acquire a lock and then wait for something
+	Locks     bool `json:",omitempty"` // it may acquire a lock
+	Likely    bool `json:",omitempty"` // it may do so with a conditional command, not only by writing and deleting
 	Awaits    bool `json:",omitempty"` // it has an await of its own
 	Exposed   bool `json:",omitempty"` // a driver can get it by its label, once it has been created
 	Passed    bool `json:",omitempty"` // it is an argument of a call
@@ -45,7 +46,7 @@ var (
 	// lock libraries.
 	acquires = regexp.MustCompile(`^(?i:nx|[hm]?setnx(async)?|getset|eval(sha)?(async)?|fcall|(try|with)?(acquire|lock)|using|runExclusive)$`)
 	writes   = regexp.MustCompile(`^(?i:p?set(ex)?|incr|sadd|zadd|hset)(Async)?$`)
-	deletes  = regexp.MustCompile(`^(?i:del|delete|unlink|srem|zrem|hdel)(Async)?$`)
+	deletes  = regexp.MustCompile(`^(?i:del|unlink|srem|zrem|hdel)(Async)?$`)
 )
 
 // Survey lists the functions that are worth a trial. It follows calls into imported files by
@@ -55,7 +56,7 @@ func Survey(statements []ast.Statement, locate Locator) (found []Function) {
 	closures := findClosures(statements, locate)
 	listed := make(map[*closure]bool)
 	for _, c := range closures {
-		for outer, locks := c, g.locks(c); locks && outer != nil; outer = outer.parent {
+		for outer, locks := c, g.signsOf(c).mayLock(); locks && outer != nil; outer = outer.parent {
 			listed[outer] = true
 		}
 	}
@@ -65,7 +66,7 @@ func Survey(statements []ast.Statement, locate Locator) (found []Function) {
 		}
 		callee, _ := c.receiver()
 		f := Function{
-			Label: c.label, Line: c.line, Name: c.name(), Locks: g.locks(c),
+			Label: c.label, Line: c.line, Name: c.name(), Locks: g.signsOf(c).mayLock(), Likely: g.signsOf(c).acquires,
 			Exposed: c.slot() != nil || c.block() != nil, Passed: callee != nil, Decorator: isDecorator(c.literal),
 		}
 		if c.parent != nil {
@@ -86,8 +87,8 @@ func Survey(statements []ast.Statement, locate Locator) (found []Function) {
 		}
 		found = append(found, f)
 	}
-	if script := scriptAwaits(statements, locate); g.mayLock(script) {
-		found = append(found, Function{Locks: true})
+	if script := g.reach(scriptAwaits(statements, locate)); script.mayLock() {
+		found = append(found, Function{Locks: true, Likely: script.acquires})
 	}
 	return found
 }
@@ -232,16 +233,19 @@ func (g *callGraph) readCall(call *ast.CallExpression) {
 	}
 }
 
-// locks reports whether a function may acquire a lock and then wait for something.
-func (g *callGraph) locks(c *closure) bool {
+func (s signs) mayLock() bool { return s.acquires || s.writes && s.deletes }
+
+// signsOf returns the commands that a function or its decorators may send.
+func (g *callGraph) signsOf(c *closure) signs {
 	_, body := function(c.literal)
 	if _, method := c.holder().(*ast.MethodDefinition); method {
-		return g.mayLock(append([]any{body}, g.decorators[c.name()]...))
+		return g.reach(append([]any{body}, g.decorators[c.name()]...))
 	}
-	return g.mayLock(body)
+	return g.reach(body)
 }
 
-func (g *callGraph) mayLock(code any) bool {
+// reach returns the commands that some code mentions, directly or not.
+func (g *callGraph) reach(code any) signs {
 	all, pending := g.read(code)
 	for seen := make(map[any]bool); len(pending) > 0; {
 		definition := pending[len(pending)-1]
@@ -256,7 +260,7 @@ func (g *callGraph) mayLock(code any) bool {
 		all = signs{all.acquires || s.acquires, all.writes || s.writes, all.deletes || s.deletes}
 		pending = append(pending, g.uses[definition]...)
 	}
-	return all.acquires || all.writes && all.deletes
+	return all
 }
 
 // read returns the commands that some code mentions itself, and the definitions that it uses.

@@ -1,6 +1,7 @@
 package sites
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -154,6 +155,13 @@ func function(node any) (params *ast.ParameterList, body any) {
 		return n.ParameterList, n.Body
 	}
 	return nil, nil
+}
+
+// opening returns where a function's parameters begin. The parser leaves that unset for some
+// arrow functions.
+func opening(literal any) file.Idx {
+	params, _ := function(literal)
+	return cmp.Or(params.Opening, literal.(ast.Expression).Idx0())
 }
 
 func isFunction(node any) bool {

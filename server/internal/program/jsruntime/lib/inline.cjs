@@ -1,7 +1,7 @@
 // The module lockstep/inline, with which a driver runs a function that holds a lock of its own.
 // Package sites describes the labels, and inserts the calls of the hooks.
 const host = require("./host");
-const { fromText, promiseOf, settings, standIn, stateOf } = require("./inline_standins.cjs");
+const { fromText, listeners, promiseOf, settings, standIn, stateOf } = require("./inline_standins.cjs");
 
 // As sites.Method.
 const METHOD = "method";
@@ -31,6 +31,7 @@ const OPERATORS = {
  * @typedef {{Steered: boolean, Usual: boolean, Wary: boolean, Exits: boolean, Default: boolean, Loop: number}} Condition
  * @typedef {object} Sites
  * @property {(kind: string, label: string, text: string, outcome: boolean) => void} record
+ * @property {() => void} flush Logs the records so far, so that they precede the next event.
  * @property {(label: string) => Condition | null} condition
  * @property {(label: string) => string} awaitText Returns "" if there is no such await.
  * @typedef {string | number} Label
@@ -46,6 +47,11 @@ function asText(value, depth = 2) {
   if (Array.isArray(value)) return value.map((item) => asText(item, depth - 1));
   if (Object.getPrototypeOf(value) !== Object.prototype) return value;
   return Object.fromEntries(Object.entries(value).map(([key, item]) => [key, asText(item, depth - 1)]));
+}
+
+/** Ends a response, once the code that is running has. @param {Function[]} waiting */
+function respond(waiting) {
+  if (waiting.length > 0) setImmediate(() => waiting.forEach((listener) => listener()));
 }
 
 /** @param {Sites} sites */
@@ -129,12 +135,15 @@ module.exports = function install(sites) {
       settings.record("began", label);
       return work.has(label) || skipped.has(label);
     },
-    /** @param {string} label */
-    replace(label) {
+    /** @param {string} label @param {...unknown} contenders The promises that the expression would have raced. */
+    replace(label, ...contenders) {
+      for (const promise of contenders) if (promise instanceof Promise) promise.catch(() => {});
       const result = standIn(sites.awaitText(label) || label);
-      if (!work.has(label) || (options.once && unworked === 0)) return evaluated(label, result, true) && Promise.resolve(result);
+      if (!work.has(label) || (options.once && unworked === 0)) return Promise.resolve(evaluated(label, result, true));
       unworked = Math.max(unworked - 1, 0);
-      const done = require("./lockstep.cjs").work();
+      sites.flush();
+      const waiting = listeners.splice(0);
+      const done = require("./lockstep.cjs").work().finally(() => respond(waiting));
       return evaluated(label, (options.caught ? done.catch(() => {}) : done).then(() => result), true);
     },
     awaited: (/** @type {string} */ label, /** @type {unknown} */ value) => evaluated(label, value, true),
@@ -255,6 +264,7 @@ module.exports = function install(sites) {
         settings.record("rejected", "", messageOf(error));
         console.error(stateOf(error) ? messageOf(error) : error);
       }
+      respond(listeners.splice(0));
     },
 
     /** Records what the first client does, and what the second does unless it is left out. @param {boolean} alone */
@@ -265,6 +275,10 @@ module.exports = function install(sites) {
       /** @type {Map<string, number>} */
       const counts = new Map();
       let latest = "";
+      for (const name of ["setTimeout", "setInterval"]) {
+        const schedule = Reflect.get(globalThis, name);
+        Reflect.set(globalThis, name, (/** @type {unknown[]} */ ...args) => (settings.record("scheduled"), schedule(...args)));
+      }
       settings.record = (kind, label = "", text = "", outcome = false) => {
         const key = `${kind} ${label}`;
         const count = (counts.get(key) ?? 0) + 1;

@@ -11,6 +11,7 @@ const INTERVALS = /interval|delay|heartbeat|renew|backoff/i;
 const THROWS = /(^|\.)(throw|raise)([A-Z]\w*)?$|^(notFound|redirect|forbidden|unauthorized)$/;
 const ASSERTS = /(^|\.)(assert|invariant)$/;
 const SERIALIZES = /mutex|exclusive|lock|queue|limit/i;
+const RESPONSE = /(^|\.)(_?res|response|reply)\./;
 /** Calls that report or respond, and so are known not to throw. */
 const HARMLESS = /log|metric|sentry|span|trac(e|er|ing)\b|stats|\.(debug|info|warn|error|capture\w*|inc|increment|emit|status|code|json|send|sendStatus|end|reply)$/i;
 
@@ -101,6 +102,23 @@ function commandStyle(method, args) {
   return method === "eval" && typeof args[0] === "string" && args[0].includes("redis.call") && typeof args[1] === "number" ? "ioredis" : "";
 }
 
+/** What must be called when a response ends. @type {Function[]} */
+const listeners = [];
+
+/** @param {Function} listener */
+function listen(listener) {
+  settings.record("listened");
+  listeners.push(listener);
+}
+
+/** A middleware may also wait for a response by replacing the method that sends it. @param {State} state @param {string | symbol} key @param {any} value @param {any} self */
+function assign(state, key, value, self) {
+  const sends = (key === "json" || key === "send" || key === "end") && typeof value === "function" && !stateOf(value);
+  if (sends && RESPONSE.test(`${state.name}.`)) listen(() => value.call(self, standIn("body")));
+  else state.members.set(key, value);
+  return true;
+}
+
 /** Throws if the real function is likely to. @param {string} name @param {any[]} args @param {string} signature */
 function throwIfExpected(name, args, signature) {
   const doubted = settings.knownCalls && !settings.knownCalls.has(signature) && !HARMLESS.test(name.replace(/\(.*?\)/g, ""));
@@ -114,6 +132,7 @@ function call(state, args, constructs) {
   const method = lastPart(name);
   if (SLEEPS.test(method)) return new Promise((resolve) => setTimeout(resolve, args[0]));
   if (/^get/.test(method) && /config|setting|env/i.test(name) && ["number", "string", "boolean"].includes(typeof args[1])) return args[1];
+  if ((method === "on" || method === "once") && (args[0] === "finish" || args[0] === "close") && RESPONSE.test(name)) listen(args[1]);
   if (!constructs) {
     const signature = args.some((arg) => arg === null || arg === false || arg === 0) ? `${name}!` : name;
     settings.record("called", signature, commandStyle(method, args));
@@ -167,7 +186,7 @@ function create(state) {
   /** @type {any} */
   const self = new Proxy(function () {}.bind(null), {
     get: (_target, key) => member(state, key, self),
-    set: (_target, key, value) => !!state.members.set(key, value),
+    set: (_target, key, value) => assign(state, key, value, self),
     has: (_target, key) => typeof key === "string",
     apply: (_target, _this, args) => call(state, args, false),
     construct: (_target, args, subclass) => (subclass === self ? Object(call(state, args, true)) : Object.create(subclass.prototype)),
@@ -176,4 +195,4 @@ function create(state) {
   return self;
 }
 
-module.exports = { fromText, promiseOf, settings, standIn, stateOf };
+module.exports = { fromText, listeners, promiseOf, settings, standIn, stateOf };
