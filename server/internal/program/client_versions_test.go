@@ -71,6 +71,32 @@ func TestProjectChoosesVersions(t *testing.T) {
 	}
 }
 
+func TestSubstitutions(t *testing.T) {
+	dir := project{
+		".git":         "",
+		"main.js":      `require("ioredis"); require("redlock"); require("@upstash/redis")`,
+		"package.json": `{"dependencies": {"ioredis": "^4.28.0", "redlock": "^3.1.2", "redis": "^2.8.0", "@upstash/redis": "^1.20.0"}}`,
+	}.write(t)
+	files := check(bundle.Decode(check(bundle.Pack(filepath.Join(dir, "main.js"), jsruntime.AlwaysBuiltin))))
+	const imported = "{ioredis 4 ioredis 5} %s{redlock 3 redlock 4}"
+	if got, want := fmt.Sprint(files.Substitutions()), "["+fmt.Sprintf(imported, "")+"]"; got != want {
+		t.Errorf("got %s, want %s", got, want)
+	}
+	driven, _ := files.Client("redis")
+	if got, want := fmt.Sprint(files.Substitutions(driven)), "["+fmt.Sprintf(imported, "{node-redis 2 node-redis 3} ")+"]"; got != want {
+		t.Errorf("got %s, want %s", got, want)
+	}
+}
+
+func TestOtherWaysToGetAClient(t *testing.T) {
+	const rest = `console.log(await r.incr("n")); await work()`
+	runCases(t, "solo", []programCase{
+		{"Deno", `import Redis from "npm:ioredis@^6.0.1"; console.log(Redis.defaultOptions.protocol);` + prelude + "await work()", "", "3; ok"},
+		{"NestJS", prelude + `const r = new (require("@liaoliaots/nestjs-redis").RedisService)().getOrThrow();` + rest, "", "1; ok"},
+		{"Cloudflare", prelude + `const r = require("@upstash/redis/cloudflare").Redis.fromEnv({UPSTASH_REDIS_REST_URL: "https://a.b"});` + rest, "", "1; ok"},
+	})
+}
+
 func TestDriverConnectsEveryClient(t *testing.T) {
 	for _, name := range bundle.ClientNames {
 		files, client, err := check(bundle.Decode(prelude)).WithClient(name)

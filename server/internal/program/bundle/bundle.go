@@ -31,7 +31,7 @@ type Bundle struct {
 	// Clients maps each Redis client package that the project uses to its major version.
 	// Aliases maps the other names with a known version to NAME@MAJOR: redlock, and a client
 	// that is installed under another name. ImportedClients lists, as NAME@MAJOR, the known
-	// clients that the files import. Read all three through [Bundle.Client] and [Bundle.ProjectClients].
+	// clients that the files import, and redlock unless it is installed. Read all three through [Bundle.Client] and [Bundle.ProjectClients].
 	Clients         map[string]int    `json:"clients,omitempty"`
 	Aliases         map[string]string `json:"aliases,omitempty"`
 	ImportedClients []string          `json:"importedClients,omitempty"`

@@ -3,6 +3,7 @@ package bundle
 import (
 	"fmt"
 	"maps"
+	"regexp"
 	"slices"
 	"strconv"
 	"strings"
@@ -81,7 +82,7 @@ func (c Client) String() string { return c.Package + "@" + strconv.Itoa(c.Major)
 // Title names the client for users, as in "node-redis 4".
 func (c Client) Title() string {
 	p := findClient(c.Package)
-	if p.style == Upstash || c.Major == 0 {
+	if c == c.Played() && (p.style == Upstash || p.oldest == p.newest) {
 		return p.title
 	}
 	return p.title + " " + strconv.Itoa(c.Major)
@@ -114,13 +115,18 @@ func splitVersion(specifier string) (name, version string) {
 // clientEntries are the subpaths of @upstash/redis, which differ only in how they read their settings.
 var clientEntries = []string{"@upstash/redis/node", "@upstash/redis/nodejs", "@upstash/redis/cloudflare", "@upstash/redis/fastly", "@upstash/redis/with-fetch"}
 
+// denoImport matches how Deno imports from npm, as in npm:ioredis@^5.3.2 or https://esm.sh/@upstash/redis.
+var denoImport = regexp.MustCompile(`^(?:npm:|https://esm\.sh/)(@?[^@]+)(?:(@)[~^v]?(\d+)[\w.-]*|@latest)?$`)
+
 // Client returns the client that importing a specifier gives the program. The specifier can
-// be a package, an alias from the manifest or NAME@MAJOR.
+// be a package, an alias from the manifest, NAME@MAJOR or one of Deno's.
 func (b *Bundle) Client(specifier string) (Client, bool) {
 	if target, ok := b.Aliases[specifier]; ok {
 		specifier = target
 	} else if slices.Contains(clientEntries, specifier) {
 		specifier = "@upstash/redis"
+	} else if strings.Contains(specifier, ":") {
+		specifier = denoImport.ReplaceAllString(specifier, "$1$2$3")
 	}
 	name, version := splitVersion(specifier)
 	p := findClient(name)
@@ -168,6 +174,38 @@ func (b *Bundle) ProjectClients() (imported, declared []Client) {
 		}
 	}
 	return imported, declared
+}
+
+// Substitution is a version that the program imports and the runtime lacks, and the one that runs instead.
+type Substitution struct{ Used, Played string }
+
+// Substitutions lists what a result must state, because it is about another version's behavior.
+// driven are the clients that a driver connects.
+func (b *Bundle) Substitutions(driven ...Client) (list []Substitution) {
+	imported, _ := b.ProjectClients()
+	for _, c := range append(imported, driven...) {
+		if s := (Substitution{c.Title(), c.Played().Title()}); s.Used != s.Played && !slices.Contains(list, s) {
+			list = append(list, s)
+		}
+	}
+	for _, version := range b.ImportedClients {
+		if played := PlayedRedlock(version); played != "" && played != version {
+			list = append(list, Substitution{strings.Replace(version, "@", " ", 1), strings.Replace(played, "@", " ", 1)})
+		}
+	}
+	return list
+}
+
+// The oldest and the newest major version of redlock that the runtime embeds.
+const oldestRedlock, newestRedlock = 4, 5
+
+// PlayedRedlock returns the embedded version that is nearest to redlock@MAJOR, or "" for any other name.
+func PlayedRedlock(specifier string) string {
+	name, version := splitVersion(specifier)
+	if major, err := strconv.Atoi(version); name == "redlock" && err == nil {
+		return "redlock@" + strconv.Itoa(min(max(major, oldestRedlock), newestRedlock))
+	}
+	return ""
 }
 
 // WithClient returns the client that one of [ClientNames] means. With a version, it also returns

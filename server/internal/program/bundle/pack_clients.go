@@ -9,9 +9,6 @@ import (
 	"lockstep/server/internal/program/manifest"
 )
 
-// redlockVersions are the oldest and the newest major version of redlock that the runtime embeds.
-var redlockVersions = [2]int{4, 5}
-
 // versionOf returns NAME@MAJOR for the Redis client, or the redlock, that a file in dir gets by
 // importing a package. It returns "" for any other package, and if the project does not say.
 func (p *packer) versionOf(dir, name string) string {
@@ -20,7 +17,7 @@ func (p *packer) versionOf(dir, name string) string {
 	if client == nil && target != "redlock" {
 		return ""
 	}
-	newest := redlockVersions[1]
+	newest := newestRedlock
 	if client != nil {
 		newest = client.newest
 	}
@@ -30,8 +27,6 @@ func (p *packer) versionOf(dir, name string) string {
 		return ""
 	case target == "@redis/client" && major < 4:
 		major = 4
-	case target == "redlock":
-		major = min(max(major, redlockVersions[0]), newest)
 	}
 	return target + "@" + strconv.Itoa(major)
 }
@@ -83,7 +78,8 @@ func (p *packer) addClientImport(importer int, specifier string) bool {
 	if IsPath(specifier) || PackageName(specifier) != specifier {
 		return false
 	}
-	version := p.versionOf(filepath.Dir(p.paths[importer]), specifier)
+	dir := filepath.Dir(p.paths[importer])
+	version := p.versionOf(dir, specifier)
 	if version == "" {
 		return false
 	}
@@ -91,7 +87,7 @@ func (p *packer) addClientImport(importer int, specifier string) bool {
 		f.Aliases = with(f.Aliases, specifier, version)
 	}
 	_, isClient := p.Client(version)
-	if isClient && !slices.Contains(p.ImportedClients, version) {
+	if (isClient || !p.manifests.Installed(dir, specifier)) && !slices.Contains(p.ImportedClients, version) {
 		p.ImportedClients = append(p.ImportedClients, version)
 	}
 	return isClient
@@ -100,8 +96,8 @@ func (p *packer) addClientImport(importer int, specifier string) bool {
 // forgetUsualClients keeps a program that needs no driver as plain source, if it runs the same that way.
 func (p *packer) forgetUsualClients() {
 	unusual := func(version string) bool {
-		client, _ := p.Client(version)
-		return client.Major != findClient(client.Package).usual
+		client, isClient := p.Client(version)
+		return isClient && client.Major != findClient(client.Package).usual
 	}
 	aliases := maps.Clone(p.Aliases)
 	if aliases["redlock"] == "redlock@5" {

@@ -1,7 +1,7 @@
 package jsruntime
 
 import (
-	"strings"
+	"cmp"
 
 	"lockstep/server/internal/program/bundle"
 )
@@ -42,8 +42,8 @@ func (c *compiled) versioned(specifier string) string {
 	if client, ok := c.project.Client(specifier); ok {
 		return client.String()
 	}
-	if target := c.project.Aliases[specifier]; strings.HasPrefix(target, "redlock@") {
-		return target
+	if played := bundle.PlayedRedlock(cmp.Or(c.project.Aliases[specifier], specifier)); played != "" {
+		return played
 	}
 	if specifier == "redlock" {
 		return c.redlock()

@@ -173,14 +173,8 @@ func (r *Reader) Target(dir, name string) string { return r.requirement(dir, nam
 // a lockfile means its highest version, as in a new installation, which is at most newest.
 func (r *Reader) Major(dir, name string, newest int) (major int, ok bool) {
 	q := r.requirement(dir, name)
-	for f := r.folder(dir); f != nil; f = f.parent {
-		// Folders above the project can hold leftovers, such as ~/node_modules.
-		var installed struct{ Version string }
-		if (f.isPackage || q.owner == nil) && readJSON(filepath.Join(f.path, "node_modules", name, "package.json"), &installed) {
-			if major, ok = leadingNumber(installed.Version); ok {
-				return major, true
-			}
-		}
+	if major, ok = r.installed(dir, q); ok {
+		return major, true
 	}
 	lowest, highest, isRange := majors(q.versions)
 	if isRange && lowest == highest {
@@ -192,4 +186,21 @@ func (r *Reader) Major(dir, name string, newest int) (major int, ok bool) {
 		}
 	}
 	return max(lowest, min(highest, newest)), isRange
+}
+
+// Installed reports whether a file in dir finds the package in node_modules.
+func (r *Reader) Installed(dir, name string) bool {
+	_, ok := r.installed(dir, r.requirement(dir, name))
+	return ok
+}
+
+func (r *Reader) installed(dir string, q requirement) (major int, ok bool) {
+	for f := r.folder(dir); f != nil; f = f.parent {
+		// Folders above the project can hold leftovers, such as ~/node_modules.
+		var manifest struct{ Version string }
+		if (f.isPackage || q.owner == nil) && readJSON(filepath.Join(f.path, "node_modules", q.name, "package.json"), &manifest) {
+			return leadingNumber(manifest.Version)
+		}
+	}
+	return 0, false
 }

@@ -81,6 +81,22 @@ class ConfigurableModuleBuilder {
   }
 }
 
+/** The service of @liaoliaots/nestjs-redis and nestjs-redis. Every namespace has the same client. */
+class RedisService {
+  /** @type {unknown} */
+  #client;
+
+  getOrThrow() {
+    return (this.#client ??= require("./driver.cjs").connect("ioredis"));
+  }
+  getOrNil() {
+    return this.getOrThrow();
+  }
+  getClient() {
+    return this.getOrThrow();
+  }
+}
+
 /** @type {Record<string, unknown>} */
 const nest = {
   ConfigurableModuleBuilder,
@@ -91,6 +107,11 @@ const nest = {
   HttpStatus,
   Logger,
   RedisModule: dynamicModule,
+  RedisService,
+  DEFAULT_REDIS: "default",
+  DEFAULT_REDIS_NAMESPACE: "default",
+  getRedisToken: (namespace = "default") => `RedisModule:${namespace}`,
+  getRedisConnectionToken: (connection = "default") => `${connection}_IORedisModuleConnectionToken`,
   ScheduleModule: dynamicModule,
   Scope: { DEFAULT: 0, TRANSIENT: 1, REQUEST: 2 },
   /** @type {(key: unknown, value: unknown) => (target: object, property?: string, descriptor?: PropertyDescriptor) => void} */
