@@ -90,6 +90,7 @@ type tick struct {
 // A timerID tells a program's timers apart. A chain of equal timeouts is one timer.
 type timerID struct {
 	pos   Position
+	site  string // tells the timers of one line apart
 	delay trace.Duration
 }
 
@@ -305,7 +306,7 @@ func (r *reader) log(e *trace.Event, now moment) {
 		r.client(e.Who).lastOutput = e
 	case note.Kind == trace.NoteTimer:
 		delay, _ := time.ParseDuration(note.Subject)
-		t := &tick{now, e.Who, timerID{pos, trace.Duration(delay.Microseconds())}}
+		t := &tick{now, e.Who, timerID{pos, note.Call, trace.Duration(delay.Microseconds())}}
 		r.ticks, r.client(e.Who).tick = append(r.ticks, t), t
 	case note.Assumed():
 		r.assumed = append(r.assumed, assumption{now, e.Who, Assumption{Note{pos, text("note", "note", note)}, note.Kind, note.Subject}})

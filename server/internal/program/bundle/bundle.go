@@ -9,6 +9,7 @@ package bundle
 import (
 	"encoding/json"
 	"fmt"
+	"path"
 	"strings"
 
 	"lockstep/sim/run"
@@ -50,6 +51,18 @@ type Bundle struct {
 	// Coverage asks for runs that report which calls ran. Package coverage defines its content.
 	Coverage json.RawMessage `json:"coverage,omitempty"`
 
+	// Omitted says, by the name under which the runtime is asked for it, why a module that the code
+	// can reach is not in a partial bundle.
+	Omitted map[string]string `json:"omitted,omitempty"`
+
+	// Scripts holds the .lua files that the program may read, by absolute path, where / is the top of
+	// the project. Dir is the entry's folder there, and WorkingDir that of its package.
+	Scripts    map[string]string `json:"scripts,omitempty"`
+	Dir        string            `json:"dir,omitempty"`
+	WorkingDir string            `json:"workingDir,omitempty"`
+
+	provided map[int]string // by index: the specifier under which a driver replaces a file
+
 	// Outline asks for a run that describes the program instead of running it.
 	Outline bool `json:"outline,omitempty"`
 }
@@ -66,6 +79,7 @@ type File struct {
 
 	Module bool `json:"module,omitempty"` // Node.js would load it as an ES module
 	Pure   bool `json:"pure,omitempty"`   // its package declares that it has no side effects
+	JSX    bool `json:"jsx,omitempty"`    // it is a .jsx or .tsx file
 
 	// These map specifiers to indexes in Files. A package may resolve differently for
 	// each. Other specifiers are left to the runtime.
@@ -73,6 +87,7 @@ type File struct {
 	Requires map[string]int `json:"requires,omitempty"`
 
 	Injections []Injection `json:"injections,omitempty"`
+	SetUp      []string    `json:"setUp,omitempty"` // top-level names that may create or connect its Redis client
 
 	// Aliases maps a specifier to NAME@MAJOR, if the file's package has another version than the entry's.
 	Aliases map[string]string `json:"aliases,omitempty"`
@@ -136,11 +151,11 @@ func (b *Bundle) encode() string {
 	return run.JoinBundle(b.Files[0].Source, text.String())
 }
 
-// UserSource returns the text of all files that are not a library's.
+// UserSource returns the text of all files that are neither a library's nor Lua.
 func (b *Bundle) UserSource() string {
 	var sources []string
 	for i := range b.Files {
-		if f := &b.Files[i]; !f.Library() {
+		if f := &b.Files[i]; !f.Library() && path.Ext(f.Name) != scriptExtension {
 			sources = append(sources, f.Source)
 		}
 	}

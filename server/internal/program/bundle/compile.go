@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"encoding/json"
 	"fmt"
+	"path"
 	"regexp"
 	"slices"
 	"strconv"
@@ -11,6 +12,7 @@ import (
 
 	"github.com/evanw/esbuild/pkg/api"
 
+	"lockstep/server/internal/program/jsscan"
 	"lockstep/sim/run"
 )
 
@@ -62,7 +64,7 @@ func (b *Bundle) compile(config string) (code, sourceMap []byte, errs []api.Mess
 		return b.transform(config)
 	}
 	// CommonJS output keeps the entry in sloppy mode, but cannot have a top-level await.
-	if entry := &b.Files[0]; !entry.Module && !moduleSyntax.MatchString(entry.Source) {
+	if entry := &b.Files[0]; !entry.Module && !hasModuleSyntax(jsscan.Tokens(entry.Source)) {
 		if code, sourceMap, errs = b.build(config, api.FormatCommonJS); len(errs) == 0 {
 			return code, sourceMap, nil
 		}
@@ -73,25 +75,40 @@ func (b *Bundle) compile(config string) (code, sourceMap []byte, errs []api.Mess
 // transform compiles a single file. Unlike bundling, it leaves top-level declarations as they are.
 func (b *Bundle) transform(config string) (code, sourceMap []byte, errs []api.Message) {
 	entry := &b.Files[0]
-	result := api.Transform(withoutDirectives(entry.Source), api.TransformOptions{
-		Sourcefile: namespace + ":0", Loader: loaderFor(entry.Name, entry.Source, false), TsconfigRaw: config,
+	source := withoutDirectives(entry.Source)
+	if call, _ := entry.registration(); !b.Outline {
+		source = call + source
+	}
+	result := api.Transform(source, api.TransformOptions{
+		Sourcefile: namespace + ":0", Loader: entry.loader(), TsconfigRaw: config,
 		Supported: lowered, KeepNames: true, Banner: banner,
 		Sourcemap: api.SourceMapExternal, SourcesContent: api.SourcesContentExclude,
 	})
 	return result.Code, result.Map, result.Errors
 }
 
-var moduleSyntax = regexp.MustCompile(`(?m)^\s*(import\s*[\w{*'"]|export\s)|\bimport\.meta\b`)
+func hasModuleSyntax(t jsscan.List) bool {
+	depth := 0
+	for i, token := range t {
+		depth += token.Nesting()
+		if !t.IsMember(i) && (t.Match(i, "import", ".") || depth == 0 && (token.Text == "export" || token.Text == "import" && !t.Match(i+1, "("))) {
+			return true
+		}
+	}
+	return false
+}
 
 func (b *Bundle) build(config string, format api.Format) (code, sourceMap []byte, errs []api.Message) {
 	resolve := func(args api.OnResolveArgs) (api.OnResolveResult, error) {
-		target, found := 0, true
+		target, found, importer := 0, true, &b.Files[fileIndex(args.Importer)]
 		if args.Kind != api.ResolveEntryPoint {
-			importer := &b.Files[fileIndex(args.Importer)]
 			target, found = (*importer.table(args.Kind))[args.Path]
 		}
 		if !found {
-			return api.OnResolveResult{Path: cmp.Or(b.Files[fileIndex(args.Importer)].Aliases[args.Path], args.Path), External: true}, nil
+			return b.external(importer, args.Path), nil
+		}
+		if specifier := b.provided[target]; specifier != "" {
+			return api.OnResolveResult{Path: specifier, External: true}, nil
 		}
 		result := api.OnResolveResult{Path: strconv.Itoa(target), Namespace: namespace}
 		if b.Files[target].Module {
@@ -105,20 +122,29 @@ func (b *Bundle) build(config string, format api.Format) (code, sourceMap []byte
 	load := func(args api.OnLoadArgs) (api.OnLoadResult, error) {
 		index := fileIndex(args.Path)
 		f := &b.Files[index]
-		source, loader := f.Source, loaderFor(f.Name, f.Source, f.Library())
-		if loader != api.LoaderJSON {
-			source = f.identity(index == 0) + withoutGlobs(withoutDirectives(source))
+		source, loader := f.Source, f.loader()
+		if loader != api.LoaderJSON && loader != api.LoaderText {
+			call, imports := f.registration()
+			if source = b.identity(index) + withoutGlobs(withoutDirectives(source)); call != "" && index == 0 {
+				source = call + source + "\n;" + imports // the driver is at the end
+			} else if call != "" {
+				source += "\n" + call + imports
+			}
 		}
 		if index == 0 && format == api.FormatESModule {
 			source += "\nexport {}" // otherwise esbuild gives the entry a module object that is not require.main
 		}
 		return api.OnLoadResult{Contents: &source, Loader: loader}, nil
 	}
+	defines := map[string]string{"require.main": "__main", "import.meta": "__meta"}
+	if b.Dir != "" {
+		defines["__dirname"], defines["__filename"] = "__meta.dirname", "__meta.filename"
+	}
 	result := api.Build(api.BuildOptions{
 		EntryPoints: []string{"entry"}, Bundle: true, Outfile: "out.js", Platform: api.PlatformNode, Format: format,
 		TsconfigRaw: config, Supported: lowered, KeepNames: true, Banner: map[string]string{"js": banner},
 		Sourcemap: api.SourceMapExternal, SourcesContent: api.SourcesContentExclude,
-		Define: map[string]string{"require.main": "__main", "import.meta": "__meta"},
+		Define: defines,
 		Plugins: []api.Plugin{{Name: namespace, Setup: func(build api.PluginBuild) {
 			build.OnResolve(api.OnResolveOptions{Filter: ".*"}, resolve)
 			build.OnLoad(api.OnLoadOptions{Filter: ".*"}, load)
@@ -134,6 +160,17 @@ func (b *Bundle) build(config string, format api.Format) (code, sourceMap []byte
 	return code, sourceMap, result.Errors
 }
 
+// external leaves an import to the runtime.
+func (b *Bundle) external(importer *File, specifier string) api.OnResolveResult {
+	result := api.OnResolveResult{Path: cmp.Or(importer.Aliases[specifier], specifier), External: true}
+	if b.Partial && IsPath(specifier) {
+		if result.Path = importer.externalName(specifier); b.Omitted[result.Path] == "" {
+			result.SideEffects = api.SideEffectsFalse
+		}
+	}
+	return result
+}
+
 func (f *File) table(kind api.ResolveKind) *map[string]int {
 	if kind == api.ResolveJSRequireCall || kind == api.ResolveJSRequireResolve {
 		return &f.Requires
@@ -141,39 +178,54 @@ func (f *File) table(kind api.ResolveKind) *map[string]int {
 	return &f.Imports
 }
 
-var (
-	requireMain = regexp.MustCompile(`\brequire\s*\.\s*main\b`)
-	importMeta  = regexp.MustCompile(`\bimport\s*\.\s*meta\b`)
-)
-
-// identity returns declarations of the file's own require.main and import.meta, so that only
+// identity returns declarations of a file's own require.main and import.meta, so that only
 // the entry file sees itself as the main module. They contain no line break, so line numbers
 // stay the same.
-func (f *File) identity(entry bool) (declarations string) {
-	if requireMain.MatchString(f.Source) {
-		if declarations = "var __main = {};"; entry {
+func (b *Bundle) identity(index int) (declarations string) {
+	tokens := jsscan.Tokens(b.Files[index].Source)
+	if tokens.Contains("require", ".", "main") {
+		if declarations = "var __main = {};"; index == 0 {
 			declarations = "var __main = globalThis.module;"
 		}
 	}
-	if importMeta.MatchString(f.Source) {
-		filename := "/" + strings.TrimPrefix(f.Name, "./")
-		meta, _ := json.Marshal(map[string]any{"url": "file://" + filename, "filename": filename, "main": entry}) // cannot fail
+	if tokens.Contains("import", ".", "meta") || b.Dir != "" && (tokens.Contains("__dirname") || tokens.Contains("__filename")) {
+		file := b.PathOf(b.Files[index].Name)
+		meta, _ := json.Marshal(map[string]any{"url": "file://" + file, "filename": file, "dirname": path.Dir(file), "main": index == 0}) // cannot fail
 		declarations += "var __meta = " + string(meta) + ";"
 	}
 	return declarations
 }
 
-// An inline source map would move positions into files that the run does not hold.
-var sourceMapComments = strings.NewReplacer("# sourceMappingURL=", "# sourceMappingUrl=", "@ sourceMappingURL=", "@ sourceMappingUrl=")
-
-func withoutDirectives(source string) string { return sourceMapComments.Replace(Normalize(source)) }
-
-var computedPath = regexp.MustCompile(`\b((?:require|import)\(\s*)("\.\.?/[^"\n]*"\s*\+|'\.\.?/[^'\n]*'\s*\+|\x60\.\.?/[^\x60\n]*\$\{)`)
+// withoutDirectives disables source map comments. An inline source map would move positions into
+// files that the run does not hold.
+func withoutDirectives(source string) string {
+	const directive = "sourceMappingURL="
+	if source = Normalize(source); !strings.Contains(source, directive) {
+		return source
+	}
+	text, code := []byte(source), jsscan.WithoutComments(source)
+	for at := range text {
+		if code[at] == ' ' && strings.HasPrefix(source[at:], directive) {
+			text[at] = '_'
+		}
+	}
+	return string(text)
+}
 
 // withoutGlobs leaves require("./dir/" + name) to the runtime. esbuild would take it for a
 // pattern, and fail even if the call is never reached.
 func withoutGlobs(source string) string {
-	return computedPath.ReplaceAllString(source, "${1}String() + $2")
+	var out strings.Builder
+	t, copied := jsscan.Tokens(source), 0
+	for i, token := range t {
+		_, whole := token.Literal()
+		computed := whole && t.Match(i+1, "+") || !whole && token.Kind == jsscan.Template
+		if computed && t.Match(i-1, "(") && isSpecifier(t, i) && strings.HasPrefix(token.Text[1:], ".") {
+			out.WriteString(source[copied:token.Offset] + "String() + ")
+			copied = token.Offset
+		}
+	}
+	return out.String() + source[copied:]
 }
 
 // Normalize removes a byte order mark, and turns a #! line into a comment.

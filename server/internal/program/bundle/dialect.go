@@ -3,42 +3,58 @@ package bundle
 import (
 	"fmt"
 	"path"
-	"regexp"
+	"slices"
 	"strings"
 
 	"github.com/evanw/esbuild/pkg/api"
+
+	"lockstep/server/internal/program/jsscan"
 )
 
-// typeArguments matches a call such as get<string>(key), which is also a valid pair of
-// comparisons in JavaScript.
-var typeArguments = regexp.MustCompile(`\w<[A-Za-z_][\w.\[\], |<>]*>\(`)
+// HasTypeArguments reports whether source must be read as TypeScript even if it parses as
+// JavaScript. A call such as get<string>(key) is also a valid pair of comparisons.
+func HasTypeArguments(source string) bool {
+	return strings.Contains(source, ">(") && hasTypeArguments(jsscan.Tokens(source))
+}
 
-// HasTypeArguments reports whether source must be read as TypeScript even if it parses as JavaScript.
-func HasTypeArguments(source string) bool { return typeArguments.MatchString(source) }
-
-var decoratorUse = regexp.MustCompile(`(?m)(^|[(,{};]|\bexport)\s*@[A-Za-z_$]`)
-
-func isTypeScriptFile(name string) bool {
-	switch strings.ToLower(path.Ext(name)) {
-	case ".ts", ".mts", ".cts":
-		return true
+func hasTypeArguments(t jsscan.List) bool {
+	open := -1
+	for i, token := range t {
+		switch {
+		case token.Text == "<" && t.At(i-1).Kind == jsscan.Name && t[i-1].End() == token.Offset:
+			open = i
+		case token.Text == ">" && open >= 0 && t.Match(i+1, "(") && t[i+1].Offset == token.End():
+			return true
+		case token.Kind != jsscan.Name && token.Kind != jsscan.String && !strings.Contains(".[],|<>", token.Text):
+			open = -1
+		}
 	}
 	return false
 }
 
-// loaderFor chooses a language. Users paste TypeScript anywhere, so their files are
-// JavaScript only if they parse as that.
-func loaderFor(name, source string, library bool) api.Loader {
-	switch {
-	case strings.EqualFold(path.Ext(name), ".json"):
+func hasDecorators(t jsscan.List) bool { return t.Contains("@") }
+
+func isTypeScriptFile(name string) bool {
+	return slices.Contains([]string{".ts", ".mts", ".cts", ".tsx"}, strings.ToLower(path.Ext(name)))
+}
+
+// loader chooses a language. Users paste TypeScript anywhere, so their files are JavaScript only if
+// they parse as that.
+func (f *File) loader() api.Loader {
+	switch extension := strings.ToLower(path.Ext(f.Name)); {
+	case extension == ".json":
 		return api.LoaderJSON
-	case isTypeScriptFile(name):
+	case extension == scriptExtension:
+		return api.LoaderText
+	case f.JSX:
+		return api.LoaderTSX
+	case isTypeScriptFile(f.Name):
 		return api.LoaderTS
-	case library:
+	case f.Library():
 		return api.LoaderJS
 	}
 	// Only TypeScript has legacy decorators.
-	if !HasTypeArguments(source) && !decoratorUse.MatchString(source) && isJavaScript(source) {
+	if tokens := jsscan.Tokens(f.Source); !hasTypeArguments(tokens) && !hasDecorators(tokens) && isJavaScript(f.Source) {
 		return api.LoaderJS
 	}
 	return api.LoaderTS
@@ -48,26 +64,44 @@ func isJavaScript(source string) bool {
 	return len(api.Transform(source, api.TransformOptions{Loader: api.LoaderJS}).Errors) == 0
 }
 
+// The types and packages that belong to legacy decorators.
 var (
-	standardSigns = regexp.MustCompile(`\b(Class\w*)?DecoratorContext\b|\.addInitializer\(`)
-	legacySigns   = regexp.MustCompile(`\b(Typed)?PropertyDescriptor\b|\b(Class|Method|Property|Parameter)Decorator\b|` +
-		`['"]@nestjs/|reflect-metadata|\bReflect\.\w+Metadata\b`)
-	thirdParameter = regexp.MustCompile(`\(\s*\w+[^(),]*,\s*\w+[^(),]*,\s*(\w+)[^(),]*,?\s*\)\s*(?::[^(){}=]+)?(?:=>|\{)`)
+	legacyNames    = strings.Fields("PropertyDescriptor TypedPropertyDescriptor ClassDecorator MethodDecorator PropertyDecorator ParameterDecorator")
+	legacyPackages = strings.Fields("@nestjs/ reflect-metadata typedi tsyringe typeorm inversify @midwayjs/")
 )
 
 // usesLegacyDecorators infers TypeScript's experimentalDecorators from the source. A legacy
 // method decorator takes (target, key, descriptor); a standard one takes (method, context).
-func usesLegacyDecorators(source string) bool {
-	if !decoratorUse.MatchString(source) || standardSigns.MatchString(source) {
+func usesLegacyDecorators(source string) (legacy bool) {
+	if !strings.Contains(source, "@") {
 		return false
 	}
-	for _, match := range thirdParameter.FindAllStringSubmatch(source, -1) {
-		name := match[1]
-		if strings.Contains(source, name+".value") || strings.Contains(source, name+"!.value") || strings.Contains(source, "..."+name+",") {
-			return true
+	t := jsscan.Tokens(source)
+	if !hasDecorators(t) {
+		return false
+	}
+	descriptors := make(map[string]bool) // the names that are used as a property descriptor is
+	for i, token := range t {
+		if t.Match(i+1, ".", "value") || t.Match(i+1, "!", ".", "value") || t.Match(i-1, "...") && t.Match(i+1, ",") {
+			descriptors[token.Text] = true
 		}
 	}
-	return legacySigns.MatchString(source)
+	for i, token := range t {
+		text, isLiteral := token.Literal()
+		switch {
+		case token.Kind == jsscan.Name && strings.HasSuffix(token.Text, "DecoratorContext"), t.Match(i, ".", "addInitializer", "("):
+			return false
+		case slices.Contains(legacyNames, token.Text), t.Match(i, "Reflect", ".") && strings.HasSuffix(t.At(i+2).Text, "Metadata"):
+			legacy = true
+		case isLiteral && isSpecifier(t, i):
+			legacy = legacy || slices.ContainsFunc(legacyPackages, func(name string) bool { return strings.HasPrefix(text, name) })
+		case token.Text == "(" && !legacy:
+			end := t.Closing(i)
+			parameters := splitList(t[i+1 : end])
+			legacy = len(parameters) == 3 && descriptors[parameters[2][0].Text] && slices.Contains([]string{"=>", "{", ":"}, t.At(end+1).Text)
+		}
+	}
+	return legacy
 }
 
 func tsconfig(legacyDecorators, defineFields bool) string {

@@ -2,17 +2,14 @@ package bundle
 
 import (
 	"fmt"
-	"regexp"
-	"strings"
 
+	"lockstep/server/internal/program/jsscan"
 	"lockstep/sim/run"
 )
 
 // maxNesting bounds the depth of brackets. The parsers are recursive, and take quadratic
 // time for some nested expressions.
 const maxNesting = 200
-
-var commentOrString = regexp.MustCompile(`(?s)\\.|/\*.*?\*/|//[^\n]*|"(?:[^"\\\n]|\\.)*"|'(?:[^'\\\n]|\\.)*'`)
 
 // CheckNesting refuses a file of the user's whose brackets are nested too deeply.
 func (b *Bundle) CheckNesting() error {
@@ -30,8 +27,7 @@ func checkNesting(name, source string) error {
 	if tooDeepAt(source) == 0 {
 		return nil
 	}
-	code := commentOrString.ReplaceAllStringFunc(source, func(text string) string { return strings.Repeat("\n", strings.Count(text, "\n")) })
-	if line := tooDeepAt(code); line > 0 {
+	if line := tooDeepAt(jsscan.CodeOnly(source)); line > 0 {
 		return &run.ProgramError{Kind: run.ProgramSyntax, File: name, Line: line, Message: fmt.Sprintf("brackets are nested more than %d deep", maxNesting)}
 	}
 	return nil

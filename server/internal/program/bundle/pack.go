@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"fmt"
 	"maps"
+	"os"
 	"path/filepath"
 	"slices"
 	"strconv"
@@ -11,7 +12,9 @@ import (
 
 	"github.com/evanw/esbuild/pkg/api"
 
+	"lockstep/server/internal/program/jsscan"
 	"lockstep/server/internal/program/manifest"
+	"lockstep/server/internal/program/resolver"
 	"lockstep/sim/run"
 	"lockstep/sim/trace"
 )
@@ -23,26 +26,39 @@ import (
 //
 // The error is a [*run.ProgramError], or else it is about reading the entry.
 func Pack(entry string, builtin func(specifier string) bool) (string, error) {
-	source, err := readSource(entry)
+	entry, err := filepath.Abs(entry)
 	if err != nil {
 		return "", err
 	}
-	if entry, err = filepath.Abs(entry); err != nil {
+	if _, err := os.Stat(entry); err != nil { // its error names the whole path
 		return "", err
 	}
 	if entry, err = filepath.EvalSymlinks(entry); err != nil {
 		return "", err
 	}
-	p := &packer{builtin: builtin, root: filepath.Dir(entry), indexes: map[string]int{entry: 0}, paths: []string{entry}}
-	p.Files = []File{{Name: trace.ProgramFile, Source: source, Module: isModule(entry)}}
-	p.addDeclaredClients()
-	if err := p.addImports(); err != nil {
+	p := &packer{builtin: builtin, root: filepath.Dir(entry), project: resolver.New()}
+	file, err := p.readFile(entry)
+	if err != nil {
 		return "", err
 	}
+	// esbuild's resolver is only available to a plugin, and only while its build context exists.
+	ctx, failure := api.Context(api.BuildOptions{
+		Bundle: true, Platform: api.PlatformNode, AbsWorkingDir: p.root,
+		Conditions: []string{}, // Node.js does not know esbuild's default, "module"
+		Plugins:    []api.Plugin{{Name: namespace, Setup: func(build api.PluginBuild) { p.resolveInstalled = build.Resolve }}},
+	})
+	if failure != nil {
+		return "", failure
+	}
+	defer ctx.Dispose()
+	if err := p.addFiles(entry, file); err != nil {
+		return "", err
+	}
+	p.addScripts()
 	p.forgetUsualClients()
 	if user := p.UserSource(); strings.Contains(user, "class") && slices.ContainsFunc(p.paths, isTypeScriptFile) {
-		p.LegacyDecorators, p.DefineFields = compilerOptions(entry)
-		p.LegacyDecorators = p.LegacyDecorators && decoratorUse.MatchString(user) && !usesLegacyDecorators(user)
+		config := p.project.Config(p.root)
+		p.LegacyDecorators, p.DefineFields = config.LegacyDecorators() && hasDecorators(jsscan.Tokens(user)) && !usesLegacyDecorators(user), config.DefineFields()
 	}
 	program := p.Program()
 	if len(program) > run.MaxBundle {
@@ -54,35 +70,49 @@ func Pack(entry string, builtin func(specifier string) bool) (string, error) {
 // packer collects files in a fixed order, so that equal projects give equal runs.
 type packer struct {
 	Bundle
-	builtin func(string) bool
-	root    string         // the entry's folder
-	paths   []string       // on disk, parallel to Files
-	indexes map[string]int // by path
-	size    int
+	builtin     func(string) bool
+	root        string         // the entry's folder
+	paths       []string       // on disk, parallel to Files
+	indexes     map[string]int // by path
+	size, limit int            // in bytes
 
-	manifests *manifest.Reader
+	manifests        *manifest.Reader
+	project          *resolver.Resolver
+	resolveInstalled func(specifier string, options api.ResolveOptions) api.ResolveResult
 }
 
-func (p *packer) addImports() error {
-	// The resolver is only available to a plugin, and only while its build context exists.
-	var resolve resolver
-	ctx, failure := api.Context(api.BuildOptions{
-		Bundle: true, Platform: api.PlatformNode, AbsWorkingDir: p.root,
-		Conditions: []string{}, // Node.js does not know esbuild's default, "module"
-		Plugins:    []api.Plugin{{Name: namespace, Setup: func(build api.PluginBuild) { resolve = build.Resolve }}},
-	})
-	if failure != nil {
-		return failure
+// addFiles adds the entry and its imports. A program that uses the lockstep module was written to be
+// run, and gets all of them. Any other file is a part of an application, and gets those it can reach.
+func (p *packer) addFiles(entry string, file File) error {
+	file.Name = trace.ProgramFile
+	restart := func() {
+		p.Bundle, p.paths, p.indexes, p.size = Bundle{Files: []File{file}}, []string{entry}, map[string]int{entry: 0}, len(file.Source)
+		p.addDeclaredClients()
 	}
-	defer ctx.Dispose()
-	for i := 0; i < len(p.Files); i++ {
+	if restart(); !MentionsLockstep(file.Source) {
+		if err := p.addReachable(); err != nil {
+			return err
+		}
+		if !slices.ContainsFunc(p.Files, func(f File) bool { return !f.Library() && MentionsLockstep(f.Source) }) {
+			p.Partial = len(p.Files) > 1 || p.Omitted != nil || slices.ContainsFunc(p.Files[0].Injections, func(in Injection) bool { return in.Real })
+			return nil
+		}
+		restart()
+	}
+	p.limit = run.MaxBundle
+	return p.addImports(0)
+}
+
+// addImports adds everything that the files from an index on import.
+func (p *packer) addImports(first int) error {
+	for i := first; i < len(p.Files); i++ {
 		if f := &p.Files[i]; !f.Library() {
 			if err := checkNesting(f.Name, f.Source); err != nil {
 				return err
 			}
 		}
 		for _, r := range requests(&p.Files[i]) {
-			if err := p.addImport(resolve, i, r); err != nil {
+			if err := p.addImport(i, r); err != nil {
 				return err
 			}
 		}
@@ -90,7 +120,46 @@ func (p *packer) addImports() error {
 	return nil
 }
 
-type resolver func(specifier string, options api.ResolveOptions) api.ResolveResult
+// resolution is the file behind an import.
+type resolution struct {
+	Path    string // "" unless it is a file that a program can import
+	missing bool   // there is no such file at all
+	pure    bool
+}
+
+// resolve finds the file that another imports: as Node.js and TypeScript would in an installed
+// project, or else in the sources of the checkout.
+func (p *packer) resolve(importer string, r request) (found resolution) {
+	dir, condition := filepath.Dir(importer), "import"
+	if r.kind == api.ResolveJSRequireCall {
+		condition = "require"
+	}
+	specifier := strings.TrimSuffix(r.specifier, "?raw")
+	inSources := func() string {
+		if isInstalled(importer) {
+			return ""
+		}
+		return p.project.Resolve(dir, specifier, condition)
+	}
+	if IsPath(specifier) {
+		found.Path = inSources() // far quicker, which matters for an index of thousands of files
+	}
+	if found.Path == "" {
+		if result := p.resolveInstalled(specifier, api.ResolveOptions{Importer: importer, ResolveDir: dir, Kind: r.kind}); result.External {
+			return found
+		} else if len(result.Errors) == 0 {
+			found.Path, found.pure = result.Path, !result.SideEffects
+		} else if found.Path = inSources(); found.Path == "" {
+			return resolution{missing: true}
+		}
+	}
+	switch extension := strings.ToLower(filepath.Ext(found.Path)); {
+	case extension == scriptExtension && resolver.Contains(p.project.Root(p.root), found.Path, scriptExtension):
+	case specifier != r.specifier || !isCode(found.Path) && extension != ".json":
+		found.Path = ""
+	}
+	return found
+}
 
 // request is an import or require of a literal specifier.
 type request struct {
@@ -103,7 +172,7 @@ type request struct {
 func requests(f *File) []request {
 	found := make(map[request]bool)
 	api.Build(api.BuildOptions{
-		Stdin:  &api.StdinOptions{Contents: withoutGlobs(f.Source), Loader: loaderFor(f.Name, f.Source, f.Library())},
+		Stdin:  &api.StdinOptions{Contents: withoutGlobs(f.Source), Loader: f.loader()},
 		Bundle: true, Platform: api.PlatformNode, Format: api.FormatESModule, TsconfigRaw: tsconfig(true, false),
 		Plugins: []api.Plugin{{Name: namespace, Setup: func(build api.PluginBuild) {
 			// esbuild resolves the imports of one file in turn.
@@ -118,51 +187,69 @@ func requests(f *File) []request {
 	})
 }
 
-var sourceExtensions = []string{".js", ".mjs", ".cjs", ".ts", ".mts", ".cts", ".json"}
-
-func (p *packer) addImport(resolve resolver, importer int, r request) error {
+func (p *packer) addImport(importer int, r request) error {
 	if p.addClientImport(importer, r.specifier) || p.builtin(r.specifier) {
 		return nil
 	}
-	found := resolve(r.specifier, api.ResolveOptions{Importer: p.paths[importer], ResolveDir: filepath.Dir(p.paths[importer]), Kind: r.kind})
-	// A driver may stand in for a file that the entry imports.
-	drivable := importer == 0 && !MentionsLockstep(p.Files[0].Source)
-	if f := &p.Files[importer]; len(found.Errors) > 0 && !drivable && !f.Library() && r.kind == api.ResolveJSImportStatement && IsPath(r.specifier) {
-		return f.importError(r.specifier, fmt.Sprintf("cannot find the file %q", r.specifier))
+	found := p.resolve(p.paths[importer], r)
+	if f := &p.Files[importer]; found.missing && !f.Library() {
+		if r.kind == importKind && IsPath(r.specifier) {
+			return f.importError(r.specifier, fmt.Sprintf("cannot find the file %q", r.specifier))
+		}
+		if !slices.Contains(p.BrokenAliases, r.specifier) && p.project.IsAlias(filepath.Dir(p.paths[importer]), r.specifier) {
+			p.BrokenAliases = append(p.BrokenAliases, r.specifier)
+		}
 	}
-	if len(found.Errors) > 0 && !p.Files[importer].Library() && !slices.Contains(p.BrokenAliases, r.specifier) && isAlias(p.paths[importer], r.specifier) {
-		p.BrokenAliases = append(p.BrokenAliases, r.specifier)
-	}
-	if len(found.Errors) > 0 || found.External || !slices.Contains(sourceExtensions, strings.ToLower(filepath.Ext(found.Path))) {
+	if found.Path == "" {
 		return nil // the import fails only when it is used
 	}
 	target, known := p.indexes[found.Path]
 	if !known {
-		source, err := readSource(found.Path)
+		f, err := p.readFile(found.Path)
 		if err != nil {
 			return p.Files[importer].importError(r.specifier, fmt.Sprintf("cannot import %q: %s", r.specifier, readProblem(err)))
 		}
-		f := File{Name: p.nameOf(found.Path), Source: source, Module: isModule(found.Path), Pure: !found.SideEffects}
-		if f.Library() {
-			f.minify()
-		}
-		target = len(p.Files)
-		p.Files, p.paths, p.indexes[found.Path] = append(p.Files, f), append(p.paths, found.Path), target
-		if p.size += len(f.Source); p.size > run.MaxBundle || len(p.Files) > maxFiles {
+		f.Pure = found.pure
+		if target = p.add(found.Path, f); p.size > p.limit || len(p.Files) >= maxFiles {
 			return p.tooLarge()
 		}
 	}
-	table := p.Files[importer].table(r.kind)
-	if *table == nil {
-		*table = make(map[string]int)
-	}
-	(*table)[r.specifier] = target
+	p.link(importer, r, target)
 	return nil
 }
 
-// MentionsLockstep reports whether source may import the lockstep module.
+// add appends a file from [packer.readFile] to the bundle, and returns its index.
+func (p *packer) add(path string, f File) int {
+	if f.Name = p.nameOf(path); f.Library() {
+		f.minify()
+	}
+	p.indexes[path], p.size = len(p.Files), p.size+len(f.Source)
+	p.Files, p.paths = append(p.Files, f), append(p.paths, path)
+	return len(p.Files) - 1
+}
+
+func (p *packer) link(importer int, r request, target int) {
+	table := p.Files[importer].table(r.kind)
+	*table = with(*table, r.specifier, target)
+}
+
+// MentionsLockstep reports whether source imports the lockstep module.
 func MentionsLockstep(source string) bool {
-	return strings.Contains(source, `"lockstep"`) || strings.Contains(source, "'lockstep'") || strings.Contains(source, "`lockstep`")
+	if !strings.Contains(source, "lockstep") {
+		return false
+	}
+	tokens := jsscan.Tokens(source)
+	for i, token := range tokens {
+		if text, _ := token.Literal(); text == "lockstep" && isSpecifier(tokens, i) {
+			return true
+		}
+	}
+	return false
+}
+
+// isSpecifier reports whether the literal at i names a module to load.
+func isSpecifier(t jsscan.List, i int) bool {
+	return t.Match(i-1, "from") || t.Match(i-1, "import") || t.Match(i-2, "import", "(") || t.Match(i-1, "(") && strings.Contains(t.At(i-2).Text, "require")
 }
 
 // IsPath reports whether a specifier names a file rather than a package.
@@ -180,7 +267,7 @@ func (f *File) importError(specifier, message string) error {
 
 // minify drops a library's comments and spacing. Its lines are never cited.
 func (f *File) minify() {
-	if loaderFor(f.Name, f.Source, true) != api.LoaderJS {
+	if f.loader() != api.LoaderJS {
 		return
 	}
 	if result := api.Transform(f.Source, api.TransformOptions{MinifyWhitespace: true}); len(result.Errors) == 0 {
@@ -223,10 +310,4 @@ func (p *packer) tooLarge() error {
 }
 
 // PackageName returns the package of a specifier, such as @scope/name for @scope/name/file.js.
-func PackageName(specifier string) string {
-	parts := strings.Split(specifier, "/")
-	if len(parts) > 1 && strings.HasPrefix(specifier, "@") {
-		return parts[0] + "/" + parts[1]
-	}
-	return parts[0]
-}
+func PackageName(specifier string) string { return resolver.PackageName(specifier) }

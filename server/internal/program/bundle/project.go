@@ -1,17 +1,16 @@
 package bundle
 
 import (
-	"encoding/json"
 	"errors"
 	"fmt"
 	"io"
 	"io/fs"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 	"unicode/utf8"
 
-	"github.com/evanw/esbuild/pkg/api"
 	"golang.org/x/text/encoding/unicode"
 	"golang.org/x/text/transform"
 
@@ -51,44 +50,27 @@ func readProblem(err error) string {
 	return err.Error()
 }
 
-// nearest returns the path of the closest file of that name beside or above file, or "".
-func nearest(file, name string) string {
-	for dir := filepath.Dir(file); dir != file; file, dir = dir, filepath.Dir(dir) {
-		if _, err := os.Stat(filepath.Join(dir, name)); err == nil {
-			return filepath.Join(dir, name)
-		}
-	}
-	return ""
+var codeExtensions = []string{".js", ".mjs", ".cjs", ".jsx", ".ts", ".mts", ".cts", ".tsx"}
+
+// isCode reports whether a file holds JavaScript or TypeScript.
+func isCode(file string) bool {
+	return slices.Contains(codeExtensions, strings.ToLower(filepath.Ext(file)))
 }
 
-// isModule reports whether its extension or package.json makes a file an ES module.
-func isModule(file string) bool {
+// isInstalled reports whether a file on disk belongs to an installed package.
+func isInstalled(file string) bool { return strings.Contains(filepath.ToSlash(file), "/node_modules/") }
+
+// readFile returns a file on disk as a module, which has only its base name so far.
+func (p *packer) readFile(file string) (File, error) {
+	source, err := readSource(file)
+	f := File{Name: filepath.Base(file), Source: source}
 	switch strings.ToLower(filepath.Ext(file)) {
 	case ".mjs", ".mts":
-		return true
+		f.Module = true
 	case ".js", ".ts":
-		var manifest struct{ Type string }
-		text, err := readSource(nearest(file, "package.json"))
-		return err == nil && json.Unmarshal([]byte(text), &manifest) == nil && manifest.Type == "module"
+		f.Module = p.project.HasModules(filepath.Dir(file))
+	case ".jsx", ".tsx":
+		f.JSX = true
 	}
-	return false
-}
-
-// compilerOptions returns the settings of the project's tsconfig.json that change how a
-// class runs. esbuild follows comments, extends and target, but does not expose the
-// result, so this compiles a sample and inspects that.
-func compilerOptions(entry string) (legacyDecorators, defineFields bool) {
-	config := nearest(entry, "tsconfig.json")
-	if config == "" {
-		return false, false
-	}
-	result := api.Build(api.BuildOptions{
-		Tsconfig: config,
-		Stdin:    &api.StdinOptions{Loader: api.LoaderTS, Contents: "class A { sampleField }; class B { @decorator method() {} }"},
-	})
-	if len(result.OutputFiles) == 0 {
-		return false, false
-	}
-	code := string(result.OutputFiles[0].Contents)
-	return strings.Contains(code, "__decorateClass"), strings.Contains(code, "sampleField")
+	return f, err
 }

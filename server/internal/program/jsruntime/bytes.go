@@ -25,6 +25,7 @@ func (p *process) digest(algorithm string, data []byte) sobek.ArrayBuffer {
 		p.unsupported("the hash " + algorithm + " " + trace.NotSupported)
 		return p.vm.NewArrayBuffer(nil)
 	}
+	p.checkText(string(data), false)
 	h := newHash()
 	h.Write(data)
 	return p.vm.NewArrayBuffer(h.Sum(nil))

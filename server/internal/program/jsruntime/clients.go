@@ -48,7 +48,7 @@ func (c *compiled) versioned(specifier string) string {
 	if specifier == "redlock" {
 		return c.redlock()
 	}
-	return specifier
+	return c.helper(specifier)
 }
 
 // clientNamed implements host.client.

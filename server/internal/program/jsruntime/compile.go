@@ -2,6 +2,7 @@ package jsruntime
 
 import (
 	"errors"
+	"slices"
 	"strings"
 	"sync"
 
@@ -35,6 +36,7 @@ type compiled struct {
 	callsWork bool           // the user's files use work() or enter() from the lockstep module
 
 	missing       []string // the imported modules that Lockstep lacks
+	extraMembers  []string // see [mentionedMembers]
 	brokenAliases []string // see [bundle.Bundle]
 }
 
@@ -114,11 +116,16 @@ func (c *compiled) rewrite(tree *ast.Program, wrapped bool) {
 		}
 	})
 	own := func(at file.Idx) bool { return c.of(tree.File.Position(int(at)-tree.File.Base())) > 0 }
-	c.callsWork = strings.Contains(c.text, "lockstep") && callsWork(tree, own)
-	c.missing = linkImports(tree, own)
-	if len(c.missing) > 0 {
-		guardDecisions(tree, own)
+	c.callsWork = slices.ContainsFunc(c.project.Files, func(f bundle.File) bool { return !f.Library() && bundle.MentionsLockstep(f.Source) }) && callsWork(tree, own)
+	standIns := c.project.UsesStandIns()
+	if standIns {
+		c.guardLoading(tree, wrapped)
 	}
+	c.missing = linkImports(tree, own, standIns)
+	if len(c.missing) > 0 || standIns {
+		guardDecisions(tree, own, func(at file.Idx) bool { return tree.File.Position(int(at)-tree.File.Base()).Filename == generatedFile }, standIns)
+	}
+	c.extraMembers = mentionedMembers(tree.File.Source())
 	if tree.HasTLA {
 		markReady(tree)
 	}
@@ -140,7 +147,8 @@ func compileCommonJS(name, parameters, source string, guarded bool) (*sobek.Prog
 		return nil, err
 	}
 	if guarded {
-		guardDecisions(tree, func(file.Idx) bool { return false })
+		never := func(file.Idx) bool { return false }
+		guardDecisions(tree, never, never, false)
 	}
 	return sobek.CompileAST(tree, false)
 }

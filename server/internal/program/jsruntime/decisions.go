@@ -8,6 +8,7 @@ import (
 	"github.com/grafana/sobek/ast"
 	"github.com/grafana/sobek/file"
 	"github.com/grafana/sobek/token"
+	"github.com/grafana/sobek/unistring"
 
 	"lockstep/server/internal/program/astwalk"
 	"lockstep/server/internal/program/inline/sites"
@@ -18,12 +19,15 @@ import (
 const (
 	decisionMarker        = "<decide>"
 	libraryDecisionMarker = "<decide in library>"
+	defaultMarker         = "<default>" // marks the left side of ?? 5000 if there are stand-ins
 )
 
 // missingValue describes a placeholder that came from a missing module.
 type missingValue struct {
 	module, reason string
 	whole          bool // the placeholder is the module itself, not a member
+
+	decide sobek.Value // for a stand-in: the function that gives its value, or refuses
 }
 
 // isMissing reports whether no embedded file provides a module.
@@ -44,24 +48,33 @@ func specifier(call *ast.CallExpression) string {
 // inspectors are the built-in functions that examine an argument without converting it.
 var inspectors = strings.Fields("Boolean assign entries has hasOwn includes indexOf is isArray isFinite isInteger isNaN keys stringify values")
 
-// guardDecisions marks every value that is tested, compared or enumerated.
-func guardDecisions(tree *ast.Program, own func(file.Idx) bool) {
-	guard := func(operands ...*ast.Expression) {
+// converters turn a value into text, which a stand-in allows, on the way to a decision.
+var converters = []string{"String", "parseInt", "parseFloat"}
+
+// guardDecisions marks every value that is tested, compared or enumerated. standIns says that the
+// program's own code may meet stand-ins. It leaves out the code for which generated returns true.
+func guardDecisions(tree *ast.Program, own, generated func(file.Idx) bool, standIns bool) {
+	guardAs := func(marker unistring.String, operands ...*ast.Expression) {
 		for _, operand := range operands {
 			switch (*operand).(type) {
 			case *ast.Identifier, *ast.DotExpression, *ast.PrivateDotExpression, *ast.BracketExpression, *ast.OptionalChain,
 				*ast.CallExpression, *ast.AwaitExpression, *ast.BinaryExpression, *ast.ConditionalExpression,
 				*ast.AssignExpression, *ast.SequenceExpression:
 				if at := (*operand).Idx0(); own(at) {
-					*operand = markerCall(decisionMarker, at, *operand)
-				} else {
+					*operand = markerCall(marker, at, *operand)
+				} else if !standIns || !generated(at) {
 					*operand = markerCall(libraryDecisionMarker, at, *operand)
 				}
 			}
 		}
 	}
+	guard := func(operands ...*ast.Expression) { guardAs(decisionMarker, operands...) }
 	astwalk.Post(tree.Body, func(node any) {
 		switch n := node.(type) {
+		case *ast.ForOfStatement:
+			if standIns {
+				guard(&n.Source)
+			}
 		case *ast.IfStatement:
 			guard(&n.Test)
 		case *ast.ConditionalExpression:
@@ -102,18 +115,36 @@ func guardDecisions(tree *ast.Program, own func(file.Idx) bool) {
 			case token.IN:
 				guard(&n.Right)
 			case token.LOGICAL_AND, token.LOGICAL_OR, token.COALESCE:
-				if lastName(n.Right) != "__esModule" { // a compiler's test of a module's format
+				if standIns && (n.Operator == token.COALESCE || n.Operator == token.LOGICAL_OR && isDefaultValue(n.Right)) {
+					guardAs(defaultMarker, &n.Left)
+				} else if lastName(n.Right) != "__esModule" { // a compiler's test of a module's format
 					guard(&n.Left)
 				}
 			}
 		case *ast.CallExpression:
-			if slices.Contains(inspectors, lastName(n.Callee)) {
+			inspects := slices.Contains(inspectors, lastName(n.Callee))
+			if name := lastName(n.Callee); standIns {
+				inspects = inspects && name != "stringify" || slices.Contains(converters, name)
+			}
+			if inspects {
 				for i := range n.ArgumentList {
 					guard(&n.ArgumentList[i])
 				}
 			}
 		}
 	})
+}
+
+// isDefaultValue reports whether the right side of || is a value, not another condition.
+func isDefaultValue(expression ast.Expression) bool {
+	switch e := expression.(type) {
+	case *ast.NumberLiteral, *ast.StringLiteral, *ast.TemplateLiteral, *ast.ObjectLiteral, *ast.ArrayLiteral, *ast.NewExpression:
+		return true
+	case *ast.BinaryExpression:
+		return e.Operator == token.MULTIPLY
+	}
+	name := lastName(expression)
+	return name == "undefined" || strings.HasPrefix(strings.ToLower(name), "default")
 }
 
 // lastName returns b for the expressions b and a.b, and otherwise "".
@@ -130,25 +161,32 @@ func lastName(expression ast.Expression) string {
 // guardsEmbedded reports whether an embedded file needs [guardDecisions], because it might
 // get one of the program's missing values as an option of a client or a lock.
 func (c *compiled) guardsEmbedded(file string) bool {
-	return len(c.missing) > 0 && (strings.HasPrefix(file, npmDir) || strings.Contains(file, "redis"))
+	return (len(c.missing) > 0 || c.project.UsesStandIns() && len(c.project.Files) > 1) && (strings.HasPrefix(file, npmDir) || strings.Contains(file, "redis"))
 }
 
 // decide implements [decisionMarker].
 func (p *process) decide(call sobek.FunctionCall) sobek.Value {
-	if object, ok := call.Argument(0).(*sobek.Object); ok {
-		if value, missing := p.placeholders[object]; missing {
+	return p.decideAs("test", call.Argument(0))
+}
+
+// decideAs returns the value on which the program decides. use is as in lib/standin.cjs.
+func (p *process) decideAs(use string, operand sobek.Value) sobek.Value {
+	if object, ok := operand.(*sobek.Object); ok {
+		if value, missing := p.placeholders[object]; missing && value.decide != nil {
+			return must(p.call(value.decide, use))
+		} else if missing {
 			p.unsupported(value.reason)
 		}
 	}
-	return call.Argument(0)
+	return operand
 }
 
 // decideInLibrary implements [libraryDecisionMarker]. Libraries and esbuild's helpers may
 // inspect a module, and test for their own optional dependencies.
 func (p *process) decideInLibrary(call sobek.FunctionCall) sobek.Value {
 	if object, ok := call.Argument(0).(*sobek.Object); ok {
-		if value, missing := p.placeholders[object]; missing && !value.whole && slices.Contains(p.code.missing, value.module) {
-			p.unsupported(value.reason)
+		if value, missing := p.placeholders[object]; missing && !value.whole && (value.decide != nil || slices.Contains(p.code.missing, value.module)) {
+			return p.decideAs("library", object)
 		}
 	}
 	return call.Argument(0)

@@ -4,7 +4,6 @@ import (
 	"errors"
 	"slices"
 
-	"github.com/grafana/sobek"
 	"github.com/grafana/sobek/ast"
 
 	"lockstep/server/internal/program/bundle"
@@ -18,6 +17,7 @@ const driverModule = "lockstep/driver"
 // compileDriven compiles a program that has a driver.
 func compileDriven(files *bundle.Bundle) (*compiled, error) {
 	driven := files.Drive()
+	driven.Provide(driven.Setup)
 	code, err := compileFiles(driven.Bundle, files.WithDriver("").UserSource(), driven)
 	if syntax, ok := errors.AsType[*run.ProgramError](err); ok && syntax.File == files.Files[0].Name && syntax.Line > driven.EntryLines {
 		syntax.File, syntax.Line = bundle.DriverFile, driven.DriverLine(syntax.Line)
@@ -73,9 +73,4 @@ func (p *process) setUpDriver() {
 	p.provide(driverModule, helpers)
 	assign(helpers, member{"provide", p.provide})
 	must(p.call(must(p.vm.RunProgram(p.code.setup))))
-}
-
-// provide registers the exports that the program gets when it imports a specifier.
-func (p *process) provide(specifier string, exports *sobek.Object) {
-	p.views[viewKey{specifier, false}], p.views[viewKey{specifier, true}] = exports, exports
 }

@@ -15,11 +15,12 @@ import (
 type rejection struct {
 	promise *sobek.Promise
 	line    int
+	attempt *attempt
 }
 
 func (p *process) trackRejection(promise *sobek.Promise, operation sobek.PromiseRejectionOperation) {
 	if operation == sobek.PromiseRejectionReject {
-		p.rejections = append(p.rejections, rejection{promise, p.lines.current()})
+		p.rejections = append(p.rejections, rejection{promise, p.lines.current(), p.loading()})
 	} else {
 		p.rejections = slices.DeleteFunc(p.rejections, func(r rejection) bool { return r.promise == promise })
 	}
@@ -60,6 +61,9 @@ func (p *process) uncaught(thrown sobek.Value, line int, rejected bool) {
 	}
 	handled, text := false, "uncaught exception"
 	err := p.try(func() {
+		if handled = p.forgive(p.loading(), thrown); handled {
+			return
+		}
 		var origin int
 		text, origin = p.describe(thrown)
 		line = cmp.Or(origin, line)
@@ -92,6 +96,9 @@ func (p *process) fail(line int, text string) {
 
 // exit implements process.exit.
 func (p *process) exit(code int) {
+	if a := p.loading(); p.forgives(a) {
+		p.unwind(a, "process.exit("+strconv.Itoa(code)+")")
+	}
 	if code != 0 && (code != terminatedStatus || !p.client.Terminated()) {
 		line, text := p.lines.current(), "process.exit("+strconv.Itoa(code)+")"
 		p.noteCause(line, text)

@@ -53,6 +53,7 @@ func (p *process) hostModule() *sobek.Object {
 		{"shards", int(client.Shards())},
 		{"needsCluster", trace.NeedsCluster},
 		{"notSupported", trace.NotSupported},
+		{"notInProgram", trace.NotInProgram},
 		{"resources", p.array(resources)},
 		{"writeAt", milliseconds(jobs[0].WriteAt)},
 		{"takes", milliseconds(jobs[0].Takes)},
@@ -83,6 +84,12 @@ func (p *process) hostModule() *sobek.Object {
 		{"note", p.note},
 		{"createdNodeRedis", func() { p.nodeRedisLine = cmp.Or(p.nodeRedisLine, p.lines.current()) }},
 		{"connectedNodeRedis", func() { p.connected = true }},
+		{"filename", p.code.project.PathOf(trace.ProgramFile)},
+		{"cwd", cmp.Or(p.code.project.WorkingDir, "/")},
+		{"scripts", func() map[string]string { return p.code.project.Scripts }},
+		{"context", func() sobek.Value { return p.lines.ambient.context }},
+		{"setContext", func(context sobek.Value) { p.lines.ambient.context = context }},
+		{"standIns", p.standInHost},
 		{"environment", p.environment},
 		{"impliedVariable", p.impliedVariable},
 		{"readUnset", p.readUnset},
@@ -112,6 +119,7 @@ func (p *process) hostModule() *sobek.Object {
 		{"randomBytes", p.randomBytes},
 		{"parseURL", p.parseURL},
 		{"unsupported", p.unsupported},
+		{"lacks", func(message string) { p.lacks("Error: " + message) }},
 		{"unsupportedGlobal", p.unsupportedGlobal},
 		{"portableMath", p.portableMath},
 	})
@@ -155,7 +163,8 @@ func (p *process) block(ms float64) {
 }
 
 func (p *process) setTimer(callback sobek.Value, ms float64, ref bool) int {
-	t := &timer{due: p.client.Now().Add(duration(ms)), delay: duration(ms), callback: callback, line: p.lines.current(), request: p.lines.request}
+	t := &timer{due: p.client.Now().Add(duration(ms)), delay: duration(ms), callback: callback, timerSite: p.lines.timerSite(), ambient: p.lines.ambient, request: p.lines.request}
+	t.ambient.timer = t.timerSite
 	p.timers.add(t, ref)
 	if ref {
 		p.newTimer = t

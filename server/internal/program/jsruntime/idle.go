@@ -24,7 +24,7 @@ const (
 type quietPeriod struct {
 	activity int
 	start    trace.Local
-	firings  map[int]int // firings of referenced (not unref'd) timers, by the line that set them
+	firings  map[timerSite]int // firings of referenced (not unref'd) timers
 	total    int
 	await    *list.Element // the oldest unfinished await at the previous firing
 	blocked  bool          // the same await was also the oldest at the firing before that
@@ -34,9 +34,9 @@ type quietPeriod struct {
 func (p *process) countFiring(t *timer) {
 	q := &p.quiet
 	if q.firings == nil {
-		q.firings = make(map[int]int)
+		q.firings = make(map[timerSite]int)
 	}
-	q.firings[t.line]++
+	q.firings[t.timerSite]++
 	q.total++
 	oldest := p.lines.awaits.Front()
 	q.await, q.blocked = oldest, oldest == q.await
@@ -61,7 +61,7 @@ func (p *process) keepAliveLine() (line int) {
 	}
 	for _, t := range p.timers.timers {
 		if t.ref {
-			if line = t.line; q.firings[line] < int(min(idleFirings, idleHorizon/max(t.delay, 1))) {
+			if line = t.line; q.firings[t.timerSite] < int(min(idleFirings, idleHorizon/max(t.delay, 1))) {
 				return 0
 			}
 		}

@@ -23,10 +23,10 @@ const (
 // bundling is built in, so it has no live bindings, and a missing name can wait until it
 // is used.
 //
-// A missing module still fails at once if the program imports it only for its effects, or
-// if code tries to load it in order to choose a fallback. The result lists the missing modules
-// that the user's own code imports.
-func linkImports(tree *ast.Program, own func(file.Idx) bool) (missing []string) {
+// A missing module still fails at once if the program imports it only for its effects (unless
+// there are stand-ins), or if code tries to load it in order to choose a fallback. The result
+// lists the missing modules that the user's own code imports.
+func linkImports(tree *ast.Program, own func(file.Idx) bool, standIns bool) (missing []string) {
 	record := func(at file.Idx, name string) {
 		if isMissing(name) && own(at) {
 			missing = append(missing, name)
@@ -37,7 +37,7 @@ func linkImports(tree *ast.Program, own func(file.Idx) bool) (missing []string) 
 		if declaration.FromClause != nil {
 			record(declaration.Idx, declaration.FromClause.ModuleSpecifier.String())
 		}
-		hoisted = append(hoisted, importStatements(declaration, own(declaration.Idx))...)
+		hoisted = append(hoisted, importStatements(declaration, own(declaration.Idx) && !standIns)...)
 	}
 	reexport := func(declaration *ast.ExportDeclaration) bool { return declaration.FromClause != nil }
 	tree.Body = append(hoisted, slices.DeleteFunc(tree.Body, func(statement ast.Statement) bool {
@@ -61,7 +61,7 @@ func linkImports(tree *ast.Program, own func(file.Idx) bool) (missing []string) 
 				}
 			}
 		case *ast.ExpressionStatement:
-			if call, ok := n.Expression.(*ast.CallExpression); ok && isRequire(call) && own(call.LeftParenthesis) {
+			if call, ok := n.Expression.(*ast.CallExpression); ok && isRequire(call) && own(call.LeftParenthesis) && !standIns {
 				makeEager(call)
 			}
 		case *ast.TryStatement:
@@ -92,7 +92,7 @@ func isProbe(block *ast.BlockStatement) bool {
 	return probe
 }
 
-func importStatements(declaration *ast.ImportDeclaration, own bool) []ast.Statement {
+func importStatements(declaration *ast.ImportDeclaration, eager bool) []ast.Statement {
 	at, clause, name := declaration.Idx, declaration.ImportClause, declaration.ModuleSpecifier
 	if declaration.FromClause != nil {
 		name = declaration.FromClause.ModuleSpecifier
@@ -100,7 +100,7 @@ func importStatements(declaration *ast.ImportDeclaration, own bool) []ast.Statem
 	namespace := func() ast.Expression { return markerCall(importMarker, at, &ast.StringLiteral{Idx: at, Value: name}) }
 	if clause == nil {
 		effect := namespace()
-		if own {
+		if eager {
 			require := &ast.DotExpression{Left: &ast.Identifier{Name: "globalThis", Idx: at}, Identifier: ast.Identifier{Name: "require", Idx: at}}
 			call := markerCall("", at, &ast.StringLiteral{Idx: at, Value: name})
 			call.Callee = require

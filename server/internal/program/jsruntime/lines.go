@@ -22,6 +22,7 @@ type lineTracker struct {
 	request   int         // the request that the current task handles, or 0
 	lastLines map[int]int // by request: the line of its latest await or throw
 	wake      wakeTime
+	ambient   ambient
 
 	nextAwait int // the line of the await that is about to suspend, or 0
 	awaited   sobek.Value
@@ -29,6 +30,13 @@ type lineTracker struct {
 	// origins holds the first line whose await threw each recent error. A library's error
 	// has no line of the program in its stack.
 	origins map[*sobek.Object]int
+}
+
+// ambient is what running code passes on to the promise callbacks and timers that it sets up.
+type ambient struct {
+	context sobek.Value // the stores of AsyncLocalStorage, or nil
+	attempt *attempt
+	timer   timerSite // where the timer that led to this code was set
 }
 
 const maxOrigins = 256
@@ -39,6 +47,7 @@ type continuation struct {
 	await   *list.Element // nil unless the program itself awaits
 	awaited sobek.Value
 	wokeAt  trace.Local
+	ambient ambient
 }
 
 // install defines the functions that [instrument] inserts. Each returns its argument.
@@ -78,6 +87,21 @@ func (t *lineTracker) current() int {
 	return t.task
 }
 
+// timerSite returns the place in the program that is setting a timer. A timer that a library or
+// setInterval sets again keeps its place.
+func (t *lineTracker) timerSite() timerSite {
+	line := t.current()
+	for i := range t.frames { // as current left them
+		if t.positions.ofStack(t.frames[i:i+1]) > 0 {
+			return timerSite{line, t.frames[i].Position().Column}
+		}
+	}
+	if t.ambient.timer.line == line {
+		return t.ambient.timer
+	}
+	return timerSite{line: line}
+}
+
 // lastOf returns the line at which the handler of a request was last seen.
 func (t *lineTracker) lastOf(request int) int { return max(t.lastLines[request], 1) }
 
@@ -94,14 +118,14 @@ func (t *lineTracker) waitingAt() int {
 func (t *lineTracker) Grab() any {
 	if line := t.nextAwait; line > 0 {
 		t.nextAwait = 0
-		return continuation{request: t.request, line: line, await: t.awaits.PushBack(line), awaited: t.awaited, wokeAt: t.wake.at}
+		return continuation{request: t.request, line: line, await: t.awaits.PushBack(line), awaited: t.awaited, wokeAt: t.wake.at, ambient: t.ambient}
 	}
-	return continuation{request: t.request, line: t.current(), wokeAt: t.wake.at}
+	return continuation{request: t.request, line: t.current(), wokeAt: t.wake.at, ambient: t.ambient}
 }
 
 func (t *lineTracker) Resumed(grabbed any) {
 	c := grabbed.(continuation)
-	t.request = c.request
+	t.request, t.ambient = c.request, c.ambient
 	t.wake.resume(c.wokeAt)
 	if c.await != nil {
 		t.awaits.Remove(c.await)
@@ -128,4 +152,4 @@ func (t *lineTracker) recordOrigin(c continuation) {
 	}
 }
 
-func (t *lineTracker) Exited() {}
+func (t *lineTracker) Exited() { t.ambient = ambient{} }

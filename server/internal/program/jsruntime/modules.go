@@ -2,6 +2,7 @@ package jsruntime
 
 import (
 	"fmt"
+	"maps"
 	"slices"
 
 	"github.com/grafana/sobek"
@@ -24,13 +25,19 @@ type viewKey struct {
 	namespace bool
 }
 
+// defineMarker defines a global function that only rewritten code can name.
+func (p *process) defineMarker(name string, function any) {
+	value := p.vm.ToValue(function)
+	must(value, p.vm.GlobalObject().DefineDataProperty(name, value, sobek.FLAG_FALSE, sobek.FLAG_FALSE, sobek.FLAG_FALSE))
+}
+
 // installImports defines the functions that [linkImports] inserts.
 func (p *process) installImports() {
 	p.views, p.placeholders = make(map[viewKey]*sobek.Object), make(map[*sobek.Object]missingValue)
-	define := func(name string, function any) {
-		value := p.vm.ToValue(function)
-		must(value, p.vm.GlobalObject().DefineDataProperty(name, value, sobek.FLAG_FALSE, sobek.FLAG_FALSE, sobek.FLAG_FALSE))
+	if p.code.project.UsesStandIns() {
+		p.installStandIns()
 	}
+	define := p.defineMarker
 	define(readyMarker, func() { p.server.ready = true })
 	define(decisionMarker, p.decide)
 	define(libraryDecisionMarker, p.decideInLibrary)
@@ -77,22 +84,42 @@ func (p *process) view(name string, namespace bool) *sobek.Object {
 	if view, ok := p.views[key]; ok {
 		return view
 	}
+	if exports := p.provided[bundle.ModuleKey(name)]; exports != nil {
+		p.views[key] = p.providedView(name, exports)
+		return p.views[key]
+	}
+	standIns := p.code.project.UsesStandIns()
 	var exports *sobek.Object
 	var missing func(property string) sobek.Value
 	file, err := p.moduleFile(name)
-	if err == nil {
+	_, isClient := p.code.project.Client(name)
+	switch {
+	case err == nil:
 		exports = p.load(file)
 		missing = func(property string) sobek.Value {
 			return p.placeholder(fmt.Sprintf("%s.%s "+trace.NotSupported, name, property), "")
 		}
-	} else {
+		if standIns && slices.Contains(partialStandIns, file) {
+			missing = p.standInMembers(name)
+		}
+	case standIns:
+		view := p.moduleStandIn(name)
+		p.views[viewKey{name, false}], p.views[viewKey{name, true}] = view, view
+		return view
+	default:
 		exports = p.failingFunction(err.Error())
 		missing = func(string) sobek.Value { return p.placeholder(err.Error(), name) }
 	}
-	view := p.withFallback(exports, func(property string, value sobek.Value) sobek.Value {
+	target := exports
+	if standIns && isClient {
+		target = p.watched(exports).ToObject(p.vm)
+	}
+	view := p.withFallback(target, func(property string, value sobek.Value) sobek.Value {
 		switch {
 		case value == exports: // as in Redis.Redis, whose missing members need names too
 			return p.view(name, false)
+		case value != nil && standIns && isClient && slices.Contains(clientConstructors, property):
+			return p.watched(value)
 		case value != nil && (err == nil || !p.readsAsData(property)):
 			return value
 		case namespace && property == "default" && err != nil && bundle.IsPath(name):
@@ -108,6 +135,37 @@ func (p *process) view(name string, namespace bool) *sobek.Object {
 		p.placeholders[view] = missingValue{module: name, reason: err.Error(), whole: true}
 	}
 	return view
+}
+
+// provide registers the exports that the program gets when it imports a specifier.
+func (p *process) provide(specifier string, exports *sobek.Object) {
+	if p.code.project.StillImports(specifier) {
+		p.unsupported(fmt.Sprintf("replacing %q %s unless provide() names it with a literal, before the line %q", specifier, trace.NotSupported, bundle.DriverDivider))
+	}
+	if p.provided == nil {
+		p.provided = make(map[string]*sobek.Object)
+	}
+	key := bundle.ModuleKey(specifier)
+	p.provided[key] = exports
+	maps.DeleteFunc(p.views, func(view viewKey, _ *sobek.Object) bool { return bundle.ModuleKey(view.name) == key })
+}
+
+// providedView returns what a driver provided. Other files than the entry may import more from
+// it, and get stand-ins for that.
+func (p *process) providedView(name string, exports *sobek.Object) *sobek.Object {
+	if !p.code.project.UsesStandIns() || len(p.code.project.Files) == 1 || name == driverModule || exports.Prototype() != p.vm.NewObject().Prototype() {
+		return exports
+	}
+	missing := p.standInMembers(name)
+	return p.withFallback(exports, func(property string, value sobek.Value) sobek.Value {
+		switch {
+		case value != nil:
+			return value
+		case property == "default":
+			return p.view(name, false)
+		}
+		return missing(property)
+	})
 }
 
 func (p *process) moduleFile(name string) (string, error) {
@@ -150,10 +208,10 @@ func (p *process) readsAsData(property string) bool {
 
 func (p *process) failingFunction(reason string) *sobek.Object {
 	function := p.vm.ToValue(func(sobek.ConstructorCall) *sobek.Object {
-		p.unsupported(reason)
+		p.lacks("Error: " + reason)
 		return nil
 	}).ToObject(p.vm)
-	must(function, function.SetSymbol(sobek.SymToPrimitive, func() { p.unsupported(reason) }))
+	must(function, function.SetSymbol(sobek.SymToPrimitive, func() { p.lacks("Error: " + reason) }))
 	must(function, function.DefineDataProperty("name", p.vm.ToValue("unsupported"), sobek.FLAG_FALSE, sobek.FLAG_TRUE, sobek.FLAG_FALSE))
 	return function
 }

@@ -27,13 +27,17 @@ const maxAssumptions = 100
 
 // assume records what the run assumes about the program's surroundings, once for each subject.
 func (p *process) assume(kind, subject, detail string) {
+	p.assumeAt(p.lines.current(), kind, subject, detail)
+}
+
+func (p *process) assumeAt(line int, kind, subject, detail string) {
 	if p.assumed == nil {
 		p.assumed = make(map[string][]string)
 	}
 	if subjects := p.assumed[kind]; !p.exited && len(subjects) < maxAssumptions && !slices.Contains(subjects, subject) {
 		defer p.resume()
 		p.assumed[kind] = append(subjects, subject)
-		p.here().Record(trace.Note{Kind: kind, Subject: subject, Call: detail})
+		p.client.At(line).Record(trace.Note{Kind: kind, Subject: subject, Call: detail})
 	}
 }
 

@@ -4,6 +4,7 @@ import (
 	"embed"
 	"fmt"
 	"io/fs"
+	"maps"
 	"path"
 	"slices"
 	"strings"
@@ -42,6 +43,7 @@ var libraries = map[string]string{
 var builtins = map[string]string{
 	"lockstep": "lib/lockstep.cjs",
 
+	"async_hooks":     "lib/async_hooks.cjs",
 	"assert":          "lib/assert.cjs",
 	"assert/strict":   "lib/assert_strict.cjs",
 	"buffer":          "lib/buffer.cjs",
@@ -83,7 +85,7 @@ var builtins = map[string]string{
 // unavailable are the Node.js modules that Lockstep lacks, and common packages and scopes
 // that need files or a network. Bundling one would fail a program that only imports it.
 var unavailable = strings.Fields(`
-	async_hooks child_process cluster constants dgram diagnostics_channel dns domain fs http http2 https inspector module
+	child_process cluster constants dgram diagnostics_channel dns domain fs http http2 https inspector module
 	querystring readline repl stream string_decoder tls tty v8 vm worker_threads zlib
 	@aws-sdk @google-cloud @grpc @opentelemetry @prisma @sentry amqplib aws-sdk axios body-parser bull bullmq cors express
 	fastify got kafkajs knex koa mongodb mongoose mysql mysql2 node-fetch nodemailer pg sequelize socket.io stripe typeorm undici ws`)
@@ -107,6 +109,9 @@ func AlwaysBuiltin(name string) bool {
 
 // moduleFile returns the embedded file of a module that a program asks for.
 func (e *Engine) moduleFile(name string) (string, error) {
+	if file, ok := strings.CutPrefix(name, helperPrefix); ok && slices.Contains(slices.Collect(maps.Values(helpers)), file) {
+		return "lib/" + file + ".cjs", nil
+	}
 	file := builtinFile(name)
 	if file == "" {
 		file = libraries[name]

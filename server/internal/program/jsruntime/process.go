@@ -2,6 +2,7 @@ package jsruntime
 
 import (
 	"math/rand/v2"
+	"path"
 	"slices"
 	"time"
 
@@ -37,6 +38,8 @@ type process struct {
 
 	views        map[viewKey]*sobek.Object      // the modules as the program sees them
 	placeholders map[*sobek.Object]missingValue // placeholders for modules that Lockstep lacks
+	provided     map[string]*sobek.Object       // by [bundle.ModuleKey]: what a driver gives in place of a module
+	standIns     standIns
 
 	timers    timerQueue
 	sockets   map[world.ConnID]*socket
@@ -91,14 +94,15 @@ func newProcess(e *Engine, client *world.Program, code *compiled) *process {
 	p.module = module
 	require := assign(vm.ToValue(p.require).ToObject(vm), member{"main", module})
 	assign(vm.GlobalObject(), member{"require", require}, member{"module", module}, member{"exports", module.Get("exports")})
-	const filename = "/" + trace.ProgramFile
-	assign(vm.GlobalObject(), member{"__filename", filename}, member{"__dirname", "/"})
+	filename := code.project.PathOf(trace.ProgramFile)
+	assign(vm.GlobalObject(), member{"__filename", filename}, member{"__dirname", path.Dir(filename)})
 	p.modules = map[string]*sobek.Object{hostFile: p.hostModule()}
 	p.load("lib/globals.cjs")
 	vm.SetGetImportMetaProperties(func(sobek.ModuleRecord) []sobek.MetaProperty {
 		return []sobek.MetaProperty{
 			{Key: "url", Value: vm.ToValue("file://" + filename)},
 			{Key: "filename", Value: vm.ToValue(filename)},
+			{Key: "dirname", Value: vm.ToValue(path.Dir(filename))},
 			{Key: "main", Value: vm.ToValue(true)},
 		}
 	})
@@ -112,6 +116,9 @@ func (p *process) run() {
 	code := p.code
 	p.turn(1, func() {
 		p.startCoverage()
+		if code.extraMembers != nil {
+			must(p.call(p.load("lib/missing_members.cjs"), code.extraMembers))
+		}
 		if code.setup != nil {
 			p.setUpDriver()
 		}
@@ -201,7 +208,10 @@ func (p *process) step() bool {
 			p.countFiring(&t)
 		}
 		p.traceTimer(&t)
-		p.turnFor(t.request, t.line, func() { must(p.call(t.callback)) })
+		p.turnFor(t.request, t.line, func() {
+			p.lines.ambient = t.ambient
+			must(p.call(t.callback))
+		})
 	}
 	if received && !p.exited {
 		p.dispatch(event)
@@ -225,7 +235,7 @@ func (p *process) turn(line int, task func()) { p.turnFor(0, line, task) }
 // turnFor is like turn, for a task that belongs to a request.
 func (p *process) turnFor(request, line int, task func()) {
 	p.lines.request, p.lines.task, p.clockReads = request, line, 0
-	p.lines.wake.at = p.client.Wall()
+	p.lines.wake.at, p.lines.ambient = p.client.Wall(), ambient{}
 	p.resume()
 	if err := p.try(task); err != nil {
 		p.uncaughtError(err)
@@ -233,6 +243,7 @@ func (p *process) turnFor(request, line int, task func()) {
 	for len(p.rejections) > 0 && !p.exited {
 		r := p.rejections[0]
 		p.rejections = p.rejections[1:]
+		p.lines.ambient.attempt = r.attempt
 		p.uncaught(r.promise.Result(), r.line, true)
 	}
 	p.flushRecords()

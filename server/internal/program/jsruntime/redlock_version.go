@@ -4,6 +4,8 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+
+	"lockstep/server/internal/program/jsscan"
 )
 
 // The weights of evidence that a program was written for one version of redlock.
@@ -16,8 +18,6 @@ const (
 const identifier = `[\w$#]+`
 
 var (
-	commentOrString = regexp.MustCompile(`//.*|/\*(?s:.*?)\*/|"(?:\\.|[^"\\\n])*"|'(?:\\.|[^'\\\n])*'|` + "`(?s:\\\\.|[^`\\\\])*`")
-
 	defaultRequire = regexp.MustCompile(`require\("redlock"\)\.default\s*[^|?\s]|\bdefault\s*:[^=;]*=\s*require\("redlock"\)`)
 	wholeImport    = regexp.MustCompile(`(` + identifier + `)\s*(?:=\s*require\("redlock"\)\s*[^.\s])|\*\s*as\s+(` + identifier + `)\s+from\s*"redlock"`)
 	constructed    = regexp.MustCompile(`\b(?:new|extends)\s+(` + identifier + `)\s*[({]`)
@@ -32,15 +32,7 @@ var (
 // chooseRedlock returns the module that the name "redlock" means in a program that has no
 // copy installed: "redlock@4" if the source was written for version 4, or else "redlock".
 func chooseRedlock(source string) string {
-	code := commentOrString.ReplaceAllStringFunc(source, func(text string) string {
-		if text[0] == '/' {
-			return " "
-		}
-		if text[1:len(text)-1] == "redlock" {
-			return `"redlock"`
-		}
-		return `""`
-	}) + ";"
+	code := canonicalCode(source)
 	if defaultRequire.MatchString(code) {
 		return "redlock"
 	}
@@ -55,6 +47,27 @@ func chooseRedlock(source string) string {
 		return "redlock@4"
 	}
 	return "redlock"
+}
+
+// canonicalCode returns source on one line, without comments, and with every literal but "redlock"
+// emptied, so that the patterns see the same text however it is formatted.
+func canonicalCode(source string) string {
+	var code strings.Builder
+	tokens := jsscan.Tokens(source)
+	for i, token := range tokens {
+		if token.Kind != jsscan.Punct && i > 0 && (tokens[i-1].Kind != jsscan.Punct || tokens[i-1].Text == ")") {
+			code.WriteByte(' ')
+		}
+		switch text, _ := token.Literal(); {
+		case text == "redlock":
+			code.WriteString(`"redlock"`)
+		case token.Kind == jsscan.String || token.Kind == jsscan.Template || token.Kind == jsscan.Regexp:
+			code.WriteString(`""`)
+		default:
+			code.WriteString(token.Text)
+		}
+	}
+	return code.String() + ";"
 }
 
 // redlockCalls weighs the calls of methods that only one version has.
@@ -92,7 +105,7 @@ func constructsRedlockModule(code string) bool {
 			return true
 		}
 	}
-	return strings.Contains(code, `new (require("redlock"))`)
+	return strings.Contains(code, `new(require("redlock"))`)
 }
 
 // captures returns the set of texts that the groups of pattern match.

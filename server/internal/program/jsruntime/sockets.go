@@ -74,7 +74,8 @@ func (p *process) send(id world.ConnID, values []sobek.Value, origin int64, bina
 		p.unsupported(fmt.Sprintf("a command that is empty or larger than %d KiB %s", maxCommandBytes>>10, trace.NotSupported))
 		return
 	}
-	if s := p.sockets[id]; s != nil {
+	p.checkCommand(args)
+	if s := p.sockets[id]; s != nil && !p.exited {
 		s.pending, p.sent = append(s.pending, pendingCommand{line, request, binary, background, blocks(args[0])}), true
 		p.client.At(line).For(request).Send(id, args)
 		p.resume()

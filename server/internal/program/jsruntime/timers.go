@@ -8,15 +8,19 @@ import (
 	"lockstep/sim/trace"
 )
 
+// timerSite is the place that set a timer.
+type timerSite struct{ line, column int }
+
 type timer struct {
 	id       int
 	due      trace.Local
 	delay    trace.Duration
 	callback sobek.Value
-	line     int
-	request  int  // the request that set the timer, or 0
-	ref      bool // it keeps the process running
-	index    int  // the timer's index in the heap
+	timerSite
+	ambient ambient
+	request int  // the request that set the timer, or 0
+	ref     bool // it keeps the process running
+	index   int  // the timer's index in the heap
 }
 
 // timerQueue orders timers by due time, then by creation.
@@ -26,6 +30,8 @@ type timerQueue struct {
 	lastID int
 	refs   int
 	traced int // timers whose firing is in the trace
+
+	columns map[int][]int // by line: the columns of those timers
 }
 
 func (q *timerQueue) add(t *timer, ref bool) {

@@ -8,7 +8,7 @@ import "lockstep/sim/trace"
 func (p *process) unsupported(message string) { p.failNow("Error: " + message) }
 
 func (p *process) unsupportedGlobal(name string) {
-	p.failNow("ReferenceError: " + name + " " + trace.NotSupported)
+	p.lacks("ReferenceError: " + name + " " + trace.NotSupported)
 }
 
 func (p *process) failNow(text string) {

@@ -39,6 +39,8 @@ const loaders = {
 // A call of a missing global must end the process: a ReferenceError could be caught.
 const missing = ["fetch", "structuredClone", "Atomics", "Blob", "BroadcastChannel", "CustomEvent", "Event", "EventTarget", "FormData", "Headers"];
 missing.push("Intl", "MessageChannel", "ReadableStream", "Request", "Response", "SharedArrayBuffer", "WebAssembly", "WebSocket");
+missing.push("CompressionStream", "DecompressionStream", "DOMException", "FinalizationRegistry", "MessagePort", "PerformanceObserver");
+missing.push("TextDecoderStream", "TextEncoderStream", "TransformStream", "WeakRef", "WritableStream");
 
 /** @param {string} name */
 function load(name) {

@@ -7,7 +7,7 @@ export const sentinels: string[];
 export const shards: number;
 /** Completes the error of a cluster client in a scenario without one. */
 export const needsCluster: string;
-export const notSupported: string;
+export const notSupported: string, notInProgram: string;
 export const resources: string[];
 /** When the client writes and leaves, in milliseconds after entering. */
 export const writeAt: number, takes: number;
@@ -95,4 +95,38 @@ export function parseURL(input: string, base: string): URLParts | null;
 
 /** Fails the process with an error that the program cannot catch. */
 export function unsupported(message: string): never;
+/** Like unsupported, but while a module loads, it only replaces what is being defined with a stand-in. */
+export function lacks(message: string): never;
 export function unsupportedGlobal(name: string): never;
+
+/** The paths of the entry file and of the working directory, and the project's .lua files by path. */
+export const filename: string, cwd: string;
+export function scripts(): Record<string, string>;
+
+/** The stores of AsyncLocalStorage. Promise callbacks and timers inherit them. */
+export function context(): Map<object, unknown> | null;
+export function setContext(context: unknown): void;
+
+/** As bundle.Injection, with the class that has it and the class that it asks for. */
+export type Injection = { owner(): Function; typeValue?(): unknown; param: number; property?: string; type?: string; token?: string; specifier?: string };
+
+/** See standins.go. */
+export function standIns(): {
+  /** Makes the runtime ask decide whenever the program tests the value. */
+  register(value: object, module: string, whole: boolean, decide: (use: "test" | "default" | "library") => unknown): void;
+  needs(name: string, reason: string): never;
+  /** Returns the text that stands for a value. It cannot be sent to Redis, except in a key. */
+  text(name: string, reason: string): string;
+  assume(kind: "replaced" | "skipped" | "default", subject: string, detail: string): void;
+  /** Reports that the program called something from a missing module. */
+  used(module: string): void;
+  /** Whether any stand-in exists, whether a module is loading, and whether a decorator is being applied. */
+  any(): boolean;
+  loading(): boolean;
+  decorating(): boolean;
+  /** Runs code as if a module were loading. If it fails, the result is a stand-in of that name. Without a name, it must return a promise. */
+  attempt(code: () => unknown, name: string, repair: ((replace: Function) => void) | undefined): any;
+  registered(): (() => { injections: Injection[]; setUp: any[] })[];
+  /** The Redis clients of the project, the likeliest first. */
+  clientModules(): string[];
+};

@@ -1,4 +1,5 @@
-// POSIX paths, with / as the working directory.
+// POSIX paths.
+const host = require("./host");
 
 /** @param {string} path */
 function normalize(path) {
@@ -30,6 +31,6 @@ module.exports = {
   isAbsolute: (path = "") => path.startsWith("/"),
   join: (/** @type {string[]} */ ...parts) => normalize(parts.filter(Boolean).join("/")),
   normalize,
-  resolve: (/** @type {string[]} */ ...parts) => trimSlashes(normalize(parts.reduce((all, part) => (part.startsWith("/") ? part : `${all}/${part}`), "/"))),
+  resolve: (/** @type {string[]} */ ...parts) => trimSlashes(normalize(parts.reduce((all, part) => (part.startsWith("/") ? part : `${all}/${part}`), host.cwd))),
   sep: "/",
 };

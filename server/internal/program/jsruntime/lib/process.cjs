@@ -13,7 +13,7 @@ hrtime.bigint = () => BigInt(nanoseconds());
 const stream = (level) => ({ write: (text = "") => host.log(level, String(text).replace(/\n$/, "")) });
 
 const process = Object.assign(new EventEmitter(), {
-  argv: ["node", "/program.js"],
+  argv: ["node", host.filename],
   env: new Proxy(host.environment(), {
     has: (variables, name) => name in variables || (typeof name === "string" && host.impliedVariable(name) !== ""),
     get(variables, name) {
@@ -25,7 +25,7 @@ const process = Object.assign(new EventEmitter(), {
   platform: "linux",
   version: "v20.0.0",
   versions: { node: "20.0.0" },
-  cwd: () => "/",
+  cwd: () => host.cwd,
   emitWarning: (/** @type {unknown} */ warning) => host.log("warn", String(warning)),
   stdout: stream("log"),
   stderr: stream("error"),
@@ -37,7 +37,7 @@ const process = Object.assign(new EventEmitter(), {
 });
 
 for (const name of ["abort", "chdir", "cpuUsage", "memoryUsage"]) {
-  Reflect.set(process, name, () => host.unsupported(`process.${name} ${host.notSupported}`));
+  Reflect.set(process, name, () => host.lacks(`process.${name} ${host.notSupported}`));
 }
 
 let terminated = false;

@@ -26,23 +26,27 @@ async function serve(handle, id, op, key, text, isString) {
   host.answer(id, answer);
 }
 
-/** @param {string} text @param {number} limit */
-const fits = (text, limit) => text.length > 0 && host.encode(text, "utf8").byteLength <= limit;
+/** A real database has other limits, so the program cannot catch this. @param {string} name @param {string} text @param {number} limit */
+function checkSize(name, text, limit) {
+  if (host.encode(text, "utf8").byteLength > limit) host.unsupported(`${name} is larger than ${limit} bytes, which ${host.notSupported}`);
+}
 
 /** @param {string} name @param {unknown} key */
 function checkKey(name, key) {
-  if (!["string", "number", "bigint"].includes(typeof key) || !fits(String(key), host.maxKeyBytes)) {
+  if (!["string", "number", "bigint"].includes(typeof key) || key === "") {
     throw new TypeError(`${name} must be a string or number of 1 to ${host.maxKeyBytes} bytes, not ${key === "" ? '""' : String(key).slice(0, 40)}`);
   }
+  checkSize(name, String(key), host.maxKeyBytes);
   return String(key);
 }
 
 /** Returns a value as the table stores it. @param {string} method @param {unknown} value */
 function checkValue(method, value) {
   const stored = JSON.parse(JSON.stringify(value) ?? "null");
-  if (!fits(textOf(stored), host.maxValueBytes)) {
+  if (textOf(stored) === "") {
     throw new TypeError(`the value of db.${method}() must be JSON of 1 to ${host.maxValueBytes} bytes, and not null or undefined`);
   }
+  checkSize(`the value of db.${method}()`, textOf(stored), host.maxValueBytes);
   return stored;
 }
 

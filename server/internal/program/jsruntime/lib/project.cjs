@@ -1,0 +1,133 @@
+// The module lockstep/project, with which a driver does what the project's framework or main
+// program would: construct services, run their start-up hooks and connect the clients.
+const host = require("./host");
+const standIn = require("./standin.cjs");
+const { clients } = require("./standin_clients.cjs");
+const { wordsOf } = require("./standin_settings.cjs");
+
+const api = host.standIns();
+
+/** How long start-up may take. A hook that waits for Redis must not hide how the lock behaves without it. */
+const START_TIMEOUT_MS = 200;
+
+const FRAMEWORK_HOOKS = ["onModuleInit", "onApplicationBootstrap"];
+const OWN_HOOKS = ["init", "initialize", "connect"];
+
+/** @typedef {import("./host").Injection} Injection */
+
+/** @type {Map<Function, any>} */
+const instances = new Map();
+/** The classes under construction. @type {Set<Function>} */
+const building = new Set();
+/** The instances whose hooks have not run. @type {any[]} */
+const unstarted = [];
+/** @type {Map<string, unknown>} */
+const sharedClients = new Map();
+
+const files = () => api.registered().map((describe) => describe());
+
+/** A class without a constructor inherits its parent's parameters. @param {Function} Class @returns {Injection[]} */
+function injectionsOf(Class) {
+  const all = files().flatMap((file) => file.injections);
+  /** @type {Injection[]} */
+  const found = [];
+  for (let owner = Class; standIn.isClass(owner); owner = Object.getPrototypeOf(owner)) {
+    const hasParameters = found.some(({ param }) => param >= 0);
+    found.push(...all.filter((injection) => injection.owner() === owner && !(hasParameters && injection.param >= 0)));
+  }
+  return found;
+}
+
+/** Returns the client package that an injection asks for, if any. @param {Injection} injection */
+function clientFor({ type = "", specifier = "", token = "", property = "" }) {
+  if (specifier && host.client(specifier) && !/Options|Config/.test(type)) return specifier;
+  const named = /\b(redis|valkey)( (client|connection|instance|token|type))*$/;
+  return !/Service|Options|Config/.test(type) && [token, type, property].some((name) => named.test(wordsOf(name))) ? api.clientModules()[0] : undefined;
+}
+
+/** @param {Injection} injection */
+function provide(injection) {
+  const Class = injection.typeValue?.();
+  if (standIn.isClass(Class)) return instance(/** @type {Function} */ (Class));
+  const client = clientFor(injection);
+  if (client) {
+    if (!sharedClients.has(client)) sharedClients.set(client, require("./driver.cjs").connect(client));
+    return sharedClients.get(client);
+  }
+  const name = /Config|Logger/.test(injection.type ?? "") ? injection.type : injection.property || injection.type;
+  return standIn.create(name || "dependency", `what the framework injects ${host.notInProgram}`, "");
+}
+
+/** Returns the only instance of one of the project's classes. @param {Function} Class @returns {any} */
+function instance(Class) {
+  if (building.has(Class)) return new Proxy({}, { get: (_, key) => instances.get(Class)?.[key] }); // a circular dependency
+  if (!instances.has(Class)) {
+    building.add(Class);
+    const build = () => {
+      const injections = injectionsOf(Class);
+      /** @type {unknown[]} */
+      const args = [];
+      for (const injection of injections) if (injection.param >= 0) args[injection.param] = provide(injection);
+      const object = Reflect.construct(Class, args);
+      for (const injection of injections) if (injection.param < 0) object[String(injection.property)] ??= provide(injection);
+      unstarted.push(object);
+      return object;
+    };
+    instances.set(Class, api.attempt(build, Class.name, undefined));
+    building.delete(Class);
+  }
+  return instances.get(Class);
+}
+
+/**
+ * Returns what a framework would pass to a constructor parameter, or assign to a property.
+ * @param {Function} Class @param {number | string} place
+ */
+function dependency(Class, place) {
+  const injection = injectionsOf(Class).find(({ param, property }) => (typeof place === "number" ? param : property) === place);
+  if (!injection) throw new TypeError(`${Class?.name} has no typed constructor parameter or decorated property ${place}`);
+  return provide(injection);
+}
+
+/**
+ * Runs steps in order, but waits only briefly for each.
+ * @param {(() => unknown)[]} steps @param {any} [owner] The object that they set up.
+ */
+async function runSteps(steps, owner) {
+  const repair = (/** @type {Function} */ replace) => replace(owner, `${owner?.constructor?.name}.`);
+  for (const step of steps) {
+    await new Promise((resolve) => {
+      const timer = host.setTimer(() => resolve(undefined), START_TIMEOUT_MS, true);
+      const done = () => resolve(host.clearTimer(timer));
+      api.attempt(async () => step(), "", repair).then(done, done);
+    });
+  }
+}
+
+/** @param {any} object @param {string[]} names */
+function hooksOf(object, names) {
+  if (standIn.isStandIn(object) || clients.includes(object)) return [];
+  return names.filter((name) => typeof object?.[name] === "function" && !standIn.isStandIn(object[name]) && object[name].length === 0).map((name) => () => object[name]());
+}
+
+/** Runs the start-up hooks of the instances so far, and connects every client that is still closed. */
+async function start() {
+  for (const object of unstarted.splice(0)) {
+    const hooks = hooksOf(object, FRAMEWORK_HOOKS);
+    await runSteps(hooks.length > 0 ? hooks : hooksOf(object, OWN_HOOKS).slice(0, 1), object);
+  }
+  await runSteps(clients.map((client) => () => (client.isOpen === false || client.status === "wait" ? client.connect() : undefined)));
+}
+
+/** Calls the functions with which the imported files create or connect their clients, and then start(). */
+async function setUp() {
+  const url = `redis://${host.nodes[0]}:6379`;
+  for (const value of files().flatMap((file) => file.setUp)) {
+    const isFunction = typeof value === "function" && !standIn.isClass(value) && !standIn.isStandIn(value);
+    const argument = () => (/^[^(]*\(\s*\w*ur[il]/i.test(String(value)) ? url : standIn.create("redisOptions", `its caller ${host.notInProgram}`, ""));
+    await runSteps(isFunction ? [() => (value.length === 0 ? value() : value(argument()))] : hooksOf(value, OWN_HOOKS).slice(0, 1), isFunction ? undefined : value);
+  }
+  await start();
+}
+
+module.exports = { dependency, instance, setUp, start };

@@ -1,0 +1,200 @@
+// Stand-ins for the values of a module that is missing or failed to load. A stand-in can be read,
+// called, constructed and extended. When its value would decide something, the run either reports
+// what it assumed or ends.
+const host = require("./host");
+const { knownValue, wordsOf } = require("./standin_settings.cjs");
+
+const api = host.standIns();
+
+/** The most elements that a destructuring assignment gets. Taking more is a loop over unknown data. */
+const MAX_ELEMENTS = 8;
+
+const TELEMETRY = /\b(log|logs|logger|logging|pino|winston|bunyan|consola|debug|metrics?|prom|prometheus|tracer?|tracing|span|sentry|otel|opentelemetry|telemetry|statsd|datadog|newrelic|apm|observability|chalk|colors|picocolors)\b/;
+const LISTENS = /^(on|once|off|(add|remove)(Event)?Listener)$/;
+const SLEEPS = /^(sleep|delay|wait|pause)( (ms|for|async))?$/;
+const IDENTIFIES = /^(uuid( ?v ?\d)?|v \d|nanoid|ulid|cuid|random uuid|(generate|gen|create|new|make) (random |unique |lock )*(token|id|uuid)|random (id|token|string))$/;
+const TEXT = /\b(prefix|namespace|name|keys?|message|label)\b/;
+
+/**
+ * @typedef {object} Origin
+ * @property {string} name How the program reached the value, such as config.redis.host.
+ * @property {string} reason Why it is missing.
+ * @property {string} module The missing module that it comes from, or "".
+ * @property {boolean} telemetry It belongs to logging or metrics, which cannot affect a lock.
+ * @property {boolean} [whole] It is the module itself.
+ * @property {boolean} [pending] It is the result of a call, and may be a promise.
+ */
+
+/** @type {WeakMap<object, Origin>} */
+const origins = new WeakMap();
+
+/** @param {any} value */
+const isStandIn = (value) => origins.has(value);
+
+/** @param {unknown} value */
+const isClass = (value) => typeof value === "function" && !isStandIn(value) && /^class\b/.test(Function.prototype.toString.call(value));
+
+/** @param {Origin} origin @param {string} name @returns {Origin} */
+const derive = ({ reason, module, telemetry }, name) => ({ name, reason, module, telemetry: telemetry || TELEMETRY.test(wordsOf(name)) });
+
+/** @param {Origin} origin @param {string} key */
+const memberOf = (origin, key) => derive(origin, origin.whole || origin.name === "_" ? key : `${origin.name}.${key}`);
+
+/** @param {Origin} origin */
+const lastName = ({ name }) => name.slice(Math.max(name.lastIndexOf("."), name.lastIndexOf("/")) + 1);
+
+/** @param {Origin} origin @returns {never} */
+const refuse = (origin) => api.needs(origin.name, origin.reason);
+
+/**
+ * Returns what the program sees when it tests or compares a stand-in.
+ * @param {Origin} origin @param {unknown} self
+ * @param {"test" | "default" | "library"} use "default" is the left side of `?? 5000`.
+ */
+function decide(origin, self, use) {
+  if (origin.telemetry) return self;
+  const known = knownValue(origin.name, self);
+  if (known) return known.value;
+  if (use === "default") return void api.assume("default", origin.name, "undefined");
+  return use === "library" && TEXT.test(wordsOf(origin.name)) ? api.text(origin.name, origin.reason) : refuse(origin);
+}
+
+/** @param {Origin} origin @param {string} hint */
+function convert(origin, hint) {
+  const known = knownValue(origin.name, undefined);
+  if (known) return known.value;
+  const isText = hint === "string" || (hint === "default" && (origin.telemetry || TEXT.test(wordsOf(origin.name))));
+  if (isText) return api.text(origin.name, origin.reason);
+  return origin.telemetry ? 0 : refuse(origin);
+}
+
+/** Reports whether a call's arguments are those of a decorator. @param {unknown[]} args */
+const decorates = ([target, key]) =>
+  !isStandIn(key) && (Reflect.has(Object(key), "addInitializer") || isClass(target) || (typeof key === "string" && Object.hasOwn(Object(target), "constructor")));
+
+/** @param {Origin} origin @param {any[]} args */
+function call(origin, args) {
+  if (origin.module) api.used(origin.module);
+  if (decorates(args) && api.decorating()) return undefined;
+  const method = lastName(origin);
+  const words = wordsOf(method);
+  const result = () => make({ ...derive(origin, `${origin.name}()`), pending: true });
+  const callback = LISTENS.test(method) ? undefined : args.findLast((arg) => typeof arg === "function" && !isStandIn(arg) && !isClass(arg));
+
+  if (origin.telemetry) {
+    if (!callback) return result();
+    return api.loading() ? callback : callback(result()); // as traced(fn) and span(name, fn) do
+  }
+  if (/^(get|resolve)$/.test(method) && isClass(args[0])) return require("./project.cjs").instance(args[0]);
+  if (/^get(OrThrow|String|Number|Boolean)?$/.test(method) && typeof args[0] === "string" && /\b(config|configuration|settings|env|nconf)\b/.test(wordsOf(origin.name))) {
+    return setting(origin, args[0], args[1], method === "getOrThrow");
+  }
+  if (SLEEPS.test(words) && args.length === 1 && typeof args[0] === "number") {
+    api.assume("default", origin.name, "setTimeout");
+    return new Promise((resolve) => setTimeout(resolve, args[0]));
+  }
+  if (IDENTIFIES.test(words) && args.every((arg) => typeof arg === "number")) {
+    api.assume("default", origin.name, "randomUUID");
+    return crypto.randomUUID();
+  }
+  if (api.loading()) return result();
+  if (callback && !/transaction/i.test(method)) refuse(origin); // it may or may not call it
+  if (callback) return callback(result());
+  if (!knownValue(`${origin.name}()`, undefined)) api.assume("skipped", origin.name, "");
+  return result();
+}
+
+/** Reads a configuration service. @param {Origin} origin @param {string} key @param {unknown} fallback @param {boolean} required */
+function setting(origin, key, fallback, required) {
+  if (/^[A-Z][A-Z\d_]+$/.test(key) && (!required || key in process.env)) return process.env[key] ?? fallback;
+  const member = derive(origin, `config.${key}`);
+  if (fallback === undefined || typeof fallback === "object") return make(member);
+  const known = knownValue(member.name, undefined);
+  if (!known) api.assume("default", member.name, JSON.stringify(fallback));
+  return known?.value ?? fallback;
+}
+
+/** @param {Origin} origin @returns {any} */
+function make(origin) {
+  /** @type {Map<string | symbol, unknown>} */
+  const members = new Map();
+  const isError = /(Error|Exception)$/.test(origin.name);
+  const target = function () {};
+
+  /** @param {string} key */
+  function create(key) {
+    if (origin.pending && (key === "then" || key === "catch" || key === "finally")) {
+      const promise = Promise.resolve(make({ ...origin, pending: false }));
+      return Reflect.get(promise, key).bind(promise);
+    }
+    if (key === "then" || key === "__esModule") return undefined;
+    if (key === "default" && origin.whole) return self;
+    if (key === "toJSON" || key === "toString") return () => convert(origin, "string");
+    if (key === "call" || key === "apply" || key === "bind") return Function.prototype[key];
+    const text = key in String.prototype && knownValue(origin.name, undefined)?.value;
+    if (typeof text !== "string") return make(memberOf(origin, key));
+    return key === "length" ? text.length : Reflect.get(String.prototype, key).bind(text);
+  }
+  /** @param {unknown} _target @param {string | symbol} key */
+  function get(_target, key) {
+    if (typeof key === "string" && !members.has(key)) members.set(key, create(key));
+    return members.get(key);
+  }
+  function* elements() {
+    for (let i = 0; i < MAX_ELEMENTS; i++) yield get(target, String(i));
+    refuse(origin);
+  }
+  /** @type {Record<symbol, unknown>} */
+  const symbols = {
+    [Symbol.toPrimitive]: (/** @type {string} */ hint) => convert(origin, hint),
+    [Symbol.iterator]: elements,
+    /** @this {any} @param {any} value */
+    [Symbol.hasInstance](value) {
+      return isStandIn(value) ? value.constructor === this : Object.prototype.isPrototypeOf.call(this.prototype, value);
+    },
+  };
+  // Subclasses, and the copies that interop helpers make of a module, inherit the members.
+  const inherited = () => new Proxy({}, { get: (object, key) => (key in object ? Reflect.get(object, key) : get(object, key)) });
+  /** @type {object | undefined} */
+  let prototype;
+
+  /** @type {any} */
+  const self = new Proxy(target, {
+    get(_target, key) {
+      if (key === "prototype") return (prototype ??= target.prototype = isError ? Object.create(Error.prototype) : inherited());
+      return typeof key === "symbol" && !members.has(key) ? symbols[key] : get(target, key);
+    },
+    set: (_target, key, value, receiver) => (receiver === self ? !!members.set(key, value) : Reflect.set({}, key, value, receiver)),
+    getPrototypeOf: () => (origin.whole ? inherited() : Function.prototype),
+    apply: (_target, _this, args) => call(origin, args),
+    construct(_target, args, subclass) {
+      if (origin.module) api.used(origin.module);
+      if (isError) return Object.assign(Reflect.construct(Error, args.slice(0, 1), subclass), { name: lastName(origin) });
+      return subclass === self ? Object.assign(make(derive(origin, `${origin.name}()`)), { constructor: self }) : Object.create(subclass.prototype);
+    },
+  });
+  origins.set(self, origin);
+  api.register(self, origin.module, !!origin.whole, (use) => decide(origin, self, use));
+  return self;
+}
+
+/** @param {string} name @param {string} reason @param {string} module The module that it replaces, or "". */
+function create(name, reason, module) {
+  return make({ name, reason, module, whole: module !== "", telemetry: TELEMETRY.test(wordsOf(name.slice(name.lastIndexOf("../") + 1))) });
+}
+
+/**
+ * Fills the fields of an object whose method failed while loading, since it might have set them.
+ * @param {any} object @param {string} name @param {string} reason
+ */
+function complete(object, name, reason) {
+  const parent = Object(object) === object && !isStandIn(object) && Object.getPrototypeOf(object);
+  if (!parent || Symbol.iterator in object || !Object.isExtensible(object) || require("./standin_clients.cjs").clients.includes(object)) return;
+  const missing = create(name, reason, "");
+  for (const key of Object.keys(object)) if (!object[key]) Reflect.set(object, key, missing[key]);
+  const get = (/** @type {object} */ _, /** @type {string | symbol} */ key, /** @type {object} */ self) =>
+    typeof key === "symbol" || key in parent ? Reflect.get(parent, key, self) : missing[key];
+  Object.setPrototypeOf(object, new Proxy(Object.create(parent), { get }));
+}
+
+module.exports = { complete, create, isClass, isStandIn, nameOf: (/** @type {object} */ value) => origins.get(value)?.name };

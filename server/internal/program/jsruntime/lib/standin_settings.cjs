@@ -1,0 +1,45 @@
+// The values that a stand-in's name determines: environment variables, and how to reach Redis.
+const host = require("./host");
+
+const api = host.standIns();
+
+const REDIS = /\b(redis|valkey)\b/;
+const OPTIONAL = /\b(pass|password|auth|user|username|db|database|tls|ssl|family|sentinels?|cluster)( (enabled|mode|nodes|hosts|index))?$/;
+const OPTIONS = /\b(redis|valkey)( (config|configuration|options|opts|settings|connection|client))*$/;
+
+/** Returns "config redis url" for config.redisURL. @param {string} name */
+const wordsOf = (name) => (name.match(/[A-Z]+(?![a-z])|[A-Z]?[a-z]+|\d+/g) ?? []).join(" ").toLowerCase();
+
+/** Finds LOCK_TTL for config.lock.ttl, or for getLockTtl(). @param {string} name */
+function variableFor(name) {
+  const parts = name.split(".").map((part) => wordsOf(part).replace(/^(get|is) /, "").replaceAll(" ", "_").toUpperCase());
+  const candidates = parts.map((_, i) => parts.slice(i).join("_")).reverse();
+  return [name.slice(name.lastIndexOf(".") + 1), ...candidates].find((variable) => /^[A-Z]/.test(variable) && variable in process.env);
+}
+
+/**
+ * Returns the value of a stand-in, or undefined if its name does not determine one.
+ * @param {string} name
+ * @param {unknown} self The stand-in, if it may count as an object that exists.
+ * @returns {{value: unknown} | undefined}
+ */
+function knownValue(name, self) {
+  const words = wordsOf(name);
+  /** @param {unknown} value @param {string} shown */
+  function assumed(value, shown) {
+    api.assume("default", name, shown);
+    return { value };
+  }
+  if (self && OPTIONS.test(words)) return assumed(self, "{}");
+  const variable = variableFor(name);
+  if (variable) {
+    const text = String(process.env[variable]);
+    return { value: text === "false" ? false : /^\d+(\.\d+)?$/.test(text) ? Number(text) : text };
+  }
+  if (REDIS.test(words) && OPTIONAL.test(words)) return { value: undefined };
+  const mode = /\bis (prod|dev|test)(uction|elopment)?$/.exec(words)?.[1];
+  if (mode && "NODE_ENV" in process.env) return { value: String(process.env.NODE_ENV).startsWith(mode) };
+  return /\b(locks?|locking|redlock) enabled$|\benable (locks?|locking|redlock)$/.test(words) ? assumed(true, "true") : undefined;
+}
+
+module.exports = { knownValue, wordsOf };
