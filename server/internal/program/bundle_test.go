@@ -76,7 +76,7 @@ func TestProjects(t *testing.T) {
 			"node_modules/old/after.js": ``,
 		}},
 		{"missing export in a CommonJS bundle", "main.js", "exception@2 Error: events.Nope is not supported in Lockstep; error", project{
-			"main.js": `require("./a")`, "a.js": "import {Nope} from 'events'\nnew Nope()",
+			"main.js": prelude + `require("./a")`, "a.js": "import {Nope} from 'events'\nnew Nope()",
 		}},
 		{"no tsconfig", "main.ts", "2; false; ok", project{"main.ts": decorated}},
 		{"tsconfig", "main.ts", "3; true; ok", project{
@@ -109,6 +109,7 @@ func TestProjectErrors(t *testing.T) {
 		`the file is larger than 1 MiB`:                              {"main.js": large + large},
 		`larger than 1 MiB or 2000 files, and the largest part is b`: {"main.js": "import 'b'", "node_modules/b/index.js": large + ";require('./c')", "node_modules/b/c.js": large},
 	} {
+		files["main.js"] += "\nimport 'lockstep'" // otherwise, its imports would get stand-ins
 		program, err := files.pack(t, "main.js")
 		if err == nil {
 			err = playError(t, program)

@@ -72,8 +72,8 @@ var cases = []lockCase{
 
 // pending names the cases that still get a wrong result.
 var pending = strings.Fields(`
-	neighbor-needs-files unusual-names comment-changes-verdict renamed-release node-redis-4 decorator installed-client caller inline-lock
-	async-local-storage import-named-async callbacks lua-file needs-init wrapper-refused upstash harmless-collaborator provide-existing-file
+	unusual-names comment-changes-verdict renamed-release node-redis-4 decorator installed-client caller inline-lock
+	callbacks needs-init wrapper-refused upstash harmless-collaborator
 	config-needs-env option-never-set rw-enum-mode default-without-ttl semaphore-constant-limit second-lock extend-not-driven rw-other-names
 	callback-false-error semaphore-release-argument wrapper-false-error`)
 

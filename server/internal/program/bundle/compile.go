@@ -52,7 +52,7 @@ func (b *Bundle) Compile() (*Output, error) {
 	if err := json.Unmarshal(sourceMap, &parsed); err != nil {
 		return nil, fmt.Errorf("cannot read esbuild's source map: %w", err)
 	}
-	out := &Output{Code: string(code), Mappings: parsed.Mappings}
+	out := &Output{Code: withoutAsyncDefault(string(code)), Mappings: parsed.Mappings}
 	for _, module := range parsed.Sources {
 		out.Sources = append(out.Sources, fileIndex(module))
 	}
@@ -226,6 +226,25 @@ func withoutGlobs(source string) string {
 		}
 	}
 	return out.String() + source[copied:]
+}
+
+// withoutAsyncDefault rewrites `import async from "async"`, which the interpreter cannot parse.
+func withoutAsyncDefault(code string) string {
+	if !strings.Contains(code, "import async") {
+		return code
+	}
+	t := jsscan.Tokens(code)
+	for i := range t {
+		if !t.Match(i, "import", "async") || t.IsMember(i) {
+			continue
+		}
+		clause, end := "{default as async}", t[i+1].End()
+		if specifier := slices.IndexFunc(t[i:], func(token jsscan.Token) bool { return token.Kind == jsscan.String }); t.Match(i+2, ",") {
+			clause, end = clause+" from "+t[i+specifier].Text+"; import", t[i+2].End()
+		}
+		return code[:t[i+1].Offset] + clause + code[end:] // a name is declared only once
+	}
+	return code
 }
 
 // Normalize removes a byte order mark, and turns a #! line into a comment.
