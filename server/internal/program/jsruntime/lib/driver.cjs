@@ -74,7 +74,7 @@ function inert(called, converted) {
  * @param {string} name
  */
 const missing = (name) =>
-  Reflect.get(globalThis, "<inline>")?.standIn(name.split(" ")[0]) ?? // see lockstep/inline
+  Reflect.get(globalThis, "<inline>")?.missing(name.split(" ")[0]) ?? // see lockstep/inline
   inert(
     () => void host.log("debug", `[driver] skipped a call of ${name}`),
     () => host.unsupported(`the lock needs the value of ${name}, which is missing`),

@@ -1,7 +1,7 @@
 // The module lockstep/inline, with which a driver runs a function that holds a lock of its own.
 // Package sites describes the labels, and inserts the calls of the hooks.
 const host = require("./host");
-const { fromText, listeners, promiseOf, settings, standIn, stateOf } = require("./inline_standins.cjs");
+const { adopt, fromText, listeners, missing, promiseOf, settings, standIn, stateOf } = require("./inline_standins.cjs");
 
 // As sites.Method.
 const METHOD = "method";
@@ -42,6 +42,7 @@ const messageOf = (error) => (stateOf(error) ? `${stateOf(error)?.name} was thro
 
 /** Replaces stand-ins with text, also inside a list or a plain object. @param {any} value @returns {any} */
 function asText(value, depth = 2) {
+  value = adopt(value);
   if (stateOf(value)) return String(value);
   if (depth === 0 || typeof value !== "object" || value === null) return value;
   if (Array.isArray(value)) return value.map((item) => asText(item, depth - 1));
@@ -129,7 +130,7 @@ module.exports = function install(sites) {
   }
 
   const hooks = {
-    standIn,
+    missing,
     /** Reports whether an await's expression is to be replaced. @param {string} label */
     begin(label) {
       settings.record("began", label);
@@ -151,35 +152,38 @@ module.exports = function install(sites) {
 
     /** @param {string} label @param {unknown} value @param {unknown} [inspected] The argument of a function such as Array.isArray. */
     test(label, value, inspected) {
-      const outcome = stateOf(value) || stateOf(inspected) ? guess(label, true) : observe(label, !!value);
+      value = adopt(value);
+      const outcome = stateOf(value) || stateOf(adopt(inspected)) ? guess(label, true) : observe(label, !!value);
       return outcome === !!value ? value : outcome || undefined;
     },
     /** @param {string} label @param {string} operator @param {unknown} a @param {unknown} b */
     compare(label, operator, a, b) {
+      a = adopt(a);
+      if (operator !== "instanceof") b = adopt(b);
       const natural = OPERATORS[operator](a, b);
       const known = operator === "instanceof" ? natural || !stateOf(a) : a === b || !(stateOf(a) || stateOf(b));
       if (known) return observe(label, natural);
       const other = stateOf(a) ? b : a;
       return guess(label, natural, stateOf(other) || Object(other) === other ? "" : String(other).slice(0, 40));
     },
-    typeOf: (/** @type {unknown} */ value) => (stateOf(value) ? value : typeof value),
-    switching: (/** @type {unknown} */ value) => (discriminant = value),
+    typeOf: (/** @type {unknown} */ value) => (stateOf((value = adopt(value))) ? value : typeof value),
+    switching: (/** @type {unknown} */ value) => (discriminant = adopt(value)),
     matches: (/** @type {string} */ label, /** @type {unknown} */ value) => (stateOf(discriminant) && guess(label, true) ? discriminant : value),
     loop: (/** @type {number} */ loop) => rounds.delete(loop),
 
-    items: (/** @type {number} */ count, /** @type {any} */ value) => (stateOf(value) ? Array.from({ length: count }, (_, i) => value[i]) : value),
+    items: (/** @type {number} */ count, /** @type {any} */ value) => (stateOf(adopt(value)) ? Array.from({ length: count }, (_, i) => value[i]) : value),
     /** @param {string} names @param {any} value */
     without(names, value) {
       const unset = names.split(" ");
-      return stateOf(value) ? new Proxy({}, { get: (_target, key) => (unset.includes(String(key)) ? undefined : value[key]) }) : value;
+      return stateOf(adopt(value)) ? new Proxy({}, { get: (_target, key) => (unset.includes(String(key)) ? undefined : value[key]) }) : value;
     },
     /** @param {any} receiver @param {string} method @param {any[]} args */
     command(receiver, method, args) {
-      if (stateOf(receiver)) return args;
+      if (typeof receiver === "function") return args; // a stand-in or a class
       if (!/^(acquire|lock|using|extend)$/.test(method)) return receiver === null || typeof receiver?.eval === "function" ? args.map((arg) => asText(arg)) : args;
       if (!receiver?.clients && !receiver?.servers && !receiver?.redlock) return args;
       const duration = method === "extend" ? 0 : 1;
-      return args.map((arg, i) => (i < duration ? asText(arg) : i === duration && stateOf(arg) ? Number(arg) : arg));
+      return args.map((arg, i) => (i < duration ? asText(arg) : i === duration && stateOf(adopt(arg)) ? Number(arg) : arg));
     },
 
     /** @param {string} label @param {Function} closure */

@@ -1,6 +1,10 @@
 // Stand-ins for the data and services of a business function. Each has a name, such as
 // req.params.id or db.orders.find(), from which its number follows, so all clients agree on it.
+// Unlike those of standin.cjs, which hand over to them after loading, they never end the process:
+// the driver states what they decide.
 const host = require("./host");
+
+const loader = host.standIns();
 
 const MAX_NAME = 120;
 const MAX_CALLS = 5000;
@@ -29,6 +33,8 @@ const HARMLESS = /log|metric|sentry|span|trac(e|er|ing)\b|stats|\.(debug|info|wa
 const states = new WeakMap();
 /** @type {Map<string, any>} */
 const roots = new Map();
+/** @type {Map<string, any>} */
+const parts = new Map();
 /** The names of the stand-ins that have been converted, by their text. @type {Map<unknown, string>} */
 const texts = new Map();
 let serials = 0;
@@ -89,6 +95,22 @@ function standIn(name) {
   return roots.get(name);
 }
 
+/** Returns the stand-in for a part of a missing module, which is the same in every call. @param {string} name */
+function missing(name) {
+  const dot = name.lastIndexOf(".");
+  /** @type {any} */
+  const owner = settings.values.get(name.slice(0, dot));
+  if (typeof owner?.[name.slice(dot + 1)] === "function") return owner[name.slice(dot + 1)].bind(owner);
+  if (!parts.has(name)) parts.set(name, varies(name) ? valueOf(name, 0) : standIn(name));
+  return parts.get(name);
+}
+
+/** Replaces a stand-in of standin.cjs with its value or with one of these, once loading is over. @param {any} value @returns {any} */
+const adopt = (value) => (typeof value === "function" && loader.any() && !loader.loading() ? require("./standin.cjs").tested(value) : value);
+
+/** @param {unknown} value */
+const isCallback = (value) => typeof value === "function" && !stateOf(value) && !(loader.any() && require("./standin.cjs").isStandIn(value)) && !/^class\b/.test(Function.prototype.toString.call(value));
+
 /** Returns a stand-in for what the text of a stand-in contains, or undefined for any other text. @param {unknown} text */
 const fromText = (text) => (texts.has(text) ? standIn(`${texts.get(text)}.parsed`) : undefined);
 
@@ -141,7 +163,7 @@ function call(state, args, constructs) {
   const word = typeof args[0] === "string" && /^[A-Za-z][A-Za-z_.:-]{0,39}$/.test(args[0]) ? args[0] : "";
   const result = standIn(`${name}(${word})`);
   if (constructs || !stateOf(result)) return result;
-  const given = args.findLast((arg) => typeof arg === "function" && !stateOf(arg));
+  const given = args.findLast(isCallback);
   const run = () => given(standIn(`${name}.argument`));
   const inTurn = () => (state.promise = Promise.resolve(state.promise).then(run, run));
   return create({ .../** @type {State} */ (stateOf(result)), result, callback: given && (SERIALIZES.test(name) ? inTurn : run) });
@@ -195,4 +217,4 @@ function create(state) {
   return self;
 }
 
-module.exports = { fromText, listeners, promiseOf, settings, standIn, stateOf };
+module.exports = { adopt, fromText, listeners, missing, promiseOf, settings, standIn, stateOf };

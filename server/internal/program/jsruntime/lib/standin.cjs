@@ -43,6 +43,15 @@ const memberOf = (origin, key) => derive(origin, origin.whole || origin.name ===
 /** @param {Origin} origin */
 const lastName = ({ name }) => name.slice(Math.max(name.lastIndexOf("."), name.lastIndexOf("/")) + 1);
 
+/**
+ * Returns what lockstep/inline puts in the place of a stand-in after loading, if a driver uses that module.
+ * @param {Origin} origin @returns {{value: any} | undefined}
+ */
+function inlineValue({ name, telemetry }) {
+  const inline = Reflect.get(globalThis, "<inline>");
+  return inline && !telemetry && !api.loading() ? { value: inline.missing(name) } : undefined;
+}
+
 /** @param {Origin} origin @returns {never} */
 const refuse = (origin) => api.needs(origin.name, origin.reason);
 
@@ -56,6 +65,8 @@ function decide(origin, self, use) {
   const known = knownValue(origin.name, self);
   if (known) return known.value;
   if (use === "default") return void api.assume("default", origin.name, "undefined");
+  const inline = use === "test" && inlineValue(origin);
+  if (inline) return inline.value;
   return use === "library" && TEXT.test(wordsOf(origin.name)) ? api.text(origin.name, origin.reason) : refuse(origin);
 }
 
@@ -63,6 +74,8 @@ function decide(origin, self, use) {
 function convert(origin, hint) {
   const known = knownValue(origin.name, undefined);
   if (known) return known.value;
+  const inline = inlineValue(origin);
+  if (inline) return inline.value?.[Symbol.toPrimitive]?.(hint) ?? inline.value;
   const isText = hint === "string" || (hint === "default" && (origin.telemetry || TEXT.test(wordsOf(origin.name))));
   if (isText) return api.text(origin.name, origin.reason);
   return origin.telemetry ? 0 : refuse(origin);
@@ -98,6 +111,8 @@ function call(origin, args) {
     return crypto.randomUUID();
   }
   if (api.loading()) return result();
+  const inline = !knownValue(`${origin.name}()`, undefined) && inlineValue(origin);
+  if (inline) return inline.value(...args);
   if (callback && !/transaction/i.test(method)) refuse(origin); // it may or may not call it
   if (callback) return callback(result());
   if (!knownValue(`${origin.name}()`, undefined)) api.assume("skipped", origin.name, "");
@@ -141,6 +156,8 @@ function make(origin) {
     return members.get(key);
   }
   function* elements() {
+    const inline = inlineValue(origin);
+    if (inline) return yield* inline.value;
     for (let i = 0; i < MAX_ELEMENTS; i++) yield get(target, String(i));
     refuse(origin);
   }
@@ -197,4 +214,7 @@ function complete(object, name, reason) {
   Object.setPrototypeOf(object, new Proxy(Object.create(parent), { get }));
 }
 
-module.exports = { complete, create, isClass, isStandIn, nameOf: (/** @type {object} */ value) => origins.get(value)?.name };
+/** Returns what a test of a value sees. @param {any} value */
+const tested = (value) => (isStandIn(value) ? decide(/** @type {Origin} */ (origins.get(value)), value, "test") : value);
+
+module.exports = { complete, create, tested, isClass, isStandIn, nameOf: (/** @type {object} */ value) => origins.get(value)?.name };
