@@ -11,9 +11,9 @@ import (
 var serverLayers = [][]string{
 	{"remote", "turns", "pace", "farewell", "internal/wsconn", "internal/ratelimit", "internal/redisconn"},
 	{"runs", "internal/program"},
+	{"respio", "internal/sandbox"},
 	{"internal/checking"},
 	{"lesson", "playground", "attempt", "cells", "glossary", "habits", "mistake", "internal/course", "internal/editions", "internal/manual"},
-	{"respio", "internal/sandbox"},
 	{"room", "rooms", "internal/classroom", "internal/livepage"},
 	{"live", "real", "demo"},
 	{"store", "internal/storage", "internal/progress"},

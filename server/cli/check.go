@@ -5,6 +5,7 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+	"time"
 
 	"lockstep/lessons"
 	"lockstep/server/internal/checking/lockcheck"
@@ -13,7 +14,7 @@ import (
 )
 
 type checkCommand struct {
-	Files []string `arg:"" name:"path" help:"Folders to search for locks, or JavaScript or TypeScript files."`
+	Files []string `arg:"" name:"path" help:"Folders to search for locks, JavaScript or TypeScript files, or -- and a command that takes a lock."`
 
 	Allow       []string `placeholder:"ID" help:"Report this requirement's findings without failing. Repeatable."`
 	Strict      bool     `help:"Also fail if anything was not checked."`
@@ -30,15 +31,22 @@ type checkCommand struct {
 	Release    string   `placeholder:"FUNCTION" help:"The function that releases the lock."`
 	Permits    *int     `placeholder:"N" help:"Judge a semaphore that admits N clients at once."`
 	driverFlag `embed:""`
+
+	Wait *time.Duration `placeholder:"DURATION" help:"For a command: how long to wait for a renewal, or for a rival to give up. Default: 40s."`
 }
 
 // Help adds to lockstep check --help.
 func (c *checkCommand) Help() string {
-	return "Exits with 1 if a lock has an error, 0 if there are only warnings or no findings, and 2 if the input is invalid, a lock could not be run, or no lock was found."
+	return "With -- COMMAND, checks a lock in any language: the command connects to REDIS_URL, takes the lock and requests LOCKSTEP_WORK_URL. lockstep new check writes those lines.\n\n" +
+		"Exits with 1 if a lock has an error, 0 if there are only warnings or no findings, and 2 if the input is invalid, a lock could not be run, or no lock was found."
 }
 
 // Run checks each file, even after one that cannot be run, and prints the results.
 func (c *checkCommand) Run(env *environment) error {
+	command, err := c.takeCommand(env.afterDashes)
+	if err != nil {
+		return err
+	}
 	allowed, err := c.validate()
 	if err != nil {
 		return err
@@ -46,6 +54,9 @@ func (c *checkCommand) Run(env *environment) error {
 	phrases, err := lessons.Phrases(lessons.FS, c.Lang)
 	if err != nil {
 		return err
+	}
+	if command != nil {
+		return c.checkProcess(env, command, phrases, allowed)
 	}
 	checked, err := c.checkFiles(env, phrases)
 	if err != nil {

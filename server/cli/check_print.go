@@ -5,6 +5,7 @@ import (
 	"encoding/json"
 	"fmt"
 	"io"
+	"os"
 	"path"
 	"path/filepath"
 	"slices"
@@ -188,6 +189,9 @@ func (p *checkPrinter) problem(r *output.Result) string {
 		text := p.text("/")
 		text.Color = false
 		lines = append(lines, text.Conclusion(r)...)
+		if _, err := os.Stat(r.File); err == nil {
+			lines = append(lines, text.Phrases.Say("check.process.offer"))
+		}
 	}
 	return strings.Join(lines, "\n")
 }

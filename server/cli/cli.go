@@ -17,6 +17,7 @@ import (
 	"fmt"
 	"io"
 	"regexp"
+	"slices"
 	"strings"
 	"unicode/utf8"
 
@@ -54,7 +55,7 @@ type commands struct {
 	Check       checkCommand       `cmd:"" help:"Check the Redis locks in a project or a file, and point at their bugs."`
 	Explore     exploreCommand     `cmd:"" help:"Search for the smallest set of faults that breaks a lock."`
 	Matrix      matrixCommand      `cmd:"" help:"Run every failure scenario against every kind of lock."`
-	New         newCommand         `cmd:"" help:"Create a lesson or a scenario from a starter."`
+	New         newCommand         `cmd:"" help:"Create a lesson, a scenario or the program for a check from a starter."`
 	Lint        lintCommand        `cmd:"" help:"Check lessons, scenarios and translations for errors."`
 	Sandbox     sandboxCommand     `cmd:"" help:"Serve a simulated cluster to real Redis clients."`
 	Demo        demoCommand        `cmd:"" help:"Run a demo with real Redis processes, or list the demos."`
@@ -67,6 +68,8 @@ type environment struct {
 	stdout io.Writer
 	stderr io.Writer
 	color  bool // stdout may be colored
+
+	afterDashes []string // the arguments after --, which kong does not tell from the others
 }
 
 // exitRequest is the panic value that stops kong after --help and --version.
@@ -124,6 +127,9 @@ func execute(env *environment, args []string) (err error) {
 	if err != nil {
 		return usagef("%s\nRun lockstep --help for usage.", rewordParseError(escape(err.Error())))
 	}
+	if i := slices.Index(args, "--"); i >= 0 {
+		env.afterDashes = args[i+1:]
+	}
 	return command.Run(env)
 }
 
@@ -177,7 +183,7 @@ func rewordParseError(text string) string {
 	case strings.HasPrefix(text, "unexpected argument , "):
 		return `unexpected argument ""` // kong would list every command
 	case strings.HasPrefix(text, `expected one of "lesson", `):
-		return "expected new lesson SLUG, new exercise SLUG or new scenario ID"
+		return "expected new lesson SLUG, new exercise SLUG, new scenario ID or new check --for LANGUAGE"
 	case strings.HasPrefix(text, "expected one of "):
 		return "expected a command" // kong would list only the first few
 	}

@@ -39,6 +39,7 @@ type newCommand struct {
 	Lesson   newLessonCommand   `cmd:"" help:"Create a lesson with a scene and a prediction."`
 	Exercise newExerciseCommand `cmd:"" help:"Create a lesson with a code exercise."`
 	Scenario newScenarioCommand `cmd:"" help:"Create a scenario."`
+	Check    newCheckCommand    `cmd:"" help:"Create a program that calls your lock, for lockstep check -- COMMAND."`
 }
 
 type starterFolder struct {
@@ -141,32 +142,37 @@ func (f starterFolder) shadows(kind, name, file string) error {
 	return usagef("%s is a built-in %s; choose another name, or write %s yourself to replace it", name, kind, escape(f.path(file)))
 }
 
-// write creates a file, unless a file in its folder matches the pattern, ignoring case.
 func (f starterFolder) write(file, text, pattern string) (path string, err error) {
 	path = f.path(file)
+	return path, createFile(path, text, pattern, "edit it, or choose another name")
+}
+
+// createFile creates a file, unless a file in its folder matches the pattern, ignoring case. The
+// error then ends with the advice.
+func createFile(path, text, pattern, advice string) error {
 	dir := filepath.Dir(path)
 	if err := os.MkdirAll(dir, 0o755); err != nil {
-		return "", fmt.Errorf("cannot create the folder: %w", err)
+		return fmt.Errorf("cannot create the folder: %w", err)
 	}
 	entries, err := os.ReadDir(dir)
 	if err != nil {
-		return "", err
+		return err
 	}
 	taken := regexp.MustCompile(`(?i)^` + pattern + `$`)
 	for _, e := range entries {
 		if taken.MatchString(e.Name()) {
-			return "", usagef("%s already exists; edit it, or choose another name", escape(filepath.Join(dir, e.Name())))
+			return usagef("%s already exists; %s", escape(filepath.Join(dir, e.Name())), advice)
 		}
 	}
 	out, err := os.OpenFile(path, os.O_WRONLY|os.O_CREATE|os.O_EXCL, 0o644)
 	if err != nil {
-		return "", err
+		return err
 	}
 	_, err = out.WriteString(text)
 	if err = errors.Join(err, out.Close()); err != nil {
 		os.Remove(path)
 	}
-	return path, err
+	return err
 }
 
 func (f starterFolder) printPreview(env *environment, page string) {

@@ -41,6 +41,8 @@ type pageServer struct {
 	options  livepage.Options
 	services *services
 
+	presenterURL string // set once the room is open
+
 	ctx     context.Context
 	cancel  context.CancelFunc
 	stopped chan struct{} // nil until the room is open
@@ -134,7 +136,8 @@ func (p *pageServer) open(source livepage.Source) (string, error) {
 		}
 	}()
 	phrases := p.options.Catalogs[p.options.Lang]
-	lines := []string{phrases.Say("livepage.link.presenter", "url", p.origin+room.PresenterPath())}
+	p.presenterURL = p.origin + room.PresenterPath()
+	lines := []string{phrases.Say("livepage.link.presenter", "url", p.presenterURL)}
 	if url := room.RoomURL(); url != "" {
 		lines = append(lines, phrases.Say("livepage.link.room", "url", url))
 	}

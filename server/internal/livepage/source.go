@@ -8,6 +8,7 @@ package livepage
 import (
 	"io"
 
+	"lockstep/server/internal/checking/lockcheck"
 	"lockstep/sim/run"
 )
 
@@ -37,6 +38,9 @@ type Source struct {
 	Controls func() []Control                    // what can be done to real processes now
 	Do       func(Control) error                 // performs one of the available controls
 	Next     func() (step string, next *Control) // the suggested step; next is nil until it is possible
+
+	// Findings replaces what the page would observe by itself in Feed, for the recording of a check.
+	Findings []lockcheck.Finding
 
 	Prediction *Prediction
 	Outcome    func() string // the verdict while the script is finished and the clients are idle, or ""

@@ -37,7 +37,7 @@ type Sandbox struct {
 	ports   []*port
 	timer   *time.Timer
 	wakeAt  trace.Time // when the timer fires; 0 if it is not set
-	sockets map[*socket]bool
+	sockets map[*Socket]bool
 	lastID  int
 	closed  bool
 }
@@ -49,7 +49,7 @@ func Start(setup cluster.Setup, firstPort int, feed cluster.Feed) (*Sandbox, err
 	if err != nil {
 		return nil, err
 	}
-	s := &Sandbox{sockets: map[*socket]bool{}}
+	s := &Sandbox{sockets: map[*Socket]bool{}}
 	if setup.Ports, err = s.listen(config.Nodes, firstPort); err == nil {
 		s.started = time.Now()
 		setup.Started = s.started.UTC()
@@ -117,7 +117,7 @@ func (s *Sandbox) Close() {
 		s.timer.Stop()
 		s.closeListeners()
 		for socket := range s.sockets {
-			socket.abort()
+			socket.Abort()
 		}
 		s.cluster.Close()
 	}

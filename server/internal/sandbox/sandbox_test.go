@@ -185,7 +185,7 @@ func TestConnectionLimit(t *testing.T) {
 
 func TestUnreadRepliesCloseTheConnection(t *testing.T) {
 	s, _ := start(t, "one-node")
-	k := &socket{conn: dial(t, s.Servers[0].Addr)}
+	k := &Socket{conn: dial(t, s.Servers[0].Addr)}
 	if k.Push(make([]byte, maxOutputBytes)); k.closed {
 		t.Fatal("closed at the limit")
 	}

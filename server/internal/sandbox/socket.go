@@ -20,9 +20,9 @@ const (
 	linger = 5 * time.Second
 )
 
-// A socket joins a TCP connection to a simulated one. It implements cluster.Output.
-// The sandbox's lock guards its state.
-type socket struct {
+// A Socket joins a TCP connection to a simulated one. It implements cluster.Output.
+// The cluster's lock guards its state, and must be held to call any method but Serve.
+type Socket struct {
 	conn         *net.TCPConn
 	canRead      sync.Cond
 	canWrite     sync.Cond
@@ -33,11 +33,17 @@ type socket struct {
 	closed       bool   // no more output will be added
 }
 
+// NewSocket returns the socket of a connection. mu is the lock that guards the cluster.
+func NewSocket(conn *net.TCPConn, mu sync.Locker) *Socket {
+	k := &Socket{conn: conn}
+	k.canRead.L, k.canWrite.L = mu, mu
+	return k
+}
+
 // serve runs a connection until it closes.
 func (s *Sandbox) serve(conn *net.TCPConn, server trace.NodeID) {
 	defer conn.Close()
-	k := &socket{conn: conn}
-	k.canRead.L, k.canWrite.L = &s.mu, &s.mu
+	k := NewSocket(conn, &s.mu)
 	program, exited := s.processes.identify(conn)
 	var id int
 	if !s.do(func() {
@@ -50,22 +56,32 @@ func (s *Sandbox) serve(conn *net.TCPConn, server trace.NodeID) {
 	}) {
 		return
 	}
-	var writer sync.WaitGroup
-	writer.Go(k.writeLoop)
-	err := s.readLoop(k, id)
-	s.do(func() {
-		if invalid, ok := errors.AsType[protocolError](err); ok {
-			k.failure = "-ERR Protocol error: " + string(invalid) + "\r\n"
-		}
-		s.cluster.Hangup(id)
-	})
-	timeout := time.AfterFunc(linger, func() { s.do(k.abort) })
-	writer.Wait()
-	timeout.Stop()
+	send := func(args []string) { s.do(func() { s.cluster.Send(id, args) }) }
+	k.Serve(send, func() { s.do(func() { s.cluster.Hangup(id) }) })
 	s.do(func() { delete(s.sockets, k) })
 }
 
-func (s *Sandbox) readLoop(k *socket, id int) error {
+// Serve calls send for each command and hangup after the last, without the lock. It returns once
+// the replies have been written and the connection is closed.
+func (k *Socket) Serve(send func(args []string), hangup func()) {
+	var writer sync.WaitGroup
+	writer.Go(k.writeLoop)
+	if invalid, ok := errors.AsType[protocolError](k.readLoop(send)); ok {
+		k.locked(func() { k.failure = "-ERR Protocol error: " + string(invalid) + "\r\n" })
+	}
+	hangup()
+	timeout := time.AfterFunc(linger, func() { k.locked(k.Abort) })
+	writer.Wait()
+	timeout.Stop()
+}
+
+func (k *Socket) locked(f func()) {
+	k.canRead.L.Lock()
+	defer k.canRead.L.Unlock()
+	f()
+}
+
+func (k *Socket) readLoop(send func(args []string)) error {
 	in := bufio.NewReader(k.conn)
 	for k.waitForRoom() {
 		args, err := readRequest(in)
@@ -76,16 +92,14 @@ func (s *Sandbox) readLoop(k *socket, id int) error {
 		for _, arg := range args {
 			size += 16 + len(arg)
 		}
-		s.do(func() {
-			k.pending, k.pendingBytes = append(k.pending, size), k.pendingBytes+size
-			s.cluster.Send(id, args)
-		})
+		k.locked(func() { k.pending, k.pendingBytes = append(k.pending, size), k.pendingBytes+size })
+		send(args)
 	}
 	return nil
 }
 
 // waitForRoom applies backpressure, and reports whether the socket is still open.
-func (k *socket) waitForRoom() bool {
+func (k *Socket) waitForRoom() bool {
 	k.canRead.L.Lock()
 	defer k.canRead.L.Unlock()
 	for !k.closed && (len(k.pending) >= maxPending || k.pendingBytes >= maxPendingBytes) {
@@ -94,11 +108,11 @@ func (k *socket) waitForRoom() bool {
 	return !k.closed
 }
 
-func (k *socket) writeLoop() {
+func (k *Socket) writeLoop() {
 	mu := k.canWrite.L
 	mu.Lock()
 	defer mu.Unlock()
-	defer k.abort()
+	defer k.Abort()
 	var batch []byte
 	for len(k.output) > 0 || !k.closed {
 		if len(k.output) == 0 {
@@ -115,24 +129,27 @@ func (k *socket) writeLoop() {
 	}
 }
 
-func (k *socket) Reply(data []byte) {
+// Reply writes the reply to the oldest pending command.
+func (k *Socket) Reply(data []byte) {
 	k.pending, k.pendingBytes = k.pending[1:], k.pendingBytes-k.pending[0]
 	k.canRead.Signal()
 	k.Push(data)
 }
 
-func (k *socket) Push(data []byte) {
+// Push writes data that answers no command.
+func (k *Socket) Push(data []byte) {
 	switch {
 	case k.closed:
 	case len(k.output)+len(data) > maxOutputBytes:
-		k.abort()
+		k.Abort()
 	default:
 		k.output = append(k.output, data...)
 		k.canWrite.Signal()
 	}
 }
 
-func (k *socket) Closed() {
+// Closed closes the connection after what is left has been sent.
+func (k *Socket) Closed() {
 	if k.closed {
 		return
 	}
@@ -142,8 +159,8 @@ func (k *socket) Closed() {
 	k.canWrite.Signal()
 }
 
-// abort closes the connection without sending what is left.
-func (k *socket) abort() {
+// Abort closes the connection without sending what is left.
+func (k *Socket) Abort() {
 	k.Closed()
 	k.output = nil
 	k.conn.Close()

@@ -67,11 +67,15 @@ func (c *checker) probeCrash(at trace.Time, takes trace.Duration) []result {
 	if c.repairedFor(h, p) {
 		return []result{pass(CrashRecovery)}
 	}
+	return c.judgeLockedOut(h, cmp.Or(arrival.fact.Sent, arrival.fact.Ran))
+}
+
+// judgeLockedOut explains why a rival could not enter a day after A crashed. It looks for A's key at an event.
+func (c *checker) judgeLockedOut(h *history, arrived *trace.Event) []result {
 	kind, cause := "no-ttl", c.section.grant
 	if c.ttl > 0 {
 		kind, cause = "window", nil
 	}
-	arrived := cmp.Or(arrival.fact.Sent, arrival.fact.Ran)
 	for _, lease := range h.lock().Leases {
 		if set := diagnosis.WithoutTTL(lease, arrived); set != nil && lease.Grant(c.subject) != nil && lease.Covers(arrived) {
 			cause = h.commandOf[set.Command]
@@ -80,7 +84,7 @@ func (c *checker) probeCrash(at trace.Time, takes trace.Duration) []result {
 	if cause == nil {
 		return []result{confirm(CrashRecovery, false, "crash")} // A's key is gone, so something else blocks the rival
 	}
-	return []result{fail(CrashRecovery, kind, cause.pos, h.replay(crashed), "command", cause.ref())}
+	return []result{fail(CrashRecovery, kind, cause.pos, h.replay(h.client(c.subject).crashed), "command", cause.ref())}
 }
 
 // repairedFor reports whether B, which did not get in, freed the lock for a later client.

@@ -35,6 +35,9 @@ type client struct {
 	cluster   *Cluster
 	info      trace.ClientInfo
 	anonymous bool
+	launched  bool // see [Cluster.Launch]
+	working   bool // it is launched, and in the critical section
+	ended     bool // it is launched, and has exited or was killed
 	phase     string
 	programs  int      // the number of running processes that the client represents
 	opening   []string // the first command of its latest unnamed process
@@ -49,6 +52,7 @@ func (c *Cluster) Exit(program int) {
 	c.record(entry{Input: inputExit, Program: program})
 	if owner := c.programs[program]; owner != nil {
 		owner.programs--
+		owner.exit()
 		delete(c.programs, program)
 	}
 }
@@ -56,6 +60,9 @@ func (c *Cluster) Exit(program int) {
 // identify decides which client is about to send a command.
 func (n *conn) identify(command string, args []string) {
 	c := n.cluster
+	if n.client != nil && n.client.launched {
+		return
+	}
 	if name, source := claimedName(command, args); name != "" && source >= n.named {
 		n.named = source
 		if source == byUser { // CLIENT SETNAME may follow
@@ -145,7 +152,7 @@ func (n *conn) assign(owner *client) {
 
 // updatePhase reports a client's first connection or the loss of its last. cl may be nil.
 func (cl *client) updatePhase() {
-	if cl == nil {
+	if cl == nil || cl.ended {
 		return
 	}
 	phase := trace.PhaseDisconnected

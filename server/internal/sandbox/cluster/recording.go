@@ -34,6 +34,12 @@ const (
 	inputSend   = "send"
 	inputHangup = "hangup"
 	inputExit   = "exit"
+
+	// These come only from a check, which starts the processes and provides their work.
+	inputLaunch = "launch"
+	inputEnter  = "enter"
+	inputLeave  = "leave"
+	inputKill   = "kill"
 )
 
 // header is the first line of a recording file.
@@ -54,6 +60,9 @@ type entry struct {
 	Conn    int             `json:"conn,omitempty"`
 	Program int             `json:"program,omitempty"`
 	Server  trace.NodeID    `json:"server,omitempty"`
+	Name    string          `json:"name,omitempty"`
+	Fence   int64           `json:"fence,omitempty"`
+	Why     string          `json:"why,omitempty"`
 	Args    []string        `json:"args,omitempty"`
 	Base64  [][]byte        `json:"base64,omitempty"` // replaces Args in a file if any argument is not UTF-8
 	Action  json.RawMessage `json:"action,omitempty"`
@@ -91,7 +100,7 @@ func (c *Cluster) record(e entry) {
 	if r.full {
 		return
 	}
-	r.bytes += len(e.Action)
+	r.bytes += len(e.Action) + len(e.Name) + len(e.Why)
 	for _, arg := range e.Args {
 		r.bytes += 16 + len(arg)
 	}

@@ -113,6 +113,17 @@ func (c *Cluster) replayLine(ctx context.Context, line []byte, end trace.Time) e
 		c.Hangup(e.Conn)
 	case inputExit:
 		c.Exit(e.Program)
+	case inputLaunch:
+		c.Launch(e.Program, e.Name)
+	case inputEnter:
+		c.Enter(e.Program, e.Fence)
+	case inputLeave:
+		if e.Why != "" && e.Why != trace.WhyThrew && e.Why != trace.WhyExited {
+			return fmt.Errorf("unknown reason %.32q", e.Why)
+		}
+		c.Leave(e.Program, e.Why)
+	case inputKill:
+		c.Kill(e.Program)
 	case "":
 		action, err := runjson.Action(e.Action)
 		if err != nil {

@@ -88,6 +88,9 @@ func (b *Builder) Finding(f lockcheck.Finding, lesson string) Finding {
 		Replay: Replay{b.Link(f.Replay), f.Replay.At},
 		frame:  frame(lines, f.Line), commented: allowedByComment(lines, f.Line, f.ID),
 	}
+	for _, line := range f.Commands {
+		worded.Commands = append(worded.Commands, line.In(c))
+	}
 	worded.Allowed = worded.commented || slices.Contains(b.Allowed, f.ID)
 	return worded
 }

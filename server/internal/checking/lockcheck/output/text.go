@@ -20,6 +20,8 @@ type Text struct {
 	Verbose bool // show drivers, links, every limit and the requirements that do not apply
 	Serving bool // Site is a running server, so show links and every limit
 	Private bool // links are empty on purpose
+
+	Recorded bool // the replays are recordings, which have no links
 }
 
 // A style is the parameter of an ANSI escape sequence.
@@ -203,6 +205,8 @@ func (t Text) drivers(r *Result) (lines []string) {
 
 func (t Text) replay(r Replay) string {
 	switch {
+	case t.Recorded:
+		return ""
 	case r.Link != "":
 		return t.say("replay", "url", t.Site+"run/"+r.Link)
 	case t.Private:

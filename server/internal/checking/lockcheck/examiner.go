@@ -1,0 +1,129 @@
+package lockcheck
+
+import (
+	"slices"
+
+	"lockstep/sim/trace"
+)
+
+// processSuffix marks the phrases that are worded for a lock in any language, without source lines.
+const processSuffix = ".process"
+
+// A Trial is a run that another player has played, such as one with real processes. Its first holder
+// is the client A, and its first rival is B.
+type Trial struct {
+	Events []trace.Event
+	Keys   []string      // the lock's keys, the main one first; no other key counts as a lock
+	Record func() []byte // returns the recording that replays it
+}
+
+// A Judgment is what one trial shows about one requirement.
+type Judgment struct{ result }
+
+// Pass judges that a requirement holds.
+func Pass(id ID) Judgment { return Judgment{pass(id)} }
+
+// PassTrivially judges that a requirement holds because the lock lacks the feature.
+func PassTrivially(id ID) Judgment { return Judgment{passTrivially(id)} }
+
+// Skip leaves a requirement unchecked.
+func Skip(id ID, reason Text) Judgment { return Judgment{skip(id, reason)} }
+
+// Inapplicable leaves a requirement unchecked because it concerns something that the lock lacks.
+func Inapplicable(id ID, reason Text) Judgment { return Judgment{inapplicable(id, reason)} }
+
+// CausedBy leaves a requirement unchecked until another is fixed.
+func CausedBy(id, cause ID) Judgment { return Judgment{causedBy(id, cause)} }
+
+// Phrase returns the text of the phrase check.KEY. args alternate names and values.
+func Phrase(key string, args ...any) Text {
+	t := text(key, args...)
+	t.suffix = processSuffix
+	return t
+}
+
+// ID returns the requirement that was judged.
+func (j Judgment) ID() ID { return j.id }
+
+// Finding returns the violation, and reports whether there is one.
+func (j Judgment) Finding() (Finding, bool) {
+	if j.finding == nil {
+		return Finding{}, false
+	}
+	return j.reported(), true
+}
+
+// Stops reports whether the finding makes all other judgments meaningless.
+func (j Judgment) Stops() bool { return stopper([]result{j.result}) != nil }
+
+// An Examiner judges trials as [Check] judges its own runs. It is safe for concurrent use.
+type Examiner struct{ measured checker }
+
+// NewExaminer measures a lock in a trial in which A runs alone and enters the critical section.
+func NewExaminer(solo Trial) *Examiner {
+	c := checker{session: &session{}, subject: clientA}
+	c.keys, c.solo = solo.Keys, solo.read()
+	c.measure()
+	return &Examiner{c}
+}
+
+func (t Trial) read() *history {
+	events := slices.Clone(t.Events)
+	for i := range events {
+		if e := &events[i]; e.Kind == trace.Hold && !slices.Contains(t.Keys, e.Key) {
+			e.Key = ""
+		}
+	}
+	return readHistory(events, t.Keys, false)
+}
+
+// TTL returns the lock's TTL, or 0 if it has none.
+func (x *Examiner) TTL() trace.Duration { return x.measured.ttl }
+
+// Nodes returns the nodes that a lone client asks for the lock.
+func (x *Examiner) Nodes() []string { return x.measured.nodes }
+
+// judge applies a judgment to a trial, and completes its findings.
+func (x *Examiner) judge(t Trial, judge func(c *checker, h *history) []result) (judgments []Judgment) {
+	c, h := x.measured, t.read()
+	for _, r := range judge(&c, h) {
+		if f := r.finding; f != nil {
+			f.Headline.suffix, f.Story.suffix, f.Fix.suffix = processSuffix, processSuffix, processSuffix
+			f.Commands, f.Replay = transcript(h, t.Events, f), Replay{Seq: f.Replay.Seq, At: f.Replay.At, Recording: t.Record()}
+		}
+		judgments = append(judgments, Judgment{r})
+	}
+	return judgments
+}
+
+// Report combines judgments. A requirement without any is not checked, for the given reason. If a
+// judgment stops the check, only errors are reported beside it.
+func (x *Examiner) Report(judgments []Judgment, unjudged Text, renews bool, runs int) *Report {
+	c := &x.measured
+	report := &Report{Runs: runs, Lock: Lock{TTL: c.ttl, Nodes: len(c.nodes), Renews: renews, Fenced: c.section.fence != 0}}
+	if len(c.keys) > 0 {
+		report.Lock.Key = c.keys[0]
+	}
+	var results []result
+	for _, j := range judgments {
+		results = append(results, j.result)
+	}
+	if stop := stopper(results); stop != nil {
+		unjudged, results = text("skip.stopped", "id", stop.id), filter(results, result.isError)
+	}
+	for _, id := range Requirements {
+		switch r, ok := heaviest(results, id); {
+		case !ok:
+			report.NotChecked = append(report.NotChecked, Skipped{ID: id, Reason: unjudged})
+		case r.finding != nil:
+			report.Findings = append(report.Findings, r.reported())
+		case r.skipped != nil:
+			report.NotChecked = append(report.NotChecked, *r.skipped)
+		default:
+			if report.Passed = append(report.Passed, id); r.trivial {
+				report.Trivial = append(report.Trivial, id)
+			}
+		}
+	}
+	return report
+}

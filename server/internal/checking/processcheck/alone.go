@@ -1,0 +1,170 @@
+package processcheck
+
+import (
+	"slices"
+	"strings"
+	"time"
+
+	"lockstep/internal/history"
+	"lockstep/server/internal/checking/lockcheck"
+	"lockstep/sim/trace"
+)
+
+const (
+	// The work of the first process lasts shortWork, plus half of its start-up time up to maxSlowdown.
+	shortWork   = 200 * time.Millisecond
+	maxSlowdown = 2 * time.Second
+
+	// releaseTime, plus ten times its grace, is how long the first process may take to release.
+	releaseTime = 10 * time.Second
+
+	// futileSteps is the number of commands after which a lone client that has not acquired a free
+	// lock is assumed never to acquire it.
+	futileSteps = 500
+)
+
+// A RunError reports a command whose lock could not be checked.
+type RunError struct {
+	Reason lockcheck.Text // what happened, and its likely cause
+	Output []string       // the last lines that the process printed
+}
+
+func (e *RunError) Error() string { return "the command's lock could not be checked" }
+
+// baseline describes the lock as a process uses it when it runs alone.
+type baseline struct {
+	examiner *lockcheck.Examiner
+	keys     []string
+	ttl      trace.Duration
+	used     []trace.NodeID // the nodes that it asks for the lock
+	dialed   int            // the nodes that a probe must offer
+	startup  time.Duration
+	fence    int64
+
+	acquiring, releasing []step
+	acquireRequests      int // on all nodes
+
+	keyless    bool // it works without a key
+	released   bool
+	storesTime bool // the key's value has a Unix time
+	lacksTTL   bool // the key has no TTL at some point
+}
+
+// runAlone measures the lock. No other process starts before this one has shown that it uses
+// Lockstep's nodes, because it might be using the user's own Redis.
+func (s *session) runAlone() []lockcheck.Judgment {
+	a := s.start("A")
+	s.expect(func() bool { return a.decided() || len(a.steps) > futileSteps })
+	if a.hasEntered() { // a lock that does not wait for its work releases now
+		s.await(shortWork+min(a.startup/2, maxSlowdown), a.hasExited)
+	}
+	if len(a.steps) == 0 || !a.hasEntered() {
+		s.cancel(s.explainFailure(a))
+		return nil
+	}
+	abandoned := a.left
+	held := filter(s.facts.Leases, func(l *history.Lease) bool { return l.End == nil })
+	s.keys = lockKeys(s.facts, a.name)
+	s.storesTime = slices.ContainsFunc(s.leases(), func(l *history.Lease) bool { return len(timestamps(s.value(l))) > 0 })
+	s.finishWork(a)
+	s.await(releaseTime+10*a.grace(), func() bool {
+		return a.exited || len(held) == 0 || slices.ContainsFunc(held, func(l *history.Lease) bool { return l.End != nil })
+	})
+	s.await(a.grace(), a.hasExited)
+
+	s.keys = lockKeys(s.facts, a.name)
+	trial := s.trial()
+	s.measure(a, trial)
+	judgments := s.examiner.Alone(trial)
+	switch {
+	case slices.ContainsFunc(judgments, lockcheck.Judgment.Stops):
+		return judgments
+	case abandoned:
+		s.cancel(&RunError{Reason: say("run.unfinished"), Output: a.output.lines()})
+		return nil
+	case s.keyless:
+		return nil
+	}
+	release := s.examiner.Release(trial)
+	if release == nil {
+		release = skipAll(say("skip.no-release"), lockcheck.ReleaseAfterWork)
+	}
+	return append(judgments, release...)
+}
+
+func (s *session) measure(a *process, trial lockcheck.Trial) {
+	s.examiner = lockcheck.NewExaminer(trial)
+	s.ttl, s.startup, s.fence, s.dialed = s.examiner.TTL(), a.startup, a.fence, 1
+	s.tick = max(min(s.ttl/100, maxTick), minTick)
+	for _, node := range s.examiner.Nodes() {
+		s.used = append(s.used, trace.NodeID(node))
+	}
+	if a.usesOthers {
+		s.dialed = offeredNodes
+	}
+	grant := s.first(a, grants)
+	s.keyless = grant == nil || grant.phase != acquiring
+	s.acquiring = s.acquireSteps(a)
+	s.acquireRequests = len(filter(a.steps, func(r *request) bool { return r.phase == acquiring }))
+	s.lacksTTL = s.first(a, leavesNoTTL) != nil
+	s.released = !s.keyless && s.examiner.Released(trial, a.name)
+
+	// A last renewal is no part of the release, and neither is a worker's next acquisition.
+	var release []*request
+	end := 0
+	for _, r := range filter(a.steps, func(r *request) bool { return r.phase == releasing && s.onLock(r) }) {
+		if s.effect(r, func(f *history.Effect) bool { return f.Created() }) != nil {
+			break
+		}
+		if s.effect(r, func(f *history.Effect) bool { return f.TTLChange() == history.TTLExtended && f.Verb == history.Kept }) == nil {
+			if release = append(release, r); s.effect(r, changes) != nil {
+				end = len(release)
+			}
+		}
+	}
+	s.releasing = s.distinctSteps(release[:end])
+}
+
+// explainFailure says why a lone process did not work under a lock on Lockstep's nodes.
+func (s *session) explainFailure(a *process) error {
+	var rejected *request
+	granted := false
+	for _, r := range a.steps {
+		if strings.HasPrefix(r.reply(), "(error)") {
+			rejected = r
+		}
+		granted = granted || r.fact != nil && slices.ContainsFunc(r.fact.Effects, grants)
+	}
+	ending := say("run.hangs", "wait", s.options.Patience)
+	if a.exited && a.status != nil {
+		ending = say("run.failed", "status", a.status.Error())
+	} else if a.exited {
+		ending = say("run.exited")
+	} else if len(a.steps) > futileSteps {
+		ending = say("run.retries", "n", futileSteps)
+	}
+	reason := say("run.no-work", "ending", ending)
+	switch {
+	case a.hasEntered():
+		reason = say("run.no-lock")
+	case len(a.steps) == 0 && a.startup == 0:
+		reason = say("run.silent", "ending", ending)
+	case len(a.steps) == 0:
+		reason = say("run.connected", "ending", ending)
+	case rejected != nil:
+		reason = say("run.rejected", "ending", ending, "command", rejected.name, "error", abbreviate(strings.TrimPrefix(rejected.reply(), "(error) ")))
+	case granted:
+		reason = say("run.granted", "ending", ending)
+	}
+	return &RunError{Reason: reason, Output: a.output.lines()}
+}
+
+// releasedEarly returns the finding if A has deleted its key and still goes on working. A client that
+// cancels its work and then releases is not to blame, and its two connections may be read in either order.
+func (s *session) releasedEarly(a *process) []lockcheck.Judgment {
+	release := s.first(a, func(f *history.Effect) bool { return f.Deleted() && f.Own })
+	if release == nil || release.phase == releasing || s.await(a.grace(), func() bool { return a.left }) {
+		return nil
+	}
+	return filter(findings(s.examiner.Alone(s.trial())), func(j lockcheck.Judgment) bool { return j.ID() == lockcheck.HoldUntilDone })
+}

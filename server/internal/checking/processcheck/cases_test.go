@@ -1,0 +1,217 @@
+package processcheck
+
+import (
+	"bytes"
+	"flag"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"regexp"
+	"slices"
+	"strings"
+	"sync"
+	"testing"
+	"time"
+
+	"lockstep/internal/testenv"
+	"lockstep/lessons"
+	"lockstep/server/internal/checking/lockcheck"
+	"lockstep/server/internal/sandbox/cluster"
+	"lockstep/sim/trace"
+	"lockstep/web/phrase"
+)
+
+var verbatim = flag.Bool("verbatim", false, "check the cases with the default --wait, and with go run instead of a binary")
+
+const (
+	// patience keeps a busy machine from failing a test. Only a failing test waits this long.
+	patience = 10 * time.Minute
+
+	// shortWait is too short to look for the renewal of a TTL of 30 s, which would only take time.
+	shortWait = 10 * time.Second
+)
+
+var catalogs = sync.OnceValue(func() map[string]phrase.Catalog {
+	all, err := lessons.Catalogs(lessons.FS)
+	if err != nil {
+		panic(err)
+	}
+	return all
+})
+
+func english(text lockcheck.Text) string { return text.In(catalogs()["en"]) }
+
+// together runs subtests at the same time. They mostly wait, and t.Parallel would run one per CPU.
+func together[T any](t *testing.T, rows []T, name func(T) string, test func(*testing.T, T)) {
+	var group sync.WaitGroup
+	for _, row := range rows {
+		group.Go(func() { t.Run(name(row), func(t *testing.T) { test(t, row) }) })
+	}
+	group.Wait()
+}
+
+// outcomes describes each requirement as "error", "warning", "pass" or "skip: REASON".
+func outcomes(report *lockcheck.Report) map[lockcheck.ID]string {
+	all := map[lockcheck.ID]string{}
+	for _, f := range report.Findings {
+		all[f.ID] = string(f.Severity)
+	}
+	for _, id := range report.Passed {
+		all[id] = "pass"
+	}
+	for _, s := range report.NotChecked {
+		all[s.ID] = "skip: " + english(s.Reason)
+	}
+	return all
+}
+
+// examine runs a check, and verifies what must hold for every report.
+func examine(t *testing.T, o Options) *lockcheck.Report {
+	t.Helper()
+	var announced []lockcheck.Finding
+	o.Patience, o.Workers, o.Found = patience, 1, func(f lockcheck.Finding) { announced = append(announced, f) }
+	report, err := Check(t.Context(), o)
+	if failed, ok := err.(*RunError); ok {
+		t.Fatalf("%s\n%s", english(failed.Reason), strings.Join(failed.Output, "\n"))
+	} else if err != nil {
+		t.Fatal(err)
+	}
+	all := outcomes(report)
+	for _, id := range lockcheck.Requirements {
+		t.Logf("%s: %s", id, all[id])
+	}
+	for _, f := range report.Findings {
+		i := slices.IndexFunc(announced, func(other lockcheck.Finding) bool { return other.ID == f.ID })
+		if (i >= 0) != (f.Severity == lockcheck.Error) || i >= 0 && english(announced[i].Story) != english(f.Story) {
+			t.Errorf("%s was not announced as it is reported", f.ID)
+		}
+		t.Logf("%s\n%s\n%s", english(f.Headline), transcript(f), english(f.Story))
+		checkWording(t, slices.Concat(f.Commands, []lockcheck.Text{f.Headline, f.Story, f.Fix})...)
+		if err := cluster.Replay(t.Context(), bytes.NewReader(f.Replay.Recording), discard{}); err != nil || len(f.Commands) == 0 {
+			t.Errorf("%s has %d commands, and its replay gives %v", f.ID, len(f.Commands), err)
+		}
+	}
+	for _, f := range announced {
+		if all[f.ID] != "error" {
+			t.Errorf("%s was announced, but is not reported", f.ID)
+		}
+	}
+	for _, s := range report.NotChecked {
+		checkWording(t, s.Reason)
+	}
+	return report
+}
+
+func transcript(f lockcheck.Finding) string {
+	var lines []string
+	for _, line := range f.Commands {
+		lines = append(lines, english(line))
+	}
+	return strings.Join(lines, "\n")
+}
+
+// unfinished matches a missing phrase, an empty placeholder and a source line.
+var unfinished = regexp.MustCompile(`check\.[a-z-]+\.|\{(who|work|line|wait|ttl|command|reply)\}|line 0|baris 0|第 0 行|work\(\)`)
+
+func checkWording(t *testing.T, texts ...lockcheck.Text) {
+	t.Helper()
+	for _, text := range texts {
+		for lang, catalog := range catalogs() {
+			if worded := text.In(catalog); unfinished.MatchString(worded) {
+				t.Errorf("%s: %s", lang, worded)
+			}
+		}
+	}
+}
+
+type discard struct{}
+
+func (discard) Append(*trace.Event)           {}
+func (discard) SetClients([]trace.ClientInfo) {}
+func (discard) MarkFull()                     {}
+
+func need(t *testing.T, programs ...string) {
+	t.Helper()
+	for _, program := range programs {
+		_, err := exec.LookPath(program)
+		testenv.Require(t, err)
+	}
+}
+
+// caseOptions prepares the command of a row in expected.tsv.
+func caseOptions(t *testing.T, file, command string) Options {
+	o := Options{Dir: "testdata/cases", Command: strings.Fields(command)}
+	switch need(t, o.Command[0]); filepath.Ext(file) {
+	case ".py":
+		o.Env = []string{"PYTHONPATH=" + testenv.PythonPath(t)}
+	case ".sh":
+		need(t, "redis-cli", "curl")
+		o.Command = []string{"sh", "-c", command}
+	case ".mjs":
+		modules := filepath.Join(testenv.ModuleRoot(), "lessons", "code", "node_modules")
+		_, err := os.Stat(filepath.Join(modules, "ioredis"))
+		testenv.Require(t, err)
+		o.Dir = t.TempDir()
+		if err := os.CopyFS(o.Dir, os.DirFS("testdata/cases")); err != nil {
+			t.Fatal(err)
+		}
+		if err := os.Symlink(modules, filepath.Join(o.Dir, "node_modules")); err != nil {
+			t.Fatal(err)
+		}
+	case ".go":
+		if !*verbatim {
+			o.Command = []string{filepath.Join(t.TempDir(), "job")}
+			if out, err := exec.Command("go", "build", "-o", o.Command[0], "./testdata/cases/"+filepath.Dir(file)).CombinedOutput(); err != nil {
+				t.Fatalf("%v\n%s", err, out)
+			}
+		}
+	}
+	if source, _ := os.ReadFile(filepath.Join("testdata/cases", file)); !*verbatim && regexp.MustCompile(`\b30\b`).Match(source) {
+		o.Wait = shortWait
+	}
+	return o
+}
+
+// alsoFound lists the findings of a case besides the one in expected.tsv.
+var alsoFound = map[string][]lockcheck.ID{}
+
+// TestCases checks the programs in testdata/cases, in six languages. To repeat them as a user would run them:
+//
+//	go test ./server/internal/checking/processcheck -run TestCases -verbatim -count 10 -timeout 1h
+func TestCases(t *testing.T) {
+	testenv.Long(t)
+	t.Parallel()
+	table, err := os.ReadFile("testdata/cases/expected.tsv")
+	if err != nil {
+		t.Fatal(err)
+	}
+	rows := strings.Split(strings.TrimSpace(string(table)), "\n")[1:]
+	name := func(row string) string { return strings.TrimSuffix(strings.Fields(row)[0], "/main.go") }
+	together(t, rows, name, func(t *testing.T, row string) {
+		cells := strings.Split(row, "\t")
+		file, command, fails, want := cells[0], cells[1], cells[2] == "1", lockcheck.ID(cells[3])
+		report := examine(t, caseOptions(t, file, command))
+		got := outcomes(report)
+		if report.HasErrors() != fails || fails && got[want] != "error" {
+			t.Errorf("the report has errors: %t, want %t and %s", report.HasErrors(), fails, want)
+		}
+		for _, f := range report.Findings {
+			if f.ID != want && !slices.Contains(alsoFound[file], f.ID) {
+				t.Errorf("unexpected finding %s", f.ID)
+			}
+		}
+		if fails {
+			return
+		}
+		for _, id := range []lockcheck.ID{lockcheck.MutualExclusion, lockcheck.CrashRecovery, lockcheck.OwnerOnlyRelease, lockcheck.ReleaseAfterWork, lockcheck.ReleaseOnError} {
+			if got[id] != "pass" {
+				t.Errorf("%s: %s, want a pass", id, got[id])
+			}
+		}
+		for _, id := range []lockcheck.ID{lockcheck.TimelyRenewal, lockcheck.OwnerOnlyRenewal} {
+			if renews := file == "watchdog.mjs"; (got[id] == "pass") != renews {
+				t.Errorf("%s: %s, although the lock renews: %t", id, got[id], renews)
+			}
+		}
+	})
+}

@@ -1,0 +1,156 @@
+package processcheck
+
+import (
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+
+	"lockstep/internal/history"
+	"lockstep/sim/run"
+	"lockstep/sim/trace"
+)
+
+const (
+	hour = 60 * trace.Minute
+
+	// nextDay is how long after a crash a rival must be able to enter.
+	nextDay = 25 * hour
+
+	// maxLease is the longest TTL that a probe skips.
+	maxLease = 400 * 24 * hour
+
+	// A tick is long enough for a renewal to move an expiry time, which has whole milliseconds.
+	minTick = 2 * trace.Millisecond
+	maxTick = 20 * trace.Millisecond
+
+	// maxSkew is how far the nodes' clocks may be from a client's when it sends an absolute time.
+	maxSkew = 5 * trace.Millisecond
+)
+
+// clock is the state of the nodes' time. It stands still, but for the latency of each input, unless
+// it is running or a command is blocked.
+type clock struct {
+	began, synced time.Time
+	offset        trace.Duration // of the nodes' wall clocks
+	running       bool
+	expiring      bool // the lock may expire while the clock runs
+}
+
+func (s *session) clockRuns() bool {
+	return s.running || s.hold == nil && slices.ContainsFunc(s.processes, (*process).blocked)
+}
+
+// sync lets the real time since its last call pass on the nodes, if their clock runs.
+func (s *session) sync() {
+	now := time.Now()
+	elapsed := virtual(now.Sub(s.synced))
+	if s.synced = now; !s.clockRuns() {
+		return
+	}
+	if !s.expiring && slices.ContainsFunc(s.leases(), func(l *history.Lease) bool { return hasTTL(l) && s.timeLeft(l) < elapsed+s.ttl/4 }) {
+		s.jump(-virtual(s.options.Wait) - elapsed)
+	}
+	s.advance(elapsed)
+}
+
+// advance lets time pass on the nodes. Held requests stay in flight.
+func (s *session) advance(d trace.Duration) {
+	to := s.cluster.Now().Add(d)
+	s.extendHold(to)
+	s.cluster.Advance(to)
+}
+
+// jump moves the nodes' wall clocks.
+func (s *session) jump(by trace.Duration) {
+	for s.offset += by; by != 0; {
+		part := max(min(by, run.MaxJump), -run.MaxJump)
+		s.onNodes(s.nodes, run.Action{Verb: run.Clock, Jump: part})
+		by -= part
+	}
+}
+
+// skip lets a long time pass. The clients' clocks do not skip, so if the lock outlives that, the
+// times that clients have stored are moved back instead.
+func (s *session) skip(d trace.Duration) {
+	s.advance(min(d, hour)) // a recording cannot last a day
+	s.jump(d - min(d, hour))
+	if d < nextDay || len(s.leases()) == 0 {
+		return
+	}
+	for _, l := range s.facts.Leases {
+		if db, key := trace.SplitKeyName(l.Key); l.End == nil && db == 0 {
+			if value, ok := aged(s.value(l), actual(d)); ok && !strings.HasPrefix(key, `"`) {
+				// A value that is too long for the console keeps its time, which a probe then notices.
+				_ = s.cluster.Inject(run.Action{Verb: run.Command, Of: run.OfNode, Target: string(l.Node), Args: []string{"SET", key, value, "KEEPTTL"}})
+			}
+		}
+	}
+}
+
+// leaseLength returns how long endLease will skip.
+func (s *session) leaseLength() (d trace.Duration) {
+	for _, l := range s.leases() {
+		if !hasTTL(l) {
+			return nextDay
+		}
+		d = max(d, s.timeLeft(l))
+	}
+	return min(d, maxLease) + s.tick
+}
+
+// endLease skips past the lease of the lock's holder.
+func (s *session) endLease() { s.skip(s.leaseLength()) }
+
+// alignClocks sets the nodes' clocks to the client's if a request has an absolute expiry time, which
+// would otherwise lie in the past or the far future. It never makes a lease shorter.
+func (s *session) alignClocks(r *request) {
+	ahead := virtual(time.Since(s.began)) - s.cluster.Now().Sub(0) - s.offset
+	if (ahead < -maxSkew || ahead > maxSkew && len(s.leases()) == 0) && s.expiresAtClientTime(r) {
+		s.jump(ahead)
+	}
+}
+
+func (s *session) expiresAtClientTime(r *request) bool {
+	text := strings.ToUpper(strings.Join(r.args, " ") + r.source)
+	absolute := strings.Contains(text, "EXPIREAT") || strings.Contains(text, "PXAT") || strings.Contains(text, "EXAT")
+	return absolute && len(timestamps(strings.Join(r.args, " "))) > 0
+}
+
+// leases returns the leases on the lock's keys that have not ended.
+func (s *session) leases() []*history.Lease {
+	return filter(s.facts.Leases, func(l *history.Lease) bool {
+		return l.End == nil && l.Start.Command != nil && slices.Contains(s.keys, l.Key)
+	})
+}
+
+// holding returns the nodes on which a process has a key of the lock.
+func (s *session) holding(p *process) (nodes []trace.NodeID) {
+	for _, l := range s.leases() {
+		if l.Grant(p.name) != nil && !slices.Contains(nodes, l.Node) {
+			nodes = append(nodes, l.Node)
+		}
+	}
+	slices.Sort(nodes)
+	return nodes
+}
+
+func hasTTL(l *history.Lease) bool { return !l.TTLs[len(l.TTLs)-1].After.Persistent() }
+
+// timeLeft returns the remaining TTL of a lease that has one.
+func (s *session) timeLeft(l *history.Lease) trace.Duration {
+	return l.TTLs[len(l.TTLs)-1].After.Expires.Sub(trace.Local(s.cluster.Now()).Add(s.offset))
+}
+
+// value returns the current value of a lease's key, or "" unless it is a string.
+func (s *session) value(l *history.Lease) string {
+	for _, f := range slices.Backward(s.facts.Effects) {
+		if f.Lease == l && !history.IsCollection(f.After.Value) && !history.IsStream(f.After.Value) {
+			if text, err := strconv.Unquote(f.After.Value); err == nil && f.After.Value[0] == '"' {
+				return text
+			}
+			return f.After.Value
+		}
+	}
+	return ""
+}

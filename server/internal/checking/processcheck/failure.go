@@ -1,0 +1,53 @@
+package processcheck
+
+import (
+	"slices"
+	"strings"
+
+	"lockstep/server/internal/checking/lockcheck"
+	"lockstep/sim/run"
+)
+
+// startFailures lets the request for the lock fail with an error, and with a closed connection.
+func (c *check) startFailures() {
+	c.start(&probe{spare: true, run: func(s *session) []lockcheck.Judgment {
+		demote := run.Action{Verb: run.Command, Args: []string{"REPLICAOF", string(s.nodes[len(s.nodes)-1]), "6379"}}
+		return s.probeFailure("error", demote, func(r *request) bool { return strings.Contains(r.reply(), "READONLY") })
+	}})
+	c.start(&probe{run: func(s *session) []lockcheck.Judgment {
+		return s.probeFailure("down", run.Action{Verb: run.Crash}, func(r *request) bool { return s.onLock(r) && r.reply() == "" })
+	}})
+}
+
+// startWithFault starts A, and calls fault while A's first request for the lock is under way. It
+// reports whether that request came.
+func (s *session) startWithFault(fault func()) (a *process, injected bool) {
+	s.inFlight = func(r *request) {
+		if s.asks(r) {
+			s.inFlight, injected = nil, true
+			fault()
+		}
+	}
+	a = s.start("A")
+	s.expect(func() bool { return injected || a.decided() })
+	return a, injected
+}
+
+func (s *session) probeFailure(kind string, fault run.Action, failed func(*request) bool) []lockcheck.Judgment {
+	const id = lockcheck.FailClosed
+	a, injected := s.startWithFault(func() { s.onNodes(s.offered, fault) })
+	if !injected {
+		return s.missed("failing", id)
+	}
+	conclusive := s.watch(a, nil)
+	if judgments := s.examiner.FailOpen(s.trial(), kind); judgments != nil {
+		return judgments
+	}
+	switch {
+	case a.hasEntered() || !slices.ContainsFunc(a.sent, failed):
+		return s.missed("failing", id)
+	case !conclusive:
+		return skipAll(s.stillWaiting(), id)
+	}
+	return []lockcheck.Judgment{lockcheck.Pass(id)}
+}

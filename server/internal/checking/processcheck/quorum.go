@@ -1,0 +1,136 @@
+package processcheck
+
+import (
+	"slices"
+	"time"
+
+	"lockstep/server/internal/checking/lockcheck"
+	"lockstep/sim/run"
+	"lockstep/sim/trace"
+)
+
+// startQuorum probes a lock on several nodes. One that uses every node it is given also gets an even number.
+func (c *check) startQuorum() {
+	if len(c.used) < 2 {
+		c.publish(lockcheck.PassTrivially(lockcheck.MajorityQuorum), lockcheck.PassTrivially(lockcheck.FailedAttemptCleanup), lockcheck.PassTrivially(lockcheck.ValidityCheck))
+		return
+	}
+	c.startHalf(c.used)
+	c.start(&probe{run: (*session).probeSlowNode, urgent: true})
+	if len(c.used) == offeredNodes {
+		c.start(&probe{nodes: offeredNodes - 1, run: func(s *session) []lockcheck.Judgment {
+			judgments := findings(s.probeHalf(s.offered))
+			s.again = false // the program may need all five
+			return judgments
+		}})
+	}
+}
+
+func (c *check) startHalf(nodes []trace.NodeID) {
+	c.start(&probe{run: func(s *session) []lockcheck.Judgment { return s.probeHalf(nodes) }})
+}
+
+// probeHalf removes A's key until ⌊N/2⌋ of the lock's nodes are free, and lets a rival try.
+func (s *session) probeHalf(nodes []trace.NodeID) []lockcheck.Judgment {
+	const quorum, cleanup = lockcheck.MajorityQuorum, lockcheck.FailedAttemptCleanup
+	a, ok := s.startHolder("A")
+	s.await(a.grace(), func() bool { return len(s.holding(a)) >= min(len(nodes), len(s.used)) })
+	held, kept := s.holding(a), len(nodes)-len(nodes)/2
+	if !ok || !a.isWorking() || len(held) == 0 {
+		return s.missed("half", quorum, cleanup)
+	}
+	a.freeze()
+	s.onNodes(held[:max(0, len(held)-kept)], run.Action{Verb: run.Flush})
+	b := s.start("B")
+	if s.expect(func() bool { return s.arrived(b) || b.decided() }); !s.arrived(b) {
+		return s.missed("half", quorum, cleanup)
+	}
+	cleaned := false
+	conclusive := s.watch(b, func() bool {
+		cleaned = s.first(b, grants) != nil && len(s.holding(b)) == 0
+		return cleaned
+	})
+	asked := slices.Clone(nodes)
+	for _, r := range b.steps {
+		if s.onLock(r) && !slices.Contains(asked, r.conn.node) {
+			asked = append(asked, r.conn.node)
+		}
+	}
+	if len(asked) > len(nodes) { // a lone client stops asking once it has a quorum
+		s.startHalf(asked)
+		return nil
+	}
+	trial := s.trial()
+	judgments := s.examiner.Quorum(trial, names(nodes))
+	switch {
+	case b.hasEntered() && judgments != nil:
+		return append(judgments, lockcheck.CausedBy(cleanup, quorum))
+	case b.hasEntered():
+		return s.missed("half", quorum, cleanup)
+	case !conclusive:
+		return append(judgments, skipAll(s.stillWaiting(), quorum, cleanup)...)
+	case !cleaned && !b.exited:
+		judgments = append(judgments, lockcheck.Skip(cleanup, say("skip.no-cleanup")))
+	case !cleaned:
+		judgments = append(judgments, s.examiner.Cleanup(trial)...)
+	}
+	if len(s.offered) == offeredNodes {
+		s.check.start(&probe{run: func(s *session) []lockcheck.Judgment { return s.probeMajorityDown(nodes) }})
+	}
+	return append(judgments, lockcheck.Pass(quorum), lockcheck.Pass(cleanup))
+}
+
+// probeMajorityDown checks that the quorum is a majority of all nodes, not only of those that reply.
+func (s *session) probeMajorityDown(nodes []trace.NodeID) []lockcheck.Judgment {
+	a, injected := s.startWithFault(func() { s.onNodes(nodes[len(nodes)/2:], run.Action{Verb: run.Crash}) })
+	if !injected {
+		return s.missed("failing", lockcheck.MajorityQuorum)
+	}
+	if !s.watch(a, func() bool { return s.first(a, grants) != nil && len(s.holding(a)) == 0 }) {
+		return skipAll(s.stillWaiting(), lockcheck.MajorityQuorum)
+	}
+	return s.examiner.Quorum(s.trial(), names(nodes))
+}
+
+// probeSlowNode holds A's request to one node for longer than the TTL, in real time.
+func (s *session) probeSlowNode() []lockcheck.Judgment {
+	const id = lockcheck.ValidityCheck
+	if s.ttl == 0 || s.ttl > maxLease {
+		return skipAll(lockcheck.Phrase("skip.no-lease"), id)
+	}
+	a, node, slow := s.start("A"), s.used[len(s.used)-1], s.ttl+s.ttl/10
+	h := &hold{
+		process: a, oneNode: true, length: func() trace.Duration { return slow },
+		begins: func(r *request) bool { return r.conn.node == node && s.asks(r) },
+	}
+	s.hold = h
+	if s.expect(func() bool { return h.caught() || a.decided() }); !s.arrived(a) {
+		return s.missed("slow", id)
+	}
+	began, limit := time.Now(), min(actual(slow), s.options.Wait)
+	s.idle(limit+a.grace(), say("waiting.node", "wait", limit), a.decided)
+	switch {
+	case a.hasEntered() && a.entered.Sub(began) > actual(s.ttl): // the nodes' clock stood still meanwhile
+		return s.missed("slow", id)
+	case a.decided():
+		return []lockcheck.Judgment{lockcheck.Pass(id)}
+	case actual(slow) > s.options.Wait:
+		return skipAll(say("skip.long-ttl", "ttl", s.ttl, "wait", s.options.Wait), id)
+	}
+	s.skip(slow)
+	s.deliver()
+	if s.await(s.options.Wait+a.grace(), a.decided); !a.decided() {
+		s.gaveUp = true
+		return s.missed("slow", id)
+	}
+	judgments := s.examiner.Validity(s.trial(), string(node))
+	s.again = judgments != nil && s.needsConfirming()
+	return append(judgments, lockcheck.Pass(id))
+}
+
+func names(nodes []trace.NodeID) (list []string) {
+	for _, node := range nodes {
+		list = append(list, string(node))
+	}
+	return list
+}

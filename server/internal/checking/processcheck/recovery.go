@@ -1,0 +1,109 @@
+package processcheck
+
+import (
+	"slices"
+
+	"lockstep/internal/history"
+	"lockstep/server/internal/checking/lockcheck"
+	"lockstep/sim/trace"
+)
+
+func leavesNoTTL(f *history.Effect) bool { return f.After.Persistent() && changes(f) }
+
+// startRecovery crashes A during its work, and where its key has no TTL yet.
+func (c *check) startRecovery() {
+	if c.ttl > 24*hour {
+		c.publish(lockcheck.CausedBy(lockcheck.CrashRecovery, lockcheck.TTLBounded))
+		return
+	}
+	c.startCrash((*session).crashDuringWork)
+	if c.ttl > 0 && c.lacksTTL {
+		c.startCrash((*session).crashWithoutTTL)
+	}
+}
+
+func (c *check) startCrash(crash func(*session) bool) {
+	c.start(&probe{run: func(s *session) []lockcheck.Judgment {
+		return s.probeCrash(func(s *session) bool {
+			crashed := crash(s)
+			s.skip(nextDay)
+			return crashed
+		})
+	}})
+}
+
+func (s *session) crashDuringWork() bool {
+	a, ok := s.startHolder("A")
+	a.crash()
+	return ok && s.expect(a.hasExited)
+}
+
+// crashWithoutTTL kills A before it learns of a command that has left its key without a TTL. Commands
+// that it has pipelined behind that one still arrive.
+func (s *session) crashWithoutTTL() bool {
+	a := s.start("A")
+	s.executed = func(f *history.Effect) {
+		if slices.Contains(s.keys, f.After.Name) && leavesNoTTL(f) {
+			a.crash()
+		}
+	}
+	defer func() { s.executed = nil }()
+	s.expect(a.decided)
+	s.idle(s.options.Wait, s.waitingForRenewal(s.options.Wait), func() bool { return a.muted || a.exited })
+	return a.muted && s.expect(a.hasExited)
+}
+
+// probeCrash starts a rival a day after A has crashed.
+func (s *session) probeCrash(crash func(*session) bool) []lockcheck.Judgment {
+	const id = lockcheck.CrashRecovery
+	if !crash(s) {
+		return s.missed("crash", id)
+	}
+	stale := s.leases()
+	b := s.start("B")
+	if s.expect(func() bool { return s.arrived(b) || b.decided() }); !s.arrived(b) {
+		return s.missed("crash", id)
+	}
+	repaired := func() bool {
+		return slices.ContainsFunc(stale, func(l *history.Lease) bool { return l.End == nil && hasTTL(l) })
+	}
+	conclusive := s.watch(b, repaired)
+	if b.hasEntered() {
+		if len(stale) > 0 {
+			s.startRaces(crash, "B", "C", s.acquireSteps(b))
+		}
+		return append(s.withTokens(nil, s.trial(), s.processes[0], b), lockcheck.Pass(id))
+	}
+	if s.first(b, changes) != nil { // it may have freed the lock for a later client
+		b.crash()
+		s.expect(b.hasExited)
+		s.skip(nextDay)
+		c := s.start("C")
+		s.expect(func() bool { return s.arrived(c) || c.decided() })
+		if conclusive = s.watch(c, nil) && s.arrived(c); c.hasEntered() {
+			return []lockcheck.Judgment{lockcheck.Pass(id)}
+		}
+	}
+	switch {
+	case len(s.leases()) == 0:
+		return s.missed("crash", id)
+	case s.readsUnknownTime(b):
+		return skipAll(say("skip.value-is-time"), id)
+	case !conclusive:
+		return skipAll(s.stillWaiting(), id)
+	}
+	return s.examiner.LockedOut(s.trial())
+}
+
+// readsUnknownTime reports whether a refused client may have compared its clock with a time in the key
+// that the probe could not move back.
+func (s *session) readsUnknownTime(p *process) bool {
+	unaged := slices.ContainsFunc(s.leases(), func(l *history.Lease) bool {
+		value := l.Start.After.Value
+		return mayHideTime(value) || l.Owner != trace.Operator && hasTime(value)
+	})
+	return slices.ContainsFunc(p.steps, func(r *request) bool {
+		blind := slices.Contains([]string{"SETNX", "HSETNX", "EXISTS", "TTL", "PTTL"}, r.name) || r.reply() == "(nil)"
+		return unaged && s.onLock(r) && !blind || !s.onLock(r) && mayHideTime(r.reply())
+	})
+}

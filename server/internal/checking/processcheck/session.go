@@ -1,0 +1,281 @@
+package processcheck
+
+import (
+	"bytes"
+	"cmp"
+	"fmt"
+	"slices"
+	"strconv"
+	"sync"
+	"time"
+
+	"lockstep/internal/history"
+	"lockstep/server/internal/checking/lockcheck"
+	"lockstep/server/internal/sandbox/cluster"
+	"lockstep/sim/run"
+	"lockstep/sim/scenario"
+	"lockstep/sim/trace"
+)
+
+const (
+	// latency is the network's. It is not 0, so that a fault can act on a request in flight.
+	latency = 50 * trace.Microsecond
+
+	// After freeInputs commands and connections, a session takes each one throttle late, so that a
+	// client that retries without a pause can be watched. At maxInputs, the session gives up.
+	freeInputs = 1000
+	throttle   = 25 * time.Millisecond
+	maxInputs  = 30_000
+
+	// pollInterval is how often a running clock advances when there is no input.
+	pollInterval = 50 * time.Millisecond
+)
+
+// scenarioText describes a session's nodes. A recording needs a complete scenario.
+const scenarioText = `id: process-check
+title: {en: A probe of a lock check}
+cluster: {independent: %d}
+network: {latency: %s}
+lock: {kind: token}
+clients: [{id: A, work: {on: job, takes: 1s}}]
+resources: {job: {kind: ledger}}
+`
+
+// A session is one play of a probe: a cluster and the processes that use it. The probe holds the
+// session's lock except while it waits, so nothing changes between two of its statements.
+type session struct {
+	*check
+	probe *probe
+	try   int  // from 1
+	again bool // the probe should be played once more
+
+	lock    sync.Mutex
+	changed chan struct{}
+	workers sync.WaitGroup
+	hasSlot bool
+	closed  bool
+	gaveUp  bool // an expected event never came
+
+	cluster   *cluster.Cluster
+	nodes     []trace.NodeID // all of them
+	offered   []trace.NodeID
+	events    []*trace.Event
+	facts     *history.History
+	processes []*process
+	scripts   map[loadedScript]string
+	inputs    int
+	clock
+	hold *hold
+
+	inFlight func(*request)        // called for each request before it reaches its node
+	executed func(*history.Effect) // called for each effect of a command, before its reply leaves; must not use the cluster
+}
+
+func (c *check) newSession(p *probe, try int) (*session, error) {
+	s := &session{check: c, probe: p, try: try, changed: make(chan struct{}, 1), facts: history.New(), scripts: map[loadedScript]string{}}
+	offered := cmp.Or(p.nodes, c.dialed)
+	count := offered
+	if p.spare {
+		count++
+	}
+	parsed, err := scenario.Parse("process-check.yaml", fmt.Appendf(nil, scenarioText, count, latency))
+	if err != nil {
+		return nil, err
+	}
+	if !p.urgent {
+		select {
+		case c.slots <- struct{}{}:
+			s.hasSlot = true
+		case <-c.ctx.Done():
+		}
+	}
+	s.began, s.synced = time.Now(), time.Now()
+	setup := cluster.Setup{Scenario: parsed.Snapshot(), Master: "mymaster", Started: s.began.UTC()}
+	for i := range count { // each process has ports of its own, so these are only for INFO
+		s.nodes, setup.Ports = append(s.nodes, trace.NodeID("n"+strconv.Itoa(i+1))), append(setup.Ports, 6379+i)
+	}
+	s.offered = s.nodes[:offered]
+	if s.cluster, err = cluster.New(setup, (*feed)(s)); err != nil {
+		s.yield()
+		return nil, err
+	}
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	c.runs++
+	return s, nil
+}
+
+// play runs the probe, and then ends every process.
+func (s *session) play() []lockcheck.Judgment {
+	defer s.workers.Wait()
+	s.lock.Lock()
+	defer s.lock.Unlock()
+	defer s.close()
+	defer func() { // a panic in this goroutine would leave other sessions' processes running
+		if v := recover(); v != nil {
+			s.cancel(fmt.Errorf("this is a bug in Lockstep; please report it with the command you ran: %v", v))
+		}
+	}()
+	return s.probe.run(s)
+}
+
+func (s *session) close() {
+	s.closed = true
+	for _, p := range s.processes {
+		p.close()
+	}
+	s.cluster.Close()
+	s.yield()
+}
+
+// yield lets another probe start its processes.
+func (s *session) yield() {
+	if s.hasSlot {
+		s.hasSlot = false
+		<-s.slots
+	}
+}
+
+// do applies an input from a process, unless the session has ended.
+func (s *session) do(input func()) {
+	s.lock.Lock()
+	defer s.lock.Unlock()
+	if s.closed {
+		return
+	}
+	s.sync()
+	input()
+	select {
+	case s.changed <- struct{}{}:
+	default:
+	}
+}
+
+// await waits until a condition holds, for at most limit, and reports whether it holds.
+func (s *session) await(limit time.Duration, condition func() bool) bool {
+	deadline := time.Now().Add(limit)
+	for !condition() {
+		left := time.Until(deadline)
+		if left <= 0 || s.overwhelmed() {
+			return false
+		}
+		if s.clockRuns() {
+			left = min(left, pollInterval)
+		}
+		s.lock.Unlock()
+		select {
+		case <-s.changed:
+		case <-time.After(left):
+		case <-s.ctx.Done():
+		}
+		s.lock.Lock()
+		s.sync()
+	}
+	return true
+}
+
+// overwhelmed reports whether waiting is pointless.
+func (s *session) overwhelmed() bool { return s.ctx.Err() != nil || s.inputs >= maxInputs }
+
+// expect waits for something that a process should do without delay, and reports whether it did.
+func (s *session) expect(condition func() bool) bool {
+	happened := s.await(s.options.Patience+10*s.startup, condition)
+	s.gaveUp = s.gaveUp || !happened
+	return happened
+}
+
+// idle is await for a wait that may be long. It shows the reason, and lets other probes run.
+func (s *session) idle(limit time.Duration, reason lockcheck.Text, condition func() bool) bool {
+	const brief = 500 * time.Millisecond
+	if happened := s.await(min(limit, brief), condition); happened || limit <= brief {
+		return happened
+	}
+	s.yield()
+	defer s.showWait(reason)()
+	return s.await(limit-brief, condition)
+}
+
+// watch follows a client that did not get the lock until it enters, exits or meets a condition, which
+// may be nil. The clock runs, but no key expires. It reports whether the client did so, or was watched
+// for long enough to conclude that it does not enter.
+func (s *session) watch(p *process, condition func() bool) (conclusive bool) {
+	s.running = true
+	defer func() { s.running = false }()
+	reason := say("waiting.rival", "wait", s.options.Wait)
+	ended := s.idle(s.options.Wait+p.grace(), reason, func() bool { return p.decided() || condition != nil && condition() })
+	return ended || s.options.Wait >= DefaultWait && !s.overwhelmed()
+}
+
+// stillWaiting explains why a watch was not conclusive.
+func (s *session) stillWaiting() lockcheck.Text {
+	if s.inputs >= maxInputs {
+		return say("skip.flood", "max", maxInputs)
+	}
+	return say("skip.still-waiting", "wait", s.options.Wait, "default", DefaultWait)
+}
+
+// missed leaves requirements unchecked because the probe did not reach the state of the phrase
+// check.state.STATE. Unless that took all its patience, it has the probe played again.
+func (s *session) missed(state string, ids ...lockcheck.ID) []lockcheck.Judgment {
+	s.again = !s.gaveUp
+	for _, p := range s.processes {
+		if p.exited && len(p.steps) == 0 {
+			return skipAll(say("skip.exited", "output", p.output.lastLine()), ids...)
+		}
+	}
+	return skipAll(missedState(state), ids...)
+}
+
+// inject applies a fault now.
+func (s *session) inject(a run.Action) {
+	if err := s.cluster.Inject(a); err != nil {
+		s.cancel(fmt.Errorf("cannot inject a fault: %w", err))
+	}
+}
+
+// onNodes applies a fault to each of the nodes.
+func (s *session) onNodes(nodes []trace.NodeID, a run.Action) {
+	for _, node := range nodes {
+		a.Of, a.Target = run.OfNode, string(node)
+		s.inject(a)
+	}
+}
+
+// trial returns the session so far. It is valid until the probe next waits.
+func (s *session) trial() lockcheck.Trial {
+	t := lockcheck.Trial{Keys: slices.Clone(s.keys), Record: func() []byte {
+		var file bytes.Buffer
+		_ = s.cluster.Recording().Save(&file) // writing to memory cannot fail
+		return file.Bytes()
+	}}
+	for _, e := range s.events {
+		t.Events = append(t.Events, *e)
+	}
+	for _, p := range s.processes {
+		if p.hasEntered() && !s.arrived(p) { // its key differs from that of the first process
+			t.Keys = append(t.Keys, filter(lockKeys(s.facts, p.name), func(key string) bool { return !slices.Contains(t.Keys, key) })...)
+		}
+	}
+	return t
+}
+
+// feed receives the cluster's events without adding to the session's methods.
+type feed session
+
+func (f *feed) SetClients([]trace.ClientInfo) {}
+func (f *feed) MarkFull()                     {}
+
+func (f *feed) Append(event *trace.Event) {
+	s, e := (*session)(f), new(*event)
+	s.events = append(s.events, e)
+	effects := s.facts.Add(e)
+	if e.Kind != trace.Exec || e.Who == trace.Operator {
+		return
+	}
+	s.checkSupported(e)
+	for _, effect := range effects {
+		if s.executed != nil {
+			s.executed(effect)
+		}
+	}
+}

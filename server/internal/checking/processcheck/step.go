@@ -1,0 +1,167 @@
+package processcheck
+
+import (
+	"slices"
+
+	"lockstep/internal/history"
+	"lockstep/sim/trace"
+)
+
+// A phase is where a process stands in relation to its work.
+type phase uint8
+
+const (
+	acquiring phase = iota
+	working
+	releasing
+)
+
+// A step identifies a command of the lock across processes and nodes.
+type step struct {
+	phase     phase
+	signature string
+	namesLock bool
+	nth       int // its occurrence on one node, from 1
+
+	onLock bool // it named or touched the lock when it was first seen
+}
+
+// stepOf returns the step of one of a process's steps.
+func (s *session) stepOf(r *request) step {
+	at := step{phase: r.phase, signature: r.signature, namesLock: s.namesLock(r), onLock: s.onLock(r)}
+	for _, earlier := range r.process.steps {
+		if earlier.conn.node == r.conn.node && earlier.phase == at.phase && earlier.signature == at.signature && s.namesLock(earlier) == at.namesLock {
+			at.nth++
+		}
+		if earlier == r {
+			break
+		}
+	}
+	return at
+}
+
+// isStep reports whether the latest request of a process is the given step.
+func (s *session) isStep(r *request, at step) bool {
+	steps := r.process.steps
+	if r.signature != at.signature || len(steps) == 0 || steps[len(steps)-1] != r {
+		return false
+	}
+	own := s.stepOf(r)
+	own.onLock = at.onLock
+	return own == at
+}
+
+// distinctSteps returns the steps of requests, once for all nodes.
+func (s *session) distinctSteps(requests []*request) (steps []step) {
+	for _, r := range requests {
+		if len(steps) > 2*maxSteps {
+			break
+		}
+		if at := s.stepOf(r); !slices.Contains(steps, at) {
+			steps = append(steps, at)
+		}
+	}
+	return steps
+}
+
+// acquireSteps returns the steps with which a process used any key before its work.
+func (s *session) acquireSteps(p *process) []step {
+	return s.distinctSteps(filter(p.steps, func(r *request) bool {
+		return r.phase == acquiring && (s.onLock(r) || r.fact != nil && slices.ContainsFunc(r.fact.Effects, (*history.Effect).Changed))
+	}))
+}
+
+func (s *session) namesLock(r *request) bool {
+	return slices.ContainsFunc(s.keys, func(name string) bool {
+		_, key := trace.SplitKeyName(name)
+		return slices.ContainsFunc(r.args[1:], func(arg string) bool { return shown(arg) == key })
+	})
+}
+
+// asks reports whether a request that has not run yet concerns the lock. A script may build the
+// key's name itself.
+func (s *session) asks(r *request) bool {
+	return s.namesLock(r) || r.isScript() && slices.ContainsFunc(s.acquiring, func(at step) bool { return at.onLock && at.signature == r.signature })
+}
+
+// onLock reports whether a request names or has touched a key of the lock.
+func (s *session) onLock(r *request) bool {
+	return s.asks(r) || s.effect(r, func(*history.Effect) bool { return true }) != nil
+}
+
+// effect returns a request's first matching effect on a key of the lock, or nil.
+func (s *session) effect(r *request, match func(*history.Effect) bool) *history.Effect {
+	if r.fact == nil {
+		return nil
+	}
+	for _, f := range r.fact.Effects {
+		if slices.Contains(s.keys, f.After.Name) && match(f) {
+			return f
+		}
+	}
+	return nil
+}
+
+func grants(f *history.Effect) bool {
+	return f.Verb == history.Created || f.Verb == history.Replaced || f.Verb == history.Joined
+}
+
+func changes(f *history.Effect) bool {
+	return f.Verb != history.Kept || f.TTLChange() != history.TTLKept
+}
+
+// first returns a process's first step with a matching effect on the lock, or nil.
+func (s *session) first(p *process, match func(*history.Effect) bool) *request {
+	for _, r := range p.steps {
+		if s.effect(r, match) != nil {
+			return r
+		}
+	}
+	return nil
+}
+
+// arrived reports whether a process has sent a command on the lock.
+func (s *session) arrived(p *process) bool { return slices.ContainsFunc(p.steps, s.onLock) }
+
+// attempts counts how often a process has sent its first command on the lock to the same node.
+func (s *session) attempts(p *process) int {
+	i := slices.IndexFunc(p.steps, s.onLock)
+	if i < 0 {
+		return 0
+	}
+	first := p.steps[i]
+	return len(filter(p.steps[i:], func(r *request) bool { return r.signature == first.signature && r.conn.node == first.conn.node }))
+}
+
+// lockKeys returns the keys that a client used as its lock when it entered the critical section, the
+// main one first. Not every key is the lock: it may also have written counters, markers and test keys.
+func lockKeys(h *history.History, who string) (keys []string) {
+	i := slices.IndexFunc(h.Sections, func(s *history.Section) bool { return s.Enter.Who == who })
+	entry, best := h.Sections[i].Enter, 0
+	for _, l := range h.Leases {
+		if grant := l.Grant(who); grant == nil || grant.Seq > entry.Seq {
+			continue
+		}
+		requested := slices.ContainsFunc(h.Holds, func(hold *history.Hold) bool { return hold.Start.Who == who && hold.Start.Key == l.Key })
+		rank := 1
+		switch {
+		case !l.Covers(entry): // it has expired, or was released too early
+			rank = 2
+		case l.End != nil && l.End.Command != nil:
+			rank = 5
+		case requested:
+			rank = 4
+		case hasTTL(l):
+			rank = 3
+		}
+		if rank > best {
+			keys, best = nil, rank
+		}
+		if rank == best && !slices.Contains(keys, l.Key) {
+			if keys = append(keys, l.Key); requested {
+				keys[0], keys[len(keys)-1] = l.Key, keys[0]
+			}
+		}
+	}
+	return keys
+}

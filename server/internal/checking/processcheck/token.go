@@ -1,0 +1,73 @@
+package processcheck
+
+import (
+	"os"
+	"regexp"
+	"slices"
+	"strconv"
+	"strings"
+
+	"lockstep/server/internal/checking/lockcheck"
+)
+
+const (
+	// maxChildPID is how far above a process's ID that of a child is assumed to be.
+	maxChildPID = 2000
+
+	minHostLength = 4
+)
+
+var shortNumber = regexp.MustCompile(`\d+`)
+
+// withTokens adds the comparison of two clients' tokens to a trial's judgments.
+func (s *session) withTokens(judgments []lockcheck.Judgment, trial lockcheck.Trial, a, b *process) []lockcheck.Judgment {
+	first, second := s.tokens(a, b)
+	host, _ := os.Hostname()
+	namesHost := len(host) >= minHostLength && strings.Contains(first, host)
+	timeless := [2]string{withoutTimes(first), withoutTimes(second)}
+	switch {
+	case first == "" || second == "":
+		return judgments
+	case first == second && namesHost: // it is unique in production if each machine runs one process
+		judgments = filter(judgments, func(j lockcheck.Judgment) bool { return j.ID() != lockcheck.UniqueToken || j.Stops() })
+		return append(judgments, s.examiner.WeakToken(trial, "host", first)...)
+	case first == second && !hasTime(first):
+		return append(judgments, s.examiner.Tokens(trial)...)
+	case withoutPID(timeless[0], a) != withoutPID(timeless[1], b):
+	case hasTime(first) && (!namesHost || timeless[0] == timeless[1]): // whether two times collide depends on chance
+		return append(judgments, lockcheck.Skip(lockcheck.UniqueToken, say("skip.token-is-time")))
+	case !namesHost:
+		return append(judgments, s.examiner.WeakToken(trial, "pid", first)...)
+	}
+	return append(judgments, lockcheck.Pass(lockcheck.UniqueToken))
+}
+
+// tokens returns the values that two clients stored in the lock's key. For a second client that was
+// refused, it takes the argument that was the first one's token. An unknown token is "".
+func (s *session) tokens(a, b *process) (first, second string) {
+	grant := s.first(a, grants)
+	if grant == nil {
+		return "", ""
+	}
+	first = s.effect(grant, grants).After.Value
+	if other := s.first(b, grants); other != nil {
+		return first, s.effect(other, grants).After.Value
+	}
+	position := slices.IndexFunc(grant.args, func(arg string) bool { return shown(arg) == first })
+	for _, r := range b.steps {
+		if position > 0 && r.signature == grant.signature && len(r.args) == len(grant.args) && s.onLock(r) {
+			return first, shown(r.args[position])
+		}
+	}
+	return first, ""
+}
+
+// withoutPID replaces the numbers in a token that may be the ID of the process or of its child.
+func withoutPID(token string, p *process) string {
+	return shortNumber.ReplaceAllStringFunc(token, func(number string) string {
+		if n, err := strconv.Atoi(number); err == nil && n >= p.group.pid() && n < p.group.pid()+maxChildPID {
+			return "<pid>"
+		}
+		return number
+	})
+}

@@ -1,0 +1,93 @@
+package processcheck
+
+import (
+	"bufio"
+	"io"
+	"net"
+	"net/http"
+	"strconv"
+	"time"
+
+	"lockstep/sim/trace"
+)
+
+const (
+	workPath = "/work"
+
+	// maxRequestBytes limits the header of a request for the work.
+	maxRequestBytes = 64 << 10
+
+	workDone = "HTTP/1.1 200 OK\r\nContent-Type: text/plain\r\nContent-Length: 5\r\nConnection: close\r\n\r\ndone\n"
+	notFound = "HTTP/1.1 404 Not Found\r\nContent-Length: 0\r\nConnection: close\r\n\r\n"
+)
+
+// serveWork handles a request for the work, which lasts until the probe ends it or the client closes
+// the connection.
+func (s *session) serveWork(p *process, tcp *net.TCPConn) {
+	request, err := http.ReadRequest(bufio.NewReader(io.LimitReader(tcp, maxRequestBytes)))
+	if err != nil {
+		return
+	}
+	s.do(func() {
+		switch query := request.URL.Query(); {
+		case request.URL.Path != workPath:
+			respond(tcp, notFound)
+		case p.failed: // Java and Ruby send a request again if its connection closes
+			tcp.Close()
+		case p.hasEntered(): // only the first acquisition is probed
+			respond(tcp, workDone)
+		case query.Has("fence"):
+			if p.fence, err = strconv.ParseInt(query.Get("fence"), 10, 64); err != nil || p.fence < 1 {
+				s.cancel(&RunError{Reason: say("run.fence", "fence", abbreviate(query.Get("fence")))})
+				return
+			}
+			fallthrough
+		default:
+			p.work, p.entered = tcp, time.Now()
+			s.advance(s.tick)
+			s.cluster.Enter(p.id, p.fence)
+			s.advance(s.tick)
+		}
+	})
+	_, _ = io.Copy(io.Discard, tcp) // any error means that the connection has closed
+	s.do(func() {
+		if p.work == tcp && !p.frozen && !p.muted {
+			s.leave(p, trace.WhyExited)
+		}
+	})
+}
+
+// respond cannot block, because the response fits the empty buffer of a socket.
+func respond(tcp *net.TCPConn, response string) {
+	_, _ = io.WriteString(tcp, response) // a client that has gone is noticed by its reader
+	_ = tcp.CloseWrite()
+}
+
+func (s *session) leave(p *process, why string) {
+	if p.isWorking() {
+		p.left = true
+		s.cluster.Leave(p.id, why)
+	}
+}
+
+// finishWork completes the work of a process.
+func (s *session) finishWork(p *process) {
+	if p.isWorking() {
+		s.leave(p, "")
+		respond(p.work, workDone)
+	}
+}
+
+// failWork closes the connection, which is an error in more HTTP clients than a status of 500 is.
+func (s *session) failWork(p *process) {
+	s.leave(p, trace.WhyThrew)
+	p.failed = true
+	p.work.Close()
+}
+
+// startHolder starts a process, and reports whether it works.
+func (s *session) startHolder(name string) (*process, bool) {
+	p := s.start(name)
+	s.expect(p.decided)
+	return p, p.isWorking()
+}

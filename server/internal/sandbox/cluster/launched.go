@@ -1,0 +1,63 @@
+package cluster
+
+import "lockstep/sim/trace"
+
+// workResource names the resource in the events of a launched process. The work is all that is
+// known about it.
+const workResource = "job"
+
+// Launch declares a process that the caller has started itself. All its connections belong to the
+// client of that name, whatever they call themselves, and the caller reports its work.
+func (c *Cluster) Launch(program int, name string) {
+	c.record(entry{Input: inputLaunch, Program: program, Name: name})
+	if program == 0 || name == "" || c.programs[program] != nil {
+		return
+	}
+	owner := c.namedClient(name)
+	owner.launched, c.programs[program] = true, owner
+	owner.programs++
+}
+
+// Enter records that a launched process enters the critical section. A fence of 0 means none.
+func (c *Cluster) Enter(program int, fence int64) {
+	c.record(entry{Input: inputEnter, Program: program, Fence: fence})
+	if cl := c.launched(program); cl != nil && !cl.working {
+		cl.working = true
+		c.emitInferred(&trace.Event{Kind: trace.Enter, Who: string(cl.info.ID), Resource: workResource, Fence: fence})
+	}
+}
+
+// Leave records that a launched process leaves the critical section. why is [trace.WhyThrew] or
+// [trace.WhyExited] if the work was cut short.
+func (c *Cluster) Leave(program int, why string) {
+	c.record(entry{Input: inputLeave, Program: program, Why: why})
+	if cl := c.launched(program); cl != nil && cl.working {
+		cl.working = false
+		c.emitInferred(&trace.Event{Kind: trace.Leave, Who: string(cl.info.ID), Resource: workResource, Why: why})
+	}
+}
+
+// Kill records that the caller has killed a launched process.
+func (c *Cluster) Kill(program int) {
+	c.record(entry{Input: inputKill, Program: program})
+	if cl := c.launched(program); cl != nil {
+		cl.working, cl.ended = false, true
+		c.emit(&trace.Event{Kind: trace.Fault, T: c.Now(), What: trace.WhatCrash, Who: string(cl.info.ID), By: trace.ByScenario})
+	}
+}
+
+// launched returns the client of a launched process that is still running, or nil.
+func (c *Cluster) launched(program int) *client {
+	if cl := c.programs[program]; cl != nil && cl.launched && !cl.ended {
+		return cl
+	}
+	return nil
+}
+
+// exit reports the end of a launched process.
+func (cl *client) exit() {
+	if cl.launched && !cl.ended {
+		cl.ended, cl.phase = true, trace.PhaseDone
+		cl.emitPhase()
+	}
+}
