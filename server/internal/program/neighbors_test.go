@@ -2,6 +2,7 @@ package program
 
 import (
 	"cmp"
+	"os"
 	"strings"
 	"testing"
 
@@ -205,4 +206,19 @@ func TestAsyncLocalStorage(t *testing.T) {
 			return stores.join()
 		})
 		console.log(...await Promise.all([seen("a", 2), seen("b", 1)]), als.getStore()); await work()`, "", "a,a,a,a,a,a,,inner,a b,b,b,b,b,b,,inner,b undefined; ok"}})
+}
+
+func TestImitatedPackages(t *testing.T) {
+	const file = "testdata/standins/imitations"
+	want := strings.ReplaceAll(strings.TrimSpace(string(check(os.ReadFile(file+".txt")))), "\n", "; ")
+	runNeighborCases(t, []neighborCase{
+		{name: "as the real ones", files: project{"lock.ts": string(check(os.ReadFile(file + ".mjs")))}, want: want},
+		{name: "a required variable", files: project{
+			"lock.ts": "import 'server-only'; import {env} from './env'; export const lock = () => [console.log(env.TTL, env.REDIS_HOST), !env.FAIL_OPEN]",
+			"env.ts": `import {z} from 'zod'; const parsed = z.object({TTL: z.coerce.number().default(5), REDIS_HOST: z.string(), FAIL_OPEN: z.string().transform(JSON.parse)}).safeParse(process.env)
+				if (!parsed.success) process.exit(1); export const env = parsed.data`,
+		}, calls: "lock()", want: "5 n1; " + needs + "FAIL_OPEN, which is missing: it is not set, and .env is not part of the program; set it with --env"},
+		{name: "an option that is not imitated", files: project{"lock.ts": "import retry from 'p-retry'; export const lock = () => retry(() => {}, {unref: true}).catch(() => {})"},
+			calls: "await lock()", want: "Error: the option unref of p-retry is not supported..."},
+	})
 }

@@ -86,7 +86,12 @@ func TestUnsupportedCannotBeCaught(t *testing.T) {
 		`fetch("/")`:     "ReferenceError: fetch",
 		`Atomics.wait()`: "ReferenceError: Atomics",
 		`require("crypto").createHash("sha3").digest()`: "Error: the hash sha3",
-		`process.kill(1)`: "Error: process.kill",
+		`process.kill(1)`:  "Error: process.kill",
+		`Buffer.compare()`: "Error: Buffer.compare",
+		`require("crypto").randomBytes(2).readUInt16BE()`: "Error: Buffer.prototype.readUInt16BE",
+		`const {mark} = performance; mark()`:              "Error: performance.mark",
+		`crypto.subtle.digest()`:                          "ReferenceError: crypto.subtle",
+		`new WeakRef({})`:                                 "ReferenceError: WeakRef",
 	} {
 		source := prelude + "process.on('uncaughtException', () => {}); await work(); try {\n" + use + " } catch { console.log('caught') }"
 		cases = append(cases, programCase{use, source, "", "exception@2 " + want + " is not supported in Lockstep; error"})

@@ -109,6 +109,7 @@ func TestTraffic(t *testing.T) {
 		"a full queue":    {uncached, "A3 threw@2 Error: the database has no free connection, and its queue is full; A1=100; B2=100", []string{three, "table.connections=1", "table.queue=1"}},
 		"a bad key":       {evaluate("db.get()"), "A1 threw@2 TypeError: the key of db.get() must be a string or number of 1 to 200 bytes, not undefined", nil},
 		"a bad value":     {evaluate("db.set(1)"), "A1 threw@2 TypeError: the value of db.set() must be JSON of 1 to 1000 bytes, and not null or undefined", nil},
+		"a large value":   {evaluate("db.set(1, 'a'.repeat(1001)).catch(() => {})"), "A failed@2 Error: the value of db.set() is larger than 1000 bytes, which is not supported in Lockstep", nil},
 		"a bad option":    {evaluate("db.set(1, 1, {version: 1})"), "A failed@2 Error: db.set() does not accept version; its only option is { ifVersion }", nil},
 		"work":            {evaluate("work().catch(() => 1)"), "A failed@2 Error: work() and enter() need a scenario about a lock; this one sends requests to handle(request), which can use db", nil},
 		"powers":          {evaluate("[81 ** 0.25, (2n ** 64n).toString(), 2 ** 3 ** 2, ((x) => x **= 1.5)(4), Math.pow(1, NaN), Math.log10(1e15)]"), `A1=[3,"18446744073709551616",512,8,null,15]`, nil},

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"fmt"
 	"maps"
+	"path/filepath"
 	"regexp"
 	"slices"
 	"strconv"
@@ -126,8 +127,10 @@ func (r *reach) target(from *module, q request) *module {
 }
 
 func (r *reach) ask(from *module, ref reference, distance, step int) {
-	isRelated := step == 0 || related.MatchString(ref.specifier+" "+ref.name)
-	if step > 0 && !isRelated {
+	isRelated := related.MatchString(ref.specifier + " " + ref.name)
+	if step == 0 { // an index file passes the name on
+		isRelated = isRelated || distance <= farStep || related.MatchString(filepath.Base(filepath.Dir(from.path)))
+	} else if !isRelated {
 		step = farStep
 	}
 	distance = min(distance+step, len(r.queue)-1)

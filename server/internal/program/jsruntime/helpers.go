@@ -1,33 +1,74 @@
 package jsruntime
 
-import "strings"
+import (
+	"slices"
+	"strings"
 
-// helperPrefix turns a value of helpers into a name for [Engine.moduleFile].
+	"github.com/grafana/sobek"
+
+	"lockstep/sim/trace"
+)
+
+// helperPrefix marks a name for [Engine.moduleFile] as a file in lib, or as "file#export".
 const helperPrefix = "lockstep:"
 
-// helpers maps modules to files in lib that imitate them. They serve only where a stand-in would
-// otherwise, so an installed copy takes precedence.
+// helpers maps modules to the files in lib that imitate them. They serve only where a stand-in
+// would otherwise, so an installed copy takes precedence.
 var helpers = map[string]string{
-	"fs":               "fs",
-	"fs/promises":      "fs_promises",
-	"fs-extra":         "fs",
-	"lockstep/project": "project",
-
-	"module": "module",
+	"fs": "fs", "fs-extra": "fs", "fs/promises": "fs_promises", "module": "module",
+	"lodash": "lodash", "lodash-es": "lodash",
+	"zod": "zod", "zod/v3": "zod", "zod/v4": "zod", "envalid": "envalid", "joi": "joi", "@hapi/joi": "joi",
+	"@t3-oss/env-core": "t3_env", "@t3-oss/env-nextjs": "t3_env",
 }
+
+// smallPackages are the exports of lib/small_packages.cjs.
+var smallPackages = strings.Fields(`@paralleldrive/cuid2 async-mutex async-retry cuid delay exponential-backoff
+	p-limit p-retry p-timeout shortid sleep-promise ulid ulidx`)
 
 // helper returns the name under which the runtime imitates a module, or else the specifier.
 func (c *compiled) helper(specifier string) string {
-	file := helpers[strings.TrimPrefix(specifier, "node:")]
-	available := c.project.UsesStandIns()
-	switch file {
-	case "fs", "fs_promises":
+	if strings.HasPrefix(specifier, helperPrefix) {
+		return " " + specifier // only this function may name a file in lib
+	}
+	file, available := helpers[strings.TrimPrefix(specifier, "node:")], c.project.UsesStandIns()
+	switch pkg, function, _ := strings.Cut(strings.Replace(strings.TrimSuffix(specifier, ".js"), "lodash.", "lodash/", 1), "/"); {
+	case specifier == "lockstep/project":
+		file = "project"
+	case file == "fs" || file == "fs_promises":
 		available = len(c.project.Scripts) > 0
-	case "project":
-		available = true
+	case slices.Contains(smallPackages, specifier):
+		file = "small_packages#" + specifier
+	case helpers[pkg] == "lodash" && function != "":
+		file = "lodash#" + function
 	}
 	if file == "" || !available {
 		return specifier
 	}
 	return helperPrefix + file
+}
+
+// helperFile returns the embedded file behind a result of [compiled.helper], with its "#export".
+func (e *Engine) helperFile(name string) (string, bool) {
+	name, ok := strings.CutPrefix(name, helperPrefix)
+	name, export, _ := strings.Cut(name, "#")
+	if file := "lib/" + name + ".cjs"; ok && e.isFile(file) {
+		return strings.TrimSuffix(file+"#"+export, "#"), true
+	}
+	return "", false
+}
+
+// loadExport is like [process.load] for a file that may be followed by "#export". The export's
+// case is ignored, as in the package lodash.isequal.
+func (p *process) loadExport(name, file string) *sobek.Object {
+	file, export, single := strings.Cut(file, "#")
+	exports := p.load(file)
+	if !single {
+		return exports
+	}
+	for _, key := range exports.Keys() {
+		if strings.EqualFold(key, export) {
+			return exports.Get(key).ToObject(p.vm)
+		}
+	}
+	return p.placeholder(name+" "+trace.NotSupported+" unless it is installed", "")
 }

@@ -95,7 +95,7 @@ func (p *process) view(name string, namespace bool) *sobek.Object {
 	_, isClient := p.code.project.Client(name)
 	switch {
 	case err == nil:
-		exports = p.load(file)
+		exports = p.loadExport(name, file)
 		missing = func(property string) sobek.Value {
 			return p.placeholder(fmt.Sprintf("%s.%s "+trace.NotSupported, name, property), "")
 		}

@@ -4,7 +4,6 @@ import (
 	"embed"
 	"fmt"
 	"io/fs"
-	"maps"
 	"path"
 	"slices"
 	"strings"
@@ -109,8 +108,8 @@ func AlwaysBuiltin(name string) bool {
 
 // moduleFile returns the embedded file of a module that a program asks for.
 func (e *Engine) moduleFile(name string) (string, error) {
-	if file, ok := strings.CutPrefix(name, helperPrefix); ok && slices.Contains(slices.Collect(maps.Values(helpers)), file) {
-		return "lib/" + file + ".cjs", nil
+	if file, ok := e.helperFile(name); ok {
+		return file, nil
 	}
 	file := builtinFile(name)
 	if file == "" {

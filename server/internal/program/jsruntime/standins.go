@@ -88,7 +88,7 @@ func (p *process) moduleStandIn(name string) *sobek.Object {
 }
 
 // partialStandIns are the embedded files whose missing exports are stand-ins, not placeholders.
-var partialStandIns = []string{nestFile, "lib/fs.cjs", "lib/fs_promises.cjs", "lib/os.cjs", "lib/dotenv.cjs", "lib/pino.cjs", "lib/winston.cjs"}
+var partialStandIns = []string{nestFile, "lib/fs.cjs", "lib/fs_promises.cjs", "lib/os.cjs", "lib/dotenv.cjs", "lib/zod.cjs", "lib/joi.cjs", "lib/pino.cjs", "lib/winston.cjs"}
 
 // standInMembers returns a function that gives the stand-in for an export that a module lacks.
 func (p *process) standInMembers(module string) func(name string) sobek.Value {

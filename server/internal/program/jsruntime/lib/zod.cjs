@@ -1,0 +1,113 @@
+// An imitation of zod for configuration modules. See schema.cjs.
+const host = require("./host");
+const { convertFields, isStandIn, required, toBoolean, withConstraints } = require("./schema.cjs");
+
+/** @typedef {(value: any, name: string) => any} Convert */
+
+/** @param {Convert} convert @param {Record<string, any>} [members] @returns {any} */
+function schema(convert, members = {}) {
+  const fallback = (/** @type {unknown} */ given) => schema((value, name) => (value === undefined ? (typeof given === "function" ? given() : given) : convert(value, name)));
+  const optional = () => schema((value, name) => (value == null ? value : convert(value, name)));
+  /** @param {Convert} next */
+  const andThen = (next) =>
+    schema((value, name) => {
+      const result = convert(value, name);
+      return isStandIn(result) ? result : next(result, name);
+    });
+  /** @param {unknown} value */
+  function parse(value) {
+    host.standIns().assume("replaced", "zod", "MODULE_NOT_FOUND");
+    return convert(value, "");
+  }
+  /** @param {unknown} value */
+  function safeParse(value) {
+    // Only a configuration is assumed to be valid. Any other result would be a guess.
+    if (!host.standIns().loading() && value !== process.env) host.lacks(`zod's safeParse ${host.notSupported}, except for a configuration`);
+    return { success: true, data: parse(value) };
+  }
+  // A default that is text, as in z.string().transform(Number).default("5"), is input.
+  const input = (/** @type {unknown} */ given) => schema((value, name) => convert(value === undefined ? given : value, name));
+  return withConstraints({
+    convert,
+    parse,
+    safeParse,
+    parseAsync: async (/** @type {unknown} */ value) => parse(value),
+    safeParseAsync: async (/** @type {unknown} */ value) => safeParse(value),
+    default: (/** @type {unknown} */ given) => (typeof given === "string" || (members.shape && typeof given === "object") ? input(given) : fallback(given)),
+    prefault: input,
+    catch: fallback,
+    optional,
+    nullish: optional,
+    nullable: () => schema((value, name) => (value === null ? null : convert(value, name))),
+    transform: (/** @type {Function} */ change) => andThen((value) => change(value, { addIssue() {} })),
+    pipe: (/** @type {any} */ next) => andThen(next.convert),
+    or: (/** @type {any} */ other) => union([{ convert }, other]),
+    and: (/** @type {any} */ other) => intersection({ convert }, other),
+    ...members,
+  });
+}
+
+/** @param {(value: any) => unknown} [coerce] @param {Record<string, any>} [members] */
+const leaf = (coerce = (value) => value, members = {}) => schema((value, name) => (value === undefined ? required(name || "input") : isStandIn(value) ? value : coerce(value)), members);
+
+/** @param {Record<string, any>} shape @returns {any} */
+function object(shape = {}, keepsOthers = false) {
+  const filtered = (/** @type {(key: string) => boolean} */ keep) => object(Object.fromEntries(Object.entries(shape).filter(([key]) => keep(key))));
+  /** @type {Convert} */
+  const convert = (input, path) => ({ ...(keepsOthers && input), ...convertFields(shape, input ?? {}, path, (field, value, name) => field.convert(value, name)) });
+  return schema(convert, {
+    shape,
+    extend: (/** @type {object} */ more) => object({ ...shape, ...more }, keepsOthers),
+    merge: (/** @type {any} */ other) => object({ ...shape, ...other.shape }, keepsOthers),
+    pick: (/** @type {object} */ keys) => filtered((key) => key in keys),
+    omit: (/** @type {object} */ keys) => filtered((key) => !(key in keys)),
+    partial: () => object(Object.fromEntries(Object.entries(shape).map(([key, field]) => [key, field.optional()]))),
+    passthrough: () => object(shape, true),
+    loose: () => object(shape, true),
+  });
+}
+
+/** Without validation, the first option that gives a value applies. @param {any[]} options */
+const union = (options) =>
+  schema((value, name) => {
+    const results = options.map((option) => option.convert(value, name));
+    return results[Math.max(0, results.findIndex((result) => !isStandIn(result)))];
+  });
+
+/** @param {any} left @param {any} right */
+const intersection = (left, right) => schema((value, name) => ({ ...left.convert(value, name), ...right.convert(value, name) }));
+
+/** @param {string[] | Record<string, unknown>} values */
+function enumeration(values) {
+  const named = Array.isArray(values) ? Object.fromEntries(values.map((value) => [value, value])) : values;
+  return leaf(undefined, { enum: named, Enum: named, options: Object.values(named) });
+}
+
+const anything = () => schema((value) => value);
+
+/** @type {Record<string, any>} */
+const z = {
+  object: (/** @type {object} */ shape) => object(shape),
+  strictObject: (/** @type {object} */ shape) => object(shape),
+  looseObject: (/** @type {object} */ shape) => object(shape, true),
+  enum: enumeration,
+  nativeEnum: enumeration,
+  union,
+  discriminatedUnion: () => leaf(() => required("discriminatedUnion")),
+  intersection,
+  any: anything,
+  unknown: anything,
+  undefined: anything,
+  optional: (/** @type {any} */ inner) => inner.optional(),
+  nullable: (/** @type {any} */ inner) => inner.nullable(),
+  array: (/** @type {any} */ item) => leaf((values) => values.map((/** @type {unknown} */ value) => item.convert(value, "item"))),
+  lazy: (/** @type {Function} */ get) => schema((value, name) => get().convert(value, name)),
+  preprocess: (/** @type {Function} */ change, /** @type {any} */ next) => schema((value, name) => next.convert(change(value), name)),
+  stringbool: () => leaf(toBoolean),
+  coerce: { string: () => leaf(String), number: () => leaf(Number), boolean: () => leaf(Boolean), bigint: () => leaf(BigInt), date: () => leaf((value) => new Date(value)) },
+  ZodError: class ZodError extends Error {},
+  ZodIssueCode: { custom: "custom" },
+};
+for (const name of "string number int boolean bigint date literal null url email uuid record tuple set map custom instanceof function never void".split(" ")) z[name] = () => leaf();
+
+module.exports = Object.assign(z, { z });
