@@ -1,7 +1,7 @@
 # make run         build and serve on http://localhost:8080 (PORT=9000, ADDR=:8080)
 # make build       build bin/lockstep (FAST=1 for quick, light compression, as make run uses)
 # make install     build and copy it to PREFIX/bin (default /usr/local)
-# make release     write archives to bin/release (TARGETS="linux/amd64 ...")
+# make release     write archives and npm packages to bin/release (TARGETS="linux/amd64 ...", NPM_NAME)
 # make test        run every check and test, installing the tools they need
 # make test-short  run the quick tests of every package
 # make bench       run every benchmark
@@ -16,6 +16,7 @@ PREFIX  ?= /usr/local
 TARGETS ?= linux/amd64 linux/arm64 darwin/amd64 darwin/arm64 windows/amd64
 COMMIT  ?= $(shell test -e .git && git describe --always --dirty --abbrev=12 --exclude='*')
 VERSION ?= $(or $(COMMIT),dev)
+NPM_NAME ?= lockstep
 
 # Folders with a package-lock.json whose dependencies are embedded in the binary.
 # They are installed before the client is built and listed in the third-party notices.
@@ -68,7 +69,7 @@ install: build
 release: embedded-npm
 	$(GO) run ./web/build -best
 	rm -rf bin/release
-	$(GO) run ./server/deploy/release -version '$(VERSION)' -ldflags '$(LINK_FLAGS)' -npm '$(EMBEDDED_NPM)' $(TARGETS)
+	$(GO) run ./server/deploy/release -version '$(VERSION)' -ldflags '$(LINK_FLAGS)' -npm '$(EMBEDDED_NPM)' -npm-name '$(NPM_NAME)' $(TARGETS)
 
 test: tools client lint apidiff test-race
 	$(GO) test -vet=off -timeout 45m $$($(GO) list ./... | grep -v /sim/sweep$$)

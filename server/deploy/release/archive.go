@@ -20,9 +20,12 @@ type file struct {
 // modTime is fixed so that the same files always produce the same checksum.
 var modTime = time.Date(2000, 1, 1, 0, 0, 0, 0, time.UTC)
 
-func tarArchive(folder string, files []file) ([]byte, error) {
+func tarArchive(folder string, files []file, level int) ([]byte, error) {
 	var out bytes.Buffer
-	compressed := gzip.NewWriter(&out)
+	compressed, err := gzip.NewWriterLevel(&out, level)
+	if err != nil {
+		return nil, err
+	}
 	w := tar.NewWriter(compressed)
 	for _, f := range files {
 		header := &tar.Header{Name: folder + "/" + f.name, Mode: int64(f.mode), Size: int64(len(f.body)), ModTime: modTime}
@@ -33,7 +36,7 @@ func tarArchive(folder string, files []file) ([]byte, error) {
 			return nil, err
 		}
 	}
-	err := errors.Join(w.Close(), compressed.Close())
+	err = errors.Join(w.Close(), compressed.Close())
 	return out.Bytes(), err
 }
 

@@ -1,8 +1,9 @@
-// Command release cross-compiles Lockstep and writes one archive per target, plus
-// SHA256SUMS. Run it through make release, which builds the browser client first.
+// Command release cross-compiles Lockstep and writes one archive per target, the npm
+// packages and SHA256SUMS. Run it through make release, which builds the browser client first.
 package main
 
 import (
+	"compress/gzip"
 	"crypto/sha256"
 	"errors"
 	"flag"
@@ -18,8 +19,8 @@ import (
 var bundledFiles = []string{"README.md", "docs/*.md", "server/deploy/lockstep.service", "server/deploy/nginx.conf"}
 
 type release struct {
-	dir, version, ldflags string
-	npmDirs               []string
+	dir, version, ldflags, npmName string
+	npmDirs                        []string
 }
 
 func main() {
@@ -27,6 +28,7 @@ func main() {
 	flag.StringVar(&r.dir, "o", "bin/release", "output folder")
 	flag.StringVar(&r.version, "version", "dev", "version in the archive names")
 	flag.StringVar(&r.ldflags, "ldflags", "", "linker flags")
+	flag.StringVar(&r.npmName, "npm-name", "lockstep", "name of the npm package")
 	npm := flag.String("npm", "", "space-separated folders whose npm dependencies are embedded")
 	flag.Parse()
 	r.npmDirs = strings.Fields(*npm)
@@ -41,35 +43,57 @@ func (r release) write(names []string) error {
 	if err != nil {
 		return err
 	}
-	if err := os.MkdirAll(r.dir, 0o777); err != nil {
+	npm, err := newNPMPackage(r.npmName, r.version)
+	if err != nil {
+		return err
+	}
+	if err := os.MkdirAll(filepath.Join(r.dir, "npm"), 0o777); err != nil {
 		return err
 	}
 	var sums []byte
+	save := func(name string, data []byte, err error) error {
+		if err != nil {
+			return err
+		}
+		sums = fmt.Appendf(sums, "%x  %s\n", sha256.Sum256(data), name)
+		fmt.Println(filepath.Join(r.dir, name))
+		return os.WriteFile(filepath.Join(r.dir, name), data, 0o666)
+	}
+	saveNPM := func(p *npmPackage) error {
+		name, data, err := p.tarball(gzip.DefaultCompression)
+		return save("npm/"+name, data, err)
+	}
 	for _, t := range targets {
 		files, err := r.contents(t)
 		if err != nil {
 			return fmt.Errorf("%s/%s: %w", t.os, t.arch, err)
 		}
-		pack, ext := tarArchive, ".tar.gz"
-		if t.os == "windows" {
-			pack, ext = zipArchive, ".zip"
-		}
-		folder := fmt.Sprintf("lockstep-%s-%s-%s", r.version, t.os, t.arch)
-		archive, err := pack(folder, files)
-		if err != nil {
+		if err := errors.Join(save(r.archive(t, files)), saveNPM(npm.addPlatform(t, files[0], files[1]))); err != nil {
 			return err
 		}
-		path := filepath.Join(r.dir, folder+ext)
-		if err := os.WriteFile(path, archive, 0o666); err != nil {
-			return err
-		}
-		sums = fmt.Appendf(sums, "%x  %s\n", sha256.Sum256(archive), folder+ext)
-		fmt.Println(path)
+	}
+	readme, err := os.ReadFile("README.md")
+	if err != nil {
+		return err
+	}
+	npm.files = append(npm.files, file{"README.md", 0o644, readme})
+	if err := saveNPM(npm); err != nil {
+		return err
 	}
 	return os.WriteFile(filepath.Join(r.dir, "SHA256SUMS"), sums, 0o666)
 }
 
-// contents builds the files of one archive.
+func (r release) archive(t target, files []file) (name string, data []byte, err error) {
+	folder := fmt.Sprintf("lockstep-%s-%s-%s", r.version, t.os, t.arch)
+	if t.os == "windows" {
+		data, err = zipArchive(folder, files)
+		return folder + ".zip", data, err
+	}
+	data, err = tarArchive(folder, files, gzip.DefaultCompression)
+	return folder + ".tar.gz", data, err
+}
+
+// contents builds the files of one archive. The first two are the binary and its notices.
 func (r release) contents(t target) ([]file, error) {
 	notices, err := thirdPartyNotices(t, r.npmDirs)
 	if err != nil {
@@ -97,10 +121,7 @@ func (r release) contents(t target) ([]file, error) {
 }
 
 func (r release) compile(t target) (file, error) {
-	name := "lockstep"
-	if t.os == "windows" {
-		name += ".exe"
-	}
+	name := t.binaryName()
 	path := filepath.Join(r.dir, name)
 	defer os.Remove(path)
 	if _, err := t.runGo("build", "-trimpath", "-ldflags="+r.ldflags, "-o", path, "lockstep/server"); err != nil {
@@ -111,6 +132,13 @@ func (r release) compile(t target) (file, error) {
 }
 
 type target struct{ os, arch string }
+
+func (t target) binaryName() string {
+	if t.os == "windows" {
+		return "lockstep.exe"
+	}
+	return "lockstep"
+}
 
 func parseTargets(names []string) ([]target, error) {
 	if len(names) == 0 {

@@ -23,7 +23,7 @@ func check(t *testing.T, err error) {
 
 func TestArchivesRoundTrip(t *testing.T) {
 	files := []file{{"lockstep", 0o755, []byte("binary")}}
-	data, err := tarArchive("v1", files)
+	data, err := tarArchive("v1", files, gzip.DefaultCompression)
 	check(t, err)
 	uncompressed, err := gzip.NewReader(bytes.NewReader(data))
 	check(t, err)
