@@ -49,6 +49,7 @@ function clientFor({ type = "", specifier = "", token = "", property = "" }) {
 function provide(injection) {
   const Class = injection.typeValue?.();
   if (standIn.isClass(Class)) return instance(/** @type {Function} */ (Class));
+  if (injection.type === "RedisService" && /nestjs-redis/.test(injection.specifier ?? "")) return instance(/** @type {Function} */ (require("./nestjs.cjs").RedisService));
   const client = clientFor(injection);
   if (client) {
     if (!sharedClients.has(client)) sharedClients.set(client, require("./driver.cjs").connect(client));
