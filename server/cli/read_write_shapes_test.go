@@ -63,7 +63,7 @@ func TestCheckReadWriteShapes(t *testing.T) {
 	}
 	passed, caught := outcome{0, allPassed}, outcome{1, "A writer enters while a reader is reading"}
 	unchecked := outcome{0, "could not run a reader against the writer. To check both sides"}
-	refused, misassigned := outcome{2, "may be using the read side"}, outcome{0, "need A and B to be writers"}
+	misassigned := outcome{0, "need A and B to be writers"}
 	writerOnly := strings.NewReplacer("id === 'R' || id === 'S'", "false", "{ shared }", "").Replace(classDriver)
 	for _, tt := range []struct {
 		name, lock, driver string
@@ -71,9 +71,9 @@ func TestCheckReadWriteShapes(t *testing.T) {
 	}{
 		{"mode", modeLock, "", passed, caught},
 		{"flag", flagLock, "", passed, caught},
-		{"enum", enumLock, "", unchecked, unchecked},
-		{"enum that defaults to reading", strings.ReplaceAll(enumLock, "= Mode.WRITE", "= Mode.READ"), "", refused, refused},
-		{"classes", classLock, "", unchecked, unchecked},
+		{"enum", enumLock, "", passed, caught},
+		{"enum that defaults to reading", strings.ReplaceAll(enumLock, "= Mode.WRITE", "= Mode.READ"), "", passed, caught},
+		{"classes", classLock, "", passed, caught},
 		{"own driver", classLock, classDriver, passed, caught},
 		{"own driver without readers", classLock, writerOnly, unchecked, unchecked},
 		{"own driver with one reader", classLock, strings.Replace(classDriver, " || id === 'S'", "", 1), unchecked, caught},

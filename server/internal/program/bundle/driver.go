@@ -2,10 +2,10 @@ package bundle
 
 import (
 	"reflect"
-	"regexp"
 	"slices"
 	"strings"
 
+	"lockstep/server/internal/program/jsscan"
 	"lockstep/sim/run"
 )
 
@@ -73,8 +73,6 @@ type Driven struct {
 // DriverLine converts a line after EntryLines to a line of the driver.
 func (d *Driven) DriverLine(line int) int { return max(1, line-d.EntryLines-1+d.setupLines) }
 
-var lineComment = regexp.MustCompile(`(?m)^\s*//.*$`)
-
 // Drive moves the driver into the entry file.
 func (b *Bundle) Drive() *Driven {
 	d := &Driven{Bundle: b.WithDriver("")}
@@ -83,7 +81,7 @@ func (b *Bundle) Drive() *Driven {
 		d.Setup, d.setupLines = setup, strings.Count(setup, "\n")+1
 		_, calls, _ = strings.Cut(rest, "\n")
 	}
-	d.HasCalls = strings.TrimSpace(lineComment.ReplaceAllString(calls, "")) != ""
+	d.HasCalls = len(jsscan.Tokens(calls)) > 0
 	entry := &d.Files[0]
 	d.EntryLines = strings.Count(entry.Source, "\n") + 1
 	source, exports := NameDefaultExport(entry.Source), ""
@@ -94,63 +92,120 @@ func (b *Bundle) Drive() *Driven {
 	return d
 }
 
-var (
-	defaultExport = regexp.MustCompile(`(?m)^[ \t]*export\s+default\s+`)
-	namedDefault  = regexp.MustCompile(`^(?:(?:abstract\s+)?class\s+|interface\s+|(?:async\s+)?function[\s*]+)([\w$]+)`)
-)
+// exportsIn returns the indexes of a file's top-level export keywords.
+func exportsIn(tokens jsscan.List) (found []int) {
+	for i := 0; i < len(tokens); i = tokens.Closing(i) + 1 {
+		if tokens[i].Text == "export" && !tokens.IsMember(i) {
+			found = append(found, i)
+		}
+	}
+	return found
+}
+
+// declaredName returns the name that the declaration at an index gives, or "".
+func declaredName(tokens jsscan.List, at int) string {
+	if tokens.Match(at, "abstract") || tokens.Match(at, "async") || tokens.Match(at, "const", "enum") {
+		at++
+	}
+	if !slices.Contains([]string{"function", "class", "const", "let", "var", "enum", "interface"}, tokens.At(at).Text) {
+		return ""
+	}
+	if at++; tokens.Match(at, "*") {
+		at++
+	}
+	if name := tokens.At(at); name.Kind == jsscan.Name && name.Text != "extends" && name.Text != "implements" {
+		return name.Text
+	}
+	return ""
+}
 
 // NameDefaultExport assigns an anonymous default export to [DefaultExport]. It adds no line.
 func NameDefaultExport(source string) string {
-	at := defaultExport.FindStringIndex(source)
-	if at == nil {
-		return source
+	tokens := jsscan.Tokens(source)
+	for _, i := range exportsIn(tokens) {
+		if tokens.Match(i+1, "default") && declaredName(tokens, i+2) == "" {
+			start, end := tokens[i].Offset, tokens[i+1].End()
+			return source[:start] + "export const " + DefaultExport + " = " + newlines(source[start:end]) + source[end:]
+		}
 	}
-	if name := namedDefault.FindStringSubmatch(source[at[1]:]); name != nil && name[1] != "extends" && name[1] != "implements" {
-		return source
-	}
-	return source[:at[0]] + "export const " + DefaultExport + " = " + newlines(source[at[0]:at[1]]) + source[at[1]:]
+	return source
 }
 
 func newlines(text string) string { return strings.Repeat("\n", strings.Count(text, "\n")) }
 
-var (
-	importStatement = regexp.MustCompile(`(?m)^[ \t]*import\s*(?:([\w$\s,*]*(?:\{[^}]*\})?)\s*from\s*)?(['"][^'"\n]+['"])`)
-	requireFile     = regexp.MustCompile(`\brequire\(\s*['"]\.\.?/[^'"\n]*['"]\s*\)`)
-	renamed         = regexp.MustCompile(`([\w$]+)\s+as\s+([\w$]+)`)
-	typeOnly        = regexp.MustCompile(`\btype\s+[\w$]+(\s+as\s+[\w$]+)?\s*,?`)
-)
-
 // withoutImports rewrites a driver's imports so that they can appear in a function. A
 // relative path means the program.
 func withoutImports(driver string) string {
-	driver = requireFile.ReplaceAllString(driver, "__exports")
-	return importStatement.ReplaceAllStringFunc(driver, func(statement string) string {
-		match := importStatement.FindStringSubmatch(statement)
-		clause, module := strings.TrimSpace(match[1]), "await import("+match[2]+")"
-		if IsPath(match[2][1:]) {
-			module = "{ default: __exports, ...__exports }"
-		}
-		if strings.HasPrefix(clause, "type ") {
-			return newlines(statement)
-		}
-		plain, named, _ := strings.Cut(strings.TrimSuffix(clause, "}"), "{")
-		named = renamed.ReplaceAllString(typeOnly.ReplaceAllString(named, ""), "$1: $2")
-		declarations := []string{"{" + strings.Join(strings.Fields(named), " ") + "} = " + module}
-		for name := range strings.SplitSeq(plain, ",") {
-			if words := strings.Fields(name); len(words) == 1 {
-				declarations = append(declarations, "{ default: "+words[0]+" } = "+module)
-			} else if len(words) > 1 {
-				declarations = append(declarations, words[len(words)-1]+" = "+module)
+	var out strings.Builder
+	tokens, copied := jsscan.Tokens(driver), 0
+	replace := func(first, last int, text string) {
+		start, end := tokens[first].Offset, tokens[last].End()
+		out.WriteString(driver[copied:start] + text + newlines(driver[start:end]))
+		copied = end
+	}
+	for i := 0; i < len(tokens); i++ {
+		switch {
+		case tokens.IsMember(i):
+		case tokens.Match(i, "require", "(") && tokens.Match(i+3, ")"):
+			if specifier, _ := tokens[i+2].Literal(); strings.HasPrefix(specifier, "./") || strings.HasPrefix(specifier, "../") {
+				replace(i, i+3, "__exports")
 			}
+		case tokens.Match(i, "import"):
+			last := i + 1
+			for tokens.At(last).Kind == jsscan.Name || slices.Contains([]string{"{", "}", ",", "*"}, tokens.At(last).Text) {
+				last++
+			}
+			if tokens.At(last).Kind == jsscan.String {
+				replace(i, last, importDeclarations(tokens[i+1:max(i+1, last-1)], tokens[last].Text))
+			}
+			i = last - 1
 		}
-		return "const " + strings.Join(declarations, ", ") + ";" + newlines(statement)
-	})
+	}
+	return out.String() + driver[copied:]
 }
 
-var (
-	exportedName = regexp.MustCompile(`(?m)^[ \t]*export\s+(default\s+)?(?:abstract\s+|async\s+)?(?:function[\s*]+|(?:class|const|let|var|enum)\s+)([\w$]+)`)
-	exportedList = regexp.MustCompile(`(?m)^[ \t]*export\s*\{([^}]*)\}\s*(from\b)?`)
-)
+// importDeclarations turns the clause of an import, and its quoted specifier, into constants.
+func importDeclarations(clause jsscan.List, specifier string) string {
+	module := "await import(" + specifier + ")"
+	if IsPath(specifier[1:]) {
+		module = "{ default: __exports, ...__exports }"
+	}
+	if clause.Match(0, "type") && len(clause) > 1 && !clause.Match(1, ",") {
+		return ""
+	}
+	var named, others []string
+	for i := 0; i < len(clause); i++ {
+		switch {
+		case clause.Match(i, "{"):
+			for _, s := range specifiers(clause, i) {
+				named = append(named, s[0]+": "+s[1])
+			}
+			i = clause.Closing(i)
+		case clause.Match(i, "*", "as"):
+			i += 2
+			others = append(others, clause.At(i).Text+" = "+module)
+		case clause[i].Kind == jsscan.Name:
+			others = append(others, "{ default: "+clause[i].Text+" } = "+module)
+		}
+	}
+	return "const " + strings.Join(slices.Insert(others, 0, "{"+strings.Join(named, ", ")+"} = "+module), ", ") + ";"
+}
+
+// specifiers reads a list such as { a, b as c, type D } from its opening brace. It returns the
+// names before and after each "as", and omits the types.
+func specifiers(tokens jsscan.List, open int) (found [][2]string) {
+	start, end := open+1, tokens.Closing(open)
+	for i := start; i <= end; i++ {
+		if i < end && tokens[i].Text != "," {
+			continue
+		}
+		if item := tokens[start:i]; len(item) == 1 || len(item) == 3 {
+			found = append(found, [2]string{item[0].Text, item[len(item)-1].Text})
+		}
+		start = i + 1
+	}
+	return found
+}
 
 // exportsOf returns an expression for what a file exports.
 func exportsOf(source string) string {
@@ -158,17 +213,18 @@ func exportsOf(source string) string {
 	add := func(name, local string) {
 		members = append(members, name+": typeof "+local+` === "undefined" ? undefined : `+local) // the name may be a type, which has no value at run time
 	}
-	for _, match := range exportedName.FindAllStringSubmatch(source, -1) {
-		if match[1] != "" || match[2] == DefaultExport {
-			add("default", match[2])
-		} else {
-			add(match[2], match[2])
-		}
-	}
-	for _, match := range exportedList.FindAllStringSubmatch(source, -1) {
-		for item := range strings.SplitSeq(typeOnly.ReplaceAllString(lineComment.ReplaceAllString(match[1], ""), ""), ",") {
-			if words := strings.Fields(item); len(words) > 0 && match[2] == "" {
-				add(words[len(words)-1], words[0])
+	tokens := jsscan.Tokens(source)
+	for _, i := range exportsIn(tokens) {
+		switch name := declaredName(tokens, i+1); {
+		case tokens.Match(i+1, "default") && declaredName(tokens, i+2) != "":
+			add("default", declaredName(tokens, i+2))
+		case name == DefaultExport:
+			add("default", name)
+		case name != "":
+			add(name, name)
+		case tokens.Match(i+1, "{") && !tokens.Match(tokens.Closing(i+1)+1, "from"):
+			for _, s := range specifiers(tokens, i+1) {
+				add(s[1], s[0])
 			}
 		}
 	}

@@ -9,7 +9,20 @@ import (
 	"lockstep/server/internal/program/outline"
 )
 
-const lockKey = "invoice-42"
+const (
+	lockKey = "invoice-42"
+
+	// The values of the numbers that the code leaves to its caller.
+	ttlMs, delayMs, retries = 10_000, 100, 10
+)
+
+// option is a parameter with a few possible values, which may change how the lock works.
+type option struct {
+	name     string
+	current  string   // the expression that the driver passes, or ""
+	others   []string // the expressions that it could pass instead
+	required bool     // the code has no default, so current is a guess
+}
 
 // arguments returns an argument list, calling fill for each parameter. It omits trailing
 // arguments that are left at their defaults.
@@ -29,25 +42,13 @@ func (w *writer) roleOf(v *outline.Value) role {
 		return r
 	}
 	switch r := roleOf(v); {
-	case w.side(v) != "":
-		return sideRole
-	case w.semaphore && (limitName.matches(v.Name) && len(fields(v)) == 0 || r == workRole && permitsName.matches(v.Name) && !workName.matches(v.Name)):
+	case w.semaphore && limitName.matches(v.Name) && len(fields(v)) == 0, r == functionRole && permitsName.matches(v.Name):
 		return permitsRole
-	case r == workRole && w.namesJob(v):
-		return keyRole
+	case r == functionRole && v != w.callback && !isFunction(v) && jobName.matches(v.Name):
+		return keyRole // as in runOnce(job, fn)
 	default:
 		return r
 	}
-}
-
-// namesJob reports whether a parameter is the job's name rather than its function, as in
-// runOnce(job, fn).
-func (w *writer) namesJob(v *outline.Value) bool {
-	if v.Called || w.acquire == nil || !jobName.matches(v.Name) {
-		return false
-	}
-	i := slices.Index(w.acquire.Params, v)
-	return i >= 0 && slices.ContainsFunc(w.acquire.Params[i+1:], func(p *outline.Value) bool { return takesWork(p) && !p.Optional })
 }
 
 // baseName drops the number that esbuild appends to a name that shadows another.
@@ -56,21 +57,49 @@ func baseName(v *outline.Value) string {
 }
 
 // argument returns an expression for a parameter, or "" for its default.
-func (w *writer) argument(v *outline.Value) string {
+func (w *writer) argument(v *outline.Value) string { return w.supplyValue(v, false) }
+
+// supplyValue is [writer.argument]. inOptional says that the value is a member of an object that the
+// caller may omit.
+func (w *writer) supplyValue(v *outline.Value, inOptional bool) string {
 	name, r := baseName(v), w.roleOf(v)
+	if v == w.callback {
+		return w.callbackArgument()
+	}
+	if real := w.injection(v); real != "" {
+		return real
+	}
+	w.noteOption(v, name, r, inOptional)
+	if value, ok := w.values[name]; ok {
+		w.given[name] = value
+		return value
+	}
 	if given, ok := w.given[name]; ok && r != optionsRole {
 		return given
 	}
-	if r == ttlRole && v.Optional {
-		w.defaultTTL = true
+	if r == optionsRole {
+		return w.options(v, func(m *outline.Value) string {
+			return w.optionField(m, inOptional || v.Optional || v.Omittable || v.Merged)
+		})
 	}
-	required := r == workRole && takesWork(v) || r == clientRole || r == optionsRole || r == ttlRole && w.overrideTTL || r == keyRole && !w.hasKey ||
-		r == permitsRole && w.semaphore || r == sideRole
-	if v.Optional && !required {
-		return ""
+	// In JavaScript, a parameter is optional if the code tests for it.
+	omittable := inOptional || v.Omittable || r == ttlRole && v.Switch && v.Type == ""
+	needed := r == clientRole || r == clientsRole || r == keyRole && !w.hasKey || r == permitsRole && w.semaphore ||
+		!v.Optional && (r == tokenRole || r == dependencyRole && holdsClient(v))
+	switch {
+	case needed:
+	case v.Optional:
+		if w.defaultTTL = w.defaultTTL || r == ttlRole; r != ttlRole || !w.overrideTTL {
+			return ""
+		}
+	case omittable:
+		w.omitted, w.defaultTTL = true, w.defaultTTL || r == ttlRole
+		if !w.supply && (r != ttlRole || !w.overrideTTL) {
+			return ""
+		}
 	}
 	argument := w.fill(v, name, r)
-	if r == keyRole || r == tokenRole || r == otherRole {
+	if r == keyRole || r == tokenRole || r == otherRole || r == choiceRole {
 		w.given[name] = argument
 	}
 	return argument
@@ -78,76 +107,84 @@ func (w *writer) argument(v *outline.Value) string {
 
 func (w *writer) fill(v *outline.Value, name string, r role) string {
 	switch r {
-	case workRole:
-		return w.callback()
+	case functionRole:
+		return "() => {}"
 	case clientRole:
-		return w.client()
+		return w.newClient()
 	case clientsRole:
-		w.usesClient = true
+		w.usesClient, w.usesNodes = true, true
 		if w.addresses {
 			return "lockstep.nodes.map((host) => ({ host, port: 6379 }))"
 		}
-		return "lockstep.nodes.map((node) => driver.connect(" + quote(w.clientPackage) + ", node))"
+		return "lockstep.nodes.map((node) => driver.connect(" + quote(w.guess.client.specifier(w.files)) + ", node))"
 	case dependencyRole:
 		return w.standIn(v, name)
-	case optionsRole:
-		return w.options(v, w.optionField)
-	case sideRole:
-		return w.side(v)
+	case choiceRole:
+		if choices := w.choices(v); len(choices) > 0 {
+			return choices[0]
+		}
 	case addressRole:
 		return address(name)
 	case tokenRole:
-		variable := w.fresh(name)
+		variable := w.argumentVariable(name)
 		w.tokens = append(w.tokens, name)
 		w.perCall = append(w.perCall, "const "+variable+" = "+quote(name+"-")+" + require('crypto').randomUUID();")
 		return variable
 	case ttlRole:
-		return w.duration(v, 10_000, true)
+		return w.number(name, w.duration(v, ttlMs, true))
 	case delayRole:
-		if w.inWatchdog || renewName.matches(name) {
-			return w.duration(v, min(3000, w.observedTTL/3), false)
+		if v.Period || renewName.matches(name) {
+			return w.number(name, w.period(v))
 		}
-		if v.Seconds || secondsName.matches(name) {
-			return "0.1"
-		}
-		return "100"
+		return w.number(name, w.duration(v, delayMs, false))
 	case countRole:
-		return "10"
+		return w.number(name, strconv.Itoa(retries))
 	case permitsRole:
-		limit, key := strconv.Itoa(max(w.permits, 1)), "assume.one-permit"
-		if w.semaphore {
-			key = "assume.permits"
-		}
-		if !w.hasLimit {
-			w.hasLimit, w.details = true, append(w.details, text(key, "name", name, "value", limit))
-		}
-		if v.Called {
-			return "() => " + limit
-		}
-		return limit
+		return w.limit(v, name)
 	case omittedRole:
 		return ""
 	}
 	constant := quote(lockKey)
-	if w.hasKey || anyWord(`prefix|namespace`).matches(name) {
+	if w.hasKey || prefixName.matches(name) {
 		constant, w.constants = quote(name+"-1"), append(w.constants, name)
 	} else {
-		w.hasKey = true
-		if r == otherRole {
-			w.guessedKey = name
-		}
+		w.hasKey, w.keyParam = true, name
 	}
-	if isArray(v) {
+	if isArray(v) != w.lists {
 		return "[" + constant + "]"
 	}
 	return constant
 }
 
+// number records a numeric argument, so that a trial can look for its effect.
+func (w *writer) number(name, value string) string {
+	w.numbers = append(w.numbers, option{name: name, current: value})
+	return value
+}
+
+func (w *writer) limit(v *outline.Value, name string) string {
+	limit := strconv.Itoa(max(w.permits, 1))
+	if !w.hasLimit && w.semaphore {
+		w.details = append(w.details, text("assume.permits", "name", name, "value", limit))
+	} else if !w.hasLimit {
+		w.details = append(w.details, caveat("assume.one-permit", "name", name, "value", limit))
+	}
+	if w.hasLimit = true; v.Called {
+		return "() => " + limit
+	}
+	return limit
+}
+
+var (
+	portName = lastWord(`port`)
+	hostName = lastWord(`host`)
+)
+
 func address(name string) string {
 	switch {
-	case lastWord(`port`).matches(name):
+	case portName.matches(name):
 		return "6379"
-	case lastWord(`host`).matches(name):
+	case hostName.matches(name):
 		return "lockstep.nodes[0]"
 	}
 	return "`redis://${lockstep.nodes[0]}:6379`"
@@ -157,101 +194,129 @@ func address(name string) string {
 func (w *writer) options(v *outline.Value, fill func(*outline.Value) string) string {
 	var members []string
 	for _, m := range fields(v) {
-		if value := fill(m); value != "" {
+		if value := fill(m); value != "" && identifier.MatchString(m.Name) {
 			members = append(members, m.Name+": "+value)
 		}
 	}
-	if len(members) == 0 && v.Optional {
+	if len(members) == 0 && (v.Optional || v.Omittable) {
 		return ""
 	}
 	return objectLiteral(members)
 }
 
-// optionField is like [writer.argument], for a member of an options object, which is rarely
-// required.
-func (w *writer) optionField(v *outline.Value) string {
+// optionField is like [writer.argument], for a member of an options object. Nothing in
+// JavaScript says which of those are required, so an unknown one is left out at first.
+func (w *writer) optionField(v *outline.Value, inOptional bool) string {
 	r := w.roleOf(v)
-	if _, given := w.given[baseName(v)]; !given && r == otherRole && (w.hasKey || !lastWord(`id`).matches(v.Name)) || r == workRole && !workName.matches(v.Name) {
-		return ""
-	}
 	if r == optionsRole && len(fields(v)) == 0 {
 		return ""
 	}
-	return w.argument(v)
+	isKey := r == otherRole && !w.hasKey && (idName.matches(v.Name) || !inOptional && !v.Switch && !prefixName.matches(v.Name))
+	return w.supplyValue(v, !isKey && (inOptional || v.Type == "" && (r == otherRole || r == functionRole || r == choiceRole)))
 }
 
 // duration converts milliseconds to the parameter's unit. If the parameter's name states a
 // unit, that unit is used, and code that treats the value as another unit is at fault.
-func (w *writer) duration(v *outline.Value, ms int, assume bool) string {
+func (w *writer) duration(v *outline.Value, ms int, isTTL bool) string {
 	name := baseName(v)
-	seconds, stated := secondsName.matches(name), true
+	seconds, stated := secondsName.matches(name) && len(name) > 1, true
 	switch {
-	case anyWord(`minutes`).matches(name):
+	case minutesName.matches(name):
 		return "1"
 	case millisName.matches(name):
 		seconds = false
 	case !seconds:
-		seconds, stated = v.Seconds != w.otherUnit, false
-		if !assume {
-			seconds = v.Seconds
-		}
+		seconds, stated = v.Seconds != (isTTL && w.otherUnit), false
 	}
 	value, key := strconv.Itoa(ms), "assume.milliseconds"
 	if seconds {
 		value, key = strconv.FormatFloat(float64(ms)/1000, 'f', -1, 64), "assume.seconds"
 	}
-	if assume && !slices.Contains(w.durations, name) {
+	if isTTL && !slices.Contains(w.durations, name) {
 		w.durations, w.guessedUnit = append(w.durations, name), w.guessedUnit || !stated
 		w.details = append(w.details, text(key, "name", name, "value", value))
 	}
 	return value
 }
 
-// heldArgument is like [writer.argument], for a function that is called while the lock is
-// held. It also uses the acquire function's result, and records when it has to guess.
-func (w *writer) heldArgument(v *outline.Value) string {
-	name, r, result := baseName(v), w.roleOf(v), w.variable("lock")
-	given, wasGiven := w.given[name]
-	returned, fromResult := w.result.member(name), w.releaseVariant > 0
+// period returns an interval that renews the lock in time.
+func (w *writer) period(v *outline.Value) string { return w.duration(v, min(3000, w.leaseMs/3), false) }
+
+// noteOption records the other values of a flag, a mode or an optional interval.
+func (w *writer) noteOption(v *outline.Value, name string, r role, inOptional bool) {
+	o := option{name: name, current: w.values[name], required: !v.Optional && !v.Omittable && !inOptional}
 	switch {
-	case returned != nil && (!wasGiven || fromResult) && r != clientRole:
-		return result + returned.access()
-	case wasGiven && !(fromResult && r == tokenRole && w.result.isText()):
-		return given
-	case r == optionsRole || r == dependencyRole && !holdsClient(v) && knownStandIn(v) == "":
-		if w.result.Type == "object" && !optionsName.matches(name) {
-			return result
+	case r == choiceRole || len(v.Choices) > 0 && r == otherRole:
+		if o.others = w.choices(v); o.required && len(o.others) > 0 {
+			o.current = cmp.Or(o.current, o.others[0])
 		}
-		return w.options(v, w.heldArgument)
-	case r != keyRole && r != tokenRole && r != otherRole:
-		return w.argument(v)
-	case r == keyRole || r == otherRole && !w.keyPassed && !lockName.matches(name) && !anyWord(`handle`).matches(name) && w.hasKey && w.result.Type != "object":
-		w.keyPassed, w.guessedName = true, true
-		if key := w.result.find(keyName); key != nil && !fromResult {
-			return result + key.access()
-		} else if w.releaseVariant == 2 && w.result.isText() {
-			return result
+	case (r == delayRole || r == ttlRole && renewName.matches(name)) && (v.Period || renewName.matches(name)) && !o.required && v.Switch:
+		o.others = []string{w.period(v)}
+	case v.Type == outline.BooleanType || (r == omittedRole || r == otherRole && !o.required) && v.Type == "" && (v.Switch || readFlag.matches(name) || writeFlag.matches(name) || renewName.matches(name)):
+		o.others = []string{"true", "false"}
+		o.current = cmp.Or(o.current, v.Default, "false")
+		if len(v.Choices) == 1 && v.Choices[0] == "false" && w.values[name] == "" && v.Default == "" { // as in flag !== false
+			o.current = "true"
 		}
-		return quote(lockKey)
 	}
-	token := w.result.find(tokenName)
-	switch {
-	case len(w.tokens) > 0 && !(fromResult && w.result.isText()) && r == tokenRole:
-		return w.given[w.tokens[0]]
-	case w.result.Type == "object" && (r == tokenRole) != (w.releaseVariant == 1):
-		if token = cmp.Or(token, w.result.find(lastWord(`id`)), w.result.findText(w.releaseVariant)); token != nil {
-			w.guessedToken = w.guessedToken || !tokenName.matches(token.Name)
-			return result + token.access()
+	o.current = cmp.Or(o.current, v.Default)
+	o.others = slices.DeleteFunc(o.others, func(value string) bool { return value == o.current })
+	if len(o.others) > 0 && !slices.ContainsFunc(w.switches, func(other option) bool { return other.name == name }) {
+		w.switches = append(w.switches, o)
+	}
+}
+
+// The words that select the read or the write side. Words at the same index are opposites.
+var (
+	readModes  = []string{"read", "shared", "reader", "r"}
+	writeModes = []string{"write", "exclusive", "writer", "w"}
+)
+
+// isMode reports whether a word, a string literal or the last member of an expression is one of modes.
+func isMode(expression string, modes []string) bool {
+	word := strings.Trim(expression[strings.LastIndex(expression, ".")+1:], "'")
+	return slices.Contains(modes, strings.TrimSuffix(words(word), " lock"))
+}
+
+// choices returns the values of a mode, starting with the one that sounds most exclusive.
+func (w *writer) choices(v *outline.Value) []string {
+	choices := slices.Clone(v.Choices)
+	if len(choices) == 0 && modeName.matches(v.Name) {
+		for _, word := range w.code.scriptModes() {
+			choices = append(choices, quote(word))
 		}
-	case w.result.Type == "object" || w.result.isText():
-		w.guessedToken = w.guessedToken || r != tokenRole
-		return result
-	case len(w.tokens) > 0:
-		return w.given[w.tokens[0]]
 	}
-	if v.Optional {
-		return ""
+	if v.Default != "" && !slices.Contains(choices, v.Default) {
+		choices = append(choices, v.Default)
 	}
-	w.guessedToken = true
-	return result
+	if len(choices) == 1 && (v.Default == "" || isMode(v.Default, slices.Concat(readModes, writeModes))) {
+		choices = append(choices, w.otherChoice(choices[0]))
+	}
+	slices.SortStableFunc(choices, func(a, b string) int {
+		return cmp.Or(compareBools(!isMode(a, writeModes), !isMode(b, writeModes)), compareBools(isMode(a, readModes), isMode(b, readModes)))
+	})
+	return choices
+}
+
+// otherChoice returns a value that leads to the other branch of a comparison. It prefers an
+// opposite word that the code contains.
+func (w *writer) otherChoice(choice string) string {
+	for _, sides := range [][2][]string{{readModes, writeModes}, {writeModes, readModes}} {
+		i := slices.IndexFunc(sides[0], func(mode string) bool { return isMode(choice, []string{mode}) })
+		if i < 0 {
+			continue
+		}
+		for _, word := range slices.Concat(sides[1][i:i+1], sides[1][:3]) {
+			for _, spelling := range []string{word, strings.ToUpper(word)} {
+				if w.code.literals[spelling] {
+					return quote(spelling)
+				}
+			}
+		}
+		return quote(sides[1][i])
+	}
+	if n, err := strconv.Atoi(choice); err == nil {
+		return strconv.Itoa(max(1-n, 0))
+	}
+	return cmp.Or(map[string]string{"true": "false", "false": "true"}[choice], quote("other"))
 }

@@ -1,14 +1,15 @@
 // Package driver supplies the calls that a lock module lacks. Pasted code usually only
 // defines functions; a driver acquires the lock with them, calls work() and releases it.
 //
-// The package never parses or runs a program itself. It learns about one by playing runs.
+// The package never parses or runs a program itself. It learns about one by playing runs: first
+// one that prints its outline, and then trials of candidate drivers. A trial shows whether a function
+// creates, extends or deletes a key, and where each argument ends up. Names order the attempts, and
+// decide only what behavior cannot, such as whether SET and DEL are a cache or a lock without NX.
 package driver
 
 import (
-	"cmp"
 	"context"
 	"fmt"
-	"regexp"
 	"strings"
 
 	"lockstep/server/internal/program/bundle"
@@ -22,8 +23,11 @@ import (
 // [Result.Source]. The program's own lines keep their files and numbers.
 const File = bundle.DriverFile
 
-// MaxRuns is the most runs that one call of [Prepare] plays.
-const MaxRuns = 40
+// MaxRuns is the most runs that one call of [Prepare] or [PrepareAll] plays.
+const MaxRuns = 200
+
+// MaxPaths is the most paths that a [Plan] has.
+const MaxPaths = 12
 
 // Scenario is the built-in scenario in which drivers are tried. Its second client requests the
 // lock while the first one works.
@@ -74,7 +78,8 @@ type Result struct {
 	Source string
 	// Assumptions are the guesses behind a generated driver. Show them with Source.
 	Assumptions []Text
-	// Caveats are those of the Assumptions that even a short report must show.
+	// Caveats are what even a short report must show. For a generated driver, they are also among
+	// the Assumptions.
 	Caveats []Text
 	// Readings are the alternatives to the guesses.
 	Readings []Reading
@@ -107,7 +112,8 @@ type Refusal struct {
 	Reason Text
 	Source string // the closest driver, for the user to correct, or ""
 
-	inCode bool // the problem is in the user's code, so no driver would help
+	function string // the function that could not be driven, or ""
+	inCode   bool   // the problem is in the user's code, so no driver would help
 }
 
 func (r *Refusal) Error() string { return "cannot generate a driver: " + string(r.Kind) }
@@ -118,9 +124,17 @@ type Text struct {
 	key  string
 	args []string    // alternating names and values
 	note *trace.Note // fills {note}
+
+	caveat bool
 }
 
 func text(key string, args ...string) Text { return Text{key: "driver." + key, args: args} }
+
+func caveat(key string, args ...string) Text {
+	t := text(key, args...)
+	t.caveat = true
+	return t
+}
 
 // In renders the message.
 func (t Text) In(c phrase.Catalog) string {
@@ -141,56 +155,70 @@ func Prepare(ctx context.Context, program, own string, player Player) (*Result, 
 // PrepareSemaphore is [Prepare] for a semaphore with the given number of permits, or for a
 // lock if that is 0.
 func PrepareSemaphore(ctx context.Context, program, own string, permits int, player Player) (*Result, error) {
+	plan, err := prepare(ctx, program, Options{Own: own, Permits: permits}, false, player)
+	if err != nil {
+		return nil, err
+	}
+	return plan.Paths[0], nil
+}
+
+// PrepareAll is like [Prepare], but returns every path. It returns a [*Refusal] only if there
+// is none.
+func PrepareAll(ctx context.Context, program string, o Options, player Player) (*Plan, error) {
+	return prepare(ctx, program, o, true, player)
+}
+
+func prepare(ctx context.Context, program string, o Options, all bool, player Player) (*Plan, error) {
 	files, err := bundle.Decode(program)
 	if err != nil {
 		return nil, err
 	}
-	if strings.TrimSpace(own) == "" {
-		own = files.Driver()
+	if strings.TrimSpace(o.Own) == "" {
+		o.Own = files.Driver()
 	}
-	if len(own) > run.MaxProgram {
+	if len(o.Own) > run.MaxProgram {
 		return nil, &run.ProgramError{Kind: run.ProgramTooLarge, File: File, Message: fmt.Sprintf("the driver is larger than %d KiB", run.MaxProgram>>10)}
 	}
-	entry := files.Files[0].Source
-	userSource := files.WithDriver("").UserSource()
-	source := readCode(userSource)
-	source.hasImports = len(userSource) > len(entry)
-	if own == "" && importsWork.MatchString(entry) && awaitsWork.MatchString(entry) {
-		return &Result{Program: program, ReadSide: source.readSideName(nil)}, nil
+	g := &generator{ctx: ctx, player: player, options: o, all: all, files: files.WithDriver("")}
+	g.code = readCode(g.files)
+	if err := g.applyClientOption(); err != nil {
+		return nil, err
 	}
-	g := &generator{ctx: ctx, player: player, files: files.WithDriver(""), text: entry, code: source, permits: permits}
+	if o.Own == "" && g.code.awaitsWork() {
+		return g.unchanged(program)
+	}
 	// This also reports the program's syntax errors, before an appended driver can change
 	// their positions.
 	if err := g.readOutline(); err != nil {
 		return nil, err
 	}
-	switch {
-	case own != "":
-		readSide := cmp.Or(source.readSideName(g.outline), readCode(own).readSideName(nil))
-		return &Result{Program: files.WithDriver(own).Program(), Source: own, ReadSide: readSide, Runs: g.runs}, nil
-	case g.outline.CallsWork:
-		return &Result{Program: program, ReadSide: source.readSideName(nil), Runs: g.runs}, nil
+	if o.Own != "" || g.outline.CallsWork {
+		return g.unchanged(program)
 	}
-	if refusal := handlerRefusal(entry); refusal != nil {
+	if refusal := g.code.handlerRefusal(); refusal != nil {
 		return nil, refusal
 	}
 	return g.generate()
 }
 
-// These recognize the usual way to call work(), which saves a run.
-var (
-	importsWork = regexp.MustCompile(`(?m)^(import|const) \{[^}]*\bwork\b[^}]*\} (from |= require\()['"]lockstep['"]`)
-	awaitsWork  = regexp.MustCompile(`(?m)^[^/*'"\n]*\bawait work\(`)
-)
-
-// PrepareAll is like [Prepare], but returns every path. It returns a [*Refusal] only if there
-// is none.
-func PrepareAll(ctx context.Context, program string, o Options, player Player) (*Plan, error) {
-	first, err := PrepareSemaphore(ctx, program, o.Own, o.Permits, player)
-	if err != nil {
-		return nil, err
+// unchanged returns the plan for a program that has its own calls.
+func (g *generator) unchanged(program string) (*Plan, error) {
+	o := g.options
+	if o.Acquire != "" || o.Release != "" {
+		return nil, &Refusal{Kind: CannotDrive, Reason: text("refuse.needless-function")}
 	}
-	return &Plan{Paths: []*Result{first}}, nil
+	own := newCode(o.Own)
+	if refusal := g.ignoredClient(own.clients(g.files)); refusal != nil {
+		return nil, refusal
+	}
+	if o.Own != "" || o.Client != "" {
+		program = g.files.WithDriver(o.Own).Program()
+	}
+	readSide := g.readSideName()
+	if readSide == "" {
+		readSide = own.readSideName(true)
+	}
+	return &Plan{Paths: []*Result{{Program: program, Source: o.Own, Caveats: g.versionCaveats(), ReadSide: readSide, Runs: g.runs}}}, nil
 }
 
 // Split reverses [Prepare]: it returns the program without its driver, and the driver or "".

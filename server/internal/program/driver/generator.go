@@ -3,11 +3,6 @@ package driver
 import (
 	"cmp"
 	"context"
-	"encoding/base64"
-	"encoding/json"
-	"errors"
-	"maps"
-	"regexp"
 	"slices"
 	"strconv"
 	"strings"
@@ -19,39 +14,47 @@ import (
 )
 
 const (
-	trialLength = trace.Time(8 * trace.Second)
+	// trialLength lets the rival outwait a lock with the usual TTL, or give up.
+	trialLength = trace.Time(15 * trace.Second)
 
-	maxRefinements = 8 // trials of one target with one client package
-	maxWorkSites   = 4 // trials that look for where work() belongs
+	// reservedRuns are kept from the search for locks, for their variants and for inline locks.
+	reservedRuns = 80
 )
 
-// generator searches for a program's driver.
+// generator searches for a program's drivers.
 type generator struct {
-	permits int // a semaphore's capacity; 0 for a lock
 	ctx     context.Context
 	player  Player
+	options Options
+	all     bool // every path is wanted, and not only the first
 	files   *bundle.Bundle
-	text    string // the entry file's source
-	code    code   // the source of all the user's files
+	code    *code
 	outline *outline.Outline
 	runs    int
 	sharded bool // the code creates a Redis Cluster client
+
+	clients []client      // the clients to try
+	learned *surroundings // those of the first lock, or nil
+
+	tried         []*candidate // the best candidate of each target, whether or not it can be used
+	selfContained []target     // the functions that acquire and release by themselves
+	paths         []*candidate
 }
 
-func (g *generator) play(files *bundle.Bundle, inspect func([]trace.Event)) error {
+func (g *generator) play(files *bundle.Bundle, until trace.Time, inspect func([]trace.Event)) error {
 	g.runs++
 	r := &run.Run{Scenario: Scenario, Params: []run.Param{{Name: run.ProgramParam, Value: files.Program()}}}
 	if g.sharded {
 		r.Params = slices.Insert(r.Params, 0, run.Param{Name: "cluster", Value: "{sharded: 3}"})
-		return g.player.Play(g.ctx, r, trialLength, inspect)
+		return g.player.Play(g.ctx, r, until, inspect)
 	}
-	err := g.player.Play(g.ctx, r, trialLength, func(events []trace.Event) {
+	err := g.player.Play(g.ctx, r, until, func(events []trace.Event) {
 		if g.sharded = slices.ContainsFunc(events, trace.LacksCluster); !g.sharded {
 			inspect(events)
 		}
 	})
 	if err == nil && g.sharded {
-		return g.play(files, inspect)
+		return g.play(files, until, inspect)
 	}
 	return err
 }
@@ -60,7 +63,7 @@ func (g *generator) readOutline() error {
 	request := *g.files
 	request.Outline = true
 	var encoded strings.Builder
-	err := g.play(&request, func(events []trace.Event) {
+	err := g.play(&request, trialLength, func(events []trace.Event) {
 		for i := range events {
 			if e := &events[i]; e.Kind == trace.Log && e.What == outline.LogLevel && e.Who == "A" {
 				encoded.WriteString(e.Detail)
@@ -70,298 +73,220 @@ func (g *generator) readOutline() error {
 	if err != nil {
 		return err
 	}
-	data, err := base64.StdEncoding.DecodeString(encoded.String())
-	if err != nil || json.Unmarshal(data, &g.outline) != nil {
+	if g.outline, err = outline.Decode(encoded.String()); err != nil {
 		return &Refusal{Kind: CannotDrive, Reason: text("refuse.too-large")} // console output is limited
 	}
 	return nil
 }
 
-// candidate is a driver and how its trial went.
-type candidate struct {
-	*writer
-	*trial
-	unfinished bool     // the limit on trials was reached while the guess was still changing
-	refusal    *Refusal // why it cannot be used, or nil
-}
-
-func (g *generator) try(t target, guess guess) (*candidate, error) {
-	c := &candidate{writer: write(g.outline, t, guess, true), trial: &trial{}}
-	err := g.play(g.files.WithDriver(c.source), func(events []trace.Event) { c.trial = observe(events) })
-	if g.permits > 0 || guess.reads { // a shared key is not a lock, and may outlive a release
-		c.locked, c.released = c.held, c.released || c.touched
-		// Each permit may have its own key, so differing keys indicate a bug only if the name
-		// contains a random value from the driver.
-		c.keysDiffer = c.keysDiffer && slices.ContainsFunc(c.tokens, func(name string) bool { return strings.Contains(c.key, name+"-") })
-	}
-	// The program compiles, so the driver may have caused an exceeded limit or a syntax error.
-	if stopped, ok := errors.AsType[*run.ProgramError](err); ok {
-		c.failure, err = &remark{position{stopped.File, stopped.Line}, stopped.Message}, nil
-	}
-	return c, err
-}
-
-// generate uses the first target that it can drive with confidence, even if the lock fails
+// generate returns a path for every lock that it can drive with confidence, even if the lock fails
 // its trial: preferring one that passes would hide the bug.
-func (g *generator) generate() (*Result, error) {
-	var refusal *Refusal
-	var passedOver *outline.Function
-	readSide := g.code.readSideName(g.outline)
-	for _, t := range findTargets(g.outline) {
-		if g.runs+maxWorkSites >= MaxRuns {
-			break
-		}
-		c, err := g.drive(t)
-		if err != nil {
-			return nil, err
-		}
-		if c.refusal == nil && readSide != "" && g.permits == 0 && c.mayBeReader() {
-			return nil, cmp.Or(refusal, &Refusal{Kind: CannotDrive, Reason: text("refuse.read-side", "name", readSide), Source: g.suggestion(c)})
-		}
-		if c.refusal == nil {
-			reader, err := g.driveReader(c)
-			if err != nil {
-				return nil, err
-			}
-			if c.selector != nil {
-				readSide = cmp.Or(readSide, c.selector.name)
-			}
-			c.guess.permits, c.guess.reader = g.permits, reader
-			w := write(g.outline, t, c.guess, false)
-			assumptions := w.assumptions()
-			if passedOver != nil {
-				assumptions = append(assumptions, text("assume.passed-over", "name", passedOver.Name))
-			}
-			return &Result{
-				Program: g.files.WithDriver(w.source).Program(), Source: w.source, Assumptions: append(assumptions, w.unchecked(passedOver)...),
-				NoRelease: t.style == pairStyle && w.releaseCall == "", ReadSide: readSide, Runs: g.runs,
-			}, nil
-		}
-		if refusal == nil {
-			refusal, passedOver = c.refusal, t.acquire
-			if refusal.Kind != NoWork && !refusal.inCode && !g.isOwnSlip(c, refusal.Reason.note) {
-				refusal.Source = g.suggestion(c)
-			}
-		}
-		if c.entered && c.held {
-			break // this is the lock, and any other target is only a part of it
-		}
+func (g *generator) generate() (*Plan, error) {
+	if g.clients == nil {
+		g.clients = g.chooseClients()
 	}
-	if refusal != nil && refusal.Kind != CannotDrive {
+	targets, refusal := g.chooseTargets()
+	if refusal != nil {
 		return nil, refusal
 	}
-	site, err := g.findWorkSite(refusal == nil)
-	if err != nil {
+	if err := g.search(targets); err != nil {
 		return nil, err
 	}
-	return nil, cmp.Or(site, refusal, g.noLock())
+	if err := g.pairSides(); err != nil {
+		return nil, err
+	}
+	plan := &Plan{}
+	if err := g.addPaths(plan); err != nil {
+		return nil, err
+	}
+	if g.options.Acquire == "" && g.options.Release == "" && (g.all || len(plan.Paths) == 0) {
+		if err := g.addInlinePaths(plan); err != nil {
+			return nil, err
+		}
+	}
+	if len(plan.Paths) == 0 {
+		return nil, g.bestRefusal(plan.Refused)
+	}
+	for _, path := range plan.Paths {
+		path.Runs = g.runs
+	}
+	return plan, nil
+}
+
+// chooseTargets returns the functions to try.
+func (g *generator) chooseTargets() ([]target, *Refusal) {
+	all := everyFunction(g.outline)
+	for _, name := range []string{g.options.Acquire, g.options.Release} {
+		isMethod := name == g.options.Release && g.code.mentions(name[strings.LastIndex(name, ".")+1:])
+		if name != "" && !isMethod && !slices.ContainsFunc(all, func(t target) bool { return t.isCalled(name) }) {
+			var names []string
+			for _, t := range all[:min(len(all), 20)] {
+				names = append(names, t.label())
+			}
+			return nil, &Refusal{Kind: CannotDrive, Reason: text("refuse.unknown-function", "name", name, "names", cmp.Or(strings.Join(names, ", "), "-"))}
+		}
+	}
+	targets := findTargets(g.outline)
+	if g.options.Acquire != "" {
+		targets = slices.DeleteFunc(all, func(t target) bool { return !t.isCalled(g.options.Acquire) })
+	}
+	for i := range targets {
+		targets[i].named = targets[i].named || g.options.Acquire != ""
+	}
+	if g.options.Release != "" {
+		targets = slices.DeleteFunc(targets, func(t target) bool { return t.isCalled(g.options.Release) })
+	}
+	return targets, nil
+}
+
+// search drives each target that an earlier one has not made redundant.
+func (g *generator) search(targets []target) error {
+	for i := 0; i < len(targets) && g.runs < MaxRuns-reservedRuns; i++ {
+		t := targets[i]
+		if g.redundant(t) {
+			continue
+		}
+		c, err := g.drive(t, guess{})
+		if err != nil {
+			return err
+		}
+		switch {
+		case c.style == pairStyle && c.key == "" && t.maker == nil && c.trial.result.Type == "object":
+			targets = append(targets, madeTargets(g.outline, t, &c.trial.result)...)
+		case c.style == pairStyle && (c.key != "" && !c.held && c.problem() == "" || c.key == "" && c.trial.result.Type == "function"):
+			g.selfContained = append(g.selfContained, t)
+		case c.isLock():
+			if g.tried = append(g.tried, c); c.refusal == nil && g.learned == nil {
+				g.learned = &c.surroundings
+			}
+		}
+	}
+	return nil
+}
+
+// redundant reports whether a target is only a part of a lock that has been tried, or only passes
+// its arguments on to one.
+func (g *generator) redundant(t target) bool {
+	f := t.acquire
+	return g.options.Acquire == "" && slices.ContainsFunc(g.tried, func(c *candidate) bool {
+		usable := c.refusal == nil
+		switch {
+		case c.acquire.ID == f.ID && f.ID != 0:
+			return usable && (c.group.Class == t.group.Class || t.maker != nil && c.maker == nil || t.group.Class == "")
+		case usable && slices.ContainsFunc(c.called(), func(called *outline.Function) bool { return called.ID == f.ID && f.ID != 0 }):
+			return true
+		case slices.ContainsFunc(c.called(), func(called *outline.Function) bool { return reaches(called, f.Name) }) && f.Name != c.acquire.Name:
+			return (usable || c.held) && (f.Private || !t.named || !f.Locks)
+		}
+		// Two functions that forward to one are often its read and write sides.
+		passesOn := f.Forwards && t.style == c.style && len(c.switches) == 0 && !c.acquire.Private || !t.named && t.style == pairStyle
+		return usable && reaches(f, c.acquire.Name) && f.Name != c.acquire.Name && passesOn
+	})
+}
+
+// covers reports whether a path calls a function itself.
+func (g *generator) covers(f *outline.Function) bool {
+	return slices.ContainsFunc(g.paths, func(c *candidate) bool {
+		return slices.ContainsFunc(c.called(), func(called *outline.Function) bool { return called.ID == f.ID })
+	})
+}
+
+// addPaths turns the usable candidates into paths, and the others into refusals.
+func (g *generator) addPaths(plan *Plan) error {
+	var locks []*candidate
+	for _, c := range g.tried {
+		if c.refusal == nil && g.options.Release != "" && c.release.code == "" {
+			c.refusal = &Refusal{Kind: CannotDrive, Reason: text("refuse.needless-release", "name", g.options.Release, "function", c.acquire.Name), inCode: true}
+		}
+		if c.refusal == nil && !c.usesClient {
+			c.refusal = g.ignoredClient(nil)
+		}
+		if c.refusal == nil && !c.paired {
+			locks = append(locks, c)
+		}
+	}
+	// The number of permits is not meant for a mutex beside the semaphore.
+	if isSemaphore := func(c *candidate) bool { return c.hasLimit || c.overlapped }; g.options.Permits > 0 && slices.ContainsFunc(locks, isSemaphore) {
+		locks = slices.DeleteFunc(locks, func(c *candidate) bool { return !isSemaphore(c) })
+	}
+	slices.SortStableFunc(locks, func(a, b *candidate) int { return compareBools(!a.releases(), !b.releases()) })
+	if !g.all {
+		locks = locks[:min(len(locks), 1)]
+	}
+	var extra []*candidate
+	for _, c := range locks[:min(len(locks), MaxPaths)] {
+		variants, err := g.variants(c)
+		if err != nil {
+			return err
+		}
+		g.paths, extra = append(g.paths, variants[0]), append(extra, variants[1:]...)
+	}
+	g.paths = append(g.paths, extra[:min(len(extra), MaxPaths-len(g.paths))]...)
+	for i, c := range g.paths {
+		path, err := g.describe(c, i == 0)
+		if err != nil {
+			return err
+		}
+		plan.Paths = append(plan.Paths, path)
+	}
+	for _, c := range g.tried {
+		// A function that a path runs has been checked, if only with that path's arguments.
+		ran := slices.ContainsFunc(g.paths, func(path *candidate) bool { return reaches(path.acquire, c.acquire.Name) || g.options.Release != "" })
+		listed := slices.ContainsFunc(plan.Refused, func(r *Refusal) bool { return r.function == c.acquire.Name })
+		if c.refusal != nil && !g.covers(c.acquire) && !ran && !listed {
+			if c.refusal.function = c.acquire.Name; !c.refusal.inCode && !g.isOwnSlip(c, c.refusal.Reason.note) {
+				c.refusal.Source = g.suggestion(c)
+			}
+			plan.Refused = append(plan.Refused, c.refusal)
+		}
+	}
+	return nil
 }
 
 // suggestion returns the source of a rejected driver for the user to correct. It uses the
 // default guesses wherever the trials gave no evidence.
 func (g *generator) suggestion(c *candidate) string {
 	guess := c.guess
-	if c.key == "" {
-		guess.initialize, guess.addresses, guess.curried = false, false, false
+	if c.style == pairStyle && c.test == "" {
+		guess.test = c.variable("lock")
 	}
-	if c.test == "" {
-		guess.test, guess.result = c.variable("lock"), shape{Type: "string"}
-	}
-	return write(g.outline, c.target, guess, false).source
-}
-
-// drive returns the best driver for a target, over the client packages that the code allows.
-func (g *generator) drive(t target) (best *candidate, err error) {
-	for _, first := range g.clientGuesses() {
-		c, err := g.refine(t, first)
-		if err != nil {
-			return nil, err
+	if c.style == pairStyle && guess.release.code == "" {
+		w := *c.writer
+		if w.result = c.trial.result; !w.result.truthy() {
+			w.result = shape{Type: "string"}
 		}
-		c.refusal = g.judge(c)
-		if best == nil || c.score() > best.score() {
-			best = c
-		}
-		if best.refusal == nil && best.flawless() || !c.usesClient || g.runs+maxWorkSites >= MaxRuns {
-			break
-		}
-	}
-	return best, nil
-}
-
-var (
-	importsIORedis   = regexp.MustCompile(`['"](ioredis|iovalkey|redlock|@nestjs-modules/ioredis|@liaoliaots/nestjs-redis)['"]`)
-	importsNodeRedis = regexp.MustCompile(`['"](redis|@redis/client)['"]`)
-	nodeRedisStyle   = regexp.MustCompile(`\bNX['"]?\s*:|\bcondition\s*:|\.(setNX|pExpire|evalSha|setEx|zAdd|zRem|zCard)\(|\barguments\s*:`)
-	positionalStyle  = regexp.MustCompile(`(?i)['"]NX['"]\s*[,)\]]|\.setnx\b`)
-	connects         = regexp.MustCompile(`\.connect\(`)
-)
-
-// mayBeLegacy reports whether the code looks written for node-redis 3, which has no connect().
-func (g *generator) mayBeLegacy() bool {
-	return importsNodeRedis.MatchString(g.text) && !connects.MatchString(g.text) && !nodeRedisStyle.MatchString(g.text) &&
-		positionalStyle.MatchString(g.text) && !strings.Contains(g.text, "RedisClientType")
-}
-
-// clientGuesses returns the client packages to try. One that the code imports is not a guess.
-func (g *generator) clientGuesses() []guess {
-	ioredis, nodeRedis := guess{clientPackage: "ioredis"}, guess{clientPackage: "redis"}
-	switch io, node := importsIORedis.MatchString(g.text), importsNodeRedis.MatchString(g.text); {
-	case g.mayBeLegacy() && !io:
-		return []guess{{clientPackage: "ioredis", legacyClient: true}}
-	case io && !node:
-		return []guess{ioredis}
-	case node && !io:
-		return []guess{nodeRedis}
-	case nodeRedisStyle.MatchString(g.text):
-		return []guess{nodeRedis, ioredis}
-	}
-	return []guess{ioredis, nodeRedis}
-}
-
-// refine alternates between running a trial and correcting the guess, until a trial suggests
-// no further correction.
-func (g *generator) refine(t target, next guess) (c *candidate, err error) {
-	next.observedTTL, next.semaphore, next.selector = 10_000, g.permits > 0, g.selectorOf(t)
-	var unreleased *candidate // the candidate with the likeliest release call; kept unless another call works
-	for range maxRefinements {
-		if c, err = g.try(t, next); err != nil {
-			return nil, err
-		}
-		var changed bool
-		if next, changed = g.correct(c); changed && c.releaseVariant == 0 && next.releaseVariant > 0 {
-			unreleased = c
-		}
-		if c.unfinished = changed; !changed || g.runs+maxWorkSites >= MaxRuns {
-			break
-		}
-	}
-	if unreleased != nil && !c.released {
-		unreleased.unfinished = c.unfinished
-		return unreleased, nil
-	}
-	return c, nil
-}
-
-// correct returns the guess to try next, and reports whether there is one.
-func (g *generator) correct(c *candidate) (guess, bool) {
-	next := c.guess
-	reassign := func(name string, r role) (guess, bool) {
-		next.roles = maps.Clone(next.roles)
-		if next.roles == nil {
-			next.roles = make(map[string]role)
-		}
-		next.roles[name] = r
-		return next, true
-	}
-	unassigned := func(names []string, match func(name string) bool) string {
-		for _, name := range names {
-			if _, assigned := c.roles[name]; !assigned && match(name) {
-				return name
+		for _, f := range g.releaseFunctions(&w) {
+			if calls := w.heldCalls(f); releaseName.matches(f.function.Name) && len(calls) > 0 {
+				guess.release = calls[0]
+				break
 			}
 		}
-		return ""
 	}
-	always := func(string) bool { return true }
-	if c.ttl > 0 {
-		next.observedTTL = int(c.ttl / trace.Millisecond)
-	}
-
-	if c.key == "" {
-		switch name := unassigned(c.constants, func(name string) bool { return !anyWord(`prefix|namespace`).matches(name) }); {
-		case c.style == wrapperStyle && c.trial.result.Type == "function" && !c.curried:
-			next.curried = true
-		case name != "" && slices.ContainsFunc(c.errors, func(r remark) bool { return strings.Contains(r.text, "integer") }):
-			return reassign(name, ttlRole)
-		case c.defaultTTL && !c.overrideTTL && (c.failure != nil || len(c.errors) > 0):
-			next.overrideTTL = true
-		case strings.Contains(c.source, "nodes.map") && !c.addresses:
-			next.addresses = true
-		case !c.initialize && c.acquire != nil:
-			next.initialize, next.addresses = true, false
-		default:
-			return next, false
-		}
-		return next, true
-	}
-
-	// A random value in the key's name, or a constant as its value, would be the driver's bug.
-	inKey := unassigned(c.tokens, func(name string) bool { return strings.Contains(c.key, name+"-") })
-	if name := cmp.Or(inKey, unassigned(c.tokens, always)); name != "" && c.keysDiffer {
-		return reassign(name, otherRole)
-	}
-	if name := unassigned(c.constants, func(name string) bool {
-		return strings.Contains(c.value, name+"-1") && !strings.Contains(c.key, name+"-1")
-	}); name != "" {
-		return reassign(name, tokenRole)
-	}
-	if name := unassigned([]string{c.guessedKey}, always); name != "" && strings.Contains(c.value, lockKey) && !strings.Contains(c.key, lockKey) {
-		return reassign(name, tokenRole)
-	}
-	switch {
-	case c.ttl > 0 && !c.plausibleTTL() && c.guessedUnit && !c.otherUnit:
-		next.otherUnit = true
-	case c.ttl <= 0 && c.defaultTTL && !c.overrideTTL:
-		next.overrideTTL = true
-	case c.style == pairStyle && c.test == "":
-		next.result = c.trial.result
-		next.test = successTest(c.variable("lock"), &c.trial.result, &c.rivalResult, g.text)
-		if c.reads {
-			next.test = c.readerTest(next.test)
-		}
-		return next, next.test != ""
-	case c.style == wrapperStyle && c.guess.result.Type == "" && c.entered:
-		next.result, next.errorFirst = c.trial.callback, c.second.Type != "undefined"
-	case c.entered && !c.released:
-		// Look for a variant that passes something else.
-		for next.releaseVariant++; next.releaseVariant < releaseVariants; next.releaseVariant++ {
-			if write(g.outline, c.target, next, true).source != write(g.outline, c.target, withVariant(next, c.releaseVariant), true).source {
-				return next, true
-			}
-		}
-		return c.guess, false
-	default:
-		return next, false
-	}
-	return next, true
+	return g.write(c.target, guess, forUsers).source
 }
 
-func withVariant(g guess, variant int) guess {
-	g.releaseVariant = variant
-	return g
-}
-
-// findWorkSite runs the code without a driver. If the code holds a key, it returns a refusal
-// that says where to call work().
-func (g *generator) findWorkSite(tryFunctions bool) (*Refusal, error) {
-	var targets []target
-	if len(g.outline.Demos) > 0 {
-		targets = append(targets, target{style: inlineStyle, group: &outline.Group{}})
+// bestRefusal explains why a program has no path.
+func (g *generator) bestRefusal(refused []*Refusal) *Refusal {
+	if len(refused) > 0 {
+		return refused[0]
 	}
-	if tryFunctions {
-		targets = append(targets, lockingFunctions(g.outline)...)
-	}
-	for _, t := range targets[:min(len(targets), maxWorkSites)] {
-		c, err := g.try(t, g.clientGuesses()[0])
-		if err != nil {
-			return nil, err
-		}
-		if c.locked && (tryFunctions || c.released) {
-			return c.noWork(), nil
-		}
-	}
-	return nil, nil
-}
-
-func (c *candidate) noWork() *Refusal {
-	at := cmp.Or(c.workSite, position{c.acquired.file, c.acquired.line + 1})
-	return &Refusal{Kind: NoWork, File: at.file, Line: at.line, Reason: text("refuse.no-work", "key", c.key, "line", trace.SourceLine(at.file, at.line))}
-}
-
-func (g *generator) noLock() *Refusal {
 	for _, module := range g.outline.Imports {
-		if bundle.IsPath(module.Name) {
+		if bundle.IsPath(module.Name) && len(g.outline.Groups[0].Functions)+len(g.outline.Groups) == 1 {
 			return &Refusal{Kind: Missing, File: trace.ProgramFile, Line: module.Line, Reason: text("refuse.no-file", "name", strconv.Quote(module.Name))}
 		}
 	}
 	return &Refusal{Kind: NoLock, Reason: text("refuse.no-lock")}
+}
+
+// harnessFor returns the code around a call of a function that has work of its own. Both arguments
+// are nil for a script.
+func (g *generator) harnessFor(group *outline.Group, f *outline.Function) (*harness, error) {
+	t := target{style: inlineStyle, group: cmp.Or(group, &outline.Group{}), acquire: f, named: true}
+	c, err := g.drive(t, guess{})
+	if err != nil {
+		return nil, err
+	}
+	w := g.write(t, c.guess, forUsers)
+	w.wroteKey, w.harness.assumptions = c.key != "", slices.Concat(g.clientAssumptions(w), w.argumentAssumptions())
+	return &w.harness, nil
 }

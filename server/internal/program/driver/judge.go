@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"regexp"
 	"slices"
+	"strconv"
 	"strings"
 
 	"lockstep/server/internal/program/outline"
@@ -15,7 +16,7 @@ func (c *candidate) flawless() bool {
 	return c.entered && c.held && !c.overlapped && c.plausibleTTL() && (c.released || !c.releases()) && len(c.dropped)+len(c.errors) == 0
 }
 
-func (c *candidate) releases() bool { return c.style != pairStyle || c.releaseCall != "" }
+func (c *candidate) releases() bool { return c.style != pairStyle || c.release.code != "" }
 
 // score orders the drivers of one target.
 func (c *candidate) score() (score int) {
@@ -27,105 +28,159 @@ func (c *candidate) score() (score int) {
 	return score
 }
 
+// isLock reports whether a target is meant as a lock, even if it is broken or cannot be driven.
+//
+// Without a name to go by, a function must show it: it holds a key while its callback runs, or
+// it excludes a rival or proves ownership and has a release function. SET and DEL alone are a cache.
+func (c *candidate) isLock() bool {
+	if c.named {
+		// Some functions only look like one: they read the key, or build its name.
+		silentlyFailed := c.commands == 0 && c.acquire.Locks && (c.style == wrapperStyle || acquireName.matches(c.acquire.Name) || plainName.matches(c.acquire.Name))
+		return c.key != "" || silentlyFailed || c.problem() != "" && (c.acquire.Locks || acquireName.matches(c.acquire.Name) || c.style == wrapperStyle)
+	}
+	if c.style == wrapperStyle {
+		return c.held && c.entered && (c.released && (!c.overlapped || !c.shared || len(c.keys) > 1) || lockName.matches(c.key))
+	}
+	return c.held && c.released && (!c.overlapped || c.presented || c.isSemaphore() || lockName.matches(c.key) || c.shared && len(c.keys) > 1)
+}
+
+// These match messages of the runtime and of Redis.
 var (
 	missingValueError = regexp.MustCompile(`the lock needs the value of (.*), which is missing`)
 	missingFileError  = regexp.MustCompile(`the file ("[^"]*") ` + trace.NotInProgram)
 	wrongCall         = regexp.MustCompile(`TypeError|ReferenceError|^ERR (syntax|wrong number|value is not|unknown command|Number of keys)`)
-	expiryInValue     = regexp.MustCompile(`(?i)\.getset\(`)
 	timestamp         = regexp.MustCompile(`^\d{10}`)
-	semaphore         = regexp.MustCompile(`(?i)semaphore|permits|maxConcurren`)
 )
+
+// refuse returns a refusal at a position in the user's code, or else at the acquire function.
+func (c *candidate) refuse(kind Kind, at position, key string, args ...string) *Refusal {
+	name := ""
+	if c.acquire != nil {
+		if name = c.acquire.Name; at.file == File || at.line == 0 {
+			at = position{trace.ProgramFile, c.acquire.Line}
+		}
+	}
+	return &Refusal{Kind: kind, File: at.file, Line: at.line, Reason: text("refuse."+key, append(args, "function", name)...)}
+}
 
 // judge returns why a driver cannot be used, or nil. A flaw in the trial counts against the
 // driver only if one of its guesses could have caused it.
 func (g *generator) judge(c *candidate) *Refusal {
-	name, here := "", position{}
-	if c.acquire != nil {
-		name, here = c.acquire.Name, position{trace.ProgramFile, c.acquire.Line}
-	} else {
-		name = c.work.Name
+	if c.style == inlineStyle {
+		return nil
 	}
-	refuse := func(kind Kind, at position, key string, args ...string) *Refusal {
-		if at.file == File || at.line == 0 {
-			at = here
-		}
-		return &Refusal{Kind: kind, File: at.file, Line: at.line, Reason: text("refuse."+key, append(args, "function", name)...)}
-	}
+	return cmp.Or(c.missingPart(), g.failedCall(c), g.unclearOutcome(c))
+}
+
+// missingPart refuses a lock whose behavior depends on a stand-in.
+func (c *candidate) missingPart() *Refusal {
 	if c.failure != nil {
 		if match := missingValueError.FindStringSubmatch(c.failure.text); match != nil {
-			return refuse(Missing, c.failure.position, "missing", "name", match[1])
+			return c.refuse(Missing, c.failure.position, "missing", "name", match[1])
 		} else if match := missingFileError.FindStringSubmatch(c.failure.text); match != nil {
-			return refuse(Missing, c.failure.position, "no-file", "name", match[1])
+			return c.refuse(Missing, c.failure.position, "no-file", "name", match[1])
 		}
 	}
 	for _, call := range c.skipped {
-		decides := slices.ContainsFunc(c.missing, func(m missingValue) bool { return m.label == call.text && usesResult(m.Value, call.line) })
-		if decides || !c.flawless() || renewName.matches(call.text) {
-			return refuse(Missing, call.position, "missing", "name", call.text)
+		i := slices.IndexFunc(c.missing, func(m missingValue) bool { return m.label == call.text })
+		decides, awaited := i >= 0 && usesResult(c.missing[i].Value, call.line), i < 0 || isAwaited(c.missing[i].Value)
+		// A call whose result is ignored can still be the part that writes, waits or releases.
+		explains := !c.entered || !c.held || call.early && awaited && (c.overlapped || c.ttl <= 0) || !call.early && c.releases() && !c.released
+		if decides || explains || renewName.matches(call.text) {
+			return c.refuse(Missing, call.position, "missing", "name", call.text)
 		}
 	}
 	// A stand-in (see [missingValue]) leaves nothing in the trace if the code only tests it,
 	// or if a Redis client rejects it.
 	for _, m := range c.missing {
-		if tested := c.condition(m.Value); tested != nil {
-			return refuse(Missing, position{trace.ProgramFile, tested.Line}, "missing", "name", m.label)
+		if !c.uses(m.Value) {
+			continue
 		}
-		if c.key == "" && c.failure == nil && c.reaches(m.Value) && len(c.dropped) == 0 {
-			return refuse(Missing, position{trace.ProgramFile, m.Line}, "missing", "name", m.label)
+		if tested := c.condition(m.Value); tested != nil {
+			return c.refuse(Missing, position{trace.ProgramFile, tested.Line}, "missing", "name", m.label)
+		}
+		if c.key == "" && c.failure == nil && len(c.dropped) == 0 {
+			return c.refuse(Missing, position{trace.ProgramFile, m.Line}, "missing", "name", m.label)
 		}
 	}
-	guessedClient := c.legacyClient || c.usesClient && (len(g.clientGuesses()) > 1 || c.wrapsClient())
+	return nil
+}
+
+// failedCall refuses a call that ended in an error, or that a guessed client misread.
+func (g *generator) failedCall(c *candidate) *Refusal {
+	guessedClient := c.guess.client.legacy || c.usesClient && (c.guess.client.guessed || c.wrapsClient())
 	wrong := slices.IndexFunc(c.errors, func(r remark) bool { return wrongCall.MatchString(r.text) })
 	cause := c.cause()
-	named := lockName.matches(name) || acquireName.matches(name) || g.permits > 0 && anyWord(`permits?|semaphore`).matches(name)
 	crossSlot := slices.IndexFunc(c.errors, func(r remark) bool { return strings.HasPrefix(r.text, "CROSSSLOT") })
+	reached := c.entered || c.purpose == forResult && c.held
 	switch {
-	case crossSlot >= 0 && !c.entered:
-		refusal := refuse(CannotDrive, c.errors[crossSlot].position, "cross-slot", "a", "lock:{42}", "b", "fence:{42}")
+	case crossSlot >= 0 && !reached:
+		refusal := c.refuse(CannotDrive, c.errors[crossSlot].position, "cross-slot", "a", "lock:{42}", "b", "fence:{42}")
 		refusal.inCode = true
 		return refusal
 	case guessedClient && len(c.dropped) > 0:
-		return refuse(CannotDrive, c.dropped[0].position, "client", "error", c.dropped[0].Call+": "+cmp.Or(c.dropped[0].Subject, "[object Object]"))
+		return c.refuse(CannotDrive, c.dropped[0].position, "client", "error", c.dropped[0].Call+": "+cmp.Or(c.dropped[0].Subject, "[object Object]"))
 	case guessedClient && wrong >= 0:
-		return refuse(CannotDrive, c.errors[wrong].position, "client", "error", c.errors[wrong].text)
+		return c.refuse(CannotDrive, c.errors[wrong].position, "client", "error", c.errors[wrong].text)
 	case cause != nil:
-		refusal := refuse(CannotDrive, cause.position, "note")
+		refusal := c.refuse(CannotDrive, cause.position, "note")
 		refusal.Reason.note = &cause.Note
 		return refusal
-	case c.failure != nil && (!c.entered || c.failure.file == File):
-		refusal := refuse(CannotDrive, c.failure.position, "error", "error", c.failure.text)
+	case c.failure != nil && (!reached || c.failure.file == File):
+		refusal := c.refuse(CannotDrive, c.failure.position, "error", "error", c.failure.text)
 		refusal.inCode = c.failure.file != File && strings.Contains(c.failure.text, trace.NotSupported)
 		return refusal
-	case len(c.errors) > 0 && (!c.entered || c.key == ""):
-		return refuse(CannotDrive, c.errors[0].position, "error", "error", c.errors[0].text)
-	case c.key == "":
-		return refuse(CannotDrive, here, "no-key")
-	case c.style == pairStyle && c.releasedEarly:
-		return c.noWork()
-	case c.style == pairStyle && (c.test == "" || c.overlapped && !c.reads && c.guess.result.Type == "undefined"):
-		return refuse(CannotDrive, here, "result")
-	case !c.entered || c.unfinished:
-		return refuse(CannotDrive, here, "no-entry")
-	case !c.held && (c.style == inlineStyle || !named), !c.locked && !named && !anyWord(`once`).matches(name):
-		return refuse(CannotDrive, here, "no-key")
-	case c.keysDiffer && c.overlapped:
-		return refuse(CannotDrive, c.acquired, "keys")
-	case c.ttl <= 0 && len(c.tokens)+len(c.durations) > 0 && expiryInValue.MatchString(g.text) && !timestamp.MatchString(c.value):
-		return refuse(CannotDrive, c.acquired, "value")
-	case c.overlapped && g.permits == 0 && !c.reads && semaphore.MatchString(g.text):
-		return refuse(CannotDrive, here, "semaphore")
-	case c.style == wrapperStyle && c.reportsToCallback():
-		return refuse(CannotDrive, here, "callback")
-	case c.style == pairStyle && c.releases() && !c.released && (c.guessedToken || c.guessedName && !c.touched):
-		return refuse(CannotDrive, position{trace.ProgramFile, c.release.Line}, "release", "call", c.releaseCall)
+	case len(c.errors) > 0 && (!reached || c.key == ""):
+		return c.refuse(CannotDrive, c.errors[0].position, "error", "error", c.errors[0].text)
+	case c.usesClient && c.wrapsClient() && c.key != "" && c.ttl <= 0:
+		return c.refuse(CannotDrive, c.acquired, "wrapped-client")
 	}
 	return nil
+}
+
+// unclearOutcome refuses a call that ran, but not as a lock that a check could judge.
+func (g *generator) unclearOutcome(c *candidate) *Refusal {
+	here := position{}
+	unset := slices.DeleteFunc(slices.Clone(c.unset), func(name string) bool { return !lockSetting.matches(name) })
+	mutex := g.options.Permits == 0 && !c.reads
+	switch {
+	case c.key == "" && len(unset) > 0:
+		return c.refuse(CannotDrive, here, "unset", "name", unset[0])
+	case c.key == "":
+		return c.refuse(CannotDrive, here, "no-key")
+	case c.style == pairStyle && (c.test == "" || c.overlapped && !c.reads && (c.guess.result.Type == "undefined" || c.rivalRefused && c.hasOtherMethods())):
+		return c.refuse(CannotDrive, here, "result")
+	case !c.entered || c.unfinished:
+		return c.refuse(CannotDrive, here, "no-entry")
+	case mutex && c.isSemaphore():
+		refusal := c.refuse(CannotDrive, here, "limit", "value", strconv.Itoa(c.admitted))
+		refusal.inCode = true
+		return refusal
+	case mutex && c.keysDiffer && c.overlapped && !c.namedReader():
+		return c.refuse(CannotDrive, c.acquired, "keys")
+	case c.ttl <= 0 && len(c.tokens)+len(c.durations) > 0 && g.code.mentions("getset", "getSet") && !timestamp.MatchString(c.value):
+		return c.refuse(CannotDrive, c.acquired, "value")
+	case mutex && c.overlapped && c.shared && !c.hasLimit && g.code.entryName(semaphoreName.matches) != "" && !c.namedReader():
+		return c.refuse(CannotDrive, here, "semaphore")
+	case c.style == wrapperStyle && !c.released && !c.sentLater && c.guess.result.Type == "object" && !c.guess.callback.Awaited:
+		return c.refuse(CannotDrive, here, "callback")
+	case c.style == pairStyle && c.releases() && !c.released && c.releaseDoubt:
+		return c.refuse(CannotDrive, position{trace.ProgramFile, c.release.function.Line}, "release", "call", c.release.code)
+	}
+	return nil
+}
+
+// hasOtherMethods reports whether the result has a method that may say whether the lock was acquired.
+func (c *candidate) hasOtherMethods() bool {
+	return c.guess.result.first(func(m *shape) bool {
+		return m.Type == "function" && !releaseName.matches(m.Name) && !renewName.matches(m.Name) && !finishName.matches(m.Name)
+	}) != nil
 }
 
 // cause returns the misused Redis call that kept the holder from acquiring the lock, or nil.
 // That is a call on the line that failed, or one whose callback is never called.
 func (c *candidate) cause() *slip {
-	if c.entered && (c.key != "" || len(c.errors) == 0) {
+	if (c.entered || c.held) && (c.key != "" || len(c.errors) == 0) {
 		return nil
 	}
 	for i, s := range c.dropped {
@@ -144,53 +199,42 @@ func (g *generator) isOwnSlip(c *candidate, note *trace.Note) bool {
 	if note == nil {
 		return false
 	}
-	if c.acquire == nil || note.Kind != "object" || nodeRedisStyle.MatchString(g.text) {
+	if note.Kind != "object" || g.code.usesNodeRedisOptions() {
 		return true
 	}
 	return !slices.ContainsFunc(slices.Concat(c.acquire.Params, c.group.Params), func(v *outline.Value) bool { return roleOf(v) == optionsRole })
-}
-
-// reaches reports whether the functions that the driver calls may use a value.
-func (c *candidate) reaches(v *outline.Value) bool {
-	if c.acquire == nil {
-		return true
-	}
-	return slices.ContainsFunc([]*outline.Function{c.acquire, c.release, c.watchdog}, func(f *outline.Function) bool {
-		return f != nil && (slices.Contains(f.Reaches, v.Name) || slices.Contains(f.Reaches, v.Alias))
-	}) || slices.Contains(c.group.Params, v) || slices.Contains(c.group.Injected, v)
 }
 
 // condition returns the part of a stand-in (see [missingValue]) on which the lock's code
 // branches, or nil. It ignores flags that enable locking and existence checks: a stand-in is
 // truthy, which is the right answer for those.
 func (c *candidate) condition(v *outline.Value) *outline.Value {
-	if !c.reaches(v) {
-		return nil
-	}
-	for pending := []*outline.Value{v}; len(pending) > 0; pending = append(pending[1:], pending[0].Members...) {
-		if p := pending[0]; p.Tested && len(p.Members) == 0 && p.Name != outline.Result && !anyWord(`enabled?`).matches(p.Name) && !p.Constructed {
-			return p
+	for _, m := range v.Members {
+		if tested := c.condition(m); tested != nil && c.uses(m) {
+			return tested
 		}
+	}
+	isCollaborator := v.Type == outline.NamedType || v.Property != "" && v.Switch
+	if v.Tested && len(v.Members) == 0 && v.Name != outline.Result && !enabledName.matches(v.Name) && !v.Constructed && !isCollaborator {
+		return v
 	}
 	return nil
 }
 
-// usesResult reports whether the code uses what a call of v, or of a member, returns on a line.
+// usesResult reports whether the code uses what a call of v, or of a member, returns on a line. A
+// result whose methods the code only calls, such as a timer's or a span's, decides nothing.
 func usesResult(v *outline.Value, line int) bool {
-	return slices.Contains(v.ResultLines, line) || slices.ContainsFunc(v.Members, func(m *outline.Value) bool { return usesResult(m, line) })
+	result := v.Member(outline.Result)
+	onlyCalled := result != nil && !result.Tested && (result.Called || len(result.Members) > 0) &&
+		!slices.ContainsFunc(result.Members, func(m *outline.Value) bool { return !m.Called && m.Name != outline.Result })
+	return slices.Contains(v.ResultLines, line) && !onlyCalled || slices.ContainsFunc(v.Members, func(m *outline.Value) bool { return usesResult(m, line) })
 }
+
+func isAwaited(v *outline.Value) bool { return v.Awaited || slices.ContainsFunc(v.Members, isAwaited) }
 
 // wrapsClient reports whether the driver's client replaces a service, which may have its own commands.
 func (c *candidate) wrapsClient() bool {
-	return slices.ContainsFunc(slices.Concat(c.group.Params, c.group.Injected), func(v *outline.Value) bool {
-		return isClient(v) && !clientName.matches(v.Name)
+	return len(c.services) == 0 && slices.ContainsFunc(slices.Concat(c.group.Params, c.group.Injected), func(v *outline.Value) bool {
+		return isClient(v) && !clientType.matches(v.TypeName) && (serviceName.matches(v.Name) || serviceName.matches(v.TypeName))
 	})
-}
-
-// reportsToCallback reports whether the callback receives the outcome, instead of being the work.
-func (c *candidate) reportsToCallback() bool {
-	first := c.guess.result
-	outcome := first.Type == "null" || first.Type == "boolean" || first.Type == "error" || successWord.matches(first.Text) || first.Type == "undefined" && c.errorFirst
-	handle := first.Type != "undefined" && !c.released // the callback is expected to release
-	return outcome || handle || !c.released && releaseFor(c.group, c.acquire) != nil && !slices.Contains(c.acquire.Reaches, releaseFor(c.group, c.acquire).Name)
 }

@@ -1,20 +1,21 @@
 package driver
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 
 	"lockstep/server/internal/program/outline"
 )
 
-// role is a parameter's purpose, judging by its name and how the code uses it.
+// role is a parameter's purpose, which is first guessed and then corrected by trials.
 type role int
 
 const (
 	otherRole role = iota
 	keyRole
 	tokenRole
-	workRole
+	functionRole // the work, or another callback
 	clientRole
 	clientsRole
 	dependencyRole // a logger, a configuration service and the like
@@ -23,30 +24,43 @@ const (
 	delayRole
 	countRole
 	permitsRole
-	sideRole // chooses the side of a read-write lock
+	choiceRole // one of a few constants, such as the side of a read-write lock
 	addressRole
 	omittedRole // a flag, a listener or a signal
 )
 
 var (
-	workName     = lastWord(`fn|f|func|function|callback|cb|task|work|worker|job|action|operation|op|handler|routine|section|executor|runnable|block|logic|run|execute`)
-	listenerName = anyWord(`^on|^(is|should|enable|use|auto|no|with)\b|signal|password|username|db|tls|debug|verbose|blocking|force|jitter|factor|drift|^retry$|^wait$`)
-	clientName   = lastWord(`(io)?redis|valkey|client|conn|connection|(redis|ioredis) (instance|cli|db)`)
-	clientsName  = lastWord(`clients|nodes|instances|servers|connections|redises`)
-	optionsName  = lastWord(`options?|opts?|config|configuration|cfg|conf|settings|params|args|props`)
-	addressName  = lastWord(`url|uri|host|port|connection string`)
-	permitsName  = anyWord(`permits|limit|capacity|slots|concurren\w+`)
-	limitName    = anyWord(`^(max|size|pool size|max (active|clients|connections|count|holders|jobs|parallel|running|size|tasks|workers))$`) // matches the name of a semaphore's capacity
-	jobName      = lastWord(`job|task|action|operation|op|section`)
-	countName    = anyWord(`retries|attempts?|tries|times|count|max retry$`)
-	delayName    = anyWord(`delay|interval|sleep|backoff|poll\w*|retry (after|ms|time|wait)|period|every`)
-	ttlName      = anyWord(`ttl|expir\w*|exp|ex|px|timeout|time|duration|lease$|lifetime|ms|millis\w*|seconds?|secs?|minutes|wait|age`)
-	tokenName    = lastWord(`token|value|val|owner|holder|identifier|uuid|uid|nonce|secret|signature|(user|owner|request|req|client|lock|holder|reader|writer|worker|instance|process|session|unique|thread|node|random|lease) id`)
-	keyName      = lastWord(`keys?|names?|resources?|resource id|path`)
-	secondsName  = anyWord(`seconds?|secs?|s|ex`)
-	millisName   = anyWord(`ms|millis\w*|msecs?|px`)
+	workName       = lastWord(`fn|f|func|function|callback|cb|task|work|worker|job|action|operation|op|handler|routine|section|executor|runnable|block|logic|run|execute|done|next`)
+	callbackName   = lastWord(`callback|cb|done|next`)
+	onAcquiredName = anyWord(`^on (lock )?(acquired?|locked|success)`)
+	signalName     = lastWord(`signal`)
+	serviceName    = lastWord(`service|repository|repo|emitter|model|queue|gateway|manager|source|provider|registry|bus|ref`)
+	patienceName   = anyWord(`retry|time|wait`)
+	prefixName     = anyWord(`prefix|namespace`)
+	listName       = lastWord(`keys|resources|names|ids`)
+	idName         = lastWord(`id`)
+	modeName       = lastWord(`mode|access`)
+	readFlag       = anyWord(`^(is |as |for )?(shared|read only|readonly|read|reader|reading)( lock| mode)?$`)
+	writeFlag      = anyWord(`^(is |as |for )?(exclusive|write|writer|writing)( lock| mode)?$`)
+	enabledName    = anyWord(`enabled?|use (redis|locks?)`)
+	minutesName    = anyWord(`minutes|mins?$`)
+	listenerName   = anyWord(`^on|^(is|should|enable|use|auto|no|with)\b|password|username|db|tls|debug|verbose|blocking|force|jitter|factor|drift|^retry$|^wait$|^throws?|^fail `)
+	clientName     = lastWord(`(io)?redis|valkey|client|conn|connection|(redis|ioredis) (instance|cli|db)`)
+	clientsName    = lastWord(`clients|nodes|instances|servers|connections|redises`)
+	optionsName    = lastWord(`options?|opts?|config|configuration|cfg|conf|settings|params|args|props`)
+	addressName    = lastWord(`url|uri|host|port|connection string`)
+	permitsName    = anyWord(`permits|limit|capacity|slots|concurren\w+`)
+	limitName      = anyWord(`^(max|size|pool size|max (active|clients|connections|count|holders|jobs|parallel|running|size|tasks|workers))$`) // matches the name of a semaphore's capacity
+	jobName        = lastWord(`job|task|action|operation|op|section`)
+	countName      = anyWord(`retries|attempts?|tries|times|count|max retry$`)
+	delayName      = anyWord(`delay|interval|sleep|backoff|poll\w*|retry (after|ms|time|wait)|period|every`)
+	ttlName        = anyWord(`ttl|expir\w*|exp|ex|px|timeout|time|duration|lease$|lifetime|ms|millis\w*|seconds?|secs?|minutes|wait|age`)
+	tokenName      = lastWord(`token|value|val|owner|holder|identifier|uuid|uid|nonce|secret|signature|(user|owner|request|req|client|lock|holder|reader|writer|worker|instance|process|session|unique|thread|node|random|lease) id`)
+	keyName        = lastWord(`keys?|names?|resources?|resource id|path`)
+	secondsName    = anyWord(`seconds?|secs?|s|ex`)
+	millisName     = anyWord(`ms|millis\w*|msecs?|px`)
 
-	builtinMember = anyWord(`^(length|to string|trim|replace|replace all|split|starts with|ends with|includes|to lower case|to upper case|slice|to fixed|call|apply|bind|then|catch)$`)
+	builtinMember = anyWord(`^(length|to string|trim|replace|replace all|split|starts with|ends with|includes|to lower case|to upper case|slice|to fixed|substring|char code at|pad start|call|apply|bind|then|catch)$`)
 	arrayMember   = anyWord(`^(map|for each|join|sort|filter|every|some|reduce)$`)
 )
 
@@ -58,47 +72,93 @@ func fields(v *outline.Value) []*outline.Value {
 }
 
 func isArray(v *outline.Value) bool {
-	return lastWord(`keys|resources|names`).matches(v.Name) || slices.ContainsFunc(v.Members, func(m *outline.Value) bool { return arrayMember.matches(m.Name) })
+	return v.Type == outline.ArrayType || v.Type == "" && listName.matches(v.Name) || slices.ContainsFunc(v.Members, func(m *outline.Value) bool { return arrayMember.matches(m.Name) })
 }
 
+func isFunction(v *outline.Value) bool {
+	return (v.Called || v.Type == outline.FunctionType) && !v.Constructed
+}
+
+func isNumber(v *outline.Value) bool {
+	return v.Number || v.Type == outline.NumberType && !idName.matches(v.Name)
+}
+
+// roleOf makes the first guess. What the code does with a value counts before its name.
 func roleOf(v *outline.Value) role {
 	name, members := v.Name, fields(v)
+	scalar := v.Type == outline.StringType || v.Type == outline.NumberType || v.Type == outline.BooleanType || v.Number
 	switch {
-	case clientsName.matches(name):
+	case clientsName.matches(name) && !scalar:
 		return clientsRole
-	case isClient(v) || isNamedClient(v):
+	case isClient(v) || isNamedClient(v) && !scalar:
 		return clientRole
-	case !optionsName.matches(name) && name != "" && (holdsClient(v) || knownStandIn(v) != "" && (v.Called || len(members) > 0 || telemetryName.matches(name))):
+	case !optionsName.matches(name) && name != "" && !scalar && (holdsClient(v) && !hasKeyField(v) || knownStandIn(v) != "" && (v.Called || len(members) > 0 || telemetryName.matches(name))):
 		return dependencyRole
-	case listenerName.matches(name) && !(v.Called && anyWord(`^on (lock )?(acquired?|locked|success)`).matches(name)):
+	case isFunction(v) || len(members) == 0 && !scalar && workName.matches(name):
+		return functionRole
+	case v.TTL:
+		return ttlRole
+	case v.Type == outline.BooleanType || listenerName.matches(name) && len(members) == 0 || signalName.matches(name):
 		return omittedRole
-	case v.Called || len(members) == 0 && workName.matches(name):
-		return workRole
-	case name != "" && slices.ContainsFunc(members, func(m *outline.Value) bool { return m.Called }) && !optionsName.matches(name) || isConfigService(v):
+	case name != "" && slices.ContainsFunc(members, func(m *outline.Value) bool { return m.Called }) && !optionsName.matches(name) && !hasKeyField(v) || isConfigService(v):
 		return dependencyRole
-	case len(members) > 0 || optionsName.matches(name) || name == "":
+	case len(members) > 0 || optionsName.matches(name) && !scalar || name == "":
 		return optionsRole
+	case v.Type == outline.NamedType && serviceName.matches(v.TypeName):
+		return dependencyRole
 	case addressName.matches(name):
 		return addressRole
-	case keyName.matches(name):
+	case v.Timer && !ttlName.matches(name) || v.Period:
+		return delayRole
+	case keyName.matches(name) && !v.Number:
 		return keyRole
 	case tokenName.matches(name) && !v.Number:
 		return tokenRole
-	case permitsName.matches(name) && !anyWord(`retry|time|wait`).matches(name):
+	case permitsName.matches(name) && !patienceName.matches(name):
 		return permitsRole
 	case countName.matches(name):
 		return countRole
 	case delayName.matches(name):
 		return delayRole
-	case ttlName.matches(name) || v.Number:
+	case ttlName.matches(name) && v.Type != outline.StringType:
 		return ttlRole
+	case len(v.Choices) > 0 || modeName.matches(name):
+		return choiceRole
+	case isNumber(v):
+		return ttlRole
+	case readFlag.matches(name) || writeFlag.matches(name):
+		return omittedRole
 	}
 	return otherRole
 }
 
-func takesWork(v *outline.Value) bool {
-	r := roleOf(v)
-	return r == workRole && (!v.Optional || workName.matches(v.Name)) || r == optionsRole && slices.ContainsFunc(fields(v), func(m *outline.Value) bool { return m.Called && workName.matches(m.Name) })
+// hasKeyField reports whether an object has a lock's own arguments, and so is not a service.
+func hasKeyField(v *outline.Value) bool {
+	return !isClient(v) && slices.ContainsFunc(v.Members, func(m *outline.Value) bool { return !m.Called && keyName.matches(m.Name) })
+}
+
+// workSlots returns the parameters and options that may be the work, the most likely first.
+func workSlots(f *outline.Function) (found []*outline.Value) {
+	for _, p := range f.Params {
+		switch roleOf(p) {
+		case functionRole:
+			found = append(found, p)
+		case optionsRole:
+			found = append(found, slices.DeleteFunc(fields(p), func(m *outline.Value) bool { return !isFunction(m) || roleOf(m) != functionRole })...)
+		}
+	}
+	listens := func(v *outline.Value) bool { return listenerName.matches(v.Name) && !onAcquiredName.matches(v.Name) }
+	if slices.ContainsFunc(found, isFunction) { // the job in runOnce(job, fn) is a name
+		found = slices.DeleteFunc(found, func(v *outline.Value) bool { return !isFunction(v) && jobName.matches(v.Name) })
+	} else if len(found) > 1 {
+		found = found[len(found)-1:]
+	}
+	found = slices.DeleteFunc(found, func(v *outline.Value) bool { return listens(v) && !v.Awaited || permitsName.matches(v.Name) })
+	slices.SortStableFunc(found, func(a, b *outline.Value) int {
+		return cmp.Or(compareBools(listens(a), listens(b)), compareBools(a.Optional || a.Omittable, b.Optional || b.Omittable),
+			compareBools(!workName.matches(a.Name), !workName.matches(b.Name)), compareBools(callbackName.matches(a.Name), callbackName.matches(b.Name)))
+	})
+	return found
 }
 
 func namesKey(v *outline.Value) bool {

@@ -18,21 +18,6 @@ func (s *shape) member(name string) *shape {
 	return s.first(func(m *shape) bool { return strings.EqualFold(m.Name, name) })
 }
 
-// find returns the first member with a matching name that holds text or a number.
-func (s *shape) find(p pattern) *shape {
-	return s.first(func(m *shape) bool { return p.matches(m.Name) && m.isText() && !fenceName.matches(m.Name) })
-}
-
-// findText returns the string member at index skip/2 among the string members, or nil.
-func (s *shape) findText(skip int) *shape {
-	return s.first(func(m *shape) bool {
-		if m.Type == "string" {
-			skip -= 2
-		}
-		return m.Type == "string" && skip < 0
-	})
-}
-
 func (s *shape) first(match func(*shape) bool) *shape {
 	for i := range s.Members {
 		if match(&s.Members[i]) {
@@ -79,20 +64,23 @@ var (
 	flagName    = anyWord(`status|acquired|success(ful)?|succeeded|ok|locked|granted|obtained|held|got|result|^$`)
 	statusName  = lastWord(`status|state|code|outcome|result|type|kind`)
 	successWord = anyWord(`^(acquired|success|locked|granted)$`)
+	failureName = anyWord(`err|error`)
 	fenceName   = anyWord(`fenc\w+`)
 )
 
 // successTest returns a JavaScript condition that is true when variable holds a successful
 // result. It compares the holder's result with the one that a rival got meanwhile, which may
-// be unknown. A string that appears as a literal in source is a constant rather than a token.
+// be unknown. A string that is a literal in the code is a constant rather than a token.
 // It returns "" if success and failure cannot be distinguished.
-func successTest(variable string, holder, rival *shape, source string) string {
+func successTest(variable string, holder, rival *shape, c *code) string {
 	fixed := func(s *shape) bool {
-		return s.Type == "string" && (strings.Contains(source, "'"+s.Text+"'") || strings.Contains(source, `"`+s.Text+`"`))
+		return s.Type == "string" && c.literals[s.Text]
 	}
 	switch {
 	case holder.Type == "undefined" && rival.Type != "undefined":
 		return variable + " === undefined"
+	case holder.Type == "null" && rival.Type != "null":
+		return variable + " === null"
 	case !holder.truthy() || holder.Type == "error":
 		return ""
 	case rival.Type == "error":
@@ -105,10 +93,13 @@ func successTest(variable string, holder, rival *shape, source string) string {
 		return variable + " && " + variable + " !== " + rival.literal()
 	case holder.Type == "number" && strings.HasPrefix(rival.Text, "-"):
 		return variable + " > 0"
-	case holder.Type == "number" && rival.truthy() && rival.Text != holder.Text && len(holder.Text) < 10 && !strings.Contains(strings.ToLower(source), "fenc"):
+	case holder.Type == "number" && rival.truthy() && rival.Text != holder.Text && len(holder.Text) < 10 && c.entryName(fenceName.matches) == "":
 		return "" // the number may be a code or a time to wait
 	}
 	conditions := []string{variable}
+	if holder.Type == "object" && rival.Type != "" && !rival.truthy() {
+		return variable
+	}
 	for i := range holder.Members {
 		m := &holder.Members[i]
 		value, other := variable+m.access(), rival.member(m.Name)
@@ -116,14 +107,27 @@ func successTest(variable string, holder, rival *shape, source string) string {
 			other = &shape{}
 		}
 		differs := rival.Type == "object" && m.truthy() != other.truthy()
+		if rival.Type == "" && len(holder.Members) > 8 && m.Type != "boolean" {
+			continue // a handle, whose status fields are no test
+		}
 		switch {
 		case m.Type == "boolean" && m.truthy() && flagName.matches(m.Name), differs && m.truthy() && len(conditions) == 1:
 			conditions = append(conditions, value)
-		case !m.truthy() && (anyWord(`err|error`).matches(m.Name) || differs && m.Type == "boolean"):
+		case !m.truthy() && (failureName.matches(m.Name) && m.Type != "undefined" || differs && m.Type == "boolean"):
 			conditions = append(conditions, "!"+value)
 		case statusName.matches(m.Name) && (fixed(m) || m.Type == "number" && len(m.Text) < 4):
 			conditions = append(conditions, value+" === "+m.literal())
 		}
 	}
 	return strings.Join(conditions, " && ")
+}
+
+// add applies one line of a report, which describes either the value or one of its members.
+func (s *shape) add(line shape) {
+	switch {
+	case line.Name == "" && s.Type == "":
+		*s = line
+	case line.Name != "" && s.member(line.Name) == nil:
+		s.Members = append(s.Members, line)
+	}
 }

@@ -2,166 +2,148 @@ package driver
 
 import (
 	"cmp"
-	"regexp"
 	"slices"
-	"strings"
-
-	"lockstep/server/internal/program/outline"
 )
 
-var (
-	modeName  = lastWord(`mode|type|kind|access`)
-	readFlag  = anyWord(`^(is |as |for )?(shared|read only|readonly|read|reader|reading)( lock| mode)?$`)
-	writeFlag = anyWord(`^(is |as |for )?(exclusive|write|writer|writing)( lock| mode)?$`)
+// isReader is the condition under which a driver uses the read side of a read-write lock.
+const isReader = "['R', 'S'].includes(lockstep.id)"
 
-	// The words that select the read or the write side. Words at the same index are opposites.
-	readModes  = []string{"read", "shared", "reader", "r"}
-	writeModes = []string{"write", "exclusive", "writer", "w"}
+// maxOptions is the most flags and modes of one lock that are tried with other values.
+const maxOptions = 8
 
-	stringOrComment = regexp.MustCompile(`(?s)'(?:\\.|[^'\\\n])*'|"(?:\\.|[^"\\\n])*"|` + "`(?:\\\\.|[^`\\\\])*`" + `|//[^\n]*|/\*.*?\*/`)
-	quotedWord      = regexp.MustCompile(`['"\x60](\w+)\\?['"\x60]`)
-	// comparedWord captures a name and the word that it is compared with or defaults to.
-	comparedWord = regexp.MustCompile(`(\w+|ARGV\[\d+\])(?:\??\s*:\s*\w+)?\s*(?:[=!~]?==?|\??:|\?\?|\|\||\)\s*\{\s*case)\s*\\?['"\x60](\w+)\\?['"\x60]`)
-)
-
-// code is the user's source, prepared for searching.
-type code struct {
-	text string // without comments
-	bare string // without comments or strings
-
-	hasImports bool // it spans several files
-}
-
-func readCode(source string) code {
-	return code{
-		text: stringOrComment.ReplaceAllStringFunc(source, func(s string) string {
-			if s[0] == '/' {
-				return " "
-			}
-			return s
-		}),
-		bare: stringOrComment.ReplaceAllString(source, " "),
-	}
-}
-
-// comparedWith returns the words that the code compares with a name, or gives it as a default.
-func (c code) comparedWith(match func(name string) bool) (found []string) {
-	for _, m := range comparedWord.FindAllStringSubmatch(c.text, -1) {
-		if match(m[1]) {
-			found = append(found, m[2])
+// namedReader reports whether a candidate's function, class or mode has the name of a read side.
+func (c *candidate) namedReader() bool {
+	for name, value := range c.given {
+		if isMode(value, readModes) || readFlag.matches(name) && value == "true" || writeFlag.matches(name) && value == "false" {
+			return true
 		}
 	}
-	return found
-}
-
-func isScriptArgument(name string) bool { return strings.HasPrefix(name, "ARGV[") }
-
-// firstOf returns the first word that is one of modes in any case, or "".
-func firstOf(words, modes []string) string {
-	if i := slices.IndexFunc(words, func(w string) bool { return slices.Contains(modes, strings.ToLower(w)) }); i >= 0 {
-		return words[i]
+	names := c.acquire.Name
+	if !writerName.matches(names) && !readerName.matches(names) {
+		names = c.group.Path
 	}
-	return ""
+	return readerName.matches(names) && !writerName.matches(names)
 }
 
-// opposite translates a mode from one list of words to the opposite mode in the other. It
-// prefers the spelling that the user's code contains.
-func (c code) opposite(mode string, from, to []string) string {
-	var quoted []string
-	for _, m := range quotedWord.FindAllStringSubmatch(c.text, -1) {
-		quoted = append(quoted, m[1])
+// readsFor reports whether a candidate is the read side of another. It is if it admits any number of
+// clients to a collection or a key of its own, and uses a key of a lock that admits one. A broken
+// read-write lock may show only its names.
+func (c *candidate) readsFor(writer *candidate) bool {
+	if c == writer || c.key == "" || writer.key == "" || c.isSemaphore() {
+		return false
 	}
-	usual := to[slices.Index(from, strings.ToLower(mode))]
-	return cmp.Or(firstOf(quoted, []string{usual}), firstOf(quoted, to[:len(to)-1]), usual)
-}
-
-// selector is a parameter that chooses between the sides of a read-write lock.
-type selector struct {
-	name        string
-	read, write string // the expressions that select each side, or "" if the code does not show them
-}
-
-func isFlag(v *outline.Value) bool {
-	return (readFlag.matches(v.Name) || writeFlag.matches(v.Name)) && !v.Called && !v.Connection && len(fields(v)) == 0
-}
-
-func isMode(v *outline.Value) bool {
-	return modeName.matches(v.Name) && !v.Called && len(fields(v)) == 0
-}
-
-// selectorIn returns the selector among parameters and their members, or nil.
-func (c code) selectorIn(params []*outline.Value) *selector {
-	for _, v := range params {
-		var s *selector
-		switch {
-		case isFlag(v) && readFlag.matches(v.Name):
-			s = &selector{baseName(v), "true", "false"}
-		case isFlag(v):
-			s = &selector{baseName(v), "false", "true"}
-		case isMode(v):
-			s = c.modeSelector(baseName(v))
-		case roleOf(v) == optionsRole:
-			s = c.selectorIn(fields(v))
-		}
-		if s != nil {
-			return s
-		}
+	related := slices.ContainsFunc(c.keys, func(key string) bool { return slices.Contains(writer.keys, key) })
+	if c.overlapped && !writer.overlapped && related && (c.shared || c.key != writer.key) {
+		return true
 	}
-	return nil
+	return c.namedReader() && !writer.namedReader() && (related || c.overlapped)
 }
 
-// These match a mode that is a constant, a member or a string, but not a function's name.
-var (
-	readConstant  = regexp.MustCompile(`(?im)(^|[\s.,{_'"])(read|reader|shared)(_\w+)?(['"]|\s*[:=,;)}?])`)
-	writeConstant = regexp.MustCompile(`(?im)(^|[\s.,{_'"])(write|writer|exclusive)(_\w+)?(['"]|\s*[:=,;)}?])`)
-)
+// isSemaphore reports whether the lock admitted several clients, but not all.
+func (c *candidate) isSemaphore() bool { return c.admitted > 1 && c.admitted < maxCrowd }
 
-// modeSelector returns nil for a mode that has other values, such as 'PX' and 'EX'.
-func (c code) modeSelector(name string) *selector {
-	own := c.comparedWith(func(other string) bool { return other == name })
-	values := slices.Concat(own, c.comparedWith(isScriptArgument))
-	read, write := firstOf(values, readModes), firstOf(values, writeModes)
-	switch {
-	case read != "":
-		return &selector{name, quote(read), quote(cmp.Or(write, c.opposite(read, readModes, writeModes)))}
-	case write != "":
-		return &selector{name, quote(c.opposite(write, writeModes, readModes)), quote(write)}
-	case len(own) == 0 && readConstant.MatchString(c.text) && writeConstant.MatchString(c.text):
-		return &selector{name: name}
-	}
-	return nil
-}
-
-// selectorOf returns the selector with which a driver can choose a target's side, or nil.
-func (g *generator) selectorOf(t target) *selector {
-	if t.acquire == nil || t.style == inlineStyle || g.permits > 0 {
+// pairSides gives each read-write lock's writer its reader.
+func (g *generator) pairSides() error {
+	if g.options.Permits > 0 {
 		return nil
 	}
-	params := t.acquire.Params
-	if t.group.Make != outline.Existing {
-		params = slices.Concat(params, t.group.Params)
+	for i, c := range g.tried {
+		sides, err := g.sidesByOption(c)
+		if err != nil {
+			return err
+		}
+		g.tried[i] = sides
 	}
-	if s := g.code.selectorIn(params); s != nil && s.read != "" {
-		return s
+	for _, reader := range g.tried {
+		writers := slices.DeleteFunc(slices.Clone(g.tried), func(w *candidate) bool { return w.refusal != nil || w.paired || !reader.readsFor(w) })
+		slices.SortStableFunc(writers, func(a, b *candidate) int {
+			return cmp.Or(compareBools(a.reader != nil, b.reader != nil), compareBools(a.style != reader.style, b.style != reader.style), compareBools(a.group != reader.group, b.group != reader.group))
+		})
+		switch {
+		case reader.reader != nil:
+		case len(writers) > 0:
+			writer := writers[0]
+			if writer.reader != nil { // a second way to read needs a path of its own
+				copied, w := *writer, *writer.writer
+				copied.writer, w.reader, copied.selector = &w, nil, nil
+				writer = &copied
+				g.tried = append(g.tried, writer)
+			}
+			if err := g.attachReader(writer, reader, reader.acquire.Name); err != nil {
+				return err
+			}
+		case reader.refusal == nil && reader.overlapped && reader.namedReader() && (reader.shared || g.readSideName() != ""):
+			reader.refusal = reader.refuse(CannotDrive, position{}, "read-side", "name", cmp.Or(g.readSideName(), reader.acquire.Name))
+		}
 	}
 	return nil
 }
 
-// side returns the argument for a parameter that chooses the side, or "" for any other. The
-// acquire and release functions may give that parameter different names.
-func (w *writer) side(v *outline.Value) string {
-	s := w.selector
-	switch {
-	case s == nil:
-		return ""
-	case isFlag(v) && w.reads == readFlag.matches(v.Name):
-		return "true"
-	case isFlag(v):
-		return "false"
-	case !isMode(v) || s.read[0] != '\'' || baseName(v) != s.name && (w.release == nil || v.Optional || !slices.Contains(w.release.Params, v)):
-		return ""
-	case w.reads:
-		return s.read
+// sidesByOption tries the other values of a lock's flags and modes. If one chooses between the sides of a
+// read-write lock, it returns the write side.
+func (g *generator) sidesByOption(c *candidate) (*candidate, error) {
+	if !c.entered || c.key == "" {
+		return c, nil
 	}
-	return s.write
+	for _, o := range c.switches[:min(len(c.switches), maxOptions)] {
+		for _, value := range o.others {
+			other, err := g.retry(c, withValue(o.name, value))
+			if err != nil {
+				return nil, err
+			}
+			if !other.entered || other.overlapped == c.overlapped && other.namedReader() == c.namedReader() {
+				continue
+			}
+			if other, err = g.drive(c.target, guess{values: other.values, roles: other.roles}); err != nil {
+				return nil, err
+			}
+			writer, reader, write, read := c, other, cmp.Or(o.current, "undefined"), value
+			if c.readsFor(other) {
+				writer, reader, write, read = other, c, read, write
+			} else if !other.readsFor(c) {
+				continue
+			}
+			writer.selector = new(text("assume.selector", "name", o.name, "read", read, "write", write))
+			writer.switches = slices.DeleteFunc(slices.Clone(writer.switches), func(s option) bool { return s.name == o.name })
+			return writer, g.attachReader(writer, reader, o.name)
+		}
+	}
+	return c, nil
+}
+
+// attachReader lets a writer's driver start readers. Readers admit each other, so a reader's trial
+// never shows a failed acquisition, and the writer's test is the better guide.
+func (g *generator) attachReader(writer, reader *candidate, name string) error {
+	writer.readSide, reader.paired = name, true
+	next, lock := reader.guess, reader.variable("lock")
+	switch next.reads = true; {
+	case reader.style != pairStyle:
+	case reader.trial.result.Type == writer.trial.result.Type && writer.style == pairStyle:
+		next.test = writer.test
+	case reader.trial.result.Type == "number":
+		next.test = lock + " > 0"
+	}
+	reading, err := g.try(reader.target, next, forTrial)
+	if err != nil {
+		return err
+	}
+	reading.releaseDoubt = reader.releaseDoubt
+	if reader.refusal = g.judge(reading); reader.refusal == nil && reading.releases() {
+		writer.reader = reading
+	}
+	return nil
+}
+
+// readSideName returns an identifier that suggests a read-write lock, or "".
+func (g *generator) readSideName() string {
+	ownCalls := g.outline == nil || g.outline.CallsWork || g.options.Own != ""
+	if name := g.code.readSideName(ownCalls); name != "" {
+		return name
+	}
+	for _, c := range g.tried {
+		if c.refusal != nil && c.namedReader() && c.acquire.Locks && slices.ContainsFunc(g.tried, func(w *candidate) bool { return writerName.matches(w.label()) }) {
+			return c.acquire.Name
+		}
+	}
+	return ""
 }

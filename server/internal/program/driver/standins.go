@@ -3,8 +3,10 @@ package driver
 import (
 	"cmp"
 	"fmt"
+	"maps"
 	"regexp"
 	"slices"
+	"strconv"
 	"strings"
 
 	"lockstep/server/internal/program/outline"
@@ -16,6 +18,9 @@ var (
 	telemetryName = anyWord(`log|logger|logging|debug|metrics?|tracer?|tracing|sentry|telemetry|statsd|monitor(ing)?|chalk|colors`)
 	sleepName     = anyWord(`^(sleep|delay|wait|pause)( (ms|for|async))?$`)
 	randomName    = anyWord(`^(uuid ?v?|v|nanoid|ulid|cuid|random uuid|(generate|gen|create|new|get|make) (random |unique |lock )*(token|id|uuid|string|value)|random (id|token|string))$`)
+	clientType    = anyWord(`^((io )?redis( client( type)?)?|ioredis|valkey|cluster|vercel kv)$`)
+	getterName    = lastWord(`redis|redis (client|connection|instance)|get client`)
+	configName    = anyWord(`config\w*|settings|env`)
 	errorName     = lastWord(`error|exception`)
 
 	// usualImports are the packages that snippets use without importing them.
@@ -36,8 +41,6 @@ func nameOf(v *outline.Value) string {
 	return v.Name
 }
 
-var identifier = regexp.MustCompile(`^[\pL_$][\pL\d_$]*$`)
-
 // isClient reports whether the code sends Redis commands to a value.
 func isClient(v *outline.Value) bool {
 	commands := false
@@ -47,7 +50,7 @@ func isClient(v *outline.Value) bool {
 		}
 		commands = commands || redisCommand.MatchString(m.Name) && (m.Called || m.Member("bind") != nil || m.Name == "set" || m.Name == "eval")
 	}
-	return commands && !telemetryName.matches(nameOf(v))
+	return (commands || clientType.matches(v.TypeName)) && !telemetryName.matches(nameOf(v))
 }
 
 // isNamedClient reports whether a value is named like a client, and no use of it contradicts
@@ -61,8 +64,8 @@ func isNamedClient(v *outline.Value) bool {
 // holdsClient reports whether a value is a client, or leads to one.
 func holdsClient(v *outline.Value) bool {
 	named := isNamedClient(v)
-	getter := v.Called && lastWord(`redis|redis (client|connection|instance)|get client`).matches(nameOf(v)) && len(v.Members) == 1 && len(v.Members[0].Members) == 0
-	return isClient(v) || named || getter || slices.ContainsFunc(v.Members, holdsClient)
+	getter := v.Called && getterName.matches(nameOf(v)) && len(v.Members) == 1 && len(v.Members[0].Members) == 0
+	return isClient(v) || named || getter || slices.ContainsFunc(v.Members, holdsClient) || slices.ContainsFunc(v.Lookups, isClient)
 }
 
 // isSetting reports whether a missing value can be left unset, or is a client's address.
@@ -76,7 +79,7 @@ func hasSettings(v *outline.Value) bool {
 
 func isConfigService(v *outline.Value) bool {
 	get := cmp.Or(v.Member("get"), v.Member("getOrThrow"))
-	return anyWord(`config\w*`).matches(nameOf(v)) && get != nil && get.Called
+	return (configName.matches(nameOf(v)) || configName.matches(v.TypeName)) && get != nil && get.Called
 }
 
 // knownStandIn returns an expression for a value that is not part of the lock, or "".
@@ -105,24 +108,24 @@ func (w *writer) standIn(v *outline.Value, label string) string {
 	if v == w.work {
 		return "() => lockstep.work()"
 	}
+	if real := w.injection(v); real != "" {
+		return real
+	}
 	if known := knownStandIn(v); known != "" {
 		w.replaced = append(w.replaced, nameOf(v))
 		return known
 	}
 	switch {
 	case isClient(v) || holdsClient(v) && !v.Called && !slices.ContainsFunc(v.Members, holdsClient):
-		return w.client()
+		return w.newClient()
+	case isConfigService(v):
+		w.replaced = append(w.replaced, nameOf(v))
+		return w.configService(v)
 	case holdsClient(v) && v.Called:
 		if result := v.Member(outline.Result); result != nil && len(result.Members) > 0 {
 			return "() => (" + w.standIn(result, label+"()") + ")"
 		}
-		return "() => " + w.client()
-	case isConfigService(v):
-		w.replaced = append(w.replaced, nameOf(v))
-		if result := cmp.Or(v.Member("get"), &outline.Value{}).Member(outline.Result); result != nil && result.Optional {
-			return "{ get: (name, fallback) => fallback, getOrThrow: driver.setting }"
-		}
-		return "{ get: driver.setting, getOrThrow: driver.setting }"
+		return "() => " + w.newClient()
 	case isSetting(v):
 		w.replaced = append(w.replaced, nameOf(v))
 		if v.Optional || !addressName.matches(nameOf(v)) {
@@ -134,6 +137,78 @@ func (w *writer) standIn(v *outline.Value, label string) string {
 	}
 	w.missing = append(w.missing, missingValue{label, v})
 	return "driver.missing(" + quote(label) + ")"
+}
+
+// injection returns the project's own service for a constructor parameter or an injected
+// property, or "" if the bundle lacks its class or the lock does not use it.
+func (w *writer) injection(v *outline.Value) string {
+	g := w.building
+	if g == nil || g.Make != outline.Construct || w.fakes || telemetryName.matches(nameOf(v)) || !w.uses(v) {
+		return ""
+	}
+	index := slices.Index(g.Params, v)
+	for _, injection := range w.files.Files[0].Injections {
+		place := strconv.Itoa(index)
+		if index < 0 {
+			place = quote(v.Name)
+		}
+		if injection.Real && injection.Class == g.Class && injection.Param == index && (index >= 0 || slices.Contains(g.Injected, v) && injection.Property == v.Name) {
+			w.services = append(w.services, injection.Type)
+			return "project.dependency(" + g.Path + ", " + place + ")"
+		}
+	}
+	return ""
+}
+
+// uses reports whether the lock's functions, or those that prepare its object, may use a value.
+func (w *writer) uses(v *outline.Value) bool {
+	g := cmp.Or(w.building, w.group)
+	if w.acquire == nil || slices.Contains(g.Params, v) && (v.Property == "" || len(v.Members) > 0 && slices.ContainsFunc(v.Members, func(m *outline.Value) bool { return slices.Contains(g.Reaches, m.Name) })) {
+		return true
+	}
+	return slices.ContainsFunc(append(w.called(), w.setupMethod(g)), func(f *outline.Function) bool { return reaches(f, v.Name, v.Alias, v.Property) })
+}
+
+// configService returns a service with the settings that the lock reads by name.
+func (w *writer) configService(v *outline.Value) string {
+	var members []string
+	for _, get := range v.Members {
+		for _, setting := range get.Lookups {
+			key := quote(setting.Name) + ": "
+			if !slices.ContainsFunc(members, func(m string) bool { return strings.HasPrefix(m, key) }) {
+				members = append(members, key+cmp.Or(w.setting(setting), "undefined"))
+			}
+		}
+		if result := get.Member(outline.Result); result != nil && result.Optional && len(get.Lookups) == 0 {
+			return "{ get: (name, fallback) => fallback, getOrThrow: driver.setting }"
+		}
+	}
+	return "driver.config(" + strings.TrimPrefix(objectLiteral(members), "{}") + ")"
+}
+
+// setting returns a value for a setting, or "" to leave it unset.
+func (w *writer) setting(v *outline.Value) string {
+	switch r := w.roleOf(v); {
+	case w.values[v.Name] != "":
+		return w.values[v.Name]
+	case len(fields(v)) > 0 && (!v.Optional || w.supply):
+		return w.options(v, w.setting)
+	case r == addressRole:
+		return address(v.Name)
+	case enabledName.matches(v.Name) && v.Default != "true":
+		return "true"
+	case v.Optional || v.Connection || v.Omittable:
+		return ""
+	case v.Switch && r != ttlRole:
+		w.switches = append(w.switches, option{name: v.Name, others: []string{"true"}, required: true})
+		return ""
+	case r == ttlRole || r == delayRole || r == countRole:
+		w.settings = append(w.settings, v.Name)
+		return w.fill(v, v.Name, r)
+	case prefixName.matches(v.Name):
+		return quote("app:")
+	}
+	return "driver.setting(" + quote(v.Name) + ")"
 }
 
 func (w *writer) standInObject(v *outline.Value, label func(member *outline.Value) string) string {
@@ -160,8 +235,11 @@ type missingValue struct {
 	*outline.Value
 }
 
-// setup returns the statements that run before the program.
-func (w *writer) setup() (lines []string) {
+// setupLines returns the statements that run before the program.
+func (w *writer) setupLines() (lines []string) {
+	for _, name := range slices.Sorted(maps.Keys(w.env)) {
+		lines = append(lines, fmt.Sprintf("process.env.%s = %s;", name, w.env[name]))
+	}
 	for _, v := range w.outline.Undefined {
 		lines = append(lines, fmt.Sprintf("globalThis.%s = %s;", v.Name, w.standIn(v, v.Name)))
 	}
@@ -180,13 +258,11 @@ func (w *writer) setup() (lines []string) {
 		}
 		lines = append(lines, fmt.Sprintf("driver.provide(%s, %s);", quote(module.Name), exports))
 	}
-	if w.legacyClient {
-		lines = append(lines, "driver.provide('redis', { __esModule: true, get default() { return this; }, createClient: () => driver.connect('ioredis') });")
+	if w.guess.client.legacy {
+		lines = append(lines, "driver.provide('redis', require('redis@3'));")
 	}
 	return lines
 }
 
-var escapes = strings.NewReplacer(`\`, `\\`, `'`, `\'`, "\n", `\n`, "\r", `\r`, "\u2028", `\u2028`, "\u2029", `\u2029`)
-
 // quote returns a JavaScript string literal.
-func quote(text string) string { return "'" + escapes.Replace(text) + "'" }
+func quote(text string) string { return outline.Quote(text) }

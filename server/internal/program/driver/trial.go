@@ -4,8 +4,10 @@ import (
 	"cmp"
 	"encoding/json"
 	"slices"
+	"strconv"
 	"strings"
 
+	"lockstep/internal/history"
 	"lockstep/sim/trace"
 )
 
@@ -13,6 +15,13 @@ import (
 type position struct {
 	file string
 	line int
+}
+
+func positionOf(e *trace.Event) position {
+	if e == nil {
+		return position{}
+	}
+	return position{e.File, e.Line}
 }
 
 // remark is a message that the program logged or received during a trial, with its position.
@@ -27,170 +36,265 @@ type slip struct {
 	trace.Note
 }
 
+// skip is a call of a stand-in, which did nothing.
+type skip struct {
+	remark
+	early bool // it came before the critical section
+}
+
 // trial records a run of a driver with two clients. The holder is the first to write
 // a key or, failing that, to enter the critical section.
 type trial struct {
 	entered, overlapped bool
-	held                bool // the holder had a key when it entered
-	released            bool // it deleted the key
-	releasedEarly       bool // it did so before entering
+	held                bool // the holder had a key when it entered, or when a pair's acquire function returned
+	released            bool // it gave the key up
+	releasedEarly       bool // it did so before its work had ended
 	touched             bool // it sent a command for the key after its work
+	sentLater           bool // it sent any command for a key then
+	presented           bool // such a command contained the key's value
 	locked              bool // the simulator recognized the key as a lock
 	keysDiffer          bool
+	rivalRefused        bool // the rival ended an attempt without changing the key
 
 	key, value string
+	shared     bool           // the key is a counter or a collection
+	keys       []string       // every key that the holder used
 	ttl        trace.Duration // the key's TTL; 0 or less if it has none
+	commands   int            // the holder's commands that used a key or failed
+
+	// These follow the driver's call of a function that may renew the lock, or else the entry.
+	extendedTo trace.Duration // the TTL that the call gave the key at once, or 0
+	renews     bool           // the holder extends the key later
 
 	result, rivalResult shape // the holder's result, and the rival's while the lock was held
 	callback, second    shape // the arguments of a wrapper's callback
+	renewed             shape // the result of the function that may renew the lock
+	admitted            int   // see forCrowd
 
 	failure  *remark  // the error that ended a process
 	errors   []remark // errors that the holder logged or received from Redis
+	rejected []string // the arguments of the first command that Redis answered with an error
 	dropped  []slip
-	skipped  []remark // calls of stand-ins during an attempt
+	skipped  []skip
+	unset    []string // the environment variables that the program missed
 	acquired position
 	workSite position // where the holder waits or releases, if it never enters
 }
 
-const skippedPrefix = "[driver] skipped a call of "
+const (
+	skippedPrefix = "[driver] skipped a call of "
+
+	// immediate is the time within which a command still belongs to the call that preceded it.
+	immediate = 100 * trace.Millisecond
+)
+
+// observer fills in a trial from a history.
+type observer struct {
+	*trial
+	*history.History
+	holder  string
+	reports map[string]*trace.Event // the holder's first report of each kind
+	section *history.Section        // the holder's first, or nil
+	grant   *history.Effect         // what gave it the key, or nil
+}
 
 func observe(events []trace.Event) *trial {
-	t := &trial{}
-	holder := firstClient(events)
-	keys := lockKeys(events)
-	t.key = keys[holder]
-	for _, key := range keys {
-		t.keysDiffer = t.keysDiffer || key != t.key
+	o := &observer{trial: &trial{}, History: history.New(), reports: make(map[string]*trace.Event)}
+	for i := range events {
+		o.Add(&events[i])
 	}
-	sentAt := make(map[string]position) // by message
-	var inside int
-	var ready, left, exists bool
+	o.findHolder()
+	o.readMessages(events)
+	o.readCommands()
+	o.readLease()
+	for i := range events {
+		if e := &events[i]; o.grant != nil && e.Seq > o.grant.Seq && e.Kind == trace.Phase && e.Who == o.holder && (e.Phase == trace.PhaseSleep || e.Phase == trace.PhaseBlock) {
+			o.workSite = positionOf(e)
+			break
+		}
+	}
+	return o.trial
+}
+
+// firstWrite returns the first change that a client made to the key that it is seen to hold, or
+// else to any key.
+func (o *observer) firstWrite(who string) (first *history.Effect, locked bool) {
+	key := ""
+	if i := slices.IndexFunc(o.Holds, func(h *history.Hold) bool { return h.Start.Who == who }); i >= 0 {
+		key = o.Holds[i].Start.Key
+	}
+	for _, f := range o.Effects {
+		if f.Command != nil && f.Who == who && f.Stored() {
+			if f.After.Name == key {
+				return f, true
+			}
+			// A counter for fencing tokens or statistics has no TTL, and often comes first.
+			if first == nil || key == "" && first.After.Persistent() && !f.After.Persistent() && f.After.Name != first.After.Name {
+				first = f
+			}
+		}
+	}
+	return first, false
+}
+
+func (o *observer) findHolder() {
+	o.holder = "A"
+	if i := slices.IndexFunc(o.Effects, func(f *history.Effect) bool { return f.Command != nil && f.Stored() }); i >= 0 {
+		o.holder = o.Effects[i].Who
+	} else if len(o.Sections) > 0 {
+		o.holder = o.Sections[0].Enter.Who
+	}
+	if o.grant, o.locked = o.firstWrite(o.holder); o.grant != nil {
+		o.key, o.acquired = o.grant.After.Name, positionOf(o.grant.Command.Sent)
+	}
+	for i, s := range o.Sections {
+		if s.Enter.Who == o.holder && o.section == nil {
+			o.section, o.entered = s, true
+		}
+		o.overlapped = o.overlapped || slices.ContainsFunc(o.Sections[:i], func(earlier *history.Section) bool { return earlier.End == nil || earlier.End.Seq > s.Enter.Seq })
+	}
+	rival := map[string]string{"A": "B", "B": "A"}[o.holder]
+	if write, _ := o.firstWrite(rival); write != nil && o.grant != nil {
+		o.keysDiffer = write.After.Name != o.key && !slices.ContainsFunc(o.Effects, func(f *history.Effect) bool {
+			return f.Who == rival && f.After.Name == o.key && !f.Changed() && !o.overlapped
+		})
+	}
+}
+
+func (o *observer) readMessages(events []trace.Event) {
+	values := map[string]*shape{"result": &o.result, "callback": &o.trial.callback, "second": &o.second, "renewed": &o.renewed}
 	for i := range events {
 		e := &events[i]
-		at, own := position{e.File, e.Line}, cmp.Or(e.Who, e.From) == holder
-		switch e.Kind {
-		case trace.Enter:
-			inside++
-			t.overlapped = t.overlapped || inside > 1
-			if own && !t.entered {
-				t.entered, t.held, t.releasedEarly = true, exists, t.released && !exists
-			}
-		case trace.Hold:
-			t.locked = t.locked || own
-		case trace.Leave:
-			inside--
-			left = left || own
-		case trace.Exec:
-			if own {
-				exists = t.observeCommand(e, cmp.Or(sentAt[e.Msg], t.acquired), exists, left)
-			}
-		case trace.Send:
-			if !own || e.Line == 0 {
-				continue
-			}
-			sentAt[e.Msg] = at
-			if !exists && t.value == "" {
-				t.acquired = at
-			} else if exists && t.workSite.line == 0 && e.Purpose == trace.ToRelease {
-				t.workSite = at
-			}
-		case trace.Phase:
-			if own && exists && t.workSite.line == 0 && (e.Phase == trace.PhaseSleep || e.Phase == trace.PhaseBlock) {
-				t.workSite = at
-			}
-		case trace.Failure:
-			if e.What == trace.FailException && (own || !t.entered) {
-				t.failure = cmp.Or(t.failure, &remark{at, e.Detail})
-			}
-		case trace.Log:
-			var report struct {
-				Event string
-				shape
-			}
-			if note, ok := e.Note(); ok {
-				if note.Dropped() {
-					t.dropped = append(t.dropped, slip{at, note})
-				}
-			} else if name, ok := strings.CutPrefix(e.Detail, skippedPrefix); ok && ready && own {
-				t.skipped = append(t.skipped, remark{at, name})
-			} else if e.What == "error" && own {
-				t.errors = append(t.errors, remark{at, strings.Split(e.Detail, "\n")[0]})
-			} else if e.What == "report" && json.Unmarshal([]byte(e.Detail), &report) == nil {
-				ready = ready || own
-				switch {
-				case own:
-					t.record(report.Event, report.shape)
-				case report.Event == "result" && !left:
-					t.rivalResult = report.shape
-				}
-			}
+		at, own := positionOf(e), e.Who == o.holder
+		if e.Kind == trace.Failure && e.What == trace.FailException && (own || o.section == nil) {
+			o.failure = cmp.Or(o.failure, &remark{at, e.Detail})
 		}
-	}
-	return t
-}
-
-func (t *trial) record(event string, value shape) {
-	switch event {
-	case "result":
-		t.result = value
-	case "callback":
-		t.callback = value
-	case "second":
-		t.second = value
-	}
-}
-
-// observeCommand applies a command of the holder, and reports whether its key exists then.
-func (t *trial) observeCommand(e *trace.Event, sentAt position, exists, afterWork bool) bool {
-	if message, failed := strings.CutPrefix(e.Reply, "(error) "); failed && !strings.HasPrefix(message, "NOSCRIPT") {
-		t.errors = append(t.errors, remark{sentAt, message})
-	}
-	t.touched = t.touched || afterWork && slices.Contains(e.Cmd, t.key)
-	for _, key := range e.Keys {
+		if e.Kind != trace.Log {
+			continue
+		}
+		var report struct {
+			Event string
+			shape
+		}
+		note, isNote := e.Note()
+		skipped, isSkip := strings.CutPrefix(e.Detail, skippedPrefix)
 		switch {
-		case key.Name != t.key:
-		case key.PTTL == trace.Gone:
-			t.released, exists = t.released || exists, false
-		case !t.entered || t.value == "":
-			t.value, t.ttl, exists = key.Value, key.PTTL, true
+		case isNote && note.Dropped():
+			o.dropped = append(o.dropped, slip{at, note})
+		case !own && e.What != "report":
+		case isNote && note.Kind == trace.NoteUnset:
+			o.unset = append(o.unset, note.Subject)
+		case isSkip || isNote && note.Kind == trace.NoteSkipped:
+			if isNote {
+				skipped = note.Subject
+			}
+			if o.reports["ready"] != nil {
+				o.skipped = append(o.skipped, skip{remark{at, skipped}, o.section == nil || e.Seq < o.section.Enter.Seq})
+			}
+		case e.What == "error":
+			o.errors = append(o.errors, remark{at, strings.Split(e.Detail, "\n")[0]})
+		case e.What != "report" || json.Unmarshal([]byte(e.Detail), &report) != nil:
+		case own:
+			if o.reports[report.Event] == nil {
+				o.reports[report.Event] = e
+			}
+			if value := values[report.Event]; value != nil {
+				value.add(report.shape)
+			} else if report.Event == "admitted" {
+				o.admitted, _ = strconv.Atoi(report.Text)
+			}
+		case report.Event == "result" && o.grant != nil && o.grant.Lease != nil && o.grant.Lease.Covers(e):
+			o.rivalResult.add(report.shape)
+			o.rivalRefused = o.grant.Lease.Grant(e.Who) == nil
 		}
 	}
-	return exists
 }
 
-func firstClient(events []trace.Event) (client string) {
-	for i := range events {
-		if e := &events[i]; e.Kind == trace.Exec && writtenKey(e) != "" {
-			return e.Who
+func (o *observer) readCommands() {
+	var replies []remark
+	for _, c := range o.Commands {
+		if c.Who != o.holder || c.Ran == nil {
+			continue
+		}
+		message, failed := strings.CutPrefix(c.Ran.Reply, "(error) ")
+		if failed = failed && !strings.HasPrefix(message, "NOSCRIPT"); failed {
+			if replies = append(replies, remark{positionOf(c.Sent), message}); o.rejected == nil {
+				o.rejected = c.Ran.Cmd
+			}
+		}
+		if !failed && len(c.Effects) == 0 {
+			continue
+		}
+		o.commands++
+		later := o.section != nil && o.section.End != nil && c.Ran.Seq > o.section.End.Seq
+		o.sentLater = o.sentLater || later
+		if later && slices.Contains(c.Ran.Cmd, o.key) {
+			o.touched, o.presented = true, o.presented || history.Presents(c.Args, o.grant.After.Value)
+		}
+		for _, f := range c.Effects {
+			if !slices.Contains(o.keys, f.After.Name) {
+				o.keys = append(o.keys, f.After.Name)
+			}
 		}
 	}
-	if i := slices.IndexFunc(events, func(e trace.Event) bool { return e.Kind == trace.Enter }); i >= 0 {
-		return events[i].Who
-	}
-	return "A"
+	o.errors = append(replies, o.errors...)
 }
 
-func writtenKey(e *trace.Event) string {
-	if i := slices.IndexFunc(e.Keys, func(k trace.Key) bool { return k.PTTL != trace.Gone }); i >= 0 {
-		return e.Keys[i].Name
+// readLease follows the holder's effects on its key.
+func (o *observer) readLease() {
+	if o.grant == nil {
+		return
 	}
-	return ""
-}
-
-// lockKeys returns each client's key: the first that it is seen to hold, or else to write.
-func lockKeys(events []trace.Event) map[string]string {
-	keys, held := make(map[string]string), make(map[string]bool)
-	for i := range events {
-		switch e := &events[i]; {
-		case e.Kind == trace.Hold && !held[e.Who]:
-			keys[e.Who], held[e.Who] = e.Key, true
-		case e.Kind == trace.Exec && keys[e.Who] == "" && writtenKey(e) != "":
-			keys[e.Who] = writtenKey(e)
+	start, end := o.reports["result"], (*trace.Event)(nil)
+	if o.section != nil {
+		start, end = o.section.Enter, o.section.End
+	}
+	renewing := cmp.Or(o.reports["renewing"], start)
+	var release *history.Effect
+	exists := false
+	for _, f := range o.Effects {
+		if f.Command == nil || f.Who != o.holder || f.After.Name != o.key || f.Seq < o.grant.Seq {
+			continue
+		}
+		before := start == nil || f.Seq < start.Seq
+		if before && f.After.Exists {
+			exists, o.value, o.ttl = true, f.After.Value, f.PTTL
+			o.shared = o.shared || history.IsCollection(o.value) || f.Counted || history.IsCounting(f.Cmd)
+		}
+		working := o.section != nil && (end == nil || f.Seq < end.Seq)
+		extends := f.After.Exists && f.Step == 0 && (f.PTTL > immediate || o.reports["renewing"] != nil) && (f.TTLChange() != history.TTLKept && f.TTLChange() != history.TTLRemoved || f.InPlace())
+		switch {
+		case before && f.Deleted():
+			exists, o.released, o.releasedEarly, o.workSite = false, true, true, positionOf(f.Command.Sent)
+		case before || release != nil:
+		case extends && f.Seq > renewing.Seq && o.reports["renewing"] != nil && f.T.Sub(renewing.T) < immediate:
+			o.extendedTo = f.PTTL
+		case extends && (working || o.reports["renewing"] != nil || f.TTLChange() == history.TTLExtended):
+			o.renews = true
+		case f.Deleted() || f.Step != 0 && !working || f.TTLChange() == history.TTLShortened || f.Modified() && !working && !o.shared:
+			release, o.released, o.releasedEarly = f, true, working
 		}
 	}
-	return keys
+	if o.held = exists && start != nil; exists && release == nil {
+		o.released, o.releasedEarly = false, false // it was deleted between two tries
+	}
+	// A list of permits is gone when its last one is taken, and returns with the release.
+	if !exists && o.section != nil && o.shared {
+		o.held, o.releasedEarly = true, false
+	}
 }
 
 // plausibleTTL reports whether the key's TTL is in a range that the author could have
 // intended.
 func (t *trial) plausibleTTL() bool { return t.ttl >= trace.Second/2 && t.ttl < 1000*trace.Second }
+
+// problem returns the first thing that went wrong, or "".
+func (t *trial) problem() string {
+	switch {
+	case t.failure != nil:
+		return t.failure.text
+	case len(t.errors) > 0:
+		return t.errors[0].text
+	}
+	return ""
+}

@@ -3,389 +3,496 @@ package driver
 import (
 	"cmp"
 	"fmt"
-	"regexp"
 	"slices"
 	"strconv"
 	"strings"
 
 	"lockstep/server/internal/program/bundle"
+	"lockstep/server/internal/program/jsscan"
 	"lockstep/server/internal/program/outline"
 )
 
+// surroundings is what a driver does in place of the project's main program. The locks of a file
+// usually need the same.
+type surroundings struct {
+	client      client
+	connect     bool              // connect the program's own clients, and wait for them
+	setUp       bool              // first call the setup functions of the imported files
+	initializer *outline.Function // a function of the file to call first, or nil
+	env         map[string]string // expressions for environment variables
+}
+
 // guess holds the assumptions of a driver that trials can correct.
 type guess struct {
+	surroundings
+
 	// permits is the limit passed to a semaphore. Trials leave it at 0, which passes a limit
 	// of 1, so that the second client is refused.
 	permits   int
 	semaphore bool
 
-	reads                    bool      // the target is the read side of a read-write lock
-	writerTest, writerResult string    // for a read side: the write side's success test and result type
-	selector                 *selector // the parameter of the target that chooses the side, if any
-	reader                   *readSide // the read side, if the target is the write side
+	roles       map[string]role   // by parameter, overriding roleOf
+	values      map[string]string // expressions for flags and modes, by parameter
+	supply      bool              // pass the arguments that look optional, but have no default
+	overrideTTL bool              // pass a TTL although it is optional
+	otherUnit   bool              // durations are not in the unit that the code suggests
+	lists       bool              // the key is a list if it does not look like one, and the reverse
+	addresses   bool              // a list of nodes holds addresses instead of clients
+	leaseMs     int               // the TTL that a trial showed
 
-	clientPackage string
-	legacyClient  bool            // the code is for node-redis 3, whose commands ioredis accepts
-	roles         map[string]role // by parameter, overriding roleOf
-	otherUnit     bool            // durations are not in the unit that the code suggests
-	overrideTTL   bool            // pass a TTL although there is a default
-	addresses     bool            // a list of nodes holds addresses instead of clients
-	initialize    bool            // call the module's setup function, and wait for any setup it starts itself
-	curried       bool            // the wrapper returns the function to call
-	observedTTL   int             // in milliseconds
+	fakes       bool              // use stand-ins instead of the project's own services
+	container   bool              // construct the object as the project's framework would
+	skipSetup   bool              // the object has run its own setup method
+	configure   *outline.Function // another method to call first, or nil
+	ownInstance bool              // each call constructs the object
 
-	result         shape  // the acquire function's result, or the arguments of a wrapper's callback
-	test           string // see successTest
-	errorFirst     bool   // a wrapper's callback got a second argument
-	releaseVariant int    // which release call to try; less than releaseVariants
+	callback *outline.Value // the work of a wrapper, or what receives the outcome of a pair
+	curried  bool           // the wrapper returns the function to call
+	done     bool           // the work must call its argument when it ends
+
+	result  shape  // the acquire function's result, or the first argument of a wrapper's callback
+	test    string // see successTest
+	release heldCall
+	renewal renewal
+
+	reads  bool       // the target is the read side of a read-write lock
+	reader *candidate // the read side, if the target is the write side
 }
 
-const releaseVariants = 3
+// heldCall is a call that a driver makes while it holds the lock.
+type heldCall struct {
+	function *outline.Function
+	code     string // "" if there is no call
+}
+
+// renewal is how a driver keeps the lock alive: with an extend function, or by starting a watchdog.
+type renewal struct {
+	heldCall
+	everyMs  int      // the interval for an extend function, or 0 for a watchdog
+	reassign bool     // the extend function returns the new lock
+	stop     heldCall // stops the watchdog
+}
+
+// purpose says what a driver is for. All but the first report values to the generator.
+type purpose int
+
+const (
+	forUsers    purpose = iota
+	forTrial            // two clients compete
+	forResult           // they only acquire, to show what success and failure look like
+	forLongWork         // one client holds the lock for most of its lease
+	forCrowd            // one client acquires as often as it can
+)
+
+// maxCrowd is the most attempts of a forCrowd driver.
+const maxCrowd = 64
 
 // writer writes one driver, and records the guesses that went into it.
 type writer struct {
 	guess
 	target
+	purpose purpose
 	outline *outline.Outline
-	trial   bool // the driver is for a trial, and reports values to the generator
+	files   *bundle.Bundle
+	code    *code
 
-	variables map[string]string // variable names, by preferred name
-	given     map[string]string // arguments, by parameter
-	perCall   []string          // declarations at the top of attempt()
+	building *outline.Group    // the group whose object is being constructed, or nil
+	given    map[string]string // arguments, by parameter
+	perCall  []string          // declarations at the top of attempt()
 
-	hasKey, hasLimit, keyPassed, inWatchdog bool
-	needsClient                             bool // the part being written needs a Redis client
+	hasKey, hasLimit, sharesInstance bool
+	usesClient, usesNodes            bool
+	defaultTTL, guessedUnit, omitted bool
+	keyParam                         string // the parameter that was taken for the key
+	fullKey                          string // the key that a trial showed, once it is known
+	tokens, constants, durations     []string
+	replaced, services, settings     []string
+	numbers, switches                []option
+	missing                          []missingValue
+	details                          []Text
 
-	usesClient, defaultTTL, guessedUnit bool
-	guessedName, guessedToken           bool // the key or token passed to the release function is a guess
-
-	guessedKey                             string // a parameter that was taken for the key
-	tokens, constants, durations, replaced []string
-	missing                                []missingValue
-	releaseCall                            string
-	details                                []Text
-	readerCalls                            []*outline.Function
-
+	harness
 	source string
 }
 
-func write(o *outline.Outline, t target, g guess, trial bool) *writer {
-	w := &writer{guess: g, target: t, outline: o, trial: trial, variables: make(map[string]string), given: make(map[string]string)}
-	setup := w.withImports(w.setup())
-	var calls []string
-	if t.acquire != nil {
-		calls = w.withImports(w.calls())
+// harness is the part of a driver that surrounds a call of the target.
+type harness struct {
+	setup   []string // runs before the program
+	prepare []string // runs once after it
+	body    []string // runs before each call
+
+	callee, call string // "" for a script
+	client       string // the variable that holds a client
+	connection   string // its value
+
+	wroteKey    bool
+	assumptions []Text
+}
+
+func (g *generator) write(t target, guess guess, p purpose) *writer {
+	w := g.newWriter(t, guess, p)
+	w.setup = w.setupLines()
+	if t.acquire == nil {
+		w.source = w.assemble(nil, nil)
+		return w
+	}
+	attempt := w.variable("attempt")
+	lines := asyncFunction(attempt, w.attempt())
+	if w.reader != nil {
+		r := g.newWriter(w.reader.target, w.reader.guess, p)
+		r.surroundings = w.surroundings
+		body := r.attempt()
+		if !slices.Equal(r.prepare, w.prepare) { // the read side has an object of its own
+			body = slices.Concat(slices.DeleteFunc(r.prepare, func(line string) bool {
+				return r.group == w.group && !r.sharesInstance && slices.Contains(w.prepare, line)
+			}), body)
+		}
+		read, call := w.variable("attemptRead"), w.variable("call")
+		lines = slices.Concat(lines, asyncFunction(read, body), []string{"const " + call + " = " + isReader + " ? " + read + " : " + attempt + ";"})
+		attempt = call
+	}
+	switch p {
+	case forCrowd:
+		lines = append(lines, fmt.Sprintf("if (lockstep.id === 'A') await driver.crowd(%s, %d);", attempt, maxCrowd))
+	case forLongWork:
+		lines = append(lines, "if (lockstep.id === 'A') await "+attempt+"().catch(console.error);")
+	default:
+		lines = append(lines, makeCalls(attempt))
+	}
+	w.source = w.assemble(nil, lines)
+	return w
+}
+
+func (g *generator) newWriter(t target, guess guess, p purpose) *writer {
+	w := &writer{guess: guess, target: t, purpose: p, outline: g.outline, files: g.files, code: g.code, given: make(map[string]string)}
+	w.harness.client, w.harness.connection = w.variable("client"), "driver.connect("+quote(guess.client.specifier(g.files))+")"
+	return w
+}
+
+func makeCalls(attempt string) string {
+	return "await lockstep.makeCalls(() => " + attempt + "().catch(console.error));"
+}
+
+// source returns a driver whose attempts consist of the statements.
+func (h *harness) source(extraSetup []string, statements ...string) string {
+	if len(statements) == 0 {
+		return h.assemble(extraSetup, nil)
+	}
+	return h.assemble(extraSetup, append(asyncFunction("lockstepAttempt", slices.Concat(h.body, statements)), makeCalls("lockstepAttempt")))
+}
+
+func (h *harness) assemble(extraSetup, calls []string) string {
+	setup := h.withImports(slices.Concat(h.setup, extraSetup))
+	if len(calls) > 0 {
+		calls = h.withImports(slices.Concat(h.prepare, []string{""}, calls))
 	}
 	if len(setup) > 0 || len(calls) == 0 {
 		calls = slices.Concat(setup, []string{bundle.DriverDivider}, calls)
 	}
-	w.source = strings.Join(calls, "\n") + "\n"
-	return w
+	return strings.Join(calls, "\n") + "\n"
 }
 
 // withImports prepends the imports and declarations that the lines need.
-func (w *writer) withImports(lines []string) []string {
-	if w.needsClient {
-		lines = slices.Insert(lines, 0, fmt.Sprintf("const %s = driver.connect(%s);", w.variable("client"), quote(w.clientPackage)))
-		w.needsClient = false
-	}
-	code := strings.Join(lines, "\n")
-	if strings.Contains(code, "driver.") {
-		lines = slices.Insert(lines, 0, "const driver = require('lockstep/driver');")
-	}
-	if strings.Contains(code, "lockstep.") {
-		lines = slices.Insert(lines, 0, "const lockstep = require('lockstep');")
+func (h *harness) withImports(lines []string) []string {
+	for _, d := range [][2]string{
+		{h.client, h.connection}, {"project", "require('lockstep/project')"}, {"driver", "require('lockstep/driver')"}, {"lockstep", "require('lockstep')"},
+	} {
+		tokens := jsscan.Tokens(strings.Join(lines, "\n"))
+		for i, t := range tokens {
+			if t.Text == d[0] && !tokens.IsMember(i) && !tokens.Match(i+1, ":") && (d[0] == h.client || tokens.Match(i+1, ".")) {
+				lines = slices.Insert(lines, 0, "const "+d[0]+" = "+d[1]+";")
+				break
+			}
+		}
 	}
 	return lines
 }
 
-func (w *writer) client() string {
-	w.usesClient, w.needsClient = true, true
-	return w.variable("client")
+// newClient returns the expression for the driver's client.
+func (w *writer) newClient() string {
+	w.usesClient = true
+	return w.harness.client
 }
 
-// variable returns the driver's one variable for a purpose.
+// ownVariables are the names that a driver may declare, apart from its tokens.
+var ownVariables = []string{"driver", "lockstep", "project", "default", "client", "locker", "factory", "lock", "attempt", "attemptRead", "call", "watchdog", "callback", "done"}
+
+// variable returns a name that shadows none of the program's names that a driver may use.
 func (w *writer) variable(name string) string {
-	if w.variables[name] == "" {
-		w.variables[name] = w.fresh(name)
+	taken := slices.Clone(w.outline.Clients)
+	for _, g := range w.outline.Groups {
+		taken = append(taken, strings.Split(g.Path, ".")[0])
 	}
-	return w.variables[name]
-}
-
-// fresh returns a name that shadows none of the program's names that a driver may use.
-func (w *writer) fresh(name string) string {
-	root := func(path string) string { return strings.Split(path, ".")[0] }
-	taken := slices.Concat(w.outline.Clients, []string{root(w.group.Path), "driver", "lockstep", "default"})
 	for _, f := range w.outline.Groups[0].Functions {
-		taken = append(taken, root(f.Path))
-	}
-	for _, variable := range w.variables {
-		taken = append(taken, variable)
+		taken = append(taken, strings.Split(f.Path, ".")[0])
 	}
 	candidate := name
 	for i := 2; slices.Contains(taken, candidate); i++ {
 		candidate = name + strconv.Itoa(i)
 	}
-	w.variables["\x00"+candidate] = candidate
 	return candidate
 }
 
-// callee returns the expression for a function of the target's group.
-func (w *writer) callee(f *outline.Function) string {
-	if w.group.Make != outline.Existing {
-		return w.variable("locker") + f.Path
+func (w *writer) argumentVariable(name string) string {
+	if slices.Contains(ownVariables, name) || !identifier.MatchString(name) {
+		name = "token"
 	}
-	return w.group.Path + f.Path
+	return w.variable(name)
 }
 
-func (w *writer) call(f *outline.Function, fill func(*outline.Value) string) string {
-	return w.callee(f) + "(" + arguments(f.Params, fill) + ")"
+// object returns the expression for the object of the target's group.
+func (w *writer) object() string {
+	if w.group.Make != outline.Existing {
+		return w.variable("locker")
+	}
+	return w.group.Path
 }
 
-// calls returns the statements that run after the program.
-func (w *writer) calls() (lines []string) {
+// attempt returns the statements of one attempt, and fills in the harness.
+func (w *writer) attempt() []string {
+	if w.initializer != nil {
+		w.prepare = append(w.prepare, "await "+w.initializer.Path+"("+w.setupArguments(w.initializer)+");")
+	}
+	if w.setUp {
+		w.prepare = append(w.prepare, "await project.setUp();")
+	}
+	w.hasKey = false
 	instance := w.instance()
 	// Each call needs its own instance if the instance is given the key or token, or must
 	// store them in order to release the lock.
-	ownInstance := w.hasKey || len(w.tokens) > 0 || w.release != nil && len(w.release.Params) == 0
-	var body []string
-	switch w.style {
-	case pairStyle:
-		body = w.pair()
-	case wrapperStyle:
-		body = w.wrapper()
-	default:
-		body = []string{"await " + w.call(w.acquire, w.argument) + ";"}
+	stateful := w.release.function != nil && strings.HasPrefix(w.release.code, w.object()+".") && len(w.release.function.Params) == 0
+	if w.sharesInstance = !w.hasKey && len(w.tokens) == 0 && !stateful && !w.ownInstance && w.maker == nil || w.group.Make == outline.Existing; w.sharesInstance {
+		w.prepare, instance = append(w.prepare, instance...), nil
 	}
-	if w.initialize {
-		lines = append(lines, "await lockstep.sleep(50);")
-		if f := initializer(&w.outline.Groups[0]); f != nil {
-			lines = append(lines, "await "+f.Path+"("+arguments(f.Params, w.argument)+");")
-		}
+	w.callee = w.object() + w.acquire.Path
+	w.call = w.callee + "(" + arguments(w.acquire.Params, w.argument) + ")"
+	w.body = slices.Concat(w.perCall, instance)
+	w.awaitClients()
+	switch {
+	case w.style == pairStyle:
+		return slices.Concat(w.body, w.pair())
+	case w.curried:
+		return append(slices.Clone(w.body), "await (await "+w.call+")();")
+	case w.purpose != forUsers:
+		return append(slices.Clone(w.body), "driver.report('result', await "+w.call+");")
 	}
+	return append(slices.Clone(w.body), "await "+w.call+";")
+}
+
+// awaitClients ends the preparation with the statements that wait for the connections.
+func (w *writer) awaitClients() {
 	var clients []string
-	if !slices.Contains(w.acquire.Reaches, "connect") && !slices.Contains(w.group.Reaches, "connect") && w.setupMethod() == nil {
+	if !reaches(w.acquire, "connect") && !slices.Contains(w.group.Reaches, "connect") && w.setupMethod(w.group) == nil && w.initializer == nil {
 		clients = w.outline.Clients
 	}
-	if ownInstance {
-		body = append(instance, body...)
-	} else {
-		lines = append(lines, instance...)
-	}
 	if w.usesClient || len(clients) > 0 {
-		lines = append(lines, "await driver.ready("+strings.Join(clients, ", ")+");")
+		w.prepare = append(w.prepare, "await driver.ready("+strings.Join(clients, ", ")+");")
 	}
-	if w.trial {
-		lines = append(lines, "driver.report('ready');")
+	if w.connect {
+		wait := []string{"await project.start();", "await lockstep.sleep(100);"}
+		if w.prepare = append(w.prepare, wait...); !w.sharesInstance {
+			w.body = append(w.body, wait...)
+		}
 	}
-	attempt := w.variable("attempt")
-	lines = append(append(lines, ""), asyncFunction(attempt, slices.Concat(w.perCall, body))...)
-	if w.reader != nil {
-		read, call := w.variable("attemptRead"), w.variable("call")
-		lines = append(lines, asyncFunction(read, w.readerBody())...)
-		lines, attempt = append(lines, "const "+call+" = "+isReader+" ? "+read+" : "+attempt+";"), call
+	if w.purpose != forUsers {
+		w.prepare = append(w.prepare, "driver.report('ready');")
 	}
-	return append(lines, "await lockstep.makeCalls(() => "+attempt+"().catch(console.error));")
 }
 
 func asyncFunction(name string, body []string) []string {
-	lines := []string{"async function " + name + "() {"}
-	for _, line := range body {
-		lines = append(lines, "  "+line)
-	}
-	return append(lines, "}")
+	return slices.Concat([]string{"async function " + name + "() {"}, indent(body), []string{"}"})
 }
 
-func initializer(g *outline.Group) *outline.Function {
+func indent(lines []string) (indented []string) {
+	for _, line := range lines {
+		indented = append(indented, "  "+strings.ReplaceAll(line, "\n", "\n  "))
+	}
+	return indented
+}
+
+// setupMethod returns the method that a framework or the caller runs after the constructor.
+func (w *writer) setupMethod(g *outline.Group) *outline.Function {
 	for i := range g.Functions {
-		if f := &g.Functions[i]; initName.matches(f.Name) {
+		f := &g.Functions[i]
+		calledByHook := slices.ContainsFunc(g.Functions, func(other outline.Function) bool {
+			return other.ID != f.ID && strings.HasPrefix(other.Name, "on") && initName.matches(other.Name) && reaches(&other, f.Name)
+		})
+		automatic := slices.Contains(g.Reaches, f.Name) || reaches(w.acquire, f.Name) || calledByHook
+		if initName.matches(f.Name) && g.Path != "" && !automatic && !w.skipSetup && !w.container {
 			return f
 		}
 	}
 	return nil
 }
 
-// setupMethod returns the method that a framework or the caller runs after the constructor.
-func (w *writer) setupMethod() *outline.Function {
-	f := initializer(w.group)
-	if f == nil || w.group.Path == "" || slices.Contains(w.group.Reaches, f.Name) || slices.Contains(w.acquire.Reaches, f.Name) {
-		return nil
-	}
-	return f
+// setupArguments returns the arguments of a function that runs once, and so gets no key.
+func (w *writer) setupArguments(f *outline.Function) string {
+	had, tokens, perCall := w.hasKey, w.tokens, w.perCall
+	w.hasKey = true
+	defer func() { w.hasKey, w.tokens, w.perCall = had, tokens, perCall }()
+	return arguments(f.Params, func(v *outline.Value) string {
+		if w.roleOf(v) == tokenRole {
+			return "require('crypto').randomUUID()"
+		}
+		return w.argument(v)
+	})
 }
 
 // instance returns the statements that prepare the object whose functions are called.
-func (w *writer) instance() (lines []string) {
-	object := w.group.Path
-	if w.group.Make != outline.Existing {
-		object = w.variable("locker")
-		operator := map[string]string{outline.Construct: "new", outline.Call: "await"}[w.group.Make]
+func (w *writer) instance() []string {
+	if w.maker == nil {
+		return w.build(w.group, w.object(), w.group.Path)
+	}
+	factory := w.maker.group.Path
+	if w.maker.group.Make != outline.Existing {
+		factory = w.variable("factory")
+	}
+	w.prepare = append(w.prepare, w.build(w.maker.group, factory, w.maker.group.Path)...)
+	return w.build(w.group, w.object(), factory+w.maker.acquire.Path)
+}
+
+// build returns the statements that put a group's object in a variable, and start it.
+func (w *writer) build(g *outline.Group, object, maker string) (lines []string) {
+	w.building = g
+	defer func() { w.building = nil }()
+	if w.container && g.Make == outline.Construct {
+		return []string{"const " + object + " = project.instance(" + maker + ");", "await project.start();"}
+	}
+	services := len(w.services)
+	if g.Make != outline.Existing {
+		operator := map[string]string{outline.Construct: "new", outline.Call: "await"}[g.Make]
 		// The key is more likely a parameter of the acquire function, if that has one.
-		keyLater := slices.ContainsFunc(w.acquire.Params, namesKey) && !slices.ContainsFunc(w.group.Params, namesKey)
-		w.hasKey = keyLater
-		lines = append(lines, fmt.Sprintf("const %s = %s %s(%s);", object, operator, w.group.Path, arguments(w.group.Params, w.argument)))
+		keyLater := !w.hasKey && (slices.ContainsFunc(w.acquire.Params, namesKey) || g != w.group) && !slices.ContainsFunc(g.Params, namesKey)
+		w.hasKey = w.hasKey || keyLater
+		lines = append(lines, fmt.Sprintf("const %s = %s %s(%s);", object, operator, maker, arguments(g.Params, w.constructorArgument)))
 		w.hasKey = w.hasKey && !keyLater
 	}
-	for _, v := range w.group.Injected {
-		lines = append(lines, fmt.Sprintf("%s.%s ??= %s;", object, v.Name, w.standIn(v, "this."+v.Name)))
+	for _, v := range g.Injected {
+		if w.uses(v) {
+			lines = append(lines, fmt.Sprintf("%s.%s ??= %s;", object, v.Name, w.standIn(v, "this."+v.Name)))
+		}
 	}
-	if f := w.setupMethod(); f != nil {
-		lines = append(lines, "await "+w.call(f, w.argument)+";")
+	if len(w.services) > services {
+		lines = append(lines, "await project.start();")
+	}
+	for _, f := range []*outline.Function{w.configure, w.setupMethod(g)} {
+		if f != nil && (f != w.configure || g == w.group) {
+			lines = append(lines, "await "+object+f.Path+"("+w.setupArguments(f)+");")
+		}
 	}
 	return lines
 }
 
-// workCall returns the call of work(). holder describes the variable's value; if that has a
-// fencing token, the call passes it on.
-func (w *writer) workCall(variable string, holder *shape) string {
-	if w.reads {
+// constructorArgument is like [writer.argument], but knows that a service has collaborators which
+// the lock does not use.
+func (w *writer) constructorArgument(v *outline.Value) string {
+	if r := w.roleOf(v); v.Type == outline.NamedType && !v.Optional && !v.Omittable && len(v.Choices) == 0 && r != clientRole && r != clientsRole &&
+		(!w.uses(v) && v.Property != "" && r != tokenRole && r != keyRole || r == otherRole && w.code.mentions("Injectable")) {
+		return w.standIn(v, v.Name)
+	}
+	return w.argument(v)
+}
+
+// workCall returns the call of work(). If the lock has a fencing token, the call passes it on.
+func (w *writer) workCall() string {
+	switch {
+	case w.purpose == forCrowd:
+		return "driver.occupy()"
+	case w.purpose == forLongWork:
+		return fmt.Sprintf("lockstep.work().then(() => lockstep.sleep(%d))", w.leaseMs*3/4)
+	case w.reads:
 		return "lockstep.work({ shared: true })"
 	}
-	fence := holder.first(func(m *shape) bool {
+	fence := w.result.first(func(m *shape) bool {
 		n, err := strconv.ParseUint(m.Text, 10, 53)
 		return fenceName.matches(m.Name) && err == nil && n > 0
 	})
 	if fence == nil {
 		return "lockstep.work()"
 	}
-	w.details = append(w.details, text("assume.fence", "name", variable+fence.access()))
-	return "lockstep.work({ fence: " + variable + fence.access() + " })"
+	value := w.variable("lock") + fence.access()
+	w.details = append(w.details, text("assume.fence", "name", value))
+	return "lockstep.work({ fence: " + value + " })"
 }
 
-func (w *writer) callback() string {
+// callbackArgument returns the function that a wrapper runs, or that receives a pair's outcome.
+func (w *writer) callbackArgument() string {
+	if w.style == pairStyle {
+		return "callback"
+	}
+	lock, work := w.variable("lock"), w.workCall()
 	switch {
-	case w.style != wrapperStyle:
-		return ""
-	case w.result.Type == "":
-		return "(...args) => (driver.report('callback', args[0]), driver.report('second', args[1]), lockstep.work())"
-	case w.result.Type == "function" && w.releaseVariant > 0:
-		return "(done) => lockstep.work().finally(done)"
+	case w.done:
+		return "(done) => " + work + ".then(() => done(), done)"
+	case w.result.Type == "" && w.purpose != forUsers:
+		return "(...args) => (driver.report('callback', args[0]), driver.report('second', args[1]), " + work + ")"
+	case w.renewal.code != "":
+		return "async (" + lock + ") => {\n" + strings.Join(indent(w.whileHeld(work)), "\n") + "\n}"
+	case strings.Contains(work, "fence"):
+		return "(" + lock + ") => " + work
 	}
-	if call := w.workCall("held", &w.result); strings.Contains(call, "held") {
-		return "(held) => " + call
-	}
-	return "() => " + w.workCall("", &shape{})
+	return "() => " + work
 }
-
-func (w *writer) wrapper() []string {
-	call := "await " + w.call(w.acquire, w.argument)
-	switch {
-	case w.curried:
-		return []string{"await (" + call + ")();"}
-	case w.trial:
-		return []string{"driver.report('result', " + call + ");"}
-	}
-	return []string{call + ";"}
-}
-
-var simpleTest = regexp.MustCompile(`^[\w$]+$`)
 
 func (w *writer) pair() []string {
-	lock := w.variable("lock")
-	lines := []string{"const " + lock + " = await " + w.call(w.acquire, w.argument) + ";"}
-	if w.trial {
+	lock, declaration, call := w.variable("lock"), "const ", w.call
+	if w.renewal.reassign {
+		declaration = "let "
+	}
+	if w.callback != nil {
+		call = "driver.outcome((callback) => " + call + ")"
+	}
+	lines := []string{declaration + lock + " = await " + call + ";"}
+	if w.purpose != forUsers && w.purpose != forCrowd {
 		lines = append(lines, "driver.report('result', "+lock+");")
 	}
-	if simpleTest.MatchString(w.test) {
+	switch {
+	case w.purpose == forResult:
+		return lines
+	case identifier.MatchString(w.test):
 		lines = append(lines, "if (!"+w.test+") return;")
-	} else if w.test != "" {
+	default:
 		lines = append(lines, "if (!("+w.test+")) return;")
 	}
-	work := "await " + w.workCall(lock, &w.result) + ";"
-	if w.test == "" {
-		return append(lines, work) // the first trial only looks at the result
-	}
+	return append(lines, w.whileHeld(w.workCall())...)
+}
+
+// whileHeld returns the statements from the start of the work to the release.
+func (w *writer) whileHeld(work string) (lines []string) {
 	var cleanup []string
-	if w.releaseCall = w.releaseExpression(lock); w.releaseCall != "" {
-		cleanup = []string{"  await " + w.releaseCall + ";"}
-	}
-	if w.watchdog != nil {
-		w.inWatchdog, w.keyPassed = true, false
-		timer := w.variable("watchdog")
-		lines = append(lines, "const "+timer+" = "+w.call(w.watchdog, w.heldArgument)+";")
-		stop := "driver.stop(" + timer + ")"
-		if w.keyPassed = false; w.stopWatchdog != nil {
-			stop = w.call(w.stopWatchdog, func(v *outline.Value) string {
-				if r := w.roleOf(v); r == keyRole || r == tokenRole {
-					return w.heldArgument(v)
-				}
-				return timer
-			})
+	if r, lock, watchdog := w.renewal, w.variable("lock"), w.variable("watchdog"); r.code != "" {
+		start := r.code
+		switch {
+		case r.reassign:
+			start = fmt.Sprintf("driver.every(%d, async () => (%s = (await %s) || %[2]s))", r.everyMs, lock, r.code)
+		case r.everyMs > 0:
+			start = fmt.Sprintf("driver.every(%d, () => %s)", r.everyMs, r.code)
+		case w.purpose == forLongWork:
+			lines = append(lines, "await lockstep.sleep(50);", "driver.report('renewing');")
 		}
-		cleanup = slices.Insert(cleanup, 0, "  "+stop+";")
+		lines = append(lines, "const "+watchdog+" = "+start+";")
+		if w.purpose == forLongWork {
+			lines = append(lines, "Promise.resolve("+watchdog+").then((value) => driver.report('renewed', value), console.error);")
+		}
+		cleanup = append(cleanup, cmp.Or(r.stop.code, "driver.stop("+watchdog+")")+";")
+	}
+	if w.release.code != "" {
+		cleanup = append(cleanup, "await "+w.release.code+";")
 	}
 	if len(cleanup) == 0 {
-		return append(lines, work)
+		return append(lines, "await "+work+";")
 	}
-	return slices.Concat(lines, []string{"try {", "  " + work, "} finally {"}, cleanup, []string{"}"})
+	return slices.Concat(lines, []string{"try {", "  await " + work + ";", "} finally {"}, indent(cleanup), []string{"}"})
 }
 
-// releaseExpression returns the call that releases the lock, or "" if there is none.
-func (w *writer) releaseExpression(lock string) string {
-	method := w.result.first(func(m *shape) bool { return m.Type == "function" && releaseName.matches(m.Name) })
-	method = cmp.Or(method, w.result.first(func(m *shape) bool {
-		return m.Type == "function" && (anyWord(`dispose|done|^$`).matches(m.Name))
-	}))
-	// Prefer a release function that takes the acquire result: it wraps the result's own
-	// release method, and is the user's code.
-	takesResult := w.release != nil && len(w.release.Params) == 1 && roleOf(w.release.Params[0]) != keyRole && roleOf(w.release.Params[0]) != tokenRole
-	switch {
-	case w.result.Type == "function":
-		return lock + "()"
-	case method != nil && !takesResult:
-		return lock + method.access() + "()"
-	case w.release != nil:
-		return w.call(w.release, w.heldArgument)
+// called returns the program's functions that the driver calls itself.
+func (w *writer) called() []*outline.Function {
+	called := []*outline.Function{w.acquire, w.release.function, w.renewal.function, w.renewal.stop.function, w.initializer, w.configure}
+	if w.maker != nil {
+		called = append(called, w.maker.acquire)
 	}
-	return ""
+	if w.reader != nil {
+		called = append(called, w.reader.called()...)
+	}
+	return slices.DeleteFunc(called, func(f *outline.Function) bool { return f == nil })
 }
-
-// assumptions lists the guesses, the most consequential first.
-func (w *writer) assumptions() (list []Text) {
-	if w.legacyClient {
-		list = append(list, text("assume.legacy"))
-	} else if w.usesClient {
-		list = append(list, text("assume.client", "package", packageTitles[w.clientPackage]))
-	}
-	switch w.style {
-	case wrapperStyle:
-		list = append(list, text("assume.wrapper", "name", w.acquire.Name))
-	case inlineStyle:
-		list = append(list, text("assume.inline", "name", w.work.Name))
-	case pairStyle:
-		if simpleTest.MatchString(w.test) {
-			list = append(list, text("assume.truthy", "name", w.acquire.Name))
-		} else {
-			list = append(list, text("assume.test", "name", w.acquire.Name, "test", w.test))
-		}
-		if w.releaseCall == "" {
-			list = append(list, text("assume.no-release"))
-		} else {
-			list = append(list, text("assume.release", "call", w.releaseCall))
-		}
-		if w.watchdog != nil {
-			list = append(list, text("assume.watchdog", "name", w.watchdog.Name))
-		}
-	}
-	list = append(list, w.details...)
-	var missing, demos []string
-	for _, m := range w.missing {
-		missing = append(missing, m.label)
-	}
-	for _, line := range w.outline.Demos {
-		if w.acquire != nil {
-			demos = append(demos, strconv.Itoa(line))
-		}
-	}
-	for _, item := range []struct {
-		key   string
-		names []string
-	}{{"assume.token", w.tokens}, {"assume.constant", w.constants}, {"assume.replaced", w.replaced}, {"assume.missing", missing}, {"assume.demos", demos}} {
-		if len(item.names) > 0 {
-			list = append(list, text(item.key, "names", strings.Join(slices.Compact(item.names), ", ")))
-		}
-	}
-	return list
-}
-
-var packageTitles = map[string]string{"ioredis": "ioredis", "redis": "node-redis"}

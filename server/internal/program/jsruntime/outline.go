@@ -1,8 +1,6 @@
 package jsruntime
 
 import (
-	"encoding/base64"
-	"encoding/json"
 	"slices"
 
 	"github.com/grafana/sobek"
@@ -51,6 +49,8 @@ func compileOutline(files *bundle.Bundle) (*compiled, error) {
 		globals := slices.Concat(global.GetOwnPropertyNames(), global.Prototype().Keys(), []string{"undefined", "globalThis"})
 		o := outline.Read(*topLevel(tree, wrapped), outline.Environment{
 			Line:      func(at file.Idx) int { return lines.of(tree.File.Position(max(0, int(at)-tree.File.Base()))) },
+			Column:    func(at file.Idx) int { return tree.File.Position(max(0, int(at)-tree.File.Base())).Column },
+			Source:    entry.Files[0].Source,
 			HasGlobal: func(name string) bool { return slices.Contains(globals, name) },
 			HasModule: func(specifier string) bool {
 				_, imported := entry.Files[0].Imports[specifier]
@@ -66,7 +66,7 @@ func compileOutline(files *bundle.Bundle) (*compiled, error) {
 }
 
 func (p *process) printOutline() {
-	text := base64.StdEncoding.EncodeToString(must(json.Marshal(p.code.outline(p))))
+	text := p.code.outline(p).Encode()
 	for chunk := range slices.Chunk([]byte(text), outlineChunk) {
 		p.client.Log(outline.LogLevel, string(chunk))
 	}

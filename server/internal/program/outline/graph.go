@@ -13,7 +13,8 @@ import (
 
 var (
 	// writesKey matches the methods of Redis clients and lock libraries that may write a key.
-	writesKey = regexp.MustCompile(`(?i)^(p?set(nx|ex)?|getset|h?setnx|msetnx|eval(sha)?|fcall|del|unlink|incr|p?expire|multi|sadd|zadd|b[lr]pop|send_?command|call|` +
+	writesKey = regexp.MustCompile(`(?i)^(p?set(nx|ex)?|getset|getdel|getex|h?setnx|set(if|when)\w+|hset|msetnx|eval(sha)?|(execute|run)(lua)?script|fcall|del(ex)?|unlink|h?(incr|decr)(by)?|p?expire(at)?|multi|pipeline|` +
+		`[sz](add|rem)|hdel|b[lr]pop|send_?command|call|` +
 		`(try)?acquire\w*|(try|with|un)?lock|using|release|work|enter)(async)?$`)
 	shutsDown = regexp.MustCompile(`^(quit|disconnect|close|destroy|exit|flush(all|db|All|Db))$`)
 )
@@ -23,18 +24,17 @@ var (
 type graph struct {
 	mentions map[string][]string
 	literals map[string][]ast.Expression
-	notable  map[string]bool // the names that the reaches method may report
 	commands map[string]bool // commands created with defineCommand
 }
 
 func newGraph(statements []ast.Statement) *graph {
 	g := &graph{
 		mentions: make(map[string][]string), literals: make(map[string][]ast.Expression),
-		notable: map[string]bool{"connect": true}, commands: make(map[string]bool),
+		commands: make(map[string]bool),
 	}
 	add := func(name string, value ast.Expression) {
 		if name != "" && !strings.HasPrefix(name, "__") && isFunction(unwrap(value)) {
-			g.mentions[name], g.notable[name] = append(g.mentions[name], names(value)...), true
+			g.mentions[name] = append(g.mentions[name], names(value)...)
 			if !slices.Contains(g.literals[name], unwrap(value)) {
 				g.literals[name] = append(g.literals[name], unwrap(value))
 			}
@@ -69,14 +69,6 @@ func newGraph(statements []ast.Statement) *graph {
 	return g
 }
 
-// note adds the names of values and of their members to g.notable.
-func (g *graph) note(values []*Value) {
-	for _, v := range values {
-		g.notable[v.Name], g.notable[v.Alias] = true, true
-		g.note(v.Members)
-	}
-}
-
 // closure returns the names that code mentions, directly or through functions.
 func (g *graph) closure(pending []string) map[string]bool {
 	seen := make(map[string]bool)
@@ -91,7 +83,7 @@ func (g *graph) closure(pending []string) map[string]bool {
 }
 
 func (g *graph) reaches(code any) []string {
-	return slices.DeleteFunc(slices.Sorted(maps.Keys(g.closure(names(code)))), func(name string) bool { return !g.notable[name] })
+	return slices.Sorted(maps.Keys(g.closure(names(code))))
 }
 
 func (g *graph) locks(mentioned []string) bool {

@@ -2,6 +2,7 @@ package outline
 
 import (
 	"cmp"
+	"maps"
 	"slices"
 	"strings"
 
@@ -11,7 +12,7 @@ import (
 )
 
 // maxListed bounds the groups of a file and the functions of a group.
-const maxListed = 60
+const maxListed = 200
 
 // property is a named function of an object.
 type property struct {
@@ -26,7 +27,7 @@ func (r *reader) groups() []Group {
 	var loose Group
 	var existing, made []Group
 	for _, name := range order {
-		value := r.top.resolve(r.top.values[name])
+		value := decorated(r.top.resolve(r.top.values[name]))
 		if r.listed[value] || strings.Contains(name, ".prototype") || strings.HasPrefix(name, "this") {
 			continue
 		}
@@ -34,7 +35,9 @@ func (r *reader) groups() []Group {
 		if methods := r.methods(name, value, false); len(methods) > 0 {
 			made = append(made, r.class(Group{Path: name, Make: Construct}, name, value))
 		} else if isFunction(value) {
-			loose.Functions = append(loose.Functions, r.function(functionName(name, value), name, value))
+			f := r.function(functionName(name, value), name, value)
+			f.Private = f.Private || len(r.exported) > 0 && !r.exported[strings.Split(name, ".")[0]]
+			loose.Functions = append(loose.Functions, f)
 			if g := r.factory(name, value); len(g.Functions) > 0 {
 				made = append(made, g)
 			}
@@ -50,11 +53,123 @@ func (r *reader) groups() []Group {
 			}
 		}
 	}
+	existing = append(existing, r.namespaces()...)
 	groups := slices.Concat([]Group{loose}, existing, made)
 	for i := range groups {
 		groups[i].Functions = groups[i].Functions[:min(len(groups[i].Functions), maxListed)]
 	}
 	return groups[:min(len(groups), maxListed)]
+}
+
+// decorated returns the function in an expression such as traced("lock", async () => {}), which
+// takes the same arguments. It returns any other expression as it is.
+func decorated(e ast.Expression) ast.Expression {
+	if call, ok := e.(*ast.CallExpression); ok && len(call.ArgumentList) > 0 {
+		callee, wrapper := call.Callee.(*ast.Identifier)
+		if last := unwrap(call.ArgumentList[len(call.ArgumentList)-1]); wrapper && isFunction(last) && !strings.HasPrefix(callee.Name.String(), "__") {
+			return last
+		}
+	}
+	return e
+}
+
+// namespaces returns the TypeScript namespaces, which are compiled to ((N) => { N.f = f })(N || (N = {})).
+func (r *reader) namespaces() (found []Group) {
+	for _, statement := range r.statements {
+		expression, _ := statement.(*ast.ExpressionStatement)
+		if expression == nil {
+			continue
+		}
+		call, _ := expression.Expression.(*ast.CallExpression)
+		if call == nil || len(call.ArgumentList) != 1 {
+			continue
+		}
+		params, body := function(call.Callee)
+		block, _ := body.(*ast.BlockStatement)
+		object, _ := call.ArgumentList[0].(*ast.BinaryExpression)
+		if block == nil || object == nil || len(params.List) != 1 || path(object.Left) == "" {
+			continue
+		}
+		local := declarations(block.List)
+		var members []property
+		for _, key := range local.order {
+			if name, ok := strings.CutPrefix(key, path(params.List[0].Target)+"."); ok {
+				members = append(members, property{name, local.resolve(local.values[key])})
+			}
+		}
+		if g := r.withFunctions(Group{Path: path(object.Left)}, members); len(g.Functions) > 0 {
+			found = append(found, g)
+		}
+	}
+	return found
+}
+
+// nestedFunctions lists the functions that may be methods of an object that another one returns.
+func (r *reader) nestedFunctions() (found []Function) {
+	for _, name := range slices.Sorted(maps.Keys(r.graph.literals)) {
+		for _, literal := range r.graph.literals[name] {
+			if len(found) < maxListed && r.graph.locks(names(literal)) {
+				found = append(found, r.function(name, "."+name, literal))
+			}
+		}
+	}
+	return found
+}
+
+// exportedNames returns the names that the file's export declarations and assignments mention.
+func exportedNames(statements []ast.Statement) map[string]bool {
+	exported := make(map[string]bool)
+	for _, statement := range statements {
+		var mentioned []string
+		switch n := statement.(type) {
+		case *ast.ExportDeclaration:
+			if mentioned = declarations([]ast.Statement{n}).order; n.NamedExports != nil {
+				for _, s := range n.NamedExports.ExportsList {
+					mentioned = append(mentioned, s.IdentifierName.String())
+				}
+			}
+			mentioned = append(mentioned, exposed(n.AssignExpression)...)
+		case *ast.ExpressionStatement:
+			if assignment, ok := n.Expression.(*ast.AssignExpression); ok && slices.Contains(names(assignment.Left), "exports") {
+				mentioned = append(exposed(assignment.Right), "module", "exports")
+			}
+		}
+		for _, name := range mentioned {
+			exported[name] = true
+		}
+	}
+	return exported
+}
+
+// exposed returns the names in an expression, outside its functions.
+func exposed(e ast.Expression) (found []string) {
+	astwalk.Pre(e, func(node any) bool {
+		switch n := node.(type) {
+		case *ast.Identifier:
+			found = append(found, n.Name.String())
+		case *ast.PropertyShort:
+			found = append(found, n.Name.Name.String())
+		}
+		return !isFunction(node)
+	})
+	return found
+}
+
+// returned lists the expressions that a function's body returns, and reports whether it branches
+// or loops.
+func returned(body any) (results []ast.Expression, branches bool) {
+	astwalk.Pre(body, func(node any) bool {
+		switch n := node.(type) {
+		case *ast.ExpressionBody:
+			results = append(results, unwrap(n.Expression))
+		case *ast.ReturnStatement:
+			results = append(results, unwrap(n.Argument))
+		case *ast.IfStatement, *ast.TryStatement, *ast.ForStatement, *ast.ForOfStatement, *ast.WhileStatement, *ast.DoWhileStatement, *ast.SwitchStatement:
+			branches = true
+		}
+		return !isFunction(node)
+	})
+	return results, branches
 }
 
 func rank(name string) int {
@@ -71,11 +186,25 @@ func functionName(path string, value ast.Expression) string {
 	return path[strings.LastIndex(path, ".")+1:]
 }
 
-func (r *reader) function(name, path string, value ast.Expression) Function {
+func (r *reader) function(name, at string, value ast.Expression) Function {
 	params, body := function(value)
 	u := r.newUsage()
-	f := Function{Name: name, Path: path, Line: r.Line(params.Opening), Params: u.parameters(params), Locks: r.graph.locks(names(body)), Reaches: r.graph.reaches(body)}
+	start := cmp.Or(params.Opening, value.Idx0()) // the parser does not record the parentheses of every arrow function
+	f := Function{Name: name, Path: at, Line: r.Line(start), Params: u.parameters(params), Locks: r.graph.locks(names(body)), Reaches: r.graph.reaches(body)}
 	u.read(body)
+	r.annotate(f.Params, params)
+	f.ID, f.Private = int(start), strings.HasPrefix(name, "_") || r.types.private[name]
+	results, branches := returned(body)
+	for _, result := range results {
+		switch n := result.(type) {
+		case *ast.NewExpression:
+			f.Builds = f.Builds || path(n.Callee) != "Promise"
+		case *ast.ObjectLiteral:
+			f.Builds = true
+		case *ast.CallExpression:
+			f.Forwards = !branches && len(r.graph.literals[lastName(n.Callee)]) > 0 && !slices.ContainsFunc(n.ArgumentList, func(e ast.Expression) bool { return isFunction(e) })
+		}
+	}
 	return f
 }
 
@@ -178,14 +307,30 @@ func (r *reader) class(g Group, name string, class ast.Expression) Group {
 		g.Params, g.Reaches = u.parameters(params), r.graph.reaches(body)
 		u.read(body)
 		u.keepProperties()
+		u.read(fieldInitializers(class))
 		for _, m := range methods {
 			if m.value != constructor {
 				u.read(m.value)
 			}
 		}
+		r.annotate(g.Params, params)
+	}
+	if len(methods) > 0 {
+		g.Class = name
 	}
 	g.Injected = r.injected(class, methods)
 	return r.withFunctions(g, methods)
+}
+
+func fieldInitializers(class ast.Expression) (found []ast.Expression) {
+	if literal, ok := class.(*ast.ClassLiteral); ok {
+		for _, element := range literal.Body {
+			if field, ok := element.(*ast.FieldDefinition); ok && field.Initializer != nil {
+				found = append(found, field.Initializer)
+			}
+		}
+	}
+	return found
 }
 
 // injected returns the properties of this that the methods use and the class never sets.
@@ -235,6 +380,7 @@ func (r *reader) factory(name string, value ast.Expression) Group {
 	u := r.newUsage()
 	g.Params = u.parameters(params)
 	u.read(body)
+	r.annotate(g.Params, params)
 	product := local.resolve(returned)
 	if !isFunction(product) {
 		return r.object(g, product, local)

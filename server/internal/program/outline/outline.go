@@ -4,7 +4,13 @@
 package outline
 
 import (
+	"bytes"
+	"compress/flate"
+	"encoding/base64"
+	"encoding/json"
+	"io"
 	"slices"
+	"strings"
 
 	"github.com/grafana/sobek/ast"
 	"github.com/grafana/sobek/file"
@@ -12,22 +18,43 @@ import (
 	"lockstep/server/internal/program/inline/sites"
 )
 
-// LogLevel marks the Log events that carry an outline, as JSON in base64.
+// LogLevel marks the Log events that carry an outline, as [Outline.Encode] writes it.
 const LogLevel = "outline"
 
 // Outline describes the entry file of a program.
 type Outline struct {
 	CallsWork bool `json:",omitempty"` // if set, the other fields are empty
 
-	Groups    []Group  `json:",omitempty"` // the first holds the functions that need no instance
-	Undefined []*Value `json:",omitempty"` // names that the file uses but does not define
-	Imports   []*Value `json:",omitempty"` // modules that cannot be loaded, named by specifier
-	Clients   []string `json:",omitempty"` // top-level variables that hold a node-redis client
-	Redlocks  []string `json:",omitempty"` // top-level variables that hold a Redlock
-	Demos     []int    `json:",omitempty"` // the lines of the [Demonstrations]
-	DemoNames []string `json:",omitempty"` // the functions and undefined names that those statements may use
+	Groups    []Group    `json:",omitempty"` // the first holds the functions that need no instance
+	Undefined []*Value   `json:",omitempty"` // names that the file uses but does not define
+	Imports   []*Value   `json:",omitempty"` // modules that cannot be loaded, named by specifier
+	Methods   []Function `json:",omitempty"` // the named functions that may use a key, at any depth
+	Variables []*Value   `json:",omitempty"` // the members of process.env that the file reads
+	Clients   []string   `json:",omitempty"` // top-level variables that hold a node-redis client
+	Redlocks  []string   `json:",omitempty"` // top-level variables that hold a Redlock
+	Demos     []int      `json:",omitempty"` // the lines of the [Demonstrations]
+	DemoNames []string   `json:",omitempty"` // the names that those statements may use
 
 	Inline []sites.Function `json:",omitempty"` // the functions that may hold a lock of their own
+}
+
+// maxDecoded bounds the JSON of an outline.
+const maxDecoded = 8 << 20
+
+// Encode returns the outline as compressed text that can be logged.
+func (o *Outline) Encode() string {
+	var packed bytes.Buffer
+	w, _ := flate.NewWriter(&packed, flate.BestSpeed) // the level is valid
+	_ = json.NewEncoder(w).Encode(o)                  // every field can be encoded, and a buffer cannot fail
+	_ = w.Close()
+	return base64.StdEncoding.EncodeToString(packed.Bytes())
+}
+
+// Decode reverses [Outline.Encode].
+func Decode(text string) (*Outline, error) {
+	o := &Outline{}
+	unpacked := flate.NewReader(base64.NewDecoder(base64.StdEncoding, strings.NewReader(text)))
+	return o, json.NewDecoder(io.LimitReader(unpacked, maxDecoded)).Decode(o)
 }
 
 // The ways to obtain the object of a [Group].
@@ -41,6 +68,7 @@ const (
 type Group struct {
 	Path      string     `json:",omitempty"` // an expression for the object, its class or its factory
 	Make      string     `json:",omitempty"`
+	Class     string     `json:",omitempty"` // the class of the object, if the file defines it
 	Params    []*Value   `json:",omitempty"` // the parameters of the constructor or factory
 	Injected  []*Value   `json:",omitempty"` // properties that the class reads but never sets
 	Reaches   []string   `json:",omitempty"` // as in Function, for the constructor or factory
@@ -52,31 +80,61 @@ type Function struct {
 	Name string
 	// Path is an expression in the first group. Elsewhere it is a suffix for the object,
 	// such as ".acquire", or "" if the object itself is the function.
-	Path    string   `json:",omitempty"`
-	Line    int      `json:",omitempty"`
-	Params  []*Value `json:",omitempty"`
-	Locks   bool     `json:",omitempty"` // it may write a key, directly or not
-	Reaches []string `json:",omitempty"` // the functions and undefined names that it may use
+	Path     string   `json:",omitempty"`
+	Line     int      `json:",omitempty"`
+	ID       int      `json:",omitempty"` // the same wherever the outline lists this function
+	Params   []*Value `json:",omitempty"`
+	Private  bool     `json:",omitempty"` // other files are not meant to call it
+	Forwards bool     `json:",omitempty"` // it only returns what another function returns, and never branches
+	Builds   bool     `json:",omitempty"` // it returns an instance or an object literal
+	Locks    bool     `json:",omitempty"` // it may write a key, directly or not
+	Reaches  []string `json:",omitempty"` // the names that it may use, directly or not, in order
 }
 
 // Result names the member of a [Value] that stands for what calling it returns.
 const Result = "()"
 
+// The values of [Value.Type].
+const (
+	StringType   = "string"
+	NumberType   = "number"
+	BooleanType  = "boolean"
+	FunctionType = "function"
+	ArrayType    = "array"
+	NamedType    = "named" // any other type, whose name is in TypeName
+)
+
 // Value describes how the code uses a value that it does not define.
 type Value struct {
-	Name    string   `json:",omitempty"` // "" for a destructured parameter
-	Alias   string   `json:",omitempty"` // the first variable that it is assigned to
-	Line    int      `json:",omitempty"` // the line of the first use
-	Members []*Value `json:",omitempty"`
+	Name     string   `json:",omitempty"` // "" for a destructured parameter
+	Alias    string   `json:",omitempty"` // the first variable that it is assigned to
+	Property string   `json:",omitempty"` // the first property of this that it is assigned to
+	Line     int      `json:",omitempty"` // the line of the first use
+	Members  []*Value `json:",omitempty"`
+	// Lookups are the results of calls with a string, as in config.get("ttl"), named by the string.
+	Lookups []*Value `json:",omitempty"`
+
+	Type     string `json:",omitempty"` // from its annotation or its default, or "" if unknown
+	TypeName string `json:",omitempty"`
+	// Choices are expressions for the constants that it is compared with, or that its type allows.
+	Choices []string `json:",omitempty"`
+	Default string   `json:",omitempty"` // an expression for its default, if that is a constant
 
 	Optional    bool  `json:",omitempty"` // it has a default
+	Omittable   bool  `json:",omitempty"` // its type has a question mark, or its object is merged with defaults
+	Merged      bool  `json:",omitempty"` // it overrides an object of defaults
 	Called      bool  `json:",omitempty"`
+	Awaited     bool  `json:",omitempty"` // a call of it is awaited
 	Arguments   int   `json:",omitempty"` // the most arguments that a call passes
 	ResultLines []int `json:",omitempty"` // the lines of the calls whose result is used
 	Constructed bool  `json:",omitempty"`
 	Tested      bool  `json:",omitempty"` // it is a condition, or is compared with something
+	Switch      bool  `json:",omitempty"` // the code branches on whether it is truthy or defined
 	Connection  bool  `json:",omitempty"` // it is a setting for a new Redis client
 	Number      bool  `json:",omitempty"` // it takes part in arithmetic, or is given as a TTL
+	TTL         bool  `json:",omitempty"` // it is given as a TTL
+	Timer       bool  `json:",omitempty"` // it is the delay of a timer
+	Period      bool  `json:",omitempty"` // that timer repeats
 	Seconds     bool  `json:",omitempty"` // it is multiplied by 1000, or given as EX
 }
 
@@ -91,6 +149,8 @@ func (v *Value) Member(name string) *Value {
 // Environment describes the runtime to [Read].
 type Environment struct {
 	Line      func(file.Idx) int // returns the line in the user's file, or 0 for generated code
+	Column    func(file.Idx) int // returns the column in that line
+	Source    string             // the user's file, from which the types are read
 	HasGlobal func(name string) bool
 	HasModule func(specifier string) bool
 }
@@ -98,10 +158,10 @@ type Environment struct {
 // Read outlines the top-level statements of a file.
 func Read(statements []ast.Statement, env Environment) *Outline {
 	r := &reader{Environment: env, statements: statements, top: declarations(statements), graph: newGraph(statements), listed: make(map[any]bool)}
+	r.types, r.exported = newAnnotations(env.Source), exportedNames(statements)
 	o := &Outline{}
-	o.Undefined, o.Imports = r.unknowns()
-	r.graph.note(slices.Concat(o.Undefined, o.Imports))
-	o.Groups = r.groups()
+	o.Undefined, o.Imports, o.Variables = r.unknowns()
+	o.Groups, o.Methods = r.groups(), r.nestedFunctions()
 	demos := r.graph.demonstrations(statements)
 	for _, statement := range demos {
 		if line := env.Line(Start(statement)); line > 0 {
@@ -129,5 +189,8 @@ type reader struct {
 	statements []ast.Statement
 	top        *scope
 	graph      *graph
-	listed     map[any]bool // the functions and classes that are in a group
+	types      *annotations
+	exported   map[string]bool // the names that the file's exports mention
+	imported   []string        // the names that import declarations bind
+	listed     map[any]bool    // the functions and classes that are in a group
 }

@@ -68,6 +68,11 @@ func lastName(e ast.Expression) string {
 
 var identifier = regexp.MustCompile(`^[\pL_$][\pL\d_$]*$`)
 
+var escapes = strings.NewReplacer(`\`, `\\`, `'`, `\'`, "\n", `\n`, "\r", `\r`, "\u2028", `\u2028`, "\u2029", `\u2029`)
+
+// Quote returns a JavaScript string literal.
+func Quote(text string) string { return "'" + escapes.Replace(text) + "'" }
+
 // keyName returns the name of a property if it can follow a dot, or "".
 func keyName(key ast.Expression) string {
 	if literal, ok := key.(*ast.StringLiteral); ok && identifier.MatchString(literal.Value.String()) {

@@ -11,9 +11,12 @@ import (
 	"lockstep/server/internal/program/astwalk"
 )
 
-// unknowns returns the names that the file does not define and the modules it cannot load.
-func (r *reader) unknowns() (undefined, imports []*Value) {
+// unknowns returns the names that the file does not define, the modules that it cannot load, and
+// the environment variables that it reads.
+func (r *reader) unknowns() (undefined, imports, variables []*Value) {
 	u := r.newUsage()
+	environment := &Value{}
+	u.roots["process.env"] = environment
 	u.modules = func(specifier string) *Value {
 		if r.HasModule(specifier) {
 			return nil
@@ -36,7 +39,7 @@ func (r *reader) unknowns() (undefined, imports []*Value) {
 		}
 		if n, ok := statement.(*ast.ImportDeclaration); ok {
 			for _, name := range u.bindImport(n) {
-				global[name] = true
+				global[name], r.imported = true, append(r.imported, name)
 			}
 		}
 	}
@@ -50,7 +53,7 @@ func (r *reader) unknowns() (undefined, imports []*Value) {
 	}
 	u.read(r.statements)
 	u.read(r.statements) // a function may precede the variable that it uses
-	return undefined, imports
+	return undefined, imports, environment.Members
 }
 
 // bindImport follows the names that a declaration imports from a missing module, and returns all its names.

@@ -14,7 +14,8 @@ import (
 
 const (
 	maxValues    = 400 // the most members that one usage records
-	maxCallDepth = 2   // the most nested calls that it follows
+	maxChoices   = 6
+	maxCallDepth = 2 // the most nested calls that it follows
 )
 
 // usage follows values through variables, properties of this and destructuring.
@@ -34,6 +35,7 @@ func (r *reader) newUsage() *usage {
 func (u *usage) parameters(list *ast.ParameterList) (params []*Value) {
 	for _, b := range list.List {
 		v := &Value{Name: path(b.Target), Optional: b.Initializer != nil}
+		u.noteDefault(v, b.Initializer)
 		u.bind(b.Target, v)
 		params = append(params, v)
 	}
@@ -52,6 +54,7 @@ func (u *usage) bind(target ast.Expression, v *Value) {
 	switch n := target.(type) {
 	case *ast.AssignExpression:
 		v.Optional = true
+		u.noteDefault(v, n.Right)
 		u.bind(n.Left, v)
 	case *ast.ObjectPattern:
 		for _, property := range n.Properties {
@@ -59,6 +62,7 @@ func (u *usage) bind(target ast.Expression, v *Value) {
 			case *ast.PropertyShort:
 				if m := u.member(v, p.Name.Name.String(), u.Line(p.Name.Idx)); m != nil {
 					m.Optional = m.Optional || p.Initializer != nil
+					u.noteDefault(m, p.Initializer)
 					u.bind(&p.Name, m)
 				}
 			case *ast.PropertyKeyed:
@@ -68,6 +72,9 @@ func (u *usage) bind(target ast.Expression, v *Value) {
 	default:
 		if name := path(target); name != "" && u.roots[name] == nil {
 			u.roots[name], v.Alias = v, cmp.Or(v.Alias, lastName(target))
+			if strings.HasPrefix(name, "this.") {
+				v.Property = cmp.Or(v.Property, strings.TrimPrefix(lastName(target), "#"))
+			}
 		}
 	}
 }
@@ -78,7 +85,7 @@ func (u *usage) member(v *Value, name string, line int) *Value {
 	}
 	m := v.Member(name)
 	if m == nil && u.size < maxValues {
-		m = &Value{Name: name, Line: line}
+		m = &Value{Name: name, Line: line, Omittable: v.Merged}
 		v.Members = append(v.Members, m)
 		u.size++
 	}
@@ -100,19 +107,24 @@ func (u *usage) value(e ast.Expression) *Value {
 				return v
 			}
 		}
-		return u.member(u.value(n.Callee), Result, 0)
+		return u.result(n)
 	case *ast.BinaryExpression:
 		if n.Operator == token.LOGICAL_OR || n.Operator == token.COALESCE {
 			if v := u.value(n.Left); v != nil {
 				v.Optional = true
+				u.noteDefault(v, n.Right)
 				return v
 			}
 		}
 	case *ast.ObjectLiteral: // as in { ...defaults, ...options }
-		for _, property := range slices.Backward(n.Value) {
+		for i, property := range slices.Backward(n.Value) {
 			if spread, ok := property.(*ast.SpreadElement); ok {
-				return u.value(spread.Expression)
+				return merged(u.value(spread.Expression), i > 0)
 			}
+		}
+	case *ast.BracketExpression:
+		if name := keyName(n.Member); name != "" {
+			return u.member(u.value(n.Left), name, u.Line(n.LeftBracket))
 		}
 	}
 	if object, name := member(e); object != nil {
@@ -121,6 +133,104 @@ func (u *usage) value(e ast.Expression) *Value {
 		}
 	}
 	return nil
+}
+
+func merged(v *Value, overDefaults bool) *Value {
+	if v != nil && overDefaults {
+		v.Merged = true
+	}
+	return v
+}
+
+// conversions are the functions whose result stands for their first argument.
+var conversions = []string{"Number", "parseInt", "parseFloat", "String", "Math.ceil", "Math.floor", "Math.round", "Math.trunc"}
+
+// result returns the value that a call stands for.
+func (u *usage) result(call *ast.CallExpression) *Value {
+	name, args := path(call.Callee), call.ArgumentList
+	switch {
+	case name == "Object.assign" && len(args) > 1:
+		return merged(u.value(args[len(args)-1]), true)
+	case slices.Contains(conversions, name) && len(args) > 0:
+		v := u.value(args[0])
+		if v != nil && name != "String" {
+			v.Number = true
+		}
+		return v
+	}
+	callee := u.value(call.Callee)
+	if callee == nil || len(args) == 0 || callee.Name != "get" && callee.Name != "getOrThrow" {
+		return u.member(callee, Result, 0)
+	}
+	key, ok := args[0].(*ast.StringLiteral)
+	if !ok {
+		return u.member(callee, Result, 0)
+	}
+	table := &Value{Members: callee.Lookups}
+	v := u.member(table, key.Value.String(), u.Line(call.LeftParenthesis))
+	if callee.Lookups = table.Members; v != nil && len(args) > 1 {
+		_, options := args[1].(*ast.ObjectLiteral) // as in get("ttl", { infer: true })
+		v.Optional = v.Optional || !options
+	}
+	return v
+}
+
+// constant returns an expression for a literal, or for a constant that a driver can name. It
+// returns "" for anything else.
+func (u *usage) constant(e ast.Expression) (expression, kind string) {
+	switch n := e.(type) {
+	case *ast.StringLiteral:
+		return Quote(n.Value.String()), StringType
+	case *ast.NumberLiteral:
+		return n.Literal, NumberType
+	case *ast.BooleanLiteral:
+		return n.Literal, BooleanType
+	}
+	name := path(e)
+	root, _, _ := strings.Cut(name, ".")
+	if name == "" || u.roots[root] != nil || u.top.values[root] == nil && !slices.Contains(u.imported, root) {
+		return "", ""
+	}
+	if defined := u.top.resolve(e); path(defined) == "" {
+		_, kind = u.constant(defined)
+	}
+	return name, kind
+}
+
+func (u *usage) noteDefault(v *Value, e ast.Expression) {
+	if expression, kind := u.constant(e); expression != "" && v.Default == "" {
+		v.Default, v.Type = expression, cmp.Or(v.Type, kind)
+	}
+}
+
+// compare notes a constant that a value is compared with, and the others of the same table.
+func (u *usage) compare(e, other ast.Expression) {
+	if typeOf, ok := e.(*ast.UnaryExpression); ok && typeOf.Operator == token.TYPEOF {
+		if v := u.value(typeOf.Operand); v != nil && keyName(other) == FunctionType {
+			v.Type = cmp.Or(v.Type, FunctionType)
+		}
+		return
+	}
+	v := u.value(e)
+	if v == nil {
+		return
+	}
+	expression, _ := u.constant(other)
+	choices := []string{expression}
+	switch other.(type) {
+	case *ast.NullLiteral, *ast.UnaryExpression: // esbuild writes undefined as void 0
+		v.Switch = true
+	}
+	if table, _ := member(other); table != nil && expression != "" {
+		for _, p := range properties(u.top.resolve(table), u.top) {
+			choices = append(choices, path(table)+"."+p.name)
+		}
+	}
+	for _, choice := range choices {
+		if choice != "" && choice != "''" && len(v.Choices) < maxChoices && !slices.Contains(v.Choices, choice) {
+			v.Choices = append(v.Choices, choice)
+		}
+	}
 }
 
 func required(call *ast.CallExpression) (specifier string, ok bool) {
@@ -154,17 +264,34 @@ func (u *usage) read(code any) {
 			u.call(n)
 			u.connection(n.Callee, n.ArgumentList)
 		case *ast.IfStatement:
-			u.test(n.Test)
+			u.test(n.Test, true)
 		case *ast.ConditionalExpression:
-			u.test(n.Test)
+			u.test(n.Test, true)
 		case *ast.WhileStatement:
-			u.test(n.Test)
+			u.test(n.Test, true)
+		case *ast.SwitchStatement:
+			for _, c := range n.Body {
+				u.compare(n.Discriminant, c.Test)
+			}
+		case *ast.AwaitExpression:
+			if call, ok := unwrap(n).(*ast.CallExpression); ok {
+				if v := u.value(call.Callee); v != nil {
+					v.Awaited = true
+				}
+			}
 		case *ast.ReturnStatement:
 			if _, call := unwrap(n.Argument).(*ast.CallExpression); !call {
-				u.test(n.Argument) // as in return config.failOpen
+				u.test(n.Argument, false) // as in return config.failOpen
 			}
 		case *ast.BinaryExpression:
 			u.arithmetic(n)
+			switch n.Operator {
+			case token.LOGICAL_AND:
+				u.test(n.Left, true)
+			case token.EQUAL, token.NOT_EQUAL, token.STRICT_EQUAL, token.STRICT_NOT_EQUAL:
+				u.compare(n.Left, n.Right)
+				u.compare(n.Right, n.Left)
+			}
 		}
 		if e, ok := node.(ast.Expression); ok {
 			u.value(e)
@@ -180,12 +307,27 @@ func (u *usage) call(n *ast.CallExpression) {
 			v.ResultLines = append(v.ResultLines, line)
 		}
 	}
+	if object, name := member(unwrap(n.Callee)); name == "call" || name == "apply" {
+		if v := u.value(object); v != nil && len(n.ArgumentList) > 0 && keyName(n.ArgumentList[0]) == "" { // unlike redis.call("SET")
+			v.Called = true
+		}
+	}
 	u.follow(n)
+	u.timer(n)
 	for i := 1; i < len(n.ArgumentList); i++ {
 		u.expiry(keyName(n.ArgumentList[i-1]), n.ArgumentList[i])
 	}
 	if len(n.ArgumentList) > 1 {
 		u.expiry(lastName(n.Callee), n.ArgumentList[1])
+	}
+}
+
+// timer notes a value that is the delay of a timer.
+func (u *usage) timer(call *ast.CallExpression) {
+	if name := lastName(call.Callee); (name == "setTimeout" || name == "setInterval") && len(call.ArgumentList) > 1 {
+		if v := u.value(call.ArgumentList[1]); v != nil {
+			v.Number, v.Timer, v.Period = true, true, v.Period || name == "setInterval"
+		}
 	}
 }
 
@@ -210,7 +352,7 @@ func (u *usage) follow(call *ast.CallExpression) {
 
 // connection notes the values in the arguments of a call that creates a client.
 func (u *usage) connection(callee ast.Expression, args []ast.Expression) {
-	if !slices.Contains([]string{"Redis", "IORedis", "createClient", "Cluster", "createCluster"}, lastName(callee)) {
+	if !slices.Contains([]string{"Redis", "IORedis", "Valkey", "createClient", "Cluster", "createCluster"}, lastName(callee)) {
 		return
 	}
 	astwalk.Pre(args, func(node any) bool {
@@ -227,17 +369,19 @@ func (u *usage) connection(callee ast.Expression, args []ast.Expression) {
 	})
 }
 
-// test notes the values on which a condition depends.
-func (u *usage) test(e ast.Expression) {
+// test notes the values on which a condition depends. direct says that only the expression's
+// truthiness counts.
+func (u *usage) test(e ast.Expression, direct bool) {
 	switch n := unwrap(e).(type) {
 	case *ast.UnaryExpression:
-		u.test(n.Operand)
+		u.test(n.Operand, n.Operator == token.NOT)
 	case *ast.BinaryExpression:
-		u.test(n.Left)
-		u.test(n.Right)
+		direct = direct && (n.Operator == token.LOGICAL_AND || n.Operator == token.LOGICAL_OR)
+		u.test(n.Left, direct)
+		u.test(n.Right, direct)
 	default:
 		if v := u.value(e); v != nil {
-			v.Tested = true
+			v.Tested, v.Switch = true, v.Switch || direct
 		}
 	}
 }
@@ -247,7 +391,7 @@ func (u *usage) expiry(word string, e ast.Expression) {
 	word = strings.ToLower(word)
 	if seconds := word == "ex" || word == "expire" || word == "setex"; seconds || word == "px" || word == "pexpire" {
 		if v := u.value(e); v != nil {
-			v.Number, v.Seconds = true, v.Seconds || seconds
+			v.Number, v.TTL, v.Seconds = true, true, v.Seconds || seconds
 		}
 	}
 }

@@ -109,18 +109,96 @@ function describe(value) {
 }
 
 /**
- * Logs a value's type and members for the generator, which reads them from a trial run.
+ * Describes an object's own properties, and then its methods and getters.
+ * @param {any} value @param {number} max
+ */
+function membersOf(value, max) {
+  if (typeof value !== "object" || value === null || value instanceof Error) return [];
+  const names = Object.keys(value).slice(0, max);
+  for (let from = Object.getPrototypeOf(value); from && from !== Object.prototype && from !== Array.prototype; from = Object.getPrototypeOf(from)) {
+    names.push(...Object.getOwnPropertyNames(from).filter((name) => name !== "constructor"));
+  }
+  const members = [];
+  for (const name of [...new Set(names)].filter((name) => name.length <= 32).slice(0, max)) {
+    try {
+      members.push({ name, value: value[name] });
+    } catch {
+      // A getter may need state that the object lacks.
+    }
+  }
+  const dispose = value[Reflect.get(Symbol, "asyncDispose")];
+  return dispose ? [...members, { name: "[Symbol.asyncDispose]", value: dispose }] : members;
+}
+
+/**
+ * Logs a value's type and two levels of its members for the generator, which reads them from a
+ * trial run. Each member gets a line, because lines are short.
  * @param {string} event @param {any} [value]
  */
 function report(event, value) {
-  const members = [];
-  if (typeof value === "object" && value !== null && !(value instanceof Error)) {
-    for (const name of new Set([...Object.keys(value).slice(0, 8), "release", "unlock", "dispose", "acquired", "isAcquired", "locked", "isLocked"])) {
-      if (value[name] !== undefined) members.push({ name: name.slice(0, 24), ...describe(value[name]) });
-    }
-    if (value[Reflect.get(Symbol, "asyncDispose")]) members.push({ name: "[Symbol.asyncDispose]", type: "function" });
+  host.log("report", JSON.stringify({ event, ...describe(value) }));
+  for (const member of membersOf(value, 24)) {
+    const members = membersOf(member.value, 8).map((inner) => ({ name: inner.name, ...describe(inner.value) }));
+    host.log("report", JSON.stringify({ event, name: member.name, ...describe(member.value), members }));
   }
-  host.log("report", JSON.stringify({ event, ...describe(value), members }));
+  return value;
+}
+
+let occupants = 0;
+
+/** Stands in for work that never ends, in a trial with crowd(). */
+function occupy() {
+  occupants++;
+  return new Promise(() => {});
+}
+
+/**
+ * Makes attempts until some are not admitted, and reports how many were.
+ * @param {() => Promise<unknown>} attempt @param {number} max
+ */
+async function crowd(attempt, max) {
+  const pause = (/** @type {number} */ ms) => new Promise((resolve) => host.setTimer(resolve, ms, true));
+  for (let started = 0; started < max && started < occupants + 8; started++) {
+    attempt().catch(() => {});
+    await pause(25);
+  }
+  await pause(200);
+  report("admitted", occupants);
+  host.exit(0);
+}
+
+/**
+ * Calls a function that takes a callback, and resolves to the outcome that the callback gets:
+ * either (error, value) or only a value.
+ * @param {(callback: (...args: unknown[]) => void) => unknown} call
+ */
+const outcome = (call) =>
+  new Promise((resolve, reject) => {
+    const returned = call((...args) => {
+      const [first, second] = args;
+      if (first instanceof Error || (args.length > 1 && first && first !== true && !second)) reject(first);
+      else resolve(first || args.length < 2 ? first : second);
+    });
+    Promise.resolve(returned).catch(reject);
+  });
+
+/**
+ * Calls a function at an interval and logs its errors. The result is for stop().
+ * @param {number} ms @param {() => unknown} call
+ */
+const every = (ms, call) => setInterval(() => (async () => call())().catch(console.error), ms);
+
+/**
+ * Stands in for a configuration service that has the given values. See setting() for the others.
+ * @param {Record<string, unknown>} [values]
+ */
+function config(values = {}) {
+  /** @param {string} name @param {any} [fallback] */
+  const get = (name, fallback) => {
+    if (fallback?.infer) fallback = undefined; // an option of NestJS, and not a value
+    return Object.hasOwn(values, name) ? (values[name] ?? fallback) : setting(name, fallback);
+  };
+  return { get, getOrThrow: get };
 }
 
 /**
@@ -134,4 +212,4 @@ function stop(watchdog) {
   return method ? watchdog[method]() : clearInterval(watchdog);
 }
 
-module.exports = { connect, ready, stop, missing, setting, report, ignored };
+module.exports = { connect, ready, stop, missing, setting, config, outcome, every, ignored, report, occupy, crowd };

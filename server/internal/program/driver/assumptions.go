@@ -1,0 +1,145 @@
+package driver
+
+import (
+	"cmp"
+	"maps"
+	"slices"
+	"strconv"
+	"strings"
+
+	"lockstep/server/internal/program/outline"
+)
+
+// describe returns the path of a candidate. The first path also lists what no path checks.
+func (g *generator) describe(c *candidate, first bool) (*Result, error) {
+	guess := c.guess
+	guess.permits = g.options.Permits
+	w := g.write(c.target, guess, forUsers)
+	list := slices.Concat(g.clientAssumptions(w), w.callAssumptions())
+	switch {
+	case c.reader != nil && c.selector != nil:
+		list = append(list, *c.selector)
+	case c.reader != nil:
+		list = append(list, text("assume.reader", "name", c.reader.acquire.Name))
+	}
+	list = append(list, w.argumentAssumptions()...)
+	var skipped []string
+	for _, call := range c.skipped {
+		if !slices.Contains(skipped, call.text) {
+			skipped = append(skipped, call.text)
+		}
+	}
+	if len(skipped) > 0 {
+		list = append(list, caveat("assume.missing", "names", strings.Join(skipped, ", ")))
+	}
+	if unused := g.unusedLocks(); first && len(unused) > 0 {
+		list = append(list, caveat("assume.unused", "names", strings.Join(unused, ", ")))
+	}
+	path := g.result(c.label()+"()"+c.name, w.source, list)
+	path.NoRelease, path.ReadSide = !c.releases(), c.readSide
+	if c.readSide == "" && g.options.Permits == 0 && !slices.ContainsFunc(g.tried, func(other *candidate) bool { return other.readSide != "" }) {
+		path.ReadSide = g.readSideName()
+	}
+	var err error
+	if g.all {
+		path.Readings, err = g.readings(c)
+	}
+	return path, err
+}
+
+// result returns the path of a generated driver.
+func (g *generator) result(name, source string, assumptions []Text) *Result {
+	return &Result{
+		Name: name, Program: g.files.WithDriver(source).Program(), Source: source, Assumptions: assumptions,
+		Caveats: slices.DeleteFunc(slices.Clone(assumptions), func(t Text) bool { return !t.caveat }),
+	}
+}
+
+func (g *generator) clientAssumptions(w *writer) []Text {
+	switch c := w.guess.client; {
+	case c.legacy:
+		return []Text{caveat("assume.legacy")}
+	case !w.usesClient:
+		return g.versionCaveats()
+	case c.guessed:
+		return append([]Text{caveat("assume.client", "package", c.Title())}, g.versionCaveats(c.Client)...)
+	default:
+		return append([]Text{text("assume.known-client", "package", c.Title())}, g.versionCaveats(c.Client)...)
+	}
+}
+
+// callAssumptions says how the driver acquires, renews and releases the lock.
+func (w *writer) callAssumptions() (list []Text) {
+	switch {
+	case w.style == wrapperStyle:
+		list = append(list, text("assume.wrapper", "name", w.acquire.Name))
+	case identifier.MatchString(w.test):
+		list = append(list, text("assume.truthy", "name", w.acquire.Name))
+	default:
+		list = append(list, text("assume.test", "name", w.acquire.Name, "test", w.test))
+	}
+	switch {
+	case w.release.code != "":
+		list = append(list, text("assume.release", "call", w.release.code))
+	case w.style == pairStyle:
+		list = append(list, caveat("assume.no-release"))
+	}
+	switch r := w.renewal; {
+	case r.everyMs > 0:
+		list = append(list, text("assume.extend", "call", r.code, "value", strconv.Itoa(r.everyMs)))
+	case r.code != "":
+		list = append(list, text("assume.watchdog", "name", r.function.Name))
+	}
+	return list
+}
+
+// argumentAssumptions says what the driver passes, and what it puts in place of the project.
+func (w *writer) argumentAssumptions() []Text {
+	list := slices.Clone(w.details)
+	var variables, demos []string
+	for _, name := range slices.Sorted(maps.Keys(w.env)) {
+		variables = append(variables, name+"="+strings.Trim(w.env[name], "'"))
+	}
+	for _, line := range w.outline.Demos {
+		if w.acquire != nil {
+			demos = append(demos, strconv.Itoa(line))
+		}
+	}
+	replaced := slices.Clone(w.replaced)
+	for _, m := range w.missing {
+		replaced = append(replaced, m.label)
+	}
+	for _, item := range []struct {
+		say   func(string, ...string) Text
+		key   string
+		names []string
+	}{
+		{text, "assume.token", w.tokens}, {text, "assume.constant", w.constants}, {text, "assume.services", w.services},
+		{caveat, "assume.settings", w.settings}, {caveat, "assume.variables", variables}, {text, "assume.replaced", replaced}, {text, "assume.demos", demos},
+	} {
+		if len(item.names) > 0 {
+			list = append(list, item.say(item.key, "names", strings.Join(slices.Compact(item.names), ", ")))
+		}
+	}
+	return list
+}
+
+// unusedLocks names the acquire functions that no path runs and no refusal explains.
+func (g *generator) unusedLocks() (names []string) {
+	for _, t := range findTargets(g.outline) {
+		f := t.acquire
+		same := func(other *outline.Function) bool { return other.ID == f.ID }
+		ran := slices.ContainsFunc(g.paths, func(c *candidate) bool {
+			return slices.ContainsFunc(c.called(), func(called *outline.Function) bool {
+				return same(called) || called.Name != f.Name && reaches(called, f.Name)
+			}) ||
+				f.Forwards && reaches(f, c.acquire.Name)
+		})
+		i := slices.IndexFunc(g.tried, func(c *candidate) bool { return same(c.acquire) })
+		unexplained := i >= 0 && (g.tried[i].refusal == nil || !g.all) || i < 0 && (g.options.Acquire != "" || g.runs >= MaxRuns-reservedRuns)
+		if label := cmp.Or(t.label(), f.Name) + "()"; t.named && f.Locks && !f.Private && !ran && unexplained && !slices.Contains(names, label) {
+			names = append(names, label)
+		}
+	}
+	return names
+}

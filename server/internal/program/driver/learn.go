@@ -1,0 +1,440 @@
+package driver
+
+import (
+	"cmp"
+	"errors"
+	"maps"
+	"slices"
+	"strconv"
+	"strings"
+
+	"lockstep/server/internal/program/outline"
+	"lockstep/sim/run"
+	"lockstep/sim/trace"
+)
+
+const (
+	maxRepairs     = 16 // trials that look for a way to make a function write a key
+	maxCorrections = 8  // trials that follow what the previous one showed
+
+	maxLongLease = 10 * trace.Minute // the longest part of a lease that a trial waits out
+)
+
+// candidate is a driver and how its trial went.
+type candidate struct {
+	*writer
+	*trial
+	refusal *Refusal // why it cannot be used, or nil
+
+	name         string // what follows the function's name in [Result.Name]
+	unfinished   bool   // the limit on trials was reached while the guess was still changing
+	releaseDoubt bool   // no call released the lock, but the driver may lack an argument
+	paired       bool   // it is the read side of another candidate
+	readSide     string // see [Result.ReadSide]
+	selector     *Text  // the assumption about the parameter that chooses the side
+}
+
+func (g *generator) try(t target, guess guess, p purpose) (*candidate, error) {
+	c := &candidate{writer: g.write(t, guess, p), trial: &trial{}}
+	if g.runs >= MaxRuns-1 { // a run may have to be repeated on a cluster
+		c.unfinished = true
+		return c, nil
+	}
+	until := trialLength
+	if p == forLongWork {
+		until = max(until, trace.Time(2*trace.Duration(guess.leaseMs)*trace.Millisecond))
+	}
+	err := g.play(g.files.WithDriver(c.writer.source), until, func(events []trace.Event) { c.trial = observe(events) })
+	// The program compiles, so the driver may have caused an exceeded limit or a syntax error.
+	if stopped, ok := errors.AsType[*run.ProgramError](err); ok {
+		c.failure, err = &remark{position{stopped.File, stopped.Line}, stopped.Message}, nil
+	}
+	return c, err
+}
+
+// retry plays a variant of a candidate.
+func (g *generator) retry(c *candidate, change func(*guess)) (*candidate, error) {
+	next := c.guess
+	change(&next)
+	return g.try(c.target, next, c.purpose)
+}
+
+// drive returns the best driver for a target, over the clients that the project allows. first
+// holds what is already decided.
+func (g *generator) drive(t target, first guess) (best *candidate, err error) {
+	first.leaseMs, first.semaphore = ttlMs, g.options.Permits > 0
+	var starts []surroundings
+	if g.learned != nil {
+		starts = append(starts, *g.learned)
+	}
+	for _, client := range g.clients {
+		if g.learned == nil || client != g.learned.client {
+			starts = append(starts, surroundings{client: client})
+		}
+	}
+	for _, first.surroundings = range starts {
+		c, err := g.learn(t, first)
+		if err != nil {
+			return nil, err
+		}
+		c.refusal = g.judge(c)
+		if best == nil || c.score() > best.score() {
+			best = c
+		}
+		// Another client can help only if this one misunderstood a call.
+		if !c.usesClient || c.problem() == "" && len(c.dropped) == 0 && (c.key == "" || c.flawless() || t.style == inlineStyle) {
+			break
+		}
+	}
+	return best, nil
+}
+
+// learn finds a target's arguments, and then how it reports success and is released.
+func (g *generator) learn(t target, first guess) (c *candidate, err error) {
+	p := forTrial
+	switch {
+	case t.style == pairStyle:
+		p = forResult
+	case t.style == wrapperStyle:
+		first.callback = workSlots(t.acquire)[0]
+	}
+	if c, err = g.try(t, first, p); err != nil {
+		return nil, err
+	}
+	if c, err = g.repair(c); err != nil || c.key == "" {
+		return c, err
+	}
+	if c, err = g.correct(c); err != nil {
+		return nil, err
+	}
+	switch {
+	case c.style == wrapperStyle:
+		c, err = g.learnCallback(c)
+	case c.style == pairStyle && c.held:
+		c, err = g.learnPair(c)
+	}
+	if err != nil || c.style == inlineStyle {
+		return c, err
+	}
+	return g.learnLimit(c)
+}
+
+// progress measures how far a call got towards holding a key.
+func (c *candidate) progress() (n int) {
+	worked := c.style != wrapperStyle || c.entered
+	for _, step := range []bool{c.held && worked, c.key != "", c.commands > 0, c.problem() == ""} {
+		if n *= 2; step {
+			n++
+		}
+	}
+	return n
+}
+
+// settled reports whether no other arguments or surroundings are worth trying.
+func (c *candidate) settled() bool {
+	switch {
+	case c.acquire == nil:
+		return true
+	case c.style == wrapperStyle:
+		return c.entered && c.held && (c.rejected == nil || c.sentLater) || !c.named && c.problem() == "" && c.key == "" && c.commands > 0
+	case c.problem() != "":
+		return c.key != "" && (c.style == inlineStyle && c.rejected == nil || c.held && c.plausibleTTL())
+	}
+	builds := c.trial.result.Type == "function" || c.acquire.Builds && c.trial.result.first(func(m *shape) bool { return m.Type == "function" }) != nil
+	return c.key != "" || c.commands > 0 || builds || !c.acquire.Locks && len(c.files.Files) == 1
+}
+
+// repair changes one guess at a time, and keeps each change that gets the call further.
+func (g *generator) repair(c *candidate) (*candidate, error) {
+	budget := maxRepairs
+	if !c.named {
+		budget /= 4
+	}
+	sources, problems := map[string]bool{c.writer.source: true}, map[string]bool{c.problem(): true}
+	for improved := true; improved && !c.settled(); {
+		improved = false
+		for _, change := range g.repairs(c) {
+			next := c.guess
+			change(&next)
+			source := g.write(c.target, next, c.purpose).source
+			if sources[source] || budget == 0 {
+				continue
+			}
+			sources[source], budget = true, budget-1
+			tried, err := g.try(c.target, next, c.purpose)
+			if err != nil {
+				return nil, err
+			}
+			// With two wrong arguments, correcting one only changes the error.
+			another := tried.progress() == c.progress() && tried.rejected != nil && !problems[tried.problem()]
+			if problems[tried.problem()] = true; tried.progress() > c.progress() || another {
+				c, improved = tried, true
+				break
+			}
+		}
+	}
+	return c, nil
+}
+
+func withRole(name string, r role) func(*guess) {
+	return func(g *guess) { g.roles = with(g.roles, name, r) }
+}
+
+func withValue(name, value string) func(*guess) {
+	return func(g *guess) { g.values = with(g.values, name, value) }
+}
+
+// with returns a copy of a map with one more entry.
+func with[V any](m map[string]V, key string, value V) map[string]V {
+	copied := map[string]V{key: value}
+	for k, v := range m {
+		if k != key {
+			copied[k] = v
+		}
+	}
+	return copied
+}
+
+// repairs lists the changes that may help a call which holds no key, the most likely first.
+func (g *generator) repairs(c *candidate) (changes []func(*guess)) {
+	add := func(applies bool, change func(*guess)) {
+		if applies {
+			changes = append(changes, change)
+		}
+	}
+	silent, failed := c.commands == 0, c.problem() != ""
+	add(c.style == wrapperStyle && c.trial.result.Type == "function" && silent, func(g *guess) { g.curried = true })
+	for _, name := range slices.Backward(c.constants) {
+		add(slices.Contains(c.rejected, name+"-1") && !prefixName.matches(name), withRole(name, ttlRole))
+	}
+	add(c.omitted && failed, func(g *guess) { g.supply = true })
+	add(c.defaultTTL && failed, func(g *guess) { g.overrideTTL = true })
+	add(c.guessedUnit && c.rejected != nil, func(g *guess) { g.otherUnit = true })
+	if c.style == wrapperStyle {
+		for _, v := range workSlots(c.acquire) {
+			add(true, func(g *guess) { g.callback = v })
+		}
+	}
+	for _, o := range c.switches {
+		add(o.required || enabledName.matches(o.name), withValue(o.name, o.others[0]))
+	}
+	if silent {
+		changes = append(changes, g.startups(c)...)
+	}
+	if env := environmentFor(c.unset); len(env) > 0 {
+		add(true, func(g *guess) { g.env = env })
+		add(silent, func(g *guess) { g.env, g.connect, g.setUp = env, true, true })
+	}
+	add(c.usesNodes, func(g *guess) { g.addresses = true })
+	add(len(c.services) > 0, func(g *guess) { g.fakes = true })
+	add(c.group.Make == outline.Construct && len(g.files.Files[0].Injections) > 0 && silent, func(g *guess) { g.container = true })
+	add(c.omitted, func(g *guess) { g.supply = true })
+	for _, name := range slices.Backward(c.constants) {
+		add(failed && !prefixName.matches(name), withRole(name, ttlRole))
+		add(failed && silent, withRole(name, clientRole))
+	}
+	add(failed && silent && c.keyParam != "", func(g *guess) { g.lists = true })
+	add(failed && silent && c.keyParam != "" && len(c.constants) > 0, withRole(c.keyParam, clientRole))
+	add(c.rejected != nil && slices.Contains(c.rejected, lockKey) && c.keyParam != "", withRole(c.keyParam, ttlRole))
+	return changes
+}
+
+// startups lists the ways in which a main program may prepare the lock's client.
+func (g *generator) startups(c *candidate) (changes []func(*guess)) {
+	changes = append(changes, func(g *guess) { g.connect = true })
+	prepares := func(f *outline.Function) bool {
+		takesClient := slices.ContainsFunc(f.Params, func(v *outline.Value) bool { return roleOf(v) == clientRole || roleOf(v) == clientsRole })
+		return f.ID != c.acquire.ID && !shutdownName.matches(f.Name) && (initName.matches(f.Name) || !f.Locks && (takesClient || reaches(f, "connect", "createClient", "Redis", "Redlock")))
+	}
+	for _, named := range []bool{true, false} {
+		for i := range g.outline.Groups[0].Functions {
+			if f := &g.outline.Groups[0].Functions[i]; prepares(f) && initName.matches(f.Name) == named {
+				changes = append(changes, func(g *guess) { g.connect, g.initializer = true, f })
+			}
+		}
+		for i := range c.group.Functions {
+			if f := &c.group.Functions[i]; c.group.Path != "" && prepares(f) && initName.matches(f.Name) == named && f != c.setupMethod(c.group) {
+				changes = append(changes, func(g *guess) { g.connect, g.configure = true, f })
+			}
+		}
+		if named && len(g.files.Files) > 1 {
+			changes = append(changes, func(g *guess) { g.connect, g.setUp = true, true })
+		}
+	}
+	return append(changes, func(g *guess) { g.connect, g.skipSetup = true, true })
+}
+
+var lockSetting = anyWord(`redis|valkey|kv|locks?|locking|mutex|redlock|lease|cache`)
+
+// environmentFor returns values for the unset variables that a lock cannot do without.
+func environmentFor(unset []string) map[string]string {
+	env := make(map[string]string)
+	for _, name := range unset {
+		switch {
+		case !lockSetting.matches(name) || !identifier.MatchString(name):
+		case enabledName.matches(name):
+			env[name] = quote("true")
+		case hostName.matches(name):
+			env[name] = address(name)
+		case addressName.matches(name):
+			env[name] = "String(" + address(name) + ")"
+		case secondsName.matches(name) && ttlName.matches(name):
+			env[name] = quote(strconv.Itoa(ttlMs / 1000))
+		case ttlName.matches(name) && !delayName.matches(name):
+			env[name] = quote(strconv.Itoa(ttlMs))
+		}
+	}
+	return env
+}
+
+// correct follows where the arguments ended up, until a trial suggests no further correction.
+func (g *generator) correct(c *candidate) (*candidate, error) {
+	for range maxCorrections {
+		change := c.correction()
+		if change == nil {
+			if c.ttl > 0 {
+				c.leaseMs = int(min(c.ttl, maxLongLease) / trace.Millisecond)
+			}
+			return c, nil
+		}
+		next, err := g.retry(c, change)
+		if err != nil {
+			return nil, err
+		}
+		if next.progress() < c.progress() {
+			return c, nil
+		}
+		c = next
+	}
+	c.unfinished = true
+	return c, nil
+}
+
+// correction returns the change that a trial calls for, or nil.
+func (c *candidate) correction() func(*guess) {
+	unassigned := func(names []string, match func(name string) bool) string {
+		for _, name := range names {
+			if _, assigned := c.roles[name]; name != "" && !assigned && match(name) {
+				return name
+			}
+		}
+		return ""
+	}
+	// A random value in the key's name, or a constant as its value, would be the driver's bug.
+	inKey := unassigned(c.tokens, func(name string) bool { return strings.Contains(c.key, name+"-") })
+	if name := cmp.Or(inKey, unassigned(c.tokens, func(name string) bool { return !strings.Contains(c.value, name+"-") && !c.semaphore })); name != "" && c.keysDiffer {
+		return withRole(name, otherRole)
+	}
+	if name := unassigned(c.constants, func(name string) bool {
+		return strings.Contains(c.value, name+"-1") && !strings.Contains(c.key, name+"-1")
+	}); name != "" {
+		return withRole(name, tokenRole)
+	}
+	if name := unassigned([]string{c.keyParam}, func(name string) bool { return !keyName.matches(name) }); name != "" && strings.Contains(c.value, lockKey) && !strings.Contains(c.key, lockKey) {
+		return withRole(name, tokenRole)
+	}
+	for _, n := range c.numbers {
+		_, assigned := c.roles[n.name]
+		value, _ := strconv.ParseFloat(n.current, 64)
+		switch ms := float64(c.ttl / trace.Millisecond); {
+		case assigned:
+		case c.value == n.current && !c.shared && !ttlName.matches(n.name):
+			return withRole(n.name, tokenRole)
+		case !c.plausibleTTL() && len(c.durations) == 0 && (ms == value || ms+1 == value):
+			return withRole(n.name, ttlRole)
+		}
+	}
+	env := environmentFor(c.unset)
+	switch {
+	case c.ttl > 0 && !c.plausibleTTL() && c.guessedUnit && !c.otherUnit:
+		return func(g *guess) { g.otherUnit = true }
+	case c.ttl <= 0 && c.defaultTTL && !c.overrideTTL:
+		return func(g *guess) { g.overrideTTL = true }
+	case c.ttl <= 0 && len(env) > 0 && c.env == nil:
+		return func(g *guess) { g.env = env }
+	case c.ttl > 0 && !c.plausibleTTL():
+		for _, name := range slices.Sorted(maps.Keys(c.env)) {
+			if c.env[name] == quote(strconv.Itoa(ttlMs)) && !millisName.matches(name) {
+				return func(g *guess) { g.env = with(g.env, name, quote(strconv.Itoa(ttlMs/1000))) }
+			}
+		}
+	}
+	return nil
+}
+
+// learnCallback finds out whether a callback is work that returns a promise, work that calls
+// back in turn, or only the receiver of an outcome.
+func (g *generator) learnCallback(c *candidate) (*candidate, error) {
+	first := c.trial.callback
+	c.guess.result = first
+	if !c.entered || c.released && !c.releasedEarly && first.Type != "function" {
+		return c, nil
+	}
+	if first.Type == "function" && (!c.released || c.releasedEarly) {
+		done, err := g.retry(c, func(g *guess) { g.done = true })
+		if err != nil || done.released && !done.releasedEarly {
+			return done, err
+		}
+	}
+	if c.released || c.sentLater || c.guess.callback.Awaited && len(first.Members) == 0 {
+		return c, nil
+	}
+	t, next := c.target, c.guess
+	t.style, next.result = pairStyle, shape{}
+	pair, err := g.try(t, next, forResult)
+	if err == nil && pair.held {
+		pair, err = g.learnPair(pair)
+	}
+	if err != nil || pair.released || c.reportsOutcome() {
+		return pair, err
+	}
+	return c, nil
+}
+
+// reportsOutcome reports whether the callback's arguments look like (error, result).
+func (c *candidate) reportsOutcome() bool {
+	first := c.trial.callback
+	return first.Type == "null" || first.Type == "boolean" || first.Type == "error" || successWord.matches(first.Text) || first.Type == "undefined" && c.second.Type != "undefined"
+}
+
+// learnPair finds the test for success, and the call that releases.
+func (g *generator) learnPair(c *candidate) (*candidate, error) {
+	c.guess.result = c.trial.result
+	lock := c.variable("lock")
+	if c.test = cmp.Or(c.test, successTest(lock, &c.trial.result, &c.rivalResult, g.code)); c.test == "" && c.trial.result.Type == "undefined" && !c.rivalRefused {
+		c.test = lock + " === undefined" // nobody was refused, as with a reader
+	}
+	if c.test == "" {
+		return c, nil
+	}
+	next, err := g.learnRelease(c)
+	if err == nil {
+		next.rivalResult, next.rivalRefused = c.rivalResult, c.rivalRefused
+	}
+	return next, err
+}
+
+// learnLimit looks into a lock that admitted both clients. One of its numbers may be a limit, or
+// it may be a semaphore with a limit of its own.
+func (g *generator) learnLimit(c *candidate) (*candidate, error) {
+	if !c.overlapped || c.reads || c.hasLimit || !c.shared && !c.keysDiffer {
+		return c, nil
+	}
+	for _, n := range c.numbers {
+		limited, err := g.retry(c, withRole(n.name, permitsRole))
+		if err != nil {
+			return nil, err
+		}
+		if limited.entered && !limited.overlapped && limited.ttl/trace.Second == c.ttl/trace.Second && limited.released == c.released && !ttlName.matches(n.name) {
+			return limited, nil
+		}
+	}
+	if g.options.Permits > 0 {
+		return c, nil
+	}
+	crowd, err := g.try(c.target, c.guess, forCrowd)
+	if err == nil {
+		c.admitted = crowd.admitted
+	}
+	return c, err
+}

@@ -1,0 +1,56 @@
+package driver
+
+import (
+	"regexp"
+	"strings"
+)
+
+var wordPattern = regexp.MustCompile(`[A-Z]+[a-z]*|[a-z]+`)
+
+var acronyms = strings.NewReplacer("TTL", "Ttl", "UUID", "Uuid", "RW", "Rw")
+
+// words returns a name in lower case, with spaces between its words.
+func words(name string) string {
+	if name != strings.ToUpper(name) {
+		name = acronyms.Replace(name)
+	}
+	return strings.ToLower(strings.Join(wordPattern.FindAllString(name, -1), " "))
+}
+
+// pattern matches names by their words.
+type pattern struct{ *regexp.Regexp }
+
+func anyWord(alternatives string) pattern {
+	return pattern{regexp.MustCompile(`\b(` + alternatives + `)\b`)}
+}
+
+func lastWord(alternatives string) pattern {
+	return pattern{regexp.MustCompile(`\b(` + alternatives + `)$`)}
+}
+
+func (p pattern) matches(name string) bool { return p.MatchString(words(name)) }
+
+var identifier = regexp.MustCompile(`^[\pL_$][\pL\d_$]*$`)
+
+// The names of functions.
+var (
+	lockName = anyWord(`(r|w|d|rw|red|redis|try|with|get|set|spin|read|write)?lock(ed|er|ing|s)?|mutex|lease|exclusive(ly)?|synchroni[sz]ed?|using|critical|guard(ed)?|` +
+		`permits?|semaphore|leader(ship)?|once`)
+	acquireName   = anyWord(`ac?c?quire\w*|obtain|claim`)
+	plainName     = anyWord(`^(try |get |set )?lock$`)
+	semaphoreName = anyWord(`semaphores?|permits|max concurren\w+`)
+	releaseName   = anyWord(`release\w*|un ?lock\w*|free|relinquish|resign|dispose|(del|delete|remove|clear|drop) (\w+ )?(lock|lease|mutex)`)
+	renewName     = anyWord(`watch ?dog|renew\w*|heart ?beat|extend\w*|extension|refresh\w*|prolong\w*|keep ?alive`)
+	stopName      = anyWord(`stop|cancel|clear`)
+	initName      = anyWord(`^(on module init|on application bootstrap|(init|initiali[sz]e|connect|setup)( (to )?(redis|client|locks?|redlock|scripts?)\w*)*|load (lua )?scripts)$`)
+	shutdownName  = anyWord(`destroy|shutdown|close|quit|disconnect|cleanup`)
+	queryName     = anyWord(`^(is|has|check|on|list|count|wait( for)?(?: \w+)* (release|unlock)\w*)|info|status|test|demo|example|main|simulate|stats|metrics|health|(lock|get) (key|ttl|owner|holder|value)s?$|upgrade|downgrade`)
+	forceName     = anyWord(`force\w*|all|admin|expired|stale|steal|break`)
+	// A function with such a name stores data, or wraps one Redis command. SET NX alone does not make it a lock.
+	storageName = anyWord(`^(set\w*|get|getset|put|add|save|store|write|cache|remember|mark|record|track|del|delete|remove|clear|flush\w*|unlink|invalidate|evict|` +
+		`reset|p?expire|incr\w*|decr\w*|[hzslrmp] ?(set\w*|add|rem|del|push|pop|incr\w*)|eval\w*|exec\w*|run script|publish|multi|pipeline|call|send|enqueue|dequeue)|` +
+		`cache[ds]?|rate limit\w*|throttle\w*|cooldown|idempoten\w+|dedup\w*|session|otp|nonce`)
+
+	readerName = anyWord(`read(er|ing)?|shared|rlock|r lock`)
+	writerName = anyWord(`writ(e|er|ing)|exclusive|wlock|w lock`)
+)

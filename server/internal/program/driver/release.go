@@ -1,0 +1,386 @@
+package driver
+
+import (
+	"cmp"
+	"maps"
+	"slices"
+	"strings"
+
+	"lockstep/server/internal/program/outline"
+)
+
+const (
+	maxHeldCalls     = 6  // argument lists that are tried for one function
+	maxReleaseTrials = 14 // for one lock
+)
+
+// heldFunction is a function that a driver can call while it holds the lock.
+type heldFunction struct {
+	function *outline.Function
+	callee   string
+	onResult bool // it belongs to what the acquire function returned
+}
+
+// heldFunctions lists the methods of the result and the functions beside the acquire function.
+func (g *generator) heldFunctions(w *writer) (found []heldFunction) {
+	lock := w.variable("lock")
+	if w.result.Type == "function" {
+		found = append(found, heldFunction{&outline.Function{Name: "release"}, lock, true})
+	}
+	add := func(object string, functions []outline.Function, onResult bool) {
+		for i := range functions {
+			if f := &functions[i]; f.ID == 0 || f.ID != w.acquire.ID {
+				found = append(found, heldFunction{f, object + f.Path, onResult})
+			}
+		}
+	}
+	add(lock, methodsOf(g.outline, &w.result), true)
+	for i := range w.result.Members {
+		if m := &w.result.Members[i]; lockName.matches(m.Name) || handleName.matches(m.Name) {
+			add(lock+m.access(), methodsOf(g.outline, m), true)
+		}
+	}
+	if w.style == pairStyle {
+		if add(w.object(), w.group.Functions, false); w.group.Path != "" {
+			add("", g.outline.Groups[0].Functions, false)
+		}
+	}
+	return found
+}
+
+var (
+	handleName = anyWord(`handle|value|data|^$`)
+	finishName = anyWord(`done|^$`)
+)
+
+// releaseFunctions lists the functions that may release the lock, the most likely first.
+func (g *generator) releaseFunctions(w *writer) []heldFunction {
+	found := slices.DeleteFunc(g.heldFunctions(w), func(h heldFunction) bool {
+		name := h.function.Name
+		switch chosen := strings.TrimSuffix(g.options.Release, "()"); {
+		case chosen != "":
+			return name != chosen[strings.LastIndex(chosen, ".")+1:]
+		case forceName.matches(name) || queryName.matches(name):
+			return true
+		case releaseName.matches(name) || h.onResult && finishName.matches(name):
+			return false
+		}
+		acquires := acquireName.matches(name) || plainName.matches(name) || len(workSlots(h.function)) > 0 && lockName.matches(name) || reaches(h.function, w.acquire.Name) && !h.onResult
+		return !h.function.Locks || h.function.Private || acquires || renewName.matches(name) || initName.matches(name) || shutdownName.matches(name) && !h.onResult
+	})
+	own := strings.Fields(words(w.acquire.Name))
+	rank := func(h heldFunction) (n int) {
+		for word := range strings.FieldsSeq(words(h.function.Name)) {
+			if n++; slices.Contains(own, word) {
+				n -= 3
+			}
+		}
+		return n
+	}
+	// A function that takes the result wraps the result's own release method, and is the user's code.
+	takesResult := func(h heldFunction) bool {
+		return !h.onResult && len(h.function.Params) == 1 && roleOf(h.function.Params[0]) != keyRole && roleOf(h.function.Params[0]) != tokenRole && !h.function.Private
+	}
+	slices.SortStableFunc(found, func(a, b heldFunction) int {
+		return cmp.Or(
+			compareBools(!releaseName.matches(a.function.Name), !releaseName.matches(b.function.Name)), compareBools(a.function.Private, b.function.Private),
+			compareBools(!(takesResult(a) && w.result.Type == "object" || a.onResult), !(takesResult(b) && w.result.Type == "object" || b.onResult)),
+			compareBools(a.onResult, b.onResult), compareBools(storageName.matches(a.function.Name), storageName.matches(b.function.Name)), cmp.Compare(rank(a), rank(b)),
+		)
+	})
+	return found
+}
+
+// learnRelease returns the first candidate whose call releases the lock. It prefers a call that
+// uses the lock's token. If none works, it returns one whose function is meant to, or else one
+// without a release.
+func (g *generator) learnRelease(c *candidate) (*candidate, error) {
+	var works, meant *candidate
+	budget := maxReleaseTrials
+	c.fullKey = c.key
+	for _, f := range g.releaseFunctions(c.writer) {
+		named := releaseName.matches(f.function.Name) || g.options.Release != ""
+		calls := c.heldCalls(f)
+		if works != nil && (len(calls) == 0 || !c.passesToken(calls[0].code)) || meant != nil && meant.touched && !named {
+			continue
+		}
+		var first *candidate
+		for i, call := range calls {
+			if budget--; budget < 0 {
+				break
+			}
+			next := c.guess
+			next.release = call
+			tried, err := g.try(c.target, next, forTrial)
+			if err != nil {
+				return nil, err
+			}
+			// A plain del(key) beside the lock is not its release function.
+			generic := !named && storageName.matches(f.function.Name) && !c.passesToken(call.code) && (c.key == lockKey || strings.Contains(call.code, quote(c.key))) && !lockName.matches(c.group.Path)
+			if tried.released && !generic {
+				if tried.releaseDoubt = c.key != lockKey && strings.Contains(call.code, quote(c.key)); tried.releaseDoubt {
+					if first == nil { // the function takes a key that the acquire function does not
+						tried.releaseDoubt = false
+						return tried, nil
+					}
+					first.releaseDoubt = !c.sharesKeyName(f.function) // it may expect the prefix from its caller
+					break
+				}
+				if works == nil || tried.presented {
+					works = tried
+				}
+				break
+			}
+			if i == 0 || tried.touched && !first.touched {
+				first = tried
+				first.releaseDoubt = c.lacksArgument(f) || len(calls) == maxHeldCalls && !first.presented
+			}
+			if !named && !tried.sentLater && tried.problem() == "" {
+				break
+			}
+		}
+		if works != nil && (works.presented || !c.hasToken() || c.passesToken(works.release.code) || f.onResult) {
+			return works, nil
+		}
+		// A release function that uses other keys, under a name of its own, belongs to another lock.
+		if named && first != nil && (meant == nil && (first.touched || g.isCounterpart(c, f)) || meant != nil && first.touched && !meant.touched) {
+			meant = first
+		}
+	}
+	if best := cmp.Or(works, meant); best != nil {
+		return best, nil
+	}
+	return g.try(c.target, c.guess, forTrial)
+}
+
+// isCounterpart reports whether no other acquire function has a name that is closer to a release function's.
+func (g *generator) isCounterpart(c *candidate, f heldFunction) bool {
+	shared := func(name string) (n int) {
+		for word := range strings.FieldsSeq(words(f.function.Name)) {
+			if slices.Contains(strings.Fields(words(name)), word) {
+				n++
+			}
+		}
+		return n
+	}
+	return f.onResult || !slices.ContainsFunc(findTargets(g.outline), func(t target) bool {
+		return t.named && t.style == pairStyle && t.group == c.group && t.acquire.Locks && shared(t.acquire.Name) > shared(c.acquire.Name) && !reaches(c.acquire, t.acquire.Name)
+	})
+}
+
+// hasToken reports whether the caller of the acquire function has something that can prove ownership.
+func (w *writer) hasToken() bool {
+	return len(w.tokens) > 0 || w.result.isText() && w.result.Text != "1" || w.result.Type == "object"
+}
+
+func (w *writer) passesToken(call string) bool {
+	_, args, _ := strings.Cut(call, "(")
+	names := newCode(args)
+	return names.mentions(w.variable("lock")) && w.hasToken() || slices.ContainsFunc(w.tokens, func(name string) bool { return names.mentions(w.given[name]) })
+}
+
+// sharesKeyName reports whether a function calls its key what the acquire function does.
+func (w *writer) sharesKeyName(f *outline.Function) bool {
+	return slices.ContainsFunc(f.Params, func(v *outline.Value) bool { return baseName(v) == w.keyParam })
+}
+
+// lacksArgument reports whether a function needs a token that the driver does not have.
+func (w *writer) lacksArgument(f heldFunction) bool {
+	needed := 0
+	for _, v := range f.function.Params {
+		if r := w.roleOf(v); !v.Optional && (r == tokenRole || r == keyRole || r == otherRole || r == optionsRole && !optionsName.matches(v.Name)) {
+			if _, given := w.given[baseName(v)]; !given && (r != keyRole || !w.hasKey) {
+				needed++
+			}
+		}
+	}
+	return needed > 0 && !w.hasToken()
+}
+
+// reading is an expression for an argument, and how far-fetched it is.
+type reading struct {
+	code string
+	cost int
+	uses []string // the values in it, each of which a call is likely to pass once
+}
+
+// heldCalls lists the ways to call a function while the lock is held, the most likely first.
+func (w *writer) heldCalls(f heldFunction) (calls []heldCall) {
+	scratch := *w // so that the arguments leave no trace in the assumptions
+	scratch.given, scratch.details, scratch.switches = with(w.given, "", ""), nil, nil
+	var readings [][]reading
+	for _, v := range f.function.Params {
+		readings = append(readings, scratch.heldReadings(v, false))
+	}
+	lists := combine(readings, func(args []string) string {
+		i := -1
+		return arguments(f.function.Params, func(*outline.Value) string { i++; return args[i] })
+	})
+	for _, list := range lists {
+		if call := (heldCall{f.function, f.callee + "(" + list.code + ")"}); !slices.Contains(calls, call) && len(calls) < maxHeldCalls {
+			calls = append(calls, call)
+		}
+	}
+	return calls
+}
+
+// combine returns the cheapest ways to choose one reading from each list.
+func combine(lists [][]reading, join func(codes []string) string) (combined []reading) {
+	type choice struct {
+		reading
+		codes []string
+	}
+	choices := []choice{{}}
+	for _, list := range lists {
+		var longer []choice
+		for _, c := range choices {
+			for _, r := range list {
+				cost := c.cost + r.cost
+				if slices.ContainsFunc(r.uses, func(value string) bool { return slices.Contains(c.uses, value) }) {
+					cost += repeated
+				}
+				longer = append(longer, choice{reading{cost: cost, uses: slices.Concat(c.uses, r.uses)}, append(slices.Clone(c.codes), r.code)})
+			}
+		}
+		slices.SortStableFunc(longer, func(a, b choice) int { return cmp.Compare(a.cost, b.cost) })
+		choices = longer[:min(len(longer), 4*maxHeldCalls)]
+	}
+	for _, c := range choices {
+		if c.code = join(c.codes); c.cost < choices[0].cost+repeated {
+			combined = append(combined, c.reading)
+		}
+	}
+	return combined
+}
+
+// The costs of a reading.
+const (
+	sameName = 0
+	sameRole = 2
+	possible = 4
+	unlikely = 7
+	repeated = 12
+)
+
+// heldReadings lists the expressions for a parameter of a function that is called while the lock is held.
+func (w *writer) heldReadings(v *outline.Value, isField bool) (found []reading) {
+	name, r, lock := baseName(v), w.roleOf(v), w.variable("lock")
+	add := func(code string, cost int) {
+		if code != "" && !slices.ContainsFunc(found, func(r reading) bool { return r.code == code }) {
+			found = append(found, reading{code, cost, []string{code}})
+		}
+	}
+	if r == functionRole && w.result.Type == "function" && !callbackName.matches(name) {
+		return []reading{{code: lock}}
+	}
+	if given, ok := w.given[name]; ok && r != optionsRole {
+		add(given, sameName)
+	}
+	if m := w.result.member(name); m != nil && r != clientRole && m.Type != "undefined" {
+		add(lock+m.access(), sameName+1)
+	}
+	optional := v.Optional || v.Omittable || isField
+	switch structured := r == optionsRole || r == dependencyRole && knownStandIn(v) == ""; {
+	case structured:
+		fits := func(s *shape) bool {
+			return s.Type == "object" && (slices.ContainsFunc(v.Members, func(m *outline.Value) bool { return s.member(m.Name) != nil }) || !optionsName.matches(name) && !holdsClient(v))
+		}
+		if fits(&w.result) && !isField {
+			add(lock, sameName+1)
+		}
+		for i := range w.result.Members {
+			if m := &w.result.Members[i]; fits(m) && !isField {
+				add(lock+m.access(), possible)
+			}
+		}
+		if r == dependencyRole {
+			if len(found) == 0 && holdsClient(v) {
+				add(w.argument(v), possible)
+			} else {
+				add(lock, possible)
+			}
+			return found
+		}
+		var readings [][]reading
+		for _, m := range fields(v) {
+			readings = append(readings, w.heldReadings(m, true))
+		}
+		for _, object := range combine(readings, func(values []string) string {
+			i := -1
+			return w.options(v, func(*outline.Value) string { i++; return values[i] })
+		}) {
+			object.cost += sameRole
+			found = append(found, object)
+		}
+		return found
+	case r == choiceRole || r == omittedRole:
+		if len(found) > 0 {
+			return found[:1]
+		}
+		for _, o := range w.sideOptions() {
+			if r == choiceRole && !optional || readFlag.matches(name) || writeFlag.matches(name) {
+				add(o, sameRole)
+			}
+		}
+		return append(found, reading{code: w.argument(v), cost: possible})
+	case r != keyRole && r != tokenRole && r != otherRole:
+		if r == functionRole && optional || r == ttlRole && v.Omittable {
+			return []reading{{}}
+		}
+		return []reading{{code: w.argument(v)}}
+	}
+	cost := func(matches bool) int {
+		switch {
+		case matches:
+			return sameRole
+		case r == otherRole:
+			return possible
+		}
+		return unlikely
+	}
+	if optional && r != tokenRole && (r != keyRole || v.Default != "") || v.Default != "" && len(w.tokens) == 0 && !w.hasToken() {
+		omitted := reading{cost: unlikely - 1}
+		if v.Default != "" || isField && r != keyRole || !w.hasToken() {
+			omitted.cost = sameRole
+		}
+		found = append(found, omitted)
+	}
+	if w.result.Type == "object" && r != tokenRole && !isField {
+		add(lock, cost(r == otherRole)-1)
+	}
+	add(w.given[w.keyParam], cost(r == keyRole))
+	for _, token := range w.tokens {
+		add(w.given[token], cost(r == tokenRole))
+	}
+	if w.result.isText() && w.hasToken() || w.result.Type == "object" && !isField {
+		add(lock, cost(r == tokenRole && w.result.isText())+1)
+	}
+	for _, m := range w.result.Members {
+		if m.Type == "string" && m.isText() || m.Type == "number" && (fenceName.matches(m.Name) || tokenName.matches(m.Name)) {
+			add(lock+m.access(), cost(r == keyRole && keyName.matches(m.Name) || r == tokenRole && (tokenName.matches(m.Name) || idName.matches(m.Name)) && !fenceName.matches(m.Name))+1)
+		}
+	}
+	for _, constant := range w.constants {
+		add(w.given[constant], unlikely)
+	}
+	if r != tokenRole && w.fullKey != "" {
+		add(quote(w.fullKey), unlikely+2)
+	}
+	if len(found) == 0 || r == tokenRole && !w.hasToken() {
+		if optional {
+			lock = ""
+		}
+		found = append(found, reading{code: lock, cost: possible})
+	}
+	return found
+}
+
+// sideOptions returns the values of the flags and modes that the driver passes to the acquire function.
+func (w *writer) sideOptions() (values []string) {
+	for _, name := range slices.Sorted(maps.Keys(w.given)) {
+		if name != "" && name != w.keyParam && !slices.Contains(w.tokens, name) && !slices.Contains(w.constants, name) {
+			values = append(values, w.given[name])
+		}
+	}
+	return values
+}

@@ -1,0 +1,235 @@
+package driver
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"lockstep/server/internal/program/outline"
+	"lockstep/sim/trace"
+)
+
+const (
+	maxRenewalTrials = 10 // for one lock
+	maxReadings      = 4  // for one path
+)
+
+// variants returns the paths through one lock: the usual one, and then those of its default
+// arguments, its extend functions and its optional watchdog.
+func (g *generator) variants(c *candidate) (paths []*candidate, err error) {
+	paths = []*candidate{c}
+	if c.ttl > 0 {
+		if paths, err = g.renewals(c); err != nil {
+			return nil, err
+		}
+	}
+	if !g.all {
+		return paths[:1], nil
+	}
+	if c.overrideTTL {
+		bare, err := g.variant(c, func(g *guess) { g.overrideTTL = false })
+		if err != nil {
+			return nil, err
+		}
+		if bare != nil && bare.problem() == "" {
+			bare.name = " - " + strings.Join(c.durations, ", ")
+			paths = append(paths, bare)
+		}
+	}
+	return paths, nil
+}
+
+// variant returns a changed candidate, or nil if it does not hold the lock as c does.
+func (g *generator) variant(c *candidate, change func(*guess)) (*candidate, error) {
+	next := c.guess
+	next.reader = nil
+	change(&next)
+	v, err := g.try(c.target, next, forTrial)
+	if err != nil || !v.entered || !v.held || v.overlapped && !c.overlapped || v.failure != nil {
+		return nil, err
+	}
+	return c.derive(v.guess, v.trial), nil
+}
+
+// derive returns a path that differs from a candidate in its guess.
+func (c *candidate) derive(guess guess, t *trial) *candidate {
+	w, derived := *c.writer, *c
+	w.guess, w.reader = guess, c.reader
+	derived.writer, derived.trial = &w, t
+	return &derived
+}
+
+func usesTimer(f *outline.Function) bool { return reaches(f, "setInterval", "setTimeout") }
+
+// renewals returns a candidate with the ways to renew its lock. A watchdog that the caller must start
+// becomes part of the first path.
+func (g *generator) renewals(c *candidate) ([]*candidate, error) {
+	budget := maxRenewalTrials
+	long := func(change func(*guess)) (*candidate, error) {
+		next := c.guess
+		next.reader = nil
+		if change(&next); budget == 0 {
+			return &candidate{trial: &trial{}}, nil
+		}
+		budget--
+		return g.try(c.target, next, forLongWork)
+	}
+	functions := slices.DeleteFunc(g.heldFunctions(c.writer), func(h heldFunction) bool { return !g.mayRenew(c, h) })
+	slices.SortStableFunc(functions, func(a, b heldFunction) int {
+		return cmp.Or(compareBools(!usesTimer(a.function), !usesTimer(b.function)), compareBools(!renewName.matches(a.function.Name), !renewName.matches(b.function.Name)))
+	})
+	// A lock that renews by itself makes every function look like a watchdog.
+	automatic := false
+	if usesTimer(c.acquire) && (len(c.switches) > 0 || len(functions) > 0) {
+		alone, err := long(func(*guess) {})
+		if err != nil {
+			return nil, err
+		}
+		automatic = alone.renews
+	}
+	paths := []*candidate{c}
+	for _, o := range c.switches[:min(len(c.switches), maxOptions)] {
+		if !g.all || automatic || !usesTimer(c.acquire) && !renewName.matches(o.name) {
+			continue
+		}
+		on, err := long(withValue(o.name, o.others[0]))
+		if err != nil {
+			return nil, err
+		}
+		if on.renews {
+			path := c.derive(on.guess, c.trial)
+			path.name = " + { " + o.name + ": " + o.others[0] + " }"
+			paths = append(paths, path)
+		}
+	}
+	for _, f := range functions {
+		if slices.ContainsFunc(paths, func(p *candidate) bool { return reaches(p.renewal.function, f.function.Name) }) {
+			continue
+		}
+		path, err := g.learnRenewal(c, f, automatic, long)
+		switch {
+		case err != nil:
+			return nil, err
+		case path == nil:
+		case path.renewal.everyMs == 0 && paths[0] == c:
+			paths[0] = path
+		default:
+			paths = append(paths, path)
+		}
+	}
+	return paths, nil
+}
+
+// mayRenew reports whether a function is worth a trial as an extend function or a watchdog.
+func (g *generator) mayRenew(c *candidate, h heldFunction) bool {
+	f := h.function
+	switch {
+	case f.ID == 0 || f.Private || !g.all && !usesTimer(f) || stopName.matches(f.Name) || queryName.matches(f.Name):
+		return false // a library's methods are not the user's code
+	case slices.ContainsFunc(c.called(), func(called *outline.Function) bool {
+		return called.ID == f.ID || !h.onResult && usesTimer(called) && reaches(called, f.Name) && !usesTimer(f) && len(c.switches) == 0
+	}):
+		return false
+	case slices.ContainsFunc(g.tried, func(other *candidate) bool { return other.acquire.ID == f.ID && other.named }) || acquireName.matches(f.Name) || len(workSlots(f)) > 0 && !renewName.matches(f.Name):
+		return false
+	}
+	return renewName.matches(f.Name) || f.Locks && !releaseName.matches(f.Name) && !forceName.matches(f.Name) && !initName.matches(f.Name) && !shutdownName.matches(f.Name) &&
+		(!storageName.matches(f.Name) || lockName.matches(f.Name)) && !reaches(f, c.acquire.Name)
+}
+
+// learnRenewal returns the path that renews the lock with a function, or nil if no call of it does.
+func (g *generator) learnRenewal(c *candidate, f heldFunction, automatic bool, long func(func(*guess)) (*candidate, error)) (*candidate, error) {
+	w := *c.writer
+	calls := w.heldCalls(f)
+	w.otherUnit = !w.otherUnit
+	inOtherUnit := w.heldCalls(f)
+	for i, call := range calls[:min(len(calls), 3)] {
+		tried, err := long(func(g *guess) { g.renewal = renewal{heldCall: call} })
+		if to := tried.extendedTo; err == nil && to > 0 && (to < trace.Second/2 || to >= 1000*trace.Second) && inOtherUnit[i] != call {
+			call = inOtherUnit[i]
+			tried, err = long(func(g *guess) { g.renewal = renewal{heldCall: call} })
+		}
+		if err != nil {
+			return nil, err
+		}
+		r, held, renewed := renewal{heldCall: call}, c.guess.result, tried.renewed
+		switch {
+		case tried.renews && !automatic:
+			r.stop = g.stopCall(&w, f)
+		case tried.extendedTo > 0:
+			r.everyMs = max(1, int(min(c.ttl, tried.extendedTo)/trace.Millisecond/3))
+			r.reassign = renewed.Type == held.Type && (held.Type == "object" && len(renewed.Members) == len(held.Members) || held.Type == "string" && held.isText() && len(renewed.Text) == len(held.Text))
+		case !renewName.matches(f.function.Name):
+			return nil, nil
+		default:
+			continue
+		}
+		path := c.derive(c.guess, c.trial)
+		path.renewal, path.name = r, " + "+f.function.Name+"()"
+		return path, nil
+	}
+	return nil, nil
+}
+
+// stopCall returns the call that stops a watchdog. It is empty if the watchdog's own result must do.
+func (g *generator) stopCall(w *writer, start heldFunction) heldCall {
+	for _, named := range []bool{true, false} {
+		for _, h := range g.heldFunctions(w) {
+			f := h.function
+			stops := stopName.matches(f.Name) && renewName.matches(f.Name)
+			if !named {
+				stops = reaches(f, "clearInterval", "clearTimeout") && !f.Locks && !f.Private && !shutdownName.matches(f.Name) && !forceName.matches(f.Name)
+			}
+			if !stops || f.ID == start.function.ID {
+				continue
+			}
+			return heldCall{f, h.callee + "(" + arguments(f.Params, func(v *outline.Value) string {
+				if _, given := w.given[baseName(v)]; given || w.roleOf(v) == keyRole || w.roleOf(v) == tokenRole {
+					return slices.MinFunc(w.heldReadings(v, false), func(a, b reading) int { return cmp.Compare(a.cost, b.cost) }).code
+				}
+				return w.variable("watchdog")
+			}) + ")"}
+		}
+	}
+	return heldCall{}
+}
+
+// readings returns the other plausible answers to what a path's driver had to guess.
+func (g *generator) readings(c *candidate) (list []Reading, err error) {
+	add := func(question Text, change func(*guess)) {
+		if err != nil || len(list) == maxReadings {
+			return
+		}
+		var other *candidate
+		if other, err = g.variant(c, change); other != nil {
+			other.permits = g.options.Permits
+			list = append(list, Reading{Question: question, Program: g.files.WithDriver(g.write(c.target, other.guess, forUsers).source).Program()})
+		}
+	}
+	for _, v := range g.outline.Variables {
+		_, given := g.files.Env[v.Name]
+		if given || c.env[v.Name] != "" || v.Name == "NODE_ENV" || addressName.matches(v.Name) || telemetryName.matches(v.Name) || !v.Switch && len(v.Choices) == 0 {
+			continue
+		}
+		values := slices.DeleteFunc(slices.Clone(v.Choices), func(choice string) bool { return choice[0] != '\'' })
+		if len(values) == 0 {
+			values = []string{quote("true")}
+		}
+		for _, value := range values {
+			add(text("question.variable", "name", v.Name, "value", strings.Trim(value, "'")), func(g *guess) { g.env = with(g.env, v.Name, value) })
+		}
+	}
+	for _, o := range c.switches {
+		for _, value := range o.others {
+			if o.required {
+				add(text("question.argument", "name", o.name, "value", value), withValue(o.name, value))
+			}
+		}
+	}
+	// Nothing says how many calls share an object, unless a framework or the file itself creates it.
+	if c.group.Make == outline.Construct && c.sharesInstance && c.reader == nil && !g.code.mentions("Injectable", "injectable", "Service", "getInstance") &&
+		!g.code.entry.Contains("new", c.group.Path) && !serviceName.matches(c.group.Path) && len(c.tokens) == 0 && !c.hasToken() {
+		add(text("question.instance", "name", c.group.Path), func(g *guess) { g.ownInstance = true })
+	}
+	return list, err
+}
