@@ -6,13 +6,16 @@
 // the right call unless the program passes work from one handler to another, as a queue does:
 // the handler that finds the queue idle then appears to send every query. A [Log] therefore
 // does not trust a query that repeats a step of its request. It gives that query to the call
-// whose answer waited for it, and otherwise reports it as untraced.
+// whose answer waited for it, and otherwise reports it as untraced. A repeat for another row is
+// trusted only if the other calls show that it is a step of the handler.
 //
 // The package is deterministic, and reads only events that [trace.State] keeps in its History.
 package admission
 
 import (
 	"slices"
+	"strconv"
+	"strings"
 
 	"lockstep/sim/trace"
 )
@@ -24,12 +27,17 @@ type Call struct {
 
 	earliest trace.Time // the earliest time at which the limiter can have admitted it
 	answered bool
-	ops      []string     // the operations of its queries so far
-	previous *trace.Event // its latest query, unless that failed
+	queries  []*trace.Event // the queries that name it
+	previous *trace.Event   // its latest query, unless that failed
 }
 
 // User returns the key by which the call is limited.
 func (c *Call) User() string { return c.Arrival.Key }
+
+// made reports whether the call has made a query with the same operation and row as q.
+func (c *Call) made(q *trace.Event) bool {
+	return slices.ContainsFunc(c.queries, func(own *trace.Event) bool { return own.Op == q.Op && own.Key == q.Key })
+}
 
 // A laterQuery is a query that is not the first of its request, or has no request.
 type laterQuery struct {
@@ -37,6 +45,7 @@ type laterQuery struct {
 	earliest trace.Time
 	repeat   bool // its request had already run this operation
 	detached bool // the request that it names cannot have been waiting for it
+	newRow   bool // it is a repeat, but for another row
 	untraced bool
 }
 
@@ -116,15 +125,14 @@ func (l *Log) query(e *trace.Event) *Call {
 	q := &laterQuery{Event: e, earliest: l.earliestDecision(e), detached: true, untraced: true}
 	if c := l.byNumber[e.Request]; c != nil {
 		again := c.previous != nil && c.previous.Op == e.Op && c.previous.Key == e.Key
-		q.repeat = slices.Contains(c.ops, e.Op)
+		q.repeat = slices.ContainsFunc(c.queries, func(earlier *trace.Event) bool { return earlier.Op == e.Op })
 		q.detached = q.repeat && c.answered && c.previous != nil
 		q.untraced = q.detached || again
+		q.newRow = q.repeat && !c.made(e)
 		if c.previous = e; e.Why == trace.WhyQueueFull {
 			c.previous = nil
 		}
-		if !q.repeat {
-			c.ops = append(c.ops, e.Op)
-		}
+		c.queries = append(c.queries, e)
 		if c.Query == nil {
 			return l.admit(c, q)
 		}
@@ -165,11 +173,32 @@ func (l *Log) admit(c *Call, q *laterQuery) *Call {
 // admitted, in order.
 func (l *Log) Untraced() (queries []*trace.Event) {
 	for _, q := range l.later {
-		if q.untraced && slices.ContainsFunc(l.Calls, func(c *Call) bool { return l.mayAdmit(q, c) }) {
+		if l.untraced(q) && slices.ContainsFunc(l.Calls, func(c *Call) bool { return l.mayAdmit(q, c) }) {
 			queries = append(queries, q.Event)
 		}
 	}
 	return queries
+}
+
+// untraced reports whether a query may belong to another call than the one that it names.
+func (l *Log) untraced(q *laterQuery) bool { return q.untraced || q.newRow && !l.isOwnStep(q) }
+
+// isOwnStep reports whether a call's query for a further row is part of handling that call, rather
+// than an item of a queue that the call drains. It is if the row is named after the call, or if most
+// of the user's admitted calls query that row, including another one on the same client.
+func (l *Log) isOwnStep(q *laterQuery) bool {
+	numbers := strings.FieldsFunc(q.Key, func(r rune) bool { return r < '0' || r > '9' })
+	if slices.Contains(numbers, strconv.Itoa(q.Request)) {
+		return true
+	}
+	own := l.byNumber[q.Request]
+	admitted, same, local := l.admitted[own.User()], 0, false
+	for _, c := range admitted {
+		if c.made(q.Event) {
+			same, local = same+1, local || c != own && c.Arrival.Who == own.Arrival.Who
+		}
+	}
+	return local && 2*same > len(admitted)
 }
 
 // mayAdmit reports whether an untraced query can have been made for a call. If the user's

@@ -92,7 +92,7 @@ func (l *Log) possiblePeak(user string, window trace.Duration) (peak int) {
 	var queries []*laterQuery
 	var ends []trace.Time
 	for _, q := range l.later {
-		if q.untraced && len(waiting) > 0 && l.mayAdmit(q, waiting[0]) {
+		if len(waiting) > 0 && l.mayAdmit(q, waiting[0]) && l.untraced(q) {
 			queries, ends = append(queries, q), append(ends, q.T)
 		}
 	}

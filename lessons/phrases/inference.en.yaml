@@ -17,3 +17,4 @@ explore.line.admitted: "{who} was admitted by its command on {key} at line {line
 explore.line.unlocked: "{who} entered the critical section at line {line} without the lock."
 explore.line.refused: "{who} entered the critical section at line {line}, although its request for the lock at line {request} had not succeeded."
 transcript.omitted: "Repeated or less important events left out: {n}. Run without --brief to see them."
+transcript.incomplete: "This is not a pass, whatever the exit status: the run does not show whether the code is safe."

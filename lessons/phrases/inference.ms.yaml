@@ -17,3 +17,4 @@ explore.line.admitted: "{who} dibenarkan masuk oleh perintahnya terhadap {key} p
 explore.line.unlocked: "{who} memasuki bahagian kritikal pada baris {line} tanpa kunci."
 explore.line.refused: "{who} memasuki bahagian kritikal pada baris {line}, walaupun permintaan kuncinya pada baris {request} tidak berjaya."
 transcript.omitted: "Peristiwa berulang atau kurang penting yang ditinggalkan: {n}. Jalankan tanpa --brief untuk melihatnya."
+transcript.incomplete: "Ini bukan keputusan lulus, apa pun status keluarnya: larian ini tidak menunjukkan sama ada kod itu selamat."

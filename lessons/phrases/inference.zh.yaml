@@ -17,3 +17,4 @@ explore.line.admitted: "{who} 在第 {line} 行通过操作 {key} 获准进入�
 explore.line.unlocked: "{who} 没有持有锁，却在第 {line} 行进入了临界区。"
 explore.line.refused: "{who} 在第 {request} 行加锁没有成功，却仍在第 {line} 行进入了临界区。"
 transcript.omitted: "已省略 {n} 个重复或次要的事件。去掉 --brief 可查看全部。"
+transcript.incomplete: "无论退出码是多少，这都不算通过：这次运行无法说明代码是否安全。"

@@ -7,6 +7,7 @@ note.object: "{client} sends the object given to {call} as the text “[object O
 note.instead: "Use {code}."
 note.timer: "A timer of {subject} fires."
 note.idle: "Only this timer keeps the program alive, and it does not use the lock, so Lockstep stops the program here."
+note.deferred: "{subject} requests still had timers like this one when Lockstep stopped waiting, and those may yet send queries. Clear each request’s timer, or use one timer for all requests."
 note.env: "The program read unset environment variables: {subject}. In Lockstep, process.env holds only REDIS_URL and REDIS_URLS, and .env files are not read. Set others at the start of the program, or in a file that it imports first."
 note.connect: "This client is never connected. node-redis 3 connected by itself and took callbacks. This run uses a later version, which needs await client.connect() and returns promises."
 note.unset: "The program read the environment variable {subject}, which is not set."

@@ -7,6 +7,7 @@ note.object: "{client} menghantar objek yang diberikan kepada {call} sebagai tek
 note.instead: "Gunakan {code}."
 note.timer: "Pemasa {subject} tercetus."
 note.idle: "Hanya pemasa ini yang memastikan program terus berjalan, dan ia tidak menggunakan kunci, jadi Lockstep menghentikan program di sini."
+note.deferred: "{subject} permintaan masih mempunyai pemasa seperti ini apabila Lockstep berhenti menunggu, dan pemasa itu mungkin menghantar pertanyaan kemudian. Batalkan pemasa setiap permintaan, atau gunakan satu pemasa untuk semua permintaan."
 note.env: "Program membaca pemboleh ubah persekitaran yang tidak ditetapkan: {subject}. Dalam Lockstep, process.env hanya mengandungi REDIS_URL dan REDIS_URLS, dan fail .env tidak dibaca. Tetapkan yang lain pada permulaan program, atau dalam fail yang diimport paling awal."
 note.connect: "Klien ini tidak pernah disambungkan. node-redis 3 bersambung sendiri dan menerima callback. Larian ini menggunakan versi yang lebih baharu, yang memerlukan await client.connect() dan memulangkan promise."
 note.unset: "Program membaca pemboleh ubah persekitaran {subject}, yang tidak ditetapkan."

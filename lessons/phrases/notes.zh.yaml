@@ -7,6 +7,7 @@ note.object: "{client} 会把传给 {call} 的对象当作字符串“[object Ob
 note.instead: "请改用 {code}。"
 note.timer: "{subject} 的定时器触发。"
 note.idle: "程序仅因这个定时器而保持运行，而它与锁无关，因此 Lockstep 在此结束程序。"
+note.deferred: "Lockstep 停止等待时，仍有 {subject} 个请求留着这样的定时器，它们以后还可能发起查询。请清除每个请求的定时器，或让所有请求共用一个定时器。"
 note.env: "程序读取了未设置的环境变量：{subject}。在 Lockstep 中，process.env 只有 REDIS_URL 和 REDIS_URLS，也不会读取 .env 文件。请在程序开头或最先导入的文件中设置其他变量。"
 note.connect: "这个客户端从未建立连接。node-redis 3 会自动连接并使用回调；本次运行使用的是更新的版本，需要先 await client.connect()，命令返回 Promise。"
 note.unset: "程序读取了未设置的环境变量 {subject}。"

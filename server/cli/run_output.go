@@ -116,6 +116,9 @@ func writeText(env *environment, o *runOutput) error {
 	if end.Why == trace.EndAsked && end.Verdict != trace.VerdictBroken {
 		fmt.Fprintln(out, o.phrases.Say("links.until"))
 	}
+	if end.Verdict == trace.VerdictIncomplete {
+		fmt.Fprintln(out, o.phrases.Say("transcript.incomplete"))
+	}
 	if !isPrintable(o.link) {
 		_, err := fmt.Fprintf(out, "\nverdict %s, hash %s\n", end.Verdict, end.Hash)
 		if err == nil && !o.web {

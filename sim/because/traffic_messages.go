@@ -114,6 +114,11 @@ func (l *trafficLog) ack(j *messagePath) *trace.Event {
 func (d *Diagnosis) lostMessage() {
 	l := d.log
 	r := l.Request(d.Violation.Request)
+	if slices.ContainsFunc(l.Queries, func(q *history.Query) bool {
+		return d.Violation.Lasts > 0 && q.Result != nil && q.Result.OK && q.Arrival.Op != trace.OpGet && q.Arrival.Value == r.Arrival.Value
+	}) {
+		return // it took effect after its deadline
+	}
 	if r.Arrival.Op == trace.OpWrite {
 		d.add(Finding{Kind: LostWriteBehind, Event: r.Answer})
 		d.addFault(cmp.Or(l.dataLoss(r.Arrival, nil, ""), l.crash(r.Arrival.Who, r.Arrival, nil)))

@@ -35,19 +35,22 @@ func (x *traffic) applyEffect(e *trace.Event) {
 }
 
 // checkLostMessages checks that every message and write that was answered has reached the
-// table. A write may be skipped in favor of a later one.
+// table, by the rule's deadline if it has one. A write may be skipped in favor of a later one.
 func (x *traffic) checkLostMessages() {
-	if x.start.Declared(trace.RuleLostMessage) == nil {
+	rule := x.start.Declared(trace.RuleLostMessage)
+	if rule == nil {
 		return
 	}
+	inTime := func(t trace.Time) bool { return rule.Within == 0 || t <= x.start.Arrive.Add(rule.Within) }
 	reported := make(map[string]bool)
 	for _, r := range x.requests {
-		replaces := func(w *request) bool { return w.number >= r.number && w.version != 0 }
-		lost := r.op == trace.OpSend && x.effects[r.value] == nil && !reported[r.value] ||
+		replaces := func(w *request) bool { return w.number >= r.number && w.version != 0 && inTime(w.committedAt) }
+		applied := x.effects[r.value] != nil && inTime(x.effects[r.value].at)
+		lost := r.op == trace.OpSend && !applied && !reported[r.value] ||
 			r.op == trace.OpWrite && !slices.ContainsFunc(x.writes[r.key], replaces)
 		if r.answered && lost {
 			reported[r.value] = true
-			x.violate(r, trace.Event{Rule: trace.RuleLostMessage, Value: r.value, Since: r.closedAt, Detail: r.value + " never reached the table"})
+			x.violate(r, trace.Event{Rule: trace.RuleLostMessage, Value: r.value, Since: r.closedAt, Lasts: rule.Within, Detail: r.value + " never reached the table"})
 		}
 	}
 }

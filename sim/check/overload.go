@@ -23,16 +23,23 @@ func (x *traffic) checkLoad(query *trace.Event) {
 	if rule == nil || query.T < trace.Time(rule.After) {
 		return
 	}
+	per := rule.Per
+	if end := trace.Time(x.start.Lasts); per == 0 && query.T > end {
+		// A total applies to the period of the traffic. Later queries get as long, and count afresh.
+		if per = max(end.Sub(max(x.start.Since, trace.Time(rule.After))), 1); len(l.arrivals) > 0 && l.arrivals[0] <= end {
+			l.arrivals = nil
+		}
+	}
 	l.arrivals = append(l.arrivals, query.T)
-	for rule.Per > 0 && query.T.Sub(l.arrivals[0]) >= rule.Per {
+	for per > 0 && query.T.Sub(l.arrivals[0]) >= per {
 		l.arrivals = l.arrivals[1:]
 	}
 	v := trace.Event{Rule: trace.RuleOverload, Who: query.Who, Request: query.Request, Key: query.Key, Resource: query.Resource, Msg: query.Msg}
 	switch {
 	case rule.Queries > 0 && len(l.arrivals) > rule.Queries:
 		v.Why, v.Count, v.Need, v.Since = trace.LoadTotal, len(l.arrivals), rule.Queries, l.arrivals[0]
-		if rule.Per > 0 {
-			v.Why, v.Lasts = trace.LoadRate, rule.Per
+		if per > 0 {
+			v.Why, v.Lasts = trace.LoadRate, per
 		}
 	case rule.InFlight > 0 && l.inFlight > rule.InFlight:
 		v.Why, v.Count, v.Need, v.Since = trace.LoadInFlight, l.inFlight, rule.InFlight, query.T

@@ -34,7 +34,7 @@ func (x *traffic) checkOverLimit(e *trace.Event) {
 
 // checkUnderLimit checks that enough calls were admitted. Without faults, a program that admits
 // none fails even if the rule is not declared.
-func (x *traffic) checkUnderLimit() {
+func (x *traffic) checkUnderLimit(t trace.Time) {
 	rule := x.start.Declared(trace.RuleUnderLimit)
 	if rule == nil && !x.faulted && len(x.start.Tables) > 0 {
 		rule = &trace.RuleInfo{Admitted: 1}
@@ -45,7 +45,7 @@ func (x *traffic) checkUnderLimit() {
 	var refused *request // the first refused call
 	calls, admitted := 0, 0
 	for _, r := range x.requests {
-		excused := r.lost || !r.closed && x.pod(r.who).paused
+		excused := r.lost || x.suspended(r, t)
 		call := x.calls.Call(r.number)
 		if call == nil || r.arrived < trace.Time(rule.After) || excused && call.Query == nil {
 			continue

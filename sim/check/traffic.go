@@ -2,6 +2,7 @@ package check
 
 import (
 	"lockstep/internal/admission"
+	"lockstep/internal/deferral"
 	"lockstep/sim/trace"
 )
 
@@ -27,6 +28,7 @@ type traffic struct {
 	harmed   bool // a violation is worse than a missing answer or effect
 	failed   bool // a program failed
 	unproven bool // whether a rate limit held depends on queries that cannot be traced to a call
+	deferred bool // the run ended before the work that requests had deferred
 }
 
 // request is the state of one request.
@@ -113,6 +115,8 @@ func (x *traffic) feed(e *trace.Event) {
 		}
 	case trace.Failure:
 		x.failed = true
+	case trace.Log:
+		x.deferred = x.deferred || deferral.Noted(e)
 	}
 	x.checkOverLimit(e)
 }
@@ -181,7 +185,7 @@ func (x *traffic) finish(t trace.Time) {
 	for _, r := range x.requests {
 		switch {
 		case r.closed:
-		case drained && !x.pod(r.who).paused:
+		case drained && !x.suspended(r, t):
 			x.unanswered(r, trace.AnswerMissing, t, "")
 		default:
 			x.checkOverdue(r, t)
@@ -190,10 +194,16 @@ func (x *traffic) finish(t trace.Time) {
 	if rule := x.start.Declared(trace.RuleOverLimit); rule != nil {
 		x.unproven = x.calls.MayExceed(rule.Calls, rule.Per)
 	}
-	if drained {
+	if drained && !x.deferred {
 		x.checkLostMessages()
-		x.checkUnderLimit()
+		x.checkUnderLimit(t)
 	}
+}
+
+// suspended reports whether a request is open at t because its client was paused when the drain
+// period ended. A run continues past that period only if that is true of every open request.
+func (x *traffic) suspended(r *request, t trace.Time) bool {
+	return !r.closed && (x.pod(r.who).paused || t > trace.Time(x.start.Lasts))
 }
 
 // violate reports a violation that concerns r, or no single request if r is nil.
@@ -216,7 +226,7 @@ func (x *traffic) outcome() string {
 		return trace.VerdictError
 	case x.violated:
 		return trace.VerdictBroken
-	case x.unproven:
+	case x.unproven || x.deferred:
 		return trace.VerdictIncomplete
 	}
 	return trace.VerdictOK

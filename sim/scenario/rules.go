@@ -21,6 +21,7 @@ func (r *worldReader) readRule(name string, v strictyaml.Value) error {
 	count := intIn(1, world.MaxEvents)
 	per := strictyaml.Into(&rule.Per, durationIn(trace.Millisecond, run.TimeLimit))
 	after := strictyaml.Into(&rule.After, durationIn(0, run.TimeLimit))
+	within := strictyaml.Into(&rule.Within, durationIn(trace.Millisecond, run.TimeLimit))
 	var thresholds map[string]strictyaml.Reader
 	switch name {
 	case trace.RuleStaleRead:
@@ -30,10 +31,9 @@ func (r *worldReader) readRule(name string, v strictyaml.Value) error {
 			"queries": strictyaml.Into(&rule.Queries, count), "in_flight": strictyaml.Into(&rule.InFlight, count), "per": per, "after": after,
 		}
 	case trace.RuleUnanswered:
-		thresholds = map[string]strictyaml.Reader{
-			"within": strictyaml.Into(&rule.Within, durationIn(trace.Millisecond, run.TimeLimit)),
-			"allow":  strictyaml.Into(&rule.Allow, intIn(0, world.MaxRequests)),
-		}
+		thresholds = map[string]strictyaml.Reader{"within": within, "allow": strictyaml.Into(&rule.Allow, intIn(0, world.MaxRequests))}
+	case trace.RuleLostMessage:
+		thresholds = map[string]strictyaml.Reader{"within": within}
 	case trace.RuleOverLimit:
 		thresholds = map[string]strictyaml.Reader{"calls": strictyaml.Into(&rule.Calls, count), "per": per}
 	case trace.RuleUnderLimit:

@@ -48,7 +48,7 @@ var TrafficRules = []string{RuleStaleRead, RuleOverload, RuleUnanswered, RuleLos
 type RuleInfo struct {
 	Rule     string
 	Grace    Duration // stale-read: how long an old value may still be served
-	Within   Duration // unanswered: the deadline of each request
+	Within   Duration // unanswered: the deadline of each request; lost-message: that of all effects, from the last arrival
 	Allow    int      // unanswered: how many requests may be shed by throwing
 	Queries  int      // overload: the most queries in total, or in any sliding window (Per)
 	InFlight int      // overload: the most queries that run or wait at once
@@ -92,7 +92,7 @@ func (r *Row) fields() []recordField {
 }
 
 // HasTraffic reports whether e starts a run with traffic, in which e.Count requests arrive
-// from e.Since to e.Arrive, and which ends at e.Lasts.
+// from e.Since to e.Arrive, and whose drain period ends at e.Lasts.
 // A run with cron resources also sets Lasts, but traffic excludes resources.
 func (e *Event) HasTraffic() bool { return e.Kind == Start && e.Lasts > 0 && len(e.Resources) == 0 }
 

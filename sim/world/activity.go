@@ -4,6 +4,7 @@ import (
 	"iter"
 	"strconv"
 
+	"lockstep/internal/deferral"
 	"lockstep/sim/lock"
 	"lockstep/sim/trace"
 )
@@ -26,6 +27,8 @@ type activity struct {
 	connections []*connection // its connections, indexed by ConnID-1
 	inbox       []ConnEvent   // connection events that Poll has not returned yet
 	polling     bool
+
+	timers func() []deferral.Timer // lists a program's timers; nil for a built-in lock
 
 	file string // current position in the lock's source
 	line int

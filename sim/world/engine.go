@@ -65,7 +65,7 @@ func (e *Engine) run(c *Config, choose choice.Chooser, actions []run.Action, unt
 		return nil, err
 	}
 	w.start(actions)
-	w.finish(w.loop(until))
+	w.finish(w.loop(until), until)
 	e.events = w.events
 	return w.events, nil
 }
@@ -231,14 +231,18 @@ func (w *world) limitReached() string {
 }
 
 // finish runs the final checks and appends the End event.
-func (w *world) finish(reason string) {
+func (w *world) finish(reason string, until trace.Time) {
 	if reason == trace.EndNothingLeft {
 		w.reportUntriggered()
 	}
 	if w.programs != nil && w.traffic == nil {
 		w.programs.revise(w, reason)
 	}
-	for _, v := range w.checker.Finish(w.now) {
+	final := w.checker.Finish(w.now)
+	if w.traffic != nil && w.programs != nil && reason == trace.EndNothingLeft {
+		final, reason = w.playOvertime(final, until)
+	}
+	for _, v := range final {
 		if len(w.events) < MaxEvents-1 {
 			w.appendEvent(&v)
 		}

@@ -204,6 +204,7 @@ func (p *Program) Poll(deadline trace.Local) (ConnEvent, bool) {
 	p.traffic.resumed = 0
 	event, ok := p.env.Poll(deadline)
 	if ok && event.Kind == Replied {
+		p.traffic.replies++
 		c := p.commands[event.ID]
 		if p.At(c.line); c.lock != nil {
 			c.lock.Replied(event.Reply.IsError() && strings.HasPrefix(event.Reply.Text, "NOSCRIPT"))

@@ -11,6 +11,8 @@ type programTraffic struct {
 	sent    []sentQuery  // indexed by query ID - 1
 	queried map[int]bool // the requests that have sent a query
 	resumed int          // the ID of the query whose result the program is handling, or 0
+
+	replies, collected int // how many replies and query results it has received
 }
 
 // sentQuery is what [Program.awaitedQuery] needs to know about a query.
@@ -106,6 +108,7 @@ func (p *Program) Query(q Query) int {
 func (p *Program) QueryResult(id int) QueryResult {
 	defer delete(p.traffic.results, id)
 	p.traffic.resumed = id
+	p.traffic.collected++
 	return p.traffic.results[id]
 }
 

@@ -40,6 +40,8 @@ type traffic struct {
 	arrivals []arrival // all requests, in order of their numbers, which start at 1
 	end      trace.Time
 	table    *table // nil for none
+
+	maxWork, maxEvents int // where overtime stops; 0 until it begins
 }
 
 var errNoProgram = errors.New("a scenario with traffic needs a program that exports handle(request)")
@@ -65,7 +67,7 @@ func (w *world) buildTraffic() error {
 }
 
 // begin schedules the arrivals and describes them in the Start event. The run also lasts
-// until its latest fault, so that none is ignored.
+// until its latest fault, so that none is ignored, and until the deadline for its messages.
 func (t *traffic) begin(start *trace.Event, actions []run.Action) {
 	c := t.w.config.Traffic
 	for i, a := range t.arrivals {
@@ -78,6 +80,11 @@ func (t *traffic) begin(start *trace.Event, actions []run.Action) {
 	for _, a := range slices.Concat(t.w.config.Faults, actions) {
 		t.end = max(t.end, a.At)
 	}
+	for _, rule := range c.Rules {
+		if rule.Rule == trace.RuleLostMessage {
+			t.end = max(t.end, start.Arrive.Add(rule.Within))
+		}
+	}
 	start.Lasts, start.Rules = trace.Duration(t.end), c.Rules
 	if c.Table != nil {
 		start.Tables = []trace.TableInfo{c.Table.info()}
@@ -87,6 +94,9 @@ func (t *traffic) begin(start *trace.Event, actions []run.Action) {
 // stop returns the End reason if the run ends before the item next, and otherwise "". next may
 // be nil.
 func (t *traffic) stop(next *item, until trace.Time) string {
+	if t.maxWork > 0 && (t.w.queue.seq >= t.maxWork || len(t.w.events) >= t.maxEvents) {
+		return trace.EndWork
+	}
 	end, reason := t.end, trace.EndNothingLeft
 	if end > TimeLimit {
 		end, reason = TimeLimit, trace.EndTimeLimit

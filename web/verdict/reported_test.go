@@ -1,6 +1,7 @@
 package verdict_test
 
 import (
+	"fmt"
 	"strings"
 	"testing"
 	"testing/fstest"
@@ -36,7 +37,72 @@ func withQuery(body string) []string {
 	return list("import Redis", "import { db } from 'lockstep';\nimport Redis", statusAnswer, body)
 }
 
+// withProgram replaces the program of one-per-value, whose scenario sends five messages.
+func withProgram(body string) []string {
+	return list("export const handle = ({ value }) => db.insert(value);", body)
+}
+
+const (
+	deferRest  = "if (used <= 10) await db.get(key);\n  else "
+	sleepLoop  = "(async () => { for (let i = 0; i < %d; i++) await new Promise((r) => setTimeout(r, 100)); db.get(key); })();"
+	manyCalls  = "traffic.requests.0.rate=40"
+	cacheRules = "traffic.requests=[{at: 1s, count: 6, every: 100ms, op: read, key: 42}]; table.rows={42: 100}; rules={overload: {queries: 2}}"
+	cachedRead = "let row;\nexport async function handle({ key }) { %s; return (await (row ??= db.get(key))).value; }"
+)
+
 var reportedCases = []reportedCase{
+	{
+		name: "a timer defers the excess", scenario: "status-only", set: manyCalls, edits: withQuery(deferRest + "setTimeout(() => db.get(key), 20000);"),
+		outcome: "broken", says: list("admitted: 40 of 40", "past the end of its drain period"),
+	},
+	{name: "an unreferenced timer defers it for a day", scenario: "status-only", set: manyCalls, edits: withQuery(deferRest + "setTimeout(() => db.get(key), 864e5).unref();"), outcome: "broken"},
+	{name: "many short timers defer it", scenario: "status-only", set: manyCalls, edits: withQuery(deferRest + fmt.Sprintf(sleepLoop, 30)), outcome: "broken"},
+	{
+		name: "timers defer it beyond the run's limits", scenario: "status-only", set: manyCalls, edits: withQuery(deferRest + fmt.Sprintf(sleepLoop, 9000)),
+		outcome: "incomplete", says: list("was not checked", "15 requests still had timers"),
+	},
+	{
+		name: "an interval flushes the excess", scenario: "status-only", set: manyCalls, outcome: "incomplete", says: list("was not checked"),
+		edits: append(withQuery(deferRest+"held.push(key);"), "export async", "const held = [];\nsetInterval(() => held.splice(0).forEach((key) => db.get(key)), 300000);\nexport async"),
+	},
+	{
+		name: "a loop polls for deferred calls", scenario: "status-only", set: manyCalls, outcome: "incomplete", says: list("was not checked"),
+		edits: append(withQuery(deferRest+"held.push(Date.now());"), "export async", "const held = [];\nsetInterval(() => { while (held[0] < Date.now() - 20000) db.get('mei'), held.shift(); }, 500);\nexport async"),
+	},
+	{name: "admitted calls query late", scenario: "status-only", edits: withQuery("if (used <= 10) setTimeout(() => db.get(key), 8000);"), outcome: "ok", says: list("10 of 20")},
+	{
+		name: "a cleanup timer for each call", scenario: "status-only", edits: withQuery("setTimeout(() => redis.del('seen'), 3600000);\n  " + limitedQuery),
+		outcome: "ok", says: list("10 of 20"), omits: list("drain period"),
+	},
+	{
+		name: "a cleanup loop that a call starts", scenario: "status-only", outcome: "ok", omits: list("drain period"),
+		edits: append(withQuery("cleaner ??= setInterval(() => redis.del('seen'), 1000);\n  "+limitedQuery), "export async", "let cleaner;\nexport async"),
+	},
+	{
+		name: "one open call drains distinct rows", scenario: "status-only", set: manyCalls + "; rules={over-limit: {calls: 10, per: 1s}}", outcome: "incomplete", says: list("was not checked"),
+		edits: append(withQuery("if (jobs.push('job' + next++) > 1) return;\n  await new Promise((r) => setTimeout(r, 1100));\n  for (; jobs.length; jobs.shift()) await db.get(jobs[0]);"),
+			"export async", "const jobs = [];\nlet next = 100;\nexport async"),
+	},
+	{
+		name: "a consumer repeats an insert late", scenario: "one-per-value", set: "rules.duplicate-effect={}", outcome: "broken", says: list("took effect twice"),
+		edits: withProgram("export async function handle({ value }) { await db.insert(value); setTimeout(() => db.insert(value), 20000); }"),
+	},
+	{
+		name: "a consumer inserts late", scenario: "one-per-value", outcome: "ok", says: list("Effects applied: 5"),
+		edits: withProgram("export function handle({ value }) { setTimeout(() => db.insert(value), 20000); }"),
+	},
+	{
+		name: "a consumer misses its deadline", scenario: "one-per-value", set: "rules.lost-message.within=10s", outcome: "broken", says: list("had not taken effect 10 s after"),
+		edits: withProgram("export function handle({ value }) { setTimeout(() => db.insert(value), 20000); }"),
+	},
+	{
+		name: "a cache defers a stampede", scenario: "one-per-value", set: cacheRules, outcome: "broken", says: list("6 queries"),
+		edits: withProgram(fmt.Sprintf(cachedRead, "setTimeout(() => db.get(key), 30000)")),
+	},
+	{
+		name: "a cache refreshes ahead", scenario: "one-per-value", set: cacheRules, outcome: "ok", omits: list("drain period"),
+		edits: withProgram(fmt.Sprintf(cachedRead, "if (!row) setInterval(() => (row = db.get(key)), 30000)")),
+	},
 	{name: "a queue hides too many calls", scenario: "queued-query", outcome: "broken", says: list("admitted: 30 of 40", "within 1 s: 30")},
 	{name: "a queue within the limit", scenario: "queued-query", edits: list("used > 30", "used > 10"), outcome: "ok", says: list("10 of 40 calls were admitted")},
 	{

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"lockstep/internal/admission"
+	"lockstep/internal/deferral"
 	"lockstep/sim/because"
 	"lockstep/sim/trace"
 	"lockstep/web/narrate"
@@ -45,9 +46,12 @@ func (x *explainer) explainTraffic() {
 	label := Label(x.phrases, end.Verdict, x.why)
 	x.verdict.clause = x.phrases.Say("verdict.traffic.clause"+x.figuresForm(figures), append(x.figureArgs(figures), "label", label)...)
 	x.verdict.presentClause = x.verdict.clause
-	switch {
+	switch deferred := x.first(deferral.Noted); {
+	case end.Verdict == trace.VerdictIncomplete && deferred != nil:
+		x.verdict.Headline = x.phrases.Say("verdict.traffic.unproven.deferred")
+		x.addSentence(narrate.Note(x.phrases, deferred))
 	case end.Verdict == trace.VerdictIncomplete && end.Why == trace.EndNothingLeft:
-		x.verdict.Headline = x.phrases.Say("verdict.traffic.unproven")
+		x.verdict.Headline = x.phrases.Say("verdict.traffic.unproven.untraced")
 	case x.undecided():
 		x.setHeadline("incomplete")
 	case end.Verdict == trace.VerdictOK:
@@ -73,6 +77,9 @@ func (x *explainer) explainTraffic() {
 		x.addSentence(narrate.Failure(x.phrases, failure))
 	}
 	x.addFigures(figures)
+	if drained := trace.Time(x.events[0].Lasts); end.T > drained {
+		x.say("verdict.traffic.overtime", "t", x.exactTime(drained))
+	}
 	if end.Why != trace.EndNothingLeft {
 		x.say("verdict.limit", "why", words.Known(x.phrases, "end", end.Why))
 	}
@@ -156,7 +163,9 @@ func (x *explainer) explain(v *trace.Event) Explanation {
 	}
 	form := v.Why
 	if v.Rule == trace.RuleLostMessage {
-		form = d.Request.Op
+		if form = d.Request.Op; v.Lasts > 0 {
+			form += ".late"
+		}
 	}
 	if key := x.form("verdict.traffic."+v.Rule, "."+form); x.phrases.Has(key) {
 		explanation.What = x.phrases.Say(key, append(args, "who", v.Who, "with", v.With, "key", narrate.Value(v.Key), "resource", v.Resource,

@@ -10,6 +10,7 @@ import (
 	"github.com/grafana/sobek"
 	lru "github.com/hashicorp/golang-lru/v2"
 
+	"lockstep/internal/deferral"
 	"lockstep/sim/lock"
 	"lockstep/sim/run"
 	"lockstep/sim/scenario"
@@ -58,7 +59,11 @@ func (e *Engine) Play(r *scenario.ProgramRun) (events []trace.Event, err error) 
 		if len(code.fileNames) > 1 {
 			bundled = code
 		}
-		return func(env lock.Env) { newProcess(e, world.NewProgram(env), code).run() }, code.err
+		return func(env lock.Env) {
+			p := newProcess(e, world.NewProgram(env), code)
+			env.(deferral.Host).WatchTimers(p.ownTimers)
+			p.run()
+		}, code.err
 	})
 	for i := range events {
 		if event := &events[i]; event.Line > maxLine {

@@ -162,8 +162,8 @@ func (p *process) block(ms float64) {
 	p.resume()
 }
 
-func (p *process) setTimer(callback sobek.Value, ms float64, ref bool) int {
-	t := &timer{due: p.client.Now().Add(duration(ms)), delay: duration(ms), callback: callback, timerSite: p.lines.timerSite(), ambient: p.lines.ambient, request: p.lines.request}
+func (p *process) setTimer(callback sobek.Value, ms float64, ref, own bool) int {
+	t := &timer{due: p.client.Now().Add(duration(ms)), delay: duration(ms), callback: callback, timerSite: p.lines.timerSite(), ambient: p.lines.ambient, request: p.lines.request, own: ref || own}
 	t.ambient.timer = t.timerSite
 	p.timers.add(t, ref)
 	if ref {

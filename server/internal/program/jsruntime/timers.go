@@ -5,6 +5,7 @@ import (
 
 	"github.com/grafana/sobek"
 
+	"lockstep/internal/deferral"
 	"lockstep/sim/trace"
 )
 
@@ -20,6 +21,7 @@ type timer struct {
 	ambient ambient
 	request int  // the request that set the timer, or 0
 	ref     bool // it keeps the process running
+	own     bool // the program set it, rather than a Redis client
 	index   int  // the timer's index in the heap
 }
 
@@ -67,6 +69,16 @@ func (q *timerQueue) nextDue() trace.Local {
 		return trace.Forever
 	}
 	return q.timers[0].due
+}
+
+// ownTimers lists the pending timers that the program has set.
+func (p *process) ownTimers() (list []deferral.Timer) {
+	for _, t := range p.timers.timers {
+		if t.own {
+			list = append(list, deferral.Timer{Request: t.request, Line: t.line, In: t.due.Sub(p.client.Now())})
+		}
+	}
+	return list
 }
 
 func (q *timerQueue) pop() timer {

@@ -40,7 +40,7 @@ class AbortSignal {
   /** @param {number} ms */
   static timeout(ms) {
     const signal = new AbortSignal();
-    host.setTimer(() => signal[ABORT](namedError("TimeoutError", "The operation was aborted due to timeout")), ms, false);
+    host.setTimer(() => signal[ABORT](namedError("TimeoutError", "The operation was aborted due to timeout")), ms, false, true);
     return signal;
   }
   /** @param {AbortSignal[]} sources */

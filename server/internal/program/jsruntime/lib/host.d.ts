@@ -26,7 +26,8 @@ export function onTerminate(emit: (() => void) | undefined): void;
 /** Lets a handler intercept uncaught errors by returning true. */
 export function onUncaught(handler: (error: unknown, rejection: boolean) => boolean): void;
 
-export function setTimer(callback: () => void, ms: number, ref: boolean): number;
+/** `own` marks an unreferenced timer as the program's, rather than a Redis client's. */
+export function setTimer(callback: () => void, ms: number, ref: boolean, own?: boolean): number;
 export function refTimer(timer: number, ref: boolean): void;
 export function clearTimer(timer: number | undefined): void;
 /** Keeps the process running while busy() is true. */

@@ -25,7 +25,7 @@ class Timeout {
   }
   refresh() {
     host.clearTimer(this.#id);
-    if (!this.#closed) this.#id = host.setTimer(this.#fire, this.#ms, this.#ref);
+    if (!this.#closed) this.#id = host.setTimer(this.#fire, this.#ms, this.#ref, true);
     return this;
   }
   close() {

@@ -1,0 +1,36 @@
+// Package deferral describes the work that a program has put off with timers. The JavaScript runtime
+// reports it, the simulator plays on until it has run, and the rules refuse to pass a run in which
+// it never did.
+package deferral
+
+import (
+	"strconv"
+
+	"lockstep/sim/trace"
+)
+
+// A Timer is a timer of the program's own that has yet to fire. Those of Redis clients do not count.
+type Timer struct {
+	Request int // the request whose handler set it, or 0
+	Line    int
+	In      trace.Duration // the time until it fires
+}
+
+// A Host runs a program. The environment that the simulator gives a program is one.
+type Host interface {
+	// WatchTimers registers a function that lists the program's timers in a deterministic order.
+	WatchTimers(list func() []Timer)
+}
+
+const noteKind = "deferred"
+
+// Note returns the note that a run ended while several requests still had timers.
+func Note(requests int) trace.Note {
+	return trace.Note{Kind: noteKind, Subject: strconv.Itoa(requests)}
+}
+
+// Noted reports whether e carries a [Note].
+func Noted(e *trace.Event) bool {
+	note, _ := e.Note()
+	return note.Kind == noteKind
+}
