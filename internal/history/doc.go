@@ -6,9 +6,9 @@
 //
 // A [Store] holds only the keys that exist now, and describes each event as a [Change] to one of
 // them. It keeps no events and reuses its memory, so it can run inside a simulation or for as long
-// as a sandbox lives.
+// as a sandbox lives. An [Occupancy] does the same for the critical sections that are open.
 //
-// A [History] is built on a Store and remembers everything. [Read] makes one from a whole trace,
+// A [History] is built on both and remembers everything. [Read] makes one from a whole trace,
 // and [History.Add] extends one by an event. It points to its events, which must not change
 // afterwards.
 //

@@ -24,7 +24,7 @@ type History struct {
 	queued   map[connection][]string
 	queries  map[string]*Query // by the name of the request
 	held     []*Hold           // those that have not ended
-	open     []*Section        // likewise
+	open     Occupancy[*Section]
 }
 
 // New returns an empty History, which is ready for the Start event.
@@ -64,17 +64,14 @@ func (h *History) Add(e *trace.Event) []*Effect {
 		h.promote(e)
 	case trace.Hold, trace.Release, trace.Lost:
 		h.hold(e)
-	case trace.Enter:
-		h.enter(e)
-	case trace.Leave:
-		h.leave(e)
 	case trace.Fault:
 		if e.What == trace.WhatCrash && e.Why == "" {
-			h.crash(e)
+			h.endHolds(e, func(*trace.Event) bool { return true })
 		}
 	case trace.Request, trace.Answer, trace.Query, trace.Result:
 		h.traffic(e)
 	}
+	h.occupy(e)
 	h.keys.Apply(e, func(c *Change, lease **Lease) { *lease = h.addEffect(e, command, c, *lease) })
 	return h.Effects[earlier:]
 }

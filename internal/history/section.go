@@ -50,29 +50,12 @@ func (h *History) endHolds(e *trace.Event, match func(start *trace.Event) bool) 
 	})
 }
 
-func (h *History) enter(e *trace.Event) {
-	nested := slices.ContainsFunc(h.open, func(s *Section) bool { return s.Enter.Who == e.Who && s.Enter.Task == e.Task })
-	s := &Section{Enter: e, Nested: nested, Holds: h.Holding(e.Who)}
-	h.Sections, h.open = append(h.Sections, s), append(h.open, s)
-}
-
-// leave ends the task's innermost section on the resource.
-func (h *History) leave(e *trace.Event) {
-	for i, s := range slices.Backward(h.open) {
-		if s.Enter.Who == e.Who && s.Enter.Task == e.Task && s.Enter.Resource == e.Resource {
-			s.End, h.open = e, slices.Delete(h.open, i, i+1)
-			return
-		}
+// occupy records the critical section that e begins, or those that it ends.
+func (h *History) occupy(e *trace.Event) {
+	nested := e.Kind == trace.Enter && h.open.Has(trace.ClientID(e.Who), func(s Occupant[*Section]) bool { return s.Task == e.Task })
+	h.open.Apply(e, func(s *Section) { s.End = e })
+	if e.Kind == trace.Enter {
+		s := &Section{Enter: e, Nested: nested, Holds: h.Holding(e.Who)}
+		h.Sections, h.open.Open[len(h.open.Open)-1].Note = append(h.Sections, s), s
 	}
-}
-
-// crash ends a client's holds and sections.
-func (h *History) crash(e *trace.Event) {
-	h.endHolds(e, func(*trace.Event) bool { return true })
-	h.open = slices.DeleteFunc(h.open, func(s *Section) bool {
-		if s.Enter.Who == e.Who {
-			s.End = e
-		}
-		return s.End != nil
-	})
 }

@@ -180,12 +180,18 @@ func (s *Store[T]) compare(c *Change, n *Node[T], i int, e *trace.Event, after t
 		c.After.Writer = c.Before.Writer
 	case e.Kind != trace.Exec:
 		c.After.Writer = s.writerOfCopy(e, &c.After)
-	case c.Stored() || Presents(Arguments(e.Cmd), after.Value):
+	case c.Stored() || Presents(Arguments(e.Cmd), after.Value) && !isRefusedSet(e):
 		c.After.Writer = e.Who
 	}
 	if e.Kind == trace.Exec && c.Modified() {
 		c.measure(e.Cmd)
 	}
+}
+
+// isRefusedSet reports whether e is an attempt to set a key that failed because the key exists. Its
+// sender does not own the value, even if all clients use the same one.
+func isRefusedSet(e *trace.Event) bool {
+	return e.Purpose == trace.ToAcquire && !e.OK || isNamed(e.Cmd, "SETNX") || isNamed(e.Cmd, "SET") && e.Reply != "OK"
 }
 
 // writerOfCopy returns the writer of a value that replication or a restart brings, or "".

@@ -1,6 +1,7 @@
 package history_test
 
 import (
+	"strings"
 	"testing"
 
 	"lockstep/internal/history"
@@ -103,11 +104,14 @@ func TestWriterOfAValueThatComesBack(t *testing.T) {
 		{"late replication", replicate("a"), "B", "SET k b NX", "A"},
 		{"restart", restart, "B", "GET k", "A"},
 		{"unknown value, refusal", replicate("old"), "B", "SET k b NX", ""},
+		{"unknown value, refusal with the same token", replicate("old"), "B", "SET k old NX", ""},
 		{"unknown value, read", replicate("old"), "B", "GET k", ""},
 		{"unknown value, presented as a token", replicate("old"), "C", "EVAL s 1 k old", "C"},
 	} {
 		touch := exec(c.who, c.cmd, c.arrival.Keys[0].Value, second)
-		touch.Node = "n2"
+		if touch.Node = "n2"; strings.HasSuffix(c.cmd, "NX") {
+			touch.Reply = "(nil)"
+		}
 		var keys history.Keys
 		for _, e := range []*trace.Event{start(), exec("A", "SET k a", "a", second), exec("A", "DEL k", "", trace.Gone), c.arrival, touch} {
 			keys.Apply(e, nil)

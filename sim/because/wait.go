@@ -3,6 +3,7 @@ package because
 import (
 	"slices"
 
+	"lockstep/internal/history"
 	"lockstep/sim/trace"
 )
 
@@ -44,6 +45,7 @@ func waitsOf(events []*trace.Event) *Waiting {
 // Start event.
 type Waiting struct {
 	clients []waiter
+	inside  history.Occupancy[struct{}]
 	waits
 	programs bool // a client runs a program
 	faulted  bool // a fault has been injected
@@ -85,7 +87,6 @@ type waiter struct {
 	info      *trace.ClientInfo
 	resources []string
 	clocks    trace.Clocks
-	inside    []string // the critical sections it is in, once for each time that it entered
 	gaveUp    bool
 	acquiring bool // its last phase was an attempt
 	wantsLock bool
@@ -178,7 +179,8 @@ func (w *Waiting) feed(e *trace.Event) {
 	case trace.Phase, trace.Enter, trace.Leave, trace.Fault, trace.Heal, trace.ClockSet:
 		c := w.client(e.Who)
 		if c != nil {
-			c.apply(e)
+			w.inside.Apply(e, nil)
+			c.apply(e, w.inside.Has(c.info.ID, nil))
 			w.programRefused(c, e)
 		}
 		switch {
@@ -202,19 +204,14 @@ func (w *Waiting) client(name string) *waiter {
 	return nil
 }
 
-func (c *waiter) apply(e *trace.Event) {
+func (c *waiter) apply(e *trace.Event, inside bool) {
 	switch e.Kind {
 	case trace.Phase:
 		if e.Activity == "" {
-			c.applyPhase(e)
+			c.applyPhase(e, inside)
 		}
 	case trace.Enter:
 		c.wantsLock = false
-		c.inside = append(c.inside, e.Resource)
-	case trace.Leave:
-		if i := slices.Index(c.inside, e.Resource); i >= 0 {
-			c.inside = slices.Delete(c.inside, i, i+1)
-		}
 	case trace.Fault:
 		if e.Why == "" {
 			c.setHalted(e.What, true)
@@ -227,7 +224,7 @@ func (c *waiter) apply(e *trace.Event) {
 }
 
 // applyPhase records a new phase of the client's worker.
-func (c *waiter) applyPhase(e *trace.Event) {
+func (c *waiter) applyPhase(e *trace.Event, inside bool) {
 	c.gaveUp = e.Phase == trace.PhaseGaveUp
 	// A program may retry without a delay.
 	spins := c.isProgram() && c.acquiring && e.Phase == trace.PhaseAsk
@@ -250,7 +247,7 @@ func (c *waiter) applyPhase(e *trace.Event) {
 		fallthrough
 	default:
 		// A client may also look up the primary in order to release the lock.
-		c.wantsLock = len(c.inside) == 0 && !c.releasing
+		c.wantsLock = !inside && !c.releasing
 	}
 }
 
@@ -259,7 +256,7 @@ func (c *waiter) setHalted(what string, halted bool) {
 	switch what {
 	case trace.WhatCrash:
 		*c = waiter{
-			info: c.info, resources: c.resources, clocks: c.clocks, inside: c.inside[:0], delay: c.delay, down: true,
+			info: c.info, resources: c.resources, clocks: c.clocks, delay: c.delay, down: true,
 			currentWait: c.currentWait, last: c.last,
 		}
 	case trace.WhatRestart:
@@ -340,8 +337,8 @@ func (c *waiter) running() bool { return !c.down && !c.paused && !c.stalled }
 
 // inUse reports whether a running client is in the resource's critical section.
 func (w *Waiting) inUse(resource string) bool {
-	for i := range w.clients {
-		if c := &w.clients[i]; c.running() && slices.Contains(c.inside, resource) {
+	for i := range w.inside.Open {
+		if s := &w.inside.Open[i]; s.Resource == resource && w.client(s.Who).running() {
 			return true
 		}
 	}

@@ -5,6 +5,9 @@ import "lockstep/sim/trace"
 // apply updates the view with the current event.
 func (v *view) apply(e *trace.Event) {
 	v.applyKeys(e)
+	if v.who != nil {
+		v.inside.Apply(e, nil)
+	}
 	switch e.Kind {
 	case trace.Start:
 		v.start(e)
@@ -111,12 +114,9 @@ func (v *view) applyClient(c *client, e *trace.Event) {
 	case trace.Lost, trace.Release:
 		v.endTenure(c, e.Key)
 	case trace.Enter:
-		c.enter(e)
 		if c.tenure != noIndex {
 			v.tenures[c.tenure].enterSeq = v.seq
 		}
-	case trace.Leave:
-		c.leave(e)
 	}
 }
 
@@ -168,7 +168,6 @@ func (v *view) changeRole(e *trace.Event) {
 // crash resets the state of a client that has crashed.
 func (v *view) crash(c *client) {
 	v.endTenures(c)
-	c.inside, c.sections = c.inside[:0], c.sections[:0]
 	c.down = true
 	c.phase, c.acquire, c.extend, c.fenceSeq = "", callStart{}, callStart{}, 0
 }

@@ -2,6 +2,7 @@ package check
 
 import (
 	"slices"
+	"strings"
 
 	"lockstep/internal/history"
 	"lockstep/sim/trace"
@@ -61,10 +62,10 @@ const (
 	// noClientCrash: no client crashes.
 	noClientCrash
 
-	// acquireAnswered: no request to acquire or renew a lock times out.
+	// acquireAnswered: no request to acquire or renew a lock times out or is rejected.
 	acquireAnswered
 
-	// releaseAnswered: no release times out, and neither does a lookup of the primary.
+	// releaseAnswered: no release times out or is rejected, and neither is a lookup of the primary.
 	releaseAnswered
 
 	// distinctNodes: no client lists a node twice.
@@ -182,6 +183,9 @@ func (g *guarantees) exec(v *view, e *trace.Event) {
 	}
 	if n.role == trace.RolePrimary && n != v.primaryOf(n) {
 		g.violated |= losslessFailover
+	}
+	if strings.HasPrefix(e.Reply, "(error) BUSY ") { // a command that the node refused to run is as good as lost
+		g.timeout(e)
 	}
 	if e.Purpose == trace.ToAcquire || e.Purpose == trace.ToRelease {
 		msg, copied := originalMsg(e.Msg)
@@ -340,7 +344,7 @@ func (v *view) overrunsLease(c *client) bool {
 		return false
 	}
 	t := &v.tenures[c.tenure]
-	if t.ended && len(c.inside) == 0 {
+	if t.ended && !v.inside.Has(c.info.ID, nil) {
 		return false
 	}
 	return v.now(c).Sub(v.leaseEnd(t)) > clockTolerance

@@ -10,11 +10,7 @@
 // result. A run with traffic has its own rules; see traffic.go.
 package check
 
-import (
-	"slices"
-
-	"lockstep/sim/trace"
-)
+import "lockstep/sim/trace"
 
 // Checker checks the events of one run.
 type Checker struct {
@@ -140,7 +136,7 @@ func (c *Checker) Outcome() string {
 // section is empty. Any other run is incomplete.
 func (c *Checker) OutcomeAtLimit() string {
 	outcome := c.Outcome()
-	occupied := slices.ContainsFunc(c.view.clients, func(c client) bool { return len(c.inside) > 0 })
+	occupied := len(c.view.inside.Open) > 0
 	blocked := outcome == trace.VerdictStuck && !occupied && (c.outcome.deadlocked || c.outcome.waiting.Blocked())
 	if outcome == trace.VerdictBroken || blocked {
 		return outcome

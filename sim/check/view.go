@@ -14,6 +14,7 @@ type view struct {
 	node      *node      // the node that the current event concerns, or nil
 	nodes     []node
 	keys      history.Store[claim]
+	inside    history.Occupancy[struct{}]
 	clients   []client
 	resources []resource
 	ticks     tickLog
@@ -55,8 +56,6 @@ type client struct {
 	extend          callStart   // its latest renewal
 	fenceSeq        int         // view.seq at its latest token request, or 0 if none since its last Hold
 	timedOut        []string    // acquires and releases that timed out in this attempt
-	inside          []string    // the resource of each open critical section
-	sections        []section   // the open critical sections, parallel to the inside field
 	down            bool
 	refusal         refusal
 

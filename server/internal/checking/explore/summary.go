@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"slices"
 
+	"lockstep/internal/history"
 	"lockstep/sim/trace"
 )
 
@@ -11,7 +12,6 @@ import (
 const (
 	maxWindows   = 8
 	maxLandmarks = 12
-	maxKeys      = 64
 )
 
 // summary is what the search remembers of a trace.
@@ -48,18 +48,12 @@ type window struct {
 	weakest trace.Time     // the time of the last key loss, restart or failover, or else the window's start
 }
 
-// ownedKey is a key on a node, attributed to the client that last changed its value.
-type ownedKey struct {
-	node               trace.NodeID
-	name, value, owner string
-}
-
 type summarizer struct {
 	*summary
-	keys      []ownedKey
-	live      []window // like windows, but still updated after an exit: the write may be in flight
-	order     []byte   // the order of entries, reads and writes
-	anomalies []string // violated rules and failovers
+	keys      history.Store[bool] // noted if a command set the key, rather than replication
+	live      []window            // like windows, but still updated after an exit: the write may be in flight
+	order     []byte              // the order of entries, reads and writes
+	anomalies []string            // violated rules and failovers
 }
 
 // summarize reads a whole trace. newest is the event of the latest injected fault, or nil.
@@ -90,17 +84,8 @@ func summarize(events []trace.Event, newest *trace.Event) *summary {
 }
 
 func (s *summarizer) see(e *trace.Event) {
+	s.seeKeys(e)
 	switch e.Kind {
-	case trace.Exec, trace.Fault, trace.Demote:
-		node := e.Node
-		if e.Kind == trace.Fault {
-			node = trace.NodeID(e.Who)
-		}
-		for _, key := range e.Keys {
-			s.setKey(e, node, key)
-		}
-	case trace.Expire:
-		s.setKey(e, e.Node, trace.Key{Name: e.Key, PTTL: trace.Gone})
 	case trace.Promote:
 		s.noteAnomaly(e.Kind.String())
 		s.weakenAll(e.T)
@@ -136,42 +121,40 @@ func (s *summarizer) seeWork(e *trace.Event) {
 	}
 }
 
-func (s *summarizer) setKey(e *trace.Event, node trace.NodeID, key trace.Key) {
-	i := slices.IndexFunc(s.keys, func(k ownedKey) bool { return k.node == node && k.name == key.Name })
-	if i >= 0 {
-		old := s.keys[i]
-		if key.PTTL != trace.Gone && key.Value == old.value {
-			return
+// seeKeys follows the keys that keep rivals out: those on replicas do not.
+func (s *summarizer) seeKeys(e *trace.Event) {
+	s.keys.Apply(e, func(c *history.Change, direct *bool) {
+		if *direct && c.Changed() && c.Before.Writer != c.After.Writer {
+			s.loseKey(c.Before.Writer, c.Node, e.T)
 		}
-		s.keys = slices.Delete(s.keys, i, i+1)
-		if key.PTTL == trace.Gone || e.Who != old.owner {
-			s.loseKey(old, e.T)
+		if e.Kind == trace.Exec && c.Stored() {
+			*direct, s.ttl = true, max(s.ttl, c.PTTL)
 		}
-	}
-	if key.PTTL != trace.Gone && len(s.keys) < maxKeys {
-		s.keys = append(s.keys, ownedKey{node, key.Name, key.Value, e.Who})
-		s.ttl = max(s.ttl, key.PTTL)
-	}
+	})
 }
 
-func (s *summarizer) loseKey(key ownedKey, t trace.Time) {
+func (s *summarizer) loseKey(owner string, node trace.NodeID, t trace.Time) {
 	for i := range s.live {
-		if w := &s.live[i]; w.open && w.client == key.owner {
-			if j := slices.Index(w.holders, key.node); j >= 0 {
+		if w := &s.live[i]; w.open && w.client == owner {
+			if j := slices.Index(w.holders, node); j >= 0 {
 				w.holders, w.weakest = without(w.holders, j), t
 			}
 		}
 	}
 }
 
+// holders returns the nodes on which a client has set a key. A consensus service counts as its
+// first member.
 func (s *summarizer) holders(client string) (nodes []trace.NodeID) {
-	for _, k := range s.keys {
-		if k.owner == client {
-			nodes = append(nodes, k.node)
+	var seen []*history.Node[bool]
+	for i := range s.nodes {
+		n := s.keys.Node(s.nodes[i].ID)
+		if !slices.Contains(seen, n) && slices.ContainsFunc(n.Entries, func(k history.Entry[bool]) bool { return k.Note && k.Writer == client }) {
+			nodes, seen = append(nodes, s.nodes[i].ID), append(seen, n)
 		}
 	}
 	slices.Sort(nodes)
-	return slices.Compact(nodes)
+	return nodes
 }
 
 func (s *summarizer) weakenAll(t trace.Time) {
