@@ -55,6 +55,7 @@ hands.heal.lose: "Stop dropping messages from {from} to {to}"
 hands.drop: "Drop"
 hands.delay: "Delay by"
 hands.duplicate: "Duplicate"
+hands.reject: "Answer with an error"
 
 hands.blocked.limit: "The run has reached its limit and cannot continue."
 hands.blocked.down: "{who} is down."

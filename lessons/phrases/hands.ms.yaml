@@ -55,6 +55,7 @@ hands.heal.lose: "Berhenti menggugurkan mesej dari {from} ke {to}"
 hands.drop: "Gugurkan"
 hands.delay: "Lewatkan sebanyak"
 hands.duplicate: "Hantar dua kali"
+hands.reject: "Balas dengan ralat"
 
 hands.blocked.limit: "Larian telah mencapai had dan tidak dapat diteruskan."
 hands.blocked.down: "{who} tidak berjalan."

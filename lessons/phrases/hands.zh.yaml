@@ -55,6 +55,7 @@ hands.heal.lose: "停止 {from} 到 {to} 的丢包"
 hands.drop: "丢弃"
 hands.delay: "延迟："
 hands.duplicate: "重复发送"
+hands.reject: "返回错误"
 
 hands.blocked.limit: "运行已达上限，无法继续。"
 hands.blocked.down: "{who} 已经崩溃。"

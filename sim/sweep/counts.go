@@ -65,6 +65,7 @@ var situations = func() []string {
 	for v := run.Crash; v <= run.Heal; v++ { // without a handler, Terminate is a crash
 		all = append(all, VerbApplied(v.String()))
 	}
+	all = append(all, VerbApplied(trace.WhatReject))
 	for _, list := range []struct {
 		items []string
 		name  func(string) string

@@ -51,6 +51,9 @@ func (f *faultGenerator) generate(d generator) []run.Action {
 	if len(f.sentinels) > 0 && d.chance(30, "it is about a failover") {
 		a.Verb = pick(d, "verb of a failover", run.Crash, run.Crash, run.Drop, run.Delay, run.Duplicate)
 	}
+	if a.Verb == run.Drop && d.chance(40, "it is rejected instead") {
+		a.Verb = run.Reject
+	}
 	switch a.Verb {
 	case run.Crash:
 		return f.crash(d, a)
@@ -60,7 +63,7 @@ func (f *faultGenerator) generate(d generator) []run.Action {
 		a.Of, a.Target, a.For = run.OfClient, f.client(d), d.micros("for", 1, 500*ms)
 	case run.Partition, run.Lose, run.Slow:
 		return f.link(d, a)
-	case run.Drop, run.Delay, run.Duplicate:
+	case run.Drop, run.Delay, run.Duplicate, run.Reject:
 		return f.message(d, a)
 	case run.Clock:
 		f.clock(d, &a)

@@ -42,6 +42,7 @@ func TestRedlockWithinAssumptions(t *testing.T) {
 		sweep.OwnKeyRefusal, sweep.CleanupSkipped, sweep.ErrorRaised, sweep.Pending, sweep.ExpiredLockAccepted,
 		sweep.VerbApplied(trace.WhatCrash), sweep.VerbApplied(trace.WhatPause), sweep.VerbApplied(trace.WhatStall), sweep.VerbApplied(trace.WhatPartition), sweep.VerbApplied(trace.WhatLose),
 		sweep.VerbApplied(trace.WhatSlow), sweep.VerbApplied(trace.WhatDrop), sweep.VerbApplied(trace.WhatDelay), sweep.VerbApplied(trace.WhatDuplicate), sweep.VerbApplied(trace.WhatClock),
+		sweep.VerbApplied(trace.WhatReject),
 	} {
 		if counts.Of(situation)*1000 < n {
 			t.Errorf("only %d of %d runs reached: %s", counts.Of(situation), n, situation)

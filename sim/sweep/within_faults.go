@@ -110,14 +110,14 @@ func (p *redlockBuilder) link(d generator) [2]string {
 	return l
 }
 
-// message drops, delays or duplicates a request to a node, or its reply.
+// message drops, delays, duplicates or rejects a request to a node, or its reply.
 func (p *redlockBuilder) message(d generator) []run.Action {
 	who, node := pick(d, "client", p.clients...), pick(d, "node", p.masters...)
 	nth := d.between("nth", 1, 3)
 	name := trace.MsgName{Client: trace.ClientID(who), Attempt: (nth + 1) / 2, Step: []string{"set", "del"}[(nth+1)%2], Node: trace.NodeID(node)}
 	a := run.Action{
 		When: &run.Trigger{Kind: trace.Send, Who: who, Node: node, Nth: nth},
-		Verb: pick(d, "verb", run.Drop, run.Delay, run.Duplicate, run.Duplicate),
+		Verb: pick(d, "verb", run.Drop, run.Delay, run.Duplicate, run.Duplicate, run.Reject),
 	}
 	if d.chance(40, "the reply") {
 		name.Reply, a.When.Who, a.When.Node = true, node, who

@@ -2,8 +2,8 @@ package world
 
 import (
 	"slices"
-	"strings"
 
+	"lockstep/internal/busy"
 	"lockstep/sim/redis/resp"
 	"lockstep/sim/trace"
 )
@@ -11,9 +11,6 @@ import (
 // errBusy is the reply to a rejected command. Redis sends it while a slow script runs, without
 // losing data or closing the connection.
 var errBusy = resp.ErrorOf("BUSY Redis is busy running a script. You can only call SCRIPT KILL or SHUTDOWN NOSAVE.")
-
-// runsWhileBusy lists the commands that Redis never answers with errBusy.
-var runsWhileBusy = []string{"AUTH", "DISCARD", "HELLO", "MULTI", "QUIT", "RESET", "UNWATCH", "WATCH"}
 
 // errRejected is the error code of a rejected query.
 const errRejected = "EQUERYFAILED"
@@ -28,7 +25,7 @@ func (w *world) reject(m *message) bool {
 	case *table:
 	case *redisHost:
 		var e trace.Event
-		if m.payload.describeSend(m, &e); len(e.Cmd) == 0 || slices.Contains(runsWhileBusy, strings.ToUpper(e.Cmd[0])) {
+		if m.payload.describeSend(m, &e); !busy.Refuses(e.Cmd) {
 			return false
 		}
 	default:

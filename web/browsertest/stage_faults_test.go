@@ -54,6 +54,7 @@ var faultCases = []faultCase{
 	{"node:n2", []string{"Clock", "Set the wall clock forward by: 10 s"}, run.Clock, "n2’s clock +10 s", "n2’s clock"},
 	{"client:A", []string{"Links", "To and from n2", "Block all traffic between A and n2"}, run.Partition, "split: A | n2", "A"},
 	{"msg:A/1/set>n1", []string{"Duplicate"}, run.Duplicate, "A’s SET to n1 sent twice", "duplicates A’s SET to n1"},
+	{"msg:A/1/set>n1", []string{"Answer with an error"}, run.Reject, "A’s SET to n1 fails", "answered with an error"},
 	{"client:A", []string{"Stall the worker (timers still run) for: 2 s"}, run.Stall, "A stalls 2 s", "A"},
 	{"client:A", []string{"Crash", "Restart after: 1 s"}, run.Crash, "A crashes", ""},
 	{"node:n2", []string{"Crash", "Restart with all keys after: 5 s"}, run.Crash, "n2 crashes", "n2 crashes"},

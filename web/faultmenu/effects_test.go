@@ -233,9 +233,8 @@ func TestEveryOfferIsAnAction(t *testing.T) {
 		}
 	}
 	for v := run.Crash; v.Valid(); v++ {
-		// Only sweeps, searches and scenario files inject a reject.
-		if want := v != run.Reject; offered[v] != want {
-			t.Errorf("a menu offers a %s: %t, want %t", v, offered[v], want)
+		if !offered[v] {
+			t.Errorf("no menu offers a %s", v)
 		}
 	}
 }

@@ -1,6 +1,7 @@
 package faultmenu
 
 import (
+	"lockstep/internal/busy"
 	"lockstep/sim/run"
 	"lockstep/sim/trace"
 )
@@ -9,7 +10,7 @@ import (
 // or been lost.
 func (m *builder) message(name string) []Offer {
 	reason := m.messageBlocked(name)
-	return []Offer{
+	offers := []Offer{
 		{Label: m.phrases.Say("hands.drop"), Action: run.Action{Verb: run.Drop, Msg: name}, Blocked: reason},
 		{
 			Label: m.phrases.Say("hands.delay"), Action: run.Action{Verb: run.Delay, Msg: name}, Blocked: reason,
@@ -18,6 +19,20 @@ func (m *builder) message(name string) []Offer {
 		},
 		{Label: m.phrases.Say("hands.duplicate"), Action: run.Action{Verb: run.Duplicate, Msg: name}, Blocked: reason},
 	}
+	if m.rejectable(m.s.Message(name)) {
+		offers = append(offers, Offer{Label: m.phrases.Say("hands.reject"), Action: run.Action{Verb: run.Reject, Msg: name}, Blocked: reason})
+	}
+	return offers
+}
+
+// rejectable reports whether x, which may be nil, is a client's query or Redis command.
+func (m *builder) rejectable(x *trace.Message) bool {
+	if x == nil || m.s.Client(trace.ClientID(x.From)) == nil {
+		return false
+	}
+	n := m.s.Node(trace.NodeID(x.To))
+	isRedis := n != nil && (n.Role == trace.RoleMaster || n.Role == trace.RolePrimary || n.Role == trace.RoleReplica)
+	return m.isTable(x.To) || isRedis && busy.Refuses(x.Cmd)
 }
 
 // messageBlocked returns the reason that a message cannot be acted on, or "". It does not

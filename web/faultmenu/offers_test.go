@@ -79,6 +79,7 @@ func TestMenus(t *testing.T) {
 		"msg:A/1/set>n1": `Drop
 Delay by 100ms 1s 5s 30s
 Duplicate
+Answer with an error
 `,
 		"msg:A/1/set<n1": `Drop [This message is arriving now. Step back to catch it in flight.]
 Delay by 100ms 1s 5s 30s [This message is arriving now. Step back to catch it in flight.]
@@ -87,6 +88,7 @@ Duplicate [This message is arriving now. Step back to catch it in flight.]
 		"msg:A/1/del>n1": `Drop [This message is already lost.]
 Delay by 100ms 1s 5s 30s [This message is already lost.]
 Duplicate [This message is already lost.]
+Answer with an error [This message is already lost.]
 `,
 		"msg:A/9/set>n1": `Drop [This message is no longer in flight.]
 Delay by 100ms 1s 5s 30s [This message is no longer in flight.]
