@@ -61,7 +61,7 @@ func lookupScenario(library *scenario.Library, name string) (*scenario.Scenario,
 	if near := strictyaml.Nearest(strings.ToLower(name), names); near != "" {
 		return nil, usagef("SCENARIO: unknown scenario %q. Did you mean %s? Run lockstep scenarios for the full list.", name, escape(near))
 	}
-	return nil, usagef("SCENARIO: unknown scenario %q. Available: %s; or a matrix cell, such as S12.G.", name, escape(strings.Join(names, ", ")))
+	return nil, usagef("SCENARIO: unknown scenario %q. Run lockstep scenarios for the list, or name a matrix cell, such as S12.G.", name)
 }
 
 // readScenario reads a scenario from a path that the user gave.

@@ -179,7 +179,7 @@ func TestBadFiles(t *testing.T) {
 		"no profiles":                   {"[redlock-rb, redisson-redlock]", "[]", ":3: profiles: a pitfall needs at least one library profile, such as [redsync]"},
 		"an unknown library":            {"redlock-rb", "redlock-rs", `:3: profiles.0: "redlock-rs": unknown library profile; did you mean redlock-rb? Available: `},
 		"a library twice":               {"redisson-redlock", "redlock-rb", `:3: profiles.1: "redlock-rb": listed twice; remove one entry`},
-		"an unknown scenario":           {"scenario: habit-counted-twice", "scenario: habit-counted-twcie", `:4: scenario: unknown scenario "habit-counted-twcie"; did you mean habit-counted-twice? Available: `},
+		"an unknown scenario":           {"scenario: habit-counted-twice", "scenario: habit-counted-twcie", `:4: scenario: unknown scenario "habit-counted-twcie"; did you mean habit-counted-twice?`},
 		"scenario without the profile":  {"scenario: habit-counted-twice", "scenario: habit-even-split", ":4: scenario: no client in scenario habit-even-split uses the profile redlock-rb; add lock: {profile: redlock-rb}"},
 		"a language left out":           {"{en: H, ms: H, zh: H}", "{en: H, zh: H}", `:6: habit: "ms" is missing`},
 		"an empty text":                 {"{en: R, ms: R, zh: R}", "{en: R, ms: '', zh: R}", ":7: right.ms: must not be empty"},

@@ -1,6 +1,10 @@
 package strictyaml
 
-import "strings"
+import (
+	"slices"
+	"strconv"
+	"strings"
+)
 
 // Nearest returns the name closest to the given one, for a "did you mean" hint. It returns "" if
 // the edit distance exceeds a third of the given name's length. Ties go to the longer common
@@ -24,11 +28,24 @@ func commonPrefixLen(a, b string) int {
 	return n
 }
 
+// maxListed is the most names that [Suggest] lists.
+const maxListed = 64
+
 // Suggest returns the end of an "unknown name" error: a suggestion if a valid name is close to the
-// given one, then the list of valid names.
+// given one, then the list of valid names. Of a long list it gives only the suggestion, or else the
+// few names that are closest.
 func Suggest(given string, names []string) string {
-	all := strings.Join(names, ", ")
-	if nearest := Nearest(given, names); nearest != "" {
+	all, nearest := strings.Join(names, ", "), Nearest(given, names)
+	switch long := len(names) > maxListed; {
+	case long && nearest != "":
+		return "did you mean " + nearest + "?"
+	case long:
+		const shown, maxCompared = 5, 64
+		given = given[:min(len(given), maxCompared)]
+		closest := slices.Clone(names)
+		slices.SortStableFunc(closest, func(a, b string) int { return distance(given, a) - distance(given, b) })
+		return "available: " + strings.Join(closest[:shown], ", ") + " and " + strconv.Itoa(len(names)-shown) + " more"
+	case nearest != "":
 		return "did you mean " + nearest + "? Available: " + all
 	}
 	return "available: " + all
