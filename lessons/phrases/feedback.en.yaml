@@ -20,6 +20,7 @@ feedback.unfinished.loop: "This line was still running when the simulation ended
 feedback.unfinished.timer: "This line kept running after the work. Clear the timer or end the loop."
 feedback.wrote: "{resource} accepted a write from {who}."
 feedback.rejected: "{resource} rejected {who}’s request because {why}."
+feedback.rejected.rightful: "{who} was the rightful holder, but {resource} rejected it, because its fencing token was no higher than {other}’s."
 feedback.never-held: "{who} never acquired the lock."
 feedback.held-late: "{who} did not acquire the lock until {t}."
 feedback.no-write: "{who} entered the critical section but never wrote."

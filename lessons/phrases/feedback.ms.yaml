@@ -20,6 +20,7 @@ feedback.unfinished.loop: "Baris ini masih berjalan apabila simulasi tamat. Hadk
 feedback.unfinished.timer: "Baris ini terus berjalan selepas kerja selesai. Hentikan pemasa atau gelung itu."
 feedback.wrote: "{resource} menerima penulisan {who}."
 feedback.rejected: "{resource} menolak permintaan {who} kerana {why}."
+feedback.rejected.rightful: "{who} ialah pemegang yang sah, tetapi {resource} menolaknya kerana token pagarnya tidak lebih tinggi daripada token {other}."
 feedback.never-held: "{who} tidak pernah memperoleh kunci."
 feedback.held-late: "{who} hanya memperoleh kunci pada {t}."
 feedback.no-write: "{who} masuk ke bahagian kritikal tetapi tidak menulis."

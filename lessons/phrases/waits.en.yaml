@@ -1,6 +1,7 @@
 # Faults and error replies behind a wait.
 verdict.cause.message.delay: "An injected fault delayed {message} by {for}."
 verdict.cause.message.drop: "An injected fault dropped {message}."
+verdict.cause.message.reject: "An injected fault made {message} fail with an error."
 verdict.cause.message.duplicate: "An injected fault duplicated {message}."
 verdict.message: "{who}’s {command} request to {nodes}"
 verdict.message.acquire: "{who}’s acquire request to {nodes}"
@@ -17,7 +18,7 @@ verdict.cause.holder-crashed: "{who} crashed at {t} and never released the lock.
 verdict.cause.peeked: "{with} held {key} just as {who} asked for it at {t}, and released it without doing the work."
 verdict.cause.taken: "{who} gave up because {with} had set {key}."
 verdict.cause.kept: "{who} set {key} at {t} and did not release it in time."
-verdict.cause.preceded: "A fault at {t} may have contributed: {fault}"
+verdict.cause.preceded: "The run does not show whether its last fault, at {t}, mattered: {fault}"
 verdict.nobody-ran: "So nobody ran the job."
 
 # A long wait in a run with a worse outcome.

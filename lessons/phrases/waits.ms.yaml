@@ -1,6 +1,7 @@
 # Faults and error replies behind a wait.
 verdict.cause.message.delay: "Kegagalan yang disuntik melengahkan {message} selama {for}."
 verdict.cause.message.drop: "Kegagalan yang disuntik menghilangkan {message}."
+verdict.cause.message.reject: "Kegagalan yang disuntik menyebabkan {message} gagal dengan ralat."
 verdict.cause.message.duplicate: "Kegagalan yang disuntik menghantar {message} dua kali."
 verdict.message: "permintaan {command} {who} kepada {nodes}"
 verdict.message.acquire: "permintaan kunci {who} kepada {nodes}"
@@ -17,7 +18,7 @@ verdict.cause.holder-crashed: "{who} ranap pada {t} tanpa melepaskan kunci."
 verdict.cause.peeked: "{with} sedang memegang {key} ketika {who} memintanya pada {t}, lalu melepaskannya tanpa melakukan kerja."
 verdict.cause.taken: "{who} berhenti mencuba kerana {with} sudah menetapkan {key}."
 verdict.cause.kept: "{who} menetapkan {key} pada {t} dan tidak segera melepaskannya."
-verdict.cause.preceded: "Kegagalan pada {t} mungkin turut menjadi punca: {fault}"
+verdict.cause.preceded: "Larian ini tidak menunjukkan sama ada kegagalan terakhirnya, pada {t}, memberi kesan: {fault}"
 verdict.nobody-ran: "Akibatnya, tiada klien menjalankan tugas itu."
 
 # A long wait in a run with a worse outcome.

@@ -1,6 +1,7 @@
 # Faults and error replies behind a wait.
 verdict.cause.message.delay: "注入的故障使 {message}延迟了 {for}。"
 verdict.cause.message.drop: "注入的故障丢弃了 {message}。"
+verdict.cause.message.reject: "注入的故障使 {message} 返回了错误。"
 verdict.cause.message.duplicate: "注入的故障重复投递了 {message}。"
 verdict.message: "{who} 发给 {nodes} 的 {command} 请求"
 verdict.message.acquire: "{who} 发给 {nodes} 的加锁请求"
@@ -17,7 +18,7 @@ verdict.cause.holder-crashed: "{who} 在 {t} 崩溃，没有释放锁。"
 verdict.cause.peeked: "{who} 在 {t} 加锁时，{with} 恰好持有 {key}，随后没有执行业务就释放了。"
 verdict.cause.taken: "{with} 已写入 {key}，{who} 因此放弃。"
 verdict.cause.kept: "{who} 在 {t} 写入 {key}，之后没有及时释放。"
-verdict.cause.preceded: "{t} 注入的故障可能与此有关：{fault}"
+verdict.cause.preceded: "最后一个故障发生在 {t}，这次运行无法说明它是否有影响：{fault}"
 verdict.nobody-ran: "结果没有客户端执行这个任务。"
 
 # A long wait in a run with a worse outcome.

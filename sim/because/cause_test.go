@@ -174,6 +174,41 @@ func TestCausesOfActions(t *testing.T) {
 	}
 }
 
+// A fault that cannot have mattered leaves the causes of a run as they were.
+func TestHarmlessFaultsAreNotCauses(t *testing.T) {
+	f := newFixture(t)
+	const soon = trace.Time(200 * trace.Millisecond)
+	crash := func(node string) run.Action {
+		return run.Action{At: soon, Verb: run.Crash, Of: run.OfNode, Target: node}
+	}
+	holderDies := run.Action{At: soon, Verb: run.Crash, Of: run.OfClient, Target: "A"}
+	for _, row := range []struct {
+		name, scenario string
+		base           []run.Action
+		fault          run.Action
+	}{
+		{"one node of five is down", "redlock", []run.Action{holderDies}, crash("n5")},
+		{"one node of five is cut off", "redlock", []run.Action{holderDies}, run.Action{At: soon, Verb: run.Partition, Cut: [][]string{{"B"}, {"n5"}}}},
+		{"one member of three is down", "S1.K", nil, crash("c3")},
+		{"a short pause", "foreign-release", nil, run.Action{At: soon, Verb: run.Pause, Of: run.OfClient, Target: "A", For: trace.Millisecond}},
+		{"a node's clock is slightly fast", "S6.C", nil, run.Action{Verb: run.Clock, Of: run.OfNode, Target: "n1", Rate: 1_000_010}},
+		{"the holder's clock is slightly slow", "S6.C", nil, run.Action{Verb: run.Clock, Of: run.OfClient, Target: "A", Rate: 999_990}},
+		{"a write is slightly late", "paused-writer", nil, run.Action{Verb: run.Delay, Msg: "A/1/write>invoice-42", By: trace.Millisecond}},
+	} {
+		kinds := func(actions ...run.Action) (list []string) {
+			events := f.play(row.scenario, actions...)
+			w := because.Of(events)
+			for _, c := range because.Causes(events, &w) {
+				list = append(list, c.Kind)
+			}
+			return list
+		}
+		if want, got := kinds(row.base...), kinds(append(row.base, row.fault)...); len(want) == 0 || !slices.Equal(got, want) {
+			t.Errorf("%s: got %q, want %q", row.name, got, want)
+		}
+	}
+}
+
 // Faults on several nodes are merged into one cause only if they are alike.
 func TestCausesAtSeveralNodes(t *testing.T) {
 	f := newFixture(t)

@@ -18,8 +18,8 @@ type Denial struct {
 // Denials tracks which programs found the lock held on their latest attempt. The zero value is
 // ready for the Start event.
 type Denials struct {
-	keys     history.Keys
-	lockKeys []string // the keys that any client has held
+	keys     history.Store[string] // noted with the client that last overwrote a key with an equal value
+	lockKeys []string              // the keys that any client has held
 	programs map[string]*programAttempt
 }
 
@@ -62,7 +62,21 @@ func (d *Denials) Feed(e *trace.Event) {
 	case e.Kind == trace.Exec:
 		d.command(p, e)
 	}
-	d.keys.Apply(e, nil)
+	d.keys.Apply(e, func(c *history.Change, overwriter *string) {
+		if original := d.keys.Original(e, &c.After); original != nil {
+			*overwriter = original.Note
+		} else if c.Changed() {
+			*overwriter = ""
+		} else if overwrites(e) {
+			*overwriter = e.Who
+		}
+	})
+}
+
+// overwrites reports whether e wrote a key whatever its value was. If all clients share a token, that
+// changes the holder but not the value.
+func overwrites(e *trace.Event) bool {
+	return isCommand(e, "SET", "SETEX", "PSETEX") && e.Reply == "OK"
 }
 
 func (d *Denials) command(p *programAttempt, e *trace.Event) {
@@ -71,9 +85,13 @@ func (d *Denials) command(p *programAttempt, e *trace.Event) {
 	}
 	for _, key := range e.Keys {
 		c := d.keys.Preview(e, key)
-		taken := c.Before.Writer != "" && c.Before.Writer != e.Who && !c.Changed()
+		holder := c.Before.Writer
+		if entry := d.keys.Node(e.Node).Get(key.Name); entry != nil && entry.Note != "" {
+			holder = entry.Note
+		}
+		taken := holder != "" && holder != e.Who && !c.Changed() && !overwrites(e)
 		if taken && key.Name != p.used && (isConditional(e) || slices.Contains(d.lockKeys, key.Name)) {
-			p.denial = Denial{Request: e, Key: key.Name, Holder: c.Before.Writer}
+			p.denial = Denial{Request: e, Key: key.Name, Holder: holder}
 			return
 		}
 	}

@@ -33,3 +33,24 @@ func TestDenialNamesTheHolderOfALateCopy(t *testing.T) {
 		}
 	}
 }
+
+func TestDenialWithASharedToken(t *testing.T) {
+	held := []trace.Key{{Name: "k", Value: "1", PTTL: trace.Second}}
+	set := func(who, reply string, options ...string) *trace.Event {
+		return &trace.Event{Kind: trace.Exec, Who: who, Node: "n1", Cmd: append([]string{"SET", "k", "1"}, options...), Reply: reply, Keys: held}
+	}
+	for want, before := range map[string][]*trace.Event{
+		"A": {set("A", "OK", "NX")},
+		"D": {set("A", "OK", "NX"), set("D", "OK")},
+		"":  {{Kind: trace.Replicate, Node: "n1", From: "n2", Keys: held}}, // nobody is known to have written it
+	} {
+		var denials because.Denials
+		denials.Feed(&trace.Event{Kind: trace.Start, Nodes: []trace.NodeInfo{{ID: "n1"}}, Clients: []trace.ClientInfo{{ID: "C", Lock: trace.LockProgram}}})
+		for _, e := range append(before, set("B", "(nil)", "NX"), set("C", "(nil)", "NX")) {
+			denials.Feed(e)
+		}
+		if d, _ := denials.Of("C"); d.Holder != want {
+			t.Errorf("C is denied by %q, want %q", d.Holder, want)
+		}
+	}
+}

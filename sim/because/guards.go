@@ -9,8 +9,8 @@ import (
 
 // The reasons why a resource did not protect itself. Each is listed in [GuardGapKinds].
 const (
-	GapIgnoredToken = "ignored-token" // a program sent a fencing token that the resource does not check
-	GapIgnoredKey   = "ignored-key"   // a program sent an idempotency key that the resource does not check
+	GapIgnoredToken = "ignored-token" // a program sent an outdated fencing token, which the resource does not check
+	GapIgnoredKey   = "ignored-key"   // a program repeated an idempotency key, which the resource does not check
 	GapProvider     = "provider"      // the resource is an external provider, which cannot be fenced
 )
 
@@ -20,13 +20,13 @@ func GuardGap(events []*trace.Event, e *trace.Event) string {
 	if !IsDamage(e) {
 		return ""
 	}
-	start := events[0]
+	start, past := events[0], events[:e.Seq]
 	resource, isProgram := Resource(start, e.Resource), IsProgram(start, e.Who)
 	provider := resource.Kind == "provider"
 	switch {
-	case !provider && isProgram && Client(start, e.Who).Fence != "" && resource.Guard != "fencing":
+	case !provider && isProgram && resource.Guard != "fencing" && outdatedToken(past, e.Resource):
 		return GapIgnoredToken
-	case isProgram && resource.Guard != "idempotency-key" && choseKey(events, e.Who, e.Resource):
+	case isProgram && resource.Guard != "idempotency-key" && repeatedKey(past, e.Resource):
 		return GapIgnoredKey
 	case provider:
 		return GapProvider
@@ -34,13 +34,34 @@ func GuardGap(events []*trace.Event, e *trace.Event) string {
 	return ""
 }
 
-// choseKey reports whether a program wrote to a resource with an idempotency key of its own.
-// The default key begins with the client's name, as in A/1/1.
-func choseKey(events []*trace.Event, who, resource string) bool {
+// outdatedToken reports whether a fencing guard would have rejected one of the requests that a
+// resource has served: its token is no higher than one that another client had used.
+func outdatedToken(events []*trace.Event, resource string) bool {
+	var highest *trace.Event
+	for _, e := range filter(events, func(e *trace.Event) bool { return carriesToken(e) && e.Resource == resource }) {
+		if highest != nil && e.Who != highest.Who && e.Fence <= highest.Fence {
+			return true
+		} else if highest == nil || e.Fence > highest.Fence {
+			highest = e
+		}
+	}
+	return false
+}
+
+// repeatedKey reports whether a resource was sent two writes with one idempotency key that a program
+// chose. The default key begins with the client's name, as in A/1/1.
+func repeatedKey(events []*trace.Event, resource string) bool {
 	const keyIndex = 6 // WRITE op value BASE version KEY key
-	return slices.ContainsFunc(events, func(e *trace.Event) bool {
-		return e.Kind == trace.Send && e.From == who && e.To == resource && len(e.Cmd) > keyIndex && !strings.HasPrefix(e.Cmd[keyIndex], who+"/")
-	})
+	var keys []string
+	for _, e := range events {
+		if e.Kind == trace.Send && e.To == resource && len(e.Cmd) > keyIndex && !strings.HasPrefix(e.Cmd[keyIndex], e.From+"/") {
+			if slices.Contains(keys, e.Cmd[keyIndex]) {
+				return true
+			}
+			keys = append(keys, e.Cmd[keyIndex])
+		}
+	}
+	return false
 }
 
 // NoTokenSource reports whether a fencing guard rejected all work because no client has a source

@@ -8,6 +8,7 @@ import (
 // keyCopy is the history of a lock's key on one node.
 type keyCopy struct {
 	node    trace.NodeID
+	key     string
 	set     *trace.Event // the last command that set or renewed it
 	removal *trace.Event // the event that removed it; nil if it still exists
 }
@@ -30,7 +31,7 @@ func (s *search) keyCopies(c *trace.ClientInfo, key, token string) []keyCopy {
 			// Programs may all use the same value, or count their attempts in it.
 		case f.Exists() && trace.HoldsToken(f.After.Value, token):
 			if k == nil {
-				all = append(all, keyCopy{node: f.Node})
+				all = append(all, keyCopy{node: f.Node, key: key})
 				k = &all[len(all)-1]
 			}
 			// Another client's refused command also reports the key, but does not renew it.
@@ -52,7 +53,7 @@ func (s *search) expiredOnArrival(hold *trace.Event) (all []keyCopy) {
 			continue
 		}
 		if name, ok := trace.ParseMsg(f.Msg); ok && name.Attempt == hold.Attempt {
-			all = append(all, keyCopy{node: f.Event.Node, set: f.Event, removal: f.Event})
+			all = append(all, keyCopy{node: f.Event.Node, key: hold.Key, set: f.Event, removal: f.Event})
 		}
 	}
 	return all

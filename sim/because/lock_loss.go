@@ -3,6 +3,7 @@ package because
 import (
 	"cmp"
 	"slices"
+	"strings"
 
 	"lockstep/sim/trace"
 )
@@ -64,16 +65,30 @@ func (s *search) writeFaults(e *trace.Event) {
 			return f.Kind == trace.Fault && f.What == what && f.Why == "" && f.Msg == original
 		})
 	}
-	sent := SendOf(s.past, original)
-	if f := faultOnWrite(trace.WhatDuplicate); f != nil {
+	// A fault matters only if another client used the time that it added.
+	rivalActs := func(from, to trace.Time) bool {
+		return s.last(func(r *trace.Event) bool {
+			acts := r.Kind == trace.Hold || r.Kind == trace.Enter || r.Kind == trace.Read || r.Kind == trace.Write
+			return acts && r.Who != e.Who && from <= r.T && r.T <= to
+		}) != nil
+	}
+	sent, delay := SendOf(s.past, original), faultOnWrite(trace.WhatDelay)
+	if f := faultOnWrite(trace.WhatDuplicate); f != nil && e.Rule != trace.RuleForeignRelease && s.arrivals(original, e) > 1 {
 		s.add(Cause{Kind: WriteDuplicated, Who: e.Who, Event: f})
-	} else if f := faultOnWrite(trace.WhatDelay); f != nil {
-		s.add(Cause{Kind: WriteDelayed, Who: e.Who, Event: f})
+	} else if delay != nil && rivalActs(delay.Arrive.Add(-delay.Lasts), delay.Arrive) {
+		s.add(Cause{Kind: WriteDelayed, Who: e.Who, Event: delay})
 	} else if sent != nil {
-		if f := s.fault(trace.WhatCrash, e.Who, sent.T, e.T); f != nil {
+		if f := s.fault(trace.WhatCrash, e.Who, sent.T, e.T); f != nil && rivalActs(f.T, e.T) {
 			s.add(Cause{Kind: WriterCrashed, Who: e.Who, Event: f})
 		}
 	}
+}
+
+// arrivals counts the copies of a write that had reached the resource by e.
+func (s *search) arrivals(msg string, e *trace.Event) int {
+	return len(filter(s.all[:slices.Index(s.all, e)+1], func(w *trace.Event) bool {
+		return w.Kind == trace.Write && (w.Msg == msg || strings.HasPrefix(w.Msg, msg+"+"))
+	}))
 }
 
 // lockLoss finds how a client lost its lock. It adds nothing if the client still has it.
@@ -201,67 +216,16 @@ func (s *search) keyRemoval(c *trace.ClientInfo, hold *trace.Event, k *keyCopy) 
 	}
 }
 
-// takeover explains how a holder lost its timestamp lock to another client's GETSET.
+// takeover explains how a holder lost its timestamp lock to another client's GETSET. Only a taker
+// whose clock is ahead, or a holder whose clock is behind, makes the lock look expired early.
 func (s *search) takeover(holder string, getset *trace.Event) {
 	for _, who := range []string{getset.Who, holder} {
-		if f := s.fault(trace.WhatClock, who, 0, getset.T); f != nil && f.Offset != 0 {
+		if f := s.fault(trace.WhatClock, who, 0, getset.T); f != nil && f.Offset != 0 && (f.Offset < 0) == (who == holder) {
 			s.add(Cause{Kind: Skew, Who: who, Event: f})
 			break
 		}
 	}
 	s.add(Cause{Kind: Takeover, Who: holder, With: getset.Who, Event: getset, Gone: getset})
-}
-
-// keyExpiry finds why a key expired too early or its owner finished too late. It tries the
-// causes that explain most first: faults on the node, then faults on the owner, then the owner's
-// own behavior.
-func (s *search) keyExpiry(c *trace.ClientInfo, hold *trace.Event, k *keyCopy, addCause func(kind string, e *trace.Event)) {
-	who, now := string(c.ID), s.past[len(s.past)-1].T
-	enter := s.last(func(e *trace.Event) bool { return e.Kind == trace.Enter && e.Who == who })
-	decision := s.last(func(e *trace.Event) bool { return e.Kind == trace.Decide && e.Who == who && e.Activity == "" && e.OK })
-	switch f := s.fault(trace.WhatClock, string(k.node), 0, k.removal.T); {
-	case f != nil && f.Rate > trace.Million:
-		addCause(NodeRate, f)
-		return
-	case f != nil && f.Offset > 0 && f.T >= k.set.T:
-		addCause(NodeClock, f)
-		return
-	}
-	switch f := s.fault(trace.WhatClock, who, 0, now); {
-	case f != nil && f.Rate > 0 && f.Rate < trace.Million:
-		addCause(OwnRate, f)
-		return
-	case f != nil && f.Offset != 0 && (c.Wall || c.Absolute):
-		addCause(OwnClock, f)
-		return
-	}
-	switch {
-	case decision != nil && decision.Validity <= 0 && c.TTL > 0:
-		addCause(NoValidity, decision)
-		return
-	case decision != nil && k.removal.T <= hold.T && decision.Elapsed > 0 && decision.Validity+decision.Drift == c.TTL:
-		addCause(ElapsedIgnored, decision)
-		return
-	}
-	for _, what := range [...]string{trace.WhatPause, trace.WhatStall} {
-		if f := s.fault(what, who, k.set.T, now); f != nil && (f.T <= k.removal.T || !s.inSection(who, k.removal.T)) {
-			addCause(what, f)
-			return
-		}
-	}
-	renewalTimeout := s.last(func(e *trace.Event) bool {
-		return e.Kind == trace.Timeout && e.Who == who && e.Purpose == trace.ToExtend && e.T >= k.set.T
-	})
-	switch {
-	case k.removal == k.set:
-		addCause(ExpiredOnArrival, k.removal)
-	case renewalTimeout != nil && c.Watchdog > 0:
-		addCause(Unrenewed, renewalTimeout)
-	case enter != nil && enter.T <= k.removal.T:
-		addCause(WorkOverran, nil)
-	default:
-		addCause(ExpiredBeforeEntry, nil)
-	}
 }
 
 // inSection reports whether a client was in the critical section at t.
@@ -274,11 +238,22 @@ func (s *search) inSection(who string, t trace.Time) bool {
 // addPromotion adds the failover p as a cause, with the fault that disabled the old primary.
 func (s *search) addPromotion(kind string, c *trace.ClientInfo, p *trace.Event) {
 	cause := Cause{Kind: kind, Who: string(c.ID), Nodes: []trace.NodeID{p.Node}, Event: p}
-	if cause.Away = s.fault(trace.WhatCrash, p.From, 0, p.T); cause.Away == nil {
-		cause.Away = s.last(func(e *trace.Event) bool {
-			return e.Kind == trace.Fault && e.What == trace.WhatPartition && e.T <= p.T && touches(e.Links, p.From)
-		})
+	detected := p.T
+	if e := s.last(func(e *trace.Event) bool { return e.Kind == trace.ODown && string(e.Node) == p.From && e.T <= p.T }); e != nil {
+		detected = e.T
 	}
+	// The fault must have been in effect when the servers gave up on the primary. A reply from a
+	// restarted primary takes a moment to reach them.
+	current := func(f *trace.Event) bool {
+		return isInjected(f) && f.T <= detected && !s.healed(f, detected.Add(-trace.Second))
+	}
+	cause.Away = cmp.Or(
+		s.last(func(f *trace.Event) bool { return f.What == trace.WhatCrash && f.Who == p.From && current(f) }),
+		s.last(func(f *trace.Event) bool {
+			return f.What == trace.WhatPartition && current(f) &&
+				slices.ContainsFunc(s.start.Nodes, func(n trace.NodeInfo) bool { return joins(f.Links, p.From, string(n.ID)) })
+		}),
+	)
 	s.add(cause)
 }
 

@@ -109,10 +109,7 @@ func (s *search) obstacleFaults(o *obstacle, wait *Wait) {
 	if f := s.fault(trace.WhatClock, o.owner, 0, o.set.T); f != nil && f.Offset > 0 && (owner.Absolute || owner.Lock == trace.LockGetSet) {
 		addCause(Skew, f)
 	}
-	sent := o.set.T
-	if request := SendOf(s.past, o.set.Msg); request != nil {
-		sent = request.T
-	}
+	sent := s.sentAt(o)
 	if f := s.fault(trace.WhatCrash, o.owner, sent, wait.To); f != nil {
 		s.addCrash(f)
 		return
@@ -148,7 +145,7 @@ func (s *search) obstacleFaults(o *obstacle, wait *Wait) {
 		if !orphaned && owner.Lock == trace.LockProgram {
 			from = o.set.T // a program releases late if it has to reconnect first
 		}
-		s.unreachable(o.owner, []trace.NodeID{o.node}, from)
+		s.unreachableOwner(o, from)
 	}
 	if e := s.last(func(e *trace.Event) bool {
 		return e.Who == o.owner && e.Node == o.node && e.Seq > o.set.Seq && ErrorReply(e) != ""
@@ -156,6 +153,9 @@ func (s *search) obstacleFaults(o *obstacle, wait *Wait) {
 		addCause(Rejected, e)
 	}
 }
+
+// sentAt returns when the command that set a blocking key was sent.
+func (s *search) sentAt(o *obstacle) trace.Time { return cmp.Or(SendOf(s.past, o.set.Msg), o.set).T }
 
 // releaseTime returns when the owner first tried to remove the blocking key or, if it never tried,
 // when it set the key.

@@ -31,6 +31,12 @@ func (s *search) sessionLost(c *trace.ClientInfo, hold *trace.Event) {
 	gone := s.firstAfter(granted, func(e *trace.Event) bool {
 		return history.NodeOf(e) == granted.Node && (e.Kind == trace.Expire && e.Key == hold.Key || e.What == trace.WhatCrash && e.Why == "")
 	})
+	released := s.firstAfter(granted, func(e *trace.Event) bool {
+		return e.Kind == trace.Exec && e.Who == who && e.Purpose == trace.ToRelease && e.OK
+	})
+	if gone != nil && released != nil && released.Seq < gone.Seq {
+		return // the session that ended was a later holder's
+	}
 	cause := Cause{Kind: SessionIdle, Who: who, Nodes: c.Nodes, Gone: gone}
 	if gone == nil {
 		joined := s.firstAfter(granted, func(e *trace.Event) bool {
@@ -41,14 +47,23 @@ func (s *search) sessionLost(c *trace.ClientInfo, hold *trace.Event) {
 		}
 		return
 	}
-	halt := cmp.Or(s.fault(trace.WhatPause, who, granted.T, gone.T), s.fault(trace.WhatStall, who, granted.T, gone.T))
-	cut := s.last(func(e *trace.Event) bool {
-		return IsFault(e) && e.What == trace.WhatPartition && e.T <= gone.T && !s.healed(e, gone.T) && touches(e.Links, who) && touches(e.Links, string(granted.Node))
+	// The session timed out after the holder's last statement.
+	statement := s.last(func(e *trace.Event) bool {
+		return e.Kind == trace.Exec && e.Who == who && e.Node == granted.Node && e.T <= gone.T
 	})
+	l := s.lapseOf(c, statement, gone)
+	halt := cmp.Or(s.halt(trace.WhatPause, l), s.halt(trace.WhatStall, l))
+	sent := s.last(func(e *trace.Event) bool { return e.Kind == trace.Send && e.From == who && e.T <= gone.T })
+	var cut *trace.Event // a partition matters only if it held up a statement
+	for _, o := range s.outages(who, []trace.NodeID{granted.Node}, statement.T) {
+		if o.Kind == Partitioned && sent != nil && sent.T >= o.Event.T {
+			cut = o.Event
+		}
+	}
 	switch {
 	case gone.Kind == trace.Fault:
 		cause.Kind, cause.Event = SessionCrashed, gone
-	case halt != nil && halt.T.Add(halt.Lasts) >= gone.T:
+	case halt != nil && halt.T <= gone.T:
 		cause.Kind, cause.Event = SessionPaused, halt
 	case cut != nil:
 		cause.Kind, cause.Event = SessionCut, cut
@@ -68,7 +83,7 @@ func (s *search) sessionKept(c *trace.ClientInfo, wait *Wait) {
 		return
 	}
 	for _, o := range s.obstacles(c, wait) {
-		crash := s.fault(trace.WhatCrash, o.owner, 0, wait.To)
+		crash := s.fault(trace.WhatCrash, o.owner, s.sentAt(&o), wait.To)
 		if crash != nil && trace.Pooled(o.set.Keys[0].Value) {
 			s.add(Cause{Kind: SessionLeaked, Who: o.owner, Nodes: c.Nodes, Event: crash})
 		}

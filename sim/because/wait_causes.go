@@ -28,11 +28,11 @@ func (s *search) explainWait(w *Why) {
 	s.pausedWithKey(wait)
 	s.orphanedKeys(wait)
 	s.unconfirmedKeys(wait)
-	s.unreachable(wait.Who, c.Nodes, wait.From)
+	obstacles := s.obstacles(c, wait)
+	s.unreachable(c, wait, obstacles)
 	if len(s.found) < maxCauses {
 		s.lostVotes(wait)
 	}
-	obstacles := s.obstacles(c, wait)
 	s.injectedFaults(c, w, obstacles)
 	if len(w.Denials) > 0 {
 		if !slices.ContainsFunc(s.found, Cause.isFault) {
@@ -225,28 +225,6 @@ func (s *search) keySurvives(v *trace.Event, t trace.Time) bool {
 	return !slices.ContainsFunc(s.effectsOn(v.Key), func(f *history.Effect) bool {
 		return f.Deleted() && f.Node == v.Node && f.Seq > v.Seq && f.T <= t
 	})
-}
-
-// unreachable looks for nodes that were down, partitioned from a client or slow to reach at or
-// after the given time.
-func (s *search) unreachable(who string, nodes []trace.NodeID, from trace.Time) {
-	for _, f := range s.past {
-		if f.Kind != trace.Fault || f.Why != "" || s.healed(f, from) {
-			continue
-		}
-		for _, id := range nodes {
-			outbound, inbound := trace.LinkName(who, string(id)), trace.LinkName(string(id), who)
-			switch {
-			case f.What == trace.WhatCrash && f.Who == string(id):
-				s.add(Cause{Kind: NodeDown, Who: who, Nodes: []trace.NodeID{id}, Event: f})
-			case !slices.Contains(f.Links, outbound) && !slices.Contains(f.Links, inbound):
-			case f.What == trace.WhatPartition:
-				s.add(Cause{Kind: Partitioned, Who: who, Nodes: []trace.NodeID{id}, Event: f})
-			case f.What == trace.WhatSlow:
-				s.add(Cause{Kind: Slowed, Who: who, Nodes: []trace.NodeID{id}, Event: f})
-			}
-		}
-	}
 }
 
 // healed reports whether a crash or link fault had ended by t.

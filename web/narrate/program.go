@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strings"
 
+	"lockstep/internal/refusal"
 	"lockstep/sim/trace"
 	"lockstep/web/phrase"
 	"lockstep/web/words"
@@ -11,7 +12,11 @@ import (
 
 // Failure returns the sentence for a Failure event.
 func Failure(c phrase.Catalog, e *trace.Event) string {
-	return escapeInvisible(c.Say("program.failure."+e.What, "who", e.Who, "line", words.SourceLine(e.File, e.Line), "error", strings.TrimSuffix(ErrorText(e.Detail), ".")))
+	kind, text := e.What, ErrorText(e.Detail)
+	if refusal.Ended(e) { // the program threw nothing, and may even have tried to catch it
+		kind, text = "refused", strings.TrimPrefix(text, "Error: ")
+	}
+	return escapeInvisible(c.Say("program.failure."+kind, "who", e.Who, "line", words.SourceLine(e.File, e.Line), "error", strings.TrimSuffix(text, ".")))
 }
 
 // maxMultilineError is how many characters of an error with several lines are shown.

@@ -82,7 +82,7 @@ func singleFaults(events []trace.Event) (faults []run.Action) {
 	for i := range events {
 		e := &events[i]
 		if name, _ := trace.ParseMsg(e.Msg); e.Kind == trace.Send && name.Attempt == 1 && (name.Client == "A" || name.Client == "B") && name.Node < "n2" {
-			faults = append(faults, run.Action{Verb: run.Drop, Msg: e.Msg}, run.Action{Verb: run.Duplicate, Msg: e.Msg}, run.Action{Verb: run.Delay, Msg: e.Msg, By: lasts})
+			faults = append(faults, run.Action{Verb: run.Drop, Msg: e.Msg}, run.Action{Verb: run.Duplicate, Msg: e.Msg}, run.Action{Verb: run.Delay, Msg: e.Msg, By: lasts}, run.Action{Verb: run.Reject, Msg: e.Msg})
 		}
 	}
 	key := events[0].Clients[0].Key
@@ -121,7 +121,7 @@ func TestWaitsAreAttributedToTheirFault(t *testing.T) {
 	engine := world.NewEngine()
 	defer engine.Close()
 	faultWording := map[run.Verb]string{
-		run.Drop: "dropped|was lost", run.Duplicate: "duplicated", run.Delay: "fault delayed", run.Crash: "crashed", run.Pause: "paused",
+		run.Drop: "dropped|was lost", run.Duplicate: "duplicated", run.Delay: "fault delayed", run.Reject: "rejected|fail with an error", run.Crash: "crashed", run.Pause: "paused",
 		run.Clock: "clock", run.Command: "console command", run.Partition: "partition", run.Slow: "Latency", run.Lose: "was lost",
 	}
 	stuck := 0
@@ -155,7 +155,7 @@ func TestWaitsAreAttributedToTheirFault(t *testing.T) {
 					continue
 				}
 				stuck++
-				if !regexp.MustCompile(faultWording[fault.Verb]).MatchString(v.Why) || strings.Contains(v.Why, "may have") {
+				if !regexp.MustCompile(faultWording[fault.Verb]).MatchString(v.Why) || strings.Contains(v.Why, "does not show") {
 					t.Errorf("%s: %s %s", name, v.Headline, v.Why)
 				}
 			}

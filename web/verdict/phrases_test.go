@@ -12,7 +12,7 @@ import (
 // Every kind of cause and lock has a phrase in every language, even if no scenario produces it.
 func TestEveryKindHasAPhrase(t *testing.T) {
 	causes := slices.DeleteFunc(slices.Clone(because.CauseKinds), func(kind string) bool { return kind == because.MessageFault })
-	for _, fault := range []string{trace.WhatDelay, trace.WhatDrop, trace.WhatDuplicate} {
+	for _, fault := range []string{trace.WhatDelay, trace.WhatDrop, trace.WhatDuplicate, trace.WhatReject} {
 		causes = append(causes, because.MessageFault+"."+fault)
 	}
 	kindsByPrefix := map[string][]string{

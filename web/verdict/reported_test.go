@@ -134,6 +134,10 @@ var reportedCases = []reportedCase{
 		name: "a caught error that refuses every call", scenario: "status-only", outcome: "broken", says: list("had failed", "unknown command"), omits: list("never queried"),
 		edits: append(withQuery(limitedQuery), "const [[, used]] = await redis.multi().incr(key).expire(key, 1, 'NX').exec();", `const used = await redis.call("CL.THROTTLE", key).catch(() => 99);`),
 	},
+	{
+		name: "a caught refusal", scenario: "status-only", outcome: "error", says: list("Lockstep stopped A’s program"), omits: list("threw"),
+		edits: withQuery("await redis.call('GEOSEARCH', key).catch(() => {});"),
+	},
 	{name: "calls that sleep", scenario: "wait-then-flood", outcome: "broken", says: list("within 1 s: 30", "waited at least 2 s")},
 	{name: "a full bucket", scenario: "bucket-burst", outcome: "broken", says: list("HSET on line 11", "burst or refill"), omits: list("EXPIRE")},
 	{

@@ -26,6 +26,9 @@ func describeSymptom(c phrase.Catalog, s because.Symptom) string {
 		// A rounded time could appear to meet a deadline.
 		args = append(args, "t", words.Clocked(e.T), "resource", e.Resource, "why", words.Known(c, "why", e.Why))
 	}
+	if s.Kind == because.SymptomRejected && s.Mistake.High != nil { // the fault lies with the tokens, not with this client
+		return c.Say("feedback.rejected.rightful", append(args, "other", s.Mistake.High.Who)...)
+	}
 	return c.Say("feedback."+s.Kind, args...)
 }
 

@@ -133,7 +133,7 @@ func TestWaitsOfProgramsAreCredited(t *testing.T) {
 			if v.Outcome != trace.VerdictStuck {
 				continue
 			}
-			if stuck++; !regexp.MustCompile(want).MatchString(v.Why) || strings.Contains(v.Why, "may have") {
+			if stuck++; !regexp.MustCompile(want).MatchString(v.Why) || strings.Contains(v.Why, "does not show") {
 				t.Errorf("program %d, %s: want %q in %q", i, action, want, v.Why)
 			}
 		}

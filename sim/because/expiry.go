@@ -1,0 +1,124 @@
+package because
+
+import (
+	"slices"
+
+	"lockstep/sim/trace"
+)
+
+// A lapse is the time from a lock's last renewal to its expiry. A fault is a cause of that expiry
+// only if it is large enough to account for it.
+type lapse struct {
+	holder      *trace.ClientInfo
+	since, gone trace.Time
+	taken       trace.Time // when another client acquired the lock, or else when the harm was done
+}
+
+func (s *search) lapseOf(c *trace.ClientInfo, renewal, removal *trace.Event) lapse {
+	l := lapse{holder: c, since: renewal.T, gone: removal.T, taken: s.past[len(s.past)-1].T}
+	if rival := s.firstAfter(removal, func(e *trace.Event) bool { return e.Kind == trace.Hold && e.Who != string(c.ID) }); rival != nil {
+		l.taken = rival.T
+	}
+	return l
+}
+
+// halt returns the holder's last pause or stall that kept it from finishing or renewing in time, or
+// nil.
+func (s *search) halt(what string, l lapse) *trace.Event {
+	who := string(l.holder.ID)
+	finish := first(s.all, func(e *trace.Event) bool {
+		return e.Who == who && e.T >= l.gone && (e.Kind == trace.Leave || e.Kind == trace.Write)
+	})
+	deadline := l.gone
+	if finish != nil && finish.T > l.taken {
+		deadline = l.taken
+	}
+	renews := l.holder.Watchdog > 0 || s.isProgram(who)
+	return s.last(func(f *trace.Event) bool {
+		if !isInjected(f) || f.What != what || f.Who != who || f.T > l.gone && s.inSection(who, l.gone) {
+			return false
+		}
+		end := f.T.Add(f.Lasts)
+		if f.Lasts == 0 || end <= l.since {
+			return f.Lasts == 0 && f.T >= l.since
+		}
+		madeLate := finish != nil && finish.T >= f.T && finish.T.Add(-f.Lasts) <= deadline
+		covered := min(end, l.gone).Sub(max(f.T, l.since))
+		return madeLate || 2*covered >= l.gone.Sub(l.since) || end >= l.gone && (renews || finish == nil || f.Lasts >= l.gone.Sub(l.since))
+	})
+}
+
+// ttl returns the time that a key had left when it was last set or renewed, by its node's clock.
+func (k *keyCopy) ttl() trace.Duration {
+	if i := slices.IndexFunc(k.set.Keys, func(other trace.Key) bool { return other.Name == k.key }); i >= 0 {
+		return k.set.Keys[i].PTTL
+	}
+	return 0
+}
+
+// clockFault returns the cause and the fault, if a clock made a key expire or its holder overstay.
+func (s *search) clockFault(k *keyCopy, l lapse) (kind string, fault *trace.Event) {
+	c, ttl := l.holder, k.ttl()
+	// Without the fault, the key must have lasted until it was needed or renewed.
+	early := ttl <= 0 || l.since.Add(ttl) > l.taken || 2*l.gone.Sub(l.since) <= ttl
+	switch f := s.fault(trace.WhatClock, string(k.node), 0, l.gone); {
+	case f == nil || !early:
+	case f.Rate > trace.Million:
+		return NodeRate, f
+	case f.Offset > 0 && f.T >= l.since:
+		return NodeClock, f
+	}
+	switch f := s.fault(trace.WhatClock, string(c.ID), 0, s.past[len(s.past)-1].T); {
+	case f == nil:
+	case f.Rate > 0 && f.Rate < trace.Million && (2*f.Rate <= trace.Million || l.taken.Sub(l.since)/1000*trace.Duration(f.Rate)/1000 < ttl):
+		return OwnRate, f
+	case f.Offset < 0 && (c.Wall || c.Absolute) && -f.Offset >= l.taken.Sub(l.gone):
+		return OwnClock, f
+	}
+	return "", nil
+}
+
+// keyExpiry finds why a key expired too early or its owner finished too late. It tries the
+// causes that explain most first: faults on the node, then faults on the owner, then the owner's
+// own behavior.
+func (s *search) keyExpiry(c *trace.ClientInfo, hold *trace.Event, k *keyCopy, addCause func(kind string, e *trace.Event)) {
+	who, l := string(c.ID), s.lapseOf(c, k.set, k.removal)
+	if kind, f := s.clockFault(k, l); f != nil {
+		addCause(kind, f)
+		return
+	}
+	decision := s.last(func(e *trace.Event) bool { return e.Kind == trace.Decide && e.Who == who && e.Activity == "" && e.OK })
+	switch {
+	case decision != nil && decision.Validity <= 0 && c.TTL > 0:
+		addCause(NoValidity, decision)
+		return
+	case decision != nil && k.removal.T <= hold.T && decision.Elapsed > 0 && decision.Validity+decision.Drift == c.TTL:
+		addCause(ElapsedIgnored, decision)
+		return
+	}
+	for _, what := range [...]string{trace.WhatPause, trace.WhatStall} {
+		if f := s.halt(what, l); f != nil {
+			addCause(what, f)
+			return
+		}
+	}
+	isRenewal := func(e *trace.Event) bool {
+		name, _ := trace.ParseMsg(e.Msg)
+		return e.Who == who && e.Purpose == trace.ToExtend && e.T >= l.since && (name.Node == k.node || !c.UsesQuorum())
+	}
+	timeout := s.last(func(e *trace.Event) bool { return e.Kind == trace.Timeout && isRenewal(e) })
+	if e := s.last(func(e *trace.Event) bool { return e.T <= l.gone && ErrorReply(e) != "" && isRenewal(e) }); e != nil {
+		addCause(Rejected, e)
+	}
+	enter := s.last(func(e *trace.Event) bool { return e.Kind == trace.Enter && e.Who == who })
+	switch {
+	case k.removal == k.set:
+		addCause(ExpiredOnArrival, k.removal)
+	case timeout != nil && c.Watchdog > 0:
+		addCause(Unrenewed, timeout)
+	case enter != nil && enter.T <= l.gone:
+		addCause(WorkOverran, nil)
+	default:
+		addCause(ExpiredBeforeEntry, nil)
+	}
+}
