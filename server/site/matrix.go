@@ -91,7 +91,11 @@ func (s *Site) renderMatrix() (translatedPages, error) {
 func (v *view) matrix(all []*matrix.Cell) *matrixView {
 	m := &matrixView{}
 	for _, o := range matrix.Outcomes {
-		m.Outcomes = append(m.Outcomes, v.outcomeBadge(o))
+		entry := v.outcomeBadge(o)
+		if o == trace.VerdictStuck { // a cell says how its client was stuck
+			entry.Word = v.phrases.Say("site.matrix.legend.stuck")
+		}
+		m.Outcomes = append(m.Outcomes, entry)
 	}
 	for _, c := range all {
 		cell := v.cell(c)
