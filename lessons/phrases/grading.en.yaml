@@ -1,5 +1,6 @@
 # The checks of an exercise that name requirements or a TTL.
 grading.not-checked: "Not checked"
+grading.pending: "Checking…"
 grading.not-checked.reason: "{requirement}: {reason}"
 grading.absent: "Your lock does not have this feature yet."
 grading.ttl: "the lock’s TTL is {ttl}"

@@ -1,4 +1,5 @@
 grading.not-checked: "Tidak disemak"
+grading.pending: "Menyemak…"
 grading.not-checked.reason: "{requirement}: {reason}"
 grading.absent: "Kunci anda belum mempunyai ciri ini."
 grading.ttl: "TTL kunci ialah {ttl}"

@@ -1,4 +1,5 @@
 grading.not-checked: "未检查"
+grading.pending: "检查中…"
 grading.not-checked.reason: "{requirement}：{reason}"
 grading.absent: "你的锁还没有实现这项功能。"
 grading.ttl: "锁的过期时间为 {ttl}"

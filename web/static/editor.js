@@ -305,6 +305,7 @@ async function submit(action, options) {
   const { signal } = (inFlight = new AbortController());
   const own = driver?.own();
   markBusy(action);
+  checks?.wait();
   const request = { source: editor.text(), driver: own, link: ownLink ?? stage.dataset.shown, ...options };
   const reply = await post(request, signal, action === "check" ? `check${location.search}` : location.href);
   if (signal.aborted) return undefined;

@@ -42,9 +42,20 @@ export function createChecks({ open, focus, reveal }) {
   byId("exercise-line").onclick = () => focus(selected?.failure?.line ?? 1);
 
   return {
+    /** Replaces the results with a sign of progress, until `show` is called. */
+    wait() {
+      byId("program-grade").ariaBusy = "true";
+      byId("program-solved").hidden = true;
+      for (const button of buttons) {
+        button.dataset.state = "pending";
+        button.firstElementChild?.replaceChildren(words.pending);
+      }
+    },
+
     /** @param {ProgramReply} reply */
     show(reply) {
       graded = reply;
+      byId("program-grade").ariaBusy = null;
       buttons.forEach((button, i) => {
         const { passed, unchecked, reason, failure, run } = reply.checks?.[i] ?? {};
         const state = passed === undefined ? "" : passed ? "passed" : unchecked ? "unchecked" : "failed";

@@ -82,6 +82,7 @@ func TestCourse(t *testing.T) {
 					continue // see TestHandlers
 				}
 				tested[part.ID] = true
+				testPositions(t, part)
 				t.Run(part.ID, func(t *testing.T) { testExercise(t, grader, play, part) })
 				t.Run(part.ID+" submissions", func(t *testing.T) { testSubmissions(t, grader, play, phrases, part) })
 				if part.ID == "write-acquire" {

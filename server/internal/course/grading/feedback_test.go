@@ -11,6 +11,7 @@ import (
 	"lockstep/server/lesson"
 	"lockstep/sim/goal"
 	"lockstep/sim/golden"
+	"lockstep/sim/run"
 	"lockstep/web/phrase"
 	"lockstep/web/words"
 )
@@ -41,6 +42,11 @@ func testSubmissions(t *testing.T, grader *grading.Grader, play grading.Player, 
 		if result.Passed != (s.fails == 0) {
 			t.Errorf("%s: want failed check %d; %q passed: %t, %+v, %+v", s.name, s.fails, check.Name, result.Passed, result.Unverified, feedback.OfCheck(phrases["en"], check, result))
 			continue
+		}
+		if result.Finding != nil && x.Run.Scenario == "shared-report" {
+			if events := must(play(&result.Run)); events[0].Resources[0].ID != "report" {
+				t.Errorf("%s: the replay is about %s", s.name, events[0].Resources[0].ID)
+			}
 		}
 		if f := explainCheck(t, phrases, check, result); f != nil {
 			line := strings.TrimSpace(strings.Split(source, "\n")[max(f.Line, 1)-1])
@@ -141,5 +147,14 @@ func testOtherGoals(t *testing.T, play grading.Player, phrases map[string]phrase
 		if !strings.Contains(line, want.blames) || !strings.Contains(strings.ToLower(strings.Join(strings.Fields(f.Actual), " ")), strings.ToLower(want.actual)) {
 			t.Errorf("%s: got %+v, want %+v", text, f, want)
 		}
+	}
+	// A crashes before it has the lock, and B holds the lock and does not write.
+	idle := strings.Replace(x.Solution, "await work()", "if (Math.random() > 2) await work()", 1)
+	r := grading.WithProgram(x.Checks[0].Run, idle)
+	r.Actions = append(r.Actions, run.Action{Verb: run.Crash, Of: run.OfClient, Target: "A", At: 1})
+	result = must(grading.Play(play, r))
+	result.Problem = nil
+	if f := explain(t, phrases, must(goal.Parse("writes(A) or writes(B)")), result); !strings.HasPrefix(f.Actual, "B ") {
+		t.Errorf("an or goal: got %+v, want feedback on B", f)
 	}
 }

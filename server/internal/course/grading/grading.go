@@ -95,24 +95,32 @@ func firstProblem(events []trace.Event, mayThrow []string) *Problem {
 // without a trace, so a runaway program uses its limits on only one check.
 func Grade(play Player, checks []lesson.Check, source string) ([]Result, error) {
 	var results []Result
+	swept := 0
 	for _, check := range checks {
 		if len(check.Requires) > 0 {
 			return nil, errors.New("grading: a check with requirements needs a Grader")
 		}
-		result, err := judge(play, check, WithProgram(check.Run, source), check.MayThrow)
-		if result.Passed && check.Sweep != nil {
-			result, err = sweep(play, check, result)
-		}
+		result, err := grade(play, check, source, maxSweptRuns-swept)
 		if err != nil {
 			return nil, err
 		}
-		if result.Events == nil {
-			result, err = cutShort(play, result)
-			return append(results, result), err
+		if results, swept = append(results, result), swept+result.Swept; result.DidNotRun() {
+			break
 		}
-		results = append(results, result)
 	}
 	return results, nil
+}
+
+// grade runs source through one check, whose sweep may play at most budget runs.
+func grade(play Player, check lesson.Check, source string, budget int) (Result, error) {
+	result, err := judge(play, check, WithProgram(check.Run, source), check.MayThrow)
+	if result.Passed && check.Sweep != nil {
+		result, err = sweep(play, check, result, budget)
+	}
+	if err == nil && result.Events == nil {
+		return cutShort(play, result)
+	}
+	return result, err
 }
 
 // judge plays one run of a check, and tests it against the check's goal and TTL.

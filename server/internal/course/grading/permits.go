@@ -3,25 +3,29 @@ package grading
 import (
 	"slices"
 
+	"lockstep/sim/resource"
 	"lockstep/sim/run"
 	"lockstep/sim/scenario"
 )
 
 // PermitsOf returns the capacity of the resource that a run's first client works on, or 0.
 // A program for such a run is driven and checked as a semaphore with that many permits.
-func PermitsOf(library *scenario.Library, r *run.Run) int {
+func PermitsOf(library *scenario.Library, r *run.Run) int { return resourceOf(library, r).Capacity }
+
+// resourceOf returns the resource that a run's first client works on, or the zero value.
+func resourceOf(library *scenario.Library, r *run.Run) (none resource.Config) {
 	s, err := library.Resolve(r)
 	if err != nil {
-		return 0
+		return none
 	}
 	config, err := s.Compile(slices.DeleteFunc(slices.Clone(r.Params), run.Param.IsProgram))
 	if err != nil {
-		return 0
+		return none
 	}
-	for _, resource := range config.Resources {
-		if resource.ID == config.Clients[0].Job.Resource {
-			return resource.Capacity
+	for _, candidate := range config.Resources {
+		if candidate.ID == config.Clients[0].Job.Resource {
+			return candidate
 		}
 	}
-	return 0
+	return none
 }

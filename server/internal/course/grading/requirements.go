@@ -30,10 +30,12 @@ func NewGrader(library *scenario.Library, slots int) *Grader {
 }
 
 // Grade runs source through the checks in order. It stops at a program that does not run or never
-// ends. All requirements share one lock check, of at most [lockcheck.MaxRuns] runs.
+// ends. All requirements share one lock check, of at most [lockcheck.MaxRuns] runs, and all sweeps
+// share maxSweptRuns.
 func (g *Grader) Grade(ctx context.Context, play Player, checks []lesson.Check, source string) ([]Result, error) {
 	var results []Result
 	var verdict *lockVerdict
+	swept := 0
 	for i, check := range checks {
 		var err error
 		if len(check.Requires) > 0 && verdict == nil {
@@ -43,10 +45,10 @@ func (g *Grader) Grade(ctx context.Context, play Player, checks []lesson.Check, 
 		}
 		if len(check.Requires) > 0 {
 			results = append(results, verdict.result(check.Requires))
-		} else if graded, err := Grade(play, checks[i:i+1], source); err != nil {
+		} else if graded, err := grade(play, check, source, maxSweptRuns-swept); err != nil {
 			return nil, err
 		} else {
-			results = append(results, graded[0])
+			results, swept = append(results, graded), swept+graded.Swept
 		}
 		if last := &results[i]; last.DidNotRun() || last.runaway {
 			break
@@ -65,6 +67,7 @@ type Unverified struct {
 type lockVerdict struct {
 	base   run.Run
 	named  []lockcheck.ID
+	story  storyPlayer
 	report *lockcheck.Report
 	failed *lockcheck.RunError // set instead of report if the lock does not work for a single client
 	broken *run.ProgramError   // set instead of report if the program cannot run
@@ -78,8 +81,9 @@ func (g *Grader) checkLock(ctx context.Context, checks []lesson.Check, base run.
 		v.named = append(v.named, check.Requires...)
 	}
 	var err error
-	options := lockcheck.Options{Workers: 1, Only: v.named, Permits: PermitsOf(g.library, &base)}
-	v.report, err = lockcheck.Check(ctx, base.WholeProgram(), options, g.probes)
+	v.story = storyPlayer{g.probes, resourceOf(g.library, &base)}
+	options := lockcheck.Options{Workers: 1, Only: v.named, Permits: v.story.resource.Capacity}
+	v.report, err = lockcheck.Check(ctx, base.WholeProgram(), options, v.story)
 	if errors.As(err, &v.failed) || errors.As(err, &v.broken) {
 		return v, nil
 	}
@@ -96,11 +100,11 @@ func (v *lockVerdict) result(requires []lockcheck.ID) Result {
 		return result
 	case v.failed != nil:
 		result.Unverified = &Unverified{Requirement: requires[0], Reason: v.failed.Reason}
-		return result.withFinding(lockcheck.Finding{Position: v.failed.Position, Replay: v.failed.Replay})
+		return v.withFinding(result, lockcheck.Finding{Position: v.failed.Position, Replay: v.failed.Replay})
 	}
 	for _, f := range v.report.Findings {
 		if slices.Contains(requires, f.ID) {
-			return result.withFinding(f)
+			return v.withFinding(result, f)
 		}
 	}
 	for _, id := range requires {
@@ -115,7 +119,7 @@ func (v *lockVerdict) result(requires []lockcheck.ID) Result {
 		result.Unverified.Reason = v.report.NotChecked[i].Reason
 		// No other check shows a finding that the exercise does not name.
 		if i := slices.IndexFunc(v.report.Findings, func(f lockcheck.Finding) bool { return !slices.Contains(v.named, f.ID) }); i >= 0 {
-			return result.withFinding(v.report.Findings[i])
+			return v.withFinding(result, v.report.Findings[i])
 		}
 		return result
 	}
@@ -123,7 +127,8 @@ func (v *lockVerdict) result(requires []lockcheck.ID) Result {
 	return result
 }
 
-func (r Result) withFinding(f lockcheck.Finding) Result {
+func (v *lockVerdict) withFinding(r Result, f lockcheck.Finding) Result {
+	f.Replay.Run = v.story.retell(f.Replay.Run)
 	r.Finding, r.Run = &f, f.Replay.Run
 	return r
 }

@@ -6,10 +6,16 @@ import "lockstep/server/lesson"
 // each of them.
 const NotSwept = "not-swept"
 
+// maxSweptRuns is the most runs that all the sweeps of one submission may play.
+const maxSweptRuns = 500
+
 // sweep replays a run that passed, once for each fault of the check's sweep. It returns the
-// first run that fails, or else base. A sweep that reaches its limit does not pass.
-func sweep(play Player, check lesson.Check, base Result) (Result, error) {
+// first run that fails, or else base. A sweep that reaches its own limit or the budget does not pass.
+func sweep(play Player, check lesson.Check, base Result, budget int) (Result, error) {
 	injections, complete := check.Sweep.Injections(base.Events)
+	if len(injections) > budget {
+		injections, complete = injections[:budget], false
+	}
 	mayThrow := check.MayThrow
 	if check.Sweep.MayThrow {
 		mayThrow = nil

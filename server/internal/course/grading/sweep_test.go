@@ -1,6 +1,7 @@
 package grading_test
 
 import (
+	"slices"
 	"testing"
 
 	"lockstep/lessons"
@@ -69,5 +70,13 @@ func TestSweep(t *testing.T) {
 	}, check("crash", false), source(`for (let i = 0; i < 200; i++) await redis.get("x" + i);`+twoSteps)))[0]
 	if result.Passed || result.Problem == nil || result.Problem.Kind != grading.NotSwept || result.Swept != faultsweep.MaxRuns {
 		t.Errorf("a sweep that was cut short has passed = %v and the problem %+v after %d runs", result.Passed, result.Problem, result.Swept)
+	}
+
+	// Each of these sweeps is within its own limit.
+	base = must(play(new(grading.WithProgram(check("crash", false)[0].Run, source(`for (let i = 0; i < 50; i++) await redis.get("x" + i)`)))))
+	runs, checks := 0, slices.Repeat(check("crash", false), 12)
+	results := must(grading.NewGrader(library, 1).Grade(t.Context(), func(*run.Run) ([]trace.Event, error) { runs++; return base, nil }, checks, ""))
+	if last := results[len(results)-1]; !results[0].Passed || last.Passed || last.Problem.Kind != grading.NotSwept || runs != 500+len(checks) {
+		t.Errorf("a submission played %d runs, and its last check has the problem %+v", runs, last.Problem)
 	}
 }

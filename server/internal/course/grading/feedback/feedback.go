@@ -46,8 +46,8 @@ func Explain(c phrase.Catalog, g *goal.Goal, result grading.Result) *Feedback {
 		parts = g.Parts()
 	}
 	for _, part := range parts {
-		for _, miss := range part.Misses(events) {
-			f := x.miss(miss)
+		if misses := part.Misses(events); len(misses) > 0 {
+			f := x.closest(misses)
 			f.expected = cmp.Or(f.expected, part.Describe(goaltext.Words(c)))
 			found = append(found, f)
 		}
@@ -99,6 +99,26 @@ func (x *explainer) note(line int) string {
 	return narrate.Note(x.c, e)
 }
 
+// closest explains one of the claims that keep a run from meeting a part of the goal. They are
+// alternatives, as in "writes(A) or writes(B)", so it takes the one whose client got furthest: the
+// other may only have been waiting for it. Of equals it takes the earliest.
+func (x *explainer) closest(misses []goal.Miss) finding {
+	var best finding
+	furthest := -1
+	for _, m := range misses {
+		f, steps := x.miss(m), 0
+		for _, kind := range []trace.Kind{trace.Hold, trace.Enter, trace.Write} {
+			if !m.Not && x.first(func(e *trace.Event) bool { return e.Kind == kind && e.Who == m.Name }) != nil {
+				steps++
+			}
+		}
+		if steps > furthest || steps == furthest && f.event.T < best.event.T {
+			best, furthest = f, steps
+		}
+	}
+	return best
+}
+
 // miss explains a claim of the goal that the run contradicts.
 func (x *explainer) miss(m goal.Miss) finding {
 	if f, ok := x.trafficMiss(m); ok {
@@ -112,6 +132,11 @@ func (x *explainer) miss(m goal.Miss) finding {
 	case m.Not && m.Kind == "refused":
 		return x.describe(x.review.Rejection(m.Event))
 	case !m.Not && m.Kind == "writes":
+		return x.describe(x.review.NoWrite(m.Name))
+	case !m.Not && m.Kind == "finishes":
+		if write := x.first(func(e *trace.Event) bool { return e.Kind == trace.Write && e.Who == m.Name }); write != nil {
+			return x.describe(x.review.UnwantedWrite(write))
+		}
 		return x.describe(x.review.NoWrite(m.Name))
 	case !m.Not && m.Kind == "holds" && m.Bound == "":
 		return x.describe(x.review.NoLock(m.Name, x.end().T+1))

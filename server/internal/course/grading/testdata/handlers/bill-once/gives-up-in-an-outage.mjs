@@ -1,5 +1,5 @@
 // fails: 11
-// says: never took effect
+// says: had not taken effect
 import { db, id, sleep } from "lockstep";
 import { createClient } from "redis";
 

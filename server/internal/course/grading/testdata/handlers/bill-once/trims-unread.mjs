@@ -1,5 +1,5 @@
 // fails: 8
-// says: never took effect
+// says: had not taken effect
 // blames: xAdd
 // MAXLEN 20 drops unread orders.
 import { createClient } from "redis";
