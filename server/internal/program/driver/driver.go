@@ -98,7 +98,7 @@ type Kind string
 // The kinds of [Refusal].
 const (
 	NoLock      Kind = "no-lock"      // nothing in the program looks like a lock
-	NoWork      Kind = "no-work"      // the program holds a key but never calls work(); Line says where it should
+	NoWork      Kind = "no-work"      // the program awaits nothing while it holds its key
 	Missing     Kind = "missing"      // the lock depends on an import or a name that is missing
 	Handler     Kind = "handler"      // the program is a request handler
 	CannotDrive Kind = "cannot-drive" // no driver worked, or the result would rest on a guess

@@ -36,9 +36,8 @@ type generator struct {
 	clients []client      // the clients to try
 	learned *surroundings // those of the first lock, or nil
 
-	tried         []*candidate // the best candidate of each target, whether or not it can be used
-	selfContained []target     // the functions that acquire and release by themselves
-	paths         []*candidate
+	tried []*candidate // the best candidate of each target, whether or not it can be used
+	paths []*candidate
 }
 
 func (g *generator) play(files *bundle.Bundle, until trace.Time, inspect func([]trace.Event)) error {
@@ -154,7 +153,7 @@ func (g *generator) search(targets []target) error {
 		case c.style == pairStyle && c.key == "" && t.maker == nil && c.trial.result.Type == "object":
 			targets = append(targets, madeTargets(g.outline, t, &c.trial.result)...)
 		case c.style == pairStyle && (c.key != "" && !c.held && c.problem() == "" || c.key == "" && c.trial.result.Type == "function"):
-			g.selfContained = append(g.selfContained, t)
+			// It acquires and releases by itself, so it is left to addInlinePaths.
 		case c.isLock():
 			if g.tried = append(g.tried, c); c.refusal == nil && g.learned == nil {
 				g.learned = &c.surroundings
@@ -276,17 +275,4 @@ func (g *generator) bestRefusal(refused []*Refusal) *Refusal {
 		}
 	}
 	return &Refusal{Kind: NoLock, Reason: text("refuse.no-lock")}
-}
-
-// harnessFor returns the code around a call of a function that has work of its own. Both arguments
-// are nil for a script.
-func (g *generator) harnessFor(group *outline.Group, f *outline.Function) (*harness, error) {
-	t := target{style: inlineStyle, group: cmp.Or(group, &outline.Group{}), acquire: f, named: true}
-	c, err := g.drive(t, guess{})
-	if err != nil {
-		return nil, err
-	}
-	w := g.write(t, c.guess, forUsers)
-	w.wroteKey, w.harness.assumptions = c.key != "", slices.Concat(g.clientAssumptions(w), w.argumentAssumptions())
-	return &w.harness, nil
 }

@@ -2,58 +2,359 @@ package driver
 
 import (
 	"cmp"
+	"maps"
 	"slices"
+	"strconv"
+	"strings"
 
+	"lockstep/server/internal/program/inline"
+	"lockstep/server/internal/program/inline/sites"
 	"lockstep/server/internal/program/outline"
 	"lockstep/sim/trace"
 )
 
-// maxInlineTargets is the most functions with work of their own that are tried.
-const maxInlineTargets = 4
+// inlineTarget is a function that may hold a lock of its own, and how to reach it.
+type inlineTarget struct {
+	// chain ends with the function. Calling each of the others creates the next.
+	chain []*sites.Function
 
-// addInlinePaths drives a script or function whose work is an undefined function. For other code
-// that holds a key, it says where to call work().
-func (g *generator) addInlinePaths(plan *Plan) error {
-	if len(plan.Paths) > 0 {
+	// These describe the first of the chain. They are nil if it is only known by its label, or is
+	// the top-level code.
+	group *outline.Group
+	root  *outline.Function
+}
+
+func (t inlineTarget) function() *sites.Function { return t.chain[len(t.chain)-1] }
+
+// name returns the name of the innermost function that has one.
+func (t inlineTarget) name() string {
+	for _, f := range slices.Backward(t.chain) {
+		if f.Name != "" && f.Name[0] != '(' {
+			return strings.TrimSuffix(f.Name, "()")
+		}
+	}
+	return ""
+}
+
+// title names the function in messages.
+func (t inlineTarget) title() string {
+	if name := t.name(); strings.HasSuffix(name, ")") {
+		return name
+	} else if name != "" {
+		return name + "()"
+	}
+	return trace.ProgramFile
+}
+
+// inlineTargets lists the functions to try. One that awaits something itself comes before one
+// that only delegates, and both come before the functions that they contain.
+func (g *generator) inlineTargets() (found []inlineTarget) {
+	all := g.outline.Inline
+	byLabel := func(label string) *sites.Function {
+		if i := slices.IndexFunc(all, func(f sites.Function) bool { return f.Label == label }); i >= 0 && label != "" {
+			return &all[i]
+		}
 		return nil
 	}
-	var targets []target
-	if len(g.outline.Demos) > 0 {
-		targets = append(targets, target{group: &outline.Group{}})
-	}
-	targets = append(targets, g.selfContained...)
-	for _, t := range targets[:min(len(targets), maxInlineTargets)] {
-		t.style, t.named, t.work = inlineStyle, true, g.undefinedWork(t)
-		c, err := g.drive(t, guess{})
-		switch {
-		case err != nil:
-			return err
-		case c.entered && c.held && t.work != nil:
-			w := g.write(t, c.guess, forUsers)
-			assumptions := slices.Concat(g.clientAssumptions(w), []Text{text("assume.inline", "name", t.work.Name)}, w.argumentAssumptions())
-			plan.Paths = append(plan.Paths, g.result(t.label(), w.source, assumptions))
-			return nil
-		case c.locked:
-			at := cmp.Or(c.workSite, position{c.acquired.file, c.acquired.line + 1})
-			reason := text("refuse.no-work", "key", c.key, "line", trace.SourceLine(at.file, at.line))
-			plan.Refused = slices.Insert(plan.Refused, 0, &Refusal{Kind: NoWork, File: at.file, Line: at.line, Reason: reason})
-			return nil
+	for i := range all {
+		t, reachable := inlineTarget{}, all[i].Label == ""
+		for f := &all[i]; f != nil; f = byLabel(f.Parent) {
+			t.chain = slices.Insert(t.chain, 0, f)
+			if t.group, t.root = g.outlined(f); t.root != nil || !f.Exposed || f.Parent == "" {
+				reachable = reachable || t.root != nil || f.Exposed
+				break
+			}
 		}
+		if reachable && all[i].Locks {
+			found = append(found, t)
+		}
+	}
+	rank := func(t inlineTarget) int {
+		switch f := t.function(); {
+		case f.Decorator:
+			return 0
+		case f.Label == "":
+			return 3
+		case len(t.chain) > 1:
+			return 2 + len(t.chain)
+		case f.Awaits:
+			return 1
+		}
+		return 2
+	}
+	slices.SortStableFunc(found, func(a, b inlineTarget) int { return cmp.Compare(rank(a), rank(b)) })
+	return found
+}
+
+// outlined returns the function of the outline that f is, if there is one.
+func (g *generator) outlined(f *sites.Function) (group *outline.Group, found *outline.Function) {
+	sameName := func(name string) bool {
+		return strings.TrimRight(name, "0123456789") == strings.TrimRight(f.Name, "0123456789")
+	}
+	for i := range g.outline.Groups {
+		for j := range g.outline.Groups[i].Functions {
+			candidate := &g.outline.Groups[i].Functions[j]
+			// A function that a factory returns has no path, and is reached by its label.
+			anonymous := f.Parent == "" && !f.Passed && (f.Name == "" || isAnonymous(candidate.Name) || candidate.Path == "module.exports")
+			if found == nil && candidate.Path != "" && candidate.Line == f.Line && (sameName(candidate.Name) || anonymous) {
+				group, found = &g.outline.Groups[i], candidate
+			}
+		}
+	}
+	return group, found
+}
+
+// inlineSearch adds the paths of the functions that hold a lock of their own to a plan.
+type inlineSearch struct {
+	*generator
+	plan    *Plan
+	found   []*inline.Result
+	settled []*sites.Function // the functions that reached a key, so that their inner functions need no trial
+
+	// These matter only if the file has no other lock. A function that does not release its key is
+	// otherwise likely to be a part of that lock.
+	unreleased []*Result
+	remarks    []*Refusal
+}
+
+func (g *generator) addInlinePaths(plan *Plan) error {
+	s := &inlineSearch{generator: g, plan: plan}
+	for _, t := range g.inlineTargets() {
+		covered := t.root != nil && g.covers(t.root) || slices.ContainsFunc(t.chain, func(f *sites.Function) bool { return slices.Contains(s.settled, f) })
+		if covered || t.function().Label == "" && len(plan.Paths) > 0 {
+			continue
+		}
+		if !g.all && len(plan.Paths) > 0 {
+			break
+		} else if s.full() {
+			plan.Refused = append(plan.Refused, &Refusal{
+				Kind: CannotDrive, File: trace.ProgramFile, Line: t.function().Line, Reason: text("inline.refuse.too-many", "function", t.title()),
+			})
+			break
+		}
+		if err := s.search(t); err != nil {
+			return err
+		}
+	}
+	if len(plan.Paths) == 0 {
+		plan.Paths = s.unreleased[:min(len(s.unreleased), MaxPaths)]
+	}
+	if len(plan.Paths)+len(plan.Refused) == 0 && len(s.remarks) > 0 {
+		plan.Refused = s.remarks[:1]
 	}
 	return nil
 }
 
-// undefinedWork returns the only undefined function that a target calls, or nil.
-func (g *generator) undefinedWork(t target) *outline.Value {
-	names := g.outline.DemoNames
-	if t.acquire != nil {
-		names = t.acquire.Reaches
+// search adds a path for each lock that a function holds in turn.
+func (s *inlineSearch) search(t inlineTarget) error {
+	w, r, err := s.firstLock(t)
+	for o := (inline.Options{Semaphore: s.options.Permits > 0}); err == nil; r, err = s.try(w, o) {
+		if r.Verdict != inline.NoKey {
+			if s.settled = append(s.settled, t.function()); t.function().Decorator {
+				s.settled = append(s.settled, t.chain...)
+			}
+		}
+		if refusal := s.misusedClient(t, w, r); refusal != nil {
+			s.plan.Refused = append(s.plan.Refused, refusal)
+			break
+		}
+		if r.Verdict != inline.Found {
+			s.refuse(t, r, w)
+			break
+		}
+		if r.NoRelease {
+			s.unreleased = append(s.unreleased, s.path(t, r, w))
+		} else if !slices.ContainsFunc(s.found, func(other *inline.Result) bool { return other.Choices.Work[0] == r.Choices.Work[0] && other.At == r.At }) {
+			s.found, s.plan.Paths = append(s.found, r), append(s.plan.Paths, s.path(t, r, w))
+		}
+		s.learned = cmp.Or(s.learned, &w.surroundings)
+		s.dropRefusal(t)
+		if o.Except = append(o.Except, r.Key); len(r.Others) == 0 || s.full() {
+			break
+		}
 	}
-	called := slices.DeleteFunc(slices.Clone(g.outline.Undefined), func(v *outline.Value) bool {
-		return !v.Called || !slices.Contains(names, v.Name) || knownStandIn(v) != "" || holdsClient(v) || releaseName.matches(v.Name) || renewName.matches(v.Name)
-	})
-	if len(called) != 1 {
+	return err
+}
+
+// full reports whether there is no room for another search.
+func (s *inlineSearch) full() bool {
+	return s.runs+inline.MaxTrials >= MaxRuns || len(s.plan.Paths) >= MaxPaths
+}
+
+func (s *inlineSearch) try(w *inlineWriter, o inline.Options) (*inline.Result, error) {
+	return inline.Search(func(c inline.Choices, inspect func([]trace.Event)) error {
+		return s.play(s.files.WithDriver(w.driver(c)), trialLength, inspect)
+	}, o)
+}
+
+// firstLock searches a function in the usual surroundings, and then in others until it finds a key.
+func (s *inlineSearch) firstLock(t inlineTarget) (w *inlineWriter, r *inline.Result, err error) {
+	next := guess{surroundings: *cmp.Or(s.learned, &surroundings{client: s.clients[0]})}
+	next.connect = true
+	for tried, more := 0, true; more; more = more && !s.full() {
+		latest := s.newInlineWriter(t, next)
+		result, err := s.try(latest, inline.Options{Semaphore: s.options.Permits > 0, Brief: tried != 1})
+		if err != nil {
+			return nil, nil, err
+		}
+		if r == nil || result.Verdict != inline.NoKey || r.Error == "" && r.Verdict == inline.NoKey {
+			w, r = latest, result
+		}
+		tried++
+		next, more = s.nextGuess(latest, result, tried)
+		more = more && (t.function().Likely || result.Dropped)
+	}
+	return w, r, nil
+}
+
+// misusedClient refuses a lock whose flaw may come from the client that the driver gave it.
+func (s *inlineSearch) misusedClient(t inlineTarget, w *inlineWriter, r *inline.Result) *Refusal {
+	replaces := len(r.Choices.Clients) > 0 || w.usesClient && (&candidate{writer: w.writer}).wrapsClient()
+	if r.Verdict != inline.Found || !(r.Dropped && (replaces || w.usesClient && w.guess.client.guessed) || replaces && r.TTL <= 0) {
 		return nil
 	}
-	return called[0]
+	s.dropRefusal(t)
+	return &Refusal{Kind: CannotDrive, File: r.At.File, Line: r.At.Line, Reason: text("inline.refuse.client", "function", t.title()), Source: w.driver(r.Choices)}
+}
+
+// dropRefusal removes what the other searches said about a function that has work of its own.
+func (s *inlineSearch) dropRefusal(t inlineTarget) {
+	s.plan.Refused = slices.DeleteFunc(s.plan.Refused, func(r *Refusal) bool { return t.root != nil && r.function == t.root.Name })
+}
+
+func (s *inlineSearch) refuse(t inlineTarget, r *inline.Result, w *inlineWriter) {
+	key := string(r.Verdict)
+	if r.Verdict == inline.NoKey && (r.Error == "" || r.At.File == File) {
+		return
+	} else if r.Verdict == inline.NoKey {
+		key = string(inline.Failed)
+	} else if r.Verdict == inline.Failed && r.Error == "" {
+		key = "unfinished"
+	}
+	refusal := &Refusal{
+		Kind: CannotDrive, File: r.At.File, Line: r.At.Line,
+		Reason: text("inline.refuse."+key, "function", t.title(), "key", r.Key, "error", r.Error),
+	}
+	if r.At.Line == 0 || r.At.File == File {
+		refusal.File, refusal.Line = trace.ProgramFile, t.function().Line
+	}
+	if len(r.Choices.Work) > 0 {
+		refusal.Source = w.driver(r.Choices)
+	}
+	switch {
+	case r.Verdict == inline.NotALock:
+		refusal.Kind = NoLock
+		s.remarks = append(s.remarks, refusal)
+	case r.Verdict == inline.NoKey || r.Verdict == inline.NoWork:
+		if r.Verdict == inline.NoWork {
+			refusal.Kind = NoWork
+		}
+		s.remarks = slices.Insert(s.remarks, 0, refusal)
+	case !slices.ContainsFunc(s.plan.Refused, func(other *Refusal) bool { return other.File == refusal.File && other.Line == refusal.Line }):
+		s.dropRefusal(t)
+		s.plan.Refused = append(s.plan.Refused, refusal)
+	}
+}
+
+func lineList(list []inline.Site) string {
+	var lines []string
+	for _, site := range list {
+		if line := trace.SourceLine(site.File, site.Line); !slices.Contains(lines, line) {
+			lines = append(lines, line)
+		}
+	}
+	return strings.Join(lines, ", ")
+}
+
+func (s *inlineSearch) path(t inlineTarget, r *inline.Result, w *inlineWriter) *Result {
+	c, list := r.Choices, s.clientAssumptions(w.writer)
+	assume := func(matters bool, key string, args ...string) {
+		assumption := text("inline.assume."+key, append(args, "function", t.title())...)
+		assumption.caveat = matters
+		list = append(list, assumption)
+	}
+	if t.function().Decorator {
+		assume(false, "method")
+	} else {
+		assume(false, "work", "call", r.Work.Text, "line", strconv.Itoa(r.Work.Line))
+	}
+	assume(false, "stand-ins")
+	if r.NoRelease {
+		assume(true, "no-release", "key", r.Key)
+	}
+	var twins []inline.Site
+	for _, label := range c.Work[1:] {
+		twins = append(twins, inline.Site{Place: sites.PlaceOf(label)})
+	}
+	for _, item := range []struct {
+		matters bool
+		key     string
+		list    []inline.Site
+	}{{false, "twins", twins}, {true, "outside", r.Outside}, {true, "unawaited", r.Unawaited}, {true, "forced", r.Forced}, {false, "skipped", r.Skipped}, {false, "guesses", r.Guesses}} {
+		if len(item.list) > 0 {
+			assume(item.matters, item.key, "lines", lineList(item.list))
+		}
+	}
+	if len(c.Clients) > 0 {
+		assume(true, "clients", "names", strings.Join(slices.Sorted(maps.Keys(c.Clients)), ", "))
+	}
+	for _, name := range slices.Sorted(maps.Keys(c.TTLs)) {
+		assume(true, "ttl", "name", name, "value", strconv.Itoa(c.TTLs[name]))
+	}
+	path := s.result(t.title(), w.driver(c), append(list, w.argumentAssumptions()...))
+	path.NoRelease = r.NoRelease
+	for _, reading := range r.Readings {
+		question := text("inline.doubt."+string(reading.Doubt), "function", t.title(), "call", reading.Site.Text, "line", lineList([]inline.Site{reading.Site}))
+		path.Readings = append(path.Readings, Reading{Question: question, Program: s.files.WithDriver(w.driver(reading.Choices)).Program()})
+	}
+	return path
+}
+
+// standInArguments returns the arguments for a function's parameters. known returns an argument
+// that is not a stand-in, or "".
+func standInArguments(f *sites.Function, known func(i int) string) string {
+	var args []string
+	for i, p := range f.Params {
+		names := []string{inline.Quote(cmp.Or(p.Name, "argument"+strconv.Itoa(i+1)))}
+		for _, name := range p.Defaults {
+			names = append(names, inline.Quote(name))
+		}
+		switch argument := known(i); {
+		case argument != "":
+			args = append(args, argument)
+		case p.Optional && len(p.Defaults) == 0 || p.Optional && p.OnlyDefaults:
+			args = append(args, "undefined")
+		default:
+			args = append(args, inline.Variable+".standIn("+strings.Join(names, ", ")+")")
+		}
+	}
+	for len(args) > 0 && args[len(args)-1] == "undefined" {
+		args = args[:len(args)-1]
+	}
+	return strings.Join(args, ", ")
+}
+
+// statements returns what a driver does to call the target: the statements that run before the
+// program, those that run once after it, and the call. callee and arguments are for the first
+// function of the chain, if the outline has it.
+func (t inlineTarget) statements(callee, arguments string) (before, once []string, call string) {
+	const module = inline.Variable
+	var passed []string
+	for i, f := range t.chain {
+		if i > 0 || t.root == nil {
+			callee, arguments = module+".functionAt("+inline.Label(f.Label)+")", standInArguments(f, func(int) string { return "" })
+		}
+		if f.Passed {
+			passed = append(passed, inline.Label(f.Label))
+		}
+		if call = callee + "(" + arguments + ")"; i < len(t.chain)-1 {
+			once = append(once, "await "+module+".start(() => "+call+");")
+		} else if f.Decorator {
+			once, call = append(once, "const decoratedMethod = "+module+".decorate("+callee+");"), "decoratedMethod()"
+		}
+	}
+	if len(passed) > 0 {
+		before = []string{module + ".intercept(" + strings.Join(passed, ", ") + ");"}
+	}
+	return before, once, "await " + module + ".run(() => " + call + ");"
 }

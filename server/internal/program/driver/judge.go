@@ -66,9 +66,6 @@ func (c *candidate) refuse(kind Kind, at position, key string, args ...string) *
 // judge returns why a driver cannot be used, or nil. A flaw in the trial counts against the
 // driver only if one of its guesses could have caused it.
 func (g *generator) judge(c *candidate) *Refusal {
-	if c.style == inlineStyle {
-		return nil
-	}
 	return cmp.Or(c.missingPart(), g.failedCall(c), g.unclearOutcome(c))
 }
 

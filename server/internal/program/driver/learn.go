@@ -82,7 +82,7 @@ func (g *generator) drive(t target, first guess) (best *candidate, err error) {
 			best = c
 		}
 		// Another client can help only if this one misunderstood a call.
-		if !c.usesClient || c.problem() == "" && len(c.dropped) == 0 && (c.key == "" || c.flawless() || t.style == inlineStyle) {
+		if !c.usesClient || c.problem() == "" && len(c.dropped) == 0 && (c.key == "" || c.flawless()) {
 			break
 		}
 	}
@@ -113,7 +113,7 @@ func (g *generator) learn(t target, first guess) (c *candidate, err error) {
 	case c.style == pairStyle && c.held:
 		c, err = g.learnPair(c)
 	}
-	if err != nil || c.style == inlineStyle {
+	if err != nil {
 		return c, err
 	}
 	return g.learnLimit(c)
@@ -133,12 +133,10 @@ func (c *candidate) progress() (n int) {
 // settled reports whether no other arguments or surroundings are worth trying.
 func (c *candidate) settled() bool {
 	switch {
-	case c.acquire == nil:
-		return true
 	case c.style == wrapperStyle:
 		return c.entered && c.held && (c.rejected == nil || c.sentLater) || !c.named && c.problem() == "" && c.key == "" && c.commands > 0
 	case c.problem() != "":
-		return c.key != "" && (c.style == inlineStyle && c.rejected == nil || c.held && c.plausibleTTL())
+		return c.key != "" && c.held && c.plausibleTTL()
 	}
 	builds := c.trial.result.Type == "function" || c.acquire.Builds && c.trial.result.first(func(m *shape) bool { return m.Type == "function" }) != nil
 	return c.key != "" || c.commands > 0 || builds || !c.acquire.Locks && len(c.files.Files) == 1

@@ -105,9 +105,6 @@ func knownStandIn(v *outline.Value) string {
 
 // standIn returns an expression for a value that the code lacks. label names it in messages.
 func (w *writer) standIn(v *outline.Value, label string) string {
-	if v == w.work {
-		return "() => lockstep.work()"
-	}
 	if real := w.injection(v); real != "" {
 		return real
 	}

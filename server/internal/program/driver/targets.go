@@ -27,8 +27,6 @@ type target struct {
 	maker *target
 	// named says that a name or the user calls the function a lock. Any other one must show that it is.
 	named bool
-
-	work *outline.Value // for inlineStyle: the undefined function that becomes the work, or nil
 }
 
 // label names the function for users, with its object unless that is obvious.

@@ -124,18 +124,11 @@ type harness struct {
 	callee, call string // "" for a script
 	client       string // the variable that holds a client
 	connection   string // its value
-
-	wroteKey    bool
-	assumptions []Text
 }
 
 func (g *generator) write(t target, guess guess, p purpose) *writer {
 	w := g.newWriter(t, guess, p)
 	w.setup = w.setupLines()
-	if t.acquire == nil {
-		w.source = w.assemble(nil, nil)
-		return w
-	}
 	attempt := w.variable("attempt")
 	lines := asyncFunction(attempt, w.attempt())
 	if w.reader != nil {

@@ -31,7 +31,7 @@ type Player func(c Choices, inspect func([]trace.Event)) error
 // Options configures a [Search].
 type Options struct {
 	Semaphore bool     // several clients may hold the lock
-	Unlikely  bool     // the function is not worth a search unless it creates a key at once
+	Brief     bool     // give up unless the function creates a key in its first trials
 	Except    []string // the keys of locks that have already been found in the function
 }
 
@@ -63,7 +63,12 @@ type Result struct {
 	Key     string
 	At      sites.Place // the command that acquires the lock, or else what went wrong
 	Error   string      // for Failed and NoKey, if there was one
-	Ran     []string    // the labels of the awaits that the function reached
+
+	// These describe the best trial of a lone client.
+	TTL      trace.Duration // 0 or less if the key has none
+	Commands int            // the Redis commands that the function sent
+	Dropped  bool           // a client package ignored an option
+	Unset    []string       // the environment variables that the program missed
 
 	// These are set for Found.
 	Work      Site
@@ -101,7 +106,11 @@ func Search(play Player, o Options) (*Result, error) {
 	if err != nil {
 		return nil, err
 	}
-	r := &Result{Verdict: NoKey, Choices: solo.Choices, Ran: each(solo.holder.spans, func(a *span) string { return a.label })}
+	r := &Result{Verdict: NoKey, Choices: solo.Choices, Dropped: solo.holder.dropped, Unset: solo.holder.unset}
+	r.Commands = len(filter(solo.holder.commands, func(c *command) bool { return c.sent > solo.holder.started }))
+	if solo.section != nil {
+		r.TTL = solo.section.PTTL
+	}
 	switch {
 	case solo.section == nil:
 		r.Error, r.At = solo.holder.error()
@@ -200,7 +209,7 @@ func (s *search) explore() (best *attempt, err error) {
 		if best == nil || len(s.seen) == 0 || a.progress() > best.progress() {
 			best = a
 		}
-		if best.done() || s.Unlikely && best.section == nil && s.trials >= 2 {
+		if best.done() || s.Brief && best.section == nil && s.trials >= 2 {
 			break
 		}
 		if s.visit(a) || a == best {

@@ -67,6 +67,7 @@ type timeline struct {
 	started, entered, left step
 	overlapped             bool // it entered while the other client was working
 	dropped                bool // a client package ignored an option
+	unset                  []string
 	failure                string
 	failedAt               sites.Place
 
@@ -132,6 +133,9 @@ func (t *trial) read(events []trace.Event) {
 		case trace.Log:
 			if n, ok := e.Note(); ok {
 				client.dropped = client.dropped || n.Dropped()
+				if n.Kind == trace.NoteUnset {
+					client.unset = append(client.unset, n.Subject)
+				}
 			} else if e.What == sites.LogLevel {
 				t.readRecords(client, e)
 			}

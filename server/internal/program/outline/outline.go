@@ -33,7 +33,6 @@ type Outline struct {
 	Clients   []string   `json:",omitempty"` // top-level variables that hold a node-redis client
 	Redlocks  []string   `json:",omitempty"` // top-level variables that hold a Redlock
 	Demos     []int      `json:",omitempty"` // the lines of the [Demonstrations]
-	DemoNames []string   `json:",omitempty"` // the names that those statements may use
 
 	Inline []sites.Function `json:",omitempty"` // the functions that may hold a lock of their own
 }
@@ -168,7 +167,6 @@ func Read(statements []ast.Statement, env Environment) *Outline {
 			o.Demos = append(o.Demos, line)
 		}
 	}
-	o.DemoNames = r.graph.reaches(demos)
 	for _, name := range r.top.order {
 		switch made := unwrap(r.top.values[name]).(type) {
 		case *ast.CallExpression:

@@ -1,0 +1,87 @@
+package driver
+
+import (
+	"cmp"
+	"slices"
+
+	"lockstep/server/internal/program/inline"
+	"lockstep/server/internal/program/outline"
+)
+
+// inlineWriter writes the drivers of an [inlineTarget] in one set of surroundings.
+type inlineWriter struct {
+	*writer
+	before    []string // the target's own statements before the program
+	statement string   // the call, or "" for a script
+}
+
+func (g *generator) newInlineWriter(t inlineTarget, guess guess) *inlineWriter {
+	called := target{style: inlineStyle, group: cmp.Or(t.group, &outline.Group{}), named: true}
+	if t.function().Label != "" {
+		// The function's own arguments are stand-ins, so the writer must not fill them.
+		acquire := *cmp.Or(t.root, &outline.Function{})
+		acquire.Params, called.acquire = nil, &acquire
+	}
+	guess.leaseMs, guess.semaphore, guess.permits = ttlMs, g.options.Permits > 0, g.options.Permits
+	w := &inlineWriter{writer: g.newWriter(called, guess, forUsers)}
+	if w.setup = w.setupLines(); called.acquire == nil {
+		return w
+	}
+	arguments := standInArguments(t.chain[0], func(i int) string {
+		if t.root == nil || i >= len(t.root.Params) {
+			return ""
+		}
+		// A response has set() too, so the commands alone do not make a client.
+		if v := t.root.Params[i]; isClient(v) && (clientName.matches(v.Name) || clientType.matches(v.TypeName)) {
+			return w.newClient()
+		}
+		return ""
+	})
+	w.attempt()
+	var once []string
+	if w.before, once, w.statement = t.statements(w.callee, arguments); len(once) > 0 {
+		w.prepare, w.body = slices.Concat(w.prepare, w.body, once), nil
+	}
+	w.prepare = slices.Insert(w.prepare, 0, inline.Import)
+	return w
+}
+
+// driver returns the driver that states the choices.
+func (w *inlineWriter) driver(c inline.Choices) string {
+	h := w.harness
+	h.setup = slices.Concat([]string{inline.Import}, w.before, c.Statements(func(suggested string) string {
+		if w.guess.client.guessed {
+			return "driver.connect(" + quote(suggested) + ")"
+		}
+		return h.client
+	}), h.setup)
+	if w.statement == "" {
+		return h.source(nil)
+	}
+	return h.source(nil, w.statement)
+}
+
+// nextGuess returns the surroundings to try after a search that found no lock, and reports whether
+// there are any. tried is the number of searches so far.
+func (g *generator) nextGuess(w *inlineWriter, r *inline.Result, tried int) (guess, bool) {
+	next := w.guess
+	if i := slices.Index(g.clients, next.client); w.usesClient && i+1 < len(g.clients) && (r.Dropped || wrongCall.MatchString(r.Error) && r.Commands > 0) {
+		next.client = g.clients[i+1]
+		return next, true
+	}
+	switch {
+	case r.Verdict != inline.NoKey || w.acquire == nil:
+		return next, false
+	case tried == 1: // do everything that a main program may do
+		next.setUp, next.env = len(g.files.Files) > 1, environmentFor(r.Unset)
+		for _, change := range slices.Backward(g.startups(&candidate{writer: w.writer, trial: &trial{}})) {
+			if startup := (guess{}); r.Commands == 0 {
+				change(&startup)
+				next.initializer, next.configure = cmp.Or(startup.initializer, next.initializer), cmp.Or(startup.configure, next.configure)
+			}
+		}
+		return next, true
+	}
+	next.container, next.initializer, next.configure = true, nil, nil
+	return next, !w.container && r.Commands == 0 && w.group.Make == outline.Construct && len(g.files.Files[0].Injections) > 0
+}
