@@ -8,6 +8,7 @@ import (
 	"lockstep/server/internal/checking/lockcheck"
 	"lockstep/server/internal/program/driver"
 	"lockstep/sim/run"
+	"lockstep/sim/trace"
 	"lockstep/web/phrase"
 )
 
@@ -76,7 +77,20 @@ func (b *Builder) AddReport(r *Result, report *lockcheck.Report) {
 		r.Limits = append(r.Limits, Limit{l.ID, l.Text.In(c), Replay{b.Link(l.Replay), l.Replay.At}})
 	}
 	b.AddNotes(r, report.Notes)
+	b.addAssumptions(r, report.Assumptions)
 	r.Runs += report.Runs
+}
+
+// addAssumptions records what the runs supplied in place of the program's surroundings. A value
+// that was made up for a missing one may decide the verdict, so it is also a caveat.
+func (b *Builder) addAssumptions(r *Result, assumptions []lockcheck.Assumption) {
+	for _, a := range assumptions {
+		note := Note{b.Locate(a.Position), a.Text.In(b.Phrases)}
+		r.StandIns = append(r.StandIns, note)
+		if a.Kind == trace.NoteDefault && !slices.Contains(r.Caveats, note.Message) {
+			r.Caveats = append(r.Caveats, note.Message)
+		}
+	}
 }
 
 // Finding words one finding, which the lesson of that slug explains.

@@ -28,6 +28,8 @@ type Result struct {
 	UncheckedCode []Note `json:"unchecked_code,omitempty"`
 	// Drivers lists every driver, if there are several. Driver is then that of the first finding.
 	Drivers []*Driver `json:"drivers,omitempty"`
+	// StandIns lists the missing modules, functions and variables that the runs met.
+	StandIns []Note `json:"stand_ins,omitempty"`
 	// Caveats are the assumptions on which the verdict may depend.
 	Caveats []string `json:"caveats,omitempty"`
 

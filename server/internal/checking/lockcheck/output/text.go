@@ -127,6 +127,11 @@ func (t Text) Conclusion(r *Result) (lines []string) {
 	}
 	lines = slices.Concat(lines, t.unchecked(r), t.limits(r))
 	if t.Verbose || t.Serving {
+		for _, n := range r.StandIns {
+			if !slices.Contains(r.Caveats, n.Message) {
+				lines = append(lines, t.indented(1, n.Position.String()+": "+n.Message)...)
+			}
+		}
 		lines = append(lines, t.drivers(r)...)
 	}
 	for _, caveat := range r.Caveats {
