@@ -279,7 +279,7 @@ streams#min-idle:
 streams#remains:
   - "a poison message fails forever, do I need a dead letter queue"
   - "can a stream lose messages"
-streams#q-pubsub-or-streams:
+streams#q-job-queue:
   - "should I use BullMQ, Kafka or RabbitMQ instead of streams"
 rate-limiting:
   - "how do I limit requests per user or IP address"

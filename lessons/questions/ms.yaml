@@ -250,7 +250,7 @@ streams#min-idle:
   - "berapa min-idle yang sesuai untuk XAUTOCLAIM"
 streams#remains:
   - "satu mesej asyik gagal, perlu dead letter queue ke"
-streams#q-pubsub-or-streams:
+streams#q-job-queue:
   - "patut guna BullMQ, Kafka atau RabbitMQ ke"
 rate-limiting:
   - "macam mana nak hadkan request setiap user atau IP"

@@ -272,7 +272,7 @@ streams#min-idle:
 streams#remains:
   - "消息一直消费失败，死信队列怎么做"
   - "Stream 会丢消息吗"
-streams#q-pubsub-or-streams:
+streams#q-job-queue:
   - "用 Stream 还是 BullMQ、Kafka、RabbitMQ"
 rate-limiting:
   - "怎么限制每个用户或 IP 的请求次数"
