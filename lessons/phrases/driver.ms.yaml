@@ -28,7 +28,7 @@ driver.assume.one-permit: "{name} ditetapkan kepada {value}. Untuk menyemak sema
 driver.assume.known-client: "Klien Redis ialah {package}."
 driver.assume.version: "Projek ini menggunakan {used}, yang tiada dalam Lockstep, jadi kunci dijalankan dengan {played}."
 driver.assume.extend: "Pemanggil memperbaharui kunci dengan {call} setiap {value} ms."
-driver.assume.services: "Perkhidmatan ini datang daripada projek sendiri: {names}."
+driver.assume.services: "Servis ini datang daripada projek sendiri: {names}."
 driver.assume.settings: "Lockstep memilih nilai bagi tetapan ini: {names}."
 driver.assume.variables: "Kunci ini memerlukan pemboleh ubah persekitaran, jadi pemacu menetapkan {names}. Gunakan --env untuk memberikan nilai anda sendiri."
 
@@ -48,7 +48,7 @@ driver.refuse.release: "{call} tidak memadam kunci, tetapi argumennya hanya teka
 driver.refuse.too-large: "Fail ini terlalu besar untuk menjana pemacu. Tinggalkan kod kunci sahaja."
 driver.refuse.value: "Kunci ini tiada TTL, jadi nilainya mungkin perlu berupa masa luput. Lockstep tidak tahu argumen yang sesuai untuk {function}()."
 driver.refuse.cross-slot: "{function}() gagal dengan CROSSSLOT pada Redis Cluster kerana perintah ini menggunakan key dalam slot yang berbeza. Gunakan hash tag yang sama, seperti {a} dan {b}."
-driver.refuse.wrapped-client: "{function}() memanggil perkhidmatan Redis yang kodnya tiada, dan mungkin perkhidmatan itulah yang menetapkan TTL. Semak fail ini dalam projeknya, atau cipta perkhidmatan itu dalam pemacu."
+driver.refuse.wrapped-client: "{function}() memanggil servis Redis yang kodnya tiada, dan mungkin servis itulah yang menetapkan TTL. Semak fail ini dalam projeknya, atau cipta servis itu dalam pemacu."
 driver.refuse.unset: "{function}() tidak memegang sebarang kunci Redis, dan ia membaca pemboleh ubah persekitaran {name} yang tidak ditetapkan. Gunakan --env {name}=VALUE."
 driver.refuse.limit: "{function}() membenarkan {value} klien masuk serentak, seperti semafor. Jika itulah hadnya, semak dengan --permits {value}."
 driver.refuse.unknown-client: "--client: Lockstep tiada klien bernama {name}. Pilih salah satu daripada: {names}."
