@@ -11,7 +11,8 @@ import (
 )
 
 const (
-	// The work of the first process lasts shortWork, plus half of its start-up time up to maxSlowdown.
+	// The work of the first process lasts shortWork, plus half of its start-up time, up to
+	// maxSlowdown or a quarter of its lease.
 	shortWork   = 200 * time.Millisecond
 	maxSlowdown = 2 * time.Second
 
@@ -56,15 +57,19 @@ func (s *session) runAlone() []lockcheck.Judgment {
 	a := s.start("A")
 	s.expect(func() bool { return a.decided() || len(a.steps) > futileSteps })
 	if a.hasEntered() { // a lock that does not wait for its work releases now
-		s.await(shortWork+min(a.startup/2, maxSlowdown), a.hasExited)
+		s.keys = lockKeys(s.facts, a.name)
+		s.await(shortWork+min(a.startup/2, maxSlowdown, actual(s.leaseLength())/4), a.hasExited)
 	}
 	if len(a.steps) == 0 || !a.hasEntered() {
-		s.cancel(s.explainFailure(a))
+		// On a busy machine, a client's own timeout may have failed its attempt.
+		if s.again = len(a.steps) > 0 && a.exited && s.try < maxTries; !s.again {
+			s.cancel(s.explainFailure(a))
+		}
 		return nil
 	}
 	abandoned := a.left
-	held := filter(s.facts.Leases, func(l *history.Lease) bool { return l.End == nil })
 	s.keys = lockKeys(s.facts, a.name)
+	held := s.leases()
 	s.storesTime = slices.ContainsFunc(s.leases(), func(l *history.Lease) bool { return len(timestamps(s.value(l))) > 0 })
 	s.finishWork(a)
 	s.await(releaseTime+10*a.grace(), func() bool {

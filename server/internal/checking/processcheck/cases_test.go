@@ -13,6 +13,8 @@ import (
 	"testing"
 	"time"
 
+	"golang.org/x/sync/errgroup"
+
 	"lockstep/internal/testenv"
 	"lockstep/lessons"
 	"lockstep/server/internal/checking/lockcheck"
@@ -43,11 +45,15 @@ func english(text lockcheck.Text) string { return text.In(catalogs()["en"]) }
 
 // together runs subtests at the same time. They mostly wait, and t.Parallel would run one per CPU.
 func together[T any](t *testing.T, rows []T, name func(T) string, test func(*testing.T, T)) {
-	var group sync.WaitGroup
+	var group errgroup.Group
+	group.SetLimit(16)
 	for _, row := range rows {
-		group.Go(func() { t.Run(name(row), func(t *testing.T) { test(t, row) }) })
+		group.Go(func() error {
+			t.Run(name(row), func(t *testing.T) { test(t, row) })
+			return nil
+		})
 	}
-	group.Wait()
+	_ = group.Wait() // no function returns an error
 }
 
 // outcomes describes each requirement as "error", "warning", "pass" or "skip: REASON".
@@ -78,7 +84,9 @@ func examine(t *testing.T, o Options) *lockcheck.Report {
 	}
 	all := outcomes(report)
 	for _, id := range lockcheck.Requirements {
-		t.Logf("%s: %s", id, all[id])
+		if all[id] != "pass" {
+			t.Logf("%s: %s", id, all[id])
+		}
 	}
 	for _, f := range report.Findings {
 		i := slices.IndexFunc(announced, func(other lockcheck.Finding) bool { return other.ID == f.ID })
@@ -144,6 +152,9 @@ func caseOptions(t *testing.T, file, command string) Options {
 	switch need(t, o.Command[0]); filepath.Ext(file) {
 	case ".py":
 		o.Env = []string{"PYTHONPATH=" + testenv.PythonPath(t)}
+		if path, err := exec.Command("python3", "-c", "import sys; print(sys.executable)").Output(); err == nil {
+			o.Command[0] = strings.TrimSpace(string(path)) // a version manager's shim costs as much as the program
+		}
 	case ".sh":
 		need(t, "redis-cli", "curl")
 		o.Command = []string{"sh", "-c", command}
@@ -172,9 +183,6 @@ func caseOptions(t *testing.T, file, command string) Options {
 	return o
 }
 
-// alsoFound lists the findings of a case besides the one in expected.tsv.
-var alsoFound = map[string][]lockcheck.ID{}
-
 // TestCases checks the programs in testdata/cases, in six languages. To repeat them as a user would run them:
 //
 //	go test ./server/internal/checking/processcheck -run TestCases -verbatim -count 10 -timeout 1h
@@ -196,7 +204,7 @@ func TestCases(t *testing.T) {
 			t.Errorf("the report has errors: %t, want %t and %s", report.HasErrors(), fails, want)
 		}
 		for _, f := range report.Findings {
-			if f.ID != want && !slices.Contains(alsoFound[file], f.ID) {
+			if f.ID != want {
 				t.Errorf("unexpected finding %s", f.ID)
 			}
 		}

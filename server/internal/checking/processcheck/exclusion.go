@@ -99,10 +99,10 @@ func (s *session) probeRace(racer, rival string, at step, takeover bool) []lockc
 		return s.attempts(b) > 2 || !takeover && len(s.holding(b)) > 0 && len(b.steps) >= s.acquireRequests
 	})
 	reached := s.arrived(b) && !h.abandoned()
+	retries := []func() bool{s.retriesLater(a), s.retriesLater(b)}
 	s.deliver()
-	for _, p := range []*process{a, b} {
-		tried := s.attempts(p)
-		retried := func() bool { return s.attempts(p) > tried }
+	for i, p := range []*process{a, b} {
+		retried := retries[i]
 		if s.settle(p, retried); s.first(p, grants) != nil && !p.decided() && !retried() {
 			reached = s.watch(p, retried) && reached // it may believe that it holds the lock
 		}
@@ -118,6 +118,22 @@ func (s *session) probeRace(racer, rival string, at step, takeover bool) []lockc
 		judgments = s.examiner.Ownership(trial)
 	}
 	return judgments
+}
+
+// retriesLater returns a condition that holds if a process begins another attempt from now on, and
+// has not been granted the key since. It then knows that it does not hold the lock.
+func (s *session) retriesLater(p *process) func() bool {
+	earlier := len(p.steps)
+	return func() bool {
+		for _, r := range slices.Backward(p.steps[earlier:]) {
+			if s.effect(r, grants) != nil {
+				break
+			} else if s.isAttempt(r) {
+				return true
+			}
+		}
+		return false
+	}
 }
 
 // holdRacer lines up two processes and lets the first run to a step. The hold is nil if that failed,

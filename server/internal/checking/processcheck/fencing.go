@@ -85,10 +85,10 @@ func (s *session) probeLateFence(at step) []lockcheck.Judgment {
 			s.endLease()
 		}
 	}
-	reached, tried := b.hasEntered() && !h.abandoned(), s.attempts(a)
+	reached, retried := b.hasEntered() && !h.abandoned(), s.retriesLater(a)
 	s.deliver()
 	// A client whose steps were delayed may rightly refuse to enter.
-	reached = s.watch(a, func() bool { return granted && s.attempts(a) > tried }) && reached
+	reached = s.watch(a, func() bool { return granted && retried() }) && reached
 	if judgments := s.examiner.Fences(s.trial(), "late"); judgments != nil || reached {
 		return judgments
 	}

@@ -8,6 +8,7 @@ import (
 	"os/exec"
 	"slices"
 	"strings"
+	"sync"
 	"time"
 
 	"lockstep/server/internal/sandbox/cluster"
@@ -84,8 +85,17 @@ func (p *process) blocked() bool {
 // that the process took to start, which reflects both its runtime and the machine's load.
 func (p *process) grace() time.Duration { return min(minGrace+p.startup, maxGrace) }
 
+// starting lets one process start at a time. Starting one blocks a thread of the Go scheduler until the
+// child has been scheduled, so on a busy machine, a few at once would hold up every reply.
+var starting sync.Mutex
+
 // start starts a client. If that fails, it ends the check and returns a process that has exited.
 func (s *session) start(name string) *process {
+	s.lock.Unlock()
+	starting.Lock()
+	defer starting.Unlock()
+	s.lock.Lock()
+	s.sync()
 	p := &process{name: name, id: len(s.processes) + 1, closers: map[io.Closer]bool{}, started: time.Now()}
 	s.processes = append(s.processes, p)
 	s.cluster.Launch(p.id, name)
@@ -159,6 +169,7 @@ func environment(env, urls []string, work string) []string {
 	for i, value := range [len(Variables)]string{urls[0], strings.Join(urls, ","), host, port, work} {
 		env = append(env, Variables[i]+"="+value)
 	}
+	env = append(env, "PYTHONUNBUFFERED=1") // or its last output would be lost when it is killed
 	return append(env, "NO_PROXY="+direct, "no_proxy="+direct)
 }
 

@@ -88,7 +88,7 @@ func (s *session) probeCrash(crash func(*session) bool) []lockcheck.Judgment {
 	case len(s.leases()) == 0:
 		return s.missed("crash", id)
 	case s.readsUnknownTime(b):
-		return skipAll(say("skip.value-is-time"), id)
+		return skipAll(say("skip.value-is-time"), id, lockcheck.MutualExclusion) // its takeover cannot be raced either
 	case !conclusive:
 		return skipAll(s.stillWaiting(), id)
 	}

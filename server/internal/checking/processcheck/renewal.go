@@ -69,8 +69,8 @@ func (s *session) probeRenewal() []lockcheck.Judgment {
 		return append(judgments, skipAll(say("skip.no-renewal", "wait", limit), renewalIDs...)...)
 	}
 	_, late := judgments[timely].Finding()
-	if lostEarly || !late && renewal == nil {
-		s.gaveUp = !lostEarly
+	if lostEarly || !late && (renewal == nil || len(s.holding(a)) == 0) {
+		s.gaveUp = len(s.holding(a)) > 0 // the key outlasted the wait, and would do so again
 		return s.missed("long", renewalIDs...)
 	}
 	if s.again = late && s.needsConfirming() && s.try < maxTries; s.again {
@@ -104,7 +104,8 @@ func (s *session) awaitRenewal(a *process, grant *request, limit time.Duration) 
 		for ; seen < len(a.steps); seen++ {
 			r := a.steps[seen]
 			f := s.effect(r, renews)
-			if r.phase == working && s.onLock(r) && len(s.holding(a)) == 0 {
+			found := s.effect(r, func(f *history.Effect) bool { return f.Before.Exists }) != nil
+			if r.phase == working && s.onLock(r) && !found && len(s.holding(a)) == 0 {
 				s.await(minGrace, a.hasExited) // for the rest of its commands
 				return renewal, interval
 			} else if f == nil || r.conn.node != grant.conn.node || r == grant {

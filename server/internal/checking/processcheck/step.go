@@ -123,15 +123,14 @@ func (s *session) first(p *process, match func(*history.Effect) bool) *request {
 // arrived reports whether a process has sent a command on the lock.
 func (s *session) arrived(p *process) bool { return slices.ContainsFunc(p.steps, s.onLock) }
 
-// attempts counts how often a process has sent its first command on the lock to the same node.
-func (s *session) attempts(p *process) int {
-	i := slices.IndexFunc(p.steps, s.onLock)
-	if i < 0 {
-		return 0
-	}
-	first := p.steps[i]
-	return len(filter(p.steps[i:], func(r *request) bool { return r.signature == first.signature && r.conn.node == first.conn.node }))
+// isAttempt reports whether a step repeats its process's first command on the lock, on the same node.
+func (s *session) isAttempt(r *request) bool {
+	steps := r.process.steps
+	i := slices.IndexFunc(steps, s.onLock)
+	return i >= 0 && r.signature == steps[i].signature && r.conn.node == steps[i].conn.node && s.onLock(r)
 }
+
+func (s *session) attempts(p *process) int { return len(filter(p.steps, s.isAttempt)) }
 
 // lockKeys returns the keys that a client used as its lock when it entered the critical section, the
 // main one first. Not every key is the lock: it may also have written counters, markers and test keys.

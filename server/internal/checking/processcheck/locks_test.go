@@ -1,0 +1,346 @@
+package processcheck
+
+import (
+	"context"
+	"crypto/rand"
+	"fmt"
+	"net/http"
+	"os"
+	"strconv"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/redis/go-redis/v9"
+)
+
+// lockVariable makes the test binary act as the client of one lock in this file.
+const lockVariable = "LOCKSTEP_TEST_LOCK"
+
+func TestMain(m *testing.M) {
+	if name := os.Getenv(lockVariable); name != "" {
+		locks[name](newClient())
+		return
+	}
+	m.Run()
+}
+
+const (
+	key = "job"
+
+	// longTTL is too long for a check to wait for its renewal.
+	longTTL = 5 * time.Minute
+
+	unlock = `if redis.call("get", KEYS[1]) == ARGV[1] then return redis.call("del", KEYS[1]) end return 0`
+	extend = `if redis.call("get", KEYS[1]) == ARGV[1] then return redis.call("pexpire", KEYS[1], ARGV[2]) end return 0`
+)
+
+var ctx = context.Background()
+
+type client struct {
+	*redis.Client
+	nodes []*redis.Client
+	token string
+	fence int64
+}
+
+func newClient() *client {
+	c := &client{token: rand.Text()}
+	for url := range strings.SplitSeq(os.Getenv("REDIS_URLS"), ",") {
+		c.nodes = append(c.nodes, redis.NewClient(&redis.Options{Addr: strings.TrimPrefix(url, "redis://"), MaxRetries: -1, ReadTimeout: -1}))
+	}
+	c.Client = c.nodes[0]
+	return c
+}
+
+func (c *client) work() error {
+	url := os.Getenv("LOCKSTEP_WORK_URL")
+	if c.fence != 0 {
+		url += fmt.Sprint("?fence=", c.fence)
+	}
+	_, err := http.Get(url)
+	return err
+}
+
+func (c *client) acquire(ttl time.Duration) bool { return c.SetNX(ctx, key, c.token, ttl).Val() }
+
+func (c *client) release() { c.Eval(ctx, unlock, []string{key}, c.token) }
+
+// workIf works and releases if the lock was acquired.
+func (c *client) workIf(acquired bool) {
+	if acquired {
+		c.work()
+		c.release()
+	}
+}
+
+func withToken(token func() string) func(*client) {
+	return func(c *client) {
+		c.token = token()
+		c.workIf(c.acquire(longTTL))
+	}
+}
+
+func withTTL(ttl time.Duration) func(*client) { return func(c *client) { c.workIf(c.acquire(ttl)) } }
+
+// A watchdog renews a lock while its client works.
+type watchdog struct {
+	ttl, interval time.Duration
+	renew         func(*client)
+	staysUp       bool
+	neverStops    bool
+}
+
+func (w watchdog) run(c *client) {
+	if !c.acquire(w.ttl) {
+		return
+	}
+	ticker := time.NewTicker(w.interval)
+	go func() {
+		for range ticker.C {
+			if w.renew != nil {
+				w.renew(c)
+			} else {
+				c.Eval(ctx, extend, []string{key}, c.token, w.ttl.Milliseconds())
+			}
+		}
+	}()
+	if c.work(); !w.neverStops {
+		ticker.Stop()
+	}
+	if c.release(); w.staysUp {
+		time.Sleep(time.Hour)
+	}
+}
+
+// A redlock asks one node after another.
+type redlock struct {
+	stopsAtQuorum, countsReplies, ignoresTime, leavesKeys bool
+}
+
+func (r redlock) run(c *client) {
+	const ttl = 4 * time.Second
+	began, granted, replies := time.Now(), 0, 0
+	for _, node := range c.nodes {
+		if r.stopsAtQuorum && granted > len(c.nodes)/2 {
+			break
+		}
+		ok, err := node.SetNX(ctx, key, c.token, ttl).Result()
+		if err == nil || !r.countsReplies {
+			replies++
+		}
+		if ok {
+			granted++
+		}
+	}
+	if r.stopsAtQuorum {
+		replies = len(c.nodes)
+	}
+	if granted > replies/2 && (r.ignoresTime || time.Since(began) < ttl) {
+		c.work()
+	} else if r.leavesKeys {
+		return
+	}
+	for _, node := range c.nodes {
+		node.Eval(ctx, unlock, []string{key}, c.token)
+	}
+}
+
+func host() string {
+	name, _ := os.Hostname()
+	return name
+}
+
+var locks = map[string]func(*client){
+	"correct":      withTTL(longTTL),
+	"ttl-30ms":     withTTL(30 * time.Millisecond),
+	"ttl-500ms":    withTTL(500 * time.Millisecond),
+	"ttl-30000s":   withTTL(30000 * time.Second),
+	"second-token": withToken(func() string { return fmt.Sprint(time.Now().Unix()) }),
+	"pid-token":    withToken(func() string { return fmt.Sprint("worker-", os.Getpid()) }),
+	"host-token":   withToken(func() string { return "worker@" + host() }),
+	"host-and-pid": withToken(func() string { return fmt.Sprint(host(), ":", os.Getpid()) }),
+	"no-key":       func(c *client) { c.workIf(c.Exists(ctx, key).Val() == 0) },
+	"own-key":      func(c *client) { c.workIf(c.SetNX(ctx, key+c.token, 1, longTTL).Val()) },
+
+	"absolute-ttl": func(c *client) {
+		if c.Do(ctx, "SET", key, c.token, "NX", "PXAT", time.Now().Add(longTTL).UnixMilli()).Err() == nil {
+			c.work()
+			c.Del(ctx, key)
+		}
+	},
+	"test-key": func(c *client) {
+		c.SetNX(ctx, "supports-time", 1, time.Millisecond)
+		c.workIf(c.acquire(longTTL))
+	},
+	"cached-script": func(c *client) { // only the script's second call, with its source, deletes the key
+		if c.acquire(longTTL) {
+			c.work()
+			redis.NewScript(`return redis.call("del", KEYS[1])`).Run(ctx, c, []string{key})
+		}
+	},
+	"queued-delete": func(c *client) { // a transaction without WATCH
+		if c.acquire(longTTL) {
+			if c.work(); c.Get(ctx, key).Val() == c.token {
+				c.TxPipelined(ctx, func(tx redis.Pipeliner) error { return tx.Del(ctx, key).Err() })
+			}
+		}
+	},
+	"impatient-release": func(c *client) {
+		if c.acquire(longTTL) {
+			c.work()
+			c.Get(ctx, key)
+			c.WithTimeout(5*time.Millisecond).Del(ctx, key)
+		}
+	},
+	"binary-key": func(c *client) {
+		if c.SetNX(ctx, "\xac\xed"+key, "\xac\xed"+c.token, longTTL).Val() {
+			c.work()
+			c.Del(ctx, "\xac\xed"+key)
+		}
+	},
+	"releases-when-refused": func(c *client) {
+		if c.acquire(longTTL) {
+			c.workIf(true)
+		} else {
+			c.Del(ctx, key)
+		}
+	},
+	"never-releases": func(c *client) {
+		if c.acquire(longTTL) {
+			c.work()
+		}
+	},
+	"wrong-token": func(c *client) {
+		acquired := c.acquire(longTTL)
+		c.token = "other"
+		c.workIf(acquired)
+	},
+	"no-finally": func(c *client) {
+		if c.acquire(longTTL) && c.work() == nil {
+			c.release()
+		}
+	},
+	"crashes-on-error": func(c *client) {
+		if c.acquire(longTTL) && c.work() != nil {
+			os.Exit(1)
+		}
+		c.release()
+	},
+
+	"spins": func(c *client) {
+		for !c.acquire(longTTL) {
+		}
+		c.workIf(true)
+	},
+	"blocks-then-works": func(c *client) {
+		if acquired, err := c.SetNX(ctx, key, c.token, longTTL).Result(); err == nil {
+			c.workIf(acquired || c.Do(ctx, "BLPOP", "signal", 1).Err() == redis.Nil)
+		}
+	},
+	"pipelined-expire": func(c *client) {
+		var set *redis.BoolCmd
+		c.Pipelined(ctx, func(p redis.Pipeliner) error {
+			set = p.SetNX(ctx, key, c.token, 0)
+			return p.Expire(ctx, key, longTTL).Err()
+		})
+		c.workIf(set.Val())
+	},
+	"repairs-ttl": func(c *client) {
+		acquired := c.acquire(0)
+		if acquired || c.TTL(ctx, key).Val() == -1 {
+			c.Expire(ctx, key, longTTL)
+		}
+		c.workIf(acquired)
+	},
+	"deletes-without-ttl": func(c *client) {
+		acquired := c.acquire(0)
+		if !acquired && c.TTL(ctx, key).Val() == -1 {
+			c.Del(ctx, key)
+			acquired = c.acquire(0)
+		}
+		c.workIf(acquired && c.Expire(ctx, key, longTTL).Val())
+	},
+	"unread-time": func(c *client) {
+		c.token = fmt.Sprint(time.Now().UnixMilli(), ":", c.token)
+		c.workIf(c.acquire(0))
+	},
+	"deletes-stale": func(c *client) {
+		c.token = fmt.Sprint(time.Now().Add(time.Hour).UnixNano())
+		acquired := c.acquire(0)
+		if !acquired {
+			if deadline, err := c.Get(ctx, key).Int64(); err == nil && deadline < time.Now().UnixNano() {
+				c.Del(ctx, key)
+				acquired = c.acquire(0)
+			}
+		}
+		c.workIf(acquired)
+	},
+	"brief-deadline": func(c *client) { // it has always passed by the time that a rival arrives
+		c.token = fmt.Sprint(time.Now().Add(time.Microsecond).UnixNano())
+		const takeOver = `local d = redis.call("get", KEYS[1]) if d and d > ARGV[1] then return 0 end redis.call("set", KEYS[1], ARGV[1]) return 1`
+		c.workIf(c.Eval(ctx, takeOver, []string{key}, c.token).Val() == int64(1))
+	},
+	"date-deadline": func(c *client) {
+		c.token = time.Now().Add(time.Hour).UTC().Format(time.RFC3339Nano)
+		acquired := c.acquire(0)
+		if now := time.Now().UTC().Format(time.RFC3339Nano); !acquired {
+			deadline, err := c.Get(ctx, key).Result()
+			acquired = err == nil && deadline < now && c.GetSet(ctx, key, c.token).Val() == deadline
+		}
+		c.workIf(acquired)
+	},
+
+	"watchdog":         watchdog{ttl: 6 * time.Second, interval: time.Second, staysUp: true}.run,
+	"endless-watchdog": watchdog{ttl: 4 * time.Second, interval: 500 * time.Millisecond, staysUp: true, neverStops: true}.run,
+	"late-watchdog":    watchdog{ttl: 3 * time.Second, interval: 3050 * time.Millisecond}.run,
+	"futile-watchdog": watchdog{ttl: 3 * time.Second, interval: time.Second, renew: func(c *client) {
+		c.Eval(ctx, extend, []string{key}, 3000, c.token)
+	}}.run,
+	"shortening-watchdog": watchdog{ttl: 6 * time.Second, interval: 2 * time.Second, renew: func(c *client) {
+		c.Eval(ctx, extend, []string{key}, c.token, 6)
+	}}.run,
+	"checking-watchdog": watchdog{ttl: 6 * time.Second, interval: time.Second, renew: func(c *client) {
+		if c.Get(ctx, key).Val() == c.token {
+			c.Expire(ctx, key, 6*time.Second)
+		}
+	}}.run,
+
+	"redlock":            redlock{}.run,
+	"frugal-redlock":     redlock{stopsAtQuorum: true}.run,
+	"redlock-of-replies": redlock{countsReplies: true}.run,
+	"timeless-redlock":   redlock{ignoresTime: true, leavesKeys: true}.run,
+
+	"fence-after": func(c *client) {
+		acquired := c.acquire(longTTL)
+		if acquired {
+			c.fence = c.Incr(ctx, "fence").Val()
+		}
+		c.workIf(acquired)
+	},
+	"fence-before": func(c *client) {
+		c.fence = c.Incr(ctx, "fence").Val()
+		c.workIf(c.acquire(longTTL))
+	},
+	"expiring-fence": func(c *client) {
+		const acquire = `if not redis.call("set", KEYS[1], ARGV[1], "NX", "EX", 300) then return 0 end
+			local fence = redis.call("incr", KEYS[2]) redis.call("expire", KEYS[2], 7 * 86400) return fence`
+		c.fence, _ = c.Eval(ctx, acquire, []string{key, "fence"}, c.token).Int64()
+		c.workIf(c.fence > 0)
+	},
+	"clock-fence": func(c *client) {
+		c.fence = time.Now().UnixMilli()
+		c.workIf(c.acquire(longTTL))
+	},
+
+	"hangs":          func(*client) { time.Sleep(time.Hour) },
+	"only-pings":     func(c *client) { c.Ping(ctx) },
+	"forgets-work":   func(c *client) { c.acquire(longTTL) },
+	"bad-arguments":  func(c *client) { c.workIf(c.Do(ctx, "SET", key, c.token, "NX", "EX", "soon").Err() == nil) },
+	"unsupported":    func(c *client) { c.workIf(c.Do(ctx, "GEOADD", key, 1, 1, c.token).Err() == nil) },
+	"negative-fence": func(c *client) { c.fence = -1; c.workIf(c.acquire(longTTL)) },
+	"other-redis": func(c *client) { // it notes each start, and ignores REDIS_URL
+		os.WriteFile(strconv.Itoa(os.Getpid()), nil, 0o644)
+		c.work()
+	},
+}

@@ -1,0 +1,152 @@
+package processcheck
+
+import (
+	"errors"
+	"maps"
+	"os"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"lockstep/internal/testenv"
+	"lockstep/server/internal/checking/lockcheck"
+)
+
+// lockOptions runs a lock of locks_test.go.
+func lockOptions(t *testing.T, name string) Options {
+	self, err := os.Executable()
+	if err != nil {
+		t.Fatal(err)
+	}
+	return Options{Command: []string{self}, Env: []string{lockVariable + "=" + name, "GOMAXPROCS=1"}, Dir: t.TempDir()}
+}
+
+type want = map[lockcheck.ID]string
+
+// probed gives, for a lock in locks_test.go, the beginning of some outcomes and of every finding's. After
+// a finding's severity may come a part of its headline.
+var probed = map[string]want{
+	"correct": {
+		"mutual-exclusion": "pass", "fail-closed": "pass", "hold-until-done": "pass", "crash-recovery": "pass", "owner-only-release": "pass",
+		"unique-token": "pass", "release-after-work": "pass", "release-on-error": "pass", "timely-renewal": "skip: With a TTL of 300 s",
+	},
+	"ttl-30ms":     {"ttl-covers-work": "error", "crash-recovery": "skip: The check stopped"},
+	"ttl-500ms":    {"ttl-covers-work": "warning", "timely-renewal": "skip: No renewal", "owner-only-release": "pass"},
+	"ttl-30000s":   {"ttl-bounded": "warning", "owner-only-release": "pass"},
+	"second-token": {"unique-token": "skip: The token is a time", "owner-only-release": "pass"},
+	"pid-token":    {"unique-token": "warning: process id"},
+	"no-key":       {"mutual-exclusion": "error"},
+	"own-key":      {"mutual-exclusion": "error: different keys"},
+
+	"absolute-ttl":          {"owner-only-release": "error", "crash-recovery": "pass", "ttl-bounded": "pass"},
+	"test-key":              {"ttl-covers-work": "pass", "unique-token": "pass", "owner-only-release": "pass"},
+	"cached-script":         {"owner-only-release": "error"},
+	"queued-delete":         {"owner-only-release": "error"},
+	"impatient-release":     {"owner-only-release": "error"},
+	"binary-key":            {"owner-only-release": "error", "mutual-exclusion": "pass", "fail-closed": "pass"},
+	"releases-when-refused": {"owner-only-release": "error: without having acquired"},
+	"never-releases":        {"release-after-work": "warning", "owner-only-release": "skip", "release-on-error": "skip"},
+	"wrong-token":           {"release-after-work": "error: leaves the lock in place"},
+	"no-finally":            {"release-on-error": "warning"},
+	"crashes-on-error":      {"release-on-error": "skip: The process ended with an error"},
+
+	"spins":               {"mutual-exclusion": "skip: A client was still running", "fail-closed": "skip: A client was still running", "owner-only-release": "pass"},
+	"blocks-then-works":   {"mutual-exclusion": "error: did not get the lock"},
+	"pipelined-expire":    {"owner-only-renewal": "error: without having acquired", "crash-recovery": "pass"},
+	"repairs-ttl":         {"crash-recovery": "pass", "mutual-exclusion": "pass"},
+	"deletes-without-ttl": {"mutual-exclusion": "error: deletes"},
+	"unread-time":         {"crash-recovery": "error: never expires", "unique-token": "pass", "owner-only-release": "skip"},
+	"deletes-stale":       {"mutual-exclusion": "error: deletes"},
+	"brief-deadline":      {"mutual-exclusion": "skip: A rival took over", "crash-recovery": "pass"},
+	"date-deadline":       {"crash-recovery": "skip: The key has no TTL, and a rival may be waiting", "mutual-exclusion": "skip"},
+
+	"watchdog":            {"timely-renewal": "pass", "owner-only-renewal": "pass", "renewal-stops": "pass"},
+	"endless-watchdog":    {"renewal-stops": "error", "timely-renewal": "pass"},
+	"late-watchdog":       {"timely-renewal": "error: before it is renewed"},
+	"futile-watchdog":     {"timely-renewal": "error: never extends"},
+	"shortening-watchdog": {"timely-renewal": "error: shortens"},
+	"checking-watchdog":   {"owner-only-renewal": "error: renews", "timely-renewal": "pass"},
+
+	"redlock":            {"majority-quorum": "pass", "failed-attempt-cleanup": "pass", "validity-check": "pass", "owner-only-release": "pass", "fail-closed": "pass"},
+	"frugal-redlock":     {"majority-quorum": "pass", "failed-attempt-cleanup": "pass", "validity-check": "pass"},
+	"redlock-of-replies": {"majority-quorum": "error: 2 of 5"},
+	"timeless-redlock":   {"validity-check": "error", "failed-attempt-cleanup": "warning", "majority-quorum": "pass"},
+
+	"fence-after":    {"fencing-order": "error: earlier holder"},
+	"fence-before":   {"fencing-order": "error: earlier holder"},
+	"expiring-fence": {"fencing-order": "error: counter expires"},
+	"clock-fence":    {"fencing-order": "skip: The fencing token is a time"},
+}
+
+func TestProbes(t *testing.T) {
+	t.Parallel()
+	rows := maps.Clone(probed)
+	if len(host()) >= minHostLength {
+		rows["host-token"], rows["host-and-pid"] = want{"unique-token": "warning: host name"}, want{"unique-token": "pass"}
+	}
+	names := slices.Sorted(maps.Keys(rows))
+	if testing.Short() {
+		names = []string{"correct", "queued-delete", "deletes-stale", "fence-after"}
+	}
+	together(t, names, func(name string) string { return name }, func(t *testing.T, name string) {
+		o := lockOptions(t, name)
+		if name == "spins" {
+			o.Wait = 2 * time.Second
+		}
+		report := examine(t, o)
+		got := outcomes(report)
+		for _, f := range report.Findings {
+			severity, headline, _ := strings.Cut(rows[name][f.ID], ": ")
+			if severity != string(f.Severity) || !strings.Contains(english(f.Headline), headline) {
+				t.Errorf("unexpected %s: %s (%s)", f.Severity, english(f.Headline), f.ID)
+			}
+			got[f.ID] = rows[name][f.ID]
+		}
+		for id, outcome := range rows[name] {
+			if !strings.HasPrefix(got[id], outcome) {
+				t.Errorf("%s: %s, want %s", id, got[id], outcome)
+			}
+		}
+	})
+}
+
+func TestCommandsThatCannotBeChecked(t *testing.T) {
+	testenv.Long(t)
+	t.Parallel()
+	for name, reason := range map[string]string{
+		"hangs":          "The command ran for 1 s without connecting",
+		"only-pings":     "The command exited without asking for a lock",
+		"forgets-work":   "The command exited without requesting its work, although it wrote a key",
+		"bad-arguments":  "Redis rejected SET: ERR value is not an integer",
+		"unsupported":    "something that Lockstep does not support",
+		"negative-fence": "the fencing token “-1”",
+		"other-redis":    "it may have reached your own Redis",
+	} {
+		o := lockOptions(t, name)
+		if o.Patience = patience; name == "hangs" {
+			o.Patience = time.Second
+		}
+		_, err := Check(t.Context(), o)
+		failed, ok := errors.AsType[*RunError](err)
+		if !ok {
+			t.Errorf("%s: %v, want a RunError", name, err)
+			continue
+		}
+		if checkWording(t, failed.Reason); !strings.Contains(english(failed.Reason), reason) {
+			t.Errorf("%s: %s, want %q", name, english(failed.Reason), reason)
+		}
+		if started, _ := os.ReadDir(o.Dir); name == "other-redis" && len(started) != 1 {
+			t.Errorf("%d processes were started, although the first did not use Lockstep's nodes", len(started))
+		}
+	}
+}
+
+func TestEnvironmentBypassesProxies(t *testing.T) {
+	for given, want := range map[string]string{"X=1": "127.0.0.1", "no_proxy=.corp": ".corp,127.0.0.1", "NO_PROXY=*": "*"} {
+		env := environment([]string{given}, []string{"redis://127.0.0.1:1"}, "http://127.0.0.1:2/work")
+		if got := env[len(env)-2:]; !slices.Equal(got, []string{"NO_PROXY=" + want, "no_proxy=" + want}) {
+			t.Errorf("with %s: %q, want %s", given, got, want)
+		}
+	}
+}
