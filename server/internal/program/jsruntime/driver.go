@@ -1,9 +1,12 @@
 package jsruntime
 
 import (
+	"cmp"
 	"errors"
+	"regexp"
 	"slices"
 
+	"github.com/grafana/sobek"
 	"github.com/grafana/sobek/ast"
 
 	"lockstep/server/internal/program/bundle"
@@ -39,6 +42,33 @@ func (p *positions) addDriver(driven *bundle.Driven) {
 		p.indexes[bundle.DriverFile] = len(p.fileNames)
 		p.fileNames = append(p.fileNames, bundle.DriverFile)
 	}
+}
+
+// commandWrapper matches the name of a function that stands for one Redis command.
+var commandWrapper = regexp.MustCompile(`(?i)^(redis|cache)?(p?set(nx|ex)?|set(if|with)\w+|get|del(ete)?|remove|unlink|p?expire|eval(sha)?|incr|decr|exists)(key|value|async)?\d*$`)
+
+// pastWrappers is like ofStack. In a driven program, it passes over an imported function such as
+// cache.del(), because the lock is at fault for calling it. It returns 0 if the caller may lie
+// beyond an incomplete stack.
+func (p *positions) pastWrappers(stack []sobek.StackFrame, complete bool) int {
+	innermost := 0
+	for i := range stack {
+		position := p.ofStack(stack[i : i+1])
+		if position == 0 {
+			continue
+		}
+		file, _ := p.locate(position)
+		if file == bundle.DriverFile {
+			return cmp.Or(innermost, position)
+		} else if p.driven == nil || position <= maxLine || !commandWrapper.MatchString(stack[i].FuncName()) {
+			return position
+		}
+		innermost = cmp.Or(innermost, position)
+	}
+	if !complete {
+		return 0
+	}
+	return innermost
 }
 
 // removeDemonstrations drops the entry file's own top-level uses of the lock.

@@ -39,7 +39,7 @@ type ambient struct {
 	timer   timerSite // where the timer that led to this code was set
 }
 
-const maxOrigins = 256
+const maxOrigins, maxSearchDepth = 256, 32
 
 type continuation struct {
 	request int
@@ -73,13 +73,13 @@ func (t *lineTracker) install() {
 
 func (t *lineTracker) search(depth int) int {
 	t.frames = t.vm.CaptureCallStack(depth, t.frames[:0])
-	return t.positions.ofStack(t.frames)
+	return t.positions.pastWrappers(t.frames, len(t.frames) < depth || depth == maxSearchDepth)
 }
 
 // current searches the top of the stack first, because a full capture also walks
 // every suspended caller, and a recursive retry has thousands.
 func (t *lineTracker) current() int {
-	for _, depth := range [...]int{2, 4, 7, 32} {
+	for _, depth := range [...]int{2, 4, 7, maxSearchDepth} {
 		if line := t.search(depth); line > 0 {
 			return line
 		}
