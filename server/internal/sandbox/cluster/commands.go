@@ -41,6 +41,12 @@ func (n *conn) execOnNode(b world.Backend, c *call) redis.Result {
 		return redis.Result{Reply: n.clientCommand(b, c.args)}
 	case "command":
 		return redis.Result{Reply: describeCommands(c.args)}
+	case "waitaof":
+		// Redisson tests for this command of Redis 7.2 before it acquires a lock on a replicated
+		// primary, and fails unless the error is that of an older Redis.
+		if slices.Equal(c.args[1:], []string{"0", "0", "0"}) {
+			return redis.Result{Reply: resp.ErrorOf("ERR unknown command '" + c.args[0] + "', with args beginning with: '0' '0' '0' ")}
+		}
 	case "replicaof", "slaveof":
 		return b.Session.Exec(b.Now, n.cluster.withNodeID(c.args))
 	}
