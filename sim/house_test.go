@@ -67,6 +67,7 @@ var consumers = []string{"lockstep/server/...", "lockstep/web/...", "lockstep/wa
 // testImportExceptions lists the simulator packages whose tests may import a consumer.
 var testImportExceptions = []struct{ from, allowed, reason string }{
 	{"lockstep/sim/redis", "lockstep/server/real/...", "differential tests compare the node with a real server"},
+	{"lockstep/sim/profile", "lockstep/server/real/...", "Redisson is compared with its profile on a real server"},
 }
 
 // soleImporters lists packages that only one package may import directly.

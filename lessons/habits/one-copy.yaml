@@ -15,8 +15,8 @@ right:
   ms: "Wajibkan pengesahan semua replika yang boleh dinaikkan, walaupun kunci tidak dapat diperoleh semasa salah satunya gagal. Atau, pastikan sumber menolak pemegang lapuk dengan token pagar. Replikasi bukan konsensus."
   zh: "要求所有可能被提升的从节点确认，代价是任一从节点故障时都无法加锁；或者由资源端通过防护令牌拒绝旧的持有者。主从复制不等于共识。"
 releases:
-  en: "Found in Redisson’s source from 2024 to 2026. Version 3.17 returned an error unless all replicas acknowledged the lock. Issue 5256 notes that a replica without the lock may be promoted. RFencedLock issues fencing tokens that a resource can check."
-  ms: "Ditemui dalam kod sumber Redisson dari 2024 hingga 2026. Versi 3.17 memulangkan ralat kecuali semua replika mengesahkan kunci. Isu 5256 menyebut bahawa replika tanpa kunci boleh dinaikkan. RFencedLock mengeluarkan token pagar yang boleh disemak oleh sumber."
-  zh: "见 Redisson 2024 至 2026 年的源码。3.17 要求所有从节点确认，否则报错。issue 5256 指出没有锁的从节点可能被提升。RFencedLock 可生成供资源端校验的防护令牌。"
+  en: "Reproduced with Redisson 4.7.0, and found in its source since 2024. A client that finds no replica at its first lock does not wait for one that connects later. Version 3.17 returned an error unless all replicas acknowledged the lock. Issue 5256 notes that a replica without the lock may be promoted. RFencedLock issues fencing tokens that a resource can check."
+  ms: "Dihasilkan semula dengan Redisson 4.7.0, dan ditemui dalam kod sumbernya sejak 2024. Jika tiada replika ketika klien pertama kali memperoleh kunci, klien itu juga tidak menunggu replika yang bersambung kemudian. Versi 3.17 memulangkan ralat kecuali semua replika mengesahkan kunci. Isu 5256 menyebut bahawa replika tanpa kunci boleh dinaikkan. RFencedLock mengeluarkan token pagar yang boleh disemak oleh sumber."
+  zh: "已在 Redisson 4.7.0 上复现，2024 年以来的源码均如此。如果客户端首次加锁时没有从节点，之后连上的从节点它也不会等待。3.17 要求所有从节点确认，否则报错。issue 5256 指出没有锁的从节点可能被提升。RFencedLock 可生成供资源端校验的防护令牌。"
 cure:
   lock.wait.replicas: "3"

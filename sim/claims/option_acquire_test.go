@@ -1,6 +1,7 @@
 package claims_test
 
 import (
+	"slices"
 	"testing"
 
 	"lockstep/sim/lock"
@@ -260,6 +261,18 @@ func TestReleaseWakesASubscriber(t *testing.T) {
 		res := play(t, nodes(1), ledger(resource.None), client("A", 0, o, s, 500*ms), client("B", 100*ms, o, s, s))
 		if got := res.timeOf(trace.Enter, "B"); got < want || got > want+20*ms {
 			t.Errorf("subscribe=%v: B entered at %v, want about %v", subscribe, got, want)
+		}
+	}
+}
+
+// reenter: A holder that acquires the lock again before its write learns that B has it.
+func TestReentryRevealsALostLock(t *testing.T) {
+	for _, noReentry := range []bool{false, true} {
+		o := lockOf(trace.LockReentrant, func(o *lock.Options) { o.NoReentry = noReentry })
+		res := play(t, nodes(1), ledger(resource.None), client("A", 0, o, 2*s, 2*s), client("B", 1100*ms, o, 2*s, 2*s), at(s, command("n1", "FLUSHALL")))
+		i := slices.IndexFunc(res.events, func(e trace.Event) bool { return e.Kind == trace.Leave && e.Who == "A" })
+		if wrote := res.events[i].Why == ""; wrote != noReentry {
+			t.Errorf("NoReentry=%v: A wrote: %v", noReentry, wrote)
 		}
 	}
 }

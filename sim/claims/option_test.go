@@ -25,6 +25,7 @@ var optionTests = map[string]func(*testing.T){
 	"RetryDelay":     TestRetryDelaySlowsHandover,
 	"RetryJitter":    TestSplitVotesNeedRandomDelays,
 	"RetryOnRelease": TestReleaseWakesASubscriber,
+	"NoReentry":      TestReentryRevealsALostLock,
 	"DriftPPM":       TestDriftAllowanceCoversSlowClocks,
 	"DriftConst":     TestConstantDriftCoversShortTTL,
 	"ElapsedCheck":   TestK6PauseDuringAcquisition,

@@ -72,7 +72,7 @@ func (w *worker) writeRequest(op, value string, version int64) Question {
 // write, like a function that cannot assume that its caller holds it.
 func (w *worker) writeLocked(env Env, op, value string, version int64) (reason string) {
 	r, ok := w.locker.(*reentrant)
-	if !ok {
+	if !ok || w.NoReentry {
 		return w.write(env, op, value, version)
 	}
 	if reason = r.acquireNested(env, w.held); reason != "" {

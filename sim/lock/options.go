@@ -30,6 +30,10 @@ type Options struct {
 	// message instead of polling. RetryDelay then applies only after errors.
 	RetryOnRelease bool
 
+	// NoReentry keeps the holder of a reentrant lock from acquiring it again around its write.
+	// That second acquisition would also tell it that the lock is lost.
+	NoReentry bool
+
 	// FailOnError returns a node's error or timeout to the caller, with no cleanup and no
 	// retry. In Redlock, one failed node aborts an attempt that would otherwise succeed; an
 	// attempt without a quorum fails in the usual way.

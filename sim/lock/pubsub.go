@@ -78,18 +78,46 @@ func awaitRelease(env Env, l locker) bool {
 
 	// Subscribe, then retry at once: the release may have happened in between.
 	if listener.subscription == nil {
-		channel := channelPrefix + "{" + r.Key + "}"
-		listener.subscription = subscriber.Subscribe(reply.Node, channel, capToDeadline(env, r.NodeTimeout))
-		return listener.subscription != nil || deadlinePassed(env)
+		return r.subscribe(env, subscriber, reply.Node) || deadlinePassed(env)
 	}
 
 	// Expiry publishes nothing, so wait no longer than the key's TTL.
 	timeout := capToDeadline(env, min(ttl, trace.MaxSpan))
-	env.Report(trace.Event{Kind: trace.Phase, Phase: string(Wait), Lasts: timeout, Why: trace.WhySubscribed})
-	if !listener.subscription.Wait(timeout) {
-		listener.subscription = nil
+	end := env.Now().Add(timeout)
+	if !listener.wait(env, timeout) && r.FailOnError {
+		r.resumeWait(env, subscriber, end)
 	}
 	return true
+}
+
+func (r *reentrant) subscribe(env Env, subscriber Subscriber, node trace.NodeID) bool {
+	r.listener.subscription = subscriber.Subscribe(node, channelPrefix+"{"+r.Key+"}", capToDeadline(env, r.NodeTimeout))
+	return r.listener.subscription != nil
+}
+
+// wait waits for a message or the timeout. It returns false if the connection is lost.
+func (r *releaseListener) wait(env Env, timeout trace.Duration) (connected bool) {
+	env.Report(trace.Event{Kind: trace.Phase, Phase: string(Wait), Lasts: timeout, Why: trace.WhySubscribed})
+	if connected = r.subscription.Wait(timeout); !connected {
+		r.subscription = nil
+	}
+	return connected
+}
+
+// reconnectDelay stands for Redisson's backoff, which grows from 0.1 s to 10 s.
+const reconnectDelay = trace.Second
+
+// resumeWait subscribes again after a lost connection, and waits until end. It sends no
+// attempt in between, because a node that is down would make that attempt raise an error.
+func (r *reentrant) resumeWait(env Env, subscriber Subscriber, end trace.Local) {
+	for end.Sub(env.Now()) > 0 && reasonToQuit(env) == "" {
+		env.Sleep(Wait, min(reconnectDelay, end.Sub(env.Now())))
+		r.primary = "" // it may have failed over
+		node, known := r.locate(env)
+		if known && r.subscribe(env, subscriber, node) && r.listener.wait(env, max(end.Sub(env.Now()), 0)) {
+			return
+		}
+	}
 }
 
 func withoutDeadline(env Env) Env {

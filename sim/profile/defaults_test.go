@@ -30,8 +30,8 @@ var defaults = map[string]lock.Options{
 	},
 	"redisson": {
 		Kind: trace.LockReentrant, TTL: 30 * trace.Second, NodeTimeout: 3 * trace.Second,
-		Retries: lock.NoLimit, RetryDelay: 200 * ms, RetryJitter: 0, Tokens: lock.TokenPerLock,
-		CleanUpLate: true, RetryOnRelease: true,
+		Retries: lock.NoLimit, RetryDelay: trace.Second, RetryJitter: trace.Second, Tokens: lock.TokenPerLock,
+		CleanUpLate: true, RetryOnRelease: true, NoReentry: true, FailOnError: true,
 		Watchdog: 10 * trace.Second, MaxExtensions: lock.NoLimit,
 		Wait: lock.Copies{Replicas: 1, Timeout: trace.Second, Connected: true},
 	},

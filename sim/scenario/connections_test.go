@@ -38,7 +38,7 @@ func TestRedissonWaitsByPubSub(t *testing.T) {
 		{"holder renews", "clients.A.work.takes=40s", "ok", once + " EVAL", 20},
 		{"notification lost", "faults=[{at: 1s, drop: {msg: B/2/message<n1}}]", "ok", once, 220},
 		{"released before subscribing", "faults=[{at: 0s, delay: {msg: B/1/set<n1, by: 2s}}];clients.A.work.takes=2490ms", "ok", "EVAL SUBSCRIBE EVAL", 40},
-		{"node restarts", "faults=[{at: 1s, crash: {node: n1, data: keep, restart: 1s}}]", "ok", "EVAL SUBSCRIBE EVAL EVAL EVAL " + once, 20},
+		{"node restarts", "faults=[{at: 1s, crash: {node: n1, data: keep, restart: 1s}}]", "ok", "EVAL SUBSCRIBE EVAL SUBSCRIBE EVAL", 20},
 	} {
 		t.Run(tt.name, func(t *testing.T) {
 			var commands []string

@@ -50,7 +50,7 @@ func withFault(fault string) string { return minimal + "faults:\n  - {" + fault 
 
 const (
 	topLevelKeys = "clients, cluster, expect, faults, id, lock, network, program_alternatives, program_file, resources, rules, summary, table, title, traffic"
-	lockKeys     = "accept_own_token, cleanup, cleanup_late, clock, deadline, drift, drift_const, elapsed_check, errors, expiry, extend, fence, fence_on_read, idle_timeout, key, key_order, kind, max_extensions, min_hold, node_timeout, nodes, on_sigterm, order, per_tick, permits, pooler, profile, quorum, release, renew_late, retries, retry_delay, retry_jitter, retry_on, spent, split, stop_at_validity, t1, token, ttl, wait, watchdog"
+	lockKeys     = "accept_own_token, cleanup, cleanup_late, clock, deadline, drift, drift_const, elapsed_check, errors, expiry, extend, fence, fence_on_read, idle_timeout, key, key_order, kind, max_extensions, min_hold, node_timeout, nodes, on_sigterm, order, per_tick, permits, pooler, profile, quorum, reenter, release, renew_late, retries, retry_delay, retry_jitter, retry_on, spent, split, stop_at_validity, t1, token, ttl, wait, watchdog"
 	replicated   = "{replicated: {}}"
 )
 

@@ -50,6 +50,7 @@ func (t *optionsReader) fields(o *lock.Options) map[string]strictyaml.Reader {
 		"retry_delay":  strictyaml.Into(&o.RetryDelay, durationIn(0, trace.MaxSpan)),
 		"retry_jitter": strictyaml.Into(&o.RetryJitter, durationIn(0, trace.MaxSpan)),
 		"retry_on":     strictyaml.Into(&o.RetryOnRelease, oneOf(keyword("timer", false), keyword("release", true))),
+		"reenter":      strictyaml.Into(&o.NoReentry, oneOf(keyword("true", false), keyword("false", true))),
 		"token":        strictyaml.Into(&o.Tokens, oneOf(keyword("attempt", lock.TokenPerAttempt), keyword("lock", lock.TokenPerLock))),
 		"errors":       strictyaml.Into(&o.FailOnError, oneOf(keyword("count", false), keyword("raise", true))),
 		"split":        strictyaml.Into(&o.PendOnSplit, oneOf(keyword("fail", false), keyword("pend", true))),

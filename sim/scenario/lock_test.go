@@ -39,6 +39,7 @@ func TestOptions(t *testing.T) {
 		"retry_delay":      {"1s", trace.Second, func(o *lock.Options) any { return o.RetryDelay }},
 		"retry_jitter":     {"0", trace.Duration(0), func(o *lock.Options) any { return o.RetryJitter }},
 		"retry_on":         {"release", true, func(o *lock.Options) any { return o.RetryOnRelease }},
+		"reenter":          {"false", true, func(o *lock.Options) any { return o.NoReentry }},
 		"drift":            {"0.000125", int64(125), func(o *lock.Options) any { return o.DriftPPM }},
 		"drift_const":      {"5us", 5 * trace.Microsecond, func(o *lock.Options) any { return o.DriftConst }},
 		"elapsed_check":    {"true", true, func(o *lock.Options) any { return o.ElapsedCheck }},
