@@ -1,13 +1,11 @@
 package bundle
 
 import (
-	"cmp"
-	"fmt"
 	"maps"
+	"path"
 	"path/filepath"
 	"regexp"
 	"slices"
-	"strconv"
 	"strings"
 
 	"lockstep/server/internal/program/jsscan"
@@ -42,6 +40,9 @@ type module struct {
 	*summary
 	targets map[request]*module // nil for what is not a file of the project
 	asked   map[string]bool     // the exports that are needed
+
+	exportWords map[string]bool // nil until [module.mayExport] needs them
+	keptStars   []string        // the stars that remain after [reach.finish]
 }
 
 // demand says that a module of the bundle needs an export of another.
@@ -273,22 +274,62 @@ func (r *reach) need(m *module, name string, distance int) {
 
 // starWith returns the specifier of the export * through which a module exports a name, or "".
 func (r *reach) starWith(m *module, name string, seen map[*module]bool) string {
+	var likely []string // getRedis is probably in ./redis
+	lower := strings.ToLower(name)
 	for _, specifier := range m.stars {
+		if stem, _, _ := strings.Cut(path.Base(specifier), "."); strings.Contains(lower, stem) {
+			likely = append(likely, specifier)
+		}
+	}
+	for _, specifier := range slices.Concat(likely, m.stars) {
 		next := r.target(m, request{specifier, importKind})
 		if next == nil || seen[next] {
 			continue
 		}
 		seen[next] = true
-		source := next.file.Source
-		mentions := strings.Contains(source, name)
-		if !mentions && !strings.Contains(source, "export *") && !strings.Contains(source, "export*") || !r.parse(next) {
+		if !next.mayExport(name) || !r.parse(next) {
 			continue
 		}
-		if next.declares(name) || !next.isModule && mentions && jsscan.Tokens(source).Contains("exports") || r.starWith(next, name, seen) != "" {
+		if next.declares(name) || !next.isModule && next.exportWords[name] || r.starWith(next, name, seen) != "" {
 			return specifier
 		}
 	}
 	return ""
+}
+
+var starExport = regexp.MustCompile(`export\s*[*/]`) // it may match too much, but never too little
+
+// mayExport rules out most of the thousands of files behind an index file without parsing them.
+func (m *module) mayExport(name string) bool {
+	if m.exportWords == nil {
+		if !strings.Contains(m.file.Source, name) && !starExport.MatchString(m.file.Source) {
+			return false
+		}
+		m.exportWords = exportWords(jsscan.Tokens(m.file.Source))
+	}
+	return m.exportWords[name] || m.exportWords[everything]
+}
+
+// exportWords returns a superset of the names that a file exports, with [everything] for export *.
+func exportWords(t jsscan.List) map[string]bool {
+	words := make(map[string]bool)
+	depth, inList, commonJS := 0, false, false
+	for i, token := range t {
+		depth += token.Nesting()
+		commonJS = commonJS || token.Text == "exports"
+		switch {
+		case t.Match(i, "export", "*"):
+			words[everything] = true
+		case depth == 1 && token.Nesting() > 0 && slices.Contains([]string{"export", "const", "let", "var"}, t.At(i-1).Text):
+			inList = true
+		case depth == 0:
+			inList = false
+		}
+		if token.Kind == jsscan.Name && (depth == 0 || inList || commonJS) {
+			words[token.Text] = true
+		}
+	}
+	return words
 }
 
 func (s *summary) declares(name string) bool {
@@ -323,116 +364,4 @@ func (r *reach) use(m *module, st *statement, distance int) {
 			r.addInjections(m, name, distance)
 		}
 	}
-}
-
-// finish makes the kept files link without the others.
-func (r *reach) finish() {
-	for _, m := range r.kept {
-		r.confirmInjections(m)
-		for _, ref := range m.imports {
-			r.addClientImport(r.indexes[m.path], ref.specifier)
-		}
-	}
-	for _, m := range r.kept[1:] {
-		f := &r.Files[r.indexes[m.path]]
-		f.Source = withoutReexports(f.Source, func(specifier string) bool {
-			_, kept := f.Imports[specifier]
-			return !kept && !r.builtin(specifier)
-		})
-	}
-	added := make(map[*module][]string)
-	for _, m := range r.kept {
-		for _, ref := range m.references() {
-			target := r.linked(m, ref.specifier)
-			if target != nil && target != r.kept[0] && !slices.Contains(added[target], ref.name) && !r.exportsNow(target, ref.name, make(map[*module]bool)) {
-				added[target] = append(added[target], ref.name)
-			}
-		}
-	}
-	for m, names := range added {
-		f := &r.Files[r.indexes[m.path]]
-		slices.Sort(names)
-		for _, name := range names {
-			ref, ok := m.reexports[name]
-			if !ok {
-				ref = reference{request{specifier: r.missingStar(m)}, name}
-			}
-			if ref.name != everything {
-				f.Source += fmt.Sprintf("\nexport { %s as %s } from %s", strconv.Quote(ref.name), strconv.Quote(name), strconv.Quote(ref.specifier))
-			} else {
-				f.Source += fmt.Sprintf("\nexport * as %s from %s", strconv.Quote(name), strconv.Quote(ref.specifier))
-			}
-		}
-	}
-}
-
-// references lists the exports of other modules that a module names.
-func (s *summary) references() (refs []reference) {
-	refs = slices.AppendSeq(slices.Collect(maps.Values(s.imports)), maps.Values(s.reexports))
-	for _, st := range s.statements {
-		s.uses(st, func(string) {}, func(ref reference) { refs = append(refs, ref) })
-	}
-	return slices.DeleteFunc(refs, func(ref reference) bool { return ref.name == "" || ref.name == everything })
-}
-
-// linked returns the project's file in the bundle that a module imports, or nil.
-func (r *reach) linked(m *module, specifier string) *module {
-	if index, ok := r.Files[r.indexes[m.path]].Imports[specifier]; ok {
-		return r.modules[r.paths[index]]
-	}
-	return nil
-}
-
-// exportsNow reports whether a module still exports a name, or may do so at run time.
-func (r *reach) exportsNow(m *module, name string, seen map[*module]bool) bool {
-	if seen[m] {
-		return false
-	}
-	seen[m] = true
-	present := func(specifier string) bool {
-		_, kept := r.Files[r.indexes[m.path]].Imports[specifier]
-		return kept || r.builtin(specifier)
-	}
-	if ref, ok := m.reexports[name]; ok {
-		return present(ref.specifier)
-	}
-	if !m.isModule {
-		return !isTypeScriptFile(m.path) || len(m.statements) > 0 // otherwise it held only types
-	}
-	return m.exports[name] != "" || name != "default" && slices.ContainsFunc(m.stars, func(specifier string) bool {
-		next := r.linked(m, specifier)
-		return next == nil && present(specifier) || next != nil && r.exportsNow(next, name, seen)
-	})
-}
-
-// missingStar names the likeliest source of an export that no file in the bundle has.
-func (r *reach) missingStar(m *module) string {
-	unknown := ""
-	for _, specifier := range m.stars {
-		target := m.targets[request{specifier, importKind}]
-		if slices.Contains(r.wanted[m], specifier) && r.linked(m, specifier) == nil {
-			return specifier
-		} else if target == nil || target.problem != "" {
-			unknown = cmp.Or(unknown, specifier)
-		}
-	}
-	return cmp.Or(unknown, "./missing-export")
-}
-
-// withoutReexports removes export-from declarations, of which an index file may have thousands.
-// Line numbers stay the same.
-func withoutReexports(source string, remove func(specifier string) bool) string {
-	var out strings.Builder
-	tokens, copied := jsscan.Tokens(source), 0
-	for i := range tokens {
-		if specifier, end := reexportAt(tokens, i); end > 0 && !tokens.Match(end, "with") && !tokens.Match(end, "assert") && remove(specifier) {
-			from, to := tokens[i].Offset, tokens[end-1].End()
-			if out.WriteString(source[copied:from]); !tokens.Match(end, ";") {
-				out.WriteString(";")
-			}
-			out.WriteString(strings.Repeat("\n", strings.Count(source[from:to], "\n")))
-			copied = to
-		}
-	}
-	return out.String() + source[copied:]
 }
