@@ -2,6 +2,7 @@ package world
 
 import (
 	"slices"
+	"strings"
 
 	"lockstep/internal/admission"
 	"lockstep/internal/deferral"
@@ -21,8 +22,8 @@ const (
 	// settleTime is left at the end of a round for the commands and queries that its timers started.
 	settleTime = trace.Second
 
-	// pollTime is the least length of overtime while a call or a message has not reached the table.
-	// A loop that polls for due work has no timer that says when that is.
+	// pollTime is the least length of overtime while a call or a message has not reached the table,
+	// or a stream entry is pending. A loop that polls for due work has no timer for that work.
 	pollTime = trace.Minute
 )
 
@@ -79,7 +80,7 @@ func (w *world) playOvertime(final []trace.Event, until trace.Time) ([]trace.Eve
 	drained, end, checker := len(w.events), w.now, w.checker
 	before := w.tally(final)
 	w.checker, w.awaitingSend = w.newChecker(), nil
-	w.playRounds(len(final) > 0 || before.admitted < before.calls)
+	w.playRounds(len(final) > 0 || before.admitted < before.calls || w.unacknowledged())
 
 	kept := len(w.events)
 	for kept > drained && !showsWork(&w.events[kept-1]) {
@@ -123,6 +124,24 @@ func (w *world) playRounds(outstanding bool) {
 			return
 		}
 	}
+}
+
+// unacknowledged reports whether a stream has pending entries, which a consumer may yet claim.
+func (w *world) unacknowledged() bool {
+	var seen []string
+	for i := len(w.events) - 1; i >= 0; i-- {
+		for _, key := range w.events[i].Keys {
+			if !strings.HasPrefix(key.Value, trace.StreamPrefix) || slices.Contains(seen, key.Name) {
+				continue
+			}
+			stream, _ := trace.ParseStream(key.Value)
+			if slices.ContainsFunc(stream.Groups, func(g trace.StreamGroup) bool { return g.PendingCount > 0 }) {
+				return true
+			}
+			seen = append(seen, key.Name)
+		}
+	}
+	return false
 }
 
 // showsWork reports whether an event can matter to the rules.

@@ -45,6 +45,12 @@ func TestFailedExerciseOpensAtItsMistake(t *testing.T) {
 	// Selecting a passed check shows the verdict of its run instead of a failure message.
 	p.activate(".program-checks [data-state=passed]")
 	p.wait(`document.getElementById("exercise-failure").hidden && document.querySelector("[data-part=verdict]").checkVisibility()`)
+
+	// The next submission replaces these results with a sign of progress.
+	if !eval[bool](p.tab, `document.getElementById("program-run").click() ?? !document.querySelector(".program-checks button:not([data-state=pending])")`) {
+		t.Error("the checks do not show that they are running")
+	}
+	p.wait(`!document.querySelector(".program-checks [data-state=pending]")`)
 }
 
 func TestHomeOffersTheLockCheck(t *testing.T) {

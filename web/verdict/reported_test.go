@@ -88,6 +88,18 @@ var reportedCases = []reportedCase{
 		edits: withProgram("export async function handle({ value }) { await db.insert(value); setTimeout(() => db.insert(value), 20000); }"),
 	},
 	{
+		name: "a consumer claims what it never acknowledged", scenario: "one-per-value", set: "rules.duplicate-effect={}", outcome: "broken", says: list("took effect twice"),
+		edits: withProgram(`import Redis from 'ioredis';
+			const redis = new Redis(), worker = new Redis();
+			export const handle = ({ value }) => redis.xadd('s', '*', 'v', value);
+			await redis.xgroup('CREATE', 's', 'g', 0, 'MKSTREAM').catch(() => {});
+			for (;;) {
+				const fresh = await worker.xreadgroup('GROUP', 'g', 'c', 'BLOCK', 2000, 'STREAMS', 's', '>');
+				const [, old] = await worker.xautoclaim('s', 'g', 'c', 30000, 0);
+				for (const [, [, value]] of [...(fresh?.[0][1] ?? []), ...old]) await db.insert(value);
+			}`),
+	},
+	{
 		name: "a consumer inserts late", scenario: "one-per-value", outcome: "ok", says: list("Effects applied: 5"),
 		edits: withProgram("export function handle({ value }) { setTimeout(() => db.insert(value), 20000); }"),
 	},

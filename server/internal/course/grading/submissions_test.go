@@ -150,7 +150,7 @@ var submissions = map[string][]submission{
 		wrong("cleaning up only after an OK", 3, "client.set", "replied late", "  await release();", `await Promise.allSettled(clients.filter((_, i) => replies[i]).map((c) => c.eval(RELEASE, 1, key, token)));`),
 		wrong("releasing only where it got an OK", 11, "granted[i]", "its key stayed", "const ttl = 5000;", "const ttl = 5000; let granted;", "const drift =", "granted = replies; const drift =",
 			"await work();\n    await release();", "await work();\n    await Promise.allSettled(clients.filter((_, i) => granted[i]).map((c) => c.eval(RELEASE, 1, key, token)));"),
-		wrong("no drift allowance", 12, "", "expired", " - drift;", ";"),
+		wrong("no drift allowance", 12, "work()", "expired early", " - drift;", ";"),
 		stored("redlock-returns-at-quorum", 0, "", ""),
 		stored("redlock-majority-of-replies", 6, "client.set", "2 of 5 nodes"),
 		stored("redlock-wall-clock", 10, "client.set", "That is a quorum"),

@@ -112,6 +112,9 @@ func (x *explainer) closest(misses []goal.Miss) finding {
 				steps++
 			}
 		}
+		if !m.Not && slices.ContainsFunc(misses, func(other goal.Miss) bool { return other.Not }) {
+			f.expected = cmp.Or(f.expected, goaltext.Words(x.c).Claim(m.Claim)) // the other claim is only an excuse
+		}
 		if steps > furthest || steps == furthest && f.event.T < best.event.T {
 			best, furthest = f, steps
 		}
