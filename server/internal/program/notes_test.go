@@ -82,3 +82,17 @@ func TestOneNotePerLine(t *testing.T) {
 		t.Errorf("got %d notes, want the limit of 20", len(notes))
 	}
 }
+
+func TestTwoTimersOnOneLine(t *testing.T) {
+	r := newRun("solo", printing("const a = setInterval(() => {}, 10), b = setInterval(() => {}, 10); await sleep(25); clearInterval(a); clearInterval(b)"),
+		"clients=[{id: A, work: {on: report, takes: 400ms}, process: {trace_timers: true}}]")
+	var sites []string
+	for _, e := range mustPlay(t, r) {
+		if note, _ := e.Note(); note.Kind == trace.NoteTimer && note.Subject == "10ms" {
+			sites = append(sites, note.Call)
+		}
+	}
+	if got := strings.Join(sites, ","); got != ",2,,2" {
+		t.Errorf("the timers fired as %q, want the first and the second in turn", got)
+	}
+}

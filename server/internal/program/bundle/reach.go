@@ -26,7 +26,7 @@ const (
 	maxInspected = 20000 // files read in search of an export
 )
 
-var related = regexp.MustCompile(`(?i)redis|valkey|lock|mutex|semaphore|lease|cache|kv|config|env|const|setting|key|lua|script|error|exception|sleep|delay|retry|timeout|uuid|random|token`)
+var related = regexp.MustCompile(`(?i)redis|valkey|lock|verrou|mutex|semaphore|lease|cache|kv|config|env|const|setting|key|lua|script|error|exception|sleep|delay|retry|timeout|uuid|random|token`)
 
 // envValidators are packages that the runtime imitates even if they are installed. The real ones
 // would reject the empty environment, and the defaults of all variables would be lost.
