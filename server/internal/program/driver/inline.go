@@ -43,7 +43,7 @@ func (t inlineTarget) title() string {
 	} else if name != "" {
 		return name + "()"
 	}
-	return trace.ProgramFile
+	return "<module>"
 }
 
 // inlineTargets lists the functions to try. One that awaits something itself comes before one
@@ -65,7 +65,8 @@ func (g *generator) inlineTargets() (found []inlineTarget) {
 				break
 			}
 		}
-		if reachable && all[i].Locks {
+		inDecorator := slices.ContainsFunc(t.chain[:len(t.chain)-1], func(f *sites.Function) bool { return f.Decorator })
+		if reachable && all[i].Locks && !inDecorator {
 			found = append(found, t)
 		}
 	}
@@ -350,6 +351,9 @@ func (t inlineTarget) statements(callee, arguments string) (before, once []strin
 		if call = callee + "(" + arguments + ")"; i < len(t.chain)-1 {
 			once = append(once, "await "+module+".start(() => "+call+");")
 		} else if f.Decorator {
+			for _, property := range slices.Sorted(maps.Keys(f.Injected)) {
+				once = append(once, module+".set("+quote("this."+property)+", project.instance("+f.Injected[property]+"));", "await project.start();")
+			}
 			once, call = append(once, "const decoratedMethod = "+module+".decorate("+callee+");"), "decoratedMethod()"
 		}
 	}

@@ -288,7 +288,7 @@ func (a *attempt) lastRead() *span {
 		return nil
 	}
 	return last(l.spans, func(s *span) bool {
-		return s.File == trace.ProgramFile && s.began > l.started && l.sends(s.began, s.settled, func(*command) bool { return true }) &&
+		return !s.Plain && s.File == trace.ProgramFile && s.began > l.started && l.sends(s.began, s.settled, func(*command) bool { return true }) &&
 			!l.sends(s.began, s.settled, func(c *command) bool { return !lookup.MatchString(c.name()) })
 	})
 }

@@ -255,7 +255,7 @@ func (l *timeline) error() (message string, at sites.Place) {
 	if c := first(l.commands, func(c *command) bool { return c.failed != "" }); c != nil {
 		return c.failed, c.Place
 	}
-	if s := first(l.spans, func(s *span) bool { return s.failure != "" }); s != nil {
+	if s := first(l.spans, func(s *span) bool { return s.failure != "" && !s.Plain }); s != nil {
 		return s.failure, s.Place
 	}
 	if rejected := l.notesOf(sites.Rejected); len(rejected) > 0 {

@@ -58,7 +58,7 @@ func (s *section) waitsForStandIn(from, to step) bool {
 // partOfLock reports whether an await belongs to acquiring, to releasing or to cleaning up.
 func (s *section) partOfLock(a *span) bool {
 	return a.InCatch || a.InFinally || slices.ContainsFunc(s.spans, func(outer *span) bool {
-		if !outer.encloses(a) || outer.settled == never {
+		if outer.Plain || !outer.encloses(a) || outer.settled == never {
 			return false
 		}
 		acquires := outer.during(s.acquire.sent)
@@ -70,7 +70,7 @@ func (s *section) partOfLock(a *span) bool {
 // acquire it.
 func (s *section) inRelease(a *span) bool {
 	return s.release != nil && slices.ContainsFunc(s.spans, func(outer *span) bool {
-		return outer.encloses(a) && outer.began > s.acquire.ran && outer.during(s.release.sent)
+		return !outer.Plain && outer.encloses(a) && outer.began > s.acquire.ran && outer.during(s.release.sent)
 	})
 }
 
@@ -84,7 +84,7 @@ func (s *section) likeness(a *span) likeness {
 	}
 	sleeps := (a.slept || a.settled == never) && a.value == "promise" && !s.sends(a.began, a.evaluated, s.locking) && !s.enclosesAny(a)
 	switch {
-	case a.File != trace.ProgramFile || !s.covers(a.began) || s.partOfLock(a) || a.value == "callback" || a.Returned && a.value == "value":
+	case a.Plain || a.File != trace.ProgramFile || !s.covers(a.began) || s.partOfLock(a) || a.value == "callback" || a.Returned && a.value == "value":
 		return notWork
 	case s.sends(a.began, end, s.locking):
 		if sleeps && !a.during(s.until()) && s.sendsFromElsewhere(a) { // a watchdog ran meanwhile
@@ -171,7 +171,7 @@ func (s *section) candidates() (best []*span, kind likeness) {
 
 // canThrow reports whether an error of something that an await waits for would reach it.
 func (s *section) canThrow(a *span) bool {
-	inner := filter(s.spans, a.encloses)
+	inner := filter(s.spans, func(b *span) bool { return !b.Plain && a.encloses(b) })
 	children := filter(inner, func(child *span) bool {
 		return !slices.ContainsFunc(inner, func(parent *span) bool { return parent.encloses(child) })
 	})
@@ -210,7 +210,7 @@ func (s *section) choose(c *Choices, work *span, candidates []*span, kind likene
 // first.
 func (l *timeline) obstacles() []*span {
 	return filter(l.spans, func(a *span) bool {
-		stuck := a.failure != "" || a.settled == never
+		stuck := a.evaluated == never || !a.Plain && (a.failure != "" || a.settled == never)
 		return stuck && a.began > l.started && a.label != sites.Method && !l.sends(a.began, cmp.Or(l.end(a), never), func(*command) bool { return true })
 	})
 }

@@ -20,15 +20,18 @@ const maxTwins = 8
 var takesText = regexp.MustCompile(`(?i)^(p?set(nx|ex)?|m?get(set|del)?|del|unlink|exists|eval(sha)?|p?expire(at)?|p?ttl|(h?incr|decr)(by)?|` +
 	`h(set(nx)?|get(all)?|del)|s(add|rem|ismember)|z(add|rem|score)|[lr]push|publish|watch|acquire|lock|using|extend)$`)
 
+// notPlain matches the calls that are esbuild's, load a module, log, or have no name.
+var notPlain = regexp.MustCompile(`^(__|require\(|super|\(|console\.)`)
+
 // marker finds the sites of a tree. It changes the tree only after it has read all of it.
 type marker struct {
 	Table
-	locate             Locator
-	awaits, conditions labeler
-	edits              []func()
-	handled            map[ast.Expression]bool // the parts of conditions that already have sites
-	twins              map[twinKey][]string
-	ids                map[any]int
+	locate                    Locator
+	awaits, calls, conditions labeler
+	edits                     []func()
+	handled                   map[ast.Expression]bool // the parts of conditions that already have sites
+	twins                     map[twinKey][]string
+	ids                       map[any]int
 }
 
 type twinKey struct {
@@ -42,7 +45,7 @@ type twinKey struct {
 func Mark(statements *[]ast.Statement, written []ast.Statement, locate Locator) *Table {
 	m := &marker{
 		Table:  Table{Awaits: make(map[string]*Await), Conditions: make(map[string]*Condition)},
-		locate: locate, awaits: labeler{}, conditions: labeler{},
+		locate: locate, awaits: labeler{}, calls: labeler{}, conditions: labeler{},
 		handled: make(map[ast.Expression]bool), twins: make(map[twinKey][]string), ids: make(map[any]int),
 	}
 	for _, c := range findClosures(written, locate) {
@@ -93,6 +96,8 @@ func (m *marker) visit(node any, ancestors []any) {
 	case *ast.ExpressionStatement:
 		if callsParameter(n.Expression, ancestors) {
 			m.returned(&n.Expression, append(slices.Clip(ancestors), n))
+		} else {
+			m.plain(&n.Expression, ancestors)
 		}
 	case *ast.CallExpression:
 		if _, promise := chained(n); promise != nil && !isOptional(*promise) {
@@ -101,6 +106,8 @@ func (m *marker) visit(node any, ancestors []any) {
 		m.command(n)
 	case *ast.Binding:
 		m.destructuring(n)
+		m.lookup(n)
+		m.plain(&n.Initializer, ancestors)
 	}
 	m.visitCondition(node, ancestors)
 }
@@ -165,6 +172,38 @@ func (m *marker) await(slot *ast.Expression, at file.Idx, ancestors []any, retur
 			Alternate:  hook(evaluated, at, stringAt(at, label), *slot),
 		}
 	})
+}
+
+// plain makes a site of a call that is not awaited, so that a driver can skip it if it throws.
+func (m *marker) plain(slot *ast.Expression, ancestors []any) {
+	_, called := (*slot).(*ast.CallExpression)
+	_, constructed := (*slot).(*ast.NewExpression)
+	if _, promise := chained(*slot); !called && !constructed || promise != nil {
+		return
+	}
+	at, text := (*slot).Idx0(), describe(*slot)
+	place, own := m.place(at)
+	if !own || place.File != trace.ProgramFile || notPlain.MatchString(text) || !slices.ContainsFunc(ancestors, m.isEntryFunction) {
+		return
+	}
+	label := m.calls.next(place) + plainSuffix
+	m.Awaits[label] = &Await{Place: place, Text: text, Returned: true, Plain: true}
+	m.edits = append(m.edits, func() {
+		*slot = &ast.ConditionalExpression{
+			Test:       hook("begin", at, stringAt(at, label)),
+			Consequent: hook("omit", at, stringAt(at, label)),
+			Alternate:  hook("returned", at, stringAt(at, label), *slot),
+		}
+	})
+}
+
+// lookup lets a stand-in that is used as an index find something, as in const plan = plans[name].
+func (m *marker) lookup(b *ast.Binding) {
+	if index, ok := b.Initializer.(*ast.BracketExpression); ok && isPath(index.Left) {
+		if _, own := m.place(index.LeftBracket); own {
+			m.wrap(&index.Member, "index", index.LeftBracket, index.Left)
+		}
+	}
 }
 
 func (m *marker) isEntryFunction(node any) bool {

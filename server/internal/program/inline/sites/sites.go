@@ -30,6 +30,9 @@ const (
 
 	// Method labels the method to which a driver applies a decorator.
 	Method = "method"
+
+	// plainSuffix ends the label of a call that is not awaited.
+	plainSuffix = "()"
 )
 
 // Locator returns the file and line of a place in the user's code. The line is 0 elsewhere.
@@ -47,6 +50,7 @@ type Await struct {
 	Text      string `json:",omitempty"` // such as db.invoices.create()
 	Returned  bool   `json:",omitempty"` // it is returned without await, so it may not be a promise
 	Detached  bool   `json:",omitempty"` // it is not even returned, like a middleware's call of next()
+	Plain     bool   `json:",omitempty"` // it is any other call, which can be skipped but is never the work
 	Protected bool   `json:",omitempty"` // it is in a try block
 	Caught    bool   `json:",omitempty"` // its function swallows its errors
 	InCatch   bool   `json:",omitempty"`
@@ -132,7 +136,7 @@ func PlaceOf(label string) Place {
 	if colon := strings.LastIndex(label, ":"); colon >= 0 {
 		place.File, label = label[:colon], label[colon+1:]
 	}
-	line, _, _ := strings.Cut(label, ".")
+	line, _, _ := strings.Cut(strings.TrimSuffix(label, plainSuffix), ".")
 	place.Line, _ = strconv.Atoi(line) // 0 for Method
 	return place
 }

@@ -1,6 +1,7 @@
 package sites
 
 import (
+	"cmp"
 	"regexp"
 	"slices"
 	"strings"
@@ -23,6 +24,9 @@ type Function struct {
 	Name   string      `json:",omitempty"` // its name, or else the call that it is passed to
 	Parent string      `json:",omitempty"` // the label of the function around it
 	Params []Parameter `json:",omitempty"`
+
+	// For a decorator, Injected gives the class that it injects into each property of this.
+	Injected map[string]string `json:",omitempty"`
 
 	Locks     bool `json:",omitempty"` // it may acquire a lock
 	Likely    bool `json:",omitempty"` // it may do so with a conditional command, not only by writing and deleting
@@ -68,6 +72,9 @@ func Survey(statements []ast.Statement, locate Locator) (found []Function) {
 		f := Function{
 			Label: c.label, Line: c.line, Name: c.name(), Locks: g.signsOf(c).mayLock(), Likely: g.signsOf(c).acquires,
 			Exposed: c.slot() != nil || c.block() != nil, Passed: callee != nil, Decorator: isDecorator(c.literal),
+		}
+		if f.Decorator {
+			f.Injected = c.injected()
 		}
 		if c.parent != nil {
 			f.Parent = c.parent.label
@@ -154,6 +161,29 @@ func isDecorator(literal ast.Expression) (is bool) {
 		return true
 	})
 	return is
+}
+
+// injected recognizes Inject(Class)(target, 'property') in a decorator, also if its factory has
+// stored Inject(Class) in a variable.
+func (c *closure) injected() map[string]string {
+	classes, variables := make(map[string]string), make(map[string]string)
+	classOf := func(e ast.Expression) string {
+		if call, ok := e.(*ast.CallExpression); ok && lastName(call.Callee) == "Inject" && len(call.ArgumentList) == 1 && isPath(call.ArgumentList[0]) {
+			return describe(call.ArgumentList[0])
+		}
+		return variables[lastName(e)]
+	}
+	astwalk.Pre(cmp.Or(c.parent, c).literal, func(node any) bool {
+		if b, ok := node.(*ast.Binding); ok {
+			variables[lastName(b.Target)] = classOf(b.Initializer)
+		} else if call, ok := node.(*ast.CallExpression); ok && len(call.ArgumentList) == 2 && classOf(call.Callee) != "" {
+			if property, ok := call.ArgumentList[1].(*ast.StringLiteral); ok {
+				classes[property.Value.String()] = classOf(call.Callee)
+			}
+		}
+		return true
+	})
+	return classes
 }
 
 // children returns the nodes of some code, without looking into functions.

@@ -147,6 +147,7 @@ module.exports = function install(sites) {
       const done = require("./lockstep.cjs").work().finally(() => respond(waiting));
       return evaluated(label, (options.caught ? done.catch(() => {}) : done).then(() => result), true);
     },
+    omit: (/** @type {string} */ label) => evaluated(label, standIn(sites.awaitText(label)), false),
     awaited: (/** @type {string} */ label, /** @type {unknown} */ value) => evaluated(label, value, true),
     returned: (/** @type {string} */ label, /** @type {unknown} */ value) => evaluated(label, value, false),
 
@@ -171,6 +172,11 @@ module.exports = function install(sites) {
     matches: (/** @type {string} */ label, /** @type {unknown} */ value) => (stateOf(discriminant) && guess(label, true) ? discriminant : value),
     loop: (/** @type {number} */ loop) => rounds.delete(loop),
 
+    /** Returns the first key of a table in place of a stand-in that it lacks. @param {any} table @param {any} key */
+    index(table, key) {
+      const isTable = typeof table === "object" && table !== null;
+      return isTable && stateOf(adopt(key)) && !(key in table) ? (Object.keys(table).find((name) => !/^\d{5}$/.test(name)) ?? key) : key;
+    },
     items: (/** @type {number} */ count, /** @type {any} */ value) => (stateOf(adopt(value)) ? Array.from({ length: count }, (_, i) => value[i]) : value),
     /** @param {string} names @param {any} value */
     without(names, value) {

@@ -70,6 +70,7 @@ function numberOf(name) {
 /** @param {string} name @param {string} hint */
 function convert(name, hint) {
   if (lastPart(name) === "length") return hint === "string" ? "1" : 1;
+  if (hint === "string" && /^(url|href|origin)$|Url$/.test(lastPart(name)) && !/redis/i.test(name)) return `https://app.example/${convert(`${name}.path`, hint)}`;
   let number = numberOf(name);
   if (hint === "number" && INTERVALS.test(lastPart(name))) number = /sec/i.test(lastPart(name)) ? 1 : 1000;
   if (hint === "number" && settings.number) number = settings.number;
