@@ -13,12 +13,15 @@ public class RedissonJob {
     try {
       RLock lock = redisson.getLock("lock:invoice-42");
       // Without a lease time, the watchdog renews the lock.
-      lock.lock();
+      if (!lock.tryLock()) {
+        return;
+      }
       try {
         URI.create(System.getenv("LOCKSTEP_WORK_URL")).toURL().openStream().close();
       } finally {
         lock.unlock();
       }
+      Thread.sleep(60_000); // stay up, so that a leftover watchdog would show
     } finally {
       redisson.shutdown();
     }
