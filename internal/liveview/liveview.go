@@ -13,6 +13,9 @@ import (
 	"lockstep/web/words"
 )
 
+// ProcessWork is the resource of a process that a check has started.
+const ProcessWork = "LOCKSTEP_WORK_URL"
+
 // MaxLines is the length of the event list.
 const MaxLines = 40
 
@@ -26,8 +29,10 @@ const (
 // IsStep reports whether e gets a line in the event list and a position on the timeline.
 func IsStep(e *trace.Event) bool {
 	switch e.Kind {
-	case trace.Phase, trace.Send, trace.Deliver, trace.Enter, trace.Leave:
+	case trace.Phase, trace.Send, trace.Deliver:
 		return false
+	case trace.Enter, trace.Leave:
+		return e.Resource == ProcessWork // no read or write shows that work
 	}
 	return !e.ListsClients()
 }

@@ -1,11 +1,13 @@
 # The page of a sandbox, demo or live session.
 
 livepage.title.sandbox: "Sandbox"
+livepage.title.check: "Replay of a check"
 livepage.title.recording: "Sandbox recording"
 livepage.title.failover: "Sentinel failover on real Redis"
 livepage.title.redlock: "Redlock on real Redis"
 livepage.title.live: "Locks on your Redis servers"
 livepage.intro.sandbox: "Real clients, simulated Redis nodes. The picture shows only what the nodes can observe."
+livepage.intro.check: "The probe that found this bug, replayed from the commands of your processes."
 livepage.intro.recording: "A saved sandbox session, replayed from its commands and faults."
 livepage.intro.failover: "The primary, the replica and the sentinels are real Redis processes."
 livepage.intro.redlock: "Two clients share a file and lock it on five real Redis processes. One pauses past its TTL and then writes."

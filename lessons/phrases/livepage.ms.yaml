@@ -1,11 +1,13 @@
 # The page of a sandbox, demo or live session.
 
 livepage.title.sandbox: "Kotak pasir"
+livepage.title.check: "Ulang tayang semakan"
 livepage.title.recording: "Rakaman kotak pasir"
 livepage.title.failover: "Failover Sentinel pada Redis sebenar"
 livepage.title.redlock: "Redlock pada Redis sebenar"
 livepage.title.live: "Kunci pada pelayan Redis anda"
 livepage.intro.sandbox: "Klien sebenar, nod Redis simulasi. Gambar hanya menunjukkan apa yang dapat diperhatikan oleh nod."
+livepage.intro.check: "Ujian yang menemui pepijat ini, dimainkan semula daripada perintah proses anda."
 livepage.intro.recording: "Sesi kotak pasir yang disimpan, dimainkan semula daripada perintah dan kegagalannya."
 livepage.intro.failover: "Induk, replika dan sentinel ialah proses Redis sebenar."
 livepage.intro.redlock: "Dua klien berkongsi fail dan menguncinya pada lima proses Redis sebenar. Satu klien terjeda melebihi TTL, kemudian menulis."

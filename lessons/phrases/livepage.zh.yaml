@@ -1,11 +1,13 @@
 # The page of a sandbox, demo or live session.
 
 livepage.title.sandbox: "沙箱"
+livepage.title.check: "检查回放"
 livepage.title.recording: "沙箱录制回放"
 livepage.title.failover: "真实 Redis 上的哨兵故障转移"
 livepage.title.redlock: "真实 Redis 上的红锁（Redlock）"
 livepage.title.live: "在你的 Redis 服务器上加锁"
 livepage.intro.sandbox: "客户端是真实的，Redis 节点是模拟的。图中只显示节点能观察到的内容。"
+livepage.intro.check: "发现这个问题的那次探测，根据你的进程发出的命令重放。"
 livepage.intro.recording: "根据保存的命令和故障重放沙箱会话。"
 livepage.intro.failover: "主节点、从节点和哨兵都是真实的 Redis 进程。"
 livepage.intro.redlock: "两个客户端共用一个文件，在五个真实的 Redis 进程上加锁。其中一个停顿到锁过期后才写入。"

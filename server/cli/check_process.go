@@ -7,10 +7,12 @@ import (
 	"fmt"
 	"io"
 	"os"
+	"os/signal"
 	"path/filepath"
 	"slices"
 	"strconv"
 	"strings"
+	"syscall"
 	"time"
 
 	"lockstep/lessons"
@@ -87,7 +89,7 @@ func (c *checkCommand) checkProcess(env *environment, command []string, phrases 
 		LessonTitle: func(slug string) string { return lesson.DeclaredTitle(lessons.FS, slug+"."+c.Lang+".md") },
 	}
 	options.Found, options.Progress = p.printFinding, p.showProgress
-	ctx, stop := demoContext(env.ctx)
+	ctx, stop := signal.NotifyContext(env.ctx, os.Interrupt, syscall.SIGTERM)
 	defer stop()
 	report, err := processcheck.Check(ctx, options)
 	p.progress = ""
@@ -243,7 +245,7 @@ func (p *processPrinter) serveReplays(env *environment, findings []lockcheck.Fin
 			return err
 		}
 		defer page.close()
-		source := livepage.Source{Feed: livepage.NewFeed(), Kind: livepage.Recording, Findings: []lockcheck.Finding{f}}
+		source := livepage.Source{Feed: livepage.NewFeed(), Kind: livepage.Check, Findings: []lockcheck.Finding{f}}
 		source.Save = func(w io.Writer) error {
 			_, err := w.Write(f.Replay.Recording)
 			return err

@@ -96,7 +96,7 @@ func TestCheckCommandSavesItsReplay(t *testing.T) {
 		return body
 	}
 	frame := string(get("frame"))
-	for _, want := range []string{"A deletes B’s lock", "This deletes B’s key"} {
+	for _, want := range []string{"A deletes B’s lock", "B enters the critical section", "The network delays", "This deletes B’s key"} {
 		if !strings.Contains(frame, want) {
 			t.Errorf("the page lacks %q:\n%s", want, frame)
 		}

@@ -55,7 +55,7 @@ func (r *Room) sendPanels(at *playhead, v *view) {
 func (r *Room) panel(at *playhead, v *view, lang string, owner bool) *panel {
 	say, mode := r.options.Catalogs[lang], r.mode(at)
 	p := &panel{Parts: map[string]string{"guide": "", "machines": "", "findings": "", "conclusion": ""}, Full: v.full, Outdated: v.outdated}
-	if r.source.Findings != nil && at.feed == r.source.Feed {
+	if r.source.Kind == Check {
 		p.render("findings", describeFindings(say, r.source.Findings))
 	} else if r.source.Kind == Sandbox || r.source.Kind == Recording {
 		p.render("findings", describeFindings(say, at.feed.findings(v.Now)))

@@ -41,7 +41,7 @@ type playhead struct {
 
 func (r *Room) mode(at *playhead) string {
 	switch {
-	case at.feed != r.source.Feed || r.source.Kind == Recording:
+	case at.feed != r.source.Feed || r.source.Kind.isRecorded():
 		return modeRecording
 	case at.step != latest:
 		return modeRewound
@@ -102,7 +102,7 @@ func (r *Room) show(feed *Feed, step int) {
 }
 
 func (r *Room) showSource() {
-	if r.source.Kind == Recording {
+	if r.source.Kind.isRecorded() {
 		r.show(r.source.Feed, lastStep)
 	} else {
 		r.show(r.source.Feed, latest)

@@ -19,10 +19,13 @@ type Kind string
 const (
 	Sandbox   Kind = "sandbox"
 	Recording Kind = "recording"
+	Check     Kind = "check" // the recording of a probe of a lock check
 	Failover  Kind = "failover"
 	Redlock   Kind = "redlock"
 	Live      Kind = "live"
 )
+
+func (k Kind) isRecorded() bool { return k == Recording || k == Check }
 
 // Source is what the page shows. The page omits the controls of any nil function.
 // The functions may be called concurrently.
@@ -39,8 +42,7 @@ type Source struct {
 	Do       func(Control) error                 // performs one of the available controls
 	Next     func() (step string, next *Control) // the suggested step; next is nil until it is possible
 
-	// Findings replaces what the page would observe by itself in Feed, for the recording of a check.
-	Findings []lockcheck.Finding
+	Findings []lockcheck.Finding // for a Check: what the probe found
 
 	Prediction *Prediction
 	Outcome    func() string // the verdict while the script is finished and the clients are idle, or ""

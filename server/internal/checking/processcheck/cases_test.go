@@ -151,9 +151,9 @@ func caseOptions(t *testing.T, file, command string) Options {
 	o := Options{Dir: "testdata/cases", Command: strings.Fields(command)}
 	switch need(t, o.Command[0]); filepath.Ext(file) {
 	case ".py":
-		o.Env = []string{"PYTHONPATH=" + testenv.PythonPath(t)}
-		if path, err := exec.Command("python3", "-c", "import sys; print(sys.executable)").Output(); err == nil {
-			o.Command[0] = strings.TrimSpace(string(path)) // a version manager's shim costs as much as the program
+		o.Command[0] = "/usr/bin/python3" // the interpreter that can import the distribution's packages
+		if exec.Command(o.Command[0], "-c", "import redis").Run() != nil {
+			testenv.Missing(t, "python3-redis")
 		}
 	case ".sh":
 		need(t, "redis-cli", "curl")

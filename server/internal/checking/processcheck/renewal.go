@@ -115,7 +115,7 @@ func (s *session) awaitRenewal(a *process, grant *request, limit time.Duration) 
 			if previous = r; r.phase != working {
 				continue
 			}
-			if renewal, interval, count = r, gap, count+1; count > 1 && gap > minGrace/10 || actual(f.TTL()) >= gap*3/2 {
+			if renewal, interval, count = r, gap, count+1; count > 1 && gap > minGrace/10 || actual(f.TTL()) >= gap*5/4 {
 				s.await(minGrace, a.hasExited) // for the other nodes
 				return renewal, interval
 			}

@@ -1,10 +1,9 @@
 package cluster
 
-import "lockstep/sim/trace"
-
-// workResource names the resource in the events of a launched process. The work is all that is
-// known about it.
-const workResource = "job"
+import (
+	"lockstep/internal/liveview"
+	"lockstep/sim/trace"
+)
 
 // Launch declares a process that the caller has started itself. All its connections belong to the
 // client of that name, whatever they call themselves, and the caller reports its work.
@@ -23,7 +22,7 @@ func (c *Cluster) Enter(program int, fence int64) {
 	c.record(entry{Input: inputEnter, Program: program, Fence: fence})
 	if cl := c.launched(program); cl != nil && !cl.working {
 		cl.working = true
-		c.emitInferred(&trace.Event{Kind: trace.Enter, Who: string(cl.info.ID), Resource: workResource, Fence: fence})
+		c.emitInferred(&trace.Event{Kind: trace.Enter, Who: string(cl.info.ID), Resource: liveview.ProcessWork, Fence: fence})
 	}
 }
 
@@ -33,7 +32,7 @@ func (c *Cluster) Leave(program int, why string) {
 	c.record(entry{Input: inputLeave, Program: program, Why: why})
 	if cl := c.launched(program); cl != nil && cl.working {
 		cl.working = false
-		c.emitInferred(&trace.Event{Kind: trace.Leave, Who: string(cl.info.ID), Resource: workResource, Why: why})
+		c.emitInferred(&trace.Event{Kind: trace.Leave, Who: string(cl.info.ID), Resource: liveview.ProcessWork, Why: why})
 	}
 }
 
