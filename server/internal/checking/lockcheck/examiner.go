@@ -109,6 +109,7 @@ func (x *Examiner) Report(judgments []Judgment, unjudged Text, renews bool, runs
 		results = append(results, j.result)
 	}
 	if stop := stopper(results); stop != nil {
+		report.Stopped = true
 		unjudged, results = text("skip.stopped", "id", stop.id), filter(results, result.isError)
 	}
 	for _, id := range Requirements {

@@ -91,10 +91,10 @@ func (x *Examiner) Fences(t Trial, kind string) []Judgment {
 	return x.judge(t, func(_ *checker, h *history) []result { return judgeFences(h, kind) })
 }
 
-// FailOpen judges a trial in which A's requests failed. kind is "error" or "down".
+// FailOpen judges a trial in which A's requests failed. kind is "error", "down" or "disconnected".
 func (x *Examiner) FailOpen(t Trial, kind string) []Judgment {
 	return x.judge(t, func(c *checker, h *history) []result {
-		return violations(c.judgeFailOpen(h, kind, h.arrival(clientA) != nil))
+		return violations(c.judgeFailOpen(h, kind, kind == "disconnected" || h.arrival(clientA) != nil))
 	})
 }
 

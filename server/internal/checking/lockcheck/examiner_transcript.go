@@ -89,7 +89,7 @@ func eventLines(h *history, events []trace.Event) (lines []line) {
 	for seq := range events {
 		e := &events[seq]
 		l, node := line{seq: seq, who: e.Who}, string(e.Node)
-		switch onNode := slices.Contains(h.nodes, e.Who); {
+		switch onNode := slices.ContainsFunc(events[0].Nodes, func(n trace.NodeInfo) bool { return string(n.ID) == e.Who }); {
 		case e.Kind == trace.Enter && e.Fence != 0:
 			l.phrase, l.says = "enter-fenced", fmt.Sprint(e.Fence)
 		case e.Kind == trace.Enter:
@@ -104,6 +104,8 @@ func eventLines(h *history, events []trace.Event) (lines []line) {
 			l.phrase = "expire"
 		case e.Kind == trace.Exec && e.Who == trace.Operator && e.Cmd[0] == "SET":
 			l.phrase = "aged"
+		case e.Kind == trace.Exec && e.Who == trace.Operator && e.Cmd[0] == "SETNX":
+			l.phrase = "taken"
 		case e.Kind != trace.Fault || e.Why != "":
 			continue
 		case e.What == trace.WhatDelay:
@@ -115,7 +117,7 @@ func eventLines(h *history, events []trace.Event) (lines []line) {
 			l.phrase, l.who, node = "flush", "", e.Who
 		case e.What == trace.WhatCrash && onNode:
 			l.phrase, l.who, node = "down", "", e.Who
-		case e.What == trace.WhatCrash && h.arrival(e.Who) != nil:
+		case e.What == trace.WhatCrash:
 			l.phrase = "kill"
 		case e.What == trace.WhatClock && e.Offset >= hour:
 			l.phrase, l.who = "later", ""

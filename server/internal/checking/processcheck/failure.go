@@ -8,7 +8,8 @@ import (
 	"lockstep/sim/run"
 )
 
-// startFailures lets the request for the lock fail with an error, and with a closed connection.
+// startFailures lets the request for the lock fail with an error and with a closed connection, and
+// starts a client without Redis.
 func (c *check) startFailures() {
 	c.start(&probe{spare: true, run: func(s *session) []lockcheck.Judgment {
 		demote := run.Action{Verb: run.Command, Args: []string{"REPLICAOF", string(s.nodes[len(s.nodes)-1]), "6379"}}
@@ -17,6 +18,21 @@ func (c *check) startFailures() {
 	c.start(&probe{run: func(s *session) []lockcheck.Judgment {
 		return s.probeFailure("down", run.Action{Verb: run.Crash}, func(r *request) bool { return s.onLock(r) && r.reply() == "" })
 	}})
+	c.start(&probe{run: (*session).probeDisconnected})
+}
+
+// probeDisconnected starts A while every node is down. Code that first asks whether Redis is there
+// then takes a path that a failed request never shows.
+func (s *session) probeDisconnected() []lockcheck.Judgment {
+	s.onNodes(s.offered, run.Action{Verb: run.Crash})
+	a := s.start("A")
+	if s.expect(func() bool { return a.startup > 0 || a.decided() }); a.startup == 0 && !a.hasEntered() {
+		return s.missed("failing", lockcheck.FailClosed)
+	}
+	if !s.watch(a, nil) {
+		return skipAll(s.stillWaiting(), lockcheck.FailClosed)
+	}
+	return s.examiner.FailOpen(s.trial(), "disconnected")
 }
 
 // startWithFault starts A, and calls fault while A's first request for the lock is under way. It

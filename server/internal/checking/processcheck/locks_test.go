@@ -115,7 +115,8 @@ func (w watchdog) run(c *client) {
 
 // A redlock asks one node after another.
 type redlock struct {
-	stopsAtQuorum, countsReplies, ignoresTime, leavesKeys bool
+	stopsAtQuorum, ignoresTime, leavesKeys bool
+	minReplies                             int // if it is set, the quorum is a majority of the replies, given that many
 }
 
 func (r redlock) run(c *client) {
@@ -126,14 +127,14 @@ func (r redlock) run(c *client) {
 			break
 		}
 		ok, err := node.SetNX(ctx, key, c.token, ttl).Result()
-		if err == nil || !r.countsReplies {
+		if err == nil {
 			replies++
 		}
 		if ok {
 			granted++
 		}
 	}
-	if r.stopsAtQuorum {
+	if r.minReplies == 0 || replies < r.minReplies {
 		replies = len(c.nodes)
 	}
 	if granted > replies/2 && (r.ignoresTime || time.Since(began) < ttl) {
@@ -160,6 +161,7 @@ var locks = map[string]func(*client){
 	"pid-token":    withToken(func() string { return fmt.Sprint("worker-", os.Getpid()) }),
 	"host-token":   withToken(func() string { return "worker@" + host() }),
 	"host-and-pid": withToken(func() string { return fmt.Sprint(host(), ":", os.Getpid()) }),
+	"pings-first":  func(c *client) { c.workIf(c.Ping(ctx).Err() != nil || c.acquire(longTTL)) },
 	"no-key":       func(c *client) { c.workIf(c.Exists(ctx, key).Val() == 0) },
 	"own-key":      func(c *client) { c.workIf(c.SetNX(ctx, key+c.token, 1, longTTL).Val()) },
 
@@ -306,10 +308,11 @@ var locks = map[string]func(*client){
 		}
 	}}.run,
 
-	"redlock":            redlock{}.run,
-	"frugal-redlock":     redlock{stopsAtQuorum: true}.run,
-	"redlock-of-replies": redlock{countsReplies: true}.run,
-	"timeless-redlock":   redlock{ignoresTime: true, leavesKeys: true}.run,
+	"redlock":                  redlock{}.run,
+	"frugal-redlock":           redlock{stopsAtQuorum: true}.run,
+	"redlock-of-replies":       redlock{minReplies: 1}.run,
+	"redlock-of-three-replies": redlock{minReplies: 3}.run,
+	"timeless-redlock":         redlock{ignoresTime: true, leavesKeys: true}.run,
 
 	"fence-after": func(c *client) {
 		acquired := c.acquire(longTTL)

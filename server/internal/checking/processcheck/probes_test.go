@@ -36,6 +36,7 @@ var probed = map[string]want{
 	"ttl-30000s":   {"ttl-bounded": "warning", "owner-only-release": "pass"},
 	"second-token": {"unique-token": "skip: The token is a time", "owner-only-release": "pass"},
 	"pid-token":    {"unique-token": "warning: process id"},
+	"pings-first":  {"fail-closed": "error"},
 	"no-key":       {"mutual-exclusion": "error"},
 	"own-key":      {"mutual-exclusion": "error: different keys"},
 
@@ -68,10 +69,11 @@ var probed = map[string]want{
 	"shortening-watchdog": {"timely-renewal": "error: shortens"},
 	"checking-watchdog":   {"owner-only-renewal": "error: renews", "timely-renewal": "pass"},
 
-	"redlock":            {"majority-quorum": "pass", "failed-attempt-cleanup": "pass", "validity-check": "pass", "owner-only-release": "pass", "fail-closed": "pass"},
-	"frugal-redlock":     {"majority-quorum": "pass", "failed-attempt-cleanup": "pass", "validity-check": "pass"},
-	"redlock-of-replies": {"majority-quorum": "error: 2 of 5"},
-	"timeless-redlock":   {"validity-check": "error", "failed-attempt-cleanup": "warning", "majority-quorum": "pass"},
+	"redlock":                  {"majority-quorum": "pass", "failed-attempt-cleanup": "pass", "validity-check": "pass", "owner-only-release": "pass", "fail-closed": "pass"},
+	"frugal-redlock":           {"majority-quorum": "pass", "failed-attempt-cleanup": "pass", "validity-check": "pass"},
+	"redlock-of-replies":       {"majority-quorum": "error: 2 of 5"},
+	"redlock-of-three-replies": {"majority-quorum": "error: 2 of 5"},
+	"timeless-redlock":         {"validity-check": "error", "failed-attempt-cleanup": "warning", "majority-quorum": "pass"},
 
 	"fence-after":    {"fencing-order": "error: earlier holder"},
 	"fence-before":   {"fencing-order": "error: earlier holder"},

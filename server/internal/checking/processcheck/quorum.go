@@ -2,6 +2,7 @@ package processcheck
 
 import (
 	"slices"
+	"strings"
 	"time"
 
 	"lockstep/server/internal/checking/lockcheck"
@@ -75,14 +76,24 @@ func (s *session) probeHalf(nodes []trace.NodeID) []lockcheck.Judgment {
 		judgments = append(judgments, s.examiner.Cleanup(trial)...)
 	}
 	if len(s.offered) == offeredNodes {
-		s.check.start(&probe{run: func(s *session) []lockcheck.Judgment { return s.probeMajorityDown(nodes) }})
+		free := len(nodes) / 2
+		s.check.start(&probe{run: func(s *session) []lockcheck.Judgment { return s.probeNodesDown(nodes, nil, nodes[free:]) }})
+		if db, key := trace.SplitKeyName(s.keys[0]); free > 1 && db == 0 && !strings.HasPrefix(key, `"`) { // the console can set it
+			s.check.start(&probe{run: func(s *session) []lockcheck.Judgment {
+				return s.probeNodesDown(nodes, nodes[free:free+1], nodes[free+1:])
+			}})
+		}
 	}
 	return append(judgments, lockcheck.Pass(quorum), lockcheck.Pass(cleanup))
 }
 
-// probeMajorityDown checks that the quorum is a majority of all nodes, not only of those that reply.
-func (s *session) probeMajorityDown(nodes []trace.NodeID) []lockcheck.Judgment {
-	a, injected := s.startWithFault(func() { s.onNodes(nodes[len(nodes)/2:], run.Action{Verb: run.Crash}) })
+// probeNodesDown checks that the quorum is a majority of all nodes, not only of those that reply. Of
+// the nodes that A does not find free, some are taken and the rest are down.
+func (s *session) probeNodesDown(nodes, taken, down []trace.NodeID) []lockcheck.Judgment {
+	a, injected := s.startWithFault(func() {
+		s.onNodes(taken, run.Action{Verb: run.Command, Args: []string{"SETNX", s.keys[0], "taken"}})
+		s.onNodes(down, run.Action{Verb: run.Crash})
+	})
 	if !injected {
 		return s.missed("failing", lockcheck.MajorityQuorum)
 	}

@@ -184,15 +184,20 @@ func (s *session) expect(condition func() bool) bool {
 	return happened
 }
 
-// idle is await for a wait that may be long. It shows the reason, and lets other probes run.
+// idle is await for a wait that may be long. It shows the reason, and lets other probes run. It waits
+// in short slices, so that a busy machine stretches it as it stretches a client's sleeps.
 func (s *session) idle(limit time.Duration, reason lockcheck.Text, condition func() bool) bool {
-	const brief = 500 * time.Millisecond
-	if happened := s.await(min(limit, brief), condition); happened || limit <= brief {
-		return happened
+	const slice, brief = 100 * time.Millisecond, 500 * time.Millisecond
+	for waited := time.Duration(0); waited < limit && !s.overwhelmed(); waited += slice {
+		if waited == brief {
+			s.yield()
+			defer s.showWait(reason)()
+		}
+		if s.await(min(slice, limit-waited), condition) {
+			return true
+		}
 	}
-	s.yield()
-	defer s.showWait(reason)()
-	return s.await(limit-brief, condition)
+	return condition()
 }
 
 // watch follows a client that did not get the lock until it enters, exits or meets a condition, which
