@@ -56,7 +56,6 @@ func TestCheckText(t *testing.T) {
 		{[]string{module}, 1, "exports-only.js:5: error: A deletes B’s lock"},
 		{[]string{module, "--driver", programFile(t, "import {work} from 'lockstep'\nawait work()")}, 1, ".js:2: error: "},
 		{[]string{module, "--driver", "missing.js"}, 2, "no such file: missing.js"},
-		{[]string{"testdata/cases/programs/timer-as-work.js"}, 2, "call await work() at line 5"},
 		{[]string{"lock.py"}, 2, "lock.py: expected a JavaScript or TypeScript file"},
 		{[]string{programFile(t, "\nlet = = 1")}, 2, ".js:2: SyntaxError"},
 		{[]string{cleanLock, "--allow", "owner-only-relase"}, 2, "did you mean owner-only-release"},

@@ -68,10 +68,9 @@ func TestRunDrivesModule(t *testing.T) {
 	expectOutput(t, []string{"run", exportsOnly, "--brief", "--lang", "ms"}, 0, "berjaya memperoleh kunci jika")
 }
 
-func TestRunNamesLineForWork(t *testing.T) {
+func TestRunTakesAnAwaitForTheWork(t *testing.T) {
 	const script = "testdata/cases/programs/timer-as-work.js"
-	expectOutput(t, []string{"run", script, "--brief"}, 1, "timer-as-work.js:5: ", "await work() at line 5")
-	expectOutput(t, []string{"explore", script}, 2, "await work() at line 5")
+	expectOutput(t, []string{"run", script, "--brief"}, 0, "inline.workAt(5);", "charged exactly once")
 }
 
 func TestRunWithoutLockIsUnchanged(t *testing.T) {

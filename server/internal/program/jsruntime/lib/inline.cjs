@@ -16,8 +16,8 @@ const GLOBALS = ["fetch", "Blob", "FormData", "Headers", "Intl", "Request", "Res
 
 /** @type {Record<string, (a: any, b: any) => boolean>} */
 const OPERATORS = {
-  "==": (a, b) => a == b,
-  "!=": (a, b) => a != b,
+  "==": (a, b) => a == b, // eslint-disable-line eqeqeq
+  "!=": (a, b) => a != b, // eslint-disable-line eqeqeq
   "===": (a, b) => a === b,
   "!==": (a, b) => a !== b,
   "<": (a, b) => a < b,
@@ -124,7 +124,7 @@ module.exports = function install(sites) {
     const pending = value instanceof Promise;
     settings.record("evaluated", label, pending ? "promise" : state ? (state.callback ? "callback" : "stand-in") : "value");
     const settled = (text = "") => settings.record("settled", label, text);
-    if (pending) value.then(() => settled(), (error) => settled(messageOf(error)));
+    if (pending) value.then(() => settled(), (/** @type {unknown} */ error) => settled(messageOf(error)));
     else settled();
     return value;
   }

@@ -67,7 +67,7 @@ function numberOf(name) {
   return 10001 + 2 * hash;
 }
 
-/** @param {string} name @param {string} hint */
+/** @param {string} name @param {string} hint @returns {string | number} */
 function convert(name, hint) {
   if (lastPart(name) === "length") return hint === "string" ? "1" : 1;
   if (hint === "string" && /^(url|href|origin)$|Url$/.test(lastPart(name)) && !/redis/i.test(name)) return `https://app.example/${convert(`${name}.path`, hint)}`;
@@ -196,7 +196,7 @@ function member(state, key, self) {
     case "then":
     case "catch":
     case "finally":
-      return state.result && ((/** @type {any[]} */ ...handlers) => promiseOf(state)[key](...handlers));
+      return state.result && ((/** @type {any[]} */ ...handlers) => Reflect.apply(Promise.prototype[key], promiseOf(state), handlers));
   }
   if (typeof key === "symbol" || key === "__esModule") return undefined;
   if (LISTS.test(key)) return (/** @type {any[]} */ ...args) => Reflect.apply(Reflect.get([], key), [self[0]], args);
