@@ -291,7 +291,7 @@ func (s *inlineSearch) path(t inlineTarget, r *inline.Result, w *inlineWriter) *
 		matters bool
 		key     string
 		list    []inline.Site
-	}{{false, "twins", twins}, {true, "outside", r.Outside}, {true, "unawaited", r.Unawaited}, {true, "forced", r.Forced}, {false, "skipped", r.Skipped}, {false, "guesses", r.Guesses}} {
+	}{{false, "twins", twins}, {true, "outside", r.Outside}, {true, "unawaited", r.Unawaited}, {true, "leaks", r.Leaks}, {true, "forced", r.Forced}, {false, "skipped", r.Skipped}, {false, "guesses", r.Guesses}} {
 		if len(item.list) > 0 {
 			assume(item.matters, item.key, "lines", lineList(item.list))
 		}
@@ -308,6 +308,12 @@ func (s *inlineSearch) path(t inlineTarget, r *inline.Result, w *inlineWriter) *
 		question := text("inline.doubt."+string(reading.Doubt), "function", t.title(), "call", reading.Site.Text, "line", lineList([]inline.Site{reading.Site}))
 		path.Readings = append(path.Readings, Reading{Question: question, Program: s.files.WithDriver(w.driver(reading.Choices)).Program()})
 	}
+	s.questions(&candidate{writer: w.writer, trial: &trial{}}, func(question Text, change func(*guess)) {
+		other := w.guess
+		if change(&other); len(path.Readings) < len(r.Readings)+maxReadings {
+			path.Readings = append(path.Readings, Reading{Question: question, Program: s.files.WithDriver(s.newInlineWriter(t, other).driver(c)).Program()})
+		}
+	})
 	return path
 }
 

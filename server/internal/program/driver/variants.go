@@ -206,6 +206,13 @@ func (g *generator) readings(c *candidate) (list []Reading, err error) {
 			list = append(list, Reading{Question: question, Program: g.files.WithDriver(g.write(c.target, other.guess, forUsers).source).Program()})
 		}
 	}
+	g.questions(c, add)
+	return list, err
+}
+
+// questions passes each open question about a candidate's surroundings and arguments to add, with
+// its other answer.
+func (g *generator) questions(c *candidate, add func(question Text, change func(*guess))) {
 	for _, v := range g.outline.Variables {
 		_, given := g.files.Env[v.Name]
 		if given || c.env[v.Name] != "" || v.Name == "NODE_ENV" || addressName.matches(v.Name) || telemetryName.matches(v.Name) || !v.Switch && len(v.Choices) == 0 {
@@ -231,5 +238,4 @@ func (g *generator) readings(c *candidate) (list []Reading, err error) {
 		!g.code.entry.Contains("new", c.group.Path) && !serviceName.matches(c.group.Path) && len(c.tokens) == 0 && !c.hasToken() {
 		add(text("question.instance", "name", c.group.Path), func(g *guess) { g.ownInstance = true })
 	}
-	return list, err
 }

@@ -3,6 +3,7 @@ package inline
 import (
 	"cmp"
 	"maps"
+	"regexp"
 	"slices"
 	"strconv"
 
@@ -13,6 +14,9 @@ import (
 
 // maxFlips is the most readings that reverse one condition each.
 const maxFlips = 6
+
+// lostValue matches a token that was made from a property which no stand-in supplied.
+var lostValue = regexp.MustCompile(`^(|undefined|null|NaN|\[object Object\])$`)
 
 // Doubt is the kind of a [Reading].
 type Doubt string
@@ -71,9 +75,35 @@ func (s *search) contend(solo *attempt, r *Result) error {
 			r.Choices, r.Work = c, work.site()
 			r.describe(a, solo, work)
 			r.addReadings(a, solo, work, candidates)
+			return s.findLeaks(a, r)
 		}
 		return nil
 	}
+}
+
+// findLeaks tries the early returns under a lock that no finally block releases. A stand-in cannot
+// show that one is ever taken, so they are reported as assumptions.
+func (s *search) findLeaks(a *attempt, r *Result) error {
+	release := a.section.release
+	if release == nil || slices.ContainsFunc(a.holder.spans, func(span *span) bool { return span.InFinally && span.during(release.sent) }) {
+		return nil
+	}
+	for _, n := range a.holder.notesOf(sites.Guessed) {
+		site := Site{Place: n.Condition.Place}
+		if !n.Condition.Guard || n.Condition.Loop != 0 || !a.section.covers(n.at) || slices.Contains(r.Leaks, site) || s.trials >= MaxTrials {
+			continue
+		}
+		c := r.Choices.clone()
+		c.Assumed[n.Label] = !n.Outcome
+		other, err := s.try(c, true)
+		if err != nil {
+			return err
+		}
+		if h := first(other.holder.holds(), func(h *hold) bool { return h.Name == s.key }); h != nil && h.release == nil && other.holder.failure == "" {
+			r.Leaks = append(r.Leaks, site)
+		}
+	}
+	return nil
 }
 
 func (a *span) site() Site { return Site{a.Place, a.Text} }
@@ -103,6 +133,8 @@ func (s *search) judge(a, solo *attempt, r *Result) {
 	switch {
 	case !releases && (solo.releases() || !a.section.conditional || !a.section.named || !a.finished() || a.rival.overlapped || solo.kind != external):
 		r.refuse(a, NotALock)
+	case lostValue.MatchString(a.section.Value) && a.section.release != nil && a.section.release.name() != "DEL":
+		r.Verdict = Undecided
 	case !a.rival.overlapped:
 	case len(attempts) == 0:
 		r.refuse(a, KeysDiffer)
@@ -122,7 +154,7 @@ func (s *search) judge(a, solo *attempt, r *Result) {
 func sharesKey(c *command, key string) bool {
 	return slices.ContainsFunc(c.keys, func(k trace.Key) bool {
 		count, err := strconv.Atoi(k.Value)
-		return k.Name == key && (history.IsCollection(k.Value) || err == nil && count == 2 && c.name() != "INCR")
+		return k.Name == key && (history.IsCollection(k.Value) || err == nil && count == 2)
 	})
 }
 

@@ -33,11 +33,39 @@ func lineOf(source, comment string) int {
 	return 1 + slices.IndexFunc(strings.Split(source, "\n"), func(line string) bool { return strings.HasSuffix(line, comment) })
 }
 
-func TestFunctions(t *testing.T) {
+func start(t *testing.T) (*program.Pool, filecheck.Player) {
 	workers, library := program.NewPool(2), must(scenario.Open(lessons.FS))
 	t.Cleanup(workers.Close)
 	library.SetProgramRunner(workers)
-	player, catalogs := explore.NewPool(library, 2), must(lessons.Catalogs(lessons.FS))
+	return workers, explore.NewPool(library, 2)
+}
+
+func TestOwnDriver(t *testing.T) {
+	const source = `import Redis from 'ioredis';
+import { db } from './db.js';
+const redis = new Redis();
+export async function bill(id) { await db.check(id); if (await redis.set(id, crypto.randomUUID(), 'PX', 900, 'NX')) {
+  try { await db.bill(id); } finally { await redis.del(id); } } }`
+	_, player := start(t)
+	english := must(lessons.Catalogs(lessons.FS))["en"]
+	for line, want := range map[string]string{"5": "owner-only-release", "4": "mutual-exclusion", "'4.3'": "await at line 4.3, but there is none"} {
+		own := "import inline from 'lockstep/inline';\ninline.workAt(" + line + ");\nawait inline.run(() => bill(inline.standIn('id')));"
+		outcome, err := filecheck.Check(t.Context(), filecheck.Job{Program: source, Driver: own, Workers: 2}, player)
+		got := fmt.Sprint(err)
+		if failed, ok := errors.AsType[*lockcheck.RunError](err); ok {
+			got = failed.Reason.In(english)
+		} else if err == nil && len(outcome.Report.Findings) > 0 {
+			got = string(outcome.Report.Findings[0].ID)
+		}
+		if !strings.Contains(got, want) {
+			t.Errorf("with the work at %s: got %q, want %q", line, got, want)
+		}
+	}
+}
+
+func TestFunctions(t *testing.T) {
+	workers, player := start(t)
+	catalogs := must(lessons.Catalogs(lessons.FS))
 
 	root, files := t.TempDir(), must(txtar.ParseFile("testdata/functions.txtar")).Files
 	for _, f := range files {
@@ -100,6 +128,9 @@ func TestFunctions(t *testing.T) {
 			}
 			if line := lineOf(source, "// here"); line > 0 && len(report.Findings) > 0 && report.Findings[0].Line != line {
 				t.Errorf("the finding is at line %d, want %d", report.Findings[0].Line, line)
+			}
+			if line := lineOf(source, "// leaks"); (line > 0) != strings.Contains(strings.Join(assumptions, "\n"), fmt.Sprintf("without releasing the lock: %d.", line)) {
+				t.Errorf("want a leak only at line %d: %q", line, assumptions)
 			}
 			if line := lineOf(source, "// work"); line > 0 && !strings.Contains(strings.Join(assumptions, "\n"), fmt.Sprintf("at line %d. The driver replaces it", line)) {
 				t.Errorf("the work is not at line %d: %q", line, assumptions)

@@ -76,6 +76,7 @@ type Result struct {
 	Others    []string // the keys of other locks that the function holds at other times
 	Outside   []Site   // what a refused client awaits too, and so was not taken for the work
 	Unawaited []Site   // returned calls that may be promises which outlive the lock
+	Leaks     []Site   // conditions on stand-ins whose other outcome leaves the lock unreleased
 	Skipped   []Site
 	Guesses   []Site // the conditions that stand-ins decided
 	Forced    []Site

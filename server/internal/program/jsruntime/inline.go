@@ -12,6 +12,7 @@ import (
 
 	"lockstep/server/internal/program/bundle"
 	"lockstep/server/internal/program/inline/sites"
+	"lockstep/server/internal/program/jsscan"
 )
 
 // inlineCode is what a compiled program knows about its sites.
@@ -42,9 +43,17 @@ func (c *compiled) markSites(tree *ast.Program, wrapped bool, trim func()) {
 	switch {
 	case c.project.Outline:
 		c.inline.functions = sites.Survey(written, locate)
-	case c.driven != nil && strings.Contains(c.driven.Setup, sites.Module):
+	case c.driven != nil && (namesInline(c.driven.Setup) || namesInline(c.driven.Files[0].Source)):
 		c.inline.table = sites.Mark(topLevel(tree, wrapped), written, locate)
 	}
+}
+
+// namesInline reports whether code has the module's name as a string.
+func namesInline(code string) bool {
+	return strings.Contains(code, sites.Module) && slices.ContainsFunc(jsscan.Tokens(code), func(t jsscan.Token) bool {
+		text, _ := t.Literal()
+		return text == sites.Module
+	})
 }
 
 // setUpInline provides the module of the sites, and the object that marked code calls.

@@ -302,5 +302,5 @@ module.exports = function install(sites) {
   for (const name of GLOBALS) Reflect.set(globalThis, name, standIn(name));
   const parse = JSON.parse;
   JSON.parse = (text, reviver) => (stateOf(text) ? text : (fromText(text) ?? parse(text, reviver)));
-  return { api, hooks };
+  return { api: { ...api, default: api }, hooks };
 };
