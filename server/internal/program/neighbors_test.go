@@ -172,6 +172,11 @@ func TestInjectedClasses(t *testing.T) {
 				export async function initRedis(url) { client = await createClient({url}).connect(); console.log(name) } export const get = () => client`,
 			"name.ts": "export const name = 'connected'",
 		}, calls: start + "await project.setUp(); console.log(await ping())", want: "connected; PONG"},
+		{name: "set-up without a top-level name", files: project{
+			"lock.ts": "import {get} from './a'; import b from './b'; export const ping = async () => [await get().ping(), await b.client.ping()].join()",
+			"a.js":    "let client; exports.connectRedis = async () => { client = await require('redis').createClient().connect() }; exports.get = () => client",
+			"b.ts":    "import Redis from 'ioredis'; class Store { initClient(options) { this.client = new Redis(options) } } export default new Store()",
+		}, calls: start + "await project.setUp(); console.log(await ping())", want: "PONG,PONG"},
 	})
 }
 

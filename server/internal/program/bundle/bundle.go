@@ -87,7 +87,7 @@ type File struct {
 	Requires map[string]int `json:"requires,omitempty"`
 
 	Injections []Injection `json:"injections,omitempty"`
-	SetUp      []string    `json:"setUp,omitempty"` // top-level names that may create or connect its Redis client
+	SetUp      []string    `json:"setUp,omitempty"` // top-level names, "default" or "module.exports", that may create or connect its Redis client
 
 	// Aliases maps a specifier to NAME@MAJOR, if the file's package has another version than the entry's.
 	Aliases map[string]string `json:"aliases,omitempty"`

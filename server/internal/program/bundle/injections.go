@@ -13,6 +13,9 @@ import (
 // Register is the global function to which a file passes its injections and set-up functions.
 const Register = "<register>"
 
+// ownModule is the specifier with which a file imports itself.
+const ownModule = "<self>"
+
 // addInjections records what a class expects from a framework, and asks for the classes among its
 // types. Compiling removes the imports of those.
 func (r *reach) addInjections(m *module, class string, distance int) {
@@ -162,5 +165,9 @@ func (f *File) registration() (call, imports string) {
 		fields, _ := json.Marshal(in) // cannot fail
 		items = append(items, "{"+members+", "+string(fields[1:]))
 	}
-	return fmt.Sprintf(";globalThis[%q]?.(() => ({injections: [%s], setUp: [%s]}));", Register, strings.Join(items, ", "), strings.Join(f.SetUp, ", ")), imports
+	setUp := slices.Clone(f.SetUp)
+	if i := slices.Index(setUp, "default"); i >= 0 {
+		setUp[i], imports = "__default", imports+"import __default from "+strconv.Quote(ownModule)+";"
+	}
+	return fmt.Sprintf(";globalThis[%q]?.(() => ({injections: [%s], setUp: [%s]}));", Register, strings.Join(items, ", "), strings.Join(setUp, ", ")), imports
 }

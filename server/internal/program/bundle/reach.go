@@ -189,6 +189,14 @@ func (r *reach) keep(m *module, d demand) (problem string) {
 			r.use(m, st, d.distance)
 		}
 	}
+	// These may have no name of their own.
+	if f := &r.Files[index]; createsClient && m.exports["default"] == "default" {
+		f.SetUp = append(f.SetUp, "default")
+		r.link(index, request{ownModule, importKind}, index)
+		r.need(m, "default", d.distance)
+	} else if createsClient && !m.isModule {
+		f.SetUp = append(f.SetUp, "module.exports")
+	}
 	return ""
 }
 

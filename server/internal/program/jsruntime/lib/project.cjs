@@ -12,6 +12,7 @@ const START_TIMEOUT_MS = 200;
 
 const FRAMEWORK_HOOKS = ["onModuleInit", "onApplicationBootstrap"];
 const OWN_HOOKS = ["init", "initialize", "connect"];
+const SET_UP = /^(init|connect|setup|boot|open)|^start(redis|client|$)|^(redis|valkey|cache)(init|connect|setup|start)/i;
 
 /** @typedef {import("./host").Injection} Injection */
 
@@ -23,6 +24,9 @@ const building = new Set();
 const unstarted = [];
 /** @type {Map<string, unknown>} */
 const sharedClients = new Map();
+
+/** @param {unknown} value */
+const isFunction = (value) => typeof value === "function" && !standIn.isClass(value) && !standIn.isStandIn(value);
 
 const files = () => api.registered().map((describe) => describe());
 
@@ -120,13 +124,27 @@ async function start() {
   await runSteps(clients.map((client) => () => (client.isOpen === false || client.status === "wait" ? client.connect() : undefined)));
 }
 
+/** Returns the names of an object's methods that sound as if they connect. @param {any} object */
+function setUpMethods(object) {
+  if (Object(object) !== object || standIn.isStandIn(object) || clients.includes(object)) return [];
+  const names = [object, Object.getPrototypeOf(object) ?? {}].flatMap((owner) => Object.entries(Object.getOwnPropertyDescriptors(owner)));
+  return names.filter(([name, { value }]) => SET_UP.test(name) && isFunction(value)).map(([name]) => name);
+}
+
 /** Calls the functions with which the imported files create or connect their clients, and then start(). */
 async function setUp() {
-  const url = `redis://${host.nodes[0]}:6379`;
+  const called = new Set();
+  /** @param {Function} step @param {unknown} [owner] */
+  async function call(step, owner) {
+    if (called.has(step)) return;
+    called.add(step);
+    const takesURL = /^[^(]*\(\s*\w*ur[il]/i.test(String(step));
+    const argument = () => (takesURL ? `redis://${host.nodes[0]}:6379` : standIn.create("redisOptions", `its caller ${host.notInProgram}`, ""));
+    await runSteps([() => step.apply(owner, step.length === 0 ? [] : [argument()])], owner);
+  }
   for (const value of files().flatMap((file) => file.setUp)) {
-    const isFunction = typeof value === "function" && !standIn.isClass(value) && !standIn.isStandIn(value);
-    const argument = () => (/^[^(]*\(\s*\w*ur[il]/i.test(String(value)) ? url : standIn.create("redisOptions", `its caller ${host.notInProgram}`, ""));
-    await runSteps(isFunction ? [() => (value.length === 0 ? value() : value(argument()))] : hooksOf(value, OWN_HOOKS).slice(0, 1), isFunction ? undefined : value);
+    if (isFunction(value) && (SET_UP.test(value.name) || /\.connect\(|createClient\)?\(/.test(String(value)))) await call(value);
+    for (const name of setUpMethods(value).slice(0, 1)) await call(value[name], value);
   }
   await start();
 }
