@@ -8,8 +8,8 @@ import (
 	"testing"
 )
 
-// libraries returns the folder into which .ci/libraries has downloaded a language's packages.
-func libraries(t testing.TB, language string) string {
+// Libraries returns the folder into which .ci/libraries has downloaded a language's packages.
+func Libraries(t testing.TB, language string) string {
 	t.Helper()
 	dir := filepath.Join(ModuleRoot(), ".cache", "libraries", language)
 	if _, err := os.Stat(filepath.Join(dir, ".installed")); err != nil {
@@ -23,7 +23,7 @@ func PythonPath(t testing.TB) string {
 	t.Helper()
 	_, err := exec.LookPath("python3")
 	Require(t, err)
-	return libraries(t, "python")
+	return Libraries(t, "python")
 }
 
 // Java compiles the sources in dir against the pinned Java libraries. It returns a java command
@@ -32,7 +32,7 @@ func Java(t testing.TB, dir string) []string {
 	t.Helper()
 	_, err := exec.LookPath("javac")
 	Require(t, err)
-	jars, classes := filepath.Join(libraries(t, "java"), "*"), t.TempDir()
+	jars, classes := filepath.Join(Libraries(t, "java"), "*"), t.TempDir()
 	args := []string{"-J-XX:TieredStopAtLevel=1", "-J-XX:+UseSerialGC", "-proc:none", "-cp", jars, "-d", classes}
 	sources, _ := filepath.Glob(filepath.Join(dir, "*.java")) // javac reports an empty list
 	if out, err := exec.Command("javac", append(args, sources...)...).CombinedOutput(); err != nil {

@@ -3,6 +3,7 @@ package site
 import (
 	"context"
 	"errors"
+	"slices"
 	"strconv"
 
 	"lockstep/server/habits"
@@ -14,6 +15,7 @@ import (
 // librariesView is the data for libraries.html.
 type librariesView struct {
 	Packages []packageView
+	Recorded []packageView // libraries in other languages
 	Profiles []languageView
 
 	Counts  []string // arguments of the lede: the numbers of libraries and pitfalls
@@ -22,6 +24,9 @@ type librariesView struct {
 	Habits  []pitfallView
 	Problem string // set if the pitfall files cannot be loaded
 }
+
+// Checks returns the results of all checked libraries.
+func (x *librariesView) Checks() []packageView { return slices.Concat(x.Packages, x.Recorded) }
 
 // libraryGroup is the table of the libraries that implement one algorithm. Its first row is
 // the baseline: the algorithm as the Redis documentation describes it.
@@ -66,6 +71,9 @@ func (s *Site) renderLibraries(checker *librarycheck.Checker) (translatedPages, 
 		v.Libraries.Profiles = profilesByLanguage()
 		for _, r := range results {
 			v.Libraries.Packages = append(v.Libraries.Packages, v.checkedPackage(r, s.config.Course))
+		}
+		for _, r := range librarycheck.RecordedResults() {
+			v.Libraries.Recorded = append(v.Libraries.Recorded, v.recordedPackage(r))
 		}
 	})
 	return translatedPages{pages, complete && final}, err

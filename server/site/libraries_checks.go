@@ -14,9 +14,10 @@ import (
 	"lockstep/sim/run"
 )
 
-// packageView is the check of an embedded lock library.
+// packageView is the check of a lock library.
 type packageView struct {
 	ID, Name, API, Version string
+	Language               string // empty for an npm package
 	State                  librarycheck.State
 	Badge                  badge
 	Lines                  []string // the program's source lines
@@ -101,6 +102,30 @@ func (v *view) checkedPackage(r librarycheck.Result, course *lesson.Course) pack
 	x.Badge = v.reportBadge(report)
 	x.Summary = v.Say("site.libraries.summary"+pick(report.Lock.Nodes > 1, "", ".one-node"), "nodes", strconv.Itoa(report.Lock.Nodes), "runs", strconv.Itoa(report.Runs), "passed", strconv.Itoa(len(x.Passed)),
 		"failed", strconv.Itoa(len(x.Findings)), "inapplicable", strconv.Itoa(len(report.Passed)-len(x.Passed)), "skipped", strconv.Itoa(len(x.NotChecked)))
+	return x
+}
+
+// recordedPackage shows the result that the tests recorded for a library in another language.
+func (v *view) recordedPackage(r librarycheck.Recorded) packageView {
+	x := packageView{
+		ID: r.ID, Name: r.Name, API: r.API, Version: r.Version, Language: r.Language, State: "recorded",
+		Lines: slices.Collect(strings.Lines(r.Program())), Badge: v.reportBadge(&lockcheck.Report{}),
+	}
+	for _, id := range r.Passed {
+		x.Passed = append(x.Passed, id.Title(v.phrases))
+	}
+	skipped := strconv.Itoa(len(r.NotRenewed))
+	x.Summary = v.Say("site.libraries.recorded"+pick(r.Nodes > 1, "", ".one-node"), "nodes", strconv.Itoa(r.Nodes),
+		"language", r.Language+pick(r.Client == "", "", " + "+r.Client),
+		"passed", strconv.Itoa(len(r.Passed)), "inapplicable", strconv.Itoa(len(r.Inapplicable)), "skipped", skipped)
+	if len(r.NotRenewed) > 0 {
+		var ids []string
+		for _, id := range r.NotRenewed {
+			ids = append(ids, string(id))
+		}
+		x.NotChecked = []string{v.Say("check-output.not-checked", "ids", strings.Join(ids, ", "), "reason", v.Say("site.libraries.not-renewed"))}
+		x.Badge.Word = v.Say("site.libraries.badge.partly", "n", skipped)
+	}
 	return x
 }
 

@@ -101,3 +101,25 @@ func TestLibrariesWithoutPrograms(t *testing.T) {
 		}
 	}
 }
+
+func TestLibrariesShowRecordedResults(t *testing.T) {
+	s, _ := newSite(t)
+	for _, lang := range phrase.Languages {
+		body := html.UnescapeString(get(s, "/"+lang+"/libraries").Body.String())
+		for _, r := range librarycheck.RecordedResults() {
+			section, _ := between(body, `id="check-`+r.ID+`"`, "</section>")
+			want := []string{r.Name + " " + r.Version, r.Client, "LOCKSTEP_WORK_URL"}
+			for _, id := range r.NotRenewed {
+				want = append(want, string(id))
+			}
+			for _, text := range want {
+				if !strings.Contains(section, text) {
+					t.Errorf("%s: the result of %s lacks %q", lang, r.ID, text)
+				}
+			}
+			if passed := strings.Count(section, "<li>"); passed != len(r.Passed) || strings.Contains(section, "site.libraries") {
+				t.Errorf("%s: %s lists %d passed requirements, want %d, or lacks a phrase", lang, r.ID, passed, len(r.Passed))
+			}
+		}
+	}
+}

@@ -1,5 +1,6 @@
 // Package librarycheck checks the embedded lock libraries, each through a short program in
-// lessons/code/libraries that uses it as its README does.
+// lessons/code/libraries that uses it as its README does. It also holds the [Recorded] results of
+// libraries in other languages.
 package librarycheck
 
 import (
