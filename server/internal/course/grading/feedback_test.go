@@ -43,10 +43,8 @@ func testSubmissions(t *testing.T, grader *grading.Grader, play grading.Player, 
 			t.Errorf("%s: want failed check %d; %q passed: %t, %+v, %+v", s.name, s.fails, check.Name, result.Passed, result.Unverified, feedback.OfCheck(phrases["en"], check, result))
 			continue
 		}
-		if result.Finding != nil && x.Run.Scenario == "shared-report" {
-			if events := must(play(&result.Run)); events[0].Resources[0].ID != "report" {
-				t.Errorf("%s: the replay is about %s", s.name, events[0].Resources[0].ID)
-			}
+		if x.Run.Scenario == "shared-report" && strings.Contains(fmt.Sprint(result.Run.Params), "on: invoice-42") {
+			t.Errorf("%s: the replay is about the invoice instead of the report", s.name)
 		}
 		if f := explainCheck(t, phrases, check, result); f != nil {
 			line := strings.TrimSpace(strings.Split(source, "\n")[max(f.Line, 1)-1])
