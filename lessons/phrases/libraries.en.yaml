@@ -147,7 +147,7 @@ site.libraries.habit.of: "A pitfall in {library}"
 
 site.libraries.pick: "Pick your library"
 site.libraries.pick.packages: "Lockstep runs the published code of these npm packages and checks it against its lock requirements."
-site.libraries.pick.recorded: "Lockstep’s tests check these Java, Python and Go libraries as real processes, and this page shows the recorded results. A long pause or a failover can still defeat any of these locks."
+site.libraries.pick.recorded: "Lockstep’s tests check these Java, Python and Go libraries as real processes, and this page shows the recorded results. A pause that outlasts the TTL can still defeat any of these locks."
 site.libraries.pick.profiles: "These libraries are modeled from their source code, with their defaults and pitfalls:"
 site.libraries.pick.other: "Not listed?"
 site.libraries.pick.editor: "Check your own JavaScript"

@@ -145,7 +145,7 @@ site.libraries.habit.of: "Perangkap dalam {library}"
 
 site.libraries.pick: "Pilih pustaka anda"
 site.libraries.pick.packages: "Lockstep menjalankan kod sebenar pakej npm ini dan menyemaknya terhadap keperluan kunci."
-site.libraries.pick.recorded: "Ujian Lockstep menyemak pustaka Java, Python dan Go ini sebagai proses sebenar, dan halaman ini memaparkan hasil yang direkodkan. Jeda yang panjang atau failover masih boleh menggagalkan mana-mana kunci ini."
+site.libraries.pick.recorded: "Ujian Lockstep menyemak pustaka Java, Python dan Go ini sebagai proses sebenar, dan halaman ini memaparkan hasil yang direkodkan. Jeda yang lebih lama daripada TTL masih boleh menggagalkan mana-mana kunci ini."
 site.libraries.pick.profiles: "Pustaka berikut dimodelkan daripada kod sumbernya, bersama tetapan lalai dan perangkapnya:"
 site.libraries.pick.other: "Tiada dalam senarai?"
 site.libraries.pick.editor: "Semak JavaScript anda sendiri"

@@ -145,7 +145,7 @@ site.libraries.habit.of: "{library} 的常见陷阱"
 
 site.libraries.pick: "选择你使用的库"
 site.libraries.pick.packages: "Lockstep 直接运行这些 npm 包发布的代码，并按锁的各项要求逐一检查。"
-site.libraries.pick.recorded: "下面这些 Java、Python 和 Go 库由 Lockstep 的测试以真实进程运行并检查，本页展示记录下来的结果。长时间停顿或故障转移仍可能让其中任何一把锁失效。"
+site.libraries.pick.recorded: "下面这些 Java、Python 和 Go 库由 Lockstep 的测试以真实进程运行并检查，本页展示记录下来的结果。超过过期时间的停顿仍可能让其中任何一把锁失效。"
 site.libraries.pick.profiles: "下面这些库根据源码建模，列出了默认配置和常见陷阱："
 site.libraries.pick.other: "没有你用的库？"
 site.libraries.pick.editor: "检查自己的 JavaScript 代码"
