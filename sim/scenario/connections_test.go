@@ -60,3 +60,20 @@ func TestRedissonWaitsByPubSub(t *testing.T) {
 		})
 	}
 }
+
+func TestRedissonWaiterSurvivesAFailover(t *testing.T) {
+	events := wantOutcome(t, "ok", "woken-waiter", "cluster={replicated: {down_after: 1s}}", "clients.A.work.takes=15s", "faults=[{at: 1s, crash: {node: n1}}]")
+	var released trace.Time
+	for _, e := range events {
+		switch {
+		case e.Kind == trace.Exec && e.Purpose == trace.ToRelease && e.OK:
+			released = e.T
+		case e.Kind == trace.Hold && e.Who == "B":
+			if wait := e.T.Sub(released); wait > 200*trace.Millisecond {
+				t.Errorf("B acquired the lock %v after the release", wait)
+			}
+			return
+		}
+	}
+	t.Error("B never acquired the lock")
+}
