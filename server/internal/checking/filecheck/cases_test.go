@@ -72,8 +72,8 @@ var cases = []lockCase{
 
 // pending names the cases that still get a wrong result.
 var pending = strings.Fields(`
-	unusual-names comment-changes-verdict renamed-release node-redis-4 installed-client
-	callbacks needs-init wrapper-refused upstash harmless-collaborator
+	unusual-names comment-changes-verdict renamed-release
+	callbacks needs-init wrapper-refused harmless-collaborator
 	config-needs-env option-never-set rw-enum-mode default-without-ttl semaphore-constant-limit second-lock extend-not-driven rw-other-names
 	callback-false-error semaphore-release-argument wrapper-false-error`)
 

@@ -58,6 +58,9 @@ func overlap(h *history, s *section) []result {
 	own := lock.StandingAt(s.fact, s.fact.Enter)
 	switch {
 	case h.arrival(s.who) == nil || own.Reason == diagnosis.NoRequest:
+		if mine, theirs := h.weakenedSet(s), h.weakenedSet(other); mine != nil && theirs != nil && s.who != other.who && mine.fact.Sent.Cmd[1] == theirs.fact.Sent.Cmd[1] {
+			return report("overwritten", mine.pos, "command", mine.ref(), "thief", s.who, "owner", other.who)
+		}
 		return report("no-lock", s.pos)
 	case own.Reason == diagnosis.Unawaited:
 		request := cmp.Or(h.commandOf[own.Command], h.arrival(s.who))
@@ -100,6 +103,15 @@ func overlap(h *history, s *section) []result {
 		return report("keys", s.grant.pos, "command", s.grant.ref())
 	}
 	return report("granted", s.grant.pos, "command", s.grant.ref())
+}
+
+// weakenedSet returns the last SET before a section from which the client library dropped
+// something. Without its NX and its TTL, such a command does not look like acquiring a lock.
+func (h *history) weakenedSet(s *section) *command {
+	return last(h.commands, func(c *command) bool {
+		return c.who == s.who && c.name == "SET" && len(c.changed) > 0 && c.fact.Sent != nil && c.replied.precedes(s.enter) &&
+			slices.ContainsFunc(h.notes, func(n Note) bool { return n.Position == c.pos })
+	})
 }
 
 // sharedToken reports whether the client of s uses the value that another grant stored. For
