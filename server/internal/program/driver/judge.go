@@ -33,15 +33,20 @@ func (c *candidate) score() (score int) {
 // Without a name to go by, a function must show it: it holds a key while its callback runs, or
 // it excludes a rival or proves ownership and has a release function. SET and DEL alone are a cache.
 func (c *candidate) isLock() bool {
+	acquires := c.style == wrapperStyle || acquireName.matches(c.acquire.Name) || plainName.matches(c.acquire.Name)
+	if c.named && !acquires && c.overlapped && !c.rivalRefused && !c.shared && (c.trial.result.Type == "undefined" || lockoutName.matches(c.acquire.Name)) {
+		return false // it marks something as locked, as after failed logins
+	}
 	if c.named {
 		// Some functions only look like one: they read the key, or build its name.
-		silentlyFailed := c.commands == 0 && c.acquire.Locks && (c.style == wrapperStyle || acquireName.matches(c.acquire.Name) || plainName.matches(c.acquire.Name))
-		return c.key != "" || silentlyFailed || c.problem() != "" && (c.acquire.Locks || acquireName.matches(c.acquire.Name) || c.style == wrapperStyle)
+		silentlyFailed := c.commands == 0 && c.acquire.Locks && acquires
+		return c.held || c.key != "" && acquires || silentlyFailed || c.problem() != "" && (acquires || c.acquire.Locks && c.rejected != nil)
 	}
 	if c.style == wrapperStyle {
-		return c.held && c.entered && (c.released && (!c.overlapped || !c.shared || len(c.keys) > 1) || lockName.matches(c.key))
+		return c.held && c.entered && ((c.released || c.overlapped && c.touched) && (!c.overlapped || !c.shared || len(c.keys) > 1) || lockName.matches(c.key))
 	}
-	return c.held && c.released && (!c.overlapped || c.presented || c.isSemaphore() || lockName.matches(c.key) || c.shared && len(c.keys) > 1)
+	return c.held && c.released && (!c.overlapped && (c.rivalRefused || !c.shared) || c.presented && !c.shared || c.isSemaphore() || c.shared && len(c.keys) > 1 && c.trial.result.truthy() && c.ttl > 0 ||
+		lockName.matches(c.key) && c.trial.result.truthy())
 }
 
 // These match messages of the runtime and of Redis.

@@ -104,6 +104,9 @@ func (g *generator) learn(t target, first guess) (c *candidate, err error) {
 	if c, err = g.repair(c); err != nil || c.key == "" {
 		return c, err
 	}
+	if !c.named && c.style == pairStyle && c.rivalJoined && !c.trial.result.truthy() {
+		return c, nil // it only stores something
+	}
 	if c, err = g.correct(c); err != nil {
 		return nil, err
 	}
@@ -134,7 +137,7 @@ func (c *candidate) progress() (n int) {
 func (c *candidate) settled() bool {
 	switch {
 	case c.style == wrapperStyle:
-		return c.entered && c.held && (c.rejected == nil || c.sentLater) || !c.named && c.problem() == "" && c.key == "" && c.commands > 0
+		return c.entered && c.held && (c.rejected == nil || c.sentLater) || !c.named && c.problem() == "" && c.commands > 0
 	case c.problem() != "":
 		return c.key != "" && c.held && c.plausibleTTL()
 	}

@@ -37,6 +37,7 @@ var (
 	lockName = anyWord(`(r|w|d|rw|red|redis|try|with|get|set|spin|read|write)?lock(ed|er|ing|s)?|mutex|lease|exclusive(ly)?|synchroni[sz]ed?|using|critical|guard(ed)?|` +
 		`permits?|semaphore|leader(ship)?|once`)
 	acquireName   = anyWord(`ac?c?quire\w*|obtain|claim`)
+	lockoutName   = anyWord(`account|user|login|out|ip|card|wallet`)
 	plainName     = anyWord(`^(try |get |set )?lock$`)
 	semaphoreName = anyWord(`semaphores?|permits|max concurren\w+`)
 	releaseName   = anyWord(`release\w*|un ?lock\w*|free|relinquish|resign|dispose|(del|delete|remove|clear|drop) (\w+ )?(lock|lease|mutex)`)

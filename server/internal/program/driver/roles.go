@@ -100,7 +100,7 @@ func roleOf(v *outline.Value) role {
 		return ttlRole
 	case v.Type == outline.BooleanType || listenerName.matches(name) && len(members) == 0 || signalName.matches(name):
 		return omittedRole
-	case name != "" && slices.ContainsFunc(members, func(m *outline.Value) bool { return m.Called }) && !optionsName.matches(name) && !hasKeyField(v) || isConfigService(v):
+	case name != "" && hasMethod(v) && !optionsName.matches(name) && !hasKeyField(v) || isConfigService(v):
 		return dependencyRole
 	case len(members) > 0 || optionsName.matches(name) && !scalar || name == "":
 		return optionsRole
@@ -130,6 +130,10 @@ func roleOf(v *outline.Value) role {
 		return omittedRole
 	}
 	return otherRole
+}
+
+func hasMethod(v *outline.Value) bool {
+	return slices.ContainsFunc(fields(v), func(m *outline.Value) bool { return m.Called || serviceName.matches(v.TypeName) })
 }
 
 // hasKeyField reports whether an object has a lock's own arguments, and so is not a service.

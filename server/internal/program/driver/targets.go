@@ -144,7 +144,7 @@ func methodsOf(o *outline.Outline, s *shape) (methods []outline.Function) {
 		if m.Type != "function" {
 			continue
 		}
-		f := outline.Function{Name: m.Name}
+		f := outline.Function{Name: m.Name, Private: strings.HasPrefix(m.Name, "_")}
 		// A handle's release() often calls a function of the same name that takes more.
 		for _, defined := range o.Methods {
 			if defined.Name == m.Name && (f.ID == 0 || len(defined.Params) < len(f.Params)) {
@@ -161,7 +161,10 @@ func methodsOf(o *outline.Outline, s *shape) (methods []outline.Function) {
 func madeTargets(o *outline.Outline, maker target, made *shape) (found []target) {
 	g := &outline.Group{Path: maker.acquire.Name, Make: outline.Call, Params: maker.acquire.Params, Functions: methodsOf(o, made)}
 	for i := range g.Functions {
-		if t := newTarget(g, &g.Functions[i]); t.named && t.mayAcquire() && (t.acquire.ID != 0 || acquireName.matches(t.acquire.Name) || plainName.matches(t.acquire.Name)) {
+		// One of a library's methods is enough, because they are not the user's code.
+		t := newTarget(g, &g.Functions[i])
+		library := len(found) == 0 && (acquireName.matches(t.acquire.Name) || plainName.matches(t.acquire.Name))
+		if t.named && t.mayAcquire() && !t.acquire.Private && (t.acquire.ID != 0 || library) {
 			t.maker = &maker
 			found = append(found, t)
 		}

@@ -52,8 +52,8 @@ type trial struct {
 	touched             bool // it sent a command for the key after its work
 	sentLater           bool // it sent any command for a key then
 	presented           bool // such a command contained the key's value
-	locked              bool // the simulator recognized the key as a lock
 	keysDiffer          bool
+	rivalJoined         bool // the rival changed the key while the holder had it
 	rivalRefused        bool // the rival ended an attempt without changing the key
 
 	key, value string
@@ -78,7 +78,6 @@ type trial struct {
 	skipped  []skip
 	unset    []string // the environment variables that the program missed
 	acquired position
-	workSite position // where the holder waits or releases, if it never enters
 }
 
 const (
@@ -107,18 +106,12 @@ func observe(events []trace.Event) *trial {
 	o.readMessages(events)
 	o.readCommands()
 	o.readLease()
-	for i := range events {
-		if e := &events[i]; o.grant != nil && e.Seq > o.grant.Seq && e.Kind == trace.Phase && e.Who == o.holder && (e.Phase == trace.PhaseSleep || e.Phase == trace.PhaseBlock) {
-			o.workSite = positionOf(e)
-			break
-		}
-	}
 	return o.trial
 }
 
 // firstWrite returns the first change that a client made to the key that it is seen to hold, or
 // else to any key.
-func (o *observer) firstWrite(who string) (first *history.Effect, locked bool) {
+func (o *observer) firstWrite(who string) (first *history.Effect) {
 	key := ""
 	if i := slices.IndexFunc(o.Holds, func(h *history.Hold) bool { return h.Start.Who == who }); i >= 0 {
 		key = o.Holds[i].Start.Key
@@ -126,7 +119,7 @@ func (o *observer) firstWrite(who string) (first *history.Effect, locked bool) {
 	for _, f := range o.Effects {
 		if f.Command != nil && f.Who == who && f.Stored() {
 			if f.After.Name == key {
-				return f, true
+				return f
 			}
 			// A counter for fencing tokens or statistics has no TTL, and often comes first.
 			if first == nil || key == "" && first.After.Persistent() && !f.After.Persistent() && f.After.Name != first.After.Name {
@@ -134,7 +127,7 @@ func (o *observer) firstWrite(who string) (first *history.Effect, locked bool) {
 			}
 		}
 	}
-	return first, false
+	return first
 }
 
 func (o *observer) findHolder() {
@@ -144,7 +137,7 @@ func (o *observer) findHolder() {
 	} else if len(o.Sections) > 0 {
 		o.holder = o.Sections[0].Enter.Who
 	}
-	if o.grant, o.locked = o.firstWrite(o.holder); o.grant != nil {
+	if o.grant = o.firstWrite(o.holder); o.grant != nil {
 		o.key, o.acquired = o.grant.After.Name, positionOf(o.grant.Command.Sent)
 	}
 	for i, s := range o.Sections {
@@ -153,8 +146,12 @@ func (o *observer) findHolder() {
 		}
 		o.overlapped = o.overlapped || slices.ContainsFunc(o.Sections[:i], func(earlier *history.Section) bool { return earlier.End == nil || earlier.End.Seq > s.Enter.Seq })
 	}
+	if o.grant != nil && o.grant.Lease != nil {
+		lease := o.grant.Lease
+		o.rivalJoined = len(lease.Joins) > 0 || lease.End != nil && lease.End.Verb == history.Replaced
+	}
 	rival := map[string]string{"A": "B", "B": "A"}[o.holder]
-	if write, _ := o.firstWrite(rival); write != nil && o.grant != nil {
+	if write := o.firstWrite(rival); write != nil && o.grant != nil {
 		o.keysDiffer = write.After.Name != o.key && !slices.ContainsFunc(o.Effects, func(f *history.Effect) bool {
 			return f.Who == rival && f.After.Name == o.key && !f.Changed() && !o.overlapped
 		})
@@ -265,7 +262,7 @@ func (o *observer) readLease() {
 		extends := f.After.Exists && f.Step == 0 && (f.PTTL > immediate || o.reports["renewing"] != nil) && (f.TTLChange() != history.TTLKept && f.TTLChange() != history.TTLRemoved || f.InPlace())
 		switch {
 		case before && f.Deleted():
-			exists, o.released, o.releasedEarly, o.workSite = false, true, true, positionOf(f.Command.Sent)
+			exists, o.released, o.releasedEarly = false, true, true
 		case before || release != nil:
 		case extends && f.Seq > renewing.Seq && o.reports["renewing"] != nil && f.T.Sub(renewing.T) < immediate:
 			o.extendedTo = f.PTTL

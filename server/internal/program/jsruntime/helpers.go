@@ -33,7 +33,7 @@ func (c *compiled) helper(specifier string) string {
 	file, available := helpers[strings.TrimPrefix(specifier, "node:")], c.project.UsesStandIns()
 	switch pkg, function, _ := strings.Cut(strings.Replace(strings.TrimSuffix(specifier, ".js"), "lodash.", "lodash/", 1), "/"); {
 	case specifier == "lockstep/project":
-		file = "project"
+		file, available = "project", true
 	case file == "fs" || file == "fs_promises":
 		available = len(c.project.Scripts) > 0
 	case slices.Contains(smallPackages, specifier):

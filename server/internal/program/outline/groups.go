@@ -190,8 +190,11 @@ func (r *reader) function(name, at string, value ast.Expression) Function {
 	params, body := function(value)
 	u := r.newUsage()
 	start := cmp.Or(params.Opening, value.Idx0()) // the parser does not record the parentheses of every arrow function
-	f := Function{Name: name, Path: at, Line: r.Line(start), Params: u.parameters(params), Locks: r.graph.locks(names(body)), Reaches: r.graph.reaches(body)}
-	u.read(body)
+	// Columns count from 1 and source maps from 0, so start itself would map to the first parameter.
+	f := Function{Name: name, Path: at, Line: r.Line(start - 1), Params: u.parameters(params), Locks: r.graph.locks(names(body)), Reaches: r.graph.reaches(body)}
+	if u.read(body); !f.Locks && u.keepAssigned(body) {
+		u.read(r.statements) // what a setter stores is used elsewhere
+	}
 	r.annotate(f.Params, params)
 	f.ID, f.Private = int(start), strings.HasPrefix(name, "_") || r.types.private[name]
 	results, branches := returned(body)

@@ -47,6 +47,18 @@ func (u *usage) keepProperties() {
 	maps.DeleteFunc(u.roots, func(name string, _ *Value) bool { return !strings.HasPrefix(name, "this.") })
 }
 
+// keepAssigned forgets all but what a function's body assigns, and reports whether anything is left.
+func (u *usage) keepAssigned(body any) bool {
+	assigned := make(map[string]bool)
+	astwalk.Post(body, func(node any) {
+		if n, ok := node.(*ast.AssignExpression); ok {
+			assigned[path(n.Left)] = u.value(n.Right) != nil && u.value(n.Right) == u.roots[path(n.Left)]
+		}
+	})
+	maps.DeleteFunc(u.roots, func(name string, _ *Value) bool { return !assigned[name] })
+	return len(u.roots) > 0
+}
+
 func (u *usage) bind(target ast.Expression, v *Value) {
 	if v == nil {
 		return
@@ -109,7 +121,8 @@ func (u *usage) value(e ast.Expression) *Value {
 		}
 		return u.result(n)
 	case *ast.BinaryExpression:
-		if n.Operator == token.LOGICAL_OR || n.Operator == token.COALESCE {
+		other, _ := n.Right.(*ast.BinaryExpression)
+		if condition := other != nil && other.Comparison; n.Operator == token.LOGICAL_OR && !condition || n.Operator == token.COALESCE {
 			if v := u.value(n.Left); v != nil {
 				v.Optional = true
 				u.noteDefault(v, n.Right)
