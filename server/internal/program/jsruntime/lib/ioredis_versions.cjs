@@ -6,9 +6,9 @@ const { VERSION } = require("./socket.cjs");
 function derivePackage(version) {
   /** @type {any} */
   const Redis = class Redis extends Redis5 {};
-  /** @type {Function | undefined} */
+  /** @type {any} */
   let cluster;
-  /** @returns {Function} */
+  /** @returns {any} */
   function deriveCluster() {
     return class Cluster extends require("./ioredis_cluster.cjs").Cluster {
       static _Redis = Redis;
