@@ -44,3 +44,16 @@ func TestServerImportsRunOneWay(t *testing.T) {
 		}
 	}
 }
+
+// A check of a command runs whatever it is given, so no page or socket may be able to reach it.
+func TestOnlyTheCommandLineRunsCommands(t *testing.T) {
+	var importers []string
+	for _, p := range goList(t, nil, "./server/...") {
+		if slices.Contains(p.Imports, "lockstep/server/internal/checking/processcheck") {
+			importers = append(importers, p.ImportPath)
+		}
+	}
+	if !slices.Equal(importers, []string{"lockstep/server/cli"}) {
+		t.Errorf("processcheck is imported by %q, want only the command line", importers)
+	}
+}
