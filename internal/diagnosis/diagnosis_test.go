@@ -198,3 +198,33 @@ func TestTokenSource(t *testing.T) {
 		t.Errorf("the token 2 comes from %s", name(got))
 	}
 }
+
+func TestWhatBlocksARival(t *testing.T) {
+	const acquire, refused = "A SET k a NX -> OK = a", "B SET k b NX -> (nil) = a"
+	for _, tt := range []struct {
+		steps   []string
+		crashed bool
+		want    Holdover
+	}{
+		{[]string{acquire, "A enters", refused}, false, InUse},
+		{[]string{acquire, "A enters", refused}, true, CrashedWithoutTTL},
+		{[]string{acquire, "A enters", "A leaves", refused}, false, NeverReleased},
+		{[]string{acquire, "A enters", "A leaves", "A EVAL script 1 k x -> 0 = a", refused}, false, ReleaseFailed},
+		{[]string{"C SET k c NX -> OK = c", "A SET k a -> OK = a", refused}, false, Replacement},
+	} {
+		l, end := play(1, tt.steps...)
+		request, blocker := l.LastRefusal("B", end)
+		if request == nil || blocker.Owner != "A" || l.WhyRemains(blocker, request.Ran, tt.crashed).Why != tt.want {
+			t.Errorf("%q: want %d, got %+v", tt.steps, tt.want, blocker)
+		}
+	}
+}
+
+func TestAbandoned(t *testing.T) {
+	const vote = "A SET k a NX -> OK = a"
+	for after, want := range map[string]int{"A@n2 SET k a NX -> (nil)": 1, "expire": 1, "A DEL k -> 1 = -": 0, "A enters": 0, "evict": 0} {
+		if l, _ := play(3, vote, after); len(l.Abandoned("A")) != want {
+			t.Errorf("after %q: got %d leases, want %d", after, len(l.Abandoned("A")), want)
+		}
+	}
+}

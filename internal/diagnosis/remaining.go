@@ -26,8 +26,98 @@ func WithoutTTL(lease *history.Lease, at *trace.Event) *history.Effect {
 // event: its owner was told of the grant, but has no quorum and has not entered since. The owner
 // should remove such a lease.
 func (l *Lock) FromFailedAttempt(lease *history.Lease, at *trace.Event) bool {
-	entered := slices.ContainsFunc(l.history.Sections, func(s *history.Section) bool {
-		return s.Enter.Who == lease.Owner && lease.Start.Seq < s.Enter.Seq && s.Enter.Seq <= at.Seq
+	return !l.enteredWith(lease, at) && !l.HasQuorum(lease.Owner, at) && lease.Start.Command.Replied != nil
+}
+
+// Abandoned returns a client's leases that it neither worked under nor gave up: those that
+// expired, and those that still exist.
+func (l *Lock) Abandoned(who string) (leases []*history.Lease) {
+	for _, lease := range l.Leases {
+		var end *trace.Event
+		if lease.End != nil {
+			end = lease.End.Event
+		}
+		shortened := lease.TTLs[len(lease.TTLs)-1].TTLChange() == history.TTLShortened
+		if lease.Owner == who && (end == nil || end.Kind == trace.Expire) && !shortened && !l.enteredWith(lease, end) {
+			leases = append(leases, lease)
+		}
+	}
+	return leases
+}
+
+// enteredWith reports whether a lease's owner has entered since it began, by an event or ever.
+func (l *Lock) enteredWith(lease *history.Lease, by *trace.Event) bool {
+	return slices.ContainsFunc(l.history.Sections, func(s *history.Section) bool {
+		return s.Enter.Who == lease.Owner && lease.Start.Seq < s.Enter.Seq && (by == nil || s.Enter.Seq <= by.Seq)
 	})
-	return !entered && !l.HasQuorum(lease.Owner, at) && lease.Start.Command.Replied != nil
+}
+
+// LastRefusal returns the last request of a client, up to an event, that ran while another client
+// had the key on that node. It also returns that client's lease. Both are nil if there is none.
+func (l *Lock) LastRefusal(who string, upTo *trace.Event) (request *history.Command, blocker *history.Lease) {
+	blockerOf := func(c *history.Command) *history.Lease {
+		return last(l.Leases, func(lease *history.Lease) bool {
+			return lease.Owner != who && lease.Node == c.Node && lease.Covers(c.Ran)
+		})
+	}
+	request = l.lastRun(nil, func(c *history.Command) bool {
+		return c.Who == who && c.Ran.Seq <= upTo.Seq && c.Ran.Purpose != trace.ToRelease && l.Uses(c) && blockerOf(c) != nil
+	})
+	if request == nil {
+		return nil, nil
+	}
+	return request, blockerOf(request)
+}
+
+// A Holdover is why a lease still exists.
+type Holdover uint8
+
+// The holdovers.
+const (
+	InUse             Holdover = iota // its owner is working
+	RenewedByAnother                  // another client last set its TTL
+	Replacement                       // its owner overwrote another client's key
+	ReleasedLate                      // its owner has finished, and releases it only later
+	NeverReleased                     // its owner has finished, and did not try to release it
+	ReleaseFailed                     // its owner has finished, and the release had no effect
+	NotCleanedUp                      // it belongs to a failed attempt
+	CrashedWithoutTTL                 // its owner has crashed, and it never expires
+	CrashedWithTTL                    // its owner has crashed, and it has yet to expire
+)
+
+// A Remainder explains why a lease still exists.
+type Remainder struct {
+	Why     Holdover
+	TTL     *history.Effect  // see [TTLSetter]
+	Left    *trace.Event     // the end of its owner's work, if that has finished
+	Release *history.Command // set for ReleaseFailed
+}
+
+// WhyRemains explains a lease at an event. crashed says whether its owner has crashed by then.
+func (l *Lock) WhyRemains(lease *history.Lease, at *trace.Event, crashed bool) Remainder {
+	r := Remainder{TTL: TTLSetter(lease, at)}
+	if work := last(l.history.Sections, func(s *history.Section) bool {
+		return s.Enter.Who == lease.Owner && s.End != nil && s.End.Kind == trace.Leave && lease.Start.Seq < s.End.Seq && s.End.Seq <= at.Seq
+	}); work != nil {
+		r.Left = work.End
+	}
+	switch {
+	case r.TTL.Who != lease.Owner:
+		r.Why = RenewedByAnother
+	case lease.Start.Prior != nil:
+		r.Why = Replacement
+	case r.Left != nil && lease.End != nil && lease.End.Who == lease.Owner && r.TTL.PTTL != trace.NoExpiry:
+		r.Why = ReleasedLate
+	case r.Left != nil:
+		if r.Why, r.Release = NeverReleased, l.ReleaseAttempt(lease, r.Left); r.Release != nil {
+			r.Why = ReleaseFailed
+		}
+	case l.FromFailedAttempt(lease, at):
+		r.Why = NotCleanedUp
+	case crashed && r.TTL.PTTL == trace.NoExpiry:
+		r.Why = CrashedWithoutTTL
+	case crashed:
+		r.Why = CrashedWithTTL
+	}
+	return r
 }

@@ -2,7 +2,6 @@ package because
 
 import (
 	"cmp"
-	"strings"
 
 	"lockstep/internal/diagnosis"
 	"lockstep/internal/history"
@@ -102,13 +101,8 @@ func (r *Review) redisError(e *trace.Event) Mistake {
 // whyBlocked explains why a client has not acquired the lock by the deadline, and returns
 // the event that shows it.
 func (r *Review) whyBlocked(who string, deadline *trace.Event) (*trace.Event, Mistake) {
-	blocker := func(e *trace.Event) *history.Lease {
-		if e.Kind != trace.Exec || e.Who != who || e.Purpose == trace.ToRelease || strings.HasPrefix(e.Reply, "(error) NOSCRIPT") || !r.lock.Uses(r.history.CommandOf(e)) {
-			return nil
-		}
-		return r.lastLease(func(l *history.Lease) bool { return l.Owner != who && l.Node == e.Node && l.Covers(e) })
-	}
-	refusal := r.lastUpTo(deadline, func(e *trace.Event) bool { return blocker(e) != nil })
+	request, l := r.lock.LastRefusal(who, deadline)
+	refusal := ran(request)
 	if refusal == nil {
 		if e := r.first(errorReplyTo(who)); e != nil {
 			return e, r.redisError(e)
@@ -116,7 +110,6 @@ func (r *Review) whyBlocked(who string, deadline *trace.Event) (*trace.Event, Mi
 		last := cmp.Or(r.lastUpTo(deadline, func(e *trace.Event) bool { return actor(e) == who }), deadline)
 		return last, r.lastError(who)
 	}
-	l := blocker(refusal)
 	if m := r.whyStillHeld(l, refusal); m.Kind != "" && (l.End == nil || l.End.Seq >= deadline.Seq || r.isOverdue(l, refusal) || r.lastUpTo(l.End.Event, crashOf(who)) != nil) {
 		return refusal, m
 	}
@@ -136,27 +129,24 @@ func (r *Review) isOverdue(l *history.Lease, at *trace.Event) bool {
 // whyStillHeld explains why a lease that is not in use still exists at an event. It returns the
 // zero Mistake if its owner is still working.
 func (r *Review) whyStillHeld(l *history.Lease, at *trace.Event) Mistake {
-	owner, set := l.Owner, diagnosis.TTLSetter(l, at)
-	left := r.lastUpTo(at, func(e *trace.Event) bool { return e.Kind == trace.Leave && e.Who == owner && e.Seq > l.Start.Seq })
-	crash := r.lastUpTo(at, crashOf(owner))
-	switch previous := l.Start.Prior; {
-	case set.Who != owner:
+	owner, crash := l.Owner, r.lastUpTo(at, crashOf(l.Owner))
+	remains := r.lock.WhyRemains(l, at, crash != nil)
+	switch set, release := remains.TTL, ran(remains.Release); {
+	case remains.Why == diagnosis.RenewedByAnother:
 		return Mistake{Kind: MistakeForeignRenewal, Blamed: set.Event, Who: set.Who, With: owner, Command: set.Event}
-	case previous != nil:
-		return Mistake{Kind: MistakeOverwritten, Blamed: l.Start.Event, Who: owner, With: previous.Owner, Command: l.Start.Event}
-	case left != nil && l.End != nil && l.End.Who == owner && set.PTTL != trace.NoExpiry:
+	case remains.Why == diagnosis.Replacement:
+		return Mistake{Kind: MistakeOverwritten, Blamed: l.Start.Event, Who: owner, With: l.Start.Prior.Owner, Command: l.Start.Event}
+	case remains.Why == diagnosis.ReleasedLate:
 		return Mistake{Kind: MistakeReleasedLate, Blamed: set.Event, With: owner, Command: set.Event, At: l.End.T, TTL: set.PTTL}
-	case left != nil:
-		release := ran(r.lock.ReleaseAttempt(l, left))
-		if release == nil {
-			return Mistake{Kind: MistakeUnreleased, Blamed: left, With: owner}
-		}
+	case release != nil:
 		return Mistake{Kind: MistakeReleaseFailed, Blamed: release, With: owner, Command: release}
-	case r.lock.FromFailedAttempt(l, at):
+	case remains.Left != nil:
+		return Mistake{Kind: MistakeUnreleased, Blamed: remains.Left, With: owner}
+	case remains.Why == diagnosis.NotCleanedUp:
 		return Mistake{Kind: MistakeNoCleanup, Blamed: l.Start.Event, With: owner, Command: set.Event, Node: l.Node}
-	case crash != nil && diagnosis.WithoutTTL(l, at) != nil:
+	case remains.Why == diagnosis.CrashedWithoutTTL:
 		return Mistake{Kind: MistakeCrashedNoTTL, Blamed: set.Event, With: owner, Command: set.Event, At: crash.T}
-	case crash != nil:
+	case remains.Why == diagnosis.CrashedWithTTL:
 		return Mistake{Kind: MistakeCrashedTTL, Blamed: set.Event, With: owner, Command: set.Event, At: crash.T, TTL: set.PTTL}
 	}
 	return Mistake{}

@@ -26,6 +26,7 @@ const (
 // baseline describes the lock as observed in runs without faults.
 type baseline struct {
 	cluster   cluster
+	resized   bool // see onEvenCluster
 	keys      []string
 	nodes     []string // the nodes that the lock uses; one under Sentinel
 	asksFewer bool     // the client stops contacting nodes once it has a quorum

@@ -20,6 +20,9 @@ func (c *checker) twoCalls(takes, after trace.Duration) []role {
 func (c *checker) probeOverlappingCalls() []result {
 	startAfter := func(d trace.Duration) task {
 		return func() []result {
+			if c.counts() {
+				return c.probeCountedCalls(d)
+			}
 			return c.judgeCalls(c.play(plan{roles: c.twoCalls(0, d), until: c.section.leave.at.Add(settle)}))
 		}
 	}

@@ -166,14 +166,14 @@ func (c *checker) probeClientClocks() []result {
 }
 
 // probeCountedCalls lets one process make two calls. They must count as two holders, and free two permits.
-func (c *checker) probeCountedCalls() []result {
+func (c *checker) probeCountedCalls(after trace.Duration) []result {
 	arrive := c.after(c.working(), 1)
 	end := c.after(arrive, c.permits).Add(margin)
-	h := c.play(plan{roles: append(c.twoCalls(end.Sub(c.origin), margin), c.arrivals(1, c.permits-1, arrive, end)...), until: end.Add(-latency)})
+	h := c.play(plan{roles: append(c.twoCalls(end.Sub(c.origin), after), c.arrivals(1, c.permits-1, arrive, end)...), until: end.Add(-latency)})
 	if x := c.excess(h, ""); x != nil {
 		return c.overAdmitted(h, x, "permits-calls")
 	}
-	if !callsOverlap(h, c.subject) || !c.handsOver {
+	if after == 0 || !callsOverlap(h, c.subject) || !c.handsOver {
 		return nil
 	}
 	arrive = arrive.Add(shortWork + c.lag + margin)

@@ -7,15 +7,6 @@ import (
 	"lockstep/sim/trace"
 )
 
-// probeCountedQuorum probes a semaphore or a reader on several independent nodes.
-func (c *checker) probeCountedQuorum() []result {
-	results := c.probeHalfOfFull()
-	if failed(filter(results, func(r result) bool { return r.id == MajorityQuorum })) {
-		return results
-	}
-	return append(results, c.probeSplitQuorums()...)
-}
-
 // probeHalfOfFull empties ⌊N/2⌋ nodes of a full semaphore, and lets a rival try.
 func (c *checker) probeHalfOfFull() []result {
 	rival, full := c.id(c.permits), c.after(c.origin, c.permits)

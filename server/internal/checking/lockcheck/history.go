@@ -105,7 +105,12 @@ func (h *history) client(id string) *client {
 }
 
 // lock returns the lock whose mistakes can be diagnosed.
-func (h *history) lock() *diagnosis.Lock { return diagnosis.NewLock(h.facts, h.keys, len(h.nodes)) }
+func (h *history) lock() *diagnosis.Lock {
+	if h.facts == nil { // the run could not be played
+		return diagnosis.NewLock(facts.New(), nil, 0)
+	}
+	return diagnosis.NewLock(h.facts, h.keys, len(h.nodes))
+}
 
 // section returns the client's first section, or nil.
 func (h *history) section(who string) *section {

@@ -27,13 +27,13 @@ func (c *checker) playLateGrants(grants []*command) []result {
 		actions = append(actions, delayReply(grant, min(c.ttl/4, settle)))
 	}
 	h := c.play(plan{roles: []role{c.holder(0)}, actions: actions, until: c.section.leave.at.Add(c.ttl + settle)})
-	for _, e := range h.expiries {
-		left := e.key.grants[c.subject]
-		late := left != nil && slices.ContainsFunc(grants, func(grant *command) bool { return grant.msg == left.msg })
-		// A key that the client went on to work with belongs to no failed attempt. A release that
-		// it sent may have timed out in the same way, which is no mistake.
-		s := h.section(c.subject)
-		if late && (s == nil || e.precedes(s.enter)) && !slices.ContainsFunc(h.lockCommands(c.subject, left.sent, e.moment), func(cmd *command) bool {
+	for _, lease := range h.lock().Abandoned(c.subject) {
+		left := h.commandOf[lease.Start.Command]
+		if lease.End == nil || !slices.ContainsFunc(grants, func(grant *command) bool { return grant.msg == left.msg }) {
+			continue
+		}
+		// A release that the client sent may have timed out in the same way, which is no mistake.
+		if !slices.ContainsFunc(h.lockCommands(c.subject, left.sent, moment{lease.End.Seq, lease.End.T}), func(cmd *command) bool {
 			return cmd.node == left.node && cmd.signature() != left.signature()
 		}) {
 			return []result{warn(FailedAttemptCleanup, "late", left.pos, h.replay(left.ran), "command", left.ref(), "node", left.node)}

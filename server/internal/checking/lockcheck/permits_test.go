@@ -132,6 +132,7 @@ func TestPermits(t *testing.T) {
 		{name: "never releases", source: with(edit{releaseCall, "0"}), want: "release-after-work warning 8 permits"},
 		{name: "releases another token", source: with(edit{releaseCall, "r.zrem('permits', randomUUID())"}), want: "release-after-work error 10 permits-ineffective"},
 		{name: "token in a shared variable", source: with(edit{"const r =", "let latest; const r =", "const token =", "const token = latest =", "release(token);", "release(latest);"}), want: "owner-only-release error 10 calls, release-after-work warning 10 permits-calls"},
+		{name: "host and time as the token", source: with(edit{"token = randomUUID()", "token = process.env.HOSTNAME + id + Date.now()", "{ makeCalls,", "{ id, makeCalls,"}), want: "unique-token error 8 permits-calls"},
 		{name: "no finally", source: with(unrenewed, edit{"try { await work(); } finally {", "await work(); {"}), want: "release-on-error warning 10 permits"},
 		{name: "no finally, with a watchdog", source: with(edit{"try { await work(); } finally {", "await work(); {", "r.disconnect();", ""}), want: "release-on-error error 10 permits"},
 		{name: "seconds as milliseconds", source: with(unrenewed, edit{"now + 5000", "now + 30"}), want: "ttl-covers-work error 8 permits"},

@@ -29,7 +29,7 @@ var (
 	exhaustedRetries  = &probe{holder: (*checker).probeExhaustedRetries, permit: (*checker).probePatience, reader: bothWays((*checker).probePatience)}
 	staggeredLeases   = &probe{permit: (*checker).probeStaggeredLeases, reader: (*checker).probeStaggeredLeases}
 	secondReader      = &probe{reader: (*checker).probeSecondReader}
-	overlappingCalls  = &probe{holder: (*checker).probeOverlappingCalls, permit: (*checker).probeCountedCalls, reader: (*checker).probeCountedCalls}
+	overlappingCalls  = forEveryRole((*checker).probeOverlappingCalls)
 	lateCall          = forEveryRole((*checker).probeLateCall)
 	halfOfNodes       = forEveryRole((*checker).probeQuorum)
 	mixedQuorum       = forEveryRole((*checker).probeMixedQuorum)

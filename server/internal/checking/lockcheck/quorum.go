@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 
+	facts "lockstep/internal/history"
 	"lockstep/sim/trace"
 )
 
@@ -22,32 +23,50 @@ func (c *checker) probeQuorum() []result {
 	if len(c.nodes) < 2 {
 		return []result{passTrivially(MajorityQuorum), passTrivially(FailedAttemptCleanup)}
 	}
+	c = cmp.Or(c.swapped, c) // for a read-write lock, the reader's quorum is under test
+	probeHalf := (*checker).probeHalf
 	if c.counts() {
-		return cmp.Or(c.swapped, c).probeCountedQuorum() // the rival's quorum is under test
+		probeHalf = (*checker).probeHalfOfFull
 	}
-	probes := []task{func() []result { return c.probeHalf(c.solo, c.cluster) }}
-	if even := (cluster{nodes: 4}); len(c.nodes) == 5 {
-		probes = append(probes, func() []result {
-			if h := c.playAlone(even, c.holder(0)); h.section(c.subject).finished() && len(c.lockNodes(h)) == even.nodes {
-				return c.probeHalf(h, even)
-			}
-			return nil
-		})
+	results := c.all(func() []result { return probeHalf(c) }, func() []result {
+		if even := c.onEvenCluster(); even != nil {
+			return probeHalf(even)
+		}
+		return nil
+	})
+	if c.counts() && !failed(filter(results, func(r result) bool { return r.id == MajorityQuorum })) {
+		results = append(results, c.probeSplitQuorums()...)
 	}
-	return c.all(probes...)
+	return results
+}
+
+// onEvenCluster returns a copy of the checker for four nodes instead of five, or nil if the lock
+// does not adapt to them.
+func (c *checker) onEvenCluster() *checker {
+	if len(c.nodes) != 5 {
+		return nil
+	}
+	even := *c
+	even.cluster, even.resized = cluster{nodes: 4}, true
+	even.solo = c.playAlone(even.cluster, c.holder(0))
+	even.section, even.nodes = even.solo.section(c.subject), c.lockNodes(even.solo)
+	if !even.section.finished() || len(even.nodes) != even.cluster.nodes {
+		return nil
+	}
+	return &even
 }
 
 // probeHalf evicts A's key until ⌊N/2⌋ nodes are free, and lets a rival try.
-func (c *checker) probeHalf(solo *history, cl cluster) []result {
-	nodes, s := c.lockNodes(solo), solo.section(c.subject)
+func (c *checker) probeHalf() []result {
+	nodes, s := c.nodes, c.section
 	held := filter(nodes, func(node string) bool {
-		return slices.ContainsFunc(solo.commands, func(cmd *command) bool { return cmd.node == node && cmd.acquired() })
+		return slices.ContainsFunc(c.solo.commands, func(cmd *command) bool { return cmd.node == node && cmd.acquired() })
 	})
 	evicted := held[:max(0, len(held)-(len(nodes)-len(nodes)/2))]
 	rival := role{id: clientB, arrive: s.enter.at.Add(margin)}
 	takes := max(shortWork, min(c.period()/2, trace.Second))
 	p := plan{
-		cluster: cl, roles: []role{c.holder(takes), rival}, actions: c.evict(evicted, s.enter.at.Add(margin/2)),
+		roles: []role{c.holder(takes), rival}, actions: c.evict(evicted, s.enter.at.Add(margin/2)),
 		until: rival.arrive.Add(takes + settle),
 	}
 	h := c.play(p)
@@ -57,7 +76,7 @@ func (c *checker) probeHalf(solo *history, cl cluster) []result {
 		return []result{minorityEntry(h, entry), causedBy(FailedAttemptCleanup, MajorityQuorum)}
 	}
 	results := append(judgeOwnership(h), confirm(MajorityQuorum, tried, "half"), confirm(FailedAttemptCleanup, tried, "half"))
-	if !tried || cl != c.cluster {
+	if !tried || c.resized {
 		return results
 	}
 	left, kept := leftover(h, holder)
@@ -67,8 +86,8 @@ func (c *checker) probeHalf(solo *history, cl cluster) []result {
 		p.roles[0].takes, p.until = c.ttl+settle, rival.arrive.Add(c.ttl+shortWork)
 		p.actions = append(p.actions, c.keepAlive(held[len(evicted):], rival.arrive)...)
 		h = c.play(p)
-		if i := slices.IndexFunc(h.expiries, func(e expiry) bool { return e.key.owner == clientB }); i >= 0 && h.section(clientB) == nil {
-			left = h.expiries[i].key.grants[clientB]
+		if expired := first(h.lock().Abandoned(clientB), func(l *facts.Lease) bool { return l.End != nil }); expired != nil {
+			left = h.commandOf[expired.Start.Command]
 		}
 	}
 	if left != nil {
@@ -80,18 +99,17 @@ func (c *checker) probeHalf(solo *history, cl cluster) []result {
 // leftover returns the command by which B got a key during the holder's work that it never
 // removed, or nil. It also reports whether B kept such a key until the holder had left.
 func leftover(h *history, holder *section) (left *command, kept bool) {
-	lock, commands := h.lock(), h.lockCommands(clientB, moment{}, moment{})
+	lock := h.lock()
+	settled, abandoned := h.client(clientB).ended.happened() || h.section(clientB).finished(), lock.Abandoned(clientB)
 	for _, lease := range lock.Leases {
 		grant := h.commandOf[lease.Start.Command]
 		if lease.Owner != clientB || !lease.Start.Created() || !holder.during(grant.ran) || !lock.FromFailedAttempt(lease, cmp.Or(holder.fact.End, lease.Start.Event)) {
 			continue
 		}
-		next := first(commands, func(c *command) bool { return c.node == grant.node && grant.ran.precedes(c.ran) && len(c.effects) > 0 })
-		settled := h.client(clientB).ended.happened() || h.section(clientB).finished()
-		if next == nil && settled || next != nil && next.did(created) {
+		if slices.Contains(abandoned, lease) && (settled || lease.End != nil) {
 			return grant, true
 		}
-		kept = kept || next == nil || holder.leave.precedes(next.ran) && next.ran.at > grant.ran.at.Add(margin)
+		kept = kept || lease.End == nil || holder.leave.happened() && lease.Covers(holder.fact.End) && lease.End.T > grant.ran.at.Add(margin)
 	}
 	return nil, kept
 }

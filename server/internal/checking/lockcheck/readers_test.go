@@ -120,8 +120,8 @@ func TestReaderVariants(t *testing.T) {
 		return edit{"return redis.call('ZADD', KEYS[2], now + 4000, ARGV[1])", "redis.call('ZADD', KEYS[2], '+inf', ARGV[1]) " + expire + " return 1"}
 	}
 	// onQuorum sends each command to every node. A reader needs n of the five, and a writer three.
-	onQuorum := func(n int, cleanup string) edit {
-		acquire := `{ const t = Date.now(); if (!((await %s(%s)) >= %d && Date.now() - t < 3000)) return %s; }`
+	onQuorum := func(n any, cleanup string) edit {
+		acquire := `{ const t = Date.now(); if (!((await %s(%s)) >= %v && Date.now() - t < 3000)) return %s; }`
 		return slices.Concat(unrenewed, edit{
 			"redis = new Redis(),", `nodes = process.env.REDIS_URLS.split(',').map((url) => new Redis(url, { commandTimeout: 100 })), ` +
 				`all = (name) => async (...args) => (await Promise.all(nodes.map((n) => n[name](...args)).map((p) => p.catch(() => 0)))).filter(Boolean).length, ` +
@@ -165,6 +165,7 @@ func TestReaderVariants(t *testing.T) {
 		{"five nodes", onQuorum(3, "leave(token)"), ""},
 
 		{"readers need a minority", onQuorum(2, "leave(token)"), "majority-quorum error 2 minority"},
+		{"readers need half of the nodes", onQuorum("nodes.length / 2", "leave(token)"), "majority-quorum error 2 minority"},
 		{"readers do not clean up", onQuorum(3, "0"), "failed-attempt-cleanup warning 2 permits"},
 		{"writer outwaits one TTL", preferWriters("break"), "mutual-exclusion error 19 writer-impatient"},
 		{"reader falls through", edit{"if (!(await join(token))) return;", "for (let i = 0; i < 20 && !(await join(token)); i++) " + wait + ";"}, "mutual-exclusion error 5 reader-enters"},
@@ -176,6 +177,9 @@ func TestReaderVariants(t *testing.T) {
 		{"revives", edit{"'XX', ", ""}, "owner-only-renewal error 6 permits-revived"},
 		{"renews too late", edit{"1300", "4500"}, "timely-renewal error 6 permits-late"},
 		{"renews another token", edit{"renew(token).catch", "renew('x').catch"}, "timely-renewal error 6 permits"},
+		{"takes the read lock again", edit{"return redis.call('ZADD', KEYS[2], 'XX',", "if redis.call('EXISTS', KEYS[1]) == 1 then return 0 end return redis.call('ZADD', KEYS[2],"}, "owner-only-renewal warning 6 revived"},
+		{"reads while disconnected", edit{"if (!(await join(token))) return;", "await lockstep.sleep(50); if (redis.status !== 'ready') return fn();\nif (!(await join(token))) return;"}, "fail-closed error 12 disconnected"},
+		{"a late call removes the next token", edit{"const leave = (token)", "let latest; const leave = (_, token = latest)", "const token = crypto", "const token = latest = crypto"}, "owner-only-release error 7 calls"},
 		{"keeps renewing", edit{"clearInterval(timer); ", ""}, "renewal-stops error 13 continues"},
 		{"never releases", edit{"await leave(token);", ""}, "release-after-work warning 5 permits"},
 		{"token in a shared variable", edit{"const leave = (token)", "let latest; const leave = (_, token = latest)", "const token = crypto", "const token = latest = crypto"}, "release-after-work warning 7 permits-calls"},
@@ -197,6 +201,26 @@ func TestReaderVariants(t *testing.T) {
 				t.Errorf("did not check %s: %s", s.ID, s.Reason.In(catalogs()["en"]))
 			}
 			t.Logf("%d runs", r.Runs)
+		})
+	}
+}
+
+func TestAdviceForReadersFitsTheCode(t *testing.T) {
+	for _, tt := range []struct {
+		id       ID
+		from, to string
+		fix      string
+	}{
+		{MutualExclusion, "if redis.call('ZCARD', KEYS[2]) > 0 then return 0 end ", "", "script overlooks this reader"},
+		{MutualExclusion, "redis.zrem('{k}:r', token)", "redis.del('{k}:r')", "Remove only the token of the call"},
+		{CrashRecovery, "redis.call('ZREMRANGEBYSCORE', KEYS[2], '-inf', now) ", "", "remove those whose expiry time has passed"},
+	} {
+		t.Run(tt.fix, func(t *testing.T) {
+			t.Parallel()
+			r, got := checkReaders(t, strings.Replace(renewedReaders, tt.from, tt.to, 1), tt.id)
+			if len(r.Findings) != 1 || !strings.Contains(r.Findings[0].Fix.In(catalogs()["en"]), tt.fix) {
+				t.Errorf("got %s with %v", got, r.Findings)
+			}
 		})
 	}
 }
