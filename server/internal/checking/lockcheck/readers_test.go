@@ -110,6 +110,7 @@ func TestReaderVariants(t *testing.T) {
 	type edit = []string
 	unrenewed := edit{"setInterval(() => renew(token).catch(console.error), 1300)", "undefined"}
 	const wait = "await new Promise((go) => setTimeout(go, 500))"
+	const addReader = "redis.call('ZADD', KEYS[2], now + 4000, ARGV[1]) return redis.call('PEXPIRE', KEYS[2], 4000)"
 	preferWriters := func(giveUp string) edit {
 		return edit{
 			"if redis.call('ZCARD', KEYS[2]) > 0 then return 0 end ", "", "'PX', 4000", "'PX', 60000",
@@ -177,7 +178,9 @@ func TestReaderVariants(t *testing.T) {
 		{"revives", edit{"'XX', ", ""}, "owner-only-renewal error 6 permits-revived"},
 		{"renews too late", edit{"1300", "4500"}, "timely-renewal error 6 permits-late"},
 		{"renews another token", edit{"renew(token).catch", "renew('x').catch"}, "timely-renewal error 6 permits"},
-		{"takes the read lock again", edit{"return redis.call('ZADD', KEYS[2], 'XX',", "if redis.call('EXISTS', KEYS[1]) == 1 then return 0 end return redis.call('ZADD', KEYS[2],"}, "owner-only-renewal warning 6 revived"},
+		{"takes the read lock again", edit{
+			"return redis.call('ZADD', KEYS[2], now + 4000, ARGV[1])", addReader, "return redis.call('ZADD', KEYS[2], 'XX', 'CH', now + 4000, ARGV[1])", "if redis.call('EXISTS', KEYS[1]) == 1 then return 0 end " + addReader,
+		}, "owner-only-renewal warning 6 revived"},
 		{"reads while disconnected", edit{"if (!(await join(token))) return;", "await lockstep.sleep(50); if (redis.status !== 'ready') return fn();\nif (!(await join(token))) return;"}, "fail-closed error 12 disconnected"},
 		{"a late call removes the next token", edit{"const leave = (token)", "let latest; const leave = (_, token = latest)", "const token = crypto", "const token = latest = crypto"}, "owner-only-release error 7 calls"},
 		{"keeps renewing", edit{"clearInterval(timer); ", ""}, "renewal-stops error 13 continues"},
