@@ -154,6 +154,9 @@ check.validity-check.slow.headline: "One slow node makes {who} work with an expi
 check.validity-check.slow.story: "{who} waited for {node} for longer than the TTL of {ttl}. Its keys expired meanwhile, but it entered the critical section on line {work}."
 check.validity-check.pause.headline: "{who} does not check how long acquiring took"
 check.validity-check.pause.story: "{who} paused for longer than the TTL of {ttl} while it collected the replies. Its keys expired meanwhile, but it entered the critical section on line {work}."
+check.validity-check.wall-clock.headline: "{who} measures the validity with its wall clock"
+check.validity-check.wall-clock.story: "{who} paused for longer than the TTL of {ttl} while it collected the replies, and its wall clock was set back by as much. It saw no time pass, and entered the critical section with expired keys."
+check.validity-check.wall-clock.fix: "Measure the attempt with a monotonic clock, such as performance.now(). Date.now() can jump."
 
 check.failed-attempt-cleanup.title: "A failed attempt leaves no keys behind"
 check.failed-attempt-cleanup.fix: "After a failed attempt, release on every node."

@@ -154,6 +154,9 @@ check.validity-check.slow.headline: "Satu nod yang perlahan menyebabkan {who} be
 check.validity-check.slow.story: "{who} menunggu {node} lebih lama daripada TTL {ttl}. Key miliknya luput sementara itu, tetapi ia memasuki bahagian kritikal pada baris {work}."
 check.validity-check.pause.headline: "{who} tidak menyemak masa yang diambil untuk memperoleh kunci"
 check.validity-check.pause.story: "{who} terjeda lebih lama daripada TTL {ttl} semasa mengumpul balasan. Key miliknya luput sementara itu, tetapi ia memasuki bahagian kritikal pada baris {work}."
+check.validity-check.wall-clock.headline: "{who} mengukur tempoh sah dengan jam sistemnya"
+check.validity-check.wall-clock.story: "{who} mengalami jeda melebihi TTL {ttl} semasa mengumpul balasan, dan jam sistemnya diundurkan selama itu juga. {who} tidak nampak masa berlalu, lalu memasuki bahagian kritikal dengan key yang sudah luput."
+check.validity-check.wall-clock.fix: "Ukur cubaan dengan jam monotonik, seperti performance.now(). Date.now() boleh melompat."
 
 check.failed-attempt-cleanup.title: "Cubaan yang gagal tidak meninggalkan key"
 check.failed-attempt-cleanup.fix: "Selepas cubaan gagal, lepaskan kunci pada setiap nod."

@@ -154,6 +154,9 @@ check.validity-check.slow.headline: "一个慢节点就让 {who} 拿着过期的
 check.validity-check.slow.story: "{who} 等待 {node} 的时间超过了 {ttl}的过期时间。它的键在此期间过期，它却仍在第 {work} 行进入临界区。"
 check.validity-check.pause.headline: "{who} 没有检查加锁耗时"
 check.validity-check.pause.story: "{who} 在收集响应时停顿，时间超过了 {ttl}的过期时间。它的键在此期间过期，它却仍在第 {work} 行进入临界区。"
+check.validity-check.wall-clock.headline: "{who} 用系统时钟计算有效期"
+check.validity-check.wall-clock.story: "{who} 在收集响应时停顿的时间超过了 {ttl} 的 TTL，系统时钟又被回拨了同样长的时间。它以为没有耗时，于是带着已过期的键进入了临界区。"
+check.validity-check.wall-clock.fix: "用单调时钟（例如 performance.now()）测量加锁耗时。Date.now() 可能跳变。"
 
 check.failed-attempt-cleanup.title: "加锁失败后不留下键"
 check.failed-attempt-cleanup.fix: "加锁失败后，在所有节点上释放锁。"

@@ -58,6 +58,10 @@ type Options struct {
 	// set, mutual exclusion can pass only if the clients R and S work as readers.
 	ReadSide string
 
+	// MonotonicClock makes [ValidityCheck] also require that setting the client's wall clock back
+	// does not hide how long acquiring took.
+	MonotonicClock bool
+
 	// MaxRuns lowers the limit on runs from [MaxRuns], unless it is 0.
 	MaxRuns int
 

@@ -76,9 +76,15 @@ func (c *checker) probePausedAcquisition(grants []*command) []result {
 	if decisive == nil {
 		return []result{confirm(ValidityCheck, false, "acquiring")}
 	}
-	h, s := c.playExpiring(append(actions, pauseAtReply(decisive, c.outlast()))...)
+	stop, kind := pauseAtReply(decisive, c.outlast()), "pause"
+	h, s := c.playExpiring(append(actions, stop)...)
+	if s == nil && c.options.MonotonicClock {
+		setBack := run.Action{When: stop.When, Verb: run.Clock, Of: run.OfClient, Target: c.subject, Jump: -stop.For}
+		h, s = c.playExpiring(append(actions, setBack, stop)...)
+		kind = "wall-clock"
+	}
 	if s != nil {
-		return []result{warn(ValidityCheck, "pause", decisive.pos, h.replay(s.enter), "who", s.who, "ttl", c.ttl, "work", s.pos)}
+		return []result{warn(ValidityCheck, kind, decisive.pos, h.replay(s.enter), "who", s.who, "ttl", c.ttl, "work", s.pos)}
 	}
 	return []result{confirm(ValidityCheck, len(h.expiries) > 0 || c.counts() && h.client(c.subject).resumed.happened(), "acquiring")}
 }

@@ -82,7 +82,7 @@ func (g *Grader) checkLock(ctx context.Context, checks []lesson.Check, base run.
 	}
 	var err error
 	v.story = storyPlayer{g.probes, resourceOf(g.library, &base)}
-	options := lockcheck.Options{Workers: 1, Only: v.named, Permits: v.story.resource.Capacity}
+	options := lockcheck.Options{Workers: 1, Only: v.named, MonotonicClock: true, Permits: v.story.resource.Capacity}
 	v.report, err = lockcheck.Check(ctx, base.WholeProgram(), options, v.story)
 	if errors.As(err, &v.failed) || errors.As(err, &v.broken) {
 		return v, nil
