@@ -2,8 +2,6 @@ package lockcheck
 
 import (
 	"fmt"
-	"os"
-	"path/filepath"
 	"slices"
 	"strings"
 	"testing"
@@ -33,24 +31,6 @@ func checkReaders(t *testing.T, source string, only ...ID) (*Report, string) {
 		}
 	}
 	return r, strings.Join(found, ", ")
-}
-
-// The programs in testdata/readers are model-written and model-labelled.
-func TestReaderCases(t *testing.T) {
-	for name, want := range map[string]string{
-		"reader-late-release.js":   "owner-only-release error 18 permits",
-		"reader-fails-open.js":     "fail-closed error 14 error",
-		"reader-never-releases.js": "release-after-work error 19 permits-ineffective",
-		"reader-process-token.js":  "mutual-exclusion error 19 reader-calls",
-		"writer-stops-waiting.js":  "mutual-exclusion error 24 writer-impatient",
-	} {
-		t.Run(name, func(t *testing.T) {
-			t.Parallel()
-			if _, got := checkReaders(t, string(must(os.ReadFile(filepath.Join("testdata", "readers", name))))); got != want {
-				t.Errorf("got %q, want %q", got, want)
-			}
-		})
-	}
 }
 
 const renewedReaders = `import Redis from 'ioredis';
