@@ -70,13 +70,6 @@ var cases = []lockCase{
 	{file: "unusual-names.js", want: "owner-only-release 2"},
 }
 
-// pending names the cases that still get a wrong result.
-var pending = strings.Fields(`
-	unusual-names comment-changes-verdict renamed-release
-	callbacks needs-init wrapper-refused harmless-collaborator
-	config-needs-env option-never-set rw-enum-mode default-without-ttl semaphore-constant-limit second-lock extend-not-driven rw-other-names
-	callback-false-error semaphore-release-argument wrapper-false-error`)
-
 func (c lockCase) name() string {
 	file := cmp.Or(c.driver, c.file)
 	return file[:strings.IndexAny(file, "./")]
@@ -92,9 +85,6 @@ var caseFiles = sync.OnceValue(func() map[string]string {
 
 // run checks the case, after a rewrite of its entry file.
 func (c lockCase) run(t *testing.T, rewrite func(string) string) (*Outcome, error) {
-	if slices.Contains(pending, c.name()) {
-		t.Skip("pending")
-	}
 	files := maps.Clone(caseFiles())
 	folder, _, _ := strings.Cut(c.file, "/")
 	maps.DeleteFunc(files, func(name, _ string) bool { return !strings.HasPrefix(name, folder) })
@@ -183,7 +173,7 @@ func TestRewritesKeepTheVerdict(t *testing.T) {
 				switch {
 				case err != nil:
 					// Without names, a question may have no answer.
-					if c.refusal == "" && r.name != "names" && len(pending) == 0 {
+					if c.refusal == "" && r.name != "names" {
 						t.Errorf("refused: %s", explain(err))
 					}
 				case id == "" && outcome.Report.HasErrors():

@@ -116,3 +116,21 @@ func TestMerge(t *testing.T) {
 		}
 	}
 }
+
+func TestAStandInThatMayPreventAnErrorIsNamed(t *testing.T) {
+	const imports = "import { fail, count } from './helpers.js'; "
+	for _, tt := range testenv.Sample([]struct{ name, source, want string }{
+		{"it may throw", strings.Replace(correct, "'NX'))", "'NX')) {} else fail('busy');", 1), ""},
+		{"it precedes every entry", strings.Replace(withoutNX, "try {", "try { count();", 1), "mutual-exclusion 3"},
+	}) {
+		t.Run(tt.name, func(t *testing.T) {
+			t.Parallel()
+			outcome, err := check(t, Job{Program: imports + tt.source})
+			if tt.want == "" && (err == nil || !strings.Contains(explain(err), "depends on fail")) {
+				t.Errorf("got %+v, %v, want a refusal", outcome.Report, err)
+			} else if tt.want != "" && (err != nil || errorsOf(outcome.Report) != tt.want) {
+				t.Errorf("got %+v, %v, want %s", outcome.Report, err, tt.want)
+			}
+		})
+	}
+}

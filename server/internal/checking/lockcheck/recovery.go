@@ -67,7 +67,8 @@ func (c *checker) probeCrash(at trace.Time, takes trace.Duration) []result {
 	if c.repairedFor(h, p) {
 		return []result{pass(CrashRecovery)}
 	}
-	return c.judgeLockedOut(h, cmp.Or(arrival.fact.Sent, arrival.fact.Ran))
+	refusal, _ := h.lock().LastRefusal(clientB, &trace.Event{Seq: h.end.seq})
+	return c.judgeLockedOut(h, cmp.Or(refusal, arrival.fact).Ran)
 }
 
 // judgeLockedOut explains why a rival could not enter a day after A crashed. It looks for A's key at an event.
