@@ -28,7 +28,7 @@ const (
 	maxSkew = 5 * trace.Millisecond
 )
 
-// clock is the state of the nodes' time. It stands still, but for the latency of each input, unless
+// clock is the state of the nodes' time. It is stopped, but for the latency of each input, unless
 // it is running or a command is blocked.
 type clock struct {
 	began, synced time.Time

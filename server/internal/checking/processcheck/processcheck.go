@@ -4,7 +4,7 @@
 //
 // Only the playing is done here: [lockcheck.Examiner] judges the traces. A process runs alone first,
 // which gives the lock's keys and steps. Each probe then has a session of its own. The nodes' clock
-// stands still unless a probe moves it, and probes wait for events, so that a busy machine changes
+// is stopped unless a probe moves it, and probes wait for events, so that a busy machine changes
 // how long a check takes and not its result. A probe that misses its state never passes.
 //
 // The package runs whatever it is given. Only the command line may call it.

@@ -121,7 +121,7 @@ func (s *session) probeSlowNode() []lockcheck.Judgment {
 	began, limit := time.Now(), min(actual(slow), s.options.Wait)
 	s.idle(limit+a.grace(), say("waiting.node", "wait", limit), a.decided)
 	switch {
-	case a.hasEntered() && a.entered.Sub(began) > actual(s.ttl): // the nodes' clock stood still meanwhile
+	case a.hasEntered() && a.entered.Sub(began) > actual(s.ttl): // the nodes' clock was stopped meanwhile
 		return s.missed("slow", id)
 	case a.decided():
 		return []lockcheck.Judgment{lockcheck.Pass(id)}
