@@ -94,6 +94,7 @@ func (g *generator) generate() (*Plan, error) {
 	if err := g.pairSides(); err != nil {
 		return nil, err
 	}
+	g.tried = slices.DeleteFunc(g.tried, func(c *candidate) bool { return !c.paired && c.readSide == "" && !c.isLock() })
 	plan := &Plan{}
 	if err := g.addPaths(plan); err != nil {
 		return nil, err
@@ -154,6 +155,8 @@ func (g *generator) search(targets []target) error {
 			targets = append(targets, madeTargets(g.outline, t, &c.trial.result)...)
 		case c.style == pairStyle && (c.key != "" && !c.held && c.problem() == "" || c.key == "" && c.trial.result.Type == "function"):
 			// It acquires and releases by itself, so it is left to addInlinePaths.
+		case !c.isLock() && c.mayOnlyRead():
+			g.tried = append(g.tried, c)
 		case c.isLock():
 			if g.tried = append(g.tried, c); c.refusal == nil && g.learned == nil {
 				g.learned = &c.surroundings

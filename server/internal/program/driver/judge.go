@@ -43,10 +43,15 @@ func (c *candidate) isLock() bool {
 		return c.held || c.key != "" && acquires || silentlyFailed || c.problem() != "" && (acquires || c.acquire.Locks && c.rejected != nil)
 	}
 	if c.style == wrapperStyle {
-		return c.held && c.entered && ((c.released || c.overlapped && c.touched) && (!c.overlapped || !c.shared || len(c.keys) > 1) || lockName.matches(c.key))
+		return c.held && c.entered && ((c.released || c.overlapped && c.touched) && (!c.overlapped || !c.shared || c.isSemaphore()) || lockName.matches(c.key))
 	}
-	return c.held && c.released && (!c.overlapped && (c.rivalRefused || !c.shared) || c.presented && !c.shared || c.isSemaphore() || c.shared && len(c.keys) > 1 && c.trial.result.truthy() && c.ttl > 0 ||
+	return c.held && c.released && (!c.overlapped && (c.rivalRefused || !c.shared) || c.presented && !c.shared || c.isSemaphore() ||
 		lockName.matches(c.key) && c.trial.result.truthy())
+}
+
+// mayOnlyRead reports whether a function that is no lock by itself may be the read side of one.
+func (c *candidate) mayOnlyRead() bool {
+	return c.held && c.overlapped && c.shared && c.sentLater && len(c.keys) > 1
 }
 
 // These match messages of the runtime and of Redis.
