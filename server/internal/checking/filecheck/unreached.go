@@ -26,6 +26,10 @@ func (c *checker) findUnreached(paths []*Path, report *lockcheck.Report) (unreac
 	if err := c.player.Play(c.ctx, &question, trace.Time(trace.Microsecond), func(events []trace.Event) { _, marks = coverage.Split(events) }); err != nil {
 		return nil, err
 	}
+	if i := unreachedLock(marks); i >= 0 {
+		at := lockcheck.Position{File: marks[i].File, Line: marks[i].Line}
+		withdrawPasses(report, lockcheck.NewText("skip.other-lock", "reason", lockcheck.NewText("unreached.lock", "line", at)))
+	}
 	for _, mark := range marks {
 		at := lockcheck.Position{File: mark.File, Line: mark.Line}
 		if !slices.ContainsFunc(unreached, func(u Unreached) bool { return u.Position == at }) {
@@ -34,6 +38,18 @@ func (c *checker) findUnreached(paths []*Path, report *lockcheck.Report) (unreac
 		withdrawAbsences(report, mark.Effects, lockcheck.NewText("skip.unreached", "line", at))
 	}
 	return unreached, nil
+}
+
+// unreachedLock returns the index of a call that acquires a lock in the entry file, if another
+// call there releases one, or else -1. A whole way of locking has then not been checked.
+func unreachedLock(marks []coverage.Mark) int {
+	does := func(effect, not coverage.Effects) func(coverage.Mark) bool {
+		return func(m coverage.Mark) bool { return m.File == trace.ProgramFile && m.Effects&(effect|not) == effect }
+	}
+	if !slices.ContainsFunc(marks, does(coverage.Releases, coverage.Acquires)) {
+		return -1
+	}
+	return slices.IndexFunc(marks, does(coverage.Acquires, coverage.Releases))
 }
 
 // aboutExpiry lists the requirements that a call which sets a TTL can make applicable.

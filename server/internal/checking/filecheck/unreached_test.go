@@ -36,6 +36,8 @@ func TestUnreachedCalls(t *testing.T) {
 				for i, line := range strings.Split(source, "\n") {
 					if strings.HasSuffix(line, "// unreached") {
 						want = append(want, fmt.Sprint(file, ":", i+1))
+					} else if line == "// skips: everything" {
+						skips = lockcheck.Requirements
 					} else if ids, ok := strings.CutPrefix(line, "// skips: "); ok {
 						for id := range strings.FieldsSeq(ids) {
 							skips = append(skips, lockcheck.ID(id))
@@ -87,5 +89,27 @@ redis.disconnect();`
 		if events, marks := play(must(coverage.Request{Mode: mode}.Program(program))); len(marks) == 0 || !reflect.DeepEqual(events, plain) {
 			t.Errorf("%s: %d marks and %d events, for %d plain ones", mode, len(marks), len(events), len(plain))
 		}
+	}
+}
+
+// A driver for a business function rewrites the program's calls, which must not hide their keys.
+func TestACallerDoesNotListItsWrappersOtherMethods(t *testing.T) {
+	testenv.Long(t)
+	outcome, err := check(t, Job{Program: must(pack(t, map[string]string{
+		"store.mjs": `import Redis from 'ioredis';
+export class Store {
+  client = new Redis();
+  async set(key, value, ttl) { return this.client.setex(key, ttl, value); }
+  async del(key) { return this.client.del(key); }
+}`,
+		"mail.mjs": `import Redlock from 'redlock'; import { Store } from './store.mjs'; import { send } from './mailer.mjs';
+const redlock = new Redlock([new Store().client], { retryCount: 0 });
+export async function deliver(id) {
+  const lock = await redlock.acquire(['mail:' + id], 30000);
+  try { await send(id); } finally { await lock.release(); }
+}`,
+	}, "mail.mjs"))})
+	if err != nil || len(outcome.Unreached) > 0 || len(notChecked(outcome.Report)) > 0 {
+		t.Errorf("got %v and %d unreached calls", err, len(outcome.Unreached))
 	}
 }

@@ -18,25 +18,36 @@ const Marker = "<mark>"
 type Answer struct {
 	AtStart []string
 	Reached []string // each is logged when [Marker] is first called with its index
+
+	edits []func()
+}
+
+// Instrument adds the markers to the statements that [Read] was given. Call it after any other
+// rewrite, so that none of them sees a difference.
+func (a *Answer) Instrument() {
+	for _, edit := range a.edits {
+		edit()
+	}
+	a.edits = nil
 }
 
 // A Locator returns the file and line of a node, or line 0 if it is not in the user's files.
 type Locator func(file.Idx) (file string, line int)
 
-// Apply answers the encoded [Request] of a bundle, and instruments the statements as needed. It
-// returns nil if the request is not valid.
-func Apply(request []byte, statements []ast.Statement, locate Locator) *Answer {
+// Read answers the encoded [Request] of a bundle. It needs the statements as the user wrote them,
+// before any rewrite. It returns nil if the request is not valid.
+func Read(request []byte, statements []ast.Statement, locate Locator) *Answer {
 	var r Request
 	if json.Unmarshal(request, &r) != nil {
 		return nil
 	}
-	code, answer := read(statements, locate), &Answer{}
+	code, answer := readCode(statements, locate), &Answer{}
 	switch r.Mode {
 	case Calls:
 		for _, c := range code.sites {
 			// Spreading an empty array runs the marker without changing the call.
 			marker := &ast.SpreadElement{Expression: answer.marker(c.Place, c.node.LeftParenthesis)}
-			c.node.ArgumentList = slices.Insert(c.node.ArgumentList, 0, ast.Expression(marker))
+			answer.edits = append(answer.edits, func() { c.node.ArgumentList = slices.Insert(c.node.ArgumentList, 0, ast.Expression(marker)) })
 		}
 	case Branches:
 		code.markBranches(answer)
@@ -109,16 +120,11 @@ func (c *code) markBranches(answer *Answer) {
 			}
 		}
 	}
-	// The nodes are collected first, so that the walk does not meet the markers.
-	var nodes []any
 	for _, f := range c.usingRedis() {
 		astwalk.Pre(f.body, func(node any) bool {
-			nodes = append(nodes, node)
+			answer.edits = append(answer.edits, func() { mark(node) })
 			return c.functionAt[node] == nil
 		})
-	}
-	for _, node := range nodes {
-		mark(node)
 	}
 }
 

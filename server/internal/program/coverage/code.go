@@ -60,7 +60,7 @@ type call struct {
 	vague   bool        // objects other than Redis clients have such a method too
 }
 
-func read(statements []ast.Statement, locate Locator) *code {
+func readCode(statements []ast.Statement, locate Locator) *code {
 	c := &code{
 		locate: locate, functions: make(map[string][]*function), functionAt: make(map[any]*function),
 		members: make(map[string][]value), counts: make(map[Place]int),

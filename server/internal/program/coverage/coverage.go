@@ -1,7 +1,7 @@
 // Package coverage finds out which of a program's Redis calls and branches ran.
 //
 // A [Request] travels in the program's bundle. The worker that compiles the program passes its
-// syntax tree to [Apply], and the run's trace carries the answer in Log events. Those events are
+// syntax tree to [Read], and the run's trace carries the answer in Log events. Those events are
 // the only difference from a run without the request.
 package coverage
 

@@ -114,6 +114,7 @@ func (c *compiled) rewrite(tree *ast.Program, wrapped bool) {
 		if c.driven != nil && c.driven.HasCalls {
 			c.removeDemonstrations(tree, wrapped)
 		}
+		c.readCoverage(tree)
 	})
 	own := func(at file.Idx) bool { return c.of(tree.File.Position(int(at)-tree.File.Base())) > 0 }
 	c.callsWork = slices.ContainsFunc(c.project.Files, func(f bundle.File) bool { return !f.Library() && bundle.MentionsLockstep(f.Source) }) && callsWork(tree, own)
@@ -132,7 +133,9 @@ func (c *compiled) rewrite(tree *ast.Program, wrapped bool) {
 	if strings.Contains(tree.File.Source(), "**") {
 		rewritePowers(tree)
 	}
-	c.applyCoverage(tree)
+	if c.coverage != nil {
+		c.coverage.Instrument()
+	}
 	instrument(tree, own)
 }
 

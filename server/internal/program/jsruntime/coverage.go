@@ -9,12 +9,12 @@ import (
 	"lockstep/server/internal/program/coverage"
 )
 
-// applyCoverage answers the bundle's request for coverage, if it has one.
-func (c *compiled) applyCoverage(tree *ast.Program) {
+// readCoverage answers the bundle's request for coverage, if it has one.
+func (c *compiled) readCoverage(tree *ast.Program) {
 	if c.project == nil || c.project.Coverage == nil {
 		return
 	}
-	c.coverage = coverage.Apply(c.project.Coverage, tree.Body, func(at file.Idx) (string, int) {
+	c.coverage = coverage.Read(c.project.Coverage, tree.Body, func(at file.Idx) (string, int) {
 		name, line := c.locate(c.of(tree.File.Position(max(0, int(at)-tree.File.Base()))))
 		if name == bundle.DriverFile {
 			return "", 0
