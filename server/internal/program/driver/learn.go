@@ -17,6 +17,7 @@ const (
 	maxRepairs     = 16 // trials that look for a way to make a function write a key
 	maxCorrections = 8  // trials that follow what the previous one showed
 
+	maxPatience  = 65 * trace.Second // how long a trial waits for the rival to give up
 	maxLongLease = 10 * trace.Minute // the longest part of a lease that a trial waits out
 )
 
@@ -43,6 +44,9 @@ func (g *generator) try(t target, guess guess, p purpose) (*candidate, error) {
 	until := trialLength
 	if p == forLongWork {
 		until = max(until, trace.Time(2*trace.Duration(guess.leaseMs)*trace.Millisecond))
+	}
+	if guess.patient {
+		until = trace.Time(maxPatience)
 	}
 	err := g.play(g.files.WithDriver(c.writer.source), until, func(events []trace.Event) { c.trial = observe(events) })
 	// The program compiles, so the driver may have caused an exceeded limit or a syntax error.
@@ -400,6 +404,14 @@ func (c *candidate) reportsOutcome() bool {
 
 // learnPair finds the test for success, and the call that releases.
 func (g *generator) learnPair(c *candidate) (*candidate, error) {
+	// A rival that is still waiting has not shown what failure looks like, which may be truthy too.
+	if c.rivalResult.Type == "" && c.trial.result.Type == "object" && c.ttl > trace.Duration(trialLength) {
+		patient, err := g.retry(c, func(g *guess) { g.patient = true })
+		if err != nil {
+			return nil, err
+		}
+		c.rivalResult, c.rivalRefused = patient.rivalResult, patient.rivalRefused
+	}
 	c.guess.result = c.trial.result
 	lock := c.variable("lock")
 	if c.test = cmp.Or(c.test, successTest(lock, &c.trial.result, &c.rivalResult, g.code)); c.test == "" && c.trial.result.Type == "undefined" && !c.rivalRefused {

@@ -11,6 +11,9 @@ var acronyms = strings.NewReplacer("TTL", "Ttl", "UUID", "Uuid", "RW", "Rw")
 
 // words returns a name in lower case, with spaces between its words.
 func words(name string) string {
+	if name != "" && strings.Trim(name, "0123456789") == "" {
+		return "element" // of a tuple
+	}
 	if name != strings.ToUpper(name) {
 		name = acronyms.Replace(name)
 	}

@@ -49,8 +49,8 @@ func (g *generator) heldFunctions(w *writer) (found []heldFunction) {
 }
 
 var (
-	handleName = anyWord(`handle|value|data|^$`)
-	finishName = anyWord(`done|^$`)
+	handleName = anyWord(`handle|value|data|element`)
+	finishName = anyWord(`done|element`)
 )
 
 // releaseFunctions lists the functions that may release the lock, the most likely first.

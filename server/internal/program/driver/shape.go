@@ -61,9 +61,10 @@ func (s *shape) literal() string {
 }
 
 var (
-	flagName    = anyWord(`status|acquired|success(ful)?|succeeded|ok|locked|granted|obtained|held|got|result|^$`)
+	flagName    = anyWord(`status|acquired|success(ful)?|succeeded|ok|locked|granted|obtained|held|got|result|element`)
 	statusName  = lastWord(`status|state|code|outcome|result|type|kind`)
 	successWord = anyWord(`^(acquired|success|locked|granted)$`)
+	ownerName   = anyWord(`^(is|has|did|was)|owner|leader`)
 	failureName = anyWord(`err|error`)
 	fenceName   = anyWord(`fenc\w+`)
 )
@@ -111,7 +112,7 @@ func successTest(variable string, holder, rival *shape, c *code) string {
 			continue // a handle, whose status fields are no test
 		}
 		switch {
-		case m.Type == "boolean" && m.truthy() && flagName.matches(m.Name), differs && m.truthy() && len(conditions) == 1:
+		case m.Type == "boolean" && m.truthy() && (flagName.matches(m.Name) || rival.Type == "" && ownerName.matches(m.Name)), differs && m.truthy() && len(conditions) == 1:
 			conditions = append(conditions, value)
 		case !m.truthy() && (failureName.matches(m.Name) && m.Type != "undefined" || differs && m.Type == "boolean"):
 			conditions = append(conditions, "!"+value)

@@ -38,6 +38,7 @@ type guess struct {
 	otherUnit   bool              // durations are not in the unit that the code suggests
 	lists       bool              // the key is a list if it does not look like one, and the reverse
 	addresses   bool              // a list of nodes holds addresses instead of clients
+	patient     bool              // the trial lasts until a slow rival has given up
 	leaseMs     int               // the TTL that a trial showed
 
 	fakes       bool              // use stand-ins instead of the project's own services

@@ -157,7 +157,7 @@ function occupy() {
  * @param {() => Promise<unknown>} attempt @param {number} max
  */
 async function crowd(attempt, max) {
-  const pause = (/** @type {number} */ ms) => new Promise((resolve) => host.setTimer(resolve, ms, true));
+  const pause = (/** @type {number} */ ms) => new Promise((resolve) => host.setTimer(() => resolve(undefined), ms, true));
   for (let started = 0; started < max && started < occupants + 8; started++) {
     attempt().catch(() => {});
     await pause(25);
