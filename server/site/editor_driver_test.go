@@ -57,7 +57,7 @@ func TestEditorExplainsARefusedDriver(t *testing.T) {
 	const script = "import Redis from 'ioredis';\nconst redis = new Redis();\nif (await redis.set('lock', 'a', 'PX', 5000, 'NX')) {\n  console.log('working');\n  await redis.del('lock');\n}"
 	for _, path := range []string{"/en/code", "/en/check"} {
 		p := submit(t, s, path, programRequest{Source: new(script)}, http.StatusOK).Problem
-		if p == nil || !strings.Contains(p.Advice, "never calls work()") || p.File != programEditor || p.Line < 3 || p.Line > 5 {
+		if p == nil || !strings.Contains(p.Advice, "call await work()") || p.File != programEditor || p.Line < 3 || p.Line > 5 {
 			t.Errorf("%s: problem %+v", path, p)
 		}
 		wrongStyle := strings.Replace(lockModule, `"PX", 5000, "NX"`, "{ NX: true, PX: 5000 }", 1)
