@@ -88,6 +88,15 @@ func TestNeighborsThatFailToLoad(t *testing.T) {
 			"lock.ts":  "import {store} from './store'; export const lock = () => store.handle ? 'locked' : 'open'",
 			"store.ts": "import flags from 'flags'; class S { init() { if (flags.on) this.handle = {} } } export const store = new S(); store.init()",
 		}, calls: "console.log(lock())", want: needs + "store.handle,..."},
+		{name: "credentials that are demanded on first use", notes: "default", files: project{
+			"lock.ts": "import {need} from './db'; import {NextResponse} from 'next/server'; export const lock = (name) => NextResponse.json(need(name), {status: 409}).status",
+			"db.ts":   "export function need(name) { if (!process.env[name]) { throw new Error(`${name} must be set`) } }",
+		}, calls: "console.log(lock('DATABASE_URL')); for (const name of ['LEASE_MS', 'LOCK_KEY']) try { lock(name) } catch (e) { console.log(e.message) }",
+			want: "default DATABASE_URL; 409; LEASE_MS must be set; LOCK_KEY must be set"},
+		{name: "a neighbor imports the entry's default export", files: project{
+			"lock.ts": "import {name} from './auth'; export const lock = () => name(); export default {name: 'entry'}",
+			"auth.ts": "import entry from './lock'; export const name = () => entry.name",
+		}, calls: "console.log(lock())", want: "entry"},
 		{name: "a later failure is real", files: project{
 			"lock.ts": "import './store'", "store.ts": "setTimeout(() => process.exit(3), 5)",
 		}, want: "process.exit(3)"},

@@ -88,7 +88,11 @@ func (b *Bundle) Drive() *Driven {
 	if calls = withoutImports(calls); strings.Contains(calls, "__exports") {
 		exports = exportsOf(source)
 	}
+	renamed := source != entry.Source
 	entry.Source = source + "\n;(async (__exports) => {\n" + calls + "\n})(" + exports + ");"
+	if renamed && len(d.Files) > 1 { // another file may import the entry
+		entry.Source += "\nexport { " + DefaultExport + " as default };"
+	}
 	return d
 }
 

@@ -111,3 +111,30 @@ func (p *process) readUnset(name string) {
 		p.assume(trace.NoteUnset, name, "")
 	}
 }
+
+var (
+	namedVariable = regexp.MustCompile(`\b[A-Z][A-Z0-9]*(_[A-Z0-9]+)+\b`)
+	credential    = regexp.MustCompile(`_(URL|URI|DSN|ENDPOINT|KEY|SECRET|TOKEN|PASSWORD)$`)
+)
+
+// throwUnlessCredential implements [demandMarker]. A module that creates its database client on first
+// use throws long after loading. Production has the address and the secret, and they only reach a
+// stand-in here, so an error that names nothing but such unset variables is skipped.
+func (p *process) throwUnlessCredential(call sobek.FunctionCall) sobek.Value {
+	thrown := call.Argument(0).ToObject(p.vm)
+	var names []string
+	if message := thrown.Get("message"); p.loading() == nil && message != nil && sobek.IsString(message) {
+		names = slices.DeleteFunc(namedVariable.FindAllString(message.String(), -1), func(name string) bool { return !slices.Contains(p.unsetVariables, name) })
+	}
+	matters := func(name string) bool {
+		words := variableWords.FindAllString(name, -1)
+		return !credential.MatchString(name) || strings.Contains(name, "LOCK") || slices.ContainsFunc(words, func(word string) bool { return slices.Contains(redisWords, word) })
+	}
+	if len(names) == 0 || slices.ContainsFunc(names, matters) {
+		panic(thrown)
+	}
+	for _, name := range names {
+		p.assume(trace.NoteDefault, name, `"***"`)
+	}
+	return sobek.Undefined()
+}

@@ -15,7 +15,7 @@ const helperPrefix = "lockstep:"
 // helpers maps modules to the files in lib that imitate them. They serve only where a stand-in
 // would otherwise, so an installed copy takes precedence.
 var helpers = map[string]string{
-	"fs": "fs", "fs-extra": "fs", "fs/promises": "fs_promises", "module": "module",
+	"fs": "fs", "fs-extra": "fs", "fs/promises": "fs_promises", "module": "module", "next/server": "next_server",
 	"lodash": "lodash", "lodash-es": "lodash",
 	"zod": "zod", "zod/v3": "zod", "zod/v4": "zod", "envalid": "envalid", "joi": "joi", "@hapi/joi": "joi",
 	"@t3-oss/env-core": "t3_env", "@t3-oss/env-nextjs": "t3_env",

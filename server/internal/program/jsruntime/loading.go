@@ -18,6 +18,7 @@ import (
 const (
 	attemptMarker = "<attempt>" // see [process.attempt]
 	catchMarker   = "<catch>"   // starts each catch clause
+	demandMarker  = "<demand>"  // replaces a throw that may demand a variable
 	replaceName   = "<replace>" // the parameter of an attempt's repair function
 )
 
@@ -30,8 +31,23 @@ func (c *compiled) guardLoading(tree *ast.Program, wrapped bool) {
 	astwalk.Post(tree.Body, func(node any) {
 		if n, ok := node.(*ast.CatchStatement); ok {
 			n.Body.List = slices.Insert(n.Body.List, 0, ast.Statement(&ast.ExpressionStatement{Expression: markerCall(catchMarker, n.Catch)}))
+		} else if n, ok := node.(*ast.IfStatement); ok && n.Alternate == nil {
+			g.demand(&n.Consequent)
 		}
 	})
+}
+
+// demand rewrites `if (...) throw new Error(...)` in an imported file. See [process.throwUnlessCredential].
+func (g *loadGuard) demand(body *ast.Statement) {
+	if block, ok := (*body).(*ast.BlockStatement); ok && len(block.List) > 0 {
+		body = &block.List[len(block.List)-1]
+	}
+	if s, ok := (*body).(*ast.ThrowStatement); ok {
+		_, isNew := s.Argument.(*ast.NewExpression)
+		if mode, guarded := g.modeAt(s.Throw); isNew && guarded && mode == inherited {
+			*body = &ast.ExpressionStatement{Expression: markerCall(demandMarker, s.Throw, markerCall(throwMarker, s.Throw, s.Argument))}
+		}
+	}
 }
 
 type loadGuard struct {

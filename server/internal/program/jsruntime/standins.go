@@ -31,6 +31,7 @@ type standIns struct {
 func (p *process) installStandIns() {
 	p.standIns = standIns{refusals: make(map[*sobek.Object]bool), texts: make(map[string]string)}
 	p.defineMarker(attemptMarker, p.attempt)
+	p.defineMarker(demandMarker, p.throwUnlessCredential)
 	p.defineMarker(catchMarker, func(sobek.FunctionCall) sobek.Value { p.caught(); return sobek.Undefined() })
 	p.defineMarker(defaultMarker, func(call sobek.FunctionCall) sobek.Value { return p.decideAs("default", call.Argument(0)) })
 	p.defineMarker(bundle.Register, func(describe sobek.Value) { p.standIns.classes = append(p.standIns.classes, describe) })
@@ -88,7 +89,7 @@ func (p *process) moduleStandIn(name string) *sobek.Object {
 }
 
 // partialStandIns are the embedded files whose missing exports are stand-ins, not placeholders.
-var partialStandIns = []string{nestFile, "lib/fs.cjs", "lib/fs_promises.cjs", "lib/os.cjs", "lib/dotenv.cjs", "lib/zod.cjs", "lib/joi.cjs", "lib/pino.cjs", "lib/winston.cjs"}
+var partialStandIns = []string{nestFile, "lib/fs.cjs", "lib/fs_promises.cjs", "lib/os.cjs", "lib/dotenv.cjs", "lib/next_server.cjs", "lib/zod.cjs", "lib/joi.cjs", "lib/pino.cjs", "lib/winston.cjs"}
 
 // standInMembers returns a function that gives the stand-in for an export that a module lacks.
 func (p *process) standInMembers(module string) func(name string) sobek.Value {
