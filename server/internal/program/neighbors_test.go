@@ -232,6 +232,8 @@ func TestImitatedPackages(t *testing.T) {
 			"env.ts": `import {z} from 'zod'; const parsed = z.object({TTL: z.coerce.number().default(5), REDIS_HOST: z.string(), FAIL_OPEN: z.string().transform(JSON.parse)}).safeParse(process.env)
 				if (!parsed.success) process.exit(1); export const env = parsed.data`,
 		}, calls: "lock()", want: "5 n1; " + needs + "FAIL_OPEN, which is missing: it is not set, and .env is not part of the program; set it with --env"},
+		{name: "validation of an argument", notes: "default", files: project{"lock.ts": "import {z} from 'zod'; export const valid = (key) => z.string().min(1).safeParse(key).success"},
+			calls: "console.log(valid('k')); valid(null)", want: "default safeParse().success; true; Error: zod's safeParse of null is not supported in Lockstep"},
 		{name: "an option that is not imitated", files: project{"lock.ts": "import retry from 'p-retry'; export const lock = () => retry(() => {}, {unref: true}).catch(() => {})"},
 			calls: "await lock()", want: "Error: the option unref of p-retry is not supported..."},
 	})

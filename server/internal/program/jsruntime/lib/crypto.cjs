@@ -45,6 +45,25 @@ function createHash(algorithm) {
   };
 }
 
+/** RFC 2104. @param {string} algorithm @param {string | Uint8Array} [secret] */
+function createHmac(algorithm, secret) {
+  if (secret == null) throw new TypeError('The "key" argument must be a string or a Buffer');
+  const size = /384|512/.test(algorithm) ? 128 : 64;
+  // A secret from a missing configuration is the same for every client, so its text will do.
+  const given = Buffer.from(secret instanceof Uint8Array ? secret : String(secret));
+  const key = given.length > size ? Buffer.from(createHash(algorithm).update(given).digest()) : given;
+  const padded = (/** @type {number} */ mask) => createHash(algorithm).update(Uint8Array.from({ length: size }, (_, i) => (key[i] ?? 0) ^ mask));
+  const inner = padded(0x36);
+  return {
+    /** @param {string | Uint8Array} data @param {string} [encoding] */
+    update(data, encoding) {
+      inner.update(data, encoding);
+      return this;
+    },
+    digest: (/** @type {string | undefined} */ encoding) => padded(0x5c).update(inner.digest()).digest(encoding),
+  };
+}
+
 /** Takes one draw for any size, because libraries fill pools of several kilobytes. @param {ArrayBufferView | ArrayBuffer} target */
 function randomFillSync(target, offset = 0, size = /** @type {number | undefined} */ (undefined)) {
   const bytes = ArrayBuffer.isView(target) ? new Uint8Array(target.buffer, target.byteOffset, target.byteLength) : new Uint8Array(target);
@@ -64,6 +83,7 @@ function timingSafeEqual(a, b) {
 
 module.exports = {
   createHash,
+  createHmac,
   getRandomValues,
   randomBytes,
   randomFillSync,

@@ -21,8 +21,11 @@ function schema(convert, members = {}) {
   }
   /** @param {unknown} value */
   function safeParse(value) {
-    // Only a configuration is assumed to be valid. Any other result would be a guess.
-    if (!host.standIns().loading() && value !== process.env) host.lacks(`zod's safeParse ${host.notSupported}, except for a configuration`);
+    if (!host.standIns().loading() && value !== process.env) {
+      // Callers validate arguments that are nearly always right. A missing value is a real question.
+      if (value == null) host.lacks(`zod's safeParse of ${value} ${host.notSupported}`);
+      host.standIns().assume("default", "safeParse().success", "true");
+    }
     return { success: true, data: parse(value) };
   }
   // A default that is text, as in z.string().transform(Number).default("5"), is input.

@@ -50,3 +50,6 @@ function Legacy() {
 }
 util.inherits(Legacy, EventEmitter);
 new Legacy().once("event", show).emit("event", new Legacy() instanceof EventEmitter, new Legacy().listenerCount("event"));
+for (const [hash, key] of [["sha256", "key"], ["sha1", "k".repeat(65)], ["sha512", Buffer.from("k")]]) {
+  console.log(require("crypto").createHmac(hash, key).update("a").update("b").digest("hex"));
+}
