@@ -67,6 +67,7 @@ func TestEvidence(t *testing.T) {
 		"blocklist.js": {"export const blockUser = (id, clock) => redis.set('BLOCKED:' + id, clock, 'NX')", none},
 		"account.js":   {"export const lockAccount = (id) => redis.setex(id, 60, 1), unlockAccount = (id) => redis.del(id)", none},
 		"status.js":    {"import { isLocked } from './lock.js'\nawait isLocked()", none},
+		"table.js":     {strings.Repeat("export const rows = []\n", 60000), none},
 		"screen.js":    {"import { screen } from './device.js'\nawait screen.lock()", none},
 	}
 	sources := map[string]string{}

@@ -15,11 +15,14 @@ import (
 	"golang.org/x/text/transform"
 
 	"lockstep/server/internal/program/bundle"
-	"lockstep/sim/run"
 )
 
-// minifiedLine is the average line length above which a large file counts as generated.
-const minifiedLine = 500
+const (
+	maxSize = 16 << 20 // of a file that is searched
+
+	// minifiedLine is the average line length above which a large file counts as generated.
+	minifiedLine = 500
+)
 
 // A source is a file that may have to do with a lock.
 type source struct {
@@ -35,8 +38,8 @@ type source struct {
 func readSource(file string) (*source, error) {
 	if info, err := os.Stat(file); err != nil {
 		return nil, err
-	} else if info.Size() > run.MaxBundle {
-		return nil, fmt.Errorf("the file is larger than %d MiB", run.MaxBundle>>20)
+	} else if info.Size() > maxSize {
+		return nil, fmt.Errorf("the file is larger than %d MiB", maxSize>>20)
 	}
 	data, err := os.ReadFile(file)
 	if err != nil {
