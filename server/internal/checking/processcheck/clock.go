@@ -48,10 +48,20 @@ func (s *session) sync() {
 	if s.synced = now; !s.clockRuns() {
 		return
 	}
-	if !s.expiring && slices.ContainsFunc(s.leases(), func(l *history.Lease) bool { return hasTTL(l) && s.timeLeft(l) < elapsed+s.ttl/4 }) {
-		s.jump(-virtual(s.options.Wait) - elapsed)
+	if !s.expiring {
+		s.keepAlive(elapsed)
 	}
 	s.advance(elapsed)
+}
+
+// keepAlive sets the nodes' clocks back if a key of the lock is about to expire. Once d has passed,
+// the key has no more than its own TTL left, because a waiter may act on a longer one.
+func (s *session) keepAlive(d trace.Duration) {
+	for _, l := range s.leases() {
+		if ttl := l.TTLs[len(l.TTLs)-1].TTL(); hasTTL(l) && s.timeLeft(l) < d+ttl/4 {
+			s.jump(s.timeLeft(l) - d - ttl)
+		}
+	}
 }
 
 // advance lets time pass on the nodes. Held requests stay in flight.

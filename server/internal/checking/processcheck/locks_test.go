@@ -255,6 +255,19 @@ var locks = map[string]func(*client){
 		}
 		c.workIf(acquired)
 	},
+	"caps-ttl": func(c *client) { // a waiter that repairs an excessive TTL, and outwaits the proper one
+		const ttl = time.Second
+		for range 8 {
+			if acquired, err := c.SetNX(ctx, key, c.token, ttl).Result(); acquired || err != nil {
+				c.workIf(acquired)
+				return
+			}
+			if c.PTTL(ctx, key).Val() > ttl {
+				c.PExpire(ctx, key, ttl)
+			}
+			time.Sleep(ttl / 4)
+		}
+	},
 	"deletes-without-ttl": func(c *client) {
 		acquired := c.acquire(0)
 		if !acquired && c.TTL(ctx, key).Val() == -1 {

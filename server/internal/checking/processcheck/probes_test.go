@@ -56,6 +56,7 @@ var probed = map[string]want{
 	"blocks-then-works":   {"mutual-exclusion": "error: did not get the lock"},
 	"pipelined-expire":    {"owner-only-renewal": "error: without having acquired", "crash-recovery": "pass"},
 	"repairs-ttl":         {"crash-recovery": "pass", "mutual-exclusion": "pass"},
+	"caps-ttl":            {"mutual-exclusion": "pass", "owner-only-renewal": "skip: No renewal"},
 	"deletes-without-ttl": {"mutual-exclusion": "error: deletes"},
 	"unread-time":         {"crash-recovery": "error: never expires", "unique-token": "pass", "owner-only-release": "skip"},
 	"deletes-stale":       {"mutual-exclusion": "error: deletes"},
