@@ -84,7 +84,15 @@ func TestNeighborsThatFailToLoad(t *testing.T) {
 			"lock.ts":  "import {client} from './store'; export const lock = () => client ? 'locked' : 'open'",
 			"store.ts": "import flags from 'flags'; export let client = null; function init() { try { if (flags.on) client = {} } catch { client = false } } init()",
 		}, calls: "console.log(lock())", want: needs + "client,..."},
-		{name: "nor is one in a field", files: project{
+		{name: "nor is a mock left in its place", files: project{
+			"lock.ts":  "import {client} from './store'; export const lock = () => client.set() ? 'locked' : 'open'",
+			"store.ts": "import flags from 'flags'; export let client = {set: () => null}; if (flags.on) { client = {set: () => 'OK'} }",
+		}, calls: "console.log(lock())", want: needs + "client.set(),..."},
+		{name: "defaults do not fill an unknown configuration", files: project{
+			"lock.ts":   "import {config} from './config'; export const lock = () => config.open ? 'open' : 'locked'",
+			"config.ts": "export const config = JSON.parse(''); if (!Object.prototype.hasOwnProperty.call(config, 'open')) Reflect.set(config, 'open', true)",
+		}, calls: "console.log(lock())", want: needs + "config.open,..."},
+		{name: "a client in a field is not turned off either", files: project{
 			"lock.ts":  "import {store} from './store'; export const lock = () => store.handle ? 'locked' : 'open'",
 			"store.ts": "import flags from 'flags'; class S { init() { if (flags.on) this.handle = {} } } export const store = new S(); store.init()",
 		}, calls: "console.log(lock())", want: needs + "store.handle,..."},

@@ -2,6 +2,7 @@ package jsruntime
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 
 	"github.com/grafana/sobek"
@@ -14,7 +15,8 @@ import (
 type attempt struct {
 	line   int
 	start  trace.Local
-	repair sobek.Value // replaces the variables that the code may assign; undefined if there are none
+	repair sobek.Value   // replaces the variables that the code may assign; undefined if there are none
+	before []sobek.Value // the earlier values of those that a statement assigns itself
 
 	reason  string        // why it failed, or ""
 	refusal *sobek.Object // the error that is unwinding it, which no catch clause may stop
@@ -47,6 +49,14 @@ func (p *process) forgives(a *attempt) bool {
 // attempt implements [attemptMarker]. It returns the result of code, or else a stand-in.
 func (p *process) attempt(code sobek.Value, name string, mode attemptMode, repair sobek.Value) sobek.Value {
 	a := &attempt{line: p.lines.current(), start: p.client.Now(), repair: repair}
+	if _, ok := sobek.AssertFunction(repair); ok && name == "" {
+		_, _ = p.call(repair, func(value sobek.Value, _ string, direct bool) sobek.Value {
+			if direct {
+				a.before = append(a.before, value)
+			}
+			return value
+		})
+	}
 	outer := p.lines.ambient.attempt
 	p.lines.ambient.attempt = a
 	value, err := p.call(code)
@@ -104,7 +114,9 @@ func (p *process) abandon(a *attempt, text string) {
 			if owner, ok := strings.CutSuffix(name, "."); ok {
 				return must(p.call(p.load(standInFile).Get("complete"), value, owner, a.reason))
 			}
-			if _, isObject := value.(*sobek.Object); isObject {
+			// An object that is still there may be a mock that the statement was about to replace.
+			_, isFunction := sobek.AssertFunction(value)
+			if _, isObject := value.(*sobek.Object); isFunction || isObject && !slices.ContainsFunc(a.before, value.SameAs) {
 				return value
 			}
 			return p.standIn(name, a.reason, "")

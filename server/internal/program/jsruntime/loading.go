@@ -297,12 +297,15 @@ func (g *loadGuard) repair(code any, at file.Idx) ast.Expression {
 		defer func() { seen[key] = true }()
 		return !seen[key]
 	}
+	depth := 0 // of the functions that code calls
 	var visit func(node any) bool
 	visit = func(node any) bool {
 		switch n := node.(type) {
 		case *ast.CallExpression:
 			if name, ok := n.Callee.(*ast.Identifier); ok && g.functions[name.Name] != nil && !strings.HasPrefix(name.Name.String(), "__") && first(name.Name.String()+"()") {
+				depth++
 				astwalk.Pre(g.functions[name.Name], visit)
+				depth--
 			}
 			if method, ok := n.Callee.(*ast.DotExpression); ok && isStatement {
 				path := pathOf(method.Left)
@@ -314,8 +317,9 @@ func (g *loadGuard) repair(code any, at file.Idx) ast.Expression {
 			path := pathOf(n.Left)
 			root, _, member := strings.Cut(path, ".")
 			if assignable, known := g.variables[unistring.NewFromString(root)]; (assignable || member && (known || root == "exports")) && first(path) {
+				direct := &ast.BooleanLiteral{Idx: at, Value: depth == 0 && isStatement}
 				statements = append(statements, &ast.ExpressionStatement{Expression: &ast.AssignExpression{
-					Operator: token.ASSIGN, Left: pathExpression(at, path), Right: markerCall(replaceName, at, pathExpression(at, path), stringLiteral(at, path)),
+					Operator: token.ASSIGN, Left: pathExpression(at, path), Right: markerCall(replaceName, at, pathExpression(at, path), stringLiteral(at, path), direct),
 				}})
 			}
 		}

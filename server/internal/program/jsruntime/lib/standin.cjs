@@ -83,7 +83,9 @@ function convert(origin, hint) {
 
 /** Reports whether a call's arguments are those of a decorator. @param {unknown[]} args */
 const decorates = ([target, key]) =>
-  !isStandIn(key) && (Reflect.has(Object(key), "addInitializer") || isClass(target) || (typeof key === "string" && Object.hasOwn(Object(target), "constructor")));
+  !isStandIn(target) &&
+  !isStandIn(key) &&
+  (Reflect.has(Object(key), "addInitializer") || isClass(target) || (typeof key === "string" && Object.hasOwn(Object(target), "constructor")));
 
 /** @param {Origin} origin @param {any[]} args */
 function call(origin, args) {
@@ -182,6 +184,11 @@ function make(origin) {
       return typeof key === "symbol" && !members.has(key) ? symbols[key] : get(target, key);
     },
     set: (_target, key, value, receiver) => (receiver === self ? !!members.set(key, value) : Reflect.set({}, key, value, receiver)),
+    // Code that fills in defaults asks this, and must not take the unknown for absent.
+    getOwnPropertyDescriptor(_target, key) {
+      const isKnown = typeof key === "symbol" || key in target || origin.whole || origin.telemetry || !api.loading();
+      return isKnown ? Reflect.getOwnPropertyDescriptor(target, key) : refuse(origin);
+    },
     getPrototypeOf: () => (origin.whole ? inherited() : Function.prototype),
     apply: (_target, _this, args) => call(origin, args),
     construct(_target, args, subclass) {
