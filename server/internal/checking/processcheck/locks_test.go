@@ -301,7 +301,7 @@ var locks = map[string]func(*client){
 		acquired := c.acquire(0)
 		if now := time.Now().UTC().Format(time.RFC3339Nano); !acquired {
 			deadline, err := c.Get(ctx, key).Result()
-			acquired = err == nil && deadline < now && c.GetSet(ctx, key, c.token).Val() == deadline
+			acquired = err == nil && deadline < now && c.Do(ctx, "GETSET", key, c.token).Val() == deadline
 		}
 		c.workIf(acquired)
 	},
