@@ -13,6 +13,14 @@ import (
 	"lockstep/sim/trace"
 )
 
+const (
+	// Every trial compiles the whole program. After this many that showed no key, a file's other
+	// functions get only a brief search, and after twice as many they get none.
+	maxFruitlessTrials = 14
+
+	maxCallDepth = 4 // of the calls that order the targets
+)
+
 // inlineTarget is a function that may hold a lock of its own, and how to reach it.
 type inlineTarget struct {
 	// chain ends with the function. Calling each of the others creates the next.
@@ -25,6 +33,12 @@ type inlineTarget struct {
 }
 
 func (t inlineTarget) function() *sites.Function { return t.chain[len(t.chain)-1] }
+
+// onlyCalls reports whether the function can reach a lock only through those with the labels.
+func (t inlineTarget) onlyCalls(labels []string) bool {
+	through := t.function().Through
+	return len(through) > 0 && !slices.ContainsFunc(through, func(label string) bool { return !slices.Contains(labels, label) })
+}
 
 // name returns the name of the innermost function that has one.
 func (t inlineTarget) name() string {
@@ -78,12 +92,23 @@ func (g *generator) inlineTargets() (found []inlineTarget) {
 			return 3
 		case len(t.chain) > 1:
 			return 2 + len(t.chain)
-		case f.Awaits:
+		case f.Awaits && len(f.Through) == 0:
 			return 1
 		}
 		return 2
 	}
-	slices.SortStableFunc(found, func(a, b inlineTarget) int { return cmp.Compare(rank(a), rank(b)) })
+	// A function comes after those through which it reaches a lock.
+	depth := make(map[string]int)
+	for range maxCallDepth {
+		for _, f := range all {
+			for _, label := range f.Through {
+				depth[f.Label] = max(depth[f.Label], min(depth[label]+1, maxCallDepth))
+			}
+		}
+	}
+	slices.SortStableFunc(found, func(a, b inlineTarget) int {
+		return cmp.Or(cmp.Compare(rank(a), rank(b)), cmp.Compare(depth[a.function().Label], depth[b.function().Label]))
+	})
 	return found
 }
 
@@ -112,6 +137,11 @@ type inlineSearch struct {
 	found   []*inline.Result
 	settled []*sites.Function // the functions that reached a key, so that their inner functions need no trial
 
+	// whole holds the labels of the functions whose lock has a path, so that a function which only
+	// calls them needs none. blocked holds those that failed before they got to a key.
+	whole, blocked []string
+	fruitless      int
+
 	// These matter only if the file has no other lock. A function that does not release its key is
 	// otherwise likely to be a part of that lock.
 	unreleased []*Result
@@ -122,12 +152,18 @@ func (g *generator) addInlinePaths(plan *Plan) error {
 	s := &inlineSearch{generator: g, plan: plan}
 	for _, t := range g.inlineTargets() {
 		covered := t.root != nil && g.covers(t.root) || slices.ContainsFunc(t.chain, func(f *sites.Function) bool { return slices.Contains(s.settled, f) })
-		if covered || t.function().Label == "" && len(plan.Paths) > 0 {
+		neverCreated := slices.ContainsFunc(t.chain[:len(t.chain)-1], func(f *sites.Function) bool { return slices.Contains(s.blocked, f.Label) })
+		if t.onlyCalls(s.whole) {
+			s.whole, s.settled = append(s.whole, t.function().Label), append(s.settled, t.function())
+			continue
+		}
+		exhausted := s.fruitless >= 2*maxFruitlessTrials
+		if covered || neverCreated || t.function().Label == "" && len(plan.Paths) > 0 || exhausted && !t.function().Likely {
 			continue
 		}
 		if !g.all && len(plan.Paths) > 0 {
 			break
-		} else if s.full() {
+		} else if s.full() || exhausted {
 			plan.Refused = append(plan.Refused, &Refusal{
 				Kind: CannotDrive, File: trace.ProgramFile, Line: t.function().Line, Reason: text("inline.refuse.too-many", "function", t.title()),
 			})
@@ -168,6 +204,9 @@ func (s *inlineSearch) search(t inlineTarget) error {
 		} else if !slices.ContainsFunc(s.found, func(other *inline.Result) bool { return other.Choices.Work[0] == r.Choices.Work[0] && other.At == r.At }) {
 			s.found, s.plan.Paths = append(s.found, r), append(s.plan.Paths, s.path(t, r, w))
 		}
+		if !r.NoRelease {
+			s.whole = append(s.whole, t.function().Label)
+		}
 		s.learned = cmp.Or(s.learned, &w.surroundings)
 		s.dropRefusal(t)
 		if o.Except = append(o.Except, r.Key); len(r.Others) == 0 || s.full() {
@@ -193,7 +232,7 @@ func (s *inlineSearch) firstLock(t inlineTarget) (w *inlineWriter, r *inline.Res
 	next := guess{surroundings: *cmp.Or(s.learned, &surroundings{client: s.clients[0]})}
 	next.connect = true
 	for tried, more := 0, true; more; more = more && !s.full() {
-		latest := s.newInlineWriter(t, next)
+		latest, before := s.newInlineWriter(t, next), s.runs
 		result, err := s.try(latest, inline.Options{Semaphore: s.options.Permits > 0, Brief: tried != 1})
 		if err != nil {
 			return nil, nil, err
@@ -201,9 +240,15 @@ func (s *inlineSearch) firstLock(t inlineTarget) (w *inlineWriter, r *inline.Res
 		if r == nil || result.Verdict != inline.NoKey || r.Error == "" && r.Verdict == inline.NoKey {
 			w, r = latest, result
 		}
-		tried++
+		if tried++; result.Verdict == inline.NoKey {
+			s.fruitless += s.runs - before
+		}
 		next, more = s.nextGuess(latest, result, tried)
-		more = more && (t.function().Likely || result.Dropped)
+		promising := t.function().Likely && result.At.File != File && s.fruitless < maxFruitlessTrials && !t.onlyCalls(slices.Concat(s.whole, s.blocked))
+		more = more && (promising || result.Dropped)
+	}
+	if r.Verdict == inline.NoKey && r.Error != "" {
+		s.blocked = append(s.blocked, t.function().Label)
 	}
 	return w, r, nil
 }

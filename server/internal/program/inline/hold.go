@@ -15,6 +15,8 @@ var (
 	// markerKey matches the names of keys that record that something has happened.
 	markerKey = regexp.MustCompile(`(?i)idempot|dedup|debounce|throttl|cooldown|rate.?limit|nonce|seen|processed|attempt|login`)
 
+	releaseCall = regexp.MustCompile(`(?i)lock\w*\.(unlock|release)\(\)$`)
+
 	// conditional matches the commands that may or may not write, depending on the key.
 	conditional = regexp.MustCompile(`^([HM]?SETNX|GETSET|EVAL(SHA)?|FCALL|INCR(BY)?|SADD|EXEC)$`)
 	lookup      = regexp.MustCompile(`^([HM]?GET(ALL)?|HMGET|B?[LR]POP|SPOP|LRANGE|SMEMBERS|Z(REV)?RANGE(BYSCORE)?|KEYS|SCAN|EXISTS|LLEN)$`)
@@ -90,9 +92,18 @@ func (l *timeline) lock(except []string) (best *hold) {
 	return best
 }
 
+// isBrokenRelease reports whether a call that is meant to release the lock threw at once, as
+// lock.unlock() does with a version of Redlock that has only release().
+func (l *timeline) isBrokenRelease(a *span) bool {
+	return a.InFinally && a.evaluated == never && l.failure == "" && releaseCall.MatchString(a.Text)
+}
+
 // triesToRelease reports whether the client goes back to a key after its work, without
 // changing it.
 func (l *timeline) triesToRelease(h *hold, after step) bool {
+	if slices.ContainsFunc(l.spans, func(a *span) bool { return a.began > after && l.isBrokenRelease(a) }) {
+		return true
+	}
 	back := filter(l.commands, func(c *command) bool { return c.sent > after && c.touches(h.Name) })
 	return len(back) > 0 && !slices.ContainsFunc(back, func(c *command) bool { return slices.Contains(c.changed, h.Name) }) &&
 		slices.ContainsFunc(back, func(c *command) bool { return unlocks.MatchString(c.name()) })

@@ -24,6 +24,9 @@ const MaxTrials = 16
 // maxSoloTrials leaves some of [MaxTrials] for the trials with a rival.
 const maxSoloTrials = 12
 
+// maxKeylessTrials ends the search of a function that has created no key.
+const maxKeylessTrials = 8
+
 // Player plays a trial: the function's driver with the given choices, for a client A and a
 // client B that arrives during A's work. It passes the trace to inspect.
 type Player func(c Choices, inspect func([]trace.Event)) error
@@ -210,7 +213,7 @@ func (s *search) explore() (best *attempt, err error) {
 		if best == nil || len(s.seen) == 0 || a.progress() > best.progress() {
 			best = a
 		}
-		if best.done() || s.Brief && best.section == nil && s.trials >= 2 {
+		if best.done() || best.section == nil && (s.Brief && s.trials >= 2 || s.trials >= maxKeylessTrials) {
 			break
 		}
 		if s.visit(a) || a == best {

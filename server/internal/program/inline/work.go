@@ -211,6 +211,6 @@ func (s *section) choose(c *Choices, work *span, candidates []*span, kind likene
 func (l *timeline) obstacles() []*span {
 	return filter(l.spans, func(a *span) bool {
 		stuck := a.evaluated == never || !a.Plain && (a.failure != "" || a.settled == never)
-		return stuck && a.began > l.started && a.label != sites.Method && !l.sends(a.began, cmp.Or(l.end(a), never), func(*command) bool { return true })
+		return stuck && !l.isBrokenRelease(a) && a.began > l.started && a.label != sites.Method && !l.sends(a.began, cmp.Or(l.end(a), never), func(*command) bool { return true })
 	})
 }

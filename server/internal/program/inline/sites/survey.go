@@ -25,6 +25,9 @@ type Function struct {
 	Parent string      `json:",omitempty"` // the label of the function around it
 	Params []Parameter `json:",omitempty"`
 
+	// Through lists the labels of the file's other functions, if it can reach a lock only through them.
+	Through []string `json:",omitempty"`
+
 	// For a decorator, Injected gives the class that it injects into each property of this.
 	Injected map[string]string `json:",omitempty"`
 
@@ -73,6 +76,7 @@ func Survey(statements []ast.Statement, locate Locator) (found []Function) {
 			Label: c.label, Line: c.line, Name: c.name(), Locks: g.signsOf(c).mayLock(), Likely: g.signsOf(c).acquires,
 			Exposed: c.slot() != nil || c.block() != nil, Passed: callee != nil, Decorator: isDecorator(c.literal),
 		}
+		f.Through = g.through(c, closures)
 		if f.Decorator {
 			f.Injected = c.injected()
 		}
@@ -272,6 +276,32 @@ func (g *callGraph) signsOf(c *closure) signs {
 		return g.reach(append([]any{body}, g.decorators[c.name()]...))
 	}
 	return g.reach(body)
+}
+
+// through returns the labels of the file's functions that c uses and that may lock, or nil if c
+// may lock without them.
+func (g *callGraph) through(c *closure, closures []*closure) (labels []string) {
+	_, body := function(c.literal)
+	rest, uses := g.read(append([]any{body}, g.decorators[c.name()]...))
+	seen := map[any]bool{c.literal: true}
+	for _, definition := range uses {
+		if seen[definition] {
+			continue
+		}
+		seen[definition] = true
+		s := g.reach(definition)
+		i := slices.IndexFunc(closures, func(other *closure) bool { return any(other.literal) == definition })
+		switch {
+		case i < 0 || !s.mayLock():
+			rest = signs{rest.acquires || s.acquires, rest.writes || s.writes, rest.deletes || s.deletes}
+		case !slices.Contains(closures[i].ancestors, any(c.literal)):
+			labels = append(labels, closures[i].label)
+		}
+	}
+	if rest.acquires {
+		return nil
+	}
+	return labels
 }
 
 // reach returns the commands that some code mentions, directly or not.
