@@ -213,6 +213,7 @@ check.skip.other-lock: "It holds for what was checked, but another lock in this 
 check.skip.path: "For {path}: {reason}"
 check.skip.guess: "A probe failed, but that may result from a guess. {question}"
 check.doubt.skipped: "The verdict depends on {name}, which Lockstep could not run. Supply it with provide() in a driver."
+check.doubt.token: "Every client uses the token “{token}”, which seems to come from a variable or an argument that Lockstep does not have. Write a driver that gives each call its own id."
 check.unreached: "{call} seems to use the lock, but no probe ran it."
 check.unreached.lock: "No probe ran the call that acquires it on line {line}."
 check.state.contention: "a rival asks for the lock while its holder works"

@@ -213,6 +213,7 @@ check.skip.other-lock: "Ia dipenuhi oleh bahagian yang disemak, tetapi satu lagi
 check.skip.path: "Bagi {path}: {reason}"
 check.skip.guess: "Satu ujian gagal, tetapi puncanya mungkin satu tekaan. {question}"
 check.doubt.skipped: "Keputusan bergantung pada {name}, yang tidak dapat dijalankan oleh Lockstep. Bekalkannya dengan provide() dalam driver."
+check.doubt.token: "Setiap klien menggunakan token “{token}”, yang nampaknya datang daripada pemboleh ubah atau argumen yang tiada pada Lockstep. Tulis driver yang memberi setiap panggilan id sendiri."
 check.unreached: "{call} nampaknya menggunakan kunci, tetapi tiada ujian yang menjalankannya."
 check.unreached.lock: "Tiada ujian menjalankan panggilan yang memperolehnya pada baris {line}."
 check.state.contention: "pesaing meminta kunci semasa pemegangnya bekerja"

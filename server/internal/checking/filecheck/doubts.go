@@ -3,9 +3,12 @@ package filecheck
 import (
 	"errors"
 	"slices"
+	"strings"
 
 	"lockstep/server/internal/checking/lockcheck"
 	"lockstep/server/internal/program/driver"
+	"lockstep/server/internal/program/inline"
+	"lockstep/sim/trace"
 	"lockstep/web/phrase"
 )
 
@@ -21,15 +24,21 @@ type doubt struct {
 func (c *checker) findDoubts(p *Path) (doubts []doubt, err error) {
 	var standing []lockcheck.Finding
 	for _, f := range slices.Clone(p.Report.Findings) {
-		if f.Doubt == nil {
-			if f.Severity == lockcheck.Error {
-				standing = append(standing, f)
-			}
+		var question lockcheck.Text
+		at := f.Position
+		switch {
+		case f.Doubt != nil:
+			question, at = lockcheck.NewText("doubt.skipped", "name", f.Doubt.Subject), f.Doubt.Position
+		case tokenIsAbsent(p, f.SharedToken()):
+			question = lockcheck.NewText("doubt.token", "token", f.SharedToken())
+		case f.Severity == lockcheck.Error:
+			standing = append(standing, f)
+			continue
+		default:
 			continue
 		}
-		question := lockcheck.NewText("doubt.skipped", "name", f.Doubt.Subject)
 		if f.Severity == lockcheck.Error {
-			doubts = append(doubts, doubt{f, question, &lockcheck.RunError{Position: f.Doubt.Position, Reason: question, Replay: f.Replay}})
+			doubts = append(doubts, doubt{f, question, &lockcheck.RunError{Position: at, Reason: question, Replay: f.Replay}})
 		} else {
 			withdrawFinding(p.Report, f, question)
 		}
@@ -51,6 +60,13 @@ func (c *checker) findDoubts(p *Path) (doubts []doubt, err error) {
 		})
 	}
 	return doubts, nil
+}
+
+// tokenIsAbsent reports whether a token is made from undefined, in a program that read an unset
+// variable or got invented arguments. In production, that value may differ for each client.
+func tokenIsAbsent(p *Path, token string) bool {
+	unset := slices.ContainsFunc(p.Report.Assumptions, func(a lockcheck.Assumption) bool { return a.Kind == trace.NoteUnset })
+	return strings.Contains(token, "undefined") && (unset || strings.Contains(p.Source, inline.Variable+".standIn("))
 }
 
 // tryReading checks the requirements of some findings under a reading. The function that it

@@ -134,3 +134,15 @@ func TestAStandInThatMayPreventAnErrorIsNamed(t *testing.T) {
 		})
 	}
 }
+
+func TestATokenFromAnAbsentValueIsNotBlamed(t *testing.T) {
+	testenv.Long(t)
+	source := strings.Replace(correct, "crypto.randomUUID()", "String(process.env.WORKER_NAME)", 1)
+	if _, err := check(t, Job{Program: source}); err == nil || !strings.Contains(explain(err), "does not have") {
+		t.Errorf("got %v, want a refusal that names the token", err)
+	}
+	constant := strings.Replace(source, "String(process.env.WORKER_NAME)", "'locked'", 1)
+	if outcome, err := check(t, Job{Program: constant}); err != nil || errorsOf(outcome.Report) != "unique-token 3" {
+		t.Errorf("a constant token gives %+v, %v", outcome.Report, err)
+	}
+}

@@ -63,6 +63,10 @@ func withdrawAbsences(r *lockcheck.Report, effects coverage.Effects, reason lock
 		if effects&coverage.Releases != 0 && f.SaysNeverReleased() {
 			withdrawFinding(r, f, reason)
 			withdraw(r, lockcheck.OwnerOnlyRelease, reason)
+			// Renewals rightly go on until the release.
+			if i := slices.IndexFunc(r.Findings, func(f lockcheck.Finding) bool { return f.ID == lockcheck.RenewalStops }); i >= 0 {
+				withdrawFinding(r, r.Findings[i], reason)
+			}
 		}
 	}
 	// Without a renewal, this passes because waiters leave the key alone.

@@ -113,3 +113,14 @@ export async function deliver(id) {
 		t.Errorf("got %v and %d unreached calls", err, len(outcome.Unreached))
 	}
 }
+
+func TestCallingAMissingMethodCountsAsRunning(t *testing.T) {
+	testenv.Long(t)
+	outcome, err := check(t, Job{Program: `import Redis from 'ioredis'; import Redlock from 'redlock'; import { work } from 'lockstep';
+const redlock = new Redlock([new Redis()], { retryCount: 0 }), lock = { ...(await redlock.acquire(['job'], 5000)) };
+await work();
+try { await lock.unlock(); } catch {}`})
+	if err != nil || len(outcome.Unreached) > 0 || !hasFinding(outcome.Report, lockcheck.ReleaseAfterWork) {
+		t.Errorf("got %+v, %v", outcome, err)
+	}
+}

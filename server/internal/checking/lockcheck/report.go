@@ -94,6 +94,16 @@ func (f Finding) SaysNeverReleased() bool {
 	return f.ID == ReleaseAfterWork && slices.Contains([]string{"never", "forever", "permits"}, f.kind())
 }
 
+// SharedToken returns the owner value that a finding about [UniqueToken] quotes, or "".
+func (f Finding) SharedToken() string {
+	for i := 0; f.ID == UniqueToken && i+1 < len(f.Story.args); i += 2 {
+		if token, ok := f.Story.args[i+1].(string); ok && f.Story.args[i] == "token" {
+			return token
+		}
+	}
+	return ""
+}
+
 // kind returns the argument of [fail] that chose the finding's phrases.
 func (f Finding) kind() string {
 	return strings.TrimSuffix(strings.TrimPrefix(f.Headline.key, "check."+string(f.ID)+"."), ".headline")

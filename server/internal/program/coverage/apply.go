@@ -45,9 +45,8 @@ func Read(request []byte, statements []ast.Statement, locate Locator) *Answer {
 	switch r.Mode {
 	case Calls:
 		for _, c := range code.sites {
-			// Spreading an empty array runs the marker without changing the call.
-			marker := &ast.SpreadElement{Expression: answer.marker(c.Place, c.node.LeftParenthesis)}
-			answer.edits = append(answer.edits, func() { c.node.ArgumentList = slices.Insert(c.node.ArgumentList, 0, ast.Expression(marker)) })
+			marker := answer.marker(c.Place, c.node.LeftParenthesis)
+			answer.edits = append(answer.edits, func() { markCall(c.node, marker) })
 		}
 	case Branches:
 		code.markBranches(answer)
@@ -57,6 +56,29 @@ func Read(request []byte, statements []ast.Statement, locate Locator) *Answer {
 		}
 	}
 	return answer
+}
+
+// markCall runs a marker when a call is attempted, without changing the call.
+func markCall(call *ast.CallExpression, marker ast.Expression) {
+	// Calling a method that does not exist throws before the arguments are evaluated.
+	if method, ok := call.Callee.(*ast.DotExpression); ok && isPlainPath(method.Left) {
+		method.Left = &ast.SequenceExpression{Sequence: []ast.Expression{marker, method.Left}}
+		return
+	}
+	call.ArgumentList = slices.Insert(call.ArgumentList, 0, ast.Expression(&ast.SpreadElement{Expression: marker}))
+}
+
+// isPlainPath reports whether an expression is like lock or this.lock, without calls or ?. in it.
+func isPlainPath(e ast.Expression) bool {
+	switch n := e.(type) {
+	case *ast.DotExpression:
+		return isPlainPath(n.Left)
+	case *ast.PrivateDotExpression:
+		return isPlainPath(n.Left)
+	case *ast.Identifier, *ast.ThisExpression:
+		return true
+	}
+	return false
 }
 
 func encode(m Mark) string {
