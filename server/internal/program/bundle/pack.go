@@ -141,8 +141,11 @@ func (p *packer) resolve(importer string, r request) (found resolution) {
 		}
 		return p.project.Resolve(dir, specifier, condition)
 	}
-	if IsPath(specifier) {
-		found.Path = inSources() // far quicker, which matters for an index of thousands of files
+	// This is far quicker than esbuild, which reads the folders again for each import.
+	if installed := p.project.IsInstalled(dir) || filepath.IsAbs(specifier); IsPath(specifier) || !installed {
+		if found.Path = inSources(); found.Path == "" && !installed {
+			return resolution{missing: true}
+		}
 	}
 	if found.Path == "" {
 		if result := p.resolveInstalled(specifier, api.ResolveOptions{Importer: importer, ResolveDir: dir, Kind: r.kind}); result.External {

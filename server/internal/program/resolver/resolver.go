@@ -70,6 +70,11 @@ func (r *Resolver) resolve(dir, specifier, condition string) string {
 	return r.first(conventionalPaths(pkg, specifier))
 }
 
+// IsInstalled reports whether the files in dir can import any installed package.
+func (r *Resolver) IsInstalled(dir string) bool {
+	return r.nearest(dir, "node_modules", ".pnp.cjs") != ""
+}
+
 // IsAlias reports whether the paths option of tsconfig.json covers a specifier.
 func (r *Resolver) IsAlias(dir, specifier string) bool {
 	_, covered := r.Config(dir).candidates(specifier)
