@@ -157,6 +157,8 @@ func (g *generator) search(targets []target) error {
 			// It acquires and releases by itself, so it is left to addInlinePaths.
 		case !c.isLock() && c.mayOnlyRead():
 			g.tried = append(g.tried, c)
+		case c.style == wrapperStyle && !c.named && c.releasedEarly:
+			// The callback may only compute a value for the function's own work.
 		case c.isLock():
 			if g.tried = append(g.tried, c); c.refusal == nil && g.learned == nil {
 				g.learned = &c.surroundings

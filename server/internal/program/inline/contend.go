@@ -187,7 +187,7 @@ func (r *Result) describe(a, solo *attempt, work *span) {
 		r.Forced = append(r.Forced, Site{Place: sites.PlaceOf(label)})
 	}
 	for _, s := range solo.holder.spans {
-		if s.label != work.label && s.Protected && s.Function == work.Function && solo.section.likeness(s) == unawaited {
+		if s.label != work.label && s.Protected && s.Function == work.Function && (solo.section.likeness(s) == unawaited || solo.section.outlivesLock(s)) {
 			r.Unawaited = append(r.Unawaited, s.site())
 		}
 	}

@@ -120,6 +120,15 @@ func (s *section) sendsFromElsewhere(a *span) bool {
 	return !s.sends(a.began, a.settled, func(c *command) bool { return s.locking(c) && c.Place == a.Place })
 }
 
+// outlivesLock reports whether an await is, or begins, a call that was returned under the lock
+// and was still running at the release.
+func (s *section) outlivesLock(a *span) bool {
+	return s.release != nil && slices.ContainsFunc(s.spans, func(call *span) bool {
+		return call.Returned && call.Protected && s.covers(call.began) && call.evaluated < s.release.sent && call.during(s.release.sent) &&
+			call.began <= a.began && a.began < call.evaluated
+	})
+}
+
 // keyAt returns the key that the lock's command has created and that the client still has at a
 // step, or "". It is not the section's key if the function locks several things in turn.
 func (s *section) keyAt(at step) string {
@@ -152,6 +161,10 @@ func (s *section) candidates() (best []*span, kind likeness) {
 			return a.encloses(inner) && (likeness[inner] == external || likeness[inner] == unawaited)
 		})
 	})
+	// After awaited work, a call that is returned without await may only read the result.
+	if awaited := filter(eligible, func(a *span) bool { return likeness[a] > unawaited && !s.outlivesLock(a) }); len(awaited) > 0 {
+		eligible = awaited
+	}
 	if outside := filter(eligible, func(a *span) bool { return !s.inRelease(a) && likeness[a] > trivial }); len(outside) > 0 {
 		eligible = outside
 	}
