@@ -39,7 +39,7 @@ func (c *candidate) isLock() bool {
 	}
 	if c.named {
 		// Some functions only look like one: they read the key, or build its name.
-		silentlyFailed := c.commands == 0 && c.acquire.Locks && acquires
+		silentlyFailed := c.commands == 0 && (c.acquire.Locks || len(c.skipped) > 0) && acquires
 		return c.held || c.key != "" && acquires || silentlyFailed || c.problem() != "" && (acquires || c.acquire.Locks && c.rejected != nil)
 	}
 	if c.style == wrapperStyle {

@@ -98,7 +98,7 @@ func successTest(variable string, holder, rival *shape, c *code) string {
 		return "" // the number may be a code or a time to wait
 	}
 	conditions := []string{variable}
-	if holder.Type == "object" && rival.Type != "" && !rival.truthy() {
+	if holder.Type == "function" || holder.Type == "object" && rival.Type != "" && !rival.truthy() {
 		return variable
 	}
 	for i := range holder.Members {

@@ -174,7 +174,7 @@ func Read(statements []ast.Statement, env Environment) *Outline {
 				o.Clients = append(o.Clients, name)
 			}
 		case *ast.NewExpression:
-			if slices.Contains(names(made.Callee), "Redlock") {
+			if slices.ContainsFunc(names(made.Callee), func(name string) bool { return strings.EqualFold(name, "Redlock") }) {
 				o.Redlocks = append(o.Redlocks, name)
 			}
 		}

@@ -218,12 +218,6 @@ func (u *usage) noteDefault(v *Value, e ast.Expression) {
 
 // compare notes a constant that a value is compared with, and the others of the same table.
 func (u *usage) compare(e, other ast.Expression) {
-	if typeOf, ok := e.(*ast.UnaryExpression); ok && typeOf.Operator == token.TYPEOF {
-		if v := u.value(typeOf.Operand); v != nil && keyName(other) == FunctionType {
-			v.Type = cmp.Or(v.Type, FunctionType)
-		}
-		return
-	}
 	v := u.value(e)
 	if v == nil {
 		return

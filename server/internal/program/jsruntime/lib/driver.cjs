@@ -113,6 +113,7 @@ function describe(value) {
  * @param {any} value @param {number} max
  */
 function membersOf(value, max) {
+  if (typeof value === "function") return Object.keys(value).slice(0, max).map((name) => ({ name, value: value[name] }));
   if (typeof value !== "object" || value === null || value instanceof Error) return [];
   const names = Object.keys(value).slice(0, max);
   for (let from = Object.getPrototypeOf(value); from && from !== Object.prototype && from !== Array.prototype; from = Object.getPrototypeOf(from)) {
