@@ -204,6 +204,17 @@ export const release = (redis, key) => redis.del(key);`
 	}
 }
 
+func TestUpdaterIsNotTheWork(t *testing.T) {
+	p, _ := plan(t, Options{}, "lock.js", `const redis = new (require('ioredis'))();
+exports.update = async (key, change) => {
+  if (!await redis.set('lock:' + key, 1, 'PX', 5000, 'NX')) return;
+  try { const value = change(await redis.get(key)); await redis.set(key, String(value)); } finally { await redis.del('lock:' + key); }
+};`)
+	if all := strings.Join(sources(p), "\n"); strings.Contains(all, "() => lockstep.work()") {
+		t.Errorf("a synchronous callback became the work:\n%s", all)
+	}
+}
+
 func TestReadings(t *testing.T) {
 	p, _ := plan(t, Options{}, "lock.js", `import Redis from 'ioredis';
 const redis = new Redis();

@@ -150,9 +150,9 @@ func (g *generator) search(targets []target) error {
 		if err != nil {
 			return err
 		}
-		switch {
-		case c.style == pairStyle && c.key == "" && t.maker == nil && c.trial.result.Type == "object":
-			targets = append(targets, madeTargets(g.outline, t, &c.trial.result)...)
+		switch made := madeTargets(g.outline, t, &c.trial.result); {
+		case c.style == pairStyle && c.key == "" && t.maker == nil && len(made) > 0:
+			targets = append(targets, made...)
 		case c.style == pairStyle && (c.key != "" && !c.held && c.problem() == "" || c.key == "" && c.trial.result.Type == "function"):
 			// It acquires and releases by itself, so it is left to addInlinePaths.
 		case !c.isLock() && c.mayOnlyRead():

@@ -42,6 +42,9 @@ func (c *candidate) isLock() bool {
 		silentlyFailed := c.commands == 0 && (c.acquire.Locks || len(c.skipped) > 0) && acquires
 		return c.held || c.key != "" && acquires || silentlyFailed || c.problem() != "" && (acquires || c.acquire.Locks && c.rejected != nil)
 	}
+	if c.style == wrapperStyle && c.releasedEarly && c.guess.callback.Assigned {
+		return false // the callback only computes a value for the function's own work
+	}
 	if c.style == wrapperStyle {
 		return c.held && c.entered && ((c.released || c.overlapped && c.touched) && (!c.overlapped || !c.shared || c.isSemaphore()) || lockName.matches(c.key))
 	}

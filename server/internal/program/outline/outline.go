@@ -125,6 +125,7 @@ type Value struct {
 	Called      bool  `json:",omitempty"`
 	Awaited     bool  `json:",omitempty"` // a call of it is awaited
 	Arguments   int   `json:",omitempty"` // the most arguments that a call passes
+	Assigned    bool  `json:",omitempty"` // the result of a call of it is stored without being awaited
 	ResultLines []int `json:",omitempty"` // the lines of the calls whose result is used
 	Constructed bool  `json:",omitempty"`
 	Tested      bool  `json:",omitempty"` // it is a condition, or is compared with something

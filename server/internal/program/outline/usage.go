@@ -256,8 +256,10 @@ func (u *usage) read(code any) {
 			u.discarded[unwrap(n.Expression)] = true
 		case *ast.Binding:
 			u.bind(n.Target, u.value(n.Initializer))
+			u.noteAssigned(n.Initializer)
 		case *ast.AssignExpression:
 			u.bind(n.Left, u.value(n.Right))
+			u.noteAssigned(n.Right)
 		case *ast.PropertyShort:
 			u.value(&n.Name)
 		case *ast.PropertyKeyed:
@@ -326,6 +328,14 @@ func (u *usage) call(n *ast.CallExpression) {
 	}
 	if len(n.ArgumentList) > 1 {
 		u.expiry(lastName(n.Callee), n.ArgumentList[1])
+	}
+}
+
+func (u *usage) noteAssigned(e ast.Expression) {
+	if call, ok := e.(*ast.CallExpression); ok {
+		if v := u.value(call.Callee); v != nil {
+			v.Assigned = true
+		}
 	}
 }
 
