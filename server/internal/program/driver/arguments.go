@@ -108,6 +108,9 @@ func (w *writer) supplyValue(v *outline.Value, inOptional bool) string {
 func (w *writer) fill(v *outline.Value, name string, r role) string {
 	switch r {
 	case functionRole:
+		if len(v.ResultLines) > 0 && !callbackName.matches(name) {
+			return "(value) => value" // such as a function that builds the key
+		}
 		return "() => {}"
 	case clientRole:
 		return w.newClient()

@@ -170,7 +170,7 @@ async function crowd(attempt, max) {
 
 /**
  * Calls a function that takes a callback, and resolves to the outcome that the callback gets:
- * either (error, value) or only a value.
+ * either (error, value) or only a value. Several values become an array.
  * @param {(callback: (...args: unknown[]) => void) => unknown} call
  */
 const outcome = (call) =>
@@ -178,6 +178,7 @@ const outcome = (call) =>
     const returned = call((...args) => {
       const [first, second] = args;
       if (first instanceof Error || (args.length > 1 && first && first !== true && !second)) reject(first);
+      else if (!first && args.length > 2) resolve(args.slice(1));
       else resolve(first || args.length < 2 ? first : second);
     });
     Promise.resolve(returned).catch(reject);
