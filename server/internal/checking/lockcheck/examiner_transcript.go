@@ -100,6 +100,9 @@ func eventLines(h *history, events []trace.Event) (lines []line) {
 			l.phrase = "leave"
 		case e.Kind == trace.Phase && e.Phase == trace.PhaseDone:
 			l.phrase = "exit"
+			if slices.ContainsFunc(h.commands, func(c *command) bool { return c.who == e.Who && c.sent.seq < seq && seq < c.ran.seq }) {
+				l.phrase = "exit-pending"
+			}
 		case e.Kind == trace.Expire && slices.Contains(h.keys, e.Key):
 			l.phrase = "expire"
 		case e.Kind == trace.Exec && e.Who == trace.Operator && e.Cmd[0] == "SET":

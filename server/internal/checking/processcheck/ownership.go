@@ -24,7 +24,10 @@ func (c *check) startRelease() {
 func (c *check) hasLease() bool { return c.ttl > 0 && c.ttl <= maxLease || c.ttl == 0 && c.storesTime }
 
 func (c *check) startStale(id lockcheck.ID, steps []step) {
-	if !c.hasLease() {
+	if c.ttl == 0 && !c.storesTime {
+		c.publish(lockcheck.Skip(id, say("skip.no-deadline")))
+		return
+	} else if !c.hasLease() {
 		c.publish(lockcheck.Skip(id, lockcheck.Phrase("skip.no-lease")))
 		return
 	}

@@ -99,6 +99,9 @@ func TestProbes(t *testing.T) {
 		}
 		report := examine(t, o)
 		got := outcomes(report)
+		if name == "watchdog" && (len(report.Notes) != 1 || !strings.Contains(english(report.Notes[0].Text), "still running long after its release")) {
+			t.Errorf("%d notes, want one that says that the process did not exit", len(report.Notes))
+		}
 		for _, f := range report.Findings {
 			severity, headline, _ := strings.Cut(rows[name][f.ID], ": ")
 			if severity != string(f.Severity) || !strings.Contains(english(f.Headline), headline) {

@@ -155,6 +155,7 @@ func (s *session) watchRenewalsStop(a *process, renewal *request, interval time.
 	case limit > s.options.Wait || s.overwhelmed():
 		return skipAll(say("skip.long-ttl", "ttl", s.ttl, "wait", s.options.Wait), id)
 	default:
+		s.note(say("note.stays-up"))
 		return judgments
 	}
 }
