@@ -49,6 +49,9 @@ check.fail-closed.disconnected.fix: "Treat a missing connection as not acquired:
 
 check.hold-until-done.title: "The lock is held until the work ends"
 check.hold-until-done.fix: "An await is probably missing. Await the work before releasing; inside try, write return await fn()."
+check.hold-until-done.timeout.headline: "A releases the lock on a timeout, while its work goes on"
+check.hold-until-done.timeout.story: "After {after}, {command} deleted the key. The work on line {work} had not ended, so another client could enter."
+check.hold-until-done.timeout.fix: "A timeout does not stop the work. Cancel it and wait until it has ended before releasing, or leave the key to expire."
 check.hold-until-done.early.headline: "A releases the lock before its work ends"
 check.hold-until-done.early.story: "{command} deleted the key before the work on line {work} had ended, so another client could enter."
 

@@ -49,6 +49,9 @@ check.fail-closed.disconnected.fix: "Anggap ketiadaan sambungan sebagai gagal me
 
 check.hold-until-done.title: "Kunci dipegang sehingga kerja selesai"
 check.hold-until-done.fix: "Mungkin await tertinggal. Tunggu kerja selesai sebelum melepaskan kunci; di dalam try, tulis return await fn()."
+check.hold-until-done.timeout.headline: "A melepaskan kunci apabila tamat masa, sedangkan kerjanya masih berjalan"
+check.hold-until-done.timeout.story: "Selepas {after}, {command} memadam key. Kerja pada baris {work} belum selesai, jadi klien lain boleh masuk."
+check.hold-until-done.timeout.fix: "Had masa tidak menghentikan kerja. Batalkan kerja itu dan tunggu sehingga ia berhenti sebelum melepaskan kunci, atau biarkan key luput."
 check.hold-until-done.early.headline: "A melepaskan kunci sebelum kerjanya selesai"
 check.hold-until-done.early.story: "{command} memadam key sebelum kerja pada baris {work} selesai, jadi klien lain boleh masuk."
 

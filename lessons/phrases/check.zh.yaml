@@ -49,6 +49,9 @@ check.fail-closed.disconnected.fix: "把没有连接也当作加锁失败：等�
 
 check.hold-until-done.title: "业务结束前一直持有锁"
 check.hold-until-done.fix: "很可能漏了 await。等业务完成再解锁；在 try 中要写 return await fn()。"
+check.hold-until-done.timeout.headline: "A 超时后释放了锁，但业务仍在执行"
+check.hold-until-done.timeout.story: "{after}后，{command} 删除了键。此时第 {work} 行的业务还没结束，其他客户端可以趁机进入。"
+check.hold-until-done.timeout.fix: "超时并不会让业务停下来。应先取消业务并等它结束再释放锁，或者让键自然过期。"
 check.hold-until-done.early.headline: "A 在业务结束前就释放了锁"
 check.hold-until-done.early.story: "第 {work} 行的业务还没结束，{command} 就删除了键，其他客户端可以趁机进入。"
 

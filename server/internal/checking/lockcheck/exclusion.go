@@ -252,10 +252,13 @@ func (c *checker) probeExhaustedRetries() []result {
 // tookBlindly reports whether a client entered without ever learning who held the lock. However
 // long it has waited, it then cannot tell one stale holder from a series of live ones.
 func tookBlindly(h *history, s *section) bool {
-	return !slices.ContainsFunc(h.lockCommands(s.who, moment{}, s.enter), func(c *command) bool {
-		blind := c.isPlainSet() || c.name == "DEL" || c.name == "UNLINK" || c.name == "EXISTS"
-		return !blind || c.reply != "OK" && c.reply != "(nil)" && !strings.HasPrefix(c.reply, "(integer)")
-	})
+	return !slices.ContainsFunc(h.lockCommands(s.who, moment{}, s.enter), func(c *command) bool { return !c.isBlind() })
+}
+
+// isBlind reports whether a command tells its client at most whether the key exists.
+func (c *command) isBlind() bool {
+	blind := c.isPlainSet() || c.name == "DEL" || c.name == "UNLINK" || c.name == "EXISTS"
+	return blind && (c.reply == "OK" || c.reply == "(nil)" || strings.HasPrefix(c.reply, "(integer)"))
 }
 
 // longWait returns the longest wait that fits within the limits of one run, estimated from the

@@ -27,6 +27,7 @@ var (
 	clientClocks      = early(&probe{permit: (*checker).probeClientClocks, reader: bothWays((*checker).probeClientClocks)})
 	betweenSteps      = forEveryRole(bothWays((*checker).probeAcquireSteps))
 	exhaustedRetries  = &probe{holder: (*checker).probeExhaustedRetries, permit: (*checker).probePatience, reader: bothWays((*checker).probePatience)}
+	leaseEnd          = &probe{holder: (*checker).probeLeaseEnd}
 	staggeredLeases   = &probe{permit: (*checker).probeStaggeredLeases, reader: (*checker).probeStaggeredLeases}
 	secondReader      = &probe{reader: (*checker).probeSecondReader}
 	overlappingCalls  = forEveryRole((*checker).probeOverlappingCalls)

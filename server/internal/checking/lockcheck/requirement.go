@@ -48,7 +48,7 @@ type requirement struct {
 var table = []requirement{
 	{
 		id: MutualExclusion, severity: Error, lesson: "the-first-lock", fundamental: true,
-		probes: []*probe{clientClocks, simultaneousStart, betweenSteps, exhaustedRetries, staggeredLeases, secondReader, overlappingCalls, halfOfNodes, crashes},
+		probes: []*probe{clientClocks, simultaneousStart, betweenSteps, exhaustedRetries, leaseEnd, staggeredLeases, secondReader, overlappingCalls, halfOfNodes, crashes},
 	},
 	{
 		id: MajorityQuorum, severity: Error, lesson: "redlock-in-five-steps",
@@ -60,6 +60,7 @@ var table = []requirement{
 	},
 	{
 		id: HoldUntilDone, severity: Error, lesson: "releasing-safely", fundamental: true,
+		probes: []*probe{leaseEnd},
 	},
 	{
 		id: CrashRecovery, severity: Error, lesson: "the-first-lock",
