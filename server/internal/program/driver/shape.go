@@ -112,7 +112,7 @@ func successTest(variable string, holder, rival *shape, c *code) string {
 			continue // a handle, whose status fields are no test
 		}
 		switch {
-		case m.Type == "boolean" && m.truthy() && (flagName.matches(m.Name) || rival.Type == "" && ownerName.matches(m.Name)), differs && m.truthy() && len(conditions) == 1:
+		case m.Type == "boolean" && m.truthy() && (flagName.matches(m.Name) || rival.Type == "" && ownerName.matches(m.Name)), differs && m.truthy() && (len(conditions) == 1 || m.Type == "boolean" && other.Type == "boolean"):
 			conditions = append(conditions, value)
 		case !m.truthy() && (failureName.matches(m.Name) && m.Type != "undefined" || differs && m.Type == "boolean"):
 			conditions = append(conditions, "!"+value)
