@@ -21,7 +21,7 @@ type checkCommand struct {
 	Exclude     []string `placeholder:"PATTERN" sep:"none" help:"Skip what matches in a folder, as in .gitignore. Repeatable."`
 	Format      string   `placeholder:"text|json|sarif" default:"text" help:"Print an explanation, one JSON object per file, or a SARIF log."`
 	OmitAllowed bool     `help:"Leave allowed findings out of the SARIF log, because GitHub would show them."`
-	Verbose     bool     `short:"v" help:"Also print drivers, links and every limit of the lock."`
+	Verbose     bool     `short:"v" help:"Also print drivers, the findings' links and every limit of the lock."`
 	Web         bool     `help:"Also serve the replays on this computer."`
 	Lang        string   `placeholder:"en|ms|zh" default:"en" help:"Language of the messages."`
 
