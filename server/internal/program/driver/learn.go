@@ -412,7 +412,7 @@ func (g *generator) learnPair(c *candidate) (*candidate, error) {
 		}
 		c.rivalResult, c.rivalRefused = patient.rivalResult, patient.rivalRefused
 	}
-	c.guess.result = c.trial.result
+	c.guess.result, c.lingers = c.trial.result, c.rivalRefused && !c.rivalExited && c.code.mentions("subscribe", "psubscribe", "pSubscribe")
 	lock := c.variable("lock")
 	if c.test = cmp.Or(c.test, successTest(lock, &c.trial.result, &c.rivalResult, g.code)); c.test == "" && c.trial.result.Type == "undefined" && !c.rivalRefused {
 		c.test = lock + " === undefined" // nobody was refused, as with a reader

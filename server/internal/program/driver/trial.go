@@ -54,6 +54,7 @@ type trial struct {
 	presented           bool // such a command contained the key's value
 	keysDiffer          bool
 	rivalJoined         bool // the rival changed the key while the holder had it
+	rivalExited         bool
 	rivalRefused        bool // the rival ended an attempt without changing the key
 
 	key, value string
@@ -166,6 +167,7 @@ func (o *observer) readMessages(events []trace.Event) {
 		if e.Kind == trace.Failure && e.What == trace.FailException && (own || o.section == nil) {
 			o.failure = cmp.Or(o.failure, &remark{at, e.Detail})
 		}
+		o.rivalExited = o.rivalExited || !own && e.Kind == trace.Phase && (e.Phase == trace.PhaseGaveUp || e.Phase == trace.PhaseDone)
 		if e.Kind != trace.Log {
 			continue
 		}

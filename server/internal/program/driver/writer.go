@@ -39,6 +39,7 @@ type guess struct {
 	lists       bool              // the key is a list if it does not look like one, and the reverse
 	addresses   bool              // a list of nodes holds addresses instead of clients
 	patient     bool              // the trial lasts until a slow rival has given up
+	lingers     bool              // a subscription keeps a refused client alive, which would look like waiting
 	leaseMs     int               // the TTL that a trial showed
 
 	fakes       bool              // use stand-ins instead of the project's own services
@@ -151,7 +152,9 @@ func (g *generator) write(t target, guess guess, p purpose) *writer {
 	case forLongWork:
 		lines = append(lines, "if (lockstep.id === 'A') await "+attempt+"().catch(console.error);")
 	default:
-		lines = append(lines, makeCalls(attempt))
+		if lines = append(lines, makeCalls(attempt)); w.lingers {
+			lines = append(lines, "setTimeout(() => process.exit(0), 30000).unref();")
+		}
 	}
 	w.source = w.assemble(nil, lines)
 	return w
