@@ -39,6 +39,8 @@ func TestEveryOptionIsDescribed(t *testing.T) {
 	untold := []string{"Profile", "Claims", "Key", "ExtraKeys", "Nodes", "Sentinels", "Members", "Database", "FenceOnRead"}
 	// No profiled library is a semaphore, a nested lock or a job scheduler.
 	untold = append(untold, "Permits", "SortKeys", "PerTick", "MinHold", "OnSIGTERM")
+	// This describes what the simulated caller does with the lock, not the library.
+	untold = append(untold, "NoReentry")
 	redsync := *tables[0].members[slices.IndexFunc(tables[0].members, func(d lockDefaults) bool { return d.library.ID == "redsync" })].library
 	redsync.StandsIn = nil // treat every option as exact
 	baseline := &tables[0].baseline.lock

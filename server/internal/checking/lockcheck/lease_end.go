@@ -10,6 +10,9 @@ import (
 // probeLeaseEnd lets A work for almost its whole TTL, and starts a rival shortly before the end.
 // It finds a holder that releases on a timeout, and a rival that takes a key because it is old.
 func (c *checker) probeLeaseEnd() []result {
+	if c.keyNamesTick() { // the rival would rightly run a later tick
+		return nil
+	}
 	if c.renews || c.ttl < trace.Second || c.ttl > maxLease || c.cluster.sentinel && c.ttl > 5*trace.Minute {
 		return nil
 	}
