@@ -93,7 +93,7 @@ var (
 	plainWrite       = regexp.MustCompile(`(?i)\.(p?setex|set|getset|incr|eval|evalsha|zadd|sadd|defineCommand|sendCommand)(Async)?\(`)
 	deletion         = regexp.MustCompile(`(?i)\.(del|delete|unlink|decr|eval|evalsha|zrem|srem|defineCommand)(Async)?\(`)
 	scriptedDeletion = regexp.MustCompile(`(?i)redis\.p?call\(\s*\\?["']del\b`)
-	redisName        = regexp.MustCompile(`(?i)redis|valkey|\bkv\b`)
+	redisName        = regexp.MustCompile(`(?i)redis|valkey|\bkv\b|cache(service|manager|client)`)
 	releaseStep      = regexp.MustCompile(`(?i)acquire|release|\bfinally\b`)
 
 	identifier  = regexp.MustCompile(`[A-Za-z_$][\w$]*`)
