@@ -54,6 +54,7 @@ check.process.skip.exited: "A client exited before it asked for the lock. Severa
 check.process.skip.still-waiting: "A client was still running after {wait}. It must exit, or be watched with a --wait of at least {default}."
 check.process.skip.flood: "The clients sent more than {max} commands in one probe."
 check.process.skip.long-ttl: "With a TTL of {ttl}, this takes longer than the --wait of {wait}. Shorten the TTL for the check, or raise --wait."
+check.process.skip.one-renewal: "The lock was renewed only once during the work. Check that its timer repeats."
 check.process.skip.no-renewal: "No renewal came within {wait}. If the lock should renew itself, check the unit of its interval."
 check.process.skip.exits: "The process exits after the release, which would also end a watchdog that was left running."
 check.process.skip.no-deadline: "The check cannot end the lease, because the key has neither a TTL nor a string value with a Unix time."

@@ -50,6 +50,7 @@ check.process.skip.exited: "Satu klien tamat sebelum meminta kunci. Beberapa sal
 check.process.skip.still-waiting: "Satu klien masih berjalan selepas {wait}. Ia mesti tamat, atau diperhati dengan --wait sekurang-kurangnya {default}."
 check.process.skip.flood: "Klien menghantar lebih daripada {max} perintah dalam satu ujian."
 check.process.skip.long-ttl: "Dengan TTL {ttl}, ujian ini mengambil masa lebih lama daripada --wait {wait}. Pendekkan TTL untuk semakan, atau naikkan --wait."
+check.process.skip.one-renewal: "Kunci hanya diperbaharui sekali sepanjang kerja. Pastikan pemasanya berulang."
 check.process.skip.no-renewal: "Tiada pembaharuan dalam masa {wait}. Jika kunci sepatutnya diperbaharui secara automatik, semak unit selangnya."
 check.process.skip.exits: "Proses tamat selepas melepaskan kunci, dan itu turut menamatkan pengawas yang dibiarkan berjalan."
 check.process.skip.no-deadline: "Semakan tidak dapat meluputkan kunci, kerana key tiada TTL dan tiada nilai rentetan yang mengandungi masa Unix."

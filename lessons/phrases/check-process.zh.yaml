@@ -50,6 +50,7 @@ check.process.skip.exited: "有客户端还没请求锁就退出了。该命令�
 check.process.skip.still-waiting: "有客户端在 {wait}后仍在运行。它必须退出，否则 --wait 至少要设为 {default}。"
 check.process.skip.flood: "客户端在一次探测中发送了超过 {max} 条命令。"
 check.process.skip.long-ttl: "过期时间是 {ttl}，这项探测耗时会超过 --wait 的 {wait}。请在检查时缩短过期时间，或调大 --wait。"
+check.process.skip.one-renewal: "业务执行期间锁只续期了一次，请确认定时器会重复触发。"
 check.process.skip.no-renewal: "{wait}内没有出现续期。如果这把锁应该自动续期，请检查续期间隔的单位。"
 check.process.skip.exits: "进程解锁后就退出了，即使看门狗没有停止，也会随之结束。"
 check.process.skip.no-deadline: "键既没有过期时间，也不是含有 Unix 时间的字符串，所以检查无法让锁过期。"

@@ -85,6 +85,7 @@ func withTTL(ttl time.Duration) func(*client) { return func(c *client) { c.workI
 
 // A watchdog renews a lock while its client works.
 type watchdog struct {
+	once          bool // its timer is never set again
 	ttl, interval time.Duration
 	renew         func(*client)
 	staysUp       bool
@@ -102,6 +103,9 @@ func (w watchdog) run(c *client) {
 				w.renew(c)
 			} else {
 				c.Eval(ctx, extend, []string{key}, c.token, w.ttl.Milliseconds())
+			}
+			if w.once {
+				return
 			}
 		}
 	}()
@@ -308,6 +312,7 @@ var locks = map[string]func(*client){
 
 	"watchdog":         watchdog{ttl: 6 * time.Second, interval: time.Second, staysUp: true}.run,
 	"endless-watchdog": watchdog{ttl: 4 * time.Second, interval: 500 * time.Millisecond, staysUp: true, neverStops: true}.run,
+	"one-renewal":      watchdog{ttl: 6 * time.Second, interval: time.Second, once: true}.run,
 	"late-watchdog":    watchdog{ttl: 3 * time.Second, interval: 3050 * time.Millisecond}.run,
 	"futile-watchdog": watchdog{ttl: 3 * time.Second, interval: time.Second, renew: func(c *client) {
 		c.Eval(ctx, extend, []string{key}, 3000, c.token)

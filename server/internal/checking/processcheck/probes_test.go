@@ -65,6 +65,7 @@ var probed = map[string]want{
 
 	"watchdog":            {"timely-renewal": "pass", "owner-only-renewal": "pass", "renewal-stops": "pass"},
 	"endless-watchdog":    {"renewal-stops": "error", "timely-renewal": "pass"},
+	"one-renewal":         {"timely-renewal": "skip: The lock was renewed only once", "owner-only-renewal": "pass"},
 	"late-watchdog":       {"timely-renewal": "error: before it is renewed"},
 	"futile-watchdog":     {"timely-renewal": "error: never extends"},
 	"shortening-watchdog": {"timely-renewal": "error: shortens"},

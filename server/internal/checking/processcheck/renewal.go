@@ -39,7 +39,7 @@ func (c *check) startRenewal() {
 	}
 }
 
-// probeRenewal lets A work in real time until it renews its lock, or for longer than the TTL.
+// probeRenewal lets A work in real time until it renews its lock twice, or for longer than the TTL.
 func (s *session) probeRenewal() []lockcheck.Judgment {
 	s.expiring = true
 	s.executed = func(f *history.Effect) { // a watchdog starts at the grant, not at the work
@@ -52,7 +52,7 @@ func (s *session) probeRenewal() []lockcheck.Judgment {
 	}
 	lostEarly := len(s.holding(a)) == 0
 	limit := min(max(actual(s.ttl+s.ttl/4), shortWork), s.options.Wait)
-	renewal, interval := s.awaitRenewal(a, grant, limit)
+	renewal, interval, count := s.awaitRenewal(a, grant, limit)
 	if early := s.releasedEarly(a); early != nil {
 		return early
 	}
@@ -79,6 +79,9 @@ func (s *session) probeRenewal() []lockcheck.Judgment {
 	s.mu.Lock()
 	s.renews = renewal != nil
 	s.mu.Unlock()
+	if !late && count == 1 { // a timer that is never set again looks the same
+		judgments[timely] = skipAll(say("skip.one-renewal"), lockcheck.TimelyRenewal)[0]
+	}
 	s.publish(judgments...)
 	s.screened(s.probe)
 	during := filter(a.steps, func(r *request) bool { return r.phase == working && s.onLock(r) })
@@ -94,11 +97,11 @@ func (s *session) probeRenewal() []lockcheck.Judgment {
 	return s.watchRenewalsStop(a, renewal, interval)
 }
 
-// awaitRenewal waits until a renewal shows that the next will come in time too, until one comes after
-// the key has expired, or until none has come within limit. It returns the last renewal that had an
-// effect, if any, and the time from the one before or from the grant.
-func (s *session) awaitRenewal(a *process, grant *request, limit time.Duration) (renewal *request, interval time.Duration) {
-	previous, count, seen := grant, 0, 0
+// awaitRenewal waits until a second renewal shows that they repeat, until one comes after the key has
+// expired, or until none has come within limit. It returns the last renewal that had an effect, if
+// any, the time from the one before or from the grant, and the number of renewals.
+func (s *session) awaitRenewal(a *process, grant *request, limit time.Duration) (renewal *request, interval time.Duration, count int) {
+	previous, seen := grant, 0
 	deadline := time.Now().Add(max(time.Until(grant.at.Add(limit)), 0) + a.grace())
 	for a.isWorking() && s.idle(time.Until(deadline), s.waitingForRenewal(limit), func() bool { return len(a.steps) > seen || a.left }) {
 		for ; seen < len(a.steps); seen++ {
@@ -107,7 +110,7 @@ func (s *session) awaitRenewal(a *process, grant *request, limit time.Duration) 
 			found := s.effect(r, func(f *history.Effect) bool { return f.Before.Exists }) != nil
 			if r.phase == working && s.onLock(r) && !found && len(s.holding(a)) == 0 {
 				s.await(minGrace, a.hasExited) // for the rest of its commands
-				return renewal, interval
+				return renewal, interval, count
 			} else if f == nil || r.conn.node != grant.conn.node || r == grant {
 				continue
 			}
@@ -115,14 +118,14 @@ func (s *session) awaitRenewal(a *process, grant *request, limit time.Duration) 
 			if previous = r; r.phase != working {
 				continue
 			}
-			if renewal, interval, count = r, gap, count+1; count > 1 && gap > minGrace/10 || actual(f.TTL()) >= gap*5/4 {
+			if renewal, interval, count = r, gap, count+1; count > 1 && (gap > minGrace/10 || actual(f.TTL()) >= gap*5/4) {
 				s.await(minGrace, a.hasExited) // for the other nodes
-				return renewal, interval
+				return renewal, interval, count
 			}
-			deadline = time.Now().Add(min(gap+gap/4, s.options.Wait) + a.grace())
+			deadline = time.Now().Add(min(max(gap+gap/4, actual(f.TTL())/2), s.options.Wait) + a.grace())
 		}
 	}
-	return renewal, interval
+	return renewal, interval, count
 }
 
 // watchRenewalsStop ends A's work, and watches for renewals after its release.
