@@ -141,7 +141,7 @@ func (r *replayer) exec(m *mirror, e *trace.Event) error {
 		}
 	}
 	cmd, ok := translate(e)
-	if !ok {
+	if !ok || strings.HasPrefix(e.Reply, "(error) BUSY ") { // the reject fault keeps a command from running
 		r.skipped[strings.ToUpper(e.Cmd[0])]++
 		return nil
 	}
