@@ -17,7 +17,7 @@ type Trial struct {
 	Record func() []byte // returns the recording that replays it
 }
 
-// A Judgment is what one trial shows about one requirement.
+// A Judgment is the result of one trial for one requirement.
 type Judgment struct{ result }
 
 // Pass judges that a requirement holds.

@@ -8,7 +8,7 @@ import (
 	"lockstep/server/internal/program/astwalk"
 )
 
-// code is what the analysis knows about a program. It has no types, so it matches functions and
+// code is the analysis's model of a program. It has no types, so it matches functions and
 // properties by name.
 type code struct {
 	locate     Locator

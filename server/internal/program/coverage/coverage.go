@@ -19,7 +19,7 @@ const LogLevel = "coverage"
 // MaxMarks is the most marks that one process reports.
 const MaxMarks = 100
 
-// A Mode is what a [Request] asks for.
+// A Mode selects the result of a [Request].
 type Mode string
 
 // The modes.
@@ -35,7 +35,7 @@ type Request struct {
 	Evidence
 }
 
-// Evidence is what the runs of a check have shown.
+// Evidence holds the observations from a check's runs.
 type Evidence struct {
 	Ran    []Place  `json:",omitempty"` // the calls that ran
 	OnLock []Place  `json:",omitempty"` // the lines that sent a command on a lock's key

@@ -8,7 +8,7 @@ import (
 	"github.com/grafana/sobek/token"
 )
 
-// A shape is what the source says about a string: its fixed text, with a [hole] for each part that
+// A shape is the pattern of a string in the source: its fixed text, with a [hole] for each part that
 // depends on the caller. A function or table that cannot be followed contributes its name.
 type shape string
 

@@ -10,7 +10,7 @@ import (
 	"lockstep/server/internal/program/astwalk"
 )
 
-// unknown is what a script or a command may do if its text is not in the source.
+// unknown holds the possible effects of a script or command whose text is not in the source.
 const unknown = Renews | Releases
 
 // writes holds the commands that can change a lock. A read cannot break one, so it is no site.

@@ -12,7 +12,7 @@ import (
 	"lockstep/server/internal/program/outline"
 )
 
-// surroundings is what a driver does in place of the project's main program. The locks of a file
+// surroundings is the driver's set-up, which replaces the project's main program. The locks of a file
 // usually need the same.
 type surroundings struct {
 	client      client

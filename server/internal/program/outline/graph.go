@@ -33,7 +33,7 @@ func newGraph(statements []ast.Statement) *graph {
 		commands: make(map[string]bool),
 	}
 	add := func(name string, value ast.Expression) {
-		if name != "" && !strings.HasPrefix(name, "__") && isFunction(unwrap(value)) {
+		if name != "" && !strings.HasPrefix(name, "__") && astwalk.IsFunction(unwrap(value)) {
 			g.mentions[name] = append(g.mentions[name], names(value)...)
 			if !slices.Contains(g.literals[name], unwrap(value)) {
 				g.literals[name] = append(g.literals[name], unwrap(value))
@@ -150,7 +150,7 @@ func (g *graph) runsLock(initializer ast.Expression, dropped map[string]bool) (r
 			runs = runs || name != "call" && writesKey.MatchString(name) || (name == "setInterval" || name == "setTimeout") && g.locks(names(n))
 		}
 		_, class := node.(*ast.ClassLiteral)
-		return !class && !isFunction(node)
+		return !class && !astwalk.IsFunction(node)
 	})
 	return runs
 }
@@ -163,5 +163,5 @@ func defines(e ast.Expression) bool {
 	}
 	callee := path(call.Callee)
 	return strings.HasPrefix(callee, "__") || strings.HasPrefix(callee, "Object.") || slices.Contains([]string{"defineCommand", "inherits", "promisifyAll"}, lastName(call.Callee)) ||
-		isFunction(call.Callee) && len(call.ArgumentList) > 0
+		astwalk.IsFunction(call.Callee) && len(call.ArgumentList) > 0
 }

@@ -34,7 +34,7 @@ func (r *reader) groups() []Group {
 		r.listed[value] = true
 		if methods := r.methods(name, value, false); len(methods) > 0 {
 			made = append(made, r.class(Group{Path: name, Make: Construct}, name, value))
-		} else if isFunction(value) {
+		} else if astwalk.IsFunction(value) {
 			f := r.function(functionName(name, value), name, value)
 			f.Private = f.Private || len(r.exported) > 0 && !r.exported[strings.Split(name, ".")[0]]
 			loose.Functions = append(loose.Functions, f)
@@ -66,7 +66,7 @@ func (r *reader) groups() []Group {
 func decorated(e ast.Expression) ast.Expression {
 	if call, ok := e.(*ast.CallExpression); ok && len(call.ArgumentList) > 0 {
 		callee, wrapper := call.Callee.(*ast.Identifier)
-		if last := unwrap(call.ArgumentList[len(call.ArgumentList)-1]); wrapper && isFunction(last) && !strings.HasPrefix(callee.Name.String(), "__") {
+		if last := unwrap(call.ArgumentList[len(call.ArgumentList)-1]); wrapper && astwalk.IsFunction(last) && !strings.HasPrefix(callee.Name.String(), "__") {
 			return last
 		}
 	}
@@ -84,7 +84,7 @@ func (r *reader) namespaces() (found []Group) {
 		if call == nil || len(call.ArgumentList) != 1 {
 			continue
 		}
-		params, body := function(call.Callee)
+		params, body := astwalk.Function(call.Callee)
 		block, _ := body.(*ast.BlockStatement)
 		object, _ := call.ArgumentList[0].(*ast.BinaryExpression)
 		if block == nil || object == nil || len(params.List) != 1 || path(object.Left) == "" {
@@ -150,7 +150,7 @@ func exposed(e ast.Expression) (found []string) {
 		case *ast.PropertyShort:
 			found = append(found, n.Name.Name.String())
 		}
-		return !isFunction(node)
+		return !astwalk.IsFunction(node)
 	})
 	return found
 }
@@ -167,7 +167,7 @@ func returned(body any) (results []ast.Expression, branches bool) {
 		case *ast.IfStatement, *ast.TryStatement, *ast.ForStatement, *ast.ForOfStatement, *ast.WhileStatement, *ast.DoWhileStatement, *ast.SwitchStatement:
 			branches = true
 		}
-		return !isFunction(node)
+		return !astwalk.IsFunction(node)
 	})
 	return results, branches
 }
@@ -187,7 +187,7 @@ func functionName(path string, value ast.Expression) string {
 }
 
 func (r *reader) function(name, at string, value ast.Expression) Function {
-	params, body := function(value)
+	params, body := astwalk.Function(value)
 	u := r.newUsage()
 	start := cmp.Or(params.Opening, value.Idx0()) // the parser does not record the parentheses of every arrow function
 	// Columns count from 1 and source maps from 0, so start itself would map to the first parameter.
@@ -205,7 +205,7 @@ func (r *reader) function(name, at string, value ast.Expression) Function {
 		case *ast.ObjectLiteral:
 			f.Builds = true
 		case *ast.CallExpression:
-			f.Forwards = !branches && len(r.graph.literals[lastName(n.Callee)]) > 0 && !slices.ContainsFunc(n.ArgumentList, func(e ast.Expression) bool { return isFunction(e) })
+			f.Forwards = !branches && len(r.graph.literals[lastName(n.Callee)]) > 0 && !slices.ContainsFunc(n.ArgumentList, func(e ast.Expression) bool { return astwalk.IsFunction(e) })
 		}
 	}
 	return f
@@ -243,7 +243,7 @@ func properties(value ast.Expression, s *scope) (found []property) {
 
 func (r *reader) withFunctions(g Group, members []property) Group {
 	for _, m := range members {
-		if m.name != "" && m.name != "constructor" && isFunction(m.value) && !r.listed[m.value] {
+		if m.name != "" && m.name != "constructor" && astwalk.IsFunction(m.value) && !r.listed[m.value] {
 			g.Functions = append(g.Functions, r.function(m.name, "."+m.name, m.value))
 		}
 	}
@@ -253,7 +253,7 @@ func (r *reader) withFunctions(g Group, members []property) Group {
 // methods returns the members of a class, with inherited ones last, or of a constructor
 // function's prototype.
 func (r *reader) methods(name string, class ast.Expression, static bool) (found []property) {
-	if isFunction(class) {
+	if astwalk.IsFunction(class) {
 		for _, key := range r.top.order {
 			if method, ok := strings.CutPrefix(key, name+".prototype."); ok {
 				found = append(found, property{method, r.top.resolve(r.top.values[key])})
@@ -276,13 +276,13 @@ func (r *reader) methods(name string, class ast.Expression, static bool) (found 
 				if keyName(n.Key) == "constructor" && !static { // TypeScript moves field initializers here
 					assigned := declarations(n.Body.Body.List)
 					for _, key := range assigned.order {
-						if field, ok := strings.CutPrefix(key, "this."); ok && identifier.MatchString(field) && isFunction(unwrap(assigned.values[key])) {
+						if field, ok := strings.CutPrefix(key, "this."); ok && identifier.MatchString(field) && astwalk.IsFunction(unwrap(assigned.values[key])) {
 							add(field, assigned.values[key])
 						}
 					}
 				}
 			case *ast.FieldDefinition:
-				if n.Static == static && isFunction(unwrap(n.Initializer)) {
+				if n.Static == static && astwalk.IsFunction(unwrap(n.Initializer)) {
 					add(keyName(n.Key), n.Initializer)
 				}
 			}
@@ -302,10 +302,10 @@ func (r *reader) lineage(class ast.Expression) (classes []*ast.ClassLiteral) {
 func (r *reader) class(g Group, name string, class ast.Expression) Group {
 	methods := r.methods(name, class, false)
 	constructor := class
-	if i := slices.IndexFunc(methods, func(p property) bool { return p.name == "constructor" }); i >= 0 && !isFunction(class) {
+	if i := slices.IndexFunc(methods, func(p property) bool { return p.name == "constructor" }); i >= 0 && !astwalk.IsFunction(class) {
 		constructor = methods[i].value
 	}
-	if params, body := function(constructor); params != nil && g.Make != Call {
+	if params, body := astwalk.Function(constructor); params != nil && g.Make != Call {
 		u := r.newUsage()
 		g.Params, g.Reaches = u.parameters(params), r.graph.reaches(body)
 		u.read(body)
@@ -338,7 +338,7 @@ func fieldInitializers(class ast.Expression) (found []ast.Expression) {
 
 // injected returns the properties of this that the methods use and the class never sets.
 func (r *reader) injected(class ast.Expression, methods []property) []*Value {
-	if isFunction(class) {
+	if astwalk.IsFunction(class) {
 		return nil
 	}
 	set := make(map[string]bool)
@@ -364,7 +364,7 @@ func (r *reader) injected(class ast.Expression, methods []property) []*Value {
 
 // factory describes a function by the object or function that it returns.
 func (r *reader) factory(name string, value ast.Expression) Group {
-	params, body := function(value)
+	params, body := astwalk.Function(value)
 	g := Group{Path: name, Make: Call}
 	local := &scope{parent: r.top}
 	var returned ast.Expression
@@ -385,7 +385,7 @@ func (r *reader) factory(name string, value ast.Expression) Group {
 	u.read(body)
 	r.annotate(g.Params, params)
 	product := local.resolve(returned)
-	if !isFunction(product) {
+	if !astwalk.IsFunction(product) {
 		return r.object(g, product, local)
 	}
 	if f := r.function(cmp.Or(path(unwrap(returned)), functionName("module.exports", product)), "", product); f.Locks {

@@ -81,22 +81,6 @@ func keyName(key ast.Expression) string {
 	return ""
 }
 
-// function returns the parts of a function literal. The parameters are nil for anything else.
-func function(node any) (params *ast.ParameterList, body any) {
-	switch n := node.(type) {
-	case *ast.FunctionLiteral:
-		return n.ParameterList, n.Body
-	case *ast.ArrowFunctionLiteral:
-		return n.ParameterList, n.Body
-	}
-	return nil, nil
-}
-
-func isFunction(node any) bool {
-	params, _ := function(node)
-	return params != nil
-}
-
 // names returns the variables and properties that code mentions, with repetitions.
 func names(root any) (found []string) {
 	astwalk.Post(root, func(node any) {

@@ -354,7 +354,7 @@ func (u *usage) follow(call *ast.CallExpression) {
 	if len(literals) != 1 || u.depth == maxCallDepth || u.modules != nil || u.value(call.Callee) != nil {
 		return
 	}
-	params, body := function(literals[0])
+	params, body := astwalk.Function(literals[0])
 	inner := u.newUsage()
 	inner.depth = u.depth + 1
 	for i, arg := range call.ArgumentList[:min(len(call.ArgumentList), len(params.List))] {

@@ -22,7 +22,7 @@ type closure struct {
 func findClosures(statements []ast.Statement, locate Locator) (found []*closure) {
 	labels, byLiteral := labeler{}, make(map[any]*closure)
 	astwalk.WithAncestors(statements, func(node any, ancestors []any) {
-		if !isFunction(node) {
+		if !astwalk.IsFunction(node) {
 			return
 		}
 		if name, line := locate(opening(node)); name == trace.ProgramFile && line > 0 {

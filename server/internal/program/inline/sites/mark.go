@@ -120,7 +120,7 @@ func callsParameter(e ast.Expression, ancestors []any) bool {
 	}
 	callee, ok := call.Callee.(*ast.Identifier)
 	return ok && slices.ContainsFunc(ancestors, func(node any) bool {
-		params, _ := function(node)
+		params, _ := astwalk.Function(node)
 		return params != nil && slices.ContainsFunc(params.List, func(b *ast.Binding) bool { return lastName(b.Target) == callee.Name.String() })
 	})
 }
@@ -207,7 +207,7 @@ func (m *marker) lookup(b *ast.Binding) {
 }
 
 func (m *marker) isEntryFunction(node any) bool {
-	if !isFunction(node) {
+	if !astwalk.IsFunction(node) {
 		return false
 	}
 	place, own := m.place(opening(node))
@@ -217,7 +217,7 @@ func (m *marker) isEntryFunction(node any) bool {
 // readContext notes the statements and handlers that surround an await.
 func (m *marker) readContext(site *Await, ancestors []any) {
 	inside := local(ancestors)
-	if len(inside) > 0 && isFunction(inside[0]) {
+	if len(inside) > 0 && astwalk.IsFunction(inside[0]) {
 		site.Function = m.id(inside[0])
 		if outside := ancestors[:len(ancestors)-len(inside)]; len(outside) > 0 {
 			call, _ := outside[len(outside)-1].(ast.Expression)

@@ -95,7 +95,7 @@ const (
 	Began     = "began"     // an await's expression is about to be evaluated
 	Evaluated = "evaluated" // Text is "stand-in", "callback" (a stand-in that got one), "promise" or "value"
 	Settled   = "settled"   // Text is the error, if there was one
-	Guessed   = "guessed"   // a stand-in decided a condition; Text is what it was compared with
+	Guessed   = "guessed"   // a stand-in decided a condition; Text holds the other operand
 	Diverted  = "diverted"  // a condition had another outcome than the usual one, without a stand-in
 	Called    = "called"    // Label is the name of a stand-in, and Text the style of its Redis command, if it is one
 	Awaited   = "awaited"   // the result of a stand-in was awaited

@@ -83,7 +83,7 @@ func Survey(statements []ast.Statement, locate Locator) (found []Function) {
 		if c.parent != nil {
 			f.Parent = c.parent.label
 		}
-		params, body := function(c.literal)
+		params, body := astwalk.Function(c.literal)
 		f.Awaits = slices.ContainsFunc(children(body), func(node any) bool {
 			_, awaits := node.(*ast.AwaitExpression)
 			return awaits
@@ -114,7 +114,7 @@ func scriptAwaits(statements []ast.Statement, locate Locator) (found []ast.Expre
 				found = append(found, e)
 			}
 		}
-		return !isFunction(node)
+		return !astwalk.IsFunction(node)
 	})
 	return found
 }
@@ -122,7 +122,7 @@ func scriptAwaits(statements []ast.Statement, locate Locator) (found []ast.Expre
 // name returns the name under which the code knows a function.
 func (c *closure) name() string {
 	if callee, args := c.receiver(); callee != nil {
-		if isFunction(callee) {
+		if astwalk.IsFunction(callee) {
 			return "(...)()"
 		}
 		if route, ok := args[0].(*ast.StringLiteral); ok && len(route.Value.String()) <= 60 {
@@ -151,8 +151,8 @@ func (c *closure) name() string {
 // isDecorator recognizes a function that replaces the value of a property descriptor, and one
 // that takes a method and a context and returns a function that calls the method.
 func isDecorator(literal ast.Expression) (is bool) {
-	params, body := function(literal)
-	if len(params.List) != 2 && len(params.List) != 3 || !slices.ContainsFunc(children(body), isFunction) {
+	params, body := astwalk.Function(literal)
+	if len(params.List) != 2 && len(params.List) != 3 || !slices.ContainsFunc(children(body), astwalk.IsFunction) {
 		return false
 	}
 	astwalk.Pre(body, func(node any) bool {
@@ -194,7 +194,7 @@ func (c *closure) injected() map[string]string {
 func children(code any) (nodes []any) {
 	astwalk.Pre(code, func(node any) bool {
 		nodes = append(nodes, node)
-		return !isFunction(node)
+		return !astwalk.IsFunction(node)
 	})
 	return nodes
 }
@@ -223,7 +223,7 @@ func newCallGraph(statements []ast.Statement, locate Locator) *callGraph {
 		}
 		switch {
 		case name == "" || value == nil || name == "constructor" || strings.HasPrefix(name, "__"):
-		case !isFunction(value):
+		case !astwalk.IsFunction(value):
 			g.values[name] = append(g.values[name], value)
 		default:
 			if _, line := locate(at); line > 0 {
@@ -271,7 +271,7 @@ func (s signs) mayLock() bool { return s.acquires || s.writes && s.deletes }
 
 // signsOf returns the commands that a function or its decorators may send.
 func (g *callGraph) signsOf(c *closure) signs {
-	_, body := function(c.literal)
+	_, body := astwalk.Function(c.literal)
 	if _, method := c.holder().(*ast.MethodDefinition); method {
 		return g.reach(append([]any{body}, g.decorators[c.name()]...))
 	}
@@ -281,7 +281,7 @@ func (g *callGraph) signsOf(c *closure) signs {
 // through returns the labels of the file's functions that c uses and that may lock, or nil if c
 // may lock without them.
 func (g *callGraph) through(c *closure, closures []*closure) (labels []string) {
-	_, body := function(c.literal)
+	_, body := astwalk.Function(c.literal)
 	rest, uses := g.read(append([]any{body}, g.decorators[c.name()]...))
 	seen := map[any]bool{c.literal: true}
 	for _, definition := range uses {

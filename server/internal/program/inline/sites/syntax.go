@@ -146,33 +146,17 @@ func fingerprint(e ast.Expression) string {
 	return strings.Join(parts, "\x00")
 }
 
-// function returns the parts of a function literal. The parameters are nil for anything else.
-func function(node any) (params *ast.ParameterList, body any) {
-	switch n := node.(type) {
-	case *ast.FunctionLiteral:
-		return n.ParameterList, n.Body
-	case *ast.ArrowFunctionLiteral:
-		return n.ParameterList, n.Body
-	}
-	return nil, nil
-}
-
 // opening returns where a function's parameters begin. The parser leaves that unset for some
 // arrow functions.
 func opening(literal any) file.Idx {
-	params, _ := function(literal)
+	params, _ := astwalk.Function(literal)
 	return cmp.Or(params.Opening, literal.(ast.Expression).Idx0())
-}
-
-func isFunction(node any) bool {
-	params, _ := function(node)
-	return params != nil
 }
 
 // local returns the ancestors up to the innermost function, which comes first if there is one.
 func local(ancestors []any) []any {
 	for i, node := range slices.Backward(ancestors) {
-		if isFunction(node) {
+		if astwalk.IsFunction(node) {
 			return ancestors[i:]
 		}
 	}
