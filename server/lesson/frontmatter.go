@@ -12,6 +12,7 @@ import (
 
 	"github.com/BurntSushi/toml"
 
+	"lockstep/server/internal/course/livedemo"
 	"lockstep/sim/strictyaml"
 )
 
@@ -130,6 +131,11 @@ func (d *document) applyFrontMatter(fields map[string]matterField) {
 	l.Title, l.Lede = first("title"), first("lede", "subtitle", "description")
 	l.Summary = first("summary", "description", "excerpt", "lede", "subtitle")
 	l.PartName = first("part")
+	if demo, ok := livedemo.Find(first("live_demo")); ok {
+		l.LiveDemo = demo.Name
+	} else if f := fields["live_demo"]; f.text != "" {
+		l.warnf(f.line, "live_demo %q is ignored; use one of %s", f.text, strings.Join(livedemo.Names(), ", "))
+	}
 	l.TextLang = cmp.Or(l.TextLang, languageTag(first("lang", "language")))
 	d.draft = strings.EqualFold(first("draft"), "true") || strings.EqualFold(first("published"), "false")
 	if weight, err := strconv.ParseFloat(first("weight", "sidebar_position", "nav_order"), 64); err == nil {

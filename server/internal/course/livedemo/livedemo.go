@@ -1,0 +1,55 @@
+// Package livedemo lists the live demos that a lesson can offer and a room can show. It only
+// describes them: the command line starts their processes.
+package livedemo
+
+import "slices"
+
+// The names of the demos. The title of each is the phrase room.demo.name.NAME.
+const (
+	Failover         = "failover"
+	Redlock          = "redlock"
+	RedlockNoFencing = "redlock-no-fencing"
+	Sandbox          = "sandbox"
+)
+
+// QuestionID is the ID under which a lesson keeps the answer to its demo's prediction.
+const QuestionID = "live-demo"
+
+// Demo describes a live demo.
+type Demo struct {
+	Name       string
+	NeedsRedis bool // it starts redis-server
+
+	Prediction string // the ID of its question for the class, or ""; see [Ask]
+	Right      int    // the option that is correct if the presenter follows the script
+}
+
+// All lists the demos in the order of the presenter's menu.
+var All = []Demo{
+	{Name: Failover, NeedsRedis: true, Prediction: "failover", Right: 0},
+	{Name: RedlockNoFencing, NeedsRedis: true, Prediction: "redlock", Right: 0},
+	{Name: Redlock, NeedsRedis: true, Prediction: "redlock-fenced", Right: 1},
+	{Name: Sandbox},
+}
+
+// Find returns the demo with a name.
+func Find(name string) (Demo, bool) {
+	if i := slices.IndexFunc(All, func(d Demo) bool { return d.Name == name }); i >= 0 {
+		return All[i], true
+	}
+	return Demo{}, false
+}
+
+// Names returns the names of all demos.
+func Names() (names []string) {
+	for _, d := range All {
+		names = append(names, d.Name)
+	}
+	return names
+}
+
+// Ask returns the phrase keys of a prediction's question and its options.
+func Ask(prediction string) (question string, options []string) {
+	question = "livepage.predict." + prediction
+	return question, []string{question + ".0", question + ".1"}
+}
