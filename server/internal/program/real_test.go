@@ -26,7 +26,7 @@ import (
 // realPackages returns a NODE_PATH that finds every real Redis client.
 func realPackages(t *testing.T) string {
 	var folders []string
-	for _, folder := range []string{"../../../lessons/code/node_modules", "testdata/clients/node_modules", "testdata/node"} {
+	for _, folder := range []string{"testdata/clients/node_modules", "../../../lessons/code/node_modules", "testdata/node"} {
 		needFile(t, folder)
 		folders = append(folders, check(filepath.Abs(folder)))
 	}
