@@ -70,6 +70,10 @@ func (c *checkCommand) checkFiles(env *environment, phrases phrase.Catalog) (*ch
 	var group errgroup.Group
 	group.SetLimit(job.Workers)
 	for i, f := range checked.files {
+		job := job
+		if len(checked.files)-i > job.Workers {
+			job.Workers = 1 // other files keep the other workers busy, and only one has to compile this file
+		}
 		group.Go(func() (err error) {
 			defer func() {
 				if panicked := recover(); panicked != nil {

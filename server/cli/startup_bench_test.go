@@ -14,10 +14,7 @@ import (
 // BenchmarkStartup compares whole processes with lockstep --version, which only starts and
 // initializes its packages. For serve, it measures the time until the home page has arrived.
 func BenchmarkStartup(b *testing.B) {
-	binary := filepath.Join(b.TempDir(), "lockstep")
-	if out, err := exec.Command("go", "build", "-o", binary, "lockstep/server").CombinedOutput(); err != nil {
-		b.Fatalf("%v\n%s", err, out)
-	}
+	binary := buildBinary(b)
 	for _, command := range []string{"run redlock", "run S12.G", "serve --addr localhost:0"} {
 		b.Run(command, func(b *testing.B) {
 			var baseline, total time.Duration
@@ -29,6 +26,14 @@ func BenchmarkStartup(b *testing.B) {
 			b.ReportMetric(float64(total)/float64(baseline), "x-version")
 		})
 	}
+}
+
+func buildBinary(b *testing.B) string {
+	binary := filepath.Join(b.TempDir(), "lockstep")
+	if out, err := exec.Command("go", "build", "-o", binary, "lockstep/server").CombinedOutput(); err != nil {
+		b.Fatalf("%v\n%s", err, out)
+	}
+	return binary
 }
 
 // timeToResult runs a command until it exits or, if it is a server, until its home page has arrived.

@@ -107,7 +107,7 @@ func TestDeadIdleWorkerIsReplaced(t *testing.T) {
 	l.SetProgramRunner(pool)
 	dead := check(startSubprocess())
 	dead.stop()
-	pool.idle <- dead
+	pool.idle = append(pool.idle, dead)
 	if events, err := l.Play(nil, newRun("solo", simple), 0); summary(events) != "ok" {
 		t.Errorf("got %q, %v", summary(events), err)
 	}

@@ -11,6 +11,8 @@ import (
 	"os/exec"
 	"path/filepath"
 	"regexp"
+	"slices"
+	"sync"
 	"time"
 
 	"lockstep/server/runs"
@@ -31,13 +33,15 @@ func init() { scenario.RegisterFileRunner(NewPool(runs.ProgramSlots())) }
 // Pool is a [scenario.ProgramRunner]. It is safe for concurrent use.
 type Pool struct {
 	slots chan struct{}
-	idle  chan *subprocess
+
+	mu   sync.Mutex
+	idle []*subprocess // in the order in which they became idle
 }
 
 // NewPool returns a pool of at most size workers, which start on demand. They exit when
 // this process does.
 func NewPool(size int) *Pool {
-	return &Pool{slots: make(chan struct{}, size), idle: make(chan *subprocess, size)}
+	return &Pool{slots: make(chan struct{}, size)}
 }
 
 // Play plays a run as soon as a worker is free.
@@ -76,7 +80,9 @@ func (p *Pool) do(r *request, limit time.Duration, timeoutErr error) (*response,
 	if err != nil || timedOut || result.Spent {
 		w.stop()
 	} else {
-		p.idle <- w
+		p.mu.Lock()
+		p.idle = append(p.idle, w)
+		p.mu.Unlock()
 	}
 	switch {
 	case timedOut:
@@ -93,15 +99,18 @@ func (p *Pool) do(r *request, limit time.Duration, timeoutErr error) (*response,
 
 // submit sends a request to an idle worker that is still alive, or else to a new one.
 func (p *Pool) submit(r *request) (w *subprocess, err error) {
+	entry := ""
+	if r.Run != nil {
+		entry = r.Run.Run.Program()
+	}
 	for started := false; !started; {
-		select {
-		case w = <-p.idle:
-		default:
+		if w = p.takeIdle(entry); w == nil {
 			if w, err = startSubprocess(); err != nil {
 				return nil, err
 			}
 			started = true
 		}
+		w.entry = entry
 		if err = w.requests.Encode(r); err == nil {
 			return w, nil
 		}
@@ -110,15 +119,24 @@ func (p *Pool) submit(r *request) (w *subprocess, err error) {
 	return nil, err
 }
 
+// takeIdle returns an idle worker, or nil. It prefers one that has just played the same entry file,
+// and so has probably compiled it.
+func (p *Pool) takeIdle(entry string) *subprocess {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	if len(p.idle) == 0 {
+		return nil
+	}
+	i := max(0, slices.IndexFunc(p.idle, func(w *subprocess) bool { return w.entry == entry }))
+	w := p.idle[i]
+	p.idle = slices.Delete(p.idle, i, i+1)
+	return w
+}
+
 // Close stops the idle workers. The pool starts new ones if it is used again.
 func (p *Pool) Close() {
-	for {
-		select {
-		case w := <-p.idle:
-			w.stop()
-		default:
-			return
-		}
+	for w := p.takeIdle(""); w != nil; w = p.takeIdle("") {
+		w.stop()
 	}
 }
 
@@ -140,6 +158,7 @@ type subprocess struct {
 	requests  *gob.Encoder
 	responses *gob.Decoder
 	stderr    prefixWriter
+	entry     string // the entry file of its last run
 }
 
 func startSubprocess() (*subprocess, error) {

@@ -96,8 +96,9 @@ func serve() error {
 		gcPercent, maxGrowth := 400, uint64(softMemoryLimit/2)
 		if r.Run != nil && len(r.Run.Run.WholeProgram()) > run.MaxProgram {
 			// A large program's compiled code takes much memory, and replacing the worker
-			// would mean compiling it again.
-			gcPercent, maxGrowth = 100, softMemoryLimit
+			// would mean compiling it again. Garbage may fill half of the limit.
+			live := max(memoryMetric("/gc/heap/live:bytes"), 1)
+			gcPercent, maxGrowth = min(gcPercent, max(100, int(100*softMemoryLimit/2/live)-100)), softMemoryLimit
 		}
 		debug.SetGCPercent(gcPercent)
 		var result response

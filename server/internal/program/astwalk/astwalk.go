@@ -1,47 +1,99 @@
 // Package astwalk visits the nodes of a sobek syntax tree, which has no visitor of its own.
 package astwalk
 
-import "reflect"
+import (
+	"reflect"
+	"sync"
 
-// Pre visits each node once, parents first. It skips a node's children if visit returns false.
+	"github.com/grafana/sobek/ast"
+	"github.com/grafana/sobek/file"
+)
+
+// Pre visits each node, parents first. It skips a node's children if visit returns false.
 func Pre(root any, visit func(node any) bool) {
-	walk(reflect.ValueOf(root), make(map[any]bool), visit, func(any) {})
+	(&walker{enter: visit}).walk(reflect.ValueOf(root))
 }
 
-// Post visits each node once, children first.
+// Post visits each node, children first.
 func Post(root any, visit func(node any)) {
-	walk(reflect.ValueOf(root), make(map[any]bool), func(any) bool { return true }, visit)
+	(&walker{leave: visit}).walk(reflect.ValueOf(root))
 }
 
 // WithAncestors is like [Pre], and also passes the nodes that enclose each node, outermost
 // first. visit must not retain that slice.
 func WithAncestors(root any, visit func(node any, ancestors []any)) {
 	var ancestors []any
-	walk(reflect.ValueOf(root), make(map[any]bool), func(node any) bool {
-		visit(node, ancestors)
-		ancestors = append(ancestors, node)
-		return true
-	}, func(any) { ancestors = ancestors[:len(ancestors)-1] })
+	w := &walker{
+		enter: func(node any) bool {
+			visit(node, ancestors)
+			ancestors = append(ancestors, node)
+			return true
+		},
+		leave: func(any) { ancestors = ancestors[:len(ancestors)-1] },
+	}
+	w.walk(reflect.ValueOf(root))
 }
 
-func walk(v reflect.Value, seen map[any]bool, enter func(node any) bool, leave func(node any)) {
+// A walker does not remember what it has visited. If a rewrite has put a node in two places, it is
+// visited in both, so rewrites share only names and paths such as a.b.
+type walker struct {
+	enter func(node any) bool // or nil
+	leave func(node any)      // or nil
+}
+
+func (w *walker) walk(v reflect.Value) {
 	switch v.Kind() {
 	case reflect.Interface:
-		walk(v.Elem(), seen, enter, leave)
+		w.walk(v.Elem())
 	case reflect.Pointer:
-		if !v.IsNil() && v.CanInterface() && !seen[v.Interface()] {
-			if seen[v.Interface()] = true; enter(v.Interface()) {
-				walk(v.Elem(), seen, enter, leave)
-				leave(v.Interface())
+		if v.IsNil() {
+			return
+		}
+		node := v.Interface()
+		if w.enter == nil || w.enter(node) {
+			if w.walk(v.Elem()); w.leave != nil {
+				w.leave(node)
 			}
 		}
 	case reflect.Slice:
 		for i := range v.Len() {
-			walk(v.Index(i), seen, enter, leave)
+			w.walk(v.Index(i))
 		}
 	case reflect.Struct:
-		for i := range v.NumField() {
-			walk(v.Field(i), seen, enter, leave)
+		for _, i := range childFields(v.Type()) {
+			w.walk(v.Field(i))
 		}
 	}
+}
+
+var fieldsByType sync.Map // of []int
+
+// childFields returns the indexes of the fields that can hold nodes.
+func childFields(t reflect.Type) []int {
+	if fields, ok := fieldsByType.Load(t); ok {
+		return fields.([]int)
+	}
+	var fields []int
+	for i := range t.NumField() {
+		if f := t.Field(i); f.IsExported() && holdsChildren(f.Type) {
+			fields = append(fields, i)
+		}
+	}
+	fieldsByType.Store(t, fields)
+	return fields
+}
+
+func holdsChildren(t reflect.Type) bool {
+	switch t {
+	case reflect.TypeFor[*file.File](), // not a node; the others index nodes that are also in the body
+		reflect.TypeFor[[]*ast.VariableDeclaration](), reflect.TypeFor[[]*ast.ImportDeclaration](), reflect.TypeFor[[]*ast.ExportDeclaration]():
+		return false
+	}
+	switch t.Kind() {
+	case reflect.Interface, reflect.Pointer, reflect.Slice:
+		return true
+	case reflect.Struct:
+		return len(childFields(t)) > 0
+	}
+	return false
 }

@@ -182,7 +182,11 @@ func (f *File) table(kind api.ResolveKind) *map[string]int {
 // the entry file sees itself as the main module. They contain no line break, so line numbers
 // stay the same.
 func (b *Bundle) identity(index int) (declarations string) {
-	tokens := jsscan.Tokens(b.Files[index].Source)
+	source := b.Files[index].Source
+	if !slices.ContainsFunc([]string{"main", "meta", "__dirname", "__filename"}, func(word string) bool { return strings.Contains(source, word) }) {
+		return ""
+	}
+	tokens := jsscan.Tokens(source)
 	if tokens.Contains("require", ".", "main") {
 		if declarations = "var __main = {};"; index == 0 {
 			declarations = "var __main = globalThis.module;"

@@ -2,6 +2,7 @@ package bundle
 
 import (
 	"cmp"
+	"fmt"
 	"maps"
 	"path"
 	"slices"
@@ -47,6 +48,9 @@ func (b *Bundle) Provide(setup string) {
 		}
 	}
 }
+
+// Provided returns a text that is equal for two bundles only if [Bundle.Provide] did the same to them.
+func (b *Bundle) Provided() string { return fmt.Sprintf("%#v", b.provided) } // fmt sorts the keys
 
 // StillImports reports whether a specifier names a file of the bundle that [Bundle.Provide] did not remove.
 func (b *Bundle) StillImports(specifier string) bool {

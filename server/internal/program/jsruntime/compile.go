@@ -42,7 +42,7 @@ type compiled struct {
 
 // compileProgram compiles the value of a program parameter. A single file that the
 // interpreter understands runs as written; anything else goes through esbuild.
-func compileProgram(program string) (*compiled, error) {
+func (e *Engine) compileProgram(program string) (*compiled, error) {
 	files, err := bundle.Decode(program)
 	if err != nil {
 		return nil, err
@@ -54,7 +54,7 @@ func compileProgram(program string) (*compiled, error) {
 	case files.Outline:
 		return compileOutline(files)
 	case files.Driver() != "":
-		return compileDriven(files)
+		return e.compileDriven(files)
 	}
 	return compileFiles(files, files.UserSource(), nil)
 }

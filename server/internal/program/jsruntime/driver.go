@@ -17,17 +17,32 @@ import (
 // driverModule provides a driver's stand-ins. Other programs cannot import it.
 const driverModule = "lockstep/driver"
 
+// bodyKey holds all that the compiled code of a driven program depends on. Most trials of a
+// business function differ only in the rest: the choices in the driver's first part.
+type bodyKey struct {
+	program, provided string
+	entryLines        int
+	usesInline        bool
+}
+
 // compileDriven compiles a program that has a driver.
-func compileDriven(files *bundle.Bundle) (*compiled, error) {
+func (e *Engine) compileDriven(files *bundle.Bundle) (_ *compiled, err error) {
 	driven := files.Drive()
 	driven.Provide(driven.Setup)
-	code, err := compileFiles(driven.Bundle, files.WithDriver("").UserSource(), driven)
-	if syntax, ok := errors.AsType[*run.ProgramError](err); ok && syntax.File == files.Files[0].Name && syntax.Line > driven.EntryLines {
-		syntax.File, syntax.Line = bundle.DriverFile, driven.DriverLine(syntax.Line)
+	key := bodyKey{driven.Program(), driven.Provided(), driven.EntryLines, namesInline(driven.Setup)}
+	body, ok := e.bodies.Get(key)
+	if !ok {
+		body, err = compileFiles(driven.Bundle, files.WithDriver("").UserSource(), driven)
+		if syntax, ok := errors.AsType[*run.ProgramError](err); ok && syntax.File == files.Files[0].Name && syntax.Line > driven.EntryLines {
+			syntax.File, syntax.Line = bundle.DriverFile, driven.DriverLine(syntax.Line)
+		}
+		if err != nil {
+			return nil, err
+		}
+		e.bodies.Add(key, body)
 	}
-	if err != nil {
-		return nil, err
-	}
+	code := new(*body)
+	code.project, code.driven, code.cache = driven.Bundle, driven, make(map[sobek.StackFrame]int)
 	code.callsWork = true
 	if code.setup, err = compileCommonJS(bundle.DriverFile, "", driven.Setup, false); err != nil {
 		return nil, &run.ProgramError{Kind: run.ProgramSyntax, File: bundle.DriverFile, Line: 1,

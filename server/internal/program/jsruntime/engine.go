@@ -25,8 +25,9 @@ type Engine struct {
 	world    *world.Engine
 	files    fs.FS
 	programs *lru.Cache[string, *compiled]
-	builtins map[string]*sobek.Program // by file
-	required map[requireCall]string    // the files that embedded files have required
+	bodies   *lru.Cache[bodyKey, *compiled] // driven programs, whatever their drivers' first parts
+	builtins map[string]*sobek.Program      // by file
+	required map[requireCall]string         // the files that embedded files have required
 
 	running atomic.Pointer[sobek.Runtime]
 	stop    atomic.Pointer[run.ProgramError]
@@ -35,8 +36,9 @@ type Engine struct {
 // New returns an engine.
 func New() *Engine {
 	programs, _ := lru.New[string, *compiled](cachedPrograms) // fails only for a size below 1
+	bodies, _ := lru.New[bodyKey, *compiled](cachedPrograms)
 	return &Engine{
-		world: world.NewEngine(), files: embedded, programs: programs,
+		world: world.NewEngine(), files: embedded, programs: programs, bodies: bodies,
 		builtins: make(map[string]*sobek.Program), required: make(map[requireCall]string),
 	}
 }
@@ -86,7 +88,7 @@ func (e *Engine) compile(program string) *compiled {
 	code, ok := e.programs.Get(program)
 	if !ok {
 		var err error
-		if code, err = compileProgram(program); err != nil {
+		if code, err = e.compileProgram(program); err != nil {
 			code = &compiled{err: err}
 		}
 		e.programs.Add(program, code)

@@ -48,6 +48,7 @@ func (p *process) impliedVariable(name string) string {
 
 var (
 	variableWords = regexp.MustCompile(`[A-Z]+|[0-9]+`)
+	joinedWords   = strings.NewReplacer("REDISHOST", "REDIS_HOST", "REDISPORT", "REDIS_PORT", "REDISURL", "REDIS_URL")
 	redisWords    = strings.Fields("REDIS REDISCLOUD REDISTOGO REDLOCK VALKEY KV KEYDB DRAGONFLY ELASTICACHE")
 
 	// otherTopologies mark the variables that choose something other than one plain node.
@@ -57,7 +58,10 @@ var (
 // redisVariable returns the value with which a variable leads to the simulated nodes, or "" if it
 // is not an address of Redis or a switch that turns Redis on. REDIS_HOST_2 is the second node.
 func redisVariable(name string, nodes []string) string {
-	name = strings.NewReplacer("REDISHOST", "REDIS_HOST", "REDISPORT", "REDIS_PORT", "REDISURL", "REDIS_URL").Replace(name)
+	if !slices.ContainsFunc(redisWords, func(word string) bool { return strings.Contains(name, word) }) {
+		return ""
+	}
+	name = joinedWords.Replace(name)
 	node, words := nodes[0], []string{}
 	for _, word := range variableWords.FindAllString(name, -1) {
 		if n, err := strconv.Atoi(word); err == nil {

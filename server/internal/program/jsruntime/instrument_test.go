@@ -10,7 +10,7 @@ import (
 // An interrupt can arrive at any instruction of a loop, so each loop is stopped many times.
 func TestInterruptedLoopsReportTheirLine(t *testing.T) {
 	for _, loop := range []string{"for (;;) tick()", "while (true) tick()", "do tick(); while (true)", "{ for (;;) tick() }"} {
-		code := must(compileProgram("Math.abs(1);\n" + loop))
+		code := must(New().compileProgram("Math.abs(1);\n" + loop))
 		for range 100 {
 			vm, started := sobek.New(), false
 			(&lineTracker{vm: vm, positions: &code.positions}).install()

@@ -46,7 +46,7 @@ func bufferAccessors() string {
 // because every process would pay for the others.
 func mentionedMembers(code string) (paths []string) {
 	words := make(map[string]bool)
-	for _, token := range jsscan.Tokens(code) {
+	for token := range jsscan.All(code) {
 		if text, ok := token.Literal(); ok {
 			words[text] = true
 		} else if token.Kind == jsscan.Name {

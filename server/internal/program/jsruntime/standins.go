@@ -44,6 +44,8 @@ func (p *process) standInHost() *sobek.Object {
 			p.placeholders[value] = missingValue{module: module, reason: "cannot find module " + strconv.Quote(module), whole: whole, decide: decide}
 		}},
 		{"needs", p.needs},
+		{"wordsOf", func(call sobek.FunctionCall) sobek.Value { return p.vm.ToValue(wordsOf(call.Argument(0).String())) }},
+		{"hash", hashName},
 		{"text", func(name, reason string) string {
 			p.standIns.texts[name] = reason
 			return textOpen + name + textClose

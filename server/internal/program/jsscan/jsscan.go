@@ -4,6 +4,7 @@
 package jsscan
 
 import (
+	"iter"
 	"slices"
 	"strings"
 	"unicode"
@@ -98,14 +99,26 @@ func (t Token) Nesting() int {
 	return 0
 }
 
+// bytesPerToken is typical of handwritten code.
+const bytesPerToken = 6
+
 // Tokens returns the tokens of source, without its comments.
-func Tokens(source string) (tokens List) {
+func Tokens(source string) List {
+	tokens := make(List, 0, min(len(source)/bytesPerToken, 1<<16))
 	scan(source, func(t Token) {
 		if t.Kind != comment {
 			tokens = append(tokens, t)
 		}
 	})
 	return tokens
+}
+
+// All is like [Tokens], but stores nothing.
+func All(source string) iter.Seq[Token] {
+	return func(yield func(Token) bool) {
+		more := true
+		scan(source, func(t Token) { more = more && (t.Kind == comment || yield(t)) })
+	}
 }
 
 // WithoutComments replaces comments with spaces. Offsets and line numbers stay the same.

@@ -116,6 +116,9 @@ export function standIns(): {
   /** Makes the runtime ask decide whenever the program tests the value. */
   register(value: object, module: string, whole: boolean, decide: (use: "test" | "default" | "library") => unknown): void;
   needs(name: string, reason: string): never;
+  /** Returns "config redis url" for config.redisURL. */
+  wordsOf(name: string): string;
+  hash(name: string, modulus: number): number;
   /** Returns the text that stands for a value. It cannot be sent to Redis, except in a key. */
   text(name: string, reason: string): string;
   assume(kind: "replaced" | "skipped" | "default", subject: string, detail: string): void;

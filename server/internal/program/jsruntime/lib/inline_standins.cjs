@@ -61,11 +61,7 @@ const stateOf = (value) => (typeof value === "function" ? states.get(value) : un
 const lastPart = (name) => name.slice(name.lastIndexOf(".") + 1);
 
 /** Returns a number that works as an id, as seconds and as milliseconds. @param {string} name */
-function numberOf(name) {
-  let hash = 0;
-  for (let i = 0; i < name.length; i++) hash = (hash * 131 + name.charCodeAt(i)) % 24001;
-  return 10001 + 2 * hash;
-}
+const numberOf = (name) => 10001 + 2 * loader.hash(name, 24001);
 
 /** @param {string} name @param {string} hint @returns {string | number} */
 function convert(name, hint) {
@@ -204,16 +200,41 @@ function member(state, key, self) {
   return members.get(key);
 }
 
+function unbound() {}
+
+/** The proxy handler of one stand-in. */
+class Handler {
+  /** @param {State} state */
+  constructor(state) {
+    this.state = state;
+    /** @type {any} */
+    this.self = new Proxy(unbound.bind(null), this);
+  }
+  /** @param {Function} _target @param {string | symbol} key */
+  get(_target, key) {
+    return member(this.state, key, this.self);
+  }
+  /** @param {Function} _target @param {string | symbol} key @param {unknown} value */
+  set(_target, key, value) {
+    return assign(this.state, key, value, this.self);
+  }
+  /** @param {Function} _target @param {string | symbol} key */
+  has(_target, key) {
+    return typeof key === "string";
+  }
+  /** @param {Function} _target @param {unknown} _this @param {any[]} args */
+  apply(_target, _this, args) {
+    return call(this.state, args, false);
+  }
+  /** @param {Function} _target @param {any[]} args @param {Function} subclass */
+  construct(_target, args, subclass) {
+    return subclass === this.self ? Object(call(this.state, args, true)) : Object.create(subclass.prototype);
+  }
+}
+
 /** @param {State} state @returns {any} */
 function create(state) {
-  /** @type {any} */
-  const self = new Proxy(function () {}.bind(null), {
-    get: (_target, key) => member(state, key, self),
-    set: (_target, key, value) => assign(state, key, value, self),
-    has: (_target, key) => typeof key === "string",
-    apply: (_target, _this, args) => call(state, args, false),
-    construct: (_target, args, subclass) => (subclass === self ? Object(call(state, args, true)) : Object.create(subclass.prototype)),
-  });
+  const { self } = new Handler(state);
   states.set(self, state);
   return self;
 }

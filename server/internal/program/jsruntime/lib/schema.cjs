@@ -14,16 +14,22 @@ const isStandIn = (value) => host.standIns().any() && require("./standin.cjs").i
 /** @param {unknown} value */
 const toBoolean = (value) => (typeof value === "string" ? /^(true|t|1|yes|y|on|enabled)$/i.test(value) : value);
 
+/** @type {ProxyHandler<any>} */
+const CONSTRAINTS = {
+  get(schema, key, self) {
+    const value = schema[key];
+    if (value === undefined) return typeof key === "symbol" || key === "then" || key in schema ? value : () => self;
+    return typeof value === "function" && !Object.hasOwn(schema, key) ? value.bind(schema) : value;
+  },
+};
+
 /**
- * Wraps a schema so that any method that it lacks is a constraint, which returns the schema.
- * @param {Record<string, any>} schema
+ * Wraps a schema so that any method that it lacks is a constraint, which returns the schema. Its
+ * inherited methods are bound to it.
+ * @param {object} schema
  * @returns {any}
  */
-function withConstraints(schema) {
-  /** @type {object} */
-  const self = new Proxy(schema, { get: (_, key) => (typeof key === "symbol" || key in schema || key === "then" ? Reflect.get(schema, key) : () => self) });
-  return self;
-}
+const withConstraints = (schema) => new Proxy(schema, CONSTRAINTS);
 
 /**
  * Converts each field of an object. A conversion that fails makes only its own field a stand-in.

@@ -131,72 +131,103 @@ function setting(origin, key, fallback, required) {
   return known?.value ?? fallback;
 }
 
-/** @param {Origin} origin @returns {any} */
-function make(origin) {
-  /** @type {Map<string | symbol, unknown>} */
-  const members = new Map();
-  const isError = /(Error|Exception)$/.test(origin.name);
-  const target = function () {};
+/** The proxy handler of one stand-in. Loading a project creates thousands, so they share their methods. */
+class Handler {
+  /** @param {Origin} origin */
+  constructor(origin) {
+    this.origin = origin;
+    /** @type {Map<string | symbol, unknown>} */
+    this.members = new Map();
+    /** @type {object | undefined} */
+    this.instancePrototype = undefined;
+    /** @type {any} */
+    this.self = new Proxy(function () {}, this);
+  }
 
   /** @param {string} key */
-  function create(key) {
+  create(key) {
+    const { origin } = this;
     if (origin.pending && (key === "then" || key === "catch" || key === "finally")) {
       const promise = Promise.resolve(make({ ...origin, pending: false }));
       return Reflect.get(promise, key).bind(promise);
     }
     if (key === "then" || key === "__esModule") return undefined;
-    if (key === "default" && origin.whole) return self;
+    if (key === "default" && origin.whole) return this.self;
     if (key === "toJSON" || key === "toString") return () => convert(origin, "string");
     if (key === "call" || key === "apply" || key === "bind") return Function.prototype[key];
     const text = key in String.prototype && knownValue(origin.name, undefined)?.value;
     if (typeof text !== "string") return make(memberOf(origin, key));
     return key === "length" ? text.length : Reflect.get(String.prototype, key).bind(text);
   }
-  /** @param {unknown} _target @param {string | symbol} key */
-  function get(_target, key) {
-    if (typeof key === "string" && !members.has(key)) members.set(key, create(key));
-    return members.get(key);
-  }
-  function* elements() {
-    const inline = inlineValue(origin);
-    if (inline) return yield* inline.value;
-    for (let i = 0; i < MAX_ELEMENTS; i++) yield get(target, String(i));
-    refuse(origin);
-  }
-  /** @type {Record<symbol, unknown>} */
-  const symbols = {
-    [Symbol.toPrimitive]: (/** @type {string} */ hint) => convert(origin, hint),
-    [Symbol.iterator]: elements,
-    /** @this {any} @param {any} value */
-    [Symbol.hasInstance](value) {
-      return isStandIn(value) ? value.constructor === this : Object.prototype.isPrototypeOf.call(this.prototype, value);
-    },
-  };
-  // Subclasses, and the copies that interop helpers make of a module, inherit the members.
-  const inherited = () => new Proxy({}, { get: (object, key) => (key in object ? Reflect.get(object, key) : get(object, key)) });
-  /** @type {object | undefined} */
-  let prototype;
 
-  /** @type {any} */
-  const self = new Proxy(target, {
-    get(_target, key) {
-      if (key === "prototype") return (prototype ??= target.prototype = isError ? Object.create(Error.prototype) : inherited());
-      return typeof key === "symbol" && !members.has(key) ? symbols[key] : get(target, key);
-    },
-    set: (_target, key, value, receiver) => (receiver === self ? !!members.set(key, value) : Reflect.set({}, key, value, receiver)),
-    // Code that fills in defaults asks this, and must not take the unknown for absent.
-    getOwnPropertyDescriptor(_target, key) {
-      const isKnown = typeof key === "symbol" || key in target || origin.whole || origin.telemetry || !api.loading();
-      return isKnown ? Reflect.getOwnPropertyDescriptor(target, key) : refuse(origin);
-    },
-    getPrototypeOf: () => (origin.whole ? inherited() : Function.prototype),
-    apply: (_target, _this, args) => call(origin, args),
-    construct(_target, args, subclass) {
-      if (origin.module) api.used(origin.module);
-      if (isError) return Object.assign(Reflect.construct(Error, args.slice(0, 1), subclass), { name: lastName(origin) });
-      return subclass === self ? Object.assign(make(derive(origin, `${origin.name}()`)), { constructor: self }) : Object.create(subclass.prototype);
-    },
-  });
+  /** @param {string | symbol} key */
+  member(key) {
+    if (typeof key === "string" && !this.members.has(key)) this.members.set(key, this.create(key));
+    return this.members.get(key);
+  }
+
+  *elements() {
+    const inline = inlineValue(this.origin);
+    if (inline) return yield* inline.value;
+    for (let i = 0; i < MAX_ELEMENTS; i++) yield this.member(String(i));
+    refuse(this.origin);
+  }
+
+  /** Subclasses, and the copies that interop helpers make of a module, inherit the members. */
+  inherited() {
+    return new Proxy({}, { get: (object, key) => (key in object ? Reflect.get(object, key) : this.member(key)) });
+  }
+
+  isError() {
+    return /(Error|Exception)$/.test(this.origin.name);
+  }
+
+  /** @param {Function} target @param {string | symbol} key */
+  get(target, key) {
+    if (key === "prototype") return (this.instancePrototype ??= target.prototype = this.isError() ? Object.create(Error.prototype) : this.inherited());
+    if (typeof key === "string" || this.members.has(key)) return this.member(key);
+    if (key === Symbol.toPrimitive) return (/** @type {string} */ hint) => convert(this.origin, hint);
+    if (key === Symbol.iterator) return () => this.elements();
+    return key === Symbol.hasInstance ? hasInstance : undefined;
+  }
+
+  /** @param {Function} _target @param {string | symbol} key @param {unknown} value @param {unknown} receiver */
+  set(_target, key, value, receiver) {
+    return receiver === this.self ? !!this.members.set(key, value) : Reflect.set({}, key, value, receiver);
+  }
+
+  /** Code that fills in defaults asks this, and must not take the unknown for absent. @param {Function} target @param {string | symbol} key */
+  getOwnPropertyDescriptor(target, key) {
+    const isKnown = typeof key === "symbol" || key in target || this.origin.whole || this.origin.telemetry || !api.loading();
+    return isKnown ? Reflect.getOwnPropertyDescriptor(target, key) : refuse(this.origin);
+  }
+
+  getPrototypeOf() {
+    return this.origin.whole ? this.inherited() : Function.prototype;
+  }
+
+  /** @param {Function} _target @param {unknown} _this @param {any[]} args */
+  apply(_target, _this, args) {
+    return call(this.origin, args);
+  }
+
+  /** @param {Function} _target @param {any[]} args @param {Function} subclass */
+  construct(_target, args, subclass) {
+    const { origin, self } = this;
+    if (origin.module) api.used(origin.module);
+    if (this.isError()) return Object.assign(Reflect.construct(Error, args.slice(0, 1), subclass), { name: lastName(origin) });
+    return subclass === self ? Object.assign(make(derive(origin, `${origin.name}()`)), { constructor: self }) : Object.create(subclass.prototype);
+  }
+}
+
+/** @this {any} @param {any} value */
+function hasInstance(value) {
+  return isStandIn(value) ? value.constructor === this : Object.prototype.isPrototypeOf.call(this.prototype, value);
+}
+
+/** @param {Origin} origin @returns {any} */
+function make(origin) {
+  const { self } = new Handler(origin);
   origins.set(self, origin);
   api.register(self, origin.module, !!origin.whole, (use) => decide(origin, self, use));
   return self;

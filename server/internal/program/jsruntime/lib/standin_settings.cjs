@@ -7,8 +7,7 @@ const REDIS = /\b(redis|valkey)\b/;
 const OPTIONAL = /\b(pass|password|auth|user|username|db|database|tls|ssl|family|sentinels?|cluster)( (enabled|mode|nodes|hosts|index))?$/;
 const OPTIONS = /\b(redis|valkey)( (config|configuration|options|opts|settings|connection|client))*$/;
 
-/** Returns "config redis url" for config.redisURL. @param {string} name */
-const wordsOf = (name) => (name.match(/[A-Z]+(?![a-z])|[A-Z]?[a-z]+|\d+/g) ?? []).join(" ").toLowerCase();
+const { wordsOf } = api;
 
 /** Finds LOCK_TTL for config.lock.ttl, or for getLockTtl(). @param {string} name */
 function variableFor(name) {

@@ -4,54 +4,81 @@ const { convertFields, isStandIn, required, toBoolean, withConstraints } = requi
 
 /** @typedef {(value: any, name: string) => any} Convert */
 
-/** @param {Convert} convert @param {Record<string, any>} [members] @returns {any} */
-function schema(convert, members = {}) {
-  const fallback = (/** @type {unknown} */ given) => schema((value, name) => (value === undefined ? (typeof given === "function" ? given() : given) : convert(value, name)));
-  const optional = () => schema((value, name) => (value == null ? value : convert(value, name)));
-  /** @param {Convert} next */
-  const andThen = (next) =>
-    schema((value, name) => {
-      const result = convert(value, name);
-      return isStandIn(result) ? result : next(result, name);
-    });
-  /** @param {unknown} value */
-  function parse(value) {
-    host.standIns().assume("replaced", "zod", "MODULE_NOT_FOUND");
-    return convert(value, "");
+/** A configuration has hundreds of schemas, and every client of every run creates them, so they share their methods. */
+class Schema {
+  /** @param {Convert} convert */
+  constructor(convert) {
+    this.convert = convert;
   }
   /** @param {unknown} value */
-  function safeParse(value) {
+  parse(value) {
+    host.standIns().assume("replaced", "zod", "MODULE_NOT_FOUND");
+    return this.convert(value, "");
+  }
+  /** @param {unknown} value */
+  safeParse(value) {
     if (!host.standIns().loading() && value !== process.env) {
       // Callers validate arguments that are nearly always right. A missing value is a real question.
       if (value == null) host.lacks(`zod's safeParse of ${value} ${host.notSupported}`);
       host.standIns().assume("default", "safeParse().success", "true");
     }
-    return { success: true, data: parse(value) };
+    return { success: true, data: this.parse(value) };
   }
-  // A default that is text, as in z.string().transform(Number).default("5"), is input.
-  const input = (/** @type {unknown} */ given) => schema((value, name) => convert(value === undefined ? given : value, name));
-  return withConstraints({
-    convert,
-    parse,
-    safeParse,
-    parseAsync: async (/** @type {unknown} */ value) => parse(value),
-    safeParseAsync: async (/** @type {unknown} */ value) => safeParse(value),
-    default: (/** @type {unknown} */ given) => (typeof given === "string" || (members.shape && typeof given === "object") ? input(given) : fallback(given)),
-    prefault: input,
-    catch: fallback,
-    optional,
-    nullish: optional,
-    nullable: () => schema((value, name) => (value === null ? null : convert(value, name))),
-    transform: (/** @type {Function} */ change) => andThen((value) => change(value, { addIssue() {} })),
-    pipe: (/** @type {any} */ next) => andThen(next.convert),
-    or: (/** @type {any} */ other) => union([{ convert }, other]),
-    and: (/** @type {any} */ other) => intersection({ convert }, other),
-    ...members,
-  });
+  /** @param {unknown} value */
+  async parseAsync(value) {
+    return this.parse(value);
+  }
+  /** @param {unknown} value */
+  async safeParseAsync(value) {
+    return this.safeParse(value);
+  }
+  /** A default that is text, as in z.string().transform(Number).default("5"), is input. @param {unknown} given */
+  default(given) {
+    return typeof given === "string" || ("shape" in this && typeof given === "object") ? this.prefault(given) : this.catch(given);
+  }
+  /** @param {unknown} given */
+  prefault(given) {
+    return schema((value, name) => this.convert(value === undefined ? given : value, name));
+  }
+  /** @param {unknown} given */
+  catch(given) {
+    return schema((value, name) => (value === undefined ? (typeof given === "function" ? given() : given) : this.convert(value, name)));
+  }
+  optional() {
+    return schema((value, name) => (value == null ? value : this.convert(value, name)));
+  }
+  nullish() {
+    return this.optional();
+  }
+  nullable() {
+    return schema((value, name) => (value === null ? null : this.convert(value, name)));
+  }
+  /** @param {Function} change */
+  transform(change) {
+    return this.pipe({ convert: (value) => change(value, { addIssue() {} }) });
+  }
+  /** @param {{convert: Convert}} next */
+  pipe(next) {
+    return schema((value, name) => {
+      const result = this.convert(value, name);
+      return isStandIn(result) ? result : next.convert(result, name);
+    });
+  }
+  /** @param {any} other */
+  or(other) {
+    return union([this, other]);
+  }
+  /** @param {any} other */
+  and(other) {
+    return intersection(this, other);
+  }
 }
 
+/** @param {Convert} convert @param {Record<string, any>} [members] @returns {any} */
+const schema = (convert, members) => withConstraints(Object.assign(new Schema(convert), members));
+
 /** @param {(value: any) => unknown} [coerce] @param {Record<string, any>} [members] */
-const leaf = (coerce = (value) => value, members = {}) => schema((value, name) => (value === undefined ? required(name || "input") : isStandIn(value) ? value : coerce(value)), members);
+const leaf = (coerce, members) => schema((value, name) => (value === undefined ? required(name || "input") : !coerce || isStandIn(value) ? value : coerce(value)), members);
 
 /** @param {Record<string, any>} shape @returns {any} */
 function object(shape = {}, keepsOthers = false) {
