@@ -23,5 +23,5 @@ import "embed"
 
 // FS is the embedded tree.
 //
-//go:embed *.md code/*/*.go code/*/*.mjs code/drivers code/exercises habits matrix pages phrases questions scenarios glossary.yaml playground.yaml
+//go:embed *.md code/*/*.go code/*/*.java code/*/*.mjs code/drivers code/exercises habits matrix pages phrases questions scenarios glossary.yaml playground.yaml
 var FS embed.FS

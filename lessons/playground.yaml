@@ -84,6 +84,14 @@ groups:
       zh: 让每个周期只执行一次，并在收到 SIGTERM 时交出锁。
     scenarios: [cron-twice, deploy, paused-leader]
 
+  - id: operations
+    title: {en: Redisson and stuck locks, ms: Redisson dan kunci tersekat, zh: Redisson 与锁故障排查}
+    about:
+      en: A flash sale in Java, and what to do when a lock is not released.
+      ms: Jualan kilat dalam Java, dan tindakan apabila kunci tidak dilepaskan.
+      zh: Java 秒杀，以及锁一直不释放时该怎么办。
+    scenarios: [flash-sale, hung-holder, late-delete]
+
   - id: consistency
     title: {en: Stale caches, ms: Cache lapuk, zh: 缓存一致性}
     about:

@@ -23,6 +23,9 @@ func TestSamplesComeInPairs(t *testing.T) {
 		if err != nil || d.IsDir() {
 			return err
 		}
+		if path.Ext(name) == ".java" || name == "code/using-a-library/mutex.mjs" {
+			return nil // these show a library of their own language
+		}
 		text, err := fs.ReadFile(lessons.FS, name)
 		if err != nil {
 			return err

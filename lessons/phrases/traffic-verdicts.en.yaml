@@ -153,7 +153,7 @@ verdict.finding.limit.lost-count: "Redis lost the count in {key}, so the {cmd} d
 verdict.finding.limit.deferred: "{n} of them waited at least {for} after the {cmd}, and then queried the table without checking the limit again."
 verdict.finding.limit.unchanged: "After the {cmd}, calls were admitted without any change to {key}."
 verdict.finding.limit.no-expire: "{who} created {key} with the {cmd} and crashed at {t2}, before setting its TTL."
-verdict.finding.limit.renewed: "The {cmd} keeps renewing the TTL of {key}, so the counter does not reset. Set the TTL only when the key is created."
+verdict.finding.limit.renewed: "The {cmd} keeps renewing the TTL of {key}, so old calls never stop counting. Store the time of each admitted call, and count only the recent ones."
 verdict.finding.limit.logged: "The {cmd} also adds refused calls to {key}, so they use up the limit. Record only admitted calls."
 verdict.finding.limit.refused: "At {t}, a call was answered without a query after the {cmd}. Calls admitted in the previous {for}: {n}."
 verdict.finding.limit.unasked: "{who} answered a call without using Redis or the table. A call counts as admitted when it queries the table."

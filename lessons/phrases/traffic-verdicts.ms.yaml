@@ -153,7 +153,7 @@ verdict.finding.limit.lost-count: "Redis kehilangan kiraan dalam {key}, jadi {cm
 verdict.finding.limit.deferred: "{n} daripadanya menunggu sekurang-kurangnya {for} selepas {cmd}, kemudian membuat pertanyaan tanpa menyemak had sekali lagi."
 verdict.finding.limit.unchanged: "Selepas {cmd}, panggilan dibenarkan tanpa sebarang perubahan pada {key}."
 verdict.finding.limit.no-expire: "{who} mencipta {key} dengan {cmd} lalu ranap pada {t2}, sebelum menetapkan TTLnya."
-verdict.finding.limit.renewed: "TTL {key} terus diperbaharui oleh {cmd}, jadi pembilang tidak kembali ke sifar. Tetapkan TTL hanya apabila key dicipta."
+verdict.finding.limit.renewed: "TTL {key} terus diperbaharui oleh {cmd}, jadi panggilan lama terus dikira. Simpan masa setiap panggilan yang dibenarkan, dan kira yang terkini sahaja."
 verdict.finding.limit.logged: "Panggilan yang ditolak turut ditambah pada {key} oleh {cmd}, lalu menghabiskan had. Rekod panggilan yang dibenarkan sahaja."
 verdict.finding.limit.refused: "Pada {t}, satu panggilan dijawab tanpa pertanyaan selepas {cmd}. Panggilan yang dibenarkan dalam {for} sebelumnya: {n}."
 verdict.finding.limit.unasked: "{who} menjawab panggilan tanpa menggunakan Redis atau jadual. Panggilan dikira dibenarkan apabila ia membuat pertanyaan kepada jadual."

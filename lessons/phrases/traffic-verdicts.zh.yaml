@@ -153,7 +153,7 @@ verdict.finding.limit.lost-count: "Redis 丢失了 {key} 中的计数，{cmd} �
 verdict.finding.limit.deferred: "其中 {n} 次调用在 {cmd} 之后至少等待了 {for}，随后没有重新检查限额就查询了数据库。"
 verdict.finding.limit.unchanged: "{cmd} 之后调用被放行，而 {key} 没有任何变化。"
 verdict.finding.limit.no-expire: "{who} 用 {cmd} 创建 {key} 后，还没设置 TTL 就在 {t2} 时崩溃。"
-verdict.finding.limit.renewed: "{cmd} 不断给 {key} 续期，计数器因此无法归零。应只在创建键时设置 TTL。"
+verdict.finding.limit.renewed: "{cmd} 不断给 {key} 续期，很早以前的调用也一直被计入。应记录每次放行的时间，只统计最近的调用。"
 verdict.finding.limit.logged: "{cmd} 把被拒绝的调用也写入 {key}，它们占用了限额。应只记录已放行的调用。"
 verdict.finding.limit.refused: "{t} 时，一次调用在 {cmd} 之后没有查询数据库就返回了，而此前 {for} 内放行了 {n} 次。"
 verdict.finding.limit.unasked: "{who} 没有访问 Redis 或数据库就响应了调用。调用查询了数据库才算放行。"

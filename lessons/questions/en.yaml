@@ -116,6 +116,7 @@ redlock-in-five-steps#let-go:
 redlock-in-five-steps#release:
   - "why unlock on servers where acquiring failed"
 using-a-library:
+  - "how do I use redis-semaphore and onLockLost"
   - "how do I use the redlock npm package"
   - "should I write my own lock or use a library"
 using-a-library#four-numbers:
@@ -219,6 +220,40 @@ database-locks#conditional-update:
   - "decrement stock without overselling and without a lock"
 database-locks#compare:
   - "how does a Kubernetes Lease compare with ZooKeeper and etcd"
+redisson:
+  - "how do I use a Redisson lock in Spring Boot"
+  - "does Redisson poll or use pub/sub while it waits"
+redisson#try-lock:
+  - "IllegalMonitorStateException not locked by current thread"
+  - "lock versus tryLock, and should I call isHeldByCurrentThread"
+redisson#lease-time:
+  - "why is the Redisson watchdog not renewing my lock"
+  - "waitTime versus leaseTime"
+redisson#transactional:
+  - "my lock does not work inside a @Transactional method"
+redisson#failover:
+  - "why is RedissonRedLock deprecated"
+  - "None of slaves were synced"
+redisson#fenced-lock:
+  - "how do I use RFencedLock and getToken"
+redisson#no-lock:
+  - "how do I stop a flash sale from overselling"
+  - "decrement stock with a Lua script, one order per user"
+stuck-locks:
+  - "a lock is stuck in production and nobody can get it"
+stuck-locks#find:
+  - "how do I see who holds a lock"
+  - "list all locks with redis-cli"
+stuck-locks#dead-or-slow:
+  - "how do I know whether the holder is still alive"
+stuck-locks#delete:
+  - "is it safe to delete a lock key by hand"
+  - "how do I force unlock"
+stuck-locks#alerts:
+  - "which metrics should I monitor for locks"
+stuck-locks#eviction:
+  - "can locks and the cache share one Redis"
+  - "my lock key disappeared before its TTL, maxmemory"
 cache-aside:
   - "how do I keep the cache consistent with the database"
   - "users see old data after an update"

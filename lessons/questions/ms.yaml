@@ -108,6 +108,7 @@ redlock-in-five-steps#let-go:
 redlock-in-five-steps#release:
   - "kenapa perlu lepaskan di semua nod walaupun gagal"
 using-a-library:
+  - "cara guna redis-semaphore dan onLockLost"
   - "macam mana nak guna pakej redlock"
   - "patut tulis sendiri atau guna library"
 using-a-library#four-numbers:
@@ -197,6 +198,40 @@ database-locks#conditional-update:
   - "tolak stok tanpa terlebih jual"
 database-locks#compare:
   - "beza Kubernetes Lease, ZooKeeper dan etcd"
+redisson:
+  - "cara guna kunci Redisson dalam Spring Boot"
+  - "adakah Redisson guna pub/sub semasa menunggu"
+redisson#try-lock:
+  - "ralat IllegalMonitorStateException not locked by current thread"
+  - "beza lock dengan tryLock, perlukah isHeldByCurrentThread"
+redisson#lease-time:
+  - "kenapa watchdog Redisson tidak memperbaharui kunci"
+  - "beza waitTime dengan leaseTime"
+redisson#transactional:
+  - "kunci tidak berkesan dalam kaedah @Transactional"
+redisson#failover:
+  - "kenapa RedissonRedLock deprecated"
+  - "ralat None of slaves were synced"
+redisson#fenced-lock:
+  - "cara guna RFencedLock dan getToken"
+redisson#no-lock:
+  - "cara elak stok terlebih jual semasa flash sale"
+  - "tolak stok dengan skrip Lua, satu pesanan seorang"
+stuck-locks:
+  - "kunci tersekat di produksi dan tiada siapa boleh dapat"
+stuck-locks#find:
+  - "macam mana nak tahu siapa pegang kunci"
+  - "senaraikan semua kunci dengan redis-cli"
+stuck-locks#dead-or-slow:
+  - "bagaimana tahu pemegang kunci masih hidup"
+stuck-locks#delete:
+  - "selamatkah padam key kunci secara manual"
+  - "cara paksa buka kunci"
+stuck-locks#alerts:
+  - "metrik apa perlu dipantau untuk kunci"
+stuck-locks#eviction:
+  - "bolehkah kunci dan cache berkongsi satu Redis"
+  - "key kunci hilang sebelum TTL tamat, maxmemory"
 cache-aside:
   - "macam mana pastikan cache selari dengan database"
   - "user nampak data lama lepas kemas kini"

@@ -112,6 +112,7 @@ redlock-in-five-steps#let-go:
 redlock-in-five-steps#release:
   - "加锁失败的节点为什么也要解锁"
 using-a-library:
+  - "redis-semaphore 和 onLockLost 怎么用"
   - "redlock 这个 npm 包怎么用"
   - "自己写锁还是用现成的库"
 using-a-library#four-numbers:
@@ -212,6 +213,40 @@ database-locks#conditional-update:
   - "不加锁怎么扣库存防超卖"
 database-locks#compare:
   - "ZooKeeper 临时节点和 etcd 租约锁的区别"
+redisson:
+  - "Spring Boot 里 Redisson 分布式锁怎么用"
+  - "Redisson 等锁是自旋还是发布订阅"
+redisson#try-lock:
+  - "unlock 报 IllegalMonitorStateException not locked by current thread"
+  - "lock 和 tryLock 的区别，解锁前要判断 isHeldByCurrentThread 吗"
+redisson#lease-time:
+  - "Redisson 看门狗为什么不生效"
+  - "waitTime 和 leaseTime 的区别"
+redisson#transactional:
+  - "@Transactional 方法里加了锁还是超卖"
+redisson#failover:
+  - "RedissonRedLock 为什么被废弃"
+  - "报错 None of slaves were synced"
+redisson#fenced-lock:
+  - "RFencedLock 和 getToken 怎么用"
+redisson#no-lock:
+  - "秒杀怎么防止超卖"
+  - "Lua 脚本扣库存，一人一单"
+stuck-locks:
+  - "线上的锁一直不释放怎么排查"
+stuck-locks#find:
+  - "怎么查看锁被谁持有"
+  - "用 redis-cli 列出所有的锁"
+stuck-locks#dead-or-slow:
+  - "怎么判断持有锁的进程还活着"
+stuck-locks#delete:
+  - "能不能手动删除锁"
+  - "怎么强制解锁"
+stuck-locks#alerts:
+  - "分布式锁要监控哪些指标"
+stuck-locks#eviction:
+  - "锁和缓存能共用一个 Redis 吗"
+  - "锁没到过期时间就消失了，maxmemory 淘汰策略"
 cache-aside:
   - "缓存和数据库一致性怎么保证"
   - "更新后还读到旧数据"

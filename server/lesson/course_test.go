@@ -138,6 +138,8 @@ var externalDurations = map[string]map[string]string{
 	},
 	"cache-aside":         {"60s": "the samples' TTL", "50ms": "an example commit"},
 	"run-once":            {"200ms": "an example job", "300ms": "an example delay", "70s": "an example hold"},
+	"redisson":            {"2s": "the samples' wait", "100s": "200 sales of 0.5 s"},
+	"stuck-locks":         {"2s": "the job's usual duration", "29s": "the reply to the second PTTL"},
 	"rate-limiting":       {"200ms": "the gap between 5 calls per second", "0.05s": "one second before an example call"},
 	"thundering-herds":    {"20s": "the samples' jitter", "13.7s": "a mean over seeds, in package program's tests"},
 	"streams":             {"500ms": "the samples' idle time", "60s": "Redis's default limit for a subscriber's buffer"},

@@ -12,7 +12,7 @@ import (
 	"lockstep/sim/strictyaml"
 )
 
-// Code is a sample in JavaScript, Go or both. Its files are in the code folder beside the
+// Code is a sample in one or more of JavaScript, Go and Java. Its files are in the code folder beside the
 // lessons, where tests run them.
 type Code struct {
 	ID      string // code-1, code-2 and so on within the lesson
@@ -26,7 +26,7 @@ type Code struct {
 
 // Sample is the displayed excerpt of one file.
 type Sample struct {
-	Lang  string // go or js
+	Lang  string // js, go or java
 	Name  string // the language's display name
 	File  string // relative to the code folder
 	Lines []Line
@@ -44,40 +44,35 @@ func (c *compiler) readCode(at location, text []byte) (*blockNode, error) {
 	if message := c.claim(x.ID); message != "" {
 		return nil, at.errorf("%s", message)
 	}
-	files := make(map[string]string)
-	file := func(lang string) strictyaml.Reader {
-		return strictyaml.Set(func(name string) error {
-			if !strings.HasSuffix(name, "."+lang) && !strings.HasSuffix(name, ".m"+lang) || !fs.ValidPath(name) {
-				return fmt.Errorf("must be a path in the code folder ending in .%s, such as first-lock/lock.%s", lang, lang)
-			}
-			files[lang] = name
-			return nil
-		})
+	js, golang, java := &Sample{Lang: "js", Name: "JavaScript"}, &Sample{Lang: "go", Name: "Go"}, &Sample{Lang: "java", Name: "Java"}
+	tabs := []*Sample{js, golang, java}
+	if c.lesson.Lang == "zh" { // most backend developers in China write Java
+		tabs = []*Sample{java, js, golang}
 	}
 	var parts []string
-	js, golang := Sample{Lang: "js", Name: "JavaScript"}, Sample{Lang: "go", Name: "Go"}
-	err := readYAML(at, "code", text, map[string]strictyaml.Reader{
+	installs := make(map[string]strictyaml.Reader)
+	keys := map[string]strictyaml.Reader{
 		"title": strictyaml.IntoText(&x.Title),
-		"go":    file("go"), "js": file("js"),
 		"part": func(v strictyaml.Value) error {
 			if _, err := v.Text(); err == nil {
 				return appendText(&parts)(v)
 			}
 			return v.Each("[setup, lock]", appendText(&parts))
 		},
-		"install": func(v strictyaml.Value) error {
-			return v.Fields(map[string]strictyaml.Reader{"js": strictyaml.IntoText(&js.Install), "go": strictyaml.IntoText(&golang.Install)})
-		},
-	})
-	if err != nil {
+		"install": func(v strictyaml.Value) error { return v.Fields(installs) },
+	}
+	for _, s := range tabs {
+		keys[s.Lang], installs[s.Lang] = strictyaml.Set(s.setFile), strictyaml.IntoText(&s.Install)
+	}
+	if err := readYAML(at, "code", text, keys); err != nil {
 		return nil, err
 	}
-	if len(files) == 0 {
-		return nil, at.errorf("a code block needs js, go or both, such as js: first-lock/lock.mjs")
+	if js.File+golang.File+java.File == "" {
+		return nil, at.errorf("a code block needs at least one of js, go and java, such as js: first-lock/lock.mjs")
 	}
 	x.Part = strings.Join(parts, " ")
-	for _, s := range []Sample{js, golang} {
-		if s.File = files[s.Lang]; s.File == "" {
+	for _, s := range tabs {
+		if s.File == "" {
 			if s.Install != "" {
 				return nil, at.errorf("install has a command for %s, but the block has no %[1]s file; add one or remove the command", s.Lang)
 			}
@@ -99,10 +94,18 @@ func (c *compiler) readCode(at location, text []byte) (*blockNode, error) {
 			}
 		}
 		s.Lines = c.splitLines(s.Lang, code)
-		x.Samples = append(x.Samples, s)
+		x.Samples = append(x.Samples, *s)
 	}
-	structure := strings.TrimSpace(joinStructure(files["go"], files["js"], x.Part, js.Install, golang.Install))
+	structure := strings.TrimSpace(joinStructure(golang.File, js.File, x.Part, js.Install, golang.Install, java.File, java.Install))
 	return &blockNode{id: x.ID, part: x, html: codeHTML, structure: structure}, nil
+}
+
+func (s *Sample) setFile(name string) error {
+	if !strings.HasSuffix(name, "."+s.Lang) && !strings.HasSuffix(name, ".m"+s.Lang) || !fs.ValidPath(name) {
+		return fmt.Errorf("must be a path in the code folder ending in .%s, such as first-lock/lock.%[1]s", s.Lang)
+	}
+	s.File = name
+	return nil
 }
 
 // excerpt joins the named parts of a file with blank lines. Without names it returns the
@@ -144,7 +147,7 @@ func checkWidth(file string, first int, lines []string) error {
 }
 
 // partOf returns the lines between the markers // part NAME and // end, without their common
-// indentation.
+// indentation. Java keeps it, because its parts are pieces of one class.
 func partOf(file, text, name string) ([]string, error) {
 	var parts, found []string
 	first, inPart := 0, false
@@ -176,9 +179,11 @@ func partOf(file, text, name string) ([]string, error) {
 	case len(found) == 0:
 		return nil, fmt.Errorf("%s: no code between // part %s and // end", file, name)
 	}
-	indent := commonIndent(found)
-	for i, line := range found {
-		found[i] = strings.TrimPrefix(line, indent)
+	if !strings.HasSuffix(file, ".java") {
+		indent := commonIndent(found)
+		for i, line := range found {
+			found[i] = strings.TrimPrefix(line, indent)
+		}
 	}
 	return found, checkWidth(file, first, found)
 }

@@ -9,7 +9,7 @@ import (
 )
 
 // minLessons is a lower bound on the size of the built-in course.
-const minLessons = 23
+const minLessons = 25
 
 // The built-in course has no problems in any language.
 func TestCourse(t *testing.T) {

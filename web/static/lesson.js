@@ -191,9 +191,11 @@
   const samples = document.querySelectorAll("[data-block=code]");
   const showCode = (lang) => {
     for (const block of samples) {
-      if (!block.querySelector(`.code[data-lang="${CSS.escape(lang)}"]`)) continue;
-      for (const code of block.querySelectorAll(".code")) code.hidden = code.dataset.lang !== lang;
-      for (const button of block.querySelectorAll("[data-do=show]")) button.ariaPressed = String(button.dataset.arg === lang);
+      // A block that lacks the language shows its first one.
+      const codes = [...block.querySelectorAll(".code")];
+      const shown = codes.find((code) => code.dataset.lang === lang) ?? codes[0];
+      for (const code of codes) code.hidden = code !== shown;
+      for (const button of block.querySelectorAll("[data-do=show]")) button.ariaPressed = String(button.dataset.arg === shown.dataset.lang);
       block.querySelector("[data-part=status]").textContent = "";
     }
   };
@@ -224,6 +226,6 @@
       }
     });
   }
-  showCode(load("lockstep.code") ?? "js");
+  showCode(load("lockstep.code"));
   addEventListener("storage", ({ key, newValue }) => key === "lockstep.code" && newValue && showCode(newValue));
 })();

@@ -1,0 +1,36 @@
+// part fenced
+
+import static java.util.concurrent.TimeUnit.SECONDS;
+
+import java.util.List;
+import java.util.function.IntUnaryOperator;
+import org.redisson.api.RFencedLock;
+import org.redisson.api.RedissonClient;
+import org.springframework.jdbc.core.JdbcTemplate;
+
+// For PostgreSQL. The table needs: fence bigint NOT NULL DEFAULT 0.
+public record FencedStock(RedissonClient redisson, JdbcTemplate db) {
+  // Returns false, and leaves the quantity alone, if the lock is busy
+  // or the token is stale. Call it outside any transaction.
+  // Limit (SIGTERM, lost reply): the key can stay until its TTL ends.
+  public boolean update(int item, IntUnaryOperator change) {
+    RFencedLock lock = redisson.getFencedLock("lock:stock-" + item);
+    Long token = lock.tryLockAndGetToken(2, SECONDS);
+    if (token == null) {
+      return false;
+    }
+    try {
+      // Reading records the token, which fences off earlier holders.
+      List<Integer> read = db.queryForList("""
+          UPDATE stock SET fence = ? WHERE id = ? AND fence < ?
+          RETURNING quantity""", Integer.class, token, item, token);
+      return !read.isEmpty() && 1 == db.update(
+          "UPDATE stock SET quantity = ? WHERE id = ? AND fence = ?",
+          change.applyAsInt(read.get(0)), item, token);
+    } finally {
+      Locks.unlock(lock);
+    }
+  }
+}
+
+// end

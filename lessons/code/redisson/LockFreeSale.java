@@ -1,0 +1,48 @@
+// part sale
+
+import java.util.List;
+import org.springframework.data.redis.core.StringRedisTemplate;
+import org.springframework.data.redis.core.script.RedisScript;
+import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.transaction.support.TransactionTemplate;
+
+// Before the sale: SET stock:{7} 100, and UNIQUE (item, buyer) on
+// orders. If buy() throws, retry it: the reservation stays, and
+// nothing here returns an abandoned one to the stock.
+public record LockFreeSale(
+    StringRedisTemplate redis, TransactionTemplate tx, JdbcTemplate db
+) {
+  // One reservation per buyer, so a repeated call takes no more.
+  private static final RedisScript<Boolean> RESERVE = RedisScript.of("""
+      if redis.call('sismember', KEYS[2], ARGV[1]) == 1 then
+        return 1
+      end
+      if tonumber(redis.call('get', KEYS[1]) or '0') <= 0 then
+        return 0
+      end
+      redis.call('decr', KEYS[1])
+      redis.call('sadd', KEYS[2], ARGV[1])
+      return 1""", Boolean.class);
+
+  // Returns whether the buyer has an order.
+  public boolean buy(int item, String buyer) {
+    var keys = List.of("stock:{" + item + "}", "buyers:{" + item + "}");
+    return redis.execute(RESERVE, keys, buyer) && tx.execute(status -> {
+      int added = db.update("""
+          INSERT INTO orders (item, buyer) VALUES (?, ?)
+          ON CONFLICT DO NOTHING""", item, buyer); // PostgreSQL
+      if (added == 0) {
+        return true; // an earlier call made the sale
+      }
+      int sold = db.update("""
+          UPDATE stock SET quantity = quantity - 1
+          WHERE id = ? AND quantity > 0""", item);
+      if (sold == 0) {
+        status.setRollbackOnly();
+      }
+      return sold == 1;
+    });
+  }
+}
+
+// end

@@ -1,0 +1,77 @@
+// part setup
+
+// Needs spring-data-redis and lettuce-core.
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
+import java.time.Duration;
+import java.util.List;
+import java.util.UUID;
+import org.springframework.dao.DataAccessException;
+import org.springframework.data.redis.connection.lettuce.*;
+import org.springframework.data.redis.core.StringRedisTemplate;
+import org.springframework.data.redis.core.script.RedisScript;
+
+public record SafeRelease(StringRedisTemplate redis) {
+  private static final Logger log = System.getLogger("locks");
+
+  // In Spring Boot, inject its template instead, and set
+  // spring.data.redis.timeout, which is 60 s by default.
+  public static StringRedisTemplate connect() {
+    var server = LettuceConnectionFactory.createRedisConfiguration(
+        System.getenv().getOrDefault("REDIS_URL", "redis://localhost"));
+    var client = LettuceClientConfiguration.builder()
+        .commandTimeout(Duration.ofSeconds(1)).build();
+    var factory = new LettuceConnectionFactory(server, client);
+    factory.start();
+    return new StringRedisTemplate(factory);
+  }
+
+  // end
+
+  // part release
+
+  private static final RedisScript<Long> RELEASE = RedisScript.of("""
+      if redis.call("get", KEYS[1]) == ARGV[1] then
+        return redis.call("del", KEYS[1])
+      else
+        return 0
+      end""", Long.class);
+
+  // Deletes the key if it holds our token. Returns whether it did.
+  public boolean release(String key, String token) {
+    return redis.execute(RELEASE, List.of(key), token) == 1;
+  }
+
+  // end
+
+  // part usage
+
+  // Returns false, without working, if the lock is held.
+  // Limit (slow work): after 10 s, another client can get the lock.
+  // Limit (SIGTERM, lost reply): the key can stay until its TTL ends.
+  public boolean run(Runnable work) {
+    String key = "lock:stock-7";
+    String token = UUID.randomUUID().toString();
+    var values = redis.opsForValue();
+    // After a lost reply and a resend, the key may be our own.
+    if (!values.setIfAbsent(key, token, Duration.ofSeconds(10))
+        && !token.equals(values.get(key))) {
+      return false;
+    }
+    try {
+      work.run();
+      return true;
+    } finally {
+      // Log a failed release, so that it cannot mask the result.
+      try {
+        if (!release(key, token)) {
+          log.log(Level.WARNING, "lock expired before release");
+        }
+      } catch (DataAccessException e) {
+        log.log(Level.WARNING, "release failed", e);
+      }
+    }
+  }
+}
+
+// end

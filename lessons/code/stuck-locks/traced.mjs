@@ -1,0 +1,58 @@
+// Holds a lock whose token and log lines identify the holder.
+
+// part setup
+
+import { randomUUID } from "node:crypto";
+import { hostname } from "node:os";
+import { Redis } from "ioredis";
+
+const url = process.env.REDIS_URL ?? "redis://localhost:6379";
+export const redis = new Redis(url, { commandTimeout: 1000 })
+  .on("error", (err) => console.error("Redis:", err.message));
+
+const RELEASE = `
+if redis.call("get", KEYS[1]) == ARGV[1] then
+  return redis.call("del", KEYS[1])
+end
+return 0`;
+
+// end
+
+// part lock
+
+// Limit (slow work): nothing renews the lock; "lock lost" reports it.
+// Limit (SIGTERM, lost reply): the key can stay until its TTL ends.
+/**
+ * Returns false, without working, if the lock is held.
+ * @param {string} key
+ * @param {number} ttl In milliseconds.
+ * @param {() => Promise<unknown>} work
+ */
+export async function withLock(key, ttl, work) {
+  // The prefix is for people. The random part keeps it unique.
+  const token = `${hostname()}:${process.pid}:${randomUUID()}`;
+  const start = performance.now();
+  // GET returns the holder, if there is one. It needs Redis 7.
+  const holder = await redis.set(key, token, "PX", ttl, "NX", "GET");
+  // After a lost reply and a resend, the key may be our own.
+  if (holder !== null && holder !== token) {
+    console.info("lock is busy", { key, holder });
+    return false;
+  }
+  console.info("lock acquired", { key, token });
+  try {
+    await work();
+    return true;
+  } finally {
+    const heldMs = Math.round(performance.now() - start);
+    const fields = { key, token, heldMs };
+    await redis.eval(RELEASE, 1, key, token).then(
+      (deleted) => deleted
+        ? console.info("lock released", fields)
+        : console.error("lock lost", fields), // alert on this
+      (err) => console.warn("release failed", fields, err.message),
+    );
+  }
+}
+
+// end

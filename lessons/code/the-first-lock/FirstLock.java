@@ -1,0 +1,75 @@
+// part setup
+
+// Needs spring-data-redis and lettuce-core.
+import java.time.Duration;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.TimeoutException;
+import org.springframework.data.redis.connection.lettuce.*;
+import org.springframework.data.redis.core.StringRedisTemplate;
+
+public record FirstLock(StringRedisTemplate redis) {
+  // In Spring Boot, inject its template instead, and set
+  // spring.data.redis.timeout, which is 60 s by default.
+  public static StringRedisTemplate connect() {
+    var server = LettuceConnectionFactory.createRedisConfiguration(
+        System.getenv().getOrDefault("REDIS_URL", "redis://localhost"));
+    var client = LettuceClientConfiguration.builder()
+        .commandTimeout(Duration.ofSeconds(1)).build();
+    var factory = new LettuceConnectionFactory(server, client);
+    factory.start();
+    return new StringRedisTemplate(factory);
+  }
+
+  // end
+
+  // part acquire
+
+  // Returns the token, or nothing if the lock is held.
+  public Optional<String> acquire(String key, Duration ttl) {
+    String token = UUID.randomUUID().toString();
+    // With a Duration, setIfAbsent sends one SET with NX and the TTL.
+    Boolean set = redis.opsForValue().setIfAbsent(key, token, ttl);
+    // Lettuce resends a command whose reply is lost, so the key that
+    // blocked this SET may be our own.
+    boolean ours = Boolean.TRUE.equals(set)
+        || token.equals(redis.opsForValue().get(key));
+    return ours ? Optional.of(token) : Optional.empty();
+  }
+
+  // end
+
+  // part wait
+
+  // Retries with jitter until it succeeds or the wait is over.
+  public String acquire(String key, Duration ttl, Duration wait)
+      throws InterruptedException, TimeoutException {
+    long start = System.nanoTime();
+    do {
+      Optional<String> token = acquire(key, ttl);
+      if (token.isPresent()) {
+        return token.get();
+      }
+      Thread.sleep(ThreadLocalRandom.current().nextLong(200, 300));
+    } while (System.nanoTime() - start < wait.toNanos());
+    throw new TimeoutException("lock is busy");
+  }
+
+  // end
+
+  // part usage
+
+  // Limit (failed work, SIGTERM): the key stays until its TTL ends.
+  // The next lesson adds the release.
+  // Limit (lost reply): so does a key whose SET timed out.
+  // Limit (slow work): after 10 s, another client can get the lock.
+  public void run(Runnable work)
+      throws InterruptedException, TimeoutException {
+    Duration ttl = Duration.ofSeconds(10);
+    acquire("lock:invoice-42", ttl, Duration.ofSeconds(15));
+    work.run();
+  }
+}
+
+// end

@@ -1,0 +1,48 @@
+// Runs a task under redis-semaphore's Mutex, on one Redis server.
+
+// part mutex
+
+import { Redis } from "ioredis";
+import { Mutex } from "redis-semaphore";
+
+const url = process.env.REDIS_URL ?? "redis://localhost:6379";
+export const redis = new Redis(url, { commandTimeout: 1000 })
+  .on("error", (err) => console.error("Redis:", err.message));
+
+// The library does not catch a Redis error during a renewal, which
+// would end the process. Report it as a lost lock instead.
+class GuardedMutex extends Mutex {
+  _refresh() {
+    return super._refresh().catch(() => false);
+  }
+}
+
+// Limit (SIGTERM, lost reply): the key can stay until its TTL ends.
+/**
+ * Throws, without running task, if it gets no lock within 2 s.
+ * @template T
+ * @param {string} name The key is mutex:NAME.
+ * @param {(signal: AbortSignal) => Promise<T>} task
+ */
+export async function withLock(name, task) {
+  const lost = new AbortController();
+  const mutex = new GuardedMutex(redis, name, {
+    lockTimeout: 10_000, // the TTL
+    refreshInterval: 3000,
+    acquireTimeout: 2000,
+    retryInterval: 100 + Math.random() * 100,
+    // The default throws in a timer, which ends the process.
+    onLockLost: (err) => lost.abort(err),
+  });
+  await mutex.acquire();
+  try {
+    return await task(lost.signal);
+  } finally {
+    // A failed release must not hide the result of the task.
+    await mutex.release().catch((err) => {
+      console.warn("release failed:", err.message);
+    });
+  }
+}
+
+// end
