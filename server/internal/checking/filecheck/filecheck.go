@@ -126,6 +126,8 @@ func Check(ctx context.Context, job Job, player Player) (*Outcome, error) {
 	for _, p := range outcome.Paths {
 		if p.Err != nil {
 			withdrawPasses(report, lockcheck.NewText("skip.path", "path", p.Name, "reason", c.reasonOf(p.Err)))
+		} else if p.Untested != nil {
+			withdraw(report, lockcheck.FailClosed, lockcheck.NewText("skip.path", "path", p.Name, "reason", *p.Untested))
 		}
 	}
 	for _, refusal := range plan.Refused {

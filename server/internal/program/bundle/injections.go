@@ -28,6 +28,11 @@ func (r *reach) addInjections(m *module, class string, distance int) {
 			if r.isClassExport(r.target(m, ref.request), ref.name, make(map[*module]bool)) {
 				in.Real = true
 				r.ask(m, ref, distance, nearStep)
+			} else if distance == 0 && storeType.MatchString(in.Type) {
+				if class, ok := r.redisImplementation(m, ref); ok {
+					in.Specifier, in.Export, in.Real = class.specifier, class.name, true
+					r.ask(m, class, distance, nearStep)
+				}
 			}
 		} else if in.Real = m.isClass(in.Type) && in.Type != class; in.Real {
 			defer r.useName(m, in.Type, distance)

@@ -52,6 +52,14 @@ func (b *Bundle) Provide(setup string) {
 // Provided returns a text that is equal for two bundles only if [Bundle.Provide] did the same to them.
 func (b *Bundle) Provided() string { return fmt.Sprintf("%#v", b.provided) } // fmt sorts the keys
 
+// Neighbor returns the project's file that the entry imports by a specifier, or nil.
+func (b *Bundle) Neighbor(specifier string) *File {
+	if index := cmp.Or(b.Files[0].Imports[specifier], b.Files[0].Requires[specifier]); index > 0 && !b.Files[index].Library() {
+		return &b.Files[index]
+	}
+	return nil
+}
+
 // StillImports reports whether a specifier names a file of the bundle that [Bundle.Provide] did not remove.
 func (b *Bundle) StillImports(specifier string) bool {
 	return slices.ContainsFunc(b.filesNamed(specifier), func(index int) bool { return b.provided[index] == "" })

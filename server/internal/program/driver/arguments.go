@@ -69,6 +69,9 @@ func (w *writer) supplyValue(v *outline.Value, inOptional bool) string {
 	if real := w.injection(v); real != "" {
 		return real
 	}
+	if builtin := builtinValue(v); builtin != "" && !inOptional && !v.Optional && !v.Omittable {
+		return builtin
+	}
 	w.noteOption(v, name, r, inOptional)
 	if value, ok := w.values[name]; ok {
 		w.given[name] = value
@@ -105,6 +108,23 @@ func (w *writer) supplyValue(v *outline.Value, inOptional bool) string {
 	return argument
 }
 
+var deadlineName = anyWord(`expir\w*|deadline|until`)
+
+// builtinValue returns an expression for a date or an abort signal, or "" for any other value.
+func builtinValue(v *outline.Value) string {
+	switch isDate := v.TypeName == "Date" || v.Member("toISOString") != nil || v.Member("getTime") != nil; {
+	case v.TypeName == "AbortSignal":
+		return "new AbortController().signal"
+	case isDate && deadlineName.matches(v.Name):
+		return "new Date(Date.now() + " + strconv.Itoa(ttlMs) + ")"
+	case isDate && v.Name == "now":
+		return "new Date()"
+	case isDate:
+		return "new Date('2030-01-01')"
+	}
+	return ""
+}
+
 func (w *writer) fill(v *outline.Value, name string, r role) string {
 	switch r {
 	case functionRole:
@@ -121,6 +141,9 @@ func (w *writer) fill(v *outline.Value, name string, r role) string {
 		}
 		return "lockstep.nodes.map((node) => driver.connect(" + quote(w.guess.client.specifier(w.files)) + ", node))"
 	case dependencyRole:
+		if isClientGetter(v) {
+			return "() => " + w.newClient()
+		}
 		return w.standIn(v, name)
 	case choiceRole:
 		if choices := w.choices(v); len(choices) > 0 {
@@ -152,6 +175,9 @@ func (w *writer) fill(v *outline.Value, name string, r role) string {
 		constant, w.constants = quote(name+"-1"), append(w.constants, name)
 	} else {
 		w.hasKey, w.keyParam = true, name
+	}
+	if w.hasNumericID = w.hasNumericID || v.Type == outline.NumberType; w.numericIDs && v.Type == outline.NumberType {
+		return "42"
 	}
 	if isArray(v) != w.lists {
 		return "[" + constant + "]"

@@ -36,7 +36,7 @@ func (g *generator) describe(c *candidate, first bool) (*Result, error) {
 		list = append(list, caveat("assume.unused", "names", strings.Join(unused, ", ")))
 	}
 	path := g.result(c.label()+"()"+c.name, w.source, list)
-	path.NoRelease, path.ReadSide = !c.releases(), c.readSide
+	path.NoRelease, path.ReadSide, path.Untested = !c.releases(), c.readSide, w.untested()
 	if c.readSide == "" && g.options.Permits == 0 && !slices.ContainsFunc(g.tried, func(other *candidate) bool { return other.readSide != "" }) {
 		path.ReadSide = g.readSideName()
 	}
@@ -115,6 +115,7 @@ func (w *writer) argumentAssumptions() []Text {
 		names []string
 	}{
 		{text, "assume.token", w.tokens}, {text, "assume.constant", w.constants}, {text, "assume.services", w.services},
+		{caveat, "assume.plain-client", w.replacedNames()}, {caveat, "assume.unset", slices.Concat(w.replacedSettings, w.absent)},
 		{caveat, "assume.settings", w.settings}, {caveat, "assume.variables", variables}, {text, "assume.replaced", replaced}, {text, "assume.demos", demos},
 	} {
 		if len(item.names) > 0 {

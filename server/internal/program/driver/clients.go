@@ -73,6 +73,11 @@ func (c *code) clients(b *bundle.Bundle) []bundle.Client { return clientsIn(b, c
 // imports, those of its neighbors, and then the manifests.
 func (g *generator) chooseClients() (clients []client) {
 	_, declared := g.files.ProjectClients()
+	// A monorepo may declare ioredis only in a package of its own, which passes on the type Redis.
+	if g.code.entry.Contains(":", "Redis") && !slices.ContainsFunc(declared, func(c bundle.Client) bool { return c.Style() != bundle.NodeRedis }) && len(declared) > 0 {
+		ioredis, _ := g.files.Client("ioredis")
+		declared = append(slices.Clone(declared), ioredis)
+	}
 	for _, known := range [][]bundle.Client{clientsIn(g.files, g.code.entry), g.code.clients(g.files), declared} {
 		for _, c := range known {
 			if c.Package == "redis" && c.Assumed && g.code.looksLegacy() {

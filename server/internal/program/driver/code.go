@@ -187,3 +187,25 @@ func (c *code) scriptModes() []string {
 	}
 	return slices.Sorted(maps.Keys(found))
 }
+
+// withoutWrapper blanks out the function around a whole CommonJS module, as in
+// (function () { ... })(), so that a driver can name what it defines. No token moves.
+func withoutWrapper(source string) string {
+	t := jsscan.Tokens(source)
+	start := slices.IndexFunc(t, func(token jsscan.Token) bool { return token.Text != ";" && token.Kind != jsscan.String })
+	if start < 0 || !t.Match(start, "(", "function", "(", ")", "{") && !t.Match(start, "(", "(", ")", "=>", "{") || !t.Contains("exports") {
+		return source
+	}
+	end, ending := t.Closing(start+4), ""
+	for _, token := range t[min(end, len(t)):] {
+		ending += token.Text
+	}
+	if !slices.Contains([]string{"})()", "}())", "}).call(this)"}, strings.TrimSuffix(ending, ";")) {
+		return source
+	}
+	text := []byte(source)
+	for _, token := range slices.Concat(t[start:start+5], t[end:]) {
+		copy(text[token.Offset:], strings.Repeat(" ", len(token.Text)))
+	}
+	return string(text)
+}

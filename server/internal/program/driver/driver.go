@@ -88,6 +88,9 @@ type Result struct {
 	// ReadSide is the identifier that shows the code to be a read-write lock, or "". The
 	// program does not necessarily start readers.
 	ReadSide string
+	// Untested is set if the driver replaces the code that connects to Redis, and says so. What the
+	// lock does without Redis is then not fully known.
+	Untested *Text
 	// Runs is the number of runs played.
 	Runs int
 }
@@ -180,6 +183,9 @@ func prepare(ctx context.Context, program string, o Options, all bool, player Pl
 		return nil, &run.ProgramError{Kind: run.ProgramTooLarge, File: File, Message: fmt.Sprintf("the driver is larger than %d KiB", run.MaxProgram>>10)}
 	}
 	g := &generator{ctx: ctx, player: player, options: o, all: all, files: files.WithDriver("")}
+	if o.Own == "" {
+		g.files.Files[0].Source = withoutWrapper(g.files.Files[0].Source)
+	}
 	g.code = readCode(g.files)
 	if err := g.applyClientOption(); err != nil {
 		return nil, err

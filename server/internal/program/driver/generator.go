@@ -33,6 +33,8 @@ type generator struct {
 	runs    int
 	sharded bool // the code creates a Redis Cluster client
 
+	fallbackRuns int
+
 	clients []client      // the clients to try
 	learned *surroundings // those of the first lock, or nil
 
@@ -271,6 +273,9 @@ func (g *generator) suggestion(c *candidate) string {
 
 // bestRefusal explains why a program has no path.
 func (g *generator) bestRefusal(refused []*Refusal) *Refusal {
+	if o := g.options; releaseName.matches(o.Acquire) && !acquireName.matches(o.Acquire) && (acquireName.matches(o.Release) || lockName.matches(o.Release) && !releaseName.matches(o.Release)) {
+		return &Refusal{Kind: CannotDrive, Reason: text("refuse.swapped", "acquire", o.Release, "release", o.Acquire), inCode: true}
+	}
 	if len(refused) > 0 {
 		return refused[0]
 	}

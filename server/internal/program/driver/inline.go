@@ -107,7 +107,8 @@ func (g *generator) inlineTargets() (found []inlineTarget) {
 		}
 	}
 	slices.SortStableFunc(found, func(a, b inlineTarget) int {
-		return cmp.Or(cmp.Compare(rank(a), rank(b)), cmp.Compare(depth[a.function().Label], depth[b.function().Label]))
+		return cmp.Or(cmp.Compare(rank(a), rank(b)), cmp.Compare(depth[a.function().Label], depth[b.function().Label]),
+			compareBools(!a.function().Likely, !b.function().Likely))
 	})
 	return found
 }
@@ -255,7 +256,7 @@ func (s *inlineSearch) firstLock(t inlineTarget) (w *inlineWriter, r *inline.Res
 
 // misusedClient refuses a lock whose flaw may come from the client that the driver gave it.
 func (s *inlineSearch) misusedClient(t inlineTarget, w *inlineWriter, r *inline.Result) *Refusal {
-	replaces := len(r.Choices.Clients) > 0 || w.usesClient && (&candidate{writer: w.writer}).wrapsClient()
+	replaces := len(r.Choices.Clients) > 0 || w.plainClient || w.usesClient && (&candidate{writer: w.writer}).wrapsClient()
 	if r.Verdict != inline.Found || !(r.Dropped && (replaces || w.usesClient && w.guess.client.guessed) || replaces && r.TTL <= 0) {
 		return nil
 	}
@@ -348,7 +349,7 @@ func (s *inlineSearch) path(t inlineTarget, r *inline.Result, w *inlineWriter) *
 		assume(true, "ttl", "name", name, "value", strconv.Itoa(c.TTLs[name]))
 	}
 	path := s.result(t.title(), w.driver(c), append(list, w.argumentAssumptions()...))
-	path.NoRelease = r.NoRelease
+	path.NoRelease, path.Untested = r.NoRelease, w.untested()
 	for _, reading := range r.Readings {
 		question := text("inline.doubt."+string(reading.Doubt), "function", t.title(), "call", reading.Site.Text, "line", lineList([]inline.Site{reading.Site}))
 		path.Readings = append(path.Readings, Reading{Question: question, Program: s.files.WithDriver(w.driver(reading.Choices)).Program()})

@@ -73,7 +73,7 @@ func (g *generator) nextGuess(w *inlineWriter, r *inline.Result, tried int) (gue
 	case r.Verdict != inline.NoKey || w.acquire == nil:
 		return next, false
 	case tried == 1: // do everything that a main program may do
-		next.setUp, next.env = len(g.files.Files) > 1, environmentFor(r.Unset)
+		next.setUp, next.env = len(g.files.Files) > 1, g.code.environmentFor(r.Unset)
 		for _, change := range slices.Backward(g.startups(&candidate{writer: w.writer, trial: &trial{}})) {
 			if startup := (guess{}); r.Commands == 0 {
 				change(&startup)
@@ -82,6 +82,10 @@ func (g *generator) nextGuess(w *inlineWriter, r *inline.Result, tried int) (gue
 		}
 		return next, true
 	}
-	next.container, next.initializer, next.configure = true, nil, nil
-	return next, !w.container && r.Commands == 0 && w.group.Make == outline.Construct && len(g.files.Files[0].Injections) > 0
+	if next.initializer, next.configure = nil, nil; !w.container && w.group.Make == outline.Construct && len(g.files.Files[0].Injections) > 0 {
+		next.container = true
+		return next, r.Commands == 0
+	}
+	next.plainClient, next.setUp = true, false
+	return next, r.Commands == 0 && !w.plainClient && g.learned == nil && len(g.clientModules()) > 0
 }

@@ -2,6 +2,7 @@ package driver
 
 import (
 	"cmp"
+	"maps"
 	"regexp"
 	"slices"
 	"strconv"
@@ -79,7 +80,7 @@ func (c *candidate) refuse(kind Kind, at position, key string, args ...string) *
 // judge returns why a driver cannot be used, or nil. A flaw in the trial counts against the
 // driver only if one of its guesses could have caused it.
 func (g *generator) judge(c *candidate) *Refusal {
-	return cmp.Or(c.missingPart(), g.failedCall(c), g.unclearOutcome(c))
+	return cmp.Or(c.missingPart(), g.failedCall(c), c.doubtfulFallback(g.options.Permits), g.unclearOutcome(c))
 }
 
 // missingPart refuses a lock whose behavior depends on a stand-in.
@@ -118,7 +119,7 @@ func (c *candidate) missingPart() *Refusal {
 
 // failedCall refuses a call that ended in an error, or that a guessed client misread.
 func (g *generator) failedCall(c *candidate) *Refusal {
-	guessedClient := c.guess.client.legacy || c.usesClient && (c.guess.client.guessed || c.wrapsClient())
+	guessedClient := c.guess.client.legacy || c.usesClient && (c.guess.client.guessed || c.plainClient || c.wrapsClient())
 	wrong := slices.IndexFunc(c.errors, func(r remark) bool { return wrongCall.MatchString(r.text) })
 	cause := c.cause()
 	crossSlot := slices.IndexFunc(c.errors, func(r remark) bool { return strings.HasPrefix(r.text, "CROSSSLOT") })
@@ -126,6 +127,10 @@ func (g *generator) failedCall(c *candidate) *Refusal {
 	switch {
 	case crossSlot >= 0 && !reached:
 		refusal := c.refuse(CannotDrive, c.errors[crossSlot].position, "cross-slot", "a", "lock:{42}", "b", "fence:{42}")
+		refusal.inCode = true
+		return refusal
+	case slices.Contains(c.rejected, "NaN") && g.textVariable() != "":
+		refusal := c.refuse(CannotDrive, c.errors[0].position, "not-a-number", "name", g.textVariable())
 		refusal.inCode = true
 		return refusal
 	case guessedClient && len(c.dropped) > 0:
@@ -146,6 +151,16 @@ func (g *generator) failedCall(c *candidate) *Refusal {
 		return c.refuse(CannotDrive, c.acquired, "wrapped-client")
 	}
 	return nil
+}
+
+// textVariable returns a variable from the user that sounds like a duration and is not a number, or "".
+func (g *generator) textVariable() string {
+	for _, name := range slices.Sorted(maps.Keys(g.files.Env)) {
+		if _, err := strconv.ParseFloat(g.files.Env[name], 64); err != nil && ttlName.matches(name) {
+			return name
+		}
+	}
+	return ""
 }
 
 // unclearOutcome refuses a call that ran, but not as a lock that a check could judge.
@@ -244,7 +259,18 @@ func isAwaited(v *outline.Value) bool { return v.Awaited || slices.ContainsFunc(
 
 // wrapsClient reports whether the driver's client replaces a service, which may have its own commands.
 func (c *candidate) wrapsClient() bool {
-	return len(c.services) == 0 && slices.ContainsFunc(slices.Concat(c.group.Params, c.group.Injected), func(v *outline.Value) bool {
-		return isClient(v) && !clientType.matches(v.TypeName) && (serviceName.matches(v.Name) || serviceName.matches(v.TypeName))
-	})
+	var wraps func(v *outline.Value) bool
+	wraps = func(v *outline.Value) bool {
+		if !isClient(v) {
+			return slices.ContainsFunc(v.Members, wraps)
+		}
+		return !clientType.matches(v.TypeName) && slices.ContainsFunc([]string{v.Name, v.TypeName}, func(name string) bool { return serviceName.matches(name) || storeName.matches(name) })
+	}
+	values := slices.Concat(c.group.Params, c.group.Injected)
+	if c.acquire != nil {
+		values = append(values, c.acquire.Params...)
+	}
+	return len(c.services) == 0 && slices.ContainsFunc(values, wraps)
 }
+
+var storeName = lastWord(`store|storage|cache|adapter|backend|keyv`)

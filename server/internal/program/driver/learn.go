@@ -14,8 +14,9 @@ import (
 )
 
 const (
-	maxRepairs     = 16 // trials that look for a way to make a function write a key
-	maxCorrections = 8  // trials that follow what the previous one showed
+	maxRepairs      = 16 // trials that look for a way to make a function write a key
+	maxFallbackRuns = 20 // trials with fallbacks, after which no other function of the file gets any
+	maxCorrections  = 8  // trials that follow what the previous one showed
 
 	maxPatience  = 65 * trace.Second // how long a trial waits for the rival to give up
 	maxLongLease = 10 * trace.Minute // the longest part of a lease that a trial waits out
@@ -81,6 +82,9 @@ func (g *generator) drive(t target, first guess) (best *candidate, err error) {
 		if err != nil {
 			return nil, err
 		}
+		if c.lenient {
+			c.absent = c.defaulted
+		}
 		c.refusal = g.judge(c)
 		if best == nil || c.score() > best.score() {
 			best = c
@@ -105,8 +109,23 @@ func (g *generator) learn(t target, first guess) (c *candidate, err error) {
 	if c, err = g.try(t, first, p); err != nil {
 		return nil, err
 	}
-	if c, err = g.repair(c); err != nil || c.key == "" {
+	if c, err = g.repair(c); err != nil {
+		return nil, err
+	}
+	if c, err = g.fallBack(c); err != nil || c.key == "" {
 		return c, err
+	}
+	if c.style == wrapperStyle && c.named && c.held && !c.entered && c.failure == nil {
+		// The function that it takes may be a listener, which a lone client never needs.
+		t, next := c.target, c.guess
+		t.style, next.callback = pairStyle, nil
+		pair, err := g.try(t, next, forResult)
+		if err != nil {
+			return nil, err
+		}
+		if pair.held && pair.problem() == "" && !c.released {
+			c = pair
+		}
 	}
 	if !c.named && c.style == pairStyle && c.rivalJoined && !c.trial.result.truthy() {
 		return c, nil // it only stores something
@@ -181,6 +200,24 @@ func (g *generator) repair(c *candidate) (*candidate, error) {
 	return c, nil
 }
 
+// fallBack returns the first fallback with which a lock that sent no command gets a key, or else c.
+func (g *generator) fallBack(c *candidate) (*candidate, error) {
+	if c.commands > 0 || !c.named || !c.acquire.Locks || c.settled() || g.learned != nil || g.fallbackRuns >= maxFallbackRuns {
+		return c, nil
+	}
+	defer func(before int) { g.fallbackRuns += g.runs - before }(g.runs)
+	for _, change := range g.fallbacks(c) {
+		next, err := g.retry(c, change)
+		if err == nil && (next.commands > 0 || next.problem() != c.problem()) {
+			next, err = g.repair(next)
+		}
+		if err != nil || next.key != "" {
+			return next, err
+		}
+	}
+	return c, nil
+}
+
 func withRole(name string, r role) func(*guess) {
 	return func(g *guess) { g.roles = with(g.roles, name, r) }
 }
@@ -226,7 +263,7 @@ func (g *generator) repairs(c *candidate) (changes []func(*guess)) {
 	if silent {
 		changes = append(changes, g.startups(c)...)
 	}
-	if env := environmentFor(c.unset); len(env) > 0 {
+	if env := g.code.environmentFor(c.unset); len(env) > 0 {
 		add(true, func(g *guess) { g.env = env })
 		add(silent, func(g *guess) { g.env, g.connect, g.setUp = env, true, true })
 	}
@@ -238,6 +275,7 @@ func (g *generator) repairs(c *candidate) (changes []func(*guess)) {
 		add(failed && !prefixName.matches(name), withRole(name, ttlRole))
 		add(failed && silent, withRole(name, clientRole))
 	}
+	add(failed && silent && c.hasNumericID, func(g *guess) { g.numericIDs = true })
 	add(failed && silent && c.keyParam != "", func(g *guess) { g.lists = true })
 	add(failed && silent && c.keyParam != "" && len(c.constants) > 0, withRole(c.keyParam, clientRole))
 	add(c.rejected != nil && slices.Contains(c.rejected, lockKey) && c.keyParam != "", withRole(c.keyParam, ttlRole))
@@ -272,17 +310,21 @@ func (g *generator) startups(c *candidate) (changes []func(*guess)) {
 var lockSetting = anyWord(`redis|valkey|kv|locks?|locking|mutex|redlock|lease|cache`)
 
 // environmentFor returns values for the unset variables that a lock cannot do without.
-func environmentFor(unset []string) map[string]string {
+func (c *code) environmentFor(unset []string) map[string]string {
 	env := make(map[string]string)
 	for _, name := range unset {
 		switch {
-		case !lockSetting.matches(name) || !identifier.MatchString(name):
+		case !identifier.MatchString(name):
+		case c.selectsRedis(name):
+			env[name] = quote("redis")
+		case !lockSetting.matches(name):
 		case enabledName.matches(name):
 			env[name] = quote("true")
 		case hostName.matches(name):
 			env[name] = address(name)
 		case addressName.matches(name):
 			env[name] = "String(" + address(name) + ")"
+		case c.hasDefault(name):
 		case secondsName.matches(name) && ttlName.matches(name):
 			env[name] = quote(strconv.Itoa(ttlMs / 1000))
 		case ttlName.matches(name) && !delayName.matches(name):
@@ -349,7 +391,7 @@ func (c *candidate) correction() func(*guess) {
 			return withRole(n.name, ttlRole)
 		}
 	}
-	env := environmentFor(c.unset)
+	env := c.code.environmentFor(c.unset)
 	switch {
 	case c.ttl > 0 && !c.plausibleTTL() && c.guessedUnit && !c.otherUnit:
 		return func(g *guess) { g.otherUnit = true }

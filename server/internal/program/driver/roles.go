@@ -47,7 +47,7 @@ var (
 	listenerName   = anyWord(`^on|^(is|should|enable|use|auto|no|with)\b|password|username|db|tls|debug|verbose|blocking|force|jitter|factor|drift|^retry$|^wait$|^throws?|^fail `)
 	clientName     = lastWord(`(io)?redis|valkey|client|conn|connection|(redis|ioredis) (instance|cli|db)`)
 	clientsName    = lastWord(`clients|nodes|instances|servers|connections|redises`)
-	optionsName    = lastWord(`options?|opts?|config|configuration|cfg|conf|settings|params|args|props`)
+	optionsName    = lastWord(`options?|opts?|config|configuration|cfg|conf|settings|params|args|props|deps|dependencies`)
 	addressName    = lastWord(`url|uri|host|port|connection string`)
 	permitsName    = anyWord(`permits|limit|capacity|slots|concurren\w+`)
 	limitName      = anyWord(`^(max|size|pool size|max (active|clients|connections|count|holders|jobs|parallel|running|size|tasks|workers))$`) // matches the name of a semaphore's capacity
@@ -94,6 +94,8 @@ func roleOf(v *outline.Value) role {
 		return clientRole
 	case !optionsName.matches(name) && name != "" && !scalar && (holdsClient(v) && !hasKeyField(v) || knownStandIn(v) != "" && (v.Called || len(members) > 0 || telemetryName.matches(name))):
 		return dependencyRole
+	case isClientGetter(v):
+		return dependencyRole
 	case isFunction(v) || len(members) == 0 && !scalar && workName.matches(name):
 		return functionRole
 	case v.TTL:
@@ -130,6 +132,14 @@ func roleOf(v *outline.Value) role {
 		return omittedRole
 	}
 	return otherRole
+}
+
+var clientGetterName = anyWord(`^(get|create|make) (redis|valkey|(redis )?(client|connection))$|^(redis|client|connection) (factory|provider)$`)
+
+// isClientGetter reports whether a parameter is a function that supplies a client, which the code only passes on.
+func isClientGetter(v *outline.Value) bool {
+	result := v.Member(outline.Result)
+	return v.Called && v.Arguments == 0 && clientGetterName.matches(v.Name) && (result == nil || len(result.Members) == 0)
 }
 
 func hasMethod(v *outline.Value) bool {

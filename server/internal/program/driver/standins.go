@@ -74,7 +74,12 @@ func isSetting(v *outline.Value) bool {
 }
 
 func hasSettings(v *outline.Value) bool {
-	return !v.Called && !v.Constructed && slices.ContainsFunc(v.Members, func(m *outline.Value) bool { return isSetting(m) || hasSettings(m) })
+	return !v.Called && !v.Constructed && slices.ContainsFunc(v.Members, func(m *outline.Value) bool { return isSetting(m) || isPrefix(m) || hasSettings(m) })
+}
+
+// isPrefix reports whether a missing value is only the start of keys, which all clients share.
+func isPrefix(v *outline.Value) bool {
+	return prefixName.matches(nameOf(v)) && !v.Called && !v.Tested && len(v.Members) == 0
 }
 
 func isConfigService(v *outline.Value) bool {
@@ -129,6 +134,9 @@ func (w *writer) standIn(v *outline.Value, label string) string {
 			return "undefined"
 		}
 		return address(nameOf(v))
+	case isPrefix(v):
+		w.settings = append(w.settings, nameOf(v))
+		return quote("app:")
 	case holdsClient(v) || hasSettings(v):
 		return w.standInObject(v, func(m *outline.Value) string { return label + "." + m.Name })
 	}
@@ -150,7 +158,7 @@ func (w *writer) injection(v *outline.Value) string {
 			place = quote(v.Name)
 		}
 		if injection.Real && injection.Class == g.Class && injection.Param == index && (index >= 0 || slices.Contains(g.Injected, v) && injection.Property == v.Name) {
-			w.services = append(w.services, injection.Type)
+			w.services = append(w.services, cmp.Or(strings.TrimPrefix(injection.Export, "default"), injection.Type))
 			return "project.dependency(" + g.Path + ", " + place + ")"
 		}
 	}
@@ -255,6 +263,7 @@ func (w *writer) setupLines() (lines []string) {
 		}
 		lines = append(lines, fmt.Sprintf("driver.provide(%s, %s);", quote(module.Name), exports))
 	}
+	lines = append(lines, w.fallbackLines()...)
 	if w.guess.client.legacy {
 		lines = append(lines, "driver.provide('redis', require('redis@3'));")
 	}

@@ -79,6 +79,9 @@ type trial struct {
 	skipped  []skip
 	unset    []string // the environment variables that the program missed
 	acquired position
+
+	metStandIn bool     // a module failed to load, or a stand-in was called or needed
+	defaulted  []string // the stand-ins that were taken for undefined
 }
 
 const (
@@ -166,6 +169,7 @@ func (o *observer) readMessages(events []trace.Event) {
 		at, own := positionOf(e), e.Who == o.holder
 		if e.Kind == trace.Failure && e.What == trace.FailException && (own || o.section == nil) {
 			o.failure = cmp.Or(o.failure, &remark{at, e.Detail})
+			o.metStandIn = o.metStandIn || missingValueError.MatchString(e.Detail)
 		}
 		o.rivalExited = o.rivalExited || !own && e.Kind == trace.Phase && (e.Phase == trace.PhaseGaveUp || e.Phase == trace.PhaseDone)
 		if e.Kind != trace.Log {
@@ -177,7 +181,12 @@ func (o *observer) readMessages(events []trace.Event) {
 		}
 		note, isNote := e.Note()
 		skipped, isSkip := strings.CutPrefix(e.Detail, skippedPrefix)
+		o.metStandIn = o.metStandIn || isNote && (note.Kind == trace.NoteReplaced || note.Kind == trace.NoteSkipped)
 		switch {
+		case isNote && note.Kind == trace.NoteDefault && note.Call == "undefined":
+			if !slices.Contains(o.defaulted, note.Subject) {
+				o.defaulted = append(o.defaulted, note.Subject)
+			}
 		case isNote && note.Dropped():
 			o.dropped = append(o.dropped, slip{at, note})
 		case !own && e.What != "report":

@@ -20,6 +20,11 @@ type surroundings struct {
 	setUp       bool              // first call the setup functions of the imported files
 	initializer *outline.Function // a function of the file to call first, or nil
 	env         map[string]string // expressions for environment variables
+
+	lenient     bool     // missing settings are unset where an imported file tests them
+	absent      []string // those settings, once the trials are over
+	noSettings  bool     // stand-ins replace the configuration files
+	plainClient bool     // a plain client replaces the project's Redis module
 }
 
 // guess holds the assumptions of a driver that trials can correct.
@@ -37,6 +42,7 @@ type guess struct {
 	overrideTTL bool              // pass a TTL although it is optional
 	otherUnit   bool              // durations are not in the unit that the code suggests
 	lists       bool              // the key is a list if it does not look like one, and the reverse
+	numericIDs  bool              // an identifier whose type is number gets one
 	addresses   bool              // a list of nodes holds addresses instead of clients
 	patient     bool              // the trial lasts until a slow rival has given up
 	lingers     bool              // a subscription keeps a refused client alive, which would look like waiting
@@ -98,20 +104,23 @@ type writer struct {
 	files   *bundle.Bundle
 	code    *code
 
+	replacedSettings []string         // see [generator.settingsFiles]
+	replacedModules  []*outline.Value // see [generator.clientModules]
+
 	building *outline.Group    // the group whose object is being constructed, or nil
 	given    map[string]string // arguments, by parameter
 	perCall  []string          // declarations at the top of attempt()
 
-	hasKey, hasLimit, sharesInstance bool
-	usesClient, usesNodes            bool
-	defaultTTL, guessedUnit, omitted bool
-	keyParam                         string // the parameter that was taken for the key
-	fullKey                          string // the key that a trial showed, once it is known
-	tokens, constants, durations     []string
-	replaced, services, settings     []string
-	numbers, switches                []option
-	missing                          []missingValue
-	details                          []Text
+	hasKey, hasLimit, sharesInstance    bool
+	usesClient, usesNodes, hasNumericID bool
+	defaultTTL, guessedUnit, omitted    bool
+	keyParam                            string // the parameter that was taken for the key
+	fullKey                             string // the key that a trial showed, once it is known
+	tokens, constants, durations        []string
+	replaced, services, settings        []string
+	numbers, switches                   []option
+	missing                             []missingValue
+	details                             []Text
 
 	harness
 	source string
@@ -162,6 +171,12 @@ func (g *generator) write(t target, guess guess, p purpose) *writer {
 
 func (g *generator) newWriter(t target, guess guess, p purpose) *writer {
 	w := &writer{guess: guess, target: t, purpose: p, outline: g.outline, files: g.files, code: g.code, given: make(map[string]string)}
+	if guess.noSettings {
+		w.replacedSettings = g.settingsFiles()
+	}
+	if guess.plainClient {
+		w.replacedModules = g.clientModules()
+	}
 	w.harness.client, w.harness.connection = w.variable("client"), "driver.connect("+quote(guess.client.specifier(g.files))+")"
 	return w
 }
@@ -315,6 +330,9 @@ func (w *writer) setupMethod(g *outline.Group) *outline.Function {
 			return other.ID != f.ID && strings.HasPrefix(other.Name, "on") && initName.matches(other.Name) && reaches(&other, f.Name)
 		})
 		automatic := slices.Contains(g.Reaches, f.Name) || reaches(w.acquire, f.Name) || calledByHook
+		if w.acquire != nil && w.acquire.Locks && w.acquire.Name != f.Name && reaches(f, w.acquire.Name) {
+			continue // it would acquire the lock, as in a leader election
+		}
 		if initName.matches(f.Name) && g.Path != "" && !automatic && !w.skipSetup && !w.container {
 			return f
 		}

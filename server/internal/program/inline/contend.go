@@ -125,7 +125,8 @@ func (l *timeline) keepGuesses(c *Choices) {
 // judge decides whether a trial with a rival shows a lock that can be checked.
 func (s *search) judge(a, solo *attempt, r *Result) {
 	key := a.section.Name
-	attempts := filter(a.rival.commands, func(c *command) bool { return c.touches(key) && c.sent < cmp.Or(a.rival.entered, never) })
+	premature := a.holder.entered < a.section.acquire.ran
+	attempts := filter(a.rival.commands, func(c *command) bool { return c.touches(key) && (premature || c.sent < cmp.Or(a.rival.entered, never)) })
 	wrote := slices.ContainsFunc(attempts, func(c *command) bool { return slices.Contains(c.changed, key) })
 	counts := first(attempts, func(c *command) bool { return slices.Contains(c.changed, key) && sharesKey(c, key) })
 	releases := a.releases() || !a.section.onError && a.holder.triesToRelease(a.section.hold, a.holder.left)

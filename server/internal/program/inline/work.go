@@ -179,7 +179,37 @@ func (s *section) candidates() (best []*span, kind likeness) {
 			best = append(best, a)
 		}
 	}
+	if len(best) == 0 {
+		if best = s.premature(); len(best) > 0 {
+			kind = external
+		}
+	}
 	return best, kind
+}
+
+// premature returns the work of a function that does not wait for the lock, as after a missing await.
+// It runs before Redis has replied, and the function then goes on to release.
+func (s *section) premature() []*span {
+	early := func(a *span) bool {
+		return a.began > s.started && a.began < s.acquire.ran && !a.Plain && a.File == trace.ProgramFile
+	}
+	waits := slices.ContainsFunc(s.spans, func(a *span) bool {
+		return early(a) && !a.InFinally && a.began > s.acquire.sent && a.during(s.acquire.ran) && !s.sends(a.began, a.settled, s.locking)
+	})
+	if waits || !s.conditional || !s.sends(s.acquire.sent, never, func(c *command) bool { return c.touches(s.Name) && unlocks.MatchString(c.name()) }) {
+		return nil
+	}
+	work := last(s.spans, func(a *span) bool {
+		finishes := a.Protected && slices.ContainsFunc(s.spans, func(end *span) bool {
+			return early(end) && end.InFinally && end.began > a.began && end.Function == a.Function
+		})
+		return early(a) && !a.InFinally && !a.InCatch && !a.Returned && a.settled < s.acquire.ran && s.waitsForStandIn(a.began, a.settled) &&
+			!responds.MatchString(a.Text) && (a.began > s.acquire.sent || finishes)
+	})
+	if work == nil {
+		return nil
+	}
+	return []*span{work}
 }
 
 // canThrow reports whether an error of something that an await waits for would reach it.

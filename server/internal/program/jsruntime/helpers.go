@@ -16,7 +16,7 @@ const helperPrefix = "lockstep:"
 // would otherwise, so an installed copy takes precedence.
 var helpers = map[string]string{
 	"fs": "fs", "fs-extra": "fs", "fs/promises": "fs_promises", "module": "module", "next/server": "next_server",
-	"lodash": "lodash", "lodash-es": "lodash",
+	"lodash": "lodash", "lodash-es": "lodash", "es-toolkit": "lodash", "es-toolkit/compat": "lodash",
 	"zod": "zod", "zod/v3": "zod", "zod/v4": "zod", "envalid": "envalid", "joi": "joi", "@hapi/joi": "joi",
 	"@t3-oss/env-core": "t3_env", "@t3-oss/env-nextjs": "t3_env",
 }
@@ -38,7 +38,7 @@ func (c *compiled) helper(specifier string) string {
 		available = len(c.project.Scripts) > 0
 	case slices.Contains(smallPackages, specifier):
 		file = "small_packages#" + specifier
-	case helpers[pkg] == "lodash" && function != "":
+	case file == "" && helpers[pkg] == "lodash" && function != "":
 		file = "lodash#" + function
 	}
 	if file == "" || !available {

@@ -1,6 +1,7 @@
 package jsruntime
 
 import (
+	"path"
 	"slices"
 	"strconv"
 	"strings"
@@ -33,8 +34,52 @@ func (c *compiled) guardLoading(tree *ast.Program, wrapped bool) {
 			n.Body.List = slices.Insert(n.Body.List, 0, ast.Statement(&ast.ExpressionStatement{Expression: markerCall(catchMarker, n.Catch)}))
 		} else if n, ok := node.(*ast.IfStatement); ok && n.Alternate == nil {
 			g.demand(&n.Consequent)
+		} else if n, ok := node.(*ast.ClassLiteral); ok {
+			g.settings(n)
 		}
 	})
+}
+
+// settings guards each field of a class in an imported configuration file, like the properties of
+// an object.
+func (g *loadGuard) settings(class *ast.ClassLiteral) {
+	position := g.of(g.tree.File.Position(max(0, int(class.Class)-g.tree.File.Base())))
+	if name, _ := g.locate(position); position <= maxLine || !settingsFile.MatchString(path.Base(name)) {
+		return
+	}
+	guard := func(key ast.Expression, value *ast.Expression) {
+		if name, ok := key.(*ast.StringLiteral); ok {
+			g.value(value, "config."+name.Value.String())
+		}
+	}
+	for _, element := range class.Body {
+		if field, ok := element.(*ast.FieldDefinition); ok {
+			guard(field.Key, &field.Initializer)
+		}
+		method, _ := element.(*ast.MethodDefinition)
+		if method == nil {
+			continue
+		}
+		if key, ok := method.Key.(*ast.StringLiteral); !ok || key.Value != "constructor" {
+			continue
+		}
+		for _, statement := range method.Body.Body.List { // TypeScript moves the initializers here
+			s, _ := statement.(*ast.ExpressionStatement)
+			if s == nil {
+				continue
+			}
+			switch e := s.Expression.(type) {
+			case *ast.AssignExpression:
+				if name := lastName(e.Left); name != "" {
+					g.value(&e.Right, "config."+name)
+				}
+			case *ast.CallExpression:
+				if lastName(e.Callee) == "__publicField" && len(e.ArgumentList) == 3 {
+					guard(e.ArgumentList[1], &e.ArgumentList[2])
+				}
+			}
+		}
+	}
 }
 
 // demand rewrites `if (...) throw new Error(...)` in an imported file. See [process.throwUnlessCredential].

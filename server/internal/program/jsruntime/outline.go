@@ -52,6 +52,7 @@ func compileOutline(files *bundle.Bundle) (*compiled, error) {
 			Column:    func(at file.Idx) int { return tree.File.Position(max(0, int(at)-tree.File.Base())).Column },
 			Source:    entry.Files[0].Source,
 			HasGlobal: func(name string) bool { return slices.Contains(globals, name) },
+			IsOwnFile: func(specifier string) bool { return files.Neighbor(specifier) != nil },
 			HasModule: func(specifier string) bool {
 				_, imported := entry.Files[0].Imports[specifier]
 				_, required := entry.Files[0].Requires[specifier]

@@ -56,6 +56,7 @@ func (p *process) standInHost() *sobek.Object {
 		}},
 		{"loading", func() bool { return p.loading() != nil }},
 		{"decorating", p.decorating},
+		{"caller", p.caller},
 		{"attempt", func(code sobek.Value, name string, repair sobek.Value) sobek.Value {
 			if name == "" {
 				return p.attempt(code, name, awaited, repair)

@@ -28,6 +28,7 @@ type Outline struct {
 	Groups    []Group    `json:",omitempty"` // the first holds the functions that need no instance
 	Undefined []*Value   `json:",omitempty"` // names that the file uses but does not define
 	Imports   []*Value   `json:",omitempty"` // modules that cannot be loaded, named by specifier
+	Neighbors []*Value   `json:",omitempty"` // the project's files that it imports, named by specifier
 	Methods   []Function `json:",omitempty"` // the named functions that may use a key, at any depth
 	Variables []*Value   `json:",omitempty"` // the members of process.env that the file reads
 	Clients   []string   `json:",omitempty"` // top-level variables that hold a node-redis client
@@ -153,6 +154,7 @@ type Environment struct {
 	Source    string             // the user's file, from which the types are read
 	HasGlobal func(name string) bool
 	HasModule func(specifier string) bool
+	IsOwnFile func(specifier string) bool // may be nil
 }
 
 // Read outlines the top-level statements of a file.
@@ -161,6 +163,7 @@ func Read(statements []ast.Statement, env Environment) *Outline {
 	r.types, r.exported = newAnnotations(env.Source), exportedNames(statements)
 	o := &Outline{}
 	o.Undefined, o.Imports, o.Variables = r.unknowns()
+	o.Neighbors = r.neighbors()
 	o.Groups, o.Methods = r.groups(), r.nestedFunctions()
 	demos := r.graph.demonstrations(statements)
 	for _, statement := range demos {

@@ -17,16 +17,7 @@ func (r *reader) unknowns() (undefined, imports, variables []*Value) {
 	u := r.newUsage()
 	environment := &Value{}
 	u.roots["process.env"] = environment
-	u.modules = func(specifier string) *Value {
-		if r.HasModule(specifier) {
-			return nil
-		}
-		if i := slices.IndexFunc(imports, func(v *Value) bool { return v.Name == specifier }); i >= 0 {
-			return imports[i]
-		}
-		imports = append(imports, &Value{Name: specifier})
-		return imports[len(imports)-1]
-	}
+	u.followModules(&imports, func(specifier string) bool { return !r.HasModule(specifier) })
 	global := make(map[string]bool)
 	for _, name := range r.top.order {
 		global[name] = true
@@ -56,7 +47,39 @@ func (r *reader) unknowns() (undefined, imports, variables []*Value) {
 	return undefined, imports, environment.Members
 }
 
-// bindImport follows the names that a declaration imports from a missing module, and returns all its names.
+// neighbors returns the project's files that the file imports.
+func (r *reader) neighbors() (found []*Value) {
+	if r.IsOwnFile == nil {
+		return nil
+	}
+	u := r.newUsage()
+	u.followModules(&found, r.IsOwnFile)
+	for _, statement := range r.statements {
+		if n, ok := statement.(*ast.ImportDeclaration); ok {
+			u.bindImport(n)
+		}
+	}
+	u.read(r.statements)
+	u.read(r.statements)
+	return found
+}
+
+// followModules records the uses of the wanted modules in a list.
+func (u *usage) followModules(list *[]*Value, wanted func(specifier string) bool) {
+	u.modules = func(specifier string) *Value {
+		if !wanted(specifier) {
+			return nil
+		}
+		if i := slices.IndexFunc(*list, func(v *Value) bool { return v.Name == specifier }); i >= 0 {
+			return (*list)[i]
+		}
+		v := &Value{Name: specifier}
+		*list = append(*list, v)
+		return v
+	}
+}
+
+// bindImport follows the names that a declaration imports from a followed module, and returns all its names.
 func (u *usage) bindImport(n *ast.ImportDeclaration) (locals []string) {
 	specifier := n.ModuleSpecifier
 	if n.FromClause != nil {

@@ -214,4 +214,10 @@ function stop(watchdog) {
   return method ? watchdog[method]() : clearInterval(watchdog);
 }
 
-module.exports = { connect, ready, stop, missing, setting, config, outcome, every, ignored, report, occupy, crowd };
+/**
+ * Makes missing settings undefined where an imported file tests them.
+ * @param {...string} names Without any, this applies to all.
+ */
+const unset = (...names) => require("./standin_settings.cjs").assumeUnset(names);
+
+module.exports = { connect, ready, stop, missing, unset, setting, config, outcome, every, ignored, report, occupy, crowd };

@@ -128,6 +128,8 @@ export function standIns(): {
   any(): boolean;
   loading(): boolean;
   decorating(): boolean;
+  /** Whose code is running: a logger's or tracer's, another imported file's, or the entry's. */
+  caller(): "telemetry" | "neighbor" | "";
   /** Runs code as if a module were loading. If it fails, the result is a stand-in of that name. Without a name, it must return a promise. */
   attempt(code: () => unknown, name: string, repair: ((replace: Function) => void) | undefined): any;
   registered(): (() => { injections: Injection[]; setUp: any[] })[];

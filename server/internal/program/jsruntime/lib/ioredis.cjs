@@ -267,6 +267,11 @@ class Redis extends Commands {
     this.disconnect();
   }
 
+  /** @param {unknown} command */
+  sendCommand(command) {
+    return require("./ioredis_command.cjs").send(this, command);
+  }
+
   /** @param {Request} request @param {string} method */
   _run(request, method) {
     return this.#autoPipeline?.send(request, method) ?? this._send(request);
@@ -428,6 +433,7 @@ for (const command of ["scan", "hscan", "sscan", "zscan"]) {
 }
 
 Object.defineProperty(Redis, "Cluster", { get: () => require("./ioredis_cluster.cjs").Cluster, enumerable: true });
-addUnsupported(Redis, "ioredis", "Command Pipeline ScanStream AbstractConnector SentinelConnector SentinelIterator");
+Object.defineProperty(Redis, "Command", { get: () => require("./ioredis_command.cjs").Command, enumerable: true });
+addUnsupported(Redis, "ioredis", "Pipeline ScanStream AbstractConnector SentinelConnector SentinelIterator");
 
 module.exports = Redis;

@@ -15,8 +15,9 @@ function derivePackage(version) {
     };
   }
   // Imports copy only own properties.
-  Object.assign(Redis, Object.fromEntries(Object.keys(Redis5).filter((name) => name !== "Cluster").map((name) => [name, Reflect.get(Redis5, name)])));
+  Object.assign(Redis, Object.fromEntries(Object.keys(Redis5).filter((name) => name !== "Cluster" && name !== "Command").map((name) => [name, Reflect.get(Redis5, name)])));
   Object.defineProperty(Redis, "Cluster", { get: () => (cluster ??= deriveCluster()), enumerable: true });
+  Object.defineProperty(Redis, "Command", { get: () => Reflect.get(Redis5, "Command"), enumerable: true });
   return Object.assign(Redis, {
     [VERSION]: version,
     Redis,

@@ -2,7 +2,7 @@
 // called, constructed and extended. When its value would decide something, the run either reports
 // what it assumed or ends.
 const host = require("./host");
-const { knownValue, wordsOf } = require("./standin_settings.cjs");
+const { isUnset, knownValue, wordsOf } = require("./standin_settings.cjs");
 
 const api = host.standIns();
 
@@ -52,6 +52,9 @@ function inlineValue({ name, telemetry }) {
   return inline && !telemetry && !api.loading() ? { value: inline.missing(name) } : undefined;
 }
 
+/** Reports whether a logger or a tracer is at work, which cannot affect a lock. While it loads, it may simply fail. */
+const inTelemetry = () => !api.loading() && api.caller() === "telemetry";
+
 /** @param {Origin} origin @returns {never} */
 const refuse = (origin) => api.needs(origin.name, origin.reason);
 
@@ -65,6 +68,8 @@ function decide(origin, self, use) {
   const known = knownValue(origin.name, self);
   if (known) return known.value;
   if (use === "default") return void api.assume("default", origin.name, "undefined");
+  if (inTelemetry()) return self;
+  if (isUnset(origin.name)) return undefined;
   const inline = use === "test" && inlineValue(origin);
   if (inline) return inline.value;
   return use === "library" && TEXT.test(wordsOf(origin.name)) ? api.text(origin.name, origin.reason) : refuse(origin);
@@ -78,7 +83,7 @@ function convert(origin, hint) {
   if (inline) return inline.value?.[Symbol.toPrimitive]?.(hint) ?? inline.value;
   const isText = hint === "string" || (hint === "default" && (origin.telemetry || TEXT.test(wordsOf(origin.name))));
   if (isText) return api.text(origin.name, origin.reason);
-  return origin.telemetry ? 0 : refuse(origin);
+  return origin.telemetry || inTelemetry() ? 0 : refuse(origin);
 }
 
 /** Reports whether a call's arguments are those of a decorator. @param {unknown[]} args */
@@ -113,6 +118,7 @@ function call(origin, args) {
     return crypto.randomUUID();
   }
   if (api.loading()) return result();
+  if (inTelemetry()) return call({ ...origin, telemetry: true }, args);
   const inline = !knownValue(`${origin.name}()`, undefined) && inlineValue(origin);
   if (inline) return inline.value(...args);
   if (callback && !/transaction/i.test(method)) refuse(origin); // it may or may not call it
@@ -155,7 +161,8 @@ class Handler {
     if (key === "default" && origin.whole) return this.self;
     if (key === "toJSON" || key === "toString") return () => convert(origin, "string");
     if (key === "call" || key === "apply" || key === "bind") return Function.prototype[key];
-    const text = key in String.prototype && knownValue(origin.name, undefined)?.value;
+    const known = key in String.prototype && knownValue(origin.name, undefined);
+    const text = known && (known.value ?? (key === "split" ? "" : undefined)); // a list that is unset, such as the nodes of a cluster
     if (typeof text !== "string") return make(memberOf(origin, key));
     return key === "length" ? text.length : Reflect.get(String.prototype, key).bind(text);
   }
@@ -169,6 +176,7 @@ class Handler {
   *elements() {
     const inline = inlineValue(this.origin);
     if (inline) return yield* inline.value;
+    if (inTelemetry()) return;
     for (let i = 0; i < MAX_ELEMENTS; i++) yield this.member(String(i));
     refuse(this.origin);
   }

@@ -41,4 +41,17 @@ function knownValue(name, self) {
   return /\b(locks?|locking|redlock) enabled$|\benable (locks?|locking|redlock)$/.test(words) ? assumed(true, "true") : undefined;
 }
 
-module.exports = { knownValue, wordsOf };
+/** The stand-ins that a driver has declared unset. An empty list means all of them. @type {string[] | undefined} */
+let unset;
+
+/** @param {string[]} names */
+const assumeUnset = (names) => void (unset = names);
+
+/** Reports whether an imported file that tests a stand-in sees undefined. @param {string} name */
+function isUnset(name) {
+  if (!unset || (unset.length > 0 && !unset.includes(name)) || api.caller() === "") return false;
+  api.assume("default", name, "undefined");
+  return true;
+}
+
+module.exports = { assumeUnset, isUnset, knownValue, wordsOf };

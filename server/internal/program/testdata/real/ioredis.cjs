@@ -26,6 +26,10 @@ async function main() {
   ]) {
     await show(r[method](...args));
   }
+  await show(r.sendCommand(new Redis.Command("SET", ["raw", ["a", "NX"]])));
+  await show(r.sendCommand(new Redis.Command("get", ["raw"], { replyEncoding: "utf8" })));
+  await show(r.sendCommand(new Redis.Command("get", ["lock"], { keyPrefix: "app:" })));
+  await show(r.sendCommand(new Redis.Command("incr", ["raw"])));
   await work();
   await show(promisify(r.get).bind(r)("lock"));
   await show(r.pipeline().incr("n").incr("lock").peek("lock", 4).exec());

@@ -1,0 +1,205 @@
+package driver
+
+import (
+	"cmp"
+	"fmt"
+	"path"
+	"slices"
+	"strings"
+
+	"lockstep/server/internal/program/bundle"
+	"lockstep/server/internal/program/jsscan"
+	"lockstep/server/internal/program/outline"
+)
+
+// A project's Redis module often needs a configuration that a checkout lacks. There are three
+// ways around it: to take the missing settings for unset, to do so with the whole configuration, and
+// to put a plain client in the module's place.
+
+// fallbacks lists those ways for a call that sent no command.
+func (g *generator) fallbacks(c *candidate) (changes []func(*guess)) {
+	if c.metStandIn && !c.lenient && !c.plainClient && len(g.files.Files) > 1 {
+		changes = append(changes, func(g *guess) { g.lenient, g.connect = true, true })
+	}
+	if c.problem() != "" && len(g.settingsFiles()) > 0 {
+		changes = append(changes, func(g *guess) { g.lenient, g.noSettings, g.connect = true, true, true })
+	}
+	if !c.plainClient && len(g.clientModules()) > 0 {
+		changes = append(changes, func(g *guess) { g.plainClient, g.lenient = true, false })
+	}
+	return changes
+}
+
+// settingsFiles returns the imported files that hold a configuration, and neither a client nor a lock.
+func (g *generator) settingsFiles() (names []string) {
+	for _, f := range g.files.Files[1:] {
+		name := path.Base(strings.TrimSuffix(bundle.ModuleKey(f.Name), "/index"))
+		if !f.Library() && settingsName.matches(name) && !lockName.matches(name) && len(clientsIn(g.files, jsscan.Tokens(f.Source))) == 0 {
+			names = append(names, f.Name)
+		}
+	}
+	return names
+}
+
+var settingsName = anyWord(`config\w*|settings|env|environment`)
+
+// clientModules returns the imported files from which the entry gets a plain Redis client. Each has
+// only the members that lead to one.
+func (g *generator) clientModules() (modules []*outline.Value) {
+	if _, declared := g.files.ProjectClients(); len(declared)+len(g.code.clients(g.files)) == 0 {
+		return nil
+	}
+	for _, module := range g.outline.Neighbors {
+		v := *module
+		if v.Name = cmp.Or(v.Alias, v.Name); !holdsClient(&v) || g.isWrapper(module) {
+			continue
+		}
+		if v.Name = module.Name; !isWhole(&v) {
+			v.Members = slices.DeleteFunc(slices.Clone(v.Members), func(m *outline.Value) bool { return !holdsClient(m) })
+		}
+		modules = append(modules, &v)
+	}
+	return modules
+}
+
+// isWhole reports whether a module is itself a client, or a function that returns one.
+func isWhole(module *outline.Value) bool {
+	return module.Called || isClient(module) || len(module.Members) == 0
+}
+
+// isWrapper reports whether the project defines a command that the entry sends to a module's client.
+// Such a command may do anything, so no plain client can replace it.
+func (g *generator) isWrapper(module *outline.Value) bool {
+	var commands []string
+	var collect func(v *outline.Value)
+	collect = func(v *outline.Value) {
+		if v.Called && redisCommand.MatchString(v.Name) {
+			commands = append(commands, v.Name)
+		}
+		for _, m := range v.Members {
+			collect(m)
+		}
+	}
+	collect(module)
+	defines := func(t jsscan.List) bool {
+		for i := range t {
+			if !slices.Contains(commands, t[i].Text) {
+				continue
+			}
+			end := t.Closing(i + 1)
+			method := !t.IsMember(i) && (t.Match(i+1, "(") && (t.Match(end+1, "{") || t.Match(end+1, ":")) || t.Match(i+1, "<"))
+			if method || t.Match(i+1, ":") || t.Match(i+1, "=") {
+				return true
+			}
+		}
+		return false
+	}
+	return defines(jsscan.Tokens(g.files.Neighbor(module.Name).Source)) || slices.ContainsFunc(g.code.files[1:], func(t jsscan.List) bool {
+		return len(clientsIn(g.files, t)) > 0 && defines(t)
+	})
+}
+
+// fallbackLines returns the statements with which a driver takes the fallbacks.
+func (w *writer) fallbackLines() (lines []string) {
+	switch {
+	case w.lenient && w.purpose != forUsers:
+		lines = append(lines, "driver.unset();")
+	case w.lenient && len(w.absent) > 0: // a setting that matters only after a fault stays unknown
+		var names []string
+		for _, name := range w.absent {
+			names = append(names, quote(name))
+		}
+		lines = append(lines, "driver.unset("+strings.Join(names, ", ")+");")
+	}
+	for _, name := range w.replacedSettings {
+		lines = append(lines, fmt.Sprintf("driver.provide(%s, {});", quote(name)))
+	}
+	for _, module := range w.replacedModules {
+		v := *module
+		exports := ""
+		if v.Name = cmp.Or(v.Alias, v.Name); isWhole(module) {
+			exports = w.standIn(&v, v.Name)
+		} else if exports = w.standInObject(module, nameOf); module.Member("default") != nil {
+			exports = "{ __esModule: true," + exports[1:]
+		}
+		lines = append(lines, fmt.Sprintf("driver.provide(%s, %s);", quote(module.Name), exports))
+	}
+	return lines
+}
+
+// replacedNames lists the modules that a plain client replaces.
+func (w *writer) replacedNames() (names []string) {
+	for _, module := range w.replacedModules {
+		names = append(names, module.Name)
+	}
+	return names
+}
+
+// untested implements [Result.Untested].
+func (w *writer) untested() *Text {
+	if !w.plainClient {
+		return nil
+	}
+	reason := text("assume.plain-client", "names", strings.Join(w.replacedNames(), ", "))
+	return &reason
+}
+
+// doubtfulFallback refuses a lock that shows a flaw which a fallback could have caused.
+func (c *candidate) doubtfulFallback(permits int) *Refusal {
+	if c.ttl > 0 && (!c.overlapped || permits > 0 || c.reads) || c.key == "" {
+		return nil
+	}
+	if names := slices.Concat(c.replacedNames(), c.replacedSettings, c.absent); len(names) > 0 {
+		return c.refuse(Missing, c.acquired, "missing", "name", names[0])
+	}
+	return nil
+}
+
+var backendName = lastWord(`driver|backend|provider|type|store|storage|mode|adapter|engine|strategy`)
+
+// selectsRedis reports whether "redis" is among the values of an environment variable that chooses a backend.
+func (c *code) selectsRedis(variable string) bool {
+	const nearby = 14 // tokens
+	return backendName.matches(variable) && slices.ContainsFunc(c.files, func(t jsscan.List) bool {
+		for i := range t {
+			if text, _ := t[i].Literal(); t[i].Text != variable && text != variable {
+				continue
+			}
+			if slices.ContainsFunc(t[i:min(i+nearby, len(t))], func(token jsscan.Token) bool { text, _ := token.Literal(); return text == "redis" }) {
+				return true
+			}
+		}
+		return false
+	})
+}
+
+// hasDefault reports whether the code gives an environment variable a default value.
+func (c *code) hasDefault(variable string) bool {
+	return slices.ContainsFunc(c.files, func(t jsscan.List) bool {
+		for i := range t {
+			text, quoted := t[i].Literal()
+			if t[i].Text != variable && text != variable {
+				continue
+			}
+			next := i + 1
+			if quoted && t.Match(next, ",") && t.At(next+1).Kind != jsscan.Punct { // as in get("TTL", 5000)
+				return true
+			}
+			if !t.IsMember(i) && t.Match(next, "=") && !t.Match(i-1, "const") && !t.Match(i-1, "let") { // as in { TTL = 5000 } = process.env
+				return true
+			}
+			for t.Match(next, ")") || t.Match(next, "]") || t.Match(next, "!") || t.Match(next, ",", "10", ")") || t.Match(next-1, ",", "10") {
+				next++
+			}
+			if t.Match(next, "|", "|") || t.Match(next, "?") {
+				return true
+			}
+			for end := next; t.Match(next, ":") && end < len(t) && t[end].Text != "," && t[end].Nesting() >= 0; end = t.Closing(end) + 1 { // a schema
+				if t[end : t.Closing(end)+1].Contains("default") {
+					return true
+				}
+			}
+		}
+		return false
+	})
+}
