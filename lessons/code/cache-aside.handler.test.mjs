@@ -14,20 +14,20 @@ for (const [name, want] of Object.entries({ delete: 100, "delete-first": 100, "d
     await b.handle("write", "42", 99);
     resume();
     assert.equal(await read, 100);
-    assert.equal(Number(await b.handle("read", "42")), want);
+    assert.equal(await b.handle("read", "42"), want);
   });
 }
 
-for (const name of ["delete", "lease"]) {
+for (const [name, key] of Object.entries({ delete: "product:42", lease: "product:{42}" })) {
   test(`${name}: 50 reads and a write make 3 queries`, async (t) => {
     const { pods: [a, b], table, redis } = await start(t, name);
     for (let i = 0; i < 50; i++) {
       if (i === 25) await b.handle("write", "42", 99);
-      assert.equal(Number(await a.handle("read", "42")), i < 25 ? 100 : 99);
+      assert.equal(await a.handle("read", "42"), i < 25 ? 100 : 99);
     }
     assert.equal(table.queries, 3);
-    assert.deepEqual(await redis.keys("*"), ["product:42"]);
-    assert.ok((await redis.ttl("product:42")) > 5);
+    assert.deepEqual(await redis.keys("*"), [key]);
+    assert.ok((await redis.ttl(key)) > 5);
     assert.equal(await a.handle("read", "absent"), null);
   });
 }
@@ -39,6 +39,6 @@ test("a reader without the lease answers but does not fill the cache", async (t)
   await paused;
   a.crash();
   assert.equal(await b.handle("read", "42"), 100);
-  assert.equal(await redis.get("product:42"), null);
-  assert.ok((await redis.pTTL("lease:42")) > 0);
+  assert.equal(await redis.get("product:{42}"), null);
+  assert.ok((await redis.pTTL("lease:{42}")) > 0);
 });

@@ -40,6 +40,10 @@ test("an advisory lock lasts for its transaction", async () => {
   }
 });
 
+test("work that catches an SQL error is not reported as committed", async () => {
+  await assert.rejects(tryWithLock(43, (tx) => tx.query("SELECT 1 / 0").catch(() => {})), /rolled back/);
+});
+
 test("a conditional update never oversells", async () => {
   assert.equal(await successes(() => sell(7)), 3);
 });

@@ -1,7 +1,5 @@
 import assert from "node:assert/strict";
-import { once } from "node:events";
 import { test } from "node:test";
-import { setTimeout as sleep } from "node:timers/promises";
 
 import { runSample } from "./program.mjs";
 
@@ -14,16 +12,18 @@ test("each tick is claimed once", async () => {
   assert.ok((await client.pTTL("cron:report:0")) > 0);
 });
 
-test("SIGTERM releases the lock only after the work has stopped", async () => {
-  let heldWhileStopping = 0;
-  await runLocked(client, "lock:report", async (signal) => {
-    process.kill(process.pid, "SIGTERM");
-    await once(signal, "abort");
-    await sleep(20);
-    heldWhileStopping = await client.exists("lock:report");
-  });
-  assert.equal(heldWhileStopping, 1);
-  assert.equal(await client.exists("lock:report"), 0);
+test("an early or late client claims the tick of the schedule", async (t) => {
+  const log = t.mock.method(console, "log", () => {});
+  const noon = Date.UTC(2026, 0, 1, 12);
+  const runs = [];
+  for (const late of [-2000, 0, 31_000, 60_000]) {
+    const now = t.mock.method(Date, "now", () => noon + late);
+    await import(`./run-once/once.mjs?late=${late}`);
+    now.mock.restore();
+    runs.push(log.mock.callCount());
+  }
+  assert.deepEqual(runs, [1, 1, 1, 2]);
+  await assert.rejects(claimTick(client, "report", new Date("noon")), /not a valid time/);
 });
 
 test("another client's lock is left alone", async () => {

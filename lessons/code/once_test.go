@@ -2,9 +2,6 @@ package code_test
 
 import (
 	"context"
-	"errors"
-	"os"
-	"syscall"
 	"testing"
 	"time"
 
@@ -31,20 +28,19 @@ func TestEachTickIsClaimedOnce(t *testing.T) {
 	}
 }
 
-// It signals the test process, so it must not run in parallel with other tests.
-func TestSIGTERMReleasesAfterTheWorkStops(t *testing.T) {
+// Without SCHEDULED_AT, every call would claim the current minute.
+func TestTickComesFromTheSchedule(t *testing.T) {
 	rdb := newServerClient(t)
-	self, err := os.FindProcess(os.Getpid())
-	must(t, err)
-	var during string
-	err = once.RunLocked(t.Context(), rdb, invoiceLock, func(ctx context.Context) error {
-		must(t, self.Signal(syscall.SIGTERM))
-		<-ctx.Done()
-		during = get(t, rdb, invoiceLock)
-		return ctx.Err()
-	})
-	if after := get(t, rdb, invoiceLock); !errors.Is(err, context.Canceled) || during == "" || after != "" {
-		t.Errorf("error %v, key %q while stopping and %q afterwards", err, during, after)
+	runs := 0
+	run := func(at string) error {
+		t.Setenv("SCHEDULED_AT", at)
+		return once.Run(t.Context(), rdb.Options().Addr, func(context.Context) error { runs++; return nil })
+	}
+	for _, at := range []string{"2026-01-01T09:00:00Z", "2026-01-01T17:00:00+08:00", "2026-01-01T09:01:00Z"} {
+		must(t, run(at))
+	}
+	if err := run("noon"); err == nil || runs != 2 {
+		t.Errorf("%d runs for two ticks, and the error %v for an invalid one", runs, err)
 	}
 }
 

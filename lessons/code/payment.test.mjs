@@ -93,3 +93,11 @@ test("the card is declined first", async () => {
   await pay();
   await assertOneCharge("paid", "declined", "succeeded");
 });
+
+test("only a payment that succeeded marks the invoice paid", async () => {
+  provider.charge = async () => "failed";
+  await assert.rejects(pay(), UnresolvedError);
+  await db.query("UPDATE payments SET status = 'failed'");
+  await assert.rejects(pay(), UnresolvedError);
+  assert.deepEqual((await db.query("SELECT status FROM invoices")).rows, [{ status: "unpaid" }]);
+});

@@ -116,6 +116,11 @@ func TestCardIsChargedOnce(t *testing.T) {
 			clear(c.results)
 			c.charge(idempotency.ErrUnresolved)
 		}},
+		{"an operator records another status", "unpaid failed", func(c paymentCase) {
+			c.loseReply()
+			c.exec("UPDATE payments SET status = 'failed'")
+			c.charge(idempotency.ErrUnresolved)
+		}},
 		{"the card is declined first", "paid declined,succeeded", func(c paymentCase) {
 			c.decline = true
 			c.charge(idempotency.ErrDeclined)

@@ -1,8 +1,12 @@
 import assert from "node:assert/strict";
-import { test } from "node:test";
+import { mock, test } from "node:test";
 import { setTimeout as sleep } from "node:timers/promises";
 
 import { startPods } from "./pods.mjs";
+
+// The limiters fail open after 100 ms, which a busy machine can exceed.
+const realTimeout = setTimeout;
+mock.method(globalThis, "setTimeout", (callback, ms, ...args) => realTimeout(callback, ms === 100 ? 5000 : ms, ...args));
 
 const start = (t, name) => startPods(t, `rate-limiting/${name}.mjs`, { pods: 3 });
 

@@ -55,3 +55,16 @@ for (const { file, afterCrash, afterRetry } of [
     assert.deepEqual(table.effects, afterRetry);
   });
 }
+
+test("an order that always fails moves to the dead-letter stream", options, async (t) => {
+  const { pods: [a], table, redis } = await startPods(t, "streams/idempotent.mjs");
+  t.mock.method(console, "error", () => {});
+  const insert = table.insert.bind(table);
+  let failures = 0;
+  table.insert = (order, unique) => (order === "bad" ? Promise.reject(new Error(`failure ${++failures}`)) : insert(order, unique));
+  for (const order of ["bad", 1, 2]) await a.handle("send", "", order);
+  await until(() => table.effects.length === 2);
+  await drained(redis);
+  assert.equal(failures, 5);
+  assert.deepEqual((await redis.xRange("orders:dead", "-", "+")).map((entry) => entry.message.order), ["bad"]);
+});

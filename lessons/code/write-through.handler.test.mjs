@@ -6,11 +6,11 @@ import { startPods } from "./pods.mjs";
 const start = (t, name) => startPods(t, `write-through/${name}.mjs`, { rows: { 42: 100 } });
 
 for (const { name, slow, evict = false, want } of [
-  { name: "set", slow: "write", want: "99" },
-  { name: "set", slow: "read", want: "100" },
-  { name: "versioned", slow: "write", want: "98" },
-  { name: "versioned", slow: "read", want: "98" },
-  { name: "versioned", slow: "write", evict: true, want: "99" },
+  { name: "set", slow: "write", want: 99 },
+  { name: "set", slow: "read", want: 100 },
+  { name: "versioned", slow: "write", want: 98 },
+  { name: "versioned", slow: "read", want: 98 },
+  { name: "versioned", slow: "write", evict: true, want: 99 },
 ]) {
   test(`${name}: a slow ${slow}${evict ? " after an eviction" : ""} leaves ${want}`, async (t) => {
     const { pods: [a, b], table, redis } = await start(t, name);
@@ -30,7 +30,7 @@ test("versions compare as numbers", async (t) => {
   const { pods: [a, b] } = await start(t, "versioned");
   for (let price = 1; price <= 12; price++) {
     await a.handle("write", "42", price);
-    assert.equal(await b.handle("read", "42"), String(price));
+    assert.equal(await b.handle("read", "42"), price);
   }
 });
 
@@ -40,7 +40,7 @@ for (const [name, renews] of Object.entries({ versioned: false, sliding: true })
     await a.handle("read", "42");
     assert.ok((await redis.pTTL("product:42")) > 0);
     await redis.expire("product:42", 60);
-    assert.equal(await a.handle("read", "42"), "100");
+    assert.equal(await a.handle("read", "42"), 100);
     assert.equal((await redis.ttl("product:42")) <= 5, renews);
   });
 }

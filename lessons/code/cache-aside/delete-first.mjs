@@ -4,7 +4,8 @@
 import { createClient } from "redis";
 import { db } from "lockstep";
 
-const redis = createClient().on("error", console.error);
+const redis = createClient({ url: process.env.REDIS_URL });
+redis.on("error", console.error); // or a disconnect ends the process
 await redis.connect();
 
 /** @param {import("lockstep").Request} request */
@@ -16,9 +17,9 @@ export async function handle({ op, key, value }) {
     return;
   }
   const cached = await redis.get(cacheKey);
-  if (cached !== null) return cached;
+  if (cached !== null) return JSON.parse(cached);
   const row = await db.get(key);
   if (row === null) return null;
-  await redis.set(cacheKey, String(row.value), { EX: 60 });
+  await redis.set(cacheKey, JSON.stringify(row.value), { EX: 60 });
   return row.value;
 }

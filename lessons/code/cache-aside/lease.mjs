@@ -1,11 +1,14 @@
 // Cache-aside with leases: a write revokes any fill in progress.
 
+// part setup
 import { randomUUID } from "node:crypto";
 import { createClient } from "redis";
 import { db } from "lockstep";
 
-const redis = createClient().on("error", console.error);
+const redis = createClient({ url: process.env.REDIS_URL });
+redis.on("error", console.error); // or a disconnect ends the process
 await redis.connect();
+// end
 
 // part handle
 
@@ -23,9 +26,17 @@ redis.call("set", KEYS[1], ARGV[2], "EX", 60)
 redis.call("del", KEYS[2])
 return 1`;
 
+// Values must survive JSON: a Date comes back as a string.
+// If the DEL fails, the old value stays until its TTL ends.
+// Limit (failed work, lost reply, SIGTERM): an unused lease stays for
+// 5 s, and until then every reader queries the table.
+// Limit (slow work): a read that takes over 5 s is never cached.
+// Limit (frozen Redis): requests wait until Redis answers. Give each
+// command a timeout, and decide what to do without the cache.
 /** @param {import("lockstep").Request} request */
 export async function handle({ op, key, value }) {
-  const keys = [`product:${key}`, `lease:${key}`];
+  // The hash tag in braces puts both keys in one Redis Cluster slot.
+  const keys = [`product:{${key}}`, `lease:{${key}}`];
   if (op === "write") {
     await db.set(key, value);
     await redis.del(keys); // the value and the lease, atomically
@@ -33,12 +44,12 @@ export async function handle({ op, key, value }) {
   }
   const token = randomUUID();
   const cached = await redis.eval(LOOKUP, { keys, arguments: [token] });
-  if (cached !== null) return cached;
+  if (cached !== null) return JSON.parse(cached);
   const row = await db.get(key);
   if (row === null) return null;
   await redis.eval(FILL, {
     keys,
-    arguments: [token, String(row.value)],
+    arguments: [token, JSON.stringify(row.value)],
   });
   return row.value;
 }

@@ -1,8 +1,11 @@
+// part setup
 import { randomUUID } from "node:crypto";
 import { db, sleep } from "lockstep";
 import { createClient } from "redis";
 
-const redis = await createClient().connect();
+const redis = createClient({ url: process.env.REDIS_URL });
+redis.on("error", console.error); // or a disconnect ends the process
+await redis.connect();
 
 const RELEASE = `
   if redis.call("GET", KEYS[1]) == ARGV[1] then
@@ -17,8 +20,14 @@ async function rebuild(key) {
   await redis.set(`product:${key}`, json, { EX: 60 });
   return json;
 }
+// end
 
 // part handle
+// Values must survive JSON: a Date comes back as a string.
+// Limit (slow work): after 1 s, another client starts a rebuild too.
+// Limit (lost reply, SIGTERM): the lock stays until its TTL ends.
+// Limit (frozen Redis): requests wait until Redis answers. Give each
+// command a timeout, and decide what to do without the cache.
 /** @param {import("lockstep").Request} request */
 export async function handle({ key }) {
   const lock = `lock:product:${key}`;
@@ -33,7 +42,9 @@ export async function handle({ key }) {
         const filled = await redis.get(`product:${key}`);
         return JSON.parse(filled ?? (await rebuild(key)));
       } finally {
-        await redis.eval(RELEASE, { keys: [lock], arguments: [token] });
+        await redis
+          .eval(RELEASE, { keys: [lock], arguments: [token] })
+          .catch(console.error);
       }
     }
     await sleep(50);

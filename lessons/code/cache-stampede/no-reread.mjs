@@ -2,7 +2,9 @@ import { randomUUID } from "node:crypto";
 import { db, sleep } from "lockstep";
 import { createClient } from "redis";
 
-const redis = await createClient().connect();
+const redis = createClient({ url: process.env.REDIS_URL });
+redis.on("error", console.error); // or a disconnect ends the process
+await redis.connect();
 
 const RELEASE = `
   if redis.call("GET", KEYS[1]) == ARGV[1] then

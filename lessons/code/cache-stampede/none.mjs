@@ -1,7 +1,9 @@
 import { db } from "lockstep";
 import { createClient } from "redis";
 
-const redis = await createClient().connect();
+const redis = createClient({ url: process.env.REDIS_URL });
+redis.on("error", console.error); // or a disconnect ends the process
+await redis.connect();
 
 /** @param {string} key */
 async function rebuild(key) {

@@ -1,7 +1,10 @@
+// part setup
 import { db } from "lockstep";
 import { createClient } from "redis";
 
-const redis = await createClient().connect();
+const redis = createClient({ url: process.env.REDIS_URL });
+redis.on("error", console.error); // or a disconnect ends the process
+await redis.connect();
 
 /** @param {string} key */
 async function rebuild(key) {
@@ -10,11 +13,16 @@ async function rebuild(key) {
   await redis.set(`product:${key}`, json, { EX: 60 });
   return json;
 }
+// end
 
 // part handle
 /** @type {Map<string, Promise<string>>} */
 const rebuilds = new Map();
 
+// Values must survive JSON: a Date comes back as a string.
+// Limit (slow work): if a query hangs, every request for its key waits.
+// Limit (frozen Redis): requests wait until Redis answers. Give each
+// command a timeout, and decide what to do without the cache.
 /** @param {import("lockstep").Request} request */
 export async function handle({ key }) {
   const hit = await redis.get(`product:${key}`);

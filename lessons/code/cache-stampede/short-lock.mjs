@@ -2,7 +2,9 @@ import { randomUUID } from "node:crypto";
 import { db, sleep } from "lockstep";
 import { createClient } from "redis";
 
-const redis = await createClient().connect();
+const redis = createClient({ url: process.env.REDIS_URL });
+redis.on("error", console.error); // or a disconnect ends the process
+await redis.connect();
 
 const RELEASE = `
   if redis.call("GET", KEYS[1]) == ARGV[1] then
@@ -33,7 +35,9 @@ export async function handle({ key }) {
         const filled = await redis.get(`product:${key}`);
         return JSON.parse(filled ?? (await rebuild(key)));
       } finally {
-        await redis.eval(RELEASE, { keys: [lock], arguments: [token] });
+        await redis
+          .eval(RELEASE, { keys: [lock], arguments: [token] })
+          .catch(console.error);
       }
     }
     await sleep(50);

@@ -1,8 +1,11 @@
+// part setup
 import { randomUUID } from "node:crypto";
 import { db, sleep } from "lockstep";
 import { createClient } from "redis";
 
-const redis = await createClient().connect();
+const redis = createClient({ url: process.env.REDIS_URL });
+redis.on("error", console.error); // or a disconnect ends the process
+await redis.connect();
 
 const RELEASE = `
   if redis.call("GET", KEYS[1]) == ARGV[1] then
@@ -17,6 +20,7 @@ const RELEASE = `
 async function read(key) {
   return JSON.parse((await redis.get(`product:${key}`)) ?? "null");
 }
+// end
 
 // part handle
 /** @param {string} key */
@@ -36,6 +40,11 @@ async function refresh(key) {
   }
 }
 
+// Values must survive JSON: a Date comes back as a string.
+// Limit (slow work): after 1 s, another client starts a rebuild too.
+// Limit (lost reply, SIGTERM): the lock stays until its TTL ends.
+// Limit (frozen Redis): requests wait until Redis answers. Give each
+// command a timeout, and decide what to do without the cache.
 /** @param {import("lockstep").Request} request */
 export async function handle({ key }) {
   for (let attempt = 0; attempt < 100; attempt++) {

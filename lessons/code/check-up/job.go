@@ -44,6 +44,9 @@ type Job struct {
 }
 
 // Run runs a job under a lock with the given TTL.
+//
+// Limit (closed connection, lost reply, SIGTERM): the keys can stay
+// until their TTL ends.
 func Run(
 	ctx context.Context, rs *redsync.Redsync, j Job, ttl time.Duration,
 ) error {

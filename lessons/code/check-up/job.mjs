@@ -6,7 +6,8 @@ import Redis from "ioredis";
 import Redlock from "redlock";
 
 // Three or five independent servers: redis://a,redis://b,redis://c
-export const nodes = process.env.REDIS_URLS.split(",").map((url) =>
+const urls = process.env.REDIS_URLS ?? process.env.REDIS_URL;
+export const nodes = urls.split(",").map((url) =>
   new Redis(url, { commandTimeout: 1000, maxRetriesPerRequest: 0 })
     .on("error", (err) => console.error("Redis:", err.message)));
 export const redlock = new Redlock(nodes);
@@ -16,6 +17,8 @@ export const redlock = new Redlock(nodes);
 // part job
 
 // job is your own code, with an id, prepare() and send().
+// Limit (closed connection, lost reply, SIGTERM): the keys can stay
+// until their TTL ends.
 export async function run(redlock, job, ttl = 10_000) {
   let lock = await redlock.acquire([`lock:job-${job.id}`], ttl);
   try {

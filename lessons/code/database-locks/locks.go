@@ -6,6 +6,8 @@ package dblocks
 
 import (
 	"context"
+	"sync"
+	"time"
 
 	"github.com/jackc/pgx/v5"
 	"github.com/jackc/pgx/v5/pgxpool"
@@ -34,6 +36,10 @@ func Transaction(
 // part row-lock
 
 // Charge charges an invoice once, and reports whether this call did.
+//
+// PostgreSQL rolls back a debit that spends 5 s outside SQL. After a
+// connection error, the charge may have committed; call it again.
+// Limit (frozen database): it waits, unless ctx has a deadline.
 func Charge(
 	ctx context.Context, db *pgxpool.Pool, id int, debit Work,
 ) (bool, error) {
@@ -61,6 +67,11 @@ func Charge(
 
 // TryWithLock runs work unless the lock is held, and reports whether
 // it committed that work.
+//
+// A holder that pauses or vanishes keeps the lock with its connection.
+// Limit (closed connection): the lock ends, and work is not told. Only
+// its writes through tx are safe; use RunJob for anything else.
+// Limit (frozen database): it waits, unless ctx has a deadline.
 func TryWithLock(
 	ctx context.Context, db *pgxpool.Pool, key int64, work Work,
 ) (bool, error) {
@@ -71,6 +82,12 @@ func TryWithLock(
 		if err != nil || !locked {
 			return err
 		}
+		// The work may spend longer than 5 s outside SQL.
+		_, err = tx.Exec(ctx,
+			"SET LOCAL idle_in_transaction_session_timeout = 0")
+		if err != nil {
+			return err
+		}
 		return work(tx)
 	})
 	return err == nil && locked, err
@@ -78,9 +95,58 @@ func TryWithLock(
 
 // end
 
+// part heartbeat
+
+// RunJob runs a job that uses other connections, unless the lock is
+// held. A failed heartbeat cancels its context, and the job must then
+// return. A closed connection frees the lock up to 1 s before that.
+//
+// Limit (frozen database): it waits, unless ctx has a deadline.
+func RunJob(
+	ctx context.Context, db *pgxpool.Pool, key int64,
+	job func(context.Context) error,
+) (bool, error) {
+	return TryWithLock(ctx, db, key, func(tx pgx.Tx) error {
+		_, err := tx.Exec(ctx,
+			"SET LOCAL idle_in_transaction_session_timeout = '10s'")
+		if err != nil {
+			return err
+		}
+		jobCtx, stop := context.WithCancelCause(ctx)
+		done := make(chan struct{})
+		var heartbeat sync.WaitGroup
+		defer heartbeat.Wait()
+		defer close(done)
+		heartbeat.Go(func() { stop(beat(ctx, tx, done)) })
+		return job(jobCtx)
+	})
+}
+
+func beat(ctx context.Context, tx pgx.Tx, done <-chan struct{}) error {
+	for {
+		select {
+		case <-done:
+			return nil
+		case <-time.After(time.Second):
+		}
+		ctx, cancel := context.WithTimeout(
+			context.WithoutCancel(ctx), 5*time.Second)
+		_, err := tx.Exec(ctx, "SELECT 1")
+		cancel()
+		if err != nil {
+			return err
+		}
+	}
+}
+
+// end
+
 // part conditional
 
 // Sell sells one item, and reports false if none is left.
+//
+// After a connection error, the item may have been sold.
+// Limit (frozen database): it waits, unless ctx has a deadline.
 func Sell(ctx context.Context, db *pgxpool.Pool, id int) (bool, error) {
 	tag, err := db.Exec(ctx, `UPDATE stock SET quantity = quantity - 1
 		WHERE id = $1 AND quantity > 0`, id)

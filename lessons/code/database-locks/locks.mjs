@@ -2,6 +2,7 @@
 
 // part setup
 
+import { setTimeout as sleep } from "node:timers/promises";
 import pg from "pg";
 
 export const pool = new pg.Pool({
@@ -26,7 +27,9 @@ export async function transaction(work) {
       SET LOCAL lock_timeout = '10s';
       SET LOCAL idle_in_transaction_session_timeout = '5s'`);
     const result = await work(tx);
-    await tx.query("COMMIT");
+    // If work caught an SQL error, COMMIT rolls back without an error.
+    const { command } = await tx.query("COMMIT");
+    if (command !== "COMMIT") throw new Error("work was rolled back");
     return result;
   } catch (err) {
     await tx.query("ROLLBACK").catch(() => (broken = true));
@@ -40,6 +43,9 @@ export async function transaction(work) {
 
 // part row-lock
 
+// PostgreSQL rolls back a debit that spends 5 s outside SQL. After a
+// connection error, the charge may have committed; call it again.
+// Limit (frozen database): it waits, unless pool has a query_timeout.
 /**
  * Charges an invoice once, and returns whether this call did.
  * @param {number} id
@@ -62,6 +68,10 @@ export function charge(id, debit) {
 
 // part advisory
 
+// A holder that pauses or vanishes keeps the lock with its connection.
+// Limit (closed connection): the lock ends, and work is not told. Only
+// its writes through tx are safe; use runJob() for anything else.
+// Limit (frozen database): it waits, unless pool has a query_timeout.
 /**
  * Runs work unless the lock is held, and returns whether it ran.
  * @param {number} key
@@ -72,6 +82,8 @@ export function tryWithLock(key, work) {
     const { rows } = await tx.query(
       "SELECT pg_try_advisory_xact_lock($1) AS locked", [key]);
     if (!rows[0].locked) return false;
+    // The work may spend longer than 5 s outside SQL.
+    await tx.query("SET LOCAL idle_in_transaction_session_timeout = 0");
     await work(tx);
     return true;
   });
@@ -79,8 +91,46 @@ export function tryWithLock(key, work) {
 
 // end
 
+// part heartbeat
+
+// Limit (frozen database): the job is stopped, but the call waits.
+/**
+ * Runs a job that uses other connections, unless the lock is held.
+ * A failed heartbeat aborts the signal, and the job must then return.
+ * A closed connection frees the lock up to 1 s before that.
+ * @param {number} key
+ * @param {(signal: AbortSignal) => Promise<unknown>} job
+ */
+export function runJob(key, job) {
+  return tryWithLock(key, async (tx) => {
+    await tx.query(
+      "SET LOCAL idle_in_transaction_session_timeout = '10s'");
+    const stop = new AbortController();
+    const { signal } = stop;
+    async function beat() {
+      const query = { text: "SELECT 1", query_timeout: 5000 };
+      for (;;) {
+        await sleep(1000, undefined, { signal });
+        await tx.query(query);
+      }
+    }
+    const heartbeat = beat().catch((err) => stop.abort(err));
+    try {
+      await job(signal);
+      signal.throwIfAborted();
+    } finally {
+      stop.abort();
+      await heartbeat;
+    }
+  });
+}
+
+// end
+
 // part conditional
 
+// After a connection error, the item may have been sold.
+// Limit (frozen database): it waits, unless pool has a query_timeout.
 /**
  * Sells one item, and returns false if none is left.
  * @param {number} id

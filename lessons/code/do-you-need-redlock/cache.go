@@ -47,6 +47,10 @@ func release(
 
 // Refresh rebuilds a page, or returns the stale copy if another worker
 // is already rebuilding it. rebuild renders and stores the page.
+//
+// Limit (lost reply, SIGTERM): the key stays until its TTL ends.
+// Limit (fail-closed): while Redis is down, every worker rebuilds.
+// Limit (slow work): after 30 s, another worker rebuilds the page too.
 func Refresh(
 	ctx context.Context, rdb *redis.Client, name, stale string,
 	rebuild func(context.Context) (string, error),

@@ -24,12 +24,16 @@ return 0`;
 
 // Rebuilds a page, or returns the stale copy if another worker is
 // already rebuilding it. rebuild() renders and stores the page.
+// Limit (lost reply, SIGTERM): the key stays until its TTL ends.
+// Limit (fail-closed): while Redis is down, every worker rebuilds.
+// Limit (slow work): after 30 s, another worker rebuilds the page too.
 export async function refresh(client, name, stale, rebuild) {
   const key = `lock:${name}`;
   const token = randomUUID();
   try {
     const acquired = await client.set(key, token, "PX", 30_000, "NX");
-    if (!acquired) return stale;
+    // ioredis resends after a lost reply, so the key may be our own.
+    if (!acquired && (await client.get(key)) !== token) return stale;
   } catch {
     // Redis is unavailable. The lock only saves work, so continue.
   }

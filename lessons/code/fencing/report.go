@@ -16,7 +16,9 @@ import (
 // NewClient connects to Redis. Automatic retries are off, because a
 // command whose reply was lost may already have run.
 func NewClient(addr string) *redis.Client {
-	return redis.NewClient(&redis.Options{Addr: addr, MaxRetries: -1})
+	return redis.NewClient(&redis.Options{
+		Addr: addr, MaxRetries: -1, ContextTimeoutEnabled: true,
+	})
 }
 
 // end
@@ -128,6 +130,9 @@ func release(
 }
 
 // Append appends a line to the report.
+//
+// After an error, the line may be there already; a retry adds it again.
+// Limit (lost reply, SIGTERM): the key stays until its TTL ends.
 func Append(ctx context.Context, rdb *redis.Client, line string) error {
 	owner, fence, err := Acquire(ctx, rdb, 10*time.Second)
 	if err != nil {

@@ -7,7 +7,18 @@ import { createClient } from "redis";
 
 export const client = createClient({ url: process.env.REDIS_URL });
 client.on("error", (err) => console.error("Redis:", err.message));
-await client.connect();
+await withTimeout(client.connect(), 5000);
+
+// node-redis waits for a reply forever, even from a frozen server.
+function withTimeout(promise, ms = 1000) {
+  let timer;
+  const timeout = new Promise((_, reject) => {
+    timer = setTimeout(() => reject(new Error("Redis timed out")), ms);
+  });
+  return Promise.race([promise, timeout]).finally(() =>
+    clearTimeout(timer),
+  );
+}
 
 // end
 
@@ -24,10 +35,10 @@ return false`;
 // Returns { owner, fence }, or null if the lock is already held.
 export async function acquire(client, ttl) {
   const owner = randomUUID();
-  const fence = await client.eval(ACQUIRE, {
+  const fence = await withTimeout(client.eval(ACQUIRE, {
     keys: ["lock:{report}", "fence:lock:{report}"],
     arguments: [owner, String(ttl)],
-  });
+  }));
   return fence === null ? null : { owner, fence };
 }
 
@@ -54,10 +65,10 @@ redis.call("mset", KEYS[2], ARGV[1], KEYS[3], ARGV[2])
 const WRITE = CHECK + `return redis.call("set", KEYS[1], ARGV[3])`;
 
 export async function write(client, body, { fence, owner }) {
-  const reply = await client.eval(WRITE, {
+  const reply = await withTimeout(client.eval(WRITE, {
     keys,
     arguments: [String(fence), owner, body],
-  });
+  }));
   if (reply === null) throw new StaleError("stale fencing token");
 }
 
@@ -69,10 +80,10 @@ export async function write(client, body, { fence, owner }) {
 const READ = CHECK + `return redis.call("get", KEYS[1]) or ""`;
 
 export async function read(client, { fence, owner }) {
-  const body = await client.eval(READ, {
+  const body = await withTimeout(client.eval(READ, {
     keys,
     arguments: [String(fence), owner],
-  });
+  }));
   if (body === null) throw new StaleError("stale fencing token");
   return body;
 }
@@ -88,6 +99,8 @@ end
 return 0`;
 
 // Appends a line. Returns false if the lock is already held.
+// After an error, the line may be there already; a retry adds it again.
+// Limit (lost reply, SIGTERM): the key stays until its TTL ends.
 export async function append(client, line) {
   const lock = await acquire(client, 10_000);
   if (lock === null) return false;
@@ -96,14 +109,12 @@ export async function append(client, line) {
     await write(client, `${body}${line}\n`, lock);
     return true;
   } finally {
-    await client
-      .eval(RELEASE, {
-        keys: ["lock:{report}"],
-        arguments: [lock.owner],
-      })
-      .then((deleted) => {
-        if (!deleted) console.warn("lock expired before release");
-      }, console.error);
+    await withTimeout(client.eval(RELEASE, {
+      keys: ["lock:{report}"],
+      arguments: [lock.owner],
+    })).then((deleted) => {
+      if (!deleted) console.warn("lock expired before release");
+    }, console.error);
   }
 }
 

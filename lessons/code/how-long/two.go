@@ -90,17 +90,18 @@ func Work(
 ) (expired bool, err error) {
 	workCtx, cancel := context.WithDeadline(ctx, l.Until)
 	defer cancel()
-	err = work(workCtx)
-
-	ctx, stop := context.WithTimeout(
-		context.WithoutCancel(ctx), time.Second)
-	defer stop()
-	n, releaseErr := releaseScript.Run(
-		ctx, rdb, []string{l.Key}, l.Token).Int()
-	if releaseErr != nil {
-		slog.Warn("release failed", "err", releaseErr)
-	}
-	return releaseErr == nil && n == 0, err
+	defer func() { // also after a panic
+		ctx, stop := context.WithTimeout(
+			context.WithoutCancel(ctx), time.Second)
+		defer stop()
+		n, err := releaseScript.Run(
+			ctx, rdb, []string{l.Key}, l.Token).Int()
+		if err != nil {
+			slog.Warn("release failed", "err", err)
+		}
+		expired = err == nil && n == 0
+	}()
+	return false, work(workCtx)
 }
 
 // end
@@ -108,6 +109,8 @@ func Work(
 // part usage
 
 // Run connects to Redis and calls work while holding the lock.
+//
+// Limit (lost reply, SIGTERM): the key stays until its TTL ends.
 func Run(
 	ctx context.Context, addr string, work func(context.Context) error,
 ) error {

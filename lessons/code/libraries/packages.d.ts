@@ -11,17 +11,6 @@ declare module "@sesamecare-oss/redlock" {
   export { default as Redlock } from "redlock";
 }
 
-declare module "redis-semaphore" {
-  export class Mutex {
-    constructor(client: unknown, key: string);
-    acquire(): Promise<void>;
-    release(): Promise<void>;
-  }
-  export class RedlockMutex extends Mutex {
-    constructor(clients: unknown[], key: string);
-  }
-}
-
 declare module "simple-redis-mutex" {
   type Release = (() => Promise<void>) & { fencingToken: number; refreshTimeout(): Promise<void> };
   export function lock(client: unknown, name: string): Promise<Release>;

@@ -19,7 +19,9 @@ import (
 // NewClient connects to Redis. Automatic retries are off, because a
 // command whose reply was lost may already have run.
 func NewClient(addr string) *redis.Client {
-	return redis.NewClient(&redis.Options{Addr: addr, MaxRetries: -1})
+	return redis.NewClient(&redis.Options{
+		Addr: addr, MaxRetries: -1, ContextTimeoutEnabled: true,
+	})
 }
 
 var releaseScript = redis.NewScript(`
@@ -140,11 +142,16 @@ func (w *Worker) pay(
 		if err := record(ctx, w.DB, p.id, "succeeded"); err != nil {
 			return err
 		}
+	} else if p.status != "succeeded" {
+		return fmt.Errorf("%w: %s is %s", ErrUnresolved, p.id, p.status)
 	}
 	return markPaid(ctx, w.DB, invoice)
 }
 
 // Charge charges an invoice once. The lock only saves work.
+//
+// Limit (lost reply, SIGTERM): the key stays until its TTL ends.
+// Limit (frozen database): it waits, unless ctx has a deadline.
 func (w *Worker) Charge(
 	ctx context.Context, invoice string, cents int,
 ) error {

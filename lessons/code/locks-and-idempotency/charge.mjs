@@ -7,7 +7,18 @@ import { createClient } from "redis";
 
 export const client = createClient({ url: process.env.REDIS_URL });
 client.on("error", (err) => console.error("Redis:", err.message));
-await client.connect();
+await withTimeout(client.connect(), 5000);
+
+// node-redis waits for a reply forever, even from a frozen server.
+function withTimeout(promise, ms = 1000) {
+  let timer;
+  const timeout = new Promise((_, reject) => {
+    timer = setTimeout(() => reject(new Error("Redis timed out")), ms);
+  });
+  return Promise.race([promise, timeout]).finally(() =>
+    clearTimeout(timer),
+  );
+}
 
 const RELEASE = `
 if redis.call("get", KEYS[1]) == ARGV[1] then
@@ -30,7 +41,8 @@ RETURNING id, cents, status, created_ms`;
 const RECORD = "UPDATE payments SET status = $2 WHERE id = $1";
 const MARK_PAID = "UPDATE invoices SET status = 'paid' WHERE id = $1";
 
-// db is a node-postgres pool. Each statement commits by itself.
+// db is a node-postgres pool with an "error" listener. Each statement
+// commits by itself.
 export const sqlPayments = (db) => ({
   // Returns the invoice's payment, or nothing if it is not unpaid.
   async begin(invoice, cents) {
@@ -52,41 +64,50 @@ export class UnresolvedError extends Error {}
 // Stay well within the time for which the provider keeps its keys.
 const RETRY_WINDOW_MS = 12 * 60 * 60 * 1000;
 
-// provider.charge() returns "succeeded" or "declined". It throws if
-// the result is unknown, and the payment then stays pending.
+// provider.charge() returns "succeeded" or "declined". After an error
+// or any other status, the payment stays pending.
 async function pay({ payments, provider }, invoice, cents) {
   const payment = await payments.begin(invoice, cents);
   if (!payment) return;
-  if (payment.status === "pending") {
+  let { status } = payment;
+  if (status === "pending") {
     if (Date.now() - Number(payment.created_ms) > RETRY_WINDOW_MS) {
       throw new UnresolvedError(`look up payment ${payment.id}`);
     }
-    const status = await provider.charge({
+    status = await provider.charge({
       invoice,
       cents: payment.cents,
       idempotencyKey: payment.id, // the same for every worker
     });
-    await payments.record(payment.id, status);
-    if (status !== "succeeded") throw new DeclinedError(status);
+    if (status === "succeeded" || status === "declined") {
+      await payments.record(payment.id, status);
+    }
+  }
+  if (status === "declined") throw new DeclinedError(status);
+  if (status !== "succeeded") {
+    throw new UnresolvedError(`payment ${payment.id} is ${status}`);
   }
   await payments.markPaid(invoice);
 }
 
 // billing is { payments, provider }. The lock only saves work.
+// Limit (lost reply, SIGTERM): the key stays until its TTL ends.
+// Limit (frozen database): it waits, unless db has a query_timeout.
 export async function charge(client, billing, invoice, cents) {
   const key = `lock:invoice-${invoice}`;
   const token = randomUUID();
-  if (!(await client.set(key, token, { NX: true, PX: 10_000 }))) {
+  const reply = client.set(key, token, { NX: true, PX: 10_000 });
+  if (!(await withTimeout(reply))) {
     throw new BusyError("another worker is charging this invoice");
   }
   try {
     await pay(billing, invoice, cents);
   } finally {
-    await client
-      .eval(RELEASE, { keys: [key], arguments: [token] })
-      .then((deleted) => {
-        if (!deleted) console.warn("lock expired before release");
-      }, console.error);
+    await withTimeout(
+      client.eval(RELEASE, { keys: [key], arguments: [token] }),
+    ).then((deleted) => {
+      if (!deleted) console.warn("lock expired before release");
+    }, console.error);
   }
 }
 

@@ -20,6 +20,7 @@ var (
 )
 
 // Sell sells one item without a lock. Retry after ErrLate.
+// After a connection error, the item may have been sold.
 // Create rdb with NewClient from the previous sample.
 func Sell(ctx context.Context, rdb *redis.Client, key string) error {
 	err := rdb.Watch(ctx, func(tx *redis.Tx) error {

@@ -17,11 +17,13 @@ export class SoldOutError extends Error {}
 export class ConflictError extends Error {}
 
 // Sells one item without a lock. Retry after a ConflictError.
+// After a connection error, the item may have been sold.
+// Limit (frozen Redis): a sale waits until Redis answers.
 export async function sell(pool, key) {
   await pool.execute(async (client) => {
     await client.watch(key);
     const stock = Number(await client.get(key));
-    if (stock <= 0) {
+    if (!(stock > 0)) {
       await client.unwatch();
       throw new SoldOutError("sold out");
     }

@@ -101,6 +101,10 @@ func confirm(
 // part usage
 
 // Run connects to Redis and calls work while holding the lock.
+//
+// Limit (closed connection, lost reply, SIGTERM): the key can stay
+// until its TTL ends.
+// Limit (slow work): after 30 s, another client can get the lock.
 func Run(
 	ctx context.Context, addr string, work func(context.Context) error,
 ) error {

@@ -75,6 +75,9 @@ async function confirm(client, timeout) {
 
 // part usage
 
+// Limit (closed connection, lost reply, SIGTERM): the key can stay
+// until its TTL ends.
+// Limit (slow work): after 30 s, another client can get the lock.
 const key = "lock:stock-7";
 const token = await acquire(client, key, 30_000, 1000);
 if (token) {

@@ -1,13 +1,17 @@
 // Broken: a crash between INCR and EXPIRE leaves no TTL.
 
+// part setup
 import { createClient } from "redis";
 import { db } from "lockstep";
 
-const redis = createClient().on("error", console.error);
+const redis = createClient({ url: process.env.REDIS_URL });
+redis.on("error", console.error); // or a disconnect ends the process
 await redis.connect();
+// end
 
 // part handle
 
+// BUG: INCR and EXPIRE are separate commands.
 /** @param {import("lockstep").Request} request */
 export async function handle({ key }) {
   const count = await redis.incr(`rate:${key}`);

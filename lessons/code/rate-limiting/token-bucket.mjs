@@ -1,10 +1,33 @@
 // A token bucket that holds 10 tokens and gains 10 per second.
 
+// part setup
 import { createClient } from "redis";
 import { db } from "lockstep";
 
-const redis = createClient().on("error", console.error);
+const redis = createClient({
+  url: process.env.REDIS_URL,
+  disableOfflineQueue: true, // fail at once while disconnected
+});
+redis.on("error", console.error); // or a disconnect ends the process
 await redis.connect();
+
+/**
+ * Fails open: admits the call after an error, or after 100 ms without
+ * a reply. An overloaded pod also times out, and admits too many.
+ * @param {Promise<unknown>} admitted
+ */
+function failOpen(admitted) {
+  return new Promise((resolve) => {
+    /** @param {unknown} reason */
+    const admit = (reason) => {
+      console.error("rate limit skipped:", reason);
+      resolve(true);
+    };
+    const timer = setTimeout(admit, 100, "Redis timed out");
+    admitted.then(resolve, admit).finally(() => clearTimeout(timer));
+  });
+}
+// end
 
 // part handle
 
@@ -24,8 +47,8 @@ return 1`;
 
 /** @param {import("lockstep").Request} request */
 export async function handle({ key }) {
-  const admitted = await redis.eval(ADMIT, { keys: [`rate:${key}`] });
-  if (!admitted) return 429;
+  const admitted = redis.eval(ADMIT, { keys: [`rate:${key}`] });
+  if (!(await failOpen(admitted))) return 429;
   await db.get(key); // the work that the limit protects
   return 200;
 }

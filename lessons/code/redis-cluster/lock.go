@@ -15,7 +15,9 @@ import (
 
 // NewClient needs only a few seed nodes. It discovers the rest.
 func NewClient(seeds ...string) *redis.ClusterClient {
-	return redis.NewClusterClient(&redis.ClusterOptions{Addrs: seeds})
+	return redis.NewClusterClient(&redis.ClusterOptions{
+		Addrs: seeds, ContextTimeoutEnabled: true,
+	})
 }
 
 // end
@@ -25,6 +27,10 @@ func NewClient(seeds ...string) *redis.ClusterClient {
 var acquireScript = redis.NewScript(`
 if redis.call("set", KEYS[1], ARGV[1], "NX", "PX", ARGV[2]) then
   return redis.call("incr", KEYS[2])
+end
+-- The client resends after a lost reply, so the key may be our own.
+if redis.call("get", KEYS[1]) == ARGV[1] then
+  return tonumber(redis.call("get", KEYS[2]))
 end
 return false`)
 
@@ -39,10 +45,16 @@ var ErrBusy = errors.New("the lock is already held")
 
 // Acquire returns a fencing token and a function that releases the
 // lock.
+//
+// Limit (slow work): the lock expires after ttl, so the resource must
+// check the fencing token. A failover can issue a token twice.
+// Limit (lost reply, SIGTERM): the key stays until its TTL ends.
 func Acquire(
 	ctx context.Context, rdb *redis.ClusterClient,
 	id string, ttl time.Duration,
 ) (fence int64, release func(context.Context) error, err error) {
+	ctx, cancel := context.WithTimeout(ctx, 3*time.Second)
+	defer cancel()
 	// The hash tag {id} puts both keys in one slot.
 	keys := []string{"lock:{" + id + "}", "fence:{" + id + "}"}
 	owner := rand.Text()
@@ -54,6 +66,9 @@ func Acquire(
 		return 0, nil, err
 	}
 	return fence, func(ctx context.Context) error {
+		ctx, cancel := context.WithTimeout(
+			context.WithoutCancel(ctx), 3*time.Second)
+		defer cancel()
 		return releaseScript.Run(ctx, rdb, keys[:1], owner).Err()
 	}, nil
 }

@@ -6,9 +6,23 @@ import { randomUUID } from "node:crypto";
 import Redis from "ioredis";
 
 // A few seed nodes are enough. The client discovers the rest.
-const seeds = (process.env.REDIS_URLS ?? "localhost:7000").split(",");
-export const cluster = new Redis.Cluster(seeds);
+const seeds =
+  process.env.REDIS_URLS ?? process.env.REDIS_URL ?? "localhost:7000";
+export const cluster = new Redis.Cluster(seeds.split(","));
 cluster.on("error", (err) => console.error("Redis:", err.message));
+
+/**
+ * ioredis queues commands for as long as the cluster is down.
+ * @template T
+ * @param {Promise<T>} promise
+ * @returns {Promise<T>}
+ */
+function withTimeout(promise, ms = 3000) {
+  return new Promise((resolve, reject) => {
+    const timer = setTimeout(reject, ms, new Error("Redis timed out"));
+    promise.then(resolve, reject).finally(() => clearTimeout(timer));
+  });
+}
 
 // end
 
@@ -18,6 +32,10 @@ const ACQUIRE = `
 if redis.call("set", KEYS[1], ARGV[1], "NX", "PX", ARGV[2]) then
   return redis.call("incr", KEYS[2])
 end
+-- The client resends after a lost reply, so the key may be our own.
+if redis.call("get", KEYS[1]) == ARGV[1] then
+  return tonumber(redis.call("get", KEYS[2]))
+end
 return false`;
 
 const RELEASE = `
@@ -26,17 +44,22 @@ if redis.call("get", KEYS[1]) == ARGV[1] then
 end
 return 0`;
 
+// Limit (slow work): the lock expires after ttl, so the resource must
+// check the fencing token. A failover can issue a token twice.
+// Limit (lost reply, SIGTERM): the key stays until its TTL ends.
 /**
- * Returns null if the lock is already held.
+ * Returns null if the lock is already held. Release it in finally.
  * @param {string} id @param {number} ttl
  */
 export async function acquire(id, ttl) {
   // The hash tag {id} puts both keys in one slot.
   const keys = [`lock:{${id}}`, `fence:{${id}}`];
   const owner = randomUUID();
-  const fence = await cluster.eval(ACQUIRE, 2, ...keys, owner, ttl);
+  const fence = await withTimeout(
+    cluster.eval(ACQUIRE, 2, ...keys, owner, ttl));
   if (fence === null) return null;
-  const release = () => cluster.eval(RELEASE, 1, keys[0], owner);
+  const release = () =>
+    withTimeout(cluster.eval(RELEASE, 1, keys[0], owner));
   return { fence: Number(fence), release };
 }
 

@@ -122,6 +122,9 @@ func (r *Redlock) each(
 // part usage
 
 // Run connects to Redis and calls work while holding the lock.
+//
+// Limit (closed connection, lost reply, SIGTERM): the keys can stay
+// until their TTL ends.
 func Run(
 	ctx context.Context, addrs []string, work func(context.Context) error,
 ) error {

@@ -87,8 +87,11 @@ async function deleteKeys(nodes, key, token, timeout) {
 
 // part usage
 
+// Limit (closed connection, lost reply, SIGTERM): the keys can stay
+// until their TTL ends.
+// Limit (slow work): nothing stops work that outlasts lock.validity.
 const nodes = await connect(
-  process.env.REDIS_URLS?.split(",") ??
+  (process.env.REDIS_URLS ?? process.env.REDIS_URL)?.split(",") ??
     [7001, 7002, 7003, 7004, 7005].map((p) => `redis://localhost:${p}`),
 );
 const key = "lock:invoice-42";
@@ -97,12 +100,12 @@ for (let retry = 0; !lock && retry < 10; retry++) {
   await sleep(200 + Math.random() * 100);
   lock = await acquire(nodes, key, 10_000);
 }
-if (!lock) throw new Error("lock not acquired");
 try {
-  console.log("acquired"); // Do the work within lock.validity ms.
+  if (!lock) throw new Error("lock not acquired");
+  console.log("acquired"); // Do the work here.
 } finally {
-  await release(nodes, key, lock.token);
+  if (lock) await release(nodes, key, lock.token);
+  nodes.forEach((node) => node.destroy());
 }
-nodes.forEach((node) => node.destroy());
 
 // end

@@ -70,6 +70,9 @@ func Delex(
 // part usage
 
 // Run connects to Redis and calls work while holding the lock.
+//
+// Limit (lost reply, SIGTERM): the key stays until its TTL ends.
+// Limit (slow work): after 10 s, another client can get the lock.
 func Run(
 	ctx context.Context, addr string, work func(context.Context) error,
 ) error {
@@ -90,7 +93,10 @@ func Run(
 	}
 	defer func() {
 		// Release even if ctx was canceled.
-		ok, err := Release(context.WithoutCancel(ctx), rdb, key, token)
+		ctx, cancel := context.WithTimeout(
+			context.WithoutCancel(ctx), time.Second)
+		defer cancel()
+		ok, err := Release(ctx, rdb, key, token)
 		if !ok {
 			slog.Warn("lock expired or release failed", "err", err)
 		}

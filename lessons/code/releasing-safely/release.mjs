@@ -6,7 +6,18 @@ import { createClient } from "redis";
 // Connects to localhost:6379 if REDIS_URL is not set.
 export const client = createClient({ url: process.env.REDIS_URL });
 client.on("error", console.error);
-await client.connect();
+await withTimeout(client.connect(), 5000);
+
+// node-redis waits for a reply forever, even from a frozen server.
+function withTimeout(promise, ms = 1000) {
+  let timer;
+  const timeout = new Promise((_, reject) => {
+    timer = setTimeout(() => reject(new Error("Redis timed out")), ms);
+  });
+  return Promise.race([promise, timeout]).finally(() =>
+    clearTimeout(timer),
+  );
+}
 
 // end
 
@@ -21,10 +32,9 @@ end`;
 
 // Deletes the key if it holds our token. Returns whether it did.
 export async function release(client, key, token) {
-  const deleted = await client.eval(RELEASE, {
-    keys: [key],
-    arguments: [token],
-  });
+  const deleted = await withTimeout(
+    client.eval(RELEASE, { keys: [key], arguments: [token] }),
+  );
   return deleted === 1;
 }
 
@@ -35,16 +45,19 @@ export async function release(client, key, token) {
 // The same without a script. Requires Redis 8.4 or later.
 export async function delex(client, key, token) {
   const command = ["DELEX", key, "IFEQ", token];
-  return (await client.sendCommand(command)) === 1;
+  return (await withTimeout(client.sendCommand(command))) === 1;
 }
 
 // end
 
 // part usage
 
+// Limit (lost reply, SIGTERM): the key stays until its TTL ends.
+// Limit (slow work): after 10 s, another client can get the lock.
 const key = "lock:stock-7";
 const token = randomUUID();
-if (await client.set(key, token, { NX: true, PX: 10_000 })) {
+const reply = client.set(key, token, { NX: true, PX: 10_000 });
+if (await withTimeout(reply)) {
   try {
     console.log("acquired"); // Do the work here.
   } finally {
@@ -54,6 +67,6 @@ if (await client.set(key, token, { NX: true, PX: 10_000 })) {
     }, console.error);
   }
 }
-await client.close();
+client.destroy(); // close() would wait for a frozen server
 
 // end

@@ -9,12 +9,34 @@ import (
 	"crypto/rand"
 	"errors"
 	"fmt"
+	"log/slog"
+	"os"
 	"os/signal"
+	"sync/atomic"
 	"syscall"
 	"time"
 
 	"github.com/redis/go-redis/v9"
 )
+
+// setOnce sets the key unless it exists, as in lesson 2.
+func setOnce(
+	ctx context.Context, rdb redis.Cmdable, key, token string,
+	ttl time.Duration,
+) (bool, error) {
+	ctx, cancel := context.WithTimeout(ctx, time.Second)
+	defer cancel()
+	ok, err := rdb.SetNX(ctx, key, token, ttl).Result()
+	if ok || err != nil {
+		return ok, err
+	}
+	// After a lost reply and a retry, the key may be our own.
+	owner, err := rdb.Get(ctx, key).Result()
+	if errors.Is(err, redis.Nil) {
+		return false, nil
+	}
+	return owner == token, err
+}
 
 // end
 
@@ -26,14 +48,7 @@ func ClaimTick(
 	ctx context.Context, rdb redis.Cmdable, job string, due time.Time,
 ) (bool, error) {
 	key := fmt.Sprintf("cron:%s:%d", job, due.UnixMilli())
-	// The token identifies our own SET if go-redis retries it.
-	token := rand.Text()
-	ok, err := rdb.SetNX(ctx, key, token, 24*time.Hour).Result()
-	if ok || err != nil {
-		return ok, err
-	}
-	owner, err := rdb.Get(ctx, key).Result()
-	return owner == token, err
+	return setOnce(ctx, rdb, key, rand.Text(), 24*time.Hour)
 }
 
 // end
@@ -46,32 +61,100 @@ if redis.call("get", KEYS[1]) == ARGV[1] then
 end
 return 0`)
 
-// RunLocked runs work under the lock. SIGTERM cancels its context,
-// and the lock is released only once the work has returned.
+var renew = redis.NewScript(`
+if redis.call("get", KEYS[1]) == ARGV[1] then
+  return redis.call("pexpire", KEYS[1], 30000)
+end
+return 0`)
+
+var stopping atomic.Bool
+
+// RunLocked runs work under the lock, unless it is held. SIGTERM or a
+// lost lock cancels its context, and the work must then return.
+//
+// Limit (lost reply): after a timeout, the key can stay for its TTL.
 func RunLocked(
 	ctx context.Context, rdb redis.Cmdable, key string,
 	work func(context.Context) error,
 ) error {
-	ctx, stop := signal.NotifyContext(ctx, syscall.SIGTERM)
-	defer stop()
-	token := rand.Text()
-	ok, err := rdb.SetNX(ctx, key, token, 30*time.Second).Result()
-	if ok {
-		err = work(ctx)
+	if stopping.Load() {
+		return errors.New("the process is shutting down")
 	}
-	// The release must not use the canceled context.
-	ctx = context.WithoutCancel(ctx)
-	ctx, cancel := context.WithTimeout(ctx, time.Second)
+	ctx, cancel := context.WithCancel(ctx)
 	defer cancel()
-	released := release.Run(ctx, rdb, []string{key}, token)
-	return errors.Join(err, released.Err())
+	defer deferSIGTERM(cancel)()
+
+	token := rand.Text()
+	run := func(script *redis.Script) (int, error) {
+		ctx, cancel := context.WithTimeout(
+			context.WithoutCancel(ctx), time.Second)
+		defer cancel()
+		return script.Run(ctx, rdb, []string{key}, token).Int()
+	}
+	defer func() { // only once the work has returned
+		if _, err := run(release); err != nil {
+			slog.Warn("release failed", "err", err)
+		}
+	}()
+
+	// Stop 5 s before the key expires, unless it has been renewed.
+	expiry := time.AfterFunc(25*time.Second, cancel)
+	defer expiry.Stop()
+	if ok, err := setOnce(ctx, rdb, key, token, 30*time.Second); !ok {
+		return err
+	}
+	done := make(chan struct{})
+	defer close(done)
+	go func() {
+		for {
+			select {
+			case <-done:
+				return
+			case <-time.After(10 * time.Second):
+			}
+			if n, err := run(renew); n == 1 {
+				expiry.Reset(25 * time.Second)
+			} else if err == nil {
+				cancel()
+			}
+		}
+	}()
+	return work(ctx)
+}
+
+// deferSIGTERM turns SIGTERM into a call of cancel. The function that
+// it returns sends the signal again, which ends the process unless
+// another job or handler is still listening.
+func deferSIGTERM(cancel func()) (resume func()) {
+	signals, received := make(chan os.Signal, 1), make(chan bool)
+	signal.Notify(signals, syscall.SIGTERM)
+	go func() {
+		_, ok := <-signals
+		if ok {
+			stopping.Store(true)
+			cancel()
+		}
+		received <- ok
+	}()
+	return func() {
+		signal.Stop(signals)
+		close(signals)
+		if <-received {
+			self, _ := os.FindProcess(os.Getpid())
+			self.Signal(syscall.SIGTERM)
+		}
+	}
 }
 
 // end
 
 // part usage
 
-// Run does the work if no other client has claimed this minute.
+// Run does the work if no other client has claimed this tick.
+//
+// Limit (lost reply, SIGTERM): the key stays, so nobody retries a tick
+// that was claimed and not finished. Alert on missed runs.
+// Limit (slow work): a run of over a minute overlaps the next one.
 func Run(
 	ctx context.Context, addr string, work func(context.Context) error,
 ) error {
@@ -79,8 +162,14 @@ func Run(
 		Addr: addr, ContextTimeoutEnabled: true,
 	})
 	defer rdb.Close()
-	// Round to the nearest minute, in case the timer fired early.
-	due := time.Now().Round(time.Minute)
+	// The scheduler passes the tick, as in 2026-01-01T09:00:00Z. Without
+	// it, use the latest tick: right from 5 s early to 55 s late.
+	due := time.Now().Add(5 * time.Second).Truncate(time.Minute)
+	if at := os.Getenv("SCHEDULED_AT"); at != "" {
+		if err := due.UnmarshalText([]byte(at)); err != nil {
+			return err
+		}
+	}
 	ok, err := ClaimTick(ctx, rdb, "digest", due)
 	if !ok {
 		return err

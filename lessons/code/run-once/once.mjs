@@ -6,7 +6,21 @@ import { createClient } from "redis";
 // Connects to localhost:6379 if REDIS_URL is not set.
 export const client = createClient({ url: process.env.REDIS_URL });
 client.on("error", console.error);
-await client.connect();
+await withTimeout(client.connect(), 5000);
+
+/**
+ * node-redis waits for a reply forever, even from a frozen server.
+ * @template T
+ * @param {Promise<T>} promise
+ * @returns {Promise<T>}
+ */
+function withTimeout(promise, ms = 1000) {
+  return new Promise((resolve, reject) => {
+    const timer = setTimeout(reject, ms, new Error("Redis timed out"));
+    promise.then(resolve, reject).finally(() => clearTimeout(timer));
+  });
+}
+
 /** @typedef {typeof client} Client */
 
 // end
@@ -21,9 +35,17 @@ await client.connect();
  * @param {Date} due
  */
 export async function claimTick(client, job, due) {
+  if (isNaN(due.getTime())) throw new Error("due is not a valid time");
   const key = `cron:${job}:${due.getTime()}`;
-  const day = 86_400_000;
-  return (await client.set(key, "1", { NX: true, PX: day })) !== null;
+  const token = randomUUID();
+  const reply = client.set(key, token, { NX: true, PX: 86_400_000 });
+  try {
+    return (await withTimeout(reply)) !== null;
+  } catch (err) {
+    // The SET may have been applied, and only its reply lost.
+    if ((await withTimeout(client.get(key))) === token) return true;
+    throw err;
+  }
 }
 
 // end
@@ -36,39 +58,83 @@ if redis.call("get", KEYS[1]) == ARGV[1] then
 end
 return 0`;
 
+const RENEW = `
+if redis.call("get", KEYS[1]) == ARGV[1] then
+  return redis.call("pexpire", KEYS[1], 30000)
+end
+return 0`;
+
+/** @type {Map<AbortController, Promise<unknown>>} */
+const jobs = new Map();
+let stopping = false;
+
+// A handler replaces the default action, so it has to exit by itself.
+process.on("SIGTERM", async () => {
+  stopping = true;
+  for (const stop of jobs.keys()) stop.abort();
+  await Promise.allSettled(jobs.values());
+  process.exit(143); // Await your other shutdown steps before this.
+});
+
 /**
- * Runs work(signal) under the lock. SIGTERM aborts the signal, and
- * the lock is released only once the work has returned.
+ * Runs work(signal) under the lock, unless it is held. SIGTERM or a
+ * lost lock aborts the signal, and the work must then return.
  * @param {Client} client
  * @param {string} key
  * @param {(signal: AbortSignal) => Promise<unknown>} work
  */
 export async function runLocked(client, key, work) {
+  if (stopping) return;
   const token = randomUUID();
   const stop = new AbortController();
-  const abort = () => stop.abort();
-  process.once("SIGTERM", abort);
-  try {
-    if (await client.set(key, token, { NX: true, PX: 30_000 })) {
-      await work(stop.signal);
+  /** @param {string} script */
+  const run = (script) =>
+    withTimeout(
+      client.eval(script, { keys: [key], arguments: [token] }),
+    ).catch(console.error);
+
+  async function hold() {
+    // Stop 5 s before the key expires, unless it has been renewed.
+    let expiry = setTimeout(() => stop.abort(), 25_000);
+    const watchdog = setInterval(async () => {
+      const renewed = await run(RENEW);
+      if (renewed === 0) stop.abort();
+      if (renewed !== 1 || stop.signal.aborted) return;
+      clearTimeout(expiry);
+      expiry = setTimeout(() => stop.abort(), 25_000);
+    }, 10_000);
+    try {
+      const reply = client.set(key, token, { NX: true, PX: 30_000 });
+      if ((await withTimeout(reply)) && !stop.signal.aborted) {
+        await work(stop.signal);
+      }
+    } finally {
+      stop.abort();
+      clearInterval(watchdog);
+      clearTimeout(expiry);
+      await run(RELEASE); // only now that the work has returned
     }
-  } finally {
-    await client
-      .eval(RELEASE, { keys: [key], arguments: [token] })
-      .catch(console.error);
-    process.off("SIGTERM", abort);
   }
+  const job = hold().finally(() => jobs.delete(stop));
+  jobs.set(stop, job);
+  await job;
 }
 
 // end
 
 // part usage
 
-// Round to the nearest minute, in case the timer fired early.
-const due = new Date(Math.round(Date.now() / 60_000) * 60_000);
+// Limit (lost reply, SIGTERM): the key stays, so nobody retries a tick
+// that was claimed and not finished. Alert on missed runs.
+// Limit (slow work): a run of over a minute overlaps the next one.
+
+// The scheduler passes the tick, as in 2026-01-01T09:00:00Z. Without
+// it, use the latest tick, which is right from 5 s early to 55 s late.
+const latest = Math.floor((Date.now() + 5000) / 60_000) * 60_000;
+const due = new Date(process.env.SCHEDULED_AT || latest);
 if (await claimTick(client, "digest", due)) {
   console.log("acquired"); // Do the work here.
 }
-await client.close();
+client.destroy(); // close() would wait for a frozen server
 
 // end

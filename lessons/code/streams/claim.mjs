@@ -1,10 +1,17 @@
+// part setup
 import { db, id } from "lockstep";
 import { createClient } from "redis";
 
-const MIN_IDLE_MS = 500;
-const redis = await createClient().connect();
+const MIN_IDLE_MS = 500; // in production, well above the slowest job
+
+const redis = createClient({ url: process.env.REDIS_URL });
+redis.on("error", console.error); // or a disconnect ends the process
+await redis.connect();
+// end
 
 // part produce
+// Limit (non-string values): the worker gets a string, so send an ID.
+// Limit (frozen Redis): requests wait until Redis answers.
 /** @param {import("lockstep").Request} request */
 export async function handle({ value }) {
   return redis.xAdd("orders", "*", { order: String(value) });
@@ -19,9 +26,13 @@ async function apply(order) {
 // end
 
 // part consume
+// Limit (closed connection, lost reply, failed work, slow work): this
+// first version exits on any error, and does not handle repeats. For
+// production, copy the last sample of this lesson.
 async function consume() {
   // A blocking read holds up its connection, so open a second one.
-  const worker = await redis.duplicate().connect();
+  const worker = redis.duplicate().on("error", console.error);
+  await worker.connect();
   await worker
     .xGroupCreate("orders", "billing", "0", { MKSTREAM: true })
     .catch((error) => {
@@ -45,5 +56,4 @@ async function consume() {
 // end
 
 // A accepts the orders, and the other clients are workers.
-// An error ends the worker's process and leaves its entry pending.
 if (id !== "A") consume();

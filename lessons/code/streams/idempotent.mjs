@@ -1,10 +1,18 @@
-import { db, id } from "lockstep";
+// part setup
+import { db, id, sleep } from "lockstep";
 import { createClient } from "redis";
 
-const MIN_IDLE_MS = 500;
-const redis = await createClient().connect();
+const MIN_IDLE_MS = 500; // in production, well above the slowest job
+const MAX_DELIVERIES = 5;
+
+const redis = createClient({ url: process.env.REDIS_URL });
+redis.on("error", console.error); // or a disconnect ends the process
+await redis.connect();
+// end
 
 // part produce
+// Limit (non-string values): the worker gets a string, so send an ID.
+// Limit (frozen Redis): requests wait until Redis answers.
 /** @param {import("lockstep").Request} request */
 export async function handle({ value }) {
   return redis.xAdd("orders", "*", { order: String(value) });
@@ -20,9 +28,27 @@ async function apply(order) {
 // end
 
 // part consume
-async function consume() {
-  // A blocking read holds up its connection, so open a second one.
-  const worker = await redis.duplicate().connect();
+// A blocking read holds up its connection, so open a second one.
+const worker = redis.duplicate().on("error", console.error);
+
+// Every error counts, so a database outage that outlasts the retries
+// moves good orders too. Alert on orders:dead, and resend from it.
+/** @param {{id: string, message: Record<string, string>}} entry */
+async function deliver({ id, message }) {
+  try {
+    await apply(message.order);
+  } catch (error) {
+    console.error(`entry ${id} failed:`, error);
+    const [pending] = await worker.xPendingRange(
+      "orders", "billing", id, id, 1);
+    // Leave the entry pending, so that it is claimed again.
+    if (!pending || pending.deliveriesCounter < MAX_DELIVERIES) return;
+    await worker.xAdd("orders:dead", "*", message);
+  }
+  await worker.xAck("orders", "billing", id);
+}
+
+async function poll() {
   await worker
     .xGroupCreate("orders", "billing", "0", { MKSTREAM: true })
     .catch((error) => {
@@ -38,13 +64,21 @@ async function consume() {
       "billing", id, { key: "orders", id: ">" },
       { COUNT: 1, BLOCK: 200 });
     const entry = idle.messages[0] ?? fresh?.[0].messages[0];
-    if (!entry) continue;
-    await apply(entry.message.order);
-    await worker.xAck("orders", "billing", entry.id);
+    if (entry) await deliver(entry);
+  }
+}
+
+// Redis needs appendonly and noeviction, or it can lose the stream.
+// Nothing here trims the stream, or times out an apply() that hangs.
+async function consume() {
+  await worker.connect();
+  for (;;) {
+    // After a Redis error, start over: the group may be gone too.
+    await poll().catch(console.error);
+    await sleep(1000);
   }
 }
 // end
 
 // A accepts the orders, and the other clients are workers.
-// An error ends the worker's process and leaves its entry pending.
 if (id !== "A") consume();

@@ -1,18 +1,28 @@
+// part setup
 import { db, id } from "lockstep";
 import { createClient } from "redis";
 
-const redis = await createClient().connect();
+const redis = createClient({ url: process.env.REDIS_URL });
+redis.on("error", console.error); // or a disconnect ends the process
+await redis.connect();
+// end
 
 // part pubsub
+// Limit (non-string values): the worker gets a string, so send an ID.
+// Limit (frozen Redis): requests wait until Redis answers.
 /** @param {import("lockstep").Request} request */
 export async function handle({ value }) {
   // Resolves to the number of subscribers that it was sent to.
   return redis.publish("orders", String(value));
 }
 
+// Limit (closed connection, failed work, SIGTERM): the order is lost.
 async function consume() {
-  const worker = await redis.duplicate().connect();
-  await worker.subscribe("orders", (order) => db.insert(order));
+  const worker = redis.duplicate().on("error", console.error);
+  await worker.connect();
+  await worker.subscribe("orders", (order) => {
+    db.insert(order).catch(console.error);
+  });
 }
 // end
 

@@ -50,11 +50,13 @@ export async function acquireWithRetry(client, key, ttl, signal) {
 
 // part usage
 
+// Limit (lost reply, SIGTERM): the key stays until its TTL ends.
+// Limit (slow work): after 10 s, another client can get the lock.
 const key = "lock:invoice-42";
 const signal = AbortSignal.timeout(15_000);
 const token = await acquireWithRetry(client, key, 10_000, signal);
-console.log("acquired", token);
-// Do the work here. The next lesson adds the release.
-await client.close();
+console.log("acquired", token); // Do the work here.
+// The next lesson adds the release.
+client.destroy(); // close() would wait for a frozen server
 
 // end

@@ -128,12 +128,14 @@ func (w Watchdog) Keep(
 	var wg sync.WaitGroup
 	wg.Go(func() { w.watch(ctx, expiry, cancel) })
 
-	err := work(ctx)
-	// Stop the watchdog before the caller releases the lock.
-	cancel(nil)
-	wg.Wait()
-	expiry.Stop()
-	return err
+	// Stop the watchdog before the caller releases the lock, even
+	// after a panic.
+	defer func() {
+		cancel(nil)
+		wg.Wait()
+		expiry.Stop()
+	}()
+	return work(ctx)
 }
 
 // end
@@ -141,6 +143,8 @@ func (w Watchdog) Keep(
 // part usage
 
 // Run connects to Redis and calls work while holding the lock.
+//
+// Limit (lost reply, SIGTERM): the key stays until its TTL ends.
 func Run(
 	ctx context.Context, addr string, work func(context.Context) error,
 ) error {

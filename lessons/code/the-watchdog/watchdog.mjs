@@ -6,7 +6,18 @@ import { createClient } from "redis";
 // Connects to localhost:6379 if REDIS_URL is not set.
 export const client = createClient({ url: process.env.REDIS_URL });
 client.on("error", console.error);
-await client.connect();
+await withTimeout(client.connect(), 5000);
+
+// node-redis waits for a reply forever, even from a frozen server.
+function withTimeout(promise, ms = 1000) {
+  let timer;
+  const timeout = new Promise((_, reject) => {
+    timer = setTimeout(() => reject(new Error("Redis timed out")), ms);
+  });
+  return Promise.race([promise, timeout]).finally(() =>
+    clearTimeout(timer),
+  );
+}
 
 export const RELEASE = `
 if redis.call("get", KEYS[1]) == ARGV[1] then
@@ -28,10 +39,9 @@ end`;
 
 // Resets the TTL if the key holds our token. Returns whether it did.
 export async function renew(client, key, token, ttl) {
-  const renewed = await client.eval(RENEW, {
-    keys: [key],
-    arguments: [token, String(ttl)],
-  });
+  const renewed = await withTimeout(
+    client.eval(RENEW, { keys: [key], arguments: [token, `${ttl}`] }),
+  );
   return renewed === 1;
 }
 
@@ -79,24 +89,25 @@ export async function withWatchdog(client, lease, maxRenewals, task) {
 
 // part usage
 
+// Limit (lost reply, SIGTERM): the key stays until its TTL ends.
 const key = "lock:job-7";
 const token = randomUUID();
 const ttl = 9000;
 const lease = { key, token, ttl, expiresAt: performance.now() + ttl };
-if (await client.set(key, token, { NX: true, PX: ttl })) {
+if (await withTimeout(client.set(key, token, { NX: true, PX: ttl }))) {
   try {
     await withWatchdog(client, lease, 1200, async (assertHeld) => {
-      console.log("acquired"); // Build the report here.
+      console.log("acquired"); // Do the work here.
       assertHeld(); // Then save it.
     });
   } finally {
-    await client
-      .eval(RELEASE, { keys: [key], arguments: [token] })
-      .then((deleted) => {
-        if (!deleted) console.warn("lock expired before release");
-      }, console.error);
+    await withTimeout(
+      client.eval(RELEASE, { keys: [key], arguments: [token] }),
+    ).then((deleted) => {
+      if (!deleted) console.warn("lock expired before release");
+    }, console.error);
   }
 }
-await client.close();
+client.destroy(); // close() would wait for a frozen server
 
 // end

@@ -1,7 +1,10 @@
 import { db } from "lockstep";
 import { createClient } from "redis";
 
-const redis = await createClient().connect();
+const redis = createClient({ url: process.env.REDIS_URL });
+redis.on("error", console.error); // or a disconnect ends the process
+await redis.connect();
+
 const TTL_MS = 5000;
 const JITTER_MS = 10000;
 const ABSENT_MS = 2000;
@@ -9,6 +12,9 @@ const ABSENT_MS = 2000;
 // Draw a new TTL for every SET.
 const ttl = () => TTL_MS + Math.floor(Math.random() * JITTER_MS);
 
+// Values must survive JSON: a Date comes back as a string.
+// Limit (frozen Redis): requests wait until Redis answers. Give each
+// command a timeout, and decide what to do without the cache.
 /** @param {import("lockstep").Request} request */
 export async function handle({ key }) {
   const name = `product:${key}`;

@@ -2,7 +2,10 @@ import { createHash } from "node:crypto";
 import { db } from "lockstep";
 import { createClient } from "redis";
 
-const redis = await createClient().connect();
+const redis = createClient({ url: process.env.REDIS_URL });
+redis.on("error", console.error); // or a disconnect ends the process
+await redis.connect();
+
 const TTL_MS = 5000;
 const JITTER_MS = 10000;
 const ABSENT_MS = 2000;
@@ -12,7 +15,7 @@ const bits = new Uint8Array(Math.ceil(ROWS * 9.6));
 
 /** @param {string} key */
 function positions(key) {
-  const hex = createHash("sha256").update(key).digest("hex");
+  const hex = createHash("sha256").update(`${key}`).digest("hex");
   return Array.from({ length: HASHES }, (_, i) => {
     return parseInt(hex.slice(8 * i, 8 * i + 8), 16) % bits.length;
   });
@@ -27,6 +30,9 @@ for (let id = 1; id <= ROWS; id++) {
 // Draw a new TTL for every SET.
 const ttl = () => TTL_MS + Math.floor(Math.random() * JITTER_MS);
 
+// Values must survive JSON: a Date comes back as a string.
+// Limit (frozen Redis): requests wait until Redis answers. Give each
+// command a timeout, and decide what to do without the cache.
 /** @param {import("lockstep").Request} request */
 export async function handle({ key }) {
   if (!positions(key).every((position) => bits[position])) return null;

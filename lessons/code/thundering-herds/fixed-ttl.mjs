@@ -1,7 +1,10 @@
 import { db } from "lockstep";
 import { createClient } from "redis";
 
-const redis = await createClient().connect();
+const redis = createClient({ url: process.env.REDIS_URL });
+redis.on("error", console.error); // or a disconnect ends the process
+await redis.connect();
+
 const TTL_MS = 5000;
 
 /** @param {import("lockstep").Request} request */

@@ -3,6 +3,7 @@ import { db, sleep } from "lockstep";
 const BASE_MS = 5;
 const CAP_MS = 2000;
 
+// This retries until it wins. In production, limit the attempts.
 /** @param {import("lockstep").Request} request */
 export async function handle({ key, value }) {
   for (let failures = 1; ; failures++) {

@@ -61,6 +61,9 @@ type Office interface {
 }
 
 // Charge charges an invoice if the lock is valid for at least margin.
+//
+// Limit (closed connection, lost reply, SIGTERM): the keys can stay
+// until their TTL ends.
 func Charge(
 	ctx context.Context, mutex *redsync.Mutex, billing Office,
 	invoice string, margin time.Duration,

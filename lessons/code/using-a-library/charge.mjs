@@ -7,7 +7,8 @@ import Redis from "ioredis";
 import Redlock from "redlock";
 
 // Three or five independent servers: redis://a,redis://b,redis://c
-export const nodes = process.env.REDIS_URLS.split(",").map((url) =>
+const urls = process.env.REDIS_URLS ?? process.env.REDIS_URL;
+export const nodes = urls.split(",").map((url) =>
   new Redis(url, { commandTimeout: 1000, maxRetriesPerRequest: 0 })
     .on("error", (err) => console.error("Redis:", err.message)));
 
@@ -38,6 +39,8 @@ async function acquire(redlock, key, ttl, retries = 10) {
 // part charge
 
 // billing is your own code, with prepare() and charge().
+// Limit (closed connection, lost reply, SIGTERM): the keys can stay
+// until their TTL ends.
 export async function charge(redlock, billing, invoice, ttl = 10_000) {
   let lock = await acquire(redlock, `lock:invoice-${invoice}`, ttl);
   try {

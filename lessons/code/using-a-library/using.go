@@ -60,6 +60,9 @@ type Billing interface {
 }
 
 // Debit charges an invoice. Create rs with NewRedsync, as above.
+//
+// Limit (closed connection, lost reply, SIGTERM): the keys can stay
+// until their TTL ends.
 func Debit(
 	ctx context.Context, rs *redsync.Redsync, b Billing, id string,
 ) error {

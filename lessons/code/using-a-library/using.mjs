@@ -7,7 +7,8 @@ import { Redis } from "ioredis";
 import Redlock from "redlock";
 
 // Three or five independent servers: redis://a,redis://b,redis://c
-const urls = process.env.REDIS_URLS?.split(",") ?? [];
+const urls =
+  (process.env.REDIS_URLS ?? process.env.REDIS_URL)?.split(",") ?? [];
 export const nodes = urls.map((url) =>
   new Redis(url, { commandTimeout: 200, maxRetriesPerRequest: 0 })
     .on("error", (err) => console.error("Redis:", err.message)));
@@ -53,6 +54,8 @@ export async function withLock(key, { ttl, wait }, task) {
  *   debitIfUnpaid Checks, debits and marks paid in one transaction.
  */
 
+// Limit (closed connection, lost reply, SIGTERM): the keys can stay
+// until their TTL ends.
 /** @param {Billing} billing @param {string} id */
 export function charge(billing, id) {
   const options = { ttl: 3000, wait: 10_000 };

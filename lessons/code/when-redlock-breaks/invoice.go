@@ -13,7 +13,9 @@ import (
 // NewClient connects to Redis. Automatic retries are off, because a
 // command whose reply was lost may already have run.
 func NewClient(addr string) *redis.Client {
-	return redis.NewClient(&redis.Options{Addr: addr, MaxRetries: -1})
+	return redis.NewClient(&redis.Options{
+		Addr: addr, MaxRetries: -1, ContextTimeoutEnabled: true,
+	})
 }
 
 // end

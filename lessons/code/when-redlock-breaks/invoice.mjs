@@ -6,7 +6,18 @@ import { createClient } from "redis";
 
 export const client = createClient({ url: process.env.REDIS_URL });
 client.on("error", (err) => console.error("Redis:", err.message));
-await client.connect();
+await withTimeout(client.connect(), 5000);
+
+// node-redis waits for a reply forever, even from a frozen server.
+function withTimeout(promise, ms = 1000) {
+  let timer;
+  const timeout = new Promise((_, reject) => {
+    timer = setTimeout(() => reject(new Error("Redis timed out")), ms);
+  });
+  return Promise.race([promise, timeout]).finally(() =>
+    clearTimeout(timer),
+  );
+}
 
 // end
 
@@ -23,8 +34,8 @@ const keysOf = ({ account, id }) => ({
 // in the store first, then reads the invoice's status.
 export async function enter(client, invoice, token) {
   const { holder, status } = keysOf(invoice);
-  await client.set(holder, token);
-  return client.get(status);
+  await withTimeout(client.set(holder, token));
+  return withTimeout(client.get(status));
 }
 
 // end
@@ -49,10 +60,10 @@ return 1`;
 // client has entered since.
 export async function charge(client, invoice, token, cents) {
   const { holder, status, balance } = keysOf(invoice);
-  const accepted = await client.eval(CHARGE, {
+  const accepted = await withTimeout(client.eval(CHARGE, {
     keys: [holder, status, balance],
     arguments: [token, String(cents)],
-  });
+  }));
   if (!accepted) throw new StaleError("another client took over");
 }
 

@@ -3,7 +3,8 @@
 import { createClient } from "redis";
 import { db, id, sleep } from "lockstep";
 
-const redis = createClient().on("error", console.error);
+const redis = createClient({ url: process.env.REDIS_URL });
+redis.on("error", console.error); // or a disconnect ends the process
 await redis.connect();
 
 /** @param {import("lockstep").Request} request */
@@ -12,16 +13,17 @@ export async function handle({ op, key, value }) {
   if (op === "write") {
     await redis
       .multi()
-      .set(cacheKey, String(value), { EX: 5 })
+      .set(cacheKey, JSON.stringify(value), { EX: 5 })
       .rPush("unsaved", JSON.stringify([key, value]))
       .exec();
     return;
   }
   const cached = await redis.get(cacheKey);
-  if (cached !== null) return cached;
+  if (cached !== null) return JSON.parse(cached);
   const row = await db.get(key);
   if (row === null) return null;
-  await redis.set(cacheKey, String(row.value), { NX: true, EX: 5 });
+  const json = JSON.stringify(row.value);
+  await redis.set(cacheKey, json, { NX: true, EX: 5 });
   return row.value;
 }
 

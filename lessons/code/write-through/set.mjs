@@ -3,7 +3,8 @@
 import { createClient } from "redis";
 import { db } from "lockstep";
 
-const redis = createClient().on("error", console.error);
+const redis = createClient({ url: process.env.REDIS_URL });
+redis.on("error", console.error); // or a disconnect ends the process
 await redis.connect();
 
 /** @param {import("lockstep").Request} request */
@@ -11,13 +12,13 @@ export async function handle({ op, key, value }) {
   const cacheKey = `product:${key}`;
   if (op === "write") {
     await db.set(key, value);
-    await redis.set(cacheKey, String(value), { EX: 5 });
+    await redis.set(cacheKey, JSON.stringify(value), { EX: 5 });
     return;
   }
   const cached = await redis.get(cacheKey);
-  if (cached !== null) return cached;
+  if (cached !== null) return JSON.parse(cached);
   const row = await db.get(key);
   if (row === null) return null;
-  await redis.set(cacheKey, String(row.value), { EX: 5 });
+  await redis.set(cacheKey, JSON.stringify(row.value), { EX: 5 });
   return row.value;
 }

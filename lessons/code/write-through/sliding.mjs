@@ -3,7 +3,8 @@
 import { createClient } from "redis";
 import { db } from "lockstep";
 
-const redis = createClient().on("error", console.error);
+const redis = createClient({ url: process.env.REDIS_URL });
+redis.on("error", console.error); // or a disconnect ends the process
 await redis.connect();
 
 // Stores a row unless the cache has the same or a newer version.
@@ -21,7 +22,7 @@ return 1`;
 function store(cacheKey, row) {
   return redis.eval(STORE, {
     keys: [cacheKey],
-    arguments: [String(row.value), String(row.version)],
+    arguments: [JSON.stringify(row.value), String(row.version)],
   });
 }
 
@@ -36,7 +37,7 @@ export async function handle({ op, key, value }) {
   const cached = await redis.hGet(cacheKey, "value");
   if (cached !== null) {
     await redis.expire(cacheKey, 5);
-    return cached;
+    return JSON.parse(cached);
   }
   const row = await db.get(key);
   if (row === null) return null;

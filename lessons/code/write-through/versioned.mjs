@@ -1,10 +1,13 @@
 // Write-through in which the row's version orders the stores.
 
+// part setup
 import { createClient } from "redis";
 import { db } from "lockstep";
 
-const redis = createClient().on("error", console.error);
+const redis = createClient({ url: process.env.REDIS_URL });
+redis.on("error", console.error); // or a disconnect ends the process
 await redis.connect();
+// end
 
 // part handle
 
@@ -23,10 +26,14 @@ return 1`;
 function store(cacheKey, row) {
   return redis.eval(STORE, {
     keys: [cacheKey],
-    arguments: [String(row.value), String(row.version)],
+    arguments: [JSON.stringify(row.value), String(row.version)],
   });
 }
 
+// Values must survive JSON: a Date comes back as a string.
+// If store() fails, the old value stays until its TTL ends.
+// Limit (frozen Redis): requests wait until Redis answers. Give each
+// command a timeout, and decide what to do without the cache.
 /** @param {import("lockstep").Request} request */
 export async function handle({ op, key, value }) {
   const cacheKey = `product:${key}`;
@@ -36,7 +43,7 @@ export async function handle({ op, key, value }) {
     return;
   }
   const cached = await redis.hGet(cacheKey, "value");
-  if (cached !== null) return cached;
+  if (cached !== null) return JSON.parse(cached);
   const row = await db.get(key);
   if (row === null) return null;
   await store(cacheKey, row);
