@@ -5,6 +5,7 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"slices"
 	"testing"
 )
 
@@ -26,16 +27,16 @@ func PythonPath(t testing.TB) string {
 	return Libraries(t, "python")
 }
 
-// Java compiles the sources in dir against the pinned Java libraries. It returns a java command
-// that lacks only the main class, with options that make a short run cheap.
-func Java(t testing.TB, dir string) []string {
+// Java compiles the sources in dir, and any further files, against the pinned Java libraries. It
+// returns a java command that lacks only the main class, with options that make a short run cheap.
+func Java(t testing.TB, dir string, files ...string) []string {
 	t.Helper()
 	_, err := exec.LookPath("javac")
 	Require(t, err)
 	jars, classes := filepath.Join(Libraries(t, "java"), "*"), t.TempDir()
 	args := []string{"-J-XX:TieredStopAtLevel=1", "-J-XX:+UseSerialGC", "-proc:none", "-cp", jars, "-d", classes}
 	sources, _ := filepath.Glob(filepath.Join(dir, "*.java")) // javac reports an empty list
-	if out, err := exec.Command("javac", append(args, sources...)...).CombinedOutput(); err != nil {
+	if out, err := exec.Command("javac", slices.Concat(args, sources, files)...).CombinedOutput(); err != nil {
 		t.Fatalf("javac: %v\n%s", err, out)
 	}
 

@@ -1,0 +1,83 @@
+//go:build unix
+
+package code_test
+
+import (
+	"context"
+	"fmt"
+	"io"
+	"net"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"lockstep/internal/testenv"
+	"lockstep/server/real"
+	"lockstep/server/real/realtest"
+)
+
+// The cases in testdata/java run the Java samples, and test what the lessons say about Redisson
+// and Spring. They share one JVM.
+func TestJavaSamples(t *testing.T) {
+	testenv.Long(t)
+	t.Parallel()
+	samples, err := filepath.Glob("*/*.java")
+	must(t, err)
+	java := testenv.Java(t, "testdata/java", samples...)
+
+	p := startPostgres(t)
+	conn := p.connect(t, postgresPort, "postgres")
+	defer conn.Close(t.Context())
+	schema, err := os.ReadFile("testdata/callers/redisson/schema.sql")
+	must(t, err)
+	_, err = conn.Exec(t.Context(), string(schema))
+	must(t, err)
+
+	primary := realtest.Server(t, real.Settings{Config: []string{"repl-diskless-sync", "no"}}).Addr()
+	replica := realtest.Dial(t, startServers(t, 1)[0])
+	replica.Ask("REPLICAOF " + strings.Replace(primary, ":", " ", 1))
+	replica.Await("INFO replication", "master_link_status:up")
+	sentinel := realtest.Sentinel(t, real.Watch{Name: "locks", Primary: primary, Quorum: 1, DownAfter: time.Hour}, real.Settings{})
+
+	ctx, cancel := context.WithTimeout(t.Context(), 5*processTimeout)
+	defer cancel()
+	cmd := exec.CommandContext(ctx, java[0], slices.Concat(java[1:], []string{"Cases"})...)
+	cmd.Env = append(os.Environ(), "REDIS_URL=redis://"+startServers(t, 1)[0], "JDBC_URL="+p.jdbcURL(t, "postgres"),
+		"PRIMARY_URL=redis://"+primary, "SENTINEL_URL=redis://"+sentinel.Addr(), "SENTINEL_NAME=locks")
+	cmd.Stderr = t.Output()
+	out, err := cmd.Output()
+	if t.Logf("%s", out); err != nil || strings.Contains(string(out), "FAIL ") || !strings.Contains(string(out), "PASS ") {
+		t.Errorf("not every case passed (exit error: %v)", err)
+	}
+}
+
+// jdbcURL forwards a loopback port to the server's socket, which JDBC cannot open.
+func (p *postgres) jdbcURL(t *testing.T, database string) string {
+	listener, err := net.Listen("tcp", "127.0.0.1:0")
+	must(t, err)
+	t.Cleanup(func() { listener.Close() })
+	forward := func(to, from net.Conn) {
+		defer to.Close()
+		io.Copy(to, from)
+	}
+	go func() {
+		for {
+			client, err := listener.Accept()
+			if err != nil {
+				return
+			}
+			server, err := net.Dial("unix", fmt.Sprintf("%s/.s.PGSQL.%d", p.dir, postgresPort))
+			if err != nil {
+				client.Close()
+				continue
+			}
+			go forward(client, server)
+			go forward(server, client)
+		}
+	}()
+	return fmt.Sprintf("jdbc:postgresql://%s/%s?user=test&sslmode=disable", listener.Addr(), database)
+}

@@ -1,0 +1,55 @@
+// How the samples of two lessons report a lost lock.
+
+import assert from "node:assert/strict";
+import { execFile } from "node:child_process";
+import { once } from "node:events";
+import { hostname } from "node:os";
+import { after, test } from "node:test";
+import { promisify } from "node:util";
+
+import * as traced from "./stuck-locks/traced.mjs";
+import * as mutex from "./using-a-library/mutex.mjs";
+
+const { redis } = traced;
+after(() => [redis, mutex.redis].forEach((client) => client.disconnect()));
+
+test("the traced lock logs its holder and its loss", async (t) => {
+  const info = t.mock.method(console, "info", () => {});
+  const error = t.mock.method(console, "error", () => {});
+  await traced.withLock("lock:job", 3_600_000, async () => {
+    assert.equal(await traced.withLock("lock:job", 1000, assert.fail), false);
+    await redis.del("lock:job");
+  });
+  const [acquired, busy] = info.mock.calls.map((call) => call.arguments[1]);
+  assert.ok(acquired.token.startsWith(`${hostname()}:${process.pid}:`));
+  assert.equal(busy.holder, acquired.token);
+  assert.equal(error.mock.calls[0].arguments[0], "lock lost");
+});
+
+// A hash makes the renewal's GET fail with WRONGTYPE.
+const faults = {
+  gone: "redis.call('del', KEYS[1])",
+  error: "redis.call('del', KEYS[1]) redis.call('hset', KEYS[1], 'a', 1)",
+};
+
+test("a failed renewal aborts the sample's signal", async () => {
+  await Promise.all(Object.entries(faults).map(([name, script]) =>
+    mutex.withLock(name, async (signal) => {
+      await redis.eval(script, 1, `mutex:${name}`);
+      await once(signal, "abort");
+      assert.match(signal.reason.message, /Lost mutex/);
+    })));
+});
+
+for (const [name, options, message] of [["gone", "", /Lost mutex/], ["error", "onLockLost() {}", /WRONGTYPE/]]) {
+  test(`a plain Mutex ends the process: ${name}`, async () => {
+    const program = `
+      import { Redis } from "ioredis";
+      import { Mutex } from "redis-semaphore";
+      const redis = new Redis(process.env.REDIS_URL);
+      await new Mutex(redis, "plain-${name}", { refreshInterval: 50, ${options} }).acquire();
+      await redis.eval("${faults[name]}", 1, "mutex:plain-${name}");`;
+    const run = promisify(execFile)(process.execPath, ["--input-type=module", "-e", program]);
+    await assert.rejects(run, { code: 1, stderr: message });
+  });
+}

@@ -1,0 +1,65 @@
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.TimeoutException;
+import org.springframework.data.redis.connection.lettuce.LettuceClientConfiguration;
+import org.springframework.data.redis.connection.lettuce.LettuceConnectionFactory;
+import org.springframework.data.redis.core.StringRedisTemplate;
+
+/** Tests the samples that use StringRedisTemplate. */
+class TemplateCases {
+  static final Duration HOUR = Duration.ofHours(1);
+
+  /** Has Lettuce's default timeout, which a busy machine does not reach. */
+  static final StringRedisTemplate redis = connect(System.getenv("REDIS_URL"));
+
+  static StringRedisTemplate connect(String url) {
+    var factory = new LettuceConnectionFactory(LettuceConnectionFactory.createRedisConfiguration(url));
+    factory.start();
+    return new StringRedisTemplate(factory);
+  }
+
+  void testDefaultTimeoutIsAMinute() {
+    Cases.expect("timeout", LettuceClientConfiguration.defaultConfiguration().getCommandTimeout(), Duration.ofSeconds(60));
+  }
+
+  void testAcquireSetsTokenAndTTL() throws Exception {
+    var locks = new FirstLock(redis);
+    String token = locks.acquire("first", HOUR).orElseThrow();
+    Cases.expect("value", redis.opsForValue().get("first"), token);
+    Cases.expect("has a TTL", redis.getExpire("first") > 0, true);
+    Cases.expect("second attempt", locks.acquire("first", HOUR), Optional.empty());
+    Cases.expectThrown(TimeoutException.class, () -> locks.acquire("first", HOUR, Duration.ofMillis(1)));
+
+    redis.expire("first", Duration.ofMillis(300));
+    Cases.expect("same token after waiting", locks.acquire("first", HOUR, HOUR).equals(token), false);
+  }
+
+  void testReleaseSparesTheNextHolder() {
+    var locks = new SafeRelease(redis);
+    Cases.expect("ran", locks.run(() -> Cases.expect("rival ran", locks.run(() -> {}), false)), true);
+    Cases.expect("key remains", redis.hasKey("lock:stock-7"), false);
+    Cases.expect("ran late", locks.run(() -> redis.opsForValue().set("lock:stock-7", "next")), true);
+    Cases.expect("holder", redis.opsForValue().getAndDelete("lock:stock-7"), "next");
+  }
+
+  void testReportRejectsStaleAndReissuedTokens() throws Exception {
+    var report = new FencedReport(redis);
+    var paused = report.acquire(HOUR).orElseThrow();
+    Cases.expect("empty report", report.read(paused), "");
+    Cases.expect("appended while held", report.append("C"), false);
+    redis.delete("lock:{report}");
+
+    var next = report.acquire(HOUR).orElseThrow();
+    Cases.expect("next token", next.fence(), paused.fence() + 1);
+    report.read(next);
+    Cases.expectThrown(FencedReport.StaleException.class, () -> report.write(paused, "A\n"));
+    var reissued = new FencedReport.Lock("another owner", next.fence());
+    Cases.expectThrown(FencedReport.StaleException.class, () -> report.write(reissued, "A\n"));
+    report.write(next, "B\n");
+    redis.delete("lock:{report}");
+
+    Cases.expect("appended", report.append("C"), true);
+    Cases.expect("report", redis.opsForValue().get("{report}"), "B\nC\n");
+    Cases.expect("key remains", redis.hasKey("lock:{report}"), false);
+  }
+}
