@@ -70,6 +70,27 @@ func (s *Stage) offersFor(t thing.Thing) []hands.Offer {
 	for s.dialog.verbFilter.Valid() && len(offers) == 1 && len(offers[0].More) > 0 && offers[0].Blocked == "" {
 		offers = offers[0].More
 	}
+	return s.inlineSubmenus(offers)
+}
+
+// maxInlineOffers is the length of a menu that fits a phone without scrolling.
+const maxInlineOffers = 6
+
+// inlineSubmenus replaces submenus with their items for as long as the menu stays short, so
+// that an action is one tap away from its target.
+func (s *Stage) inlineSubmenus(offers []hands.Offer) []hands.Offer {
+	for i := 0; i < len(offers); i++ {
+		menu := offers[i]
+		if len(menu.More) == 0 || menu.Blocked != "" || len(offers) > 1 && len(offers)-1+len(menu.More) > maxInlineOffers {
+			continue
+		}
+		for j := range menu.More {
+			item := &menu.More[j]
+			item.Label = s.phrases.Say("card.offer", "menu", menu.Label, "item", item.Label)
+		}
+		offers = slices.Replace(offers, i, i+1, menu.More...)
+		i += len(menu.More) - 1
+	}
 	return offers
 }
 

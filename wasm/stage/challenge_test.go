@@ -75,11 +75,10 @@ func TestChallengeRestrictsMenus(t *testing.T) {
 	r := newChallengeHarness(t, "crash")
 	r.seek(faultTime)
 	r.do("thing", "node:n1")
-	if got := stripTags(r.view.html[MenuList]); got != "Crash" {
-		t.Errorf("the menu offers %q, want only Crash", got)
+	if got := stripTags(r.view.html[MenuList]); strings.Count(got, "Crash: ") != 4 || strings.Count(r.view.html[MenuList], "<li>") != 4 {
+		t.Errorf("the menu offers %q, want only the four kinds of crash", got)
 	}
-	r.pick("Crash")
-	r.pick("Stay down")
+	r.pick("Crash: Stay down")
 	if len(r.currentRun().Actions) != 1 {
 		t.Fatalf("the run has %+v", r.currentRun().Actions)
 	}

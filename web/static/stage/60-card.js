@@ -46,7 +46,7 @@
     }
   });
 
-  for (const button of stage.querySelectorAll("[data-to-card], [data-do=start-over]")) {
+  for (const button of stage.querySelectorAll("[data-do=start-over]")) {
     button.addEventListener("click", () => {
       const first = card.querySelector(".moment, .field :is(input, select), .pick");
       if (first instanceof HTMLElement) first.focus({ preventScroll: true });
