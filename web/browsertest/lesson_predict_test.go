@@ -72,6 +72,7 @@ func TestPredictionHaltsThePlayer(t *testing.T) {
 		colors[eval[string](b, `getComputedStyle(document.querySelector(".asked .reply")).borderLeftColor`)] = true
 		b.press(kb.Enter) // Continue has the focus
 		b.wait(fmt.Sprintf(`!document.querySelector(".asked") && %s.textContent !== %q`, g.part("clock"), asked))
+		b.waitInViewport("#own-mutex > .stage", "#own-mutex > .guide")
 	}
 	if len(colors) != 2 {
 		t.Errorf("right and wrong answers have the colors %v", colors)

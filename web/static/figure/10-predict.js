@@ -18,6 +18,18 @@
   };
 
   /**
+   * Scrolls a figure that is partly on screen into view. If it is taller than the screen, the
+   * given parts stay visible, the last one before all others.
+   * @param {HTMLElement} figure
+   * @param {(Element | null)[]} parts
+   */
+  const reveal = (figure, ...parts) => {
+    const { top, bottom } = figure.getBoundingClientRect();
+    if (bottom < 0 || top > innerHeight) return;
+    for (const element of [figure, ...parts]) element?.scrollIntoView({ block: "nearest" });
+  };
+
+  /**
    * @param {HTMLElement} block
    * @param {HTMLElement} figure
    */
@@ -52,7 +64,7 @@
     watch(block, "data-result", () => {
       if (!block.dataset.result || !block.classList.contains("asked")) return;
       if (block.contains(document.activeElement)) focus(block.querySelector("[data-do=watch]"));
-      block.scrollIntoView({ block: "nearest" });
+      reveal(figure, figure.querySelector(".stage"), block);
     });
   };
 
@@ -75,6 +87,8 @@
       asked?.classList.add("asked");
       if (!asked) {
         if (before?.contains(focused)) focus(figure.querySelector("[data-do=continue], [data-do=play]"));
+        // The question pushed the picture's top off the screen, and the answer plays there.
+        requestAnimationFrame(() => reveal(figure, figure.querySelector(".stage"), figure.querySelector(".guide")));
       } else if (focused?.closest(".predict-link") || figure.contains(focused) && !focused?.closest(".controls")) {
         focus(asked.querySelector("h3"));
         for (const element of [figure, asked]) element.scrollIntoView({ block: "nearest" });
