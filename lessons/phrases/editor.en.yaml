@@ -1,5 +1,4 @@
 # The code page and exercises.
-editor.nav: "Code"
 editor.title: "Write your own lock"
 editor.lede: "Paste or write a Node.js lock, then check it for bugs."
 editor.run: "Run"

@@ -1,5 +1,4 @@
 # The code page and exercises.
-editor.nav: "Kod"
 editor.title: "Tulis kunci anda sendiri"
 editor.lede: "Tampal atau tulis kunci Node.js, kemudian semak pepijatnya."
 editor.run: "Jalankan"

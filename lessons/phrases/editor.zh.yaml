@@ -1,5 +1,4 @@
 # The code page and exercises.
-editor.nav: "写代码"
 editor.title: "自己写一把锁"
 editor.lede: "粘贴或编写一把 Node.js 锁，然后检查它有没有 bug。"
 editor.run: "运行"

@@ -8,7 +8,7 @@ import (
 // renderHome renders the home page in one language. The lessons stay reachable if the scene
 // cannot be simulated.
 func (s *Site) renderHome(lang string) (translatedPages, error) {
-	t, err := parseTemplates("course.html", "home-scene.html")
+	t, err := parseTemplates("course.html", "home-scene.html", "home-symptoms.html")
 	if err != nil {
 		return translatedPages{}, err
 	}

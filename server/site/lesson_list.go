@@ -14,6 +14,7 @@ const maxNavLessons = 14
 type coursePart struct {
 	ID, Title string
 	Anchor    string // the id of the part's heading on the home page
+	Number    string // the position of a built-in part; empty for an author's
 	Lessons   []lessonEntry
 }
 
@@ -41,6 +42,8 @@ func (v *view) Parts() []coursePart {
 			p := coursePart{ID: e.Part, Title: e.PartTitle, Anchor: "part-" + strconv.Itoa(len(parts)+1)}
 			if p.ID == lesson.AddedPart {
 				p.Anchor = "added"
+			} else if v.phrases.Has("site.part." + p.ID) {
+				p.Number = strconv.Itoa(len(parts) + 1)
 			}
 			parts = append(parts, p)
 		}
@@ -72,15 +75,6 @@ func (v *view) NearbyLessons() []lessonEntry {
 	end := min(len(lessons), max(maxNavLessons, here+maxNavLessons/2))
 	return lessons[max(0, end-maxNavLessons):end]
 }
-
-// lessonCards is the data of the template of the same name.
-type lessonCards struct {
-	*view
-	Entries []lessonEntry
-}
-
-// Cards pairs a list of lessons with the page's phrases.
-func (v *view) Cards(entries []lessonEntry) lessonCards { return lessonCards{v, entries} }
 
 // UntranslatedNotice returns the notice that says which language the lesson is shown in when
 // it has no translation into the page's language.

@@ -43,7 +43,7 @@ const homeLayoutProblems = `(() => {
 	const box = e => e.getBoundingClientRect();
 	return [
 		...all("h1, #home-scene, #start").filter(e => box(e).bottom > innerHeight),
-		...all(".bar").filter(e => box(e).height > 49),
+		...all(".bar").filter(e => box(e).height > (innerWidth < 640 ? 81 : 49)),
 		...all(".home-controls button").filter((e, i, list) => i > 0 && box(e).left < box(list[i - 1]).right - 0.5),
 		...all(".home-picture text").filter(e => parseFloat(getComputedStyle(e).fontSize) * e.getScreenCTM().a < 12),
 	].map(e => e.outerHTML.slice(0, 80));
@@ -66,12 +66,14 @@ func TestHomeFitsTheFirstScreen(t *testing.T) {
 			for _, problem := range eval[[]string](b, homeLayoutProblems) {
 				t.Errorf("%s at %dx%d: %s", lang, s.width, s.height, problem)
 			}
-			if s.touch {
-				b.enterOn(".site-menu")
+			if n := eval[int](b, `[...document.querySelectorAll(".site-links .btn")].filter(e => e.checkVisibility()).length`); n != 4 {
+				t.Errorf("%s at %d px: the header has %d links, want 4", lang, s.width, n)
 			}
-			for _, path := range []string{"play", "matrix", "libraries", "docs/"} {
-				b.wait(fmt.Sprintf(`document.querySelector('.bar a[href$="/%s"]').checkVisibility()`, path))
+			b.enterOn(".site-menu")
+			for _, path := range []string{"matrix", "libraries", "glossary", "docs/", "progress"} {
+				b.waitInViewport(fmt.Sprintf(`#site-nav a[href$="/%s"]`, path))
 			}
+			b.enterOn(".site-menu")
 		}
 	}
 }
@@ -94,6 +96,39 @@ func TestHomeContinuesAtTheFirstUnfinishedLesson(t *testing.T) {
 		eval[bool](b, `dispatchEvent(new Event("pageshow"))`)
 		if got := eval[string](b, `(a => a.text + " " + a.pathname)(document.getElementById("start"))`); got != step.want {
 			t.Errorf("the button is %q, want %q", got, step.want)
+		}
+	}
+}
+
+func TestHomeShowsProgress(t *testing.T) {
+	t.Parallel()
+	b := open(t, serve(t).address+"en/", desktop)
+	const state = `(() => {
+		const all = (selector, show) => [...document.querySelectorAll(selector)].map(show).join();
+		return [
+			all("[data-step]", a => "done" in a.dataset ? "done" : a.ariaCurrent ? "next" : "-"),
+			all("#path-start", a => a.hash || a.pathname),
+			all(".outline-part [aria-current]", a => a.dataset.slug),
+			all("#lessons + [data-count]", e => e.textContent),
+			all(".outline-part:has(#part-1) [data-count]", e => e.textContent.split(" ")[0]),
+			document.querySelectorAll(".pips > [data-done]").length,
+		].join(" | ");
+	})()`
+	for _, step := range []struct {
+		done []string
+		want string
+	}{
+		{nil, "next,-,-,- | /en/lesson/why-a-distributed-lock | why-a-distributed-lock | 0 done | 0 | 0"},
+		{[]string{"why-a-distributed-lock", "releasing-safely", "run-once"}, "done,next,done,- | /en/lesson/the-first-lock | the-first-lock | 3 done | 2 | 3"},
+		{[]string{"the-first-lock"}, "done,done,done,next | /en/lesson/fencing | how-long | 4 done | 3 | 4"},
+		{[]string{"fencing"}, "done,done,done,done | #lessons | how-long | 5 done | 4 | 5"},
+	} {
+		for _, slug := range step.done {
+			eval[string](b, fmt.Sprintf(`localStorage["lockstep.lesson.%s.done"] = "1"`, slug))
+		}
+		eval[bool](b, `dispatchEvent(new Event("pageshow"))`)
+		if got := eval[string](b, state); got != step.want {
+			t.Errorf("after %v:\n got %s\nwant %s", step.done, got, step.want)
 		}
 	}
 }

@@ -329,8 +329,8 @@ func testProgressMarks(t *testing.T, f *frontend) {
 	b.waitFeedback("only", "✗ Incorrect.It opens by itself.")
 	b.wait("document.querySelector('.progress [data-slug=second][data-done]') !== null")
 	b.navigate(f.address + "zh/")
-	b.wait("document.querySelector('.next[data-slug=second][data-done]') !== null")
-	if got := eval[string](b, "document.querySelector('.next[data-slug=second] [data-part=done]').innerText"); got != "已完成" || b.count(".next[data-done]") != 1 {
+	b.wait("document.querySelector('.outline-part [data-slug=second][data-done]') !== null")
+	if got := eval[string](b, "document.querySelector('.outline-part [data-slug=second] [data-part=done]').innerText"); got != "已完成" || b.count(".outline-part a[data-done]") != 1 {
 		t.Errorf("completion label = %q, want it on exactly one lesson", got)
 	}
 	b.follow("[data-continue]:not([hidden]) a")

@@ -221,6 +221,7 @@ func TestProgressLinkFitsInTheHeader(t *testing.T) {
 		b.resize(s)
 		b.checkWidth(s)
 	}
+	b.enterOn(".site-menu")
 	if !b.visible("#site-nav [href$='/progress']") {
 		t.Error("the link is not visible")
 	}

@@ -1,26 +1,52 @@
-// Points the home page's main button at the lesson to continue.
+// Shows the learner's progress on the home page: the main button, the short path and the outline.
 (() => {
   "use strict";
 
   const button = document.getElementById("start");
   if (!(button instanceof HTMLAnchorElement)) return;
-  const lessons = [...document.querySelectorAll("a")].filter((link) => link.dataset.slug);
+
+  /** @param {ParentNode} parent */
+  const lessonsIn = (parent) => [...parent.querySelectorAll(/** @type {"a"} */ ("a[data-slug]"))];
+  const lessons = lessonsIn(document);
+  /** @param {HTMLAnchorElement} link */
+  const isDone = (link) => lockstepProgress.local.get(`lockstep.lesson.${link.dataset.slug}.done`) !== null;
+
+  /**
+   * Points a button at the lesson to continue among links, and returns that lesson's link.
+   * @param {HTMLAnchorElement} button
+   * @param {HTMLAnchorElement[]} links
+   */
+  const point = (button, links) => {
+    const next = lockstepProgress.resume(links);
+    const { start, complete, after } = button.dataset;
+    button.href = next?.href ?? after ?? "";
+    button.textContent = (!next ? complete : next.started ? next.link.dataset.resume : start) ?? "";
+    return next?.link;
+  };
+
+  const updatePath = () => {
+    const steps = [...document.querySelectorAll(/** @type {"a"} */ ("a[data-step]"))];
+    const pathButton = document.getElementById("path-start");
+    if (!(pathButton instanceof HTMLAnchorElement)) return;
+    const links = steps.flatMap((step) => lessons.filter((link) => link.dataset.slug === step.dataset.step));
+    const next = point(pathButton, links);
+    steps.forEach((step, i) => {
+      step.toggleAttribute("data-done", isDone(links[i]));
+      step.ariaCurrent = links[i] === next ? "step" : null;
+    });
+  };
 
   const update = () => {
-    const next = lockstepProgress.resume(lessons);
-    if (!next) {
-      button.href = "play";
-      button.textContent = button.dataset.complete ?? "";
-      return;
+    const next = point(button, lessons);
+    for (const link of lessons) link.ariaCurrent = link === next ? "step" : null;
+    for (const group of document.querySelectorAll("[data-counts]")) {
+      const done = lessonsIn(group).map(isDone);
+      const label = group.querySelector(/** @type {"span"} */ ("[data-count]"));
+      if (label) label.textContent = label.dataset.count?.replace("#", String(done.filter(Boolean).length)) ?? "";
+      group.querySelectorAll(":scope > header .pips > *").forEach((pip, i) => pip.toggleAttribute("data-done", done[i]));
     }
-    button.href = next.href;
-    button.textContent = (next.started ? next.link.dataset.resume : button.dataset.start) ?? "";
+    updatePath();
   };
   update();
-  addEventListener("pageshow", update);
-  addEventListener("storage", update);
-
-  // The menu's Lessons link only scrolls this page, which would leave the menu open.
-  const menu = document.getElementById("site-nav");
-  menu?.addEventListener("click", () => menu.togglePopover(false));
+  for (const type of ["pageshow", "storage", "lockstep-kept"]) addEventListener(type, update);
 })();
