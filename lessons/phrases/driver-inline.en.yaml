@@ -9,7 +9,6 @@ driver.inline.assume.outside: "A client that did not acquire the lock also reach
 driver.inline.assume.unawaited: "The calls at these lines are returned without await: {lines}. If one is asynchronous, it may finish after the release."
 driver.inline.assume.skipped: "The calls at these lines cannot run without real data, so stand-ins replace them: {lines}."
 driver.inline.assume.guesses: "Stand-ins decide the conditions at these lines, so only one side of each is checked: {lines}."
-driver.inline.assume.leaks: "If a condition at these lines goes the other way, the function ends without releasing the lock: {lines}. The check assumes that it does not."
 driver.inline.assume.forced: "The conditions at these lines are overruled, so that the call reaches the lock: {lines}."
 driver.inline.assume.clients: "These are taken for Redis clients: {names}."
 driver.inline.assume.ttl: "{name} is the TTL, and is set to {value}."

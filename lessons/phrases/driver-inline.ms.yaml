@@ -9,7 +9,6 @@ driver.inline.assume.outside: "Klien yang tidak memperoleh kunci juga sampai ke 
 driver.inline.assume.unawaited: "Panggilan pada baris ini dipulangkan tanpa await: {lines}. Jika tak segerak, panggilan itu mungkin selesai selepas kunci dilepaskan."
 driver.inline.assume.skipped: "Panggilan pada baris ini tidak dapat berjalan tanpa data sebenar, jadi pengganti digunakan: {lines}."
 driver.inline.assume.guesses: "Syarat pada baris ini ditentukan oleh pengganti, jadi hanya satu cabangnya disemak: {lines}."
-driver.inline.assume.leaks: "Jika syarat pada baris ini mengambil cabang lain, fungsi tamat tanpa melepaskan kunci: {lines}. Semakan menganggap perkara itu tidak berlaku."
 driver.inline.assume.forced: "Hasil syarat pada baris ini dipaksa supaya panggilan sampai ke kunci: {lines}."
 driver.inline.assume.clients: "Ini dianggap sebagai klien Redis: {names}."
 driver.inline.assume.ttl: "{name} ialah TTL, dan ditetapkan kepada {value}."

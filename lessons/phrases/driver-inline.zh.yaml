@@ -9,7 +9,6 @@ driver.inline.assume.outside: "未获取到锁的客户端也会执行以下各�
 driver.inline.assume.unawaited: "以下各行的调用没有 await 就直接返回：{lines}。如果调用是异步的，它可能在释放锁之后才结束。"
 driver.inline.assume.skipped: "以下各行的调用缺少真实数据就无法运行，因此由替代实现代替：{lines}。"
 driver.inline.assume.guesses: "以下各行的条件取决于替代实现，因此每个条件只检查了一个分支：{lines}。"
-driver.inline.assume.leaks: "如果以下各行的条件走另一个分支，函数结束时不会释放锁：{lines}。本次检查假定不会走该分支。"
 driver.inline.assume.forced: "为了执行到加锁的代码，以下各行的条件被强制改写：{lines}。"
 driver.inline.assume.clients: "以下对象被当作 Redis 客户端：{names}。"
 driver.inline.assume.ttl: "{name} 是过期时间（TTL），设为 {value}。"

@@ -211,7 +211,7 @@ func (p *processPrinter) print(result *output.Result, findings []lockcheck.Findi
 		lines = append(lines, "", p.text.Hint("process-web-hint"))
 	}
 	if p.failsStrictly(result) {
-		lines = append(lines, p.text.Hint("strict-hint"))
+		lines = append(lines, p.text.Hint("process-strict-hint"))
 	}
 	_, err := fmt.Fprintln(p.env.stdout, strings.Join(lines, "\n"))
 	return err

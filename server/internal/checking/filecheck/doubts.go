@@ -20,7 +20,7 @@ type doubt struct {
 }
 
 // findDoubts returns the errors of a path that depend on a stand-in, or that disappear under one
-// of its readings. It withdraws the warnings that depend on a stand-in.
+// of its readings. It withdraws the warnings that depend on a stand-in or on a guessed TTL.
 func (c *checker) findDoubts(p *Path) (doubts []doubt, err error) {
 	var standing []lockcheck.Finding
 	for _, f := range slices.Clone(p.Report.Findings) {
@@ -31,7 +31,7 @@ func (c *checker) findDoubts(p *Path) (doubts []doubt, err error) {
 			question, at = lockcheck.NewText("doubt.skipped", "name", f.Doubt.Subject), f.Doubt.Position
 		case tokenIsAbsent(p, f.SharedToken()):
 			question = lockcheck.NewText("doubt.token", "token", f.SharedToken())
-		case f.Severity == lockcheck.Error:
+		case f.Severity == lockcheck.Error || aboutTTL(f.ID) || f.SaysNeverReleased():
 			standing = append(standing, f)
 			continue
 		default:
@@ -52,11 +52,13 @@ func (c *checker) findDoubts(p *Path) (doubts []doubt, err error) {
 			return nil, err
 		}
 		standing = slices.DeleteFunc(standing, func(f lockcheck.Finding) bool {
-			if clears(f.ID) {
+			if clears(f) && f.Severity != lockcheck.Error {
+				withdrawFinding(p.Report, f, lockcheck.NewText("skip.guess", "question", reading.Question))
+			} else if clears(f) {
 				refusal := &driver.Refusal{Kind: driver.CannotDrive, File: f.File, Line: f.Line, Reason: reading.Question, Source: p.Source}
 				doubts = append(doubts, doubt{f, reading.Question, refusal})
 			}
-			return clears(f.ID)
+			return clears(f)
 		})
 	}
 	return doubts, nil
@@ -70,8 +72,8 @@ func tokenIsAbsent(p *Path, token string) bool {
 }
 
 // tryReading checks the requirements of some findings under a reading. The function that it
-// returns reports whether an error has disappeared.
-func (c *checker) tryReading(p *Path, reading driver.Reading, findings []lockcheck.Finding) (clears func(lockcheck.ID) bool, err error) {
+// returns reports whether a finding has disappeared.
+func (c *checker) tryReading(p *Path, reading driver.Reading, findings []lockcheck.Finding) (clears func(lockcheck.Finding) bool, err error) {
 	o := lockcheck.Options{Permits: c.job.Permits}
 	if reading.Permits > 0 {
 		o.Permits = reading.Permits
@@ -86,9 +88,9 @@ func (c *checker) tryReading(p *Path, reading driver.Reading, findings []lockche
 	report, err := c.judge(p.Result, program, o)
 	switch {
 	case errors.Is(err, lockcheck.ErrTooManyRuns): // nothing rules the reading out
-		return func(lockcheck.ID) bool { return true }, nil
+		return func(lockcheck.Finding) bool { return true }, nil
 	case concernsProgram(err): // a reading under which the lock does not run is not plausible
-		return func(lockcheck.ID) bool { return false }, nil
+		return func(lockcheck.Finding) bool { return false }, nil
 	case err != nil:
 		return nil, err
 	}
@@ -96,7 +98,9 @@ func (c *checker) tryReading(p *Path, reading driver.Reading, findings []lockche
 		return slices.ContainsFunc(report.Findings, func(f lockcheck.Finding) bool { return f.ID == id && f.Severity == lockcheck.Error })
 	}
 	// An error that another one hides has not disappeared.
-	return func(id lockcheck.ID) bool {
-		return !isError(id) && !slices.ContainsFunc(report.NotChecked, func(s lockcheck.Skipped) bool { return s.ID == id && isError(s.Cause) })
+	return func(f lockcheck.Finding) bool {
+		id := f.ID
+		remains := isError(id) || f.Severity != lockcheck.Error && hasFinding(report, id)
+		return !remains && !slices.ContainsFunc(report.NotChecked, func(s lockcheck.Skipped) bool { return s.ID == id && isError(s.Cause) })
 	}, nil
 }

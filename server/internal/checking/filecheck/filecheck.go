@@ -168,6 +168,9 @@ func (c *checker) checkPaths(paths []*Path) (*lockcheck.Report, error) {
 			}
 			continue
 		}
+		if err := c.closeGaps(p); err != nil {
+			return nil, err
+		}
 		doubts, err := c.findDoubts(p)
 		if err != nil {
 			return nil, err

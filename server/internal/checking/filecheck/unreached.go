@@ -10,7 +10,7 @@ import (
 )
 
 // findUnreached lists the calls on a lock's key that no path ran, and withdraws what the report
-// says about features that those calls may provide.
+// says about the requirements that those calls may affect.
 func (c *checker) findUnreached(paths []*Path, report *lockcheck.Report) (unreached []Unreached, err error) {
 	checked := paths[slices.IndexFunc(paths, func(p *Path) bool { return p.Report != nil })]
 	program, err := coverage.Request{Mode: coverage.Unreached, Evidence: report.Evidence}.Program(checked.Program)
@@ -35,9 +35,29 @@ func (c *checker) findUnreached(paths []*Path, report *lockcheck.Report) (unreac
 		if !slices.ContainsFunc(unreached, func(u Unreached) bool { return u.Position == at }) {
 			unreached = append(unreached, Unreached{at, lockcheck.NewText("unreached", "call", mark.Name+"()")})
 		}
-		withdrawAbsences(report, mark.Effects, lockcheck.NewText("skip.unreached", "line", at))
+		reason := lockcheck.NewText("skip.unreached", "line", at)
+		withdrawAbsences(report, mark.Effects, reason)
+		for _, row := range atRisk {
+			if mark.Direct && mark.Effects&row.effects != 0 {
+				withdraw(report, row.id, reason)
+			}
+		}
 	}
 	return unreached, nil
+}
+
+// atRisk lists the requirements that a call can violate, and so cannot pass while it is unreached.
+var atRisk = []struct {
+	id      lockcheck.ID
+	effects coverage.Effects
+}{
+	{lockcheck.MutualExclusion, coverage.Acquires | coverage.Overwrites},
+	{lockcheck.FailClosed, coverage.Acquires},
+	{lockcheck.CrashRecovery, coverage.Acquires | coverage.Overwrites},
+	{lockcheck.UniqueToken, coverage.Acquires},
+	{lockcheck.OwnerOnlyRelease, coverage.Releases},
+	{lockcheck.OwnerOnlyRenewal, coverage.Renews},
+	{lockcheck.TTLBounded, coverage.Acquires | coverage.Renews},
 }
 
 // unreachedLock returns the index of a call that acquires a lock in the entry file, if another

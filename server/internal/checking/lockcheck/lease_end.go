@@ -7,18 +7,22 @@ import (
 	"lockstep/sim/trace"
 )
 
-// probeLeaseEnd lets A work for almost its whole TTL, and starts a rival shortly before the end.
+// probeLeaseEnd lets A work for almost its whole TTL, or for three if it renews, and starts a rival shortly before the end.
 // It finds a holder that releases on a timeout, and a rival that takes a key because it is old.
 func (c *checker) probeLeaseEnd() []result {
-	if c.keyNamesTick() { // the rival would rightly run a later tick
+	if c.keyNamesTick() {
+		return c.probeNextTick()
+	}
+	takes := c.ttl
+	if c.renews {
+		takes = c.longWork()
+	}
+	if c.ttl < trace.Second || c.ttl > maxLease || c.cluster.sentinel && takes > 5*trace.Minute {
 		return nil
 	}
-	if c.renews || c.ttl < trace.Second || c.ttl > maxLease || c.cluster.sentinel && c.ttl > 5*trace.Minute {
-		return nil
-	}
-	rival := role{id: clientB, arrive: c.origin.Add(c.ttl * 97 / 100)}
-	end := c.origin.Add(c.ttl * 99 / 100)
-	h := c.play(plan{roles: []role{c.holder(c.ttl), rival}, until: end})
+	rival := role{id: clientB, arrive: c.origin.Add(takes * 97 / 100)}
+	p := plan{roles: []role{c.holder(takes), rival}, until: c.origin.Add(takes * 99 / 100)}
+	h := c.play(p)
 	holder := h.section(c.subject)
 	if holder == nil {
 		return nil
@@ -30,11 +34,14 @@ func (c *checker) probeLeaseEnd() []result {
 				"command", release.ref(), "work", holder.pos, "after", release.ran.at.Sub(holder.enter.at))}
 		}
 	}
-	// A rival that has read the key's value may have rightly found a deadline in it.
-	if s := h.section(clientB); s != nil && s.overlaps != nil && !s.excused && (s.held == 0 || tookByAge(h, s)) {
+	switch s := h.section(clientB); {
+	case s == nil || s.overlaps == nil || s.excused:
+		return nil
+	case s.held == 0 || tookByAge(h, s):
 		return c.judgeEntries(h)
+	default:
+		return c.judgeTakeover(h, p, holder, s)
 	}
-	return nil
 }
 
 // tookByAge reports whether a client entered knowing at most the TTL that the key had left.

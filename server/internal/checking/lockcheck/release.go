@@ -59,8 +59,10 @@ func (c *checker) unreleased(h *history, s *section) result {
 			attempt = cmp.Or(h.commandOf[lock.ReleaseAttempt(lease, s.fact.End)], attempt)
 		}
 	}
+	// A second attempt to acquire, with another token, is not a release.
+	again := attempt != nil && s.grant != nil && attempt.name == s.grant.name && attempt.script == s.grant.script && !attempt.presents(s.grant.effects[0].value)
 	switch {
-	case attempt != nil:
+	case attempt != nil && !again:
 		replay := h.replay(cmp.Or(attempt.ran, attempt.sent))
 		return malformed(attempt, fail(ReleaseAfterWork, "ineffective", attempt.pos, replay, "command", attempt.ref(), "reply", shown(attempt.reply)))
 	case c.ttl == 0 || c.keptAlive(h, s):

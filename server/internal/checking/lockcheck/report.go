@@ -89,6 +89,11 @@ type Finding struct {
 	role lockRole
 }
 
+// NewWarning returns a warning with the phrases check.ID.KIND.headline, .story and .fix.
+func NewWarning(id ID, kind string, at Position, replay Replay, args ...any) Finding {
+	return warn(id, kind, at, replay.finite(true), args...).reported()
+}
+
 // SaysNeverReleased reports whether the finding is that the program does not try to release.
 func (f Finding) SaysNeverReleased() bool {
 	return f.ID == ReleaseAfterWork && slices.Contains([]string{"never", "forever", "permits"}, f.kind())

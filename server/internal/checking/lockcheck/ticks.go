@@ -42,6 +42,25 @@ func (c *checker) namesTick(key string) bool {
 	})
 }
 
+// probeNextTick lets A work across midnight, when every schedule has a tick, and starts a rival
+// just after it. A key that stays is meant to allow each tick once, so that is no finding.
+func (c *checker) probeNextTick() []result {
+	if releaseOf(c.solo, c.section) == nil {
+		return []result{inapplicable(MutualExclusion, text("skip.tick-key"))}
+	}
+	if c.cluster.sentinel { // hours of heartbeats would exceed a run's limits
+		return []result{confirm(MutualExclusion, false, "contention")}
+	}
+	const day = 24 * hour
+	midnight := c.origin.Add(day - trace.Duration(world.WallAt(c.origin))%day)
+	holder := role{id: c.subject, arrive: midnight.Add(-shortWork), takes: 3*shortWork + c.timing[clientB].acquire}
+	h := c.play(plan{roles: []role{holder, {id: clientB, arrive: midnight.Add(shortWork)}}, until: midnight.Add(settle)})
+	if s := h.section(clientB); s != nil && s.overlaps != nil && !s.excused && s.grant != nil {
+		return []result{warn(MutualExclusion, "next-tick", s.grant.pos, h.replay(s.enter), "command", s.grant.ref())}
+	}
+	return []result{confirm(MutualExclusion, h.arrival(clientB) != nil && h.section(c.subject).during(h.arrival(clientB).ran), "contention")}
+}
+
 // repeats reports whether A starts the work again of its own accord, like a scheduled job.
 func repeats(h *history) bool {
 	return h != nil && slices.ContainsFunc(h.sections, func(s *section) bool {

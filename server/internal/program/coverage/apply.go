@@ -51,8 +51,8 @@ func Read(request []byte, statements []ast.Statement, locate Locator) *Answer {
 	case Branches:
 		code.markBranches(answer)
 	case Unreached:
-		for _, c := range code.unreached(r.Evidence) {
-			answer.AtStart = append(answer.AtStart, encode(Mark{Place: c.Place, Effects: c.effects}))
+		for _, mark := range code.unreached(r.Evidence) {
+			answer.AtStart = append(answer.AtStart, encode(mark))
 		}
 	}
 	return answer

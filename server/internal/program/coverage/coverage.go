@@ -75,12 +75,16 @@ const (
 	Acquires Effects = 1 << iota
 	Renews
 	Releases
+	Overwrites // it may replace or remove a rival's key on the way to acquiring
 )
 
 // A Mark reports a place.
 type Mark struct {
 	Place
-	Effects Effects `json:",omitempty"` // set only for [Unreached]
+
+	// These are set only for [Unreached].
+	Effects Effects `json:",omitempty"`
+	Direct  bool    `json:",omitempty"` // it is on a lock's key, in the entry file or in a function that used the lock
 
 	Who    string `json:"-"` // the client
 	Before int    `json:"-"` // the index of the next event that is not a mark

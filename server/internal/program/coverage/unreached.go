@@ -1,6 +1,7 @@
 package coverage
 
 import (
+	"maps"
 	"slices"
 
 	"github.com/grafana/sobek/ast"
@@ -30,29 +31,64 @@ type lockUse struct {
 }
 
 // unreached returns the sites on a lock's key that did not run, with the entry file's first.
-func (c *code) unreached(e Evidence) (sites []*call) {
+func (c *code) unreached(e Evidence) (marks []Mark) {
 	ran := make(map[Place]bool)
 	for _, place := range e.Ran {
 		ran[place] = true
 	}
 	use := c.lockUse(e, ran)
 	candidates := slices.DeleteFunc(slices.Clone(c.sites), func(s *call) bool { return ran[s.Place] })
-	for _, s := range candidates { // the calls of a lock that never ran are recognized by its key
-		if key := c.shapeOf(s.key); !s.library && !key.bare() && use.isAnotherLock(s) {
+	checked := maps.Clone(use.shapes)
+	for _, s := range c.sites { // the calls of a lock that never ran are recognized by its key
+		key := c.shapeOf(s.key)
+		if !s.library && !key.bare() && (!ran[s.Place] && use.isAnotherLock(s) || use.isLease(s)) {
 			use.shapes[key] = true
+		}
+		// It ran, but no probe took its key for a lock.
+		if ran[s.Place] && use.isLease(s) && !checked[key] && !slices.ContainsFunc(use.keys, key.fits) {
+			marks = append(marks, Mark{Place: s.Place, Effects: s.effects | Overwrites, Direct: true})
 		}
 	}
 	for _, s := range candidates {
-		if len(sites) == MaxMarks || !use.concerns(s) {
+		if len(marks) >= MaxMarks || !use.concerns(s) {
 			continue
 		}
 		// The fallback after NOSCRIPT repeats a script that did run.
 		if s.script && s.effects == unknown && slices.ContainsFunc(s.in.sites, func(other *call) bool { return other.script && ran[other.Place] && other.Name != s.Name }) {
 			s.effects = 0
 		}
-		sites = append(sites, s)
+		key := c.shapeOf(s.key)
+		onLock := s.library || key.bare() || checked[key] || slices.ContainsFunc(use.keys, key.fits) || s.lockNamed() || use.isLeaseKey(s)
+		mark := Mark{Place: s.Place, Effects: s.effects, Direct: onLock && (s.File == trace.ProgramFile || use.functions[s.in])}
+		if s.overwrites(ran) {
+			mark.Effects |= Overwrites
+		}
+		marks = append(marks, mark)
 	}
-	return sites
+	return marks[:min(len(marks), MaxMarks)]
+}
+
+// overwrites reports whether a site sets its key whoever holds it, or deletes it in a function that
+// only acquires.
+func (s *call) overwrites(ran map[Place]bool) bool {
+	if s.effects&Acquires == 0 && slices.Contains([]string{"set", "setex", "psetex"}, s.command) {
+		return true
+	}
+	does := func(effect Effects) bool {
+		return slices.ContainsFunc(s.in.sites, func(other *call) bool { return ran[other.Place] && other.effects&effect != 0 })
+	}
+	return s.effects&Releases != 0 && !s.library && does(Acquires) && !does(Releases)
+}
+
+// isLeaseKey reports whether a site's key is that of a leader election.
+func (u *lockUse) isLeaseKey(s *call) bool {
+	return hasWord(string(u.shapeOf(s.key)), []string{"leader", "lease"})
+}
+
+// isLease reports whether a site of the entry file gives a leader's key a TTL without NX.
+func (u *lockUse) isLease(s *call) bool {
+	expires := s.command == "setex" || s.command == "psetex" || s.command == "set" && len(s.node.ArgumentList) > 2
+	return expires && s.effects&Acquires == 0 && s.File == trace.ProgramFile && u.isLeaseKey(s)
 }
 
 func (c *code) lockUse(e Evidence, ran map[Place]bool) *lockUse {

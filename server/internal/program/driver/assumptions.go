@@ -37,6 +37,7 @@ func (g *generator) describe(c *candidate, first bool) (*Result, error) {
 	}
 	path := g.result(c.label()+"()"+c.name, w.source, list)
 	path.NoRelease, path.ReadSide, path.Untested = !c.releases(), c.readSide, w.untested()
+	path.Gaps = c.gaps()
 	if c.readSide == "" && g.options.Permits == 0 && !slices.ContainsFunc(g.tried, func(other *candidate) bool { return other.readSide != "" }) {
 		path.ReadSide = g.readSideName()
 	}

@@ -83,6 +83,8 @@ type Result struct {
 	Caveats []Text
 	// Readings are the alternatives to the guesses.
 	Readings []Reading
+	// Gaps are the guesses that favor the lock.
+	Gaps []Gap
 	// NoRelease is set if the code has no release function, so release cannot be judged.
 	NoRelease bool
 	// ReadSide is the identifier that shows the code to be a read-write lock, or "". The

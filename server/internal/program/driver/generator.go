@@ -40,6 +40,8 @@ type generator struct {
 
 	tried []*candidate // the best candidate of each target, whether or not it can be used
 	paths []*candidate
+
+	doubtful []*Refusal // about functions that may be locks, which matter only beside a real one
 }
 
 func (g *generator) play(files *bundle.Bundle, until trace.Time, inspect func([]trace.Event)) error {
@@ -109,6 +111,7 @@ func (g *generator) generate() (*Plan, error) {
 	if len(plan.Paths) == 0 {
 		return nil, g.bestRefusal(plan.Refused)
 	}
+	plan.Refused = append(plan.Refused, g.doubtful...)
 	for _, path := range plan.Paths {
 		path.Runs = g.runs
 	}
@@ -164,6 +167,10 @@ func (g *generator) search(targets []target) error {
 		case c.isLock():
 			if g.tried = append(g.tried, c); c.refusal == nil && g.learned == nil {
 				g.learned = &c.surroundings
+			}
+		default:
+			if refusal := c.doubtAboutNX(); refusal != nil {
+				g.doubtful = append(g.doubtful, refusal)
 			}
 		}
 	}

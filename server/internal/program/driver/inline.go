@@ -337,7 +337,7 @@ func (s *inlineSearch) path(t inlineTarget, r *inline.Result, w *inlineWriter) *
 		matters bool
 		key     string
 		list    []inline.Site
-	}{{false, "twins", twins}, {true, "outside", r.Outside}, {true, "unawaited", r.Unawaited}, {true, "leaks", r.Leaks}, {true, "forced", r.Forced}, {false, "skipped", r.Skipped}, {false, "guesses", r.Guesses}} {
+	}{{false, "twins", twins}, {true, "outside", r.Outside}, {true, "unawaited", r.Unawaited}, {true, "forced", r.Forced}, {false, "skipped", r.Skipped}, {false, "guesses", r.Guesses}} {
 		if len(item.list) > 0 {
 			assume(item.matters, item.key, "lines", lineList(item.list))
 		}
@@ -350,6 +350,7 @@ func (s *inlineSearch) path(t inlineTarget, r *inline.Result, w *inlineWriter) *
 	}
 	path := s.result(t.title(), w.driver(c), append(list, w.argumentAssumptions()...))
 	path.NoRelease, path.Untested = r.NoRelease, w.untested()
+	path.Gaps = s.gaps(r, w)
 	for _, reading := range r.Readings {
 		question := text("inline.doubt."+string(reading.Doubt), "function", t.title(), "call", reading.Site.Text, "line", lineList([]inline.Site{reading.Site}))
 		path.Readings = append(path.Readings, Reading{Question: question, Program: s.files.WithDriver(w.driver(reading.Choices)).Program()})

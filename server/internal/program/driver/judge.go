@@ -38,6 +38,9 @@ func (c *candidate) isLock() bool {
 	if c.named && !acquires && c.overlapped && !c.rivalRefused && !c.shared && (c.trial.result.Type == "undefined" || lockoutName.matches(c.acquire.Name)) {
 		return false // it marks something as locked, as after failed logins
 	}
+	if c.keepsRecord() {
+		return false
+	}
 	if c.named {
 		// Some functions only look like one: they read the key, or build its name.
 		silentlyFailed := c.commands == 0 && (c.acquire.Locks || len(c.skipped) > 0) && acquires

@@ -96,6 +96,7 @@ func (g *generator) releaseFunctions(w *writer) []heldFunction {
 // without a release.
 func (g *generator) learnRelease(c *candidate) (*candidate, error) {
 	var works, meant *candidate
+	var touched bool
 	budget := maxReleaseTrials
 	c.fullKey = c.key
 	for _, f := range g.releaseFunctions(c.writer) {
@@ -115,6 +116,7 @@ func (g *generator) learnRelease(c *candidate) (*candidate, error) {
 			if err != nil {
 				return nil, err
 			}
+			touched = touched || tried.touched
 			// A plain del(key) beside the lock is not its release function.
 			generic := !named && storageName.matches(f.function.Name) && !c.passesToken(call.code) && (c.key == lockKey || strings.Contains(call.code, quote(c.key))) && !lockName.matches(c.group.Path)
 			if tried.released && !generic {
@@ -150,7 +152,11 @@ func (g *generator) learnRelease(c *candidate) (*candidate, error) {
 	if best := cmp.Or(works, meant); best != nil {
 		return best, nil
 	}
-	return g.try(c.target, c.guess, forTrial)
+	alone, err := g.try(c.target, c.guess, forTrial)
+	if err == nil { // a rival that was let in may have deleted the key first
+		alone.touched = alone.touched || touched
+	}
+	return alone, err
 }
 
 // isCounterpart reports whether no other acquire function has a name that is closer to a release function's.

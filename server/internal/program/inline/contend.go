@@ -75,22 +75,44 @@ func (s *search) contend(solo *attempt, r *Result) error {
 			r.Choices, r.Work = c, work.site()
 			r.describe(a, solo, work)
 			r.addReadings(a, solo, work, candidates)
+			if err := s.findSameToken(r); err != nil {
+				return err
+			}
 			return s.findLeaks(a, r)
 		}
 		return nil
 	}
 }
 
-// findLeaks tries the early returns under a lock that no finally block releases. A stand-in cannot
-// show that one is ever taken, so they are reported as assumptions.
+// findSameToken finds out whether only the driver makes the token differ between clients.
+func (s *search) findSameToken(r *Result) error {
+	if len(r.Choices.Unique) == 0 {
+		return nil
+	}
+	c := r.Choices.clone()
+	c.Unique = nil
+	a, err := s.try(c, false)
+	if err != nil || a.section == nil {
+		return err
+	}
+	if slices.ContainsFunc(a.rival.commands, func(sent *command) bool {
+		return sent.touches(s.key) && (slices.Contains(sent.args, a.section.Value) || slices.Equal(sent.args, a.section.acquire.args))
+	}) {
+		r.SameToken = &c
+	}
+	return nil
+}
+
+// findLeaks tries the early returns under a lock that no finally block releases. A key without a
+// lock's name is a marker if it is meant to stay after the work, and is only deleted to allow a retry.
 func (s *search) findLeaks(a *attempt, r *Result) error {
 	release := a.section.release
 	if release == nil || slices.ContainsFunc(a.holder.spans, func(span *span) bool { return span.InFinally && span.during(release.sent) }) {
 		return nil
 	}
 	for _, n := range a.holder.notesOf(sites.Guessed) {
-		site := Site{Place: n.Condition.Place}
-		if !n.Condition.Guard || n.Condition.Loop != 0 || !a.section.covers(n.at) || slices.Contains(r.Leaks, site) || s.trials >= MaxTrials {
+		known := slices.ContainsFunc(r.Leaks, func(l Leak) bool { return l.Place == n.Condition.Place })
+		if !n.Condition.Guard || n.Condition.Loop != 0 || !a.section.covers(n.at) || known || s.trials >= MaxTrials {
 			continue
 		}
 		c := r.Choices.clone()
@@ -100,7 +122,11 @@ func (s *search) findLeaks(a *attempt, r *Result) error {
 			return err
 		}
 		if h := first(other.holder.holds(), func(h *hold) bool { return h.Name == s.key }); h != nil && h.release == nil && other.holder.failure == "" {
-			r.Leaks = append(r.Leaks, site)
+			if n.at > a.holder.left && !a.section.named && release.name() == "DEL" {
+				r.Verdict = NotALock
+				return nil
+			}
+			r.Leaks = append(r.Leaks, Leak{n.Condition.Place, c})
 		}
 	}
 	return nil

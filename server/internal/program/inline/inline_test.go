@@ -129,9 +129,6 @@ func TestFunctions(t *testing.T) {
 			if line := lineOf(source, "// here"); line > 0 && len(report.Findings) > 0 && report.Findings[0].Line != line {
 				t.Errorf("the finding is at line %d, want %d", report.Findings[0].Line, line)
 			}
-			if line := lineOf(source, "// leaks"); (line > 0) != strings.Contains(strings.Join(assumptions, "\n"), fmt.Sprintf("without releasing the lock: %d.", line)) {
-				t.Errorf("want a leak only at line %d: %q", line, assumptions)
-			}
 			if line := lineOf(source, "// work"); line > 0 && !strings.Contains(strings.Join(assumptions, "\n"), fmt.Sprintf("at line %d. The driver replaces it", line)) {
 				t.Errorf("the work is not at line %d: %q", line, assumptions)
 			}

@@ -59,6 +59,12 @@ type Site struct {
 	Text string
 }
 
+// A Leak is a condition on a stand-in whose other outcome leaves the lock unreleased.
+type Leak struct {
+	sites.Place
+	Choices Choices // with that outcome
+}
+
 // Result is the outcome of a [Search].
 type Result struct {
 	Verdict Verdict
@@ -79,7 +85,8 @@ type Result struct {
 	Others    []string // the keys of other locks that the function holds at other times
 	Outside   []Site   // what a refused client awaits too, and so was not taken for the work
 	Unawaited []Site   // returned calls that may be promises which outlive the lock
-	Leaks     []Site   // conditions on stand-ins whose other outcome leaves the lock unreleased
+	Leaks     []Leak
+	SameToken *Choices // if the token is made only of stand-ins: the choices under which all clients agree on them
 	Skipped   []Site
 	Guesses   []Site // the conditions that stand-ins decided
 	Forced    []Site

@@ -73,7 +73,8 @@ func (t *lineTracker) install() {
 
 func (t *lineTracker) search(depth int) int {
 	t.frames = t.vm.CaptureCallStack(depth, t.frames[:0])
-	return t.positions.pastWrappers(t.frames, len(t.frames) < depth || depth == maxSearchDepth)
+	// A short result is no sign of a complete stack: each async call uses up a level without a frame.
+	return t.positions.pastWrappers(t.frames, depth == maxSearchDepth)
 }
 
 // current searches the top of the stack first, because a full capture also walks

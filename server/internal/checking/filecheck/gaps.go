@@ -1,0 +1,80 @@
+package filecheck
+
+import (
+	"errors"
+	"slices"
+
+	"lockstep/server/internal/checking/lockcheck"
+	"lockstep/server/internal/program/driver"
+)
+
+// closeGaps withdraws the passes of a path that rest on what its driver made up. Where a run shows
+// the harm of the other choice, it adds a warning.
+func (c *checker) closeGaps(p *Path) error {
+	r := p.Report
+	if r.Stopped {
+		return nil
+	}
+	for _, gap := range p.Gaps {
+		at := lockcheck.Position{File: gap.File, Line: gap.Line}
+		reason := lockcheck.NewText("gap."+string(gap.Kind), "name", gap.Subject, "line", at)
+		var err error
+		switch gap.Kind {
+		case driver.TokenParameter:
+			if slices.Contains(r.Passed, lockcheck.UniqueToken) {
+				withdraw(r, lockcheck.UniqueToken, reason)
+				r.NotChecked[slices.IndexFunc(r.NotChecked, func(s lockcheck.Skipped) bool { return s.ID == lockcheck.UniqueToken })].Inapplicable = true
+			}
+		case driver.UnknownToken:
+			withdraw(r, lockcheck.UniqueToken, reason)
+		case driver.SharedToken:
+			err = c.demonstrate(p, gap, lockcheck.UniqueToken, reason)
+		case driver.EarlyReturn:
+			err = c.demonstrate(p, gap, lockcheck.ReleaseAfterWork, reason)
+		case driver.UnawaitedCall:
+			withdraw(r, lockcheck.HoldUntilDone, reason)
+		case driver.UnknownTTL:
+			for _, f := range slices.Clone(r.Findings) {
+				if aboutTTL(f.ID) {
+					withdrawFinding(r, f, reason)
+				}
+			}
+			withdraw(r, lockcheck.TTLCoversWork, reason)
+			withdraw(r, lockcheck.TTLBounded, reason)
+		}
+		if err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+func aboutTTL(id lockcheck.ID) bool {
+	return id == lockcheck.TTLBounded || id == lockcheck.TTLCoversWork
+}
+
+// demonstrate adds a warning if the other side of a gap violates a requirement, and otherwise leaves
+// the requirement unchecked. It is no error, because only the real data can show that it happens.
+func (c *checker) demonstrate(p *Path, gap driver.Gap, id lockcheck.ID, reason lockcheck.Text) error {
+	if hasFinding(p.Report, id) {
+		return nil
+	}
+	withdraw(p.Report, id, reason)
+	other, err := c.judge(p.Result, gap.Program, lockcheck.Options{Permits: c.job.Permits, Only: []lockcheck.ID{id}})
+	var replay lockcheck.Replay
+	if failed, ok := errors.AsType[*lockcheck.RunError](err); ok && gap.Kind == driver.EarlyReturn {
+		replay = failed.Replay // the function returns before its work
+	} else if concernsProgram(err) {
+		return nil
+	} else if err != nil {
+		return err
+	} else if i := slices.IndexFunc(other.Findings, func(f lockcheck.Finding) bool { return f.ID == id }); i >= 0 {
+		replay = other.Findings[i].Replay
+	} else {
+		return nil
+	}
+	at := lockcheck.Position{File: gap.File, Line: gap.Line}
+	p.Report.NotChecked = slices.DeleteFunc(p.Report.NotChecked, func(s lockcheck.Skipped) bool { return s.ID == id })
+	p.Report.Findings = append(p.Report.Findings, lockcheck.NewWarning(id, string(gap.Kind), at, replay, "name", gap.Subject, "line", at))
+	return nil
+}

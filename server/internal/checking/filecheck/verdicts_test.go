@@ -1,0 +1,68 @@
+package filecheck
+
+import (
+	"errors"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/rogpeppe/go-internal/txtar"
+
+	"lockstep/internal/testenv"
+	"lockstep/server/internal/checking/lockcheck"
+	"lockstep/server/internal/program/driver"
+	"lockstep/sim/trace"
+)
+
+func TestVerdicts(t *testing.T) {
+	files := must(txtar.ParseFile("testdata/verdicts.txtar")).Files
+	prelude, store := string(files[0].Data), files[1]
+	for _, f := range testenv.Sample(files[2:]) {
+		t.Run(f.Name, func(t *testing.T) {
+			t.Parallel()
+			want, _, _ := strings.Cut(strings.TrimPrefix(string(f.Data), "// want:"), "\n")
+			source := prelude + string(f.Data)
+			outcome, err := check(t, Job{Program: must(pack(t, map[string]string{f.Name: source, store.Name: string(store.Data)}, f.Name))})
+			got := "refused"
+			if err == nil {
+				got = verdictOf(outcome.Report)
+			} else if refusal, ok := errors.AsType[*driver.Refusal](err); !ok || refusal.Kind != driver.NoLock {
+				t.Fatal(explain(err))
+			}
+			if got != strings.TrimSpace(want) {
+				t.Fatalf("got %q, want %q", got, strings.TrimSpace(want))
+			}
+			before, _, marked := strings.Cut(source, "// here")
+			if !marked {
+				return
+			}
+			if got, line := outcome.Report.Findings[0].Line, 1+strings.Count(before, "\n"); got != line {
+				t.Errorf("the finding is on line %d, want %d", got, line)
+			}
+			for _, finding := range outcome.Report.Findings {
+				if finding.File != trace.ProgramFile || finding.Replay.Run.Scenario == "" {
+					t.Errorf("%s is in %s, with a replay of %q", finding.ID, finding.File, finding.Replay.Run.Scenario)
+				}
+			}
+		})
+	}
+}
+
+// verdictOf lists the findings of a report or, if it has none, what was not checked.
+func verdictOf(r *lockcheck.Report) string {
+	var words []string
+	for _, f := range r.Findings {
+		words = append(words, string(f.ID)+map[lockcheck.Severity]string{lockcheck.Warning: "?"}[f.Severity])
+	}
+	switch skipped := notChecked(r); {
+	case len(words) > 0 || len(skipped) == 0:
+	case slices.Equal(skipped, lockcheck.Requirements):
+		return "unchecked everything"
+	default:
+		words = []string{"unchecked"}
+		for _, id := range skipped {
+			words = append(words, string(id))
+		}
+	}
+	return strings.Join(words, " ")
+}

@@ -1,0 +1,114 @@
+package driver
+
+import (
+	"maps"
+	"regexp"
+	"slices"
+	"strings"
+
+	"lockstep/server/internal/program/inline"
+	"lockstep/sim/trace"
+)
+
+// A Gap is something that a driver decided in the lock's favor, so that a pass would prove nothing.
+type Gap struct {
+	Kind    GapKind
+	Subject string // the argument, stand-in or variable
+	File    string // as in [trace.Event]
+	Line    int
+	Program string // replaces [Result.Program] to decide it the other way, or is ""
+}
+
+// GapKind classifies a [Gap].
+type GapKind string
+
+// The kinds of [Gap].
+const (
+	TokenParameter GapKind = "token-parameter" // the lock leaves its token to the caller
+	UnknownToken   GapKind = "unknown-token"   // the token is data that the driver made unique
+	SharedToken    GapKind = "shared-token"    // that data names something which two requests can share
+	EarlyReturn    GapKind = "early-return"    // the other side of a condition skips the release
+	UnawaitedCall  GapKind = "unawaited-call"  // a call under the lock may be a promise that outlives it
+	UnknownTTL     GapKind = "unknown-ttl"     // a variable that the driver set may be the TTL
+)
+
+var (
+	// sharedName matches the names of things that make many requests.
+	sharedName = lastWord(`(user|customer|account|member|tenant|org|organization|team|workspace|agent|player|buyer|admin|session|order|product|seat)( id| name)?|username|email|phone`)
+
+	// ownEntropy matches what may be a random or a time-based part of a token.
+	ownEntropy = regexp.MustCompile(`[0-9a-zA-Z_]{6,}\d|\d[0-9a-zA-Z_]{6,}|[a-zA-Z]{20}`)
+)
+
+// gaps returns those of a lock that is called with generated arguments.
+func (c *candidate) gaps() []Gap {
+	gaps, rest := ttlGaps(c.env), c.value
+	var given []string
+	for _, name := range c.tokens {
+		const uuidLength = 36
+		if before, after, found := strings.Cut(rest, name+"-"); found && len(after) >= uuidLength {
+			given, rest = append(given, name), before+" "+after[uuidLength:]
+		}
+	}
+	if len(given) == 0 || ownEntropy.MatchString(rest) {
+		return gaps
+	}
+	kind := UnknownToken
+	if slices.ContainsFunc(given, func(name string) bool { return !sharedName.matches(name) }) {
+		kind = TokenParameter
+	}
+	return append(gaps, Gap{Kind: kind, Subject: strings.Join(given, ", ")})
+}
+
+// ttlGaps returns the variables of a driver that are TTLs in a unit which their names do not state.
+func ttlGaps(env map[string]string) (gaps []Gap) {
+	for _, name := range slices.Sorted(maps.Keys(env)) {
+		if ttlName.matches(name) && !secondsName.matches(name) && !millisName.matches(name) {
+			gaps = append(gaps, Gap{Kind: UnknownTTL, Subject: name})
+		}
+	}
+	return gaps
+}
+
+// gaps returns those of a function that holds a lock of its own.
+func (s *inlineSearch) gaps(r *inline.Result, w *inlineWriter) []Gap {
+	program := func(c inline.Choices) string { return s.files.WithDriver(w.driver(c)).Program() }
+	gaps := ttlGaps(w.guess.env)
+	if r.SameToken != nil {
+		gap := Gap{Kind: UnknownToken, Subject: strings.Join(r.Choices.Unique, ", "), File: r.At.File, Line: r.At.Line}
+		if !slices.ContainsFunc(r.Choices.Unique, func(name string) bool { return !sharedName.matches(name) }) {
+			gap.Kind, gap.Program = SharedToken, program(*r.SameToken)
+		}
+		gaps = append(gaps, gap)
+	}
+	for _, leak := range r.Leaks {
+		gaps = append(gaps, Gap{Kind: EarlyReturn, File: leak.File, Line: leak.Line, Program: program(leak.Choices)})
+	}
+	for _, call := range r.Unawaited {
+		gaps = append(gaps, Gap{Kind: UnawaitedCall, File: call.File, Line: call.Line})
+	}
+	return gaps
+}
+
+// markerKey matches the keys of records that something has happened, or of how often.
+var markerKey = anyWord(`visited|seen|processed|sent|notified|dedup\w*|idempoten\w+|debounce\w*|throttle\w*|cooldown|rate ?limit\w*|quota|attempts|nonces?|cached?`)
+
+// keepsRecord reports whether a function only records something, whatever it is called. Its key says
+// so, and nothing releases it or only a function that is not meant to.
+func (c *candidate) keepsRecord() bool {
+	releases := c.style != pairStyle || c.release.function != nil && releaseName.matches(c.release.function.Name)
+	if releases || c.presented || lockName.matches(c.key) {
+		return false
+	}
+	return markerKey.matches(c.key) && (c.shared || !acquireName.matches(c.acquire.Name) && !plainName.matches(c.acquire.Name))
+}
+
+// doubtAboutNX returns a refusal if a function that is no lock by its behavior may be one without
+// NX, or else nil. Unlike a cache, it stores nothing of its caller's, and it reports success.
+func (c *candidate) doubtAboutNX() *Refusal {
+	if c.style != pairStyle || c.named || !c.held || !c.touched || !c.overlapped || c.shared || c.ttl <= 0 || !c.trial.result.truthy() ||
+		len(c.tokens) > 0 || len(c.constants) > 1 || len(c.acquire.Params) > 1+len(c.durations) || markerKey.matches(c.key) || c.acquired.file != trace.ProgramFile {
+		return nil
+	}
+	return c.refuse(CannotDrive, c.acquired, "without-nx")
+}
