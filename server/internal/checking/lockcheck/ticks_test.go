@@ -34,7 +34,7 @@ async function locked(key) {
 		{"a key per day", claim(day, "'EX', 172800, "), "", false},
 		{"a key per tick without a TTL", claim(minute, ""), ReleaseAfterWork, false},
 		{"a fixed key that stays", claim("'lock:42'", "'EX', 30, "), ReleaseAfterWork, false},
-		{"a released key per tick", "await locked(" + minute + ");\nawait r.quit();", "", true},
+		{"a released key per tick", "await locked(" + minute + ");\nawait r.quit();", MutualExclusion, true},
 		{"a lock on an interval", "setInterval(() => locked('job'), 60000);", "", true},
 		{"a lock that is used once", "await locked('job');\nawait r.quit();", "", false},
 	} {
