@@ -59,10 +59,15 @@ func (c *checker) unreleased(h *history, s *section) result {
 			attempt = cmp.Or(h.commandOf[lock.ReleaseAttempt(lease, s.fact.End)], attempt)
 		}
 	}
-	// A second attempt to acquire, with another token, is not a release.
-	again := attempt != nil && s.grant != nil && attempt.name == s.grant.name && attempt.script == s.grant.script && !attempt.presents(s.grant.effects[0].value)
+	// A second attempt to acquire, with another token, is not a release, and neither is its cleanup.
+	again := attempt != nil && s.grant != nil && slices.ContainsFunc(h.lockCommands(s.who, s.leave, moment{}), func(cmd *command) bool {
+		acquires := cmd.purpose == trace.ToAcquire || cmd.name == s.grant.name && cmd.script == s.grant.script
+		return acquires && cmd.pos == attempt.pos && !cmd.presents(s.grant.effects[0].value)
+	})
 	switch {
-	case attempt != nil && !again:
+	case again:
+		return skip(ReleaseAfterWork, text("skip.acquires-again", "command", attempt.ref()))
+	case attempt != nil:
 		replay := h.replay(cmp.Or(attempt.ran, attempt.sent))
 		return malformed(attempt, fail(ReleaseAfterWork, "ineffective", attempt.pos, replay, "command", attempt.ref(), "reply", shown(attempt.reply)))
 	case c.ttl == 0 || c.keptAlive(h, s):

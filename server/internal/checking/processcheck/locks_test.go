@@ -169,6 +169,18 @@ var locks = map[string]func(*client){
 	"no-key":       func(c *client) { c.workIf(c.Exists(ctx, key).Val() == 0) },
 	"own-key":      func(c *client) { c.workIf(c.SetNX(ctx, key+c.token, 1, longTTL).Val()) },
 
+	"opens-on-second-call": func(c *client) {
+		var degraded bool
+		acquire := func() bool {
+			if degraded {
+				return true
+			}
+			acquired, err := c.SetNX(ctx, key, c.token, longTTL).Result()
+			degraded = err != nil
+			return acquired
+		}
+		c.workIf(acquire() || acquire())
+	},
 	"absolute-ttl": func(c *client) {
 		if c.Do(ctx, "SET", key, c.token, "NX", "PXAT", time.Now().Add(longTTL).UnixMilli()).Err() == nil {
 			c.work()

@@ -40,6 +40,7 @@ var probed = map[string]want{
 	"no-key":       {"mutual-exclusion": "error"},
 	"own-key":      {"mutual-exclusion": "error: different keys"},
 
+	"opens-on-second-call":  {"fail-closed": "error"},
 	"absolute-ttl":          {"owner-only-release": "error", "crash-recovery": "pass", "ttl-bounded": "pass"},
 	"test-key":              {"ttl-covers-work": "pass", "unique-token": "pass", "owner-only-release": "pass"},
 	"cached-script":         {"owner-only-release": "error"},
