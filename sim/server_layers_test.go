@@ -9,7 +9,7 @@ import (
 // serverLayers lists the folders under server/ by feature, as in docs/architecture.md. A
 // package may import only its own layer and earlier ones.
 var serverLayers = [][]string{
-	{"remote", "turns", "pace", "farewell", "internal/wsconn", "internal/ratelimit", "internal/redisconn"},
+	{"remote", "turns", "pace", "farewell", "internal/wsconn", "internal/ratelimit", "internal/redisconn", "internal/recovery", "internal/caller"},
 	{"runs", "internal/program"},
 	{"respio", "internal/sandbox"},
 	{"internal/checking"},

@@ -134,7 +134,7 @@ func testClass(t *testing.T, a, b *testServer) {
 	}
 	class.wantColumn(t, a, "exercise "+classExercise, "'=raj=self-reported Ali=passed Mei=failing")
 	class.wantColumn(t, a, "lesson releasing-safely completed (self-reported)", "'=raj=yes Ali=no Mei=no")
-	wantContains(t, a.expect(t, 200, class.path("table"), class.cookie, ""), "<b>1 / 3</b>", "1 fails “")
+	wantContains(t, a.expect(t, 200, class.path("table"), class.cookie, ""), "<td><b>1</b></td>", `data-name="Ali" data-exercises="1"`, "1 fails “")
 
 	name, _, _ := strings.Cut(class.cookie, "=")
 	_, otherKey, _ := strings.Cut(other.cookie, "=")
@@ -189,4 +189,30 @@ func TestClassSurvivesBackupAndCopyToRedis(t *testing.T) {
 	classwork(t, s, 200, "leave", fields{"token": mei})
 	wantContains(t, copyToRedis(t, exitOK, dir, url), "Classes 0 1 Learners 0 2")
 	class.wantColumn(t, s, column, "Ali=self-reported")
+}
+
+func TestClassOutlivesAnotherServer(t *testing.T) {
+	testenv.Long(t)
+	dir := t.TempDir()
+	s := serve(t, "--data", dir)
+	class := createClass(t, s, "title=Locks")
+	attempt := fields{"token": class.join(t, s, "Ali"), "task": classExercise, "source": exerciseFile(t, "starter")}
+	classwork(t, s, 200, "attempt", attempt)
+	// The token is checked before the task is even looked at.
+	classwork(t, s, 410, "attempt", fields{"token": class.code + ".invented", "task": "no/such"})
+	s.stop()
+
+	s = serve(t)
+	for _, action := range []string{"report", "attempt", "leave"} {
+		if reply := classwork(t, s, 404, action, attempt); reply.Error != "unknown" {
+			t.Errorf("%s on a server without the class: %q", action, reply.Error)
+		}
+	}
+
+	s = serve(t, "--data", dir, "--no-programs")
+	class.wantColumn(t, s, "exercise "+classExercise, "Ali=failing")
+	wantContains(t, s.expect(t, 200, class.path("table"), class.cookie, ""), `data-task="`+classExercise+`" data-status="failing"`)
+	if reply := classwork(t, s, 409, "attempt", attempt); reply.Error != "no-programs" {
+		t.Errorf("an attempt with --no-programs: %q", reply.Error)
+	}
 }

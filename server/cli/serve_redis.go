@@ -27,8 +27,11 @@ type sharedState struct {
 	editions   *redisstore.Editions
 	assets     *redisstore.Assets
 	sessionKey *redisstore.Secret
+	receiptKey *redisstore.Secret
 	heartbeat  *redisstore.Heartbeat
 	settings   map[string]string // should be equal on all servers
+
+	stopRecovery context.CancelFunc
 }
 
 func (c *serveCommand) openSharedState(ctx context.Context, config redisconn.Config, log *slog.Logger) (*sharedState, error) {
@@ -45,6 +48,7 @@ func (c *serveCommand) openSharedState(ctx context.Context, config redisconn.Con
 		editions:   redisstore.NewEditions(client),
 		assets:     redisstore.NewAssets(client, assets),
 		sessionKey: redisstore.NewSecret(client, "session"),
+		receiptKey: redisstore.NewSecret(client, "receipt"),
 		settings: map[string]string{
 			"engine":             world.Version,
 			"--room-silence":     c.RoomSilence.String(),
@@ -55,7 +59,7 @@ func (c *serveCommand) openSharedState(ctx context.Context, config redisconn.Con
 		},
 	}
 	s.heartbeat = redisstore.StartHeartbeat(client, log, warnAboutDurability(client, log), warnAboutDatabase(client, c.Data, log),
-		s.editions.Sync, s.sessionKey.Sync, s.assets.Sync)
+		s.editions.Sync, s.sessionKey.Sync, s.receiptKey.Sync, s.assets.Sync)
 	return s, nil
 }
 
@@ -71,6 +75,10 @@ func (s *sharedState) publish(content *content) {
 func (s *sharedState) connect(services *services) {
 	services.assets = s.assets
 	services.hub.UseSessionKey(s.sessionKey.Bytes)
+	ctx, stop := context.WithCancel(context.Background())
+	s.stopRecovery = stop
+	services.classes.Recover(ctx, s.receiptKey.Bytes, services.log)
+	services.progress.Recover(ctx)
 	up := prometheus.GaugeOpts{Name: "lockstep_redis_up", Help: "1 while Redis is usable, otherwise 0."}
 	services.metrics.MustRegister(prometheus.NewGaugeFunc(up, func() float64 {
 		if s.client.Err() != nil {
@@ -81,6 +89,9 @@ func (s *sharedState) connect(services *services) {
 }
 
 func (s *sharedState) close() {
+	if s.stopRecovery != nil {
+		s.stopRecovery()
+	}
 	s.heartbeat.Close()
 	s.client.Close()
 }

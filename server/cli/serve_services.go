@@ -51,14 +51,14 @@ func (c *serveCommand) startServices(options serveOptions, storage *storage, con
 	s.hub = socket.NewHub(s.pool, content.phrases, content.course, log, socket.DefaultLimits())
 	s.metrics.MustRegister(collectors.NewGoCollector(), collectors.NewProcessCollector(collectors.ProcessCollectorOpts{}))
 	s.metrics.MustRegister(s.pool.Collectors()...)
-	if storage.shared != nil {
-		storage.shared.connect(s)
-	}
 	s.ask = ratelimit.New(storage.redis, "ask", tutor.Rate)
 	s.tokens = rooms.NewTokenGate(c.InstructorToken, storage.redis)
 	s.model = s.startTutor()
 	s.progress = progress.New(progress.Config{Store: storage.progress, Redis: storage.redis, MaxProfiles: c.MaxSyncProfiles, Log: log})
 	s.classes = classes.New(storage.rosters, storage.redis, c.MaxClasses)
+	if storage.shared != nil {
+		storage.shared.connect(s)
+	}
 	if s.rooms, err = c.startRooms(s); err != nil {
 		return nil, err
 	}

@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"lockstep/server/internal/classroom/roomlog"
+	"lockstep/server/internal/recovery"
 	"lockstep/server/room"
 )
 
@@ -48,7 +49,9 @@ func (rs *Rooms) start(journal roomLog, server string) {
 	rs.ctx, rs.stop = context.WithCancel(context.Background())
 	_, local := journal.(*localLog)
 	rs.journal, rs.shared, rs.server = journal, !local, server
+	rs.backups = recovery.NewJournal(rs.reload)
 	rs.running.Go(func() { rs.sweep(rs.ctx) })
+	rs.running.Go(func() { rs.backups.Run(rs.ctx) })
 	go journal.Watch(rs.ctx, rs.notify) // not awaited at shutdown, because it may be blocked in a read or a dial
 }
 
@@ -111,8 +114,7 @@ func (rs *Rooms) load(code room.Code) (*Room, error) {
 	if rs.stopping {
 		return nil, ErrGone
 	}
-	p.restore(rs.backups[code])
-	delete(rs.backups, code)
+	p.restore(rs.backups.Take(string(code)))
 	rs.rooms[code] = p.room
 	rs.running.Go(p.room.run)
 	rs.running.Go(p.run)

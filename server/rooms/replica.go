@@ -242,8 +242,7 @@ func (p *replica) abort(err error) {
 	backup := p.backup(err)
 	p.rooms.mu.Lock()
 	if len(backup) > 0 {
-		p.rooms.backups[r.code] = append(p.rooms.backups[r.code], backup...)
-		p.rooms.running.Go(func() { r.safely(func() { p.rooms.reload(r.code) }) })
+		p.rooms.backups.Keep(string(r.code), func(earlier []roomstate.Restore) []roomstate.Restore { return append(earlier, backup...) })
 	}
 	if p.rooms.rooms[r.code] == r {
 		delete(p.rooms.rooms, r.code)

@@ -1,25 +1,20 @@
 package rooms
 
 import (
-	"crypto/hmac"
-	"encoding/base64"
+	"context"
 	"errors"
 	"fmt"
-	"strings"
 	"time"
 
 	"lockstep/server/internal/classroom/roomlog"
 	"lockstep/server/internal/classroom/roomstate"
+	"lockstep/server/internal/recovery"
 	"lockstep/server/room"
 )
 
 // A Redis failover can roll back acknowledged votes. Two other copies restore them: the
-// replica that applied them, and the signed receipt that each voter's page keeps.
-
-const (
-	backupTTL      = 10 * time.Minute // how long a server tries to compare a backup with Redis
-	maxBackupRetry = 5 * time.Second
-)
+// replica that applied them, and the signed receipt that each voter's page keeps. See package
+// recovery.
 
 // backup returns the polls and votes that the next replica must check, once this one has failed.
 func (p *replica) backup(cause error) (backup []roomstate.Restore) {
@@ -35,24 +30,19 @@ func (p *replica) backup(cause error) (backup []roomstate.Restore) {
 	return backup
 }
 
-// reload loads a room that has a backup, even if none of its viewers reconnects.
-func (rs *Rooms) reload(code room.Code) {
-	deadline := time.Now().Add(backupTTL)
-	for wait := retryInterval; time.Now().Before(deadline); wait = min(2*wait, maxBackupRetry) {
-		if r, err := rs.find(rs.ctx, code); r != nil {
-			return
-		} else if err == nil {
-			break
+// reload loads a room that has a backup, even if none of its viewers reconnects. The new replica
+// takes the backup from the journal and restores it.
+func (rs *Rooms) reload(ctx context.Context, code string, _ []roomstate.Restore) (restored bool, err error) {
+	defer func() {
+		if v := recover(); v != nil { // one room must not stop the server
+			rs.log.Error("rooms: panic while reloading a room", "room", room.Code(code).Redacted(), "panic", v)
 		}
-		select {
-		case <-rs.ctx.Done():
-			return
-		case <-time.After(wait):
-		}
+	}()
+	r, err := rs.find(ctx, room.Code(code))
+	if r == nil && err == nil {
+		rs.backups.Take(code) // the room no longer exists
 	}
-	rs.mu.Lock()
-	defer rs.mu.Unlock()
-	delete(rs.backups, code)
+	return false, err
 }
 
 // restore submits whatever the room lacks from a backup. It is called before the replica
@@ -75,26 +65,27 @@ func (m *member) receipt(v room.Vote) string {
 		return ""
 	}
 	origin, b := m.room.replica.state.Ballot(m.name, v)
-	return m.sign(fmt.Sprintf(receiptFormat, origin, b.Round, b.Choice, b.Time))
+	return m.signer().Sign(fmt.Sprintf(receiptFormat, origin, b.Round, b.Choice, b.Time))
 }
 
-// sign appends a MAC that is valid only for this person in this room. It uses the same HMAC as
-// [room.Name], but no cookie has the form of its input, so the MAC never equals a person's
+// signer signs receipts that are valid only for this person in this room. It uses the same HMAC
+// as [room.Name], but no cookie has the form of its input, so the MAC never equals a person's
 // name.
-func (m *member) sign(text string) string {
-	mac := m.room.state.NameOf("receipt " + string(m.name[:]) + text)
-	return text + "." + base64.RawURLEncoding.EncodeToString(mac[:16])
+func (m *member) signer() recovery.Signer {
+	return func(text string) []byte {
+		mac := m.room.state.NameOf("receipt " + string(m.name[:]) + text)
+		return mac[:]
+	}
 }
 
 // restoreVote restores the vote in a receipt. It uses Redis only if the room lacks the vote.
 func (m *member) restoreVote(c *room.Command) {
-	text, _, _ := strings.Cut(c.Receipt, ".")
 	r := roomstate.Restore{Ballots: []roomstate.Ballot{{Name: m.name[:]}}}
 	b := &r.Ballots[0]
-	_, err := fmt.Sscanf(text, receiptFormat, &r.Origin, &b.Round, &b.Choice, &b.Time)
 	missing := false
 	m.room.do(m.ctx, func(time.Time) {
-		if err != nil || !hmac.Equal([]byte(m.sign(text)), []byte(c.Receipt)) {
+		text, signed := m.signer().Verify(c.Receipt)
+		if _, err := fmt.Sscanf(text, receiptFormat, &r.Origin, &b.Round, &b.Choice, &b.Time); err != nil || !signed {
 			m.refuse(c.N, room.Unknown)
 		} else if missing = m.room.replica.state.Missing(r) != nil; !missing {
 			m.ack(c.N)

@@ -5,6 +5,7 @@ import (
 	"testing"
 	"time"
 
+	"lockstep/server/internal/recovery"
 	"lockstep/server/room"
 )
 
@@ -128,7 +129,7 @@ func TestRestoreYieldsToTheNewHistory(t *testing.T) {
 		expect(t, "lost votes", presenter.own.Unrestored, 1)
 
 		x.injectAll(nil)
-		advance(2 * maxBackupRetry)
+		advance(2 * recovery.MaxRetry)
 		viewer.mustSend(voteIn("q2", 1))
 		expect(t, "answers", c.allAnswers(), "map[Who holds it?:[[1 -1] [2 -1] [2 -1]] second:[[0 -1]] third:[[1 -1]]]")
 		expect(t, "lost votes after the poll was restored", presenter.own.Unrestored, 0)

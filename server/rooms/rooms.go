@@ -17,6 +17,7 @@ import (
 	"lockstep/server/internal/classroom/roomlog"
 	"lockstep/server/internal/classroom/roomstate"
 	"lockstep/server/internal/ratelimit"
+	"lockstep/server/internal/recovery"
 	"lockstep/server/internal/redisconn"
 	"lockstep/server/room"
 )
@@ -71,8 +72,8 @@ type Rooms struct {
 
 	mu       sync.Mutex
 	stopping bool
-	rooms    map[room.Code]*Room               // the rooms that have a replica on this server
-	backups  map[room.Code][]roomstate.Restore // polls and votes from failed replicas, for their successors to restore
+	rooms    map[room.Code]*Room                    // the rooms that have a replica on this server
+	backups  *recovery.Journal[[]roomstate.Restore] // polls and votes from failed replicas, for their successors to restore
 	running  sync.WaitGroup
 	serving  sync.WaitGroup
 }
@@ -91,7 +92,7 @@ func newRooms(config Config) *Rooms {
 			WriteBufferPool:  &sync.Pool{},                             // an idle connection holds no write buffer
 			CheckOrigin:      func(*http.Request) bool { return true }, // ServeHTTP checks the origin
 		},
-		rooms: make(map[room.Code]*Room), backups: make(map[room.Code][]roomstate.Restore), sweepNow: make(chan struct{}, 1),
+		rooms: make(map[room.Code]*Room), sweepNow: make(chan struct{}, 1),
 	}
 }
 

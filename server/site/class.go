@@ -1,6 +1,7 @@
 package site
 
 import (
+	"context"
 	"errors"
 	"html/template"
 	"net/http"
@@ -8,6 +9,7 @@ import (
 	"strconv"
 	"strings"
 
+	"lockstep/server/internal/checking/jobqueue"
 	"lockstep/server/internal/classroom/classes"
 	"lockstep/server/internal/classroom/gradebook"
 	"lockstep/server/internal/redisconn"
@@ -174,7 +176,7 @@ var refusalStatus = map[classes.Refusal]int{
 	classes.BadKey: http.StatusForbidden, wrongToken: http.StatusForbidden,
 	classes.NoClass: http.StatusNotFound, classes.NoRow: http.StatusGone,
 	classes.NameTaken: http.StatusConflict, classes.ClassFull: http.StatusConflict, classes.ServerFull: http.StatusConflict,
-	taskOver: http.StatusConflict, classes.TooLarge: http.StatusRequestEntityTooLarge, classes.TooOften: http.StatusTooManyRequests,
+	noPrograms: http.StatusConflict, taskOver: http.StatusConflict, classes.TooLarge: http.StatusRequestEntityTooLarge, classes.TooOften: http.StatusTooManyRequests,
 }
 
 // Errors that the site defines in addition to those of package classes.
@@ -185,12 +187,15 @@ const (
 	noOffer        classes.Refusal = "offer"
 	noCookie       classes.Refusal = "cookie"
 	sampleSolution classes.Refusal = "sample"
+	noPrograms     classes.Refusal = "no-programs"
 	unavailable    classes.Refusal = "unavailable"
 )
 
 // explain returns the HTTP status, error code and message for an error.
 func (p *classPages) explain(r *http.Request, err error) (status int, code classes.Refusal, message string) {
 	switch refusal, refused := errors.AsType[classes.Refusal](err); {
+	case errors.Is(err, jobqueue.ErrFull), errors.Is(err, context.DeadlineExceeded) && r.Context().Err() == nil:
+		status, code = http.StatusServiceUnavailable, unavailable
 	case !refused:
 		status, code = http.StatusServiceUnavailable, unavailable
 		if r.Context().Err() == nil && !errors.Is(err, redisconn.ErrUnavailable) {

@@ -8,9 +8,9 @@ import (
 	"strings"
 
 	"lockstep/server/attempt"
+	"lockstep/server/internal/checking/jobqueue"
 	"lockstep/server/internal/classroom/classes"
 	"lockstep/server/internal/classroom/gradebook"
-	"lockstep/server/internal/course/grading"
 	"lockstep/server/turns"
 	"lockstep/sim/run"
 	"lockstep/sim/scenario"
@@ -20,9 +20,10 @@ import (
 // classRequest is the body of a learner's request. It has no field for a result: the server
 // itself grades the submitted program or run.
 type classRequest struct {
+	classes.Credential // for "report", "attempt" and "leave"
+
 	Code     string            `json:"code"`     // for "join"
 	Nickname string            `json:"nickname"` // for "join"
-	Token    string            `json:"token"`    // for "report", "attempt" and "leave"
 	Saved    map[string]string `json:"saved"`    // for "report": entries of localStorage
 
 	Task   string `json:"task"`   // for "attempt": LESSON/ID
@@ -33,7 +34,7 @@ type classRequest struct {
 
 // membership describes a learner's own entry in a class.
 type membership struct {
-	Token    string   `json:"token"`
+	classes.Credential
 	Code     string   `json:"code"`
 	Title    string   `json:"title"`
 	Nickname string   `json:"nickname"`
@@ -44,6 +45,7 @@ type membership struct {
 // api decodes a request and encodes its reply or its error.
 func (p *classPages) api(answer func(*http.Request, classRequest) (any, error)) http.Handler {
 	return p.csrf.Handler(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		r = jobqueue.Track(w, r)
 		var request classRequest
 		err := json.NewDecoder(http.MaxBytesReader(w, r.Body, maxProgramRequest)).Decode(&request)
 		var reply any
@@ -59,60 +61,64 @@ func (p *classPages) api(answer func(*http.Request, classRequest) (any, error)) 
 }
 
 func (p *classPages) reply(w http.ResponseWriter, r *http.Request, reply any, err error) {
-	w.Header().Set("Content-Type", "application/json")
-	w.Header().Set("Cache-Control", "no-store")
 	if err != nil {
 		status, code, message := p.explain(r, err)
-		w.WriteHeader(status)
-		reply = map[string]string{"error": string(code), "message": message}
+		jobqueue.Respond(w, r, status, map[string]string{"error": string(code), "message": message})
+		return
 	}
-	_ = json.NewEncoder(w).Encode(reply) // fails only if the browser has disconnected
+	jobqueue.Respond(w, r, http.StatusOK, reply)
+}
+
+// departure is the reply to "leave".
+type departure struct {
+	Repeat bool `json:"repeat,omitempty"` // a failover could undo the erasure
 }
 
 // answerLearner handles POST /LANG/classwork/ACTION.
 func (p *classPages) answerLearner(r *http.Request, request classRequest) (_ any, err error) {
-	ctx, lang := r.Context(), langOf(r)
+	ctx, lang, address := r.Context(), langOf(r), turns.ClientID(r.RemoteAddr)
 	outline := p.outline(lang, gradebook.SavedLessons(request.Saved)...)
-	change := func(record *gradebook.Record) { record.Report(outline, request.Saved) }
+	var member *classes.Member
 	switch r.PathValue("action") {
-	case "report":
 	case "join":
-		if request.Token, err = p.classes.Join(ctx, turns.ClientID(r.RemoteAddr), request.Code, request.Nickname); err != nil {
-			return nil, err
-		}
-		change = func(*gradebook.Record) {}
+		member, err = p.classes.Join(ctx, address, request.Code, request.Nickname)
+	case "report":
+		member, err = p.classes.Update(ctx, address, request.Credential, func(record *gradebook.Record) { record.Report(outline, request.Saved) })
 	case "attempt":
-		graded, err := p.grade(ctx, lang, outline.Task(request.Task), request)
-		if err != nil {
-			return nil, err
-		}
-		change = func(record *gradebook.Record) { record.AddGrade(request.Task, graded.Grade) }
+		member, err = p.recordAttempt(r, outline.Task(request.Task), request)
 	case "leave":
-		return struct{}{}, p.classes.Leave(ctx, request.Token)
+		return departure{p.classes.CanRollBack()}, p.classes.Leave(ctx, address, request.Credential)
 	default:
-		return nil, badRequest
+		err = badRequest
 	}
-	class, record, err := p.classes.Update(ctx, request.Token, change)
 	if err != nil {
 		return nil, err
 	}
-	m := membership{Token: request.Token, Code: string(class.Code), Title: class.Title, Nickname: record.Nickname, Ungraded: []string{}}
-	passed, completed := 0, 0
+	record := member.Record
+	m := membership{Credential: member.Credential, Code: string(member.Class.Code), Title: member.Class.Title, Nickname: record.Nickname, Ungraded: []string{}}
 	for _, task := range outline.Tasks {
-		switch record.Status(task.Name()) {
-		case gradebook.Passed:
-			passed++
-		case gradebook.SelfReported:
+		if record.Status(task.Name()) == gradebook.SelfReported {
 			m.Ungraded = append(m.Ungraded, task.Name())
 		}
 	}
-	for _, l := range outline.Lessons {
-		if record.Completed[l.Slug] {
-			completed++
-		}
-	}
-	m.Summary = p.say(lang, "site.class.summary", "lessons", ratio(completed, len(outline.Lessons)), "tasks", ratio(passed, len(outline.Tasks)))
+	totals := record.Totals(outline)
+	m.Summary = p.say(lang, "site.class.summary", "lessons", ratio(totals.Lessons, len(outline.Lessons)),
+		"tasks", ratio(totals.Exercises+totals.Challenges, len(outline.TasksFor(record))))
 	return m, nil
+}
+
+// recordAttempt grades an attempt and records it. It checks the token first, so that only a
+// learner can make the server grade.
+func (p *classPages) recordAttempt(r *http.Request, task *gradebook.Task, request classRequest) (*classes.Member, error) {
+	ctx, address := r.Context(), turns.ClientID(r.RemoteAddr)
+	if _, err := p.classes.Update(ctx, address, request.Credential, func(*gradebook.Record) {}); err != nil {
+		return nil, err
+	}
+	graded, err := p.grade(ctx, langOf(r), task, request)
+	if err != nil {
+		return nil, err
+	}
+	return p.classes.Update(ctx, address, request.Credential, func(record *gradebook.Record) { record.AddGrade(task.Name(), graded.Grade) })
 }
 
 // gradedAttempt is a grade with the run that explains it.
@@ -127,6 +133,8 @@ func (s *Site) grade(ctx context.Context, lang string, task *gradebook.Task, req
 	switch {
 	case task == nil:
 		return graded, badRequest
+	case task.Disabled():
+		return graded, noPrograms
 	case task.Exercise != nil:
 		return s.gradeExercise(ctx, lang, task, request.Source)
 	}
@@ -157,21 +165,10 @@ func (s *Site) gradeExercise(ctx context.Context, lang string, task *gradebook.T
 	case trimmed == strings.TrimSpace(task.Exercise.Solution):
 		return graded, sampleSolution
 	}
-	results, err := s.grader.Grade(ctx, s.programPlayer(ctx), task.Exercise.Checks, source)
-	if err != nil {
-		return graded, err
-	}
-	failed := grading.FirstFailure(results)
-	graded.Passed = failed < 0
-	for i, result := range results {
-		// A check that another failure kept from being judged is not a mistake of its own.
-		if !result.Passed && !result.DidNotRun() && (result.Unverified == nil || i == failed) {
-			graded.Failed = append(graded.Failed, i)
-		}
-	}
-	i := max(failed, 0)
-	if shown := s.describeExerciseCheck(s.config.Phrases[lang], task.Exercise.Checks[i], results[i]).Run; shown != nil {
+	program, err := s.gradeProgram(ctx, lang, task.Exercise, source)
+	graded.Grade = program.Grade
+	if shown := program.Reply.Run; shown != nil {
 		graded.link, graded.at = shown.Link, shown.At
 	}
-	return graded, nil
+	return graded, err
 }

@@ -132,6 +132,9 @@ func (p *classPages) manage(w http.ResponseWriter, r instructorRequest) error {
 		if err := r.class.Remove(r.Context(), r.PostForm.Get("learner")); err != nil {
 			return err
 		}
+		if p.classes.CanRollBack() {
+			rememberRemoval(w, r.Request, r.PostForm.Get("learner"))
+		}
 		seeOther(w, "table")
 	case "delete":
 		if err := r.class.Delete(r.Context()); err != nil {

@@ -57,7 +57,8 @@ func (p *classPages) handleRoomTasks(lang string) {
 		p.reply(v.w, v.r, reply, err)
 	}))
 	p.mux.HandleFunc("POST "+at, p.withRoom(func(v *roomRequest) {
-		p.api(func(_ *http.Request, request classRequest) (any, error) {
+		p.api(func(r *http.Request, request classRequest) (any, error) {
+			v.r = r // it reports the wait for grading
 			if err := p.attemptInRoom(v, request); err != nil {
 				return nil, err
 			}
@@ -121,7 +122,7 @@ func (p *classPages) attemptInRoom(v *roomRequest, request classRequest) error {
 		return p.classes.UpdateInRoom(ctx, turns.ClientID(v.r.RemoteAddr), v.code, person, change)
 	}
 	if request.Offer != nil && !*request.Offer {
-		return update(func(record *gradebook.Record) { record.Offer = nil })
+		return update(func(record *gradebook.Record) { record.SetOffer(nil) })
 	}
 	var assigned bool
 	if err := v.room.Inspect(ctx, func(r *room.Room, _ time.Time) { assigned = !r.HasEnded() && r.Task() == request.Task }); err != nil {
@@ -140,7 +141,7 @@ func (p *classPages) attemptInRoom(v *roomRequest, request classRequest) error {
 	return update(func(record *gradebook.Record) {
 		record.AddGrade(request.Task, graded.Grade)
 		if request.Offer != nil {
-			record.Offer = &gradebook.Offer{Task: request.Task, Link: graded.link, At: int64(graded.at), Grade: graded.Grade, Made: time.Now()}
+			record.SetOffer(&gradebook.Offer{Task: request.Task, Link: graded.link, At: int64(graded.at), Grade: graded.Grade, Made: time.Now()})
 		}
 	})
 }

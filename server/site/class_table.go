@@ -16,7 +16,7 @@ const maxMissedQuestions = 10
 
 // classTable is the instructor's page.
 type classTable struct {
-	Learners []classes.Learner
+	Learners []learnerRow
 	Lessons  []*gradebook.Lesson
 	Groups   []taskGroup // exercises, then challenges
 	Missed   []gradebook.MissedQuestion
@@ -24,6 +24,20 @@ type classTable struct {
 	Invitation, KeyLink string // absolute URLs
 	QR                  qrView // encodes the invitation URL
 	Loopback            bool   // other devices cannot open the invitation URL
+}
+
+type learnerRow struct {
+	classes.Learner
+	Label  string // the nickname, made distinct if necessary
+	Totals gradebook.Totals
+}
+
+// Passed returns how many tasks of a [taskGroup]'s kind the learner has passed.
+func (l learnerRow) Passed(kind string) int {
+	if kind == "exercises" {
+		return l.Totals.Exercises
+	}
+	return l.Totals.Challenges
 }
 
 type taskGroup struct {
@@ -39,7 +53,7 @@ type taskColumn struct {
 }
 
 func (p *classPages) serveTable(w http.ResponseWriter, r instructorRequest) error {
-	learners, err := r.class.Learners(r.Context())
+	learners, err := r.learners()
 	if err != nil {
 		return err
 	}
@@ -47,11 +61,15 @@ func (p *classPages) serveTable(w http.ResponseWriter, r instructorRequest) erro
 	records := classes.Records(learners)
 	outline := p.outline(lang, gradebook.AnsweredLessons(records)...)
 	table := &classTable{
-		Learners: learners, Lessons: outline.Lessons, Missed: gradebook.MostMissed(outline, records, maxMissedQuestions),
+		Lessons: outline.Lessons, Missed: gradebook.MostMissed(outline, records, maxMissedQuestions),
 		Groups:     []taskGroup{{Kind: "exercises"}, {Kind: "challenges"}},
 		Invitation: root + "c/" + code, KeyLink: root + lang + "/class/" + code + "/table#key=" + r.key, Loopback: isLoopbackURL(root),
 	}
-	for _, task := range outline.Tasks {
+	labels := classes.Labels(learners)
+	for _, l := range learners {
+		table.Learners = append(table.Learners, learnerRow{l, labels[l.ID], l.Totals(outline)})
+	}
+	for _, task := range outline.TasksFor(records...) {
 		group := &table.Groups[0]
 		if task.Challenge != nil {
 			group = &table.Groups[1]
@@ -97,13 +115,15 @@ func checkName(c phrase.Catalog, task *gradebook.Task, check int) string {
 // serveCSV writes a CSV file with one row per learner. Column names do not depend on the
 // language.
 func (p *classPages) serveCSV(w http.ResponseWriter, r instructorRequest) error {
-	learners, err := r.class.Learners(r.Context())
+	learners, err := r.learners()
 	if err != nil {
 		return err
 	}
-	outline := p.outline(langOf(r.Request), gradebook.AnsweredLessons(classes.Records(learners))...)
+	records := classes.Records(learners)
+	outline := p.outline(langOf(r.Request), gradebook.AnsweredLessons(records)...)
+	tasks := outline.TasksFor(records...)
 	header := []string{"nickname", "last active (UTC)"}
-	for _, task := range outline.Tasks {
+	for _, task := range tasks {
 		kind := "exercise"
 		if task.Challenge != nil {
 			kind = "challenge"
@@ -118,7 +138,7 @@ func (p *classPages) serveCSV(w http.ResponseWriter, r instructorRequest) error 
 	rows := [][]string{header}
 	for _, learner := range learners {
 		row := []string{escapeFormula(learner.Nickname), learner.Active.UTC().Format(time.DateTime)}
-		for _, task := range outline.Tasks {
+		for _, task := range tasks {
 			row = append(row, string(learner.Status(task.Name())))
 		}
 		for _, l := range outline.Lessons {

@@ -1,12 +1,15 @@
 package site
 
 import (
+	"context"
 	"errors"
 	"net/http"
 	"slices"
 	"strconv"
 	"strings"
 
+	"lockstep/server/internal/checking/exploreapi"
+	"lockstep/server/internal/checking/jobqueue"
 	"lockstep/server/internal/checking/lockcheck"
 	"lockstep/server/internal/checking/lockcheck/output"
 	"lockstep/server/internal/course/grading"
@@ -55,8 +58,17 @@ func (s *Site) checkProgram(r *http.Request, x *editorView, request programReque
 	if err != nil {
 		return programReply{}, err
 	}
+	job := request.job(r, base, s.permitsOf(&base))
+	key := jobqueue.NewKey("check", langOf(r), x.Query, *request.Source, job.Program, job.Driver, strconv.Itoa(job.Permits))
+	return jobqueue.Do(r.Context(), s.jobs, key, func(ctx context.Context) (programReply, bool, error) {
+		reply, err := s.runCheck(r.WithContext(ctx), x, request, job)
+		return reply, reply.Problem == nil || !hitLimit(reply.Problem.kind), err
+	})
+}
+
+func (s *Site) runCheck(r *http.Request, x *editorView, request programRequest, job exploreapi.Job) (programReply, error) {
 	c := s.config.Phrases[langOf(r)]
-	outcome, err := s.config.Checks.Check(r.Context(), request.job(r, base, s.permitsOf(&base)))
+	outcome, err := s.config.Checks.Check(r.Context(), job)
 	prepared, report := outcome.MainDriver(), outcome.Report
 	reply := programReply{Source: *request.Source, Driver: describeDriver(c, prepared, request.Driver)}
 	builder := output.Builder{
@@ -77,7 +89,7 @@ func (s *Site) checkProgram(r *http.Request, x *editorView, request programReque
 		}
 		return reply, nil
 	} else if err != nil {
-		reply.Console = s.refusalNotes(r, x, request.job(r, base, s.permitsOf(&base)), err)
+		reply.Console = s.refusalNotes(r, x, job, err)
 		err = reply.reject(c, err)
 		return reply, err
 	}

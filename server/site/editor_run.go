@@ -10,6 +10,7 @@ import (
 	"strings"
 
 	"lockstep/server/internal/checking/exploreapi"
+	"lockstep/server/internal/checking/jobqueue"
 	"lockstep/server/internal/checking/lockcheck"
 	"lockstep/server/internal/checking/lockcheck/output"
 	"lockstep/server/internal/course/grading"
@@ -78,6 +79,11 @@ func (p *programProblem) locate(file string, line int) {
 	}
 }
 
+// hitLimit reports whether a problem is a limit on time or memory, which a second try may not reach.
+func hitLimit(kind string) bool {
+	return kind == run.ProgramTimeLimit || kind == run.ProgramMemoryLimit || kind == grading.Unfinished
+}
+
 type consoleLine struct {
 	Time   string `json:"time"`
 	Client string `json:"client"`
@@ -98,11 +104,9 @@ type programAction func(r *http.Request, x *editorView, request programRequest) 
 
 func (s *Site) programHandler(action programAction) http.Handler {
 	return s.csrf.Handler(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		r = jobqueue.Track(w, r)
 		reply, status := s.answerProgram(w, r, action)
-		w.Header().Set("Content-Type", "application/json")
-		w.Header().Set("Cache-Control", "no-store")
-		w.WriteHeader(status)
-		_ = json.NewEncoder(w).Encode(reply) // fails only if the browser has disconnected
+		jobqueue.Respond(w, r, status, reply)
 	}))
 }
 
@@ -126,11 +130,17 @@ func (s *Site) answerProgram(w http.ResponseWriter, r *http.Request, action prog
 		return refuse("empty"), http.StatusOK
 	}
 	reply, err = action(r, x, request)
+	if errors.Is(err, exploreapi.ErrBusy) { // a run waits in line only if there is no room to generate its driver
+		reply, err = jobqueue.Do(r.Context(), s.jobs, jobqueue.Key{}, func(ctx context.Context) (programReply, bool, error) {
+			reply, err := action(r.WithContext(ctx), x, request)
+			return reply, false, err
+		})
+	}
 	_, invalid := errors.AsType[*scenario.InputError](err)
 	switch {
 	case err == nil:
 		return reply, http.StatusOK
-	case errors.Is(err, exploreapi.ErrBusy):
+	case errors.Is(err, jobqueue.ErrFull):
 		return refuse("busy"), http.StatusTooManyRequests
 	case errors.Is(err, context.DeadlineExceeded):
 		return refuse("busy"), http.StatusServiceUnavailable
@@ -146,7 +156,8 @@ func (s *Site) answerProgram(w http.ResponseWriter, r *http.Request, action prog
 func (s *Site) submitProgram(r *http.Request, x *editorView, request programRequest) (programReply, error) {
 	c := s.config.Phrases[langOf(r)]
 	if request.Source != nil && x.Exercise != nil {
-		return s.gradeProgram(r.Context(), c, x, *request.Source)
+		graded, err := s.gradeProgram(r.Context(), langOf(r), x.Exercise, *request.Source)
+		return graded.Reply, err
 	}
 	base, err := s.linkedRun(x.base, request.Link)
 	if err != nil {

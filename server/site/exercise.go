@@ -2,8 +2,11 @@ package site
 
 import (
 	"context"
+	"slices"
 	"strconv"
 
+	"lockstep/server/internal/checking/jobqueue"
+	"lockstep/server/internal/classroom/gradebook"
 	"lockstep/server/internal/course/grading"
 	"lockstep/server/internal/course/grading/feedback"
 	"lockstep/server/lesson"
@@ -29,13 +32,41 @@ type checkFailure struct {
 	Where  string `json:"where"` // the line and the time, in words
 }
 
-// gradeProgram replies with every check, and with the run of the first one that failed.
-func (s *Site) gradeProgram(ctx context.Context, c phrase.Catalog, x *editorView, source string) (programReply, error) {
-	play := s.programPlayer(ctx)
-	results, err := s.grader.Grade(ctx, play, x.Exercise.Checks, source)
-	if err != nil {
-		return programReply{}, err
+// gradedProgram is the answer to an exercise for the editor, and its grade for a class or a room.
+type gradedProgram struct {
+	Reply programReply
+	Grade gradebook.Grade
+}
+
+// gradeProgram grades an exercise through the queue. The editor, a room and the learner's classes
+// all submit the same attempt, and the queue's cache lets them share one grading.
+func (s *Site) gradeProgram(ctx context.Context, lang string, x *lesson.Exercise, source string) (gradedProgram, error) {
+	return jobqueue.Do(ctx, s.jobs, jobqueue.NewKey("exercise", lang, x.Name(), source), func(ctx context.Context) (gradedProgram, bool, error) {
+		play := s.programPlayer(ctx)
+		results, err := s.grader.Grade(ctx, play, x.Checks, source)
+		if err != nil {
+			return gradedProgram{}, false, err
+		}
+		reply, err := s.describeExercise(s.config.Phrases[lang], play, x, results)
+		limited := slices.ContainsFunc(results, func(r grading.Result) bool { return r.Problem != nil && hitLimit(r.Problem.Kind) })
+		return gradedProgram{reply, gradeOf(results)}, !limited, err
+	})
+}
+
+func gradeOf(results []grading.Result) gradebook.Grade {
+	failed := grading.FirstFailure(results)
+	grade := gradebook.Grade{Passed: failed < 0}
+	for i, result := range results {
+		// A check that another failure kept from being judged is not a mistake of its own.
+		if !result.Passed && !result.DidNotRun() && (result.Unverified == nil || i == failed) {
+			grade.Failed = append(grade.Failed, i)
+		}
 	}
+	return grade
+}
+
+// describeExercise replies with every check, and with the run of the first one that failed.
+func (s *Site) describeExercise(c phrase.Catalog, play grading.Player, x *lesson.Exercise, results []grading.Result) (programReply, error) {
 	failed := grading.FirstFailure(results)
 	shown := results[max(failed, 0)]
 	if shown.Events == nil && shown.Problem == nil { // a lock check keeps no traces
@@ -47,7 +78,7 @@ func (s *Site) gradeProgram(ctx context.Context, c phrase.Catalog, x *editorView
 	}
 	reply := s.describeResult(c, &shown)
 	for i, result := range results {
-		reply.Checks = append(reply.Checks, s.describeExerciseCheck(c, x.Exercise.Checks[i], result))
+		reply.Checks = append(reply.Checks, s.describeExerciseCheck(c, x.Checks[i], result))
 	}
 	if run := reply.Checks[max(failed, 0)].Run; run != nil {
 		reply.Run = run

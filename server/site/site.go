@@ -12,6 +12,7 @@ import (
 	"lockstep/server/glossary"
 	"lockstep/server/habits"
 	"lockstep/server/internal/checking/exploreapi"
+	"lockstep/server/internal/checking/jobqueue"
 	"lockstep/server/internal/classroom/classes"
 	"lockstep/server/internal/course/grading"
 	"lockstep/server/internal/ratelimit"
@@ -98,6 +99,7 @@ type Site struct {
 	viewers       sync.Map // *viewerData by language
 	knobs         *knobCache
 	grader        *grading.Grader
+	jobs          *jobqueue.Queue
 	tokens        *rooms.TokenGate
 	mux           *http.ServeMux
 }
@@ -106,6 +108,7 @@ type Site struct {
 func New(c Config) (*Site, error) {
 	s := &Site{config: c, cache: newPageCache(), knobs: new(knobCache), mux: http.NewServeMux(), csrf: http.NewCrossOriginProtection()}
 	s.grader = grading.NewGrader(c.Library, runs.ProgramSlots())
+	s.jobs = jobqueue.New()
 	var err error
 	if s.errorTemplate, err = parseTemplates("error.html"); err != nil {
 		return nil, err

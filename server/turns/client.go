@@ -3,6 +3,8 @@ package turns
 import (
 	"context"
 	"net/netip"
+
+	"lockstep/server/internal/caller"
 )
 
 // ClientID returns the client for an [net/http.Request.RemoteAddr]: its IPv4 address, or its
@@ -21,27 +23,17 @@ func ClientID(remoteAddr string) string {
 	return addr.String()
 }
 
-type callerKey struct{}
-
-// caller identifies the client and session that a request queues under.
-type caller struct{ client, session string }
-
 // WithClient returns a context whose requests queue under client. The empty client, which is
 // the default, is the server itself and gets no priority.
 func WithClient(ctx context.Context, client string) context.Context {
-	return context.WithValue(ctx, callerKey{}, caller{client: client})
+	return caller.With(ctx, caller.ID{Client: client})
 }
 
 // WithSession returns a context whose requests queue under a session of the context's client.
 // A client's requests without a session share the empty one.
 func WithSession(ctx context.Context, session string) context.Context {
-	return context.WithValue(ctx, callerKey{}, caller{ClientFrom(ctx), session})
+	return caller.With(ctx, caller.ID{Client: ClientFrom(ctx), Session: session})
 }
 
 // ClientFrom returns the context's client, or "" for the server itself.
-func ClientFrom(ctx context.Context) string { return callerFrom(ctx).client }
-
-func callerFrom(ctx context.Context) caller {
-	c, _ := ctx.Value(callerKey{}).(caller)
-	return c
-}
+func ClientFrom(ctx context.Context) string { return caller.From(ctx).Client }

@@ -5,6 +5,8 @@ import (
 	"errors"
 	"slices"
 	"sync"
+
+	"lockstep/server/internal/caller"
 )
 
 // ErrClosed means that the queue has been closed.
@@ -39,7 +41,7 @@ func (q *Queue) Take(ctx context.Context) (done func(), err error) {
 	if err := ctx.Err(); err != nil {
 		return nil, err
 	}
-	from := callerFrom(ctx)
+	from := caller.From(ctx)
 	ready := make(chan error, 1)
 	q.enqueue(from, ready)
 	select {
@@ -90,21 +92,21 @@ func (q *Queue) Close() {
 }
 
 // enqueue adds a request, whose result will be sent to ready.
-func (q *Queue) enqueue(from caller, ready chan<- error) {
+func (q *Queue) enqueue(from caller.ID, ready chan<- error) {
 	q.mu.Lock()
 	defer q.mu.Unlock()
 	if q.closed {
 		ready <- ErrClosed
 		return
 	}
-	c := q.clients.find(from.client)
+	c := q.clients.find(from.Client)
 	if c == nil {
-		c = &client{slotCount: slotCount{name: from.client}}
+		c = &client{slotCount: slotCount{name: from.Client}}
 		q.clients = append(q.clients, c)
 	}
-	s := c.sessions.find(from.session)
+	s := c.sessions.find(from.Session)
 	if s == nil {
-		s = &session{slotCount: slotCount{name: from.session}}
+		s = &session{slotCount: slotCount{name: from.Session}}
 		c.sessions = append(c.sessions, s)
 	}
 	s.waiting = append(s.waiting, ready)
@@ -112,14 +114,14 @@ func (q *Queue) enqueue(from caller, ready chan<- error) {
 }
 
 // dequeue removes a request and reports whether it was still waiting.
-func (q *Queue) dequeue(from caller, ready chan<- error) bool {
+func (q *Queue) dequeue(from caller.ID, ready chan<- error) bool {
 	q.mu.Lock()
 	defer q.mu.Unlock()
-	c := q.clients.find(from.client)
+	c := q.clients.find(from.Client)
 	if c == nil {
 		return false
 	}
-	s := c.sessions.find(from.session)
+	s := c.sessions.find(from.Session)
 	if s == nil {
 		return false
 	}
@@ -134,11 +136,11 @@ func (q *Queue) dequeue(from caller, ready chan<- error) bool {
 }
 
 // release frees a slot and moves its client and session to the back of their rotations.
-func (q *Queue) release(from caller) {
+func (q *Queue) release(from caller.ID) {
 	q.mu.Lock()
 	defer q.mu.Unlock()
-	c := q.clients.find(from.client)
-	s := c.sessions.find(from.session)
+	c := q.clients.find(from.Client)
+	s := c.sessions.find(from.Session)
 	c.held--
 	s.held--
 	q.free++

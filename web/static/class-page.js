@@ -1,4 +1,4 @@
-// The class pages: a learner's memberships, and the instructor's key and table.
+// The class pages: a learner's memberships, and the instructor's key.
 
 const { choose, classes } = lockstepProgress;
 
@@ -8,7 +8,6 @@ const byId = (id) => /** @type {HTMLElement} */ (document.getElementById(id));
 const field = (id) => /** @type {HTMLInputElement} */ (byId(id));
 
 const page = /** @type {Record<string, string>} */ (byId("class").dataset);
-const refreshInterval = 5000;
 
 /**
  * Removes a credential from the address and returns it.
@@ -39,6 +38,8 @@ function startJoin() {
   const words = /** @type {Record<string, string>} */ (byId("class-learner").dataset);
   const stored = () => classes.list().find(({ code }) => code === words.code);
   let busy = false;
+  /** @type {string | undefined} */
+  let removal;
 
   function render() {
     const member = stored();
@@ -46,6 +47,8 @@ function startJoin() {
     byId("class-join").hidden = !byId("class-member").hidden;
     if (!member) return;
     if (member.gone) byId("class-result").textContent ||= member.gone;
+    else if (byId("class-result").textContent === removal) byId("class-result").textContent = ""; // the row is back
+    removal = member.gone;
     byId("class-nickname").textContent = words.member.replace("{nickname}", () => member.nickname);
     byId("class-summary").textContent = member.summary;
     field("class-link").value = `${location.origin}${location.pathname}#learner=${member.token}`;
@@ -84,6 +87,7 @@ function startJoin() {
 
   render();
   followLink();
+  classes.recheck(words.code);
   addEventListener("storage", render);
   addEventListener("hashchange", followLink);
 }
@@ -97,33 +101,7 @@ function startKey() {
   addEventListener("hashchange", followLink);
 }
 
-function startTable() {
-  takeFromLink("key");
-  let shown = byId("class-results").innerHTML;
-  const scrollers = () => [...document.querySelectorAll(".class-scroll")];
-  const inUse = () => byId("class-results").querySelector("details[open], a:focus, summary:focus");
-
-  async function refresh() {
-    const response = await fetch(location.pathname);
-    const fresh = new DOMParser().parseFromString(await response.text(), "text/html").getElementById("class-results");
-    if (!fresh || fresh.innerHTML === shown || inUse()) return;
-    shown = fresh.innerHTML;
-    const before = scrollers().map((s) => ({ left: s.scrollLeft, top: s.scrollTop, focused: s === document.activeElement }));
-    byId("class-results").replaceWith(fresh);
-    scrollers().forEach((scroller, i) => {
-      scroller.scrollTo(before[i]);
-      if (before[i]?.focused) /** @type {HTMLElement} */ (scroller).focus({ preventScroll: true });
-    });
-  }
-
-  async function poll() {
-    if (!document.hidden) await refresh().catch(() => undefined); // offline: the table stays as it is
-    setTimeout(poll, refreshInterval);
-  }
-  setTimeout(poll, refreshInterval);
-}
-
 document.getElementById("class-link")?.addEventListener("focus", () => field("class-link").select());
 /** @type {Record<string, () => void>} */
-const starters = { index: startIndex, join: startJoin, key: startKey, table: startTable };
+const starters = { index: startIndex, join: startJoin, key: startKey, table: () => takeFromLink("key") };
 starters[page.page]();

@@ -273,8 +273,7 @@ function showGrade(reply, requested) {
  */
 async function post(request, signal, url = location.href) {
   try {
-    const headers = { "Content-Type": "application/json" };
-    return await (await fetch(url, { method: "POST", headers, body: JSON.stringify(request), signal })).json();
+    return await lockstepProgress.postQueued(url, request, { signal, onPlace: signal && showPlace });
   } catch (error) { // an error page is not JSON
     if (error instanceof SyntaxError) return { problem: { title: page.serverError, advice: page.serverAdvice } };
     return { problem: { title: page.offline } };
@@ -317,8 +316,20 @@ async function submit(action, options) {
   return reply;
 }
 
+/** @param {number} place In the server's queue; see lockstepProgress.postQueued. */
+function showPlace(place) {
+  const notice = byId("program-queue");
+  const { waiting = "", retrying = "" } = notice.dataset;
+  const text = place > 0 ? waiting : place < 0 ? retrying : "";
+  notice.hidden = !text;
+  // The number is outside the live region, or a screen reader would announce it every second.
+  if (notice.firstElementChild?.textContent !== text) notice.firstElementChild?.replaceChildren(text);
+  notice.lastElementChild?.replaceChildren(place > 0 ? page.place.replace("{n}", String(place)) : "");
+}
+
 /** @param {string} [action] */
 function markBusy(action) {
+  showPlace(0);
   for (const name of ["run", "check"]) {
     const button = document.getElementById(`program-${name}`);
     if (button) button.ariaBusy = name === action ? "true" : null;

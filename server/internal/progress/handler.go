@@ -13,6 +13,7 @@ import (
 	"time"
 
 	"lockstep/server/internal/ratelimit"
+	"lockstep/server/internal/recovery"
 	"lockstep/server/internal/redisconn"
 	"lockstep/server/pace"
 	"lockstep/server/turns"
@@ -49,6 +50,7 @@ type Config struct {
 type Handler struct {
 	config                           Config
 	creates, guesses, codes, uploads *ratelimit.Limiter
+	erasures                         *recovery.Journal[erasure] // nil unless Recover was called
 }
 
 // New returns a handler.
@@ -81,6 +83,7 @@ type reply struct {
 	Code     string          `json:"code,omitempty"`
 	Seconds  int             `json:"seconds,omitempty"`
 	QR       string          `json:"qr,omitempty"`
+	Repeat   bool            `json:"repeat,omitempty"` // a failover could undo this erasure
 }
 
 // apiError is a refusal. The browser translates its code.
@@ -150,9 +153,9 @@ func (h *Handler) dispatch(w http.ResponseWriter, r *http.Request) (reply, error
 	case "pair":
 		return h.pair(ctx, req)
 	case "leave":
-		return reply{}, h.leave(ctx, req)
+		return h.erase(ctx, req.token, false)
 	case "delete":
-		return reply{}, h.delete(ctx, req)
+		return h.erase(ctx, req.token, true)
 	}
 	return reply{}, errAction
 }

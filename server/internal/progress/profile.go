@@ -145,18 +145,3 @@ func (h *Handler) sync(ctx context.Context, req request) (result reply, err erro
 	})
 	return result, err
 }
-
-// leave unpairs a device. The last one to leave deletes the profile.
-func (h *Handler) leave(ctx context.Context, req request) error {
-	return h.updateOwn(ctx, req.token, func(p *profile) (bool, error) {
-		p.removeDevice(req.token)
-		return true, nil
-	})
-}
-
-func (h *Handler) delete(ctx context.Context, req request) error {
-	return h.updateOwn(ctx, req.token, func(p *profile) (bool, error) {
-		p.Devices = nil
-		return true, nil
-	})
-}

@@ -12,15 +12,18 @@
   lockstepProgress.host = {
     async post(action, request, token) {
       const body = new Blob([JSON.stringify(request)], { type: "application/json" });
-      const response = await fetch(config.api + action, {
+      const url = new URL(config.api + action, document.baseURI).href;
+      /** @type {Record<string, string>} Authorization is left to any proxy that puts a password in front of the site. */
+      const headers = token ? { "Lockstep-Sync-Token": token } : {};
+      const response = await fetch(url, {
         method: "POST",
-        // Authorization is left to any proxy that puts a password in front of the site.
-        headers: token ? { "Lockstep-Sync-Token": token } : {},
+        headers,
         body,
         keepalive: document.hidden && body.size < maxKeepaliveBytes,
         signal: AbortSignal.timeout(timeout),
       }).catch(() => undefined);
       const reply = await response?.json().catch(() => undefined);
+      if (reply?.repeat) lockstepProgress.repeatErasure({ url, headers, body: JSON.stringify(request) });
       if (response?.ok && reply) return reply;
       throw new Error(response?.status === 413 ? "too-large" : reply?.error ?? "offline");
     },

@@ -10,7 +10,7 @@
   const reportedKey = /^lockstep\.lesson\..+\.(done|(answer|edition|challenge)\.[^.]+)$/;
   const checkInterval = 2000;
   const retryInterval = 15_000;
-  const timeout = 60_000;
+  const unknownInterval = 60_000;
 
   /** @type {(key: string) => any} */
   function load(key) {
@@ -31,19 +31,38 @@
   }
 
   /** @param {ClassMembership} membership */
-  function remember({ token, code, title, nickname, summary }) {
+  function remember({ token, receipt, code, title, nickname, summary }) {
     const all = list();
     const index = all.findIndex((m) => m.code === code);
-    all[index < 0 ? all.length : index] = { token, code, title, nickname, summary };
+    all[index < 0 ? all.length : index] = { token, receipt, code, title, nickname, summary };
     save(membershipsKey, all);
   }
 
   /** @type {typeof lockstepProgress.classes.post} */
   async function post(url, request) {
-    const response = await fetch(new URL(url, api), { method: "POST", body: JSON.stringify(request), signal: AbortSignal.timeout(timeout) }).catch(() => undefined);
-    const reply = await response?.json().catch(() => undefined);
-    if (response?.ok && reply) return reply;
+    const reply = await lockstepProgress.postQueued(new URL(url, api), request).catch(() => undefined);
+    if (reply && !reply.error) return reply;
     throw new Error(reply?.error ?? "offline", { cause: reply?.message });
+  }
+
+  /**
+   * The receipt lets the server restore a row that a failover has rolled back.
+   * @param {string} token
+   */
+  const credential = (token) => ({ token, receipt: list().find((m) => m.token === token)?.receipt });
+
+  /**
+   * Sends a request about a row, and stores what the reply says about the row.
+   * @type {(action: string, token: string, request?: object) => Promise<{ungraded: string[]}>}
+   */
+  async function update(action, token, request) {
+    const reply = await post(action, { ...credential(token), ...request }).catch((error) => {
+      // Only "gone" is final. After "unknown", the server that has the class may return.
+      if (is(error, "gone")) save(membershipsKey, list().map((m) => m.token === token ? { ...m, gone: error.cause, confirmed: true } : m));
+      throw error;
+    });
+    if (list().some((m) => m.token === token)) remember(reply);
+    return reply;
   }
 
   function savedProgress() {
@@ -53,39 +72,40 @@
   /** @type {(error: unknown, ...codes: string[]) => boolean} */
   const is = (error, ...codes) => codes.includes(/** @type {Error} */ (error).message);
 
-  /** @type {(token: string, task: string) => Promise<ClassMembership | undefined>} */
+  /** @type {(token: string, task: string) => Promise<void>} */
   async function sendProof(token, task) {
     const proof = load(proofPrefix + task);
-    if (!proof) return undefined;
-    const reply = await post("attempt", { token, ...proof }).catch((error) => {
+    if (!proof) return;
+    const reply = await update("attempt", token, proof).catch((error) => {
       if (!is(error, "request", "sample", "too-large")) throw error;
     });
     if (!reply || reply.ungraded.includes(task)) save(proofPrefix + task, null); // the task has changed
-    return reply;
   }
 
   /** @type {Map<string, string>} The progress that each row has received from this page. */
   const reported = new Map();
-  let retryAt = 0;
+  /** @type {Map<string, number>} When each row that failed may be tried again. */
+  const retryAt = new Map();
 
   /** @param {string} token */
   async function reportTo(token) {
     const saved = savedProgress();
     if (reported.get(token) === JSON.stringify(saved)) return;
-    const reply = await post("report", { token, saved });
-    let latest = reply;
-    for (const task of reply.ungraded) latest = await sendProof(token, task) ?? latest;
+    const { ungraded } = await update("report", token, { saved });
+    for (const task of ungraded) await sendProof(token, task);
     reported.set(token, JSON.stringify(saved));
-    if (list().some((m) => m.token === token)) remember(latest);
   }
 
-  async function reportAll() {
-    for (const { token, gone } of list()) {
+  async function reportAll(evenIfWaiting = true) {
+    for (const { token, gone, confirmed } of list()) {
+      if (confirmed || (!evenIfWaiting && performance.now() < (retryAt.get(token) ?? 0))) continue;
       try {
-        if (!gone) await reportTo(token);
+        // Earlier versions also set `gone` when a server did not know the class. Ask without
+        // sending any progress, in case the learner really was removed.
+        if (gone) await update("report", token);
+        await reportTo(token);
       } catch (error) {
-        retryAt = performance.now() + retryInterval;
-        if (is(error, "gone")) save(membershipsKey, list().map((m) => m.token === token ? { ...m, gone: /** @type {Error} */ (error).cause } : m));
+        retryAt.set(token, performance.now() + (is(error, "unknown") ? unknownInterval : retryInterval));
       }
     }
   }
@@ -101,7 +121,9 @@
 
   /** @param {string} token */
   async function leave(token) {
-    await post("leave", { token });
+    const request = credential(token);
+    const { repeat } = await post("leave", request);
+    if (repeat) lockstepProgress.repeatErasure({ url: new URL("leave", api).href, body: JSON.stringify(request) });
     save(membershipsKey, list().filter((m) => m.token !== token));
   }
 
@@ -119,6 +141,10 @@
       await enqueue(reportAll);
     },
     report: () => enqueue(reportAll),
+    recheck(code) {
+      const token = list().find((m) => m.code === code && m.confirmed)?.token;
+      if (token) enqueue(() => update("report", token));
+    },
   };
 
   if (frameElement) return; // a lesson or a room frames this page, and reports for it
@@ -126,7 +152,7 @@
   addEventListener("lockstep-attempt", (event) => {
     const { challenge: task, source, run: link, met } = /** @type {CustomEvent<TaskAttempt>} */ (event).detail;
     for (const { token, gone } of list()) {
-      if (!gone) enqueue(() => post("attempt", { token, task, source, link }));
+      if (!gone) enqueue(() => update("attempt", token, { task, source, link }));
     }
     try {
       if (met) save(proofPrefix + task, { task, source, link }); // for a class joined later, or a failed request
@@ -134,9 +160,9 @@
     }
   });
 
-  const check = () => pending === 0 && performance.now() >= retryAt && list().length > 0 && enqueue(reportAll);
+  const check = () => pending === 0 && list().length > 0 && enqueue(() => reportAll(false));
   setInterval(check, checkInterval);
   addEventListener("click", () => setTimeout(check)); // before a second try replaces the first answer
-  addEventListener("online", () => { retryAt = 0; });
+  addEventListener("online", () => retryAt.clear());
   check();
 })();

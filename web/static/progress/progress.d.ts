@@ -29,12 +29,23 @@ interface SyncSettings {
 interface ClassMembership {
   /** Opens the learner's row. */
   token: string;
+  /** A signed copy of the row, from a server whose store can roll back. */
+  receipt?: string;
   code: string;
   title: string;
   nickname: string;
   summary: string;
   /** The server's explanation, if the row no longer exists. */
   gone?: string;
+  /** `gone` came from a server that tells a removal from a class that it does not know. */
+  confirmed?: boolean;
+}
+
+/** A request that erases data, and is safe to repeat. */
+interface Erasure {
+  url: string;
+  headers?: Record<string, string>;
+  body: string;
 }
 
 /** The detail of the window event "lockstep-attempt". */
@@ -122,9 +133,17 @@ declare var lockstepProgress: {
     leave(token: string): Promise<void>;
     /** Sends progress that has changed. */
     report(): Promise<void>;
+    /** Asks again about a row that was removed, in case a backup has brought it back. */
+    recheck(code: string): void;
     /** `url` is an action of the class API, or an absolute address. */
     post(url: string, request: object): Promise<any>;
   };
+  /**
+   * Posts JSON and returns the reply, whatever its status. `onPlace` gets the place in line,
+   * 0 when the work starts, and -1 while the request waits to be sent again.
+   */
+  postQueued(url: string | URL, request: object, options?: { signal?: AbortSignal; onPlace?: (place: number) => void }): Promise<any>;
+  repeatErasure(erasure: Erasure): void;
   /** Opens a dialog and returns the value of the button that closed it, or "" if it was cancelled. */
   choose(id: string): Promise<string>;
   /** The environment, which tests replace. */

@@ -6,6 +6,7 @@ import (
 	"sync"
 
 	"lockstep/server/internal/checking/filecheck"
+	"lockstep/server/internal/checking/jobqueue"
 	"lockstep/server/internal/checking/lockcheck"
 	"lockstep/server/internal/program/driver"
 	"lockstep/server/turns"
@@ -68,7 +69,7 @@ func (h *Handler) begin(ctx context.Context, job Job) (context.Context, *jobPlay
 }
 
 // jobPlayer applies the admission limit only at its first run, so that a busy server still
-// runs programs that need no driver.
+// runs programs that need no driver. Jobs from a [jobqueue.Queue] are bounded by that instead.
 type jobPlayer struct {
 	handler  *Handler
 	address  string
@@ -77,9 +78,11 @@ type jobPlayer struct {
 }
 
 func (p *jobPlayer) Play(ctx context.Context, r *run.Run, until trace.Time, inspect func([]trace.Event)) error {
-	p.once.Do(func() { p.admitted = p.handler.admit(p.address) })
-	if !p.admitted {
-		return ErrBusy
+	if !jobqueue.Admitted(ctx) {
+		p.once.Do(func() { p.admitted = p.handler.admit(p.address) })
+		if !p.admitted {
+			return ErrBusy
+		}
 	}
 	return p.handler.programs.Play(ctx, r, until, inspect)
 }

@@ -1,5 +1,6 @@
 // Package classes manages classes, their learners and the exercise results of rooms:
-// credentials, limits and concurrent updates. Keys and tokens are stored as hashes.
+// credentials, limits, concurrent updates and recovery from a Redis failover.
+// Keys and tokens are stored as hashes.
 package classes
 
 import (
@@ -14,8 +15,11 @@ import (
 	"unicode"
 	"unicode/utf8"
 
+	"golang.org/x/text/unicode/norm"
+
 	"lockstep/server/internal/classroom/roster"
 	"lockstep/server/internal/ratelimit"
+	"lockstep/server/internal/recovery"
 	"lockstep/server/internal/redisconn"
 	"lockstep/server/pace"
 	"lockstep/server/room"
@@ -34,10 +38,11 @@ const (
 
 // A whole school may share one address, so the rates per address allow large bursts.
 var (
-	createRate = pace.Rate{Each: 30 * time.Minute, Burst: 20}        // per address
-	guessRate  = pace.Rate{Each: 2 * time.Second, Burst: 100}        // per address
-	joinRate   = pace.Rate{Each: 10 * time.Second, Burst: 2000}      // new rows per address
-	writeRate  = pace.Rate{Each: 500 * time.Millisecond, Burst: 200} // per row
+	createRate   = pace.Rate{Each: 30 * time.Minute, Burst: 20}        // per address
+	guessRate    = pace.Rate{Each: 2 * time.Second, Burst: 100}        // per address
+	joinRate     = pace.Rate{Each: 10 * time.Second, Burst: 2000}      // new rows per address
+	badTokenRate = pace.Rate{Each: 2 * time.Second, Burst: 2000}       // tokens without a row, per address
+	writeRate    = pace.Rate{Each: 500 * time.Millisecond, Burst: 200} // per row
 )
 
 // Refusal is why a request was refused. Pages show the phrase site.class.error.REFUSAL.
@@ -51,8 +56,8 @@ const (
 	BadTitle    Refusal = "title"
 	BadNickname Refusal = "nickname"
 	BadKey      Refusal = "key"
-	NoClass     Refusal = "unknown"
-	NoRow       Refusal = "gone" // the row or its class was deleted
+	NoClass     Refusal = "unknown" // this server does not know the class; another one may
+	NoRow       Refusal = "gone"    // the row or its class was deleted
 	NameTaken   Refusal = "taken"
 	ClassFull   Refusal = "full"
 	ServerFull  Refusal = "server-full"
@@ -62,19 +67,24 @@ const (
 
 // Service is safe for concurrent use. Several servers can share one store.
 type Service struct {
-	store                           roster.Store
-	maxClasses                      int
-	creates, guesses, joins, writes *ratelimit.Limiter
+	store                                      roster.Store
+	maxClasses                                 int
+	creates, guesses, badTokens, joins, writes *ratelimit.Limiter
+
+	// Set by Recover.
+	journal    *recovery.Journal[write]
+	receiptKey func() []byte
 }
 
 // New returns a service. With a Redis client, which may be nil, servers share rate limits.
 func New(store roster.Store, client *redisconn.Client, maxClasses int) *Service {
 	return &Service{
 		store: store, maxClasses: maxClasses,
-		creates: ratelimit.New(client, "class-create", createRate),
-		guesses: ratelimit.New(client, "class-guess", guessRate),
-		joins:   ratelimit.New(client, "class-join", joinRate),
-		writes:  ratelimit.New(client, "class-write", writeRate),
+		creates:   ratelimit.New(client, "class-create", createRate),
+		guesses:   ratelimit.New(client, "class-guess", guessRate),
+		badTokens: ratelimit.New(client, "class-token", badTokenRate),
+		joins:     ratelimit.New(client, "class-join", joinRate),
+		writes:    ratelimit.New(client, "class-write", writeRate),
 	}
 }
 
@@ -103,38 +113,51 @@ func (s *Service) Create(ctx context.Context, address, title string) (_ Class, k
 		if err != nil {
 			return Class{}, "", err
 		}
+		if deleted, err := s.isDeleted(ctx, string(code)); err != nil {
+			return Class{}, "", err
+		} else if deleted {
+			continue
+		}
 		r := roster.Roster{ID: string(code), Kind: roster.Class, Title: title, KeyHash: hash(key), Expires: time.Now().Add(Retention)}
 		switch err := s.store.Create(ctx, r, s.maxClasses); {
 		case errors.Is(err, roster.ErrConflict): // the code is in use
 		case errors.Is(err, roster.ErrFull):
 			return Class{}, "", ServerFull
+		case err != nil:
+			return Class{}, "", err
 		default:
-			return classOf(r), key, err
+			s.keep(write{roster: r})
+			return classOf(r), key, nil
 		}
 	}
 }
 
 // Find returns the class with a code as it was typed. Wrong codes are rate-limited.
 func (s *Service) Find(ctx context.Context, address, typed string) (Class, error) {
+	r, err := s.find(ctx, address, typed)
+	return classOf(r), err
+}
+
+func (s *Service) find(ctx context.Context, address, typed string) (r roster.Roster, err error) {
 	code, err := room.ParseCode(typed)
 	if err != nil {
-		return Class{}, BadCode
+		return r, BadCode
 	}
 	if s.guesses.Take(ctx, address) > 0 {
-		return Class{}, TooOften
+		return r, TooOften
 	}
-	r, err := s.store.Get(ctx, string(code))
-	if errors.Is(err, roster.ErrNotFound) {
-		return Class{}, NoClass
+	if r, err = s.store.Get(ctx, string(code)); errors.Is(err, roster.ErrNotFound) {
+		return r, NoClass
 	}
 	s.guesses.Refund(ctx, address)
-	return classOf(r), err
+	return r, err
 }
 
 // Managed is a class that was opened with its instructor's key.
 type Managed struct {
 	Class
-	store roster.Store
+	roster  roster.Roster
+	service *Service
 }
 
 // Manage opens a class for its instructor. It needs no rate limit, because an unknown
@@ -147,32 +170,48 @@ func (s *Service) Manage(ctx context.Context, code room.Code, key string) (*Mana
 	if subtle.ConstantTimeCompare([]byte(hash(key)), []byte(r.KeyHash)) != 1 {
 		return nil, BadKey
 	}
-	return &Managed{classOf(r), s.store}, nil
+	return &Managed{classOf(r), r, s}, nil
 }
 
 // Learners returns the class's learners, sorted by nickname.
 func (m *Managed) Learners(ctx context.Context) ([]Learner, error) {
-	return readLearners(ctx, m.store, string(m.Code))
+	return readLearners(ctx, m.service.store, m.roster.ID)
 }
 
-// Remove erases a learner's row.
+// Remove erases a learner's row, if it exists.
 func (m *Managed) Remove(ctx context.Context, learnerID string) error {
-	return m.store.DeleteRow(ctx, string(m.Code), learnerID)
+	if len(learnerID) != hex.EncodedLen(sha256.Size) {
+		return nil
+	}
+	if m.service.writes.Take(ctx, m.roster.ID) > 0 { // each removal takes a place in the journal
+		return TooOften
+	}
+	return m.service.erase(ctx, write{roster: m.roster, rowID: learnerID, erased: true})
 }
 
 // Delete erases the class and all its rows.
-func (m *Managed) Delete(ctx context.Context) error { return m.store.Delete(ctx, string(m.Code)) }
+func (m *Managed) Delete(ctx context.Context) error {
+	return m.service.erase(ctx, write{roster: m.roster, erased: true})
+}
+
+// erase makes an erasure and keeps a copy of it.
+func (s *Service) erase(ctx context.Context, w write) error {
+	_, err := s.restore(ctx, w)
+	if err == nil {
+		s.keep(w)
+	}
+	return err
+}
 
 func hash(secret string) string {
 	sum := sha256.Sum256([]byte(secret))
 	return hex.EncodeToString(sum[:])
 }
 
-// cleanText collapses whitespace and invisible characters into single spaces, and reports
-// whether 1 to limit characters remain.
+// cleanText composes accents (NFC) and collapses whitespace and invisible characters into single
+// spaces. It reports whether the result is visible and has at most limit characters.
 func cleanText(text string, limit int) (string, bool) {
-	blank := func(r rune) bool { return unicode.IsSpace(r) || unicode.IsControl(r) || unseen.Is(r) }
-	text = strings.Join(strings.FieldsFunc(strings.ToValidUTF8(text, ""), blank), " ")
-	n := utf8.RuneCountInString(text)
-	return text, n > 0 && n <= limit
+	blank := func(r rune) bool { return unicode.IsSpace(r) || unicode.IsControl(r) || unseen.Is(r) || isFiller(r) }
+	text = strings.Join(strings.FieldsFunc(norm.NFC.String(strings.ToValidUTF8(text, "")), blank), " ")
+	return text, strings.ContainsFunc(text, isVisible) && utf8.RuneCountInString(text) <= limit
 }

@@ -29,100 +29,188 @@ func Records(learners []Learner) (records []*gradebook.Record) {
 	return records
 }
 
-// Join adds a learner to a class and returns the token of the new row, CODE.SECRET.
-func (s *Service) Join(ctx context.Context, address, typedCode, nickname string) (token string, err error) {
-	class, err := s.Find(ctx, address, typedCode)
+// Credential identifies a learner's row.
+type Credential struct {
+	Token   string `json:"token"`             // CODE.SECRET
+	Receipt string `json:"receipt,omitempty"` // a signed copy of the row, if the store can roll back
+}
+
+// Member is a learner's own view of a class.
+type Member struct {
+	Credential
+	Class  Class
+	Record *gradebook.Record
+}
+
+func (s *Service) member(token string, class roster.Roster, record *gradebook.Record) *Member {
+	return &Member{Credential{token, s.receipt(hash(token), record)}, classOf(class), record}
+}
+
+// Join adds a learner to a class.
+func (s *Service) Join(ctx context.Context, address, typedCode, nickname string) (*Member, error) {
+	class, err := s.find(ctx, address, typedCode)
 	if err != nil {
-		return "", err
+		return nil, err
 	}
 	nickname, ok := cleanText(nickname, MaxNickname)
 	if !ok {
-		return "", BadNickname
+		return nil, BadNickname
 	}
 	if s.joins.Take(ctx, address) > 0 {
-		return "", TooOften
+		return nil, TooOften
 	}
-	data, err := json.Marshal(gradebook.Record{Nickname: nickname, Active: time.Now()})
+	// The store compares names exactly, and earlier versions only lowercased them.
+	rows, err := s.store.Rows(ctx, class.ID)
 	if err != nil {
-		return "", err
+		return nil, err
 	}
-	token = string(class.Code) + "." + rand.Text()
-	row := roster.Row{ID: hash(token), Name: strings.ToLower(nickname), Data: data}
-	switch err := s.store.PutRow(ctx, string(class.Code), row, MaxLearners); {
+	if key := nicknameKey(nickname); slices.ContainsFunc(rows, func(row roster.Row) bool { return nicknameKey(row.Name) == key }) {
+		return nil, NameTaken
+	}
+	token, record := class.ID+"."+rand.Text(), &gradebook.Record{Nickname: nickname, Active: time.Now()}
+	switch err := s.addRow(ctx, class.ID, hash(token), record, MaxLearners); {
 	case errors.Is(err, roster.ErrNameTaken):
-		return "", NameTaken
+		return nil, NameTaken
 	case errors.Is(err, roster.ErrFull):
-		return "", ClassFull
+		return nil, ClassFull
 	case errors.Is(err, roster.ErrNotFound):
-		return "", NoClass
-	default:
-		return token, err
+		return nil, NoClass
+	case err != nil:
+		return nil, err
 	}
+	s.keep(write{roster: class, rowID: hash(token), record: record})
+	return s.member(token, class, record), nil
 }
 
-// classID returns the roster that a learner's token names.
-func classID(token string) (string, error) {
+func (s *Service) addRow(ctx context.Context, id, rowID string, record *gradebook.Record, limit int) error {
+	data, err := json.Marshal(record)
+	if err != nil {
+		return err
+	}
+	return s.store.PutRow(ctx, id, roster.Row{ID: rowID, Name: nicknameKey(record.Nickname), Data: data}, limit)
+}
+
+// classOfToken returns the class that a learner's token names. The error is [NoRow] if the class
+// was deleted, and [NoClass] if this server knows nothing of it.
+func (s *Service) classOfToken(ctx context.Context, token string) (r roster.Roster, err error) {
 	prefix, _, _ := strings.Cut(token, ".")
 	code, err := room.ParseCode(prefix)
 	if err != nil {
-		return "", NoRow
+		return r, NoRow
 	}
-	return string(code), nil
+	if r, err = s.store.Get(ctx, string(code)); !errors.Is(err, roster.ErrNotFound) {
+		return r, err
+	}
+	if deleted, err := s.isDeleted(ctx, string(code)); err != nil {
+		return r, err
+	} else if deleted {
+		return r, NoRow
+	}
+	return r, NoClass
 }
 
-// Leave erases the row of a token. Leaving twice is not an error.
-func (s *Service) Leave(ctx context.Context, token string) error {
-	id, err := classID(token)
-	if err != nil {
+// conceal limits how often an address learns why a token failed, which would let it search for
+// class codes. Beyond the limit, it returns [TooOften] for both [NoRow] and [NoClass].
+func (s *Service) conceal(ctx context.Context, address string, err error) error {
+	if (errors.Is(err, NoRow) || errors.Is(err, NoClass)) && s.badTokens.Take(ctx, address) > 0 {
+		return TooOften
+	}
+	return err
+}
+
+// Leave erases a learner's row. Leaving twice is not an error, but leaving a class that this
+// server does not know is: the row may still exist elsewhere.
+func (s *Service) Leave(ctx context.Context, address string, c Credential) error {
+	err := s.conceal(ctx, address, s.leave(ctx, c))
+	if errors.Is(err, NoRow) {
 		return nil
 	}
-	return s.store.DeleteRow(ctx, id, hash(token))
+	return err
 }
 
-// Update applies change to the row of a token, and returns the class and the new record.
-// change may run more than once.
-func (s *Service) Update(ctx context.Context, token string, change func(*gradebook.Record)) (Class, *gradebook.Record, error) {
-	id, err := classID(token)
+func (s *Service) leave(ctx context.Context, c Credential) error {
+	class, err := s.classOfToken(ctx, c.Token)
 	if err != nil {
-		return Class{}, nil, err
+		return err
 	}
-	record, err := s.update(ctx, id, hash(token), change)
-	var r roster.Roster
-	if err == nil {
-		r, err = s.store.Get(ctx, id)
+	rowID := hash(c.Token)
+	if s.redeem(rowID, c.Receipt) == nil { // an invented token must not leave a marker
+		if _, err := s.store.Row(ctx, class.ID, rowID); errors.Is(err, roster.ErrNotFound) {
+			return NoRow
+		} else if err != nil {
+			return err
+		}
 	}
-	if errors.Is(err, roster.ErrNotFound) {
-		err = NoRow
-	}
-	return classOf(r), record, err
+	return s.erase(ctx, write{roster: class, rowID: rowID, erased: true})
 }
 
-// update changes an existing row with compare-and-swap. The row's rate limit bounds the retries.
-func (s *Service) update(ctx context.Context, id, rowID string, change func(*gradebook.Record)) (*gradebook.Record, error) {
+// Update applies change to a learner's row, after restoring whatever the row lacks from the
+// receipt. change may run more than once.
+func (s *Service) Update(ctx context.Context, address string, c Credential, change func(*gradebook.Record)) (*Member, error) {
+	class, err := s.classOfToken(ctx, c.Token)
+	if err != nil {
+		return nil, s.conceal(ctx, address, err)
+	}
+	w := write{roster: class, rowID: hash(c.Token)}
+	if w.record = s.redeem(w.rowID, c.Receipt); w.record != nil {
+		if restored, err := s.restore(ctx, w); err != nil {
+			return nil, err
+		} else if restored {
+			s.keep(w)
+		}
+	}
+	record, err := s.update(ctx, class, w.rowID, change)
+	if errors.Is(err, roster.ErrNotFound) {
+		return nil, s.conceal(ctx, address, NoRow)
+	} else if err != nil {
+		return nil, err
+	}
+	return s.member(c.Token, class, record), nil
+}
+
+// update applies a learner's change to an existing row, within the row's rate limit, and keeps
+// a copy of the result.
+func (s *Service) update(ctx context.Context, r roster.Roster, rowID string, change func(*gradebook.Record)) (*gradebook.Record, error) {
+	record, changed, err := s.edit(ctx, r.ID, rowID, func(record *gradebook.Record) (bool, error) {
+		before, _ := json.Marshal(record) // it was decoded from JSON
+		change(record)
+		switch after, err := json.Marshal(record); {
+		case err != nil || bytes.Equal(before, after):
+			return false, err
+		case len(after) > maxRecordBytes:
+			return false, TooLarge
+		case s.writes.Take(ctx, rowID) > 0:
+			return false, TooOften
+		}
+		record.Active = time.Now()
+		return true, nil
+	})
+	if changed {
+		s.keep(write{roster: r, rowID: rowID, record: record})
+	}
+	return record, err
+}
+
+// edit changes an existing row with compare-and-swap. Each retry means that another write
+// succeeded, so the row's rate limit bounds the retries.
+func (s *Service) edit(ctx context.Context, id, rowID string, change func(*gradebook.Record) (bool, error)) (_ *gradebook.Record, changed bool, _ error) {
 	for {
 		row, err := s.store.Row(ctx, id, rowID)
 		if err != nil {
-			return nil, err
+			return nil, false, err
 		}
 		record := new(gradebook.Record)
 		if err := json.Unmarshal(row.Data, record); err != nil {
-			return nil, err
+			return nil, false, err
 		}
-		change(record)
-		if data, err := json.Marshal(record); err != nil || bytes.Equal(data, row.Data) {
-			return record, err
+		if changed, err := change(record); !changed || err != nil {
+			return record, false, err
 		}
-		record.Active = time.Now()
-		switch row.Data, err = json.Marshal(record); {
-		case err != nil:
-			return nil, err
-		case len(row.Data) > maxRecordBytes:
-			return nil, TooLarge
-		case s.writes.Take(ctx, rowID) > 0:
-			return nil, TooOften
+		if row.Data, err = json.Marshal(record); err != nil {
+			return nil, false, err
 		}
 		if err := s.store.PutRow(ctx, id, row, 0); !errors.Is(err, roster.ErrConflict) {
-			return record, err
+			return record, err == nil, err
 		}
 	}
 }

@@ -25,20 +25,20 @@ func roomID(code room.Code) string { return "room-" + string(code) }
 // UpdateInRoom applies change to a viewer's anonymous row in a room's results, adding the
 // row if necessary. person is the viewer's cookie.
 func (s *Service) UpdateInRoom(ctx context.Context, address string, code room.Code, person string, change func(*gradebook.Record)) error {
-	id := roomID(code)
-	rowID := hash(id + person)
-	if _, err := s.update(ctx, id, rowID, change); !errors.Is(err, roster.ErrNotFound) {
+	r := roster.Roster{ID: roomID(code), Kind: roster.Room, Expires: time.Now().Add(roomRetention)}
+	rowID := hash(r.ID + person)
+	if _, err := s.update(ctx, r, rowID, change); !errors.Is(err, roster.ErrNotFound) {
 		return err
 	}
 	if s.joins.Take(ctx, address) > 0 {
 		return TooOften
 	}
-	err := s.store.Create(ctx, roster.Roster{ID: id, Kind: roster.Room, Expires: time.Now().Add(roomRetention)}, maxRoomRosters)
-	if err == nil || errors.Is(err, roster.ErrConflict) {
-		err = s.store.PutRow(ctx, id, roster.Row{ID: rowID, Data: []byte("{}")}, maxRoomRows)
+	_, err := added(s.store.Create(ctx, r, maxRoomRosters))
+	if err == nil {
+		_, err = added(s.addRow(ctx, r.ID, rowID, new(gradebook.Record), maxRoomRows))
 	}
-	if err == nil || errors.Is(err, roster.ErrConflict) {
-		_, err = s.update(ctx, id, rowID, change)
+	if err == nil {
+		_, err = s.update(ctx, r, rowID, change)
 	}
 	if errors.Is(err, roster.ErrFull) {
 		return ServerFull
@@ -49,7 +49,7 @@ func (s *Service) UpdateInRoom(ctx context.Context, address string, code room.Co
 // RoomRecord returns a viewer's row in a room's results, which is empty before any attempt.
 func (s *Service) RoomRecord(ctx context.Context, code room.Code, person string) (*gradebook.Record, error) {
 	id := roomID(code)
-	record, err := s.update(ctx, id, hash(id+person), func(*gradebook.Record) {})
+	record, _, err := s.edit(ctx, id, hash(id+person), func(*gradebook.Record) (bool, error) { return false, nil })
 	if errors.Is(err, roster.ErrNotFound) {
 		return new(gradebook.Record), nil
 	}

@@ -23,7 +23,16 @@ type syncMessage struct {
 const syncedEntries = `{"lesson":"finished"}`
 
 // callProgress sends a request through the proxy and checks the reply's error code.
-func (c *cluster) callProgress(action, token string, message syncMessage, wantError string) (result syncMessage) {
+func (c *cluster) callProgress(action, token string, message syncMessage, wantError string) syncMessage {
+	c.t.Helper()
+	result := c.tryProgress(action, token, message)
+	if result.Error != wantError {
+		c.t.Fatalf("progress/%s: error %q, want %q", action, result.Error, wantError)
+	}
+	return result
+}
+
+func (c *cluster) tryProgress(action, token string, message syncMessage) (result syncMessage) {
 	c.t.Helper()
 	body, err := json.Marshal(message)
 	realtest.Must(c.t, err)
@@ -34,9 +43,6 @@ func (c *cluster) callProgress(action, token string, message syncMessage, wantEr
 	realtest.Must(c.t, err)
 	defer reply.Body.Close()
 	realtest.Must(c.t, json.NewDecoder(reply.Body).Decode(&result))
-	if result.Error != wantError {
-		c.t.Fatalf("progress/%s: error %q, want %q", action, result.Error, wantError)
-	}
 	return result
 }
 

@@ -31,11 +31,15 @@ func TestSentinelFailoverOnValkey(t *testing.T) {
 func voteThroughSentinelFailover(t *testing.T, group *redistest.Group) {
 	c := startServers(t, 2, "--redis", group.URL()).openRoom().startClass(classSize / 10)
 	defer c.violations.report(t.Errorf)
+	school := c.startSchool()
 	c.voteThrough("before the failover", func(*poll) {})
+	group.StopReplication(t) // as when the replica lags behind a primary that then fails
+	school.work()
 	c.voteThrough("lose the primary", func(p *poll) {
-		group.FailOver(t)
+		group.LosePrimary(t)
 		p.waitForVotes(c.viewers)
 	})
+	school.waitForRecovery()
 	c.checkSameState()
 	c.waitForPages()
 	for _, s := range c.running() {
@@ -44,14 +48,17 @@ func voteThroughSentinelFailover(t *testing.T, group *redistest.Group) {
 }
 
 // Viewers keep voting through a SENTINEL FAILOVER, which discards what the old primary
-// accepts after the promotion. They send no receipts, so the servers alone restore the votes.
+// accepts after the promotion. They send no receipts, so the servers alone restore the votes,
+// and the work of a class.
 func TestPlannedFailoverLosesNoVote(t *testing.T) {
 	longTest(t)
 	group := redistest.StartGroup(t)
 	c := startServers(t, 2, "--redis", group.URL()).openRoom().startClass(classSize / 10)
 	defer c.violations.report(t.Errorf)
+	school := c.startSchool()
 	c.voteThrough("before the failover", func(*poll) {})
 	group.StopReplication(t) // the next poll opens during the period whose writes are lost
+	school.work()
 	c.voteThrough("planned failover", func(p *poll) {
 		p.stop[untilFault]()
 		group.PlannedFailOver(t)
@@ -60,20 +67,23 @@ func TestPlannedFailoverLosesNoVote(t *testing.T) {
 			return slices.ContainsFunc(c.running(), func(s *server) bool { return s.metric(t, "lockstep_room_votes_restored_total") > 0 })
 		})
 	})
+	school.waitForRecovery()
 	c.checkSameState()
 	for _, s := range c.running() {
 		c.checkExport(s)
 	}
 }
 
-// The control: without the servers' copies, the same failover loses every vote. Receipts
-// then restore them, although the round has closed.
+// The control: without the servers' copies, the same failover loses every vote and all the work
+// of a class. The browsers' copies then restore them, although the round has closed.
 func TestPlannedFailoverLosesVotesWithoutACopy(t *testing.T) {
 	longTest(t)
 	group := redistest.StartGroup(t)
 	c := startServers(t, 1, "--redis", group.URL()).openRoom().startClass(classSize / 10)
 	c.present(room.Command{Do: "poll-open", Ask: "planned failover", Options: options}, nil)
+	school := c.startSchool()
 	group.StopReplication(t)
+	school.work()
 	tally := make([]int, len(options))
 	for i, v := range c.viewers {
 		tally[i%len(options)]++
@@ -88,6 +98,13 @@ func TestPlannedFailoverLosesVotesWithoutACopy(t *testing.T) {
 		return poll.Phase == room.Discussion && poll.Answered == 0
 	})
 	c.expectViolations(lostVote)
+	if got := school.losses(); !slices.Equal(got, allLosses) {
+		t.Errorf("the checks reported %q, want %q", got, allLosses)
+	}
+	school.returnCopies()
+	if got := school.losses(); len(got) > 0 {
+		t.Errorf("after the browsers returned their copies: %q", got)
+	}
 
 	c.violations.clear()
 	defer c.violations.report(t.Errorf)

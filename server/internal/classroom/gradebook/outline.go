@@ -5,6 +5,7 @@ package gradebook
 
 import (
 	"html/template"
+	"slices"
 	"strconv"
 	"strings"
 
@@ -16,7 +17,9 @@ import (
 type Outline struct {
 	Lessons   []*Lesson
 	Questions []*Question
-	Tasks     []*Task
+	Tasks     []*Task // without the exercises, if the server runs no programs
+
+	allTasks []*Task
 }
 
 // Lesson is a lesson with its position in the course.
@@ -61,21 +64,31 @@ func NewOutline(lessons []*lesson.Lesson) *Outline {
 			case *lesson.Quiz:
 				l.addQuestion(b, part.Ask, quiz(part), part.Edition, part.Identity)
 			case *lesson.Challenge:
-				o.Tasks = append(o.Tasks, &Task{ID: b.ID, Lesson: l, Challenge: part})
+				o.allTasks = append(o.allTasks, &Task{ID: b.ID, Lesson: l, Challenge: part})
 			case *lesson.Exercise:
-				if !part.Hidden {
-					o.Tasks = append(o.Tasks, &Task{ID: b.ID, Lesson: l, Exercise: part})
-				}
+				o.allTasks = append(o.allTasks, &Task{ID: b.ID, Lesson: l, Exercise: part})
 			}
 		}
 		o.Lessons, o.Questions = append(o.Lessons, l), append(o.Questions, l.Questions...)
 	}
+	o.Tasks = slices.DeleteFunc(slices.Clone(o.allTasks), (*Task).Disabled)
 	return o
 }
 
-// Task returns the task with a name, or nil.
+// Disabled reports whether the task is an exercise on a server that runs no programs.
+func (t *Task) Disabled() bool { return t.Exercise != nil && t.Exercise.Hidden }
+
+// TasksFor returns the tasks to report for some learners: those that can be attempted, and
+// disabled ones for which any of the learners has a result.
+func (o *Outline) TasksFor(records ...*Record) []*Task {
+	return slices.DeleteFunc(slices.Clone(o.allTasks), func(t *Task) bool {
+		return t.Disabled() && !slices.ContainsFunc(records, func(r *Record) bool { return r.Status(t.Name()) != NotStarted })
+	})
+}
+
+// Task returns the task with a name, or nil. It may be disabled.
 func (o *Outline) Task(name string) *Task {
-	for _, t := range o.Tasks {
+	for _, t := range o.allTasks {
 		if t.Name() == name {
 			return t
 		}

@@ -26,19 +26,23 @@ type Record struct {
 	// Graded by the server: only [Record.AddGrade] writes these.
 	Grades map[string]Grade `json:"grades,omitempty"`
 
-	Offer *Offer `json:"offer,omitempty"` // in a room only
+	// In a room only: [Record.SetOffer] writes these.
+	Offer    *Offer `json:"offer,omitempty"`
+	OfferSet int64  `json:"offerSet,omitempty"` // when it was last made or withdrawn, in Unix microseconds
 }
 
 // Answer is the first answer that a browser reported for a question, in its saved form.
 type Answer struct {
 	Saved   string `json:"saved"`
 	Edition string `json:"edition"`
+	Time    int64  `json:"time,omitempty"` // when it was recorded, in Unix microseconds
 }
 
 // Grade is the server's judgment of an attempt at a task.
 type Grade struct {
 	Passed bool  `json:"passed,omitempty"`
 	Failed []int `json:"failed,omitempty"` // an exercise's failed checks; empty if its program did not run
+	Time   int64 `json:"time,omitempty"`   // when it was recorded, in Unix microseconds
 }
 
 // Offer is a run that its author allows the presenter to show.
@@ -66,10 +70,10 @@ func (r *Record) Report(o *Outline, saved map[string]string) {
 		}
 		text := get(q.Lesson, ".answer."+q.ID)
 		if answer, _ := q.Grade(text, get(q.Lesson, ".edition."+q.ID)); answer != "" && len(text) <= maxAnswerBytes {
-			set(&r.Answers, q.Name(), Answer{Saved: text, Edition: q.Edition})
+			set(&r.Answers, q.Name(), Answer{Saved: text, Edition: q.Edition, Time: time.Now().UnixMicro()})
 		}
 	}
-	for _, t := range o.Tasks {
+	for _, t := range o.allTasks {
 		if get(t.Lesson, ".challenge."+t.ID) != "" {
 			set(&r.Claimed, t.Name(), true)
 		}
@@ -101,10 +105,17 @@ func AnsweredLessons(records []*Record) []string {
 
 // AddGrade records the latest attempt at a task, unless an earlier one passed.
 func (r *Record) AddGrade(task string, g Grade) {
-	if !r.Grades[task].Passed {
+	if earlier := r.Grades[task]; !earlier.Passed {
+		g.Time = after(earlier.Time)
 		set(&r.Grades, task, g)
 	}
 }
+
+// SetOffer replaces the learner's offer. nil withdraws it.
+func (r *Record) SetOffer(o *Offer) { r.Offer, r.OfferSet = o, after(r.OfferSet) }
+
+// after returns the current time, or just after earlier if another server's clock was ahead.
+func after(earlier int64) int64 { return max(time.Now().UnixMicro(), earlier+1) }
 
 // answerTo returns the learner's answer, or "" if none applies to the question's current
 // version.

@@ -31,6 +31,34 @@ func (r *Record) Lesson(l *Lesson) LessonResult {
 	return result
 }
 
+// Totals sums up a learner's results.
+type Totals struct {
+	Exercises, Challenges int // passed, by the server's grading
+	Lessons               int // completed
+	Answered, Right       int
+}
+
+// Totals returns the learner's totals for an outline.
+func (r *Record) Totals(o *Outline) (t Totals) {
+	for _, task := range o.allTasks {
+		switch {
+		case r.Status(task.Name()) != Passed:
+		case task.Exercise != nil:
+			t.Exercises++
+		default:
+			t.Challenges++
+		}
+	}
+	for _, l := range o.Lessons {
+		result := r.Lesson(l)
+		if result.Completed {
+			t.Lessons++
+		}
+		t.Answered, t.Right = t.Answered+result.Answered, t.Right+result.Right
+	}
+	return t
+}
+
 // MissedQuestion is a question that some learners first answered incorrectly.
 type MissedQuestion struct {
 	*Question

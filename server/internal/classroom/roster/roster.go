@@ -23,6 +23,8 @@ type Kind string
 const (
 	Class Kind = "class"
 	Room  Kind = "room"
+
+	Marker Kind = "marker" // records that a class, or rows of a class, were erased
 )
 
 // Roster is a group of learners. It does not change after it is created.

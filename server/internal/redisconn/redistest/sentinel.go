@@ -48,6 +48,12 @@ func (g *Group) Client(t testing.TB) *redisconn.Client { return connect(t, g.URL
 func (g *Group) FailOver(t testing.TB) {
 	t.Helper()
 	g.waitForReplication(t)
+	g.LosePrimary(t)
+}
+
+// LosePrimary is [Group.FailOver] without waiting for the replica to catch up.
+func (g *Group) LosePrimary(t testing.TB) {
+	t.Helper()
 	realtest.Must(t, g.primary.Pause())
 	realtest.Must(t, g.sentinel.Set(t.Context(), primaryName, "down-after-milliseconds", "1500").Err())
 	g.waitForPromotion(t)

@@ -8,10 +8,14 @@ import (
 	"lockstep/server/internal/classroom/roster"
 )
 
-// copyRosters copies classes, and the exercise results of rooms, which are not counted.
+// copyRosters copies classes, and, without counting them, markers of deleted classes and the
+// exercise results of rooms.
 func (c *copier) copyRosters(ctx context.Context) error {
 	var uncounted Count
 	if err := c.copyKind(ctx, roster.Class, &c.Classes, &c.Learners); err != nil {
+		return err
+	}
+	if err := c.copyKind(ctx, roster.Marker, &uncounted, &uncounted); err != nil {
 		return err
 	}
 	return c.copyKind(ctx, roster.Room, &uncounted, &uncounted)

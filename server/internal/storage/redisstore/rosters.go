@@ -108,6 +108,7 @@ func (s rosterStore) Delete(ctx context.Context, id string) error {
 		tx.Del(ctx, rosterPrefix+id)
 		tx.ZRem(ctx, rostersPrefix+string(roster.Class), id)
 		tx.ZRem(ctx, rostersPrefix+string(roster.Room), id)
+		tx.ZRem(ctx, rostersPrefix+string(roster.Marker), id)
 		return nil
 	})
 	return err

@@ -1,0 +1,209 @@
+package jobqueue
+
+import (
+	"context"
+	"errors"
+	"slices"
+	"sync"
+	"time"
+
+	"lockstep/server/internal/caller"
+)
+
+// Limits, which docs/editor.md lists.
+const (
+	maxRunning           = 16
+	maxRunningPerAddress = 4
+	maxWaiting           = 1024     // in units
+	unitBytes            = 64 << 10 // a request counts as one unit for each of these, or part of one
+	jobTimeout           = 2 * time.Minute
+	reportInterval       = time.Second
+)
+
+// ErrFull means that the queue is full, and that the caller had the largest share of it.
+var ErrFull = errors.New("too many checks are waiting")
+
+// Queue is safe for concurrent use.
+type Queue struct {
+	cache *cache
+
+	mu        sync.Mutex
+	waiting   []*ticket // in order of arrival
+	browsers  map[caller.ID]bool
+	addresses map[string]int // the number of running jobs
+	placed    time.Time      // when the tickets' places were assigned
+}
+
+type ticket struct {
+	from  caller.ID
+	units int
+	place int
+	ready chan error // buffered; nil admits the job
+}
+
+// New returns an empty queue with an empty cache.
+func New() *Queue {
+	return &Queue{cache: newCache(), browsers: make(map[caller.ID]bool), addresses: make(map[string]int)}
+}
+
+type admittedKey struct{}
+
+// Admitted reports whether ctx belongs to a job that has had its turn in a queue.
+func Admitted(ctx context.Context) bool { return ctx.Value(admittedKey{}) != nil }
+
+// Job computes a result, and reports whether the same job would give it again.
+type Job[T any] func(ctx context.Context) (result T, repeatable bool, err error)
+
+// Do returns the cached result for key, or waits for the turn of the context's caller and runs
+// job. Results are shared and must not be modified. Besides the errors of job, it returns
+// [ErrFull] and the context's.
+func Do[T any](ctx context.Context, q *Queue, key Key, job Job[T]) (result T, err error) {
+	cached := func() (ok bool) {
+		result, ok = q.cache.get(key).(T)
+		return ok
+	}
+	if cached() {
+		return result, nil
+	}
+	out := responseFrom(ctx)
+	t := q.enter(caller.From(ctx), out.units())
+	defer q.leave(t)
+	ticker := time.NewTicker(reportInterval)
+	defer ticker.Stop()
+	for waiting := true; waiting; {
+		select {
+		case <-ctx.Done():
+			return result, ctx.Err()
+		case <-ticker.C:
+			out.reportPlace(q.place(t))
+		case err = <-t.ready:
+			t.ready <- err // for leave
+			waiting = false
+		}
+		if cached() { // an identical job was ahead
+			return result, nil
+		}
+	}
+	if err != nil {
+		out.reportFull()
+		return result, err
+	}
+	out.reportStart()
+	ctx, cancel := context.WithTimeout(context.WithValue(ctx, admittedKey{}, true), jobTimeout)
+	defer cancel()
+	result, repeatable, err := job(ctx)
+	if repeatable && err == nil && ctx.Err() == nil { // an interrupted job may have left out a step
+		q.cache.put(key, result)
+	}
+	return result, err
+}
+
+func (q *Queue) enter(from caller.ID, units int) *ticket {
+	q.mu.Lock()
+	defer q.mu.Unlock()
+	t := &ticket{from: from, units: units, ready: make(chan error, 1)}
+	q.waiting = append(q.waiting, t)
+	q.dispatch()
+	for i := q.excess(); i >= 0; i = q.excess() {
+		q.decide(i, ErrFull)
+	}
+	return t
+}
+
+// leave removes a ticket, whether it is waiting, running or refused.
+func (q *Queue) leave(t *ticket) {
+	q.mu.Lock()
+	defer q.mu.Unlock()
+	if i := slices.Index(q.waiting, t); i >= 0 {
+		q.waiting = slices.Delete(q.waiting, i, i+1)
+	} else if <-t.ready == nil {
+		delete(q.browsers, t.from)
+		if q.addresses[t.from.Client]--; q.addresses[t.from.Client] == 0 {
+			delete(q.addresses, t.from.Client)
+		}
+		q.dispatch()
+	}
+}
+
+func (q *Queue) decide(i int, err error) {
+	q.waiting[i].ready <- err
+	q.waiting = slices.Delete(q.waiting, i, i+1)
+}
+
+// dispatch admits the oldest jobs of the addresses that are running the fewest.
+func (q *Queue) dispatch() {
+	for len(q.browsers) < maxRunning {
+		next, fewest := -1, maxRunningPerAddress
+		for i, t := range q.waiting {
+			if running := q.addresses[t.from.Client]; running < fewest && !q.browsers[t.from] {
+				next, fewest = i, running
+			}
+		}
+		if next < 0 {
+			return
+		}
+		from := q.waiting[next].from
+		q.browsers[from] = true
+		q.addresses[from.Client]++
+		q.decide(next, nil)
+	}
+}
+
+// excess returns the index of a ticket to refuse, or -1 if the queue is within its limit. It is
+// the newest of the heaviest browser at the heaviest address, so filling the queue keeps out
+// only whoever filled it.
+func (q *Queue) excess() int {
+	total := 0
+	for _, t := range q.waiting {
+		total += t.units
+	}
+	if total <= maxWaiting {
+		return -1
+	}
+	addresses, browsers := make(map[string]int), make(map[caller.ID]int)
+	for _, t := range q.waiting {
+		addresses[t.from.Client] += t.units
+		browsers[t.from] += t.units
+	}
+	heaviest := 0
+	for i, t := range q.waiting {
+		best := q.waiting[heaviest].from
+		if more := addresses[t.from.Client] - addresses[best.Client]; more > 0 || more == 0 && browsers[t.from] >= browsers[best] {
+			heaviest = i
+		}
+	}
+	return heaviest
+}
+
+// place returns a ticket's recent place in line, from 1.
+func (q *Queue) place(t *ticket) int {
+	q.mu.Lock()
+	defer q.mu.Unlock()
+	if time.Since(q.placed) >= reportInterval/2 {
+		q.assignPlaces()
+	}
+	return max(t.place, 1)
+}
+
+// assignPlaces counts each browser ahead of a ticket once, and those at other addresses only while
+// they compete for the same slots.
+func (q *Queue) assignPlaces() {
+	q.placed = time.Now()
+	seen, atAddress := make(map[caller.ID]bool), make(map[string]int)
+	var byRunning [maxRunningPerAddress + 1]int // the browsers ahead, by the jobs that their address runs
+	for _, t := range q.waiting {
+		running := q.addresses[t.from.Client]
+		if t.place = 1; len(q.browsers) < maxRunning {
+			t.place += atAddress[t.from.Client]
+		} else {
+			for _, ahead := range byRunning[:running+1] {
+				t.place += ahead
+			}
+		}
+		if !seen[t.from] {
+			seen[t.from] = true
+			atAddress[t.from.Client]++
+			byRunning[running]++
+		}
+	}
+}

@@ -1,0 +1,58 @@
+package progress
+
+import (
+	"context"
+	"errors"
+	"slices"
+
+	"lockstep/server/internal/recovery"
+)
+
+// erasure is the server's copy of the removals from one profile. See package recovery.
+type erasure struct {
+	profile bool     // the whole profile was deleted
+	devices []string // otherwise: the token hashes of the devices that left
+}
+
+// Recover protects erasures against a Redis failover until ctx ends. Uploads need no protection,
+// because browsers upload whatever the server lacks. Call it before serving.
+func (h *Handler) Recover(ctx context.Context) {
+	h.erasures = recovery.NewJournal(h.restoreErasure)
+	go h.erasures.Run(ctx)
+}
+
+// erase unpairs a device, or deletes its whole profile. The last device to leave also deletes it.
+func (h *Handler) erase(ctx context.Context, token string, wholeProfile bool) (reply, error) {
+	var deleted bool
+	err := h.updateOwn(ctx, token, func(p *profile) (bool, error) {
+		if p.removeDevice(token); wholeProfile {
+			p.Devices = nil
+		}
+		deleted = len(p.Devices) == 0
+		return true, nil
+	})
+	if err != nil {
+		return reply{}, err
+	}
+	h.erasures.Keep(profileID(token), func(earlier erasure) erasure {
+		devices := append([]string{hash(token)}, earlier.devices...)
+		return erasure{earlier.profile || deleted, devices[:min(len(devices), maxDevices)]}
+	})
+	return reply{Repeat: h.erasures != nil}, nil
+}
+
+func (h *Handler) restoreErasure(ctx context.Context, id string, e erasure) (restored bool, err error) {
+	err = h.update(ctx, id, func(p *profile) (bool, error) {
+		before := len(p.Devices)
+		p.Devices = slices.DeleteFunc(p.Devices, func(device string) bool { return e.profile || slices.Contains(e.devices, device) })
+		restored = len(p.Devices) < before
+		return restored, nil
+	})
+	switch {
+	case errors.Is(err, errDeleted), errors.Is(err, errLost):
+		return false, nil
+	case err == nil && restored:
+		h.config.Log.Warn("progress: Redis rolled back an erasure; restored it")
+	}
+	return restored && err == nil, err
+}

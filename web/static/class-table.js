@@ -1,0 +1,68 @@
+// The instructor's tables: it refreshes them, and applies one order and one search to all.
+
+/** @param {string} id */
+const byId = (id) => /** @type {HTMLElement} */ (document.getElementById(id));
+/** @type {(selector: string, root?: ParentNode) => HTMLElement[]} */
+const all = (selector, root = byId("class-results")) => /** @type {HTMLElement[]} */ ([...root.querySelectorAll(selector)]);
+
+const refreshInterval = 5000;
+const search = /** @type {HTMLInputElement} */ (byId("class-search"));
+const collator = new Intl.Collator(document.documentElement.lang, { numeric: true });
+
+/** The key is a data attribute of the rows of the totals. */
+let order = { key: "name", descending: false };
+
+/** @param {string} text */
+const searchable = (text) => text.normalize("NFKD").replace(/\p{M}/gu, "").toLowerCase().trim();
+
+/** @type {(key: string, a: DOMStringMap, b: DOMStringMap) => number} */
+const compare = (key, a, b) => collator.compare(a[key] ?? "", b[key] ?? "");
+
+function arrange() {
+  const learners = all('[data-kind="totals"] tbody tr').map((row) => row.dataset);
+  learners.sort((a, b) => (order.descending ? -1 : 1) * compare(order.key, a, b) || compare("name", a, b));
+  const matches = new Set(learners.filter(({ name = "" }) => searchable(name).includes(searchable(search.value))));
+  for (const body of all("tbody")) {
+    const rows = new Map(all("tr", body).map((row) => [row.dataset.learner, row]));
+    body.replaceChildren(...learners.map((learner) => Object.assign(rows.get(learner.learner) ?? document.createElement("tr"), { hidden: !matches.has(learner) })));
+  }
+  for (const button of all("[data-sort]")) {
+    const direction = order.descending ? "descending" : "ascending";
+    /** @type {HTMLElement} */ (button.parentElement).ariaSort = button.dataset.sort === order.key ? direction : null;
+  }
+  byId("class-tools").hidden = learners.length === 0;
+  const found = search.value ? (search.dataset.found ?? "").replace("{n}", String(matches.size)).replace("{of}", String(learners.length)) : "";
+  if (byId("class-found").textContent !== found) byId("class-found").textContent = found;
+}
+
+/** The results as the server sent them. */
+let shown = byId("class-results").innerHTML;
+
+async function refresh() {
+  const response = await fetch(location.pathname);
+  const fresh = new DOMParser().parseFromString(await response.text(), "text/html").getElementById("class-results");
+  if (!fresh || fresh.innerHTML === shown || all("details[open], a:focus, summary:focus").length > 0) return;
+  shown = fresh.innerHTML;
+  const focusable = ".class-scroll, [data-sort]";
+  const focused = all(focusable).findIndex((element) => element === document.activeElement);
+  const scrolled = all(".class-scroll").map((s) => ({ left: s.scrollLeft, top: s.scrollTop }));
+  byId("class-results").replaceWith(fresh);
+  arrange();
+  all(".class-scroll").forEach((scroller, i) => scroller.scrollTo(scrolled[i]));
+  all(focusable)[focused]?.focus({ preventScroll: true });
+}
+
+async function poll() {
+  if (!document.hidden) await refresh().catch(() => undefined); // offline: the tables stay as they are
+  setTimeout(poll, refreshInterval);
+}
+
+byId("class").addEventListener("click", ({ target }) => {
+  const key = /** @type {Element} */ (target).closest("[data-sort]")?.getAttribute("data-sort");
+  if (!key) return;
+  order = { key, descending: key === order.key ? !order.descending : key !== "name" };
+  arrange();
+});
+search.addEventListener("input", arrange);
+arrange();
+setTimeout(poll, refreshInterval);
