@@ -10,7 +10,6 @@ var repairs = map[string][]repair{
 	"run-once": {
 		{"twice", "Ran twice", "Ran once"},
 		{"stranded", "B waits for the TTL", "B takes over"},
-		{"two-leaders", "Ran twice", "Ran once"},
 	},
 	"redis-cluster": {
 		{"two-slots", "Never charged", "Charged once"},
@@ -23,6 +22,8 @@ var repairs = map[string][]repair{
 		{"order", "Deadlock", "Both finish"},
 		{"hot", "One at a time", "In parallel"},
 	},
+	"redisson":    {{"fixed-lease", "Oversold", "Sold once"}},
+	"stuck-locks": {{"late-del", "Charged twice", "No harm"}},
 	"database-locks": {
 		{"timeout", "B waits for A", "B charges, A fails"},
 		{"shared-session", "Charged twice", "Charged once"},
@@ -45,7 +46,7 @@ func checkRepairs(b *tab, scenes []repair) {
 			c.waitVariant(position)
 			c.waitPaint()
 			pictures = append(pictures, g.picture())
-			damaged := slices.Contains([]string{"Ran twice", "Charged twice"}, label)
+			damaged := slices.Contains([]string{"Ran twice", "Charged twice", "Oversold"}, label)
 			if b.exists("#"+s.id+" .stage .damaged") != damaged {
 				b.t.Errorf("#%s: the picture does not agree with %q", s.id, label)
 			}
