@@ -77,6 +77,12 @@ func checkThirdReleaseData(t *testing.T, s *testServer, stored storedData, chall
 	class, room := stored.Class, stored.Room
 	class.expectRows(t, s, class.CSV)
 
+	// The release numbered this lesson 22. Its results follow its name, not its number.
+	table := s.expect(t, 200, "/en/class/"+class.Code+"/table", "lockstep-class-"+class.Code+"="+class.Key, "")
+	if !strings.Contains(table, `Lesson 24</small><a href="../../lesson/streams"`) {
+		t.Error("the class table does not show the lesson on streams under its present number")
+	}
+
 	solution := string(releasedFile(t, thirdRelease+"data/lessons/code/payroll/solution.mjs"))
 	solution = strings.Replace(solution, "5000", "7000", 1) // the author's own solution is not accepted as an answer
 	task := "/en/room/" + room.Code + "/task"

@@ -20,6 +20,8 @@ class GuardedMutex extends Mutex {
 // Limit (SIGTERM, lost reply): the key can stay until its TTL ends.
 /**
  * Throws, without running task, if it gets no lock within 2 s.
+ * A pause can outlast the TTL before the signal aborts, so protect
+ * important writes in the database too.
  * @template T
  * @param {string} name The key is mutex:NAME.
  * @param {(signal: AbortSignal) => Promise<T>} task

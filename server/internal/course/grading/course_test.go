@@ -44,6 +44,8 @@ var samples = map[string]struct{ goal, output string }{
 	"redis-cluster/lock.mjs":            {"outcome(ok) and writes(A) and not holds(B)", "A acquired with fencing token 1"},
 	"shared-locks/semaphore.mjs":        {"outcome(ok) and writes(A) and writes(B) and writes(C)", ""},
 	"run-once/once.mjs":                 {"outcome(ok) and writes(A) and not holds(B)", "B skipped the tick"},
+	"using-a-library/mutex.mjs":         {"outcome(ok) and writes(A) and holds(B)", ""},
+	"stuck-locks/traced.mjs":            {"outcome(ok) and writes(A)", "A lock released"},
 	"check-up/job.mjs":                  {"outcome(ok) and writes(A) and holds(B)", ""},
 }
 
@@ -95,6 +97,9 @@ func TestCourse(t *testing.T) {
 			case *lesson.Code:
 				if strings.HasPrefix(l.File, "database-locks.") {
 					continue // programs have no SQL; lessons/code runs these on PostgreSQL
+				}
+				if part.Samples[0].Lang == "java" {
+					continue // it has no JavaScript; lessons/code runs these in a JVM
 				}
 				if l.Part == handlersPart {
 					continue // see TestHandlers

@@ -17,6 +17,8 @@ import (
 // defeats. Each maps to the kinds of fault that it must survive when one is injected. Every
 // other sample claims to protect its data even when the lock fails.
 var unguarded = map[string]string{
+	"using-a-library/mutex.mjs":         "",
+	"stuck-locks/traced.mjs":            "",
 	"why-a-distributed-lock/charge.mjs": "",
 	"the-first-lock/lock.mjs":           "drop",
 	"releasing-safely/release.mjs":      "drop",
