@@ -138,6 +138,7 @@ var externalDurations = map[string]map[string]string{
 	},
 	"cache-aside":         {"60s": "the samples' TTL", "50ms": "an example commit"},
 	"run-once":            {"200ms": "an example job", "300ms": "an example delay", "70s": "an example hold"},
+	"database-locks":      {"15s": "the usual duration of a Kubernetes Lease"},
 	"redisson":            {"2s": "the samples' wait", "100s": "200 sales of 0.5 s"},
 	"stuck-locks":         {"2s": "the job's usual duration", "29s": "the reply to the second PTTL"},
 	"rate-limiting":       {"200ms": "the gap between 5 calls per second", "0.05s": "one second before an example call"},
@@ -257,7 +258,7 @@ func matchesRounded(t *testing.T, quoted string, list []trace.Duration) bool {
 
 var (
 	fencedBlock     = regexp.MustCompile("(?ms)^```.*?^```$")
-	durationPattern = regexp.MustCompile(`(−?)(\d+(?:\.\d+)?) ?(毫秒|秒|ms\b|s\b)`)
+	durationPattern = regexp.MustCompile(`(−?)\b(\d+(?:\.\d+)?) ?(毫秒|秒|ms\b|s\b)`)
 )
 
 // quotedDurations returns the durations in a lesson's prose, in a form such as 1.5s.
