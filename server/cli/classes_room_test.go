@@ -24,14 +24,7 @@ type roomTaskReply struct {
 // testRoomTasks tests a room's tasks with the presenter on server a and the viewers on server
 // b.
 func testRoomTasks(t *testing.T, a, b *testServer) {
-	r, err := http.NewRequest("POST", a.url+"en/room/open", strings.NewReader("lesson=releasing-safely"))
-	mustSucceed(t, err)
-	r.Header.Set("Content-Type", "application/x-www-form-urlencoded")
-	response, err := http.DefaultTransport.RoundTrip(r)
-	mustSucceed(t, err)
-	response.Body.Close()
-	key := response.Cookies()[0]
-	code, owner := strings.TrimPrefix(key.Name, "lockstep-room-"), key.Name+"="+key.Value
+	code, owner := a.openLessonRoom(t, "releasing-safely")
 	path := "/en/room/" + code + "/task"
 	viewer := func(n int) string { return fmt.Sprintf("lockstep-person=%032d", n) }
 

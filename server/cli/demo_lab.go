@@ -19,6 +19,9 @@ type redlockCommand struct {
 	dataFlag `embed:""`
 }
 
+// redlockPageTTL is the default TTL of the Redlock demo on a page.
+const redlockPageTTL = 8 * trace.Second
+
 // Run starts the Redlock demo.
 func (c *redlockCommand) Run(env *environment) error {
 	if c.Format != "text" && c.Format != "json" {
@@ -30,7 +33,7 @@ func (c *redlockCommand) Run(env *environment) error {
 	}
 	ttl, maxTTL := 5*trace.Second, 20*trace.Second
 	if c.wantsPage() {
-		ttl, maxTTL = 8*trace.Second, presenterTTL
+		ttl, maxTTL = redlockPageTTL, presenterTTL
 	}
 	if c.Ttl != "" {
 		if ttl, err = trace.ParseDuration(c.Ttl); err != nil || ttl < trace.Second || ttl > maxTTL {

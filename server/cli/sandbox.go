@@ -43,26 +43,23 @@ func (c *sandboxCommand) Run(env *environment) error {
 		return err
 	}
 	defer page.close()
-	source := livepage.Source{Feed: livepage.NewFeed(), Kind: livepage.Sandbox}
-	source.Open = func(r io.Reader, feed *livepage.Feed) error {
-		ctx, cancel := context.WithTimeout(env.ctx, replayTimeout)
-		defer cancel()
-		return openRecording(ctx, r, feed)
-	}
+	var source livepage.Source
 	if strings.HasSuffix(c.Scenario, ".lockstep") {
-		source.Kind = livepage.Recording
+		source = replayingSource(env.ctx, livepage.Recording)
 		if err := c.replay(env.ctx, source.Feed); err != nil {
 			return err
 		}
 	} else {
-		box, err := c.start(env, source.Feed)
+		setup, err := c.setup(env)
 		if err != nil {
 			return err
 		}
+		var box *sandbox.Sandbox
+		if source, box, err = startSandbox(env.ctx, setup, c.Port); err != nil {
+			return fmt.Errorf("%w; choose another --port", err)
+		}
 		defer box.Close()
-		source.Inject, source.Save = box.Inject, box.Save
 		for _, s := range box.Servers {
-			source.Servers = append(source.Servers, livepage.Server{ID: string(s.ID), Addr: s.Addr})
 			fmt.Fprintf(env.stdout, "%s  %s  %s\n", s.ID, s.Addr, c.describeRole(s.Role))
 		}
 	}
@@ -71,6 +68,29 @@ func (c *sandboxCommand) Run(env *environment) error {
 	}
 	<-env.ctx.Done()
 	return nil
+}
+
+// replayingSource returns an empty source whose page can open recordings.
+func replayingSource(ctx context.Context, kind livepage.Kind) livepage.Source {
+	return livepage.Source{Feed: livepage.NewFeed(), Kind: kind, Open: func(r io.Reader, feed *livepage.Feed) error {
+		ctx, cancel := context.WithTimeout(ctx, replayTimeout)
+		defer cancel()
+		return openRecording(ctx, r, feed)
+	}}
+}
+
+// startSandbox starts a sandbox and returns the source for its page.
+func startSandbox(ctx context.Context, setup cluster.Setup, firstPort int) (livepage.Source, *sandbox.Sandbox, error) {
+	source := replayingSource(ctx, livepage.Sandbox)
+	box, err := sandbox.Start(setup, firstPort, source.Feed)
+	if err != nil {
+		return source, nil, err
+	}
+	source.Inject, source.Save = box.Inject, box.Save
+	for _, s := range box.Servers {
+		source.Servers = append(source.Servers, livepage.Server{ID: string(s.ID), Addr: s.Addr})
+	}
+	return source, box, nil
 }
 
 func (c *sandboxCommand) describeRole(role string) string {
@@ -109,34 +129,31 @@ func openRecording(ctx context.Context, r io.Reader, feed *livepage.Feed) error 
 	return err
 }
 
-func (c *sandboxCommand) start(env *environment, feed *livepage.Feed) (*sandbox.Sandbox, error) {
+// setup returns the cluster that the flags describe.
+func (c *sandboxCommand) setup(env *environment) (setup cluster.Setup, _ error) {
 	if c.Master == "" || strings.ContainsFunc(c.Master, func(r rune) bool { return r < '!' || r > '~' }) {
-		return nil, usagef("--master: %q: expected an ASCII name without spaces, such as mymaster", c.Master)
+		return setup, usagef("--master: %q: expected an ASCII name without spaces, such as mymaster", c.Master)
 	}
 	s, err := c.loadScenario(env)
 	if err != nil {
-		return nil, err
+		return setup, err
 	}
-	setup := cluster.Setup{Scenario: s.Snapshot(), Master: c.Master}
+	setup = cluster.Setup{Scenario: s.Snapshot(), Master: c.Master}
 	for i, text := range c.Set {
 		path, value, ok := strings.Cut(text, "=")
 		if !ok || path == "" {
-			return nil, usagef("--set %d: %q: expected PATH=VALUE, such as network.latency=200ms", i+1, text)
+			return setup, usagef("--set %d: %q: expected PATH=VALUE, such as network.latency=200ms", i+1, text)
 		}
 		setup.Params = append(setup.Params, run.Param{Name: path, Value: value})
 	}
 	config, err := setup.Compile()
 	if err != nil {
-		return nil, usagef("%v", err)
+		return setup, usagef("%v", err)
 	}
 	if last := math.MaxUint16 - len(config.Nodes) + 1; c.Port < 0 || c.Port > last {
-		return nil, usagef("--port: %d: expected 0 to %d", c.Port, last)
+		return setup, usagef("--port: %d: expected 0 to %d", c.Port, last)
 	}
-	box, err := sandbox.Start(setup, c.Port, feed)
-	if err != nil {
-		return nil, fmt.Errorf("%w; choose another --port", err)
-	}
-	return box, nil
+	return setup, nil
 }
 
 func (c *sandboxCommand) loadScenario(env *environment) (*scenario.Scenario, error) {

@@ -12,6 +12,7 @@ import (
 	"syscall"
 
 	"lockstep/server/internal/course/watch"
+	"lockstep/server/real"
 	"lockstep/server/remote"
 	"lockstep/server/site"
 )
@@ -66,7 +67,11 @@ func (c *serveCommand) Run(env *environment) (err error) {
 	}
 
 	// Until here, a signal ends the process at once.
-	ctx, stop := signal.NotifyContext(env.ctx, os.Interrupt, syscall.SIGTERM)
+	signals := []os.Signal{os.Interrupt, syscall.SIGTERM}
+	if c.Demos && !signal.Ignored(syscall.SIGHUP) {
+		signals = append(signals, syscall.SIGHUP) // closing the terminal must not leave a demo's processes behind
+	}
+	ctx, stop := signal.NotifyContext(env.ctx, signals...)
 	defer stop()
 	context.AfterFunc(ctx, stop) // after the first signal, a second one ends the process at once
 	pages, stopWatching, err := c.startSite(ctx, services, content, folder)
@@ -82,6 +87,12 @@ func (c *serveCommand) Run(env *environment) (err error) {
 		c.page.announce(env.stdout, address)
 	} else {
 		fmt.Fprintf(env.stdout, "Lockstep is at %s (Ctrl-C stops it)\n", address)
+	}
+	if services.demos != nil {
+		fmt.Fprintf(env.stdout, "Demo key (enter it on the presenter's page, and do not project it): %s\n", services.demos.Key())
+		if _, err := real.Program(); err != nil {
+			log.Warn("the failover and Redlock demos cannot start; the sandbox can", "reason", err)
+		}
 	}
 	if f, ok := env.stdout.(interface{ Flush() error }); ok {
 		if err := f.Flush(); err != nil {

@@ -28,6 +28,7 @@ type serveCommand struct {
 	MaxRooms        int           `default:"1000" placeholder:"N" env:"LOCKSTEP_MAX_ROOMS" help:"Limit on open rooms, across all servers. Default: ${default}."`
 	MaxClasses      int           `default:"500" placeholder:"N" env:"LOCKSTEP_MAX_CLASSES" help:"Limit on classes, across all servers; 0 accepts no new ones. Default: ${default}."`
 	NoPrograms      bool          `env:"LOCKSTEP_NO_PROGRAMS" help:"Do not run learners' JavaScript."`
+	Demos           bool          `env:"LOCKSTEP_DEMOS" help:"Let a presenter who has the printed key start live demos in a room. They run real processes on this machine."`
 
 	redisFlags `embed:""`
 	tutorFlags `embed:""`
@@ -73,6 +74,9 @@ func (c *serveCommand) options() (o serveOptions, err error) {
 	}
 	if o.redis, err = c.redisConfig(); err != nil {
 		return o, err
+	}
+	if c.Demos && o.redis != nil {
+		return o, usagef("--demos cannot be used with --redis, because a demo runs on one server and the others could not show it; start a separate server without --redis")
 	}
 	if o.tutor, err = c.tutorConfig(); err != nil {
 		return o, err

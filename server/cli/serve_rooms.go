@@ -1,6 +1,11 @@
 package cli
 
-import "lockstep/server/rooms"
+import (
+	"context"
+
+	"lockstep/server/room"
+	"lockstep/server/rooms"
+)
 
 // maxRoomsLimit is the highest allowed limit on open rooms. It is half the limit on stored
 // rooms, which leaves space for ended ones.
@@ -11,6 +16,10 @@ func (c *serveCommand) startRooms(s *services) (*rooms.Rooms, error) {
 	limits := rooms.DefaultLimits()
 	limits.Silence, limits.Keep, limits.Rooms = c.RoomSilence, c.RoomKeep, c.MaxRooms
 	config := rooms.Config{Redis: s.storage.redis, Pushes: s.hub, Log: s.log, Limits: limits, Metrics: s.metrics}
+	config.IsClass = func(ctx context.Context, address string, code room.Code) bool {
+		_, err := s.classes.Find(ctx, address, string(code))
+		return err == nil
+	}
 	if config.Redis != nil || s.storage.inMemory {
 		return rooms.New(config)
 	}

@@ -10,6 +10,7 @@ import (
 	"github.com/prometheus/client_golang/prometheus/collectors"
 
 	"lockstep/server/internal/classroom/classes"
+	"lockstep/server/internal/livepage"
 	"lockstep/server/internal/progress"
 	"lockstep/server/internal/ratelimit"
 	"lockstep/server/internal/tutor"
@@ -36,6 +37,7 @@ type services struct {
 	hub      *socket.Hub
 	model    *model.Tutor // nil if off
 	rooms    *rooms.Rooms
+	demos    *livepage.Host // nil if off
 	progress *progress.Handler
 	classes  *classes.Service
 	ask      *ratelimit.Limiter
@@ -62,12 +64,18 @@ func (c *serveCommand) startServices(options serveOptions, storage *storage, con
 	if s.rooms, err = c.startRooms(s); err != nil {
 		return nil, err
 	}
+	if c.Demos {
+		s.demos = livepage.NewHost(s.rooms, demoLauncher{})
+	}
 	return s, nil
 }
 
-// Shutdown runs after the listener closes. It stops connections first, then the
-// simulation pool.
+// Shutdown runs after the listener closes. It stops a running demo and the connections first,
+// then the simulation pool.
 func (s *services) Shutdown(ctx context.Context) error {
+	if s.demos != nil {
+		s.demos.Close()
+	}
 	if s.model != nil {
 		s.model.Stop()
 	}

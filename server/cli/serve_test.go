@@ -14,6 +14,7 @@ import (
 	"os/signal"
 	"path/filepath"
 	"runtime"
+	"slices"
 	"strings"
 	"sync"
 	"testing"
@@ -44,6 +45,8 @@ type testServer struct {
 	url    string
 	stop   func() (status int)
 	stderr *bytes.Buffer // read it only after stop
+
+	demoKey string // set with --demos
 }
 
 // serve starts lockstep serve on a free port.
@@ -64,7 +67,12 @@ func serve(t *testing.T, args ...string) *testServer {
 	})
 	t.Cleanup(func() { s.stop() })
 	deadline := time.AfterFunc(2*time.Minute, func() { out.CloseWithError(os.ErrDeadlineExceeded) })
-	line, err := bufio.NewReader(out).ReadString('\n')
+	lines := bufio.NewReader(out)
+	line, err := lines.ReadString('\n')
+	if slices.Contains(args, "--demos") {
+		second, _ := lines.ReadString('\n')
+		_, s.demoKey, _ = strings.Cut(strings.TrimSpace(second), ": ")
+	}
 	if !deadline.Stop() {
 		t.Fatal("the server printed no address")
 	}

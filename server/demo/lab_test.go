@@ -9,6 +9,7 @@ import (
 
 	"lockstep/internal/testenv"
 	"lockstep/lessons"
+	"lockstep/server/internal/course/livedemo"
 	"lockstep/server/internal/livepage"
 	"lockstep/server/real/realtest"
 	"lockstep/sim/scenario"
@@ -59,6 +60,10 @@ func TestRedlockLabScript(t *testing.T) {
 			source := l.Source()
 			if rejected := source.Prediction.Answer() == 1; rejected != fencing || source.Prediction.Answer() < 0 {
 				t.Errorf("the prediction's answer is %d", source.Prediction.Answer())
+			}
+			listed, _ := livedemo.Find(map[bool]string{false: livedemo.RedlockNoFencing, true: livedemo.Redlock}[fencing])
+			if listed.Prediction != source.Prediction.ID || listed.Right != source.Prediction.Answer() {
+				t.Errorf("class tables grade the prediction %s by %+v", source.Prediction.ID, listed)
 			}
 			say, err := lessons.Phrases(lessons.FS, "en")
 			realtest.Must(t, err)

@@ -77,6 +77,9 @@ func (r *Room) authorize(who Participant, c *Command) error {
 func (r *Room) setScreen(_ time.Time, _ Participant, c *Command) (Result, error) {
 	r.state.CodeShown, r.state.Black, r.state.Details = c.Code, c.Black, c.Details
 	r.state.Deeper, r.state.Summary = c.Deeper, c.Summary
+	if c.Summary {
+		return Result{Changed: ScreenChanged | r.leaveDemo()}, nil
+	}
 	return Result{Changed: ScreenChanged}, nil
 }
 

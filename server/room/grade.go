@@ -6,18 +6,27 @@ import (
 )
 
 // grade sets the answer of a question that had none, and of the polls that asked it. A live
-// demo learns the answer to its prediction only from its events.
+// demo learns the answer to its prediction only from its events. Polls from an earlier start
+// of that demo keep their own answer.
 func (r *Room) grade(_ time.Time, _ Participant, c *Command) (Result, error) {
-	i := slices.IndexFunc(r.state.Questions, func(q Question) bool { return q.ID == c.Predict })
-	if i < 0 {
+	// The question is copied, because pages may still be reading the old one.
+	var q *Question
+	demo, questions, polls := r.demo, r.state.Questions, r.state.Polls
+	if demo.asks(c.Predict) {
+		demo = new(*demo)
+		demo.Question = new(*demo.Question)
+		q, polls = demo.Question, polls[demo.FirstPoll:]
+	} else if i := slices.IndexFunc(questions, func(q Question) bool { return q.ID == c.Predict }); i >= 0 {
+		questions = slices.Clone(questions)
+		q = &questions[i]
+	} else {
 		return Result{}, NoQuestion
 	}
-	if q := &r.state.Questions[i]; c.Right == nil || *c.Right < 0 || *c.Right >= len(q.Options) || q.Right >= 0 && q.Right != *c.Right {
+	if c.Right == nil || *c.Right < 0 || *c.Right >= len(q.Options) || q.Right >= 0 && q.Right != *c.Right {
 		return Result{}, NoChoice
 	}
-	r.state.Questions = slices.Clone(r.state.Questions) // pages may still be reading the old questions
-	r.state.Questions[i].Right = *c.Right
-	for _, p := range r.state.Polls {
+	q.Right, r.demo, r.state.Questions = *c.Right, demo, questions
+	for _, p := range polls {
 		if p.Question.ID == c.Predict {
 			p.Question.Right = *c.Right
 		}

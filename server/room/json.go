@@ -21,6 +21,7 @@ type roomJSON struct {
 	Away        time.Time      `json:"away"`
 	Missing     bool           `json:"missing"`
 	MinutesLeft int            `json:"minutesLeft"`
+	Demo        *Demo          `json:"demo,omitempty"` // never set in Redis
 
 	Votes map[string][Rounds]map[int]int `json:"votes"` // choices, keyed by poll, round and person
 }
@@ -32,7 +33,7 @@ func (r *Room) MarshalJSON() ([]byte, error) {
 		State: r.state, Head: r.head.head, HeadSince: r.head.since, Runs: r.runCount,
 		Names: make(map[int][]byte), LastPerson: r.people.lastNumber, Here: r.people.tabs,
 		Lost: r.lost, Asking: r.controlRequests, Owners: r.ownerTabs, Away: r.awaySince, Missing: r.awayAnnounced,
-		MinutesLeft: r.minutesLeft, Votes: make(map[string][Rounds]map[int]int),
+		MinutesLeft: r.minutesLeft, Demo: r.demo, Votes: make(map[string][Rounds]map[int]int),
 	}
 	for name, person := range r.people.numbers {
 		v.Names[person] = name[:]
@@ -55,6 +56,7 @@ func (r *Room) UnmarshalJSON(data []byte) error {
 	*r = *Restore(v.State, v.HeadSince)
 	r.head.head, r.runCount, r.people.lastNumber, r.controlRequests = v.Head, v.Runs, v.LastPerson, v.Asking
 	r.ownerTabs, r.awaySince, r.awayAnnounced, r.minutesLeft = v.Owners, v.Away, v.Missing, v.MinutesLeft
+	r.demo = v.Demo
 	maps.Copy(r.people.tabs, v.Here)
 	maps.Copy(r.lost, v.Lost)
 	for person, name := range v.Names {

@@ -163,7 +163,7 @@ func (r *Room) UndoVote(v, replaced *Vote) Part {
 	return AnswersChanged | OwnerViewChanged
 }
 
-// openPoll starts a poll. A prediction also returns to the scene's initial run, at the time
+// openPoll starts a poll. A scene's prediction also returns to the scene's initial run, at the time
 // that the question is about.
 func (r *Room) openPoll(now time.Time, _ Participant, c *Command) (Result, error) {
 	switch {
@@ -177,7 +177,7 @@ func (r *Room) openPoll(now time.Time, _ Participant, c *Command) (Result, error
 	if err != nil {
 		return Result{}, err
 	}
-	if q.Predict {
+	if q.Predict && !r.demo.asks(q.ID) {
 		s := &r.state.Scenes[r.state.Scene]
 		s.selectInitialRun()
 		r.showRun(s)

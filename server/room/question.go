@@ -44,8 +44,11 @@ func (q *Question) valid(scenes int) bool {
 }
 
 // questionFor returns the question that a poll-open command names: a prediction or quiz of the
-// current scene, or a custom one.
+// current scene, the demo's prediction, or a custom one.
 func (r *Room) questionFor(c *Command) (*Question, error) {
+	if r.demo.asks(c.Predict) {
+		return r.demo.Question, nil
+	}
 	if c.Predict != "" {
 		for i := range r.state.Questions {
 			if q := &r.state.Questions[i]; q.ID == c.Predict && q.Scene == r.state.Scene {

@@ -43,6 +43,7 @@ type Room struct {
 	head     timedHead
 	runCount int    // incremented each time a run is shown
 	link     string // the current run
+	demo     *Demo  // replaced, never modified; nil for none
 
 	people          roster
 	lost            map[int]bool // the viewers who have signaled that they are lost

@@ -134,7 +134,7 @@ func (r *Room) chooseScene(now time.Time, _ Participant, c *Command) (Result, er
 	r.state.Scene = c.Index
 	r.showScene(now)
 	r.lost = make(map[int]bool) // a checkpoint may hold the old map
-	return Result{Changed: SceneShown | RunShown | HeadMoved | OwnerViewChanged | r.hideSummary()}, nil
+	return Result{Changed: SceneShown | RunShown | HeadMoved | OwnerViewChanged | r.hideSummary() | r.leaveDemo()}, nil
 }
 
 // hideSummary hides the lesson's summary, which covers the picture, and returns what changed.

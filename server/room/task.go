@@ -34,7 +34,9 @@ func (r *Room) assignTask(_ time.Time, _ Participant, c *Command) (Result, error
 	if len(c.Task) > maxTaskName {
 		return Result{}, NoQuestion
 	}
-	r.state.Task = c.Task
+	if r.state.Task = c.Task; c.Task != "" {
+		return Result{Changed: ScreenChanged | r.leaveDemo()}, nil
+	}
 	return Result{Changed: ScreenChanged}, nil
 }
 

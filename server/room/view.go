@@ -49,6 +49,7 @@ type ScreenView struct {
 	Deeper  bool   `json:"deeper,omitempty"`  // the clicker includes the "Going deeper" sections
 	Summary bool   `json:"summary,omitempty"` // every page shows the lesson's summary
 	Task    string `json:"task,omitempty"`    // see [Room.Task]
+	Demo    string `json:"demo,omitempty"`    // the ID of the [Demo] that every page shows, unless it is pinned
 }
 
 // PollView is the current poll. Shown (the counts by round) and Right (the correct option) are
@@ -97,7 +98,7 @@ func (r *Room) View(parts Part, now time.Time) View {
 		v.Poll = &p
 	}
 	if parts&ScreenChanged != 0 {
-		v.Screen = &ScreenView{Code: s.CodeShown, Black: s.Black, Details: s.Details, Deeper: s.Deeper, Summary: s.Summary, Task: s.Task}
+		v.Screen = &ScreenView{Code: s.CodeShown, Black: s.Black, Details: s.Details, Deeper: s.Deeper, Summary: s.Summary, Task: s.Task, Demo: r.demoID()}
 	}
 	if parts&Ended != 0 {
 		v.Ended, v.Silent = s.Ended, s.Silent

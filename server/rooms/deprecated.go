@@ -38,3 +38,15 @@ func SetOwner(w http.ResponseWriter, r *http.Request, code room.Code, key room.K
 func (r *Room) Look(ctx context.Context, f func(state *room.Room, now time.Time)) error {
 	return r.Inspect(ctx, f)
 }
+
+// OpenStream makes a room live for good. A private one admits only its owner. If the room cannot
+// show it, no member receives the stream.
+//
+// Deprecated: Use [Rooms.ShowDemo].
+func (rs *Rooms) OpenStream(code room.Code, kind string, private bool) *Stream {
+	demo := room.Demo{Kind: kind, Private: private, Pinned: true}
+	if s, err := rs.ShowDemo(context.Background(), code, demo); err == nil {
+		return s
+	}
+	return rs.newStream(code, demo)
+}

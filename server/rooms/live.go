@@ -3,6 +3,8 @@ package rooms
 import (
 	"cmp"
 	"context"
+	"crypto/rand"
+	"errors"
 	"net/http"
 	"slices"
 	"sync"
@@ -11,6 +13,7 @@ import (
 
 	"github.com/gorilla/websocket"
 
+	"lockstep/server/internal/classroom/roomstate"
 	"lockstep/server/room"
 )
 
@@ -26,6 +29,11 @@ type Stream struct {
 
 	rooms *Rooms
 	code  room.Code
+
+	id     string // of the room's demo
+	pinned bool
+	done   chan struct{}
+	ending sync.Once
 
 	mu       sync.Mutex
 	keyframe message   // the state that results from all frames so far
@@ -45,15 +53,66 @@ type streamCursor struct {
 	stale atomic.Bool // the page has requested a full snapshot
 
 	// These belong to the member's writer.
-	count int64
-	panel *websocket.PreparedMessage
+	stream *Stream
+	count  int64
+	panel  *websocket.PreparedMessage
 }
 
-// OpenStream makes a room live. A private one admits only its owner.
-func (rs *Rooms) OpenStream(code room.Code, kind string, private bool) *Stream {
-	s := &Stream{Kind: kind, Private: private, rooms: rs, code: code}
-	rs.streams.Store(code, s)
-	return s
+var errSharedDemo = errors.New("rooms: a room in Redis cannot show a demo")
+
+// ShowDemo makes a room show a running system, and returns the stream for its events. It sets
+// the demo's ID.
+func (rs *Rooms) ShowDemo(ctx context.Context, code room.Code, demo room.Demo) (*Stream, error) {
+	if rs.shared {
+		return nil, errSharedDemo
+	}
+	r, err := rs.find(ctx, code)
+	if r == nil {
+		return nil, cmp.Or(err, ErrNoRoom)
+	}
+	demo.ID = rand.Text()[:8]
+	s := rs.newStream(code, demo)
+	var refusal error
+	err = r.replica.submit(roomstate.Op{ShowDemo: &demo}, func(result roomstate.Result) {
+		if refusal = result.Err; refusal == nil {
+			rs.streams.Store(code, s)
+		}
+	})
+	if err = cmp.Or(err, refusal); err != nil {
+		return nil, err
+	}
+	return s, nil
+}
+
+func (rs *Rooms) newStream(code room.Code, demo room.Demo) *Stream {
+	return &Stream{Kind: demo.Kind, Private: demo.Private, rooms: rs, code: code, id: demo.ID, pinned: demo.Pinned, done: make(chan struct{})}
+}
+
+// Done is closed when the room has moved on, has ended or has no connections left, and by
+// [Stream.Close]. A pinned demo's stream never ends.
+func (s *Stream) Done() <-chan struct{} { return s.done }
+
+// Close returns the room to its scene, unless it has moved on already.
+func (s *Stream) Close() {
+	defer s.end()
+	if r, _ := s.rooms.find(context.Background(), s.code); r != nil {
+		r.replica.submit(roomstate.Op{EndDemo: s.id}, func(roomstate.Result) {}) // it fails only if the server is stopping
+	}
+}
+
+// end detaches the stream from its room. s may be nil.
+func (s *Stream) end() {
+	if s != nil && !s.pinned {
+		s.rooms.streams.CompareAndDelete(s.code, s)
+		s.ending.Do(func() { close(s.done) })
+	}
+}
+
+// endStaleStream ends the stream of a demo that the room no longer shows.
+func (r *Room) endStaleStream() {
+	if s, demo := r.Stream(), r.state.Demo(); s != nil && (demo == nil || demo.ID != s.id) {
+		s.end()
+	}
 }
 
 // Stream returns the room's stream, or nil if the room is not live.
@@ -133,8 +192,8 @@ func (m *member) writeStream() error {
 		m.ws.Close(CloseNoRoom, noRoomText)
 		return nil
 	}
-	if c.stale.Swap(false) {
-		c.count, c.panel = 0, nil
+	if c.stale.Swap(false) || c.stream != s {
+		c.stream, c.count, c.panel = s, 0, nil
 	}
 	s.mu.Lock()
 	frames, panel := s.frames, s.panels[PanelAudience{m.lang, m.who.Owner}]

@@ -162,6 +162,7 @@ func (rs *Rooms) unload(r *Room, now time.Time) (gone bool) {
 	}
 	if rs.rooms[r.code] == r {
 		delete(rs.rooms, r.code)
+		r.Stream().end()
 	}
 	return true
 }

@@ -19,6 +19,9 @@ var (
 	ErrNoRoom   = errors.New("rooms: room not found")
 	ErrTooOften = errors.New("rooms: too many requests from this address")
 	ErrFull     = errors.New("rooms: room limit reached")
+
+	// ErrClassCode wraps ErrNoRoom. See [Config.IsClass].
+	ErrClassCode = fmt.Errorf("%w: the code belongs to a class", ErrNoRoom)
 )
 
 // Open creates a room with the given scenes and questions, and returns it with its owner's
@@ -91,7 +94,7 @@ func (rs *Rooms) mayOpen(request *http.Request) bool {
 
 // Find returns the room for a code as typed by a user. Wrong codes are rate-limited by
 // address. An address over the limit finds only the rooms that its browser owns or has joined
-// before. The errors are ErrNoRoom, ErrTooOften and ErrUnavailable.
+// before. The errors are ErrNoRoom, ErrClassCode, ErrTooOften and ErrUnavailable.
 func (rs *Rooms) Find(request *http.Request, typed string) (*Room, error) {
 	code, err := room.ParseCode(typed)
 	if err != nil {
@@ -104,6 +107,8 @@ func (rs *Rooms) Find(request *http.Request, typed string) (*Room, error) {
 		return nil, err
 	case r != nil && (r.recognizes(request) || rs.wrongCodes.Delay(ctx, address) == 0):
 		return r, nil
+	case r == nil && rs.isClass != nil && rs.isClass(ctx, address, code):
+		return nil, ErrClassCode
 	case r != nil, rs.wrongCodes.Take(ctx, address) > 0:
 		return nil, ErrTooOften
 	}

@@ -56,6 +56,9 @@ func (p *replica) observe(result roomstate.Result) {
 	if result.Command != nil {
 		r.recordMove(result.Conn, (*room.Command)(result.Command), result.Changed)
 	}
+	if result.Changed&(room.ScreenChanged|room.Ended) != 0 {
+		r.endStaleStream()
+	}
 	r.announce(result.Changed)
 	if result.You {
 		for _, m := range r.people[result.Who.Person] {

@@ -5,6 +5,7 @@ import (
 	"errors"
 	"html/template"
 	"net/http"
+	"net/url"
 	"slices"
 	"strconv"
 	"strings"
@@ -100,7 +101,7 @@ func (s *Site) outline(lang string, answered ...string) *gradebook.Outline {
 			lessons[i] = s.played(l)
 		}
 	}
-	return gradebook.NewOutline(lessons)
+	return gradebook.NewOutline(lessons).AddDemos(s.config.Phrases[lang])
 }
 
 // form is middleware that accepts only small forms submitted from this site's pages.
@@ -150,6 +151,8 @@ func (p *classPages) redirectShortLink(w http.ResponseWriter, r *http.Request) {
 func (p *classPages) serveIndex(w http.ResponseWriter, r *http.Request) {
 	if typed := r.FormValue("code"); typed == "" {
 		p.show(w, r, http.StatusOK, &classView{Page: "index"})
+	} else if p.config.Rooms != nil {
+		seeOther(w, "room?code="+url.QueryEscape(truncateInput(typed))) // that form accepts both kinds of code
 	} else if class, ok := p.find(w, r, typed); ok {
 		seeOther(w, "class/"+string(class.Code))
 	}

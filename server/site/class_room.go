@@ -2,6 +2,7 @@ package site
 
 import (
 	"fmt"
+	"html/template"
 	"net/http"
 	"slices"
 	"strconv"
@@ -23,6 +24,8 @@ const maxListedOffers = 20
 type roomTask struct {
 	Title   string `json:"title"`
 	Address string `json:"address"` // relative to the language's root
+
+	Ask template.HTML `json:"ask,omitempty"` // an exercise's instructions; a challenge's are its title
 
 	// For a viewer: their own result.
 	Status  gradebook.Status `json:"status"`
@@ -85,6 +88,9 @@ func (p *classPages) describeRoomTask(v *roomRequest, name string) (*roomTask, e
 	tally := task.Tally(records)
 	column := describeTask(c, task, tally)
 	reply := &roomTask{Title: column.Title, Address: column.Address, Status: own.Status(name), Offered: own.Offer != nil && own.Offer.Task == name}
+	if task.Exercise != nil {
+		reply.Ask = task.Exercise.Ask
+	}
 	if v.owner {
 		reply.Tally = &roomTally{tally.Attempted, tally.Passed, append([]string{}, column.Failures...), describeOffers(c, task, records)}
 	}

@@ -14,12 +14,7 @@ import (
 // progress. A poll on an ordering quiz asks only for the first step, so it is not saved.
 func withSavedAnswers(l *lesson.Lesson, polls []room.Question) []room.Question {
 	questions := gradebook.NewOutline([]*lesson.Lesson{l}).Questions
-	var required []string
-	for _, q := range questions {
-		if !q.Optional {
-			required = append(required, q.ID)
-		}
-	}
+	required := requiredQuestions(l)
 	for i, poll := range polls {
 		id, suffix, _ := strings.Cut(strings.TrimPrefix(poll.ID, l.Slug+"/"), "/")
 		index := slices.IndexFunc(questions, func(q *gradebook.Question) bool { return q.ID == id })
@@ -47,4 +42,14 @@ func withSavedAnswers(l *lesson.Lesson, polls []room.Question) []room.Question {
 		polls[i].Saved = saved
 	}
 	return polls
+}
+
+// requiredQuestions returns the IDs of the questions that complete a lesson.
+func requiredQuestions(l *lesson.Lesson) (ids []string) {
+	for _, q := range gradebook.NewOutline([]*lesson.Lesson{l}).Questions {
+		if !q.Optional {
+			ids = append(ids, q.ID)
+		}
+	}
+	return ids
 }

@@ -40,6 +40,9 @@ func (s *Site) serveScreen(v *roomRequest) {
 func (s *Site) serveSharedRoomPage(v *roomRequest, role string) {
 	host := s.rootURL(v.r)
 	key := strings.Join([]string{v.lang, "room", string(v.code), role, strconv.Itoa(v.index), strconv.Itoa(len(v.scenes)), host}, "/")
+	if v.demo != nil {
+		key += v.demo.ID
+	}
 	p, err := s.cache.get(v.r.Context(), key, func() (*page, error) {
 		result, err := s.roomPage(v.r.Context(), v, role, host)
 		if err != nil {
@@ -75,6 +78,9 @@ func (s *Site) serveOwnerPage(v *roomRequest, role string) {
 		return
 	}
 	result.Room.Owner = true
+	if demos := newRoomDemos(s.config); demos != nil {
+		result.Room.Demos = demos.menu(v)
+	}
 	if role == "drive" {
 		s.addPresenterControls(v, result)
 	}
@@ -97,6 +103,8 @@ func (s *Site) roomPage(ctx context.Context, v *roomRequest, role, host string) 
 		if i == v.index {
 			x.Templates = append(x.Templates, page)
 			continue
+		} else if v.demo != nil {
+			continue // the page reloads when the room returns to its scenes
 		}
 		other := *v
 		other.index = i
@@ -143,7 +151,10 @@ func (s *Site) scenePage(ctx context.Context, v *roomRequest, role string) (*vie
 	if page.Room.Run = "run?scene="; role == "view" {
 		page.Room.Run = string(v.code) + "/" + page.Room.Run // the viewer's URL has one segment fewer
 	}
-	s.addLive(v, page)
+	if v.demo != nil {
+		showDemo(page, v.demo)
+		return page, nil
+	}
 	return page, s.addGuide(ctx, v, page)
 }
 

@@ -32,6 +32,11 @@ func (s *Site) handleRooms() {
 		s.mux.HandleFunc("POST "+at+"/{code}/claim", s.withRoom(s.claim))
 		s.mux.HandleFunc("GET "+at+"/{code}/answers.csv", s.withRoom(s.serveAnswers))
 		s.mux.HandleFunc("GET "+at+"/{code}/run", s.withRoom(s.redirectToRun))
+		if demos := newRoomDemos(s.config); demos != nil {
+			s.mux.HandleFunc("POST "+at+"/{code}/demo", s.withRoom(demos.serveCommand))
+			s.mux.HandleFunc("GET "+at+"/{code}/live/{action}", s.withRoom(demos.serveControl))
+			s.mux.HandleFunc("POST "+at+"/{code}/live/{action}", s.withRoom(demos.serveControl))
+		}
 	}
 }
 
@@ -48,6 +53,7 @@ type roomRequest struct {
 	scenes    []room.Scene
 	index     int // index of the current scene
 	questions []room.Question
+	demo      *room.Demo // nil unless the room shows one
 }
 
 // scene returns the current scene.
@@ -58,6 +64,7 @@ func (v *roomRequest) loadState() error {
 	v.owner = v.room.OwnedBy(v.r)
 	return v.room.Inspect(v.r.Context(), func(state *room.Room, now time.Time) {
 		v.scenes, v.index, v.questions = state.Scenes(now), state.Scene(), state.Questions()
+		v.demo = state.Demo()
 		if state.HasEnded() {
 			v.ended = state.Used()
 		}
@@ -87,6 +94,8 @@ func (s *Site) withRoom(serve func(v *roomRequest)) http.HandlerFunc {
 			serve(v)
 		case errors.Is(err, rooms.ErrTooOften):
 			s.serveJoin(w, r, typed, http.StatusTooManyRequests, s.say(v.lang, "room.enter.slow"))
+		case errors.Is(err, rooms.ErrClassCode) && strings.HasSuffix(r.URL.Path, typed):
+			seeOther(w, "../class/"+string(v.code))
 		case errors.Is(err, rooms.ErrNoRoom):
 			s.serveJoin(w, r, typed, http.StatusNotFound, s.say(v.lang, "room.enter.unknown", "code", v.code.Shown()))
 		case r.Context().Err() != nil: // the client has disconnected

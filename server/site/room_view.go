@@ -3,23 +3,23 @@ package site
 import (
 	"html/template"
 
-	"lockstep/server/rooms"
+	"lockstep/server/room"
 	"lockstep/sim/trace"
 	"lockstep/web/words"
 )
 
 // roomView is the data for room.html.
 type roomView struct {
-	Code    string        // as it appears in URLs
-	Shown   string        // formatted for display
-	Role    string        // "view" (audience), "drive" (presenter) or "screen" (projector)
-	Owner   bool          // the page is for the person who opened the room
-	Scene   int           // index of the scene shown
-	Socket  string        // relative URL of the room's WebSocket
-	Phrases string        // for the page's scripts; see phrase.Catalog.Lines
-	Own     string        // relative URL of the scene in the playground
-	Notice  string        // set if the scene is from an earlier engine or scenario version
-	Live    *rooms.Stream // nil unless the room shows a sandbox, demo or live session
+	Code    string     // as it appears in URLs
+	Shown   string     // formatted for display
+	Role    string     // "view" (audience), "drive" (presenter) or "screen" (projector)
+	Owner   bool       // the page is for the person who opened the room
+	Scene   int        // index of the scene shown
+	Socket  string     // relative URL of the room's WebSocket
+	Phrases string     // for the page's scripts; see phrase.Catalog.Lines
+	Own     string     // relative URL of the scene in the playground
+	Notice  string     // set if the scene is from an earlier engine or scenario version
+	Live    *room.Demo // nil unless the room shows a sandbox, demo or live session
 	Scenes  []roomScene
 	Run     string // relative URL of the presenter's branches; append a scene index
 
@@ -41,6 +41,8 @@ type roomView struct {
 	KeyLink     string   // absolute URL of the presenter's page, with the key
 	Options     []string // option numbers for a poll that the presenter writes
 	Retention   string   // when the room will be deleted
+
+	Demos *demoMenu // nil unless the server runs live demos and the page is the owner's
 }
 
 // roomScene is an item in a room's list of scenes.

@@ -15,6 +15,7 @@ import (
 	"lockstep/server/internal/checking/jobqueue"
 	"lockstep/server/internal/classroom/classes"
 	"lockstep/server/internal/course/grading"
+	"lockstep/server/internal/livepage"
 	"lockstep/server/internal/ratelimit"
 	"lockstep/server/internal/tutor/model"
 	"lockstep/server/lesson"
@@ -55,6 +56,8 @@ type Config struct {
 	Progress http.Handler        // the sync API; nil for none
 	Classes  *classes.Service    // nil for no classes, and no exercises in rooms
 	Model    *model.Tutor        // the Ask panel's language model; nil for none
+
+	Demos *livepage.Host // runs live demos in rooms; nil for none
 
 	AskLimiter *ratelimit.Limiter // limits the "Ask" panel's questions per address; nil for no limit
 

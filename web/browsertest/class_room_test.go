@@ -74,14 +74,18 @@ func TestExerciseInARoom(t *testing.T) {
 	checkInRoom(viewer.tab, strconv.Quote(unlockedSource+"// offered"))
 	presenter.waitText(".task-failures", "1 fails “")
 	presenter.waitText(".task-total", "0 of 1 pass")
+	presenter.wait(`document.querySelector(".room-task p:last-child")?.checkVisibility() && !document.getElementById("stage").checkVisibility()`)
 	viewer.clickRoomButton("task-offer")
 	c.presenter.clickRoomButton("task-show")
 	presenter.wait(`document.querySelector(".code-panel").textContent.includes("// offered")`)
+	viewer.wait(`!document.querySelector(".task-workspace").open && document.getElementById("stage").checkVisibility()`)
 	for _, p := range []*tab{presenter.tab, viewer.tab} {
 		if found := p.axeViolations(needAxe(t)); len(found) > 0 {
 			t.Errorf("accessibility: %v", found)
 		}
 	}
+	c.presenter.clickRoomButton("task-back")
+	viewer.wait(taskPageJS + `?.querySelector(".program-source").shadowRoot.textContent.includes("// offered")`)
 	c.presenter.clickRoomButton("task-end")
 	viewer.wait(`!document.querySelector(".task-workspace").open`)
 

@@ -17,15 +17,16 @@ import (
 	"lockstep/server/real/realtest"
 )
 
-// openLiveRoom runs a command with --room and opens both of its links.
-func openLiveRoom(t *testing.T, args ...string) (presenter, viewer *tab) {
+// runUntilPrinted runs a command until the test ends, and returns the matches of a pattern in the
+// first n lines that have one.
+func runUntilPrinted(t *testing.T, pattern string, n int, args ...string) (matches []string) {
 	t.Helper()
 	needBrowser(t)
 	ctx, cancel := context.WithCancel(context.Background())
 	out, in := io.Pipe()
 	status := make(chan int, 1)
 	go func() {
-		status <- cli.Run(ctx, append(args, "--room", "--addr", "127.0.0.1:0"), in, in)
+		status <- cli.Run(ctx, args, in, in)
 		in.Close()
 	}()
 	t.Cleanup(func() {
@@ -41,20 +42,32 @@ func openLiveRoom(t *testing.T, args ...string) (presenter, viewer *tab) {
 	})
 	stalled := time.AfterFunc(timeouts.timeout(), func() { out.Close() }) // ends the scan
 	var printed strings.Builder
-	var links []string
-	link := regexp.MustCompile(`http://\S+#\w+`)
-	for lines := bufio.NewScanner(out); len(links) < 2 && lines.Scan(); {
+	wanted := regexp.MustCompile(pattern)
+	for lines := bufio.NewScanner(out); len(matches) < n && lines.Scan(); {
 		fmt.Fprintln(&printed, lines.Text())
-		links = append(links, link.FindAllString(lines.Text(), 1)...)
+		matches = append(matches, wanted.FindAllString(lines.Text(), 1)...)
 	}
 	stalled.Stop()
-	if len(links) < 2 {
-		t.Fatalf("%v printed no links:\n%s", args, &printed)
+	if len(matches) < n {
+		t.Fatalf("%v did not print %s:\n%s", args, pattern, &printed)
 	}
 	go io.Copy(io.Discard, out)
+	return matches
+}
+
+// liveJS is true once a page shows a running system.
+const liveJS = `document.querySelector("#live-status")?.textContent === "Live" && !!document.querySelector("#live-picture svg")`
+
+// openLiveRoom runs a command with --room and opens both of its links.
+func openLiveRoom(t *testing.T, args ...string) (presenter, viewer *tab) {
+	t.Helper()
+	links := runUntilPrinted(t, `http://\S+#\w+`, 2, append(args, "--room", "--addr", "127.0.0.1:0")...)
 	presenter, viewer = open(t, links[0], desktop), open(t, links[1], phone)
 	for _, b := range []*tab{presenter, viewer} {
-		b.waitAcrossReloads(`document.querySelector("#live-status")?.textContent === "Live" && !!document.querySelector("#live-picture svg")`)
+		b.waitAcrossReloads(liveJS)
+	}
+	if hash := eval[string](presenter, "location.hash"); hash != "" {
+		t.Errorf("the address bar shows the key: %s", hash)
 	}
 	return presenter, viewer
 }
@@ -74,55 +87,6 @@ func (b *tab) pressButton(container, label string) {
 func (b *tab) clickRoomAction(action string) {
 	b.t.Helper()
 	b.wait(fmt.Sprintf(`[...document.querySelectorAll('[data-room-do=%q]')].some(e => e.checkVisibility() && !e.click())`, action))
-}
-
-// A class predicts, watches a real primary die, sees the lock granted twice, and then solves
-// an exercise that appears in the instructor's table.
-func TestLiveFailoverInClass(t *testing.T) {
-	t.Parallel()
-	_, err := real.Program()
-	realtest.Must(t, err)
-	presenter, viewer := openLiveRoom(t, "demo", "failover", "--web")
-	if hash := eval[string](presenter, "location.hash"); hash != "" {
-		t.Errorf("the address bar shows the key: %s", hash)
-	}
-	presenter.clickRoomAction("predict")
-	viewer.waitForText("#poll-ask", "does B get the same lock?")
-	eval[bool](viewer, `(document.querySelectorAll(".poll-form input")[1].click(), document.querySelector(".poll-form").requestSubmit(), true)`)
-	presenter.waitForText("[data-room-part=poll-answered]", "1")
-	presenter.clickRoomAction("poll-close")
-	presenter.clickRoomAction("poll-show")
-	if presenter.exists("[data-room-do=poll-reveal]:not([hidden])") {
-		t.Error("the answer can be revealed before the demo has run")
-	}
-
-	presenter.enterOn("#live-next")
-	presenter.pressButton("#live-guide", "A: Acquire the lock")
-	if eval[bool](viewer, `[...document.querySelectorAll("[data-command]")].some(e => e.checkVisibility())`) {
-		t.Error("a viewer without control sees controls")
-	}
-	viewer.clickRoomAction("wheel-ask")
-	presenter.clickRoomAction("wheel-give")
-	viewer.pressButton("#live-guide", "n1: Kill")
-	presenter.waitForText("#live-events [data-kind=fault]", "n1 crashes")
-	presenter.clickRoomAction("wheel-take")
-	presenter.pressButton("#live-guide", "B: Acquire the lock")
-	viewer.waitForText("#live-conflict", "granted to both A and B")
-	viewer.wait(`!!document.querySelector("#live-picture .believer") && !!document.querySelector("#live-picture .holder")`)
-	presenter.clickRoomAction("poll-reveal")
-	viewer.waitForText("[data-room-part=poll-bars] .right", "both clients believe")
-	presenter.clickRoomAction("poll-end")
-
-	presenter.pressButton("#live-guide", "B: Write and release")
-	presenter.pressButton("#live-guide", "A: Write and release")
-	viewer.waitForText("#live-picture", "sold 2 of 1")
-	viewer.waitForText("#live-conclusion [data-outcome=broken]", "stock-7")
-	viewer.waitForText("#live-decisive [data-kind=violation]", "stock-7")
-	viewer.checkWidth(phone)
-	if found := presenter.axeViolations(needAxe(t)); len(found) > 0 {
-		t.Errorf("accessibility: %v", found)
-	}
-	solveExerciseInClass(t, presenter, viewer)
 }
 
 func TestLiveSessionOnOwnServer(t *testing.T) {
@@ -150,6 +114,9 @@ func TestLiveClickerOnTheProjector(t *testing.T) {
 	projector.navigate(eval[string](projector, `new URL("screen", location).href`))
 	projector.waitForText("[data-room-part=here]", "1")
 	projector.waitForText("#live-status", "Live")
+	if !eval[bool](projector, `document.getElementById("live-picture").offsetHeight > 0.85 * innerHeight`) {
+		t.Error("the picture does not fill the projector")
+	}
 	projector.press(kb.PageDown)
 	viewer.waitForText("[data-room-part=asked]", "when A resumes?")
 	viewer.wait(`scrollY > 0`)

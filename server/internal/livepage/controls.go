@@ -43,7 +43,7 @@ type guide struct {
 	Next    button
 }
 
-func (r *Room) guide(say phrase.Catalog, s *trace.State, owner bool) guide {
+func (r *roomSession) guide(say phrase.Catalog, s *trace.State, owner bool) guide {
 	if r.source.Next == nil {
 		return r.sandboxGuide(say, s, owner)
 	}
@@ -62,7 +62,7 @@ func (r *Room) guide(say phrase.Catalog, s *trace.State, owner bool) guide {
 	return g
 }
 
-func (r *Room) sandboxGuide(say phrase.Catalog, s *trace.State, owner bool) (g guide) {
+func (r *roomSession) sandboxGuide(say phrase.Catalog, s *trace.State, owner bool) (g guide) {
 	switch {
 	case len(s.Links) > 0:
 		g.Text = say.Say("livepage.network-fault")
@@ -79,7 +79,7 @@ func (r *Room) sandboxGuide(say phrase.Catalog, s *trace.State, owner bool) (g g
 	return g
 }
 
-func (r *Room) machines(say phrase.Catalog, s *trace.State, owner bool) []machine {
+func (r *roomSession) machines(say phrase.Catalog, s *trace.State, owner bool) []machine {
 	var controls []Control
 	if r.source.Controls != nil {
 		controls = r.source.Controls()
@@ -170,7 +170,7 @@ func coverLaterClients(offers []faultmenu.Offer) {
 	}
 }
 
-func (r *Room) serveMenu(c call) error {
+func (r *roomSession) serveMenu(c call) error {
 	th, ok := thing.Parse(c.URL.Query().Get("of"))
 	if !ok {
 		return errors.New("expected a machine, such as of=node:n1")
@@ -183,7 +183,7 @@ func (r *Room) serveMenu(c call) error {
 	return c.writeHTML("menu", menuItem{Label: faultmenu.Label(c.say, v.state, th), Items: menu(c.say, offers)})
 }
 
-func (r *Room) serveCommand(c call) error {
+func (r *roomSession) serveCommand(c call) error {
 	var cmd command
 	if err := json.NewDecoder(http.MaxBytesReader(c.w, c.Body, maxCommandBytes)).Decode(&cmd); err != nil {
 		return err

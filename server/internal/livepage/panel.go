@@ -39,7 +39,7 @@ func (p *panel) render(name string, data any) {
 	p.Parts[name] = html.String()
 }
 
-func (r *Room) sendPanels(at *playhead, v *view) {
+func (r *roomSession) sendPanels(at *playhead, v *view) {
 	frames := make(map[rooms.PanelAudience][]byte)
 	for _, lang := range phrase.Languages {
 		for _, owner := range []bool{false, true} {
@@ -52,8 +52,8 @@ func (r *Room) sendPanels(at *playhead, v *view) {
 
 // panel includes the controls for everyone, because control can be handed over. The page
 // hides them from the others, and the server checks each command.
-func (r *Room) panel(at *playhead, v *view, lang string, owner bool) *panel {
-	say, mode := r.options.Catalogs[lang], r.mode(at)
+func (r *roomSession) panel(at *playhead, v *view, lang string, owner bool) *panel {
+	say, mode := r.catalogs[lang], r.mode(at)
 	p := &panel{Parts: map[string]string{"guide": "", "machines": "", "findings": "", "conclusion": ""}, Full: v.full, Outdated: v.outdated}
 	if r.source.Kind == Check {
 		p.render("findings", describeFindings(say, r.source.Findings))
@@ -80,7 +80,7 @@ type conclusion struct {
 }
 
 // conclusion returns the verdict of a demo that has finished, or nil.
-func (r *Room) conclusion(v *view, lang string) *verdict.Verdict {
+func (r *roomSession) conclusion(v *view, lang string) *verdict.Verdict {
 	outcome := ""
 	if v.state.Stopped != nil {
 		outcome = v.state.Stopped.Verdict
@@ -93,13 +93,13 @@ func (r *Room) conclusion(v *view, lang string) *verdict.Verdict {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	if r.conclusions[lang].seq != v.state.Seq {
-		r.conclusions[lang] = conclusion{v.state.Seq, r.source.Feed.Conclude(r.options.Catalogs[lang], outcome)}
+		r.conclusions[lang] = conclusion{v.state.Seq, r.source.Feed.Conclude(r.catalogs[lang], outcome)}
 	}
 	return r.conclusions[lang].verdict
 }
 
 // serveFrame renders the playhead on the server, for scripts. The room's pages do not use it.
-func (r *Room) serveFrame(c call) error {
+func (r *roomSession) serveFrame(c call) error {
 	at := r.playhead.Load()
 	v := at.feed.view(at.step)
 	p, n := r.panel(at, v, c.lang, c.role == owner), liveview.Narrator{Say: c.say, State: v.Base}

@@ -39,7 +39,7 @@ type playhead struct {
 	step int
 }
 
-func (r *Room) mode(at *playhead) string {
+func (r *roomSession) mode(at *playhead) string {
 	switch {
 	case at.feed != r.source.Feed || r.source.Kind.isRecorded():
 		return modeRecording
@@ -49,8 +49,8 @@ func (r *Room) mode(at *playhead) string {
 	return modeLive
 }
 
-// broadcast streams the events and panels at the playhead until ctx ends.
-func (r *Room) broadcast(ctx context.Context) {
+// broadcast streams the events and panels at the playhead until ctx or the stream ends.
+func (r *roomSession) broadcast(ctx context.Context) {
 	var sent *view
 	var sentFeed *Feed
 	var panelsSent time.Time
@@ -80,6 +80,8 @@ func (r *Room) broadcast(ctx context.Context) {
 		select {
 		case <-ctx.Done():
 			return
+		case <-r.stream.Done():
+			return
 		case <-r.source.Feed.changed:
 			time.Sleep(burstInterval)
 		case <-time.After(idleInterval):
@@ -87,7 +89,7 @@ func (r *Room) broadcast(ctx context.Context) {
 	}
 }
 
-func (r *Room) gradePrediction(ctx context.Context) {
+func (r *roomSession) gradePrediction(ctx context.Context) {
 	if p := r.source.Prediction; p != nil && !r.graded {
 		if right := p.Answer(); right >= 0 {
 			err := r.stream.Grade(ctx, p.ID, right)
@@ -96,12 +98,12 @@ func (r *Room) gradePrediction(ctx context.Context) {
 	}
 }
 
-func (r *Room) show(feed *Feed, step int) {
+func (r *roomSession) show(feed *Feed, step int) {
 	r.playhead.Store(&playhead{feed, step})
 	r.source.Feed.notify()
 }
 
-func (r *Room) showSource() {
+func (r *roomSession) showSource() {
 	if r.source.Kind.isRecorded() {
 		r.show(r.source.Feed, lastStep)
 	} else {
@@ -109,7 +111,7 @@ func (r *Room) showSource() {
 	}
 }
 
-func (r *Room) serveSeek(c call) error {
+func (r *roomSession) serveSeek(c call) error {
 	to := c.URL.Query().Get("to")
 	if to == "live" {
 		r.showSource()
@@ -123,7 +125,7 @@ func (r *Room) serveSeek(c call) error {
 	return nil
 }
 
-func (r *Room) serveSave(c call) error {
+func (r *roomSession) serveSave(c call) error {
 	var file bytes.Buffer // so that a slow download cannot block the source
 	if err := r.source.Save(&file); err != nil {
 		return err
@@ -134,7 +136,7 @@ func (r *Room) serveSave(c call) error {
 	return nil
 }
 
-func (r *Room) serveOpen(c call) error {
+func (r *roomSession) serveOpen(c call) error {
 	http.NewResponseController(c.w).SetReadDeadline(time.Now().Add(uploadTimeout)) // the source replays while it reads
 	feed := NewFeed()
 	if err := r.source.Open(http.MaxBytesReader(c.w, c.Body, maxUploadBytes), feed); err != nil {

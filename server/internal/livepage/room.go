@@ -7,8 +7,6 @@ import (
 	"html/template"
 	"net/http"
 	"strings"
-	"sync"
-	"sync/atomic"
 
 	"rsc.io/qr"
 
@@ -16,13 +14,6 @@ import (
 	"lockstep/server/rooms"
 	"lockstep/sim/run"
 	"lockstep/web/phrase"
-)
-
-const (
-	maxCommandBytes = 16 << 10
-	maxUploadBytes  = 256 << 20
-
-	entryPolicy = "default-src 'none'; script-src 'self'; img-src data:; connect-src 'self'; base-uri 'none'; frame-ancestors 'none'"
 )
 
 // Options configure a live room.
@@ -42,55 +33,27 @@ type Options struct {
 	RoomIsLocal bool
 }
 
-// Room connects a source to a room. It is the HTTP handler of the whole server.
+// Room is a room that was opened for one source. It is the HTTP handler of the whole server.
 type Room struct {
 	*http.ServeMux
-	source   Source
-	options  Options
-	code     room.Code
-	key      room.Key
-	stream   *rooms.Stream
-	playhead atomic.Pointer[playhead]
-	graded   bool // used only by the broadcast goroutine
-
-	mu          sync.Mutex
-	conclusions map[string]conclusion // by language
-}
-
-// role is the level of access that a request has.
-type role int
-
-const (
-	stranger role = iota
-	viewer
-	driver // the participant who has control of the room
-	owner
-)
-
-// call is a request to one of the source's routes.
-type call struct {
-	*http.Request
-	w    http.ResponseWriter
-	lang string
-	say  phrase.Catalog
-	role role
+	*roomSession
+	options Options
+	key     room.Key
 }
 
 // Open opens a room and streams the source to it until ctx ends. The source's feed must
 // have its Start event.
 func Open(ctx context.Context, source Source, o Options) (*Room, error) {
-	r := &Room{ServeMux: http.NewServeMux(), source: source, options: o, conclusions: make(map[string]conclusion)}
 	placeholder := run.Run{Scenario: "redlock"} // a room needs a scene, although its pages do not show it
 	scenes := []room.Scene{{Slug: placeholder.Scenario, Run: placeholder.Link()}}
-	opened, key, err := o.Rooms.Open(new(http.Request).WithContext(ctx), o.Lang, scenes, r.questions())
+	opened, key, err := o.Rooms.Open(new(http.Request).WithContext(ctx), o.Lang, scenes, nil)
 	if err != nil {
 		return nil, err
 	}
-	r.code, r.key = opened.Code(), key
-	r.stream = o.Rooms.OpenStream(r.code, string(source.Kind), o.RoomOrigin == "")
-	r.showSource()
-	go r.broadcast(ctx)
-
+	r := &Room{http.NewServeMux(), &roomSession{source: source, rooms: o.Rooms, code: opened.Code(), catalogs: o.Catalogs}, o, key}
+	if err := r.start(ctx, room.Demo{Pinned: true, Private: o.RoomOrigin == ""}, nil); err != nil {
+		return nil, err
+	}
 	r.Handle("/", o.Site)
 	r.HandleFunc("GET /{$}", r.redirect)
 	for _, lang := range phrase.Languages {
@@ -99,45 +62,16 @@ func Open(ctx context.Context, source Source, o Options) (*Room, error) {
 	return r, nil
 }
 
-func (r *Room) questions() []room.Question {
-	p := r.source.Prediction
-	if p == nil {
-		return nil
-	}
-	text := func(suffix string) room.Text {
-		t := make(room.Text)
-		for lang, say := range r.options.Catalogs {
-			t[lang] = template.HTMLEscapeString(say.Say("livepage.predict." + p.ID + suffix))
-		}
-		return t
-	}
-	return []room.Question{{ID: p.ID, Predict: true, Ask: text(""), Options: []room.Text{text(".0"), text(".1")}, Right: -1}}
-}
-
 func (r *Room) route(lang string) {
 	guard := func(least role, serve func(call) error) http.HandlerFunc {
 		return func(w http.ResponseWriter, request *http.Request) {
-			c := call{request, w, lang, r.options.Catalogs[lang], r.roleOf(request)}
-			w.Header().Set("Cache-Control", "no-store")
-			w.Header().Set("Content-Security-Policy", entryPolicy)
-			w.Header().Set("X-Content-Type-Options", "nosniff")
-			if c.role < least {
-				http.Error(w, c.say.Say("livepage.forbidden"), http.StatusForbidden)
-			} else if err := serve(c); err != nil {
-				http.Error(w, err.Error(), http.StatusBadRequest)
-			}
+			r.perform(action{least, serve}, w, request, lang, r.roleOf(request))
 		}
 	}
 	at := " /" + lang + "/"
-	r.Handle("GET"+at+"frame", guard(viewer, r.serveFrame))
-	r.Handle("GET"+at+"menu", guard(driver, r.serveMenu))
-	r.Handle("POST"+at+"command", guard(driver, r.serveCommand))
-	r.Handle("POST"+at+"seek", guard(driver, r.serveSeek))
-	if r.source.Save != nil {
-		r.Handle("GET"+at+"recording", guard(owner, r.serveSave))
-	}
-	if r.source.Open != nil {
-		r.Handle("POST"+at+"recording", guard(owner, r.serveOpen))
+	for route, a := range r.actions() {
+		r.Handle(route[0]+at+route[1], guard(a.least, a.serve)) // for scripts
+		r.Handle(route[0]+at+"room/"+string(r.code)+"/live/"+route[1], guard(a.least, a.serve))
 	}
 
 	// The site has these two routes too: the home page and the form for a room code.
@@ -168,17 +102,7 @@ func (r *Room) roleOf(request *http.Request) role {
 		}
 		return stranger
 	}
-	if new(http.CrossOriginProtection).Check(request) != nil {
-		return stranger
-	}
-	switch in, err := r.options.Rooms.Find(request, string(r.code)); {
-	case err != nil:
-	case in.OwnedBy(request):
-		return owner
-	case in.DrivenBy(request):
-		return driver
-	}
-	return stranger
+	return r.cookieRole(request)
 }
 
 // PresenterPath returns the path and fragment of the presenter's link.
@@ -224,9 +148,4 @@ func (r *Room) serveInvitation(c call) error {
 		Local bool
 		Image template.URL
 	}{c.say, r.RoomURL(), r.options.RoomIsLocal, template.URL("data:image/png;base64," + base64.StdEncoding.EncodeToString(code.PNG()))})
-}
-
-func (c call) writeHTML(name string, data any) error {
-	c.w.Header().Set("Content-Type", "text/html; charset=utf-8")
-	return templates().ExecuteTemplate(c.w, name, data)
 }

@@ -1,8 +1,9 @@
 // Package livepage shows a running sandbox, demo or live session in an ordinary room.
 //
-// A source appends trace events to a [Feed]. A [Room] streams those up to the shared
+// A source appends trace events to a [Feed]. A session streams those up to the shared
 // playhead to the room's members, whose players draw and narrate them, and serves the
-// source's controls to the member who has control.
+// source's controls to the member who has control. [Open] opens a room for one source, and a
+// [Host] shows sources in the rooms of a server, between their scenes.
 package livepage
 
 import (
@@ -48,8 +49,7 @@ type Source struct {
 	Outcome    func() string // the verdict while the script is finished and the clients are idle, or ""
 }
 
-// Prediction is a question for the class. Its text is the phrase livepage.predict.ID, and
-// its two options are livepage.predict.ID.0 and .1.
+// Prediction is a question for the class. livedemo.Ask gives the phrases for its ID.
 type Prediction struct {
 	ID     string
 	Answer func() int // the option that the events have shown to be right, or -1 until then

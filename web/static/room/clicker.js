@@ -1,5 +1,6 @@
 // Next and Previous, which follow the lesson: each scene's stops and predictions, then its
-// quizzes, and finally the summary.
+// quizzes, and finally the live demo and the summary.
+import { isDemoStarting, startOfferedDemo } from "./demo.js";
 import { screenSettings, setScreen } from "./desk.js";
 import { all, find, onAction, part, stage } from "./dom.js";
 import { captionTime, currentPredictions, inFoldedScene, isIncluded, isVariant, waypoints } from "./guide.js";
@@ -35,10 +36,12 @@ async function step(command) {
 
 /** The clicker returns to this scene from one that is not part of the lesson. */
 let lessonScene = find(`template[data-scene="${document.body.dataset.scene}"][data-extra]`) ? 0 : Number(document.body.dataset.scene);
-const inExtraScene = () => Boolean(sceneTemplate()?.hasAttribute("data-extra"));
+export const inExtraScene = () => Boolean(sceneTemplate()?.hasAttribute("data-extra"));
 onScene(() => {
   if (!inExtraScene()) lessonScene = Number(document.body.dataset.scene);
 });
+
+export const leaveExtraScene = async () => inExtraScene() && step({ do: "scene", index: lessonScene });
 
 /**
  * @param {1 | -1} direction
@@ -55,12 +58,12 @@ async function changeScene(direction) {
 /** @param {HTMLElement} question */
 const isUnasked = ({ dataset }) => !state.own?.asked?.includes(dataset.id ?? "");
 
-/** Asks the scene's next quiz. After the last one, moves to the next scene or the summary. */
+/** Asks the scene's next quiz. After the last one, moves to the next scene, the demo or the summary. */
 async function finishScene() {
   const quizzes = /** @type {HTMLElement[]} */ ([...sceneTemplate()?.content.querySelectorAll("[data-quiz]") ?? []]);
   const quiz = quizzes.find((element) => isUnasked(element) && (isIncluded(element) || inFoldedScene()));
   if (quiz) await step({ do: "poll-open", predict: quiz.dataset.id });
-  else if (!await changeScene(1) && part("summary")) await setScreen({ summary: true });
+  else if (!await changeScene(1) && !await startOfferedDemo() && part("summary")) await setScreen({ summary: true });
 }
 
 function atSceneEnd() {
@@ -90,6 +93,9 @@ async function back() {
   else lockstepViewer.send("present", stage, previous, false);
 }
 
+/** The clicker must not move through scenes that a task's instructions cover. */
+const showsTask = () => Boolean(state.room.screen?.task) && !inExtraScene() && !stage.dataset.live;
+
 /**
  * Ends the round, reveals the results or closes the poll, whichever is next.
  * @param {import("./frames.js").Poll} poll
@@ -101,13 +107,13 @@ export async function advancePoll(poll) {
     if (poll.phase === "talk" && !await step({ do: "poll-close" })) return;
     if (!poll.shown && !await step({ do: "poll-show", on: true })) return;
     if (poll.graded) await step({ do: "poll-reveal", on: true });
-  } else if (await step({ do: "poll-end" }) && (poll.predict || (poll.question && atSceneEnd()))) {
+  } else if (await step({ do: "poll-end" }) && !stage.dataset.live && !showsTask() && (poll.predict || (poll.question && atSceneEnd()))) {
     await forward();
   }
 }
 
 const simulationClicker = {
-  ready: () => stage.dataset.captionTime !== undefined && stage.dataset.mode !== "waiting",
+  ready: () => (showsTask() ? Boolean(state.room.poll) : stage.dataset.captionTime !== undefined && stage.dataset.mode !== "waiting"),
   next: () => (state.room.poll ? advancePoll(state.room.poll) : forward()),
   previous: back,
 };
@@ -127,7 +133,7 @@ let busy = false;
  * @param {() => Promise<void>} move
  */
 function press(move) {
-  if (busy || !clicker.ready() || !state.room.scene || !inRoomScene()) return;
+  if (busy || isDemoStarting() || !clicker.ready() || !state.room.scene || !inRoomScene()) return;
   busy = true;
   move().finally(() => { busy = false; });
 }

@@ -79,8 +79,9 @@ onChange(() => {
   show(part("idle"), open && own?.minutesLeft);
   setText(part("idle-text"), own?.minutesLeft ? say("room.idle", { n: own.minutesLeft }) : "");
   show(part("desk-ask"), open && !poll);
-  for (const element of [part("desk-scenes"), button("code"), button("end"), find(".beats")]) show(element, open);
-  for (const element of all("[data-room-do=scene]")) setPressed(element, Number(element.dataset.index) === scene?.index && !screen?.summary);
+  show(part("desk-scenes"), open && !screen?.task);
+  for (const element of [button("code"), button("end"), find(".beats")]) show(element, open);
+  for (const element of all("[data-room-do=scene]")) setPressed(element, Number(element.dataset.index) === scene?.index && !screen?.summary && !screen?.demo);
   setPressed(button("summary"), screen?.summary);
   if (deeperSwitch) deeperSwitch.checked = Boolean(screenSettings().deeper);
   drawPollButtons();

@@ -46,6 +46,8 @@ export interface Screen {
   summary?: boolean;
   /** The exercise or challenge that viewers are sent to, as LESSON/ID. */
   task?: string;
+  /** The ID of the live demo that replaces the scene. */
+  demo?: string;
 }
 
 /** Sent to every page. */

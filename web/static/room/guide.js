@@ -42,15 +42,17 @@ function draw() {
   const predictions = state.room.poll ? [] : currentPredictions();
   show(part("summary"), state.room.screen?.summary && !state.exploring);
   show(guide(), time >= 0);
-  show(button("details"), guide());
+  const learnersProgram = Boolean(sceneTemplate()?.matches("[data-extra]") && find('.stage [data-source="program.js"]'));
+  show(button("details"), guide() || learnersProgram);
   captions.forEach((element, i) => show(element, i === stop));
   all(".desk .notes [data-at]").forEach((element, i) => element.setAttribute("aria-current", i === stop ? "step" : "false"));
   for (const element of all(".room-prediction")) show(element, predictions.includes(element));
   setText(find(".room-step"), `${Math.max(1, waypoints().filter((t) => t <= time).length)}/${waypoints().length}`);
 
-  const simple = (time >= 0 || isVariant()) && !state.exploring && !state.room.screen?.details;
+  const fullView = state.exploring || state.room.screen?.details;
+  const simple = (time >= 0 || isVariant()) && !fullView;
   find("main.room")?.classList.toggle("room-simple", simple);
-  const detail = simple ? guide()?.dataset.detail ?? "" : "";
+  const detail = simple ? guide()?.dataset.detail ?? "" : learnersProgram && !fullView ? "keys" : "";
   if (lockstepViewer.started() && detail !== drawnDetail) {
     drawnDetail = detail;
     lockstepViewer.send("detail", stage, detail);

@@ -1,8 +1,9 @@
 // The controls of a live room: a sandbox, a demo or a live session. The WebAssembly viewer
 // draws the picture and the events; this module draws the panel and the timeline.
 import { advancePoll, setClicker } from "./clicker.js";
+import { inDemo, stopDemo } from "./demo.js";
 import { find, setText, show, stage } from "./dom.js";
-import { onBinary } from "./socket.js";
+import { onBinary, roomURL } from "./socket.js";
 import { act, resync, state } from "./state.js";
 
 /**
@@ -21,7 +22,7 @@ const dialog = /** @type {HTMLDialogElement} */ (element("dialog"));
 
 /** @param {string} path @param {RequestInit} [options] */
 async function request(path, options) {
-  const response = await fetch(`/${document.documentElement.lang}/${path}`, options).catch(() => { throw new Error(stage.dataset.offline); });
+  const response = await fetch(roomURL(`live/${path}`), options).catch(() => { throw new Error(stage.dataset.offline); });
   if (!response.ok) throw new Error(await response.text());
   return response;
 }
@@ -104,12 +105,16 @@ function step(by) {
   return seek(timeline.value);
 }
 
-/** Asks the prediction, performs the demo's steps, and reveals the answer once it is known. */
+/**
+ * Asks the prediction, performs the demo's steps, and reveals the answer once it is known.
+ * After the conclusion, it returns to the lesson.
+ */
 async function next() {
   const { poll } = state.room;
   const { prediction } = stage.dataset;
   if (poll && (poll.phase === "open" || poll.graded || !poll.predict)) await advancePoll(poll);
   else if (stage.dataset.liveMode !== "live") element(timeline.value === timeline.max ? "return" : "forward").click();
+  else if (inDemo && shown.get("conclusion")) await stopDemo();
   else if (prediction && state.room.here && !poll && !state.own?.asked?.includes(prediction)) await act({ do: "poll-open", predict: prediction });
   else find("#live-next")?.click();
 }

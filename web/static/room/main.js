@@ -25,6 +25,7 @@ import "./poll.js";
 import "./receipts.js";
 import "./desk.js";
 import "./custom-question.js";
+import "./demo.js";
 import "./task.js";
 import "./saved-answers.js";
 import "./guide.js";

@@ -13,6 +13,12 @@ const quickRetries = 60; // about three minutes of an outage
 /** @type {Record<number, string>} */
 const closeStatuses = { 4010: "ended", 4011: "full", 4012: "too-many" };
 
+/** The root of the site in this page's language. */
+export const home = new URL(`../../${document.documentElement.lang}/`, new URL(document.body.dataset.socket ?? "", location.href));
+
+/** @param {string} path One of the room's HTTP routes. */
+export const roomURL = (path) => new URL(`room/${document.body.dataset.room}/${path}`, home).href;
+
 /** The latest update applied. After a reconnect, the server resumes from it. */
 export const cursor = { seq: 0, epoch: "" };
 

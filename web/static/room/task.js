@@ -1,13 +1,15 @@
 // Exercises and challenges in a room. Viewers work in a frame, so they stay connected. The
 // server grades their attempts, and the owner's pages poll for the totals.
-import { addPanel, create, onAction, part, render, role, say, setText, show } from "./dom.js";
+import { inExtraScene, leaveExtraScene } from "./clicker.js";
+import { addPanel, create, find, onAction, part, render, role, say, setText, show, stage } from "./dom.js";
+import { home, roomURL } from "./socket.js";
 import { act, hasEnded, onChange, state } from "./state.js";
 
 /**
  * The replies of /LANG/room/CODE/task. See server/site/class_room.go.
  * @typedef {{label: string, link: string, fragment: string}} Offer
  * @typedef {{attempted: number, passed: number, failures: string[], offers: Offer[]}} Tally
- * @typedef {{title: string, address: string, status: string, offered: boolean, tally?: Tally}} Task
+ * @typedef {{title: string, ask?: string, address: string, status: string, offered: boolean, tally?: Tally}} Task
  * @typedef {{label: string, tasks: {name: string, title: string}[]}[]} Menu
  */
 
@@ -15,9 +17,7 @@ const pollMs = 2_000;
 const timeoutMs = 10_000;
 const maxFailures = 4;
 
-const { room: code, socket = "" } = document.body.dataset;
-const home = new URL(`../../${document.documentElement.lang}/`, new URL(socket, location.href));
-const endpoint = new URL(`room/${code}/task`, home).href;
+const endpoint = roomURL("task");
 
 /** @type {(query: string) => Promise<any>} Resolves to undefined on failure. */
 const get = (query) => fetch(endpoint + query, { signal: AbortSignal.timeout(timeoutMs) })
@@ -46,6 +46,24 @@ const failures = create("ul", { className: "task-failures" });
 const offers = create("div", { className: "task-offers" });
 const controls = create("div", { className: "do" });
 panel.append(create("p", { className: "hint" }, say("room.task")), heading, total, progress, failures, offers, controls);
+
+// ---- The instructions, which cover the scene or summary that may give the answer away ----
+
+const slide = create("section", { className: "room-summary room-task", hidden: true, ariaLabel: say("room.task") });
+find(".room-stage")?.prepend(slide);
+
+/** @param {Task} described */
+function instructions({ title, ask = "" }) {
+  const text = create("p", { innerHTML: ask }); // the lesson's own markup
+  for (const link of text.querySelectorAll("a")) link.replaceWith(...link.childNodes); // they are relative to the lesson
+  return [create("p", { className: "hint" }, say("room.task")), ask ? create("h2", {}, title) : create("p", {}, title), text];
+}
+
+function drawSlide() {
+  const needsStage = inExtraScene() || state.exploring || state.room.poll?.predict || (stage.dataset.live && role === "drive");
+  show(slide, name && !needsStage);
+  render(slide, [task?.title, task?.ask], () => (task ? instructions(task) : []));
+}
 
 // ---- The presenter and the projector ----
 
@@ -82,12 +100,15 @@ async function addMenu() {
   const picker = create("div", { className: "task-picker" },
     create("label", { className: "field" }, create("span", {}, say("room.task")), select), actionButton("task-send", say("room.task.send")));
   part("desk-ask")?.after(picker);
-  onAction("task-send", () => act({ do: "task", task: select.value }));
+  onAction("task-send", () => Promise.all([leaveExtraScene(), act({ do: "task", task: select.value })]));
   onChange(() => show(picker, !hasEnded()));
 }
 
+const backButton = actionButton("task-back", say("room.task.back"));
+
 if (role === "drive") {
-  controls.append(actionButton("task-end", say("room.task.end")));
+  controls.append(backButton, actionButton("task-end", say("room.task.end")));
+  onAction("task-back", leaveExtraScene);
   onAction("task-end", () => act({ do: "task", task: "" }));
   onAction("task-show", ({ fragment }) => act({ do: "task-show", fragment }));
   addMenu();
@@ -101,6 +122,25 @@ const offerNote = create("small", {}, say("room.task.offer.about"));
 const workspace = create("dialog", { className: "task-workspace", ariaLabel: say("room.task") },
   create("div", { className: "task-bar" }, create("div", {}, status, offerNote), offerButton, actionButton("task-close", say("room.task.room"))));
 const alone = create("a", { target: "_blank" }, say("room.task.alone"));
+
+/** The workspace is closed only because the presenter shows a learner's run. */
+let interrupted = false;
+let runShown = "";
+
+/** Closes the workspace for each run that the presenter shows, and reopens it afterwards. */
+function followShownRun() {
+  const run = inExtraScene() ? String(state.room.scene?.index) : "";
+  if (run === runShown) return;
+  runShown = run;
+  if (run) {
+    interrupted ||= workspace.open;
+    workspace.close();
+    scrollTo(0, 0);
+  } else {
+    if (interrupted && task && state.room.poll?.phase !== "open") workspace.showModal();
+    interrupted = false;
+  }
+}
 
 /** @param {Task} opened */
 function openWorkspace({ title, address }) {
@@ -117,7 +157,8 @@ function openWorkspace({ title, address }) {
   };
   workspace.querySelector("iframe")?.remove();
   workspace.append(frame);
-  workspace.showModal();
+  interrupted = inExtraScene();
+  if (!interrupted) workspace.showModal();
 }
 
 let sending = Promise.resolve();
@@ -161,7 +202,9 @@ if (role === "view") {
 // ---- Following the room ----
 
 function draw() {
-  show(panel, task);
+  show(panel, task && !(role === "screen" && inExtraScene())); // a shown run gets the whole projector
+  show(backButton, inExtraScene());
+  drawSlide();
   setText(heading, task?.title ?? "");
   drawTally(role === "view" ? undefined : task?.tally);
   if (role === "view") drawViewer();
@@ -199,5 +242,6 @@ onChange(() => {
   const openPoll = poll?.phase === "open" ? `${poll.id}/${poll.round}` : "";
   if (openPoll && openPoll !== lastPoll) workspace.close(); // the question would be hidden behind it
   lastPoll = openPoll;
+  if (role === "view") followShownRun();
   draw();
 });

@@ -27,6 +27,8 @@ type Lesson struct {
 	*lesson.Lesson
 	Number    int
 	Questions []*Question
+
+	demo *Question // see [Outline.AddDemos]
 }
 
 // Question is a quiz or a prediction.

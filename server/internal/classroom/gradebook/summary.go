@@ -18,8 +18,9 @@ type LessonResult struct {
 
 // Lesson returns the learner's standing in a lesson.
 func (r *Record) Lesson(l *Lesson) LessonResult {
-	result := LessonResult{Completed: r.Completed[l.Slug], Questions: len(l.Questions)}
-	for _, q := range l.Questions {
+	questions := r.questionsOf(l)
+	result := LessonResult{Completed: r.Completed[l.Slug], Questions: len(questions)}
+	for _, q := range questions {
 		answer, right := r.answerTo(q)
 		if answer != "" {
 			result.Answered++

@@ -48,6 +48,10 @@ func (s *State) execute(session string, op Op, limits Limits, refused bool) (r R
 		r.Err = room.NotStored
 	case op.Restore != nil:
 		s.restore(op.Restore, &r)
+	case op.ShowDemo != nil:
+		r.Result, r.Err = s.Room.ShowDemo(s.Now, *op.ShowDemo)
+	case op.EndDemo != "":
+		r.Changed = s.Room.EndDemo(op.EndDemo)
 	case op.Server:
 		r.Result, r.Err = s.do(room.Participant{Owner: true}, op.Command)
 	case c == nil:

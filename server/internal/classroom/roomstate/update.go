@@ -36,7 +36,7 @@ type Batch struct {
 // Urgent reports whether the batch is more than a heartbeat.
 func (b Batch) Urgent() bool { return len(b.Ops) > 0 || b.Close }
 
-// Op is a join, a restore, or a command or leave by an existing connection.
+// Op is a join, a restore, the start or end of a demo, or a command or leave by an existing connection.
 type Op struct {
 	Join    *Join    `json:"join,omitempty"`
 	Conn    int      `json:"conn,omitempty"`
@@ -44,6 +44,10 @@ type Op struct {
 	Leave   bool     `json:"leave,omitempty"`
 	Server  bool     `json:"server,omitempty"` // the server sends Command, as the presenter
 	Restore *Restore `json:"restore,omitempty"`
+
+	// A demo's processes belong to one server, so these two never reach Redis.
+	ShowDemo *room.Demo `json:"showDemo,omitempty"`
+	EndDemo  string     `json:"endDemo,omitempty"` // the demo's ID
 
 	// RemoteVotes is how many of the votes that [State.RemoteVotes] counts are known to
 	// precede the command.

@@ -1,0 +1,59 @@
+package cli
+
+import (
+	"context"
+	"fmt"
+
+	"lockstep/server/demo"
+	"lockstep/server/internal/course/livedemo"
+	"lockstep/server/internal/livepage"
+	"lockstep/server/internal/sandbox/cluster"
+	"lockstep/server/real"
+	"lockstep/sim/scenario"
+	"lockstep/sim/trace"
+)
+
+// demoLauncher starts the demos of serve --demos, with the defaults of the commands demo and
+// sandbox.
+type demoLauncher struct{}
+
+func (demoLauncher) Available(d livedemo.Demo) bool {
+	_, err := real.Program()
+	return err == nil || !d.NeedsRedis
+}
+
+func (demoLauncher) Launch(ctx context.Context, library *scenario.Library, d livedemo.Demo) (source livepage.Source, stop func(), err error) {
+	var lab *demo.Lab
+	ignore := func(*trace.Event) {}
+	switch d.Name {
+	case livedemo.Failover:
+		lab, err = demo.Config{Library: library, Lease: presenterTTL}.FailoverLab(ctx, false, ignore)
+	case livedemo.Redlock, livedemo.RedlockNoFencing:
+		lab, err = demo.RedlockLab(ctx, library, redlockPageTTL, d.Name == livedemo.Redlock, ignore)
+	case livedemo.Sandbox:
+		return launchSandbox(ctx, library)
+	default:
+		err = fmt.Errorf("unknown demo %q", d.Name)
+	}
+	if err != nil {
+		return source, nil, err
+	}
+	return lab.Source(), func() { lab.Close() }, nil
+}
+
+// launchSandbox starts five nodes on the sandbox's usual ports, or on free ones if those are taken.
+func launchSandbox(ctx context.Context, library *scenario.Library) (source livepage.Source, stop func(), err error) {
+	s, err := lookupScenario(library, "redlock")
+	if err != nil {
+		return source, nil, err
+	}
+	setup := cluster.Setup{Scenario: s.Snapshot(), Master: "mymaster"}
+	source, box, err := startSandbox(ctx, setup, 7001)
+	if err != nil {
+		source, box, err = startSandbox(ctx, setup, 0)
+	}
+	if err != nil {
+		return source, nil, err
+	}
+	return source, box.Close, nil
+}

@@ -1,0 +1,139 @@
+package livepage
+
+import (
+	"context"
+	"html/template"
+	"net/http"
+	"sync"
+	"sync/atomic"
+
+	"lockstep/server/internal/course/livedemo"
+	"lockstep/server/room"
+	"lockstep/server/rooms"
+	"lockstep/web/phrase"
+)
+
+const (
+	maxCommandBytes = 16 << 10
+	maxUploadBytes  = 256 << 20
+
+	entryPolicy = "default-src 'none'; script-src 'self'; img-src data:; connect-src 'self'; base-uri 'none'; frame-ancestors 'none'"
+)
+
+// roomSession streams a source to a room, and serves the source's controls.
+type roomSession struct {
+	source   Source
+	rooms    *rooms.Rooms
+	code     room.Code
+	catalogs map[string]phrase.Catalog
+
+	stream   *rooms.Stream
+	playhead atomic.Pointer[playhead]
+	graded   bool // used only by the broadcast goroutine
+
+	mu          sync.Mutex
+	conclusions map[string]conclusion // by language
+}
+
+// start shows the source in the room until ctx or the stream ends. The source's feed must have
+// its Start event. Votes on its prediction are recorded as saved says, if that is not nil.
+func (r *roomSession) start(ctx context.Context, demo room.Demo, saved *room.SavedAnswer) (err error) {
+	demo.Kind = string(r.source.Kind)
+	if p := r.source.Prediction; p != nil {
+		question, options := livedemo.Ask(p.ID)
+		demo.Question = &room.Question{ID: p.ID, Predict: true, Ask: r.translate(question), Right: -1, Saved: saved}
+		for _, key := range options {
+			demo.Question.Options = append(demo.Question.Options, r.translate(key))
+		}
+	}
+	if r.stream, err = r.rooms.ShowDemo(ctx, r.code, demo); err != nil {
+		return err
+	}
+	r.conclusions = make(map[string]conclusion)
+	r.showSource()
+	go r.broadcast(ctx)
+	return nil
+}
+
+func (r *roomSession) translate(key string) room.Text {
+	t := make(room.Text)
+	for lang, say := range r.catalogs {
+		t[lang] = template.HTMLEscapeString(say.Say(key))
+	}
+	return t
+}
+
+// role is the level of access that a request has.
+type role int
+
+const (
+	stranger role = iota
+	viewer
+	driver // the participant who has control of the room
+	owner
+)
+
+// call is a request to one of the source's routes.
+type call struct {
+	*http.Request
+	w    http.ResponseWriter
+	lang string
+	say  phrase.Catalog
+	role role
+}
+
+// action is a route of a source, and the role that it requires.
+type action struct {
+	least role
+	serve func(call) error
+}
+
+// actions returns the source's routes, keyed by their method and last path segment.
+func (r *roomSession) actions() map[[2]string]action {
+	all := map[[2]string]action{
+		{"GET", "frame"}:    {viewer, r.serveFrame},
+		{"GET", "menu"}:     {driver, r.serveMenu},
+		{"POST", "command"}: {driver, r.serveCommand},
+		{"POST", "seek"}:    {driver, r.serveSeek},
+	}
+	if r.source.Save != nil {
+		all[[2]string{"GET", "recording"}] = action{owner, r.serveSave}
+	}
+	if r.source.Open != nil {
+		all[[2]string{"POST", "recording"}] = action{owner, r.serveOpen}
+	}
+	return all
+}
+
+// perform serves an action to a request that has the given role.
+func (r *roomSession) perform(a action, w http.ResponseWriter, request *http.Request, lang string, role role) {
+	c := call{request, w, lang, r.catalogs[lang], role}
+	w.Header().Set("Cache-Control", "no-store")
+	w.Header().Set("Content-Security-Policy", entryPolicy)
+	w.Header().Set("X-Content-Type-Options", "nosniff")
+	if c.role < a.least {
+		http.Error(w, c.say.Say("livepage.forbidden"), http.StatusForbidden)
+	} else if err := a.serve(c); err != nil {
+		http.Error(w, err.Error(), http.StatusBadRequest)
+	}
+}
+
+// cookieRole returns the role that the room's cookies give a request.
+func (r *roomSession) cookieRole(request *http.Request) role {
+	if new(http.CrossOriginProtection).Check(request) != nil {
+		return stranger
+	}
+	switch in, err := r.rooms.Find(request, string(r.code)); {
+	case err != nil:
+	case in.OwnedBy(request):
+		return owner
+	case in.DrivenBy(request):
+		return driver
+	}
+	return stranger
+}
+
+func (c call) writeHTML(name string, data any) error {
+	c.w.Header().Set("Content-Type", "text/html; charset=utf-8")
+	return templates().ExecuteTemplate(c.w, name, data)
+}

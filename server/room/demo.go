@@ -1,0 +1,77 @@
+package room
+
+import "time"
+
+// Demo is a running system that a room shows in place of its current scene. Its processes do
+// not outlive the server, so it is not part of the [State]: a stored room holds only the polls
+// that asked its question.
+type Demo struct {
+	ID       string    `json:"id"`             // unique to this start of the system
+	Kind     string    `json:"kind"`           // selects the page's title and introduction
+	Name     string    `json:"name,omitempty"` // its name in the presenter's menu
+	Question *Question `json:"question,omitempty"`
+
+	// Pinned means that the room was opened for this system, and never shows anything else.
+	Pinned  bool `json:"pinned,omitempty"`
+	Private bool `json:"private,omitempty"` // only the owner is admitted
+
+	FirstPoll int `json:"firstPoll,omitempty"` // the number of polls before it started; set by ShowDemo
+}
+
+// Demo returns the system that the room shows, or nil. The caller must not modify it.
+func (r *Room) Demo() *Demo {
+	if r.demo == nil || r.state.Ended && !r.demo.Pinned {
+		return nil
+	}
+	return r.demo
+}
+
+// ShowDemo shows a running system until the room moves on to a scene, the summary or a task.
+// It is not a command, because only the server may start one.
+func (r *Room) ShowDemo(now time.Time, d Demo) (Result, error) {
+	if r.state.Ended {
+		return Result{}, RoomEnded
+	}
+	changed := r.leaveDemo() | r.hideSummary() | ScreenChanged | HeadMoved
+	if d.Question != nil {
+		q := *d.Question
+		q.Scene, d.Question = r.state.Scene, &q
+	}
+	d.FirstPoll = len(r.state.Polls)
+	r.head = timedHead{r.head.pausedAt(now), now}
+	r.demo, r.state.Task, r.state.Used = &d, "", now
+	return Result{Changed: changed}, nil
+}
+
+// EndDemo returns to the current scene, if the room still shows the demo with that ID.
+func (r *Room) EndDemo(id string) Part {
+	if r.demo == nil || r.demo.ID != id {
+		return 0
+	}
+	return r.leaveDemo()
+}
+
+// leaveDemo ends the demo and its poll, unless it is pinned, and returns what changed.
+func (r *Room) leaveDemo() Part {
+	if r.demo == nil || r.demo.Pinned {
+		return 0
+	}
+	changed := ScreenChanged
+	if p := r.Poll(); p != nil && r.demo.asks(p.Question.ID) {
+		p.Phase, r.state.Asked = Closed, false
+		changed |= PollChanged
+	}
+	r.demo = nil
+	return changed
+}
+
+// asks reports whether d, which may be nil, has the question with that ID.
+func (d *Demo) asks(id string) bool { return d != nil && d.Question != nil && d.Question.ID == id }
+
+// demoID returns the ID that tells a page which demo to load, or "" if it needs none.
+func (r *Room) demoID() string {
+	if d := r.Demo(); d != nil && !d.Pinned {
+		return d.ID
+	}
+	return ""
+}

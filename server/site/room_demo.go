@@ -1,0 +1,147 @@
+package site
+
+import (
+	"errors"
+	"log/slog"
+	"net/http"
+	"strings"
+
+	"lockstep/server/internal/course/livedemo"
+	"lockstep/server/internal/livepage"
+	"lockstep/server/lesson"
+	"lockstep/server/remote"
+	"lockstep/server/room"
+	"lockstep/sim/scenario"
+	"lockstep/web/phrase"
+)
+
+// demoKeyCookie holds the host's key until the browser closes.
+const demoKeyCookie = "lockstep-demos"
+
+// roomDemos lets a presenter who has the host's key start and stop live demos.
+type roomDemos struct {
+	host    *livepage.Host
+	course  *lesson.Course
+	library *scenario.Library
+	phrases map[string]phrase.Catalog
+	log     *slog.Logger
+}
+
+// demoMenu is the presenter's list of live demos.
+type demoMenu struct {
+	Items    []demoItem
+	Offered  string // the demo that the clicker starts after the lesson's last scene, or ""
+	NeedsKey bool
+	NoRedis  bool
+}
+
+type demoItem struct {
+	Name      string
+	Available bool
+}
+
+// newRoomDemos returns nil if the server runs no demos.
+func newRoomDemos(c Config) *roomDemos {
+	if c.Demos == nil {
+		return nil
+	}
+	return &roomDemos{c.Demos, c.Course, c.Library, c.Phrases, c.Log}
+}
+
+// menu returns the demos for a page of the room's owner.
+func (d *roomDemos) menu(v *roomRequest) *demoMenu {
+	m := &demoMenu{NeedsKey: !d.hasKey(v.r)}
+	l, isLesson := d.course.Lesson(v.lang, v.scenes[0].Lesson)
+	for _, demo := range livedemo.All {
+		available := d.host.Available(demo)
+		m.Items, m.NoRedis = append(m.Items, demoItem{demo.Name, available}), m.NoRedis || !available
+		if isLesson && available && l.LiveDemo == demo.Name {
+			m.Offered = demo.Name
+		}
+	}
+	return m
+}
+
+func (d *roomDemos) hasKey(r *http.Request) bool {
+	c, err := r.Cookie(demoKeyCookie)
+	return err == nil && d.host.Accepts(c.Value)
+}
+
+// serveCommand stores the host's key in the browser, or starts the named demo, or returns to the
+// lesson. The body of a failure is the last word of a room.refused.* phrase.
+func (d *roomDemos) serveCommand(v *roomRequest) {
+	v.r.Body = http.MaxBytesReader(v.w, v.r.Body, maxKeyForm)
+	status, refusal := http.StatusNoContent, room.Refusal("")
+	switch do := v.r.PostFormValue("do"); {
+	case !v.owner || new(http.CrossOriginProtection).Check(v.r) != nil:
+		status, refusal = http.StatusForbidden, room.NotOwner
+	case !v.ended.IsZero():
+		status, refusal = http.StatusConflict, room.RoomEnded
+	case do == "key":
+		if key := strings.ToUpper(strings.TrimSpace(v.r.PostFormValue("key"))); d.host.Accepts(key) {
+			http.SetCookie(v.w, &http.Cookie{Name: demoKeyCookie, Value: key, Path: "/", HttpOnly: true, Secure: remote.Secure(v.r), SameSite: http.SameSiteStrictMode})
+		} else {
+			status, refusal = http.StatusForbidden, "demo-wrong-key"
+		}
+	case do == "start":
+		status, refusal = d.start(v)
+	case do == "stop":
+		d.host.Stop(v.code)
+	default:
+		status, refusal = http.StatusBadRequest, room.Unknown
+	}
+	if refusal == "" {
+		v.w.WriteHeader(status)
+	} else {
+		http.Error(v.w, string(refusal), status)
+	}
+}
+
+func (d *roomDemos) start(v *roomRequest) (status int, _ room.Refusal) {
+	demo, ok := livedemo.Find(v.r.PostFormValue("name"))
+	switch {
+	case !d.hasKey(v.r):
+		return http.StatusForbidden, "demo-key"
+	case !ok:
+		return http.StatusBadRequest, room.Unknown
+	case !d.host.Available(demo):
+		return http.StatusServiceUnavailable, "demo-no-redis"
+	}
+	err := d.host.Start(livepage.Request{Room: v.code, Demo: demo, Saved: d.savedAnswer(v, demo), Library: d.library, Catalogs: d.phrases})
+	switch {
+	case errors.Is(err, livepage.ErrBusy):
+		return http.StatusConflict, "demo-busy"
+	case errors.Is(err, room.RoomEnded):
+		return http.StatusConflict, room.RoomEnded
+	case err != nil:
+		d.log.Error("site: cannot start demo", "demo", demo.Name, "err", err)
+		return http.StatusInternalServerError, "demo-failed"
+	}
+	d.log.Info("site: demo started", "demo", demo.Name, "room", v.code.Redacted())
+	return http.StatusNoContent, ""
+}
+
+// savedAnswer says in which lesson a vote on the demo's prediction counts: the room's own if it
+// offers that demo, or else the first one that does. It returns nil if there is none.
+func (d *roomDemos) savedAnswer(v *roomRequest, demo livedemo.Demo) *room.SavedAnswer {
+	if demo.Prediction == "" {
+		return nil
+	}
+	var home *lesson.Lesson
+	for _, l := range d.course.Lessons(v.lang) {
+		if l.LiveDemo == demo.Name && (home == nil || l.Slug == v.scenes[0].Lesson) {
+			home = l
+		}
+	}
+	if home == nil {
+		return nil
+	}
+	return &room.SavedAnswer{Lesson: home.Slug, Question: livedemo.QuestionID, Edition: demo.Prediction, Values: []string{"0", "1"}, Required: requiredQuestions(home)}
+}
+
+// serveControl passes a request to the controls of the room's demo.
+func (d *roomDemos) serveControl(v *roomRequest) {
+	if !d.host.Serve(v.w, v.r, v.code, v.lang, v.r.PathValue("action")) {
+		http.Error(v.w, d.phrases[v.lang].Say("livepage.not-running"), http.StatusNotFound)
+	}
+}

@@ -1,0 +1,108 @@
+// Live demos between a room's scenes. A demo has a different stage, so every page reloads when
+// one starts or ends. See server/site/room_demo.go.
+import { all, find, onAction, part, setPressed, show, stage } from "./dom.js";
+import { roomURL } from "./socket.js";
+import { changed, hasEnded, onChange, reload, state } from "./state.js";
+
+const { demo: shown = "", demoName = "", demoOffered = "" } = find("main.room")?.dataset ?? {};
+
+/** The page shows a demo from which the room can return to its scenes. */
+export const inDemo = shown !== "";
+
+/** @param {string} name */
+const triedKey = (name) => `lockstep.room.${document.body.dataset.room}.demo.${name}`;
+
+/** @type {Set<string>} For a browser that blocks storage. */
+const tried = new Set();
+
+/** @param {string} name */
+function markTried(name) {
+  tried.add(name);
+  try {
+    sessionStorage.setItem(triedKey(name), "yes");
+  } catch { // the clicker then offers the demo again after a reload
+  }
+}
+
+/** @param {string} name */
+function wasTried(name) {
+  try {
+    return tried.has(name) || sessionStorage.getItem(triedKey(name)) !== null;
+  } catch {
+    return false;
+  }
+}
+
+/**
+ * @param {Record<string, string>} fields
+ * @returns {Promise<string>} the last word of a room.refused.* phrase, or "" on success
+ */
+async function post(fields) {
+  const response = await fetch(roomURL("demo"), { method: "POST", body: new URLSearchParams(fields) }).catch(() => undefined);
+  if (response?.ok) return "";
+  return response?.headers.get("Content-Type")?.startsWith("text/plain") ? (await response.text()).trim() : "gone";
+}
+
+/** @param {string} refusal */
+function report(refusal) {
+  state.refusal = refusal;
+  changed();
+}
+
+const notice = part("demo-starting");
+
+/** The clicker must wait, because its next step would end the demo before this page shows it. */
+export const isDemoStarting = () => notice?.hidden === false;
+
+/** @param {string} name */
+async function start(name) {
+  if (isDemoStarting()) return "";
+  show(notice, true);
+  const refusal = await post({ do: "start", name });
+  if (refusal) show(notice, false);
+  else reload();
+  return refusal;
+}
+
+export const stopDemo = async () => report(await post({ do: "stop" }));
+
+/**
+ * Starts the lesson's demo, once. A presenter without the host's key skips it.
+ * @returns {Promise<boolean>} whether that used up the clicker's press
+ */
+export async function startOfferedDemo() {
+  if (!demoOffered || wasTried(demoOffered)) return false;
+  const refusal = await start(demoOffered);
+  if (refusal === "demo-key") return false;
+  markTried(demoOffered);
+  report(refusal);
+  return true;
+}
+
+const keyForm = /** @type {HTMLFormElement | null} */ (part("demo-key"));
+keyForm?.addEventListener("submit", async (event) => {
+  event.preventDefault();
+  const refusal = await post({ do: "key", key: String(new FormData(keyForm).get("key")) });
+  show(keyForm, refusal);
+  report(refusal);
+  if (!refusal) find("[data-room-do=demo-start]:enabled")?.focus();
+});
+
+onAction("demo-stop", stopDemo);
+onAction("demo-start", async ({ name = "" }) => {
+  const refusal = await start(name);
+  report(refusal);
+  if (refusal !== "demo-key") return;
+  show(keyForm, true); // a restarted server has a new key
+  keyForm?.querySelector("input")?.focus();
+});
+
+if (inDemo) markTried(demoName);
+
+onChange(() => {
+  const { room, status, exploring } = state;
+  show(part("desk-demos"), !hasEnded());
+  for (const element of all("[data-room-do=demo-start]")) setPressed(element, element.dataset.name === demoName);
+  const wanted = room.ended ? "" : room.screen?.demo ?? "";
+  if (status === "open" && wanted !== shown && (!exploring || stage.dataset.live)) reload();
+});
