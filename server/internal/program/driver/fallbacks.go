@@ -24,7 +24,7 @@ func (g *generator) fallbacks(c *candidate) (changes []func(*guess)) {
 	if c.problem() != "" && len(g.settingsFiles()) > 0 {
 		changes = append(changes, func(g *guess) { g.lenient, g.noSettings, g.connect = true, true, true })
 	}
-	if !c.plainClient && len(g.clientModules()) > 0 {
+	if !c.plainClient && g.hasClientToReplace() {
 		changes = append(changes, func(g *guess) { g.plainClient, g.lenient = true, false })
 	}
 	return changes
@@ -60,6 +60,15 @@ func (g *generator) clientModules() (modules []*outline.Value) {
 		modules = append(modules, &v)
 	}
 	return modules
+}
+
+// clientGlobals returns the globals that hold a client, which the project's main program sets.
+func (w *writer) clientGlobals() []*outline.Value {
+	return slices.DeleteFunc(slices.Clone(w.outline.Globals), func(v *outline.Value) bool { return !w.plainClient || !isClient(v) })
+}
+
+func (g *generator) hasClientToReplace() bool {
+	return len(g.clientModules()) > 0 || slices.ContainsFunc(g.outline.Globals, isClient)
 }
 
 // isWhole reports whether a module is itself a client, or a function that returns one.
@@ -111,6 +120,9 @@ func (w *writer) fallbackLines() (lines []string) {
 		}
 		lines = append(lines, "driver.unset("+strings.Join(names, ", ")+");")
 	}
+	for _, v := range w.clientGlobals() {
+		lines = append(lines, "globalThis."+v.Name+" = "+w.newClient()+";")
+	}
 	for _, name := range w.replacedSettings {
 		lines = append(lines, fmt.Sprintf("driver.provide(%s, {});", quote(name)))
 	}
@@ -127,10 +139,13 @@ func (w *writer) fallbackLines() (lines []string) {
 	return lines
 }
 
-// replacedNames lists the modules that a plain client replaces.
+// replacedNames lists the modules and globals that a plain client replaces.
 func (w *writer) replacedNames() (names []string) {
 	for _, module := range w.replacedModules {
 		names = append(names, module.Name)
+	}
+	for _, v := range w.clientGlobals() {
+		names = append(names, "globalThis."+v.Name)
 	}
 	return names
 }

@@ -18,7 +18,8 @@ const (
 	// functions get only a brief search, and after twice as many they get none.
 	maxFruitlessTrials = 14
 
-	maxCallDepth = 4 // of the calls that order the targets
+	maxParameterGap = 20 // lines between a function's name and its first parameter
+	maxCallDepth    = 4  // of the calls that order the targets
 )
 
 // inlineTarget is a function that may hold a lock of its own, and how to reach it.
@@ -108,7 +109,7 @@ func (g *generator) inlineTargets() (found []inlineTarget) {
 	}
 	slices.SortStableFunc(found, func(a, b inlineTarget) int {
 		return cmp.Or(cmp.Compare(rank(a), rank(b)), cmp.Compare(depth[a.function().Label], depth[b.function().Label]),
-			compareBools(!a.function().Likely, !b.function().Likely))
+			compareBools(!a.function().Direct, !b.function().Direct), compareBools(!a.function().Likely, !b.function().Likely))
 	})
 	return found
 }
@@ -123,7 +124,10 @@ func (g *generator) outlined(f *sites.Function) (group *outline.Group, found *ou
 			candidate := &g.outline.Groups[i].Functions[j]
 			// A function that a factory returns has no path, and is reached by its label.
 			anonymous := f.Parent == "" && !f.Passed && (f.Name == "" || isAnonymous(candidate.Name) || candidate.Path == "module.exports")
-			if found == nil && candidate.Path != "" && candidate.Line == f.Line && (sameName(candidate.Name) || anonymous) {
+			// The line of f is that of its first parameter, which may follow the line of its name.
+			gap := f.Line - candidate.Line
+			wrapped := gap > 0 && gap <= maxParameterGap && f.Parent == "" && (sameName(candidate.Name) || anonymous && isAnonymous(candidate.Name))
+			if candidate.Path != "" && (found == nil || candidate.Line > found.Line) && (wrapped || gap == 0 && (sameName(candidate.Name) || anonymous)) {
 				group, found = &g.outline.Groups[i], candidate
 			}
 		}

@@ -87,5 +87,5 @@ func (g *generator) nextGuess(w *inlineWriter, r *inline.Result, tried int) (gue
 		return next, r.Commands == 0
 	}
 	next.plainClient, next.setUp = true, false
-	return next, r.Commands == 0 && !w.plainClient && g.learned == nil && len(g.clientModules()) > 0
+	return next, r.Commands == 0 && !w.plainClient && g.learned == nil && g.hasClientToReplace()
 }

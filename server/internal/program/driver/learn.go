@@ -90,7 +90,8 @@ func (g *generator) drive(t target, first guess) (best *candidate, err error) {
 			best = c
 		}
 		// Another client can help only if this one misunderstood a call.
-		if !c.usesClient || c.problem() == "" && len(c.dropped) == 0 && (c.key == "" || c.flawless()) {
+		mute := c.named && c.acquire.Locks && c.guess.client.guessed && c.commands == 0 && c.trial.result.Type == "" // a library may retry for ever
+		if !c.usesClient || !mute && c.problem() == "" && len(c.dropped) == 0 && (c.key == "" || c.flawless()) {
 			break
 		}
 	}
@@ -267,6 +268,7 @@ func (g *generator) repairs(c *candidate) (changes []func(*guess)) {
 		add(true, func(g *guess) { g.env = env })
 		add(silent, func(g *guess) { g.env, g.connect, g.setUp = env, true, true })
 	}
+	add(failed && silent && c.group.Make == outline.Construct && len(c.group.Params) == 0 && slices.ContainsFunc(c.group.Injected, isClient), func(g *guess) { g.inherited = true })
 	add(c.usesNodes, func(g *guess) { g.addresses = true })
 	add(len(c.services) > 0, func(g *guess) { g.fakes = true })
 	add(c.group.Make == outline.Construct && len(g.files.Files[0].Injections) > 0 && silent, func(g *guess) { g.container = true })

@@ -29,14 +29,14 @@ func TestProjects(t *testing.T) {
 			p, refusal := plan(t, Options{}, files...)
 			expect(t, p, refusal, want)
 			for _, path := range p.Paths {
-				for code, key := range map[string]string{`driver.unset\(|provide\('./config`: "driver.assume.unset", `provide\('./redis'`: "driver.assume.plain-client"} {
+				for code, key := range map[string]string{`driver.unset\(|provide\('./config`: "driver.assume.unset", `provide\('./redis'|globalThis`: "driver.assume.plain-client"} {
 					fallback := regexp.MustCompile(code)
 					stated := slices.ContainsFunc(path.Caveats, func(c Text) bool { return c.key == key })
 					if wanted := fallback.MatchString(want); fallback.MatchString(path.Source) != wanted || stated != wanted {
 						t.Errorf("%s: wanted: %t, stated: %t, in:\n%s", code, wanted, stated, path.Source)
 					}
 				}
-				if replaced := strings.Contains(want, "driver.provide('./redis'"); (path.Untested != nil) != replaced {
+				if replaced := strings.Contains(want, "driver.provide('./redis'") || strings.Contains(want, "globalThis"); (path.Untested != nil) != replaced {
 					t.Errorf("Untested is %v", path.Untested)
 				}
 			}

@@ -50,6 +50,7 @@ type guess struct {
 
 	fakes       bool              // use stand-ins instead of the project's own services
 	container   bool              // construct the object as the project's framework would
+	inherited   bool              // an imported base class has a constructor, which gets stand-ins
 	skipSetup   bool              // the object has run its own setup method
 	configure   *outline.Function // another method to call first, or nil
 	ownInstance bool              // each call constructs the object
@@ -379,11 +380,17 @@ func (w *writer) build(g *outline.Group, object, maker string) (lines []string) 
 		// The key is more likely a parameter of the acquire function, if that has one.
 		keyLater := !w.hasKey && (slices.ContainsFunc(w.acquire.Params, namesKey) || g != w.group) && !slices.ContainsFunc(g.Params, namesKey)
 		w.hasKey = w.hasKey || keyLater
-		lines = append(lines, fmt.Sprintf("const %s = %s %s(%s);", object, operator, maker, arguments(g.Params, w.constructorArgument)))
+		args := arguments(g.Params, w.constructorArgument)
+		if w.inherited && g == w.group {
+			args = "...project.standIns()"
+		}
+		lines = append(lines, fmt.Sprintf("const %s = %s %s(%s);", object, operator, maker, args))
 		w.hasKey = w.hasKey && !keyLater
 	}
 	for _, v := range g.Injected {
-		if w.uses(v) {
+		if w.inherited && isClient(v) {
+			lines = append(lines, fmt.Sprintf("%s.%s = project.orElse(%[1]s.%[2]s, %s);", object, v.Name, w.newClient()))
+		} else if w.uses(v) {
 			lines = append(lines, fmt.Sprintf("%s.%s ??= %s;", object, v.Name, w.standIn(v, "this."+v.Name)))
 		}
 	}

@@ -22,7 +22,7 @@ type closure struct {
 func findClosures(statements []ast.Statement, locate Locator) (found []*closure) {
 	labels, byLiteral := labeler{}, make(map[any]*closure)
 	astwalk.WithAncestors(statements, func(node any, ancestors []any) {
-		if !astwalk.IsFunction(node) {
+		if !astwalk.IsFunction(node) || isGenerated(ancestors) {
 			return
 		}
 		if name, line := locate(opening(node)); name == trace.ProgramFile && line > 0 {
@@ -36,6 +36,16 @@ func findClosures(statements []ast.Statement, locate Locator) (found []*closure)
 		}
 	})
 	return found
+}
+
+// isGenerated reports whether a function with these ancestors is one that esbuild adds to a module
+// which is imported dynamically: a getter of an export, or the wrapper of its body.
+func isGenerated(ancestors []any) bool {
+	if len(ancestors) < 3 {
+		return false
+	}
+	call, ok := ancestors[len(ancestors)-3].(*ast.CallExpression)
+	return ok && slices.Contains([]string{"__export", "__esm", "__commonJS"}, lastName(call.Callee))
 }
 
 // holder returns the node that holds a function, apart from esbuild's call that names it.

@@ -33,6 +33,7 @@ type Function struct {
 
 	Locks     bool `json:",omitempty"` // it may acquire a lock
 	Likely    bool `json:",omitempty"` // it may do so with a conditional command, not only by writing and deleting
+	Direct    bool `json:",omitempty"` // that command is in its own body
 	Awaits    bool `json:",omitempty"` // it has an await of its own
 	Exposed   bool `json:",omitempty"` // a driver can get it by its label, once it has been created
 	Passed    bool `json:",omitempty"` // it is an argument of a call
@@ -76,7 +77,9 @@ func Survey(statements []ast.Statement, locate Locator) (found []Function) {
 			Label: c.label, Line: c.line, Name: c.name(), Locks: g.signsOf(c).mayLock(), Likely: g.signsOf(c).acquires,
 			Exposed: c.slot() != nil || c.block() != nil, Passed: callee != nil, Decorator: isDecorator(c.literal),
 		}
-		f.Through = g.through(c, closures)
+		_, code := astwalk.Function(c.literal)
+		own, _ := g.read(code)
+		f.Through, f.Direct = g.through(c, closures), own.acquires
 		if f.Decorator {
 			f.Injected = c.injected()
 		}

@@ -149,4 +149,10 @@ async function setUp() {
   await start();
 }
 
-module.exports = { dependency, instance, setUp, start };
+/** Returns arguments for a constructor whose parameters are unknown. */
+const standIns = () => Array.from({ length: 8 }, (_, i) => standIn.create(`argument${i + 1}`, `its caller ${host.notInProgram}`, ""));
+
+/** Returns a value, unless it is absent or a stand-in. @param {unknown} value @param {unknown} fallback */
+const orElse = (value, fallback) => (value == null || standIn.isStandIn(value) ? fallback : value);
+
+module.exports = { dependency, instance, orElse, setUp, standIns, start };
