@@ -73,6 +73,7 @@ func TestEverySceneAndControl(t *testing.T) {
 			}
 			checkScenes(b, wide)
 			b.resize(narrow)
+			checkFirstPicture(b)
 			checkScenes(b, narrow)
 			if slug == "check-up" {
 				return // it has no controls
