@@ -433,7 +433,7 @@ for (const command of ["scan", "hscan", "sscan", "zscan"]) {
 }
 
 Object.defineProperty(Redis, "Cluster", { get: () => require("./ioredis_cluster.cjs").Cluster, enumerable: true });
-Object.defineProperty(Redis, "Command", { get: () => require("./ioredis_command.cjs").Command, enumerable: true });
+Reflect.defineProperty(Redis, "Command", { get: () => require("./ioredis_command.cjs").Command, enumerable: true });
 addUnsupported(Redis, "ioredis", "Pipeline ScanStream AbstractConnector SentinelConnector SentinelIterator");
 
 module.exports = Redis;

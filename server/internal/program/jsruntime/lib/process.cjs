@@ -38,7 +38,12 @@ const process = Object.assign(new EventEmitter(), {
 
 // A configuration module may replace the variables with a copy, which would lack the implied ones.
 const variables = process.env;
-Object.defineProperty(process, "env", { get: () => variables, set: (copy) => void (typeof copy === "object" && Object.assign(variables, copy)) });
+Object.defineProperty(process, "env", {
+  get: () => variables,
+  set(copy) {
+    if (typeof copy === "object") Object.assign(variables, copy);
+  },
+});
 
 for (const name of ["abort", "chdir", "cpuUsage", "memoryUsage"]) {
   Reflect.set(process, name, () => host.lacks(`process.${name} ${host.notSupported}`));
