@@ -89,3 +89,54 @@ func TestClassAcrossWeeks(t *testing.T) {
 	instructor.navigate(eval[string](instructor.tab, `location.href`))
 	instructor.waitText("#class-size", "Learners: 0")
 }
+
+func TestClassTableSortsAndSearches(t *testing.T) {
+	t.Parallel()
+	instructor, _ := createClass(t, serveWithPrefix(t, "/locks/").address)
+	eval[bool](instructor.tab, `(async () => {
+		const code = location.pathname.split("/").at(-2), { post } = lockstepProgress.classes;
+		for (const nickname of ["Learner 10", "Zoë", "Learner 9"]) {
+			const { token } = await post("join", { code, nickname });
+			if (nickname === "Zoë") await post("report", { token, saved: { "lockstep.lesson.fencing.done": "yes" } });
+		}
+		return true;
+	})()`)
+	waitRows := func(want string) { // in every table
+		t.Helper()
+		instructor.wait(fmt.Sprintf(`(tables => tables.length === 4 && tables.every(table =>
+			[...table.querySelectorAll("tbody tr:not([hidden]) th")].map(th => th.textContent).join() === %q))([...document.querySelectorAll(".class-table")])`, want))
+	}
+	waitRows("Learner 9,Learner 10,Zoë")
+	instructor.activate(`[data-sort="lessons"]`)
+	waitRows("Zoë,Learner 9,Learner 10")
+	instructor.activate(`[data-sort="lessons"]`)
+	waitRows("Learner 9,Learner 10,Zoë")
+	eval[bool](instructor.tab, `(field => (field.value = "ZOE", field.dispatchEvent(new Event("input"))))(document.getElementById("class-search"))`)
+	waitRows("Zoë")
+	instructor.waitText("#class-found", "1 of 3")
+}
+
+func TestClassReportingResumes(t *testing.T) {
+	t.Parallel()
+	root := serveWithPrefix(t, "/locks/").address
+	instructor, invitation := createClass(t, root)
+	learner := editorPage{blankTab(t, phone)}
+	learner.allowErrors("404", "410")
+	learner.joinClass(invitation, "Mei")
+
+	// An earlier version gave up on the first class. This server has never known the second.
+	eval[bool](learner.tab, `(([member]) => {
+		localStorage["lockstep.classes"] = JSON.stringify([{ ...member, gone: "Removed." }, { ...member, code: "K7M4QX", token: "K7M4QX.secret" }]);
+		return true;
+	})(lockstepProgress.classes.list())`)
+	learner.navigate(root + "en/class")
+	eval[bool](learner.tab, `(localStorage["lockstep.lesson.fencing.done"] = "yes", lockstepProgress.classes.report().then(() => true))`)
+	instructor.wait(`document.querySelector('td[data-lesson="fencing"][data-complete]') !== null`)
+	learner.wait(`lockstepProgress.classes.list().filter(({ gone }) => !gone).length === 2`)
+
+	instructor.waitNavigation(func() {
+		eval[bool](instructor.tab, `(form => (form.learner.selectedIndex = 1, form.querySelector("button").click(), true))(document.getElementById("class-remove"))`)
+	})
+	learner.navigate(invitation)
+	learner.waitText("#class-result", "has been removed")
+}

@@ -58,7 +58,7 @@
   async function update(action, token, request) {
     const reply = await post(action, { ...credential(token), ...request }).catch((error) => {
       // Only "gone" is final. After "unknown", the server that has the class may return.
-      if (is(error, "gone")) save(membershipsKey, list().map((m) => m.token === token ? { ...m, gone: error.cause, confirmed: true } : m));
+      if (is(error, "gone")) save(membershipsKey, list().map((m) => m.token === token ? { ...m, receipt: undefined, gone: error.cause, confirmed: true } : m));
       throw error;
     });
     if (list().some((m) => m.token === token)) remember(reply);
