@@ -106,7 +106,7 @@ func TestLessonThenFailoverThenExercise(t *testing.T) {
 		t.Error("the summary is shown during the exercise")
 	}
 	instructor.waitStatus(classExercise, "passed")
-	instructor.waitForText(`td[data-lesson="`+slug+`"]`, " / 2")
+	instructor.waitForText(`td[data-lesson="`+slug+`"]`, "/2")
 	instructor.waitForText(".class-missed", "does B get the same lock?")
 	answers := eval[string](presenter, `(r => (r.open("GET", "answers.csv", false), r.send(), r.responseText))(new XMLHttpRequest)`)
 	if !strings.Contains(answers, "\n1,") || !strings.Contains(answers, "No: the new primary refuses B,,Yes: both clients believe") {

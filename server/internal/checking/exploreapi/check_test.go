@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"lockstep/lessons"
+	"lockstep/server/internal/checking/jobqueue"
 	"lockstep/server/internal/program"
 	"lockstep/server/turns"
 	"lockstep/sim/scenario"
@@ -36,6 +37,12 @@ func TestChecksShareTheLimitsOfSearches(t *testing.T) {
 	}
 	if outcome, err := h.Check(t.Context(), home); err != nil || len(outcome.Report.Passed) == 0 {
 		t.Errorf("check from another address: %+v, %v", outcome.Report, err)
+	}
+	if _, err := jobqueue.Do(t.Context(), jobqueue.New(), jobqueue.Key{}, func(ctx context.Context) (any, bool, error) {
+		outcome, err := h.Check(ctx, school)
+		return outcome, false, err
+	}); err != nil {
+		t.Errorf("searches kept out a check that had waited in line: %v", err)
 	}
 	canceled, cancel := context.WithCancel(t.Context())
 	cancel()
