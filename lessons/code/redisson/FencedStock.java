@@ -13,6 +13,8 @@ public record FencedStock(RedissonClient redisson, JdbcTemplate db) {
   // Returns false, and leaves the quantity alone, if the lock is busy
   // or the token is stale. Call it outside any transaction.
   // Limit (SIGTERM, lost reply): the key can stay until its TTL ends.
+  // Limit (frozen database): it waits until JDBC's socketTimeout,
+  // which is off by default.
   public boolean update(int item, IntUnaryOperator change) {
     RFencedLock lock = redisson.getFencedLock("lock:stock-" + item);
     Long token = lock.tryLockAndGetToken(2, SECONDS);

@@ -26,6 +26,10 @@ public class FlashSale {
   // Returns false if the lock is busy. NEVER rejects a caller that is
   // in a transaction, which would commit after the unlock.
   // Limit (SIGTERM, lost reply): the key can stay until its TTL ends.
+  // Limit (slow work): if renewals fail for 30 s, the lock expires
+  // and the work is not told.
+  // Limit (frozen database): it waits until JDBC's socketTimeout,
+  // which is off by default.
   @Transactional(propagation = Propagation.NEVER)
   public boolean buy(int item, String buyer)
       throws InterruptedException {

@@ -25,6 +25,8 @@ public record LockFreeSale(
       return 1""", Boolean.class);
 
   // Returns whether the buyer has an order.
+  // Limit (frozen database): it waits until JDBC's socketTimeout,
+  // which is off by default.
   public boolean buy(int item, String buyer) {
     var keys = List.of("stock:{" + item + "}", "buyers:{" + item + "}");
     return redis.execute(RESERVE, keys, buyer) && tx.execute(status -> {

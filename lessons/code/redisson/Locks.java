@@ -33,6 +33,8 @@ public class Locks {
 
   // Returns false, without working, if it gets no lock within 2 s.
   // Limit (SIGTERM, lost reply): the key can stay until its TTL ends.
+  // Limit (slow work): if renewals fail for 30 s, the lock expires
+  // and the work is not told.
   public boolean run(String key, Runnable work)
       throws InterruptedException {
     RLock lock = redisson.getLock(key);

@@ -62,7 +62,7 @@ public record FirstLock(StringRedisTemplate redis) {
 
   // Limit (failed work, SIGTERM): the key stays until its TTL ends.
   // The next lesson adds the release.
-  // Limit (lost reply): so does a key whose SET timed out.
+  // Limit (lost reply): if SET times out, its key can stay too.
   // Limit (slow work): after 10 s, another client can get the lock.
   public void run(Runnable work)
       throws InterruptedException, TimeoutException {
