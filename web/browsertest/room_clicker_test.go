@@ -87,7 +87,7 @@ func TestRoomClickerFollowsStops(t *testing.T) {
 		g.wait(`document.querySelectorAll(".poll-premise:not([hidden])").length === 1`)
 	}
 
-	const summary = `document.querySelector(".room-summary").checkVisibility()`
+	const summary = `document.querySelector("[data-room-part=summary]").checkVisibility()`
 	c.pressNextUntil(summary)
 	for _, g := range []stage{projector, viewer} {
 		g.wait(summary + ` && !document.getElementById("stage").checkVisibility()`)
