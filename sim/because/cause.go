@@ -122,7 +122,8 @@ func (s *search) sortNodes(nodes []trace.NodeID) (list []trace.NodeID) {
 	return list
 }
 
-// search collects the causes of one event or wait.
+// search collects the causes of one event or wait. Most of its methods look for one kind of cause,
+// and add it to found if the trace shows it.
 type search struct {
 	start *trace.Event
 	all   []*trace.Event

@@ -11,24 +11,24 @@ import (
 // MaxChain is the length limit of a chain, including the event that it explains.
 const MaxChain = 10
 
-// Chain returns the events that led to target, in order and followed by target, and any cause
-// that is a condition rather than an event. It reads no later event, so it cannot reveal how the
-// run continues.
+// Chain returns the events that led to target, in order, followed by target itself. Some causes are
+// not events, such as two clients using different keys; Chain returns such a cause as condition. It
+// reads no event after target, so it cannot reveal how the run continues.
 func Chain(events []*trace.Event, target *trace.Event) (steps []*trace.Event, condition Cause) {
 	c := chain{events: events[:target.Seq+1], cited: map[*trace.Event]bool{}}
 	c.explain(target)
 	delete(c.cited, target)
 	causes := slices.SortedFunc(maps.Keys(c.cited), func(a, b *trace.Event) int {
-		return cmp.Or(retention(b)-retention(a), a.Seq-b.Seq)
+		return cmp.Or(keepPriority(b)-keepPriority(a), a.Seq-b.Seq)
 	})
 	causes = causes[:min(len(causes), MaxChain-1)]
 	slices.SortFunc(causes, func(a, b *trace.Event) int { return a.Seq - b.Seq })
 	return append(causes, target), c.condition
 }
 
-// retention ranks events for shortening a chain that is too long. Messages and reads are dropped
-// first.
-func retention(e *trace.Event) int {
+// keepPriority decides which events stay when a chain is longer than [MaxChain]. Events with the
+// lowest priority, which are messages and reads, are dropped first.
+func keepPriority(e *trace.Event) int {
 	switch e.Kind {
 	case trace.Send, trace.Deliver, trace.Read, trace.Drop:
 		return 0
@@ -38,7 +38,8 @@ func retention(e *trace.Event) int {
 	return 2
 }
 
-// chain collects the causes of an event.
+// chain collects the events that caused one event. To cite an event is to add it to the chain. To
+// explain an event is to cite it together with its own causes.
 type chain struct {
 	events    []*trace.Event
 	cited     map[*trace.Event]bool
@@ -72,19 +73,19 @@ func (c *chain) explain(e *trace.Event) {
 		return
 	}
 	c.cite(e)
-	if c.events[0].HasTraffic() && c.traffic(e) {
+	if c.events[0].HasTraffic() && c.explainTrafficEvent(e) {
 		return
 	}
 	switch e.Kind {
 	case trace.Violation:
-		c.violation(e)
+		c.explainViolation(e)
 	case trace.Read, trace.Write:
-		c.access(e)
+		c.explainAccess(e)
 	case trace.Hold, trace.Enter, trace.Extend:
-		c.acquisition(e)
+		c.explainAcquisition(e)
 	case trace.Decide:
 		if e.OK {
-			c.acquisition(e)
+			c.explainAcquisition(e)
 		} else {
 			c.failedAttempt(e)
 		}
@@ -96,13 +97,13 @@ func (c *chain) explain(e *trace.Event) {
 			c.cite(write)
 		}
 	case trace.Expire:
-		c.expiry(e)
+		c.explainExpiry(e)
 	case trace.Exec:
-		c.command(e)
+		c.explainCommand(e)
 	case trace.Send, trace.Deliver, trace.Drop, trace.Timeout, trace.Replicate:
-		c.message(e)
+		c.explainMessage(e)
 	case trace.SDown, trace.ODown, trace.Promote, trace.Demote:
-		c.failover(e)
+		c.explainFailover(e)
 	case trace.Heal, trace.ClockSet:
 		c.cite(c.before(e, func(p *trace.Event) bool {
 			if len(e.Links) > 0 {
@@ -111,12 +112,12 @@ func (c *chain) explain(e *trace.Event) {
 			return p.Kind == trace.Fault && p.Who == e.Who && (p.What == trace.WhatClock) == (e.Kind == trace.ClockSet)
 		}))
 	case trace.Phase, trace.Log, trace.Failure:
-		c.nextAction(e, e.Who)
+		c.explainNextAction(e, e.Who)
 	}
 }
 
-// nextAction explains a client's action by the last result that the client received.
-func (c *chain) nextAction(e *trace.Event, who string) {
+// explainNextAction explains a client's action by the last result that the client received.
+func (c *chain) explainNextAction(e *trace.Event, who string) {
 	last := c.previous(e, who, trace.Decide, trace.Hold, trace.Enter, trace.Release, trace.Lost, trace.Heal)
 	if last == nil {
 		c.cite(c.previous(e, who, trace.Exec))
@@ -124,19 +125,19 @@ func (c *chain) nextAction(e *trace.Event, who string) {
 	c.explain(last)
 }
 
-func (c *chain) violation(e *trace.Event) {
+func (c *chain) explainViolation(e *trace.Event) {
 	switch e.Rule {
 	case trace.RuleMutualExclusion, trace.RuleTwoBelievers:
-		c.overlap(e)
+		c.explainOverlap(e)
 	case trace.RuleForeignRelease:
 		c.lockLoss(e, e.Who)
 		c.cite(c.entry(e, e.With), c.previous(e, e.Who, trace.Exec))
 	case trace.RuleOrphanKey:
-		c.keyOwner(e, e.Node, e.Key)
+		c.citeKeyOwner(e, e.Node, e.Key)
 	case trace.RuleDeadlock, trace.RuleDoubleVote:
 		c.explain(c.previous(e, e.Who, trace.Decide))
 	case trace.RuleCircularWait:
-		c.keyOwner(e, e.Node, e.Key)
+		c.citeKeyOwner(e, e.Node, e.Key)
 		c.cite(c.previous(e, e.Who, trace.Exec), c.previous(e, e.With, trace.Exec))
 	case trace.RuleOverCapacity:
 		c.cite(c.previous(e, e.With, trace.Enter), c.previous(e, e.Who, trace.Enter))
@@ -148,13 +149,13 @@ func (c *chain) violation(e *trace.Event) {
 	default: // the resource accepted a harmful write
 		write := c.previous(e, e.Who, trace.Write)
 		c.cite(write, c.previous(e, e.Who, trace.Read))
-		c.conflict(write, c.before(write, func(p *trace.Event) bool {
+		c.explainConflict(write, c.before(write, func(p *trace.Event) bool {
 			return p.Kind == trace.Write && p.Resource == e.Resource && !Refusal(p)
 		}), e.With)
 	}
 }
 
-func (c *chain) access(e *trace.Event) {
+func (c *chain) explainAccess(e *trace.Event) {
 	if !Refusal(e) || e.Why == trace.WhyNoFence {
 		c.lockLoss(e, e.Who)
 		if e.Kind == trace.Write {
@@ -163,13 +164,15 @@ func (c *chain) access(e *trace.Event) {
 		return
 	}
 	fenced := e.Why == trace.WhyStaleNumber || e.Why == trace.WhyAnothers
-	c.conflict(e, c.before(e, func(p *trace.Event) bool {
+	c.explainConflict(e, c.before(e, func(p *trace.Event) bool {
 		return p.Resource == e.Resource && !Refusal(p) && (p.Kind == trace.Write || fenced && p.Kind == trace.Read && p.Fence >= e.Fence && p.Who != e.Who)
 	}), "")
 }
 
-// conflict explains how an access came to follow an earlier one, usually by another client.
-func (c *chain) conflict(access, earlier *trace.Event, other string) {
+// explainConflict cites the reasons why a read or write reached the resource after a conflicting
+// earlier one, which usually came from another client. If other is empty, that client is taken from
+// earlier. Either event may be nil.
+func (c *chain) explainConflict(access, earlier *trace.Event, other string) {
 	if access == nil {
 		return
 	}
@@ -181,20 +184,20 @@ func (c *chain) conflict(access, earlier *trace.Event, other string) {
 		return p.Rule == trace.RuleMutualExclusion && (p.Who == access.Who && p.With == other || p.Who == other && p.With == access.Who)
 	})
 	if overlap != nil {
-		c.overlap(overlap)
+		c.explainOverlap(overlap)
 		c.messageFaults(access, access.Msg)
 		return
 	}
-	c.knownCauses(access, *access)
+	c.citeCauses(access, *access)
 	if earlier != nil {
-		c.knownCauses(earlier, *earlier)
+		c.citeCauses(earlier, *earlier)
 	}
 }
 
-// overlap explains how two clients came to hold the lock at once.
-func (c *chain) overlap(e *trace.Event) {
+// explainOverlap explains how two clients came to hold the lock at once.
+func (c *chain) explainOverlap(e *trace.Event) {
 	c.cite(c.entry(e, e.With), c.entry(e, e.Who))
-	c.knownCauses(e, trace.Event{Rule: trace.RuleMutualExclusion, Who: e.Who, With: e.With})
+	c.citeCauses(e, trace.Event{Rule: trace.RuleMutualExclusion, Who: e.Who, With: e.With})
 }
 
 // entry returns the client's latest acquisition or, if it uses no lock, its entry to the critical
@@ -203,15 +206,17 @@ func (c *chain) entry(e *trace.Event, who string) *trace.Event {
 	return cmp.Or(c.previous(e, who, trace.Hold), c.previous(e, who, trace.Enter))
 }
 
-// lockLoss cites the client's acquisition and, if its lock is gone after e, the reason.
+// lockLoss cites the event in which a client acquired its lock. If the client no longer has the
+// lock after e, it also cites the events that took the lock away.
 func (c *chain) lockLoss(e *trace.Event, who string) {
 	c.cite(c.entry(e, who))
-	c.knownCauses(e, trace.Event{Who: who, Msg: e.Msg, T: e.T})
+	c.citeCauses(e, trace.Event{Who: who, Msg: e.Msg, T: e.T})
 }
 
-// knownCauses cites the causes that [Causes] would find if the hypothetical event probe followed e
-// and decided the outcome.
-func (c *chain) knownCauses(e *trace.Event, probe trace.Event) {
+// citeCauses reuses [Causes] for an event in the middle of a run. It pretends that the run ended
+// right after e with the made-up event probe, such as an overlap of A and B, and cites the causes
+// that are found for that ending.
+func (c *chain) citeCauses(e *trace.Event, probe trace.Event) {
 	past := append(slices.Clip(c.events[:e.Seq+1]), &probe)
 	for _, cause := range Causes(past, &Why{Events: []*trace.Event{&probe}}) {
 		c.cite(cause.Event, cause.Gone, cause.Away)

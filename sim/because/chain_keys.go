@@ -7,8 +7,8 @@ import (
 	"lockstep/sim/trace"
 )
 
-// acquisition explains why a client got or renewed the lock.
-func (c *chain) acquisition(e *trace.Event) {
+// explainAcquisition explains why a client got or renewed the lock.
+func (c *chain) explainAcquisition(e *trace.Event) {
 	purpose := trace.ToAcquire
 	if e.Kind == trace.Extend || e.Activity != "" {
 		purpose = trace.ToExtend
@@ -27,12 +27,12 @@ func (c *chain) acquisition(e *trace.Event) {
 	}
 	c.cite(grant)
 	if purpose == trace.ToExtend || !c.previousHolder(grant) {
-		c.cite(c.about(grant, grant.Msg, trace.Send))
+		c.cite(c.lastMessageEvent(grant, grant.Msg, trace.Send))
 	}
 }
 
-// previousHolder explains why the last holder's key did not block a grant, and reports
-// whether there was such a holder.
+// previousHolder explains why the previous holder's key did not stop a node from granting the lock:
+// the key had expired, been released or been lost. It reports whether there was a previous holder.
 func (c *chain) previousHolder(grant *trace.Event) bool {
 	key := c.lockKey(grant).Name
 	hold := c.before(grant, func(p *trace.Event) bool { return p.Kind == trace.Hold && p.Key == key && p.Who != grant.Who })
@@ -53,7 +53,8 @@ func (c *chain) previousHolder(grant *trace.Event) bool {
 	return true
 }
 
-// failedAttempt cites one refusal and one timeout as examples, and every fault behind a timeout.
+// failedAttempt explains why an attempt to acquire or renew a lock failed. It cites one refused
+// command and one timeout as examples, and all the faults that caused the attempt's timeouts.
 func (c *chain) failedAttempt(e *trace.Event) {
 	var refusal, timeout, last *trace.Event
 	for _, p := range slices.Backward(c.events[:e.Seq]) {
@@ -86,8 +87,8 @@ func (c *chain) failedAttempt(e *trace.Event) {
 	}
 }
 
-func (c *chain) command(e *trace.Event) {
-	c.cite(c.about(e, e.Msg, trace.Send))
+func (c *chain) explainCommand(e *trace.Event) {
+	c.cite(c.lastMessageEvent(e, e.Msg, trace.Send))
 	c.messageFaults(e, e.Msg)
 	switch {
 	case !e.OK:
@@ -104,11 +105,12 @@ func (c *chain) refusedCommand(e *trace.Event) {
 		c.lockLoss(e, e.Who)
 	}
 	if len(e.Keys) > 0 && c.lockKey(e).PTTL != trace.Gone {
-		c.keyOwner(e, e.Node, c.lockKey(e).Name)
+		c.citeKeyOwner(e, e.Node, c.lockKey(e).Name)
 	}
 }
 
-// lockKey returns the state of its sender's lock key after a command, or else of its first key.
+// lockKey returns the state in which the command e left its sender's lock key. If the command did
+// not touch that key, it returns the state of the command's first key.
 func (c *chain) lockKey(e *trace.Event) *trace.Key {
 	if sender := Client(c.events[0], e.Who); sender != nil {
 		return commandKey(e, sender.Key)
@@ -116,22 +118,22 @@ func (c *chain) lockKey(e *trace.Event) *trace.Key {
 	return &e.Keys[0]
 }
 
-func (c *chain) expiry(e *trace.Event) {
-	set := c.keyOwner(e, e.Node, e.Key)
+func (c *chain) explainExpiry(e *trace.Event) {
+	set := c.citeKeyOwner(e, e.Node, e.Key)
 	if set == nil {
 		return
 	}
 	if hold := c.previous(e, set.Who, trace.Hold, trace.Release, trace.Decide); hold != nil && hold.Kind != trace.Release && (hold.Kind == trace.Hold || hold.Activity != "") {
-		c.knownCauses(e, trace.Event{Who: set.Who})
+		c.citeCauses(e, trace.Event{Who: set.Who})
 	}
 	c.cite(c.before(e, func(p *trace.Event) bool {
 		return p.Kind == trace.Fault && p.What == trace.WhatClock && p.Who == string(e.Node) && (p.Offset > 0 && p.Seq > set.Seq || p.Rate > trace.Million)
 	}))
 }
 
-// keyOwner cites and returns the command that last set a key before e. It also cites
+// citeKeyOwner cites and returns the command that last set a key before e. It also cites
 // whatever has kept the owner from deleting the key.
-func (c *chain) keyOwner(e *trace.Event, node trace.NodeID, key string) *trace.Event {
+func (c *chain) citeKeyOwner(e *trace.Event, node trace.NodeID, key string) *trace.Event {
 	set := c.before(e, func(p *trace.Event) bool {
 		changed := p.Kind == trace.Exec && (p.OK || p.Purpose == "" && p.Reply == "OK") || p.Kind == trace.Replicate
 		return changed && p.Node == node && slices.ContainsFunc(p.Keys, func(k trace.Key) bool { return k.Name == key && k.PTTL != trace.Gone })

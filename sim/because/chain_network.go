@@ -6,25 +6,26 @@ import (
 	"lockstep/sim/trace"
 )
 
-// about returns the latest event of one of the kinds before e that concerns a message.
-func (c *chain) about(e *trace.Event, msg string, kinds ...trace.Kind) *trace.Event {
+// lastMessageEvent returns the latest event before e that concerns the message msg and has one of
+// the given kinds, or nil.
+func (c *chain) lastMessageEvent(e *trace.Event, msg string, kinds ...trace.Kind) *trace.Event {
 	return c.before(e, func(p *trace.Event) bool { return msg != "" && p.Msg == msg && slices.Contains(kinds, p.Kind) })
 }
 
-func (c *chain) message(e *trace.Event) {
+func (c *chain) explainMessage(e *trace.Event) {
 	name, _ := trace.ParseMsg(e.Msg)
 	request, reply := name, name
 	request.Reply, reply.Reply = false, true
 	switch {
 	case e.Kind == trace.Drop || e.Kind == trace.Timeout:
-		c.cite(c.about(e, e.Msg, trace.Send), c.about(e, request.String(), trace.Drop), c.about(e, reply.String(), trace.Drop))
+		c.cite(c.lastMessageEvent(e, e.Msg, trace.Send), c.lastMessageEvent(e, request.String(), trace.Drop), c.lastMessageEvent(e, reply.String(), trace.Drop))
 	case name.Reply:
-		handled := c.about(e, request.String(), trace.Exec, trace.Read, trace.Write)
+		handled := c.lastMessageEvent(e, request.String(), trace.Exec, trace.Read, trace.Write)
 		if c.explain(handled); handled == nil {
-			c.cite(c.about(e, request.String(), trace.Send))
+			c.cite(c.lastMessageEvent(e, request.String(), trace.Send))
 		}
 	case e.Kind != trace.Send:
-		c.cite(c.about(e, e.Msg, trace.Send))
+		c.cite(c.lastMessageEvent(e, e.Msg, trace.Send))
 	case e.Purpose == trace.ToReplicate:
 		c.cite(c.before(e, func(p *trace.Event) bool {
 			return string(p.Node) == e.From && (p.Kind == trace.Exec && p.OK || p.Kind == trace.Expire)
@@ -32,7 +33,7 @@ func (c *chain) message(e *trace.Event) {
 	case e.Purpose == trace.ToVote || e.Purpose == trace.ToConfigure:
 		c.explain(c.before(e, func(p *trace.Event) bool { return p.Kind == trace.ODown && c.sameShard(p.Node, e.Node) }))
 	default:
-		c.nextAction(e, e.From)
+		c.explainNextAction(e, e.From)
 	}
 	if e.Kind != trace.Send {
 		c.messageFaults(e, e.Msg)
@@ -47,15 +48,15 @@ func (c *chain) messageFaults(e *trace.Event, msg string) {
 	}
 	name.Copy = 0
 	for _, name.Reply = range []bool{false, true} {
-		sent := c.about(e, name.String(), trace.Send)
+		sent := c.lastMessageEvent(e, name.String(), trace.Send)
 		if sent == nil {
 			continue
 		}
-		c.cite(c.about(e, sent.Msg, trace.Fault))
+		c.cite(c.lastMessageEvent(e, sent.Msg, trace.Fault))
 		if slow := c.linkFault(sent, sent.From, sent.To); slow != nil && slow.What == trace.WhatSlow {
 			c.cite(slow)
 		}
-		drop := c.about(e, sent.Msg, trace.Drop)
+		drop := c.lastMessageEvent(e, sent.Msg, trace.Drop)
 		if e.Kind == trace.Drop && e.Msg == sent.Msg {
 			drop = e
 		}
@@ -80,7 +81,7 @@ func (c *chain) linkFault(e *trace.Event, from, to string) *trace.Event {
 	return nil
 }
 
-func (c *chain) failover(e *trace.Event) {
+func (c *chain) explainFailover(e *trace.Event) {
 	switch e.Kind {
 	case trace.Demote:
 		c.explain(c.before(e, func(p *trace.Event) bool { return p.Kind == trace.Promote && c.sameShard(p.Node, e.Node) }))
@@ -103,7 +104,7 @@ func (c *chain) lostReplication(promote *trace.Event) {
 		return p.Kind == trace.Send && p.Purpose == trace.ToReplicate && p.From == promote.From && p.To == string(promote.Node)
 	})
 	if sent != nil {
-		c.cite(c.about(promote, sent.Msg, trace.Drop))
+		c.cite(c.lastMessageEvent(promote, sent.Msg, trace.Drop))
 		c.messageFaults(promote, sent.Msg)
 	}
 }

@@ -6,9 +6,10 @@ import (
 	"lockstep/sim/trace"
 )
 
-// traffic cites the causes of an event in a run with traffic. It reports false for events,
-// such as a failover, that have the same causes as in a run about locks.
-func (c *chain) traffic(e *trace.Event) bool {
+// explainTrafficEvent cites the causes of e in a run whose clients handle requests, as a cache or a
+// rate limiter does. It reports false if e needs no special treatment in such a run. A failover,
+// for example, is explained in the same way as in a run about locks.
+func (c *chain) explainTrafficEvent(e *trace.Event) bool {
 	switch e.Kind {
 	case trace.Violation:
 		c.cite(Diagnose(c.events, e).Evidence()...)
@@ -17,7 +18,7 @@ func (c *chain) traffic(e *trace.Event) bool {
 			c.cite(c.previous(e, e.Who, trace.Fault, trace.Failure))
 		}
 	case trace.Answer, trace.Query, trace.Result, trace.Exec, trace.Send, trace.Deliver:
-		c.requestSoFar(e)
+		c.citeRequestSteps(e)
 	case trace.Expire:
 		c.cite(readTraffic(c.events).lastChange(e.Key, e))
 	case trace.Phase, trace.Log, trace.Failure:
@@ -28,9 +29,10 @@ func (c *chain) traffic(e *trace.Event) bool {
 	return true
 }
 
-// requestSoFar cites the request behind e, its latest commands and queries, and the events that
-// last changed the keys they used.
-func (c *chain) requestSoFar(e *trace.Event) {
+// citeRequestSteps cites what has happened so far in the request that e belongs to: its arrival,
+// the faults on its client, and its last few commands and queries. For each key that those commands
+// used, it also cites the event that last changed the key.
+func (c *chain) citeRequestSteps(e *trace.Event) {
 	const maxSteps = 4
 	log := readTraffic(c.events)
 	requestOf := func(e *trace.Event) int {

@@ -9,8 +9,8 @@ import (
 	"lockstep/sim/trace"
 )
 
-// Causes that concern a program's claim: an entry in a counter or a collection, which it uses
-// in place of a lock key.
+// Causes that concern claims. A claim is what a program uses in place of a lock key: it may take a
+// permit with INCR, or mark a tick of a scheduled job as taken with SADD.
 const (
 	counterReset = "counter-reset" // a client without a permit moved the counter back
 	tickMarkers  = "tick-markers"  // the two runs of a tick added different members to one key
@@ -40,8 +40,9 @@ func addsMember(f *history.Effect) bool {
 	return history.IsCollection(f.After.Value) && (f.Created() || f.Step > 0)
 }
 
-// hasClaim reports whether a program that holds no lock key entered with a permit, or with a
-// marker for a tick. An Enter event does not name a semaphore that its own client has created.
+// hasClaim reports whether a program that holds no lock key entered the critical section with a
+// semaphore's permit, or with a marker for a tick. It searches the Enter events of all clients for
+// the semaphore's key, because the Enter event of the client that created the key does not name it.
 func hasClaim(h *history.History, start, enter *trace.Event) bool {
 	isCron := Resource(start, enter.Resource).Kind == trace.ResourceCron
 	return claimBefore(h, enter, func(f *history.Effect) bool {
@@ -49,8 +50,9 @@ func hasClaim(h *history.History, start, enter *trace.Event) bool {
 	}) != nil
 }
 
-// resetCounter looks for a command that made room in a counter although its sender had taken no
-// permit. It considers the time since the oldest of the current holders entered.
+// resetCounter looks for a command that freed a permit although its sender had never taken one,
+// such as a DECR from a client that had sent no INCR. It considers only the commands since the
+// oldest of the current holders entered.
 func (s *search) resetCounter(enter *trace.Event) {
 	h := history.Read(s.past)
 	grant := claimBefore(h, enter, func(f *history.Effect) bool { return f.After.Name == enter.Key })
@@ -65,15 +67,16 @@ func (s *search) resetCounter(enter *trace.Event) {
 	}
 	reset := last(h.Effects, func(f *history.Effect) bool {
 		return f.Command != nil && f.After.Name == enter.Key && between(f.Event, oldest.Enter, grant.Event) &&
-			f.Modified() && movesAgainst(f, grant.Step) && s.client(f.Who) != nil && !took(f.Who, f.Seq)
+			f.Modified() && movesOppositeTo(f, grant.Step) && s.client(f.Who) != nil && !took(f.Who, f.Seq)
 	})
 	if reset != nil {
 		s.add(Cause{Kind: counterReset, Who: oldest.Enter.Who, With: reset.Who, Key: enter.Key, Event: reset.Event})
 	}
 }
 
-// movesAgainst reports whether an effect moved a number in the direction opposite to step.
-func movesAgainst(f *history.Effect, step int) bool {
+// movesOppositeTo reports whether an effect lowered a number when step is 1, or raised it when step
+// is -1.
+func movesOppositeTo(f *history.Effect, step int) bool {
 	from, fromErr := strconv.Atoi(f.Before.Value)
 	to, toErr := strconv.Atoi(f.After.Value)
 	return fromErr == nil && toErr == nil && cmp.Compare(to, from) == -step
@@ -85,8 +88,8 @@ func (s *search) lostInFailover(key string) *trace.Event {
 	return eventOf(last(history.Read(s.past).Effects, func(f *history.Effect) bool { return f.Kind == trace.Promote && f.After.Name == key }))
 }
 
-// differentMarkers explains a tick that two programs ran after each had added its own member to
-// one collection. It reports whether they did.
+// differentMarkers explains a tick that ran twice because two programs added different members to
+// the same collection, so that each seemed to be the first. It reports whether that happened.
 func (s *search) differentMarkers(earlier, later string, ranAt trace.Time) bool {
 	h := history.Read(s.past)
 	enterA := s.last(func(e *trace.Event) bool { return e.Kind == trace.Enter && e.Who == earlier && e.T <= ranAt })
@@ -109,8 +112,9 @@ func (s *search) differentMarkers(earlier, later string, ranAt trace.Time) bool 
 	return true
 }
 
-// lateForTick looks for a pause that held a client from before another claimed a tick until it
-// made its own claim.
+// lateForTick looks for a pause that made a client late for a tick. The pause must have been in
+// effect when the other client claimed the tick (theirs), and have ended by the client's own claim
+// (own).
 func (s *search) lateForTick(who string, theirs, own *trace.Event) {
 	if f := s.fault(trace.WhatPause, who, 0, theirs.T); f != nil && theirs.T < f.T.Add(f.Lasts) && f.T.Add(f.Lasts) <= own.T {
 		s.add(Cause{Kind: tickLate, Who: who, Event: f})

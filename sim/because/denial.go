@@ -18,7 +18,7 @@ type Denial struct {
 // Denials tracks which programs found the lock held on their latest attempt. The zero value is
 // ready for the Start event.
 type Denials struct {
-	keys     history.Store[string] // noted with the client that last overwrote a key with an equal value
+	keys     history.Store[string] // each key's note names the client that last set it to the value it already had
 	lockKeys []string              // the keys that any client has held
 	programs map[string]*programAttempt
 }
@@ -73,8 +73,8 @@ func (d *Denials) Feed(e *trace.Event) {
 	})
 }
 
-// overwrites reports whether e wrote a key whatever its value was. If all clients share a token, that
-// changes the holder but not the value.
+// overwrites reports whether e is a successful SET, SETEX or PSETEX. If all clients use the same
+// token, such a command gives the key a new holder although its value stays the same.
 func overwrites(e *trace.Event) bool {
 	return isCommand(e, "SET", "SETEX", "PSETEX") && e.Reply == "OK"
 }

@@ -6,25 +6,28 @@ import (
 	"lockstep/sim/trace"
 )
 
-// A lapse is the time from a lock's last renewal to its expiry. A fault is a cause of that expiry
-// only if it is large enough to account for it.
-type lapse struct {
+// An expiryPeriod is the time from when a lock was last set or renewed (since) until it expired
+// (gone). A fault counts as a cause of the expiry only if it is large enough to account for it: a 5
+// ms pause does not explain why a 10 s lock expired.
+type expiryPeriod struct {
 	holder      *trace.ClientInfo
 	since, gone trace.Time
 	taken       trace.Time // when another client acquired the lock, or else when the harm was done
 }
 
-func (s *search) lapseOf(c *trace.ClientInfo, renewal, removal *trace.Event) lapse {
-	l := lapse{holder: c, since: renewal.T, gone: removal.T, taken: s.past[len(s.past)-1].T}
+func (s *search) expiryPeriodOf(c *trace.ClientInfo, renewal, removal *trace.Event) expiryPeriod {
+	l := expiryPeriod{holder: c, since: renewal.T, gone: removal.T, taken: s.past[len(s.past)-1].T}
 	if rival := s.firstAfter(removal, func(e *trace.Event) bool { return e.Kind == trace.Hold && e.Who != string(c.ID) }); rival != nil {
 		l.taken = rival.T
 	}
 	return l
 }
 
-// halt returns the holder's last pause or stall that kept it from finishing or renewing in time, or
-// nil.
-func (s *search) halt(what string, l lapse) *trace.Event {
+// haltBehindExpiry returns the holder's last pause or stall that kept it from finishing or renewing
+// in time, or nil. A fault qualifies if the holder would have finished in time without it, or if it
+// covered at least half of the period. One that was still in effect at the expiry also qualifies if
+// the holder could have renewed the lock or never finished.
+func (s *search) haltBehindExpiry(what string, l expiryPeriod) *trace.Event {
 	who := string(l.holder.ID)
 	finish := first(s.all, func(e *trace.Event) bool {
 		return e.Who == who && e.T >= l.gone && (e.Kind == trace.Leave || e.Kind == trace.Write)
@@ -56,10 +59,13 @@ func (k *keyCopy) ttl() trace.Duration {
 	return 0
 }
 
-// clockFault returns the cause and the fault, if a clock made a key expire or its holder overstay.
-func (s *search) clockFault(k *keyCopy, l lapse) (kind string, fault *trace.Event) {
+// clockFault looks for a clock fault behind an expiry. Either the node's clock expired the key
+// early, or the holder's clock made it believe that it had more time. It returns the kind of cause
+// and the fault, or "" and nil.
+func (s *search) clockFault(k *keyCopy, l expiryPeriod) (kind string, fault *trace.Event) {
 	c, ttl := l.holder, k.ttl()
-	// Without the fault, the key must have lasted until it was needed or renewed.
+	// The node's clock is to blame only if the full TTL would have lasted until another client
+	// acquired the lock, or if the key expired within the first half of its TTL.
 	early := ttl <= 0 || l.since.Add(ttl) > l.taken || 2*l.gone.Sub(l.since) <= ttl
 	switch f := s.fault(trace.WhatClock, string(k.node), 0, l.gone); {
 	case f == nil || !early:
@@ -82,7 +88,7 @@ func (s *search) clockFault(k *keyCopy, l lapse) (kind string, fault *trace.Even
 // causes that explain most first: faults on the node, then faults on the owner, then the owner's
 // own behavior.
 func (s *search) keyExpiry(c *trace.ClientInfo, hold *trace.Event, k *keyCopy, addCause func(kind string, e *trace.Event)) {
-	who, l := string(c.ID), s.lapseOf(c, k.set, k.removal)
+	who, l := string(c.ID), s.expiryPeriodOf(c, k.set, k.removal)
 	if kind, f := s.clockFault(k, l); f != nil {
 		addCause(kind, f)
 		return
@@ -97,7 +103,7 @@ func (s *search) keyExpiry(c *trace.ClientInfo, hold *trace.Event, k *keyCopy, a
 		return
 	}
 	for _, what := range [...]string{trace.WhatPause, trace.WhatStall} {
-		if f := s.halt(what, l); f != nil {
+		if f := s.haltBehindExpiry(what, l); f != nil {
 			addCause(what, f)
 			return
 		}

@@ -54,21 +54,21 @@ func (w *Waiting) trackHolders(e *trace.Event) {
 			h.keys = append(h.keys, e.Key)
 		}
 	case trace.Enter, trace.Leave:
-		w.settle(c, e.T, e.Why != trace.WhyExited)
+		w.endActivePeriod(c, e.T, e.Why != trace.WhyExited)
 		h.worked = true
 	case trace.Release, trace.Lost:
-		w.settle(c, e.T, e.Kind == trace.Release || e.Why != trace.WhyExited && !h.worked)
+		w.endActivePeriod(c, e.T, e.Kind == trace.Release || e.Why != trace.WhyExited && !h.worked)
 		h.keys = slices.DeleteFunc(h.keys, func(key string) bool { return key == e.Key })
 	case trace.Fault:
 		if isHalt(e) {
-			w.settle(c, e.T, true)
+			w.endActivePeriod(c, e.T, true)
 		}
 	case trace.Send, trace.Phase:
 		if h.contended = h.contended || c.wantsLock; !h.active || c.wantsLock || e.Purpose == trace.ToExtend {
 			break
 		}
-		if w.impeded(c, e.T) {
-			w.settle(c, e.T, true)
+		if w.heldUp(c, e.T) {
+			w.endActivePeriod(c, e.T, true)
 			w.activate(c, e.T)
 		}
 		h.busyUntil = max(h.busyUntil, e.T.Add(e.Lasts))
@@ -94,22 +94,24 @@ func (w *Waiting) activate(holder *waiter, t trace.Time) {
 	h.active, h.since, h.busyUntil, h.contended = true, t, max(h.busyUntil, t), false
 }
 
-// impeded reports whether a fault or another lock has kept the holder from sending requests for
-// longer than a lost message would.
-func (w *Waiting) impeded(holder *waiter, t trace.Time) bool {
+// heldUp reports whether a holder has been silent for more than two node timeouts, which is longer
+// than one lost message explains. That counts only after a fault has been injected or the holder
+// has requested another lock, because otherwise the silence may be its own work.
+func (w *Waiting) heldUp(holder *waiter, t trace.Time) bool {
 	h := &holder.holding
 	return (w.faulted || h.contended) && trace.Duration(t-h.busyUntil) > 2*holder.info.NodeTimeout
 }
 
-// settle ends a holder's active period and resolves the provisional waits. The time for which the
-// holder was busy does not count toward any wait.
-func (w *Waiting) settle(holder *waiter, t trace.Time, busy bool) {
+// endActivePeriod ends the period in which a program held a lock and was running, and decides
+// whether other clients' waits during that period count. If the holder was busy, the time for which
+// it was busy is left out of their waits. If it was idle, the waits count in full.
+func (w *Waiting) endActivePeriod(holder *waiter, t trace.Time, busy bool) {
 	h := &holder.holding
 	if !h.active {
 		return
 	}
 	until := t
-	if w.impeded(holder, t) {
+	if w.heldUp(holder, t) {
 		until = h.busyUntil
 	}
 	busy = busy && until > h.since
@@ -130,13 +132,13 @@ func (w *Waiting) settle(holder *waiter, t trace.Time, busy bool) {
 	}
 }
 
-// finishHolders settles the holders that are still active when the run ends. A holder counts as
-// busy until its first TTL has passed.
+// finishHolders ends the active periods that are still open when the run ends. A holder counts as
+// busy only if its key has a TTL and that TTL, ignoring renewals, has not passed yet.
 func (w *Waiting) finishHolders(t trace.Time) {
 	for i := range w.clients {
 		c := &w.clients[i]
 		end := c.holding.leaseEnd
-		w.settle(c, t, end != trace.Forever && c.clocks.Steady.At(t) < end)
+		w.endActivePeriod(c, t, end != trace.Forever && c.clocks.Steady.At(t) < end)
 	}
 }
 

@@ -52,8 +52,10 @@ func (r *replyTracker) message(name trace.MsgName, e *trace.Event) {
 	}
 }
 
-// idleTime returns how long a program has chosen not to retry, as a scheduled job does until its
-// next tick. That counts as its retry delay, unless a crashed or paused holder has the lock.
+// idleTime returns how long a program has gone without retrying since its last attempt was
+// answered. A scheduled job, for example, does nothing until its next tick. The caller treats this
+// time as a retry delay and not as being stuck. The result is 0 if there is an orphaned key or any
+// client is paused or stalled, because the lock may then really be blocked.
 func (w *Waiting) idleTime(c *waiter, t trace.Time) trace.Duration {
 	r := &c.replies
 	if !c.isProgram() || !c.acquiring || r.uncertain || len(r.pending) > 0 || t < r.answered || len(w.orphans) > 0 {

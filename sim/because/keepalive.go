@@ -2,9 +2,9 @@ package because
 
 import "lockstep/sim/trace"
 
-// stoppedIdle handles a [trace.NoteIdle] note, which says that only unrelated timers kept a
-// program alive. It ends the wait at the program's last attempt. Until that note, any timer might
-// have been a retry delay.
+// stoppedIdle handles a [trace.NoteIdle] note, which says that a program had nothing left to do and
+// only unrelated timers kept it alive. Until that note, any of those timers might have been a retry
+// delay, so the program counted as waiting. This ends its wait at its last attempt instead.
 func (w *Waiting) stoppedIdle(c *waiter) {
 	for _, wait := range []*Wait{&w.longest, &w.stuck, &w.retried} {
 		if wait.Who == string(c.info.ID) && wait.From > c.lastAttempt {

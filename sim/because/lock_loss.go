@@ -65,7 +65,8 @@ func (s *search) writeFaults(e *trace.Event) {
 			return f.Kind == trace.Fault && f.What == what && f.Why == "" && f.Msg == original
 		})
 	}
-	// A fault matters only if another client used the time that it added.
+	// A delay or crash matters only if another client acquired the lock, entered the critical
+	// section or used the resource while the write was held up.
 	rivalActs := func(from, to trace.Time) bool {
 		return s.last(func(r *trace.Event) bool {
 			acts := r.Kind == trace.Hold || r.Kind == trace.Enter || r.Kind == trace.Read || r.Kind == trace.Write
@@ -132,8 +133,10 @@ func (s *search) lockLoss(c *trace.ClientInfo, key string) {
 	}
 }
 
-// rankRemovals returns the removed copies on the given nodes. The removal that cost the quorum
-// comes first, then earlier ones from latest to earliest, then later ones.
+// rankRemovals returns the copies of a key that were removed from the given nodes, the most
+// relevant first. The removal that left too few copies for a quorum comes first, then the earlier
+// ones from latest to earliest, then the later ones. If five copies were removed in the order 1 to
+// 5 and the quorum is three, the result is 3, 2, 1, 4, 5.
 func rankRemovals(copies []keyCopy, nodes []trace.NodeID, present, need int) []*keyCopy {
 	var removed []*keyCopy
 	for i := range copies {
@@ -168,7 +171,7 @@ func (s *search) lockNodes(c *trace.ClientInfo) (nodes []trace.NodeID, need int)
 	for i := range s.start.Nodes {
 		switch n := &s.start.Nodes[i]; n.Role {
 		case trace.RolePrimary:
-			if s.stores(n.ID, c) {
+			if s.inShardOfKey(n.ID, c) {
 				return []trace.NodeID{n.ID}, 1
 			}
 		case trace.RoleConsensus:
@@ -216,8 +219,9 @@ func (s *search) keyRemoval(c *trace.ClientInfo, hold *trace.Event, k *keyCopy) 
 	}
 }
 
-// takeover explains how a holder lost its timestamp lock to another client's GETSET. Only a taker
-// whose clock is ahead, or a holder whose clock is behind, makes the lock look expired early.
+// takeover explains how a holder lost a lock that stores its expiry time, when another client
+// replaced it with GETSET. A clock fault is also a cause if it made the lock look expired too
+// early: that is, if the other client's clock is ahead or the holder's is behind.
 func (s *search) takeover(holder string, getset *trace.Event) {
 	for _, who := range []string{getset.Who, holder} {
 		if f := s.fault(trace.WhatClock, who, 0, getset.T); f != nil && f.Offset != 0 && (f.Offset < 0) == (who == holder) {

@@ -24,7 +24,8 @@ type obstacle struct {
 // maxObstacles bounds the cost of explaining a long wait. Its first and last obstacles are kept.
 const maxObstacles = 16
 
-// obstacles returns the keys that existed when the wait began or that refused its client.
+// obstacles returns the keys that stood in a waiting client's way: its lock keys that existed when
+// the wait began, and the keys that its commands failed to take during the wait.
 func (s *search) obstacles(c *trace.ClientInfo, wait *Wait) []obstacle {
 	var known, found []obstacle
 	index := func(list []obstacle, node trace.NodeID, key string) int {
@@ -65,7 +66,7 @@ func (s *search) obstacles(c *trace.ClientInfo, wait *Wait) []obstacle {
 		}
 		o := &known[i]
 		owner := s.client(o.owner)
-		countsLock := f.Counted && owner != nil && owner.Key == name // that does not change the lock's owner
+		countsLock := f.Counted && owner != nil && owner.Key == name // incrementing another client's lock key does not take it over
 		changed := o.set == nil || f.Stored() && !countsLock
 		if changed {
 			*o = obstacle{node: e.Node, key: name, owner: f.After.Writer, set: e}
@@ -195,8 +196,8 @@ func overlaps(f *trace.Event, wait *Wait) bool {
 	return f.What != trace.WhatDuplicate && max(f.T, f.Arrive) >= wait.From
 }
 
-// rejected looks for error replies to a client's attempts. If decisive is true, it adds them only
-// if they alone leave too few nodes to grant the lock.
+// rejected looks for error replies to a client's attempts. If decisive is true, it adds them as
+// causes only if so many nodes replied with an error that the others could not grant the lock.
 func (s *search) rejected(c *trace.ClientInfo, wait *Wait, decisive bool) {
 	var replies []*trace.Event // the first error reply from each node
 	for _, e := range s.past {

@@ -30,8 +30,8 @@ func (s *search) overwritten(holder string, e *trace.Event) {
 	s.add(Cause{Kind: Overwritten, Who: holder, With: e.Who, Nodes: []trace.NodeID{e.Node}, Event: e, Gone: e})
 }
 
-// sameValue finds an overwrite that left the key unchanged, because two programs set the
-// same value on one node.
+// sameValue looks for a program that overwrote the other client's lock with the value that it
+// already had, as when both send SET lock 1. Such a takeover does not show as a change of the key.
 func (s *search) sameValue(a, b *trace.ClientInfo) {
 	takes := func(f *history.Effect, sender, owner *trace.ClientInfo) bool {
 		return f.Who == string(sender.ID) && f.Prior.Owner == string(owner.ID) && f.After.Name == sender.Key

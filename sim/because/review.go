@@ -52,8 +52,8 @@ func (r *Review) sectionAt(who string, e *trace.Event) *history.Section {
 	return last(r.history.Sections, func(s *history.Section) bool { return s.Enter.Who == who && s.Enter.Seq <= e.Seq })
 }
 
-// ran returns the Exec event of a command, or nil if c is nil.
-func ran(c *history.Command) *trace.Event {
+// execEventOf returns the Exec event of a command, or nil if c is nil.
+func execEventOf(c *history.Command) *trace.Event {
 	if c == nil {
 		return nil
 	}
@@ -85,16 +85,17 @@ func actor(e *trace.Event) string {
 	return e.Who
 }
 
-// Line returns the entry file's line that led to e, or else the last such line that e's client
-// ran.
+// Line returns the line of the program's entry file that led to e. If e has no such line, as when
+// it comes from an imported file, Line returns the last line of the entry file that e's client ran
+// before it, or 0.
 func (r *Review) Line(e *trace.Event) int {
 	e = r.Source(e)
 	who := actor(e)
-	ran := r.lastUpTo(e, func(e *trace.Event) bool {
+	latest := r.lastUpTo(e, func(e *trace.Event) bool {
 		return e.File == trace.ProgramFile && e.Line > 0 && (actor(e) == who || who == "" || r.redis[who])
 	})
-	if ran == nil {
+	if latest == nil {
 		return 0
 	}
-	return ran.Line
+	return latest.Line
 }

@@ -59,5 +59,5 @@ func (r *Review) tokenOrder(earlier, later string) Mistake {
 
 // tokenSource returns the command whose reply held the fencing token of a read or write, or nil.
 func (r *Review) tokenSource(use *trace.Event) *trace.Event {
-	return ran(r.lock.TokenSource(use.Who, use.Fence, use))
+	return execEventOf(r.lock.TokenSource(use.Who, use.Fence, use))
 }

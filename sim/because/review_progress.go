@@ -102,7 +102,7 @@ func (r *Review) redisError(e *trace.Event) Mistake {
 // the event that shows it.
 func (r *Review) whyBlocked(who string, deadline *trace.Event) (*trace.Event, Mistake) {
 	request, l := r.lock.LastRefusal(who, deadline)
-	refusal := ran(request)
+	refusal := execEventOf(request)
 	if refusal == nil {
 		if e := r.first(errorReplyTo(who)); e != nil {
 			return e, r.redisError(e)
@@ -120,8 +120,8 @@ func (r *Review) whyBlocked(who string, deadline *trace.Event) (*trace.Event, Mi
 	return refusal, Mistake{Kind: MistakeBusy, Blamed: refusal, Who: who, With: l.Owner, Command: refusal}
 }
 
-// isOverdue reports whether a lease remained after it was needed, for a reason other than its
-// owner's crash.
+// isOverdue reports whether a program is to blame for a lease that still exists at the given event.
+// That is so if its owner has not crashed, or if another client set its current TTL.
 func (r *Review) isOverdue(l *history.Lease, at *trace.Event) bool {
 	return r.lastUpTo(at, crashOf(l.Owner)) == nil || diagnosis.TTLSetter(l, at).Who != l.Owner
 }
@@ -131,7 +131,7 @@ func (r *Review) isOverdue(l *history.Lease, at *trace.Event) bool {
 func (r *Review) whyStillHeld(l *history.Lease, at *trace.Event) Mistake {
 	owner, crash := l.Owner, r.lastUpTo(at, crashOf(l.Owner))
 	remains := r.lock.WhyRemains(l, at, crash != nil)
-	switch set, release := remains.TTL, ran(remains.Release); {
+	switch set, release := remains.TTL, execEventOf(remains.Release); {
 	case remains.Why == diagnosis.RenewedByAnother:
 		return Mistake{Kind: MistakeForeignRenewal, Blamed: set.Event, Who: set.Who, With: owner, Command: set.Event}
 	case remains.Why == diagnosis.Replacement:

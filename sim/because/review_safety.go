@@ -81,7 +81,7 @@ func (r *Review) whyUnlocked(who string, e *trace.Event) Mistake {
 		return Mistake{}
 	}
 	s, entry := r.lock.StandingAt(section, e), section.Enter
-	switch command := ran(s.Command); s.Reason {
+	switch command := execEventOf(s.Command); s.Reason {
 	case diagnosis.NoRequest:
 		return Mistake{Kind: MistakeNoLock, Blamed: entry, Who: who}
 	case diagnosis.Unawaited:
@@ -99,7 +99,7 @@ func (r *Review) whyUnlocked(who string, e *trace.Event) Mistake {
 	case diagnosis.Deleted:
 		return Mistake{Kind: MistakeDeleted, Blamed: command, Who: command.Who, With: who, Command: command}
 	case diagnosis.Overwritten:
-		m := Mistake{Kind: MistakeOverwritten, Blamed: command, Who: command.Who, With: who, Command: command, Check: ran(s.Check)}
+		m := Mistake{Kind: MistakeOverwritten, Blamed: command, Who: command.Who, With: who, Command: command, Check: execEventOf(s.Check)}
 		if m.Check != nil {
 			m.Kind = MistakeOverwriteRace
 		}
@@ -117,7 +117,7 @@ func (r *Review) whyExpired(l *history.Lease, entry *trace.Event) Mistake {
 	if end.Seq < entry.Seq {
 		return Mistake{Kind: MistakeExpiredBefore, Blamed: entry, Who: who, At: end.T, Then: entry.T}
 	}
-	if tried := ran(r.lock.FailedRenewal(l, entry)); tried != nil {
+	if tried := execEventOf(r.lock.FailedRenewal(l, entry)); tried != nil {
 		return Mistake{Kind: MistakeRenewalFailed, Blamed: tried, Who: who, At: end.T, Command: tried}
 	}
 	set := diagnosis.TTLSetter(l, end)

@@ -51,8 +51,8 @@ func (s *search) sessionLost(c *trace.ClientInfo, hold *trace.Event) {
 	statement := s.last(func(e *trace.Event) bool {
 		return e.Kind == trace.Exec && e.Who == who && e.Node == granted.Node && e.T <= gone.T
 	})
-	l := s.lapseOf(c, statement, gone)
-	halt := cmp.Or(s.halt(trace.WhatPause, l), s.halt(trace.WhatStall, l))
+	l := s.expiryPeriodOf(c, statement, gone)
+	halt := cmp.Or(s.haltBehindExpiry(trace.WhatPause, l), s.haltBehindExpiry(trace.WhatStall, l))
 	sent := s.last(func(e *trace.Event) bool { return e.Kind == trace.Send && e.From == who && e.T <= gone.T })
 	var cut *trace.Event // a partition matters only if it held up a statement
 	for _, o := range s.outages(who, []trace.NodeID{granted.Node}, statement.T) {

@@ -7,8 +7,9 @@ import (
 	"lockstep/sim/trace"
 )
 
-// stores reports whether a node is in the shard of a client's key. Outside Redis Cluster, every node is.
-func (s *search) stores(node trace.NodeID, c *trace.ClientInfo) bool {
+// inShardOfKey reports whether a node belongs to the shard that stores a client's key. Without
+// Redis Cluster there is only one shard, so the result is always true.
+func (s *search) inShardOfKey(node trace.NodeID, c *trace.ClientInfo) bool {
 	shards := trace.ShardsOf(s.start.Nodes)
 	if shards == 0 || c == nil || c.Key == "" {
 		return true
@@ -18,7 +19,7 @@ func (s *search) stores(node trace.NodeID, c *trace.ClientInfo) bool {
 
 // promotes reports whether e gives a client's key a new primary.
 func (s *search) promotes(e *trace.Event, c *trace.ClientInfo) bool {
-	return e.Kind == trace.Promote && s.stores(e.Node, c)
+	return e.Kind == trace.Promote && s.inShardOfKey(e.Node, c)
 }
 
 // redirected reports whether e is a MOVED reply that the client followed.

@@ -40,8 +40,9 @@ const (
 	FindUnawaited = "unawaited" // a request was answered (Other) before its command (Event) reached Redis
 )
 
-// Diagnose explains a violation among the events of a run with traffic. Only for an overload does
-// it read later events, because the first queries of different strategies look alike.
+// Diagnose explains a violation in a run with traffic. It reads only the events before the
+// violation, unless that is an overload. Different caching strategies send much the same first
+// queries, so it takes the later events to tell what caused an overload.
 func Diagnose(events []*trace.Event, violation *trace.Event) *Diagnosis {
 	if violation.Rule != trace.RuleOverload {
 		events = events[:violation.Seq]
@@ -80,8 +81,8 @@ func (d *Diagnosis) addFault(fault *trace.Event) {
 	}
 }
 
-// Source returns the event that has the program's line for e: the Send of a command, or the
-// Query of a result.
+// Source returns the event that records which line of the program caused e. That is the Send event
+// for a command that Redis ran, the Query event for a query's result, and otherwise e itself.
 func (d *Diagnosis) Source(e *trace.Event) *trace.Event {
 	if q := d.log.Query(e.Msg); q != nil && e.Kind == trace.Result {
 		return q.Arrival
@@ -92,14 +93,14 @@ func (d *Diagnosis) Source(e *trace.Event) *trace.Event {
 	return e
 }
 
-// remedies are the kinds of finding that point to the source line to fix, even if another
-// finding comes first.
-var remedies = []string{FindNoTTL, StaleRenewed, StaleLongTTL, LostConsumer, LostTrimmed, LostPending, TwiceNoID, TwiceOtherID, LostBlocked, StaleLeaseLast, StaleUnwatched}
+// fixKinds are the kinds of finding that point to the line to fix, such as a SET without a TTL. If
+// a diagnosis ends with one of them, [Diagnosis.Blamed] prefers it to the earlier findings.
+var fixKinds = []string{FindNoTTL, StaleRenewed, StaleLongTTL, LostConsumer, LostTrimmed, LostPending, TwiceNoID, TwiceOtherID, LostBlocked, StaleLeaseLast, StaleUnwatched}
 
 // Blamed returns the event whose line most needs to change, or nil.
 func (d *Diagnosis) Blamed() *trace.Event {
 	findings := d.Findings
-	if n := len(findings); n > 0 && slices.Contains(remedies, findings[n-1].Kind) {
+	if n := len(findings); n > 0 && slices.Contains(fixKinds, findings[n-1].Kind) {
 		findings = findings[n-1:]
 	}
 	for _, f := range findings {

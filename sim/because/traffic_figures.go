@@ -41,8 +41,8 @@ func Measure(events []*trace.Event) Figures {
 	return f
 }
 
-// PeakLoad returns the peak, over the whole run, of the query count that the overload violation v
-// measures.
+// PeakLoad returns the highest load of the whole run, measured in the same way as the overload
+// violation v: as queries in flight, queries per period, or queries in total.
 func PeakLoad(events []*trace.Event, v *trace.Event) (peak int) {
 	after := v.Since
 	if rule := events[0].Declared(trace.RuleOverload); rule != nil && v.Why != trace.LoadTotal {
@@ -72,8 +72,9 @@ func PeakLoad(events []*trace.Event, v *trace.Event) (peak int) {
 	return peak
 }
 
-// ExcessQueries builds an overload violation in which the given query is the first to exceed its
-// table's limit, so that a goal's bound can be diagnosed like a rule.
+// ExcessQueries makes up an overload violation in which the given query is the first one too many.
+// An exercise's goal can limit the number of queries without declaring a rule, and this lets
+// [Diagnose] explain why the goal was missed.
 func ExcessQueries(events []*trace.Event, query *trace.Event) *trace.Event {
 	allowed := len(filter(events[:query.Seq], func(e *trace.Event) bool { return e.Kind == trace.Query }))
 	return &trace.Event{

@@ -34,14 +34,16 @@ const (
 	limitNoQuery      = "limit.no-query"      // calls were answered (Event), but the program never queried the table
 )
 
-// admittedCall is a call with the query that admitted it.
+// admittedCall is a call that the rate limiter let through. Its query to the table is the evidence
+// that it was admitted.
 type admittedCall struct {
 	*history.Request
 	query  *history.Query
-	checks []*history.Effect // its effects before that query
+	checks []*history.Effect // what its Redis commands did before that query
 }
 
-// decisive returns the call's last check that did more than set a TTL, or else its last one.
+// decisive returns the check that most likely decided to admit the call. That is the last one that
+// stored a value or, failing that, the last one that was not an EXPIRE command, or simply the last.
 func (c *admittedCall) decisive() *history.Effect {
 	return cmp.Or(last(c.checks, (*history.Effect).Stored),
 		last(c.checks, func(u *history.Effect) bool { return !u.Command.Is("EXPIRE", "PEXPIRE", "EXPIREAT", "PEXPIREAT") }),
@@ -117,8 +119,9 @@ func (d *Diagnosis) unchecked(burst []*admittedCall) bool {
 	return false
 }
 
-// deferred looks for calls that queried at least half a window after their last check, if the
-// others are within the limit. It adds the finding and reports whether there were any.
+// deferred looks for calls that passed the limiter but sent their query at least half a window
+// later, so that they were counted in a later burst. They explain the violation only if the other
+// calls of the burst are within the limit. It adds the finding and reports whether they do.
 func (d *Diagnosis) deferred(burst []*admittedCall) bool {
 	delay := func(c *admittedCall) trace.Duration { return c.query.Send.T.Sub(c.checks[len(c.checks)-1].T) }
 	late := filter(burst, func(c *admittedCall) bool { return delay(c) >= d.Violation.Lasts/2 })
@@ -152,8 +155,9 @@ func (d *Diagnosis) newCount(burst []*admittedCall) bool {
 	return restart != nil
 }
 
-// separateKeys returns one key use from each of two clients, if several clients kept counters and
-// none shared a key.
+// separateKeys detects a limiter that counts per client instead of across all clients. If the
+// effects come from several clients and none of their keys is shared, it returns one effect from
+// each of two clients. Otherwise it returns nil, nil.
 func (l *trafficLog) separateKeys(uses []*history.Effect) (a, b *history.Effect) {
 	for _, u := range uses {
 		if slices.ContainsFunc(l.keys[u.After.Name], func(p *history.Effect) bool { return p.Request != nil && p.Who != u.Who }) {

@@ -64,7 +64,8 @@ func (d *Diagnosis) overload() {
 		}
 		return len(g)
 	}
-	// Of equally common causes, that of the query that exceeded the threshold comes first.
+	// If several causes are equally common, prefer the cause of the query that exceeded the
+	// threshold. MaxFunc returns the first maximum, so move that group to the front.
 	if i := slices.IndexFunc(groups, func(g []Finding) bool { return g[0].Event == d.Subject }); i >= 0 && weight(groups[i]) > 0 {
 		groups[0], groups[i] = groups[i], groups[0]
 	}
@@ -113,7 +114,7 @@ func (d *Diagnosis) avalanche(expired []Finding) {
 
 // sameTTL reports whether all the expired keys had one TTL.
 func sameTTL(expired []Finding) bool {
-	return !slices.ContainsFunc(expired, func(f Finding) bool { return !nearly(f.Span, expired[0].Span) })
+	return !slices.ContainsFunc(expired, func(f Finding) bool { return !almostEqual(f.Span, expired[0].Span) })
 }
 
 // ttlPerClient reports whether the TTLs of the expired keys differ, but only between clients.
@@ -121,18 +122,19 @@ func ttlPerClient(expired []Finding) bool {
 	ttls := make(map[string]trace.Duration)
 	for _, f := range expired {
 		ttls[f.Event.Who] = cmp.Or(ttls[f.Event.Who], f.Span)
-		if !nearly(f.Span, ttls[f.Event.Who]) {
+		if !almostEqual(f.Span, ttls[f.Event.Who]) {
 			return false
 		}
 	}
 	return !sameTTL(expired) && len(expired) >= 2*len(ttls)
 }
 
-// nearly compares TTLs, which Redis keeps in whole milliseconds.
-func nearly(a, b trace.Duration) bool { return max(a-b, b-a) <= trace.Millisecond }
+// almostEqual compares TTLs, which Redis keeps in whole milliseconds.
+func almostEqual(a, b trace.Duration) bool { return max(a-b, b-a) <= trace.Millisecond }
 
-// onePerClient reports whether each client ran one query for a row at a time, although it had
-// more requests for it.
+// onePerClient reports whether each client merged its concurrent requests for a row into one query,
+// as singleflight does. That is so if no client had two queries for the row in flight, and some
+// request was answered without a query of its own while its client's query ran.
 func (l *trafficLog) onePerClient(queries []*history.Query, example *trace.Event) bool {
 	running := make(map[string]*history.Query)
 	shared := false
@@ -180,7 +182,7 @@ func (l *trafficLog) whyQueried(q *history.Query) Finding {
 	}
 	lookup := last(own, func(u *history.Effect) bool { return u.After.Name == f.Key })
 	lock := last(own, func(u *history.Effect) bool {
-		return u.After.Name != f.Key && u.Created() && (ifAbsent(u.Event) || isScript(u.Event))
+		return u.After.Name != f.Key && u.Created() && (setsIfAbsent(u.Event) || isScript(u.Event))
 	})
 	earlier := filter(l.Queries, func(p *history.Query) bool {
 		return p.Arrival.Op == trace.OpGet && p.Arrival.Key == row && p.Arrival.Seq < q.Arrival.Seq
@@ -249,7 +251,8 @@ func whyGone(removal *history.Effect, f Finding) Finding {
 	return f
 }
 
-// rebuilding reports whether the query had yet to deliver its result to the cache at e.
+// rebuilding reports whether the query q was still rebuilding the cache entry at e: its result had
+// not been cached yet or, if it never was, its request had not finished.
 func (l *trafficLog) rebuilding(q *history.Query, e *trace.Event) bool {
 	switch {
 	case l.cached[q] != nil:

@@ -53,12 +53,14 @@ func readTraffic(events []*trace.Event) *trafficLog {
 
 func renews(u *history.Effect) bool { return u.TTLChange() == history.TTLExtended }
 
-// mayDelete reports whether a command removed the key, or may have been meant to.
+// mayDelete reports whether a command deleted the key, or might have if the key had existed. A DEL
+// or a script that finds the key absent changes nothing, but may still be an invalidation.
 func mayDelete(u *history.Effect) bool {
 	return u.Deleted() || !u.Exists() && u.Command.Is("DEL", "UNLINK", "GETDEL", "EXEC", "EVAL", "EVALSHA")
 }
 
-// holdsRow reports whether the key has a row's value. Any value can stand for an absent row.
+// holdsRow reports whether the key contains a row's value after the effect. An empty value means
+// that the row does not exist. Programs cache that fact in many ways, so any content then matches.
 func holdsRow(u *history.Effect, value string) bool {
 	return u.Exists() && (value == "" || mentions(u.After.Value, value))
 }
@@ -164,8 +166,9 @@ func (l *trafficLog) isNode(name string) bool {
 	return slices.ContainsFunc(l.events[0].Nodes, func(n trace.NodeInfo) bool { return string(n.ID) == name })
 }
 
-// skewedClock returns the fault that had set a client's clock, if the command carries a Unix time
-// and that client has sent one since the fault. Otherwise it returns nil.
+// skewedClock looks for a wrong clock behind a command that contains a Unix time. It returns the
+// last clock fault whose client went on to send a Unix time, in this command or an earlier one. It
+// returns nil if there is none, or if the command contains no time.
 func (l *trafficLog) skewedClock(command *trace.Event) *trace.Event {
 	if !carriesTime(command) {
 		return nil
@@ -198,7 +201,7 @@ func hasArgument(command *trace.Event, word string) bool {
 
 func isScript(e *trace.Event) bool { return isCommand(e, "EVAL", "EVALSHA") }
 
-func ifAbsent(e *trace.Event) bool {
+func setsIfAbsent(e *trace.Event) bool {
 	return isCommand(e, "SETNX") || isCommand(e, "SET") && hasArgument(e, "NX")
 }
 

@@ -70,16 +70,16 @@ func (l *trafficLog) pathOf(r *history.Request) *messagePath {
 			return false
 		}
 		if j.id != "" {
-			return strings.Contains(e.Reply, `"`+j.id+`"`) && quotes(e.Reply, value)
+			return strings.Contains(e.Reply, `"`+j.id+`"`) && replyMentions(e.Reply, value)
 		}
-		return quotes(e.Reply, value)
+		return replyMentions(e.Reply, value)
 	})
 	return j
 }
 
-// quotes reports whether one of the strings in a reply mentions value. Integers, such as
+// replyMentions reports whether one of the strings in a reply mentions value. Integers, such as
 // the count in the reply to SUBSCRIBE, are not messages.
-func quotes(reply, value string) bool {
+func replyMentions(reply, value string) bool {
 	unescaped := strings.ReplaceAll(strings.ReplaceAll(reply, `\\`, " "), `\"`, " ")
 	for i, text := range strings.Split(unescaped, `"`) {
 		if i%2 == 1 && mentions(text, value) {
@@ -146,13 +146,14 @@ func (d *Diagnosis) lostMessage() {
 func (l *trafficLog) trim(j *messagePath) *trace.Event {
 	return first(l.commands, func(e *trace.Event) bool {
 		trims := isCommand(e, "XTRIM") && e.Reply != "(integer) 0" || isCommand(e, "XDEL") && slices.Contains(e.Cmd, j.id) ||
-			isCommand(e, "XADD") && (hasArgument(e, "MINID") || l.outgrows(j, e))
+			isCommand(e, "XADD") && (hasArgument(e, "MINID") || l.pushesOutEntry(j, e))
 		return j.id != "" && e.Seq > j.stored.Seq && trims
 	})
 }
 
-// outgrows reports whether an XADD has a MAXLEN that leaves no room for the message's entry.
-func (l *trafficLog) outgrows(j *messagePath, add *trace.Event) bool {
+// pushesOutEntry reports whether an XADD trims the message's entry from the stream. With MAXLEN
+// 100, that happens once 100 newer entries have been added.
+func (l *trafficLog) pushesOutEntry(j *messagePath, add *trace.Event) bool {
 	i := slices.IndexFunc(add.Cmd, func(arg string) bool { return strings.EqualFold(arg, "MAXLEN") })
 	if i < 0 {
 		return false
@@ -207,7 +208,7 @@ func (d *Diagnosis) neverApplied(j *messagePath) {
 		names := func(arg string) bool {
 			return mentions(arg, d.Violation.Value) || j.id != "" && strings.Contains(arg, j.id)
 		}
-		return e.Who == delivery.To && between(e, delivery, crash) && (ifAbsent(e) || isCommand(e, "SET", "SADD", "HSETNX")) && slices.ContainsFunc(e.Cmd[1:], names)
+		return e.Who == delivery.To && between(e, delivery, crash) && (setsIfAbsent(e) || isCommand(e, "SET", "SADD", "HSETNX")) && slices.ContainsFunc(e.Cmd[1:], names)
 	})
 	switch {
 	case crash != nil && marker != nil && len(j.deliveries) > 1:
@@ -227,7 +228,8 @@ func (d *Diagnosis) neverApplied(j *messagePath) {
 	}
 }
 
-// soleDelivery reports whether the acknowledging consumer had the entry only once, before its crash.
+// soleDelivery reports whether the acknowledgement ack belongs to a delivery from before its
+// consumer's crash. It is false if the entry was delivered again between the crash and ack.
 func (l *trafficLog) soleDelivery(j *messagePath, ack *trace.Event) bool {
 	crash := l.crash(ack.Who, j.deliveries[0], nil)
 	return !slices.ContainsFunc(j.deliveries, func(e *trace.Event) bool { return e.Seq > crash.Seq && e.Seq < ack.Seq })

@@ -137,7 +137,7 @@ func (d *Diagnosis) lateStore(store *history.Effect, write *history.Request, com
 	case found.Kind == StaleOverwrote && check != nil && check.Seq < found.Other.Seq:
 		d.add(Finding{Kind: StaleChecked, Event: check.Event, Other: store.Event, Key: key})
 	case lastDelete == nil || found.Kind == StaleDeletedFirst:
-	case ifAbsent(store.Event):
+	case setsIfAbsent(store.Event):
 		d.add(Finding{Kind: StaleIfAbsent, Event: store.Event})
 	case lease == nil || source == nil:
 	case lease.Seq > lastDelete.Seq && lease.Seq > source.Seq:
@@ -158,8 +158,10 @@ func (d *Diagnosis) lateStore(store *history.Effect, write *history.Request, com
 	}
 }
 
-// endedWatch returns the WATCH that should have aborted a store, and the command with which another
-// request of the same client ended it. Both are nil if the watched keys did not change.
+// endedWatch detects a WATCH that failed to protect a store because requests shared a connection.
+// It returns the storing request's WATCH, and the EXEC, UNWATCH or DISCARD with which another
+// request of the same client cancelled it, if any. Both are nil if no watched key changed before
+// the store.
 func (l *trafficLog) endedWatch(store *history.Effect) (watch, end *trace.Event) {
 	if store.Request == nil || !isCommand(store.Event, "EXEC") {
 		return nil, nil

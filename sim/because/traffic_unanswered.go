@@ -57,7 +57,7 @@ func (d *Diagnosis) unanswered() {
 // foundLocked reports whether a command failed to take a key that another request had set.
 func (l *trafficLog) foundLocked(u *history.Effect) bool {
 	return u.Request != nil && u.Exists() && !u.Changed() && u.Setter.Request != u.Request &&
-		u.After.Name != l.cacheKeys[u.Request.Arrival.Key] && (ifAbsent(u.Event) || isScript(u.Event) && u.Request.Arrival.Op == trace.OpRead)
+		u.After.Name != l.cacheKeys[u.Request.Arrival.Key] && (setsIfAbsent(u.Event) || isScript(u.Event) && u.Request.Arrival.Op == trace.OpRead)
 }
 
 // slowRequest explains a request that was answered late or never.

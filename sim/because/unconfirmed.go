@@ -7,7 +7,8 @@ import (
 	"lockstep/sim/trace"
 )
 
-// Causes of a wait that WAIT prolonged. Their Event is the first attempt that it failed.
+// Causes of a wait in which the client set the key, but the WAIT command reported too few replicas.
+// Their Event is the first attempt that failed for this reason.
 const (
 	unconfirmed = "unconfirmed" // too few replicas confirmed the key in time
 	noReplica   = "no-replica"  // the promoted primary had no replica left
@@ -27,14 +28,14 @@ func (s *search) unconfirmedKeys(wait *Wait) {
 	failed := short[0]
 	cause := Cause{Kind: unconfirmed, Who: wait.Who, Nodes: slices.Clone(failed.Acks), Event: failed}
 	promotion := last(s.past[:failed.Seq], func(e *trace.Event) bool { return e.Kind == trace.Promote && e.Node == failed.Acks[0] })
-	if promotion != nil && s.aloneAt(promotion.Node, failed) {
+	if promotion != nil && s.hasNoLivePeer(promotion.Node, failed) {
 		cause.Kind = noReplica
 	}
 	s.add(cause)
 }
 
-// aloneAt reports whether every other node of a node's replication group was down at e.
-func (s *search) aloneAt(node trace.NodeID, e *trace.Event) bool {
+// hasNoLivePeer reports whether every other node of a node's replication group was down at e.
+func (s *search) hasNoLivePeer(node trace.NodeID, e *trace.Event) bool {
 	group := func(n trace.NodeInfo) trace.NodeID { return cmp.Or(n.Follows, n.ID) }
 	own := s.start.Nodes[slices.IndexFunc(s.start.Nodes, func(n trace.NodeInfo) bool { return n.ID == node })]
 	return !slices.ContainsFunc(s.start.Nodes, func(n trace.NodeInfo) bool {

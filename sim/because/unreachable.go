@@ -40,14 +40,14 @@ func joins(links []string, a, b string) bool {
 func (s *search) unreachable(c *trace.ClientInfo, wait *Wait, obstacles []obstacle) {
 	outages := s.outages(wait.Who, c.Nodes, wait.From)
 	if c.UsesQuorum() {
-		if !s.costQuorum(c, wait, outages, obstacles) {
+		if !s.outagesPreventedQuorum(c, wait, outages, obstacles) {
 			return
 		}
 	} else {
 		// A program sends nothing while it is disconnected.
 		nodes, _ := s.lockNodes(c)
 		outages = slices.DeleteFunc(outages, func(o Cause) bool {
-			return !(s.isProgram(wait.Who) && o.Nodes[0] == nodes[0]) && !s.addressed(o, wait.From) && !s.costConsensus(c, outages)
+			return !(s.isProgram(wait.Who) && o.Nodes[0] == nodes[0]) && !s.sentDuringOutage(o, wait.From) && !s.outagesStoppedConsensus(c, outages)
 		})
 	}
 	for _, o := range outages {
@@ -55,9 +55,11 @@ func (s *search) unreachable(c *trace.ClientInfo, wait *Wait, obstacles []obstac
 	}
 }
 
-// costQuorum reports whether outages decided a client's attempts: they alone left too few nodes, or
-// they did so together with keys that alone would not have, or they used up the validity time.
-func (s *search) costQuorum(c *trace.ClientInfo, wait *Wait, outages []Cause, obstacles []obstacle) bool {
+// outagesPreventedQuorum reports whether outages are the reason why a client did not get a quorum.
+// They are if too few nodes were reachable, or if the nodes without a blocking key would have been
+// enough had they all been reachable. They also are if an attempt used up its validity time, or
+// would have succeeded with the votes of the unreachable nodes.
+func (s *search) outagesPreventedQuorum(c *trace.ClientInfo, wait *Wait, outages []Cause, obstacles []obstacle) bool {
 	nodes, need := s.lockNodes(c)
 	reachable, free, usable := 0, 0, 0
 	for _, id := range nodes {
@@ -74,7 +76,8 @@ func (s *search) costQuorum(c *trace.ClientInfo, wait *Wait, outages []Cause, ob
 			usable++
 		}
 	}
-	// The keys may have blocked different nodes at different times, so the attempts count too.
+	// The counts above cover the whole wait, but keys may have blocked different nodes at different
+	// times. So also look at each failed attempt by itself.
 	decided := s.last(func(e *trace.Event) bool {
 		if e.Kind != trace.Decide || e.OK || e.Who != wait.Who || e.Activity != "" || e.T < wait.From {
 			return false
@@ -84,8 +87,8 @@ func (s *search) costQuorum(c *trace.ClientInfo, wait *Wait, outages []Cause, ob
 	return reachable < need || usable < need && free >= need || decided != nil
 }
 
-// costConsensus reports whether outages left a consensus service without a quorum.
-func (s *search) costConsensus(c *trace.ClientInfo, outages []Cause) bool {
+// outagesStoppedConsensus reports whether outages left a consensus service without a quorum.
+func (s *search) outagesStoppedConsensus(c *trace.ClientInfo, outages []Cause) bool {
 	var down []trace.NodeID
 	for _, o := range outages {
 		down = append(down, o.Nodes[0])
@@ -93,9 +96,9 @@ func (s *search) costConsensus(c *trace.ClientInfo, outages []Cause) bool {
 	return c.Lock == trace.LockConsensus && 2*countDistinct(down) >= len(c.Nodes)
 }
 
-// addressed reports whether the client of an outage tried to use its node while the outage lasted,
+// sentDuringOutage reports whether the client of an outage tried to use its node while the outage lasted,
 // at or after the given time.
-func (s *search) addressed(o Cause, from trace.Time) bool {
+func (s *search) sentDuringOutage(o Cause, from trace.Time) bool {
 	return s.last(func(e *trace.Event) bool {
 		if e.Kind != trace.Send && e.Kind != trace.Drop && e.Kind != trace.Timeout || e.Seq < o.Event.Seq || e.T < from {
 			return false
@@ -105,15 +108,17 @@ func (s *search) addressed(o Cause, from trace.Time) bool {
 	}) != nil
 }
 
-// unreachableOwner adds the outages that kept the owner of a blocking key from removing it. A program
-// sends nothing while it is disconnected, so any outage counts unless it ends without a release.
+// unreachableOwner adds the outages that kept the owner of a blocking key from deleting it. An
+// outage normally counts only if the owner sent something to the node while it lasted. A program
+// sends nothing while it is disconnected, so for a program every outage counts, unless it finished
+// without an error and without ever trying to release the key.
 func (s *search) unreachableOwner(o *obstacle, from trace.Time) {
 	ended := last(s.all, func(e *trace.Event) bool { return e.Who == o.owner && e.Phase == trace.PhaseDone })
 	tried := last(s.all, func(e *trace.Event) bool {
 		return e.Seq > o.set.Seq && (e.From == o.owner && e.Purpose == trace.ToRelease || e.Who == o.owner && (e.Kind == trace.Failure || e.What == "error"))
 	})
 	for _, outage := range s.outages(o.owner, []trace.NodeID{o.node}, from) {
-		if s.addressed(outage, from) || s.isProgram(o.owner) && (tried != nil || ended == nil) {
+		if s.sentDuringOutage(outage, from) || s.isProgram(o.owner) && (tried != nil || ended == nil) {
 			s.add(outage)
 		}
 	}

@@ -60,7 +60,7 @@ type Waiting struct {
 type waits struct {
 	longest Wait
 	stuck   Wait // the longest wait that makes the run stuck
-	retried Wait // the longest wait that cost a retry round
+	retried Wait // the longest wait in which the client had to retry
 }
 
 func (s *waits) add(wait Wait, stuck, retried bool) {
@@ -285,10 +285,13 @@ func (w *Waiting) updateWait(c *waiter, t trace.Time) {
 	c.waiting = waiting
 }
 
-// checkWait marks the current wait as stuck once it exceeds one retry round: the delay
-// and a timeout each for the attempt and its clean-up. Until a second attempt fails,
-// every request gets its own timeout, because nodes and sentinels may be tried in turn.
-// A wait that also outlasts the TTL is too long in any case.
+// checkWait marks the current wait as stuck once it is longer than one round of retrying. A round
+// is the retry delay, plus one node timeout for the attempt and one for its clean-up. With a 200 ms
+// delay and a 50 ms timeout, that is 300 ms.
+//
+// Until two attempts have failed, each request is allowed a timeout of its own, because a client
+// may try nodes and sentinels one after another. However many requests it sent, a wait is stuck
+// once it exceeds the delay, one timeout and the TTL together.
 func (w *Waiting) checkWait(c *waiter, t trace.Time) {
 	if !c.waiting {
 		return

@@ -52,12 +52,12 @@ func (s *search) explainWait(w *Why) {
 	if len(s.found) == 0 {
 		s.failedQuorums(wait)
 	}
-	s.unattributed(obstacles, wait)
-	s.refreshed(obstacles, wait)
+	s.addFallbackCauses(obstacles, wait)
+	s.refreshedByRetries(obstacles, wait)
 }
 
-// refreshed looks for another client's key that the waiting client's own retries kept alive.
-func (s *search) refreshed(obstacles []obstacle, wait *Wait) {
+// refreshedByRetries looks for another client's key that the waiting client's own retries kept alive.
+func (s *search) refreshedByRetries(obstacles []obstacle, wait *Wait) {
 	for _, o := range obstacles {
 		if o.resets > 1 && s.isProgram(wait.Who) && o.owner != wait.Who && s.client(o.owner) != nil {
 			cause := Cause{Kind: Refreshed, Who: wait.Who, With: o.owner, Key: o.key, Event: o.reset}
@@ -67,9 +67,9 @@ func (s *search) refreshed(obstacles []obstacle, wait *Wait) {
 	}
 }
 
-// injectedFaults adds the faults that affected the holder or the waiting client. The first of them
-// moves to the front if no other cause names a fault, or if an orphaned key would otherwise go
-// unexplained.
+// injectedFaults adds the faults that affected the holder or the waiting client. Only the first few
+// causes are reported, so it moves the first of these faults to the front in two cases: when no
+// reported cause names a fault, and when the fault explains an orphaned key that is reported.
 func (s *search) injectedFaults(c *trace.ClientInfo, w *Why, obstacles []obstacle) {
 	wait, known := &w.Wait, len(s.found)
 	for i := range obstacles {
@@ -100,9 +100,10 @@ func (s *search) injectedFaults(c *trace.ClientInfo, w *Why, obstacles []obstacl
 	s.found = slices.Insert(slices.Delete(s.found, known, known+1), 0, first)
 }
 
-// unattributed completes an explanation that names no fault. It adds the owner of the blocking
-// key and the last fault, without claiming that the fault caused the wait.
-func (s *search) unattributed(obstacles []obstacle, wait *Wait) {
+// addFallbackCauses adds what is known when the search has found no fault to blame. If there is no
+// cause at all, it names the client that kept the blocking key. It also names the last fault of the
+// run so far, without claiming that this fault caused the wait.
+func (s *search) addFallbackCauses(obstacles []obstacle, wait *Wait) {
 	for _, o := range obstacles {
 		if len(s.found) == 0 && o.owner != wait.Who && s.client(o.owner) != nil && s.heldThroughWait(&o, wait) {
 			s.add(Cause{Kind: Unreleased, Who: o.owner, Key: o.key, Event: o.set})

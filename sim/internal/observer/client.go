@@ -45,7 +45,7 @@ type Client struct {
 	held   []*keyUse // the keys that it holds, in order of acquisition
 
 	current *keyUse  // the key that it requested last
-	trying  *keyUse  // the key that it requested last; nil once the request succeeds
+	trying  *keyUse  // like current, but nil once the request succeeds
 	touched *keyUse  // the key of its last command
 	rounds  int      // attempts begun, for all keys
 	asked   []string // for an external client: the node and command of each request in this attempt
@@ -60,10 +60,12 @@ type keyUse struct {
 	client *Client
 	key    *key
 
-	claimed     bool           // the client has requested or held the key as a lock
-	request     *Command       // its last request
-	since       int            // the value of Client.rounds when the current attempt began
-	began       trace.Local    // when that attempt began; requests at that same instant come from concurrent tasks, and all count
+	claimed bool     // the client has requested or held the key as a lock
+	request *Command // its last request
+	since   int      // the value of Client.rounds when the current attempt began
+	// began is when the current attempt began. Requests sent at that same instant come from
+	// concurrent tasks, so their grants all count, even if a later one started a new attempt.
+	began       trace.Local
 	asked       []trace.NodeID // the nodes requested in the current attempt
 	requestArgs []string       // arguments of its recent requests, which include their tokens
 	released    bool           // the client released the key in the current attempt, so late grants do not count
@@ -76,7 +78,7 @@ type keyUse struct {
 	created *effect
 
 	share
-	streak streak
+	pollStreak pollStreak
 }
 
 // NewClient begins to watch a process. It keeps the lock fields of info up to date.
@@ -95,7 +97,8 @@ func (c *Client) Close() {
 	}
 }
 
-// Dial records a connection to an independent node. A lock needs a majority of them.
+// Dial records a connection to an independent node, such as one of Redlock's five. The client holds
+// a lock only when a majority of the nodes that it has dialed grant it.
 func (c *Client) Dial(node trace.NodeID) {
 	if !slices.Contains(c.dialed, node) {
 		c.dialed = append(c.dialed, node)
@@ -166,16 +169,18 @@ func (u *keyUse) claim() {
 		return
 	}
 	for _, other := range u.client.held {
-		u.key.addCompanion(other.key)
-		other.key.addCompanion(u.key)
+		u.key.addHeldWith(other.key)
+		other.key.addHeldWith(u.key)
 	}
 }
 
-// describe updates the lock shown in the client's info, unless the info shows another key that
-// the client holds. A program that requests a lock from several independent nodes is assumed
-// to need a majority of all the nodes it has connected to. For an external client, that is
-// always assumed.
-func (u *keyUse) describe(node trace.NodeID) {
+// updateInfo writes this key, its TTL and its nodes to the client's info, which describes one lock.
+// If the info already names another lock that the client holds, that key and TTL stay.
+//
+// Once a program has requested a lock from a second independent node, it is assumed to need a
+// majority of all the nodes that it has connected to. An external client is assumed to need that
+// from its first request.
+func (u *keyUse) updateInfo(node trace.NodeID) {
 	c, info := u.client, u.client.info
 	name, ttl, nodes := info.Key, info.TTL, info.Nodes
 	if shown := c.byName[name]; shown == nil || shown == u || shown.held == nil || shown.key.isMarker() {
@@ -198,8 +203,10 @@ func (u *keyUse) describe(node trace.NodeID) {
 	}
 }
 
-// Conclude sets the client's info to its main lock, or to no lock, and reports whether the info
-// changed. It prefers a key that was released after the work, then one that other clients use too.
+// Conclude chooses the client's main lock at the end of a run, writes it to the client's info, and
+// reports whether the info changed. If the client used several locks, it prefers one that was
+// released after the work, and then one that other clients requested too. If none of the client's
+// keys turned out to be a lock, it clears the info.
 func (c *Client) Conclude() (changed bool) {
 	var best *keyUse
 	for _, u := range c.uses {
@@ -218,6 +225,8 @@ func (c *Client) Conclude() (changed bool) {
 	return true
 }
 
+// rank scores a key as a candidate for its client's main lock. Each criterion outweighs all the
+// later ones together.
 func (u *keyUse) rank() (rank int) {
 	contended := slices.ContainsFunc(u.key.users, func(other *keyUse) bool { return other.claimed && other.client.info != u.client.info })
 	for _, criterion := range []bool{u.key.releasedAfterWork, contended, u.key.name == u.client.info.Key} {

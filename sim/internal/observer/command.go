@@ -112,7 +112,9 @@ func (c *Command) values() []string {
 	return c.args[min(first, len(c.args)):]
 }
 
-// applyPrediction acts on the predicted purpose, if it concerns a lock.
+// applyPrediction gives the command the purpose that its text suggests, and records a program's
+// attempt or release at once. It ignores keys that are known not to be locks, and a DEL or EXPIRE
+// of a key that was never requested as a lock.
 func (c *Command) applyPrediction() {
 	client, o, purpose := c.client, c.client.observer, c.predicted.purpose
 	c.key = c.predicted.script.target(c.key)
@@ -138,7 +140,8 @@ func (c *Command) applyPrediction() {
 	}
 }
 
-// target returns the key that the script locks, given its KEYS[1]. s may be nil.
+// target returns the key that the script locks when its KEYS[1] is first. That is first itself,
+// unless an earlier call showed that the script locks another key. s may be nil.
 func (s *script) target(first string) string {
 	if s != nil && s.lockKey != "" && s.firstKey == first {
 		return s.lockKey
@@ -180,7 +183,7 @@ func (c *Command) Replied(noScript bool) {
 		case e.purpose == trace.ToRelease:
 			u.release(c, "")
 		case u.released:
-		case e.keeps && u.held != nil:
+		case e.leavesKey && u.held != nil:
 			u.release(c, trace.WhyKept)
 		default:
 			if l := u.grant(e); len(l.grants) >= client.quorum() || l == u.held {
@@ -223,7 +226,7 @@ func (u *keyUse) attempt(cmd *Command) {
 	if incidental {
 		return
 	}
-	u.describe(cmd.node)
+	u.updateInfo(cmd.node)
 	c.current, c.trying = u, u
 	if again || !retry {
 		c.process.Report(trace.Event{Kind: trace.Phase, Phase: trace.PhaseAsk}, cmd)
@@ -241,8 +244,9 @@ func (u *keyUse) noteRequest(cmd *Command) {
 	}
 }
 
-// forOtherTask reports whether a release presents the token of another of the client's
-// requests, and not that of the lease it holds.
+// forOtherTask reports whether a release belongs to another task of the same process. If two tasks
+// request the lock with the tokens x and y, and x is granted, a release that carries y does not end
+// the lease of x.
 func (u *keyUse) forOtherTask(cmd *Command) bool {
 	l := u.held
 	if e := u.created; l == nil && e != nil {

@@ -10,18 +10,18 @@ import (
 
 // An effect is a command's change to one key.
 type effect struct {
-	cmd     *Command
-	use     *keyUse
-	purpose trace.Purpose
-	change  *change
-	keeps   bool   // the holder leaves the key in place after its work, on purpose
-	lease   *lease // for an external client: the lease that the command granted or extended
+	cmd       *Command
+	use       *keyUse
+	purpose   trace.Purpose
+	change    *change
+	leavesKey bool   // the holder leaves the key in place after its work, on purpose
+	lease     *lease // for an external client: the lease that the command granted or extended
 }
 
 // A change is what a command did to one key.
 type change struct {
 	history.Change
-	mine bool // the sender had set its value
+	ownValue bool // the value before the command had been set by the command's sender
 }
 
 // expiryMoved reports whether an existing key got a new TTL.
@@ -33,8 +33,9 @@ func (ch *change) isStream() bool {
 	return history.IsStream(ch.After.Value) || ch.Deleted() && history.IsStream(ch.Before.Value)
 }
 
-// Executed infers the command's purpose from its Exec event. For external clients it returns
-// the events that follow from it, which name their client.
+// Executed corrects the command's purpose from what its Exec event shows that it did. For an
+// external client it also returns the events that follow from the command, such as a Release. Each
+// has its Who field set, because it may concern a client other than the sender.
 func (c *Command) Executed(e *trace.Event) (consequences []trace.Event) {
 	client, o := c.client, c.client.observer
 	if e.Reply == "QUEUED" {
@@ -42,15 +43,15 @@ func (c *Command) Executed(e *trace.Event) (consequences []trace.Event) {
 		return nil
 	}
 	if c.purpose == trace.ToAcquire {
-		c.retarget(e)
+		c.correctScriptKey(e)
 	}
 	for _, after := range e.Keys {
 		ch := &change{Change: o.nodes.Preview(e, after)}
-		ch.mine = ch.Before.Exists && ch.Before.Writer == e.Who
+		ch.ownValue = ch.Before.Exists && ch.Before.Writer == e.Who
 		if ch.isStream() {
 			continue
 		}
-		if k := o.keys[after.Name]; k != nil && !k.notLock && c.showsNotMutex(ch) {
+		if k := o.keys[after.Name]; k != nil && !k.notLock && c.provesNotMutex(ch) {
 			consequences = append(consequences, k.ruleOutLock()...)
 		}
 		if o.external() {
@@ -69,9 +70,10 @@ func (c *Command) Executed(e *trace.Event) (consequences []trace.Event) {
 	return consequences
 }
 
-// retarget changes a script's lock key to the key that it created with a TTL, if that is not its
-// first key. The first key then has another use, such as a counter.
-func (c *Command) retarget(e *trace.Event) {
+// correctScriptKey handles a script whose lock is not its first key, as when KEYS[1] is a fencing
+// counter and KEYS[2] is the lock. If the first key has no TTL and the script created another key
+// with one, the attempt moves to that key, and so do later calls of the script.
+func (c *Command) correctScriptKey(e *trace.Event) {
 	s, client, keys := c.predicted.script, c.client, e.Keys
 	from := client.byName[c.key]
 	if s == nil || from == nil || from.held != nil {
@@ -94,24 +96,24 @@ func (c *Command) retarget(e *trace.Event) {
 	}
 	if client.trying == from {
 		client.current, client.trying = to, to
-		to.describe(c.node)
+		to.updateInfo(c.node)
 	}
 }
 
-// showsNotMutex reports whether the change shows that the key is not a mutex: its holder uses
+// provesNotMutex reports whether the change shows that the key is not a mutex: its holder uses
 // it as a counter, or an additional holder is added to it.
-func (c *Command) showsNotMutex(ch *change) bool {
+func (c *Command) provesNotMutex(ch *change) bool {
 	u := c.client.byName[ch.After.Name]
 	holds := u != nil && (u.held != nil || len(u.leases) > 0)
 	switch {
 	case ch.Counted:
-		return holds && (ch.mine || ch.Before.Persistent())
+		return holds && (ch.ownValue || ch.Before.Persistent())
 	case ch.Step <= 0:
 		return false
 	case holds:
-		return ch.mine && c.purpose == trace.ToAcquire
+		return ch.ownValue && c.purpose == trace.ToAcquire
 	}
-	return !ch.mine
+	return !ch.ownValue
 }
 
 // purposeOf returns the lock operation that a change represents, if the key is a lock.
@@ -120,7 +122,7 @@ func (c *Command) purposeOf(ch *change, e *trace.Event, held bool) trace.Purpose
 	case ch.Deleted():
 		return trace.ToRelease
 	case !ch.After.Exists:
-	case ch.Created() || ch.Modified() && !ch.mine && !ch.InPlace():
+	case ch.Created() || ch.Modified() && !ch.ownValue && !ch.InPlace():
 		return trace.ToAcquire
 	case (c.name == "set" || c.name == "setex" || c.name == "psetex") && e.Reply == "OK" && !held: // even if the value is the same
 		return trace.ToAcquire
@@ -139,13 +141,13 @@ func (c *Command) changed(ch *change, e *trace.Event) {
 		return
 	}
 	done := &effect{cmd: c, use: u, purpose: c.purposeOf(ch, e, u.held != nil), change: ch}
-	if l := u.held; l != nil && l.worked && client.depth == 0 && ch.mine && ch.After.Exists {
+	if l := u.held; l != nil && l.worked && client.depth == 0 && ch.ownValue && ch.After.Exists {
 		shortened := ch.expiryMoved() && !ch.Before.Persistent() && ch.Before.Expires.Sub(ch.After.Expires) > minRenewal
-		if done.keeps = shortened || ch.Modified() && !ch.InPlace() && !l.renewed; done.keeps {
+		if done.leavesKey = shortened || ch.Modified() && !ch.InPlace() && !l.renewed; done.leavesKey {
 			done.purpose = trace.ToExtend
 		}
 	}
-	foreign := done.purpose == trace.ToExtend && u.held == nil && (!ch.mine || ch.Counted && u.heldByAnother())
+	foreign := done.purpose == trace.ToExtend && u.held == nil && (!ch.ownValue || ch.Counted && u.heldByAnother())
 	switch named := c.purpose != "" && c.key == u.key.name; {
 	case done.purpose == "":
 	case foreign:

@@ -8,8 +8,10 @@ import (
 	"lockstep/sim/trace"
 )
 
-// This file holds the rules for external clients. Their beliefs and critical sections cannot
-// be seen, so a lease counts from a quorum of grants until a node deletes it or its TTL ends.
+// This file holds the rules for external clients, which are real programs connected to the sandbox.
+// The observer cannot see what they believe or when they are in the critical section. It therefore
+// treats a lock as held from when a quorum of nodes has granted it until the key is deleted or its
+// TTL ends.
 
 // markerGrace is how long an external client may keep a key that it set under a lock after
 // releasing that lock. A key that it keeps for longer is treated as a marker, such as a "done"
@@ -24,7 +26,7 @@ func (u *keyUse) requestExternally(cmd *Command) {
 	if c.Holding() {
 		return
 	}
-	u.describe(cmd.node)
+	u.updateInfo(cmd.node)
 	request := string(cmd.node) + " " + cmd.name
 	if len(c.asked) == 0 || slices.Contains(c.asked, request) {
 		c.asked = nil
@@ -46,7 +48,7 @@ func (c *Command) changedExternally(ch *change, e *trace.Event) []trace.Event {
 		return nil
 	}
 	done := &effect{cmd: c, use: u, change: ch}
-	if ch.Before.Exists && (ch.mine || !ch.Modified()) {
+	if ch.Before.Exists && (ch.ownValue || !ch.Modified()) {
 		done.lease = u.leaseWith(ch.Before.Value)
 	}
 	requested := c.purpose == trace.ToAcquire && c.key == k.name || c.name == "exec" && c.client.trying == u
@@ -63,7 +65,9 @@ func (c *Command) changedExternally(ch *change, e *trace.Event) []trace.Event {
 	return nil
 }
 
-// deleted handles the removal of a key. A client that presents the token acts for the owner.
+// deleted handles a command that removed a key. It returns a Release event if that ended the
+// owner's lease, or a violation if another client deleted the key without the owner's token. A
+// client that sends the token is taken to act for the owner.
 func (c *Command) deleted(k *key, before *history.Key, e *trace.Event) []trace.Event {
 	if !before.Exists {
 		return nil
@@ -115,7 +119,7 @@ func (u *keyUse) releaseExternally() trace.Event {
 func (c *Command) repliedExternally() {
 	client := c.client
 	if u := client.byName[c.key]; u != nil && c.purpose == trace.ToAcquire && !c.Effective() {
-		u.recount(c.node)
+		u.retractIfNoQuorum(c.node)
 	}
 	for _, e := range c.effects {
 		if e.lease == nil || !slices.Contains(e.use.leases, e.lease) {
@@ -123,15 +127,17 @@ func (c *Command) repliedExternally() {
 		}
 		l, quorum := e.use.grant(e), client.quorum()
 		if len(l.grants) >= quorum && l.end(quorum) > client.process.Now() {
-			e.use.describe(c.node)
+			e.use.updateInfo(c.node)
 			e.use.hold(l, quorum, e.purpose == trace.ToExtend)
 		}
 	}
 }
 
-// recount retracts an inferred lock when a refusal leaves it short of a quorum. A client that
-// connects to one node after another looks like a single-node client at first.
-func (u *keyUse) recount(node trace.NodeID) {
+// retractIfNoQuorum is called when a node refuses a request, and takes back a lock that was
+// reported too early. A Redlock client that connects to its nodes one by one looks like a
+// single-node client at first, so its first grant is reported as a lock. If its grants are no
+// longer a quorum of the nodes that it has dialed, the lock is reported as lost.
+func (u *keyUse) retractIfNoQuorum(node trace.NodeID) {
 	c, l := u.client, u.held
 	if l == nil || len(l.grants) >= c.quorum() {
 		return
@@ -139,7 +145,7 @@ func (u *keyUse) recount(node trace.NodeID) {
 	asked := c.asked
 	lost := u.end(trace.Lost, "")
 	u.leases, c.asked = append(u.leases, l), asked // the attempt can still reach a quorum
-	u.describe(node)
+	u.updateInfo(node)
 	c.process.Report(lost, nil)
 }
 

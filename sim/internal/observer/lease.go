@@ -8,18 +8,21 @@ import (
 	"lockstep/sim/trace"
 )
 
-// minRenewal is the smallest gain in lease time that is reported. Renewing a minority of
-// the nodes moves the end only by the gaps between the original requests.
+// minRenewal is how much later a lease must end for a renewal to be reported. When only a minority
+// of the nodes has renewed a key, the lease's end still moves slightly, because the original
+// requests were sent at slightly different times. That is not a renewal.
 const minRenewal = 50 * trace.Millisecond
 
 // A lease collects the nodes' grants for one key and token.
 type lease struct {
 	request *Command
-	id      string // the token, if it is an argument of the request; distinguishes concurrent tasks
-	token   string // the key's value when it was acquired
-	value   string // its value after the holder's last change
-	grants  []grant
-	until   trace.Local
+	// id is the token if the client sent it as an argument, and otherwise "". It tells apart the
+	// leases of concurrent tasks.
+	id     string
+	token  string // the key's value when it was acquired
+	value  string // its value after the holder's last change
+	grants []grant
+	until  trace.Local
 
 	worked  bool // its holder has entered the critical section with it
 	renewed bool
@@ -77,7 +80,8 @@ func (u *keyUse) leaseFor(e *effect) *lease {
 	if slices.Contains(e.cmd.values(), e.change.After.Value) {
 		id = e.change.After.Value
 	}
-	// A value that the nodes compute may differ between them.
+	// A value that a script computes on the node may differ from node to node, so grants with
+	// different values can still belong to one attempt.
 	sameAttempt := func(l *lease) bool { return l.id == id && !l.grantedBy(e.cmd.node) }
 	if i := slices.IndexFunc(u.leases, sameAttempt); i >= 0 {
 		return u.leases[i]
@@ -111,7 +115,7 @@ func (u *keyUse) grant(e *effect) *lease {
 	l.grants = slices.DeleteFunc(l.grants, func(g grant) bool { return g.node == node || len(c.dialed) == 0 })
 	l.grants = append(l.grants, grant{node, until})
 	if !c.observer.external() {
-		u.describe(node)
+		u.updateInfo(node)
 	}
 	return l
 }
@@ -176,12 +180,12 @@ func (u *keyUse) release(cmd *Command, why string) {
 	if l.worked {
 		u.key.releasedAfterWork = true
 		for _, other := range c.held {
-			other.key.outlived = other.key.outlived || other != u && other.held.worked
+			other.key.keptAfterWork = other.key.keptAfterWork || other != u && other.held.worked
 		}
 	}
 	e := u.end(trace.Release, why)
 	u.leases = nil
-	if c.trying != nil && slices.Contains(c.trying.key.companions, u.key) {
+	if c.trying != nil && slices.Contains(c.trying.key.heldWith, u.key) {
 		c.trying = nil // the client releases its first key because its second was refused
 	}
 	if why == "" {
@@ -190,7 +194,8 @@ func (u *keyUse) release(cmd *Command, why string) {
 	c.process.Report(e, nil)
 }
 
-// withdraw discards the inferences about the key. It returns an event if the client held it.
+// withdraw forgets the client's leases and pending request for the key. If the client was holding
+// the key, it returns a Lost event which says that the key was not a lock.
 func (u *keyUse) withdraw() (events []trace.Event) {
 	if u.held != nil {
 		events = append(events, u.end(trace.Lost, trace.WhyNotALock))

@@ -72,10 +72,12 @@ type key struct {
 	renewed           bool
 	retried           bool   // a client retried after a refusal
 	polled            bool   // a client kept reading it while another held it
-	outlived          bool   // its holder kept it after the work, and released another key
-	companions        []*key // held while this one was requested, or the reverse
+	keptAfterWork     bool   // its holder kept it after the work, and released another key
+	heldWith          []*key // keys that a client held while requesting this one, or requested while holding it
 
-	limitsEntry bool // the key limits admission, like a semaphore: clients undo their change after the work, or wait for a free slot
+	// limitsEntry is set if the key works like a semaphore: a client undid its change to the key
+	// after the work, or waited for a free slot.
+	limitsEntry bool
 }
 
 func (o *Observer) key(name string) *key {
@@ -99,22 +101,24 @@ func (k *key) isLock() bool {
 		return false
 	case k.releasedAfterWork || k.retried || k.renewed && k.conditional:
 		return true
-	case k.outlived:
+	case k.keptAfterWork:
 		return false
 	case k.released:
 		return true
-	case slices.ContainsFunc(k.companions, func(other *key) bool { return other.released && !other.notLock }):
+	case slices.ContainsFunc(k.heldWith, func(other *key) bool { return other.released && !other.notLock }):
 		return false
 	}
 	return k.conditional || k.polled
 }
 
-func (k *key) isMarker() bool { return k.outlived && !k.isLock() }
+// isMarker reports whether the key records that work was done, like a "sent" flag, and is not a
+// lock. Its holder kept it after the work, while releasing another key.
+func (k *key) isMarker() bool { return k.keptAfterWork && !k.isLock() }
 
-// addCompanion records that two keys were in use together.
-func (k *key) addCompanion(other *key) {
-	if k != other && len(k.companions) < maxHeld && !slices.Contains(k.companions, other) {
-		k.companions = append(k.companions, other)
+// addHeldWith records that two keys were in use together.
+func (k *key) addHeldWith(other *key) {
+	if k != other && len(k.heldWith) < maxHeld && !slices.Contains(k.heldWith, other) {
+		k.heldWith = append(k.heldWith, other)
 	}
 }
 

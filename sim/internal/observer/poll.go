@@ -9,9 +9,10 @@ import (
 // MinPolls is how many unsuccessful commands on one key make a polling loop.
 const MinPolls = 3
 
-// A streak is a program's commands on one key since anyone entered or left the critical
-// section, none of which created, replaced or deleted the key.
-type streak struct {
+// A pollStreak is a series of commands that a program sent for one key without creating, replacing
+// or deleting it, such as repeated GETs. The series starts again whenever any client enters or
+// leaves the critical section.
+type pollStreak struct {
 	commands   []*Command
 	epoch      int // the value of Observer.epoch when the streak began
 	longestGap trace.Duration
@@ -20,16 +21,16 @@ type streak struct {
 
 // notePoll extends or ends the client's streak on the key.
 func (u *keyUse) notePoll(cmd *Command, ch *change) {
-	s, epoch := &u.streak, u.client.observer.epoch
+	s, epoch := &u.pollStreak, u.client.observer.epoch
 	if ch.Changed() && !ch.InPlace() {
-		*s = streak{epoch: epoch}
+		*s = pollStreak{epoch: epoch}
 		if u.key.setter = u; !ch.After.Exists {
 			u.key.setter = nil
 		}
 		return
 	}
 	if s.epoch != epoch {
-		*s = streak{epoch: epoch}
+		*s = pollStreak{epoch: epoch}
 	}
 	if n := len(s.commands); n > 0 {
 		s.longestGap = max(s.longestGap, cmd.sent.Sub(s.commands[n-1].sent))
@@ -46,7 +47,7 @@ func (c *Client) Polls() []*Command {
 	if u == nil || c.depth > 0 || c.Holding() {
 		return nil
 	}
-	s := &u.streak
+	s := &u.pollStreak
 	if s.epoch != c.observer.epoch || len(s.commands) < MinPolls {
 		return nil
 	}
@@ -61,16 +62,18 @@ func (c *Client) Polls() []*Command {
 	return s.commands
 }
 
-// LockOut records that the run ends with the program in the loop that [Client.Polls] returned.
-// The key is then a lock if the client that set it has ended, unless it is a semaphore.
+// LockOut records that the run ended while the program was still in the loop that [Client.Polls]
+// returned. If the client that set the polled key has crashed or exited, the key is from now on
+// treated as a lock that was never released. A key that the loop both increments and decrements is
+// a semaphore, and is not treated as a lock.
 func (c *Client) LockOut() {
 	u := c.touched
 	c.lockedOut = true
-	if k := u.key; !k.notLock && !u.missing && k.abandoned() && !(u.streak.up && u.streak.down) {
+	if k := u.key; !k.notLock && !u.missing && k.abandoned() && !(u.pollStreak.up && u.pollStreak.down) {
 		k.polled = true
 		for _, user := range []*keyUse{u, k.setter} {
 			user.claim()
-			user.describe(u.streak.commands[0].node)
+			user.updateInfo(u.pollStreak.commands[0].node)
 		}
 	}
 }

@@ -12,8 +12,9 @@ type Section struct {
 	held, shared []*key
 }
 
-// Gate returns the counter or collection that admitted the program, or "" if it held a lock or
-// nothing. Call it at the end of the run.
+// Gate returns the key of the counter or collection that let the program enter, such as a
+// semaphore. It returns "" if the program held a lock, or entered without any such key. Call it at
+// the end of the run, when it is known which keys are locks.
 func (s *Section) Gate() string {
 	i := slices.IndexFunc(s.shared, func(k *key) bool { return k.notLock && k.limitsEntry })
 	if i < 0 || slices.ContainsFunc(s.held, (*key).isLock) {
@@ -72,9 +73,9 @@ func (c *Client) Exit() {
 // without having requested one.
 const maxGuesses = 4
 
-// holdOnEntry infers a lock for a program that enters without holding one, since it acts as
-// the holder. It uses the program's grants, even from a minority of nodes, or else the keys
-// that it wrote last.
+// holdOnEntry decides which lock a program believes it holds when it enters the critical section
+// without a quorum of grants. If some nodes granted its last request, even a minority, that is its
+// lock. If it still holds no requested lock, the keys that it wrote last are taken to be its lock.
 func (c *Client) holdOnEntry() {
 	var guesses []*effect
 	for _, u := range c.uses {

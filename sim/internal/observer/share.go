@@ -6,8 +6,9 @@ import (
 	"lockstep/internal/history"
 )
 
-// A share is a program's net change to a counter or collection. It identifies the clients
-// that block others on a key that is not a mutex, without assuming what the key means.
+// A share is a program's net change to a counter or collection. For example, INCR gives the program
+// one unit and DECR takes it away again. Shares show which clients keep others waiting on a key
+// that is not a mutex, such as a semaphore, without assuming what the key means.
 type share struct {
 	generation int      // the key's generation when the client last changed or acquired it
 	units      int      // increments minus decrements
@@ -56,7 +57,7 @@ func (u *keyUse) updateShare(cmd *Command, ch *change) {
 	case u.held == nil && ch.After.Exists && slices.ContainsFunc(k.users, func(other *keyUse) bool { return other.held != nil }):
 		u.reads++
 	}
-	if ch.Counted && !ch.mine && u.held == nil && u.units != 0 {
+	if ch.Counted && !ch.ownValue && u.held == nil && u.units != 0 {
 		u.reads++
 	}
 	k.polled = k.polled || u.reads > 1
@@ -71,8 +72,9 @@ func (u *keyUse) occupies() bool {
 	return u.generation == u.key.generation && (u.held != nil || u.units != 0 && (u.key.notLock || u.entered))
 }
 
-// blocked reports whether a program that made no request for a lock is polling a key whose holders
-// cannot release it.
+// blocked reports whether a program is stuck polling a key, although it never sent a recognizable
+// lock request. It is stuck if every client that occupies the key has crashed or exited or, for a
+// key that is not a mutex, is paused or stalled.
 func (c *Client) blocked() bool {
 	u := c.touched
 	if u == nil || !u.polls || u.missing || c.trying != nil || c.depth > 0 || c.Holding() || u.occupies() || c.worked && !u.returned {
@@ -85,8 +87,8 @@ func (c *Client) blocked() bool {
 		if !other.occupies() || u.units != 0 && other.held == nil {
 			continue
 		}
-		// A lease with a TTL expires during a pause, which the rules for locks already
-		// cover.
+		// A running holder can still release the key. A paused holder of a lock does not count
+		// either, because its lease expires, and the rules for locks cover that case.
 		if status := other.client.process.Status(); status == Running || status == Halted && !u.key.notLock {
 			return false
 		}
