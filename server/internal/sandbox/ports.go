@@ -41,9 +41,12 @@ func (s *Sandbox) listen(nodes []world.Node, firstPort int) (numbers []int, err 
 	return numbers, nil
 }
 
-// syncListeners closes the ports of crashed servers and reopens those of restarted ones.
-// It reports whether it succeeded. Accepting and closing connections would not do:
-// clients keep their queued commands after a refusal, but fail them after a reset.
+// syncListeners closes the ports of crashed servers and reopens those of restarted ones. It reports
+// whether every port that should be open is open.
+//
+// A crashed server must really stop listening, and not just close each connection that it accepts.
+// Client libraries keep their queued commands when a connection is refused, but fail them when it
+// is reset.
 func (s *Sandbox) syncListeners() bool {
 	ok := true
 	for _, p := range s.ports {

@@ -13,8 +13,8 @@ import (
 	"lockstep/sim/trace"
 )
 
-// lookahead is how far the simulation may run ahead of the wall clock. A timer would
-// overshoot a wait this short many times over.
+// lookahead is how far the simulation may run ahead of the wall clock. A step that is due this soon
+// runs at once, because a timer for so short a wait would fire far too late.
 const lookahead = 20 * trace.Microsecond
 
 // A Server is a listening node or sentinel.

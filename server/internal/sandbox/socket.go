@@ -61,8 +61,9 @@ func (s *Sandbox) serve(conn *net.TCPConn, server trace.NodeID) {
 	s.do(func() { delete(s.sockets, k) })
 }
 
-// Serve calls send for each command and hangup after the last, without the lock. It returns once
-// the replies have been written and the connection is closed.
+// Serve reads commands from the connection and calls send for each, then calls hangup after the
+// last. It does not hold the cluster's lock during those calls. It returns once the replies have
+// been written and the connection is closed.
 func (k *Socket) Serve(send func(args []string), hangup func()) {
 	var writer sync.WaitGroup
 	writer.Go(k.writeLoop)

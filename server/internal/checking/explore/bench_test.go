@@ -110,7 +110,7 @@ func randomSearch(b *testing.B, pool *Pool, base run.Run, o Options, seed uint64
 	machines := slices.Concat(clients, nodes)
 	pick := func(names []string) string { return names[rng.IntN(len(names))] }
 	instant := func() trace.Time { return trace.Time(rng.Int64N(int64(end))) }
-	span := func() trace.Duration { return 1 + trace.Duration(rng.Int64N(int64(sum.longEnough()))) }
+	span := func() trace.Duration { return 1 + trace.Duration(rng.Int64N(int64(sum.longFaultDuration()))) }
 	fault := func() run.Action {
 		a := run.Action{At: instant(), Verb: o.Faults[rng.IntN(len(o.Faults))]}
 		switch a.Verb {

@@ -121,7 +121,8 @@ func explainUnlockedLine(c phrase.Catalog, events []trace.Event, who string) str
 	return c.Say("explore.line.refused", "who", who, "line", line, "request", words.SourceLine(request.File, request.Line))
 }
 
-// explainGrantLine names the line of the command that gave a program its lock or its share of a key.
+// explainGrantLine names the line of the command with which a program acquired its lock, or took a
+// permit from a semaphore.
 func explainGrantLine(c phrase.Catalog, events []trace.Event, who string) string {
 	got := latest(events, func(e *trace.Event) bool {
 		return e.Who == who && (e.Kind == trace.Hold || e.Kind == trace.Enter && e.Key != "")

@@ -28,8 +28,9 @@ const (
 // DefaultFaults lists the kinds of fault that a search injects unless told otherwise.
 var DefaultFaults = []run.Verb{run.Pause, run.Stall, run.Crash, run.Flush, run.Clock, run.Partition, run.Drop, run.Delay}
 
-// knownFaults adds duplicated messages, which defeat every lock and even fencing, SIGTERM and error
-// replies.
+// knownFaults lists every kind of fault that a search can inject. Beyond the defaults, these are
+// duplicated messages, SIGTERM and error replies. Duplicates are not a default because they defeat
+// every lock, even one with fencing.
 var knownFaults = slices.Concat(DefaultFaults, []run.Verb{run.Duplicate, run.Terminate, run.Reject})
 
 // Player plays runs. It must be safe for concurrent use.
@@ -96,7 +97,8 @@ func Search(ctx context.Context, base run.Run, o Options, player Player) (*Resul
 	f := newFrontier(&base, o)
 	s := &search{ctx: ctx, player: player, frontier: f, defaultFaults: useDefaults, Result: Result{Run: base, base: base, options: o}}
 	s.explore(o.Budget)
-	// A minimal set of faults need not be the smallest, so look a little further.
+	// No fault can be removed from this failure, but a different failure may need fewer faults.
+	// Spend some of the remaining budget on looking for one.
 	for s.Found && len(s.plan.faults) > 1 {
 		f.maxFaults = len(s.plan.faults) - 1
 		if !s.explore(s.Runs + min(smallerSetRuns, (o.Budget-s.Runs)/2)) {

@@ -11,21 +11,21 @@ import (
 // maxBranches bounds the frontier's memory. The lowest-ranked branches are dropped.
 const maxBranches = 1024
 
-// frontier is the search's priority queue of plans. Every run suggests further plans, ranked
-// in tiers by how likely they are to fail. Lower tiers go first, and within a tier, plans with
-// fewer faults.
+// frontier is the search's priority queue of plans. Every run that is played suggests further
+// plans. Each suggestion gets a tier, which is lower the more likely it is to fail. Plans with the
+// lowest tier are played first, and within a tier, those with the fewest faults.
 type frontier struct {
 	base      *run.Run
 	faults    []run.Verb
 	maxFaults int
 
-	branches   []*branch       // best first
-	tried      map[string]bool // by plan key
-	behaviours map[behaviour]int
-	swept      map[callSite]bool
-	seeds      uint64   // the number of seeds used
-	suspects   []trial  // trials that must be replayed in full
-	baseline   *summary // the base run's summary
+	branches    []*branch       // best first
+	tried       map[string]bool // by plan key
+	behaviours  map[behaviour]int
+	swept       map[callSite]bool
+	seeds       uint64   // the number of seeds used
+	unconfirmed []trial  // trials that met the goal but were stopped early, and must be replayed in full
+	baseline    *summary // the base run's summary
 }
 
 // behaviour groups runs that have the same signature and the same kinds of fault.
@@ -49,9 +49,9 @@ func newFrontier(base *run.Run, o Options) *frontier {
 
 // take returns between 1 and n new trials.
 func (f *frontier) take(n int) []trial {
-	for len(f.suspects) > 0 {
-		t := f.suspects[0]
-		if f.suspects = f.suspects[1:]; len(t.plan.faults) <= f.maxFaults {
+	for len(f.unconfirmed) > 0 {
+		t := f.unconfirmed[0]
+		if f.unconfirmed = f.unconfirmed[1:]; len(t.plan.faults) <= f.maxFaults {
 			return []trial{t}
 		}
 	}
@@ -68,7 +68,7 @@ func (f *frontier) take(n int) []trial {
 		p := b.plans[0]
 		b.plans = b.plans[1:]
 		if p.valid(f.base) && f.markTried(p) {
-			batch = append(batch, trial{plan: p, tier: b.tier, sweep: b.sweep, parent: b.parent, until: f.horizon(p)})
+			batch = append(batch, trial{plan: p, tier: b.tier, sweep: b.sweep, parent: b.parent, until: f.stopTime(p)})
 		}
 	}
 	if len(batch) == 0 { // start, or start over, from the base run
@@ -78,9 +78,11 @@ func (f *frontier) take(n int) []trial {
 	return batch
 }
 
-// horizon returns when to stop a plan's run, or 0. A correct program may retry forever
-// behind a partition, and playing that out could exceed the time limit for programs.
-func (f *frontier) horizon(p plan) trace.Time {
+// stopTime returns the time at which to stop a plan's run, or 0 to play it to the end. A correct
+// program may retry forever behind a partition, and playing all of that could exceed the time limit
+// for programs. The run gets as long as the base run took, plus the plan's delays and enough time
+// for a lock to expire and another client to finish.
+func (f *frontier) stopTime(p plan) trace.Time {
 	if !hasProgram(f.baseline.clients) || f.baseline.traffic != nil {
 		return 0
 	}
@@ -91,7 +93,7 @@ func (f *frontier) horizon(p plan) trace.Time {
 	for _, a := range p.faults {
 		delay += a.For + a.By + a.Restart
 	}
-	return f.baseline.end.Add(delay + f.baseline.longEnough())
+	return f.baseline.end.Add(delay + f.baseline.longFaultDuration())
 }
 
 func hasProgram(clients []trace.ClientInfo) bool {
@@ -112,8 +114,9 @@ func (f *frontier) withNextSeed(p plan) plan {
 	return p
 }
 
-// add queues the plans that a finished trial suggests. They rank lower if the trial came
-// no closer to a failure, and lower still if it only repeated a known behaviour.
+// add queues the plans that a finished trial suggests. They are played later if the trial came no
+// closer to a failure than the run that suggested it, and later still for each earlier run that
+// behaved in the same way.
 func (f *frontier) add(t *trial) {
 	p, sum, tier := t.plan, t.summary, t.tier
 	f.baseline = cmp.Or(f.baseline, sum)
@@ -121,8 +124,8 @@ func (f *frontier) add(t *trial) {
 		f.addTraffic(t)
 		return
 	}
-	if t.suspect {
-		f.suspects = append(f.suspects, trial{plan: p, tier: tier, sweep: t.sweep, parent: t.parent})
+	if t.metGoal {
+		f.unconfirmed = append(f.unconfirmed, trial{plan: p, tier: tier, sweep: t.sweep, parent: t.parent})
 		return
 	}
 	seen := behaviour{signature: sum.signature}

@@ -13,8 +13,9 @@ var leaseLimits = []string{
 	because.WriteDelayed, because.WriteDuplicated,
 }
 
-// programClaim returns the phrase that relates a program's failure to the lock check, which
-// reports the limits of a lease separately from bugs.
+// programClaim returns the key of the phrase that says how a program's failure relates to the lock
+// check. If every cause would also break a correct lock with a TTL, such as a long pause, the
+// phrase calls it a limit of such locks. Otherwise the failure may be a bug in the program.
 func programClaim(events []trace.Event) string {
 	pointers := because.Pointers(events)
 	why := because.Of(pointers)

@@ -7,14 +7,17 @@ import (
 	"lockstep/sim/trace"
 )
 
-// The ranks of a change to a plan, by how likely it is to let a rival into a [window].
+// The ranks of a change to a plan, by how likely it is to let a second client (a rival) enter the
+// critical section during a [window]. A rank is added to a tier, so lower ranks are played first.
 const (
 	likely = iota
 	possible
 	remote
 )
 
-// moves generates the plans of one rank that differ from a played plan in one respect.
+// moves generates the plans that differ by one change from a plan that has been played. It
+// considers every change, but keeps only those of its own rank, so that unlikely plans are not
+// built until the search gets to them.
 type moves struct {
 	*summary
 	from    plan
@@ -23,8 +26,9 @@ type moves struct {
 	plans   []plan
 }
 
-// unless returns a rank penalty: 0 if the condition is true, and otherwise 1.
-func unless(condition bool) int {
+// penaltyUnless returns 0 if the condition is true, and otherwise 1. Adding it to a rank makes a
+// plan be played later when the condition does not hold.
+func penaltyUnless(condition bool) int {
 	if condition {
 		return 0
 	}
@@ -44,26 +48,27 @@ func (m *moves) inject(rank int, when *run.Trigger, a run.Action) {
 	}
 }
 
-// timings returns plans that end the newest fault between two later expiries, entries, reads
-// or writes (see [summary]), or that start a rival inside a [window].
+// timings returns the plans that change only timing. Some shorten the newest fault, so that it ends
+// just before a milestone or between two of them (see [summary]). The others move a rival's start,
+// so that it requests the lock during or just after another client's [window].
 func (m moves) timings() []plan {
 	newest := len(m.from.faults) - 1
-	for i, t := range slices.Backward(m.landmarks) {
+	for i, t := range slices.Backward(m.milestones) {
 		if i > 0 {
-			m.offer(likely, m.from.withDuration(newest, midpoint(m.landmarks[i-1], t).Sub(m.faultStart)))
+			m.offer(likely, m.from.withDuration(newest, midpoint(m.milestones[i-1], t).Sub(m.faultStart)))
 		}
 		m.offer(possible, m.from.withDuration(newest, t.Sub(m.faultStart)-trace.Millisecond))
 	}
-	if len(m.landmarks) > 0 { // leave some of the lease, but too little for the work
-		m.offer(possible, m.from.withDuration(newest, m.landmarks[0].Sub(m.faultStart)*9/10))
+	if len(m.milestones) > 0 { // leave some of the lease, but too little for the work
+		m.offer(possible, m.from.withDuration(newest, m.milestones[0].Sub(m.faultStart)*9/10))
 	}
 	for i, w := range m.windows {
 		for j, rival := range m.rivals(w.client) {
-			rank := unless(i == 0 && w.wrote) + unless(j == 0)
-			m.offer(rank, m.arriving(m.from, rival, w.weakest+1))
-			m.offer(rank+unless(m.from.empty()), m.arriving(m.from, rival, m.startOf(w.client)))
-			m.offer(rank+possible, m.arriving(m.from, rival, midpoint(w.weakest, w.to)))
-			m.offer(remote, m.arriving(m.from, rival, w.to+1))
+			rank := penaltyUnless(i == 0 && w.wrote) + penaltyUnless(j == 0)
+			m.offer(rank, m.withAttemptAt(m.from, rival, w.weakest+1))
+			m.offer(rank+penaltyUnless(m.from.empty()), m.withAttemptAt(m.from, rival, m.startOf(w.client)))
+			m.offer(rank+possible, m.withAttemptAt(m.from, rival, midpoint(w.weakest, w.to)))
+			m.offer(remote, m.withAttemptAt(m.from, rival, w.to+1))
 		}
 	}
 	return m.plans
@@ -75,14 +80,14 @@ func (m moves) injections() []plan {
 	if len(m.windows) > 0 {
 		main = m.windows[max(0, slices.IndexFunc(m.windows, func(w window) bool { return w.wrote }))]
 	}
-	long := m.longEnough()
+	long := m.longFaultDuration()
 	for _, at := range []stage{writing, acquiring, inside, elsewhere} {
 		for i := range m.sites {
 			s := &m.sites[i]
 			if s.stage != at {
 				continue
 			}
-			rank := unless(s.involves(main.client)) + unless(at != elsewhere)
+			rank := penaltyUnless(s.involves(main.client)) + penaltyUnless(at != elsewhere)
 			if s.kind == trace.Send {
 				m.messageFaults(rank, s, &main, long)
 				continue
@@ -104,23 +109,24 @@ func (m *moves) clientFaults(rank int, s *site, long trace.Duration) {
 		a.Of, a.Target = run.OfClient, s.who
 		m.inject(rank+lower, s.trigger(), a)
 	}
-	inject(unless(s.stage == writing), run.Action{Verb: run.Pause, For: long})
-	inject(unless(s.stage == writing), run.Action{Verb: run.Stall, For: long})
-	inject(unless(s.kind == trace.Enter), run.Action{Verb: run.Clock, Jump: -min(long, run.MaxJump)})
-	inject(unless(s.kind == trace.Enter), run.Action{Verb: run.Terminate})
+	inject(penaltyUnless(s.stage == writing), run.Action{Verb: run.Pause, For: long})
+	inject(penaltyUnless(s.stage == writing), run.Action{Verb: run.Stall, For: long})
+	inject(penaltyUnless(s.kind == trace.Enter), run.Action{Verb: run.Clock, Jump: -min(long, run.MaxJump)})
+	inject(penaltyUnless(s.kind == trace.Enter), run.Action{Verb: run.Terminate})
 	inject(possible, run.Action{Verb: run.Crash})
 	inject(remote, run.Action{Verb: run.Crash, Restart: trace.Millisecond})
 }
 
 func (m *moves) messageFaults(rank int, s *site, main *window, long trace.Duration) {
-	// Of several nodes that hold the lock, only the first is prioritized, as a representative.
+	// When several nodes hold the lock, dropping a message to one is much like dropping it to
+	// another, so only the first of them gets the better rank.
 	denies := s.stage == acquiring && len(main.holders) > 1 && s.detail == string(main.holders[0])
-	m.inject(rank+unless(s.stage == writing), s.trigger(), run.Action{Verb: run.Delay, Msg: s.msg, By: long})
+	m.inject(rank+penaltyUnless(s.stage == writing), s.trigger(), run.Action{Verb: run.Delay, Msg: s.msg, By: long})
 	if s.stage == writing { // outlast the sender's timeout, which a healthy trace does not show
 		m.inject(rank+possible, s.trigger(), run.Action{Verb: run.Delay, Msg: s.msg, By: long + 5*trace.Minute})
 	}
-	m.inject(rank+unless(s.stage == writing), s.trigger(), run.Action{Verb: run.Duplicate, Msg: s.msg})
-	m.inject(rank+unless(denies), s.trigger(), run.Action{Verb: run.Drop, Msg: s.msg})
+	m.inject(rank+penaltyUnless(s.stage == writing), s.trigger(), run.Action{Verb: run.Duplicate, Msg: s.msg})
+	m.inject(rank+penaltyUnless(denies), s.trigger(), run.Action{Verb: run.Drop, Msg: s.msg})
 	if m.isClient(s.who) && slices.Contains(m.nodeNames(), s.detail) {
 		m.inject(rank+possible, s.trigger(), run.Action{Verb: run.Reject, Msg: s.msg})
 	}
@@ -138,8 +144,8 @@ func (m *moves) nodeFaults(rank int, when *run.Trigger, client string, holders [
 			m.inject(remote, when, run.Action{Verb: run.Crash, Of: run.OfSentinel, Target: id})
 			continue
 		}
-		rank := rank + unless(slices.Index(holders, n.ID) == 0) + unless(slices.Contains(holders, n.ID))
-		outage := rank + unless(n.Role == trace.RolePrimary) // an outage loses the lock only through a failover
+		rank := rank + penaltyUnless(slices.Index(holders, n.ID) == 0) + penaltyUnless(slices.Contains(holders, n.ID))
+		outage := rank + penaltyUnless(n.Role == trace.RolePrimary) // an outage loses the lock only through a failover
 		m.inject(outage, when, run.Action{Verb: run.Crash, Target: id})
 		m.inject(rank, when, run.Action{Verb: run.Crash, Target: id, Restart: trace.Millisecond})
 		m.inject(rank, when, run.Action{Verb: run.Flush, Target: id})
@@ -158,7 +164,7 @@ func (m *moves) initialFaults(main *window, long trace.Duration) {
 	}
 	for _, c := range m.clients {
 		id := string(c.ID)
-		rank := unless(id == main.client)
+		rank := penaltyUnless(id == main.client)
 		m.inject(rank, nil, partition([]string{id}, minority))
 		m.inject(rank, nil, run.Action{Verb: run.Clock, Of: run.OfClient, Target: id, Jump: -min(m.ttl*9/10, run.MaxJump)})
 		m.inject(possible, nil, run.Action{Verb: run.Clock, Of: run.OfClient, Target: id, Jump: min(long, run.MaxJump)})
@@ -172,8 +178,9 @@ func (m *moves) initialFaults(main *window, long trace.Duration) {
 	m.nodeFaults(remote, nil, main.client, nil, long)
 }
 
-// longEnough is a fault duration in which any lock expires and a rival finishes its work.
-func (s *summary) longEnough() trace.Duration {
+// longFaultDuration returns a duration that is long enough for any lock to expire and for a rival
+// to finish its work: the longest TTL plus twice the longest work, which counts as at least 1 s.
+func (s *summary) longFaultDuration() trace.Duration {
 	work := trace.Second
 	for _, w := range s.windows {
 		work = max(work, w.to.Sub(w.from))
@@ -182,7 +189,7 @@ func (s *summary) longEnough() trace.Duration {
 }
 
 func (s *summary) startOf(client string) trace.Time {
-	if t, ok := s.attempts[client]; ok && s.lead(plan{}, client) > promptStart {
+	if t, ok := s.attempts[client]; ok && s.startupTime(plan{}, client) > maxStartupTime {
 		return t
 	}
 	if i := slices.IndexFunc(s.sites, func(s site) bool { return s.who == client }); i >= 0 {

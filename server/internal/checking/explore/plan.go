@@ -70,7 +70,8 @@ func (p plan) key() string {
 	return r.Link()
 }
 
-// duration returns the field that holds the size of a fault. It is zero if there is none.
+// duration returns a pointer to the field that holds the size of a fault, such as the length of a
+// pause or the jump of a clock. For a fault without a size, the field is zero.
 func duration(a *run.Action) *trace.Duration {
 	switch a.Verb {
 	case run.Delay:

@@ -9,16 +9,19 @@ import (
 )
 
 const (
-	// maxGaps is the most gaps that are taken from one trace, and that one search tests.
+	// maxGaps limits both the number of gaps taken from one trace and the number that one search
+	// tests.
 	maxGaps = 16
 
-	// sweepDepth is how many refinements follow a fault in a gap: one to start a rival,
-	// and one to end the fault while that rival holds the lock.
+	// sweepDepth is how many times a plan with a fault in a gap is refined. The first refinement
+	// starts a rival during the fault, and the second ends the fault while that rival holds the
+	// lock.
 	sweepDepth = 2
 )
 
-// A gap is the interval between a node's reply and the client's next command that changes a
-// key. What the client learned from the reply may be false by the time the command arrives.
+// A gap is the interval between a node's reply and the client's next command that changes a key.
+// What the client learned from the reply may be false by the time the command arrives. For example,
+// a lock can expire between the GET that checks its token and the DEL that releases it.
 type gap struct {
 	client         string
 	command        callSite
@@ -59,9 +62,10 @@ func findGaps(events []trace.Event) (gaps []gap) {
 	return gaps
 }
 
-// sweepGaps queues faults in each gap that the search has not tested yet. Such a race needs a
-// fault of just the right length, and the first guess looks no riskier than a healthy run, so
-// ranking by risk would never return to it.
+// sweepGaps queues faults for each gap that the search has not tested yet. Gaps need this special
+// treatment because a race in one appears only with a fault of just the right length. A first try
+// with the wrong length looks as harmless as a healthy run, so the ordinary ranking by risk would
+// never come back to it.
 func (f *frontier) sweepGaps(t *trial) {
 	sum, n := t.summary, len(t.plan.faults)
 	if n >= f.maxFaults {
@@ -72,7 +76,7 @@ func (f *frontier) sweepGaps(t *trial) {
 			continue
 		}
 		f.swept[g.command] = true
-		client, long, first := g.client, sum.longEnough(), t.tier+unless(!g.acrossWork)
+		client, long, first := g.client, sum.longFaultDuration(), t.tier+penaltyUnless(!g.acrossWork)
 		// queue adds alternative faults, each one tier below the previous, because a pause and
 		// a delay mostly find the same races.
 		queue := func(depth int, alternatives ...run.Action) {
@@ -98,11 +102,13 @@ func (f *frontier) refineSweep(t *trial) {
 	sum, p := t.summary, t.plan
 	newest := len(p.faults) - 1
 	var plans []plan
-	for i := 1; i < len(sum.landmarks); i++ {
-		plans = append(plans, p.withDuration(newest, midpoint(sum.landmarks[i-1], sum.landmarks[i]).Sub(sum.faultStart)))
+	for i := 1; i < len(sum.milestones); i++ {
+		plans = append(plans, p.withDuration(newest, midpoint(sum.milestones[i-1], sum.milestones[i]).Sub(sum.faultStart)))
 	}
 	f.push(&branch{tier: t.tier, faults: len(p.faults), parent: sum, plans: plans[:min(len(plans), 4)]})
-	if t.sweep < sweepDepth || len(sum.landmarks) > 1 { // or a rival has acted without a changed start time
+	if t.sweep < sweepDepth || len(sum.milestones) > 1 {
+		// There is no need to move a rival's start: it has been moved already, or several
+		// milestones show that a rival acted during the fault anyway.
 		return
 	}
 	client := p.faults[newest].Target
@@ -110,10 +116,10 @@ func (f *frontier) refineSweep(t *trial) {
 		client = string(m.Client)
 	}
 	free := sum.faultStart // the earliest time at which a rival can acquire the lock
-	if len(sum.landmarks) > 0 {
-		free = sum.landmarks[0]
+	if len(sum.milestones) > 0 {
+		free = sum.milestones[0]
 	}
 	if rivals := sum.rivals(client); len(rivals) > 0 {
-		f.push(&branch{tier: t.tier, faults: len(p.faults), parent: sum, plans: []plan{sum.arriving(p, rivals[0], free+1)}, sweep: t.sweep - 1})
+		f.push(&branch{tier: t.tier, faults: len(p.faults), parent: sum, plans: []plan{sum.withAttemptAt(p, rivals[0], free+1)}, sweep: t.sweep - 1})
 	}
 }

@@ -6,12 +6,14 @@ import (
 	"lockstep/sim/trace"
 )
 
-// promptStart is the longest that a program takes from its start to its first attempt
-// without counting as delayed. It covers connecting to Redis.
-const promptStart = 250 * trace.Millisecond
+// maxStartupTime is how long a program may take from its start to its first attempt, for example to
+// connect to Redis. If it takes longer, the search allows for that time when it chooses the
+// program's start time.
+const maxStartupTime = 250 * trace.Millisecond
 
-// attempts holds the time of each program's first attempt to acquire the lock. A program
-// may prepare first or run on a timer, so a rival must start that much earlier.
+// attempts holds the time of each program's first attempt to acquire the lock. A program may
+// prepare first or wait for a timer. If that takes 2 s, the search must start it at 3 s to make it
+// request the lock at 5 s.
 type attempts map[string]trace.Time
 
 func findAttempts(events []trace.Event) attempts {
@@ -30,10 +32,10 @@ func findAttempts(events []trace.Event) attempts {
 	return first
 }
 
-// lead estimates how long after its start a client first tries to acquire the lock. A
+// startupTime estimates how long after its start a client first tries to acquire the lock. A
 // trace does not show start times, so unless p sets one, the earliest program is assumed
 // to start at 0.
-func (a attempts) lead(p plan, client string) trace.Duration {
+func (a attempts) startupTime(p plan, client string) trace.Duration {
 	own, ok := a[client]
 	if !ok {
 		return 0
@@ -49,11 +51,11 @@ func (a attempts) lead(p plan, client string) trace.Duration {
 	return trace.Duration(own)
 }
 
-// arriving returns p with the client's start time set so that its first attempt comes at, or
+// withAttemptAt returns p with the client's start time set so that its first attempt comes at, or
 // soon after, t.
-func (a attempts) arriving(p plan, client string, t trace.Time) plan {
-	if lead := a.lead(p, client); lead > promptStart {
-		t = max(0, t.Add(promptStart/4-lead))
+func (a attempts) withAttemptAt(p plan, client string, t trace.Time) plan {
+	if lead := a.startupTime(p, client); lead > maxStartupTime {
+		t = max(0, t.Add(maxStartupTime/4-lead))
 	}
 	return p.withStart(client, t)
 }

@@ -41,7 +41,7 @@ type trial struct {
 	parent *summary   // the summary of the run that suggested the plan, or nil
 
 	summary *summary // nil if the run met the goal
-	suspect bool     // it met the goal but was stopped early, so it must be replayed in full
+	metGoal bool     // it met the goal but was stopped early, so it must be replayed in full
 	outcome string
 	wrote   bool
 	repeats bool // the run had no faults and was summarized by its first rounds
@@ -158,8 +158,8 @@ func (s *search) playTrial(t *trial) (failure []trace.Event) {
 			t.outcome = trace.VerdictIncomplete
 		}
 		t.untraced = events[0].HasTraffic() && end.Verdict == trace.VerdictIncomplete && end.Why == trace.EndNothingLeft
-		t.suspect = s.meetsGoal(events, t.plan)
-		if t.suspect && (!stopped || s.trustsStoppedRuns()) {
+		t.metGoal = s.meetsGoal(events, t.plan)
+		if t.metGoal && (!stopped || s.trustsStoppedRuns()) {
 			failure = slices.Clone(events)
 			return
 		}
@@ -174,8 +174,9 @@ func (s *search) playTrial(t *trial) (failure []trace.Event) {
 	return failure
 }
 
-// trustsStoppedRuns reports whether a failure counts without a replay in full. Replaying
-// a repeating program takes hundreds of rounds, and none of them can undo damage.
+// trustsStoppedRuns reports whether a failure in a run that was stopped early counts without
+// replaying the run to its end. It does for a program that repeats its work, unless the search has
+// a custom goal: a full replay takes hundreds of rounds, and no later round can undo damage.
 func (s *search) trustsStoppedRuns() bool { return s.repeats && s.options.Goal == nil }
 
 // completeFailure replays a failing run that was stopped early, so that the result has the

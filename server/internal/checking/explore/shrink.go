@@ -11,7 +11,7 @@ import (
 func (s *search) try(p plan) bool {
 	t := trial{plan: p}
 	if s.trustsStoppedRuns() {
-		t.until = s.frontier.horizon(p)
+		t.until = s.frontier.stopTime(p)
 	}
 	return s.canPlay() && p.valid(&s.base) && s.play([]trial{t})
 }
@@ -34,7 +34,8 @@ func (s *search) minimize() {
 	s.Minimal = true
 }
 
-// reductions returns the plans with one change fewer, except the base run, which passes.
+// reductions returns every plan that has one fault, start time or change of seed fewer than p. It
+// leaves out the empty plan, because the base run is known to pass.
 func (p plan) reductions() (all []plan) {
 	for i := range p.faults {
 		all = append(all, plan{without(p.faults, i), p.starts, p.reseed})
@@ -83,8 +84,9 @@ func (s *search) roundDuration(i int) {
 	}
 }
 
-// round rounds d down or up to the largest unit for which accept returns true. It returns the
-// value and that unit.
+// round tries to replace d by a rounder value for which accept returns true. It tries whole seconds
+// first, then tenths, and so on: for 2.34 s it tries 2 s, 3 s, 2.3 s and 2.4 s. It returns the
+// first accepted value, or else d, and the unit of which that value is a multiple.
 func round(d trace.Duration, accept func(trace.Duration) bool) (rounded, unit trace.Duration) {
 	for unit = trace.Second; d%unit != 0; unit /= 10 {
 		down := d - d%unit

@@ -19,7 +19,8 @@ type site struct {
 	stage stage
 }
 
-// step is a kind of event of one process. Retries and renewals repeat steps.
+// step identifies an action that a process can repeat, such as "A sends a message to n1". Each
+// retry or renewal is another occurrence of the same step.
 type step struct {
 	kind   trace.Kind
 	who    string
@@ -61,8 +62,9 @@ func stepOf(e *trace.Event) (step, bool) {
 	return step{}, false
 }
 
-// findSites picks injection points from a trace. For a repeated step, it keeps the first two
-// occurrences, the last before each entry or write, and the first two after that.
+// findSites picks the events of a trace at which to inject faults. A step can occur hundreds of
+// times, so only some occurrences are kept: the first two, the last one before the client enters
+// the critical section or writes, and the first two after it has done so.
 func findSites(events []trace.Event) []site {
 	type history struct {
 		latest site

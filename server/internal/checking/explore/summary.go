@@ -10,8 +10,8 @@ import (
 
 // Bounds on a summary, whatever the length of the trace.
 const (
-	maxWindows   = 8
-	maxLandmarks = 12
+	maxWindows    = 8
+	maxMilestones = 12
 )
 
 // summary is what the search remembers of a trace.
@@ -26,10 +26,11 @@ type summary struct {
 	attempts
 	traffic *trafficSummary // nil without traffic; otherwise only nodes, clients and end are set
 
-	// The newest fault's duration counts from faultStart. landmarks holds the times of the
-	// expiries, entries, reads and writes after that.
+	// faultStart is when the newest fault began to take effect. milestones holds the times of the
+	// expiries, entries, reads and writes that happened while it lasted. Ending the fault between
+	// two of them changes the order of events.
 	faultStart trace.Time
-	landmarks  []trace.Time
+	milestones []trace.Time
 
 	risk      int    // higher for runs that came closer to damaging the data
 	signature string // equal for runs that differ only in timing and node names
@@ -45,12 +46,12 @@ type window struct {
 	open     bool
 
 	holders []trace.NodeID // the nodes that kept the client's keys throughout
-	weakest trace.Time     // the time of the last key loss, restart or failover, or else the window's start
+	weakest trace.Time     // when the lock was easiest to take: after the last key loss, restart or failover, or else at from
 }
 
 type summarizer struct {
 	*summary
-	keys      history.Store[bool] // noted if a command set the key, rather than replication
+	keys      history.Store[bool] // a key's note is true if a command set it, and false if it was replicated
 	live      []window            // like windows, but still updated after an exit: the write may be in flight
 	order     []byte              // the order of entries, reads and writes
 	anomalies []string            // violated rules and failovers
@@ -71,7 +72,7 @@ func summarize(events []trace.Event, newest *trace.Event) *summary {
 		s.see(&events[i])
 	}
 	if newest != nil {
-		s.findLandmarks(events, newest)
+		s.findMilestones(events, newest)
 	}
 	for _, w := range s.windows {
 		s.order = fmt.Appendf(s.order, " %d", len(w.holders))
@@ -88,10 +89,10 @@ func (s *summarizer) see(e *trace.Event) {
 	switch e.Kind {
 	case trace.Promote:
 		s.noteAnomaly(e.Kind.String())
-		s.weakenAll(e.T)
+		s.markWindowsWeakened(e.T)
 	case trace.Heal:
 		if e.What == trace.WhatRestart {
-			s.weakenAll(e.T)
+			s.markWindowsWeakened(e.T)
 		}
 	case trace.Violation:
 		if e.Rule != trace.RuleOrphanKey { // an orphaned key only blocks rivals
@@ -121,7 +122,9 @@ func (s *summarizer) seeWork(e *trace.Event) {
 	}
 }
 
-// seeKeys follows the keys that keep rivals out: those on replicas do not.
+// seeKeys tracks which client owns each key on each node, and updates the open windows when a
+// client loses one. It ignores keys that arrived by replication, because a key on a replica does
+// not keep a rival out.
 func (s *summarizer) seeKeys(e *trace.Event) {
 	s.keys.Apply(e, func(c *history.Change, direct *bool) {
 		if *direct && c.Changed() && c.Before.Writer != c.After.Writer {
@@ -157,7 +160,7 @@ func (s *summarizer) holders(client string) (nodes []trace.NodeID) {
 	return nodes
 }
 
-func (s *summarizer) weakenAll(t trace.Time) {
+func (s *summarizer) markWindowsWeakened(t trace.Time) {
 	for i := range s.live {
 		s.live[i].weakest = t
 	}
@@ -169,16 +172,16 @@ func (s *summarizer) noteAnomaly(name string) {
 	}
 }
 
-func (s *summarizer) findLandmarks(events []trace.Event, fault *trace.Event) {
-	s.faultStart = max(fault.T, fault.Arrive.Add(-fault.Lasts)) // a delay adds to the latency
+func (s *summarizer) findMilestones(events []trace.Event, fault *trace.Event) {
+	s.faultStart = max(fault.T, fault.Arrive.Add(-fault.Lasts)) // a delay begins when the message would normally have arrived
 	var previous trace.Kind
-	for i := fault.Seq; i < len(events) && len(s.landmarks) < maxLandmarks; i++ {
+	for i := fault.Seq; i < len(events) && len(s.milestones) < maxMilestones; i++ {
 		e := &events[i]
 		if e.T >= s.faultStart.Add(fault.Lasts) {
 			return
 		}
 		if e.Kind == trace.Expire && previous != e.Kind || e.Kind == trace.Enter || e.Kind == trace.Read || e.Kind == trace.Write {
-			s.landmarks, previous = append(s.landmarks, e.T), e.Kind
+			s.milestones, previous = append(s.milestones, e.T), e.Kind
 		}
 	}
 }

@@ -7,8 +7,8 @@ import (
 	"lockstep/sim/run"
 )
 
-// defaultFaults adds SIGTERM to [DefaultFaults] if the run's program or parameters mention
-// it. For a process without a handler, it is the same as a crash.
+// defaultFaults returns [DefaultFaults], plus SIGTERM if the run's program or parameters mention
+// it. Otherwise SIGTERM is not worth trying, because it just crashes a process that has no handler.
 func defaultFaults(base *run.Run) []run.Verb {
 	mentions := func(p run.Param) bool {
 		return strings.Contains(p.Value, "SIGTERM") || strings.Contains(p.Name+p.Value, "on_sigterm")

@@ -11,8 +11,8 @@ import (
 	"lockstep/sim/trace"
 )
 
-// trafficFaults are the default faults of a run with traffic. The others take Redis or its
-// data away, which no request handler survives unharmed.
+// trafficFaults are the default faults for a run whose clients handle requests. Most other kinds
+// make Redis unreachable or erase its data, which harms even a correct request handler.
 var trafficFaults = []run.Verb{run.Pause, run.Crash, run.Clock, run.Delay}
 
 const (
@@ -40,15 +40,17 @@ func summarizeTraffic(events []trace.Event) *summary {
 	return &summary{nodes: start.Nodes, clients: start.Clients, end: t.end, traffic: t}
 }
 
-// sampleSites keeps the first two occurrences and the last of each pair of commands, up to
-// maxSites in all. First occurrences have priority.
+// sampleSites limits the places at which to inject faults. A handler sends the same commands for
+// every request, so of each pair of consecutive commands it keeps only the first two occurrences
+// and the last. If that leaves more than maxSites, first occurrences have priority.
 func sampleSites(sites []faultsweep.Site) []faultsweep.Site {
 	sites = slices.DeleteFunc(sites, func(s faultsweep.Site) bool { return s.Repeat >= siteSamples-1 && !s.Last })
 	slices.SortStableFunc(sites, func(a, b faultsweep.Site) int { return min(a.Repeat, 1) - min(b.Repeat, 1) })
 	return slices.Clone(sites[:min(len(sites), maxSites)])
 }
 
-// requestName returns the name of the message that a reply answers, or a request's own.
+// requestName returns the name of the request that a message belongs to. For a reply, that is the
+// request that it answers. For a duplicate, it is the original request.
 func requestName(msg string) string {
 	m, _ := trace.ParseMsg(msg)
 	m.Reply, m.Copy = false, 0
@@ -73,7 +75,7 @@ func (t *trafficSummary) holdTimes(s *faultsweep.Site) (times []trace.Duration) 
 // sweep offers the plans that inject a fault at a site.
 func (m *moves) sweep(rank int, s *faultsweep.Site, kind faultsweep.Kind, d trace.Duration) {
 	for _, a := range s.Actions(faultsweep.Fault{Kind: kind, For: d}) {
-		m.inject(rank+unless(s.Repeat == 0), a.When, a)
+		m.inject(rank+penaltyUnless(s.Repeat == 0), a.When, a)
 	}
 }
 
@@ -97,7 +99,7 @@ func (m moves) handlerFaults() []plan {
 		}
 		m.sweep(possible, s, faultsweep.RedisError, 0)
 		m.sweep(possible, s, faultsweep.DatabaseError, 0)
-		rank := possible + unless(s.Repeat == 0)
+		rank := possible + penaltyUnless(s.Repeat == 0)
 		if s.Reply.Name != "" {
 			m.inject(rank, s.Reply.When(), run.Action{Verb: run.Terminate, Of: run.OfClient, Target: s.Client})
 			m.inject(rank, s.Reply.When(), partition([]string{s.Client}, m.nodeNames()))
@@ -121,8 +123,8 @@ func (m moves) handlerFaults() []plan {
 	return m.plans
 }
 
-// addTraffic queues the plans that a finished trial with traffic suggests. Every single
-// fault ranks before any pair.
+// addTraffic is [frontier.add] for a run whose clients handle requests. It ranks the plans so that
+// single faults are tried before any pair of faults.
 func (f *frontier) addTraffic(t *trial) {
 	p, sum, n := t.plan, t.summary, len(t.plan.faults)
 	tier := t.tier
@@ -169,8 +171,10 @@ func trafficViolation(events []trace.Event, faults []run.Action) *trace.Event {
 	return nil
 }
 
-// lockedOut reports whether an under-limit violation outlasts the faults: in the second half
-// of the time after them, some user is refused every time, on the strength of a key without a TTL.
+// lockedOut reports whether a rate limiter keeps refusing a user long after the faults have ended.
+// It looks at the second half of the time between the end of the last fault and the last request. A
+// user is locked out if none of their calls is admitted then, and one of those calls used a key
+// without a TTL.
 func lockedOut(events []trace.Event) bool {
 	var healed trace.Time
 	for i := range events {

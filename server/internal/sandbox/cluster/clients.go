@@ -15,35 +15,38 @@ const (
 	// client in the trace cannot be renamed, so the trace omits the messages before that.
 	unidentified = "?"
 
-	// overflow is shared by the programs that exceed [world.MaxClients].
+	// overflow is the name of the last client that fits in [world.MaxClients]. All later programs
+	// share that client.
 	overflow = "others"
 
 	maxNameBytes = 48
 )
 
-// naming ranks the sources of a connection's name.
-type naming uint8
+// nameSource says where a connection's name came from. A higher value takes precedence, so a name
+// from CLIENT SETNAME replaces the user name from AUTH.
+type nameSource uint8
 
 const (
-	unnamed naming = iota
+	unnamed nameSource = iota
 	byUser
 	bySetName
 )
 
-// A client is one program in the picture.
+// A client is one participant in the trace and its diagram. It usually stands for one process with
+// all its connections.
 type client struct {
-	cluster   *Cluster
-	info      trace.ClientInfo
-	anonymous bool
-	launched  bool // see [Cluster.Launch]
-	working   bool // it is launched, and in the critical section
-	ended     bool // it is launched, and has exited or was killed
-	phase     string
-	programs  int      // the number of running processes that the client represents
-	opening   []string // the first command of its latest unnamed process
+	cluster      *Cluster
+	info         trace.ClientInfo
+	anonymous    bool
+	launched     bool // see [Cluster.Launch]
+	working      bool // the launched process is in the critical section
+	ended        bool // the launched process has exited or was killed
+	phase        string
+	programs     int      // the number of running processes that the client represents
+	firstCommand []string // the first command of its latest unnamed process
 
 	lock   *world.LockClient
-	round  int          // numbers the rounds of acquire requests, whose replies the diagram counts
+	round  int          // the number of its current attempt; the diagram counts replies per attempt
 	sender world.Socket // the socket of the command being sent
 }
 
@@ -79,7 +82,7 @@ func (n *conn) identify(command string, args []string) {
 		n.user = ""
 	case n.client == nil:
 		n.claim(c.anonymousClient(n, args))
-		n.client.opening = args
+		n.client.firstCommand = args
 	}
 }
 
@@ -91,7 +94,7 @@ func isHandshake(command string) bool {
 	return false
 }
 
-func claimedName(command string, args []string) (string, naming) {
+func claimedName(command string, args []string) (string, nameSource) {
 	var user, name string
 	switch {
 	case command == "client" && len(args) == 3 && strings.EqualFold(args[1], "setname"):
@@ -117,8 +120,9 @@ func isPrintable(s string) bool {
 	return !strings.ContainsFunc(s, func(r rune) bool { return r < '!' || r > '~' })
 }
 
-// claim gives the connection to a client. The first client of a process also gets its
-// unnamed connections, present and future.
+// claim assigns the connection to a client. If this is the first connection of its process to be
+// identified, the process's other unnamed connections go to the same client, and so will those that
+// it opens later.
 func (n *conn) claim(owner *client) {
 	c := n.cluster
 	n.assign(owner)
@@ -169,7 +173,9 @@ func (cl *client) emitPhase() {
 	cl.cluster.emit(&trace.Event{Kind: trace.Phase, T: cl.cluster.Now(), Who: string(cl.info.ID), Phase: cl.phase, Attempt: cl.round})
 }
 
-// namedClient returns the client for a name, which it adapts for use in message names.
+// namedClient returns the client with the given name, adding it if necessary. A client's name
+// becomes part of message names, so it is shortened and its punctuation is replaced: "web:1"
+// becomes "web-1". A name that is reserved or belongs to a server gets the suffix "-client".
 func (c *Cluster) namedClient(name string) *client {
 	name = strings.Map(func(r rune) rune {
 		if unicode.IsLetter(r) || unicode.IsDigit(r) || r == '_' {
@@ -190,9 +196,10 @@ func (c *Cluster) namedClient(name string) *client {
 	return c.addClient(name, false)
 }
 
-// anonymousClient returns the client, named by a letter, for an unnamed connection. If the
-// connection's process is unknown, it is grouped with other connections on the assumption that
-// a program connects to each node once.
+// anonymousClient returns the client for a connection that gave no name. Such clients are called A,
+// B and so on, and a letter is reused once its process has ended and holds no lock. If the
+// connection's process is unknown, it joins a connected client that has no connection to this node
+// yet, on the assumption that a program connects to each node once.
 func (c *Cluster) anonymousClient(n *conn, args []string) *client {
 	for _, candidate := range c.clients {
 		if candidate.continuedBy(n, args) {
@@ -218,10 +225,11 @@ func (c *Cluster) anonymousClient(n *conn, args []string) *client {
 	return c.addClient(string(letter), true)
 }
 
-// continuedBy reports whether n repeats a disconnected client's command on another
-// independent node, as a shell loop over redis-cli does.
+// continuedBy reports whether the new connection n continues the work of a client that has
+// disconnected, by sending the same first command to another independent node. This makes a shell
+// loop that runs redis-cli once per node appear as one client.
 func (cl *client) continuedBy(n *conn, args []string) bool {
-	return cl.anonymous && n.server.Role == trace.RoleMaster && slices.Equal(cl.opening, args) &&
+	return cl.anonymous && n.server.Role == trace.RoleMaster && slices.Equal(cl.firstCommand, args) &&
 		!cl.lock.Dialed(n.server.ID) && !slices.ContainsFunc(cl.cluster.servers, cl.connectedTo)
 }
 

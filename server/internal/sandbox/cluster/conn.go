@@ -9,7 +9,8 @@ import (
 	"lockstep/sim/world"
 )
 
-// maxConns bounds simulated connections. Behind a partition they outlive their sockets.
+// maxConns limits the number of simulated connections. Limiting TCP connections is not enough:
+// during a partition, a simulated connection stays open after its TCP connection has closed.
 const maxConns = 4096
 
 // A conn is one client connection.
@@ -21,7 +22,7 @@ type conn struct {
 	socket  world.Socket
 	out     Output
 	client  *client // nil until identified
-	named   naming
+	named   nameSource
 	user    string // from AUTH, until it is used as the name
 	closing bool
 	lock    world.LockConn
@@ -91,7 +92,8 @@ func (c *Cluster) Send(id int, args []string) {
 	n.socket.Send(step, purpose, args)
 }
 
-// Hangup ends a connection's requests. Pending replies still arrive before it closes.
+// Hangup records that the client will send no more commands on a connection. The replies to its
+// pending commands still arrive before the connection closes.
 func (c *Cluster) Hangup(id int) {
 	c.record(entry{Input: inputHangup, Conn: id})
 	if n := c.conns[id]; n != nil && !n.closing {

@@ -8,8 +8,9 @@ import (
 	"lockstep/sim/redis/resp"
 )
 
-// An encoder writes one connection's replies. Nodes produce RESP2 values, so the RESP3
-// type of a reply follows from its command.
+// An encoder writes one connection's replies. Simulated nodes produce only RESP2 values, so for a
+// RESP3 client the encoder chooses the type from the command. For example, it sends the array from
+// HGETALL as a map.
 type encoder struct {
 	resp3  bool
 	inTx   bool
@@ -105,7 +106,8 @@ func plain(b []byte, r resp.Reply) []byte {
 	return r.AppendRESP(b)
 }
 
-// aggregate is an array, map, set or push whose elements have the given shapes, repeated.
+// aggregate returns the shape of an array ('*'), map ('%'), set ('~') or push ('>'). The elements
+// take the given shapes in turn, starting again from the first when those run out.
 func aggregate(kind byte, elements ...shape) shape {
 	return func(b []byte, r resp.Reply) []byte {
 		if r.Kind != resp.Array {

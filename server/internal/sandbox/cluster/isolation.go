@@ -7,13 +7,14 @@ import (
 	"lockstep/sim/trace"
 )
 
-// LaterClients, in the second group of a partition, stands for the clients that have not
-// connected yet. It can reuse the overflow client's reserved name, because no new client
-// appears after that one.
+// LaterClients can be listed in the second group of a partition, where it stands for all clients
+// that have not connected yet. It shares its reserved name with the overflow client. That is not
+// ambiguous, because no new client is added once the overflow client exists.
 const LaterClients = overflow
 
-// isolate marks the servers that the partition action cuts off from later clients, and returns
-// the action restricted to the present clients.
+// isolate handles a partition that lists [LaterClients]. It marks the servers of the first group as
+// unreachable for clients that connect later, and returns the action without that name. It returns
+// any other action unchanged.
 func (c *Cluster) isolate(a run.Action) run.Action {
 	if len(a.Cut) != 2 || !slices.Contains(a.Cut[1], LaterClients) || c.client(overflow) != nil {
 		return a

@@ -7,7 +7,8 @@ import (
 	"lockstep/sim/world"
 )
 
-// lockProcess connects a client to the lock observer without adding to its methods.
+// lockProcess is a client as the lock observer sees it. It is a separate type so that the
+// observer's callbacks do not become methods of client.
 type lockProcess client
 
 func (p *lockProcess) Now() trace.Local         { return trace.Local(p.cluster.Now()) }
@@ -24,7 +25,7 @@ func (p *lockProcess) NextAttempt() {
 	(*client)(p).emitPhase()
 }
 
-// watchLocks begins to observe the client's locks anew.
+// watchLocks gives the client a new record in the lock observer, and discards any earlier one.
 func (cl *client) watchLocks() {
 	if cl.lock != nil {
 		cl.lock.Close()

@@ -92,8 +92,9 @@ func (r *recording) hashEvent(e *trace.Event) {
 	r.sum.Write(r.encoded)
 }
 
-// record must precede every input and action. It first runs the steps that are due,
-// so their order does not depend on how often the caller has called Advance.
+// record adds an input or action to the recording, and must be called before that takes effect. It
+// first runs the simulation steps that are due, so that the order of events does not depend on how
+// often the caller has called Advance.
 func (c *Cluster) record(e entry) {
 	c.Advance(c.Now())
 	r := &c.recording

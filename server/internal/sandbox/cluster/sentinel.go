@@ -66,7 +66,9 @@ func (n *conn) sentinelCommand(view *sentinel.Sentinel, args []string) resp.Repl
 	return resp.ArrayOf(list...)
 }
 
-// acceptMaster remembers a name, because clients filter +switch-master by it.
+// acceptMaster reports whether a client may use the given name for the primary, and remembers the
+// name. A failover is announced under every remembered name, because clients ignore a
+// +switch-master message with any name but their own.
 func (c *Cluster) acceptMaster(name string) bool {
 	if slices.Contains(c.masters, name) {
 		return true
