@@ -125,7 +125,7 @@ type currentWait struct {
 }
 
 // TooLong reports whether a client waited for more than one retry round, or an orphaned key made
-// it give up or wait for the key to expire. docs/verdicts.md has the exact definition.
+// it give up or wait for the key to expire. sim/check/README.md has the exact definition.
 func (w *Waiting) TooLong() bool { return w.stuck.Who != "" || w.Blocked() }
 
 // Blocked reports whether a client has waited too long and is still waiting.

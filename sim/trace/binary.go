@@ -5,7 +5,7 @@ import (
 	"errors"
 )
 
-// docs/trace-format.md describes the binary form. Strings are interned, so one Decoder
+// README.md describes the binary form. Strings are interned, so one Decoder
 // must read all of an Encoder's events, from the first.
 
 // Encoder writes events in binary. The zero Encoder is ready to use.

@@ -1,6 +1,6 @@
 // Package observer infers locks from the commands that clients send to Redis and from what
 // those commands do to keys. It serves programs in the simulator and real clients in the
-// sandbox. docs/lock-inference.md states the rules.
+// sandbox. README.md states the rules.
 //
 // A command passes through three calls: [Conn.Send] predicts its purpose from its text,
 // because it may be refused or never arrive; [Command.Executed] corrects that by its

@@ -1,5 +1,5 @@
 // Package exploreapi runs the server's failure searches and lock checks, which share one
-// queue. docs/explore.md and docs/editor.md describe the protocols and their limits.
+// queue. README.md describes the protocols, and links to their limits.
 package exploreapi
 
 import (
