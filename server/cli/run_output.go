@@ -5,6 +5,7 @@ import (
 	"io"
 	"strconv"
 
+	"lockstep/internal/timechart"
 	"lockstep/sim/because"
 	"lockstep/sim/trace"
 	"lockstep/web/narrate"
@@ -50,7 +51,7 @@ func textLines(phrases phrase.Catalog, state *trace.State) lineWriter {
 	}
 }
 
-// writeSVG draws the final state as a standalone SVG.
+// writeSVG draws the final state and the lanes of the run as a standalone SVG.
 func writeSVG(env *environment, o *runOutput) error {
 	state := &trace.State{}
 	for i := range o.events {
@@ -63,7 +64,10 @@ func writeSVG(env *environment, o *runOutput) error {
 	if o.until != 0 {
 		at = min(at, o.until) // the run may have ended earlier
 	}
-	picture := scene.Draw(state, at, scene.Options{Layout: scene.Stage, Words: o.phrases, Lang: o.lang})
+	events := because.Pointers(o.events)
+	pile := events[0].HasTraffic() && scene.ViewOf(events[0]) == scene.DetailLoad
+	timeline := &timechart.View{Chart: timechart.New(events, o.phrases, timechart.Frame{Pile: pile})}
+	picture := scene.Draw(state, at, scene.Options{Layout: scene.Stage, Words: o.phrases, Lang: o.lang, Timeline: timeline})
 	_, err := env.stdout.Write(picture.Standalone(style.Scene()))
 	return err
 }

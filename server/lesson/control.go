@@ -52,6 +52,7 @@ type toggle struct {
 type outcomeRule struct {
 	when        *goal.Goal // nil for "otherwise"
 	tone, label string
+	sentence    template.HTML // replaces the engine's headline; may be empty
 	source      strictyaml.Value
 }
 
@@ -92,7 +93,7 @@ func (c *compiler) readControl(v strictyaml.Value) (*Control, error) {
 			return err
 		},
 		"outcomes": func(v strictyaml.Value) error {
-			return v.Each("[{when: violated(double-charge), tone: bad, label: Charged twice}]", x.readOutcome)
+			return v.Each("[{when: violated(double-charge), tone: bad, label: Charged twice}]", func(v strictyaml.Value) error { return c.readOutcome(x, v) })
 		},
 		"at": func(v strictyaml.Value) error {
 			x.at = new(trace.Time)
@@ -200,7 +201,7 @@ func (x *Control) readNodes(v strictyaml.Value) ([]toggle, error) {
 	return nodes, nil
 }
 
-func (x *Control) readOutcome(v strictyaml.Value) error {
+func (c *compiler) readOutcome(x *Control, v strictyaml.Value) error {
 	if n := len(x.outcomes); n > 0 && x.outcomes[n-1].when == nil {
 		return v.Errorf("this outcome can never match; move the one with when: otherwise to the end")
 	}
@@ -214,6 +215,7 @@ func (x *Control) readOutcome(v strictyaml.Value) error {
 		}),
 		"tone":  strictyaml.Into(&rule.tone, oneOf(toneGood, toneWarning, toneBad)),
 		"label": strictyaml.IntoText(&rule.label),
+		"say":   c.inline(&rule.sentence),
 	}, "when", "tone", "label")
 	x.outcomes = append(x.outcomes, rule)
 	return err

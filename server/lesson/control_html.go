@@ -62,11 +62,11 @@ func (l *Lesson) ControlHTML(s *Scene, base string, say phrase.Catalog) (templat
 // controlHTML is operated by web/static/control.js. The inputs stay disabled until the
 // results and the viewer have loaded.
 var controlHTML = template.Must(template.New("control").Parse(`<div class="scene-control" data-results="{{.Results}}" data-results-edition="{{.Edition}}"{{if .Predicted}} data-after="{{printf "%d" .After}}" hidden{{end}} role="group" aria-labelledby="{{.ID}}:invitation">
-<p class="control-say" id="{{.ID}}:invitation">{{.Invitation}}</p>
 {{- if .SliderLabel}}
+<div class="control-row"><div class="control-slider"><div class="control-track" aria-hidden="true"></div><input type="range" id="{{.ID}}:slider" min="0" max="{{.MaxIndex}}" value="{{.Index}}" aria-valuetext="{{.Value}}" autocomplete="off" disabled></div></div>
 <label class="control-name" for="{{.ID}}:slider">{{.SliderLabel}} <b class="control-value" aria-hidden="true">{{.Value}}</b></label>
-<div class="control-slider"><div class="control-track" aria-hidden="true"></div><input type="range" id="{{.ID}}:slider" min="0" max="{{.MaxIndex}}" value="{{.Index}}" aria-valuetext="{{.Value}}" autocomplete="off" disabled></div>
 {{- end}}
+<p class="control-say" id="{{.ID}}:invitation">{{.Invitation}}</p>
 {{- range .Toggles}}{{if not .Node}}
 <button class="control-switch" type="button" role="switch" aria-checked="{{.On}}" disabled>{{.Label}}<span aria-hidden="true"></span></button>
 {{- end}}{{end}}

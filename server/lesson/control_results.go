@@ -4,9 +4,13 @@ import (
 	"cmp"
 	"errors"
 	"fmt"
+	"html"
+	"html/template"
+	"regexp"
 	"slices"
 	"strings"
 
+	"lockstep/internal/timechart"
 	"lockstep/sim/because"
 	"lockstep/sim/run"
 	"lockstep/sim/trace"
@@ -38,6 +42,9 @@ type ControlResult struct {
 	Headline string       `json:"headline"`
 	Said     string       `json:"said"` // the label and headline as sentences, for screen readers
 	Validity *ValidityBar `json:"validity,omitempty"`
+
+	Sentence template.HTML `json:"sentence,omitempty"` // the author's words for the outcome, shown in place of Headline
+	Axis     *int          `json:"axis,omitempty"`     // where the event that the slider moves lies on the time axis, in thousandths
 }
 
 // ValidityBar divides the TTL of a client's first attempt into elapsed time, drift and
@@ -65,6 +72,11 @@ func (s *Scene) ControlResults(o Options) (*ControlResults, error) {
 		result := x.judge(say, events)
 		if x.at == nil && events[0].HasTraffic() {
 			result.At = s.trafficInstant(events)
+		}
+		if s.frame.Moved != "" {
+			if at, ok := timechart.New(because.Pointers(events), nil, s.frame).Position(); ok {
+				result.Axis = &at
+			}
 		}
 		result.Link, result.Value = o.Link(r), x.valueText(say, position)
 		all.Positions = append(all.Positions, result)
@@ -131,6 +143,8 @@ func (x *Control) valueText(say phrase.Catalog, position int) string {
 	return words.Span(say, trace.Duration(q.n))
 }
 
+var anyTag = regexp.MustCompile(`<[^>]*>`)
+
 // judge describes the outcome of a finished run.
 func (x *Control) judge(say phrase.Catalog, events []trace.Event) ControlResult {
 	v := verdict.Judge(say, because.Pointers(events))
@@ -145,8 +159,11 @@ func (x *Control) judge(say phrase.Catalog, events []trace.Event) ControlResult 
 	// those keep the engine's outcome.
 	if v.Outcome != trace.VerdictError && v.Outcome != trace.VerdictIncomplete {
 		if i := slices.IndexFunc(x.outcomes, func(r outcomeRule) bool { return r.when == nil || r.when.Met(events) }); i >= 0 {
-			result.Tone, result.Label = x.outcomes[i].tone, x.outcomes[i].label
+			result.Tone, result.Label, result.Sentence = x.outcomes[i].tone, x.outcomes[i].label, x.outcomes[i].sentence
 		}
+	}
+	if result.Sentence != "" {
+		result.Headline = html.UnescapeString(anyTag.ReplaceAllString(string(result.Sentence), ""))
 	}
 	result.Said = say.Say("sentence.and", "sentence", say.Say("goal.sentence", "clause", result.Label), "more", result.Headline)
 	result.Validity = x.validityBar(say, events)

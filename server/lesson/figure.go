@@ -40,6 +40,9 @@ func (c *compiler) renderFigure(w util.BufWriter, _ []byte, n ast.Node, entering
 		_, err := w.WriteString(`<div class="player" id="` + template.HTMLEscapeString(f.scene.ID) + `"></div>`)
 		return ast.WalkContinue, err
 	}
+	if len(f.events) > 0 && f.scene.Detail.Simple() {
+		c.fitFrame(f)
+	}
 	draw := c.options.Still
 	if len(f.events) == 0 { // see Options.Defer
 		draw = func(*Scene, []trace.Event, phrase.Catalog) Frame { return Frame{} }
@@ -130,7 +133,7 @@ type shortcut struct {
 // controls stay disabled and the picture is static until the viewer loads. The viewer's boot
 // script adds the loading message, which would be untrue without JavaScript.
 var figureHTML = template.Must(template.Must(panels.Clone()).New("figure").Parse(`{{if .Column}}<div class="figure">
-{{end}}<figure class="player panel{{if .Guide}} guided{{end}}" id="{{.ID}}" data-run="{{.Link}}" data-until="{{printf "%d" .Until}}" data-start="{{printf "%d" .Opening}}"{{with .Detail}} data-detail="{{.}}"{{end}}{{with .Compare}} data-compare="{{.Changes}}" data-label="{{index .Labels 0}}" data-compare-label="{{index .Labels 1}}"{{end}} data-seed="{{.Run.Seed}}" data-lang="{{.Lang}}"{{with .StopTimes}} data-stops="{{.}}"{{end}} lang="{{.Lang}}" aria-labelledby="{{.ID}}-title">
+{{end}}<figure class="player panel{{if .Guide}} guided{{end}}" id="{{.ID}}" data-run="{{.Link}}" data-until="{{printf "%d" .Until}}" data-start="{{printf "%d" .Opening}}"{{with .Detail}} data-detail="{{.}}"{{end}}{{with .ChartFrame}} data-chart="{{.}}"{{end}}{{with .Compare}} data-compare="{{.Changes}}" data-label="{{index .Labels 0}}" data-compare-label="{{index .Labels 1}}"{{end}} data-seed="{{.Run.Seed}}" data-lang="{{.Lang}}"{{with .StopTimes}} data-stops="{{.}}"{{end}} lang="{{.Lang}}" aria-labelledby="{{.ID}}-title">
 <div class="panel-head">
 <p class="panel-title" id="{{.ID}}-title">{{.Title}}</p>
 <output class="num push" data-part="clock" aria-live="off">{{.Clock}}</output>
@@ -140,6 +143,9 @@ var figureHTML = template.Must(template.Must(panels.Clone()).New("figure").Parse
 {{- end}}
 </div>
 <div class="stage" data-part="stage">{{.Frame.SVG}}</div>
+{{- with .ControlHTML}}
+{{.}}
+{{- end}}
 {{- if .Stops}}
 <ol class="stops" data-part="stops" aria-label="{{.Say "lesson.stops"}}">
 {{- if lt .Start (index .Stops 0).At}}
@@ -156,9 +162,6 @@ var figureHTML = template.Must(template.Must(panels.Clone()).New("figure").Parse
 <button class="btn btn-line btn-main" type="button" data-do="continue" disabled>{{.Say "guide.continue"}}</button>
 <button class="btn" type="button" data-do="details" aria-expanded="false" disabled>{{.Say "guide.details.show"}}</button>
 </div>
-{{- end}}
-{{- with .ControlHTML}}
-{{.}}
 {{- end}}
 {{- if eq .Detail "mutex"}}
 <p class="model-note">{{.Say "guide.details.mutex"}}</p>

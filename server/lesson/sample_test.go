@@ -19,7 +19,7 @@ func TestSampleInOneLanguage(t *testing.T) {
 	}
 	for want, lines := range map[string][]string{
 		"needs at least one of": {"title: T"},
-		"has no go file":       {"js: s.js", "install: {go: go get x}"},
+		"has no go file":        {"js: s.js", "install: {go: go get x}"},
 	} {
 		if _, err := lesson.Load(mapFS(tree(lines...)), fakeOptions); err == nil || !strings.Contains(err.Error(), want) {
 			t.Errorf("%q: got %v, want %q", lines, err, want)

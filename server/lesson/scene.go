@@ -7,6 +7,7 @@ import (
 
 	"github.com/yuin/goldmark/ast"
 
+	"lockstep/internal/timechart"
 	"lockstep/sim/run"
 	"lockstep/sim/strictyaml"
 	"lockstep/sim/trace"
@@ -36,6 +37,8 @@ type Scene struct {
 	at      location
 	stopsAt []strictyaml.Value // the YAML value of each element of Stops, for error positions
 
+	frame     timechart.Frame
+	rolesAt   strictyaml.Value
 	controlAt strictyaml.Value
 	view      scene.Detail // the picture that the author chose for a run with request traffic
 }
@@ -101,6 +104,9 @@ func (c *compiler) compileScene(doc *ast.Document, n ast.Node, at location, text
 	if err := c.prepareTraffic(f); err != nil {
 		c.report(err)
 	}
+	if err := s.checkRoles(events); err != nil {
+		c.report(err)
+	}
 	if end := events[len(events)-1].T; s.Start > end {
 		c.report(at.errorf("the scene starts at %v, but its run ends at %v", trace.Duration(s.Start), trace.Duration(end)))
 	}
@@ -162,6 +168,8 @@ func (c *compiler) readScene(at location, text []byte) (*Scene, error) {
 		"detail":   strictyaml.Into(&s.Detail, scene.ParseDetail),
 		"view":     strictyaml.Into(&s.view, parseView),
 		"compare":  s.readComparison,
+		"roles":    s.readRoles,
+		"unit":     strictyaml.Into(&s.frame.Unit, parseUnit),
 		"seed":     strictyaml.Into(&s.Run.Seed, parseSeed),
 		"params":   readParams(&s.Run.Params),
 		"control": func(v strictyaml.Value) (err error) {

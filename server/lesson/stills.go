@@ -33,7 +33,7 @@ func drawFrame(s *Scene, events []trace.Event, c phrase.Catalog, o scene.Options
 		p.SeekTo(s.Opening(), -1)
 	}
 	before, latest := p.ShownEvents()
-	o.Words, o.Lang, o.Compare = c, s.Lang, s.ComparisonAt(p.Time())
+	o.Words, o.Lang, o.Timeline = c, s.Lang, s.Timeline(p, o.Detail, c)
 	return Frame{
 		SVG: template.HTML(scene.Draw(p.State(), p.Time(), o).SVG()), Now: narrate.Group(c, before, latest), At: p.Time(), Happened: p.Happened(),
 		Running: running.Lines(p.State()), Follow: running.Client(p.State()), Signs: signsOf(events),

@@ -64,7 +64,7 @@ func (c *compiler) prepareTraffic(f *figure) error {
 		s.Detail = cmp.Or(s.view, scene.ViewOf(&f.events[0]))
 		return nil
 	case s.view == scene.DetailRace:
-		return x.source.Errorf("only load plots can be compared; remove view: race, or use a control with a switch")
+		return x.source.Errorf("only piles can be compared; remove view: race, or use a control with a switch")
 	}
 	for _, p := range x.params {
 		if s.Control != nil && s.Control.sets(p.Name) {
@@ -153,8 +153,6 @@ func (f *figure) checkProgramSource(at location, src *Source) error {
 var trafficSigns = []Sign{
 	{Name: "request-dot", Drawing: `<circle class="fill-who" cx="8" cy="8" r="3"/><circle class="gone" cx="22" cy="8" r="4"/>`},
 	{Name: "threshold", Drawing: `<path class="threshold" d="M1 8H29"/>`},
-	{Name: "outdated", Text: "≠"},
-	{Name: "row-version", Text: "v2"},
 	{Name: "violation", Drawing: `<path class="broken-line" d="M1 8H29"/>`},
 	{Name: "hash", Text: "cf8a5768"},
 }

@@ -38,6 +38,7 @@ func (l *Lesson) Waypoints(s *Scene, events []trace.Event, c phrase.Catalog) []W
 	}
 	p := player.New(s.Opening(), s.Until)
 	p.Add(events, true)
+	timeline := s.Timeline(p, s.Detail, c)
 	var list []Waypoint
 	for _, at := range times {
 		if at < 0 {
@@ -45,9 +46,8 @@ func (l *Lesson) Waypoints(s *Scene, events []trace.Event, c phrase.Catalog) []W
 		} else {
 			p.SeekTo(at, -1)
 		}
-		compare := s.ComparisonAt(p.Reached())
 		draw := func(layout scene.Layout) string {
-			return string(scene.Draw(p.State(), p.Reached(), scene.Options{Layout: layout, ID: s.ID, Detail: s.Detail, Words: c, Lang: s.Lang, Compare: compare}).SVG())
+			return string(scene.Draw(p.State(), p.Reached(), scene.Options{Layout: layout, ID: s.ID, Detail: s.Detail, Words: c, Lang: s.Lang, Timeline: timeline}).SVG())
 		}
 		w := Waypoint{At: at, Clock: words.Clocked(p.Reached()), Narrow: draw(scene.Figure)}
 		if s.Detail.Simple() {

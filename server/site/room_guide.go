@@ -15,6 +15,7 @@ import (
 // roomGuide is what a lesson's author wrote for the scene that a room shows.
 type roomGuide struct {
 	Detail    scene.Detail
+	Chart     string // the scales and names of its lanes or pile
 	Compare   *lesson.Comparison
 	Stops     []lesson.Stop
 	Waypoints []trace.Time // the times at which the presenter's clicker stops, in ascending order
@@ -49,7 +50,7 @@ func (s *Site) addGuide(ctx context.Context, v *roomRequest, page *view) error {
 		return err
 	}
 	page.Room.Guide = &roomGuide{
-		Detail: authored.Detail, Compare: authored.Compare, Stops: authored.Stops,
+		Detail: authored.Detail, Chart: authored.ChartFrame(), Compare: authored.Compare, Stops: authored.Stops,
 		Waypoints: waypoints(authored, predictions, played.Events[len(played.Events)-1].T),
 		Title:     l.Title, Address: page.Root + v.lang + "/lesson/" + l.Slug + "#" + authored.ID,
 	}
@@ -64,7 +65,7 @@ func (s *Site) addGuide(ctx context.Context, v *roomRequest, page *view) error {
 	p.Add(played.Events, true)
 	p.SeekTo(v.scene().Start, -1)
 	still := func(layout scene.Layout, id string) template.HTML {
-		options := scene.Options{Layout: layout, ID: id, Detail: authored.Detail, Words: page.phrases, Lang: v.lang, Compare: authored.ComparisonAt(p.Time())}
+		options := scene.Options{Layout: layout, ID: id, Detail: authored.Detail, Words: page.phrases, Lang: v.lang, Timeline: authored.Timeline(p, authored.Detail, page.phrases)}
 		return template.HTML(scene.Draw(p.State(), p.Time(), options).SVG())
 	}
 	page.Stage.Wide.SVG, page.Stage.Narrow.SVG = still(scene.Stage, "stage"), still(scene.Narrow, "stage-narrow")

@@ -27,6 +27,7 @@ type figure struct {
 
 	parts        [viewer.Parts]element
 	topology     topology
+	timeline     timeline
 	height       int       // last height set on the page
 	labels       [2]string // the labels of the two compared runs; empty without a comparison
 	speeds       []int
@@ -228,10 +229,7 @@ func (f *figure) SetSpeed(percent int) {
 }
 
 func (f *figure) Draw(s *trace.State, t trace.Time, scrubbing bool) {
-	f.topology.options.Passing, f.topology.options.Compare = scrubbing, nil
-	if f.labels[0] != "" {
-		f.topology.options.Compare = &scene.Comparison{Labels: f.labels, Other: f.controller.Compared(t)}
-	}
+	f.topology.options.Passing, f.topology.options.Timeline = scrubbing, f.updateTimeline(s)
 	f.topology.draw(&f.page.changes, s, t)
 	if height := f.topology.screen.Picture().Height; height != f.height {
 		f.height = height

@@ -39,6 +39,7 @@ func newHomeScene(f *figure, reducedMotion bool) *homeScene {
 		figure: f, toggle: find("[data-do=toggle]"), fencing: find("[data-do=fencing]"),
 		dots: find("[data-do=seek]"), announcement: find("[data-part=announcement]"),
 	}
+	f.timeline.off = true
 	f.controller = p.viewer.AddWithCompanion(f, viewer.Scene{Guided: true}, h)
 	lists := f.root.Call("querySelectorAll", "ol[data-run]")
 	for i := range h.runs {

@@ -39,7 +39,7 @@ func newLiveScene(f *figure) *liveScene {
 	}
 	l.follower.Say = p.viewer.Phrases()
 	l.timer.init(p.window)
-	f.topology.options.Detail = scene.DetailKeys
+	f.topology.options.Detail, f.timeline.off = scene.DetailKeys, true
 	f.controller = p.viewer.AddWithCompanion(f, viewer.Scene{Guided: true}, l)
 	f.controller.Show(player.New(0, 0), new(link.Feed), "")
 	return l

@@ -3,6 +3,7 @@
 package dom
 
 import (
+	"lockstep/internal/timechart"
 	"lockstep/sim/trace"
 	"lockstep/web/draw"
 	"lockstep/web/scene"
@@ -28,15 +29,13 @@ type topologyKey struct {
 	selected  thing.Thing
 	scrubbing bool
 
-	compared *trace.Event // the last event of a second run
+	timeline *timechart.View
 }
 
 // draw shows state s at time t.
 func (g *topology) draw(c *batch, s *trace.State, t trace.Time) {
 	key := topologyKey{state: s, events: s.Seq, last: s.Last, layout: g.options.Layout, detail: g.options.Detail, selected: g.options.Held, scrubbing: g.options.Passing}
-	if other := g.options.Compare; other != nil && other.Other != nil {
-		key.compared = other.Other.Last
-	}
+	key.timeline = g.options.Timeline
 	same := g.key == key
 	g.key = key
 	g.show(c, same, t, func(p *draw.Picture) { scene.Redraw(p, s, t, g.options) })

@@ -35,6 +35,14 @@ func (f *Figure) Compared(t trace.Time) *trace.State {
 	return p.State()
 }
 
+// ComparedRun returns the player of the second run, or nil until that has loaded.
+func (f *Figure) ComparedRun() *player.Player {
+	if p := f.compare.player; p != nil && p.Loaded() {
+		return p
+	}
+	return nil
+}
+
 func (f *Figure) dropComparison() {
 	if c := &f.compare; c.feed != nil {
 		f.viewer.link.Unfollow(c.feed)

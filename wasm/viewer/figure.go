@@ -319,6 +319,7 @@ func (f *Figure) updateControls() {
 	last := &f.rendered
 	if mode := f.mode(); mode != last.mode {
 		f.view.SetAttr(Root, "data-mode", mode)
+		last.drawn = false // a variant has another picture while it plays
 		if last.mode == "" || last.mode == modeLoading {
 			f.enable(mode != modeLoading)
 		}

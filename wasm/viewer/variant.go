@@ -54,6 +54,14 @@ func (f *Figure) ShowOriginal() {
 // ShowsVariant reports whether the displayed run is not the scene's own.
 func (f *Figure) ShowsVariant() bool { return f.variant.original != nil }
 
+// OriginalRun returns the player of the scene's own run while a variant is displayed, or else nil.
+func (f *Figure) OriginalRun() *player.Player {
+	if s := f.variant.original; s != nil {
+		return s.player
+	}
+	return nil
+}
+
 func (f *Figure) cancelVariant() {
 	if f.variant.pending != nil {
 		f.viewer.link.Unfollow(f.variant.pending)

@@ -20,8 +20,8 @@ const (
 // A run with traffic has two pictures instead of levels. These select one of them; any other
 // Detail leaves the choice to the run.
 const (
-	DetailRace Detail = "race" // clients, Redis and the table
-	DetailLoad Detail = "load" // requests and queries over time
+	DetailRace Detail = "race" // lanes: who did what, and when
+	DetailLoad Detail = "load" // a pile: how many, and when
 )
 
 // ParseDetail returns the level with the given name.

@@ -3,8 +3,8 @@
 // exporter, the browser's player and the tests share one renderer.
 //
 // Options.Detail selects the simple view of lessons (simple*.go) or the full view described
-// below. Both draw the outcome of every write (outcome.go). A run with traffic has its own two
-// pictures: the race (race*.go) and the load plot (load*.go).
+// below. Both draw the outcome of every write (outcome.go). Package timechart draws the lanes
+// below them, and the lanes or the pile of a run with traffic.
 //
 // # Visual conventions
 //

@@ -1,6 +1,7 @@
 package scene
 
 import (
+	"lockstep/internal/timechart"
 	"lockstep/sim/trace"
 	"lockstep/web/draw"
 	"lockstep/web/phrase"
@@ -34,7 +35,11 @@ type Options struct {
 
 	Passing bool // another frame follows at once, so a dense picture may draw its messages as static arrows
 
-	Compare *Comparison // a second run for the load plot; nil for none
+	Compare *Comparison // a second run for the pile; nil for none
+
+	// Timeline is the whole run, for drawing against time. If it is nil, a run with locks has no
+	// lanes, and a run with traffic is drawn from what its state remembers.
+	Timeline *timechart.View
 }
 
 // Comparison is a second run with traffic, plotted on the same axes as the first.
@@ -108,7 +113,15 @@ func Redraw(p *draw.Picture, s *trace.State, t trace.Time, o Options) {
 		d.drawMismatches()
 	}
 	d.drawViolations()
+	if chart := o.Timeline; chart != nil && !o.Detail.Simple() {
+		area := draw.At(0, unit(p.Height)*px, unit(p.Width)*px, max(chart.MinHeight(), exportLanesHeight))
+		chart.Draw(p, area, t)
+		p.Height += int(area.H / px)
+	}
 }
+
+// exportLanesHeight is the height of the lanes below the full view.
+const exportLanesHeight = 320 * px
 
 // drawing holds the state of one call to Redraw.
 type drawing struct {

@@ -41,7 +41,17 @@ const (
 // participants to fit needs the full view.
 func (d *drawing) drawSimple() bool {
 	v := simpleView{drawing: d, wide: d.o.Layout == Stage, lockKeys: d.allLockKeys()}
-	if !v.arrangeRows() {
+	fits, chart := v.arrangeRows(), d.o.Timeline
+	if chart != nil && chart.Whole { // the lanes take the place of the boxes, and the axis stays
+		if !fits {
+			v.plan.h = simpleHeight
+		}
+		v.setSize(max(v.plan.h+chart.ThinHeight(), chart.MinHeight()))
+		v.Label = d.o.Words.Say("scene.title.race")
+		v.drawChart(chart, box{W: v.plan.w, H: v.plan.h})
+		return true
+	}
+	if !fits {
 		return false
 	}
 	if !d.o.Hands {
@@ -69,6 +79,10 @@ func (d *drawing) drawSimple() bool {
 		v.resourceReply(i)
 	}
 	v.traffic()
+	if chart != nil {
+		chart.DrawThin(v.Picture, draw.At(0, v.plan.h, v.plan.w, chart.ThinHeight()), v.t)
+		v.Height += int(chart.ThinHeight() / px)
+	}
 	if d.o.Hands {
 		v.targets()
 	}
@@ -107,10 +121,7 @@ func (v *simpleView) arrangeRows() bool {
 	if v.replicated() && !v.sharded() && len(v.shown) == 3 { // the first primary goes between its replicas
 		v.shown[0], v.shown[1] = v.shown[1], v.shown[0]
 	}
-	v.plan.w, v.plan.h, v.Class = simpleNarrow, simpleHeight, "scene-simple"
-	if v.wide {
-		v.plan.w, v.Class = simpleWide, "scene-simple scene-wide"
-	}
+	v.setSize(simpleHeight)
 	if len(v.shown) == 0 {
 		v.plan.h = mutexHeight
 	}
@@ -120,6 +131,10 @@ func (v *simpleView) arrangeRows() bool {
 	h := targetHeight
 	if guarded(&v.st.Resources[0]) {
 		h += guardHeight
+	}
+	if v.o.Timeline != nil { // leave room for the lanes
+		// A control may switch the guard on, which must not change the height.
+		v.plan.h = min(v.plan.h, top+v.podHeight()+2*minRowGap+targetHeight+guardHeight+simpleMargin)
 	}
 	v.target = v.centred(1, 400*px+20*px*unit(min(v.numClients, 4)*min(v.numClients-1, 2)), 0, 0, v.plan.h-simpleMargin-h, h)[0]
 	v.resourceAt = []box{v.target}
@@ -140,8 +155,17 @@ func (v *simpleView) arrangeRows() bool {
 	} else {
 		v.podAt = v.centred(v.numClients, 200*px, 7*px, 40*px, top+gap, h)
 	}
-	v.Width, v.Height, v.Small = int(v.plan.w/px), int(v.plan.h/px), 13*px
+	v.setSize(v.plan.h)
 	return true
+}
+
+// setSize gives the picture a height, and the width and class of its layout.
+func (v *simpleView) setSize(h unit) {
+	v.plan.w, v.plan.h, v.Class = simpleNarrow, h, "scene-simple"
+	if v.wide {
+		v.plan.w, v.Class = simpleWide, "scene-simple scene-wide"
+	}
+	v.Width, v.Height, v.Small = int(v.plan.w/px), int(h/px), 13*px
 }
 
 // arrangeStores places the top row and returns its lower edge.

@@ -3,14 +3,14 @@ package scene
 import (
 	"strings"
 
+	"lockstep/internal/timechart"
 	"lockstep/sim/trace"
 	"lockstep/sim/unseen"
 	"lockstep/web/draw"
 )
 
 // labelWidth estimates the width of text with the given classes in the simple view. The
-// sizes match 41-scene-simple.css. The glyph widths approximate DejaVu Sans, which is
-// wider than other common system fonts.
+// sizes match 41-scene-simple.css.
 func labelWidth(class, text string, wide bool) unit {
 	size := 13 * px
 	switch {
@@ -21,27 +21,7 @@ func labelWidth(class, text string, wide bool) unit {
 	case wide:
 		size = 14 * px
 	}
-	var latin, han unit // in hundredths of an em
-	for _, r := range text {
-		switch {
-		case r >= 0x2E80:
-			han += 100
-		case strings.ContainsRune(" ijlI.,:’/", r):
-			latin += 31
-		case strings.ContainsRune("frt-()", r):
-			latin += 41
-		case strings.ContainsRune("mwMW…#<≥+−×%", r):
-			latin += 90
-		case 'A' <= r && r <= 'Z':
-			latin += 70
-		default:
-			latin += 62
-		}
-	}
-	if strings.Contains(class, "strong") {
-		latin = latin * 113 / 100
-	}
-	return size * (latin + han) / 100
+	return timechart.TextWidth(text, size, strings.Contains(class, "strong"))
 }
 
 func (v *simpleView) width(class, text string) unit { return labelWidth(class, text, v.wide) }

@@ -1,18 +1,18 @@
 package scene
 
 import (
+	"cmp"
 	"slices"
 	"strconv"
-	"strings"
 
-	"lockstep/internal/admission"
+	"lockstep/internal/timechart"
 	"lockstep/sim/trace"
 	"lockstep/web/draw"
 	"lockstep/web/thing"
 )
 
-// The race picture (DetailRace) is chosen if a run has at most fewRequests requests, or at
-// most manyRequests if its rules concern individual requests.
+// Lanes (DetailRace) are chosen if a run has at most fewRequests requests, or at most
+// manyRequests if its rules concern individual requests.
 const (
 	fewRequests  = 12
 	manyRequests = 100
@@ -28,184 +28,136 @@ func ViewOf(start *trace.Event) Detail {
 	return DetailLoad
 }
 
-// trafficView draws a run with traffic, in the sizes and style of the simple view.
-type trafficView struct {
-	simpleView
-	start *trace.Event
-}
+const (
+	trafficHeight = 360 * px
+	stripHeight   = 40 * px
+)
 
+// drawTraffic draws a run with traffic as lanes or as a pile. An interactive picture has a strip of
+// the run's machines above it.
 func (d *drawing) drawTraffic() {
-	v := trafficView{simpleView{drawing: d, wide: d.o.Layout == Stage}, d.st.History[0]}
+	v := simpleView{drawing: d, wide: d.o.Layout == Stage}
 	view := d.o.Detail
 	if !view.Traffic() {
-		view = ViewOf(v.start)
+		view = ViewOf(d.st.History[0])
 	}
 	d.o.Detail = DetailKeys
-	v.plan.w, v.plan.h, v.Class = simpleNarrow, simpleHeight, "scene-simple"
-	if v.wide {
-		v.plan.w, v.Class = simpleWide, "scene-simple scene-wide"
+	chart := d.o.Timeline
+	if chart == nil {
+		chart = d.chartOfState(view)
 	}
+	area := box{H: max(trafficHeight, chart.MinHeight())}
+	if chart.Other != nil {
+		area.H = simpleHeight
+	}
+	if d.o.Hands {
+		area.Y = stripHeight
+	}
+	v.setSize(area.Bottom())
+	area.W = v.plan.w
 	v.Class += " scene-" + string(view)
 	v.Label = d.o.Words.Say("scene.title." + string(view))
-	if view == DetailLoad {
-		v.drawLoad()
-	} else {
-		v.drawRace()
+	v.drawChart(chart, area)
+	if d.o.Hands {
+		v.machineStrip()
 	}
-	v.Width, v.Height, v.Small = int(v.plan.w/px), int(v.plan.h/px), 13*px
 }
 
-// text translates a phrase of the traffic pictures.
-func (v *trafficView) text(key string, args ...string) string {
-	return v.o.Words.Say("scene.traffic."+key, args...)
-}
-
-// counted translates a phrase with the count n. If n is 1, it uses the phrase's ".one" form if
-// that exists.
-func (v *trafficView) counted(key string, n int) string {
-	if n == 1 && v.o.Words.Has("scene.traffic."+key+".one") {
-		key += ".one"
+// chartOfState returns the chart of what the state remembers, for a caller that has no trace.
+func (d *drawing) chartOfState(view Detail) *timechart.View {
+	runs := [][]*trace.Event{remembered(d.st)}
+	chart := new(timechart.View)
+	if c := d.o.Compare; c != nil && c.Other != nil && c.Other.HasTraffic() {
+		runs, chart.Labels = append(runs, remembered(c.Other)), c.Labels
 	}
-	return v.text(key, "n", strconv.Itoa(n))
-}
-
-// write draws text, truncated to maxWidth.
-func (v *trafficView) write(class string, x, y, maxWidth unit, text string) {
-	v.label(class, x, y, v.truncate(class, maxWidth, text))
-}
-
-// summary joins as many of the parts as fit in maxWidth.
-func (v *trafficView) summary(class string, maxWidth unit, parts []string) string {
-	for len(parts) > 1 && v.width(class, strings.Join(parts, " · ")) > maxWidth {
-		parts = parts[:len(parts)-1]
+	frame := timechart.Fit(timechart.Frame{Pile: view == DetailLoad}, timechart.Runs{Events: runs, Compared: len(runs) == 2})
+	if chart.Chart = timechart.New(runs[0], d.o.Words, frame); len(runs) == 2 {
+		chart.Other = timechart.New(runs[1], d.o.Words, frame)
 	}
-	return v.truncate(class, maxWidth, strings.Join(parts, " · "))
+	return chart
 }
 
-// sentence joins the parts that are not empty for a screen reader.
-func sentence(subject string, parts ...string) string {
-	parts = slices.DeleteFunc(slices.Clone(parts), func(part string) bool { return part == "" })
-	return subject + ": " + strings.Join(parts, ", ")
-}
-
-// violation returns the last violation that matches, or nil.
-func violation(s *trace.State, match func(*trace.Event) bool) *trace.Event {
-	for i := len(s.Broken) - 1; i >= 0; i-- {
-		if match(&s.Broken[i]) {
-			return &s.Broken[i]
-		}
+// remembered returns the events that a state keeps, in order.
+func remembered(s *trace.State) []*trace.Event {
+	events := slices.Clone(s.History)
+	for i := range s.Broken {
+		events = append(events, &s.Broken[i])
 	}
-	return nil
-}
-
-func violated(s *trace.State, rules ...string) bool {
-	return violation(s, func(e *trace.Event) bool { return slices.Contains(rules, e.Rule) }) != nil
-}
-
-// violatedRules names the rules that s has violated so far.
-func (v *trafficView) violatedRules(s *trace.State) (names []string) {
-	for _, rule := range trace.TrafficRules {
-		if violated(s, rule) {
-			names = append(names, v.o.Words.Say("scene."+rule))
-		}
+	if s.Stopped != nil {
+		events = append(events, s.Stopped)
 	}
-	return names
+	slices.SortFunc(events, func(a, b *trace.Event) int { return cmp.Compare(a.Seq, b.Seq) })
+	return events
 }
 
-func limitsCalls(start *trace.Event) bool {
-	return start.Declared(trace.RuleOverLimit) != nil || start.Declared(trace.RuleUnderLimit) != nil
-}
-
-// firstQueries returns the first query that each request caused, by request number. For a call, that
-// is the query that admitted it.
-func firstQueries(s *trace.State) []*trace.Event {
-	first := make([]*trace.Event, len(s.Requests)+1)
-	for _, q := range queriesOf(s) {
-		if n := q.Query.Request; n > 0 && n < len(first) && first[n] == nil {
-			first[n] = q.Query
-		}
-	}
-	if slices.ContainsFunc(s.Requests, func(r trace.RequestState) bool { return r.Answer != nil && r.Answer.Msg != "" }) {
-		for _, c := range admission.Of(s.History).Calls { // some call waited for a query that other code sent
-			first[c.Arrival.Request] = c.Query
-		}
-	}
-	return first
-}
-
-func queriesOf(s *trace.State) []trace.QueryState {
-	if table := s.Table(); table != nil {
-		return table.Queries
-	}
-	return nil
-}
-
-// admissions returns texts with the numbers of calls that a limiter admitted and refused.
-func (v *trafficView) admissions(s *trace.State) []string {
-	admitted, refused, first := 0, 0, firstQueries(s)
-	for i, r := range s.Requests {
-		switch {
-		case r.Request.Op != trace.OpCall:
-		case first[i+1] != nil:
-			admitted++
-		case r.Answer != nil:
-			refused++
-		}
-	}
-	return []string{v.counted("admitted", admitted), v.counted("refused", refused)}
-}
-
-// machine is a client, a node or the table: where it is drawn, and its text alternative.
-type machine struct {
-	thing thing.Thing
-	at    box
-	about string
-}
-
-// announce writes the picture's text alternative. An interactive picture gets a labelled hit
-// target for each machine. Any other gets one description that ends with the notes.
-func (v *trafficView) announce(machines []machine, notes []string) {
+// drawChart draws a chart with its labels, and makes it the picture's description.
+func (v *simpleView) drawChart(chart *timechart.View, area box) {
 	if !v.o.Hands {
 		v.BeginDescription()
-		for _, m := range machines {
-			v.Escape(m.about + ". ")
-		}
-		for _, note := range notes {
-			v.Escape(note + ". ")
-		}
+		v.Escape(chart.Describe(v.t))
 		v.EndDescription()
-		return
 	}
-	for _, m := range machines {
-		v.Begin("target", m.thing.String(), v.withSelection(m.thing, "target"), m.at.X, m.at.Y)
-		v.OpenHit(m.thing.String(), cardHitBox(m.at.W, m.at.H), 14*px)
-		v.Escape(m.about)
+	chart.Draw(v.Picture, area, v.t)
+}
+
+// machineStrip draws the clients, nodes and table that fit in one row, each with a hit target.
+func (v *simpleView) machineStrip() {
+	const y, h, gap, maxNodes, step = 4 * px, 30 * px, 8 * px, 3, 38 * px
+	target := func(t thing.Thing, b box, name string, fault wording) {
+		if fault.key == "" {
+			fault = say("scene.traffic.up")
+		}
+		v.Begin("target", t.String(), v.withSelection(t, "target"), b.X, b.Y)
+		v.OpenHit(t.String(), cardHitBox(b.W, b.H), 14*px)
+		v.Escape(name + ": " + v.translate(fault))
 		v.CloseHit()
 		v.End()
 	}
-}
-
-// tableFault returns the fault that affects the table.
-func (v *trafficView) tableFault(table *trace.TableState) string {
-	if table.Down {
-		return v.o.Words.Say("scene.crashed")
+	x := v.plan.w - 8*px
+	store := func(t thing.Thing, name string, fault wording) {
+		name = v.truncate("", 80*px, name)
+		b, class := draw.At(0, y, v.width("", name)+16*px, h), "store"
+		if fault.key != "" {
+			class += " faulty"
+		}
+		b.X, x = x-b.W, x-b.W-gap
+		v.Begin("node", t.Name, class, 0, 0)
+		v.Rect("card", b, 8*px)
+		v.label("mid", b.MidX(), b.MidY(), name)
+		v.End()
+		target(t, b, name, fault)
 	}
-	return ""
-}
-
-// faultText translates a fault, which may be none.
-func (v *trafficView) faultText(fault wording) string {
-	if fault.key == "" {
-		return ""
+	if table := v.st.Table(); table != nil {
+		var fault wording
+		if table.Down {
+			fault = say("scene.crashed")
+		}
+		store(thing.Thing{Kind: thing.Node, Name: table.ID}, table.ID, fault)
 	}
-	return v.translate(fault)
-}
-
-// smallBadge draws the badge of the client with that name, if there is one.
-func (v *trafficView) smallBadge(name string, x, y unit) {
-	if who := v.owner(name); who.Index >= 0 {
-		v.group(who.Class)
-		v.Badge(&who, x, y, draw.Small, false)
-		v.S("</g>")
+	for j := min(v.numNodes, maxNodes) - 1; j >= 0; j-- {
+		n, name := &v.st.Nodes[j], v.o.Words.Say("scene.store.redis")
+		if v.numNodes > 1 {
+			name = string(n.ID)
+		}
+		store(nodeThing(n), name, v.storeFault(n))
+	}
+	shown := v.numClients
+	if fit := int((x - 4*px) / step); shown > fit {
+		shown = max(fit-1, 0)
+		v.Begin("crowd", "", "crowd", 0, 0)
+		v.label("muted", 8*px+unit(shown)*step, y+h/2, "+"+strconv.Itoa(v.numClients-shown))
+		v.End()
+	}
+	for i := range shown {
+		c, b := &v.st.Clients[i], draw.At(8*px+unit(i)*step, y, h, h)
+		who := draw.Identify(i, string(c.ID))
+		fault, icon := v.podFault(c)
+		v.Begin("client", string(c.ID), "pod "+who.Class, 0, 0)
+		v.Badge(&who, b.MidX(), b.MidY(), draw.Large, c.Down)
+		if fault.key != "" {
+			v.dot("amber", icon, b.Right()-2*px, b.Bottom()-4*px)
+		}
+		v.End()
+		target(thing.Thing{Kind: thing.Client, Name: string(c.ID)}, b, v.translate(say("scene.pod.name", "client", string(c.ID))), fault)
 	}
 }

@@ -3,6 +3,7 @@ package spacetime
 import (
 	"strconv"
 
+	"lockstep/internal/timeaxis"
 	"lockstep/sim/trace"
 	"lockstep/web/draw"
 )
@@ -12,12 +13,6 @@ const (
 	underAxis  = 22 * px
 	minTickGap = 64 * px // minimum distance between ticks
 )
-
-// tornEdge is the pattern at each edge of a compressed idle period.
-var tornEdge = draw.Tile{
-	Name: "torn", Attrs: `width="5" height="8" patternUnits="userSpaceOnUse"`,
-	Ink: `<path class="fold-edge" d="M.75 0 4.25 4 .75 8"/>`,
-}
 
 // ticks draws axis ticks at round times, except inside compressed idle periods. It stops at
 // the first such period after the playhead, because continuing would reveal it.
@@ -95,15 +90,7 @@ func decimal(us int64, places int) string {
 
 // tickStep returns the interval between ticks and the number of decimals in their labels.
 func tickStep(scale trace.Duration) (step trace.Time, places int) {
-	minimum := int64(scale) * int64(minTickGap) / scaleWidth
-	s := int64(10)
-	for k := 0; s < minimum; k++ {
-		if k%3 == 1 { // 1, 2, 5, 10
-			s = s / 2 * 5
-		} else {
-			s *= 2
-		}
-	}
+	s := int64(timeaxis.Step(trace.Duration(int64(scale) * int64(minTickGap) / scaleWidth)))
 	places = 3
 	for u := int64(1000); places < 6 && s%u != 0; u /= 10 {
 		places++
@@ -171,15 +158,7 @@ func (d *drawing) foldOverlays() {
 	d.eachVisibleFold(func(f *fold, x unit) {
 		h := d.bottom - underAxis - 2*px
 		d.Begin("fold", strconv.FormatInt(int64(f.from), 10), "folded", x, underAxis)
-		d.Rect("fold", draw.At(2*px, 0, unit(foldWidth)-4*px, h), 0)
-		for _, at := range [...]unit{0, unit(foldWidth) - 5*px} {
-			d.S(`<g`)
-			d.Translate(at, 0, "")
-			d.S(`><rect width="5"`)
-			d.Attr("height", h)
-			d.FillWith(tornEdge.Name)
-			d.S("/></g>")
-		}
+		timeaxis.Tear(d.Picture, draw.At(0, 0, unit(foldWidth), h))
 		d.End()
 	})
 }

@@ -1,6 +1,7 @@
 package spacetime
 
 import (
+	"lockstep/internal/timeaxis"
 	"lockstep/sim/trace"
 	"lockstep/web/draw"
 )
@@ -20,7 +21,7 @@ func (d *drawing) drawMarks() {
 		if m.seq >= d.n || m.at > d.to {
 			break
 		}
-		if m.kind == violationMark && m.labelKey == ruleKey(trace.RuleMutualExclusion) {
+		if m.kind == violationMark && m.labelKey == timeaxis.RuleKey(trace.RuleMutualExclusion) {
 			d.overlap(m)
 		}
 		if m.at >= d.from && (m.replacedBy == 0 || m.replacedBy >= d.n) && !d.crowded(m) {

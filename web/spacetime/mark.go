@@ -1,6 +1,7 @@
 package spacetime
 
 import (
+	"lockstep/internal/timeaxis"
 	"lockstep/sim/trace"
 	"lockstep/web/draw"
 	"lockstep/web/words"
@@ -93,10 +94,10 @@ func (s *Story) mark(e *trace.Event) {
 func (s *Story) markRule(e *trace.Event, m *mark) bool {
 	m.kind, m.guaranteed = violationMark, e.Promised
 	m.who, m.other = s.clientOf(e.Who), s.clientOf(e.With)
-	m.labelKey = ruleKey(e.Rule)
+	m.labelKey = timeaxis.RuleKey(e.Rule)
 	if e.Rule == trace.RuleMutualExclusion { // this rule implies RuleTwoBelievers, so replace that mark
 		for i := len(s.marks) - 1; i >= 0 && s.marks[i].at == e.T; i-- {
-			if s.marks[i].labelKey == ruleKey(trace.RuleTwoBelievers) {
+			if s.marks[i].labelKey == timeaxis.RuleKey(trace.RuleTwoBelievers) {
 				s.marks[i].replacedBy = e.Seq
 			}
 		}
@@ -119,33 +120,12 @@ func (s *Story) markFault(e *trace.Event, m *mark) bool {
 	if e.Why != "" { // it had no effect
 		return false
 	}
-	switch e.What {
-	case trace.WhatCrash, trace.WhatTerminate, trace.WhatPause, trace.WhatStall, trace.WhatFlush, trace.WhatEvict, trace.WhatCommand:
-		m.labelKey = faultKeys[e.What]
-	default: // clock, link and message faults are drawn elsewhere
+	if m.labelKey = timeaxis.FaultKey(e.What); m.labelKey == "" { // clock, link and message faults are drawn elsewhere
 		return false
 	}
 	row, ok := s.rowOf(e.Who)
 	m.row = row
 	return ok
-}
-
-// faultKeys holds the label of each fault.
-var faultKeys = map[string]string{
-	trace.WhatCrash: "scene.crashed", trace.WhatPause: "scene.paused", trace.WhatStall: "scene.stalled",
-	trace.WhatFlush: "space.flushed", trace.WhatEvict: "space.evicted", trace.WhatCommand: "space.command",
-	trace.WhatTerminate: "scene.sigterm",
-}
-
-// ruleKey returns the label of a violation, shared with package scene.
-func ruleKey(rule string) string {
-	switch rule {
-	case trace.RuleMutualExclusion:
-		return "scene.two-inside"
-	case trace.RuleTwoBelievers:
-		return "scene.two-believe"
-	}
-	return "scene." + rule
 }
 
 func (s *Story) markFailover(e *trace.Event, m *mark) bool {

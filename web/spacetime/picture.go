@@ -3,6 +3,7 @@ package spacetime
 import (
 	"slices"
 
+	"lockstep/internal/timeaxis"
 	"lockstep/sim/trace"
 	"lockstep/web/draw"
 	"lockstep/web/phrase"
@@ -51,7 +52,7 @@ func Redraw(p *draw.Picture, s *Story, n int, t trace.Time, v View, o Options) {
 	}
 
 	d.describe()
-	d.Definitions(len(s.clients), tornEdge)
+	d.Definitions(len(s.clients), timeaxis.TornEdge)
 	d.ticks()
 	d.lifelines()
 	d.each(downSpan, d.down)

@@ -13,6 +13,8 @@
    * @property {string} label
    * @property {string} headline
    * @property {string} said
+   * @property {string} [sentence] HTML
+   * @property {number} [axis]
    * @property {{elapsed: number, drift: number, validity: number, text: string}} [validity]
    */
 
@@ -31,11 +33,32 @@
       while (row[end]?.label === label && row[end].tone === tone) end++;
       const zone = document.createElement("span");
       zone.dataset.tone = tone;
-      zone.textContent = zone.title = label;
+      zone.title = label;
+      zone.appendChild(document.createElement("span")).textContent = label;
       // A boundary lies halfway between two values.
       zone.style.flexGrow = String(Math.min(end - 0.5, row.length - 1) - Math.max(start - 0.5, 0));
       track.append(zone);
     }
+  };
+
+  /**
+   * Reduces the zones' labels to their signs unless all the words fit, and drops a sign without room.
+   * @param {HTMLElement} track
+   */
+  const fitTrack = (track) => {
+    const zones = [...track.children];
+    delete track.dataset.signs;
+    track.toggleAttribute("data-signs", zones.some((zone) => zone.scrollWidth > zone.clientWidth));
+    for (const zone of zones) zone.toggleAttribute("data-tiny", zone.clientWidth < 11);
+  };
+
+  /**
+   * Reports whether the events that a slider moves lie along the time axis as its values do.
+   * @param {Position[]} row
+   */
+  const followsAxis = (row) => {
+    const [first, last] = [row[0].axis ?? NaN, row[row.length - 1].axis ?? NaN];
+    return last - first >= 200 && row.every(({ axis }, i) => Math.abs((axis ?? NaN) - first - (last - first) * i / (row.length - 1)) <= 15);
   };
 
   /**
@@ -57,6 +80,7 @@
     shown = "";
     timer = 0;
     changes = new MutationObserver(() => this.observe());
+    resizes = new ResizeObserver(() => this.align());
 
     /**
      * @param {HTMLElement} root
@@ -81,6 +105,7 @@
     /** Stops following the figure, which a room keeps for its next scene. */
     close() {
       this.changes.disconnect();
+      this.resizes.disconnect();
       clearTimeout(this.timer);
       delete this.figure.dataset.variant;
     }
@@ -113,6 +138,9 @@
       this.changes.observe(figure, {
         attributeFilter: ["data-mode", "data-unanswered", "data-caption-time", this.inRoom ? "data-shown-run" : "data-variant"],
       });
+      this.resizes.observe(root);
+      const picture = this.inRoom ? null : figure.querySelector(".stage");
+      if (picture) new MutationObserver(() => this.align()).observe(picture, { childList: true });
       const nearby = new IntersectionObserver((entries) => {
         if (!entries.some((entry) => entry.isIntersecting)) return;
         nearby.disconnect();
@@ -225,9 +253,29 @@
       if (this.inRoom) {
         if (varied) this.figure.dataset.variant = link;
         else delete this.figure.dataset.variant;
+        queueMicrotask(() => lockstepViewer.send("resized", this.figure)); // a variant is drawn as lanes
       }
       if (answered && link && index !== this.position()) this.request(); // the inputs have moved on
       else if (index >= 0) this.setPosition(index); // Back, or a room's presenter
+    }
+
+    /** Puts a slider that moves an event below that event's range on the picture's time axis. */
+    align() {
+      if (!this.slider || this.positions.length === 0) return;
+      const [box, track] = [this.part("slider"), this.part("track")];
+      const first = Number(track.dataset.first);
+      const row = this.positions.slice(first, first + this.steps);
+      const axis = this.inRoom ? undefined : this.figure.querySelector(".stage .time-axis")?.getBoundingClientRect();
+      const aligned = axis !== undefined && this.root.clientWidth > 0 && followsAxis(row);
+      this.figure.toggleAttribute("data-aligned", aligned);
+      box.style.marginLeft = box.style.maxWidth = "";
+      if (aligned) {
+        const [from, to] = [row[0], row[row.length - 1]].map((p) => axis.left + axis.width * (p.axis ?? 0) / 1000);
+        const thumb = parseFloat(getComputedStyle(box).getPropertyValue("--thumb"));
+        box.style.marginLeft = `${from - thumb / 2 - box.getBoundingClientRect().left}px`;
+        box.style.maxWidth = `${to - from + thumb}px`;
+      }
+      fitTrack(track);
     }
 
     drawInputs() {
@@ -236,8 +284,11 @@
       if (this.slider) {
         const first = position - position % this.steps;
         const track = this.part("track");
-        if (track.dataset.first !== String(first)) paintTrack(track, this.positions.slice(first, first + this.steps));
-        track.dataset.first = String(first);
+        if (track.dataset.first !== String(first)) {
+          paintTrack(track, this.positions.slice(first, first + this.steps));
+          track.dataset.first = String(first);
+          this.align();
+        }
         this.part("value").textContent = value;
         this.slider.ariaValueText = `${value}, ${label}`;
       }
@@ -257,7 +308,10 @@
       if (captions && varied && !captions.contains(this.outcome)) { // take their place, so that nothing moves
         const item = document.createElement("li");
         item.className = "control-caption";
-        item.append(this.outcome);
+        const [narration, now] = [document.createElement("p"), this.figure.querySelector("p.now")];
+        narration.className = "control-narration";
+        if (now) new MutationObserver(() => { narration.textContent = now.textContent; }).observe(now, { childList: true, characterData: true, subtree: true });
+        item.append(this.outcome, narration);
         captions.append(item);
       }
       this.outcome.hidden = !varied;
@@ -266,7 +320,8 @@
       reset.style.visibility = varied ? "" : "hidden"; // keeps its space, or the track would move
       this.label.dataset.tone = position?.tone ?? "";
       this.label.textContent = position?.label ?? "";
-      this.headline.textContent = position?.headline ?? "";
+      if (position?.sentence) this.headline.innerHTML = position.sentence;
+      else this.headline.textContent = position?.headline ?? "";
       this.part("said").textContent = varied ? position?.said ?? "" : "";
 
       const onward = this.figure.querySelector(".onward a");

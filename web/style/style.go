@@ -11,8 +11,8 @@ var (
 	scene string
 	//go:embed 41-scene-simple.css
 	simple string
-	//go:embed 42-scene-traffic.css
-	traffic string
+	//go:embed 42-chart.css
+	chart string
 	//go:embed 45-space.css
 	space string
 )
@@ -21,4 +21,4 @@ var (
 func Space() string { return tokens + scene + space }
 
 // Scene returns the CSS of a standalone picture of a scene.
-func Scene() string { return tokens + scene + simple + traffic }
+func Scene() string { return tokens + scene + simple + chart }

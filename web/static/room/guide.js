@@ -53,8 +53,10 @@ function draw() {
   const simple = (time >= 0 || isVariant()) && !fullView;
   find("main.room")?.classList.toggle("room-simple", simple);
   const detail = simple ? guide()?.dataset.detail ?? "" : learnersProgram && !fullView ? "keys" : "";
-  if (lockstepViewer.started() && detail !== drawnDetail) {
-    drawnDetail = detail;
+  const chart = (simple && guide()?.dataset.chart) || "";
+  if (lockstepViewer.started() && detail + chart !== drawnDetail) {
+    drawnDetail = detail + chart;
+    stage.dataset.chart = chart;
     lockstepViewer.send("detail", stage, detail);
   }
   const { compare = "", label = "", compareLabel = "" } = (simple && guide()?.dataset) || {};

@@ -1,0 +1,300 @@
+package timechart
+
+import (
+	"math"
+	"slices"
+	"strconv"
+	"strings"
+
+	"lockstep/internal/history"
+	"lockstep/sim/trace"
+	"lockstep/web/phrase"
+	"lockstep/web/player"
+	"lockstep/web/words"
+)
+
+// never is the end of something that lasts beyond the run.
+const never trace.Time = math.MaxInt64
+
+// nobody is the client index of something that belongs to no client.
+const nobody = -1
+
+// A Chart is the content of a picture, without its geometry.
+type Chart struct {
+	rows     []row
+	bars     []bar
+	marks    []mark
+	arrows   []arrow
+	overlaps []overlap
+	notes    []note
+	moments  []moment
+	pile     *pile // nil for lanes
+
+	frame  Frame
+	words  phrase.Catalog
+	events []*trace.Event
+	start  *trace.Event
+	h      *history.History
+	broken []*trace.Event // the violations
+}
+
+// A row is one lane.
+type row struct {
+	id     string // the machine, key or resource
+	names  []string
+	icon   string
+	who    int
+	narrow bool // one of several nodes, which are drawn close together
+	piled  bool // the row holds the pile, and takes the remaining height
+}
+
+// A bar is a state that lasts for a period. Its style is a CSS class.
+type bar struct {
+	row, who int
+	from, to trace.Time
+	style    string
+	badges   []int    // the clients whose badges it carries
+	struck   int      // how many of the last badges are crossed out
+	texts    []string // alternatives, longest first
+	known    trace.Time
+}
+
+// The styles of bars.
+const (
+	keyBar     = "lease"
+	workBar    = "work"
+	heldBar    = "held" // the client believes that it holds the lock, and does no work
+	pauseBar   = "pause"
+	emptyBar   = "vacant"
+	valueBar   = "stored"
+	oldBar     = "stored old"
+	damagedBar = "stored ruined"
+	downBar    = "dead"
+	waitBar    = "wait"
+	validBar   = "valid"
+)
+
+// A mark is an instant on one row. Its style is a CSS class.
+type mark struct {
+	row, who int
+	at       trace.Time
+	style    string
+	text     string // of a chip
+}
+
+// The styles of marks.
+const (
+	faultMark   = "bolt"
+	tickMark    = "notch" // a renewal or a failed attempt
+	flagMark    = "flag"  // a line from a note to the row
+	stopMark    = "stop"
+	chipMark    = "item"
+	badChipMark = "item ruined"
+	hitDot      = "call served"
+	queryDot    = "call"
+	hollowDot   = "call unserved"
+	badDot      = "call excess"
+)
+
+// An arrow is a read, a write or a copy from one row to another.
+type arrow struct {
+	from, to, who int
+	sent, at      trace.Time
+	text          string
+	read, lost    bool // a lost arrow ends in a cross
+	bad           bool
+}
+
+// An overlap is a period in which two clients are in the critical section.
+type overlap struct {
+	a, b     int
+	from, to trace.Time
+}
+
+// A tone is the importance of a note. Notes are placed in descending order of it.
+type tone uint8
+
+const (
+	plain tone = iota
+	fault
+	good
+	warning
+	bad
+)
+
+// A note is a label beside a period of one row.
+type note struct {
+	row      int
+	from, to trace.Time
+	known    trace.Time
+	tone     tone
+	below    bool // the preferred side of the row
+	centered bool
+	texts    []string // alternatives, longest first
+}
+
+// A moment is an instant that the axis should include and set apart from its neighbors. Its name
+// identifies it in every run of a control.
+type moment struct {
+	name     string
+	row      int
+	at       trace.Time
+	optional bool // it matters only if a slider moves it
+}
+
+// New returns the chart of a run, or of its beginning. The events must include the Start event and
+// must not change. If f has no time range, it is fitted to this run.
+func New(events []*trace.Event, say phrase.Catalog, f Frame) *Chart {
+	c := &Chart{frame: f, words: say, events: events, start: events[0], h: history.Read(events)}
+	for _, e := range events {
+		if e.Kind == trace.Violation {
+			c.broken = append(c.broken, e)
+		}
+	}
+	switch {
+	case !c.start.HasTraffic():
+		c.readLocks()
+	case f.Pile:
+		c.readPile()
+	default:
+		c.readRequests()
+	}
+	if f.To == 0 {
+		c.frame.fit([]*Chart{c}, &Runs{}, 0, 0)
+	}
+	return c
+}
+
+// Events returns the events that a player has loaded, up to the end of its playback.
+func Events(p *player.Player) (events []*trace.Event) {
+	for step := range p.Steps() {
+		events = append(events, p.StepEvents(step)...)
+	}
+	return events
+}
+
+// Rows returns the ids by which a scene can give its rows a role.
+func (c *Chart) Rows() (ids []string) {
+	for i := range c.rows {
+		ids = append(ids, c.rows[i].id)
+	}
+	return ids
+}
+
+func (c *Chart) say(key string, args ...string) string { return c.words.Say("chart."+key, args...) }
+
+// count translates a phrase with the number n, using its ".one" form if there is one.
+func (c *Chart) count(key string, n int, args ...string) string {
+	if n == 1 && c.words.Has("chart."+key+".one") {
+		key += ".one"
+	}
+	return c.say(key, append(args, "n", strconv.Itoa(n))...)
+}
+
+// span formats a duration with the two digits that a picture can show.
+func (c *Chart) span(d trace.Duration) string {
+	grain := trace.Duration(1)
+	for d/grain >= 100 && grain < trace.Second {
+		grain *= 10
+	}
+	return words.Rounded(c.words, (d+grain/2)/grain*grain)
+}
+
+// addRow appends a row. The scene's role for it comes before the other names.
+func (c *Chart) addRow(id, icon string, who int, names ...string) int {
+	if role := c.frame.role(id); role != "" {
+		names = append([]string{role}, names...)
+	}
+	c.rows = append(c.rows, row{id: id, icon: icon, who: who, names: names})
+	return len(c.rows) - 1
+}
+
+// rowOf returns the first row with an id, or -1.
+func (c *Chart) rowOf(id string) int {
+	for i := range c.rows {
+		if c.rows[i].id == id {
+			return i
+		}
+	}
+	return -1
+}
+
+// client returns the index of a client, or nobody. A background task counts as its client.
+func (c *Chart) client(name string) int {
+	name, _, _ = strings.Cut(name, ".")
+	for i := range c.start.Clients {
+		if string(c.start.Clients[i].ID) == name {
+			return i
+		}
+	}
+	return nobody
+}
+
+func (c *Chart) addBar(row, who int, from, to trace.Time, style string, texts ...string) *bar {
+	c.bars = append(c.bars, bar{row: row, who: who, from: from, to: to, style: style, texts: texts})
+	return &c.bars[len(c.bars)-1]
+}
+
+func (c *Chart) addMark(row, who int, at trace.Time, style, text string) {
+	c.marks = append(c.marks, mark{row, who, at, style, text})
+}
+
+// addNote labels an instant. It keeps only the first note with each text on a row.
+func (c *Chart) addNote(row int, at trace.Time, t tone, texts ...string) *note {
+	for i := range c.notes {
+		if n := &c.notes[i]; n.texts[0] == texts[0] && (n.row == row || t == bad || c.rows[row].narrow || c.start.HasTraffic()) {
+			return new(note)
+		}
+	}
+	c.notes = append(c.notes, note{row: row, from: at, to: at, known: at, tone: t, texts: texts})
+	return &c.notes[len(c.notes)-1]
+}
+
+// addMoment records an instant. Only the first of each kind on a row can be moved by a slider.
+func (c *Chart) addMoment(kind string, row int, at trace.Time) *moment {
+	c.moments = append(c.moments, moment{name: kind + " " + c.rows[row].id, row: row, at: at, optional: at == never})
+	return &c.moments[len(c.moments)-1]
+}
+
+func (c *Chart) moment(name string) *moment {
+	for i := range c.moments {
+		if m := &c.moments[i]; m.name == name && m.at != never {
+			return m
+		}
+	}
+	return nil
+}
+
+// next returns the first event after e that matches, or nil.
+func (c *Chart) next(e *trace.Event, match func(*trace.Event) bool) *trace.Event {
+	after, _ := slices.BinarySearchFunc(c.events, e.Seq+1, func(e *trace.Event, seq int) int { return e.Seq - seq })
+	return first(c.events[after:], match)
+}
+
+func first(events []*trace.Event, match func(*trace.Event) bool) *trace.Event {
+	for _, e := range events {
+		if match(e) {
+			return e
+		}
+	}
+	return nil
+}
+
+func (c *Chart) violation(rule string) *trace.Event {
+	return first(c.broken, func(e *trace.Event) bool { return e.Rule == rule })
+}
+
+// timeOf returns the time of an event that may not have happened.
+func timeOf(e *trace.Event) trace.Time {
+	if e == nil {
+		return never
+	}
+	return e.T
+}
+
+func (c *Chart) last() *trace.Event { return c.events[len(c.events)-1] }
+
+// passed reports whether the run is complete and its verdict is ok.
+func (c *Chart) passed() bool {
+	return c.last().Verdict == trace.VerdictOK && c.last().Why != trace.EndAsked
+}

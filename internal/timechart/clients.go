@@ -1,0 +1,158 @@
+package timechart
+
+import (
+	"strconv"
+
+	"lockstep/internal/history"
+	"lockstep/internal/timeaxis"
+	"lockstep/sim/trace"
+)
+
+// readAttempts draws the periods in which a client tries to acquire a lock.
+func (l *lockLanes) readAttempts(who int) {
+	id := string(l.start.Clients[who].ID)
+	row := l.rowOf(id)
+	var began, failed, decided *trace.Event
+	finish := func(end *trace.Event) {
+		if began != nil {
+			l.readWait(row, began, failed, end)
+		}
+		began, failed = nil, nil
+	}
+	for _, e := range l.events {
+		switch mine := e.Who == id && e.Activity == ""; {
+		case e.Kind == trace.Send && e.From == id && e.Purpose == trace.ToAcquire && began == nil:
+			began = e
+			l.addMoment("start", row, e.T)
+		case !mine:
+		case e.Kind == trace.Decide && !e.OK, e.Kind == trace.Exec && e.Purpose == trace.ToAcquire && !e.OK && l.quorum == 0:
+			failed = e
+			l.addMark(row, who, e.T, tickMark, "")
+		case e.Kind == trace.Decide:
+			decided = e
+		case e.Kind == trace.Hold:
+			if l.quorum > 0 && decided != nil && decided.Validity > 0 && e == l.h.Holds[0].Start {
+				l.addBar(row, who, e.T, e.T.Add(decided.Validity), validBar)
+				l.addNote(row, e.T, plain, l.say("valid", "time", l.span(decided.Validity))).below = true
+			}
+			finish(e)
+		case e.Kind == trace.Enter, e.Phase == trace.PhaseGaveUp, e.Phase == trace.PhaseDone, e.Kind == trace.Failure, isCrash(e):
+			finish(e)
+		}
+	}
+	finish(nil)
+}
+
+// readWait draws one period of trying. failed is its last failed attempt, and end the event that
+// ended it; either may be nil.
+func (l *lockLanes) readWait(row int, began, failed, end *trace.Event) {
+	to := timeOf(end)
+	l.addBar(row, l.rows[row].who, began.T, to, waitBar)
+	var n *note
+	switch waited := to.Sub(began.T); {
+	case end != nil && (end.Kind == trace.Hold || end.Kind == trace.Enter):
+		if failed == nil && waited < trace.Second {
+			return
+		}
+		key := "waits"
+		if failed == nil {
+			key = "acquiring"
+		}
+		n = l.addNote(row, began.T, fault, l.say(key, "time", l.span(waited)))
+	case failed == nil:
+		return
+	case end == nil || end.Kind != trace.Phase:
+		l.addMoment("attempt", row, failed.T)
+		return
+	default:
+		texts := []string{l.say("gives-up")}
+		if failed.Why == trace.WhyNoMajority && l.quorum > 0 || failed.Why == trace.WhyTooLate {
+			key := "scene.too-few"
+			if failed.Why == trace.WhyTooLate {
+				key = "scene.too-late"
+			}
+			texts = []string{l.words.Say(key, "n", strconv.Itoa(len(failed.Acks)), "of", strconv.Itoa(len(l.keyRows))), texts[0]}
+		} else if waited >= trace.Second {
+			texts = []string{l.say("gives-up.after", "time", l.span(waited)), texts[0]}
+		} else if failed.Attempt <= 1 {
+			texts = []string{l.say("turned-away")}
+		}
+		l.addMark(row, l.rows[row].who, to, stopMark, "")
+		l.addMoment("attempt", row, to)
+		n = l.addNote(row, began.T, fault, texts...)
+	}
+	n.to, n.known, n.centered = to, to, true
+}
+
+// readWork draws the holds and the critical sections.
+func (l *lockLanes) readWork() {
+	for _, hold := range l.h.Holds {
+		if row := l.rowOf(hold.Start.Who); row >= 0 {
+			l.addBar(row, l.rows[row].who, hold.Start.T, timeOf(hold.End), heldBar)
+			l.addMoment("hold", row, hold.Start.T)
+		}
+	}
+	for _, s := range l.h.Sections {
+		row := l.rowOf(s.Enter.Who)
+		if row < 0 || s.Nested {
+			continue
+		}
+		text := l.say("works")
+		if s.Enter.Op == trace.OpShared {
+			text = l.say("reads")
+		}
+		l.addBar(row, l.rows[row].who, s.Enter.T, timeOf(s.End), workBar, text)
+		l.addMoment("enter", row, s.Enter.T)
+		l.addMoment("leave", row, timeOf(s.End))
+	}
+}
+
+// readViolations draws the violations that concern the lock. A resource's row shows its own.
+func (l *lockLanes) readViolations() {
+	for _, e := range l.broken {
+		row := l.rowOf(e.Who)
+		if row < 0 {
+			continue
+		}
+		switch text := l.words.Say(timeaxis.RuleKey(e.Rule)); e.Rule {
+		case trace.RuleMutualExclusion, trace.RuleOverCapacity:
+			l.readOverlap(e, row, text)
+		case trace.RuleForeignRelease:
+			for _, key := range l.rowsOf(string(e.Node)) {
+				l.arrows = append(l.arrows, arrow{from: row, to: key, who: l.rows[row].who, sent: e.T, at: e.T, bad: true})
+				l.addNote(key, e.T, bad, l.say("deletes-key", "who", e.Who), text)
+			}
+		case trace.RuleDeadlock:
+			l.addNote(0, e.T, bad, l.say("never-released"))
+		case trace.RuleCircularWait, trace.RuleReaderWrites, trace.RuleDoubleVote:
+			l.addNote(row, e.T, bad, text)
+		}
+	}
+}
+
+// readOverlap frames the time that a client shares the critical section with another.
+func (l *lockLanes) readOverlap(e *trace.Event, row int, text string) {
+	var own, other *history.Section
+	for _, s := range l.h.Sections {
+		switch {
+		case s.Enter.Seq > e.Seq || s.End != nil && s.End.Seq < e.Seq || s.Enter.Resource != e.Resource && e.Resource != "":
+		case s.Enter.Who == e.Who && (own == nil || e.With != e.Who):
+			own = s
+		case s.Enter.Who == e.With || e.With == "":
+			other = s
+		}
+	}
+	if own == nil || other == nil {
+		l.addNote(row, e.T, bad, text)
+		return
+	}
+	with := l.rowOf(other.Enter.Who)
+	o := overlap{min(row, with), max(row, with), e.T, min(timeOf(own.End), timeOf(other.End))}
+	l.overlaps = append(l.overlaps, o)
+	texts := []string{text}
+	if len(own.Holds) > 0 && len(other.Holds) > 0 && !l.frame.Local && e.Rule == trace.RuleMutualExclusion {
+		texts = []string{l.say("both-hold"), l.words.Say("scene.two-believe")}
+	}
+	n := l.addNote(o.a, o.from, bad, texts...)
+	n.to, n.below = o.to, true
+}

@@ -1,0 +1,14 @@
+// Package timechart draws a run against time, with names on the left and time running right.
+// There are two pictures. Lanes show who did what and when: keys, work, pauses, stored values and
+// overlaps. A pile shows how many and when: queries on a database, calls in a window, tokens in a
+// bucket or retries in waves.
+//
+// [New] reads a run's history into a [Chart] of rows, bars, arrows and notes, each with the time
+// at which it becomes known. A [View] draws a chart up to a playhead, so it gives nothing away.
+// [Fit] chooses one [Frame] for several runs, which fixes both scales across the positions of a
+// control.
+//
+// Text is never truncated. A label that collides is moved, wrapped, replaced by a shorter one or
+// dropped, and the picture's description still has it. Red marks only what a violation in the
+// trace shows, and a check mark only a finished run whose verdict is ok.
+package timechart

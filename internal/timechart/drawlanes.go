@@ -1,0 +1,551 @@
+package timechart
+
+import (
+	"strings"
+
+	"lockstep/internal/timeaxis"
+	"lockstep/sim/trace"
+	"lockstep/sim/unseen"
+	"lockstep/web/draw"
+)
+
+const (
+	barHeight    = 28 * px
+	narrowHeight = 15 * px
+	minBarWidth  = 3 * px
+	badgeStep    = 18 * px
+)
+
+// panel draws the rows of one run. before is outlined behind it, and may be nil.
+func (d *canvas) panel(area draw.Box, before *Chart) {
+	d.arrange(area)
+	d.begin("rows")
+	for i := range d.rows {
+		d.drawRow(i)
+	}
+	d.End()
+	if d.pile != nil {
+		d.drawPile(before)
+	}
+	d.begin("bars")
+	for _, o := range d.overlaps {
+		if b, ok := d.overlapBox(o); ok {
+			d.S(`<rect`)
+			d.Attr("x", b.X)
+			d.Attr("y", b.Y)
+			d.Attr("width", b.W)
+			d.Attr("height", b.H)
+			d.FillWith(overlapTile.Name)
+			d.S("/>")
+		}
+	}
+	d.drawMoved()
+	d.drawBars()
+	for _, o := range d.overlaps {
+		if b, ok := d.overlapBox(o); ok {
+			d.Rect("overlap", b, 3*px)
+		}
+	}
+	if d.zoomed() {
+		timeaxis.Tear(d.Picture, draw.At(d.x(d.frame.Break)-5*px, area.Y+2*px, 10*px, area.H-2*px))
+	}
+	d.End()
+	d.begin("marks")
+	d.drawArrows()
+	d.drawMarks()
+	if !d.thin {
+		d.drawBarLabels()
+		d.drawNotes(area, bad)
+		d.drawPills()
+		d.drawNotes(area, warning, good, fault, plain)
+		d.drawBefore(before)
+	}
+	d.End()
+}
+
+// arrange gives each row its box. Spare height goes between the rows, or to the pile.
+func (d *canvas) arrange(area draw.Box) {
+	d.boxes, d.taken, d.lines = make([]draw.Box, len(d.rows)), nil, nil
+	top, bottom := 26*px, 22*px
+	switch {
+	case d.thin:
+		top, bottom = 10*px, 0
+	case d.pile != nil:
+		top, bottom = 8*px, 0
+		if d.pile.measure < attempts && d.name == "" {
+			bottom = baseHeight
+		}
+		if !d.rows[len(d.rows)-1].piled {
+			bottom = 20 * px
+		}
+	}
+	spare, gaps := area.H-top-bottom, unit(0)
+	tight := func(i int) bool { return d.thin || d.rows[i].narrow && d.rows[i-1].narrow }
+	for i := range d.rows {
+		h := max(min(barHeight, (area.H-top-bottom)/unit(len(d.rows))*6/10), narrowHeight+2*px)
+		switch r := &d.rows[i]; {
+		case d.thin:
+			h = d.thinRow(i)
+		case r.piled:
+			h = 0
+		case r.narrow:
+			h = narrowHeight
+		case d.pile != nil && (r.id == "requests" || d.name != ""):
+			h = 18 * px
+		}
+		if d.boxes[i].H, spare = h, spare-h; i > 0 && tight(i) {
+			spare -= 2 * px
+		} else if i > 0 {
+			gaps++
+		}
+	}
+	gap := max(min(spare/max(gaps, 1), 72*px), 0)
+	y := area.Y + top + (spare-gap*gaps)/2
+	if d.pile != nil {
+		gap, y = 4*px, area.Y+top
+		if d.name == "" {
+			gap = 16 * px
+		}
+		d.boxes[d.pile.row].H = spare - gap*gaps
+	}
+	for i := range d.rows {
+		if i > 0 && tight(i) {
+			y += 2 * px
+		} else if i > 0 {
+			y += gap
+		}
+		b := &d.boxes[i]
+		b.X, b.Y, b.W = d.left, y, d.right-d.left
+		if y += b.H; !d.rows[i].piled {
+			d.taken = append(d.taken, *b)
+		}
+	}
+}
+
+func (d *canvas) identity(who int) draw.Identity {
+	if who == nobody {
+		return draw.Operator
+	}
+	return draw.Identify(who, string(d.start.Clients[who].ID))
+}
+
+func (d *canvas) badge(who int, x, y unit) {
+	id := d.identity(who)
+	d.group(id.Class)
+	d.Badge(&id, x, y, draw.Small, false)
+	d.S("</g>")
+}
+
+// drawRow draws a row's line, and its icon or badge above its name.
+func (d *canvas) drawRow(i int) {
+	r, b := &d.rows[i], d.boxes[i]
+	if r.piled {
+		return
+	}
+	d.Line("lane", d.left, b.MidY(), d.right, b.MidY())
+	room := 2 * lineHeight
+	if i > 0 {
+		room = b.Y - d.boxes[i-1].Y
+	} else if len(d.rows) > 1 {
+		room = d.boxes[1].Y - b.Y
+	}
+	if i+1 < len(d.rows) {
+		room = min(room, d.boxes[i+1].Y-b.Y)
+	}
+	if d.pile != nil && d.name == "" && r.icon != "" {
+		room = 2 * lineHeight
+	}
+	x, width := (d.area.X+d.left)/2-2*px, d.left-d.area.X-8*px
+	var lines []string
+	for _, name := range r.names {
+		if lines = wrap(name, textSize, true, width); lines != nil && unit(len(lines))*14*px <= room+2*px {
+			break
+		}
+		lines = nil
+	}
+	if b.H < 10*px { // a thin group has one icon, beside its middle row
+		if first, n := d.groupOf(i); i == first+n/2 && r.icon != "" {
+			d.Path("glyph", r.icon, x, b.MidY())
+		}
+		return
+	}
+	h := unit(len(lines)) * 14 * px
+	sign := r.who != nobody || r.icon != "" && !r.narrow && (h == 0 || h+18*px <= room)
+	if r.who != nobody && h+18*px > room {
+		lines, h = nil, 0
+	}
+	y := b.MidY() - h/2
+	if sign {
+		if y += 9 * px; r.who != nobody {
+			d.badge(r.who, x, y-9*px)
+		} else {
+			d.Path("glyph", r.icon, x, y-10*px)
+		}
+	}
+	for k, line := range lines {
+		d.text("strong mid", x, y+7*px+unit(k)*14*px, line)
+	}
+}
+
+// groupOf returns the first of the adjacent narrow rows around row i, and their number.
+func (d *canvas) groupOf(i int) (first, n int) {
+	for first = i; first > 0 && d.rows[first-1].narrow; {
+		first--
+	}
+	for first+n < len(d.rows) && d.rows[first+n].narrow {
+		n++
+	}
+	return first, n
+}
+
+// box returns the part of a row from one time to another.
+func (d *canvas) box(row int, from, to trace.Time) draw.Box {
+	b := d.boxes[row]
+	b.X = d.x(from)
+	b.W = max(d.x(to)-b.X, minBarWidth)
+	return b
+}
+
+func (d *canvas) visible(t trace.Time) bool { return t <= d.now && t <= d.frame.To }
+
+func (d *canvas) overlapBox(o overlap) (draw.Box, bool) {
+	pad := 7 * px
+	if d.thin {
+		pad = 2 * px
+	}
+	b := d.box(o.a, o.from, o.to)
+	b.Y -= pad
+	b.H = d.boxes[o.b].Bottom() + pad - b.Y
+	d.lines = append(d.lines, b)
+	b.W = d.box(o.a, o.from, min(o.to, d.now)).W
+	return b, d.visible(o.from)
+}
+
+// layers lists the styles of bars from back to front.
+var layers = [...]string{emptyBar, valueBar, oldBar, damagedBar, keyBar, waitBar, validBar, workBar, pauseBar, downBar, heldBar}
+
+func (d *canvas) drawBars() {
+	for _, style := range layers {
+		var last draw.Box
+		for i := range d.bars {
+			bar := &d.bars[i]
+			if bar.style != style || !d.visible(bar.from) || bar.to <= d.frame.From {
+				continue
+			}
+			b := d.box(bar.row, bar.from, min(bar.to, d.now))
+			if b.Y == last.Y && b.X >= last.X && b.Right() < last.Right()+px {
+				continue // it would not show
+			}
+			last = b
+			d.drawBar(bar, b)
+		}
+	}
+}
+
+func (d *canvas) drawBar(bar *bar, b draw.Box) {
+	class, radius, y := bar.style+" "+d.identity(bar.who).Class, min(4*px, b.H/4), b.MidY()
+	switch bar.style {
+	case waitBar:
+		if b.W > 8*px {
+			d.Line(class, b.X, y, b.Right()-4*px, y)
+			d.Line(class, b.X, y-b.H/4, b.X, y+b.H/4)
+			d.Path("head "+class, "M0 0-7-4V4Z", b.Right(), y)
+		}
+	case downBar:
+		d.Line("erased", b.X, y, b.Right(), y)
+		d.Line("dead", b.X, y, b.Right(), y)
+	case validBar:
+		if !d.thin {
+			d.Rect(class, draw.At(b.X, b.Y-2*px, b.W, b.H+4*px), radius)
+		}
+	case heldBar:
+		d.Rect(class, draw.At(b.X, b.Bottom()-min(3*px, b.H), b.W, min(3*px, b.H)), 0)
+	case pauseBar:
+		inset := b.H / 8
+		d.Rect(class, draw.At(b.X, b.Y+inset, b.W, b.H-2*inset), radius/2)
+		if b.W >= 14*px && b.H >= 14*px {
+			d.Path("pause-sign", "M-2.3-4v8M2.3-4v8", b.X+min(10*px, b.W/2), y)
+		}
+	default:
+		d.Rect(class, b, radius)
+		if d.thin && len(bar.badges) > 0 && bar.style == keyBar && b.W >= 14*px && b.H >= 14*px {
+			d.text("letter strong "+d.identity(bar.who).Class, b.X+3*px, y, d.identity(bar.who).Letter)
+		}
+	}
+}
+
+// drawBarLabels writes each bar's badges and the longest of its texts that fits.
+func (d *canvas) drawBarLabels() {
+	for i := range d.bars {
+		bar := &d.bars[i]
+		if len(bar.texts)+len(bar.badges) == 0 || !d.visible(bar.from) || bar.known > d.now {
+			continue
+		}
+		b := d.clearPart(bar)
+		x, y := b.X+3*px, b.MidY()
+		if d.rows[bar.row].narrow {
+			if b.W >= 14*px && bar.who != nobody {
+				d.text("letter strong "+d.identity(bar.who).Class, x, y, d.identity(bar.who).Letter)
+			}
+			continue
+		}
+		if bar.style == pauseBar {
+			x += 15 * px
+		}
+		badges := bar.badges[max(len(bar.badges)-int((b.W+px)/badgeStep), 0):]
+		if bar.struck > 0 && len(badges) < len(bar.badges) {
+			badges = nil
+		}
+		if len(bar.texts) == 0 || b.W < 60*px && len(badges) > 0 {
+			x = b.MidX() - unit(len(badges))*badgeStep/2
+		}
+		for k, who := range badges {
+			if d.badge(who, x+badgeStep/2, y); k >= len(badges)-bar.struck {
+				d.Line("struck", x, y+9*px, x+badgeStep, y-9*px)
+			}
+			x += badgeStep
+		}
+		bold := strings.HasPrefix(bar.style, valueBar)
+		for _, text := range bar.texts {
+			if bar.style == damagedBar {
+				text = toneStyles[bad].sign + text
+			}
+			room := b.W - 3*px
+			if x > b.X+3*px {
+				room = b.Right() - x - 6*px
+			}
+			if text = unseen.Escape(text); TextWidth(text, textSize, bold) > room {
+				continue
+			}
+			if class := "on-" + strings.ReplaceAll(bar.style, " ", " on-") + " " + d.identity(bar.who).Class; x > b.X+3*px {
+				d.text(class, x+3*px, y, text)
+			} else {
+				d.text(class+" mid", b.MidX(), y, text)
+			}
+			break
+		}
+	}
+}
+
+// clearPart returns the widest part of a bar so far that no pause, overlap or break in the axis covers.
+func (d *canvas) clearPart(bar *bar) draw.Box {
+	b := d.box(bar.row, bar.from, min(bar.to, d.now))
+	avoid := func(from, to unit) {
+		if from >= b.Right() || to <= b.X {
+			return
+		}
+		if from-b.X >= b.Right()-to {
+			b.W = from - b.X
+		} else {
+			b.X, b.W = to, b.Right()-to
+		}
+	}
+	for i := range d.bars {
+		other := &d.bars[i]
+		covers := other.style == pauseBar && bar.style != pauseBar || other.style == bar.style && other.from > bar.from
+		if other.row == bar.row && covers && other.from <= d.now && other.from < bar.to {
+			avoid(d.x(other.from), d.x(other.to))
+		}
+	}
+	for _, o := range d.overlaps {
+		if bar.style == workBar && (o.a == bar.row || o.b == bar.row) && o.from <= d.now && d.x(o.to)-d.x(o.from) < b.W/2 {
+			avoid(d.x(o.from), d.x(o.to))
+		}
+	}
+	if d.zoomed() {
+		avoid(d.x(d.frame.Break)-5*px, d.x(d.frame.Break)+5*px)
+	}
+	return b
+}
+
+// ends returns the heights at which an arrow leaves one row and reaches the other, and its direction.
+func (d *canvas) ends(a *arrow) (from, to, down unit) {
+	if a.from < a.to {
+		return d.boxes[a.from].Bottom(), d.boxes[a.to].Y, 1
+	}
+	return d.boxes[a.from].Y, d.boxes[a.to].Bottom(), -1
+}
+
+func (d *canvas) drawArrows() {
+	last := make([]unit, len(d.rows)*len(d.rows))
+	for i := range d.arrows {
+		a := &d.arrows[i]
+		x1, x2 := d.x(a.sent), d.x(a.at)
+		if x2-x1 < 3*px {
+			x1 = x2
+		}
+		y1, y2, down := d.ends(a)
+		previous := &last[a.from*len(d.rows)+a.to]
+		if a.at > d.frame.To || max(x2-*previous, *previous-x2) < 3*px && !a.lost && !a.bad {
+			continue
+		}
+		if *previous = x2; x1 == x2 {
+			d.lines = append(d.lines, draw.At(x2-3*px, min(y1, y2), 6*px, (y2-y1)*down))
+		}
+		if a.at > d.now || d.thin && !a.lost {
+			continue
+		}
+		class := d.identity(a.who).Class
+		if a.read {
+			class += " reading"
+		} else if a.bad {
+			class += " harmful"
+		}
+		d.group("link " + class)
+		if a.lost {
+			y2 -= down * min(9*px, (y2-y1)*down/2)
+			d.Line("shaft", x1, y1, x2, y2)
+			d.Path("blocked", "M-4-4 4 4M4-4-4 4", x2, y2)
+		} else {
+			d.Line("shaft", x1, y1, x2, y2-down*5*px)
+			if down > 0 {
+				d.Path("head", "M0 0-4-7H4Z", x2, y2)
+			} else {
+				d.Path("head", "M0 0-4 7H4Z", x2, y2)
+			}
+		}
+		d.S("</g>")
+	}
+}
+
+// drawPills names the arrows, in the first gap between rows that has room, starting at the client.
+func (d *canvas) drawPills() {
+	const maxPills = 5
+	placed := 0
+	for i := range d.arrows {
+		a := &d.arrows[i]
+		if a.text == "" || a.at > d.frame.To || placed == maxPills {
+			continue
+		}
+		from, to, class := a.from, a.to, d.identity(a.who).Class
+		if a.read {
+			from, to, class = to, from, class+" reading"
+		}
+		step := 1
+		if to < from {
+			step = -1
+		}
+		for row := from; row != to; row += step {
+			upper := min(row, row+step)
+			if d.pill(class, d.x(a.at), (d.boxes[upper].Bottom()+d.boxes[upper+1].Y)/2, a.text, a.at <= d.now) {
+				placed++
+				break
+			}
+		}
+	}
+}
+
+func (d *canvas) drawMarks() {
+	lastChip, lastDot := make([]unit, len(d.rows)), map[string]unit{}
+	for i := range d.marks {
+		m := &d.marks[i]
+		b := d.boxes[m.row]
+		x, y := d.x(m.at), b.MidY()
+		if m.style == faultMark {
+			if !d.thin && !d.rows[m.row].narrow && d.pile == nil {
+				y = b.Y
+			}
+			d.taken = append(d.taken, draw.At(x-9*px, y-9*px, 18*px, 18*px))
+		}
+		if !d.visible(m.at) {
+			continue
+		}
+		switch class := m.style + " " + d.identity(m.who).Class; m.style {
+		case faultMark:
+			if b.H >= 10*px {
+				d.Circle("bolt-ground", x, y, min(9*px, b.H/2+px))
+			}
+			d.Path("bolt", draw.Bolt, x, y)
+		case flagMark:
+			if bottom := b.Y; !d.thin {
+				if m.who != nobody {
+					bottom = d.boxes[d.rowOf(string(d.start.Clients[m.who].ID))].Y
+				}
+				if m.who == nobody && !d.rows[m.row].narrow {
+					b.Y -= 12 * px
+				}
+				d.Line("flag", x, b.Y-4*px, x, bottom)
+			}
+		case stopMark:
+			d.Line(class, x, b.Y+b.H/6, x, b.Bottom()-b.H/6)
+		case tickMark:
+			if previous := lastDot[d.rows[m.row].id]; x-previous >= 4*px {
+				lastDot[d.rows[m.row].id] = x
+				if d.rows[m.row].who == nobody {
+					d.Line(class, x, b.Bottom()-b.H/7, x, b.Bottom()+b.H/7)
+				} else {
+					d.Line(class, x, y-b.H/9, x, y+b.H/9)
+				}
+			}
+		case chipMark, badChipMark:
+			text := unseen.Escape(m.text)
+			w := TextWidth(text, textSize, true) + 4*px
+			if w > 60*px || x-w/2 < lastChip[m.row] || x+w/2 > d.area.Right() || x-w/2 < d.left-6*px {
+				w, text = 4*px, ""
+			}
+			lastChip[m.row] = x + w/2
+			d.Rect(class, draw.At(x-w/2, b.Y+2*px, w, b.H-4*px), 2*px)
+			if m.style == badChipMark {
+				d.text("on-stored on-ruined mid", x, y, text)
+			} else {
+				d.text("on-stored mid", x, y, text)
+			}
+		default:
+			r := 2*px + px/2
+			if m.style == hitDot {
+				r = px + px/2
+			} else if m.style == hollowDot && d.pile != nil {
+				y += 6 * px
+			}
+			if key := m.style + d.rows[m.row].id; x-lastDot[key] >= r*3/2 {
+				lastDot[key] = x
+				d.Circle(m.style, x, y, r)
+			}
+		}
+	}
+}
+
+// drawMoved joins the moment that the slider moves to the slider's thumb below the picture. If that
+// moment is the end of a TTL or a pause, an outline shows the part that is yet to come, or unused.
+func (d *canvas) drawMoved() {
+	m := d.moment(d.frame.Moved)
+	if m == nil || m.at > d.frame.To {
+		return
+	}
+	x, b := d.x(m.at), d.boxes[m.row]
+	d.group("tie")
+	for i := range d.bars {
+		bar := &d.bars[i]
+		if bar.row == m.row && bar.from <= d.now && (bar.style == keyBar && strings.HasPrefix(m.name, "ttl ") || bar.style == pauseBar && bar.to == m.at) {
+			if from := min(bar.to, d.now); from < m.at {
+				d.Rect("outline-of", d.box(m.row, from, m.at), min(4*px, b.H/4))
+			}
+			break
+		}
+	}
+	d.Line("tie-line", x, b.Bottom(), x, d.area.Bottom())
+	d.S("</g>")
+	d.lines = append(d.lines, draw.At(x-2*px, b.Bottom(), 4*px, d.area.Bottom()-b.Bottom()))
+}
+
+// drawBefore outlines the work that took place at a very different time before the run was varied.
+func (d *canvas) drawBefore(before *Chart) {
+	if before == nil || d.pile != nil || d.frame.Moved != "" || len(before.rows) != len(d.rows) {
+		return
+	}
+	for i := range before.bars {
+		old := &before.bars[i]
+		b := d.box(old.row, old.from, old.to)
+		clear := old.style == workBar && b.W > 16*px
+		for k := 0; k < len(d.bars) && clear; k++ {
+			bar := &d.bars[k]
+			clear = bar.row != old.row || !intersects(b, d.box(bar.row, bar.from, bar.to))
+		}
+		if clear {
+			d.Rect("outline-of", b, 4*px)
+			if text := d.say("before"); TextWidth(text, textSize, false)+4*px <= b.W {
+				d.text("muted mid", b.MidX(), b.MidY(), text)
+			}
+		}
+	}
+}

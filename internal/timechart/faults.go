@@ -1,0 +1,118 @@
+package timechart
+
+import (
+	"lockstep/internal/timeaxis"
+	"lockstep/sim/trace"
+	"lockstep/web/draw"
+)
+
+func isCrash(e *trace.Event) bool {
+	return e.Kind == trace.Fault && e.What == trace.WhatCrash && e.Why == ""
+}
+
+// crashAfter returns the time of a machine's next crash.
+func (c *Chart) crashAfter(e *trace.Event, who string) trace.Time {
+	return timeOf(c.next(e, func(e *trace.Event) bool { return isCrash(e) && e.Who == who }))
+}
+
+// readFaults draws the faults on the rows that rowsOf returns for a machine.
+func (c *Chart) readFaults(rowsOf func(machine string) []int) {
+	for _, e := range c.events {
+		switch {
+		case e.Kind == trace.Fault && e.Why == "":
+			for i, row := range rowsOf(e.Who) {
+				c.readFault(e, row, i == 0)
+			}
+			c.readLinkFault(e, rowsOf)
+		case e.Kind == trace.Promote:
+			for _, row := range rowsOf(string(e.Node)) {
+				c.addMark(row, nobody, e.T, flagMark, "")
+				c.addNote(row, e.T, plain, c.say("promoted"))
+				c.addMoment("promote", row, e.T)
+			}
+		case e.Kind == trace.Failure:
+			for _, row := range rowsOf(e.Who) {
+				c.addMark(row, nobody, e.T, stopMark, "")
+				c.addNote(row, e.T, warning, c.say("program-error"))
+				c.addMoment("failure", row, e.T)
+			}
+		}
+	}
+}
+
+// readFault draws a machine's fault on one of its rows. Only the first row gets the label.
+func (c *Chart) readFault(e *trace.Event, row int, labeled bool) {
+	who, text := c.rows[row].who, c.words.Say(timeaxis.FaultKey(e.What))
+	switch e.What {
+	case trace.WhatPause, trace.WhatStall:
+		end := min(e.T.Add(e.Lasts), c.crashAfter(e, e.Who))
+		c.addBar(row, who, e.T, end, pauseBar, text+" "+c.span(e.Lasts), c.span(e.Lasts))
+		c.addMoment("fault", row, e.T)
+		c.addMoment("resume", row, end)
+		return
+	case trace.WhatCrash:
+		back := timeOf(c.next(e, func(next *trace.Event) bool {
+			return next.Who == e.Who && next.Why == "" && (next.What == trace.WhatRestart || next.Kind == trace.Heal && next.What == trace.WhatCrash)
+		}))
+		c.interrupt(row, e.T, back)
+		c.addBar(row, who, e.T, back, downBar)
+		c.addMoment("restart", row, back).optional = true
+		if e.Data == trace.SignalTerm {
+			return // the signal has its own mark
+		}
+		if text = c.say("crash"); e.Data == trace.DataLose {
+			text = c.say("crash.empty")
+		}
+	case trace.WhatTerminate:
+		if c.crashAfter(e, e.Who) == e.T {
+			text = c.say("sigterm.dies")
+		}
+	case trace.WhatClock:
+		if e.T == 0 && e.Offset == 0 {
+			return
+		}
+		if text = c.say("clock"); e.Offset != 0 {
+			text = c.words.Say("scene.clock-off", "time", draw.FormatOffset(e.Offset))
+		}
+	case trace.WhatFlush, trace.WhatEvict:
+	default:
+		return
+	}
+	if labeled {
+		c.addMark(row, nobody, e.T, faultMark, "")
+		c.addNote(row, e.T, fault, text)
+		c.addMoment("fault", row, e.T)
+	}
+}
+
+// readLinkFault marks a partition on the nodes that it cuts off, or else on the clients.
+func (c *Chart) readLinkFault(e *trace.Event, rowsOf func(string) []int) {
+	if e.What != trace.WhatPartition || len(e.Links) == 0 {
+		return
+	}
+	from, to, _ := trace.ParseLink(e.Links[0])
+	if c.client(to) != nobody {
+		from, to = to, from
+	}
+	for _, row := range rowsOf(to) {
+		c.addMark(row, nobody, e.T, faultMark, "")
+		c.addNote(row, e.T, fault, c.words.Say("space.cut", "who", from))
+	}
+}
+
+// interrupt removes a period from the bars of a row: a node that is down shows no keys.
+func (c *Chart) interrupt(row int, from, to trace.Time) {
+	for i := range c.bars {
+		b := c.bars[i]
+		if b.row != row || b.to <= from || b.from >= to || c.rows[row].who != nobody {
+			continue
+		}
+		if c.bars[i].to = max(from, b.from); b.to > to {
+			b.from = to
+			c.bars = append(c.bars, b)
+		}
+		if c.bars[i].from >= from {
+			c.bars[i] = bar{row: row}
+		}
+	}
+}

@@ -1,0 +1,358 @@
+package timechart
+
+import (
+	"slices"
+	"strconv"
+	"strings"
+
+	"lockstep/internal/history"
+	"lockstep/sim/trace"
+)
+
+// maxKeyRows is the most keys of one node that get a row each.
+const maxKeyRows = 3
+
+// A keyRow is the row of a node's lock keys. Its key is empty if they all share it.
+type keyRow struct {
+	node, key string
+	row       int
+}
+
+// lockLanes reads a run whose clients compete for a lock.
+type lockLanes struct {
+	*Chart
+	keyRows []keyRow
+	leases  []*history.Lease // of lock keys
+	quorum  int              // the nodes that a lock needs; 0 unless that is more than one
+}
+
+func (c *Chart) readLocks() {
+	l := &lockLanes{Chart: c}
+	for _, lease := range c.h.Leases {
+		if l.isLock(lease) {
+			l.leases = append(l.leases, lease)
+		}
+	}
+	if e := first(c.events, func(e *trace.Event) bool { return e.Kind == trace.Decide && e.Need > 1 }); e != nil {
+		l.quorum = e.Need
+	}
+	shared := len(c.start.Nodes) == 1 && len(c.start.Clients) <= maxEntryRows && slices.ContainsFunc(c.start.Clients, func(c trace.ClientInfo) bool { return c.SharesKey() })
+	if shared {
+		l.readEntries()
+	} else if !c.frame.Local {
+		l.addNodeRows()
+	}
+	if len(l.keyRows) < 2 {
+		l.quorum = 0
+	} else if l.quorum > 0 {
+		c.addRow("quorum", "", nobody, c.count("row.quorum", l.quorum), c.say("row.quorum.short"))
+	}
+	for i, client := range c.start.Clients {
+		c.addRow(string(client.ID), "", i)
+	}
+	for _, lease := range l.leases {
+		l.readLease(lease)
+	}
+	l.readErrors()
+	l.readQuorum()
+	l.readCopies()
+	for i := range c.start.Clients {
+		l.readAttempts(i)
+	}
+	l.readWork()
+	c.readResources()
+	c.readFaults(l.rowsOf)
+	l.readViolations()
+}
+
+// isLock reports whether a lease is of a lock key, rather than of a counter or of a program's data.
+func (l *lockLanes) isLock(lease *history.Lease) bool {
+	for i := range l.start.Clients {
+		if key := l.start.Clients[i].Key; key != "" && lease.Key == key {
+			return true
+		}
+	}
+	for _, hold := range l.h.Holds {
+		if hold.Start.Key == lease.Key {
+			return true
+		}
+	}
+	return !lease.Start.After.Persistent()
+}
+
+func (l *lockLanes) addNodeRows() {
+	var nodes []*trace.NodeInfo
+	var keys []string
+	for _, lease := range l.leases {
+		if !slices.Contains(keys, lease.Key) {
+			keys = append(keys, lease.Key)
+		}
+	}
+	for i := range l.start.Nodes {
+		if n := &l.start.Nodes[i]; l.shows(n, keys) {
+			nodes = append(nodes, n)
+		}
+	}
+	for _, n := range nodes {
+		id := string(n.ID)
+		switch {
+		case len(nodes) == 1 && len(keys) > 1 && len(keys) <= maxKeyRows:
+			slices.Sort(keys)
+			for _, key := range keys {
+				l.keyRows = append(l.keyRows, keyRow{id, key, l.addRow(key, IconLock, nobody, key, key[strings.LastIndexByte(key, ':')+1:])})
+			}
+			continue
+		case n.Role == trace.RoleConsensus || n.Role == trace.RoleDatabase:
+			l.addRow(id, IconLock, nobody, l.say("row.lock"))
+		case len(nodes) == 1:
+			l.addRow(id, IconLock, nobody, l.say("row.key"))
+		case n.Role != trace.RoleMaster && len(nodes) <= 3:
+			l.addRow(id, IconLock, nobody, l.words.Say("scene.store."+n.Role, "node", id), id)
+		default:
+			l.rows[l.addRow(id, IconLock, nobody, id)].narrow = true
+		}
+		l.keyRows = append(l.keyRows, keyRow{id, "", len(l.rows) - 1})
+	}
+}
+
+// shows reports whether a node gets a row. The members of a lock service share one, and a cluster
+// shows only the shard that has stored the lock.
+func (l *lockLanes) shows(n *trace.NodeInfo, keys []string) bool {
+	primaries := 0
+	for i := range l.start.Nodes {
+		switch other := &l.start.Nodes[i]; other.Role {
+		case trace.RolePrimary:
+			primaries++
+		case trace.RoleConsensus:
+			if n.Role == trace.RoleConsensus {
+				return other == n
+			}
+		}
+	}
+	if primaries < 2 || n.Role == trace.RolePrimary && (l.quorum > 0 || len(keys) == 0) {
+		return n.Role != trace.RoleSentinel
+	}
+	for _, lease := range l.leases {
+		if l.quorum == 0 && (lease.Node == n.ID || lease.Node == n.Follows) {
+			return true
+		}
+	}
+	return false
+}
+
+// rowsOf returns the rows of a machine. A member of a lock service has none of its own.
+func (l *lockLanes) rowsOf(machine string) (rows []int) {
+	for _, n := range l.start.Nodes {
+		if string(n.ID) == machine && n.Role == trace.RoleConsensus {
+			return nil
+		}
+	}
+	for _, r := range l.keyRows {
+		if r.node == machine {
+			rows = append(rows, r.row)
+		}
+	}
+	if l.client(machine) != nobody && l.rowOf(machine) >= 0 {
+		rows = append(rows, l.rowOf(machine))
+	}
+	return rows
+}
+
+func (l *lockLanes) leaseRow(lease *history.Lease) int {
+	for _, r := range l.keyRows {
+		if r.node == string(lease.Node) && (r.key == "" || r.key == lease.Key) {
+			return r.row
+		}
+	}
+	return -1
+}
+
+func leaseEnd(lease *history.Lease) trace.Time {
+	if lease.End == nil {
+		return never
+	}
+	return lease.End.T
+}
+
+// readLease draws a key from its creation to its end, and says how the first one ended.
+func (l *lockLanes) readLease(lease *history.Lease) {
+	row, who := l.leaseRow(lease), l.client(lease.Owner)
+	if row < 0 {
+		return
+	}
+	from, to := lease.Start.T, leaseEnd(lease)
+	b := l.addBar(row, who, from, to, keyBar)
+	for _, grant := range lease.Grants() {
+		if i := l.client(grant.Who); i != nobody && !slices.Contains(b.badges, i) {
+			b.badges, b.known = append(b.badges, i), max(b.known, grant.T)
+		}
+	}
+	ttl := lease.Start
+	if ttl.After.Persistent() && len(lease.TTLs) > 1 { // SETNX, then EXPIRE
+		ttl = lease.TTLs[1]
+	}
+	database := l.start.Nodes[0].Role == trace.RoleDatabase
+	switch {
+	case database || lease.Origin != nil:
+	case ttl.After.Persistent():
+		b.texts = []string{l.words.Say("scene.slot.no-ttl"), l.words.Say("scene.no-ttl")}
+	default:
+		b.texts = []string{l.say("ttl", "time", l.span(ttl.TTL())), l.span(ttl.TTL())}
+		if crash := l.crashAfter(lease.Start.Event, lease.Owner); crash < to && lease.End != nil && lease.End.Kind == trace.Expire {
+			b.texts, b.known = append([]string{l.say("left-behind", "time", l.span(ttl.TTL()))}, b.texts...), max(b.known, crash)
+		}
+	}
+	for _, f := range lease.TTLs {
+		if f.Purpose == trace.ToExtend {
+			l.addMark(row, who, f.T, tickMark, "")
+		}
+	}
+	if !ttl.After.Persistent() && lease == l.leases[0] {
+		l.addMoment("ttl", row, ttl.T.Add(ttl.PTTL)).optional = true
+	}
+	if lease.Origin != nil {
+		l.addMoment("copy", row, from)
+	}
+	wanted := l.next(lease.Start.Event, func(e *trace.Event) bool { return e.Kind == trace.Enter && e.T >= to }) != nil
+	switch end := lease.End; {
+	case end == nil || lease.Origin != nil || row > 0 && !l.rows[row].narrow:
+	case end.Kind == trace.Expire && (wanted || l.working(lease.Owner, to)):
+		text := l.say("expires")
+		if database {
+			text = l.say("session-ends")
+		}
+		l.flag(row, who, to, text)
+	case end.Own && wanted && l.quorum == 0 && lease == l.leases[0]:
+		l.flag(row, who, to, l.say("released"))
+	}
+}
+
+// flag names the end of a key, with a line down to its owner's row.
+func (l *lockLanes) flag(row, who int, at trace.Time, text string) {
+	if n := l.addNote(row, at, plain, text); n.texts != nil {
+		n.centered = true
+		l.addMark(row, who, at, flagMark, "")
+		l.addMoment("end", row, at)
+	}
+}
+
+// working reports whether a client is in the critical section at t.
+func (l *lockLanes) working(who string, t trace.Time) bool {
+	for _, s := range l.h.Sections {
+		if s.Enter.Who == who && s.Enter.T <= t && t < timeOf(s.End) {
+			return true
+		}
+	}
+	return false
+}
+
+// readCopies draws the replication of the first lock key to each replica, or its loss.
+func (l *lockLanes) readCopies() {
+	if len(l.leases) == 0 || l.leaseRow(l.leases[0]) < 0 {
+		return
+	}
+	original := l.leases[0]
+	crash := l.crashAfter(original.Start.Event, string(original.Node))
+	for _, n := range l.start.Nodes {
+		row := l.rowOf(string(n.ID))
+		if n.Follows != original.Node || row < 0 {
+			continue
+		}
+		a := arrow{from: l.leaseRow(original), to: row, who: l.client(original.Owner), sent: original.Start.T, at: crash, lost: true}
+		for _, lease := range l.leases {
+			if lease.Origin == original && lease.Node == n.ID && a.lost {
+				a.at, a.lost = lease.Start.T, false
+			}
+		}
+		if a.lost && crash >= leaseEnd(original) && (original.End == nil || original.End.Kind != trace.Fault) {
+			continue
+		}
+		l.arrows = append(l.arrows, a)
+		if a.lost {
+			end := never
+			for _, lease := range l.leases {
+				if lease.Node == n.ID {
+					end = min(end, lease.Start.T)
+				}
+			}
+			l.addBar(row, nobody, a.sent, end, emptyBar, l.say("no-key"))
+			l.addNote(row, crash, warning, l.say("copy-lost"))
+		}
+	}
+}
+
+// readQuorum shows when a client's key is on enough nodes.
+func (l *lockLanes) readQuorum() {
+	if l.quorum == 0 {
+		return
+	}
+	row := len(l.keyRows)
+	for who, client := range l.start.Clients {
+		var held intervals
+		for _, lease := range l.leases {
+			if lease.Owner == string(client.ID) {
+				held.add(lease.Start.T, min(leaseEnd(lease), l.crashAfter(lease.Start.Event, string(lease.Node))))
+			}
+		}
+		var open *bar
+		most := 0
+		for _, step := range held.levels() {
+			if open == nil && step.n >= l.quorum {
+				open, most = l.addBar(row, who, step.at, never, keyBar), 0
+				open.badges = []int{who}
+			}
+			if open != nil && step.n > most {
+				most, open.known = step.n, step.at
+				open.texts = []string{l.words.Say("scene.of", "n", strconv.Itoa(most), "of", strconv.Itoa(len(l.keyRows)))}
+			}
+			if open != nil && step.n < l.quorum {
+				open.to, open = step.at, nil
+			}
+		}
+	}
+}
+
+// readErrors marks the attempts that a node answered with an error.
+func (l *lockLanes) readErrors() {
+	for _, e := range l.events {
+		text, isError := strings.CutPrefix(e.Reply, "(error) ")
+		if code, _, _ := strings.Cut(text, " "); isError && e.Kind == trace.Exec && e.Purpose == trace.ToAcquire && (code != "MOVED" || l.quorum > 0) {
+			for _, row := range l.rowsOf(string(e.Node)) {
+				l.addMark(row, l.client(e.Who), e.T, stopMark, "")
+				l.addNote(row, e.T, warning, l.say("error", "code", code))
+			}
+		}
+	}
+}
+
+// maxEntryRows is the most clients whose shares of one key get a row each.
+const maxEntryRows = 4
+
+// readEntries draws a key that several clients share as one row for each client's permit or entry.
+func (l *lockLanes) readEntries() {
+	for who, client := range l.start.Clients {
+		id, name := string(client.ID), "row.entry"
+		if client.UsesPermits() {
+			name = "row.permit"
+		}
+		row := l.addRow("entry "+id, IconLock, nobody, l.say(name, "who", id), id)
+		l.rows[row].narrow = true
+		open := -1
+		for _, f := range l.h.Effects {
+			own := f.Who == id && f.OK && f.Kind == trace.Exec
+			switch {
+			case own && f.Purpose == trace.ToAcquire:
+				l.addBar(row, who, f.T, never, keyBar).badges = []int{who}
+				open = len(l.bars) - 1
+				fallthrough
+			case own && f.Purpose == trace.ToExtend && open >= 0:
+				if !f.After.Persistent() {
+					l.bars[open].to = f.T.Add(client.TTL)
+					l.addMoment("ttl", row, l.bars[open].to).optional = true
+				}
+			case open >= 0 && (own && f.Purpose == trace.ToRelease || f.Deleted()):
+				l.bars[open].to, open = min(l.bars[open].to, f.T), -1
+			}
+		}
+	}
+}

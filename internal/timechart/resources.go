@@ -1,0 +1,136 @@
+package timechart
+
+import (
+	"slices"
+	"strconv"
+
+	"lockstep/internal/timeaxis"
+	"lockstep/sim/trace"
+)
+
+// maxResourceRows is the most resources that get a row.
+const maxResourceRows = 3
+
+func (c *Chart) readResources() {
+	for i := range min(len(c.start.Resources), maxResourceRows) {
+		if r := &c.start.Resources[i]; r.Kind != "" {
+			c.readResource(r)
+		}
+	}
+}
+
+// readResource draws a resource's value, and an arrow for each write.
+func (c *Chart) readResource(r *trace.ResourceInfo) {
+	icon, initial := IconFile, c.say("empty")
+	switch r.Kind {
+	case "ledger", "provider":
+		icon, initial = IconCard, c.words.Say("scene."+r.Value)
+	case "stock":
+		icon, initial = IconStock, c.words.Say("scene.outcome.in-stock", "n", r.Value)
+	case trace.ResourceCron:
+		icon, initial = IconClock, c.say("not-run")
+	}
+	names := []string{r.ID, c.say("row." + r.Kind)}
+	if len(c.start.Resources) == 1 && r.Kind != "file" {
+		names = names[1:]
+	}
+	row := c.addRow(r.ID, icon, nobody, names...)
+	c.addBar(row, nobody, 0, never, emptyBar, initial)
+	current := len(c.bars) - 1
+	versions := [][]int{nil} // the writers whose writes each version contains
+	var last *trace.Event
+	damaged := false
+	for _, e := range c.events {
+		from := c.rowOf(e.Who)
+		if e.Resource != r.ID || from < 0 || e.Kind != trace.Write && (e.Kind != trace.Read || e.OK) {
+			continue
+		}
+		if !c.readWrite(e, from, row) {
+			continue
+		}
+		before := versions[len(versions)-1]
+		writers := before
+		if r.Kind == "file" && e.Base < int64(len(versions)) {
+			writers = versions[e.Base]
+		}
+		writers = append(slices.Clip(writers), c.rows[from].who)
+		versions = append(versions, writers)
+
+		c.bars[current].to, last = e.T, e
+		b := c.addBar(row, nobody, e.T, never, valueBar)
+		current, b.badges = len(c.bars)-1, writers
+		if harm := c.harmOf(e); harm != nil {
+			damaged = true
+			texts := []string{c.words.Say(timeaxis.RuleKey(harm.Rule))}
+			if lost := before[min(len(writers)-1, len(before)):]; harm.Rule == trace.RuleLostUpdate && len(lost) > 0 {
+				b.badges, b.struck = slices.Concat(writers, lost), len(lost)
+				texts = append([]string{c.say("overwritten", "who", string(c.start.Clients[lost[0]].ID))}, texts...)
+			}
+			c.addNote(row, e.T, bad, texts...).below = true
+		}
+		if damaged {
+			b.style = damagedBar
+		}
+	}
+	if last != nil && c.passed() && len(c.start.Resources) == 1 {
+		n := c.addNote(row, last.T, good, c.result(r, len(versions)-1))
+		n.below, n.known = true, c.last().T
+	}
+}
+
+// readWrite draws the arrow of a write, or of a read that was rejected. It reports whether the
+// resource applied it.
+func (c *Chart) readWrite(e *trace.Event, from, to int) bool {
+	a := arrow{from: from, to: to, who: c.rows[from].who, sent: e.T, at: e.T, lost: !e.OK || e.Why != ""}
+	if send := c.h.Send(e.Msg); send != nil {
+		if a.sent = send.T; e.T.Sub(a.sent) >= trace.Second {
+			c.addNote(from, a.sent, fault, c.say("delayed", "time", c.span(e.T.Sub(a.sent)))).below = true
+		}
+	}
+	if e.Fence > 0 {
+		a.text = "#" + strconv.FormatInt(e.Fence, 10)
+	}
+	c.arrows = append(c.arrows, a)
+	c.addMoment("write", from, e.T)
+	if a.lost {
+		key := "rejected"
+		if e.OK {
+			key = "ignored"
+		}
+		t := good
+		if c.last().Verdict == trace.VerdictBroken || c.last().Kind != trace.End {
+			t = fault
+		}
+		c.addNote(to, e.T, t, c.say(key, "who", e.Who)).below = true
+	}
+	return !a.lost
+}
+
+// harmOf returns the violation by which a write damaged its resource, or nil.
+func (c *Chart) harmOf(write *trace.Event) (harm *trace.Event) {
+	for _, e := range c.broken {
+		if e.T != write.T || e.Who != write.Who {
+			continue
+		}
+		switch e.Rule {
+		case trace.RuleOversold, trace.RuleDoubleCharge, trace.RuleDuplicateRun:
+			return e
+		case trace.RuleLostUpdate:
+			harm = e
+		}
+	}
+	return harm
+}
+
+// result describes a resource that is intact after n writes.
+func (c *Chart) result(r *trace.ResourceInfo, n int) string {
+	switch r.Kind {
+	case "ledger", "provider":
+		return c.words.Say("scene.outcome.charged-once")
+	case "stock":
+		return c.words.Say("scene.outcome.sold", "n", strconv.Itoa(n), "of", r.Value)
+	case trace.ResourceCron:
+		return c.count("ran", n)
+	}
+	return c.count("kept", n)
+}

@@ -1,0 +1,257 @@
+package timechart
+
+import (
+	"slices"
+	"strings"
+
+	"lockstep/sim/trace"
+	"lockstep/sim/unseen"
+	"lockstep/web/draw"
+)
+
+// The sizes match 42-chart.css.
+const (
+	textSize   = 12 * px
+	resultSize = 13 * px
+	lineHeight = 16 * px
+)
+
+// maxNotes is the most labels that a picture has beside its bars.
+const maxNotes = 6
+
+// TextWidth estimates the width of a text. The glyph widths approximate DejaVu Sans, which is wider
+// than other common system fonts.
+func TextWidth(text string, size draw.Unit, bold bool) draw.Unit {
+	var latin, han int64 // in hundredths of an em
+	for _, r := range text {
+		switch {
+		case r >= 0x2E80:
+			han += 100
+		case strings.ContainsRune(" ijlI.,:’/", r):
+			latin += 31
+		case strings.ContainsRune("frt-()", r):
+			latin += 41
+		case strings.ContainsRune("mwMW…#<≥+−×%✕✓", r):
+			latin += 90
+		case 'A' <= r && r <= 'Z':
+			latin += 70
+		default:
+			latin += 62
+		}
+	}
+	if bold {
+		latin = latin * 113 / 100
+	}
+	return draw.Unit(int64(size) * min(latin+han, 1e5) / 100)
+}
+
+// wrap breaks a text into lines of a width, at spaces, after hyphens and colons, and between
+// Chinese characters. It returns nil if a word is too wide, or the text needs more than three lines.
+func wrap(text string, size unit, bold bool, width unit) (lines []string) {
+	for text = unseen.Escape(text); text != ""; {
+		if len(lines) == 3 {
+			return nil
+		}
+		if TextWidth(text, size, bold) <= width {
+			return append(lines, text)
+		}
+		cut, previous := 0, rune(0)
+		for i, r := range text {
+			if TextWidth(text[:i], size, bold) > width {
+				break
+			}
+			if i > 1 && r == ' ' && len(text)-i > 3 || previous == '-' || previous == ':' || isHan(r) && isHan(previous) {
+				cut = i
+			}
+			previous = r
+		}
+		if cut == 0 {
+			return nil
+		}
+		lines, text = append(lines, text[:cut]), strings.TrimLeft(text[cut:], " ")
+	}
+	return lines
+}
+
+// FitsName reports whether a text is short enough to be the name of a row.
+func FitsName(text string) bool {
+	lines := wrap(text, textSize, true, gutter-8*px)
+	return len(lines) == 1 || len(lines) == 2
+}
+
+func isHan(r rune) bool { return 0x4E00 <= r && r <= 0x9FFF }
+
+func widest(lines []string, size unit, bold bool) (w unit) {
+	for _, line := range lines {
+		w = max(w, TextWidth(line, size, bold))
+	}
+	return w
+}
+
+// text writes one line, vertically centered on y.
+func (d *canvas) text(class string, x, y unit, text string) {
+	d.OpenText(class, x, y+4*px+px/4)
+	d.Escape(text)
+	d.CloseText(d.area.W)
+}
+
+func intersects(a, b draw.Box) bool {
+	return a.X < b.Right() && b.X < a.Right() && a.Y < b.Bottom() && b.Y < a.Bottom()
+}
+
+// free reports whether a label in b would cover nothing. A tidy one covers no line either.
+func (d *canvas) free(b draw.Box, tidy bool) bool {
+	covered := func(other draw.Box) bool { return intersects(b, other) }
+	return !slices.ContainsFunc(d.taken, covered) && !(tidy && slices.ContainsFunc(d.lines, covered))
+}
+
+var toneStyles = [...]struct{ class, sign string }{
+	plain: {"remark", ""}, fault: {"result amber", ""}, good: {"result good", "✓ "}, warning: {"result amber", "! "}, bad: {"result bad", "✕ "},
+}
+
+// drawNotes places the notes of the whole run, the most important first, and draws those that are
+// known by now. A note therefore never moves during playback.
+func (d *canvas) drawNotes(panel draw.Box, tones ...tone) {
+	placed := 0
+	for _, t := range tones {
+		for i := range d.notes {
+			n := &d.notes[i]
+			if n.tone != t || placed == maxNotes || d.boxes[n.row].H == 0 || n.from > d.frame.To && t < warning {
+				continue
+			}
+			if lines, b := d.place(n, panel); lines != nil {
+				placed++
+				d.taken = append(d.taken, b)
+				for k := 0; k < len(lines) && n.known <= d.now; k++ {
+					d.text(toneStyles[t].class+" mid halo", b.MidX(), b.Y+unit(k)*lineHeight+lineHeight/2, lines[k])
+				}
+			}
+		}
+	}
+}
+
+// place finds room for a note beside its period, above or below its row. It returns no lines if
+// there is none.
+func (d *canvas) place(n *note, panel draw.Box) ([]string, draw.Box) {
+	size, bold := resultSize, n.tone != plain
+	if !bold {
+		size = textSize
+	}
+	row, from, to := d.boxes[n.row], d.x(n.from), d.x(n.to)
+	for i := n.row; d.rows[n.row].narrow && i >= 0 && d.rows[i].narrow; i-- {
+		row.Y, row.H = d.boxes[i].Y, row.Bottom()-d.boxes[i].Y // above the group of nodes
+	}
+	for _, tidy := range []bool{true, false} {
+		for _, text := range n.texts {
+			text = toneStyles[n.tone].sign + text
+			for _, below := range []bool{n.below, !n.below} {
+				for _, width := range []unit{d.right - d.left, TextWidth(text, size, bold) * 2 / 3} {
+					lines := wrap(text, size, bold, width)
+					b := draw.At(0, row.Bottom()+3*px, widest(lines, size, bold), unit(len(lines))*lineHeight)
+					if !below {
+						b.Y = row.Y - b.H - 3*px
+					}
+					if lines == nil || b.Y < panel.Y || b.Bottom() > panel.Bottom()+px {
+						continue
+					}
+					middle := min(max((from+to-b.W)/2, d.left), d.right+8*px-b.W)
+					places := []unit{to + 6*px, from - 6*px - b.W, to + 13*px, from - 13*px - b.W, middle}
+					if n.centered {
+						places = append([]unit{middle}, places...)
+					}
+					for _, b.X = range places {
+						if b.X >= d.left-2*px && b.Right() <= d.right+8*px && d.free(b, tidy && !(n.centered && from == to)) {
+							return lines, b
+						}
+					}
+				}
+			}
+			if tidy && n.tone == bad {
+				break // prefer the longest text across a line to a shorter one
+			}
+		}
+	}
+	return nil, draw.Box{}
+}
+
+// pill writes a text on a rounded background, if there is room. It reports whether there was.
+func (d *canvas) pill(class string, x, y unit, text string, shown bool) bool {
+	w := TextWidth(text, textSize, false) + 12*px
+	b := draw.At(min(max(x-w/2, d.left-12*px), d.right+10*px-w), y-9*px, w, 18*px)
+	if w > 130*px || !d.free(b, false) {
+		return false
+	}
+	if d.taken = append(d.taken, b); shown {
+		d.group("pill " + class)
+		d.Rect("pill-body", b, 9*px)
+		d.text("mid", b.MidX(), y, unseen.Escape(text))
+		d.S("</g>")
+	}
+	return true
+}
+
+func (d *canvas) group(class string) {
+	d.S(`<g class="`)
+	d.S(class)
+	d.S(`">`)
+}
+
+// Describe returns the text alternative of the picture at time t: each row with what has happened
+// on it, including the labels that found no room.
+func (v *View) Describe(t trace.Time) string {
+	if v.Whole {
+		t = never - 1
+	}
+	if v.Other == nil {
+		return v.Chart.describe(t)
+	}
+	return v.Labels[0] + ". " + v.Chart.describe(t) + v.Labels[1] + ". " + v.Other.describe(t)
+}
+
+func (c *Chart) describe(now trace.Time) string {
+	const maxFacts, maxLength = 12, 80
+	var b strings.Builder
+	for i := range c.rows {
+		var facts []string
+		add := func(text string) {
+			if len(text) <= maxLength && (len(facts) == 0 || facts[len(facts)-1] != text) {
+				facts = append(facts, text)
+			}
+		}
+		for _, bar := range c.bars {
+			if bar.row == i && max(bar.from, bar.known) <= now && len(bar.texts)+len(bar.badges) > 0 {
+				var parts []string
+				for _, who := range bar.badges[:len(bar.badges)-bar.struck] {
+					parts = append(parts, string(c.start.Clients[who].ID))
+				}
+				add(c.say("since", "what", strings.Join(append(parts, bar.texts[:min(len(bar.texts), 1)]...), " "), "time", c.span(trace.Duration(bar.from))))
+			}
+		}
+		for _, m := range c.marks {
+			if m.row == i && m.at <= now && m.text != "" {
+				add(m.text)
+			}
+		}
+		facts = facts[max(len(facts)-maxFacts, 0):]
+		for _, n := range c.notes {
+			if n.row == i && n.known <= now {
+				add(n.texts[0])
+			}
+		}
+		if c.rows[i].piled {
+			text, _ := c.summary(now)
+			add(text)
+		}
+		name := c.rows[i].id
+		if names := c.rows[i].names; c.rows[i].who == nobody && len(names) > 0 {
+			name = names[0]
+		}
+		if c.rows[i].piled {
+			name = c.words.Say("scene.title.load")
+		}
+		if len(facts) > 0 {
+			b.WriteString(name + ": " + strings.Join(facts, ", ") + ". ")
+		}
+	}
+	return b.String()
+}

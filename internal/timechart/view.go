@@ -1,0 +1,193 @@
+package timechart
+
+import (
+	"lockstep/internal/timeaxis"
+	"lockstep/sim/trace"
+	"lockstep/web/draw"
+	"lockstep/web/words"
+)
+
+type unit = draw.Unit
+
+const px = draw.Px
+
+// A View selects what to draw of a chart.
+type View struct {
+	Chart *Chart
+	Whole bool // show the whole run, wherever the playhead is
+
+	Other  *Chart    // a second run, whose pile is drawn below the first
+	Labels [2]string // the names of the two
+	Before *Chart    // the run as the scene has it, which is outlined behind a varied run
+}
+
+const (
+	gutter     = 80 * px // for the names of the rows
+	axisHeight = 24 * px
+	rightEdge  = 14 * px // leaves room for a slider's thumb
+)
+
+// canvas holds the geometry of one picture.
+type canvas struct {
+	*draw.Picture
+	*Chart
+	area        draw.Box
+	left, right unit // the ends of the axis
+	now         trace.Time
+	thin        bool
+	boxes       []draw.Box // of the rows
+	taken       []draw.Box // what labels must not cover
+	lines       []draw.Box // what labels should not cover
+	name        string     // tells the parts of two panels apart
+}
+
+// Draw adds the picture at time t to p, within area.
+func (v *View) Draw(p *draw.Picture, area draw.Box, t trace.Time) { v.draw(p, area, t, false) }
+
+// DrawThin adds lanes without labels to p, within an area that is [View.ThinHeight] high.
+func (v *View) DrawThin(p *draw.Picture, area draw.Box, t trace.Time) { v.draw(p, area, t, true) }
+
+// ThinHeight returns the height of the lanes without labels.
+func (v *View) ThinHeight() unit {
+	h := axisHeight + 10*px
+	for i := range v.Chart.rows {
+		h += v.Chart.thinRow(i) + 2*px
+	}
+	return h
+}
+
+// MinHeight returns the least height at which the rows have room for their names.
+func (v *View) MinHeight() unit { return axisHeight + 48*px + unit(len(v.Chart.rows))*19*px }
+
+func (c *Chart) thinRow(i int) unit {
+	if c.rows[i].narrow || len(c.start.Clients) > 4 && c.rows[i].who != nobody {
+		return 3 * px
+	}
+	if c.rows[i].who != nobody {
+		return 17 * px
+	}
+	return 14 * px
+}
+
+var overlapTile = draw.Tile{
+	Name: "overlap", Attrs: `width="7" height="7" patternUnits="userSpaceOnUse" patternTransform="rotate(45)"`,
+	Ink: `<rect class="overlap-ground" width="7" height="7"/><rect class="overlap-line" width="2" height="7"/>`,
+}
+
+func (v *View) draw(p *draw.Picture, area draw.Box, t trace.Time, thin bool) {
+	d := &canvas{Picture: p, Chart: v.Chart, area: area, left: area.X + gutter, right: area.Right() - rightEdge, now: t, thin: thin}
+	if area.W > 400*px {
+		d.left += 14 * px
+	}
+	f := &d.frame
+	if v.Whole || t >= d.last().T && d.last().Kind == trace.End && (v.Other == nil || t >= v.Other.last().T) {
+		d.now = never - 1
+	} else if t < f.Break {
+		p.Until(t + (f.Break-f.From)/200 + 1)
+	} else {
+		p.Until(t + (f.To-f.From)/400 + 1)
+	}
+	p.Definitions(0, overlapTile, timeaxis.TornEdge)
+	plot := draw.At(area.X, area.Y, area.W, area.H-axisHeight)
+	d.zoomGround(plot)
+	if v.Other == nil || v.Other.pile == nil || d.pile == nil {
+		d.panel(plot, v.Before)
+	} else {
+		for i, c := range []*Chart{v.Chart, v.Other} {
+			half := *d
+			half.Chart, half.name = c, v.Labels[i]+string(rune('1'+i))
+			half.comparedPanel(draw.At(plot.X, plot.Y+unit(i)*plot.H/2, plot.W, plot.H/2), v.Labels[i])
+		}
+	}
+	d.axis(plot)
+}
+
+// comparedPanel draws one of two runs under its name.
+func (d *canvas) comparedPanel(area draw.Box, label string) {
+	d.begin("title")
+	d.Line("lane", area.X+8*px, area.Y+px, d.right, area.Y+px)
+	lines := wrap(label, textSize, true, area.W-16*px)
+	for i, line := range lines {
+		d.text("strong", area.X+8*px, area.Y+12*px+unit(i)*lineHeight, line)
+	}
+	d.End()
+	h := unit(len(lines)) * lineHeight
+	d.panel(draw.At(area.X, area.Y+h, area.W, area.H-h), nil)
+}
+
+func (d *canvas) begin(kind string) { d.Begin("chart-"+kind, d.name, "chart", 0, 0) }
+
+func (d *canvas) x(t trace.Time) unit {
+	return d.left + unit(d.frame.position(t, int64(d.right-d.left)))
+}
+
+func (d *canvas) zoomed() bool { return d.frame.Break > d.frame.From && d.frame.Break < d.frame.To }
+
+func (d *canvas) zoomGround(plot draw.Box) {
+	if d.zoomed() {
+		d.begin("zoom")
+		d.Rect("zoom", draw.At(d.left-3*px, plot.Y+2*px, d.x(d.frame.Break)-d.left, plot.H-2*px), 0)
+		if text := d.say("zoomed"); !d.thin && d.pile == nil {
+			d.Path("glyph", iconLens, d.area.X+12*px, plot.Bottom()+15*px)
+			d.text("muted", d.area.X+22*px, plot.Bottom()+15*px, text)
+		}
+		d.End()
+	}
+}
+
+// axis draws the time axis below the plot, a break in its scale and the playhead.
+func (d *canvas) axis(plot draw.Box) {
+	f, y := &d.frame, plot.Bottom()+2*px
+	d.begin("axis")
+	d.Line("time-axis", d.left, y, d.right, y)
+	d.taken = d.taken[:0]
+	if d.zoomed() && !d.thin && d.pile == nil {
+		d.taken = append(d.taken, draw.At(d.area.X, y, 26*px+TextWidth(d.say("zoomed"), textSize, false), lineHeight))
+	}
+	if d.zoomed() {
+		d.ticks(f.From, f.Break, y)
+		d.ticks(f.Break+1, f.To, y)
+		d.Rect("fold", draw.At(d.x(f.Break)-3*px, y-2*px, 6*px, 4*px), 0)
+	} else {
+		d.ticks(f.From, f.To, y)
+	}
+	d.End()
+	if d.now < f.To && d.now >= f.From {
+		d.begin("now")
+		x := d.x(d.now)
+		d.Line("playhead", x, plot.Y+6*px, x, y+4*px)
+		d.Path("playhead-cap", "M-4 0H4L0 6Z", x, plot.Y+px)
+		d.End()
+	}
+}
+
+// ticks draws the ticks of one linear part of the axis, and numbers a few of them.
+func (d *canvas) ticks(from, to trace.Time, y unit) {
+	width := int64(d.x(to) - d.x(from))
+	gap := min(max(width/6, int64(44*px)), width*4/10)
+	major := timeaxis.Step(trace.Duration(int64(to-from) * gap / width))
+	minor := major / 5
+	if int64(minor)*width/int64(to-from) < int64(12*px) {
+		minor = major
+	}
+	for t := (from + minor - 1) / minor * minor; t <= to; t += minor {
+		x := d.x(t)
+		d.Line("time-tick", x, y, x, y+4*px)
+		if t%major != 0 {
+			continue
+		}
+		text := "0"
+		switch {
+		case t == 0:
+		case to >= trace.Time(trace.Second) && to < trace.Time(10*trace.Minute):
+			text = d.words.Say("unit.s", "n", trace.Decimal(int64(t), 6))
+		default:
+			text = words.Rounded(d.words, trace.Duration(t))
+		}
+		w := TextWidth(text, textSize, false)
+		if b := draw.At(min(x-w/2, d.area.Right()-w-px), y, w+4*px, lineHeight); d.free(b, false) {
+			d.taken = append(d.taken, b)
+			d.text("muted mid halo", b.X+w/2, y+13*px, text)
+		}
+	}
+}
