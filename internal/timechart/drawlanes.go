@@ -23,7 +23,7 @@ func (d *canvas) panel(area draw.Box, before *Chart) {
 	for i := range d.rows {
 		d.drawRow(i)
 	}
-	d.End()
+	d.end()
 	if d.pile != nil {
 		d.drawPile(before)
 	}
@@ -49,7 +49,7 @@ func (d *canvas) panel(area draw.Box, before *Chart) {
 	if d.zoomed() {
 		timeaxis.Tear(d.Picture, draw.At(d.x(d.frame.Break)-5*px, area.Y+2*px, 10*px, area.H-2*px))
 	}
-	d.End()
+	d.end()
 	d.begin("marks")
 	d.drawArrows()
 	d.drawMarks()
@@ -60,17 +60,18 @@ func (d *canvas) panel(area draw.Box, before *Chart) {
 		d.drawNotes(area, warning, good, fault, plain)
 		d.drawBefore(before)
 	}
-	d.End()
+	d.end()
 }
 
 // arrange gives each row its box. Spare height goes between the rows, or to the pile.
 func (d *canvas) arrange(area draw.Box) {
 	d.boxes, d.taken, d.lines = make([]draw.Box, len(d.rows)), nil, nil
+	if d.thin {
+		d.arrangeThin(area)
+		return
+	}
 	top, bottom := 26*px, 22*px
-	switch {
-	case d.thin:
-		top, bottom = 10*px, 0
-	case d.pile != nil:
+	if d.pile != nil {
 		top, bottom = 8*px, 0
 		if d.pile.measure < attempts && d.name == "" {
 			bottom = baseHeight
@@ -80,12 +81,10 @@ func (d *canvas) arrange(area draw.Box) {
 		}
 	}
 	spare, gaps := area.H-top-bottom, unit(0)
-	tight := func(i int) bool { return d.thin || d.rows[i].narrow && d.rows[i-1].narrow }
+	tight := func(i int) bool { return d.rows[i].narrow && d.rows[i-1].narrow }
 	for i := range d.rows {
 		h := max(min(barHeight, (area.H-top-bottom)/unit(len(d.rows))*6/10), narrowHeight+2*px)
 		switch r := &d.rows[i]; {
-		case d.thin:
-			h = d.thinRow(i)
 		case r.piled:
 			h = 0
 		case r.narrow:
@@ -122,6 +121,48 @@ func (d *canvas) arrange(area draw.Box) {
 	}
 }
 
+// arrangeThin stacks the rows. If they do not fit, it leaves out the resources and the quorum, which
+// the boxes above show, and then shrinks the rest.
+func (d *canvas) arrangeThin(area draw.Box) {
+	room, needed := area.H-thinTop, unit(0)
+	for i := range d.rows {
+		d.boxes[i].H = d.thinRow(i) + thinGap
+		needed += d.boxes[i].H
+	}
+	for i := len(d.rows) - 1; i >= 0 && needed > room+2*px; i-- {
+		if d.rows[i].who == nobody && d.rows[i].icon != IconLock {
+			needed, d.boxes[i].H = needed-d.boxes[i].H, 0
+		}
+	}
+	y := area.Bottom() - min(room, needed)
+	for i := range d.rows {
+		pitch := d.boxes[i].H * min(room, needed) / max(needed, 1)
+		d.boxes[i] = draw.At(d.left, y, d.right-d.left, pitch-min(thinGap, pitch/3))
+		y += pitch
+	}
+}
+
+// drawThinName writes a row's letter or name, or else the icon of its group of nodes.
+func (d *canvas) drawThinName(i int) {
+	r, b, x := &d.rows[i], d.boxes[i], d.left-6*px
+	if first, n := d.groupOf(i); r.narrow && i == first+n/2 && d.boxes[first+n-1].Bottom()-d.boxes[first].Y >= 12*px {
+		d.Path("glyph", r.icon, x-6*px, b.MidY())
+	}
+	if b.H < 9*px {
+		return
+	}
+	if id := d.identity(r.who); r.who != nobody {
+		d.text("letter strong end "+id.Class, x, b.MidY(), id.Letter)
+		return
+	}
+	for _, name := range r.names {
+		if name = unseen.Escape(name); TextWidth(name, textSize, false) <= x-d.area.X-2*px {
+			d.text("muted end", x, b.MidY(), name)
+			return
+		}
+	}
+}
+
 func (d *canvas) identity(who int) draw.Identity {
 	if who == nobody {
 		return draw.Operator
@@ -139,10 +180,13 @@ func (d *canvas) badge(who int, x, y unit) {
 // drawRow draws a row's line, and its icon or badge above its name.
 func (d *canvas) drawRow(i int) {
 	r, b := &d.rows[i], d.boxes[i]
-	if r.piled {
+	if r.piled || b.H == 0 {
 		return
 	}
-	d.Line("lane", d.left, b.MidY(), d.right, b.MidY())
+	if d.Line("lane", d.left, b.MidY(), d.right, b.MidY()); d.thin {
+		d.drawThinName(i)
+		return
+	}
 	room := 2 * lineHeight
 	if i > 0 {
 		room = b.Y - d.boxes[i-1].Y
@@ -162,12 +206,6 @@ func (d *canvas) drawRow(i int) {
 			break
 		}
 		lines = nil
-	}
-	if b.H < 10*px { // a thin group has one icon, beside its middle row
-		if first, n := d.groupOf(i); i == first+n/2 && r.icon != "" {
-			d.Path("glyph", r.icon, x, b.MidY())
-		}
-		return
 	}
 	h := unit(len(lines)) * 14 * px
 	sign := r.who != nobody || r.icon != "" && !r.narrow && (h == 0 || h+18*px <= room)
@@ -229,7 +267,7 @@ func (d *canvas) drawBars() {
 		var last draw.Box
 		for i := range d.bars {
 			bar := &d.bars[i]
-			if bar.style != style || !d.visible(bar.from) || bar.to <= d.frame.From {
+			if bar.style != style || !d.visible(bar.from) || bar.to <= d.frame.From || d.boxes[bar.row].H == 0 {
 				continue
 			}
 			b := d.box(bar.row, bar.from, min(bar.to, d.now))
@@ -263,12 +301,12 @@ func (d *canvas) drawBar(bar *bar, b draw.Box) {
 	case pauseBar:
 		inset := b.H / 8
 		d.Rect(class, draw.At(b.X, b.Y+inset, b.W, b.H-2*inset), radius/2)
-		if b.W >= 14*px && b.H >= 14*px {
+		if b.W >= 14*px && b.H >= 10*px {
 			d.Path("pause-sign", "M-2.3-4v8M2.3-4v8", b.X+min(10*px, b.W/2), y)
 		}
 	default:
 		d.Rect(class, b, radius)
-		if d.thin && len(bar.badges) > 0 && bar.style == keyBar && b.W >= 14*px && b.H >= 14*px {
+		if d.thin && len(bar.badges) > 0 && bar.style == keyBar && b.W >= 14*px && b.H >= 12*px {
 			d.text("letter strong "+d.identity(bar.who).Class, b.X+3*px, y, d.identity(bar.who).Letter)
 		}
 	}
@@ -382,7 +420,7 @@ func (d *canvas) drawArrows() {
 		if *previous = x2; x1 == x2 {
 			d.lines = append(d.lines, draw.At(x2-3*px, min(y1, y2), 6*px, (y2-y1)*down))
 		}
-		if a.at > d.now || d.thin && !a.lost {
+		if a.at > d.now || d.thin && (!a.lost || d.boxes[a.to].H == 0) {
 			continue
 		}
 		class := d.identity(a.who).Class
@@ -447,14 +485,12 @@ func (d *canvas) drawMarks() {
 			}
 			d.taken = append(d.taken, draw.At(x-9*px, y-9*px, 18*px, 18*px))
 		}
-		if !d.visible(m.at) {
+		if !d.visible(m.at) || b.H == 0 {
 			continue
 		}
 		switch class := m.style + " " + d.identity(m.who).Class; m.style {
 		case faultMark:
-			if b.H >= 10*px {
-				d.Circle("bolt-ground", x, y, min(9*px, b.H/2+px))
-			}
+			d.Circle("bolt-ground", x, y, min(9*px, max(b.H/2+px, 6*px)))
 			d.Path("bolt", draw.Bolt, x, y)
 		case flagMark:
 			if bottom := b.Y; !d.thin {

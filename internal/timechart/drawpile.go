@@ -60,7 +60,7 @@ func (d *canvas) drawPile(before *Chart) {
 	} else {
 		d.Line("time-tick", d.left, p.box.Bottom(), d.right, p.box.Bottom())
 	}
-	d.End()
+	d.end()
 
 	d.begin("counts")
 	switch p.measure {
@@ -71,7 +71,7 @@ func (d *canvas) drawPile(before *Chart) {
 	}
 	p.drawNames()
 	p.drawSummary()
-	d.End()
+	d.end()
 }
 
 func (p *pileCanvas) y(n int) unit { return p.box.Bottom() - unit(n)*p.step }
@@ -338,7 +338,7 @@ func (p *pileCanvas) drawSummary() {
 	text = toneStyles[t].sign + text
 	class := toneStyles[t].class
 	if t == plain {
-		class = "result"
+		class = "finding-text"
 	}
 	lines := wrap(text, resultSize, true, p.right-p.left+12*px)
 	if beside := wrap(text, resultSize, true, p.right-x); p.measure == running && p.name == "" && len(beside) > 0 && len(beside) <= 2 {

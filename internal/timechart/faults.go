@@ -45,7 +45,11 @@ func (c *Chart) readFault(e *trace.Event, row int, labeled bool) {
 	who, text := c.rows[row].who, c.words.Say(timeaxis.FaultKey(e.What))
 	switch e.What {
 	case trace.WhatPause, trace.WhatStall:
-		end := min(e.T.Add(e.Lasts), c.crashAfter(e, e.Who))
+		end := e.T.Add(e.Lasts)
+		if e.Lasts <= 0 { // a real process stays paused until it is resumed
+			end = timeOf(c.next(e, func(next *trace.Event) bool { return next.Kind == trace.Heal && next.Who == e.Who }))
+		}
+		end = min(end, c.crashAfter(e, e.Who))
 		c.addBar(row, who, e.T, end, pauseBar, text+" "+c.span(e.Lasts), c.span(e.Lasts))
 		c.addMoment("fault", row, e.T)
 		c.addMoment("resume", row, end)

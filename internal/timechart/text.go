@@ -106,7 +106,7 @@ func (d *canvas) free(b draw.Box, tidy bool) bool {
 }
 
 var toneStyles = [...]struct{ class, sign string }{
-	plain: {"remark", ""}, fault: {"result amber", ""}, good: {"result good", "✓ "}, warning: {"result amber", "! "}, bad: {"result bad", "✕ "},
+	plain: {"remark", ""}, fault: {"finding-text amber", ""}, good: {"finding-text good", "✓ "}, warning: {"finding-text amber", "! "}, bad: {"finding-text bad", "✕ "},
 }
 
 // drawNotes places the notes of the whole run, the most important first, and draws those that are
@@ -199,9 +199,7 @@ func (d *canvas) group(class string) {
 // Describe returns the text alternative of the picture at time t: each row with what has happened
 // on it, including the labels that found no room.
 func (v *View) Describe(t trace.Time) string {
-	if v.Whole {
-		t = never - 1
-	}
+	t, _ = v.playhead(t)
 	if v.Other == nil {
 		return v.Chart.describe(t)
 	}

@@ -5,6 +5,7 @@ import (
 	"lockstep/sim/trace"
 	"lockstep/web/draw"
 	"lockstep/web/words"
+	"sort"
 )
 
 type unit = draw.Unit
@@ -23,7 +24,9 @@ type View struct {
 
 const (
 	gutter     = 80 * px // for the names of the rows
-	axisHeight = 24 * px
+	axisHeight = 22 * px
+	thinTop    = 7 * px
+	thinGap    = 2 * px
 	rightEdge  = 14 * px // leaves room for a slider's thumb
 )
 
@@ -35,6 +38,7 @@ type canvas struct {
 	left, right unit // the ends of the axis
 	now         trace.Time
 	thin        bool
+	wide        bool       // everything is enlarged by 13/12, so the text stays legible if the page shrinks it
 	boxes       []draw.Box // of the rows
 	taken       []draw.Box // what labels must not cover
 	lines       []draw.Box // what labels should not cover
@@ -44,27 +48,28 @@ type canvas struct {
 // Draw adds the picture at time t to p, within area.
 func (v *View) Draw(p *draw.Picture, area draw.Box, t trace.Time) { v.draw(p, area, t, false) }
 
-// DrawThin adds lanes without labels to p, within an area that is [View.ThinHeight] high.
+// DrawThin adds lanes without labels to p, within an area that is at least [MinThinHeight] high.
 func (v *View) DrawThin(p *draw.Picture, area draw.Box, t trace.Time) { v.draw(p, area, t, true) }
 
-// ThinHeight returns the height of the lanes without labels.
+// MinThinHeight is the least height that thin lanes need.
+const MinThinHeight = 52 * px
+
+// ThinHeight returns the height beyond which thin lanes would not grow.
 func (v *View) ThinHeight() unit {
-	h := axisHeight + 10*px
+	h := axisHeight + thinTop
 	for i := range v.Chart.rows {
-		h += v.Chart.thinRow(i) + 2*px
+		h += v.Chart.thinRow(i) + thinGap
 	}
-	return h
+	return h * 13 / 12
 }
 
 // MinHeight returns the least height at which the rows have room for their names.
 func (v *View) MinHeight() unit { return axisHeight + 48*px + unit(len(v.Chart.rows))*19*px }
 
+// thinRow returns the height of a thin row, if there is room for all.
 func (c *Chart) thinRow(i int) unit {
 	if c.rows[i].narrow || len(c.start.Clients) > 4 && c.rows[i].who != nobody {
 		return 3 * px
-	}
-	if c.rows[i].who != nobody {
-		return 17 * px
 	}
 	return 14 * px
 }
@@ -74,19 +79,41 @@ var overlapTile = draw.Tile{
 	Ink: `<rect class="overlap-ground" width="7" height="7"/><rect class="overlap-line" width="2" height="7"/>`,
 }
 
+// playhead returns the time to draw at t, and the time until which that stays the same. Between
+// events it advances about a pixel at a time, which spares most frames a redraw.
+func (v *View) playhead(t trace.Time) (now, until trace.Time) {
+	f := &v.Chart.frame
+	grain := (f.To-f.From)/400 + 1
+	if until = never; t < f.Break {
+		grain, until = (f.Break-f.From)/200+1, f.Break
+	}
+	now, until = t/grain*grain, min(until, (t/grain+1)*grain)
+	ended := true
+	for _, c := range [...]*Chart{v.Chart, v.Other} {
+		if c == nil {
+			continue
+		}
+		i := sort.Search(len(c.events), func(i int) bool { return c.events[i].T > t })
+		if now = max(now, c.events[max(i-1, 0)].T); i < len(c.events) {
+			until = min(until, c.events[i].T)
+		}
+		ended = ended && i == len(c.events) && c.last().Kind == trace.End
+	}
+	if v.Whole || ended {
+		return never - 1, never
+	}
+	return now, until
+}
+
 func (v *View) draw(p *draw.Picture, area draw.Box, t trace.Time, thin bool) {
-	d := &canvas{Picture: p, Chart: v.Chart, area: area, left: area.X + gutter, right: area.Right() - rightEdge, now: t, thin: thin}
-	if area.W > 400*px {
-		d.left += 14 * px
+	wide := area.W > 400*px
+	if wide {
+		area = draw.At(area.X*12/13, area.Y*12/13, area.W*12/13, area.H*12/13)
 	}
-	f := &d.frame
-	if v.Whole || t >= d.last().T && d.last().Kind == trace.End && (v.Other == nil || t >= v.Other.last().T) {
-		d.now = never - 1
-	} else if t < f.Break {
-		p.Until(t + (f.Break-f.From)/200 + 1)
-	} else {
-		p.Until(t + (f.To-f.From)/400 + 1)
-	}
+	d := &canvas{wide: wide, Picture: p, Chart: v.Chart, area: area, left: area.X + gutter, right: area.Right() - rightEdge, now: t, thin: thin}
+	var until trace.Time
+	d.now, until = v.playhead(t)
+	p.Until(until)
 	p.Definitions(0, overlapTile, timeaxis.TornEdge)
 	plot := draw.At(area.X, area.Y, area.W, area.H-axisHeight)
 	d.zoomGround(plot)
@@ -110,12 +137,23 @@ func (d *canvas) comparedPanel(area draw.Box, label string) {
 	for i, line := range lines {
 		d.text("strong", area.X+8*px, area.Y+12*px+unit(i)*lineHeight, line)
 	}
-	d.End()
+	d.end()
 	h := unit(len(lines)) * lineHeight
 	d.panel(draw.At(area.X, area.Y+h, area.W, area.H-h), nil)
 }
 
-func (d *canvas) begin(kind string) { d.Begin("chart-"+kind, d.name, "chart", 0, 0) }
+func (d *canvas) begin(kind string) {
+	if d.Begin("chart-"+kind, d.name, "chart", 0, 0); d.wide {
+		d.S(`<g transform="scale(1.0833)">`)
+	}
+}
+
+func (d *canvas) end() {
+	if d.wide {
+		d.S("</g>")
+	}
+	d.End()
+}
 
 func (d *canvas) x(t trace.Time) unit {
 	return d.left + unit(d.frame.position(t, int64(d.right-d.left)))
@@ -128,10 +166,10 @@ func (d *canvas) zoomGround(plot draw.Box) {
 		d.begin("zoom")
 		d.Rect("zoom", draw.At(d.left-3*px, plot.Y+2*px, d.x(d.frame.Break)-d.left, plot.H-2*px), 0)
 		if text := d.say("zoomed"); !d.thin && d.pile == nil {
-			d.Path("glyph", iconLens, d.area.X+12*px, plot.Bottom()+15*px)
-			d.text("muted", d.area.X+22*px, plot.Bottom()+15*px, text)
+			d.Path("glyph", iconLens, d.area.X+12*px, plot.Bottom()+14*px)
+			d.text("muted", d.area.X+22*px, plot.Bottom()+14*px, text)
 		}
-		d.End()
+		d.end()
 	}
 }
 
@@ -151,13 +189,13 @@ func (d *canvas) axis(plot draw.Box) {
 	} else {
 		d.ticks(f.From, f.To, y)
 	}
-	d.End()
+	d.end()
 	if d.now < f.To && d.now >= f.From {
 		d.begin("now")
 		x := d.x(d.now)
 		d.Line("playhead", x, plot.Y+6*px, x, y+4*px)
 		d.Path("playhead-cap", "M-4 0H4L0 6Z", x, plot.Y+px)
-		d.End()
+		d.end()
 	}
 }
 
@@ -185,9 +223,9 @@ func (d *canvas) ticks(from, to trace.Time, y unit) {
 			text = words.Rounded(d.words, trace.Duration(t))
 		}
 		w := TextWidth(text, textSize, false)
-		if b := draw.At(min(x-w/2, d.area.Right()-w-px), y, w+4*px, lineHeight); d.free(b, false) {
+		if b := draw.At(min(x-w/2, d.area.Right()-w-px), y, w+8*px, lineHeight); d.free(b, false) {
 			d.taken = append(d.taken, b)
-			d.text("muted mid halo", b.X+w/2, y+13*px, text)
+			d.text("muted mid halo", b.X+w/2, y+12*px, text)
 		}
 	}
 }

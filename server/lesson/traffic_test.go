@@ -32,7 +32,7 @@ func TestTrafficScenes(t *testing.T) {
 		{"few", compare, picture.DetailLoad, ""},
 		{"few", "view: plot", "", "must be race or load"},
 		{"locks", "view: load", "", "need a scenario with traffic"},
-		{"few", "view: race\n" + compare, "", "only load plots can be compared"},
+		{"few", "view: race\n" + compare, "", "only piles can be compared"},
 		{"few", "compare: {labels: [One], params: {x: y}}", "", "labels must name"},
 		{"few", compare + "\ncontrol: {say: S, switch: {label: L, on: {x: z}}}", "", "the control and compare both set x"},
 	} {

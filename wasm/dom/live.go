@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"lockstep/internal/liveview"
+	"lockstep/internal/timechart"
 	"lockstep/sim/trace"
 	"lockstep/wasm/internal/livefollow"
 	"lockstep/wasm/link"
@@ -39,7 +40,7 @@ func newLiveScene(f *figure) *liveScene {
 	}
 	l.follower.Say = p.viewer.Phrases()
 	l.timer.init(p.window)
-	f.topology.options.Detail, f.timeline.off = scene.DetailKeys, true
+	f.topology.options.Detail, f.timeline.recent = scene.DetailKeys, new(timechart.Recent)
 	f.controller = p.viewer.AddWithCompanion(f, viewer.Scene{Guided: true}, l)
 	f.controller.Show(player.New(0, 0), new(link.Feed), "")
 	return l
@@ -51,6 +52,10 @@ func (l *liveScene) handle(_ int, message any) bool {
 	switch m := message.(type) {
 	case pushedMsg:
 		if frame, err := wire.ReadLive(m.frame); err == nil {
+			if frame.Base != nil {
+				f.timeline.recent.Reset(frame.Base)
+			}
+			f.timeline.recent.Add(frame.Events)
 			l.follower.Receive(frame, l.now())
 		}
 	case widthMsg:

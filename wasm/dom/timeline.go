@@ -13,6 +13,7 @@ import (
 type timeline struct {
 	off                bool // the figure shows no lanes below its boxes
 	own, other, before cachedChart
+	recent             *timechart.Recent // nil unless the figure follows a live session
 	view               *timechart.View
 }
 
@@ -50,9 +51,12 @@ func (f *figure) chartOf(c *cachedChart, p *player.Player, encoded string) *time
 
 // updateTimeline returns what the figure draws against time, or nil. The result is the same pointer
 // for as long as only the playhead moves.
-func (f *figure) updateTimeline(s *trace.State) *timechart.View {
+func (f *figure) updateTimeline(s *trace.State, now trace.Time) *timechart.View {
 	t, p := &f.timeline, f.controller.Player()
-	if t.off || !s.HasTraffic() && !f.topology.options.Detail.Simple() {
+	if t.recent != nil && len(s.Resources) > 0 {
+		return t.recent.View(s, now, f.topology.options.Words)
+	}
+	if t.off || t.recent != nil || !s.HasTraffic() && !f.topology.options.Detail.Simple() {
 		return nil
 	}
 	frame := data(f.root, "chart")

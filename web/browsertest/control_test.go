@@ -1,11 +1,15 @@
 package browsertest
 
 import (
+	_ "embed"
 	"fmt"
 	"testing"
 
 	"github.com/chromedp/cdproto/input"
 	"github.com/chromedp/chromedp/kb"
+
+	"lockstep/internal/testenv"
+	"lockstep/web/phrase"
 )
 
 // control is a scene's slider and toggles, which select a variant of its run.
@@ -94,7 +98,7 @@ func (c control) cross(touch bool) {
 	c.run(`root.pictureBefore = figure.querySelector(".stage svg").outerHTML`)
 	c.run(`root.scrollIntoView({block: "nearest"})`)
 	switch thumb := func(position int) point {
-		return eval[point](c.tab, c.script(fmt.Sprintf(`(box => ({X: box.left + 12 + (box.width - 24) * %d / slider.max, Y: box.top + 16}))(slider.getBoundingClientRect())`, position%c.steps)))
+		return eval[point](c.tab, c.script(fmt.Sprintf(`(box => ({X: box.left + 12 + (box.width - 24) * %d / slider.max, Y: box.top + 13}))(slider.getBoundingClientRect())`, position%c.steps)))
 	}; {
 	case touch && toggle < 0:
 		c.dispatchTouch(input.DispatchTouchEventTypeTouchStart, thumb(from))
@@ -155,12 +159,42 @@ func (c control) reset() {
 	c.waitFor(`!("variant" in figure.dataset) && figure.querySelector(".control-outcome").hidden && (!slider || slider.value === slider.defaultValue)`)
 }
 
+//go:embed testdata/sweep-control.js
+var sweepControl string
+
+// Every position of every control has a picture of its own on one time axis, and no label is clipped
+// or covered on a phone, in any language.
+func TestEveryPositionOfEveryControl(t *testing.T) {
+	t.Parallel()
+	testenv.Long(t)
+	f := serve(t)
+	for _, slug := range lessonSlugs(t) {
+		runParallel(t, slug, func(t *testing.T) {
+			for _, lang := range phrase.Languages {
+				b := open(t, f.address+lang+"/lesson/"+slug, smallScreens[0])
+				b.waitLessonReady()
+				b.answerPredictions()
+				for _, id := range eval[[]string](b, `[...document.querySelectorAll("figure:has(.scene-control)")].map((figure) => figure.id)`) {
+					c := waitControl(b, "#"+id)
+					c.run("root.problems = (\n" + sweepControl + ")(figure)")
+					for position := 0; position < len(c.positions); position += 4 { // each wait has its own deadline
+						c.waitFor(fmt.Sprint("root.swept >= ", position))
+					}
+					for _, problem := range eval[[]string](b, c.script("root.problems")) {
+						t.Errorf("%s #%s: %s", lang, id, problem)
+					}
+				}
+			}
+		})
+	}
+}
+
 func TestClickingANodeInThePictureCrashesIt(t *testing.T) {
 	t.Parallel()
 	c := waitControl(open(t, serve(t).address+"en/lesson/redlock-in-five-steps", desktop), "#scene-1")
 	c.clickOn("#scene-1 [data-part=node-n2]")
 	c.waitVariant(1 << 1)
-	c.waitFor(`figure.querySelector("[data-part=node-n2].off")`)
+	c.waitFor(`figure.querySelector(".chart .dead") && root.querySelector("[data-node=n2]").ariaChecked === "true"`)
 }
 
 func TestClassFollowsThePresentersControl(t *testing.T) {

@@ -137,13 +137,13 @@ func TestHomeShowsProgress(t *testing.T) {
 func TestHomePictures(t *testing.T) {
 	t.Parallel()
 	b, address := blankTab(t, screen{width: 1200, height: 630, reducedMotion: true}), serve(t).address
-	save := func(path string, scale float64) {
+	save := func(path string) {
 		if !*updatePictures {
 			return
 		}
 		// Remove the course statistics, because they include the test lessons.
 		eval[bool](b, `document.querySelectorAll(".hero-facts, .hero-facts ~ *").forEach((e) => e.remove()); true`)
-		shot := cdpCall(b, page.CaptureScreenshot, page.CaptureScreenshotParams{Clip: &page.Viewport{Width: 1200, Height: 630, Scale: scale}})
+		shot := cdpCall(b, page.CaptureScreenshot, page.CaptureScreenshotParams{Clip: &page.Viewport{Width: 1200, Height: 630, Scale: 1}})
 		if err := os.WriteFile(path, shot.Data, 0o644); err != nil {
 			t.Fatal(err)
 		}
@@ -156,9 +156,6 @@ func TestHomePictures(t *testing.T) {
 		if !b.visible("#home-scene .damaged") {
 			t.Fatalf("%s: the last step does not show the double charge", lang)
 		}
-		save("../templates/preview/"+lang+".png", 1)
-		if lang == "en" {
-			save("../readme/home.png", 1.5)
-		}
+		save("../templates/preview/"+lang+".png")
 	}
 }

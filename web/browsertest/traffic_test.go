@@ -25,17 +25,17 @@ func TestTrafficPictures(t *testing.T) {
 		b.waitLessonReady()
 		g := figure{b, "compared"}
 		g.waitMode("paused")
-		waitPictureText(b, compared, "No protection", "With a lock", "0 requests")
+		waitPictureText(b, compared, "No protection", "With a lock", "0 queries")
 		g.click("continue")
 		b.wait(g.part("clock") + `.textContent.startsWith("0.200")`)
 		g.waitMode("paused")
 		g.click("continue") // one press plays the remaining thousands of events
-		waitPictureText(b, compared, "500 requests", "peak 21 in flight", "3 queries · peak 1 in flight")
+		waitPictureText(b, compared, "21 at once", "3 queries")
 
 		c := waitControl(b, "#compared")
 		c.set(0)
 		c.waitVariant(0)
-		b.wait(`[...document.querySelectorAll("#compared .stage text")].filter((el) => /slowest \d?\d ms/.test(el.textContent)).length === 2`)
+		b.wait(`!document.querySelector("#compared .stage").textContent.includes("21 at once") && document.querySelectorAll("#compared [data-part^=chart-pile]").length === 2`)
 	})
 
 	t.Run("phone", func(t *testing.T) {
@@ -51,7 +51,7 @@ func TestTrafficPictures(t *testing.T) {
 	t.Run("playground", func(t *testing.T) {
 		g := waitStage(open(t, f.address+"en/play/picture-race", desktop))
 		g.waitLessonReady()
-		waitPictureText(g.tab, ".host", "stale: 100", "stale: the table has 99")
+		waitPictureText(g.tab, ".host", "gets 100", "SET 100")
 		g.enterOn(`.host [data-thing="node:products"]`)
 		g.wait(`document.querySelector("[data-part=menu-title]").textContent.includes("Table products")`)
 	})

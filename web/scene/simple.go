@@ -3,6 +3,7 @@ package scene
 import (
 	"slices"
 
+	"lockstep/internal/timechart"
 	"lockstep/sim/trace"
 	"lockstep/web/draw"
 )
@@ -15,12 +16,13 @@ type simpleView struct {
 	wide  bool
 	crowd bool // there are too many pods for cards, so each is drawn as a badge
 
-	shown      []int // indexes of the nodes drawn, from left to right
-	nodeAt     []box // by node index
-	podAt      []box
-	target     box // the resource, including its guard
-	resourceAt []box
-	lockKeys   []string
+	shown       []int // indexes of the nodes drawn, from left to right
+	nodeAt      []box // by node index
+	podAt       []box
+	target      box // the resource, including its guard
+	resourceAt  []box
+	lockKeys    []string
+	lanesHeight unit // of the lanes below the resource; 0 for none
 }
 
 const (
@@ -43,10 +45,7 @@ func (d *drawing) drawSimple() bool {
 	v := simpleView{drawing: d, wide: d.o.Layout == Stage, lockKeys: d.allLockKeys()}
 	fits, chart := v.arrangeRows(), d.o.Timeline
 	if chart != nil && chart.Whole { // the lanes take the place of the boxes, and the axis stays
-		if !fits {
-			v.plan.h = simpleHeight
-		}
-		v.setSize(max(v.plan.h+chart.ThinHeight(), chart.MinHeight()))
+		v.setSize(max(v.height(), chart.MinHeight()))
 		v.Label = d.o.Words.Say("scene.title.race")
 		v.drawChart(chart, box{W: v.plan.w, H: v.plan.h})
 		return true
@@ -79,9 +78,9 @@ func (d *drawing) drawSimple() bool {
 		v.resourceReply(i)
 	}
 	v.traffic()
-	if chart != nil {
-		chart.DrawThin(v.Picture, draw.At(0, v.plan.h, v.plan.w, chart.ThinHeight()), v.t)
-		v.Height += int(chart.ThinHeight() / px)
+	if v.lanesHeight > 0 {
+		chart.DrawThin(v.Picture, draw.At(0, v.plan.h, v.plan.w, v.lanesHeight), v.t)
+		v.Height = int((v.plan.h + v.lanesHeight) / px)
 	}
 	if d.o.Hands {
 		v.targets()
@@ -121,20 +120,23 @@ func (v *simpleView) arrangeRows() bool {
 	if v.replicated() && !v.sharded() && len(v.shown) == 3 { // the first primary goes between its replicas
 		v.shown[0], v.shown[1] = v.shown[1], v.shown[0]
 	}
-	v.setSize(simpleHeight)
-	if len(v.shown) == 0 {
-		v.plan.h = mutexHeight
-	}
+	v.setSize(v.height())
 	v.crowd = v.numClients > 4 || v.numClients > 3 && !v.wide
 
 	top := v.arrangeStores()
-	h := targetHeight
+	h := v.targetHeight()
 	if guarded(&v.st.Resources[0]) {
 		h += guardHeight
 	}
-	if v.o.Timeline != nil { // leave room for the lanes
-		// A control may switch the guard on, which must not change the height.
-		v.plan.h = min(v.plan.h, top+v.podHeight()+2*minRowGap+targetHeight+guardHeight+simpleMargin)
+	if v.o.Timeline != nil {
+		boxes := top + v.podHeight() + 2*minRowGap + h + simpleMargin
+		if len(v.st.Resources) > 1 {
+			boxes += lineHeight + compactHeight - h
+		}
+		if spare := (v.plan.h - boxes) / px * px; spare >= timechart.MinThinHeight {
+			v.lanesHeight = min(spare, v.o.Timeline.ThinHeight()/px*px)
+			v.plan.h -= v.lanesHeight
+		}
 	}
 	v.target = v.centred(1, 400*px+20*px*unit(min(v.numClients, 4)*min(v.numClients-1, 2)), 0, 0, v.plan.h-simpleMargin-h, h)[0]
 	v.resourceAt = []box{v.target}
@@ -157,6 +159,17 @@ func (v *simpleView) arrangeRows() bool {
 	}
 	v.setSize(v.plan.h)
 	return true
+}
+
+// height returns the height of the picture, including any lanes.
+func (v *simpleView) height() unit {
+	switch {
+	case v.o.Timeline == nil && len(v.shown) == 0:
+		return mutexHeight
+	case v.mutexes():
+		return mutexHeight + 30*px
+	}
+	return simpleHeight
 }
 
 // setSize gives the picture a height, and the width and class of its layout.

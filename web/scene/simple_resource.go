@@ -10,11 +10,18 @@ import (
 )
 
 const (
-	targetHeight = 84 * px
-	guardHeight  = 22 * px
-	slipRows     = 3
-	slipStep     = 26 * px
+	guardHeight = 22 * px
+	slipStep    = 26 * px
 )
+
+// targetHeight returns the height of the resource's card, without its guard. Above lanes it has two
+// lines instead of three.
+func (v *simpleView) targetHeight() unit {
+	if v.o.Timeline != nil {
+		return 2*slipStep + 6*px
+	}
+	return 3*slipStep + 6*px
+}
 
 // protected draws the resource: its guard on top, the outcome on the left and a receipt for
 // each write on the right.
@@ -31,7 +38,7 @@ func (v *simpleView) protected() {
 	}
 	v.Begin("resource", r.ID, class, b.X, b.Y)
 	v.Rect("card", box{W: b.W, H: b.H}, 11*px)
-	y := b.H - targetHeight
+	y := b.H - v.targetHeight()
 	if guarded(r) {
 		v.group("tag inked")
 		bar := draw.At(-px, -px, b.W+2*px, guardHeight+px)
@@ -50,7 +57,7 @@ func (v *simpleView) protected() {
 	case "stock":
 		icon = iconStock
 	}
-	slips := draw.At(b.W*56/100, y, b.W*44/100-7*px, targetHeight)
+	slips := draw.At(b.W*56/100, y, b.W*44/100-7*px, v.targetHeight())
 	room, note, noteClass := slips.X-16*px, v.warning(r, &o), "harm"
 	if note.key == "" && v.st.CapacityOf(r.ID) > 0 {
 		note, noteClass = v.load(r), "muted"
@@ -58,13 +65,23 @@ func (v *simpleView) protected() {
 	if note.key == "" {
 		note, noteClass = location(r), "muted"
 	}
-	if note.key == "" {
-		y += 10 * px
+	switch name := v.truncate("", room-22*px, r.ID); {
+	case v.o.Timeline == nil:
+		if note.key == "" {
+			y += 10 * px
+		}
+		v.Path("glyph", icon, 21*px, y+18*px)
+		v.label("", 35*px, y+18*px, name)
+		v.phrase(headline, 13*px, y+44*px, room, o.headline)
+		v.phrase(noteClass, 13*px, y+67*px, room, note)
+	case note.key == "" || r.Kind == "ledger" && noteClass == "muted":
+		v.Path("glyph", icon, 21*px, y+16*px)
+		v.label("", 35*px, y+16*px, name)
+		v.phrase(headline, 13*px, y+40*px, room, o.headline)
+	default: // the note takes the place of the name
+		v.phrase(noteClass, 13*px, y+16*px, room, note)
+		v.phrase(headline, 13*px, y+40*px, room, o.headline)
 	}
-	v.Path("glyph", icon, 21*px, y+18*px)
-	v.label("", 35*px, y+18*px, v.truncate("", room-22*px, r.ID))
-	v.phrase(headline, 13*px, y+44*px, room, o.headline)
-	v.phrase(noteClass, 13*px, y+67*px, room, note)
 	v.slips(o.receipts, slips)
 	v.End()
 }
@@ -112,7 +129,7 @@ func (v *simpleView) warning(r *trace.ResourceState, o *outcome) wording {
 }
 
 func (v *simpleView) slips(receipts []receipt, b box) {
-	if len(receipts) > slipRows { // several per row, without labels; any excess goes in the first row
+	if slipRows := int(b.H / slipStep); len(receipts) > slipRows { // several per row, without labels; any excess goes in the first row
 		perRow := int((b.W + 3*px) / receiptStep)
 		n := max(perRow, len(receipts)-(slipRows-1)*perRow)
 		for b.Y += 6 * px; len(receipts) > 0; b.Y += slipStep {
@@ -146,7 +163,7 @@ func (v *simpleView) resourceReply(i int) {
 		v.Begin("bounce", string(c.ID), "parting "+draw.ClassOf(i), 0, 0)
 		v.bounce(lane, v.fit("", room-30*px, blockReason(e, r)))
 		v.End()
-	case e.Kind == trace.Read && !c.Down && !v.writing(c) && !v.aborted(c):
+	case e.Kind == trace.Read && v.st.CapacityOf(r.ID) == 0 && !c.Down && !v.writing(c) && !v.aborted(c):
 		at := lane.at(4500)
 		v.Begin("read", string(c.ID), draw.ClassOf(i), 0, 0)
 		v.pill("plain", at.x, at.y, v.fit("", room, readResult(r, e.Value)))

@@ -11,6 +11,7 @@ import (
 
 	"lockstep/internal/coursetest"
 	"lockstep/internal/testenv"
+	"lockstep/internal/timechart"
 	"lockstep/lessons"
 	"lockstep/server/lesson"
 	"lockstep/sim/lock"
@@ -19,6 +20,7 @@ import (
 	simulated "lockstep/sim/world"
 	"lockstep/web/draw"
 	"lockstep/web/phrase"
+	"lockstep/web/player"
 	"lockstep/web/scene"
 	"lockstep/web/style"
 )
@@ -44,6 +46,8 @@ func simpleLabels(t *testing.T, where string, p *draw.Picture) (all []label) {
 	type frame struct {
 		x, y   float64
 		bounds label
+		chart  bool    // its text is smaller
+		scale  float64 // of a wide chart; 0 for none
 	}
 	stack := []frame{{bounds: label{w: float64(p.Width), h: float64(p.Height)}}}
 	var text, class string
@@ -60,6 +64,9 @@ func simpleLabels(t *testing.T, where string, p *draw.Picture) (all []label) {
 				f.x, f.y = f.x+number(t, m[1]), f.y+number(t, m[2])
 			}
 			f.x, f.y = f.x+number(t, attrs["x"]), f.y+number(t, attrs["y"])
+			if f.chart = f.chart || attrs["class"] == "chart"; f.chart && attrs["transform"] == "scale(1.0833)" {
+				f.scale = 1.0833
+			}
 			if attrs["class"] == "card" {
 				stack[len(stack)-1].bounds = label{x: f.x, y: f.y, w: number(t, attrs["width"]), h: number(t, attrs["height"])}
 			}
@@ -78,6 +85,14 @@ func simpleLabels(t *testing.T, where string, p *draw.Picture) (all []label) {
 				continue
 			}
 			l := label{text, f.x, f.y - 11, float64(scene.LabelWidth(class, text, p.Width > 360)) / 100, 14}
+			if f.chart {
+				size, scale := draw.Unit(1200), max(f.scale, 1)
+				if strings.Contains(class, "finding-text") {
+					size = 1300
+				}
+				width := timechart.TextWidth(text, size, size == 1300 || strings.Contains(class, "strong") || strings.Contains(class, "on-stored"))
+				l = label{text, f.x * scale, (f.y - 9) * scale, float64(width) / 100 * scale, 10 * scale}
+			}
 			if strings.Contains(class, "mid") {
 				l.x -= l.w / 2
 			} else if strings.Contains(class, "end") {
@@ -109,18 +124,24 @@ func TestLessonStopsAreLegible(t *testing.T) {
 			if !detail.Simple() {
 				detail = scene.DetailKeys
 			}
+			played := player.New(0, s.Until)
+			played.Add(events, true)
+			timelines := make(map[string]*timechart.View)
+			for _, lang := range phrase.Languages {
+				timelines[lang] = s.Timeline(played, detail, words(t, lang))
+			}
 			var previous []byte
 			for _, stop := range s.Stops {
 				stops++
 				st := trace.Fold(events, stop.At)
-				picture := scene.Draw(st, stop.At, scene.Options{Detail: detail, Words: words(t, "en")}).SVG()
+				picture := scene.Draw(st, stop.At, scene.Options{Detail: detail, Words: words(t, "en"), Timeline: timelines["en"]}).SVG()
 				if bytes.Equal(picture, previous) {
 					t.Errorf("%s#%s: the picture at %s is the same as at the stop before", l.Slug, s.ID, stop.Clock())
 				}
 				previous = picture
 				for _, lang := range phrase.Languages {
 					for _, layout := range []string{"narrow", "stage"} {
-						p := scene.Draw(st, stop.At, scene.Options{Layout: layouts[layout], Detail: detail, Words: words(t, lang)})
+						p := scene.Draw(st, stop.At, scene.Options{Layout: layouts[layout], Detail: detail, Words: words(t, lang), Timeline: timelines[lang]})
 						checkLegible(t, fmt.Sprintf("%s#%s at %s, %s, %s", l.Slug, s.ID, stop.Clock(), layout, lang), p, detail)
 					}
 				}

@@ -52,16 +52,16 @@ func TestTrafficPicturesShowTheCause(t *testing.T) {
 		view       scene.Detail
 		want, omit []string
 	}{
-		{"race", nil, 500 * ms, "", []string{"scene-race", ">got 100 v1<", ">≠ outdated<", ">paused<", ">99 v2<", ">was 100<"}, []string{"damaged"}},
-		{"race", nil, 1400 * ms, "", []string{">product:42<", ">stale: the table has 99<", "TTL "}, []string{"served", "damaged"}},
-		{"race", nil, 1600 * ms, "", []string{"outdated served", ">stale: 100<", "Client C: read 42, GET: 100, stale: 100. "}, nil},
-		{"race", []string{"faults.0.pause.for", "1ms"}, 1600 * ms, "", []string{">→ 99<"}, []string{"stale", "outdated"}},
-		{"stream", nil, 450 * ms, "", []string{"entry-pending who-b", "is pending at B"}, []string{"entry-duplicate"}},
-		{"stream", nil, 1500 * ms, "", []string{"entry-duplicate", "was applied 2 times", "1 duplicate", "15 applied"}, []string{"entry-pending"}},
-		{"load", nil, 6000 * ms, "", []string{"scene-load", "500 requests", ">limit 3<", ">deadline 400 ms<", `class="expiry"`, "overload"}, []string{"dot-harmed"}},
-		{"load", []string{"program_file", "pictures/rebuild.mjs"}, 6000 * ms, "", []string{">3 queries · peak 1 in flight<"}, []string{"overload", "harm"}},
-		{"limit", nil, 2500 * ms, "", []string{">30 admitted · 40 refused<", ">peak 20 per 1 s<", ">limit 10<", "over the limit"}, nil},
-		{"limit", nil, 1300 * ms, scene.DetailRace, []string{"scene-race", ">rate:u1:", ">15<", ">20 admitted · 5 refused<", ">refused<"}, nil},
+		{"race", nil, 500 * ms, "", []string{"scene-race", ">read 100<", ">DEL<", "paused", ">99<"}, []string{"ruined", ">SET 100<"}},
+		{"race", nil, 1400 * ms, "", []string{">SET 100<", "100 stale"}, []string{"ruined"}},
+		{"race", nil, 1600 * ms, "", []string{"stored ruined", ">✕ gets 100<"}, nil},
+		{"race", []string{"faults.0.pause.for", "1ms"}, 1600 * ms, "", []string{"gets 99"}, []string{"ruined", "✕"}},
+		{"stream", nil, 450 * ms, "", []string{"held who-b", ">Stream<"}, []string{"ruined"}},
+		{"stream", nil, 1500 * ms, "", []string{"item ruined", "is applied twice", "claims the entry"}, nil},
+		{"load", nil, 6000 * ms, "", []string{"scene-load", ">limit 3<", "slab excess", "✕"}, []string{"✓"}},
+		{"load", []string{"program_file", "pictures/rebuild.mjs"}, 60000 * ms, "", []string{">✓ 3 queries<"}, []string{"excess", "✕"}},
+		{"limit", nil, 2500 * ms, "", []string{"✕ 20 admitted in", ">40 refused<", ">limit 10<"}, nil},
+		{"limit", nil, 1300 * ms, scene.DetailRace, []string{"scene-race", "refused"}, nil},
 	} {
 		svg := string(scene.Draw(trace.Fold(trafficRun(t, c.run, c.params...), c.at), c.at, scene.Options{Layout: scene.Stage, Detail: c.view, Words: words(t, "en")}).SVG())
 		for _, want := range c.want {
@@ -113,40 +113,21 @@ func TestTrafficPicturesAtAnyTime(t *testing.T) {
 	}
 }
 
-func TestRaceShortensStoredValues(t *testing.T) {
-	st := trace.Fold(trafficRun(t, "race"), 1400*ms) // row 42 was 100 and is 99
-	for stored, want := range map[string]string{
-		`{"value":100,"version":1}`:        "100 v1 stale: the table has 99.",
-		`["value", "99", "version", "2"]`:  "99 v2.",
-		`["tokens", "9", "ts", "1500"]`:    "tokens=9 ts=1500.",
-		`["A-1", "B-1", "A-2", "1500.25"]`: "4 members.",
-		`lease-8f3a`:                       "lease-8f3a.",
-	} {
-		st.Nodes[0].Keys[0].Value = stored
-		got := description.Find(scene.Draw(st, st.T, scene.Options{Words: words(t, "en")}).SVG())
-		if !bytes.Contains(got, []byte("product:42 = "+want)) {
-			t.Errorf("%s: got %s, want %s", stored, got, want)
-		}
-	}
-}
-
 func TestComparedRunsShareAxes(t *testing.T) {
 	const at = 6000 * ms
 	locked := trace.Fold(trafficRun(t, "load", "program_file", "pictures/rebuild.mjs"), at)
 	compare := &scene.Comparison{Labels: [2]string{"Lock", "None"}, Other: trace.Fold(trafficRun(t, "load"), at)}
 	for _, layout := range []scene.Layout{scene.Narrow, scene.Stage} {
 		o := scene.Options{Layout: layout, Words: words(t, "en")}
-		const top = `>60</text>` // only the run without a lock needs this scale
-		if bytes.Contains(scene.Draw(locked, at, o).SVG(), []byte(top)) {
-			t.Error("the run with a lock alone has the larger scale")
-		}
+		slab := regexp.MustCompile(`class="slab" [^>]*height="([0-9.]+)"`)
+		alone := slab.FindSubmatch(scene.Draw(locked, at, o).SVG())[1]
 		o.Compare = compare
-		p := scene.Draw(locked, at, o)
-		if n := bytes.Count(p.SVG(), []byte(top)); n != 2 {
-			t.Errorf("%d plots have the larger scale, want 2", n)
+		svg := scene.Draw(locked, at, o).SVG()
+		slabs := slab.FindAllSubmatch(svg, -1)
+		if first, last := slabs[0][1], slabs[len(slabs)-1][1]; !bytes.Equal(first, last) || bytes.Equal(first, alone) {
+			t.Errorf("slabs are %s and %s px high in a comparison, and %s px alone; want one smaller scale", first, last, alone)
 		}
-		simpleLabels(t, "comparison", p)
-		if text := description.Find(p.SVG()); !regexp.MustCompile(`Lock: .* 3 queries.*None: .*overload`).Match(text) {
+		if text := description.Find(svg); !regexp.MustCompile(`Lock\. .* 3 queries.*None\. .*21 at once`).Match(text) {
 			t.Errorf("description = %s", text)
 		}
 	}

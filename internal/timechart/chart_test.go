@@ -1,0 +1,163 @@
+package timechart_test
+
+import (
+	"reflect"
+	"regexp"
+	"strings"
+	"sync"
+	"testing"
+
+	"lockstep/internal/timechart"
+	"lockstep/lessons"
+	_ "lockstep/server/lesson" // registers the interpreter of programs
+	"lockstep/sim/because"
+	"lockstep/sim/run"
+	"lockstep/sim/scenario"
+	"lockstep/sim/trace"
+	"lockstep/sim/world"
+	"lockstep/web/draw"
+	"lockstep/web/phrase"
+)
+
+const (
+	ms  = trace.Time(trace.Millisecond)
+	end = 1 << 50
+)
+
+func must[T any](v T, err error) T {
+	if err != nil {
+		panic(err)
+	}
+	return v
+}
+
+var (
+	library = sync.OnceValue(func() *scenario.Library { return must(scenario.Open(lessons.FS)) })
+	english = sync.OnceValue(func() phrase.Catalog { return must(lessons.Phrases(lessons.FS, "en")) })
+)
+
+// play runs a built-in scenario. params alternates names and values.
+func play(name string, params ...string) []*trace.Event {
+	engine := world.NewEngine()
+	defer engine.Close()
+	r := &run.Run{Scenario: name}
+	for i := 0; i < len(params); i += 2 {
+		r.Params = append(r.Params, run.Param{Name: params[i], Value: params[i+1]})
+	}
+	return because.Pointers(must(library().Play(engine, r, 0)))
+}
+
+// picture returns the markup of a view on a phone, followed by its description.
+func picture(v *timechart.View, t trace.Time) string {
+	var p draw.Picture
+	p.Reset(t, draw.Options{ID: "test"})
+	v.Draw(&p, draw.At(0, 0, 360*draw.Px, 400*draw.Px), t)
+	return string(p.AppendParts(nil)) + v.Describe(t)
+}
+
+func TestPicturesShowTheCause(t *testing.T) {
+	const burst = "[{at: 900ms, count: 20, every: 10ms, op: call, key: mei}]"
+	for _, c := range []struct {
+		run        []string
+		frame      timechart.Frame
+		want, omit string // separated by |
+	}{
+		{run: []string{"paused-writer"}, want: `>expires<|>paused 12 s<|class="overlap"|✕ B’s write is overwritten|class="struck"`, omit: "✓"},
+		{run: []string{"paused-writer", "faults.0.pause.for", "6s"}, want: ">✓ 2 writes kept<", omit: `class="overlap"|✕`},
+		{run: []string{"numbered-writer"}, want: ">#32<|>#33<|A is rejected", omit: "ruined"},
+		{run: []string{"deploy"}, want: "SIGTERM: dies|left behind, 30 s TTL|waits 29 s"},
+		{run: []string{"failover"}, want: "copy lost|takes over|✕ oversold"},
+		{run: []string{"failover", "cluster.replicated.lag", "0s"}, want: "takes over|✓ sold 1 of 1", omit: "copy lost"},
+		{run: []string{"foreign-release"}, want: "A deletes another client’s key"},
+		{run: []string{"redlock-node-down"}, want: ">n5<|Quorum of 3|A 4 of 5|valid for 9.8 s"},
+		{run: []string{"cluster-crossslot"}, want: "CROSSSLOT error", omit: "✓"},
+		{run: []string{"leaked-permits"}, want: ">Permit A<|>Permit B<|never released"},
+		{run: []string{"stale-set"}, frame: timechart.Frame{Unit: "${n}", Roles: []string{"C", "Shopper"}}, want: ">Reader<|>Writer<|>Shopper<|>read $100<|>DEL<|>SET $100<|✕ gets $100"},
+		{run: []string{"missed-messages"}, want: "✕ 4, 5, 6 lost", omit: "✓"},
+		{run: []string{"stampede"}, frame: timechart.Frame{Pile: true}, want: ">limit 2<|21 queries, 20 at once|slab excess|>expired<"},
+		{run: []string{"stampede", "program_file", "cache-stampede/lock.mjs"}, frame: timechart.Frame{Pile: true}, want: ">✓ 1 query<|20 wait", omit: "excess"},
+		{run: []string{"window-boundary", "traffic.requests", burst}, frame: timechart.Frame{Pile: true}, want: ">count restarts<|✕ 20 admitted in 190 ms"},
+		// Only a limiter whose decisions match a window or a bucket is drawn as one.
+		{run: []string{"window-boundary", "traffic.requests", burst, "program_file", "rate-limiting/sliding-log.mjs"}, frame: timechart.Frame{Pile: true}, want: "✓ 10 admitted|10 refused", omit: "restarts|pail"},
+		{run: []string{"window-boundary", "traffic.requests", burst, "program_file", "rate-limiting/token-bucket.mjs"}, frame: timechart.Frame{Pile: true}, want: "pail|+1 token every 100 ms", omit: "restarts"},
+	} {
+		got := picture(&timechart.View{Chart: timechart.New(play(c.run[0], c.run[1:]...), english(), c.frame)}, end)
+		labels := regexp.MustCompile(`<[^>]*>`).ReplaceAllString(got, " ")
+		for want := range strings.SplitSeq(c.want, "|") {
+			if !strings.Contains(got, want) {
+				t.Errorf("%v lacks %q: %s", c.run, want, strings.Join(strings.Fields(labels), " "))
+			}
+		}
+		for omit := range strings.SplitSeq(c.omit, "|") {
+			if omit != "" && strings.Contains(got, omit) {
+				t.Errorf("%v has %q", c.run, omit)
+			}
+		}
+	}
+}
+
+func TestNothingShowsBeforeItHappens(t *testing.T) {
+	events := play("late-charge")
+	v := &timechart.View{Chart: timechart.New(events, english(), timechart.Frame{})}
+	for text, at := range map[string]trace.Time{"expires": 10_000 * ms, `class="overlap"`: 11_000 * ms, "charged twice": 14_000 * ms} {
+		if strings.Contains(picture(v, at), text) || !strings.Contains(picture(v, at+100*ms), text) {
+			t.Errorf("%s does not appear just after %v", text, trace.Duration(at))
+		}
+	}
+	// A run that was cut off has not passed.
+	safe := play("first-lock")
+	if got := picture(&timechart.View{Chart: timechart.New(safe[:len(safe)-1], english(), timechart.Frame{})}, end); strings.Contains(got, "✓") {
+		t.Error("an unfinished run has a check mark")
+	}
+}
+
+func TestFitFindsWhatASliderMoves(t *testing.T) {
+	for _, c := range []struct {
+		scenario, param, low, high string
+		span                       trace.Duration
+		moved                      string
+		zoomed                     bool
+	}{
+		{"late-charge", "faults.0.pause.for", "2s", "14s", 12 * trace.Second, "resume A", false},
+		{"work-overruns", "lock.ttl", "1s", "5s", 4 * trace.Second, "ttl n1", false},
+		{"failover", "faults.0.after", "0s", "200ms", 200 * trace.Millisecond, "fault n1", true},
+		{"late-charge", "lock.node_timeout", "50ms", "250ms", 200 * trace.Millisecond, "", false},
+	} {
+		runs := [][]*trace.Event{play(c.scenario, c.param, c.low), play(c.scenario, c.param, c.high)}
+		f := timechart.Fit(timechart.Frame{}, timechart.Runs{Events: runs, Sliders: []timechart.Slider{{Low: 0, High: 1, Range: c.span}}})
+		if f.Moved != c.moved || (f.Break > 0) != c.zoomed {
+			t.Errorf("%s moves %q with a break at %v; want %q, zoomed: %v", c.param, f.Moved, f.Break, c.moved, c.zoomed)
+		}
+		for _, events := range runs {
+			if !timechart.New(events, nil, f).Fits() {
+				t.Errorf("%s: a run does not fit the frame", c.param)
+			}
+		}
+	}
+}
+
+func TestFrameSurvivesEncoding(t *testing.T) {
+	f := timechart.Fit(timechart.Frame{Pile: true, Unit: "${n}", Roles: []string{"A", "Reader"}}, timechart.Runs{Events: [][]*trace.Event{play("limiter-crash")}})
+	if got := timechart.ParseFrame(f.String()); !reflect.DeepEqual(got, f) {
+		t.Errorf("got %+v, want %+v", got, f)
+	}
+	if got := timechart.ParseFrame("0|9|3|0|0||"); got.To != 0 {
+		t.Errorf("a reversed range was accepted: %+v", got)
+	}
+}
+
+func TestRecentKeepsTheOwnerOfAKeyThatWasSetEarlier(t *testing.T) {
+	var events []trace.Event
+	for _, e := range play("holder-crash") {
+		events = append(events, *e)
+	}
+	const joined, now = 1000 * ms, 5000 * ms
+	base := trace.Fold(events, joined)
+	var r timechart.Recent
+	r.Reset(base)
+	r.Add(events[base.Seq:])
+	got := r.View(trace.Fold(events, now), now, english()).Describe(now)
+	if !strings.Contains(got, "Redis key: A ") || strings.Contains(got, ", B ") {
+		t.Errorf("B's failed attempts must not make it the owner: %s", got)
+	}
+}

@@ -1,0 +1,25 @@
+package main
+
+import (
+	"bytes"
+	"os"
+	"regexp"
+	"slices"
+	"testing"
+)
+
+// The stylesheet may move on, but the README must not show other words than the product.
+func TestAnimationIsCurrent(t *testing.T) {
+	want, err := animate()
+	if err != nil {
+		t.Fatal(err)
+	}
+	got, err := os.ReadFile("lanes.svg")
+	if err != nil {
+		t.Fatal(err)
+	}
+	labels := regexp.MustCompile(`>[^<>]+</text>`)
+	if !slices.EqualFunc(labels.FindAll(got, -1), labels.FindAll(want, -1), bytes.Equal) || !bytes.Contains(got, []byte("✕ charged twice")) {
+		t.Error("lanes.svg is out of date; run go run ./web/readme > web/readme/lanes.svg")
+	}
+}
