@@ -13,6 +13,9 @@
 // The JavaScript samples connect to REDIS_URL, or to the comma-separated REDIS_URLS.
 // Those with a "usage" part are complete programs that run with node FILE.
 //
+// A comment such as "// Limit (SIGTERM): ..." names a fault that a sample does not survive.
+// TestFaults requires one or the other of every sample; see docs/building.md.
+//
 // This package's tests run every sample against real Redis servers. They call the Go samples
 // directly, and run the JavaScript ones through *.test.mjs, on Node.js with the packages in
 // package-lock.json. Neither the tests nor those packages are embedded.

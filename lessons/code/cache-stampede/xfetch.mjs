@@ -20,8 +20,8 @@ const DELTA_MS = 200; // how long a rebuild takes
 const BETA = 1; // a higher value refreshes earlier
 
 // Values must survive JSON: a Date comes back as a string.
-// Limit (frozen Redis): requests wait until Redis answers. Give each
-// command a timeout, and decide what to do without the cache.
+// Limit (frozen Redis): requests wait for Redis, and fail if it is
+// down. Add timeouts, and decide what to do without the cache.
 /** @param {import("lockstep").Request} request */
 export async function handle({ key }) {
   const [hit, remainingMs] = await Promise.all([

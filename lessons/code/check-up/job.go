@@ -47,6 +47,7 @@ type Job struct {
 //
 // Limit (closed connection, lost reply, SIGTERM): the keys can stay
 // until their TTL ends.
+// Limit (frozen Redis): it waits through 32 tries, or until ctx ends.
 func Run(
 	ctx context.Context, rs *redsync.Redsync, j Job, ttl time.Duration,
 ) error {

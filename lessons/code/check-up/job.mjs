@@ -19,6 +19,7 @@ export const redlock = new Redlock(nodes);
 // job is your own code, with an id, prepare() and send().
 // Limit (closed connection, lost reply, SIGTERM): the keys can stay
 // until their TTL ends.
+// Limit (frozen Redis): with its retries, it waits for up to 30 s.
 export async function run(redlock, job, ttl = 10_000) {
   let lock = await redlock.acquire([`lock:job-${job.id}`], ttl);
   try {

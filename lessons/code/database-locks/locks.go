@@ -100,6 +100,7 @@ func TryWithLock(
 // RunJob runs a job that uses other connections, unless the lock is
 // held. A failed heartbeat cancels its context, and the job must then
 // return. A closed connection frees the lock up to 1 s before that.
+// Each job occupies one connection, so size the pool for that.
 //
 // Limit (frozen database): it waits, unless ctx has a deadline.
 func RunJob(

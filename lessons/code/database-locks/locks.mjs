@@ -98,6 +98,7 @@ export function tryWithLock(key, work) {
  * Runs a job that uses other connections, unless the lock is held.
  * A failed heartbeat aborts the signal, and the job must then return.
  * A closed connection frees the lock up to 1 s before that.
+ * Each job occupies one connection, so size the pool for that.
  * @param {number} key
  * @param {(signal: AbortSignal) => Promise<unknown>} job
  */

@@ -10,7 +10,7 @@ const redis = createClient({
   disableOfflineQueue: true, // fail at once while disconnected
 });
 redis.on("error", console.error); // or a disconnect ends the process
-await redis.connect();
+await redis.connect(); // at start-up, this waits for Redis
 
 /**
  * Fails open: admits the call after an error, or after 100 ms without

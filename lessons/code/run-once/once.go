@@ -71,6 +71,7 @@ var stopping atomic.Bool
 
 // RunLocked runs work under the lock, unless it is held. SIGTERM or a
 // lost lock cancels its context, and the work must then return.
+// A job that hangs keeps the lock; a long pause can still lose it.
 //
 // Limit (lost reply): after a timeout, the key can stay for its TTL.
 func RunLocked(
@@ -152,8 +153,8 @@ func deferSIGTERM(cancel func()) (resume func()) {
 
 // Run does the work if no other client has claimed this tick.
 //
-// Limit (lost reply, SIGTERM): the key stays, so nobody retries a tick
-// that was claimed and not finished. Alert on missed runs.
+// Limit (failed work, lost reply, SIGTERM): the key stays, so nobody
+// retries a tick that was claimed and not finished. Alert on that.
 // Limit (slow work): a run of over a minute overlaps the next one.
 func Run(
 	ctx context.Context, addr string, work func(context.Context) error,

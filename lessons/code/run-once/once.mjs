@@ -79,6 +79,7 @@ process.on("SIGTERM", async () => {
 /**
  * Runs work(signal) under the lock, unless it is held. SIGTERM or a
  * lost lock aborts the signal, and the work must then return.
+ * A job that hangs keeps the lock; a long pause can still lose it.
  * @param {Client} client
  * @param {string} key
  * @param {(signal: AbortSignal) => Promise<unknown>} work
@@ -124,8 +125,8 @@ export async function runLocked(client, key, work) {
 
 // part usage
 
-// Limit (lost reply, SIGTERM): the key stays, so nobody retries a tick
-// that was claimed and not finished. Alert on missed runs.
+// Limit (failed work, lost reply, SIGTERM): the key stays, so nobody
+// retries a tick that was claimed and not finished. Alert on that.
 // Limit (slow work): a run of over a minute overlaps the next one.
 
 // The scheduler passes the tick, as in 2026-01-01T09:00:00Z. Without

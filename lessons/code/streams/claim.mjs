@@ -11,7 +11,7 @@ await redis.connect();
 
 // part produce
 // Limit (non-string values): the worker gets a string, so send an ID.
-// Limit (frozen Redis): requests wait until Redis answers.
+// Limit (frozen Redis): requests and workers wait until it answers.
 /** @param {import("lockstep").Request} request */
 export async function handle({ value }) {
   return redis.xAdd("orders", "*", { order: String(value) });

@@ -12,7 +12,7 @@ await redis.connect();
 
 // part produce
 // Limit (non-string values): the worker gets a string, so send an ID.
-// Limit (frozen Redis): requests wait until Redis answers.
+// Limit (frozen Redis): requests and workers wait until it answers.
 /** @param {import("lockstep").Request} request */
 export async function handle({ value }) {
   return redis.xAdd("orders", "*", { order: String(value) });
@@ -69,7 +69,8 @@ async function poll() {
 }
 
 // Redis needs appendonly and noeviction, or it can lose the stream.
-// Nothing here trims the stream, or times out an apply() that hangs.
+// Nothing here trims the stream, or sets aside an order that makes
+// apply() hang or crash the process.
 async function consume() {
   await worker.connect();
   for (;;) {

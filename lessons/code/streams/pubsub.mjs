@@ -9,7 +9,7 @@ await redis.connect();
 
 // part pubsub
 // Limit (non-string values): the worker gets a string, so send an ID.
-// Limit (frozen Redis): requests wait until Redis answers.
+// Limit (frozen Redis): requests and workers wait until it answers.
 /** @param {import("lockstep").Request} request */
 export async function handle({ value }) {
   // Resolves to the number of subscribers that it was sent to.

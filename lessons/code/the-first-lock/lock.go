@@ -74,7 +74,7 @@ func Wait(
 
 // Run connects to Redis and calls work while holding the lock.
 //
-// Limit (lost reply, SIGTERM): the key stays until its TTL ends.
+// Limit (failed work, lost reply, SIGTERM): the key stays for its TTL.
 // Limit (slow work): after 10 s, another client can get the lock.
 func Run(
 	ctx context.Context, addr string, work func(context.Context) error,

@@ -13,8 +13,8 @@ const ABSENT_MS = 2000;
 const ttl = () => TTL_MS + Math.floor(Math.random() * JITTER_MS);
 
 // Values must survive JSON: a Date comes back as a string.
-// Limit (frozen Redis): requests wait until Redis answers. Give each
-// command a timeout, and decide what to do without the cache.
+// Limit (frozen Redis): requests wait for Redis, and fail if it is
+// down. Add timeouts, and decide what to do without the cache.
 /** @param {import("lockstep").Request} request */
 export async function handle({ key }) {
   const name = `product:${key}`;

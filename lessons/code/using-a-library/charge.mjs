@@ -41,6 +41,7 @@ async function acquire(redlock, key, ttl, retries = 10) {
 // billing is your own code, with prepare() and charge().
 // Limit (closed connection, lost reply, SIGTERM): the keys can stay
 // until their TTL ends.
+// Limit (frozen Redis): with its retries, it waits for up to 30 s.
 export async function charge(redlock, billing, invoice, ttl = 10_000) {
   let lock = await acquire(redlock, `lock:invoice-${invoice}`, ttl);
   try {

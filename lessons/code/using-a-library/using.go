@@ -43,7 +43,11 @@ func WithLock(
 				return
 			case <-time.After(time.Until(mutex.Until()) / 3):
 			}
-			if ok, err := mutex.ExtendContext(taskCtx); !ok {
+			// Give up when the lock expires, even if Redis is frozen.
+			ctx, stop := context.WithDeadline(taskCtx, mutex.Until())
+			ok, err := mutex.ExtendContext(ctx)
+			stop()
+			if !ok {
 				cancel(errors.Join(ErrLost, err))
 				return
 			}

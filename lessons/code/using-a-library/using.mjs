@@ -56,6 +56,7 @@ export async function withLock(key, { ttl, wait }, task) {
 
 // Limit (closed connection, lost reply, SIGTERM): the keys can stay
 // until their TTL ends.
+// Limit (slow work): the signal can come after the lock expires.
 /** @param {Billing} billing @param {string} id */
 export function charge(billing, id) {
   const options = { ttl: 3000, wait: 10_000 };

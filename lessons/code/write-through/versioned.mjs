@@ -31,9 +31,10 @@ function store(cacheKey, row) {
 }
 
 // Values must survive JSON: a Date comes back as a string.
+// Limit (slow work): once the key expires, an old version can return.
 // If store() fails, the old value stays until its TTL ends.
-// Limit (frozen Redis): requests wait until Redis answers. Give each
-// command a timeout, and decide what to do without the cache.
+// Limit (frozen Redis): requests wait for Redis, and fail if it is
+// down. Add timeouts, and decide what to do without the cache.
 /** @param {import("lockstep").Request} request */
 export async function handle({ op, key, value }) {
   const cacheKey = `product:${key}`;

@@ -1,0 +1,143 @@
+//go:build unix
+
+package code_test
+
+import (
+	"bytes"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"os"
+	"os/exec"
+	"path"
+	"path/filepath"
+	"runtime"
+	"slices"
+	"sync"
+	"testing"
+)
+
+// failsOpen is the one requirement of lockstep check that a block may name as a limit, because
+// a lock that only saves work breaks it on purpose.
+const failsOpen = "fail-closed"
+
+// A checker runs lockstep check.
+type checker struct {
+	binary func() (string, error)
+	files  chan struct{} // limits the checks of files, which use a processor each
+}
+
+func newChecker(t *testing.T) *checker {
+	binary := filepath.Join(t.TempDir(), "lockstep")
+	return &checker{files: make(chan struct{}, runtime.GOMAXPROCS(0)), binary: sync.OnceValues(func() (string, error) {
+		if out, err := exec.Command("go", "build", "-o", binary, "lockstep/server").CombinedOutput(); err != nil {
+			return "", fmt.Errorf("%w\n%s", err, out)
+		}
+		return binary, nil
+	})}
+}
+
+// A checkReport is the JSON that lockstep check prints.
+type checkReport struct {
+	Findings   []struct{ ID, Severity, Message string }
+	Passed     []string
+	NotChecked []struct {
+		ID, Reason   string
+		Inapplicable bool
+	} `json:"not_checked"`
+
+	how    string
+	judged bool
+	output string
+}
+
+// errors returns the requirements that the sample breaks without saying so.
+func (r checkReport) errors(s sample) (ids []string) {
+	for _, f := range r.Findings {
+		if f.Severity == "error" && (f.ID != failsOpen || s.limits()[failsOpen] == "") {
+			ids = append(ids, f.ID)
+		}
+	}
+	return ids
+}
+
+// check requires that a sample which holds a Redis lock gets no error, and logs what is not checked.
+func (c *checker) check(t *testing.T, s sample, command []string, healthy behavior, cluster bool, pg *postgres) {
+	if healthy.locks == nil {
+		t.Log("not checked: a healthy call holds no lock in Redis")
+		return
+	}
+	var outOfScope string
+	switch {
+	case s.isHandler():
+		outOfScope = "a request handler has no critical section to give to lockstep check"
+	case cluster:
+		outOfScope = "Redis Cluster cannot be checked as a command"
+	case slices.Contains(healthy.keyTypes, "zset"):
+		outOfScope = "a semaphore cannot be checked as a command"
+	case healthy.ttl > maxLease:
+		outOfScope = "its key records that a job has run, and is not a lock"
+	}
+	if outOfScope != "" && (path.Ext(s.file) != ".mjs" || s.isHandler() || healthy.ttl > maxLease) {
+		t.Log("not checked: " + outOfScope)
+		return
+	}
+	var env []string
+	if healthy.sql != nil {
+		_, _, env = newDatabase(t, pg, s)
+	}
+	var report checkReport
+	for range attempts { // a process can time out on a busy machine
+		if report = c.run(t, s, command, env); report.judged && report.errors(s) == nil {
+			break
+		}
+	}
+	if !report.judged || report.errors(s) != nil {
+		t.Fatalf("as a %s: errors %q\n%.3000s", report.how, report.errors(s), report.output)
+	}
+	t.Logf("as a %s: %d requirements pass", report.how, len(report.Passed))
+	for _, f := range report.Findings {
+		t.Logf("%s: %s (%s)", f.Severity, f.Message, f.ID)
+	}
+	for _, n := range report.NotChecked {
+		if !n.Inapplicable {
+			t.Logf("not checked: %s: %s", n.ID, n.Reason)
+		}
+	}
+}
+
+// run checks a JavaScript sample as a file. It checks any other sample as a process, and also
+// one whose file lockstep check cannot drive.
+func (c *checker) run(t *testing.T, s sample, command, env []string) checkReport {
+	if path.Ext(s.file) == ".mjs" && s.name == s.file {
+		file := s.file
+		if source, _ := os.ReadFile(file); string(source) != s.source { // a control
+			file = filepath.Join(t.TempDir(), "sample.mjs")
+			must(t, os.WriteFile(file, []byte(s.source), 0o644))
+		}
+		c.files <- struct{}{}
+		report := c.lockstep(t, "file", nil, file)
+		<-c.files
+		if report.judged {
+			return report
+		}
+	}
+	return c.lockstep(t, "process", env, append([]string{"--wait", "20s", "--"}, command...)...)
+}
+
+func (c *checker) lockstep(t *testing.T, how string, env []string, args ...string) checkReport {
+	binary, err := c.binary()
+	must(t, err)
+	cmd := exec.CommandContext(t.Context(), binary, append([]string{"check", "--format", "json"}, args...)...)
+	var stderr bytes.Buffer
+	cmd.Env, cmd.Stderr = append(os.Environ(), env...), &stderr
+	stdout, err := cmd.Output()
+	if _, exited := errors.AsType[*exec.ExitError](err); !exited {
+		must(t, err)
+	}
+	report := checkReport{how: how, output: stderr.String() + string(stdout)}
+	if json.Unmarshal(stdout, &report) == nil {
+		report.judged = cmd.ProcessState.ExitCode() == 1 || cmd.ProcessState.ExitCode() == 0 && len(report.Passed) > 0
+	}
+	return report
+}

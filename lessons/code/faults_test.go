@@ -1,0 +1,167 @@
+//go:build unix
+
+package code_test
+
+import (
+	"maps"
+	"path"
+	"slices"
+	"strings"
+	"sync"
+	"testing"
+
+	"lockstep/internal/testenv"
+)
+
+// attempts is how often a trial must fail, because a busy machine can exceed a sample's timeouts.
+const attempts = 3
+
+// TestFaults puts every sample that a lesson shows through every fault, on real servers, and
+// through lockstep check. With -v, it lists each result. See docs/lessons.md.
+func TestFaults(t *testing.T) {
+	testenv.Long(t)
+	t.Parallel()
+	pg, checker := startPostgres(t), newChecker(t)
+	byLanguage := map[string][]sample{}
+	for _, s := range findSamples(t) {
+		byLanguage[path.Ext(s.file)] = append(byLanguage[path.Ext(s.file)], s)
+	}
+	// The samples mostly wait, so they are not held to the limit on parallel tests.
+	var languages sync.WaitGroup
+	defer languages.Wait()
+	for _, ext := range slices.Sorted(maps.Keys(byLanguage)) {
+		goRun(&languages, t, ext[1:], func(t *testing.T) {
+			if launchers[ext] == nil {
+				t.Fatalf("add %s to launchers", ext)
+			}
+			samples := byLanguage[ext]
+			launch := launchers[ext](t, samples)
+			var running sync.WaitGroup
+			defer running.Wait()
+			for _, s := range samples {
+				goRun(&running, t, s.name, func(t *testing.T) {
+					r := observedRig(t, s, launch, pg)
+					var checking sync.WaitGroup
+					defer checking.Wait()
+					command, healthy, cluster := r.command, r.healthy, r.cluster
+					goRun(&checking, t, "check", func(t *testing.T) { checker.check(t, s, command, healthy, cluster, pg) })
+					for _, f := range faults {
+						for _, failure := range r.inject(f, attempts) {
+							t.Errorf("%s: %s\nFix the sample, or say what happens in its block: // Limit (%[1]s): ...", f.name, failure.text)
+						}
+					}
+				})
+			}
+			for _, c := range controls {
+				if path.Ext(c.sample) == ext {
+					goRun(&running, t, "control/"+c.name, func(t *testing.T) { c.test(t, samples, launch, pg, checker) })
+				}
+			}
+		})
+	}
+}
+
+func goRun(wg *sync.WaitGroup, t *testing.T, name string, test func(*testing.T)) {
+	wg.Go(func() { t.Run(name, test) })
+}
+
+func observedRig(t *testing.T, s sample, launch launcher, pg *postgres) *rig {
+	r := newRig(t, s, launch(t, s), pg)
+	var f *failure
+	for range attempts {
+		if f = r.observe(); f == nil {
+			return r
+		}
+		r.kill()
+	}
+	t.Fatal(f.text)
+	return nil
+}
+
+// inject runs a fault's trials, and returns the failures that the sample's block does not name.
+func (r *rig) inject(f fault, attempts int) (unnamed []*failure) {
+	trials, evidence := f.plan(r)
+	if trials == nil {
+		r.t.Logf("%s: does not apply, because %s", f.name, evidence)
+	}
+	limit := r.limits()[f.name]
+	for _, trial := range trials {
+		for attempt := 1; ; attempt++ {
+			failure := r.ready()
+			if failure == nil {
+				failure = trial.run()
+			}
+			if failure == nil {
+				r.t.Logf("%s, %s: survives (attempt %d)", f.name, trial.name, attempt)
+				break
+			}
+			excused := failure.excusedBy(limit)
+			if !excused || failure.kind == losesMessage {
+				r.kill()
+			}
+			if excused {
+				r.t.Logf("%s, %s: a named limit: %s", f.name, trial.name, strings.SplitN(failure.text, "\n", 2)[0])
+				break
+			}
+			if attempt >= attempts {
+				unnamed = append(unnamed, failure.kind.because("%s: %s", trial.name, failure.text))
+				break
+			}
+		}
+	}
+	return unnamed
+}
+
+// A control is a sample with a bug put back, or with a limit taken out, which the suite must catch.
+type control struct {
+	name, sample string
+	old, new     string
+	fault        string // or a requirement of lockstep check, if want is nil
+	want         *kind
+}
+
+var controls = []control{
+	{"no error listener", "cache-stampede/xfetch.mjs", `redis.on("error", console.error);`, "", "closed connection", exits},
+	{"no heartbeat", "database-locks/locks.heartbeat.mjs", "await tx.query(query);", "", "closed connection", overlaps},
+	{"own key is busy", "redis-cluster/lock.mjs", `return tonumber(redis.call("get", KEYS[2]))`, "", "lost reply", wrongAnswer},
+	{"no release on error", "redlock-in-five-steps/lock.mjs", "} finally {\n  if (lock)", "} finally {} {\n  if (lock)", "failed work", leavesLock},
+	{"acknowledges failures", "streams/idempotent.mjs", "< MAX_DELIVERIES) return;", "< 0) return;", "failed work", losesMessage},
+	{"hit is a string", "write-through/versioned.mjs", "JSON.parse(cached)", "cached", "non-string values", changesValue},
+	{"no renewal or guard", "the-watchdog/watchdog.mjs", "lease, 1200, async (assertHeld) =>", "lease, 0, async (_, assertHeld = () => {}) =>", "slow work", overlaps},
+	{"ignores failed renewals", "using-a-library/mutex.mjs", "lost.abort(err)", "{}", "slow work", overlaps},
+	{"no unique ID", "streams/idempotent.mjs", ", { unique: order }", "", "slow work", overlaps},
+	{"no timeout", "rate-limiting/atomic.mjs", "admit, 100,", "admit, 1e9,", "frozen Redis", hangs},
+	{"no hash tag", "cache-aside/lease.mjs", "{${key}}", "${key}", "Redis Cluster", crossesSlots},
+	{"swallows SIGTERM", "run-once/once.shutdown.mjs", "process.exit(143);", "", "SIGTERM", stuck},
+	{"releases early", "run-once/once.shutdown.mjs", "stopping = true;", `client.del("lock:report");`, "SIGTERM", wrongAnswer},
+	{"plain DEL", "how-long/two.mjs", `redis.call("get", KEYS[1]) == ARGV[1]`, "true", "owner-only-release", nil},
+
+	{"unnamed SIGTERM", "releasing-safely/release.go", "lost reply, SIGTERM", "lost reply", "SIGTERM", leavesLock},
+	{"limit says something else", "shared-locks/semaphore.go", "the permit stays", "the process exits", "SIGTERM", leavesLock},
+	{"unnamed hang", "database-locks/locks.go", "Limit (frozen database)", "", "frozen database", hangs},
+	{"unnamed fail-open", "do-you-need-redlock/cache.go", "Limit (fail-closed)", "", failsOpen, nil},
+}
+
+func (c control) test(t *testing.T, samples []sample, launch launcher, pg *postgres, checker *checker) {
+	i := slices.IndexFunc(samples, func(s sample) bool { return s.name == c.sample })
+	if i < 0 || !strings.Contains(samples[i].source, c.old) {
+		t.Fatalf("%s no longer has %q", c.sample, c.old)
+	}
+	s := samples[i]
+	s.source, s.shown = strings.ReplaceAll(s.source, c.old, c.new), strings.ReplaceAll(s.shown, c.old, c.new)
+	if c.want == nil {
+		if report := checker.run(t, s, launch(t, s), nil); !slices.Contains(report.errors(s), c.fault) {
+			t.Errorf("lockstep check does not find %s:\n%s", c.fault, report.output)
+		}
+		return
+	}
+	r := newRig(t, s, launch(t, s), pg)
+	f := faults[slices.IndexFunc(faults, func(f fault) bool { return f.name == c.fault })]
+	for range attempts {
+		if r.observe() == nil && slices.ContainsFunc(r.inject(f, 1), func(f *failure) bool { return f.kind == c.want }) {
+			return
+		}
+		r.kill()
+	}
+	t.Errorf("the fault %q does not catch it", c.fault)
+}

@@ -1,0 +1,86 @@
+package callers;
+
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.InputStreamReader;
+import java.io.UncheckedIOException;
+import java.net.InetSocketAddress;
+import java.net.URI;
+import java.nio.channels.Channels;
+import java.nio.channels.SocketChannel;
+import java.nio.charset.StandardCharsets;
+import java.util.concurrent.Callable;
+
+/** Runs a Java caller. The protocol is described in fault_process_test.go. */
+public final class Caller {
+  private static final boolean IN_SUITE = System.getenv("FAULT_SUITE") != null;
+
+  private Caller() {}
+
+  /** Makes the calls that are requested, and then exits. */
+  public static void serve(Callable<Object> call) throws IOException {
+    if (IN_SUITE) {
+      say("ready");
+      var requests = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
+      while (requests.readLine() != null) {
+        once(call);
+      }
+    } else {
+      once(call);
+    }
+    System.exit(0);
+  }
+
+  /** Does the slow part. It throws if the work fails or the thread is interrupted. */
+  public static void work() {
+    try {
+      request("");
+    } catch (IOException e) {
+      if (IN_SUITE && Thread.interrupted()) {
+        stopping();
+      }
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  /** Reports the irreversible step, with its idempotency key or "". */
+  public static void commit(String key) {
+    say("commit " + key);
+  }
+
+  private static void stopping() {
+    try {
+      request("?stopping=1");
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    } finally {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  // Unlike HttpURLConnection, a channel can be interrupted and never repeats a request.
+  private static void request(String query) throws IOException {
+    var url = URI.create(System.getenv("LOCKSTEP_WORK_URL"));
+    try (var channel = SocketChannel.open(new InetSocketAddress(url.getHost(), url.getPort()))) {
+      var head = "GET " + url.getRawPath() + query + " HTTP/1.0\r\nHost: " + url.getAuthority();
+      channel.write(StandardCharsets.UTF_8.encode(head + "\r\n\r\n"));
+      var status = new BufferedReader(Channels.newReader(channel, StandardCharsets.UTF_8)).readLine();
+      if (status == null || !status.contains(" 2")) {
+        throw new IOException("the work failed with " + status);
+      }
+    }
+  }
+
+  private static void once(Callable<Object> call) {
+    try {
+      say("ok " + call.call());
+    } catch (Exception e) {
+      say("error " + e);
+    }
+    Thread.interrupted();
+  }
+
+  private static void say(String line) {
+    System.out.println("\n@" + line.replace('\n', ' '));
+  }
+}
