@@ -95,7 +95,7 @@ func pick[T any](j *journey, list []T) T { return list[j.random.IntN(len(list))]
 
 var steps = map[string]func(*journey){
 	"parameter":  (*journey).setParameter,
-	"fencing":    func(j *journey) { j.set("fencing", pick(j, []string{"on", "on", "off"})) },
+	"fencing":    (*journey).switchFencing,
 	"seed":       func(j *journey) { j.branch(j.tree.Restart(func(r *run.Run) { r.Seed = j.random.Uint64N(100) })) },
 	"experiment": (*journey).experiment,
 	"menu":       (*journey).injectFault,
@@ -156,20 +156,21 @@ func (j *journey) begin() {
 	j.branch(nil)
 }
 
-// branch shows the tree's current run, or returns to the previous one if the server rejects
-// it.
+// branch plays and shows the tree's current run. refused is the error from the change to the
+// tree. If the server rejects the run for a valid reason, the journey returns to the previous
+// run. Any other rejection fails the test.
 func (j *journey) branch(refused error) {
 	if refused != nil {
 		j.t.Fatalf("the page refuses what it offered: %v", refused)
 	}
 	r := must(run.Parse(j.tree.Branches()[j.tree.Current()].Link))
 	events, err := j.library.Play(j.engine, r, 0)
-	if errors.As(err, new(*scenario.InputError)) || errors.As(err, new(*run.ProgramError)) {
+	if isValidRejection(j.run, r, err) {
 		j.t.Logf("rejected: %v", err)
 		j.tree.Undo()
 		return
 	} else if err != nil {
-		j.t.Fatal(err)
+		j.t.Fatalf("the server rejects a run that it should accept: %v", err)
 	}
 	previous, previousEvents := j.run, j.events
 	j.run, j.events = r, slices.Clone(events)
@@ -184,6 +185,13 @@ func (j *journey) set(name, value string) {
 	j.branch(j.tree.Restart(func(r *run.Run) {
 		r.Params = append(slices.DeleteFunc(r.Params, func(p run.Param) bool { return p.Name == name }), run.Param{Name: name, Value: value})
 	}))
+}
+
+// switchFencing turns fencing on or off. A run with traffic has no such switch.
+func (j *journey) switchFencing() {
+	if value := pick(j, []string{"on", "on", "off"}); !j.events[0].HasTraffic() {
+		j.set(scenario.FencingParam, value)
+	}
 }
 
 func (j *journey) setParameter() {
