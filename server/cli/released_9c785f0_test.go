@@ -79,7 +79,7 @@ func checkThirdReleaseData(t *testing.T, s *testServer, stored storedData, chall
 
 	// The release numbered this lesson 22. Its results follow its name, not its number.
 	table := s.expect(t, 200, "/en/class/"+class.Code+"/table", "lockstep-class-"+class.Code+"="+class.Key, "")
-	if !strings.Contains(table, `Lesson 24</small><a href="../../lesson/streams"`) {
+	if !strings.Contains(table, `<a href="../../lesson/streams" title="Lesson 24: `) {
 		t.Error("the class table does not show the lesson on streams under its present number")
 	}
 
