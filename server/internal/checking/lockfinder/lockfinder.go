@@ -25,7 +25,9 @@ const (
 	// Suspected files write and delete a key in the way of a lock, but lack a command or a name that
 	// would make this certain.
 	Suspected
-	// Caller files call a lock function that another file defines.
+	// Named files are like those, but their own name has a word for a lock.
+	Named
+	// Caller files call a lock function that another file, or an unknown package, defines.
 	Caller
 	// Definition files acquire a lock with a conditional write or a lock library.
 	Definition

@@ -55,6 +55,8 @@ func TestEvidence(t *testing.T) {
 		"unnamed.js":    {`const a = (r, k) => r.set(k, 1, 'NX'), b = "redis.call('del', KEYS[1])"`, Definition},
 		"route.tsx":     {"export async function action() { await redis.set('lock', 1, 'NX'); return <p>it's done</p> }", Definition},
 		"broken.js":     {"const lock = = redis.set('k', 1, 'NX')", Definition},
+		"unknown.ts":    {"import { Lock } from '@redis-tools/lock'\nexport class Guard extends Lock {}", Caller},
+		"job-lock.js":   {"async function run() { if (await redis.get('a')) return; await redis.set('a', 1); await job(); await redis.del('a') }", Named},
 		"in-flight.js":  {"if (await r.set('busy', 1, 'NX')) try { await job() } finally { await r.del('busy') }", Suspected},
 		"check-then.js": {"async function f() { if (await redis.get('lock')) return; await redis.set('lock', 1); try { await job() } finally { await redis.del('lock') } }", Suspected},
 		"service.ts":    {"class A { async acquireLock(k) { return !await this.cacheService.exists(k) && this.cacheService.set(k, 1) }\n release(k) { this.cacheService.del(k) } }", Suspected},

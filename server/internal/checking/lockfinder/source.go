@@ -49,7 +49,7 @@ func readSource(file string) (*source, error) {
 		return nil, err
 	}
 	text := string(data)
-	if len(data) > 20*minifiedLine && len(data) > minifiedLine*bytes.Count(data, []byte("\n")) || !mayMatter(text) {
+	if len(data) > 20*minifiedLine && len(data) > minifiedLine*bytes.Count(data, []byte("\n")) || !mayMatter(filepath.Base(file)+" "+text) {
 		return nil, nil
 	}
 	return describe(file, normalize(file, text)), nil
@@ -90,6 +90,7 @@ func normalize(file, text string) string {
 var (
 	conditionalWrite = regexp.MustCompile("(?i)[\"'`]nx\\\\?[\"'`]|[{,]\\s*nx\\s*[:,}]|\\bh?setnx|\\.setIf(Not|Absent)")
 	lockLibrary      = regexp.MustCompile(`new ([\w$]+\.)*Redlock\b|["'](redlock(-universal)?|redis-(semaphore|lock)|(node|simple)-redis-(warlock|mutex)|@(sesamecare-oss/redlock|upstash/lock|microfleet/ioredis-lock)|ioredis-lock)["']`)
+	otherLibrary     = regexp.MustCompile(`(?:from|require\()["'](@[\w.-]+/)?[\w.-]*redlock[\w.-]*["']|(?:from|require\()["'](@?[\w.-]*redis[\w.-]*[/.-]|@[\w.-]+/[\w.-]*redis[\w.-]*-)(lock|locks|mutex)["']`)
 	plainWrite       = regexp.MustCompile(`(?i)\.(p?setex|set|getset|incr|eval|evalsha|zadd|sadd|defineCommand|sendCommand)(Async)?\(`)
 	deletion         = regexp.MustCompile(`(?i)\.(del|delete|unlink|decr|eval|evalsha|zrem|srem|defineCommand)(Async)?\(`)
 	scriptedDeletion = regexp.MustCompile(`(?i)redis\.p?call\(\s*\\?["']del\b`)
@@ -103,7 +104,7 @@ var (
 )
 
 func describe(file, code string) *source {
-	s := &source{path: file, evidence: weigh(code)}
+	s := &source{path: file, evidence: weigh(filepath.Base(file), code)}
 	for _, name := range identifier.FindAllString(code, -1) {
 		if namesLock(name) && !slices.Contains(s.mentions, name) {
 			s.mentions = append(s.mentions, name)
@@ -123,11 +124,15 @@ func describe(file, code string) *source {
 
 // weigh says how certain it is that code acquires a lock itself. SET NX alone is not enough,
 // because caches and idempotency keys use it too. Nor is a name, because accounts are locked too.
-func weigh(code string) Evidence {
+func weigh(fileName, code string) Evidence {
 	conditional, named := conditionalWrite.MatchString(code), namesLock(code)
 	switch {
 	case lockLibrary.MatchString(code), conditional && (named || scriptedDeletion.MatchString(code)):
 		return Definition
+	case otherLibrary.MatchString(code):
+		return Caller
+	case namesLock(fileName) && plainWrite.MatchString(code) && deletion.MatchString(code) && redisName.MatchString(code):
+		return Named
 	case !deletion.MatchString(code) || !releaseStep.MatchString(code):
 		return none
 	case conditional, named && plainWrite.MatchString(code) && redisName.MatchString(code):
