@@ -217,6 +217,14 @@ func TestLuaFiles(t *testing.T) {
 	}, calls: "try { read('.env') } catch {}", want: `Error: the file "/.env" is not part of the program...`}))
 }
 
+func TestSharedRegexpsBehaveLikeLiterals(t *testing.T) {
+	runNeighborCases(t, []neighborCase{{
+		name:  "each evaluation is a new object",
+		files: project{"lock.ts": `const make = () => /(?<word>a)\//gi; export function lock() { const a = make(); console.log(a.exec("xA/").groups.word, a.lastIndex, make().lastIndex, String(a)) }`},
+		calls: "lock()", want: `A 3 0 /(?<word>a)\//gi`,
+	}})
+}
+
 func TestAsyncLocalStorage(t *testing.T) {
 	runCases(t, "solo", []programCase{{"across awaits, timers and replies", ioredis + `const {AsyncLocalStorage} = require("node:async_hooks"), als = new AsyncLocalStorage(), r = new Redis()
 		const seen = (store, wait) => als.run(store, async () => {

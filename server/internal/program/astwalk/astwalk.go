@@ -34,17 +34,30 @@ func WithAncestors(root any, visit func(node any, ancestors []any)) {
 	w.walk(reflect.ValueOf(root))
 }
 
+// Replace puts the result of replace in the place of each expression, children first. It skips
+// the places that can hold only one type of node, such as a method's body.
+func Replace(root any, replace func(ast.Expression) ast.Expression) {
+	(&walker{replace: replace}).walk(reflect.ValueOf(root))
+}
+
 // A walker does not remember what it has visited. If a rewrite has put a node in two places, it is
 // visited in both, so rewrites share only names and paths such as a.b.
 type walker struct {
 	enter func(node any) bool // or nil
 	leave func(node any)      // or nil
+
+	replace func(ast.Expression) ast.Expression // or nil
 }
 
 func (w *walker) walk(v reflect.Value) {
 	switch v.Kind() {
 	case reflect.Interface:
 		w.walk(v.Elem())
+		if w.replace != nil && !v.IsNil() && v.CanAddr() {
+			if e, ok := v.Addr().Interface().(*ast.Expression); ok {
+				*e = w.replace(*e)
+			}
+		}
 	case reflect.Pointer:
 		if v.IsNil() {
 			return

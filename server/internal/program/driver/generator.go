@@ -19,6 +19,10 @@ const (
 
 	// reservedRuns are kept from the search for locks, for their variants and for inline locks.
 	reservedRuns = 80
+
+	// maxFruitlessBytes ends a search that has found no lock, because each trial compiles the whole
+	// program. It allows 25 trials of 320 KiB.
+	maxFruitlessBytes = 8 << 20
 )
 
 // generator searches for a program's drivers.
@@ -146,10 +150,17 @@ func (g *generator) chooseTargets() ([]target, *Refusal) {
 
 // search drives each target that an earlier one has not made redundant.
 func (g *generator) search(targets []target) error {
-	for i := 0; i < len(targets) && g.runs < MaxRuns-reservedRuns; i++ {
+	size := len(g.files.UserSource())
+	for i := 0; i < len(targets); i++ {
 		t := targets[i]
-		if g.redundant(t) {
+		exhausted := g.runs >= MaxRuns-reservedRuns || g.learned == nil && g.runs*size >= maxFruitlessBytes
+		if g.redundant(t) || exhausted && !t.named {
 			continue
+		} else if exhausted {
+			g.doubtful = append(g.doubtful, &Refusal{
+				Kind: CannotDrive, File: trace.ProgramFile, Line: t.acquire.Line, Reason: text("inline.refuse.too-many", "function", t.label()+"()"),
+			})
+			break
 		}
 		c, err := g.drive(t, guess{})
 		if err != nil {

@@ -3,6 +3,8 @@ package driver
 import (
 	"regexp"
 	"strings"
+
+	lru "github.com/hashicorp/golang-lru/v2"
 )
 
 var wordPattern = regexp.MustCompile(`[A-Z]+[a-z]*|[a-z]+`)
@@ -31,7 +33,25 @@ func lastWord(alternatives string) pattern {
 	return pattern{regexp.MustCompile(`\b(` + alternatives + `)$`)}
 }
 
-func (p pattern) matches(name string) bool { return p.MatchString(words(name)) }
+type nameMatch struct {
+	pattern
+	name string
+}
+
+// nameMatches saves time in a large class, whose every name is tested again for each candidate driver.
+var nameMatches, _ = lru.New[nameMatch, bool](1 << 15) // fails only for a size below 1
+
+const maxCachedName = 80
+
+func (p pattern) matches(name string) bool {
+	matches, ok := nameMatches.Get(nameMatch{p, name})
+	if !ok {
+		if matches = p.MatchString(words(name)); len(name) <= maxCachedName {
+			nameMatches.Add(nameMatch{p, strings.Clone(name)}, matches)
+		}
+	}
+	return matches
+}
 
 var identifier = regexp.MustCompile(`^[\pL_$][\pL\d_$]*$`)
 

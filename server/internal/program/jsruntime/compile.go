@@ -26,6 +26,7 @@ type compiled struct {
 	setup   *sobek.Program                  // the part of a driver that runs first, or nil
 	outline func(*process) *outline.Outline // if set, it is printed and nothing runs
 	inline  inlineCode
+	regexps []*sobek.Program // see [compiled.shareRegexps]
 
 	coverage *coverage.Answer // nil unless the bundle asks for it
 
@@ -135,6 +136,9 @@ func (c *compiled) rewrite(tree *ast.Program, wrapped bool) {
 	}
 	if c.coverage != nil {
 		c.coverage.Instrument()
+	}
+	if standIns {
+		c.shareRegexps(tree)
 	}
 	instrument(tree, own)
 }

@@ -31,6 +31,7 @@ type standIns struct {
 func (p *process) installStandIns() {
 	p.standIns = standIns{refusals: make(map[*sobek.Object]bool), texts: make(map[string]string)}
 	p.defineMarker(attemptMarker, p.attempt)
+	p.defineMarker(regexpMarker, p.newRegexp)
 	p.defineMarker(demandMarker, p.throwUnlessCredential)
 	p.defineMarker(catchMarker, func(sobek.FunctionCall) sobek.Value { p.caught(); return sobek.Undefined() })
 	p.defineMarker(defaultMarker, func(call sobek.FunctionCall) sobek.Value { return p.decideAs("default", call.Argument(0)) })
