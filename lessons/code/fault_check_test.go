@@ -24,12 +24,14 @@ const failsOpen = "fail-closed"
 // A checker runs lockstep check.
 type checker struct {
 	binary func() (string, error)
-	files  chan struct{} // limits the checks of files, which use a processor each
+	// These limit how many checks run at once. A file's needs a processor, and a process's mostly waits.
+	files, processes, jvms chan struct{}
 }
 
 func newChecker(t *testing.T) *checker {
 	binary := filepath.Join(t.TempDir(), "lockstep")
-	return &checker{files: make(chan struct{}, runtime.GOMAXPROCS(0)), binary: sync.OnceValues(func() (string, error) {
+	slots := func(perProcessor int) chan struct{} { return make(chan struct{}, perProcessor*runtime.GOMAXPROCS(0)) }
+	return &checker{files: slots(1), processes: slots(4), jvms: slots(1), binary: sync.OnceValues(func() (string, error) {
 		if out, err := exec.Command("go", "build", "-o", binary, "lockstep/server").CombinedOutput(); err != nil {
 			return "", fmt.Errorf("%w\n%s", err, out)
 		}
@@ -122,6 +124,12 @@ func (c *checker) run(t *testing.T, s sample, command, env []string) checkReport
 			return report
 		}
 	}
+	slots := c.processes
+	if path.Ext(s.file) == ".java" {
+		slots = c.jvms
+	}
+	slots <- struct{}{}
+	defer func() { <-slots }()
 	return c.lockstep(t, "process", env, append([]string{"--wait", "20s", "--"}, command...)...)
 }
 

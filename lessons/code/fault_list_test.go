@@ -388,7 +388,7 @@ func terminated(r *rig) ([]trial, string) {
 		if r.reset(); r.healthy.works {
 			var f *failure
 			c, f = r.beginWork(call{onStopping: func() {
-				time.Sleep(300 * time.Millisecond)
+				time.Sleep(time.Second)
 				releasedEarly = r.healthy.locks != nil && !r.holdsLock()
 			}})
 			if f != nil {

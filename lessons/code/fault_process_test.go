@@ -164,7 +164,7 @@ type workReply struct {
 }
 
 // starting keeps new processes from starving the ones whose timeouts are running.
-var starting = make(chan struct{}, 6*runtime.GOMAXPROCS(0))
+var starting = make(chan struct{}, 2*runtime.GOMAXPROCS(0))
 
 func startProcess(t *testing.T, command, env []string) *process {
 	starting <- struct{}{}
@@ -297,7 +297,7 @@ func (c *call) wait(d time.Duration) { c.until(d, func() bool { return false }) 
 func (c *call) hear(line string) {
 	if kind, text, _ := strings.Cut(line, " "); kind == "commit" {
 		c.commits = append(c.commits, text)
-	} else {
+	} else if kind != "ready" {
 		c.ended, c.failed, c.result = true, kind == "error", text
 	}
 }

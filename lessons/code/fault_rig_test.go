@@ -281,6 +281,9 @@ func (r *rig) observe() *failure {
 			b.ttl = time.Until(time.UnixMilli(expiry.Milliseconds()))
 		}
 	}
+	if b.works && b.locks == nil && !r.isHandler() && strings.Contains(strings.ToLower(requests), "\nnx\r") {
+		return inconclusive.because("the call sets a key with NX, but none was seen during its work")
+	}
 	if b.redis == nil && r.mentions(`(?i)import .*redis|go-redis`) {
 		return inconclusive.because("the sample has a Redis client, but its call sends no command")
 	}

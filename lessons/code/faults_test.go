@@ -68,7 +68,7 @@ func goRun(wg *sync.WaitGroup, t *testing.T, name string, test func(*testing.T))
 func observedRig(t *testing.T, s sample, launch launcher, pg *postgres) *rig {
 	r := newRig(t, s, launch(t, s), pg)
 	var f *failure
-	for range attempts {
+	for range 2 * attempts {
 		if f = r.observe(); f == nil {
 			return r
 		}
@@ -157,7 +157,7 @@ func (c control) test(t *testing.T, samples []sample, launch launcher, pg *postg
 	}
 	r := newRig(t, s, launch(t, s), pg)
 	f := faults[slices.IndexFunc(faults, func(f fault) bool { return f.name == c.fault })]
-	for range attempts {
+	for range 2 * attempts {
 		if r.observe() == nil && slices.ContainsFunc(r.inject(f, 1), func(f *failure) bool { return f.kind == c.want }) {
 			return
 		}

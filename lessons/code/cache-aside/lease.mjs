@@ -44,7 +44,7 @@ export async function handle({ op, key, value }) {
   }
   const token = randomUUID();
   const cached = await redis.eval(LOOKUP, { keys, arguments: [token] });
-  if (cached !== null) return JSON.parse(cached);
+  if (cached !== null) return JSON.parse(String(cached));
   const row = await db.get(key);
   if (row === null) return null;
   await redis.eval(FILL, {
