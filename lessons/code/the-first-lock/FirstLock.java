@@ -15,8 +15,9 @@ public record FirstLock(StringRedisTemplate redis) {
   public static StringRedisTemplate connect() {
     var server = LettuceConnectionFactory.createRedisConfiguration(
         System.getenv().getOrDefault("REDIS_URL", "redis://localhost"));
+    // This also limits the handshake, which is slow in a new JVM.
     var client = LettuceClientConfiguration.builder()
-        .commandTimeout(Duration.ofSeconds(1)).build();
+        .commandTimeout(Duration.ofSeconds(3)).build();
     var factory = new LettuceConnectionFactory(server, client);
     factory.start();
     return new StringRedisTemplate(factory);
