@@ -69,6 +69,7 @@ func TestPicturesShowTheCause(t *testing.T) {
 		{run: []string{"failover"}, want: "copy lost|takes over|✕ oversold"},
 		{run: []string{"failover", "cluster.replicated.lag", "0s"}, want: "takes over|✓ sold 1 of 1", omit: "copy lost"},
 		{run: []string{"foreign-release"}, want: "A deletes another client’s key"},
+		{run: []string{"late-delete"}, want: "DEL by hand"},
 		{run: []string{"redlock-node-down"}, want: ">n5<|Quorum of 3|A 4 of 5|valid for 9.8 s"},
 		{run: []string{"cluster-crossslot"}, want: "CROSSSLOT error", omit: "✓"},
 		{run: []string{"leaked-permits"}, want: ">Permit A<|>Permit B<|never released"},

@@ -23,6 +23,9 @@ func (d *canvas) panel(area draw.Box, before *Chart) {
 	for i := range d.rows {
 		d.drawRow(i)
 	}
+	if d.pile != nil { // it has labels of its own, which the break must not cover
+		d.drawBreak(area)
+	}
 	d.end()
 	if d.pile != nil {
 		d.drawPile(before)
@@ -46,8 +49,8 @@ func (d *canvas) panel(area draw.Box, before *Chart) {
 			d.Rect("overlap", b, 3*px)
 		}
 	}
-	if d.zoomed() {
-		timeaxis.Tear(d.Picture, draw.At(d.x(d.frame.Break)-5*px, area.Y+2*px, 10*px, area.H-2*px))
+	if d.pile == nil {
+		d.drawBreak(area)
 	}
 	d.end()
 	d.begin("marks")
@@ -61,6 +64,12 @@ func (d *canvas) panel(area draw.Box, before *Chart) {
 		d.drawBefore(before)
 	}
 	d.end()
+}
+
+func (d *canvas) drawBreak(area draw.Box) {
+	if d.zoomed() {
+		timeaxis.Tear(d.Picture, draw.At(d.x(d.frame.Break)-5*px, area.Y+2*px, 10*px, area.H-2*px))
+	}
 }
 
 // arrange gives each row its box. Spare height goes between the rows, or to the pile.

@@ -100,7 +100,7 @@ func (p *pileCanvas) drawSlabs() {
 			for i := 0; p.measure == fixedWindow && i < len(p.items); i++ {
 				excess = excess || p.items[i].bad && p.items[i].from == open[k-1] && p.items[i].n == k
 			}
-			if at > p.frame.From {
+			if at > p.frame.From && (p.measure != bucket || p.x(at)-p.x(open[k-1]) >= px) { // a token that is spent at once is not drawn
 				p.slab(k, open[k-1], at, excess)
 			}
 			open = open[:k-1]

@@ -254,14 +254,17 @@ func (f *Frame) chooseBreak(times [][]trace.Time, stops []trace.Time, low, high 
 		return n
 	}
 	best, most, cramped := trace.Time(0), score()*12/10, high > 0 && !usable()
+	if usable() { // a break would shorten the slider
+		most = score() * 15 / 10
+	}
 	for _, t := range append([]trace.Time{high}, times[0][:min(len(times[0]), maxCandidates)]...) {
 		if t <= f.From {
 			continue
 		}
 		f.Break = t + max(t-times[0][0], 0)/4
 		ratio := (f.To - f.From) / (f.Break - f.From)
-		wanted := traffic || cramped && usable() || len(stops) > 1 && stops[1] <= t && ratio >= 10 || len(stops) == 0 && ratio >= 30 && t > trace.Time(50*trace.Millisecond)
-		if !wanted || ratio < 5 || high > 0 && low < f.Break && f.Break < high {
+		wanted := traffic || cramped && usable() || len(stops) > 1 && stops[1] <= t && ratio >= 20 || len(stops) == 0 && ratio >= 30 && t > trace.Time(50*trace.Millisecond)
+		if !wanted || ratio < 4 || high > 0 && low < f.Break && f.Break < high {
 			continue
 		}
 		if n := score(); n > most {

@@ -54,6 +54,7 @@ func (c *Chart) readLocks() {
 		l.readLease(lease)
 	}
 	l.readErrors()
+	l.readConsole()
 	l.readQuorum()
 	l.readCopies()
 	for i := range c.start.Clients {
@@ -353,6 +354,25 @@ func (l *lockLanes) readEntries() {
 			case open >= 0 && (own && f.Purpose == trace.ToRelease || f.Deleted()):
 				l.bars[open].to, open = min(l.bars[open].to, f.T), -1
 			}
+		}
+	}
+}
+
+// readConsole marks the commands with which someone deletes or changes a key by hand.
+func (l *lockLanes) readConsole() {
+	for _, command := range l.h.Commands {
+		changed := slices.ContainsFunc(command.Effects, func(f *history.Effect) bool { return f.Changed() })
+		if command.Who != trace.Operator || command.Ran == nil || command.Ran.T == 0 || !changed && !strings.HasPrefix(command.Name, "DEL") {
+			continue
+		}
+		key := "by-hand"
+		if !changed {
+			key = "no-effect"
+		}
+		for _, row := range l.rowsOf(string(command.Node)) {
+			l.addMark(row, nobody, command.Ran.T, faultMark, "")
+			l.addNote(row, command.Ran.T, fault, l.say(key, "command", command.Name), command.Name)
+			l.addMoment("fault", row, command.Ran.T)
 		}
 	}
 }

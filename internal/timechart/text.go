@@ -68,6 +68,9 @@ func wrap(text string, size unit, bold bool, width unit) (lines []string) {
 		if cut == 0 {
 			return nil
 		}
+		if comma := strings.LastIndex(text[:cut], ", "); comma > cut/2 {
+			cut = comma + 1
+		}
 		lines, text = append(lines, text[:cut]), strings.TrimLeft(text[cut:], " ")
 	}
 	return lines
@@ -151,7 +154,7 @@ func (d *canvas) place(n *note, panel draw.Box) ([]string, draw.Box) {
 					if !below {
 						b.Y = row.Y - b.H - 3*px
 					}
-					if lines == nil || b.Y < panel.Y || b.Bottom() > panel.Bottom()+px {
+					if lines == nil || len(lines) > 2 || b.Y < panel.Y || b.Bottom() > panel.Bottom()+px {
 						continue
 					}
 					middle := min(max((from+to-b.W)/2, d.left), d.right+8*px-b.W)
@@ -165,9 +168,6 @@ func (d *canvas) place(n *note, panel draw.Box) ([]string, draw.Box) {
 						}
 					}
 				}
-			}
-			if tidy && n.tone == bad {
-				break // prefer the longest text across a line to a shorter one
 			}
 		}
 	}
