@@ -265,6 +265,10 @@ func slowWork(r *rig) ([]trial, string) {
 			must(r.t, r.admin.Del(r.t.Context(), key).Err())
 		}
 		c.until(wait, func() bool { return c.stopped })
+		if !r.healthy.commits && c.works > 1 { // a request that waits for its own rebuild
+			r.finish(c)
+			return overlaps.because("the holder's own process starts the work again")
+		}
 		var rival *call
 		if renewed := ttl > 0 && r.holdsLock(); !renewed && !c.stopped {
 			if rival, f = r.compete(c, stream); f != nil {
