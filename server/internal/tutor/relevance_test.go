@@ -67,8 +67,13 @@ func TestEverydayQuestionsAreAnsweredFirst(t *testing.T) {
 	}
 }
 
-func TestHeldOutEverydayQuestions(t *testing.T) {
-	questions := readQuestions("everyday-held-out.txt")
+func TestHeldOutEverydayQuestions(t *testing.T) { requireAnswers(t, "everyday-held-out.txt", 8) }
+
+func TestBlindQuestions(t *testing.T) { requireAnswers(t, "blind.txt", 10) }
+
+// requireAnswers fails unless so many of every 12 questions have an answer in the top three.
+func requireAnswers(t *testing.T, file string, ofTwelve int) {
+	questions := readQuestions(file)
 	first, topThree := 0, 0
 	for _, q := range questions {
 		if _, correct := q.answeredFirst(); correct {
@@ -79,8 +84,8 @@ func TestHeldOutEverydayQuestions(t *testing.T) {
 		}
 	}
 	t.Logf("of %d: first %d, top three %d", len(questions), first, topThree)
-	if 3*topThree < 2*len(questions) {
-		t.Error("fewer than two thirds of the questions are answered")
+	if 12*topThree < ofTwelve*len(questions) {
+		t.Errorf("fewer than %d in 12 questions are answered", ofTwelve)
 	}
 }
 
