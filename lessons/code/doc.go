@@ -14,7 +14,7 @@
 // Those with a "usage" part are complete programs that run with node FILE.
 //
 // A comment such as "// Limit (SIGTERM): ..." names a fault that a sample does not survive.
-// TestFaults requires one or the other of every sample; see docs/building.md.
+// TestFaults requires one or the other of every sample; see .ci/README.md.
 //
 // This package's tests run every sample against real Redis servers. They call the Go samples
 // directly, and run the JavaScript ones through *.test.mjs, on Node.js with the packages in

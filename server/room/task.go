@@ -14,7 +14,7 @@ const (
 )
 
 // SavedAnswer describes how a vote on a lesson's question is recorded in the voter's
-// own progress. See docs/progress.md for the browser's storage keys.
+// own progress. server/internal/progress/README.md lists the browser's storage keys.
 type SavedAnswer struct {
 	Lesson   string   `json:"lesson"`
 	Question string   `json:"question"`

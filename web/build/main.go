@@ -4,7 +4,7 @@
 //	go run ./web/build [-best] [-names]
 //
 // Each asset is written uncompressed, with brotli and with gzip, under a name that
-// contains a hash of its content. Unchanged assets are skipped. See docs/building.md.
+// contains a hash of its content. Unchanged assets are skipped. See web/README.md.
 package main
 
 import (
