@@ -30,12 +30,13 @@ type Chart struct {
 	moments  []moment
 	pile     *pile // nil for lanes
 
-	frame  Frame
-	words  phrase.Catalog
-	events []*trace.Event
-	start  *trace.Event
-	h      *history.History
-	broken []*trace.Event // the violations
+	frame   Frame
+	words   phrase.Catalog
+	events  []*trace.Event
+	start   *trace.Event
+	h       *history.History
+	broken  []*trace.Event // the violations
+	crashes []*trace.Event
 }
 
 // A row is one lane.
@@ -149,6 +150,8 @@ func New(events []*trace.Event, say phrase.Catalog, f Frame) *Chart {
 	for _, e := range events {
 		if e.Kind == trace.Violation {
 			c.broken = append(c.broken, e)
+		} else if isCrash(e) {
+			c.crashes = append(c.crashes, e)
 		}
 	}
 	switch {
@@ -213,6 +216,16 @@ func (c *Chart) addRow(id, icon string, who int, names ...string) int {
 func (c *Chart) rowOf(id string) int {
 	for i := range c.rows {
 		if c.rows[i].id == id {
+			return i
+		}
+	}
+	return -1
+}
+
+// clientRow returns the row of a client, or -1. A program's key may have the same name.
+func (c *Chart) clientRow(name string) int {
+	for i := range c.rows {
+		if c.rows[i].id == name && c.rows[i].who != nobody {
 			return i
 		}
 	}

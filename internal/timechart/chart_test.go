@@ -1,12 +1,15 @@
 package timechart_test
 
 import (
+	"io/fs"
+	"path"
 	"reflect"
 	"regexp"
 	"strings"
 	"sync"
 	"testing"
 
+	"lockstep/internal/testenv"
 	"lockstep/internal/timechart"
 	"lockstep/lessons"
 	_ "lockstep/server/lesson" // registers the interpreter of programs
@@ -92,6 +95,26 @@ func TestPicturesShowTheCause(t *testing.T) {
 		for omit := range strings.SplitSeq(c.omit, "|") {
 			if omit != "" && strings.Contains(got, omit) {
 				t.Errorf("%v has %q", c.run, omit)
+			}
+		}
+	}
+}
+
+// The playground draws any run, at any time and as either picture.
+func TestEveryScenarioCanBeDrawn(t *testing.T) {
+	testenv.Long(t)
+	files := must(fs.Glob(lessons.FS, "scenarios/*.yaml"))
+	for _, file := range files {
+		events := play(strings.TrimSuffix(path.Base(file), ".yaml"))
+		for i, n := range []int{1, len(events) / 2, len(events), len(events)} {
+			v := &timechart.View{Chart: timechart.New(events[:max(n, 1)], english(), timechart.Frame{Pile: i%2 == 1})}
+			var thin draw.Picture
+			thin.Reset(0, draw.Options{})
+			if !events[0].HasTraffic() {
+				v.DrawThin(&thin, draw.At(0, 0, 360*draw.Px, timechart.MinThinHeight), end)
+			}
+			if fault := regexp.MustCompile(`(chart|scene|space)\.[a-z.-]+|(width|height)="-`).FindString(picture(v, end) + string(thin.AppendParts(nil))); fault != "" {
+				t.Errorf("%s after %d events has %s", file, n, fault)
 			}
 		}
 	}

@@ -11,7 +11,7 @@ import (
 // readAttempts draws the periods in which a client tries to acquire a lock.
 func (l *lockLanes) readAttempts(who int) {
 	id := string(l.start.Clients[who].ID)
-	row := l.rowOf(id)
+	row := l.clientRow(id)
 	var began, failed, decided *trace.Event
 	finish := func(end *trace.Event) {
 		if began != nil {
@@ -87,13 +87,13 @@ func (l *lockLanes) readWait(row int, began, failed, end *trace.Event) {
 // readWork draws the holds and the critical sections.
 func (l *lockLanes) readWork() {
 	for _, hold := range l.h.Holds {
-		if row := l.rowOf(hold.Start.Who); row >= 0 {
+		if row := l.clientRow(hold.Start.Who); row >= 0 {
 			l.addBar(row, l.rows[row].who, hold.Start.T, timeOf(hold.End), heldBar)
 			l.addMoment("hold", row, hold.Start.T)
 		}
 	}
 	for _, s := range l.h.Sections {
-		row := l.rowOf(s.Enter.Who)
+		row := l.clientRow(s.Enter.Who)
 		if row < 0 || s.Nested {
 			continue
 		}
@@ -110,7 +110,7 @@ func (l *lockLanes) readWork() {
 // readViolations draws the violations that concern the lock. A resource's row shows its own.
 func (l *lockLanes) readViolations() {
 	for _, e := range l.broken {
-		row := l.rowOf(e.Who)
+		row := l.clientRow(e.Who)
 		if row < 0 {
 			continue
 		}
@@ -142,11 +142,11 @@ func (l *lockLanes) readOverlap(e *trace.Event, row int, text string) {
 			other = s
 		}
 	}
-	if own == nil || other == nil {
+	if own == nil || other == nil || l.clientRow(other.Enter.Who) < 0 {
 		l.addNote(row, e.T, bad, text)
 		return
 	}
-	with := l.rowOf(other.Enter.Who)
+	with := l.clientRow(other.Enter.Who)
 	o := overlap{min(row, with), max(row, with), e.T, min(timeOf(own.End), timeOf(other.End))}
 	l.overlaps = append(l.overlaps, o)
 	texts := []string{text}

@@ -325,7 +325,7 @@ func (d *canvas) drawBar(bar *bar, b draw.Box) {
 func (d *canvas) drawBarLabels() {
 	for i := range d.bars {
 		bar := &d.bars[i]
-		if len(bar.texts)+len(bar.badges) == 0 || !d.visible(bar.from) || bar.known > d.now {
+		if len(bar.texts)+len(bar.badges) == 0 || !d.visible(bar.from) || bar.known > d.now || d.box(bar.row, bar.from, bar.to).W < 10*px {
 			continue
 		}
 		b := d.clearPart(bar)
@@ -504,7 +504,7 @@ func (d *canvas) drawMarks() {
 		case flagMark:
 			if bottom := b.Y; !d.thin {
 				if m.who != nobody {
-					bottom = d.boxes[d.rowOf(string(d.start.Clients[m.who].ID))].Y
+					bottom = d.boxes[d.clientRow(string(d.start.Clients[m.who].ID))].Y
 				}
 				if m.who == nobody && !d.rows[m.row].narrow {
 					b.Y -= 12 * px

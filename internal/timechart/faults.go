@@ -12,7 +12,7 @@ func isCrash(e *trace.Event) bool {
 
 // crashAfter returns the time of a machine's next crash.
 func (c *Chart) crashAfter(e *trace.Event, who string) trace.Time {
-	return timeOf(c.next(e, func(e *trace.Event) bool { return isCrash(e) && e.Who == who }))
+	return timeOf(first(c.crashes, func(crash *trace.Event) bool { return crash.Seq > e.Seq && crash.Who == who }))
 }
 
 // readFaults draws the faults on the rows that rowsOf returns for a machine.
@@ -45,12 +45,12 @@ func (c *Chart) readFault(e *trace.Event, row int, labeled bool) {
 	who, text := c.rows[row].who, c.words.Say(timeaxis.FaultKey(e.What))
 	switch e.What {
 	case trace.WhatPause, trace.WhatStall:
-		end := e.T.Add(e.Lasts)
+		end, texts := e.T.Add(e.Lasts), []string{text + " " + c.span(e.Lasts), c.span(e.Lasts)}
 		if e.Lasts <= 0 { // a real process stays paused until it is resumed
-			end = timeOf(c.next(e, func(next *trace.Event) bool { return next.Kind == trace.Heal && next.Who == e.Who }))
+			end, texts = timeOf(c.next(e, func(next *trace.Event) bool { return next.Kind == trace.Heal && next.Who == e.Who })), []string{text}
 		}
 		end = min(end, c.crashAfter(e, e.Who))
-		c.addBar(row, who, e.T, end, pauseBar, text+" "+c.span(e.Lasts), c.span(e.Lasts))
+		c.addBar(row, who, e.T, end, pauseBar, texts...)
 		c.addMoment("fault", row, e.T)
 		c.addMoment("resume", row, end)
 		return

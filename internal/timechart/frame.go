@@ -263,7 +263,7 @@ func (f *Frame) chooseBreak(times [][]trace.Time, stops []trace.Time, low, high 
 		}
 		f.Break = t + max(t-times[0][0], 0)/4
 		ratio := (f.To - f.From) / (f.Break - f.From)
-		wanted := traffic || cramped && usable() || len(stops) > 1 && stops[1] <= t && ratio >= 20 || len(stops) == 0 && ratio >= 30 && t > trace.Time(50*trace.Millisecond)
+		wanted := traffic || cramped && usable() || len(stops) > 1 && stops[1] <= min(t, trace.Time(trace.Second)) && ratio >= 10 || len(stops) == 0 && ratio >= 30 && t > trace.Time(50*trace.Millisecond)
 		if !wanted || ratio < 4 || high > 0 && low < f.Break && f.Break < high {
 			continue
 		}

@@ -153,8 +153,8 @@ func (l *lockLanes) rowsOf(machine string) (rows []int) {
 			rows = append(rows, r.row)
 		}
 	}
-	if l.client(machine) != nobody && l.rowOf(machine) >= 0 {
-		rows = append(rows, l.rowOf(machine))
+	if row := l.clientRow(machine); row >= 0 {
+		rows = append(rows, row)
 	}
 	return rows
 }
@@ -214,7 +214,7 @@ func (l *lockLanes) readLease(lease *history.Lease) {
 	if lease.Origin != nil {
 		l.addMoment("copy", row, from)
 	}
-	wanted := l.next(lease.Start.Event, func(e *trace.Event) bool { return e.Kind == trace.Enter && e.T >= to }) != nil
+	wanted := len(l.h.Sections) > 0 && l.h.Sections[len(l.h.Sections)-1].Enter.T >= to
 	switch end := lease.End; {
 	case end == nil || lease.Origin != nil || row > 0 && !l.rows[row].narrow:
 	case end.Kind == trace.Expire && (wanted || l.working(lease.Owner, to)):

@@ -24,7 +24,7 @@ func (l *requestLanes) readMessages() {
 	var lostNote note
 	sent, applied := 0, trace.Time(0)
 	for _, r := range l.h.Requests {
-		from := l.rowOf(r.Arrival.Who)
+		from := l.clientRow(r.Arrival.Who)
 		if r.Arrival.Op != trace.OpSend || from < 0 {
 			continue
 		}
@@ -82,7 +82,7 @@ func (l *requestLanes) readPending(k *storedKey) {
 				kept = append(kept, bars[i])
 				continue
 			}
-			row := l.rowOf(f.Who)
+			row := l.clientRow(f.Who)
 			if row < 0 {
 				row = k.row
 			}

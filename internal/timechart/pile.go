@@ -103,7 +103,9 @@ func (c *Chart) readQueries(p *pile) {
 	default:
 		p.measure = running
 	}
-	p.measure = max(p.measure, c.frame.measure)
+	if c.frame.measure <= attempts {
+		p.measure = max(p.measure, c.frame.measure)
+	}
 	if p.measure == attempts {
 		c.readAttempts(p)
 		return

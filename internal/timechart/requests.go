@@ -94,8 +94,11 @@ func (l *requestLanes) roleOf(id string) []string {
 }
 
 func (l *requestLanes) rowsOf(machine string) (rows []int) {
-	if row := l.rowOf(machine); row > l.redis {
+	if row := l.clientRow(machine); row >= 0 {
 		return []int{row}
+	}
+	if machine == l.rows[l.table].id {
+		return []int{l.table}
 	}
 	for _, n := range l.start.Nodes {
 		if string(n.ID) == machine && n.Role != trace.RoleSentinel && n.Role != trace.RoleReplica {
@@ -130,7 +133,7 @@ func (l *requestLanes) addTableRow() {
 
 func (l *requestLanes) readRequest(r *history.Request) {
 	e := r.Arrival
-	row := l.rowOf(e.Who)
+	row := l.clientRow(e.Who)
 	if row < 0 || e.Why != "" {
 		return
 	}
@@ -168,7 +171,7 @@ func (l *requestLanes) readRequest(r *history.Request) {
 // readCommand draws an arrow for a command that stores, deletes or finds a value in the cache, or
 // that changes another key.
 func (l *requestLanes) readCommand(command *history.Command) {
-	from := l.rowOf(command.Who)
+	from := l.clientRow(command.Who)
 	if from < 0 || command.Ran == nil {
 		return
 	}
@@ -205,7 +208,7 @@ func (l *requestLanes) readCommand(command *history.Command) {
 
 func (l *requestLanes) readQuery(q *history.Query) {
 	e := q.Result
-	client := l.rowOf(q.Arrival.Who)
+	client := l.clientRow(q.Arrival.Who)
 	if e == nil || client < 0 {
 		return
 	}
@@ -252,7 +255,7 @@ func (l *requestLanes) readViolations() {
 			}
 			text = l.say("never-saved", "value", l.value(e.Value))
 		case trace.RuleUnanswered:
-			row = max(l.rowOf(e.Who), 0)
+			row = max(l.clientRow(e.Who), 0)
 		}
 		l.addNote(row, e.T, bad, text).below = true
 	}

@@ -41,7 +41,7 @@ func (c *Chart) readResource(r *trace.ResourceInfo) {
 	var last *trace.Event
 	damaged := false
 	for _, e := range c.events {
-		from := c.rowOf(e.Who)
+		from := c.clientRow(e.Who)
 		if e.Resource != r.ID || from < 0 || e.Kind != trace.Write && (e.Kind != trace.Read || e.OK) {
 			continue
 		}
