@@ -11,6 +11,7 @@ scene.over-limit: "over the limit"
 scene.under-limit: "too few admitted"
 
 scene.traffic.up: "running"
+scene.traffic.table: "Table {name}"
 
 # Experiments in the playground
 experiment.traffic.title: "Inject a fault"

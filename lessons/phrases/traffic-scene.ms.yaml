@@ -11,6 +11,7 @@ scene.over-limit: "melebihi had"
 scene.under-limit: "terlalu sedikit dibenarkan"
 
 scene.traffic.up: "berjalan"
+scene.traffic.table: "Jadual {name}"
 
 # Experiments in the playground
 experiment.traffic.title: "Suntik kegagalan"

@@ -11,6 +11,7 @@ scene.over-limit: "超过限额"
 scene.under-limit: "放行过少"
 
 scene.traffic.up: "运行中"
+scene.traffic.table: "数据表 {name}"
 
 # Experiments in the playground
 experiment.traffic.title: "注入故障"
