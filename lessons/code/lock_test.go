@@ -6,10 +6,30 @@ import (
 	"testing"
 	"time"
 
+	lease "lockstep/lessons/code/how-long"
+	wait "lockstep/lessons/code/one-node-is-not-enough"
+	traced "lockstep/lessons/code/stuck-locks"
 	lock "lockstep/lessons/code/the-first-lock"
 )
 
 const invoiceLock = "lock:invoice-42"
+
+func TestLockWithoutTTLIsRefused(t *testing.T) {
+	t.Parallel()
+	ctx, rdb := t.Context(), newServerClient(t)
+	for _, ttl := range []time.Duration{0, -time.Second} {
+		_, _, errFirst := lock.Acquire(ctx, rdb, "first", ttl)
+		_, errLease := lease.Acquire(ctx, rdb, "lease", ttl, 0)
+		_, _, errWait := wait.Acquire(ctx, rdb, "wait", ttl, time.Second)
+		_, errTraced := traced.WithLock(ctx, rdb, "traced", ttl, func(context.Context) error { return nil })
+		if errFirst == nil || errLease == nil || errWait == nil || errTraced == nil {
+			t.Errorf("TTL %v: errors %v, %v, %v, %v", ttl, errFirst, errLease, errWait, errTraced)
+		}
+	}
+	if keys := rdb.Keys(ctx, "*").Val(); len(keys) > 0 {
+		t.Errorf("keys remain: %q", keys)
+	}
+}
 
 func TestAcquire(t *testing.T) {
 	t.Parallel()

@@ -7,6 +7,7 @@ import { hostname } from "node:os";
 import { after, test } from "node:test";
 import { promisify } from "node:util";
 
+import { until } from "./servers.mjs";
 import * as traced from "./stuck-locks/traced.mjs";
 import * as mutex from "./using-a-library/mutex.mjs";
 
@@ -24,6 +25,14 @@ test("the traced lock logs its holder and its loss", async (t) => {
   assert.ok(acquired.token.startsWith(`${hostname()}:${process.pid}:`));
   assert.equal(busy.holder, acquired.token);
   assert.equal(error.mock.calls[0].arguments[0], "lock lost");
+});
+
+test("a SET that times out while disconnected runs after the reconnect", async () => {
+  redis.disconnect(true);
+  redis.options.retryStrategy = () => 1500;
+  await once(redis, "reconnecting");
+  await assert.rejects(traced.withLock("lock:late", 3_600_000, assert.fail), /timed out/);
+  await until(() => mutex.redis.exists("lock:late"));
 });
 
 // A hash makes the renewal's GET fail with WRONGTYPE.

@@ -9,7 +9,7 @@ export const client = createClient({ url: process.env.REDIS_URL });
 client.on("error", (err) => console.error("Redis:", err.message));
 await withTimeout(client.connect(), 5000);
 
-// node-redis waits for a reply forever, even from a frozen server.
+// node-redis can wait forever. A timed-out command may still run later.
 function withTimeout(promise, ms = 1000) {
   let timer;
   const timeout = new Promise((_, reject) => {

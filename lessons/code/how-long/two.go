@@ -57,6 +57,9 @@ func Acquire(
 	ctx context.Context, rdb redis.Cmdable, key string,
 	ttl, wait time.Duration,
 ) (Lease, error) {
+	if ttl <= 0 { // go-redis would set a key that never expires
+		return Lease{}, errors.New("ttl must be positive")
+	}
 	timeout := time.After(wait)
 	for {
 		start := time.Now() // before the TTL starts

@@ -63,6 +63,9 @@ func Acquire(
 	ctx context.Context, rdb *redis.Client, key string,
 	ttl, timeout time.Duration,
 ) (token string, ok bool, err error) {
+	if ttl <= 0 { // go-redis would set a key that never expires
+		return "", false, errors.New("ttl must be positive")
+	}
 	// WAIT only covers writes made on the same connection.
 	conn := rdb.Conn()
 	defer conn.Close()

@@ -8,11 +8,14 @@ import Redis from "ioredis";
 // A few seed nodes are enough. The client discovers the rest.
 const seeds =
   process.env.REDIS_URLS ?? process.env.REDIS_URL ?? "localhost:7000";
-export const cluster = new Redis.Cluster(seeds.split(","));
+export const cluster = new Redis.Cluster(seeds.split(","), {
+  // A Cluster ignores rediss:// in a seed. Put the password here too.
+  redisOptions: seeds.startsWith("rediss:") ? { tls: {} } : {},
+});
 cluster.on("error", (err) => console.error("Redis:", err.message));
 
 /**
- * ioredis queues commands for as long as the cluster is down.
+ * ioredis queues commands in an outage. A timed-out one may still run.
  * @template T
  * @param {Promise<T>} promise
  * @returns {Promise<T>}

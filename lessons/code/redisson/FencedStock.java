@@ -4,7 +4,7 @@ import static java.util.concurrent.TimeUnit.SECONDS;
 
 import java.util.List;
 import java.util.function.IntUnaryOperator;
-import org.redisson.api.RFencedLock;
+import org.redisson.RedissonFencedLock;
 import org.redisson.api.RedissonClient;
 import org.springframework.jdbc.core.JdbcTemplate;
 
@@ -12,12 +12,18 @@ import org.springframework.jdbc.core.JdbcTemplate;
 public record FencedStock(RedissonClient redisson, JdbcTemplate db) {
   // Returns false, and leaves the quantity alone, if the lock is busy
   // or the token is stale. Call it outside any transaction.
+  // If Redis loses its counter, every token is stale until you set
+  // redisson_lock_token:{lock:stock-ITEM} to the row's fence.
   // Limit (SIGTERM, lost reply): the key can stay until its TTL ends.
   // Limit (frozen database): it waits until JDBC's socketTimeout,
   // which is off by default.
   public boolean update(int item, IntUnaryOperator change) {
-    RFencedLock lock = redisson.getFencedLock("lock:stock-" + item);
-    Long token = lock.tryLockAndGetToken(2, SECONDS);
+    // As in Locks.run(). The RFencedLock interface takes no owner.
+    var lock = (RedissonFencedLock)
+        redisson.getFencedLock("lock:stock-" + item);
+    long owner = Locks.newOwner();
+    Long token = lock.tryLockAndGetTokenAsync(2, -1, SECONDS, owner)
+        .toCompletableFuture().join();
     if (token == null) {
       return false;
     }
@@ -30,7 +36,7 @@ public record FencedStock(RedissonClient redisson, JdbcTemplate db) {
           "UPDATE stock SET quantity = ? WHERE id = ? AND fence = ?",
           change.applyAsInt(read.get(0)), item, token);
     } finally {
-      Locks.unlock(lock);
+      Locks.unlock(lock, owner);
     }
   }
 }

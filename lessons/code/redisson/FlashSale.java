@@ -31,8 +31,7 @@ public class FlashSale {
   // Limit (frozen database): it waits until JDBC's socketTimeout,
   // which is off by default.
   @Transactional(propagation = Propagation.NEVER)
-  public boolean buy(int item, String buyer)
-      throws InterruptedException {
+  public boolean buy(int item, String buyer) {
     return locks.run("lock:stock-" + item,
         () -> tx.executeWithoutResult(status -> sell(item, buyer)));
   }
@@ -42,7 +41,7 @@ public class FlashSale {
   private void sell(int item, String buyer) {
     int left = db.queryForObject(
         "SELECT quantity FROM stock WHERE id = ?", int.class, item);
-    if (left == 0) {
+    if (left <= 0) {
       throw new SoldOut();
     }
     db.update(

@@ -17,14 +17,20 @@ public record LockFreeSale(
       if redis.call('sismember', KEYS[2], ARGV[1]) == 1 then
         return 1
       end
-      if tonumber(redis.call('get', KEYS[1]) or '0') <= 0 then
+      local left = redis.call('get', KEYS[1])
+      if not left then
+        return redis.error_reply('ERR ' .. KEYS[1] .. ' is not set')
+      end
+      if tonumber(left) <= 0 then
         return 0
       end
       redis.call('decr', KEYS[1])
       redis.call('sadd', KEYS[2], ARGV[1])
       return 1""", Boolean.class);
 
-  // Returns whether the buyer has an order.
+  // Returns whether the buyer has an order. It throws if Redis has
+  // lost the stock key; set it again from the table. A buyer whose
+  // reservation was lost can get false, although the order exists.
   // Limit (frozen database): it waits until JDBC's socketTimeout,
   // which is off by default.
   public boolean buy(int item, String buyer) {

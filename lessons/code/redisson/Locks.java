@@ -5,10 +5,12 @@ import static java.util.concurrent.TimeUnit.SECONDS;
 
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
+import java.net.URI;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.ThreadLocalRandom;
 import org.redisson.Redisson;
 import org.redisson.api.RLock;
 import org.redisson.api.RedissonClient;
-import org.redisson.client.RedisException;
 import org.redisson.config.Config;
 
 public class Locks {
@@ -21,9 +23,16 @@ public class Locks {
 
   // Create one client for the application, as a bean.
   public static RedissonClient connect() {
-    Config config = new Config();
-    config.useSingleServer().setAddress(System.getenv()
+    return connect(System.getenv()
         .getOrDefault("REDIS_URL", "redis://localhost:6379"));
+  }
+
+  public static RedissonClient connect(String url) {
+    // Redisson ignores the database number in an address.
+    String database = URI.create(url).getPath().replace("/", "");
+    Config config = new Config();
+    config.useSingleServer().setAddress(url).setDatabase(
+        database.isEmpty() ? 0 : Integer.parseInt(database));
     return Redisson.create(config);
   }
 
@@ -32,29 +41,38 @@ public class Locks {
   // part lock
 
   // Returns false, without working, if it gets no lock within 2 s.
+  // It is not reentrant: a nested call for the same key is refused.
   // Limit (SIGTERM, lost reply): the key can stay until its TTL ends.
   // Limit (slow work): if renewals fail for 30 s, the lock expires
   // and the work is not told.
-  public boolean run(String key, Runnable work)
-      throws InterruptedException {
+  public boolean run(String key, Runnable work) {
     RLock lock = redisson.getLock(key);
-    // No leaseTime, so the watchdog renews the lock.
-    if (!lock.tryLock(2, SECONDS)) {
+    long owner = newOwner();
+    // -1 means no leaseTime, so the watchdog renews the lock. Unlike
+    // tryLock(), join() cannot be interrupted and abandon the lock.
+    if (!lock.tryLockAsync(2, -1, SECONDS, owner)
+        .toCompletableFuture().join()) {
       return false;
     }
     try {
       work.run();
       return true;
     } finally {
-      unlock(lock);
+      unlock(lock, owner);
     }
   }
 
+  // Replaces the thread id. A pooled thread would otherwise re-enter
+  // a lock that a failed call left behind, and keep it alive.
+  public static long newOwner() {
+    return ThreadLocalRandom.current().nextLong(Long.MAX_VALUE);
+  }
+
   // A failed unlock must not replace the result of the work.
-  public static void unlock(RLock lock) {
+  public static void unlock(RLock lock, long owner) {
     try {
-      lock.unlock();
-    } catch (IllegalMonitorStateException | RedisException e) {
+      lock.unlockAsync(owner).toCompletableFuture().join();
+    } catch (CompletionException e) {
       log.log(Level.WARNING, "lock expired or release failed", e);
     }
   }

@@ -41,10 +41,14 @@ return 0`)
 //
 // Limit (slow work): nothing renews the lock; "lock lost" reports it.
 // Limit (SIGTERM, lost reply): the key can stay until its TTL ends.
+// Limit (lost reply): a resent release also logs "lock lost".
 func WithLock(
 	ctx context.Context, rdb redis.Cmdable, key string,
 	ttl time.Duration, work func(context.Context) error,
 ) (ran bool, err error) {
+	if ttl <= 0 { // go-redis would set a key that never expires
+		return false, errors.New("ttl must be positive")
+	}
 	// The prefix is for people. The random part keeps it unique.
 	host, _ := os.Hostname()
 	token := fmt.Sprintf("%s:%d:%s", host, os.Getpid(), rand.Text())

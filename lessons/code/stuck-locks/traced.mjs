@@ -22,6 +22,8 @@ return 0`;
 
 // Limit (slow work): nothing renews the lock; "lock lost" reports it.
 // Limit (SIGTERM, lost reply): the key can stay until its TTL ends.
+// Limit (lost reply): a resent release also logs "lock lost".
+// A SET that times out in an outage may still run after a reconnect.
 /**
  * Returns false, without working, if the lock is held.
  * @param {string} key

@@ -1,6 +1,7 @@
 // part setup
 
 // Needs spring-data-redis and lettuce-core.
+import io.lettuce.core.RedisURI;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.UUID;
@@ -13,10 +14,12 @@ public record FirstLock(StringRedisTemplate redis) {
   // In Spring Boot, inject its template instead, and set
   // spring.data.redis.timeout, which is 60 s by default.
   public static StringRedisTemplate connect() {
-    var server = LettuceConnectionFactory.createRedisConfiguration(
+    var uri = RedisURI.create(
         System.getenv().getOrDefault("REDIS_URL", "redis://localhost"));
-    // This also limits the handshake, which is slow in a new JVM.
-    var client = LettuceClientConfiguration.builder()
+    var server = LettuceConnectionFactory.createRedisConfiguration(uri);
+    // Without apply(), a rediss:// URL would connect without TLS.
+    // The timeout also limits the handshake, slow in a new JVM.
+    var client = LettuceClientConfiguration.builder().apply(uri)
         .commandTimeout(Duration.ofSeconds(3)).build();
     var factory = new LettuceConnectionFactory(server, client);
     factory.start();

@@ -22,6 +22,9 @@ import (
 func Acquire(
 	ctx context.Context, rdb redis.Cmdable, key string, ttl time.Duration,
 ) (token string, ok bool, err error) {
+	if ttl <= 0 { // go-redis would set a key that never expires
+		return "", false, errors.New("ttl must be positive")
+	}
 	// Don't hang if Redis is frozen.
 	ctx, cancel := context.WithTimeout(ctx, time.Second)
 	defer cancel()

@@ -18,6 +18,7 @@ class GuardedMutex extends Mutex {
 }
 
 // Limit (SIGTERM, lost reply): the key can stay until its TTL ends.
+// A SET that times out in an outage may still run after a reconnect.
 /**
  * Throws, without running task, if it gets no lock within 2 s.
  * A pause can outlast the TTL before the signal aborts, so protect

@@ -1,6 +1,7 @@
 import static java.util.concurrent.TimeUnit.HOURS;
 import static java.util.concurrent.TimeUnit.SECONDS;
 
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicLong;
@@ -8,6 +9,7 @@ import org.redisson.Redisson;
 import org.redisson.api.RFencedLock;
 import org.redisson.api.RLock;
 import org.redisson.api.RedissonClient;
+import org.redisson.client.RedisException;
 import org.redisson.config.Config;
 import org.springframework.dao.DataAccessException;
 import org.springframework.data.redis.core.RedisCallback;
@@ -55,6 +57,42 @@ class RedissonCases {
     }));
   }
 
+  void testInterruptedTryLockAbandonsTheLock() throws Exception {
+    RLock lock = redisson.getLock("abandoned");
+    redis.execute((RedisCallback<Object>) c -> c.execute("CLIENT", "PAUSE".getBytes(), "1000".getBytes()));
+    Thread.currentThread().interrupt();
+    Cases.expectThrown(RedisException.class, () -> lock.tryLock(2, SECONDS));
+    Thread.interrupted();
+    Cases.await("Redis grants the lock", lock::isLocked);
+    lock.unlock();
+  }
+
+  void testInterruptedCallReleasesTheLock() {
+    Thread.currentThread().interrupt();
+    boolean ran = new Locks(redisson).run("interrupted", () -> {});
+    Cases.expect("still interrupted", Thread.interrupted(), true);
+    Cases.expect("ran", ran, true);
+    Cases.expect("key remains", redis.hasKey("interrupted"), false);
+  }
+
+  // A lost reply leaves the call's field in the hash.
+  void testNextCallDoesNotReenterALeftoverLock() {
+    var locks = new Locks(redisson);
+    Map<Object, Object> leftover = new HashMap<>();
+    locks.run("leftover", () -> leftover.putAll(redis.opsForHash().entries("leftover")));
+    redis.opsForHash().putAll("leftover", leftover);
+    redis.expire("leftover", TemplateCases.HOUR);
+    Cases.expect("ran", locks.run("leftover", () -> {}), false);
+  }
+
+  void testConnectUsesTheDatabaseInTheURL() {
+    String url = System.getenv("REDIS_URL") + "/2";
+    RedissonClient client = Locks.connect(url);
+    client.getBucket("database").set("2");
+    client.shutdown();
+    Cases.expect("in database 2", TemplateCases.connect(url).hasKey("database"), true);
+  }
+
   // The leases equal the watchdog's TTL, so only the form of the call differs.
   void testLeaseTimeTurnsTheWatchdogOff() throws Exception {
     RedissonClient client = single(new Config().setLockWatchdogTimeout(6000), System.getenv("REDIS_URL"));
@@ -68,7 +106,7 @@ class RedissonCases {
         return ttl > last.getAndSet(ttl);
       });
       Cases.await("both leases expire", () -> redis.countExistingKeys(List.of("tried", "locked")) == 0);
-      Cases.expect("held without a leaseTime", client.getLock("renewed").isHeldByCurrentThread(), true);
+      Cases.expect("held without a leaseTime", client.getLock("renewed").isLocked(), true);
     });
     Cases.expectThrown(IllegalMonitorStateException.class, tried::unlock);
   }

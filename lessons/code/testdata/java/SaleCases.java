@@ -5,6 +5,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.IntUnaryOperator;
 import java.util.stream.IntStream;
 import org.springframework.context.annotation.AnnotationConfigApplicationContext;
+import org.springframework.dao.DataAccessException;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.DataSourceTransactionManager;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
@@ -23,7 +24,7 @@ class SaleCases {
   /** Has the two mistakes that the lesson describes. */
   static class WrongSale {
     @Transactional
-    public void buy(int item) throws InterruptedException {
+    public void buy(int item) {
       locks.run("lock:stock-" + item, () -> sell(item));
     }
 
@@ -144,6 +145,31 @@ class SaleCases {
     Cases.expect("a reissued token wrote", stock.update(item, n -> n - 1), false);
     Cases.expect("a new token wrote", stock.update(item, n -> n - 1), true);
     Cases.expect("quantity", quantity(item), 6);
+  }
+
+  void testFlashSaleRefusesNegativeStock() throws Exception {
+    Cases.expectThrown(FlashSale.SoldOut.class, () -> sale.buy(stock(106, -1), "first"));
+  }
+
+  void testFencedStockSurvivesAnInterruptAndALostCounter() {
+    int item = stock(107, 10);
+    var stock = new FencedStock(RedissonCases.redisson, db);
+    Thread.currentThread().interrupt();
+    boolean wrote = stock.update(item, n -> n - 1);
+    Thread.interrupted();
+    Cases.expect("wrote, and still locked", List.of(wrote, isLocked(item)), List.of(true, false));
+
+    String counter = "redisson_lock_token:{lock:stock-" + item + "}";
+    TemplateCases.redis.delete(counter);
+    Cases.expect("wrote without the counter", stock.update(item, n -> n - 1), false);
+    TemplateCases.redis.opsForValue().set(counter, db.queryForObject("SELECT fence FROM stock WHERE id = ?", String.class, item));
+    Cases.expect("wrote after the repair", stock.update(item, n -> n - 1), true);
+  }
+
+  void testMissingStockKeyIsNotSoldOut() throws Exception {
+    var lockFree = new LockFreeSale(TemplateCases.redis, tx, db);
+    var error = Cases.expectThrown(DataAccessException.class, () -> lockFree.buy(stock(108, 1), "first"));
+    Cases.expect("names the key", error.getMostSpecificCause().getMessage().contains("stock:{108} is not set"), true);
   }
 
   void testLockFreeSaleSellsEachItemOnce() {
