@@ -162,12 +162,15 @@ func checkLegible(t *testing.T, where string, p *draw.Picture, detail scene.Deta
 	labels := simpleLabels(t, where, p)
 	limit := map[scene.Detail]int{scene.DetailMutex: 11, scene.DetailBasic: 20, scene.DetailKeys: 26, scene.DetailTiming: 28,
 		scene.DetailRace: 60, scene.DetailLoad: 40}[detail]
-	if len(labels) < 4 || len(labels) > limit {
-		t.Errorf("%s: %d labels, want 4 to %d", where, len(labels), limit)
+	counted := len(labels)
+	if _, lanes, found := bytes.Cut(p.SVG(), []byte(`data-part="chart-`)); found && !detail.Traffic() { // thin lanes add only names and ticks
+		counted -= bytes.Count(lanes, []byte("<text"))
+	}
+	if counted < 4 || counted > limit {
+		t.Errorf("%s: %d labels, want 4 to %d", where, counted, limit)
 	}
 	for i, a := range labels {
-		// A race shows a program's own values, such as tokens and JSON.
-		if detail != scene.DetailRace && strings.ContainsAny(a.text, "…{") || strings.Contains(a.text, "scene.") {
+		if strings.ContainsAny(a.text, "…{") || strings.Contains(a.text, "chart.") || strings.Contains(a.text, "scene.") {
 			t.Errorf("%s: %q is truncated or untranslated", where, a.text)
 		}
 		for _, b := range labels[:i] {
