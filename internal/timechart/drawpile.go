@@ -271,7 +271,9 @@ func (p *pileCanvas) drawNames() {
 		limit = write("strong", p.box.Bottom(), p.say("pile.succeed"))
 		write("strong bad", p.y(max(p.frame.count, 1)/2), p.say("pile.conflict"))
 	default:
-		if p.limit > 0 {
+		if p.measure == total {
+			limit = write("strong", p.y(p.limit), p.count("limit.total", p.limit))
+		} else if p.limit > 0 {
 			limit = write("strong", p.y(p.limit), p.count("limit", p.limit))
 		}
 		write("muted", p.y(max(p.frame.count, 1)/2), p.rows[p.row].names[0])

@@ -206,6 +206,7 @@ func (l *lockLanes) readLease(lease *history.Lease) {
 	for _, f := range lease.TTLs {
 		if f.Purpose == trace.ToExtend {
 			l.addMark(row, who, f.T, tickMark, "")
+			l.addNote(row, f.T, plain, l.say("renewed")).below = true
 		}
 	}
 	if !ttl.After.Persistent() && lease == l.leases[0] {

@@ -5,6 +5,7 @@ import (
 
 	"lockstep/internal/history"
 	"lockstep/sim/trace"
+	"lockstep/web/words"
 )
 
 // A measure is what a pile counts. Runs that share a frame use the highest of their measures.
@@ -157,11 +158,11 @@ func (c *Chart) readArrivals() {
 		}
 		c.addMark(row, nobody, r.Arrival.T, style, "")
 	}
-	group, t, texts := waiting, plain, []string{c.count("waiting.for", len(waiting), "time", c.span(longest)), c.count("waiting", len(waiting))}
+	group, t, texts := waiting, plain, []string{c.count("waiting.for", len(waiting), "time", words.Rounded(c.words, longest)), c.count("waiting", len(waiting))}
 	if len(late) > 0 {
 		group, t, texts = late, bad, []string{c.count("failing", len(late))}
 		if e := c.violation(trace.RuleUnanswered); e != nil && (e.Why == trace.AnswerLate || e.Why == trace.AnswerMissing) {
-			texts = []string{c.count("late.by", len(late), "time", c.span(longest)), c.count("late", len(late))}
+			texts = []string{c.count("late.by", len(late), "time", words.Rounded(c.words, longest)), c.count("late", len(late))}
 		}
 	}
 	if len(group) > 0 {

@@ -117,6 +117,9 @@ func (v *View) draw(p *draw.Picture, area draw.Box, t trace.Time, thin bool) {
 	p.Definitions(0, overlapTile, timeaxis.TornEdge)
 	plot := draw.At(area.X, area.Y, area.W, area.H-axisHeight)
 	d.zoomGround(plot)
+	if d.pile != nil { // behind the pile's labels
+		d.drawPlayhead(plot)
+	}
 	if v.Other == nil || v.Other.pile == nil || d.pile == nil {
 		d.panel(plot, v.Before)
 	} else {
@@ -126,7 +129,9 @@ func (v *View) draw(p *draw.Picture, area draw.Box, t trace.Time, thin bool) {
 			half.comparedPanel(draw.At(plot.X, plot.Y+unit(i)*plot.H/2, plot.W, plot.H/2), v.Labels[i])
 		}
 	}
-	d.axis(plot)
+	if d.axis(plot); d.pile == nil {
+		d.drawPlayhead(plot)
+	}
 }
 
 // comparedPanel draws one of two runs under its name.
@@ -165,7 +170,7 @@ func (d *canvas) zoomGround(plot draw.Box) {
 	if d.zoomed() {
 		d.begin("zoom")
 		d.Rect("zoom", draw.At(d.left-3*px, plot.Y+2*px, d.x(d.frame.Break)-d.left, plot.H-2*px), 0)
-		if text := d.say("zoomed"); !d.thin && d.pile == nil {
+		if text := d.say("zoomed"); !d.thin {
 			d.Path("glyph", iconLens, d.area.X+12*px, plot.Bottom()+14*px)
 			d.text("muted", d.area.X+22*px, plot.Bottom()+14*px, text)
 		}
@@ -173,13 +178,13 @@ func (d *canvas) zoomGround(plot draw.Box) {
 	}
 }
 
-// axis draws the time axis below the plot, a break in its scale and the playhead.
+// axis draws the time axis below the plot.
 func (d *canvas) axis(plot draw.Box) {
 	f, y := &d.frame, plot.Bottom()+2*px
 	d.begin("axis")
 	d.Line("time-axis", d.left, y, d.right, y)
 	d.taken = d.taken[:0]
-	if d.zoomed() && !d.thin && d.pile == nil {
+	if d.zoomed() && !d.thin {
 		d.taken = append(d.taken, draw.At(d.area.X, y, 26*px+TextWidth(d.say("zoomed"), textSize, false), lineHeight))
 	}
 	if d.zoomed() {
@@ -190,10 +195,13 @@ func (d *canvas) axis(plot draw.Box) {
 		d.ticks(f.From, f.To, y)
 	}
 	d.end()
-	if d.now < f.To && d.now >= f.From {
+}
+
+func (d *canvas) drawPlayhead(plot draw.Box) {
+	if d.now < d.frame.To && d.now >= d.frame.From {
 		d.begin("now")
 		x := d.x(d.now)
-		d.Line("playhead", x, plot.Y+6*px, x, y+4*px)
+		d.Line("playhead", x, plot.Y+6*px, x, plot.Bottom()+6*px)
 		d.Path("playhead-cap", "M-4 0H4L0 6Z", x, plot.Y+px)
 		d.end()
 	}

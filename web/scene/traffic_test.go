@@ -52,8 +52,8 @@ func TestTrafficPicturesShowTheCause(t *testing.T) {
 		view       scene.Detail
 		want, omit []string
 	}{
-		{"race", nil, 500 * ms, "", []string{"scene-race", ">read 100<", ">DEL<", "paused", ">99<"}, []string{"ruined", ">SET 100<"}},
-		{"race", nil, 1400 * ms, "", []string{">SET 100<", "100 stale"}, []string{"ruined"}},
+		{"race", nil, 500 * ms, "", []string{"scene-race", ">read 100<", "paused", ">99<"}, []string{"ruined", ">SET 100<"}},
+		{"race", nil, 1400 * ms, "", []string{">DEL<", ">SET 100<", "100 stale"}, []string{"ruined"}},
 		{"race", nil, 1600 * ms, "", []string{"stored ruined", ">✕ gets 100<"}, nil},
 		{"race", []string{"faults.0.pause.for", "1ms"}, 1600 * ms, "", []string{"gets 99"}, []string{"ruined", "✕"}},
 		{"stream", nil, 450 * ms, "", []string{"held who-b", ">Stream<"}, []string{"ruined"}},
