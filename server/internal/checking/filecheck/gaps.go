@@ -33,6 +33,19 @@ func (c *checker) closeGaps(p *Path) error {
 			err = c.demonstrate(p, gap, lockcheck.ReleaseAfterWork, reason)
 		case driver.UnawaitedCall:
 			withdraw(r, lockcheck.HoldUntilDone, reason)
+		case driver.OwnerInKey:
+			withdraw(r, lockcheck.MutualExclusion, reason)
+		case driver.ClosingHook:
+			withdraw(r, lockcheck.ReleaseOnError, reason)
+		case driver.Synchronous:
+			for _, f := range slices.Clone(r.Findings) {
+				if f.ID == lockcheck.TTLCoversWork {
+					withdrawFinding(r, f, reason)
+				}
+			}
+			for _, id := range []lockcheck.ID{lockcheck.HoldUntilDone, lockcheck.ReleaseAfterWork, lockcheck.ReleaseOnError, lockcheck.TTLCoversWork} {
+				withdraw(r, id, reason)
+			}
 		case driver.UnknownTTL:
 			for _, f := range slices.Clone(r.Findings) {
 				if aboutTTL(f.ID) {

@@ -26,11 +26,28 @@ func (c *checker) playLingering(takes trace.Duration, options string, actions ..
 func (c *checker) runLong() []result {
 	c.long = c.playLingering(c.longWork(), "")
 	if s := c.long.section(c.subject); s != nil {
-		during := c.long.lockCommands(c.subject, s.enter, s.leave)
+		during := c.long.commandsDuring(s)
 		c.renewals = c.long.steps(during)
 		c.renews = slices.ContainsFunc(during, renewed)
 	}
 	return nil
+}
+
+// commandsDuring returns the holder's commands on the lock during its work. It leaves out those of
+// a background job that competes for the lock, whose timer is older and whose token is its own.
+func (h *history) commandsDuring(s *section) []*command {
+	return filter(h.lockCommands(s.who, s.enter, s.leave), func(cmd *command) bool {
+		if s.grant == nil || cmd.tick == nil || cmd.purpose != trace.ToAcquire && cmd.purpose != trace.ToRelease || cmd.did(extended, updated) {
+			return true
+		}
+		return h.setAfterArrival(cmd.tick) || slices.ContainsFunc(s.grant.effects, func(e effect) bool { return facts.Presents(cmd.args, e.value) })
+	})
+}
+
+// setAfterArrival reports whether a tick's timer was set after its client first used the lock.
+func (h *history) setAfterArrival(t *tick) bool {
+	earliest := first(h.ticks, func(other *tick) bool { return other.timer == t.timer })
+	return earliest.at.Add(-earliest.timer.delay) > h.arrival(t.who).sent.at
 }
 
 func renewed(c *command) bool { return c.did(extended, updated) }
@@ -64,7 +81,7 @@ func (c *checker) judgeRenewals(s *section) []result {
 
 func (c *checker) judgeTimeliness(s *section) []result {
 	h := c.long
-	attempts := withoutLaterRounds(h, s, filter(h.lockCommands(c.subject, s.enter, s.leave), triesToRenew))
+	attempts := withoutLaterRounds(h, s, filter(h.commandsDuring(s), triesToRenew))
 	i := slices.IndexFunc(h.expiries, func(e expiry) bool { return s.during(e.moment) })
 	switch {
 	case c.longWork() < 3*c.period():
@@ -181,8 +198,7 @@ func (c *checker) renewalTimers() map[timerID]*command {
 		if cmd.tick == nil || timers[cmd.tick.timer] != nil {
 			continue
 		}
-		earliest := first(h.ticks, func(t *tick) bool { return t.timer == cmd.tick.timer })
-		if earliest.at.Add(-earliest.timer.delay) > h.arrival(c.subject).sent.at {
+		if h.setAfterArrival(cmd.tick) {
 			timers[cmd.tick.timer] = cmd
 		}
 	}

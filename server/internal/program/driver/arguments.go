@@ -13,7 +13,7 @@ const (
 	lockKey = "invoice-42"
 
 	// The values of the numbers that the code leaves to its caller.
-	ttlMs, delayMs, retries = 10_000, 100, 10
+	ttlMs, longTTLMs, delayMs, retries = 10_000, 60_000, 100, 10
 )
 
 // option is a parameter with a few possible values, which may change how the lock works.
@@ -108,7 +108,10 @@ func (w *writer) supplyValue(v *outline.Value, inOptional bool) string {
 	return argument
 }
 
-var deadlineName = anyWord(`expir\w*|deadline|until`)
+var (
+	deadlineName   = anyWord(`expir\w*|deadline|until`)
+	subscriberName = anyWord(`sub|subscriber|subscription`)
+)
 
 // builtinValue returns an expression for a date or an abort signal, or "" for any other value.
 func builtinValue(v *outline.Value) string {
@@ -133,6 +136,10 @@ func (w *writer) fill(v *outline.Value, name string, r role) string {
 		}
 		return "() => {}"
 	case clientRole:
+		if subscriberName.matches(name) { // a connection that has subscribed accepts no other commands
+			w.usesClient = true
+			return w.harness.connection
+		}
 		return w.newClient()
 	case clientsRole:
 		w.usesClient, w.usesNodes = true, true
@@ -157,6 +164,9 @@ func (w *writer) fill(v *outline.Value, name string, r role) string {
 		w.perCall = append(w.perCall, "const "+variable+" = "+quote(name+"-")+" + require('crypto').randomUUID();")
 		return variable
 	case ttlRole:
+		if w.longTTL {
+			return w.number(name, w.duration(v, longTTLMs, true))
+		}
 		return w.number(name, w.duration(v, ttlMs, true))
 	case delayRole:
 		if v.Period || renewName.matches(name) {
@@ -241,6 +251,7 @@ func (w *writer) optionField(v *outline.Value, inOptional bool) string {
 		return ""
 	}
 	isKey := r == otherRole && !w.hasKey && (idName.matches(v.Name) || !inOptional && !v.Switch && !prefixName.matches(v.Name))
+	w.guessedOptional = w.guessedOptional || !isKey && !inOptional && !v.Optional && !v.Omittable && v.Type == "" && r == otherRole
 	return w.supplyValue(v, !isKey && (inOptional || v.Type == "" && (r == otherRole || r == functionRole || r == choiceRole)))
 }
 

@@ -30,11 +30,17 @@ const (
 	EarlyReturn    GapKind = "early-return"    // the other side of a condition skips the release
 	UnawaitedCall  GapKind = "unawaited-call"  // a call under the lock may be a promise that outlives it
 	UnknownTTL     GapKind = "unknown-ttl"     // a variable that the driver set may be the TTL
+	OwnerInKey     GapKind = "owner-in-key"    // all clients got the same owner, which is a part of the key
+	ClosingHook    GapKind = "closing-hook"    // a framework decides whether the release follows failed work
+	Synchronous    GapKind = "synchronous"     // the driver adds work to a function that awaits none
 )
 
 var (
 	// sharedName matches the names of things that make many requests.
 	sharedName = lastWord(`(user|customer|account|member|tenant|org|organization|team|workspace|agent|player|buyer|admin|session|order|product|seat)( id| name)?|username|email|phone`)
+
+	// callerName matches the names of what tells the callers of a lock apart.
+	callerName = lastWord(`(client|owner|holder|request|worker|instance|process) id|owner|holder`)
 
 	// ownEntropy matches what may be a random or a time-based part of a token.
 	ownEntropy = regexp.MustCompile(`[0-9a-zA-Z_]{6,}\d|\d[0-9a-zA-Z_]{6,}|[a-zA-Z]{20}`)
@@ -43,6 +49,14 @@ var (
 // gaps returns those of a lock that is called with generated arguments.
 func (c *candidate) gaps() []Gap {
 	gaps, rest := ttlGaps(c.env), c.value
+	if hook := c.closingHook(); hook != nil {
+		gaps = append(gaps, Gap{Kind: ClosingHook, Subject: hook.Name + "()"})
+	}
+	for _, name := range c.constants {
+		if callerName.matches(name) && strings.Contains(c.key, name+"-1") {
+			gaps = append(gaps, Gap{Kind: OwnerInKey, Subject: name})
+		}
+	}
 	var given []string
 	for _, name := range c.tokens {
 		const uuidLength = 36
@@ -74,6 +88,9 @@ func ttlGaps(env map[string]string) (gaps []Gap) {
 func (s *inlineSearch) gaps(r *inline.Result, w *inlineWriter) []Gap {
 	program := func(c inline.Choices) string { return s.files.WithDriver(w.driver(c)).Program() }
 	gaps := ttlGaps(w.guess.env)
+	if r.Choices.Before {
+		gaps = append(gaps, Gap{Kind: Synchronous, File: r.Work.File, Line: r.Work.Line})
+	}
 	if r.SameToken != nil {
 		gap := Gap{Kind: UnknownToken, Subject: strings.Join(r.Choices.Unique, ", "), File: r.At.File, Line: r.At.Line}
 		if !slices.ContainsFunc(r.Choices.Unique, func(name string) bool { return !sharedName.matches(name) }) {

@@ -148,9 +148,9 @@ type inlineSearch struct {
 	fruitless      int
 
 	// These matter only if the file has no other lock. A function that does not release its key is
-	// otherwise likely to be a part of that lock.
-	unreleased []*Result
-	remarks    []*Refusal
+	// otherwise likely to be a part of that lock, and so is one that awaits no work.
+	lesser  []*Result
+	remarks []*Refusal
 }
 
 func (g *generator) addInlinePaths(plan *Plan) error {
@@ -168,6 +168,8 @@ func (g *generator) addInlinePaths(plan *Plan) error {
 		}
 		if !g.all && len(plan.Paths) > 0 {
 			break
+		} else if exhausted && len(plan.Paths)+len(s.lesser) == 0 && len(s.remarks) > 0 {
+			break // what stopped the earlier functions says more than their number
 		} else if s.full() || exhausted {
 			plan.Refused = append(plan.Refused, &Refusal{
 				Kind: CannotDrive, File: trace.ProgramFile, Line: t.function().Line, Reason: text("inline.refuse.too-many", "function", t.title()),
@@ -179,7 +181,7 @@ func (g *generator) addInlinePaths(plan *Plan) error {
 		}
 	}
 	if len(plan.Paths) == 0 {
-		plan.Paths = s.unreleased[:min(len(s.unreleased), MaxPaths)]
+		plan.Paths = s.lesser[:min(len(s.lesser), MaxPaths)]
 	}
 	if len(plan.Paths)+len(plan.Refused) == 0 && len(s.remarks) > 0 {
 		plan.Refused = s.remarks[:1]
@@ -204,12 +206,12 @@ func (s *inlineSearch) search(t inlineTarget) error {
 			s.refuse(t, r, w)
 			break
 		}
-		if r.NoRelease {
-			s.unreleased = append(s.unreleased, s.path(t, r, w))
+		if r.NoRelease || r.Choices.Before {
+			s.lesser = append(s.lesser, s.path(t, r, w))
 		} else if !slices.ContainsFunc(s.found, func(other *inline.Result) bool { return other.Choices.Work[0] == r.Choices.Work[0] && other.At == r.At }) {
 			s.found, s.plan.Paths = append(s.found, r), append(s.plan.Paths, s.path(t, r, w))
 		}
-		if !r.NoRelease {
+		if !r.NoRelease && !r.Choices.Before {
 			s.whole = append(s.whole, t.function().Label)
 		}
 		s.learned = cmp.Or(s.learned, &w.surroundings)
@@ -227,6 +229,7 @@ func (s *inlineSearch) full() bool {
 }
 
 func (s *inlineSearch) try(w *inlineWriter, o inline.Options) (*inline.Result, error) {
+	o.Script = w.statement == ""
 	return inline.Search(func(c inline.Choices, inspect func([]trace.Event)) error {
 		return s.play(s.files.WithDriver(w.driver(c)), trialLength, inspect)
 	}, o)
@@ -326,6 +329,8 @@ func (s *inlineSearch) path(t inlineTarget, r *inline.Result, w *inlineWriter) *
 	}
 	if t.function().Decorator {
 		assume(false, "method")
+	} else if c.Before {
+		assume(true, "synchronous", "line", strconv.Itoa(r.Work.Line))
 	} else {
 		assume(false, "work", "call", r.Work.Text, "line", strconv.Itoa(r.Work.Line))
 	}

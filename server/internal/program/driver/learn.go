@@ -212,7 +212,8 @@ func (g *generator) fallBack(c *candidate) (*candidate, error) {
 		if err == nil && (next.commands > 0 || next.problem() != c.problem()) {
 			next, err = g.repair(next)
 		}
-		if err != nil || next.key != "" {
+		// A call that only wrote a key and deleted it again may have swallowed an error of the fallback's.
+		if err != nil || next.key != "" && (next.held || next.style != pairStyle || next.problem() != "") {
 			return next, err
 		}
 	}
@@ -250,6 +251,7 @@ func (g *generator) repairs(c *candidate) (changes []func(*guess)) {
 	for _, name := range slices.Backward(c.constants) {
 		add(slices.Contains(c.rejected, name+"-1") && !prefixName.matches(name), withRole(name, ttlRole))
 	}
+	add(silent && len(c.durations) > 0 && ttlName.matches(c.problem()), func(g *guess) { g.longTTL = true })
 	add(c.omitted && failed, func(g *guess) { g.supply = true })
 	add(c.defaultTTL && failed, func(g *guess) { g.overrideTTL = true })
 	add(c.guessedUnit && c.rejected != nil, func(g *guess) { g.otherUnit = true })
@@ -395,6 +397,8 @@ func (c *candidate) correction() func(*guess) {
 	}
 	env := c.code.environmentFor(c.unset)
 	switch {
+	case c.lacksOwner() && !c.supply:
+		return func(g *guess) { g.supply = true }
 	case c.ttl > 0 && !c.plausibleTTL() && c.guessedUnit && !c.otherUnit:
 		return func(g *guess) { g.otherUnit = true }
 	case c.ttl <= 0 && c.defaultTTL && !c.overrideTTL:
@@ -411,9 +415,27 @@ func (c *candidate) correction() func(*guess) {
 	return nil
 }
 
+// lacksOwner reports whether the key's value may be an option that the driver left out.
+func (c *candidate) lacksOwner() bool {
+	return c.guessedOptional && (c.value == "" || strings.Contains(c.value, "undefined"))
+}
+
 // learnCallback finds out whether a callback is work that returns a promise, work that calls
 // back in turn, or only the receiver of an outcome.
 func (g *generator) learnCallback(c *candidate) (*candidate, error) {
+	// Nothing awaits a function such as a serializer, so it is not the work if another one can be.
+	for _, v := range workSlots(c.acquire) {
+		if !c.releasedEarly || workName.matches(c.guess.callback.Name) || v == c.guess.callback {
+			continue
+		}
+		other, err := g.retry(c, func(g *guess) { g.callback = v })
+		if err != nil {
+			return nil, err
+		}
+		if other.entered && other.held && !other.releasedEarly {
+			c = other
+		}
+	}
 	first := c.trial.callback
 	c.guess.result = first
 	if !c.entered || c.released && !c.releasedEarly && first.Type != "function" {
@@ -456,7 +478,7 @@ func (g *generator) learnPair(c *candidate) (*candidate, error) {
 		}
 		c.rivalResult, c.rivalRefused = patient.rivalResult, patient.rivalRefused
 	}
-	c.guess.result, c.lingers = c.trial.result, c.rivalRefused && !c.rivalExited && c.code.mentions("subscribe", "psubscribe", "pSubscribe")
+	c.guess.result, c.lingers = c.trial.result, (c.rivalRefused || c.rivalThrew) && !c.rivalExited && c.code.mentions("subscribe", "psubscribe", "pSubscribe")
 	lock := c.variable("lock")
 	if c.test = cmp.Or(c.test, successTest(lock, &c.trial.result, &c.rivalResult, g.code)); c.test == "" && c.trial.result.Type == "undefined" && !c.rivalRefused {
 		c.test = lock + " === undefined" // nobody was refused, as with a reader

@@ -60,6 +60,8 @@ func (g *generator) releaseFunctions(w *writer) []heldFunction {
 		switch chosen := strings.TrimSuffix(g.options.Release, "()"); {
 		case chosen != "":
 			return name != chosen[strings.LastIndex(chosen, ".")+1:]
+		case w.closingHook() != nil:
+			return h.function != w.closingHook()
 		case forceName.matches(name) || queryName.matches(name):
 			return true
 		case releaseName.matches(name) || h.onResult && finishName.matches(name):
@@ -100,7 +102,7 @@ func (g *generator) learnRelease(c *candidate) (*candidate, error) {
 	budget := maxReleaseTrials
 	c.fullKey = c.key
 	for _, f := range g.releaseFunctions(c.writer) {
-		named := releaseName.matches(f.function.Name) || g.options.Release != ""
+		named := releaseName.matches(f.function.Name) || g.options.Release != "" || f.function == c.closingHook()
 		calls := c.heldCalls(f)
 		if works != nil && (len(calls) == 0 || !c.passesToken(calls[0].code)) || meant != nil && meant.touched && !named {
 			continue
@@ -135,7 +137,7 @@ func (g *generator) learnRelease(c *candidate) (*candidate, error) {
 			}
 			if i == 0 || tried.touched && !first.touched {
 				first = tried
-				first.releaseDoubt = c.lacksArgument(f) || len(calls) == maxHeldCalls && !first.presented
+				first.releaseDoubt = c.lacksArgument(f) || len(calls) == maxHeldCalls && !first.presented && !c.sharesParameters(f.function)
 			}
 			if !named && !tried.sentLater && tried.problem() == "" {
 				break
@@ -161,13 +163,14 @@ func (g *generator) learnRelease(c *candidate) (*candidate, error) {
 
 // isCounterpart reports whether no other acquire function has a name that is closer to a release function's.
 func (g *generator) isCounterpart(c *candidate, f heldFunction) bool {
+	const maxWords = 100 // so that the length of a name only breaks a tie
 	shared := func(name string) (n int) {
 		for word := range strings.FieldsSeq(words(f.function.Name)) {
 			if slices.Contains(strings.Fields(words(name)), word) {
-				n++
+				n += maxWords
 			}
 		}
-		return n
+		return n - len(strings.Fields(words(name)))
 	}
 	return f.onResult || !slices.ContainsFunc(findTargets(g.outline), func(t target) bool {
 		return t.named && t.style == pairStyle && t.group == c.group && t.acquire.Locks && shared(t.acquire.Name) > shared(c.acquire.Name) && !reaches(c.acquire, t.acquire.Name)
@@ -188,6 +191,11 @@ func (w *writer) passesToken(call string) bool {
 // sharesKeyName reports whether a function calls its key what the acquire function does.
 func (w *writer) sharesKeyName(f *outline.Function) bool {
 	return slices.ContainsFunc(f.Params, func(v *outline.Value) bool { return baseName(v) == w.keyParam })
+}
+
+// sharesParameters reports whether the acquire function has every parameter of a function, by name.
+func (w *writer) sharesParameters(f *outline.Function) bool {
+	return !slices.ContainsFunc(f.Params, func(v *outline.Value) bool { return w.given[baseName(v)] == "" })
 }
 
 // lacksArgument reports whether a function needs a token that the driver does not have.

@@ -170,7 +170,8 @@ func workSlots(f *outline.Function) (found []*outline.Value) {
 	found = slices.DeleteFunc(found, func(v *outline.Value) bool { return listens(v) && !v.Awaited || permitsName.matches(v.Name) })
 	slices.SortStableFunc(found, func(a, b *outline.Value) int {
 		return cmp.Or(compareBools(listens(a), listens(b)), compareBools(a.Optional || a.Omittable, b.Optional || b.Omittable),
-			compareBools(!workName.matches(a.Name), !workName.matches(b.Name)), compareBools(callbackName.matches(a.Name), callbackName.matches(b.Name)))
+			compareBools(!workName.matches(a.Name), !workName.matches(b.Name)), compareBools(callbackName.matches(a.Name), callbackName.matches(b.Name)),
+			compareBools(!slices.Contains(f.Params, a), !slices.Contains(f.Params, b)))
 	})
 	return found
 }

@@ -118,6 +118,9 @@ func (w *writer) standIn(v *outline.Value, label string) string {
 		return known
 	}
 	switch {
+	case w.isInjectedRedlock(v):
+		w.settings = append(w.settings, nameOf(v))
+		return "new (require('redlock').default ?? require('redlock'))([" + w.newClient() + "])"
 	case isClient(v) || holdsClient(v) && !v.Called && !slices.ContainsFunc(v.Members, holdsClient):
 		return w.newClient()
 	case isConfigService(v):
@@ -142,6 +145,16 @@ func (w *writer) standIn(v *outline.Value, label string) string {
 	}
 	w.missing = append(w.missing, missingValue{label, v})
 	return "driver.missing(" + quote(label) + ")"
+}
+
+var redlockName = anyWord(`red ?lock`)
+
+// isInjectedRedlock reports whether a constructor is given a Redlock that another file creates. If
+// the entry creates one itself, its settings must be used.
+func (w *writer) isInjectedRedlock(v *outline.Value) bool {
+	locks := slices.ContainsFunc(v.Members, func(m *outline.Value) bool { return m.Name == "using" || m.Name == "acquire" || m.Name == "lock" })
+	return w.building != nil && locks && (redlockName.matches(v.TypeName) || redlockName.matches(nameOf(v))) && !serviceName.matches(v.TypeName) &&
+		slices.Contains(specifiersOf(w.code.entry), "redlock") && !w.code.entry.Contains("new", "Redlock")
 }
 
 // injection returns the project's own service for a constructor parameter or an injected

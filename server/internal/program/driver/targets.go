@@ -76,9 +76,24 @@ func newTarget(g *outline.Group, f *outline.Function) target {
 	}
 	// A class called Lock has run(), but also getters and helpers.
 	byClass := (lockName.matches(g.Path) || lockName.matches(g.Class)) && f.Locks && !storageName.matches(f.Name)
-	t.named = acquireName.matches(f.Name) || lockName.matches(f.Name) || isAnonymous(f.Name) || byClass && t.style == wrapperStyle
+	t.named = acquireName.matches(f.Name) || lockName.matches(f.Name) || isAnonymous(f.Name) || byClass && t.style == wrapperStyle || t.closingHook() != nil
 	return t
 }
+
+// closingHook returns afterSave() for an onSave() or beforeSave() that uses a lock, or else nil.
+// A framework calls the two around its own work.
+func (t target) closingHook() *outline.Function {
+	when, event, _ := strings.Cut(words(t.acquire.Name), " ")
+	if when != "on" && when != "before" || t.style != pairStyle || !t.acquire.Locks || !slices.ContainsFunc(t.acquire.Reaches, asksForLock.matches) {
+		return nil
+	}
+	if i := slices.IndexFunc(t.group.Functions, func(f outline.Function) bool { return words(f.Name) == "after "+event }); i >= 0 {
+		return &t.group.Functions[i]
+	}
+	return nil
+}
+
+var asksForLock = anyWord(`acquire|lock|redlock|mutex|nx|setnx`)
 
 // everyFunction returns a target for each function that a driver can call.
 func everyFunction(o *outline.Outline) (all []target) {
@@ -99,6 +114,8 @@ func (t target) mayAcquire() bool {
 	name := t.acquire.Name
 	acquires := acquireName.matches(name) || strings.Contains(words(name), "lock with") || t.style == wrapperStyle && strings.HasPrefix(words(name), "with ")
 	switch {
+	case t.closingHook() != nil:
+		return true
 	case (releaseName.matches(name) || renewName.matches(name)) && !acquires, initName.matches(name), shutdownName.matches(name), forceName.matches(name):
 		return false
 	case t.named:

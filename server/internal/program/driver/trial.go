@@ -55,6 +55,7 @@ type trial struct {
 	keysDiffer          bool
 	rivalJoined         bool // the rival changed the key while the holder had it
 	rivalExited         bool
+	rivalThrew          bool
 	rivalRefused        bool // the rival ended an attempt without changing the key
 
 	key, value string
@@ -116,6 +117,9 @@ func observe(events []trace.Event) *trial {
 // firstWrite returns the first change that a client made to the key that it is seen to hold, or
 // else to any key.
 func (o *observer) firstWrite(who string) (first *history.Effect) {
+	if f := o.writeAfterQueue(who); f != nil {
+		return f
+	}
 	key := ""
 	if i := slices.IndexFunc(o.Holds, func(h *history.Hold) bool { return h.Start.Who == who }); i >= 0 {
 		key = o.Holds[i].Start.Key
@@ -132,6 +136,26 @@ func (o *observer) firstWrite(who string) (first *history.Effect) {
 		}
 	}
 	return first
+}
+
+// writeAfterQueue returns the SET NX of a fair lock, or nil. Its client joins a queue before that
+// command, and leaves the queue next.
+func (o *observer) writeAfterQueue(who string) (write *history.Effect) {
+	queue := ""
+	for _, f := range o.Effects {
+		switch {
+		case f.Command == nil || f.Who != who:
+		case queue == "" && f.Stored() && history.IsCollection(f.After.Value):
+			queue = f.After.Name
+		case queue != "" && write == nil && f.Stored() && f.After.Name != queue && slices.ContainsFunc(f.Cmd, func(arg string) bool { return strings.EqualFold(arg, "NX") }):
+			write = f
+		case write != nil && f.After.Name == queue && f.Changed():
+			return write
+		case write != nil && f.After.Name == write.After.Name && f.Deleted():
+			return nil // it only guarded the collection
+		}
+	}
+	return nil
 }
 
 func (o *observer) findHolder() {
@@ -175,6 +199,7 @@ func (o *observer) readMessages(events []trace.Event) {
 		if e.Kind != trace.Log {
 			continue
 		}
+		o.rivalThrew = o.rivalThrew || !own && e.What == "error"
 		var report struct {
 			Event string
 			shape
@@ -232,6 +257,9 @@ func (o *observer) readCommands() {
 		}
 		if !failed && len(c.Effects) == 0 {
 			continue
+		}
+		if failed && o.reports["ready"] == nil && c.Sent.File != trace.ProgramFile {
+			continue // an imported file sent it while loading, so the lock has not been called
 		}
 		o.commands++
 		later := o.section != nil && o.section.End != nil && c.Ran.Seq > o.section.End.Seq

@@ -41,6 +41,7 @@ type guess struct {
 	supply      bool              // pass the arguments that look optional, but have no default
 	overrideTTL bool              // pass a TTL although it is optional
 	otherUnit   bool              // durations are not in the unit that the code suggests
+	longTTL     bool              // the code rejects the usual TTL as too short
 	lists       bool              // the key is a list if it does not look like one, and the reverse
 	numericIDs  bool              // an identifier whose type is number gets one
 	addresses   bool              // a list of nodes holds addresses instead of clients
@@ -115,6 +116,7 @@ type writer struct {
 	hasKey, hasLimit, sharesInstance    bool
 	usesClient, usesNodes, hasNumericID bool
 	defaultTTL, guessedUnit, omitted    bool
+	guessedOptional                     bool   // an option was left out, although nothing says that it may be
 	keyParam                            string // the parameter that was taken for the key
 	fullKey                             string // the key that a trial showed, once it is known
 	tokens, constants, durations        []string

@@ -55,6 +55,10 @@ func (s *search) contend(solo *attempt, r *Result) error {
 			r.Error, r.At = a.holder.error()
 			return nil
 		}
+		if c.Before && a.rival.overlapped { // a rival that only releases has done no work
+			r.refuse(solo, NoWork)
+			return nil
+		}
 		// The stand-in for the work's result may lead to awaits that the real result did not.
 		if o := first(a.holder.obstacles(), func(o *span) bool { return o.began > a.holder.left && a.section.covers(o.began) }); o != nil && s.trials < MaxTrials && !slices.Contains(c.Skipped, o.label) {
 			c.Skipped = append(c.Skipped, o.label)

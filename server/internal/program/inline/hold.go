@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"lockstep/internal/history"
 	"lockstep/server/internal/program/inline/sites"
 	"lockstep/sim/trace"
 )
@@ -58,6 +59,11 @@ func (h *hold) rank() (rank int) {
 	return rank
 }
 
+// isQueueFor reports whether the client only has a key while it waits for another one.
+func (h *hold) isQueueFor(lock *hold) bool {
+	return history.IsCollection(h.Value) && lock.conditional && !history.IsCollection(lock.Value) && h.covers(lock.acquire.ran) && h.until() < lock.until()
+}
+
 // holds returns the first hold of each key that the client created in its call.
 func (l *timeline) holds() (found []*hold) {
 	for _, c := range l.commands {
@@ -84,8 +90,9 @@ func (l *timeline) holds() (found []*hold) {
 
 // lock returns the hold that is most likely a lock, or nil. It ignores the keys in except.
 func (l *timeline) lock(except []string) (best *hold) {
-	for _, h := range l.holds() {
-		if !slices.Contains(except, h.Name) && h.rank() > 0 && (best == nil || h.rank() > best.rank()) {
+	holds := l.holds()
+	for _, h := range holds {
+		if !slices.Contains(except, h.Name) && !slices.ContainsFunc(holds, h.isQueueFor) && h.rank() > 0 && (best == nil || h.rank() > best.rank()) {
 			best = h
 		}
 	}

@@ -13,6 +13,7 @@ import (
 	"strconv"
 	"strings"
 
+	"lockstep/internal/history"
 	"lockstep/server/internal/program/inline/sites"
 	"lockstep/sim/run"
 	"lockstep/sim/trace"
@@ -35,6 +36,7 @@ type Player func(c Choices, inspect func([]trace.Event)) error
 type Options struct {
 	Semaphore bool     // several clients may hold the lock
 	Brief     bool     // give up unless the function creates a key in its first trials
+	Script    bool     // it is the top-level code, which can call work() itself
 	Except    []string // the keys of locks that have already been found in the function
 }
 
@@ -118,13 +120,19 @@ func Search(play Player, o Options) (*Result, error) {
 		return nil, err
 	}
 	r := &Result{Verdict: NoKey, Choices: solo.Choices, Dropped: solo.holder.dropped, Unset: solo.holder.unset}
-	r.Commands = len(filter(solo.holder.commands, func(c *command) bool { return c.sent > solo.holder.started }))
+	r.Commands = len(filter(solo.holder.commands, func(c *command) bool {
+		loading := solo.holder.started == 0 && c.failed != "" && c.File != trace.ProgramFile
+		return c.sent > solo.holder.started && !loading
+	}))
 	if solo.section != nil {
 		r.TTL = solo.section.PTTL
 	}
 	switch {
 	case solo.section == nil:
 		r.Error, r.At = solo.holder.error()
+	case len(solo.candidates) == 0 && !o.Script && solo.finished() && solo.section.synchronousEnd() != nil:
+		solo.candidates, solo.Before = []*span{solo.section.synchronousEnd()}, true
+		err = s.contend(solo, r)
 	case len(solo.candidates) == 0:
 		r.refuse(solo, NoWork)
 	case solo.finished() && !solo.releases() && !solo.mayKeep():
@@ -139,7 +147,9 @@ func Search(play Player, o Options) (*Result, error) {
 // refuse gives a verdict about the key, unless an error explains what was seen.
 func (r *Result) refuse(a *attempt, verdict Verdict) {
 	r.Verdict, r.Key, r.At = verdict, a.section.Name, a.section.acquire.Place
-	if message, at := a.holder.error(); message != "" && (verdict == NoWork || verdict == NotALock) {
+	if history.IsCollection(a.section.Value) && !a.section.named && !a.releases() && verdict == NoWork {
+		r.Verdict = NotALock // it adds to a queue or a list, with or without an error
+	} else if message, at := a.holder.error(); message != "" && (verdict == NoWork || verdict == NotALock) {
 		r.Verdict, r.Error, r.At = Failed, message, cmp.Or(at, r.At)
 	} else if verdict == NoWork && !a.releases() && !a.section.named {
 		r.Verdict = NotALock
@@ -336,6 +346,12 @@ func (a *attempt) alternatives() (list []Choices) {
 	}
 	// The last condition, if it left the function, is the likeliest reason for not getting on.
 	if len(conditions) > 0 && conditions[0].Kind == sites.Diverted && conditions[0].Condition.Exits && conditions[0].Condition.File == trace.ProgramFile {
+		flip(conditions[0])
+		conditions = conditions[1:]
+	}
+	// So is the last case of a series that ends in a throw, as in a test of an argument's type.
+	if len(conditions) > 0 && conditions[0].Kind == sites.Guessed && conditions[0].Condition.Exits && !conditions[0].Condition.Throws &&
+		a.section == nil && len(a.holder.notesOf(sites.Rejected)) > 0 {
 		flip(conditions[0])
 		conditions = conditions[1:]
 	}

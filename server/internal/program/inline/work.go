@@ -212,6 +212,17 @@ func (s *section) premature() []*span {
 	return []*span{work}
 }
 
+// synchronousEnd returns the await that releases the lock, if the function's work can only be the
+// synchronous code before it, or else nil. A refused client may run a finally block too.
+func (s *section) synchronousEnd() *span {
+	if s.release == nil || !s.conditional || s.waitsForStandIn(s.started, never) {
+		return nil
+	}
+	return first(s.spans, func(a *span) bool {
+		return a.Pausable && !s.partOfLock(a) && a.began > s.acquire.ran && a.during(s.release.sent)
+	})
+}
+
 // canThrow reports whether an error of something that an await waits for would reach it.
 func (s *section) canThrow(a *span) bool {
 	inner := filter(s.spans, func(b *span) bool { return !b.Plain && a.encloses(b) })

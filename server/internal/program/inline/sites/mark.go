@@ -88,7 +88,7 @@ func (m *marker) wrap(slot *ast.Expression, method string, at file.Idx, args ...
 func (m *marker) visit(node any, ancestors []any) {
 	switch n := node.(type) {
 	case *ast.AwaitExpression:
-		m.await(&n.Argument, n.Await, ancestors, false)
+		m.pausable(n, ancestors)
 	case *ast.ReturnStatement:
 		m.returned(&n.Argument, ancestors)
 	case *ast.ExpressionBody:
@@ -141,11 +141,29 @@ func (m *marker) returned(slot *ast.Expression, ancestors []any) {
 	}
 }
 
-// await makes a site of an expression, unless it is a promise chain, whose start is the site.
-func (m *marker) await(slot *ast.Expression, at file.Idx, ancestors []any, returned bool) {
+// mayRelease matches the calls that may release a lock.
+var mayRelease = regexp.MustCompile(`(?i)(del|unlink|eval|release|unlock)\w*\(\)$`)
+
+// pausable makes a site of an await. If that may release a lock, a driver can add work before it.
+func (m *marker) pausable(n *ast.AwaitExpression, ancestors []any) {
+	at, outer := n.Await, len(m.edits)
+	label := m.await(&n.Argument, at, ancestors, false)
+	if site := m.Awaits[label]; site != nil && site.File == trace.ProgramFile && mayRelease.MatchString(site.Text) {
+		site.Pausable = true
+		m.edits = slices.Insert(m.edits, outer, func() {
+			work := &ast.AwaitExpression{Await: at, Argument: hook("pause", at)}
+			pause := &ast.ConditionalExpression{Test: hook("pauses", at, stringAt(at, label)), Consequent: work, Alternate: numberAt(at, 0)}
+			n.Argument = &ast.SequenceExpression{Sequence: []ast.Expression{pause, n.Argument}}
+		})
+	}
+}
+
+// await makes a site of an expression and returns its label. It returns "" for a promise chain,
+// whose start is the site.
+func (m *marker) await(slot *ast.Expression, at file.Idx, ancestors []any, returned bool) string {
 	place, own := m.place(at)
 	if _, promise := chained(*slot); !own || promise != nil && !isOptional(*promise) {
-		return
+		return ""
 	}
 	label, site := m.awaits.next(place), &Await{Place: place, Text: describe(*slot), Returned: returned}
 	site.Caught = site.Text == "Promise.allSettled()"
@@ -172,6 +190,7 @@ func (m *marker) await(slot *ast.Expression, at file.Idx, ancestors []any, retur
 			Alternate:  hook(evaluated, at, stringAt(at, label), *slot),
 		}
 	})
+	return label
 }
 
 // plain makes a site of a call that is not awaited, so that a driver can skip it if it throws.

@@ -53,6 +53,7 @@ type Await struct {
 	Plain     bool   `json:",omitempty"` // it is any other call, which can be skipped but is never the work
 	Protected bool   `json:",omitempty"` // it is in a try block
 	Caught    bool   `json:",omitempty"` // its function swallows its errors
+	Pausable  bool   `json:",omitempty"` // it may release a lock, so a driver can add work before it
 	InCatch   bool   `json:",omitempty"`
 	InFinally bool   `json:",omitempty"`
 	Function  int    `json:",omitempty"` // identifies the function that it is in

@@ -72,6 +72,7 @@ module.exports = function install(sites) {
   /** @type {Set<string>} */
   const intercepted = new Set();
   let options = { once: false, caught: false };
+  let workPrecedes = "";
   let inTrial = false;
   let leads = false;
   let doubts = false;
@@ -147,6 +148,11 @@ module.exports = function install(sites) {
       const done = require("./lockstep.cjs").work().finally(() => respond(waiting));
       return evaluated(label, (options.caught ? done.catch(() => {}) : done).then(() => result), true);
     },
+    pauses: (/** @type {string} */ label) => label === workPrecedes,
+    pause() {
+      sites.flush();
+      return require("./lockstep.cjs").work().catch(() => {});
+    },
     omit: (/** @type {string} */ label) => evaluated(label, standIn(sites.awaitText(label)), false),
     awaited: (/** @type {string} */ label, /** @type {unknown} */ value) => evaluated(label, value, true),
     returned: (/** @type {string} */ label, /** @type {unknown} */ value) => evaluated(label, value, false),
@@ -219,6 +225,8 @@ module.exports = function install(sites) {
       for (const label of [early ? failsAt : labels].flat()) work.add(awaitLabel(label));
       options = { once, caught: caught && !early };
     },
+    /** Calls work() before the await that releases the lock, in place of synchronous work. @param {Label} label */
+    workBefore: (label) => void (workPrecedes = awaitLabel(label)),
     /** Replaces the expressions that are awaited at some lines with stand-ins. @param {...Label} labels */
     skip(...labels) {
       for (const label of labels) skipped.add(awaitLabel(label));

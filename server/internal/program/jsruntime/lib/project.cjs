@@ -13,6 +13,7 @@ const START_TIMEOUT_MS = 200;
 const FRAMEWORK_HOOKS = ["onModuleInit", "onApplicationBootstrap"];
 const OWN_HOOKS = ["init", "initialize", "connect"];
 const SET_UP = /^(init|connect|setup|boot|open)|^start(redis|client|$)|^(redis|valkey|cache)(init|connect|setup|start)/i;
+const SETS_CLIENT = /^(set|use)(redis|valkey|cache|client)/i;
 
 /** @typedef {import("./host").Injection} Injection */
 
@@ -124,11 +125,14 @@ async function start() {
   await runSteps(clients.map((client) => () => (client.isOpen === false || client.status === "wait" ? client.connect() : undefined)));
 }
 
+/** Recognizes a function such as setRedis(client), with which a library is given its client. @param {Function} f */
+const setsClient = (f) => SETS_CLIENT.test(f.name) && /^[^(]*\(\s*\w*(client|redis)\d*\s*\)/i.test(String(f));
+
 /** Returns the names of an object's methods that sound as if they connect. @param {any} object */
 function setUpMethods(object) {
   if (Object(object) !== object || standIn.isStandIn(object) || clients.includes(object)) return [];
   const names = [object, Object.getPrototypeOf(object) ?? {}].flatMap((owner) => Object.entries(Object.getOwnPropertyDescriptors(owner)));
-  return names.filter(([name, { value }]) => SET_UP.test(name) && isFunction(value)).map(([name]) => name);
+  return names.filter(([name, { value }]) => isFunction(value) && (SET_UP.test(name) || setsClient(value))).map(([name]) => name);
 }
 
 /** Calls the functions with which the imported files create or connect their clients, and then start(). */
@@ -138,12 +142,13 @@ async function setUp() {
   async function call(step, owner) {
     if (called.has(step)) return;
     called.add(step);
+    if (setsClient(step)) return runSteps([() => step.call(owner, require("./driver.cjs").connect(api.clientModules()[0]))], owner);
     const takesURL = /^[^(]*\(\s*\w*ur[il]/i.test(String(step));
     const argument = () => (takesURL ? `redis://${host.nodes[0]}:6379` : standIn.create("redisOptions", `its caller ${host.notInProgram}`, ""));
     await runSteps([() => step.apply(owner, step.length === 0 ? [] : [argument()])], owner);
   }
   for (const value of files().flatMap((file) => file.setUp)) {
-    if (isFunction(value) && (SET_UP.test(value.name) || /\.connect\(|createClient\)?\(/.test(String(value)))) await call(value);
+    if (isFunction(value) && (SET_UP.test(value.name) || setsClient(value) || /\.connect\(|createClient\)?\(/.test(String(value)))) await call(value);
     for (const name of setUpMethods(value).slice(0, 1)) await call(value[name], value);
   }
   await start();
