@@ -36,11 +36,16 @@ func (c *checker) runLong() []result {
 // commandsDuring returns the holder's commands on the lock during its work. It leaves out those of
 // a background job that competes for the lock, whose timer is older and whose token is its own.
 func (h *history) commandsDuring(s *section) []*command {
-	return filter(h.lockCommands(s.who, s.enter, s.leave), func(cmd *command) bool {
-		if s.grant == nil || cmd.tick == nil || cmd.purpose != trace.ToAcquire && cmd.purpose != trace.ToRelease || cmd.did(extended, updated) {
-			return true
-		}
-		return h.setAfterArrival(cmd.tick) || slices.ContainsFunc(s.grant.effects, func(e effect) bool { return facts.Presents(cmd.args, e.value) })
+	presents := func(cmd, grant *command) bool {
+		return slices.ContainsFunc(grant.effects, func(e effect) bool { return e.kind == created && facts.Presents(cmd.args, e.value) })
+	}
+	commands := h.lockCommands(s.who, s.enter, s.leave)
+	jobs := filter(commands, func(cmd *command) bool {
+		return s.grant != nil && cmd.tick != nil && cmd.signature() == s.grant.signature() && !cmd.did(extended, updated) &&
+			!h.setAfterArrival(cmd.tick) && !presents(cmd, s.grant)
+	})
+	return filter(commands, func(cmd *command) bool {
+		return !slices.ContainsFunc(jobs, func(job *command) bool { return cmd == job || presents(cmd, job) })
 	})
 }
 
