@@ -295,7 +295,12 @@ func (s *inlineSearch) refuse(t inlineTarget, r *inline.Result, w *inlineWriter)
 	if len(r.Choices.Work) > 0 {
 		refusal.Source = w.driver(r.Choices)
 	}
+	lacksValue := func(other *Refusal) bool {
+		return t.root != nil && other.function == t.root.Name && other.Kind == Missing
+	}
 	switch {
+	case r.Verdict == inline.Shared && slices.ContainsFunc(s.plan.Refused, lacksValue):
+		// Without that value, the function may have got no further than its queue of waiters.
 	case r.Verdict == inline.NotALock:
 		refusal.Kind = NoLock
 		s.remarks = append(s.remarks, refusal)

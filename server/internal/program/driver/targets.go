@@ -76,15 +76,16 @@ func newTarget(g *outline.Group, f *outline.Function) target {
 	}
 	// A class called Lock has run(), but also getters and helpers.
 	byClass := (lockName.matches(g.Path) || lockName.matches(g.Class)) && f.Locks && !storageName.matches(f.Name)
-	t.named = acquireName.matches(f.Name) || lockName.matches(f.Name) || isAnonymous(f.Name) || byClass && t.style == wrapperStyle || t.closingHook() != nil
+	t.named = acquireName.matches(f.Name) || lockName.matches(f.Name) || isAnonymous(f.Name) || byClass && t.style == wrapperStyle ||
+		t.closingHook() != nil && slices.ContainsFunc(f.Reaches, asksForLock.matches)
 	return t
 }
 
-// closingHook returns afterSave() for an onSave() or beforeSave() that uses a lock, or else nil.
+// closingHook returns afterSave() for an onSave() or beforeSave() that may write a key, or else nil.
 // A framework calls the two around its own work.
 func (t target) closingHook() *outline.Function {
 	when, event, _ := strings.Cut(words(t.acquire.Name), " ")
-	if when != "on" && when != "before" || t.style != pairStyle || !t.acquire.Locks || !slices.ContainsFunc(t.acquire.Reaches, asksForLock.matches) {
+	if when != "on" && when != "before" || t.style != pairStyle || !t.acquire.Locks {
 		return nil
 	}
 	if i := slices.IndexFunc(t.group.Functions, func(f outline.Function) bool { return words(f.Name) == "after "+event }); i >= 0 {
