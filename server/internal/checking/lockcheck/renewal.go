@@ -41,8 +41,8 @@ func (h *history) commandsDuring(s *section) []*command {
 	}
 	commands := h.lockCommands(s.who, s.enter, s.leave)
 	jobs := filter(commands, func(cmd *command) bool {
-		return s.grant != nil && cmd.tick != nil && cmd.signature() == s.grant.signature() && !cmd.did(extended, updated) &&
-			!h.setAfterArrival(cmd.tick) && !presents(cmd, s.grant)
+		competes := cmd.purpose == trace.ToAcquire || cmd.purpose == trace.ToRelease
+		return competes && s.grant != nil && cmd.tick != nil && !cmd.did(extended, updated) && !h.setAfterArrival(cmd.tick) && !presents(cmd, s.grant)
 	})
 	return filter(commands, func(cmd *command) bool {
 		return !slices.ContainsFunc(jobs, func(job *command) bool { return cmd == job || presents(cmd, job) })
