@@ -189,6 +189,8 @@ func translate(e *trace.Event) (cmd []string, ok bool) {
 	switch name := strings.ToUpper(e.Cmd[0]); name {
 	case "WAIT", "ROLE", "INFO", "REPLICAOF":
 		return nil, false
+	case "SUBSCRIBE", "UNSUBSCRIBE": // they change no key, and would take over the mirror's only connection
+		return nil, false
 	case "EVAL":
 		return e.Cmd, e.Who != trace.Operator
 	case "DELEX":
