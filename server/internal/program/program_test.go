@@ -156,7 +156,7 @@ func TestFailures(t *testing.T) {
 		{"recursion in a module", "export {};\nfunction f() { f() } f()", "", "exception@2 RangeError: Maximum call stack size exceeded; error"},
 		{"method", redis + "r.nosuch()", "", "exception@2 TypeError: nosuch is not a function, or is not supported in Lockstep; error"},
 		{"export", "const {createSentinel} = require('redis');\ncreateSentinel()", "", "exception@2 Error: redis.createSentinel is not supported in Lockstep; error"},
-		{"class", ioredis + "new Redis.Command([])", "", "exception@2 Error: ioredis.Command is not supported in Lockstep; error"},
+		{"class", ioredis + "new Redis.ScanStream({})", "", "exception@2 Error: ioredis.ScanStream is not supported in Lockstep; error"},
 		{"too many hosts", ioredis + "[1, 2, 3, 4].map(port => new Redis(port))", "",
 			"exception@2 Error: cannot connect to localhost:4: the program uses more Redis nodes than the scenario has (3); choose another scenario or change its cluster; error"},
 		{"promise", redis + "await work();\nawait new Promise(() => {})", "", "hang@3; error"},
