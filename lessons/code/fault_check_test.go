@@ -11,7 +11,6 @@ import (
 	"os/exec"
 	"path"
 	"path/filepath"
-	"runtime"
 	"slices"
 	"sync"
 	"testing"
@@ -24,15 +23,14 @@ const failsOpen = "fail-closed"
 // A checker runs lockstep check.
 type checker struct {
 	binary func() (string, error)
-	// These limit how many checks run at once. A file's needs a processor, and a process's mostly waits.
-	files, processes, jvms chan struct{}
+	// These limit how many checks run at once. A file's uses every processor, and a process's mostly waits.
+	files, processes, jvms slots
 }
 
 func newChecker(t *testing.T) *checker {
 	binary := filepath.Join(t.TempDir(), "lockstep")
-	slots := func(perProcessor int) chan struct{} { return make(chan struct{}, perProcessor*runtime.GOMAXPROCS(0)) }
-	return &checker{files: slots(1), processes: slots(4), jvms: slots(1), binary: sync.OnceValues(func() (string, error) {
-		if out, err := exec.Command("go", "build", "-o", binary, "lockstep/server").CombinedOutput(); err != nil {
+	return &checker{files: make(slots, 1), processes: newSlots(2), jvms: newSlots(1), binary: sync.OnceValues(func() (string, error) {
+		if out, err := exec.Command("go", "build", "-ldflags=-s -w", "-o", binary, "lockstep/server").CombinedOutput(); err != nil {
 			return "", fmt.Errorf("%w\n%s", err, out)
 		}
 		return binary, nil
@@ -93,6 +91,7 @@ func (c *checker) check(t *testing.T, s sample, command []string, healthy behavi
 		if report = c.run(t, s, command, env); report.judged && report.errors(s) == nil {
 			break
 		}
+		t.Logf("repeated: errors %q\n%.3000s", report.errors(s), report.output)
 	}
 	if !report.judged || report.errors(s) != nil {
 		t.Fatalf("as a %s: errors %q\n%.3000s", report.how, report.errors(s), report.output)
@@ -117,20 +116,19 @@ func (c *checker) run(t *testing.T, s sample, command, env []string) checkReport
 			file = filepath.Join(t.TempDir(), "sample.mjs")
 			must(t, os.WriteFile(file, []byte(s.source), 0o644))
 		}
-		c.files <- struct{}{}
+		release := c.files.acquire()
 		report := c.lockstep(t, "file", nil, file)
-		<-c.files
+		release()
 		if report.judged {
 			return report
 		}
 	}
-	slots := c.processes
+	limit, wait := c.processes, "20s"
 	if path.Ext(s.file) == ".java" {
-		slots = c.jvms
+		limit, wait = c.jvms, "2m" // a JVM starts slowly, and Redisson renews only every 10 s
 	}
-	slots <- struct{}{}
-	defer func() { <-slots }()
-	return c.lockstep(t, "process", env, append([]string{"--wait", "20s", "--"}, command...)...)
+	defer limit.acquire()()
+	return c.lockstep(t, "process", env, append([]string{"--wait", wait, "--"}, command...)...)
 }
 
 func (c *checker) lockstep(t *testing.T, how string, env []string, args ...string) checkReport {
@@ -143,6 +141,7 @@ func (c *checker) lockstep(t *testing.T, how string, env []string, args ...strin
 	if _, exited := errors.AsType[*exec.ExitError](err); !exited {
 		must(t, err)
 	}
+	t.Logf("lockstep check of the %s used %.1f s of CPU", how, (cmd.ProcessState.UserTime() + cmd.ProcessState.SystemTime()).Seconds())
 	report := checkReport{how: how, output: stderr.String() + string(stdout)}
 	if json.Unmarshal(stdout, &report) == nil {
 		report.judged = cmd.ProcessState.ExitCode() == 1 || cmd.ProcessState.ExitCode() == 0 && len(report.Passed) > 0

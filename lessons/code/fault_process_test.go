@@ -22,7 +22,7 @@ import (
 	"path"
 	"path/filepath"
 	"regexp"
-	"runtime"
+	"slices"
 	"strings"
 	"sync"
 	"sync/atomic"
@@ -114,7 +114,8 @@ func prepareJava(t *testing.T, samples []sample) launcher {
 	dir := t.TempDir()
 	write := func(name, text string) { must(t, os.WriteFile(filepath.Join(dir, name), []byte(text), 0o644)) }
 	sources, _ := filepath.Glob("*/*.java")
-	for _, name := range append(sources, filepath.Join(callersDir, "Caller.java")) {
+	shared, _ := filepath.Glob(filepath.Join(callersDir, "*.java"))
+	for _, name := range append(sources, shared...) {
 		text, err := os.ReadFile(name)
 		must(t, err)
 		write(filepath.Base(name), string(text))
@@ -124,7 +125,7 @@ func prepareJava(t *testing.T, samples []sample) launcher {
 			write(class[1]+".java", s.caller)
 		}
 	}
-	java := testenv.Java(t, dir)
+	java := withClassArchive(t, testenv.Java(t, dir))
 	return func(t *testing.T, s sample) []string {
 		class := javaCaller.FindStringSubmatch(s.caller)
 		if class == nil {
@@ -136,6 +137,23 @@ func prepareJava(t *testing.T, samples []sample) launcher {
 			name = match[1] + "." + name
 		}
 		return append(java[:len(java):len(java)], name)
+	}
+}
+
+// withClassArchive makes a JVM cheaper to start, which the suite does about a hundred times.
+func withClassArchive(t *testing.T, java []string) []string {
+	archive := filepath.Join(t.TempDir(), "classes.jsa")
+	env := append(os.Environ(), "REDIS_URL=redis://"+startServers(t, 1)[0])
+	for attempt := 1; ; attempt++ {
+		cmd := exec.CommandContext(t.Context(), java[0], slices.Concat(java[1:], []string{"-XX:ArchiveClassesAtExit=" + archive, "Warmup"})...)
+		cmd.Env = env
+		out, err := cmd.CombinedOutput()
+		if err == nil {
+			return append(java, "-XX:SharedArchiveFile="+archive)
+		}
+		if attempt == attempts {
+			t.Fatalf("Warmup: %v\n%.3000s", err, out)
+		}
 	}
 }
 
@@ -164,11 +182,10 @@ type workReply struct {
 }
 
 // starting keeps new processes from starving the ones whose timeouts are running.
-var starting = make(chan struct{}, 2*runtime.GOMAXPROCS(0))
+var starting = newSlots(1)
 
 func startProcess(t *testing.T, command, env []string) *process {
-	starting <- struct{}{}
-	defer func() { <-starting }()
+	defer starting.acquire()()
 	p := &process{lines: make(chan string, 1000), works: make(chan *work), exited: make(chan struct{})}
 	server := httptest.NewServer(p)
 	p.cmd = exec.Command(command[0], command[1:]...)

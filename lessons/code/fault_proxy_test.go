@@ -172,5 +172,11 @@ func redisCommands(request string) (names []string) {
 	return names
 }
 
-// sqlCommands returns the start of the first statement in a request.
-func sqlCommands(request string) []string { return sqlCommand.FindAllString(request, 1) }
+// sqlCommands returns the start of each query in a request. JDBC sends BEGIN and the next query
+// without waiting in between, so they may or may not arrive together.
+func sqlCommands(request string) (names []string) {
+	for query := range strings.SplitSeq(request, "\x00") {
+		names = append(names, sqlCommand.FindAllString(query, 1)...)
+	}
+	return names
+}

@@ -27,6 +27,9 @@ const (
 	grace = 2 * time.Second
 	// maxLease is the longest TTL that the suite waits for. It deletes a key that lasts longer.
 	maxLease = time.Minute
+	// healthyTries is how often a call without a fault may fail. A client may need to reconnect
+	// first, and a short timeout may fail on a busy machine.
+	healthyTries = 10
 )
 
 // A rig is one sample with its own servers.
@@ -181,12 +184,16 @@ func (r *rig) begin(c call) *call {
 // beginWork begins a call and holds its work.
 func (r *rig) beginWork(c call) (*call, *failure) {
 	c.hold = true
-	held := r.begin(c)
-	held.until(patience, func() bool { return held.held != nil || held.ended && (held.failed || !r.healthy.consumer) })
-	if held.held == nil {
-		return nil, inconclusive.because("the call ended before its work: %s", held.result)
+	for try := 1; ; try++ {
+		held := r.begin(c)
+		held.until(patience, func() bool { return held.held != nil || held.ended && (held.failed || !r.healthy.consumer) })
+		if held.held != nil {
+			return held, nil
+		}
+		if !held.failed || try == healthyTries {
+			return nil, inconclusive.because("the call ended before its work: %s", held.result)
+		}
 	}
-	return held, nil
 }
 
 // finish lets a call end, and reports whether it did. A consumer also has to get its message.
@@ -195,11 +202,10 @@ func (r *rig) finish(c *call) bool {
 	return c.until(patience, func() bool { return c.ended && (c.failed || !r.healthy.consumer || c.works > 0) })
 }
 
-// recovers checks that the process makes a healthy call again. A client may need to reconnect
-// first, and a short timeout may fail on a busy machine.
+// recovers checks that the process makes a healthy call again.
 func (r *rig) recovers(like call) *failure {
 	var c *call
-	for range 10 {
+	for range healthyTries {
 		c = r.begin(like)
 		if !c.until(patience, func() bool { return c.ended }) {
 			break
@@ -225,13 +231,17 @@ func (r *rig) unless(ok bool, k *kind, format string, args ...any) *failure {
 	return nil
 }
 
-// ready provides a process that has made a healthy call.
+// ready provides a process that has made a healthy call, so that every node has its scripts.
 func (r *rig) ready() *failure {
 	if r.process != nil && r.process.alive() {
 		return nil
 	}
 	r.kill()
 	r.process = startProcess(r.t, r.command, r.env)
+	// The first call may load a client's code, which says nothing about the sample.
+	if first := r.begin(call{}); first.until(processTimeout, func() bool { return first.ended }) {
+		first.wait(100 * time.Millisecond)
+	}
 	if f := r.recovers(call{}); f != nil {
 		return inconclusive.because("without any fault, %s\n%s", f.text, r.process.lastOutput())
 	}
@@ -244,9 +254,6 @@ var digits = regexp.MustCompile(`\d+`)
 func (r *rig) observe() *failure {
 	if f := r.ready(); f != nil {
 		return f
-	}
-	if f := r.recovers(call{}); f != nil { // by now, every node has the scripts
-		return inconclusive.because("without any fault, %s", f.text)
 	}
 	ctx := r.t.Context()
 	r.reset()

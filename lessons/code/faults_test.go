@@ -3,12 +3,15 @@
 package code_test
 
 import (
+	"fmt"
 	"maps"
 	"path"
+	"runtime"
 	"slices"
 	"strings"
 	"sync"
 	"testing"
+	"time"
 
 	"lockstep/internal/testenv"
 )
@@ -16,8 +19,18 @@ import (
 // attempts is how often a trial must fail, because a busy machine can exceed a sample's timeouts.
 const attempts = 3
 
+// slots limits how many of something run at once.
+type slots chan struct{}
+
+func newSlots(perProcessor int) slots { return make(slots, perProcessor*runtime.GOMAXPROCS(0)) }
+
+func (s slots) acquire() (release func()) {
+	s <- struct{}{}
+	return func() { <-s }
+}
+
 // TestFaults puts every sample that a lesson shows through every fault, on real servers, and
-// through lockstep check. With -v, it lists each result. See docs/lessons.md.
+// through lockstep check. With -v, it lists each result. See .ci/README.md.
 func TestFaults(t *testing.T) {
 	testenv.Long(t)
 	t.Parallel()
@@ -26,7 +39,7 @@ func TestFaults(t *testing.T) {
 	for _, s := range findSamples(t) {
 		byLanguage[path.Ext(s.file)] = append(byLanguage[path.Ext(s.file)], s)
 	}
-	// The samples mostly wait, so they are not held to the limit on parallel tests.
+	// The samples mostly wait, so they have a higher limit than parallel tests do.
 	var languages sync.WaitGroup
 	defer languages.Wait()
 	for _, ext := range slices.Sorted(maps.Keys(byLanguage)) {
@@ -38,23 +51,21 @@ func TestFaults(t *testing.T) {
 			launch := launchers[ext](t, samples)
 			var running sync.WaitGroup
 			defer running.Wait()
+			rigs := newSlots(4)
 			for _, s := range samples {
 				goRun(&running, t, s.name, func(t *testing.T) {
-					r := observedRig(t, s, launch, pg)
+					command := launch(t, s)
 					var checking sync.WaitGroup
 					defer checking.Wait()
-					command, healthy, cluster := r.command, r.healthy, r.cluster
-					goRun(&checking, t, "check", func(t *testing.T) { checker.check(t, s, command, healthy, cluster, pg) })
-					for _, f := range faults {
-						for _, failure := range r.inject(f, attempts) {
-							t.Errorf("%s: %s\nFix the sample, or say what happens in its block: // Limit (%[1]s): ...", f.name, failure.text)
-						}
-					}
+					defer rigs.acquire()()
+					injectAll(t, s, command, pg, func(healthy behavior, cluster bool) {
+						goRun(&checking, t, "check", func(t *testing.T) { checker.check(t, s, command, healthy, cluster, pg) })
+					})
 				})
 			}
 			for _, c := range controls {
 				if path.Ext(c.sample) == ext {
-					goRun(&running, t, "control/"+c.name, func(t *testing.T) { c.test(t, samples, launch, pg, checker) })
+					goRun(&running, t, "control/"+c.name, func(t *testing.T) { c.test(t, samples, launch, pg, checker, rigs) })
 				}
 			}
 		})
@@ -65,13 +76,28 @@ func goRun(wg *sync.WaitGroup, t *testing.T, name string, test func(*testing.T))
 	wg.Go(func() { t.Run(name, test) })
 }
 
-func observedRig(t *testing.T, s sample, launch launcher, pg *postgres) *rig {
-	r := newRig(t, s, launch(t, s), pg)
+// injectAll tells observed what a healthy call does, and then injects every fault. It is a subtest,
+// so that the sample's servers stop without waiting for lockstep check.
+func injectAll(t *testing.T, s sample, command []string, pg *postgres, observed func(healthy behavior, cluster bool)) {
+	t.Run("faults", func(t *testing.T) {
+		r := observedRig(t, s, command, pg)
+		observed(r.healthy, r.cluster)
+		for _, f := range faults {
+			for _, failure := range r.inject(f, attempts) {
+				t.Errorf("%s: %s\nFix the sample, or say what happens in its block: // Limit (%[1]s): ...", f.name, failure.text)
+			}
+		}
+	})
+}
+
+func observedRig(t *testing.T, s sample, command []string, pg *postgres) *rig {
+	r := newRig(t, s, command, pg)
 	var f *failure
 	for range 2 * attempts {
 		if f = r.observe(); f == nil {
 			return r
 		}
+		t.Log("repeated: " + f.text)
 		r.kill()
 	}
 	t.Fatal(f.text)
@@ -87,12 +113,14 @@ func (r *rig) inject(f fault, attempts int) (unnamed []*failure) {
 	limit := r.limits()[f.name]
 	for _, trial := range trials {
 		for attempt := 1; ; attempt++ {
+			start := time.Now()
 			failure := r.ready()
 			if failure == nil {
 				failure = trial.run()
 			}
+			label := fmt.Sprintf("%s, %s (%.0f s)", f.name, trial.name, time.Since(start).Seconds())
 			if failure == nil {
-				r.t.Logf("%s, %s: survives (attempt %d)", f.name, trial.name, attempt)
+				r.t.Logf("%s: survives", label)
 				break
 			}
 			excused := failure.excusedBy(limit)
@@ -100,13 +128,14 @@ func (r *rig) inject(f fault, attempts int) (unnamed []*failure) {
 				r.kill()
 			}
 			if excused {
-				r.t.Logf("%s, %s: a named limit: %s", f.name, trial.name, strings.SplitN(failure.text, "\n", 2)[0])
+				r.t.Logf("%s: a named limit: %s", label, strings.SplitN(failure.text, "\n", 2)[0])
 				break
 			}
 			if attempt >= attempts {
 				unnamed = append(unnamed, failure.kind.because("%s: %s", trial.name, failure.text))
 				break
 			}
+			r.t.Logf("%s: repeated: %s", label, failure.text)
 		}
 	}
 	return unnamed
@@ -142,7 +171,7 @@ var controls = []control{
 	{"unnamed fail-open", "do-you-need-redlock/cache.go", "Limit (fail-closed)", "", failsOpen, nil},
 }
 
-func (c control) test(t *testing.T, samples []sample, launch launcher, pg *postgres, checker *checker) {
+func (c control) test(t *testing.T, samples []sample, launch launcher, pg *postgres, checker *checker, rigs slots) {
 	i := slices.IndexFunc(samples, func(s sample) bool { return s.name == c.sample })
 	if i < 0 || !strings.Contains(samples[i].source, c.old) {
 		t.Fatalf("%s no longer has %q", c.sample, c.old)
@@ -155,6 +184,7 @@ func (c control) test(t *testing.T, samples []sample, launch launcher, pg *postg
 		}
 		return
 	}
+	t.Cleanup(rigs.acquire())
 	r := newRig(t, s, launch(t, s), pg)
 	f := faults[slices.IndexFunc(faults, func(f fault) bool { return f.name == c.fault })]
 	for range 2 * attempts {

@@ -3,8 +3,9 @@ import { once } from "node:events";
 import { after, test } from "node:test";
 
 import { nodes, redlock, run } from "./check-up/job.mjs";
-import { until } from "./servers.mjs";
+import { lengthenTimeouts, until } from "./servers.mjs";
 
+lengthenTimeouts(nodes);
 after(() => nodes.forEach((node) => node.disconnect()));
 await Promise.all(nodes.map((node) => node.status === "ready" || once(node, "ready")));
 const key = "lock:job-7";

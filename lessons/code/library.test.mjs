@@ -2,9 +2,10 @@ import assert from "node:assert/strict";
 import { once } from "node:events";
 import { after, mock, test } from "node:test";
 
-import { calls, until } from "./servers.mjs";
+import { calls, lengthenTimeouts, until } from "./servers.mjs";
 import { charge, nodes, redlock } from "./using-a-library/charge.mjs";
 
+lengthenTimeouts(nodes);
 after(() => nodes.forEach((node) => node.disconnect()));
 await Promise.all(nodes.map((node) => node.status === "ready" || once(node, "ready")));
 const key = "lock:invoice-42";

@@ -7,11 +7,12 @@ import { hostname } from "node:os";
 import { after, test } from "node:test";
 import { promisify } from "node:util";
 
-import { until } from "./servers.mjs";
+import { lengthenTimeouts, until } from "./servers.mjs";
 import * as traced from "./stuck-locks/traced.mjs";
 import * as mutex from "./using-a-library/mutex.mjs";
 
 const { redis } = traced;
+lengthenTimeouts([redis, mutex.redis]);
 after(() => [redis, mutex.redis].forEach((client) => client.disconnect()));
 
 test("the traced lock logs its holder and its loss", async (t) => {

@@ -6,8 +6,10 @@ import * as job from "./check-up/job.mjs";
 import * as cache from "./do-you-need-redlock/cache.mjs";
 import * as report from "./fencing/report.mjs";
 import { runSample } from "./program.mjs";
+import { lengthenTimeouts } from "./servers.mjs";
 import * as library from "./using-a-library/charge.mjs";
 
+lengthenTimeouts([cache.client, ...job.nodes, ...library.nodes]);
 const wait = await runSample("./one-node-is-not-enough/wait.mjs");
 const redlock = await runSample("./redlock-in-five-steps/lock.mjs");
 const { client } = report;

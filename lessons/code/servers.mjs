@@ -18,3 +18,12 @@ export async function until(condition) {
     await sleep(10);
   }
 }
+
+/**
+ * Lengthens the timeout of a sample's ioredis clients, for tests that are not about timeouts.
+ * A busy machine can exceed the sample's own, which TestFaults tests.
+ * @param {import("ioredis").Redis[]} clients
+ */
+export function lengthenTimeouts(clients) {
+  for (const client of clients) client.options.commandTimeout = 30_000;
+}

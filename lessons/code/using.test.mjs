@@ -5,8 +5,10 @@ import { setTimeout as sleep } from "node:timers/promises";
 
 import Redlock from "redlock";
 
+import { lengthenTimeouts } from "./servers.mjs";
 import { charge, nodes, withLock } from "./using-a-library/using.mjs";
 
+lengthenTimeouts(nodes);
 after(() => nodes.forEach((node) => node.disconnect()));
 await Promise.all(nodes.map((node) => node.status === "ready" || once(node, "ready")));
 const occupy = (key, ms) => Promise.all(nodes.map((node) => node.set(key, "another owner", "PX", ms)));
