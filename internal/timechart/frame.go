@@ -107,7 +107,9 @@ func Fit(f Frame, runs Runs) Frame {
 	charts := read()
 	if f.Pile && charts[0].pile != nil {
 		for _, c := range charts {
-			f.measure = max(f.measure, c.pile.measure)
+			if c.pile.measure != total || c == charts[0] { // the scene's own run decides whether queries take turns
+				f.measure = max(f.measure, c.pile.measure)
+			}
 		}
 		charts = read()
 	}

@@ -99,7 +99,7 @@ func (c *Chart) readQueries(p *pile) {
 		p.measure = attempts
 	case rule.Per > 0:
 		p.measure = queryRate
-	case rule.Queries > 0 && len(p.items) > rule.Queries && peak(p.levels, 0, never).n <= rule.Queries && rule.InFlight == 0:
+	case rule.Queries > 0 && len(p.items) > rule.Queries && peak(p.levels, 0, never).n <= rule.Queries && rule.InFlight == 0 && c.frame.measure != running:
 		p.measure = total
 	default:
 		p.measure = running
