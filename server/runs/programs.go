@@ -10,9 +10,12 @@ import (
 	"lockstep/sim/scenario"
 )
 
+// maxProgramSlots bounds the memory of one queue's workers.
+const maxProgramSlots = 8
+
 // ProgramSlots returns how many programs of one queue are played at once. They get half
 // of the processors, so that runaway programs leave the rest to lessons.
-func ProgramSlots() int { return min(max(runtime.GOMAXPROCS(0)/2, 1), 4) }
+func ProgramSlots() int { return min(max(runtime.GOMAXPROCS(0)/2, 1), maxProgramSlots) }
 
 type deferProgramsKey struct{}
 

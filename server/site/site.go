@@ -111,7 +111,7 @@ type Site struct {
 func New(c Config) (*Site, error) {
 	s := &Site{config: c, cache: newPageCache(), knobs: new(knobCache), mux: http.NewServeMux(), csrf: http.NewCrossOriginProtection()}
 	s.grader = grading.NewGrader(c.Library, runs.ProgramSlots())
-	s.jobs = jobqueue.New()
+	s.jobs = jobqueue.New(runs.ProgramSlots())
 	var err error
 	if s.errorTemplate, err = parseTemplates("error.html"); err != nil {
 		return nil, err

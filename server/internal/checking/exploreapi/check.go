@@ -27,7 +27,7 @@ type Job struct {
 	AsIs       bool   // as in [filecheck.Job]
 }
 
-// Check judges the locks in a program. Its runs share the worker, the queue and the admission
+// Check judges the locks in a program. Its runs share the workers, the queue and the admission
 // limits of searches, and end with ctx. All paths together get the runs of one lock check.
 //
 // Besides the errors of [filecheck.Check], it returns [ErrBusy] and [context.DeadlineExceeded].

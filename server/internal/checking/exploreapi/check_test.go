@@ -4,13 +4,19 @@ import (
 	"context"
 	"errors"
 	"log/slog"
+	"runtime"
+	"sync"
+	"sync/atomic"
 	"testing"
+	"time"
 
 	"lockstep/lessons"
 	"lockstep/server/internal/checking/jobqueue"
 	"lockstep/server/internal/program"
 	"lockstep/server/turns"
+	"lockstep/sim/run"
 	"lockstep/sim/scenario"
+	"lockstep/sim/trace"
 )
 
 func TestChecksShareTheLimitsOfSearches(t *testing.T) {
@@ -38,7 +44,7 @@ func TestChecksShareTheLimitsOfSearches(t *testing.T) {
 	if outcome, err := h.Check(t.Context(), home); err != nil || len(outcome.Report.Passed) == 0 {
 		t.Errorf("check from another address: %+v, %v", outcome.Report, err)
 	}
-	if _, err := jobqueue.Do(t.Context(), jobqueue.New(), jobqueue.Key{}, func(ctx context.Context) (any, bool, error) {
+	if _, err := jobqueue.Do(t.Context(), jobqueue.New(1), jobqueue.Key{}, func(ctx context.Context) (any, bool, error) {
 		outcome, err := h.Check(ctx, school)
 		return outcome, false, err
 	}); err != nil {
@@ -51,5 +57,37 @@ func TestChecksShareTheLimitsOfSearches(t *testing.T) {
 	}
 	if h.total != maxPerAddress {
 		t.Errorf("%d jobs are counted, want %d", h.total, maxPerAddress)
+	}
+}
+
+func TestChecksUseHalfOfTheProcessors(t *testing.T) {
+	const workers = 3
+	defer runtime.GOMAXPROCS(runtime.GOMAXPROCS(2 * workers))
+	library, err := scenario.Open(lessons.FS)
+	if err != nil {
+		t.Fatal(err)
+	}
+	h := New(library, nil, slog.New(slog.DiscardHandler))
+	defer h.Close()
+	ctx, cancel := context.WithTimeout(t.Context(), time.Minute)
+	defer cancel()
+	var playing atomic.Int32
+	var group sync.WaitGroup
+	for range workers {
+		group.Go(func() {
+			err := h.programs.Play(ctx, library.Pin(&run.Run{Scenario: "failover"}), trace.Time(trace.Second), func([]trace.Event) {
+				if playing.Add(1) == workers {
+					cancel()
+				}
+				<-ctx.Done()
+			})
+			if err != nil {
+				t.Error(err)
+			}
+		})
+	}
+	group.Wait()
+	if !errors.Is(ctx.Err(), context.Canceled) {
+		t.Errorf("%d runs were never in progress at once", workers)
 	}
 }

@@ -17,6 +17,7 @@ import (
 
 	"lockstep/server/internal/checking/explore"
 	"lockstep/server/internal/program"
+	"lockstep/server/runs"
 	"lockstep/server/turns"
 	"lockstep/sim/because"
 	"lockstep/sim/goal"
@@ -54,11 +55,11 @@ type Handler struct {
 	active map[string]int // searches by client address
 }
 
-// New returns a handler with engines and a program worker of its own, so that lessons
+// New returns a handler with engines and program workers of its own, so that lessons
 // and rooms never queue behind a search.
 func New(library *scenario.Library, phrases map[string]phrase.Catalog, log *slog.Logger) *Handler {
 	workers := max(1, runtime.GOMAXPROCS(0)/2)
-	process := program.NewPool(1)
+	process := program.NewPool(runs.ProgramSlots())
 	library = new(*library)
 	library.SetFileRunner(process)
 	if library.ProgramsEnabled() {
@@ -66,7 +67,7 @@ func New(library *scenario.Library, phrases map[string]phrase.Catalog, log *slog
 	}
 	return &Handler{
 		library: library, phrases: phrases, log: log, process: process, active: map[string]int{},
-		workers: workers, scenarios: explore.NewPool(library, workers), programs: explore.NewPool(library, 1),
+		workers: workers, scenarios: explore.NewPool(library, workers), programs: explore.NewPool(library, runs.ProgramSlots()),
 	}
 }
 

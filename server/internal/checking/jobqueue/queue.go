@@ -12,8 +12,8 @@ import (
 
 // Limits, which docs/editor.md lists.
 const (
-	maxRunning           = 16
-	maxRunningPerAddress = 4
+	minRunningPerAddress = 4
+	busyAddresses        = 4        // this many can run their full share at once
 	maxWaiting           = 1024     // in units
 	unitBytes            = 64 << 10 // a request counts as one unit for each of these, or part of one
 	jobTimeout           = 2 * time.Minute
@@ -25,7 +25,8 @@ var ErrFull = errors.New("too many checks are waiting")
 
 // Queue is safe for concurrent use.
 type Queue struct {
-	cache *cache
+	cache                            *cache
+	maxRunningPerAddress, maxRunning int
 
 	mu        sync.Mutex
 	waiting   []*ticket // in order of arrival
@@ -41,9 +42,14 @@ type ticket struct {
 	ready chan error // buffered; nil admits the job
 }
 
-// New returns an empty queue with an empty cache.
-func New() *Queue {
-	return &Queue{cache: newCache(), browsers: make(map[caller.ID]bool), addresses: make(map[string]int)}
+// New returns an empty queue with an empty cache. A job uses one worker at a time, so one address,
+// which may be a whole class, can run enough jobs to occupy all the workers.
+func New(workers int) *Queue {
+	share := max(workers, minRunningPerAddress)
+	return &Queue{
+		cache: newCache(), maxRunningPerAddress: share, maxRunning: busyAddresses * share,
+		browsers: make(map[caller.ID]bool), addresses: make(map[string]int),
+	}
 }
 
 type admittedKey struct{}
@@ -132,8 +138,8 @@ func (q *Queue) decide(i int, err error) {
 
 // dispatch admits the oldest jobs of the addresses that are running the fewest.
 func (q *Queue) dispatch() {
-	for len(q.browsers) < maxRunning {
-		next, fewest := -1, maxRunningPerAddress
+	for len(q.browsers) < q.maxRunning {
+		next, fewest := -1, q.maxRunningPerAddress
 		for i, t := range q.waiting {
 			if running := q.addresses[t.from.Client]; running < fewest && !q.browsers[t.from] {
 				next, fewest = i, running
@@ -190,10 +196,10 @@ func (q *Queue) place(t *ticket) int {
 func (q *Queue) assignPlaces() {
 	q.placed = time.Now()
 	seen, atAddress := make(map[caller.ID]bool), make(map[string]int)
-	var byRunning [maxRunningPerAddress + 1]int // the browsers ahead, by the jobs that their address runs
+	byRunning := make([]int, q.maxRunningPerAddress+1) // the browsers ahead, by the jobs that their address runs
 	for _, t := range q.waiting {
 		running := q.addresses[t.from.Client]
-		if t.place = 1; len(q.browsers) < maxRunning {
+		if t.place = 1; len(q.browsers) < q.maxRunning {
 			t.place += atAddress[t.from.Client]
 		} else {
 			for _, ahead := range byRunning[:running+1] {

@@ -26,7 +26,7 @@ type hall struct {
 
 func inHall(t *testing.T, test func(*testing.T, *hall)) {
 	synctest.Test(t, func(t *testing.T) {
-		h := &hall{Queue: New()}
+		h := &hall{Queue: New(1)}
 		test(t, h)
 		h.Wait()
 		if len(h.waiting)+len(h.browsers)+len(h.addresses) > 0 {
@@ -70,9 +70,9 @@ func TestLectureHallIsServed(t *testing.T) {
 		stranger        string
 		browsers, slots int
 	}{
-		"alone":                       {"", 0, maxRunningPerAddress},
-		"a stranger elsewhere":        {"stranger", 2000, maxRunningPerAddress},
-		"a stranger in the same hall": {"school", 1, maxRunningPerAddress - 1},
+		"alone":                       {"", 0, minRunningPerAddress},
+		"a stranger elsewhere":        {"stranger", 2000, minRunningPerAddress},
+		"a stranger in the same hall": {"school", 1, minRunningPerAddress - 1},
 	} {
 		t.Run(name, func(t *testing.T) {
 			inHall(t, func(t *testing.T, h *hall) {
@@ -126,7 +126,7 @@ func TestIdenticalProgramsRunOnce(t *testing.T) {
 			})
 		}
 		h.Wait()
-		if n := h.ran.Swap(0); n > maxRunningPerAddress {
+		if n := h.ran.Swap(0); n > minRunningPerAddress {
 			t.Errorf("the program ran %d times", n)
 		}
 		for range 2 {
@@ -185,4 +185,18 @@ func TestResponseReportsTheWait(t *testing.T) {
 			})
 		})
 	}
+}
+
+func TestOneAddressCanOccupyEveryWorker(t *testing.T) {
+	inHall(t, func(t *testing.T, h *hall) {
+		const workers = 8
+		h.Queue = New(workers)
+		for browser := range 3 * workers {
+			h.Go(func() { h.check(from(t.Context(), "school", browser), fmt.Sprint(browser), time.Second) })
+		}
+		synctest.Wait()
+		if n := h.ran.Load(); n != workers {
+			t.Errorf("%d jobs are running, want %d", n, workers)
+		}
+	})
 }
