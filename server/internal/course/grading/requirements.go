@@ -61,6 +61,7 @@ func (g *Grader) Grade(ctx context.Context, play Player, checks []lesson.Check, 
 type Unverified struct {
 	Requirement lockcheck.ID   // empty for a check of the TTL
 	Reason      lockcheck.Text // zero if the lock lacks what the check is about
+	Blocked     bool           // another check of the exercise failed in a way that ended the lock check
 }
 
 // A lockVerdict is the outcome of the one lock check that serves all requirements of an exercise.
@@ -121,6 +122,7 @@ func (v *lockVerdict) result(requires []lockcheck.ID) Result {
 		if i := slices.IndexFunc(v.report.Findings, func(f lockcheck.Finding) bool { return !slices.Contains(v.named, f.ID) }); i >= 0 {
 			return v.withFinding(result, v.report.Findings[i])
 		}
+		result.Unverified.Blocked = v.report.Stopped && len(v.report.Findings) > 0
 		return result
 	}
 	result.Passed = true

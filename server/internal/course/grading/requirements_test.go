@@ -69,6 +69,12 @@ func TestAuthorsChecks(t *testing.T) {
 		}
 	}
 
+	stopping := []lesson.Check{requires(lockcheck.MutualExclusion), requires(lockcheck.FailClosed)}
+	blocked := must(c.grader.Grade(t.Context(), c.play, stopping, strings.Replace(authorLock, `, "NX"`, "", 1)))[1]
+	if blocked.Unverified == nil || feedback.WhyUnverified(c.phrases["en"], blocked.Unverified) != "Fix the failed checks first." {
+		t.Errorf("a check after a lock that excludes nobody: %+v", blocked.Unverified)
+	}
+
 	checks := []lesson.Check{requires(lockcheck.FailClosed), requires(lockcheck.MutualExclusion)}
 	if results := must(c.grader.Grade(t.Context(), c.play, checks, "(")); len(results) != 1 || !results[0].DidNotRun() {
 		t.Errorf("a syntax error gives %+v", results)

@@ -44,6 +44,9 @@ func WhyUnverified(c phrase.Catalog, u *grading.Unverified) string {
 	if u.Requirement == "" {
 		return c.Say("grading.no-lock")
 	}
+	if u.Blocked {
+		return c.Say("grading.blocked")
+	}
 	reason := u.Reason.In(c)
 	if reason == "" {
 		reason = c.Say("grading.absent")
