@@ -134,9 +134,14 @@ func TestClassReportingResumes(t *testing.T) {
 	instructor.wait(`document.querySelector('td[data-lesson="fencing"][data-complete]') !== null`)
 	learner.wait(`lockstepProgress.classes.list().filter(({ gone }) => !gone).length === 2`)
 
-	instructor.waitNavigation(func() {
-		eval[bool](instructor.tab, `(form => (form.learner.selectedIndex = 1, form.querySelector("button").click(), true))(document.getElementById("class-remove"))`)
-	})
+	eval[bool](instructor.tab, `(form => (form.learner.selectedIndex = 1, form.querySelector("button").click(), true))(document.getElementById("class-remove"))`)
+	instructor.waitText("#class-removal", "Mei was removed")
+	instructor.waitText("#class-size", "Learners: 0")
 	learner.navigate(invitation)
 	learner.waitText("#class-result", "has been removed")
+
+	instructor.allowErrors("Failed to load resource")
+	instructor.wait(`document.getElementById("class-stale").hidden`)
+	instructor.clearCookies()
+	instructor.wait(`document.getElementById("class-stale").checkVisibility()`)
 }

@@ -6,6 +6,7 @@ const byId = (id) => /** @type {HTMLElement} */ (document.getElementById(id));
 const all = (selector, root = byId("class-results")) => /** @type {HTMLElement[]} */ ([...root.querySelectorAll(selector)]);
 
 const refreshInterval = 5000;
+const requestTimeout = 20_000;
 const search = /** @type {HTMLInputElement} */ (byId("class-search"));
 const collator = new Intl.Collator(document.documentElement.lang, { numeric: true });
 
@@ -38,10 +39,19 @@ function arrange() {
 /** The results as the server sent them. */
 let shown = byId("class-results").innerHTML;
 
-async function refresh() {
-  const response = await fetch(location.pathname);
-  const fresh = new DOMParser().parseFromString(await response.text(), "text/html").getElementById("class-results");
-  if (!fresh || fresh.innerHTML === shown || all("details[open], a:focus, summary:focus").length > 0) return;
+/**
+ * @param {RequestInit} [request]
+ * @returns {Promise<HTMLElement | null>} The results, or null if the server did not send them.
+ */
+async function load(request) {
+  const page = await fetch(location.pathname, { ...request, signal: AbortSignal.timeout(requestTimeout) }).then((response) => response.text()).catch(() => "");
+  const fresh = new DOMParser().parseFromString(page, "text/html").getElementById("class-results");
+  byId("class-stale").hidden = fresh !== null;
+  return fresh;
+}
+
+/** @param {HTMLElement} fresh */
+function showResults(fresh) {
   shown = fresh.innerHTML;
   const focusable = ".class-scroll, [data-sort]";
   const focused = all(focusable).findIndex((element) => element === document.activeElement);
@@ -53,9 +63,30 @@ async function refresh() {
 }
 
 async function poll() {
-  if (!document.hidden) await refresh().catch(() => undefined); // offline: the tables stay as they are
+  const fresh = document.hidden ? null : await load();
+  if (fresh && fresh.innerHTML !== shown && all("details[open], a:focus, summary:focus").length === 0) showResults(fresh);
   setTimeout(poll, refreshInterval);
 }
+
+/**
+ * Removes a learner without reloading the page, which would lose the order and the search.
+ * @param {HTMLFormElement} form
+ */
+async function removeLearner(form) {
+  const { value, text } = /** @type {HTMLSelectElement} */ (form.querySelector("select")).selectedOptions[0];
+  const fresh = await load({ method: "POST", body: new URLSearchParams({ do: "remove", learner: value }) });
+  const status = byId("class-removal");
+  const { removed = "", failed = "" } = status.dataset;
+  if (fresh) showResults(fresh);
+  status.textContent = fresh ? removed.replace("{nickname}", () => text) : failed;
+  status.focus();
+}
+
+byId("class").addEventListener("submit", (event) => {
+  if (event.target !== byId("class-remove")) return;
+  event.preventDefault();
+  removeLearner(/** @type {HTMLFormElement} */ (event.target));
+});
 
 byId("class").addEventListener("click", ({ target }) => {
   const key = /** @type {Element} */ (target).closest("[data-sort]")?.getAttribute("data-sort");

@@ -193,6 +193,7 @@ func TestNicknames(t *testing.T) {
 		err           error
 	}{
 		{"JOSÉ", "", NameTaken}, {"mei", "", NameTaken}, {"M\u200dei\ufe0f", "", NameTaken},
+		{"J\u043esé", "", NameTaken}, {"\u039c\u0435\u0456", "", NameTaken}, {"Нина", "Нина", nil}, {"нина", "", NameTaken}, {"Nina", "Nina", nil},
 		{"\u3164", "", BadNickname}, {"\u2800 \uffa0", "", BadNickname}, {"\u200d", "", BadNickname}, {"\u0301", "", BadNickname},
 		{"Zoe\u0308", "Zoë", nil}, {"Zoe", "Zoe", nil}, {"李\u3164明", "李 明", nil}, {"👩\u200d💻", "👩\u200d💻", nil},
 	} {

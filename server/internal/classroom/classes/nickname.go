@@ -20,8 +20,17 @@ func isVisible(r rune) bool {
 	return !isFiller(r) && !unicode.In(r, unicode.Z, unicode.M, unicode.Cc, unicode.Cf, unicode.Other_Default_Ignorable_Code_Point)
 }
 
+// latinTwins replaces the case-folded Cyrillic and Greek letters that are drawn like a Latin letter,
+// in either case.
+var latinTwins = strings.NewReplacer(
+	"а", "a", "в", "b", "с", "c", "ԁ", "d", "е", "e", "н", "h", "һ", "h", "і", "i", "ӏ", "i", "ј", "j", "к", "k",
+	"м", "m", "о", "o", "р", "p", "ԛ", "q", "ѕ", "s", "т", "t", "ԝ", "w", "х", "x", "у", "y", "ү", "y",
+	"α", "a", "β", "b", "ε", "e", "η", "h", "ι", "i", "κ", "k", "μ", "m", "ν", "n", "ο", "o", "ρ", "p",
+	"τ", "t", "χ", "x", "υ", "y", "ζ", "z",
+)
+
 // nicknameKey returns a text that is equal for nicknames that differ only in case, width,
-// Unicode composition or invisible characters.
+// Unicode composition, invisible characters or the alphabet of look-alike letters.
 func nicknameKey(nickname string) string {
 	visible := strings.Map(func(r rune) rune {
 		switch {
@@ -32,7 +41,8 @@ func nicknameKey(nickname string) string {
 		}
 		return r
 	}, nickname)
-	return strings.Join(strings.Fields(norm.NFKC.String(cases.Fold().String(norm.NFKC.String(visible)))), " ")
+	folded := norm.NFKD.String(cases.Fold().String(norm.NFKC.String(visible)))
+	return strings.Join(strings.Fields(norm.NFC.String(latinTwins.Replace(folded))), " ")
 }
 
 // Labels returns the names by which an instructor tells learners apart, by learner ID. Earlier
