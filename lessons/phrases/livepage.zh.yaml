@@ -46,7 +46,7 @@ livepage.granted-twice: "{first} 和 {second} 都获取到了 {key}。双方都�
 livepage.started: "会话开始。"
 livepage.pauses: "{who} 停顿，TTL 仍在倒计时。"
 livepage.link.presenter: "主讲人（请勿公开此链接）： {url}"
-livepage.link.room: "房间：{url}"
+livepage.link.room: "课堂：{url}"
 livepage.stop: "按 Ctrl-C 停止。"
 livepage.do.kill: "终止进程"
 livepage.do.pause: "停顿"

@@ -71,6 +71,30 @@ func TestWrongCodes(t *testing.T) {
 	})
 }
 
+// A hall of phones that retry a missing room neither locks its address out nor learns a code.
+func TestRejoiningIsNotGuessing(t *testing.T) {
+	onAllDeployments(t, func(t *testing.T, s *testServer) {
+		c := s.open()
+		c.connect(person(1))
+		right := string(c.room.code)
+		for range 2 * DefaultLimits().WrongCodes.Burst {
+			for _, code := range []string{"222222", right} {
+				if _, err := s.rooms.rejoin(requestFrom("192.0.2.1", person(7)), code); !errors.Is(err, ErrNoRoom) {
+					t.Fatalf("a stranger rejoining %s: %v", code, err)
+				}
+			}
+		}
+		for _, cookies := range []http.Header{person(1), c.owner} {
+			if r, err := s.rooms.rejoin(requestFrom("192.0.2.1", cookies), right); r == nil || err != nil {
+				t.Errorf("rejoining with %v: %v", cookies, err)
+			}
+		}
+		if _, err := s.rooms.Find(requestFrom("192.0.2.1", nil), right); err != nil {
+			t.Errorf("a newcomer at the same address: %v", err)
+		}
+	})
+}
+
 // An address can open ten rooms at once and then one a minute, up to the server's limit.
 func TestRoomCreationLimits(t *testing.T) {
 	onAllStores(t, func(t *testing.T, s *testServer) {

@@ -116,6 +116,20 @@ func (rs *Rooms) Find(request *http.Request, typed string) (*Room, error) {
 	return nil, ErrNoRoom
 }
 
+// rejoin is Find for a page that keeps retrying a room that the server lacked. It finds only a room
+// that the browser owns or has joined, so it reveals nothing and does not count as a wrong code.
+func (rs *Rooms) rejoin(request *http.Request, typed string) (*Room, error) {
+	code, err := room.ParseCode(typed)
+	if err != nil {
+		return nil, ErrNoRoom
+	}
+	r, err := rs.find(request.Context(), code)
+	if err == nil && (r == nil || !r.recognizes(request)) {
+		return nil, ErrNoRoom
+	}
+	return r, err
+}
+
 // recognizes reports whether the request's browser owns the room or has joined it before.
 func (r *Room) recognizes(request *http.Request) bool {
 	known, cookie, key := false, PersonID(request), keyOf(request, r.code)

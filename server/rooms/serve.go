@@ -24,7 +24,11 @@ func (rs *Rooms) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 		http.Error(w, "503: the server is stopping; try again in a moment", http.StatusServiceUnavailable)
 		return
 	}
-	found, findErr := rs.Find(r, r.PathValue("code"))
+	find := rs.Find
+	if r.URL.Query().Has("rejoin") {
+		find = rs.rejoin
+	}
+	found, findErr := find(r, r.PathValue("code"))
 	request, header := parseJoinRequest(r, found), http.Header{}
 	if PersonID(r) == "" {
 		header.Set("Set-Cookie", NewPersonCookie(remote.Secure(r)).String())

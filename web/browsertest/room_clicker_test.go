@@ -37,8 +37,14 @@ func TestRoomClickerFollowsStops(t *testing.T) {
 	next()
 	expectStop(1)
 	projector.wait(`document.querySelector(".room-prediction").checkVisibility()`)
+	eval[bool](c.presenter.tab, `(document.querySelector(".keep").scrollIntoView(), true)`)
 	next()
 	viewer.wait(`document.querySelector(".poll-form")?.checkVisibility()`)
+	eval[bool](viewer.tab, `(document.querySelector(".room-stage").style.paddingTop = "900px", true)`) // like a picture that arrives late
+	for _, g := range []stage{c.presenter, viewer} {
+		g.wait(`(({ top, height }) => height > 0 && top >= 0 && top < innerHeight - 100)(document.getElementById("poll-ask").getBoundingClientRect())`)
+	}
+	eval[bool](viewer.tab, `(document.querySelector(".room-stage").style.paddingTop = "", true)`)
 	eval[bool](viewer.tab, `(document.querySelectorAll(".poll-form input")[1].click(), true)`)
 	viewer.waitRoomText("poll-said", "Not submitted yet")
 	eval[bool](viewer.tab, `(document.querySelector(".poll-form").requestSubmit(), true)`)

@@ -208,8 +208,8 @@ func TestRoomShowsConnectingStatus(t *testing.T) {
 	g.waitRoomText("notice", "Connection lost")
 }
 
-// A presenter who has lost the key is asked for it, and a viewer is notified when the
-// server no longer has the room.
+// A presenter who has lost the key is asked for it, and a viewer is notified while the
+// server lacks the room, and resumes when the right server returns.
 func TestRoomLostKeyAndLostRoom(t *testing.T) {
 	t.Parallel()
 	f := serve(t)
@@ -236,10 +236,12 @@ func TestRoomLostKeyAndLostRoom(t *testing.T) {
 	eval[bool](b, fmt.Sprintf(`(location.href = %q, true)`, presenterLink))
 	b.wait(`document.querySelector("[name=key]").value !== "" && location.hash === ""`)
 
+	original := f.upstream()
 	f.proxyTo(other)
 	reconnect(viewer)
-	viewer.waitRoomText("standing", "This room has ended.")
-	viewer.wait(`!document.querySelector("[data-room-do=lost]").checkVisibility()`)
+	viewer.waitRoomText("standing", "The server does not have this room. Retrying…")
+	f.proxyTo(original)
+	viewer.wait(`(dispatchEvent(new Event("online")), document.body.dataset.status === "open")`)
 }
 
 // After a room ends, its pages link to each scene's run as presented, and hide the

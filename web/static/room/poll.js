@@ -147,8 +147,18 @@ function drawExplanation(poll) {
 
 let announced = "";
 
+/** An open poll stays in view until the user takes over, because the stage above it can still grow. */
+let keepInView = false;
+
+function revealPoll() {
+  if (keepInView && state.room.poll?.phase === "open" && !state.exploring) part("poll")?.scrollIntoView({ block: "nearest" });
+}
+
+new ResizeObserver(revealPoll).observe(find(".room-stage") ?? stage);
+for (const type of ["pointerdown", "wheel", "keydown"]) addEventListener(type, () => (keepInView = false), { capture: true, passive: true });
+
 /**
- * Announces each round once, and scrolls it into view for viewers who follow the room.
+ * Announces each round once, and scrolls it into view for the presenter and for viewers who follow the room.
  * @param {Poll} poll
  */
 function announce({ id, round, phase }) {
@@ -156,7 +166,8 @@ function announce({ id, round, phase }) {
   announced = `${id} ${round}`;
   if (phase !== "open") return;
   setText(part("asked"), `${part("poll-kind")?.textContent} ${part("poll-ask")?.textContent}`);
-  if (role === "view" && !state.exploring) part("poll")?.scrollIntoView({ block: "nearest" });
+  keepInView = role !== "screen" && !state.exploring;
+  revealPoll();
 }
 
 let waitedForDemo = false;

@@ -11,7 +11,7 @@ const stableSeconds = 60; // without a long gap, before the timeouts return to m
 const quickRetries = 60; // about three minutes of an outage
 
 /** @type {Record<number, string>} */
-const closeStatuses = { 4010: "ended", 4011: "full", 4012: "too-many" };
+const closeStatuses = { 4010: "missing", 4011: "full", 4012: "too-many" };
 
 /** The root of the site in this page's language. */
 export const home = new URL(`../../${document.documentElement.lang}/`, new URL(document.body.dataset.socket ?? "", location.href));
@@ -40,7 +40,8 @@ export const onClose = (listener) => void closeListeners.push(listener);
 let socket = null;
 /** @type {ReturnType<typeof setTimeout> | undefined} */
 let retryTimer;
-let ended = false;
+/** The server has said that it lacks the room, and no server has shown the room since. */
+let missing = false;
 let failures = 0;
 let lastFrameAt = 0;
 let silent = 0; // seconds since the last frame or connection attempt
@@ -51,7 +52,7 @@ let lastCommand = 0;
 /** @type {Map<number, {resolve: () => void, reject: (error: Error) => void}>} */
 const pending = new Map();
 
-const offlineError = () => new Error(ended ? "over" : "gone");
+const offlineError = () => new Error("gone");
 
 /**
  * @param {import("./frames.js").Command} command
@@ -78,6 +79,7 @@ export function connect() {
   const url = new URL(document.body.dataset.socket ?? "", location.href);
   url.protocol = url.protocol.replace("http", "ws");
   url.search = String(new URLSearchParams({ lang: document.documentElement.lang, role, keepalive: "1", seq: String(cursor.seq), epoch: cursor.epoch }));
+  if (missing) url.searchParams.set("rejoin", "1"); // so that retries do not count as guessed codes
   const ws = socket = new WebSocket(url);
   ws.binaryType = "arraybuffer";
   lastFrameAt = performance.now();
@@ -93,6 +95,7 @@ function receive(data) {
   if (data === "{}") return; // a keepalive
   lastFrameAt = performance.now();
   failures = 0;
+  missing = false;
   if (typeof data !== "string") {
     for (const listener of binaryListeners) listener(new Uint8Array(data));
     return;
@@ -106,11 +109,10 @@ function receive(data) {
 function disconnected(code) {
   socket = null;
   const status = closeStatuses[code] ?? "reconnecting";
-  ended = status === "ended";
+  missing ||= status === "missing";
   for (const { reject } of pending.values()) reject(offlineError());
   pending.clear();
   for (const listener of closeListeners) listener(status);
-  if (ended) return;
   const urgent = status === "reconnecting" && !document.hidden && failures < quickRetries;
   const backoff = Math.min(500 * 2 ** Math.min(failures++, 10), urgent ? 4_000 : 15_000);
   retryTimer = setTimeout(connect, backoff / 2 + Math.random() * backoff / 2);

@@ -21,7 +21,7 @@ export const state = {
   refusal: "",
 };
 
-export const hasEnded = () => state.status === "ended" || Boolean(state.room.ended);
+export const hasEnded = () => Boolean(state.room.ended);
 
 /** @type {(() => void)[]} */
 const changeListeners = [];
@@ -71,7 +71,7 @@ function apply(frame) {
     return false;
   }
   // The simulation socket has no keepalive, and may be on the server that failed.
-  if (state.status === "reconnecting") lockstepViewer.send("redial", null);
+  if (state.status === "reconnecting" || state.status === "missing") lockstepViewer.send("redial", null);
   state.status = "open";
   if (state.refusal === "gone") state.refusal = "";
   return true;

@@ -21,7 +21,7 @@ function drawStatus() {
   setText(part("notice"), refusal && say(`room.refused.${refusal}`));
   show(part("notice"), refusal);
   setText(part("here"), String(room.here ?? "–"));
-  show(part("over"), room.ended && status !== "ended"); // the links work until the room is deleted
+  show(part("over"), room.ended && status !== "missing"); // the links work until the room is deleted
 }
 
 function drawViewerButtons() {
