@@ -241,7 +241,7 @@ func TestRoomLostKeyAndLostRoom(t *testing.T) {
 	reconnect(viewer)
 	viewer.waitRoomText("standing", "The server does not have this room. Retrying…")
 	f.proxyTo(original)
-	viewer.wait(`(dispatchEvent(new Event("online")), document.body.dataset.status === "open")`)
+	viewer.wait(`document.body.dataset.status === "open"`)
 }
 
 // After a room ends, its pages link to each scene's run as presented, and hide the
