@@ -12,6 +12,7 @@ import * as traced from "./stuck-locks/traced.mjs";
 import * as mutex from "./using-a-library/mutex.mjs";
 
 const { redis } = traced;
+const { commandTimeout } = redis.options;
 lengthenTimeouts([redis, mutex.redis]);
 after(() => [redis, mutex.redis].forEach((client) => client.disconnect()));
 
@@ -32,7 +33,9 @@ test("a SET that times out while disconnected runs after the reconnect", async (
   redis.disconnect(true);
   redis.options.retryStrategy = () => 1500;
   await once(redis, "reconnecting");
+  redis.options.commandTimeout = commandTimeout;
   await assert.rejects(traced.withLock("lock:late", 3_600_000, assert.fail), /timed out/);
+  lengthenTimeouts([redis]);
   await until(() => mutex.redis.exists("lock:late"));
 });
 
