@@ -4,7 +4,6 @@
 package jsscan
 
 import (
-	"iter"
 	"slices"
 	"strings"
 	"unicode"
@@ -114,7 +113,7 @@ func Tokens(source string) List {
 }
 
 // All is like [Tokens], but stores nothing.
-func All(source string) iter.Seq[Token] {
+func All(source string) func(yield func(Token) bool) {
 	return func(yield func(Token) bool) {
 		more := true
 		scan(source, func(t Token) { more = more && (t.Kind == comment || yield(t)) })
