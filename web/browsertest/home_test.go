@@ -156,6 +156,6 @@ func TestHomePictures(t *testing.T) {
 		if !b.visible("#home-scene .damaged") {
 			t.Fatalf("%s: the last step does not show the double charge", lang)
 		}
-		save("../templates/preview/"+lang+".png")
+		save("../templates/preview/" + lang + ".png")
 	}
 }
