@@ -154,7 +154,7 @@ func (g *generator) search(targets []target) error {
 	for i := 0; i < len(targets); i++ {
 		t := targets[i]
 		exhausted := g.runs >= MaxRuns-reservedRuns || g.learned == nil && g.runs*size >= maxFruitlessBytes
-		if g.redundant(t) || exhausted && !t.named {
+		if g.redundant(t) || exhausted && !t.named || t.isMiddleware() && g.options.Acquire == "" {
 			continue
 		} else if exhausted {
 			g.doubtful = append(g.doubtful, &Refusal{

@@ -81,6 +81,16 @@ func newTarget(g *outline.Group, f *outline.Function) target {
 	return t
 }
 
+var responseName = lastWord(`res|resp|response|reply`)
+
+// isMiddleware reports whether a function ends with the parameters (res, next). It is no wrapper:
+// next(error) skips the work, and the work ends with the response. [inlineSearch] models both.
+func (t target) isMiddleware() bool {
+	params := t.acquire.Params
+	n := len(params)
+	return n >= 3 && params[n-1].Name == "next" && responseName.matches(params[n-2].Name)
+}
+
 // closingHook returns afterSave() for an onSave() or beforeSave() that may write a key, or else nil.
 // A framework calls the two around its own work.
 func (t target) closingHook() *outline.Function {
