@@ -66,6 +66,7 @@ const (
 	workBar    = "work"
 	heldBar    = "held" // the client believes that it holds the lock, and does no work
 	pauseBar   = "pause"
+	transitBar = "transit" // the client waits for a request that the network has delayed
 	emptyBar   = "vacant"
 	valueBar   = "stored"
 	oldBar     = "stored old"

@@ -72,7 +72,13 @@ func TestPicturesShowTheCause(t *testing.T) {
 		{run: []string{"failover"}, want: "copy lost|takes over|✕ oversold"},
 		{run: []string{"failover", "cluster.replicated.lag", "0s"}, want: "takes over|✓ sold 1 of 1", omit: "copy lost"},
 		{run: []string{"foreign-release"}, want: "A deletes another client’s key"},
-		{run: []string{"late-delete"}, want: "DEL by hand"},
+		{run: []string{"late-delete", "faults.2.at", "24s"}, want: "DEL by hand", omit: "removes"},
+		{run: []string{"late-delete", "faults.2.at", "38s"}, want: "! DEL removes B’s lock"},
+		{run: []string{"lost-reply-left"}, want: ">reply lost<", omit: "Quorum of 2: "},
+		{run: []string{"lost-reply"}, want: ">reply lost<|Quorum of 2: A 2 of 3 from 3", omit: "2 of 3 from 2"},
+		{run: []string{"delayed-charge"}, want: ">request in transit<|delayed 90 s"},
+		{run: []string{"numbered-writer", "faults.1.when.phase", "count", "lock.stop_at_validity", "false", "lock.fence_on_read", "true", "clients.B.work.takes", "5s", "clients.B.work.write_at", "4s"},
+			want: "✕ stale write|B is rejected", omit: "✓"},
 		{run: []string{"redlock-node-down"}, want: ">n5<|Quorum of 3|A 4 of 5|valid for 9.8 s"},
 		{run: []string{"cluster-crossslot"}, want: "CROSSSLOT error", omit: "✓"},
 		{run: []string{"leaked-permits"}, want: ">Permit A<|>Permit B<|never released"},
@@ -97,6 +103,16 @@ func TestPicturesShowTheCause(t *testing.T) {
 				t.Errorf("%v has %q", c.run, omit)
 			}
 		}
+	}
+}
+
+func TestThinLanesTellADelayFromWork(t *testing.T) {
+	v := &timechart.View{Chart: timechart.New(play("delayed-charge"), english(), timechart.Frame{})}
+	var p draw.Picture
+	p.Reset(end, draw.Options{})
+	v.DrawThin(&p, draw.At(0, 0, 360*draw.Px, v.ThinHeight()), end)
+	if got := string(p.AppendParts(nil)); !strings.Contains(got, ">request in transit<") || strings.Contains(got, ">works<") {
+		t.Errorf("only the delay should have a label: %s", got)
 	}
 }
 

@@ -56,8 +56,8 @@ func (d *canvas) panel(area draw.Box, before *Chart) {
 	d.begin("marks")
 	d.drawArrows()
 	d.drawMarks()
+	d.drawBarLabels()
 	if !d.thin {
-		d.drawBarLabels()
 		d.drawNotes(area, bad)
 		d.drawPills()
 		d.drawNotes(area, warning, good, fault, plain)
@@ -269,7 +269,7 @@ func (d *canvas) overlapBox(o overlap) (draw.Box, bool) {
 }
 
 // layers lists the styles of bars from back to front.
-var layers = [...]string{emptyBar, valueBar, oldBar, damagedBar, keyBar, waitBar, validBar, workBar, pauseBar, downBar, heldBar}
+var layers = [...]string{emptyBar, valueBar, oldBar, damagedBar, keyBar, waitBar, validBar, workBar, transitBar, pauseBar, downBar, heldBar}
 
 func (d *canvas) drawBars() {
 	for _, style := range layers {
@@ -321,11 +321,15 @@ func (d *canvas) drawBar(bar *bar, b draw.Box) {
 	}
 }
 
-// drawBarLabels writes each bar's badges and the longest of its texts that fits.
+// drawBarLabels writes each bar's badges and the longest of its texts that fits. Thin lanes label only
+// a network delay, which would otherwise look like a gap.
 func (d *canvas) drawBarLabels() {
 	for i := range d.bars {
 		bar := &d.bars[i]
 		if len(bar.texts)+len(bar.badges) == 0 || !d.visible(bar.from) || bar.known > d.now || d.box(bar.row, bar.from, bar.to).W < 10*px {
+			continue
+		}
+		if d.thin && (bar.style != transitBar || d.boxes[bar.row].H < 12*px) {
 			continue
 		}
 		b := d.clearPart(bar)
@@ -389,13 +393,14 @@ func (d *canvas) clearPart(bar *bar) draw.Box {
 	}
 	for i := range d.bars {
 		other := &d.bars[i]
-		covers := other.style == pauseBar && bar.style != pauseBar || other.style == bar.style && other.from > bar.from
+		covers := other.style == pauseBar && bar.style != pauseBar || other.style == transitBar && bar.style == workBar ||
+			other.style == bar.style && other.from > bar.from
 		if other.row == bar.row && covers && other.from <= d.now && other.from < bar.to {
 			avoid(d.x(other.from), d.x(other.to))
 		}
 	}
 	for _, o := range d.overlaps {
-		if bar.style == workBar && (o.a == bar.row || o.b == bar.row) && o.from <= d.now && d.x(o.to)-d.x(o.from) < b.W/2 {
+		if (bar.style == workBar || bar.style == transitBar) && (o.a == bar.row || o.b == bar.row) && o.from <= d.now && d.x(o.to)-d.x(o.from) < b.W/2 {
 			avoid(d.x(o.from), d.x(o.to))
 		}
 	}

@@ -56,6 +56,7 @@ func (c *Chart) readLocks() {
 	l.readErrors()
 	l.readConsole()
 	l.readQuorum()
+	l.readLostReplies()
 	l.readCopies()
 	for i := range c.start.Clients {
 		l.readAttempts(i)
@@ -283,7 +284,7 @@ func (l *lockLanes) readCopies() {
 	}
 }
 
-// readQuorum shows when a client's key is on enough nodes.
+// readQuorum shows when a client's key is on enough nodes, unless the client counted too few.
 func (l *lockLanes) readQuorum() {
 	if l.quorum == 0 {
 		return
@@ -297,7 +298,7 @@ func (l *lockLanes) readQuorum() {
 			}
 		}
 		var open *bar
-		most := 0
+		most, begin := 0, len(l.bars)
 		for _, step := range held.levels() {
 			if open == nil && step.n >= l.quorum {
 				open, most = l.addBar(row, who, step.at, never, keyBar), 0
@@ -310,6 +311,36 @@ func (l *lockLanes) readQuorum() {
 			if open != nil && step.n < l.quorum {
 				open.to, open = step.at, nil
 			}
+		}
+		counted := slices.DeleteFunc(l.bars[begin:], func(b bar) bool { return l.countedTooFew(string(client.ID), b.from, b.to) })
+		l.bars = l.bars[:begin+len(counted)]
+	}
+}
+
+// countedTooFew reports whether a client got too few OKs for the keys that it had during a period.
+func (l *lockLanes) countedTooFew(who string, from, to trace.Time) bool {
+	for _, hold := range l.h.Holds {
+		if hold.Start.Who == who && hold.Start.T < to && timeOf(hold.End) > from {
+			return false
+		}
+	}
+	e := first(l.events, func(e *trace.Event) bool { return e.Kind == trace.Decide && e.Who == who && e.T >= from })
+	return e != nil && len(e.Acks) < e.Need
+}
+
+// readLostReplies draws each OK to an attempt that the network dropped.
+func (l *lockLanes) readLostReplies() {
+	for _, e := range l.events {
+		if e.Kind != trace.Drop {
+			continue
+		}
+		reply := l.h.Send(e.Msg)
+		if reply == nil || !reply.OK || reply.Purpose != trace.ToAcquire || l.clientRow(reply.To) < 0 {
+			continue
+		}
+		if from, to := l.rowsOf(reply.From), l.clientRow(reply.To); len(from) > 0 {
+			l.arrows = append(l.arrows, arrow{from: from[0], to: to, who: l.rows[to].who, sent: reply.T, at: e.T, lost: true})
+			l.addNote(to, e.T, fault, l.say("reply-lost"))
 		}
 	}
 }
@@ -370,9 +401,15 @@ func (l *lockLanes) readConsole() {
 		if !changed {
 			key = "no-effect"
 		}
+		t, texts := fault, []string{l.say(key, "command", command.Name), command.Name}
+		for _, lease := range l.leases {
+			if slices.Contains(command.Effects, lease.End) && lease.End.Deleted() && l.working(lease.Owner, lease.End.T) {
+				t, texts = warning, append([]string{l.say("removes-lock", "command", command.Name, "who", lease.Owner)}, texts...)
+			}
+		}
 		for _, row := range l.rowsOf(string(command.Node)) {
 			l.addMark(row, nobody, command.Ran.T, faultMark, "")
-			l.addNote(row, command.Ran.T, fault, l.say(key, "command", command.Name), command.Name)
+			l.addNote(row, command.Ran.T, t, texts...)
 			l.addMoment("fault", row, command.Ran.T)
 		}
 	}

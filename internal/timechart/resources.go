@@ -59,7 +59,7 @@ func (c *Chart) readResource(r *trace.ResourceInfo) {
 		c.bars[current].to, last = e.T, e
 		b := c.addBar(row, nobody, e.T, never, valueBar)
 		current, b.badges = len(c.bars)-1, writers
-		if harm := c.harmOf(e); harm != nil {
+		if harm := c.harmOf(e, r); harm != nil {
 			damaged = true
 			texts := []string{c.words.Say(timeaxis.RuleKey(harm.Rule))}
 			if lost := before[min(len(writers)-1, len(before)):]; harm.Rule == trace.RuleLostUpdate && len(lost) > 0 {
@@ -85,6 +85,10 @@ func (c *Chart) readWrite(e *trace.Event, from, to int) bool {
 	if send := c.h.Send(e.Msg); send != nil {
 		if a.sent = send.T; e.T.Sub(a.sent) >= trace.Second {
 			c.addNote(from, a.sent, fault, c.say("delayed", "time", c.span(e.T.Sub(a.sent)))).below = true
+			gaveUp := c.next(send, func(next *trace.Event) bool {
+				return next.Who == e.Who && next.Activity == "" && (next.Kind == trace.Timeout || next.Kind == trace.Leave || isCrash(next))
+			})
+			c.addBar(from, a.who, a.sent, min(e.T, timeOf(gaveUp)), transitBar, c.say("in-transit"), c.say("in-transit.short"))
 		}
 	}
 	if e.Fence > 0 {
@@ -98,7 +102,7 @@ func (c *Chart) readWrite(e *trace.Event, from, to int) bool {
 			key = "ignored"
 		}
 		t := good
-		if c.last().Verdict == trace.VerdictBroken || c.last().Kind != trace.End {
+		if c.last().Verdict == trace.VerdictBroken || c.last().Kind != trace.End || c.violation(trace.RuleStaleWrite) != nil {
 			t = fault
 		}
 		c.addNote(to, e.T, t, c.say(key, "who", e.Who)).below = true
@@ -107,7 +111,7 @@ func (c *Chart) readWrite(e *trace.Event, from, to int) bool {
 }
 
 // harmOf returns the violation by which a write damaged its resource, or nil.
-func (c *Chart) harmOf(write *trace.Event) (harm *trace.Event) {
+func (c *Chart) harmOf(write *trace.Event, r *trace.ResourceInfo) (harm *trace.Event) {
 	for _, e := range c.broken {
 		if e.T != write.T || e.Who != write.Who {
 			continue
@@ -117,6 +121,10 @@ func (c *Chart) harmOf(write *trace.Event) (harm *trace.Event) {
 			return e
 		case trace.RuleLostUpdate:
 			harm = e
+		case trace.RuleStaleWrite: // what fencing is there to stop
+			if harm == nil && r.Kind == "file" && r.Guard == "fencing" {
+				harm = e
+			}
 		}
 	}
 	return harm

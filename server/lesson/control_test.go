@@ -1,6 +1,9 @@
 package lesson_test
 
 import (
+	"io/fs"
+	"regexp"
+	"slices"
 	"strings"
 	"testing"
 
@@ -130,5 +133,52 @@ func TestVerifyControl(t *testing.T) {
 		if err := s.VerifyControl(o.Play); (err == nil) != (want == "") || err != nil && !strings.Contains(err.Error(), want) {
 			t.Errorf("%s: got %v, want %q", control, err, want)
 		}
+	}
+}
+
+// A blind DEL that removes a working client's lock is not harmless, even if nobody else gets in.
+func TestLateDeleteIsGoodOnlyIfNoLockInUseIsRemoved(t *testing.T) {
+	_, o, _, err := loadControl(t, "scenario: late-charge", pauseSlider)
+	if err != nil {
+		t.Fatal(err)
+	}
+	l, _ := builtInCourse(t).Lesson("en", "stuck-locks")
+	s := l.Scenes[slices.IndexFunc(l.Scenes, func(s *lesson.Scene) bool { return s.ID == "late-del" })]
+	results, err := s.ControlResults(o)
+	if err != nil {
+		t.Fatal(err)
+	}
+	var tones []string
+	for _, p := range results.Positions {
+		tones = append(tones, p.Tone)
+	}
+	// From 22 s to 40 s, first with DEL and then with the token compared. B works from 31 s to 39 s.
+	want := "good good good good good bad bad bad warning good" + strings.Repeat(" good", 10)
+	if got := strings.Join(tones, " "); got != want {
+		t.Errorf("got %q, want %q", got, want)
+	}
+}
+
+// A title stays while the slider moves, so it must not quote the slider's first value.
+func TestTitlesDoNotQuoteTheirSlider(t *testing.T) {
+	title := regexp.MustCompile(`(?m)^title: (.*)`)
+	value := regexp.MustCompile(`(?m)^  slider: .*value: (\d+)`)
+	files, _ := fs.Glob(lessons.FS, "*.md")
+	sliders := 0
+	for _, file := range files {
+		text, err := lessons.FS.ReadFile(file)
+		if err != nil {
+			t.Fatal(err)
+		}
+		for block := range strings.SplitSeq(string(text), "```") {
+			if name, n := title.FindStringSubmatch(block), value.FindStringSubmatch(block); name != nil && n != nil {
+				if sliders++; regexp.MustCompile(`\b` + n[1] + `\b`).MatchString(name[1]) {
+					t.Errorf("%s: the title %s quotes the value of its slider", file, name[1])
+				}
+			}
+		}
+	}
+	if sliders == 0 {
+		t.Error("found no sliders")
 	}
 }

@@ -1,6 +1,7 @@
 package scene
 
 import (
+	"slices"
 	"strconv"
 	"strings"
 
@@ -27,7 +28,7 @@ type writeResult string
 
 const (
 	writeApplied     writeResult = "applied"
-	writeExcess      writeResult = "excess" // a second charge, or a sale beyond the stock
+	writeExcess      writeResult = "excess" // a second charge, a sale beyond the stock, or a stale write that passed the fence
 	writeOverwritten writeResult = "overwritten"
 	writeBlocked     writeResult = "blocked"
 )
@@ -51,6 +52,7 @@ func outcomeOf(st *trace.State, r *trace.ResourceState) outcome {
 	var o outcome
 	var applied int
 	var lost []string
+	var stale bool
 	stock := initialStock(st, r)
 	for _, e := range st.History {
 		if e.Resource != r.ID || e.Kind != trace.Write && (e.Kind != trace.Read || e.OK) {
@@ -59,6 +61,9 @@ func outcomeOf(st *trace.State, r *trace.ResourceState) outcome {
 		x := receiptOf(e, r, stock)
 		if r.Kind == trace.ResourceCron && x.result != writeBlocked {
 			x = cronReceipt(o.receipts, e)
+		}
+		if x.result == writeApplied && passedFence(st, r, e) {
+			x, stale = receipt{e, writeExcess, "scene.receipt.stale"}, true
 		}
 		o.receipts = append(o.receipts, x)
 		if x.result == writeBlocked {
@@ -87,10 +92,19 @@ func outcomeOf(st *trace.State, r *trace.ResourceState) outcome {
 		o.headline = say("scene.outcome.write-lost", "client", lost[0])
 	case len(lost) > 1:
 		o.headline = say("scene.outcome.writes-lost", "n", strconv.Itoa(len(lost)))
+	case stale:
+		o.headline = say("scene.outcome.stale-write")
 	default:
 		o.headline = say([]string{"scene.outcome.no-writes", "scene.outcome.written-once", "scene.outcome.written"}[min(applied, 2)], "n", n)
 	}
 	return o
+}
+
+// passedFence reports whether a fenced file accepted the write e although it was stale.
+func passedFence(st *trace.State, r *trace.ResourceState, e *trace.Event) bool {
+	return r.Kind == "file" && r.Guard == "fencing" && slices.ContainsFunc(st.Broken, func(v trace.Event) bool {
+		return v.Rule == trace.RuleStaleWrite && v.Msg == e.Msg
+	})
 }
 
 func receiptOf(e *trace.Event, r *trace.ResourceState, stock int64) receipt {

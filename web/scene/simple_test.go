@@ -218,6 +218,22 @@ func TestDamageAndRescueAreDrawn(t *testing.T) {
 	}
 }
 
+func TestStaleWriteThatPassesTheFenceIsAFailure(t *testing.T) {
+	events := simulator(t)(&run.Run{Scenario: "numbered-writer", Params: []run.Param{
+		{Name: "faults.1.when.phase", Value: "count"}, {Name: "lock.stop_at_validity", Value: "false"}, {Name: "lock.fence_on_read", Value: "true"},
+		{Name: "clients.B.work.takes", Value: "5s"}, {Name: "clients.B.work.write_at", Value: "4s"},
+	}})
+	st := trace.Fold(events, events[len(events)-1].T)
+	for name, layout := range layouts {
+		svg := string(scene.Draw(st, st.T, scene.Options{Layout: layout, Detail: scene.DetailKeys, Words: words(t, "en")}).SVG())
+		for text, want := range map[string]bool{">stale write<": true, "protected damaged": true, "receipt excess who-a": true, "written once": false} {
+			if strings.Contains(svg, text) != want {
+				t.Errorf("%s: shows %q: %t", name, text, !want)
+			}
+		}
+	}
+}
+
 func TestSimplePicturesNameTheCause(t *testing.T) {
 	simulate := simulator(t)
 	for _, tt := range []struct {
