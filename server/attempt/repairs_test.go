@@ -78,6 +78,9 @@ var repairs = map[string]struct {
 		map[string][]string{"watchdog": {"none", "1s", "10s"}},
 		func(s settings) bool { return s.is("watchdog", "1s") && !s.is("ttl", "30s") },
 	},
+	"last-word": {nil, func(s settings) bool {
+		return s.is("guard", "compare-and-set") && !s.is("ttl", "60s") // a lock that outlasts the pause keeps B from buying
+	}},
 	"keep-the-pooler": {nil, func(s settings) bool { return s.is("kind", trace.LockRow, trace.LockAdvisoryXact) }},
 }
 
