@@ -92,6 +92,7 @@ func TestViewerTakesOverFromStaticFrames(t *testing.T) {
 		continueToPrediction(b)
 		chooseAnswer(b, true)
 		b.clickOn(".asked [data-do=watch]")
+		b.waitPaint() // the figure scrolls back into view in the next frame
 		still := eval[string](b, snapshotJS)
 		if b.exists("#own-mutex[data-mode]") || b.exists(".asked") {
 			t.Fatal("want a still after the prediction, without the viewer")
