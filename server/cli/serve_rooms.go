@@ -11,15 +11,17 @@ import (
 // rooms, which leaves space for ended ones.
 const maxRoomsLimit = 5000
 
+// IsClass lets the rooms recognize a class's code.
+func (s *services) IsClass(ctx context.Context, address string, code room.Code) bool {
+	_, err := s.classes.Find(ctx, address, string(code))
+	return err == nil
+}
+
 // startRooms restores the stored rooms.
 func (c *serveCommand) startRooms(s *services) (*rooms.Rooms, error) {
 	limits := rooms.DefaultLimits()
 	limits.Silence, limits.Keep, limits.Rooms = c.RoomSilence, c.RoomKeep, c.MaxRooms
-	config := rooms.Config{Redis: s.storage.redis, Pushes: s.hub, Log: s.log, Limits: limits, Metrics: s.metrics}
-	config.IsClass = func(ctx context.Context, address string, code room.Code) bool {
-		_, err := s.classes.Find(ctx, address, string(code))
-		return err == nil
-	}
+	config := rooms.Config{Redis: s.storage.redis, Pushes: s.hub, Log: s.log, Limits: limits, Metrics: s.metrics, Classes: s}
 	if config.Redis != nil || s.storage.inMemory {
 		return rooms.New(config)
 	}

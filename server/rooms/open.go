@@ -20,7 +20,7 @@ var (
 	ErrTooOften = errors.New("rooms: too many requests from this address")
 	ErrFull     = errors.New("rooms: room limit reached")
 
-	// ErrClassCode wraps ErrNoRoom. See [Config.IsClass].
+	// ErrClassCode wraps ErrNoRoom. See [Config.Classes].
 	ErrClassCode = fmt.Errorf("%w: the code belongs to a class", ErrNoRoom)
 )
 
@@ -107,7 +107,7 @@ func (rs *Rooms) Find(request *http.Request, typed string) (*Room, error) {
 		return nil, err
 	case r != nil && (r.recognizes(request) || rs.wrongCodes.Delay(ctx, address) == 0):
 		return r, nil
-	case r == nil && rs.isClass != nil && rs.isClass(ctx, address, code):
+	case r == nil && rs.classes != nil && rs.classes.IsClass(ctx, address, code):
 		return nil, ErrClassCode
 	case r != nil, rs.wrongCodes.Take(ctx, address) > 0:
 		return nil, ErrTooOften

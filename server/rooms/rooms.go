@@ -48,9 +48,14 @@ type Config struct {
 	// Redis, if set, replaces Store and shares rooms and limits with other servers.
 	Redis *redisconn.Client
 
-	// IsClass, if set, reports whether a code that names no room belongs to a class. Such a code
-	// does not count as a wrong one, so IsClass must limit the address's guesses itself.
-	IsClass func(ctx context.Context, address string, code room.Code) bool
+	Classes classCodes // nil if there are no classes
+}
+
+// classCodes is an interface, and not a function, so that [Config] stays comparable.
+type classCodes interface {
+	// IsClass reports whether a code that names no room belongs to a class. Such a code does not
+	// count as a wrong one, so IsClass must limit the address's guesses itself.
+	IsClass(ctx context.Context, address string, code room.Code) bool
 }
 
 // Rooms manages a server's rooms. It is the HTTP handler of their WebSocket, and must be
@@ -67,7 +72,7 @@ type Rooms struct {
 	newRooms   *ratelimit.Limiter // keyed by address
 	joins      *ratelimit.Limiter // keyed by the person's name in the room
 	upgrader   websocket.Upgrader
-	isClass    func(context.Context, string, room.Code) bool
+	classes    classCodes
 
 	streams  sync.Map // the streams of live rooms: room.Code to *Stream
 	loads    singleflight.Group
@@ -85,7 +90,7 @@ type Rooms struct {
 
 func newRooms(config Config) *Rooms {
 	return &Rooms{
-		limits: config.Limits, log: config.Log, isClass: config.IsClass,
+		limits: config.Limits, log: config.Log, classes: config.Classes,
 		metrics: newMetrics(config.Metrics), pusher: newPusher(config.Pushes, config.Limits),
 		wrongCodes: ratelimit.New(config.Redis, "room-codes", config.Limits.WrongCodes),
 		newRooms:   ratelimit.New(config.Redis, "new-rooms", config.Limits.NewRooms),
