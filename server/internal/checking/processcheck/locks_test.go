@@ -179,7 +179,8 @@ var locks = map[string]func(*client){
 			degraded = err != nil
 			return acquired
 		}
-		c.workIf(acquire() || acquire())
+		first := acquire()
+		c.workIf(first || acquire())
 	},
 	"absolute-ttl": func(c *client) {
 		if c.Do(ctx, "SET", key, c.token, "NX", "PXAT", time.Now().Add(longTTL).UnixMilli()).Err() == nil {
