@@ -170,8 +170,9 @@ func TestEveryPositionOfEveryControl(t *testing.T) {
 	f := serve(t)
 	for _, slug := range lessonSlugs(t) {
 		runParallel(t, slug, func(t *testing.T) {
+			b := blankTab(t, smallScreens[0]) // the languages share its cache of runs
 			for _, lang := range phrase.Languages {
-				b := open(t, f.address+lang+"/lesson/"+slug, smallScreens[0])
+				b.navigate(f.address + lang + "/lesson/" + slug)
 				b.waitLessonReady()
 				b.answerPredictions()
 				for _, id := range eval[[]string](b, `[...document.querySelectorAll("figure:has(.scene-control)")].map((figure) => figure.id)`) {
@@ -184,6 +185,7 @@ func TestEveryPositionOfEveryControl(t *testing.T) {
 						t.Errorf("%s #%s: %s", lang, id, problem)
 					}
 				}
+				b.checkPhrases()
 			}
 		})
 	}

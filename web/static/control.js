@@ -227,7 +227,8 @@
       const playable = Boolean(data.mode) && data.mode !== "loading";
       const link = (this.inRoom ? data.shownRun : data.variant) ?? "";
       if (positions.length > 0 && link !== this.shown) this.arrive(link);
-      if (root.dataset.after && playable) {
+      // An answer given before the viewer has loaded counts too, or the buttons would jump when it loads.
+      if (root.dataset.after && (playable || !this.inRoom && figure.querySelector(".predict[data-answered]"))) {
         const reached = Number(data.captionTime) > Number(root.dataset.after) || data.variant !== undefined;
         root.hidden = this.inRoom ? !reached : data.unanswered !== undefined;
       }
