@@ -43,7 +43,7 @@ func TestReleased64b5267Commands(t *testing.T) {
 		JSON map[string]any
 	}
 	for _, want := range releasedJSON[[]search](t, secondRelease+"explore.json") {
-		got := lastReleasedObject(t, dir, "explore", want.Args, want.Exit)
+		_, got := releasedOutput(t, dir, "explore", want.Args, want.Exit)
 		for key, value := range want.JSON { // compare types, since a search may find a different failure
 			if fmt.Sprintf("%T", got[key]) != fmt.Sprintf("%T", value) || key == "found" && got[key] != value {
 				t.Errorf("explore %q: %s is %v, and was %v", want.Args, key, got[key], value)

@@ -17,6 +17,7 @@ import (
 	"lockstep/server/internal/livepage"
 	"lockstep/server/internal/redisconn/redistest"
 	"lockstep/server/internal/sandbox/cluster"
+	"lockstep/sim/run"
 	"lockstep/web/phrase"
 )
 
@@ -163,14 +164,23 @@ func releasedCommand(t *testing.T, dir string, args []string, wantStatus int) (o
 	return objects
 }
 
-// lastReleasedObject runs a command with the lessons in dir, and returns its last line of JSON.
-func lastReleasedObject(t *testing.T, dir, command string, args []string, wantStatus int) (object map[string]any) {
+// releasedOutput runs a command with the lessons in dir, and returns its first and last lines of JSON.
+func releasedOutput(t *testing.T, dir, command string, args []string, wantStatus int) (first, last map[string]any) {
 	t.Helper()
 	args = slices.Concat([]string{command}, args, []string{"--format", "json", "--data", filepath.Join(dir, "data")})
 	if objects := releasedCommand(t, dir, args, wantStatus); len(objects) > 0 {
-		object, _ = objects[len(objects)-1].(map[string]any)
+		first, _ = objects[0].(map[string]any)
+		last, _ = objects[len(objects)-1].(map[string]any)
 	}
-	return object
+	return first, last
+}
+
+func editionOf(t *testing.T, link any) uint32 {
+	t.Helper()
+	text, _ := link.(string)
+	r, err := run.Parse(text)
+	mustSucceed(t, err)
+	return r.Edition
 }
 
 // checkReleasedRuns repeats the lockstep run commands of a release whose files are in dir.
@@ -180,8 +190,14 @@ func checkReleasedRuns(t *testing.T, release, dir string) {
 		if want.Args == nil || corrected[want.Link] {
 			continue
 		}
-		end := lastReleasedObject(t, dir, "run", want.Args, want.Exit)
-		if want.Link != "" && (end["verdict"] != want.Outcome || end["hash"] != want.Hash) {
+		start, end := releasedOutput(t, dir, "run", want.Args, want.Exit)
+		if want.Link == "" {
+			continue
+		}
+		// A name means the scenario's current edition. The released link keeps its own, and its hash.
+		released := editionOf(t, want.Link)
+		edited := released != 0 && released != editionOf(t, start["run"])
+		if end["verdict"] != want.Outcome || !edited && end["hash"] != want.Hash {
 			t.Errorf("run %q ends with %v, want %s and hash %s", want.Args, end, want.Outcome, want.Hash)
 		}
 	}
