@@ -106,7 +106,7 @@ func TestHomeShowsProgress(t *testing.T) {
 	const state = `(() => {
 		const all = (selector, show) => [...document.querySelectorAll(selector)].map(show).join();
 		return [
-			all("[data-step]", a => "done" in a.dataset ? "done" : a.ariaCurrent ? "next" : "-"),
+			all("[data-step]", a => "passed" in a.dataset ? "done" : a.ariaCurrent ? "next" : "-"),
 			all("#path-start", a => a.hash || a.pathname),
 			all(".outline-part [aria-current]", a => a.dataset.slug),
 			all("#lessons + [data-count]", e => e.textContent),

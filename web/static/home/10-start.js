@@ -31,7 +31,7 @@
     const links = steps.flatMap((step) => lessons.filter((link) => link.dataset.slug === step.dataset.step));
     const next = point(pathButton, links);
     steps.forEach((step, i) => {
-      step.toggleAttribute("data-done", isDone(links[i]));
+      step.toggleAttribute("data-passed", isDone(links[i])); // a[data-done] lists each completed lesson once
       step.ariaCurrent = links[i] === next ? "step" : null;
     });
   };
