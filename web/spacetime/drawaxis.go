@@ -122,7 +122,8 @@ func (d *drawing) foldLengths() {
 		text := formatLength(f.to.Sub(f.from))
 		size, mono := d.SizeOf("small")
 		w := draw.TextWidth(text, size, mono) + 8*px
-		if !d.clearOfNow(mid, (d.tagWidth()+w)/2) || !d.reserve(draw.At(mid-w/2-4*px, 0, w+8*px, axisText)) {
+		inside := mid+w/2 <= d.right+rightMargin
+		if !d.clearOfNow(mid, (d.tagWidth()+w)/2) || !inside || !d.reserve(draw.At(mid-w/2-4*px, 0, w+8*px, axisText)) {
 			return
 		}
 		d.Begin("quiet", strconv.FormatInt(int64(f.from), 10), "tick", 0, 0)
