@@ -49,7 +49,7 @@ func TestPageExplainsCloseCodes(t *testing.T) {
 	}
 	args, want := []string{filepath.Join(dir, "main.js")}, []string(nil)
 	for code, status := range map[int]string{
-		CloseNoRoom: "ended", CloseFull: "full", CloseTooMany: "too-many", CloseLater: "reconnecting", CloseStopping: "reconnecting",
+		CloseNoRoom: "missing", CloseFull: "full", CloseTooMany: "too-many", CloseLater: "reconnecting", CloseStopping: "reconnecting",
 	} {
 		args, want = append(args, fmt.Sprint(code)), append(want, status)
 	}

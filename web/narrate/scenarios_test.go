@@ -131,9 +131,11 @@ func (l *narrationChecker) check(library *scenario.Library, engine *world.Engine
 	}
 }
 
+var redissonChannel = regexp.MustCompile(`redisson_lock__channel:\{[^}]+\}`)
+
 // unfilled reports whether a sentence contains a placeholder or a phrase key.
 func unfilled(s string) bool {
-	s = strings.ReplaceAll(s, "{lock:invoice-42}", "") // part of a Redisson channel name
+	s = redissonChannel.ReplaceAllString(s, "")
 	for _, sign := range []string{"{", "}", "event.", "phase.", "word.", "unit."} {
 		if strings.Contains(s, sign) {
 			return true

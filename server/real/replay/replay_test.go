@@ -135,7 +135,7 @@ func TestJumps(t *testing.T) {
 	testenv.Long(t)
 	h := newHarness(t)
 	names := slices.DeleteFunc(append(h.lockScenarios(), "S19.G", "S19.D", "S17.G", "S17.D", "S12.G"), func(name string) bool { return !h.hasIndependentNodes(name) })
-	for seed := range uint64(300) {
+	for seed := range uint64(400) {
 		rnd := rand.New(rand.NewPCG(seed, 0))
 		name := names[seed%uint64(len(names))]
 		h.compare(&run.Run{Scenario: name, Seed: seed, Actions: h.randomJumps(rnd, name)})
