@@ -8,7 +8,8 @@ import (
 	"lockstep/web/words"
 )
 
-// A measure is what a pile counts. Runs that share a frame use the highest of their measures.
+// A measure selects the quantity on a pile's vertical axis. Runs that share a frame must use the
+// same one, so they use whichever of theirs comes last in this list.
 type measure uint8
 
 const (

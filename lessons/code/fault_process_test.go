@@ -5,8 +5,9 @@ package code_test
 // A caller is a process that calls one sample. Its work is a request to LOCKSTEP_WORK_URL, so
 // lockstep check can run it too, and it then makes one call. With FAULT_SUITE set, it prints
 // @ready and makes a call for each line of its input, a request in JSON. It prints "@commit KEY"
-// at the irreversible step, and "@ok RESULT" or "@error MESSAGE" at the end. Work that is told
-// to stop requests ?stopping=1 before it returns. A consumer's work has ?message=JSON&key=KEY.
+// at the irreversible step, and "@ok RESULT" or "@error MESSAGE" at the end. If the sample
+// cancels the work, the work requests ?stopping=1 before it returns.
+// A consumer's work has ?message=JSON&key=KEY.
 
 import (
 	"bufio"

@@ -47,7 +47,8 @@ type rig struct {
 	healthy      behavior
 }
 
-// behavior is what a call does without faults. It decides which faults apply.
+// behavior records the result and effects of a call without faults. The suite uses it to choose
+// the faults that apply to a sample.
 type behavior struct {
 	result     string
 	works      bool

@@ -155,9 +155,9 @@ func (q *Queue) dispatch() {
 	}
 }
 
-// excess returns the index of a ticket to refuse, or -1 if the queue is within its limit. It is
-// the newest of the heaviest browser at the heaviest address, so filling the queue keeps out
-// only whoever filled it.
+// excess returns the index of a ticket to refuse, or -1 if the queue is within its limit. It
+// chooses the busiest address, then that address's busiest browser, and then that browser's newest
+// ticket. A client that floods the queue therefore loses its own tickets first.
 func (q *Queue) excess() int {
 	total := 0
 	for _, t := range q.waiting {

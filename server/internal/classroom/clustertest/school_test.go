@@ -19,7 +19,7 @@ const exercise = "the-first-lock/write-acquire"
 
 var allLosses = []string{"lost join", "lost grade", "lost lesson", "undone departure", "undone removal", "undone profile deletion"}
 
-// learner is what a browser keeps of a reply from the class API.
+// learner holds the fields that a browser stores from a reply of the class API.
 type learner struct {
 	Token   string `json:"token"`
 	Receipt string `json:"receipt"`

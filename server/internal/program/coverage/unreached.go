@@ -68,8 +68,8 @@ func (c *code) unreached(e Evidence) (marks []Mark) {
 	return marks[:min(len(marks), MaxMarks)]
 }
 
-// overwrites reports whether a site sets its key whoever holds it, or deletes it in a function that
-// only acquires.
+// overwrites reports whether a call could take the key from its holder: it sets the key
+// unconditionally, or it deletes the key in a function that only acquires.
 func (s *call) overwrites(ran map[Place]bool) bool {
 	if s.effects&Acquires == 0 && slices.Contains([]string{"set", "setex", "psetex"}, s.command) {
 		return true

@@ -90,8 +90,9 @@ func (g *generator) drive(t target, first guess) (best *candidate, err error) {
 			best = c
 		}
 		// Another client can help only if this one misunderstood a call.
-		mute := c.named && c.acquire.Locks && c.guess.client.guessed && c.commands == 0 && c.trial.result.Type == "" // a library may retry for ever
-		if !c.usesClient || !mute && c.problem() == "" && len(c.dropped) == 0 && (c.key == "" || c.flawless()) {
+		// With the wrong client, a library may retry forever without sending a command.
+		sentNothing := c.named && c.acquire.Locks && c.guess.client.guessed && c.commands == 0 && c.trial.result.Type == ""
+		if !c.usesClient || !sentNothing && c.problem() == "" && len(c.dropped) == 0 && (c.key == "" || c.flawless()) {
 			break
 		}
 	}
