@@ -120,7 +120,8 @@ func (c *liveCommand) Run(env *environment) error {
 
 // trapSignals returns the two ways to stop a session. SIGINT, SIGTERM and SIGQUIT go to
 // the channel, where a second one aborts. SIGHUP cancels the context instead, because a
-// closing terminal may send several. Call release to restore the default handling.
+// closing terminal may send several. Call release to restore the default handling. After a
+// hangup SIGHUP stays trapped, so that a late one cannot kill the process before its verdict.
 func trapSignals(ctx context.Context) (_ context.Context, signals <-chan os.Signal, release func()) {
 	stopHangup := func() {}
 	if !signal.Ignored(syscall.SIGHUP) { // ignored under nohup
@@ -130,7 +131,9 @@ func trapSignals(ctx context.Context) (_ context.Context, signals <-chan os.Sign
 	signal.Notify(sent, os.Interrupt, syscall.SIGTERM, syscall.SIGQUIT)
 	signal.Ignore(syscall.SIGPIPE) // a write to a closed pipe returns an error instead
 	return ctx, sent, func() {
-		stopHangup()
+		if ctx.Err() == nil {
+			stopHangup()
+		}
 		signal.Stop(sent)
 	}
 }
