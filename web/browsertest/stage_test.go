@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/chromedp/cdproto/input"
 	"github.com/chromedp/chromedp"
@@ -170,12 +171,17 @@ func (b *tab) clickOn(selector string) {
 	b.do(chromedp.MouseClickXY(p.X, p.Y))
 }
 
-// tapOn taps a visible point of the element.
+// doubleTapTime is longer than the interval within which Chromium counts two taps as a double tap.
+const doubleTapTime = 450 * time.Millisecond
+
+// tapOn taps a visible point of the element. It never makes a double tap, which some buttons ignore.
 func (b *tab) tapOn(selector string) {
 	b.t.Helper()
+	time.Sleep(time.Until(b.lastTap.Add(doubleTapTime)))
 	p := b.hitPoint(selector)
 	b.dispatchTouch(input.DispatchTouchEventTypeTouchStart, p)
 	b.dispatchTouch(input.DispatchTouchEventTypeTouchEnd)
+	b.lastTap = time.Now()
 }
 
 // enterOn focuses the element, as Tab would, and presses Enter.

@@ -28,6 +28,7 @@ type tab struct {
 
 	scripts   []page.ScriptIdentifier    // injected scripts, removed on release
 	contextID runtime.ExecutionContextID // the iframe to evaluate in, or 0 for the top-level page
+	lastTap   time.Time
 
 	mu            sync.Mutex
 	contextIDs    map[string]runtime.ExecutionContextID // by origin
