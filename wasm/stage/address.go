@@ -4,7 +4,6 @@ import (
 	"errors"
 	"strings"
 
-	"lockstep/sim/run"
 	"lockstep/sim/trace"
 	"lockstep/wasm/link"
 	"lockstep/web/tree"
@@ -20,7 +19,6 @@ const probeScenario = "check"
 
 // addressState tracks the page's URL fragment.
 type addressState struct {
-	defaultRun     *run.Run // the run that the server rendered the page with
 	fragment       string
 	push           bool // the next write adds a history entry
 	writeScheduled bool
@@ -48,30 +46,30 @@ func fragmentOf(address string) string {
 func (s *Stage) fragment() string {
 	s.updateSpaceView()
 	v := tree.View{
-		At: s.now(), Happened: s.shown.player.Happened(), Tab: s.tab, Compared: s.branchIndex(s.compare.branch), Window: s.space.window(),
+		At: s.playback.now(), Happened: s.playback.shown.player.Happened(), Tab: s.tab, Compared: s.history.comparedIndex(), Window: s.space.window(),
 	}
-	if s.incoming != nil {
-		v.At, v.Happened = s.transition.at, s.transition.happened
-		if s.transition.view != nil {
-			v.Window = s.transition.view.Window
+	if s.playback.incoming != nil {
+		v.At, v.Happened = s.playback.transition.at, s.playback.transition.happened
+		if s.playback.transition.view != nil {
+			v.Window = s.playback.transition.view.Window
 		}
 	}
-	return s.tree.Fragment(v)
+	return s.history.tree.Fragment(v)
 }
 
 // writeAddress stores the stage's state in the URL, as a new history entry if push is set. If
 // the browser refuses, it tries again later.
 func (s *Stage) writeAddress(push bool) {
-	if !s.shown.player.Ready() {
+	if !s.playback.shown.player.Ready() {
 		return
 	}
-	if s.incoming != nil && s.transition.push {
-		push, s.transition.push = true, false
+	if s.playback.incoming != nil && s.playback.transition.push {
+		push, s.playback.transition.push = true, false
 	}
 	a := &s.address
 	a.push = a.push || push
 	f := s.fragment()
-	if a.invalid && s.incoming == nil && !a.push {
+	if a.invalid && s.playback.incoming == nil && !a.push {
 		a.invalid, a.fallback = false, f
 	}
 	if f == a.fragment || f == a.fallback {
@@ -87,13 +85,13 @@ func (s *Stage) writeAddress(push bool) {
 // scheduleAddressWrite updates the URL after addressWriteDelay, unless a write is already
 // scheduled or a run is loading.
 func (s *Stage) scheduleAddressWrite() {
-	if s.address.writeScheduled || s.incoming != nil {
+	if s.address.writeScheduled || s.playback.incoming != nil {
 		return
 	}
 	s.address.writeScheduled = true
 	s.page.Later(addressWriteDelay, func() {
 		s.address.writeScheduled = false
-		if s.incoming == nil {
+		if s.playback.incoming == nil {
 			s.writeAddress(false)
 		}
 	})
@@ -119,18 +117,19 @@ func (s *Stage) Restore() {
 	}
 	s.cancelRedirect()
 	s.closeDialog()
-	if !s.tree.Recall(parsed.tree) {
-		s.tree = parsed.tree
+	if !s.history.tree.Recall(parsed.tree) {
+		s.history.tree = parsed.tree
 	}
 	s.applyView(parsed.view)
-	s.outcome.before, s.pending, s.retryQueue = nil, nil, nil
+	s.outcome.before = nil
+	s.history.forgetEdits()
 	s.figure.SetError(s.orUpgradeNotice(parsed.problem))
-	if s.currentLink() != s.shown.link || s.incoming != nil {
+	if s.history.current().Link != s.playback.shown.link || s.playback.incoming != nil {
 		s.show(transition{at: parsed.view.At, happened: parsed.view.Happened, problem: parsed.problem, view: &parsed.view})
 		return
 	}
-	s.commit()
-	s.shown.player.SeekTo(parsed.view.At, parsed.view.Happened)
+	s.history.commit()
+	s.playback.shown.player.SeekTo(parsed.view.At, parsed.view.Happened)
 	s.applySpaceView(&parsed.view)
 	s.figure.Refresh("")
 }
@@ -138,8 +137,8 @@ func (s *Stage) Restore() {
 // Leave saves the stage's state when the user may be leaving the page. It updates the URL at
 // once. The undo history is too long for a URL, so it goes to session storage.
 func (s *Stage) Leave() {
-	s.page.Keep(s.undoStorageKey(), s.tree.History())
-	if s.incoming == nil {
+	s.page.Keep(s.undoStorageKey(), s.history.tree.History())
+	if s.playback.incoming == nil {
 		s.writeAddress(false)
 	}
 }
@@ -147,7 +146,7 @@ func (s *Stage) Leave() {
 // undoStorageKey returns the session storage key of the undo history. A scenario's pages share
 // one history across languages; each challenge and room has its own.
 func (s *Stage) undoStorageKey() string {
-	return "lockstep-past-" + s.address.defaultRun.Scenario + s.challenge.Name + s.room.code
+	return "lockstep-past-" + s.history.defaultRun.Scenario + s.challenge.Name + s.room.code
 }
 
 // withUndoHistory returns t with the tab's stored undo history if that history contains t.
@@ -164,7 +163,7 @@ func (s *Stage) withUndoHistory(t *tree.Tree) *tree.Tree {
 // run exists, so that a bad link does not end on an error page.
 func (s *Stage) startRedirect(parsed parsedFragment) {
 	s.cancelRedirect()
-	link := parsed.tree.Branches()[parsed.tree.Current()].Link
+	link := currentBranch(parsed.tree).Link
 	s.address.redirect = s.link.Follow(link, func([]trace.Event, bool) {
 		s.cancelRedirect()
 		s.page.Visit(parsed.redirectURL)
@@ -181,15 +180,8 @@ func (s *Stage) cancelRedirect() {
 // applyView restores the selected tab and the comparison.
 func (s *Stage) applyView(v tree.View) {
 	s.tab = v.Tab
-	s.applyComparison(v)
+	s.history.compareWith(v.Compared)
 	s.showTab()
-}
-
-func (s *Stage) applyComparison(v tree.View) {
-	s.compare.branch = ""
-	if v.Compared >= 0 {
-		s.compare.branch = s.tree.Branches()[v.Compared].Link
-	}
 }
 
 // parsedFragment is the state decoded from a URL fragment.
@@ -202,7 +194,7 @@ type parsedFragment struct {
 
 // parseFragment decodes a URL fragment. An invalid one yields the default run and a problem.
 func (s *Stage) parseFragment(fragment string) parsedFragment {
-	fallback := parsedFragment{tree: tree.New(s.address.defaultRun), view: tree.View{At: s.figure.Scene().Start, Happened: -1, Compared: -1}}
+	fallback := parsedFragment{tree: tree.New(s.history.defaultRun), view: tree.View{At: s.figure.Scene().Start, Happened: -1, Compared: -1}}
 	if !strings.Contains(fragment, "=") { // empty, or an in-page anchor
 		return fallback
 	}
@@ -212,13 +204,13 @@ func (s *Stage) parseFragment(fragment string) parsedFragment {
 		return fallback
 	}
 	if err != nil {
-		fallback.problem = s.errorText(err)
+		fallback.problem = errorText(s.phrases, err)
 		return fallback
 	}
 	parsed := parsedFragment{tree: s.withUndoHistory(t), view: v}
 	page, _, _ := strings.Cut(strings.Replace(s.page.Address(), "?", "#", 1), "#")
 	editor := strings.HasSuffix(page, "/code")
-	if name := t.Branches()[t.Current()].Run.Scenario; name != s.address.defaultRun.Scenario && !(editor && name == probeScenario) {
+	if name := t.Branches()[t.Current()].Run.Scenario; name != s.history.defaultRun.Scenario && !(editor && name == probeScenario) {
 		parsed.redirectURL = "../play/" + name + "#" + fragment
 		if s.challenge.Name != "" {
 			parsed.redirectURL = "../" + parsed.redirectURL // challenge URLs are one level deeper

@@ -64,13 +64,13 @@ func TestBackAndForward(t *testing.T) {
 	r.page.address = r.page.history[0]
 	r.s.Restore()
 	r.settle()
-	if len(r.s.tree.Branches()) != 1 || r.fig.state.Node("n1").Down {
+	if len(r.s.history.tree.Branches()) != 1 || r.fig.state.Node("n1").Down {
 		t.Error("back does not undo the branch")
 	}
 	r.page.address = forward
 	r.s.Restore()
 	r.settle()
-	if len(r.s.tree.Branches()) != 2 || !r.fig.state.Node("n1").Down || r.fig.time != faultTime+1 {
+	if len(r.s.history.tree.Branches()) != 2 || !r.fig.state.Node("n1").Down || r.fig.time != faultTime+1 {
 		t.Errorf("forward leads to %d", r.fig.time)
 	}
 }
@@ -105,11 +105,11 @@ func TestInvalidFragmentIsReportedAndKept(t *testing.T) {
 		"unplayable": "r=" + (&run.Run{Scenario: clockJump, Engine: "0"}).Link(),
 	} {
 		r := newEditedHarness(t)
-		undo := r.s.tree.CanUndo()
+		undo := r.s.history.tree.CanUndo()
 		r.navigate(fragment)
 		r.page.fireTimers()
-		if name == "malformed" && (fragmentOf(r.page.address) != fragment || len(r.s.tree.Branches()) != 1) {
-			t.Errorf("%s: %d branches at %s", name, len(r.s.tree.Branches()), r.page.address)
+		if name == "malformed" && (fragmentOf(r.page.address) != fragment || len(r.s.history.tree.Branches()) != 1) {
+			t.Errorf("%s: %d branches at %s", name, len(r.s.history.tree.Branches()), r.page.address)
 		}
 		if status := r.fig.text[viewer.StatusLine]; status == "" {
 			t.Errorf("%s: no error is shown", name)
@@ -187,11 +187,11 @@ func TestBackAndForwardKeepUndoHistory(t *testing.T) {
 	r := newEditedHarness(t)
 	here := fragmentOf(r.page.address)
 	r.navigate(fragmentOf(r.page.history[0]))
-	if r.view.has(RedoButton, "disabled") || !r.view.has(UndoButton, "disabled") || len(r.s.tree.Branches()) != 1 {
+	if r.view.has(RedoButton, "disabled") || !r.view.has(UndoButton, "disabled") || len(r.s.history.tree.Branches()) != 1 {
 		t.Error("going back lost the redo history")
 	}
 	r.navigate(here)
-	if r.do("undo", ""); len(r.s.tree.Branches()) != 1 || r.fig.state.Node("n1").Down {
+	if r.do("undo", ""); len(r.s.history.tree.Branches()) != 1 || r.fig.state.Node("n1").Down {
 		t.Error("going forward lost the undo history")
 	}
 }
@@ -268,10 +268,10 @@ func TestAnchorKeepsTree(t *testing.T) {
 	r.page.address = "http://example.org/en/play/" + clockJump + "#play"
 	r.s.Restore()
 	r.settle()
-	if len(r.s.tree.Branches()) != 2 || !r.fig.state.Node("n1").Down || r.page.address != before {
-		t.Errorf("%d branches at %s", len(r.s.tree.Branches()), r.page.address)
+	if len(r.s.history.tree.Branches()) != 2 || !r.fig.state.Node("n1").Down || r.page.address != before {
+		t.Errorf("%d branches at %s", len(r.s.history.tree.Branches()), r.page.address)
 	}
-	if r.do("undo", ""); len(r.s.tree.Branches()) != 1 {
+	if r.do("undo", ""); len(r.s.history.tree.Branches()) != 1 {
 		t.Error("the undo history was lost")
 	}
 }
@@ -289,12 +289,12 @@ func TestReloadKeepsUndoHistory(t *testing.T) {
 	r.s.Leave()
 	fragment := fragmentOf(r.page.address)
 	r.open(clockJump, fragment)
-	if r.do("undo", ""); len(r.s.tree.Branches()) != 1 || r.fig.state.Node("n1").Down {
+	if r.do("undo", ""); len(r.s.history.tree.Branches()) != 1 || r.fig.state.Node("n1").Down {
 		t.Error("the reload lost the undo history")
 	}
 	r.page.session = nil
 	r.open(clockJump, fragment)
-	if !r.view.has(UndoButton, "disabled") || len(r.s.tree.Branches()) != 2 {
+	if !r.view.has(UndoButton, "disabled") || len(r.s.history.tree.Branches()) != 2 {
 		t.Error("undo is available without session storage")
 	}
 }

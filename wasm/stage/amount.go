@@ -27,7 +27,7 @@ func (s *Stage) openAmountDialog(arg string) {
 	}
 	s.openDialog(Amount)
 	s.dialog.amount = o
-	s.view.SetText(AmountTitle, hands.Called(s.phrases, s.shown.player.State(), s.dialog.target))
+	s.view.SetText(AmountTitle, hands.Called(s.phrases, s.playback.shown.player.State(), s.dialog.target))
 	s.view.SetText(AmountLabel, o.Label)
 	s.view.SetText(AmountHint, s.amountBounds(o.Amount))
 	s.view.SetValue(AmountValue, formatAmount(o.Amount.Presets[0]))

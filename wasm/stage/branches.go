@@ -3,7 +3,6 @@ package stage
 import (
 	"strconv"
 
-	"lockstep/sim/run"
 	"lockstep/web/narrate"
 	"lockstep/web/thing"
 	"lockstep/web/tree"
@@ -34,14 +33,14 @@ func (s *Stage) branchName(i int) string {
 			count++
 		}
 	}
-	if count == 1 || s.tree.Branches()[i].Name != "" {
+	if count == 1 || s.history.tree.Branches()[i].Name != "" {
 		return name
 	}
 	return s.phrases.Say("stage.branch.again", "name", name, "n", strconv.Itoa(count))
 }
 
 func (s *Stage) baseNames() []string {
-	all, cache := s.tree.Branches(), &s.names
+	all, cache := s.history.tree.Branches(), &s.names
 	if cache.first != &all[0] || len(cache.base) != len(all) {
 		*cache = branchNames{first: &all[0]}
 		for i := range all {
@@ -52,7 +51,7 @@ func (s *Stage) baseNames() []string {
 }
 
 func (s *Stage) baseName(i int) string {
-	all := s.tree.Branches()
+	all := s.history.tree.Branches()
 	b := all[i]
 	switch {
 	case b.Name != "":
@@ -60,7 +59,7 @@ func (s *Stage) baseName(i int) string {
 	case b.Link == s.figure.Scene().Run:
 		return s.phrases.Say("stage.branch.first")
 	case b.Parent < 0:
-		return narrate.Changed(s.phrases, s.address.defaultRun, b.Run)
+		return narrate.Changed(s.phrases, s.history.defaultRun, b.Run)
 	}
 	return narrate.Changed(s.phrases, all[b.Parent].Run, b.Run)
 }
@@ -74,7 +73,7 @@ const forkIcon = `<svg class="icon" viewBox="0 0 16 16" aria-hidden="true"><path
 
 // drawBranches updates the branch buttons, the undo, redo and compare buttons, and the seed.
 func (s *Stage) drawBranches() {
-	all, current := s.tree.Branches(), s.tree.Current()
+	all, current := s.history.tree.Branches(), s.history.tree.Current()
 	now := branchTabs{&all[0], len(all), current, s.enabled}
 	if s.branches == now {
 		return
@@ -93,8 +92,8 @@ func (s *Stage) drawBranches() {
 		h.write(`<span class="text">%</span></button>`, s.branchName(i))
 	}
 	s.view.SetHTML(Branches, h)
-	s.setEnabled(UndoButton, s.tree.CanUndo())
-	s.setEnabled(RedoButton, s.tree.CanRedo())
+	s.setEnabled(UndoButton, s.history.tree.CanUndo())
+	s.setEnabled(RedoButton, s.history.tree.CanRedo())
 	s.setEnabled(CompareButton, len(all) > 1)
 	s.view.SetText(Seed, s.phrases.Say("stage.seed", "seed", seedOf(all[current].Run)))
 }
@@ -109,25 +108,25 @@ func (s *Stage) setEnabled(p Part, enabled bool) {
 
 func (s *Stage) chooseBranch(arg string) {
 	i := parseIndex(arg)
-	if i < 0 || i >= len(s.tree.Branches()) || i == s.tree.Current() && s.incoming == nil {
+	if i < 0 || i >= len(s.history.tree.Branches()) || i == s.history.tree.Current() && s.playback.incoming == nil {
 		return
 	}
-	s.editBranch(i, (*tree.Tree).Choose)
-	s.showEdit(transition{at: s.now(), happened: s.shown.player.Happened(), announcement: s.branchAnnouncement(i), push: true})
+	s.history.editBranch(i, (*tree.Tree).Choose)
+	s.showEdit(transition{at: s.playback.now(), happened: s.playback.shown.player.Happened(), announcement: s.branchAnnouncement(i), push: true})
 }
 
 // openBranchMenu offers to rename or delete the current branch.
 func (s *Stage) openBranchMenu(arg string) {
-	if s.deferUntilShown(s.openBranchMenu, arg) {
+	if s.playback.deferUntilShown(s.openBranchMenu, arg) {
 		return
 	}
-	i := s.tree.Current()
+	i := s.history.tree.Current()
 	s.openDialog(Menu)
-	s.dialog.target, s.dialog.offers, s.dialog.branch = thing.Thing{}, nil, s.currentLink()
+	s.dialog.target, s.dialog.offers, s.dialog.branch = thing.Thing{}, nil, s.history.current().Link
 	var h html
 	h.write(`<ul class="offers">`)
 	h.offer(s.phrases.Say("play.do.rename"), "rename", "")
-	if len(s.tree.Branches()) > 1 {
+	if len(s.history.tree.Branches()) > 1 {
 		h.offer(s.phrases.Say("viewer.branch.delete"), "delete", "")
 	}
 	h.write(`</ul>`)
@@ -135,7 +134,7 @@ func (s *Stage) openBranchMenu(arg string) {
 }
 
 func (s *Stage) openRenameDialog(string) {
-	i := s.branchIndex(s.dialog.branch)
+	i := s.history.tree.IndexOf(s.dialog.branch)
 	if i < 0 {
 		return
 	}
@@ -146,8 +145,8 @@ func (s *Stage) openRenameDialog(string) {
 
 func (s *Stage) submitName(fields []Field) {
 	name := fieldValue(fields, "name")
-	if i := s.branchIndex(s.dialog.branch); i >= 0 && name != s.branchName(i) {
-		s.editBranch(i, func(t *tree.Tree, i int) { t.Rename(i, name) })
+	if i := s.history.tree.IndexOf(s.dialog.branch); i >= 0 && name != s.branchName(i) {
+		s.history.editBranch(i, func(t *tree.Tree, i int) { t.Rename(i, name) })
 		s.showEdit(transition{push: true})
 	}
 	s.closeDialog()
@@ -155,19 +154,19 @@ func (s *Stage) submitName(fields []Field) {
 
 // deleteBranch deletes the branch whose menu is open.
 func (s *Stage) deleteBranch(string) {
-	i := s.branchIndex(s.dialog.branch)
+	i := s.history.tree.IndexOf(s.dialog.branch)
 	if s.dialog.part != Menu || i < 0 {
 		return
 	}
-	s.editBranch(i, (*tree.Tree).Delete)
-	s.compare.branch = ""
+	s.history.editBranch(i, (*tree.Tree).Delete)
+	s.history.compared = ""
 	s.closeDialog()
-	s.showEdit(transition{at: s.now(), happened: s.shown.player.Happened(), push: true})
+	s.showEdit(transition{at: s.playback.now(), happened: s.playback.shown.player.Happened(), push: true})
 }
 
-func (s *Stage) undo(string) { s.stepHistory(s.tree.CanUndo(), (*tree.Tree).Undo) }
+func (s *Stage) undo(string) { s.stepHistory(s.history.tree.CanUndo(), (*tree.Tree).Undo) }
 
-func (s *Stage) redo(string) { s.stepHistory(s.tree.CanRedo(), (*tree.Tree).Redo) }
+func (s *Stage) redo(string) { s.stepHistory(s.history.tree.CanRedo(), (*tree.Tree).Redo) }
 
 // stepHistory applies an undo or redo and shows the result. It replaces the browser's history
 // entry, so that undoing and redoing does not fill the history.
@@ -175,16 +174,16 @@ func (s *Stage) stepHistory(enabled bool, undo func(*tree.Tree) bool) {
 	if !enabled {
 		return
 	}
-	s.edit(func(t *tree.Tree) error { undo(t); return nil })
-	s.showEdit(transition{at: s.now(), happened: s.shown.player.Happened(), announcement: s.branchAnnouncement(s.tree.Current())})
+	s.history.edit(func(t *tree.Tree) error { undo(t); return nil })
+	s.showEdit(transition{at: s.playback.now(), happened: s.playback.shown.player.Happened(), announcement: s.branchAnnouncement(s.history.tree.Current())})
 }
 
 // showNewBranch shows the branch that the last edit created, and then reports how the outcome
 // changed.
 func (s *Stage) showNewBranch(to transition) {
-	before := s.shown
+	before := s.playback.shown
 	to.push = true
-	s.lastEdit().newBranch = true
+	s.history.lastEdit().newBranch = true
 	s.recordAttempt(to.at)
 	s.showEdit(to)
 	s.outcome.before = before
@@ -196,19 +195,13 @@ func (s *Stage) showEdit(to transition) {
 	s.figure.SetError("")
 	s.cancelRedirect()
 	s.outcome.before = nil
-	s.lastEdit().to = to
-	if s.currentLink() != s.shown.link || s.incoming != nil {
+	s.history.lastEdit().to = to
+	if s.history.current().Link != s.playback.shown.link || s.playback.incoming != nil {
 		s.show(to)
 		return
 	}
-	s.commit()
+	s.history.commit()
 	s.writeAddress(to.push)
 }
 
-// branchIndex returns the index of the branch with the given link, or -1. Store links rather
-// than indexes, which undo can shift.
-func (s *Stage) branchIndex(link string) int { return s.tree.IndexOf(link) }
-
-func (s *Stage) showError(err error) { s.figure.SetError(s.errorText(err)) }
-
-func seedOf(r *run.Run) string { return strconv.FormatUint(r.Seed, 10) }
+func (s *Stage) showError(err error) { s.figure.SetError(errorText(s.phrases, err)) }

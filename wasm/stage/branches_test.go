@@ -22,17 +22,17 @@ func TestSelectRenameAndDeleteBranch(t *testing.T) {
 		t.Errorf("the branch is called %s", r.view.html[Branches])
 	}
 	r.do("branch", "0")
-	if r.s.tree.Current() != 0 || r.fig.state.Node("n1").Down || r.fig.time != faultTime+1 {
-		t.Errorf("branch %d at %d", r.s.tree.Current(), r.fig.time)
+	if r.s.history.tree.Current() != 0 || r.fig.state.Node("n1").Down || r.fig.time != faultTime+1 {
+		t.Errorf("branch %d at %d", r.s.history.tree.Current(), r.fig.time)
 	}
 	r.do("branch", "1")
 	r.do("branch-menu", "1")
 	r.do("delete", "")
-	if len(r.s.tree.Branches()) != 1 || r.fig.state.Node("n1").Down || r.view.open != Whole {
-		t.Errorf("%d branches are left", len(r.s.tree.Branches()))
+	if len(r.s.history.tree.Branches()) != 1 || r.fig.state.Node("n1").Down || r.view.open != Whole {
+		t.Errorf("%d branches are left", len(r.s.history.tree.Branches()))
 	}
 	r.do("undo", "")
-	if len(r.s.tree.Branches()) != 2 || !r.fig.state.Node("n1").Down {
+	if len(r.s.history.tree.Branches()) != 2 || !r.fig.state.Node("n1").Down {
 		t.Error("undo did not restore the branch")
 	}
 }
@@ -46,14 +46,14 @@ func TestRunCacheIsBounded(t *testing.T) {
 		r.seek(faultTime + trace.Time(i)*50_000)
 		r.s.act(run.Action{Verb: run.Crash, Target: target})
 		r.settle()
-		if len(r.s.runs) > maxCachedRuns {
-			t.Fatalf("%d runs are kept", len(r.s.runs))
+		if len(r.s.cache.runs) > maxCachedRuns {
+			t.Fatalf("%d runs are kept", len(r.s.cache.runs))
 		}
 	}
 	for i, target := range targets {
 		r.do("branch", string(rune('1'+i)))
 		r.seek(r.currentRun().Actions[0].At)
-		if !r.fig.state.Node("n1").Down && target == "n1" || len(r.s.runs) > maxCachedRuns || r.s.shown.link != r.s.currentLink() {
+		if !r.fig.state.Node("n1").Down && target == "n1" || len(r.s.cache.runs) > maxCachedRuns || r.s.playback.shown.link != r.s.history.current().Link {
 			t.Errorf("branch %d is not shown", i+1)
 		}
 	}
@@ -64,8 +64,8 @@ func TestRejectedRunIsReportedAndRolledBack(t *testing.T) {
 	r.seek(faultTime)
 	r.s.Submit("params", []Field{{Name: "seed", Value: "0", Usual: "0"}, {Name: "no.such.thing", Value: "5", Usual: "4"}})
 	r.settle()
-	if len(r.s.tree.Branches()) != 1 || r.s.incoming != nil || !strings.Contains(r.fig.text[viewer.StatusLine], "There is no such thing.") {
-		t.Errorf("%d branches, %q", len(r.s.tree.Branches()), r.fig.text[viewer.StatusLine])
+	if len(r.s.history.tree.Branches()) != 1 || r.s.playback.incoming != nil || !strings.Contains(r.fig.text[viewer.StatusLine], "There is no such thing.") {
+		t.Errorf("%d branches, %q", len(r.s.history.tree.Branches()), r.fig.text[viewer.StatusLine])
 	}
 	if r.key("ArrowRight"); r.fig.time == faultTime {
 		t.Error("the playhead is stuck")
@@ -79,12 +79,12 @@ func TestBusyServerIsRetried(t *testing.T) {
 	r.busy = true
 	r.s.act(run.Action{Verb: run.Crash, Target: "n1"})
 	r.settle()
-	if len(r.s.tree.Branches()) != 2 || r.s.incoming == nil || !strings.Contains(r.fig.text[viewer.StatusLine], "busy") {
-		t.Errorf("%d branches, %q", len(r.s.tree.Branches()), r.fig.text[viewer.StatusLine])
+	if len(r.s.history.tree.Branches()) != 2 || r.s.playback.incoming == nil || !strings.Contains(r.fig.text[viewer.StatusLine], "busy") {
+		t.Errorf("%d branches, %q", len(r.s.history.tree.Branches()), r.fig.text[viewer.StatusLine])
 	}
 	r.busy = false
 	r.do("tab", "events")
-	if r.s.incoming != nil || !r.fig.state.Node("n1").Down || r.fig.text[viewer.StatusLine] != "" {
+	if r.s.playback.incoming != nil || !r.fig.state.Node("n1").Down || r.fig.text[viewer.StatusLine] != "" {
 		t.Errorf("the branch is not shown: %q", r.fig.text[viewer.StatusLine])
 	}
 }
@@ -103,8 +103,8 @@ func TestDuplicateBranchNames(t *testing.T) {
 			t.Errorf("branch %d is called %q, want %q", i, got, want)
 		}
 	}
-	r.s.tree.Rename(1, "first")
-	r.s.tree.Rename(3, "n1 crashes, 1.200 s")
+	r.s.history.tree.Rename(1, "first")
+	r.s.history.tree.Rename(3, "n1 crashes, 1.200 s")
 	for i, want := range []string{"main", "first", "n1 crashes, 1.200 s", "n1 crashes, 1.200 s"} {
 		if got := r.s.branchName(i); got != want {
 			t.Errorf("renamed, branch %d is called %q, want %q", i, got, want)

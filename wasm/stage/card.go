@@ -6,7 +6,6 @@ import (
 
 	"lockstep/sim/run"
 	"lockstep/sim/trace"
-	"lockstep/web/tree"
 	"lockstep/web/words"
 )
 
@@ -18,7 +17,7 @@ type cardView struct {
 
 // drawCard updates the controls beside the picture.
 func (s *Stage) drawCard() {
-	l := s.shown
+	l := s.playback.shown
 	if s.challenge.Name != "" && !l.player.Playing() {
 		if now := words.Seconds(l.player.Reached()); now != s.card.time {
 			s.card.time = now
@@ -41,14 +40,14 @@ func (s *Stage) drawCard() {
 
 // goToMoment jumps to a time given in microseconds.
 func (s *Stage) goToMoment(arg string) {
-	if t := parseIndex(arg); t >= 0 && !s.deferUntilShown(s.goToMoment, arg) {
+	if t := parseIndex(arg); t >= 0 && !s.playback.deferUntilShown(s.goToMoment, arg) {
 		s.jumpTo(trace.Time(t))
 	}
 }
 
 // submitTime jumps to a typed time. A bare number is in seconds, like the clock.
 func (s *Stage) submitTime(text string) {
-	if !s.shown.player.Ready() || s.deferUntilShown(s.submitTime, text) {
+	if !s.playback.shown.player.Ready() || s.playback.deferUntilShown(s.submitTime, text) {
 		return
 	}
 	text = strings.ToLower(strings.Join(strings.Fields(text), ""))
@@ -56,8 +55,8 @@ func (s *Stage) submitTime(text string) {
 		text += "s"
 	}
 	d, err := trace.ParseDuration(text)
-	end := trace.Duration(s.shown.events[len(s.shown.events)-1].T)
-	if err != nil || s.shown.complete && d > end {
+	end := trace.Duration(s.playback.shown.events[len(s.playback.shown.events)-1].T)
+	if err != nil || s.playback.shown.complete && d > end {
 		s.view.SetText(TimeProblem, s.phrases.Say("card.time.wrong", "end", words.Seconds(trace.Time(end))))
 		return
 	}
@@ -67,14 +66,14 @@ func (s *Stage) submitTime(text string) {
 func (s *Stage) jumpTo(t trace.Time) {
 	s.view.SetText(TimeProblem, "")
 	s.card.time, s.replay = "", replay{}
-	s.shown.player.Pause()
-	s.shown.player.SeekTo(t, -1)
+	s.playback.shown.player.Pause()
+	s.playback.shown.player.SeekTo(t, -1)
 	s.figure.Refresh("")
 }
 
 // openFault lists the targets of one kind of fault.
 func (s *Stage) openFault(name string) {
-	if verb, ok := run.VerbNamed(name); ok && !s.deferUntilShown(s.openFault, name) {
+	if verb, ok := run.VerbNamed(name); ok && !s.playback.deferUntilShown(s.openFault, name) {
 		s.dialog.verbFilter = verb
 		s.openTargetList("")
 	}
@@ -82,7 +81,7 @@ func (s *Stage) openFault(name string) {
 
 // startOver returns to the page's original run. Other branches are kept.
 func (s *Stage) startOver(string) {
-	if err := s.edit(func(t *tree.Tree) error { return t.Open(s.address.defaultRun, "") }); err != nil {
+	if err := s.history.open(s.history.defaultRun, ""); err != nil {
 		s.showError(err)
 		return
 	}

@@ -16,7 +16,7 @@ func TestTypedTime(t *testing.T) {
 		r.settle()
 		r.do("fault", "crash")
 		r.escape()
-		if now, problem := r.s.now(), r.view.text[TimeProblem]; valid && now != 250_000 || !valid && now != 100_000 || valid != (problem == "") {
+		if now, problem := r.s.playback.now(), r.view.text[TimeProblem]; valid && now != 250_000 || !valid && now != 100_000 || valid != (problem == "") {
 			t.Errorf("%q: at %d with problem %q", text, now, problem)
 		}
 	}

@@ -9,7 +9,6 @@ import (
 	"lockstep/wasm/course"
 	"lockstep/wasm/hands"
 	"lockstep/web/thing"
-	"lockstep/web/tree"
 )
 
 // Challenge asks the learner to change a run until it meets a goal. The zero value means no
@@ -51,8 +50,8 @@ func (s *Stage) checkAllowed(v run.Verb) restrictionError {
 // atLimit reports whether the challenge's actions are used up at the displayed time.
 func (s *Stage) atLimit() bool {
 	count := 0 // later actions stay on the old branch and do not count
-	for _, a := range s.currentRun().Actions {
-		if a.At <= s.now()+1 && !a.ReadOnly() {
+	for _, a := range s.history.current().Run.Actions {
+		if a.At <= s.playback.now()+1 && !a.ReadOnly() {
 			count++
 		}
 	}
@@ -62,7 +61,7 @@ func (s *Stage) atLimit() bool {
 // offersFor returns the menu for t. A challenge hides the actions that it does not allow, and
 // skips submenus that leave no choice.
 func (s *Stage) offersFor(t thing.Thing) []hands.Offer {
-	offers := hands.Offers(s.phrases, s.shown.player.State(), s.now(), t)
+	offers := hands.Offers(s.phrases, s.playback.shown.player.State(), s.playback.now(), t)
 	if s.challenge.Name == "" {
 		return offers
 	}
@@ -79,19 +78,19 @@ const maxInlineOffers = 6
 // inlineSubmenus replaces submenus with their items for as long as the menu stays short, so
 // that an action is one tap away from its target.
 func (s *Stage) inlineSubmenus(offers []hands.Offer) []hands.Offer {
-	for i := 0; i < len(offers); i++ {
-		menu := offers[i]
-		if len(menu.More) == 0 || menu.Blocked != "" || len(offers) > 1 && len(offers)-1+len(menu.More) > maxInlineOffers {
+	var inlined []hands.Offer
+	for i, menu := range offers {
+		others := len(inlined) + len(offers) - i - 1
+		if len(menu.More) == 0 || menu.Blocked != "" || others > 0 && others+len(menu.More) > maxInlineOffers {
+			inlined = append(inlined, menu)
 			continue
 		}
-		for j := range menu.More {
-			item := &menu.More[j]
+		for _, item := range menu.More {
 			item.Label = s.phrases.Say("card.offer", "menu", menu.Label, "item", item.Label)
+			inlined = append(inlined, item)
 		}
-		offers = slices.Replace(offers, i, i+1, menu.More...)
-		i += len(menu.More) - 1
 	}
-	return offers
+	return inlined
 }
 
 // allowedOffers filters offers recursively, and blocks them once the action limit is reached.
@@ -135,7 +134,7 @@ func (c *Challenge) exhausted(r *run.Run) bool {
 // drawAttempt shows whether the displayed run solves the challenge, and saves a success.
 // Watching the sample solution does not count.
 func (s *Stage) drawAttempt() {
-	l, c := s.shown, &s.challenge
+	l, c := s.playback.shown, &s.challenge
 	if c.Name == "" {
 		return
 	}
@@ -168,29 +167,29 @@ func (s *Stage) drawAttempt() {
 // recordAttempt records that the learner changed the challenge's run. The run is replayed from
 // the given time if the change solves the challenge or is the last one allowed.
 func (s *Stage) recordAttempt(from trace.Time) {
-	c, link := &s.challenge, s.currentLink()
+	c, link := &s.challenge, s.history.current().Link
 	if c.Name == "" {
 		return
 	}
 	s.reproduced = s.reproduced || link == c.Solution
-	s.replay = replay{link: link, from: from, always: c.exhausted(s.currentRun())}
+	s.replay = replay{link: link, from: from, always: c.exhausted(s.history.current().Run)}
 }
 
 // isRootBranch reports whether link belongs to a branch that has no parent.
 func (s *Stage) isRootBranch(link string) bool {
-	i := s.branchIndex(link)
-	return i >= 0 && s.tree.Branches()[i].Parent < 0
+	i := s.history.tree.IndexOf(link)
+	return i >= 0 && s.history.tree.Branches()[i].Parent < 0
 }
 
 // watchSolution opens the sample solution as a separate branch and plays it from just before
 // its first action.
 func (s *Stage) watchSolution(arg string) {
-	if s.deferUntilShown(s.watchSolution, arg) {
+	if s.playback.deferUntilShown(s.watchSolution, arg) {
 		return
 	}
 	r, err := run.Parse(s.challenge.Solution)
 	if err == nil {
-		err = s.edit(func(t *tree.Tree) error { return t.Open(r, s.phrases.Say("viewer.challenge.solution")) })
+		err = s.history.open(r, s.phrases.Say("viewer.challenge.solution"))
 	}
 	if err != nil {
 		s.showError(err)
@@ -200,8 +199,6 @@ func (s *Stage) watchSolution(arg string) {
 	if len(r.Actions) > 0 {
 		at = max(r.Actions[0].At-1, 0)
 	}
-	s.showEdit(transition{at: at, happened: -1, play: true, announcement: s.branchAnnouncement(s.tree.Current()), push: true})
-	s.replay = replay{link: s.currentLink(), from: at}
+	s.showEdit(transition{at: at, happened: -1, play: true, announcement: s.branchAnnouncement(s.history.tree.Current()), push: true})
+	s.replay = replay{link: s.history.current().Link, from: at}
 }
-
-func (s *Stage) currentRun() *run.Run { return s.tree.Branches()[s.tree.Current()].Run }

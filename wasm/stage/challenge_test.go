@@ -95,8 +95,8 @@ func TestChallengeRestrictsMenus(t *testing.T) {
 	r.seek(faultTime - 50_000) // an action before the first starts a new branch, within the limit
 	r.s.act(run.Action{Verb: run.Crash, Target: "n2"})
 	r.settle()
-	if len(r.s.tree.Branches()) != 3 {
-		t.Errorf("%d branches", len(r.s.tree.Branches()))
+	if len(r.s.history.tree.Branches()) != 3 {
+		t.Errorf("%d branches", len(r.s.history.tree.Branches()))
 	}
 }
 
@@ -115,8 +115,8 @@ func (r *harness) watchSolution() {
 func TestWatchingSolutionDoesNotSolve(t *testing.T) {
 	r := newChallengeHarness(t, "crash")
 	r.watchSolution()
-	b := r.s.tree.Branches()[r.s.tree.Current()]
-	if b.Link != solutionRun().Link() || r.s.branchName(r.s.tree.Current()) != "Solution" || b.Parent >= 0 {
+	b := r.s.history.tree.Branches()[r.s.history.tree.Current()]
+	if b.Link != solutionRun().Link() || r.s.branchName(r.s.history.tree.Current()) != "Solution" || b.Parent >= 0 {
 		t.Errorf("current branch = %+v", b)
 	}
 	if !r.f.Player().Playing() || r.f.Player().Time() > 300_000 {
@@ -129,7 +129,7 @@ func TestWatchingSolutionDoesNotSolve(t *testing.T) {
 		t.Errorf("watching was saved as a success: %q", r.page.stored)
 	}
 	r.watchSolution() // reuses the branch
-	if n := len(r.s.tree.Branches()); n != 2 {
+	if n := len(r.s.history.tree.Branches()); n != 2 {
 		t.Errorf("%d branches", n)
 	}
 }
@@ -142,8 +142,8 @@ func TestWatchingSolutionKeepsEarlierSuccess(t *testing.T) {
 	r.wantAttempt("Met.", true)
 	r.watchSolution()
 	r.wantAttempt("Met.", true)
-	if len(r.s.tree.Branches()) != 2 || len(r.page.stored) == 0 {
-		t.Errorf("%d branches; local storage = %q", len(r.s.tree.Branches()), r.page.stored)
+	if len(r.s.history.tree.Branches()) != 2 || len(r.page.stored) == 0 {
+		t.Errorf("%d branches; local storage = %q", len(r.s.history.tree.Branches()), r.page.stored)
 	}
 }
 

@@ -14,7 +14,6 @@ import (
 
 // comparison holds the state of the side-by-side view of two branches.
 type comparison struct {
-	branch  string     // link of the other branch, or ""
 	run     *loadedRun // the other branch's run
 	key     comparisonKey
 	request wire.Compare
@@ -36,12 +35,12 @@ type comparisonKey struct {
 
 // openCompare asks which branch to compare with, unless there is only one other.
 func (s *Stage) openCompare(arg string) {
-	if s.deferUntilShown(s.openCompare, arg) {
+	if s.playback.deferUntilShown(s.openCompare, arg) {
 		return
 	}
-	all := s.tree.Branches()
+	all := s.history.tree.Branches()
 	if len(all) == 2 {
-		s.compareTo(strconv.Itoa(1 - s.tree.Current()))
+		s.compareTo(strconv.Itoa(1 - s.history.tree.Current()))
 		return
 	}
 	if len(all) < 2 {
@@ -53,19 +52,19 @@ func (s *Stage) openCompare(arg string) {
 	var h html
 	h.write(`<ul class="offers">`)
 	for i := range all {
-		if i != s.tree.Current() {
+		if i != s.history.tree.Current() {
 			h.offer(s.branchName(i), "compare-to", strconv.Itoa(i))
 		}
 	}
 	h.write(`</ul>`)
-	s.setMenu(s.phrases.Say("viewer.compare.with", "name", s.branchName(s.tree.Current())), h)
+	s.setMenu(s.phrases.Say("viewer.compare.with", "name", s.branchName(s.history.tree.Current())), h)
 }
 
 // compareTo starts a comparison with the branch at index arg.
 func (s *Stage) compareTo(arg string) {
 	s.closeDialog()
-	if i := parseIndex(arg); i >= 0 && i < len(s.tree.Branches()) && i != s.tree.Current() {
-		s.compare.branch = s.tree.Branches()[i].Link
+	if i := parseIndex(arg); i >= 0 && i < len(s.history.tree.Branches()) && i != s.history.tree.Current() {
+		s.history.compared = s.history.tree.Branches()[i].Link
 		s.writeAddress(false)
 		s.drawComparison()
 		s.view.Focus(Compare) // scrolls it into view
@@ -81,7 +80,7 @@ func (s *Stage) endCompare(string) {
 // seekDifference moves the playhead to the first event that differs.
 func (s *Stage) seekDifference(string) {
 	if c := &s.compare; c.result != nil {
-		s.seekEvent(min(c.result.Same, len(s.shown.events)-1))
+		s.playback.pauseAtEvent(min(c.result.Same, len(s.playback.shown.events)-1))
 	}
 }
 
@@ -89,19 +88,20 @@ func (s *Stage) seekDifference(string) {
 // have changed.
 func (s *Stage) drawComparison() {
 	c := &s.compare
-	i := s.branchIndex(c.branch)
-	if i < 0 || i == s.tree.Current() {
+	i := s.history.comparedIndex()
+	if i < 0 || i == s.history.tree.Current() {
 		s.clearComparison()
 		return
 	}
-	b := s.tree.Branches()[i]
+	b := &s.history.tree.Branches()[i]
 	if c.run == nil || c.run.link != b.Link {
-		c.run = s.load(b.Run, b.Link, s.shown)
+		c.run = s.cache.load(b, s.playback.shown)
+		s.cache.pinned = c.run
 	}
-	if key := (comparisonKey{c.run, s.shown, &s.tree.Branches()[0]}); c.key != key && s.incoming == nil {
+	if key := (comparisonKey{c.run, s.playback.shown, &s.history.tree.Branches()[0]}); c.key != key && s.playback.incoming == nil {
 		c.key = key
 		s.requestComparison(wire.Compare{
-			A: c.run.link, NameA: s.branchName(i), B: s.shown.link, NameB: s.branchName(s.tree.Current()),
+			A: c.run.link, NameA: s.branchName(i), B: s.playback.shown.link, NameB: s.branchName(s.history.tree.Current()),
 			Lang: s.figure.Scene().Lang,
 		})
 	}
@@ -135,14 +135,14 @@ func (s *Stage) requestComparison(request wire.Compare) {
 
 func (s *Stage) clearComparison() {
 	c := &s.compare
-	c.branch = ""
+	s.history.compared = ""
 	if c.run == nil {
 		return
 	}
 	if c.call != nil {
 		c.call.Cancel()
 	}
-	*c = comparison{}
+	*c, s.cache.pinned = comparison{}, nil
 	s.view.DropAttr(Whole, "data-comparing")
 	s.view.SetAttr(Compare, "hidden", "")
 	s.view.SetAttr(Other, "hidden", "")
@@ -154,7 +154,7 @@ func (s *Stage) clearComparison() {
 // the error if the request failed.
 func (s *Stage) partialComparison() wire.Comparison {
 	c := &s.compare
-	partial := wire.Comparison{A: s.partialOutcome(c.run), B: s.partialOutcome(s.shown)}
+	partial := wire.Comparison{A: s.partialOutcome(c.run), B: s.partialOutcome(s.playback.shown)}
 	if c.call.Problem() != "" && c.run.feed.Problem() == "" {
 		partial.Changed = s.phrases.Say("status.problem", "problem", viewer.Problem(s.phrases, c.call))
 	}
@@ -168,7 +168,7 @@ func (s *Stage) partialOutcome(l *loadedRun) wire.Outcome {
 	case l.verdict != nil:
 		return *l.verdict
 	case l.feed.Problem() != "":
-		return wire.Outcome{Headline: s.loadErrorText(l.feed)}
+		return wire.Outcome{Headline: loadErrorText(s.phrases, l.feed)}
 	}
 	return wire.Outcome{Headline: s.phrases.Say("viewer.pending")}
 }
@@ -226,11 +226,11 @@ func (s *Stage) outcomeText(o *wire.Outcome) string {
 // Before the runs diverge it also matches the event count, because several events can share a
 // timestamp.
 func (s *Stage) drawOther() {
-	c, t := &s.compare, s.now()
+	c, t := &s.compare, s.playback.now()
 	if !c.run.player.Ready() || !c.run.player.LoadedThrough(t) {
 		return
 	}
-	happened := s.shown.player.Happened()
+	happened := s.playback.shown.player.Happened()
 	if c.result == nil || happened > c.result.Same {
 		happened = -1
 	}

@@ -67,14 +67,14 @@ func TestCompareMenuWithThreeBranches(t *testing.T) {
 		t.Fatalf("menu = %s", r.view.html[MenuList])
 	}
 	r.do("compare-to", "1")
-	if r.view.open != Whole || r.s.compare.branch != r.s.tree.Branches()[1].Link || r.view.other == nil || r.view.focus != Compare {
+	if r.view.open != Whole || r.s.history.compared != r.s.history.tree.Branches()[1].Link || r.view.other == nil || r.view.focus != Compare {
 		t.Error("the comparison is not shown and focused")
 	}
-	if r.do("compare-end", ""); r.s.compare.branch != "" || r.view.other != nil || !r.view.has(Compare, "hidden") || r.view.focus != CompareButton {
+	if r.do("compare-end", ""); r.s.history.compared != "" || r.view.other != nil || !r.view.has(Compare, "hidden") || r.view.focus != CompareButton {
 		t.Error("the comparison did not close and return the focus")
 	}
 	r.do("compare-to", "1")
-	if r.do("branch", "1"); r.s.compare.branch != "" || r.view.other != nil {
+	if r.do("branch", "1"); r.s.history.compared != "" || r.view.other != nil {
 		t.Error("a branch is compared with itself")
 	}
 }

@@ -43,7 +43,7 @@ func (s *Stage) submitCommand(fields []Field) {
 	if line == "" || s.dialog.part != Console {
 		return
 	}
-	if s.incoming != nil { // keep the input for another try
+	if s.playback.incoming != nil { // keep the input for another try
 		c.waitShown = true
 		s.view.SetText(ConsoleWait, s.phrases.Say("viewer.console.wait"))
 		return
@@ -55,9 +55,9 @@ func (s *Stage) submitCommand(fields []Field) {
 	entry := &consoleEntry{node: c.node, line: line}
 	c.add(entry)
 	if err != nil {
-		entry.reply = s.errorText(err)
+		entry.reply = errorText(s.phrases, err)
 	} else {
-		c.pending, c.pendingLink, c.pendingAt = entry, s.currentLink(), s.lastActionTime()
+		c.pending, c.pendingLink, c.pendingAt = entry, s.history.current().Link, s.history.lastActionTime()
 		s.showNewBranch(transition{at: c.pendingAt, happened: -1})
 	}
 	s.view.SetValue(ConsoleLine, "")
@@ -76,20 +76,20 @@ func (c *console) add(t *consoleEntry) {
 // updateConsole logs the pending command's reply once its run has loaded.
 func (s *Stage) updateConsole() {
 	c := &s.console
-	if c.waitShown && s.incoming == nil {
+	if c.waitShown && s.playback.incoming == nil {
 		c.waitShown = false
 		s.view.SetText(ConsoleWait, "")
 	}
-	if c.pending == nil || s.shown.link != c.pendingLink || !s.shown.player.LoadedThrough(c.pendingAt) {
+	if c.pending == nil || s.playback.shown.link != c.pendingLink || !s.playback.shown.player.LoadedThrough(c.pendingAt) {
 		return
 	}
-	if last := s.shown.events[len(s.shown.events)-1]; last.T < c.pendingAt {
+	if last := s.playback.shown.events[len(s.playback.shown.events)-1]; last.T < c.pendingAt {
 		s.setReply(s.phrases.Say("viewer.console.ended", "t", words.Reading(s.phrases, trace.Local(last.T))))
 		return
 	}
 	// Search backward, because an earlier command may have the same timestamp.
-	for i := len(s.shown.events) - 1; i >= 0 && s.shown.events[i].T >= c.pendingAt; i-- {
-		e := s.shown.events[i]
+	for i := len(s.playback.shown.events) - 1; i >= 0 && s.playback.shown.events[i].T >= c.pendingAt; i-- {
+		e := s.playback.shown.events[i]
 		if e.T != c.pendingAt {
 			continue
 		}
@@ -98,7 +98,7 @@ func (s *Stage) updateConsole() {
 			return
 		}
 		if e.Kind == trace.Fault && e.What == trace.WhatCommand && e.Why != "" {
-			s.setReply(s.shown.narration(s, s.shown.player.StepOf(i)).Text)
+			s.setReply(s.playback.shown.narration(s.phrases, s.playback.shown.player.StepOf(i)).Text)
 			return
 		}
 	}

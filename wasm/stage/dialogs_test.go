@@ -44,7 +44,7 @@ func TestShorterRunStopsAtItsEnd(t *testing.T) {
 	r.do("params", "")
 	r.s.Submit("params", []Field{{"seed", "0", "0"}, {"clients.A.work.takes", "3s", "8s"}, {"clients.A.work.write_at", "3s", "8s"}})
 	r.settle()
-	last := r.s.shown.events[len(r.s.shown.events)-1].T
+	last := r.s.playback.shown.events[len(r.s.playback.shown.events)-1].T
 	if last >= end-10 {
 		t.Fatalf("the new run is not shorter: it ends at %d", last)
 	}
@@ -58,7 +58,7 @@ func TestRejectedActionClosesMenu(t *testing.T) {
 	r := newHarness(t, clockJump, "")
 	r.seek(faultTime)
 	for range run.MaxActions {
-		if err := r.s.tree.Act(faultTime, run.Action{Verb: run.Command, Target: "n1", Args: []string{"PING"}}); err != nil {
+		if err := r.s.history.tree.Act(faultTime, run.Action{Verb: run.Command, Target: "n1", Args: []string{"PING"}}); err != nil {
 			t.Fatal(err)
 		}
 	}
@@ -112,14 +112,14 @@ func TestComparisonSurvivesUndo(t *testing.T) {
 		r.page.random++
 	}
 	r.do("branch", "1")
-	other := r.s.tree.Branches()[2].Link
+	other := r.s.history.tree.Branches()[2].Link
 	r.do("branch-menu", "1")
 	r.do("delete", "")
 	r.do("compare", "")
-	if r.s.compare.branch != other {
-		t.Fatalf("compared branch = %v", r.s.compare.branch)
+	if r.s.history.compared != other {
+		t.Fatalf("compared branch = %v", r.s.history.compared)
 	}
-	if r.do("undo", ""); r.s.compare.branch != other || r.s.compare.run.link != other || r.view.other == nil {
+	if r.do("undo", ""); r.s.history.compared != other || r.s.compare.run.link != other || r.view.other == nil {
 		t.Error("the comparison is with another branch")
 	}
 }
@@ -136,7 +136,7 @@ func TestCompareIdenticalAndShorterRuns(t *testing.T) {
 	r.s.Submit("params", []Field{{"seed", "0", "0"}, {"clients.A.work.takes", "3s", "8s"}, {"clients.A.work.write_at", "3s", "8s"}})
 	r.settle()
 	r.do("branch", "0")
-	r.do("compare-to", strconv.Itoa(len(r.s.tree.Branches())-1))
+	r.do("compare-to", strconv.Itoa(len(r.s.history.tree.Branches())-1))
 	r.key("End")
 	over := r.s.compare.run.events[len(r.s.compare.run.events)-1].T
 	if r.view.has(DifferenceButton, "hidden") || over >= r.fig.time || r.view.otherAt != over {
@@ -169,7 +169,7 @@ func TestVerdictButtonTooltip(t *testing.T) {
 	}
 	r.s.Submit("params", []Field{{"seed", "0", "0"}, {"clients.B.start", "1100ms", "1s"}})
 	r.settle()
-	if got, at := r.view.attr[VerdictButton]["title"], words.Clocked(r.s.shown.verdict.At); got != "Go to "+at+" (V)" {
+	if got, at := r.view.attr[VerdictButton]["title"], words.Clocked(r.s.playback.shown.verdict.At); got != "Go to "+at+" (V)" {
 		t.Errorf("title after an edit = %q, want time %s", got, at)
 	}
 }

@@ -30,14 +30,14 @@ func TestRejectedEditKeepsOtherEdits(t *testing.T) {
 		}
 		r.settle()
 		n := 0
-		for s := r.s.tree.Copy(); s.Undo(); {
+		for s := r.s.history.tree.Copy(); s.Undo(); {
 			n++
 		}
-		if r.s.incoming != nil || r.showsOtherRun() || r.fig.state.Node("n1").Down != row.down || r.currentRun().Seed != row.seed || n != row.undos {
+		if r.s.playback.incoming != nil || r.showsOtherRun() || r.fig.state.Node("n1").Down != row.down || r.currentRun().Seed != row.seed || n != row.undos {
 			t.Errorf("%s: n1 is down: %t; seed %d; %d changes", name, r.fig.state.Node("n1").Down, r.currentRun().Seed, n)
 		}
-		if r.s.pending != nil || len(r.s.retryQueue) > 0 || len(r.currentRun().Params) > 0 {
-			t.Errorf("%s: %d pending, %d queued, %v", name, len(r.s.pending), len(r.s.retryQueue), r.currentRun().Params)
+		if r.s.history.pending != nil || len(r.s.history.retryQueue) > 0 || len(r.currentRun().Params) > 0 {
+			t.Errorf("%s: %d pending, %d queued, %v", name, len(r.s.history.pending), len(r.s.history.retryQueue), r.currentRun().Params)
 		}
 		refused := !strings.HasPrefix(name, "undone")
 		if status := r.fig.text[viewer.StatusLine]; strings.Contains(status, "There is no such thing.") != refused {

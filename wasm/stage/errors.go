@@ -4,7 +4,11 @@ import (
 	"errors"
 
 	"lockstep/wasm/hands"
+	"lockstep/wasm/link"
+	"lockstep/wasm/viewer"
+	"lockstep/web/phrase"
 	"lockstep/web/tree"
+	"lockstep/web/wire"
 )
 
 // errorPhrases maps errors to phrase keys.
@@ -24,14 +28,25 @@ var errorPhrases = [...]struct {
 
 // errorText returns a localized message for err. The only other error that a user can cause is
 // a command that a run cannot encode, so that is the default.
-func (s *Stage) errorText(err error) string {
+func errorText(phrases phrase.Catalog, err error) string {
 	for _, entry := range errorPhrases {
 		if errors.Is(err, entry.err) {
-			return s.phrases.Say(entry.key)
+			return phrases.Say(entry.key)
 		}
 	}
 	if restriction, ok := err.(restrictionError); ok {
-		return s.phrases.Say(string(restriction))
+		return phrases.Say(string(restriction))
 	}
-	return s.phrases.Say("viewer.error.command")
+	return phrases.Say("viewer.error.command")
+}
+
+// loadErrorText returns a localized message for the error of a run's request.
+func loadErrorText(phrases phrase.Catalog, feed *link.Feed) string {
+	return phrases.Say("status.problem", "problem", viewer.Problem(phrases, feed))
+}
+
+// isTemporary reports whether a retry may fix the feed's error.
+func isTemporary(feed *link.Feed) bool {
+	r := feed.Reason()
+	return r == wire.ReasonBusy || r == wire.ReasonStopping
 }

@@ -6,16 +6,7 @@ import (
 
 	"lockstep/web/board"
 	"lockstep/web/icon"
-	"lockstep/web/narrate"
-	"lockstep/web/words"
 )
-
-// narratedStep is the content of one item in the event list.
-type narratedStep struct {
-	narrate.Told
-	time string
-	seq  int // sequence number of the step's last event
-}
 
 // eventListView records what the event list shows: steps first through last, where last is the
 // current step.
@@ -34,7 +25,7 @@ func (s *Stage) drawEventList(steps int) {
 	if !s.view.Has(Events) {
 		return
 	}
-	list, step := &s.eventList, s.shown.player.Shown()
+	list, step := &s.eventList, s.playback.shown.player.Shown()
 	first := max(step-steps+1, 0)
 	switch {
 	case list.drawn && list.scrolled && first == list.first && step == list.last:
@@ -112,7 +103,7 @@ func (s *Stage) renderStep(step int, current bool) []byte {
 }
 
 func (s *Stage) appendStep(h *html, step int, current bool) {
-	t := s.shown.narration(s, step)
+	t := s.playback.shown.narration(s.phrases, step)
 	item := `<li>`
 	if current {
 		item = `<li aria-current="step">`
@@ -127,23 +118,6 @@ func (s *Stage) appendStep(h *html, step int, current bool) {
 	h.write(`</span></button></li>`)
 }
 
-// narration returns a step's narration, computing it on first use.
-func (l *loadedRun) narration(s *Stage, step int) *narratedStep {
-	if more := step + 1 - len(l.steps); more > 0 {
-		l.steps = append(l.steps, make([]narratedStep, more)...)
-	}
-	t := &l.steps[step]
-	if t.Text == "" {
-		before, events := l.player.EventsAt(step)
-		*t = narratedStep{
-			Told: narrate.What(s.phrases, before, events),
-			time: words.Clocked(events[0].T),
-			seq:  events[len(events)-1].Seq,
-		}
-	}
-	return t
-}
-
 // showEarlier extends the list by one page of earlier steps.
 func (s *Stage) showEarlier(string) {
 	s.eventList.requested = s.eventList.capacity() + board.ListedSteps
@@ -154,15 +128,7 @@ func (list *eventListView) capacity() int { return max(list.requested, board.Lis
 
 // goToEvent seeks to the event with sequence number arg, if it exists.
 func (s *Stage) goToEvent(arg string) {
-	if seq := parseIndex(arg); seq >= 0 && seq < len(s.shown.events) {
-		s.seekEvent(seq)
+	if seq := parseIndex(arg); seq >= 0 && seq < len(s.playback.shown.events) {
+		s.playback.pauseAtEvent(seq)
 	}
-}
-
-// seekEvent pauses at the step that contains event seq.
-func (s *Stage) seekEvent(seq int) {
-	p := s.shown.player
-	p.Pause()
-	p.SeekEvent(seq)
-	s.figure.Refresh("")
 }

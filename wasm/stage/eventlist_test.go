@@ -61,7 +61,7 @@ func TestSteppingDoesNotRebuildEventList(t *testing.T) {
 func TestClickingEventSeeks(t *testing.T) {
 	r := newHarness(t, clockJump, "")
 	r.key("End")
-	for _, seq := range []int{0, 40, len(r.s.shown.events) - 1} {
+	for _, seq := range []int{0, 40, len(r.s.playback.shown.events) - 1} {
 		r.do("event", strconv.Itoa(seq))
 		if step := r.f.Player().StepOf(seq); r.f.Player().Shown() != step {
 			t.Errorf("event %d: step %d instead of %d", seq, r.f.Player().Shown(), step)

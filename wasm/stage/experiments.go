@@ -7,7 +7,6 @@ import (
 	"lockstep/sim/run"
 	"lockstep/sim/trace"
 	"lockstep/web/experiment"
-	"lockstep/web/tree"
 )
 
 // fencingParam is scenario.FencingParam. The viewer does not link the simulator.
@@ -19,8 +18,8 @@ func (s *Stage) drawExperiments() {
 		return
 	}
 	var h html
-	for _, x := range experiment.For(s.phrases, s.shown.events) {
-		active := slices.ContainsFunc(s.shown.run.Actions, func(a run.Action) bool {
+	for _, x := range experiment.For(s.phrases, s.playback.shown.events) {
+		active := slices.ContainsFunc(s.playback.shown.run.Actions, func(a run.Action) bool {
 			return a.Verb == x.Action.Verb && a.Target == x.Action.Target && a.For == x.Action.For && a.Jump == x.Action.Jump
 		})
 		h.write(`<button type="button" class="btn btn-line" data-do="experiment" data-arg="%" aria-current="%" title="%"><b>%</b><small>%</small></button>`,
@@ -35,10 +34,10 @@ func (s *Stage) drawExperiments() {
 
 // runExperiment injects the named experiment's fault and plays the result.
 func (s *Stage) runExperiment(name string) {
-	if s.deferUntilShown(s.runExperiment, name) {
+	if s.playback.deferUntilShown(s.runExperiment, name) {
 		return
 	}
-	for _, x := range experiment.For(s.phrases, s.shown.events) {
+	for _, x := range experiment.For(s.phrases, s.playback.shown.events) {
 		if x.Name() == name {
 			s.changeAndPlay(x.Acquired, x.Apply)
 		}
@@ -48,7 +47,7 @@ func (s *Stage) runExperiment(name string) {
 // fenced reports whether every client has a fencing token and every resource that
 // can check it does.
 func (s *Stage) fenced() bool {
-	state := s.shown.player.State()
+	state := s.playback.shown.player.State()
 	return !slices.ContainsFunc(state.Clients, func(c trace.ClientState) bool { return c.Fence == "" }) &&
 		!slices.ContainsFunc(state.Resources, func(r trace.ResourceState) bool { return r.Kind != "provider" && r.Guard != "fencing" })
 }
@@ -56,7 +55,7 @@ func (s *Stage) fenced() bool {
 // toggleFencing replays the same faults with fencing switched. The argument is the
 // scenario's own setting, "on" or "off".
 func (s *Stage) toggleFencing(original string) {
-	if s.deferUntilShown(s.toggleFencing, original) {
+	if s.playback.deferUntilShown(s.toggleFencing, original) {
 		return
 	}
 	want := "on"
@@ -74,10 +73,10 @@ func (s *Stage) toggleFencing(original string) {
 
 // changeAndPlay branches from the current run and plays the result from the given time.
 func (s *Stage) changeAndPlay(from trace.Time, change func(*run.Run)) {
-	if err := s.edit(func(t *tree.Tree) error { return t.Restart(change) }); err != nil {
+	if err := s.history.restart(change); err != nil {
 		s.showError(err)
 		return
 	}
 	s.showNewBranch(transition{at: from, happened: -1})
-	s.replay = replay{link: s.currentLink(), from: from, always: true}
+	s.replay = replay{link: s.history.current().Link, from: from, always: true}
 }

@@ -14,20 +14,20 @@ func TestExperimentsBreakTheSandboxAndFencingRepairsIt(t *testing.T) {
 	r := newHarness(t, "sandbox", "")
 	for _, name := range []string{"pause", "crash", "clock"} {
 		r.do("experiment", name)
-		seen := r.s.shown.events[:r.f.Player().Happened()]
+		seen := r.s.playback.shown.events[:r.f.Player().Happened()]
 		if !slices.ContainsFunc(seen, func(e *trace.Event) bool { return e.Rule == trace.RuleDoubleCharge }) {
 			t.Errorf("%s: playback stopped before a double charge: %s", name, r.view.text[VerdictHeadline])
 		}
 		if n := len(r.currentRun().Actions); n != 1 {
 			t.Errorf("%s: the run has %d actions, want 1", name, n)
 		}
-		broken := r.s.currentLink()
+		broken := r.s.history.current().Link
 		r.do("fencing", "off")
 		if got := r.view.attr[Verdict]["data-outcome"]; got != trace.VerdictGuarded || r.view.attr[FencingSwitch]["aria-checked"] != "true" {
 			t.Errorf("%s with fencing: outcome %s, switch %v", name, got, r.view.attr[FencingSwitch])
 		}
 		r.do("fencing", "off")
-		if r.s.currentLink() != broken {
+		if r.s.history.current().Link != broken {
 			t.Errorf("%s: switching fencing off did not return to the same branch", name)
 		}
 	}
@@ -47,7 +47,7 @@ func TestExperimentsDependOnTheRun(t *testing.T) {
 	} {
 		r := newHarness(t, name, "")
 		var labels []string
-		for _, x := range experiment.For(r.s.phrases, r.s.shown.events) {
+		for _, x := range experiment.For(r.s.phrases, r.s.playback.shown.events) {
 			labels = append(labels, x.Label)
 		}
 		if got := strings.Join(labels, "|"); got != want {

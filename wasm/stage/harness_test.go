@@ -282,4 +282,6 @@ func (r *harness) escape() {
 	r.frame()
 }
 
-func (r *harness) currentRun() *run.Run { return r.s.tree.Branches()[r.s.tree.Current()].Run }
+func (r *harness) currentRun() *run.Run {
+	return r.s.history.tree.Branches()[r.s.history.tree.Current()].Run
+}

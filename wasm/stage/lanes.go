@@ -27,8 +27,8 @@ var laneCenters = [player.Lanes]string{"7", "22", "37"}
 // drawLanes draws markers for the events seen so far, and the point where a compared run
 // diverges.
 func (s *Stage) drawLanes() {
-	p, drawn := s.shown.player, &s.lanes
-	now := laneView{run: s.shown, length: p.Length(), divergence: s.divergencePosition()}
+	p, drawn := s.playback.shown.player, &s.lanes
+	now := laneView{run: s.playback.shown, length: p.Length(), divergence: s.divergencePosition()}
 	for lane := range player.Lane(player.Lanes) {
 		now.marks += len(p.Marks(lane))
 	}
@@ -67,7 +67,7 @@ func (s *Stage) divergencePosition() wall.Span {
 	if c.result == nil {
 		return -1
 	}
-	p := s.shown.player
+	p := s.playback.shown.player
 	if step := p.StepOf(c.result.Same); step >= 0 {
 		return p.StepPosition(step)
 	}

@@ -29,8 +29,8 @@ func TestNavigatingToRejectedRunRollsBack(t *testing.T) {
 	r.page.address = "http://example.org/en/play/" + clockJump + "#r=" + invalidRun().Link()
 	r.s.Restore()
 	r.settle()
-	if r.s.incoming != nil || r.showsOtherRun() || len(r.s.tree.Branches()) != 2 || !r.fig.state.Node("n1").Down {
-		t.Errorf("%d branches, loading: %v", len(r.s.tree.Branches()), r.s.incoming != nil)
+	if r.s.playback.incoming != nil || r.showsOtherRun() || len(r.s.history.tree.Branches()) != 2 || !r.fig.state.Node("n1").Down {
+		t.Errorf("%d branches, loading: %v", len(r.s.history.tree.Branches()), r.s.playback.incoming != nil)
 	}
 	if r.page.address != before || !strings.Contains(r.fig.text[viewer.StatusLine], "There is no such thing.") {
 		t.Errorf("URL = %s, status = %q", r.page.address, r.fig.text[viewer.StatusLine])
@@ -38,7 +38,7 @@ func TestNavigatingToRejectedRunRollsBack(t *testing.T) {
 }
 
 // showsOtherRun reports whether the shown run differs from the tree's current branch.
-func (r *harness) showsOtherRun() bool { return r.s.shown.link != r.s.currentLink() }
+func (r *harness) showsOtherRun() bool { return r.s.playback.shown.link != r.s.history.current().Link }
 
 // Selecting a branch is not an undoable edit, so rolling it back must not undo the rename.
 func TestRejectedBranchKeepsEarlierEdits(t *testing.T) {
@@ -49,10 +49,10 @@ func TestRejectedBranchKeepsEarlierEdits(t *testing.T) {
 	r.s.Submit("name", []Field{{Name: "name", Value: "kept"}})
 	r.settle()
 	r.do("branch", "1")
-	if all := r.s.tree.Branches(); r.s.tree.Current() != 0 || all[0].Name != "kept" || len(all) != 2 || r.s.incoming != nil {
-		t.Errorf("branch %d of %+v", r.s.tree.Current(), all)
+	if all := r.s.history.tree.Branches(); r.s.history.tree.Current() != 0 || all[0].Name != "kept" || len(all) != 2 || r.s.playback.incoming != nil {
+		t.Errorf("branch %d of %+v", r.s.history.tree.Current(), all)
 	}
-	if r.do("undo", ""); r.s.tree.Branches()[0].Name != "" {
+	if r.do("undo", ""); r.s.history.tree.Branches()[0].Name != "" {
 		t.Error("the new name cannot be undone")
 	}
 }
@@ -66,8 +66,8 @@ func TestRejectedBranchHasNoMenu(t *testing.T) {
 	r.settle()
 	r.s.Submit("name", []Field{{Name: "name", Value: "lost"}})
 	r.do("delete", "")
-	if len(r.s.tree.Branches()) != 1 || r.s.tree.Branches()[0].Name != "" || r.view.open != Whole {
-		t.Errorf("%+v, dialog %d", r.s.tree.Branches(), r.view.open)
+	if len(r.s.history.tree.Branches()) != 1 || r.s.history.tree.Branches()[0].Name != "" || r.view.open != Whole {
+		t.Errorf("%+v, dialog %d", r.s.history.tree.Branches(), r.view.open)
 	}
 }
 
@@ -103,7 +103,7 @@ func TestOpenDialogKeepsIncomingRunPaused(t *testing.T) {
 	r.s.act(run.Action{Verb: run.Crash, Target: "n1"})
 	r.s.Do("keys", "")
 	r.settle()
-	if r.s.incoming != nil || r.f.Player().Playing() || r.view.open != KeysList {
+	if r.s.playback.incoming != nil || r.f.Player().Playing() || r.view.open != KeysList {
 		t.Error("want the new run paused behind the dialog")
 	}
 	if r.escape(); !r.f.Player().Playing() {
@@ -138,7 +138,7 @@ func TestFigureWaitsForIncomingRun(t *testing.T) {
 			r.respond(q)
 		}
 	}
-	if r.s.incoming != nil || !r.fig.state.Node("n1").Down {
+	if r.s.playback.incoming != nil || !r.fig.state.Node("n1").Down {
 		t.Error("the request was not retried")
 	}
 }
@@ -155,7 +155,7 @@ func TestURLHoldsStalledRun(t *testing.T) {
 	}
 	again := newHarness(t, clockJump, fragmentOf(r.page.address))
 	if !again.fig.state.Node("n1").Down || again.fig.time != faultTime+1 {
-		t.Errorf("after a reload: %d branches at %d", len(again.s.tree.Branches()), again.fig.time)
+		t.Errorf("after a reload: %d branches at %d", len(again.s.history.tree.Branches()), again.fig.time)
 	}
 }
 
@@ -205,7 +205,7 @@ func TestOutcomeChangeIsClearedOnBranchSwitch(t *testing.T) {
 		t.Errorf("outcome change on the original branch = %q", got)
 	}
 	r.s.Submit("params", []Field{{"seed", "0", "0"}, {"lock.ttl", "500ms", "10s"}})
-	for r.s.incoming != nil || r.s.outcome.call == nil { // until the comparison is requested
+	for r.s.playback.incoming != nil || r.s.outcome.call == nil { // until the comparison is requested
 		r.step()
 	}
 	r.do("branch", "0")

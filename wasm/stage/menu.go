@@ -5,7 +5,6 @@ import (
 	"strconv"
 
 	"lockstep/sim/run"
-	"lockstep/sim/trace"
 	"lockstep/wasm/hands"
 	"lockstep/web/thing"
 	"lockstep/web/words"
@@ -32,8 +31,8 @@ func (s *Stage) openDialog(p Part) {
 	dialog := &s.dialog
 	before := dialog.part
 	if dialog.part = p; before == Whole {
-		if dialog.wasPlaying = s.shown.player.Playing(); dialog.wasPlaying {
-			s.shown.player.Pause() // with reduced motion, this also rewinds to the last event
+		if dialog.wasPlaying = s.playback.shown.player.Playing(); dialog.wasPlaying {
+			s.playback.shown.player.Pause() // with reduced motion, this also rewinds to the last event
 		}
 	} else if before != p {
 		s.view.Close(before)
@@ -55,8 +54,8 @@ func (s *Stage) Closed(p Part) {
 	if s.dialog.part != p {
 		return
 	}
-	if s.dialog.wasPlaying && s.incoming == nil {
-		s.resume()
+	if s.dialog.wasPlaying && s.playback.incoming == nil {
+		s.playback.resume()
 	}
 	s.dialog = dialogState{}
 	s.view.Hold(thing.Thing{})
@@ -65,13 +64,13 @@ func (s *Stage) Closed(p Part) {
 
 // openTargetList lists the objects that a fault can target.
 func (s *Stage) openTargetList(arg string) {
-	if !s.shown.player.Ready() || s.deferUntilShown(s.openTargetList, arg) {
+	if !s.playback.shown.player.Ready() || s.playback.deferUntilShown(s.openTargetList, arg) {
 		return
 	}
 	s.openDialog(Menu)
 	s.dialog.target, s.dialog.offers, s.dialog.path = thing.Thing{}, nil, nil
 	var h html
-	for _, group := range hands.All(s.phrases, s.shown.player.State()) {
+	for _, group := range hands.All(s.phrases, s.playback.shown.player.State()) {
 		group.Things = slices.DeleteFunc(group.Things, func(t hands.Named) bool { return !s.isTarget(t.Thing) })
 		if len(group.Things) == 0 {
 			continue
@@ -104,7 +103,7 @@ func (s *Stage) setMenu(title string, list html) {
 // openTargetMenu shows the actions available for the named object at the displayed time.
 func (s *Stage) openTargetMenu(name string) {
 	t, ok := thing.Parse(name)
-	if !ok || !s.shown.player.Ready() || s.deferUntilShown(s.openTargetMenu, name) {
+	if !ok || !s.playback.shown.player.Ready() || s.playback.deferUntilShown(s.openTargetMenu, name) {
 		return
 	}
 	s.openDialog(Menu)
@@ -120,7 +119,7 @@ func (s *Stage) openTargetMenu(name string) {
 
 // menu returns the title and offers of the innermost open menu.
 func (s *Stage) menu() (title string, offers []hands.Offer) {
-	title, offers = hands.Called(s.phrases, s.shown.player.State(), s.dialog.target), s.dialog.offers
+	title, offers = hands.Called(s.phrases, s.playback.shown.player.State(), s.dialog.target), s.dialog.offers
 	for _, i := range s.dialog.path {
 		title, offers = offers[i].Label, offers[i].More
 	}
@@ -207,12 +206,6 @@ func (s *Stage) act(a run.Action) {
 		s.showError(err)
 		return
 	}
-	s.showNewBranch(transition{at: s.lastActionTime(), happened: -1, play: wasPlaying})
+	s.showNewBranch(transition{at: s.history.lastActionTime(), happened: -1, play: wasPlaying})
 	s.closeDialog()
-}
-
-// lastActionTime returns the time of the current run's last action.
-func (s *Stage) lastActionTime() trace.Time {
-	actions := s.tree.Branches()[s.tree.Current()].Run.Actions
-	return actions[len(actions)-1].At
 }

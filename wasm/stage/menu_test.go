@@ -28,21 +28,21 @@ func TestActionCreatesBranch(t *testing.T) {
 	if n := r.fig.state.Node("n1"); !n.Down {
 		t.Error("the picture does not show the crash")
 	}
-	if r.s.tree.Current() != 1 || r.fig.time != faultTime+1 || !strings.Contains(r.view.html[Branches], `aria-pressed="true"`) {
-		t.Errorf("branch %d at %d", r.s.tree.Current(), r.fig.time)
+	if r.s.history.tree.Current() != 1 || r.fig.time != faultTime+1 || !strings.Contains(r.view.html[Branches], `aria-pressed="true"`) {
+		t.Errorf("branch %d at %d", r.s.history.tree.Current(), r.fig.time)
 	}
 
 	// An immediate second action extends the branch. An earlier one starts another.
 	r.s.act(run.Action{Verb: run.Crash, Target: "n2"})
 	r.settle()
-	if len(r.s.tree.Branches()) != 2 || len(r.currentRun().Actions) != 2 || !r.fig.state.Node("n2").Down {
-		t.Errorf("%d branches, %d actions", len(r.s.tree.Branches()), len(r.currentRun().Actions))
+	if len(r.s.history.tree.Branches()) != 2 || len(r.currentRun().Actions) != 2 || !r.fig.state.Node("n2").Down {
+		t.Errorf("%d branches, %d actions", len(r.s.history.tree.Branches()), len(r.currentRun().Actions))
 	}
 	r.seek(faultTime - 50_000)
 	r.s.act(run.Action{Verb: run.Crash, Target: "n3"})
 	r.settle()
-	if len(r.s.tree.Branches()) != 3 || len(r.currentRun().Actions) != 1 {
-		t.Errorf("%d branches, %d actions", len(r.s.tree.Branches()), len(r.currentRun().Actions))
+	if len(r.s.history.tree.Branches()) != 3 || len(r.currentRun().Actions) != 1 {
+		t.Errorf("%d branches, %d actions", len(r.s.history.tree.Branches()), len(r.currentRun().Actions))
 	}
 }
 
@@ -100,8 +100,8 @@ func TestRepeatedClicksApplyOfferOnce(t *testing.T) {
 		}
 	}
 	r.settle()
-	if len(r.s.tree.Branches()) != 2 || len(r.currentRun().Actions) != 1 {
-		t.Errorf("three clicks: %d branches, %+v", len(r.s.tree.Branches()), r.currentRun().Actions)
+	if len(r.s.history.tree.Branches()) != 2 || len(r.currentRun().Actions) != 1 {
+		t.Errorf("three clicks: %d branches, %+v", len(r.s.history.tree.Branches()), r.currentRun().Actions)
 	}
 }
 
@@ -155,13 +155,13 @@ func TestUndoAndRedo(t *testing.T) {
 	if r.v.Press(r.f, viewer.Key{Name: "z", Control: true, Modified: true}, nil); r.view.has(RedoButton, "disabled") {
 		r.settle()
 	}
-	if r.settle(); r.fig.state.Node("n1").Down || len(r.s.tree.Branches()) != 1 || !r.view.has(UndoButton, "disabled") || r.view.has(RedoButton, "disabled") {
+	if r.settle(); r.fig.state.Node("n1").Down || len(r.s.history.tree.Branches()) != 1 || !r.view.has(UndoButton, "disabled") || r.view.has(RedoButton, "disabled") {
 		t.Error("undo did not remove the crash")
 	}
-	if r.key("Z"); !r.fig.state.Node("n1").Down || len(r.s.tree.Branches()) != 2 {
+	if r.key("Z"); !r.fig.state.Node("n1").Down || len(r.s.history.tree.Branches()) != 2 {
 		t.Error("redo did not restore the crash")
 	}
-	if r.key("Z") && len(r.s.tree.Branches()) != 2 {
+	if r.key("Z") && len(r.s.history.tree.Branches()) != 2 {
 		t.Error("an extra redo changed the tree")
 	}
 }
@@ -190,8 +190,8 @@ func TestConsole(t *testing.T) {
 			t.Errorf("the log lacks %q:\n%s", want, log)
 		}
 	}
-	if len(r.s.tree.Branches()) != 2 || len(r.currentRun().Actions) != 4 || r.view.open != Console {
-		t.Errorf("%d branches, %d actions", len(r.s.tree.Branches()), len(r.currentRun().Actions))
+	if len(r.s.history.tree.Branches()) != 2 || len(r.currentRun().Actions) != 4 || r.view.open != Console {
+		t.Errorf("%d branches, %d actions", len(r.s.history.tree.Branches()), len(r.currentRun().Actions))
 	}
 	for _, want := range []string{"'\u202eTEG", "\u202eTEG", `GET "greeting`, "NONSENSE", "GET greeting"} {
 		if r.v.Press(r.f, viewer.Key{Name: "ArrowUp", On: viewer.OnOther}, nil); r.view.value[ConsoleLine] != want || !r.page.frameRequested {

@@ -22,8 +22,8 @@ func (o *outcomeChange) cancel() {
 // requestOutcomeChange compares the shown run with the one before the edit, then displays the
 // result and announces it to screen readers.
 func (s *Stage) requestOutcomeChange() {
-	before, now := s.outcome.before, s.shown
-	if before == nil || s.incoming != nil {
+	before, now := s.outcome.before, s.playback.shown
+	if before == nil || s.playback.incoming != nil {
 		return
 	}
 	s.outcome.before = nil

@@ -7,7 +7,6 @@ import (
 
 	"lockstep/sim/run"
 	"lockstep/sim/trace"
-	"lockstep/web/tree"
 )
 
 // seedField names the form's seed field, which is not a run parameter.
@@ -18,7 +17,7 @@ const maxRandomSeed = 10_000
 
 // openParams opens the form with the current run's parameters.
 func (s *Stage) openParams(arg string) {
-	if s.deferUntilShown(s.openParams, arg) {
+	if s.playback.deferUntilShown(s.openParams, arg) {
 		return
 	}
 	s.openDialog(Params)
@@ -27,7 +26,7 @@ func (s *Stage) openParams(arg string) {
 
 // fillParams copies the current run's parameters into the form.
 func (s *Stage) fillParams() {
-	r := s.tree.Branches()[s.tree.Current()].Run
+	r := s.history.current().Run
 	values := []Field{{Name: seedField, Value: seedOf(r)}}
 	for _, p := range r.Params {
 		values = append(values, Field{Name: p.Name, Value: p.Value})
@@ -53,7 +52,7 @@ func (s *Stage) submitParams(fields []Field) {
 	}
 	s.restart(func(r *run.Run) {
 		r.Seed = seed
-		r.Params = mergeParams(r.Params, keepExplicit(s.address.defaultRun.Params, fields))
+		r.Params = mergeParams(r.Params, keepExplicit(s.history.defaultRun.Params, fields))
 	})
 }
 
@@ -61,7 +60,7 @@ func (s *Stage) submitParams(fields []Field) {
 // limits assume that the others have their defaults, so when several parameters are overridden
 // the server checks the limits instead.
 func (s *Stage) validateFields(fields []Field) (name, problem string) {
-	single := len(mergeParams(s.tree.Branches()[s.tree.Current()].Run.Params, fields)) == 1
+	single := len(mergeParams(s.history.current().Run.Params, fields)) == 1
 	for _, f := range fields {
 		if f.Name == seedField || f.Value == f.Usual {
 			continue
@@ -159,27 +158,27 @@ func (s *Stage) newSeed(string) {
 // restart branches with a changed seed or parameters, keeping the actions and the playhead's
 // time.
 func (s *Stage) restart(change func(*run.Run)) {
-	wasPlaying, before := s.dialog.wasPlaying || s.shown.player.Playing(), s.currentLink()
-	if err := s.edit(func(t *tree.Tree) error { return t.Restart(change) }); err != nil {
+	wasPlaying, before := s.dialog.wasPlaying || s.playback.shown.player.Playing(), s.history.current().Link
+	if err := s.history.restart(change); err != nil {
 		if s.dialog.submitted != nil {
-			s.showParamsError(s.errorText(err))
+			s.showParamsError(errorText(s.phrases, err))
 		} else {
 			s.showError(err)
 		}
 		return
 	}
-	if s.currentLink() == before {
-		s.pending = s.pending[:len(s.pending)-1]
+	if s.history.current().Link == before {
+		s.history.forgetLastEdit()
 		s.dialog.submitted = nil
 		s.view.SetText(ParamsProblem, s.phrases.Say("viewer.params.same"))
 		return
 	}
-	at := s.now()
+	at := s.playback.now()
 	if s.challenge.Name != "" {
 		at = 0 // the attempt is replayed from the start
 	}
 	s.showNewBranch(transition{at: at, happened: -1, play: wasPlaying})
-	if s.incoming == nil {
+	if s.playback.incoming == nil {
 		s.closeDialog()
 	}
 }

@@ -40,7 +40,7 @@ func TestChangingParameters(t *testing.T) {
 	}
 	r.s.Submit("params", []Field{{"seed", "0", "0"}, {"lock.ttl", "400ms", "10s"}})
 	r.settle()
-	if r.view.open != Whole || r.currentRun().Params[0].Value != "400ms" || r.fig.time != faultTime || len(r.s.tree.Branches()) != 2 {
+	if r.view.open != Whole || r.currentRun().Params[0].Value != "400ms" || r.fig.time != faultTime || len(r.s.history.tree.Branches()) != 2 {
 		t.Errorf("%+v at %d", r.currentRun(), r.fig.time)
 	}
 	r.page.fireTimers()
@@ -67,8 +67,8 @@ func TestRejectedParametersStayInForm(t *testing.T) {
 	if r.view.open != Params || !strings.Contains(r.view.text[ParamsProblem], r.problem) || r.view.field != "lock.ttl" {
 		t.Errorf("dialog %d, error %q on field %q", r.view.open, r.view.text[ParamsProblem], r.view.field)
 	}
-	if len(r.s.tree.Branches()) != 1 || r.fig.time != faultTime || r.fig.text[viewer.StatusLine] != "" {
-		t.Errorf("%d branches at %d, %q", len(r.s.tree.Branches()), r.fig.time, r.fig.text[viewer.StatusLine])
+	if len(r.s.history.tree.Branches()) != 1 || r.fig.time != faultTime || r.fig.text[viewer.StatusLine] != "" {
+		t.Errorf("%d branches at %d, %q", len(r.s.history.tree.Branches()), r.fig.time, r.fig.text[viewer.StatusLine])
 	}
 	r.s.Submit("params", []Field{{"seed", "0", "0"}, {"lock.ttl", "400ms", "10s"}})
 	r.settle()
@@ -113,12 +113,12 @@ func TestUnchangedParameters(t *testing.T) {
 	r := newHarness(t, clockJump, "")
 	r.do("params", "")
 	r.s.Submit("params", []Field{{"seed", "0", "0"}, {"lock.ttl", "10s", "10s"}})
-	if !strings.HasPrefix(r.view.text[ParamsProblem], "Nothing changed") || r.view.open != Params || len(r.s.tree.Branches()) != 1 {
+	if !strings.HasPrefix(r.view.text[ParamsProblem], "Nothing changed") || r.view.open != Params || len(r.s.history.tree.Branches()) != 1 {
 		t.Errorf("error = %q", r.view.text[ParamsProblem])
 	}
 	r.s.Submit("params", []Field{{"seed", "0", "0"}, {"lock.ttl", "400ms", "10s"}})
 	r.settle()
-	if r.view.open != Whole || len(r.s.tree.Branches()) != 2 {
+	if r.view.open != Whole || len(r.s.history.tree.Branches()) != 2 {
 		t.Error("a later change was not applied")
 	}
 }

@@ -14,8 +14,8 @@ const maxTransition = 4 * wall.Second
 // Present moves a room's playhead to a pause point. The room receives only the destination and
 // every page animates there itself, so network delay cannot make one overshoot.
 func (s *Stage) Present(t trace.Time, animate bool) {
-	p := s.shown.player
-	if s.incoming != nil || !p.Ready() {
+	p := s.playback.shown.player
+	if s.playback.incoming != nil || !p.Ready() {
 		return
 	}
 	if animate {
@@ -32,7 +32,7 @@ func (s *Stage) Present(t trace.Time, animate bool) {
 // finishedTransition reports whether the only change between two frames is that an animation
 // reached its destination.
 func (s *Stage) finishedTransition(prev, now playbackSnapshot) bool {
-	p, destination := s.shown.player, prev.destination
+	p, destination := s.playback.shown.player, prev.destination
 	prev.playing, prev.destination, prev.moves = false, 0, now.moves
 	return destination > 0 && prev == now && p.Reached() == destination
 }
@@ -41,12 +41,12 @@ func (s *Stage) finishedTransition(prev, now playbackSnapshot) bool {
 // describe: the playhead, or its destination during an animation. It is -1 while another
 // run or a comparison is shown, because the captions do not describe those.
 func (s *Stage) publishCaptionTime() {
-	t, animating := s.shown.player.Destination()
+	t, animating := s.playback.shown.player.Destination()
 	if !animating {
-		t = s.shown.player.Reached()
+		t = s.playback.shown.player.Reached()
 	}
-	shown, defaultRun := s.shown.run, s.address.defaultRun
-	if len(shown.Actions)+len(shown.Choices) > 0 || shown.Seed != defaultRun.Seed || !slices.Equal(shown.Params, defaultRun.Params) || s.compare.branch != "" {
+	shown, defaultRun := s.playback.shown.run, s.history.defaultRun
+	if len(shown.Actions)+len(shown.Choices) > 0 || shown.Seed != defaultRun.Seed || !slices.Equal(shown.Params, defaultRun.Params) || s.history.compared != "" {
 		t = -1
 	}
 	if text := strconv.FormatInt(int64(t), 10); text != s.room.captionTime {

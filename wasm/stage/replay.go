@@ -20,8 +20,8 @@ type replay struct {
 
 // playConsequence starts the requested replay as soon as its verdict has arrived.
 func (s *Stage) playConsequence() {
-	r, l := s.replay, s.shown
-	if r.link == "" || s.incoming != nil || l.verdict == nil {
+	r, l := s.replay, s.playback.shown
+	if r.link == "" || s.playback.incoming != nil || l.verdict == nil {
 		return
 	}
 	s.replay = replay{}

@@ -55,7 +55,7 @@ func (s *Stage) SetScene(scene viewer.Scene) {
 	}
 	s.closeDialog()
 	s.figure.SetScene(scene)
-	s.address.defaultRun = own
+	s.history.defaultRun = own
 	s.room.applied, s.room.captionTime = Standing{}, ""
 	s.names, s.branches = branchNames{}, branchTabs{}
 	s.verdict = verdictView{run: new(loadedRun)} // the verdict on the page is the old scene's
@@ -73,13 +73,14 @@ func (s *Stage) Follow(to Standing) {
 			return
 		}
 		s.closeDialog()
-		s.tree = parsed.tree
-		s.applyComparison(parsed.view)
-		s.outcome.before, s.pending, s.retryQueue = nil, nil, nil
+		s.history.tree = parsed.tree
+		s.history.compareWith(parsed.view.Compared)
+		s.outcome.before = nil
+		s.history.forgetEdits()
 	}
-	switch link := s.currentLink(); {
-	case s.incoming != nil && s.incoming.link == link:
-	case s.incoming != nil || s.shown.link != link:
+	switch link := s.history.current().Link; {
+	case s.playback.incoming != nil && s.playback.incoming.link == link:
+	case s.playback.incoming != nil || s.playback.shown.link != link:
 		s.show(transition{at: max(to.T, 0), happened: to.Happened, onShown: s.catchUp})
 	default:
 		s.catchUp()
@@ -89,14 +90,14 @@ func (s *Stage) Follow(to Standing) {
 // catchUp moves the playhead to the room's target. If it is already there, catchUp neither
 // seeks nor repeats the screen reader announcement.
 func (s *Stage) catchUp() {
-	p, f := s.shown.player, &s.room
+	p, f := s.playback.shown.player, &s.room
 	to := f.target
 	p.SetSpeed(to.Speed)
 	switch {
 	case to.Playing:
 		p.SetPosition(to.At, maxDrift)
 		if _, animating := p.Destination(); animating || !p.Playing() {
-			s.resume()
+			s.playback.resume()
 		}
 	case to.Animate && to.Runs == f.applied.Runs: // a page that has just joined jumps instead
 		if t, animating := p.Destination(); animating && t != to.T || !animating && (p.Playing() || p.Reached() != to.T) {
@@ -118,12 +119,12 @@ func (s *Stage) catchUp() {
 
 // runsFragment encodes the tree and the compared branch, without the playhead or view.
 func (s *Stage) runsFragment() string {
-	return s.tree.Fragment(tree.View{Happened: -1, Compared: s.branchIndex(s.compare.branch)})
+	return s.history.tree.Fragment(tree.View{Happened: -1, Compared: s.history.comparedIndex()})
 }
 
 func (s *Stage) snapshot() playbackSnapshot {
-	all, p := s.tree.Branches(), s.shown.player
-	w := playbackSnapshot{&all[0], s.tree.Current(), s.compare.branch, p.Playing(), p.Speed(), p.Moves(), 0}
+	all, p := s.history.tree.Branches(), s.playback.shown.player
+	w := playbackSnapshot{&all[0], s.history.tree.Current(), s.history.compared, p.Playing(), p.Speed(), p.Moves(), 0}
 	if t, animating := p.Destination(); animating {
 		w.destination = t
 	}
@@ -134,7 +135,7 @@ func (s *Stage) snapshot() playbackSnapshot {
 // end.
 func (s *Stage) notifyRoom() {
 	f := &s.room
-	if f.code == "" || s.incoming != nil {
+	if f.code == "" || s.playback.incoming != nil {
 		return
 	}
 	s.publishCaptionTime()
@@ -142,7 +143,7 @@ func (s *Stage) notifyRoom() {
 	if f.last = now; now == prev || prev.branches == nil || s.finishedTransition(prev, now) {
 		return
 	}
-	p := s.shown.player
+	p := s.playback.shown.player
 	stopped := prev
 	stopped.playing, stopped.destination = false, 0
 	byUser := now != stopped || !p.AtEnd() // playback stops by itself only at the end

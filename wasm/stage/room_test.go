@@ -38,16 +38,16 @@ func (c roomPair) follow(t *testing.T) {
 func (c roomPair) wantInSync(t *testing.T) {
 	t.Helper()
 	a, b := c.presenter, c.follower
-	if a.s.currentLink() != b.s.shown.link || a.fig.time != b.fig.time || a.f.Player().Happened() != b.f.Player().Happened() {
+	if a.s.history.current().Link != b.s.playback.shown.link || a.fig.time != b.fig.time || a.f.Player().Happened() != b.f.Player().Happened() {
 		t.Errorf("the presenter is at %d (%d events), the follower at %d (%d); same run: %t",
-			a.fig.time, a.f.Player().Happened(), b.fig.time, b.f.Player().Happened(), a.s.currentLink() == b.s.shown.link)
+			a.fig.time, a.f.Player().Happened(), b.fig.time, b.f.Player().Happened(), a.s.history.current().Link == b.s.playback.shown.link)
 	}
 	if a.f.Player().Speed() != b.f.Player().Speed() || a.f.Player().Playing() != b.f.Player().Playing() {
 		t.Errorf("the presenter plays %t at %d, the follower %t at %d",
 			a.f.Player().Playing(), a.f.Player().Speed(), b.f.Player().Playing(), b.f.Player().Speed())
 	}
-	if a.s.compare.branch != b.s.compare.branch || a.view.has(Compare, "hidden") != b.view.has(Compare, "hidden") {
-		t.Errorf("the presenter compares with %.20q, the follower with %.20q", a.s.compare.branch, b.s.compare.branch)
+	if a.s.history.compared != b.s.history.compared || a.view.has(Compare, "hidden") != b.view.has(Compare, "hidden") {
+		t.Errorf("the presenter compares with %.20q, the follower with %.20q", a.s.history.compared, b.s.history.compared)
 	}
 	if len(b.page.moved) > 0 {
 		t.Errorf("following was reported as a user change: %+v", b.page.moved)
@@ -257,7 +257,7 @@ func TestFollowAfterLocalEdit(t *testing.T) {
 	}
 	c.follower.settle()
 	c.wantInSync(t)
-	if len(c.follower.s.tree.Branches()) != len(c.presenter.s.tree.Branches()) {
+	if len(c.follower.s.history.tree.Branches()) != len(c.presenter.s.history.tree.Branches()) {
 		t.Error("the follower's branches differ from the presenter's")
 	}
 }
@@ -353,15 +353,15 @@ func TestFollowSpeedRedraws(t *testing.T) {
 // A malformed state shows an error. Neither it nor another scenario's state changes the run.
 func TestFollowInvalidState(t *testing.T) {
 	c := newRoomPair(t)
-	was := c.follower.s.currentLink()
+	was := c.follower.s.history.current().Link
 	c.follower.s.Follow(Standing{Runs: "r=nonsense", Speed: 100})
 	c.follower.settle()
-	if c.follower.s.currentLink() != was || c.follower.fig.text[viewer.StatusLine] == "" {
+	if c.follower.s.history.current().Link != was || c.follower.fig.text[viewer.StatusLine] == "" {
 		t.Error("want the same run and an error message")
 	}
 	c.follower.s.Follow(Standing{Runs: "r=" + (&run.Run{Scenario: "redlock"}).Link(), Speed: 100})
 	c.follower.settle()
-	if c.follower.s.currentLink() != was || c.follower.page.visited != "" {
+	if c.follower.s.history.current().Link != was || c.follower.page.visited != "" {
 		t.Error("the stage followed a run of another scenario")
 	}
 }

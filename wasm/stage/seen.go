@@ -11,8 +11,8 @@ type seenView struct {
 // drawSeen highlights the visited part of the timeline. Markers beyond it are hidden to avoid
 // spoilers, and the highlight keeps that stretch from looking uneventful.
 func (s *Stage) drawSeen() {
-	p, drawn := s.shown.player, &s.seen
-	now := seenView{run: s.shown, to: p.Position(), length: p.Length()}
+	p, drawn := s.playback.shown.player, &s.seen
+	now := seenView{run: s.playback.shown, to: p.Position(), length: p.Length()}
 	if last := p.Furthest(); last >= 0 && now.length > 0 {
 		now.to = max(now.to, p.StepPosition(last))
 		if p.Loaded() && last == p.Steps()-1 {

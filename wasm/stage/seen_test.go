@@ -19,7 +19,7 @@ func (r *harness) seenPercent(t *testing.T) float64 {
 
 func TestVisitedExtentOnlyGrows(t *testing.T) {
 	r := newHarness(t, clockJump, "")
-	p := r.s.shown.player
+	p := r.s.playback.shown.player
 	p.Home()
 	r.s.figure.Refresh("")
 	r.frame()

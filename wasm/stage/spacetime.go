@@ -36,7 +36,7 @@ func (s *Stage) applySpaceView(v *tree.View) {
 	space.view.From, space.view.Scale, space.view.Unfolded = v.Window.From, v.Window.Scale, v.Window.Unfolded
 	space.run, space.happened, space.t = nil, -1, v.At
 	if space.view.Scale > 0 {
-		space.run = s.shown
+		space.run = s.playback.shown
 	}
 	s.showFold()
 }
@@ -50,13 +50,13 @@ const (
 // updateSpaceView scrolls the diagram if the playhead has moved and is out of view, and
 // otherwise keeps the user's viewport. It reports whether the diagram can be drawn.
 func (s *Stage) updateSpaceView() bool {
-	space, l := &s.space, s.shown
+	space, l := &s.space, s.playback.shown
 	width := s.view.SpaceWidth()
 	if width == 0 || !l.player.Ready() {
 		return false
 	}
 	l.story.Add(l.events[l.story.Len():], l.complete)
-	happened, t := l.player.Happened(), s.now()
+	happened, t := l.player.Happened(), s.playback.now()
 	space.view.Width = width
 	if space.run != l || space.t != t || space.happened >= 0 && space.happened != happened {
 		space.view = l.story.Follow(space.view, t)
@@ -85,29 +85,29 @@ func (s *Stage) zoomOut(string) { s.zoomAtNow(zoomOutPercent) }
 
 // zoomAtNow zooms around the playhead.
 func (s *Stage) zoomAtNow(percent int) {
-	s.Zoom(percent, s.shown.story.X(s.now(), s.space.view))
+	s.Zoom(percent, s.playback.shown.story.X(s.playback.now(), s.space.view))
 }
 
 // Zoom multiplies the diagram's scale by percent/100, around the point x pixels from its left
 // edge.
 func (s *Stage) Zoom(percent, x int) {
-	s.space.view = s.shown.story.Zoom(s.space.view, percent, x)
+	s.space.view = s.playback.shown.story.Zoom(s.space.view, percent, x)
 	s.figure.Update()
 }
 
 // Pan scrolls the diagram by a number of pixels. Positive values move to later times.
 func (s *Stage) Pan(by int) {
-	s.space.view = s.shown.story.Pan(s.space.view, by)
+	s.space.view = s.playback.shown.story.Pan(s.space.view, by)
 	s.figure.Update()
 }
 
 // SeekAt moves the playhead to the time x pixels from the diagram's left edge.
 func (s *Stage) SeekAt(x int) {
-	if !s.shown.player.Ready() || s.incoming != nil {
+	if !s.playback.shown.player.Ready() || s.playback.incoming != nil {
 		return
 	}
-	s.shown.player.Pause()
-	s.shown.player.SeekTo(s.shown.story.At(x, s.space.view), -1)
+	s.playback.shown.player.Pause()
+	s.playback.shown.player.SeekTo(s.playback.shown.story.At(x, s.space.view), -1)
 	s.figure.Refresh("")
 }
 
@@ -118,14 +118,14 @@ func (s *Stage) pan(arg string) { s.Pan(s.space.view.Width / 6 * direction(arg))
 func (s *Stage) seekMiddle(string) { s.SeekAt(s.space.view.Width / 2) }
 
 // fit zooms to show the whole run.
-func (s *Stage) fit(string) { s.space.view = s.shown.story.Fit(s.space.view) }
+func (s *Stage) fit(string) { s.space.view = s.playback.shown.story.Fit(s.space.view) }
 
 // fold toggles whether idle periods are collapsed.
 func (s *Stage) fold(string) {
 	v := &s.space.view
 	v.Unfolded = !v.Unfolded
 	s.showFold()
-	*v = s.shown.story.Follow(*v, s.now())
+	*v = s.playback.shown.story.Follow(*v, s.playback.now())
 }
 
 // showFold updates the fold button's pressed state.

@@ -85,8 +85,8 @@ func TestVerdictKeySeeksDecisiveEvent(t *testing.T) {
 		t.Errorf("%v, %q", r.view.attr[Verdict], r.view.text[VerdictHeadline])
 	}
 	r.key("v")
-	if len(r.fig.state.Broken) == 0 || r.fig.time != r.s.shown.verdict.At {
-		t.Errorf("goes to %d, not to %d", r.fig.time, r.s.shown.verdict.At)
+	if len(r.fig.state.Broken) == 0 || r.fig.time != r.s.playback.shown.verdict.At {
+		t.Errorf("goes to %d, not to %d", r.fig.time, r.s.playback.shown.verdict.At)
 	}
 }
 

@@ -4,12 +4,10 @@ import (
 	"strings"
 
 	"lockstep/sim/run"
-	"lockstep/sim/trace"
 	"lockstep/wasm/link"
 	"lockstep/wasm/viewer"
 	"lockstep/web/phrase"
 	"lockstep/web/player"
-	"lockstep/web/tree"
 )
 
 // Stage adds linked views, fault injection and branches to a figure. It implements
@@ -22,16 +20,6 @@ type Stage struct {
 	view    View
 	page    Page
 	phrases phrase.Catalog
-
-	tree       *tree.Tree
-	committed  *tree.Tree // the tree to roll back to if a pending edit is rejected
-	runs       []*loadedRun
-	useCount   int        // logical clock for evicting the least recently used run
-	shown      *loadedRun // the run in the picture
-	pending    []treeEdit // edits made since the last commit
-	retryQueue []treeEdit // rolled-back edits to reapply one at a time
-	incoming   *loadedRun // the run to show once it has loaded, or nil
-	transition transition
 
 	tab       string // the selected view in the narrow layout
 	tabIndex  int    // index in board.Tabs
@@ -53,6 +41,9 @@ type Stage struct {
 	replay     replay
 	reproduced bool // the learner has made the same changes as the sample solution
 	room       roomSync
+	playback   *playback
+	history    *history
+	cache      *runCache
 
 	enabled bool // whether View.Enable has been called
 }
@@ -68,7 +59,9 @@ func New(v *viewer.Viewer, figure viewer.View, view View, page Page, scene viewe
 	if err != nil {
 		defaultRun = new(run.Run) // the server reports it as unknown
 	}
-	s.address.defaultRun = defaultRun
+	s.playback = &playback{figure: s.figure, exactTime: challenge.Name != ""}
+	s.history = &history{defaultRun: defaultRun}
+	s.cache = &runCache{link: s.link, figure: s.figure, playback: s.playback, challenge: challenge.Name, onEvents: s.eventsArrived}
 	s.loadAddress()
 	return s, s.figure
 }
@@ -90,47 +83,39 @@ func (s *Stage) loadAddress() {
 // initialize shows a parsed fragment when there is no picture to keep on screen.
 func (s *Stage) initialize(parsed parsedFragment) {
 	scene := s.figure.Scene()
-	s.tree, s.committed = parsed.tree, parsed.tree.Copy()
+	s.history.tree, s.history.committed = parsed.tree, parsed.tree.Copy()
 	s.applyView(parsed.view)
-	b := parsed.tree.Branches()[parsed.tree.Current()]
-	s.shown = s.load(b.Run, b.Link, nil)
+	b := currentBranch(parsed.tree)
+	s.playback.shown = s.cache.load(b, nil)
 	if parsed.view.Happened >= 0 || b.Link != scene.Run || parsed.view.At != scene.Start {
-		s.shown.player.SeekTo(parsed.view.At, parsed.view.Happened)
+		s.playback.shown.player.SeekTo(parsed.view.At, parsed.view.Happened)
 	} else {
-		s.shown.player = player.New(scene.Start, scene.Until)
+		s.playback.shown.player = player.New(scene.Start, scene.Until)
 	}
 	s.applySpaceView(&parsed.view)
-	s.figure.Show(s.shown.player, s.shown.feed, seedOf(b.Run))
+	s.figure.Show(s.playback.shown.player, s.playback.shown.feed, seedOf(b.Run))
 }
 
 // setShown puts l in the picture, keeping the playback speed.
 func (s *Stage) setShown(l *loadedRun) {
-	old := s.shown.player
+	old := s.playback.shown.player
 	l.player.SetSpeed(old.Speed())
 	old.Pause()
-	s.shown = l
+	s.playback.shown = l
+	s.playback.switches++
 	s.view.SetAttr(Whole, "data-shown-run", l.link)
 	s.outcome.cancel()
 	s.eventList = eventListView{}
 	s.figure.Show(l.player, l.feed, seedOf(l.run))
 }
 
-// now returns the simulated time shown in the picture.
-func (s *Stage) now() trace.Time {
-	p := s.shown.player
-	if s.challenge.Name != "" && !p.Playing() {
-		return p.Reached() // the exact chosen time, which may lie between events, even with reduced motion
-	}
-	return p.Time()
-}
-
 // Framed implements viewer.Companion. It updates the stage after the figure draws a frame.
 func (s *Stage) Framed() {
 	s.handleLoadErrors()
-	if s.stalled() { // so that a reload requests the run again
+	if s.playback.incoming != nil && s.cache.stalled(s.playback.incoming) { // so that a reload requests the run again
 		s.writeAddress(false)
 	}
-	if s.shown.player.Ready() && !s.enabled {
+	if s.playback.shown.player.Ready() && !s.enabled {
 		s.enabled = true
 		s.view.Enable()
 	}
@@ -158,7 +143,7 @@ const manyMessages = 60
 // updated on alternate frames, or every fourth frame if the picture is slow, so that the
 // picture keeps up with the pointer. Both are updated when scrubbing stops.
 func (s *Stage) syncViews() {
-	if s.shown.player.Hurried() {
+	if s.playback.shown.player.Hurried() {
 		if !s.figure.SkipsText() {
 			s.drawEventList(scrubSteps)
 		}
@@ -171,7 +156,7 @@ func (s *Stage) syncViews() {
 		return
 	}
 	period := 2
-	if len(s.shown.player.State().Messages) > manyMessages {
+	if len(s.playback.shown.player.State().Messages) > manyMessages {
 		period = 4
 	}
 	switch s.figure.ScrubTurn(period) {
@@ -193,45 +178,45 @@ var commands = [...]struct {
 	name string
 	do   func(s *Stage, arg string)
 }{
-	{"event", (*Stage).goToEvent},
-	{"earlier", (*Stage).showEarlier},
-	{"verdict", (*Stage).seekVerdict},
-	{"zoom-in", (*Stage).zoomIn},
-	{"zoom-out", (*Stage).zoomOut},
-	{"fit", (*Stage).fit},
-	{"fold", (*Stage).fold},
-	{"pan", (*Stage).pan},
-	{"middle", (*Stage).seekMiddle},
-	{"hands", (*Stage).openTargetList},
-	{"thing", (*Stage).openTargetMenu},
-	{"offer", (*Stage).chooseOffer},
-	{"amount", (*Stage).choosePreset},
-	{"other", (*Stage).openAmountDialog},
-	{"menu-back", (*Stage).menuBack},
-	{"branch", (*Stage).chooseBranch},
-	{"branch-menu", (*Stage).openBranchMenu},
-	{"rename", (*Stage).openRenameDialog},
-	{"delete", (*Stage).deleteBranch},
-	{"undo", (*Stage).undo},
-	{"redo", (*Stage).redo},
-	{"compare", (*Stage).openCompare},
-	{"compare-to", (*Stage).compareTo},
-	{"compare-end", (*Stage).endCompare},
-	{"difference", (*Stage).seekDifference},
-	{"share", (*Stage).share},
-	{"copy", (*Stage).copyAddress},
-	{"params", (*Stage).openParams},
-	{"seed", (*Stage).newSeed},
-	{"tab", (*Stage).chooseTab},
-	{"tab-step", (*Stage).stepTab},
-	{"keys", (*Stage).openKeys},
-	{"failure", (*Stage).showFailure},
-	{"solution", (*Stage).watchSolution},
-	{"moment", (*Stage).goToMoment},
-	{"fault", (*Stage).openFault},
-	{"start-over", (*Stage).startOver},
-	{"experiment", (*Stage).runExperiment},
-	{"fencing", (*Stage).toggleFencing},
+	{"event", func(s *Stage, arg string) { s.goToEvent(arg) }},
+	{"earlier", func(s *Stage, arg string) { s.showEarlier(arg) }},
+	{"verdict", func(s *Stage, arg string) { s.seekVerdict(arg) }},
+	{"zoom-in", func(s *Stage, arg string) { s.zoomIn(arg) }},
+	{"zoom-out", func(s *Stage, arg string) { s.zoomOut(arg) }},
+	{"fit", func(s *Stage, arg string) { s.fit(arg) }},
+	{"fold", func(s *Stage, arg string) { s.fold(arg) }},
+	{"pan", func(s *Stage, arg string) { s.pan(arg) }},
+	{"middle", func(s *Stage, arg string) { s.seekMiddle(arg) }},
+	{"hands", func(s *Stage, arg string) { s.openTargetList(arg) }},
+	{"thing", func(s *Stage, arg string) { s.openTargetMenu(arg) }},
+	{"offer", func(s *Stage, arg string) { s.chooseOffer(arg) }},
+	{"amount", func(s *Stage, arg string) { s.choosePreset(arg) }},
+	{"other", func(s *Stage, arg string) { s.openAmountDialog(arg) }},
+	{"menu-back", func(s *Stage, arg string) { s.menuBack(arg) }},
+	{"branch", func(s *Stage, arg string) { s.chooseBranch(arg) }},
+	{"branch-menu", func(s *Stage, arg string) { s.openBranchMenu(arg) }},
+	{"rename", func(s *Stage, arg string) { s.openRenameDialog(arg) }},
+	{"delete", func(s *Stage, arg string) { s.deleteBranch(arg) }},
+	{"undo", func(s *Stage, arg string) { s.undo(arg) }},
+	{"redo", func(s *Stage, arg string) { s.redo(arg) }},
+	{"compare", func(s *Stage, arg string) { s.openCompare(arg) }},
+	{"compare-to", func(s *Stage, arg string) { s.compareTo(arg) }},
+	{"compare-end", func(s *Stage, arg string) { s.endCompare(arg) }},
+	{"difference", func(s *Stage, arg string) { s.seekDifference(arg) }},
+	{"share", func(s *Stage, arg string) { s.share(arg) }},
+	{"copy", func(s *Stage, arg string) { s.copyAddress(arg) }},
+	{"params", func(s *Stage, arg string) { s.openParams(arg) }},
+	{"seed", func(s *Stage, arg string) { s.newSeed(arg) }},
+	{"tab", func(s *Stage, arg string) { s.chooseTab(arg) }},
+	{"tab-step", func(s *Stage, arg string) { s.stepTab(arg) }},
+	{"keys", func(s *Stage, arg string) { s.openKeys(arg) }},
+	{"failure", func(s *Stage, arg string) { s.showFailure(arg) }},
+	{"solution", func(s *Stage, arg string) { s.watchSolution(arg) }},
+	{"moment", func(s *Stage, arg string) { s.goToMoment(arg) }},
+	{"fault", func(s *Stage, arg string) { s.openFault(arg) }},
+	{"start-over", func(s *Stage, arg string) { s.startOver(arg) }},
+	{"experiment", func(s *Stage, arg string) { s.runExperiment(arg) }},
+	{"fencing", func(s *Stage, arg string) { s.toggleFencing(arg) }},
 }
 
 // Do runs a button's command and reports whether the stage knows it.
@@ -250,9 +235,7 @@ func (s *Stage) Do(name, arg string) bool {
 // Retry implements viewer.Companion. Every user action calls it to resend the requests that a
 // busy server rejected.
 func (s *Stage) Retry() {
-	for _, l := range s.runs {
-		l.feed.Retry()
-	}
+	s.cache.retry()
 	if s.address.redirect != nil {
 		s.address.redirect.Retry()
 	}

@@ -4,7 +4,7 @@ import "lockstep/web/board"
 
 // tabs returns the page's views. On the code page, the editor replaces the code view.
 func (s *Stage) tabs() []string {
-	if s.address.defaultRun.Program() != "" && s.room.code == "" && s.challenge.Name == "" {
+	if s.history.defaultRun.Program() != "" && s.room.code == "" && s.challenge.Name == "" {
 		return board.Tabs[:TabCode-TabTopology]
 	}
 	return board.Tabs[:]

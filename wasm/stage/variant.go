@@ -10,23 +10,24 @@ import (
 func (s *Stage) OpenVariant(link string, at trace.Time) {
 	r, err := run.Parse(link)
 	if err != nil {
-		s.figure.SetError(s.errorText(err))
+		s.figure.SetError(errorText(s.phrases, err))
 		return
 	}
 	link = r.Link()
-	if i := s.tree.IndexOf(s.variant); i >= 0 && s.variant != link {
-		s.tree.Delete(i)
+	if i := s.history.tree.IndexOf(s.variant); i >= 0 && s.variant != link {
+		s.history.tree.Delete(i)
 	}
-	if s.tree.IndexOf(link) < 0 {
+	if s.history.tree.IndexOf(link) < 0 {
 		s.variant = link
 	}
-	if err := s.tree.Open(r, ""); err != nil {
+	if err := s.history.tree.Open(r, ""); err != nil {
 		s.showError(err)
 		return
 	}
 	s.closeDialog()
-	s.compare.branch = ""
-	s.outcome.before, s.pending, s.retryQueue = nil, nil, nil
-	s.shown.player.Pause()
+	s.history.compared = ""
+	s.outcome.before = nil
+	s.history.forgetEdits()
+	s.playback.shown.player.Pause()
 	s.show(transition{at: at, happened: -1})
 }

@@ -15,8 +15,8 @@ type verdictView struct {
 // drawVerdict shows the displayed run's verdict, or a pending notice. The default run's
 // verdict is rendered by the server and stays until the socket delivers one.
 func (s *Stage) drawVerdict() {
-	now := verdictView{s.shown, s.shown.verdict}
-	isDefault := s.verdict.run == nil && s.shown.link == s.figure.Scene().Run
+	now := verdictView{s.playback.shown, s.playback.shown.verdict}
+	isDefault := s.verdict.run == nil && s.playback.shown.link == s.figure.Scene().Run
 	if s.verdict == now || isDefault && now.outcome == nil {
 		return
 	}
@@ -49,7 +49,7 @@ func (s *Stage) drawVerdict() {
 // markBranched sets data-branched while a run other than the default is shown, so that the
 // page can mark text that describes only the default run.
 func (s *Stage) markBranched() {
-	if s.shown.link == s.figure.Scene().Run {
+	if s.playback.shown.link == s.figure.Scene().Run {
 		s.view.DropAttr(Whole, "data-branched")
 	} else {
 		s.view.SetAttr(Whole, "data-branched", "")
@@ -58,7 +58,7 @@ func (s *Stage) markBranched() {
 
 // seekVerdict moves the playhead to the event that decides the outcome.
 func (s *Stage) seekVerdict(string) {
-	if o := s.shown.verdict; o != nil && o.Seq >= 0 {
-		s.seekEvent(o.Seq)
+	if o := s.playback.shown.verdict; o != nil && o.Seq >= 0 {
+		s.playback.pauseAtEvent(o.Seq)
 	}
 }

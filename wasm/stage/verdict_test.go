@@ -24,7 +24,7 @@ func TestServerRenderedVerdictStaysUntilReplaced(t *testing.T) {
 	r.noVerdicts = true
 	r.view.text[VerdictHeadline] = "server-rendered"
 	r.open(clockJump, "")
-	if got := r.view.text[VerdictHeadline]; got != "server-rendered" || !r.s.shown.complete {
+	if got := r.view.text[VerdictHeadline]; got != "server-rendered" || !r.s.playback.shown.complete {
 		t.Errorf("headline before the verdict arrives = %q", got)
 	}
 }

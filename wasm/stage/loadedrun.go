@@ -1,0 +1,66 @@
+package stage
+
+import (
+	"strconv"
+
+	"lockstep/sim/run"
+	"lockstep/sim/trace"
+	"lockstep/wasm/link"
+	"lockstep/web/narrate"
+	"lockstep/web/phrase"
+	"lockstep/web/player"
+	"lockstep/web/spacetime"
+	"lockstep/web/wire"
+	"lockstep/web/words"
+)
+
+// loadedRun is a run and the events received for it so far.
+type loadedRun struct {
+	run      *run.Run
+	link     string
+	events   []*trace.Event
+	complete bool // whether all events have arrived
+	player   *player.Player
+	feed     *link.Feed
+	lastUsed int // runCache.useCount at the last use
+
+	story   spacetime.Story
+	steps   []narratedStep // narration cache by step; empty Text means not yet narrated
+	verdict *wire.Outcome  // nil until the server sends it
+	attempt wire.Attempt   // the challenge result; zero until verdict is set
+}
+
+// narratedStep describes one step of a run in words.
+type narratedStep struct {
+	narrate.Told
+	time string
+	seq  int // sequence number of the step's last event
+}
+
+// add appends a batch of events.
+func (l *loadedRun) add(events []trace.Event, complete bool) {
+	for i := range events {
+		l.events = append(l.events, &events[i])
+	}
+	l.player.Add(events, complete)
+	l.complete = complete
+}
+
+// narration returns a step's narration, computing it on first use.
+func (l *loadedRun) narration(phrases phrase.Catalog, step int) *narratedStep {
+	if more := step + 1 - len(l.steps); more > 0 {
+		l.steps = append(l.steps, make([]narratedStep, more)...)
+	}
+	t := &l.steps[step]
+	if t.Text == "" {
+		before, events := l.player.EventsAt(step)
+		*t = narratedStep{
+			Told: narrate.What(phrases, before, events),
+			time: words.Clocked(events[0].T),
+			seq:  events[len(events)-1].Seq,
+		}
+	}
+	return t
+}
+
+func seedOf(r *run.Run) string { return strconv.FormatUint(r.Seed, 10) }

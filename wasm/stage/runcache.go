@@ -1,0 +1,99 @@
+package stage
+
+import (
+	"slices"
+
+	"lockstep/sim/trace"
+	"lockstep/wasm/link"
+	"lockstep/wasm/viewer"
+	"lockstep/web/player"
+	"lockstep/web/tree"
+	"lockstep/web/wire"
+)
+
+// maxCachedRuns is the number of runs whose events stay in memory. Evicted runs are requested
+// again.
+const maxCachedRuns = 4
+
+// runCache requests runs from the server and keeps the most recently used ones.
+type runCache struct {
+	link      *link.Link
+	figure    *viewer.Figure
+	playback  *playback
+	challenge string           // the challenge that the server grades each run against, or ""
+	onEvents  func(*loadedRun) // called after each batch of events
+
+	runs     []*loadedRun
+	pinned   *loadedRun // a run to keep in addition to the shown and incoming ones, or nil
+	useCount int        // logical clock for evicting the least recently used run
+}
+
+// load returns the run of branch b, and starts streaming it unless it is cached. If base is not
+// nil, the server skips the events that both runs start with, and base's are reused.
+func (c *runCache) load(b *tree.Branch, base *loadedRun) *loadedRun {
+	c.useCount++
+	for _, l := range c.runs {
+		if l.link == b.Link {
+			l.lastUsed = c.useCount
+			return l
+		}
+	}
+	l := &loadedRun{run: b.Run, link: b.Link, player: player.New(0, 0), lastUsed: c.useCount}
+	onEvents := func(events []trace.Event, complete bool) {
+		l.add(events, complete)
+		c.onEvents(l)
+		c.figure.Update()
+	}
+	judged := link.Judged{Lang: c.figure.Scene().Lang, Challenge: c.challenge, Tell: func(v *wire.Verdict) {
+		l.verdict, l.attempt = &v.Outcome, v.Attempt
+		c.figure.Update()
+	}}
+	if base == nil {
+		l.feed = c.link.FollowWithVerdict(b.Link, judged, onEvents)
+	} else {
+		have := base.events
+		l.feed = c.link.FollowFrom(b.Link, link.Base{Run: base.link, Have: len(have), Adopt: func(same int) {
+			l.events = have[:same:same]
+			l.player = player.Adopt(base.player, same)
+		}}, judged, onEvents)
+	}
+	c.runs = append(c.runs, l)
+	c.evict()
+	return l
+}
+
+// evict trims the cache, least recently used first. It keeps the shown, incoming and pinned
+// runs.
+func (c *runCache) evict() {
+	for len(c.runs) > maxCachedRuns {
+		var oldest *loadedRun
+		for _, l := range c.runs {
+			inUse := l == c.playback.shown || l == c.playback.incoming || l == c.pinned
+			if !inUse && (oldest == nil || l.lastUsed < oldest.lastUsed) {
+				oldest = l
+			}
+		}
+		if oldest == nil {
+			return
+		}
+		c.remove(oldest)
+	}
+}
+
+// remove drops l from the cache and cancels its request.
+func (c *runCache) remove(l *loadedRun) {
+	c.runs = slices.DeleteFunc(c.runs, func(other *loadedRun) bool { return other == l })
+	c.link.Unfollow(l.feed)
+}
+
+// stalled reports whether l is held up by a lost connection or a server error.
+func (c *runCache) stalled(l *loadedRun) bool {
+	return c.link.Status() != link.Open || l.feed.Problem() != ""
+}
+
+// retry resends the requests that a busy server rejected.
+func (c *runCache) retry() {
+	for _, l := range c.runs {
+		l.feed.Retry()
+	}
+}
