@@ -44,9 +44,8 @@ func fragmentOf(address string) string {
 // fragment encodes the stage's state. While a run is loading, it encodes the state that will
 // be shown.
 func (s *Stage) fragment() string {
-	s.updateSpaceView()
 	v := tree.View{
-		At: s.playback.now(), Happened: s.playback.shown.player.Happened(), Tab: s.tab, Compared: s.history.comparedIndex(), Window: s.space.window(),
+		At: s.playback.now(), Happened: s.playback.shown.player.Happened(), Tab: s.tabs.selected, Compared: s.history.comparedIndex(), Window: s.diagram.window(),
 	}
 	if s.playback.incoming != nil {
 		v.At, v.Happened = s.playback.transition.at, s.playback.transition.happened
@@ -130,7 +129,7 @@ func (s *Stage) Restore() {
 	}
 	s.history.commit()
 	s.playback.shown.player.SeekTo(parsed.view.At, parsed.view.Happened)
-	s.applySpaceView(&parsed.view)
+	s.diagram.restore(&parsed.view)
 	s.figure.Refresh("")
 }
 
@@ -179,9 +178,8 @@ func (s *Stage) cancelRedirect() {
 
 // applyView restores the selected tab and the comparison.
 func (s *Stage) applyView(v tree.View) {
-	s.tab = v.Tab
 	s.history.compareWith(v.Compared)
-	s.showTab()
+	s.tabs.choose(v.Tab)
 }
 
 // parsedFragment is the state decoded from a URL fragment.

@@ -8,6 +8,7 @@ import (
 	"lockstep/wasm/viewer"
 	"lockstep/web/thing"
 	"lockstep/web/tree"
+	"lockstep/web/wall"
 	"lockstep/web/wire"
 	"lockstep/web/words"
 )
@@ -244,4 +245,17 @@ func (s *Stage) drawOther() {
 	}
 	c.drawn, c.at, c.seq = true, t, state.Seq
 	s.view.DrawOther(state, t)
+}
+
+// divergencePosition returns the timeline position where the compared runs diverge, or -1.
+func (s *Stage) divergencePosition() wall.Span {
+	c := &s.compare
+	if c.result == nil {
+		return -1
+	}
+	p := s.playback.shown.player
+	if step := p.StepOf(c.result.Same); step >= 0 {
+		return p.StepPosition(step)
+	}
+	return -1
 }

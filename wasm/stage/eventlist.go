@@ -6,104 +6,136 @@ import (
 
 	"lockstep/web/board"
 	"lockstep/web/icon"
+	"lockstep/web/phrase"
 )
-
-// eventListView records what the event list shows: steps first through last, where last is the
-// current step.
-type eventListView struct {
-	drawn       bool
-	scrolled    bool // whether the current step has been scrolled into view
-	first, last int
-	requested   int // capacity requested with the "earlier" button
-}
 
 // scrubSteps is the list's capacity during scrubbing: about one screenful.
 const scrubSteps = 18
 
-// drawEventList shows at most the given number of steps, ending at the current one.
-func (s *Stage) drawEventList(steps int) {
-	if !s.view.Has(Events) {
+// eventList lists the steps of the shown run, up to the playhead.
+type eventList struct {
+	view     View
+	phrases  phrase.Catalog
+	playback *playback
+
+	switches    int // playback.switches when the fields below were last reset
+	drawn       bool
+	scrolled    bool // whether the current step has been scrolled into view
+	first, last int  // the listed steps; last is the current step
+	requested   int  // capacity requested with the "earlier" button
+}
+
+// resetAfterSwitch starts a new list if the shown run has been replaced.
+func (l *eventList) resetAfterSwitch() {
+	if l.switches != l.playback.switches {
+		l.switches, l.drawn, l.requested = l.playback.switches, false, 0
+	}
+}
+
+// capacity returns the maximum number of steps listed, outside scrubbing and fast playback.
+func (l *eventList) capacity() int {
+	l.resetAfterSwitch()
+	return max(l.requested, board.ListedSteps)
+}
+
+// showEarlier extends the list by one page of earlier steps.
+func (l *eventList) showEarlier() { l.requested = l.capacity() + board.ListedSteps }
+
+// goToEvent seeks to the event with sequence number arg, if it exists.
+func (l *eventList) goToEvent(arg string) {
+	if seq := parseIndex(arg); seq >= 0 && seq < len(l.playback.shown.events) {
+		l.playback.pauseAtEvent(seq)
+	}
+}
+
+// invalidate makes the next draw scroll to the current step again.
+func (l *eventList) invalidate() { l.scrolled = false }
+
+// draw shows at most the given number of steps, ending at the current one.
+func (l *eventList) draw(steps int) {
+	if !l.view.Has(Events) {
 		return
 	}
-	list, step := &s.eventList, s.playback.shown.player.Shown()
+	l.resetAfterSwitch()
+	step := l.playback.shown.player.Shown()
 	first := max(step-steps+1, 0)
 	switch {
-	case list.drawn && list.scrolled && first == list.first && step == list.last:
+	case l.drawn && l.scrolled && first == l.first && step == l.last:
 		return
-	case !list.drawn || step < list.first || first > list.last:
-		s.rebuildEventList(first, step)
+	case !l.drawn || step < l.first || first > l.last:
+		l.rebuild(first, step)
 	default:
-		s.patchEventList(first, step)
+		l.patch(first, step)
 	}
-	list.drawn, list.scrolled, list.first, list.last = true, true, first, step
-	s.view.Show(Events, headerCount(first)+step-first)
+	l.drawn, l.scrolled, l.first, l.last = true, true, first, step
+	l.view.Show(Events, headerCount(first)+step-first)
 }
 
-func (s *Stage) rebuildEventList(first, last int) {
+func (l *eventList) rebuild(first, last int) {
 	var h html
 	if first > 0 {
-		s.appendEarlier(&h, first)
+		l.appendEarlier(&h, first)
 	}
 	for step := first; step <= last; step++ {
-		s.appendStep(&h, step, step == last)
+		l.appendStep(&h, step, step == last)
 	}
-	s.view.SetHTML(Events, h)
+	l.view.SetHTML(Events, h)
 }
 
-// patchEventList updates the list in place. The old and new ranges must overlap.
-func (s *Stage) patchEventList(first, last int) {
-	list := &s.eventList
-	index := func(step int) int { return headerCount(list.first) + step - list.first }
-	for i := list.last; i > last; i-- {
-		s.view.Remove(Events, index(i))
+// patch updates the list in place. The old and new ranges must overlap.
+func (l *eventList) patch(first, last int) {
+	header := headerCount(l.first)
+	offset := header - l.first // added to a step, gives the index of its item
+	for i := l.last; i > last; i-- {
+		l.view.Remove(Events, offset+i)
 	}
-	if last > list.last {
-		s.view.Replace(Events, index(list.last), s.renderStep(list.last, false))
-		for i := list.last + 1; i <= last; i++ {
-			s.view.Insert(Events, index(i), s.renderStep(i, i == last))
+	if last > l.last {
+		l.view.Replace(Events, offset+l.last, l.renderStep(l.last, false))
+		for i := l.last + 1; i <= last; i++ {
+			l.view.Insert(Events, offset+i, l.renderStep(i, i == last))
 		}
-	} else if last < list.last {
-		s.view.Replace(Events, index(last), s.renderStep(last, true))
+	} else if last < l.last {
+		l.view.Replace(Events, offset+last, l.renderStep(last, true))
 	}
-	for i := list.first; i < first; i++ {
-		s.view.Remove(Events, headerCount(list.first))
+	for i := l.first; i < first; i++ {
+		l.view.Remove(Events, header)
 	}
-	for i := list.first - 1; i >= first; i-- {
-		s.view.Insert(Events, headerCount(list.first), s.renderStep(i, false))
+	for i := l.first - 1; i >= first; i-- {
+		l.view.Insert(Events, header, l.renderStep(i, false))
 	}
-	s.patchListHeader(first)
+	l.patchHeader(first)
 }
 
 // headerCount returns the number of items before the first step: 1 if earlier steps are
 // omitted, for the button that reveals them, and otherwise 0.
 func headerCount(first int) int { return min(first, 1) }
 
-func (s *Stage) patchListHeader(first int) {
+func (l *eventList) patchHeader(first int) {
 	var h html
-	s.appendEarlier(&h, first)
-	switch prevFirst := s.eventList.first; {
-	case prevFirst > 0 && first == 0:
-		s.view.Remove(Events, 0)
-	case prevFirst == 0 && first > 0:
-		s.view.Insert(Events, 0, h)
-	case prevFirst != first:
-		s.view.Replace(Events, 0, h)
+	l.appendEarlier(&h, first)
+	switch {
+	case l.first > 0 && first == 0:
+		l.view.Remove(Events, 0)
+	case l.first == 0 && first > 0:
+		l.view.Insert(Events, 0, h)
+	case l.first != first:
+		l.view.Replace(Events, 0, h)
 	}
 }
 
 // appendEarlier appends the button that reveals earlier steps.
-func (s *Stage) appendEarlier(h *html, steps int) {
-	h.write(`<li class="earlier"><button type="button" class="btn" data-do="earlier">%</button></li>`, s.phrases.Say("play.events.earlier", "n", strconv.Itoa(steps)))
+func (l *eventList) appendEarlier(h *html, steps int) {
+	h.write(`<li class="earlier"><button type="button" class="btn" data-do="earlier">%</button></li>`, l.phrases.Say("play.events.earlier", "n", strconv.Itoa(steps)))
 }
 
-func (s *Stage) renderStep(step int, current bool) []byte {
+func (l *eventList) renderStep(step int, current bool) []byte {
 	var h html
-	s.appendStep(&h, step, current)
+	l.appendStep(&h, step, current)
 	return h
 }
 
-func (s *Stage) appendStep(h *html, step int, current bool) {
-	t := s.playback.shown.narration(s.phrases, step)
+func (l *eventList) appendStep(h *html, step int, current bool) {
+	t := l.playback.shown.narration(l.phrases, step)
 	item := `<li>`
 	if current {
 		item = `<li aria-current="step">`
@@ -116,19 +148,4 @@ func (s *Stage) appendStep(h *html, step int, current bool) {
 		h.write(`<small class="changes">%</small>`, strings.Join(t.Changes, " · "))
 	}
 	h.write(`</span></button></li>`)
-}
-
-// showEarlier extends the list by one page of earlier steps.
-func (s *Stage) showEarlier(string) {
-	s.eventList.requested = s.eventList.capacity() + board.ListedSteps
-}
-
-// capacity returns the maximum number of steps listed, outside scrubbing and fast playback.
-func (list *eventListView) capacity() int { return max(list.requested, board.ListedSteps) }
-
-// goToEvent seeks to the event with sequence number arg, if it exists.
-func (s *Stage) goToEvent(arg string) {
-	if seq := parseIndex(arg); seq >= 0 && seq < len(s.playback.shown.events) {
-		s.playback.pauseAtEvent(seq)
-	}
 }

@@ -13,7 +13,7 @@ func TestPatchedEventListMatchesRebuild(t *testing.T) {
 	check := func(route string) {
 		t.Helper()
 		got := strings.Join(r.view.events, "\n")
-		r.s.eventList.drawn = false
+		r.s.events.drawn = false
 		r.f.Update()
 		r.settle()
 		if want := strings.Join(r.view.events, "\n"); got != want {

@@ -62,7 +62,7 @@ func (s *Stage) fallBackToDefault() {
 	}
 	s.cache.remove(l)
 	s.address.invalid = true
-	fallback.view.Tab = s.tab
+	fallback.view.Tab = s.tabs.selected
 	s.initialize(fallback)
 	s.figure.SetError(s.phrases.Say("sentence.and", "sentence", loadErrorText(s.phrases, l.feed), "more", s.phrases.Say("viewer.own")))
 }
@@ -90,7 +90,7 @@ func (s *Stage) finishTransition() {
 	l.player.Pause()
 	l.player.SeekTo(to.at, to.happened)
 	if to.view != nil {
-		s.applySpaceView(to.view)
+		s.diagram.restore(to.view)
 	}
 	if s.dialog.part != Whole { // playback resumes when the dialog closes
 		s.dialog.wasPlaying = s.dialog.wasPlaying || to.play

@@ -44,7 +44,7 @@ func TestScrubbingAlternatesViews(t *testing.T) {
 		if sp := &r.view.space; sp.t != r.fig.time || sp.happened != r.fig.state.Seq {
 			t.Errorf("the diagram is at %d after %d events, the picture at %d after %d", sp.t, sp.happened, r.fig.time, r.fig.state.Seq)
 		}
-		r.s.eventList.drawn = false
+		r.s.events.drawn = false
 		r.f.Update()
 		r.settle()
 		if rebuilt := strings.Join(r.view.events, "\n"); atRest != rebuilt {

@@ -21,20 +21,13 @@ type Stage struct {
 	page    Page
 	phrases phrase.Catalog
 
-	tab       string // the selected view in the narrow layout
-	tabIndex  int    // index in board.Tabs
-	eventList eventListView
-	space     spaceView
-	lanes     laneView
-	seen      seenView
-	verdict   verdictView
-	dialog    dialogState
-	console   console
-	branches  branchTabs
-	names     branchNames
-	compare   comparison
-	outcome   outcomeChange
-	address   addressState
+	verdict  verdictView
+	dialog   dialogState
+	console  console
+	branches branchTabs
+	names    branchNames
+	compare  comparison
+	address  addressState
 
 	challenge  Challenge
 	card       cardView
@@ -44,6 +37,11 @@ type Stage struct {
 	playback   *playback
 	history    *history
 	cache      *runCache
+	events     *eventList
+	diagram    *diagram
+	timeline   *timeline
+	tabs       *tabs
+	outcome    *outcomeChange
 
 	enabled bool // whether View.Enable has been called
 }
@@ -62,6 +60,11 @@ func New(v *viewer.Viewer, figure viewer.View, view View, page Page, scene viewe
 	s.playback = &playback{figure: s.figure, exactTime: challenge.Name != ""}
 	s.history = &history{defaultRun: defaultRun}
 	s.cache = &runCache{link: s.link, figure: s.figure, playback: s.playback, challenge: challenge.Name, onEvents: s.eventsArrived}
+	s.events = &eventList{view: view, phrases: s.phrases, playback: s.playback}
+	s.diagram = &diagram{view: view, playback: s.playback}
+	s.timeline = &timeline{view: view}
+	s.tabs = &tabs{view: view, names: tabNames(defaultRun.Program() != "" && room == "" && challenge.Name == "")}
+	s.outcome = &outcomeChange{view: view, figure: s.figure, link: s.link, playback: s.playback}
 	s.loadAddress()
 	return s, s.figure
 }
@@ -92,7 +95,7 @@ func (s *Stage) initialize(parsed parsedFragment) {
 	} else {
 		s.playback.shown.player = player.New(scene.Start, scene.Until)
 	}
-	s.applySpaceView(&parsed.view)
+	s.diagram.restore(&parsed.view)
 	s.figure.Show(s.playback.shown.player, s.playback.shown.feed, seedOf(b.Run))
 }
 
@@ -105,7 +108,6 @@ func (s *Stage) setShown(l *loadedRun) {
 	s.playback.switches++
 	s.view.SetAttr(Whole, "data-shown-run", l.link)
 	s.outcome.cancel()
-	s.eventList = eventListView{}
 	s.figure.Show(l.player, l.feed, seedOf(l.run))
 }
 
@@ -126,12 +128,12 @@ func (s *Stage) Framed() {
 	}
 	s.syncViews()
 	s.drawComparison()
-	s.drawLanes()
-	s.drawSeen()
+	s.timeline.drawLanes(s.playback.shown, s.divergencePosition())
+	s.timeline.drawVisited(s.playback.shown)
 	s.updateConsole()
 	s.playConsequence()
 	s.drawCard()
-	s.requestOutcomeChange()
+	s.outcome.request()
 	s.scheduleAddressWrite()
 	s.notifyRoom()
 }
@@ -145,14 +147,14 @@ const manyMessages = 60
 func (s *Stage) syncViews() {
 	if s.playback.shown.player.Hurried() {
 		if !s.figure.SkipsText() {
-			s.drawEventList(scrubSteps)
+			s.events.draw(scrubSteps)
 		}
-		s.drawSpace()
+		s.diagram.draw()
 		return
 	}
 	if !s.figure.Scrubbing() {
-		s.drawEventList(s.eventList.capacity())
-		s.drawSpace()
+		s.events.draw(s.events.capacity())
+		s.diagram.draw()
 		return
 	}
 	period := 2
@@ -161,15 +163,16 @@ func (s *Stage) syncViews() {
 	}
 	switch s.figure.ScrubTurn(period) {
 	case 0:
-		s.drawEventList(scrubSteps)
+		s.events.draw(scrubSteps)
 	case period / 2:
-		s.drawSpace()
+		s.diagram.draw()
 	}
 }
 
 // Redraw redraws everything after a resize.
 func (s *Stage) Redraw() {
-	s.compare.drawn, s.eventList.scrolled = false, false
+	s.compare.drawn = false
+	s.events.invalidate()
 	s.figure.Redraw()
 }
 
@@ -178,15 +181,15 @@ var commands = [...]struct {
 	name string
 	do   func(s *Stage, arg string)
 }{
-	{"event", func(s *Stage, arg string) { s.goToEvent(arg) }},
-	{"earlier", func(s *Stage, arg string) { s.showEarlier(arg) }},
+	{"event", func(s *Stage, arg string) { s.events.goToEvent(arg) }},
+	{"earlier", func(s *Stage, arg string) { s.events.showEarlier() }},
 	{"verdict", func(s *Stage, arg string) { s.seekVerdict(arg) }},
-	{"zoom-in", func(s *Stage, arg string) { s.zoomIn(arg) }},
-	{"zoom-out", func(s *Stage, arg string) { s.zoomOut(arg) }},
-	{"fit", func(s *Stage, arg string) { s.fit(arg) }},
-	{"fold", func(s *Stage, arg string) { s.fold(arg) }},
-	{"pan", func(s *Stage, arg string) { s.pan(arg) }},
-	{"middle", func(s *Stage, arg string) { s.seekMiddle(arg) }},
+	{"zoom-in", func(s *Stage, arg string) { s.diagram.zoomAtPlayhead(zoomInPercent) }},
+	{"zoom-out", func(s *Stage, arg string) { s.diagram.zoomAtPlayhead(zoomOutPercent) }},
+	{"fit", func(s *Stage, arg string) { s.diagram.fit() }},
+	{"fold", func(s *Stage, arg string) { s.diagram.toggleFold() }},
+	{"pan", func(s *Stage, arg string) { s.diagram.panStep(arg) }},
+	{"middle", func(s *Stage, arg string) { s.diagram.seekMiddle() }},
 	{"hands", func(s *Stage, arg string) { s.openTargetList(arg) }},
 	{"thing", func(s *Stage, arg string) { s.openTargetMenu(arg) }},
 	{"offer", func(s *Stage, arg string) { s.chooseOffer(arg) }},
@@ -207,8 +210,8 @@ var commands = [...]struct {
 	{"copy", func(s *Stage, arg string) { s.copyAddress(arg) }},
 	{"params", func(s *Stage, arg string) { s.openParams(arg) }},
 	{"seed", func(s *Stage, arg string) { s.newSeed(arg) }},
-	{"tab", func(s *Stage, arg string) { s.chooseTab(arg) }},
-	{"tab-step", func(s *Stage, arg string) { s.stepTab(arg) }},
+	{"tab", func(s *Stage, arg string) { s.tabs.choose(arg); s.writeAddress(false) }},
+	{"tab-step", func(s *Stage, arg string) { s.tabs.step(arg); s.writeAddress(false) }},
 	{"keys", func(s *Stage, arg string) { s.openKeys(arg) }},
 	{"failure", func(s *Stage, arg string) { s.showFailure(arg) }},
 	{"solution", func(s *Stage, arg string) { s.watchSolution(arg) }},
@@ -239,11 +242,10 @@ func (s *Stage) Retry() {
 	if s.address.redirect != nil {
 		s.address.redirect.Retry()
 	}
-	for _, c := range [...]*link.Comparing{s.compare.call, s.outcome.call} {
-		if c != nil {
-			c.Retry()
-		}
+	if s.compare.call != nil {
+		s.compare.call.Retry()
 	}
+	s.outcome.retry()
 }
 
 // Submit handles the submission of the named form.
@@ -273,3 +275,19 @@ func fieldValue(fields []Field, name string) string {
 	}
 	return ""
 }
+
+// Zoom multiplies the diagram's scale by percent/100, around the point x pixels from its left
+// edge.
+func (s *Stage) Zoom(percent, x int) {
+	s.diagram.zoom(percent, x)
+	s.figure.Update()
+}
+
+// Pan scrolls the diagram by a number of pixels. Positive values move to later times.
+func (s *Stage) Pan(by int) {
+	s.diagram.pan(by)
+	s.figure.Update()
+}
+
+// SeekAt moves the playhead to the time x pixels from the diagram's left edge.
+func (s *Stage) SeekAt(x int) { s.diagram.seekAt(x) }

@@ -1,44 +1,45 @@
 package stage
 
-import "lockstep/web/board"
+import (
+	"slices"
 
-// tabs returns the page's views. On the code page, the editor replaces the code view.
-func (s *Stage) tabs() []string {
-	if s.history.defaultRun.Program() != "" && s.room.code == "" && s.challenge.Name == "" {
+	"lockstep/web/board"
+)
+
+// tabs selects the one view that the narrow layout shows.
+type tabs struct {
+	view  View
+	names []string // the page's tabs: a prefix of board.Tabs
+
+	selected string // may be unknown, because it comes from the URL
+	index    int    // index of the shown tab in names
+}
+
+// tabNames returns a page's tabs. An editor replaces the code view.
+func tabNames(hasEditor bool) []string {
+	if hasEditor {
 		return board.Tabs[:TabCode-TabTopology]
 	}
 	return board.Tabs[:]
 }
 
-func (s *Stage) chooseTab(tab string) {
-	s.tab = tab
-	s.showTab()
-	s.writeAddress(false)
-}
-
-// stepTab selects the next or previous tab and focuses its button.
-func (s *Stage) stepTab(to string) {
-	tabs := s.tabs()
-	s.chooseTab(tabs[(s.tabIndex+len(tabs)+direction(to))%len(tabs)])
-	s.view.Focus(TabTopology + Part(s.tabIndex))
-}
-
-// showTab shows the selected tab, or the first if the selection is unknown.
-func (s *Stage) showTab() {
-	chosen := 0
-	for i, name := range s.tabs() {
-		if name == s.tab {
-			chosen = i
-		}
-	}
-	s.view.SetAttr(Whole, "data-tab", board.Tabs[chosen])
-	s.tabIndex = chosen
+// choose shows the named tab, or the first if the name is unknown.
+func (t *tabs) choose(name string) {
+	t.selected, t.index = name, max(slices.Index(t.names, name), 0)
+	t.view.SetAttr(Whole, "data-tab", t.names[t.index])
 	for i := range board.Tabs {
-		button, selected, index := TabTopology+Part(i), "false", "-1"
-		if i == chosen {
-			selected, index = "true", "0"
+		button, selected, tabIndex := TabTopology+Part(i), "false", "-1"
+		if i == t.index {
+			selected, tabIndex = "true", "0"
 		}
-		s.view.SetAttr(button, "aria-selected", selected)
-		s.view.SetAttr(button, "tabindex", index)
+		t.view.SetAttr(button, "aria-selected", selected)
+		t.view.SetAttr(button, "tabindex", tabIndex)
 	}
+}
+
+// step selects the neighboring tab in the direction that arg names, and focuses its button.
+func (t *tabs) step(arg string) {
+	n := len(t.names)
+	t.choose(t.names[(t.index+n+direction(arg))%n])
+	t.view.Focus(TabTopology + Part(t.index))
 }
