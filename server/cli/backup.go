@@ -36,7 +36,7 @@ func (c *backupCommand) Run(env *environment) error {
 	}
 	err := store.Backup(env.ctx, c.Data, c.File)
 	if errors.Is(err, fs.ErrExist) {
-		return usagef("FILE: %s already exists; choose a new file name", escape(c.File))
+		return usagef("%s already exists; choose a new file name", escape(c.File))
 	} else if err != nil {
 		return err
 	}
