@@ -211,7 +211,7 @@ func TestLeavingWritesTheAddress(t *testing.T) {
 	r := newEditedHarness(t)
 	r.key("ArrowRight")
 	before := r.page.address
-	if r.s.Leave(); r.page.address == before || fragmentOf(r.page.address) != r.s.fragment() {
+	if r.s.Leave(); r.page.address == before || fragmentOf(r.page.address) != r.s.address.encode() {
 		t.Errorf("URL after Leave = %s", r.page.address)
 	}
 }

@@ -25,7 +25,7 @@ func (s *Stage) openAmountDialog(arg string) {
 	if o == nil || o.Amount == nil {
 		return
 	}
-	s.openDialog(Amount)
+	s.dialogs.open(Amount)
 	s.dialog.amount = o
 	s.view.SetText(AmountTitle, hands.Called(s.phrases, s.playback.shown.player.State(), s.dialog.target))
 	s.view.SetText(AmountLabel, o.Label)

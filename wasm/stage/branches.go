@@ -121,7 +121,7 @@ func (s *Stage) openBranchMenu(arg string) {
 		return
 	}
 	i := s.history.tree.Current()
-	s.openDialog(Menu)
+	s.dialogs.open(Menu)
 	s.dialog.target, s.dialog.offers, s.dialog.branch = thing.Thing{}, nil, s.history.current().Link
 	var h html
 	h.write(`<ul class="offers">`)
@@ -130,7 +130,7 @@ func (s *Stage) openBranchMenu(arg string) {
 		h.offer(s.phrases.Say("viewer.branch.delete"), "delete", "")
 	}
 	h.write(`</ul>`)
-	s.setMenu(s.branchName(i), h)
+	s.dialogs.fillMenu(s.branchName(i), h)
 }
 
 func (s *Stage) openRenameDialog(string) {
@@ -138,7 +138,7 @@ func (s *Stage) openRenameDialog(string) {
 	if i < 0 {
 		return
 	}
-	s.openDialog(Name)
+	s.dialogs.open(Name)
 	s.view.SetValue(NameValue, s.branchName(i))
 	s.view.Focus(NameValue)
 }
@@ -149,18 +149,18 @@ func (s *Stage) submitName(fields []Field) {
 		s.history.editBranch(i, func(t *tree.Tree, i int) { t.Rename(i, name) })
 		s.showEdit(transition{push: true})
 	}
-	s.closeDialog()
+	s.dialogs.close()
 }
 
 // deleteBranch deletes the branch whose menu is open.
 func (s *Stage) deleteBranch(string) {
 	i := s.history.tree.IndexOf(s.dialog.branch)
-	if s.dialog.part != Menu || i < 0 {
+	if s.dialogs.current != Menu || i < 0 {
 		return
 	}
 	s.history.editBranch(i, (*tree.Tree).Delete)
 	s.history.compared = ""
-	s.closeDialog()
+	s.dialogs.close()
 	s.showEdit(transition{at: s.playback.now(), happened: s.playback.shown.player.Happened(), push: true})
 }
 
@@ -193,7 +193,7 @@ func (s *Stage) showNewBranch(to transition) {
 // once.
 func (s *Stage) showEdit(to transition) {
 	s.figure.SetError("")
-	s.cancelRedirect()
+	s.redirect.cancel()
 	s.outcome.before = nil
 	s.history.lastEdit().to = to
 	if s.history.current().Link != s.playback.shown.link || s.playback.incoming != nil {
@@ -201,7 +201,7 @@ func (s *Stage) showEdit(to transition) {
 		return
 	}
 	s.history.commit()
-	s.writeAddress(to.push)
+	s.address.write(to.push)
 }
 
 func (s *Stage) showError(err error) { s.figure.SetError(errorText(s.phrases, err)) }

@@ -48,7 +48,7 @@ func (s *Stage) openCompare(arg string) {
 		s.figure.SetError(s.phrases.Say("viewer.compare.none"))
 		return
 	}
-	s.openDialog(Menu)
+	s.dialogs.open(Menu)
 	s.dialog.target, s.dialog.offers = thing.Thing{}, nil
 	var h html
 	h.write(`<ul class="offers">`)
@@ -58,15 +58,15 @@ func (s *Stage) openCompare(arg string) {
 		}
 	}
 	h.write(`</ul>`)
-	s.setMenu(s.phrases.Say("viewer.compare.with", "name", s.branchName(s.history.tree.Current())), h)
+	s.dialogs.fillMenu(s.phrases.Say("viewer.compare.with", "name", s.branchName(s.history.tree.Current())), h)
 }
 
 // compareTo starts a comparison with the branch at index arg.
 func (s *Stage) compareTo(arg string) {
-	s.closeDialog()
+	s.dialogs.close()
 	if i := parseIndex(arg); i >= 0 && i < len(s.history.tree.Branches()) && i != s.history.tree.Current() {
 		s.history.compared = s.history.tree.Branches()[i].Link
-		s.writeAddress(false)
+		s.address.write(false)
 		s.drawComparison()
 		s.view.Focus(Compare) // scrolls it into view
 	}
@@ -74,7 +74,7 @@ func (s *Stage) compareTo(arg string) {
 
 func (s *Stage) endCompare(string) {
 	s.clearComparison()
-	s.writeAddress(false)
+	s.address.write(false)
 	s.view.Focus(CompareButton)
 }
 

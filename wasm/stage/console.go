@@ -28,7 +28,7 @@ type consoleEntry struct {
 }
 
 func (s *Stage) openConsole(node string) {
-	s.openDialog(Console)
+	s.dialogs.open(Console)
 	s.console.node = node
 	s.view.SetText(ConsoleTitle, s.phrases.Say("viewer.console", "node", node))
 	s.view.SetValue(ConsoleLine, "")
@@ -40,7 +40,7 @@ func (s *Stage) openConsole(node string) {
 // submitCommand adds the typed command to the run as an action.
 func (s *Stage) submitCommand(fields []Field) {
 	c, line := &s.console, fieldValue(fields, "line")
-	if line == "" || s.dialog.part != Console {
+	if line == "" || s.dialogs.current != Console {
 		return
 	}
 	if s.playback.incoming != nil { // keep the input for another try

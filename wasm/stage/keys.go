@@ -32,7 +32,7 @@ func (s *Stage) Pressed(k viewer.Key) bool {
 	if k.Composing {
 		return false
 	}
-	if s.dialog.part != Whole {
+	if s.dialogs.current != Whole {
 		return s.pressedInDialog(k)
 	}
 	if k.On == viewer.OnOther {
@@ -67,7 +67,7 @@ func (s *Stage) pressedInDialog(k viewer.Key) bool {
 	if k.Modified || k.Name != "ArrowUp" && k.Name != "ArrowDown" {
 		return k.Command() != viewer.None
 	}
-	switch s.dialog.part {
+	switch s.dialogs.current {
 	case Console:
 		s.recallHistory(k.Name == "ArrowUp")
 	case Menu:
@@ -81,7 +81,7 @@ func (s *Stage) pressedInDialog(k viewer.Key) bool {
 
 func (s *Stage) openKeys(string) {
 	if s.view.Has(KeysList) {
-		s.openDialog(KeysList)
+		s.dialogs.open(KeysList)
 		return
 	}
 	s.figure.Do(viewer.Keys)

@@ -10,56 +10,14 @@ import (
 	"lockstep/web/words"
 )
 
-// dialogState holds the state of the open menu or dialog. Playback pauses while one is open.
+// dialogState holds the state of the open menu or dialog.
 type dialogState struct {
-	part       Part // the open dialog; the value Whole means that none is open
 	target     thing.Thing
 	verbFilter run.Verb // if valid, the menus offer only this action
 	offers     []hands.Offer
 	path       []int        // indexes of the open submenus, outermost first
 	amount     *hands.Offer // the offer whose duration is being entered
 	branch     string       // link of the branch being renamed or deleted
-	submitted  []Field      // parameters whose run is loading, or nil
-	wasPlaying bool         // whether to resume playback on close
-}
-
-// openDialog opens p, replacing any open dialog.
-func (s *Stage) openDialog(p Part) {
-	if !s.view.Has(p) {
-		return
-	}
-	dialog := &s.dialog
-	before := dialog.part
-	if dialog.part = p; before == Whole {
-		if dialog.wasPlaying = s.playback.shown.player.Playing(); dialog.wasPlaying {
-			s.playback.shown.player.Pause() // with reduced motion, this also rewinds to the last event
-		}
-	} else if before != p {
-		s.view.Close(before)
-	}
-	s.view.Open(p)
-}
-
-// closeDialog closes the open dialog, if any, and resumes playback if the dialog paused it.
-func (s *Stage) closeDialog() {
-	if p := s.dialog.part; p != Whole {
-		s.view.Close(p)
-		s.Closed(p)
-	}
-}
-
-// Closed handles the closing of dialog p by the user or the stage. The browser also reports
-// dialogs that the stage closed itself; those late calls are ignored.
-func (s *Stage) Closed(p Part) {
-	if s.dialog.part != p {
-		return
-	}
-	if s.dialog.wasPlaying && s.playback.incoming == nil {
-		s.playback.resume()
-	}
-	s.dialog = dialogState{}
-	s.view.Hold(thing.Thing{})
-	s.figure.Update()
 }
 
 // openTargetList lists the objects that a fault can target.
@@ -67,7 +25,7 @@ func (s *Stage) openTargetList(arg string) {
 	if !s.playback.shown.player.Ready() || s.playback.deferUntilShown(s.openTargetList, arg) {
 		return
 	}
-	s.openDialog(Menu)
+	s.dialogs.open(Menu)
 	s.dialog.target, s.dialog.offers, s.dialog.path = thing.Thing{}, nil, nil
 	var h html
 	for _, group := range hands.All(s.phrases, s.playback.shown.player.State()) {
@@ -90,14 +48,7 @@ func (s *Stage) openTargetList(arg string) {
 	if s.dialog.verbFilter.Valid() {
 		title = "card.do." + s.dialog.verbFilter.String()
 	}
-	s.setMenu(s.phrases.Say(title), h)
-}
-
-// setMenu fills the menu and focuses it.
-func (s *Stage) setMenu(title string, list html) {
-	s.view.SetText(MenuTitle, title)
-	s.view.SetHTML(MenuList, list)
-	s.view.Focus(MenuList)
+	s.dialogs.fillMenu(s.phrases.Say(title), h)
 }
 
 // openTargetMenu shows the actions available for the named object at the displayed time.
@@ -106,7 +57,7 @@ func (s *Stage) openTargetMenu(name string) {
 	if !ok || !s.playback.shown.player.Ready() || s.playback.deferUntilShown(s.openTargetMenu, name) {
 		return
 	}
-	s.openDialog(Menu)
+	s.dialogs.open(Menu)
 	s.dialog.target, s.dialog.path = t, nil
 	s.dialog.offers = s.offersFor(t)
 	s.view.Hold(t)
@@ -140,7 +91,7 @@ func (s *Stage) drawMenu() {
 		h.write(`<li><button type="button" class="offer back" data-do="menu-back">%</button></li>`, s.phrases.Say("viewer.back"))
 	}
 	h.write(`</ul>`)
-	s.setMenu(title, h)
+	s.dialogs.fillMenu(title, h)
 }
 
 // appendOffer appends a menu item. A blocked offer is disabled and shows the reason.
@@ -170,7 +121,7 @@ func amountButton(h *html, o *hands.Offer, do, arg, amount string) {
 // offer returns the open menu's offer at index, or nil if it is missing or blocked.
 func (s *Stage) offer(index int) *hands.Offer {
 	_, offers := s.menu()
-	if s.dialog.part != Menu || index < 0 || index >= len(offers) || offers[index].Blocked != "" {
+	if s.dialogs.current != Menu || index < 0 || index >= len(offers) || offers[index].Blocked != "" {
 		return nil
 	}
 	return &offers[index]
@@ -200,12 +151,12 @@ func (s *Stage) menuBack(string) {
 
 // act adds an action at the displayed time and shows the resulting branch.
 func (s *Stage) act(a run.Action) {
-	wasPlaying := s.dialog.wasPlaying
+	wasPlaying := s.dialogs.wasPlaying
 	if err := s.addAction(a); err != nil {
-		s.closeDialog() // the dialog would cover the error message
+		s.dialogs.close() // the dialog would cover the error message
 		s.showError(err)
 		return
 	}
 	s.showNewBranch(transition{at: s.history.lastActionTime(), happened: -1, play: wasPlaying})
-	s.closeDialog()
+	s.dialogs.close()
 }

@@ -20,7 +20,7 @@ func (s *Stage) openParams(arg string) {
 	if s.playback.deferUntilShown(s.openParams, arg) {
 		return
 	}
-	s.openDialog(Params)
+	s.dialogs.open(Params)
 	s.fillParams()
 }
 
@@ -47,8 +47,8 @@ func (s *Stage) submitParams(fields []Field) {
 		s.view.FocusField(ParamsForm, name)
 		return
 	}
-	if s.dialog.part == Params || s.challenge.Name != "" { // a challenge shows the form in its card instead of a dialog
-		s.dialog.submitted = fields
+	if s.dialogs.current == Params || s.challenge.Name != "" { // a challenge shows the form in its card instead of a dialog
+		s.dialogs.showFormError = func(problem string) { s.showParamsError(fields, problem) }
 	}
 	s.restart(func(r *run.Run) {
 		r.Seed = seed
@@ -104,14 +104,13 @@ func parseQuantity(text string) (int64, bool) {
 
 // showParamsError shows why the submitted parameters were rejected, and focuses the field with
 // the longest name that the message mentions.
-func (s *Stage) showParamsError(problem string) {
+func (s *Stage) showParamsError(fields []Field, problem string) {
 	named := ""
-	for _, f := range s.dialog.submitted {
+	for _, f := range fields {
 		if len(f.Name) > len(named) && strings.Contains(problem, f.Name) {
 			named = f.Name
 		}
 	}
-	s.dialog.submitted = nil
 	s.view.SetText(ParamsProblem, problem)
 	s.view.FocusField(ParamsForm, named)
 }
@@ -158,18 +157,14 @@ func (s *Stage) newSeed(string) {
 // restart branches with a changed seed or parameters, keeping the actions and the playhead's
 // time.
 func (s *Stage) restart(change func(*run.Run)) {
-	wasPlaying, before := s.dialog.wasPlaying || s.playback.shown.player.Playing(), s.history.current().Link
+	wasPlaying, before := s.dialogs.wasPlaying || s.playback.shown.player.Playing(), s.history.current().Link
 	if err := s.history.restart(change); err != nil {
-		if s.dialog.submitted != nil {
-			s.showParamsError(errorText(s.phrases, err))
-		} else {
-			s.showError(err)
-		}
+		s.dialogs.showError(errorText(s.phrases, err))
 		return
 	}
 	if s.history.current().Link == before {
 		s.history.forgetLastEdit()
-		s.dialog.submitted = nil
+		s.dialogs.showFormError = nil
 		s.view.SetText(ParamsProblem, s.phrases.Say("viewer.params.same"))
 		return
 	}
@@ -179,6 +174,6 @@ func (s *Stage) restart(change func(*run.Run)) {
 	}
 	s.showNewBranch(transition{at: at, happened: -1, play: wasPlaying})
 	if s.playback.incoming == nil {
-		s.closeDialog()
+		s.dialogs.close()
 	}
 }

@@ -25,10 +25,10 @@ func (s *Stage) playConsequence() {
 		return
 	}
 	s.replay = replay{}
-	if r.link != l.link || !l.attempt.Met && (!r.always || s.dialog.part != Whole) {
+	if r.link != l.link || !l.attempt.Met && (!r.always || s.dialogs.current != Whole) {
 		return
 	}
-	s.closeDialog() // the console would hide the successful result
+	s.dialogs.close() // the console would hide the successful result
 	l.player.SeekTo(r.from, -1)
 	l.player.PlayTo(max(consequence(l.events), r.from), replayLength)
 	s.view.SetAttr(Whole, "data-replay", "") // the page scrolls to the picture

@@ -53,7 +53,7 @@ func (s *Stage) SetScene(scene viewer.Scene) {
 	if err != nil {
 		return
 	}
-	s.closeDialog()
+	s.dialogs.close()
 	s.figure.SetScene(scene)
 	s.history.defaultRun = own
 	s.room.applied, s.room.captionTime = Standing{}, ""
@@ -67,12 +67,12 @@ func (s *Stage) SetScene(scene viewer.Scene) {
 func (s *Stage) Follow(to Standing) {
 	s.room.target = to
 	if to.Runs != s.runsFragment() { // an open dialog survives if the runs are the same
-		parsed := s.parseFragment(to.Runs)
-		if parsed.problem != "" || parsed.redirectURL != "" { // for another scenario, the room's page navigates by itself
+		parsed := s.fragments.parse(to.Runs)
+		if parsed.unusable() { // for another scenario, the room's page navigates by itself
 			s.figure.SetError(parsed.problem)
 			return
 		}
-		s.closeDialog()
+		s.dialogs.close()
 		s.history.tree = parsed.tree
 		s.history.compareWith(parsed.view.Compared)
 		s.outcome.before = nil

@@ -381,7 +381,7 @@ func TestSharingFromARoom(t *testing.T) {
 	r := newRoomHarness(t, "K7M4QX", clockJump, "")
 	r.key("ArrowRight")
 	r.do("share", "")
-	if got, want := r.view.value[ShareAddress], r.page.Alone()+"#"+r.s.fragment(); got != want {
+	if got, want := r.view.value[ShareAddress], r.page.Alone()+"#"+r.s.address.encode(); got != want {
 		t.Errorf("shared link = %q, want %q", got, want)
 	}
 }

@@ -9,12 +9,7 @@ func (s *Stage) eventsArrived(l *loadedRun) {
 // handleLoadErrors reports runs that failed to load. A permanent error rolls the tree back to
 // the shown run; after a temporary one, the request stays open for Retry.
 func (s *Stage) handleLoadErrors() {
-	if redirect := s.address.redirect; redirect != nil && redirect.Problem() != "" {
-		s.figure.SetError(loadErrorText(s.phrases, redirect))
-		if !isTemporary(redirect) {
-			s.cancelRedirect()
-		}
-	}
+	s.redirect.handleLoadError()
 	if s.playback.incoming == nil {
 		s.fallBackToDefault()
 		return
@@ -25,7 +20,7 @@ func (s *Stage) handleLoadErrors() {
 	}
 	problem := loadErrorText(s.phrases, feed)
 	if isTemporary(feed) {
-		s.showLoadError(problem)
+		s.dialogs.showError(problem)
 		return
 	}
 	s.cache.remove(s.playback.incoming)
@@ -34,29 +29,19 @@ func (s *Stage) handleLoadErrors() {
 	if s.history.rollback() {
 		problem = "" // retrying will find the faulty edit
 	} else {
-		s.showLoadError(problem)
+		s.dialogs.showError(problem)
 		s.setReply(problem)
 	}
 	s.retryEdits(problem)
 	if s.playback.incoming == nil {
 		s.figure.Hold(false)
-		s.writeAddress(false)
-	}
-}
-
-// showLoadError shows problem in the parameter form if that caused the load, or else in the
-// status line.
-func (s *Stage) showLoadError(problem string) {
-	if s.dialog.submitted != nil {
-		s.showParamsError(problem)
-	} else {
-		s.figure.SetError(problem)
+		s.address.write(false)
 	}
 }
 
 // fallBackToDefault shows the default run if the run in the initial URL failed permanently.
 func (s *Stage) fallBackToDefault() {
-	l, fallback := s.playback.shown, s.parseFragment("")
+	l, fallback := s.playback.shown, s.fragments.parse("")
 	if l.player.Ready() || l.feed.Problem() == "" || isTemporary(l.feed) || l.link == fallback.tree.Branches()[0].Link {
 		return
 	}
@@ -92,17 +77,12 @@ func (s *Stage) finishTransition() {
 	if to.view != nil {
 		s.diagram.restore(to.view)
 	}
-	if s.dialog.part != Whole { // playback resumes when the dialog closes
-		s.dialog.wasPlaying = s.dialog.wasPlaying || to.play
-	} else if to.play {
-		s.playback.resume()
+	if to.play {
+		s.dialogs.play()
 	}
-	if s.dialog.submitted != nil {
-		s.closeDialog()
-		s.dialog.submitted = nil
-	}
+	s.dialogs.acceptForm()
 	s.figure.Hold(false)
-	s.writeAddress(to.push)
+	s.address.write(to.push)
 	s.figure.Refresh(to.announcement)
 	if to.onShown != nil {
 		to.onShown()

@@ -1,30 +1,43 @@
 package stage
 
-import "strings"
+import (
+	"strings"
+
+	"lockstep/web/phrase"
+)
 
 // withoutFullView makes a shared link open in the simple picture.
 var withoutFullView = strings.NewReplacer("?view=full&", "?", "?view=full", "", "&view=full", "")
 
-// share shows a link to the displayed state. A room's URL would join the room, so there the
-// link points to the scene's standalone page.
-func (s *Stage) share(string) {
-	s.address.invalid, s.address.fallback = false, "" // replace an invalid fragment with the displayed state
-	s.writeAddress(false)
-	s.openDialog(Share)
-	s.view.SetText(ShareCopied, "")
-	address := withoutFullView.Replace(s.page.Address())
-	if s.room.code != "" {
-		address = s.page.Alone() + "#" + s.fragment()
-	}
-	s.view.SetValue(ShareAddress, address)
-	s.view.Focus(ShareAddress)
+// shareDialog offers a link to the displayed state.
+type shareDialog struct {
+	view    View
+	page    Page
+	phrases phrase.Catalog
+	dialogs *dialogs
+	address *addressBar
+	inRoom  bool
 }
 
-// copyAddress copies the link, or leaves it selected if the browser denies clipboard access.
-func (s *Stage) copyAddress(string) {
-	done := "viewer.share.select"
-	if s.page.Copy(ShareAddress) {
-		done = "viewer.share.copied"
+// open shows the link. A room's URL would join the room, so there the link points to the
+// scene's standalone page.
+func (d *shareDialog) open() {
+	d.address.overwrite()
+	d.dialogs.open(Share)
+	d.view.SetText(ShareCopied, "")
+	url := withoutFullView.Replace(d.page.Address())
+	if d.inRoom {
+		url = d.page.Alone() + "#" + d.address.encode()
 	}
-	s.view.SetText(ShareCopied, s.phrases.Say(done))
+	d.view.SetValue(ShareAddress, url)
+	d.view.Focus(ShareAddress)
+}
+
+// copyLink copies the link, or leaves it selected if the browser denies clipboard access.
+func (d *shareDialog) copyLink() {
+	status := "viewer.share.select"
+	if d.page.Copy(ShareAddress) {
+		status = "viewer.share.copied"
+	}
+	d.view.SetText(ShareCopied, d.phrases.Say(status))
 }

@@ -8,6 +8,7 @@ import (
 	"lockstep/wasm/viewer"
 	"lockstep/web/phrase"
 	"lockstep/web/player"
+	"lockstep/web/thing"
 )
 
 // Stage adds linked views, fault injection and branches to a figure. It implements
@@ -27,7 +28,6 @@ type Stage struct {
 	branches branchTabs
 	names    branchNames
 	compare  comparison
-	address  addressState
 
 	challenge  Challenge
 	card       cardView
@@ -42,6 +42,11 @@ type Stage struct {
 	timeline   *timeline
 	tabs       *tabs
 	outcome    *outcomeChange
+	dialogs    *dialogs
+	address    *addressBar
+	fragments  *fragmentParser
+	redirect   *redirect
+	share      *shareDialog
 
 	enabled bool // whether View.Enable has been called
 }
@@ -65,6 +70,12 @@ func New(v *viewer.Viewer, figure viewer.View, view View, page Page, scene viewe
 	s.timeline = &timeline{view: view}
 	s.tabs = &tabs{view: view, names: tabNames(defaultRun.Program() != "" && room == "" && challenge.Name == "")}
 	s.outcome = &outcomeChange{view: view, figure: s.figure, link: s.link, playback: s.playback}
+	s.dialogs = &dialogs{view: view, figure: s.figure, playback: s.playback}
+	s.dialogs.onClose = []func(){func() { s.dialog = dialogState{}; view.Hold(thing.Thing{}) }}
+	s.address = &addressBar{page: page, playback: s.playback, history: s.history, tabs: s.tabs, diagram: s.diagram}
+	s.fragments = &fragmentParser{page: page, phrases: s.phrases, figure: s.figure, history: s.history, challenge: challenge.Name, room: room}
+	s.redirect = &redirect{page: page, phrases: s.phrases, figure: s.figure, link: s.link}
+	s.share = &shareDialog{view: view, page: page, phrases: s.phrases, dialogs: s.dialogs, address: s.address, inRoom: room != ""}
 	s.loadAddress()
 	return s, s.figure
 }
@@ -72,11 +83,11 @@ func New(v *viewer.Viewer, figure viewer.View, view View, page Page, scene viewe
 // loadAddress shows the state in the URL fragment when the page loads.
 func (s *Stage) loadAddress() {
 	fragment := fragmentOf(s.page.Address())
-	parsed := s.parseFragment(fragment)
-	s.address.set(fragment, parsed.problem != "" || parsed.redirectURL != "")
+	parsed := s.fragments.parse(fragment)
+	s.address.record(fragment, parsed.unusable())
 	if parsed.redirectURL != "" {
-		s.initialize(s.parseFragment(""))
-		s.startRedirect(parsed)
+		s.initialize(s.fragments.parse(""))
+		s.redirect.start(parsed)
 		return
 	}
 	s.initialize(parsed)
@@ -84,7 +95,7 @@ func (s *Stage) loadAddress() {
 }
 
 // initialize shows a parsed fragment when there is no picture to keep on screen.
-func (s *Stage) initialize(parsed parsedFragment) {
+func (s *Stage) initialize(parsed *parsedFragment) {
 	scene := s.figure.Scene()
 	s.history.tree, s.history.committed = parsed.tree, parsed.tree.Copy()
 	s.applyView(parsed.view)
@@ -115,7 +126,7 @@ func (s *Stage) setShown(l *loadedRun) {
 func (s *Stage) Framed() {
 	s.handleLoadErrors()
 	if s.playback.incoming != nil && s.cache.stalled(s.playback.incoming) { // so that a reload requests the run again
-		s.writeAddress(false)
+		s.address.write(false)
 	}
 	if s.playback.shown.player.Ready() && !s.enabled {
 		s.enabled = true
@@ -134,7 +145,7 @@ func (s *Stage) Framed() {
 	s.playConsequence()
 	s.drawCard()
 	s.outcome.request()
-	s.scheduleAddressWrite()
+	s.address.scheduleWrite()
 	s.notifyRoom()
 }
 
@@ -206,12 +217,12 @@ var commands = [...]struct {
 	{"compare-to", func(s *Stage, arg string) { s.compareTo(arg) }},
 	{"compare-end", func(s *Stage, arg string) { s.endCompare(arg) }},
 	{"difference", func(s *Stage, arg string) { s.seekDifference(arg) }},
-	{"share", func(s *Stage, arg string) { s.share(arg) }},
-	{"copy", func(s *Stage, arg string) { s.copyAddress(arg) }},
+	{"share", func(s *Stage, arg string) { s.share.open() }},
+	{"copy", func(s *Stage, arg string) { s.share.copyLink() }},
 	{"params", func(s *Stage, arg string) { s.openParams(arg) }},
 	{"seed", func(s *Stage, arg string) { s.newSeed(arg) }},
-	{"tab", func(s *Stage, arg string) { s.tabs.choose(arg); s.writeAddress(false) }},
-	{"tab-step", func(s *Stage, arg string) { s.tabs.step(arg); s.writeAddress(false) }},
+	{"tab", func(s *Stage, arg string) { s.tabs.choose(arg); s.address.write(false) }},
+	{"tab-step", func(s *Stage, arg string) { s.tabs.step(arg); s.address.write(false) }},
 	{"keys", func(s *Stage, arg string) { s.openKeys(arg) }},
 	{"failure", func(s *Stage, arg string) { s.showFailure(arg) }},
 	{"solution", func(s *Stage, arg string) { s.watchSolution(arg) }},
@@ -239,9 +250,7 @@ func (s *Stage) Do(name, arg string) bool {
 // busy server rejected.
 func (s *Stage) Retry() {
 	s.cache.retry()
-	if s.address.redirect != nil {
-		s.address.redirect.Retry()
-	}
+	s.redirect.retry()
 	if s.compare.call != nil {
 		s.compare.call.Retry()
 	}
@@ -291,3 +300,7 @@ func (s *Stage) Pan(by int) {
 
 // SeekAt moves the playhead to the time x pixels from the diagram's left edge.
 func (s *Stage) SeekAt(x int) { s.diagram.seekAt(x) }
+
+// Closed handles the closing of dialog p by the user or the stage. The browser also reports
+// dialogs that the stage closed itself; those late calls are ignored.
+func (s *Stage) Closed(p Part) { s.dialogs.closed(p) }

@@ -24,7 +24,7 @@ func (s *Stage) OpenVariant(link string, at trace.Time) {
 		s.showError(err)
 		return
 	}
-	s.closeDialog()
+	s.dialogs.close()
 	s.history.compared = ""
 	s.outcome.before = nil
 	s.history.forgetEdits()

@@ -1,0 +1,98 @@
+package stage
+
+import (
+	"errors"
+	"strings"
+
+	"lockstep/wasm/viewer"
+	"lockstep/web/phrase"
+	"lockstep/web/tree"
+)
+
+// probeScenario is the scenario of a lock check's replays, which every editor page shows.
+const probeScenario = "check"
+
+// fragmentParser decodes URL fragments. A fragment has no room for the undo history, so the
+// parser also keeps that in session storage.
+type fragmentParser struct {
+	page      Page
+	phrases   phrase.Catalog
+	figure    *viewer.Figure
+	history   *history
+	challenge string // the challenge's name, or ""
+	room      string // the room's code, or ""
+}
+
+// parsedFragment is the state decoded from a URL fragment.
+type parsedFragment struct {
+	tree        *tree.Tree
+	view        tree.View
+	problem     string // why the default run is used instead, or ""
+	redirectURL string // the page to visit if the run belongs to another scenario
+}
+
+// unusable reports whether this page cannot show the fragment's run.
+func (f *parsedFragment) unusable() bool { return f.problem != "" || f.redirectURL != "" }
+
+func fragmentOf(address string) string {
+	_, fragment, _ := strings.Cut(address, "#")
+	return fragment
+}
+
+// parse decodes a URL fragment. An invalid one yields the default run and a problem.
+func (p *fragmentParser) parse(fragment string) *parsedFragment {
+	parsed := &parsedFragment{tree: tree.New(p.history.defaultRun), view: tree.View{At: p.figure.Scene().Start, Happened: -1, Compared: -1}}
+	if !strings.Contains(fragment, "=") { // empty, or an in-page anchor
+		return parsed
+	}
+	t, v, err := tree.Parse(fragment)
+	switch {
+	case errors.Is(err, tree.ErrNoRun) && v != (tree.View{Happened: -1, Compared: -1}):
+		parsed.view = v // a time or view without a run refers to the default run
+	case err != nil:
+		parsed.problem = errorText(p.phrases, err)
+	default:
+		parsed.tree, parsed.view = p.withUndoHistory(t), v
+		if path := p.pathTo(currentBranch(t).Run.Scenario); path != "" {
+			parsed.redirectURL = path + "#" + fragment
+		}
+	}
+	return parsed
+}
+
+// pathTo returns the relative URL of a scenario's page, or "" if this page shows its runs.
+func (p *fragmentParser) pathTo(scenario string) string {
+	page, _, _ := strings.Cut(strings.Replace(p.page.Address(), "?", "#", 1), "#")
+	editor := strings.HasSuffix(page, "/code")
+	folder := "../play/"
+	switch {
+	case scenario == p.history.defaultRun.Scenario, editor && scenario == probeScenario:
+		return ""
+	case p.challenge != "":
+		folder = "../../play/" // challenge URLs are one level deeper
+	case editor || strings.HasSuffix(page, "/play"):
+		folder = "play/" // these pages are one level up
+	}
+	return folder + scenario
+}
+
+// saveUndoHistory stores the undo history for the next page load in this browser tab.
+func (p *fragmentParser) saveUndoHistory() {
+	p.page.Keep(p.undoStorageKey(), p.history.tree.History())
+}
+
+// withUndoHistory returns t with the stored undo history if that history contains t. Otherwise
+// it returns t unchanged.
+func (p *fragmentParser) withUndoHistory(t *tree.Tree) *tree.Tree {
+	past, err := tree.ParseHistory(p.page.Kept(p.undoStorageKey()))
+	if err != nil || !past.Recall(t) {
+		return t
+	}
+	return past
+}
+
+// undoStorageKey returns the session storage key of the undo history. A scenario's pages share
+// one history across languages; each challenge and room has its own.
+func (p *fragmentParser) undoStorageKey() string {
+	return "lockstep-past-" + p.history.defaultRun.Scenario + p.challenge + p.room
+}
