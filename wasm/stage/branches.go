@@ -184,7 +184,7 @@ func (s *Stage) showNewBranch(to transition) {
 	before := s.playback.shown
 	to.push = true
 	s.history.lastEdit().newBranch = true
-	s.recordAttempt(to.at)
+	s.result.recordAttempt(to.at)
 	s.showEdit(to)
 	s.outcome.before = before
 }

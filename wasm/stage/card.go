@@ -65,7 +65,8 @@ func (s *Stage) submitTime(text string) {
 
 func (s *Stage) jumpTo(t trace.Time) {
 	s.view.SetText(TimeProblem, "")
-	s.card.time, s.replay = "", replay{}
+	s.card.time = ""
+	s.replay.cancel()
 	s.playback.shown.player.Pause()
 	s.playback.shown.player.SeekTo(t, -1)
 	s.figure.Refresh("")
@@ -88,4 +89,26 @@ func (s *Stage) startOver(string) {
 	start := s.figure.Scene().Start
 	s.jumpTo(start)
 	s.showEdit(transition{at: start, happened: -1, push: true})
+}
+
+// watchSolution opens the sample solution as a separate branch and plays it from just before
+// its first action.
+func (s *Stage) watchSolution(arg string) {
+	if s.playback.deferUntilShown(s.watchSolution, arg) {
+		return
+	}
+	r, err := run.Parse(s.challenge.Solution)
+	if err == nil {
+		err = s.history.open(r, s.phrases.Say("viewer.challenge.solution"))
+	}
+	if err != nil {
+		s.showError(err)
+		return
+	}
+	var at trace.Time
+	if len(r.Actions) > 0 {
+		at = max(r.Actions[0].At-1, 0)
+	}
+	s.showEdit(transition{at: at, happened: -1, play: true, announcement: s.branchAnnouncement(s.history.tree.Current()), push: true})
+	s.replay.request(s.history.current().Link, at, false)
 }

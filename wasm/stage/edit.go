@@ -8,8 +8,8 @@ import (
 // addAction adds an action at the displayed time, if the challenge allows it.
 func (s *Stage) addAction(a run.Action) error {
 	now := s.playback.now()
-	if reason := s.checkAllowed(a.Verb); reason == errVerbNotAllowed || reason == errActionLimit && !a.ReadOnly() {
-		return reason
+	if err := s.rules.check(&a); err != nil {
+		return err
 	}
 	return s.history.edit(func(t *tree.Tree) error { return t.Act(now, a) })
 }

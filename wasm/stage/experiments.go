@@ -78,5 +78,5 @@ func (s *Stage) changeAndPlay(from trace.Time, change func(*run.Run)) {
 		return
 	}
 	s.showNewBranch(transition{at: from, happened: -1})
-	s.replay = replay{link: s.history.current().Link, from: from, always: true}
+	s.replay.request(s.history.current().Link, from, true)
 }

@@ -39,7 +39,7 @@ func (s *Stage) openTargetList(arg string) {
 		}
 		h.write(`</ul>`)
 	}
-	if s.atLimit() {
+	if s.rules.atLimit() {
 		h.write(`<p>%</p>`, s.phrases.Say(string(errActionLimit)))
 	} else if len(h) == 0 {
 		h.write(`<p>%</p>`, s.phrases.Say("card.no-target"))

@@ -1,43 +1,55 @@
 package stage
 
 import (
-	"slices"
-
 	"lockstep/sim/trace"
+	"lockstep/wasm/viewer"
 	"lockstep/web/wall"
 )
 
 // replayLength limits how long a replay takes at normal speed.
 const replayLength = 7 * wall.Second
 
-// replay is a pending request to play a changed run, so that the user sees the effect of the
-// change. Playback starts when the run's verdict arrives.
+// replay plays a changed run once its verdict has arrived, so that the user sees the effect of
+// the change.
 type replay struct {
-	link   string
+	view     View
+	figure   *viewer.Figure
+	playback *playback
+	dialogs  *dialogs
+
+	link   string // the run to play, or "" if no replay is requested
 	from   trace.Time
 	always bool // if false, play only if the run solves the challenge
 }
 
-// playConsequence starts the requested replay as soon as its verdict has arrived.
-func (s *Stage) playConsequence() {
-	r, l := s.replay, s.playback.shown
-	if r.link == "" || s.playback.incoming != nil || l.verdict == nil {
-		return
-	}
-	s.replay = replay{}
-	if r.link != l.link || !l.attempt.Met && (!r.always || s.dialogs.current != Whole) {
-		return
-	}
-	s.dialogs.close() // the console would hide the successful result
-	l.player.SeekTo(r.from, -1)
-	l.player.PlayTo(max(consequence(l.events), r.from), replayLength)
-	s.view.SetAttr(Whole, "data-replay", "") // the page scrolls to the picture
-	s.figure.Update()
+// request schedules a replay, replacing any earlier request.
+func (r *replay) request(link string, from trace.Time, always bool) {
+	r.link, r.from, r.always = link, from, always
 }
 
-// consequence returns the time of the last event that affects the outcome.
-func consequence(events []*trace.Event) trace.Time {
-	for _, e := range slices.Backward(events) {
+func (r *replay) cancel() { r.link = "" }
+
+// startIfReady starts the requested replay if its verdict has arrived.
+func (r *replay) startIfReady() {
+	link, l := r.link, r.playback.shown
+	if link == "" || r.playback.incoming != nil || l.verdict == nil {
+		return
+	}
+	r.cancel()
+	if link != l.link || !l.attempt.Met && (!r.always || r.dialogs.current != Whole) {
+		return
+	}
+	r.dialogs.close() // the console would hide the successful result
+	l.player.SeekTo(r.from, -1)
+	l.player.PlayTo(max(lastDecisiveTime(l.events), r.from), replayLength)
+	r.view.SetAttr(Whole, "data-replay", "") // the page scrolls to the picture
+	r.figure.Update()
+}
+
+// lastDecisiveTime returns the time of the last event that affects the outcome.
+func lastDecisiveTime(events []*trace.Event) trace.Time {
+	for i := len(events) - 1; i >= 0; i-- {
+		e := events[i]
 		if e.Kind == trace.Write || e.Kind == trace.Hold || e.Rule != "" && e.Rule != trace.RuleOrphanKey || e.Phase == trace.PhaseGaveUp {
 			return e.T
 		}

@@ -58,7 +58,7 @@ func (s *Stage) SetScene(scene viewer.Scene) {
 	s.history.defaultRun = own
 	s.room.applied, s.room.captionTime = Standing{}, ""
 	s.names, s.branches = branchNames{}, branchTabs{}
-	s.verdict = verdictView{run: new(loadedRun)} // the verdict on the page is the old scene's
+	s.verdict.invalidate() // the verdict on the page is the old scene's
 	s.Redraw()
 }
 

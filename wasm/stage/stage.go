@@ -22,31 +22,32 @@ type Stage struct {
 	page    Page
 	phrases phrase.Catalog
 
-	verdict  verdictView
 	dialog   dialogState
 	console  console
 	branches branchTabs
 	names    branchNames
 	compare  comparison
 
-	challenge  Challenge
-	card       cardView
-	replay     replay
-	reproduced bool // the learner has made the same changes as the sample solution
-	room       roomSync
-	playback   *playback
-	history    *history
-	cache      *runCache
-	events     *eventList
-	diagram    *diagram
-	timeline   *timeline
-	tabs       *tabs
-	outcome    *outcomeChange
-	dialogs    *dialogs
-	address    *addressBar
-	fragments  *fragmentParser
-	redirect   *redirect
-	share      *shareDialog
+	challenge Challenge
+	card      cardView
+	room      roomSync
+	playback  *playback
+	history   *history
+	cache     *runCache
+	events    *eventList
+	diagram   *diagram
+	timeline  *timeline
+	tabs      *tabs
+	outcome   *outcomeChange
+	dialogs   *dialogs
+	address   *addressBar
+	fragments *fragmentParser
+	redirect  *redirect
+	share     *shareDialog
+	rules     *challengeRules
+	replay    *replay
+	result    *challengeResult
+	verdict   *verdictPanel
 
 	enabled bool // whether View.Enable has been called
 }
@@ -76,6 +77,10 @@ func New(v *viewer.Viewer, figure viewer.View, view View, page Page, scene viewe
 	s.fragments = &fragmentParser{page: page, phrases: s.phrases, figure: s.figure, history: s.history, challenge: challenge.Name, room: room}
 	s.redirect = &redirect{page: page, phrases: s.phrases, figure: s.figure, link: s.link}
 	s.share = &shareDialog{view: view, page: page, phrases: s.phrases, dialogs: s.dialogs, address: s.address, inRoom: room != ""}
+	s.rules = &challengeRules{challenge: &challenge, playback: s.playback, history: s.history}
+	s.replay = &replay{view: view, figure: s.figure, playback: s.playback, dialogs: s.dialogs}
+	s.result = &challengeResult{view: view, page: page, phrases: s.phrases, challenge: &challenge, history: s.history, replay: s.replay}
+	s.verdict = &verdictPanel{view: view, phrases: s.phrases, figure: s.figure, playback: s.playback, result: s.result}
 	s.loadAddress()
 	return s, s.figure
 }
@@ -133,7 +138,7 @@ func (s *Stage) Framed() {
 		s.view.Enable()
 	}
 	s.drawBranches()
-	s.drawVerdict()
+	s.verdict.draw()
 	if !s.enabled {
 		return
 	}
@@ -142,7 +147,7 @@ func (s *Stage) Framed() {
 	s.timeline.drawLanes(s.playback.shown, s.divergencePosition())
 	s.timeline.drawVisited(s.playback.shown)
 	s.updateConsole()
-	s.playConsequence()
+	s.replay.startIfReady()
 	s.drawCard()
 	s.outcome.request()
 	s.address.scheduleWrite()
@@ -194,7 +199,7 @@ var commands = [...]struct {
 }{
 	{"event", func(s *Stage, arg string) { s.events.goToEvent(arg) }},
 	{"earlier", func(s *Stage, arg string) { s.events.showEarlier() }},
-	{"verdict", func(s *Stage, arg string) { s.seekVerdict(arg) }},
+	{"verdict", func(s *Stage, arg string) { s.verdict.seek() }},
 	{"zoom-in", func(s *Stage, arg string) { s.diagram.zoomAtPlayhead(zoomInPercent) }},
 	{"zoom-out", func(s *Stage, arg string) { s.diagram.zoomAtPlayhead(zoomOutPercent) }},
 	{"fit", func(s *Stage, arg string) { s.diagram.fit() }},

@@ -2,63 +2,63 @@ package stage
 
 import (
 	"lockstep/sim/trace"
+	"lockstep/wasm/viewer"
+	"lockstep/web/phrase"
 	"lockstep/web/wire"
 	"lockstep/web/words"
 )
 
-// verdictView records which verdict is displayed.
-type verdictView struct {
+// verdictPanel shows the verdict of the shown run.
+type verdictPanel struct {
+	view     View
+	phrases  phrase.Catalog
+	figure   *viewer.Figure
+	playback *playback
+	result   *challengeResult
+
+	// What the panel shows. run is nil while that is the verdict that the server rendered.
 	run     *loadedRun
 	outcome *wire.Outcome
 }
 
-// drawVerdict shows the displayed run's verdict, or a pending notice. The default run's
-// verdict is rendered by the server and stays until the socket delivers one.
-func (s *Stage) drawVerdict() {
-	now := verdictView{s.playback.shown, s.playback.shown.verdict}
-	isDefault := s.verdict.run == nil && s.playback.shown.link == s.figure.Scene().Run
-	if s.verdict == now || isDefault && now.outcome == nil {
+// invalidate makes the next draw replace whatever the panel shows.
+func (v *verdictPanel) invalidate() { v.run, v.outcome = new(loadedRun), nil }
+
+// draw shows the verdict, or a pending notice. The default run's verdict is rendered by the
+// server and stays until the socket delivers one.
+func (v *verdictPanel) draw() {
+	l := v.playback.shown
+	o, branched := l.verdict, l.link != v.figure.Scene().Run
+	serverRendered := v.run == nil && !branched
+	if v.run == l && v.outcome == o || serverRendered && o == nil {
 		return
 	}
-	if s.verdict.run != now.run {
-		s.view.SetText(VerdictChange, "")
+	if v.run != l {
+		v.view.SetText(VerdictChange, "")
 	}
-	s.verdict = now
-	s.markBranched()
-	if !isDefault {
-		s.drawAttempt()
+	v.run, v.outcome = l, o
+	setFlag(v.view, Whole, "data-branched", branched) // the page marks text that describes only the default run
+	if !serverRendered {
+		v.result.draw(l, branched)
 	}
-	o := now.outcome
 	if o == nil {
-		o = &wire.Outcome{Headline: s.phrases.Say("viewer.pending"), Seq: -1}
+		o = &wire.Outcome{Headline: v.phrases.Say("viewer.pending"), Seq: -1}
 	}
-	s.view.SetAttr(Verdict, "data-outcome", o.Verdict)
-	s.view.SetText(VerdictHeadline, o.Headline)
-	s.view.SetText(VerdictWhy, o.Why)
-	s.view.SetText(VerdictPromise, o.Promise)
-	if o.Seq < 0 {
-		s.view.SetAttr(VerdictButton, "hidden", "")
-		return
-	}
-	s.view.DropAttr(VerdictButton, "hidden")
-	label := s.phrases.Say("stage.go", "t", words.Reading(s.phrases, trace.Local(o.At)))
-	s.view.SetText(VerdictGo, label)
-	s.view.SetAttr(VerdictButton, "title", s.phrases.Say("figure.keyed", "what", label, "key", s.phrases.Say("stage.key.verdict")))
-}
-
-// markBranched sets data-branched while a run other than the default is shown, so that the
-// page can mark text that describes only the default run.
-func (s *Stage) markBranched() {
-	if s.playback.shown.link == s.figure.Scene().Run {
-		s.view.DropAttr(Whole, "data-branched")
-	} else {
-		s.view.SetAttr(Whole, "data-branched", "")
+	v.view.SetAttr(Verdict, "data-outcome", o.Verdict)
+	v.view.SetText(VerdictHeadline, o.Headline)
+	v.view.SetText(VerdictWhy, o.Why)
+	v.view.SetText(VerdictPromise, o.Promise)
+	setFlag(v.view, VerdictButton, "hidden", o.Seq < 0)
+	if o.Seq >= 0 {
+		label := v.phrases.Say("stage.go", "t", words.Reading(v.phrases, trace.Local(o.At)))
+		v.view.SetText(VerdictGo, label)
+		v.view.SetAttr(VerdictButton, "title", v.phrases.Say("figure.keyed", "what", label, "key", v.phrases.Say("stage.key.verdict")))
 	}
 }
 
-// seekVerdict moves the playhead to the event that decides the outcome.
-func (s *Stage) seekVerdict(string) {
-	if o := s.playback.shown.verdict; o != nil && o.Seq >= 0 {
-		s.playback.pauseAtEvent(o.Seq)
+// seek moves the playhead to the event that decides the outcome.
+func (v *verdictPanel) seek() {
+	if o := v.playback.shown.verdict; o != nil && o.Seq >= 0 {
+		v.playback.pauseAtEvent(o.Seq)
 	}
 }

@@ -143,6 +143,15 @@ type View interface {
 	SpaceWidth() int
 }
 
+// setFlag adds or removes a boolean attribute of p.
+func setFlag(v View, p Part, name string, on bool) {
+	if on {
+		v.SetAttr(p, name, "")
+	} else {
+		v.DropAttr(p, name)
+	}
+}
+
 // Field is a form field.
 type Field struct {
 	Name  string
