@@ -58,7 +58,7 @@ func readSource(file string) (*source, error) {
 // mayMatter is a quick test that saves parsing most files.
 func mayMatter(text string) bool {
 	lower := strings.ToLower(text)
-	if slices.ContainsFunc([]string{"setnx", `"nx"`, "'nx'", "`nx`", "nx:"}, func(s string) bool { return strings.Contains(lower, s) }) {
+	if slices.ContainsFunc([]string{"setnx", `"nx"`, "'nx'", "`nx`", "nx:", "fnx"}, func(s string) bool { return strings.Contains(lower, s) }) {
 		return true
 	}
 	return namesLock(text) && slices.ContainsFunc(activeWords, func(s string) bool { return strings.Contains(lower, s) })
@@ -88,14 +88,14 @@ func normalize(file, text string) string {
 
 // These match normalized code.
 var (
-	conditionalWrite = regexp.MustCompile("(?i)[\"'`]nx\\\\?[\"'`]|[{,]\\s*nx\\s*[:,}]|\\bh?setnx|\\.setIf(Not|Absent)")
+	conditionalWrite = regexp.MustCompile("(?i)[\"'`]f?nx\\\\?[\"'`]|[{,]\\s*nx\\s*[:,}]|\\bh?setnx|\\.setIf(Not|Absent)")
 	lockLibrary      = regexp.MustCompile(`new ([\w$]+\.)*Redlock\b|["'](redlock(-universal)?|redis-(semaphore|lock)|(node|simple)-redis-(warlock|mutex)|@(sesamecare-oss/redlock|upstash/lock|microfleet/ioredis-lock)|ioredis-lock)["']`)
 	otherLibrary     = regexp.MustCompile(`(?:from|require\()["'](@[\w.-]+/)?[\w.-]*redlock[\w.-]*["']|(?:from|require\()["'](@?[\w.-]*redis[\w.-]*[/.-]|@[\w.-]+/[\w.-]*redis[\w.-]*-)(lock|locks|mutex)["']`)
-	plainWrite       = regexp.MustCompile(`(?i)\.(p?setex|set|getset|incr|eval|evalsha|zadd|sadd|defineCommand|sendCommand)(Async)?\(`)
-	deletion         = regexp.MustCompile(`(?i)\.(del|delete|unlink|decr|eval|evalsha|zrem|srem|defineCommand)(Async)?\(`)
+	plainWrite       = regexp.MustCompile(`(?i)\.(p?setex|set|getset|incr|eval|evalsha|zadd|sadd|hset|defineCommand|sendCommand)(Async)?\(`)
+	deletion         = regexp.MustCompile(`(?i)\.(del|delete|unlink|decr|eval|evalsha|zrem|srem|hdel|getdel|defineCommand)(Async)?\(|\.p?expire(Async)?\([^,()]+,-?[01]\b|\(\[?["'](h?del|delex|unlink)["']`)
 	scriptedDeletion = regexp.MustCompile(`(?i)redis\.p?call\(\s*\\?["']del\b`)
 	redisName        = regexp.MustCompile(`(?i)redis|valkey|\bkv\b|cache(service|manager|client)`)
-	releaseStep      = regexp.MustCompile(`(?i)acquire|release|\bfinally\b`)
+	releaseStep      = regexp.MustCompile(`(?i)acquire|release|\bfinally\b|onFinished|\.(on|once)\(["'](finish|close)["']`)
 
 	identifier  = regexp.MustCompile(`[A-Za-z_$][\w$]*`)
 	call        = regexp.MustCompile(`([A-Za-z_$][\w$]*)\(`)
