@@ -259,7 +259,7 @@ check.state.second: "a second client gets a fencing token"
 check.state.idle: "the lock stays unused until every key has expired"
 
 check.limit.lease: "its lease"
-check.limit.pause: "Like every lease, this lock does not survive a pause longer than {ttl}. Fencing does."
+check.limit.pause: "Like every lease, this lock does not survive a pause longer than {ttl}. Only a check in the resource, such as a fencing token, protects your data from that."
 check.limit.pause.fenced: "After a pause longer than {ttl}, two clients work at once. The data is safe only if the resource checks the fencing token."
 check.limit.lost-key: "If Redis loses the key, as in a restart without persistence, a second client gets the lock."
 check.limit.lost-key.quorum: "If enough nodes lose the key, as in restarts without persistence, a second client gets a quorum."

@@ -259,7 +259,7 @@ check.state.second: "klien kedua mendapat token pagar"
 check.state.idle: "kunci tidak digunakan sehingga semua key luput"
 
 check.limit.lease: "tempohnya"
-check.limit.pause: "Seperti semua kunci yang boleh luput, kunci ini tidak tahan jeda melebihi {ttl}. Token pagar dapat mengatasinya."
+check.limit.pause: "Seperti semua kunci yang boleh luput, kunci ini tidak tahan jeda melebihi {ttl}. Hanya semakan pada sumber, seperti token pagar, melindungi data anda daripadanya."
 check.limit.pause.fenced: "Selepas jeda melebihi {ttl}, dua klien bekerja serentak. Data selamat hanya jika sumber menyemak token pagar."
 check.limit.lost-key: "Jika Redis kehilangan key, seperti apabila dimulakan semula tanpa persistensi, klien kedua memperoleh kunci."
 check.limit.lost-key.quorum: "Jika cukup banyak nod kehilangan key, seperti apabila dimulakan semula tanpa persistensi, klien kedua mendapat kuorum."

@@ -259,7 +259,7 @@ check.state.second: "第二个客户端拿到防护令牌"
 check.state.idle: "锁一直闲置到所有键都过期"
 
 check.limit.lease: "有效期"
-check.limit.pause: "和所有会过期的锁一样，这把锁扛不住超过 {ttl}的停顿。防护令牌可以。"
+check.limit.pause: "和所有会过期的锁一样，这把锁扛不住超过 {ttl}的停顿。只有在资源端做校验（例如校验防护令牌），才能在这种情况下保护数据。"
 check.limit.pause.fenced: "停顿超过 {ttl}后，两个客户端会同时执行业务。只有资源校验防护令牌，数据才安全。"
 check.limit.lost-key: "如果 Redis 丢失这个键，例如未开启持久化时重启，第二个客户端就能拿到锁。"
 check.limit.lost-key.quorum: "如果足够多的节点丢失这个键，例如未开启持久化时重启，第二个客户端就能拿到半数以上节点。"
