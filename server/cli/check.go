@@ -1,6 +1,7 @@
 package cli
 
 import (
+	"fmt"
 	"os"
 	"regexp"
 	"slices"
@@ -61,6 +62,9 @@ func (c *checkCommand) Run(env *environment) error {
 	checked, err := c.checkFiles(env, phrases)
 	if err != nil {
 		return err
+	}
+	for _, name := range checked.unusedVariables(c.Env) {
+		fmt.Fprintf(env.stderr, "lockstep: warning: %s\n", phrases.Say("check-output.unused-variable", "name", name))
 	}
 	printer := newCheckPrinter(c, env, phrases, allowed, checked)
 	if c.Web && printer.hasReplays() {

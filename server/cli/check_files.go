@@ -4,9 +4,11 @@ import (
 	"errors"
 	"io/fs"
 	"path/filepath"
+	"regexp"
 	"runtime"
 	"slices"
 	"strconv"
+	"strings"
 
 	"golang.org/x/sync/errgroup"
 
@@ -16,6 +18,7 @@ import (
 	"lockstep/server/internal/checking/lockfinder"
 	"lockstep/server/internal/editions"
 	"lockstep/server/internal/program"
+	"lockstep/server/internal/program/bundle"
 	"lockstep/server/internal/program/driver"
 	"lockstep/sim/scenario"
 	"lockstep/web/phrase"
@@ -43,6 +46,32 @@ type checkedFile struct {
 func (f *checkedFile) hasNoLock() bool {
 	refusal, ok := errors.AsType[*driver.Refusal](f.err)
 	return ok && refusal.Kind == driver.NoLock
+}
+
+// unusedVariables returns the names of the NAME=VALUE settings that occur in no checked program,
+// and so may be misspelled.
+func (c *checkedFiles) unusedVariables(settings []string) (names []string) {
+	for _, setting := range settings {
+		name, _, _ := strings.Cut(setting, "=")
+		names = append(names, name)
+	}
+	for _, f := range c.files {
+		if len(names) == 0 {
+			break
+		}
+		files, err := bundle.Decode(f.program)
+		if err != nil || f.outcome == nil { // an unreadable file could mention any name
+			return nil
+		}
+		sources := []string{files.UserSource()}
+		for _, path := range f.outcome.Paths {
+			sources = append(sources, path.Source)
+		}
+		names = slices.DeleteFunc(names, func(name string) bool {
+			return slices.ContainsFunc(sources, regexp.MustCompile(`\b`+name+`\b`).MatchString)
+		})
+	}
+	return names
 }
 
 func (c *checkCommand) checkFiles(env *environment, phrases phrase.Catalog) (*checkedFiles, error) {

@@ -58,8 +58,30 @@ func TestCheckStrictFailsOnWhatWasNotChecked(t *testing.T) {
 	testenv.Long(t)
 	// An error that ends the check leaves the other requirements unchecked, even if it is allowed.
 	file := programFile(t, strings.Replace(plainDelete, ", 'NX'", "", 1))
+	expectOutput(t, []string{"check", file}, 1, "--verbose gives the reasons")
 	checkOutput(t, 0, file, "--allow", "mutual-exclusion")
 	expectOutput(t, []string{"check", file, "--allow", "mutual-exclusion", "--strict"}, 1, "Not checked: ", "--strict fails")
+}
+
+func TestCheckFolderFailsIfNothingWasJudged(t *testing.T) {
+	testenv.Long(t)
+	// The program never runs its read lock, which could violate any requirement.
+	source := readWriteScripts + classLock + strings.NewReplacer("id === 'R' || id === 'S'", "false", "{ shared }", "").Replace(classDriver)
+	t.Chdir(writeProject(t, map[string]string{"lock.js": source}))
+	expectOutput(t, []string{"check", "lock.js"}, 0, "0 requirements passed")
+	expectOutput(t, []string{"check", "."}, 2, "0 fully, 0 in part, 1 not at all", "could not check the lock in lock.js")
+}
+
+func TestCheckWarnsAboutAnUnusedVariable(t *testing.T) {
+	testenv.Long(t)
+	file := programFile(t, strings.Replace(plainDelete, "5000", "Number(process.env.LOCK_TTL ?? 5000)", 1))
+	expectOutput(t, []string{"check", file, "--env", "LOCK_TTL=3000", "--env", "LOCK=1"}, 1, "--env sets LOCK, but")
+}
+
+func TestCheckSARIFKeepsTheReasonOfAComment(t *testing.T) {
+	testenv.Long(t)
+	file := programFile(t, strings.Replace(plainDelete, "key) }", "key) } /* lockstep-allow owner-only-release -- the job is short */", 1))
+	expectOutput(t, []string{"check", file, "--format", "sarif"}, 0, `"justification": "lockstep-allow owner-only-release -- the job is short"`)
 }
 
 func TestCheckAllowComments(t *testing.T) {

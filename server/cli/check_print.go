@@ -67,8 +67,8 @@ func (p *checkPrinter) build(link func(run.Run) string) {
 				p.builder.AddDrivers(result, f.outcome)
 			}
 			p.builder.AddError(result, f.err)
-			result.Tolerated = f.found && (f.evidence != lockfinder.Definition || f.hasNoLock())
 		}
+		result.Tolerated = f.found && (f.evidence != lockfinder.Definition || f.hasNoLock()) || !f.found && f.err == nil
 		p.results = append(p.results, result)
 	}
 	output.MarkRepeats(p.results)
@@ -170,6 +170,9 @@ func (p *checkPrinter) closingLines(text output.Text) (lines []string) {
 	}) {
 		lines = append(lines, text.Hint("web-hint"))
 	}
+	if !text.Verbose && some(func(r *output.Result) bool { return r.Fails() && r.SkipsRequirements() }) {
+		lines = append(lines, text.Hint("unchecked-hint"))
+	}
 	if some(func(r *output.Result) bool { return r.Error != nil && r.Found }) {
 		lines = append(lines, text.Hint("refusal-hint"))
 	}
@@ -202,7 +205,7 @@ func (p *checkPrinter) status() error {
 	var problems, refused []string
 	for _, r := range p.results {
 		switch {
-		case r.Error == nil || r.Tolerated:
+		case !r.Unanswered() || r.Tolerated:
 		case r.Found:
 			refused = append(refused, escape(r.File))
 		default:
@@ -215,7 +218,7 @@ func (p *checkPrinter) status() error {
 	switch {
 	case problems != nil:
 		return usagef("%s", strings.Join(problems, "\nlockstep: "))
-	case !slices.ContainsFunc(p.results, func(r *output.Result) bool { return r.Error == nil }):
+	case !slices.ContainsFunc(p.results, func(r *output.Result) bool { return !r.Unanswered() || !r.Found }):
 		return usagef("found no Redis lock to check in %s (JavaScript and TypeScript files searched: %d); name the lock's file, or run lockstep new check for another language",
 			escape(strings.Join(p.folders, ", ")), p.searched)
 	case slices.ContainsFunc(p.results, (*output.Result).Fails), p.command.Strict && slices.ContainsFunc(p.results, (*output.Result).Incomplete):

@@ -29,7 +29,9 @@ func (b *Builder) AddOutcome(r *Result, outcome *filecheck.Outcome) {
 	b.AddReport(r, outcome.Report)
 	b.AddDrivers(r, outcome)
 	for _, refusal := range outcome.Refused {
-		r.UncheckedCode = append(r.UncheckedCode, b.refusal(refusal))
+		if note := b.refusal(refusal); !slices.Contains(r.UncheckedCode, note) {
+			r.UncheckedCode = append(r.UncheckedCode, note)
+		}
 	}
 	for _, call := range outcome.Unreached {
 		r.UncheckedCode = append(r.UncheckedCode, Note{b.Locate(call.Position), call.Text.In(b.Phrases)})
@@ -100,12 +102,12 @@ func (b *Builder) Finding(f lockcheck.Finding, lesson string) Finding {
 		ID: f.ID, Severity: f.Severity, Position: b.Locate(f.Position),
 		Message: f.Headline.In(c), Detail: f.Story.In(c), Fix: f.Fix.In(c), Lesson: lesson,
 		Replay: Replay{b.Link(f.Replay), f.Replay.At},
-		frame:  frame(lines, f.Line), commented: allowedByComment(lines, f.Line, f.ID),
+		frame:  frame(lines, f.Line), comment: allowingComment(lines, f.Line, f.ID),
 	}
 	for _, line := range f.Commands {
 		worded.Commands = append(worded.Commands, line.In(c))
 	}
-	worded.Allowed = worded.commented || slices.Contains(b.Allowed, f.ID)
+	worded.Allowed = worded.comment != "" || slices.Contains(b.Allowed, f.ID)
 	return worded
 }
 

@@ -33,12 +33,17 @@ func allowance(lines []string, line int) (ids []string, target int) {
 	return ids, line
 }
 
-// allowedByComment reports whether a comment accepts a finding at a line.
-func allowedByComment(lines []string, line int, id lockcheck.ID) bool {
-	return slices.ContainsFunc([]int{line, line - 1}, func(comment int) bool {
-		ids, target := allowance(lines, comment)
-		return target == line && slices.Contains(ids, string(id))
-	})
+// allowingComment returns the text of the comment that accepts a finding at a line, with its
+// reason, or "" if there is none.
+func allowingComment(lines []string, line int, id lockcheck.ID) string {
+	for _, comment := range []int{line, line - 1} {
+		if ids, target := allowance(lines, comment); target == line && slices.Contains(ids, string(id)) {
+			text := lines[comment-1]
+			text, _, _ = strings.Cut(text[allowComment.FindStringIndex(text)[0]+len("//"):], "*/")
+			return strings.TrimSpace(text)
+		}
+	}
+	return ""
 }
 
 // noteUnusedComments points out the comments in r's own file that allow nothing, so that a typo or

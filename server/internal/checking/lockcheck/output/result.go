@@ -35,7 +35,8 @@ type Result struct {
 
 	// Found is set if a search of a folder chose the file.
 	Found bool `json:"-"`
-	// Tolerated is set if Error does not fail the command, because the file may have no lock of its own.
+	// Tolerated is set if the command does not fail when the file is unanswered. That applies to a
+	// found file that may have no lock of its own, and to a named file whose lock ran.
 	Tolerated bool `json:"-"`
 }
 
@@ -73,9 +74,9 @@ type Finding struct {
 	// Commands show what happened if there is no source line.
 	Commands []string `json:"commands,omitempty"`
 
-	frame     []sourceLine
-	commented bool // a comment allows it
-	repeated  bool // another result reports it
+	frame    []sourceLine
+	comment  string // the comment that allows it, if there is one
+	repeated bool   // another result reports it
 }
 
 type sourceLine struct {
@@ -120,9 +121,21 @@ func (r *Result) Fails() bool {
 	return slices.ContainsFunc(r.Findings, func(f Finding) bool { return f.Severity == lockcheck.Error && !f.Allowed })
 }
 
+// Unanswered reports whether the check gave no verdict: it could not run the lock, or it found no
+// error and no requirement passed.
+func (r *Result) Unanswered() bool {
+	isError := func(f Finding) bool { return f.Severity == lockcheck.Error }
+	return r.Error != nil || len(r.Passed) == len(r.Trivial) && !slices.ContainsFunc(r.Findings, isError)
+}
+
 // Incomplete reports whether some code, or a requirement that applies, was not checked.
 func (r *Result) Incomplete() bool {
-	return r.Error != nil || len(r.UncheckedCode) > 0 || slices.ContainsFunc(r.NotChecked, func(n NotChecked) bool { return !n.Inapplicable })
+	return r.Error != nil || len(r.UncheckedCode) > 0 || r.SkipsRequirements()
+}
+
+// SkipsRequirements reports whether a requirement that applies was not checked.
+func (r *Result) SkipsRequirements() bool {
+	return slices.ContainsFunc(r.NotChecked, func(n NotChecked) bool { return !n.Inapplicable })
 }
 
 // MarkRepeats makes text and SARIF report a finding only once when several files import its

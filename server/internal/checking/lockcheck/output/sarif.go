@@ -44,7 +44,7 @@ func (s SARIF) Log(results []*Result) any {
 			}
 		}
 		notifications = append(notifications, s.notifications(r)...)
-		succeeded = succeeded && (r.Error == nil || r.Tolerated)
+		succeeded = succeeded && (!r.Unanswered() || r.Tolerated)
 	}
 	return object{"$schema": sarifSchema, "version": "2.1.0", "runs": []object{{
 		"tool":        object{"driver": object{"name": "Lockstep", "version": s.Version, "rules": rules}},
@@ -67,8 +67,8 @@ func (s SARIF) finding(r *Result, f *Finding) object {
 	finding := located(r, f.Position, object{
 		"ruleId": f.ID, "level": f.Severity, "message": message(text), "properties": object{"link": f.Link, "lesson": f.Lesson},
 	})
-	if f.commented {
-		finding["suppressions"] = []object{{"kind": "inSource", "justification": "lockstep-allow " + string(f.ID)}}
+	if f.comment != "" {
+		finding["suppressions"] = []object{{"kind": "inSource", "justification": f.comment}}
 	} else if f.Allowed {
 		finding["suppressions"] = []object{{"kind": "external", "justification": "--allow " + string(f.ID)}}
 	}

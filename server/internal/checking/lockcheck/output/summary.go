@@ -58,7 +58,7 @@ func (t Text) Totals(results []*Result, searched int) string {
 	var findings tally
 	var checked, incomplete int
 	for _, r := range results {
-		if r.Error == nil {
+		if !r.Unanswered() {
 			checked++
 			if r.Incomplete() {
 				incomplete++
