@@ -13,7 +13,7 @@ import (
 	"lockstep/sim/run"
 )
 
-func postAsk(s *Site, body string) *httptest.ResponseRecorder {
+func postAsk(s *testSite, body string) *httptest.ResponseRecorder {
 	w := httptest.NewRecorder()
 	s.ServeHTTP(w, httptest.NewRequest(http.MethodPost, "/en/ask", strings.NewReader(body)))
 	return w

@@ -29,21 +29,21 @@ type hint struct {
 }
 
 func (s *Site) serveChallenge(w http.ResponseWriter, r *http.Request) {
-	lang, _, _ := strings.Cut(strings.TrimPrefix(r.URL.Path, "/"), "/")
+	lang := langOf(r)
 	slug, id := r.PathValue("slug"), r.PathValue("id")
 	l, ok := s.config.Course.Lesson(lang, slug)
 	if !ok {
-		s.serveError(w, r, http.StatusNotFound)
+		s.errors.serve(w, r, http.StatusNotFound)
 		return
 	}
 	x, ok := l.Challenge(id)
 	if !ok {
-		s.serveError(w, r, http.StatusNotFound)
+		s.errors.serve(w, r, http.StatusNotFound)
 		return
 	}
 	definition, ok := s.config.Library.Get(x.Run.Scenario)
 	if !ok {
-		s.serveError(w, r, http.StatusNotFound)
+		s.errors.serve(w, r, http.StatusNotFound)
 		return
 	}
 	s.serveCachedStage(w, r, lang, stageSpec{scenario: definition, run: x.Run, lesson: l, challenge: x})

@@ -41,7 +41,7 @@ after: It lived long enough.
 ` + "```\n"
 
 // newChallengeSite returns a site with one English lesson that has a challenge.
-func newChallengeSite(t *testing.T) *Site {
+func newChallengeSite(t *testing.T) *testSite {
 	t.Helper()
 	s, _ := newSite(t)
 	engine := world.NewEngine()
@@ -52,8 +52,9 @@ func newChallengeSite(t *testing.T) *Site {
 	if err != nil {
 		t.Fatal(err)
 	}
-	s.config.Course = course
-	return s
+	c := s.config
+	c.Course = course
+	return buildSite(t, c)
 }
 
 // A challenge page shows the task, the goal and the initial grade in the page's language, and

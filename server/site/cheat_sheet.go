@@ -19,8 +19,8 @@ func (s *Site) handleCheatSheet() error {
 			continue
 		}
 		path := lang + "/" + lesson.CheatSheetPage
-		s.mux.Handle("GET /"+path, s.lazyView(t, lesson.CheatSheetPage, func() (*view, error) {
-			v := s.view(lang, lesson.CheatSheetPage)
+		s.mux.Handle("GET /"+path, lazyView(s.errors, t, lesson.CheatSheetPage, func() (*view, error) {
+			v := s.layout.view(lang, lesson.CheatSheetPage)
 			v.Title, v.Description = sheet.Title+" · Lockstep", sheet.Summary
 			v.Main, v.Canonical, v.Translations = "cheat-sheet", sheet.Lang+"/"+lesson.CheatSheetPage, v.translationsOf(sheet)
 			var err error

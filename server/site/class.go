@@ -98,7 +98,7 @@ func (s *Site) outline(lang string, answered ...string) *gradebook.Outline {
 	lessons := s.config.Course.Lessons(lang)
 	for i, l := range lessons {
 		if slices.Contains(answered, l.Slug) {
-			lessons[i] = s.played(l)
+			lessons[i] = played(s.config.Log, l)
 		}
 	}
 	return gradebook.NewOutline(lessons).AddDemos(s.config.Phrases[lang])
@@ -110,9 +110,9 @@ func (p *classPages) form(next http.HandlerFunc) http.HandlerFunc {
 		r.Body = http.MaxBytesReader(w, r.Body, maxClassForm)
 		switch {
 		case p.csrf.Check(r) != nil:
-			p.serveError(w, r, http.StatusForbidden)
+			p.errors.serve(w, r, http.StatusForbidden)
 		case r.ParseForm() != nil:
-			p.serveError(w, r, http.StatusBadRequest)
+			p.errors.serve(w, r, http.StatusBadRequest)
 		default:
 			next(w, r)
 		}
@@ -124,10 +124,10 @@ func (p *classPages) show(w http.ResponseWriter, r *http.Request, status int, c 
 	lang := langOf(r)
 	rest := strings.TrimPrefix(r.URL.EscapedPath(), "/"+lang+"/")
 	if len(rest) > maxPathLength {
-		p.serveError(w, r, http.StatusNotFound)
+		p.errors.serve(w, r, http.StatusNotFound)
 		return
 	}
-	v := p.view(lang, rest)
+	v := p.layout.view(lang, rest)
 	v.Main, v.Class, v.Title = "class", c, v.Say("site.class.title")+" · Lockstep"
 	if c.Class.Title != "" {
 		v.Title = c.Class.Title + " · " + v.Title
@@ -136,7 +136,7 @@ func (p *classPages) show(w http.ResponseWriter, r *http.Request, status int, c 
 	if c.Page == "index" {
 		c.Taught = p.taught(r)
 	}
-	p.serveUncached(w, p.template, v, status)
+	serveUncached(w, p.template, v, status)
 }
 
 func (p *classPages) redirectShortLink(w http.ResponseWriter, r *http.Request) {
@@ -213,7 +213,7 @@ func (p *classPages) explain(r *http.Request, err error) (status int, code class
 	if code == classes.ClassFull {
 		limit = classLimits["learners"]
 	}
-	return status, code, p.say(langOf(r), "site.class.error."+string(code), "n", limit)
+	return status, code, p.config.Phrases[langOf(r)].Say("site.class.error."+string(code), "n", limit)
 }
 
 func seeOther(w http.ResponseWriter, location string) {

@@ -102,7 +102,7 @@ func (p *classPages) answerLearner(r *http.Request, request classRequest) (_ any
 		}
 	}
 	totals := record.Totals(outline)
-	m.Summary = p.say(lang, "site.class.summary", "lessons", ratio(totals.Lessons, len(outline.Lessons)),
+	m.Summary = p.config.Phrases[lang].Say("site.class.summary", "lessons", ratio(totals.Lessons, len(outline.Lessons)),
 		"tasks", ratio(totals.Exercises+totals.Challenges, len(outline.TasksFor(record))))
 	return m, nil
 }

@@ -93,7 +93,7 @@ func (p *classPages) managed(next func(http.ResponseWriter, instructorRequest) e
 	return func(w http.ResponseWriter, r *http.Request) {
 		code, err := room.ParseCode(r.PathValue("code"))
 		if err != nil {
-			p.serveError(w, r, http.StatusNotFound)
+			p.errors.serve(w, r, http.StatusNotFound)
 			return
 		}
 		key := strings.TrimSpace(r.PostForm.Get("key"))
@@ -112,7 +112,7 @@ func (p *classPages) managed(next func(http.ResponseWriter, instructorRequest) e
 		}
 		status, refusal, problem := p.explain(r, err)
 		if refusal != classes.BadKey {
-			p.serveErrorDetail(w, r, status, problem)
+			p.errors.serveDetail(w, r, status, problem)
 			return
 		}
 		if key == "" {
@@ -145,7 +145,7 @@ func (p *classPages) manage(w http.ResponseWriter, r instructorRequest) error {
 		expireCookie(w, classCookiePrefix+string(r.class.Code))
 		seeOther(w, "../../class")
 	default:
-		p.serveError(w, r.Request, http.StatusBadRequest)
+		p.errors.serve(w, r.Request, http.StatusBadRequest)
 	}
 	return nil
 }

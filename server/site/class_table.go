@@ -57,7 +57,7 @@ func (p *classPages) serveTable(w http.ResponseWriter, r instructorRequest) erro
 	if err != nil {
 		return err
 	}
-	lang, root, code := langOf(r.Request), p.rootURL(r.Request), string(r.class.Code)
+	lang, root, code := langOf(r.Request), p.layout.rootURL(r.Request), string(r.class.Code)
 	records := classes.Records(learners)
 	outline := p.outline(lang, gradebook.AnsweredLessons(records)...)
 	table := &classTable{

@@ -33,7 +33,7 @@ func (s *Site) handleControls() {
 				i = slices.IndexFunc(l.Scenes, func(c *lesson.Scene) bool { return c.ID == r.PathValue("scene") && c.Control != nil })
 			}
 			if i < 0 {
-				s.serveError(w, r, http.StatusNotFound)
+				s.errors.serve(w, r, http.StatusNotFound)
 				return
 			}
 			control, _ := controls.LoadOrStore(l.Scenes[i], &cachedControl{lesson: l, scene: i})
@@ -42,7 +42,7 @@ func (s *Site) handleControls() {
 				if r.Context().Err() == nil {
 					s.config.Log.Error("site: cannot compute a lesson's control", "lesson", r.PathValue("slug"), "scene", r.PathValue("scene"), "err", err)
 				}
-				s.serveError(w, r, http.StatusInternalServerError)
+				s.errors.serve(w, r, http.StatusInternalServerError)
 				return
 			}
 			w.Header().Set("Content-Type", "application/json")

@@ -127,14 +127,14 @@ func (s *Site) ownEditor(lang, world string) *editorView {
 func (s *Site) serveEditor(w http.ResponseWriter, r *http.Request, t *template.Template) {
 	lang := langOf(r)
 	if !s.config.Library.ProgramsEnabled() {
-		v := s.view(lang, "code")
+		v := s.layout.view(lang, "code")
 		v.Main, v.Title = "code", v.Say("editor.title")+" · Lockstep"
-		s.serveUncached(w, t, v, http.StatusNotFound)
+		serveUncached(w, t, v, http.StatusNotFound)
 		return
 	}
 	x := s.findEditor(lang, r.URL.Query())
 	if x == nil {
-		s.serveError(w, r, http.StatusNotFound)
+		s.errors.serve(w, r, http.StatusNotFound)
 		return
 	}
 	p, err := s.cache.get(r.Context(), lang+"/code?"+x.Query, func() (*page, error) {
@@ -143,8 +143,7 @@ func (s *Site) serveEditor(w http.ResponseWriter, r *http.Request, t *template.T
 	if err == nil {
 		p.serve(w, r)
 	} else if r.Context().Err() == nil {
-		s.config.Log.Error("site: cannot render the editor", "page", x.Query, "err", err)
-		s.serveError(w, r, http.StatusInternalServerError)
+		s.errors.serveFailure(w, r, "site: cannot render the editor", "page", x.Query, "err", err)
 	}
 }
 
@@ -153,7 +152,7 @@ func (s *Site) renderEditor(ctx context.Context, t *template.Template, lang stri
 	if err != nil {
 		return nil, err
 	}
-	first, err := grading.Play(s.programPlayer(ctx), grading.WithProgram(x.base, x.Source))
+	first, err := grading.Play(newPlayer(ctx, s.config.Library, s.config.Runs), grading.WithProgram(x.base, x.Source))
 	if err != nil {
 		return nil, err
 	}

@@ -37,7 +37,7 @@ await redis.eval("if redis.call('get', KEYS[1]) == ARGV[1] then redis.call('del'
 await redis.quit();`
 )
 
-func newCheckingSite(t *testing.T) *Site {
+func newCheckingSite(t *testing.T) *testSite {
 	workers := program.NewPool(1)
 	t.Cleanup(func() { workers.Close() })
 	s, _ := newSiteWith(t, func(c *Config) {
@@ -55,7 +55,7 @@ func newCheckingSite(t *testing.T) *Site {
 	return s
 }
 
-func submit(t *testing.T, s *Site, path string, request programRequest, status int) (reply programReply) {
+func submit(t *testing.T, s *testSite, path string, request programRequest, status int) (reply programReply) {
 	t.Helper()
 	body, _ := json.Marshal(request)
 	w := httptest.NewRecorder()

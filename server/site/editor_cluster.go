@@ -25,7 +25,7 @@ func (s *Site) withCluster(ctx context.Context, r run.Run) run.Run {
 			return r
 		}
 	}
-	return grading.WithCluster(s.programPlayer(ctx), r)
+	return grading.WithCluster(newPlayer(ctx, s.config.Library, s.config.Runs), r)
 }
 
 // onDefaultCluster reports whether withCluster replaced the nodes of r's scenario.

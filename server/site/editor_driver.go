@@ -70,7 +70,7 @@ func (s *Site) refusalNotes(r *http.Request, x *editorView, job exploreapi.Job, 
 	if err != nil {
 		return nil
 	}
-	result, err := grading.Play(s.programPlayer(r.Context()), s.withCluster(r.Context(), grading.WithProgram(x.base, prepared.Program)))
+	result, err := grading.Play(newPlayer(r.Context(), s.config.Library, s.config.Runs), s.withCluster(r.Context(), grading.WithProgram(x.base, prepared.Program)))
 	if err != nil {
 		return nil
 	}

@@ -92,13 +92,6 @@ type consoleLine struct {
 	Line   int    `json:"line,omitempty"` // the source line, if this entry is a note
 }
 
-func (s *Site) programPlayer(ctx context.Context) grading.Player {
-	return func(r *run.Run) ([]trace.Event, error) {
-		played, err := s.config.Runs.Trace(ctx, s.config.Library.Link(r))
-		return played.Events, err
-	}
-}
-
 // programAction handles a valid request from the editor page x.
 type programAction func(r *http.Request, x *editorView, request programRequest) (programReply, error)
 
@@ -217,13 +210,13 @@ func (s *Site) runSource(r *http.Request, x *editorView, base run.Run, request p
 }
 
 func (s *Site) runProgram(ctx context.Context, c phrase.Catalog, x *editorView, base run.Run) (programReply, error) {
-	result, err := grading.Play(s.programPlayer(ctx), base)
+	result, err := grading.Play(newPlayer(ctx, s.config.Library, s.config.Runs), base)
 	if err != nil {
 		return programReply{}, err
 	}
 	reply := s.describeResult(c, &result)
 	if x.Exercise == nil && base.Scenario != lockcheck.Scenario && !s.config.Library.HasTraffic(&base) {
-		reply.Fencing = fencingSwitch(s.programPlayer(ctx), &result)
+		reply.Fencing = fencingSwitch(newPlayer(ctx, s.config.Library, s.config.Runs), &result)
 		reply.Suspect = verdictOf(result.Events) == trace.VerdictBroken &&
 			!slices.ContainsFunc(result.Events, func(e trace.Event) bool { return e.Kind == trace.Fault })
 	}

@@ -13,14 +13,14 @@ import (
 	"lockstep/sim/run"
 )
 
-func newProgramSite(t *testing.T) *Site {
+func newProgramSite(t *testing.T) *testSite {
 	workers := program.NewPool(1)
 	t.Cleanup(func() { workers.Close() })
 	s, _ := newSiteWith(t, func(c *Config) { c.Library.SetProgramRunner(workers) })
 	return s
 }
 
-func postProgram(t *testing.T, s *Site, source, link string) (reply programReply) {
+func postProgram(t *testing.T, s *testSite, source, link string) (reply programReply) {
 	t.Helper()
 	body, _ := json.Marshal(programRequest{Source: &source, Link: link})
 	w := httptest.NewRecorder()

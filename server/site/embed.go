@@ -51,8 +51,8 @@ func (s *Site) renderEmbed(ctx context.Context, t *template.Template, lang, frag
 	if err != nil {
 		return nil, err
 	}
-	v := s.view(lang, "embed/")
-	v.Title, v.Main, v.Viewer = shown.Title+" · Lockstep", "embed", s.viewerIn(lang)
+	v := s.layout.view(lang, "embed/")
+	v.Title, v.Main, v.Viewer = shown.Title+" · Lockstep", "embed", s.layout.viewerIn(lang)
 	v.Run = &runView{Title: shown.Title, Figure: figure, Notice: s.upgradeNotice(lang, r)}
 	return renderPage(t, v)
 }

@@ -42,7 +42,7 @@ type gradedProgram struct {
 // all submit the same attempt, and the queue's cache lets them share one grading.
 func (s *Site) gradeProgram(ctx context.Context, lang string, x *lesson.Exercise, source string) (gradedProgram, error) {
 	return jobqueue.Do(ctx, s.jobs, jobqueue.NewKey("exercise", lang, x.Name(), source), func(ctx context.Context) (gradedProgram, bool, error) {
-		play := s.programPlayer(ctx)
+		play := newPlayer(ctx, s.config.Library, s.config.Runs)
 		results, err := s.grader.Grade(ctx, play, x.Checks, source)
 		if err != nil {
 			return gradedProgram{}, false, err

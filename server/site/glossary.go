@@ -38,8 +38,8 @@ func (s *Site) handleGlossary() error {
 		return err
 	}
 	for _, lang := range phrase.Languages {
-		s.mux.Handle("GET /"+lang+"/glossary", s.lazyView(t, "glossary", func() (*view, error) {
-			v := s.view(lang, "glossary")
+		s.mux.Handle("GET /"+lang+"/glossary", lazyView(s.errors, t, "glossary", func() (*view, error) {
+			v := s.layout.view(lang, "glossary")
 			v.Glossary = s.glossary(lang)
 			v.Title, v.Description = v.Say("glossary.title")+" · Lockstep", v.Say("glossary.lede")
 			v.Main, v.Canonical, v.Translations = "glossary", lang+"/glossary", v.Languages

@@ -78,7 +78,7 @@ checks:
 
 // newHandlerSite serves handlerCourse, and counts the runs that are simulated while its
 // lessons load.
-func newHandlerSite(t *testing.T, programs bool) (*Site, *atomic.Int32) {
+func newHandlerSite(t *testing.T, programs bool) (*testSite, *atomic.Int32) {
 	plays := new(atomic.Int32)
 	s, _ := newSiteWith(t, func(c *Config) {
 		library, err := scenario.Open(lessons.FS)

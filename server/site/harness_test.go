@@ -62,14 +62,32 @@ var lessonFiles = fstest.MapFS{
 	"second.en.md": {Data: []byte("---\ntitle: Second\nlede: Where it ends.\nsummary: The second.\norder: 2\n---\n\n## End {#end}\n\nNothing moves here.\n")},
 }
 
+// testSite is a site together with the Config that it was built from.
+type testSite struct {
+	*Site
+	config Config
+}
+
+func buildSite(t *testing.T, c Config) *testSite {
+	t.Helper()
+	s, err := New(c)
+	if err != nil {
+		t.Fatal(err)
+	}
+	return &testSite{s, c}
+}
+
+// view returns the data common to all pages, as the site's features get it.
+func (s *testSite) view(lang, rest string) *view { return newPageLayout(&s.config).view(lang, rest) }
+
 // newSite returns a site with two lessons, the second only in English, and its log.
-func newSite(t *testing.T) (*Site, *bytes.Buffer) {
+func newSite(t *testing.T) (*testSite, *bytes.Buffer) {
 	t.Helper()
 	return newSiteWith(t, func(*Config) {})
 }
 
 // newSiteWith is like newSite, but first passes the Config to a callback that can edit it.
-func newSiteWith(t *testing.T, change func(c *Config)) (*Site, *bytes.Buffer) {
+func newSiteWith(t *testing.T, change func(c *Config)) (*testSite, *bytes.Buffer) {
 	t.Helper()
 	phrases := make(map[string]phrase.Catalog)
 	for _, lang := range phrase.Languages {
@@ -103,11 +121,7 @@ func newSiteWith(t *testing.T, change func(c *Config)) (*Site, *bytes.Buffer) {
 		Log:    slog.New(slog.NewTextHandler(&log, nil)),
 	}
 	change(&config)
-	s, err := New(config)
-	if err != nil {
-		t.Fatal(err)
-	}
-	return s, &log
+	return buildSite(t, config), &log
 }
 
 // smallMatrix returns a matrix of one scenario and three locks, and a library with its cells.

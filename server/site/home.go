@@ -17,13 +17,13 @@ func (s *Site) renderHome(lang string) (translatedPages, error) {
 	if !result.complete {
 		s.config.Log.Error("site: cannot play the home page's scene", "err", err)
 	}
-	v := s.view(lang, "")
+	v := s.layout.view(lang, "")
 	v.Title = "Lockstep · " + v.Say("site.course")
 	v.Description = v.Say("site.course.lede")
 	v.Main, v.Course = "course", s.lessonEntries(lang, "")
 	v.Canonical, v.Translations = lang+"/", v.Languages
 	if runs != nil {
-		v.Home, v.Viewer = v.homeScene(runs), s.viewerIn(lang)
+		v.Home, v.Viewer = v.homeScene(runs), s.layout.viewerIn(lang)
 	}
 	result.pages[lang], err = renderPage(t, v)
 	return result, err

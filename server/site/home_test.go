@@ -14,7 +14,7 @@ import (
 )
 
 // siteWithHomeScene returns a site that has the home scenario, with pairs of text replaced.
-func siteWithHomeScene(t *testing.T, replacements ...string) *Site {
+func siteWithHomeScene(t *testing.T, replacements ...string) *testSite {
 	t.Helper()
 	const file = "scenarios/" + homeScenario + ".yaml"
 	text, err := fs.ReadFile(lessons.FS, file)

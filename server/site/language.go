@@ -25,11 +25,6 @@ func langOf(r *http.Request) string {
 	return lang
 }
 
-// say returns the phrase for key in lang.
-func (s *Site) say(lang, key string, args ...string) string {
-	return s.config.Phrases[lang].Say(key, args...)
-}
-
 // preferredLang returns the supported language that ranks highest in Accept-Language, or
 // English.
 func preferredLang(r *http.Request) string {

@@ -1,18 +1,14 @@
 package site
 
 import (
-	"fmt"
 	"html/template"
 	"net/http"
-	"strings"
 	"sync"
-
-	"lockstep/web/phrase"
 )
 
-// lazyPage is a page that its first request renders, in one or all languages.
+// lazyPage is a page that is rendered on its first request, in one language or in all of them.
 type lazyPage struct {
-	site   *Site
+	errors *errorPages
 	name   string                          // the page's name in log messages
 	render func() (translatedPages, error) // called with mu held
 
@@ -20,15 +16,15 @@ type lazyPage struct {
 	pages map[string]*page // by language; nil until a rendering is complete
 }
 
-// translatedPages holds one page by language.
+// translatedPages holds the translations of one page, by language.
 type translatedPages struct {
 	pages    map[string]*page
 	complete bool // no result is missing, so the pages can be cached
 }
 
 // lazyView returns a page in one language, whose data comes from build.
-func (s *Site) lazyView(t *template.Template, name string, build func() (*view, error)) *lazyPage {
-	return &lazyPage{site: s, name: name, render: func() (translatedPages, error) {
+func lazyView(errors *errorPages, t *template.Template, name string, build func() (*view, error)) *lazyPage {
+	return &lazyPage{errors: errors, name: name, render: func() (translatedPages, error) {
 		v, err := build()
 		if err != nil {
 			return translatedPages{}, err
@@ -57,32 +53,8 @@ func (p *lazyPage) get() (map[string]*page, error) {
 func (p *lazyPage) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	pages, err := p.get()
 	if err != nil {
-		p.site.config.Log.Error("site: the page "+p.name+" cannot be shown", "err", err)
-		p.site.serveError(w, r, http.StatusInternalServerError)
+		p.errors.serveFailure(w, r, "site: the page "+p.name+" cannot be shown", "err", err)
 		return
 	}
-	lang, _, _ := strings.Cut(strings.TrimPrefix(r.URL.Path, "/"), "/")
-	pages[lang].serve(w, r)
-}
-
-// renderEach renders NAME.html in every language, calling fill to supply its data. name is
-// also the page's path and part of its phrase keys.
-func (s *Site) renderEach(name string, fill func(*view)) (map[string]*page, error) {
-	t, err := parseTemplates(name + ".html")
-	if err != nil {
-		return nil, err
-	}
-	pages := make(map[string]*page)
-	for _, lang := range phrase.Languages {
-		v := s.view(lang, name)
-		v.phrases = withNonBreakingUnits(v.phrases)
-		fill(v)
-		v.Title = v.Say("site."+name) + " · Lockstep"
-		v.Description = v.Say("site." + name + ".link")
-		v.Main, v.Canonical, v.Translations = name, lang+"/"+name, v.Languages
-		if pages[lang], err = renderPage(t, v); err != nil {
-			return nil, fmt.Errorf("page %s/%s: %w", lang, name, err)
-		}
-	}
-	return pages, nil
+	pages[langOf(r)].serve(w, r)
 }

@@ -14,7 +14,7 @@ const mediaPolicy = "default-src 'none'; style-src 'unsafe-inline'; img-src data
 func (s *Site) serveMedia(w http.ResponseWriter, r *http.Request) {
 	data, contentType, ok := s.config.Course.Image(r.PathValue("name"))
 	if !ok {
-		s.serveError(w, r, http.StatusNotFound)
+		s.errors.serve(w, r, http.StatusNotFound)
 		return
 	}
 	h := w.Header()

@@ -24,7 +24,7 @@ func (s *Site) handleLessons() error {
 				if l, ok := s.config.Course.Lesson(lang, r.PathValue("slug")); ok && !l.IsCheatSheet() {
 					serve(w, r, l)
 				} else {
-					s.serveError(w, r, http.StatusNotFound)
+					s.errors.serve(w, r, http.StatusNotFound)
 				}
 			}
 		}
@@ -40,13 +40,13 @@ func (s *Site) handleLessons() error {
 }
 
 func (s *Site) lessonPage(t *template.Template, lang string, l *lesson.Lesson) *lazyPage {
-	return s.lazyView(t, l.Slug, func() (*view, error) {
+	return lazyView(s.errors, t, l.Slug, func() (*view, error) {
 		for _, shown := range s.shownLessons(lang, l) {
 			if _, err := shown.Played(); err != nil {
 				return nil, err
 			}
 		}
-		return s.lessonView(lang, s.played(l)), nil
+		return s.lessonView(lang, played(s.config.Log, l)), nil
 	})
 }
 
@@ -58,14 +58,4 @@ func (s *Site) shownLessons(lang string, l *lesson.Lesson) []*lesson.Lesson {
 		return []*lesson.Lesson{l}
 	}
 	return slices.DeleteFunc(all, func(other *lesson.Lesson) bool { return other.Part != l.Part })
-}
-
-// played returns l with the correct answers of its predictions. If its runs fail, it logs
-// that and leaves those predictions without a correct answer.
-func (s *Site) played(l *lesson.Lesson) *lesson.Lesson {
-	played, err := l.Played()
-	if err != nil {
-		s.config.Log.Error("site: cannot play a lesson's scenes", "lesson", l.Slug, "err", err)
-	}
-	return played
 }

@@ -65,7 +65,7 @@ func (s *Site) renderLibraries(checker *librarycheck.Checker) (translatedPages, 
 		return translatedPages{}, err
 	}
 	all, complete := s.playPitfalls(context.Background())
-	pages, err := s.renderEach("libraries", func(v *view) {
+	pages, err := s.layout.renderEach("libraries", func(v *view) {
 		v.Libraries = v.libraries(tables, all)
 		v.Libraries.Problem = publicError(s.config.NoHabits, habits.Folder)
 		v.Libraries.Profiles = profilesByLanguage()

@@ -71,7 +71,7 @@ func TestLibrariesPage(t *testing.T) {
 
 // checkPitfallRun checks that r has the expected outcome, and that the pitfall's HTML shows
 // that outcome and links to r.
-func checkPitfallRun(t *testing.T, s *Site, lang, shown string, r *run.Run, want string) {
+func checkPitfallRun(t *testing.T, s *testSite, lang, shown string, r *run.Run, want string) {
 	t.Helper()
 	played, err := s.config.Runs.Trace(t.Context(), r.Link())
 	if err != nil {
@@ -193,7 +193,7 @@ func TestBuiltInPitfallsAreTranslated(t *testing.T) {
 }
 
 // newPitfallSite returns a site with the built-in pitfalls.
-func newPitfallSite(t *testing.T) *Site {
+func newPitfallSite(t *testing.T) *testSite {
 	t.Helper()
 	s, _ := newSite(t)
 	c := s.config
@@ -207,10 +207,7 @@ func newPitfallSite(t *testing.T) *Site {
 	pool := runs.NewLibraryPool(1, 64<<20, c.Library)
 	t.Cleanup(func() { pool.Close(context.Background()) })
 	c.Runs = pool
-	if s, err = New(c); err != nil {
-		t.Fatal(err)
-	}
-	return s
+	return buildSite(t, c)
 }
 
 // countingRuns counts calls to Trace.
@@ -229,10 +226,7 @@ func TestPitfallsArePlayedOnce(t *testing.T) {
 	c := s.config
 	asked := &countingRuns{Runs: c.Runs}
 	c.Runs = asked
-	s, err := New(c)
-	if err != nil {
-		t.Fatal(err)
-	}
+	s = buildSite(t, c)
 	if n := asked.n.Load(); n != 0 {
 		t.Errorf("%d runs were played before the first request", n)
 	}
@@ -273,10 +267,7 @@ func TestPitfallSimulationError(t *testing.T) {
 		s, log := newSite(t)
 		c := s.config
 		c.Runs = &failingRuns{c.Runs, 1, row.err}
-		s, err := New(c)
-		if err != nil {
-			t.Fatal(err)
-		}
+		s = buildSite(t, c)
 		w := get(s, "/zh/libraries")
 		shown, _ := between(html.UnescapeString(w.Body.String()), `<article class="habit" id="uncounted"`, "</article>")
 		notice, _ := between(shown, `<p class="notice"`, "</p>")
@@ -306,10 +297,7 @@ func TestPitfallFileError(t *testing.T) {
 	if c.NoHabits == nil {
 		t.Fatal("the invalid file was accepted")
 	}
-	s, err := New(c)
-	if err != nil {
-		t.Fatal(err)
-	}
+	s = buildSite(t, c)
 	for _, lang := range phrase.Languages {
 		w := get(s, "/"+lang+"/libraries")
 		body := html.UnescapeString(w.Body.String())

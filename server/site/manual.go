@@ -26,13 +26,12 @@ func (s *Site) handleManual() {
 	s.mux.HandleFunc("GET /docs/{topic...}", func(w http.ResponseWriter, r *http.Request) {
 		pages, err := load()
 		if err != nil {
-			s.config.Log.Error("site: cannot render the manual", "err", err)
-			s.serveError(w, r, http.StatusInternalServerError)
+			s.errors.serveFailure(w, r, "site: cannot render the manual", "err", err)
 			return
 		}
 		p, ok := pages[strings.TrimSuffix(r.PathValue("topic"), ".md")]
 		if !ok {
-			s.serveError(w, r, http.StatusNotFound)
+			s.errors.serve(w, r, http.StatusNotFound)
 			return
 		}
 		p.serve(w, r)
@@ -51,7 +50,7 @@ func (s *Site) renderManual() (map[string]*page, error) {
 	pages := make(map[string]*page)
 	for _, topic := range topics {
 		// The manual is not translated, so the language links lead to the home page.
-		v := s.view("en", "")
+		v := s.layout.view("en", "")
 		v.Title, v.Main, v.Canonical = topic.Title+" · Lockstep", "manual", "docs/"+topic.Slug
 		var html bytes.Buffer
 		if err := t.ExecuteTemplate(&html, "layout", manualView{v, topic, topics}); err != nil {

@@ -83,7 +83,7 @@ func (s *Site) renderMatrix() (translatedPages, error) {
 	if err != nil {
 		return translatedPages{}, err
 	}
-	pages, err := s.renderEach("matrix", func(v *view) { v.Matrix = v.matrix(all) })
+	pages, err := s.layout.renderEach("matrix", func(v *view) { v.Matrix = v.matrix(all) })
 	return translatedPages{pages, true}, err
 }
 

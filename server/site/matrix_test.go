@@ -115,10 +115,7 @@ func TestMatrixThatCannotBePlayed(t *testing.T) {
 	s, log := newSite(t)
 	c := s.config
 	c.Matrix = failingMatrix{}
-	s, err := New(c)
-	if err != nil {
-		t.Fatal(err)
-	}
+	s = buildSite(t, c)
 	w := get(s, "/zh/matrix")
 	if w.Code != http.StatusInternalServerError || strings.Contains(w.Body.String(), "the worlds") || !strings.Contains(log.String(), "the worlds are broken") {
 		t.Errorf("%d, logged %q", w.Code, log)

@@ -6,9 +6,7 @@ import (
 	"compress/gzip"
 	"crypto/sha256"
 	"encoding/hex"
-	"fmt"
 	"net/http"
-	"runtime/debug"
 	"strings"
 	"sync"
 	"sync/atomic"
@@ -79,61 +77,4 @@ func acceptsGzip(r *http.Request) bool {
 		}
 	}
 	return false
-}
-
-// maxPathLength is the longest path, in bytes, that is treated as a typing mistake and gets a
-// full error page.
-const maxPathLength = 200
-
-// serveError writes an error page in the language of the path, or else the browser's. The
-// page's relative links grow with the depth of the path, so an overlong path gets a line of
-// plain text.
-func (s *Site) serveError(w http.ResponseWriter, r *http.Request, status int) {
-	s.serveErrorDetail(w, r, status, "")
-}
-
-// serveErrorDetail adds a sentence about the cause to the error page.
-func (s *Site) serveErrorDetail(w http.ResponseWriter, r *http.Request, status int, detail string) {
-	path := strings.TrimPrefix(r.URL.EscapedPath(), "/") // browsers do not treat %2F as a separator
-	lang, _, _ := strings.Cut(path, "/")
-	if !isSupportedLang(lang) {
-		lang = preferredLang(r)
-	}
-	title := fmt.Sprintf("site.error.%d.title", status)
-	if len(path) > maxPathLength {
-		w.Header().Set("Cache-Control", "no-store")
-		http.Error(w, strings.TrimSpace(fmt.Sprintf("%d: %s\n%s", status, s.config.Phrases[lang].Say(title), detail)), status)
-		return
-	}
-	v := s.view(lang, "")
-	v.Root = strings.Repeat("../", strings.Count(path, "/"))
-	v.Status, v.Detail, v.Main = status, detail, "error"
-	v.Title = v.Say(title) + " · Lockstep"
-	for i := range v.Languages { // the page exists in no language, so link to the home pages
-		v.Languages[i].Address = v.Root + v.Languages[i].Lang + "/"
-	}
-	var b bytes.Buffer
-	err := s.errorTemplate.ExecuteTemplate(&b, "layout", v)
-	h := w.Header()
-	h.Set("Cache-Control", "no-store")
-	if err != nil {
-		s.config.Log.Error("site: cannot render error page", "status", status, "err", err)
-		http.Error(w, http.StatusText(status), status)
-		return
-	}
-	allowFraming(h, r)
-	h.Set("Content-Type", "text/html; charset=utf-8")
-	h.Set("Content-Language", lang)
-	w.WriteHeader(status)
-	w.Write(b.Bytes())
-}
-
-// servePanic logs a handler's panic and writes a 500 page without its details. The status
-// cannot change if the response has already started.
-func (s *Site) servePanic(w http.ResponseWriter, r *http.Request, v any) {
-	s.config.Log.Error("site: a handler panicked", "path", fmt.Sprintf("%.*s", maxPathLength, r.URL.Path), "panic", fmt.Sprint(v), "stack", string(debug.Stack()))
-	for _, name := range []string{"Content-Encoding", "Content-Length", "ETag"} {
-		w.Header().Del(name)
-	}
-	s.serveError(w, r, http.StatusInternalServerError)
 }

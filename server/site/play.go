@@ -105,7 +105,7 @@ func (s *Site) stagePage(ctx context.Context, lang string, spec stageSpec, rest 
 	if err != nil {
 		return nil, err
 	}
-	v := s.view(lang, rest)
+	v := s.layout.view(lang, rest)
 	if x := spec.challenge; x == nil || x.Kind == lesson.ChallengeRepair {
 		shown.Start = keyMoment(played.Events)
 	} // other challenges start at 0, since nothing has failed yet
@@ -152,7 +152,7 @@ func (s *Site) stagePage(ctx context.Context, lang string, spec stageSpec, rest 
 		x.addLab(played.Events)
 		s.addPicker(v, &spec)
 	}
-	v.Viewer = s.viewerIn(lang)
+	v.Viewer = s.layout.viewerIn(lang)
 	return v, nil
 }
 

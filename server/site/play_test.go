@@ -64,7 +64,7 @@ func TestStageWithoutJavaScript(t *testing.T) {
 }
 
 // currentLink adds the current engine and scenario versions to a link.
-func (s *Site) currentLink(link string) string {
+func (s *testSite) currentLink(link string) string {
 	r, err := run.Parse(link)
 	if err != nil {
 		panic(err)

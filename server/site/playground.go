@@ -4,7 +4,6 @@ import (
 	"net/http"
 	"slices"
 	"strconv"
-	"strings"
 
 	"lockstep/server/playground"
 	"lockstep/sim/run"
@@ -31,8 +30,8 @@ func (s *Site) handlePlayground() error {
 		return err
 	}
 	for _, lang := range phrase.Languages {
-		list := s.lazyView(t, "playground", func() (*view, error) {
-			v := s.view(lang, "play")
+		list := lazyView(s.errors, t, "playground", func() (*view, error) {
+			v := s.layout.view(lang, "play")
 			v.Playground = v.playground(s.config.Groups, s.config.NoGroups)
 			v.Title, v.Description = v.Say("play.title")+" · Lockstep", v.Say("play.lede")
 			v.Main, v.Canonical, v.Translations = "playground", lang+"/play", v.Languages
@@ -75,7 +74,7 @@ func (s *Site) servePlayground(w http.ResponseWriter, r *http.Request, list http
 		list.ServeHTTP(w, r)
 		return
 	}
-	lang, _, _ := strings.Cut(strings.TrimPrefix(r.URL.Path, "/"), "/")
+	lang := langOf(r)
 	definition := s.config.Groups[0].Scenarios[0]
 	s.serveCachedStage(w, r, lang, stageSpec{scenario: definition, run: run.Run{Scenario: definition.ID}, lab: true, simple: true, front: true})
 }
@@ -95,12 +94,12 @@ func (s *Site) addPicker(v *view, of *stageSpec) {
 
 // serveStage serves the playground page of the scenario in the path.
 func (s *Site) serveStage(w http.ResponseWriter, r *http.Request) {
-	lang, _, _ := strings.Cut(strings.TrimPrefix(r.URL.Path, "/"), "/")
+	lang := langOf(r)
 	edition, _ := strconv.ParseUint(r.URL.Query().Get("edition"), 16, 32) // 0 selects the scenario's current version
 	of := run.Run{Scenario: r.PathValue("scenario"), Edition: uint32(edition)}
 	definition, err := s.config.Library.Resolve(&of)
 	if err != nil {
-		s.serveError(w, r, http.StatusNotFound)
+		s.errors.serve(w, r, http.StatusNotFound)
 		return
 	}
 	s.serveCachedStage(w, r, lang, stageSpec{scenario: definition, run: of, lab: true, simple: r.URL.Query().Get("view") != "full"})
@@ -120,7 +119,6 @@ func (s *Site) serveCachedStage(w http.ResponseWriter, r *http.Request, lang str
 		p.serve(w, r)
 	case r.Context().Err() != nil: // the client has disconnected
 	default:
-		s.config.Log.Error("site: cannot render scenario", "scenario", of.scenario.ID, "err", err)
-		s.serveError(w, r, http.StatusInternalServerError)
+		s.errors.serveFailure(w, r, "site: cannot render scenario", "scenario", of.scenario.ID, "err", err)
 	}
 }

@@ -47,10 +47,7 @@ func TestPlaygroundWithoutAList(t *testing.T) {
 	}
 	c := s.config
 	c.Groups, c.NoGroups = nil, &strictyaml.Error{File: "playground.yaml", Line: 3, Text: "this is wrong"}
-	other, err := New(c)
-	if err != nil {
-		t.Fatal(err)
-	}
+	other := buildSite(t, c)
 	if body := get(other, "/en/play").Body.String(); !strings.Contains(body, "playground.yaml:3: this is wrong") {
 		t.Error("the page does not say what is wrong")
 	}

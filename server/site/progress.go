@@ -42,14 +42,14 @@ func (s *Site) handleProgress() error {
 		}
 		for _, lang := range phrase.Languages {
 			s.mux.HandleFunc("GET /"+lang+"/"+p.path, func(w http.ResponseWriter, r *http.Request) {
-				v := s.view(lang, p.path)
+				v := s.layout.view(lang, p.path)
 				v.Main, v.Title, v.Progress = p.name, v.Say(p.title)+" · Lockstep", s.progressView(lang)
 				v.Course = s.lessonEntries(lang, "")
 				if p.name == "completion" && !v.selectRecord(r.URL.Query().Get("part")) {
-					s.serveError(w, r, http.StatusNotFound)
+					s.errors.serve(w, r, http.StatusNotFound)
 					return
 				}
-				s.serveUncached(w, t, v, http.StatusOK) // served without allowFraming, so other sites cannot frame this page
+				serveUncached(w, t, v, http.StatusOK) // served without allowFraming, so other sites cannot frame this page
 			})
 			s.mux.HandleFunc("GET /"+lang+"/"+p.path+"/{$}", func(w http.ResponseWriter, r *http.Request) {
 				redirect(w, r, "../"+p.name, http.StatusMovedPermanently)

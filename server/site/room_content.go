@@ -15,7 +15,7 @@ func (s *Site) roomContent(lang, scene, fragment, slug string) (scenes []room.Sc
 		if !ok {
 			return nil, nil, false
 		}
-		l = s.played(l)
+		l = played(s.config.Log, l)
 		for _, x := range l.Scenes {
 			scenes = append(scenes, room.Scene{Slug: x.Run.Scenario, Lesson: slug, Of: x.ID, Run: x.Link, Start: x.Opening()})
 		}

@@ -57,7 +57,7 @@ func (s *Site) addGuide(ctx context.Context, v *roomRequest, page *view) error {
 	if page.Room.Guide.Control, err = l.ControlHTML(authored, page.Root+v.lang+"/", page.phrases); err != nil {
 		return err
 	}
-	if authored, err = s.withComparison(ctx, authored); err != nil {
+	if authored, err = withComparison(ctx, s.config.Runs, authored); err != nil {
 		return err
 	}
 	// The page's first frame must not flash the full picture.

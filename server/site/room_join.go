@@ -51,7 +51,7 @@ func (s *Site) serveEntry(w http.ResponseWriter, r *http.Request) {
 
 // serveMalformedCode serves the join form with an error about the code's format.
 func (s *Site) serveMalformedCode(w http.ResponseWriter, r *http.Request, typed string) {
-	s.serveJoin(w, r, typed, http.StatusNotFound, s.say(langOf(r), "room.enter.malformed", "text", truncateInput(typed), "code", codeExample))
+	s.serveJoin(w, r, typed, http.StatusNotFound, s.config.Phrases[langOf(r)].Say("room.enter.malformed", "text", truncateInput(typed), "code", codeExample))
 }
 
 // serveJoin serves the join form, with the submitted code and a problem if there is one.
@@ -59,11 +59,11 @@ func (s *Site) serveJoin(w http.ResponseWriter, r *http.Request, typed string, s
 	lang := langOf(r)
 	rest := strings.TrimPrefix(r.URL.EscapedPath(), "/"+lang+"/")
 	if len(rest) > maxPathLength {
-		s.serveError(w, r, http.StatusNotFound)
+		s.errors.serve(w, r, http.StatusNotFound)
 		return
 	}
-	v := s.view(lang, rest)
-	v.PublicURL = strings.TrimSuffix(s.rootURL(r), "/")
+	v := s.layout.view(lang, rest)
+	v.PublicURL = strings.TrimSuffix(s.layout.rootURL(r), "/")
 	v.Join = &joinView{
 		Title: v.Say("room.enter"), About: v.Say("room.lede"), Problem: problem,
 		Action: strings.Repeat("../", strings.Count(rest, "/")) + "room", Typed: truncateInput(typed), Example: codeExample,
@@ -76,12 +76,12 @@ func truncateInput(typed string) string { return strings.ToValidUTF8(typed[:min(
 
 func (s *Site) writeJoinPage(w http.ResponseWriter, v *view, status int) {
 	v.Title, v.Main = v.Join.Title+" · Lockstep", "room"
-	s.serveUncached(w, s.joinTemplate, v, status)
+	serveUncached(w, s.joinTemplate, v, status)
 }
 
 // serveKeyForm serves the form that asks for the presenter's key.
 func (s *Site) serveKeyForm(v *roomRequest, status int, problem string) {
-	page := s.view(v.lang, "room/"+string(v.code)+"/drive")
+	page := s.layout.view(v.lang, "room/"+string(v.code)+"/drive")
 	page.Join = &joinView{Title: page.Say("room.claim"), About: page.Say("room.claim.about"), Problem: problem, Action: "claim", Code: string(v.code)}
 	s.writeJoinPage(v.w, page, status)
 }
@@ -92,13 +92,13 @@ const maxKeyForm = 4 << 10
 // claim sets the owner's cookie if the form has the room's key.
 func (s *Site) claim(v *roomRequest) {
 	if err := s.csrf.Check(v.r); err != nil {
-		s.serveError(v.w, v.r, http.StatusForbidden)
+		s.errors.serve(v.w, v.r, http.StatusForbidden)
 		return
 	}
 	v.r.Body = http.MaxBytesReader(v.w, v.r.Body, maxKeyForm)
 	key := room.Key(strings.TrimSpace(v.r.PostFormValue("key")))
 	if !v.room.Owns(v.r.Context(), key) {
-		s.serveKeyForm(v, http.StatusForbidden, s.say(v.lang, "room.claim.wrong"))
+		s.serveKeyForm(v, http.StatusForbidden, s.config.Phrases[v.lang].Say("room.claim.wrong"))
 		return
 	}
 	rooms.SetOwnerCookie(v.w, v.r, v.code, key)

@@ -25,7 +25,7 @@ func (s *Site) addLesson(v *roomRequest, page *view) {
 	if !ok {
 		return
 	}
-	l = s.played(l)
+	l = played(s.config.Log, l)
 	x := &roomLesson{Title: l.Title, Summary: l.Slides.Summary, Premises: make(map[string]template.HTML)}
 	for _, q := range v.questions {
 		if premise := l.Slides.Premises[blockID(l, &q)]; premise != "" {

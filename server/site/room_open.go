@@ -15,18 +15,18 @@ const maxOpenForm = 256 << 10
 // openRoom creates a room and redirects to its presenter's page.
 func (s *Site) openRoom(w http.ResponseWriter, r *http.Request) {
 	if err := s.csrf.Check(r); err != nil {
-		s.serveError(w, r, http.StatusForbidden)
+		s.errors.serve(w, r, http.StatusForbidden)
 		return
 	}
 	r.Body = http.MaxBytesReader(w, r.Body, maxOpenForm)
 	if err := r.ParseForm(); err != nil {
-		s.serveError(w, r, http.StatusBadRequest)
+		s.errors.serve(w, r, http.StatusBadRequest)
 		return
 	}
 	lang := langOf(r)
 	scenes, questions, ok := s.roomContent(lang, r.PostForm.Get("scene"), r.PostForm.Get("fragment"), r.PostForm.Get("lesson"))
 	if !ok {
-		s.serveError(w, r, http.StatusNotFound)
+		s.errors.serve(w, r, http.StatusNotFound)
 		return
 	}
 	admitted, err := s.tokens.Admit(r, r.PostForm.Get("token"))
@@ -54,7 +54,7 @@ func (s *Site) openRoom(w http.ResponseWriter, r *http.Request) {
 
 // serveTokenForm asks for the instructor token, keeping the other fields of the request.
 func (s *Site) serveTokenForm(w http.ResponseWriter, r *http.Request, err error) {
-	v := s.view(langOf(r), "room/open")
+	v := s.layout.view(langOf(r), "room/open")
 	v.Join = &joinView{Title: v.Say("room.open"), About: v.Say("room.open.about"), Action: "open", AsksToken: true}
 	status := http.StatusForbidden
 	if errors.Is(err, rooms.ErrTooOften) {
@@ -83,8 +83,8 @@ func (s *Site) serveOpenError(w http.ResponseWriter, r *http.Request, err error)
 		problem = "room.open.unsaved"
 	default:
 		s.config.Log.Error("site: cannot open room", "err", err)
-		s.serveError(w, r, http.StatusServiceUnavailable)
+		s.errors.serve(w, r, http.StatusServiceUnavailable)
 		return
 	}
-	s.serveJoin(w, r, "", status, s.say(langOf(r), problem))
+	s.serveJoin(w, r, "", status, s.config.Phrases[langOf(r)].Say(problem))
 }

@@ -38,7 +38,7 @@ func (s *Site) serveScreen(v *roomRequest) {
 // serveSharedRoomPage serves a cached room page, which must hold nothing specific to the
 // visitor.
 func (s *Site) serveSharedRoomPage(v *roomRequest, role string) {
-	host := s.rootURL(v.r)
+	host := s.layout.rootURL(v.r)
 	key := strings.Join([]string{v.lang, "room", string(v.code), role, strconv.Itoa(v.index), strconv.Itoa(len(v.scenes)), host}, "/")
 	if v.demo != nil {
 		key += v.demo.ID
@@ -63,16 +63,16 @@ func (s *Site) serveRoomError(v *roomRequest, err error) {
 	}
 	s.config.Log.Error("site: cannot render room", "scenario", v.scene().Slug, "err", err)
 	if errors.Is(err, scenario.ErrUnknown) || errors.Is(err, scenario.ErrOutdated) {
-		export := s.rootURL(v.r) + v.lang + "/room/" + string(v.code) + "/answers.csv"
-		s.serveJoin(v.w, v.r, "", http.StatusGone, s.say(v.lang, "room.scenario.missing", "address", export))
+		export := s.layout.rootURL(v.r) + v.lang + "/room/" + string(v.code) + "/answers.csv"
+		s.serveJoin(v.w, v.r, "", http.StatusGone, s.config.Phrases[v.lang].Say("room.scenario.missing", "address", export))
 		return
 	}
-	s.serveError(v.w, v.r, http.StatusInternalServerError)
+	s.errors.serve(v.w, v.r, http.StatusInternalServerError)
 }
 
 // serveOwnerPage serves an uncached room page with the owner's controls.
 func (s *Site) serveOwnerPage(v *roomRequest, role string) {
-	result, err := s.roomPage(v.r.Context(), v, role, s.rootURL(v.r))
+	result, err := s.roomPage(v.r.Context(), v, role, s.layout.rootURL(v.r))
 	if err != nil {
 		s.serveRoomError(v, err)
 		return
@@ -84,7 +84,7 @@ func (s *Site) serveOwnerPage(v *roomRequest, role string) {
 	if role == "drive" {
 		s.addPresenterControls(v, result)
 	}
-	s.serveUncached(v.w, s.roomTemplate, result, http.StatusOK)
+	serveUncached(v.w, s.roomTemplate, result, http.StatusOK)
 }
 
 // roomPage returns the public part of a room page: the current scene, and a template for
@@ -161,7 +161,7 @@ func (s *Site) scenePage(ctx context.Context, v *roomRequest, role string) (*vie
 // sceneTitle returns the translated title of a room's scene.
 func (s *Site) sceneTitle(lang string, x *room.Scene) string {
 	if x.Offered {
-		return s.say(lang, "room.task.offered")
+		return s.config.Phrases[lang].Say("room.task.offered")
 	}
 	if _, scene := s.sceneIn(lang, x); scene != nil {
 		return scene.Title
@@ -178,7 +178,7 @@ func (s *Site) sceneIn(lang string, x *room.Scene) (*lesson.Lesson, *lesson.Scen
 	if x.Lesson == "" || !ok {
 		return nil, nil
 	}
-	l = s.played(l)
+	l = played(s.config.Log, l)
 	// The lesson may have been rewritten since the room was opened, so match on the run.
 	var match *lesson.Scene
 	for _, scene := range l.Scenes {
@@ -187,15 +187,6 @@ func (s *Site) sceneIn(lang string, x *room.Scene) (*lesson.Lesson, *lesson.Scen
 		}
 	}
 	return l, match
-}
-
-// rootURL returns the server's public URL with a trailing slash: the configured one, or else
-// the request's origin.
-func (s *Site) rootURL(r *http.Request) string {
-	if s.config.URL != "" {
-		return strings.TrimSuffix(s.config.URL, "/") + "/"
-	}
-	return remote.Origin(r) + "/"
 }
 
 // displayURL removes the scheme and the trailing slash.

@@ -25,7 +25,7 @@ func (s *Site) addPresenterControls(v *roomRequest, page *view) {
 	x.Screen, x.CSV = "screen", "answers.csv"
 	x.Retention = s.retention(v)
 	x.Options = []string{"1", "2", "3", "4", "5", "6"} // package room allows up to six options
-	x.KeyLink = s.rootURL(v.r) + v.lang + "/room/" + x.Code + "/drive#key=" + string(v.key())
+	x.KeyLink = s.layout.rootURL(v.r) + v.lang + "/room/" + x.Code + "/drive#key=" + string(v.key())
 }
 
 // retention returns the notice of when the room will be deleted. An open room shows the
@@ -38,9 +38,9 @@ func (s *Site) retention(v *roomRequest) string {
 	if end.IsZero() {
 		key, end = "room.retention.open", time.Now()
 	}
-	text := s.say(v.lang, key, "date", end.Add(s.config.RoomKeep).UTC().Format("2006-01-02 15:04 UTC"))
+	text := s.config.Phrases[v.lang].Say(key, "date", end.Add(s.config.RoomKeep).UTC().Format("2006-01-02 15:04 UTC"))
 	if s.config.InMemory {
-		return s.say(v.lang, "sentence.and", "sentence", text, "more", s.say(v.lang, "room.retention.memory"))
+		return s.config.Phrases[v.lang].Say("sentence.and", "sentence", text, "more", s.config.Phrases[v.lang].Say("room.retention.memory"))
 	}
 	return text
 }

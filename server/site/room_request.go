@@ -93,17 +93,17 @@ func (s *Site) withRoom(serve func(v *roomRequest)) http.HandlerFunc {
 		case err == nil:
 			serve(v)
 		case errors.Is(err, rooms.ErrTooOften):
-			s.serveJoin(w, r, typed, http.StatusTooManyRequests, s.say(v.lang, "room.enter.slow"))
+			s.serveJoin(w, r, typed, http.StatusTooManyRequests, s.config.Phrases[v.lang].Say("room.enter.slow"))
 		case errors.Is(err, rooms.ErrClassCode) && strings.HasSuffix(r.URL.Path, typed):
 			seeOther(w, "../class/"+string(v.code))
 		case errors.Is(err, rooms.ErrNoRoom):
-			s.serveJoin(w, r, typed, http.StatusNotFound, s.say(v.lang, "room.enter.unknown", "code", v.code.Shown()))
+			s.serveJoin(w, r, typed, http.StatusNotFound, s.config.Phrases[v.lang].Say("room.enter.unknown", "code", v.code.Shown()))
 		case r.Context().Err() != nil: // the client has disconnected
 		case roomUnavailable(err):
 			s.serveReconnecting(v)
 		default:
 			s.config.Log.Error("site: cannot load room", "err", err)
-			s.serveError(w, r, http.StatusServiceUnavailable)
+			s.errors.serve(w, r, http.StatusServiceUnavailable)
 		}
 	}
 }

@@ -32,7 +32,7 @@ func (noPushes) PushedVerdict(context.Context, string, string) ([]byte, error) {
 // roomSite sends requests to a site that has rooms.
 type roomSite struct {
 	t    *testing.T
-	site *Site
+	site *testSite
 }
 
 func newRoomSite(t *testing.T, token string) roomSite {
@@ -326,7 +326,7 @@ func TestErrorPagesAreTranslated(t *testing.T) {
 	for _, status := range []int{400, 403, 404, 405, 410, 500, 503} {
 		for _, lang := range phrase.Languages {
 			w := httptest.NewRecorder()
-			site.serveError(w, httptest.NewRequest("GET", "/"+lang+"/x", nil), status)
+			site.errors.serve(w, httptest.NewRequest("GET", "/"+lang+"/x", nil), status)
 			if text := readBody(t, w.Result()); w.Code != status || strings.Contains(text, "site.error.") {
 				t.Errorf("%d in %s: %.200s", w.Code, lang, text)
 			}

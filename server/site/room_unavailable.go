@@ -20,15 +20,15 @@ func roomUnavailable(err error) bool {
 func (s *Site) serveReconnecting(v *roomRequest) {
 	v.w.Header().Set("Retry-After", "3")
 	if v.r.Method == http.MethodPost {
-		s.serveKeyForm(v, http.StatusServiceUnavailable, s.say(v.lang, "room.unavailable"))
+		s.serveKeyForm(v, http.StatusServiceUnavailable, s.config.Phrases[v.lang].Say("room.unavailable"))
 		return
 	}
 	rest := strings.TrimPrefix(v.r.URL.EscapedPath(), "/"+v.lang+"/")
 	if len(rest) > maxPathLength {
-		s.serveError(v.w, v.r, http.StatusNotFound)
+		s.errors.serve(v.w, v.r, http.StatusNotFound)
 		return
 	}
-	page := s.view(v.lang, rest)
+	page := s.layout.view(v.lang, rest)
 	page.Join = &joinView{
 		Title: page.Say("room.unavailable.title", "code", v.code.Shown()), About: page.Say("room.unavailable.retry"), Waiting: true,
 	}

@@ -11,7 +11,6 @@ import (
 	"lockstep/server/cells"
 	"lockstep/server/lesson"
 	"lockstep/server/mistake"
-	"lockstep/server/runs"
 	"lockstep/sim/because"
 	"lockstep/sim/run"
 	"lockstep/sim/scenario"
@@ -19,11 +18,6 @@ import (
 	"lockstep/web/scene"
 	"lockstep/web/tree"
 )
-
-// Runs returns the trace of a run link. Package runs implements it.
-type Runs interface {
-	Trace(ctx context.Context, link string) (runs.Trace, error)
-}
 
 // runView is the data for run.html and embed.html.
 type runView struct {
@@ -56,15 +50,14 @@ func (s *Site) serveRunPage(w http.ResponseWriter, r *http.Request, p *page, err
 	case err == nil:
 		p.serve(w, r)
 	case errors.As(err, &program):
-		s.serveErrorDetail(w, r, http.StatusUnprocessableEntity, mistake.Program(s.config.Phrases[langOf(r)], program))
+		s.errors.serveDetail(w, r, http.StatusUnprocessableEntity, mistake.Program(s.config.Phrases[langOf(r)], program))
 	case errors.Is(err, run.ErrLink):
-		s.serveError(w, r, http.StatusNotFound)
+		s.errors.serve(w, r, http.StatusNotFound)
 	case errors.Is(err, run.ErrVersion), errors.As(err, &input):
-		s.serveError(w, r, http.StatusGone)
+		s.errors.serve(w, r, http.StatusGone)
 	case r.Context().Err() != nil: // the client has disconnected
 	default:
-		s.config.Log.Error("site: cannot render run", "err", err)
-		s.serveError(w, r, http.StatusInternalServerError)
+		s.errors.serveFailure(w, r, "site: cannot render run", "err", err)
 	}
 }
 
@@ -78,7 +71,7 @@ func (s *Site) renderRun(ctx context.Context, lang, link, remoteAddr string) (*p
 		return nil, err
 	}
 	r = s.config.Library.Pin(r)
-	v := s.view(lang, "run/"+link)
+	v := s.layout.view(lang, "run/"+link)
 	shown := &lesson.Scene{ID: "scene-1", Run: *r, Link: s.config.Library.Link(r), Title: v.Say("site.run.kind"), Lang: lang, Beside: true, Detail: scene.DetailKeys}
 	played, err := s.config.Runs.Trace(ctx, shown.Link)
 	if err != nil {
@@ -99,7 +92,7 @@ func (s *Site) renderRun(ctx context.Context, lang, link, remoteAddr string) (*p
 		}
 	}
 	v.Title, v.Description, v.Main = v.Run.Title+" · Lockstep", v.Run.Summary, "run"
-	v.Viewer = s.viewerIn(lang)
+	v.Viewer = s.layout.viewerIn(lang)
 	return renderPage(s.runTemplate, v)
 }
 

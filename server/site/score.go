@@ -46,7 +46,7 @@ func (s *Site) scoreAfter(lang string, l *lesson.Lesson) *scoreView {
 			continue
 		}
 		scored := scoredLesson{Slug: member.Slug, Number: i + 1}
-		for _, b := range s.played(member).Blocks {
+		for _, b := range played(s.config.Log, member).Blocks {
 			if q, ok := s.scoredQuestion(lang, member, b); ok {
 				scored.Questions = append(scored.Questions, q)
 				questions++

@@ -12,7 +12,7 @@ import (
 )
 
 func TestPreviewURLIsAbsolute(t *testing.T) {
-	check := func(s *Site, url, want string) {
+	check := func(s *testSite, url, want string) {
 		t.Helper()
 		tag, _ := find(parseHTML(t, get(s, url).Body.String()), "meta", "property", "og:image")
 		if got := tag.attr["content"]; got != want {

@@ -6,7 +6,6 @@ import (
 	"net/http"
 	"path"
 	"strings"
-	"sync"
 	"time"
 
 	"lockstep/server/glossary"
@@ -92,14 +91,14 @@ type Assets interface {
 // Site is the HTTP handler for the whole server.
 type Site struct {
 	config        Config
-	errorTemplate *template.Template
+	layout        *pageLayout
+	errors        *errorPages
 	runTemplate   *template.Template
 	stageTemplate *template.Template
 	roomTemplate  *template.Template
 	joinTemplate  *template.Template
 	csrf          *http.CrossOriginProtection
 	cache         *pageCache
-	viewers       sync.Map // *viewerData by language
 	knobs         *knobCache
 	grader        *grading.Grader
 	jobs          *jobqueue.Queue
@@ -113,7 +112,8 @@ func New(c Config) (*Site, error) {
 	s.grader = grading.NewGrader(c.Library, runs.ProgramSlots())
 	s.jobs = jobqueue.New(runs.ProgramSlots())
 	var err error
-	if s.errorTemplate, err = parseTemplates("error.html"); err != nil {
+	s.layout = newPageLayout(&c)
+	if s.errors, err = newErrorPages(s.layout, c.Log); err != nil {
 		return nil, err
 	}
 	if s.runTemplate, err = parseTemplates("run.html"); err != nil {
@@ -141,9 +141,9 @@ func New(c Config) (*Site, error) {
 		w.Header().Set("Vary", "Accept-Language")
 		redirect(w, r, preferredLang(r)+"/", http.StatusFound)
 	})
-	matrix := &lazyPage{site: s, name: "matrix", render: s.renderMatrix}
+	matrix := &lazyPage{errors: s.errors, name: "matrix", render: s.renderMatrix}
 	checker := s.newLibraryChecker()
-	libraries := &lazyPage{site: s, name: "libraries", render: func() (translatedPages, error) { return s.renderLibraries(checker) }}
+	libraries := &lazyPage{errors: s.errors, name: "libraries", render: func() (translatedPages, error) { return s.renderLibraries(checker) }}
 	for _, lang := range phrase.Languages {
 		// Redirect to the canonical form of each path, on which relative links depend.
 		s.mux.HandleFunc("GET /"+lang, func(w http.ResponseWriter, r *http.Request) {
@@ -152,7 +152,7 @@ func New(c Config) (*Site, error) {
 		s.mux.HandleFunc("GET /"+lang+"/play/{$}", func(w http.ResponseWriter, r *http.Request) {
 			redirect(w, r, "../play", http.StatusMovedPermanently)
 		})
-		s.mux.Handle("GET /"+lang+"/{$}", &lazyPage{site: s, name: "home", render: func() (translatedPages, error) { return s.renderHome(lang) }})
+		s.mux.Handle("GET /"+lang+"/{$}", &lazyPage{errors: s.errors, name: "home", render: func() (translatedPages, error) { return s.renderHome(lang) }})
 		s.mux.HandleFunc("GET /"+lang+"/lesson/{slug}/{id}", s.serveChallenge)
 		if c.Explore != nil {
 			s.mux.Handle("POST /"+lang+"/explore", c.Explore)
@@ -173,7 +173,7 @@ func New(c Config) (*Site, error) {
 	})
 	s.mux.Handle("GET "+web.Prefix, c.Assets)
 	s.mux.HandleFunc("GET "+strings.TrimSuffix(web.Prefix, "/"), func(w http.ResponseWriter, r *http.Request) {
-		s.serveError(w, r, http.StatusNotFound) // without this route, the mux would redirect
+		s.errors.serve(w, r, http.StatusNotFound) // without this route, the mux would redirect
 	})
 	s.mux.Handle("GET /ws", c.Socket)
 	s.mux.HandleFunc("GET /readyz", s.serveReady)
@@ -217,11 +217,11 @@ func (s *Site) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 		case http.ErrAbortHandler:
 			panic(v)
 		default:
-			s.servePanic(w, r, v)
+			s.errors.servePanic(w, r, v)
 		}
 	}()
 	if !isCleanPath(r.URL.Path) {
-		s.serveError(w, r, http.StatusNotFound)
+		s.errors.serve(w, r, http.StatusNotFound)
 		return
 	}
 	handler, pattern := s.mux.Handler(r)
@@ -234,10 +234,10 @@ func (s *Site) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	handler.ServeHTTP(&recorder, r)
 	if allow := recorder.header.Get("Allow"); allow != "" && recorder.status == http.StatusMethodNotAllowed {
 		w.Header().Set("Allow", allow)
-		s.serveError(w, r, http.StatusMethodNotAllowed)
+		s.errors.serve(w, r, http.StatusMethodNotAllowed)
 		return
 	}
-	s.serveError(w, r, http.StatusNotFound)
+	s.errors.serve(w, r, http.StatusNotFound)
 }
 
 // isCleanPath reports whether p has no empty, "." or ".." segments. The mux would redirect

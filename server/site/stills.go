@@ -1,7 +1,6 @@
 package site
 
 import (
-	"context"
 	"encoding/json"
 	"net/http"
 	"slices"
@@ -18,11 +17,11 @@ func (s *Site) handleStills() {
 			l, ok := s.config.Course.Lesson(lang, r.PathValue("slug"))
 			i := -1
 			if ok {
-				l = s.played(l)
+				l = played(s.config.Log, l)
 				i = slices.IndexFunc(l.Scenes, func(c *lesson.Scene) bool { return c.ID == r.PathValue("scene") && c.Guided() })
 			}
 			if i < 0 {
-				s.serveError(w, r, http.StatusNotFound)
+				s.errors.serve(w, r, http.StatusNotFound)
 				return
 			}
 			p, err := cache.get(r.Context(), r.URL.Path, func() (*page, error) {
@@ -30,7 +29,7 @@ func (s *Site) handleStills() {
 				if err != nil {
 					return nil, err
 				}
-				scene, err := s.withComparison(r.Context(), l.Scenes[i])
+				scene, err := withComparison(r.Context(), s.config.Runs, l.Scenes[i])
 				if err != nil {
 					return nil, err
 				}
@@ -40,21 +39,8 @@ func (s *Site) handleStills() {
 			if err == nil {
 				p.serve(w, r)
 			} else if r.Context().Err() == nil {
-				s.config.Log.Error("site: cannot draw a scene's stills", "lesson", l.Slug, "scene", l.Scenes[i].ID, "err", err)
-				s.serveError(w, r, http.StatusInternalServerError)
+				s.errors.serveFailure(w, r, "site: cannot draw a scene's stills", "lesson", l.Slug, "scene", l.Scenes[i].ID, "err", err)
 			}
 		})
 	}
-}
-
-// withComparison returns the scene with the trace of the run that it is compared with, if any.
-func (s *Site) withComparison(ctx context.Context, scene *lesson.Scene) (*lesson.Scene, error) {
-	if scene.Compare == nil {
-		return scene, nil
-	}
-	played, err := s.config.Runs.Trace(ctx, scene.Compare.Link)
-	if err != nil {
-		return nil, err
-	}
-	return scene.ComparedWith(played.Events), nil
 }

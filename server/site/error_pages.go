@@ -1,0 +1,87 @@
+package site
+
+import (
+	"bytes"
+	"fmt"
+	"html/template"
+	"log/slog"
+	"net/http"
+	"runtime/debug"
+	"strings"
+)
+
+// maxPathLength is the longest path, in bytes, that is treated as a typing mistake and gets a
+// full error page.
+const maxPathLength = 200
+
+// errorPages writes the translated pages for failed requests.
+type errorPages struct {
+	layout   *pageLayout
+	template *template.Template
+	log      *slog.Logger
+}
+
+func newErrorPages(layout *pageLayout, log *slog.Logger) (*errorPages, error) {
+	t, err := parseTemplates("error.html")
+	return &errorPages{layout, t, log}, err
+}
+
+// serve writes an error page in the language of the path, or else the browser's. The
+// page's relative links grow with the depth of the path, so an overlong path gets a line of
+// plain text.
+func (e *errorPages) serve(w http.ResponseWriter, r *http.Request, status int) {
+	e.serveDetail(w, r, status, "")
+}
+
+// serveDetail adds a sentence about the cause to the error page.
+func (e *errorPages) serveDetail(w http.ResponseWriter, r *http.Request, status int, detail string) {
+	path := strings.TrimPrefix(r.URL.EscapedPath(), "/") // browsers do not treat %2F as a separator
+	lang, _, _ := strings.Cut(path, "/")
+	if !isSupportedLang(lang) {
+		lang = preferredLang(r)
+	}
+	v := e.layout.view(lang, "")
+	title := fmt.Sprintf("site.error.%d.title", status)
+	if len(path) > maxPathLength {
+		w.Header().Set("Cache-Control", "no-store")
+		http.Error(w, strings.TrimSpace(fmt.Sprintf("%d: %s\n%s", status, v.Say(title), detail)), status)
+		return
+	}
+	v.Root = strings.Repeat("../", strings.Count(path, "/"))
+	v.Status, v.Detail, v.Main = status, detail, "error"
+	v.Title = v.Say(title) + " · Lockstep"
+	for i := range v.Languages { // the page exists in no language, so link to the home pages
+		v.Languages[i].Address = v.Root + v.Languages[i].Lang + "/"
+	}
+	var b bytes.Buffer
+	err := e.template.ExecuteTemplate(&b, "layout", v)
+	h := w.Header()
+	h.Set("Cache-Control", "no-store")
+	if err != nil {
+		e.log.Error("site: cannot render error page", "status", status, "err", err)
+		http.Error(w, http.StatusText(status), status)
+		return
+	}
+	allowFraming(h, r)
+	h.Set("Content-Type", "text/html; charset=utf-8")
+	h.Set("Content-Language", lang)
+	w.WriteHeader(status)
+	w.Write(b.Bytes())
+}
+
+// serveFailure logs an internal error, and writes a 500 page that does not reveal it. The
+// message and args are those of [slog.Logger.Error].
+func (e *errorPages) serveFailure(w http.ResponseWriter, r *http.Request, message string, args ...any) {
+	e.log.Error(message, args...)
+	e.serve(w, r, http.StatusInternalServerError)
+}
+
+// servePanic logs a handler's panic and writes a 500 page without its details. The status
+// cannot change if the response has already started.
+func (e *errorPages) servePanic(w http.ResponseWriter, r *http.Request, v any) {
+	e.log.Error("site: a handler panicked", "path", fmt.Sprintf("%.*s", maxPathLength, r.URL.Path), "panic", fmt.Sprint(v), "stack", string(debug.Stack()))
+	for _, name := range []string{"Content-Encoding", "Content-Length", "ETag"} {
+		w.Header().Del(name)
+	}
+	e.serve(w, r, http.StatusInternalServerError)
+}

@@ -1,0 +1,92 @@
+package site
+
+import (
+	"fmt"
+	"net/http"
+	"strings"
+	"sync"
+
+	"lockstep/internal/playerphrases"
+	"lockstep/server/lesson"
+	"lockstep/server/remote"
+	"lockstep/web/phrase"
+)
+
+// pageLayout supplies the data that layout.html needs on every page.
+type pageLayout struct {
+	common  view // the fields that depend on neither the page nor its language
+	course  *lesson.Course
+	phrases map[string]phrase.Catalog
+	viewers sync.Map // *viewerData by language
+}
+
+func newPageLayout(c *Config) *pageLayout {
+	return &pageLayout{course: c.Course, phrases: c.Phrases, common: view{
+		HasRooms:        c.Rooms != nil,
+		Classes:         c.Classes != nil,
+		Model:           c.Model,
+		WatchVersion:    c.WatchVersion,
+		PublicURL:       strings.TrimSuffix(c.URL, "/"),
+		EmbedRestricted: c.FrameAncestors != "" && c.FrameAncestors != "*",
+		assets:          c.Assets,
+		library:         c.Library,
+		scenarioCount:   countScenarios(c.Groups),
+	}}
+}
+
+// view returns a new view with the data common to all pages. The rest argument is the page's
+// path relative to the language root.
+func (l *pageLayout) view(lang, rest string) *view {
+	v := l.common
+	v.Lang, v.phrases = lang, l.phrases[lang]
+	v.Root = strings.Repeat("../", 1+strings.Count(rest, "/"))
+	v.HasCheatSheet = l.course != nil && l.course.CheatSheet(lang) != nil
+	for _, other := range phrase.Languages {
+		v.Languages = append(v.Languages, translation{
+			Lang: other, Name: endonyms[other].name, Short: endonyms[other].short,
+			Address: v.Root + other + "/" + rest, Current: other == lang,
+		})
+	}
+	return &v
+}
+
+// viewerIn returns the player's data for a language.
+func (l *pageLayout) viewerIn(lang string) *viewerData {
+	if v, ok := l.viewers.Load(lang); ok {
+		return v.(*viewerData)
+	}
+	v := &viewerData{Phrases: playerphrases.Select(l.phrases[lang]).Lines()}
+	l.viewers.Store(lang, v)
+	return v
+}
+
+// rootURL returns the server's public URL with a trailing slash: the configured one, or else
+// the request's origin.
+func (l *pageLayout) rootURL(r *http.Request) string {
+	if l.common.PublicURL != "" {
+		return l.common.PublicURL + "/"
+	}
+	return remote.Origin(r) + "/"
+}
+
+// renderEach renders NAME.html in every language, calling fill to supply its data. The name is
+// also the page's path and part of its phrase keys.
+func (l *pageLayout) renderEach(name string, fill func(*view)) (map[string]*page, error) {
+	t, err := parseTemplates(name + ".html")
+	if err != nil {
+		return nil, err
+	}
+	pages := make(map[string]*page)
+	for _, lang := range phrase.Languages {
+		v := l.view(lang, name)
+		v.phrases = withNonBreakingUnits(v.phrases)
+		fill(v)
+		v.Title = v.Say("site."+name) + " · Lockstep"
+		v.Description = v.Say("site." + name + ".link")
+		v.Main, v.Canonical, v.Translations = name, lang+"/"+name, v.Languages
+		if pages[lang], err = renderPage(t, v); err != nil {
+			return nil, fmt.Errorf("page %s/%s: %w", lang, name, err)
+		}
+	}
+	return pages, nil
+}
