@@ -76,9 +76,7 @@ func (s *Site) handleClasses() error {
 	for _, lang := range phrase.Languages {
 		at := "/" + lang + "/class"
 		s.mux.HandleFunc("GET "+at, p.serveIndex)
-		s.mux.HandleFunc("GET "+at+"/{$}", func(w http.ResponseWriter, r *http.Request) {
-			redirect(w, r, "../class", http.StatusMovedPermanently)
-		})
+		s.mux.Handle("GET "+at+"/{$}", movedTo("../class"))
 		s.mux.HandleFunc("POST "+at, p.form(p.create))
 		s.mux.HandleFunc("GET "+at+"/{code}", p.serveInvitation)
 		s.mux.HandleFunc("GET "+at+"/{code}/table", p.managed(p.serveTable))
@@ -214,9 +212,4 @@ func (p *classPages) explain(r *http.Request, err error) (status int, code class
 		limit = classLimits["learners"]
 	}
 	return status, code, p.config.Phrases[langOf(r)].Say("site.class.error."+string(code), "n", limit)
-}
-
-func seeOther(w http.ResponseWriter, location string) {
-	w.Header().Set("Location", location)
-	w.WriteHeader(http.StatusSeeOther)
 }

@@ -3,15 +3,25 @@ package site
 import (
 	"context"
 	"encoding/json"
+	"log/slog"
 	"net/http"
 	"slices"
 	"sync"
 
 	"lockstep/server/lesson"
-	"lockstep/sim/run"
-	"lockstep/sim/trace"
+	"lockstep/sim/scenario"
 	"lockstep/web/phrase"
 )
+
+// controlAPI serves the links and outcomes of all the positions of a lesson's control.
+type controlAPI struct {
+	course  *lesson.Course
+	library *scenario.Library
+	runs    Runs
+	phrases map[string]phrase.Catalog
+	errors  *errorPages
+	log     *slog.Logger
+}
 
 // cachedControl holds the results of one control, which are computed on first request.
 type cachedControl struct {
@@ -22,27 +32,26 @@ type cachedControl struct {
 	body []byte // JSON; nil until computed. Failures are not cached.
 }
 
-// handleControls serves the results of the course's controls.
-func (s *Site) handleControls() {
+func (a *controlAPI) register(mux *http.ServeMux) error {
 	for _, lang := range phrase.Languages {
 		var controls sync.Map // *cachedControl by *lesson.Scene
-		s.mux.HandleFunc("GET /"+lang+"/control/{slug}/{scene}", func(w http.ResponseWriter, r *http.Request) {
-			l, ok := s.config.Course.Lesson(lang, r.PathValue("slug"))
+		mux.HandleFunc("GET /"+lang+"/control/{slug}/{scene}", func(w http.ResponseWriter, r *http.Request) {
+			l, ok := a.course.Lesson(lang, r.PathValue("slug"))
 			i := -1
 			if ok {
 				i = slices.IndexFunc(l.Scenes, func(c *lesson.Scene) bool { return c.ID == r.PathValue("scene") && c.Control != nil })
 			}
 			if i < 0 {
-				s.errors.serve(w, r, http.StatusNotFound)
+				a.errors.serve(w, r, http.StatusNotFound)
 				return
 			}
 			control, _ := controls.LoadOrStore(l.Scenes[i], &cachedControl{lesson: l, scene: i})
-			body, err := s.controlResults(r.Context(), control.(*cachedControl))
+			body, err := a.results(r.Context(), control.(*cachedControl))
 			if err != nil {
 				if r.Context().Err() == nil {
-					s.config.Log.Error("site: cannot compute a lesson's control", "lesson", r.PathValue("slug"), "scene", r.PathValue("scene"), "err", err)
+					a.log.Error("site: cannot compute a lesson's control", "lesson", r.PathValue("slug"), "scene", r.PathValue("scene"), "err", err)
 				}
-				s.errors.serve(w, r, http.StatusInternalServerError)
+				a.errors.serve(w, r, http.StatusInternalServerError)
 				return
 			}
 			w.Header().Set("Content-Type", "application/json")
@@ -50,9 +59,10 @@ func (s *Site) handleControls() {
 			w.Write(body)
 		})
 	}
+	return nil
 }
 
-func (s *Site) controlResults(ctx context.Context, c *cachedControl) ([]byte, error) {
+func (a *controlAPI) results(ctx context.Context, c *cachedControl) ([]byte, error) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	if c.body != nil {
@@ -63,11 +73,7 @@ func (s *Site) controlResults(ctx context.Context, c *cachedControl) ([]byte, er
 		return nil, err
 	}
 	results, err := l.Scenes[c.scene].ControlResults(lesson.Options{
-		Phrases: s.config.Phrases, Link: s.config.Library.Link,
-		Play: func(r *run.Run) ([]trace.Event, error) {
-			played, err := s.config.Runs.Trace(ctx, s.config.Library.Link(r))
-			return played.Events, err
-		},
+		Phrases: a.phrases, Link: a.library.Link, Play: newPlayer(ctx, a.library, a.runs),
 	})
 	if err != nil {
 		return nil, err

@@ -62,9 +62,7 @@ func (s *Site) handleEditor() error {
 		s.mux.HandleFunc("GET /"+lang+"/code", func(w http.ResponseWriter, r *http.Request) { s.serveEditor(w, r, t) })
 		s.mux.Handle("POST /"+lang+"/code", s.programHandler(s.submitProgram))
 		s.mux.Handle("POST /"+lang+"/check", s.programHandler(s.checkProgram))
-		s.mux.HandleFunc("GET /"+lang+"/code/{$}", func(w http.ResponseWriter, r *http.Request) {
-			redirect(w, r, "../code", http.StatusMovedPermanently)
-		})
+		s.mux.Handle("GET /"+lang+"/code/{$}", movedTo("../code"))
 	}
 	return nil
 }

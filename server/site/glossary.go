@@ -2,11 +2,21 @@ package site
 
 import (
 	"html/template"
+	"net/http"
 	"strings"
 
 	"lockstep/server/glossary"
+	"lockstep/server/lesson"
 	"lockstep/web/phrase"
 )
+
+// glossaryPage serves the glossary.
+type glossaryPage struct {
+	glossary *glossary.Glossary
+	course   *lesson.Course
+	layout   *pageLayout
+	errors   *errorPages
+}
 
 // glossaryView is the data for glossary.html.
 type glossaryView struct{ Letters []letterView }
@@ -31,16 +41,15 @@ type lessonLink struct {
 	Lang    string // the lesson's language, if it differs from the page's
 }
 
-// handleGlossary routes the glossary in every language.
-func (s *Site) handleGlossary() error {
+func (g *glossaryPage) register(mux *http.ServeMux) error {
 	t, err := parseTemplates("glossary.html")
 	if err != nil {
 		return err
 	}
 	for _, lang := range phrase.Languages {
-		s.mux.Handle("GET /"+lang+"/glossary", lazyView(s.errors, t, "glossary", func() (*view, error) {
-			v := s.layout.view(lang, "glossary")
-			v.Glossary = s.glossary(lang)
+		mux.Handle("GET /"+lang+"/glossary", lazyView(g.errors, t, "glossary", func() (*view, error) {
+			v := g.layout.view(lang, "glossary")
+			v.Glossary = g.view(lang)
 			v.Title, v.Description = v.Say("glossary.title")+" · Lockstep", v.Say("glossary.lede")
 			v.Main, v.Canonical, v.Translations = "glossary", lang+"/glossary", v.Languages
 			return v, nil
@@ -49,18 +58,18 @@ func (s *Site) handleGlossary() error {
 	return nil
 }
 
-func (s *Site) glossary(lang string) *glossaryView {
+func (g *glossaryPage) view(lang string) *glossaryView {
 	english := make(map[string]string)
-	for _, l := range s.config.Glossary.Letters(phrase.Languages[0]) {
+	for _, l := range g.glossary.Letters(phrase.Languages[0]) {
 		for _, e := range l.Entries {
 			english[e.ID] = e.Name
 		}
 	}
 	x := &glossaryView{}
-	for _, l := range s.config.Glossary.Letters(lang) {
+	for _, l := range g.glossary.Letters(lang) {
 		letter := letterView{Name: l.Name}
 		for _, e := range l.Entries {
-			t := termView{ID: e.ID, Name: e.Name, Means: e.Means, Lesson: s.termLesson(lang, e)}
+			t := termView{ID: e.ID, Name: e.Name, Means: e.Means, Lesson: g.termLesson(lang, e)}
 			if !strings.EqualFold(english[e.ID], e.Name) {
 				t.English = english[e.ID]
 			}
@@ -73,8 +82,8 @@ func (s *Site) glossary(lang string) *glossaryView {
 
 // termLesson links to the lesson that explains a term. It returns nil if the course lacks that
 // lesson.
-func (s *Site) termLesson(lang string, e *glossary.Entry) *lessonLink {
-	l, ok := s.config.Course.Lesson(lang, e.Lesson)
+func (g *glossaryPage) termLesson(lang string, e *glossary.Entry) *lessonLink {
+	l, ok := g.course.Lesson(lang, e.Lesson)
 	if !ok {
 		return nil
 	}

@@ -3,27 +3,55 @@ package site
 import (
 	"context"
 	"errors"
+	"log/slog"
+	"net/http"
+
+	"lockstep/server/lesson"
+	"lockstep/sim/scenario"
+	"lockstep/web/phrase"
 )
 
-// renderHome renders the home page in one language. The lessons stay reachable if the scene
+// homePage serves the home page, and the redirects that lead to it.
+type homePage struct {
+	course  *lesson.Course
+	library *scenario.Library
+	runs    Runs
+	layout  *pageLayout
+	errors  *errorPages
+	log     *slog.Logger
+}
+
+func (h *homePage) register(mux *http.ServeMux) error {
+	mux.HandleFunc("GET /{$}", func(w http.ResponseWriter, r *http.Request) {
+		w.Header().Set("Vary", "Accept-Language")
+		redirect(w, r, preferredLang(r)+"/", http.StatusFound)
+	})
+	for _, lang := range phrase.Languages {
+		mux.Handle("GET /"+lang, movedTo(lang+"/"))
+		mux.Handle("GET /"+lang+"/{$}", &lazyPage{errors: h.errors, name: "home", render: func() (translatedPages, error) { return h.render(lang) }})
+	}
+	return nil
+}
+
+// render renders the home page in one language. The lessons stay reachable if the scene
 // cannot be simulated.
-func (s *Site) renderHome(lang string) (translatedPages, error) {
+func (h *homePage) render(lang string) (translatedPages, error) {
 	t, err := parseTemplates("course.html", "home-scene.html", "home-symptoms.html")
 	if err != nil {
 		return translatedPages{}, err
 	}
-	runs, err := s.playHomeRuns(context.Background())
+	runs, err := h.playRuns(context.Background())
 	result := translatedPages{pages: make(map[string]*page), complete: err == nil || errors.Is(err, errNoHomeScene)}
 	if !result.complete {
-		s.config.Log.Error("site: cannot play the home page's scene", "err", err)
+		h.log.Error("site: cannot play the home page's scene", "err", err)
 	}
-	v := s.layout.view(lang, "")
+	v := h.layout.view(lang, "")
 	v.Title = "Lockstep · " + v.Say("site.course")
 	v.Description = v.Say("site.course.lede")
-	v.Main, v.Course = "course", s.lessonEntries(lang, "")
+	v.Main, v.Course = "course", lessonEntries(h.course, v.phrases, lang, "")
 	v.Canonical, v.Translations = lang+"/", v.Languages
 	if runs != nil {
-		v.Home, v.Viewer = v.homeScene(runs), s.layout.viewerIn(lang)
+		v.Home, v.Viewer = v.homeScene(runs), h.layout.viewerIn(lang)
 	}
 	result.pages[lang], err = renderPage(t, v)
 	return result, err

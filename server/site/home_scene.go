@@ -43,19 +43,19 @@ type homeStop struct {
 	event  trace.Event
 }
 
-// playHomeRuns simulates the scenario without fencing and then with it.
-func (s *Site) playHomeRuns(ctx context.Context) ([]homeRun, error) {
+// playRuns simulates the scenario without fencing and then with it.
+func (h *homePage) playRuns(ctx context.Context) ([]homeRun, error) {
 	var runs []homeRun
 	for _, fenced := range []bool{false, true} {
 		r := &run.Run{Scenario: homeScenario}
 		if fenced {
 			r.Params = []run.Param{{Name: scenario.FencingParam, Value: "on"}}
 		}
-		if _, err := s.config.Library.Resolve(r); err != nil {
+		if _, err := h.library.Resolve(r); err != nil {
 			return nil, errNoHomeScene
 		}
-		link := s.config.Library.Link(r)
-		played, err := s.config.Runs.Trace(ctx, link)
+		link := h.library.Link(r)
+		played, err := h.runs.Trace(ctx, link)
 		if err != nil {
 			return nil, err
 		}

@@ -34,7 +34,9 @@ func siteWithHomeScene(t *testing.T, replacements ...string) *testSite {
 }
 
 func TestHomeFencingLeavesOneCharge(t *testing.T) {
-	runs, err := siteWithHomeScene(t).playHomeRuns(t.Context())
+	c := siteWithHomeScene(t).config
+	home := &homePage{library: c.Library, runs: c.Runs}
+	runs, err := home.playRuns(t.Context())
 	if err != nil {
 		t.Fatal(err)
 	}

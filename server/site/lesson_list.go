@@ -5,10 +5,36 @@ import (
 	"strconv"
 
 	"lockstep/server/lesson"
+	"lockstep/web/phrase"
 )
 
 // maxNavLessons is how many lessons fit in the bar above a lesson on a phone.
 const maxNavLessons = 14
+
+// lessonEntry is an item in the list of lessons.
+type lessonEntry struct {
+	Slug, Title, Summary string
+	Part, PartTitle      string
+	Number               string
+	Minutes              int
+	Lang                 string // the lesson's language, if it differs from the page's
+	Here                 bool
+	Custom               bool // not built in
+}
+
+// lessonEntries lists the course's lessons, and marks the one with the given slug as current.
+func lessonEntries(course *lesson.Course, say phrase.Catalog, lang, currentSlug string) []lessonEntry {
+	var list []lessonEntry
+	for i, l := range course.Lessons(lang) {
+		e := lessonEntry{Slug: l.Slug, Title: l.Title, Summary: l.Summary, Number: strconv.Itoa(i + 1), Minutes: l.Minutes(), Here: l.Slug == currentSlug, Custom: l.Custom}
+		e.Part, e.PartTitle = l.Part, partTitle(say, l)
+		if l.TextLang != lang {
+			e.Lang = l.TextLang
+		}
+		list = append(list, e)
+	}
+	return list
+}
 
 // coursePart is a group of lessons with its own score and completion record.
 type coursePart struct {
@@ -19,8 +45,7 @@ type coursePart struct {
 }
 
 // partTitle looks up the name of a lesson's part, or else returns it as the author wrote it.
-func (s *Site) partTitle(lang string, l *lesson.Lesson) string {
-	say := s.config.Phrases[lang]
+func partTitle(say phrase.Catalog, l *lesson.Lesson) string {
 	switch _, err := strconv.Atoi(l.Part); {
 	case l.Part == lesson.AddedPart:
 		return say.Say("site.added")
@@ -86,4 +111,14 @@ func (v *view) UntranslatedNotice() string {
 		return v.Say("site.untranslated." + lang)
 	}
 	return v.Say("site.untranslated.other")
+}
+
+// NextLesson returns the lesson after the current one, or nil if it is the last.
+func (v *view) NextLesson() *lessonEntry {
+	for i := 1; i < len(v.Course); i++ {
+		if v.Course[i-1].Here {
+			return &v.Course[i]
+		}
+	}
+	return nil
 }

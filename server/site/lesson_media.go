@@ -11,10 +11,10 @@ import (
 const mediaPolicy = "default-src 'none'; style-src 'unsafe-inline'; img-src data:; font-src data:; sandbox; " + sameOriginFraming
 
 // serveMedia serves an image that a lesson refers to.
-func (s *Site) serveMedia(w http.ResponseWriter, r *http.Request) {
-	data, contentType, ok := s.config.Course.Image(r.PathValue("name"))
+func (lp *lessonPages) serveMedia(w http.ResponseWriter, r *http.Request) {
+	data, contentType, ok := lp.course.Image(r.PathValue("name"))
 	if !ok {
-		s.errors.serve(w, r, http.StatusNotFound)
+		lp.errors.serve(w, r, http.StatusNotFound)
 		return
 	}
 	h := w.Header()

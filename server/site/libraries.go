@@ -3,14 +3,64 @@ package site
 import (
 	"context"
 	"errors"
+	"log/slog"
+	"net/http"
 	"slices"
 	"strconv"
 
 	"lockstep/server/habits"
 	"lockstep/server/internal/checking/librarycheck"
+	"lockstep/server/lesson"
 	"lockstep/sim/lock"
+	"lockstep/sim/scenario"
 	"lockstep/sim/strictyaml"
+	"lockstep/web/phrase"
 )
+
+// librariesPage serves the page about lock libraries: their checks, defaults and pitfalls.
+type librariesPage struct {
+	pitfalls    *habits.List // nil if the files cannot be loaded
+	pitfallsErr error        // why they cannot be loaded
+	checker     *librarycheck.Checker
+	course      *lesson.Course
+	library     *scenario.Library
+	runs        Runs
+	layout      *pageLayout
+	errors      *errorPages
+	log         *slog.Logger
+}
+
+func (p *librariesPage) register(mux *http.ServeMux) error {
+	page := &lazyPage{errors: p.errors, name: "libraries", render: p.render}
+	for _, lang := range phrase.Languages {
+		mux.Handle("GET /"+lang+"/libraries", page)
+	}
+	return nil
+}
+
+// render simulates the pitfalls and renders the page in every language. It does not
+// wait for the lock checks of the embedded libraries: the result is incomplete until they
+// finish.
+func (p *librariesPage) render() (translatedPages, error) {
+	results, final := p.checker.Results()
+	tables, err := resolveFamilies()
+	if err != nil {
+		return translatedPages{}, err
+	}
+	all, complete := p.playPitfalls(context.Background())
+	pages, err := p.layout.renderEach("libraries", func(v *view) {
+		v.Libraries = v.libraries(tables, all)
+		v.Libraries.Problem = publicError(p.pitfallsErr, habits.Folder)
+		v.Libraries.Profiles = profilesByLanguage()
+		for _, r := range results {
+			v.Libraries.Packages = append(v.Libraries.Packages, v.checkedPackage(r, p.course))
+		}
+		for _, r := range librarycheck.RecordedResults() {
+			v.Libraries.Recorded = append(v.Libraries.Recorded, v.recordedPackage(r))
+		}
+	})
+	return translatedPages{pages, complete && final}, err
+}
 
 // librariesView is the data for libraries.html.
 type librariesView struct {
@@ -54,30 +104,6 @@ type defaultCell struct {
 
 // anchor is a link target on the libraries page.
 type anchor struct{ ID, Title string }
-
-// renderLibraries simulates the pitfalls and renders the page in every language. It does not
-// wait for the lock checks of the embedded libraries: the result is incomplete until they
-// finish.
-func (s *Site) renderLibraries(checker *librarycheck.Checker) (translatedPages, error) {
-	results, final := checker.Results()
-	tables, err := resolveFamilies()
-	if err != nil {
-		return translatedPages{}, err
-	}
-	all, complete := s.playPitfalls(context.Background())
-	pages, err := s.layout.renderEach("libraries", func(v *view) {
-		v.Libraries = v.libraries(tables, all)
-		v.Libraries.Problem = publicError(s.config.NoHabits, habits.Folder)
-		v.Libraries.Profiles = profilesByLanguage()
-		for _, r := range results {
-			v.Libraries.Packages = append(v.Libraries.Packages, v.checkedPackage(r, s.config.Course))
-		}
-		for _, r := range librarycheck.RecordedResults() {
-			v.Libraries.Recorded = append(v.Libraries.Recorded, v.recordedPackage(r))
-		}
-	})
-	return translatedPages{pages, complete && final}, err
-}
 
 // publicError returns the text that a visitor may see for err: the position and message of a
 // YAML error, or else only subject, since other errors can expose internals.

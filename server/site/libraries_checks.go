@@ -2,6 +2,7 @@ package site
 
 import (
 	"context"
+	"log/slog"
 	"slices"
 	"strconv"
 	"strings"
@@ -12,6 +13,7 @@ import (
 	"lockstep/server/lesson"
 	"lockstep/sim/profile"
 	"lockstep/sim/run"
+	"lockstep/sim/scenario"
 )
 
 // packageView is the check of a lock library.
@@ -47,14 +49,14 @@ type languageView struct {
 }
 
 // newLibraryChecker returns a checker that shares the queue of the editor's checks.
-func (s *Site) newLibraryChecker() *librarycheck.Checker {
-	if s.config.Checks == nil || !s.config.Library.ProgramsEnabled() {
-		return librarycheck.New(nil, s.config.Log)
+func newLibraryChecker(checks *exploreapi.Handler, library *scenario.Library, log *slog.Logger) *librarycheck.Checker {
+	if checks == nil || !library.ProgramsEnabled() {
+		return librarycheck.New(nil, log)
 	}
 	return librarycheck.New(func(ctx context.Context, program string) (*lockcheck.Report, error) {
-		outcome, err := s.config.Checks.Check(ctx, exploreapi.Job{Program: program, AsIs: true})
+		outcome, err := checks.Check(ctx, exploreapi.Job{Program: program, AsIs: true})
 		return outcome.Report, err
-	}, s.config.Log)
+	}, log)
 }
 
 // libraryEditor returns the code page for a library's program, or nil if id is unknown.

@@ -28,15 +28,15 @@ type runSummary struct {
 
 // playPitfalls simulates every pitfall in turn, which also caches the traces for visitors who
 // open them. complete is false if any simulation failed.
-func (s *Site) playPitfalls(ctx context.Context) (all []pitfallResult, complete bool) {
+func (p *librariesPage) playPitfalls(ctx context.Context) (all []pitfallResult, complete bool) {
 	complete = true
-	if s.config.Habits == nil {
+	if p.pitfalls == nil {
 		return nil, complete
 	}
-	for _, h := range s.config.Habits.Habits {
+	for _, h := range p.pitfalls.Habits {
 		x := pitfallResult{Habit: h}
-		if x.err = s.playPitfall(ctx, &x); x.err != nil {
-			s.config.Log.Error("site: cannot simulate pitfall", "habit", h.ID, "err", x.err)
+		if x.err = p.playPitfall(ctx, &x); x.err != nil {
+			p.log.Error("site: cannot simulate pitfall", "habit", h.ID, "err", x.err)
 			complete = false
 		}
 		all = append(all, x)
@@ -44,12 +44,12 @@ func (s *Site) playPitfalls(ctx context.Context) (all []pitfallResult, complete 
 	return all, complete
 }
 
-func (s *Site) playPitfall(ctx context.Context, x *pitfallResult) error {
+func (p *librariesPage) playPitfall(ctx context.Context, x *pitfallResult) error {
 	for _, target := range []struct {
 		to *runSummary
 		r  *run.Run
 	}{{&x.original, x.Run()}, {&x.fixed, x.Cured()}} {
-		played, err := s.config.Runs.Trace(ctx, s.config.Library.ShortLink(target.r))
+		played, err := p.runs.Trace(ctx, p.library.ShortLink(target.r))
 		if err != nil {
 			return err
 		}

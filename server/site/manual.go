@@ -10,6 +10,12 @@ import (
 	"lockstep/server/internal/manual"
 )
 
+// manualPages serves the manual at /docs/. The first request renders all its pages.
+type manualPages struct {
+	layout *pageLayout
+	errors *errorPages
+}
+
 // manualView is the data for manual.html.
 type manualView struct {
 	*view
@@ -17,28 +23,26 @@ type manualView struct {
 	Topics []manual.Page
 }
 
-// handleManual serves the manual at /docs/. Pages are rendered on first use.
-func (s *Site) handleManual() {
-	load := sync.OnceValues(s.renderManual)
-	s.mux.HandleFunc("GET /docs", func(w http.ResponseWriter, r *http.Request) {
-		redirect(w, r, "docs/", http.StatusMovedPermanently)
-	})
-	s.mux.HandleFunc("GET /docs/{topic...}", func(w http.ResponseWriter, r *http.Request) {
+func (m *manualPages) register(mux *http.ServeMux) error {
+	load := sync.OnceValues(m.render)
+	mux.Handle("GET /docs", movedTo("docs/"))
+	mux.HandleFunc("GET /docs/{topic...}", func(w http.ResponseWriter, r *http.Request) {
 		pages, err := load()
 		if err != nil {
-			s.errors.serveFailure(w, r, "site: cannot render the manual", "err", err)
+			m.errors.serveFailure(w, r, "site: cannot render the manual", "err", err)
 			return
 		}
 		p, ok := pages[strings.TrimSuffix(r.PathValue("topic"), ".md")]
 		if !ok {
-			s.errors.serve(w, r, http.StatusNotFound)
+			m.errors.serve(w, r, http.StatusNotFound)
 			return
 		}
 		p.serve(w, r)
 	})
+	return nil
 }
 
-func (s *Site) renderManual() (map[string]*page, error) {
+func (m *manualPages) render() (map[string]*page, error) {
 	topics, err := manual.Load(docs.FS)
 	if err != nil {
 		return nil, err
@@ -50,7 +54,7 @@ func (s *Site) renderManual() (map[string]*page, error) {
 	pages := make(map[string]*page)
 	for _, topic := range topics {
 		// The manual is not translated, so the language links lead to the home page.
-		v := s.layout.view("en", "")
+		v := m.layout.view("en", "")
 		v.Title, v.Main, v.Canonical = topic.Title+" · Lockstep", "manual", "docs/"+topic.Slug
 		var html bytes.Buffer
 		if err := t.ExecuteTemplate(&html, "layout", manualView{v, topic, topics}); err != nil {

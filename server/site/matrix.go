@@ -1,6 +1,7 @@
 package site
 
 import (
+	"net/http"
 	"slices"
 	"strconv"
 	"strings"
@@ -9,6 +10,7 @@ import (
 	"lockstep/sim/matrix"
 	"lockstep/sim/run"
 	"lockstep/sim/trace"
+	"lockstep/web/phrase"
 )
 
 // Matrix supplies the cells of the failure matrix.
@@ -19,6 +21,30 @@ type Matrix interface {
 
 	// Of returns the cell whose run is r, if there is one.
 	Of(r *run.Run, events []trace.Event) (*matrix.Cell, bool)
+}
+
+// matrixPage serves the failure matrix.
+type matrixPage struct {
+	matrix Matrix
+	layout *pageLayout
+	errors *errorPages
+}
+
+func (m *matrixPage) register(mux *http.ServeMux) error {
+	page := &lazyPage{errors: m.errors, name: "matrix", render: m.render}
+	for _, lang := range phrase.Languages {
+		mux.Handle("GET /"+lang+"/matrix", page)
+	}
+	return nil
+}
+
+func (m *matrixPage) render() (translatedPages, error) {
+	all, err := m.matrix.Cells()
+	if err != nil {
+		return translatedPages{}, err
+	}
+	pages, err := m.layout.renderEach("matrix", func(v *view) { v.Matrix = v.matrix(all) })
+	return translatedPages{pages, true}, err
 }
 
 // matrixView is the data for matrix.html.
@@ -77,15 +103,6 @@ type cellView struct {
 
 // outcomeSymbols lets readers distinguish outcomes without relying on colour.
 var outcomeSymbols = map[string]string{"broken": "!", "incomplete": "…", "error": "×", "guarded": "◐", "stuck": "‖", "ok": "✓", matrix.NotApplicable: "–"}
-
-func (s *Site) renderMatrix() (translatedPages, error) {
-	all, err := s.config.Matrix.Cells()
-	if err != nil {
-		return translatedPages{}, err
-	}
-	pages, err := s.layout.renderEach("matrix", func(v *view) { v.Matrix = v.matrix(all) })
-	return translatedPages{pages, true}, err
-}
 
 // matrix builds the view from cells in row-major order.
 func (v *view) matrix(all []*matrix.Cell) *matrixView {

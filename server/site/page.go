@@ -6,6 +6,7 @@ import (
 	"compress/gzip"
 	"crypto/sha256"
 	"encoding/hex"
+	"html"
 	"net/http"
 	"strings"
 	"sync"
@@ -77,4 +78,11 @@ func acceptsGzip(r *http.Request) bool {
 		}
 	}
 	return false
+}
+
+// withPreviewOrigin makes a page's og:image URL absolute, as Open Graph requires. It is
+// already absolute if the server has a configured URL.
+func withPreviewOrigin(page []byte, origin string) []byte {
+	const tag = `<meta property="og:image" content="`
+	return bytes.Replace(page, []byte(tag+"/"), []byte(tag+html.EscapeString(origin)+"/"), 1)
 }

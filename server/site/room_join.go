@@ -45,8 +45,7 @@ func (s *Site) serveEntry(w http.ResponseWriter, r *http.Request) {
 		s.serveMalformedCode(w, r, typed)
 		return
 	}
-	w.Header().Set("Location", "room/"+string(code))
-	w.WriteHeader(http.StatusSeeOther)
+	seeOther(w, "room/"+string(code))
 }
 
 // serveMalformedCode serves the join form with an error about the code's format.
@@ -102,6 +101,5 @@ func (s *Site) claim(v *roomRequest) {
 		return
 	}
 	rooms.SetOwnerCookie(v.w, v.r, v.code, key)
-	v.w.Header().Set("Location", "drive")
-	v.w.WriteHeader(http.StatusSeeOther)
+	seeOther(v.w, "drive")
 }

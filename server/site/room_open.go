@@ -48,8 +48,7 @@ func (s *Site) openRoom(w http.ResponseWriter, r *http.Request) {
 		return
 	}
 	rooms.SetOwnerCookie(w, r, opened.Code(), key)
-	w.Header().Set("Location", string(opened.Code())+"/drive")
-	w.WriteHeader(http.StatusSeeOther)
+	seeOther(w, string(opened.Code())+"/drive")
 }
 
 // serveTokenForm asks for the instructor token, keeping the other fields of the request.

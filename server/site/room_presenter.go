@@ -61,6 +61,5 @@ func (s *Site) redirectToRun(v *roomRequest) {
 	if i, err := strconv.Atoi(v.r.FormValue("scene")); err == nil && i >= 0 && i < len(v.scenes) {
 		scene = &v.scenes[i]
 	}
-	v.w.Header().Set("Location", "../../"+s.playgroundPath(scene)+"#"+scene.FragmentWithPosition())
-	v.w.WriteHeader(http.StatusSeeOther)
+	seeOther(v.w, "../../"+s.playgroundPath(scene)+"#"+scene.FragmentWithPosition())
 }

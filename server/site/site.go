@@ -5,6 +5,7 @@ import (
 	"log/slog"
 	"net/http"
 	"path"
+	"slices"
 	"strings"
 	"time"
 
@@ -23,9 +24,7 @@ import (
 	"lockstep/server/rooms"
 	"lockstep/server/runs"
 	"lockstep/sim/scenario"
-	"lockstep/web"
 	"lockstep/web/phrase"
-	"lockstep/web/templates"
 )
 
 // Config holds a site's content and dependencies.
@@ -82,12 +81,6 @@ type Rooms interface {
 	Find(from *http.Request, typed string) (*rooms.Room, error)
 }
 
-// Assets serves the static files that pages load. Package web implements it.
-type Assets interface {
-	http.Handler
-	Path(name string) string // the absolute path of an asset such as style.css
-}
-
 // Site is the HTTP handler for the whole server.
 type Site struct {
 	config        Config
@@ -128,75 +121,38 @@ func New(c Config) (*Site, error) {
 	if s.joinTemplate, err = parseTemplates("join.html"); err != nil {
 		return nil, err
 	}
-	if err := s.handleLessons(); err != nil {
-		return nil, err
-	}
 	if err := s.handlePlayground(); err != nil {
 		return nil, err
 	}
-	if err := s.handleGlossary(); err != nil {
-		return nil, err
+	features := slices.Concat(
+		[]feature{&staticFiles{assets: c.Assets, errors: s.errors}, &healthChecks{ready: c.Ready}},
+		courseFeatures(&c, s.layout, s.errors, s.csrf),
+		referenceFeatures(&c, s.layout, s.errors),
+	)
+	for _, f := range features {
+		if err := f.register(s.mux); err != nil {
+			return nil, err
+		}
 	}
-	s.mux.HandleFunc("GET /{$}", func(w http.ResponseWriter, r *http.Request) {
-		w.Header().Set("Vary", "Accept-Language")
-		redirect(w, r, preferredLang(r)+"/", http.StatusFound)
-	})
-	matrix := &lazyPage{errors: s.errors, name: "matrix", render: s.renderMatrix}
-	checker := s.newLibraryChecker()
-	libraries := &lazyPage{errors: s.errors, name: "libraries", render: func() (translatedPages, error) { return s.renderLibraries(checker) }}
 	for _, lang := range phrase.Languages {
-		// Redirect to the canonical form of each path, on which relative links depend.
-		s.mux.HandleFunc("GET /"+lang, func(w http.ResponseWriter, r *http.Request) {
-			redirect(w, r, lang+"/", http.StatusMovedPermanently)
-		})
-		s.mux.HandleFunc("GET /"+lang+"/play/{$}", func(w http.ResponseWriter, r *http.Request) {
-			redirect(w, r, "../play", http.StatusMovedPermanently)
-		})
-		s.mux.Handle("GET /"+lang+"/{$}", &lazyPage{errors: s.errors, name: "home", render: func() (translatedPages, error) { return s.renderHome(lang) }})
+		s.mux.Handle("GET /"+lang+"/play/{$}", movedTo("../play"))
 		s.mux.HandleFunc("GET /"+lang+"/lesson/{slug}/{id}", s.serveChallenge)
 		if c.Explore != nil {
 			s.mux.Handle("POST /"+lang+"/explore", c.Explore)
 		}
-		s.mux.Handle("GET /"+lang+"/matrix", matrix)
-		s.mux.Handle("GET /"+lang+"/libraries", libraries)
 		s.mux.HandleFunc("GET /"+lang+"/run/{link}", s.serveRun)
 		s.mux.HandleFunc("GET /"+lang+"/play/{scenario}", s.serveStage)
 	}
-	s.mux.HandleFunc("GET /icon.svg", func(w http.ResponseWriter, r *http.Request) {
-		w.Header().Set("Cache-Control", "public, max-age=86400")
-		http.ServeFileFS(w, r, templates.FS, "icon.svg")
-	})
-	s.mux.HandleFunc("GET /healthz", func(w http.ResponseWriter, r *http.Request) {
-		w.Header().Set("Cache-Control", "no-store")
-		w.Header().Set("Content-Type", "text/plain; charset=utf-8")
-		w.Write([]byte("ok\n"))
-	})
-	s.mux.Handle("GET "+web.Prefix, c.Assets)
-	s.mux.HandleFunc("GET "+strings.TrimSuffix(web.Prefix, "/"), func(w http.ResponseWriter, r *http.Request) {
-		s.errors.serve(w, r, http.StatusNotFound) // without this route, the mux would redirect
-	})
 	s.mux.Handle("GET /ws", c.Socket)
-	s.mux.HandleFunc("GET /readyz", s.serveReady)
 	s.handleRooms()
-	s.handleManual()
-	s.handleControls()
-	s.handleStills()
-	s.mux.HandleFunc("GET /media/{name}", s.serveMedia)
 	s.handleModel()
 	s.handleAsk()
 	if err := s.handleEditor(); err != nil {
 		return nil, err
 	}
-	if err := s.handleProgress(); err != nil {
-		return nil, err
-	}
-	if err := s.handleCheatSheet(); err != nil {
-		return nil, err
-	}
 	if err := s.handleClasses(); err != nil {
 		return nil, err
 	}
-	s.handlePreviews()
 	if err := s.handleEmbeds(); err != nil {
 		return nil, err
 	}
@@ -256,13 +212,3 @@ type statusRecorder struct {
 func (r *statusRecorder) Header() http.Header         { return r.header }
 func (r *statusRecorder) Write(b []byte) (int, error) { return len(b), nil }
 func (r *statusRecorder) WriteHeader(status int)      { r.status = status }
-
-// redirect redirects to a relative URL and keeps the query. Unlike [http.Redirect], it does
-// not make the URL absolute, since a reverse proxy may have added a path prefix.
-func redirect(w http.ResponseWriter, r *http.Request, to string, status int) {
-	if r.URL.RawQuery != "" {
-		to += "?" + r.URL.RawQuery
-	}
-	w.Header().Set("Location", to)
-	w.WriteHeader(status)
-}

@@ -1,7 +1,6 @@
 package site
 
 import (
-	"strconv"
 	"strings"
 
 	"lockstep/server/internal/tutor/model"
@@ -63,17 +62,6 @@ type translation struct {
 	Current           bool
 }
 
-// lessonEntry is an item in the list of lessons.
-type lessonEntry struct {
-	Slug, Title, Summary string
-	Part, PartTitle      string
-	Number               string
-	Minutes              int
-	Lang                 string // the lesson's language, if it differs from the page's
-	Here                 bool
-	Custom               bool // not built in
-}
-
 // viewerData is embedded in a page for the WebAssembly player.
 type viewerData struct {
 	Phrases string // see phrase.Catalog.Lines
@@ -87,22 +75,6 @@ func (v *view) Asset(name string) string {
 	return v.Root + strings.TrimPrefix(v.assets.Path(name), "/")
 }
 
-func (s *Site) lessonView(lang string, l *lesson.Lesson) *view {
-	v := s.layout.view(lang, "lesson/"+l.Slug)
-	v.Title = l.Title + " · Lockstep"
-	v.Description = l.Summary
-	v.Canonical = l.Lang + "/lesson/" + l.Slug
-	v.Translations = v.translationsOf(l)
-	v.Main, v.Course = "lesson", s.lessonEntries(lang, l.Slug)
-	v.Lesson, v.Untranslated = l, l.TextLang != lang
-	v.Score = s.scoreAfter(lang, l)
-	if len(l.Blocks) > 0 {
-		// The player uses the lesson's language, which may differ from the page's.
-		v.Viewer = s.layout.viewerIn(l.Lang)
-	}
-	return v
-}
-
 // translationsOf returns the page's language links for which l has a translation.
 func (v *view) translationsOf(l *lesson.Lesson) (list []translation) {
 	for _, t := range v.Languages {
@@ -111,19 +83,6 @@ func (v *view) translationsOf(l *lesson.Lesson) (list []translation) {
 				list = append(list, t)
 			}
 		}
-	}
-	return list
-}
-
-func (s *Site) lessonEntries(lang, currentSlug string) []lessonEntry {
-	var list []lessonEntry
-	for i, l := range s.config.Course.Lessons(lang) {
-		e := lessonEntry{Slug: l.Slug, Title: l.Title, Summary: l.Summary, Number: strconv.Itoa(i + 1), Minutes: l.Minutes(), Here: l.Slug == currentSlug, Custom: l.Custom}
-		e.Part, e.PartTitle = l.Part, s.partTitle(lang, l)
-		if l.TextLang != lang {
-			e.Lang = l.TextLang
-		}
-		list = append(list, e)
 	}
 	return list
 }

@@ -34,8 +34,8 @@ type scoredQuestion struct {
 }
 
 // scoreAfter returns the score of l's part if l is its last lesson and it has questions.
-func (s *Site) scoreAfter(lang string, l *lesson.Lesson) *scoreView {
-	all := s.config.Course.Lessons(lang)
+func (lp *lessonPages) scoreAfter(lang string, l *lesson.Lesson) *scoreView {
+	all := lp.course.Lessons(lang)
 	if !endsPart(all, l) {
 		return nil
 	}
@@ -46,8 +46,8 @@ func (s *Site) scoreAfter(lang string, l *lesson.Lesson) *scoreView {
 			continue
 		}
 		scored := scoredLesson{Slug: member.Slug, Number: i + 1}
-		for _, b := range played(s.config.Log, member).Blocks {
-			if q, ok := s.scoredQuestion(lang, member, b); ok {
+		for _, b := range played(lp.log, member).Blocks {
+			if q, ok := lp.scoredQuestion(lang, member, b); ok {
 				scored.Questions = append(scored.Questions, q)
 				questions++
 			}
@@ -67,7 +67,7 @@ func endsPart(all []*lesson.Lesson, l *lesson.Lesson) bool {
 	return next == len(all) || all[next].Part != l.Part
 }
 
-func (s *Site) scoredQuestion(lang string, l *lesson.Lesson, b lesson.Block) (scoredQuestion, bool) {
+func (lp *lessonPages) scoredQuestion(lang string, l *lesson.Lesson, b lesson.Block) (scoredQuestion, bool) {
 	q := scoredQuestion{ID: b.ID, Kind: lesson.QuizSingle, Optional: b.Folded}
 	q.URL = (&url.URL{Path: l.Slug, Fragment: b.Below}).String()
 	var answers []lesson.Answer
@@ -95,17 +95,17 @@ func (s *Site) scoredQuestion(lang string, l *lesson.Lesson, b lesson.Block) (sc
 			q.Right = append(q.Right, a.ID)
 		}
 	}
-	q.Topic = s.topicAt(lang, l, q.URL)
+	q.Topic = lp.topicAt(lang, l, q.URL)
 	return q, true
 }
 
 // topicAt returns the name of the lesson and heading that a link in the given lesson leads to.
-func (s *Site) topicAt(lang string, from *lesson.Lesson, link string) string {
+func (lp *lessonPages) topicAt(lang string, from *lesson.Lesson, link string) string {
 	to, err := url.Parse(link)
 	if err != nil {
 		return from.Title
 	}
-	l, ok := s.config.Course.Lesson(lang, to.Path)
+	l, ok := lp.course.Lesson(lang, to.Path)
 	if !ok {
 		l = from
 	}

@@ -1,0 +1,42 @@
+package site
+
+import (
+	"net/http"
+	"strings"
+
+	"lockstep/web"
+	"lockstep/web/phrase"
+	"lockstep/web/templates"
+)
+
+// Assets serves the static files that pages load. Package web implements it.
+type Assets interface {
+	http.Handler
+	Path(name string) string // the absolute path of an asset such as style.css
+}
+
+// staticFiles serves the assets, the site's icon and the images for link previews.
+type staticFiles struct {
+	assets Assets
+	errors *errorPages
+}
+
+func (f *staticFiles) register(mux *http.ServeMux) error {
+	mux.Handle("GET "+web.Prefix, f.assets)
+	mux.HandleFunc("GET "+strings.TrimSuffix(web.Prefix, "/"), func(w http.ResponseWriter, r *http.Request) {
+		f.errors.serve(w, r, http.StatusNotFound) // without this route, the mux would redirect
+	})
+	mux.HandleFunc("GET /icon.svg", func(w http.ResponseWriter, r *http.Request) {
+		w.Header().Set("Cache-Control", "public, max-age=86400")
+		http.ServeFileFS(w, r, templates.FS, "icon.svg")
+	})
+	for _, lang := range phrase.Languages {
+		name := "preview/" + lang + ".png"
+		mux.HandleFunc("GET /"+name, func(w http.ResponseWriter, r *http.Request) {
+			w.Header().Set("Cache-Control", "public, max-age=86400")
+			w.Header().Set("Cross-Origin-Resource-Policy", "cross-origin") // chat clients load it directly
+			http.ServeFileFS(w, r, templates.FS, name)
+		})
+	}
+	return nil
+}

@@ -1,0 +1,25 @@
+package site
+
+import "net/http"
+
+// redirect redirects to a relative URL and keeps the query. Unlike [http.Redirect], it does
+// not make the URL absolute, since a reverse proxy may have added a path prefix.
+func redirect(w http.ResponseWriter, r *http.Request, to string, status int) {
+	if r.URL.RawQuery != "" {
+		to += "?" + r.URL.RawQuery
+	}
+	w.Header().Set("Location", to)
+	w.WriteHeader(status)
+}
+
+// movedTo returns a handler that redirects permanently to a relative URL. Each page has one
+// canonical path, with or without a trailing slash, because its relative links depend on it.
+func movedTo(to string) http.HandlerFunc {
+	return func(w http.ResponseWriter, r *http.Request) { redirect(w, r, to, http.StatusMovedPermanently) }
+}
+
+// seeOther redirects to a relative URL after a form was submitted. It drops the query.
+func seeOther(w http.ResponseWriter, location string) {
+	w.Header().Set("Location", location)
+	w.WriteHeader(http.StatusSeeOther)
+}
