@@ -28,25 +28,25 @@ type hint struct {
 	Text  template.HTML
 }
 
-func (s *Site) serveChallenge(w http.ResponseWriter, r *http.Request) {
+func (pp *playgroundPages) serveChallenge(w http.ResponseWriter, r *http.Request) {
 	lang := langOf(r)
 	slug, id := r.PathValue("slug"), r.PathValue("id")
-	l, ok := s.config.Course.Lesson(lang, slug)
+	l, ok := pp.course.Lesson(lang, slug)
 	if !ok {
-		s.errors.serve(w, r, http.StatusNotFound)
+		pp.errors.serve(w, r, http.StatusNotFound)
 		return
 	}
 	x, ok := l.Challenge(id)
 	if !ok {
-		s.errors.serve(w, r, http.StatusNotFound)
+		pp.errors.serve(w, r, http.StatusNotFound)
 		return
 	}
-	definition, ok := s.config.Library.Get(x.Run.Scenario)
+	definition, ok := pp.library.Get(x.Run.Scenario)
 	if !ok {
-		s.errors.serve(w, r, http.StatusNotFound)
+		pp.errors.serve(w, r, http.StatusNotFound)
 		return
 	}
-	s.serveCachedStage(w, r, lang, stageSpec{scenario: definition, run: x.Run, lesson: l, challenge: x})
+	pp.serveStage(w, r, lang, stageSpec{scenario: definition, run: x.Run, lesson: l, challenge: x})
 }
 
 // addChallenge turns a stage page into a challenge page. grade describes the initial run's

@@ -157,7 +157,7 @@ func (s *Site) renderEditor(ctx context.Context, t *template.Template, lang stri
 	if first.Events == nil {
 		first.Run = x.base // show the scenario's own run; the page says that it is not the program's
 	}
-	v, err := s.stagePage(ctx, lang, stageSpec{scenario: definition, run: first.Run, simple: true}, "code")
+	v, err := s.stage.build(ctx, lang, stageSpec{scenario: definition, run: first.Run, simple: true}, "code")
 	if err != nil {
 		return nil, err
 	}

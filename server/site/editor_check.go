@@ -58,7 +58,7 @@ func (s *Site) checkProgram(r *http.Request, x *editorView, request programReque
 	if err != nil {
 		return programReply{}, err
 	}
-	job := request.job(r, base, s.permitsOf(&base))
+	job := request.job(r, base, grading.PermitsOf(s.config.Library, &base))
 	key := jobqueue.NewKey("check", langOf(r), x.Query, *request.Source, job.Program, job.Driver, strconv.Itoa(job.Permits))
 	return jobqueue.Do(r.Context(), s.jobs, key, func(ctx context.Context) (programReply, bool, error) {
 		reply, err := s.runCheck(r.WithContext(ctx), x, request, job)

@@ -49,7 +49,7 @@ func (s *Site) linkedDriver(r *http.Request, linked *run.Run, known string) *pro
 		return nil
 	}
 	if source != known && s.config.Checks != nil {
-		generated, err := s.config.Checks.Prepare(r.Context(), exploreapi.Job{RemoteAddr: r.RemoteAddr, Program: program, Permits: s.permitsOf(linked)})
+		generated, err := s.config.Checks.Prepare(r.Context(), exploreapi.Job{RemoteAddr: r.RemoteAddr, Program: program, Permits: grading.PermitsOf(s.config.Library, linked)})
 		if err == nil && generated.Source == source {
 			return describeDriver(s.config.Phrases[langOf(r)], generated, "")
 		}

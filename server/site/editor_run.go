@@ -178,7 +178,7 @@ func (s *Site) linkedRun(fallback run.Run, link string) (run.Run, error) {
 
 // runSource runs the request's code in the scenario of base, adding a driver if it needs one.
 func (s *Site) runSource(r *http.Request, x *editorView, base run.Run, request programRequest) (programReply, error) {
-	c, job := s.config.Phrases[langOf(r)], request.job(r, base, s.permitsOf(&base))
+	c, job := s.config.Phrases[langOf(r)], request.job(r, base, grading.PermitsOf(s.config.Library, &base))
 	if base.Scenario == lockcheck.Scenario && x.base.Scenario != lockcheck.Scenario {
 		base = s.worldFor(x.base, job.Permits) // leave the replay: its faults were timed for the code that was checked
 	}

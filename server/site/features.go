@@ -31,3 +31,21 @@ func referenceFeatures(c *Config, layout *pageLayout, errors *errorPages) []feat
 		&manualPages{layout: layout, errors: errors},
 	}
 }
+
+// simulationFeatures returns the pages that play a scenario or a run link.
+func simulationFeatures(c *Config, layout *pageLayout, errors *errorPages, stage *stageBuilder, cache *pageCache) []feature {
+	return []feature{
+		&playgroundPages{
+			groups: c.Groups, groupsErr: c.NoGroups, course: c.Course, library: c.Library,
+			stage: stage, cache: cache, layout: layout, errors: errors,
+		},
+		&runPages{
+			library: c.Library, runs: c.Runs, phrases: c.Phrases, sources: sourceFiles{c.Library, c.Source},
+			matrix: c.Matrix, pitfalls: c.Habits, checks: c.Checks, layout: layout, errors: errors,
+		},
+	}
+}
+
+func newStageBuilder(c *Config, layout *pageLayout) *stageBuilder {
+	return &stageBuilder{library: c.Library, runs: c.Runs, phrases: c.Phrases, sources: sourceFiles{c.Library, c.Source}, layout: layout}
+}

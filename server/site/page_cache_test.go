@@ -3,6 +3,7 @@ package site
 import (
 	"context"
 	"errors"
+	"net/http"
 	"strconv"
 	"sync/atomic"
 	"testing"
@@ -87,15 +88,21 @@ func TestPageCacheIsBounded(t *testing.T) {
 
 // Stage pages are cached per language.
 func TestStagePagesAreCached(t *testing.T) {
-	s, _ := newSite(t)
+	site, _ := newSite(t)
+	s, cache, layout := http.NewServeMux(), newPageCache(), newPageLayout(&site.config)
+	for _, f := range simulationFeatures(&site.config, layout, site.errors, newStageBuilder(&site.config, layout), cache) {
+		if err := f.register(s); err != nil {
+			t.Fatal(err)
+		}
+	}
 	for _, path := range stagePaths {
 		first := get(s, path).Body.String()
-		p, ok := s.cache.pages.Get(path[1:] + " simple")
+		p, ok := cache.pages.Get(path[1:] + " simple")
 		if !ok || string(p.page.last.Load().html) != first || get(s, path).Body.String() != first {
 			t.Errorf("%s: the page is not cached", path)
 		}
 	}
-	if before := s.cache.pages.Len(); get(s, "/en/play/nothing").Code != 404 || s.cache.pages.Len() != before {
+	if before := cache.pages.Len(); get(s, "/en/play/nothing").Code != 404 || cache.pages.Len() != before {
 		t.Error("an unknown scenario must return 404 and take no cache entry")
 	}
 }

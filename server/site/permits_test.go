@@ -7,6 +7,7 @@ import (
 
 	"lockstep/internal/testenv"
 	"lockstep/server/internal/checking/lockcheck"
+	"lockstep/server/internal/course/grading"
 	"lockstep/sim/run"
 )
 
@@ -41,7 +42,7 @@ func TestEditorChecksASemaphore(t *testing.T) {
 		t.Errorf("finding %+v", f)
 	}
 	again, err := run.Parse(submit(t, s, "/en/code", programRequest{Source: new(pastedSemaphore), Link: f.Link}, http.StatusOK).Run.Link)
-	if err != nil || again.Scenario != semaphoreWorld || s.permitsOf(again) != 2 {
+	if err != nil || again.Scenario != semaphoreWorld || grading.PermitsOf(s.config.Library, again) != 2 {
 		t.Errorf("Run lost the capacity: %+v, %v", again, err)
 	}
 }

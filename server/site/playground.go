@@ -1,90 +1,73 @@
 package site
 
 import (
+	"html/template"
 	"net/http"
 	"slices"
 	"strconv"
 
+	"lockstep/server/lesson"
 	"lockstep/server/playground"
 	"lockstep/sim/run"
+	"lockstep/sim/scenario"
 	"lockstep/web/phrase"
 )
 
-// playgroundView is the data for the scenario list.
-type playgroundView struct {
-	Groups  []scenarioGroup
-	Problem string // set if the list's file is invalid
+// playgroundPages serves the playground's scenarios and the lessons' challenges.
+type playgroundPages struct {
+	groups    []playground.Group
+	groupsErr error // set if the file that lists the groups is invalid
+	course    *lesson.Course
+	library   *scenario.Library
+	stage     *stageBuilder
+	cache     *pageCache
+	layout    *pageLayout
+	errors    *errorPages
+
+	template *template.Template // set by register
 }
 
-type scenarioGroup struct {
-	ID, Title, About string
-	Worlds           []scenarioEntry
-}
-
-type scenarioEntry struct{ ID, Title, Summary string }
-
-// handlePlayground renders the page that is shown when no scenario is listed.
-func (s *Site) handlePlayground() error {
+func (pp *playgroundPages) register(mux *http.ServeMux) error {
 	t, err := parseTemplates("playground.html")
 	if err != nil {
 		return err
 	}
+	if pp.template, err = parseTemplates("play.html", "challenge.html"); err != nil {
+		return err
+	}
 	for _, lang := range phrase.Languages {
-		list := lazyView(s.errors, t, "playground", func() (*view, error) {
-			v := s.layout.view(lang, "play")
-			v.Playground = v.playground(s.config.Groups, s.config.NoGroups)
+		list := lazyView(pp.errors, t, "playground", func() (*view, error) {
+			v := pp.layout.view(lang, "play")
+			v.Playground = v.playground(pp.groups, pp.groupsErr)
 			v.Title, v.Description = v.Say("play.title")+" · Lockstep", v.Say("play.lede")
 			v.Main, v.Canonical, v.Translations = "playground", lang+"/play", v.Languages
 			return v, nil
 		})
-		s.mux.HandleFunc("GET /"+lang+"/play", func(w http.ResponseWriter, r *http.Request) { s.servePlayground(w, r, list) })
+		mux.HandleFunc("GET /"+lang+"/play", func(w http.ResponseWriter, r *http.Request) { pp.serveFront(w, r, list) })
+		mux.Handle("GET /"+lang+"/play/{$}", movedTo("../play"))
+		mux.HandleFunc("GET /"+lang+"/play/{scenario}", pp.serveScenario)
+		mux.HandleFunc("GET /"+lang+"/lesson/{slug}/{id}", pp.serveChallenge)
 	}
 	return nil
 }
 
-func (v *view) playground(groups []playground.Group, loadErr error) *playgroundView {
-	x := &playgroundView{Problem: publicError(loadErr, playground.File)}
-	for _, g := range groups {
-		w := scenarioGroup{ID: g.ID, Title: g.Title[v.Lang], About: g.About[v.Lang]}
-		if g.ID == "" {
-			w.ID, w.Title = "more", v.Say("play.more")
-		}
-		for _, s := range g.Scenarios {
-			w.Worlds = append(w.Worlds, scenarioEntry{s.ID, s.Title(v.Lang), s.Summary(v.Lang)})
-		}
-		x.Groups = append(x.Groups, w)
-	}
-	return x
-}
-
-// Worlds returns the number of scenarios in the playground, as a phrase argument.
-func (v *view) Worlds() string { return strconv.Itoa(v.scenarioCount) }
-
-func countScenarios(groups []playground.Group) int {
-	n := 0
-	for _, g := range groups {
-		n += len(g.Scenarios)
-	}
-	return n
-}
-
-// servePlayground opens the first listed scenario, or serves list if there is none.
-func (s *Site) servePlayground(w http.ResponseWriter, r *http.Request, list http.Handler) {
-	if len(s.config.Groups) == 0 || len(s.config.Groups[0].Scenarios) == 0 {
+// serveFront opens the first listed scenario, or serves list if there is none.
+func (pp *playgroundPages) serveFront(w http.ResponseWriter, r *http.Request, list http.Handler) {
+	if len(pp.groups) == 0 || len(pp.groups[0].Scenarios) == 0 {
 		list.ServeHTTP(w, r)
 		return
 	}
 	lang := langOf(r)
-	definition := s.config.Groups[0].Scenarios[0]
-	s.serveCachedStage(w, r, lang, stageSpec{scenario: definition, run: run.Run{Scenario: definition.ID}, lab: true, simple: true, front: true})
+	definition := pp.groups[0].Scenarios[0]
+	pp.serveStage(w, r, lang, stageSpec{scenario: definition, run: run.Run{Scenario: definition.ID}, lab: true, simple: true, front: true})
 }
 
 // addPicker adds the scenario list to a playground page.
-func (s *Site) addPicker(v *view, of *stageSpec) {
-	v.Playground = v.playground(s.config.Groups, s.config.NoGroups)
-	if of.front {
+func (pp *playgroundPages) addPicker(v *view, spec *stageSpec) {
+	v.Playground = v.playground(pp.groups, pp.groupsErr)
+	if spec.front {
 		v.Title, v.Description = v.Say("play.title")+" · Lockstep", v.Say("play.lede")
-	} else if !of.simple {
+	} else if !spec.simple {
 		v.Languages = slices.Clone(v.Languages)
 		for i := range v.Languages {
 			v.Languages[i].Address += "?view=full"
@@ -92,33 +75,40 @@ func (s *Site) addPicker(v *view, of *stageSpec) {
 	}
 }
 
-// serveStage serves the playground page of the scenario in the path.
-func (s *Site) serveStage(w http.ResponseWriter, r *http.Request) {
+// serveScenario serves the playground page of the scenario in the path.
+func (pp *playgroundPages) serveScenario(w http.ResponseWriter, r *http.Request) {
 	lang := langOf(r)
 	edition, _ := strconv.ParseUint(r.URL.Query().Get("edition"), 16, 32) // 0 selects the scenario's current version
 	of := run.Run{Scenario: r.PathValue("scenario"), Edition: uint32(edition)}
-	definition, err := s.config.Library.Resolve(&of)
+	definition, err := pp.library.Resolve(&of)
 	if err != nil {
-		s.errors.serve(w, r, http.StatusNotFound)
+		pp.errors.serve(w, r, http.StatusNotFound)
 		return
 	}
-	s.serveCachedStage(w, r, lang, stageSpec{scenario: definition, run: of, lab: true, simple: r.URL.Query().Get("view") != "full"})
+	pp.serveStage(w, r, lang, stageSpec{scenario: definition, run: of, lab: true, simple: r.URL.Query().Get("view") != "full"})
 }
 
-// serveCachedStage serves a stage page, rendering it if it is not cached.
-func (s *Site) serveCachedStage(w http.ResponseWriter, r *http.Request, lang string, of stageSpec) {
-	key := lang + "/" + of.path() + s.editionQuery(&of.run)
-	if of.simple {
+// serveStage serves a stage page, rendering it if it is not cached.
+func (pp *playgroundPages) serveStage(w http.ResponseWriter, r *http.Request, lang string, spec stageSpec) {
+	key := lang + "/" + spec.path() + editionQuery(pp.library, &spec.run)
+	if spec.simple {
 		key += " simple"
 	}
-	p, err := s.cache.get(r.Context(), key, func() (*page, error) {
-		return s.renderStage(r.Context(), lang, of)
+	p, err := pp.cache.get(r.Context(), key, func() (*page, error) {
+		v, err := pp.stage.build(r.Context(), lang, spec, spec.path())
+		if err != nil {
+			return nil, err
+		}
+		if spec.lab {
+			pp.addPicker(v, &spec)
+		}
+		return renderPage(pp.template, v)
 	})
 	switch {
 	case err == nil:
 		p.serve(w, r)
 	case r.Context().Err() != nil: // the client has disconnected
 	default:
-		s.errors.serveFailure(w, r, "site: cannot render scenario", "scenario", of.scenario.ID, "err", err)
+		pp.errors.serveFailure(w, r, "site: cannot render scenario", "scenario", spec.scenario.ID, "err", err)
 	}
 }

@@ -135,7 +135,7 @@ func (s *Site) scenePage(ctx context.Context, v *roomRequest, role string) (*vie
 	if err != nil {
 		return nil, err
 	}
-	page, err := s.stagePage(ctx, v.lang, stageSpec{scenario: definition, run: *sceneRun, start: &v.scene().Start}, rest)
+	page, err := s.stage.build(ctx, v.lang, stageSpec{scenario: definition, run: *sceneRun, start: &v.scene().Start}, rest)
 	if err != nil {
 		return nil, err
 	}
@@ -146,7 +146,7 @@ func (s *Site) scenePage(ctx context.Context, v *roomRequest, role string) (*vie
 	page.Room = &roomView{
 		Code: string(v.code), Shown: v.code.Shown(), Role: role, Scene: v.index,
 		Folded: s.sceneFolded(v.lang, v.scene()), Extra: v.scene().Offered,
-		Socket: up + "../room/" + string(v.code) + "/ws", Own: up + s.playgroundPath(v.scene()), Notice: s.upgradeNotice(v.lang, sceneRun),
+		Socket: up + "../room/" + string(v.code) + "/ws", Own: up + playgroundPath(s.config.Library, v.scene()), Notice: upgradeNotice(s.config.Library, page.phrases, sceneRun),
 	}
 	if page.Room.Run = "run?scene="; role == "view" {
 		page.Room.Run = string(v.code) + "/" + page.Room.Run // the viewer's URL has one segment fewer

@@ -61,5 +61,5 @@ func (s *Site) redirectToRun(v *roomRequest) {
 	if i, err := strconv.Atoi(v.r.FormValue("scene")); err == nil && i >= 0 && i < len(v.scenes) {
 		scene = &v.scenes[i]
 	}
-	seeOther(v.w, "../../"+s.playgroundPath(scene)+"#"+scene.FragmentWithPosition())
+	seeOther(v.w, "../../"+playgroundPath(s.config.Library, scene)+"#"+scene.FragmentWithPosition())
 }

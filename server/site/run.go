@@ -1,6 +1,7 @@
 package site
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"html/template"
@@ -9,15 +10,44 @@ import (
 	"strconv"
 
 	"lockstep/server/cells"
+	"lockstep/server/habits"
+	"lockstep/server/internal/checking/exploreapi"
 	"lockstep/server/lesson"
 	"lockstep/server/mistake"
 	"lockstep/sim/because"
 	"lockstep/sim/run"
 	"lockstep/sim/scenario"
 	"lockstep/sim/trace"
+	"lockstep/web/phrase"
 	"lockstep/web/scene"
 	"lockstep/web/tree"
+	"lockstep/web/verdict"
 )
+
+// runPages serves the page of a run link, and its compact form for iframes.
+type runPages struct {
+	library  *scenario.Library
+	runs     Runs
+	phrases  map[string]phrase.Catalog
+	sources  sourceFiles
+	matrix   Matrix
+	pitfalls *habits.List        // nil if the files cannot be loaded
+	checks   *exploreapi.Handler // nil if the server checks no locks
+	layout   *pageLayout
+	errors   *errorPages
+
+	template *template.Template // set by register
+}
+
+func (rp *runPages) register(mux *http.ServeMux) (err error) {
+	if rp.template, err = parseTemplates("run.html"); err != nil {
+		return err
+	}
+	for _, lang := range phrase.Languages {
+		mux.HandleFunc("GET /"+lang+"/run/{link}", rp.serveRun)
+	}
+	return rp.registerEmbeds(mux)
+}
 
 // runView is the data for run.html and embed.html.
 type runView struct {
@@ -37,27 +67,27 @@ type runView struct {
 }
 
 // serveRun serves the page of the run link in the path.
-func (s *Site) serveRun(w http.ResponseWriter, r *http.Request) {
-	p, err := s.renderRun(r.Context(), langOf(r), r.PathValue("link"), r.RemoteAddr)
-	s.serveRunPage(w, r, p, err)
+func (rp *runPages) serveRun(w http.ResponseWriter, r *http.Request) {
+	p, err := rp.render(r.Context(), langOf(r), r.PathValue("link"), r.RemoteAddr)
+	rp.servePage(w, r, p, err)
 }
 
-// serveRunPage serves the page of a run, or the error page for err.
-func (s *Site) serveRunPage(w http.ResponseWriter, r *http.Request, p *page, err error) {
+// servePage serves the page of a run, or the error page for err.
+func (rp *runPages) servePage(w http.ResponseWriter, r *http.Request, p *page, err error) {
 	var input *scenario.InputError
 	var program *run.ProgramError
 	switch {
 	case err == nil:
 		p.serve(w, r)
 	case errors.As(err, &program):
-		s.errors.serveDetail(w, r, http.StatusUnprocessableEntity, mistake.Program(s.config.Phrases[langOf(r)], program))
+		rp.errors.serveDetail(w, r, http.StatusUnprocessableEntity, mistake.Program(rp.phrases[langOf(r)], program))
 	case errors.Is(err, run.ErrLink):
-		s.errors.serve(w, r, http.StatusNotFound)
+		rp.errors.serve(w, r, http.StatusNotFound)
 	case errors.Is(err, run.ErrVersion), errors.As(err, &input):
-		s.errors.serve(w, r, http.StatusGone)
+		rp.errors.serve(w, r, http.StatusGone)
 	case r.Context().Err() != nil: // the client has disconnected
 	default:
-		s.errors.serveFailure(w, r, "site: cannot render run", "err", err)
+		rp.errors.serveFailure(w, r, "site: cannot render run", "err", err)
 	}
 }
 
@@ -65,24 +95,24 @@ func (s *Site) serveRunPage(w http.ResponseWriter, r *http.Request, p *page, err
 // engine and scenario versions, so that the link survives an upgrade.
 func (v *view) runPath(r *run.Run) string { return "run/" + v.library.Link(r) }
 
-func (s *Site) renderRun(ctx context.Context, lang, link, remoteAddr string) (*page, error) {
+func (rp *runPages) render(ctx context.Context, lang, link, remoteAddr string) (*page, error) {
 	r, err := run.Parse(link)
 	if err != nil {
 		return nil, err
 	}
-	r = s.config.Library.Pin(r)
-	v := s.layout.view(lang, "run/"+link)
-	shown := &lesson.Scene{ID: "scene-1", Run: *r, Link: s.config.Library.Link(r), Title: v.Say("site.run.kind"), Lang: lang, Beside: true, Detail: scene.DetailKeys}
-	played, err := s.config.Runs.Trace(ctx, shown.Link)
+	r = rp.library.Pin(r)
+	v := rp.layout.view(lang, "run/"+link)
+	shown := &lesson.Scene{ID: "scene-1", Run: *r, Link: rp.library.Link(r), Title: v.Say("site.run.kind"), Lang: lang, Beside: true, Detail: scene.DetailKeys}
+	played, err := rp.runs.Trace(ctx, shown.Link)
 	if err != nil {
 		return nil, err
 	}
 	shown.Start = keyMoment(played.Events)
-	findings := s.findingsOf(ctx, v, remoteAddr, r)
+	findings := rp.findingsOf(ctx, v, remoteAddr, r)
 	if len(findings) > 0 {
 		shown.Start = findings[0].At
 	}
-	if v.Run, err = s.runView(v, shown, played.Events); err != nil {
+	if v.Run, err = rp.view(v, shown, played.Events); err != nil {
 		return nil, err
 	}
 	if v.Run.Findings = findings; len(findings) > 0 {
@@ -92,16 +122,16 @@ func (s *Site) renderRun(ctx context.Context, lang, link, remoteAddr string) (*p
 		}
 	}
 	v.Title, v.Description, v.Main = v.Run.Title+" · Lockstep", v.Run.Summary, "run"
-	v.Viewer = s.layout.viewerIn(lang)
-	return renderPage(s.runTemplate, v)
+	v.Viewer = rp.layout.viewerIn(lang)
+	return renderPage(rp.template, v)
 }
 
-func (s *Site) runView(v *view, shown *lesson.Scene, events []trace.Event) (*runView, error) {
+func (rp *runPages) view(v *view, shown *lesson.Scene, events []trace.Event) (*runView, error) {
 	r := &shown.Run
-	x := &runView{Title: r.Scenario, Scenario: r.Scenario, Changes: v.changes(r), Habit: v.pitfallLink(s.config.Habits, r)}
+	x := &runView{Title: r.Scenario, Scenario: r.Scenario, Changes: v.changes(r), Habit: v.pitfallLink(rp.pitfalls, r)}
 	x.Place = tree.New(r).Fragment(tree.View{Happened: -1, Compared: -1})
-	x.Notice = s.upgradeNotice(v.Lang, r)
-	if definition, err := s.config.Library.Resolve(r); err == nil {
+	x.Notice = upgradeNotice(rp.library, v.phrases, r)
+	if definition, err := rp.library.Resolve(r); err == nil {
 		x.Title, x.Summary = definition.Title(v.Lang), definition.Summary(v.Lang)
 	}
 	if r.Program() != "" {
@@ -109,7 +139,7 @@ func (s *Site) runView(v *view, shown *lesson.Scene, events []trace.Event) (*run
 	}
 	end := &events[len(events)-1]
 	x.Outcome = v.runBadge(events)
-	if c, ok := s.config.Matrix.Of(r, events); ok && s.currentEdition(r) {
+	if c, ok := rp.matrix.Of(r, events); ok && currentEdition(rp.library, r) {
 		x.Cell = append([]string{cells.Reason(v.phrases, c)}, v.cellNotes(c)...)
 	} else if x.Habit != nil {
 		c := summarizeRun(r, events)
@@ -122,7 +152,7 @@ func (s *Site) runView(v *view, shown *lesson.Scene, events []trace.Event) (*run
 	}
 	x.StepGroups = v.groupSteps(steps)
 	var err error
-	x.Figure, err = lesson.StandaloneFigure(shown, events, lesson.Options{Phrases: s.config.Phrases, Source: s.sourcesOf(r)})
+	x.Figure, err = lesson.StandaloneFigure(shown, events, lesson.Options{Phrases: rp.phrases, Source: rp.sources.of(r)})
 	return x, err
 }
 
@@ -156,4 +186,18 @@ func keyMoment(events []trace.Event) trace.Time {
 		}
 	}
 	return 0
+}
+
+// runBadge returns the badge and headline of a finished run.
+func (v *view) runBadge(events []trace.Event) *badge {
+	result := events[len(events)-1].Verdict
+	class := result
+	if result == trace.VerdictError {
+		class = "failed" // the CSS class "error" belongs to the error page
+	}
+	why := because.Of(because.Pointers(events))
+	return &badge{
+		Class: class, Sign: cmp.Or(outcomeSymbols[result], "…"),
+		Word: verdict.Label(v.phrases, result, &why), Means: verdict.Headline(v.phrases, events),
+	}
 }

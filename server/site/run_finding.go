@@ -2,9 +2,9 @@ package site
 
 import (
 	"context"
-	"strings"
 
 	"lockstep/server/internal/checking/lockcheck"
+	"lockstep/server/internal/course/grading"
 	"lockstep/sim/run"
 	"lockstep/sim/trace"
 )
@@ -21,12 +21,12 @@ type shownFinding struct {
 // findingsOf returns what a check reports about a run, if the run is one of its replays. The
 // program is checked again, so that a forged link cannot put a false finding on the page. The
 // result is empty if that fails, as on a busy server: the page then shows an ordinary run.
-func (s *Site) findingsOf(ctx context.Context, v *view, remoteAddr string, r *run.Run) (shown []shownFinding) {
-	checks := s.config.Checks
+func (rp *runPages) findingsOf(ctx context.Context, v *view, remoteAddr string, r *run.Run) (shown []shownFinding) {
+	checks := rp.checks
 	if checks == nil || r.Scenario != lockcheck.Scenario || r.Program() == "" {
 		return nil
 	}
-	outcome, err := checks.Check(ctx, checks.JobOf(ctx, remoteAddr, r, s.permitsOf(r)))
+	outcome, err := checks.Check(ctx, checks.JobOf(ctx, remoteAddr, r, grading.PermitsOf(rp.library, r)))
 	if err != nil {
 		return nil
 	}
@@ -39,7 +39,7 @@ func (s *Site) findingsOf(ctx context.Context, v *view, remoteAddr string, r *ru
 	for _, f := range report.Findings {
 		if inputs(f.Replay.Run) == want {
 			title := c.Say("check-output.finding", "headline", f.Headline.In(c), "id", string(f.ID), "line", trace.SourceLine(f.File, f.Line))
-			shown = append(shown, shownFinding{title, f.Story.In(c), f.Fix.In(c), s.sourceLine(r, f.Position), report.Lesson(f.ID), f.Replay.At})
+			shown = append(shown, shownFinding{title, f.Story.In(c), f.Fix.In(c), rp.sources.line(r, f.Position), report.Lesson(f.ID), f.Replay.At})
 		}
 	}
 	for _, l := range report.Limits {
@@ -48,13 +48,4 @@ func (s *Site) findingsOf(ctx context.Context, v *view, remoteAddr string, r *ru
 		}
 	}
 	return shown
-}
-
-// sourceLine returns a line of a run's program without its indentation, or "".
-func (s *Site) sourceLine(r *run.Run, at lockcheck.Position) string {
-	source, _ := s.sourcesOf(r)(at.File)
-	if lines := strings.Split(source, "\n"); at.Line >= 1 && at.Line <= len(lines) {
-		return strings.TrimSpace(lines[at.Line-1])
-	}
-	return ""
 }

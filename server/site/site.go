@@ -83,36 +83,28 @@ type Rooms interface {
 
 // Site is the HTTP handler for the whole server.
 type Site struct {
-	config        Config
-	layout        *pageLayout
-	errors        *errorPages
-	runTemplate   *template.Template
-	stageTemplate *template.Template
-	roomTemplate  *template.Template
-	joinTemplate  *template.Template
-	csrf          *http.CrossOriginProtection
-	cache         *pageCache
-	knobs         *knobCache
-	grader        *grading.Grader
-	jobs          *jobqueue.Queue
-	tokens        *rooms.TokenGate
-	mux           *http.ServeMux
+	config       Config
+	layout       *pageLayout
+	errors       *errorPages
+	roomTemplate *template.Template
+	joinTemplate *template.Template
+	csrf         *http.CrossOriginProtection
+	cache        *pageCache
+	stage        *stageBuilder
+	grader       *grading.Grader
+	jobs         *jobqueue.Queue
+	tokens       *rooms.TokenGate
+	mux          *http.ServeMux
 }
 
 // New registers all routes. Pages are rendered on their first request.
 func New(c Config) (*Site, error) {
-	s := &Site{config: c, cache: newPageCache(), knobs: new(knobCache), mux: http.NewServeMux(), csrf: http.NewCrossOriginProtection()}
+	s := &Site{config: c, cache: newPageCache(), mux: http.NewServeMux(), csrf: http.NewCrossOriginProtection()}
 	s.grader = grading.NewGrader(c.Library, runs.ProgramSlots())
 	s.jobs = jobqueue.New(runs.ProgramSlots())
 	var err error
 	s.layout = newPageLayout(&c)
 	if s.errors, err = newErrorPages(s.layout, c.Log); err != nil {
-		return nil, err
-	}
-	if s.runTemplate, err = parseTemplates("run.html"); err != nil {
-		return nil, err
-	}
-	if s.stageTemplate, err = parseTemplates("play.html", "challenge.html"); err != nil {
 		return nil, err
 	}
 	if s.roomTemplate, err = parseTemplates("play.html", "challenge.html", "live.html", "room.html"); err != nil {
@@ -121,13 +113,12 @@ func New(c Config) (*Site, error) {
 	if s.joinTemplate, err = parseTemplates("join.html"); err != nil {
 		return nil, err
 	}
-	if err := s.handlePlayground(); err != nil {
-		return nil, err
-	}
+	s.stage = newStageBuilder(&c, s.layout)
 	features := slices.Concat(
 		[]feature{&staticFiles{assets: c.Assets, errors: s.errors}, &healthChecks{ready: c.Ready}},
 		courseFeatures(&c, s.layout, s.errors, s.csrf),
 		referenceFeatures(&c, s.layout, s.errors),
+		simulationFeatures(&c, s.layout, s.errors, s.stage, s.cache),
 	)
 	for _, f := range features {
 		if err := f.register(s.mux); err != nil {
@@ -135,13 +126,9 @@ func New(c Config) (*Site, error) {
 		}
 	}
 	for _, lang := range phrase.Languages {
-		s.mux.Handle("GET /"+lang+"/play/{$}", movedTo("../play"))
-		s.mux.HandleFunc("GET /"+lang+"/lesson/{slug}/{id}", s.serveChallenge)
 		if c.Explore != nil {
 			s.mux.Handle("POST /"+lang+"/explore", c.Explore)
 		}
-		s.mux.HandleFunc("GET /"+lang+"/run/{link}", s.serveRun)
-		s.mux.HandleFunc("GET /"+lang+"/play/{scenario}", s.serveStage)
 	}
 	s.mux.Handle("GET /ws", c.Socket)
 	s.handleRooms()
@@ -151,9 +138,6 @@ func New(c Config) (*Site, error) {
 		return nil, err
 	}
 	if err := s.handleClasses(); err != nil {
-		return nil, err
-	}
-	if err := s.handleEmbeds(); err != nil {
 		return nil, err
 	}
 	if c.Metrics != nil {

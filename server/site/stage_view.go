@@ -1,16 +1,12 @@
 package site
 
 import (
-	"context"
 	"html/template"
 	"strconv"
 	"strings"
 
-	"lockstep/server/attempt"
 	"lockstep/server/lesson"
 	"lockstep/sim/because"
-	"lockstep/sim/run"
-	"lockstep/sim/scenario"
 	"lockstep/sim/trace"
 	"lockstep/web/board"
 	"lockstep/web/icon"
@@ -21,8 +17,7 @@ import (
 	"lockstep/web/words"
 )
 
-// stageView is the data for play.html. The stage is the full interactive player, which the
-// playground, challenges, the editor and rooms share. The server renders its first frame.
+// stageView is the data for play.html.
 type stageView struct {
 	Editable bool // the run uses a program file, which the editor can open
 
@@ -46,30 +41,6 @@ type stageView struct {
 	view *view
 }
 
-// stageSpec selects what a stage shows: a scenario, or a challenge based on one.
-type stageSpec struct {
-	scenario  *scenario.Scenario
-	run       run.Run
-	lesson    *lesson.Lesson    // the challenge's lesson
-	challenge *lesson.Challenge // nil outside a challenge
-	start     *trace.Time       // the start time in a room, which avoids revealing the outcome; nil outside a room
-
-	lab    bool // a playground page, with experiments and the scenario picker
-	simple bool // it opens with the simple picture
-	front  bool // it is the playground's front page
-}
-
-// path returns the page's path relative to the language root.
-func (spec *stageSpec) path() string {
-	if spec.challenge != nil {
-		return "lesson/" + spec.challenge.Slug + "/" + spec.challenge.ID
-	}
-	if spec.front {
-		return "play"
-	}
-	return "play/" + spec.scenario.ID
-}
-
 // verdictView shows the outcome of a run. The Go field is the label of the button that jumps
 // to the decisive moment, and is empty if there is none. The Gap field is the language's
 // sentence separator.
@@ -82,89 +53,6 @@ type eventView struct {
 	Changes    string // summary of the state changes
 	Sign       template.HTML
 	Now        bool
-}
-
-func (s *Site) renderStage(ctx context.Context, lang string, spec stageSpec) (*page, error) {
-	v, err := s.stagePage(ctx, lang, spec, spec.path())
-	if err != nil {
-		return nil, err
-	}
-	return renderPage(s.stageTemplate, v)
-}
-
-// stagePage builds the view of a page with a stage. The rest argument is the page's path
-// relative to the language root.
-func (s *Site) stagePage(ctx context.Context, lang string, spec stageSpec, rest string) (*view, error) {
-	definition := spec.scenario
-	shown := &lesson.Scene{ID: "stage", Run: spec.run, Link: s.config.Library.Link(&spec.run), Title: definition.Title(lang), Lang: lang}
-	played, err := s.config.Runs.Trace(ctx, shown.Link)
-	if err != nil {
-		return nil, err
-	}
-	knobs, err := s.editableKnobs(&spec)
-	if err != nil {
-		return nil, err
-	}
-	v := s.layout.view(lang, rest)
-	if x := spec.challenge; x == nil || x.Kind == lesson.ChallengeRepair {
-		shown.Start = keyMoment(played.Events)
-	} // other challenges start at 0, since nothing has failed yet
-	if spec.start != nil {
-		shown.Start = *spec.start
-	}
-	if spec.front {
-		shown.Start = 0
-	}
-	x := &stageView{
-		Scenario: definition.ID, Title: shown.Title, Summary: definition.Summary(lang),
-		Link: shown.Link, Run: strings.Repeat("../", strings.Count(rest, "/")) + v.runPath(&spec.run), Start: int64(shown.Start), Seed: strconv.FormatUint(spec.run.Seed, 10), view: v,
-	}
-	if spec.challenge != nil {
-		x.Detail, x.Simple = spec.challenge.Detail, spec.challenge.Detail.Simple()
-	} else if spec.lab || spec.simple {
-		x.Detail, x.Simple, x.Autoplay = scene.DetailKeys, spec.simple, spec.front
-	}
-	if x.Simple {
-		shown.Detail = x.Detail
-	}
-	x.Stage, err = lesson.NewStage(shown, played.Events, lesson.Options{Phrases: s.config.Phrases, Source: s.sourcesOf(&spec.run)})
-	if err != nil {
-		return nil, err
-	}
-	if err := s.showProgramFiles(x, definition, &spec.run); err != nil {
-		return nil, err
-	}
-	x.Example = exampleCommand(&played.Events[0])
-	j := verdict.Judge(v.phrases, because.Pointers(played.Events))
-	x.Verdict = v.verdictView(&j)
-	x.listEvents(played.Events, x.Wide.Happened)
-	x.Fieldsets = v.fieldsets(knobs)
-	v.Stage = x
-	v.Title = x.Title + " · Lockstep"
-	v.Description = x.Summary
-	v.Main, v.Canonical, v.Translations = "play", lang+"/"+spec.path(), v.Languages
-	if spec.challenge != nil {
-		v.addChallenge(&spec, attempt.Judge(v.phrases, spec.challenge, &spec.run, played.Events).Judge)
-	} else {
-		x.Fieldsets = append(x.Fieldsets, v.seedField())
-	}
-	if spec.lab {
-		x.addLab(played.Events)
-		s.addPicker(v, &spec)
-	}
-	v.Viewer = s.layout.viewerIn(lang)
-	return v, nil
-}
-
-// exampleCommand returns a console command for the run with the given start event: a GET of
-// the lock key, or PING if there is none.
-func exampleCommand(start *trace.Event) string {
-	for i := range start.Clients {
-		if key := start.Clients[i].Key; key != "" {
-			return "GET " + key
-		}
-	}
-	return "PING"
 }
 
 func (v *view) verdictView(j *verdict.Verdict) verdictView {

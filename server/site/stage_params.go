@@ -27,11 +27,11 @@ func (k *knobCache) get(s *scenario.Scenario) ([]playground.Knob, error) {
 
 // editableKnobs returns the parameters that a stage lets the user change. A challenge lists
 // its own.
-func (s *Site) editableKnobs(spec *stageSpec) ([]playground.Knob, error) {
+func (b *stageBuilder) editableKnobs(spec *stageSpec) ([]playground.Knob, error) {
 	if x := spec.challenge; x != nil {
 		return challengeKnobs(spec.scenario, x)
 	}
-	return s.knobs.get(spec.scenario)
+	return b.knobs.get(spec.scenario)
 }
 
 // challengeKnobs returns a challenge's parameters. One with a list of choices becomes a menu of

@@ -1,0 +1,58 @@
+package site
+
+import (
+	"context"
+	"errors"
+	"html/template"
+	"net/http"
+
+	"lockstep/server/lesson"
+	"lockstep/sim/run"
+	"lockstep/web/phrase"
+	"lockstep/web/scene"
+	"lockstep/web/tree"
+)
+
+// registerEmbeds serves a compact player for iframes. The last path segment is the
+// fragment of a playground link, which selects the run and the time.
+func (rp *runPages) registerEmbeds(mux *http.ServeMux) error {
+	t, err := parseTemplates("embed.html")
+	if err != nil {
+		return err
+	}
+	for _, lang := range phrase.Languages {
+		mux.HandleFunc("GET /"+lang+"/embed/{fragment}", func(w http.ResponseWriter, r *http.Request) {
+			p, err := rp.renderEmbed(r.Context(), t, lang, r.PathValue("fragment"))
+			rp.servePage(w, r, p, err)
+		})
+	}
+	return nil
+}
+
+func (rp *runPages) renderEmbed(ctx context.Context, t *template.Template, lang, fragment string) (*page, error) {
+	branches, position, err := tree.Parse(fragment)
+	if errors.Is(err, tree.ErrVersion) {
+		return nil, run.ErrVersion
+	}
+	if err != nil {
+		return nil, run.ErrLink
+	}
+	r := rp.library.Pin(branches.Branches()[branches.Current()].Run)
+	shown := &lesson.Scene{ID: "scene-1", Run: *r, Link: rp.library.Link(r), Title: r.Scenario, Lang: lang, Start: position.At, Detail: scene.DetailKeys}
+	played, err := rp.runs.Trace(ctx, shown.Link)
+	if err != nil {
+		return nil, err
+	}
+	if definition, err := rp.library.Resolve(r); err == nil {
+		shown.Title = definition.Title(lang)
+	}
+	noSource := func(string) (string, bool) { return "", false }
+	figure, err := lesson.StandaloneFigure(shown, played.Events, lesson.Options{Phrases: rp.phrases, Source: noSource})
+	if err != nil {
+		return nil, err
+	}
+	v := rp.layout.view(lang, "embed/")
+	v.Title, v.Main, v.Viewer = shown.Title+" · Lockstep", "embed", rp.layout.viewerIn(lang)
+	v.Run = &runView{Title: shown.Title, Figure: figure, Notice: upgradeNotice(rp.library, v.phrases, r)}
+	return renderPage(t, v)
+}
