@@ -1,60 +1,70 @@
 package site
 
 import (
+	"cmp"
+	"context"
 	"encoding/json"
 	"errors"
+	"log/slog"
 	"math"
 	"net/http"
 	"strconv"
 	"sync"
 
+	"lockstep/server/glossary"
+	"lockstep/server/habits"
+	"lockstep/server/internal/ratelimit"
 	"lockstep/server/internal/tutor"
+	"lockstep/server/internal/tutor/model"
+	"lockstep/server/lesson"
 	"lockstep/server/mistake"
 	"lockstep/server/turns"
+	"lockstep/sim/because"
 	"lockstep/sim/run"
 	"lockstep/sim/scenario"
 	"lockstep/web/phrase"
 )
 
-// HasAsk reports whether the page has the "Ask" panel. Room pages do not, because it would
-// reveal the answers to their polls.
-func (v *view) HasAsk() bool {
-	return v.Room == nil && (v.Main == "lesson" || v.Main == "play" || v.Editor != nil)
+// askAPI answers the questions that a learner types into the "Ask" panel.
+type askAPI struct {
+	course   *lesson.Course
+	glossary *glossary.Glossary
+	pitfalls *habits.List
+	library  *scenario.Library
+	runs     Runs
+	phrases  map[string]phrase.Catalog
+	model    *model.Tutor       // nil if no language model is configured
+	limiter  *ratelimit.Limiter // nil for no limit
+	csrf     *http.CrossOriginProtection
+	log      *slog.Logger
 }
 
-// AskPlace returns the lesson that the page belongs to, as SLUG or SLUG/BLOCK.
-func (v *view) AskPlace() string {
-	switch {
-	case v.Lesson != nil:
-		return v.Lesson.Slug
-	case v.Editor != nil && v.Editor.Lesson != nil:
-		return v.Editor.Lesson.Slug + "/" + v.Editor.Anchor
-	case v.Stage != nil && v.Stage.Challenge != nil:
-		return v.Stage.Challenge.Name()
-	}
-	return ""
-}
-
-func (s *Site) handleAsk() {
+func (a *askAPI) register(mux *http.ServeMux) error {
 	index := sync.OnceValue(func() *tutor.Index {
-		return tutor.NewIndex(tutor.Content{Course: s.config.Course, Glossary: s.config.Glossary, Pitfalls: s.config.Habits, Phrases: s.config.Phrases})
+		return tutor.NewIndex(tutor.Content{Course: a.course, Glossary: a.glossary, Pitfalls: a.pitfalls, Phrases: a.phrases})
 	})
-	handler := s.csrf.Handler(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
-		answer, status := s.answerQuestion(w, r, index)
+	handler := a.csrf.Handler(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		answer, status := a.answer(w, r, index)
 		w.Header().Set("Content-Type", "application/json")
 		w.Header().Set("Cache-Control", "no-store")
 		w.WriteHeader(status)
 		_ = json.NewEncoder(w).Encode(answer) // fails only if the browser has disconnected
 	}))
 	for _, lang := range phrase.Languages {
-		s.mux.Handle("POST /"+lang+"/ask", handler)
+		mux.Handle("POST /"+lang+"/ask", handler)
+		if a.model != nil {
+			mux.Handle("POST /"+lang+"/ask/model", a.model.Handler(model.Site{
+				Lang: lang, Phrases: a.phrases[lang], Library: a.library, Runs: a.runs, Resolve: a.resolve, Log: a.log,
+			}))
+		}
 	}
+	return nil
 }
 
-func (s *Site) answerQuestion(w http.ResponseWriter, r *http.Request, index func() *tutor.Index) (tutor.Answer, int) {
+func (a *askAPI) answer(w http.ResponseWriter, r *http.Request, index func() *tutor.Index) (tutor.Answer, int) {
 	lang := langOf(r)
-	say := s.config.Phrases[lang]
-	if limiter := s.config.AskLimiter; limiter != nil {
+	say := a.phrases[lang]
+	if limiter := a.limiter; limiter != nil {
 		if wait := limiter.Take(r.Context(), turns.ClientID(r.RemoteAddr)); wait > 0 {
 			w.Header().Set("Retry-After", strconv.Itoa(int(math.Ceil(wait.Seconds()))))
 			return tutor.Answer{Title: say.Say("ask.error.rate")}, http.StatusTooManyRequests
@@ -75,7 +85,7 @@ func (s *Site) answerQuestion(w http.ResponseWriter, r *http.Request, index func
 	// An explanation of causes ends at the current playback time, so it cannot reveal a
 	// prediction's answer.
 	request.Hidden = request.Hidden && request.Event == nil
-	c, err := s.askContext(r.Context(), lang, request)
+	c, err := a.resolve(r.Context(), lang, request)
 	program, failed := errors.AsType[*run.ProgramError](err)
 	_, invalid := errors.AsType[*scenario.InputError](err)
 	switch {
@@ -86,7 +96,53 @@ func (s *Site) answerQuestion(w http.ResponseWriter, r *http.Request, index func
 	case invalid || errors.Is(err, run.ErrLink) || errors.Is(err, run.ErrVersion) || errors.Is(err, tutor.ErrNoSuchEvent):
 		return tutor.Answer{Title: say.Say("ask.error.request")}, http.StatusBadRequest
 	case r.Context().Err() == nil:
-		s.config.Log.Error("site: cannot explain an event", "err", err)
+		a.log.Error("site: cannot explain an event", "err", err)
 	}
 	return tutor.Answer{Title: say.Say("ask.error.internal")}, http.StatusServiceUnavailable
+}
+
+// resolve finds the lesson section, run and event that a request refers to.
+func (a *askAPI) resolve(ctx context.Context, lang string, request tutor.Request) (*tutor.Context, error) {
+	c := &tutor.Context{Lang: lang, Code: request.Code}
+	if l, ok := a.course.Lesson(lang, request.Lesson); ok {
+		section := tutor.FindSection(l, request.Section)
+		c.LessonTitle, c.SectionTitle, c.SectionText = l.Title, section.Title, section.Text(request.Answered)
+	}
+	if request.Run == "" || request.Hidden {
+		return c, nil
+	}
+	linked, err := run.Parse(request.Run)
+	if err != nil {
+		return nil, err
+	}
+	c.Run = a.library.Pin(linked)
+	c.Code = cmp.Or(c.Code, c.Run.Program())
+	played, err := a.runs.Trace(ctx, a.library.Link(c.Run))
+	if err != nil {
+		return nil, err
+	}
+	c.Events = because.Pointers(played.Events)
+	if c.Selected, err = request.Select(c.Events); err != nil {
+		return nil, err
+	}
+	return c, nil
+}
+
+// HasAsk reports whether the page has the "Ask" panel. Room pages do not, because it would
+// reveal the answers to their polls.
+func (v *view) HasAsk() bool {
+	return v.Room == nil && (v.Main == "lesson" || v.Main == "play" || v.Editor != nil)
+}
+
+// AskPlace returns the lesson that the page belongs to, as SLUG or SLUG/BLOCK.
+func (v *view) AskPlace() string {
+	switch {
+	case v.Lesson != nil:
+		return v.Lesson.Slug
+	case v.Editor != nil && v.Editor.Lesson != nil:
+		return v.Editor.Lesson.Slug + "/" + v.Editor.Anchor
+	case v.Stage != nil && v.Stage.Challenge != nil:
+		return v.Stage.Challenge.Name()
+	}
+	return ""
 }

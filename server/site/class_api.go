@@ -165,7 +165,7 @@ func (s *Site) gradeExercise(ctx context.Context, lang string, task *gradebook.T
 	case trimmed == strings.TrimSpace(task.Exercise.Solution):
 		return graded, sampleSolution
 	}
-	program, err := s.gradeProgram(ctx, lang, task.Exercise, source)
+	program, err := s.exercises.grade(ctx, lang, task.Exercise, source)
 	graded.Grade = program.Grade
 	if shown := program.Reply.Run; shown != nil {
 		graded.link, graded.at = shown.Link, shown.At

@@ -14,11 +14,23 @@ import (
 	"lockstep/server/internal/checking/lockcheck/output"
 	"lockstep/server/internal/course/grading"
 	"lockstep/server/internal/program/driver"
+	"lockstep/server/lesson"
 	"lockstep/sim/run"
+	"lockstep/sim/scenario"
 	"lockstep/sim/trace"
 	"lockstep/web/phrase"
 	"lockstep/web/words"
 )
+
+// lockChecker checks the lock in the editor, as the check command does for a file.
+type lockChecker struct {
+	checks  *exploreapi.Handler // nil if the server checks no locks
+	jobs    *jobqueue.Queue
+	runner  *programRunner // runs the suggested driver if none could be generated
+	course  *lesson.Course
+	library *scenario.Library
+	phrases map[string]phrase.Catalog
+}
 
 // checkReport is a lock check as the editor shows it.
 type checkReport struct {
@@ -49,26 +61,26 @@ func editorFile(file string) string {
 	return programEditor
 }
 
-// checkProgram handles POST /LANG/check.
-func (s *Site) checkProgram(r *http.Request, x *editorView, request programRequest) (programReply, error) {
-	if request.Source == nil || !x.Checkable() || s.config.Checks == nil {
+// check handles POST /LANG/check.
+func (lc *lockChecker) check(r *http.Request, x *editorView, request programRequest) (programReply, error) {
+	if request.Source == nil || !x.Checkable() || lc.checks == nil {
 		return programReply{}, errNoCheck
 	}
-	base, err := s.linkedRun(x.base, request.Link)
+	base, err := linkedRun(lc.library, x.base, request.Link)
 	if err != nil {
 		return programReply{}, err
 	}
-	job := request.job(r, base, grading.PermitsOf(s.config.Library, &base))
+	job := request.job(r, base, grading.PermitsOf(lc.library, &base))
 	key := jobqueue.NewKey("check", langOf(r), x.Query, *request.Source, job.Program, job.Driver, strconv.Itoa(job.Permits))
-	return jobqueue.Do(r.Context(), s.jobs, key, func(ctx context.Context) (programReply, bool, error) {
-		reply, err := s.runCheck(r.WithContext(ctx), x, request, job)
+	return jobqueue.Do(r.Context(), lc.jobs, key, func(ctx context.Context) (programReply, bool, error) {
+		reply, err := lc.run(r.WithContext(ctx), x, request, job)
 		return reply, reply.Problem == nil || !hitLimit(reply.Problem.kind), err
 	})
 }
 
-func (s *Site) runCheck(r *http.Request, x *editorView, request programRequest, job exploreapi.Job) (programReply, error) {
-	c := s.config.Phrases[langOf(r)]
-	outcome, err := s.config.Checks.Check(r.Context(), job)
+func (lc *lockChecker) run(r *http.Request, x *editorView, request programRequest, job exploreapi.Job) (programReply, error) {
+	c := lc.phrases[langOf(r)]
+	outcome, err := lc.checks.Check(r.Context(), job)
 	prepared, report := outcome.MainDriver(), outcome.Report
 	reply := programReply{Source: *request.Source, Driver: describeDriver(c, prepared, request.Driver)}
 	builder := output.Builder{
@@ -76,7 +88,7 @@ func (s *Site) runCheck(r *http.Request, x *editorView, request programRequest, 
 		Locate: func(at lockcheck.Position) output.Position {
 			return output.Position{File: editorFile(at.File), Line: at.Line}
 		},
-		Link: func(replay lockcheck.Replay) string { return s.openableLink(replay.Run) },
+		Link: func(replay lockcheck.Replay) string { return openableLink(lc.library, replay.Run) },
 	}
 	result := output.Empty(programEditor)
 	if failed, ok := errors.AsType[*lockcheck.RunError](err); ok {
@@ -84,12 +96,12 @@ func (s *Site) runCheck(r *http.Request, x *editorView, request programRequest, 
 		reply.Problem.locate(failed.File, failed.Line)
 		builder.AddNotes(result, failed.Notes)
 		reply.Notes = result.Notes
-		if link := s.openableLink(failed.Replay.Run); link != "" {
+		if link := openableLink(lc.library, failed.Replay.Run); link != "" {
 			reply.Run = &programRun{Link: link, At: failed.Replay.At}
 		}
 		return reply, nil
 	} else if err != nil {
-		reply.Console = s.refusalNotes(r, x, job, err)
+		reply.Console = lc.runner.refusalNotes(r, x, job, err)
 		err = reply.reject(c, err)
 		return reply, err
 	}
@@ -97,9 +109,9 @@ func (s *Site) runCheck(r *http.Request, x *editorView, request programRequest, 
 	for i := range result.Limits {
 		result.Limits[i].Message = words.Unbroken(result.Limits[i].Message)
 	}
-	reply.Check, reply.Notes = s.describeCheck(langOf(r), result), result.Notes
+	reply.Check, reply.Notes = lc.describe(langOf(r), result), result.Notes
 	reply.Check.Scope = describeScope(c, report)
-	if link := s.openableLink(faultlessRun(report, prepared.Program)); link != "" && len(report.Findings) == 0 {
+	if link := openableLink(lc.library, faultlessRun(report, prepared.Program)); link != "" && len(report.Findings) == 0 {
 		reply.Run = &programRun{Link: link}
 	}
 	return reply, nil
@@ -107,8 +119,8 @@ func (s *Site) runCheck(r *http.Request, x *editorView, request programRequest, 
 
 var errNoCheck = errors.New("a check needs source, and does not apply to exercises or request handlers")
 
-func (s *Site) describeCheck(lang string, result *output.Result) *checkReport {
-	c := s.config.Phrases[lang]
+func (lc *lockChecker) describe(lang string, result *output.Result) *checkReport {
+	c := lc.phrases[lang]
 	report := &checkReport{
 		Result: result, Outcome: "clean", Summary: output.Summary(c, result),
 		Titles: map[lockcheck.ID]string{}, Lessons: map[string]string{},
@@ -129,7 +141,7 @@ func (s *Site) describeCheck(lang string, result *output.Result) *checkReport {
 		report.Titles[id] = id.Title(c)
 	}
 	for _, f := range result.Findings {
-		if l, ok := s.config.Course.Lesson(lang, f.Lesson); ok {
+		if l, ok := lc.course.Lesson(lang, f.Lesson); ok {
 			report.Lessons[f.Lesson] = l.Title
 		}
 	}
@@ -164,16 +176,4 @@ func faultlessRun(report *lockcheck.Report, program string) run.Run {
 		return run.Run{}
 	}
 	return grading.WithProgram(r, program)
-}
-
-// openableLink returns the link of r, or "" if there is no run or it is too large for a link.
-func (s *Site) openableLink(r run.Run) string {
-	if r.Scenario == "" {
-		return ""
-	}
-	link := s.config.Library.Link(&r)
-	if _, err := run.Parse(link); err != nil {
-		return ""
-	}
-	return link
 }

@@ -11,8 +11,8 @@ import (
 // withCluster switches r to a Redis Cluster if its program creates a cluster client. A
 // scenario with faults on servers is left unchanged: the faults could miss the key's shard,
 // and the lock would seem to survive them.
-func (s *Site) withCluster(ctx context.Context, r run.Run) run.Run {
-	definition, err := s.config.Library.Resolve(&r)
+func (pr *programRunner) withCluster(ctx context.Context, r run.Run) run.Run {
+	definition, err := pr.library.Resolve(&r)
 	if err != nil {
 		return r // simulating r will report the error
 	}
@@ -25,7 +25,7 @@ func (s *Site) withCluster(ctx context.Context, r run.Run) run.Run {
 			return r
 		}
 	}
-	return grading.WithCluster(newPlayer(ctx, s.config.Library, s.config.Runs), r)
+	return grading.WithCluster(newPlayer(ctx, pr.library, pr.runs), r)
 }
 
 // onDefaultCluster reports whether withCluster replaced the nodes of r's scenario.

@@ -43,15 +43,15 @@ func describeDriver(c phrase.Catalog, prepared *driver.Result, own string) *prog
 
 // linkedDriver describes the driver in a run, if it has one. It regenerates the driver to
 // recover its assumptions, unless the page already shows that driver (the known argument).
-func (s *Site) linkedDriver(r *http.Request, linked *run.Run, known string) *programDriver {
+func (pr *programRunner) linkedDriver(r *http.Request, linked *run.Run, known string) *programDriver {
 	program, source := driver.Split(linked.WholeProgram())
 	if source == "" {
 		return nil
 	}
-	if source != known && s.config.Checks != nil {
-		generated, err := s.config.Checks.Prepare(r.Context(), exploreapi.Job{RemoteAddr: r.RemoteAddr, Program: program, Permits: grading.PermitsOf(s.config.Library, linked)})
+	if source != known && pr.checks != nil {
+		generated, err := pr.checks.Prepare(r.Context(), exploreapi.Job{RemoteAddr: r.RemoteAddr, Program: program, Permits: grading.PermitsOf(pr.library, linked)})
 		if err == nil && generated.Source == source {
-			return describeDriver(s.config.Phrases[langOf(r)], generated, "")
+			return describeDriver(pr.phrases[langOf(r)], generated, "")
 		}
 	}
 	return &programDriver{Source: source, Own: true}
@@ -60,21 +60,21 @@ func (s *Site) linkedDriver(r *http.Request, linked *run.Run, known string) *pro
 // refusalNotes runs the driver that a [driver.Refusal] suggests, and returns the notes from
 // that run. They often explain why the driver failed, such as options written in the style of
 // another Redis client.
-func (s *Site) refusalNotes(r *http.Request, x *editorView, job exploreapi.Job, err error) []consoleLine {
+func (pr *programRunner) refusalNotes(r *http.Request, x *editorView, job exploreapi.Job, err error) []consoleLine {
 	refusal, ok := errors.AsType[*driver.Refusal](err)
 	if !ok || refusal.Source == "" {
 		return nil
 	}
 	job.Driver = refusal.Source
-	prepared, err := s.config.Checks.Prepare(r.Context(), job)
+	prepared, err := pr.checks.Prepare(r.Context(), job)
 	if err != nil {
 		return nil
 	}
-	result, err := grading.Play(newPlayer(r.Context(), s.config.Library, s.config.Runs), s.withCluster(r.Context(), grading.WithProgram(x.base, prepared.Program)))
+	result, err := grading.Play(newPlayer(r.Context(), pr.library, pr.runs), pr.withCluster(r.Context(), grading.WithProgram(x.base, prepared.Program)))
 	if err != nil {
 		return nil
 	}
-	console := s.describeResult(s.config.Phrases[langOf(r)], &result).Console
+	console := describeResult(pr.library, pr.phrases[langOf(r)], &result).Console
 	return slices.DeleteFunc(console, func(line consoleLine) bool { return line.Line == 0 })
 }
 

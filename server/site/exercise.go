@@ -10,9 +10,19 @@ import (
 	"lockstep/server/internal/course/grading"
 	"lockstep/server/internal/course/grading/feedback"
 	"lockstep/server/lesson"
+	"lockstep/sim/scenario"
 	"lockstep/web/phrase"
 	"lockstep/web/words"
 )
+
+// exerciseGrader grades the programs that learners submit for exercises.
+type exerciseGrader struct {
+	grader  *grading.Grader
+	jobs    *jobqueue.Queue
+	library *scenario.Library
+	runs    Runs
+	phrases map[string]phrase.Catalog
+}
 
 // checkResult is the result of one check of an exercise.
 type checkResult struct {
@@ -32,22 +42,23 @@ type checkFailure struct {
 	Where  string `json:"where"` // the line and the time, in words
 }
 
-// gradedProgram is the answer to an exercise for the editor, and its grade for a class or a room.
+// gradedProgram is the result of grading a program. The editor shows the reply, and a class or
+// a room records the grade.
 type gradedProgram struct {
 	Reply programReply
 	Grade gradebook.Grade
 }
 
-// gradeProgram grades an exercise through the queue. The editor, a room and the learner's classes
+// grade grades an exercise through the queue. The editor, a room and the learner's classes
 // all submit the same attempt, and the queue's cache lets them share one grading.
-func (s *Site) gradeProgram(ctx context.Context, lang string, x *lesson.Exercise, source string) (gradedProgram, error) {
-	return jobqueue.Do(ctx, s.jobs, jobqueue.NewKey("exercise", lang, x.Name(), source), func(ctx context.Context) (gradedProgram, bool, error) {
-		play := newPlayer(ctx, s.config.Library, s.config.Runs)
-		results, err := s.grader.Grade(ctx, play, x.Checks, source)
+func (g *exerciseGrader) grade(ctx context.Context, lang string, x *lesson.Exercise, source string) (gradedProgram, error) {
+	return jobqueue.Do(ctx, g.jobs, jobqueue.NewKey("exercise", lang, x.Name(), source), func(ctx context.Context) (gradedProgram, bool, error) {
+		play := newPlayer(ctx, g.library, g.runs)
+		results, err := g.grader.Grade(ctx, play, x.Checks, source)
 		if err != nil {
 			return gradedProgram{}, false, err
 		}
-		reply, err := s.describeExercise(s.config.Phrases[lang], play, x, results)
+		reply, err := describeExercise(g.library, g.phrases[lang], play, x, results)
 		limited := slices.ContainsFunc(results, func(r grading.Result) bool { return r.Problem != nil && hitLimit(r.Problem.Kind) })
 		return gradedProgram{reply, gradeOf(results)}, !limited, err
 	})
@@ -57,7 +68,7 @@ func gradeOf(results []grading.Result) gradebook.Grade {
 	failed := grading.FirstFailure(results)
 	grade := gradebook.Grade{Passed: failed < 0}
 	for i, result := range results {
-		// A check that another failure kept from being judged is not a mistake of its own.
+		// If another failure prevented a check from being judged, that check is not counted as failed.
 		if !result.Passed && !result.DidNotRun() && (result.Unverified == nil || i == failed) {
 			grade.Failed = append(grade.Failed, i)
 		}
@@ -65,8 +76,9 @@ func gradeOf(results []grading.Result) gradebook.Grade {
 	return grade
 }
 
-// describeExercise replies with every check, and with the run of the first one that failed.
-func (s *Site) describeExercise(c phrase.Catalog, play grading.Player, x *lesson.Exercise, results []grading.Result) (programReply, error) {
+// describeExercise returns a reply that has every check's result, and the run of the first
+// check that failed.
+func describeExercise(library *scenario.Library, c phrase.Catalog, play grading.Player, x *lesson.Exercise, results []grading.Result) (programReply, error) {
 	failed := grading.FirstFailure(results)
 	shown := results[max(failed, 0)]
 	if shown.Events == nil && shown.Problem == nil { // a lock check keeps no traces
@@ -76,9 +88,9 @@ func (s *Site) describeExercise(c phrase.Catalog, play grading.Player, x *lesson
 		}
 		shown.Events = replay.Events
 	}
-	reply := s.describeResult(c, &shown)
+	reply := describeResult(library, c, &shown)
 	for i, result := range results {
-		reply.Checks = append(reply.Checks, s.describeExerciseCheck(c, x.Checks[i], result))
+		reply.Checks = append(reply.Checks, describeExerciseCheck(library, c, x.Checks[i], result))
 	}
 	if run := reply.Checks[max(failed, 0)].Run; run != nil {
 		reply.Run = run
@@ -87,8 +99,8 @@ func (s *Site) describeExercise(c phrase.Catalog, play grading.Player, x *lesson
 	return reply, nil
 }
 
-func (s *Site) describeExerciseCheck(c phrase.Catalog, check lesson.Check, result grading.Result) checkResult {
-	described := checkResult{Passed: result.Passed, Unchecked: result.Unverified != nil && result.Finding == nil, Run: s.describeRun(&result)}
+func describeExerciseCheck(library *scenario.Library, c phrase.Catalog, check lesson.Check, result grading.Result) checkResult {
+	described := checkResult{Passed: result.Passed, Unchecked: result.Unverified != nil && result.Finding == nil, Run: describeRun(library, &result)}
 	f := feedback.OfCheck(c, check, result)
 	if f == nil {
 		if result.Unverified != nil {
@@ -102,7 +114,7 @@ func (s *Site) describeExerciseCheck(c phrase.Catalog, check lesson.Check, resul
 	if f.Line == 0 {
 		where = "feedback.when"
 	}
-	if link := s.openableLink(result.Run); link != "" {
+	if link := openableLink(library, result.Run); link != "" {
 		described.Run = &programRun{Link: link, At: f.At}
 	}
 	described.Reason = f.Expected

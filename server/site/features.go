@@ -1,6 +1,10 @@
 package site
 
-import "net/http"
+import (
+	"net/http"
+
+	"lockstep/server/internal/checking/jobqueue"
+)
 
 // feature is a part of the site that has its own routes.
 type feature interface {
@@ -8,7 +12,7 @@ type feature interface {
 	register(mux *http.ServeMux) error
 }
 
-// courseFeatures returns the pages that a learner reads in order.
+// courseFeatures returns the home page, the lessons, progress and the "Ask" panel.
 func courseFeatures(c *Config, layout *pageLayout, errors *errorPages, csrf *http.CrossOriginProtection) []feature {
 	return []feature{
 		&homePage{course: c.Course, library: c.Library, runs: c.Runs, layout: layout, errors: errors, log: c.Log},
@@ -16,6 +20,10 @@ func courseFeatures(c *Config, layout *pageLayout, errors *errorPages, csrf *htt
 		&controlAPI{course: c.Course, library: c.Library, runs: c.Runs, phrases: c.Phrases, errors: errors, log: c.Log},
 		&stillsAPI{course: c.Course, runs: c.Runs, phrases: c.Phrases, errors: errors, log: c.Log},
 		&progressPages{course: c.Course, syncAPI: c.Progress, inMemory: c.InMemory, csrf: csrf, layout: layout, errors: errors},
+		&askAPI{
+			course: c.Course, glossary: c.Glossary, pitfalls: c.Habits, library: c.Library, runs: c.Runs, phrases: c.Phrases,
+			model: c.Model, limiter: c.AskLimiter, csrf: csrf, log: c.Log,
+		},
 	}
 }
 
@@ -48,4 +56,20 @@ func simulationFeatures(c *Config, layout *pageLayout, errors *errorPages, stage
 
 func newStageBuilder(c *Config, layout *pageLayout) *stageBuilder {
 	return &stageBuilder{library: c.Library, runs: c.Runs, phrases: c.Phrases, sources: sourceFiles{c.Library, c.Source}, layout: layout}
+}
+
+// editorFeatures returns the editor's page and its API.
+func editorFeatures(c *Config, layout *pageLayout, errors *errorPages, csrf *http.CrossOriginProtection,
+	stage *stageBuilder, cache *pageCache, jobs *jobqueue.Queue, exercises *exerciseGrader,
+) []feature {
+	finder := &editorFinder{course: c.Course, library: c.Library, phrases: c.Phrases}
+	runner := &programRunner{library: c.Library, runs: c.Runs, checks: c.Checks, phrases: c.Phrases}
+	checker := &lockChecker{checks: c.Checks, jobs: jobs, runner: runner, course: c.Course, library: c.Library, phrases: c.Phrases}
+	return []feature{
+		&editorPages{finder: finder, library: c.Library, runs: c.Runs, stage: stage, cache: cache, layout: layout, errors: errors},
+		&editorAPI{
+			finder: finder, runner: runner, checker: checker, exercises: exercises, jobs: jobs,
+			library: c.Library, phrases: c.Phrases, csrf: csrf, log: c.Log,
+		},
+	}
 }

@@ -12,7 +12,6 @@ import (
 	"lockstep/server/internal/checking/lockcheck"
 	"lockstep/server/lesson"
 	"lockstep/sim/profile"
-	"lockstep/sim/run"
 	"lockstep/sim/scenario"
 )
 
@@ -57,17 +56,6 @@ func newLibraryChecker(checks *exploreapi.Handler, library *scenario.Library, lo
 		outcome, err := checks.Check(ctx, exploreapi.Job{Program: program, AsIs: true})
 		return outcome.Report, err
 	}, log)
-}
-
-// libraryEditor returns the code page for a library's program, or nil if id is unknown.
-func libraryEditor(id string) *editorView {
-	for _, l := range librarycheck.Libraries {
-		if l.ID == id {
-			query := "library=" + id
-			return &editorView{Title: strings.TrimSpace(l.Package + " " + l.Version()), Query: query, Draft: query, Source: l.Program(), base: run.Run{Scenario: l.World}}
-		}
-	}
-	return nil
 }
 
 func (v *view) checkedPackage(r librarycheck.Result, course *lesson.Course) packageView {

@@ -91,8 +91,7 @@ type Site struct {
 	csrf         *http.CrossOriginProtection
 	cache        *pageCache
 	stage        *stageBuilder
-	grader       *grading.Grader
-	jobs         *jobqueue.Queue
+	exercises    *exerciseGrader
 	tokens       *rooms.TokenGate
 	mux          *http.ServeMux
 }
@@ -100,8 +99,8 @@ type Site struct {
 // New registers all routes. Pages are rendered on their first request.
 func New(c Config) (*Site, error) {
 	s := &Site{config: c, cache: newPageCache(), mux: http.NewServeMux(), csrf: http.NewCrossOriginProtection()}
-	s.grader = grading.NewGrader(c.Library, runs.ProgramSlots())
-	s.jobs = jobqueue.New(runs.ProgramSlots())
+	jobs := jobqueue.New(runs.ProgramSlots())
+	s.exercises = &exerciseGrader{grader: grading.NewGrader(c.Library, runs.ProgramSlots()), jobs: jobs, library: c.Library, runs: c.Runs, phrases: c.Phrases}
 	var err error
 	s.layout = newPageLayout(&c)
 	if s.errors, err = newErrorPages(s.layout, c.Log); err != nil {
@@ -119,6 +118,7 @@ func New(c Config) (*Site, error) {
 		courseFeatures(&c, s.layout, s.errors, s.csrf),
 		referenceFeatures(&c, s.layout, s.errors),
 		simulationFeatures(&c, s.layout, s.errors, s.stage, s.cache),
+		editorFeatures(&c, s.layout, s.errors, s.csrf, s.stage, s.cache, jobs, s.exercises),
 	)
 	for _, f := range features {
 		if err := f.register(s.mux); err != nil {
@@ -132,11 +132,6 @@ func New(c Config) (*Site, error) {
 	}
 	s.mux.Handle("GET /ws", c.Socket)
 	s.handleRooms()
-	s.handleModel()
-	s.handleAsk()
-	if err := s.handleEditor(); err != nil {
-		return nil, err
-	}
 	if err := s.handleClasses(); err != nil {
 		return nil, err
 	}

@@ -5,6 +5,7 @@ import (
 
 	"lockstep/server/internal/course/grading"
 	"lockstep/sim/run"
+	"lockstep/sim/scenario"
 )
 
 // semaphoreWorld is the editor's scenario for a semaphore.
@@ -12,10 +13,10 @@ const semaphoreWorld = "two-permits"
 
 // worldFor returns the base run if the number of permits is 0 or equals its resource's
 // capacity. Otherwise it returns a run of the semaphore scenario with that capacity.
-func (s *Site) worldFor(base run.Run, permits int) run.Run {
-	if permits == 0 || grading.PermitsOf(s.config.Library, &base) == permits {
+func worldFor(library *scenario.Library, base run.Run, permits int) run.Run {
+	if permits == 0 || grading.PermitsOf(library, &base) == permits {
 		return base
 	}
 	capacity := run.Param{Name: "resources.pdf-api.capacity", Value: strconv.Itoa(permits)}
-	return *s.config.Library.Pin(&run.Run{Scenario: semaphoreWorld, Params: []run.Param{capacity}})
+	return *library.Pin(&run.Run{Scenario: semaphoreWorld, Params: []run.Param{capacity}})
 }

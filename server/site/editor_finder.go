@@ -1,0 +1,95 @@
+package site
+
+import (
+	"cmp"
+	"net/url"
+	"slices"
+	"strings"
+
+	"lockstep/lessons"
+	"lockstep/server/internal/checking/librarycheck"
+	"lockstep/server/lesson"
+	"lockstep/sim/run"
+	"lockstep/sim/scenario"
+	"lockstep/web/phrase"
+)
+
+// editorWorlds are the scenarios in the editor's menu. The first is the default.
+var editorWorlds = []string{"first-lock", "holder-crash", "late-charge", "foreign-release", "one-node", "failover", "redlock", "paused-redlock", "clock-jump", "cluster-failover", semaphoreWorld}
+
+// defaultHandler is the editor's initial program in a scenario that has traffic but names no
+// program file.
+const defaultHandler = "import { db } from \"lockstep\";\n\nexport async function handle(request) {\n  return (await db.get(request.key))?.value ?? null;\n}\n"
+
+// editorFinder finds the program, exercise or scenario that the editor's query string names.
+type editorFinder struct {
+	course  *lesson.Course
+	library *scenario.Library
+	phrases map[string]phrase.Catalog
+}
+
+// find returns the page that a query selects, or nil.
+func (f *editorFinder) find(lang string, query url.Values) *editorView {
+	if query.Has("library") {
+		return libraryEditor(query.Get("library"))
+	}
+	exercise, sample := query.Get("exercise"), query.Get("sample")
+	if exercise == "" && sample == "" {
+		return f.ownProgram(lang, cmp.Or(query.Get("world"), editorWorlds[0]))
+	}
+	for _, l := range f.course.Lessons(lang) {
+		for _, b := range l.Blocks {
+			x := editorView{Lesson: l, Anchor: b.ID}
+			if e, ok := b.Part.(*lesson.Exercise); ok && e.Name() == exercise {
+				x.Title, x.Query, x.Source, x.base, x.Exercise = e.Title, "exercise="+exercise, e.Starter, e.Checks[0].Run, e
+			} else if c, ok := b.Part.(*lesson.Code); ok && c.Program != nil && c.Program.File == sample {
+				x.Title, x.Query, x.Source, x.base = c.Title, "sample="+url.QueryEscape(sample), c.Program.Source, c.Program.Run
+			} else {
+				continue
+			}
+			x.Draft, x.Traffic = x.Query, f.library.HasTraffic(&x.base)
+			return &x
+		}
+	}
+	return nil
+}
+
+// ownProgram returns the page for the learner's own program, or nil if the given scenario is
+// unknown. All lock scenarios share one draft.
+func (f *editorFinder) ownProgram(lang, world string) *editorView {
+	definition, ok := f.library.Get(world)
+	if !ok {
+		return nil
+	}
+	say := f.phrases[lang].Say
+	x := &editorView{Title: say("editor.title"), Query: "world=" + url.QueryEscape(world), Draft: "own", Source: lessons.DefaultProgram, base: run.Run{Scenario: world}}
+	for _, id := range editorWorlds {
+		x.Worlds = append(x.Worlds, scenarioEntry{ID: id, Title: say("editor.world." + id)})
+	}
+	for _, other := range f.library.All() {
+		if _, ok := other.Tree().Get("traffic"); ok && len(other.ProgramFiles()) > 0 {
+			x.Worlds = append(x.Worlds, scenarioEntry{ID: other.ID, Title: say("editor.world.traffic", "title", other.Title(lang))})
+		}
+	}
+	if x.Traffic = f.library.HasTraffic(&x.base); x.Traffic {
+		x.Title, x.Draft, x.Source = say("editor.handler.title"), x.Query, defaultHandler
+		if files := definition.ProgramFiles(); len(files) > 0 {
+			x.Source = files[0].Source
+		}
+	}
+	if !slices.ContainsFunc(x.Worlds, func(w scenarioEntry) bool { return w.ID == world }) {
+		x.Worlds = append(x.Worlds, scenarioEntry{ID: world, Title: definition.Title(lang)})
+	}
+	return x
+}
+
+// libraryEditor returns the code page for a library's program, or nil if id is unknown.
+func libraryEditor(id string) *editorView {
+	for _, l := range librarycheck.Libraries {
+		if l.ID == id {
+			query := "library=" + id
+			return &editorView{Title: strings.TrimSpace(l.Package + " " + l.Version()), Query: query, Draft: query, Source: l.Program(), base: run.Run{Scenario: l.World}}
+		}
+	}
+	return nil
+}
