@@ -50,7 +50,7 @@ type roomOffer struct {
 
 func (p *classPages) handleRoomTasks(lang string) {
 	at := "/" + lang + "/room/{code}/task"
-	p.mux.HandleFunc("GET "+at, p.withRoom(func(v *roomRequest) {
+	p.mux.HandleFunc("GET "+at, p.loader.withRoom(func(v *roomRequest) {
 		name := v.r.FormValue("name")
 		if name == "" {
 			p.reply(v.w, v.r, p.taskMenu(v), nil)
@@ -59,7 +59,7 @@ func (p *classPages) handleRoomTasks(lang string) {
 		reply, err := p.describeRoomTask(v, name)
 		p.reply(v.w, v.r, reply, err)
 	}))
-	p.mux.HandleFunc("POST "+at, p.withRoom(func(v *roomRequest) {
+	p.mux.HandleFunc("POST "+at, p.loader.withRoom(func(v *roomRequest) {
 		p.api(func(r *http.Request, request classRequest) (any, error) {
 			v.r = r // it reports the wait for grading
 			if err := p.attemptInRoom(v, request); err != nil {

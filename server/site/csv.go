@@ -20,3 +20,11 @@ func formatCSV(rows [][]string) []byte {
 	}
 	return b
 }
+
+// escapeFormula keeps a spreadsheet from evaluating text as a formula.
+func escapeFormula(text string) string {
+	if text != "" && strings.ContainsRune("=+-@\t\r", rune(text[0])) {
+		return "'" + text
+	}
+	return text
+}

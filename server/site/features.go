@@ -4,6 +4,7 @@ import (
 	"net/http"
 
 	"lockstep/server/internal/checking/jobqueue"
+	"lockstep/server/rooms"
 )
 
 // feature is a part of the site that has its own routes.
@@ -72,4 +73,40 @@ func editorFeatures(c *Config, layout *pageLayout, errors *errorPages, csrf *htt
 			library: c.Library, phrases: c.Phrases, csrf: csrf, log: c.Log,
 		},
 	}
+}
+
+// roomFeatures returns the pages of rooms, and the loader that finds a request's room. Both are
+// nil if rooms are disabled.
+func roomFeatures(c *Config, layout *pageLayout, errors *errorPages, csrf *http.CrossOriginProtection,
+	stage *stageBuilder, cache *pageCache,
+) ([]feature, *roomLoader) {
+	if c.Rooms == nil {
+		return nil, nil
+	}
+	forms := &joinForms{layout: layout, errors: errors}
+	loader := &roomLoader{rooms: c.Rooms, forms: forms, errors: errors, log: c.Log}
+	content := &roomContent{course: c.Course, library: c.Library, phrases: c.Phrases, log: c.Log}
+	pages := &roomPages{
+		loader: loader, views: &roomViewBuilder{content: content, stage: stage, library: c.Library, runs: c.Runs},
+		forms: forms, keep: c.RoomKeep, inMemory: c.InMemory, cache: cache, layout: layout, errors: errors, log: c.Log,
+	}
+	features := []feature{
+		forms,
+		pages,
+		&roomOpener{rooms: c.Rooms, tokens: tokenGate(c), ready: c.Ready, content: content, forms: forms, csrf: csrf, errors: errors, log: c.Log},
+		&roomActions{loader: loader, forms: forms, library: c.Library, csrf: csrf, errors: errors},
+	}
+	if c.Demos != nil {
+		pages.demos = &roomDemos{host: c.Demos, loader: loader, course: c.Course, library: c.Library, phrases: c.Phrases, log: c.Log}
+		features = append(features, pages.demos)
+	}
+	return features, loader
+}
+
+// tokenGate returns the configured gate, or else a new one with its own rate limit.
+func tokenGate(c *Config) *rooms.TokenGate {
+	if c.TokenGate != nil {
+		return c.TokenGate
+	}
+	return rooms.NewTokenGate(c.Token, nil)
 }

@@ -125,7 +125,8 @@ func TestProgramFileScenesWithoutPrograms(t *testing.T) {
 	if q := s.outline("zh").Questions; len(q) != 1 || plays.Load() > 0 {
 		t.Errorf("a class without answers has %d questions and played %d runs", len(q), plays.Load())
 	}
-	if _, questions, _ := s.roomContent("en", "", "", "burst"); len(questions) != 1 || questions[0].Right != 1 {
+	content := &roomContent{course: s.config.Course, library: s.config.Library, phrases: s.config.Phrases, log: s.config.Log}
+	if _, questions, _ := content.forNewRoom("en", "", "", "burst"); len(questions) != 1 || questions[0].Right != 1 {
 		t.Errorf("a room's questions: %+v", questions)
 	}
 	saved := map[string]string{"lockstep.lesson.burst.answer.load": "overloaded", "lockstep.lesson.burst.edition.load": s.outline("zh").Questions[0].Edition}

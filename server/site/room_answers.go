@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"net/http"
 	"strconv"
-	"strings"
 	"time"
 
 	"lockstep/server/room"
@@ -12,9 +11,9 @@ import (
 
 // serveAnswers exports the votes as CSV, one row per person and poll. The order of a poll's
 // rows does not reveal who voted.
-func (s *Site) serveAnswers(v *roomRequest) {
+func (a *roomActions) serveAnswers(v *roomRequest) {
 	if !v.owner {
-		s.serveKeyForm(v, http.StatusForbidden, "")
+		a.forms.serveKeyForm(v, http.StatusForbidden, "")
 		return
 	}
 	rows := [][]string{{"poll", "question", "first", "second", "right"}}
@@ -24,7 +23,7 @@ func (s *Site) serveAnswers(v *roomRequest) {
 		}
 	})
 	if err != nil {
-		s.serveReconnecting(v)
+		a.forms.serveReconnecting(v)
 		return
 	}
 	h := v.w.Header()
@@ -49,12 +48,4 @@ func answerRows(lang string, n int, p *room.Poll) [][]string {
 		rows = append(rows, []string{strconv.Itoa(n), text(p.Question.Ask), option(a[0]), option(a[1]), option(p.Question.Right)})
 	}
 	return rows
-}
-
-// escapeFormula keeps a spreadsheet from evaluating text as a formula.
-func escapeFormula(text string) string {
-	if text != "" && strings.ContainsRune("=+-@\t\r", rune(text[0])) {
-		return "'" + text
-	}
-	return text
 }

@@ -1,40 +1,91 @@
 package site
 
 import (
+	"log/slog"
+	"slices"
+
+	"lockstep/server/lesson"
 	"lockstep/server/room"
 	"lockstep/sim/run"
+	"lockstep/sim/scenario"
+	"lockstep/web/phrase"
 	"lockstep/web/tree"
 )
 
-// roomContent returns what a new room presents: the scenes and questions of the lesson with
+// roomContent looks up the lessons and scenarios that rooms present.
+type roomContent struct {
+	course  *lesson.Course
+	library *scenario.Library
+	phrases map[string]phrase.Catalog
+	log     *slog.Logger
+}
+
+// forNewRoom returns what a new room presents: the scenes and questions of the lesson with
 // the given slug, or else one scenario with the branches in a playground link's fragment. ok
 // is false if there is nothing to present.
-func (s *Site) roomContent(lang, scene, fragment, slug string) (scenes []room.Scene, questions []room.Question, ok bool) {
+func (c *roomContent) forNewRoom(lang, scene, fragment, slug string) (scenes []room.Scene, questions []room.Question, ok bool) {
 	if slug != "" {
-		l, ok := s.config.Course.Lesson(lang, slug)
+		l, ok := c.course.Lesson(lang, slug)
 		if !ok {
 			return nil, nil, false
 		}
-		l = played(s.config.Log, l)
+		l = played(c.log, l)
 		for _, x := range l.Scenes {
 			scenes = append(scenes, room.Scene{Slug: x.Run.Scenario, Lesson: slug, Of: x.ID, Run: x.Link, Start: x.Opening()})
 		}
-		return scenes, withSavedAnswers(l, s.lessonQuestions(l)), len(scenes) > 0
+		return scenes, withSavedAnswers(l, c.lessonQuestions(l)), len(scenes) > 0
 	}
 	start := &run.Run{Scenario: scene}
 	if t, _, err := tree.Parse(fragment); err == nil {
 		// A room opened from an old link keeps that link's version of the scenario.
-		saved := s.config.Library.Pin(t.Branches()[t.Current()].Run)
-		if _, err := s.config.Library.Resolve(saved); err == nil && saved.Scenario == scene {
+		saved := c.library.Pin(t.Branches()[t.Current()].Run)
+		if _, err := c.library.Resolve(saved); err == nil && saved.Scenario == scene {
 			start.Edition = saved.Edition
-			if saved.Program() != "" && s.config.Library.ProgramsEnabled() {
+			if saved.Program() != "" && c.library.ProgramsEnabled() {
 				start.Params = saved.Params // so that the code view shows the program
 			}
 		}
 	}
-	definition, err := s.config.Library.Resolve(start)
+	definition, err := c.library.Resolve(start)
 	if err != nil {
 		return nil, nil, false
 	}
-	return []room.Scene{{Slug: definition.ID, Run: s.config.Library.Link(start), Fragment: fragment}}, nil, true
+	return []room.Scene{{Slug: definition.ID, Run: c.library.Link(start), Fragment: fragment}}, nil, true
+}
+
+// sceneIn returns the lesson and the scene that a room's scene came from. Either may be nil.
+func (c *roomContent) sceneIn(lang string, x *room.Scene) (*lesson.Lesson, *lesson.Scene) {
+	l, ok := c.course.Lesson(lang, x.Lesson)
+	if x.Lesson == "" || !ok {
+		return nil, nil
+	}
+	l = played(c.log, l)
+	// The lesson may have been rewritten since the room was opened, so match on the run.
+	var match *lesson.Scene
+	for _, scene := range l.Scenes {
+		if sameRun(scene.Link, x.Run) && (match == nil || scene.ID == x.Of) {
+			match = scene
+		}
+	}
+	return l, match
+}
+
+// sceneTitle returns the translated title of a room's scene.
+func (c *roomContent) sceneTitle(lang string, x *room.Scene) string {
+	if x.Offered {
+		return c.phrases[lang].Say("room.task.offered")
+	}
+	if _, scene := c.sceneIn(lang, x); scene != nil {
+		return scene.Title
+	}
+	if definition, ok := c.library.Get(x.Slug); ok {
+		return definition.Title(lang)
+	}
+	return x.Slug
+}
+
+// sceneFolded reports whether a scene is in a "Going deeper" section of its lesson.
+func (c *roomContent) sceneFolded(lang string, x *room.Scene) bool {
+	l, scene := c.sceneIn(lang, x)
+	return scene != nil && slices.ContainsFunc(l.Blocks, func(b lesson.Block) bool { return b.Folded && b.Part == scene })
 }

@@ -21,6 +21,7 @@ const demoKeyCookie = "lockstep-demos"
 // roomDemos lets a presenter who has the host's key start and stop live demos.
 type roomDemos struct {
 	host    *livepage.Host
+	loader  *roomLoader
 	course  *lesson.Course
 	library *scenario.Library
 	phrases map[string]phrase.Catalog
@@ -40,12 +41,14 @@ type demoItem struct {
 	Available bool
 }
 
-// newRoomDemos returns nil if the server runs no demos.
-func newRoomDemos(c Config) *roomDemos {
-	if c.Demos == nil {
-		return nil
+func (d *roomDemos) register(mux *http.ServeMux) error {
+	for _, lang := range phrase.Languages {
+		at := "/" + lang + "/room/{code}"
+		mux.HandleFunc("POST "+at+"/demo", d.loader.withRoom(d.serveCommand))
+		mux.HandleFunc("GET "+at+"/live/{action}", d.loader.withRoom(d.serveControl))
+		mux.HandleFunc("POST "+at+"/live/{action}", d.loader.withRoom(d.serveControl))
 	}
-	return &roomDemos{c.Demos, c.Course, c.Library, c.Phrases, c.Log}
+	return nil
 }
 
 // menu returns the demos for a page of the room's owner.

@@ -27,8 +27,8 @@ type roomGuide struct {
 
 // addGuide adds the scene's questions to a room page and, if the scene is still part of
 // its lesson, its captions and level of detail.
-func (s *Site) addGuide(ctx context.Context, v *roomRequest, page *view) error {
-	l, authored := s.sceneIn(v.lang, v.scene())
+func (b *roomViewBuilder) addGuide(ctx context.Context, v *roomRequest, page *view) error {
+	l, authored := b.content.sceneIn(v.lang, v.scene())
 	var predictions []trace.Time
 	for _, q := range v.questions {
 		if q.Scene != v.index {
@@ -45,7 +45,7 @@ func (s *Site) addGuide(ctx context.Context, v *roomRequest, page *view) error {
 	if authored == nil {
 		return nil
 	}
-	played, err := s.config.Runs.Trace(ctx, page.Stage.Link)
+	played, err := b.runs.Trace(ctx, page.Stage.Link)
 	if err != nil {
 		return err
 	}
@@ -57,7 +57,7 @@ func (s *Site) addGuide(ctx context.Context, v *roomRequest, page *view) error {
 	if page.Room.Guide.Control, err = l.ControlHTML(authored, page.Root+v.lang+"/", page.phrases); err != nil {
 		return err
 	}
-	if authored, err = withComparison(ctx, s.config.Runs, authored); err != nil {
+	if authored, err = withComparison(ctx, b.runs, authored); err != nil {
 		return err
 	}
 	// The page's first frame must not flash the full picture.

@@ -1,26 +1,62 @@
 package site
 
 import (
+	"errors"
+	"html/template"
 	"net/http"
 	"net/url"
 	"strings"
 
 	"lockstep/server/room"
 	"lockstep/server/rooms"
+	"lockstep/web/phrase"
 )
 
 // codeExample is the sample room code in the join form.
 const codeExample = "K7M 4QX"
 
+// joinForms serves the pages that stand between a visitor and a room. They ask for a room code,
+// the presenter's key or the instructor token, or wait until the room is available.
+type joinForms struct {
+	layout   *pageLayout
+	errors   *errorPages
+	template *template.Template // set by register
+}
+
+func (f *joinForms) register(mux *http.ServeMux) (err error) {
+	if f.template, err = parseTemplates("join.html"); err != nil {
+		return err
+	}
+	mux.HandleFunc("GET /r", redirectToJoin)
+	mux.HandleFunc("GET /r/{code}", redirectToRoom)
+	for _, lang := range phrase.Languages {
+		mux.HandleFunc("GET /"+lang+"/room", f.serveEntry)
+	}
+	return nil
+}
+
+// joinView is the data for join.html, which asks for a room code, a key or a token.
+type joinView struct {
+	Title, About string
+	Problem      string // why the last submission failed, if it did
+	Action       string // relative URL of the form's target
+	Typed        string // the submitted code
+	Example      string // a sample code
+	Code         string // the room's code, if the form asks for its key
+	AsksToken    bool   // the form asks for the instructor token
+	Waiting      bool   // the page reloads by itself and has no form
+	Fields       []field
+}
+
 // redirectToJoin redirects /r, the short URL shown on the projector, to the join form.
-func (s *Site) redirectToJoin(w http.ResponseWriter, r *http.Request) {
+func redirectToJoin(w http.ResponseWriter, r *http.Request) {
 	w.Header().Set("Vary", "Accept-Language")
 	redirect(w, r, preferredLang(r)+"/room", http.StatusFound)
 }
 
 // redirectToRoom redirects /r/CODE, the URL in the QR code, to the room in the browser's
 // language. A malformed code goes to the join form.
-func (s *Site) redirectToRoom(w http.ResponseWriter, r *http.Request) {
+func redirectToRoom(w http.ResponseWriter, r *http.Request) {
 	typed := r.PathValue("code")
 	to := "../" + preferredLang(r) + "/room"
 	if code, err := room.ParseCode(typed); err == nil {
@@ -34,72 +70,100 @@ func (s *Site) redirectToRoom(w http.ResponseWriter, r *http.Request) {
 }
 
 // serveEntry serves the join form, or redirects to the room whose code was submitted.
-func (s *Site) serveEntry(w http.ResponseWriter, r *http.Request) {
+func (f *joinForms) serveEntry(w http.ResponseWriter, r *http.Request) {
 	typed := r.FormValue("code")
 	if typed == "" {
-		s.serveJoin(w, r, "", http.StatusOK, "")
+		f.serveJoin(w, r, "", http.StatusOK, "")
 		return
 	}
 	code, err := room.ParseCode(typed)
 	if err != nil {
-		s.serveMalformedCode(w, r, typed)
+		f.serveMalformedCode(w, r, typed)
 		return
 	}
 	seeOther(w, "room/"+string(code))
 }
 
 // serveMalformedCode serves the join form with an error about the code's format.
-func (s *Site) serveMalformedCode(w http.ResponseWriter, r *http.Request, typed string) {
-	s.serveJoin(w, r, typed, http.StatusNotFound, s.config.Phrases[langOf(r)].Say("room.enter.malformed", "text", truncateInput(typed), "code", codeExample))
+func (f *joinForms) serveMalformedCode(w http.ResponseWriter, r *http.Request, typed string) {
+	f.serveJoin(w, r, typed, http.StatusNotFound, "room.enter.malformed", "text", truncateInput(typed), "code", codeExample)
 }
 
-// serveJoin serves the join form, with the submitted code and a problem if there is one.
-func (s *Site) serveJoin(w http.ResponseWriter, r *http.Request, typed string, status int, problem string) {
+// serveJoin serves the join form, with the submitted code. The problem is the key of an error
+// message, or "" for none, and args fill in that phrase.
+func (f *joinForms) serveJoin(w http.ResponseWriter, r *http.Request, typed string, status int, problem string, args ...string) {
 	lang := langOf(r)
 	rest := strings.TrimPrefix(r.URL.EscapedPath(), "/"+lang+"/")
 	if len(rest) > maxPathLength {
-		s.errors.serve(w, r, http.StatusNotFound)
+		f.errors.serve(w, r, http.StatusNotFound)
 		return
 	}
-	v := s.layout.view(lang, rest)
-	v.PublicURL = strings.TrimSuffix(s.layout.rootURL(r), "/")
+	v := f.layout.view(lang, rest)
+	v.PublicURL = strings.TrimSuffix(f.layout.rootURL(r), "/")
 	v.Join = &joinView{
-		Title: v.Say("room.enter"), About: v.Say("room.lede"), Problem: problem,
+		Title: v.Say("room.enter"), About: v.Say("room.lede"), Problem: sayProblem(v, problem, args...),
 		Action: strings.Repeat("../", strings.Count(rest, "/")) + "room", Typed: truncateInput(typed), Example: codeExample,
 	}
-	s.writeJoinPage(w, v, status)
+	f.write(w, v, status)
+}
+
+// serveKeyForm serves the form that asks for the presenter's key. The problem is the key of
+// an error message, or "" for none.
+func (f *joinForms) serveKeyForm(v *roomRequest, status int, problem string) {
+	page := f.layout.view(v.lang, "room/"+string(v.code)+"/drive")
+	page.Join = &joinView{Title: page.Say("room.claim"), About: page.Say("room.claim.about"), Problem: sayProblem(page, problem), Action: "claim", Code: string(v.code)}
+	f.write(v.w, page, status)
+}
+
+// serveTokenForm asks for the instructor token, keeping the other fields of the request.
+func (f *joinForms) serveTokenForm(w http.ResponseWriter, r *http.Request, err error) {
+	v := f.layout.view(langOf(r), "room/open")
+	v.Join = &joinView{Title: v.Say("room.open"), About: v.Say("room.open.about"), Action: "open", AsksToken: true}
+	status := http.StatusForbidden
+	if errors.Is(err, rooms.ErrTooOften) {
+		w.Header().Set("Retry-After", "2")
+		v.Join.Problem, status = v.Say("room.open.token.slow"), http.StatusTooManyRequests
+	} else if r.PostForm.Get("token") != "" {
+		v.Join.Problem = v.Say("room.open.token.wrong")
+	}
+	for _, name := range []string{"scene", "lesson", "fragment"} {
+		v.Join.Fields = append(v.Join.Fields, field{Name: name, Value: r.PostForm.Get(name)})
+	}
+	f.write(w, v, status)
+}
+
+// serveReconnecting serves a page that reloads when the room is available again. A reload
+// cannot resubmit a presenter key, so the key form is shown again instead.
+func (f *joinForms) serveReconnecting(v *roomRequest) {
+	v.w.Header().Set("Retry-After", "3")
+	if v.r.Method == http.MethodPost {
+		f.serveKeyForm(v, http.StatusServiceUnavailable, "room.unavailable")
+		return
+	}
+	rest := strings.TrimPrefix(v.r.URL.EscapedPath(), "/"+v.lang+"/")
+	if len(rest) > maxPathLength {
+		f.errors.serve(v.w, v.r, http.StatusNotFound)
+		return
+	}
+	page := f.layout.view(v.lang, rest)
+	page.Join = &joinView{
+		Title: page.Say("room.unavailable.title", "code", v.code.Shown()), About: page.Say("room.unavailable.retry"), Waiting: true,
+	}
+	f.write(v.w, page, http.StatusServiceUnavailable)
+}
+
+func (f *joinForms) write(w http.ResponseWriter, v *view, status int) {
+	v.Title, v.Main = v.Join.Title+" · Lockstep", "room"
+	serveUncached(w, f.template, v, status)
+}
+
+// sayProblem translates the error message of a form. It returns "" if key is empty.
+func sayProblem(v *view, key string, args ...string) string {
+	if key == "" {
+		return ""
+	}
+	return v.Say(key, args...)
 }
 
 // truncateInput shortens user input for display in a form.
 func truncateInput(typed string) string { return strings.ToValidUTF8(typed[:min(len(typed), 40)], "") }
-
-func (s *Site) writeJoinPage(w http.ResponseWriter, v *view, status int) {
-	v.Title, v.Main = v.Join.Title+" · Lockstep", "room"
-	serveUncached(w, s.joinTemplate, v, status)
-}
-
-// serveKeyForm serves the form that asks for the presenter's key.
-func (s *Site) serveKeyForm(v *roomRequest, status int, problem string) {
-	page := s.layout.view(v.lang, "room/"+string(v.code)+"/drive")
-	page.Join = &joinView{Title: page.Say("room.claim"), About: page.Say("room.claim.about"), Problem: problem, Action: "claim", Code: string(v.code)}
-	s.writeJoinPage(v.w, page, status)
-}
-
-// maxKeyForm limits the body of the key form, in bytes.
-const maxKeyForm = 4 << 10
-
-// claim sets the owner's cookie if the form has the room's key.
-func (s *Site) claim(v *roomRequest) {
-	if err := s.csrf.Check(v.r); err != nil {
-		s.errors.serve(v.w, v.r, http.StatusForbidden)
-		return
-	}
-	v.r.Body = http.MaxBytesReader(v.w, v.r.Body, maxKeyForm)
-	key := room.Key(strings.TrimSpace(v.r.PostFormValue("key")))
-	if !v.room.Owns(v.r.Context(), key) {
-		s.serveKeyForm(v, http.StatusForbidden, s.config.Phrases[v.lang].Say("room.claim.wrong"))
-		return
-	}
-	rooms.SetOwnerCookie(v.w, v.r, v.code, key)
-	seeOther(v.w, "drive")
-}

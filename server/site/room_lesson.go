@@ -20,12 +20,12 @@ type roomLesson struct {
 
 // addLesson adds the lesson's summary and the introductions of its questions to the page of a
 // room that presents it.
-func (s *Site) addLesson(v *roomRequest, page *view) {
-	l, ok := s.config.Course.Lesson(v.lang, v.scenes[0].Lesson)
+func (c *roomContent) addLesson(v *roomRequest, page *view) {
+	l, ok := c.course.Lesson(v.lang, v.scenes[0].Lesson)
 	if !ok {
 		return
 	}
-	l = played(s.config.Log, l)
+	l = played(c.log, l)
 	x := &roomLesson{Title: l.Title, Summary: l.Slides.Summary, Premises: make(map[string]template.HTML)}
 	for _, q := range v.questions {
 		if premise := l.Slides.Premises[blockID(l, &q)]; premise != "" {
@@ -47,10 +47,4 @@ func blockID(l *lesson.Lesson, q *room.Question) string {
 // questionFolded reports whether a question is in a "Going deeper" section of l, which may be nil.
 func questionFolded(l *lesson.Lesson, q *room.Question) bool {
 	return l != nil && slices.ContainsFunc(l.Blocks, func(b lesson.Block) bool { return b.Folded && b.ID == blockID(l, q) })
-}
-
-// sceneFolded reports whether a scene is in a "Going deeper" section of its lesson.
-func (s *Site) sceneFolded(lang string, x *room.Scene) bool {
-	l, scene := s.sceneIn(lang, x)
-	return scene != nil && slices.ContainsFunc(l.Blocks, func(b lesson.Block) bool { return b.Folded && b.Part == scene })
 }

@@ -3,73 +3,77 @@ package site
 import (
 	"errors"
 	"fmt"
+	"log/slog"
 	"net/http"
 
 	"lockstep/server/rooms"
+	"lockstep/web/phrase"
 )
 
 // maxOpenForm limits the body of the form that opens a room, in bytes. It can hold a
 // playground link's fragment.
 const maxOpenForm = 256 << 10
 
-// openRoom creates a room and redirects to its presenter's page.
-func (s *Site) openRoom(w http.ResponseWriter, r *http.Request) {
-	if err := s.csrf.Check(r); err != nil {
-		s.errors.serve(w, r, http.StatusForbidden)
+// roomOpener creates rooms.
+type roomOpener struct {
+	rooms   Rooms
+	tokens  *rooms.TokenGate
+	ready   func() error // reports why rooms cannot be stored; nil for always ready
+	content *roomContent
+	forms   *joinForms
+	csrf    *http.CrossOriginProtection
+	errors  *errorPages
+	log     *slog.Logger
+}
+
+func (o *roomOpener) register(mux *http.ServeMux) error {
+	for _, lang := range phrase.Languages {
+		mux.HandleFunc("POST /"+lang+"/room/open", o.open)
+	}
+	return nil
+}
+
+// open creates a room and redirects to its presenter's page.
+func (o *roomOpener) open(w http.ResponseWriter, r *http.Request) {
+	if err := o.csrf.Check(r); err != nil {
+		o.errors.serve(w, r, http.StatusForbidden)
 		return
 	}
 	r.Body = http.MaxBytesReader(w, r.Body, maxOpenForm)
 	if err := r.ParseForm(); err != nil {
-		s.errors.serve(w, r, http.StatusBadRequest)
+		o.errors.serve(w, r, http.StatusBadRequest)
 		return
 	}
 	lang := langOf(r)
-	scenes, questions, ok := s.roomContent(lang, r.PostForm.Get("scene"), r.PostForm.Get("fragment"), r.PostForm.Get("lesson"))
+	scenes, questions, ok := o.content.forNewRoom(lang, r.PostForm.Get("scene"), r.PostForm.Get("fragment"), r.PostForm.Get("lesson"))
 	if !ok {
-		s.errors.serve(w, r, http.StatusNotFound)
+		o.errors.serve(w, r, http.StatusNotFound)
 		return
 	}
-	admitted, err := s.tokens.Admit(r, r.PostForm.Get("token"))
+	admitted, err := o.tokens.Admit(r, r.PostForm.Get("token"))
 	if err != nil {
-		s.serveTokenForm(w, r, err)
+		o.forms.serveTokenForm(w, r, err)
 		return
 	}
-	if s.config.Ready != nil {
+	if o.ready != nil {
 		// The store retries failed writes, so do not let rejected rooms accumulate in its
 		// queue.
-		if err := s.config.Ready(); err != nil {
-			s.serveOpenError(w, r, fmt.Errorf("%w: %w", rooms.ErrNotStored, err))
+		if err := o.ready(); err != nil {
+			o.serveError(w, r, fmt.Errorf("%w: %w", rooms.ErrNotStored, err))
 			return
 		}
 	}
-	opened, key, err := s.config.Rooms.Open(admitted, lang, scenes, questions)
+	opened, key, err := o.rooms.Open(admitted, lang, scenes, questions)
 	if err != nil {
-		s.serveOpenError(w, r, err)
+		o.serveError(w, r, err)
 		return
 	}
 	rooms.SetOwnerCookie(w, r, opened.Code(), key)
 	seeOther(w, string(opened.Code())+"/drive")
 }
 
-// serveTokenForm asks for the instructor token, keeping the other fields of the request.
-func (s *Site) serveTokenForm(w http.ResponseWriter, r *http.Request, err error) {
-	v := s.layout.view(langOf(r), "room/open")
-	v.Join = &joinView{Title: v.Say("room.open"), About: v.Say("room.open.about"), Action: "open", AsksToken: true}
-	status := http.StatusForbidden
-	if errors.Is(err, rooms.ErrTooOften) {
-		w.Header().Set("Retry-After", "2")
-		v.Join.Problem, status = v.Say("room.open.token.slow"), http.StatusTooManyRequests
-	} else if r.PostForm.Get("token") != "" {
-		v.Join.Problem = v.Say("room.open.token.wrong")
-	}
-	for _, name := range []string{"scene", "lesson", "fragment"} {
-		v.Join.Fields = append(v.Join.Fields, field{Name: name, Value: r.PostForm.Get(name)})
-	}
-	s.writeJoinPage(w, v, status)
-}
-
-// serveOpenError explains why a room could not be opened.
-func (s *Site) serveOpenError(w http.ResponseWriter, r *http.Request, err error) {
+// serveError explains why a room could not be opened.
+func (o *roomOpener) serveError(w http.ResponseWriter, r *http.Request, err error) {
 	problem, status := "room.open.full", http.StatusServiceUnavailable
 	switch {
 	case errors.Is(err, rooms.ErrFull):
@@ -78,12 +82,12 @@ func (s *Site) serveOpenError(w http.ResponseWriter, r *http.Request, err error)
 	case roomUnavailable(err):
 		problem = "room.unavailable"
 	case errors.Is(err, rooms.ErrNotStored):
-		s.config.Log.Error("site: cannot open room", "err", err)
+		o.log.Error("site: cannot open room", "err", err)
 		problem = "room.open.unsaved"
 	default:
-		s.config.Log.Error("site: cannot open room", "err", err)
-		s.errors.serve(w, r, http.StatusServiceUnavailable)
+		o.log.Error("site: cannot open room", "err", err)
+		o.errors.serve(w, r, http.StatusServiceUnavailable)
 		return
 	}
-	s.serveJoin(w, r, "", status, s.config.Phrases[langOf(r)].Say(problem))
+	o.forms.serveJoin(w, r, "", status, problem)
 }

@@ -23,13 +23,13 @@ type lessonPoll struct {
 // lessonQuestions returns a lesson's predictions and quizzes in every language. A quiz belongs
 // to the scene before it. Scenes in "Going deeper" sections count only for quizzes that are in
 // such a section too.
-func (s *Site) lessonQuestions(l *lesson.Lesson) []room.Question {
+func (c *roomContent) lessonQuestions(l *lesson.Lesson) []room.Question {
 	translations := make(map[string]map[string]lessonPoll)
 	for _, lang := range phrase.Languages {
 		translations[lang] = make(map[string]lessonPoll)
-		if translated, ok := s.config.Course.Lesson(lang, l.Slug); ok {
+		if translated, ok := c.course.Lesson(lang, l.Slug); ok {
 			for _, b := range translated.Blocks {
-				for _, p := range blockPolls(s.config.Phrases[lang], b) {
+				for _, p := range blockPolls(c.phrases[lang], b) {
 					translations[lang][p.id] = p
 				}
 			}
@@ -50,7 +50,7 @@ func (s *Site) lessonQuestions(l *lesson.Lesson) []room.Question {
 		case *lesson.Predict:
 			base = room.Question{Predict: true, Scene: slices.Index(l.Scenes, part.Scene), At: part.At}
 		}
-		for _, p := range blockPolls(s.config.Phrases[l.Lang], b) {
+		for _, p := range blockPolls(c.phrases[l.Lang], b) {
 			base.ID = l.Slug + "/" + p.id
 			questions = append(questions, p.question(base, translations))
 		}

@@ -70,16 +70,3 @@ type qrView struct {
 	Size int
 	Path string
 }
-
-// joinView is the data for join.html, which asks for a room code, a key or a token.
-type joinView struct {
-	Title, About string
-	Problem      string // why the last submission failed, if it did
-	Action       string // relative URL of the form's target
-	Typed        string // the submitted code
-	Example      string // a sample code
-	Code         string // the room's code, if the form asks for its key
-	AsksToken    bool   // the form asks for the instructor token
-	Waiting      bool   // the page reloads by itself and has no form
-	Fields       []field
-}

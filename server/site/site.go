@@ -1,7 +1,6 @@
 package site
 
 import (
-	"html/template"
 	"log/slog"
 	"net/http"
 	"path"
@@ -83,17 +82,15 @@ type Rooms interface {
 
 // Site is the HTTP handler for the whole server.
 type Site struct {
-	config       Config
-	layout       *pageLayout
-	errors       *errorPages
-	roomTemplate *template.Template
-	joinTemplate *template.Template
-	csrf         *http.CrossOriginProtection
-	cache        *pageCache
-	stage        *stageBuilder
-	exercises    *exerciseGrader
-	tokens       *rooms.TokenGate
-	mux          *http.ServeMux
+	config    Config
+	layout    *pageLayout
+	errors    *errorPages
+	csrf      *http.CrossOriginProtection
+	cache     *pageCache
+	stage     *stageBuilder
+	exercises *exerciseGrader
+	loader    *roomLoader
+	mux       *http.ServeMux
 }
 
 // New registers all routes. Pages are rendered on their first request.
@@ -106,19 +103,16 @@ func New(c Config) (*Site, error) {
 	if s.errors, err = newErrorPages(s.layout, c.Log); err != nil {
 		return nil, err
 	}
-	if s.roomTemplate, err = parseTemplates("play.html", "challenge.html", "live.html", "room.html"); err != nil {
-		return nil, err
-	}
-	if s.joinTemplate, err = parseTemplates("join.html"); err != nil {
-		return nil, err
-	}
 	s.stage = newStageBuilder(&c, s.layout)
+	inRooms, loader := roomFeatures(&c, s.layout, s.errors, s.csrf, s.stage, s.cache)
+	s.loader = loader
 	features := slices.Concat(
 		[]feature{&staticFiles{assets: c.Assets, errors: s.errors}, &healthChecks{ready: c.Ready}},
 		courseFeatures(&c, s.layout, s.errors, s.csrf),
 		referenceFeatures(&c, s.layout, s.errors),
 		simulationFeatures(&c, s.layout, s.errors, s.stage, s.cache),
 		editorFeatures(&c, s.layout, s.errors, s.csrf, s.stage, s.cache, jobs, s.exercises),
+		inRooms,
 	)
 	for _, f := range features {
 		if err := f.register(s.mux); err != nil {
@@ -131,7 +125,9 @@ func New(c Config) (*Site, error) {
 		}
 	}
 	s.mux.Handle("GET /ws", c.Socket)
-	s.handleRooms()
+	if c.Rooms != nil {
+		s.mux.Handle("GET /room/{code}/ws", c.Rooms)
+	}
 	if err := s.handleClasses(); err != nil {
 		return nil, err
 	}

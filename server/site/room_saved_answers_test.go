@@ -32,8 +32,9 @@ func TestVotesAreSavedAsLessonAnswers(t *testing.T) {
 		t.Fatal(err)
 	}
 	s, kinds := &Site{config: Config{Course: course, Phrases: catalogs}}, make(map[string]int)
+	content := &roomContent{course: course, phrases: catalogs}
 	for _, l := range s.outline("zh").Lessons {
-		polls := withSavedAnswers(l.Lesson, s.lessonQuestions(l.Lesson))
+		polls := withSavedAnswers(l.Lesson, content.lessonQuestions(l.Lesson))
 		for _, q := range l.Questions {
 			var parts []string
 			joiner := ""

@@ -1,0 +1,61 @@
+package site
+
+import (
+	"net/http"
+	"strconv"
+	"strings"
+
+	"lockstep/server/room"
+	"lockstep/server/rooms"
+	"lockstep/sim/scenario"
+	"lockstep/web/phrase"
+)
+
+// maxKeyForm limits the body of the key form, in bytes.
+const maxKeyForm = 4 << 10
+
+// roomActions handles the requests about a room that do not show it: claiming it with its key,
+// exporting its votes, and opening its run in the playground.
+type roomActions struct {
+	loader  *roomLoader
+	forms   *joinForms
+	library *scenario.Library
+	csrf    *http.CrossOriginProtection
+	errors  *errorPages
+}
+
+func (a *roomActions) register(mux *http.ServeMux) error {
+	for _, lang := range phrase.Languages {
+		at := "/" + lang + "/room/{code}"
+		mux.HandleFunc("POST "+at+"/claim", a.loader.withRoom(a.claim))
+		mux.HandleFunc("GET "+at+"/answers.csv", a.loader.withRoom(a.serveAnswers))
+		mux.HandleFunc("GET "+at+"/run", a.loader.withRoom(a.redirectToRun))
+	}
+	return nil
+}
+
+// claim sets the owner's cookie if the form has the room's key.
+func (a *roomActions) claim(v *roomRequest) {
+	if err := a.csrf.Check(v.r); err != nil {
+		a.errors.serve(v.w, v.r, http.StatusForbidden)
+		return
+	}
+	v.r.Body = http.MaxBytesReader(v.w, v.r.Body, maxKeyForm)
+	key := room.Key(strings.TrimSpace(v.r.PostFormValue("key")))
+	if !v.room.Owns(v.r.Context(), key) {
+		a.forms.serveKeyForm(v, http.StatusForbidden, "room.claim.wrong")
+		return
+	}
+	rooms.SetOwnerCookie(v.w, v.r, v.code, key)
+	seeOther(v.w, "drive")
+}
+
+// redirectToRun redirects to the playground with the presenter's branches of a scene: the one
+// in ?scene=, or else the current one.
+func (a *roomActions) redirectToRun(v *roomRequest) {
+	scene := v.scene()
+	if i, err := strconv.Atoi(v.r.FormValue("scene")); err == nil && i >= 0 && i < len(v.scenes) {
+		scene = &v.scenes[i]
+	}
+	seeOther(v.w, "../../"+playgroundPath(a.library, scene)+"#"+scene.FragmentWithPosition())
+}

@@ -1,0 +1,108 @@
+package site
+
+import (
+	"cmp"
+	"context"
+	"html/template"
+	"maps"
+	"strings"
+
+	"lockstep/server/room"
+	"lockstep/sim/run"
+	"lockstep/sim/scenario"
+)
+
+// roomViewBuilder builds the part of a room's pages that anyone may see.
+type roomViewBuilder struct {
+	content *roomContent
+	stage   *stageBuilder
+	library *scenario.Library
+	runs    Runs
+}
+
+// build returns the public part of a room page: the current scene, and a template for
+// each scene that the page may switch to.
+func (b *roomViewBuilder) build(ctx context.Context, v *roomRequest, role, host string) (*view, error) {
+	page, err := b.buildScene(ctx, v, role)
+	if err != nil {
+		return nil, err
+	}
+	x := page.Room
+	phrases := maps.Clone(page.phrases)
+	maps.DeleteFunc(phrases, func(key, _ string) bool { return !strings.HasPrefix(key, "room.") })
+	x.Phrases, x.Address, x.ShortURL, x.Loopback = phrases.Lines(), host+"r/"+x.Code, displayURL(host)+"/r", isLoopbackURL(host)
+	for i := range v.scenes {
+		x.Scenes = append(x.Scenes, roomScene{Index: i, Title: b.content.sceneTitle(v.lang, &v.scenes[i]), Now: i == v.index, Folded: b.content.sceneFolded(v.lang, &v.scenes[i])})
+		if i == v.index {
+			x.Templates = append(x.Templates, page)
+			continue
+		} else if v.demo != nil {
+			continue // the page reloads when the room returns to its scenes
+		}
+		other := *v
+		other.index = i
+		// A scene that cannot be rendered is reported when the room reaches it.
+		if scene, err := b.buildScene(ctx, &other, role); err == nil {
+			x.Templates = append(x.Templates, scene)
+		}
+	}
+	if err := ctx.Err(); err != nil {
+		return nil, err // do not cache a page with missing templates
+	}
+	b.content.addLesson(v, page)
+	x.QR, err = encodeQR(x.Address)
+	return page, err
+}
+
+// buildScene returns the parts of a room page that depend on the scene v.index.
+func (b *roomViewBuilder) buildScene(ctx context.Context, v *roomRequest, role string) (*view, error) {
+	rest := "room/" + string(v.code)
+	if role != "view" {
+		rest += "/" + role
+	}
+	sceneRun, err := run.Parse(v.scene().Run)
+	if err != nil {
+		return nil, err
+	}
+	definition, err := b.library.Resolve(sceneRun)
+	if err != nil {
+		return nil, err
+	}
+	page, err := b.stage.build(ctx, v.lang, stageSpec{scenario: definition, run: *sceneRun, start: &v.scene().Start}, rest)
+	if err != nil {
+		return nil, err
+	}
+	page.Stage.Title = b.content.sceneTitle(v.lang, v.scene())
+	page.Title = page.Say("room.title", "code", v.code.Shown()) + " · " + page.Stage.Title + " · Lockstep"
+	page.Canonical = ""
+	up := strings.Repeat("../", strings.Count(rest, "/"))
+	page.Room = &roomView{
+		Code: string(v.code), Shown: v.code.Shown(), Role: role, Scene: v.index,
+		Folded: b.content.sceneFolded(v.lang, v.scene()), Extra: v.scene().Offered,
+		Socket: up + "../room/" + string(v.code) + "/ws", Own: up + playgroundPath(b.library, v.scene()), Notice: upgradeNotice(b.library, page.phrases, sceneRun),
+	}
+	if page.Room.Run = "run?scene="; role == "view" {
+		page.Room.Run = string(v.code) + "/" + page.Room.Run // the viewer's URL has one segment fewer
+	}
+	if v.demo != nil {
+		showDemo(page, v.demo)
+		return page, nil
+	}
+	return page, b.addGuide(ctx, v, page)
+}
+
+// showDemo makes a room page show a running system and its prediction in place of the scene.
+func showDemo(page *view, demo *room.Demo) {
+	title := page.Say("livepage.title." + demo.Kind)
+	page.Room.Live, page.Room.Notice, page.Stage.Title = demo, "", title
+	page.Title, page.Description = title+" · Lockstep", ""
+	if q := demo.Question; q != nil {
+		page.Room.Predictions = []roomQuestion{{ID: q.ID, Ask: template.HTML(cmp.Or(q.Ask[page.Lang], q.Ask["en"]))}}
+	}
+}
+
+// displayURL removes the scheme and the trailing slash.
+func displayURL(host string) string {
+	_, rest, _ := strings.Cut(host, "://")
+	return strings.TrimSuffix(rest, "/")
+}
