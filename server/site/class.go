@@ -1,19 +1,13 @@
 package site
 
 import (
-	"context"
-	"errors"
 	"html/template"
 	"net/http"
 	"net/url"
-	"slices"
 	"strconv"
 	"strings"
 
-	"lockstep/server/internal/checking/jobqueue"
 	"lockstep/server/internal/classroom/classes"
-	"lockstep/server/internal/classroom/gradebook"
-	"lockstep/server/internal/redisconn"
 	"lockstep/server/room"
 	"lockstep/server/rooms"
 	"lockstep/server/turns"
@@ -52,54 +46,40 @@ var classLimits = map[string]string{
 // Expiry returns the date on which the class is deleted.
 func (c *classView) Expiry() string { return c.Class.Expires.UTC().Format("2006-01-02") }
 
-// classPages serves the pages and the API of classes.
+// classPages serves the pages on which an instructor creates and manages a class, and the page
+// on which a learner joins it.
 type classPages struct {
-	*Site
-	classes  *classes.Service
-	template *template.Template
-	gate     *rooms.TokenGate
+	classes    *classes.Service
+	gate       *rooms.TokenGate
+	needsToken bool // creating a class needs the instructor token
+	inMemory   bool // classes are lost when the server stops
+	hasRooms   bool
+	outliner   *outliner
+	responder  *classResponder
+	phrases    map[string]phrase.Catalog
+	csrf       *http.CrossOriginProtection
+	layout     *pageLayout
+	errors     *errorPages
+
+	template *template.Template // set by register
 }
 
-func (s *Site) handleClasses() error {
-	if s.config.Classes == nil {
-		return nil
-	}
-	t, err := parseTemplates("class.html", "class-table.html")
-	if err != nil {
+func (p *classPages) register(mux *http.ServeMux) (err error) {
+	if p.template, err = parseTemplates("class.html", "class-table.html"); err != nil {
 		return err
 	}
-	p := &classPages{Site: s, classes: s.config.Classes, template: t, gate: s.config.TokenGate}
-	if p.gate == nil {
-		p.gate = rooms.NewTokenGate(s.config.Token, nil)
-	}
-	s.mux.HandleFunc("GET /c/{code}", p.redirectShortLink)
+	mux.HandleFunc("GET /c/{code}", p.redirectShortLink)
 	for _, lang := range phrase.Languages {
 		at := "/" + lang + "/class"
-		s.mux.HandleFunc("GET "+at, p.serveIndex)
-		s.mux.Handle("GET "+at+"/{$}", movedTo("../class"))
-		s.mux.HandleFunc("POST "+at, p.form(p.create))
-		s.mux.HandleFunc("GET "+at+"/{code}", p.serveInvitation)
-		s.mux.HandleFunc("GET "+at+"/{code}/table", p.managed(p.serveTable))
-		s.mux.HandleFunc("POST "+at+"/{code}/table", p.form(p.managed(p.manage)))
-		s.mux.HandleFunc("GET "+at+"/{code}/results.csv", p.managed(p.serveCSV))
-		s.mux.Handle("POST /"+lang+"/classwork/{action}", p.api(p.answerLearner))
-		if s.config.Rooms != nil {
-			p.handleRoomTasks(lang)
-		}
+		mux.HandleFunc("GET "+at, p.serveIndex)
+		mux.Handle("GET "+at+"/{$}", movedTo("../class"))
+		mux.HandleFunc("POST "+at, p.form(p.create))
+		mux.HandleFunc("GET "+at+"/{code}", p.serveInvitation)
+		mux.HandleFunc("GET "+at+"/{code}/table", p.managed(p.serveTable))
+		mux.HandleFunc("POST "+at+"/{code}/table", p.form(p.managed(p.manage)))
+		mux.HandleFunc("GET "+at+"/{code}/results.csv", p.managed(p.serveCSV))
 	}
 	return nil
-}
-
-// outline returns the course's questions and tasks. It can grade answers only for the
-// lessons in answered, because finding a prediction's correct answer may take seconds.
-func (s *Site) outline(lang string, answered ...string) *gradebook.Outline {
-	lessons := s.config.Course.Lessons(lang)
-	for i, l := range lessons {
-		if slices.Contains(answered, l.Slug) {
-			lessons[i] = played(s.config.Log, l)
-		}
-	}
-	return gradebook.NewOutline(lessons).AddDemos(s.config.Phrases[lang])
 }
 
 // form is middleware that accepts only small forms submitted from this site's pages.
@@ -130,7 +110,7 @@ func (p *classPages) show(w http.ResponseWriter, r *http.Request, status int, c 
 	if c.Class.Title != "" {
 		v.Title = c.Class.Title + " · " + v.Title
 	}
-	c.Token, c.InMemory = p.config.Token != "", p.config.InMemory
+	c.Token, c.InMemory = p.needsToken, p.inMemory
 	if c.Page == "index" {
 		c.Taught = p.taught(r)
 	}
@@ -149,7 +129,7 @@ func (p *classPages) redirectShortLink(w http.ResponseWriter, r *http.Request) {
 func (p *classPages) serveIndex(w http.ResponseWriter, r *http.Request) {
 	if typed := r.FormValue("code"); typed == "" {
 		p.show(w, r, http.StatusOK, &classView{Page: "index"})
-	} else if p.config.Rooms != nil {
+	} else if p.hasRooms {
 		seeOther(w, "room?code="+url.QueryEscape(truncateInput(typed))) // that form accepts both kinds of code
 	} else if class, ok := p.find(w, r, typed); ok {
 		seeOther(w, "class/"+string(class.Code))
@@ -167,49 +147,8 @@ func (p *classPages) serveInvitation(w http.ResponseWriter, r *http.Request) {
 func (p *classPages) find(w http.ResponseWriter, r *http.Request, typed string) (classes.Class, bool) {
 	class, err := p.classes.Find(r.Context(), turns.ClientID(r.RemoteAddr), typed)
 	if err != nil {
-		status, _, problem := p.explain(r, err)
+		status, _, problem := p.responder.explain(r, err)
 		p.show(w, r, status, &classView{Page: "index", Failed: "find", Problem: problem, Typed: truncateInput(typed)})
 	}
 	return class, err == nil
-}
-
-var refusalStatus = map[classes.Refusal]int{
-	classes.BadKey: http.StatusForbidden, wrongToken: http.StatusForbidden,
-	classes.NoClass: http.StatusNotFound, classes.NoRow: http.StatusGone,
-	classes.NameTaken: http.StatusConflict, classes.ClassFull: http.StatusConflict, classes.ServerFull: http.StatusConflict,
-	noPrograms: http.StatusConflict, taskOver: http.StatusConflict, classes.TooLarge: http.StatusRequestEntityTooLarge, classes.TooOften: http.StatusTooManyRequests,
-}
-
-// Errors that the site defines in addition to those of package classes.
-const (
-	badRequest     classes.Refusal = "request"
-	wrongToken     classes.Refusal = "token"
-	taskOver       classes.Refusal = "task-over"
-	noOffer        classes.Refusal = "offer"
-	noCookie       classes.Refusal = "cookie"
-	sampleSolution classes.Refusal = "sample"
-	noPrograms     classes.Refusal = "no-programs"
-	unavailable    classes.Refusal = "unavailable"
-)
-
-// explain returns the HTTP status, error code and message for an error.
-func (p *classPages) explain(r *http.Request, err error) (status int, code classes.Refusal, message string) {
-	switch refusal, refused := errors.AsType[classes.Refusal](err); {
-	case errors.Is(err, jobqueue.ErrFull), errors.Is(err, context.DeadlineExceeded) && r.Context().Err() == nil:
-		status, code = http.StatusServiceUnavailable, unavailable
-	case !refused:
-		status, code = http.StatusServiceUnavailable, unavailable
-		if r.Context().Err() == nil && !errors.Is(err, redisconn.ErrUnavailable) {
-			p.config.Log.Error("site: class request failed", "err", err)
-		}
-	case refusalStatus[refusal] != 0:
-		status, code = refusalStatus[refusal], refusal
-	default:
-		status, code = http.StatusBadRequest, refusal
-	}
-	limit := classLimits[string(code)]
-	if code == classes.ClassFull {
-		limit = classLimits["learners"]
-	}
-	return status, code, p.config.Phrases[langOf(r)].Say("site.class.error."+string(code), "n", limit)
 }

@@ -22,7 +22,7 @@ func (p *classPages) create(w http.ResponseWriter, r *http.Request) {
 	title := r.PostForm.Get("title")
 	class, key, err := p.admitAndCreate(r, title)
 	if err != nil {
-		status, _, problem := p.explain(r, err)
+		status, _, problem := p.responder.explain(r, err)
 		p.show(w, r, status, &classView{Page: "index", Failed: "create", Problem: problem, Typed: title})
 		return
 	}
@@ -37,7 +37,7 @@ func (p *classPages) admitAndCreate(r *http.Request, title string) (classes.Clas
 		return classes.Class{}, "", wrongToken
 	}
 	address := "" // instructors who have the token are not throttled
-	if p.config.Token == "" {
+	if !p.needsToken {
 		address = turns.ClientID(r.RemoteAddr)
 	}
 	return p.classes.Create(r.Context(), address, title)
@@ -110,7 +110,7 @@ func (p *classPages) managed(next func(http.ResponseWriter, instructorRequest) e
 		if err == nil {
 			return
 		}
-		status, refusal, problem := p.explain(r, err)
+		status, refusal, problem := p.responder.explain(r, err)
 		if refusal != classes.BadKey {
 			p.errors.serveDetail(w, r, status, problem)
 			return

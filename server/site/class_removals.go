@@ -10,8 +10,9 @@ import (
 	"lockstep/server/remote"
 )
 
-// The instructor's browser keeps its latest removals in a cookie. That is their second copy, in
-// case a Redis failover undoes one and the server that made it has stopped.
+// The instructor's browser keeps the IDs of recently removed learners in a cookie. If a Redis
+// failover undoes a removal after the server that made it has stopped, the cookie lets another
+// server repeat it.
 const (
 	removalsCookie = "lockstep-removed"
 	maxRemovals    = 16

@@ -20,6 +20,16 @@ import (
 // presenter, newest first.
 const maxListedOffers = 20
 
+// roomTaskAPI serves the exercises and challenges that a presenter assigns in a room.
+type roomTaskAPI struct {
+	classes   *classes.Service
+	loader    *roomLoader
+	outliner  *outliner
+	grader    *attemptGrader
+	responder *classResponder
+	phrases   map[string]phrase.Catalog
+}
+
 // roomTask describes a task to a page of a room.
 type roomTask struct {
 	Title   string `json:"title"`
@@ -48,40 +58,49 @@ type roomOffer struct {
 	Fragment string `json:"fragment"` // for the command "task-show"
 }
 
-func (p *classPages) handleRoomTasks(lang string) {
-	at := "/" + lang + "/room/{code}/task"
-	p.mux.HandleFunc("GET "+at, p.loader.withRoom(func(v *roomRequest) {
-		name := v.r.FormValue("name")
-		if name == "" {
-			p.reply(v.w, v.r, p.taskMenu(v), nil)
-			return
-		}
-		reply, err := p.describeRoomTask(v, name)
-		p.reply(v.w, v.r, reply, err)
-	}))
-	p.mux.HandleFunc("POST "+at, p.loader.withRoom(func(v *roomRequest) {
-		p.api(func(r *http.Request, request classRequest) (any, error) {
-			v.r = r // it reports the wait for grading
-			if err := p.attemptInRoom(v, request); err != nil {
-				return nil, err
-			}
-			return p.describeRoomTask(v, request.Task)
-		}).ServeHTTP(v.w, v.r)
-	}))
+func (a *roomTaskAPI) register(mux *http.ServeMux) error {
+	for _, lang := range phrase.Languages {
+		at := "/" + lang + "/room/{code}/task"
+		mux.HandleFunc("GET "+at, a.loader.withRoom(a.serveTask))
+		mux.HandleFunc("POST "+at, a.loader.withRoom(a.serveAttempt))
+	}
+	return nil
 }
 
-func (p *classPages) describeRoomTask(v *roomRequest, name string) (*roomTask, error) {
-	c, task := p.config.Phrases[v.lang], p.outline(v.lang).Task(name)
+// serveTask describes the task in ?name=, or else lists all tasks.
+func (a *roomTaskAPI) serveTask(v *roomRequest) {
+	name := v.r.FormValue("name")
+	if name == "" {
+		a.responder.reply(v.w, v.r, a.menu(v), nil)
+		return
+	}
+	reply, err := a.describe(v, name)
+	a.responder.reply(v.w, v.r, reply, err)
+}
+
+// serveAttempt records a viewer's attempt, and replies with the task's new state.
+func (a *roomTaskAPI) serveAttempt(v *roomRequest) {
+	a.responder.api(func(r *http.Request, request classRequest) (any, error) {
+		v.r = r // this request's context reports the attempt's place in the grading queue
+		if err := a.attempt(v, request); err != nil {
+			return nil, err
+		}
+		return a.describe(v, request.Task)
+	}).ServeHTTP(v.w, v.r)
+}
+
+func (a *roomTaskAPI) describe(v *roomRequest, name string) (*roomTask, error) {
+	c, task := a.phrases[v.lang], a.outliner.outline(v.lang).Task(name)
 	if task == nil {
 		return nil, badRequest
 	}
-	own, err := p.classes.RoomRecord(v.r.Context(), v.code, rooms.PersonID(v.r))
+	own, err := a.classes.RoomRecord(v.r.Context(), v.code, rooms.PersonID(v.r))
 	if err != nil {
 		return nil, err
 	}
 	var records []*gradebook.Record
 	if v.owner {
-		if records, err = p.classes.RoomRecords(v.r.Context(), v.code); err != nil {
+		if records, err = a.classes.RoomRecords(v.r.Context(), v.code); err != nil {
 			return nil, err
 		}
 	}
@@ -117,15 +136,15 @@ func describeOffers(c phrase.Catalog, task *gradebook.Task, records []*gradebook
 	return list
 }
 
-// attemptInRoom grades a viewer's attempt at the room's task, or stops sharing their run with
+// attempt grades a viewer's attempt at the room's task, or stops sharing their run with
 // the presenter.
-func (p *classPages) attemptInRoom(v *roomRequest, request classRequest) error {
+func (a *roomTaskAPI) attempt(v *roomRequest, request classRequest) error {
 	ctx, person := v.r.Context(), rooms.PersonID(v.r)
 	if person == "" {
 		return noCookie
 	}
 	update := func(change func(*gradebook.Record)) error {
-		return p.classes.UpdateInRoom(ctx, turns.ClientID(v.r.RemoteAddr), v.code, person, change)
+		return a.classes.UpdateInRoom(ctx, turns.ClientID(v.r.RemoteAddr), v.code, person, change)
 	}
 	if request.Offer != nil && !*request.Offer {
 		return update(func(record *gradebook.Record) { record.SetOffer(nil) })
@@ -137,7 +156,7 @@ func (p *classPages) attemptInRoom(v *roomRequest, request classRequest) error {
 	if !assigned {
 		return taskOver
 	}
-	graded, err := p.grade(ctx, v.lang, p.outline(v.lang).Task(request.Task), request)
+	graded, err := a.grader.grade(ctx, v.lang, a.outliner.outline(v.lang).Task(request.Task), request)
 	if err != nil {
 		return err
 	}
@@ -163,14 +182,14 @@ type menuEntry struct {
 	Title string `json:"title"`
 }
 
-// taskMenu lists the course's exercises and challenges by lesson, the room's lesson first.
-func (p *classPages) taskMenu(v *roomRequest) []taskMenu {
-	outline, menu := p.outline(v.lang), []taskMenu{}
+// menu lists the course's exercises and challenges by lesson, the room's lesson first.
+func (a *roomTaskAPI) menu(v *roomRequest) []taskMenu {
+	outline, menu := a.outliner.outline(v.lang), []taskMenu{}
 	for _, l := range outline.Lessons {
 		group := taskMenu{Label: strconv.Itoa(l.Number) + ". " + l.Title}
 		for _, task := range outline.Tasks {
 			if task.Lesson == l {
-				group.Tasks = append(group.Tasks, menuEntry{task.Name(), describeTask(p.config.Phrases[v.lang], task, gradebook.Tally{}).Title})
+				group.Tasks = append(group.Tasks, menuEntry{task.Name(), describeTask(a.phrases[v.lang], task, gradebook.Tally{}).Title})
 			}
 		}
 		switch {

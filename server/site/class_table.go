@@ -59,7 +59,7 @@ func (p *classPages) serveTable(w http.ResponseWriter, r instructorRequest) erro
 	}
 	lang, root, code := langOf(r.Request), p.layout.rootURL(r.Request), string(r.class.Code)
 	records := classes.Records(learners)
-	outline := p.outline(lang, gradebook.AnsweredLessons(records)...)
+	outline := p.outliner.outline(lang, gradebook.AnsweredLessons(records)...)
 	table := &classTable{
 		Lessons: outline.Lessons, Missed: gradebook.MostMissed(outline, records, maxMissedQuestions),
 		Groups:     []taskGroup{{Kind: "exercises"}, {Kind: "challenges"}},
@@ -74,7 +74,7 @@ func (p *classPages) serveTable(w http.ResponseWriter, r instructorRequest) erro
 		if task.Challenge != nil {
 			group = &table.Groups[1]
 		}
-		group.Tasks = append(group.Tasks, describeTask(p.config.Phrases[lang], task, task.Tally(records)))
+		group.Tasks = append(group.Tasks, describeTask(p.phrases[lang], task, task.Tally(records)))
 	}
 	table.Groups = slices.DeleteFunc(table.Groups, func(g taskGroup) bool { return len(g.Tasks) == 0 })
 	if table.QR, err = encodeQR(table.Invitation); err != nil {
@@ -120,7 +120,7 @@ func (p *classPages) serveCSV(w http.ResponseWriter, r instructorRequest) error 
 		return err
 	}
 	records := classes.Records(learners)
-	outline := p.outline(langOf(r.Request), gradebook.AnsweredLessons(records)...)
+	outline := p.outliner.outline(langOf(r.Request), gradebook.AnsweredLessons(records)...)
 	tasks := outline.TasksFor(records...)
 	header := []string{"nickname", "last active (UTC)"}
 	for _, task := range tasks {

@@ -18,10 +18,22 @@
 //	/ws                         the WebSocket, from package socket
 //	/healthz, /readyz           liveness and readiness
 //
-// [New] renders the pages that need no simulation, so their errors appear at start-up.
-// Most others are rendered on first request and cached. The pages of a run, and those that
-// depend on the visitor, are rendered for each request. Links are relative, so a reverse
+// Most pages are rendered on their first request and cached. The pages of a run, and those
+// that depend on the visitor, are rendered for each request. Links are relative, so a reverse
 // proxy can serve the site under any path.
+//
+// [Site] only sets the security headers and routes requests. Each feature is a separate type,
+// such as lessonPages, editorAPI or roomOpener, and a file's name starts with its feature. A
+// feature holds only the content and collaborators that it uses, and never the Site or its
+// [Config]. To add a page, write a type that implements feature, and build it in features.go.
+//
+// Several features share these collaborators:
+//
+//	pageLayout      the data that every page's header and footer need
+//	errorPages      the translated error pages
+//	stageBuilder    the interactive player of the playground, the editor and rooms
+//	exerciseGrader  grading, for the editor, classes and rooms
+//	roomLoader      the room that a request names
 //
 // The templates in web/templates refer by name to the exported fields and methods of this
 // package's view types. The compiler does not check those references.

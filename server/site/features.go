@@ -2,15 +2,38 @@ package site
 
 import (
 	"net/http"
+	"slices"
 
 	"lockstep/server/internal/checking/jobqueue"
+	"lockstep/server/internal/course/grading"
 	"lockstep/server/rooms"
+	"lockstep/server/runs"
 )
 
 // feature is a part of the site that has its own routes.
 type feature interface {
 	// register parses the feature's templates and adds its routes to mux.
 	register(mux *http.ServeMux) error
+}
+
+// newFeatures builds every feature that c enables. It creates the few things that features
+// share, and passes each one only to the features that use it.
+func newFeatures(c *Config, layout *pageLayout, errors *errorPages) []feature {
+	csrf := http.NewCrossOriginProtection()
+	cache := newPageCache() // one limit covers all the pages that have a stage
+	stage := newStageBuilder(c, layout)
+	jobs := jobqueue.New(runs.ProgramSlots()) // checks and exercises wait in the same queue
+	exercises := &exerciseGrader{grader: grading.NewGrader(c.Library, runs.ProgramSlots()), jobs: jobs, library: c.Library, runs: c.Runs, phrases: c.Phrases}
+	inRooms, loader := roomFeatures(c, layout, errors, csrf, stage, cache)
+	return slices.Concat(
+		[]feature{&staticFiles{assets: c.Assets, errors: errors}, &healthChecks{ready: c.Ready}},
+		courseFeatures(c, layout, errors, csrf),
+		referenceFeatures(c, layout, errors),
+		simulationFeatures(c, layout, errors, stage, cache),
+		editorFeatures(c, layout, errors, csrf, stage, cache, jobs, exercises),
+		inRooms,
+		classFeatures(c, layout, errors, csrf, exercises, loader),
+	)
 }
 
 // courseFeatures returns the home page, the lessons, progress and the "Ask" panel.
@@ -101,6 +124,30 @@ func roomFeatures(c *Config, layout *pageLayout, errors *errorPages, csrf *http.
 		features = append(features, pages.demos)
 	}
 	return features, loader
+}
+
+// classFeatures returns the pages and APIs of classes, or nil if they are disabled. The loader
+// is nil if rooms are disabled.
+func classFeatures(c *Config, layout *pageLayout, errors *errorPages, csrf *http.CrossOriginProtection,
+	exercises *exerciseGrader, loader *roomLoader,
+) []feature {
+	if c.Classes == nil {
+		return nil
+	}
+	outliner := &outliner{course: c.Course, phrases: c.Phrases, log: c.Log}
+	grader := &attemptGrader{exercises: exercises, runs: c.Runs, phrases: c.Phrases}
+	responder := &classResponder{phrases: c.Phrases, csrf: csrf, log: c.Log}
+	features := []feature{
+		&classPages{
+			classes: c.Classes, gate: tokenGate(c), needsToken: c.Token != "", inMemory: c.InMemory, hasRooms: c.Rooms != nil,
+			outliner: outliner, responder: responder, phrases: c.Phrases, csrf: csrf, layout: layout, errors: errors,
+		},
+		&learnerAPI{classes: c.Classes, outliner: outliner, grader: grader, responder: responder, phrases: c.Phrases},
+	}
+	if loader != nil {
+		features = append(features, &roomTaskAPI{classes: c.Classes, loader: loader, outliner: outliner, grader: grader, responder: responder, phrases: c.Phrases})
+	}
+	return features
 }
 
 // tokenGate returns the configured gate, or else a new one with its own rate limit.

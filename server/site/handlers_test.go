@@ -122,17 +122,18 @@ func TestProgramFileScenesWithoutPrograms(t *testing.T) {
 	if n := plays.Load(); n > 0 {
 		t.Errorf("start-up played %d runs", n)
 	}
-	if q := s.outline("zh").Questions; len(q) != 1 || plays.Load() > 0 {
+	outliner := &outliner{course: s.config.Course, phrases: s.config.Phrases, log: s.config.Log}
+	if q := outliner.outline("zh").Questions; len(q) != 1 || plays.Load() > 0 {
 		t.Errorf("a class without answers has %d questions and played %d runs", len(q), plays.Load())
 	}
 	content := &roomContent{course: s.config.Course, library: s.config.Library, phrases: s.config.Phrases, log: s.config.Log}
 	if _, questions, _ := content.forNewRoom("en", "", "", "burst"); len(questions) != 1 || questions[0].Right != 1 {
 		t.Errorf("a room's questions: %+v", questions)
 	}
-	saved := map[string]string{"lockstep.lesson.burst.answer.load": "overloaded", "lockstep.lesson.burst.edition.load": s.outline("zh").Questions[0].Edition}
+	saved := map[string]string{"lockstep.lesson.burst.answer.load": "overloaded", "lockstep.lesson.burst.edition.load": outliner.outline("zh").Questions[0].Edition}
 	record := new(gradebook.Record)
-	record.Report(s.outline("zh", gradebook.SavedLessons(saved)...), saved)
-	if outline := s.outline("zh", gradebook.AnsweredLessons([]*gradebook.Record{record})...); record.Lesson(outline.Lessons[0]).Right != 1 {
+	record.Report(outliner.outline("zh", gradebook.SavedLessons(saved)...), saved)
+	if outline := outliner.outline("zh", gradebook.AnsweredLessons([]*gradebook.Record{record})...); record.Lesson(outline.Lessons[0]).Right != 1 {
 		t.Errorf("a class does not count the correct answer in %+v to %+v", record, outline.Questions[0])
 	}
 	for path, wants := range map[string][]string{

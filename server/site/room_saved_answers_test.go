@@ -31,9 +31,9 @@ func TestVotesAreSavedAsLessonAnswers(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	s, kinds := &Site{config: Config{Course: course, Phrases: catalogs}}, make(map[string]int)
+	outliner, kinds := &outliner{course: course, phrases: catalogs}, make(map[string]int)
 	content := &roomContent{course: course, phrases: catalogs}
-	for _, l := range s.outline("zh").Lessons {
+	for _, l := range outliner.outline("zh").Lessons {
 		polls := withSavedAnswers(l.Lesson, content.lessonQuestions(l.Lesson))
 		for _, q := range l.Questions {
 			var parts []string

@@ -4,16 +4,13 @@ import (
 	"log/slog"
 	"net/http"
 	"path"
-	"slices"
 	"strings"
 	"time"
 
 	"lockstep/server/glossary"
 	"lockstep/server/habits"
 	"lockstep/server/internal/checking/exploreapi"
-	"lockstep/server/internal/checking/jobqueue"
 	"lockstep/server/internal/classroom/classes"
-	"lockstep/server/internal/course/grading"
 	"lockstep/server/internal/livepage"
 	"lockstep/server/internal/ratelimit"
 	"lockstep/server/internal/tutor/model"
@@ -21,7 +18,6 @@ import (
 	"lockstep/server/playground"
 	"lockstep/server/room"
 	"lockstep/server/rooms"
-	"lockstep/server/runs"
 	"lockstep/sim/scenario"
 	"lockstep/web/phrase"
 )
@@ -82,65 +78,48 @@ type Rooms interface {
 
 // Site is the HTTP handler for the whole server.
 type Site struct {
-	config    Config
-	layout    *pageLayout
-	errors    *errorPages
-	csrf      *http.CrossOriginProtection
-	cache     *pageCache
-	stage     *stageBuilder
-	exercises *exerciseGrader
-	loader    *roomLoader
-	mux       *http.ServeMux
+	mux            *http.ServeMux
+	errors         *errorPages
+	frameAncestors string
 }
 
 // New registers all routes. Pages are rendered on their first request.
 func New(c Config) (*Site, error) {
-	s := &Site{config: c, cache: newPageCache(), mux: http.NewServeMux(), csrf: http.NewCrossOriginProtection()}
-	jobs := jobqueue.New(runs.ProgramSlots())
-	s.exercises = &exerciseGrader{grader: grading.NewGrader(c.Library, runs.ProgramSlots()), jobs: jobs, library: c.Library, runs: c.Runs, phrases: c.Phrases}
-	var err error
-	s.layout = newPageLayout(&c)
-	if s.errors, err = newErrorPages(s.layout, c.Log); err != nil {
+	layout := newPageLayout(&c)
+	errors, err := newErrorPages(layout, c.Log)
+	if err != nil {
 		return nil, err
 	}
-	s.stage = newStageBuilder(&c, s.layout)
-	inRooms, loader := roomFeatures(&c, s.layout, s.errors, s.csrf, s.stage, s.cache)
-	s.loader = loader
-	features := slices.Concat(
-		[]feature{&staticFiles{assets: c.Assets, errors: s.errors}, &healthChecks{ready: c.Ready}},
-		courseFeatures(&c, s.layout, s.errors, s.csrf),
-		referenceFeatures(&c, s.layout, s.errors),
-		simulationFeatures(&c, s.layout, s.errors, s.stage, s.cache),
-		editorFeatures(&c, s.layout, s.errors, s.csrf, s.stage, s.cache, jobs, s.exercises),
-		inRooms,
-	)
-	for _, f := range features {
-		if err := f.register(s.mux); err != nil {
+	mux := http.NewServeMux()
+	for _, f := range newFeatures(&c, layout, errors) {
+		if err := f.register(mux); err != nil {
 			return nil, err
 		}
 	}
-	for _, lang := range phrase.Languages {
-		if c.Explore != nil {
-			s.mux.Handle("POST /"+lang+"/explore", c.Explore)
+	registerExternal(mux, &c)
+	return &Site{mux: mux, errors: errors, frameAncestors: c.FrameAncestors}, nil
+}
+
+// registerExternal adds the routes that other packages serve entirely.
+func registerExternal(mux *http.ServeMux, c *Config) {
+	mux.Handle("GET /ws", c.Socket)
+	if c.Rooms != nil {
+		mux.Handle("GET /room/{code}/ws", c.Rooms)
+	}
+	if c.Explore != nil {
+		for _, lang := range phrase.Languages {
+			mux.Handle("POST /"+lang+"/explore", c.Explore)
 		}
 	}
-	s.mux.Handle("GET /ws", c.Socket)
-	if c.Rooms != nil {
-		s.mux.Handle("GET /room/{code}/ws", c.Rooms)
-	}
-	if err := s.handleClasses(); err != nil {
-		return nil, err
-	}
 	if c.Metrics != nil {
-		s.mux.Handle("GET /metrics", c.Metrics)
+		mux.Handle("GET /metrics", c.Metrics)
 	}
-	return s, nil
 }
 
 // ServeHTTP routes a request. It adds the security headers, and serves a translated error page
 // for an unknown route or a panic.
 func (s *Site) ServeHTTP(w http.ResponseWriter, r *http.Request) {
-	r = withFrameAncestors(r, s.config.FrameAncestors)
+	r = withFrameAncestors(r, s.frameAncestors)
 	setSecurityHeaders(w.Header(), r)
 	defer func() {
 		switch v := recover(); v {

@@ -1,0 +1,96 @@
+package site
+
+import (
+	"context"
+	"errors"
+	"log/slog"
+	"slices"
+	"strings"
+
+	"lockstep/server/attempt"
+	"lockstep/server/internal/classroom/classes"
+	"lockstep/server/internal/classroom/gradebook"
+	"lockstep/server/lesson"
+	"lockstep/sim/run"
+	"lockstep/sim/scenario"
+	"lockstep/sim/trace"
+	"lockstep/web/phrase"
+)
+
+// outliner lists the course's questions and tasks for the gradebook.
+type outliner struct {
+	course  *lesson.Course
+	phrases map[string]phrase.Catalog
+	log     *slog.Logger
+}
+
+// outline returns the course's questions and tasks. It can grade answers only for the
+// lessons in answered, because finding a prediction's correct answer may take seconds.
+func (o *outliner) outline(lang string, answered ...string) *gradebook.Outline {
+	lessons := o.course.Lessons(lang)
+	for i, l := range lessons {
+		if slices.Contains(answered, l.Slug) {
+			lessons[i] = played(o.log, l)
+		}
+	}
+	return gradebook.NewOutline(lessons).AddDemos(o.phrases[lang])
+}
+
+// attemptGrader grades the attempts that learners submit to a class or a room.
+type attemptGrader struct {
+	exercises *exerciseGrader
+	runs      Runs
+	phrases   map[string]phrase.Catalog
+}
+
+// gradedAttempt is a grade with the run that explains it.
+type gradedAttempt struct {
+	gradebook.Grade
+	link string // empty if there is no trace
+	at   trace.Time
+}
+
+// grade judges a learner's program or run.
+func (g *attemptGrader) grade(ctx context.Context, lang string, task *gradebook.Task, request classRequest) (graded gradedAttempt, err error) {
+	switch {
+	case task == nil:
+		return graded, badRequest
+	case task.Disabled():
+		return graded, noPrograms
+	case task.Exercise != nil:
+		return g.gradeExercise(ctx, lang, task, request.Source)
+	}
+	linked, err := run.Parse(request.Link)
+	if err != nil {
+		return graded, badRequest
+	}
+	if task.Challenge.Breach(linked) != nil {
+		return graded, nil
+	}
+	played, err := g.runs.Trace(ctx, request.Link)
+	if _, invalid := errors.AsType[*scenario.InputError](err); invalid || errors.Is(err, run.ErrVersion) {
+		return graded, badRequest
+	} else if err != nil {
+		return graded, err
+	}
+	graded.Passed = attempt.Judge(g.phrases[lang], task.Challenge, linked, played.Events).Met
+	graded.link, graded.at = request.Link, keyMoment(played.Events)
+	return graded, nil
+}
+
+func (g *attemptGrader) gradeExercise(ctx context.Context, lang string, task *gradebook.Task, source string) (graded gradedAttempt, err error) {
+	switch trimmed := strings.TrimSpace(source); {
+	case len(source) > run.MaxProgram:
+		return graded, classes.TooLarge
+	case trimmed == "":
+		return graded, badRequest
+	case trimmed == strings.TrimSpace(task.Exercise.Solution):
+		return graded, sampleSolution
+	}
+	program, err := g.exercises.grade(ctx, lang, task.Exercise, source)
+	graded.Grade = program.Grade
+	if shown := program.Reply.Run; shown != nil {
+		graded.link, graded.at = shown.Link, shown.At
+	}
+	return graded, err
+}

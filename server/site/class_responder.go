@@ -1,0 +1,107 @@
+package site
+
+import (
+	"context"
+	"encoding/json"
+	"errors"
+	"log/slog"
+	"net/http"
+
+	"lockstep/server/internal/checking/jobqueue"
+	"lockstep/server/internal/classroom/classes"
+	"lockstep/server/internal/redisconn"
+	"lockstep/web/phrase"
+)
+
+// classResponder decodes the JSON requests of learners, encodes the replies, and explains the
+// errors of every request about a class.
+type classResponder struct {
+	phrases map[string]phrase.Catalog
+	csrf    *http.CrossOriginProtection
+	log     *slog.Logger
+}
+
+// classRequest is the body of a learner's request. It has no field for a result: the server
+// itself grades the submitted program or run.
+type classRequest struct {
+	classes.Credential // for "report", "attempt" and "leave"
+
+	Code     string            `json:"code"`     // for "join"
+	Nickname string            `json:"nickname"` // for "join"
+	Saved    map[string]string `json:"saved"`    // for "report": entries of localStorage
+
+	Task   string `json:"task"`   // for "attempt": LESSON/ID
+	Source string `json:"source"` // the program submitted for an exercise
+	Link   string `json:"link"`   // the run submitted for a challenge
+	Offer  *bool  `json:"offer"`  // in a room: whether the presenter may show the attempt's run
+}
+
+// api returns a handler that decodes a request, passes it to answer, and encodes the reply or
+// the error.
+func (cr *classResponder) api(answer func(*http.Request, classRequest) (any, error)) http.Handler {
+	return cr.csrf.Handler(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		r = jobqueue.Track(w, r)
+		var request classRequest
+		err := json.NewDecoder(http.MaxBytesReader(w, r.Body, maxProgramRequest)).Decode(&request)
+		var reply any
+		if _, tooLarge := errors.AsType[*http.MaxBytesError](err); tooLarge {
+			err = classes.TooLarge
+		} else if err != nil {
+			err = badRequest
+		} else {
+			reply, err = answer(r, request)
+		}
+		cr.reply(w, r, reply, err)
+	}))
+}
+
+func (cr *classResponder) reply(w http.ResponseWriter, r *http.Request, reply any, err error) {
+	if err != nil {
+		status, code, message := cr.explain(r, err)
+		jobqueue.Respond(w, r, status, map[string]string{"error": string(code), "message": message})
+		return
+	}
+	jobqueue.Respond(w, r, http.StatusOK, reply)
+}
+
+// Errors that the site defines in addition to those of package classes.
+const (
+	badRequest     classes.Refusal = "request"
+	wrongToken     classes.Refusal = "token"
+	taskOver       classes.Refusal = "task-over"
+	noOffer        classes.Refusal = "offer"
+	noCookie       classes.Refusal = "cookie"
+	sampleSolution classes.Refusal = "sample"
+	noPrograms     classes.Refusal = "no-programs"
+	unavailable    classes.Refusal = "unavailable"
+)
+
+// refusalStatus gives the HTTP status of each refusal. The default is 400.
+var refusalStatus = map[classes.Refusal]int{
+	classes.BadKey: http.StatusForbidden, wrongToken: http.StatusForbidden,
+	classes.NoClass: http.StatusNotFound, classes.NoRow: http.StatusGone,
+	classes.NameTaken: http.StatusConflict, classes.ClassFull: http.StatusConflict, classes.ServerFull: http.StatusConflict,
+	noPrograms: http.StatusConflict, taskOver: http.StatusConflict, classes.TooLarge: http.StatusRequestEntityTooLarge, classes.TooOften: http.StatusTooManyRequests,
+}
+
+// explain returns the HTTP status, error code and message for an error.
+func (cr *classResponder) explain(r *http.Request, err error) (status int, code classes.Refusal, message string) {
+	switch refusal, refused := errors.AsType[classes.Refusal](err); {
+	case errors.Is(err, jobqueue.ErrFull), errors.Is(err, context.DeadlineExceeded) && r.Context().Err() == nil:
+		status, code = http.StatusServiceUnavailable, unavailable
+	case !refused:
+		status, code = http.StatusServiceUnavailable, unavailable
+		if r.Context().Err() == nil && !errors.Is(err, redisconn.ErrUnavailable) {
+			cr.log.Error("site: class request failed", "err", err)
+		}
+	case refusalStatus[refusal] != 0:
+		status, code = refusalStatus[refusal], refusal
+	default:
+		status, code = http.StatusBadRequest, refusal
+	}
+	limit := classLimits[string(code)]
+	if code == classes.ClassFull {
+		limit = classLimits["learners"]
+	}
+	return status, code, cr.phrases[langOf(r)].Say("site.class.error."+string(code), "n", limit)
+}
