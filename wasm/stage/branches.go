@@ -112,7 +112,7 @@ func (s *Stage) chooseBranch(arg string) {
 		return
 	}
 	s.history.editBranch(i, (*tree.Tree).Choose)
-	s.showEdit(transition{at: s.playback.now(), happened: s.playback.shown.player.Happened(), announcement: s.branchAnnouncement(i), push: true})
+	s.editor.showEdit(&transition{at: s.playback.now(), happened: s.playback.shown.player.Happened(), announcement: s.branchAnnouncement(i), push: true})
 }
 
 // openBranchMenu offers to rename or delete the current branch.
@@ -147,7 +147,7 @@ func (s *Stage) submitName(fields []Field) {
 	name := fieldValue(fields, "name")
 	if i := s.history.tree.IndexOf(s.dialog.branch); i >= 0 && name != s.branchName(i) {
 		s.history.editBranch(i, func(t *tree.Tree, i int) { t.Rename(i, name) })
-		s.showEdit(transition{push: true})
+		s.editor.showEdit(&transition{push: true})
 	}
 	s.dialogs.close()
 }
@@ -161,7 +161,7 @@ func (s *Stage) deleteBranch(string) {
 	s.history.editBranch(i, (*tree.Tree).Delete)
 	s.history.compared = ""
 	s.dialogs.close()
-	s.showEdit(transition{at: s.playback.now(), happened: s.playback.shown.player.Happened(), push: true})
+	s.editor.showEdit(&transition{at: s.playback.now(), happened: s.playback.shown.player.Happened(), push: true})
 }
 
 func (s *Stage) undo(string) { s.stepHistory(s.history.tree.CanUndo(), (*tree.Tree).Undo) }
@@ -175,33 +175,5 @@ func (s *Stage) stepHistory(enabled bool, undo func(*tree.Tree) bool) {
 		return
 	}
 	s.history.edit(func(t *tree.Tree) error { undo(t); return nil })
-	s.showEdit(transition{at: s.playback.now(), happened: s.playback.shown.player.Happened(), announcement: s.branchAnnouncement(s.history.tree.Current())})
+	s.editor.showEdit(&transition{at: s.playback.now(), happened: s.playback.shown.player.Happened(), announcement: s.branchAnnouncement(s.history.tree.Current())})
 }
-
-// showNewBranch shows the branch that the last edit created, and then reports how the outcome
-// changed.
-func (s *Stage) showNewBranch(to transition) {
-	before := s.playback.shown
-	to.push = true
-	s.history.lastEdit().newBranch = true
-	s.result.recordAttempt(to.at)
-	s.showEdit(to)
-	s.outcome.before = before
-}
-
-// showEdit shows the current branch after an edit. If it is already shown, showEdit commits at
-// once.
-func (s *Stage) showEdit(to transition) {
-	s.figure.SetError("")
-	s.redirect.cancel()
-	s.outcome.before = nil
-	s.history.lastEdit().to = to
-	if s.history.current().Link != s.playback.shown.link || s.playback.incoming != nil {
-		s.show(to)
-		return
-	}
-	s.history.commit()
-	s.address.write(to.push)
-}
-
-func (s *Stage) showError(err error) { s.figure.SetError(errorText(s.phrases, err)) }

@@ -83,12 +83,12 @@ func (s *Stage) openFault(name string) {
 // startOver returns to the page's original run. Other branches are kept.
 func (s *Stage) startOver(string) {
 	if err := s.history.open(s.history.defaultRun, ""); err != nil {
-		s.showError(err)
+		s.editor.showError(err)
 		return
 	}
 	start := s.figure.Scene().Start
 	s.jumpTo(start)
-	s.showEdit(transition{at: start, happened: -1, push: true})
+	s.editor.showEdit(&transition{at: start, happened: -1, push: true})
 }
 
 // watchSolution opens the sample solution as a separate branch and plays it from just before
@@ -102,13 +102,13 @@ func (s *Stage) watchSolution(arg string) {
 		err = s.history.open(r, s.phrases.Say("viewer.challenge.solution"))
 	}
 	if err != nil {
-		s.showError(err)
+		s.editor.showError(err)
 		return
 	}
 	var at trace.Time
 	if len(r.Actions) > 0 {
 		at = max(r.Actions[0].At-1, 0)
 	}
-	s.showEdit(transition{at: at, happened: -1, play: true, announcement: s.branchAnnouncement(s.history.tree.Current()), push: true})
+	s.editor.showEdit(&transition{at: at, happened: -1, play: true, announcement: s.branchAnnouncement(s.history.tree.Current()), push: true})
 	s.replay.request(s.history.current().Link, at, false)
 }

@@ -50,7 +50,7 @@ func (s *Stage) submitCommand(fields []Field) {
 	}
 	args, err := hands.ParseCommand(line)
 	if err == nil {
-		err = s.addAction(run.Action{Verb: run.Command, Target: c.node, Args: args})
+		err = s.editor.addAction(run.Action{Verb: run.Command, Target: c.node, Args: args})
 	}
 	entry := &consoleEntry{node: c.node, line: line}
 	c.add(entry)
@@ -58,7 +58,7 @@ func (s *Stage) submitCommand(fields []Field) {
 		entry.reply = errorText(s.phrases, err)
 	} else {
 		c.pending, c.pendingLink, c.pendingAt = entry, s.history.current().Link, s.history.lastActionTime()
-		s.showNewBranch(transition{at: c.pendingAt, happened: -1})
+		s.editor.showNewBranch(&transition{at: c.pendingAt, happened: -1})
 	}
 	s.view.SetValue(ConsoleLine, "")
 	s.drawLog()

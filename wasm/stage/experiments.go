@@ -74,9 +74,9 @@ func (s *Stage) toggleFencing(original string) {
 // changeAndPlay branches from the current run and plays the result from the given time.
 func (s *Stage) changeAndPlay(from trace.Time, change func(*run.Run)) {
 	if err := s.history.restart(change); err != nil {
-		s.showError(err)
+		s.editor.showError(err)
 		return
 	}
-	s.showNewBranch(transition{at: from, happened: -1})
+	s.editor.showNewBranch(&transition{at: from, happened: -1})
 	s.replay.request(s.history.current().Link, from, true)
 }

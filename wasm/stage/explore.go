@@ -27,8 +27,8 @@ func (s *Stage) showFailure(arg string) {
 		err = s.history.restart(func(r *run.Run) { *r = *found })
 	}
 	if err != nil {
-		s.showError(err)
+		s.editor.showError(err)
 		return
 	}
-	s.showNewBranch(transition{at: trace.Time(at), happened: -1, announcement: s.branchAnnouncement(s.history.tree.Current())})
+	s.editor.showNewBranch(&transition{at: trace.Time(at), happened: -1, announcement: s.branchAnnouncement(s.history.tree.Current())})
 }

@@ -152,11 +152,11 @@ func (s *Stage) menuBack(string) {
 // act adds an action at the displayed time and shows the resulting branch.
 func (s *Stage) act(a run.Action) {
 	wasPlaying := s.dialogs.wasPlaying
-	if err := s.addAction(a); err != nil {
+	if err := s.editor.addAction(a); err != nil {
 		s.dialogs.close() // the dialog would cover the error message
-		s.showError(err)
+		s.editor.showError(err)
 		return
 	}
-	s.showNewBranch(transition{at: s.history.lastActionTime(), happened: -1, play: wasPlaying})
+	s.editor.showNewBranch(&transition{at: s.history.lastActionTime(), happened: -1, play: wasPlaying})
 	s.dialogs.close()
 }

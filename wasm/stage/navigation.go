@@ -3,57 +3,143 @@ package stage
 import (
 	"strings"
 
+	"lockstep/sim/run"
+	"lockstep/sim/trace"
+	"lockstep/wasm/viewer"
+	"lockstep/web/phrase"
 	"lockstep/web/tree"
 )
 
-// Restore shows the state in the URL after the user has edited it or navigated back or
-// forward.
-func (s *Stage) Restore() {
-	f := fragmentOf(s.page.Address())
-	if f == s.address.fragment {
-		return
-	}
-	if f != "" && !strings.Contains(f, "=") { // an in-page anchor
-		s.address.record(f, false)
-		s.address.write(false)
-		return
-	}
-	parsed := s.fragments.parse(f)
-	s.address.record(f, parsed.unusable())
+// navigation shows the runs that are chosen outside the stage: by the URL, or by a lesson's
+// control.
+type navigation struct {
+	page      Page
+	phrases   phrase.Catalog
+	figure    *viewer.Figure
+	playback  *playback
+	history   *history
+	cache     *runCache
+	switcher  *switcher
+	dialogs   *dialogs
+	address   *addressBar
+	fragments *fragmentParser
+	redirect  *redirect
+	tabs      *tabs
+	diagram   *diagram
+
+	variant string // link of the branch that openVariant added last
+}
+
+// start shows the state in the URL fragment when the page loads.
+func (n *navigation) start() {
+	fragment := fragmentOf(n.page.Address())
+	parsed := n.fragments.parse(fragment)
+	n.address.record(fragment, parsed.unusable())
 	if parsed.redirectURL != "" {
-		s.redirect.start(parsed)
+		n.showFirst(n.fragments.parse(""))
+		n.redirect.start(parsed)
 		return
 	}
-	s.redirect.cancel()
-	s.dialogs.close()
-	if !s.history.tree.Recall(parsed.tree) {
-		s.history.tree = parsed.tree
-	}
-	s.applyView(parsed.view)
-	s.outcome.before = nil
-	s.history.forgetEdits()
-	s.figure.SetError(s.orUpgradeNotice(parsed.problem))
-	if s.history.current().Link != s.playback.shown.link || s.playback.incoming != nil {
-		s.show(transition{at: parsed.view.At, happened: parsed.view.Happened, problem: parsed.problem, view: &parsed.view})
+	n.showFirst(parsed)
+	n.switcher.showStatus(parsed.problem)
+}
+
+// showFirst shows a parsed fragment when there is no picture to keep on screen.
+func (n *navigation) showFirst(parsed *parsedFragment) {
+	n.history.tree = parsed.tree
+	n.applyView(&parsed.view)
+	n.switcher.showFirst(&parsed.view)
+}
+
+// applyView restores the comparison and the selected tab.
+func (n *navigation) applyView(v *tree.View) {
+	n.history.compareWith(v.Compared)
+	n.tabs.choose(v.Tab)
+}
+
+// fallBackToDefault shows the default run if the run in the initial URL failed permanently.
+func (n *navigation) fallBackToDefault() {
+	l := n.playback.shown
+	if n.playback.incoming != nil || l.player.Ready() || l.feed.Problem() == "" || isTemporary(l.feed) || l.link == n.history.defaultRun.Link() {
 		return
 	}
-	s.history.commit()
-	s.playback.shown.player.SeekTo(parsed.view.At, parsed.view.Happened)
-	s.diagram.restore(&parsed.view)
-	s.figure.Refresh("")
+	n.cache.remove(l)
+	n.address.invalid = true
+	fallback := n.fragments.parse("")
+	fallback.view.Tab = n.tabs.selected
+	n.showFirst(fallback)
+	n.figure.SetError(n.phrases.Say("sentence.and", "sentence", loadErrorText(n.phrases, l.feed), "more", n.phrases.Say("viewer.own")))
 }
 
-// Leave saves the stage's state when the user may be leaving the page. It updates the URL at
-// once. The undo history is too long for a URL, so it goes to session storage.
-func (s *Stage) Leave() {
-	s.fragments.saveUndoHistory()
-	if s.playback.incoming == nil {
-		s.address.write(false)
+// restore shows the state in the URL, if that has changed.
+func (n *navigation) restore() {
+	fragment := fragmentOf(n.page.Address())
+	if fragment == n.address.fragment {
+		return
+	}
+	if fragment != "" && !strings.Contains(fragment, "=") { // an in-page anchor
+		n.address.record(fragment, false)
+		n.address.write(false)
+		return
+	}
+	parsed := n.fragments.parse(fragment)
+	n.address.record(fragment, parsed.unusable())
+	if parsed.redirectURL != "" {
+		n.redirect.start(parsed)
+		return
+	}
+	n.redirect.cancel()
+	n.dialogs.close()
+	if !n.history.tree.Recall(parsed.tree) {
+		n.history.tree = parsed.tree
+	}
+	v := &parsed.view
+	n.applyView(v)
+	n.switcher.forgetEdits()
+	n.switcher.showStatus(parsed.problem)
+	if !n.switcher.upToDate() {
+		n.switcher.show(&transition{at: v.At, happened: v.Happened, problem: parsed.problem, view: v})
+		return
+	}
+	n.history.commit()
+	n.playback.shown.player.SeekTo(v.At, v.Happened)
+	n.diagram.restore(v)
+	n.figure.Refresh("")
+}
+
+// leave saves the undo history, and updates the URL without the usual delay.
+func (n *navigation) leave() {
+	n.fragments.saveUndoHistory()
+	if n.playback.incoming == nil {
+		n.address.write(false)
 	}
 }
 
-// applyView restores the selected tab and the comparison.
-func (s *Stage) applyView(v tree.View) {
-	s.history.compareWith(v.Compared)
-	s.tabs.choose(v.Tab)
+// openVariant shows the run with the given link in place of the previous variant's branch.
+func (n *navigation) openVariant(link string, at trace.Time) {
+	r, err := run.Parse(link)
+	if err == nil {
+		err = n.replaceVariant(r)
+	}
+	if err != nil {
+		n.figure.SetError(errorText(n.phrases, err))
+		return
+	}
+	n.dialogs.close()
+	n.history.compared = ""
+	n.switcher.forgetEdits()
+	n.playback.shown.player.Pause()
+	n.switcher.show(&transition{at: at, happened: -1})
+}
+
+// replaceVariant deletes the previous variant's branch and makes r the current branch.
+func (n *navigation) replaceVariant(r *run.Run) error {
+	t, link := n.history.tree, r.Link()
+	if i := t.IndexOf(n.variant); i >= 0 && n.variant != link {
+		t.Delete(i)
+	}
+	if t.IndexOf(link) < 0 {
+		n.variant = link
+	}
+	return t.Open(r, "")
 }

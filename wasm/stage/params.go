@@ -172,7 +172,7 @@ func (s *Stage) restart(change func(*run.Run)) {
 	if s.challenge.Name != "" {
 		at = 0 // the attempt is replayed from the start
 	}
-	s.showNewBranch(transition{at: at, happened: -1, play: wasPlaying})
+	s.editor.showNewBranch(&transition{at: at, happened: -1, play: wasPlaying})
 	if s.playback.incoming == nil {
 		s.dialogs.close()
 	}

@@ -75,13 +75,12 @@ func (s *Stage) Follow(to Standing) {
 		s.dialogs.close()
 		s.history.tree = parsed.tree
 		s.history.compareWith(parsed.view.Compared)
-		s.outcome.before = nil
-		s.history.forgetEdits()
+		s.switcher.forgetEdits()
 	}
 	switch link := s.history.current().Link; {
 	case s.playback.incoming != nil && s.playback.incoming.link == link:
 	case s.playback.incoming != nil || s.playback.shown.link != link:
-		s.show(transition{at: max(to.T, 0), happened: to.Happened, onShown: s.catchUp})
+		s.switcher.show(&transition{at: max(to.T, 0), happened: to.Happened, onShown: s.catchUp})
 	default:
 		s.catchUp()
 	}

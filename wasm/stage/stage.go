@@ -4,18 +4,16 @@ import (
 	"strings"
 
 	"lockstep/sim/run"
+	"lockstep/sim/trace"
 	"lockstep/wasm/link"
 	"lockstep/wasm/viewer"
 	"lockstep/web/phrase"
-	"lockstep/web/player"
 	"lockstep/web/thing"
 )
 
 // Stage adds linked views, fault injection and branches to a figure. It implements
 // [viewer.Companion].
 type Stage struct {
-	variant string // link of the branch that OpenVariant added last
-
 	figure  *viewer.Figure
 	link    *link.Link
 	view    View
@@ -28,26 +26,29 @@ type Stage struct {
 	names    branchNames
 	compare  comparison
 
-	challenge Challenge
-	card      cardView
-	room      roomSync
-	playback  *playback
-	history   *history
-	cache     *runCache
-	events    *eventList
-	diagram   *diagram
-	timeline  *timeline
-	tabs      *tabs
-	outcome   *outcomeChange
-	dialogs   *dialogs
-	address   *addressBar
-	fragments *fragmentParser
-	redirect  *redirect
-	share     *shareDialog
-	rules     *challengeRules
-	replay    *replay
-	result    *challengeResult
-	verdict   *verdictPanel
+	challenge  Challenge
+	card       cardView
+	room       roomSync
+	playback   *playback
+	history    *history
+	cache      *runCache
+	events     *eventList
+	diagram    *diagram
+	timeline   *timeline
+	tabs       *tabs
+	outcome    *outcomeChange
+	dialogs    *dialogs
+	address    *addressBar
+	fragments  *fragmentParser
+	redirect   *redirect
+	share      *shareDialog
+	rules      *challengeRules
+	replay     *replay
+	result     *challengeResult
+	verdict    *verdictPanel
+	switcher   *switcher
+	editor     *editor
+	navigation *navigation
 
 	enabled bool // whether View.Enable has been called
 }
@@ -65,7 +66,7 @@ func New(v *viewer.Viewer, figure viewer.View, view View, page Page, scene viewe
 	}
 	s.playback = &playback{figure: s.figure, exactTime: challenge.Name != ""}
 	s.history = &history{defaultRun: defaultRun}
-	s.cache = &runCache{link: s.link, figure: s.figure, playback: s.playback, challenge: challenge.Name, onEvents: s.eventsArrived}
+	s.cache = &runCache{link: s.link, figure: s.figure, playback: s.playback, challenge: challenge.Name}
 	s.events = &eventList{view: view, phrases: s.phrases, playback: s.playback}
 	s.diagram = &diagram{view: view, playback: s.playback}
 	s.timeline = &timeline{view: view}
@@ -81,58 +82,22 @@ func New(v *viewer.Viewer, figure viewer.View, view View, page Page, scene viewe
 	s.replay = &replay{view: view, figure: s.figure, playback: s.playback, dialogs: s.dialogs}
 	s.result = &challengeResult{view: view, page: page, phrases: s.phrases, challenge: &challenge, history: s.history, replay: s.replay}
 	s.verdict = &verdictPanel{view: view, phrases: s.phrases, figure: s.figure, playback: s.playback, result: s.result}
-	s.loadAddress()
+	s.switcher = &switcher{view: view, phrases: s.phrases, figure: s.figure, playback: s.playback, history: s.history, cache: s.cache, dialogs: s.dialogs, address: s.address, diagram: s.diagram, outcome: s.outcome}
+	s.cache.onEvents = s.switcher.finishIfLoaded
+	s.editor = &editor{phrases: s.phrases, figure: s.figure, playback: s.playback, history: s.history, switcher: s.switcher, address: s.address, redirect: s.redirect, outcome: s.outcome, rules: s.rules, result: s.result}
+	s.navigation = &navigation{page: page, phrases: s.phrases, figure: s.figure, playback: s.playback, history: s.history, cache: s.cache, switcher: s.switcher, dialogs: s.dialogs, address: s.address, fragments: s.fragments, redirect: s.redirect, tabs: s.tabs, diagram: s.diagram}
+	s.navigation.start()
 	return s, s.figure
-}
-
-// loadAddress shows the state in the URL fragment when the page loads.
-func (s *Stage) loadAddress() {
-	fragment := fragmentOf(s.page.Address())
-	parsed := s.fragments.parse(fragment)
-	s.address.record(fragment, parsed.unusable())
-	if parsed.redirectURL != "" {
-		s.initialize(s.fragments.parse(""))
-		s.redirect.start(parsed)
-		return
-	}
-	s.initialize(parsed)
-	s.figure.SetError(s.orUpgradeNotice(parsed.problem))
-}
-
-// initialize shows a parsed fragment when there is no picture to keep on screen.
-func (s *Stage) initialize(parsed *parsedFragment) {
-	scene := s.figure.Scene()
-	s.history.tree, s.history.committed = parsed.tree, parsed.tree.Copy()
-	s.applyView(parsed.view)
-	b := currentBranch(parsed.tree)
-	s.playback.shown = s.cache.load(b, nil)
-	if parsed.view.Happened >= 0 || b.Link != scene.Run || parsed.view.At != scene.Start {
-		s.playback.shown.player.SeekTo(parsed.view.At, parsed.view.Happened)
-	} else {
-		s.playback.shown.player = player.New(scene.Start, scene.Until)
-	}
-	s.diagram.restore(&parsed.view)
-	s.figure.Show(s.playback.shown.player, s.playback.shown.feed, seedOf(b.Run))
-}
-
-// setShown puts l in the picture, keeping the playback speed.
-func (s *Stage) setShown(l *loadedRun) {
-	old := s.playback.shown.player
-	l.player.SetSpeed(old.Speed())
-	old.Pause()
-	s.playback.shown = l
-	s.playback.switches++
-	s.view.SetAttr(Whole, "data-shown-run", l.link)
-	s.outcome.cancel()
-	s.figure.Show(l.player, l.feed, seedOf(l.run))
 }
 
 // Framed implements viewer.Companion. It updates the stage after the figure draws a frame.
 func (s *Stage) Framed() {
-	s.handleLoadErrors()
-	if s.playback.incoming != nil && s.cache.stalled(s.playback.incoming) { // so that a reload requests the run again
-		s.address.write(false)
+	s.redirect.handleLoadError()
+	s.navigation.fallBackToDefault()
+	if rejection := s.switcher.handleLoadError(); rejection != "" {
+		s.setReply(rejection)
 	}
+	s.switcher.saveIfStalled()
 	if s.playback.shown.player.Ready() && !s.enabled {
 		s.enabled = true
 		s.view.Enable()
@@ -309,3 +274,18 @@ func (s *Stage) SeekAt(x int) { s.diagram.seekAt(x) }
 // Closed handles the closing of dialog p by the user or the stage. The browser also reports
 // dialogs that the stage closed itself; those late calls are ignored.
 func (s *Stage) Closed(p Part) { s.dialogs.closed(p) }
+
+// Shown returns the run in the picture and its link.
+func (s *Stage) Shown() (*run.Run, string) { return s.playback.shown.run, s.playback.shown.link }
+
+// Restore shows the state in the URL after the user has edited it or navigated back or
+// forward.
+func (s *Stage) Restore() { s.navigation.restore() }
+
+// Leave saves the stage's state when the user may be leaving the page. It updates the URL at
+// once. The undo history is too long for a URL, so it goes to session storage.
+func (s *Stage) Leave() { s.navigation.leave() }
+
+// OpenVariant shows a run chosen with a lesson's control, paused at the given time. It
+// replaces the branch of the previous choice, so dragging a slider adds only one.
+func (s *Stage) OpenVariant(link string, at trace.Time) { s.navigation.openVariant(link, at) }

@@ -1,0 +1,62 @@
+package stage
+
+import (
+	"lockstep/sim/run"
+	"lockstep/wasm/viewer"
+	"lockstep/web/phrase"
+	"lockstep/web/tree"
+)
+
+// editor completes the user's edits to the [history]: it shows the resulting branch or the
+// error. The menus, forms and cards all edit through it.
+type editor struct {
+	phrases  phrase.Catalog
+	figure   *viewer.Figure
+	playback *playback
+	history  *history
+	switcher *switcher
+	address  *addressBar
+	redirect *redirect
+	outcome  *outcomeChange
+	rules    *challengeRules
+	result   *challengeResult
+}
+
+// addAction adds an action at the displayed time, if the challenge allows it. Call
+// showNewBranch if it succeeds.
+func (e *editor) addAction(a run.Action) error {
+	if err := e.rules.check(&a); err != nil {
+		return err
+	}
+	now := e.playback.now()
+	return e.history.edit(func(t *tree.Tree) error { return t.Act(now, a) })
+}
+
+// showNewBranch shows the branch that the last edit created, and then reports how the outcome
+// changed.
+func (e *editor) showNewBranch(to *transition) {
+	before := e.playback.shown
+	to.push = true
+	e.history.lastEdit().newBranch = true
+	e.result.recordAttempt(to.at)
+	e.showEdit(to)
+	e.outcome.before = before
+}
+
+// showEdit shows the current branch after an edit. If it is already shown, showEdit commits at
+// once.
+func (e *editor) showEdit(to *transition) {
+	e.figure.SetError("")
+	e.redirect.cancel()
+	e.outcome.before = nil
+	e.history.lastEdit().to = *to
+	if !e.switcher.upToDate() {
+		e.switcher.show(to)
+		return
+	}
+	e.history.commit()
+	e.address.write(to.push)
+}
+
+// showError shows in the status line why an edit failed.
+func (e *editor) showError(err error) { e.figure.SetError(errorText(e.phrases, err)) }

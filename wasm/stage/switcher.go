@@ -1,0 +1,171 @@
+package stage
+
+import (
+	"lockstep/wasm/viewer"
+	"lockstep/web/phrase"
+	"lockstep/web/player"
+	"lockstep/web/tree"
+)
+
+// switcher puts the tree's current branch in the picture. The old picture stays, paused, until
+// enough events have arrived. If the server rejects the run, the switcher rolls the tree back.
+type switcher struct {
+	view     View
+	phrases  phrase.Catalog
+	figure   *viewer.Figure
+	playback *playback
+	history  *history
+	cache    *runCache
+	dialogs  *dialogs
+	address  *addressBar
+	diagram  *diagram
+	outcome  *outcomeChange
+}
+
+// showFirst shows the current branch when there is no picture to keep on screen.
+func (s *switcher) showFirst(v *tree.View) {
+	scene := s.figure.Scene()
+	s.history.commit()
+	l := s.cache.load(s.history.current(), nil)
+	s.playback.shown = l
+	if v.Happened >= 0 || l.link != scene.Run || v.At != scene.Start {
+		l.player.SeekTo(v.At, v.Happened)
+	} else {
+		l.player = player.New(scene.Start, scene.Until)
+	}
+	s.diagram.restore(v)
+	s.figure.Show(l.player, l.feed, seedOf(l.run))
+}
+
+// upToDate reports whether the picture shows the current branch, with no other run loading.
+func (s *switcher) upToDate() bool {
+	return s.playback.incoming == nil && s.playback.shown.link == s.history.current().Link
+}
+
+// show starts a transition to the current branch.
+func (s *switcher) show(to *transition) {
+	p := s.playback
+	p.transition = *to
+	p.transition.play = to.play || p.shown.player.Playing()
+	p.incoming = s.cache.load(s.history.current(), p.shown)
+	s.figure.Hold(true)
+	s.finishIfLoaded(p.incoming)
+}
+
+// finishIfLoaded shows l if it is the incoming run and its events have reached the target time.
+func (s *switcher) finishIfLoaded(l *loadedRun) {
+	to := s.playback.transition
+	if l != s.playback.incoming || !l.player.Ready() || !l.player.LoadedThrough(to.at) {
+		return
+	}
+	s.playback.incoming = nil
+	s.showStatus(to.problem)
+	s.history.commit()
+	s.replaceShown(l)
+	l.player.Pause()
+	l.player.SeekTo(to.at, to.happened)
+	if to.view != nil {
+		s.diagram.restore(to.view)
+	}
+	if to.play {
+		s.dialogs.play()
+	}
+	s.dialogs.acceptForm()
+	s.figure.Hold(false)
+	s.address.write(to.push)
+	s.figure.Refresh(to.announcement)
+	if to.onShown != nil {
+		to.onShown()
+	}
+	s.retryEdits(to.problem)
+}
+
+// replaceShown puts l in the picture, keeping the playback speed.
+func (s *switcher) replaceShown(l *loadedRun) {
+	old := s.playback.shown.player
+	l.player.SetSpeed(old.Speed())
+	old.Pause()
+	s.playback.shown = l
+	s.playback.switches++
+	s.view.SetAttr(Whole, "data-shown-run", l.link)
+	s.outcome.cancel()
+	s.figure.Show(l.player, l.feed, seedOf(l.run))
+}
+
+// showStatus puts problem in the status line. If that is empty, it shows the notice for a run
+// that was saved with an earlier engine or scenario edition, or clears the line.
+func (s *switcher) showStatus(problem string) {
+	if key := tree.UpgradeNotice(s.history.current().Run, s.history.defaultRun); problem == "" && key != "" {
+		problem = s.phrases.Say(key)
+	}
+	s.figure.SetError(problem)
+}
+
+// forgetEdits stops tracking the user's edits. Call it when the URL, a room or a lesson has
+// chosen another tree or branch.
+func (s *switcher) forgetEdits() {
+	s.outcome.before = nil
+	s.history.forgetEdits()
+}
+
+// handleLoadError reports an error of the incoming run. After a temporary error, the request
+// stays open for a retry. A permanent one rolls the tree back to the shown run, and is also
+// returned if it belongs to a single edit.
+func (s *switcher) handleLoadError() (rejection string) {
+	p := s.playback
+	l := p.incoming
+	if l == nil || l.feed.Problem() == "" {
+		return ""
+	}
+	problem := loadErrorText(s.phrases, l.feed)
+	if isTemporary(l.feed) {
+		s.dialogs.showError(problem)
+		return ""
+	}
+	s.cache.remove(l)
+	p.incoming, s.outcome.before = nil, nil
+	if multiple := s.history.rollback(); !multiple { // otherwise retrying will find the faulty edit
+		rejection = problem
+		s.dialogs.showError(rejection)
+	}
+	s.retryEdits(rejection)
+	if p.incoming == nil {
+		s.figure.Hold(false)
+		s.address.write(false)
+	}
+	return rejection
+}
+
+// saveIfStalled writes an incoming run that is held up to the URL, so that a reload requests it
+// again.
+func (s *switcher) saveIfStalled() {
+	if l := s.playback.incoming; l != nil && s.cache.stalled(l) {
+		s.address.write(false)
+	}
+}
+
+// retryEdits reapplies rolled-back edits until one has to wait for its run. problem describes
+// an earlier rejection, and is displayed when that run is shown.
+func (s *switcher) retryEdits(problem string) {
+	for s.playback.incoming == nil {
+		edit := s.history.reapplyNext()
+		if edit == nil {
+			return
+		}
+		if problem != "" {
+			edit.to.problem = problem
+		}
+		if t := s.playback.now(); edit.to.at < t { // do not move the playhead backward
+			edit.to.at, edit.to.happened = t, -1
+		}
+		if s.upToDate() {
+			s.history.commit()
+			continue
+		}
+		before := s.playback.shown
+		s.show(&edit.to)
+		if edit.newBranch {
+			s.outcome.before = before
+		}
+	}
+}
