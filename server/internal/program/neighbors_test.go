@@ -127,6 +127,8 @@ func TestStandInsDecideNothingSilently(t *testing.T) {
 		"if (config.open);":                                                                needs + `config.open, which is missing: "@company/kit" is not part of the program...`,
 		"if (!await db.find());":                                                           "skipped db.find; " + needs + "db.find()...",
 		"for (const row of db.rows);":                                                      needs + "db.rows...",
+		"for (let i = 0; db.rows[i] !== undefined; i++);":                                  needs + "db.rows...",
+		"let i = 0; while (tracer.tags[i] !== undefined) i++; console.log(i)":              "256",
 		"await Promise.all(db.rows)":                                                       needs + "db.rows...",
 		"Date.now() + config.ttl":                                                          needs + "config.ttl...",
 		"parseInt(config.ttl)":                                                             needs + "config.ttl...",

@@ -9,6 +9,9 @@ const api = host.standIns();
 /** The most elements that a destructuring assignment gets. Taking more is a loop over unknown data. */
 const MAX_ELEMENTS = 8;
 
+/** The most properties that are read from one value. Reading more is a search for a key that is absent. */
+const MAX_MEMBERS = 256;
+
 const TELEMETRY = /\b(log|logs|logger|logging|pino|winston|bunyan|consola|debug|metrics?|prom|prometheus|tracer?|tracing|span|sentry|otel|opentelemetry|telemetry|statsd|datadog|newrelic|apm|observability|chalk|colors|picocolors)\b/;
 const LISTENS = /^(on|once|off|(add|remove)(Event)?Listener)$/;
 const SLEEPS = /^(sleep|delay|wait|pause)( (ms|for|async))?$/;
@@ -169,8 +172,11 @@ class Handler {
 
   /** @param {string | symbol} key */
   member(key) {
-    if (typeof key === "string" && !this.members.has(key)) this.members.set(key, this.create(key));
-    return this.members.get(key);
+    const { members, origin } = this;
+    if (typeof key !== "string" || members.has(key)) return members.get(key);
+    if (members.size >= MAX_MEMBERS && !origin.whole) return origin.telemetry || inTelemetry() ? undefined : refuse(origin);
+    members.set(key, this.create(key));
+    return members.get(key);
   }
 
   *elements() {
