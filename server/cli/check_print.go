@@ -192,7 +192,7 @@ func (p *checkPrinter) problem(r *output.Result) string {
 		text := p.text("/")
 		text.Color = false
 		lines = append(lines, text.Conclusion(r)...)
-		if _, err := os.Stat(r.File); err == nil {
+		if _, err := os.Stat(r.File); err == nil && isScriptFile(r.File) {
 			lines = append(lines, text.Phrases.Say("check.process.offer"))
 		}
 	}

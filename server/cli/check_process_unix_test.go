@@ -161,6 +161,7 @@ func TestCheckCommandRefusals(t *testing.T) {
 	} {
 		wantRefusal(t, append([]string{"check"}, strings.Fields(args)...), want)
 	}
+	wantRefusal(t, []string{"check", "--", "sh", "-c", "echo no such module >&2; exit 1"}, "before it connected to Lockstep’s nodes. Fix the error that it printed")
 	wantRefusal(t, []string{"check", "--", "sh", "-c", `printf 'first\n\033[2Jlast\n' >&2`}, "Its last output was:\n  first\n  \\x1b[2Jlast\n")
 }
 

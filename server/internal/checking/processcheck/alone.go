@@ -152,6 +152,8 @@ func (s *session) explainFailure(a *process) error {
 	switch {
 	case a.hasEntered():
 		reason = say("run.no-lock")
+	case len(a.steps) == 0 && a.startup == 0 && a.exited && a.status != nil && len(a.output.lines()) > 0:
+		reason = say("run.early", "ending", ending)
 	case len(a.steps) == 0 && a.startup == 0:
 		reason = say("run.silent", "ending", ending)
 	case len(a.steps) == 0:

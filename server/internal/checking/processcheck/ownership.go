@@ -45,7 +45,7 @@ func (s *session) probeStale(id lockcheck.ID, at step) []lockcheck.Judgment {
 	if at.phase == releasing {
 		s.finishWork(a)
 	} else {
-		s.idle(s.options.Wait, s.waitingForRenewal(s.options.Wait), passed)
+		s.idle(s.options.Wait, waitingForRenewal(s.options.Wait), passed)
 	}
 	if s.expect(passed); !h.caught() && at.phase == releasing && len(s.holding(a)) == 0 {
 		return nil // the step was a last renewal that the first process happened to send

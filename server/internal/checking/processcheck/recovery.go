@@ -49,7 +49,7 @@ func (s *session) crashWithoutTTL() bool {
 	}
 	defer func() { s.executed = nil }()
 	s.expect(a.decided)
-	s.idle(s.options.Wait, s.waitingForRenewal(s.options.Wait), func() bool { return a.muted || a.exited })
+	s.idle(s.options.Wait, waitingForRenewal(s.options.Wait), func() bool { return a.muted || a.exited })
 	return a.muted && s.expect(a.hasExited)
 }
 

@@ -21,8 +21,8 @@ func renews(f *history.Effect) bool {
 // needsConfirming reports whether a finding in real time must be seen again before it is reported.
 func (s *session) needsConfirming() bool { return s.try == 1 || s.ttl < robustTTL }
 
-func (c *check) waitingForRenewal(limit time.Duration) lockcheck.Text {
-	return say("waiting.renewal", "wait", limit, "ttl", c.ttl)
+func waitingForRenewal(limit time.Duration) lockcheck.Text {
+	return say("waiting.renewal", "wait", limit)
 }
 
 // startRenewal looks for a renewal, unless even one after a third of the TTL would come too late.
@@ -103,7 +103,7 @@ func (s *session) probeRenewal() []lockcheck.Judgment {
 func (s *session) awaitRenewal(a *process, grant *request, limit time.Duration) (renewal *request, interval time.Duration, count int) {
 	previous, seen := grant, 0
 	deadline := time.Now().Add(max(time.Until(grant.at.Add(limit)), 0) + a.grace())
-	for a.isWorking() && s.idle(time.Until(deadline), s.waitingForRenewal(limit), func() bool { return len(a.steps) > seen || a.left }) {
+	for a.isWorking() && s.idle(time.Until(deadline), waitingForRenewal(limit), func() bool { return len(a.steps) > seen || a.left }) {
 		for ; seen < len(a.steps); seen++ {
 			r := a.steps[seen]
 			f := s.effect(r, renews)
