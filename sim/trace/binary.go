@@ -325,3 +325,8 @@ func (d *Decoder) string() string {
 	d.table = append(d.table, s)
 	return s
 }
+
+// unhashed reports whether the hash omits f. It omits source positions, so that editing source
+// does not change hashes. It omits replica priorities, which traces of earlier releases lack and
+// which the run's link already determines.
+func unhashed(f field) bool { return f == fEngine || f == fFile || f == fLine || f == fPriorities }

@@ -1,3 +1,7 @@
+// The browser client only displays hashes, so its build leaves out crypto/sha256.
+
+//go:build !viewer
+
 package trace
 
 import (
@@ -5,11 +9,6 @@ import (
 	"encoding/hex"
 	"hash"
 )
-
-// unhashed reports whether the hash omits f. It omits source positions, so that editing source
-// does not change hashes. It omits replica priorities, which traces of earlier releases lack and
-// which the run's link already determines.
-func unhashed(f field) bool { return f == fEngine || f == fFile || f == fLine || f == fPriorities }
 
 // Hasher computes a run's hash event by event.
 type Hasher struct {

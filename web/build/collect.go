@@ -116,7 +116,7 @@ func concat(dir, ext string) ([]byte, error) {
 func compile(root string, names bool) ([]byte, error) {
 	out := filepath.Join(root, ".cache", viewer)
 	// Code without inlining is more repetitive and compresses better.
-	args := []string{"build", "-trimpath", "-buildvcs=false", "-gcflags=all=-l", "-o", out}
+	args := []string{"build", "-trimpath", "-buildvcs=false", "-tags=" + viewerTag, "-gcflags=all=-l", "-o", out}
 	if !names {
 		args = append(args, "-ldflags=-s -w")
 	}

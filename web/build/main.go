@@ -19,6 +19,9 @@ import (
 // viewer is the asset name of the WebAssembly module.
 const viewer = "lockstep.wasm"
 
+// viewerTag is the build tag that leaves out code which the viewer imports but never calls.
+const viewerTag = "viewer"
+
 func main() {
 	best := flag.Bool("best", false, "use the best compression instead of the fastest")
 	names := flag.Bool("names", false, "keep WebAssembly function names for the browser's profiler")

@@ -1,0 +1,27 @@
+package main
+
+import (
+	"os"
+	"os/exec"
+	"slices"
+	"strings"
+	"testing"
+)
+
+// The linker keeps the initializers of every imported package, even if nothing calls it.
+func TestViewerAvoidsHeavyPackages(t *testing.T) {
+	list := exec.Command("go", "list", "-deps", "-tags="+viewerTag, "-f", `{{.ImportPath}} {{join .Imports " "}}`, "lockstep/wasm")
+	list.Env = append(os.Environ(), "GOOS=js", "GOARCH=wasm")
+	out, err := output(list)
+	if err != nil {
+		t.Fatal(err)
+	}
+	for line := range strings.Lines(string(out)) {
+		packages := strings.Fields(line)
+		for _, heavy := range []string{"fmt", "os", "time", "crypto"} {
+			if slices.Contains(packages[1:], heavy) {
+				t.Errorf("the viewer links %s, which imports %s", packages[0], heavy)
+			}
+		}
+	}
+}
