@@ -31,7 +31,8 @@ func Find(course *lesson.Course, lang, name string) (*lesson.Challenge, bool) {
 }
 
 // Judge grades a run, given its complete trace. A run that breaks the challenge's rules fails
-// even if it meets the goal.
+// even if it meets the goal. If the challenge has a NextHolder, a pass is provisional until package
+// handover has graded a second run.
 func Judge(c phrase.Catalog, x *lesson.Challenge, r *run.Run, events []trace.Event) wire.Attempt {
 	if b := x.Breach(r); b != nil {
 		return wire.Attempt{Judge: words.Unbroken(breachText(c, x, b, r.Interventions()))}

@@ -10,6 +10,7 @@ import (
 	"strings"
 
 	"lockstep/server/internal/course/goaltext"
+	"lockstep/server/internal/course/handover"
 	"lockstep/sim/goal"
 	"lockstep/sim/run"
 	"lockstep/sim/strictyaml"
@@ -47,6 +48,10 @@ type Challenge struct {
 
 	// Choices lists the only values that some of the Knobs may take, by path.
 	Choices map[string][]string
+
+	// NextHolder names a client whose lock the learner's actions must leave alone when they are
+	// repeated while it holds the lock. It is "" if the challenge has no such rule.
+	NextHolder string
 
 	solution solution
 	localizer
@@ -119,10 +124,11 @@ func (c *compiler) challengeFields(x *Challenge) map[string]strictyaml.Reader {
 				return err
 			})
 		},
-		"moments":  x.readMoments,
-		"detail":   strictyaml.Into(&x.Detail, scene.ParseDetail),
-		"solution": x.solution.read,
-		"after":    c.inline(&x.After),
+		"moments":     x.readMoments,
+		"detail":      strictyaml.Into(&x.Detail, scene.ParseDetail),
+		"next_holder": strictyaml.IntoText(&x.NextHolder),
+		"solution":    x.solution.read,
+		"after":       c.inline(&x.After),
 	}
 }
 
@@ -197,6 +203,26 @@ func (c *compiler) verifyChallenge(at location, x *Challenge) error {
 	if !x.Goal.Met(events) {
 		return s.Errorf("the solution does not meet the goal %s; the verdict is %s", x.Goal, events[len(events)-1].Verdict)
 	}
+	if x.NextHolder != "" {
+		return c.verifyHandover(x, events)
+	}
+	return nil
+}
+
+// verifyHandover checks that the solution, whose trace is events, does not harm the next holder.
+func (c *compiler) verifyHandover(x *Challenge, events []trace.Event) error {
+	s := x.solution.at
+	rerun := handover.Rerun(&x.Solved, events, x.NextHolder)
+	if rerun == nil {
+		return s.Errorf("%s never acquires the lock in the solution; set next_holder to a client that does", x.NextHolder)
+	}
+	events, err := c.traces.get(rerun)
+	if err != nil {
+		return s.Errorf("%v", err)
+	}
+	if !handover.Spared(events, x.NextHolder) {
+		return s.Errorf("the solution changes %[1]s's key when it is repeated while %[1]s holds the lock; make it compare the token, or remove next_holder", x.NextHolder)
+	}
 	return nil
 }
 
@@ -220,6 +246,9 @@ func (x *Challenge) structure() string {
 	if len(x.Choices) > 0 {
 		parts = append(parts, "choices", x.Choices)
 	}
+	if x.NextHolder != "" {
+		parts = append(parts, "next_holder", x.NextHolder)
+	}
 	if x.Detail != "" {
 		parts = append(parts, "detail", x.Detail)
 	}
@@ -236,7 +265,13 @@ func (x *Challenge) Laws() []string {
 }
 
 // GoalSentences returns the goal's conditions in the lesson's language.
-func (x *Challenge) GoalSentences() []string { return goaltext.Sentences(x.phrases, x.Goal) }
+func (x *Challenge) GoalSentences() []string {
+	sentences := goaltext.Sentences(x.phrases, x.Goal)
+	if x.NextHolder != "" {
+		sentences = append(sentences, x.Say("challenge.handover.goal", "name", x.NextHolder))
+	}
+	return sentences
+}
 
 // KnobLabels returns the form labels of the editable parameters.
 func (x *Challenge) KnobLabels() []string {

@@ -10,6 +10,7 @@ import (
 	"lockstep/server/attempt"
 	"lockstep/server/internal/classroom/classes"
 	"lockstep/server/internal/classroom/gradebook"
+	"lockstep/server/internal/course/handover"
 	"lockstep/server/lesson"
 	"lockstep/sim/run"
 	"lockstep/sim/scenario"
@@ -74,6 +75,13 @@ func (g *attemptGrader) grade(ctx context.Context, lang string, task *gradebook.
 		return graded, err
 	}
 	graded.Passed = attempt.Judge(g.phrases[lang], task.Challenge, linked, played.Events).Met
+	if rerun := handover.Rerun(linked, played.Events, task.Challenge.NextHolder); graded.Passed && rerun != nil {
+		replayed, err := g.runs.Trace(ctx, rerun.Link())
+		if err != nil {
+			return gradedAttempt{}, err
+		}
+		graded.Passed = handover.Spared(replayed.Events, task.Challenge.NextHolder)
+	}
 	graded.link, graded.at = request.Link, keyMoment(played.Events)
 	return graded, nil
 }

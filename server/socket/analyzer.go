@@ -9,6 +9,7 @@ import (
 	lru "github.com/hashicorp/golang-lru/v2"
 
 	"lockstep/server/attempt"
+	"lockstep/server/internal/course/handover"
 	"lockstep/server/lesson"
 	"lockstep/server/runs"
 	"lockstep/server/turns"
@@ -107,17 +108,17 @@ func (an *analyzer) attemptKey(q *wire.Ask) attemptKey {
 	return attemptKey{verdictKey{sha256.Sum256([]byte(q.Run)), lang}, q.Challenge}
 }
 
-// gradeAttempt grades a run against a challenge and caches the result. The caller must hold a
-// slot.
-func (an *analyzer) gradeAttempt(q *wire.Ask, challenge *lesson.Challenge, t runs.Trace) wire.Attempt {
-	_, c := an.catalog(q.Lang)
-	r, err := run.Parse(q.Run)
+// gradeAttempt grades a run against a challenge. If the grade depends on a second run, it also
+// returns that run. The caller must hold a slot.
+func gradeAttempt(c phrase.Catalog, challenge *lesson.Challenge, link string, t runs.Trace) (a wire.Attempt, rerun *run.Run) {
+	r, err := run.Parse(link)
 	if err != nil {
 		panic(err) // cannot happen: the link was already parsed to play the run
 	}
-	a := attempt.Judge(c, challenge, r, t.Events)
-	an.attempts.Add(an.attemptKey(q), a)
-	return a
+	if a = attempt.Judge(c, challenge, r, t.Events); a.Met {
+		rerun = handover.Rerun(r, t.Events, challenge.NextHolder)
+	}
+	return a, rerun
 }
 
 // comparisonKey hashes a request without its ID.
@@ -163,6 +164,7 @@ func wireOutcome(v verdict.Verdict) wire.Outcome {
 func (c *conn) sendVerdict(ctx context.Context, q *wire.Ask) {
 	an := c.hub.analyzer.Load()
 	v, ok := an.cachedVerdict(q.Run, q.Lang)
+	_, phrases := an.catalog(q.Lang)
 	var graded wire.Attempt
 	challenge, isChallenge := attempt.Find(an.course, q.Lang, q.Challenge)
 	if isChallenge {
@@ -170,20 +172,31 @@ func (c *conn) sendVerdict(ctx context.Context, q *wire.Ask) {
 		graded, cached = an.attempts.Get(an.attemptKey(q))
 		ok = ok && cached
 	} else if q.Challenge != "" {
-		_, phrases := an.catalog(q.Lang)
 		graded = attempt.Gone(phrases)
 	}
 	if !ok {
+		var rerun *run.Run
 		analyze := func(t ...runs.Trace) error {
 			v = an.verdict(q.Run, q.Lang, t[0])
 			if isChallenge {
-				graded = an.gradeAttempt(q, challenge, t[0])
+				graded, rerun = gradeAttempt(phrases, challenge, q.Run, t[0])
 			}
 			return nil
 		}
-		if err := c.hub.withTraces(ctx, an.withSlot, analyze, q.Run); err != nil {
+		regrade := func(t ...runs.Trace) error {
+			graded = handover.Grade(phrases, t[0].Events, challenge.NextHolder)
+			return nil
+		}
+		err := c.hub.withTraces(ctx, an.withSlot, analyze, q.Run)
+		if err == nil && rerun != nil {
+			err = c.hub.withTraces(ctx, an.withSlot, regrade, rerun.Link())
+		}
+		if err != nil {
 			c.sendError(ctx, q.ID, q.Lang, err)
 			return
+		}
+		if isChallenge {
+			an.attempts.Add(an.attemptKey(q), graded)
 		}
 	}
 	c.send(ctx, wire.AppendVerdict(nil, wire.Verdict{ID: q.ID, Outcome: wireOutcome(v), Attempt: graded}))

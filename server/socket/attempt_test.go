@@ -1,13 +1,20 @@
 package socket
 
 import (
+	"slices"
+	"strings"
 	"testing"
 	"testing/fstest"
 	"testing/synctest"
 
+	"lockstep/lessons"
+	"lockstep/server/attempt"
 	"lockstep/server/lesson"
+	"lockstep/server/runs"
 	"lockstep/sim/run"
+	"lockstep/sim/scenario"
 	"lockstep/sim/trace"
+	"lockstep/sim/world"
 	"lockstep/web/wire"
 )
 
@@ -86,4 +93,55 @@ func TestChallengeAttemptsAreGraded(t *testing.T) {
 			})
 		})
 	}
+}
+
+// A challenge with a next holder is graded on a second run, in which a blind DEL does harm.
+func TestAttemptsAreReplayedAgainstTheNextHolder(t *testing.T) {
+	library, err := scenario.Open(lessons.FS)
+	if err != nil {
+		t.Fatal(err)
+	}
+	engine := world.NewEngine()
+	defer engine.Close()
+	c := &realRuns{traces: make(map[string]runs.Trace)}
+	play := func(r *run.Run) ([]trace.Event, error) {
+		events, err := library.Play(engine, r, 0)
+		c.traces[r.Link()] = runs.Trace{Events: events}
+		return events, err
+	}
+	load := func(command string) (*lesson.Course, error) {
+		front, _, _ := strings.Cut(challengeFile, "```")
+		text := front + "```challenge\n{id: free, scenario: hung-holder, kind: repair, ask: Free it., goal: writes(B), next_holder: B, hints: [h], after: Done.,\n" +
+			"  solution: {do: [{at: 6s, command: {node: n1, args: [" + command + "]}}]}}\n```\n"
+		return lesson.Load(fstest.MapFS{"stuck.en.md": {Data: []byte(text)}}, lesson.Options{Phrases: phrases(t), Play: play})
+	}
+	// Loading a solution plays both of its runs.
+	if _, err := load("DEL, 'lock:invoice-42'"); err == nil || !strings.Contains(err.Error(), "changes B's key") {
+		t.Errorf("a solution with a blind DEL: got %v", err)
+	}
+	course, err := load("DELEX, 'lock:invoice-42', IFEQ, '00324e285c957251'")
+	if err != nil {
+		t.Fatal(err)
+	}
+	x, _ := attempt.Find(course, "en", "stuck/free")
+	blind := x.Solved
+	blind.Actions = slices.Clone(blind.Actions)
+	blind.Actions[0].Args = []string{"DEL", "lock:invoice-42"}
+
+	synctest.Test(t, func(t *testing.T) {
+		s := c.serve(t, DefaultLimits())
+		s.hub.analyzer.Load().course = course
+		p := s.connect()
+		for i, r := range []*run.Run{&blind, &x.Solved, &blind, &x.Solved} { // the last two are cached
+			p.requestRun(wire.Ask{ID: 7, Run: r.Link(), Until: 1e12, Lang: "en", Challenge: "stuck/free"})
+			a := p.read()
+			for _, more := a.(*wire.Batch); more; _, more = a.(*wire.Batch) {
+				a = p.read()
+			}
+			v, ok := a.(*wire.Verdict)
+			if !ok || v.Attempt.Met != (r != &blind) || strings.Contains(v.Attempt.Judge, "B’s key") != (r == &blind) {
+				t.Errorf("request %d: got %+v", i+1, a)
+			}
+		}
+	})
 }

@@ -1,0 +1,72 @@
+package handover_test
+
+import (
+	"strings"
+	"testing"
+
+	"lockstep/lessons"
+	"lockstep/server/attempt"
+	"lockstep/server/internal/course/handover"
+	"lockstep/server/lesson"
+	"lockstep/sim/lock"
+	"lockstep/sim/run"
+	"lockstep/sim/scenario"
+	"lockstep/sim/trace"
+	"lockstep/sim/world"
+)
+
+func must[T any](value T, err error) T {
+	if err != nil {
+		panic(err)
+	}
+	return value
+}
+
+// Every action in the table meets the goal of the on-call challenge once A is stopped. Only those
+// that compare the token solve it.
+func TestOnCallChallenge(t *testing.T) {
+	library, engine, phrases := must(scenario.Open(lessons.FS)), world.NewEngine(), must(lessons.Catalogs(lessons.FS))
+	defer engine.Close()
+	play := lesson.Playing(library, engine)
+	unplayed := &lesson.Deferral{
+		Slow:      func(*run.Run) bool { return true },
+		NewPlayer: func() (func(*run.Run) ([]trace.Event, error), func()) { return play, func() {} },
+	}
+	course := must(lesson.Load(lessons.FS, lesson.Options{Phrases: phrases, Source: lock.Source, Play: play, BuiltIn: lessons.FS, Defer: unplayed}))
+	x, found := attempt.Find(course, "en", "stuck-locks/on-call")
+	if !found {
+		t.Fatal("the challenge is missing")
+	}
+	const key, token, at = "lock:invoice-42", "00324e285c957251", trace.Time(6 * trace.Second)
+	command := func(args ...string) run.Action {
+		return run.Action{At: at, Verb: run.Command, Target: "n1", Args: args}
+	}
+	for name, c := range map[string]struct {
+		action run.Action
+		solves bool
+	}{
+		"DELEX IFEQ":                   {command("DELEX", key, "IFEQ", token), true},
+		"the release script":           {command("EVAL", lock.CompareAndDelete, "1", key, token), true},
+		"a short TTL, with IFEQ":       {command("SET", key, token, "IFEQ", token, "PX", "1"), true},
+		"DEL":                          {command("DEL", key), false},
+		"UNLINK":                       {command("UNLINK", key), false},
+		"FLUSHALL":                     {command("FLUSHALL"), false},
+		"DELEX IFNE":                   {command("DELEX", key, "IFNE", "other"), false},
+		"a script that only deletes":   {command("EVAL", "return redis.call('del', KEYS[1])", "1", key, token), false},
+		"a TTL that outlasts B's work": {command("PEXPIRE", key, "5000"), false},
+		"a restart without data":       {run.Action{At: at, Verb: run.Crash, Target: "n1", Data: run.DataLose, Restart: trace.Second}, false},
+	} {
+		r := x.Run
+		r.Actions = []run.Action{{At: at - 2, Verb: run.Crash, Of: run.OfClient, Target: "A"}, command("GET", key), c.action}
+		events := must(play(&r))
+		if first := attempt.Judge(phrases["en"], x, &r, events); !first.Met {
+			t.Errorf("%s misses the goal: %s", name, first.Judge)
+			continue
+		}
+		rerun := must(run.Parse(handover.Rerun(&r, events, x.NextHolder).Link()))
+		got := handover.Grade(phrases["en"], must(play(rerun)), x.NextHolder)
+		if got.Met != c.solves || strings.Contains(got.Judge, "B’s key") == c.solves {
+			t.Errorf("%s: got %+v, want solved = %v", name, got, c.solves)
+		}
+	}
+}
