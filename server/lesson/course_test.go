@@ -4,6 +4,7 @@ import (
 	"encoding/xml"
 	"errors"
 	"io"
+	"io/fs"
 	"maps"
 	"regexp"
 	"slices"
@@ -287,6 +288,24 @@ func TestSamplesShowTheSimulatedScripts(t *testing.T) {
 		}
 		if !strings.Contains(compact(string(text)), compact(script)) {
 			t.Errorf("%s does not contain %s", file, script)
+		}
+	}
+}
+
+// A learner reads the samples. The simulator's own Go appears only in the playground.
+func TestCourseShowsNoSimulatorSource(t *testing.T) {
+	names, err := fs.Glob(lessons.FS, "*.md")
+	if err != nil || len(names) == 0 {
+		t.Fatalf("found %d lessons: %v", len(names), err)
+	}
+	goSource := regexp.MustCompile("```source\nfile: \\S+\\.go\n")
+	for _, name := range names {
+		text, err := lessons.FS.ReadFile(name)
+		if err != nil {
+			t.Fatal(err)
+		}
+		if block := goSource.Find(text); block != nil {
+			t.Errorf("%s shows %q", name, block)
 		}
 	}
 }

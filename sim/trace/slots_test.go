@@ -9,6 +9,7 @@ import (
 
 func TestSlot(t *testing.T) {
 	for key, want := range map[string]int{
+		"fence:lock:invoice-42": 1759, "fence:lock:{invoice-42}": 13003,
 		"lock:invoice-42": 15500, "fence:invoice-42": 5189, "lock:{invoice-42}": 13003, "fence:{invoice-42}": 13003,
 	} {
 		if got := trace.Slot(key); got != want {
