@@ -23,9 +23,9 @@
 // proxy can serve the site under any path.
 //
 // [Site] only sets the security headers and routes requests. Each feature is a separate type,
-// such as lessonPages, editorAPI or roomOpener, and a file's name starts with its feature. A
-// feature holds only the content and collaborators that it uses, and never the Site or its
-// [Config]. To add a page, write a type that implements feature, and build it in features.go.
+// such as lessonPages, editorAPI or roomOpener, in files named after the feature. A feature
+// holds only the content and collaborators that it uses, and never the Site or its [Config].
+// To add a page, write a type that implements feature, and build it in features.go.
 //
 // Several features share these collaborators:
 //

@@ -51,9 +51,6 @@ func (x *editorView) Lede() string {
 // Checkable reports whether the page offers the lock check and a driver.
 func (x *editorView) Checkable() bool { return x.Exercise == nil && !x.Traffic }
 
-// Programs reports whether this server runs learners' programs.
-func (v *view) Programs() bool { return v.library != nil && v.library.ProgramsEnabled() }
-
 func (e *editorPages) register(mux *http.ServeMux) error {
 	t, err := parseTemplates("play.html", "challenge.html", "editor.html")
 	if err != nil {

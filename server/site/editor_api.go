@@ -16,7 +16,8 @@ import (
 	"lockstep/web/phrase"
 )
 
-// maxProgramRequest has room for a link and for a program and a driver in which every byte is escaped.
+// maxProgramRequest limits a request's body, in bytes. It is large enough for a link, a program
+// and a driver, even if JSON escapes every byte of them.
 const maxProgramRequest = 16 * run.MaxProgram
 
 // editorAPI decodes and validates the editor's requests to run or check a program.

@@ -42,7 +42,7 @@ func courseFeatures(c *Config, layout *pageLayout, errors *errorPages, csrf *htt
 		&homePage{course: c.Course, library: c.Library, runs: c.Runs, layout: layout, errors: errors, log: c.Log},
 		&lessonPages{course: c.Course, layout: layout, errors: errors, log: c.Log},
 		&controlAPI{course: c.Course, library: c.Library, runs: c.Runs, phrases: c.Phrases, errors: errors, log: c.Log},
-		&stillsAPI{course: c.Course, runs: c.Runs, phrases: c.Phrases, errors: errors, log: c.Log},
+		&stillsAPI{course: c.Course, runs: c.Runs, phrases: c.Phrases, cache: newPageCache(), errors: errors, log: c.Log},
 		&progressPages{course: c.Course, syncAPI: c.Progress, inMemory: c.InMemory, csrf: csrf, layout: layout, errors: errors},
 		&askAPI{
 			course: c.Course, glossary: c.Glossary, pitfalls: c.Habits, library: c.Library, runs: c.Runs, phrases: c.Phrases,
@@ -55,7 +55,7 @@ func courseFeatures(c *Config, layout *pageLayout, errors *errorPages, csrf *htt
 func referenceFeatures(c *Config, layout *pageLayout, errors *errorPages) []feature {
 	return []feature{
 		&glossaryPage{glossary: c.Glossary, course: c.Course, layout: layout, errors: errors},
-		&matrixPage{matrix: c.Matrix, layout: layout, errors: errors},
+		&matrixPage{matrix: c.Matrix, library: c.Library, layout: layout, errors: errors},
 		&librariesPage{
 			pitfalls: c.Habits, pitfallsErr: c.NoHabits, checker: newLibraryChecker(c.Checks, c.Library, c.Log),
 			course: c.Course, library: c.Library, runs: c.Runs, layout: layout, errors: errors, log: c.Log,

@@ -77,9 +77,6 @@ func buildSite(t *testing.T, c Config) *testSite {
 	return &testSite{s, c}
 }
 
-// view returns the data common to all pages, as the site's features get it.
-func (s *testSite) view(lang, rest string) *view { return newPageLayout(&s.config).view(lang, rest) }
-
 // newSite returns a site with two lessons, the second only in English, and its log.
 func newSite(t *testing.T) (*testSite, *bytes.Buffer) {
 	t.Helper()

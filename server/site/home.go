@@ -51,7 +51,7 @@ func (h *homePage) render(lang string) (translatedPages, error) {
 	v.Main, v.Course = "course", lessonEntries(h.course, v.phrases, lang, "")
 	v.Canonical, v.Translations = lang+"/", v.Languages
 	if runs != nil {
-		v.Home, v.Viewer = v.homeScene(runs), h.layout.viewerIn(lang)
+		v.Home, v.Viewer = newHomeSceneView(v.Lang, v.phrases, runs), h.layout.viewerIn(lang)
 	}
 	result.pages[lang], err = renderPage(t, v)
 	return result, err

@@ -13,6 +13,7 @@ import (
 	"lockstep/sim/scenario"
 	"lockstep/sim/trace"
 	"lockstep/web/draw"
+	"lockstep/web/phrase"
 	"lockstep/web/player"
 	"lockstep/web/scene"
 	"lockstep/web/words"
@@ -116,20 +117,20 @@ type homeCaption struct {
 	Text   template.HTML
 }
 
-func (v *view) homeScene(runs []homeRun) *homeSceneView {
+func newHomeSceneView(lang string, say phrase.Catalog, runs []homeRun) *homeSceneView {
 	p := player.New(0, 0)
 	p.Add(runs[0].events, true)
 	p.SeekTo(runs[0].timeOf(runs[0].stops[0]), -1)
 	x := &homeSceneView{Detail: scene.DetailKeys, Clock: words.Clocked(p.Time())}
 	frame := func(layout scene.Layout, id string) template.HTML {
-		o := scene.Options{Layout: layout, Detail: x.Detail, Words: v.phrases, Lang: v.Lang, ID: id}
+		o := scene.Options{Layout: layout, Detail: x.Detail, Words: say, Lang: lang, ID: id}
 		return template.HTML(scene.Draw(p.State(), p.Time(), o).SVG())
 	}
 	x.Wide, x.Narrow = frame(scene.Stage, "home-wide"), frame(scene.Figure, "home-narrow")
 	for _, r := range runs {
 		list := captionedRun{Link: r.link}
 		for i, stop := range r.stops {
-			list.Captions = append(list.Captions, homeCaption{strconv.Itoa(i + 1), int64(r.timeOf(stop)), v.captionOf(stop, r.events[0].Clients)})
+			list.Captions = append(list.Captions, homeCaption{strconv.Itoa(i + 1), int64(r.timeOf(stop)), captionOf(say, stop, r.events[0].Clients)})
 		}
 		x.Runs = append(x.Runs, list)
 	}
@@ -137,10 +138,10 @@ func (v *view) homeScene(runs []homeRun) *homeSceneView {
 }
 
 // captionOf returns an event's caption, with the client's name in its colour and shape.
-func (v *view) captionOf(stop homeStop, clients []trace.ClientInfo) template.HTML {
+func captionOf(say phrase.Catalog, stop homeStop, clients []trace.ClientInfo) template.HTML {
 	const placeholder = "\uFFFC"
 	e := stop.event
-	text := v.Say("site.home."+stop.phrase, "who", placeholder, "token", strconv.FormatInt(e.Fence, 10), "for", words.Span(v.phrases, e.Lasts))
+	text := say.Say("site.home."+stop.phrase, "who", placeholder, "token", strconv.FormatInt(e.Fence, 10), "for", words.Span(say, e.Lasts))
 	index := slices.IndexFunc(clients, func(c trace.ClientInfo) bool { return string(c.ID) == e.Who })
 	name := `<span class="client-name ` + draw.ClassOf(index) + `">` + template.HTMLEscapeString(e.Who) + "</span>"
 	return template.HTML(strings.ReplaceAll(template.HTMLEscapeString(text), placeholder, name))

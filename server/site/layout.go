@@ -9,6 +9,7 @@ import (
 	"lockstep/internal/playerphrases"
 	"lockstep/server/lesson"
 	"lockstep/server/remote"
+	"lockstep/sim/scenario"
 	"lockstep/web/phrase"
 )
 
@@ -16,12 +17,13 @@ import (
 type pageLayout struct {
 	common  view // the fields that depend on neither the page nor its language
 	course  *lesson.Course
+	library *scenario.Library
 	phrases map[string]phrase.Catalog
 	viewers sync.Map // *viewerData by language
 }
 
 func newPageLayout(c *Config) *pageLayout {
-	return &pageLayout{course: c.Course, phrases: c.Phrases, common: view{
+	return &pageLayout{course: c.Course, library: c.Library, phrases: c.Phrases, common: view{
 		HasRooms:        c.Rooms != nil,
 		Classes:         c.Classes != nil,
 		Model:           c.Model,
@@ -29,7 +31,6 @@ func newPageLayout(c *Config) *pageLayout {
 		PublicURL:       strings.TrimSuffix(c.URL, "/"),
 		EmbedRestricted: c.FrameAncestors != "" && c.FrameAncestors != "*",
 		assets:          c.Assets,
-		library:         c.Library,
 		scenarioCount:   countScenarios(c.Groups),
 	}}
 }
@@ -41,6 +42,7 @@ func (l *pageLayout) view(lang, rest string) *view {
 	v.Lang, v.phrases = lang, l.phrases[lang]
 	v.Root = strings.Repeat("../", 1+strings.Count(rest, "/"))
 	v.HasCheatSheet = l.course != nil && l.course.CheatSheet(lang) != nil
+	v.Programs = l.library != nil && l.library.ProgramsEnabled()
 	for _, other := range phrase.Languages {
 		v.Languages = append(v.Languages, translation{
 			Lang: other, Name: endonyms[other].name, Short: endonyms[other].short,

@@ -49,14 +49,15 @@ func (p *librariesPage) render() (translatedPages, error) {
 	}
 	all, complete := p.playPitfalls(context.Background())
 	pages, err := p.layout.renderEach("libraries", func(v *view) {
-		v.Libraries = v.libraries(tables, all)
+		b := librariesViewBuilder{v.Lang, v.phrases, p.library}
+		v.Libraries = b.build(tables, all)
 		v.Libraries.Problem = publicError(p.pitfallsErr, habits.Folder)
 		v.Libraries.Profiles = profilesByLanguage()
 		for _, r := range results {
-			v.Libraries.Packages = append(v.Libraries.Packages, v.checkedPackage(r, p.course))
+			v.Libraries.Packages = append(v.Libraries.Packages, b.checkedPackage(r, p.course))
 		}
 		for _, r := range librarycheck.RecordedResults() {
-			v.Libraries.Recorded = append(v.Libraries.Recorded, v.recordedPackage(r))
+			v.Libraries.Recorded = append(v.Libraries.Recorded, recordedPackage(v.phrases, r))
 		}
 	})
 	return translatedPages{pages, complete && final}, err
@@ -118,13 +119,20 @@ func publicError(err error, subject string) string {
 	return subject
 }
 
-func (v *view) libraries(tables []family, all []pitfallResult) *librariesView {
+// librariesViewBuilder describes the libraries in one language.
+type librariesViewBuilder struct {
+	lang    string
+	say     phrase.Catalog
+	library *scenario.Library
+}
+
+func (b librariesViewBuilder) build(tables []family, all []pitfallResult) *librariesView {
 	x := &librariesView{}
 	for i := range columns {
-		x.Columns = append(x.Columns, v.Say("site.libraries.column."+columns[i].name))
+		x.Columns = append(x.Columns, b.say.Say("site.libraries.column."+columns[i].name))
 	}
 	for i := range all {
-		x.Habits = append(x.Habits, v.pitfallView(&all[i]))
+		x.Habits = append(x.Habits, b.pitfallView(&all[i]))
 	}
 	n := 0
 	for i := range tables {
@@ -132,11 +140,11 @@ func (v *view) libraries(tables []family, all []pitfallResult) *librariesView {
 		if len(f.members) == 0 {
 			continue
 		}
-		baseline := v.defaultsRow(&f.baseline, &f.baseline.lock)
-		baseline.Name, baseline.About = v.Say("site.libraries.page"), v.Say("site.libraries.page."+f.name)
-		g := libraryGroup{ID: f.name, Title: v.Say("site.libraries.group." + f.name), Rows: []libraryRow{baseline}}
+		baseline := defaultsRow(b.say, &f.baseline, &f.baseline.lock)
+		baseline.Name, baseline.About = b.say.Say("site.libraries.page"), b.say.Say("site.libraries.page."+f.name)
+		g := libraryGroup{ID: f.name, Title: b.say.Say("site.libraries.group." + f.name), Rows: []libraryRow{baseline}}
 		for j := range f.members {
-			g.Rows = append(g.Rows, v.libraryRow(&f.members[j], &f.baseline.lock, x.Habits))
+			g.Rows = append(g.Rows, newLibraryRow(b.say, &f.members[j], &f.baseline.lock, x.Habits))
 		}
 		x.Groups = append(x.Groups, g)
 		n += len(f.members)
@@ -148,12 +156,12 @@ func (v *view) libraries(tables []family, all []pitfallResult) *librariesView {
 // LibrariesLede returns the page's introductory sentence.
 func (v *view) LibrariesLede() string { return v.Say("site.libraries.lede", v.Libraries.Counts...) }
 
-// libraryRow returns a library's defaults with links to its pitfalls.
-func (v *view) libraryRow(d *lockDefaults, baseline *lock.Options, all []pitfallView) libraryRow {
-	row := v.defaultsRow(d, baseline)
+// newLibraryRow returns a library's defaults with links to its pitfalls.
+func newLibraryRow(say phrase.Catalog, d *lockDefaults, baseline *lock.Options, all []pitfallView) libraryRow {
+	row := defaultsRow(say, d, baseline)
 	p := d.library
 	row.ID, row.Name = p.ID, p.Name
-	row.About = v.Say("site.libraries.release", "language", p.Language, "releases", p.Releases)
+	row.About = say.Say("site.libraries.release", "language", p.Language, "releases", p.Releases)
 	for _, h := range all {
 		for _, ref := range h.Libraries {
 			if ref.ID == p.ID {
@@ -161,12 +169,12 @@ func (v *view) libraryRow(d *lockDefaults, baseline *lock.Options, all []pitfall
 			}
 		}
 	}
-	row.Fold = v.expandLabel(len(row.Habits))
+	row.Fold = expandLabel(say, len(row.Habits))
 	return row
 }
 
 // expandLabel returns the label that expands a row with the given number of pitfalls.
-func (v *view) expandLabel(habits int) string {
+func expandLabel(say phrase.Catalog, habits int) string {
 	key := "site.libraries.fold"
 	switch habits {
 	case 0:
@@ -174,15 +182,15 @@ func (v *view) expandLabel(habits int) string {
 	case 1:
 		key += ".one"
 	}
-	return v.Say(key, "n", strconv.Itoa(habits))
+	return say.Say(key, "n", strconv.Itoa(habits))
 }
 
-func (v *view) defaultsRow(d *lockDefaults, baseline *lock.Options) libraryRow {
+func defaultsRow(say phrase.Catalog, d *lockDefaults, baseline *lock.Options) libraryRow {
 	var row libraryRow
 	for _, col := range columns {
-		text, differs := col.describe(v.phrases, d, baseline)
-		row.Cells = append(row.Cells, defaultCell{v.Say("site.libraries.column." + col.name), text, differs})
+		text, differs := col.describe(say, d, baseline)
+		row.Cells = append(row.Cells, defaultCell{say.Say("site.libraries.column." + col.name), text, differs})
 	}
-	row.Differences = otherDifferences(v.phrases, d, baseline)
+	row.Differences = otherDifferences(say, d, baseline)
 	return row
 }

@@ -13,6 +13,7 @@ import (
 	"lockstep/server/lesson"
 	"lockstep/sim/profile"
 	"lockstep/sim/scenario"
+	"lockstep/web/phrase"
 )
 
 // packageView is the check of a lock library.
@@ -58,54 +59,54 @@ func newLibraryChecker(checks *exploreapi.Handler, library *scenario.Library, lo
 	}, log)
 }
 
-func (v *view) checkedPackage(r librarycheck.Result, course *lesson.Course) packageView {
+func (b librariesViewBuilder) checkedPackage(r librarycheck.Result, course *lesson.Course) packageView {
 	x := packageView{
 		ID: r.ID, Name: r.Package, API: r.API, Version: r.Version(), State: r.State,
-		Lines: slices.Collect(strings.Lines(r.Program())), Editable: v.Programs() && r.State != librarycheck.Missing,
+		Lines: slices.Collect(strings.Lines(r.Program())), Editable: b.library.ProgramsEnabled() && r.State != librarycheck.Missing,
 	}
 	report := r.Report
 	if report == nil {
-		x.Badge, x.Summary = badge{Sign: "–", Word: v.Say("site.libraries.badge.unchecked")}, v.Say("site.libraries.state."+string(r.State))
+		x.Badge, x.Summary = badge{Sign: "–", Word: b.say.Say("site.libraries.badge.unchecked")}, b.say.Say("site.libraries.state."+string(r.State))
 		if r.State == librarycheck.Pending {
-			x.Badge = badge{Sign: "…", Word: v.Say("site.libraries.badge.pending")}
+			x.Badge = badge{Sign: "…", Word: b.say.Say("site.libraries.badge.pending")}
 		}
 		return x
 	}
 	for _, f := range report.Findings {
-		l, _ := course.Lesson(v.Lang, f.ID.Lesson())
+		l, _ := course.Lesson(b.lang, f.ID.Lesson())
 		x.Findings = append(x.Findings, findingView{
-			ID: f.ID, Badge: severityBadge(f.Severity, v.Say("site.libraries.severity."+string(f.Severity))),
-			Headline: f.Headline.In(v.phrases), Story: f.Story.In(v.phrases), Replay: v.runPath(&f.Replay.Run), Lesson: l,
+			ID: f.ID, Badge: severityBadge(f.Severity, b.say.Say("site.libraries.severity."+string(f.Severity))),
+			Headline: f.Headline.In(b.say), Story: f.Story.In(b.say), Replay: runPath(b.library, &f.Replay.Run), Lesson: l,
 		})
 	}
 	for _, id := range report.Passed {
 		if !slices.Contains(report.Trivial, id) {
-			x.Passed = append(x.Passed, id.Title(v.phrases))
+			x.Passed = append(x.Passed, id.Title(b.say))
 		}
 	}
 	for _, s := range report.NotChecked {
-		x.NotChecked = append(x.NotChecked, v.Say("check-output.not-checked", "ids", string(s.ID), "reason", s.Reason.In(v.phrases)))
+		x.NotChecked = append(x.NotChecked, b.say.Say("check-output.not-checked", "ids", string(s.ID), "reason", s.Reason.In(b.say)))
 	}
 	for _, l := range report.Limits {
-		x.Limits = append(x.Limits, limitView{l.Text.In(v.phrases), v.runPath(&l.Replay.Run)})
+		x.Limits = append(x.Limits, limitView{l.Text.In(b.say), runPath(b.library, &l.Replay.Run)})
 	}
-	x.Badge = v.reportBadge(report)
-	x.Summary = v.Say("site.libraries.summary"+pick(report.Lock.Nodes > 1, "", ".one-node"), "nodes", strconv.Itoa(report.Lock.Nodes), "runs", strconv.Itoa(report.Runs), "passed", strconv.Itoa(len(x.Passed)),
+	x.Badge = reportBadge(b.say, report)
+	x.Summary = b.say.Say("site.libraries.summary"+pick(report.Lock.Nodes > 1, "", ".one-node"), "nodes", strconv.Itoa(report.Lock.Nodes), "runs", strconv.Itoa(report.Runs), "passed", strconv.Itoa(len(x.Passed)),
 		"failed", strconv.Itoa(len(x.Findings)), "inapplicable", strconv.Itoa(len(report.Passed)-len(x.Passed)), "skipped", strconv.Itoa(len(x.NotChecked)))
 	return x
 }
 
 // recordedPackage shows the result that the tests recorded for a library in another language.
-func (v *view) recordedPackage(r librarycheck.Recorded) packageView {
+func recordedPackage(say phrase.Catalog, r librarycheck.Recorded) packageView {
 	x := packageView{
 		ID: r.ID, Name: r.Name, API: r.API, Version: r.Version, Language: r.Language, State: "recorded",
-		Lines: slices.Collect(strings.Lines(r.Program())), Badge: v.reportBadge(&lockcheck.Report{}),
+		Lines: slices.Collect(strings.Lines(r.Program())), Badge: reportBadge(say, &lockcheck.Report{}),
 	}
 	for _, id := range r.Passed {
-		x.Passed = append(x.Passed, id.Title(v.phrases))
+		x.Passed = append(x.Passed, id.Title(say))
 	}
 	skipped := strconv.Itoa(len(r.NotRenewed))
-	x.Summary = v.Say("site.libraries.recorded"+pick(r.Nodes > 1, "", ".one-node"), "nodes", strconv.Itoa(r.Nodes),
+	x.Summary = say.Say("site.libraries.recorded"+pick(r.Nodes > 1, "", ".one-node"), "nodes", strconv.Itoa(r.Nodes),
 		"language", r.Language+pick(r.Client == "", "", " + "+r.Client),
 		"passed", strconv.Itoa(len(r.Passed)), "inapplicable", strconv.Itoa(len(r.Inapplicable)), "skipped", skipped)
 	if len(r.NotRenewed) > 0 {
@@ -113,8 +114,8 @@ func (v *view) recordedPackage(r librarycheck.Recorded) packageView {
 		for _, id := range r.NotRenewed {
 			ids = append(ids, string(id))
 		}
-		x.NotChecked = []string{v.Say("check-output.not-checked", "ids", strings.Join(ids, ", "), "reason", v.Say("site.libraries.not-renewed"))}
-		x.Badge.Word = v.Say("site.libraries.badge.partly", "n", skipped)
+		x.NotChecked = []string{say.Say("check-output.not-checked", "ids", strings.Join(ids, ", "), "reason", say.Say("site.libraries.not-renewed"))}
+		x.Badge.Word = say.Say("site.libraries.badge.partly", "n", skipped)
 	}
 	return x
 }
@@ -127,7 +128,7 @@ func severityBadge(severity lockcheck.Severity, word string) badge {
 }
 
 // reportBadge counts the findings of the highest severity.
-func (v *view) reportBadge(report *lockcheck.Report) badge {
+func reportBadge(say phrase.Catalog, report *lockcheck.Report) badge {
 	for _, severity := range []lockcheck.Severity{lockcheck.Error, lockcheck.Warning} {
 		n := 0
 		for _, f := range report.Findings {
@@ -136,10 +137,10 @@ func (v *view) reportBadge(report *lockcheck.Report) badge {
 			}
 		}
 		if n > 0 {
-			return severityBadge(severity, v.Say("site.libraries.badge."+string(severity)+pick(n == 1, ".one", ""), "n", strconv.Itoa(n)))
+			return severityBadge(severity, say.Say("site.libraries.badge."+string(severity)+pick(n == 1, ".one", ""), "n", strconv.Itoa(n)))
 		}
 	}
-	return badge{Class: "ok", Sign: outcomeSymbols["ok"], Word: v.Say("site.libraries.badge.clean")}
+	return badge{Class: "ok", Sign: outcomeSymbols["ok"], Word: say.Say("site.libraries.badge.clean")}
 }
 
 // profilesByLanguage groups the profiled libraries, in alphabetical order of language.

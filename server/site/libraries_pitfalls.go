@@ -10,6 +10,7 @@ import (
 	"lockstep/sim/matrix"
 	"lockstep/sim/run"
 	"lockstep/sim/trace"
+	"lockstep/web/phrase"
 	"lockstep/web/words"
 )
 
@@ -105,13 +106,13 @@ type pitfallRunView struct {
 	Changes         []string
 }
 
-func (v *view) pitfallView(h *pitfallResult) pitfallView {
+func (b librariesViewBuilder) pitfallView(h *pitfallResult) pitfallView {
 	x := pitfallView{
-		ID: h.ID, Title: h.Title(v.Lang), Text: h.Text(v.Lang), Right: h.Right(v.Lang), Releases: h.Releases(v.Lang),
+		ID: h.ID, Title: h.Title(b.lang), Text: h.Text(b.lang), Right: h.Right(b.lang), Releases: h.Releases(b.lang),
 		Problem: publicError(h.err, h.Scenario),
 	}
 	if h.err == nil {
-		x.Runs = []pitfallRunView{v.pitfallRunView(h, "run", &h.original), v.pitfallRunView(h, "cured", &h.fixed)}
+		x.Runs = []pitfallRunView{b.pitfallRunView(h, "run", &h.original), b.pitfallRunView(h, "cured", &h.fixed)}
 	}
 	for _, p := range h.Profiles {
 		x.Libraries = append(x.Libraries, libraryRef{p.ID, p.Name})
@@ -119,38 +120,38 @@ func (v *view) pitfallView(h *pitfallResult) pitfallView {
 	return x
 }
 
-func (v *view) pitfallRunView(h *pitfallResult, which string, r *runSummary) pitfallRunView {
+func (b librariesViewBuilder) pitfallRunView(h *pitfallResult, which string, r *runSummary) pitfallRunView {
 	x := pitfallRunView{
-		badge:  v.cellBadge(&r.Cell),
-		Head:   v.Say("site.libraries.habit." + which),
-		Run:    v.runPath(&r.Run),
-		Label:  v.Say("site.libraries.habit.open."+which, "title", h.Title(v.Lang)),
-		Reason: cells.Reason(v.phrases, &r.Cell), More: v.cellNotes(&r.Cell), Changes: v.changes(&r.Run),
+		badge:  cellBadge(b.say, &r.Cell),
+		Head:   b.say.Say("site.libraries.habit." + which),
+		Run:    runPath(b.library, &r.Run),
+		Label:  b.say.Say("site.libraries.habit.open."+which, "title", h.Title(b.lang)),
+		Reason: cells.Reason(b.say, &r.Cell), More: cellNotes(b.lang, b.say, &r.Cell), Changes: runChanges(b.say, &r.Run),
 	}
 	for _, e := range r.otherViolations {
-		x.OtherViolations = append(x.OtherViolations, narratedStep{Time: words.Clocked(e.T), Text: v.violationText(e)})
+		x.OtherViolations = append(x.OtherViolations, narratedStep{Time: words.Clocked(e.T), Text: violationText(b.say, e)})
 	}
 	return x
 }
 
 // violationText describes a violation event.
-func (v *view) violationText(e *trace.Event) string {
+func violationText(say phrase.Catalog, e *trace.Event) string {
 	key := "rule." + e.Rule
-	if with := key + ".with"; e.With != "" && v.phrases.Has(with) {
+	if with := key + ".with"; e.With != "" && say.Has(with) {
 		key = with
 	}
-	return v.Say(key, "who", e.Who, "with", e.With, "resource", e.Resource, "node", string(e.Node), "key", e.Key)
+	return say.Say(key, "who", e.Who, "with", e.With, "resource", e.Resource, "node", string(e.Node), "key", e.Key)
 }
 
 // pitfallLink returns the anchor of the pitfall that has the same scenario as r, whatever r's
 // parameters, or nil.
-func (v *view) pitfallLink(list *habits.List, r *run.Run) *anchor {
+func pitfallLink(say phrase.Catalog, list *habits.List, r *run.Run) *anchor {
 	if list == nil {
 		return nil
 	}
 	for _, h := range list.Habits {
 		if h.Scenario == r.Scenario {
-			return &anchor{h.ID, v.Say("site.libraries.habit.of", "library", h.Profiles[0].Name)}
+			return &anchor{h.ID, say.Say("site.libraries.habit.of", "library", h.Profiles[0].Name)}
 		}
 	}
 	return nil

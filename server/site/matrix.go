@@ -9,6 +9,7 @@ import (
 	"lockstep/server/cells"
 	"lockstep/sim/matrix"
 	"lockstep/sim/run"
+	"lockstep/sim/scenario"
 	"lockstep/sim/trace"
 	"lockstep/web/phrase"
 )
@@ -25,9 +26,10 @@ type Matrix interface {
 
 // matrixPage serves the failure matrix.
 type matrixPage struct {
-	matrix Matrix
-	layout *pageLayout
-	errors *errorPages
+	matrix  Matrix
+	library *scenario.Library
+	layout  *pageLayout
+	errors  *errorPages
 }
 
 func (m *matrixPage) register(mux *http.ServeMux) error {
@@ -43,7 +45,7 @@ func (m *matrixPage) render() (translatedPages, error) {
 	if err != nil {
 		return translatedPages{}, err
 	}
-	pages, err := m.layout.renderEach("matrix", func(v *view) { v.Matrix = v.matrix(all) })
+	pages, err := m.layout.renderEach("matrix", func(v *view) { v.Matrix = matrixViewBuilder{v.Lang, v.phrases, m.library}.build(all) })
 	return translatedPages{pages, true}, err
 }
 
@@ -104,59 +106,66 @@ type cellView struct {
 // outcomeSymbols lets readers distinguish outcomes without relying on colour.
 var outcomeSymbols = map[string]string{"broken": "!", "incomplete": "…", "error": "×", "guarded": "◐", "stuck": "‖", "ok": "✓", matrix.NotApplicable: "–"}
 
-// matrix builds the view from cells in row-major order.
-func (v *view) matrix(all []*matrix.Cell) *matrixView {
+// matrixViewBuilder describes the matrix in one language.
+type matrixViewBuilder struct {
+	lang    string
+	say     phrase.Catalog
+	library *scenario.Library
+}
+
+// build returns the view from cells in row-major order.
+func (b matrixViewBuilder) build(all []*matrix.Cell) *matrixView {
 	m := &matrixView{}
 	for _, o := range matrix.Outcomes {
-		entry := v.outcomeBadge(o)
+		entry := outcomeBadge(b.say, o)
 		if o == trace.VerdictStuck { // a cell says how its client was stuck
-			entry.Word = v.phrases.Say("site.matrix.legend.stuck")
+			entry.Word = b.say.Say("site.matrix.legend.stuck")
 		}
 		m.Outcomes = append(m.Outcomes, entry)
 	}
 	for _, c := range all {
-		cell := v.cell(c)
-		m.add(c, cell, v.Lang)
+		cell := b.cell(c)
+		m.add(c, cell, b.lang)
 		if c.Scenario.Overview && !c.Variant.Overview.IsZero() {
-			m.Overview.add(c, cell, v.Lang)
+			m.Overview.add(c, cell, b.lang)
 		}
 	}
 	return m
 }
 
-func (v *view) outcomeBadge(o string) badge {
+func outcomeBadge(say phrase.Catalog, o string) badge {
 	return badge{
 		Class: strings.ReplaceAll(o, "/", "-"), Sign: outcomeSymbols[o],
-		Word: cells.Outcome(v.phrases, o), Means: cells.Meaning(v.phrases, o),
+		Word: cells.Outcome(say, o), Means: cells.Meaning(say, o),
 	}
 }
 
 // cellBadge returns the badge of a cell's outcome, with its delay.
-func (v *view) cellBadge(c *matrix.Cell) badge {
-	o := v.outcomeBadge(c.Outcome)
-	o.Word = cells.Label(v.phrases, c)
+func cellBadge(say phrase.Catalog, c *matrix.Cell) badge {
+	o := outcomeBadge(say, c.Outcome)
+	o.Word = cells.Label(say, c)
 	return o
 }
 
-func (v *view) cell(c *matrix.Cell) cellView {
+func (b matrixViewBuilder) cell(c *matrix.Cell) cellView {
 	x := cellView{
-		badge:   v.cellBadge(c),
-		Caveat:  cells.Caveat(v.phrases, c),
-		Variant: matrixHeading{c.Variant.ID, c.Variant.Title.In(v.Lang)},
-		Reason:  cells.Reason(v.phrases, c),
-		More:    v.cellNotes(c),
+		badge:   cellBadge(b.say, c),
+		Caveat:  cells.Caveat(b.say, c),
+		Variant: matrixHeading{c.Variant.ID, c.Variant.Title.In(b.lang)},
+		Reason:  cells.Reason(b.say, c),
+		More:    cellNotes(b.lang, b.say, c),
 	}
-	x.Label = v.Say("site.matrix.cell", "scenario", c.Scenario.Title.In(v.Lang), "variant", x.Variant.Title, "outcome", strings.TrimSpace(x.Word+" "+x.Caveat))
+	x.Label = b.say.Say("site.matrix.cell", "scenario", c.Scenario.Title.In(b.lang), "variant", x.Variant.Title, "outcome", strings.TrimSpace(x.Word+" "+x.Caveat))
 	if c.Lacks == "" {
-		x.Run = v.runPath(&c.Run)
+		x.Run = runPath(b.library, &c.Run)
 	}
 	return x
 }
 
 // cellNotes returns the sentences that follow a cell's reason: the guarantee, the options and
 // the assumptions.
-func (v *view) cellNotes(c *matrix.Cell) []string {
-	all := []string{cells.Promise(v.phrases, c), cells.Options(v.phrases, c), cells.Assumed(v.phrases, c, v.Lang)}
+func cellNotes(lang string, say phrase.Catalog, c *matrix.Cell) []string {
+	all := []string{cells.Promise(say, c), cells.Options(say, c), cells.Assumed(say, c, lang)}
 	return slices.DeleteFunc(all, func(text string) bool { return text == "" })
 }
 

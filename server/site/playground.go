@@ -38,7 +38,7 @@ func (pp *playgroundPages) register(mux *http.ServeMux) error {
 	for _, lang := range phrase.Languages {
 		list := lazyView(pp.errors, t, "playground", func() (*view, error) {
 			v := pp.layout.view(lang, "play")
-			v.Playground = v.playground(pp.groups, pp.groupsErr)
+			v.Playground = newPlaygroundView(v.Lang, v.phrases, pp.groups, pp.groupsErr)
 			v.Title, v.Description = v.Say("play.title")+" · Lockstep", v.Say("play.lede")
 			v.Main, v.Canonical, v.Translations = "playground", lang+"/play", v.Languages
 			return v, nil
@@ -64,7 +64,7 @@ func (pp *playgroundPages) serveFront(w http.ResponseWriter, r *http.Request, li
 
 // addPicker adds the scenario list to a playground page.
 func (pp *playgroundPages) addPicker(v *view, spec *stageSpec) {
-	v.Playground = v.playground(pp.groups, pp.groupsErr)
+	v.Playground = newPlaygroundView(v.Lang, v.phrases, pp.groups, pp.groupsErr)
 	if spec.front {
 		v.Title, v.Description = v.Say("play.title")+" · Lockstep", v.Say("play.lede")
 	} else if !spec.simple {

@@ -4,6 +4,7 @@ import (
 	"strconv"
 
 	"lockstep/server/playground"
+	"lockstep/web/phrase"
 )
 
 // playgroundView is the data for the scenario list.
@@ -19,15 +20,15 @@ type scenarioGroup struct {
 
 type scenarioEntry struct{ ID, Title, Summary string }
 
-func (v *view) playground(groups []playground.Group, loadErr error) *playgroundView {
+func newPlaygroundView(lang string, say phrase.Catalog, groups []playground.Group, loadErr error) *playgroundView {
 	x := &playgroundView{Problem: publicError(loadErr, playground.File)}
 	for _, g := range groups {
-		w := scenarioGroup{ID: g.ID, Title: g.Title[v.Lang], About: g.About[v.Lang]}
+		w := scenarioGroup{ID: g.ID, Title: g.Title[lang], About: g.About[lang]}
 		if g.ID == "" {
-			w.ID, w.Title = "more", v.Say("play.more")
+			w.ID, w.Title = "more", say.Say("play.more")
 		}
 		for _, s := range g.Scenarios {
-			w.Worlds = append(w.Worlds, scenarioEntry{s.ID, s.Title(v.Lang), s.Summary(v.Lang)})
+			w.Worlds = append(w.Worlds, scenarioEntry{s.ID, s.Title(lang), s.Summary(lang)})
 		}
 		x.Groups = append(x.Groups, w)
 	}

@@ -20,8 +20,7 @@ func TestPlaygroundLists(t *testing.T) {
 		t.Error("the scenario is not there")
 	}
 	groups := append(s.config.Groups, playground.Group{Scenarios: s.config.Groups[0].Scenarios})
-	v := s.view("en", "play")
-	x := v.playground(groups, nil)
+	x := newPlaygroundView("en", s.config.Phrases["en"], groups, nil)
 	if last := x.Groups[len(x.Groups)-1]; last.ID != "more" || last.Title != "More scenarios" || last.Worlds[0].ID != "redlock" {
 		t.Errorf("the last group is %+v", last)
 	}
@@ -33,7 +32,6 @@ func TestPlaygroundLists(t *testing.T) {
 // A YAML error is shown with its position. Other errors show only the file name.
 func TestPlaygroundWithoutAList(t *testing.T) {
 	s, _ := newSite(t)
-	v := s.view("en", "play")
 	for _, row := range []struct {
 		err  error
 		want string
@@ -41,7 +39,7 @@ func TestPlaygroundWithoutAList(t *testing.T) {
 		{&strictyaml.Error{File: "playground.yaml", Line: 3, Text: "this is wrong"}, "playground.yaml:3: this is wrong"},
 		{errors.New("/secret/disk is on fire"), "playground.yaml"},
 	} {
-		if x := v.playground(nil, row.err); x.Problem != row.want {
+		if x := newPlaygroundView("en", s.config.Phrases["en"], nil, row.err); x.Problem != row.want {
 			t.Errorf("%v is shown as %q, want %q", row.err, x.Problem, row.want)
 		}
 	}

@@ -71,7 +71,7 @@ func (d *roomDemos) hasKey(r *http.Request) bool {
 }
 
 // serveCommand stores the host's key in the browser, or starts the named demo, or returns to the
-// lesson. The body of a failure is the last word of a room.refused.* phrase.
+// lesson. If it fails, the body is NAME, and the page shows the phrase room.refused.NAME.
 func (d *roomDemos) serveCommand(v *roomRequest) {
 	v.r.Body = http.MaxBytesReader(v.w, v.r.Body, maxKeyForm)
 	status, refusal := http.StatusNoContent, room.Refusal("")
@@ -124,8 +124,9 @@ func (d *roomDemos) start(v *roomRequest) (status int, _ room.Refusal) {
 	return http.StatusNoContent, ""
 }
 
-// savedAnswer says in which lesson a vote on the demo's prediction counts: the room's own if it
-// offers that demo, or else the first one that does. It returns nil if there is none.
+// savedAnswer returns where a vote on the demo's prediction is saved in the voter's progress.
+// That is the room's own lesson if it offers the demo, or else the first lesson that does. It
+// returns nil if no lesson offers the demo.
 func (d *roomDemos) savedAnswer(v *roomRequest, demo livedemo.Demo) *room.SavedAnswer {
 	if demo.Prediction == "" {
 		return nil

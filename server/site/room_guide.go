@@ -12,7 +12,7 @@ import (
 	"lockstep/web/scene"
 )
 
-// roomGuide is what a lesson's author wrote for the scene that a room shows.
+// roomGuide holds the captions and settings that a lesson gives to the scene that a room shows.
 type roomGuide struct {
 	Detail    scene.Detail
 	Chart     string // the scales and names of its lanes or pile
@@ -60,7 +60,8 @@ func (b *roomViewBuilder) addGuide(ctx context.Context, v *roomRequest, page *vi
 	if authored, err = withComparison(ctx, b.runs, authored); err != nil {
 		return err
 	}
-	// The page's first frame must not flash the full picture.
+	// Redraw the first frame at the scene's level of detail. Otherwise the full picture would
+	// appear for a moment, until the player loads.
 	p := player.New(0, 0)
 	p.Add(played.Events, true)
 	p.SeekTo(v.scene().Start, -1)

@@ -15,8 +15,8 @@ import (
 // codeExample is the sample room code in the join form.
 const codeExample = "K7M 4QX"
 
-// joinForms serves the pages that stand between a visitor and a room. They ask for a room code,
-// the presenter's key or the instructor token, or wait until the room is available.
+// joinForms serves the forms that ask for a room code, the presenter's key or the instructor
+// token, and the page that waits for an unavailable room.
 type joinForms struct {
 	layout   *pageLayout
 	errors   *errorPages

@@ -93,7 +93,7 @@ func (rp *runPages) servePage(w http.ResponseWriter, r *http.Request, p *page, e
 
 // runPath returns the path of a run's page, relative to the language root. It includes the
 // engine and scenario versions, so that the link survives an upgrade.
-func (v *view) runPath(r *run.Run) string { return "run/" + v.library.Link(r) }
+func runPath(library *scenario.Library, r *run.Run) string { return "run/" + library.Link(r) }
 
 func (rp *runPages) render(ctx context.Context, lang, link, remoteAddr string) (*page, error) {
 	r, err := run.Parse(link)
@@ -128,7 +128,7 @@ func (rp *runPages) render(ctx context.Context, lang, link, remoteAddr string) (
 
 func (rp *runPages) view(v *view, shown *lesson.Scene, events []trace.Event) (*runView, error) {
 	r := &shown.Run
-	x := &runView{Title: r.Scenario, Scenario: r.Scenario, Changes: v.changes(r), Habit: v.pitfallLink(rp.pitfalls, r)}
+	x := &runView{Title: r.Scenario, Scenario: r.Scenario, Changes: runChanges(v.phrases, r), Habit: pitfallLink(v.phrases, rp.pitfalls, r)}
 	x.Place = tree.New(r).Fragment(tree.View{Happened: -1, Compared: -1})
 	x.Notice = upgradeNotice(rp.library, v.phrases, r)
 	if definition, err := rp.library.Resolve(r); err == nil {
@@ -138,19 +138,19 @@ func (rp *runPages) view(v *view, shown *lesson.Scene, events []trace.Event) (*r
 		x.Summary = "" // the scenario's summary describes the built-in lock
 	}
 	end := &events[len(events)-1]
-	x.Outcome = v.runBadge(events)
+	x.Outcome = runBadge(v.phrases, events)
 	if c, ok := rp.matrix.Of(r, events); ok && currentEdition(rp.library, r) {
-		x.Cell = append([]string{cells.Reason(v.phrases, c)}, v.cellNotes(c)...)
+		x.Cell = append([]string{cells.Reason(v.phrases, c)}, cellNotes(v.Lang, v.phrases, c)...)
 	} else if x.Habit != nil {
 		c := summarizeRun(r, events)
-		x.Cell = append([]string{cells.Reason(v.phrases, &c.Cell)}, v.cellNotes(&c.Cell)...)
+		x.Cell = append([]string{cells.Reason(v.phrases, &c.Cell)}, cellNotes(v.Lang, v.phrases, &c.Cell)...)
 	}
 	x.Verdict = v.Say("site.run.verdict", "outcome", end.Verdict, "hash", end.Hash)
-	steps, total := v.narrateSteps(events)
+	steps, total := narrateSteps(v.phrases, events)
 	if len(steps) < total {
 		x.Truncated = v.Say("site.run.told.cut", "n", strconv.Itoa(len(steps)), "all", strconv.Itoa(total))
 	}
-	x.StepGroups = v.groupSteps(steps)
+	x.StepGroups = groupSteps(v.phrases, steps)
 	var err error
 	x.Figure, err = lesson.StandaloneFigure(shown, events, lesson.Options{Phrases: rp.phrases, Source: rp.sources.of(r)})
 	return x, err
@@ -189,7 +189,7 @@ func keyMoment(events []trace.Event) trace.Time {
 }
 
 // runBadge returns the badge and headline of a finished run.
-func (v *view) runBadge(events []trace.Event) *badge {
+func runBadge(say phrase.Catalog, events []trace.Event) *badge {
 	result := events[len(events)-1].Verdict
 	class := result
 	if result == trace.VerdictError {
@@ -198,6 +198,6 @@ func (v *view) runBadge(events []trace.Event) *badge {
 	why := because.Of(because.Pointers(events))
 	return &badge{
 		Class: class, Sign: cmp.Or(outcomeSymbols[result], "…"),
-		Word: verdict.Label(v.phrases, result, &why), Means: verdict.Headline(v.phrases, events),
+		Word: verdict.Label(say, result, &why), Means: verdict.Headline(say, events),
 	}
 }

@@ -6,6 +6,7 @@ import (
 
 	"lockstep/sim/trace"
 	"lockstep/web/narrate"
+	"lockstep/web/phrase"
 	"lockstep/web/words"
 )
 
@@ -32,7 +33,7 @@ type stepGroup struct {
 
 // narrateSteps narrates up to maxNarratedSteps of a run, and returns the total number of
 // steps.
-func (v *view) narrateSteps(events []trace.Event) (narrated []narratedStep, all int) {
+func narrateSteps(say phrase.Catalog, events []trace.Event) (narrated []narratedStep, all int) {
 	steps := stepsOf(events)
 	ranks := make([]stepRank, len(steps))
 	for i, s := range steps {
@@ -43,7 +44,7 @@ func (v *view) narrateSteps(events []trace.Event) (narrated []narratedStep, all 
 	for i, s := range steps {
 		group := events[s.First:s.End]
 		if chosen[i] {
-			narrated = append(narrated, narratedStep{Time: words.Clocked(group[0].T), Text: narrate.Group(v.phrases, state, group), Major: ranks[i] == rankMajor})
+			narrated = append(narrated, narratedStep{Time: words.Clocked(group[0].T), Text: narrate.Group(say, state, group), Major: ranks[i] == rankMajor})
 		}
 		for i := range group {
 			state.Apply(&group[i])
@@ -103,7 +104,7 @@ func selectSteps(ranks []stepRank, limit int) []bool {
 }
 
 // groupSteps collapses the steps between major ones, if the run is long.
-func (v *view) groupSteps(steps []narratedStep) []stepGroup {
+func groupSteps(say phrase.Catalog, steps []narratedStep) []stepGroup {
 	if len(steps) <= maxExpandedSteps {
 		return []stepGroup{{Steps: steps}}
 	}
@@ -115,7 +116,7 @@ func (v *view) groupSteps(steps []narratedStep) []stepGroup {
 		}
 		part := stepGroup{Steps: steps[:n]}
 		if !steps[0].Major && n > 1 { // collapsing a single step saves no space
-			part.Fold = v.Say("site.run.folded", "n", strconv.Itoa(n), "from", steps[0].Time, "to", steps[n-1].Time)
+			part.Fold = say.Say("site.run.folded", "n", strconv.Itoa(n), "from", steps[0].Time, "to", steps[n-1].Time)
 		}
 		all, steps = append(all, part), steps[n:]
 	}

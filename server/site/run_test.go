@@ -59,7 +59,7 @@ func TestRunOfACell(t *testing.T) {
 // A long list of changes is truncated, with a count of the rest.
 func TestManyChanges(t *testing.T) {
 	s, _ := newSite(t)
-	got := s.view("en", "").changes(&run.Run{Params: slices.Repeat([]run.Param{{Name: "lock.ttl", Value: "9s"}}, maxListedChanges+3)})
+	got := runChanges(s.config.Phrases["en"], &run.Run{Params: slices.Repeat([]run.Param{{Name: "lock.ttl", Value: "9s"}}, maxListedChanges+3)})
 	if len(got) != maxListedChanges+1 || got[maxListedChanges] != "and 3 more" {
 		t.Errorf("%d changes are listed, the last %q", len(got), got[len(got)-1])
 	}
@@ -128,16 +128,16 @@ func TestSelectSteps(t *testing.T) {
 // In a long run, the steps between major ones are collapsed, and none is lost.
 func TestGroupSteps(t *testing.T) {
 	s, _ := newSite(t)
-	v := s.view("en", "")
+	say := s.config.Phrases["en"]
 	var steps []narratedStep
 	for i := range maxExpandedSteps + 1 {
 		steps = append(steps, narratedStep{Time: strconv.Itoa(i) + " s", Major: i%50 == 0 || i == 49})
 	}
-	if got := v.groupSteps(steps[:maxExpandedSteps]); len(got) != 1 || got[0].Fold != "" {
+	if got := groupSteps(say, steps[:maxExpandedSteps]); len(got) != 1 || got[0].Fold != "" {
 		t.Errorf("few steps are folded: %+v", got)
 	}
 	n := 0
-	for _, part := range v.groupSteps(steps) {
+	for _, part := range groupSteps(say, steps) {
 		if (part.Fold != "") == part.Steps[0].Major {
 			t.Errorf("label %q for %+v", part.Fold, part.Steps)
 		}
@@ -146,7 +146,7 @@ func TestGroupSteps(t *testing.T) {
 	if n != len(steps) {
 		t.Errorf("the groups hold %d of %d steps", n, len(steps))
 	}
-	if got := v.groupSteps(steps)[1].Fold; got != "48 more steps, from 1 s to 48 s" {
+	if got := groupSteps(say, steps)[1].Fold; got != "48 more steps, from 1 s to 48 s" {
 		t.Errorf("the collapsed label is %q", got)
 	}
 }

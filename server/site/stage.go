@@ -78,7 +78,7 @@ func (b *stageBuilder) build(ctx context.Context, lang string, spec stageSpec, r
 	}
 	x := &stageView{
 		Scenario: definition.ID, Title: shown.Title, Summary: definition.Summary(lang),
-		Link: shown.Link, Run: strings.Repeat("../", strings.Count(rest, "/")) + v.runPath(&spec.run), Start: int64(shown.Start), Seed: strconv.FormatUint(spec.run.Seed, 10), view: v,
+		Link: shown.Link, Run: strings.Repeat("../", strings.Count(rest, "/")) + runPath(b.library, &spec.run), Start: int64(shown.Start), Seed: strconv.FormatUint(spec.run.Seed, 10), view: v,
 	}
 	if spec.challenge != nil {
 		x.Detail, x.Simple = spec.challenge.Detail, spec.challenge.Detail.Simple()
@@ -97,9 +97,9 @@ func (b *stageBuilder) build(ctx context.Context, lang string, spec stageSpec, r
 	}
 	x.Example = exampleCommand(&played.Events[0])
 	j := verdict.Judge(v.phrases, because.Pointers(played.Events))
-	x.Verdict = v.verdictView(&j)
+	x.Verdict = newVerdictView(v.phrases, &j)
 	x.listEvents(played.Events, x.Wide.Happened)
-	x.Fieldsets = v.fieldsets(knobs)
+	x.Fieldsets = paramFieldsets(v.phrases, knobs)
 	v.Stage = x
 	v.Title = x.Title + " · Lockstep"
 	v.Description = x.Summary
@@ -107,7 +107,7 @@ func (b *stageBuilder) build(ctx context.Context, lang string, spec stageSpec, r
 	if spec.challenge != nil {
 		v.addChallenge(&spec, attempt.Judge(v.phrases, spec.challenge, &spec.run, played.Events).Judge)
 	} else {
-		x.Fieldsets = append(x.Fieldsets, v.seedField())
+		x.Fieldsets = append(x.Fieldsets, seedFieldset(v.phrases))
 	}
 	if spec.lab {
 		x.addLab(played.Events)

@@ -13,6 +13,7 @@ import (
 	"lockstep/sim/profile"
 	"lockstep/sim/run"
 	"lockstep/sim/scenario"
+	"lockstep/web/phrase"
 	"lockstep/web/words"
 )
 
@@ -101,32 +102,32 @@ var inputFormats = map[playground.Form]struct{ name, pattern string }{
 	playground.Name:             {"name", `[!-~]+`},
 }
 
-// fieldsets builds the parameter form.
-func (v *view) fieldsets(knobs []playground.Knob) []fieldset {
+// paramFieldsets builds the parameter form.
+func paramFieldsets(say phrase.Catalog, knobs []playground.Knob) []fieldset {
 	var sets []fieldset
 	for i, k := range knobs {
 		if i == 0 || k.Part != knobs[i-1].Part || k.Of != knobs[i-1].Of {
-			sets = append(sets, fieldset{Legend: v.Say("play.part."+partNames[k.Part], "name", k.Of)})
+			sets = append(sets, fieldset{Legend: say.Say("play.part."+partNames[k.Part], "name", k.Of)})
 		}
 		set := &sets[len(sets)-1]
-		set.Fields = append(set.Fields, v.field(k, "param-"+strconv.Itoa(i)))
+		set.Fields = append(set.Fields, paramField(say, k, "param-"+strconv.Itoa(i)))
 	}
 	return sets
 }
 
-// seedField returns the fieldset for the run's seed.
-func (v *view) seedField() fieldset {
-	return fieldset{Legend: v.Say("play.part.run"), Fields: []field{{
-		ID: "param-seed", Name: "seed", Label: v.Say("play.param.seed"), Default: "0", Value: "0",
-		Pattern: seedPattern, Numeric: true, Hint: v.Say("play.bounds.seed"),
+// seedFieldset returns the fieldset for the run's seed.
+func seedFieldset(say phrase.Catalog) fieldset {
+	return fieldset{Legend: say.Say("play.part.run"), Fields: []field{{
+		ID: "param-seed", Name: "seed", Label: say.Say("play.param.seed"), Default: "0", Value: "0",
+		Pattern: seedPattern, Numeric: true, Hint: say.Say("play.bounds.seed"),
 	}}}
 }
 
-func (v *view) field(k playground.Knob, id string) field {
-	f := field{ID: id, Name: k.Path, Label: v.Say("play.param." + k.Topic), Default: k.Default, Value: k.Default, Kinds: strings.Join(k.Kinds, " ")}
+func paramField(say phrase.Catalog, k playground.Knob, id string) field {
+	f := field{ID: id, Name: k.Path, Label: say.Say("play.param." + k.Topic), Default: k.Default, Value: k.Default, Kinds: strings.Join(k.Kinds, " ")}
 	if k.Form == playground.Choice {
 		for _, option := range k.Options {
-			f.Options = append(f.Options, selectOption{option, v.optionLabel(k.Topic, option)})
+			f.Options = append(f.Options, selectOption{option, optionLabel(say, k.Topic, option)})
 		}
 		return f
 	}
@@ -142,29 +143,29 @@ func (v *view) field(k playground.Knob, id string) field {
 	if k.Form == playground.Duration && k.Unbounded {
 		bounds = "span.least"
 	}
-	f.Hint = v.Say("play.bounds."+bounds, "least", k.Least, "most", k.Most)
+	f.Hint = say.Say("play.bounds."+bounds, "least", k.Least, "most", k.Most)
 	if f.Duration = k.Form == playground.Duration || k.Form == playground.DurationRange || k.Form == playground.OptionalDuration; f.Duration {
-		f.Hint = v.Say("card.milliseconds", "hint", f.Hint)
+		f.Hint = say.Say("card.milliseconds", "hint", f.Hint)
 	}
 	return f
 }
 
 // optionLabel returns the display name of a select option.
-func (v *view) optionLabel(topic, value string) string {
+func optionLabel(say phrase.Catalog, topic, value string) string {
 	switch {
 	case topic == "wait" && value == playground.WaitOn:
-		return v.Say("play.param.wait.on")
+		return say.Say("play.param.wait.on")
 	case topic == "wait":
-		return v.Say("play.param.wait.off")
+		return say.Say("play.param.wait.off")
 	case topic == scenario.ProgramFileParam:
 		return path.Base(value)
-	case topic != "profile" && !v.phrases.Has(words.OptionKey(topic, value)): // such as a duration
+	case topic != "profile" && !say.Has(words.OptionKey(topic, value)): // such as a duration
 		return value
 	case topic != "profile":
-		return v.Say(words.OptionKey(topic, value))
+		return say.Say(words.OptionKey(topic, value))
 	}
 	if value == "" {
-		return v.Say("play.param.profile.none")
+		return say.Say("play.param.profile.none")
 	}
 	p, err := profile.Find(value)
 	if err != nil {

@@ -31,8 +31,8 @@ func TestFormsOfAllScenarios(t *testing.T) {
 			t.Fatal(err)
 		}
 		for _, lang := range phrase.Languages {
-			v := s.view(lang, "play/"+name)
-			fields := allFields(append(v.fieldsets(knobs), v.seedField()))
+			say := s.config.Phrases[lang]
+			fields := allFields(append(paramFieldsets(say, knobs), seedFieldset(say)))
 			if len(fields) != len(knobs)+1 {
 				t.Fatalf("%s: %d fields of %d values and the seed", name, len(fields), len(knobs))
 			}
@@ -113,7 +113,7 @@ func TestFieldsOfOtherKindsOfLock(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	for _, f := range allFields(s.view("en", "play/setnx-crash").fieldsets(knobs)) {
+	for _, f := range allFields(paramFieldsets(s.config.Phrases["en"], knobs)) {
 		if f.Name == "lock.drift" && f.Kinds == trace.LockRedlock {
 			return
 		}

@@ -105,7 +105,7 @@ func TestFiguresNameEngineAndEdition(t *testing.T) {
 // The event list ends with the step at the time shown.
 func TestStageEventList(t *testing.T) {
 	s, _ := newSite(t)
-	v := s.view("en", "play/redlock")
+	v := newPageLayout(&s.config).view("en", "play/redlock")
 	played, err := s.config.Runs.Trace(t.Context(), (&run.Run{Scenario: "redlock"}).Link())
 	if err != nil {
 		t.Fatal(err)

@@ -11,6 +11,7 @@ import (
 	"lockstep/web/board"
 	"lockstep/web/icon"
 	"lockstep/web/narrate"
+	"lockstep/web/phrase"
 	"lockstep/web/player"
 	"lockstep/web/scene"
 	"lockstep/web/verdict"
@@ -55,10 +56,10 @@ type eventView struct {
 	Now        bool
 }
 
-func (v *view) verdictView(j *verdict.Verdict) verdictView {
-	x := verdictView{Outcome: j.Outcome, Headline: words.Unbroken(j.Headline), Why: words.Unbroken(j.Why), Promise: words.Unbroken(j.Promise), Gap: v.Say("sentence.and", "sentence", "", "more", "")}
+func newVerdictView(say phrase.Catalog, j *verdict.Verdict) verdictView {
+	x := verdictView{Outcome: j.Outcome, Headline: words.Unbroken(j.Headline), Why: words.Unbroken(j.Why), Promise: words.Unbroken(j.Promise), Gap: say.Say("sentence.and", "sentence", "", "more", "")}
 	if j.Seq >= 0 {
-		x.Go = v.Say("stage.go", "t", words.Reading(v.phrases, trace.Local(j.At)))
+		x.Go = say.Say("stage.go", "t", words.Reading(say, trace.Local(j.At)))
 	}
 	return x
 }

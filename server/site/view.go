@@ -5,7 +5,6 @@ import (
 
 	"lockstep/server/internal/tutor/model"
 	"lockstep/server/lesson"
-	"lockstep/sim/scenario"
 	"lockstep/web/phrase"
 )
 
@@ -42,6 +41,7 @@ type view struct {
 	Class        *classView
 	Classes      bool // this server has classes
 	HasRooms     bool // this server has rooms
+	Programs     bool // this server runs learners' programs
 
 	Home            *homeSceneView
 	Model           *model.Tutor // nil if no language model is configured
@@ -51,7 +51,6 @@ type view struct {
 
 	phrases       phrase.Catalog
 	assets        Assets
-	library       *scenario.Library
 	scenarioCount int // number of scenarios in the playground
 }
 

@@ -63,7 +63,7 @@ interface ExerciseCheck {
   run?: ProgramRun;
 }
 
-/** The reply to POST /LANG/code; see server/site/editor_run.go. */
+/** The reply to POST /LANG/code; see server/site/editor_reply.go. */
 interface ProgramReply {
   source?: string;
   run?: ProgramRun;

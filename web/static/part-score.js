@@ -1,5 +1,5 @@
-// Scores the saved answers at the end of a part. server/site/score.go supplies the right
-// ones, and wasm/course/saved.go defines the saved form.
+// Scores the saved answers at the end of a part. server/site/lesson_score.go supplies the
+// right ones, and wasm/course/saved.go defines the saved form.
 
 /**
  * @typedef {{id: string, kind: string, optional?: boolean, editions: string[], options?: string[],

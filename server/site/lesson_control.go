@@ -21,6 +21,14 @@ type controlAPI struct {
 	phrases map[string]phrase.Catalog
 	errors  *errorPages
 	log     *slog.Logger
+
+	cache sync.Map // *cachedControl by controlKey
+}
+
+// controlKey identifies a control in the cache.
+type controlKey struct {
+	lang  string
+	scene *lesson.Scene
 }
 
 // cachedControl holds the results of one control, which are computed on first request.
@@ -34,32 +42,34 @@ type cachedControl struct {
 
 func (a *controlAPI) register(mux *http.ServeMux) error {
 	for _, lang := range phrase.Languages {
-		var controls sync.Map // *cachedControl by *lesson.Scene
-		mux.HandleFunc("GET /"+lang+"/control/{slug}/{scene}", func(w http.ResponseWriter, r *http.Request) {
-			l, ok := a.course.Lesson(lang, r.PathValue("slug"))
-			i := -1
-			if ok {
-				i = slices.IndexFunc(l.Scenes, func(c *lesson.Scene) bool { return c.ID == r.PathValue("scene") && c.Control != nil })
-			}
-			if i < 0 {
-				a.errors.serve(w, r, http.StatusNotFound)
-				return
-			}
-			control, _ := controls.LoadOrStore(l.Scenes[i], &cachedControl{lesson: l, scene: i})
-			body, err := a.results(r.Context(), control.(*cachedControl))
-			if err != nil {
-				if r.Context().Err() == nil {
-					a.log.Error("site: cannot compute a lesson's control", "lesson", r.PathValue("slug"), "scene", r.PathValue("scene"), "err", err)
-				}
-				a.errors.serve(w, r, http.StatusInternalServerError)
-				return
-			}
-			w.Header().Set("Content-Type", "application/json")
-			w.Header().Set("Cache-Control", "no-cache")
-			w.Write(body)
-		})
+		mux.HandleFunc("GET /"+lang+"/control/{slug}/{scene}", a.serve)
 	}
 	return nil
+}
+
+func (a *controlAPI) serve(w http.ResponseWriter, r *http.Request) {
+	lang := langOf(r)
+	l, ok := a.course.Lesson(lang, r.PathValue("slug"))
+	i := -1
+	if ok {
+		i = slices.IndexFunc(l.Scenes, func(c *lesson.Scene) bool { return c.ID == r.PathValue("scene") && c.Control != nil })
+	}
+	if i < 0 {
+		a.errors.serve(w, r, http.StatusNotFound)
+		return
+	}
+	control, _ := a.cache.LoadOrStore(controlKey{lang, l.Scenes[i]}, &cachedControl{lesson: l, scene: i})
+	body, err := a.results(r.Context(), control.(*cachedControl))
+	if err != nil {
+		if r.Context().Err() == nil {
+			a.log.Error("site: cannot compute a lesson's control", "lesson", r.PathValue("slug"), "scene", r.PathValue("scene"), "err", err)
+		}
+		a.errors.serve(w, r, http.StatusInternalServerError)
+		return
+	}
+	w.Header().Set("Content-Type", "application/json")
+	w.Header().Set("Cache-Control", "no-cache")
+	w.Write(body)
 }
 
 func (a *controlAPI) results(ctx context.Context, c *cachedControl) ([]byte, error) {

@@ -9,6 +9,7 @@ import (
 
 	"lockstep/server/lesson"
 	"lockstep/sim/run"
+	"lockstep/web/phrase"
 )
 
 // challengeView is the data for challenge.html. Text from the lesson is in the lesson's
@@ -53,7 +54,7 @@ func (pp *playgroundPages) serveChallenge(w http.ResponseWriter, r *http.Request
 // progress toward the goal.
 func (v *view) addChallenge(spec *stageSpec, grade string) {
 	x := v.Stage
-	x.Challenge = v.newChallengeView(spec, grade)
+	x.Challenge = newChallengeView(v.Lang, v.phrases, spec, grade)
 	x.Title, x.Summary = v.Say("lesson.challenge."+spec.challenge.Kind), ""
 	for _, set := range x.Fieldsets {
 		for i := range set.Fields {
@@ -70,13 +71,13 @@ func (v *view) addChallenge(spec *stageSpec, grade string) {
 	v.Translations = v.translationsOf(spec.lesson)
 }
 
-func (v *view) newChallengeView(spec *stageSpec, grade string) *challengeView {
+func newChallengeView(lang string, say phrase.Catalog, spec *stageSpec, grade string) *challengeView {
 	x := &challengeView{Challenge: spec.challenge, Lesson: spec.lesson, Back: "../" + spec.lesson.Slug + "#" + spec.challenge.ID, Attempt: grade}
-	if spec.lesson.Lang != v.Lang {
+	if spec.lesson.Lang != lang {
 		x.Lang = spec.lesson.Lang
 	}
 	for i, text := range spec.challenge.Hints {
-		x.NumberedHints = append(x.NumberedHints, hint{v.Say("lesson.hint", "n", strconv.Itoa(i+1), "of", strconv.Itoa(len(spec.challenge.Hints))), text})
+		x.NumberedHints = append(x.NumberedHints, hint{say.Say("lesson.hint", "n", strconv.Itoa(i+1), "of", strconv.Itoa(len(spec.challenge.Hints))), text})
 	}
 	return x
 }

@@ -145,7 +145,7 @@ func TestChallengeParametersHaveFields(t *testing.T) {
 				}
 			}
 			for _, lang := range phrase.Languages {
-				for _, f := range allFields((&view{phrases: said[lang]}).fieldsets(knobs)) {
+				for _, f := range allFields(paramFieldsets(said[lang], knobs)) {
 					if f.Default == "" || f.Label == "" || unresolvedPhrase.MatchString(f.Label) || unresolvedPhrase.MatchString(f.Hint) || strings.Contains(f.Label, "play.") {
 						t.Errorf("%s/%s, %s: the field of %s is %+v", l.Slug, x.ID, lang, f.Name, f)
 					}
