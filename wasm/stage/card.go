@@ -109,6 +109,6 @@ func (s *Stage) watchSolution(arg string) {
 	if len(r.Actions) > 0 {
 		at = max(r.Actions[0].At-1, 0)
 	}
-	s.editor.showEdit(&transition{at: at, happened: -1, play: true, announcement: s.branchAnnouncement(s.history.tree.Current()), push: true})
+	s.editor.showEdit(&transition{at: at, happened: -1, play: true, announcement: s.names.announcement(), push: true})
 	s.replay.request(s.history.current().Link, at, false)
 }

@@ -116,7 +116,7 @@ func TestWatchingSolutionDoesNotSolve(t *testing.T) {
 	r := newChallengeHarness(t, "crash")
 	r.watchSolution()
 	b := r.s.history.tree.Branches()[r.s.history.tree.Current()]
-	if b.Link != solutionRun().Link() || r.s.branchName(r.s.history.tree.Current()) != "Solution" || b.Parent >= 0 {
+	if b.Link != solutionRun().Link() || r.s.names.of(r.s.history.tree.Current()) != "Solution" || b.Parent >= 0 {
 		t.Errorf("current branch = %+v", b)
 	}
 	if !r.f.Player().Playing() || r.f.Player().Time() > 300_000 {

@@ -119,7 +119,7 @@ func TestComparisonSurvivesUndo(t *testing.T) {
 	if r.s.history.compared != other {
 		t.Fatalf("compared branch = %v", r.s.history.compared)
 	}
-	if r.do("undo", ""); r.s.history.compared != other || r.s.compare.run.link != other || r.view.other == nil {
+	if r.do("undo", ""); r.s.history.compared != other || r.s.compare.other.link != other || r.view.other == nil {
 		t.Error("the comparison is with another branch")
 	}
 }
@@ -138,11 +138,11 @@ func TestCompareIdenticalAndShorterRuns(t *testing.T) {
 	r.do("branch", "0")
 	r.do("compare-to", strconv.Itoa(len(r.s.history.tree.Branches())-1))
 	r.key("End")
-	over := r.s.compare.run.events[len(r.s.compare.run.events)-1].T
+	over := r.s.compare.other.events[len(r.s.compare.other.events)-1].T
 	if r.view.has(DifferenceButton, "hidden") || over >= r.fig.time || r.view.otherAt != over {
 		t.Errorf("the other is drawn at %d, ended at %d; this is at %d", r.view.otherAt, over, r.fig.time)
 	}
-	if n := testing.AllocsPerRun(10, r.s.drawComparison); n > 1 { // one for the seek, none for branch names
+	if n := testing.AllocsPerRun(10, r.s.compare.draw); n > 1 { // one for the seek, none for branch names
 		t.Errorf("an idle frame makes %v allocations, want at most 1", n)
 	}
 }
@@ -154,11 +154,11 @@ func TestOnlyDefaultRunIsNamedMain(t *testing.T) {
 	r.do("branch", "0")
 	r.do("branch-menu", "0")
 	r.do("delete", "")
-	if got := r.s.branchName(0); got == "main" || !strings.Contains(got, "n1") {
+	if got := r.s.names.of(0); got == "main" || !strings.Contains(got, "n1") {
 		t.Errorf("the remaining branch is named %q", got)
 	}
-	if r.do("undo", ""); r.s.branchName(0) != "main" {
-		t.Errorf("the default run is named %q", r.s.branchName(0))
+	if r.do("undo", ""); r.s.names.of(0) != "main" {
+		t.Errorf("the default run is named %q", r.s.names.of(0))
 	}
 }
 

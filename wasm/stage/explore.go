@@ -30,5 +30,5 @@ func (s *Stage) showFailure(arg string) {
 		s.editor.showError(err)
 		return
 	}
-	s.editor.showNewBranch(&transition{at: trace.Time(at), happened: -1, announcement: s.branchAnnouncement(s.history.tree.Current())})
+	s.editor.showNewBranch(&transition{at: trace.Time(at), happened: -1, announcement: s.names.announcement()})
 }

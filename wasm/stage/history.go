@@ -38,6 +38,18 @@ func currentBranch(t *tree.Tree) *tree.Branch { return &t.Branches()[t.Current()
 // current returns the current branch, which may not be shown yet.
 func (h *history) current() *tree.Branch { return currentBranch(h.tree) }
 
+// branchesID identifies a list of branches. A tree replaces its slice of branches instead of
+// modifying it, so equal IDs mean equal lists.
+type branchesID struct {
+	first *tree.Branch
+	count int
+}
+
+func (h *history) branchesID() branchesID {
+	all := h.tree.Branches()
+	return branchesID{&all[0], len(all)}
+}
+
 // lastActionTime returns the time of the current branch's last action.
 func (h *history) lastActionTime() trace.Time {
 	actions := h.current().Run.Actions

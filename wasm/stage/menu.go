@@ -17,7 +17,6 @@ type dialogState struct {
 	offers     []hands.Offer
 	path       []int        // indexes of the open submenus, outermost first
 	amount     *hands.Offer // the offer whose duration is being entered
-	branch     string       // link of the branch being renamed or deleted
 }
 
 // openTargetList lists the objects that a fault can target.

@@ -57,7 +57,8 @@ func (s *Stage) SetScene(scene viewer.Scene) {
 	s.figure.SetScene(scene)
 	s.history.defaultRun = own
 	s.room.applied, s.room.captionTime = Standing{}, ""
-	s.names, s.branches = branchNames{}, branchTabs{}
+	s.names.invalidate()
+	s.branches.invalidate()
 	s.verdict.invalidate() // the verdict on the page is the old scene's
 	s.Redraw()
 }

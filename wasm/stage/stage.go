@@ -20,11 +20,8 @@ type Stage struct {
 	page    Page
 	phrases phrase.Catalog
 
-	dialog   dialogState
-	console  console
-	branches branchTabs
-	names    branchNames
-	compare  comparison
+	dialog  dialogState
+	console console
 
 	challenge  Challenge
 	card       cardView
@@ -49,6 +46,9 @@ type Stage struct {
 	switcher   *switcher
 	editor     *editor
 	navigation *navigation
+	names      *branchNames
+	branches   *branchBar
+	compare    *comparison
 
 	enabled bool // whether View.Enable has been called
 }
@@ -86,6 +86,10 @@ func New(v *viewer.Viewer, figure viewer.View, view View, page Page, scene viewe
 	s.cache.onEvents = s.switcher.finishIfLoaded
 	s.editor = &editor{phrases: s.phrases, figure: s.figure, playback: s.playback, history: s.history, switcher: s.switcher, address: s.address, redirect: s.redirect, outcome: s.outcome, rules: s.rules, result: s.result}
 	s.navigation = &navigation{page: page, phrases: s.phrases, figure: s.figure, playback: s.playback, history: s.history, cache: s.cache, switcher: s.switcher, dialogs: s.dialogs, address: s.address, fragments: s.fragments, redirect: s.redirect, tabs: s.tabs, diagram: s.diagram}
+	s.names = &branchNames{phrases: s.phrases, figure: s.figure, history: s.history}
+	s.branches = &branchBar{view: view, phrases: s.phrases, playback: s.playback, history: s.history, names: s.names, dialogs: s.dialogs, editor: s.editor}
+	s.dialogs.onClose = append(s.dialogs.onClose, s.branches.dialogClosed)
+	s.compare = &comparison{view: view, phrases: s.phrases, figure: s.figure, link: s.link, playback: s.playback, history: s.history, cache: s.cache, names: s.names, dialogs: s.dialogs, address: s.address}
 	s.navigation.start()
 	return s, s.figure
 }
@@ -102,14 +106,14 @@ func (s *Stage) Framed() {
 		s.enabled = true
 		s.view.Enable()
 	}
-	s.drawBranches()
+	s.branches.draw(s.enabled)
 	s.verdict.draw()
 	if !s.enabled {
 		return
 	}
 	s.syncViews()
-	s.drawComparison()
-	s.timeline.drawLanes(s.playback.shown, s.divergencePosition())
+	s.compare.draw()
+	s.timeline.drawLanes(s.playback.shown, s.compare.divergence())
 	s.timeline.drawVisited(s.playback.shown)
 	s.updateConsole()
 	s.replay.startIfReady()
@@ -152,7 +156,7 @@ func (s *Stage) syncViews() {
 
 // Redraw redraws everything after a resize.
 func (s *Stage) Redraw() {
-	s.compare.drawn = false
+	s.compare.invalidate()
 	s.events.invalidate()
 	s.figure.Redraw()
 }
@@ -177,16 +181,16 @@ var commands = [...]struct {
 	{"amount", func(s *Stage, arg string) { s.choosePreset(arg) }},
 	{"other", func(s *Stage, arg string) { s.openAmountDialog(arg) }},
 	{"menu-back", func(s *Stage, arg string) { s.menuBack(arg) }},
-	{"branch", func(s *Stage, arg string) { s.chooseBranch(arg) }},
-	{"branch-menu", func(s *Stage, arg string) { s.openBranchMenu(arg) }},
-	{"rename", func(s *Stage, arg string) { s.openRenameDialog(arg) }},
-	{"delete", func(s *Stage, arg string) { s.deleteBranch(arg) }},
-	{"undo", func(s *Stage, arg string) { s.undo(arg) }},
-	{"redo", func(s *Stage, arg string) { s.redo(arg) }},
-	{"compare", func(s *Stage, arg string) { s.openCompare(arg) }},
-	{"compare-to", func(s *Stage, arg string) { s.compareTo(arg) }},
-	{"compare-end", func(s *Stage, arg string) { s.endCompare(arg) }},
-	{"difference", func(s *Stage, arg string) { s.seekDifference(arg) }},
+	{"branch", func(s *Stage, arg string) { s.branches.choose(arg) }},
+	{"branch-menu", func(s *Stage, arg string) { s.branches.openMenu(arg) }},
+	{"rename", func(s *Stage, arg string) { s.branches.openRenameDialog() }},
+	{"delete", func(s *Stage, arg string) { s.branches.delete() }},
+	{"undo", func(s *Stage, arg string) { s.branches.undo() }},
+	{"redo", func(s *Stage, arg string) { s.branches.redo() }},
+	{"compare", func(s *Stage, arg string) { s.compare.openMenu(arg) }},
+	{"compare-to", func(s *Stage, arg string) { s.compare.start(parseIndex(arg)) }},
+	{"compare-end", func(s *Stage, arg string) { s.compare.end() }},
+	{"difference", func(s *Stage, arg string) { s.compare.seekDifference() }},
 	{"share", func(s *Stage, arg string) { s.share.open() }},
 	{"copy", func(s *Stage, arg string) { s.share.copyLink() }},
 	{"params", func(s *Stage, arg string) { s.openParams(arg) }},
@@ -221,9 +225,7 @@ func (s *Stage) Do(name, arg string) bool {
 func (s *Stage) Retry() {
 	s.cache.retry()
 	s.redirect.retry()
-	if s.compare.call != nil {
-		s.compare.call.Retry()
-	}
+	s.compare.retry()
 	s.outcome.retry()
 }
 
@@ -236,7 +238,7 @@ func (s *Stage) Submit(name string, fields []Field) {
 	case "amount":
 		s.submitAmount(fields)
 	case "name":
-		s.submitName(fields)
+		s.branches.rename(fieldValue(fields, "name"))
 	case "time":
 		s.submitTime(fieldValue(fields, "time"))
 	case "params":

@@ -1,0 +1,74 @@
+package stage
+
+import (
+	"strconv"
+
+	"lockstep/wasm/viewer"
+	"lockstep/web/narrate"
+	"lockstep/web/phrase"
+	"lockstep/web/tree"
+)
+
+// branchNames names the tree's branches.
+type branchNames struct {
+	phrases phrase.Catalog
+	figure  *viewer.Figure
+	history *history
+
+	// The names before duplicates are numbered. They are cached, because deriving a name is
+	// slow for runs with many actions.
+	base   []string
+	baseOf branchesID
+}
+
+// of returns the name that the user gave branch i, or else a description of how it differs
+// from its parent. Duplicate descriptions are numbered from the second on.
+func (n *branchNames) of(i int) string {
+	n.updateCache()
+	name, count := n.base[i], 1
+	for _, other := range n.base[:i] {
+		if other == name {
+			count++
+		}
+	}
+	if count == 1 || n.history.tree.Branches()[i].Name != "" {
+		return name
+	}
+	return n.phrases.Say("stage.branch.again", "name", name, "n", strconv.Itoa(count))
+}
+
+// current returns the name of the current branch.
+func (n *branchNames) current() string { return n.of(n.history.tree.Current()) }
+
+// announcement returns the screen reader text for switching to the current branch.
+func (n *branchNames) announcement() string {
+	return n.phrases.Say("viewer.branch.shown", "name", n.current())
+}
+
+// invalidate empties the cache. Call it when the default run changes.
+func (n *branchNames) invalidate() { n.baseOf = branchesID{} }
+
+func (n *branchNames) updateCache() {
+	id := n.history.branchesID()
+	if n.baseOf == id {
+		return
+	}
+	all := n.history.tree.Branches()
+	n.base, n.baseOf = make([]string, len(all)), id
+	for i := range all {
+		n.base[i] = n.baseName(all, &all[i])
+	}
+}
+
+func (n *branchNames) baseName(all []tree.Branch, b *tree.Branch) string {
+	parent := n.history.defaultRun
+	switch {
+	case b.Name != "":
+		return b.Name
+	case b.Link == n.figure.Scene().Run:
+		return n.phrases.Say("stage.branch.first")
+	case b.Parent >= 0:
+		parent = all[b.Parent].Run
+	}
+	return narrate.Changed(n.phrases, parent, b.Run)
+}
