@@ -15,8 +15,8 @@
 // [Limits.Keep], and the log holds at most [Limits.Kept] rooms.
 //
 // With [Config.Redis], each server has its own replica, and the one that holds the room's
-// lease appends to the log. Frames, queues and sequence numbers stay local. See "Rooms" in
-// docs/architecture.md.
+// lease appends to the log. Frames, queues and sequence numbers stay local. See
+// server/internal/classroom/README.md.
 //
 // # Frames
 //
