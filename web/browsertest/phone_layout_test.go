@@ -8,16 +8,21 @@ const challengeLayoutProblems = `(card => [...card.querySelectorAll(".ask, .atte
 	return e.checkVisibility() && (box.bottom > Math.min(room.bottom, innerHeight) || box.right > room.right);
 }).map(e => e.textContent.trim().slice(0, 40)))(document.querySelector("#stage > .challenge"))`
 
-// A challenge's goal and fields fit a phone. These are the fullest cards, in the language with the
-// longest texts. The layout comes from the server, so the viewer is held back.
+// A challenge's task and fields fit a phone, below a legible picture. These are the fullest cards,
+// in the language with the longest texts. The layout comes from the server, so the viewer is held
+// back.
 func TestChallengesFitAPhone(t *testing.T) {
 	t.Parallel()
 	b, root := blankTab(t, smallScreens[0]), serve(t).address+"ms/lesson/"
 	b.injectScript(delayViewerJS)
+	const minScale = 0.65
 	for _, path := range []string{"check-up/three-in-a-shop", "how-long/weather-the-storm", "stuck-locks/on-call", "the-first-lock/free-it"} {
 		b.navigate(root + path)
 		if hidden := eval[[]string](b, challengeLayoutProblems); len(hidden) > 0 {
 			t.Errorf("%s: the card hides %q", path, hidden)
+		}
+		if scale := eval[float64](b, `[...document.querySelectorAll(".stage-main .scene")].find(e => e.checkVisibility()).getScreenCTM().a`); scale < minScale {
+			t.Errorf("%s: the picture is drawn at %.2f of its size, want at least %v", path, scale, minScale)
 		}
 	}
 }
