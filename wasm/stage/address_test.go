@@ -14,7 +14,7 @@ import (
 func newEditedHarness(t *testing.T) *harness {
 	r := newHarness(t, clockJump, "")
 	r.seek(faultTime)
-	r.s.act(run.Action{Verb: run.Crash, Target: "n1"})
+	r.s.faults.inject(run.Action{Verb: run.Crash, Target: "n1"})
 	r.settle()
 	r.seek(faultTime + 5000)
 	r.do("tab", "events")
@@ -55,7 +55,7 @@ func TestBackAndForward(t *testing.T) {
 		t.Error("the URL was not updated after the delay")
 	}
 	r.seek(faultTime)
-	r.s.act(run.Action{Verb: run.Crash, Target: "n1"})
+	r.s.faults.inject(run.Action{Verb: run.Crash, Target: "n1"})
 	r.settle()
 	if len(r.page.history) != 1 {
 		t.Fatalf("history: %q", r.page.history)
@@ -119,7 +119,7 @@ func TestInvalidFragmentIsReportedAndKept(t *testing.T) {
 		}
 		r.escape()
 		r.seek(faultTime)
-		r.s.act(run.Action{Verb: run.Crash, Target: "n2"})
+		r.s.faults.inject(run.Action{Verb: run.Crash, Target: "n2"})
 		r.settle()
 		if status := r.fig.text[viewer.StatusLine]; status != "" || fragmentOf(r.page.address) == fragment {
 			t.Errorf("%s: after an edit, status = %q at %s", name, status, r.page.address)

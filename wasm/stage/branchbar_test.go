@@ -12,7 +12,7 @@ import (
 func TestSelectRenameAndDeleteBranch(t *testing.T) {
 	r := newHarness(t, clockJump, "")
 	r.seek(faultTime)
-	r.s.act(run.Action{Verb: run.Crash, Target: "n1"})
+	r.s.faults.inject(run.Action{Verb: run.Crash, Target: "n1"})
 	r.settle()
 	r.do("branch-menu", "1")
 	r.do("rename", "")
@@ -44,7 +44,7 @@ func TestRunCacheIsBounded(t *testing.T) {
 	for i, target := range targets {
 		r.do("branch", "0")
 		r.seek(faultTime + trace.Time(i)*50_000)
-		r.s.act(run.Action{Verb: run.Crash, Target: target})
+		r.s.faults.inject(run.Action{Verb: run.Crash, Target: target})
 		r.settle()
 		if len(r.s.cache.runs) > maxCachedRuns {
 			t.Fatalf("%d runs are kept", len(r.s.cache.runs))
@@ -77,7 +77,7 @@ func TestBusyServerIsRetried(t *testing.T) {
 	r := newHarness(t, clockJump, "")
 	r.seek(faultTime)
 	r.busy = true
-	r.s.act(run.Action{Verb: run.Crash, Target: "n1"})
+	r.s.faults.inject(run.Action{Verb: run.Crash, Target: "n1"})
 	r.settle()
 	if len(r.s.history.tree.Branches()) != 2 || r.s.playback.incoming == nil || !strings.Contains(r.fig.text[viewer.StatusLine], "busy") {
 		t.Errorf("%d branches, %q", len(r.s.history.tree.Branches()), r.fig.text[viewer.StatusLine])

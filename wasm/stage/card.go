@@ -33,7 +33,7 @@ func (s *Stage) drawCard() {
 	if s.challenge.Name == "" {
 		s.drawExperiments()
 	} else if !untouched { // keep anything typed while the viewer was loading
-		s.fillParams()
+		s.params.fill()
 		s.view.SetText(ActionsUsed, strconv.Itoa(l.run.Interventions()))
 	}
 }
@@ -70,14 +70,6 @@ func (s *Stage) jumpTo(t trace.Time) {
 	s.playback.shown.player.Pause()
 	s.playback.shown.player.SeekTo(t, -1)
 	s.figure.Refresh("")
-}
-
-// openFault lists the targets of one kind of fault.
-func (s *Stage) openFault(name string) {
-	if verb, ok := run.VerbNamed(name); ok && !s.playback.deferUntilShown(s.openFault, name) {
-		s.dialog.verbFilter = verb
-		s.openTargetList("")
-	}
 }
 
 // startOver returns to the page's original run. Other branches are kept.

@@ -39,7 +39,7 @@ func TestRepeatingTheSolutionCounts(t *testing.T) {
 	r.do("solution", "")
 	r.do("start-over", "")
 	r.seek(199_999)
-	r.s.act(run.Action{Verb: run.Crash, Target: "n3"})
+	r.s.faults.inject(run.Action{Verb: run.Crash, Target: "n3"})
 	r.settle()
 	r.wantAttempt("Met.", true)
 }

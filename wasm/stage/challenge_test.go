@@ -43,7 +43,7 @@ func TestAttemptIsGraded(t *testing.T) {
 	r := newChallengeHarness(t, "crash pause")
 	r.wantAttempt("", false) // server-rendered text is not rewritten or announced
 	r.seek(faultTime)
-	r.s.act(run.Action{Verb: run.Crash, Target: "n1"})
+	r.s.faults.inject(run.Action{Verb: run.Crash, Target: "n1"})
 	r.settle()
 	r.wantAttempt("Met.", true)
 	if !slices.Equal(r.page.stored, []string{solvedRecord}) {
@@ -51,7 +51,7 @@ func TestAttemptIsGraded(t *testing.T) {
 	}
 	r.do("undo", "")
 	r.wantAttempt("Not met.", false)
-	r.s.act(run.Action{Verb: run.Pause, Of: run.OfClient, Target: "A", For: trace.Second})
+	r.s.faults.inject(run.Action{Verb: run.Pause, Of: run.OfClient, Target: "A", For: trace.Second})
 	r.settle()
 	r.wantAttempt("Not met.", false)
 	r.open(clockJump, fragmentOf(r.page.address))
@@ -62,7 +62,7 @@ func TestAttemptIsPendingUntilGraded(t *testing.T) {
 	r := newChallengeHarness(t, "crash")
 	r.seek(faultTime)
 	r.noVerdicts = true
-	r.s.act(run.Action{Verb: run.Crash, Target: "n1"})
+	r.s.faults.inject(run.Action{Verb: run.Crash, Target: "n1"})
 	r.settle()
 	r.wantAttempt(r.s.phrases.Say("viewer.challenge.pending"), false)
 	if len(r.page.stored) > 0 {
@@ -87,13 +87,13 @@ func TestChallengeRestrictsMenus(t *testing.T) {
 	if got := r.view.html[MenuList]; !strings.Contains(got, r.s.phrases.Say(string(errActionLimit))) {
 		t.Errorf("menu at the action limit = %s", got)
 	}
-	r.s.act(run.Action{Verb: run.Crash, Target: "n2"})
+	r.s.faults.inject(run.Action{Verb: run.Crash, Target: "n2"})
 	r.settle()
 	if len(r.currentRun().Actions) != 1 {
 		t.Errorf("a second action was taken: %+v", r.currentRun().Actions)
 	}
 	r.seek(faultTime - 50_000) // an action before the first starts a new branch, within the limit
-	r.s.act(run.Action{Verb: run.Crash, Target: "n2"})
+	r.s.faults.inject(run.Action{Verb: run.Crash, Target: "n2"})
 	r.settle()
 	if len(r.s.history.tree.Branches()) != 3 {
 		t.Errorf("%d branches", len(r.s.history.tree.Branches()))
@@ -137,7 +137,7 @@ func TestWatchingSolutionDoesNotSolve(t *testing.T) {
 func TestWatchingSolutionKeepsEarlierSuccess(t *testing.T) {
 	r := newChallengeHarness(t, "crash")
 	r.seek(199_999)
-	r.s.act(run.Action{Verb: run.Crash, Target: "n3"})
+	r.s.faults.inject(run.Action{Verb: run.Crash, Target: "n3"})
 	r.settle()
 	r.wantAttempt("Met.", true)
 	r.watchSolution()

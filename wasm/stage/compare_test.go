@@ -14,7 +14,7 @@ func TestComparing(t *testing.T) {
 		t.Errorf("status with one branch = %q", r.fig.text[viewer.StatusLine])
 	}
 	r.seek(faultTime)
-	r.s.act(run.Action{Verb: run.Crash, Target: "n1"})
+	r.s.faults.inject(run.Action{Verb: run.Crash, Target: "n1"})
 	r.settle()
 	r.seek(faultTime + 50_000)
 	r.key("c")

@@ -5,21 +5,30 @@ import (
 	"lockstep/sim/trace"
 	"lockstep/sim/unseen"
 	"lockstep/wasm/hands"
+	"lockstep/web/phrase"
 	"lockstep/web/words"
 )
 
 // maxConsoleEntries limits the console's log and command history.
 const maxConsoleEntries = 50
 
-// console holds the state of the dialog that sends Redis commands to a node.
+// console is the dialog that sends Redis commands to a node. Each command becomes an action of
+// the run, and its reply is read from the run's events.
 type console struct {
-	node         string
-	entries      []*consoleEntry
-	historyIndex int           // index of the entry in the input field; len(entries) for none
-	pending      *consoleEntry // the entry that awaits its reply, or nil
-	pendingLink  string        // link of the run that contains the reply
-	pendingAt    trace.Time
-	waitShown    bool // whether the "please wait" notice is displayed
+	view     View
+	phrases  phrase.Catalog
+	playback *playback
+	history  *history
+	dialogs  *dialogs
+	editor   *editor
+
+	node        string
+	entries     []*consoleEntry
+	recalled    int           // index of the entry in the input field; len(entries) for none
+	pending     *consoleEntry // the entry that awaits its reply, or nil
+	pendingLink string        // link of the run that contains the reply
+	pendingAt   trace.Time
+	waitShown   bool // whether the "please wait" notice is displayed
 }
 
 // consoleEntry is a command and its reply.
@@ -27,120 +36,115 @@ type consoleEntry struct {
 	node, line, reply string
 }
 
-func (s *Stage) openConsole(node string) {
-	s.dialogs.open(Console)
-	s.console.node = node
-	s.view.SetText(ConsoleTitle, s.phrases.Say("viewer.console", "node", node))
-	s.view.SetValue(ConsoleLine, "")
-	s.console.historyIndex = len(s.console.entries)
-	s.drawLog()
-	s.view.Focus(ConsoleLine)
+func (c *console) open(node string) {
+	c.dialogs.open(Console)
+	c.node = node
+	c.view.SetText(ConsoleTitle, c.phrases.Say("viewer.console", "node", node))
+	c.view.SetValue(ConsoleLine, "")
+	c.recalled = len(c.entries)
+	c.drawLog()
+	c.view.Focus(ConsoleLine)
 }
 
-// submitCommand adds the typed command to the run as an action.
-func (s *Stage) submitCommand(fields []Field) {
-	c, line := &s.console, fieldValue(fields, "line")
-	if line == "" || s.dialogs.current != Console {
+// submit adds the typed command to the run as an action.
+func (c *console) submit(line string) {
+	if line == "" || c.dialogs.current != Console {
 		return
 	}
-	if s.playback.incoming != nil { // keep the input for another try
+	if c.playback.incoming != nil { // keep the input for another try
 		c.waitShown = true
-		s.view.SetText(ConsoleWait, s.phrases.Say("viewer.console.wait"))
+		c.view.SetText(ConsoleWait, c.phrases.Say("viewer.console.wait"))
 		return
 	}
 	args, err := hands.ParseCommand(line)
 	if err == nil {
-		err = s.editor.addAction(run.Action{Verb: run.Command, Target: c.node, Args: args})
+		err = c.editor.addAction(run.Action{Verb: run.Command, Target: c.node, Args: args})
 	}
 	entry := &consoleEntry{node: c.node, line: line}
 	c.add(entry)
 	if err != nil {
-		entry.reply = errorText(s.phrases, err)
+		entry.reply = errorText(c.phrases, err)
 	} else {
-		c.pending, c.pendingLink, c.pendingAt = entry, s.history.current().Link, s.history.lastActionTime()
-		s.editor.showNewBranch(&transition{at: c.pendingAt, happened: -1})
+		c.pending, c.pendingLink, c.pendingAt = entry, c.history.current().Link, c.history.lastActionTime()
+		c.editor.showNewBranch(&transition{at: c.pendingAt, happened: -1})
 	}
-	s.view.SetValue(ConsoleLine, "")
-	s.drawLog()
+	c.view.SetValue(ConsoleLine, "")
+	c.drawLog()
 }
 
 // add appends an entry, dropping the oldest if the log is full.
-func (c *console) add(t *consoleEntry) {
+func (c *console) add(entry *consoleEntry) {
 	if len(c.entries) == maxConsoleEntries {
 		c.entries = c.entries[1:]
 	}
-	c.entries = append(c.entries, t)
-	c.historyIndex = len(c.entries)
+	c.entries = append(c.entries, entry)
+	c.recalled = len(c.entries)
 }
 
-// updateConsole logs the pending command's reply once its run has loaded.
-func (s *Stage) updateConsole() {
-	c := &s.console
-	if c.waitShown && s.playback.incoming == nil {
+// update logs the pending command's reply once its run has loaded.
+func (c *console) update() {
+	if c.waitShown && c.playback.incoming == nil {
 		c.waitShown = false
-		s.view.SetText(ConsoleWait, "")
+		c.view.SetText(ConsoleWait, "")
 	}
-	if c.pending == nil || s.playback.shown.link != c.pendingLink || !s.playback.shown.player.LoadedThrough(c.pendingAt) {
-		return
+	if l := c.playback.shown; c.pending != nil && l.link == c.pendingLink && l.player.LoadedThrough(c.pendingAt) {
+		c.setReply(c.replyIn(l))
 	}
-	if last := s.playback.shown.events[len(s.playback.shown.events)-1]; last.T < c.pendingAt {
-		s.setReply(s.phrases.Say("viewer.console.ended", "t", words.Reading(s.phrases, trace.Local(last.T))))
-		return
+}
+
+// replyIn returns the pending command's reply in run l, or the reason that there is none.
+func (c *console) replyIn(l *loadedRun) string {
+	if last := l.events[len(l.events)-1]; last.T < c.pendingAt {
+		return c.phrases.Say("viewer.console.ended", "t", words.Reading(c.phrases, trace.Local(last.T)))
 	}
 	// Search backward, because an earlier command may have the same timestamp.
-	for i := len(s.playback.shown.events) - 1; i >= 0 && s.playback.shown.events[i].T >= c.pendingAt; i-- {
-		e := s.playback.shown.events[i]
-		if e.T != c.pendingAt {
-			continue
-		}
-		if e.Kind == trace.Exec && e.Who == trace.Operator {
-			s.setReply(e.Reply)
-			return
-		}
-		if e.Kind == trace.Fault && e.What == trace.WhatCommand && e.Why != "" {
-			s.setReply(s.playback.shown.narration(s.phrases, s.playback.shown.player.StepOf(i)).Text)
-			return
+	for i := len(l.events) - 1; i >= 0 && l.events[i].T >= c.pendingAt; i-- {
+		switch e := l.events[i]; {
+		case e.T != c.pendingAt:
+		case e.Kind == trace.Exec && e.Who == trace.Operator:
+			return e.Reply
+		case e.Kind == trace.Fault && e.What == trace.WhatCommand && e.Why != "":
+			return l.narration(c.phrases, l.player.StepOf(i)).Text
 		}
 	}
-	s.setReply(s.phrases.Say("viewer.console.blocked"))
+	return c.phrases.Say("viewer.console.blocked")
 }
 
 // setReply completes the pending entry, if any.
-func (s *Stage) setReply(reply string) {
-	if c := &s.console; c.pending != nil {
+func (c *console) setReply(reply string) {
+	if c.pending != nil {
 		c.pending.reply, c.pending = reply, nil
-		s.drawLog()
+		c.drawLog()
 	}
 }
 
 // drawLog shows the entries for the console's node.
-func (s *Stage) drawLog() {
+func (c *console) drawLog() {
 	var h html
 	last := -1
-	for _, l := range s.console.entries {
-		if l.node != s.console.node {
+	for _, l := range c.entries {
+		if l.node != c.node {
 			continue
 		}
 		last++
 		h.write(`<li><code class="typed">%&gt; %</code><code class="reply">%</code></li>`, l.node, unseen.Escape(l.line), unseen.Escape(l.reply))
 	}
-	s.view.SetHTML(ConsoleLog, h)
+	c.view.SetHTML(ConsoleLog, h)
 	if last >= 0 {
-		s.view.Show(ConsoleLog, last)
+		c.view.Show(ConsoleLog, last)
 	}
 }
 
-// recallHistory puts the previous or next command in the input field.
-func (s *Stage) recallHistory(older bool) {
-	c := &s.console
-	if older && c.historyIndex > 0 {
-		c.historyIndex--
-	} else if !older && c.historyIndex < len(c.entries) {
-		c.historyIndex++
+// recall puts the previous or next command in the input field.
+func (c *console) recall(older bool) {
+	if older && c.recalled > 0 {
+		c.recalled--
+	} else if !older && c.recalled < len(c.entries) {
+		c.recalled++
 	}
 	line := ""
-	if c.historyIndex < len(c.entries) {
-		line = c.entries[c.historyIndex].line
+	if c.recalled < len(c.entries) {
+		line = c.entries[c.recalled].line
 	}
-	s.view.SetValue(ConsoleLine, line)
+	c.view.SetValue(ConsoleLine, line)
 }

@@ -74,7 +74,7 @@ func TestRejectedActionClosesMenu(t *testing.T) {
 func TestConsoleExplainsMissingReplies(t *testing.T) {
 	r := newHarness(t, clockJump, "")
 	ask := func(line string) string {
-		r.s.openConsole("n1")
+		r.s.console.open("n1")
 		r.s.Submit("console", []Field{{Name: "line", Value: line}})
 		r.settle()
 		r.escape()

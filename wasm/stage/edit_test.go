@@ -10,7 +10,7 @@ import (
 
 // When one of several pending edits is rejected, the others survive, whatever the order.
 func TestRejectedEditKeepsOtherEdits(t *testing.T) {
-	crash := func(r *harness) { r.s.act(run.Action{Verb: run.Crash, Target: "n1"}) }
+	crash := func(r *harness) { r.s.faults.inject(run.Action{Verb: run.Crash, Target: "n1"}) }
 	for name, row := range map[string]struct {
 		do    []func(r *harness)
 		down  bool // whether n1 ends up crashed

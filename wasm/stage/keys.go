@@ -69,7 +69,7 @@ func (s *Stage) pressedInDialog(k viewer.Key) bool {
 	}
 	switch s.dialogs.current {
 	case Console:
-		s.recallHistory(k.Name == "ArrowUp")
+		s.console.recall(k.Name == "ArrowUp")
 	case Menu:
 		s.view.Step(MenuList, k.Name == "ArrowDown")
 	default:

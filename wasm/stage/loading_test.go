@@ -78,7 +78,7 @@ func TestMenuWaitsForIncomingRun(t *testing.T) {
 	r.f.Do(viewer.Toggle)
 	r.frame()
 	r.do("thing", "node:n1")
-	r.s.act(run.Action{Verb: run.Crash, Target: "n1"})
+	r.s.faults.inject(run.Action{Verb: run.Crash, Target: "n1"})
 	r.s.Do("thing", "node:n1")
 	if r.view.open != Whole {
 		t.Fatal("a menu of the old run is open")
@@ -100,7 +100,7 @@ func TestOpenDialogKeepsIncomingRunPaused(t *testing.T) {
 	r.seek(faultTime)
 	r.f.Do(viewer.Toggle)
 	r.frame()
-	r.s.act(run.Action{Verb: run.Crash, Target: "n1"})
+	r.s.faults.inject(run.Action{Verb: run.Crash, Target: "n1"})
 	r.s.Do("keys", "")
 	r.settle()
 	if r.s.playback.incoming != nil || r.f.Player().Playing() || r.view.open != KeysList {
@@ -118,7 +118,7 @@ func TestFigureWaitsForIncomingRun(t *testing.T) {
 	r.f.Do(viewer.Toggle)
 	r.frame()
 	r.busy = true
-	r.s.act(run.Action{Verb: run.Crash, Target: "n1"})
+	r.s.faults.inject(run.Action{Verb: run.Crash, Target: "n1"})
 	for len(r.page.requests) > 0 {
 		q := r.page.requests[0]
 		r.page.requests = r.page.requests[1:]
@@ -148,7 +148,7 @@ func TestURLHoldsStalledRun(t *testing.T) {
 	r := newHarness(t, clockJump, "")
 	r.seek(faultTime)
 	r.v.Link().Closed(wire.CloseVersion)
-	r.s.act(run.Action{Verb: run.Crash, Target: "n1"})
+	r.s.faults.inject(run.Action{Verb: run.Crash, Target: "n1"})
 	r.settle()
 	if len(r.page.history) != 1 {
 		t.Fatalf("history: %q", r.page.history)
@@ -169,7 +169,7 @@ func TestEditWhileDisconnected(t *testing.T) {
 	if want := r.s.phrases.Say("status.reconnecting"); status() != want {
 		t.Errorf("status before the edit = %q, want %q", status(), want)
 	}
-	r.s.act(run.Action{Verb: run.Crash, Target: "n1"})
+	r.s.faults.inject(run.Action{Verb: run.Crash, Target: "n1"})
 	r.settle()
 	if want := r.s.phrases.Say("status.unsent"); status() != want || r.fig.state.Node("n1").Down {
 		t.Errorf("status after the edit = %q, want %q", status(), want)

@@ -7,6 +7,7 @@ import (
 
 	"lockstep/sim/run"
 	"lockstep/sim/trace"
+	"lockstep/web/phrase"
 )
 
 // seedField names the form's seed field, which is not a run parameter.
@@ -15,52 +16,65 @@ const seedField = "seed"
 // maxRandomSeed keeps random seeds short enough to read aloud.
 const maxRandomSeed = 10_000
 
-// openParams opens the form with the current run's parameters.
-func (s *Stage) openParams(arg string) {
-	if s.playback.deferUntilShown(s.openParams, arg) {
+// paramsForm restarts the run with another seed or other parameters. It is a dialog, except in
+// a challenge, where it is part of the card.
+type paramsForm struct {
+	view        View
+	page        Page
+	phrases     phrase.Catalog
+	playback    *playback
+	history     *history
+	dialogs     *dialogs
+	editor      *editor
+	inChallenge bool
+}
+
+// open opens the form with the current run's parameters.
+func (p *paramsForm) open(arg string) {
+	if p.playback.deferUntilShown(p.open, arg) {
 		return
 	}
-	s.dialogs.open(Params)
-	s.fillParams()
+	p.dialogs.open(Params)
+	p.fill()
 }
 
-// fillParams copies the current run's parameters into the form.
-func (s *Stage) fillParams() {
-	r := s.history.current().Run
+// fill copies the current run's parameters into the form.
+func (p *paramsForm) fill() {
+	r := p.history.current().Run
 	values := []Field{{Name: seedField, Value: seedOf(r)}}
-	for _, p := range r.Params {
-		values = append(values, Field{Name: p.Name, Value: p.Value})
+	for _, param := range r.Params {
+		values = append(values, Field{Name: param.Name, Value: param.Value})
 	}
-	s.view.SetText(ParamsProblem, "")
-	s.view.Fill(ParamsForm, values)
+	p.view.SetText(ParamsProblem, "")
+	p.view.Fill(ParamsForm, values)
 }
 
-// submitParams validates the form and restarts the run with its values.
-func (s *Stage) submitParams(fields []Field) {
+// submit validates the form and restarts the run with its values.
+func (p *paramsForm) submit(fields []Field) {
 	seed, ok := trace.ParseWhole(fieldValue(fields, seedField), math.MaxUint64)
 	if !ok {
-		s.view.SetText(ParamsProblem, s.phrases.Say("viewer.seed.wrong"))
+		p.view.SetText(ParamsProblem, p.phrases.Say("viewer.seed.wrong"))
 		return
 	}
-	if name, problem := s.validateFields(fields); problem != "" {
-		s.view.SetText(ParamsProblem, problem)
-		s.view.FocusField(ParamsForm, name)
+	if name, problem := p.validate(fields); problem != "" {
+		p.view.SetText(ParamsProblem, problem)
+		p.view.FocusField(ParamsForm, name)
 		return
 	}
-	if s.dialogs.current == Params || s.challenge.Name != "" { // a challenge shows the form in its card instead of a dialog
-		s.dialogs.showFormError = func(problem string) { s.showParamsError(fields, problem) }
+	if p.dialogs.current == Params || p.inChallenge {
+		p.dialogs.showFormError = func(problem string) { p.showError(fields, problem) }
 	}
-	s.restart(func(r *run.Run) {
+	p.restart(func(r *run.Run) {
 		r.Seed = seed
-		r.Params = mergeParams(r.Params, keepExplicit(s.history.defaultRun.Params, fields))
+		r.Params = mergeParams(r.Params, keepExplicit(p.history.defaultRun.Params, fields))
 	})
 }
 
-// validateFields returns the first invalid field and a message, or empty strings. A field's
+// validate returns the first invalid field and a message, or empty strings. A field's
 // limits assume that the others have their defaults, so when several parameters are overridden
 // the server checks the limits instead.
-func (s *Stage) validateFields(fields []Field) (name, problem string) {
-	single := len(mergeParams(s.history.current().Run.Params, fields)) == 1
+func (p *paramsForm) validate(fields []Field) (name, problem string) {
+	single := len(mergeParams(p.history.current().Run.Params, fields)) == 1
 	for _, f := range fields {
 		if f.Name == seedField || f.Value == f.Usual {
 			continue
@@ -71,13 +85,13 @@ func (s *Stage) validateFields(fields []Field) (name, problem string) {
 		}
 		low, ok := parseQuantity(from)
 		high, highOK := parseQuantity(to)
-		least, most := s.view.Limits(ParamsForm, f.Name)
+		least, most := p.view.Limits(ParamsForm, f.Name)
 		switch {
 		case !ok || !highOK:
 		case low > high:
-			return f.Name, s.phrases.Say("viewer.params.reversed")
+			return f.Name, p.phrases.Say("viewer.params.reversed")
 		case single && least != "" && !within(low, high, least, most):
-			return f.Name, s.phrases.Say("viewer.params.outside", "least", least, "most", most)
+			return f.Name, p.phrases.Say("viewer.params.outside", "least", least, "most", most)
 		}
 	}
 	return "", ""
@@ -102,17 +116,17 @@ func parseQuantity(text string) (int64, bool) {
 	return int64(d), err == nil
 }
 
-// showParamsError shows why the submitted parameters were rejected, and focuses the field with
+// showError shows why the submitted parameters were rejected, and focuses the field with
 // the longest name that the message mentions.
-func (s *Stage) showParamsError(fields []Field, problem string) {
+func (p *paramsForm) showError(fields []Field, problem string) {
 	named := ""
 	for _, f := range fields {
 		if len(f.Name) > len(named) && strings.Contains(problem, f.Name) {
 			named = f.Name
 		}
 	}
-	s.view.SetText(ParamsProblem, problem)
-	s.view.FocusField(ParamsForm, named)
+	p.view.SetText(ParamsProblem, problem)
+	p.view.FocusField(ParamsForm, named)
 }
 
 // keepExplicit makes the fields that a challenge overrides count as set even when they
@@ -146,34 +160,34 @@ func mergeParams(params []run.Param, fields []Field) []run.Param {
 }
 
 // newSeed restarts the run with a different random seed.
-func (s *Stage) newSeed(string) {
-	s.restart(func(r *run.Run) {
+func (p *paramsForm) newSeed() {
+	p.restart(func(r *run.Run) {
 		for old := r.Seed; r.Seed == old; {
-			r.Seed = uint64(1 + s.page.Random(maxRandomSeed))
+			r.Seed = uint64(1 + p.page.Random(maxRandomSeed))
 		}
 	})
 }
 
 // restart branches with a changed seed or parameters, keeping the actions and the playhead's
 // time.
-func (s *Stage) restart(change func(*run.Run)) {
-	wasPlaying, before := s.dialogs.wasPlaying || s.playback.shown.player.Playing(), s.history.current().Link
-	if err := s.history.restart(change); err != nil {
-		s.dialogs.showError(errorText(s.phrases, err))
+func (p *paramsForm) restart(change func(*run.Run)) {
+	wasPlaying, before := p.dialogs.wasPlaying || p.playback.shown.player.Playing(), p.history.current().Link
+	if err := p.history.restart(change); err != nil {
+		p.dialogs.showError(errorText(p.phrases, err))
 		return
 	}
-	if s.history.current().Link == before {
-		s.history.forgetLastEdit()
-		s.dialogs.showFormError = nil
-		s.view.SetText(ParamsProblem, s.phrases.Say("viewer.params.same"))
+	if p.history.current().Link == before {
+		p.history.forgetLastEdit()
+		p.dialogs.showFormError = nil
+		p.view.SetText(ParamsProblem, p.phrases.Say("viewer.params.same"))
 		return
 	}
-	at := s.playback.now()
-	if s.challenge.Name != "" {
+	at := p.playback.now()
+	if p.inChallenge {
 		at = 0 // the attempt is replayed from the start
 	}
-	s.editor.showNewBranch(&transition{at: at, happened: -1, play: wasPlaying})
-	if s.playback.incoming == nil {
-		s.dialogs.close()
+	p.editor.showNewBranch(&transition{at: at, happened: -1, play: wasPlaying})
+	if p.playback.incoming == nil {
+		p.dialogs.close()
 	}
 }

@@ -67,12 +67,12 @@ func TestFollowerMatchesPresenter(t *testing.T) {
 		{"a few steps", func(r *harness) { r.key("ArrowRight"); r.key("ArrowRight"); r.key("n") }},
 		{"an instant between two steps", func(r *harness) { r.seek(faultTime + 7) }},
 		{"a crash", func(r *harness) {
-			r.s.act(run.Action{Verb: run.Crash, Target: "n1"})
+			r.s.faults.inject(run.Action{Verb: run.Crash, Target: "n1"})
 			r.settle()
 		}},
 		{"a branch from the past", func(r *harness) {
 			r.seek(faultTime - 50_000)
-			r.s.act(run.Action{Verb: run.Crash, Target: "n3"})
+			r.s.faults.inject(run.Action{Verb: run.Crash, Target: "n3"})
 			r.settle()
 		}},
 		{"another branch", func(r *harness) { r.do("branch", "0") }},
@@ -165,7 +165,7 @@ func TestFollowPositionWithoutTime(t *testing.T) {
 	for _, from := range []string{"another position", "another run", "a running playhead"} {
 		switch from {
 		case "another run":
-			c.follower.s.act(run.Action{Verb: run.Crash, Target: "n1"})
+			c.follower.s.faults.inject(run.Action{Verb: run.Crash, Target: "n1"})
 			c.follower.settle()
 		case "a running playhead":
 			c.follower.s.figure.Do(viewer.Toggle)
@@ -240,11 +240,11 @@ func TestOpenMenuPausesRoom(t *testing.T) {
 func TestFollowAfterLocalEdit(t *testing.T) {
 	c := newRoomPair(t)
 	c.presenter.seek(faultTime)
-	c.presenter.s.act(run.Action{Verb: run.Crash, Target: "n2"})
+	c.presenter.s.faults.inject(run.Action{Verb: run.Crash, Target: "n2"})
 	c.presenter.settle()
 	to, _ := c.lastReport()
 	c.follower.seek(faultTime)
-	c.follower.s.act(run.Action{Verb: run.Crash, Target: "n5"})
+	c.follower.s.faults.inject(run.Action{Verb: run.Crash, Target: "n5"})
 	c.follower.settle()
 	if !c.follower.page.byUser || len(c.follower.page.moved) == 0 {
 		t.Fatal("the follower's local edit was not reported")
@@ -270,7 +270,7 @@ func TestFollowCancelsLocalActivity(t *testing.T) {
 	c.follower.settle()
 	for name, begin := range map[string]func(r *harness){
 		"playing": func(r *harness) { r.s.figure.Do(viewer.Toggle); r.frame(); r.frame() },
-		"loading": func(r *harness) { r.s.act(run.Action{Verb: run.Crash, Target: "n1"}) },
+		"loading": func(r *harness) { r.s.faults.inject(run.Action{Verb: run.Crash, Target: "n1"}) },
 	} {
 		t.Run(name, func(t *testing.T) {
 			begin(c.follower)
@@ -294,7 +294,7 @@ func TestFollowWithOpenDialog(t *testing.T) {
 	if c.follower.settle(); c.follower.view.open == Whole {
 		t.Error("the dialog closed although the run is the same")
 	}
-	c.presenter.s.act(run.Action{Verb: run.Crash, Target: "n2"})
+	c.presenter.s.faults.inject(run.Action{Verb: run.Crash, Target: "n2"})
 	c.presenter.settle()
 	c.follow(t)
 	if c.wantInSync(t); c.follower.view.open != Whole {
@@ -330,7 +330,7 @@ func TestNoReportWhileLoading(t *testing.T) {
 	c := newRoomPair(t)
 	c.presenter.seek(faultTime)
 	c.lastReport()
-	c.presenter.s.act(run.Action{Verb: run.Crash, Target: "n2"})
+	c.presenter.s.faults.inject(run.Action{Verb: run.Crash, Target: "n2"})
 	c.presenter.frame()
 	if to, ok := c.lastReport(); ok {
 		t.Errorf("reported %+v", to)
@@ -369,7 +369,7 @@ func TestFollowInvalidState(t *testing.T) {
 func TestNoReportsOutsideRoom(t *testing.T) {
 	r := newHarness(t, clockJump, "")
 	r.key("ArrowRight")
-	r.s.act(run.Action{Verb: run.Crash, Target: "n1"})
+	r.s.faults.inject(run.Action{Verb: run.Crash, Target: "n1"})
 	r.settle()
 	if len(r.page.moved) > 0 {
 		t.Errorf("reported %+v", r.page.moved)

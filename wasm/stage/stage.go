@@ -8,7 +8,6 @@ import (
 	"lockstep/wasm/link"
 	"lockstep/wasm/viewer"
 	"lockstep/web/phrase"
-	"lockstep/web/thing"
 )
 
 // Stage adds linked views, fault injection and branches to a figure. It implements
@@ -19,9 +18,6 @@ type Stage struct {
 	view    View
 	page    Page
 	phrases phrase.Catalog
-
-	dialog  dialogState
-	console console
 
 	challenge  Challenge
 	card       cardView
@@ -49,6 +45,9 @@ type Stage struct {
 	names      *branchNames
 	branches   *branchBar
 	compare    *comparison
+	console    *console
+	faults     *faultMenu
+	params     *paramsForm
 
 	enabled bool // whether View.Enable has been called
 }
@@ -73,7 +72,6 @@ func New(v *viewer.Viewer, figure viewer.View, view View, page Page, scene viewe
 	s.tabs = &tabs{view: view, names: tabNames(defaultRun.Program() != "" && room == "" && challenge.Name == "")}
 	s.outcome = &outcomeChange{view: view, figure: s.figure, link: s.link, playback: s.playback}
 	s.dialogs = &dialogs{view: view, figure: s.figure, playback: s.playback}
-	s.dialogs.onClose = []func(){func() { s.dialog = dialogState{}; view.Hold(thing.Thing{}) }}
 	s.address = &addressBar{page: page, playback: s.playback, history: s.history, tabs: s.tabs, diagram: s.diagram}
 	s.fragments = &fragmentParser{page: page, phrases: s.phrases, figure: s.figure, history: s.history, challenge: challenge.Name, room: room}
 	s.redirect = &redirect{page: page, phrases: s.phrases, figure: s.figure, link: s.link}
@@ -90,6 +88,10 @@ func New(v *viewer.Viewer, figure viewer.View, view View, page Page, scene viewe
 	s.branches = &branchBar{view: view, phrases: s.phrases, playback: s.playback, history: s.history, names: s.names, dialogs: s.dialogs, editor: s.editor}
 	s.dialogs.onClose = append(s.dialogs.onClose, s.branches.dialogClosed)
 	s.compare = &comparison{view: view, phrases: s.phrases, figure: s.figure, link: s.link, playback: s.playback, history: s.history, cache: s.cache, names: s.names, dialogs: s.dialogs, address: s.address}
+	s.console = &console{view: view, phrases: s.phrases, playback: s.playback, history: s.history, dialogs: s.dialogs, editor: s.editor}
+	s.faults = &faultMenu{view: view, phrases: s.phrases, playback: s.playback, history: s.history, dialogs: s.dialogs, editor: s.editor, rules: s.rules, console: s.console}
+	s.dialogs.onClose = append(s.dialogs.onClose, s.faults.dialogClosed)
+	s.params = &paramsForm{view: view, page: page, phrases: s.phrases, playback: s.playback, history: s.history, dialogs: s.dialogs, editor: s.editor, inChallenge: challenge.Name != ""}
 	s.navigation.start()
 	return s, s.figure
 }
@@ -99,7 +101,7 @@ func (s *Stage) Framed() {
 	s.redirect.handleLoadError()
 	s.navigation.fallBackToDefault()
 	if rejection := s.switcher.handleLoadError(); rejection != "" {
-		s.setReply(rejection)
+		s.console.setReply(rejection)
 	}
 	s.switcher.saveIfStalled()
 	if s.playback.shown.player.Ready() && !s.enabled {
@@ -115,7 +117,7 @@ func (s *Stage) Framed() {
 	s.compare.draw()
 	s.timeline.drawLanes(s.playback.shown, s.compare.divergence())
 	s.timeline.drawVisited(s.playback.shown)
-	s.updateConsole()
+	s.console.update()
 	s.replay.startIfReady()
 	s.drawCard()
 	s.outcome.request()
@@ -175,12 +177,12 @@ var commands = [...]struct {
 	{"fold", func(s *Stage, arg string) { s.diagram.toggleFold() }},
 	{"pan", func(s *Stage, arg string) { s.diagram.panStep(arg) }},
 	{"middle", func(s *Stage, arg string) { s.diagram.seekMiddle() }},
-	{"hands", func(s *Stage, arg string) { s.openTargetList(arg) }},
-	{"thing", func(s *Stage, arg string) { s.openTargetMenu(arg) }},
-	{"offer", func(s *Stage, arg string) { s.chooseOffer(arg) }},
-	{"amount", func(s *Stage, arg string) { s.choosePreset(arg) }},
-	{"other", func(s *Stage, arg string) { s.openAmountDialog(arg) }},
-	{"menu-back", func(s *Stage, arg string) { s.menuBack(arg) }},
+	{"hands", func(s *Stage, arg string) { s.faults.openTargetList(arg) }},
+	{"thing", func(s *Stage, arg string) { s.faults.openTarget(arg) }},
+	{"offer", func(s *Stage, arg string) { s.faults.choose(arg) }},
+	{"amount", func(s *Stage, arg string) { s.faults.choosePreset(arg) }},
+	{"other", func(s *Stage, arg string) { s.faults.openAmountDialog(arg) }},
+	{"menu-back", func(s *Stage, arg string) { s.faults.back() }},
 	{"branch", func(s *Stage, arg string) { s.branches.choose(arg) }},
 	{"branch-menu", func(s *Stage, arg string) { s.branches.openMenu(arg) }},
 	{"rename", func(s *Stage, arg string) { s.branches.openRenameDialog() }},
@@ -193,15 +195,15 @@ var commands = [...]struct {
 	{"difference", func(s *Stage, arg string) { s.compare.seekDifference() }},
 	{"share", func(s *Stage, arg string) { s.share.open() }},
 	{"copy", func(s *Stage, arg string) { s.share.copyLink() }},
-	{"params", func(s *Stage, arg string) { s.openParams(arg) }},
-	{"seed", func(s *Stage, arg string) { s.newSeed(arg) }},
+	{"params", func(s *Stage, arg string) { s.params.open(arg) }},
+	{"seed", func(s *Stage, arg string) { s.params.newSeed() }},
 	{"tab", func(s *Stage, arg string) { s.tabs.choose(arg); s.address.write(false) }},
 	{"tab-step", func(s *Stage, arg string) { s.tabs.step(arg); s.address.write(false) }},
 	{"keys", func(s *Stage, arg string) { s.openKeys(arg) }},
 	{"failure", func(s *Stage, arg string) { s.showFailure(arg) }},
 	{"solution", func(s *Stage, arg string) { s.watchSolution(arg) }},
 	{"moment", func(s *Stage, arg string) { s.goToMoment(arg) }},
-	{"fault", func(s *Stage, arg string) { s.openFault(arg) }},
+	{"fault", func(s *Stage, arg string) { s.faults.openForVerb(arg) }},
 	{"start-over", func(s *Stage, arg string) { s.startOver(arg) }},
 	{"experiment", func(s *Stage, arg string) { s.runExperiment(arg) }},
 	{"fencing", func(s *Stage, arg string) { s.toggleFencing(arg) }},
@@ -234,15 +236,15 @@ func (s *Stage) Submit(name string, fields []Field) {
 	s.Retry()
 	switch name {
 	case "console":
-		s.submitCommand(fields)
+		s.console.submit(fieldValue(fields, "line"))
 	case "amount":
-		s.submitAmount(fields)
+		s.faults.submitAmount(fieldValue(fields, "amount"))
 	case "name":
 		s.branches.rename(fieldValue(fields, "name"))
 	case "time":
 		s.submitTime(fieldValue(fields, "time"))
 	case "params":
-		s.submitParams(fields)
+		s.params.submit(fields)
 	}
 	s.figure.Update()
 }

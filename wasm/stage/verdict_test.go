@@ -13,7 +13,7 @@ const pendingHeadline = "Computing the outcome…"
 // crash creates a branch that crashes n1, without delivering the server's reply.
 func (r *harness) crash() {
 	r.seek(faultTime)
-	r.s.act(run.Action{Verb: run.Crash, Target: "n1"})
+	r.s.faults.inject(run.Action{Verb: run.Crash, Target: "n1"})
 }
 
 func TestServerRenderedVerdictStaysUntilReplaced(t *testing.T) {

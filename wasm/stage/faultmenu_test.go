@@ -20,7 +20,7 @@ func TestActionCreatesBranch(t *testing.T) {
 	if r.view.open != Menu || r.view.held != (thing.Thing{Kind: thing.Node, Name: "n1"}) || r.view.focus != MenuList {
 		t.Fatalf("the menu is not open: %d, %v", r.view.open, r.view.held)
 	}
-	r.s.act(run.Action{Verb: run.Crash, Target: "n1"})
+	r.s.faults.inject(run.Action{Verb: run.Crash, Target: "n1"})
 	r.settle()
 	if r.view.open != Whole || r.view.held != (thing.Thing{}) {
 		t.Error("the menu stays open")
@@ -33,13 +33,13 @@ func TestActionCreatesBranch(t *testing.T) {
 	}
 
 	// An immediate second action extends the branch. An earlier one starts another.
-	r.s.act(run.Action{Verb: run.Crash, Target: "n2"})
+	r.s.faults.inject(run.Action{Verb: run.Crash, Target: "n2"})
 	r.settle()
 	if len(r.s.history.tree.Branches()) != 2 || len(r.currentRun().Actions) != 2 || !r.fig.state.Node("n2").Down {
 		t.Errorf("%d branches, %d actions", len(r.s.history.tree.Branches()), len(r.currentRun().Actions))
 	}
 	r.seek(faultTime - 50_000)
-	r.s.act(run.Action{Verb: run.Crash, Target: "n3"})
+	r.s.faults.inject(run.Action{Verb: run.Crash, Target: "n3"})
 	r.settle()
 	if len(r.s.history.tree.Branches()) != 3 || len(r.currentRun().Actions) != 1 {
 		t.Errorf("%d branches, %d actions", len(r.s.history.tree.Branches()), len(r.currentRun().Actions))
@@ -61,10 +61,10 @@ func TestMenuItemAppliesItsAction(t *testing.T) {
 func TestBlockedOfferIsIgnored(t *testing.T) {
 	r := newHarness(t, clockJump, "")
 	r.seek(faultTime)
-	r.s.act(run.Action{Verb: run.Crash, Target: "n1"})
+	r.s.faults.inject(run.Action{Verb: run.Crash, Target: "n1"})
 	r.settle()
 	r.do("thing", "node:n1")
-	_, offers := r.s.menu()
+	_, offers := r.s.faults.innermost()
 	blocked := 0
 	for i := range offers {
 		if offers[i].Blocked == "" {
@@ -78,7 +78,7 @@ func TestBlockedOfferIsIgnored(t *testing.T) {
 			}
 			r.do(do, arg)
 		}
-		if len(r.currentRun().Actions) != 1 || r.view.open != Menu || len(r.s.dialog.path) != 0 {
+		if len(r.currentRun().Actions) != 1 || r.view.open != Menu || len(r.s.faults.path) != 0 {
 			t.Fatalf("blocked offer %q was applied: %+v", offers[i].Label, r.currentRun().Actions)
 		}
 	}
@@ -91,7 +91,7 @@ func TestRepeatedClicksApplyOfferOnce(t *testing.T) {
 	r := newHarness(t, clockJump, "")
 	r.seek(faultTime)
 	r.do("thing", "node:n1")
-	_, offers := r.s.menu()
+	_, offers := r.s.faults.innermost()
 	for i := range offers {
 		if offers[i].Action.Verb == run.Flush {
 			for range 3 {
@@ -150,7 +150,7 @@ func TestShortcutsAreDisabledInDialogsAndFields(t *testing.T) {
 func TestUndoAndRedo(t *testing.T) {
 	r := newHarness(t, clockJump, "")
 	r.seek(faultTime)
-	r.s.act(run.Action{Verb: run.Crash, Target: "n1"})
+	r.s.faults.inject(run.Action{Verb: run.Crash, Target: "n1"})
 	r.settle()
 	if r.v.Press(r.f, viewer.Key{Name: "z", Control: true, Modified: true}, nil); r.view.has(RedoButton, "disabled") {
 		r.settle()
@@ -171,7 +171,7 @@ func TestConsole(t *testing.T) {
 	r := newHarness(t, clockJump, "")
 	r.seek(faultTime)
 	r.do("thing", "node:n1")
-	r.s.openConsole("n1")
+	r.s.console.open("n1")
 	r.settle()
 	submit := func(line string) {
 		r.s.Submit("console", []Field{{Name: "line", Value: line}})
@@ -209,7 +209,7 @@ func TestTheConsoleAsksToWait(t *testing.T) {
 	r := newHarness(t, clockJump, "")
 	r.seek(faultTime)
 	r.do("thing", "node:n1")
-	r.s.openConsole("n1")
+	r.s.console.open("n1")
 	r.settle()
 	send := func(line string) { r.s.Submit("console", []Field{{Name: "line", Value: line}}) }
 	send("SET a 1")

@@ -10,16 +10,16 @@ import (
 
 // offersFor returns the menu for t. A challenge hides the actions that it does not allow, and
 // skips submenus that leave no choice.
-func (s *Stage) offersFor(t thing.Thing) []hands.Offer {
-	offers := hands.Offers(s.phrases, s.playback.shown.player.State(), s.playback.now(), t)
-	if s.challenge.Name == "" {
+func (m *faultMenu) offersFor(t thing.Thing) []hands.Offer {
+	offers := hands.Offers(m.phrases, m.playback.shown.player.State(), m.playback.now(), t)
+	if !m.rules.active() {
 		return offers
 	}
-	offers = s.allowedOffers(offers)
-	for s.dialog.verbFilter.Valid() && len(offers) == 1 && len(offers[0].More) > 0 && offers[0].Blocked == "" {
+	offers = m.allowedOffers(offers)
+	for m.verbFilter.Valid() && len(offers) == 1 && len(offers[0].More) > 0 && offers[0].Blocked == "" {
 		offers = offers[0].More
 	}
-	return s.inlineSubmenus(offers)
+	return m.inlineSubmenus(offers)
 }
 
 // maxInlineOffers is the length of a menu that fits a phone without scrolling.
@@ -27,7 +27,7 @@ const maxInlineOffers = 6
 
 // inlineSubmenus replaces submenus with their items for as long as the menu stays short, so
 // that an action is one tap away from its target.
-func (s *Stage) inlineSubmenus(offers []hands.Offer) []hands.Offer {
+func (m *faultMenu) inlineSubmenus(offers []hands.Offer) []hands.Offer {
 	var inlined []hands.Offer
 	for i, menu := range offers {
 		others := len(inlined) + len(offers) - i - 1
@@ -36,7 +36,7 @@ func (s *Stage) inlineSubmenus(offers []hands.Offer) []hands.Offer {
 			continue
 		}
 		for _, item := range menu.More {
-			item.Label = s.phrases.Say("card.offer", "menu", menu.Label, "item", item.Label)
+			item.Label = m.phrases.Say("card.offer", "menu", menu.Label, "item", item.Label)
 			inlined = append(inlined, item)
 		}
 	}
@@ -44,7 +44,7 @@ func (s *Stage) inlineSubmenus(offers []hands.Offer) []hands.Offer {
 }
 
 // allowedOffers filters offers recursively, and blocks them once the action limit is reached.
-func (s *Stage) allowedOffers(offers []hands.Offer) []hands.Offer {
+func (m *faultMenu) allowedOffers(offers []hands.Offer) []hands.Offer {
 	var allowed []hands.Offer
 	for _, o := range offers {
 		verb := o.Action.Verb
@@ -52,14 +52,14 @@ func (s *Stage) allowedOffers(offers []hands.Offer) []hands.Offer {
 			verb = run.Command
 		}
 		if len(o.More) > 0 {
-			if o.More = s.allowedOffers(o.More); len(o.More) == 0 {
+			if o.More = m.allowedOffers(o.More); len(o.More) == 0 {
 				continue
 			}
-		} else if !verb.Valid() || !s.rules.allows(verb) || s.dialog.verbFilter.Valid() && verb != s.dialog.verbFilter {
+		} else if !verb.Valid() || !m.rules.allows(verb) || m.verbFilter.Valid() && verb != m.verbFilter {
 			continue
 		}
-		if s.rules.atLimit() && !o.Console { // the console still takes read-only commands
-			o.Blocked = s.phrases.Say(string(errActionLimit))
+		if m.rules.atLimit() && !o.Console { // the console still takes read-only commands
+			o.Blocked = m.phrases.Say(string(errActionLimit))
 		}
 		allowed = append(allowed, o)
 	}
@@ -67,11 +67,11 @@ func (s *Stage) allowedOffers(offers []hands.Offer) []hands.Offer {
 }
 
 // isTarget reports whether the list of fault targets includes t.
-func (s *Stage) isTarget(t thing.Thing) bool {
-	if s.challenge.Name == "" {
+func (m *faultMenu) isTarget(t thing.Thing) bool {
+	if !m.rules.active() {
 		return true
 	}
 	// Network links are not listed, because their actions are also in the menus of their two
 	// ends.
-	return t.Kind != thing.Link && slices.ContainsFunc(s.offersFor(t), func(o hands.Offer) bool { return o.Blocked == "" })
+	return t.Kind != thing.Link && slices.ContainsFunc(m.offersFor(t), func(o hands.Offer) bool { return o.Blocked == "" })
 }

@@ -1,0 +1,191 @@
+package stage
+
+import (
+	"strconv"
+
+	"lockstep/sim/run"
+	"lockstep/wasm/hands"
+	"lockstep/web/phrase"
+	"lockstep/web/thing"
+	"lockstep/web/words"
+)
+
+// faultMenu lets the user inject a fault at the displayed time: first choose a target, then an
+// action, and for some actions a duration.
+type faultMenu struct {
+	view     View
+	phrases  phrase.Catalog
+	playback *playback
+	history  *history
+	dialogs  *dialogs
+	editor   *editor
+	rules    *challengeRules
+	console  *console
+
+	target     thing.Thing
+	verbFilter run.Verb // if valid, the menus offer only this action
+	offers     []hands.Offer
+	path       []int        // indexes of the open submenus, outermost first
+	amount     *hands.Offer // the offer whose duration is being entered
+}
+
+func (m *faultMenu) dialogClosed() {
+	m.target, m.verbFilter, m.offers, m.path, m.amount = thing.Thing{}, 0, nil, nil, nil
+	m.view.Hold(m.target)
+}
+
+// openForVerb lists the targets of one kind of fault.
+func (m *faultMenu) openForVerb(name string) {
+	if verb, ok := run.VerbNamed(name); ok && !m.playback.deferUntilShown(m.openForVerb, name) {
+		m.verbFilter = verb
+		m.openTargetList("")
+	}
+}
+
+// openTargetList lists the objects that a fault can target.
+func (m *faultMenu) openTargetList(arg string) {
+	playhead := m.playback.shown.player
+	if !playhead.Ready() || m.playback.deferUntilShown(m.openTargetList, arg) {
+		return
+	}
+	m.dialogs.open(Menu)
+	m.target, m.offers, m.path = thing.Thing{}, nil, nil
+	var h html
+	for _, group := range hands.All(m.phrases, playhead.State()) {
+		var items html
+		for _, t := range group.Things {
+			if m.isTarget(t.Thing) {
+				items.write(`<li><button type="button" class="btn" data-do="thing" data-arg="%">%</button></li>`, t.Thing.String(), t.Label)
+			}
+		}
+		if len(items) > 0 {
+			h.write(`<h3>%</h3><ul class="things">`, group.Label)
+			h.write(string(items))
+			h.write(`</ul>`)
+		}
+	}
+	if m.rules.atLimit() {
+		h.write(`<p>%</p>`, m.phrases.Say(string(errActionLimit)))
+	} else if len(h) == 0 {
+		h.write(`<p>%</p>`, m.phrases.Say("card.no-target"))
+	}
+	title := "viewer.hands"
+	if m.verbFilter.Valid() {
+		title = "card.do." + m.verbFilter.String()
+	}
+	m.dialogs.fillMenu(m.phrases.Say(title), h)
+}
+
+// openTarget shows the actions available for the named object.
+func (m *faultMenu) openTarget(name string) {
+	t, ok := thing.Parse(name)
+	if !ok || !m.playback.shown.player.Ready() || m.playback.deferUntilShown(m.openTarget, name) {
+		return
+	}
+	m.dialogs.open(Menu)
+	m.target, m.offers, m.path = t, m.offersFor(t), nil
+	m.view.Hold(t)
+	if m.verbFilter == run.Command {
+		m.console.open(t.Name)
+		return
+	}
+	m.draw()
+}
+
+func (m *faultMenu) targetLabel() string {
+	return hands.Called(m.phrases, m.playback.shown.player.State(), m.target)
+}
+
+// innermost returns the title and offers of the innermost open menu.
+func (m *faultMenu) innermost() (title string, offers []hands.Offer) {
+	title, offers = m.targetLabel(), m.offers
+	for _, i := range m.path {
+		title, offers = offers[i].Label, offers[i].More
+	}
+	return title, offers
+}
+
+func (m *faultMenu) draw() {
+	title, offers := m.innermost()
+	var h html
+	h.write(`<ul class="offers">`)
+	for i := range offers {
+		m.appendOffer(&h, &offers[i], strconv.Itoa(i))
+	}
+	if len(offers) == 0 {
+		h.write(`<li class="why">%</li>`, m.phrases.Say("viewer.hands.none"))
+	}
+	if len(m.path) > 0 {
+		h.write(`<li><button type="button" class="offer back" data-do="menu-back">%</button></li>`, m.phrases.Say("viewer.back"))
+	}
+	h.write(`</ul>`)
+	m.dialogs.fillMenu(title, h)
+}
+
+// appendOffer appends a menu item. A blocked offer is disabled and shows the reason.
+func (m *faultMenu) appendOffer(h *html, o *hands.Offer, index string) {
+	switch {
+	case o.Blocked != "":
+		h.write(`<li><button type="button" class="offer" aria-disabled="true"><span>%</span><span class="why">%</span></button></li>`, o.Label, o.Blocked)
+	case len(o.More) > 0:
+		h.write(`<li><button type="button" class="offer deeper" data-do="offer" data-arg="%">%</button></li>`, index, o.Label)
+	case o.Amount == nil:
+		h.offer(o.Label, "offer", index)
+	default:
+		h.write(`<li><span class="offer">%</span><span class="amounts">`, o.Label)
+		for i, d := range o.Amount.Presets {
+			appendAmountButton(h, o, "amount", index+" "+strconv.Itoa(i), words.Span(m.phrases, d))
+		}
+		appendAmountButton(h, o, "other", index, m.phrases.Say("viewer.amount.other"))
+		h.write(`</span></li>`)
+	}
+}
+
+// appendAmountButton appends a button that selects a duration for o.
+func appendAmountButton(h *html, o *hands.Offer, do, arg, amount string) {
+	h.write(`<button type="button" class="btn btn-line" data-do="%" data-arg="%" aria-label="% %">%</button>`, do, arg, o.Label, amount, amount)
+}
+
+// offer returns the open menu's offer at index arg, or nil if it is missing or blocked.
+func (m *faultMenu) offer(arg string) *hands.Offer {
+	_, offers := m.innermost()
+	i := parseIndex(arg)
+	if m.dialogs.current != Menu || i < 0 || i >= len(offers) || offers[i].Blocked != "" {
+		return nil
+	}
+	return &offers[i]
+}
+
+// choose handles a click on the menu item at index arg.
+func (m *faultMenu) choose(arg string) {
+	o := m.offer(arg)
+	switch {
+	case o == nil:
+	case len(o.More) > 0:
+		m.path = append(m.path, parseIndex(arg))
+		m.draw()
+	case o.Console:
+		m.console.open(m.target.Name)
+	case o.Amount == nil: // offers with a duration have their own buttons
+		m.inject(o.Action)
+	}
+}
+
+// back closes the innermost submenu.
+func (m *faultMenu) back() {
+	if n := len(m.path); n > 0 {
+		m.path = m.path[:n-1]
+		m.draw()
+	}
+}
+
+// inject adds an action at the displayed time and shows the resulting branch.
+func (m *faultMenu) inject(a run.Action) {
+	if err := m.editor.addAction(a); err != nil {
+		m.dialogs.close() // the dialog would cover the error message
+		m.editor.showError(err)
+		return
+	}
+	m.editor.showNewBranch(&transition{at: m.history.lastActionTime(), happened: -1, play: m.dialogs.wasPlaying})
+	m.dialogs.close()
+}
