@@ -3,66 +3,100 @@ package stage
 import (
 	"slices"
 	"strconv"
+	"strings"
 
 	"lockstep/sim/run"
 	"lockstep/sim/trace"
 	"lockstep/web/experiment"
+	"lockstep/web/phrase"
 )
 
 // fencingParam is scenario.FencingParam. The viewer does not link the simulator.
 const fencingParam = "fencing"
 
-// drawExperiments shows the experiments and the fencing switch for the displayed run.
-func (s *Stage) drawExperiments() {
-	if !s.view.Has(Experiments) {
-		return
-	}
-	var h html
-	for _, x := range experiment.For(s.phrases, s.playback.shown.events) {
-		active := slices.ContainsFunc(s.playback.shown.run.Actions, func(a run.Action) bool {
-			return a.Verb == x.Action.Verb && a.Target == x.Action.Target && a.For == x.Action.For && a.Jump == x.Action.Jump
-		})
-		h.write(`<button type="button" class="btn btn-line" data-do="experiment" data-arg="%" aria-current="%" title="%"><b>%</b><small>%</small></button>`,
-			x.Name(), strconv.FormatBool(active), x.Detail, x.Label, x.Detail)
-	}
-	if len(h) == 0 {
-		h.write(`<p class="hint">%</p>`, s.phrases.Say("experiment.none"))
-	}
-	s.view.SetHTML(Experiments, h)
-	s.view.SetAttr(FencingSwitch, "aria-checked", strconv.FormatBool(s.fenced()))
+// experiments makes the changes that take one click: the faults and the fencing switch in the
+// card beside the picture, and the result of a failure search.
+type experiments struct {
+	view     View
+	phrases  phrase.Catalog
+	playback *playback
+	history  *history
+	names    *branchNames
+	editor   *editor
+	replay   *replay
+
+	drawn *loadedRun // the run that the card describes
 }
 
-// runExperiment injects the named experiment's fault and plays the result.
-func (s *Stage) runExperiment(name string) {
-	if s.playback.deferUntilShown(s.runExperiment, name) {
+// draw shows the experiments and the fencing switch once the shown run has loaded.
+func (e *experiments) draw() {
+	l := e.playback.shown
+	if e.drawn == l || !l.complete || !e.view.Has(Experiments) {
 		return
 	}
-	for _, x := range experiment.For(s.phrases, s.playback.shown.events) {
+	e.drawn = l
+	var h html
+	for _, x := range experiment.For(e.phrases, l.events) {
+		h.write(`<button type="button" class="btn btn-line" data-do="experiment" data-arg="%" aria-current="%" title="%"><b>%</b><small>%</small></button>`,
+			x.Name(), strconv.FormatBool(hasFault(l.run, &x.Action)), x.Detail, x.Label, x.Detail)
+	}
+	if len(h) == 0 {
+		h.write(`<p class="hint">%</p>`, e.phrases.Say("experiment.none"))
+	}
+	e.view.SetHTML(Experiments, h)
+	e.view.SetAttr(FencingSwitch, "aria-checked", strconv.FormatBool(e.fenced()))
+}
+
+// hasFault reports whether r injects the fault at any time.
+func hasFault(r *run.Run, fault *run.Action) bool {
+	for i := range r.Actions {
+		if a := &r.Actions[i]; a.Verb == fault.Verb && a.Target == fault.Target && a.For == fault.For && a.Jump == fault.Jump {
+			return true
+		}
+	}
+	return false
+}
+
+// start injects the named experiment's fault and plays the result.
+func (e *experiments) start(name string) {
+	if e.playback.deferUntilShown(e.start, name) {
+		return
+	}
+	for _, x := range experiment.For(e.phrases, e.playback.shown.events) {
 		if x.Name() == name {
-			s.changeAndPlay(x.Acquired, x.Apply)
+			e.changeAndPlay(x.Acquired, x.Apply)
 		}
 	}
 }
 
-// fenced reports whether every client has a fencing token and every resource that
-// can check it does.
-func (s *Stage) fenced() bool {
-	state := s.playback.shown.player.State()
-	return !slices.ContainsFunc(state.Clients, func(c trace.ClientState) bool { return c.Fence == "" }) &&
-		!slices.ContainsFunc(state.Resources, func(r trace.ResourceState) bool { return r.Kind != "provider" && r.Guard != "fencing" })
+// fenced reports whether every client has a fencing token and every resource that can check it
+// does.
+func (e *experiments) fenced() bool {
+	state := e.playback.shown.player.State()
+	for i := range state.Clients {
+		if state.Clients[i].Fence == "" {
+			return false
+		}
+	}
+	for i := range state.Resources {
+		if r := &state.Resources[i]; r.Kind != "provider" && r.Guard != "fencing" {
+			return false
+		}
+	}
+	return true
 }
 
-// toggleFencing replays the same faults with fencing switched. The argument is the
-// scenario's own setting, "on" or "off".
-func (s *Stage) toggleFencing(original string) {
-	if s.playback.deferUntilShown(s.toggleFencing, original) {
+// toggleFencing replays the same faults with fencing switched. The argument is the scenario's
+// own setting, "on" or "off".
+func (e *experiments) toggleFencing(original string) {
+	if e.playback.deferUntilShown(e.toggleFencing, original) {
 		return
 	}
 	want := "on"
-	if s.fenced() {
+	if e.fenced() {
 		want = "off"
 	}
-	s.changeAndPlay(0, func(r *run.Run) {
+	e.changeAndPlay(0, func(r *run.Run) {
 		before := len(r.Params)
 		r.Params = slices.DeleteFunc(r.Params, func(p run.Param) bool { return p.Name == fencingParam })
 		if want != original || len(r.Params) == before {
@@ -72,11 +106,35 @@ func (s *Stage) toggleFencing(original string) {
 }
 
 // changeAndPlay branches from the current run and plays the result from the given time.
-func (s *Stage) changeAndPlay(from trace.Time, change func(*run.Run)) {
-	if err := s.history.restart(change); err != nil {
-		s.editor.showError(err)
+func (e *experiments) changeAndPlay(from trace.Time, change func(*run.Run)) {
+	if err := e.history.restart(change); err != nil {
+		e.editor.showError(err)
 		return
 	}
-	s.editor.showNewBranch(&transition{at: from, happened: -1})
-	s.replay.request(s.history.current().Link, from, true)
+	e.editor.showNewBranch(&transition{at: from, happened: -1})
+	e.replay.request(e.history.current().Link, from, true)
+}
+
+// showFailure adds the result of a failure search as a branch. arg holds the time of the
+// failure and the run's link, separated by a space.
+func (e *experiments) showFailure(arg string) {
+	if e.playback.deferUntilShown(e.showFailure, arg) {
+		return
+	}
+	microseconds, link, _ := strings.Cut(arg, " ")
+	at, _ := strconv.ParseInt(microseconds, 10, 64)
+	if link == e.history.current().Link {
+		e.playback.pauseAt(trace.Time(at))
+		return
+	}
+	e.playback.shown.player.Pause() // otherwise the failure would play behind the dialog
+	found, err := run.Parse(link)
+	if err == nil {
+		err = e.history.restart(func(r *run.Run) { *r = *found })
+	}
+	if err != nil {
+		e.editor.showError(err)
+		return
+	}
+	e.editor.showNewBranch(&transition{at: trace.Time(at), happened: -1, announcement: e.names.announcement()})
 }

@@ -19,35 +19,35 @@ type Stage struct {
 	page    Page
 	phrases phrase.Catalog
 
-	challenge  Challenge
-	card       cardView
-	room       roomSync
-	playback   *playback
-	history    *history
-	cache      *runCache
-	events     *eventList
-	diagram    *diagram
-	timeline   *timeline
-	tabs       *tabs
-	outcome    *outcomeChange
-	dialogs    *dialogs
-	address    *addressBar
-	fragments  *fragmentParser
-	redirect   *redirect
-	share      *shareDialog
-	rules      *challengeRules
-	replay     *replay
-	result     *challengeResult
-	verdict    *verdictPanel
-	switcher   *switcher
-	editor     *editor
-	navigation *navigation
-	names      *branchNames
-	branches   *branchBar
-	compare    *comparison
-	console    *console
-	faults     *faultMenu
-	params     *paramsForm
+	room        roomSync
+	playback    *playback
+	history     *history
+	cache       *runCache
+	events      *eventList
+	diagram     *diagram
+	timeline    *timeline
+	tabs        *tabs
+	outcome     *outcomeChange
+	dialogs     *dialogs
+	address     *addressBar
+	fragments   *fragmentParser
+	redirect    *redirect
+	share       *shareDialog
+	rules       *challengeRules
+	replay      *replay
+	result      *challengeResult
+	verdict     *verdictPanel
+	switcher    *switcher
+	editor      *editor
+	navigation  *navigation
+	names       *branchNames
+	branches    *branchBar
+	compare     *comparison
+	console     *console
+	faults      *faultMenu
+	params      *paramsForm
+	card        *challengeCard
+	experiments *experiments
 
 	enabled bool // whether View.Enable has been called
 }
@@ -56,7 +56,7 @@ type Stage struct {
 // scene's run. Pass the zero Challenge outside a challenge, and an empty room code outside a
 // room.
 func New(v *viewer.Viewer, figure viewer.View, view View, page Page, scene viewer.Scene, challenge Challenge, room string) (*Stage, *viewer.Figure) {
-	s := &Stage{link: v.Link(), view: view, page: page, phrases: v.Phrases(), challenge: challenge, room: roomSync{code: room}}
+	s := &Stage{link: v.Link(), view: view, page: page, phrases: v.Phrases(), room: roomSync{code: room}}
 	scene.Guided = scene.Guided || challenge.Name != "" // a challenge's named moments act like a guided scene's pause points
 	s.figure = v.AddWithCompanion(figure, scene, s)
 	defaultRun, err := run.Parse(scene.Run)
@@ -92,6 +92,8 @@ func New(v *viewer.Viewer, figure viewer.View, view View, page Page, scene viewe
 	s.faults = &faultMenu{view: view, phrases: s.phrases, playback: s.playback, history: s.history, dialogs: s.dialogs, editor: s.editor, rules: s.rules, console: s.console}
 	s.dialogs.onClose = append(s.dialogs.onClose, s.faults.dialogClosed)
 	s.params = &paramsForm{view: view, page: page, phrases: s.phrases, playback: s.playback, history: s.history, dialogs: s.dialogs, editor: s.editor, inChallenge: challenge.Name != ""}
+	s.card = &challengeCard{view: view, phrases: s.phrases, figure: s.figure, playback: s.playback, history: s.history, names: s.names, editor: s.editor, replay: s.replay, params: s.params, solution: challenge.Solution}
+	s.experiments = &experiments{view: view, phrases: s.phrases, playback: s.playback, history: s.history, names: s.names, editor: s.editor, replay: s.replay}
 	s.navigation.start()
 	return s, s.figure
 }
@@ -119,7 +121,11 @@ func (s *Stage) Framed() {
 	s.timeline.drawVisited(s.playback.shown)
 	s.console.update()
 	s.replay.startIfReady()
-	s.drawCard()
+	if s.rules.active() {
+		s.card.draw()
+	} else {
+		s.experiments.draw()
+	}
 	s.outcome.request()
 	s.address.scheduleWrite()
 	s.notifyRoom()
@@ -200,13 +206,13 @@ var commands = [...]struct {
 	{"tab", func(s *Stage, arg string) { s.tabs.choose(arg); s.address.write(false) }},
 	{"tab-step", func(s *Stage, arg string) { s.tabs.step(arg); s.address.write(false) }},
 	{"keys", func(s *Stage, arg string) { s.openKeys(arg) }},
-	{"failure", func(s *Stage, arg string) { s.showFailure(arg) }},
-	{"solution", func(s *Stage, arg string) { s.watchSolution(arg) }},
-	{"moment", func(s *Stage, arg string) { s.goToMoment(arg) }},
+	{"failure", func(s *Stage, arg string) { s.experiments.showFailure(arg) }},
+	{"solution", func(s *Stage, arg string) { s.card.watchSolution(arg) }},
+	{"moment", func(s *Stage, arg string) { s.card.goToMoment(arg) }},
 	{"fault", func(s *Stage, arg string) { s.faults.openForVerb(arg) }},
-	{"start-over", func(s *Stage, arg string) { s.startOver(arg) }},
-	{"experiment", func(s *Stage, arg string) { s.runExperiment(arg) }},
-	{"fencing", func(s *Stage, arg string) { s.toggleFencing(arg) }},
+	{"start-over", func(s *Stage, arg string) { s.card.startOver() }},
+	{"experiment", func(s *Stage, arg string) { s.experiments.start(arg) }},
+	{"fencing", func(s *Stage, arg string) { s.experiments.toggleFencing(arg) }},
 }
 
 // Do runs a button's command and reports whether the stage knows it.
@@ -242,7 +248,7 @@ func (s *Stage) Submit(name string, fields []Field) {
 	case "name":
 		s.branches.rename(fieldValue(fields, "name"))
 	case "time":
-		s.submitTime(fieldValue(fields, "time"))
+		s.card.submitTime(fieldValue(fields, "time"))
 	case "params":
 		s.params.submit(fields)
 	}
