@@ -37,7 +37,7 @@ func (f driverFlag) drive(env *environment, program string, permits int) (*drive
 	library.SetProgramRunner(programWorkers)
 	pool := explore.NewPool(library, 1)
 	defer pool.Close()
-	return driver.PrepareSemaphore(env.ctx, program, own, permits, pool)
+	return driver.Prepare(env.ctx, program, own, permits, pool)
 }
 
 func (f driverFlag) readDriver() (string, error) {

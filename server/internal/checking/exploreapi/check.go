@@ -41,7 +41,7 @@ func (h *Handler) Check(ctx context.Context, job Job) (*filecheck.Outcome, error
 func (h *Handler) Prepare(ctx context.Context, job Job) (*driver.Result, error) {
 	ctx, player, done := h.begin(ctx, job)
 	defer done()
-	return driver.PrepareSemaphore(ctx, job.Program, job.Driver, job.Permits, player)
+	return driver.Prepare(ctx, job.Program, job.Driver, job.Permits, player)
 }
 
 // JobOf returns the job that produced a run's program. It omits the driver if Lockstep would

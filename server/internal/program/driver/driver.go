@@ -150,16 +150,11 @@ func (t Text) In(c phrase.Catalog) string {
 }
 
 // Prepare returns the program to run. program is a value for [run.ProgramParam]. own is
-// the user's driver, or "" to generate one if the program does not call work().
+// the user's driver, or "" to generate one if the program does not call work(). permits is
+// the size of a semaphore, or 0 for a lock.
 //
 // The error is a [*Refusal], a [*run.ProgramError] or an error of the player.
-func Prepare(ctx context.Context, program, own string, player Player) (*Result, error) {
-	return PrepareSemaphore(ctx, program, own, 0, player)
-}
-
-// PrepareSemaphore is [Prepare] for a semaphore with the given number of permits, or for a
-// lock if that is 0.
-func PrepareSemaphore(ctx context.Context, program, own string, permits int, player Player) (*Result, error) {
+func Prepare(ctx context.Context, program, own string, permits int, player Player) (*Result, error) {
 	plan, err := prepare(ctx, program, Options{Own: own, Permits: permits}, false, player)
 	if err != nil {
 		return nil, err
