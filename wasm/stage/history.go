@@ -68,6 +68,11 @@ func (h *history) compareWith(i int) {
 // comparedIndex returns the index of the compared branch, or -1.
 func (h *history) comparedIndex() int { return h.tree.IndexOf(h.compared) }
 
+// runsFragment encodes the tree and the compared branch, without the playhead or view.
+func (h *history) runsFragment() string {
+	return h.tree.Fragment(tree.View{Happened: -1, Compared: h.comparedIndex()})
+}
+
 // edit applies a change to the tree and records it as pending. Use an [editor] to show the
 // result.
 func (h *history) edit(apply func(t *tree.Tree) error) error {

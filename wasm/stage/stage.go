@@ -19,7 +19,6 @@ type Stage struct {
 	page    Page
 	phrases phrase.Catalog
 
-	room        roomSync
 	playback    *playback
 	history     *history
 	cache       *runCache
@@ -48,6 +47,8 @@ type Stage struct {
 	params      *paramsForm
 	card        *challengeCard
 	experiments *experiments
+	reporter    *roomReporter
+	follower    *roomFollower
 
 	enabled bool // whether View.Enable has been called
 }
@@ -56,7 +57,7 @@ type Stage struct {
 // scene's run. Pass the zero Challenge outside a challenge, and an empty room code outside a
 // room.
 func New(v *viewer.Viewer, figure viewer.View, view View, page Page, scene viewer.Scene, challenge Challenge, room string) (*Stage, *viewer.Figure) {
-	s := &Stage{link: v.Link(), view: view, page: page, phrases: v.Phrases(), room: roomSync{code: room}}
+	s := &Stage{link: v.Link(), view: view, page: page, phrases: v.Phrases()}
 	scene.Guided = scene.Guided || challenge.Name != "" // a challenge's named moments act like a guided scene's pause points
 	s.figure = v.AddWithCompanion(figure, scene, s)
 	defaultRun, err := run.Parse(scene.Run)
@@ -94,6 +95,8 @@ func New(v *viewer.Viewer, figure viewer.View, view View, page Page, scene viewe
 	s.params = &paramsForm{view: view, page: page, phrases: s.phrases, playback: s.playback, history: s.history, dialogs: s.dialogs, editor: s.editor, inChallenge: challenge.Name != ""}
 	s.card = &challengeCard{view: view, phrases: s.phrases, figure: s.figure, playback: s.playback, history: s.history, names: s.names, editor: s.editor, replay: s.replay, params: s.params, solution: challenge.Solution}
 	s.experiments = &experiments{view: view, phrases: s.phrases, playback: s.playback, history: s.history, names: s.names, editor: s.editor, replay: s.replay}
+	s.reporter = &roomReporter{view: view, page: page, figure: s.figure, playback: s.playback, history: s.history, inRoom: room != ""}
+	s.follower = &roomFollower{figure: s.figure, playback: s.playback, history: s.history, fragments: s.fragments, switcher: s.switcher, dialogs: s.dialogs, reporter: s.reporter}
 	s.navigation.start()
 	return s, s.figure
 }
@@ -128,7 +131,7 @@ func (s *Stage) Framed() {
 	}
 	s.outcome.request()
 	s.address.scheduleWrite()
-	s.notifyRoom()
+	s.reporter.reportChanges()
 }
 
 // manyMessages is the number of in-flight messages above which the picture is slow to draw.
@@ -299,3 +302,29 @@ func (s *Stage) Leave() { s.navigation.leave() }
 // OpenVariant shows a run chosen with a lesson's control, paused at the given time. It
 // replaces the branch of the previous choice, so dragging a slider adds only one.
 func (s *Stage) OpenVariant(link string, at trace.Time) { s.navigation.openVariant(link, at) }
+
+// SetScene switches a room's stage to another scene, which may be of another scenario. The
+// old picture stays until the next call of Follow.
+func (s *Stage) SetScene(scene viewer.Scene) {
+	defaultRun, err := run.Parse(scene.Run)
+	if err != nil {
+		return
+	}
+	s.dialogs.close()
+	s.figure.SetScene(scene)
+	s.history.defaultRun = defaultRun
+	s.follower.sceneChanged()
+	s.reporter.sceneChanged()
+	s.names.invalidate()
+	s.branches.invalidate()
+	s.verdict.invalidate()
+	s.Redraw()
+}
+
+// Follow shows another stage's state, loading its run first if necessary. The local tab and
+// diagram viewport are kept.
+func (s *Stage) Follow(to Standing) { s.follower.follow(to) }
+
+// Present moves a room's playhead to a pause point. The room receives only the destination and
+// every page animates there itself, so network delay cannot make one overshoot.
+func (s *Stage) Present(t trace.Time, animate bool) { s.reporter.present(t, animate) }

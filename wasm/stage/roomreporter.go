@@ -1,0 +1,120 @@
+package stage
+
+import (
+	"slices"
+	"strconv"
+
+	"lockstep/sim/trace"
+	"lockstep/wasm/viewer"
+)
+
+// roomReporter reports this page's changes to its room, through Page.Moved.
+type roomReporter struct {
+	view     View
+	page     Page
+	figure   *viewer.Figure
+	playback *playback
+	history  *history
+	inRoom   bool
+
+	shared      playbackSnapshot // the state that was last reported or followed
+	captionTime string           // the last published value of data-caption-time
+}
+
+// playbackSnapshot holds the state whose changes are reported to a room.
+type playbackSnapshot struct {
+	runs    runsSnapshot
+	playing bool
+	speed   int
+	moves   int
+
+	destination trace.Time // the time at which the current animation ends; 0 if there is none
+}
+
+// runsSnapshot identifies the state that Standing.Runs encodes.
+type runsSnapshot struct {
+	branches branchesID
+	current  int
+	compared string
+}
+
+func (r *roomReporter) snapshot() playbackSnapshot {
+	h, p := r.history, r.playback.shown.player
+	now := playbackSnapshot{
+		runs:    runsSnapshot{h.branchesID(), h.tree.Current(), h.compared},
+		playing: p.Playing(), speed: p.Speed(), moves: p.Moves(),
+	}
+	if t, animating := p.Destination(); animating {
+		now.destination = t
+	}
+	return now
+}
+
+// markShared records that the room already knows the current state.
+func (r *roomReporter) markShared() { r.shared = r.snapshot() }
+
+// sceneChanged makes the next report publish the caption time again.
+func (r *roomReporter) sceneChanged() { r.captionTime = "" }
+
+// reportChanges calls Page.Moved if the user has changed the shared state or playback has
+// reached the end.
+func (r *roomReporter) reportChanges() {
+	if !r.inRoom || r.playback.incoming != nil {
+		return
+	}
+	r.publishCaptionTime()
+	p, prev := r.playback.shown.player, r.shared
+	r.markShared()
+	now := &r.shared
+	if firstFrame := prev.runs.branches.first == nil; firstFrame || *now == prev {
+		return
+	}
+	stopped := prev
+	stopped.playing, stopped.destination = false, 0
+	byUser := *now != stopped || !p.AtEnd() // playback stops by itself only at the end
+	stopped.moves = now.moves
+	if prev.destination > 0 && *now == stopped && p.Reached() == prev.destination {
+		return // an animation has reached the destination that the room already knows
+	}
+	to := Standing{Runs: r.history.runsFragment(), At: p.Position(), T: p.Reached(), Happened: p.Happened(), Playing: now.playing, Speed: now.speed}
+	if now.destination > 0 {
+		to.T, to.Happened, to.Playing, to.Animate = now.destination, -1, false, true
+	}
+	r.page.Moved(to, byUser)
+}
+
+// present moves the playhead to time t, and reports only that destination.
+func (r *roomReporter) present(t trace.Time, animate bool) {
+	p := r.playback.shown.player
+	if r.playback.incoming != nil || !p.Ready() {
+		return
+	}
+	if animate {
+		p.PlayTo(t, maxAnimation)
+	} else {
+		p.Pause()
+		p.SeekTo(t, -1)
+	}
+	r.figure.Use()
+	r.markShared()
+	r.page.Moved(Standing{Runs: r.history.runsFragment(), At: p.Position(), T: t, Happened: -1, Speed: p.Speed(), Animate: animate}, true)
+}
+
+// publishCaptionTime sets data-caption-time to the time that a lesson's caption should
+// describe: the playhead, or its destination during an animation. It is -1 while another
+// run or a comparison is shown, because the captions do not describe those.
+func (r *roomReporter) publishCaptionTime() {
+	l, defaultRun := r.playback.shown, r.history.defaultRun
+	t, animating := l.player.Destination()
+	if !animating {
+		t = l.player.Reached()
+	}
+	changed := len(l.run.Actions)+len(l.run.Choices) > 0 || l.run.Seed != defaultRun.Seed || !slices.Equal(l.run.Params, defaultRun.Params)
+	if changed || r.history.compared != "" {
+		t = -1
+	}
+	if text := strconv.FormatInt(int64(t), 10); text != r.captionTime {
+		r.captionTime = text
+		r.view.SetAttr(Whole, "data-caption-time", text)
+	}
+}
