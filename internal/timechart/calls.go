@@ -29,7 +29,7 @@ func (c *Chart) readCalls(p *pile) {
 	for _, call := range calls {
 		if call.Query != nil {
 			n := levelAt(p.counted, call.Query.T)
-			p.items = append(p.items, item{call.Arrival.T, call.Query.T, n, p.limit > 0 && n > p.limit && p.broken != never})
+			p.items = append(p.items, item{from: call.Arrival.T, to: call.Query.T, n: n, bad: p.limit > 0 && n > p.limit && p.broken != never})
 		}
 	}
 	p.measure, p.levels = admittedRate, p.counted

@@ -58,6 +58,7 @@ type bar struct {
 	struck   int      // how many of the last badges are crossed out
 	texts    []string // alternatives, longest first
 	known    trace.Time
+	ttls     []*history.Effect // of a key that is renewed
 }
 
 // The styles of bars.
@@ -177,6 +178,19 @@ func Events(p *player.Player) (events []*trace.Event) {
 	return events
 }
 
+// maxSummaryClients is the most clients whose lanes are clearer than their boxes.
+const maxSummaryClients = 4
+
+// Concludes reports whether p rests where a figure sums up its run with the whole chart: at its last
+// pause point, at its end, or on an opening picture that already has a violation. Clients with their
+// own mutexes keep their boxes, because lanes do not show a mutex.
+func (c *Chart) Concludes(p *player.Player) bool {
+	if p.Playing() || c.frame.Local || len(c.start.Clients) > maxSummaryClients && !c.start.HasTraffic() {
+		return false
+	}
+	return p.AtEnd() || c.frame.Last > 0 && p.Reached() == c.frame.Last || !p.Moved() && len(c.broken) > 0 && c.broken[0].T <= p.Reached()
+}
+
 // Rows returns the ids by which a scene can give its rows a role.
 func (c *Chart) Rows() (ids []string) {
 	for i := range c.rows {
@@ -256,7 +270,7 @@ func (c *Chart) addMark(row, who int, at trace.Time, style, text string) {
 // addNote labels an instant. It keeps only the first note with each text on a row.
 func (c *Chart) addNote(row int, at trace.Time, t tone, texts ...string) *note {
 	for i := range c.notes {
-		if n := &c.notes[i]; n.texts[0] == texts[0] && (n.row == row || t == bad || c.rows[row].narrow || c.start.HasTraffic()) {
+		if n := &c.notes[i]; n.texts[0] == texts[0] && (n.row == row || t == bad || c.rows[row].narrow && t != fault || c.start.HasTraffic()) {
 			return new(note)
 		}
 	}
@@ -307,6 +321,14 @@ func timeOf(e *trace.Event) trace.Time {
 }
 
 func (c *Chart) last() *trace.Event { return c.events[len(c.events)-1] }
+
+// onlyOverlaps reports whether the run is complete, and violates mutual exclusion but nothing else.
+// The resource has not had to reject a write either.
+func (c *Chart) onlyOverlaps() bool {
+	return len(c.broken) > 0 && c.last().Kind == trace.End && c.last().Why != trace.EndAsked && first(c.events, func(e *trace.Event) bool {
+		return e.Kind == trace.Violation && e.Rule != trace.RuleMutualExclusion || e.Kind == trace.Write && (!e.OK || e.Why != "")
+	}) == nil
+}
 
 // passed reports whether the run is complete and its verdict is ok.
 func (c *Chart) passed() bool {

@@ -20,6 +20,7 @@ import (
 	"lockstep/sim/world"
 	"lockstep/web/draw"
 	"lockstep/web/phrase"
+	"lockstep/web/player"
 )
 
 const (
@@ -74,11 +75,30 @@ func TestPicturesShowTheCause(t *testing.T) {
 		{run: []string{"foreign-release"}, want: "A deletes another client’s key"},
 		{run: []string{"late-delete", "faults.2.at", "24s"}, want: "DEL by hand", omit: "removes"},
 		{run: []string{"late-delete", "faults.2.at", "38s"}, want: "! DEL removes B’s lock"},
-		{run: []string{"lost-reply-left"}, want: ">reply lost<", omit: "Quorum of 2: "},
-		{run: []string{"lost-reply"}, want: ">reply lost<|Quorum of 2: A 2 of 3 from 3", omit: "2 of 3 from 2"},
+		{run: []string{"lost-reply-left"}, want: ">n1’s OK is lost<|>left by a failed attempt<", omit: "Quorum of 2: "},
+		{run: []string{"lost-reply"}, want: ">n1’s OK is lost<|Quorum of 2: A 2 of 3 from 3", omit: "2 of 3 from 2|failed attempt"},
 		{run: []string{"delayed-charge"}, want: ">request in transit<|delayed 90 s"},
 		{run: []string{"numbered-writer", "faults.1.when.phase", "count", "lock.stop_at_validity", "false", "lock.fence_on_read", "true", "clients.B.work.takes", "5s", "clients.B.work.write_at", "4s"},
 			want: "✕ stale write|B is rejected", omit: "✓"},
+		{run: []string{"commit-after-release"}, want: "! commits after the release|>read: 1 left<|✕ oversold"},
+		{run: []string{"commit-after-release", "clients.A.work.takes", "200ms"}, want: ">read: 0 left<", omit: "commits|1 left"},
+		{run: []string{"hung-holder"}, want: `class="ttl-left|>TTL renewed to 30 s<`},
+		{run: []string{"first-lock"}, want: ">read: paid<", omit: "ttl-left|read: unpaid"},
+		{run: []string{"reentrant"}, want: ">A acquires it again<"},
+		{run: []string{"clock-jump"}, want: ">clock jumps +10 s<|>cut off from A<|>cut off from B<"},
+		{run: []string{"restart-empty"}, want: "keys lost<"},
+		{run: []string{"fast-clocks"}, want: ">clock 1% fast<|100 ms kept for drift|stops"},
+		{run: []string{"failover-wait"}, want: "confirmed by WAIT|full sync erases the key|new primary"},
+		{run: []string{"duplicate-write"}, want: "the request is duplicated"},
+		{run: []string{"provider-shared-key"}, want: ">key payment-7<"},
+		{run: []string{"counter-forgets"}, want: "A is rejected: token reused"},
+		{run: []string{"advisory-pooled"}, want: "! B shares A’s session"},
+		{run: []string{"foreign-release-spared"}, want: "A’s release leaves B’s key|sold 2 of 2", omit: "✓"},
+		{run: []string{"opposite-orders"}, want: "waits for lock:bob|waits for lock:alice"},
+		{run: []string{"limiter-crash"}, want: "✕ still refused 8.1 s later|no TTL"},
+		{run: []string{"redelivered-order"}, want: "no XACK|claims the entry"},
+		{run: []string{"stampede", "program_file", "cache-stampede/no-reread.mjs"}, frame: timechart.Frame{Pile: true}, want: `>Lock<|class="queued"|21 queries, one at a time`},
+		{run: []string{"cache-avalanche"}, frame: timechart.Frame{Pile: true}, want: ">Expiries<|✕ after warm-up: up to 40 in 1 s"},
 		{run: []string{"redlock-node-down"}, want: ">n5<|Quorum of 3|A 4 of 5|valid for 9.8 s"},
 		{run: []string{"cluster-crossslot"}, want: "CROSSSLOT error", omit: "✓"},
 		{run: []string{"leaked-permits"}, want: ">Permit A<|>Permit B<|never released"},
@@ -113,6 +133,29 @@ func TestThinLanesTellADelayFromWork(t *testing.T) {
 	v.DrawThin(&p, draw.At(0, 0, 360*draw.Px, v.ThinHeight()), end)
 	if got := string(p.AppendParts(nil)); !strings.Contains(got, ">request in transit<") || strings.Contains(got, ">works<") {
 		t.Errorf("only the delay should have a label: %s", got)
+	}
+}
+
+func TestThePlayheadPassesBehindLabels(t *testing.T) {
+	events := play("window-boundary", "traffic.requests", "[{at: 900ms, count: 20, every: 10ms, op: call, key: mei}]")
+	v := &timechart.View{Chart: timechart.New(events, english(), timechart.Frame{Pile: true})}
+	if n := strings.Count(picture(v, 1000*ms), `class="playhead"`); n < 3 {
+		t.Errorf("the playhead has %d parts, want gaps for the restart and the count", n)
+	}
+}
+
+func TestAFigureConcludesOnlyAtItsLastPausePointOrEnd(t *testing.T) {
+	var events []trace.Event
+	for _, e := range play("late-charge") {
+		events = append(events, *e)
+	}
+	p := player.New(0, 0)
+	p.Add(events, true)
+	c := timechart.New(timechart.Events(p), english(), timechart.Frame{Last: 13_000 * ms})
+	for at, want := range map[trace.Time]bool{0: false, 12_000 * ms: false, 13_000 * ms: true, 13_500 * ms: false, end: true} {
+		if p.SeekTo(at, -1); c.Concludes(p) != want {
+			t.Errorf("at %v: got %t, want %t", trace.Duration(at), !want, want)
+		}
 	}
 }
 
@@ -181,7 +224,7 @@ func TestFrameSurvivesEncoding(t *testing.T) {
 	if got := timechart.ParseFrame(f.String()); !reflect.DeepEqual(got, f) {
 		t.Errorf("got %+v, want %+v", got, f)
 	}
-	if got := timechart.ParseFrame("0|9|3|0|0||"); got.To != 0 {
+	if got := timechart.ParseFrame("0|9|3|0|0|0||"); got.To != 0 {
 		t.Errorf("a reversed range was accepted: %+v", got)
 	}
 }

@@ -1,6 +1,7 @@
 package timechart
 
 import (
+	"slices"
 	"strconv"
 
 	"lockstep/internal/history"
@@ -24,6 +25,8 @@ func (l *lockLanes) readAttempts(who int) {
 		case e.Kind == trace.Send && e.From == id && e.Purpose == trace.ToAcquire && began == nil:
 			began = e
 			l.addMoment("start", row, e.T)
+		case e.Kind == trace.Lost && e.Who == id && e.Why == trace.WhyRenewalRefused && l.working(id, e.T.Add(50*trace.Millisecond)):
+			l.addNote(row, e.T, fault, l.say("renewal-fails"))
 		case !mine:
 		case e.Kind == trace.Decide && !e.OK, e.Kind == trace.Exec && e.Purpose == trace.ToAcquire && !e.OK && l.quorum == 0:
 			failed = e
@@ -33,7 +36,11 @@ func (l *lockLanes) readAttempts(who int) {
 		case e.Kind == trace.Hold:
 			if l.quorum > 0 && decided != nil && decided.Validity > 0 && e == l.h.Holds[0].Start {
 				l.addBar(row, who, e.T, e.T.Add(decided.Validity), validBar)
-				l.addNote(row, e.T, plain, l.say("valid", "time", l.span(decided.Validity))).below = true
+				texts := []string{l.say("valid", "time", l.span(decided.Validity))}
+				if decided.Drift > 0 && slices.ContainsFunc(l.events, func(e *trace.Event) bool { return e.Kind == trace.Fault && e.Rate != 0 }) {
+					texts = []string{l.say("valid.margin", "time", l.span(decided.Validity), "margin", l.span(decided.Drift)), texts[0]}
+				}
+				l.addNote(row, e.T, plain, texts...).below = true
 			}
 			finish(e)
 		case e.Kind == trace.Enter, e.Phase == trace.PhaseGaveUp, e.Phase == trace.PhaseDone, e.Kind == trace.Failure, isCrash(e):
@@ -77,6 +84,12 @@ func (l *lockLanes) readWait(row int, began, failed, end *trace.Event) {
 		} else if failed.Attempt <= 1 {
 			texts = []string{l.say("turned-away")}
 		}
+		for _, f := range l.h.Effects { // with a row for each key, name the one that it waited for
+			if f.Who == began.From && f.Purpose == trace.ToAcquire && !f.OK && f.T >= began.T && len(l.keyRows) > 1 && l.keyRows[0].key != "" {
+				texts = append([]string{l.say("gives-up.on", "key", f.After.Name)}, texts...)
+				break
+			}
+		}
 		l.addMark(row, l.rows[row].who, to, stopMark, "")
 		l.addMoment("attempt", row, to)
 		n = l.addNote(row, began.T, fault, texts...)
@@ -96,6 +109,14 @@ func (l *lockLanes) readWork() {
 		row := l.clientRow(s.Enter.Who)
 		if row < 0 || s.Nested {
 			continue
+		}
+		if s.End != nil && (s.End.Why == trace.WhyValidityEnded || s.End.Why == trace.WhyRenewalRefused) &&
+			!slices.ContainsFunc(l.broken, func(e *trace.Event) bool { return e.Who == s.Enter.Who && e.Rule != trace.RuleMutualExclusion }) {
+			texts := []string{l.say("stops"), l.say("stops.short")}
+			if s.End.Why == trace.WhyRenewalRefused {
+				texts = texts[1:]
+			}
+			l.addNote(row, s.End.T, plain, texts...)
 		}
 		text := l.say("works")
 		if s.Enter.Op == trace.OpShared {

@@ -98,7 +98,7 @@ func (d *canvas) arrange(area draw.Box) {
 			h = 0
 		case r.narrow:
 			h = narrowHeight
-		case d.pile != nil && (r.id == "requests" || d.name != ""):
+		case d.pile != nil && (r.icon == "" || d.name != ""):
 			h = 18 * px
 		}
 		if d.boxes[i].H, spare = h, spare-h; i > 0 && tight(i) {
@@ -113,6 +113,9 @@ func (d *canvas) arrange(area draw.Box) {
 		gap, y = 4*px, area.Y+top
 		if d.name == "" {
 			gap = 16 * px
+			if d.frame.locked {
+				gap = 10 * px
+			}
 		}
 		d.boxes[d.pile.row].H = spare - gap*gaps
 	}
@@ -315,9 +318,36 @@ func (d *canvas) drawBar(bar *bar, b draw.Box) {
 		}
 	default:
 		d.Rect(class, b, radius)
+		d.drawTTL(bar, b)
 		if d.thin && len(bar.badges) > 0 && bar.style == keyBar && b.W >= 14*px && b.H >= 12*px {
 			d.text("letter strong "+d.identity(bar.who).Class, b.X+3*px, y, d.identity(bar.who).Letter)
 		}
+	}
+}
+
+// drawTTL shades a renewed key's bar up to its remaining TTL, which falls until the next renewal.
+func (d *canvas) drawTTL(bar *bar, b draw.Box) {
+	var full trace.Duration
+	for _, f := range bar.ttls {
+		full = max(full, f.TTL())
+	}
+	for i, f := range bar.ttls {
+		from, to := max(f.T, bar.from, d.frame.From), min(bar.to, d.now, d.frame.To)
+		if i+1 < len(bar.ttls) {
+			to = min(to, bar.ttls[i+1].T)
+		}
+		if f.After.Persistent() || full <= 0 || d.x(to)-d.x(from) < px {
+			continue
+		}
+		y := func(t trace.Time) unit {
+			return b.Bottom() - unit(int64(max(f.TTL()-t.Sub(f.T), 0))*int64(b.H)/int64(full))
+		}
+		d.S(`<polygon class="ttl-left ` + d.identity(bar.who).Class + `" points="`)
+		for _, n := range [...]unit{d.x(from), b.Bottom(), d.x(from), y(from), d.x(to), y(to), d.x(to), b.Bottom()} {
+			d.Px(n)
+			d.S(" ")
+		}
+		d.S(`"/>`)
 	}
 }
 
@@ -479,7 +509,16 @@ func (d *canvas) drawPills() {
 		}
 		for row := from; row != to; row += step {
 			upper := min(row, row+step)
-			if d.pill(class, d.x(a.at), (d.boxes[upper].Bottom()+d.boxes[upper+1].Y)/2, a.text, a.at <= d.now) {
+			top, bottom := d.boxes[upper].Bottom(), d.boxes[upper+1].Y
+			at := func(y unit) bool {
+				y1, y2, _ := d.ends(a)
+				x := d.x(a.at)
+				if y1 != y2 { // the arrow may slant
+					x -= unit(int64(x-d.x(a.sent)) * int64(y2-y) / int64(y2-y1))
+				}
+				return d.pill(class, x, y, a.text, a.at <= d.now)
+			}
+			if mid := (top + bottom) / 2; at(mid) || bottom-top >= 56*px && (at(mid-19*px) || at(mid+19*px)) {
 				placed++
 				break
 			}

@@ -42,11 +42,7 @@ func (d *canvas) drawPile(before *Chart) {
 	case attempts:
 		p.drawBlocks(before)
 	case total:
-		for _, q := range p.items {
-			if q.from <= d.now {
-				p.slab(q.n, q.from, min(q.to, d.now), q.n > p.limit)
-			}
-		}
+		p.drawTurns()
 	default:
 		p.drawOutline(before)
 		p.drawDrops()
@@ -90,6 +86,24 @@ func (p *pileCanvas) slab(k int, from, to trace.Time, excess bool) {
 		h = p.step - max(p.step/6, px)
 	}
 	p.Rect(class, draw.At(p.x(from), p.y(k), max(p.x(to)-p.x(from), 2*px), h), min(2*px, h/4))
+}
+
+// drawTurns draws queries that run one at a time, each after a line for its request's wait.
+func (p *pileCanvas) drawTurns() {
+	for _, q := range p.items {
+		if y := p.y(q.n) + p.step*5/12; q.asked <= p.now {
+			p.Line("queued", p.x(q.asked), y, p.x(min(q.from, p.now)), y)
+		}
+		if q.from <= p.now {
+			p.slab(q.n, q.from, min(q.to, p.now), q.n > p.limit)
+		}
+	}
+	if len(p.items) > 0 {
+		q, text := p.items[len(p.items)*3/4], p.say("pile.queued")
+		if from, to := p.x(q.asked), p.x(q.from); q.from <= p.now && TextWidth(text, textSize, false)+12*px <= to-from {
+			p.pill("reading who-none", (from+to)/2, p.y(q.n), text, true)
+		}
+	}
 }
 
 func (p *pileCanvas) drawSlabs() {
@@ -240,7 +254,8 @@ func (p *pileCanvas) drawBucket() {
 	}
 	p.Rect("slab", draw.At(x-17*px, top-48*px, 34*px, 10*px), 5*px)
 	p.Path("pail", "M0 0V20M-4 15 0 21 4 15", x, top-34*px)
-	p.text("remark", p.left, top-43*px, p.say("refill", "time", p.span(p.window/trace.Duration(p.limit))))
+	p.text("remark", p.left, top-46*px, p.say("refill", "time", p.span(p.window/trace.Duration(p.limit))))
+	p.text("muted", p.left, top-9*px, p.count("full", p.limit))
 	p.Line("tie-line", x+27*px, p.y(n), p.x(at), p.y(n))
 	p.Circle(queryDot, p.x(at), p.y(n), 3*px+px/2)
 }
@@ -306,7 +321,15 @@ func (c *Chart) summary(now trace.Time) (string, tone) {
 		if now < p.warmUp {
 			break
 		}
-		return c.count("peak", peak(p.levels, p.warmUp, now).n, "queries", c.count("queries", n), "time", c.span(p.window)), t
+		if most := peak(p.levels, p.warmUp, now).n; p.warmUp > 0 {
+			return c.count("peak.warm", most, "time", c.span(p.window)), t
+		} else if most > 1 {
+			return c.count("peak", most, "queries", c.count("queries", n), "time", c.span(p.window)), t
+		}
+	case total:
+		if n > 1 && peak(p.counted, 0, now).n == 1 {
+			return c.count("queries.in-turn", n), t
+		}
 	case fixedWindow, bucket, admittedRate:
 		top := peak(p.counted, 0, now)
 		if t != bad && (p.measure != admittedRate || top.n == n) {
@@ -333,7 +356,7 @@ func (p *pileCanvas) drawSummary() {
 	case p.measure == attempts:
 		x, y = p.x(min(p.settled, p.now)), p.box.Y+lineHeight-2*px
 	case p.measure == bucket:
-		x = p.right
+		x, y = p.right, y-lineHeight+2*px
 	case p.measure == fixedWindow && len(p.items) > 0:
 		x, y = p.x(p.items[len(p.items)/2].from), y-8*px
 	}

@@ -1,6 +1,8 @@
 package timechart
 
 import (
+	"slices"
+
 	"lockstep/internal/timeaxis"
 	"lockstep/sim/trace"
 	"lockstep/web/draw"
@@ -61,10 +63,13 @@ func (c *Chart) readFault(e *trace.Event, row int, labeled bool) {
 		c.interrupt(row, e.T, back)
 		c.addBar(row, who, e.T, back, downBar)
 		c.addMoment("restart", row, back).optional = true
+		if back != never && labeled && who == nobody && !c.rows[row].narrow && c.pile == nil {
+			c.addNote(row, back, plain, c.say("restarts.node"))
+		}
 		if e.Data == trace.SignalTerm {
 			return // the signal has its own mark
 		}
-		if text = c.say("crash"); e.Data == trace.DataLose {
+		if text = c.say("crash"); e.Data == trace.DataLose || slices.ContainsFunc(e.Keys, func(k trace.Key) bool { return k.PTTL == trace.Gone }) {
 			text = c.say("crash.empty")
 		}
 	case trace.WhatTerminate:
@@ -72,35 +77,56 @@ func (c *Chart) readFault(e *trace.Event, row int, labeled bool) {
 			text = c.say("sigterm.dies")
 		}
 	case trace.WhatClock:
-		if e.T == 0 && e.Offset == 0 {
-			return
-		}
-		if text = c.say("clock"); e.Offset != 0 {
+		const trueRate = 1_000_000
+		switch drift := e.Rate - trueRate; {
+		case e.Offset != 0 && e.T > 0:
+			text = c.say("clock.jumps", "time", draw.FormatOffset(e.Offset))
+		case e.Offset != 0:
 			text = c.words.Say("scene.clock-off", "time", draw.FormatOffset(e.Offset))
+		case e.Rate == 0 || drift == 0:
+			return
+		case drift > 0:
+			text = c.say("clock.fast", "n", trace.Decimal(drift, 4))
+		default:
+			text = c.say("clock.slow", "n", trace.Decimal(-drift, 4))
 		}
 	case trace.WhatFlush, trace.WhatEvict:
 	default:
 		return
 	}
 	if labeled {
-		c.addMark(row, nobody, e.T, faultMark, "")
+		if e.What != trace.WhatClock || e.T > 0 { // a clock that is wrong from the start has no moment
+			c.addMark(row, nobody, e.T, faultMark, "")
+		}
 		c.addNote(row, e.T, fault, text)
 		c.addMoment("fault", row, e.T)
 	}
 }
 
-// readLinkFault marks a partition on the nodes that it cuts off, or else on the clients.
+// readLinkFault marks a duplicated message on its sender, and a partition on the nodes that it cuts
+// off, or else on the clients.
 func (c *Chart) readLinkFault(e *trace.Event, rowsOf func(string) []int) {
-	if e.What != trace.WhatPartition || len(e.Links) == 0 {
-		return
+	var marked []int
+	mark := func(machine, text string) {
+		for _, row := range rowsOf(machine) {
+			if !slices.Contains(marked, row) {
+				marked = append(marked, row)
+				c.addMark(row, nobody, e.T, faultMark, "")
+				c.addNote(row, e.T, fault, text)
+			}
+		}
 	}
-	from, to, _ := trace.ParseLink(e.Links[0])
-	if c.client(to) != nobody {
-		from, to = to, from
+	if send := c.h.Send(e.Msg); send != nil && e.What == trace.WhatDuplicate {
+		mark(send.From, c.say("duplicated"))
 	}
-	for _, row := range rowsOf(to) {
-		c.addMark(row, nobody, e.T, faultMark, "")
-		c.addNote(row, e.T, fault, c.words.Say("space.cut", "who", from))
+	for i := 0; i < len(e.Links) && e.What == trace.WhatPartition; i++ {
+		from, to, _ := trace.ParseLink(e.Links[i])
+		if c.client(to) != nobody {
+			from, to = to, from
+		}
+		if i == 0 || c.client(from) != nobody {
+			mark(to, c.words.Say("space.cut", "who", from))
+		}
 	}
 }
 

@@ -23,9 +23,11 @@ type Frame struct {
 	From, To trace.Time
 	Break    trace.Time // where the axis changes to a coarser scale; 0 for one scale
 	Moved    string     // the moment that the slider moves, or ""
+	Last     trace.Time // the scene's last pause point; 0 if it plays to the end
 
 	count   int // the top of the pile
 	measure measure
+	locked  bool // one of the piles has a row for a lock, so all do
 }
 
 func (f *Frame) role(id string) string {
@@ -39,15 +41,18 @@ func (f *Frame) role(id string) string {
 
 // String encodes the frame for an HTML attribute.
 func (f Frame) String() string {
-	flags := int64(f.measure) << 2
+	flags := int64(f.measure) << 3
 	if f.Pile {
 		flags |= 1
 	}
 	if f.Local {
 		flags |= 2
 	}
+	if f.locked {
+		flags |= 4
+	}
 	var fields []string
-	for _, n := range []int64{flags, int64(f.From), int64(f.To), int64(f.Break), int64(f.count)} {
+	for _, n := range []int64{flags, int64(f.From), int64(f.To), int64(f.Break), int64(f.count), int64(f.Last)} {
 		fields = append(fields, strconv.FormatInt(n, 10))
 	}
 	for _, text := range append([]string{f.Moved, f.Unit}, f.Roles...) {
@@ -59,10 +64,10 @@ func (f Frame) String() string {
 // ParseFrame is the inverse of [Frame.String]. It returns the zero Frame for any other text.
 func ParseFrame(text string) Frame {
 	fields := strings.Split(text, "|")
-	if len(fields) < 7 {
+	if len(fields) < 8 {
 		return Frame{}
 	}
-	var n [5]int64
+	var n [6]int64
 	for i := range n {
 		whole, _ := trace.ParseWhole(fields[i], math.MaxInt64)
 		n[i] = int64(whole)
@@ -71,8 +76,8 @@ func ParseFrame(text string) Frame {
 		n[2] = 0
 	}
 	return Frame{
-		Pile: n[0]&1 != 0, Local: n[0]&2 != 0, measure: measure(n[0] >> 2), From: trace.Time(n[1]), To: trace.Time(n[2]), Break: trace.Time(n[3]),
-		count: int(n[4]), Moved: fields[5], Unit: fields[6], Roles: fields[7:],
+		Pile: n[0]&1 != 0, Local: n[0]&2 != 0, locked: n[0]&4 != 0, measure: measure(n[0] >> 3), From: trace.Time(n[1]), To: trace.Time(n[2]), Break: trace.Time(n[3]),
+		count: int(n[4]), Last: trace.Time(n[5]), Moved: fields[6], Unit: fields[7], Roles: fields[8:],
 	}
 }
 
@@ -107,6 +112,7 @@ func Fit(f Frame, runs Runs) Frame {
 	charts := read()
 	if f.Pile && charts[0].pile != nil {
 		for _, c := range charts {
+			f.locked = f.locked || c.frame.locked
 			if c.pile.measure != total || c == charts[0] { // the scene's own run decides whether queries take turns
 				f.measure = max(f.measure, c.pile.measure)
 			}

@@ -51,6 +51,7 @@ func (c *Chart) addKeyRow(k *storedKey) {
 	k.row = c.addRow(k.name, IconDatabase, nobody, names...)
 	c.addBar(k.row, nobody, 0, k.changes[0].T, emptyBar, c.say("empty"))
 	versions := c.cachedVersions(k.name)
+	counting := "" // the first value of a series of increments
 	for i, f := range k.changes {
 		to := never
 		if i+1 < len(k.changes) {
@@ -60,12 +61,24 @@ func (c *Chart) addKeyRow(k *storedKey) {
 		switch {
 		case f.Kind == trace.Expire:
 			c.addBar(k.row, nobody, f.T, to, emptyBar, c.words.Say("scene.ghost-expired"))
+			if k.cached && c.pile == nil {
+				c.addMark(k.row, nobody, f.T, flagMark, "")
+				c.addNote(k.row, f.T, plain, c.say("expires")).centered = true
+			}
 		case !f.After.Exists:
 			c.addBar(k.row, nobody, f.T, to, emptyBar, c.say("empty"))
 		case k.cached:
 			c.addCachedValue(k, f, to, versions)
 		case history.IsCollection(f.After.Value):
 			c.addBar(k.row, nobody, f.T, to, valueBar, c.count("items", history.Size(f.After.Value)))
+		case f.Counted && to-f.T < trace.Time(trace.Second) && k.changes[i+1].Counted: // quick increments share a bar
+			if b := &c.bars[len(c.bars)-1]; counting != "" {
+				b.to, b.known, b.texts = to, f.T, []string{c.say("counts", "from", counting, "to", value), value}
+			} else {
+				c.addBar(k.row, nobody, f.T, to, valueBar, value)
+				counting = value
+			}
+			continue
 		case isNumber(value) && len(value) < 10:
 			b := c.addBar(k.row, nobody, f.T, to, valueBar, value)
 			if f.After.Persistent() && f.Lease != nil && len(f.Lease.TTLs) == 1 {
@@ -78,6 +91,7 @@ func (c *Chart) addKeyRow(k *storedKey) {
 				b.badges = []int{who}
 			}
 		}
+		counting = ""
 	}
 }
 

@@ -58,12 +58,19 @@ func (c *Chart) readLocks() {
 	l.readQuorum()
 	l.readLostReplies()
 	l.readCopies()
+	l.readSharing()
 	for i := range c.start.Clients {
 		l.readAttempts(i)
 	}
 	l.readWork()
 	c.readResources()
 	c.readFaults(l.rowsOf)
+	for _, e := range c.crashes {
+		if c.client(e.Who) == nobody && len(l.keyRows) == 1 && slices.ContainsFunc(c.start.Nodes, func(n trace.NodeInfo) bool { return string(n.ID) == e.Who && n.Role == trace.RoleConsensus }) {
+			c.addMark(0, nobody, e.T, faultMark, "")
+			c.addNote(0, e.T, fault, c.say("member-down", "who", e.Who))
+		}
+	}
 	l.readViolations()
 }
 
@@ -195,7 +202,14 @@ func (l *lockLanes) readLease(lease *history.Lease) {
 	}
 	database := l.start.Nodes[0].Role == trace.RoleDatabase
 	switch {
-	case database || lease.Origin != nil:
+	case lease.Origin != nil:
+		wait := l.next(lease.Origin.Start.Event, func(e *trace.Event) bool {
+			return e.Kind == trace.Exec && e.Purpose == trace.ToConfirm && e.Who == lease.Owner
+		})
+		if wait != nil && wait.OK && from <= wait.T {
+			b.texts, b.known = []string{l.say("confirmed"), "WAIT OK"}, max(b.known, wait.T)
+		}
+	case database:
 	case ttl.After.Persistent():
 		b.texts = []string{l.words.Say("scene.slot.no-ttl"), l.words.Say("scene.no-ttl")}
 	default:
@@ -205,10 +219,17 @@ func (l *lockLanes) readLease(lease *history.Lease) {
 		}
 	}
 	for _, f := range lease.TTLs {
-		if f.Purpose == trace.ToExtend {
+		if f.Purpose == trace.ToExtend && f.Before.Value != f.After.Value { // a reentrant lock counts its holds
+			l.addMark(row, nobody, f.T, flagMark, "")
+			l.addNote(row, f.T, plain, l.say("reenters", "who", f.Who)).centered = true
+		} else if f.Purpose == trace.ToExtend {
 			l.addMark(row, who, f.T, tickMark, "")
-			l.addNote(row, f.T, plain, l.say("renewed")).below = true
+			l.addNote(row, f.T, plain, l.say("renewed.to", "time", l.span(ttl.TTL())), l.say("renewed")).below = true
+			b.ttls = lease.TTLs
 		}
+	}
+	if l.rows[row].narrow {
+		l.readLeftover(lease, row)
 	}
 	if !ttl.After.Persistent() && lease == l.leases[0] {
 		l.addMoment("ttl", row, ttl.T.Add(ttl.PTTL)).optional = true
@@ -218,6 +239,8 @@ func (l *lockLanes) readLease(lease *history.Lease) {
 	}
 	wanted := len(l.h.Sections) > 0 && l.h.Sections[len(l.h.Sections)-1].Enter.T >= to
 	switch end := lease.End; {
+	case end != nil && (end.Kind == trace.Demote || end.Kind == trace.Replicate && end.Why != ""):
+		l.addNote(row, to, fault, l.say("synced"), l.say("synced.short"))
 	case end == nil || lease.Origin != nil || row > 0 && !l.rows[row].narrow:
 	case end.Kind == trace.Expire && (wanted || l.working(lease.Owner, to)):
 		text := l.say("expires")
@@ -226,7 +249,44 @@ func (l *lockLanes) readLease(lease *history.Lease) {
 		}
 		l.flag(row, who, to, text)
 	case end.Own && wanted && l.quorum == 0 && lease == l.leases[0]:
-		l.flag(row, who, to, l.say("released"))
+		text := l.say("released")
+		if l.crashAfter(lease.Start.Event, lease.Owner) <= to && database {
+			text = l.say("session-ends")
+		}
+		l.flag(row, who, to, text)
+	}
+}
+
+// readLeftover labels a key that a failed attempt set, and that is still there at the next attempt.
+func (l *lockLanes) readLeftover(lease *history.Lease, row int) {
+	decides := func(e *trace.Event) bool { return e.Kind == trace.Decide && e.Who == lease.Owner }
+	if own := l.next(lease.Start.Event, decides); own != nil && !own.OK {
+		if retry := l.next(own, decides); retry != nil && !retry.OK && retry.T < leaseEnd(lease) {
+			l.addNote(row, own.T, fault, l.say("leftover"), l.say("leftover.short")).known = retry.T
+		}
+	}
+}
+
+// readSharing labels what a client does to another's lock without changing it: a database grants it
+// again within one pooled session, or a release finds the wrong token.
+func (l *lockLanes) readSharing() {
+	for _, f := range l.h.Effects {
+		from := l.clientRow(f.Who)
+		if from < 0 || f.Prior == nil || f.Prior != f.Lease || f.Prior.Owner == f.Who || l.quorum > 0 || l.leaseRow(f.Prior) < 0 {
+			continue
+		}
+		row := l.leaseRow(f.Prior)
+		releases := func(hold *history.Hold) bool {
+			return hold.Start.Who == f.Who && hold.End != nil && f.Command != nil && f.Command.Sent != nil && hold.End.T == f.Command.Sent.T
+		}
+		switch {
+		case f.Purpose == trace.ToAcquire && f.OK && l.start.Nodes[0].Role == trace.RoleDatabase:
+			l.addMark(row, nobody, f.T, flagMark, "")
+			l.addNote(row, f.T, warning, l.say("same-session", "who", f.Who, "owner", f.Prior.Owner)).centered = true
+		case f.Purpose == trace.ToRelease && !f.OK && slices.ContainsFunc(l.h.Holds, releases) && l.onlyOverlaps():
+			l.arrows = append(l.arrows, arrow{from: from, to: row, who: l.rows[from].who, sent: f.T, at: f.T, lost: true})
+			l.addNote(from, f.T, fault, l.say("spares-key", "who", f.Who, "owner", f.Prior.Owner))
+		}
 	}
 }
 
@@ -240,8 +300,8 @@ func (l *lockLanes) flag(row, who int, at trace.Time, text string) {
 }
 
 // working reports whether a client is in the critical section at t.
-func (l *lockLanes) working(who string, t trace.Time) bool {
-	for _, s := range l.h.Sections {
+func (c *Chart) working(who string, t trace.Time) bool {
+	for _, s := range c.h.Sections {
 		if s.Enter.Who == who && s.Enter.T <= t && t < timeOf(s.End) {
 			return true
 		}
@@ -278,7 +338,10 @@ func (l *lockLanes) readCopies() {
 					end = min(end, lease.Start.T)
 				}
 			}
-			l.addBar(row, nobody, a.sent, end, emptyBar, l.say("no-key"))
+			promoted := min(end, timeOf(first(l.events, func(e *trace.Event) bool { return e.Kind == trace.Promote && e.Node == n.ID })))
+			if l.addBar(row, nobody, a.sent, promoted, emptyBar, l.say("no-key")); promoted < end {
+				l.addBar(row, nobody, promoted, end, emptyBar, l.say("new-primary"))
+			}
 			l.addNote(row, crash, warning, l.say("copy-lost"))
 		}
 	}
@@ -340,7 +403,7 @@ func (l *lockLanes) readLostReplies() {
 		}
 		if from, to := l.rowsOf(reply.From), l.clientRow(reply.To); len(from) > 0 {
 			l.arrows = append(l.arrows, arrow{from: from[0], to: to, who: l.rows[to].who, sent: reply.T, at: e.T, lost: true})
-			l.addNote(to, e.T, fault, l.say("reply-lost"))
+			l.addNote(to, e.T, fault, l.say("reply-lost.from", "who", reply.From), l.say("reply-lost"))
 		}
 	}
 }
@@ -387,14 +450,24 @@ func (l *lockLanes) readEntries() {
 				l.bars[open].to, open = min(l.bars[open].to, f.T), -1
 			}
 		}
+		if crash := l.crashAfter(l.start, id); crash != never && slices.ContainsFunc(l.bars, func(b bar) bool { return b.row == row && b.from <= crash && crash < b.to }) {
+			l.addNote(row, crash, fault, l.say("leftover.short"))
+		}
 	}
 }
 
-// readConsole marks the commands with which someone deletes or changes a key by hand.
+// readConsole marks the commands with which someone reads, deletes or changes a key by hand.
 func (l *lockLanes) readConsole() {
 	for _, command := range l.h.Commands {
 		changed := slices.ContainsFunc(command.Effects, func(f *history.Effect) bool { return f.Changed() })
-		if command.Who != trace.Operator || command.Ran == nil || command.Ran.T == 0 || !changed && !strings.HasPrefix(command.Name, "DEL") {
+		if command.Who != trace.Operator || command.Ran == nil || command.Ran.T == 0 {
+			continue
+		}
+		if !changed && !strings.HasPrefix(command.Name, "DEL") {
+			for _, row := range l.rowsOf(string(command.Node)) {
+				l.addMark(row, nobody, command.Ran.T, flagMark, "")
+				l.addNote(row, command.Ran.T, plain, l.say("by-hand", "command", command.Name), command.Name)
+			}
 			continue
 		}
 		key := "by-hand"

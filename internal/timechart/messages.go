@@ -93,6 +93,11 @@ func (l *requestLanes) readPending(k *storedKey) {
 			}
 			if entry.Deliveries > 1 {
 				l.addNote(row, f.T, fault, l.say("claims"))
+				if i := slices.IndexFunc(open, func(old trace.PendingEntry) bool { return old.ID == entry.ID }); i >= 0 {
+					pending := l.bars[bars[i]]
+					n := l.addNote(pending.row, f.T, fault, l.say("unacknowledged"))
+					n.from, n.below, n.centered = pending.from, true, true
+				}
 			}
 		}
 		open, bars = now, kept

@@ -40,7 +40,8 @@ type pile struct {
 // An item is one query, write or admitted call.
 type item struct {
 	from, to trace.Time
-	n        int // its height in the pile
+	asked    trace.Time // when a query's request arrived
+	n        int        // its height in the pile
 	bad      bool
 }
 
@@ -89,7 +90,11 @@ func (c *Chart) readQueries(p *pile) {
 		}
 		atOnce.add(from, to)
 		recent.add(from, from.Add(rule.Per))
-		p.items = append(p.items, item{from: from, to: to, n: len(p.items) + 1})
+		asked := from
+		if q.Request != nil {
+			asked = q.Request.Arrival.T
+		}
+		p.items = append(p.items, item{from: from, to: to, asked: asked, n: len(p.items) + 1})
 		if q.Result != nil && q.Result.Why == trace.WhyChanged {
 			conflicts++
 		}
@@ -113,16 +118,14 @@ func (c *Chart) readQueries(p *pile) {
 		return
 	}
 
-	if keys := slices.DeleteFunc(c.storedKeys(), func(k *storedKey) bool { return !k.cached }); len(keys) == 1 {
-		c.addKeyRow(keys[0])
-	}
+	c.readCache()
 	c.readArrivals()
 	name := c.say("pile.running")
 	switch p.limit = rule.Queries; p.measure {
 	case queryRate:
 		p.levels, name = recent.levels(), c.say("pile.rate", "time", c.span(rule.Per))
 	case total:
-		p.levels, name = nil, c.say("pile.total")
+		p.counted, p.levels, name = p.levels, nil, c.say("pile.total")
 		for _, q := range p.items {
 			p.levels = append(p.levels, level{q.from, q.n})
 		}
@@ -134,6 +137,50 @@ func (c *Chart) readQueries(p *pile) {
 	c.addPileRow(p, name)
 	if n := len(p.items); n > 0 {
 		c.addMoment("query", p.row, p.items[n-1].to)
+	}
+}
+
+// readCache draws a single cached key with the lock that guards its rebuilding, or else when the
+// keys of a larger cache expire.
+func (c *Chart) readCache() {
+	var cached, others []*storedKey
+	for _, k := range c.storedKeys() {
+		if k.cached {
+			cached = append(cached, k)
+		} else {
+			others = append(others, k)
+		}
+	}
+	if len(cached) > 1 {
+		row := c.addRow("expiries", "", nobody, c.say("row.expiries"))
+		for _, f := range c.h.Effects {
+			if f.Kind == trace.Expire {
+				c.addMark(row, nobody, f.T, stopMark, "")
+			}
+		}
+	}
+	if len(cached) != 1 {
+		return
+	}
+	c.addKeyRow(cached[0])
+	locked := len(others) == 1 && slices.ContainsFunc(c.h.Commands, func(command *history.Command) bool {
+		return command.Is("SET") && command.Ran != nil && slices.Contains(command.Ran.Cmd, others[0].name) && slices.Contains(command.Ran.Cmd, "NX")
+	})
+	if c.frame.locked = c.frame.locked || locked; !c.frame.locked {
+		return
+	}
+	row := c.addRow("lock", "", nobody, c.say("row.lock"))
+	if !locked {
+		c.addBar(row, nobody, 0, never, emptyBar, c.say("no-lock"))
+		return
+	}
+	for _, lease := range c.h.Leases {
+		if who := c.client(lease.Owner); lease.Key == others[0].name && who != nobody {
+			b := c.addBar(row, who, lease.Start.T, leaseEnd(lease), keyBar)
+			if b.badges = []int{who}; c.crashAfter(lease.Start.Event, lease.Owner) < b.to {
+				b.texts = []string{c.say("leftover.short")}
+			}
+		}
 	}
 }
 
@@ -172,6 +219,9 @@ func (c *Chart) readArrivals() {
 		for _, r := range group {
 			n.known = max(n.known, min(timeOf(r.Answer), c.last().T))
 		}
+	} else if c.frame.locked && c.passed() && longest <= 20*trace.Millisecond {
+		n := c.addNote(row, c.start.Arrive, good, c.say("nobody-waits", "time", words.Rounded(c.words, longest)))
+		n.from, n.below, n.centered = c.start.Since, true, true
 	}
 }
 

@@ -144,12 +144,7 @@ func (l *requestLanes) readRequest(r *history.Request) {
 	l.addMoment("start", row, e.T)
 	l.addMoment("answer", row, end)
 	if l.calls != nil && r.Answer != nil && e.Op == trace.OpCall && l.calls.Call(e.Request).Query == nil {
-		l.addMark(row, nobody, end, hollowDot, "")
-		t := fault
-		if l.violation(trace.RuleUnderLimit) != nil {
-			t = bad
-		}
-		l.addNote(row, end, t, l.say("call-refused"))
+		l.readRefusal(r, row)
 		return
 	}
 	l.addBar(row, l.rows[row].who, e.T, end, workBar)
@@ -165,6 +160,21 @@ func (l *requestLanes) readRequest(r *history.Request) {
 			t = good
 		}
 		l.addNote(row, end, t, text)
+	}
+}
+
+// readRefusal draws a call that the limiter refused. If the run refuses too many, its last call says
+// how long the limiter has admitted none.
+func (l *requestLanes) readRefusal(r *history.Request, row int) {
+	at, admitted := r.Answer.T, trace.Time(0)
+	for _, q := range l.h.Queries {
+		admitted = q.Arrival.T
+	}
+	l.addMark(row, nobody, at, stopMark, "")
+	if l.violation(trace.RuleUnderLimit) != nil && r == l.h.Requests[len(l.h.Requests)-1] && admitted < at {
+		l.addNote(row, at, bad, l.say("still-refused", "time", l.span(at.Sub(admitted))), l.say("still-refused.short")).below = true
+	} else {
+		l.addNote(row, at, fault, l.say("call-refused"))
 	}
 }
 
@@ -194,6 +204,9 @@ func (l *requestLanes) readCommand(command *history.Command) {
 			l.addNote(k.row, t, fault, l.say("not-stored")).below = true
 		case k.cached && f.After.Exists && command.Request != nil && command.Request.Arrival.Op == trace.OpRead:
 			a.from, a.to, a.read = k.row, from, true
+			if command.Is("GETEX", "EXPIRE", "PEXPIRE") {
+				l.addNote(k.row, t, fault, l.say("read-renews"), l.say("renewed"))
+			}
 		default:
 			continue
 		}

@@ -3,7 +3,9 @@ package timechart
 import (
 	"slices"
 	"strconv"
+	"strings"
 
+	"lockstep/internal/history"
 	"lockstep/internal/timeaxis"
 	"lockstep/sim/trace"
 )
@@ -42,10 +44,14 @@ func (c *Chart) readResource(r *trace.ResourceInfo) {
 	damaged := false
 	for _, e := range c.events {
 		from := c.clientRow(e.Who)
-		if e.Resource != r.ID || from < 0 || e.Kind != trace.Write && (e.Kind != trace.Read || e.OK) {
+		if e.Resource != r.ID || from < 0 || e.Kind != trace.Write && e.Kind != trace.Read {
 			continue
 		}
-		if !c.readWrite(e, from, row) {
+		if e.Kind == trace.Read && e.OK {
+			c.readRead(e, r, row, from)
+			continue
+		}
+		if !c.readWrite(e, r, from, row) {
 			continue
 		}
 		before := versions[len(versions)-1]
@@ -72,15 +78,45 @@ func (c *Chart) readResource(r *trace.ResourceInfo) {
 			b.style = damagedBar
 		}
 	}
-	if last != nil && c.passed() && len(c.start.Resources) == 1 {
-		n := c.addNote(row, last.T, good, c.result(r, len(versions)-1))
+	if last != nil && (c.passed() || c.onlyOverlaps()) && len(c.start.Resources) == 1 {
+		t := good
+		if !c.passed() {
+			t = plain
+		}
+		n := c.addNote(row, last.T, t, c.result(r, len(versions)-1))
 		n.below, n.known = true, c.last().T
 	}
 }
 
+// readRead draws the arrow of a read that explains the outcome: another client writes before the
+// reader does, or the reader finds an earlier write and makes none.
+func (c *Chart) readRead(e *trace.Event, r *trace.ResourceInfo, from, to int) {
+	write := func(own bool) *trace.Event {
+		return c.next(e, func(w *trace.Event) bool {
+			return w.Resource == r.ID && (w.Who == e.Who) == own && (w.Kind == trace.Write && (own || w.OK) || own && w.Kind == trace.Read)
+		})
+	}
+	own, other := write(true), write(false)
+	outdated := len(c.broken) > 0 && own != nil && own.Kind == trace.Write && other != nil && other.Seq < own.Seq
+	key, n := e.Value, e.Value
+	switch {
+	case r.Kind == trace.ResourceCron, !outdated && (own != nil || e.Version == 0 || r.Kind == "file"):
+		return
+	case r.Kind == "stock":
+		key = "stock"
+	case r.Kind == "file":
+		key, n = [...]string{"empty", "line", "lines"}[min(strings.Count(e.Value, "\n"), 2)], strconv.Itoa(strings.Count(e.Value, "\n"))
+	}
+	a := arrow{from: from, to: to, who: c.rows[to].who, sent: e.T, at: e.T, read: true}
+	if key = "scene.read." + key; c.words.Has(key) {
+		a.text = c.words.Say(key, "n", n)
+	}
+	c.arrows = append(c.arrows, a)
+}
+
 // readWrite draws the arrow of a write, or of a read that was rejected. It reports whether the
 // resource applied it.
-func (c *Chart) readWrite(e *trace.Event, from, to int) bool {
+func (c *Chart) readWrite(e *trace.Event, r *trace.ResourceInfo, from, to int) bool {
 	a := arrow{from: from, to: to, who: c.rows[from].who, sent: e.T, at: e.T, lost: !e.OK || e.Why != ""}
 	if send := c.h.Send(e.Msg); send != nil {
 		if a.sent = send.T; e.T.Sub(a.sent) >= trace.Second {
@@ -89,6 +125,22 @@ func (c *Chart) readWrite(e *trace.Event, from, to int) bool {
 				return next.Who == e.Who && next.Activity == "" && (next.Kind == trace.Timeout || next.Kind == trace.Leave || isCrash(next))
 			})
 			c.addBar(from, a.who, a.sent, min(e.T, timeOf(gaveUp)), transitBar, c.say("in-transit"), c.say("in-transit.short"))
+		}
+		if i := slices.Index(send.Cmd, "KEY"); i >= 0 && i+1 < len(send.Cmd) && r.Guard == "idempotency-key" {
+			if a.text = send.Cmd[i+1]; len(a.text) >= 16 { // a random token
+				a.text = strings.ToValidUTF8(a.text[:4], "")
+			}
+			a.text = c.say("with-key", "key", a.text)
+		}
+		var hold *history.Hold // the writer's latest
+		for _, h := range c.h.Holds {
+			if h.Start.Who == e.Who && h.Start.Seq < send.Seq {
+				hold = h
+			}
+		}
+		if hold != nil && hold.End != nil && hold.End.Kind == trace.Release && hold.End.T < send.T && !c.working(e.Who, send.T-1) {
+			c.addBar(from, a.who, hold.End.T, send.T, validBar)
+			c.addNote(from, send.T, warning, c.say("late-commit"), c.say("late-commit.short"))
 		}
 	}
 	if e.Fence > 0 {
@@ -105,7 +157,16 @@ func (c *Chart) readWrite(e *trace.Event, from, to int) bool {
 		if c.last().Verdict == trace.VerdictBroken || c.last().Kind != trace.End || c.violation(trace.RuleStaleWrite) != nil {
 			t = fault
 		}
-		c.addNote(to, e.T, t, c.say(key, "who", e.Who)).below = true
+		texts := []string{c.say(key, "who", e.Who)}
+		switch e.Why {
+		case trace.WhyStaleNumber:
+			texts = []string{c.say("rejected.stale", "who", e.Who), texts[0]}
+		case trace.WhyAnothers:
+			texts = []string{c.say("rejected.reused", "who", e.Who), texts[0]}
+		case trace.WhyChanged:
+			texts = []string{c.say("rejected.changed", "who", e.Who), texts[0]}
+		}
+		c.addNote(to, e.T, t, texts...).below = true
 	}
 	return !a.lost
 }

@@ -93,6 +93,16 @@ func widest(lines []string, size unit, bold bool) (w unit) {
 
 // text writes one line, vertically centered on y.
 func (d *canvas) text(class string, x, y unit, text string) {
+	b := draw.At(x, y-lineHeight/2, TextWidth(text, textSize, true), lineHeight)
+	if strings.Contains(class, "finding") {
+		b.W = b.W * resultSize / textSize
+	}
+	if strings.Contains(class, " mid") {
+		b.X -= b.W / 2
+	} else if strings.Contains(class, " end") {
+		b.X -= b.W
+	}
+	*d.labels = append(*d.labels, b)
 	d.OpenText(class, x, y+4*px+px/4)
 	d.Escape(text)
 	d.CloseText(d.area.W)
@@ -122,6 +132,9 @@ func (d *canvas) drawNotes(panel draw.Box, tones ...tone) {
 			if n.tone != t || placed == maxNotes || d.boxes[n.row].H == 0 || n.from > d.frame.To && t < warning {
 				continue
 			}
+			if d.rows[n.row].narrow && t == fault && d.drawInRow(n) {
+				continue
+			}
 			if lines, b := d.place(n, panel); lines != nil {
 				placed++
 				d.taken = append(d.taken, b)
@@ -131,6 +144,42 @@ func (d *canvas) drawNotes(panel draw.Box, tones ...tone) {
 			}
 		}
 	}
+}
+
+// drawInRow writes a note on a narrow row itself, which shows the node that it concerns. It prefers
+// a stretch without a bar, and reports whether it found room.
+func (d *canvas) drawInRow(n *note) bool {
+	row, at := d.boxes[n.row], d.x(n.from)
+	for _, text := range n.texts {
+		w := TextWidth(text, textSize, true)
+		for _, tidy := range []bool{true, false} {
+			avoid := slices.DeleteFunc(slices.Clone(d.taken), func(b draw.Box) bool { return b == row })
+			for i := range d.bars {
+				if bar := &d.bars[i]; bar.row == n.row && bar.style != downBar && bar.from <= d.frame.To {
+					b := d.box(bar.row, bar.from, bar.to)
+					if !tidy && bar.style == keyBar {
+						b.W = 14 * px // its letter
+					}
+					avoid = append(avoid, b)
+				}
+			}
+			if d.zoomed() {
+				avoid = append(avoid, draw.At(d.x(d.frame.Break)-5*px, row.Y, 24*px, row.H))
+			}
+			for _, step := range []unit{3 * px, -3 * px} {
+				for x := at + step*2 + min(step/(3*px), 0)*w; x >= d.left && x+w <= d.right+8*px; x += step {
+					probe := draw.At(x-2*px, row.MidY()-2*px, w+2*px, 4*px)
+					if !slices.ContainsFunc(avoid, func(b draw.Box) bool { return intersects(b, probe) }) {
+						if d.taken = append(d.taken, probe); n.known <= d.now {
+							d.text("strong amber halo", x, row.MidY(), unseen.Escape(text))
+						}
+						return true
+					}
+				}
+			}
+		}
+	}
+	return false
 }
 
 // place finds room for a note beside its period, above or below its row. It returns no lines if
@@ -146,6 +195,9 @@ func (d *canvas) place(n *note, panel draw.Box) ([]string, draw.Box) {
 	}
 	for _, tidy := range []bool{true, false} {
 		for _, text := range n.texts {
+			if r := &d.rows[n.row]; r.narrow && n.tone == fault {
+				text = r.names[len(r.names)-1] + ": " + text
+			}
 			text = toneStyles[n.tone].sign + text
 			for _, below := range []bool{n.below, !n.below} {
 				for _, width := range []unit{d.right - d.left, TextWidth(text, size, bold) * 2 / 3} {
@@ -159,6 +211,9 @@ func (d *canvas) place(n *note, panel draw.Box) ([]string, draw.Box) {
 					}
 					middle := min(max((from+to-b.W)/2, d.left), d.right+8*px-b.W)
 					places := []unit{to + 6*px, from - 6*px - b.W, to + 13*px, from - 13*px - b.W, middle}
+					if !tidy {
+						places = append(places, to+30*px, from-30*px-b.W)
+					}
 					if n.centered {
 						places = append([]unit{middle}, places...)
 					}

@@ -1,11 +1,13 @@
 package timechart
 
 import (
+	"slices"
+	"sort"
+
 	"lockstep/internal/timeaxis"
 	"lockstep/sim/trace"
 	"lockstep/web/draw"
 	"lockstep/web/words"
-	"sort"
 )
 
 type unit = draw.Unit
@@ -38,11 +40,12 @@ type canvas struct {
 	left, right unit // the ends of the axis
 	now         trace.Time
 	thin        bool
-	wide        bool       // everything is enlarged by 13/12, so the text stays legible if the page shrinks it
-	boxes       []draw.Box // of the rows
-	taken       []draw.Box // what labels must not cover
-	lines       []draw.Box // what labels should not cover
-	name        string     // tells the parts of two panels apart
+	wide        bool        // everything is enlarged by 13/12, so the text stays legible if the page shrinks it
+	boxes       []draw.Box  // of the rows
+	taken       []draw.Box  // what labels must not cover
+	lines       []draw.Box  // what labels should not cover
+	labels      *[]draw.Box // the texts of all panels, which the playhead passes behind
+	name        string      // tells the parts of two panels apart
 }
 
 // Draw adds the picture at time t to p, within area.
@@ -110,16 +113,13 @@ func (v *View) draw(p *draw.Picture, area draw.Box, t trace.Time, thin bool) {
 	if wide {
 		area = draw.At(area.X*12/13, area.Y*12/13, area.W*12/13, area.H*12/13)
 	}
-	d := &canvas{wide: wide, Picture: p, Chart: v.Chart, area: area, left: area.X + gutter, right: area.Right() - rightEdge, now: t, thin: thin}
+	d := &canvas{wide: wide, Picture: p, Chart: v.Chart, area: area, left: area.X + gutter, right: area.Right() - rightEdge, now: t, thin: thin, labels: new([]draw.Box)}
 	var until trace.Time
 	d.now, until = v.playhead(t)
 	p.Until(until)
 	p.Definitions(0, overlapTile, timeaxis.TornEdge)
 	plot := draw.At(area.X, area.Y, area.W, area.H-axisHeight)
 	d.zoomGround(plot)
-	if d.pile != nil { // behind the pile's labels
-		d.drawPlayhead(plot)
-	}
 	if v.Other == nil || v.Other.pile == nil || d.pile == nil {
 		d.panel(plot, v.Before)
 	} else {
@@ -129,9 +129,8 @@ func (v *View) draw(p *draw.Picture, area draw.Box, t trace.Time, thin bool) {
 			half.comparedPanel(draw.At(plot.X, plot.Y+unit(i)*plot.H/2, plot.W, plot.H/2), v.Labels[i])
 		}
 	}
-	if d.axis(plot); d.pile == nil {
-		d.drawPlayhead(plot)
-	}
+	d.axis(plot)
+	d.drawPlayhead(plot)
 }
 
 // comparedPanel draws one of two runs under its name.
@@ -197,12 +196,26 @@ func (d *canvas) axis(plot draw.Box) {
 	d.end()
 }
 
+// drawPlayhead draws the line at the playhead, with a gap for each label that it meets.
 func (d *canvas) drawPlayhead(plot draw.Box) {
 	if d.now < d.frame.To && d.now >= d.frame.From {
 		d.begin("now")
 		x := d.x(d.now)
-		d.Line("playhead", x, plot.Y+6*px, x, plot.Bottom()+6*px)
-		d.Path("playhead-cap", "M-4 0H4L0 6Z", x, plot.Y+px)
+		clear := func(y unit) bool {
+			return !slices.ContainsFunc(*d.labels, func(b draw.Box) bool { return intersects(b, draw.At(x-3*px, y, 6*px, 2*px)) })
+		}
+		for y, bottom := plot.Y+6*px, plot.Bottom()+6*px; y < bottom; y += 2 * px {
+			from := y
+			for y < bottom && clear(y) {
+				y += 2 * px
+			}
+			if y > from {
+				d.Line("playhead", x, from, x, y)
+			}
+		}
+		if clear(plot.Y + 4*px) {
+			d.Path("playhead-cap", "M-4 0H4L0 6Z", x, plot.Y+px)
+		}
 		d.end()
 	}
 }
@@ -211,7 +224,13 @@ func (d *canvas) drawPlayhead(plot draw.Box) {
 func (d *canvas) ticks(from, to trace.Time, y unit) {
 	width := int64(d.x(to) - d.x(from))
 	gap := min(max(width/6, int64(44*px)), width*4/10)
-	major := timeaxis.Step(trace.Duration(int64(to-from) * gap / width))
+	least := trace.Duration(int64(to-from) * gap / width)
+	major := timeaxis.Step(least)
+	for _, round := range [...]trace.Duration{trace.Minute, 60 * trace.Minute} {
+		if least > round { // whole minutes or hours
+			major = timeaxis.Step(least*10/round+1) / 10 * trace.Time(round)
+		}
+	}
 	minor := major / 5
 	if int64(minor)*width/int64(to-from) < int64(12*px) {
 		minor = major

@@ -112,8 +112,11 @@ func (c *compiler) fitFrame(f *figure) {
 				}
 			}
 		}
-	} else if n := len(s.Stops); n > 0 && s.Stops[n-1].At > s.Start && !c.predictsAfter(s, s.Stops[n-1].At) {
-		runs.Until = s.Stops[n-1].At
+	}
+	if n := len(s.Stops); n > 0 && s.Stops[n-1].At > s.Start && !c.predictsAfter(s, s.Stops[n-1].At) {
+		if s.frame.Last = s.Stops[n-1].At; s.Control == nil {
+			runs.Until = s.frame.Last
+		}
 	}
 	s.frame = timechart.Fit(s.frameFor(&f.events[0]), runs)
 }
@@ -136,6 +139,7 @@ func (s *Scene) Timeline(p *player.Player, detail scene.Detail, c phrase.Catalog
 	shown.Detail = detail
 	frame := shown.frameFor(events[0])
 	view := &timechart.View{Chart: timechart.New(events, c, frame)}
+	view.Whole = view.Chart.Concludes(p)
 	if x := s.Compare; x != nil && x.events != nil {
 		view.Other, view.Labels = timechart.New(because.Pointers(x.events), c, frame), x.Labels
 	}

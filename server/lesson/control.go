@@ -35,7 +35,9 @@ type slider struct {
 	label   string
 	params  []string
 	values  []quantity
-	initial int // index of the scene's own value
+	sets    []string // the parameters' value at each position; nil if that is the number itself
+	unit    string   // how a whole number is written, such as {n}%; may be empty
+	initial int      // index of the scene's own value
 }
 
 // toggle is a control's switch or one of its clickable nodes. It changes the run when it is
@@ -135,6 +137,8 @@ func (x *Control) readSlider(v strictyaml.Value) error {
 		"to":    strictyaml.Into(&to, parseQuantity),
 		"step":  strictyaml.Into(&step, parseQuantity),
 		"value": strictyaml.Into(&value, parseQuantity),
+		"unit":  strictyaml.Into(&s.unit, parseUnit),
+		"sets":  func(v strictyaml.Value) error { return v.Each("[none.mjs, half.mjs, full.mjs]", appendText(&s.sets)) },
 	}, "label", "param", "from", "to", "step", "value")
 	if err != nil {
 		return err
@@ -154,6 +158,10 @@ func (x *Control) readSlider(v strictyaml.Value) error {
 		return v.Errorf("value %v is not one of the steps of %v from %v to %v", value, step, from, to)
 	case (to.n-from.n)/step.n >= maxPositions:
 		return v.Errorf("the slider has %d positions, but the limit is %d; use a larger step", (to.n-from.n)/step.n+1, maxPositions)
+	case s.sets != nil && int64(len(s.sets)) != (to.n-from.n)/step.n+1:
+		return v.Errorf("sets needs one value for each of the slider's %d positions; found %d", (to.n-from.n)/step.n+1, len(s.sets))
+	case s.unit != "" && step.duration:
+		return v.Errorf("a duration has its own unit; remove unit")
 	}
 	for i := range (to.n-from.n)/step.n + 1 {
 		s.values = append(s.values, quantity{from.n + i*step.n, step.duration})
@@ -161,6 +169,14 @@ func (x *Control) readSlider(v strictyaml.Value) error {
 	s.initial = int((value.n - from.n) / step.n)
 	x.slider = s
 	return nil
+}
+
+// setting returns the parameters' value at one of the slider's positions.
+func (s *slider) setting(i int) string {
+	if s.sets != nil {
+		return s.sets[i]
+	}
+	return s.values[i].String()
 }
 
 func (x *Control) readSwitch(v strictyaml.Value) error {
@@ -304,7 +320,7 @@ func (x *Control) vary(r run.Run, position int) *run.Run {
 	}
 	if x.slider != nil {
 		for _, name := range x.slider.params {
-			set(run.Param{Name: name, Value: x.slider.values[position%x.steps()].String()})
+			set(run.Param{Name: name, Value: x.slider.setting(position % x.steps())})
 		}
 	}
 	return &r
@@ -319,6 +335,9 @@ func (x *Control) structure() string {
 	}
 	if s := x.slider; s != nil {
 		parts = append(parts, "slider", s.params, s.values[0], s.values[len(s.values)-1], len(s.values), s.initial)
+		if s.sets != nil {
+			parts = append(parts, s.sets)
+		}
 	}
 	for _, t := range x.toggles {
 		parts = append(parts, "toggle", t.initial, t.params)

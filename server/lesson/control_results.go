@@ -112,7 +112,7 @@ func (s *Scene) controlEdition() string {
 func (x *Control) describe(position int) string {
 	var parts []string
 	if s := x.slider; s != nil {
-		parts = append(parts, fmt.Sprintf("%s=%v", s.params[0], s.values[position%x.steps()]))
+		parts = append(parts, fmt.Sprintf("%s=%v", s.params[0], s.setting(position%x.steps())))
 	}
 	for i, t := range x.toggles {
 		switch on := x.isOn(position, i); {
@@ -134,7 +134,7 @@ func (x *Control) valueText(say phrase.Catalog, position int) string {
 	q, last := x.slider.values[position%x.steps()], x.slider.values[x.steps()-1]
 	switch {
 	case !q.duration:
-		return q.String()
+		return strings.Replace(cmp.Or(x.slider.unit, timechart.UnitPlaceholder), timechart.UnitPlaceholder, q.String(), 1)
 	case trace.Duration(last.n) < trace.Second: // all of the slider's values use one unit
 		return say.Say("unit.ms", "n", trace.Decimal(q.n, 3))
 	case trace.Duration(last.n) <= 10*trace.Minute:

@@ -47,6 +47,7 @@ func TestControlOutcomes(t *testing.T) {
 		{"scenario: late-charge", pauseSlider + ", switch: {label: Fencing, on: {fencing: on}}", "good good bad bad good good warning warning"},
 		{"scenario: late-charge\nparams: {fencing: on}", "switch: {label: Fencing, off: {fencing: off}}", "bad warning"},
 		{"scenario: library-call", "slider: {label: Retries, param: [lock.retries], from: 1, to: 31, step: 15, value: 31}, outcomes: [{when: not holds(B), tone: bad, label: Gave up}]", "bad good good"},
+		{"scenario: late-charge", `slider: {label: Pause, param: faults.0.pause.for, from: 0, to: 100, step: 50, value: 50, unit: "{n}%", sets: [16s, 12s, 4s]}`, "bad bad good"},
 		{"scenario: library-call", "nodes: {label: Crash, crash: [n1, n2, n3]}, " + quorum, "good good good bad good bad bad bad"},
 	} {
 		s, o, runs, err := loadControl(t, tt.head, tt.control)
@@ -104,6 +105,8 @@ func TestControlErrors(t *testing.T) {
 		{slider("step: 4s", "step: 4"), "all be durations"},
 		{slider("step: 4s", "step: 1us"), "the limit is 128"},
 		{slider("step: 4s", "step: big"), "whole number or a duration"},
+		{slider("step: 4s", "step: 4s, sets: [1s, 2s]"), "each of the slider's 4 positions; found 2"},
+		{slider("step: 4s", `step: 4s, unit: "{n}%"`), "remove unit"},
 		{slider("pause.for", "pause.fro"), "fro"},
 		{pauseSlider + ", switch: {label: S, on: {faults.0.pause.for: 1s}}", "both set faults.0.pause.for"},
 		{"switch: {label: S}", "either on or off"},

@@ -46,6 +46,9 @@ func (l *Lesson) Waypoints(s *Scene, events []trace.Event, c phrase.Catalog) []W
 		} else {
 			p.SeekTo(at, -1)
 		}
+		if timeline != nil {
+			timeline.Whole = timeline.Chart.Concludes(p)
+		}
 		draw := func(layout scene.Layout) string {
 			return string(scene.Draw(p.State(), p.Reached(), scene.Options{Layout: layout, ID: s.ID, Detail: s.Detail, Words: c, Lang: s.Lang, Timeline: timeline}).SVG())
 		}

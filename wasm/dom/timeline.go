@@ -68,8 +68,13 @@ func (f *figure) updateTimeline(s *trace.State, now trace.Time) *timechart.View 
 		view.Other = f.chartOf(&t.other, f.controller.ComparedRun(), frame)
 	}
 	varied := f.controller.ShowsVariant() || f.stageView != nil && data(f.root, "variant") != ""
-	if view.Whole = varied && !p.Playing() && (f.guide == nil || !f.guide.details); view.Whole {
-		view.Before = f.chartOf(&t.before, f.controller.OriginalRun(), frame)
+	switch {
+	case f.guide != nil && f.guide.details:
+	case varied && !p.Playing():
+		view.Whole, view.Before = true, f.chartOf(&t.before, f.controller.OriginalRun(), frame)
+	case f.stageView == nil || frame != "" || len(s.Broken) > 0 && len(s.Clients) > 0 && s.Clients[0].Lock == trace.LockProgram:
+		// Any other stage keeps its boxes, on which faults are injected.
+		view.Whole = view.Chart.Concludes(p)
 	}
 	if t.view == nil || *t.view != view {
 		t.view = new(view)

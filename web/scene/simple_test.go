@@ -129,6 +129,7 @@ func TestLessonStopsAreLegible(t *testing.T) {
 			timelines := make(map[string]*timechart.View)
 			for _, lang := range phrase.Languages {
 				timelines[lang] = s.Timeline(played, detail, words(t, lang))
+				timelines[lang].Whole = false
 			}
 			var previous []byte
 			for _, stop := range s.Stops {
@@ -139,7 +140,9 @@ func TestLessonStopsAreLegible(t *testing.T) {
 					t.Errorf("%s#%s: the picture at %s is the same as at the stop before", l.Slug, s.ID, stop.Clock())
 				}
 				previous = picture
+				played.SeekTo(stop.At, -1)
 				for _, lang := range phrase.Languages {
+					timelines[lang].Whole = timelines[lang].Chart.Concludes(played)
 					for _, layout := range []string{"narrow", "stage"} {
 						p := scene.Draw(st, stop.At, scene.Options{Layout: layouts[layout], Detail: detail, Words: words(t, lang), Timeline: timelines[lang]})
 						checkLegible(t, fmt.Sprintf("%s#%s at %s, %s, %s", l.Slug, s.ID, stop.Clock(), layout, lang), p, detail)
@@ -163,7 +166,9 @@ func checkLegible(t *testing.T, where string, p *draw.Picture, detail scene.Deta
 	limit := map[scene.Detail]int{scene.DetailMutex: 11, scene.DetailBasic: 20, scene.DetailKeys: 26, scene.DetailTiming: 28,
 		scene.DetailRace: 60, scene.DetailLoad: 40}[detail]
 	counted := len(labels)
-	if _, lanes, found := bytes.Cut(p.SVG(), []byte(`data-part="chart-`)); found && !detail.Traffic() { // thin lanes add only names and ticks
+	if !detail.Traffic() && !bytes.Contains(p.SVG(), []byte(`class="card"`)) { // the lanes have replaced the boxes
+		limit = 50
+	} else if _, lanes, found := bytes.Cut(p.SVG(), []byte(`data-part="chart-`)); found && !detail.Traffic() { // thin lanes add only names and ticks
 		counted -= bytes.Count(lanes, []byte("<text"))
 	}
 	if counted < 4 || counted > limit {
