@@ -322,12 +322,11 @@ func timeOf(e *trace.Event) trace.Time {
 
 func (c *Chart) last() *trace.Event { return c.events[len(c.events)-1] }
 
-// onlyOverlaps reports whether the run is complete, and violates mutual exclusion but nothing else.
+// onlyOverlaps reports whether the run is complete, and its clients have overlapped without harm.
 // The resource has not had to reject a write either.
 func (c *Chart) onlyOverlaps() bool {
-	return len(c.broken) > 0 && c.last().Kind == trace.End && c.last().Why != trace.EndAsked && first(c.events, func(e *trace.Event) bool {
-		return e.Kind == trace.Violation && e.Rule != trace.RuleMutualExclusion || e.Kind == trace.Write && (!e.OK || e.Why != "")
-	}) == nil
+	return c.last().Verdict == trace.VerdictGuarded && c.last().Why != trace.EndAsked &&
+		first(c.events, func(e *trace.Event) bool { return e.Kind == trace.Write && (!e.OK || e.Why != "") }) == nil
 }
 
 // passed reports whether the run is complete and its verdict is ok.

@@ -465,8 +465,11 @@ func (l *lockLanes) readConsole() {
 		}
 		if !changed && !strings.HasPrefix(command.Name, "DEL") {
 			for _, row := range l.rowsOf(string(command.Node)) {
-				l.addMark(row, nobody, command.Ran.T, flagMark, "")
-				l.addNote(row, command.Ran.T, plain, l.say("by-hand", "command", command.Name), command.Name)
+				if command.Is("GET") {
+					l.addMark(row, nobody, command.Ran.T, tickMark, "")
+					n := l.addNote(row, command.Ran.T, plain, l.say("by-hand", "command", command.Name), command.Name)
+					n.below, n.centered = true, true
+				}
 			}
 			continue
 		}

@@ -96,7 +96,7 @@ func (l *requestLanes) readPending(k *storedKey) {
 				if i := slices.IndexFunc(open, func(old trace.PendingEntry) bool { return old.ID == entry.ID }); i >= 0 {
 					pending := l.bars[bars[i]]
 					n := l.addNote(pending.row, f.T, fault, l.say("unacknowledged"))
-					n.from, n.below, n.centered = pending.from, true, true
+					n.from, n.centered = pending.from, true
 				}
 			}
 		}

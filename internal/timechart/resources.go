@@ -78,7 +78,7 @@ func (c *Chart) readResource(r *trace.ResourceInfo) {
 			b.style = damagedBar
 		}
 	}
-	if last != nil && (c.passed() || c.onlyOverlaps()) && len(c.start.Resources) == 1 {
+	if last != nil && !damaged && (c.passed() || c.onlyOverlaps()) && len(c.start.Resources) == 1 {
 		t := good
 		if !c.passed() {
 			t = plain

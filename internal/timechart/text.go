@@ -137,7 +137,7 @@ func (d *canvas) drawNotes(panel draw.Box, tones ...tone) {
 			}
 			if lines, b := d.place(n, panel); lines != nil {
 				placed++
-				d.taken = append(d.taken, b)
+				d.taken = append(d.taken, draw.At(b.X-6*px, b.Y, b.W+12*px, b.H)) // so that two notes do not read as one
 				for k := 0; k < len(lines) && n.known <= d.now; k++ {
 					d.text(toneStyles[t].class+" mid halo", b.MidX(), b.Y+unit(k)*lineHeight+lineHeight/2, lines[k])
 				}
@@ -233,7 +233,7 @@ func (d *canvas) place(n *note, panel draw.Box) ([]string, draw.Box) {
 func (d *canvas) pill(class string, x, y unit, text string, shown bool) bool {
 	w := TextWidth(text, textSize, false) + 12*px
 	b := draw.At(min(max(x-w/2, d.left-12*px), d.right+10*px-w), y-9*px, w, 18*px)
-	if w > 130*px || !d.free(b, false) {
+	if w > 150*px || !d.free(b, false) {
 		return false
 	}
 	if d.taken = append(d.taken, b); shown {
