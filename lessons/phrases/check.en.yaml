@@ -234,6 +234,7 @@ check.gap.unknown-token: "The token is {name}, whose real value Lockstep does no
 check.gap.shared-token: "The token is {name}, which two requests can share."
 check.gap.early-return: "The condition on line {line} may end the function without releasing the lock."
 check.gap.unawaited-call: "The call on line {line} is not awaited. If it returns a promise, it goes on after the release."
+check.gap.uncommitted: "Line {line} releases the lock inside a transaction. The next holder may read the data before that transaction commits."
 check.gap.closing-hook: "It depends on whether the framework calls {name} after the work has failed."
 check.gap.synchronous: "The code before the release on line {line} is synchronous. Lockstep does not know how long it takes, or whether it can throw, return early or leave work running."
 check.gap.owner-in-key: "The key contains {name}, and Lockstep gave every client the same value. Clients with different values do not exclude each other."

@@ -234,6 +234,7 @@ check.gap.unknown-token: "Token ialah {name}, dan Lockstep tidak mempunyai nilai
 check.gap.shared-token: "Token ialah {name}, yang boleh dikongsi oleh dua permintaan."
 check.gap.early-return: "Syarat di baris {line} mungkin menamatkan fungsi tanpa melepaskan kunci."
 check.gap.unawaited-call: "Panggilan di baris {line} tidak ditunggu dengan await. Jika panggilan itu memulangkan promise, kerjanya berterusan selepas kunci dilepaskan."
+check.gap.uncommitted: "Baris {line} melepaskan kunci di dalam transaksi. Pemegang seterusnya mungkin membaca data sebelum transaksi itu di-commit."
 check.gap.closing-hook: "Ini bergantung pada sama ada rangka kerja memanggil {name} selepas kerja gagal."
 check.gap.synchronous: "Kod sebelum kunci dilepaskan pada baris {line} adalah segerak. Lockstep tidak tahu berapa lama ia berjalan, atau sama ada ia boleh melontar ralat, kembali awal atau meninggalkan kerja yang belum selesai."
 check.gap.owner-in-key: "Nama kunci mengandungi {name}, dan Lockstep memberi nilai yang sama kepada setiap klien. Klien dengan nilai yang berbeza tidak menghalang satu sama lain."

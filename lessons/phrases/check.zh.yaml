@@ -234,6 +234,7 @@ check.gap.unknown-token: "令牌是 {name}，Lockstep 不知道它的真实值�
 check.gap.shared-token: "令牌是 {name}，两个请求的令牌可能相同。"
 check.gap.early-return: "第 {line} 行的条件可能让函数不解锁就结束。"
 check.gap.unawaited-call: "第 {line} 行的调用没有 await。如果它返回 Promise，解锁之后它仍会继续执行。"
+check.gap.uncommitted: "第 {line} 行在事务内部释放了锁。下一个持锁者可能在事务提交之前就读取数据。"
 check.gap.closing-hook: "这取决于业务逻辑失败后，框架是否还会调用 {name}。"
 check.gap.synchronous: "第 {line} 行释放锁之前的代码是同步的。Lockstep 不知道它的耗时，也不知道它是否会抛出异常、提前返回或留下未完成的任务。"
 check.gap.owner-in-key: "键名中包含 {name}，而 Lockstep 给所有客户端传了相同的值。取值不同的客户端之间不会互斥。"

@@ -31,7 +31,7 @@ func (c *checker) closeGaps(p *Path) error {
 			err = c.demonstrate(p, gap, lockcheck.UniqueToken, reason)
 		case driver.EarlyReturn:
 			err = c.demonstrate(p, gap, lockcheck.ReleaseAfterWork, reason)
-		case driver.UnawaitedCall:
+		case driver.UnawaitedCall, driver.Uncommitted:
 			withdraw(r, lockcheck.HoldUntilDone, reason)
 		case driver.OwnerInKey:
 			withdraw(r, lockcheck.MutualExclusion, reason)
@@ -48,12 +48,14 @@ func (c *checker) closeGaps(p *Path) error {
 			}
 		case driver.UnknownTTL:
 			for _, f := range slices.Clone(r.Findings) {
-				if aboutTTL(f.ID) {
+				if aboutTTL(f.ID) || f.ID == lockcheck.TimelyRenewal {
 					withdrawFinding(r, f, reason)
 				}
 			}
 			withdraw(r, lockcheck.TTLCoversWork, reason)
-			withdraw(r, lockcheck.TTLBounded, reason)
+			if withdraw(r, lockcheck.TTLBounded, reason); r.Lock.Renews {
+				withdraw(r, lockcheck.TimelyRenewal, reason)
+			}
 		}
 		if err != nil {
 			return err

@@ -48,6 +48,35 @@ func TestVerdicts(t *testing.T) {
 	}
 }
 
+func TestProjects(t *testing.T) {
+	files := must(txtar.ParseFile("testdata/projects.txtar")).Files
+	entries := slices.DeleteFunc(slices.Clone(files), func(f txtar.File) bool { return !strings.HasPrefix(string(f.Data), "// want:") })
+	for _, f := range testenv.Sample(entries) {
+		folder, entry, _ := strings.Cut(f.Name, "/")
+		t.Run(folder, func(t *testing.T) {
+			t.Parallel()
+			project := map[string]string{files[0].Name: string(files[0].Data)}
+			for _, other := range files {
+				if name, ok := strings.CutPrefix(other.Name, folder+"/"); ok {
+					project[name] = string(other.Data)
+				}
+			}
+			lines := strings.Split(string(f.Data), "\n")
+			job := Job{Program: must(pack(t, project, entry))}
+			if name, ok := strings.CutPrefix(lines[1], "// acquire: "); ok {
+				job.Acquire = name
+			}
+			outcome, err := check(t, job)
+			if err != nil {
+				t.Fatal(explain(err))
+			}
+			if got, want := verdictOf(outcome.Report), strings.TrimSpace(strings.TrimPrefix(lines[0], "// want:")); got != want {
+				t.Errorf("got %q, want %q", got, want)
+			}
+		})
+	}
+}
+
 // verdictOf lists the findings of a report or, if it has none, what was not checked.
 func verdictOf(r *lockcheck.Report) string {
 	var words []string

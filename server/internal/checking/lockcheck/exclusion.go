@@ -190,6 +190,10 @@ func (c *checker) probeAcquireSteps() []result {
 	steps := acquireSteps(alone, s)
 	if !c.counts() {
 		steps = steps[min(1, len(steps)):]
+		// Commands on other keys are a part of the work once the lock has been acquired.
+		for len(steps) > maxSteps && !slices.ContainsFunc(steps[len(steps)-1], func(cmd *command) bool { return cmd.onLock }) {
+			steps = steps[:len(steps)-1]
+		}
 	} else if final := alone.grantBefore(racer.id, s.enter); final != nil && !slices.Contains(slices.Concat(steps...), final) {
 		steps = append(steps, []*command{final}) // of one statement for each slot, the one that finds the free slot
 	}

@@ -204,6 +204,10 @@ func explained(f Finding, notes []Note) Finding {
 // withoutRelease replaces the results about releasing.
 func withoutRelease(results []result) []result {
 	for _, id := range filter(Requirements, func(id ID) bool { return id.requirement().needsRelease }) {
+		// A holder that leaves its key to expire may still lose it to a client that was refused.
+		if id == OwnerOnlyRelease && slices.ContainsFunc(results, func(r result) bool { return r.id == id && r.finding != nil }) {
+			continue
+		}
 		results = slices.DeleteFunc(results, func(r result) bool { return r.id == id })
 		results = append(results, inapplicable(id, text("skip.no-release")))
 	}

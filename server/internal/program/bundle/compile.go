@@ -59,6 +59,13 @@ func (b *Bundle) Compile() (*Output, error) {
 	return out, nil
 }
 
+// EntryAlone returns the entry file without its imports, in the dialect of the whole program.
+func (b *Bundle) EntryAlone() *Bundle {
+	entry := *b
+	entry.Files, entry.LegacyDecorators = []File{b.Files[0]}, b.LegacyDecorators || usesLegacyDecorators(b.UserSource())
+	return &entry
+}
+
 func (b *Bundle) compile(config string) (code, sourceMap []byte, errs []api.Message) {
 	if len(b.Files) == 1 {
 		return b.transform(config)

@@ -25,14 +25,14 @@ func (r *reach) addInjections(m *module, class string, distance int) {
 	for _, in := range injectionsOf(tokens, class) {
 		if ref, imported := imports[in.Type]; imported {
 			in.Specifier, in.Export = ref.specifier, ref.name
-			if r.isClassExport(r.target(m, ref.request), ref.name, make(map[*module]bool)) {
-				in.Real = true
-				r.ask(m, ref, distance, nearStep)
-			} else if distance == 0 && storeType.MatchString(in.Type) {
+			in.Real = r.isClassExport(r.target(m, ref.request), ref.name, make(map[*module]bool))
+			if distance <= nearStep && storeType.MatchString(in.Type) && (!in.Real || r.isAbstract(m, ref)) {
 				if class, ok := r.redisImplementation(m, ref); ok {
-					in.Specifier, in.Export, in.Real = class.specifier, class.name, true
-					r.ask(m, class, distance, nearStep)
+					ref, in.Specifier, in.Export, in.Real = class, class.specifier, class.name, true
 				}
+			}
+			if in.Real {
+				r.ask(m, ref, distance, nearStep)
 			}
 		} else if in.Real = m.isClass(in.Type) && in.Type != class; in.Real {
 			defer r.useName(m, in.Type, distance)

@@ -61,6 +61,7 @@ type reach struct {
 	kept    []*module
 	queue   [maxDistance + farStep + 1][]demand
 	wanted  map[*module][]string // the specifiers that were needed, but are not in the bundle
+	stores  map[string][]string  // the results of [reach.storeFiles], by package
 	code    int
 }
 

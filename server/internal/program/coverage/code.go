@@ -51,13 +51,14 @@ type call struct {
 	lastLine int    // of the chain of calls that it belongs to
 
 	// These are set for a site.
-	effects Effects
-	command string // in lower case, if it is one of writes
-	key     value
-	script  bool        // it runs a Lua script
-	library bool        // it is named like a method of a lock library
-	wraps   []*function // the user's wrappers that it may call
-	vague   bool        // objects other than Redis clients have such a method too
+	effects       Effects
+	command       string // in lower case, if it is one of writes
+	key           value
+	onCollections bool        // it writes only to hashes, lists or sets
+	script        bool        // it runs a Lua script
+	library       bool        // it is named like a method of a lock library
+	wraps         []*function // the user's wrappers that it may call
+	vague         bool        // objects other than Redis clients have such a method too
 }
 
 func readCode(statements []ast.Statement, locate Locator) *code {

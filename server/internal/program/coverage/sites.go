@@ -48,6 +48,11 @@ func commandName(method string) string {
 	return strings.ToLower(strings.TrimSuffix(strings.TrimPrefix(method, "#"), "Async"))
 }
 
+// onCollection reports whether one of [writes] is a command for a hash, a list or a set.
+func onCollection(command string) bool {
+	return strings.Contains("hzlb", command[:1]) || slices.Contains([]string{"sadd", "srem", "spop", "rpush", "rpop"}, command)
+}
+
 // isDataMethod reports whether a function is named like a method of a cache or of a Redis client.
 func (f *function) isDataMethod() bool {
 	name := words(f.name)
@@ -116,13 +121,15 @@ func (c *code) classify(s *call, scripts map[string]Effects) (general bool) {
 	case defined && s.receiver != "" && s.receiver != "this":
 		s.script, s.effects = true, effects
 	case script >= 0 && (evaluates || len(args) > 1 && len(c.functions[s.Name]) > 0):
-		s.script, s.effects = true, scriptEffects(c.shapeOf(value{args[script], s.scope}))
+		text := c.shapeOf(value{args[script], s.scope})
+		s.script, s.effects = true, scriptEffects(text)
+		s.onCollections = !slices.ContainsFunc(quotedIn(text), func(name string) bool { return writes[name] != 0 && !onCollection(name) })
 	case evaluates:
 		variable, known := s.scope.lookup(nameOf(args[0]))
 		s.script, s.effects, general, args = true, unknown, known && variable.Expression == nil, args[1:]
 	case writes[name] != 0 && len(args) > 0 && (s.receiver != "" || len(c.functions[s.Name]) == 0):
 		s.command, s.effects, s.vague = name, writes[name], slices.Contains(vagueMethods, name) && len(args) < 3
-		if name == "set" && c.mentionsNX(s, args[1:]) {
+		if s.onCollections = onCollection(name); name == "set" && c.mentionsNX(s, args[1:]) {
 			s.effects = Acquires
 		}
 	case libraryMethods[name] != 0 && s.receiver != "" && s.receiver != "this":
@@ -162,13 +169,16 @@ func (c *code) mentionsNX(s *call, args []ast.Expression) (found bool) {
 	return found
 }
 
+// quotedIn returns the texts that follow a quotation mark in a script, in lower case.
+func quotedIn(script shape) []string {
+	return strings.Split(strings.ToLower(strings.ReplaceAll(string(script), `"`, "'")), "'")[1:]
+}
+
 // scriptEffects reads the commands that a script names.
 func scriptEffects(script shape) (effects Effects) {
 	var nx bool
-	for i, quoted := range strings.Split(strings.ReplaceAll(string(script), `"`, "'"), "'") {
-		if name := strings.ToLower(quoted); i > 0 {
-			effects, nx = effects|writes[name], nx || name == "nx" || name == "setnx"
-		}
+	for _, name := range quotedIn(script) {
+		effects, nx = effects|writes[name], nx || name == "nx" || name == "setnx"
 	}
 	if nx {
 		return effects&^Renews | Acquires

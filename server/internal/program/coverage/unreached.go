@@ -28,6 +28,7 @@ type lockUse struct {
 	modules   map[module]bool
 	shared    map[module]bool // those that also keep other data
 	library   bool            // a lock library sent the commands
+	isString  bool            // SET acquired the lock
 }
 
 // unreached returns the sites on a lock's key that did not run, with the entry file's first.
@@ -99,6 +100,7 @@ func (c *code) lockUse(e Evidence, ran map[Place]bool) *lockUse {
 	add := func(s *call) {
 		u.shapes[c.shapeOf(s.key)], u.receivers[s.receiver], u.functions[s.in], u.modules[s.module()] = true, true, true, true
 		u.library = u.library || s.library
+		u.isString = u.isString || s.effects == Acquires && (s.command == "set" || s.command == "setnx")
 	}
 	for _, s := range c.sites {
 		if ran[s.Place] && slices.ContainsFunc(e.OnLock, func(at Place) bool { return at.File == s.File && s.Line <= at.Line && at.Line <= s.lastLine }) {
@@ -164,6 +166,9 @@ func (u *lockUse) concerns(s *call) bool {
 	}
 	if s.lockNamed() {
 		return true
+	}
+	if u.isString && s.onCollections { // Redis would reject the command on the lock's key
+		return false
 	}
 	inLock := u.functions[s.in] || u.functions[s.in.parent] && s.in.parent.name != ""
 	return (u.shapes[key] || u.shapes[hole] || !key.bare()) && (inLock || u.modules[s.module()] && !u.shared[s.module()])

@@ -34,11 +34,31 @@ func (g *generator) fallbacks(c *candidate) (changes []func(*guess)) {
 func (g *generator) settingsFiles() (names []string) {
 	for _, f := range g.files.Files[1:] {
 		name := path.Base(strings.TrimSuffix(bundle.ModuleKey(f.Name), "/index"))
+		if name == "services" || name == "src" { // as in config-service/src
+			name = path.Base(path.Dir(strings.TrimSuffix(bundle.ModuleKey(f.Name), "/index")))
+		}
 		if !f.Library() && settingsName.matches(name) && !lockName.matches(name) && len(clientsIn(g.files, jsscan.Tokens(f.Source))) == 0 {
 			names = append(names, f.Name)
 		}
 	}
 	return names
+}
+
+// neededNumber returns the variable that can replace a number from a configuration which cannot load,
+// and a value for it. The value is "" unless the trial ended for lack of such a number.
+func (c *candidate) neededNumber() (variable, value string) {
+	if c.needed == "" || strings.ContainsAny(c.needed, "( ") || slices.ContainsFunc(c.missing, func(m missingValue) bool { return m.label == c.needed }) {
+		return "", ""
+	}
+	path := strings.Split(c.needed, ".")
+	name := words(path[len(path)-1])
+	if len(path) > 1 && !strings.Contains(name, " ") { // as LOCK_TTL for config.lock.ttl
+		name = words(path[len(path)-2]) + " " + name
+	}
+	if variable = strings.ToUpper(strings.ReplaceAll(name, " ", "_")); c.env[variable] != "" || !identifier.MatchString(variable) {
+		return "", ""
+	}
+	return variable, numberFor(variable)
 }
 
 var settingsName = anyWord(`config\w*|settings|env|environment`)

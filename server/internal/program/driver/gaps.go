@@ -29,6 +29,7 @@ const (
 	SharedToken    GapKind = "shared-token"    // that data names something which two requests can share
 	EarlyReturn    GapKind = "early-return"    // the other side of a condition skips the release
 	UnawaitedCall  GapKind = "unawaited-call"  // a call under the lock may be a promise that outlives it
+	Uncommitted    GapKind = "uncommitted"     // a transaction commits after the release
 	UnknownTTL     GapKind = "unknown-ttl"     // a variable that the driver set may be the TTL
 	OwnerInKey     GapKind = "owner-in-key"    // all clients got the same owner, which is a part of the key
 	ClosingHook    GapKind = "closing-hook"    // a framework decides whether the release follows failed work
@@ -48,7 +49,7 @@ var (
 
 // gaps returns those of a lock that is called with generated arguments.
 func (c *candidate) gaps() []Gap {
-	gaps, rest := ttlGaps(c.env), c.value
+	gaps, rest := c.ttlGaps(), c.value
 	if hook := c.closingHook(); hook != nil {
 		gaps = append(gaps, Gap{Kind: ClosingHook, Subject: hook.Name + "()"})
 	}
@@ -74,10 +75,12 @@ func (c *candidate) gaps() []Gap {
 	return append(gaps, Gap{Kind: kind, Subject: strings.Join(given, ", ")})
 }
 
-// ttlGaps returns the variables of a driver that are TTLs in a unit which their names do not state.
-func ttlGaps(env map[string]string) (gaps []Gap) {
-	for _, name := range slices.Sorted(maps.Keys(env)) {
-		if ttlName.matches(name) && !secondsName.matches(name) && !millisName.matches(name) {
+// ttlGaps returns the variables of a driver that may give the lock another timing than it has in
+// production: their names state no unit, or the project has values for them that cannot load.
+func (s *surroundings) ttlGaps() (gaps []Gap) {
+	for _, name := range slices.Sorted(maps.Keys(s.env)) {
+		unknown := !secondsName.matches(name) && !millisName.matches(name) || s.noSettings || slices.Contains(s.madeUp, name)
+		if ttlName.matches(name) && !delayName.matches(name) && unknown || renewName.matches(name) && delayName.matches(name) {
 			gaps = append(gaps, Gap{Kind: UnknownTTL, Subject: name})
 		}
 	}
@@ -87,7 +90,7 @@ func ttlGaps(env map[string]string) (gaps []Gap) {
 // gaps returns those of a function that holds a lock of its own.
 func (s *inlineSearch) gaps(r *inline.Result, w *inlineWriter) []Gap {
 	program := func(c inline.Choices) string { return s.files.WithDriver(w.driver(c)).Program() }
-	gaps := ttlGaps(w.guess.env)
+	gaps := w.ttlGaps()
 	if r.Choices.Before {
 		gaps = append(gaps, Gap{Kind: Synchronous, File: r.Work.File, Line: r.Work.Line})
 	}
@@ -100,6 +103,9 @@ func (s *inlineSearch) gaps(r *inline.Result, w *inlineWriter) []Gap {
 	}
 	for _, leak := range r.Leaks {
 		gaps = append(gaps, Gap{Kind: EarlyReturn, File: leak.File, Line: leak.Line, Program: program(leak.Choices)})
+	}
+	if at := r.Uncommitted; at != nil {
+		gaps = append(gaps, Gap{Kind: Uncommitted, File: at.File, Line: at.Line})
 	}
 	for _, call := range r.Unawaited {
 		gaps = append(gaps, Gap{Kind: UnawaitedCall, File: call.File, Line: call.Line})

@@ -107,7 +107,7 @@ func (g *generator) generate() (*Plan, error) {
 	if err := g.addPaths(plan); err != nil {
 		return nil, err
 	}
-	if g.options.Acquire == "" && g.options.Release == "" && (g.all || len(plan.Paths) == 0) {
+	if g.options.Release == "" && (g.all && g.options.Acquire == "" || len(plan.Paths) == 0) {
 		if err := g.addInlinePaths(plan); err != nil {
 			return nil, err
 		}
@@ -154,7 +154,7 @@ func (g *generator) search(targets []target) error {
 	for i := 0; i < len(targets); i++ {
 		t := targets[i]
 		exhausted := g.runs >= MaxRuns-reservedRuns || g.learned == nil && g.runs*size >= maxFruitlessBytes
-		if g.redundant(t) || exhausted && !t.named || t.isMiddleware() && g.options.Acquire == "" {
+		if g.redundant(t) || exhausted && !t.named || t.isMiddleware() {
 			continue
 		} else if exhausted {
 			g.doubtful = append(g.doubtful, &Refusal{

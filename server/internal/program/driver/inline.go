@@ -41,6 +41,11 @@ func (t inlineTarget) onlyCalls(labels []string) bool {
 	return len(through) > 0 && !slices.ContainsFunc(through, func(label string) bool { return !slices.Contains(labels, label) })
 }
 
+// isCalled reports whether a user's NAME or OBJECT.NAME means the function, or one that creates it.
+func (t inlineTarget) isCalled(name string) bool {
+	return t.root != nil && target{group: t.group, acquire: t.root}.isCalled(name)
+}
+
 // name returns the name of the innermost function that has one.
 func (t inlineTarget) name() string {
 	for _, f := range slices.Backward(t.chain) {
@@ -81,7 +86,7 @@ func (g *generator) inlineTargets() (found []inlineTarget) {
 			}
 		}
 		inDecorator := slices.ContainsFunc(t.chain[:len(t.chain)-1], func(f *sites.Function) bool { return f.Decorator })
-		if reachable && all[i].Locks && !inDecorator {
+		if reachable && all[i].Locks && !inDecorator && (g.options.Acquire == "" || t.isCalled(g.options.Acquire)) {
 			found = append(found, t)
 		}
 	}
@@ -189,10 +194,14 @@ func (g *generator) addInlinePaths(plan *Plan) error {
 	return nil
 }
 
-// search adds a path for each lock that a function holds in turn.
+// search adds a path for each lock that a function holds, in turn or in different branches.
 func (s *inlineSearch) search(t inlineTarget) error {
 	w, r, err := s.firstLock(t)
+	branches := t.function().Attempts - 1
 	for o := (inline.Options{Semaphore: s.options.Permits > 0}); err == nil; r, err = s.try(w, o) {
+		if o.Assumed != nil && (r.Verdict != inline.Found || r.NoRelease || r.Choices.Before) {
+			break // the other branch has no lock that can be checked, which coverage will show
+		}
 		if r.Verdict != inline.NoKey {
 			if s.settled = append(s.settled, t.function()); t.function().Decorator {
 				s.settled = append(s.settled, t.chain...)
@@ -213,12 +222,21 @@ func (s *inlineSearch) search(t inlineTarget) error {
 		}
 		if !r.NoRelease && !r.Choices.Before {
 			s.whole = append(s.whole, t.function().Label)
+			s.dropHelpers(t)
 		}
 		s.learned = cmp.Or(s.learned, &w.surroundings)
 		s.dropRefusal(t)
-		if o.Except = append(o.Except, r.Key); len(r.Others) == 0 || s.full() {
-			break
+		switch {
+		case s.full():
+			return nil
+		case len(r.Others) > 0:
+			o.Except = append(o.Except, r.Key)
+		case branches > 0 && r.OtherBranch != nil:
+			o.Assumed = r.OtherBranch
+		default:
+			return nil
 		}
+		branches--
 	}
 	return err
 }
@@ -276,6 +294,11 @@ func (s *inlineSearch) dropRefusal(t inlineTarget) {
 	s.plan.Refused = slices.DeleteFunc(s.plan.Refused, func(r *Refusal) bool { return t.root != nil && r.function == t.root.Name })
 }
 
+// dropHelpers removes the refusals of the functions that a path calls. Coverage lists any that it skips.
+func (s *inlineSearch) dropHelpers(t inlineTarget) {
+	s.plan.Refused = slices.DeleteFunc(s.plan.Refused, func(r *Refusal) bool { return r.Kind == Missing && r.function != "" && reaches(t.root, r.function) })
+}
+
 func (s *inlineSearch) refuse(t inlineTarget, r *inline.Result, w *inlineWriter) {
 	key := string(r.Verdict)
 	if r.Verdict == inline.NoKey && (r.Error == "" || r.At.File == File) {
@@ -304,7 +327,7 @@ func (s *inlineSearch) refuse(t inlineTarget, r *inline.Result, w *inlineWriter)
 	case r.Verdict == inline.NotALock:
 		refusal.Kind = NoLock
 		s.remarks = append(s.remarks, refusal)
-	case r.Verdict == inline.NoKey || r.Verdict == inline.NoWork:
+	case r.Verdict == inline.NoKey || r.Verdict == inline.NoWork || r.Verdict == inline.Failed && r.IsData:
 		if r.Verdict == inline.NoWork {
 			refusal.Kind = NoWork
 		}

@@ -38,6 +38,9 @@ func (c *candidate) isLock() bool {
 	if c.named && !acquires && c.overlapped && !c.rivalRefused && !c.shared && (c.trial.result.Type == "undefined" || lockoutName.matches(c.acquire.Name)) {
 		return false // it marks something as locked, as after failed logins
 	}
+	if !acquires && c.keysDiffer && c.overlapped && !c.isSemaphore() && storageName.matches(c.acquire.Name) {
+		return false // each call stores a record of its own
+	}
 	if c.keepsRecord() {
 		return false
 	}

@@ -160,7 +160,9 @@ func (c *candidate) progress() (n int) {
 
 // settled reports whether no other arguments or surroundings are worth trying.
 func (c *candidate) settled() bool {
-	switch {
+	switch _, needed := c.neededNumber(); {
+	case needed != "":
+		return false
 	case c.style == wrapperStyle:
 		return c.entered && c.held && (c.rejected == nil || c.sentLater) || !c.named && c.problem() == "" && c.commands > 0
 	case c.problem() != "":
@@ -191,8 +193,11 @@ func (g *generator) repair(c *candidate) (*candidate, error) {
 			if err != nil {
 				return nil, err
 			}
+			if tried.container && !c.container && tried.commands == 0 && tried.trial.result.Type == "function" {
+				continue // the constructor failed, and a stand-in replaced the object
+			}
 			// With two wrong arguments, correcting one only changes the error.
-			another := tried.progress() == c.progress() && tried.rejected != nil && !problems[tried.problem()]
+			another := tried.progress() == c.progress() && (tried.rejected != nil && !problems[tried.problem()] || len(tried.madeUp) > len(c.madeUp) && tried.needed != c.needed)
 			if problems[tried.problem()] = true; tried.progress() > c.progress() || another {
 				c, improved = tried, true
 				break
@@ -248,6 +253,9 @@ func (g *generator) repairs(c *candidate) (changes []func(*guess)) {
 		}
 	}
 	silent, failed := c.commands == 0, c.problem() != ""
+	if name, value := c.neededNumber(); value != "" {
+		add(true, func(g *guess) { g.env, g.madeUp = with(g.env, name, value), append(slices.Clip(g.madeUp), name) })
+	}
 	add(c.style == wrapperStyle && c.trial.result.Type == "function" && silent, func(g *guess) { g.curried = true })
 	for _, name := range slices.Backward(c.constants) {
 		add(slices.Contains(c.rejected, name+"-1") && !prefixName.matches(name), withRole(name, ttlRole))
@@ -268,6 +276,7 @@ func (g *generator) repairs(c *candidate) (changes []func(*guess)) {
 		changes = append(changes, g.startups(c)...)
 	}
 	if env := g.code.environmentFor(c.unset); len(env) > 0 {
+		maps.Copy(env, c.env)
 		add(true, func(g *guess) { g.env = env })
 		add(silent, func(g *guess) { g.env, g.connect, g.setUp = env, true, true })
 	}
@@ -330,13 +339,30 @@ func (c *code) environmentFor(unset []string) map[string]string {
 		case addressName.matches(name):
 			env[name] = "String(" + address(name) + ")"
 		case c.hasDefault(name):
-		case secondsName.matches(name) && ttlName.matches(name):
-			env[name] = quote(strconv.Itoa(ttlMs / 1000))
-		case ttlName.matches(name) && !delayName.matches(name):
-			env[name] = quote(strconv.Itoa(ttlMs))
+		case numberFor(name) != "":
+			env[name] = numberFor(name)
 		}
 	}
 	return env
+}
+
+// numberFor returns a value for a variable that is named like a TTL, an interval or a count, or "".
+func numberFor(variable string) string {
+	ms := ttlMs
+	switch isDelay := delayName.matches(variable); {
+	case countName.matches(variable):
+		return quote(strconv.Itoa(retries))
+	case isDelay && (renewName.matches(variable) || secondsName.matches(variable)):
+		ms = 1000
+	case isDelay:
+		ms = delayMs
+	case !ttlName.matches(variable):
+		return ""
+	}
+	if secondsName.matches(variable) {
+		ms /= 1000
+	}
+	return quote(strconv.Itoa(ms))
 }
 
 // correct follows where the arguments ended up, until a trial suggests no further correction.

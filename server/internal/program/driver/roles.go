@@ -46,7 +46,7 @@ var (
 	minutesName    = anyWord(`minutes|mins?$`)
 	listenerName   = anyWord(`^on|^(is|should|enable|use|auto|no|with)\b|password|username|db|tls|debug|verbose|blocking|force|jitter|factor|drift|^retry$|^wait$|^throws?|^fail `)
 	clientName     = lastWord(`(io)?redis|valkey|client|conn|connection|(redis|ioredis) (instance|cli|db)`)
-	clientsName    = lastWord(`clients|nodes|instances|servers|connections|redises`)
+	clientsName    = lastWord(`clients|nodes|instances|servers|connections|redises|(redis|client) (array|list)`)
 	optionsName    = lastWord(`options?|opts?|config|configuration|cfg|conf|settings|params|args|props|deps|dependencies`)
 	addressName    = lastWord(`url|uri|host|port|connection string`)
 	permitsName    = anyWord(`permits|limit|capacity|slots|concurren\w+`)
@@ -88,7 +88,7 @@ func roleOf(v *outline.Value) role {
 	name, members := v.Name, fields(v)
 	scalar := v.Type == outline.StringType || v.Type == outline.NumberType || v.Type == outline.BooleanType || v.Number
 	switch {
-	case clientsName.matches(name) && !scalar:
+	case clientsName.matches(name) && !scalar || clientType.matches(v.ItemType):
 		return clientsRole
 	case isClient(v) || isNamedClient(v) && !scalar:
 		return clientRole

@@ -88,7 +88,7 @@ var responseName = lastWord(`res|resp|response|reply`)
 func (t target) isMiddleware() bool {
 	params := t.acquire.Params
 	n := len(params)
-	return n >= 3 && params[n-1].Name == "next" && responseName.matches(params[n-2].Name)
+	return n >= 3 && baseName(params[n-1]) == "next" && responseName.matches(params[n-2].Name)
 }
 
 // closingHook returns afterSave() for an onSave() or beforeSave() that may write a key, or else nil.

@@ -73,6 +73,7 @@ type trial struct {
 	renewed             shape // the result of the function that may renew the lock
 	admitted            int   // see forCrowd
 
+	needed   string   // the missing value for which any client was ended
 	failure  *remark  // the error that ended a process
 	errors   []remark // errors that the holder logged or received from Redis
 	rejected []string // the arguments of the first command that Redis answered with an error
@@ -191,6 +192,11 @@ func (o *observer) readMessages(events []trace.Event) {
 	for i := range events {
 		e := &events[i]
 		at, own := positionOf(e), e.Who == o.holder
+		if e.Kind == trace.Failure && o.needed == "" {
+			if match := missingValueError.FindStringSubmatch(e.Detail); match != nil {
+				o.needed = match[1]
+			}
+		}
 		if e.Kind == trace.Failure && e.What == trace.FailException && (own || o.section == nil) {
 			o.failure = cmp.Or(o.failure, &remark{at, e.Detail})
 			o.metStandIn = o.metStandIn || missingValueError.MatchString(e.Detail)

@@ -20,6 +20,7 @@ type surroundings struct {
 	setUp       bool              // first call the setup functions of the imported files
 	initializer *outline.Function // a function of the file to call first, or nil
 	env         map[string]string // expressions for environment variables
+	madeUp      []string          // those among them that replace numbers in a configuration which cannot load
 
 	lenient     bool     // missing settings are unset where an imported file tests them
 	absent      []string // those settings, once the trials are over

@@ -174,6 +174,8 @@ func (s *search) judge(a, solo *attempt, r *Result) {
 		r.refuse(a, Shared)
 	case !a.section.conditional && !a.section.named:
 		r.Verdict = NotALock
+	case len(attempts) == 1 && !wrote && solo.kind <= internal && (!a.section.named || probeKey.MatchString(key)):
+		r.Verdict = NotALock // it only tries out commands, as a test of the connection does
 	default:
 		if n := a.undecided(); n != nil {
 			r.Verdict, r.At = Undecided, n.Condition.Place
@@ -214,6 +216,12 @@ func (r *Result) describe(a, solo *attempt, work *span) {
 			r.Guesses = append(r.Guesses, site)
 		}
 	}
+	for _, n := range a.holder.notesOf(sites.Guessed) {
+		if n.at < a.section.acquire.sent && n.Condition.File == trace.ProgramFile && !n.Condition.Default && !n.Condition.Throws {
+			r.OtherBranch = copyOf(solo.Assumed)
+			r.OtherBranch[n.Label] = !n.Outcome
+		}
+	}
 	for _, label := range slices.Sorted(maps.Keys(r.Choices.Forced)) {
 		r.Forced = append(r.Forced, Site{Place: sites.PlaceOf(label)})
 	}
@@ -221,6 +229,9 @@ func (r *Result) describe(a, solo *attempt, work *span) {
 		if s.label != work.label && s.Protected && s.Function == work.Function && (solo.section.likeness(s) == unawaited || solo.section.outlivesLock(s)) {
 			r.Unawaited = append(r.Unawaited, s.site())
 		}
+	}
+	if s := first(a.holder.spans, func(s *span) bool { return s.Uncommitted && s.during(a.section.until()) }); s != nil {
+		r.Uncommitted = new(s.site())
 	}
 	for _, h := range solo.holder.holds() {
 		if h.Name != r.Key && h.conditional && h.release != nil && !h.onError && !h.covers(work.began) {

@@ -16,6 +16,9 @@ var (
 	// markerKey matches the names of keys that record that something has happened.
 	markerKey = regexp.MustCompile(`(?i)idempot|dedup|debounce|throttl|cooldown|rate.?limit|nonce|seen|processed|attempt|login`)
 
+	// probeKey matches the names of keys that only test a connection.
+	probeKey = regexp.MustCompile(`(?i)(^|[^a-z])(test|demo|health(check)?|ping|probe|smoke|verify|dummy)([^a-z]|$)`)
+
 	releaseCall = regexp.MustCompile(`(?i)lock\w*\.(unlock|release)\(\)$`)
 
 	// conditional matches the commands that may or may not write, depending on the key.
@@ -59,9 +62,12 @@ func (h *hold) rank() (rank int) {
 	return rank
 }
 
+// isExclusive reports whether the command would have refused a second client.
+func (h *hold) isExclusive() bool { return h.conditional && !history.IsCollection(h.Value) }
+
 // isQueueFor reports whether the client only has a key while it waits for another one.
 func (h *hold) isQueueFor(lock *hold) bool {
-	return history.IsCollection(h.Value) && lock.conditional && !history.IsCollection(lock.Value) && h.covers(lock.acquire.ran) && h.until() < lock.until()
+	return history.IsCollection(h.Value) && lock.isExclusive() && h.covers(lock.acquire.ran) && h.until() < lock.until()
 }
 
 // holds returns the first hold of each key that the client created in its call.
@@ -126,11 +132,10 @@ func (l *timeline) fillsCache(h *hold) bool {
 	})
 }
 
-// standInsIn returns the stand-ins whose numbers appear in a text.
+// standInsIn returns the stand-ins whose numbers appear in a text, even next to other digits.
 func (l *timeline) standInsIn(text string) (names []string) {
-	numbers := strings.FieldsFunc(text, func(r rune) bool { return r < '0' || r > '9' })
 	for _, n := range l.notesOf(sites.Converted) {
-		if len(n.Text) > 4 && slices.Contains(numbers, n.Text) && !slices.Contains(names, n.Label) {
+		if len(n.Text) > 4 && strings.Contains(text, n.Text) && !slices.Contains(names, n.Label) {
 			names = append(names, n.Label)
 		}
 	}

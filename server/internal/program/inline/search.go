@@ -34,10 +34,11 @@ type Player func(c Choices, inspect func([]trace.Event)) error
 
 // Options configures a [Search].
 type Options struct {
-	Semaphore bool     // several clients may hold the lock
-	Brief     bool     // give up unless the function creates a key in its first trials
-	Script    bool     // it is the top-level code, which can call work() itself
-	Except    []string // the keys of locks that have already been found in the function
+	Semaphore bool            // several clients may hold the lock
+	Brief     bool            // give up unless the function creates a key in its first trials
+	Script    bool            // it is the top-level code, which can call work() itself
+	Assumed   map[string]bool // the outcomes of conditions to start with
+	Except    []string        // the keys of locks that have already been found in the function
 }
 
 // Verdict says what a [Search] found.
@@ -80,19 +81,22 @@ type Result struct {
 	Commands int            // the Redis commands that the function sent
 	Dropped  bool           // a client package ignored an option
 	Unset    []string       // the environment variables that the program missed
+	IsData   bool           // the key is a collection that is neither named nor released like a lock
 
 	// These are set for Found.
-	Work      Site
-	NoRelease bool     // the function leaves the key to expire
-	Others    []string // the keys of other locks that the function holds at other times
-	Outside   []Site   // what a refused client awaits too, and so was not taken for the work
-	Unawaited []Site   // returned calls that may be promises which outlive the lock
-	Leaks     []Leak
-	SameToken *Choices // if the token is made only of stand-ins: the choices under which all clients agree on them
-	Skipped   []Site
-	Guesses   []Site // the conditions that stand-ins decided
-	Forced    []Site
-	Readings  []Reading
+	Work        Site
+	NoRelease   bool     // the function leaves the key to expire
+	Others      []string // the keys of other locks that the function holds at other times
+	Outside     []Site   // what a refused client awaits too, and so was not taken for the work
+	Unawaited   []Site   // returned calls that may be promises which outlive the lock
+	Uncommitted *Site    // the await that releases the lock inside a transaction, or nil
+	Leaks       []Leak
+	SameToken   *Choices        // if the token is made only of stand-ins: the choices under which all clients agree on them
+	OtherBranch map[string]bool // the outcomes that avoid the branch in which the lock was acquired, or nil
+	Skipped     []Site
+	Guesses     []Site // the conditions that stand-ins decided
+	Forced      []Site
+	Readings    []Reading
 }
 
 type search struct {
@@ -126,6 +130,7 @@ func Search(play Player, o Options) (*Result, error) {
 	}))
 	if solo.section != nil {
 		r.TTL = solo.section.PTTL
+		r.IsData = history.IsCollection(solo.section.Value) && !solo.section.named && solo.section.release == nil && len(filter(solo.holder.holds(), (*hold).isExclusive)) == 0
 	}
 	switch {
 	case solo.section == nil:
@@ -216,7 +221,7 @@ func (a *attempt) done() bool {
 // explore looks for choices under which a lone client acquires the lock, works and releases it.
 // It goes depth first, and only follows a choice that leads somewhere new.
 func (s *search) explore() (best *attempt, err error) {
-	for pending := []Choices{Choices{}.clone()}; len(pending) > 0 && s.trials < maxSoloTrials; {
+	for pending := []Choices{Choices{Assumed: s.Assumed}.clone()}; len(pending) > 0 && s.trials < maxSoloTrials; {
 		a, err := s.try(pending[0], true)
 		if err != nil {
 			return nil, err

@@ -14,6 +14,11 @@ var (
 	lockFile      = regexp.MustCompile(`(?i)(^|[^b])lock|mutex|lease|semaphore|redis`)
 )
 
+// inTelemetry reports whether a logger or a tracer is at work, so that what it lacks can get a stand-in.
+func (p *process) inTelemetry() bool {
+	return p.code.project.UsesStandIns() && p.loading() == nil && p.caller() == "telemetry"
+}
+
 // caller says whose code is using a stand-in: "telemetry" for a logger and what it calls, or a
 // tracer; "neighbor" for any other imported file; and "" for the entry or the driver.
 func (p *process) caller() (kind string) {

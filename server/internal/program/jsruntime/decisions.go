@@ -1,6 +1,7 @@
 package jsruntime
 
 import (
+	"regexp"
 	"slices"
 	"strings"
 
@@ -19,7 +20,7 @@ import (
 const (
 	decisionMarker        = "<decide>"
 	libraryDecisionMarker = "<decide in library>"
-	defaultMarker         = "<default>" // marks the left side of ?? 5000 if there are stand-ins
+	defaultMarker         = "<default>" // marks the left side of ?? 5000 or === "test" if there are stand-ins
 )
 
 // missingValue describes a placeholder that came from a missing module.
@@ -50,6 +51,9 @@ var inspectors = strings.Fields("Boolean assign entries has hasOwn includes inde
 
 // converters turn a value into text, which a stand-in allows, on the way to a decision.
 var converters = []string{"String", "parseInt", "parseFloat"}
+
+// testEnvironment matches the values that a setting does not have in production.
+var testEnvironment = regexp.MustCompile(`(?i)^((reg)?test(ing|net)?|dev(elopment)?|e2e|ci|mock)$`)
 
 // guardDecisions marks every value that is tested, compared or enumerated. standIns says that the
 // program's own code may meet stand-ins. It leaves out the code for which generated returns true.
@@ -111,7 +115,11 @@ func guardDecisions(tree *ast.Program, own, generated func(file.Idx) bool, stand
 		case *ast.BinaryExpression:
 			switch n.Operator {
 			case token.EQUAL, token.NOT_EQUAL, token.STRICT_EQUAL, token.STRICT_NOT_EQUAL:
-				guard(&n.Left, &n.Right)
+				if name, ok := n.Right.(*ast.StringLiteral); ok && standIns && testEnvironment.MatchString(name.Value.String()) {
+					guardAs(defaultMarker, &n.Left)
+				} else {
+					guard(&n.Left, &n.Right)
+				}
 			case token.IN:
 				guard(&n.Right)
 			case token.LOGICAL_AND, token.LOGICAL_OR, token.COALESCE:

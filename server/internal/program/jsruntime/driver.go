@@ -9,6 +9,7 @@ import (
 	"github.com/grafana/sobek"
 	"github.com/grafana/sobek/ast"
 
+	"lockstep/server/internal/program/astwalk"
 	"lockstep/server/internal/program/bundle"
 	"lockstep/server/internal/program/outline"
 	"lockstep/sim/run"
@@ -91,12 +92,22 @@ func (c *compiled) removeDemonstrations(tree *ast.Program, wrapped bool) {
 	statements := topLevel(tree, wrapped)
 	demos := outline.Demonstrations(*statements)
 	*statements = slices.DeleteFunc(*statements, func(statement ast.Statement) bool {
-		if !slices.Contains(demos, statement) {
+		if !slices.Contains(demos, statement) || registers(statement) {
 			return false
 		}
 		position := c.of(tree.File.Position(int(outline.Start(statement)) - tree.File.Base()))
 		return position > 0 && position <= maxLine
 	})
+}
+
+// registers reports whether a statement is the call of [bundle.Register], which may name a class called Lock.
+func registers(statement ast.Statement) (found bool) {
+	astwalk.Pre(statement, func(node any) bool {
+		literal, ok := node.(*ast.StringLiteral)
+		found = found || ok && literal.Value == bundle.Register
+		return !found && !astwalk.IsFunction(node)
+	})
+	return found
 }
 
 // topLevel returns the statements of a file. wrapped says that [parseCommonJS] parsed it.

@@ -208,6 +208,9 @@ func (p *process) readsAsData(property string) bool {
 
 func (p *process) failingFunction(reason string) *sobek.Object {
 	function := p.vm.ToValue(func(sobek.ConstructorCall) *sobek.Object {
+		if p.inTelemetry() {
+			return p.standIn("logger", reason, "")
+		}
 		p.lacks("Error: " + reason)
 		return nil
 	}).ToObject(p.vm)

@@ -25,14 +25,13 @@ func compileOutline(files *bundle.Bundle) (*compiled, error) {
 		code.outline = func(*process) *outline.Outline { return &outline.Outline{CallsWork: true} }
 		return code, nil
 	}
-	entry := *files
-	entry.Files = []bundle.File{files.Files[0]}
+	entry := files.EntryAlone()
 	entry.Files[0].Source = bundle.NameDefaultExport(entry.Files[0].Source)
 	output, err := entry.Compile()
 	if err != nil {
 		return nil, err
 	}
-	lines, err := mappedPositions(&entry, output)
+	lines, err := mappedPositions(entry, output)
 	if err != nil {
 		return nil, err
 	}

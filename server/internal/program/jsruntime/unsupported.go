@@ -1,14 +1,24 @@
 package jsruntime
 
-import "lockstep/sim/trace"
+import (
+	"github.com/grafana/sobek"
+
+	"lockstep/sim/trace"
+)
 
 // unsupported ends the process because it used something that Lockstep lacks. It does not
 // throw: a catch block would skip code that runs in production, and the verdict would be
 // about a different program. The interpreter stops when the calling host function returns.
 func (p *process) unsupported(message string) { p.failNow("Error: " + message) }
 
-func (p *process) unsupportedGlobal(name string) {
-	p.lacks("ReferenceError: " + name + " " + trace.NotSupported)
+// unsupportedGlobal ends the process or the attempt. A logger gets a stand-in instead.
+func (p *process) unsupportedGlobal(name string) *sobek.Object {
+	reason := name + " " + trace.NotSupported
+	if p.inTelemetry() {
+		return p.standIn("logger", reason, "")
+	}
+	p.lacks("ReferenceError: " + reason)
+	return nil
 }
 
 func (p *process) failNow(text string) {

@@ -9,6 +9,7 @@ import (
 	"github.com/grafana/sobek/ast"
 
 	"lockstep/server/internal/program/astwalk"
+	"lockstep/server/internal/program/inline/sites"
 )
 
 // maxListed bounds the groups of a file and the functions of a group.
@@ -28,7 +29,7 @@ func (r *reader) groups() []Group {
 	var existing, made []Group
 	for _, name := range order {
 		value := decorated(r.top.resolve(r.top.values[name]))
-		if r.listed[value] || strings.Contains(name, ".prototype") || strings.HasPrefix(name, "this") {
+		if r.listed[value] || strings.Contains(name, ".prototype") || strings.HasPrefix(name, "this") || sites.IsPrivateMethod(name) {
 			continue
 		}
 		r.listed[value] = true

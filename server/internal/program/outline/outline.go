@@ -117,6 +117,7 @@ type Value struct {
 
 	Type     string `json:",omitempty"` // from its annotation or its default, or "" if unknown
 	TypeName string `json:",omitempty"`
+	ItemType string `json:",omitempty"` // for a type such as Redis[], the name before the brackets
 	// Choices are expressions for the constants that it is compared with, or that its type allows.
 	Choices []string `json:",omitempty"`
 	Default string   `json:",omitempty"` // an expression for its default, if that is a constant

@@ -129,7 +129,9 @@ func (a *annotations) apply(v *Value, start, end, depth int) {
 	kind := ""
 	switch {
 	case a.tokens[end-1].Text == "]" || first.Text == "Array" || first.Text == "ReadonlyArray":
-		kind = ArrayType
+		if kind = ArrayType; end == start+3 {
+			v.ItemType = first.Text
+		}
 	case first.Text == StringType || first.Text == NumberType || first.Text == BooleanType:
 		kind = first.Text
 	case first.Text == "Function" || first.Text == "(" && a.tokens.Match(a.tokens.Closing(start)-1, ">"):

@@ -233,8 +233,16 @@ func (m *marker) isEntryFunction(node any) bool {
 	return own && place.File == trace.ProgramFile
 }
 
+// transaction matches the functions that commit once their callback has returned.
+var transaction = regexp.MustCompile(`(?i)^(\$|with|run|runIn|in|do)?(transaction(al)?|tx)$`)
+
 // readContext notes the statements and handlers that surround an await.
 func (m *marker) readContext(site *Await, ancestors []any) {
+	for i, node := range ancestors {
+		if call, ok := node.(*ast.CallExpression); ok && transaction.MatchString(lastName(call.Callee)) {
+			site.Uncommitted = site.Uncommitted || slices.ContainsFunc(ancestors[i:], astwalk.IsFunction)
+		}
+	}
 	inside := local(ancestors)
 	if len(inside) > 0 && astwalk.IsFunction(inside[0]) {
 		site.Function = m.id(inside[0])

@@ -47,18 +47,19 @@ type Place struct {
 // Await is an expression that is awaited, or that starts a promise chain, or a returned call.
 type Await struct {
 	Place
-	Text      string `json:",omitempty"` // such as db.invoices.create()
-	Returned  bool   `json:",omitempty"` // it is returned without await, so it may not be a promise
-	Detached  bool   `json:",omitempty"` // it is not even returned, like a middleware's call of next()
-	Plain     bool   `json:",omitempty"` // it is any other call, which can be skipped but is never the work
-	Protected bool   `json:",omitempty"` // it is in a try block
-	Caught    bool   `json:",omitempty"` // its function swallows its errors
-	Pausable  bool   `json:",omitempty"` // it may release a lock, so a driver can add work before it
-	InCatch   bool   `json:",omitempty"`
-	InFinally bool   `json:",omitempty"`
-	Function  int    `json:",omitempty"` // identifies the function that it is in
-	Branch    int    `json:",omitempty"` // identifies the innermost branch of that function, if it is in one
-	Twins     []Twin `json:",omitempty"`
+	Text        string `json:",omitempty"` // such as db.invoices.create()
+	Returned    bool   `json:",omitempty"` // it is returned without await, so it may not be a promise
+	Detached    bool   `json:",omitempty"` // it is not even returned, like a middleware's call of next()
+	Plain       bool   `json:",omitempty"` // it is any other call, which can be skipped but is never the work
+	Protected   bool   `json:",omitempty"` // it is in a try block
+	Caught      bool   `json:",omitempty"` // its function swallows its errors
+	Pausable    bool   `json:",omitempty"` // it may release a lock, so a driver can add work before it
+	InCatch     bool   `json:",omitempty"`
+	InFinally   bool   `json:",omitempty"`
+	Uncommitted bool   `json:",omitempty"` // it is in the callback of a database transaction
+	Function    int    `json:",omitempty"` // identifies the function that it is in
+	Branch      int    `json:",omitempty"` // identifies the innermost branch of that function, if it is in one
+	Twins       []Twin `json:",omitempty"`
 }
 
 // Twin is another [Await] with the same expression in the same function or method.

@@ -28,6 +28,8 @@ type Function struct {
 	// Through lists the labels of the file's other functions, if it can reach a lock only through them.
 	Through []string `json:",omitempty"`
 
+	Attempts int `json:",omitempty"` // the calls in its own body that may acquire a lock
+
 	// For a decorator, Injected gives the class that it injects into each property of this.
 	Injected map[string]string `json:",omitempty"`
 
@@ -53,6 +55,7 @@ var (
 	// acquires matches the commands and options that set a key conditionally, and the methods of
 	// lock libraries.
 	acquires = regexp.MustCompile(`^(?i:nx|[hm]?setnx(async)?|getset|eval(sha)?(async)?|fcall|(try|with)?(acquire|lock)|using|runExclusive)$`)
+	asks     = regexp.MustCompile(`^(?i:nx|setnx|(try|with)?(acquire|lock|acquirelock)|using)$`)
 	writes   = regexp.MustCompile(`^(?i:p?set(ex)?|incr|sadd|zadd|hset)(Async)?$`)
 	deletes  = regexp.MustCompile(`^(?i:del|unlink|srem|zrem|hdel)(Async)?$`)
 )
@@ -75,7 +78,7 @@ func Survey(statements []ast.Statement, locate Locator) (found []Function) {
 		callee, _ := c.receiver()
 		f := Function{
 			Label: c.label, Line: c.line, Name: c.name(), Locks: g.signsOf(c).mayLock(), Likely: g.signsOf(c).acquires,
-			Exposed: c.slot() != nil || c.block() != nil, Passed: callee != nil, Decorator: isDecorator(c.literal),
+			Exposed: (c.slot() != nil || c.block() != nil) && !IsPrivateMethod(c.name()), Passed: callee != nil, Decorator: isDecorator(c.literal),
 		}
 		_, code := astwalk.Function(c.literal)
 		own, _ := g.read(code)
@@ -91,6 +94,11 @@ func Survey(statements []ast.Statement, locate Locator) (found []Function) {
 			_, awaits := node.(*ast.AwaitExpression)
 			return awaits
 		})
+		for _, node := range children(body) {
+			if call, ok := node.(*ast.CallExpression); ok && (asks.MatchString(lastName(call.Callee)) || lastName(call.Callee) == "set" && slices.ContainsFunc(mentions(call), asks.MatchString)) {
+				f.Attempts++
+			}
+		}
 		for _, b := range params.List {
 			p := Parameter{Name: lastName(b.Target), Optional: b.Initializer != nil}
 			if pattern, ok := b.Target.(*ast.ObjectPattern); ok {
@@ -105,6 +113,12 @@ func Survey(statements []ast.Statement, locate Locator) (found []Function) {
 		found = append(found, Function{Locks: true, Likely: script.acquires})
 	}
 	return found
+}
+
+// IsPrivateMethod recognizes the variable to which esbuild moves a #method of a decorated class. Only
+// the other methods of that class can call it.
+func IsPrivateMethod(name string) bool {
+	return strings.HasSuffix(strings.TrimRight(name, "0123456789"), "_fn")
 }
 
 // scriptAwaits returns the entry file's top-level awaits and promise chains.

@@ -98,7 +98,7 @@ export function parseURL(input: string, base: string): URLParts | null;
 export function unsupported(message: string): never;
 /** Like unsupported, but while a module loads, it only replaces what is being defined with a stand-in. */
 export function lacks(message: string): never;
-export function unsupportedGlobal(name: string): never;
+export function unsupportedGlobal(name: string): unknown;
 
 /** The paths of the entry file and of the working directory, and the project's .lua files by path. */
 export const filename: string, cwd: string;

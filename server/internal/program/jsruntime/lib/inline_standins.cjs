@@ -66,7 +66,7 @@ const numberOf = (name) => 10001 + 2 * loader.hash(name, 24001);
 /** @param {string} name @param {string} hint @returns {string | number} */
 function convert(name, hint) {
   if (lastPart(name) === "length") return hint === "string" ? "1" : 1;
-  if (hint === "string" && /^(url|href|origin)$|Url$/.test(lastPart(name)) && !/redis/i.test(name)) return `https://app.example/${convert(`${name}.path`, hint)}`;
+  if (hint === "string" && /^(url|href|origin)$|(Url|URL)$/.test(lastPart(name)) && !/redis/i.test(name)) return `https://app.example/${convert(`${name}.path`, hint)}`;
   let number = numberOf(name);
   if (hint === "number" && INTERVALS.test(lastPart(name))) number = /sec/i.test(lastPart(name)) ? 1 : 1000;
   if (hint === "number" && settings.number) number = settings.number;
@@ -148,6 +148,7 @@ function throwIfExpected(name, args, signature) {
 function call(state, args, constructs) {
   const { name } = state;
   if (++calls > MAX_CALLS) host.unsupported(`calling stand-ins such as ${name} more than ${MAX_CALLS} times ${host.notSupported}`);
+  if (args.some((arg) => Object(arg) === arg && !stateOf(arg)) && loader.decorating() && require("./standin.cjs").decorates(args)) return undefined;
   const method = lastPart(name);
   if (SLEEPS.test(method)) return new Promise((resolve) => setTimeout(resolve, args[0]));
   if (/^get/.test(method) && /config|setting|env/i.test(name) && ["number", "string", "boolean"].includes(typeof args[1])) return args[1];

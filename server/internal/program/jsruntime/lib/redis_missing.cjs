@@ -1,6 +1,7 @@
 // The methods of the real Redis clients that Lockstep's lack. Calling one ends the process,
-// because a program could catch the TypeError of a method that does not exist.
-const { unsupported } = require("./socket.cjs");
+// because a program could catch the TypeError of a method that does not exist. While a module
+// loads, the call only ends its statement.
+const host = require("./host");
 
 const NODE_REDIS = `
   aclCat aclDelUser aclDryRun aclGenPass aclGetUser aclList aclLoad aclLog aclLogReset aclSave aclSetUser aclUsers aclWhoAmI arCount arDel
@@ -58,7 +59,7 @@ const UPSTASH = `
 const has = (list, name) => name !== "" && (list.includes(` ${name} `) || list.includes(` ${name}\n`));
 
 /** @param {string} client @param {string} method */
-const refuse = (client, method) => () => unsupported(`The ${method} method of ${client}`);
+const refuse = (client, method) => () => host.lacks(`The ${method} method of ${client} ${host.notSupported}`);
 
 module.exports = {
   /** Returns a function for a missing method or its upper-case alias, or else undefined. @param {string} method */

@@ -269,4 +269,4 @@ function complete(object, name, reason) {
 /** Returns what a test of a value sees. @param {any} value */
 const tested = (value) => (isStandIn(value) ? decide(/** @type {Origin} */ (origins.get(value)), value, "test") : value);
 
-module.exports = { complete, create, tested, isClass, isStandIn, nameOf: (/** @type {object} */ value) => origins.get(value)?.name };
+module.exports = { complete, create, decorates, tested, isClass, isStandIn, nameOf: (/** @type {object} */ value) => origins.get(value)?.name };
