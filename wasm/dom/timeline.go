@@ -72,9 +72,11 @@ func (f *figure) updateTimeline(s *trace.State, now trace.Time) *timechart.View 
 	case f.guide != nil && f.guide.details:
 	case varied && !p.Playing():
 		view.Whole, view.Before = true, f.chartOf(&t.before, f.controller.OriginalRun(), frame)
-	case f.stageView == nil || frame != "" || len(s.Broken) > 0 && len(s.Clients) > 0 && s.Clients[0].Lock == trace.LockProgram:
-		// Any other stage keeps its boxes, on which faults are injected.
+	case f.stageView == nil || frame != "":
 		view.Whole = view.Chart.Concludes(p)
+	case len(s.Broken) > 0 && len(s.Clients) > 0 && s.Clients[0].Lock == trace.LockProgram:
+		// A failed check opens at its violation. Any other stage keeps its boxes, on which faults are injected.
+		view.Whole = view.Chart.Concludes(p) || !p.Playing() && s.Broken[len(s.Broken)-1].T == p.Reached()
 	}
 	if t.view == nil || *t.view != view {
 		t.view = new(view)
