@@ -35,7 +35,7 @@ func TestCronTicksAndSIGTERM(t *testing.T) {
 	}
 	for _, tt := range []struct{ name, args, outcome, want, not string }{
 		{"a prompt release", cases + "tick.yaml" + cron, "broken", "A ran the tick and released the lock", "at fault"},
-		{"a program's minimum hold", cases + "keep-a-while.js" + ticks, "ok", "No tick of digest ran twice", "orphan"},
+		{"a program's minimum hold", cases + "keep-a-while.js" + ticks, "ok", "digest ran at most once per tick", "orphan"},
 		{"a minimum hold", "cron-twice --set lock.min_hold=5s", "ok", "deliberately leaves it", "orphan"},
 		{"a short minimum hold", "cron-twice --set lock.min_hold=1500ms", "broken", "its key expired at 1.5 s", "orphan"},
 		{"Redlock with a minimum hold", "cron-twice --set lock.min_hold=5s --set lock.kind=redlock", "ok", "B gave up", "orphan"},

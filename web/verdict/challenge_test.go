@@ -24,7 +24,7 @@ func TestChallengeSolutions(t *testing.T) {
 	testenv.Long(t)
 	headlines := map[string]string{
 		"who-looks":         "A’s stale write was rejected.",
-		"sell-once":         "stock-7 was not oversold (1 sold, 1 available).",
+		"sell-once":         "stock-7 was not oversold (sold 1 of 1).",
 		"same-key":          "invoice-42 was charged exactly once.",
 		"in-time-after-all": "invoice-42 was charged exactly once.",
 	}

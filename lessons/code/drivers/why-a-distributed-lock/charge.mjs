@@ -1,10 +1,9 @@
 // scenario: first-lock
 // cut: // Stand-ins
 import { createPod } from "../../why-a-distributed-lock/charge.mjs";
-import * as job from "lockstep";
+import { work } from "lockstep";
 
-const invoices = { get: () => job.read(), set: () => job.write() };
-const pod = createPod(invoices, () => job.wait());
-job.enter();
+// work() stands in for the shared database: it reads the
+// invoice, and debits the balance if the invoice is unpaid.
+const pod = createPod(new Map(), work.bind(null, {}));
 await pod.charge(42);
-job.leave();
