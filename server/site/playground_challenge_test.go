@@ -88,7 +88,7 @@ func TestChallengePage(t *testing.T) {
 				t.Errorf("%s: the page lacks %q", lang, text)
 			}
 		}
-		for _, text := range []string{"never(mutual-exclusion)", `data-do="hands"`, `data-do="fault"`, `data-do="seed"`, `name="lock.kind"`, "challenge.unmet"} {
+		for _, text := range []string{"never(mutual-exclusion)", `data-do="hands"`, `data-do="fault"`, `data-do="seed"`, `name="lock.kind"`, "challenge.unmet", "view-code"} {
 			if strings.Contains(body, text) {
 				t.Errorf("%s: the page contains %q", lang, text)
 			}

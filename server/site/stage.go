@@ -82,6 +82,7 @@ func (b *stageBuilder) build(ctx context.Context, lang string, spec stageSpec, r
 	}
 	if spec.challenge != nil {
 		x.Detail, x.Simple = spec.challenge.Detail, spec.challenge.Detail.Simple()
+		x.NoCode = !b.library.HasProgram(&spec.run)
 	} else if spec.lab || spec.simple {
 		x.Detail, x.Simple, x.Autoplay = scene.DetailKeys, spec.simple, spec.front
 	}

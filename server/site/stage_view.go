@@ -34,6 +34,7 @@ type stageView struct {
 	Fieldsets []fieldset
 	Seed      string
 	Challenge *challengeView // nil outside a challenge
+	NoCode    bool           // a challenge shows programs, but not the simulator's own locks
 	Lab       *labView       // nil outside the playground
 	Detail    scene.Detail   // the detail level of the simple picture, if the page offers one
 	Simple    bool           // the page opens with that picture
@@ -116,7 +117,7 @@ type tab struct{ Name, Text string }
 func (x *stageView) Tabs() []tab {
 	var tabs []tab
 	for _, name := range board.Tabs {
-		if name == "code" && x.view.Editor != nil {
+		if name == "code" && (x.NoCode || x.view.Editor != nil) {
 			continue // the editor already shows the code
 		}
 		tabs = append(tabs, tab{name, x.view.Say("play.tab." + name)})
@@ -152,7 +153,7 @@ func (x *stageView) Keys() []shortcut {
 		{[]string{say("stage.key.hands")}, say("stage.legend.hands")},
 		{[]string{say("stage.key.undo"), say("stage.key.redo")}, say("stage.legend.undo")},
 		{[]string{say("stage.key.compare")}, say("stage.legend.compare")},
-		{[]string{"1", "2", "3", "4"}, say("stage.legend.tabs")},
+		{[]string{"1", "2", "3", "4"}[:len(x.Tabs())], say("stage.legend.tabs")},
 		{[]string{say("stage.key.zoom-in"), say("stage.key.zoom-out")}, say("stage.legend.zoom")},
 		{[]string{say("stage.key.keys")}, say("stage.legend.keys")},
 		{[]string{say("stage.key.escape")}, say("stage.legend.escape")},

@@ -53,6 +53,7 @@ func (f *figure) challenge() stage.Challenge {
 	}
 	return stage.Challenge{
 		Name: data.Get("challenge").String(), Allow: data.Get("allow").String(), Most: number(data.Get("most")), Solution: data.Get("solution").String(),
+		NoCode: !data.Get("noCode").IsUndefined(),
 	}
 }
 

@@ -14,6 +14,7 @@ type Challenge struct {
 	Allow    string // allowed verbs, separated by spaces
 	Most     int    // maximum number of actions; 0 for no limit
 	Solution string // link of a sample solution
+	NoCode   bool   // the page has no code view
 }
 
 // exhausted reports whether r leaves no further action to take.

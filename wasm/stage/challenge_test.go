@@ -156,3 +156,13 @@ func TestRedirectFromChallenge(t *testing.T) {
 		t.Errorf("visited %q", r.page.visited)
 	}
 }
+
+func TestChallengeWithoutCodeSkipsThatTab(t *testing.T) {
+	r := newHarness(t, clockJump, "")
+	r.challenge = Challenge{Name: "a-lesson/crash-it", NoCode: true}
+	r.goal = hasCrash
+	r.open(clockJump, "")
+	if r.do("tab-step", "back"); r.view.attr[Whole]["data-tab"] != "events" {
+		t.Errorf("back from the first tab is %s, want events", r.view.attr[Whole]["data-tab"])
+	}
+}

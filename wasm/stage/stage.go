@@ -70,7 +70,7 @@ func New(v *viewer.Viewer, figure viewer.View, view View, page Page, scene viewe
 	s.events = &eventList{view: view, phrases: s.phrases, playback: s.playback}
 	s.diagram = &diagram{view: view, playback: s.playback}
 	s.timeline = &timeline{view: view}
-	s.tabs = &tabs{view: view, names: tabNames(defaultRun.Program() != "" && room == "" && challenge.Name == "")}
+	s.tabs = &tabs{view: view, names: tabNames(challenge.NoCode || defaultRun.Program() != "" && room == "" && challenge.Name == "")}
 	s.outcome = &outcomeChange{view: view, figure: s.figure, link: s.link, playback: s.playback}
 	s.dialogs = &dialogs{view: view, figure: s.figure, playback: s.playback}
 	s.address = &addressBar{page: page, playback: s.playback, history: s.history, tabs: s.tabs, diagram: s.diagram}

@@ -15,9 +15,9 @@ type tabs struct {
 	index    int    // index of the shown tab in names
 }
 
-// tabNames returns a page's tabs. An editor replaces the code view.
-func tabNames(hasEditor bool) []string {
-	if hasEditor {
+// tabNames returns a page's tabs. The editor and most challenges have no code view.
+func tabNames(noCode bool) []string {
+	if noCode {
 		return board.Tabs[:TabCode-TabTopology]
 	}
 	return board.Tabs[:]
