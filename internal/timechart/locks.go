@@ -212,6 +212,12 @@ func (l *lockLanes) readLease(lease *history.Lease) {
 	case database:
 	case ttl.After.Persistent():
 		b.texts = []string{l.words.Say("scene.slot.no-ttl"), l.words.Say("scene.no-ttl")}
+		crash := l.crashAfter(lease.Start.Event, lease.Owner)
+		if crash < to && crash < timeOf(l.next(lease.Start.Event, func(e *trace.Event) bool {
+			return e.Who == lease.Owner && (e.Kind == trace.Hold || e.Kind == trace.Enter)
+		})) {
+			l.addNote(row, crash, fault, l.say("crash.before-ttl")).below = true
+		}
 	default:
 		b.texts = []string{l.say("ttl", "time", l.span(ttl.TTL())), l.span(ttl.TTL())}
 		if crash := l.crashAfter(lease.Start.Event, lease.Owner); crash < to && lease.End != nil && lease.End.Kind == trace.Expire {

@@ -131,6 +131,12 @@ func (c *Chart) readWrite(e *trace.Event, r *trace.ResourceInfo, from, to int) b
 				a.text = strings.ToValidUTF8(a.text[:4], "")
 			}
 			a.text = c.say("with-key", "key", a.text)
+			if !a.lost && first(c.events, func(w *trace.Event) bool {
+				earlier := c.h.Send(w.Msg)
+				return w.Kind == trace.Write && w.Seq < e.Seq && w.OK && w.Resource == r.ID && earlier != nil && slices.Contains(earlier.Cmd, send.Cmd[i+1])
+			}) != nil {
+				c.addNote(to, e.T, warning, c.say("key-forgotten"))
+			}
 		}
 		var hold *history.Hold // the writer's latest
 		for _, h := range c.h.Holds {

@@ -147,7 +147,7 @@ func (d *canvas) drawNotes(panel draw.Box, tones ...tone) {
 }
 
 // drawInRow writes a note on a narrow row itself, which shows the node that it concerns. It prefers
-// a stretch without a bar, and reports whether it found room.
+// a nearby stretch without a bar, and reports whether it found room.
 func (d *canvas) drawInRow(n *note) bool {
 	row, at := d.boxes[n.row], d.x(n.from)
 	for _, text := range n.texts {
@@ -167,7 +167,7 @@ func (d *canvas) drawInRow(n *note) bool {
 				avoid = append(avoid, draw.At(d.x(d.frame.Break)-5*px, row.Y, 24*px, row.H))
 			}
 			for _, step := range []unit{3 * px, -3 * px} {
-				for x := at + step*2 + min(step/(3*px), 0)*w; x >= d.left && x+w <= d.right+8*px; x += step {
+				for x := at + step*2 + min(step/(3*px), 0)*w; x >= d.left && x+w <= d.right+8*px && (!tidy || x-at < 120*px); x += step {
 					probe := draw.At(x-2*px, row.MidY()-2*px, w+2*px, 4*px)
 					if !slices.ContainsFunc(avoid, func(b draw.Box) bool { return intersects(b, probe) }) {
 						if d.taken = append(d.taken, probe); n.known <= d.now {

@@ -7,6 +7,7 @@ import (
 	"lockstep/sim/trace"
 	"lockstep/web/player"
 	"lockstep/web/scene"
+	"lockstep/web/thing"
 )
 
 // timeline holds the lanes or the pile of a figure, and reads a run again only when it changes.
@@ -72,6 +73,7 @@ func (f *figure) updateTimeline(s *trace.State, now trace.Time) *timechart.View 
 	case f.guide != nil && f.guide.details:
 	case varied && !p.Playing():
 		view.Whole, view.Before = true, f.chartOf(&t.before, f.controller.OriginalRun(), frame)
+	case f.topology.options.Held != (thing.Thing{}): // a fault's menu points at its box
 	case f.stageView == nil || frame != "":
 		view.Whole = view.Chart.Concludes(p)
 	case len(s.Broken) > 0 && len(s.Clients) > 0 && s.Clients[0].Lock == trace.LockProgram:
