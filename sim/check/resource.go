@@ -10,7 +10,6 @@ import (
 const (
 	kindProvider = "provider"
 	kindStock    = "stock"
-	kindFile     = "file"
 	opCharge     = "charge"
 	opSell       = "sell"
 
