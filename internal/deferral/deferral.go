@@ -22,15 +22,21 @@ type Host interface {
 	WatchTimers(list func() []Timer)
 }
 
-const noteKind = "deferred"
+const (
+	noteKind      = "deferred"
+	unclaimedKind = "unclaimed"
+)
 
 // Note returns the note that a run ended while several requests still had timers.
 func Note(requests int) trace.Note {
 	return trace.Note{Kind: noteKind, Subject: strconv.Itoa(requests)}
 }
 
-// Noted reports whether e carries a [Note].
+// UnclaimedNote returns the note that a run ended before a pending stream entry could be claimed.
+func UnclaimedNote() trace.Note { return trace.Note{Kind: unclaimedKind} }
+
+// Noted reports whether e carries a [Note] or an [UnclaimedNote].
 func Noted(e *trace.Event) bool {
 	note, _ := e.Note()
-	return note.Kind == noteKind
+	return note.Kind == noteKind || note.Kind == unclaimedKind
 }

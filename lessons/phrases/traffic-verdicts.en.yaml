@@ -5,7 +5,7 @@ verdict.traffic.ok.calls: "{admitted} of {calls} calls were admitted, and no rul
 verdict.traffic.ok.once: "Every message took effect exactly once."
 verdict.traffic.ok.other: "No rule of this scenario was violated."
 verdict.traffic.unproven: "The rules were not checked, because some queries could not be traced to a call or were deferred for too long."
-verdict.traffic.unproven.deferred: "The run was not checked, because its requests had deferred work that never ran."
+verdict.traffic.unproven.deferred: "The run was not checked, because the program had deferred work that never ran."
 verdict.traffic.unproven.untraced: "The rate limit was not checked, because some queries could not be traced to a call."
 verdict.traffic.unproven.expected: "every query can be traced to its request, and no request leaves timers running"
 verdict.traffic.stale-read: "{who} returned the stale value {value} for row {key}, {for} after {with} wrote {new}."

@@ -5,7 +5,7 @@ verdict.traffic.ok.calls: "{admitted} daripada {calls} panggilan dibenarkan, dan
 verdict.traffic.ok.once: "Setiap mesej dilaksanakan tepat sekali."
 verdict.traffic.ok.other: "Tiada peraturan senario ini dilanggar."
 verdict.traffic.unproven: "Peraturan tidak disemak kerana sesetengah pertanyaan tidak dapat dikaitkan dengan panggilan atau ditangguhkan terlalu lama."
-verdict.traffic.unproven.deferred: "Larian ini tidak disemak kerana kerja yang ditangguhkan oleh permintaannya tidak sempat berjalan."
+verdict.traffic.unproven.deferred: "Larian ini tidak disemak kerana kerja yang ditangguhkan oleh program tidak sempat berjalan."
 verdict.traffic.unproven.untraced: "Had kadar tidak disemak kerana sesetengah pertanyaan tidak dapat dikaitkan dengan panggilan."
 verdict.traffic.unproven.expected: "setiap pertanyaan dapat dikaitkan dengan permintaannya, dan tiada permintaan meninggalkan pemasa yang terus berjalan"
 verdict.traffic.stale-read: "{who} memulangkan nilai lapuk {value} bagi baris {key}, {for} selepas {with} menulis {new}."

@@ -5,7 +5,7 @@ verdict.traffic.ok.calls: "{calls} 次调用中放行了 {admitted} 次，没有
 verdict.traffic.ok.once: "每条消息都恰好生效一次。"
 verdict.traffic.ok.other: "没有违反本场景的规则。"
 verdict.traffic.unproven: "有些查询无法对应到具体的调用，或者被推迟得太久，因此没有检查规则。"
-verdict.traffic.unproven.deferred: "请求推迟的任务一直没有执行，因此没有检查这次运行。"
+verdict.traffic.unproven.deferred: "程序推迟的任务一直没有执行，因此没有检查这次运行。"
 verdict.traffic.unproven.untraced: "有些查询无法对应到具体的调用，因此没有检查限流规则。"
 verdict.traffic.unproven.expected: "每次查询都能对应到发起它的请求，且请求不会留下一直运行的定时器"
 verdict.traffic.stale-read: "{with} 写入 {new} 之后 {for}，{who} 读取记录 {key} 仍返回陈旧值 {value}。"

@@ -28,7 +28,7 @@ type traffic struct {
 	harmed   bool // a violation is worse than a missing answer or effect
 	failed   bool // a program failed
 	unproven bool // whether a rate limit held depends on queries that cannot be traced to a call
-	deferred bool // the run ended before the work that requests had deferred
+	deferred bool // the run ended before the work that the program had deferred
 }
 
 // request is the state of one request.

@@ -2,7 +2,6 @@ package world
 
 import (
 	"slices"
-	"strings"
 
 	"lockstep/internal/admission"
 	"lockstep/internal/deferral"
@@ -46,6 +45,9 @@ func (p *Program) timers() []deferral.Timer {
 type pendingWork struct {
 	timers, requestTimers, commands, queries bool
 	longest                                  trace.Duration // the time until the last timer fires
+
+	last     *Program // the program that set that timer
+	lastLine int
 }
 
 func (s *programs) pendingWork() (work pendingWork) {
@@ -53,7 +55,9 @@ func (s *programs) pendingWork() (work pendingWork) {
 		work.commands = work.commands || p.traffic.replies < len(p.commands)
 		work.queries = work.queries || p.traffic.collected < len(p.traffic.sent)
 		for _, t := range p.timers() {
-			work.timers, work.longest = true, max(work.longest, t.In)
+			if work.timers = true; t.In > work.longest {
+				work.longest, work.last, work.lastLine = t.In, p, t.Line
+			}
 			work.requestTimers = work.requestTimers || t.Request > 0
 		}
 	}
@@ -78,9 +82,10 @@ func (w *world) playOvertime(final []trace.Event, until trace.Time) ([]trace.Eve
 		return final, trace.EndNothingLeft
 	}
 	drained, end, checker := len(w.events), w.now, w.checker
-	before := w.tally(final)
+	before, work := w.tally(final), w.programs.pendingWork()
 	w.checker, w.awaitingSend = w.newChecker(), nil
 	w.playRounds(len(final) > 0 || before.admitted < before.calls || w.unacknowledged())
+	unclaimed := w.unclaimedNote(drained, end, work)
 
 	kept := len(w.events)
 	for kept > drained && !showsWork(&w.events[kept-1]) {
@@ -90,7 +95,10 @@ func (w *world) playOvertime(final []trace.Event, until trace.Time) ([]trace.Eve
 	if w.now = end; kept > drained {
 		w.now = w.events[kept-1].T
 	}
-	w.noteBacklog()
+	if w.noteBacklog(); unclaimed != nil {
+		w.appendEvent(unclaimed)
+		w.checker.Feed(unclaimed)
+	}
 	if len(w.events) > drained {
 		later := w.checker.Finish(w.now)
 		eventful := slices.ContainsFunc(w.events[drained:], func(e trace.Event) bool { return e.Kind == trace.Violation || e.Kind == trace.Failure })
@@ -111,7 +119,8 @@ func (w *world) playRounds(outstanding bool) {
 	t := w.traffic
 	t.maxWork, t.maxEvents = w.queue.seq+maxOvertimeWork, len(w.events)+maxOvertimeEvents
 	if outstanding {
-		t.end = w.now.Add(pollTime)
+		_, idle := lastClaim(w.events)
+		t.end = w.now.Add(max(pollTime, 2*idle)) // a program may look for idle entries only once per idle time
 	}
 	work := w.programs.pendingWork()
 	for range maxOvertimeRounds {
@@ -124,24 +133,6 @@ func (w *world) playRounds(outstanding bool) {
 			return
 		}
 	}
-}
-
-// unacknowledged reports whether a stream has pending entries, which a consumer may yet claim.
-func (w *world) unacknowledged() bool {
-	var seen []string
-	for i := len(w.events) - 1; i >= 0; i-- {
-		for _, key := range w.events[i].Keys {
-			if !strings.HasPrefix(key.Value, trace.StreamPrefix) || slices.Contains(seen, key.Name) {
-				continue
-			}
-			stream, _ := trace.ParseStream(key.Value)
-			if slices.ContainsFunc(stream.Groups, func(g trace.StreamGroup) bool { return g.PendingCount > 0 }) {
-				return true
-			}
-			seen = append(seen, key.Name)
-		}
-	}
-	return false
 }
 
 // showsWork reports whether an event can matter to the rules.

@@ -89,15 +89,23 @@ var reportedCases = []reportedCase{
 	},
 	{
 		name: "a consumer claims what it never acknowledged", scenario: "one-per-value", set: "rules.duplicate-effect={}", outcome: "broken", says: list("took effect twice"),
-		edits: withProgram(`import Redis from 'ioredis';
-			const redis = new Redis(), worker = new Redis();
-			export const handle = ({ value }) => redis.xadd('s', '*', 'v', value);
-			await redis.xgroup('CREATE', 's', 'g', 0, 'MKSTREAM').catch(() => {});
-			for (;;) {
-				const fresh = await worker.xreadgroup('GROUP', 'g', 'c', 'BLOCK', 2000, 'STREAMS', 's', '>');
-				const [, old] = await worker.xautoclaim('s', 'g', 'c', 30000, 0);
-				for (const [, [, value]] of [...(fresh?.[0][1] ?? []), ...old]) await db.insert(value);
-			}`),
+		edits: neverAcks(2000, "const [, old] = await worker.xautoclaim('s', 'g', 'c', 30000, 0);"),
+	},
+	{
+		name: "it claims after two minutes", scenario: "one-per-value", set: "rules.duplicate-effect={}", outcome: "broken", says: list("took effect twice"),
+		edits: neverAcks(5000, "const [, old] = await worker.xautoclaim('s', 'g', 'c', 120000, 0);"),
+	},
+	{
+		name: "it claims after an hour", scenario: "one-per-value", set: "rules.duplicate-effect={}", outcome: "incomplete", says: list("was not checked", "line 9", "still pending"),
+		edits: neverAcks(500, "const [, old] = await worker.xautoclaim('s', 'g', 'c', 3600000, 0);"),
+	},
+	{
+		name: "it compares idle times itself", scenario: "one-per-value", set: "rules.duplicate-effect={}", outcome: "incomplete", says: list("still pending"),
+		edits: neverAcks(500, "const old = []; for (const [id, , idle] of await worker.xpending('s', 'g', '-', '+', 9)) if (idle > 3.6e6) old.push(...await worker.xclaim('s', 'g', 'c', 0, id));"),
+	},
+	{
+		name: "an hourly timer claims", scenario: "one-per-value", set: "rules.duplicate-effect={}", outcome: "incomplete", says: list("still pending"),
+		edits: neverAcks(500, "const old = (globalThis.old ??= []).splice(0); globalThis.sweep ??= setInterval(async () => globalThis.old.push(...(await redis.xautoclaim('s', 'g', 'c', 1000, 0))[1]), 3.6e6);"),
 	},
 	{
 		name: "a consumer inserts late", scenario: "one-per-value", outcome: "ok", says: list("Effects applied: 5"),
@@ -241,4 +249,17 @@ func (c *reportedCase) check(t *testing.T, v verdict.Verdict) {
 			t.Errorf("the verdict says %q", wrong)
 		}
 	}
+}
+
+// neverAcks returns a consumer that acknowledges nothing. The claim statement must define old.
+func neverAcks(block int, claim string) []string {
+	return withProgram(fmt.Sprintf(`import Redis from 'ioredis';
+		const redis = new Redis(), worker = new Redis();
+		export const handle = ({ value }) => redis.xadd('s', '*', 'v', value);
+		await redis.xgroup('CREATE', 's', 'g', 0, 'MKSTREAM').catch(() => {});
+		for (;;) {
+			const fresh = await worker.xreadgroup('GROUP', 'g', 'c', 'BLOCK', %d, 'STREAMS', 's', '>');
+			%s
+			for (const [, [, value]] of [...(fresh?.[0][1] ?? []), ...old]) await db.insert(value);
+		}`, block, claim))
 }
