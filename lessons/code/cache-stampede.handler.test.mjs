@@ -61,3 +61,14 @@ test("xfetch: the same draw rebuilds only near the expiry", async (t) => {
   await redis.expire("product:42", 9);
   assert.equal(await a.handle("read", "42"), 100);
 });
+
+test("xfetch: a failed early refresh returns the cached value", async (t) => {
+  const { pods: [a], table, redis } = await startPods(t, "cache-stampede/xfetch.mjs", options);
+  t.mock.method(Math, "random", () => Math.exp(-500)); // a head start of 100 s
+  t.mock.method(table, "get", () => Promise.reject(new Error("table is down")));
+  const logged = t.mock.method(console, "error", () => {});
+  await assert.rejects(async () => a.handle("read", "42"), /table is down/);
+  await redis.set("product:42", "99", { EX: 60 });
+  assert.equal(await a.handle("read", "42"), 99);
+  assert.equal(logged.mock.callCount(), 1);
+});

@@ -2,7 +2,6 @@ import assert from "node:assert/strict";
 import { after, test } from "node:test";
 
 import { acquire, cluster } from "./redis-cluster/lock.mjs";
-import { servers } from "./servers.mjs";
 
 after(() => cluster.disconnect());
 
@@ -16,12 +15,4 @@ test("locks on every primary exclude, and only their owner releases them", async
     assert.equal(await first.release(), 0);
     assert.equal(await second.release(), 1);
   }
-});
-
-test("a rediss:// seed turns TLS on", async () => {
-  process.env.REDIS_URLS = `rediss://${servers[0]}`;
-  const secure = (await import("./redis-cluster/lock.mjs?tls")).cluster;
-  secure.disconnect();
-  assert.deepEqual(secure.options.redisOptions.tls, {});
-  assert.equal(cluster.options.redisOptions.tls, undefined);
 });

@@ -3,6 +3,8 @@
 package code_test
 
 import (
+	"fmt"
+	"strings"
 	"sync"
 	"sync/atomic"
 	"testing"
@@ -19,6 +21,18 @@ func TestDatabaseLocks(t *testing.T) {
 	testenv.Long(t)
 	t.Parallel()
 	p := startPostgres(t)
+	p.startStandby(t)
+	t.Run("standby", func(t *testing.T) {
+		t.Parallel()
+		db, err := pgxpool.New(t.Context(), p.url(standbyPort, "postgres"))
+		must(t, err)
+		defer db.Close()
+		ran, err := dblocks.TryWithLock(t.Context(), db, 42, func(pgx.Tx) error { return nil })
+		if ran || !strings.Contains(fmt.Sprint(err), "connected to a standby") {
+			t.Errorf("advisory lock on a standby: %v, %v", ran, err)
+		}
+		runNodeWith(t, "standby.test.mjs", "DATABASE_URL="+p.url(standbyPort, "postgres"))
+	})
 	for name, port := range map[string]int{"direct": postgresPort, "pooled": poolerPort} {
 		t.Run("Go "+name, func(t *testing.T) {
 			t.Parallel()

@@ -10,8 +10,9 @@
 // fit on a phone. The parts of a file compile without the rest of it, and import nothing
 // from Lockstep.
 //
-// The JavaScript samples connect to REDIS_URL, or to the comma-separated REDIS_URLS.
-// Those with a "usage" part are complete programs that run with node FILE.
+// The samples connect to REDIS_URL, or to the comma-separated REDIS_URLS. In Go, these take
+// precedence over an address argument. JavaScript samples with a "usage" part
+// are complete programs that run with node FILE.
 //
 // A comment such as "// Limit (SIGTERM): ..." names a fault that a sample does not survive.
 // TestFaults requires one or the other of every sample; see .ci/README.md.

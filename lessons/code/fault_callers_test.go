@@ -50,6 +50,9 @@ func TestMain(m *testing.M) {
 		serveCalls(goCallers[os.Args[2]]())
 		return
 	}
+	// The samples prefer these to the address of a test's server.
+	os.Unsetenv("REDIS_URL")
+	os.Unsetenv("REDIS_URLS")
 	m.Run()
 }
 
@@ -64,7 +67,7 @@ var goCallers = map[string]func() goCall{
 	"one-node-is-not-enough/wait.go": runs(wait.Run),
 	"run-once/once.go":               runs(once.Run),
 	"redlock-in-five-steps/lock.go": func() goCall {
-		return func(ctx context.Context) (any, error) { return nil, redlock.Run(ctx, nodeAddrs(), workAndCommit) }
+		return func(ctx context.Context) (any, error) { return nil, redlock.Run(ctx, []string{noAddr}, workAndCommit) }
 	},
 	"run-once/once.shutdown.go": func() goCall {
 		rdb := deadlineClient()
@@ -85,7 +88,7 @@ var goCallers = map[string]func() goCall{
 		}
 	},
 	"do-you-need-redlock/cache.go": func() goCall {
-		rdb := cache.NewClient(nodeAddrs()[0])
+		rdb := cache.NewClient(noAddr)
 		return func(ctx context.Context) (any, error) {
 			return cache.Refresh(ctx, rdb, "page", "stale", func(ctx context.Context) (string, error) {
 				return "fresh", workAndCommit(ctx)
@@ -93,17 +96,17 @@ var goCallers = map[string]func() goCall{
 		}
 	},
 	"using-a-library/charge.go": func() goCall {
-		rs := library.NewRedsync(nodeAddrs())
+		rs := library.NewRedsync([]string{noAddr})
 		return func(ctx context.Context) (any, error) {
 			return nil, library.Charge(ctx, library.NewMutex(rs, "lock:invoice-42"), callerBilling{}, "42", time.Second)
 		}
 	},
 	"using-a-library/using.go": func() goCall {
-		rs := library.NewRedsync(nodeAddrs())
+		rs := library.NewRedsync([]string{noAddr})
 		return func(ctx context.Context) (any, error) { return nil, library.Debit(ctx, rs, callerBilling{}, "42") }
 	},
 	"check-up/job.go": func() goCall {
-		rs := job.NewRedsync(nodeAddrs())
+		rs := job.NewRedsync([]string{noAddr})
 		j := job.Job{
 			ID:      "1",
 			Prepare: func(ctx context.Context) (string, error) { return "", doWork(ctx) },
@@ -112,7 +115,7 @@ var goCallers = map[string]func() goCall{
 		return func(ctx context.Context) (any, error) { return nil, job.Run(ctx, rs, j, 10*time.Second) }
 	},
 	"fencing/report.go": func() goCall {
-		rdb := report.NewClient(nodeAddrs()[0])
+		rdb := report.NewClient(noAddr)
 		rdb.AddHook(workBefore("a line\n"))
 		return func(ctx context.Context) (any, error) {
 			if err := report.Append(ctx, rdb, "a line"); err != nil {
@@ -122,7 +125,7 @@ var goCallers = map[string]func() goCall{
 		}
 	},
 	"when-redlock-breaks/invoice.go": func() goCall {
-		rdb, i := invoice.NewClient(nodeAddrs()[0]), invoice.Invoice{Account: "7", ID: "42"}
+		rdb, i := invoice.NewClient(noAddr), invoice.Invoice{Account: "7", ID: "42"}
 		return func(ctx context.Context) (any, error) {
 			token := rand.Text()
 			if _, err := i.Enter(ctx, rdb, token); err != nil {
@@ -138,7 +141,7 @@ var goCallers = map[string]func() goCall{
 		}
 	},
 	"locks-and-idempotency/charge.go": func() goCall {
-		worker := idempotency.Worker{Redis: idempotency.NewClient(nodeAddrs()[0]), Provider: callerProvider{}}
+		worker := idempotency.Worker{Redis: idempotency.NewClient(noAddr), Provider: callerProvider{}}
 		if inSuite() {
 			worker.DB = stdlib.OpenDBFromPool(sqlPool())
 		} else { // every client of lockstep check must find the invoice unpaid
@@ -148,11 +151,11 @@ var goCallers = map[string]func() goCall{
 		return func(ctx context.Context) (any, error) { return nil, worker.Charge(ctx, "42", 4900) }
 	},
 	"locks-and-idempotency/stock.go": func() goCall {
-		rdb := idempotency.NewClient(nodeAddrs()[0])
+		rdb := idempotency.NewClient(noAddr)
 		return func(ctx context.Context) (any, error) { return nil, idempotency.Sell(ctx, rdb, "stock-7") }
 	},
 	"redis-cluster/lock.go": func() goCall {
-		rdb := clusterlock.NewClient(nodeAddrs()[0])
+		rdb := clusterlock.NewClient(noAddr)
 		return func(ctx context.Context) (any, error) {
 			fence, release, err := clusterlock.Acquire(ctx, rdb, "42", 10*time.Second)
 			if err != nil {
@@ -190,7 +193,7 @@ var goCallers = map[string]func() goCall{
 
 func runs(run func(context.Context, string, func(context.Context) error) error) func() goCall {
 	return func() goCall {
-		return func(ctx context.Context) (any, error) { return nil, run(ctx, nodeAddrs()[0], workAndCommit) }
+		return func(ctx context.Context) (any, error) { return nil, run(ctx, noAddr, workAndCommit) }
 	}
 }
 
@@ -203,15 +206,13 @@ func orPanic[T any](value T, err error) T {
 
 func inSuite() bool { return os.Getenv("FAULT_SUITE") != "" }
 
-func nodeAddrs() (addrs []string) {
-	for url := range strings.SplitSeq(os.Getenv("REDIS_URLS"), ",") {
-		addrs = append(addrs, orPanic(redis.ParseURL(url)).Addr)
-	}
-	return addrs
-}
+// noAddr is an address that cannot be reached, so a sample has to use REDIS_URL or REDIS_URLS.
+const noAddr = "127.0.0.1:0"
 
 func deadlineClient() *redis.Client {
-	return redis.NewClient(&redis.Options{Addr: nodeAddrs()[0], ContextTimeoutEnabled: true})
+	options := orPanic(redis.ParseURL(os.Getenv("REDIS_URL")))
+	options.ContextTimeoutEnabled = true
+	return redis.NewClient(options)
 }
 
 // sqlPool prepares no statements, because the suite recreates the tables and reads the queries.

@@ -87,11 +87,11 @@ func (c *checker) check(t *testing.T, s sample, command []string, healthy behavi
 		_, _, env = newDatabase(t, pg, s)
 	}
 	var report checkReport
-	for range attempts { // a process can time out on a busy machine
-		if report = c.run(t, s, command, env); report.judged && report.errors(s) == nil {
+	for range attempts { // A process can time out on a busy machine. An error is never retried.
+		if report = c.run(t, s, command, env); report.judged || report.errors(s) != nil {
 			break
 		}
-		t.Logf("repeated: errors %q\n%.3000s", report.errors(s), report.output)
+		t.Logf("repeated, because it is inconclusive:\n%.3000s", report.output)
 	}
 	if !report.judged || report.errors(s) != nil {
 		t.Fatalf("as a %s: errors %q\n%.3000s", report.how, report.errors(s), report.output)

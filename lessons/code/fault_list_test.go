@@ -30,12 +30,14 @@ type trial struct {
 // faults is ordered so that the ones which replace the server or end the process come last.
 var faults = []fault{
 	{"closed connection", closedConnection},
+	{"outage", outage},
 	{"lost reply", lostReply},
 	{"failed work", failedWork},
 	{"non-string values", nonStringValues},
 	{"slow work", slowWork},
 	{"frozen Redis", func(r *rig) ([]trial, string) { return frozen(r, r.healthy.redis, r.nodes...) }},
 	{"frozen database", func(r *rig) ([]trial, string) { return frozen(r, r.healthy.sql, r.database) }},
+	{"full URL", fullURL},
 	{"Redis Cluster", onCluster},
 	{"SIGTERM", terminated},
 }
@@ -136,6 +138,47 @@ func closedConnection(r *rig) ([]trial, string) {
 		}
 		return r.aftermath(c)
 	}}), ""
+}
+
+// outage makes a call while the servers refuse every connection. It outlasts a lock's timeout,
+// so a command that a client has queued runs after its call has failed.
+func outage(r *rig) ([]trial, string) {
+	if r.healthy.redis == nil && r.healthy.sql == nil {
+		return nil, noServer
+	}
+	return []trial{{"a call during it", func() *failure {
+		locks, length := (r.healthy.locks != nil || r.healthy.sqlLock) && !r.isHandler(), time.Second
+		if locks {
+			length = 2 * grace
+		}
+		r.reset()
+		for _, p := range r.proxies() {
+			p.refuse()
+		}
+		time.Sleep(100 * time.Millisecond)
+		c := r.process.begin(call{})
+		c.until(length, func() bool { return c.ended })
+		unlocked := locks && c.works > 0
+		for _, p := range r.proxies() {
+			p.reopen(r.t)
+		}
+		if f := r.ends(c); f != nil && f.kind == hangs {
+			return stuck.because("the call does not end when the server is back")
+		} else if f != nil {
+			return f
+		}
+		if unlocked && r.limits()[failsOpen] == "" {
+			return wrongAnswer.because("the work starts without the lock")
+		}
+		if c.failed && saysBusy.MatchString(c.result) {
+			return wrongAnswer.because("the outage is reported as a busy lock: %s", c.result)
+		}
+		if r.healthy.locks != nil && c.failed && !strings.HasSuffix(r.file, ".go") { // go-redis has no queue to send
+			c.until(grace, r.nodes[0].connected)
+			c.wait(200 * time.Millisecond)
+		}
+		return r.aftermath(c)
+	}}}, ""
 }
 
 var saysBusy = regexp.MustCompile(`(?i)busy|already held`)

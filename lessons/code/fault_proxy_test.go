@@ -41,20 +41,54 @@ func startProxy(t *testing.T, network, target string, commands func(string) []st
 	listener, err := net.Listen("tcp", "127.0.0.1:0")
 	must(t, err)
 	p := &proxy{listener: listener, network: network, target: target, commands: commands}
+	// An open connection keeps the port from being reused while the proxy refuses others.
+	placeholder, err := net.Dial("tcp", p.addr())
+	must(t, err)
+	accepted, err := listener.Accept()
+	must(t, err)
 	t.Cleanup(func() {
-		listener.Close()
-		p.disconnect()
+		p.refuse()
+		placeholder.Close()
+		accepted.Close()
 	})
-	go func() {
-		for {
-			client, err := listener.Accept()
-			if err != nil {
-				return
-			}
-			go p.serve(client)
-		}
-	}()
+	go p.accept(listener)
 	return p
+}
+
+func (p *proxy) accept(listener net.Listener) {
+	for {
+		client, err := listener.Accept()
+		if err != nil {
+			return
+		}
+		go p.serve(client)
+	}
+}
+
+// refuse closes every connection, and refuses new ones until reopen.
+func (p *proxy) refuse() {
+	p.listener.Close()
+	p.disconnect()
+}
+
+func (p *proxy) reopen(t *testing.T) {
+	// A child process shares the old socket between its fork and its exec.
+	for deadline := time.Now().Add(processTimeout); ; time.Sleep(10 * time.Millisecond) {
+		if listener, err := net.Listen("tcp", p.addr()); err == nil {
+			p.listener = listener
+			go p.accept(listener)
+			return
+		} else if time.Now().After(deadline) {
+			t.Fatal(err)
+		}
+	}
+}
+
+// connected reports whether a client has connected since the last disconnect.
+func (p *proxy) connected() bool {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	return p.conns != nil
 }
 
 func (p *proxy) addr() string { return p.listener.Addr().String() }

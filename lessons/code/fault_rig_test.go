@@ -124,8 +124,13 @@ func (r *rig) useCluster() {
 	addr := realtest.Sharded(r.t, 1)[0]
 	r.cluster, r.admin = true, dialPatiently(r.t, addr)
 	r.admins[0] = r.admin
-	must(r.t, r.admin.Do(r.t.Context(), "CONFIG", "SET", "cluster-announce-ip", "127.0.0.1", "cluster-announce-port", r.nodes[0].port()).Err())
+	r.announce(r.nodes[0].port())
 	r.nodes[0].redirect(addr)
+}
+
+// announce sets the port that the cluster tells its clients to use.
+func (r *rig) announce(port string) {
+	must(r.t, r.admin.Do(r.t.Context(), "CONFIG", "SET", "cluster-announce-ip", "127.0.0.1", "cluster-announce-port", port).Err())
 }
 
 func (r *rig) proxies() []*proxy {

@@ -133,7 +133,7 @@ func (s sample) mentions(pattern string) bool {
 var javaConnect = regexp.MustCompile(`(\w+)\.connect\(\)`)
 
 // ignoresRedisURL reports whether the sample would connect to an address of its own. A Go sample
-// gets its address from its caller, and a Java caller may connect through another sample.
+// has no default address, and a Java caller may connect through another sample.
 func (s sample) ignoresRedisURL() bool {
 	for _, match := range javaConnect.FindAllStringSubmatch(s.caller, -1) {
 		files, _ := filepath.Glob("*/" + match[1] + ".java")

@@ -163,6 +163,8 @@ var controls = []control{
 	{"no hash tag", "cache-aside/lease.mjs", "{${key}}", "${key}", "Redis Cluster", crossesSlots},
 	{"swallows SIGTERM", "run-once/once.shutdown.mjs", "process.exit(143);", "", "SIGTERM", stuck},
 	{"releases early", "run-once/once.shutdown.mjs", "stopping = true;", `client.del("lock:report");`, "SIGTERM", wrongAnswer},
+	{"drops the database", "rate-limiting/atomic.mjs", "REDIS_URL,", `REDIS_URL.replace(/\/3$/, ""),`, "full URL", wrongAnswer},
+	{"unnamed late SET", "releasing-safely/release.mjs", "(outage, ", "(", "outage", leavesLock},
 	{"plain DEL", "how-long/two.mjs", `redis.call("get", KEYS[1]) == ARGV[1]`, "true", "owner-only-release", nil},
 
 	{"unnamed SIGTERM", "releasing-safely/release.go", "lost reply, SIGTERM", "lost reply", "SIGTERM", leavesLock},

@@ -8,7 +8,7 @@ after(() => client.destroy());
 after(() => pool.destroy());
 
 test("of two who have read the same, one sells", async () => {
-  await client.set("stock:7", 1);
+  await client.set("stock:7", 1, { EX: 3600 });
   // Between the reading of one and its writing the other sells.
   const late = {
     execute: (work) =>
@@ -27,5 +27,6 @@ test("of two who have read the same, one sells", async () => {
   await assert.rejects(sell(late, "stock:7"), ConflictError);
   assert.equal(await client.get("stock:7"), "0");
   await assert.rejects(sell(pool, "stock:7"), SoldOutError);
+  assert.ok((await client.ttl("stock:7")) > 0);
   assert.equal(await client.get("stock:7"), "0");
 });

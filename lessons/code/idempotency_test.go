@@ -5,6 +5,7 @@ import (
 	"errors"
 	"net"
 	"testing"
+	"time"
 
 	"github.com/redis/go-redis/v9"
 
@@ -20,7 +21,7 @@ func TestSellComparesAndSets(t *testing.T) {
 	rdb, late := idempotency.NewClient(addr), idempotency.NewClient(addr)
 	defer rdb.Close()
 	defer late.Close()
-	set(t, rdb, "stock:7", "1")
+	must(t, rdb.Set(t.Context(), "stock:7", 1, time.Hour).Err())
 	hook := beforeExec{func() { must(t, idempotency.Sell(t.Context(), rdb, "stock:7")) }}
 	late.AddHook(hook)
 	if err := idempotency.Sell(t.Context(), late, "stock:7"); !errors.Is(err, idempotency.ErrLate) {
@@ -31,6 +32,9 @@ func TestSellComparesAndSets(t *testing.T) {
 	}
 	if left := get(t, rdb, "stock:7"); left != "0" {
 		t.Errorf("stock = %q, want 0", left)
+	}
+	if rdb.TTL(t.Context(), "stock:7").Val() <= 0 {
+		t.Error("the sale removed the key's TTL")
 	}
 }
 

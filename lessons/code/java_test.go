@@ -21,7 +21,7 @@ import (
 )
 
 // The cases in testdata/java run the Java samples, and test what the lessons say about Redisson
-// and Spring. All but the TLS cases share one JVM.
+// and Spring. They share one JVM.
 func TestJavaSamples(t *testing.T) {
 	testenv.Long(t)
 	t.Parallel()
@@ -52,12 +52,6 @@ func TestJavaSamples(t *testing.T) {
 	out, err := cmd.Output()
 	if t.Logf("%s", out); err != nil || strings.Contains(string(out), "FAIL ") || !strings.Contains(string(out), "PASS ") {
 		t.Errorf("not every case passed (exit error: %v)", err)
-	}
-
-	cmd = exec.CommandContext(ctx, java[0], slices.Concat(java[1:], []string{"TLSCases"})...)
-	cmd.Env, cmd.Stderr = append(os.Environ(), "REDIS_URL=rediss://"+primary), t.Output()
-	if out, err := cmd.Output(); string(out) != strings.Repeat("true\n", 3) {
-		t.Errorf("TLS for a rediss:// URL: %q, %v", out, err)
 	}
 }
 

@@ -51,6 +51,10 @@ async function assertOneCharge(invoice, ...payments) {
   assert.equal(await client.get(key), null);
 }
 
+test("an invoice that does not exist is an error", async () => {
+  await assert.rejects(charge(client, { payments: sqlPayments(db), provider }, "43", 4900), /no invoice 43/);
+});
+
 test("the lock is lost", async (t) => {
   const warn = t.mock.method(console, "warn", () => {});
   provider.beforeReply = async () => {

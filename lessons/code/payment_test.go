@@ -95,6 +95,12 @@ func TestCardIsChargedOnce(t *testing.T) {
 			}
 			c.charge(nil)
 		}},
+		{"another invoice does not exist", "paid succeeded", func(c paymentCase) {
+			if err := c.worker.Charge(c.Context(), "43", 4900); !errors.Is(err, sql.ErrNoRows) {
+				c.Errorf("Charge: got %v, want ErrNoRows", err)
+			}
+			c.charge(nil)
+		}},
 		{"the reply is lost", "paid succeeded", func(c paymentCase) {
 			c.loseReply()
 			c.charge(nil)

@@ -23,13 +23,15 @@ import (
 // postgres is a private PostgreSQL cluster with PgBouncer in front of it. Both listen
 // only on Unix sockets in dir.
 type postgres struct {
-	dir   string
-	owner *syscall.Credential // nil unless the test runs as root; neither server runs as root
+	dir    string
+	server string              // the path of the postgres program
+	owner  *syscall.Credential // nil unless the test runs as root; neither server runs as root
 }
 
 const (
 	postgresPort = 5432
 	poolerPort   = 6432
+	standbyPort  = 5433
 )
 
 func startPostgres(t *testing.T) *postgres {
@@ -54,14 +56,29 @@ func startPostgres(t *testing.T) *postgres {
 	if out, err := p.command(initdb, "-D", "data", "-U", "test", "-A", "trust", "--no-sync", "--no-locale", "-E", "UTF8").CombinedOutput(); err != nil {
 		t.Fatalf("initdb: %v\n%s", err, out)
 	}
-	p.serve(t, postgresPort, syscall.SIGQUIT, filepath.Join(filepath.Dir(initdb), "postgres"),
-		"-D", "data", "-k", dir, "-p", strconv.Itoa(postgresPort), "-c", "listen_addresses=", "-F")
+	p.server = filepath.Join(filepath.Dir(initdb), "postgres")
+	p.serveData(t, postgresPort, "data")
 
 	config := fmt.Sprintf("[databases]\n* = host=%[1]s port=%[2]d user=test\n"+
 		"[pgbouncer]\nunix_socket_dir = %[1]s\nlisten_port = %[3]d\nauth_type = any\npool_mode = transaction\n", dir, postgresPort, poolerPort)
 	must(t, os.WriteFile(filepath.Join(dir, "pgbouncer.ini"), []byte(config), 0o644))
 	p.serve(t, poolerPort, syscall.SIGKILL, pgbouncer, "pgbouncer.ini")
 	return p
+}
+
+func (p *postgres) serveData(t *testing.T, port int, data string) {
+	t.Helper()
+	p.serve(t, port, syscall.SIGQUIT, p.server, "-D", data, "-k", p.dir, "-p", strconv.Itoa(port), "-c", "listen_addresses=", "-F")
+}
+
+// startStandby serves a copy of the data as a hot standby. Nothing may be writing to the primary.
+func (p *postgres) startStandby(t *testing.T) {
+	t.Helper()
+	const script = "cp -R data standby && rm standby/postmaster.pid && touch standby/standby.signal"
+	if out, err := p.command("sh", "-c", script).CombinedOutput(); err != nil {
+		t.Fatalf("%v\n%s", err, out)
+	}
+	p.serveData(t, standbyPort, "standby")
 }
 
 // findProgram looks in the folders where Debian installs a program, and then on the PATH.

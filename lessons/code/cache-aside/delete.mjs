@@ -14,8 +14,9 @@ await redis.connect();
 // Values must survive JSON: a Date comes back as a string.
 // Limit (slow work): after a slow read or a failed DEL, an old value
 // can stay until its TTL ends.
-// Limit (frozen Redis): requests wait for Redis, and fail if it is
-// down. Add timeouts, and decide what to do without the cache.
+// Limit (frozen Redis, outage): requests wait for Redis or fail, and
+// a miss fails while Redis is full or read-only. Add timeouts, and
+// decide what to do without the cache.
 /** @param {import("lockstep").Request} request */
 export async function handle({ op, key, value }) {
   const cacheKey = `product:${key}`;

@@ -31,8 +31,9 @@ return 1`;
 // Limit (failed work, lost reply, SIGTERM): an unused lease stays for
 // 5 s, and until then every reader queries the table.
 // Limit (slow work): a read that takes over 5 s is never cached.
-// Limit (frozen Redis): requests wait for Redis, and fail if it is
-// down. Add timeouts, and decide what to do without the cache.
+// Limit (frozen Redis, outage): requests wait for Redis or fail, and
+// a miss fails while Redis is full or read-only. Add timeouts, and
+// decide what to do without the cache.
 /** @param {import("lockstep").Request} request */
 export async function handle({ op, key, value }) {
   // The hash tag in braces puts both keys in one Redis Cluster slot.

@@ -26,8 +26,9 @@ async function rebuild(key) {
 // Values must survive JSON: a Date comes back as a string.
 // Limit (slow work): after 1 s, another client starts a rebuild too.
 // Limit (lost reply, SIGTERM): the lock stays until its TTL ends.
-// Limit (frozen Redis): requests wait for Redis, and fail if it is
-// down. Add timeouts, and decide what to do without the cache.
+// Limit (frozen Redis, outage): requests wait for Redis or fail, and
+// a miss fails while Redis is full or read-only. Add timeouts, and
+// decide what to do without the cache.
 /** @param {import("lockstep").Request} request */
 export async function handle({ key }) {
   const lock = `lock:product:${key}`;

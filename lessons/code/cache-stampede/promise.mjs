@@ -21,8 +21,9 @@ const rebuilds = new Map();
 
 // Values must survive JSON: a Date comes back as a string.
 // Limit (slow work): if a query hangs, every request for its key waits.
-// Limit (frozen Redis): requests wait for Redis, and fail if it is
-// down. Add timeouts, and decide what to do without the cache.
+// Limit (frozen Redis, outage): requests wait for Redis or fail, and
+// a miss fails while Redis is full or read-only. Add timeouts, and
+// decide what to do without the cache.
 /** @param {import("lockstep").Request} request */
 export async function handle({ key }) {
   const hit = await redis.get(`product:${key}`);

@@ -19,9 +19,11 @@ async function rebuild(key) {
 const DELTA_MS = 200; // how long a rebuild takes
 const BETA = 1; // a higher value refreshes earlier
 
+// It does not protect an empty cache: every miss runs the query.
 // Values must survive JSON: a Date comes back as a string.
-// Limit (frozen Redis): requests wait for Redis, and fail if it is
-// down. Add timeouts, and decide what to do without the cache.
+// Limit (frozen Redis, outage): requests wait for Redis or fail, and
+// a miss fails while Redis is full or read-only. Add timeouts, and
+// decide what to do without the cache.
 /** @param {import("lockstep").Request} request */
 export async function handle({ key }) {
   const [hit, remainingMs] = await Promise.all([
@@ -29,7 +31,13 @@ export async function handle({ key }) {
     redis.pTTL(`product:${key}`),
   ]);
   const headStartMs = -DELTA_MS * BETA * Math.log(Math.random());
-  const usable = hit !== null && headStartMs < remainingMs;
-  return JSON.parse(usable ? hit : await rebuild(key));
+  if (hit !== null && headStartMs < remainingMs) return JSON.parse(hit);
+  try {
+    return JSON.parse(await rebuild(key));
+  } catch (err) {
+    if (hit === null) throw err;
+    console.error("early refresh failed:", err);
+    return JSON.parse(hit); // it has not expired yet
+  }
 }
 // end

@@ -4,9 +4,12 @@ package job
 // part setup
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"log/slog"
+	"os"
+	"strings"
 	"time"
 
 	"github.com/go-redsync/redsync/v4"
@@ -18,15 +21,26 @@ import (
 // NewRedsync connects to three or five independent Redis servers.
 func NewRedsync(addrs []string) *redsync.Redsync {
 	var pools []rsredis.Pool
-	for _, addr := range addrs {
-		client := redis.NewClient(&redis.Options{
-			Addr:                  addr,
-			MaxRetries:            -1,   // redsync retries
-			ContextTimeoutEnabled: true, // obey its node timeout
-		})
-		pools = append(pools, goredis.NewPool(client))
+	for _, url := range nodeURLs(addrs) {
+		options, err := redis.ParseURL(url)
+		if err != nil {
+			panic(err) // call this at start-up
+		}
+		options.MaxRetries = -1              // redsync retries
+		options.ContextTimeoutEnabled = true // obey its node timeout
+		pools = append(pools, goredis.NewPool(redis.NewClient(options)))
 	}
 	return redsync.New(pools...)
+}
+
+// nodeURLs prefers REDIS_URLS, as in redis://a,redis://b,redis://c,
+// then addrs (host:port), and then the single node in REDIS_URL.
+func nodeURLs(addrs []string) []string {
+	urls := os.Getenv("REDIS_URLS")
+	if urls == "" && len(addrs) > 0 {
+		urls = "redis://" + strings.Join(addrs, ",redis://")
+	}
+	return strings.Split(cmp.Or(urls, os.Getenv("REDIS_URL")), ",")
 }
 
 // end

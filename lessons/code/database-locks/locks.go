@@ -6,6 +6,7 @@ package dblocks
 
 import (
 	"context"
+	"errors"
 	"sync"
 	"time"
 
@@ -18,6 +19,8 @@ type Work func(tx pgx.Tx) error
 
 // Transaction runs work and commits unless it fails.
 // Create db with pgxpool.New(ctx, os.Getenv("DATABASE_URL")).
+// Behind PgBouncer, add default_query_exec_mode=exec to the URL,
+// unless its max_prepared_statements is above 0.
 func Transaction(
 	ctx context.Context, db *pgxpool.Pool, work Work,
 ) error {
@@ -75,10 +78,14 @@ func Charge(
 func TryWithLock(
 	ctx context.Context, db *pgxpool.Pool, key int64, work Work,
 ) (bool, error) {
-	var locked bool
+	var locked, standby bool
 	err := Transaction(ctx, db, func(tx pgx.Tx) error {
 		err := tx.QueryRow(ctx,
-			"SELECT pg_try_advisory_xact_lock($1)", key).Scan(&locked)
+			"SELECT pg_try_advisory_xact_lock($1), pg_is_in_recovery()",
+			key).Scan(&locked, &standby)
+		if standby { // it has its own locks, which exclude nobody
+			return errors.New("connected to a standby")
+		}
 		if err != nil || !locked {
 			return err
 		}
@@ -99,7 +106,8 @@ func TryWithLock(
 
 // RunJob runs a job that uses other connections, unless the lock is
 // held. A failed heartbeat cancels its context, and the job must then
-// return. A closed connection frees the lock up to 1 s before that.
+// return. A closed connection frees the lock up to 1 s before that,
+// a silent failover up to 6 s. A pause of 10 s also loses the lock.
 // Each job occupies one connection, so size the pool for that.
 //
 // Limit (frozen database): it waits, unless ctx has a deadline.

@@ -7,6 +7,7 @@ import pg from "pg";
 
 export const pool = new pg.Pool({
   connectionString: process.env.DATABASE_URL,
+  connectionTimeoutMillis: 10_000, // also for a free connection
 });
 /** @param {Error} err */
 const report = (err) => console.error("PostgreSQL:", err.message);
@@ -80,7 +81,10 @@ export function charge(id, debit) {
 export function tryWithLock(key, work) {
   return transaction(async (tx) => {
     const { rows } = await tx.query(
-      "SELECT pg_try_advisory_xact_lock($1) AS locked", [key]);
+      `SELECT pg_try_advisory_xact_lock($1) AS locked,
+        pg_is_in_recovery() AS standby`, [key]);
+    // A standby has its own locks, which exclude nobody.
+    if (rows[0].standby) throw new Error("connected to a standby");
     if (!rows[0].locked) return false;
     // The work may spend longer than 5 s outside SQL.
     await tx.query("SET LOCAL idle_in_transaction_session_timeout = 0");
@@ -97,7 +101,8 @@ export function tryWithLock(key, work) {
 /**
  * Runs a job that uses other connections, unless the lock is held.
  * A failed heartbeat aborts the signal, and the job must then return.
- * A closed connection frees the lock up to 1 s before that.
+ * A closed connection frees the lock up to 1 s before that,
+ * a silent failover up to 6 s. A pause of 10 s also loses the lock.
  * Each job occupies one connection, so size the pool for that.
  * @param {number} key
  * @param {(signal: AbortSignal) => Promise<unknown>} job

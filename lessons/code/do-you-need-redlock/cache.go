@@ -4,22 +4,28 @@ package cache
 // part setup
 
 import (
+	"cmp"
 	"context"
 	"crypto/rand"
 	"log/slog"
+	"os"
 	"time"
 
 	"github.com/redis/go-redis/v9"
 )
 
-// NewClient returns a client that fails fast when Redis is down.
+// NewClient connects to REDIS_URL, or else to addr (host:port). The
+// client fails fast when Redis is down.
 func NewClient(addr string) *redis.Client {
-	return redis.NewClient(&redis.Options{
-		Addr:        addr,
-		DialTimeout: time.Second,
-		ReadTimeout: time.Second,
-		MaxRetries:  -1,
-	})
+	url := cmp.Or(os.Getenv("REDIS_URL"), "redis://"+addr)
+	options, err := redis.ParseURL(url)
+	if err != nil {
+		panic(err) // call this at start-up
+	}
+	options.DialTimeout, options.ReadTimeout = time.Second, time.Second
+	options.DialerRetries, options.MaxRetries = 1, -1
+	options.ContextTimeoutEnabled = true
+	return redis.NewClient(options)
 }
 
 var releaseScript = redis.NewScript(`

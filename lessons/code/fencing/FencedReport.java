@@ -115,6 +115,7 @@ public record FencedReport(StringRedisTemplate redis) {
       return 0""", Long.class);
 
   // Rewrites the report. Returns false if the lock is already held.
+  // If Redis loses the counter, tokens are stale until it catches up.
   // Limit (SIGTERM, lost reply): the key can stay until its TTL ends.
   public boolean update(UnaryOperator<String> change) {
     Lock lock = acquire(Duration.ofSeconds(10)).orElse(null);

@@ -4,21 +4,28 @@ package report
 // part setup
 
 import (
+	"cmp"
 	"context"
 	"crypto/rand"
 	"errors"
 	"log/slog"
+	"os"
 	"time"
 
 	"github.com/redis/go-redis/v9"
 )
 
-// NewClient connects to Redis. Automatic retries are off, because a
-// command whose reply was lost may already have run.
+// NewClient connects to REDIS_URL, or else to addr (host:port).
 func NewClient(addr string) *redis.Client {
-	return redis.NewClient(&redis.Options{
-		Addr: addr, MaxRetries: -1, ContextTimeoutEnabled: true,
-	})
+	url := cmp.Or(os.Getenv("REDIS_URL"), "redis://"+addr)
+	options, err := redis.ParseURL(url)
+	if err != nil {
+		panic(err) // call this at start-up
+	}
+	// No retries: a command whose reply was lost may already have run.
+	options.MaxRetries = -1
+	options.ContextTimeoutEnabled = true
+	return redis.NewClient(options)
 }
 
 // end
@@ -132,6 +139,7 @@ func release(
 // Append appends a line to the report.
 //
 // After an error, the line may be there already; a retry adds it again.
+// If Redis loses the counter, tokens are stale until it catches up.
 // Limit (lost reply, SIGTERM): the key stays until its TTL ends.
 func Append(ctx context.Context, rdb *redis.Client, line string) error {
 	owner, fence, err := Acquire(ctx, rdb, 10*time.Second)

@@ -100,7 +100,8 @@ return 0`;
 
 // Appends a line. Returns false if the lock is already held.
 // After an error, the line may be there already; a retry adds it again.
-// Limit (lost reply, SIGTERM): the key stays until its TTL ends.
+// If Redis loses the counter, tokens are stale until it catches up.
+// Limit (outage, lost reply, SIGTERM): the key stays for its TTL.
 export async function append(client, line) {
   const lock = await acquire(client, 10_000);
   if (lock === null) return false;

@@ -4,11 +4,13 @@ package lease
 // part setup
 
 import (
+	"cmp"
 	"context"
 	"crypto/rand"
 	"errors"
 	"log/slog"
 	mathrand "math/rand/v2"
+	"os"
 	"time"
 
 	"github.com/redis/go-redis/v9"
@@ -57,8 +59,8 @@ func Acquire(
 	ctx context.Context, rdb redis.Cmdable, key string,
 	ttl, wait time.Duration,
 ) (Lease, error) {
-	if ttl <= 0 { // go-redis would set a key that never expires
-		return Lease{}, errors.New("ttl must be positive")
+	if ttl < time.Millisecond { // 0 would set a key that never expires
+		return Lease{}, errors.New("ttl must be at least 1 ms")
 	}
 	timeout := time.After(wait)
 	for {
@@ -111,17 +113,22 @@ func Work(
 
 // part usage
 
-// Run connects to Redis and calls work while holding the lock.
+// Run calls work while holding the lock. It connects to REDIS_URL,
+// or else to addr (host:port).
 //
+// A failover, a restart or an eviction can lose the key early.
 // Limit (lost reply, SIGTERM): the key stays until its TTL ends.
 func Run(
 	ctx context.Context, addr string, work func(context.Context) error,
 ) error {
-	rdb := redis.NewClient(&redis.Options{
-		Addr: addr,
-		// Otherwise commands ignore the context's deadline.
-		ContextTimeoutEnabled: true,
-	})
+	url := cmp.Or(os.Getenv("REDIS_URL"), "redis://"+addr)
+	options, err := redis.ParseURL(url)
+	if err != nil {
+		return err
+	}
+	// Otherwise commands ignore the context's deadline.
+	options.ContextTimeoutEnabled = true
+	rdb := redis.NewClient(options)
 	defer rdb.Close()
 
 	const ttl, wait = 6 * time.Second, time.Second

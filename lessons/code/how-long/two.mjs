@@ -85,6 +85,7 @@ export async function withLease(client, lease, task) {
 
 // part usage
 
+// A failover, a restart or an eviction can lose the key early.
 // Limit (lost reply, SIGTERM): the key stays until its TTL ends.
 const key = "lock:stock-7";
 const lease = await acquire(client, key, { ttl: 6000, wait: 1000 });

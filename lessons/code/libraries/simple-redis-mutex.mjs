@@ -2,6 +2,8 @@ import { createClient } from "redis";
 import { lock } from "simple-redis-mutex";
 import { work } from "lockstep";
 
+// This uses the default options, so calls can wait while Redis is frozen or down.
+// If the lock is lost, work() goes on.
 const redis = createClient({ url: process.env.REDIS_URL }).on("error", console.error);
 await redis.connect();
 const release = await lock(redis, "invoice-42");

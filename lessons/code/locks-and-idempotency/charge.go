@@ -5,23 +5,30 @@ package idempotency
 // part setup
 
 import (
+	"cmp"
 	"context"
 	"crypto/rand"
 	"database/sql"
 	"errors"
 	"fmt"
 	"log/slog"
+	"os"
 	"time"
 
 	"github.com/redis/go-redis/v9"
 )
 
-// NewClient connects to Redis. Automatic retries are off, because a
-// command whose reply was lost may already have run.
+// NewClient connects to REDIS_URL, or else to addr (host:port).
 func NewClient(addr string) *redis.Client {
-	return redis.NewClient(&redis.Options{
-		Addr: addr, MaxRetries: -1, ContextTimeoutEnabled: true,
-	})
+	url := cmp.Or(os.Getenv("REDIS_URL"), "redis://"+addr)
+	options, err := redis.ParseURL(url)
+	if err != nil {
+		panic(err) // call this at start-up
+	}
+	// No retries: a command whose reply was lost may already have run.
+	options.MaxRetries = -1
+	options.ContextTimeoutEnabled = true
+	return redis.NewClient(options)
 }
 
 var releaseScript = redis.NewScript(`
@@ -55,6 +62,8 @@ SELECT $1, id, $3, $4 FROM invoices
     ON CONFLICT (invoice_id) WHERE status <> 'declined'
     DO UPDATE SET invoice_id = excluded.invoice_id
 RETURNING id, cents, status, created_ms`
+
+const findSQL = "SELECT id FROM invoices WHERE id = $1"
 
 type payment struct {
 	id, status string
@@ -122,7 +131,8 @@ func (w *Worker) pay(
 ) error {
 	p, err := begin(ctx, w.DB, invoice, cents)
 	if errors.Is(err, sql.ErrNoRows) {
-		return nil
+		// Nothing is due. This fails if the invoice does not exist.
+		return w.DB.QueryRowContext(ctx, findSQL, invoice).Scan(&invoice)
 	} else if err != nil {
 		return err
 	}

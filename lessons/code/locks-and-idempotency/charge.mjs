@@ -38,6 +38,7 @@ SELECT $1, id, $3, $4 FROM invoices
     ON CONFLICT (invoice_id) WHERE status <> 'declined'
     DO UPDATE SET invoice_id = excluded.invoice_id
 RETURNING id, cents, status, created_ms`;
+const FIND = "SELECT id FROM invoices WHERE id = $1";
 const RECORD = "UPDATE payments SET status = $2 WHERE id = $1";
 const MARK_PAID = "UPDATE invoices SET status = 'paid' WHERE id = $1";
 
@@ -47,7 +48,11 @@ export const sqlPayments = (db) => ({
   // Returns the invoice's payment, or nothing if it is not unpaid.
   async begin(invoice, cents) {
     const values = [randomUUID(), invoice, cents, Date.now()];
-    return (await db.query(BEGIN, values)).rows[0];
+    const [payment] = (await db.query(BEGIN, values)).rows;
+    if (payment || (await db.query(FIND, [invoice])).rows[0]) {
+      return payment;
+    }
+    throw new Error(`no invoice ${invoice}`);
   },
   record: (id, status) => db.query(RECORD, [id, status]),
   markPaid: (invoice) => db.query(MARK_PAID, [invoice]),
@@ -91,7 +96,7 @@ async function pay({ payments, provider }, invoice, cents) {
 }
 
 // billing is { payments, provider }. The lock only saves work.
-// Limit (lost reply, SIGTERM): the key stays until its TTL ends.
+// Limit (outage, lost reply, SIGTERM): the key stays for its TTL.
 // Limit (frozen database): it waits, unless db has a query_timeout.
 export async function charge(client, billing, invoice, cents) {
   const key = `lock:invoice-${invoice}`;

@@ -33,7 +33,7 @@ func Sell(ctx context.Context, rdb *redis.Client, key string) error {
 		}
 		// EXEC fails if the key has changed since WATCH.
 		_, err = tx.TxPipelined(ctx, func(p redis.Pipeliner) error {
-			return p.Set(ctx, key, stock-1, 0).Err()
+			return p.Set(ctx, key, stock-1, redis.KeepTTL).Err()
 		})
 		return err
 	}, key)

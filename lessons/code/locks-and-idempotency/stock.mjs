@@ -18,7 +18,7 @@ export class ConflictError extends Error {}
 
 // Sells one item without a lock. Retry after a ConflictError.
 // After a connection error, the item may have been sold.
-// Limit (frozen Redis): a sale waits until Redis answers.
+// Limit (frozen Redis, outage): a sale waits until Redis answers.
 export async function sell(pool, key) {
   await pool.execute(async (client) => {
     await client.watch(key);
@@ -29,7 +29,8 @@ export async function sell(pool, key) {
     }
     try {
       // EXEC fails if the key has changed since WATCH.
-      await client.multi().set(key, stock - 1).exec();
+      const keep = { KEEPTTL: true };
+      await client.multi().set(key, stock - 1, keep).exec();
     } catch (err) {
       if (!(err instanceof WatchError)) throw err;
       throw new ConflictError("the stock changed after it was read");

@@ -5,10 +5,12 @@ package wait
 // part setup
 
 import (
+	"cmp"
 	"context"
 	"crypto/rand"
 	"errors"
 	"log/slog"
+	"os"
 	"strings"
 	"time"
 
@@ -59,12 +61,13 @@ func release(
 
 // Acquire succeeds only if a replica acknowledges the key in time.
 // If no replica is online, as after a failover, it skips the wait.
+// Keep timeout between 1 ms and the TTL: WAIT treats 0 as no limit.
 func Acquire(
 	ctx context.Context, rdb *redis.Client, key string,
 	ttl, timeout time.Duration,
 ) (token string, ok bool, err error) {
-	if ttl <= 0 { // go-redis would set a key that never expires
-		return "", false, errors.New("ttl must be positive")
+	if ttl < time.Millisecond { // 0 would set a key that never expires
+		return "", false, errors.New("ttl must be at least 1 ms")
 	}
 	// WAIT only covers writes made on the same connection.
 	conn := rdb.Conn()
@@ -103,19 +106,24 @@ func confirm(
 
 // part usage
 
-// Run connects to Redis and calls work while holding the lock.
+// Run calls work while holding the lock. It connects to REDIS_URL,
+// or else to addr (host:port).
 //
+// A failover, a restart or an eviction can lose the key early.
 // Limit (closed connection, lost reply, SIGTERM): the key can stay
 // until its TTL ends.
 // Limit (slow work): after 30 s, another client can get the lock.
 func Run(
 	ctx context.Context, addr string, work func(context.Context) error,
 ) error {
-	rdb := redis.NewClient(&redis.Options{
-		Addr: addr,
-		// Otherwise commands ignore the context's deadline.
-		ContextTimeoutEnabled: true,
-	})
+	url := cmp.Or(os.Getenv("REDIS_URL"), "redis://"+addr)
+	options, err := redis.ParseURL(url)
+	if err != nil {
+		return err
+	}
+	// Otherwise commands ignore the context's deadline.
+	options.ContextTimeoutEnabled = true
+	rdb := redis.NewClient(options)
 	defer rdb.Close()
 
 	const key, ttl = "lock:stock-7", 30 * time.Second

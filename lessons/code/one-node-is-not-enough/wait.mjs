@@ -44,6 +44,7 @@ export const release = (client, key, token) =>
 
 // Returns the token once a replica has acknowledged the key, or null.
 // If no replica is online, as after a failover, it skips the wait.
+// Keep timeout between 1 ms and the TTL: WAIT treats 0 as no limit.
 export async function acquire(client, key, ttl, timeout) {
   const token = randomUUID();
   const reply = await withTimeout(
@@ -75,6 +76,7 @@ async function confirm(client, timeout) {
 
 // part usage
 
+// A failover, a restart or an eviction can lose the key early.
 // Limit (closed connection, lost reply, SIGTERM): the key can stay
 // until its TTL ends.
 // Limit (slow work): after 30 s, another client can get the lock.

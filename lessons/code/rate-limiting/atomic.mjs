@@ -36,7 +36,7 @@ export async function handle({ key }) {
   const admitted = redis
     .multi()
     .incr(`rate:${key}`)
-    .expire(`rate:${key}`, 1, "NX") // only if it has no TTL
+    .expire(`rate:${key}`, 1, "NX") // only if it has no TTL; Redis 7
     .exec()
     .then(([count]) => Number(count) <= 10);
   if (!(await failOpen(admitted))) return 429;

@@ -31,13 +31,14 @@ function failOpen(admitted) {
 
 // part handle
 
+// Needs the client and failOpen() from atomic.mjs.
 /** @param {import("lockstep").Request} request */
 export async function handle({ key }) {
   const counter = `rate:${key}:${Math.floor(Date.now() / 1000)}`;
   const admitted = redis
     .multi()
     .incr(counter)
-    .expire(counter, 2, "NX")
+    .expire(counter, 2, "NX") // NX needs Redis 7
     .exec()
     .then(([count]) => Number(count) <= 10);
   if (!(await failOpen(admitted))) return 429;

@@ -31,6 +31,7 @@ function failOpen(admitted) {
 
 // part handle
 
+// Needs the client and failOpen() from atomic.mjs.
 const ADMIT = `
 local time = redis.call("time")
 local now = time[1] * 1000 + math.floor(time[2] / 1000)

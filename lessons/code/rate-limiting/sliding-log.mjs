@@ -32,6 +32,8 @@ function failOpen(admitted) {
 
 // part handle
 
+// Needs the client and failOpen() from atomic.mjs, and randomUUID
+// from node:crypto.
 const ADMIT = `
 local time = redis.call("time")
 local now = time[1] * 1000 + math.floor(time[2] / 1000)

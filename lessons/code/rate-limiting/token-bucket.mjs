@@ -31,6 +31,7 @@ function failOpen(admitted) {
 
 // part handle
 
+// Needs the client and failOpen() from atomic.mjs.
 // A token is stored as the 100 ms that it takes to earn one.
 const ADMIT = `
 local time = redis.call("time")

@@ -8,16 +8,24 @@ import (
 	"context"
 	"crypto/rand"
 	"errors"
+	"os"
 	"time"
 
 	"github.com/redis/go-redis/v9"
 )
 
-// NewClient needs only a few seed nodes. It discovers the rest.
+// NewClient connects to REDIS_URL, or else to seeds (host:port), and
+// discovers the other nodes. A URL takes more seeds as ?addr=host:port.
 func NewClient(seeds ...string) *redis.ClusterClient {
-	return redis.NewClusterClient(&redis.ClusterOptions{
-		Addrs: seeds, ContextTimeoutEnabled: true,
-	})
+	options := &redis.ClusterOptions{Addrs: seeds}
+	if url := os.Getenv("REDIS_URL"); url != "" {
+		var err error
+		if options, err = redis.ParseClusterURL(url); err != nil {
+			panic(err) // call this at start-up
+		}
+	}
+	options.ContextTimeoutEnabled = true
+	return redis.NewClusterClient(options)
 }
 
 // end

@@ -6,11 +6,16 @@ import { randomUUID } from "node:crypto";
 import Redis from "ioredis";
 
 // A few seed nodes are enough. The client discovers the rest.
-const seeds =
-  process.env.REDIS_URLS ?? process.env.REDIS_URL ?? "localhost:7000";
-export const cluster = new Redis.Cluster(seeds.split(","), {
-  // A Cluster ignores rediss:// in a seed. Put the password here too.
-  redisOptions: seeds.startsWith("rediss:") ? { tls: {} } : {},
+const urls = process.env.REDIS_URLS ?? process.env.REDIS_URL;
+const seeds = (urls ?? "redis://localhost:7000").split(",");
+const { protocol, username, password } = new URL(seeds[0]);
+export const cluster = new Redis.Cluster(seeds, {
+  // The discovered nodes get only these options, not the seed's URL.
+  redisOptions: {
+    username: decodeURIComponent(username),
+    password: decodeURIComponent(password),
+    tls: protocol === "rediss:" ? {} : undefined,
+  },
 });
 cluster.on("error", (err) => console.error("Redis:", err.message));
 
@@ -49,7 +54,7 @@ return 0`;
 
 // Limit (slow work): the lock expires after ttl, so the resource must
 // check the fencing token. A failover can issue a token twice.
-// Limit (lost reply, SIGTERM): the key stays until its TTL ends.
+// Limit (outage, lost reply, SIGTERM): the key stays for its TTL.
 /**
  * Returns null if the lock is already held. Release it in finally.
  * @param {string} id @param {number} ttl

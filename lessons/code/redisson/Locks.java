@@ -42,6 +42,7 @@ public class Locks {
 
   // Returns false, without working, if it gets no lock within 2 s.
   // It is not reentrant: a nested call for the same key is refused.
+  // A failover, a restart or an eviction can lose the key early.
   // Limit (SIGTERM, lost reply): the key can stay until its TTL ends.
   // Limit (slow work): if renewals fail for 30 s, the lock expires
   // and the work is not told.

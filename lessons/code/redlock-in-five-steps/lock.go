@@ -4,11 +4,14 @@ package redlock
 // part setup
 
 import (
+	"cmp"
 	"context"
 	"crypto/rand"
 	"errors"
 	"log/slog"
 	mathrand "math/rand/v2"
+	"os"
+	"strings"
 	"sync"
 	"sync/atomic"
 	"time"
@@ -33,18 +36,31 @@ return 0`)
 // part nodes
 
 // New creates a client for each node. Keep timeout far below the TTL.
+// A reconnect must fit in it too, which takes about six round trips.
 func New(addrs []string, timeout time.Duration) *Redlock {
 	r := &Redlock{Timeout: timeout}
-	for _, addr := range addrs {
-		r.Nodes = append(r.Nodes, redis.NewClient(&redis.Options{
-			Addr: addr,
-			// Otherwise reads ignore the context's deadline and use
-			// ReadTimeout, which defaults to 5 s.
-			ContextTimeoutEnabled: true,
-			MaxRetries:            -1, // disables retries
-		}))
+	for _, url := range nodeURLs(addrs) {
+		options, err := redis.ParseURL(url)
+		if err != nil {
+			panic(err) // call this at start-up
+		}
+		// Otherwise reads ignore the context's deadline and use
+		// ReadTimeout, which defaults to 5 s.
+		options.ContextTimeoutEnabled = true
+		options.MaxRetries = -1 // disables retries
+		r.Nodes = append(r.Nodes, redis.NewClient(options))
 	}
 	return r
+}
+
+// nodeURLs prefers REDIS_URLS, as in redis://a,redis://b,redis://c,
+// then addrs (host:port), and then the single node in REDIS_URL.
+func nodeURLs(addrs []string) []string {
+	urls := os.Getenv("REDIS_URLS")
+	if urls == "" && len(addrs) > 0 {
+		urls = "redis://" + strings.Join(addrs, ",redis://")
+	}
+	return strings.Split(cmp.Or(urls, os.Getenv("REDIS_URL")), ",")
 }
 
 // end
@@ -55,6 +71,9 @@ func New(addrs []string, timeout time.Duration) *Redlock {
 func (r *Redlock) Lock(
 	ctx context.Context, key string, ttl time.Duration,
 ) (token string, validity time.Duration) {
+	if ttl < time.Millisecond { // 0 would set keys that never expire
+		return "", 0
+	}
 	token = rand.Text()
 	start := time.Now() // includes a monotonic reading
 
@@ -123,6 +142,7 @@ func (r *Redlock) each(
 
 // Run connects to Redis and calls work while holding the lock.
 //
+// A node that loses its key in a restart or an eviction votes again.
 // Limit (closed connection, lost reply, SIGTERM): the keys can stay
 // until their TTL ends.
 func Run(
@@ -132,6 +152,11 @@ func Run(
 	for _, node := range r.Nodes {
 		defer node.Close()
 	}
+	// Connect first, because a handshake can take longer than 50 ms.
+	patient := Redlock{Nodes: r.Nodes, Timeout: time.Second}
+	patient.each(ctx, func(ctx context.Context, node *redis.Client) {
+		node.Ping(ctx) // a node that is down only loses its vote
+	})
 
 	const key = "lock:invoice-42"
 	token, validity := r.Lock(ctx, key, 10*time.Second)

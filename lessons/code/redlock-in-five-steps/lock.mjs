@@ -87,6 +87,7 @@ async function deleteKeys(nodes, key, token, timeout) {
 
 // part usage
 
+// A node that loses its key in a restart or an eviction votes again.
 // Limit (closed connection, lost reply, SIGTERM): the keys can stay
 // until their TTL ends.
 // Limit (slow work): nothing stops work that outlasts lock.validity.

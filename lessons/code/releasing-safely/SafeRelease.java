@@ -51,6 +51,7 @@ public record SafeRelease(StringRedisTemplate redis) {
   // part usage
 
   // Returns false, without working, if the lock is held.
+  // A failover, a restart or an eviction can lose the key early.
   // Limit (slow work): after 10 s, another client can get the lock.
   // Limit (SIGTERM, lost reply): the key can stay until its TTL ends.
   public boolean run(Runnable work) {

@@ -4,10 +4,12 @@ package release
 // part setup
 
 import (
+	"cmp"
 	"context"
 	"crypto/rand"
 	"errors"
 	"log/slog"
+	"os"
 	"time"
 
 	"github.com/redis/go-redis/v9"
@@ -69,18 +71,23 @@ func Delex(
 
 // part usage
 
-// Run connects to Redis and calls work while holding the lock.
+// Run calls work while holding the lock. It connects to REDIS_URL,
+// or else to addr (host:port).
 //
+// A failover, a restart or an eviction can lose the key early.
 // Limit (lost reply, SIGTERM): the key stays until its TTL ends.
 // Limit (slow work): after 10 s, another client can get the lock.
 func Run(
 	ctx context.Context, addr string, work func(context.Context) error,
 ) error {
-	rdb := redis.NewClient(&redis.Options{
-		Addr: addr,
-		// Otherwise commands ignore the context's deadline.
-		ContextTimeoutEnabled: true,
-	})
+	url := cmp.Or(os.Getenv("REDIS_URL"), "redis://"+addr)
+	options, err := redis.ParseURL(url)
+	if err != nil {
+		return err
+	}
+	// Otherwise commands ignore the context's deadline.
+	options.ContextTimeoutEnabled = true
+	rdb := redis.NewClient(options)
 	defer rdb.Close()
 
 	const key = "lock:stock-7"

@@ -52,7 +52,8 @@ export async function delex(client, key, token) {
 
 // part usage
 
-// Limit (lost reply, SIGTERM): the key stays until its TTL ends.
+// A failover, a restart or an eviction can lose the key early.
+// Limit (outage, lost reply, SIGTERM): the key stays for its TTL.
 // Limit (slow work): after 10 s, another client can get the lock.
 const key = "lock:stock-7";
 const token = randomUUID();

@@ -5,6 +5,7 @@ package once
 // part setup
 
 import (
+	"cmp"
 	"context"
 	"crypto/rand"
 	"errors"
@@ -69,8 +70,8 @@ return 0`)
 
 var stopping atomic.Bool
 
-// RunLocked runs work under the lock, unless it is held. SIGTERM or a
-// lost lock cancels its context, and the work must then return.
+// RunLocked runs work under the lock, or returns nil if it is held.
+// SIGTERM or a lost lock cancels its context; the work must then end.
 // A job that hangs keeps the lock; a long pause can still lose it.
 //
 // Limit (lost reply): after a timeout, the key can stay for its TTL.
@@ -152,16 +153,24 @@ func deferSIGTERM(cancel func()) (resume func()) {
 // part usage
 
 // Run does the work if no other client has claimed this tick.
+// It connects to REDIS_URL, or else to addr (host:port).
 //
+// If a failover, a restart or an eviction loses the key, the tick
+// can run twice.
 // Limit (failed work, lost reply, SIGTERM): the key stays, so nobody
 // retries a tick that was claimed and not finished. Alert on that.
 // Limit (slow work): a run of over a minute overlaps the next one.
 func Run(
 	ctx context.Context, addr string, work func(context.Context) error,
 ) error {
-	rdb := redis.NewClient(&redis.Options{
-		Addr: addr, ContextTimeoutEnabled: true,
-	})
+	url := cmp.Or(os.Getenv("REDIS_URL"), "redis://"+addr)
+	options, err := redis.ParseURL(url)
+	if err != nil {
+		return err
+	}
+	// Otherwise commands ignore the context's deadline.
+	options.ContextTimeoutEnabled = true
+	rdb := redis.NewClient(options)
 	defer rdb.Close()
 	// The scheduler passes the tick, as in 2026-01-01T09:00:00Z. Without
 	// it, use the latest tick: right from 5 s early to 55 s late.

@@ -125,8 +125,10 @@ export async function runLocked(client, key, work) {
 
 // part usage
 
-// Limit (failed work, lost reply, SIGTERM): the key stays, so nobody
-// retries a tick that was claimed and not finished. Alert on that.
+// If a failover, a restart or an eviction loses the key, the tick
+// can run twice.
+// Limit (outage, failed work, lost reply, SIGTERM): the key stays, so
+// nobody retries a claimed tick that did not finish. Alert on that.
 // Limit (slow work): a run of over a minute overlaps the next one.
 
 // The scheduler passes the tick, as in 2026-01-01T09:00:00Z. Without

@@ -26,9 +26,11 @@ async function apply(order) {
 // end
 
 // part consume
-// Limit (closed connection, lost reply, failed work, slow work): this
-// first version exits on any error, and does not handle repeats. For
-// production, copy the last sample of this lesson.
+// Limit (closed connection, outage, lost reply): this first version
+// exits on any error.
+// Limit (failed work, slow work): it exits, or it repeats an order.
+// For production, copy the last sample of this lesson.
+// Call this once in each worker process.
 async function consume() {
   // A blocking read holds up its connection, so open a second one.
   const worker = redis.duplicate().on("error", console.error);

@@ -12,7 +12,7 @@ await redis.connect();
 
 // part produce
 // Limit (non-string values): the worker gets a string, so send an ID.
-// Limit (frozen Redis): requests and workers wait until it answers.
+// Limit (frozen Redis, outage): requests wait or fail; workers wait.
 /** @param {import("lockstep").Request} request */
 export async function handle({ value }) {
   return redis.xAdd("orders", "*", { order: String(value) });
@@ -69,8 +69,10 @@ async function poll() {
 }
 
 // Redis needs appendonly and noeviction, or it can lose the stream.
+// A failover can still lose the newest entries.
 // Nothing here trims the stream, or sets aside an order that makes
 // apply() hang or crash the process.
+// Call this once in each worker process.
 async function consume() {
   await worker.connect();
   for (;;) {

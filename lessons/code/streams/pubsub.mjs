@@ -9,14 +9,16 @@ await redis.connect();
 
 // part pubsub
 // Limit (non-string values): the worker gets a string, so send an ID.
-// Limit (frozen Redis): requests and workers wait until it answers.
+// Limit (frozen Redis, outage): requests wait or fail; workers wait.
 /** @param {import("lockstep").Request} request */
 export async function handle({ value }) {
   // Resolves to the number of subscribers that it was sent to.
   return redis.publish("orders", String(value));
 }
 
-// Limit (closed connection, failed work, SIGTERM): the order is lost.
+// Limit (closed connection, outage, failed work, SIGTERM): the order
+// is lost.
+// Call this once in each worker process.
 async function consume() {
   const worker = redis.duplicate().on("error", console.error);
   await worker.connect();

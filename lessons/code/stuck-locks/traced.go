@@ -24,6 +24,7 @@ func Connect() (*redis.Client, error) {
 		return nil, err
 	}
 	options.ReadTimeout = time.Second
+	options.ContextTimeoutEnabled = true
 	return redis.NewClient(options), nil
 }
 
@@ -39,6 +40,7 @@ return 0`)
 
 // WithLock returns false, without working, if the lock is held.
 //
+// A failover, a restart or an eviction can lose the key early.
 // Limit (slow work): nothing renews the lock; "lock lost" reports it.
 // Limit (SIGTERM, lost reply): the key can stay until its TTL ends.
 // Limit (lost reply): a resent release also logs "lock lost".
@@ -46,8 +48,8 @@ func WithLock(
 	ctx context.Context, rdb redis.Cmdable, key string,
 	ttl time.Duration, work func(context.Context) error,
 ) (ran bool, err error) {
-	if ttl <= 0 { // go-redis would set a key that never expires
-		return false, errors.New("ttl must be positive")
+	if ttl < time.Millisecond { // 0 would set a key that never expires
+		return false, errors.New("ttl must be at least 1 ms")
 	}
 	// The prefix is for people. The random part keeps it unique.
 	host, _ := os.Hostname()

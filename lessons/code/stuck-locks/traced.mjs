@@ -20,10 +20,11 @@ return 0`;
 
 // part lock
 
+// A failover, a restart or an eviction can lose the key early.
 // Limit (slow work): nothing renews the lock; "lock lost" reports it.
 // Limit (SIGTERM, lost reply): the key can stay until its TTL ends.
 // Limit (lost reply): a resent release also logs "lock lost".
-// A SET that times out in an outage may still run after a reconnect.
+// Limit (outage): a SET that timed out can run later; its key stays.
 /**
  * Returns false, without working, if the lock is held.
  * @param {string} key

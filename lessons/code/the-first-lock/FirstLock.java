@@ -64,6 +64,7 @@ public record FirstLock(StringRedisTemplate redis) {
 
   // part usage
 
+  // A failover, a restart or an eviction can lose the key early.
   // Limit (failed work, SIGTERM): the key stays until its TTL ends.
   // The next lesson adds the release.
   // Limit (lost reply): if SET times out, its key can stay too.

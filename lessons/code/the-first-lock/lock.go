@@ -4,11 +4,13 @@ package lock
 // part setup
 
 import (
+	"cmp"
 	"context"
 	"crypto/rand"
 	"encoding/hex"
 	"errors"
 	mathrand "math/rand/v2"
+	"os"
 	"time"
 
 	"github.com/redis/go-redis/v9"
@@ -22,8 +24,8 @@ import (
 func Acquire(
 	ctx context.Context, rdb redis.Cmdable, key string, ttl time.Duration,
 ) (token string, ok bool, err error) {
-	if ttl <= 0 { // go-redis would set a key that never expires
-		return "", false, errors.New("ttl must be positive")
+	if ttl < time.Millisecond { // 0 would set a key that never expires
+		return "", false, errors.New("ttl must be at least 1 ms")
 	}
 	// Don't hang if Redis is frozen.
 	ctx, cancel := context.WithTimeout(ctx, time.Second)
@@ -75,23 +77,28 @@ func Wait(
 
 // part usage
 
-// Run connects to Redis and calls work while holding the lock.
+// Run calls work while holding the lock. It connects to REDIS_URL,
+// or else to addr (host:port).
 //
+// A failover, a restart or an eviction can lose the key early.
 // Limit (failed work, lost reply, SIGTERM): the key stays for its TTL.
 // Limit (slow work): after 10 s, another client can get the lock.
 func Run(
 	ctx context.Context, addr string, work func(context.Context) error,
 ) error {
-	rdb := redis.NewClient(&redis.Options{
-		Addr: addr,
-		// Otherwise commands ignore the context's deadline.
-		ContextTimeoutEnabled: true,
-	})
+	url := cmp.Or(os.Getenv("REDIS_URL"), "redis://"+addr)
+	options, err := redis.ParseURL(url)
+	if err != nil {
+		return err
+	}
+	// Otherwise commands ignore the context's deadline.
+	options.ContextTimeoutEnabled = true
+	rdb := redis.NewClient(options)
 	defer rdb.Close()
 
 	waitCtx, cancel := context.WithTimeout(ctx, 15*time.Second)
 	defer cancel()
-	_, err := Wait(waitCtx, rdb, "lock:invoice-42", 10*time.Second)
+	_, err = Wait(waitCtx, rdb, "lock:invoice-42", 10*time.Second)
 	if err != nil {
 		return err
 	}

@@ -50,7 +50,9 @@ export async function acquireWithRetry(client, key, ttl, signal) {
 
 // part usage
 
-// Limit (failed work, lost reply, SIGTERM): the key stays for its TTL.
+// A failover, a restart or an eviction can lose the key early.
+// Limit (outage, failed work, lost reply, SIGTERM): the key stays
+// until its TTL ends.
 // Limit (slow work): after 10 s, another client can get the lock.
 const key = "lock:invoice-42";
 const signal = AbortSignal.timeout(15_000);

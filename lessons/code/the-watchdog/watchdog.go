@@ -5,10 +5,12 @@ package watchdog
 // part setup
 
 import (
+	"cmp"
 	"context"
 	"crypto/rand"
 	"errors"
 	"log/slog"
+	"os"
 	"sync"
 	"time"
 
@@ -72,6 +74,9 @@ func Renew(
 	ctx context.Context, rdb redis.Cmdable, key, token string,
 	ttl time.Duration,
 ) (renewed bool, err error) {
+	if ttl < time.Millisecond { // PEXPIRE 0 would delete the key
+		return false, errors.New("ttl must be at least 1 ms")
+	}
 	n, err := renew.Run(
 		ctx, rdb, []string{key}, token, ttl.Milliseconds()).Int()
 	return n == 1, err
@@ -142,17 +147,22 @@ func (w Watchdog) Keep(
 
 // part usage
 
-// Run connects to Redis and calls work while holding the lock.
+// Run calls work while holding the lock. It connects to REDIS_URL,
+// or else to addr (host:port).
 //
+// A failover, a restart or an eviction can lose the key early.
 // Limit (lost reply, SIGTERM): the key stays until its TTL ends.
 func Run(
 	ctx context.Context, addr string, work func(context.Context) error,
 ) error {
-	rdb := redis.NewClient(&redis.Options{
-		Addr: addr,
-		// Otherwise commands ignore the context's deadline.
-		ContextTimeoutEnabled: true,
-	})
+	url := cmp.Or(os.Getenv("REDIS_URL"), "redis://"+addr)
+	options, err := redis.ParseURL(url)
+	if err != nil {
+		return err
+	}
+	// Otherwise commands ignore the context's deadline.
+	options.ContextTimeoutEnabled = true
+	rdb := redis.NewClient(options)
 	defer rdb.Close()
 
 	const key, ttl = "lock:job-7", 9 * time.Second

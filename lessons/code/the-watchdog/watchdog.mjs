@@ -89,7 +89,8 @@ export async function withWatchdog(client, lease, maxRenewals, task) {
 
 // part usage
 
-// Limit (lost reply, SIGTERM): the key stays until its TTL ends.
+// A failover, a restart or an eviction can lose the key early.
+// Limit (outage, lost reply, SIGTERM): the key stays for its TTL.
 const key = "lock:job-7";
 const token = randomUUID();
 const ttl = 9000;

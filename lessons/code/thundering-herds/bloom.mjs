@@ -31,8 +31,9 @@ for (let id = 1; id <= ROWS; id++) {
 const ttl = () => TTL_MS + Math.floor(Math.random() * JITTER_MS);
 
 // Values must survive JSON: a Date comes back as a string.
-// Limit (frozen Redis): requests wait for Redis, and fail if it is
-// down. Add timeouts, and decide what to do without the cache.
+// Limit (frozen Redis, outage): requests wait for Redis or fail, and
+// a miss fails while Redis is full or read-only. Add timeouts, and
+// decide what to do without the cache.
 /** @param {import("lockstep").Request} request */
 export async function handle({ key }) {
   if (!positions(key).every((position) => bits[position])) return null;

@@ -4,10 +4,13 @@ package library
 // part setup
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"log/slog"
 	"math/rand/v2"
+	"os"
+	"strings"
 	"time"
 
 	"github.com/go-redsync/redsync/v4"
@@ -19,15 +22,26 @@ import (
 // NewRedsync connects to three or five independent Redis servers.
 func NewRedsync(addrs []string) *redsync.Redsync {
 	var pools []rsredis.Pool
-	for _, addr := range addrs {
-		client := redis.NewClient(&redis.Options{
-			Addr:                  addr,
-			MaxRetries:            -1,   // redsync retries
-			ContextTimeoutEnabled: true, // obey its node timeout
-		})
-		pools = append(pools, goredis.NewPool(client))
+	for _, url := range nodeURLs(addrs) {
+		options, err := redis.ParseURL(url)
+		if err != nil {
+			panic(err) // call this at start-up
+		}
+		options.MaxRetries = -1              // redsync retries
+		options.ContextTimeoutEnabled = true // obey its node timeout
+		pools = append(pools, goredis.NewPool(redis.NewClient(options)))
 	}
 	return redsync.New(pools...)
+}
+
+// nodeURLs prefers REDIS_URLS, as in redis://a,redis://b,redis://c,
+// then addrs (host:port), and then the single node in REDIS_URL.
+func nodeURLs(addrs []string) []string {
+	urls := os.Getenv("REDIS_URLS")
+	if urls == "" && len(addrs) > 0 {
+		urls = "redis://" + strings.Join(addrs, ",redis://")
+	}
+	return strings.Split(cmp.Or(urls, os.Getenv("REDIS_URL")), ",")
 }
 
 // end
@@ -61,6 +75,7 @@ type Office interface {
 }
 
 // Charge charges an invoice if the lock is valid for at least margin.
+// Give each call a new mutex: it stores the token of its holder.
 //
 // Limit (closed connection, lost reply, SIGTERM): the keys can stay
 // until their TTL ends.

@@ -17,8 +17,9 @@ class GuardedMutex extends Mutex {
   }
 }
 
+// A failover, a restart or an eviction can lose the key early.
 // Limit (SIGTERM, lost reply): the key can stay until its TTL ends.
-// A SET that times out in an outage may still run after a reconnect.
+// Limit (outage): a SET that timed out can run later; its key stays.
 /**
  * Throws, without running task, if it gets no lock within 2 s.
  * A pause can outlast the TTL before the signal aborts, so protect

@@ -17,6 +17,7 @@ var ErrLost = errors.New("lock lost")
 
 // WithLock runs task once, under a lock that renews itself. redsync has
 // no using(), and it measures validity from the successful attempt.
+// Give each call a new mutex: it stores the token of its holder.
 func WithLock(
 	ctx context.Context, mutex *redsync.Mutex,
 	task func(context.Context) error,
@@ -64,6 +65,8 @@ type Billing interface {
 }
 
 // Debit charges an invoice. Create rs with NewRedsync, as above.
+// A node gets 5% of the TTL to connect and reply, here 150 ms. For
+// distant nodes, raise that with redsync.WithTimeoutFactor.
 //
 // Limit (closed connection, lost reply, SIGTERM): the keys can stay
 // until their TTL ends.

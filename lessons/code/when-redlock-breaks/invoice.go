@@ -4,18 +4,25 @@ package invoice
 // part setup
 
 import (
+	"cmp"
 	"context"
 	"errors"
+	"os"
 
 	"github.com/redis/go-redis/v9"
 )
 
-// NewClient connects to Redis. Automatic retries are off, because a
-// command whose reply was lost may already have run.
+// NewClient connects to REDIS_URL, or else to addr (host:port).
 func NewClient(addr string) *redis.Client {
-	return redis.NewClient(&redis.Options{
-		Addr: addr, MaxRetries: -1, ContextTimeoutEnabled: true,
-	})
+	url := cmp.Or(os.Getenv("REDIS_URL"), "redis://"+addr)
+	options, err := redis.ParseURL(url)
+	if err != nil {
+		panic(err) // call this at start-up
+	}
+	// No retries: a command whose reply was lost may already have run.
+	options.MaxRetries = -1
+	options.ContextTimeoutEnabled = true
+	return redis.NewClient(options)
 }
 
 // end
@@ -64,7 +71,8 @@ end
 return 1`)
 
 // Charge debits the balance and marks the invoice paid, unless another
-// client has entered since.
+// client has entered since. These keys are the data and have no TTL,
+// so Redis needs appendonly and noeviction.
 func (i Invoice) Charge(
 	ctx context.Context, rdb redis.Cmdable, token string, cents int,
 ) error {

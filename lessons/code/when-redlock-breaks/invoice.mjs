@@ -57,7 +57,8 @@ end
 return 1`;
 
 // Debits the balance and marks the invoice paid, unless another
-// client has entered since.
+// client has entered since. These keys are the data and have no TTL,
+// so Redis needs appendonly and noeviction.
 export async function charge(client, invoice, token, cents) {
   const { holder, status, balance } = keysOf(invoice);
   const accepted = await withTimeout(client.eval(CHARGE, {

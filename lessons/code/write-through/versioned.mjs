@@ -12,6 +12,7 @@ await redis.connect();
 // part handle
 
 // Stores a row unless the cache has the same or a newer version.
+// Versions must start at 1, and keep growing if a row is recreated.
 const STORE = `
 local cached = tonumber(redis.call("hget", KEYS[1], "version") or 0)
 if tonumber(ARGV[2]) <= cached then return 0 end
@@ -33,8 +34,9 @@ function store(cacheKey, row) {
 // Values must survive JSON: a Date comes back as a string.
 // Limit (slow work): once the key expires, an old version can return.
 // If store() fails, the old value stays until its TTL ends.
-// Limit (frozen Redis): requests wait for Redis, and fail if it is
-// down. Add timeouts, and decide what to do without the cache.
+// Limit (frozen Redis, outage): requests wait for Redis or fail, and
+// a miss fails while Redis is full or read-only. Add timeouts, and
+// decide what to do without the cache.
 /** @param {import("lockstep").Request} request */
 export async function handle({ op, key, value }) {
   const cacheKey = `product:${key}`;

@@ -16,6 +16,7 @@ import (
 	"time"
 
 	"lockstep/internal/testenv"
+	"lockstep/internal/testenv/testtls"
 	"lockstep/lessons"
 	"lockstep/server/internal/checking/lockcheck"
 	"lockstep/server/internal/checking/processcheck"
@@ -55,8 +56,12 @@ func TestRecordedResults(t *testing.T) {
 	}
 	catalogs, err := lessons.Catalogs(lessons.FS)
 	realtest.Must(t, err)
-	occupied := realtest.Server(t, real.Settings{}).Addr()
-	realtest.Dial(t, occupied).Ask("HSET lock:invoice-42 other 1")
+	server := realtest.Server(t, real.Settings{}).Addr()
+	admin := realtest.Dial(t, server)
+	admin.Ask("SELECT 3")
+	admin.Ask("HSET lock:invoice-42 other 1")
+	admin.Ask("CONFIG SET requirepass secret")
+	occupied := "rediss://:secret@" + testtls.Front(t, server) + "/3"
 
 	results := make([]Recorded, len(subjects))
 	var checks sync.WaitGroup // they mostly wait, and t.Parallel would run one per CPU
@@ -120,13 +125,13 @@ func (r *Recorded) check(t *testing.T, o processcheck.Options, english phrase.Ca
 
 // withClassArchive returns a command that starts from an archive of the program's classes, which
 // halves the cost of a start. To make it, the program runs once on a real server where the lock
-// is taken.
+// is taken. It fails there if it drops the URL's TLS, password or database.
 func withClassArchive(t *testing.T, java []string, class, occupied string) []string {
 	archive := filepath.Join(t.TempDir(), class+".jsa")
 	ctx, cancel := context.WithTimeout(t.Context(), patience)
 	defer cancel()
 	cmd := exec.CommandContext(ctx, java[0], slices.Concat(java[1:], []string{"-Xlog:disable", "-XX:ArchiveClassesAtExit=" + archive, class})...)
-	cmd.Env = append(os.Environ(), "REDIS_URL=redis://"+occupied, "LOCKSTEP_WORK_URL=")
+	cmd.Env = slices.Concat(os.Environ(), testtls.Env(t), []string{"REDIS_URL=" + occupied, "LOCKSTEP_WORK_URL="})
 	if out, err := cmd.CombinedOutput(); err != nil {
 		t.Fatalf("%s on real Redis: %v\n%s", class, err, out)
 	}

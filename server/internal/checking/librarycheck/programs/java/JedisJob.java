@@ -13,6 +13,8 @@ public class JedisJob {
   public static void main(String[] args) throws Exception {
     try (RedisClient redis = RedisClient.create(URI.create(System.getenv("REDIS_URL")))) {
       String token = UUID.randomUUID().toString();
+      // Nothing renews the lock, so the work must end within 2 s.
+      // After a lost reply or SIGTERM, the key stays until its TTL ends.
       if (redis.set(KEY, token, SetParams.setParams().nx().px(2000)) == null) {
         return;
       }

@@ -7,12 +7,17 @@ import org.redisson.config.Config;
 public class RedissonJob {
   public static void main(String[] args) throws Exception {
     Config config = new Config();
-    config.useSingleServer().setAddress(System.getenv("REDIS_URL"));
+    String url = System.getenv("REDIS_URL");
+    // Redisson ignores the database number in an address.
+    String database = URI.create(url).getPath().replace("/", "");
+    config.useSingleServer().setAddress(url)
+        .setDatabase(database.isEmpty() ? 0 : Integer.parseInt(database));
     config.setLockWatchdogTimeout(3000); // 30 s by default
     RedissonClient redisson = Redisson.create(config);
     try {
       RLock lock = redisson.getLock("lock:invoice-42");
       // Without a lease time, the watchdog renews the lock.
+      // If renewals fail, the lock expires and the work goes on.
       if (!lock.tryLock()) {
         return;
       }
@@ -21,7 +26,7 @@ public class RedissonJob {
       } finally {
         lock.unlock();
       }
-      Thread.sleep(60_000); // stay up, so that a leftover watchdog would show
+      Thread.sleep(60_000); // only for the check: a leftover watchdog would show
     } finally {
       redisson.shutdown();
     }

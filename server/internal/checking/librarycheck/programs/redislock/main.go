@@ -23,6 +23,8 @@ func run(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
+	// Nothing renews the lock, so the work must end within 2 s.
+	// After a lost reply or SIGTERM, the key stays until its TTL ends.
 	lock, err := redislock.Obtain(ctx, redis.NewClient(options), "lock:invoice-42", 2*time.Second, nil)
 	if err != nil {
 		return err

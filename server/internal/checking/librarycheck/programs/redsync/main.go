@@ -29,6 +29,8 @@ func run() error {
 		}
 		pools = append(pools, goredis.NewPool(redis.NewClient(options)))
 	}
+	// Nothing renews the lock, so the work must end within 4 s.
+	// After a lost reply or SIGTERM, the key stays until its TTL ends.
 	mutex := redsync.New(pools...).NewMutex("lock:invoice-42", redsync.WithExpiry(4*time.Second))
 	if err := mutex.TryLock(); err != nil {
 		return err

@@ -1,0 +1,72 @@
+//go:build unix
+
+package code_test
+
+import (
+	"net"
+	"net/url"
+	"regexp"
+	"slices"
+	"strings"
+
+	"github.com/redis/go-redis/v9"
+
+	"lockstep/internal/testenv/testtls"
+)
+
+// urlPassword has characters that a URL must escape.
+const urlPassword = "p@ss/w:rd"
+
+var selectsDatabase = regexp.MustCompile(`(?i)\nselect\r\n\$1\r\n3\r\n`)
+
+// fullURL gives a second process a URL with TLS, a user, a password and a database. It reads the
+// requests, because a sample that fails open succeeds without reaching Redis.
+func fullURL(r *rig) ([]trial, string) {
+	if r.healthy.redis == nil {
+		return nil, noServer
+	}
+	return []trial{{"TLS, password and database", func() *failure {
+		ctx, second := r.t.Context(), *r
+		second.process, second.nodes, second.admins = nil, nil, nil
+		defer second.kill()
+		var urls []string
+		for _, admin := range r.admins {
+			must(r.t, admin.Do(ctx, "ACL", "SETUSER", "app", "on", ">"+urlPassword, "~*", "&*", "+@all").Err())
+			options := redis.Options{Addr: admin.Options().Addr, ReadTimeout: processTimeout}
+			node := startProxy(r.t, "tcp", options.Addr, func(request string) []string { return []string{request} })
+			u := url.URL{Scheme: "rediss", User: url.UserPassword("app", urlPassword), Host: testtls.Front(r.t, node.addr())}
+			if r.cluster { // It has no databases. The seed only reveals the node that gets the commands.
+				u.Host = testtls.Front(r.t, options.Addr)
+				_, port, _ := net.SplitHostPort(testtls.Front(r.t, node.addr()))
+				r.announce(port)
+				defer r.announce(r.nodes[0].port())
+				defer r.kill()
+			} else {
+				u.Path, options.DB = "/3", 3
+			}
+			admin = redis.NewClient(&options)
+			defer admin.Close()
+			second.nodes, second.admins, urls = append(second.nodes, node), append(second.admins, admin), append(urls, u.String())
+		}
+		second.admin = second.admins[0]
+		second.env = slices.Concat(r.env, testtls.Env(r.t), []string{"REDIS_URL=" + urls[0], "REDIS_URLS=" + strings.Join(urls, ",")})
+		if f := second.ready(); f != nil {
+			return wrongAnswer.because("%s", f.text)
+		}
+		used := second.nodes
+		if !r.mentions(`REDIS_URLS|redsync`) {
+			used = used[:1]
+		}
+		for _, node := range used {
+			switch _, requests := node.forget(); {
+			case redisCommands(requests) == nil:
+				return wrongAnswer.because("no command arrives over TLS")
+			case !strings.Contains(requests, "\napp\r\n$9\r\n"+urlPassword+"\r\n"):
+				return wrongAnswer.because("the user or the password is not sent")
+			case !r.cluster && !selectsDatabase.MatchString(requests):
+				return wrongAnswer.because("the database is not selected")
+			}
+		}
+		return nil
+	}}}, ""
+}
