@@ -7,7 +7,11 @@ import (
 )
 
 // withoutFullView makes a shared link open in the simple picture.
-var withoutFullView = strings.NewReplacer("?view=full&", "?", "?view=full", "", "&view=full", "")
+func withoutFullView(url string) string {
+	url = strings.ReplaceAll(url, "?view=full&", "?")
+	url = strings.ReplaceAll(url, "?view=full", "")
+	return strings.ReplaceAll(url, "&view=full", "")
+}
 
 // shareDialog offers a link to the displayed state.
 type shareDialog struct {
@@ -25,7 +29,7 @@ func (d *shareDialog) open() {
 	d.address.overwrite()
 	d.dialogs.open(Share)
 	d.view.SetText(ShareCopied, "")
-	url := withoutFullView.Replace(d.page.Address())
+	url := withoutFullView(d.page.Address())
 	if d.inRoom {
 		url = d.page.Alone() + "#" + d.address.encode()
 	}

@@ -220,5 +220,11 @@ func isPlain(c byte) bool {
 	return c >= ' ' && c < utf8.RuneSelf && c != '&' && c != '<' && c != '>' && c != '"'
 }
 
-// unescaped reverses the entity escaping of appendEscaped.
-var unescaped = strings.NewReplacer("&amp;", "&", "&lt;", "<", "&gt;", ">", "&quot;", `"`).Replace
+// unescaped reverses the entity escaping of appendEscaped. It avoids strings.Replacer, which
+// would add over 30 kB to the viewer.
+func unescaped(s string) string {
+	s = strings.ReplaceAll(s, "&lt;", "<")
+	s = strings.ReplaceAll(s, "&gt;", ">")
+	s = strings.ReplaceAll(s, "&quot;", `"`)
+	return strings.ReplaceAll(s, "&amp;", "&") // last, so that "&amp;lt;" becomes "&lt;"
+}
