@@ -9,7 +9,7 @@ import (
 // throttle pages that update the URL too often.
 const addressWriteDelay = 500 * wall.Millisecond
 
-// addressBar writes the stage's state to the URL fragment. [navigation] reads it back.
+// addressBar writes the stage's state to the URL fragment. The navigation type reads it back.
 type addressBar struct {
 	page     Page
 	playback *playback

@@ -64,7 +64,7 @@ func TestAttemptIsPendingUntilGraded(t *testing.T) {
 	r.noVerdicts = true
 	r.s.faults.inject(run.Action{Verb: run.Crash, Target: "n1"})
 	r.settle()
-	r.wantAttempt(r.s.phrases.Say("viewer.challenge.pending"), false)
+	r.wantAttempt(r.v.Phrases().Say("viewer.challenge.pending"), false)
 	if len(r.page.stored) > 0 {
 		t.Errorf("local storage = %q", r.page.stored)
 	}
@@ -84,7 +84,7 @@ func TestChallengeRestrictsMenus(t *testing.T) {
 	}
 	r.do("thing", "node:n2")
 	r.escape()
-	if got := r.view.html[MenuList]; !strings.Contains(got, r.s.phrases.Say(string(errActionLimit))) {
+	if got := r.view.html[MenuList]; !strings.Contains(got, r.v.Phrases().Say(string(errActionLimit))) {
 		t.Errorf("menu at the action limit = %s", got)
 	}
 	r.s.faults.inject(run.Action{Verb: run.Crash, Target: "n2"})
@@ -124,7 +124,7 @@ func TestWatchingSolutionDoesNotSolve(t *testing.T) {
 	}
 	r.f.Do(viewer.Toggle)
 	r.settle()
-	r.wantAttempt(r.s.phrases.Say("viewer.challenge.watched"), true)
+	r.wantAttempt(r.v.Phrases().Say("viewer.challenge.watched"), true)
 	if len(r.page.stored) > 0 {
 		t.Errorf("watching was saved as a success: %q", r.page.stored)
 	}

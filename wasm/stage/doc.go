@@ -9,4 +9,16 @@
 //
 // The package reaches the browser only through the [View] and [Page] interfaces. Parts that a
 // page lacks are skipped.
+//
+// # Structure
+//
+// Each feature is an unexported type, which holds its own state and the collaborators that it
+// uses. None of them refers to the Stage, which only builds them (stage.go), passes input to
+// them (input.go and keys.go) and draws them in each frame (frame.go). The fields of Stage list
+// the features in dependency order.
+//
+// When the user injects a fault, faultMenu passes the action to editor, which adds it to the
+// tree in history. Then switcher requests the new branch's run from runCache. Once enough events
+// have arrived, switcher makes it the shown run in playback, and addressBar writes it to the
+// URL. The views read the shown run from playback in the next frame.
 package stage

@@ -7,7 +7,7 @@ import (
 	"lockstep/web/tree"
 )
 
-// editor completes the user's edits to the [history]: it shows the resulting branch or the
+// editor completes the user's edits to the history: it shows the resulting branch or the
 // error. The menus, forms and cards all edit through it.
 type editor struct {
 	phrases  phrase.Catalog

@@ -47,7 +47,7 @@ func TestExperimentsDependOnTheRun(t *testing.T) {
 	} {
 		r := newHarness(t, name, "")
 		var labels []string
-		for _, x := range experiment.For(r.s.phrases, r.s.playback.shown.events) {
+		for _, x := range experiment.For(r.v.Phrases(), r.s.playback.shown.events) {
 			labels = append(labels, x.Label)
 		}
 		if got := strings.Join(labels, "|"); got != want {
@@ -61,7 +61,7 @@ func TestEveryOfferedExperimentTakesEffect(t *testing.T) {
 	for _, name := range testenv.Sample(r.library.Names()) {
 		base := *r.currentRun()
 		base.Scenario = name
-		for _, x := range experiment.For(r.s.phrases, pointers(r.trace(base.Link()))) {
+		for _, x := range experiment.For(r.v.Phrases(), pointers(r.trace(base.Link()))) {
 			changed := base
 			x.Apply(&changed)
 			if !slices.ContainsFunc(r.trace(changed.Link()), func(e trace.Event) bool {

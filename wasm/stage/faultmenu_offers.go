@@ -1,8 +1,6 @@
 package stage
 
 import (
-	"slices"
-
 	"lockstep/sim/run"
 	"lockstep/wasm/hands"
 	"lockstep/web/thing"
@@ -71,7 +69,14 @@ func (m *faultMenu) isTarget(t thing.Thing) bool {
 	if !m.rules.active() {
 		return true
 	}
-	// Network links are not listed, because their actions are also in the menus of their two
-	// ends.
-	return t.Kind != thing.Link && slices.ContainsFunc(m.offersFor(t), func(o hands.Offer) bool { return o.Blocked == "" })
+	if t.Kind == thing.Link {
+		return false // a network link's actions are also in the menus of its two ends
+	}
+	offers := m.offersFor(t)
+	for i := range offers {
+		if offers[i].Blocked == "" {
+			return true
+		}
+	}
+	return false
 }

@@ -73,7 +73,7 @@ func (h *history) runsFragment() string {
 	return h.tree.Fragment(tree.View{Happened: -1, Compared: h.comparedIndex()})
 }
 
-// edit applies a change to the tree and records it as pending. Use an [editor] to show the
+// edit applies a change to the tree and records it as pending. Use the editor to show the
 // result.
 func (h *history) edit(apply func(t *tree.Tree) error) error {
 	err := apply(h.tree)

@@ -1,11 +1,6 @@
 package stage
 
-import (
-	"math"
-	"strings"
-
-	"lockstep/sim/trace"
-)
+import "strings"
 
 // html is a buffer for building markup.
 type html []byte
@@ -24,40 +19,22 @@ func (h *html) write(markup string, texts ...string) {
 // text appends s, escaped.
 func (h *html) text(s string) {
 	for i := range len(s) {
+		piece := s[i : i+1]
 		switch s[i] {
 		case '<':
-			*h = append(*h, "&lt;"...)
+			piece = "&lt;"
 		case '>':
-			*h = append(*h, "&gt;"...)
+			piece = "&gt;"
 		case '&':
-			*h = append(*h, "&amp;"...)
+			piece = "&amp;"
 		case '"':
-			*h = append(*h, "&quot;"...)
-		default:
-			*h = append(*h, s[i])
+			piece = "&quot;"
 		}
+		*h = append(*h, piece...)
 	}
 }
 
 // offer appends a menu item that runs the command do with arg.
 func (h *html) offer(label, do, arg string) {
 	h.write(`<li><button type="button" class="offer" data-do="%" data-arg="%">%</button></li>`, do, arg, label)
-}
-
-// direction returns -1 for "back" and 1 otherwise.
-func direction(arg string) int {
-	if arg == "back" {
-		return -1
-	}
-	return 1
-}
-
-// parseIndex parses a button's argument as a non-negative integer. It returns -1 if arg is
-// invalid.
-func parseIndex(arg string) int {
-	n, ok := trace.ParseWhole(arg, math.MaxInt)
-	if !ok {
-		return -1
-	}
-	return int(n)
 }

@@ -2,7 +2,7 @@ package stage
 
 import "lockstep/wasm/viewer"
 
-// A binding maps a key to a command and its argument.
+// binding maps a key to a command and its argument.
 type binding struct{ key, do, arg string }
 
 // stageKeys apply anywhere on the stage.
@@ -11,8 +11,8 @@ var stageKeys = [...]binding{
 	{"1", "tab", "topology"}, {"2", "tab", "time"}, {"3", "tab", "events"}, {"4", "tab", "code"}, {"?", "keys", ""},
 }
 
-// spaceKeys apply while the space-time diagram has the focus.
-var spaceKeys = [...]binding{
+// diagramKeys apply while the space-time diagram has the focus.
+var diagramKeys = [...]binding{
 	{"+", "zoom-in", ""}, {"=", "zoom-in", ""}, {"-", "zoom-out", ""},
 	{"ArrowLeft", "pan", "back"}, {"ArrowRight", "pan", "on"}, {"Enter", "middle", ""},
 }
@@ -44,7 +44,7 @@ func (s *Stage) Pressed(k viewer.Key) bool {
 	if k.Modified {
 		return false
 	}
-	if k.On == viewer.OnSpace && s.runBinding(spaceKeys[:], k.Name) {
+	if k.On == viewer.OnSpace && s.runBinding(diagramKeys[:], k.Name) {
 		return true
 	}
 	return s.runBinding(stageKeys[:], k.Name)
@@ -79,7 +79,8 @@ func (s *Stage) pressedInDialog(k viewer.Key) bool {
 	return true
 }
 
-func (s *Stage) openKeys(string) {
+// openKeys lists the shortcuts, in the figure's legend if the page has no dialog for them.
+func (s *Stage) openKeys() {
 	if s.view.Has(KeysList) {
 		s.dialogs.open(KeysList)
 		return

@@ -166,12 +166,12 @@ func TestEditWhileDisconnected(t *testing.T) {
 	status := func() string { return r.fig.text[viewer.StatusLine] }
 	r.v.Link().Closed(1006)
 	r.settle()
-	if want := r.s.phrases.Say("status.reconnecting"); status() != want {
+	if want := r.v.Phrases().Say("status.reconnecting"); status() != want {
 		t.Errorf("status before the edit = %q, want %q", status(), want)
 	}
 	r.s.faults.inject(run.Action{Verb: run.Crash, Target: "n1"})
 	r.settle()
-	if want := r.s.phrases.Say("status.unsent"); status() != want || r.fig.state.Node("n1").Down {
+	if want := r.v.Phrases().Say("status.unsent"); status() != want || r.fig.state.Node("n1").Down {
 		t.Errorf("status after the edit = %q, want %q", status(), want)
 	}
 	r.v.Link().Opened()

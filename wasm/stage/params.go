@@ -2,7 +2,6 @@ package stage
 
 import (
 	"math"
-	"slices"
 	"strings"
 
 	"lockstep/sim/run"
@@ -97,25 +96,6 @@ func (p *paramsForm) validate(fields []Field) (name, problem string) {
 	return "", ""
 }
 
-// within reports whether a range lies inside a field's minimum and maximum. Limits that do not
-// parse are ignored.
-func within(low, high int64, least, most string) bool {
-	from, ok := parseQuantity(least)
-	to, highOK := parseQuantity(most)
-	return !ok || !highOK || from <= low && high <= to
-}
-
-// parseQuantity parses an integer or a duration. A field holds only one kind, so its values
-// are comparable.
-func parseQuantity(text string) (int64, bool) {
-	text = strings.TrimSpace(text)
-	if n, ok := trace.ParseWhole(text, math.MaxInt64); ok {
-		return int64(n), true
-	}
-	d, err := trace.ParseSignedDuration(text)
-	return int64(d), err == nil
-}
-
 // showError shows why the submitted parameters were rejected, and focuses the field with
 // the longest name that the message mentions.
 func (p *paramsForm) showError(fields []Field, problem string) {
@@ -127,36 +107,6 @@ func (p *paramsForm) showError(fields []Field, problem string) {
 	}
 	p.view.SetText(ParamsProblem, problem)
 	p.view.FocusField(ParamsForm, named)
-}
-
-// keepExplicit makes the fields that a challenge overrides count as set even when they
-// return to the scenario's default, so that the branch is named after the chosen value.
-func keepExplicit(overrides []run.Param, fields []Field) []Field {
-	fields = slices.Clone(fields)
-	for i, f := range fields {
-		if f.Value == f.Usual && slices.ContainsFunc(overrides, func(p run.Param) bool { return p.Name == f.Name }) {
-			fields[i].Usual = ""
-		}
-	}
-	return fields
-}
-
-// mergeParams applies form fields to params. A field at its default removes the override. A
-// blank field changes nothing, unless its default is blank.
-func mergeParams(params []run.Param, fields []Field) []run.Param {
-	set := func(f Field) bool { return f.Name != seedField && (strings.TrimSpace(f.Value) != "" || f.Usual == "") }
-	var all []run.Param
-	for _, p := range params {
-		if !slices.ContainsFunc(fields, func(f Field) bool { return f.Name == p.Name && set(f) }) {
-			all = append(all, p)
-		}
-	}
-	for _, f := range fields {
-		if set(f) && f.Value != f.Usual {
-			all = append(all, run.Param{Name: f.Name, Value: f.Value})
-		}
-	}
-	return all
 }
 
 // newSeed restarts the run with a different random seed.

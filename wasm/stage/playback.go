@@ -7,7 +7,7 @@ import (
 )
 
 // playback holds the run in the picture and the run that is about to replace it, and moves the
-// playhead. Only [switcher] changes the two runs.
+// playhead. Only the switcher changes the two runs.
 type playback struct {
 	figure    *viewer.Figure
 	exactTime bool // report the exact time while paused, because a challenge's actions depend on it

@@ -1,8 +1,6 @@
 package stage
 
 import (
-	"slices"
-
 	"lockstep/sim/trace"
 	"lockstep/wasm/link"
 	"lockstep/wasm/viewer"
@@ -82,7 +80,13 @@ func (c *runCache) evict() {
 
 // remove drops l from the cache and cancels its request.
 func (c *runCache) remove(l *loadedRun) {
-	c.runs = slices.DeleteFunc(c.runs, func(other *loadedRun) bool { return other == l })
+	var kept []*loadedRun
+	for _, other := range c.runs {
+		if other != l {
+			kept = append(kept, other)
+		}
+	}
+	c.runs = kept
 	c.link.Unfollow(l.feed)
 }
 

@@ -1,0 +1,72 @@
+package stage
+
+// Framed implements viewer.Companion. It updates the stage after the figure draws a frame.
+func (s *Stage) Framed() {
+	s.redirect.handleLoadError()
+	s.navigation.fallBackToDefault()
+	if rejection := s.switcher.handleLoadError(); rejection != "" {
+		s.console.setReply(rejection)
+	}
+	s.switcher.saveIfStalled()
+	if s.playback.shown.player.Ready() && !s.enabled {
+		s.enabled = true
+		s.view.Enable()
+	}
+	s.branches.draw(s.enabled)
+	s.verdict.draw()
+	if !s.enabled {
+		return
+	}
+	s.syncViews()
+	s.compare.draw()
+	s.timeline.drawLanes(s.playback.shown, s.compare.divergence())
+	s.timeline.drawVisited(s.playback.shown)
+	s.console.update()
+	s.replay.startIfReady()
+	if s.rules.active() {
+		s.card.draw()
+	} else {
+		s.experiments.draw()
+	}
+	s.outcome.request()
+	s.address.scheduleWrite()
+	s.reporter.reportChanges()
+}
+
+// manyMessages is the number of in-flight messages above which the picture is slow to draw.
+const manyMessages = 60
+
+// syncViews moves the event list and the diagram to the playhead. During scrubbing they are
+// updated on alternate frames, or every fourth frame if the picture is slow, so that the
+// picture keeps up with the pointer. Both are updated when scrubbing stops.
+func (s *Stage) syncViews() {
+	if s.playback.shown.player.Hurried() {
+		if !s.figure.SkipsText() {
+			s.events.draw(scrubSteps)
+		}
+		s.diagram.draw()
+		return
+	}
+	if !s.figure.Scrubbing() {
+		s.events.draw(s.events.capacity())
+		s.diagram.draw()
+		return
+	}
+	period := 2
+	if len(s.playback.shown.player.State().Messages) > manyMessages {
+		period = 4
+	}
+	switch s.figure.ScrubTurn(period) {
+	case 0:
+		s.events.draw(scrubSteps)
+	case period / 2:
+		s.diagram.draw()
+	}
+}
+
+// Redraw redraws everything after a resize.
+func (s *Stage) Redraw() {
+	s.compare.invalidate()
+	s.events.invalidate()
+	s.figure.Redraw()
+}
