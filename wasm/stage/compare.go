@@ -156,6 +156,9 @@ func (c *comparison) draw() {
 		c.inputs = inputs
 		c.send(wire.Compare{A: c.other.link, NameA: c.names.of(i), B: shown.link, NameB: c.names.current(), Lang: c.figure.Scene().Lang})
 	}
+	if c.call == nil {
+		return // the first request waits until the incoming run is shown
+	}
 	if c.result == nil {
 		if partial := c.partialResult(); c.partial != partial {
 			c.partial = partial

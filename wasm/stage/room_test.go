@@ -385,3 +385,20 @@ func TestSharingFromARoom(t *testing.T) {
 		t.Errorf("shared link = %q, want %q", got, want)
 	}
 }
+
+// A page that joins late receives a new run and a comparison at once.
+func TestFollowComparisonWhileLoading(t *testing.T) {
+	c := newRoomPair(t)
+	c.presenter.seek(faultTime)
+	c.presenter.s.faults.inject(run.Action{Verb: run.Crash, Target: "n1"})
+	c.presenter.settle()
+	c.presenter.do("compare", "")
+	to, _ := c.lastReport()
+	c.follower.s.Follow(to)
+	c.follower.frame() // before the run arrives
+	c.follower.settle()
+	c.wantInSync(t)
+	if got, want := c.follower.view.text[Difference], c.presenter.view.text[Difference]; got != want || got == "" {
+		t.Errorf("the follower's divergence = %q, want %q", got, want)
+	}
+}
