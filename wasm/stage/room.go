@@ -45,6 +45,10 @@ func (f *roomFollower) sceneChanged() { f.applied = Standing{} }
 // follow shows the room's state, loading its run first if necessary.
 func (f *roomFollower) follow(to Standing) {
 	f.target = to
+	if f.reporter.wouldLoseChange(to.Runs) {
+		return
+	}
+	f.reporter.setRoomRuns(to.Runs)
 	if to.Runs != f.history.runsFragment() { // an open dialog survives if the runs are the same
 		parsed := f.fragments.parse(to.Runs)
 		if parsed.unusable() { // for another scenario, the room's page navigates by itself

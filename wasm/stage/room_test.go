@@ -263,21 +263,69 @@ func TestFollowAfterLocalEdit(t *testing.T) {
 }
 
 func TestFollowCancelsLocalActivity(t *testing.T) {
-	c := newRoomPair(t)
-	c.presenter.seek(faultTime)
-	to, _ := c.lastReport()
-	c.follower.s.Follow(to)
-	c.follower.settle()
-	for name, begin := range map[string]func(r *harness){
-		"playing": func(r *harness) { r.s.figure.Do(viewer.Toggle); r.frame(); r.frame() },
-		"loading": func(r *harness) { r.s.faults.inject(run.Action{Verb: run.Crash, Target: "n1"}) },
+	crash := func(r *harness, node string) { r.s.faults.inject(run.Action{Verb: run.Crash, Target: node}) }
+	for name, begin := range map[string]func(c roomPair){
+		"playing": func(c roomPair) {
+			c.follower.s.figure.Do(viewer.Toggle)
+			c.follower.frame()
+			c.follower.frame()
+		},
+		"loading, when the room has other runs": func(c roomPair) {
+			crash(c.follower, "n1")
+			crash(c.presenter, "n2")
+			c.presenter.settle()
+		},
+		"loading, when the scene has changed": func(c roomPair) {
+			crash(c.follower, "n1")
+			c.follower.s.SetScene(c.follower.f.Scene())
+		},
+		"loading, after a change that was reported": func(c roomPair) {
+			crash(c.follower, "n1")
+			c.follower.settle()
+			crash(c.follower, "n2")
+		},
 	} {
 		t.Run(name, func(t *testing.T) {
-			begin(c.follower)
-			c.follower.page.moved = nil
-			c.follower.s.Follow(to)
+			c := newRoomPair(t)
+			c.presenter.seek(faultTime)
+			c.follower.s.Follow(c.presenter.page.moved[0])
 			c.follower.settle()
+			begin(c)
+			c.follower.page.moved = nil
+			c.follow(t)
 			c.wantInSync(t)
+		})
+	}
+}
+
+// A heartbeat repeats the room's runs. It must not undo a change that the page has yet to report.
+func TestHeartbeatKeepsUnreportedChange(t *testing.T) {
+	variant := (&run.Run{Scenario: clockJump, Seed: 7}).Link()
+	for name, change := range map[string]func(r *harness){
+		"a fault that is loading":   func(r *harness) { r.s.faults.inject(run.Action{Verb: run.Crash, Target: "n1"}) },
+		"a variant that is loading": func(r *harness) { r.s.OpenVariant(variant, faultTime) },
+		"a variant that has loaded, before the next frame": func(r *harness) {
+			r.s.OpenVariant(variant, faultTime)
+			for r.s.playback.incoming != nil {
+				r.step()
+			}
+		},
+	} {
+		t.Run(name, func(t *testing.T) {
+			c := newRoomPair(t)
+			c.presenter.seek(faultTime)
+			heartbeat, _ := c.lastReport()
+			c.follower.s.Follow(heartbeat)
+			c.follower.settle()
+			for _, r := range []*harness{c.presenter, c.follower} {
+				change(r)
+				want := r.s.history.current().Link
+				r.s.Follow(heartbeat)
+				r.settle()
+				if _, shown := r.s.Shown(); shown != want || len(r.page.moved) != 1 || r.page.moved[0].Runs == heartbeat.Runs {
+					t.Errorf("shows %s, want %s; reported %+v", shown, want, r.page.moved)
+				}
+			}
 		})
 	}
 }

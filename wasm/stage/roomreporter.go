@@ -18,6 +18,7 @@ type roomReporter struct {
 	inRoom   bool
 
 	shared      playbackSnapshot // the state that was last reported or followed
+	roomRuns    *string          // the Standing.Runs that was last reported or received; nil in a new scene
 	captionTime string           // the last published value of data-caption-time
 }
 
@@ -53,8 +54,25 @@ func (r *roomReporter) snapshot() playbackSnapshot {
 // markShared records that the room already knows the current state.
 func (r *roomReporter) markShared() { r.shared = r.snapshot() }
 
-// sceneChanged makes the next report publish the caption time again.
-func (r *roomReporter) sceneChanged() { r.captionTime = "" }
+// setRoomRuns records the runs that the room has.
+func (r *roomReporter) setRoomRuns(runs string) { r.roomRuns = &runs }
+
+// wouldLoseChange reports whether the room is only repeating its runs, while this page has
+// changed them and has not reported that yet. A change is reported in the first frame after its
+// run has loaded, so a heartbeat can arrive before the report.
+func (r *roomReporter) wouldLoseChange(runs string) bool {
+	repeated := r.roomRuns != nil && *r.roomRuns == runs
+	return repeated && r.shared.runs.branches.first != nil && r.snapshot().runs != r.shared.runs && runs != r.history.runsFragment()
+}
+
+// sceneChanged forgets the previous scene's runs and caption time.
+func (r *roomReporter) sceneChanged() { r.roomRuns, r.captionTime = nil, "" }
+
+// report sends this page's state to the room.
+func (r *roomReporter) report(to Standing, byUser bool) {
+	r.setRoomRuns(to.Runs)
+	r.page.Moved(to, byUser)
+}
 
 // reportChanges calls Page.Moved if the user has changed the shared state or playback has
 // reached the end.
@@ -80,7 +98,7 @@ func (r *roomReporter) reportChanges() {
 	if now.destination > 0 {
 		to.T, to.Happened, to.Playing, to.Animate = now.destination, -1, false, true
 	}
-	r.page.Moved(to, byUser)
+	r.report(to, byUser)
 }
 
 // present moves the playhead to time t, and reports only that destination.
@@ -97,7 +115,7 @@ func (r *roomReporter) present(t trace.Time, animate bool) {
 	}
 	r.figure.Use()
 	r.markShared()
-	r.page.Moved(Standing{Runs: r.history.runsFragment(), At: p.Position(), T: t, Happened: -1, Speed: p.Speed(), Animate: animate}, true)
+	r.report(Standing{Runs: r.history.runsFragment(), At: p.Position(), T: t, Happened: -1, Speed: p.Speed(), Animate: animate}, true)
 }
 
 // publishCaptionTime sets data-caption-time to the time that a lesson's caption should

@@ -200,7 +200,8 @@ func (s *Stage) SetScene(scene viewer.Scene) {
 }
 
 // Follow shows another stage's state, loading its run first if necessary. The local tab and
-// diagram viewport are kept.
+// diagram viewport are kept. If the room only repeats its runs, a local change to them that has
+// not been reported yet is also kept.
 func (s *Stage) Follow(to Standing) { s.follower.follow(to) }
 
 // Present moves a room's playhead to a pause point. The room receives only the destination and
