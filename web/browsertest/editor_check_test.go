@@ -68,7 +68,7 @@ func TestEditorCheckJourney(t *testing.T) {
 	p.waitText("[data-part=verdict]", "exactly once")
 	p.enterOn("#check-findings button")
 	p.waitText("#check-replay", "The key expired between GET")
-	p.waitText("[data-part=stage]", "lock was deleted")
+	p.waitText("[data-part=stage]", "A deletes another client’s key")
 	p.wait(`!document.querySelector("[data-part=verdict]").checkVisibility() && !document.querySelector("[data-part=status]").textContent.includes("earlier version")`)
 	p.checkAccessibility(axe)
 
@@ -87,7 +87,8 @@ func TestEditorCheckJourney(t *testing.T) {
 
 	p.enterOn("#check-limits button")
 	p.waitText("#check-replay", "does not survive a pause")
-	p.waitText("[data-part=stage]", "2 clients at once")
+	p.waitText("[data-part=stage]", "paused")
+	p.wait(`document.querySelector("[data-part=stage] .overlap") !== null`)
 	p.resize(phone)
 	p.checkWidth(phone)
 	p.checkAccessibility(axe)
