@@ -53,6 +53,9 @@ func (c *candidate) gaps() []Gap {
 	if hook := c.closingHook(); hook != nil {
 		gaps = append(gaps, Gap{Kind: ClosingHook, Subject: hook.Name + "()"})
 	}
+	if c.invented != "" {
+		gaps = append(gaps, Gap{Kind: UnknownToken, Subject: c.invented})
+	}
 	for _, name := range c.constants {
 		if callerName.matches(name) && strings.Contains(c.key, name+"-1") {
 			gaps = append(gaps, Gap{Kind: OwnerInKey, Subject: name})

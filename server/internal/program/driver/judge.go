@@ -86,7 +86,7 @@ func (c *candidate) refuse(kind Kind, at position, key string, args ...string) *
 // judge returns why a driver cannot be used, or nil. A flaw in the trial counts against the
 // driver only if one of its guesses could have caused it.
 func (g *generator) judge(c *candidate) *Refusal {
-	return cmp.Or(c.missingPart(), g.failedCall(c), c.doubtfulFallback(g.options.Permits), g.unclearOutcome(c))
+	return cmp.Or(c.missingPart(), c.misusedInvention(), g.failedCall(c), c.doubtfulFallback(g.options.Permits), g.unclearOutcome(c))
 }
 
 // missingPart refuses a lock whose behavior depends on a stand-in.
@@ -276,7 +276,7 @@ func (c *candidate) wrapsClient() bool {
 	if c.acquire != nil {
 		values = append(values, c.acquire.Params...)
 	}
-	return len(c.services) == 0 && slices.ContainsFunc(values, wraps)
+	return c.foreignClient || len(c.services) == 0 && slices.ContainsFunc(values, wraps)
 }
 
 var storeName = lastWord(`store|storage|cache|adapter|backend|keyv`)

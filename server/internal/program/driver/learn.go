@@ -161,7 +161,7 @@ func (c *candidate) progress() (n int) {
 // settled reports whether no other arguments or surroundings are worth trying.
 func (c *candidate) settled() bool {
 	switch _, needed := c.neededNumber(); {
-	case needed != "":
+	case needed != "" || c.inventable() != "" && (c.problem() != "" || !c.held):
 		return false
 	case c.style == wrapperStyle:
 		return c.entered && c.held && (c.rejected == nil || c.sentLater) || !c.named && c.problem() == "" && c.commands > 0
@@ -256,6 +256,9 @@ func (g *generator) repairs(c *candidate) (changes []func(*guess)) {
 	if name, value := c.neededNumber(); value != "" {
 		add(true, func(g *guess) { g.env, g.madeUp = with(g.env, name, value), append(slices.Clip(g.madeUp), name) })
 	}
+	if label := c.inventable(); label != "" {
+		add(true, func(g *guess) { g.invented = label })
+	}
 	add(c.style == wrapperStyle && c.trial.result.Type == "function" && silent, func(g *guess) { g.curried = true })
 	for _, name := range slices.Backward(c.constants) {
 		add(slices.Contains(c.rejected, name+"-1") && !prefixName.matches(name), withRole(name, ttlRole))
@@ -312,6 +315,14 @@ func (g *generator) startups(c *candidate) (changes []func(*guess)) {
 		for i := range c.group.Functions {
 			if f := &c.group.Functions[i]; c.group.Path != "" && prepares(f) && initName.matches(f.Name) == named && f != c.setupMethod(c.group) {
 				changes = append(changes, func(g *guess) { g.connect, g.configure = true, f })
+			}
+		}
+		for _, owner := range g.outline.Groups[1:] { // as for store.lock = function () {}
+			for _, f := range owner.Functions {
+				if named && owner.Make == outline.Existing && strings.HasPrefix(c.acquire.Path, owner.Path+".") && initName.matches(f.Name) {
+					f.Path = owner.Path + f.Path
+					changes = append(changes, func(g *guess) { g.connect, g.initializer = true, &f })
+				}
 			}
 		}
 		if named && len(g.files.Files) > 1 {

@@ -9,6 +9,7 @@ import (
 	"strconv"
 	"strings"
 
+	"lockstep/server/internal/program/bundle"
 	"lockstep/server/internal/program/outline"
 )
 
@@ -21,6 +22,7 @@ var (
 	clientType    = anyWord(`^((io )?redis( client( type)?)?|ioredis|valkey|cluster|vercel kv)$`)
 	getterName    = lastWord(`redis|redis (client|connection|instance)|get client`)
 	configName    = anyWord(`config\w*|settings|env`)
+	redisName     = anyWord(`(io)?redis|valkey`)
 	errorName     = lastWord(`error|exception`)
 
 	// usualImports are the packages that snippets use without importing them.
@@ -113,6 +115,14 @@ func (w *writer) standIn(v *outline.Value, label string) string {
 	if real := w.injection(v); real != "" {
 		return real
 	}
+	// Other packages have a createClient() too, and those that wrap Redis have their own calls.
+	if pkg, imported := strings.CutPrefix(label, "createClient ("); imported && !bundle.IsPath(pkg) && !strings.HasPrefix(pkg, "@/") {
+		if !redisName.matches(pkg) {
+			return w.missingValue(v, label)
+		}
+		w.foreignClient = true
+		return "() => " + w.newClient()
+	}
 	if known := knownStandIn(v); known != "" {
 		w.replaced = append(w.replaced, nameOf(v))
 		return known
@@ -142,6 +152,14 @@ func (w *writer) standIn(v *outline.Value, label string) string {
 		return quote("app:")
 	case holdsClient(v) || hasSettings(v):
 		return w.standInObject(v, func(m *outline.Value) string { return label + "." + m.Name })
+	}
+	return w.missingValue(v, label)
+}
+
+func (w *writer) missingValue(v *outline.Value, label string) string {
+	if label == w.invented && label != "" {
+		w.replaced = append(w.replaced, label)
+		return invention(v)
 	}
 	w.missing = append(w.missing, missingValue{label, v})
 	return "driver.missing(" + quote(label) + ")"
@@ -263,7 +281,7 @@ func (w *writer) setupLines() (lines []string) {
 	}
 	for _, module := range w.outline.Imports {
 		var exports string
-		if whole := module.Called || module.Constructed || isClient(module) || module.Alias != "" && (len(module.Members) == 0 || knownStandIn(module) != ""); whole {
+		if whole := module.Called || module.Constructed || isClient(module) || module.Name == "config" && isConfigService(module) || module.Alias != "" && (len(module.Members) == 0 || knownStandIn(module) != ""); whole {
 			exports = w.standIn(module, module.Name)
 			if exports == "undefined" {
 				exports = "{}"

@@ -50,6 +50,7 @@ type guess struct {
 	lingers     bool              // a subscription keeps a refused client alive, which would look like waiting
 	leaseMs     int               // the TTL that a trial showed
 
+	invented    string            // the label of the missing value that yields a random text, or ""
 	fakes       bool              // use stand-ins instead of the project's own services
 	container   bool              // construct the object as the project's framework would
 	inherited   bool              // an imported base class has a constructor, which gets stand-ins
@@ -116,6 +117,7 @@ type writer struct {
 
 	hasKey, hasLimit, sharesInstance    bool
 	usesClient, usesNodes, hasNumericID bool
+	foreignClient                       bool // the driver's client replaces that of a package which Lockstep lacks
 	defaultTTL, guessedUnit, omitted    bool
 	guessedOptional                     bool   // an option was left out, although nothing says that it may be
 	keyParam                            string // the parameter that was taken for the key

@@ -312,6 +312,7 @@ func (r *reader) class(g Group, name string, class ast.Expression) Group {
 		u.read(body)
 		u.keepProperties()
 		u.read(fieldInitializers(class))
+		u.read(getters(class))
 		for _, m := range methods {
 			if m.value != constructor {
 				u.read(m.value)
@@ -331,6 +332,17 @@ func fieldInitializers(class ast.Expression) (found []ast.Expression) {
 		for _, element := range literal.Body {
 			if field, ok := element.(*ast.FieldDefinition); ok && field.Initializer != nil {
 				found = append(found, field.Initializer)
+			}
+		}
+	}
+	return found
+}
+
+func getters(class ast.Expression) (found []ast.Expression) {
+	if literal, ok := class.(*ast.ClassLiteral); ok {
+		for _, element := range literal.Body {
+			if method, ok := element.(*ast.MethodDefinition); ok && method.Kind == ast.PropertyKindGet {
+				found = append(found, method.Body)
 			}
 		}
 	}
@@ -357,6 +369,7 @@ func (r *reader) injected(class ast.Expression, methods []property) []*Value {
 	u := r.newUsage()
 	this := &Value{}
 	u.roots["this"] = this
+	u.read(getters(class))
 	for _, m := range methods {
 		u.read(m.value)
 	}
