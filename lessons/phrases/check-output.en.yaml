@@ -37,5 +37,6 @@ check-output.sarif.private: "The message is left out because it could quote a va
 check-output.allow.empty: "This comment names no requirement. Write, for example, lockstep-allow owner-only-release."
 check-output.allow.unknown: "This comment allows {id}, which is not a requirement. Copy the id from the finding."
 check-output.allow.unused: "There is no {id} finding here to allow. Remove the comment, or move it to the finding’s line."
-check-output.unchecked-hint: "Some requirements were not checked, often because an error has to be fixed first. --verbose gives the reasons."
+check-output.unchecked-hint: "Some requirements can be checked only after the errors are fixed."
+check-output.elsewhere: "{message} See {position}."
 check-output.unused-variable: "--env sets {name}, but the checked code does not mention that name. Check its spelling."

@@ -36,5 +36,6 @@ check-output.sarif.private: "Mesej ini ditinggalkan kerana mungkin memetik nilai
 check-output.allow.empty: "Komen ini tidak menamakan sebarang keperluan. Contohnya, tulis lockstep-allow owner-only-release."
 check-output.allow.unknown: "Komen ini membenarkan {id}, tetapi tiada keperluan dengan nama itu. Salin id daripada penemuan."
 check-output.allow.unused: "Tiada penemuan {id} di sini. Buang komen ini, atau pindahkannya ke baris penemuan itu."
-check-output.unchecked-hint: "Ada keperluan yang tidak disemak, selalunya kerana ralat perlu dibetulkan dahulu. --verbose memberikan sebabnya."
+check-output.unchecked-hint: "Ada keperluan yang hanya boleh disemak selepas ralat dibetulkan."
+check-output.elsewhere: "{message} Lihat {position}."
 check-output.unused-variable: "--env menetapkan {name}, tetapi nama itu tiada dalam kod yang disemak. Semak ejaannya."

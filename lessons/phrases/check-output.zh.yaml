@@ -36,5 +36,6 @@ check-output.sarif.private: "这条消息可能包含 --env 的值，因此已�
 check-output.allow.empty: "这条注释没有指明要求，应写成 lockstep-allow owner-only-release 这样的形式。"
 check-output.allow.unknown: "这条注释豁免的 {id} 不是任何一项要求，请从检查结果中复制 id。"
 check-output.allow.unused: "这里没有 {id} 问题需要豁免。请删除这条注释，或把它移到问题所在的行。"
-check-output.unchecked-hint: "有些要求未检查，通常是因为需要先修复错误。加上 --verbose 可查看原因。"
+check-output.unchecked-hint: "有些要求要等错误修复之后才能检查。"
+check-output.elsewhere: "{message}（见 {position}）"
 check-output.unused-variable: "--env 设置了 {name}，但被检查的代码里没有这个名字。请检查拼写。"

@@ -58,7 +58,7 @@ func TestCheckStrictFailsOnWhatWasNotChecked(t *testing.T) {
 	testenv.Long(t)
 	// An error that ends the check leaves the other requirements unchecked, even if it is allowed.
 	file := programFile(t, strings.Replace(plainDelete, ", 'NX'", "", 1))
-	expectOutput(t, []string{"check", file}, 1, "--verbose gives the reasons")
+	expectOutput(t, []string{"check", file}, 1, "only after the errors are fixed")
 	checkOutput(t, 0, file, "--allow", "mutual-exclusion")
 	expectOutput(t, []string{"check", file, "--allow", "mutual-exclusion", "--strict"}, 1, "Not checked: ", "--strict fails")
 }
@@ -70,6 +70,15 @@ func TestCheckFolderFailsIfNothingWasJudged(t *testing.T) {
 	t.Chdir(writeProject(t, map[string]string{"lock.js": source}))
 	expectOutput(t, []string{"check", "lock.js"}, 0, "0 requirements passed")
 	expectOutput(t, []string{"check", "."}, 2, "0 fully, 0 in part, 1 not at all", "could not check the lock in lock.js")
+}
+
+func TestCheckFolderNamesTheCallerThatWasNotChecked(t *testing.T) {
+	testenv.Long(t)
+	t.Chdir(writeProject(t, map[string]string{
+		"lock.js": plainDelete,
+		"app.js":  "import {withLock} from './lock.js'\nexport const refund = (id) => withLock(id, () => 1)",
+	}))
+	expectOutput(t, []string{"check", "."}, 1, "app.js: not checked: ", "See lock.js:4.")
 }
 
 func TestCheckWarnsAboutAnUnusedVariable(t *testing.T) {

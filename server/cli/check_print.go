@@ -170,7 +170,7 @@ func (p *checkPrinter) closingLines(text output.Text) (lines []string) {
 	}) {
 		lines = append(lines, text.Hint("web-hint"))
 	}
-	if !text.Verbose && some(func(r *output.Result) bool { return r.Fails() && r.SkipsRequirements() }) {
+	if !text.Verbose && some((*output.Result).Blocked) {
 		lines = append(lines, text.Hint("unchecked-hint"))
 	}
 	if some(func(r *output.Result) bool { return r.Error != nil && r.Found }) {

@@ -210,7 +210,7 @@ func (p *processPrinter) print(result *output.Result, findings []lockcheck.Findi
 	if len(findings) > 0 && !p.command.Web {
 		lines = append(lines, "", p.text.Hint("process-web-hint"))
 	}
-	if !p.command.Verbose && result.Fails() && result.SkipsRequirements() {
+	if !p.command.Verbose && result.Blocked() {
 		lines = append(lines, p.text.Hint("unchecked-hint"))
 	}
 	if p.failsStrictly(result) {

@@ -73,7 +73,7 @@ func (b *Builder) AddReport(r *Result, report *lockcheck.Report) {
 	r.Passed = append(r.Passed, report.Passed...)
 	r.Trivial = append(r.Trivial, report.Trivial...)
 	for _, s := range report.NotChecked {
-		r.NotChecked = append(r.NotChecked, NotChecked{s.ID, s.Reason.In(c), s.Inapplicable})
+		r.NotChecked = append(r.NotChecked, NotChecked{s.ID, s.Reason.In(c), s.Inapplicable, s.Cause != ""})
 	}
 	for _, l := range report.Limits {
 		r.Limits = append(r.Limits, Limit{l.ID, l.Text.In(c), Replay{b.Link(l.Replay), l.Replay.At}})

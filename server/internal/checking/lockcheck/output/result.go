@@ -89,6 +89,8 @@ type NotChecked struct {
 	ID           lockcheck.ID `json:"id"`
 	Reason       string       `json:"reason"`
 	Inapplicable bool         `json:"inapplicable,omitempty"`
+
+	blocked bool // a finding kept it from being checked
 }
 
 // Limit is a failure that defeats any lease-based lock.
@@ -130,12 +132,12 @@ func (r *Result) Unanswered() bool {
 
 // Incomplete reports whether some code, or a requirement that applies, was not checked.
 func (r *Result) Incomplete() bool {
-	return r.Error != nil || len(r.UncheckedCode) > 0 || r.SkipsRequirements()
+	return r.Error != nil || len(r.UncheckedCode) > 0 || slices.ContainsFunc(r.NotChecked, func(n NotChecked) bool { return !n.Inapplicable })
 }
 
-// SkipsRequirements reports whether a requirement that applies was not checked.
-func (r *Result) SkipsRequirements() bool {
-	return slices.ContainsFunc(r.NotChecked, func(n NotChecked) bool { return !n.Inapplicable })
+// Blocked reports whether r fails, and its findings kept other requirements from being checked.
+func (r *Result) Blocked() bool {
+	return r.Fails() && slices.ContainsFunc(r.NotChecked, func(n NotChecked) bool { return n.blocked })
 }
 
 // MarkRepeats makes text and SARIF report a finding only once when several files import its

@@ -1,6 +1,7 @@
 package output
 
 import (
+	"path/filepath"
 	"slices"
 	"strings"
 
@@ -99,7 +100,11 @@ func (t Text) Finding(f *Finding) []string {
 // Conclusion returns the lines that follow a result's findings.
 func (t Text) Conclusion(r *Result) (lines []string) {
 	if r.Error != nil && r.Found {
-		lines = append(lines, t.diagnostic(r.Error.Position, "not checked", yellow, r.Error.Message))
+		at, message := r.Error.Position, r.Error.Message
+		if filepath.Clean(at.File) != filepath.Clean(r.File) { // that import may have a result of its own
+			at, message = Position{File: r.File}, t.say("elsewhere", "message", message, "position", at.String())
+		}
+		lines = append(lines, t.diagnostic(at, "not checked", yellow, message))
 	}
 	for _, n := range r.Notes {
 		lines = append(lines, t.diagnostic(n.Position, "note", cyan, n.Message))
@@ -143,12 +148,13 @@ func (t Text) Conclusion(r *Result) (lines []string) {
 }
 
 // unchecked gives the reasons for requirements that neither passed nor failed. Beside an error,
-// the reason is usually that error.
+// it omits those that only wait for its fix, and those that do not apply.
 func (t Text) unchecked(r *Result) (lines []string) {
+	skipped := slices.Clone(r.NotChecked)
 	if r.Fails() && !t.Verbose {
-		return nil
+		skipped = slices.DeleteFunc(skipped, func(n NotChecked) bool { return n.blocked || n.Inapplicable })
 	}
-	for _, group := range groupByReason(r.NotChecked) {
+	for _, group := range groupByReason(skipped) {
 		key := "not-checked"
 		if group.inapplicable {
 			key = "inapplicable"
