@@ -387,7 +387,9 @@ func (s *inlineSearch) path(t inlineTarget, r *inline.Result, w *inlineWriter) *
 	}
 	path := s.result(t.title(), w.driver(c), append(list, w.argumentAssumptions()...))
 	path.NoRelease, path.Untested = r.NoRelease, w.untested()
-	path.Gaps = s.gaps(r, w)
+	if path.Gaps = s.gaps(r, w); t.function().Spawns > 0 {
+		path.Gaps = append(path.Gaps, Gap{Kind: UnawaitedCall, File: trace.ProgramFile, Line: t.function().Spawns})
+	}
 	for _, reading := range r.Readings {
 		question := text("inline.doubt."+string(reading.Doubt), "function", t.title(), "call", reading.Site.Text, "line", lineList([]inline.Site{reading.Site}))
 		path.Readings = append(path.Readings, Reading{Question: question, Program: s.files.WithDriver(w.driver(reading.Choices)).Program()})

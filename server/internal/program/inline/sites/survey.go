@@ -30,6 +30,8 @@ type Function struct {
 
 	Attempts int `json:",omitempty"` // the calls in its own body that may acquire a lock
 
+	Spawns int `json:",omitempty"` // the line of an async function that it calls in place without await, or 0
+
 	// For a decorator, Injected gives the class that it injects into each property of this.
 	Injected map[string]string `json:",omitempty"`
 
@@ -83,6 +85,9 @@ func Survey(statements []ast.Statement, locate Locator) (found []Function) {
 		_, code := astwalk.Function(c.literal)
 		own, _ := g.read(code)
 		f.Through, f.Direct = g.through(c, closures), own.acquires
+		if task := spawnedBy(c, closures); task != nil {
+			f.Spawns = task.line
+		}
 		if f.Decorator {
 			f.Injected = c.injected()
 		}
@@ -119,6 +124,26 @@ func Survey(statements []ast.Statement, locate Locator) (found []Function) {
 // the other methods of that class can call it.
 func IsPrivateMethod(name string) bool {
 	return strings.HasSuffix(strings.TrimRight(name, "0123456789"), "_fn")
+}
+
+// spawnedBy returns a function inside c that is started as in const task = (async () => {})(), or nil.
+func spawnedBy(c *closure, closures []*closure) *closure {
+	for _, inner := range closures {
+		if callee, _ := inner.receiver(); callee != inner.literal || !slices.Contains(inner.ancestors, any(c.literal)) || !contains[*ast.AwaitExpression](inner.literal) {
+			continue
+		}
+	chain:
+		for _, node := range slices.Backward(inner.ancestors) {
+			switch node.(type) {
+			case *ast.CallExpression, *ast.DotExpression: // such as catch() and finally()
+			case *ast.Binding, *ast.ExpressionStatement:
+				return inner
+			default:
+				break chain
+			}
+		}
+	}
+	return nil
 }
 
 // scriptAwaits returns the entry file's top-level awaits and promise chains.
