@@ -3,7 +3,6 @@
 package liveview
 
 import (
-	"cmp"
 	"slices"
 
 	"lockstep/sim/trace"
@@ -54,7 +53,12 @@ func Trim(s *trace.State) {
 	for i := range s.Nodes {
 		n := &s.Nodes[i]
 		if extra := len(n.Keys) - maxKeys; extra > 0 {
-			cutoff := slices.SortedFunc(slices.Values(n.Keys), func(a, b trace.HeldKey) int { return cmp.Compare(a.Set, b.Set) })[extra-1].Set
+			times := make([]trace.Time, len(n.Keys))
+			for j := range n.Keys {
+				times[j] = n.Keys[j].Set
+			}
+			slices.Sort(times)
+			cutoff := times[extra-1]
 			n.Keys = slices.DeleteFunc(n.Keys, func(k trace.HeldKey) bool { return k.Set <= cutoff && !slices.Contains(locks, k.Name) })
 		}
 	}

@@ -110,16 +110,16 @@ func (r *Rubric) Decode(saved string) string {
 			ids = append(ids, string('a'+index-'0'))
 		}
 	}
-	var answer []byte
+	var answer []string
 	for _, id := range ids {
 		index := slices.Index(r.OptionIDs, id)
 		if index < 0 {
 			return ""
 		}
-		answer = append(answer, '0'+byte(index))
+		answer = append(answer, string(rune('0'+index)))
 	}
 	if r.Kind == Multiple {
 		slices.Sort(answer) // the page reports choices in page order
 	}
-	return string(answer)
+	return strings.Join(answer, "")
 }

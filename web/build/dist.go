@@ -76,6 +76,9 @@ func (d dist) writeEncoded(name string, body []byte, compress func(io.Writer) io
 	return int64(b.Len()), d.replace(name, b.Bytes())
 }
 
+// brotliWindowBits sets a window of 8 MiB, which covers the whole viewer. The default is 4 MiB.
+const brotliWindowBits = 23
+
 // compression holds the level for each encoder.
 type compression struct{ brotli, gzip int }
 
@@ -87,8 +90,10 @@ var (
 // encoders returns the encodings that package web serves, by file suffix.
 func (c compression) encoders() map[string]func(io.Writer) io.WriteCloser {
 	return map[string]func(io.Writer) io.WriteCloser{
-		"":    func(w io.Writer) io.WriteCloser { return nopCloser{w} },
-		".br": func(w io.Writer) io.WriteCloser { return brotli.NewWriterLevel(w, c.brotli) },
+		"": func(w io.Writer) io.WriteCloser { return nopCloser{w} },
+		".br": func(w io.Writer) io.WriteCloser {
+			return brotli.NewWriterOptions(w, brotli.WriterOptions{Quality: c.brotli, LGWin: brotliWindowBits})
+		},
 		".gz": func(w io.Writer) io.WriteCloser {
 			z, err := gzip.NewWriterLevel(w, c.gzip)
 			if err != nil {
