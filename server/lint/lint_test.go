@@ -174,7 +174,6 @@ func TestRequiredParts(t *testing.T) {
 		{"quiz", "", fenced("quiz", ""), "a quiz"},
 		{"break", "", fenced("challenge", "kind: break\n"), "a challenge of kind break"},
 		{"repair", "", fenced("challenge", "kind: repair\n"), "a challenge of kind repair"},
-		{"source", "", fenced("source", ""), "a source block"},
 		{"code", "", fenced("code", ""), "a code block"},
 		{"summary", "{#other}", regexp.MustCompile(`\{#in-short\}`), "a summary: a heading ## In short {#in-short}"},
 		{"reading", "\n\n- ", regexp.MustCompile(`\n## .* \{#read-on\}\n|, \[[^\]]*\]\(first#read-on\)`), "a reading list: a heading ## Further reading {#read-on}"},

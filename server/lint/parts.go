@@ -22,7 +22,6 @@ var requiredParts = []requiredPart{
 	{"a quiz", hasBlock(func(*lesson.Quiz) bool { return true })},
 	{"a challenge of kind break", hasBlock(func(x *lesson.Challenge) bool { return x.Kind == lesson.ChallengeBreak })},
 	{"a challenge of kind repair", hasBlock(func(x *lesson.Challenge) bool { return x.Kind == lesson.ChallengeRepair })},
-	{"a source block", hasBlock(func(*lesson.Source) bool { return true })},
 	{codePart, hasBlock(func(*lesson.Code) bool { return true })},
 	{"a summary: a heading ## In short {#in-short}", hasHeading("in-short")},
 	{"a reading list: a heading ## Further reading {#read-on}", hasHeading("read-on")},
