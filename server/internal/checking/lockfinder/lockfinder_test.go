@@ -62,6 +62,8 @@ func TestEvidence(t *testing.T) {
 		"service.ts":    {"class A { async acquireLock(k) { return !await this.cacheService.exists(k) && this.cacheService.set(k, 1) }\n release(k) { this.cacheService.del(k) } }", Suspected},
 		"field.js":      {"export const acquireLock = (r, k) => r.call('HSETEX', 'locks', 'FNX', 'PX', 500, 'FIELDS', 1, k, 1)", Definition},
 		"request.js":    {"export default (redis, res) => { redis.set('k', 'LOCKED'); res.on('finish', () => redis.expire('k', 0)) }", Suspected},
+		"locker.ts":     {"const script = readFileSync('take.lua'); export const take = (k) => run(script, k)", Named},
+		"sdk.ts":        {"import { RedlockService } from '@company/sdk'\nexport const run = (redlock: RedlockService) => redlock.lock('a')", Caller},
 		"caller.js":     {"import { acquireLock as getLock } from './lock.js'\nawait getLock()", Caller},
 		"barrel.ts":     {"import { acquireLock } from '@app/shared'\nawait acquireLock()", Caller},
 		"injected.ts":   {"import { JobLock } from '@app/shared'\nclass A { constructor(private l: JobLock) {}\n async run() { await this.l.acquire() } }", Caller},
@@ -73,6 +75,7 @@ func TestEvidence(t *testing.T) {
 		"account.js":   {"export const lockAccount = (id) => redis.setex(id, 60, 1), unlockAccount = (id) => redis.del(id)", none},
 		"status.js":    {"import { isLocked } from './lock.js'\nawait isLocked()", none},
 		"table.js":     {strings.Repeat("export const rows = []\n", 60000), none},
+		"expired.js":   {"await orders.clearExpiredLocks()", none},
 		"screen.js":    {"import { screen } from './device.js'\nawait screen.lock()", none},
 	}
 	sources := map[string]string{}

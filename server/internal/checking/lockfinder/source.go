@@ -3,6 +3,7 @@ package lockfinder
 import (
 	"bytes"
 	"fmt"
+	"iter"
 	"os"
 	"path"
 	"path/filepath"
@@ -65,7 +66,7 @@ func mayMatter(text string) bool {
 }
 
 // activeWords are parts of names, one of which occurs in any code that acquires a lock.
-var activeWords = []string{"redis", "valkey", "redlock", "kv", "cache", "await", ".then", "@", "release", "unlock", "withlock"}
+var activeWords = []string{"redis", "valkey", "redlock", "kv", "cache", "await", ".then", "@", "release", "unlock", "withlock", ".lua"}
 
 // normalize returns code without comments, types and optional white space, so that none of them can
 // affect the search. Text that does not parse is returned unchanged; the check reports its error.
@@ -86,59 +87,56 @@ func normalize(file, text string) string {
 	return text
 }
 
-// These match normalized code.
-var (
-	conditionalWrite = regexp.MustCompile("(?i)[\"'`]f?nx\\\\?[\"'`]|[{,]\\s*nx\\s*[:,}]|\\bh?setnx|\\.setIf(Not|Absent)")
-	lockLibrary      = regexp.MustCompile(`new ([\w$]+\.)*Redlock\b|["'](redlock(-universal)?|redis-(semaphore|lock)|(node|simple)-redis-(warlock|mutex)|@(sesamecare-oss/redlock|upstash/lock|microfleet/ioredis-lock)|ioredis-lock)["']`)
-	otherLibrary     = regexp.MustCompile(`(?:from|require\()["'](@[\w.-]+/)?[\w.-]*redlock[\w.-]*["']|(?:from|require\()["'](@?[\w.-]*redis[\w.-]*[/.-]|@[\w.-]+/[\w.-]*redis[\w.-]*-)(lock|locks|mutex)["']`)
-	plainWrite       = regexp.MustCompile(`(?i)\.(p?setex|set|getset|incr|eval|evalsha|zadd|sadd|hset|defineCommand|sendCommand)(Async)?\(`)
-	deletion         = regexp.MustCompile(`(?i)\.(del|delete|unlink|decr|eval|evalsha|zrem|srem|hdel|getdel|defineCommand)(Async)?\(|\.p?expire(Async)?\([^,()]+,-?[01]\b|\(\[?["'](h?del|delex|unlink)["']`)
-	scriptedDeletion = regexp.MustCompile(`(?i)redis\.p?call\(\s*\\?["']del\b`)
-	redisName        = regexp.MustCompile(`(?i)redis|valkey|\bkv\b|cache(service|manager|client)`)
-	releaseStep      = regexp.MustCompile(`(?i)acquire|release|\bfinally\b|onFinished|\.(on|once)\(["'](finish|close)["']`)
-
-	identifier  = regexp.MustCompile(`[A-Za-z_$][\w$]*`)
-	call        = regexp.MustCompile(`([A-Za-z_$][\w$]*)\(`)
-	declaration = regexp.MustCompile(`(?:async function|function|class|async) ([\w$]+)|([\w$]+)=(?:async\b|function\b|class\b|new )`)
-	specifier   = regexp.MustCompile(`(?:from|import|require\()\s*["']([^"']+)["']`)
-)
-
+// describe reads normalized code.
 func describe(file, code string) *source {
-	s := &source{path: file, evidence: weigh(filepath.Base(file), code)}
-	for _, name := range identifier.FindAllString(code, -1) {
-		if namesLock(name) && !slices.Contains(s.mentions, name) {
+	s := &source{path: file}
+	for start, end := range identifiers(code) {
+		before, name, after := code[:start], code[start:end], code[end:]
+		if name == "from" || name == "import" || name == "require" {
+			if match := specifier.FindStringSubmatch(after); match != nil {
+				s.imports = append(s.imports, moduleName(match[1]))
+			}
+		}
+		s.acquires = s.acquires || strings.HasPrefix(after, "(") && namesAcquire(name)
+		if !namesLock(name) {
+			continue
+		}
+		if !slices.Contains(s.mentions, name) {
 			s.mentions = append(s.mentions, name)
 		}
-	}
-	for _, match := range declaration.FindAllStringSubmatch(code, -1) {
-		if name := match[1] + match[2]; namesLock(name) && len(words(name)) > 1 {
+		declares := slices.ContainsFunc([]string{"function ", "class ", "async "}, func(keyword string) bool { return strings.HasSuffix(before, keyword) })
+		if (declares || initializer.MatchString(after)) && len(words(name)) > 1 {
 			s.declared = append(s.declared, name)
 		}
 	}
-	for _, match := range specifier.FindAllStringSubmatch(code, -1) {
-		s.imports = append(s.imports, moduleName(match[1]))
+	s.evidence = weigh(filepath.Base(file), code)
+	if s.acquires && slices.ContainsFunc(s.mentions, func(name string) bool { return slices.Contains(words(name), "redlock") }) {
+		s.evidence = max(s.evidence, Caller) // the lock may be in any package
 	}
-	s.acquires = slices.ContainsFunc(call.FindAllStringSubmatch(code, -1), func(match []string) bool { return namesAcquire(match[1]) })
 	return s
 }
 
-// weigh says how certain it is that code acquires a lock itself. SET NX alone is not enough,
-// because caches and idempotency keys use it too. Nor is a name, because accounts are locked too.
-func weigh(fileName, code string) Evidence {
-	conditional, named := conditionalWrite.MatchString(code), namesLock(code)
-	switch {
-	case lockLibrary.MatchString(code), conditional && (named || scriptedDeletion.MatchString(code)):
-		return Definition
-	case otherLibrary.MatchString(code):
-		return Caller
-	case namesLock(fileName) && plainWrite.MatchString(code) && deletion.MatchString(code) && redisName.MatchString(code):
-		return Named
-	case !deletion.MatchString(code) || !releaseStep.MatchString(code):
-		return none
-	case conditional, named && plainWrite.MatchString(code) && redisName.MatchString(code):
-		return Suspected
+// These match the code that follows an identifier.
+var (
+	initializer = regexp.MustCompile(`^=(async\b|function\b|class\b|new )`)
+	specifier   = regexp.MustCompile(`^\(?\s*["']([^"'\n]+)["']`)
+)
+
+// identifiers yields the start and end of each word of code, including those in strings.
+func identifiers(code string) iter.Seq2[int, int] {
+	inWord := func(b byte) bool {
+		return 'a' <= b && b <= 'z' || 'A' <= b && b <= 'Z' || '0' <= b && b <= '9' || b == '_' || b == '$'
 	}
-	return none
+	return func(yield func(int, int) bool) {
+		for start, end := 0, 0; start < len(code); start = end + 1 {
+			for end = start; end < len(code) && inWord(code[end]); {
+				end++
+			}
+			if end > start && !yield(start, end) {
+				return
+			}
+		}
+	}
 }
 
 // calls reports whether s seems to acquire the lock that another file defines.
