@@ -1,6 +1,9 @@
 package run
 
 import (
+	"bytes"
+	"compress/flate"
+	"io"
 	"slices"
 	"unicode/utf8"
 )
@@ -21,8 +24,8 @@ func (r *Run) inflatePrograms() bool {
 	left := MaxLinkSource
 	for i := range r.Params {
 		if p := &r.Params[i]; p.IsProgram() {
-			source, ok := decompress(p.Value, left)
-			if !ok || !utf8.ValidString(source) {
+			source, ok := inflate(p.Value, left)
+			if !ok {
 				return false
 			}
 			cacheCompressed(source, p.Value)
@@ -30,4 +33,12 @@ func (r *Run) inflatePrograms() bool {
 		}
 	}
 	return true
+}
+
+// inflate decompresses a program. It reports false unless the input is exactly one stream whose
+// text fits within the limit.
+func inflate(compressed string, limit int) (string, bool) {
+	in := bytes.NewReader([]byte(compressed))
+	source, err := io.ReadAll(io.LimitReader(flate.NewReader(in), int64(limit)+1))
+	return string(source), err == nil && in.Len() == 0 && len(source) <= limit && utf8.Valid(source)
 }

@@ -1,7 +1,5 @@
 package run
 
-import "lockstep/internal/inflate"
-
 // The browser gets every program from a link, so it reuses the bytes that it has read.
 // Its links then equal the server's, and it downloads no compressor.
 var deflated = make(map[string]string)
@@ -12,8 +10,3 @@ func deflate(source string) (string, bool) {
 }
 
 func cacheCompressed(source, compressed string) { deflated[source] = compressed }
-
-func decompress(compressed string, limit int) (string, bool) {
-	source, ok := inflate.Decode(compressed, limit)
-	return string(source), ok
-}

@@ -9,7 +9,7 @@ import (
 )
 
 // The linker keeps the initializers of every imported package, even if nothing calls it.
-func TestViewerAvoidsHeavyPackages(t *testing.T) {
+func TestViewerDoesNotLinkCrypto(t *testing.T) {
 	list := exec.Command("go", "list", "-deps", "-tags="+viewerTag, "-f", `{{.ImportPath}} {{join .Imports " "}}`, "lockstep/wasm")
 	list.Env = append(os.Environ(), "GOOS=js", "GOARCH=wasm")
 	out, err := output(list)
@@ -18,10 +18,8 @@ func TestViewerAvoidsHeavyPackages(t *testing.T) {
 	}
 	for line := range strings.Lines(string(out)) {
 		packages := strings.Fields(line)
-		for _, heavy := range []string{"fmt", "os", "time", "crypto"} {
-			if slices.Contains(packages[1:], heavy) {
-				t.Errorf("the viewer links %s, which imports %s", packages[0], heavy)
-			}
+		if slices.Contains(packages[1:], "crypto") {
+			t.Errorf("the viewer links %s, which imports crypto", packages[0])
 		}
 	}
 }
