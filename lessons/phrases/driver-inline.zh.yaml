@@ -16,6 +16,7 @@ driver.inline.assume.ttl: "{name} 是过期时间（TTL），设为 {value}。"
 
 driver.inline.refuse.not-a-lock: "{function} 没有把 {key} 当作锁使用：它从不释放这个键，或者这个键挡不住其他客户端。它更像缓存、标记或计数器。如果它确实是锁，请编写驱动代码，在持有锁期间调用 work()。"
 driver.inline.refuse.no-work: "{function} 在持有 {key} 期间没有 await 任何操作，因此没有需要保护的业务逻辑。如果业务逻辑是同步的或没有被 await，请从 lockstep 模块导入 work，并在该处调用 await work()。"
+driver.inline.refuse.delegated: "{function} 只是调用了导入的代码，由那段代码获取 {key}、在这一行执行业务逻辑并释放锁。请改为检查这一行所在的文件。"
 driver.inline.refuse.failed: "Lockstep 用替代实现调用 {function} 时出错：{error}"
 driver.inline.refuse.unfinished: "Lockstep 用替代实现调用 {function} 时，它没有执行完。"
 driver.inline.refuse.keys-differ: "两个调用 {function} 的客户端使用了不同的键，因此没有竞争同一把锁。"

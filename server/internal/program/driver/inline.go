@@ -324,14 +324,21 @@ func (s *inlineSearch) refuse(t inlineTarget, r *inline.Result, w *inlineWriter)
 	switch {
 	case r.Verdict == inline.Shared && slices.ContainsFunc(s.plan.Refused, lacksValue):
 		// Without that value, the function may have got no further than its queue of waiters.
-	case r.Verdict == inline.NotALock:
+	case r.Verdict == inline.NotALock || r.Verdict == inline.Delegated:
 		refusal.Kind = NoLock
 		s.remarks = append(s.remarks, refusal)
 	case r.Verdict == inline.NoKey || r.Verdict == inline.NoWork || r.Verdict == inline.Failed && r.IsData:
 		if r.Verdict == inline.NoWork {
 			refusal.Kind = NoWork
 		}
-		s.remarks = slices.Insert(s.remarks, 0, refusal)
+		// The likeliest function is searched first, so its problem stays ahead of those of its callers.
+		before := slices.IndexFunc(s.remarks, func(other *Refusal) bool {
+			return other.Kind == NoLock || other.Kind == NoWork && refusal.Kind != NoWork
+		})
+		if before < 0 {
+			before = len(s.remarks)
+		}
+		s.remarks = slices.Insert(s.remarks, before, refusal)
 	case !slices.ContainsFunc(s.plan.Refused, func(other *Refusal) bool { return other.File == refusal.File && other.Line == refusal.Line }):
 		s.dropRefusal(t)
 		s.plan.Refused = append(s.plan.Refused, refusal)

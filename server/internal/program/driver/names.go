@@ -62,6 +62,7 @@ var (
 	acquireName   = anyWord(`ac?c?quire\w*|obtain|claim`)
 	lockoutName   = anyWord(`account|user|login|out|ip|card|wallet`)
 	plainName     = anyWord(`^(try |get |set )?lock$`)
+	lockKeyName   = anyWord(`^(try )?lock keys?$`) // such a function either builds the name of a key or locks it
 	semaphoreName = anyWord(`semaphores?|permits|max concurren\w+`)
 	releaseName   = anyWord(`release\w*|un ?lock\w*|free|relinquish|resign|dispose|(del|delete|remove|clear|drop) (\w+ )?(lock|lease|mutex)`)
 	renewName     = anyWord(`watch ?dog|renew\w*|heart ?beat|extend\w*|extension|refresh\w*|prolong\w*|keep ?alive`)

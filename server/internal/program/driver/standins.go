@@ -102,7 +102,7 @@ func knownStandIn(v *outline.Value) string {
 		return "lockstep.sleep"
 	case v.Called && randomName.matches(name):
 		return "() => require('crypto').randomUUID()"
-	case errorName.matches(name) && !v.Called && len(v.Members) == 0 && identifier.MatchString(name) && name[0] >= 'A' && name[0] <= 'Z':
+	case (errorName.matches(name) || strings.HasSuffix(name, "Error")) && !v.Called && len(v.Members) == 0 && identifier.MatchString(name) && name[0] >= 'A' && name[0] <= 'Z':
 		return "class extends Error {}"
 	case telemetryName.matches(name):
 		return "driver.ignored"

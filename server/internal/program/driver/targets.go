@@ -130,7 +130,7 @@ func (t target) mayAcquire() bool {
 	case (releaseName.matches(name) || renewName.matches(name)) && !acquires, initName.matches(name), shutdownName.matches(name), forceName.matches(name):
 		return false
 	case t.named:
-		return !queryName.matches(name) || acquireName.matches(name) || t.style == wrapperStyle && t.acquire.Locks
+		return !queryName.matches(name) || acquireName.matches(name) || t.acquire.Locks && (t.style == wrapperStyle || lockKeyName.matches(name))
 	}
 	return t.acquire.Locks && !queryName.matches(name) && (t.style == wrapperStyle || !storageName.matches(name))
 }

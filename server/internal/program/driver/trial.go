@@ -108,11 +108,32 @@ func observe(events []trace.Event) *trial {
 	for i := range events {
 		o.Add(&events[i])
 	}
+	o.dropSetupWrites(events)
 	o.findHolder()
 	o.readMessages(events)
 	o.readCommands()
 	o.readLease()
 	return o.trial
+}
+
+// dropSetupWrites forgets the keys that clients use only before their first call, such as a key that
+// tests the connection. The function under test did not write them.
+func (o *observer) dropSetupWrites(events []trace.Event) {
+	ready := make(map[string]*trace.Event)
+	for i := range events {
+		var report struct{ Event string }
+		if e := &events[i]; e.Kind == trace.Log && e.What == "report" && ready[e.Who] == nil && json.Unmarshal([]byte(e.Detail), &report) == nil && report.Event == "ready" {
+			ready[e.Who] = e
+		}
+	}
+	used := make(map[string]bool)
+	for _, f := range o.Effects {
+		if f.Command != nil && (ready[f.Who] == nil || f.Seq > ready[f.Who].Seq) {
+			used[f.After.Name] = true
+		}
+	}
+	o.Effects = slices.DeleteFunc(o.Effects, func(f *history.Effect) bool { return !used[f.After.Name] })
+	o.Holds = slices.DeleteFunc(o.Holds, func(h *history.Hold) bool { return !used[h.Start.Key] })
 }
 
 // firstWrite returns the first change that a client made to the key that it is seen to hold, or

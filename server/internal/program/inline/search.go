@@ -50,6 +50,7 @@ const (
 	NoKey      Verdict = "no-key"      // the function creates no key that could be a lock
 	NotALock   Verdict = "not-a-lock"  // the key is a marker or data: it stays, or keeps nobody out
 	NoWork     Verdict = "no-work"     // nothing is awaited while the key exists
+	Delegated  Verdict = "delegated"   // an imported function acquires the lock, works and releases it
 	Failed     Verdict = "failed"      // the function failed, possibly because of a stand-in
 	KeysDiffer Verdict = "keys-differ" // two clients used different keys
 	Shared     Verdict = "shared"      // the key admits several clients on purpose
@@ -138,6 +139,8 @@ func Search(play Player, o Options) (*Result, error) {
 	case len(solo.candidates) == 0 && !o.Script && solo.finished() && solo.section.synchronousEnd() != nil:
 		solo.candidates, solo.Before = []*span{solo.section.synchronousEnd()}, true
 		err = s.contend(solo, r)
+	case len(solo.candidates) == 0 && solo.importedWork() != nil:
+		r.Verdict, r.Key, r.At = Delegated, solo.section.Name, solo.importedWork().Place
 	case len(solo.candidates) == 0:
 		r.refuse(solo, NoWork)
 	case solo.finished() && !solo.releases() && !solo.mayKeep():
@@ -183,6 +186,15 @@ func (s *search) try(c Choices, alone bool) (*attempt, error) {
 
 func (a *attempt) releases() bool {
 	return a.section != nil && a.section.release != nil && !a.section.onError
+}
+
+// importedWork returns the work under the attempt's lock if imported functions hold every lock
+// around work of their own, or else nil.
+func (a *attempt) importedWork() *span {
+	if slices.ContainsFunc(a.holder.holds(), func(h *hold) bool { return h.rank() > 0 && newSection(a.holder, h).importedWork() == nil }) {
+		return nil
+	}
+	return a.section.importedWork()
 }
 
 // mayKeep reports whether a key that stays is a lock all the same.

@@ -223,6 +223,19 @@ func (s *section) synchronousEnd() *span {
 	})
 }
 
+// importedWork returns the last call of a service under a lock that one imported function acquires
+// and releases. It returns nil if the entry file makes any call meanwhile.
+func (s *section) importedWork() *span {
+	own := filter(s.spans, func(a *span) bool { return a.File == trace.ProgramFile })
+	if s.release == nil || s.acquire.File == trace.ProgramFile || slices.ContainsFunc(own, func(a *span) bool { return s.covers(a.began) }) ||
+		!slices.ContainsFunc(own, func(a *span) bool { return a.during(s.acquire.sent) && a.during(s.release.sent) }) {
+		return nil
+	}
+	return last(s.spans, func(a *span) bool {
+		return s.covers(a.began) && a.value == "stand-in" && !a.Returned && !s.partOfLock(a) && !s.inRelease(a) && !responds.MatchString(a.Text)
+	})
+}
+
 // canThrow reports whether an error of something that an await waits for would reach it.
 func (s *section) canThrow(a *span) bool {
 	inner := filter(s.spans, func(b *span) bool { return !b.Plain && a.encloses(b) })

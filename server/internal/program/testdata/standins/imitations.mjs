@@ -38,6 +38,13 @@ print(_.merge({ a: { b: 1 }, c: 1 }, { a: { d: [2] }, c: undefined }), _.default
 print(_.get({ a: [{ b: 0 }] }, "a[0].b", 1), _.get(null, "a", 1), isEqual({ a: [1] }, { a: [1] }), isEqual([1], { 0: 1 }), [0, "", "a", [], { a: 1 }].map(_.isEmpty));
 print(_.omit({ a: 1, b: 2 }, ["a"]), _.pick({ a: 1, b: 2 }, "a", "c"), _.omitBy({ a: null, b: 0 }, _.isNil), _.chunk([1, 2, 3], 2), _.map([{ a: 1 }], "a"), _.find([{ a: 1 }, { a: 2 }], { a: 2 }));
 print(_.times(2, _.once(() => _.uniqueId("id"))), _.random(3, 3), _.clamp(9, 1, 5), ulid(1469918176385).slice(0, 10), ulid().length);
+// A top-level statement that names set() would be left out as a demonstration of a lock.
+const put = _["set"];
+print(put({ a: 1 }, "a.b[0].c", 2), put({}, ["a.b"], 1), put(null, "a", 1), ["a.b", ["a", "c"], "toString", "d.e"].map((path) => _.has({ a: { b: undefined }, "d.e": 0 }, path)), _.has(null, "a"));
+print(_.bind(Math.max, null, 3)(2), (0, _.bindAll({ n: 4, read() { return this.n; } }, "read").read)(), _.constant(1)(), [null, -0, [1, null, [2]], 7].map(_.toString), _.toUpper("a"), _.toLower(null));
+const rows = [{ k: "b", n: 1 }, { k: "a", n: 3 }, { k: "b", n: 2 }, { n: 0 }];
+print(_.groupBy(rows, "k"), _.keyBy(rows, "k"), _.uniqBy(rows, "k"), _.partition(rows, "n"), _.sortBy(rows, "k"), _.orderBy(rows, ["k", "n"], ["asc", "desc"]), _.sortBy([3, 10, 2]), _.sumBy(rows, "n"), _.sum([]));
+print(_.difference([1, 2, 3], [2], [3]), _.intersection([1, 1, 2], [1]), _.invert({ a: 1 }), _.mapKeys({ a: 1 }, (n, key) => key + n), _.flatMap([1], (n) => [n, n]), _.fromPairs(_.toPairs({ a: 1 })), _.first([1]), _.head([2]), _.round(1.005, 2), _.round(4060, -2));
 
 // Each wait is recorded instead of measured.
 const waits = [];
