@@ -68,3 +68,25 @@ test("an order that always fails moves to the dead-letter stream", options, asyn
   assert.equal(failures, 5);
   assert.deepEqual((await redis.xRange("orders:dead", "-", "+")).map((entry) => entry.message.order), ["bad"]);
 });
+
+test("a worker that starts on a full Redis gets past an order that always fails", options, async (t) => {
+  const { pods: [a], table, redis, startPod } = await startPods(t, "streams/idempotent.mjs", { pods: 1 });
+  t.mock.method(console, "error", () => {});
+  await redis.xGroupCreate("orders", "billing", "0", { MKSTREAM: true });
+  for (const order of ["bad", 1]) await a.handle("send", "", order);
+  // The first order has used up its deliveries, and Redis has no room for the dead letter.
+  await redis.xReadGroup("billing", "gone", { key: "orders", id: ">" }, { COUNT: 1 });
+  const [{ id }] = await redis.xRange("orders", "-", "+");
+  await redis.xClaim("orders", "billing", "gone", 0, id, { IDLE: 60_000, RETRYCOUNT: 5 });
+  const insert = table.insert.bind(table);
+  table.insert = (order, unique) => (order === "bad" ? Promise.reject(new Error("failure")) : insert(order, unique));
+  await redis.configSet("maxmemory", "1");
+  try {
+    await startPod("B");
+    await until(() => table.effects.length === 1);
+  } finally {
+    await redis.configSet("maxmemory", "0");
+  }
+  await drained(redis);
+  assert.equal(await redis.xLen("orders:dead"), 1);
+});

@@ -4,7 +4,9 @@ import (
 	"context"
 	"errors"
 	"testing"
+	"time"
 
+	"github.com/go-redsync/redsync/v4"
 	"github.com/redis/go-redis/v9"
 
 	library "lockstep/lessons/code/using-a-library"
@@ -46,6 +48,30 @@ func TestDebitRenewsAndStopsWhenTheLockIsLost(t *testing.T) {
 	if err := library.Debit(t.Context(), rs, b, "42"); !errors.Is(err, library.ErrLost) || b.debits != 1 {
 		t.Errorf("after losing the lock: %v, %d debits", err, b.debits)
 	}
+}
+
+func TestWithLockRenewsWhileACanceledTaskStops(t *testing.T) {
+	testenv.Long(t)
+	t.Parallel()
+	addrs := startServers(t, 1)
+	rdb := dial(t, addrs[0])
+	mutex := library.NewRedsync(addrs).NewMutex(invoiceLock, redsync.WithExpiry(6*time.Second), redsync.WithTimeoutFactor(0.5))
+	ctx, cancel := context.WithCancel(t.Context())
+	defer cancel()
+	err := library.WithLock(ctx, mutex, func(ctx context.Context) error {
+		cancel()
+		awaitCommandCount(t, rdb, "pexpire", 1)
+		return context.Cause(ctx)
+	})
+	if n := countKeys(t, []*redis.Client{rdb}, invoiceLock); !errors.Is(err, context.Canceled) || n != 0 {
+		t.Errorf("got %v and %d keys, want a cancellation and 0", err, n)
+	}
+}
+
+func TestIoredisSamplesLeaveAReplica(t *testing.T) {
+	testenv.Long(t)
+	t.Parallel()
+	runNode(t, "demoted.test.mjs", startServers(t, 1)...)
 }
 
 func TestUsingInJavaScript(t *testing.T) {

@@ -87,6 +87,28 @@ func TestKeep(t *testing.T) {
 	}
 }
 
+func TestWatchdogRenewsWhileCanceledWorkStops(t *testing.T) {
+	t.Parallel()
+	synctest.Test(t, func(t *testing.T) {
+		const ttl = 9 * time.Second
+		renewals := 0
+		w := watchdog.Watchdog{TTL: ttl, Bound: 100, Renew: func(ctx context.Context) (bool, error) {
+			renewals++
+			return true, ctx.Err()
+		}}
+		ctx, cancel := context.WithCancel(t.Context())
+		defer cancel()
+		err := w.Keep(ctx, time.Now().Add(ttl), func(ctx context.Context) error {
+			cancel()
+			time.Sleep(20 * time.Second)
+			return context.Cause(ctx)
+		})
+		if !errors.Is(err, context.Canceled) || renewals != 6 {
+			t.Errorf("got %v after %d renewals, want a cancellation after 6", err, renewals)
+		}
+	})
+}
+
 func TestWatchdogInJavaScript(t *testing.T) {
 	testenv.Long(t)
 	t.Parallel()

@@ -9,6 +9,8 @@ import Redis from "ioredis";
 export const client = new Redis(process.env.REDIS_URL, {
   commandTimeout: 1000,
   maxRetriesPerRequest: 0,
+  // A failover can leave the connection on a replica.
+  reconnectOnError: (err) => err.message.includes("READONLY"),
 });
 client.on("error", (err) => console.error("Redis:", err.message));
 

@@ -5,6 +5,8 @@
 import { randomUUID } from "node:crypto";
 import { createClient } from "redis";
 
+// If a failover leaves this connection on a replica, writes fail with
+// READONLY until you reconnect or restart the process.
 export const client = createClient({ url: process.env.REDIS_URL });
 client.on("error", (err) => console.error("Redis:", err.message));
 await withTimeout(client.connect(), 5000);

@@ -5,6 +5,8 @@
 import { WatchError, createClientPool } from "redis";
 
 // WATCH applies to a connection, so each sale borrows its own.
+// If a failover leaves this connection on a replica, writes fail with
+// READONLY until you reconnect or restart the process.
 export const pool = createClientPool({ url: process.env.REDIS_URL });
 pool.on("error", (err) => console.error("Redis:", err.message));
 await pool.connect();

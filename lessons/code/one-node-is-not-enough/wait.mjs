@@ -4,6 +4,8 @@ import { randomUUID } from "node:crypto";
 import { createClient } from "redis";
 
 // WAIT blocks its connection, so give the lock its own client.
+// If a failover leaves this connection on a replica, writes fail with
+// READONLY until you reconnect or restart the process.
 export const client = createClient({
   url: process.env.REDIS_URL,
   // WAIT only covers writes made on the same connection, so it

@@ -4,6 +4,8 @@
 import { createClient } from "redis";
 import { db } from "lockstep";
 
+// If a failover leaves this connection on a replica, every call is
+// admitted (READONLY) until you reconnect or restart the process.
 const redis = createClient({
   url: process.env.REDIS_URL,
   disableOfflineQueue: true, // fail at once while disconnected

@@ -14,6 +14,7 @@ public record FencedStock(RedissonClient redisson, JdbcTemplate db) {
   // or the token is stale. Call it outside any transaction.
   // If Redis loses its counter, every token is stale until you set
   // redisson_lock_token:{lock:stock-ITEM} to the row's fence.
+  // A call can hang if the client shuts down while it waits.
   // Limit (SIGTERM, lost reply): the key can stay until its TTL ends.
   // Limit (frozen database): it waits until JDBC's socketTimeout,
   // which is off by default.

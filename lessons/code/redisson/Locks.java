@@ -21,7 +21,9 @@ public class Locks {
     this.redisson = redisson;
   }
 
-  // Create one client for the application, as a bean.
+  // Create one client for the application, as a bean. Shut it down
+  // only after all calls have returned: a thread that is still
+  // waiting for a lock can hang in join(), and ignores interrupts.
   public static RedissonClient connect() {
     return connect(System.getenv()
         .getOrDefault("REDIS_URL", "redis://localhost:6379"));

@@ -73,6 +73,8 @@ var stopping atomic.Bool
 // RunLocked runs work under the lock, or returns nil if it is held.
 // SIGTERM or a lost lock cancels its context; the work must then end.
 // A job that hangs keeps the lock; a long pause can still lose it.
+// So can a failover, a restart or an eviction, and two jobs can then
+// overlap until the next renewal, up to 10 s later.
 //
 // Limit (lost reply): after a timeout, the key can stay for its TTL.
 func RunLocked(

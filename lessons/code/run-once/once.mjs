@@ -4,6 +4,8 @@ import { randomUUID } from "node:crypto";
 import { createClient } from "redis";
 
 // Connects to localhost:6379 if REDIS_URL is not set.
+// If a failover leaves this connection on a replica, writes fail with
+// READONLY until you reconnect or restart the process.
 export const client = createClient({ url: process.env.REDIS_URL });
 client.on("error", console.error);
 await withTimeout(client.connect(), 5000);
@@ -80,6 +82,8 @@ process.on("SIGTERM", async () => {
  * Runs work(signal) under the lock, unless it is held. SIGTERM or a
  * lost lock aborts the signal, and the work must then return.
  * A job that hangs keeps the lock; a long pause can still lose it.
+ * So can a failover, a restart or an eviction, and two jobs can then
+ * overlap until the next renewal, up to 10 s later.
  * @param {Client} client
  * @param {string} key
  * @param {(signal: AbortSignal) => Promise<unknown>} work

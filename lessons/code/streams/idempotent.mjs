@@ -43,7 +43,9 @@ async function deliver({ id, message }) {
       "orders", "billing", id, id, 1);
     // Leave the entry pending, so that it is claimed again.
     if (!pending || pending.deliveriesCounter < MAX_DELIVERIES) return;
-    await worker.xAdd("orders:dead", "*", message);
+    const moved = await worker.xAdd("orders:dead", "*", message)
+      .catch(console.error); // a full Redis must not block other orders
+    if (!moved) return;
   }
   await worker.xAck("orders", "billing", id);
 }
@@ -52,7 +54,8 @@ async function poll() {
   await worker
     .xGroupCreate("orders", "billing", "0", { MKSTREAM: true })
     .catch((error) => {
-      if (!error.message.startsWith("BUSYGROUP")) throw error;
+      // A full Redis replies OOM even if the group exists.
+      if (!/^(BUSYGROUP|OOM)/.test(error.message)) throw error;
     });
   for (let cursor = "0-0"; ; ) {
     // Take over an abandoned entry, or else wait for a new one.
@@ -69,7 +72,8 @@ async function poll() {
 }
 
 // Redis needs appendonly and noeviction, or it can lose the stream.
-// A failover can still lose the newest entries.
+// A failover can still lose the newest entries. If it leaves these
+// connections on a replica (READONLY), restart the process.
 // Nothing here trims the stream, or sets aside an order that makes
 // apply() hang or crash the process.
 // Call this once in each worker process.

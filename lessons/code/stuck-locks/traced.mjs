@@ -7,8 +7,11 @@ import { hostname } from "node:os";
 import { Redis } from "ioredis";
 
 const url = process.env.REDIS_URL ?? "redis://localhost:6379";
-export const redis = new Redis(url, { commandTimeout: 1000 })
-  .on("error", (err) => console.error("Redis:", err.message));
+export const redis = new Redis(url, {
+  commandTimeout: 1000,
+  // A failover can leave the connection on a replica.
+  reconnectOnError: (err) => err.message.includes("READONLY"),
+}).on("error", (err) => console.error("Redis:", err.message));
 
 const RELEASE = `
 if redis.call("get", KEYS[1]) == ARGV[1] then

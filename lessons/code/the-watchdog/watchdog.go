@@ -127,16 +127,20 @@ func (w Watchdog) Keep(
 	work func(context.Context) error,
 ) error {
 	ctx, cancel := context.WithCancelCause(ctx)
+	// Keep renewing after ctx ends, because work can be slow to stop.
+	held, stop := context.WithCancel(context.WithoutCancel(ctx))
 	expiry := time.AfterFunc(time.Until(until), func() {
 		cancel(ErrLost)
+		stop()
 	})
 	var wg sync.WaitGroup
-	wg.Go(func() { w.watch(ctx, expiry, cancel) })
+	wg.Go(func() { w.watch(held, expiry, cancel) })
 
 	// Stop the watchdog before the caller releases the lock, even
 	// after a panic.
 	defer func() {
 		cancel(nil)
+		stop()
 		wg.Wait()
 		expiry.Stop()
 	}()

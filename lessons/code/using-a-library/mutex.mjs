@@ -6,8 +6,11 @@ import { Redis } from "ioredis";
 import { Mutex } from "redis-semaphore";
 
 const url = process.env.REDIS_URL ?? "redis://localhost:6379";
-export const redis = new Redis(url, { commandTimeout: 1000 })
-  .on("error", (err) => console.error("Redis:", err.message));
+export const redis = new Redis(url, {
+  commandTimeout: 1000,
+  // A failover can leave the connection on a replica.
+  reconnectOnError: (err) => err.message.includes("READONLY"),
+}).on("error", (err) => console.error("Redis:", err.message));
 
 // The library does not catch a Redis error during a renewal, which
 // would end the process. Report it as a lost lock instead.

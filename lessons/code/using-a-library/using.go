@@ -34,18 +34,22 @@ func WithLock(
 	}()
 
 	taskCtx, cancel := context.WithCancelCause(ctx)
+	defer cancel(nil)
+	// Renew until task returns: it can be slow to stop after ctx ends.
+	// A task that hangs therefore keeps the lock.
+	running, finish := context.WithCancel(context.WithoutCancel(ctx))
 	var renewer sync.WaitGroup
 	defer renewer.Wait()
-	defer cancel(nil)
+	defer finish()
 	renewer.Go(func() {
 		for {
 			select {
-			case <-taskCtx.Done():
+			case <-running.Done():
 				return
 			case <-time.After(time.Until(mutex.Until()) / 3):
 			}
 			// Give up when the lock expires, even if Redis is frozen.
-			ctx, stop := context.WithDeadline(taskCtx, mutex.Until())
+			ctx, stop := context.WithDeadline(running, mutex.Until())
 			ok, err := mutex.ExtendContext(ctx)
 			stop()
 			if !ok {
@@ -68,6 +72,7 @@ type Billing interface {
 // A node gets 5% of the TTL to connect and reply, here 150 ms. For
 // distant nodes, raise that with redsync.WithTimeoutFactor.
 //
+// A node that loses its key in a restart or an eviction votes again.
 // Limit (closed connection, lost reply, SIGTERM): the keys can stay
 // until their TTL ends.
 func Debit(

@@ -54,6 +54,7 @@ export async function withLock(key, { ttl, wait }, task) {
  *   debitIfUnpaid Checks, debits and marks paid in one transaction.
  */
 
+// A node that loses its key in a restart or an eviction votes again.
 // Limit (closed connection, lost reply, SIGTERM): the keys can stay
 // until their TTL ends.
 // Limit (slow work): the signal can come after the lock expires.
