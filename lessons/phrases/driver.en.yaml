@@ -9,6 +9,7 @@ driver.assume.client: "The Redis client is {package}, judging by the calls. If i
 driver.assume.legacy: "The code looks written for node-redis 3, and no package.json says otherwise. A later version would silently drop NX from these arguments; to check one, pass --client."
 driver.assume.wrapper: "{name}() runs its callback while it holds the lock, and releases the lock itself."
 driver.assume.truthy: "{name}() has acquired the lock if its result is truthy."
+driver.assume.election: "A client is the leader once it emits “{event}” after {name}(). The driver listens for errors and only logs them."
 driver.assume.test: "{name}() has acquired the lock if {test}."
 driver.assume.release: "{call} releases the lock."
 driver.assume.no-release: "No release function was found, so release is not checked."
@@ -64,4 +65,5 @@ driver.refuse.needless-release: "--release names {name}, but a caller of {functi
 
 driver.question.variable: "Whether this is an error depends on the environment variable {name}, which is not set. Pass the value that production uses, as in --env {name}={value}."
 driver.question.argument: "Whether this is an error depends on {name}, which Lockstep had to guess: with {value}, there is none. Write a driver that passes what your callers do, and use --driver FILE."
+driver.question.election: "This is an error only if the leader goes on working after the event “{event}”. Write a driver that reacts to it as your callers do, and use --driver FILE."
 driver.question.instance: "This is an error only if calls in one process share a {name} object. Write a driver that creates it as your callers do, and use --driver FILE."

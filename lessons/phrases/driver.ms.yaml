@@ -9,6 +9,7 @@ driver.assume.client: "Berdasarkan panggilannya, klien Redis ialah {package}. Ji
 driver.assume.legacy: "Kod ini nampaknya ditulis untuk node-redis 3, dan tiada package.json yang menyatakan sebaliknya. Versi lebih baharu menggugurkan NX daripada argumen ini tanpa amaran; gunakan --client untuk menyemaknya."
 driver.assume.wrapper: "{name}() menjalankan callback semasa memegang kunci, kemudian melepaskan kunci itu sendiri."
 driver.assume.truthy: "{name}() berjaya memperoleh kunci jika hasilnya truthy."
+driver.assume.election: "Klien menjadi ketua (leader) apabila ia memancarkan “{event}” selepas {name}(). Pemacu mendengar ralat dan hanya merekodkannya dalam log."
 driver.assume.test: "{name}() berjaya memperoleh kunci jika {test}."
 driver.assume.release: "{call} melepaskan kunci."
 driver.assume.no-release: "Tiada fungsi untuk melepaskan kunci, jadi langkah itu tidak disemak."
@@ -64,4 +65,5 @@ driver.refuse.needless-release: "--release menamakan {name}, tetapi pemanggil {f
 
 driver.question.variable: "Sama ada ini ralat bergantung pada pemboleh ubah persekitaran {name}, yang tidak ditetapkan. Berikan nilai yang digunakan dalam produksi, contohnya --env {name}={value}."
 driver.question.argument: "Sama ada ini ralat bergantung pada {name}, yang terpaksa diteka oleh Lockstep: dengan {value}, tiada ralat. Tulis pemacu yang memberikan nilai seperti pemanggil anda, dan gunakan --driver FILE."
+driver.question.election: "Ini hanya ralat jika ketua terus bekerja selepas peristiwa “{event}”. Tulis pemacu yang bertindak balas seperti pemanggil anda, dan gunakan --driver FILE."
 driver.question.instance: "Ini hanya ralat jika panggilan dalam satu proses berkongsi objek {name}. Tulis pemacu yang menciptanya seperti pemanggil anda, dan gunakan --driver FILE."

@@ -9,6 +9,7 @@ driver.assume.client: "根据调用方式推断，Redis 客户端是 {package}�
 driver.assume.legacy: "代码看起来是为 node-redis 3 编写的，也没有 package.json 表明其他版本。更高的版本会静默丢弃这些参数中的 NX；如需检查，请传入 --client。"
 driver.assume.wrapper: "{name}() 在持有锁期间执行回调，并自行释放锁。"
 driver.assume.truthy: "{name}() 返回真值即表示获取锁成功。"
+driver.assume.election: "调用 {name}() 后，客户端触发“{event}”事件即表示当选为 leader。驱动代码会监听错误，但只记录日志。"
 driver.assume.test: "{test} 成立即表示 {name}() 获取锁成功。"
 driver.assume.release: "通过 {call} 释放锁。"
 driver.assume.no-release: "未找到释放锁的函数，因此不检查释放。"
@@ -64,4 +65,5 @@ driver.refuse.needless-release: "--release 指定了 {name}，但 {function}() �
 
 driver.question.variable: "这是否算错误，取决于未设置的环境变量 {name}。请传入生产环境使用的值，例如 --env {name}={value}。"
 driver.question.argument: "这是否算错误，取决于 Lockstep 只能猜测的 {name}：取 {value} 时没有错误。请编写驱动代码，传入调用方实际使用的值，并使用 --driver FILE。"
+driver.question.election: "只有当 leader 在“{event}”事件之后仍继续执行业务逻辑时，这才算错误。请编写驱动代码，按调用方的实际方式处理该事件，并使用 --driver FILE。"
 driver.question.instance: "只有当同一进程内的多次调用共用一个 {name} 对象时，这才算错误。请编写驱动代码，按调用方的实际方式创建它，并使用 --driver FILE。"

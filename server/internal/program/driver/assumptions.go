@@ -74,6 +74,8 @@ func (w *writer) callAssumptions() (list []Text) {
 	switch {
 	case w.style == wrapperStyle:
 		list = append(list, text("assume.wrapper", "name", w.acquire.Name))
+	case w.isElection():
+		list = append(list, text("assume.election", "name", w.acquire.Name, "event", w.election.won))
 	case identifier.MatchString(w.test):
 		list = append(list, text("assume.truthy", "name", w.acquire.Name))
 	default:

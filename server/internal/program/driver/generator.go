@@ -99,6 +99,9 @@ func (g *generator) generate() (*Plan, error) {
 	if err := g.search(targets); err != nil {
 		return nil, err
 	}
+	if err := g.searchElections(); err != nil {
+		return nil, err
+	}
 	if err := g.pairSides(); err != nil {
 		return nil, err
 	}

@@ -60,6 +60,8 @@ func (g *generator) releaseFunctions(w *writer) []heldFunction {
 		switch chosen := strings.TrimSuffix(g.options.Release, "()"); {
 		case chosen != "":
 			return name != chosen[strings.LastIndex(chosen, ".")+1:]
+		case w.isElection():
+			return !resignName.matches(name) || h.function.Private
 		case w.closingHook() != nil:
 			return h.function != w.closingHook()
 		case forceName.matches(name) || queryName.matches(name):
@@ -84,7 +86,8 @@ func (g *generator) releaseFunctions(w *writer) []heldFunction {
 		return !h.onResult && len(h.function.Params) == 1 && roleOf(h.function.Params[0]) != keyRole && roleOf(h.function.Params[0]) != tokenRole && !h.function.Private
 	}
 	slices.SortStableFunc(found, func(a, b heldFunction) int {
-		return cmp.Or(
+		return cmp.Or( // a leader that only resigns may campaign again
+			compareBools(w.isElection() && !stopName.matches(a.function.Name), w.isElection() && !stopName.matches(b.function.Name)),
 			compareBools(!releaseName.matches(a.function.Name), !releaseName.matches(b.function.Name)), compareBools(a.function.Private, b.function.Private),
 			compareBools(!(takesResult(a) && w.result.Type == "object" || a.onResult), !(takesResult(b) && w.result.Type == "object" || b.onResult)),
 			compareBools(a.onResult, b.onResult), compareBools(storageName.matches(a.function.Name), storageName.matches(b.function.Name)), cmp.Compare(rank(a), rank(b)),
@@ -102,7 +105,7 @@ func (g *generator) learnRelease(c *candidate) (*candidate, error) {
 	budget := maxReleaseTrials
 	c.fullKey = c.key
 	for _, f := range g.releaseFunctions(c.writer) {
-		named := releaseName.matches(f.function.Name) || g.options.Release != "" || f.function == c.closingHook()
+		named := releaseName.matches(f.function.Name) || g.options.Release != "" || f.function == c.closingHook() || c.isElection()
 		calls := c.heldCalls(f)
 		if works != nil && (len(calls) == 0 || !c.passesToken(calls[0].code)) || meant != nil && meant.touched && !named {
 			continue

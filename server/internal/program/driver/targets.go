@@ -27,6 +27,8 @@ type target struct {
 	maker *target
 	// named says that a name or the user calls the function a lock. Any other one must show that it is.
 	named bool
+	// election is set if the function only starts a campaign, whose outcome arrives as an event.
+	election election
 }
 
 // label names the function for users, with its object unless that is obvious.

@@ -124,7 +124,7 @@ func (g *generator) renewals(c *candidate) ([]*candidate, error) {
 func (g *generator) mayRenew(c *candidate, h heldFunction) bool {
 	f := h.function
 	switch {
-	case f.ID == 0 || f.Private || !g.all && !usesTimer(f) || stopName.matches(f.Name) || queryName.matches(f.Name):
+	case f.ID == 0 || f.Private || c.isElection() || !g.all && !usesTimer(f) || stopName.matches(f.Name) || queryName.matches(f.Name):
 		return false // a library's methods are not the user's code
 	case slices.ContainsFunc(c.called(), func(called *outline.Function) bool {
 		return called.ID == f.ID || !h.onResult && usesTimer(called) && reaches(called, f.Name) && !usesTimer(f) && len(c.switches) == 0
@@ -205,6 +205,9 @@ func (g *generator) readings(c *candidate) (list []Reading, err error) {
 			other.permits = g.options.Permits
 			list = append(list, Reading{Question: question, Program: g.files.WithDriver(g.write(c.target, other.guess, forUsers).source).Program()})
 		}
+	}
+	if c.isElection() {
+		add(text("question.election", "event", c.election.lost), func(g *guess) { g.abandons = true })
 	}
 	g.questions(c, add)
 	return list, err

@@ -48,6 +48,7 @@ type guess struct {
 	addresses   bool              // a list of nodes holds addresses instead of clients
 	patient     bool              // the trial lasts until a slow rival has given up
 	lingers     bool              // a subscription keeps a refused client alive, which would look like waiting
+	abandons    bool              // a leader exits as soon as it learns that it has lost the lock
 	leaseMs     int               // the TTL that a trial showed
 
 	invented    string            // the label of the missing value that yields a random text, or ""
@@ -466,7 +467,9 @@ func (w *writer) pair() []string {
 	if w.renewal.reassign {
 		declaration = "let "
 	}
-	if w.callback != nil {
+	if w.isElection() {
+		call = w.campaign()
+	} else if w.callback != nil {
 		call = "driver.outcome((callback) => " + call + ")"
 	}
 	lines := []string{declaration + lock + " = await " + call + ";"}
@@ -486,6 +489,9 @@ func (w *writer) pair() []string {
 
 // whileHeld returns the statements from the start of the work to the release.
 func (w *writer) whileHeld(work string) (lines []string) {
+	if w.abandons {
+		return w.abandonable(work)
+	}
 	var cleanup []string
 	if r, lock, watchdog := w.renewal, w.variable("lock"), w.variable("watchdog"); r.code != "" {
 		start := r.code
