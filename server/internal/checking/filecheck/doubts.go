@@ -20,7 +20,8 @@ type doubt struct {
 }
 
 // findDoubts returns the errors of a path that depend on a stand-in, or that disappear under one
-// of its readings. It withdraws the warnings that depend on a stand-in or on a guessed TTL.
+// of its readings. It withdraws the warnings that depend on a stand-in, on a guessed TTL or on a
+// leader that ignores the loss of its lock.
 func (c *checker) findDoubts(p *Path) (doubts []doubt, err error) {
 	var standing []lockcheck.Finding
 	for _, f := range slices.Clone(p.Report.Findings) {
@@ -31,7 +32,7 @@ func (c *checker) findDoubts(p *Path) (doubts []doubt, err error) {
 			question, at = lockcheck.NewText("doubt.skipped", "name", f.Doubt.Subject), f.Doubt.Position
 		case tokenIsAbsent(p, f.SharedToken()):
 			question = lockcheck.NewText("doubt.token", "token", f.SharedToken())
-		case f.Severity == lockcheck.Error || aboutTTL(f.ID) || f.SaysNeverReleased():
+		case f.Severity == lockcheck.Error || aboutTTL(f.ID) || f.ID == lockcheck.OwnerOnlyRenewal || f.SaysNeverReleased():
 			standing = append(standing, f)
 			continue
 		default:
