@@ -116,7 +116,11 @@ func (l *lockLanes) readWork() {
 			if s.End.Why == trace.WhyRenewalRefused {
 				texts = texts[1:]
 			}
-			l.addNote(row, s.End.T, plain, texts...)
+			t := plain
+			if l.onlyOverlaps() && l.next(s.Enter, func(e *trace.Event) bool { return e.Kind == trace.Write && e.Who == s.Enter.Who }) == nil {
+				t, texts = good, []string{l.say("stops.unwritten", "who", s.Enter.Who), l.say("stops.short")}
+			}
+			l.addNote(row, s.End.T, t, texts...)
 		}
 		text := l.say("works")
 		if s.Enter.Op == trace.OpShared {

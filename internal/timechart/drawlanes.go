@@ -1,6 +1,7 @@
 package timechart
 
 import (
+	"slices"
 	"strings"
 
 	"lockstep/internal/timeaxis"
@@ -10,10 +11,11 @@ import (
 )
 
 const (
-	barHeight    = 28 * px
-	narrowHeight = 15 * px
-	minBarWidth  = 3 * px
-	badgeStep    = 18 * px
+	barHeight       = 28 * px
+	narrowHeight    = 15 * px
+	minBarWidth     = 3 * px
+	minOverlapWidth = 8 * px
+	badgeStep       = 18 * px
 )
 
 // panel draws the rows of one run. before is outlined behind it, and may be nil.
@@ -74,7 +76,7 @@ func (d *canvas) drawBreak(area draw.Box) {
 
 // arrange gives each row its box. Spare height goes between the rows, or to the pile.
 func (d *canvas) arrange(area draw.Box) {
-	d.boxes, d.taken, d.lines = make([]draw.Box, len(d.rows)), nil, nil
+	d.boxes, d.taken, d.lines, d.signs = make([]draw.Box, len(d.rows)), nil, nil, nil
 	if d.thin {
 		d.arrangeThin(area)
 		return
@@ -266,8 +268,12 @@ func (d *canvas) overlapBox(o overlap) (draw.Box, bool) {
 	b := d.box(o.a, o.from, o.to)
 	b.Y -= pad
 	b.H = d.boxes[o.b].Bottom() + pad - b.Y
-	d.lines = append(d.lines, b)
-	b.W = d.box(o.a, o.from, min(o.to, d.now)).W
+	shown := d.box(o.a, o.from, min(o.to, d.now)).W
+	if b.W < minOverlapWidth && !d.thin { // the outline must not hide the bar inside it
+		b.X, b.W, shown = b.X-3*px, b.W+6*px, shown+6*px
+	}
+	d.lines, d.signs = append(d.lines, b), append(d.signs, b)
+	b.W = shown
 	return b, d.visible(o.from)
 }
 
@@ -356,6 +362,9 @@ func (d *canvas) drawTTL(bar *bar, b draw.Box) {
 func (d *canvas) drawBarLabels() {
 	for i := range d.bars {
 		bar := &d.bars[i]
+		if d.drawBadgeBeside(bar) {
+			continue
+		}
 		if len(bar.texts)+len(bar.badges) == 0 || !d.visible(bar.from) || bar.known > d.now || d.box(bar.row, bar.from, bar.to).W < 10*px {
 			continue
 		}
@@ -408,7 +417,22 @@ func (d *canvas) drawBarLabels() {
 	}
 }
 
-// clearPart returns the widest part of a bar so far that no pause, overlap or break in the axis covers.
+// drawBadgeBeside puts the owner's badge after a row's last key if that is too short to hold it. It
+// reports whether it did.
+func (d *canvas) drawBadgeBeside(key *bar) bool {
+	if key.style != keyBar || len(key.badges) != 1 || d.thin || d.rows[key.row].narrow || d.start.HasTraffic() || !d.visible(key.to) {
+		return false
+	}
+	b := d.box(key.row, key.from, key.to)
+	if b.W+px >= badgeStep || b.Right()+badgeStep+2*px > d.right ||
+		slices.ContainsFunc(d.bars, func(other bar) bool { return other.row == key.row && other.to > key.to }) {
+		return false
+	}
+	d.badge(key.badges[0], b.Right()+badgeStep/2+2*px, b.MidY())
+	return true
+}
+
+// clearPart returns the widest part of a bar so far that no pause, overlap, lost copy or break in the axis covers.
 func (d *canvas) clearPart(bar *bar) draw.Box {
 	b := d.box(bar.row, bar.from, min(bar.to, d.now))
 	avoid := func(from, to unit) {
@@ -432,6 +456,15 @@ func (d *canvas) clearPart(bar *bar) draw.Box {
 	for _, o := range d.overlaps {
 		if (bar.style == workBar || bar.style == transitBar) && (o.a == bar.row || o.b == bar.row) && o.from <= d.now && d.x(o.to)-d.x(o.from) < b.W/2 {
 			avoid(d.x(o.from), d.x(o.to))
+		}
+	}
+	for i := range d.arrows {
+		if a := &d.arrows[i]; a.lost && a.from < bar.row && bar.row < a.to && bar.style == keyBar && a.at <= d.now {
+			y1, y2, _ := d.ends(a)
+			x := func(y unit) unit {
+				return d.x(a.sent) + unit(int64(d.x(a.at)-d.x(a.sent))*int64(y-y1)/int64(max(y2-9*px-y1, 1)))
+			}
+			avoid(x(b.Y), x(b.Bottom()))
 		}
 	}
 	if d.zoomed() {
@@ -463,6 +496,9 @@ func (d *canvas) drawArrows() {
 		}
 		if *previous = x2; x1 == x2 {
 			d.lines = append(d.lines, draw.At(x2-3*px, min(y1, y2), 6*px, (y2-y1)*down))
+		}
+		if a.lost {
+			d.signs = append(d.signs, draw.At(x2-8*px, y2-down*9*px-5*px, 16*px, 10*px))
 		}
 		if a.at > d.now || d.thin && (!a.lost || d.boxes[a.to].H == 0) {
 			continue

@@ -265,7 +265,7 @@ func (p *pileCanvas) drawNames() {
 	x, width := (p.area.X+p.left)/2-2*px, p.left-p.area.X-6*px
 	var limit draw.Box
 	write := func(class string, y unit, text string) draw.Box {
-		lines := wrap(text, textSize, true, width)
+		lines := wrap(text, textSize, class != "muted", width)
 		b := draw.At(p.area.X, 0, width, unit(len(lines))*14*px)
 		if b.Y = min(max(y-b.H/2, p.box.Y), p.box.Bottom()-b.H); intersects(b, limit) {
 			if b.Y = limit.Y - b.H - 4*px; b.Y < p.box.Y {

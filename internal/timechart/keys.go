@@ -73,7 +73,7 @@ func (c *Chart) addKeyRow(k *storedKey) {
 			c.addBar(k.row, nobody, f.T, to, valueBar, c.count("items", history.Size(f.After.Value)))
 		case f.Counted && to-f.T < trace.Time(trace.Second) && k.changes[i+1].Counted: // quick increments share a bar
 			if b := &c.bars[len(c.bars)-1]; counting != "" {
-				b.to, b.known, b.texts = to, f.T, []string{c.say("counts", "from", counting, "to", value), value}
+				b.to, b.known, b.texts = to, f.T, []string{c.say("counts", "from", counting, "to", value), counting + "–" + value}
 			} else {
 				c.addBar(k.row, nobody, f.T, to, valueBar, value)
 				counting = value

@@ -1,6 +1,7 @@
 package timechart
 
 import (
+	"cmp"
 	"slices"
 	"strconv"
 	"strings"
@@ -228,9 +229,16 @@ func (l *lockLanes) readLease(lease *history.Lease) {
 		if f.Purpose == trace.ToExtend && f.Before.Value != f.After.Value { // a reentrant lock counts its holds
 			l.addMark(row, nobody, f.T, flagMark, "")
 			l.addNote(row, f.T, plain, l.say("reenters", "who", f.Who)).centered = true
+		} else if f.Purpose == trace.ToExtend && l.keeps(lease, f.T) {
+			l.addMark(row, who, f.T, tickMark, "")
+			l.addNote(row, f.T, plain, l.say("kept-until", "time", l.span(trace.Duration(f.T)+f.TTL()))).below = true
 		} else if f.Purpose == trace.ToExtend {
 			l.addMark(row, who, f.T, tickMark, "")
-			l.addNote(row, f.T, plain, l.say("renewed.to", "time", l.span(ttl.TTL())), l.say("renewed")).below = true
+			if l.last().Verdict == trace.VerdictStuck && l.stalled(lease.Owner, f.T) {
+				l.addNote(row, f.T, bad, l.say("renewed.stuck")).below = true
+			} else {
+				l.addNote(row, f.T, plain, l.say("renewed.to", "time", l.span(ttl.TTL())), l.say("renewed")).below = true
+			}
 			b.ttls = lease.TTLs
 		}
 	}
@@ -261,6 +269,20 @@ func (l *lockLanes) readLease(lease *history.Lease) {
 		}
 		l.flag(row, who, to, text)
 	}
+}
+
+// keeps reports whether a key's owner has finished by t, and has left the key for a minimum hold.
+func (c *Chart) keeps(lease *history.Lease, t trace.Time) bool {
+	return timeOf(c.next(lease.Start.Event, func(e *trace.Event) bool {
+		return e.Kind == trace.Release && e.Why == trace.WhyKept && e.Who == lease.Owner
+	})) <= t
+}
+
+// stalled reports whether a client's work hangs at t.
+func (c *Chart) stalled(who string, t trace.Time) bool {
+	return slices.ContainsFunc(c.events, func(e *trace.Event) bool {
+		return e.Kind == trace.Fault && e.What == trace.WhatStall && e.Why == "" && e.Who == who && e.T <= t && t < e.T.Add(e.Lasts)
+	})
 }
 
 // readLeftover labels a key that a failed attempt set, and that is still there at the next attempt.
@@ -430,36 +452,72 @@ func (l *lockLanes) readErrors() {
 // maxEntryRows is the most clients whose shares of one key get a row each.
 const maxEntryRows = 4
 
-// readEntries draws a key that several clients share as one row for each client's permit or entry.
+// readEntries draws a key that several clients share. A semaphore gets a row for each permit, and a
+// read-write lock one for each client's entry.
 func (l *lockLanes) readEntries() {
+	var entries []bar
 	for who, client := range l.start.Clients {
-		id, name := string(client.ID), "row.entry"
-		if client.UsesPermits() {
-			name = "row.permit"
-		}
-		row := l.addRow("entry "+id, IconLock, nobody, l.say(name, "who", id), id)
-		l.rows[row].narrow = true
-		open := -1
-		for _, f := range l.h.Effects {
-			own := f.Who == id && f.OK && f.Kind == trace.Exec
-			switch {
-			case own && f.Purpose == trace.ToAcquire:
-				l.addBar(row, who, f.T, never, keyBar).badges = []int{who}
-				open = len(l.bars) - 1
-				fallthrough
-			case own && f.Purpose == trace.ToExtend && open >= 0:
-				if !f.After.Persistent() {
-					l.bars[open].to = f.T.Add(client.TTL)
-					l.addMoment("ttl", row, l.bars[open].to).optional = true
-				}
-			case open >= 0 && (own && f.Purpose == trace.ToRelease || f.Deleted()):
-				l.bars[open].to, open = min(l.bars[open].to, f.T), -1
-			}
-		}
-		if crash := l.crashAfter(l.start, id); crash != never && slices.ContainsFunc(l.bars, func(b bar) bool { return b.row == row && b.from <= crash && crash < b.to }) {
-			l.addNote(row, crash, fault, l.say("leftover.short"))
+		entries = append(entries, l.entriesOf(who)...)
+		if id := string(client.ID); !client.UsesPermits() {
+			l.rows[l.addRow("entry "+id, IconLock, nobody, l.say("row.entry", "who", id), id)].narrow = true
 		}
 	}
+	var permits []int // their rows
+	addPermit := func() {
+		n := strconv.Itoa(len(permits) + 1)
+		permits = append(permits, l.addRow("permit "+n, IconLock, nobody, l.say("row.permit", "n", n), n))
+		l.rows[len(l.rows)-1].narrow = true
+	}
+	if l.start.Clients[0].UsesPermits() {
+		addPermit()
+		for len(l.start.Capacities) > 0 && len(permits) < min(l.start.Capacities[0].Holders, maxEntryRows) {
+			addPermit()
+		}
+	}
+	slices.SortStableFunc(entries, func(a, b bar) int { return cmp.Compare(a.from, b.from) })
+	for _, entry := range entries {
+		client := &l.start.Clients[entry.who]
+		if entry.row = l.rowOf("entry " + string(client.ID)); client.UsesPermits() {
+			free := slices.IndexFunc(permits, func(row int) bool {
+				return !slices.ContainsFunc(l.bars, func(b bar) bool { return b.row == row && b.to > entry.from })
+			})
+			if free < 0 && len(permits) < maxEntryRows {
+				addPermit()
+			}
+			if free < 0 {
+				free = len(permits) - 1
+			}
+			entry.row = permits[free]
+		}
+		l.bars = append(l.bars, entry)
+		if crash := l.crashAfter(l.start, string(client.ID)); entry.from <= crash && crash < entry.to {
+			l.addNote(entry.row, crash, fault, l.say("leftover.short"))
+		}
+		if len(entry.ttls) > 0 {
+			l.addMoment("ttl", entry.row, entry.ttls[0].T.Add(client.TTL)).optional = true
+			l.bars[len(l.bars)-1].ttls = nil // they are the TTLs of the shared key
+		}
+	}
+}
+
+// entriesOf returns the periods in which a client has a share of the key, without their rows.
+func (l *lockLanes) entriesOf(who int) (entries []bar) {
+	client, open := &l.start.Clients[who], -1
+	for _, f := range l.h.Effects {
+		own := f.Who == string(client.ID) && f.OK && f.Kind == trace.Exec
+		switch {
+		case own && f.Purpose == trace.ToAcquire:
+			open, entries = len(entries), append(entries, bar{who: who, from: f.T, to: never, style: keyBar, badges: []int{who}})
+			fallthrough
+		case own && f.Purpose == trace.ToExtend && open >= 0:
+			if !f.After.Persistent() {
+				entries[open].to, entries[open].ttls = f.T.Add(client.TTL), append(entries[open].ttls, f)
+			}
+		case open >= 0 && (own && f.Purpose == trace.ToRelease || f.Deleted()):
+			entries[open].to, open = min(entries[open].to, f.T), -1
+		}
+	}
+	return entries
 }
 
 // readConsole marks the commands with which someone reads, deletes or changes a key by hand.

@@ -71,6 +71,9 @@ func (c *Chart) readRequests() {
 	l.readMessages()
 	c.readFaults(l.rowsOf)
 	l.readViolations()
+	if l.calls != nil && c.passed() && len(c.h.Queries) > 0 && !slices.ContainsFunc(c.marks, func(m mark) bool { return m.style == stopMark }) {
+		c.addNote(l.table, c.h.Queries[len(c.h.Queries)-1].Arrival.T, good, c.say("none-refused")).known = c.last().T
+	}
 }
 
 // roleOf names a client after its requests, if they are all of one kind.
@@ -116,7 +119,7 @@ func (l *requestLanes) addTableRow() {
 	if len(l.start.Tables) > 0 {
 		id = l.start.Tables[0].ID
 	}
-	l.table = l.addRow(id, IconDatabase, nobody, l.say("row.database"))
+	l.table = l.addRow(id, IconDatabase, nobody, l.say("row.database"), l.say("row.database.short"))
 	for _, op := range []string{trace.OpRead, trace.OpWrite} {
 		if e := first(l.events, func(e *trace.Event) bool { return e.Kind == trace.Request && e.Op == op }); e != nil {
 			l.tableKey = e.Key
@@ -245,7 +248,7 @@ func (l *requestLanes) readQuery(q *history.Query) {
 		if l.passed() {
 			t = good
 		}
-		l.addNote(l.table, e.T, t, l.words.Say("scene.done-already")).below = true
+		l.addNote(l.table, e.T, t, l.words.Say("scene.done-already"))
 	}
 	l.arrows = append(l.arrows, a)
 	l.addMoment("query", client, e.T)

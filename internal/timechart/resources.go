@@ -83,7 +83,7 @@ func (c *Chart) readResource(r *trace.ResourceInfo) {
 		if !c.passed() {
 			t = plain
 		}
-		n := c.addNote(row, last.T, t, c.result(r, len(versions)-1))
+		n := c.addNote(row, last.T, t, c.result(r, len(versions)-1, last.Who))
 		n.below, n.known = true, c.last().T
 	}
 }
@@ -169,6 +169,8 @@ func (c *Chart) readWrite(e *trace.Event, r *trace.ResourceInfo, from, to int) b
 			texts = []string{c.say("rejected.stale", "who", e.Who), texts[0]}
 		case trace.WhyAnothers:
 			texts = []string{c.say("rejected.reused", "who", e.Who), texts[0]}
+		case trace.WhySessionEnded:
+			texts = []string{c.say("rejected.session", "who", e.Who), texts[0]}
 		case trace.WhyChanged:
 			texts = []string{c.say("rejected.changed", "who", e.Who), texts[0]}
 		}
@@ -197,8 +199,8 @@ func (c *Chart) harmOf(write *trace.Event, r *trace.ResourceInfo) (harm *trace.E
 	return harm
 }
 
-// result describes a resource that is intact after n writes.
-func (c *Chart) result(r *trace.ResourceInfo, n int) string {
+// result describes a resource that is intact after n writes, the last of them by who.
+func (c *Chart) result(r *trace.ResourceInfo, n int, who string) string {
 	switch r.Kind {
 	case "ledger", "provider":
 		return c.words.Say("scene.outcome.charged-once")
@@ -207,5 +209,5 @@ func (c *Chart) result(r *trace.ResourceInfo, n int) string {
 	case trace.ResourceCron:
 		return c.count("ran", n)
 	}
-	return c.count("kept", n)
+	return c.count("kept", n, "who", who)
 }

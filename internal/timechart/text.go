@@ -193,7 +193,8 @@ func (d *canvas) place(n *note, panel draw.Box) ([]string, draw.Box) {
 	for i := n.row; d.rows[n.row].narrow && i >= 0 && d.rows[i].narrow; i-- {
 		row.Y, row.H = d.boxes[i].Y, row.Bottom()-d.boxes[i].Y // above the group of nodes
 	}
-	for _, tidy := range []bool{true, false} {
+	for _, pass := range [...]struct{ tidy, clear bool }{{true, true}, {false, n.tone != bad}, {false, false}} {
+		tidy := pass.tidy
 		for _, text := range n.texts {
 			if r := &d.rows[n.row]; r.narrow && n.tone == fault {
 				text = r.names[len(r.names)-1] + ": " + text
@@ -213,11 +214,19 @@ func (d *canvas) place(n *note, panel draw.Box) ([]string, draw.Box) {
 					places := []unit{to + 6*px, from - 6*px - b.W, to + 13*px, from - 13*px - b.W, middle}
 					if !tidy {
 						places = append(places, to+30*px, from-30*px-b.W)
+						for _, sign := range d.signs {
+							if pass.clear && sign.X <= to+6*px && from-6*px <= sign.Right() {
+								places = append(places, sign.X-4*px-b.W, sign.Right()+4*px)
+							}
+						}
 					}
 					if n.centered {
 						places = append([]unit{middle}, places...)
 					}
 					for _, b.X = range places {
+						if pass.clear && slices.ContainsFunc(d.signs, func(sign draw.Box) bool { return intersects(b, sign) }) {
+							continue
+						}
 						if b.X >= d.left-2*px && b.Right() <= d.right+8*px && d.free(b, tidy && !(n.centered && from == to)) {
 							return lines, b
 						}

@@ -44,6 +44,7 @@ type canvas struct {
 	boxes       []draw.Box  // of the rows
 	taken       []draw.Box  // what labels must not cover
 	lines       []draw.Box  // what labels should not cover
+	signs       []draw.Box  // overlaps and crosses, which a note covers only as a last resort
 	labels      *[]draw.Box // the texts of all panels, which the playhead passes behind
 	name        string      // tells the parts of two panels apart
 }

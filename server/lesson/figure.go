@@ -129,13 +129,16 @@ type shortcut struct {
 	Names []string
 }
 
+// Heading returns the title, in which no line breaks between a number and its unit.
+func (v figureView) Heading() string { return words.Unbroken(v.Title) }
+
 // figureHTML renders a figure, wrapped in its own column if it is beside the text. The
 // controls stay disabled and the picture is static until the viewer loads. The viewer's boot
 // script adds the loading message, which would be untrue without JavaScript.
 var figureHTML = template.Must(template.Must(panels.Clone()).New("figure").Parse(`{{if .Column}}<div class="figure">
 {{end}}<figure class="player panel{{if .Guide}} guided{{end}}" id="{{.ID}}" data-run="{{.Link}}" data-until="{{printf "%d" .Until}}" data-start="{{printf "%d" .Opening}}"{{with .Detail}} data-detail="{{.}}"{{end}}{{with .ChartFrame}} data-chart="{{.}}"{{end}}{{with .Compare}} data-compare="{{.Changes}}" data-label="{{index .Labels 0}}" data-compare-label="{{index .Labels 1}}"{{end}} data-seed="{{.Run.Seed}}" data-lang="{{.Lang}}"{{with .StopTimes}} data-stops="{{.}}"{{end}} lang="{{.Lang}}" aria-labelledby="{{.ID}}-title">
 <div class="panel-head">
-<p class="panel-title" id="{{.ID}}-title">{{.Title}}</p>
+<p class="panel-title" id="{{.ID}}-title">{{.Heading}}</p>
 <output class="num push" data-part="clock" aria-live="off">{{.Clock}}</output>
 <details class="about-clock"><summary>{{.Say "figure.clock"}}</summary><p>{{.Say "figure.clock.about"}}</p></details>
 {{- if .Guide}}
