@@ -64,7 +64,7 @@ var (
 	plainName     = anyWord(`^(try |get |set )?lock$`)
 	lockKeyName   = anyWord(`^(try )?lock keys?$`) // such a function either builds the name of a key or locks it
 	semaphoreName = anyWord(`semaphores?|permits|max concurren\w+`)
-	releaseName   = anyWord(`release\w*|un ?lock\w*|free|relinquish|resign|dispose|(del|delete|remove|clear|drop) (\w+ )?(lock|lease|mutex)`)
+	releaseName   = anyWord(`release\w*|un ?lock\w*|free|relinquish|resign|dispose|^leave$|(del|delete|remove|clear|drop) (\w+ )?(lock|lease|mutex)`)
 	renewName     = anyWord(`watch ?dog|renew\w*|heart ?beat|extend\w*|extension|refresh\w*|prolong\w*|keep ?alive`)
 	stopName      = anyWord(`stop|cancel|clear`)
 	initName      = anyWord(`^(on module init|on application bootstrap|(init|initiali[sz]e|connect|setup)( (to )?(redis|client|locks?|redlock|scripts?)\w*)*|load (lua )?scripts)$`)

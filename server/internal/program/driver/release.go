@@ -85,10 +85,14 @@ func (g *generator) releaseFunctions(w *writer) []heldFunction {
 	takesResult := func(h heldFunction) bool {
 		return !h.onResult && len(h.function.Params) == 1 && roleOf(h.function.Params[0]) != keyRole && roleOf(h.function.Params[0]) != tokenRole && !h.function.Private
 	}
+	closesLocker := func(h heldFunction) bool {
+		return !h.onResult && h.function.Name == "dispose" && len(h.function.Params) == 0
+	}
 	slices.SortStableFunc(found, func(a, b heldFunction) int {
 		return cmp.Or( // a leader that only resigns may campaign again
 			compareBools(w.isElection() && !stopName.matches(a.function.Name), w.isElection() && !stopName.matches(b.function.Name)),
 			compareBools(!releaseName.matches(a.function.Name), !releaseName.matches(b.function.Name)), compareBools(a.function.Private, b.function.Private),
+			compareBools(closesLocker(a), closesLocker(b)),
 			compareBools(!(takesResult(a) && w.result.Type == "object" || a.onResult), !(takesResult(b) && w.result.Type == "object" || b.onResult)),
 			compareBools(a.onResult, b.onResult), compareBools(storageName.matches(a.function.Name), storageName.matches(b.function.Name)), cmp.Compare(rank(a), rank(b)),
 		)
