@@ -61,12 +61,12 @@ func (p *positions) addDriver(driven *bundle.Driven) {
 }
 
 // commandWrapper matches the name of a function that stands for one Redis command.
-var commandWrapper = regexp.MustCompile(`(?i)^(redis|cache)?(p?set(nx|ex)?|set(if|with)\w+|get|del(ete)?|remove|unlink|p?expire|eval(sha)?|incr|decr|exists)(key|value|async)?\d*$`)
+var commandWrapper = regexp.MustCompile(`(?i)^(redis|cache)?(p?set(nx|ex)?|set(if|with)\w+|get|del(ete)?|remove|unlink|p?expire|(eval|\w+(?-i:Eval))(sha)?|incr|decr|exists)(key|value|async)?\d*$`)
 
 // pastWrappers is like ofStack. In a driven program, it passes over an imported function such as
-// cache.del(), because the lock is at fault for calling it. It returns 0 if the caller may lie
-// beyond an incomplete stack.
-func (p *positions) pastWrappers(stack []sobek.StackFrame, complete bool) int {
+// cache.del(), because the lock is at fault for calling it. It returns 0 if the stack does not have
+// the caller, as when it is cut short or when the function has resumed after an await.
+func (p *positions) pastWrappers(stack []sobek.StackFrame) int {
 	innermost := 0
 	for i := range stack {
 		position := p.ofStack(stack[i : i+1])
@@ -81,10 +81,7 @@ func (p *positions) pastWrappers(stack []sobek.StackFrame, complete bool) int {
 		}
 		innermost = cmp.Or(innermost, position)
 	}
-	if !complete {
-		return 0
-	}
-	return innermost
+	return 0
 }
 
 // removeDemonstrations drops the entry file's own top-level uses of the lock.

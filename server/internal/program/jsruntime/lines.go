@@ -73,13 +73,13 @@ func (t *lineTracker) install() {
 
 func (t *lineTracker) search(depth int) int {
 	t.frames = t.vm.CaptureCallStack(depth, t.frames[:0])
-	// A short result is no sign of a complete stack: each async call uses up a level without a frame.
-	return t.positions.pastWrappers(t.frames, depth == maxSearchDepth)
+	return t.positions.pastWrappers(t.frames)
 }
 
 // current searches the top of the stack first, because a full capture also walks
 // every suspended caller, and a recursive retry has thousands.
 func (t *lineTracker) current() int {
+	// A short result is no sign of a complete stack: each async call uses up a level without a frame.
 	for _, depth := range [...]int{2, 4, 7, maxSearchDepth} {
 		if line := t.search(depth); line > 0 {
 			return line
