@@ -69,7 +69,7 @@ type Path struct {
 	Err    error             // why not
 }
 
-// Unreached is a Redis call on a lock's key that ran in no probe.
+// Unreached is a Redis call on a lock's key, or a branch that bypasses the lock, that ran in no probe.
 type Unreached struct {
 	lockcheck.Position
 	Text lockcheck.Text
@@ -171,6 +171,9 @@ func (c *checker) checkPaths(paths []*Path) (*lockcheck.Report, error) {
 		if err := c.closeGaps(p); err != nil {
 			return nil, err
 		}
+		if c.job.Driver == "" {
+			leaveDriver(p.Report)
+		}
 		doubts, err := c.findDoubts(p)
 		if err != nil {
 			return nil, err
@@ -189,6 +192,16 @@ func (c *checker) checkPaths(paths []*Path) (*lockcheck.Report, error) {
 		return nil, doubt
 	}
 	return merged, nil
+}
+
+// leaveDriver moves the findings in a generated driver, which is not one of the user's files, to
+// the line that asks for the lock.
+func leaveDriver(r *lockcheck.Report) {
+	for i, f := range r.Findings {
+		if f.File == driver.File && r.Acquires.Line > 0 && r.Acquires.File != driver.File {
+			r.Findings[i].Position = r.Acquires
+		}
+	}
 }
 
 // judge checks a program that has the driver of a path, or a reading of it.

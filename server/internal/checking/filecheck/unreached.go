@@ -32,6 +32,11 @@ func (c *checker) findUnreached(paths []*Path, report *lockcheck.Report) (unreac
 	}
 	for _, mark := range marks {
 		at := lockcheck.Position{File: mark.File, Line: mark.Line}
+		if mark.Bypass {
+			unreached = append(unreached, Unreached{at, lockcheck.NewText("unreached.bypass")})
+			withdraw(report, lockcheck.FailClosed, lockcheck.NewText("skip.bypass", "line", at))
+			continue
+		}
 		if !slices.ContainsFunc(unreached, func(u Unreached) bool { return u.Position == at }) {
 			unreached = append(unreached, Unreached{at, lockcheck.NewText("unreached", "call", mark.Name+"()")})
 		}

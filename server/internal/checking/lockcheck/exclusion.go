@@ -24,7 +24,19 @@ const (
 
 // judgeContention judges a run in which no lease is supposed to expire.
 func (c *checker) judgeContention(h *history) []result {
-	return append(judgeOwnership(h), c.judgeEntries(h)...)
+	return append(judgeIntrusions(h), c.judgeEntries(h)...)
+}
+
+// judgeIntrusions is like [judgeOwnership], for a run in which no lease has ended. A client that
+// deletes the holder's key there frees the lock for a third one, so mutual exclusion cannot pass.
+func judgeIntrusions(h *history) []result {
+	results := judgeOwnership(h)
+	for _, r := range results {
+		if r.finding != nil && (r.id == OwnerOnlyRelease || r.id == UniqueToken && r.finding.kind() == "deletes") {
+			return append(results, causedBy(MutualExclusion, r.id))
+		}
+	}
+	return results
 }
 
 // judgeEntries returns the results for the first client that enters when it must not.
@@ -109,7 +121,7 @@ func overlap(h *history, s *section) []result {
 // something. Without its NX and its TTL, such a command does not look like acquiring a lock.
 func (h *history) weakenedSet(s *section) *command {
 	return last(h.commands, func(c *command) bool {
-		return c.who == s.who && c.name == "SET" && len(c.changed) > 0 && c.fact.Sent != nil && c.replied.precedes(s.enter) &&
+		return c.who == s.who && c.name == "SET" && c.reply == "OK" && c.fact.Sent != nil && c.replied.precedes(s.enter) &&
 			slices.ContainsFunc(h.notes, func(n Note) bool { return n.Position == c.pos })
 	})
 }
@@ -246,6 +258,7 @@ func (c *checker) probeExhaustedRetries() []result {
 	gaveUp := h.client(clientB).ended
 	if s == nil && gaveUp.happened() {
 		results = judgeOwnership(h) // checks the commands that it sends when it gives up
+		results = append(results, c.probeLastAttempt(h, rival, actions)...)
 	}
 	if s == nil && !gaveUp.happened() && h.arrival(clientB) != nil {
 		results = append(results, c.probeLongWait(h, rival)...)

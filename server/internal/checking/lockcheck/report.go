@@ -22,6 +22,7 @@ type Report struct {
 	Runs       int
 
 	Assumptions []Assumption
+	Acquires    Position          // the line that asks for the lock, or else the last command before the work
 	Stopped     bool              // a finding ended the check, so most probes were not played
 	Evidence    coverage.Evidence // empty without [Options.Coverage]
 }

@@ -100,7 +100,7 @@ var table = []requirement{
 	},
 	{
 		id: FailedAttemptCleanup, severity: Warning, lesson: "redlock-in-five-steps", needsRelease: true,
-		probes: []*probe{halfOfNodes, lateGrants},
+		probes: []*probe{halfOfNodes, lateGrants, exhaustedRetries},
 	},
 	{
 		id: TTLCoversWork, severity: Error, lesson: "how-long", fundamental: true,

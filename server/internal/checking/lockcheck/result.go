@@ -127,6 +127,10 @@ func (c *checker) report(results []result) *Report {
 	if len(c.keys) > 0 {
 		report.Lock.Key = c.keys[0]
 	}
+	request := cmp.Or(c.section.grant, c.solo.arrival(c.subject), last(c.solo.commands, func(cmd *command) bool { return cmd.sent.precedes(c.section.enter) }))
+	if request != nil {
+		report.Acquires = request.pos
+	}
 	endless := c.solo.endedBy == trace.EndAsked
 	unprobed := Skipped{Reason: text("skip.no-key")}
 	if stop := stopper(results); stop != nil {

@@ -48,6 +48,7 @@ func Read(request []byte, statements []ast.Statement, locate Locator) *Answer {
 			marker := answer.marker(c.Place, c.node.LeftParenthesis)
 			answer.edits = append(answer.edits, func() { markCall(c.node, marker) })
 		}
+		code.markBypasses(answer)
 	case Branches:
 		code.markBranches(answer)
 	case Unreached:
@@ -142,7 +143,7 @@ func (c *code) markBranches(answer *Answer) {
 			}
 		}
 	}
-	for _, f := range c.usingRedis() {
+	for _, f := range c.withCallers(c.sites) {
 		astwalk.Pre(f.body, func(node any) bool {
 			answer.edits = append(answer.edits, func() { mark(node) })
 			return c.functionAt[node] == nil
@@ -161,15 +162,15 @@ func errorHandler(call *ast.CallExpression) ast.Expression {
 	return nil
 }
 
-// usingRedis returns the functions that have a site, and those that call them, directly or not.
-func (c *code) usingRedis() (functions []*function) {
+// withCallers returns the functions that have one of the sites, and those that call them, directly or not.
+func (c *code) withCallers(sites []*call) (functions []*function) {
 	seen := make(map[*function]bool)
 	add := func(f *function) {
 		if !seen[f] {
 			seen[f], functions = true, append(functions, f)
 		}
 	}
-	for _, s := range c.sites {
+	for _, s := range sites {
 		add(s.in)
 	}
 	callers := make(map[string][]*function)

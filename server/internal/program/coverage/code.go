@@ -14,6 +14,7 @@ type code struct {
 	locate     Locator
 	calls      []*call // in the user's files
 	sites      []*call // the calls that may write to Redis
+	bypasses   []*bypass
 	functions  map[string][]*function
 	functionAt map[any]*function // by syntax node
 	members    map[string][]value
@@ -117,6 +118,8 @@ func (r *reader) walk(root any, in *function, s *scope, class *ast.ClassLiteral)
 			member(nameOf(n.Key), n.Initializer)
 		case *ast.MethodDefinition:
 			member(nameOf(n.Key), n.Body)
+		case *ast.IfStatement:
+			r.noteBypass(n, in, s)
 		case *ast.ReturnStatement:
 			in.result = append(in.result, value{n.Argument, s})
 		case *ast.CallExpression:

@@ -24,7 +24,7 @@ type Mode string
 
 // The modes.
 const (
-	Calls     Mode = "calls"     // a mark when a call that may write to Redis first runs
+	Calls     Mode = "calls"     // a mark when a call that may write to Redis, or a bypass, first runs
 	Branches  Mode = "branches"  // a mark when a branch of a function that uses Redis first runs
 	Unreached Mode = "unreached" // a mark at the start for each call on the lock that the evidence lacks
 )
@@ -85,6 +85,7 @@ type Mark struct {
 	// These are set only for [Unreached].
 	Effects Effects `json:",omitempty"`
 	Direct  bool    `json:",omitempty"` // it is on a lock's key, in the entry file or in a function that used the lock
+	Bypass  bool    `json:",omitempty"` // it is no call, but a branch that goes on when Redis is unavailable
 
 	Who    string `json:"-"` // the client
 	Before int    `json:"-"` // the index of the next event that is not a mark

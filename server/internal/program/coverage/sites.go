@@ -117,13 +117,19 @@ func (c *code) classify(s *call, scripts map[string]Effects) (general bool) {
 	}
 	script := slices.IndexFunc(args, func(arg ast.Expression) bool { return c.shapeOf(value{arg, s.scope}).isScript() })
 	evaluates := s.receiver != "" && len(args) > 0 && (name == "eval" || name == "evalsha" || name == "fcall")
+	made := c.scriptOfFunction(s)
 	switch effects, defined := scripts[s.Name]; {
 	case defined && s.receiver != "" && s.receiver != "this":
 		s.script, s.effects = true, effects
+	case made != nil:
+		s.script, s.effects, s.onCollections = true, scriptEffects(*made), onlyOnCollections(*made)
+		if list, ok := args[len(args)-1].(*ast.ArrayLiteral); ok {
+			args = list.Value
+		}
 	case script >= 0 && (evaluates || len(args) > 1 && len(c.functions[s.Name]) > 0):
 		text := c.shapeOf(value{args[script], s.scope})
 		s.script, s.effects = true, scriptEffects(text)
-		s.onCollections = !slices.ContainsFunc(quotedIn(text), func(name string) bool { return writes[name] != 0 && !onCollection(name) })
+		s.onCollections = onlyOnCollections(text)
 	case evaluates:
 		variable, known := s.scope.lookup(nameOf(args[0]))
 		s.script, s.effects, general, args = true, unknown, known && variable.Expression == nil, args[1:]
@@ -139,6 +145,25 @@ func (c *code) classify(s *call, scripts map[string]Effects) (general bool) {
 	}
 	s.key = c.keyAmong(s, args)
 	return general
+}
+
+// scriptOfFunction returns the script of a called function that was made from one, as in
+// const acquire = createEval(script), or nil.
+func (c *code) scriptOfFunction(s *call) *shape {
+	variable, _ := s.scope.lookup(s.Name)
+	if factory, ok := variable.Expression.(*ast.CallExpression); ok && s.receiver == "" && len(s.node.ArgumentList) > 0 {
+		for _, arg := range factory.ArgumentList {
+			if text := c.shapeOf(value{arg, variable.scope}); text.isScript() {
+				return &text
+			}
+		}
+	}
+	return nil
+}
+
+// onlyOnCollections reports whether a script writes only to hashes, lists or sets.
+func onlyOnCollections(script shape) bool {
+	return !slices.ContainsFunc(quotedIn(script), func(name string) bool { return writes[name] != 0 && !onCollection(name) })
 }
 
 // keyAmong returns the first argument that is neither a script nor a number of keys.

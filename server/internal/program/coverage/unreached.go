@@ -66,6 +66,7 @@ func (c *code) unreached(e Evidence) (marks []Mark) {
 		}
 		marks = append(marks, mark)
 	}
+	marks = append(marks, use.unreachedBypasses(ran)...)
 	return marks[:min(len(marks), MaxMarks)]
 }
 

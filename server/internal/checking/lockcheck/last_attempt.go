@@ -1,0 +1,34 @@
+package lockcheck
+
+import "lockstep/sim/run"
+
+// probeLastAttempt repeats a run in which a rival gave up, but lets A finish just before the rival's
+// last attempt. A rival that tests its deadline or its count before the reply then gives up with the key.
+func (c *checker) probeLastAttempt(refused *history, rival role, actions []run.Action) []result {
+	arrival, holder := refused.arrival(clientB), refused.section(c.subject)
+	if arrival == nil || holder == nil || len(c.nodes) > 1 {
+		return nil
+	}
+	// The first attempt may have a statement of its own, so the line does not identify an attempt.
+	attempts := filter(refused.lockCommands(clientB, moment{}, moment{}), func(cmd *command) bool {
+		return cmd.name == arrival.name && cmd.script == arrival.script
+	})
+	if len(attempts) < 2 {
+		return nil
+	}
+	previous, final := attempts[len(attempts)-2], attempts[len(attempts)-1]
+	if !previous.ran.happened() {
+		return nil
+	}
+	h := c.play(plan{
+		roles:   []role{c.holder(previous.ran.at.Sub(holder.enter.at)), rival},
+		actions: filter(actions, func(a run.Action) bool { return a.At <= previous.ran.at || a.Verb == run.Clock }),
+		until:   final.sent.at.Add(settle),
+	})
+	ended := h.client(clientB).ended
+	left := last(h.lockCommands(clientB, moment{}, moment{}), func(*command) bool { return true })
+	if !ended.happened() || h.section(clientB) != nil || left == nil || !left.did(created) || left.effect(created).key != c.keys[0] {
+		return nil
+	}
+	return []result{warn(FailedAttemptCleanup, "last", left.pos, h.replay(ended), "command", left.ref())}
+}

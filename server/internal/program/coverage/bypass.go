@@ -1,0 +1,116 @@
+package coverage
+
+import (
+	"slices"
+	"strings"
+
+	"github.com/grafana/sobek/ast"
+
+	"lockstep/server/internal/program/astwalk"
+	"lockstep/sim/trace"
+)
+
+// A bypass is a branch that may go on without the lock because Redis is unavailable, as in
+// if (!redis) return fn(). No fault reaches it if the client waits for its connection, or if it
+// is missing only when it is not configured.
+type bypass struct {
+	Place
+	node *ast.IfStatement
+	in   *function
+}
+
+var connectionWords = strings.Fields("redis valkey client connection connected")
+
+// noteBypass records a statement if its condition is about the connection and its branch goes on.
+func (c *code) noteBypass(n *ast.IfStatement, in *function, s *scope) {
+	b := &bypass{Place: Place{Name: "if"}, node: n, in: in}
+	if b.File, b.Line = c.locate(n.Test.Idx0()); b.Line == 0 || !testsForAbsence(n.Test) || !goesOn(n.Consequent, s) {
+		return
+	}
+	b.Nth = c.counts[b.Place]
+	c.counts[b.Place]++
+	c.bypasses = append(c.bypasses, b)
+}
+
+// testsForAbsence reports whether a condition is like !redis, client === null or redis.status !== 'ready'.
+func testsForAbsence(test ast.Expression) bool {
+	isConnection := func(e ast.Expression) bool {
+		if _, awaited := e.(*ast.AwaitExpression); awaited { // a command's reply
+			return false
+		}
+		path := pathOf(unwrap(e))
+		if _, isCall := unwrap(e).(*ast.CallExpression); isCall && !hasWord(path, []string{"ready", "connected", "available", "enabled", "open"}) {
+			return false
+		}
+		return hasWord(path, connectionWords)
+	}
+	switch n := test.(type) {
+	case *ast.UnaryExpression:
+		return n.Operator.String() == "!" && isConnection(n.Operand)
+	case *ast.BinaryExpression:
+		_, null := n.Right.(*ast.NullLiteral)
+		_, void := n.Right.(*ast.UnaryExpression) // esbuild writes undefined as void 0
+		switch n.Operator.String() {
+		case "||", "&&":
+			return testsForAbsence(n.Left) || testsForAbsence(n.Right)
+		case "==", "===":
+			return isConnection(n.Left) && (null || void || nameOf(n.Right) == "undefined")
+		case "!=", "!==":
+			return isConnection(n.Left) && nameOf(n.Right) == "ready"
+		}
+	}
+	return false
+}
+
+// goesOn reports whether a branch returns true or calls one of its function's parameters.
+func goesOn(branch ast.Statement, s *scope) (found bool) {
+	astwalk.Pre(branch, func(node any) bool {
+		switch n := node.(type) {
+		case *ast.ReturnStatement:
+			flag, ok := n.Argument.(*ast.BooleanLiteral)
+			found = found || ok && flag.Value
+		case *ast.CallExpression:
+			variable, known := s.lookup(nameOf(n.Callee))
+			failure := hasWord(nameOf(n.Callee), []string{"reject"}) || len(n.ArgumentList) > 0 && isRefusal(n.ArgumentList[0])
+			found = found || known && variable.Expression == nil && !failure
+		}
+		return !found && !astwalk.IsFunction(node)
+	})
+	return found
+}
+
+// isRefusal reports whether a callback's argument is false or a new object, such as an error.
+func isRefusal(arg ast.Expression) bool {
+	flag, isFlag := arg.(*ast.BooleanLiteral)
+	_, isNew := arg.(*ast.NewExpression)
+	return isNew || isFlag && !flag.Value
+}
+
+// markBypasses instruments the branch of each bypass.
+func (c *code) markBypasses(answer *Answer) {
+	for _, b := range c.bypasses {
+		at := b.node.Test.Idx0()
+		marker := &ast.ExpressionStatement{Expression: answer.marker(b.Place, at)}
+		answer.edits = append(answer.edits, func() {
+			b.node.Consequent = &ast.BlockStatement{LeftBrace: at, RightBrace: at, List: []ast.Statement{marker, b.node.Consequent}}
+		})
+	}
+}
+
+// unreachedBypasses returns the bypasses that did not run, in the functions that acquired the lock
+// and in their callers.
+func (u *lockUse) unreachedBypasses(ran map[Place]bool) (marks []Mark) {
+	var acquiring []*call
+	for _, s := range u.sites {
+		if ran[s.Place] && u.functions[s.in] && s.effects&Acquires != 0 && !s.in.isDataMethod() {
+			acquiring = append(acquiring, s)
+		}
+	}
+	functions := u.withCallers(acquiring)
+	for _, b := range u.bypasses {
+		if !ran[b.Place] && slices.Contains(functions, b.in) && (b.File == trace.ProgramFile || u.modules[module{b.File, b.in.class}]) {
+			marks = append(marks, Mark{Place: b.Place, Bypass: true})
+		}
+	}
+	return marks
+}
