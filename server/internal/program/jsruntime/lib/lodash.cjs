@@ -1,4 +1,5 @@
 // The functions of lodash that code around a lock commonly uses. Using another one is refused.
+const host = require("./host");
 
 /** @param {any} value */
 const isObject = (value) => Object(value) === value;
@@ -213,6 +214,11 @@ const lodash = {
   toPairs: (object) => Object.entries(object ?? {}),
   toString,
   toUpper: (value) => toString(value).toUpperCase(),
+  truncate(value, { length = 30, omission = "...", separator = undefined } = {}) {
+    if (separator !== undefined) host.lacks(`the option separator of lodash.truncate ${host.notSupported} unless the package is installed`);
+    const characters = [...toString(value)];
+    return characters.length <= length ? characters.join("") : characters.slice(0, Math.max(length - [...omission].length, 0)).join("") + omission;
+  },
   uniq: (list) => [...new Set(list)],
   uniqBy(list, rule) {
     const seen = new Set();

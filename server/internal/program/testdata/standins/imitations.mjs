@@ -42,6 +42,7 @@ print(_.times(2, _.once(() => _.uniqueId("id"))), _.random(3, 3), _.clamp(9, 1, 
 const put = _["set"];
 print(put({ a: 1 }, "a.b[0].c", 2), put({}, ["a.b"], 1), put(null, "a", 1), ["a.b", ["a", "c"], "toString", "d.e"].map((path) => _.has({ a: { b: undefined }, "d.e": 0 }, path)), _.has(null, "a"));
 print(_.bind(Math.max, null, 3)(2), (0, _.bindAll({ n: 4, read() { return this.n; } }, "read").read)(), _.constant(1)(), [null, -0, [1, null, [2]], 7].map(_.toString), _.toUpper("a"), _.toLower(null));
+print(_.truncate("a".repeat(31)), _.truncate("abcde", { length: 5 }), _.truncate("abcde", { length: 4, omission: "!" }), _.truncate("abc", { length: 2 }), _.truncate(null));
 const rows = [{ k: "b", n: 1 }, { k: "a", n: 3 }, { k: "b", n: 2 }, { n: 0 }];
 print(_.groupBy(rows, "k"), _.keyBy(rows, "k"), _.uniqBy(rows, "k"), _.partition(rows, "n"), _.sortBy(rows, "k"), _.orderBy(rows, ["k", "n"], ["asc", "desc"]), _.sortBy([3, 10, 2]), _.sumBy(rows, "n"), _.sum([]));
 print(_.difference([1, 2, 3], [2], [3]), _.intersection([1, 1, 2], [1]), _.invert({ a: 1 }), _.mapKeys({ a: 1 }, (n, key) => key + n), _.flatMap([1], (n) => [n, n]), _.fromPairs(_.toPairs({ a: 1 })), _.first([1]), _.head([2]), _.round(1.005, 2), _.round(4060, -2));
