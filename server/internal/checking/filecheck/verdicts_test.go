@@ -95,3 +95,24 @@ func verdictOf(r *lockcheck.Report) string {
 	}
 	return strings.Join(words, " ")
 }
+
+// The lock fails in every trial, after it has set and deleted its key, and reports that to its callback.
+func TestErrorFirstCallbackIsNotTheWork(t *testing.T) {
+	const source = `import Redis from 'ioredis';
+const redis = new Redis(), UNLOCK = "if redis.call('get', KEYS[1]) == ARGV[1] then return redis.call('del', KEYS[1]) end return 0";
+export const unlock = (key, token) => redis.eval(UNLOCK, 1, key, token);
+export function lock(key, ttl, callback) {
+  const token = crypto.randomUUID();
+  redis.set(key, token, 'PX', ttl, 'NX').then(async (ok) => {
+    if (ok && await redis.get('quorum')) return callback(null, token);
+    unlock(key, token);
+    callback(new Error('no quorum'));
+  });
+}`
+	outcome, err := check(t, Job{Program: must(pack(t, map[string]string{"lock.js": source}, "lock.js"))})
+	if _, refused := errors.AsType[*driver.Refusal](err); err != nil && !refused {
+		t.Fatal(explain(err))
+	} else if err == nil && outcome.Report.HasErrors() {
+		t.Errorf("the lock is blamed: %s", verdictOf(outcome.Report))
+	}
+}

@@ -476,7 +476,10 @@ func (g *generator) learnCallback(c *candidate) (*candidate, error) {
 	}
 	first := c.trial.callback
 	c.guess.result = first
-	if !c.entered || c.released && !c.releasedEarly && first.Type != "function" {
+	// An error-first callback also runs after a failure, so it is never the work. A release that
+	// the trial saw may belong to a failed attempt.
+	errorFirst := first.Type == "error" || first.Type == "null" && c.second.Type != "undefined"
+	if !c.entered || c.released && !c.releasedEarly && first.Type != "function" && !errorFirst {
 		return c, nil
 	}
 	if first.Type == "function" && (!c.released || c.releasedEarly) {
@@ -485,7 +488,7 @@ func (g *generator) learnCallback(c *candidate) (*candidate, error) {
 			return done, err
 		}
 	}
-	if c.released || c.sentLater || c.guess.callback.Awaited && len(first.Members) == 0 {
+	if !errorFirst && (c.released || c.sentLater || c.guess.callback.Awaited && len(first.Members) == 0) {
 		return c, nil
 	}
 	t, next := c.target, c.guess
