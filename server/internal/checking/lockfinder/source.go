@@ -3,7 +3,6 @@ package lockfinder
 import (
 	"bytes"
 	"fmt"
-	"iter"
 	"os"
 	"path"
 	"path/filepath"
@@ -123,7 +122,7 @@ var (
 )
 
 // identifiers yields the start and end of each word of code, including those in strings.
-func identifiers(code string) iter.Seq2[int, int] {
+func identifiers(code string) func(yield func(start, end int) bool) {
 	inWord := func(b byte) bool {
 		return 'a' <= b && b <= 'z' || 'A' <= b && b <= 'Z' || '0' <= b && b <= '9' || b == '_' || b == '$'
 	}
