@@ -29,6 +29,12 @@ func (c *checker) closeGaps(p *Path) error {
 			withdraw(r, lockcheck.UniqueToken, reason)
 		case driver.SharedToken:
 			err = c.demonstrate(p, gap, lockcheck.UniqueToken, reason)
+			// The runs gave every request a token of its own, so they say nothing about two that share one.
+			for _, id := range []lockcheck.ID{lockcheck.MutualExclusion, lockcheck.OwnerOnlyRelease, lockcheck.OwnerOnlyRenewal} {
+				if hasFinding(r, lockcheck.UniqueToken) && !slices.Contains(r.Trivial, id) {
+					withdraw(r, id, lockcheck.NewText("skip.caused", "id", lockcheck.UniqueToken))
+				}
+			}
 		case driver.EarlyReturn:
 			err = c.demonstrate(p, gap, lockcheck.ReleaseAfterWork, reason)
 		case driver.UnawaitedCall, driver.Uncommitted:

@@ -116,3 +116,24 @@ export function lock(key, ttl, callback) {
 		t.Errorf("the lock is blamed: %s", verdictOf(outcome.Report))
 	}
 }
+
+// A refused request of the same user deletes the holder's key, which lets a third request in.
+func TestSharedTokenWithdrawsThePassesThatRestOnIt(t *testing.T) {
+	const source = `import Redis from 'ioredis';
+import { db } from './db.js';
+const redis = new Redis(), UNLOCK = "if redis.call('get', KEYS[1]) == ARGV[1] then return redis.call('del', KEYS[1]) end return 0";
+export async function reserve(userId, room) {
+  try {
+    if (await redis.set('lock:' + room, userId, 'EX', 5, 'NX')) await db.rooms.book(room, userId);
+  } finally {
+    await redis.eval(UNLOCK, 1, 'lock:' + room, userId);
+  }
+}`
+	outcome, err := check(t, Job{Program: must(pack(t, map[string]string{"lock.js": source}, "lock.js"))})
+	if err != nil {
+		t.Fatal(explain(err))
+	}
+	if passed := outcome.Report.Passed; slices.Contains(passed, lockcheck.MutualExclusion) || slices.Contains(passed, lockcheck.OwnerOnlyRelease) {
+		t.Errorf("these passed: %v", passed)
+	}
+}

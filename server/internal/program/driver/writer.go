@@ -280,7 +280,9 @@ func (w *writer) attempt() []string {
 	// Each call needs its own instance if the instance is given the key or token, or must
 	// store them in order to release the lock.
 	stateful := w.release.function != nil && strings.HasPrefix(w.release.code, w.object()+".") && len(w.release.function.Params) == 0
-	if w.sharesInstance = !w.hasKey && len(w.tokens) == 0 && !stateful && !w.ownInstance && w.maker == nil || w.group.Make == outline.Existing; w.sharesInstance {
+	// A framework creates a service once, so a name in its options cannot be one call's key.
+	singleton := serviceName.matches(w.group.Path) && w.code.mentions("Injectable") && !w.code.mentions("Scope")
+	if w.sharesInstance = (!w.hasKey || singleton) && len(w.tokens) == 0 && !stateful && !w.ownInstance && w.maker == nil || w.group.Make == outline.Existing; w.sharesInstance {
 		w.prepare, instance = append(w.prepare, instance...), nil
 	}
 	w.callee = w.object() + w.acquire.Path
