@@ -17,6 +17,10 @@ const host = {
   unsupported(message) {
     throw new Error(message);
   },
+  lacks(message) {
+    throw new Error(message);
+  },
+  standIns: () => ({ loading: () => false }),
   createdNodeRedis() {},
   connectedNodeRedis() {},
   keepAlive() {},
