@@ -5,7 +5,6 @@ package code_test
 import (
 	"context"
 	"fmt"
-	"io"
 	"net"
 	"os"
 	"os/exec"
@@ -16,6 +15,7 @@ import (
 	"time"
 
 	"lockstep/internal/testenv"
+	"lockstep/internal/testenv/testproxy"
 	"lockstep/server/real"
 	"lockstep/server/real/realtest"
 )
@@ -59,25 +59,6 @@ func TestJavaSamples(t *testing.T) {
 func (p *postgres) jdbcURL(t *testing.T, database string) string {
 	listener, err := net.Listen("tcp", "127.0.0.1:0")
 	must(t, err)
-	t.Cleanup(func() { listener.Close() })
-	forward := func(to, from net.Conn) {
-		defer to.Close()
-		io.Copy(to, from)
-	}
-	go func() {
-		for {
-			client, err := listener.Accept()
-			if err != nil {
-				return
-			}
-			server, err := net.Dial("unix", fmt.Sprintf("%s/.s.PGSQL.%d", p.dir, postgresPort))
-			if err != nil {
-				client.Close()
-				continue
-			}
-			go forward(client, server)
-			go forward(server, client)
-		}
-	}()
-	return fmt.Sprintf("jdbc:postgresql://%s/%s?user=test&sslmode=disable", listener.Addr(), database)
+	addr := testproxy.Start(t, listener, "unix", fmt.Sprintf("%s/.s.PGSQL.%d", p.dir, postgresPort), testproxy.Copy)
+	return fmt.Sprintf("jdbc:postgresql://%s/%s?user=test&sslmode=disable", addr, database)
 }

@@ -11,6 +11,7 @@ import (
 	lock "lockstep/lessons/code/the-first-lock"
 
 	"lockstep/internal/testenv"
+	"lockstep/internal/testenv/testproxy"
 )
 
 // loseFirstSetReply starts a proxy that forwards the first SET to Redis and then
@@ -21,33 +22,20 @@ func loseFirstSetReply(t *testing.T, target string) (addr string) {
 	must(t, err)
 	var seen atomic.Bool
 	t.Cleanup(func() {
-		listener.Close()
 		if !seen.Load() && !t.Skipped() {
 			t.Error("the proxy saw no SET")
 		}
 	})
-	go func() {
-		for {
-			client, err := listener.Accept()
-			if err != nil {
-				return
+	return testproxy.Start(t, listener, "tcp", target, func(client, server net.Conn) {
+		var drop atomic.Bool
+		go forwardWhile(client, server, func([]byte) bool { return !drop.Load() })
+		go forwardWhile(server, client, func(request []byte) bool {
+			if bytes.Contains(bytes.ToLower(request), []byte("\r\nset\r\n")) && !seen.Swap(true) {
+				drop.Store(true)
 			}
-			server, err := net.Dial("tcp", target)
-			if err != nil {
-				client.Close()
-				return
-			}
-			var drop atomic.Bool
-			go forwardWhile(client, server, func([]byte) bool { return !drop.Load() })
-			go forwardWhile(server, client, func(request []byte) bool {
-				if bytes.Contains(bytes.ToLower(request), []byte("\r\nset\r\n")) && !seen.Swap(true) {
-					drop.Store(true)
-				}
-				return true
-			})
-		}
-	}()
-	return listener.Addr().String()
+			return true
+		})
+	})
 }
 
 func forwardWhile(dst, src net.Conn, allow func([]byte) bool) {

@@ -5,13 +5,13 @@ import (
 	"crypto/tls"
 	"encoding/binary"
 	"encoding/pem"
-	"io"
-	"net"
 	"net/http/httptest"
 	"os"
 	"path/filepath"
 	"sync"
 	"testing"
+
+	"lockstep/internal/testenv/testproxy"
 )
 
 // certificate is the one that httptest has for 127.0.0.1.
@@ -28,27 +28,7 @@ func Front(t testing.TB, target string) string {
 	if err != nil {
 		t.Fatal(err)
 	}
-	t.Cleanup(func() { listener.Close() })
-	forward := func(to, from net.Conn) {
-		defer to.Close()
-		io.Copy(to, from)
-	}
-	go func() {
-		for {
-			client, err := listener.Accept()
-			if err != nil {
-				return
-			}
-			server, err := net.Dial("tcp", target)
-			if err != nil {
-				client.Close()
-				continue
-			}
-			go forward(client, server)
-			go forward(server, client)
-		}
-	}()
-	return listener.Addr().String()
+	return testproxy.Start(t, listener, "tcp", target, testproxy.Copy)
 }
 
 // Env returns the variables that make Node.js, Java and Go on Linux trust a [Front].
