@@ -92,16 +92,25 @@ func injectAll(t *testing.T, s sample, command []string, pg *postgres, observed 
 
 func observedRig(t *testing.T, s sample, command []string, pg *postgres) *rig {
 	r := newRig(t, s, command, pg)
+	if r.mustObserve(); r.healthy.locks != nil {
+		// A watchdog's renewal can fall into any call, so keep only the commands that two calls send.
+		first := r.healthy.redis
+		r.mustObserve()
+		r.healthy.redis = slices.DeleteFunc(r.healthy.redis, func(command string) bool { return !slices.Contains(first, command) })
+	}
+	return r
+}
+
+func (r *rig) mustObserve() {
 	var f *failure
 	for range 2 * attempts {
 		if f = r.observe(); f == nil {
-			return r
+			return
 		}
-		t.Log("repeated: " + f.text)
+		r.t.Log("repeated: " + f.text)
 		r.kill()
 	}
-	t.Fatal(f.text)
-	return nil
+	r.t.Fatal(f.text)
 }
 
 // inject runs a fault's trials, and returns the failures that the sample's block does not name.
