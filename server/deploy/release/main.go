@@ -8,6 +8,7 @@ import (
 	"errors"
 	"flag"
 	"fmt"
+	"io/fs"
 	"log"
 	"os"
 	"os/exec"
@@ -15,8 +16,9 @@ import (
 	"strings"
 )
 
-// bundledFiles are copied from the checkout into every archive.
-var bundledFiles = []string{"README.md", "docs/*.md", "server/deploy/lockstep.service", "server/deploy/nginx.conf"}
+// bundledFiles are copied from the checkout into every archive, and into the main npm package. They
+// include every file that the README and the manual link to.
+var bundledFiles = []string{"README.md", "web/readme/lanes.svg", "docs/*.md", "server/deploy/lockstep.service", "server/deploy/nginx.conf"}
 
 type release struct {
 	dir, version, ldflags, npmName string
@@ -50,6 +52,10 @@ func (r release) write(names []string) error {
 	if err := os.MkdirAll(filepath.Join(r.dir, "npm"), 0o777); err != nil {
 		return err
 	}
+	bundled, err := readBundled(os.DirFS("."))
+	if err != nil {
+		return err
+	}
 	var sums []byte
 	save := func(name string, data []byte, err error) error {
 		if err != nil {
@@ -68,15 +74,11 @@ func (r release) write(names []string) error {
 		if err != nil {
 			return fmt.Errorf("%s/%s: %w", t.os, t.arch, err)
 		}
-		if err := errors.Join(save(r.archive(t, files)), saveNPM(npm.addPlatform(t, files[0], files[1]))); err != nil {
+		if err := errors.Join(save(r.archive(t, append(files, bundled...))), saveNPM(npm.addPlatform(t, files[0], files[1]))); err != nil {
 			return err
 		}
 	}
-	readme, err := os.ReadFile("README.md")
-	if err != nil {
-		return err
-	}
-	npm.files = append(npm.files, file{"README.md", 0o644, readme})
+	npm.files = append(npm.files, bundled...)
 	if err := saveNPM(npm); err != nil {
 		return err
 	}
@@ -93,7 +95,7 @@ func (r release) archive(t target, files []file) (name string, data []byte, err 
 	return folder + ".tar.gz", data, err
 }
 
-// contents builds the files of one archive. The first two are the binary and its notices.
+// contents builds the binary for a target, and returns it and then its notices.
 func (r release) contents(t target) ([]file, error) {
 	notices, err := thirdPartyNotices(t, r.npmDirs)
 	if err != nil {
@@ -103,18 +105,22 @@ func (r release) contents(t target) ([]file, error) {
 	if err != nil {
 		return nil, err
 	}
-	files := []file{binary, {"THIRD_PARTY_NOTICES.txt", 0o644, notices}}
+	return []file{binary, {"THIRD_PARTY_NOTICES.txt", 0o644, notices}}, nil
+}
+
+// readBundled reads the bundledFiles from a checkout.
+func readBundled(checkout fs.FS) (files []file, err error) {
 	for _, pattern := range bundledFiles {
-		paths, _ := filepath.Glob(pattern)
+		paths, _ := fs.Glob(checkout, pattern)
 		if len(paths) == 0 {
 			return nil, fmt.Errorf("%s not found: run make release in the checkout", pattern)
 		}
 		for _, path := range paths {
-			body, err := os.ReadFile(path)
+			body, err := fs.ReadFile(checkout, path)
 			if err != nil {
 				return nil, err
 			}
-			files = append(files, file{filepath.ToSlash(path), 0o644, body})
+			files = append(files, file{path, 0o644, body})
 		}
 	}
 	return files, nil

@@ -8,7 +8,10 @@ import (
 	"io"
 	"io/fs"
 	"os"
+	"path"
 	"path/filepath"
+	"regexp"
+	"slices"
 	"strings"
 	"testing"
 	"testing/fstest"
@@ -41,6 +44,25 @@ func TestArchivesRoundTrip(t *testing.T) {
 	check(t, err)
 	if body, err := fs.ReadFile(zipped, "v1/lockstep"); err != nil || string(body) != "binary" {
 		t.Errorf("zip entry: %q, %v", body, err)
+	}
+}
+
+func TestBundledPagesLinkOnlyToBundledFiles(t *testing.T) {
+	files, err := readBundled(os.DirFS("../../.."))
+	check(t, err)
+	relativeLink := regexp.MustCompile(`\]\(([\w./-]+\.\w+)[#)]`)
+	links := 0
+	for _, page := range files {
+		for _, match := range relativeLink.FindAllSubmatch(page.body, -1) {
+			links++
+			target := path.Join(path.Dir(page.name), string(match[1]))
+			if !slices.ContainsFunc(files, func(f file) bool { return f.name == target }) {
+				t.Errorf("%s links to %s, which a release lacks", page.name, target)
+			}
+		}
+	}
+	if links == 0 {
+		t.Error("found no links")
 	}
 }
 
