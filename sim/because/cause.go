@@ -100,7 +100,7 @@ func Causes(events []*trace.Event, w *Why) []Cause {
 	case len(w.Events) > 0 && w.Events[0].Rule == trace.RuleReaderWrites: // no lock was lost
 	case len(w.Events) > 0 && w.Events[0].Rule == trace.RuleOverCapacity:
 		s.past = s.past[:slices.Index(s.past, w.Events[0])]
-		s.overCapacity(w.Events[0])
+		s.explainOverCapacity(w.Events[0])
 	case len(w.Events) > 0:
 		s.explainViolation(w.Events[0])
 	case w.Wait.Who != "":

@@ -87,12 +87,12 @@ func (c *chain) explain(e *trace.Event) {
 		if e.OK {
 			c.explainAcquisition(e)
 		} else {
-			c.failedAttempt(e)
+			c.explainFailedAttempt(e)
 		}
 	case trace.Lost:
-		c.lockLoss(e, e.Who)
+		c.citeLockLoss(e, e.Who)
 	case trace.Leave, trace.Release:
-		c.lockLoss(e, e.Who)
+		c.citeLockLoss(e, e.Who)
 		if write := c.previous(e, e.Who, trace.Write, trace.Enter); write != nil && write.Kind == trace.Write {
 			c.cite(write)
 		}
@@ -130,7 +130,7 @@ func (c *chain) explainViolation(e *trace.Event) {
 	case trace.RuleMutualExclusion, trace.RuleTwoBelievers:
 		c.explainOverlap(e)
 	case trace.RuleForeignRelease:
-		c.lockLoss(e, e.Who)
+		c.citeLockLoss(e, e.Who)
 		c.cite(c.entry(e, e.With), c.previous(e, e.Who, trace.Exec))
 	case trace.RuleOrphanKey:
 		c.citeKeyOwner(e, e.Node, e.Key)
@@ -157,7 +157,7 @@ func (c *chain) explainViolation(e *trace.Event) {
 
 func (c *chain) explainAccess(e *trace.Event) {
 	if !Refusal(e) || e.Why == trace.WhyNoFence {
-		c.lockLoss(e, e.Who)
+		c.citeLockLoss(e, e.Who)
 		if e.Kind == trace.Write {
 			c.cite(c.previous(e, e.Who, trace.Read))
 		}
@@ -185,7 +185,7 @@ func (c *chain) explainConflict(access, earlier *trace.Event, other string) {
 	})
 	if overlap != nil {
 		c.explainOverlap(overlap)
-		c.messageFaults(access, access.Msg)
+		c.citeMessageFaults(access, access.Msg)
 		return
 	}
 	c.citeCauses(access, *access)
@@ -206,9 +206,9 @@ func (c *chain) entry(e *trace.Event, who string) *trace.Event {
 	return cmp.Or(c.previous(e, who, trace.Hold), c.previous(e, who, trace.Enter))
 }
 
-// lockLoss cites the event in which a client acquired its lock. If the client no longer has the
+// citeLockLoss cites the event in which a client acquired its lock. If the client no longer has the
 // lock after e, it also cites the events that took the lock away.
-func (c *chain) lockLoss(e *trace.Event, who string) {
+func (c *chain) citeLockLoss(e *trace.Event, who string) {
 	c.cite(c.entry(e, who))
 	c.citeCauses(e, trace.Event{Who: who, Msg: e.Msg, T: e.T})
 }
@@ -229,12 +229,12 @@ func (c *chain) citeCauses(e *trace.Event, probe trace.Event) {
 			}
 		case Promoted:
 			c.condition = cause
-			c.lostReplication(cause.Event)
+			c.citeLostReplication(cause.Event)
 		case Unrenewed:
-			c.messageFaults(cause.Event, cause.Event.Msg)
+			c.citeMessageFaults(cause.Event, cause.Event.Msg)
 		case ForeignDelete:
 			if cause.Event.Seq < e.Seq && len(c.cited) < MaxChain {
-				c.lockLoss(cause.Event, cause.With)
+				c.citeLockLoss(cause.Event, cause.With)
 			}
 		}
 	}

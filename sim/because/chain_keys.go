@@ -26,14 +26,14 @@ func (c *chain) explainAcquisition(e *trace.Event) {
 		return
 	}
 	c.cite(grant)
-	if purpose == trace.ToExtend || !c.previousHolder(grant) {
+	if purpose == trace.ToExtend || !c.citePreviousHolder(grant) {
 		c.cite(c.lastMessageEvent(grant, grant.Msg, trace.Send))
 	}
 }
 
-// previousHolder explains why the previous holder's key did not stop a node from granting the lock:
+// citePreviousHolder explains why the previous holder's key did not stop a node from granting the lock:
 // the key had expired, been released or been lost. It reports whether there was a previous holder.
-func (c *chain) previousHolder(grant *trace.Event) bool {
+func (c *chain) citePreviousHolder(grant *trace.Event) bool {
 	key := c.lockKey(grant).Name
 	hold := c.before(grant, func(p *trace.Event) bool { return p.Kind == trace.Hold && p.Key == key && p.Who != grant.Who })
 	removal := c.before(grant, func(p *trace.Event) bool {
@@ -48,14 +48,14 @@ func (c *chain) previousHolder(grant *trace.Event) bool {
 	case removal != nil && removal.Who == hold.Who && removal.Seq > hold.Seq:
 		c.cite(hold, removal)
 	default:
-		c.lockLoss(grant, hold.Who)
+		c.citeLockLoss(grant, hold.Who)
 	}
 	return true
 }
 
-// failedAttempt explains why an attempt to acquire or renew a lock failed. It cites one refused
+// explainFailedAttempt explains why an attempt to acquire or renew a lock failed. It cites one refused
 // command and one timeout as examples, and all the faults that caused the attempt's timeouts.
-func (c *chain) failedAttempt(e *trace.Event) {
+func (c *chain) explainFailedAttempt(e *trace.Event) {
 	var refusal, timeout, last *trace.Event
 	for _, p := range slices.Backward(c.events[:e.Seq]) {
 		if p.Who != e.Who {
@@ -71,7 +71,7 @@ func (c *chain) failedAttempt(e *trace.Event) {
 		case name.Activity != e.Activity || p.Purpose == trace.ToRelease:
 		case p.Kind == trace.Timeout:
 			timeout = p
-			c.messageFaults(p, p.Msg)
+			c.citeMessageFaults(p, p.Msg)
 		case p.Kind == trace.Exec && !p.OK:
 			refusal = p
 		case p.Kind == trace.Deliver && last == nil:
@@ -80,29 +80,29 @@ func (c *chain) failedAttempt(e *trace.Event) {
 	}
 	c.cite(timeout, refusal)
 	if refusal != nil {
-		c.refusedCommand(refusal)
+		c.explainRefusedCommand(refusal)
 	} else if timeout == nil && last != nil {
 		c.cite(last)
-		c.messageFaults(last, last.Msg)
+		c.citeMessageFaults(last, last.Msg)
 	}
 }
 
 func (c *chain) explainCommand(e *trace.Event) {
 	c.cite(c.lastMessageEvent(e, e.Msg, trace.Send))
-	c.messageFaults(e, e.Msg)
+	c.citeMessageFaults(e, e.Msg)
 	switch {
 	case !e.OK:
-		c.refusedCommand(e)
+		c.explainRefusedCommand(e)
 	case e.Purpose == trace.ToAcquire && len(e.Keys) > 0:
-		c.previousHolder(e)
+		c.citePreviousHolder(e)
 	case e.Purpose == trace.ToRelease || e.Purpose == trace.ToExtend:
 		c.cite(c.previous(e, e.Who, trace.Hold, trace.Decide))
 	}
 }
 
-func (c *chain) refusedCommand(e *trace.Event) {
+func (c *chain) explainRefusedCommand(e *trace.Event) {
 	if e.Purpose == trace.ToRelease || e.Purpose == trace.ToExtend {
-		c.lockLoss(e, e.Who)
+		c.citeLockLoss(e, e.Who)
 	}
 	if len(e.Keys) > 0 && c.lockKey(e).PTTL != trace.Gone {
 		c.citeKeyOwner(e, e.Node, c.lockKey(e).Name)
@@ -151,7 +151,7 @@ func (c *chain) citeKeyOwner(e *trace.Event, node trace.NodeID, key string) *tra
 	})
 	if obstacle != nil {
 		c.cite(obstacle)
-		c.messageFaults(obstacle, obstacle.Msg)
+		c.citeMessageFaults(obstacle, obstacle.Msg)
 	}
 	return set
 }

@@ -36,12 +36,12 @@ func (c *chain) explainMessage(e *trace.Event) {
 		c.explainNextAction(e, e.From)
 	}
 	if e.Kind != trace.Send {
-		c.messageFaults(e, e.Msg)
+		c.citeMessageFaults(e, e.Msg)
 	}
 }
 
-// messageFaults cites the faults before e that affected a request or its reply.
-func (c *chain) messageFaults(e *trace.Event, msg string) {
+// citeMessageFaults cites the faults before e that affected a request or its reply.
+func (c *chain) citeMessageFaults(e *trace.Event, msg string) {
 	name, ok := trace.ParseMsg(msg)
 	if !ok {
 		return
@@ -98,14 +98,14 @@ func (c *chain) explainFailover(e *trace.Event) {
 	}
 }
 
-// lostReplication cites the update that a replica had not received when it was promoted.
-func (c *chain) lostReplication(promote *trace.Event) {
+// citeLostReplication cites the update that a replica had not received when it was promoted.
+func (c *chain) citeLostReplication(promote *trace.Event) {
 	sent := c.before(promote, func(p *trace.Event) bool {
 		return p.Kind == trace.Send && p.Purpose == trace.ToReplicate && p.From == promote.From && p.To == string(promote.Node)
 	})
 	if sent != nil {
 		c.cite(c.lastMessageEvent(promote, sent.Msg, trace.Drop))
-		c.messageFaults(promote, sent.Msg)
+		c.citeMessageFaults(promote, sent.Msg)
 	}
 }
 

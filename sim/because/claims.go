@@ -50,10 +50,10 @@ func hasClaim(h *history.History, start, enter *trace.Event) bool {
 	}) != nil
 }
 
-// resetCounter looks for a command that freed a permit although its sender had never taken one,
+// findCounterReset looks for a command that freed a permit although its sender had never taken one,
 // such as a DECR from a client that had sent no INCR. It considers only the commands since the
 // oldest of the current holders entered.
-func (s *search) resetCounter(enter *trace.Event) {
+func (s *search) findCounterReset(enter *trace.Event) {
 	h := history.Read(s.past)
 	grant := claimBefore(h, enter, func(f *history.Effect) bool { return f.After.Name == enter.Key })
 	oldest := first(h.Sections, func(open *history.Section) bool { return open.End == nil && open.Enter.Resource == enter.Resource })
@@ -88,9 +88,9 @@ func (s *search) lostInFailover(key string) *trace.Event {
 	return eventOf(last(history.Read(s.past).Effects, func(f *history.Effect) bool { return f.Kind == trace.Promote && f.After.Name == key }))
 }
 
-// differentMarkers explains a tick that ran twice because two programs added different members to
+// explainDifferentMarkers explains a tick that ran twice because two programs added different members to
 // the same collection, so that each seemed to be the first. It reports whether that happened.
-func (s *search) differentMarkers(earlier, later string, ranAt trace.Time) bool {
+func (s *search) explainDifferentMarkers(earlier, later string, ranAt trace.Time) bool {
 	h := history.Read(s.past)
 	enterA := s.last(func(e *trace.Event) bool { return e.Kind == trace.Enter && e.Who == earlier && e.T <= ranAt })
 	enterB := s.lastEnter(later)
@@ -107,15 +107,15 @@ func (s *search) differentMarkers(earlier, later string, ranAt trace.Time) bool 
 	if slices.Equal(added(a), added(b)) { // the first marker was removed
 		return false
 	}
-	s.lateForTick(later, a.Event, b.Event)
+	s.findPauseBeforeTick(later, a.Event, b.Event)
 	s.add(Cause{Kind: tickMarkers, Who: earlier, With: later, Key: a.After.Name, Event: b.Event, Gone: a.Event})
 	return true
 }
 
-// lateForTick looks for a pause that made a client late for a tick. The pause must have been in
+// findPauseBeforeTick looks for a pause that made a client late for a tick. The pause must have been in
 // effect when the other client claimed the tick (theirs), and have ended by the client's own claim
 // (own).
-func (s *search) lateForTick(who string, theirs, own *trace.Event) {
+func (s *search) findPauseBeforeTick(who string, theirs, own *trace.Event) {
 	if f := s.fault(trace.WhatPause, who, 0, theirs.T); f != nil && theirs.T < f.T.Add(f.Lasts) && f.T.Add(f.Lasts) <= own.T {
 		s.add(Cause{Kind: tickLate, Who: who, Event: f})
 	}

@@ -2,9 +2,9 @@ package because
 
 import "lockstep/sim/trace"
 
-// lateCommit looks for a client involved in the deciding event that sent its write after it had
+// findLateCommit looks for a client involved in the deciding event that sent its write after it had
 // released the lock, and reports whether there is one.
-func (s *search) lateCommit(deciding *trace.Event) bool {
+func (s *search) findLateCommit(deciding *trace.Event) bool {
 	released := make(map[string]*trace.Event)
 	for _, e := range s.past {
 		switch {

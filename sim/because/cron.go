@@ -14,12 +14,12 @@ const (
 	ReleasedEarly = "released-early" // the holder released the lock on SIGTERM and kept working
 )
 
-// duplicateRun explains why the lock was free for a tick that had already run. It reports
+// explainDuplicateRun explains why the lock was free for a tick that had already run. It reports
 // whether it found a cause.
-func (s *search) duplicateRun(v *trace.Event) bool {
+func (s *search) explainDuplicateRun(v *trace.Event) bool {
 	earlier, ranAt := cmp.Or(v.With, v.Who), v.Since
 	if v.Rule != trace.RuleDuplicateRun {
-		// A guard may have rejected the repeat.
+		// The tick's second write may have been rejected by a guard.
 		ran := s.last(func(e *trace.Event) bool {
 			return e.Kind == trace.Write && e.Op == trace.OpRun && e.OK && e.Resource == v.Resource && e.Value == v.Value
 		})
@@ -37,13 +37,13 @@ func (s *search) duplicateRun(v *trace.Event) bool {
 		return true
 	}
 	if first == nil && second == nil {
-		return s.differentMarkers(earlier, v.Who, ranAt)
+		return s.explainDifferentMarkers(earlier, v.Who, ranAt)
 	}
 	if first == nil || second == nil || first.Seq >= second.Seq {
 		return false
 	}
 	if first.Key != second.Key {
-		s.lateForTick(v.Who, first, second)
+		s.findPauseBeforeTick(v.Who, first, second)
 		s.add(Cause{Kind: TickKeys, Who: earlier, With: v.Who, Key: first.Key, Event: second})
 		return true
 	}
@@ -59,13 +59,13 @@ func (s *search) duplicateRun(v *trace.Event) bool {
 			return true
 		}
 	}
-	s.lockLoss(c, first.Key)
+	s.explainLockLoss(c, first.Key)
 	return len(s.found) > 0
 }
 
-// releasedEarly looks for a holder that released its lock after SIGTERM without leaving the
+// findEarlyRelease looks for a holder that released its lock after SIGTERM without leaving the
 // critical section. It reports whether it found one.
-func (s *search) releasedEarly(v *trace.Event) bool {
+func (s *search) findEarlyRelease(v *trace.Event) bool {
 	if v.Rule != trace.RuleMutualExclusion {
 		return false
 	}

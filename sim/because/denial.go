@@ -60,7 +60,7 @@ func (d *Denials) Feed(e *trace.Event) {
 	case e.Kind == trace.Phase && e.Phase == trace.PhaseAsk, isCrash(e):
 		*p = programAttempt{}
 	case e.Kind == trace.Exec:
-		d.command(p, e)
+		d.recordCommand(p, e)
 	}
 	d.keys.Apply(e, func(c *history.Change, overwriter *string) {
 		if original := d.keys.Original(e, &c.After); original != nil {
@@ -79,7 +79,7 @@ func overwrites(e *trace.Event) bool {
 	return isCommand(e, "SET", "SETEX", "PSETEX") && e.Reply == "OK"
 }
 
-func (d *Denials) command(p *programAttempt, e *trace.Event) {
+func (d *Denials) recordCommand(p *programAttempt, e *trace.Event) {
 	if ErrorReply(e) != "" || e.Purpose == trace.ToRelease || e.Purpose == trace.ToExtend {
 		return
 	}

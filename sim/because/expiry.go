@@ -84,10 +84,10 @@ func (s *search) clockFault(k *keyCopy, l expiryPeriod) (kind string, fault *tra
 	return "", nil
 }
 
-// keyExpiry finds why a key expired too early or its owner finished too late. It tries the
+// explainKeyExpiry finds why a key expired too early or its owner finished too late. It tries the
 // causes that explain most first: faults on the node, then faults on the owner, then the owner's
 // own behavior.
-func (s *search) keyExpiry(c *trace.ClientInfo, hold *trace.Event, k *keyCopy, addCause func(kind string, e *trace.Event)) {
+func (s *search) explainKeyExpiry(c *trace.ClientInfo, hold *trace.Event, k *keyCopy, addCause func(kind string, e *trace.Event)) {
 	who, l := string(c.ID), s.expiryPeriodOf(c, k.set, k.removal)
 	if kind, f := s.clockFault(k, l); f != nil {
 		addCause(kind, f)

@@ -22,7 +22,7 @@ type FailureCause struct {
 
 // Values of FailureCause.Kind.
 const (
-	FailureOther       = "other"       // the trace shows nothing beyond the kind of failure
+	FailureOther       = "other"       // the trace shows how the program failed, but not why
 	FailureUnsupported = "unsupported" // the program used something that Lockstep does not support
 	FailureNoted       = "noted"       // a note (Event) gives the likely cause
 
@@ -31,7 +31,7 @@ const (
 	FailureNoWorkCall  = "no-work"     // the program has no call to work()
 	FailureLogged      = "logged"      // the program printed an error (Event)
 	FailureErrorReply  = "error-reply" // Redis answered a command (Event) with an error
-	FailureUnreachable = "unreachable" // nothing explains it except the unreachable nodes
+	FailureUnreachable = "unreachable" // the only cause found is that some nodes were unreachable
 	FailureSkipped     = "skipped"     // the program stopped before the work; Event is a Hold, its last command, or nil
 )
 

@@ -12,7 +12,7 @@ func (w *Waiting) stoppedIdle(c *waiter) {
 		}
 	}
 	if c.waiting {
-		w.programRefused(c, &trace.Event{Kind: trace.Phase, Phase: trace.PhaseGaveUp})
+		w.recordProgramOrphans(c, &trace.Event{Kind: trace.Phase, Phase: trace.PhaseGaveUp})
 		c.gaveUp, c.retried = true, c.atLastAttempt.retried
 		c.stuck = c.from <= c.lastAttempt && c.atLastAttempt.stuck || len(c.blockedBy) > 0
 		w.recordWait(c, max(c.from, c.lastAttempt), false)

@@ -28,7 +28,8 @@ func (s *search) keyCopies(c *trace.ClientInfo, key, token string) []keyCopy {
 	for _, f := range s.effectsOn(key) {
 		switch k := at(f.Node); {
 		case f.Exists() && c.Lock == trace.LockProgram && f.Command != nil && f.Who != string(c.ID) && (f.After.Value == token || history.IsCounting(f.Cmd)):
-			// Programs may all use the same value, or count their attempts in it.
+			// A program's value may not identify it: all copies may store the same value, or a
+			// counter.
 		case f.Exists() && trace.HoldsToken(f.After.Value, token):
 			if k == nil {
 				all = append(all, keyCopy{node: f.Node, key: key})

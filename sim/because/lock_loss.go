@@ -12,7 +12,7 @@ import (
 // write.
 func (s *search) explainViolation(first *trace.Event) {
 	s.past = s.past[:slices.Index(s.past, first)]
-	if s.duplicateRun(first) || s.releasedEarly(first) {
+	if s.explainDuplicateRun(first) || s.findEarlyRelease(first) {
 		return
 	}
 	if first.Kind == trace.Violation && first.With == first.Who {
@@ -20,12 +20,12 @@ func (s *search) explainViolation(first *trace.Event) {
 	}
 	parties := []string{first.With, first.Who}
 	if first.Rule != trace.RuleMutualExclusion {
-		if s.lateCommit(first) {
+		if s.findLateCommit(first) {
 			return
 		}
 		// A client that deletes another's key or writes late has lost its own lock.
 		parties = parties[1:]
-		s.writeFaults(first)
+		s.findFaultsOnWrite(first)
 	}
 	for _, who := range parties {
 		c := s.client(who)
@@ -34,20 +34,20 @@ func (s *search) explainViolation(first *trace.Event) {
 		}
 		for _, key := range s.start.LockSetOf(c).Keys {
 			if len(s.found) == 0 {
-				s.lockLoss(c, key)
+				s.explainLockLoss(c, key)
 			}
 		}
 	}
 	if len(s.found) == 0 && len(parties) > 1 {
-		s.lostShare(first.With, first.Who)
+		s.explainLostShare(first.With, first.Who)
 	}
 	if len(s.found) == 0 && len(parties) > 1 {
-		s.neverExclusive(s.client(first.With), s.client(first.Who))
+		s.explainMissingExclusion(s.client(first.With), s.client(first.Who))
 	}
 }
 
-// writeFaults looks for a fault that affected a write on its way to the resource.
-func (s *search) writeFaults(e *trace.Event) {
+// findFaultsOnWrite looks for a fault that affected a write on its way to the resource.
+func (s *search) findFaultsOnWrite(e *trace.Event) {
 	msg := e.Msg
 	if e.Kind == trace.Violation {
 		if w := s.last(func(w *trace.Event) bool { return w.Kind == trace.Write && w.Who == e.Who }); w != nil {
@@ -92,8 +92,8 @@ func (s *search) arrivals(msg string, e *trace.Event) int {
 	}))
 }
 
-// lockLoss finds how a client lost its lock. It adds nothing if the client still has it.
-func (s *search) lockLoss(c *trace.ClientInfo, key string) {
+// explainLockLoss finds how a client lost its lock. It adds nothing if the client still has it.
+func (s *search) explainLockLoss(c *trace.ClientInfo, key string) {
 	hold := s.last(func(e *trace.Event) bool {
 		return e.Kind == trace.Hold && e.Who == string(c.ID) && (e.Key == key || c.Lock != trace.LockProgram)
 	})
@@ -101,7 +101,7 @@ func (s *search) lockLoss(c *trace.ClientInfo, key string) {
 		return
 	}
 	if trace.IsSessionLock(c.Lock) {
-		s.sessionLost(c, hold)
+		s.explainLostSession(c, hold)
 		return
 	}
 	copies := append(s.keyCopies(c, key, hold.Token), s.expiredOnArrival(hold)...)
@@ -120,7 +120,7 @@ func (s *search) lockLoss(c *trace.ClientInfo, key string) {
 		s.addPromotion(PrimaryChanged, c, p)
 	}
 	for _, k := range rankRemovals(copies, nodes, present, need) {
-		s.keyRemoval(c, hold, k)
+		s.explainKeyRemoval(c, hold, k)
 	}
 	if len(s.found) == 0 && p != nil {
 		s.addPromotion(Promoted, c, p)
@@ -183,8 +183,8 @@ func (s *search) lockNodes(c *trace.ClientInfo) (nodes []trace.NodeID, need int)
 	return nodes[:min(len(nodes), 1)], 1
 }
 
-// keyRemoval adds the cause of the removal of one copy of a key.
-func (s *search) keyRemoval(c *trace.ClientInfo, hold *trace.Event, k *keyCopy) {
+// explainKeyRemoval adds the cause of the removal of one copy of a key.
+func (s *search) explainKeyRemoval(c *trace.ClientInfo, hold *trace.Event, k *keyCopy) {
 	who := string(c.ID)
 	addCause := func(kind string, e *trace.Event) {
 		s.add(Cause{Kind: kind, Who: who, Nodes: []trace.NodeID{k.node}, Event: e, Gone: k.removal})
@@ -202,27 +202,27 @@ func (s *search) keyRemoval(c *trace.ClientInfo, hold *trace.Event, k *keyCopy) 
 	case trace.Exec:
 		switch {
 		case g == k.set:
-			s.keyExpiry(c, hold, k, addCause)
+			s.explainKeyExpiry(c, hold, k, addCause)
 		case g.Who == trace.Operator:
 			addCause(ConsoleDelete, g)
 		case g.Who != who && len(g.Cmd) > 0 && g.Cmd[0] == "GETSET":
-			s.takeover(who, g)
+			s.explainTakeover(who, g)
 		case g.Who == who:
 			addCause(OwnDelete, g)
 		case s.isProgram(g.Who) && leavesKey(g, c.Key):
-			s.overwritten(who, g)
+			s.findOverwrite(who, g)
 		default:
 			s.add(Cause{Kind: ForeignDelete, Who: who, With: g.Who, Nodes: []trace.NodeID{k.node}, Event: g, Gone: g})
 		}
 	case trace.Expire:
-		s.keyExpiry(c, hold, k, addCause)
+		s.explainKeyExpiry(c, hold, k, addCause)
 	}
 }
 
-// takeover explains how a holder lost a lock that stores its expiry time, when another client
+// explainTakeover explains how a holder lost a lock that stores its expiry time, when another client
 // replaced it with GETSET. A clock fault is also a cause if it made the lock look expired too
 // early: that is, if the other client's clock is ahead or the holder's is behind.
-func (s *search) takeover(holder string, getset *trace.Event) {
+func (s *search) explainTakeover(holder string, getset *trace.Event) {
 	for _, who := range []string{getset.Who, holder} {
 		if f := s.fault(trace.WhatClock, who, 0, getset.T); f != nil && f.Offset != 0 && (f.Offset < 0) == (who == holder) {
 			s.add(Cause{Kind: Skew, Who: who, Event: f})
@@ -234,7 +234,7 @@ func (s *search) takeover(holder string, getset *trace.Event) {
 
 // inSection reports whether a client was in the critical section at t.
 func (s *search) inSection(who string, t trace.Time) bool {
-	return slices.ContainsFunc(staysOf(s.history()), func(stay Stay) bool {
+	return slices.ContainsFunc(sectionVisits(s.history()), func(stay Stay) bool {
 		return stay.Who == who && stay.From <= t && (stay.To == 0 || stay.To > t)
 	})
 }
@@ -269,9 +269,9 @@ func touches(links []string, who string) bool {
 	})
 }
 
-// neverExclusive finds why the locks of two clients did not exclude each other, although neither
+// explainMissingExclusion finds why the locks of two clients did not exclude each other, although neither
 // was lost.
-func (s *search) neverExclusive(a, b *trace.ClientInfo) {
+func (s *search) explainMissingExclusion(a, b *trace.ClientInfo) {
 	for _, c := range [...]*trace.ClientInfo{a, b} {
 		if c == nil {
 			continue
@@ -296,7 +296,7 @@ func (s *search) neverExclusive(a, b *trace.ClientInfo) {
 	case s.differentLocks(a, b):
 		s.add(Cause{Kind: DifferentLocks, Who: string(b.ID), With: string(a.ID)})
 	default:
-		s.sameValue(a, b)
+		s.findSameValue(a, b)
 	}
 }
 

@@ -88,8 +88,8 @@ func (s *search) obstacles(c *trace.ClientInfo, wait *Wait) []obstacle {
 	return found
 }
 
-// obstacleFaults adds the faults that created an obstacle or kept it in place.
-func (s *search) obstacleFaults(o *obstacle, wait *Wait) {
+// addObstacleFaults adds the faults that created an obstacle or kept it in place.
+func (s *search) addObstacleFaults(o *obstacle, wait *Wait) {
 	addCause := func(kind string, e *trace.Event) {
 		s.add(Cause{Kind: kind, Who: o.owner, Nodes: []trace.NodeID{o.node}, Event: e})
 	}
@@ -125,7 +125,7 @@ func (s *search) obstacleFaults(o *obstacle, wait *Wait) {
 		return e.Rule == trace.RuleOrphanKey && e.Who == o.owner && e.Node == o.node && e.Seq > o.set.Seq
 	}) != nil
 	acquire, _ := trace.ParseMsg(o.set.Msg)
-	s.messageFaults(o.owner, func(f *trace.Event, name trace.MsgName) bool {
+	s.addMessageFaults(o.owner, func(f *trace.Event, name trace.MsgName) bool {
 		sameKey := name.Node == o.node && (name.Activity != "" || name.Attempt >= acquire.Attempt)
 		return orphaned && sameKey || f.T >= sent && overlaps(f, wait)
 	})
@@ -146,7 +146,7 @@ func (s *search) obstacleFaults(o *obstacle, wait *Wait) {
 		if !orphaned && owner.Lock == trace.LockProgram {
 			from = o.set.T // a program releases late if it has to reconnect first
 		}
-		s.unreachableOwner(o, from)
+		s.addOwnerOutages(o, from)
 	}
 	if e := s.last(func(e *trace.Event) bool {
 		return e.Who == o.owner && e.Node == o.node && e.Seq > o.set.Seq && ErrorReply(e) != ""
@@ -176,8 +176,8 @@ func (s *search) addCrash(f *trace.Event) {
 	}
 }
 
-// messageFaults adds the relevant faults on single messages of a client, the latest first.
-func (s *search) messageFaults(who string, relevant func(f *trace.Event, name trace.MsgName) bool) {
+// addMessageFaults adds the relevant faults on single messages of a client, the latest first.
+func (s *search) addMessageFaults(who string, relevant func(f *trace.Event, name trace.MsgName) bool) {
 	for _, f := range slices.Backward(s.past) {
 		if f.Kind != trace.Fault || f.Why != "" {
 			continue
@@ -196,9 +196,9 @@ func overlaps(f *trace.Event, wait *Wait) bool {
 	return f.What != trace.WhatDuplicate && max(f.T, f.Arrive) >= wait.From
 }
 
-// rejected looks for error replies to a client's attempts. If decisive is true, it adds them as
+// findErrorReplies looks for error replies to a client's attempts. If decisive is true, it adds them as
 // causes only if so many nodes replied with an error that the others could not grant the lock.
-func (s *search) rejected(c *trace.ClientInfo, wait *Wait, decisive bool) {
+func (s *search) findErrorReplies(c *trace.ClientInfo, wait *Wait, decisive bool) {
 	var replies []*trace.Event // the first error reply from each node
 	for _, e := range s.past {
 		if e.Who == wait.Who && e.T >= wait.From && e.Purpose != trace.ToRelease && ErrorReply(e) != "" && !s.redirected(e, c) &&
@@ -214,8 +214,8 @@ func (s *search) rejected(c *trace.ClientInfo, wait *Wait, decisive bool) {
 	}
 }
 
-// denied explains a run in which every program found the lock taken and gave up.
-func (s *search) denied(denials []Denial) {
+// explainAllGaveUp explains a run in which every program found the lock taken and gave up.
+func (s *search) explainAllGaveUp(denials []Denial) {
 	for _, d := range denials {
 		holder := s.client(d.Holder)
 		explained := slices.ContainsFunc(s.found, func(c Cause) bool {

@@ -29,7 +29,7 @@ func (w *Waiting) trackOrphans(e *trace.Event) {
 	switch e.Kind {
 	case trace.Exec:
 		if len(w.orphans) > 0 {
-			w.commandOnOrphans(e)
+			w.trackOrphanCommand(e)
 		}
 	case trace.Decide:
 		if c := w.client(e.Who); c != nil && e.Activity == "" {
@@ -54,7 +54,7 @@ func (w *Waiting) trackOrphans(e *trace.Event) {
 	}
 }
 
-func (w *Waiting) commandOnOrphans(e *trace.Event) {
+func (w *Waiting) trackOrphanCommand(e *trace.Event) {
 	c := w.client(e.Who)
 	for _, key := range e.Keys {
 		o := w.orphanAt(e.Node, key.Name)
@@ -68,10 +68,10 @@ func (w *Waiting) commandOnOrphans(e *trace.Event) {
 	}
 }
 
-// programRefused records the orphaned keys that blocked a program when it gives up, as
+// recordProgramOrphans records the orphaned keys that blocked a program when it gives up, as
 // trackOrphans does on a built-in lock's Decide event. It applies only after a client has crashed,
 // because a program may leave its key on purpose so that others skip the job.
-func (w *Waiting) programRefused(c *waiter, e *trace.Event) {
+func (w *Waiting) recordProgramOrphans(c *waiter, e *trace.Event) {
 	if !c.isProgram() || e.Kind != trace.Phase {
 		return
 	}

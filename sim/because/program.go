@@ -26,20 +26,20 @@ func IsCounterStep(e *trace.Event, before, after string) bool {
 		(isCommand(e, "INCR", "INCRBY", "DECR", "DECRBY") || isCommand(e, "EXEC", "EVAL", "EVALSHA") && !slices.Contains(history.Arguments(e.Cmd), after))
 }
 
-func (s *search) overwritten(holder string, e *trace.Event) {
+func (s *search) findOverwrite(holder string, e *trace.Event) {
 	s.add(Cause{Kind: Overwritten, Who: holder, With: e.Who, Nodes: []trace.NodeID{e.Node}, Event: e, Gone: e})
 }
 
-// sameValue looks for a program that overwrote the other client's lock with the value that it
+// findSameValue looks for a program that overwrote the other client's lock with the value that it
 // already had, as when both send SET lock 1. Such a takeover does not show as a change of the key.
-func (s *search) sameValue(a, b *trace.ClientInfo) {
+func (s *search) findSameValue(a, b *trace.ClientInfo) {
 	takes := func(f *history.Effect, sender, owner *trace.ClientInfo) bool {
 		return f.Who == string(sender.ID) && f.Prior.Owner == string(owner.ID) && f.After.Name == sender.Key
 	}
 	if f := last(s.history().Effects, func(f *history.Effect) bool {
 		return f.Verb == history.Replaced && !f.Modified() && s.isProgram(f.Who) && (takes(f, a, b) || takes(f, b, a))
 	}); f != nil {
-		s.overwritten(f.Prior.Owner, f.Event)
+		s.findOverwrite(f.Prior.Owner, f.Event)
 	}
 }
 

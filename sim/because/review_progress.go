@@ -58,8 +58,8 @@ func (r *Review) Unfinished() (Symptom, bool) {
 	who := actor(latest)
 	s := Symptom{Kind: SymptomUnfinished, Who: who, Event: latest, Mistake: Mistake{Kind: MistakeEndlessLoop}}
 	if left := r.first(ofKind(trace.Leave, who)); left != nil {
-		// Prefer a command or output long after the work: it has the source line of the timer's
-		// callback, not of the call that set the timer.
+		// A timer probably kept the program alive. Blame a command or a printed line from long after
+		// the work, because its source line is inside that timer's callback.
 		halfway := left.T + (latest.T-left.T)/2
 		repeated := cmp.Or(last(r.events, func(e *trace.Event) bool {
 			return e.T > halfway && (r.sendsCommand(e, who) || e.Kind == trace.Log && e.Who == who)

@@ -19,8 +19,8 @@ const (
 	SessionOutside = "session-outside" // the resource is not in the database
 )
 
-// sessionLost explains how a client lost its session lock, or came to share it.
-func (s *search) sessionLost(c *trace.ClientInfo, hold *trace.Event) {
+// explainLostSession explains how a client lost its session lock, or came to share it.
+func (s *search) explainLostSession(c *trace.ClientInfo, hold *trace.Event) {
 	who := string(c.ID)
 	granted := s.last(func(e *trace.Event) bool {
 		return e.Kind == trace.Exec && e.Who == who && e.Purpose == trace.ToAcquire && e.OK
@@ -76,9 +76,9 @@ func (s *search) sessionLost(c *trace.ClientInfo, hold *trace.Event) {
 	}
 }
 
-// sessionKept explains a wait for a lock whose session stayed open after its client crashed,
+// explainOpenSession explains a wait for a lock whose session stayed open after its client crashed,
 // paused or stalled.
-func (s *search) sessionKept(c *trace.ClientInfo, wait *Wait) {
+func (s *search) explainOpenSession(c *trace.ClientInfo, wait *Wait) {
 	if !trace.IsSessionLock(c.Lock) {
 		return
 	}

@@ -7,9 +7,9 @@ import (
 	"lockstep/sim/trace"
 )
 
-// lostShare explains why a counter, semaphore or similar key admitted a second client while the
+// explainLostShare explains why a counter, semaphore or similar key admitted a second client while the
 // first was still in the critical section.
-func (s *search) lostShare(holder, rival string) {
+func (s *search) explainLostShare(holder, rival string) {
 	enter, entered := s.lastEnter(holder), s.lastEnter(rival)
 	if enter == nil || enter.Key == "" || entered == nil || entered.Key != enter.Key {
 		return
@@ -27,11 +27,11 @@ func (s *search) lostShare(holder, rival string) {
 	case gone.Kind == trace.Exec && s.client(gone.Who) != nil:
 		cause.With = gone.Who
 	default: // a fault or a console command
-		s.keyRemoval(s.client(holder), enter, &keyCopy{node: grant.Node, set: grant, removal: gone})
+		s.explainKeyRemoval(s.client(holder), enter, &keyCopy{node: grant.Node, set: grant, removal: gone})
 		return
 	}
 	if gone.Seq > enter.Seq {
-		s.pausedInSection(holder, &Wait{From: gone.T})
+		s.findPauseInSection(holder, &Wait{From: gone.T})
 	}
 	s.add(cause)
 }

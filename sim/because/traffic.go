@@ -54,19 +54,19 @@ func Diagnose(events []*trace.Event, violation *trace.Event) *Diagnosis {
 	}
 	switch violation.Rule {
 	case trace.RuleStaleRead:
-		d.staleRead()
+		d.explainStaleRead()
 	case trace.RuleOverload:
-		d.overload()
+		d.explainOverload()
 	case trace.RuleUnanswered:
-		d.unanswered()
+		d.explainUnanswered()
 	case trace.RuleLostMessage:
-		d.lostMessage()
+		d.explainLostMessage()
 	case trace.RuleDuplicateEffect:
-		d.duplicateEffect()
+		d.explainDuplicateEffect()
 	case trace.RuleOverLimit:
-		d.overLimit()
+		d.explainOverLimit()
 	case trace.RuleUnderLimit:
-		d.underLimit()
+		d.explainUnderLimit()
 	}
 	d.Subject = cmp.Or(d.Subject, violation)
 	return d

@@ -21,7 +21,7 @@ const (
 
 	limitFailed    = "limit.failed"     // a call was admitted although its command (Event) had failed
 	limitLostCount = "limit.lost-count" // a command (Event) ran after a fault had changed Key
-	limitDeferred  = "limit.deferred"   // Count calls queried long (Span) after their last command (Event)
+	limitDeferred  = "limit.deferred"   // Count calls sent their query a long time (Span) after their last command (Event)
 	limitUnchanged = "limit.unchanged"  // a command (Event) admitted Count calls without changing Key
 
 	LimitNoExpire  = "limit.no-expire" // a client created Key (Event) and crashed (Other)
@@ -60,11 +60,11 @@ func (l *trafficLog) burstOf(v *trace.Event) (burst []*admittedCall) {
 	return burst
 }
 
-func (d *Diagnosis) overLimit() {
+func (d *Diagnosis) explainOverLimit() {
 	l, v := d.log, d.Violation
 	d.Subject = l.Query(v.Msg).Arrival
 	burst := l.burstOf(v)
-	if d.unchecked(burst) || d.deferred(burst) {
+	if d.findUncountedCall(burst) || d.findDeferredCalls(burst) {
 		return
 	}
 	var checks []*history.Effect
@@ -86,22 +86,22 @@ func (d *Diagnosis) overLimit() {
 	switch a, b := l.separateKeys(checks); {
 	case a != nil:
 		d.add(Finding{Kind: LimitPerPod, Event: a.Event, Other: b.Event, Key: a.After.Name})
-	case d.checkThenUpdate(burst):
+	case d.findCheckThenActRace(burst):
 	case len(unrecorded) > 0:
 		u, kind := unrecorded[0].decisive(), limitUnchanged
 		if history.IsCollection(u.After.Value) && u.Command.Is("ZADD", "SADD", "EXEC", "EVAL", "EVALSHA") {
 			kind = LimitUnrecorded
 		}
 		d.add(Finding{Kind: kind, Event: u.Event, Key: u.After.Name, Count: len(unrecorded)})
-	case d.newCount(burst):
+	case d.findNewCount(burst):
 	default:
 		d.add(Finding{Kind: LimitBurst, Event: latest.Event, Key: latest.After.Name})
 	}
 }
 
-// unchecked looks for a call that was admitted without any count from Redis. It adds the finding
+// findUncountedCall looks for a call that was admitted without any count from Redis. It adds the finding
 // and reports whether there was such a call.
-func (d *Diagnosis) unchecked(burst []*admittedCall) bool {
+func (d *Diagnosis) findUncountedCall(burst []*admittedCall) bool {
 	l := d.log
 	for _, c := range burst {
 		failed := last(c.Commands, func(e *trace.Event) bool { return e.Seq < c.query.Send.Seq && ErrorReply(e) != "" })
@@ -119,10 +119,10 @@ func (d *Diagnosis) unchecked(burst []*admittedCall) bool {
 	return false
 }
 
-// deferred looks for calls that passed the limiter but sent their query at least half a window
+// findDeferredCalls looks for calls that passed the limiter but sent their query at least half a window
 // later, so that they were counted in a later burst. They explain the violation only if the other
 // calls of the burst are within the limit. It adds the finding and reports whether they do.
-func (d *Diagnosis) deferred(burst []*admittedCall) bool {
+func (d *Diagnosis) findDeferredCalls(burst []*admittedCall) bool {
 	delay := func(c *admittedCall) trace.Duration { return c.query.Send.T.Sub(c.checks[len(c.checks)-1].T) }
 	late := filter(burst, func(c *admittedCall) bool { return delay(c) >= d.Violation.Lasts/2 })
 	if len(late) == 0 || len(burst)-len(late) > d.Violation.Need {
@@ -133,9 +133,9 @@ func (d *Diagnosis) deferred(burst []*admittedCall) bool {
 	return true
 }
 
-// newCount looks for a call that created a key instead of updating one in which earlier calls of
+// findNewCount looks for a call that created a key instead of updating one in which earlier calls of
 // the burst were counted. It adds the finding and reports whether there was one.
-func (d *Diagnosis) newCount(burst []*admittedCall) bool {
+func (d *Diagnosis) findNewCount(burst []*admittedCall) bool {
 	var restart *history.Effect
 	for _, c := range burst {
 		u := first(c.checks, (*history.Effect).Created)
@@ -170,9 +170,9 @@ func (l *trafficLog) separateKeys(uses []*history.Effect) (a, b *history.Effect)
 	return uses[0], b
 }
 
-// checkThenUpdate looks for a check-then-act race: another call wrote the key between one
+// findCheckThenActRace looks for a check-then-act race: another call wrote the key between one
 // call's check and its update. It adds the finding and reports whether there was one.
-func (d *Diagnosis) checkThenUpdate(burst []*admittedCall) bool {
+func (d *Diagnosis) findCheckThenActRace(burst []*admittedCall) bool {
 	for _, c := range slices.Backward(burst) {
 		update := last(c.Effects, func(u *history.Effect) bool { return u.Stored() || isCommand(u.Event, "SET", "HSET") })
 		if update == nil {
@@ -194,7 +194,7 @@ func (d *Diagnosis) checkThenUpdate(burst []*admittedCall) bool {
 	return false
 }
 
-func (d *Diagnosis) underLimit() {
+func (d *Diagnosis) explainUnderLimit() {
 	l, calls := d.log, admission.Of(d.log.events)
 	refused := filter(l.Requests, func(r *history.Request) bool {
 		c := calls.Call(r.Arrival.Request)
@@ -224,14 +224,14 @@ func (d *Diagnosis) underLimit() {
 	case use == nil:
 		d.addFault(l.outage(r.Arrival.Who, r.Arrival, r.Answer))
 		d.add(Finding{Kind: LimitRefused, Event: r.Commands[len(r.Commands)-1], Count: fewest, Span: l.window()})
-	case !d.stuckCount(use, refused):
+	case !d.explainStuckCount(use, refused):
 		d.add(Finding{Kind: LimitRefused, Event: use.Event, Key: use.After.Name, Count: fewest, Span: l.window()})
 	}
 }
 
-// stuckCount looks for the reason why the key that a refused call used was still full. It adds
+// explainStuckCount looks for the reason why the key that a refused call used was still full. It adds
 // the findings and reports whether there were any.
-func (d *Diagnosis) stuckCount(use *history.Effect, refused []*history.Request) bool {
+func (d *Diagnosis) explainStuckCount(use *history.Effect, refused []*history.Request) bool {
 	l, key := d.log, use.After.Name
 	creation := last(l.keys[key], func(u *history.Effect) bool { return u.Seq <= use.Seq && u.Created() })
 	life := filter(l.keys[key], func(u *history.Effect) bool { return creation != nil && u.Seq > creation.Seq && u.Seq <= use.Seq })

@@ -11,15 +11,15 @@ import (
 // Findings about an overload. Count is how many queries had that cause.
 const (
 	LoadStampede    = "load.stampede"     // a query (Event) began while another (Other) was rebuilding the cache entry
-	LoadPerPod      = "load.per-pod"      // likewise, with one query per client
-	LoadRefresh     = "load.refresh"      // likewise, while Key still had a value
+	LoadPerPod      = "load.per-pod"      // a stampede in which each client sent only one query
+	LoadRefresh     = "load.refresh"      // a stampede of early refreshes, while Key still had a value
 	LoadLockExpired = "load.lock-expired" // a lock that was acquired (Event) with a TTL (Span) expired (Other) during a rebuild
 	LoadNoReread    = "load.no-reread"    // a request acquired the lock (Other) and ran a query (Event), although Key was cached
 	LoadIgnored     = "load.ignored"      // a request ran a query (Event) although its lookup (Other) had found Key
-	LoadAbsenceMiss = "load.absence-miss" // likewise, for an absent row
+	LoadAbsenceMiss = "load.absence-miss" // a request queried an absent row (Event) although its lookup (Other) had found Key
 	LoadNoLookup    = "load.no-lookup"    // a request ran a query (Event) without reading Key
 	LoadUncached    = "load.uncached"     // the result of a query (Event) was not cached
-	LoadAbsent      = "load.absent"       // likewise, for an absent row
+	LoadAbsent      = "load.absent"       // a query (Event) found no row, and that result was not cached
 	LoadAvalanche   = "load.avalanche"    // keys stored by a command (Event) all expired within a short period (Span)
 	LoadExpired     = "load.expired"      // Key was stored (Event) with a TTL (Span), and expired
 	LoadDeleted     = "load.deleted"      // a command (Event) deleted Key
@@ -34,8 +34,8 @@ const (
 	LoadProcessTTL = "load.process-ttl" // each client gave all its keys one TTL
 )
 
-// overload finds the commonest cause among the queries that exceeded the threshold.
-func (d *Diagnosis) overload() {
+// explainOverload finds the commonest cause among the queries that exceeded the threshold.
+func (d *Diagnosis) explainOverload() {
 	l, v := d.log, d.Violation
 	d.Subject = l.Query(v.Msg).Arrival
 	counted := filter(l.Queries, func(q *history.Query) bool {
@@ -83,15 +83,15 @@ func (d *Diagnosis) overload() {
 		d.addFault(l.outage(found.Other.Who, l.Query(found.Other.Msg).Send, found.Other))
 	case LoadExpired:
 		if slices.ContainsFunc(group, func(f Finding) bool { return f.Key != found.Key }) {
-			d.avalanche(group)
+			d.explainAvalanche(group)
 			return
 		}
 	}
 	d.add(found)
 }
 
-// avalanche describes the expiry of several keys.
-func (d *Diagnosis) avalanche(expired []Finding) {
+// explainAvalanche describes the expiry of several keys.
+func (d *Diagnosis) explainAvalanche(expired []Finding) {
 	found := expired[0]
 	from, to := found.Other.T, found.Other.T
 	for _, f := range expired {

@@ -97,9 +97,9 @@ func (l *trafficLog) requestOf(reply *trace.Event) *trace.Event {
 	return nil
 }
 
-// readBy returns the last Exec of the command whose reply is the given delivery, or else the
+// execBehind returns the last Exec of the command whose reply is the given delivery, or else the
 // delivery itself.
-func (l *trafficLog) readBy(delivery *trace.Event) *trace.Event {
+func (l *trafficLog) execBehind(delivery *trace.Event) *trace.Event {
 	if send := l.requestOf(delivery); send != nil {
 		return cmp.Or(last(l.commands, func(e *trace.Event) bool { return e.Msg == send.Msg }), delivery)
 	}
@@ -111,7 +111,7 @@ func (l *trafficLog) ack(j *messagePath) *trace.Event {
 	return first(l.commands, func(e *trace.Event) bool { return j.id != "" && isCommand(e, "XACK") && slices.Contains(e.Cmd, j.id) })
 }
 
-func (d *Diagnosis) lostMessage() {
+func (d *Diagnosis) explainLostMessage() {
 	l := d.log
 	r := l.Request(d.Violation.Request)
 	if slices.ContainsFunc(l.Queries, func(q *history.Query) bool {
@@ -136,9 +136,9 @@ func (d *Diagnosis) lostMessage() {
 	case j == nil:
 		d.add(Finding{Kind: LostUnsent, Event: r.Answer})
 	case len(j.deliveries) == 0:
-		d.neverDelivered(j)
+		d.explainUndelivered(j)
 	default:
-		d.neverApplied(j)
+		d.explainUnapplied(j)
 	}
 }
 
@@ -169,7 +169,7 @@ func (l *trafficLog) pushesOutEntry(j *messagePath, add *trace.Event) bool {
 	return false
 }
 
-func (d *Diagnosis) neverDelivered(j *messagePath) {
+func (d *Diagnosis) explainUndelivered(j *messagePath) {
 	l := d.log
 	group := first(l.commands, func(e *trace.Event) bool {
 		return isCommand(e, "XGROUP") && hasArgument(e, "$") && e.Reply == "OK" && e.Seq > j.stored.Seq
@@ -198,9 +198,9 @@ func (d *Diagnosis) neverDelivered(j *messagePath) {
 	}
 }
 
-func (d *Diagnosis) neverApplied(j *messagePath) {
+func (d *Diagnosis) explainUnapplied(j *messagePath) {
 	l, delivery := d.log, j.deliveries[0]
-	read, ack := l.readBy(delivery), l.ack(j)
+	read, ack := l.execBehind(delivery), l.ack(j)
 	// Redis may reply to a blocking read before it learns that the consumer is gone.
 	crash := l.crash(delivery.To, cmp.Or(l.requestOf(delivery), j.stored), nil)
 	context := []*trace.Event{j.stored, read, ack}
@@ -223,7 +223,7 @@ func (d *Diagnosis) neverApplied(j *messagePath) {
 	default:
 		d.add(Finding{Kind: LostTaken, Event: read, Other: crash, Context: context})
 		if isCommand(read, "XREADGROUP", "XAUTOCLAIM", "XCLAIM") && !hasArgument(read, "NOACK") {
-			d.neverReclaimed(j, read)
+			d.explainUnclaimed(j, read)
 		}
 	}
 }
@@ -235,8 +235,8 @@ func (l *trafficLog) soleDelivery(j *messagePath, ack *trace.Event) bool {
 	return !slices.ContainsFunc(j.deliveries, func(e *trace.Event) bool { return e.Seq > crash.Seq && e.Seq < ack.Seq })
 }
 
-// neverReclaimed explains why no consumer took over a pending entry.
-func (d *Diagnosis) neverReclaimed(j *messagePath, read *trace.Event) {
+// explainUnclaimed explains why no consumer took over a pending entry.
+func (d *Diagnosis) explainUnclaimed(j *messagePath, read *trace.Event) {
 	l := d.log
 	later := filter(l.commands, func(e *trace.Event) bool { return e.Seq > read.Seq })
 	removal := first(later, func(e *trace.Event) bool {
@@ -280,7 +280,7 @@ func (l *trafficLog) blockedForever(who string) *trace.Event {
 	return send
 }
 
-func (d *Diagnosis) duplicateEffect() {
+func (d *Diagnosis) explainDuplicateEffect() {
 	l, value := d.log, d.Violation.Value
 	effects := filter(l.Queries, func(q *history.Query) bool {
 		return q.Result != nil && q.Result.OK && q.Result.Op == trace.OpInsert && q.Result.Value == value
@@ -296,7 +296,7 @@ func (d *Diagnosis) duplicateEffect() {
 	}
 	switch {
 	case repeated != nil:
-		d.redelivered(repeated, effects[0])
+		d.explainRedelivery(repeated, effects[0])
 	case len(sends) > 1:
 		d.add(Finding{Kind: TwiceResent, Event: sends[1].Arrival, Other: sends[0].Arrival})
 	default:
@@ -309,21 +309,21 @@ func (d *Diagnosis) duplicateEffect() {
 	}
 }
 
-// redelivered explains why one message reached a consumer twice.
-func (d *Diagnosis) redelivered(j *messagePath, effect *history.Query) {
+// explainRedelivery explains why one message reached a consumer twice.
+func (d *Diagnosis) explainRedelivery(j *messagePath, effect *history.Query) {
 	l, delivery, again := d.log, j.deliveries[0], j.deliveries[1]
-	read := l.readBy(again)
+	read := l.execBehind(again)
 	if crash := l.crash(effect.Result.Who, effect.Send, again); crash != nil && j.id != "" {
-		d.add(Finding{Kind: TwiceCrashed, Event: effect.Result, Other: crash, Context: []*trace.Event{l.readBy(delivery), read}})
+		d.add(Finding{Kind: TwiceCrashed, Event: effect.Result, Other: crash, Context: []*trace.Event{l.execBehind(delivery), read}})
 		return
 	}
 	switch {
 	case isCommand(read, "XAUTOCLAIM", "XCLAIM"):
 		d.addFault(l.delayingFault(delivery.To, delivery, again))
-		d.add(Finding{Kind: TwiceClaimed, Event: read, Other: l.readBy(delivery)})
+		d.add(Finding{Kind: TwiceClaimed, Event: read, Other: l.execBehind(delivery)})
 	case again.To != delivery.To:
 		d.addFault(l.dataLoss(delivery, again, ""))
-		d.add(Finding{Kind: TwiceBroadcast, Event: read, Other: l.readBy(delivery)})
+		d.add(Finding{Kind: TwiceBroadcast, Event: read, Other: l.execBehind(delivery)})
 	default:
 		d.add(Finding{Kind: TwiceReread, Event: read})
 	}

@@ -15,7 +15,7 @@ const (
 	StaleMemory      = "stale.memory"      // the answer (Event) came from neither Redis nor the table
 
 	StaleAfterDelete  = "stale.after-delete"  // the old value was stored (Event) after the writer's delete (Other)
-	StaleAfterDeletes = "stale.after-deletes" // likewise, after Count deletes
+	StaleAfterDeletes = "stale.after-deletes" // the old value was stored (Event) after the writer's Count deletes
 	StaleAfterCommit  = "stale.after-commit"  // the old value was stored (Event) after the commit (Other)
 	StaleOverwrote    = "stale.overwrote"     // a command (Event) overwrote the newer value that another (Other) had stored
 	StaleErased       = "stale.erased"        // the old value was stored (Event) after the newer one was removed (Other)
@@ -36,7 +36,7 @@ const (
 	StaleLongTTL   = "stale.long-ttl"  // a command (Event) stored Key with a long TTL (Span)
 )
 
-func (d *Diagnosis) staleRead() {
+func (d *Diagnosis) explainStaleRead() {
 	l, old := d.log, d.Violation.Value
 	read, write := l.Request(d.Violation.Request), l.Request(d.Violation.Need)
 	d.Newer = write.Arrival
@@ -53,19 +53,19 @@ func (d *Diagnosis) staleRead() {
 		d.add(Finding{Kind: StaleUncommitted, Event: write.Answer})
 		d.addFault(l.dataLoss(write.Arrival, read.Answer, ""))
 	case hit == nil:
-		d.staleWithoutRedis(read, commit)
+		d.explainStaleWithoutRedis(read, commit)
 	case hit.Setter.Seq > commit.Seq:
-		d.lateStore(hit.Setter, write, commit)
+		d.explainLateStore(hit.Setter, write, commit)
 	default:
-		d.notInvalidated(hit, write, commit)
+		d.explainMissedInvalidation(hit, write, commit)
 	}
 	if hit != nil && commit != nil {
 		d.Findings[0].Context = append(d.Findings[0].Context, commit, hit.Setter.Event, hit.Event)
-		d.staleLifetime(hit)
+		d.explainStaleLifetime(hit)
 	}
 }
 
-func (d *Diagnosis) staleWithoutRedis(read *history.Request, commit *trace.Event) {
+func (d *Diagnosis) explainStaleWithoutRedis(read *history.Request, commit *trace.Event) {
 	shared := last(d.log.Queries, func(q *history.Query) bool {
 		open := q.Request != nil && q.Request.Answer != nil && q.Request.Answer.Seq > read.Arrival.Seq
 		return open && q.Result != nil && q.Result.Who == read.Arrival.Who && q.Result.Key == commit.Key && q.Result.Seq < commit.Seq
@@ -78,8 +78,8 @@ func (d *Diagnosis) staleWithoutRedis(read *history.Request, commit *trace.Event
 	}
 }
 
-// lateStore explains an old value that reached the cache after the newer one was committed.
-func (d *Diagnosis) lateStore(store *history.Effect, write *history.Request, commit *trace.Event) {
+// explainLateStore explains an old value that reached the cache after the newer one was committed.
+func (d *Diagnosis) explainLateStore(store *history.Effect, write *history.Request, commit *trace.Event) {
 	l, key := d.log, store.After.Name
 	if store.Request == nil || len(store.Request.Queries) == 0 {
 		loss := l.dataLoss(commit, d.Subject, key)
@@ -177,8 +177,8 @@ func (l *trafficLog) endedWatch(store *history.Effect) (watch, end *trace.Event)
 	})
 }
 
-// notInvalidated explains an old value that was cached before the commit and survived it.
-func (d *Diagnosis) notInvalidated(hit *history.Effect, write *history.Request, commit *trace.Event) {
+// explainMissedInvalidation explains an old value that was cached before the commit and survived it.
+func (d *Diagnosis) explainMissedInvalidation(hit *history.Effect, write *history.Request, commit *trace.Event) {
 	l, key := d.log, hit.After.Name
 	deleted := last(write.Effects, func(u *history.Effect) bool { return u.After.Name == key && mayDelete(u) && u.Seq < hit.Setter.Seq })
 	touched := last(write.Effects, func(u *history.Effect) bool {
@@ -206,8 +206,8 @@ func (d *Diagnosis) notInvalidated(hit *history.Effect, write *history.Request, 
 	}
 }
 
-// staleLifetime explains why expiry did not remove an old value in time.
-func (d *Diagnosis) staleLifetime(hit *history.Effect) {
+// explainStaleLifetime explains why expiry did not remove an old value in time.
+func (d *Diagnosis) explainStaleLifetime(hit *history.Effect) {
 	key, store := hit.After.Name, hit.Setter
 	renewals := filter(d.log.keys[key], func(u *history.Effect) bool { return renews(u) && u.Seq > store.Seq && u.Seq < hit.Seq })
 	switch {

@@ -25,7 +25,7 @@ const (
 	WaitRow      = "wait.whole-row" // the answer (Event) is a whole row rather than its value
 )
 
-func (d *Diagnosis) unanswered() {
+func (d *Diagnosis) explainUnanswered() {
 	l, v := d.log, d.Violation
 	r := l.Request(v.Request)
 	end := cmp.Or(r.Answer, v)
@@ -49,7 +49,7 @@ func (d *Diagnosis) unanswered() {
 		if len(conflicts) > 0 {
 			d.add(Finding{Kind: WaitRetries, Event: conflicts[0].Result, Count: len(conflicts)})
 		} else {
-			d.slowRequest(r, end)
+			d.explainSlowRequest(r, end)
 		}
 	}
 }
@@ -60,8 +60,8 @@ func (l *trafficLog) foundLocked(u *history.Effect) bool {
 		u.After.Name != l.cacheKeys[u.Request.Arrival.Key] && (setsIfAbsent(u.Event) || isScript(u.Event) && u.Request.Arrival.Op == trace.OpRead)
 }
 
-// slowRequest explains a request that was answered late or never.
-func (d *Diagnosis) slowRequest(r *history.Request, end *trace.Event) {
+// explainSlowRequest explains a request that was answered late or never.
+func (d *Diagnosis) explainSlowRequest(r *history.Request, end *trace.Event) {
 	l, who := d.log, r.Arrival.Who
 	exit := last(l.events, func(e *trace.Event) bool {
 		return e.Who == who && (e.Kind == trace.Failure || e.Kind == trace.Phase && e.Phase == trace.PhaseDone)
@@ -83,7 +83,7 @@ func (d *Diagnosis) slowRequest(r *history.Request, end *trace.Event) {
 			}
 		}
 	}
-	if refused != nil && d.lockWait(r, refused.After.Name, end) {
+	if refused != nil && d.explainLockWait(r, refused.After.Name, end) {
 		return
 	}
 	if fault := l.delayingFault(who, r.Arrival, end); fault != nil && fault.What != trace.WhatPause {
@@ -108,13 +108,13 @@ func (d *Diagnosis) slowRequest(r *history.Request, end *trace.Event) {
 	case r.Answer == nil:
 		d.add(Finding{Kind: WaitStopped, Event: steps[len(steps)-1]})
 	default:
-		d.longestSilence(steps, end)
+		d.findLongestGap(steps, end)
 	}
 }
 
-// longestSilence adds a finding for a gap between a request's commands that took over a third of
+// findLongestGap adds a finding for a gap between a request's commands that took over a third of
 // the request's duration.
-func (d *Diagnosis) longestSilence(steps []*trace.Event, end *trace.Event) {
+func (d *Diagnosis) findLongestGap(steps []*trace.Event, end *trace.Event) {
 	found := Finding{Kind: WaitSilent}
 	for i, step := range steps {
 		next := end
@@ -130,9 +130,9 @@ func (d *Diagnosis) longestSilence(steps []*trace.Event, end *trace.Event) {
 	}
 }
 
-// lockWait explains a wait by what the holders of a lock did, and reports whether it found an
+// explainLockWait explains a wait by what the holders of a lock did, and reports whether it found an
 // explanation.
-func (d *Diagnosis) lockWait(r *history.Request, key string, end *trace.Event) bool {
+func (d *Diagnosis) explainLockWait(r *history.Request, key string, end *trace.Event) bool {
 	l := d.log
 	holders := filter(l.keys[key], func(u *history.Effect) bool {
 		return u.Stored() && u.Request != nil && between(u.Event, r.Arrival, end)

@@ -14,9 +14,9 @@ const (
 	noReplica   = "no-replica"  // the promoted primary had no replica left
 )
 
-// unconfirmedKeys looks for attempts that set the key, but failed because WAIT reported too few
+// findUnconfirmedKeys looks for attempts that set the key, but failed because WAIT reported too few
 // replicas. They explain a wait only if they are at least half of its attempts.
-func (s *search) unconfirmedKeys(wait *Wait) {
+func (s *search) findUnconfirmedKeys(wait *Wait) {
 	attempts := filter(s.past, func(e *trace.Event) bool {
 		return e.Kind == trace.Decide && e.Who == wait.Who && e.T >= wait.From && !e.OK && e.Activity == ""
 	})

@@ -36,8 +36,8 @@ func joins(links []string, a, b string) bool {
 	return slices.Contains(links, trace.LinkName(a, b)) || slices.Contains(links, trace.LinkName(b, a))
 }
 
-// unreachable adds the outages that kept a waiting client from its lock.
-func (s *search) unreachable(c *trace.ClientInfo, wait *Wait, obstacles []obstacle) {
+// addOutages adds the outages that kept a waiting client from its lock.
+func (s *search) addOutages(c *trace.ClientInfo, wait *Wait, obstacles []obstacle) {
 	outages := s.outages(wait.Who, c.Nodes, wait.From)
 	if c.UsesQuorum() {
 		if !s.outagesPreventedQuorum(c, wait, outages, obstacles) {
@@ -108,11 +108,11 @@ func (s *search) sentDuringOutage(o Cause, from trace.Time) bool {
 	}) != nil
 }
 
-// unreachableOwner adds the outages that kept the owner of a blocking key from deleting it. An
+// addOwnerOutages adds the outages that kept the owner of a blocking key from deleting it. An
 // outage normally counts only if the owner sent something to the node while it lasted. A program
 // sends nothing while it is disconnected, so for a program every outage counts, unless it finished
 // without an error and without ever trying to release the key.
-func (s *search) unreachableOwner(o *obstacle, from trace.Time) {
+func (s *search) addOwnerOutages(o *obstacle, from trace.Time) {
 	ended := last(s.all, func(e *trace.Event) bool { return e.Who == o.owner && e.Phase == trace.PhaseDone })
 	tried := last(s.all, func(e *trace.Event) bool {
 		return e.Seq > o.set.Seq && (e.From == o.owner && e.Purpose == trace.ToRelease || e.Who == o.owner && (e.Kind == trace.Failure || e.What == "error"))

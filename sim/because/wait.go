@@ -181,7 +181,7 @@ func (w *Waiting) feed(e *trace.Event) {
 		if c != nil {
 			w.inside.Apply(e, nil)
 			c.apply(e, w.inside.Has(c.info.ID, nil))
-			w.programRefused(c, e)
+			w.recordProgramOrphans(c, e)
 		}
 		switch {
 		case e.Kind == trace.ClockSet:

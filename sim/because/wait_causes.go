@@ -14,50 +14,50 @@ func (s *search) explainWait(w *Why) {
 	s.past = s.past[:slices.IndexFunc(s.past, func(e *trace.Event) bool { return e.T > wait.To || e.Kind == trace.End })]
 	c := s.client(wait.Who)
 	if c != nil {
-		if s.sessionKept(c, wait); len(s.found) > 0 {
+		if s.explainOpenSession(c, wait); len(s.found) > 0 {
 			return
 		}
 	}
-	if s.pausedInSection(w.Inside, wait); len(s.found) > 0 || c == nil {
+	if s.findPauseInSection(w.Inside, wait); len(s.found) > 0 || c == nil {
 		return
 	}
-	if s.sharedWait(w) {
+	if s.explainSharedWait(w) {
 		return
 	}
-	s.rejected(c, wait, true)
-	s.pausedWithKey(wait)
-	s.orphanedKeys(wait)
-	s.unconfirmedKeys(wait)
+	s.findErrorReplies(c, wait, true)
+	s.findPausedOwners(wait)
+	s.findOrphanedKeys(wait)
+	s.findUnconfirmedKeys(wait)
 	obstacles := s.obstacles(c, wait)
-	s.unreachable(c, wait, obstacles)
+	s.addOutages(c, wait, obstacles)
 	if len(s.found) < maxCauses {
-		s.lostVotes(wait)
+		s.findLostVotes(wait)
 	}
-	s.injectedFaults(c, w, obstacles)
+	s.addInjectedFaults(c, w, obstacles)
 	if len(w.Denials) > 0 {
 		if !slices.ContainsFunc(s.found, Cause.isFault) {
 			s.found = nil // a key that was left on purpose is not the cause
 		}
-		s.denied(w.Denials)
+		s.explainAllGaveUp(w.Denials)
 	}
 	if !slices.ContainsFunc(s.found, func(c Cause) bool { return c.Kind != Orphaned }) {
 		orphans := s.found
 		s.found = nil
-		s.timedOutVotes(wait) // a client that times out on a vote also leaves its key behind
+		s.findTimedOutVotes(wait) // a client that times out on a vote also leaves its key behind
 		s.found = append(s.found, orphans...)
 	}
 	if len(s.found) == 0 {
-		s.rejected(c, wait, false)
+		s.findErrorReplies(c, wait, false)
 	}
 	if len(s.found) == 0 {
-		s.failedQuorums(wait)
+		s.findFailedQuorums(wait)
 	}
 	s.addFallbackCauses(obstacles, wait)
-	s.refreshedByRetries(obstacles, wait)
+	s.findRefreshByRetries(obstacles, wait)
 }
 
-// refreshedByRetries looks for another client's key that the waiting client's own retries kept alive.
-func (s *search) refreshedByRetries(obstacles []obstacle, wait *Wait) {
+// findRefreshByRetries looks for another client's key that the waiting client's own retries kept alive.
+func (s *search) findRefreshByRetries(obstacles []obstacle, wait *Wait) {
 	for _, o := range obstacles {
 		if o.resets > 1 && s.isProgram(wait.Who) && o.owner != wait.Who && s.client(o.owner) != nil {
 			cause := Cause{Kind: Refreshed, Who: wait.Who, With: o.owner, Key: o.key, Event: o.reset}
@@ -67,15 +67,15 @@ func (s *search) refreshedByRetries(obstacles []obstacle, wait *Wait) {
 	}
 }
 
-// injectedFaults adds the faults that affected the holder or the waiting client. Only the first few
+// addInjectedFaults adds the faults that affected the holder or the waiting client. Only the first few
 // causes are reported, so it moves the first of these faults to the front in two cases: when no
 // reported cause names a fault, and when the fault explains an orphaned key that is reported.
-func (s *search) injectedFaults(c *trace.ClientInfo, w *Why, obstacles []obstacle) {
+func (s *search) addInjectedFaults(c *trace.ClientInfo, w *Why, obstacles []obstacle) {
 	wait, known := &w.Wait, len(s.found)
 	for i := range obstacles {
-		s.obstacleFaults(&obstacles[i], wait)
+		s.addObstacleFaults(&obstacles[i], wait)
 	}
-	s.messageFaults(wait.Who, func(f *trace.Event, _ trace.MsgName) bool { return overlaps(f, wait) })
+	s.addMessageFaults(wait.Who, func(f *trace.Event, _ trace.MsgName) bool { return overlaps(f, wait) })
 	if p := s.last(func(e *trace.Event) bool { return s.promotes(e, c) && e.T >= wait.From }); p != nil && len(s.found) == 0 {
 		s.addPromotion(PrimaryChanged, c, p)
 	}
@@ -127,8 +127,8 @@ func (c Cause) isFault() bool {
 	return c.Kind == OrphanedByCrash || c.Kind == MessageLost || c.Away != nil || c.Event != nil && IsFault(c.Event)
 }
 
-// pausedWithKey looks for paused clients that own a blocking key outside the critical section.
-func (s *search) pausedWithKey(wait *Wait) {
+// findPausedOwners looks for paused clients that own a blocking key outside the critical section.
+func (s *search) findPausedOwners(wait *Wait) {
 	for i := range s.start.Clients {
 		c := &s.start.Clients[i]
 		who := string(c.ID)
@@ -159,8 +159,8 @@ func commandKey(e *trace.Event, name string) *trace.Key {
 	return &e.Keys[max(0, slices.IndexFunc(e.Keys, func(k trace.Key) bool { return k.Name == name }))]
 }
 
-// lostVotes looks for acquire requests, or replies to them, that were lost.
-func (s *search) lostVotes(wait *Wait) {
+// findLostVotes looks for acquire requests, or replies to them, that were lost.
+func (s *search) findLostVotes(wait *Wait) {
 	for _, e := range s.past {
 		if e.Kind != trace.Drop || e.T < wait.From || e.Why == trace.WhyNodeDown || e.Why == trace.WhyCut {
 			continue
@@ -176,8 +176,8 @@ func (s *search) lostVotes(wait *Wait) {
 	}
 }
 
-// timedOutVotes looks for requests that timed out while they or their replies were in flight.
-func (s *search) timedOutVotes(wait *Wait) {
+// findTimedOutVotes looks for requests that timed out while they or their replies were in flight.
+func (s *search) findTimedOutVotes(wait *Wait) {
 	for _, e := range s.past {
 		if e.Kind != trace.Timeout || e.Who != wait.Who || e.T < wait.From || e.Purpose == trace.ToRelease || e.Activity != "" {
 			continue
@@ -196,9 +196,9 @@ func (s *search) timedOutVotes(wait *Wait) {
 	}
 }
 
-// pausedInSection looks for a pause or stall of the given client that was in effect when the wait
+// findPauseInSection looks for a pause or stall of the given client that was in effect when the wait
 // began.
-func (s *search) pausedInSection(who string, wait *Wait) {
+func (s *search) findPauseInSection(who string, wait *Wait) {
 	for _, what := range [...]string{trace.WhatPause, trace.WhatStall} {
 		if f := s.fault(what, who, 0, wait.From); f != nil && f.T.Add(f.Lasts) > wait.From {
 			s.add(Cause{Kind: PausedInSection, Who: who, Event: f})
@@ -207,8 +207,8 @@ func (s *search) pausedInSection(who string, wait *Wait) {
 	}
 }
 
-// orphanedKeys looks for orphaned keys that existed during the wait.
-func (s *search) orphanedKeys(wait *Wait) {
+// findOrphanedKeys looks for orphaned keys that existed during the wait.
+func (s *search) findOrphanedKeys(wait *Wait) {
 	for _, v := range s.past {
 		if v.Kind != trace.Violation || v.Rule != trace.RuleOrphanKey || !s.keySurvives(v, wait.From) {
 			continue
@@ -241,9 +241,9 @@ func (s *search) healed(f *trace.Event, t trace.Time) bool {
 	})
 }
 
-// failedQuorums looks for a split vote during the wait, or for a quorum that arrived after the
+// findFailedQuorums looks for a split vote during the wait, or for a quorum that arrived after the
 // validity time had ended.
-func (s *search) failedQuorums(wait *Wait) {
+func (s *search) findFailedQuorums(wait *Wait) {
 	var first *trace.Event
 	for _, e := range s.past {
 		if e.Kind != trace.Decide || e.OK || e.Activity != "" || e.T < wait.From {

@@ -56,7 +56,7 @@ func Of(events []*trace.Event) Why {
 	if events[0].HasTraffic() {
 		return Why{Events: FirstViolations(events)}
 	}
-	w := Why{Stays: staysOf(history.Read(events))}
+	w := Why{Stays: sectionVisits(history.Read(events))}
 	switch events[len(events)-1].Verdict {
 	case trace.VerdictBroken:
 		w.add(firstViolation(events, trace.RuleMutualExclusion, trace.RuleReaderWrites))
@@ -85,7 +85,7 @@ func OfWait(events []*trace.Event) (Why, bool) {
 	if !waits.TooLong() && firstViolation(events, trace.RuleDeadlock) == nil {
 		return Why{}, false
 	}
-	w := Why{Stays: staysOf(history.Read(events))}
+	w := Why{Stays: sectionVisits(history.Read(events))}
 	w.explainWait(events, waits)
 	return w, true
 }
@@ -201,8 +201,8 @@ func firstViolation(events []*trace.Event, rules ...string) *trace.Event {
 	return nil
 }
 
-// staysOf returns the visits to critical sections, in order of entry.
-func staysOf(h *history.History) (all []Stay) {
+// sectionVisits returns the visits to critical sections, in order of entry.
+func sectionVisits(h *history.History) (all []Stay) {
 	for _, s := range h.Sections {
 		stay := Stay{Who: s.Enter.Who, From: s.Enter.T, Task: s.Enter.Task}
 		if e := s.End; e != nil {

@@ -22,7 +22,7 @@ const (
 	opClass      op = 5 // name, 1 or 0
 	opRange      op = 6 // max, value
 	opValue      op = 7 // value
-	opScrollTo   op = 8 // none; scrolls to the element within its panel
+	opScrollTo   op = 8 // no operands; scrolls to the element within its panel
 
 	// These two apply to the element's svg child.
 	opPatch   op = 9  // count, a draw.Op and an index for each, then the markup of all

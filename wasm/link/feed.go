@@ -29,7 +29,8 @@ type Base struct {
 	Adopt func(same int)
 }
 
-// Judged requests the verdict of a run. The zero value requests none.
+// Judged holds the options with which a page requests a run's verdict along with its events. The zero
+// value requests no verdict.
 type Judged struct {
 	Lang      string // language of the verdict; required
 	Challenge string // the challenge that the run attempts, or ""

@@ -47,7 +47,7 @@ type Client struct {
 	current *keyUse  // the key that it requested last
 	trying  *keyUse  // like current, but nil once the request succeeds
 	touched *keyUse  // the key of its last command
-	rounds  int      // attempts begun, for all keys
+	rounds  int      // the number of attempts that it has begun, on any key
 	asked   []string // for an external client: the node and command of each request in this attempt
 
 	depth     int // open critical sections

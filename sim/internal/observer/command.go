@@ -157,8 +157,8 @@ func (c *Command) relabel(purpose trace.Purpose, key string) {
 	}
 }
 
-// Replied records that the reply has reached the client. noScript says that it is a
-// NOSCRIPT error.
+// Replied records that the reply has reached the client. noScript is true if that reply is a NOSCRIPT
+// error.
 func (c *Command) Replied(noScript bool) {
 	client := c.client
 	if client.observer.external() {

@@ -34,7 +34,8 @@ type grant struct {
 	until trace.Local // the grant's expiry, counted from when the request was sent
 }
 
-// presentedBy reports whether a command carries the lease's token, or a field of its hash.
+// presentedBy reports whether a command's arguments include the lease's token or, if the key is a
+// hash, one of its fields.
 func (l *lease) presentedBy(cmd *Command) bool {
 	return slices.ContainsFunc(cmd.values(), func(value string) bool {
 		return value == l.token || history.IsCollection(l.token) && len(value) > 1 && strings.Contains(l.token, `"`+value+`"`)

@@ -32,10 +32,10 @@ type Observer struct {
 	nodes   *history.Keys
 	keys    map[string]*key
 	scripts map[string]*script // by SHA-1
-	epoch   int                // entries into and exits from the critical section so far
+	epoch   int                // how many times any client has entered or left the critical section
 
-	// after schedules a call. It is set only for external clients, whose critical sections
-	// and sleeps cannot be seen, and whose trace cannot be corrected.
+	// after schedules a call. It is set only when the clients are external. The observer cannot see
+	// their critical sections or sleeps, and cannot correct their trace afterwards.
 	after func(trace.Duration, func()) (stop func())
 }
 
@@ -65,7 +65,7 @@ type key struct {
 
 	claimed     bool // it was requested or held as a lock
 	conditional bool // it was set only if a condition held
-	notLock     bool // it is a counter, a shared collection or a marker, whatever else is seen
+	notLock     bool // it is a counter, a shared collection or a marker; this overrides all other evidence
 
 	released          bool // a holder has released it
 	releasedAfterWork bool

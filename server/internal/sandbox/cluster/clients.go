@@ -187,7 +187,7 @@ func (c *Cluster) namedClient(name string) *client {
 		name += "-client"
 	}
 	if existing := c.client(name); existing != nil {
-		if existing.anonymous && existing.programs > 0 { // another process has this letter
+		if existing.anonymous && existing.programs > 0 { // the name is a letter that a running, unnamed process was given
 			return c.namedClient(name + "-client")
 		}
 		existing.anonymous = false

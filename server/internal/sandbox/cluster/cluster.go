@@ -31,7 +31,8 @@ type Setup struct {
 	Ports    []int       `json:"ports"` // one port per node in Compile's result
 }
 
-// Compile returns the scenario's configuration with only its Redis nodes, then its sentinels.
+// Compile returns the scenario's configuration, reduced to the servers that a sandbox runs. The Redis
+// nodes come first, followed by the sentinels.
 func (s *Setup) Compile() (*world.Config, error) {
 	tree, err := strictyaml.ParseSnapshot("scenario", s.Scenario)
 	if err != nil {

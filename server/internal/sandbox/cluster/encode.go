@@ -17,7 +17,7 @@ type encoder struct {
 	queued []shape // the reply shapes of the commands since MULTI
 }
 
-// A shape appends a RESP2 value in its RESP3 form.
+// A shape converts one command's reply from RESP2 to RESP3, and appends the result to a buffer.
 type shape func(b []byte, r resp.Reply) []byte
 
 func (e *encoder) appendReply(b []byte, c *call, r resp.Reply) []byte {

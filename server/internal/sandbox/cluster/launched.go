@@ -5,8 +5,9 @@ import (
 	"lockstep/sim/trace"
 )
 
-// Launch declares a process that the caller has started itself. All its connections belong to the
-// client of that name, whatever they call themselves, and the caller reports its work.
+// Launch declares a process that the caller has started itself. All the process's connections belong
+// to the client of that name, even if they send another name. The caller reports the process's work
+// with [Cluster.Enter] and [Cluster.Leave].
 func (c *Cluster) Launch(program int, name string) {
 	c.record(entry{Input: inputLaunch, Program: program, Name: name})
 	if program == 0 || name == "" || c.programs[program] != nil {

@@ -7,20 +7,20 @@ import (
 	"lockstep/sim/world"
 )
 
-// lockProcess is a client as the lock observer sees it. It is a separate type so that the
+// observedClient is a client as the lock observer sees it. It is a separate type so that the
 // observer's callbacks do not become methods of client.
-type lockProcess client
+type observedClient client
 
-func (p *lockProcess) Now() trace.Local         { return trace.Local(p.cluster.Now()) }
-func (p *lockProcess) Status() world.LockStatus { return world.LockRunning } // a real process's state cannot be observed
-func (p *lockProcess) Described()               { p.cluster.announceClients() }
+func (p *observedClient) Now() trace.Local         { return trace.Local(p.cluster.Now()) }
+func (p *observedClient) Status() world.LockStatus { return world.LockRunning } // a real process's state cannot be observed
+func (p *observedClient) Described()               { p.cluster.announceClients() }
 
-func (p *lockProcess) Report(e trace.Event, _ *world.LockCommand) {
+func (p *observedClient) Report(e trace.Event, _ *world.LockCommand) {
 	e.Who = string(p.info.ID)
 	p.cluster.emitInferred(&e)
 }
 
-func (p *lockProcess) NextAttempt() {
+func (p *observedClient) NextAttempt() {
 	p.round = p.sender.NextAttempt()
 	(*client)(p).emitPhase()
 }
@@ -30,7 +30,7 @@ func (cl *client) watchLocks() {
 	if cl.lock != nil {
 		cl.lock.Close()
 	}
-	cl.lock, cl.round = cl.cluster.locks.NewClient((*lockProcess)(cl), &cl.info), 0
+	cl.lock, cl.round = cl.cluster.locks.NewClient((*observedClient)(cl), &cl.info), 0
 }
 
 // emitInferred emits an event of the lock observer.

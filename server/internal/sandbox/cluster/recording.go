@@ -86,7 +86,7 @@ func (r *recording) hashEvent(e *trace.Event) {
 		return
 	}
 	if e.Seq%256 == 0 {
-		r.encoder.Reset() // bounds its string table
+		r.encoder.Reset() // keeps the encoder's table of strings from growing without limit
 	}
 	r.encoded = r.encoder.Append(r.encoded[:0], e)
 	r.sum.Write(r.encoded)
