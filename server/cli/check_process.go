@@ -85,7 +85,7 @@ func (c *checkCommand) checkProcess(env *environment, command []string, phrases 
 		Locate: func(lockcheck.Position) output.Position { return output.Position{File: p.name} },
 	}
 	p.text = output.Text{
-		Phrases: phrases, Site: "/" + c.Lang + "/", Escape: escape, Color: env.color, Verbose: c.Verbose, Recorded: true,
+		Phrases: phrases, Site: "/" + c.Lang + "/", Escape: escape, Color: env.color, Verbose: c.Verbose, Recorded: true, NameBlocked: true,
 		LessonTitle: func(slug string) string { return lesson.DeclaredTitle(lessons.FS, slug+"."+c.Lang+".md") },
 	}
 	options.Found, options.Progress = p.printFinding, p.showProgress
@@ -209,9 +209,6 @@ func (p *processPrinter) print(result *output.Result, findings []lockcheck.Findi
 	lines := p.text.Conclusion(result)
 	if len(findings) > 0 && !p.command.Web {
 		lines = append(lines, "", p.text.Hint("process-web-hint"))
-	}
-	if !p.command.Verbose && result.Blocked() {
-		lines = append(lines, p.text.Hint("unchecked-hint"))
 	}
 	if p.failsStrictly(result) {
 		lines = append(lines, p.text.Hint("process-strict-hint"))

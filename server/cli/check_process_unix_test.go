@@ -57,8 +57,12 @@ func TestCheckCommandFormats(t *testing.T) {
   Compare the token and delete in one Lua script.
 
 ` + script + ": "
-	if got := checkOutput(t, exitFailed, "--", "sh", script); !strings.HasPrefix(got, want) || strings.Count(got, "error:") != 1 {
+	got := checkOutput(t, exitFailed, "--", "sh", script)
+	if !strings.HasPrefix(got, want) || strings.Count(got, "error:") != 1 {
 		t.Errorf("got:\n%s\nwant it to begin with:\n%s", got, want)
+	}
+	if !strings.Contains(got, "Not checked: ") || !strings.Contains(got, "timely-renewal") {
+		t.Errorf("the unchecked requirements are not named in:\n%s", got)
 	}
 
 	// --strict fails on the renewals, which were not waited for, unless they are allowed too.

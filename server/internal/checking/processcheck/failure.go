@@ -8,8 +8,8 @@ import (
 	"lockstep/sim/run"
 )
 
-// startFailures lets the request for the lock fail with an error and with a closed connection, and
-// starts a client without Redis.
+// startFailures starts the probes in which Redis fails: it answers the request for the lock with an
+// error, it closes the connection, or it is down when the client starts.
 func (c *check) startFailures() {
 	c.start(&probe{spare: true, run: func(s *session) []lockcheck.Judgment {
 		demote := run.Action{Verb: run.Command, Args: []string{"REPLICAOF", string(s.nodes[len(s.nodes)-1]), "6379"}}

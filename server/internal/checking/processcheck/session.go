@@ -188,9 +188,16 @@ func (s *session) expect(condition func() bool) bool {
 // in short slices, so that a busy machine stretches it as it stretches a client's sleeps.
 func (s *session) idle(limit time.Duration, reason lockcheck.Text, condition func() bool) bool {
 	const slice, brief = 100 * time.Millisecond, 500 * time.Millisecond
+	// A process that is slow to start is also slow to exit, which is not worth a message.
+	slowest := s.startup
+	for _, p := range s.processes {
+		slowest = max(slowest, p.startup)
+	}
+	showAt := (2*brief + 2*slowest).Truncate(slice)
 	for waited := time.Duration(0); waited < limit && !s.overwhelmed(); waited += slice {
 		if waited == brief {
 			s.yield()
+		} else if waited == showAt {
 			defer s.showWait(reason)()
 		}
 		if s.await(min(slice, limit-waited), condition) {

@@ -22,7 +22,8 @@ type Text struct {
 	Serving bool // Site is a running server, so show links and every limit
 	Private bool // links are empty on purpose
 
-	Recorded bool // the replays are recordings, which have no links
+	Recorded    bool // the replays are recordings, which have no links
+	NameBlocked bool // name the requirements that a finding kept from being checked
 }
 
 // A style is the parameter of an ANSI escape sequence.
@@ -152,7 +153,7 @@ func (t Text) Conclusion(r *Result) (lines []string) {
 func (t Text) unchecked(r *Result) (lines []string) {
 	skipped := slices.Clone(r.NotChecked)
 	if r.Fails() && !t.Verbose {
-		skipped = slices.DeleteFunc(skipped, func(n NotChecked) bool { return n.blocked || n.Inapplicable })
+		skipped = slices.DeleteFunc(skipped, func(n NotChecked) bool { return n.blocked && !t.NameBlocked || n.Inapplicable })
 	}
 	for _, group := range groupByReason(skipped) {
 		key := "not-checked"
