@@ -64,10 +64,11 @@ type commands struct {
 
 // environment is the context and the output streams of a command.
 type environment struct {
-	ctx    context.Context
-	stdout io.Writer
-	stderr io.Writer
-	color  bool // stdout may be colored
+	ctx      context.Context
+	stdout   io.Writer
+	stderr   io.Writer
+	terminal bool // stdout is a terminal
+	color    bool // stdout may be colored
 
 	afterDashes []string // the arguments after --, which kong does not tell from the others
 }
@@ -79,7 +80,7 @@ type exitRequest int
 // ends. It returns the exit status.
 func Run(ctx context.Context, args []string, stdout, stderr io.Writer) (status int) {
 	out := bufio.NewWriter(stdout)
-	err := execute(&environment{ctx: ctx, stdout: out, stderr: stderr, color: wantsColor(stdout)}, args)
+	err := execute(&environment{ctx: ctx, stdout: out, stderr: stderr, color: wantsColor(stdout), terminal: isTerminal(stdout)}, args)
 	if flushErr := out.Flush(); (err == nil || errors.Is(err, errFailureFound)) && flushErr != nil {
 		err = fmt.Errorf("cannot write: %w", flushErr)
 	}

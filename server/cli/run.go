@@ -43,7 +43,7 @@ type runCommand struct {
 func (c *runCommand) Help() string {
 	return `Each transcript line shows the virtual time in seconds, a symbol and a description. Filled symbols mark facts; outlined symbols mark a client's beliefs and operations that had no effect:
 
-` + symbolLegend()
+` + helpLegend()
 }
 
 // runOutput is a run with everything needed to print it.
@@ -59,6 +59,7 @@ type runOutput struct {
 	brief    bool   // print only the decisive events
 	all      bool   // print every event, even if the clients handle requests
 	web      bool   // the run is also served as a web page
+	legend   bool   // explain the symbols of the transcript
 	traffic  bool   // the clients handle requests
 	refusal  string // why the program has no driver, if it seems to need one
 }
@@ -142,6 +143,7 @@ func (c *runCommand) load(env *environment, text bool) (*runOutput, *scenario.Li
 	if o.run, err = c.buildRun(o.scenario.ID); err != nil {
 		return nil, nil, err
 	}
+	o.legend = source != nil || env.terminal
 	if source != nil {
 		warnIgnoredSettings(env.stderr, o.run.Params)
 	}

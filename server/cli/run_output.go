@@ -94,12 +94,16 @@ func writeText(env *environment, o *runOutput) error {
 		shown = verdict.Transcript(events)
 	}
 	hidden := len(events) - len(shown)
+	printed := make(map[string]bool) // by symbol
 	for _, e := range events {
 		if len(shown) == 0 || shown[0] != e {
 			state.Apply(e)
 			continue
 		}
 		shown = shown[1:]
+		if o.legend {
+			printed[symbolOf(state, e)] = true
+		}
 		if err := line(out, e); err != nil {
 			return err
 		}
@@ -108,6 +112,9 @@ func writeText(env *environment, o *runOutput) error {
 		fmt.Fprintln(out, o.phrases.Say("transcript.omitted", "n", strconv.Itoa(omitted)))
 	} else if hidden > 0 && !o.brief {
 		fmt.Fprintln(out, o.phrases.Say("transcript.traffic", "n", strconv.Itoa(hidden)))
+	}
+	if legend := symbolLegend(o.phrases, o.traffic, func(char string) bool { return printed[char] }); legend != "" {
+		fmt.Fprintf(out, "\n%s\n%s", o.phrases.Say("symbol.legend"), legend)
 	}
 	fmt.Fprintln(out)
 	v := verdict.Judge(o.phrases, events)

@@ -5,43 +5,46 @@ import (
 	"slices"
 	"strings"
 
+	"lockstep/lessons"
+	"lockstep/sim/strictyaml"
 	"lockstep/sim/trace"
 	"lockstep/web/narrate"
+	"lockstep/web/phrase"
+	"lockstep/web/words"
 )
 
-// symbol is the character that a transcript prints for some kinds of event ([narrate.Mark]),
-// with its explanation for run --help.
+// symbol is the character that a transcript prints for some kinds of event ([narrate.Mark]).
 type symbol struct {
 	marks   []narrate.Mark
 	char    string
-	meaning string
+	meaning string // the key of a phrase
 }
 
 // symbols approximate the icons of the event list on the site. Filled symbols are facts.
 // Outlined ones are beliefs and operations without effect, and ≠ marks where a belief
 // stops being true.
 var symbols = []symbol{
-	{[]narrate.Mark{narrate.MarkStart}, "▸", "the run starts"},
-	{[]narrate.Mark{narrate.MarkStep}, "·", "a process resumes"},
-	{[]narrate.Mark{narrate.MarkRequest}, "→", "a request is sent or received"},
-	{[]narrate.Mark{narrate.MarkReply}, "←", "a reply is sent or received"},
-	{[]narrate.Mark{narrate.MarkLost}, "×", "a message is lost"},
-	{[]narrate.Mark{narrate.MarkTimeout}, "◷", "a request times out"},
-	{[]narrate.Mark{narrate.MarkKey}, "■", "a node changes a key"},
-	{[]narrate.Mark{narrate.MarkSame}, "□", "a node runs a command without changing any key"},
-	{[]narrate.Mark{narrate.MarkRefused}, "|", "a node or resource rejects a request"},
-	{[]narrate.Mark{narrate.MarkGone}, "⬚", "a key expires"},
-	{[]narrate.Mark{narrate.MarkHeld}, "◆", "a client has enough OKs to hold the lock"},
-	{[]narrate.Mark{narrate.MarkNotHeld}, "◇", "a client's attempt fails"},
-	{[]narrate.Mark{narrate.MarkBelief}, "▭", "a client starts or stops believing it holds the lock"},
-	{[]narrate.Mark{narrate.MarkParted}, "≠", "a key disappears while its owner still believes it holds the lock"},
-	{[]narrate.Mark{narrate.MarkInside}, "▣", "a client enters or leaves the critical section, reads or writes"},
-	{[]narrate.Mark{narrate.MarkFailover}, "↑", "replication, Sentinel or failover activity"},
-	{[]narrate.Mark{narrate.MarkFault, narrate.MarkClock}, "↯", "a fault is injected or a clock changes"},
-	{[]narrate.Mark{narrate.MarkHeal}, "✓", "a fault ends"},
-	{[]narrate.Mark{narrate.MarkBroken}, "⬡", "violation of a property the lock does not guarantee under these faults"},
-	{[]narrate.Mark{narrate.MarkPromised}, "⬢", "violation of a property the lock guarantees"},
-	{[]narrate.Mark{narrate.MarkEnd}, "▪", "the run ends"},
+	{[]narrate.Mark{narrate.MarkStart}, "▸", "symbol.start"},
+	{[]narrate.Mark{narrate.MarkStep}, "·", "symbol.step"},
+	{[]narrate.Mark{narrate.MarkRequest}, "→", "symbol.request"},
+	{[]narrate.Mark{narrate.MarkReply}, "←", "symbol.reply"},
+	{[]narrate.Mark{narrate.MarkLost}, "×", "symbol.lost"},
+	{[]narrate.Mark{narrate.MarkTimeout}, "◷", "symbol.timeout"},
+	{[]narrate.Mark{narrate.MarkKey}, "■", "symbol.key"},
+	{[]narrate.Mark{narrate.MarkSame}, "□", "symbol.same"},
+	{[]narrate.Mark{narrate.MarkRefused}, "|", "symbol.refused"},
+	{[]narrate.Mark{narrate.MarkGone}, "⬚", "symbol.gone"},
+	{[]narrate.Mark{narrate.MarkHeld}, "◆", "symbol.held"},
+	{[]narrate.Mark{narrate.MarkNotHeld}, "◇", "symbol.not-held"},
+	{[]narrate.Mark{narrate.MarkBelief}, "▭", "symbol.belief"},
+	{[]narrate.Mark{narrate.MarkParted}, "≠", "symbol.parted"},
+	{[]narrate.Mark{narrate.MarkInside}, "▣", "symbol.inside"},
+	{[]narrate.Mark{narrate.MarkFailover}, "↑", "symbol.failover"},
+	{[]narrate.Mark{narrate.MarkFault, narrate.MarkClock}, "↯", "symbol.fault"},
+	{[]narrate.Mark{narrate.MarkHeal}, "✓", "symbol.heal"},
+	{[]narrate.Mark{narrate.MarkBroken}, "⬡", "symbol.broken"},
+	{[]narrate.Mark{narrate.MarkPromised}, "⬢", "symbol.promised"},
+	{[]narrate.Mark{narrate.MarkEnd}, "▪", "symbol.end"},
 }
 
 // symbolOf returns the symbol for an event, given the state before it.
@@ -55,11 +58,35 @@ func symbolOf(before *trace.State, e *trace.Event) string {
 	return " "
 }
 
-// symbolLegend explains the symbols, one per line.
-func symbolLegend() string {
+// symbolLegend explains the symbols for which include returns true, one per line. Some have
+// another meaning in a run with traffic.
+func symbolLegend(phrases phrase.Catalog, traffic bool, include func(char string) bool) string {
 	var b strings.Builder
 	for _, s := range symbols {
-		fmt.Fprintf(&b, "    %s  %s\n", s.char, s.meaning)
+		key := s.meaning
+		if traffic {
+			key = words.Form(phrases, key, ".traffic")
+		}
+		if include(s.char) {
+			fmt.Fprintf(&b, "    %s  %s\n", s.char, escape(phrases.Say(key)))
+		}
 	}
 	return b.String()
+}
+
+// helpLegend explains every symbol in English. It reads only one file of phrases, because the
+// help text is built at the start of every command.
+func helpLegend() string {
+	phrases := make(phrase.Catalog)
+	file, err := strictyaml.ReadFile(lessons.FS, "phrases/symbols.en.yaml")
+	if err == nil {
+		err = file.Entries("", func(key string, v strictyaml.Value) (err error) {
+			phrases[key], err = v.Text()
+			return err
+		})
+	}
+	if err != nil {
+		panic(err) // the file is embedded
+	}
+	return symbolLegend(phrases, false, func(string) bool { return true })
 }
