@@ -15,6 +15,7 @@ explore.scope: "The search looked for {target} by varying start times and seeds 
 explore.scope.timing: "The search looked for {target} by varying start times and seeds, without injecting faults."
 explore.target.damage: "damaged data"
 explore.not-checked: "Runs whose rate limit could not be checked: {n} of {runs}. Await each query inside handle(), so that it can be traced to its call."
+explore.not-checked.noted: "Runs that could not be checked: {n} of {runs}."
 explore.incomplete: "{n} of the runs had not finished when a limit stopped them."
 explore.first-rounds: "The program repeats its work, so the search covered only its first rounds."
 explore.errors: "In {n} of the runs the program threw an exception, hung or never did its work. To find one, run lockstep explore with --goal 'outcome(error)'."

@@ -15,6 +15,7 @@ explore.scope: "Carian ini mencari {target} dengan mengubah masa mula dan benih 
 explore.scope.timing: "Carian ini mencari {target} dengan mengubah masa mula dan benih rawak, tanpa menyuntik kegagalan."
 explore.target.damage: "data yang rosak"
 explore.not-checked: "Larian yang had kadarnya tidak dapat disemak: {n} daripada {runs}. Gunakan await pada setiap pertanyaan di dalam handle(), supaya ia dapat dikaitkan dengan panggilannya."
+explore.not-checked.noted: "Larian yang tidak dapat disemak: {n} daripada {runs}."
 explore.incomplete: "{n} daripada larian itu dihentikan oleh had sebelum selesai."
 explore.first-rounds: "Program ini mengulangi kerjanya, jadi carian hanya meliputi beberapa pusingan pertama."
 explore.errors: "Dalam {n} daripada larian itu, program melontar pengecualian, tergantung atau tidak melakukan kerjanya. Untuk mencari salah satunya, jalankan lockstep explore dengan --goal 'outcome(error)'."

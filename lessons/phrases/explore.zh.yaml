@@ -15,6 +15,7 @@ explore.scope: "搜索目标是 {target}，方法是改变启动时间和随机�
 explore.scope.timing: "搜索目标是 {target}，只改变了启动时间和随机种子，没有注入故障。"
 explore.target.damage: "数据损坏"
 explore.not-checked: "{runs} 次运行中，有 {n} 次无法检查限流。请在 handle() 内 await 每一次查询，这样才能把查询对应到它的调用。"
+explore.not-checked.noted: "{runs} 次运行中，有 {n} 次无法检查。"
 explore.incomplete: "其中 {n} 次运行因达到上限而提前结束。"
 explore.first-rounds: "程序会重复执行任务，因此只搜索了最初几轮。"
 explore.errors: "其中 {n} 次运行中，程序抛出了异常、卡死或没有执行业务逻辑。要找出这样的运行，请给 lockstep explore 加上 --goal 'outcome(error)'。"

@@ -18,6 +18,9 @@ traffic:
   requests:
     - {at: 990ms, count: 10, op: call, key: mei}
     - {at: 1s, count: 200, every: 5ms, op: call, key: mei}
+    # A window that opens at the first call ends in the middle of this second burst.
+    - {at: 4500ms, op: call, key: mei}
+    - {at: 5400ms, count: 20, every: 10ms, op: call, key: mei}
 rules:
   over-limit: {calls: 10, per: 1s}
 expect: {outcome: broken, rules: [over-limit]}

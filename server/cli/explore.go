@@ -45,7 +45,7 @@ type exploreCommand struct {
 
 // Help adds to lockstep explore --help.
 func (c *exploreCommand) Help() string {
-	return "Exits with 1 if a failure is found, 0 if none is, and 2 if the input is invalid or a rate limit could not be checked."
+	return "Exits with 1 if a failure is found, 0 if none is, and 2 if the input is invalid or the scenario's rules could not be checked."
 }
 
 // errFailureFound sets the exit status. The result has already been printed.

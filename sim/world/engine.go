@@ -240,7 +240,9 @@ func (w *world) finish(reason string, until trace.Time) {
 	}
 	final := w.checker.Finish(w.now)
 	if w.traffic != nil && w.programs != nil && reason == trace.EndNothingLeft {
-		final, reason = w.playOvertime(final, until)
+		if final, reason = w.playOvertime(final, until); reason == trace.EndNothingLeft {
+			w.noteUntested()
+		}
 	}
 	for _, v := range final {
 		if len(w.events) < MaxEvents-1 {

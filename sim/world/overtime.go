@@ -86,6 +86,8 @@ func (w *world) playOvertime(final []trace.Event, until trace.Time) ([]trace.Eve
 	w.checker, w.awaitingSend = w.newChecker(), nil
 	w.playRounds(len(final) > 0 || before.admitted < before.calls || w.unacknowledged())
 	unclaimed := w.unclaimedNote(drained, end, work)
+	claim, _ := lastClaim(w.events[drained:])
+	w.traffic.abandoned = claim == nil && w.unacknowledged()
 
 	kept := len(w.events)
 	for kept > drained && !showsWork(&w.events[kept-1]) {

@@ -43,11 +43,12 @@ func withProgram(body string) []string {
 }
 
 const (
-	deferRest  = "if (used <= 10) await db.get(key);\n  else "
-	sleepLoop  = "(async () => { for (let i = 0; i < %d; i++) await new Promise((r) => setTimeout(r, 100)); db.get(key); })();"
-	manyCalls  = "traffic.requests.0.rate=40"
-	cacheRules = "traffic.requests=[{at: 1s, count: 6, every: 100ms, op: read, key: 42}]; table.rows={42: 100}; rules={overload: {queries: 2}}"
-	cachedRead = "let row;\nexport async function handle({ key }) { %s; return (await (row ??= db.get(key))).value; }"
+	deferRest   = "if (used <= 10) await db.get(key);\n  else "
+	sleepLoop   = "(async () => { for (let i = 0; i < %d; i++) await new Promise((r) => setTimeout(r, 100)); db.get(key); })();"
+	manyCalls   = "traffic.requests.0.rate=40"
+	cacheRules  = "traffic.requests=[{at: 1s, count: 6, every: 100ms, op: read, key: 42}]; table.rows={42: 100}; rules={overload: {queries: 2}}"
+	warmUpRules = "traffic.requests=[{at: 50ms, for: 6s, rate: 10, op: read, key: 1..10}]; table.rows={1..10: 100}; rules={overload: {queries: 5, per: 1s, after: 2s}}"
+	cachedRead  = "let row;\nexport async function handle({ key }) { %s; return (await (row ??= db.get(key))).value; }"
 )
 
 var reportedCases = []reportedCase{
@@ -107,6 +108,21 @@ var reportedCases = []reportedCase{
 		name: "an hourly timer claims", scenario: "one-per-value", set: "rules.duplicate-effect={}", outcome: "incomplete", says: list("still pending"),
 		edits: neverAcks(500, "const old = (globalThis.old ??= []).splice(0); globalThis.sweep ??= setInterval(async () => globalThis.old.push(...(await redis.xautoclaim('s', 'g', 'c', 1000, 0))[1]), 3.6e6);"),
 	},
+	{
+		name: "it never claims", scenario: "one-per-value", set: "rules.duplicate-effect={}", outcome: "incomplete", says: list("never delivered again", "line 8", "XAUTOCLAIM"),
+		edits: neverAcks(500, "const old = [];"),
+	},
+	{
+		name: "equal TTLs outlast the requests", scenario: "one-per-value", set: warmUpRules, outcome: "incomplete", says: list("before the keys expired", "line 7"),
+		edits: cacheWith("redis.set(key, value, 'EX', 60)"),
+	},
+	{
+		name: "equal TTLs end with the requests", scenario: "one-per-value", set: warmUpRules, outcome: "incomplete", says: list("before the keys expired"),
+		edits: cacheWith("redis.set(key, value, 'PX', 5700)"),
+	},
+	{name: "equal TTLs end in time", scenario: "one-per-value", set: warmUpRules, outcome: "broken", edits: cacheWith("redis.set(key, value, 'EX', 3)")},
+	{name: "long TTLs differ", scenario: "one-per-value", set: warmUpRules, outcome: "ok", edits: cacheWith("redis.set(key, value, 'EX', 60 + Number(key))")},
+	{name: "keys without a TTL", scenario: "one-per-value", set: warmUpRules, outcome: "ok", edits: cacheWith("redis.set(key, value)")},
 	{
 		name: "a consumer inserts late", scenario: "one-per-value", outcome: "ok", says: list("Effects applied: 5"),
 		edits: withProgram("export function handle({ value }) { setTimeout(() => db.insert(value), 20000); }"),
@@ -262,4 +278,15 @@ func neverAcks(block int, claim string) []string {
 			%s
 			for (const [, [, value]] of [...(fresh?.[0][1] ?? []), ...old]) await db.insert(value);
 		}`, block, claim))
+}
+
+// cacheWith returns a cache that stores each value with the given call.
+func cacheWith(store string) []string {
+	return withProgram(`import Redis from 'ioredis';
+		const redis = new Redis();
+		export async function handle({ key }) {
+			const hit = await redis.get(key), value = hit ?? (await db.get(key)).value;
+			if (hit === null) await ` + store + `;
+			return value;
+		}`)
 }

@@ -48,7 +48,8 @@ func (x *explainer) explainTraffic() {
 	x.verdict.presentClause = x.verdict.clause
 	switch deferred := x.first(deferral.Noted); {
 	case end.Verdict == trace.VerdictIncomplete && deferred != nil:
-		x.verdict.Headline = x.phrases.Say("verdict.traffic.unproven.deferred")
+		note, _ := deferred.Note()
+		x.verdict.Headline = x.phrases.Say(x.form("verdict.traffic.unproven.deferred", "."+note.Kind))
 		x.addSentence(narrate.Note(x.phrases, deferred))
 	case end.Verdict == trace.VerdictIncomplete && end.Why == trace.EndNothingLeft:
 		x.verdict.Headline = x.phrases.Say("verdict.traffic.unproven.untraced")

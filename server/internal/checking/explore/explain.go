@@ -192,7 +192,9 @@ func explainScope(c phrase.Catalog, r *Result) []string {
 	} else if r.Incomplete > 0 {
 		sentences = append(sentences, c.Say("explore.incomplete", "n", strconv.Itoa(r.Incomplete)))
 	}
-	if r.NotChecked > 0 {
+	if r.uncheckedNote != nil {
+		sentences = append(sentences, c.Say("explore.not-checked.noted", "n", strconv.Itoa(r.NotChecked), "runs", strconv.Itoa(r.Runs)), narrate.Note(c, r.uncheckedNote))
+	} else if r.NotChecked > 0 {
 		sentences = append(sentences, c.Say("explore.not-checked", "n", strconv.Itoa(r.NotChecked), "runs", strconv.Itoa(r.Runs)))
 	}
 	if r.ProgramErrors > 0 {

@@ -68,11 +68,13 @@ type Result struct {
 	Incomplete    int // runs that a limit cut off
 	ProgramErrors int // runs with the outcome error
 
-	// NotChecked counts the runs that ended without a verdict, because some of their queries could
-	// not be traced to a call. If one without injected faults is among them, Inconclusive is set,
-	// and finding no failure says nothing.
+	// NotChecked counts the runs with traffic whose rules could not be checked, for example because
+	// some queries could not be traced to a call. If one without injected faults is among them,
+	// Inconclusive is set, and finding no failure says nothing.
 	NotChecked   int
 	Inconclusive bool
+
+	uncheckedNote *trace.Event // the note that explains the first of those runs, if it has one
 
 	wrote   bool // a resource accepted a write in some run
 	repeats bool // the program repeats its work, so only its first rounds were searched

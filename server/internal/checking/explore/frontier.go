@@ -143,13 +143,13 @@ func (f *frontier) add(t *trial) {
 	}})
 	for rank := likely; rank <= remote; rank++ {
 		m := moves{summary: sum, from: p, rank: rank, allowed: f.faults}
-		f.push(&branch{tier: tier + rank, faults: n, parent: sum, generate: m.timings})
+		f.push(&branch{tier: tier + rank, faults: n, parent: sum, generate: m.timingPlans})
 		if n < f.maxFaults {
-			f.push(&branch{tier: tier + rank, faults: n + 1, parent: sum, generate: m.injections})
+			f.push(&branch{tier: tier + rank, faults: n + 1, parent: sum, generate: m.injectionPlans})
 		}
 	}
 	if t.sweep > 0 {
-		f.refineSweep(t)
+		f.refineGapFault(t)
 	}
 	f.sweepGaps(t)
 }

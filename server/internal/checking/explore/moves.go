@@ -48,10 +48,10 @@ func (m *moves) inject(rank int, when *run.Trigger, a run.Action) {
 	}
 }
 
-// timings returns the plans that change only timing. Some shorten the newest fault, so that it ends
+// timingPlans returns the plans that change only timing. Some shorten the newest fault, so that it ends
 // just before a milestone or between two of them (see [summary]). The others move a rival's start,
 // so that it requests the lock during or just after another client's [window].
-func (m moves) timings() []plan {
+func (m moves) timingPlans() []plan {
 	newest := len(m.from.faults) - 1
 	for i, t := range slices.Backward(m.milestones) {
 		if i > 0 {
@@ -59,7 +59,7 @@ func (m moves) timings() []plan {
 		}
 		m.offer(possible, m.from.withDuration(newest, t.Sub(m.faultStart)-trace.Millisecond))
 	}
-	if len(m.milestones) > 0 { // leave some of the lease, but too little for the work
+	if len(m.milestones) > 0 { // end the fault before the lease does, but too late for the work to finish in time
 		m.offer(possible, m.from.withDuration(newest, m.milestones[0].Sub(m.faultStart)*9/10))
 	}
 	for i, w := range m.windows {
@@ -74,8 +74,8 @@ func (m moves) timings() []plan {
 	return m.plans
 }
 
-// injections returns the plans that add one fault.
-func (m moves) injections() []plan {
+// injectionPlans returns the plans that add one fault.
+func (m moves) injectionPlans() []plan {
 	var main window // the first window that ends in a write, or else the first window
 	if len(m.windows) > 0 {
 		main = m.windows[max(0, slices.IndexFunc(m.windows, func(w window) bool { return w.wrote }))]
@@ -89,22 +89,22 @@ func (m moves) injections() []plan {
 			}
 			rank := penaltyUnless(s.involves(main.client)) + penaltyUnless(at != elsewhere)
 			if s.kind == trace.Send {
-				m.messageFaults(rank, s, &main, long)
+				m.addMessageFaults(rank, s, &main, long)
 				continue
 			}
-			m.clientFaults(rank, s, long)
+			m.addClientFaults(rank, s, long)
 			if s.kind == trace.Enter {
-				m.nodeFaults(rank, s.trigger(), s.who, main.holders, long)
+				m.addNodeFaults(rank, s.trigger(), s.who, main.holders, long)
 			} else if rank == likely {
-				m.nodeFaults(remote, s.trigger(), s.who, main.holders, long)
+				m.addNodeFaults(remote, s.trigger(), s.who, main.holders, long)
 			}
 		}
 	}
-	m.initialFaults(&main, long)
+	m.addInitialFaults(&main, long)
 	return m.plans
 }
 
-func (m *moves) clientFaults(rank int, s *site, long trace.Duration) {
+func (m *moves) addClientFaults(rank int, s *site, long trace.Duration) {
 	inject := func(lower int, a run.Action) {
 		a.Of, a.Target = run.OfClient, s.who
 		m.inject(rank+lower, s.trigger(), a)
@@ -117,12 +117,12 @@ func (m *moves) clientFaults(rank int, s *site, long trace.Duration) {
 	inject(remote, run.Action{Verb: run.Crash, Restart: trace.Millisecond})
 }
 
-func (m *moves) messageFaults(rank int, s *site, main *window, long trace.Duration) {
+func (m *moves) addMessageFaults(rank int, s *site, main *window, long trace.Duration) {
 	// When several nodes hold the lock, dropping a message to one is much like dropping it to
 	// another, so only the first of them gets the better rank.
 	denies := s.stage == acquiring && len(main.holders) > 1 && s.detail == string(main.holders[0])
 	m.inject(rank+penaltyUnless(s.stage == writing), s.trigger(), run.Action{Verb: run.Delay, Msg: s.msg, By: long})
-	if s.stage == writing { // outlast the sender's timeout, which a healthy trace does not show
+	if s.stage == writing { // the delay must exceed the sender's timeout, which a run without faults does not reveal
 		m.inject(rank+possible, s.trigger(), run.Action{Verb: run.Delay, Msg: s.msg, By: long + 5*trace.Minute})
 	}
 	m.inject(rank+penaltyUnless(s.stage == writing), s.trigger(), run.Action{Verb: run.Duplicate, Msg: s.msg})
@@ -136,7 +136,7 @@ func (m *moves) messageFaults(rank int, s *site, main *window, long trace.Durati
 	}
 }
 
-func (m *moves) nodeFaults(rank int, when *run.Trigger, client string, holders []trace.NodeID, long trace.Duration) {
+func (m *moves) addNodeFaults(rank int, when *run.Trigger, client string, holders []trace.NodeID, long trace.Duration) {
 	nodes := m.nodeNames()
 	for i, n := range m.nodes {
 		id := nodes[i]
@@ -156,8 +156,8 @@ func (m *moves) nodeFaults(rank int, when *run.Trigger, client string, holders [
 	m.inject(rank, when, partition([]string{client}, nodes))
 }
 
-// initialFaults offers plans with a fault that is present from the start of the run.
-func (m *moves) initialFaults(main *window, long trace.Duration) {
+// addInitialFaults offers plans with a fault that is present from the start of the run.
+func (m *moves) addInitialFaults(main *window, long trace.Duration) {
 	var minority []string
 	for _, id := range main.holders[min(len(main.holders)/2+1, len(main.holders)):] {
 		minority = append(minority, string(id))
@@ -175,7 +175,7 @@ func (m *moves) initialFaults(main *window, long trace.Duration) {
 			m.inject(remote, nil, partition([]string{id}, nodes[:i]))
 		}
 	}
-	m.nodeFaults(remote, nil, main.client, nil, long)
+	m.addNodeFaults(remote, nil, main.client, nil, long)
 }
 
 // longFaultDuration returns a duration that is long enough for any lock to expire and for a rival

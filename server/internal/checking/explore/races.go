@@ -13,10 +13,10 @@ const (
 	// tests.
 	maxGaps = 16
 
-	// sweepDepth is how many times a plan with a fault in a gap is refined. The first refinement
+	// maxRefinements is how many times a plan with a fault in a gap is refined. The first refinement
 	// starts a rival during the fault, and the second ends the fault while that rival holds the
 	// lock.
-	sweepDepth = 2
+	maxRefinements = 2
 )
 
 // A gap is the interval between a node's reply and the client's next command that changes a key.
@@ -88,7 +88,7 @@ func (f *frontier) sweepGaps(t *trial) {
 				}
 			}
 		}
-		queue(sweepDepth,
+		queue(maxRefinements,
 			run.Action{When: g.reply.When(), Verb: run.Pause, Of: run.OfClient, Target: client, For: long},
 			run.Action{When: g.request.When(), Verb: run.Delay, Msg: g.request.Name, By: long})
 		queue(0,
@@ -97,8 +97,8 @@ func (f *frontier) sweepGaps(t *trial) {
 	}
 }
 
-// refineSweep queues variations in timing for a fault in a gap, at the fault's own tier.
-func (f *frontier) refineSweep(t *trial) {
+// refineGapFault queues variations in timing for a fault in a gap, at the fault's own tier.
+func (f *frontier) refineGapFault(t *trial) {
 	sum, p := t.summary, t.plan
 	newest := len(p.faults) - 1
 	var plans []plan
@@ -106,7 +106,7 @@ func (f *frontier) refineSweep(t *trial) {
 		plans = append(plans, p.withDuration(newest, midpoint(sum.milestones[i-1], sum.milestones[i]).Sub(sum.faultStart)))
 	}
 	f.push(&branch{tier: t.tier, faults: len(p.faults), parent: sum, plans: plans[:min(len(plans), 4)]})
-	if t.sweep < sweepDepth || len(sum.milestones) > 1 {
+	if t.sweep < maxRefinements || len(sum.milestones) > 1 {
 		// There is no need to move a rival's start: it has been moved already, or several
 		// milestones show that a rival acted during the fault anyway.
 		return

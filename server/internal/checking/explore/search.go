@@ -9,6 +9,7 @@ import (
 	"sync/atomic"
 	"time"
 
+	"lockstep/internal/deferral"
 	"lockstep/sim/trace"
 )
 
@@ -36,7 +37,7 @@ type search struct {
 type trial struct {
 	plan   plan
 	tier   int
-	sweep  int        // the number of refinements left for a fault in a gap
+	sweep  int        // for a fault in a [gap]: how many more times its timing may be varied
 	until  trace.Time // 0 to play to the end
 	parent *summary   // the summary of the run that suggested the plan, or nil
 
@@ -44,10 +45,11 @@ type trial struct {
 	metGoal bool     // it met the goal but was stopped early, so it must be replayed in full
 	outcome string
 	wrote   bool
-	repeats bool // the run had no faults and was summarized by its first rounds
+	repeats bool // the program repeats its work, so the summary covers only its first rounds
 	err     error
 
-	untraced bool // the run has no verdict, because some queries could not be traced to a call
+	unchecked     bool         // the run played to its end, but its traffic rules could not be checked
+	uncheckedNote *trace.Event // the note that says why; nil if queries could not be traced to a call
 }
 
 // explore plays the frontier's plans until one fails or the search has made limit runs.
@@ -114,8 +116,10 @@ func (s *search) play(batch []trial) bool {
 		s.repeats = s.repeats || batch[i].repeats && batch[i].plan.empty()
 		s.wrote = s.wrote || batch[i].wrote
 		switch outcome := batch[i].outcome; {
-		case batch[i].untraced:
-			s.NotChecked++
+		case batch[i].unchecked:
+			if s.NotChecked++; s.NotChecked == 1 {
+				s.uncheckedNote = batch[i].uncheckedNote
+			}
 			s.Inconclusive = s.Inconclusive || len(batch[i].plan.faults) == 0
 		case outcome == trace.VerdictIncomplete:
 			s.Incomplete++
@@ -157,7 +161,11 @@ func (s *search) playTrial(t *trial) (failure []trace.Event) {
 		if t.outcome = end.Verdict; stopped {
 			t.outcome = trace.VerdictIncomplete
 		}
-		t.untraced = events[0].HasTraffic() && end.Verdict == trace.VerdictIncomplete && end.Why == trace.EndNothingLeft
+		if t.unchecked = events[0].HasTraffic() && end.Verdict == trace.VerdictIncomplete && end.Why == trace.EndNothingLeft; t.unchecked {
+			if i := slices.IndexFunc(events, func(e trace.Event) bool { return deferral.Noted(&e) }); i >= 0 {
+				t.uncheckedNote = new(events[i])
+			}
+		}
 		t.metGoal = s.meetsGoal(events, t.plan)
 		if t.metGoal && (!stopped || s.trustsStoppedRuns()) {
 			failure = slices.Clone(events)

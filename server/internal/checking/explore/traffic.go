@@ -79,8 +79,8 @@ func (m *moves) sweep(rank int, s *faultsweep.Site, kind faultsweep.Kind, d trac
 	}
 }
 
-// handlerFaults returns plans that add one fault, at a command or at the start of the run.
-func (m moves) handlerFaults() []plan {
+// handlerFaultPlans returns plans that add one fault, at a command or at the start of the run.
+func (m moves) handlerFaultPlans() []plan {
 	// Races come first, because most strategies have some crash that they cannot survive.
 	for i := range m.traffic.sites {
 		s := &m.traffic.sites[i]
@@ -136,7 +136,7 @@ func (f *frontier) addTraffic(t *trial) {
 	}
 	for rank := likely; rank <= remote && n < f.maxFaults; rank++ {
 		m := moves{summary: sum, from: p, rank: rank, allowed: f.faults}
-		f.push(&branch{tier: tier + rank, faults: n + 1, parent: sum, generate: m.handlerFaults})
+		f.push(&branch{tier: tier + rank, faults: n + 1, parent: sum, generate: m.handlerFaultPlans})
 	}
 }
 

@@ -82,6 +82,7 @@ func TestRateLimitingFigures(t *testing.T) {
 		{"EXPIRE NX", sample("atomic"), "steady-calls", slow, 50, 50, 5},
 		{"a count in each pod", wrong("per-pod-memory"), "steady-calls", atOnce, 30, 60, 30},
 		{"a window on the clock", sample("fixed-window"), "window-boundary", straddle, 20, 20, 20},
+		{"the scenario's second burst", sample("atomic"), "window-boundary", "", 30, 231, 18},
 		{"a window from the first call", sample("atomic"), "window-boundary", ownWindow, 20, 31, 19},
 	} {
 		if f := measure(tt.source, tt.scenario, tt.requests); f.Admitted != tt.admitted || f.Calls != tt.calls || f.Burst != tt.burst {

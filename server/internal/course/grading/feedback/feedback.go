@@ -9,6 +9,7 @@ import (
 	"unicode"
 	"unicode/utf8"
 
+	"lockstep/internal/deferral"
 	"lockstep/server/internal/course/goaltext"
 	"lockstep/server/internal/course/grading"
 	"lockstep/sim/because"
@@ -17,6 +18,7 @@ import (
 	"lockstep/web/narrate"
 	"lockstep/web/phrase"
 	"lockstep/web/verdict"
+	"lockstep/web/words"
 )
 
 // Feedback explains a failed check. Its sentences may quote the program's keys and errors.
@@ -183,9 +185,13 @@ func (x *explainer) failure(e *trace.Event) finding {
 
 // unfinished explains a run that met its goal, but in which a program never exited.
 func (x *explainer) unfinished() finding {
-	if x.events[0].HasTraffic() && x.end().Why == trace.EndNothingLeft { // some queries could not be traced to a call
-		v := verdict.Judge(x.c, x.events)
-		return finding{expected: x.c.Say("verdict.traffic.unproven.expected"), actual: v.Headline, cause: v.Why, event: x.end()}
+	if x.events[0].HasTraffic() && x.end().Why == trace.EndNothingLeft { // the rules could not be checked
+		v, expected := verdict.Judge(x.c, x.events), "verdict.traffic.unproven.expected"
+		if i := slices.IndexFunc(x.events, deferral.Noted); i >= 0 {
+			note, _ := x.events[i].Note()
+			expected = words.Form(x.c, expected, "."+note.Kind)
+		}
+		return finding{expected: x.c.Say(expected), actual: v.Headline, cause: v.Why, event: x.end()}
 	}
 	f := finding{actual: x.c.Say("goal.sentence", "clause", x.c.Say("editor.problem.unfinished")), event: x.end()}
 	if symptom, ok := x.review.Unfinished(); ok {
