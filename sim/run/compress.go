@@ -1,3 +1,5 @@
+//go:build !viewer
+
 package run
 
 import (
@@ -7,9 +9,6 @@ import (
 	"slices"
 	"unicode/utf8"
 )
-
-// MaxLinkSource is how many bytes of programs a link may hold once decompressed.
-const MaxLinkSource = 256 << 10
 
 // minCompressed is the smallest program, in bytes, that is worth compressing.
 const minCompressed = 200
@@ -28,7 +27,6 @@ func (r *Run) inflatePrograms() bool {
 			if !ok {
 				return false
 			}
-			cacheCompressed(source, p.Value)
 			p.Value, left = source, left-len(source)
 		}
 	}
@@ -41,4 +39,14 @@ func inflate(compressed string, limit int) (string, bool) {
 	in := bytes.NewReader([]byte(compressed))
 	source, err := io.ReadAll(io.LimitReader(flate.NewReader(in), int64(limit)+1))
 	return string(source), err == nil && in.Len() == 0 && len(source) <= limit && utf8.Valid(source)
+}
+
+// deflate compresses source, and reports whether it could. The result may differ between
+// Go releases, so nothing that is hashed may depend on it.
+func deflate(source string) (string, bool) {
+	var b bytes.Buffer
+	w, _ := flate.NewWriter(&b, flate.DefaultCompression) // fails only for an invalid level
+	w.Write([]byte(source))                               // writing to a buffer cannot fail
+	w.Close()
+	return b.String(), true
 }

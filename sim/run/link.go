@@ -16,6 +16,9 @@ const (
 	linkVersionDeflate = 4 // like version 3, but the edition may be 0 and programs are compressed
 )
 
+// MaxLinkSource is how many bytes of programs a link may hold once decompressed.
+const MaxLinkSource = 256 << 10
+
 // Errors returned by [Parse].
 var (
 	ErrLink    = errors.New("run: invalid run link")

@@ -42,7 +42,9 @@ func (p *paramsForm) fill() {
 	r := p.history.current().Run
 	values := []Field{{Name: seedField, Value: seedOf(r)}}
 	for _, param := range r.Params {
-		values = append(values, Field{Name: param.Name, Value: param.Value})
+		if !param.IsProgram() { // it has no field, and may be compressed
+			values = append(values, Field{Name: param.Name, Value: param.Value})
+		}
 	}
 	p.view.SetText(ParamsProblem, "")
 	p.view.Fill(ParamsForm, values)

@@ -1,6 +1,8 @@
 package viewer
 
 import (
+	"slices"
+
 	"lockstep/sim/run"
 	"lockstep/sim/trace"
 	"lockstep/web/player"
@@ -62,6 +64,11 @@ func (f *Figure) comparisonReady() bool {
 		r, err := run.Parse(f.feed.Run())
 		if err != nil {
 			return true
+		}
+		for _, p := range c.params {
+			if p.IsProgram() { // the viewer cannot link a compressed program with an uncompressed one
+				r.Params = slices.DeleteFunc(r.Params, func(old run.Param) bool { return old.Name == p.Name })
+			}
 		}
 		r.Params = append(r.Params, c.params...)
 		p := player.New(0, 0)

@@ -9,7 +9,7 @@ import (
 )
 
 // The linker keeps the initializers of every imported package, even if nothing calls it.
-func TestViewerDoesNotLinkCrypto(t *testing.T) {
+func TestViewerDoesNotLinkLargePackages(t *testing.T) {
 	list := exec.Command("go", "list", "-deps", "-tags="+viewerTag, "-f", `{{.ImportPath}} {{join .Imports " "}}`, "lockstep/wasm")
 	list.Env = append(os.Environ(), "GOOS=js", "GOARCH=wasm")
 	out, err := output(list)
@@ -18,8 +18,10 @@ func TestViewerDoesNotLinkCrypto(t *testing.T) {
 	}
 	for line := range strings.Lines(string(out)) {
 		packages := strings.Fields(line)
-		if slices.Contains(packages[1:], "crypto") {
-			t.Errorf("the viewer links %s, which imports crypto", packages[0])
+		for _, large := range []string{"crypto", "fmt", "os", "time"} {
+			if slices.Contains(packages[1:], large) {
+				t.Errorf("the viewer links %s, which imports %s", packages[0], large)
+			}
 		}
 	}
 }
