@@ -23,6 +23,7 @@ type challengeCard struct {
 	editor   *editor
 	replay   *replay
 	params   *paramsForm
+	console  *console
 	solution string // link of the sample solution
 
 	// What the card shows.
@@ -90,6 +91,7 @@ func (c *challengeCard) startOver() {
 		c.editor.showError(err)
 		return
 	}
+	c.console.clearLog()
 	start := c.figure.Scene().Start
 	c.jumpTo(start)
 	c.editor.showEdit(&transition{at: start, happened: -1, push: true})

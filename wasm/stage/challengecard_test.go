@@ -43,3 +43,34 @@ func TestRepeatingTheSolutionCounts(t *testing.T) {
 	r.settle()
 	r.wantAttempt("Met.", true)
 }
+
+func TestFaultButtonOpensItsOnlyTarget(t *testing.T) {
+	r := newHarness(t, "late-charge", "")
+	r.challenge = Challenge{Name: "a-lesson/free-it", Allow: "command"}
+	r.goal = hasCrash
+	r.open("late-charge", "")
+	r.do("fault", "command")
+	if r.s.dialogs.current != Console || r.s.console.node != "n1" {
+		t.Errorf("dialog %d is open for node %q, want the console of n1", r.s.dialogs.current, r.s.console.node)
+	}
+}
+
+func TestStartOverClearsTheConsoleLog(t *testing.T) {
+	r := newChallengeHarness(t, "command")
+	r.seek(faultTime)
+	r.s.console.open("n1")
+	r.s.Submit("console", []Field{{Name: "line", Value: "PING"}})
+	r.settle()
+	if got := r.view.html[ConsoleLog]; !strings.Contains(got, "PONG") {
+		t.Fatalf("the log is %q", got)
+	}
+	r.escape()
+	r.do("start-over", "")
+	r.s.console.open("n1")
+	if got := r.view.html[ConsoleLog]; got != "" {
+		t.Errorf("after Start over, the log is %q", got)
+	}
+	if r.s.console.recall(true); r.view.value[ConsoleLine] != "PING" {
+		t.Errorf("the recalled command is %q", r.view.value[ConsoleLine])
+	}
+}

@@ -34,6 +34,7 @@ type console struct {
 // consoleEntry is a command and its reply.
 type consoleEntry struct {
 	node, line, reply string
+	cleared           bool // it is no longer in the log, but can be recalled
 }
 
 func (c *console) open(node string) {
@@ -81,6 +82,13 @@ func (c *console) add(entry *consoleEntry) {
 	c.recalled = len(c.entries)
 }
 
+// clearLog empties the log, and keeps the command history.
+func (c *console) clearLog() {
+	for _, entry := range c.entries {
+		entry.cleared = true
+	}
+}
+
 // update logs the pending command's reply once its run has loaded.
 func (c *console) update() {
 	if c.waitShown && c.playback.incoming == nil {
@@ -123,7 +131,7 @@ func (c *console) drawLog() {
 	var h html
 	last := -1
 	for _, l := range c.entries {
-		if l.node != c.node {
+		if l.node != c.node || l.cleared {
 			continue
 		}
 		last++

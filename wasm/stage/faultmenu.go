@@ -34,35 +34,51 @@ func (m *faultMenu) dialogClosed() {
 	m.view.Hold(m.target)
 }
 
-// openForVerb lists the targets of one kind of fault.
+// openForVerb lists the targets of one kind of fault, or opens the target if there is only one.
 func (m *faultMenu) openForVerb(name string) {
-	if verb, ok := run.VerbNamed(name); ok && !m.playback.deferUntilShown(m.openForVerb, name) {
-		m.verbFilter = verb
+	verb, ok := run.VerbNamed(name)
+	if !ok || m.playback.deferUntilShown(m.openForVerb, name) || !m.playback.shown.player.Ready() {
+		return
+	}
+	m.verbFilter = verb
+	if groups := m.targets(); len(groups) == 1 && len(groups[0].Things) == 1 {
+		m.openTarget(groups[0].Things[0].Thing.String())
+	} else {
 		m.openTargetList("")
 	}
 }
 
+// targets returns the objects that a fault can target, without empty groups.
+func (m *faultMenu) targets() (groups []hands.Group) {
+	for _, group := range hands.All(m.phrases, m.playback.shown.player.State()) {
+		all := group.Things
+		group.Things = nil
+		for _, t := range all {
+			if m.isTarget(t.Thing) {
+				group.Things = append(group.Things, t)
+			}
+		}
+		if len(group.Things) > 0 {
+			groups = append(groups, group)
+		}
+	}
+	return groups
+}
+
 // openTargetList lists the objects that a fault can target.
 func (m *faultMenu) openTargetList(arg string) {
-	playhead := m.playback.shown.player
-	if !playhead.Ready() || m.playback.deferUntilShown(m.openTargetList, arg) {
+	if !m.playback.shown.player.Ready() || m.playback.deferUntilShown(m.openTargetList, arg) {
 		return
 	}
 	m.dialogs.open(Menu)
 	m.target, m.offers, m.path = thing.Thing{}, nil, nil
 	var h html
-	for _, group := range hands.All(m.phrases, playhead.State()) {
-		var items html
+	for _, group := range m.targets() {
+		h.write(`<h3>%</h3><ul class="things">`, group.Label)
 		for _, t := range group.Things {
-			if m.isTarget(t.Thing) {
-				items.write(`<li><button type="button" class="btn" data-do="thing" data-arg="%">%</button></li>`, t.Thing.String(), t.Label)
-			}
+			h.write(`<li><button type="button" class="btn" data-do="thing" data-arg="%">%</button></li>`, t.Thing.String(), t.Label)
 		}
-		if len(items) > 0 {
-			h.write(`<h3>%</h3><ul class="things">`, group.Label)
-			h.write(string(items))
-			h.write(`</ul>`)
-		}
+		h.write(`</ul>`)
 	}
 	if m.rules.atLimit() {
 		h.write(`<p>%</p>`, m.phrases.Say(string(errActionLimit)))
@@ -82,13 +98,13 @@ func (m *faultMenu) openTarget(name string) {
 	if !ok || !m.playback.shown.player.Ready() || m.playback.deferUntilShown(m.openTarget, name) {
 		return
 	}
-	m.dialogs.open(Menu)
-	m.target, m.offers, m.path = t, m.offersFor(t), nil
 	m.view.Hold(t)
 	if m.verbFilter == run.Command {
 		m.console.open(t.Name)
 		return
 	}
+	m.dialogs.open(Menu)
+	m.target, m.offers, m.path = t, m.offersFor(t), nil
 	m.draw()
 }
 

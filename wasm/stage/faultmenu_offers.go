@@ -14,7 +14,8 @@ func (m *faultMenu) offersFor(t thing.Thing) []hands.Offer {
 		return offers
 	}
 	offers = m.allowedOffers(offers)
-	for m.verbFilter.Valid() && len(offers) == 1 && len(offers[0].More) > 0 && offers[0].Blocked == "" {
+	// The items of a crash, such as "Stay down", are unclear without their menu's name.
+	for m.verbFilter.Valid() && m.verbFilter != run.Crash && len(offers) == 1 && len(offers[0].More) > 0 && offers[0].Blocked == "" {
 		offers = offers[0].More
 	}
 	return m.inlineSubmenus(offers)

@@ -147,7 +147,7 @@ func New(v *viewer.Viewer, figure viewer.View, view View, page Page, scene viewe
 		card: challengeCard{
 			view: view, phrases: phrases, figure: f,
 			playback: &s.playback, history: &s.history, names: &s.names, editor: &s.editor, replay: &s.replay,
-			params: &s.params, solution: challenge.Solution,
+			params: &s.params, console: &s.console, solution: challenge.Solution,
 		},
 		experiments: experiments{
 			view: view, phrases: phrases,

@@ -51,12 +51,13 @@ func TestChallengeWinIsVisible(t *testing.T) {
 		{"redlock-in-five-steps/nobody-gets-in", ".store.off", func(g stage) {
 			for _, node := range []string{"n1", "n2", "n3"} {
 				fault(g, "crash", "Node "+node)
-				g.changeRun(func() { g.chooseItem(mouse, "Stay down") })
+				g.changeRun(func() { g.chooseItem(mouse, "Crash: Stay down") })
 			}
 		}},
 		{"the-first-lock/free-it", ".holder.who-b", func(g stage) {
 			g.clickOn(".moment:last-child")
-			fault(g, "command", "Node n1")
+			g.clickOn(".challenge [data-do=fault][data-arg=command]")
+			g.waitOpen("console") // there is only one node
 			g.typeLine("DEL lock:invoice-42")
 		}},
 		{"redlock-in-five-steps/in-time-after-all", ".holder.who-a", func(g stage) {

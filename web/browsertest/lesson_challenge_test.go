@@ -41,11 +41,16 @@ func TestChallengesArePlayedInTheLesson(t *testing.T) {
 			b.waitInFrame(`.host [data-thing="client:B"]`)
 			b.pressInFrame(".moment:last-child")
 			b.pressInFrame("[data-do=fault][data-arg=command]")
-			b.pressInFrame("[data-part=menu-list] button")
 			for i, line := range []string{"ttl lock:invoice-42", "GET lock:invoice-42", "DEL lock:invoice-42"} {
 				b.waitInFrame("[name=line]")
 				eval[bool](b, fmt.Sprintf(`(el => (el.value = %q, el.form.requestSubmit(), true))(%s)`, line, inFrame("[name=line]")))
 				b.wait(fmt.Sprintf("attempts.length === %d", i+1))
+				if i == 1 { // the key and the token can be inserted without typing them
+					b.wait(inFrame(".console-words") + ".children.length === 2")
+					b.pressInFrame(".console-words :first-child")
+					b.pressInFrame(".console-words :last-child")
+					b.wait(`/^lock:invoice-42 "\w+" $/.test(` + inFrame("[name=line]") + ".value)")
+				}
 			}
 			if got := strings.Join(eval[[]string](b, "attempts"), ","); strings.ReplaceAll(got, "the-first-lock/free-it ", "") != "false,false,true" {
 				t.Errorf("graded attempts: %s", got)
