@@ -42,7 +42,7 @@ const homeLayoutProblems = `(() => {
 	const all = selector => [...document.querySelectorAll(selector)].filter(e => e.checkVisibility());
 	const box = e => e.getBoundingClientRect();
 	return [
-		...all("h1, #home-scene, #start").filter(e => box(e).bottom > innerHeight),
+		...all("h1, #home-scene, .hero-buttons a").filter(e => box(e).bottom > innerHeight),
 		...all(".bar").filter(e => box(e).height > (innerWidth < 640 ? 81 : 49)),
 		...all(".home-controls button").filter((e, i, list) => i > 0 && box(e).left < box(list[i - 1]).right - 0.5),
 		...all(".home-picture text").filter(e => parseFloat(getComputedStyle(e).fontSize) * e.getScreenCTM().a < 12),
@@ -68,6 +68,11 @@ func TestHomeFitsTheFirstScreen(t *testing.T) {
 			}
 			if n := eval[int](b, `[...document.querySelectorAll(".site-links .btn")].filter(e => e.checkVisibility()).length`); n != 4 {
 				t.Errorf("%s at %d px: the header has %d links, want 4", lang, s.width, n)
+			}
+			if s.touch {
+				b.enterOn("#to-symptoms")
+				b.waitInViewport(".symptoms li:last-child")
+				eval[bool](b, "scrollTo(0, 0), true")
 			}
 			b.enterOn(".site-menu")
 			for _, path := range []string{"matrix", "libraries", "glossary", "docs/", "progress"} {
