@@ -47,7 +47,8 @@ func TestFailedExerciseOpensAtItsMistake(t *testing.T) {
 	p.wait(`document.getElementById("exercise-failure").hidden && document.querySelector("[data-part=verdict]").checkVisibility()`)
 
 	// The next submission replaces these results with a sign of progress.
-	if !eval[bool](p.tab, `document.getElementById("program-run").click() ?? !document.querySelector(".program-checks button:not([data-state=pending])")`) {
+	if !eval[bool](p.tab, `document.getElementById("program-run").click() ?? (!document.querySelector(".program-checks button:not([data-state=pending])") &&
+		document.getElementById("program-run").textContent === document.getElementById("program-grade").dataset.pending)`) {
 		t.Error("the checks do not show that they are running")
 	}
 	p.wait(`!document.querySelector(".program-checks [data-state=pending]")`)

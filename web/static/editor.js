@@ -332,7 +332,11 @@ function markBusy(action) {
   showPlace(0);
   for (const name of ["run", "check"]) {
     const button = document.getElementById(`program-${name}`);
-    if (button) button.ariaBusy = name === action ? "true" : null;
+    if (!button) continue;
+    button.ariaBusy = name === action ? "true" : null;
+    // On a phone, the results are below the editor, so only the button can show the progress.
+    const { idle, busy } = button.dataset;
+    if (idle && busy) button.textContent = name === action ? busy : idle;
   }
 }
 
