@@ -146,12 +146,14 @@ func TestRunPage(t *testing.T) {
 		"the outcome":    `<span class="sign" aria-hidden="true">!</span>broken`,
 		"the hash":       end.Hash,
 		"the picture":    `class="scene`,
-		"the source":     `data-source="single.go"`,
 		"the first step": `<span class="num">0.000 s</span>`,
 	} {
 		if !strings.Contains(body, text) {
 			t.Errorf("%s is not there: %s", what, text)
 		}
+	}
+	if strings.Contains(body, "data-source=") {
+		t.Error("the page shows the simulator's own source")
 	}
 	if i, j := strings.Index(body, "charges"), strings.LastIndex(body, `<li class="chief">`); i < 0 || j < 0 {
 		t.Error("no step mentions a charge, or none is highlighted")

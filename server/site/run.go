@@ -152,7 +152,7 @@ func (rp *runPages) view(v *view, shown *lesson.Scene, events []trace.Event) (*r
 	}
 	x.StepGroups = groupSteps(v.phrases, steps)
 	var err error
-	x.Figure, err = lesson.StandaloneFigure(shown, events, lesson.Options{Phrases: rp.phrases, Source: rp.sources.of(r)})
+	x.Figure, err = lesson.StandaloneFigure(shown, events, lesson.Options{Phrases: rp.phrases, Source: rp.sources.programsOf(r)})
 	return x, err
 }
 

@@ -16,9 +16,19 @@ type sourceFiles struct {
 	builtin func(file string) (string, bool) // returns a built-in lock's source
 }
 
-// of returns a lookup for the source files of a run: its programs, the user's files
-// that they import, and the built-in locks.
+// of returns a lookup for the source files of a run: its programs and the built-in locks.
 func (sf *sourceFiles) of(r *run.Run) func(file string) (string, bool) {
+	programs := sf.programsOf(r)
+	return func(file string) (string, bool) {
+		if source, ok := programs(file); ok {
+			return source, true
+		}
+		return sf.builtin(file)
+	}
+}
+
+// programsOf returns a lookup for a run's programs and the user's files that they import.
+func (sf *sourceFiles) programsOf(r *run.Run) func(file string) (string, bool) {
 	sources := make(map[string]string)
 	for name, program := range sf.library.Programs(r) {
 		b, err := bundle.Decode(program)
@@ -33,10 +43,8 @@ func (sf *sourceFiles) of(r *run.Run) func(file string) (string, bool) {
 		}
 	}
 	return func(file string) (string, bool) {
-		if source, ok := sources[file]; ok {
-			return source, true
-		}
-		return sf.builtin(file)
+		source, ok := sources[file]
+		return source, ok
 	}
 }
 
