@@ -38,6 +38,7 @@ driver.assume.variables: "The lock needs environment variables, so the driver se
 driver.refuse.no-lock: "No lock was found. Name its function with --acquire, define one such as acquire() or withLock(), or call await work() from the lockstep module while holding the lock."
 driver.refuse.no-file: "Lockstep cannot find the file {name}. Add it, or paste its code in."
 driver.refuse.missing: "The lock depends on {name}, which is missing. Define it in the code or in a driver."
+driver.refuse.uninstalled: "The lock depends on the package {name}, which is not installed. Install the project’s dependencies, for example with npm install, and check again."
 driver.refuse.client: "The calls in {function}() fit none of the Redis clients that Lockstep tried ({error}). Name the client with --client, or create it in a driver."
 driver.refuse.error: "{function}() failed when Lockstep called it: {error}"
 driver.refuse.note: "{function}() could not acquire the lock. {note}"

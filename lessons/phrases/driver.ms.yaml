@@ -38,6 +38,7 @@ driver.assume.variables: "Kunci ini memerlukan pemboleh ubah persekitaran, jadi 
 driver.refuse.no-lock: "Tiada kunci ditemui. Namakan fungsinya dengan --acquire, takrifkan fungsi seperti acquire() atau withLock(), atau panggil await work() daripada modul lockstep semasa memegang kunci."
 driver.refuse.no-file: "Lockstep tidak menemui fail {name}. Tambah fail itu, atau tampal kodnya."
 driver.refuse.missing: "Kunci ini memerlukan {name}, yang tiada. Takrifkannya dalam kod atau dalam pemacu."
+driver.refuse.uninstalled: "Kunci ini memerlukan pakej {name}, yang belum dipasang. Pasang kebergantungan projek, contohnya dengan npm install, kemudian semak semula."
 driver.refuse.client: "Panggilan dalam {function}() tidak sepadan dengan mana-mana klien Redis yang dicuba oleh Lockstep ({error}). Namakan klien dengan --client, atau ciptanya dalam pemacu."
 driver.refuse.error: "{function}() gagal apabila dipanggil oleh Lockstep: {error}"
 driver.refuse.note: "{function}() gagal memperoleh kunci. {note}"

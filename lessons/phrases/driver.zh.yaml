@@ -38,6 +38,7 @@ driver.assume.variables: "锁依赖环境变量，因此驱动代码设置了 {n
 driver.refuse.no-lock: "未找到锁。请用 --acquire 指定加锁函数，或定义 acquire()、withLock() 之类的函数，或在持有锁期间调用 lockstep 模块的 await work()。"
 driver.refuse.no-file: "Lockstep 找不到文件 {name}。请添加该文件，或把其中的代码粘贴进来。"
 driver.refuse.missing: "锁依赖 {name}，但它不存在。请在代码或驱动代码中定义它。"
+driver.refuse.uninstalled: "锁依赖 {name} 包，但它尚未安装。请先安装项目依赖（例如运行 npm install），再重新检查。"
 driver.refuse.client: "{function}() 中的调用不符合 Lockstep 尝试过的任何 Redis 客户端（{error}）。请用 --client 指定客户端，或在驱动代码中创建它。"
 driver.refuse.error: "Lockstep 调用 {function}() 时出错：{error}"
 driver.refuse.note: "{function}() 未能获取锁。{note}"

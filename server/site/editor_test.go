@@ -42,7 +42,7 @@ func TestEditorExplainsErrors(t *testing.T) {
 		{"import fs from 'node:fs';\nfs.readFileSync('a')", "", "node:fs", 2},
 		{"interface A {}\n\nmissing<A>()", "", "ReferenceError: missing", 3},
 		{"\n\nmissing()", "", "client A ReferenceError: missing", 3},
-		{"structuredClone({})", "", "only part of Node.js", 1},
+		{"new MessageChannel()", "", "only part of Node.js", 1},
 		{"await new Promise(() => {})", "", "never finished", 0},
 		{"console.log(1)", "", "No client did the work", 0},
 		{"\nfor (;;) Math.abs(1);", "", "Time limit", 2},

@@ -59,6 +59,13 @@ func TestIdentifiers(t *testing.T) {
 	}
 }
 
+func TestEachClientHasAnAddress(t *testing.T) {
+	got := strings.Split(summary(mustPlay(t, newRun("pair", printing(`console.log(require("os").networkInterfaces().eth0[0].address)`)))), "; ")
+	if got[0] == got[1] || !strings.HasPrefix(got[0], "10.0.") {
+		t.Errorf("got %q, want two addresses", got)
+	}
+}
+
 func TestStandIns(t *testing.T) {
 	needFile(t, embeddedPackages+"debug")
 	runCases(t, "solo", []programCase{
@@ -86,12 +93,12 @@ func TestUnsupportedCannotBeCaught(t *testing.T) {
 		`fetch("/")`:     "ReferenceError: fetch",
 		`Atomics.wait()`: "ReferenceError: Atomics",
 		`require("crypto").createHash("sha3").digest()`: "Error: the hash sha3",
-		`process.kill(1)`:  "Error: process.kill",
-		`Buffer.compare()`: "Error: Buffer.compare",
-		`require("crypto").randomBytes(2).readUInt16BE()`: "Error: Buffer.prototype.readUInt16BE",
-		`const {mark} = performance; mark()`:              "Error: performance.mark",
-		`crypto.subtle.digest()`:                          "ReferenceError: crypto.subtle",
-		`new WeakRef({})`:                                 "ReferenceError: WeakRef",
+		`process.kill(1)`:                           "Error: process.kill",
+		`Buffer.compare()`:                          "Error: Buffer.compare",
+		`require("crypto").randomBytes(2).swap16()`: "Error: Buffer.prototype.swap16",
+		`const {mark} = performance; mark()`:        "Error: performance.mark",
+		`crypto.subtle.sign()`:                      "Error: crypto.subtle.sign",
+		`new Intl.Collator()`:                       "ReferenceError: Intl",
 	} {
 		source := prelude + "process.on('uncaughtException', () => {}); await work(); try {\n" + use + " } catch { console.log('caught') }"
 		cases = append(cases, programCase{use, source, "", "exception@2 " + want + " is not supported in Lockstep; error"})

@@ -30,9 +30,10 @@ type Bundle struct {
 	BrokenAliases []string `json:"brokenAliases,omitempty"`
 
 	// Clients maps each Redis client package that the project uses to its major version.
-	// Aliases maps the other names with a known version to NAME@MAJOR: redlock, and a client
-	// that is installed under another name. ImportedClients lists, as NAME@MAJOR, the known
-	// clients that the files import, and redlock unless it is installed. Read all three through [Bundle.Client] and [Bundle.ProjectClients].
+	// Aliases maps the other names with a known version to NAME@MAJOR: the embedded packages, and
+	// a client that is installed under another name. ImportedClients lists, as NAME@MAJOR, the known
+	// clients that the files import, redlock unless it is installed, and the packages that run as
+	// another release. Read all three through [Bundle.Client], [Bundle.Library] and [Bundle.ProjectClients].
 	Clients         map[string]int    `json:"clients,omitempty"`
 	Aliases         map[string]string `json:"aliases,omitempty"`
 	ImportedClients []string          `json:"importedClients,omitempty"`
@@ -54,6 +55,10 @@ type Bundle struct {
 	// Omitted says, by the name under which the runtime is asked for it, why a module that the code
 	// can reach is not in a partial bundle.
 	Omitted map[string]string `json:"omitted,omitempty"`
+
+	// Uninstalled lists the packages that the code can reach and package.json declares, but that are
+	// not in node_modules.
+	Uninstalled []string `json:"uninstalled,omitempty"`
 
 	// Scripts holds the .lua files that the program may read, by absolute path, where / is the top of
 	// the project. Dir is the entry's folder there, and WorkingDir that of its package.

@@ -1,6 +1,7 @@
 package bundle
 
 import (
+	"cmp"
 	"fmt"
 	"maps"
 	"regexp"
@@ -189,11 +190,17 @@ func (b *Bundle) Substitutions(driven ...Client) (list []Substitution) {
 		}
 	}
 	for _, version := range b.ImportedClients {
-		if played := PlayedRedlock(version); played != "" && played != version {
-			list = append(list, Substitution{strings.Replace(version, "@", " ", 1), strings.Replace(played, "@", " ", 1)})
+		if played := cmp.Or(PlayedRedlock(version), playedLibrary(version)); played != "" && played != version {
+			list = append(list, Substitution{titleOf(version), titleOf(played)})
 		}
 	}
 	return list
+}
+
+// titleOf returns "redlock 4" for redlock@4.
+func titleOf(specifier string) string {
+	name, version := splitVersion(specifier)
+	return name + " " + version
 }
 
 // The oldest and the newest major version of redlock that the runtime embeds.

@@ -203,6 +203,9 @@ func (b *Bundle) identity(index int) (declarations string) {
 		file := b.PathOf(b.Files[index].Name)
 		meta, _ := json.Marshal(map[string]any{"url": "file://" + file, "filename": file, "dirname": path.Dir(file), "main": index == 0}) // cannot fail
 		declarations += "var __meta = " + string(meta) + ";"
+		if b.UsesStandIns() && tokens.Contains("meta", ".", "env") { // as in Vite, Astro and Bun
+			declarations += "__meta.env = globalThis.process.env;"
+		}
 	}
 	return declarations
 }

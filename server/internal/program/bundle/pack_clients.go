@@ -75,10 +75,13 @@ func (p *packer) addClientImport(importer int, specifier string) bool {
 	if slices.Contains(clientEntries, specifier) {
 		specifier = "@upstash/redis"
 	}
-	if IsPath(specifier) || PackageName(specifier) != specifier {
+	if IsPath(specifier) {
 		return false
 	}
 	dir := filepath.Dir(p.paths[importer])
+	if p.addLibraryImport(importer, dir, specifier); PackageName(specifier) != specifier {
+		return false
+	}
 	version := p.versionOf(dir, specifier)
 	if version == "" {
 		return false
@@ -100,9 +103,9 @@ func (p *packer) forgetUsualClients() {
 		return isClient && client.Major != findClient(client.Package).usual
 	}
 	aliases := maps.Clone(p.Aliases)
-	if aliases["redlock"] == "redlock@5" {
-		delete(aliases, "redlock")
-	}
+	maps.DeleteFunc(aliases, func(name, version string) bool {
+		return name == "redlock" && version == "redlock@5" || version == playedLibrary(name)
+	})
 	if len(p.Files) == 1 && MentionsLockstep(p.Files[0].Source) && len(aliases) == 0 && !slices.ContainsFunc(p.ImportedClients, unusual) {
 		p.Clients, p.Aliases, p.ImportedClients = nil, nil, nil
 	}

@@ -101,6 +101,43 @@ func TestPackStaysSmall(t *testing.T) {
 	}
 }
 
+func TestPackKeepsSmallHelpersOfTheClient(t *testing.T) {
+	b := checkout{
+		"lock.ts":  "import {big} from './big'; import {redis} from './redis'; export const lock = () => [big, redis]",
+		"big.ts":   "export const big = '" + strings.Repeat("x", usualCode) + "'",
+		"redis.ts": "import {inCloud} from './cloud'; import {mail} from './mail'; export const redis = () => [inCloud(), mail]",
+		"cloud.ts": "import os from 'node:os'; export const inCloud = () => os.hostname() === 'a'",
+		"mail.ts":  "import {send} from './send'; export const mail = send", "send.ts": "export const send = 1",
+	}.packed(t, "lock.ts")
+	if got, want := b.names(), "./big.ts ./cloud.ts ./redis.ts"; got != want {
+		t.Errorf("got  %s\nwant %s", got, want)
+	}
+}
+
+func TestPackReadsTheReleasesOfPackages(t *testing.T) {
+	for _, tt := range []struct{ name, declared, want string }{
+		{"redis-lock", "^1.0.0", "redis-lock@1 [] []"},
+		{"redis-lock", "~0.1.4", "redis-lock@0.1 [] []"},
+		{"redis-lock", "0.0.8", " [] [redis-lock]"},
+		{"redis-lock", "*", "redis-lock@1 [] []"},
+		{"redis-lock", "github:someone/redis-lock", " [] [redis-lock]"},
+		{"redis-lock", "npm:other-lock@1", " [] [redis-lock]"},
+		{"@upstash/lock", "latest", "@upstash/lock@0.2 [] []"},
+		{"@upstash/lock", "^0.1.1", "@upstash/lock@0.2 [{@upstash/lock 0.1 @upstash/lock 0.2}] []"},
+		{"async", "^4", " [] [async]"},
+		{"not-embedded", "^1", " [] [not-embedded]"},
+	} {
+		b := checkout{
+			".git/HEAD": "", "package.json": fmt.Sprintf(`{"dependencies": {%q: %q}}`, tt.name, tt.declared),
+			"lock.js": fmt.Sprintf("require(%q); require('undeclared')", tt.name),
+		}.packed(t, "lock.js")
+		played, _ := b.Library(tt.name)
+		if got := fmt.Sprint(played, " ", b.Substitutions(), b.Uninstalled); got != tt.want {
+			t.Errorf("%s %s: got %q, want %q", tt.name, tt.declared, got, tt.want)
+		}
+	}
+}
+
 func TestPackReadsOnlyTheProjectsLua(t *testing.T) {
 	b := checkout{
 		"outside.lua": "SECRET", "app/package.json": "{}", "app/.env": "SECRET", "app/unrelated/other.lua": "SECRET", "app/node_modules/x/a.lua": "SECRET",

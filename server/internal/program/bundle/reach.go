@@ -24,6 +24,8 @@ const (
 	maxSources   = run.MaxBundle * 3 / 4
 	maxReached   = 500   // files in the bundle, apart from installed packages
 	maxInspected = 20000 // files read in search of an export
+
+	maxLeafTokens, maxLeafBytes = 200, 4 << 10 // see [isSmallLeaf]
 )
 
 var related = regexp.MustCompile(`(?i)redis|valkey|lock|verrou|mutex|semaphore|lease|cache|kv|config|env|const|setting|key|lua|script|error|exception|sleep|delay|retry|timeout|uuid|random|token`)
@@ -170,7 +172,7 @@ func (r *reach) keep(m *module, d demand) (problem string) {
 	}
 	written := jsscan.Tokens(m.file.Source) // lacks the names that esbuild adds to the summary
 	createsClient := r.importsClient(written)
-	if !d.related && !createsClient && r.code > usualCode {
+	if !d.related && !createsClient && r.code > usualCode && !isSmallLeaf(written) {
 		return tooMuch
 	}
 	if !r.parse(m) {
@@ -199,6 +201,17 @@ func (r *reach) keep(m *module, d demand) (problem string) {
 		f.SetUp = append(f.SetUp, "module.exports")
 	}
 	return ""
+}
+
+// isSmallLeaf reports whether a file is short and imports only Node.js modules, so that it
+// costs next to nothing. Such a helper often decides how the client connects.
+func isSmallLeaf(tokens jsscan.List) bool {
+	for i, token := range tokens {
+		if specifier, ok := token.Literal(); ok && isSpecifier(tokens, i) && !strings.HasPrefix(specifier, "node:") {
+			return false
+		}
+	}
+	return len(tokens) > 0 && len(tokens) <= maxLeafTokens && tokens[len(tokens)-1].End() <= maxLeafBytes
 }
 
 func (r *reach) importsClient(tokens jsscan.List) bool {
@@ -231,7 +244,10 @@ func (r *reach) addPackage(importer int, d demand) (problem string) {
 	if r.limit = min(maxSources, size+usualCode); related.MatchString(d.specifier) {
 		r.limit = run.MaxBundle * 7 / 8
 	}
-	if r.resolve(d.from.path, d.request).Path == "" {
+	if found := r.resolve(d.from.path, d.request); found.Path == "" {
+		if found.missing {
+			r.addUninstalled(filepath.Dir(d.from.path), d.specifier)
+		}
 		return ""
 	}
 	err := r.addImport(importer, d.request)

@@ -118,6 +118,7 @@ type Refusal struct {
 	Source string // the closest driver, for the user to correct, or ""
 
 	function string // the function that could not be driven, or ""
+	failure  string // the error with which a stand-in ended the trial, or ""
 	inCode   bool   // the problem is in the user's code, so no driver would help
 }
 
@@ -201,7 +202,7 @@ func prepare(ctx context.Context, program string, o Options, all bool, player Pl
 	if refusal := g.code.handlerRefusal(); refusal != nil {
 		return nil, refusal
 	}
-	return g.generate()
+	return g.adviseInstalling(g.generate())
 }
 
 // unchanged returns the plan for a program that has its own calls.

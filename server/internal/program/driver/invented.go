@@ -8,7 +8,7 @@ import (
 )
 
 // A lock may get its token from a package that is not installed, as in randomstring.generate(16)
-// or dayjs().toISOString(). A driver can invent that text, as long as it only becomes the key's value.
+// or DateTime.now().toISO(). A driver can invent that text, as long as it only becomes the key's value.
 
 // inventedPrefix starts each text that a driver invents.
 const inventedPrefix = "invented-"

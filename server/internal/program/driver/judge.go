@@ -93,7 +93,9 @@ func (g *generator) judge(c *candidate) *Refusal {
 func (c *candidate) missingPart() *Refusal {
 	if c.failure != nil {
 		if match := missingValueError.FindStringSubmatch(c.failure.text); match != nil {
-			return c.refuse(Missing, c.failure.position, "missing", "name", match[1])
+			refusal := c.refuse(Missing, c.failure.position, "missing", "name", match[1])
+			refusal.failure = c.failure.text
+			return refusal
 		} else if match := missingFileError.FindStringSubmatch(c.failure.text); match != nil {
 			return c.refuse(Missing, c.failure.position, "no-file", "name", match[1])
 		}

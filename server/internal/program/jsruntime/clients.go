@@ -37,7 +37,7 @@ func clientFile(specifier string) string {
 	return clientFiles[client.Package]
 }
 
-// versioned adds the version that the program uses to the name of a Redis client or of redlock.
+// versioned adds the version that the program uses to the name of a Redis client or an embedded package.
 func (c *compiled) versioned(specifier string) string {
 	if client, ok := c.project.Client(specifier); ok {
 		return client.String()
@@ -48,7 +48,7 @@ func (c *compiled) versioned(specifier string) string {
 	if specifier == "redlock" {
 		return c.redlock()
 	}
-	return c.helper(specifier)
+	return c.helper(c.released(specifier))
 }
 
 // clientNamed implements host.client.

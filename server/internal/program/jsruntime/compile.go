@@ -123,11 +123,11 @@ func (c *compiled) rewrite(tree *ast.Program, wrapped bool) {
 	if standIns {
 		c.guardLoading(tree, wrapped)
 	}
-	c.missing = linkImports(tree, own, standIns)
+	c.missing = c.linkImports(tree, own, standIns)
 	if len(c.missing) > 0 || standIns {
 		guardDecisions(tree, own, func(at file.Idx) bool { return tree.File.Position(int(at)-tree.File.Base()).Filename == generatedFile }, standIns)
 	}
-	c.extraMembers = mentionedMembers(tree.File.Source())
+	c.extraMembers = mentionedMembers(tree.File.Source(), standIns)
 	if tree.HasTLA {
 		markReady(tree)
 	}

@@ -32,8 +32,8 @@ type missingValue struct {
 }
 
 // isMissing reports whether no embedded file provides a module.
-func isMissing(name string) bool {
-	return builtinFile(name) == "" && libraries[name] == "" && name != driverModule && name != sites.Module
+func (c *compiled) isMissing(name string) bool {
+	return builtinFile(name) == "" && libraryFile(c.released(name)) == "" && name != driverModule && name != sites.Module
 }
 
 // specifier returns the module that a call of require or import names, or "" if it is computed.

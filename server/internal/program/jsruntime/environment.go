@@ -116,9 +116,36 @@ func (p *process) readUnset(name string) {
 	}
 }
 
+var addressVariable = regexp.MustCompile(`(^|_)(URL|URI|ORIGIN|ENDPOINT)$`)
+
+// assumedURL implements host.assumedURL. Production has the application's own address, and those of
+// its other services. While a module loads, the error only replaces what is being defined.
+func (p *process) assumedURL(input string) string {
+	const address = "https://app.example"
+	if !p.code.project.Production || p.loading() != nil {
+		return ""
+	}
+	rest, spoiled := strings.CutPrefix(input, "undefined")
+	var name string
+	if text, isStandIn := strings.CutPrefix(input, textOpen); isStandIn {
+		name, rest, spoiled = strings.Cut(text, textClose)
+	} else if spoiled {
+		for _, unset := range p.unsetVariables {
+			if addressVariable.MatchString(unset) {
+				name = unset
+			}
+		}
+	}
+	if !spoiled || name == "" || lockFile.MatchString(name) || rest != "" && rest[0] != '/' && rest[0] != '?' {
+		return ""
+	}
+	p.assume(trace.NoteDefault, name, strconv.Quote(address))
+	return address + rest
+}
+
 var (
 	namedVariable = regexp.MustCompile(`\b[A-Z][A-Z0-9]*(_[A-Z0-9]+)+\b`)
-	credential    = regexp.MustCompile(`_(URL|URI|DSN|ENDPOINT|KEY|SECRET|TOKEN|PASSWORD)$`)
+	credential    = regexp.MustCompile(`_(URL|URI|DSN|ENDPOINT|KEY|SECRET|TOKEN|PASSWORD|PASS|USER|USERNAME|REGION|BUCKET|(CLIENT|ACCOUNT|PROJECT|TENANT|KEY)_ID)$|^(DB|DATABASE|PG|POSTGRES|MYSQL|MONGO|MONGODB|SMTP)_`)
 )
 
 // throwUnlessCredential implements [demandMarker]. A module that creates its database client on first

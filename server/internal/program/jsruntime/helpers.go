@@ -15,15 +15,14 @@ const helperPrefix = "lockstep:"
 // helpers maps modules to the files in lib that imitate them. They serve only where a stand-in
 // would otherwise, so an installed copy takes precedence.
 var helpers = map[string]string{
-	"fs": "fs", "fs-extra": "fs", "fs/promises": "fs_promises", "module": "module", "next/server": "next_server",
+	"fs": "fs", "fs-extra": "fs", "fs/promises": "fs_promises", "module": "module", "next/server": "next_server", "worker_threads": "worker_threads",
 	"lodash": "lodash", "lodash-es": "lodash", "es-toolkit": "lodash", "es-toolkit/compat": "lodash",
 	"zod": "zod", "zod/v3": "zod", "zod/v4": "zod", "envalid": "envalid", "joi": "joi", "@hapi/joi": "joi",
 	"@t3-oss/env-core": "t3_env", "@t3-oss/env-nextjs": "t3_env",
 }
 
 // smallPackages are the exports of lib/small_packages.cjs.
-var smallPackages = strings.Fields(`@paralleldrive/cuid2 async-mutex async-retry cuid delay exponential-backoff
-	p-limit p-retry p-timeout shortid sleep-promise ulid ulidx`)
+var smallPackages = strings.Fields(`@paralleldrive/cuid2 cuid delay p-limit p-retry p-timeout promise-retry shortid sleep-promise ulid ulidx uuidv7`)
 
 // helper returns the name under which the runtime imitates a module, or else the specifier.
 func (c *compiled) helper(specifier string) string {
@@ -69,6 +68,9 @@ func (p *process) loadExport(name, file string) *sobek.Object {
 		if strings.EqualFold(key, export) {
 			return exports.Get(key).ToObject(p.vm)
 		}
+	}
+	if p.code.project.UsesStandIns() {
+		return p.moduleStandIn(name)
 	}
 	return p.placeholder(name+" "+trace.NotSupported+" unless it is installed", "")
 }

@@ -120,6 +120,8 @@ func (p *process) hostModule() *sobek.Object {
 		{"parseURL", p.parseURL},
 		{"unsupported", p.unsupported},
 		{"lacks", func(message string) { p.lacks("Error: " + message) }},
+		{"harmless", p.harmless},
+		{"assumedURL", p.assumedURL},
 		{"unsupportedGlobal", p.unsupportedGlobal},
 		{"portableMath", p.portableMath},
 	})

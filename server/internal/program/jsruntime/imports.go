@@ -26,9 +26,9 @@ const (
 // A missing module still fails at once if the program imports it only for its effects (unless
 // there are stand-ins), or if code tries to load it in order to choose a fallback. The result
 // lists the missing modules that the user's own code imports.
-func linkImports(tree *ast.Program, own func(file.Idx) bool, standIns bool) (missing []string) {
+func (c *compiled) linkImports(tree *ast.Program, own func(file.Idx) bool, standIns bool) (missing []string) {
 	record := func(at file.Idx, name string) {
-		if isMissing(name) && own(at) {
+		if c.isMissing(name) && own(at) {
 			missing = append(missing, name)
 		}
 	}
@@ -36,6 +36,8 @@ func linkImports(tree *ast.Program, own func(file.Idx) bool, standIns bool) (mis
 	for _, declaration := range tree.ImportEntries {
 		if declaration.FromClause != nil {
 			record(declaration.Idx, declaration.FromClause.ModuleSpecifier.String())
+		} else if standIns {
+			record(declaration.Idx, declaration.ModuleSpecifier.String())
 		}
 		hoisted = append(hoisted, importStatements(declaration, own(declaration.Idx) && !standIns)...)
 	}

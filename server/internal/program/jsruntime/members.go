@@ -1,6 +1,7 @@
 package jsruntime
 
 import (
+	"slices"
 	"strings"
 
 	"lockstep/server/internal/program/jsscan"
@@ -21,7 +22,6 @@ var nodeMembers = [][2]string{
 	{"TextEncoder.prototype", "encodeInto"},
 	{"URL", "createObjectURL parse revokeObjectURL"},
 	{"console", "Console clear context count countReset createTask dirxml groupCollapsed profile profileEnd timeLog timeStamp"},
-	{"crypto", "subtle"},
 	{"performance", "addEventListener clearMarks clearMeasures clearResourceTimings dispatchEvent eventLoopUtilization getEntries getEntriesByName " +
 		"getEntriesByType mark markResourceTiming measure removeEventListener setResourceTimingBufferSize timerify toJSON"},
 	{"process", "availableMemory binding constrainedMemory dlopen getActiveResourcesInfo getBuiltinModule getMaxListeners getegid geteuid getgid getgroups " +
@@ -30,6 +30,9 @@ var nodeMembers = [][2]string{
 	{"process.stderr", streamMethods},
 	{"process.stdout", streamMethods},
 }
+
+// otherRuntimes are the exports of lib/other_runtimes.cjs.
+var otherRuntimes = []string{"Bun", "Deno"}
 
 const streamMethods = "addListener cork destroy emit end off on once pipe removeListener setDefaultEncoding uncork"
 
@@ -44,13 +47,27 @@ func bufferAccessors() string {
 
 // mentionedMembers returns the paths of the [nodeMembers] that code may use. Only those are defined,
 // because every process would pay for the others.
-func mentionedMembers(code string) (paths []string) {
-	words := make(map[string]bool)
+//
+// If there are stand-ins, the result also has Bun or Deno, for code that assumes that runtime.
+func mentionedMembers(code string, standIns bool) (paths []string) {
+	words, tested := make(map[string]bool), make(map[string]bool)
+	var previous string
 	for token := range jsscan.All(code) {
+		if name, quoted := token.Literal(); quoted && slices.Contains(otherRuntimes, name) {
+			tested[name] = true // as in "Bun" in globalThis
+		} else if previous == "typeof" || previous == "." && slices.Contains(otherRuntimes, token.Text) {
+			tested[token.Text] = true
+		}
+		previous = token.Text
 		if text, ok := token.Literal(); ok {
 			words[text] = true
 		} else if token.Kind == jsscan.Name {
 			words[token.Text] = true
+		}
+	}
+	for _, name := range otherRuntimes {
+		if standIns && words[name] && !tested[name] {
+			paths = append(paths, name)
 		}
 	}
 	for _, entry := range nodeMembers {

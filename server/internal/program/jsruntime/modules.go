@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"maps"
 	"slices"
+	"strings"
 
 	"github.com/grafana/sobek"
 
@@ -31,7 +32,7 @@ func (p *process) defineMarker(name string, function any) {
 	must(value, p.vm.GlobalObject().DefineDataProperty(name, value, sobek.FLAG_FALSE, sobek.FLAG_FALSE, sobek.FLAG_FALSE))
 }
 
-// installImports defines the functions that [linkImports] inserts.
+// installImports defines the functions that [compiled.linkImports] inserts.
 func (p *process) installImports() {
 	p.views, p.placeholders = make(map[viewKey]*sobek.Object), make(map[*sobek.Object]missingValue)
 	if p.code.project.UsesStandIns() {
@@ -54,7 +55,7 @@ func (p *process) installImports() {
 	})
 }
 
-// require is the program's require. See [linkImports] for its second argument.
+// require is the program's require. See [compiled.linkImports] for its second argument.
 func (p *process) require(name string, mode sobek.Value) *sobek.Object {
 	exports := p.view(name, false)
 	if err := p.notFound(name, exports, mode); err != nil {
@@ -101,6 +102,11 @@ func (p *process) view(name string, namespace bool) *sobek.Object {
 		}
 		if standIns && slices.Contains(partialStandIns, file) {
 			missing = p.standInMembers(name)
+		} else if standIns && slices.Contains(computingModules, file) {
+			member := p.standInMembers(name)
+			missing = func(property string) sobek.Value { return p.existing(member(property)) }
+		} else if strings.HasPrefix(file, dayjsPlugins) { // dayjs tests a plugin for its own mark
+			missing = func(string) sobek.Value { return sobek.Undefined() }
 		}
 	case standIns:
 		view := p.moduleStandIn(name)
@@ -174,6 +180,9 @@ func (p *process) moduleFile(name string) (string, error) {
 	}
 	if slices.Contains(p.code.brokenAliases, name) {
 		return "", fmt.Errorf("cannot find the file %q; check its spelling and the paths option in tsconfig.json", name)
+	}
+	if p.code.replacesDates(bundle.PackageName(name)) {
+		return "", fmt.Errorf("module %q "+trace.NotInProgram, name)
 	}
 	return p.engine.moduleFile(p.code.versioned(name))
 }

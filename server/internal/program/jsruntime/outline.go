@@ -20,7 +20,7 @@ func compileOutline(files *bundle.Bundle) (*compiled, error) {
 	if err != nil {
 		return nil, err
 	}
-	code := &compiled{project: files, positions: unmappedPositions()}
+	code := &compiled{project: files, positions: unmappedPositions(), extraMembers: whole.extraMembers}
 	if whole.callsWork {
 		code.outline = func(*process) *outline.Outline { return &outline.Outline{CallsWork: true} }
 		return code, nil

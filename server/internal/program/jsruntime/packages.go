@@ -27,17 +27,6 @@ const (
 	nestFile     = "lib/nestjs.cjs"
 )
 
-// libraries are the embedded packages that an installed copy replaces.
-var libraries = map[string]string{
-	"@sesamecare-oss/redlock": npmDir + "@sesamecare-oss/redlock/build/index.js",
-	"ms":                      npmDir + "ms/index.js",
-	"redis-semaphore":         npmDir + "redis-semaphore/lib/index.js",
-	"redlock":                 redlockFile,
-	"redlock@4":               redlock4File,
-	"redlock@5":               redlockFile,
-	"simple-redis-mutex":      npmDir + "simple-redis-mutex/dist/index.js",
-}
-
 // builtins are the modules that a program gets even if it has a copy installed.
 var builtins = map[string]string{
 	"lockstep": "lib/lockstep.cjs",
@@ -71,6 +60,7 @@ var builtins = map[string]string{
 	"nanoid":                    npmDir + "nanoid/index.cjs",
 	"nanoid/non-secure":         npmDir + "nanoid/non-secure/index.cjs",
 	"nestjs-redis":              nestFile,
+	"node-uuid":                 "lib/uuid.cjs",
 	"node-abort-controller":     "lib/abort.cjs",
 	"pino":                      "lib/pino.cjs",
 	"reflect-metadata":          "lib/reflect_metadata.cjs",
@@ -113,14 +103,14 @@ func (e *Engine) moduleFile(name string) (string, error) {
 	}
 	file := builtinFile(name)
 	if file == "" {
-		file = libraries[name]
+		file = libraryFile(name)
 	}
 	switch {
 	case file == "" && AlwaysBuiltin(name):
 		return "", fmt.Errorf("module %q "+trace.NotSupported+", which gives a program no files, threads or network besides Redis", name)
 	case file == "":
 		return "", fmt.Errorf("module %q "+trace.NotSupported+" unless it is installed beside a program on the command line", name)
-	case strings.HasPrefix(file, npmDir) && !e.isFile(file):
+	case strings.HasPrefix(file, npmDir) && !e.isFile(strings.Split(file, "#")[0]):
 		return "", errWithoutNPM(name)
 	}
 	return file, nil
@@ -154,6 +144,9 @@ func (e *Engine) requiredFile(from, name string) (file string, err error) {
 
 func (e *Engine) findRequired(from, name string) (string, error) {
 	if !strings.HasPrefix(name, ".") {
+		if file := e.dependency(from, name); file != "" {
+			return file, nil
+		}
 		return e.moduleFile(name)
 	}
 	base := path.Join(path.Dir(from), name)
@@ -181,7 +174,10 @@ func (p *process) load(file string) *sobek.Object {
 	code := p.engine.builtins[key]
 	if code == nil {
 		source := must(fs.ReadFile(p.engine.files, file))
-		code = must(compileCommonJS(file, "module, exports, require", `"use strict";`+string(source), guarded))
+		if !strings.HasPrefix(file, npmDir) {
+			source = append([]byte(`"use strict";`), source...)
+		}
+		code = must(compileCommonJS(file, "module, exports, require", string(source), guarded))
 		p.engine.builtins[key] = code
 	}
 	require := func(call sobek.FunctionCall) sobek.Value {

@@ -3,10 +3,12 @@ package jsruntime
 import (
 	"io/fs"
 	"os"
+	"slices"
 	"strings"
 	"testing"
 
 	"lockstep/internal/testenv"
+	"lockstep/server/internal/program/bundle"
 )
 
 func TestEmbeddedFiles(t *testing.T) {
@@ -19,6 +21,18 @@ func TestEmbeddedFiles(t *testing.T) {
 			if !e.isFile(file) {
 				t.Errorf("%s: %s is not embedded", name, file)
 			}
+		}
+	}
+	releases := bundle.EmbeddedReleases()
+	for _, release := range releases {
+		name, series, _ := strings.Cut(release[1:], "@")
+		if version, _ := LibraryVersion(release); !strings.HasPrefix(version, series+".") {
+			t.Errorf("%s%s is embedded as version %q, want %s", release[:1], name, version, series)
+		}
+	}
+	for release := range libraries {
+		if !slices.Contains(releases, release) && !strings.HasPrefix(release+"@", "redlock@") {
+			t.Errorf("no bundle chooses %s", release)
 		}
 	}
 	for _, name := range []string{"bluebird/js/release/bluebird.js", "ioredis/package.json", "redis/package.json", "uuid/README.md"} {

@@ -99,12 +99,16 @@ func newProcess(e *Engine, client *world.Program, code *compiled) *process {
 	p.modules = map[string]*sobek.Object{hostFile: p.hostModule()}
 	p.load("lib/globals.cjs")
 	vm.SetGetImportMetaProperties(func(sobek.ModuleRecord) []sobek.MetaProperty {
-		return []sobek.MetaProperty{
+		properties := []sobek.MetaProperty{
 			{Key: "url", Value: vm.ToValue("file://" + filename)},
 			{Key: "filename", Value: vm.ToValue(filename)},
 			{Key: "dirname", Value: vm.ToValue(path.Dir(filename))},
 			{Key: "main", Value: vm.ToValue(true)},
 		}
+		if code.project.UsesStandIns() {
+			properties = append(properties, sobek.MetaProperty{Key: "env", Value: p.load("lib/process.cjs").Get("env")})
+		}
+		return properties
 	})
 	return p
 }

@@ -93,7 +93,20 @@ func (p *process) moduleStandIn(name string) *sobek.Object {
 }
 
 // partialStandIns are the embedded files whose missing exports are stand-ins, not placeholders.
-var partialStandIns = []string{nestFile, "lib/fs.cjs", "lib/fs_promises.cjs", "lib/os.cjs", "lib/dotenv.cjs", "lib/next_server.cjs", "lib/zod.cjs", "lib/joi.cjs", "lib/pino.cjs", "lib/winston.cjs"}
+var partialStandIns = []string{nestFile, "lib/fs.cjs", "lib/fs_promises.cjs", "lib/os.cjs", "lib/dotenv.cjs", "lib/next_server.cjs", "lib/zod.cjs", "lib/joi.cjs", "lib/pino.cjs", "lib/winston.cjs", "lib/worker_threads.cjs"}
+
+// computingModules are the embedded files whose missing exports only compute a result. Each is a
+// stand-in that is known to exist.
+var computingModules = []string{"lib/crypto.cjs", "lib/lodash.cjs", "lib/path.cjs", "lib/perf_hooks.cjs", "lib/url.cjs", "lib/util.cjs"}
+
+// existing lets the program test a stand-in for a function that production has, as in
+// if (util.styleText). What the function returns stays unknown.
+func (p *process) existing(standIn sobek.Value) sobek.Value {
+	if object, ok := standIn.(*sobek.Object); ok {
+		delete(p.placeholders, object)
+	}
+	return standIn
+}
 
 // standInMembers returns a function that gives the stand-in for an export that a module lacks.
 func (p *process) standInMembers(module string) func(name string) sobek.Value {

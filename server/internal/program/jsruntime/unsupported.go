@@ -1,6 +1,8 @@
 package jsruntime
 
 import (
+	"regexp"
+
 	"github.com/grafana/sobek"
 
 	"lockstep/sim/trace"
@@ -19,6 +21,17 @@ func (p *process) unsupportedGlobal(name string) *sobek.Object {
 	}
 	p.lacks("ReferenceError: " + reason)
 	return nil
+}
+
+// harmlessGlobal matches what Lockstep lacks, but what can only format, measure or report.
+var harmlessGlobal = regexp.MustCompile(`^(Intl|Blob|FormData|Headers|Request|Response|PerformanceObserver|(console|performance|process\.std(out|err))\..*|process\.(\w+(Usage|Memory)|get\w+id|umask))$`)
+
+// harmless implements host.harmless. The stand-in still ends the process if its value matters.
+func (p *process) harmless(path string) sobek.Value {
+	if !p.code.project.UsesStandIns() || !harmlessGlobal.MatchString(path) {
+		return sobek.Null()
+	}
+	return p.existing(p.standIn(path, "it "+trace.NotSupported, ""))
 }
 
 func (p *process) failNow(text string) {

@@ -12,8 +12,8 @@ func LibraryVersion(name string) (string, bool) { return libraryVersion(embedded
 
 // libraryVersion reads npm/package.json, which pins exact versions.
 func libraryVersion(files fs.FS, name string) (string, bool) {
-	file, known := libraries[name]
-	if _, err := fs.Stat(files, file); !known || err != nil {
+	file := libraryFile(name)
+	if _, err := fs.Stat(files, file); file == "" || err != nil {
 		return "", false
 	}
 	var manifest struct{ Dependencies map[string]string }

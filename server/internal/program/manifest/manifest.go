@@ -11,6 +11,7 @@ import (
 	"os"
 	"path/filepath"
 	"slices"
+	"strconv"
 	"strings"
 
 	"github.com/goccy/go-yaml"
@@ -187,6 +188,19 @@ func (r *Reader) Major(dir, name string, newest int) (major int, ok bool) {
 	}
 	return max(lowest, min(highest, newest)), isRange
 }
+
+// Release returns the series of compatible versions that a file in dir gets by importing name: the
+// major version, or 0.MINOR if the range names one. newest is as for [Reader.Major].
+func (r *Reader) Release(dir, name string, newest int) (release string, ok bool) {
+	major, ok := r.Major(dir, name, newest)
+	if match := unstable.FindStringSubmatch(r.requirement(dir, name).versions); major == 0 && match != nil {
+		return match[1], ok
+	}
+	return strconv.Itoa(major), ok
+}
+
+// Declares reports whether the manifests in dir or above it ask for a package.
+func (r *Reader) Declares(dir, name string) bool { return r.requirement(dir, name).owner != nil }
 
 // Installed reports whether a file in dir finds the package in node_modules.
 func (r *Reader) Installed(dir, name string) bool {

@@ -10,6 +10,9 @@ import (
 // comparator matches one part of a range, such as ">= 4.6" or "5.x".
 var comparator = regexp.MustCompile(`^\s*([<>]=?|[=^~-])?\s*v?(\d{1,6})((?:\.[\dxX*]+){0,2})(?:[-+][\w.+-]+)?(?:\s+|$)`)
 
+// unstable matches a range within one minor version before 1.0.0, such as "^0.2.1".
+var unstable = regexp.MustCompile(`^\s*[=^~]?v?(0\.\d+)[\w.+*-]*\s*$`)
+
 // majors returns the lowest and the highest major version that an npm range allows. It reports
 // false for anything else, such as a URL or a path.
 func majors(versions string) (lowest, highest int, ok bool) {

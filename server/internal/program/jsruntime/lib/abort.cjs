@@ -3,7 +3,7 @@ const host = require("./host");
 const ABORT = Symbol("abort");
 
 /** @param {string} name @param {string} message */
-const namedError = (name, message) => Object.assign(new Error(message), { name });
+const namedError = (name, message) => new DOMException(message, name);
 
 class AbortSignal {
   aborted = false;

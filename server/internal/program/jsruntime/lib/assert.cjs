@@ -1,4 +1,4 @@
-const { inspect } = require("./util.cjs");
+const { inspect, isDeepStrictEqual } = require("./util.cjs");
 
 class AssertionError extends Error {
   name = "AssertionError";
@@ -29,7 +29,14 @@ const looselyEqual = (a, b) => a == b || Object.is(a, b); // eslint-disable-line
 
 const strictEqual = comparison("===", Object.is);
 const notStrictEqual = comparison("!==", (a, b) => !Object.is(a, b));
-const common = { AssertionError, fail, ok, strictEqual, notStrictEqual };
+const deepStrictEqual = comparison("to deeply equal", isDeepStrictEqual);
+
+/** @param {unknown} error */
+function ifError(error) {
+  if (error != null) fail(`ifError got unwanted exception: ${error instanceof Error ? error.message : inspect(error)}`);
+}
+
+const common = { AssertionError, deepStrictEqual, fail, ifError, ok, strictEqual, notStrictEqual };
 
 module.exports = Object.assign(ok.bind(null), common, {
   equal: comparison("==", looselyEqual),

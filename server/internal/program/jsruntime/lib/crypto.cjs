@@ -81,14 +81,25 @@ function timingSafeEqual(a, b) {
   return a.every((byte, i) => byte === b[i]);
 }
 
+/** @param {string | {name: string}} algorithm @param {ArrayBuffer | Uint8Array} data */
+async function digest(algorithm, data) {
+  const name = typeof algorithm === "string" ? algorithm : algorithm.name;
+  return host.digest(name.toLowerCase().replace("-", ""), new Uint8Array(data));
+}
+
+const subtle = new Proxy({ digest }, { get: (target, key) => Reflect.get(target, key) ?? (typeof key === "string" && key !== "then" ? () => host.lacks(`crypto.subtle.${key} ${host.notSupported}`) : undefined) });
+
 module.exports = {
   createHash,
   createHmac,
   getRandomValues,
+  hash: (/** @type {string} */ algorithm, /** @type {string | Uint8Array} */ data, encoding = "hex") => createHash(algorithm).update(data).digest(encoding === "buffer" ? undefined : encoding),
+  pseudoRandomBytes: randomBytes,
   randomBytes,
   randomFillSync,
   randomInt,
   randomUUID,
+  subtle,
   timingSafeEqual,
-  webcrypto: { getRandomValues, randomUUID },
+  webcrypto: { getRandomValues, randomUUID, subtle },
 };

@@ -19,6 +19,10 @@ const exported = {
   AbortSignal: "./abort.cjs",
   Buffer: "./buffer.cjs",
   performance: "./perf_hooks.cjs",
+  structuredClone: "./structured_clone.cjs",
+  DOMException: "./web_globals.cjs",
+  FinalizationRegistry: "./web_globals.cjs",
+  WeakRef: "./web_globals.cjs",
   URL: "./url.cjs",
   URLSearchParams: "./url.cjs",
 };
@@ -37,16 +41,16 @@ const loaders = {
 };
 
 // A call of a missing global must end the process: a ReferenceError could be caught.
-const missing = ["fetch", "structuredClone", "Atomics", "Blob", "BroadcastChannel", "CustomEvent", "Event", "EventTarget", "FormData", "Headers"];
+const missing = ["fetch", "Atomics", "Blob", "BroadcastChannel", "CustomEvent", "Event", "EventTarget", "FormData", "Headers"];
 missing.push("Intl", "MessageChannel", "ReadableStream", "Request", "Response", "SharedArrayBuffer", "WebAssembly", "WebSocket");
-missing.push("CompressionStream", "DecompressionStream", "DOMException", "FinalizationRegistry", "MessagePort", "PerformanceObserver");
-missing.push("TextDecoderStream", "TextEncoderStream", "TransformStream", "WeakRef", "WritableStream");
+missing.push("CompressionStream", "DecompressionStream", "MessagePort", "PerformanceObserver");
+missing.push("TextDecoderStream", "TextEncoderStream", "TransformStream", "WritableStream");
 
 /** @param {string} name */
 function load(name) {
   if (Object.hasOwn(exported, name)) return require(exported[name])[name];
   if (Object.hasOwn(loaders, name)) return loaders[name]();
-  return missing.includes(name) ? require("./missing_global.cjs")(name) : undefined;
+  return missing.includes(name) ? (host.harmless(name) ?? require("./missing_global.cjs")(name)) : undefined;
 }
 
 // The global object inherits them, which costs far less than an accessor for each.

@@ -98,6 +98,10 @@ export function parseURL(input: string, base: string): URLParts | null;
 export function unsupported(message: string): never;
 /** Like unsupported, but while a module loads, it only replaces what is being defined with a stand-in. */
 export function lacks(message: string): never;
+/** Returns a stand-in for a global, or its member, that cannot affect Redis or the clock. It returns null for any other, and if there are no stand-ins. */
+export function harmless(path: string): any;
+/** Returns an address in place of one that an unset variable or a stand-in has spoiled, or "". */
+export function assumedURL(input: string): string;
 export function unsupportedGlobal(name: string): unknown;
 
 /** The paths of the entry file and of the working directory, and the project's .lua files by path. */

@@ -1,4 +1,4 @@
-// The functions of lodash that code around a lock commonly uses. Using another one is refused.
+// The functions of lodash that code around a lock commonly uses. The others are stand-ins.
 const host = require("./host");
 
 /** @param {any} value */

@@ -23,14 +23,38 @@ function basename(path, suffix = "") {
   return suffix && name !== suffix && name.endsWith(suffix) ? name.slice(0, -suffix.length) : name;
 }
 
-module.exports = {
+const dirname = (path = "") => trimSlashes(trimSlashes(path).replace(/[^/]*$/, "")) || ".";
+const extname = (path = "") => /(?!^\.\.$).(\.[^.]*)$/.exec(basename(path))?.[1] ?? "";
+
+/** @param {...string} parts */
+const resolve = (...parts) => trimSlashes(normalize(parts.reduce((all, part) => (part.startsWith("/") ? part : `${all}/${part}`), host.cwd)));
+
+/** @param {string} path */
+function parse(path) {
+  const [base, ext] = [basename(path), extname(path)];
+  return { root: path.startsWith("/") ? "/" : "", dir: trimSlashes(path).includes("/") ? dirname(path) : "", base, ext, name: base.slice(0, base.length - ext.length) };
+}
+
+/** @param {string} from @param {string} to */
+function relative(from, to) {
+  const [up, down] = [from, to].map((path) => resolve(path).split("/").filter(Boolean));
+  let common = 0;
+  while (common < up.length && up[common] === down[common]) common++;
+  return [...up.slice(common).fill(".."), ...down.slice(common)].join("/");
+}
+
+const posix = {
   basename,
   delimiter: ":",
-  dirname: (path = "") => trimSlashes(trimSlashes(path).replace(/[^/]*$/, "")) || ".",
-  extname: (path = "") => /(?!^\.\.$).(\.[^.]*)$/.exec(basename(path))?.[1] ?? "",
+  dirname,
+  extname,
   isAbsolute: (path = "") => path.startsWith("/"),
   join: (/** @type {string[]} */ ...parts) => normalize(parts.filter(Boolean).join("/")),
   normalize,
-  resolve: (/** @type {string[]} */ ...parts) => trimSlashes(normalize(parts.reduce((all, part) => (part.startsWith("/") ? part : `${all}/${part}`), host.cwd))),
+  parse,
+  relative,
+  resolve,
   sep: "/",
 };
+
+module.exports = Object.assign(posix, { posix });

@@ -46,7 +46,8 @@ Object.defineProperty(process, "env", {
 });
 
 for (const name of ["abort", "chdir", "cpuUsage", "memoryUsage"]) {
-  Reflect.set(process, name, () => host.lacks(`process.${name} ${host.notSupported}`));
+  const path = `process.${name}`;
+  Reflect.set(process, name, () => (host.harmless(path) ?? host.lacks(`${path} ${host.notSupported}`))());
 }
 
 let terminated = false;

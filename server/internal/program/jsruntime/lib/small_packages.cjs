@@ -9,7 +9,7 @@ function noOthers(name, others) {
   for (const [key, value] of Object.entries(others)) if (value !== undefined) host.lacks(`the option ${key} of ${name} ${host.notSupported} unless the package is installed`);
 }
 
-/** The schedule of the retry package, on which p-retry and async-retry build. @param {string} name @param {Record<string, any>} options */
+/** The schedule of the retry package, on which p-retry builds. @param {string} name @param {Record<string, any>} options */
 function schedule(name, { retries = 10, factor = 2, minTimeout = 1000, maxTimeout = Infinity, maxRetryTime = Infinity, randomize = false, forever = false, ...others }) {
   noOthers(name, others);
   const start = Date.now();
@@ -51,37 +51,29 @@ async function pRetry(operation, { onFailedAttempt, shouldRetry, signal, ...opti
   }
 }
 
-/** @param {Function} operation @param {Record<string, any>} options */
-function asyncRetry(operation, { onRetry, ...options } = {}) {
-  const plan = schedule("async-retry", { randomize: true, ...options });
-  return new Promise((resolve, reject) => {
-    const bail = (/** @type {unknown} */ error) => reject(error || new Error("Aborted"));
-    /** @param {number} number */
-    async function attempt(number) {
-      try {
-        resolve(await operation(bail, number));
-      } catch (error) {
-        if (Object(error).bail || plan.left(number) <= 0 || plan.expired()) return reject(error);
-        setTimeout(attempt, plan.delay(number), number + 1);
-        onRetry?.(error, number);
-      }
-    }
-    attempt(1);
-  });
-}
-
-/** @param {Function} operation @param {Record<string, any>} options */
-async function backOff(operation, { numOfAttempts = 10, startingDelay = 100, timeMultiple = 2, maxDelay = Infinity, jitter, retry = () => true, delayFirstAttempt, ...others } = {}) {
-  noOthers("exponential-backoff", { ...others, delayFirstAttempt: delayFirstAttempt || undefined });
-  for (let attempt = 1; ; attempt++) {
-    try {
-      return await operation();
-    } catch (error) {
-      if (!(await retry(error, attempt)) || attempt >= numOfAttempts) throw error;
-    }
-    const ms = Math.min(startingDelay * timeMultiple ** (attempt - 1), maxDelay);
-    await sleep(jitter === "full" ? Math.round(Math.random() * ms) : ms);
+/** Its two arguments may be in either order. @param {...any} args */
+async function promiseRetry(...args) {
+  const [operation, options] = typeof args[1] === "function" ? [args[1], args[0]] : args;
+  /** @type {any} */
+  const timer = require("../npm/node_modules/retry/index.js").operation(options);
+  /** @type {WeakMap<object, unknown>} */
+  const causes = new WeakMap();
+  /** @param {any} error */
+  function retry(error) {
+    const request = Object.assign(new Error("Retrying"), { code: "EPROMISERETRY" });
+    causes.set(request, causes.has(error) ? causes.get(error) : error);
+    throw request;
   }
+  return new Promise((resolve, reject) => {
+    timer.attempt(async (/** @type {number} */ number) => {
+      try {
+        resolve(await operation(retry, number));
+      } catch (/** @type {any} */ error) {
+        if (!causes.has(error)) reject(error);
+        else if (!timer.retry(causes.get(error) || new Error())) reject(causes.get(error));
+      }
+    });
+  });
 }
 
 /** @param {number} ms @param {{value?: unknown, signal?: AbortSignal}} [options] */
@@ -105,61 +97,20 @@ function pTimeout(promise, options, fallback) {
   });
 }
 
-/** Admits a number of holders at once, in order of arrival. */
-class Permits {
-  /** @type {Function[]} */
-  #waiting = [];
-  #free;
-
-  /** @param {number} count */
-  constructor(count) {
-    this.#free = count;
-  }
-  async acquire() {
-    if (this.#free-- <= 0) await new Promise((resolve) => this.#waiting.push(resolve));
-    let held = true;
-    return () => {
-      if (held) this.release();
-      held = false;
-    };
-  }
-  release() {
-    this.#free++;
-    this.#waiting.shift()?.();
-  }
-  isLocked() {
-    return this.#free <= 0;
-  }
-  /** @param {Function} callback */
-  async runExclusive(callback) {
-    const release = await this.acquire();
-    try {
-      return await callback();
-    } finally {
-      release();
-    }
-  }
-}
-
-class Mutex extends Permits {
-  constructor() {
-    super(1);
-  }
-  release() {
-    if (this.isLocked()) super.release();
-  }
-  async waitForUnlock() {
-    (await this.acquire())();
-  }
-  cancel() {
-    host.lacks(`Mutex.cancel of async-mutex ${host.notSupported} unless the package is installed`);
-  }
-}
-
 /** @param {number} concurrency */
 function pLimit(concurrency) {
-  const permits = new Permits(concurrency);
-  return (/** @type {Function} */ task, /** @type {unknown[]} */ ...args) => permits.runExclusive(() => task(...args));
+  /** @type {Function[]} */
+  const waiting = [];
+  let free = concurrency;
+  return async (/** @type {Function} */ task, /** @type {unknown[]} */ ...args) => {
+    await (free-- > 0 ? undefined : new Promise((resolve) => waiting.push(resolve)));
+    try {
+      return await task(...args);
+    } finally {
+      free++;
+      waiting.shift()?.();
+    }
+  };
 }
 
 /** @param {string} alphabet @param {number} length */
@@ -173,16 +124,15 @@ const shortId = () => randomText(BASE36, 9);
 
 module.exports = {
   "@paralleldrive/cuid2": { createId },
-  "async-mutex": { Mutex },
-  "async-retry": asyncRetry,
   cuid: () => `c${randomText(BASE36, 24)}`,
   delay,
-  "exponential-backoff": { backOff },
   "p-limit": pLimit,
   "p-retry": Object.assign(pRetry, { AbortError }),
   "p-timeout": Object.assign(pTimeout, { TimeoutError }),
+  "promise-retry": promiseRetry,
   shortid: Object.assign(shortId, { generate: shortId }),
   "sleep-promise": (/** @type {number} */ ms) => sleep(ms),
   ulid: { ulid },
   ulidx: { ulid },
+  uuidv7: { uuidv4: () => crypto.randomUUID(), uuidv7: () => Reflect.get(require("./uuid.cjs"), "v7")() },
 };

@@ -111,7 +111,9 @@ class URL {
 
   /** @param {unknown} input @param {unknown} [base] */
   constructor(input, base) {
-    this.#parse(input, base);
+    const hasBase = arguments.length > 1 && !host.parseURL(String(input), "");
+    if (hasBase) this.#parse(input, host.assumedURL(String(base)) || base);
+    else this.#parse(host.assumedURL(String(input)) || input, base);
   }
   /** @param {unknown} input @param {unknown} [base] */
   #parse(input, base = "") {
@@ -133,7 +135,8 @@ class URL {
   /** @param {unknown} input @param {unknown} [base] */
   static canParse(input, base) {
     try {
-      return Boolean(new URL(input, base));
+      new URL("file:///").#parse(input, base);
+      return true;
     } catch {
       return false;
     }
@@ -191,7 +194,20 @@ class URL {
   }
 }
 
+/** Node's legacy parser, for absolute URLs such as the address of Redis. @param {string} text */
+function parse(text, parseQueryString = false) {
+  if (typeof text !== "string") throw new TypeError('The "url" argument must be of type string');
+  if (!text.includes("://") || !URL.canParse(text)) host.lacks(`url.parse of a relative or invalid URL ${host.notSupported}`);
+  const url = new URL(text);
+  const port = host.parseURL(text, "")?.port;
+  const auth = decodeURIComponent(url.username + (url.password && `:${url.password}`));
+  const parts = { auth, host: (url.hostname + prefixed(":", port)).toLowerCase(), port, hostname: url.hostname.replace(/^\[|\]$/g, "").toLowerCase(), hash: url.hash, search: url.search, pathname: url.pathname, path: url.pathname + url.search };
+  const query = parseQueryString ? Object.fromEntries(url.searchParams) : url.search.slice(1) || null;
+  return { protocol: url.protocol, slashes: true, ...Object.fromEntries(Object.entries(parts).map(([name, part]) => [name, part || null])), query, href: url.href };
+}
+
 module.exports = {
+  parse,
   URL,
   URLSearchParams,
   fileURLToPath: (/** @type {unknown} */ url) => decodeURIComponent(new URL(url).pathname),

@@ -46,6 +46,8 @@ function format(...args) {
 
 /** @param {Function} original */
 function promisify(original) {
+  const custom = Reflect.get(original, promisify.custom);
+  if (typeof custom === "function") return custom;
   if (original === setTimeout) return require("./timers_promises.cjs").setTimeout;
   return /** @this {unknown} @param {...unknown} args */ function (...args) {
     return new Promise((resolve, reject) => {
@@ -70,14 +72,32 @@ function inherits(child, parent) {
   Object.setPrototypeOf(child.prototype, parent.prototype);
 }
 
+/** @param {any} a @param {any} b @param {[object, object][]} open The pairs that are being compared. @returns {boolean} */
+function deepEqual(a, b, open) {
+  if (Object.is(a, b) || open.some(([x, y]) => x === a && y === b)) return true;
+  if (typeof a !== "object" || typeof b !== "object" || !a || !b || Object.getPrototypeOf(a) !== Object.getPrototypeOf(b)) return false;
+  const equal = (/** @type {unknown} */ x, /** @type {unknown} */ y) => deepEqual(x, y, [...open, [a, b]]);
+  if (a instanceof Map || a instanceof Set) {
+    const others = [...b];
+    return a.size === b.size && [...a].every((entry) => others.some((other, i) => equal(entry, other) && others.splice(i, 1)));
+  }
+  if (a instanceof Date ? a.getTime() !== b.getTime() : (a instanceof RegExp || a instanceof Error) && String(a) !== String(b)) return false;
+  const keys = Object.keys(a);
+  return (!Array.isArray(a) || a.length === b.length) && keys.length === Object.keys(b).length && keys.every((key) => Object.hasOwn(b, key) && equal(a[key], b[key]));
+}
+
+promisify.custom = Symbol.for("nodejs.util.promisify.custom");
 inspect.custom = Symbol.for("nodejs.util.inspect.custom");
 
 module.exports = {
+  _extend: Object.assign,
   callbackify,
   debuglog: () => () => {},
   deprecate: (/** @type {Function} */ original) => original,
   format,
   inherits,
   inspect,
+  isArray: Array.isArray,
+  isDeepStrictEqual: (/** @type {unknown} */ a, /** @type {unknown} */ b) => deepEqual(a, b, []),
   promisify,
 };

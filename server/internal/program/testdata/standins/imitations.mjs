@@ -1,6 +1,6 @@
 // imitations.txt is what this prints on Node.js with NODE_ENV=production and the real packages:
 // async-mutex 0.5, async-retry 1.3, delay 6, envalid 8, exponential-backoff 3.1, joi 17, lodash 4.17,
-// p-limit 5, p-retry 6, p-timeout 6, ulid 2, zod 3.25 and @t3-oss/env-core 0.13.
+// p-limit 5, p-retry 6, p-timeout 6, promise-retry 2, ulid 2, zod 3.25 and @t3-oss/env-core 0.13.
 import { createEnv } from "@t3-oss/env-core";
 import { Mutex } from "async-mutex";
 import retry from "async-retry";
@@ -13,6 +13,7 @@ import isEqual from "lodash/isEqual.js";
 import pLimit from "p-limit";
 import pRetry, { AbortError } from "p-retry";
 import pTimeout from "p-timeout";
+import promiseRetry from "promise-retry";
 import { ulid } from "ulid";
 import { z } from "zod";
 
@@ -62,6 +63,8 @@ await outcome(() => pRetry(() => Promise.reject(new AbortError("stop"))));
 await outcome((fail) => retry(fail, { retries: 2, minTimeout: 10, factor: 3, randomize: false }));
 await outcome(() => retry((bail) => bail(new Error("stop"))));
 await outcome((fail) => backOff(fail, { numOfAttempts: 3, startingDelay: 10 }));
+await outcome((fail) => promiseRetry((again) => fail().catch(again).catch(again), { retries: 2, minTimeout: 10 }));
+await outcome((fail) => promiseRetry({ minTimeout: 10 }, (again, number) => (number < 2 ? again() : fail())));
 await outcome(() => pTimeout(new Promise(() => {}), { milliseconds: 5 }));
 await outcome(() => delay(7, { value: "late" }));
 

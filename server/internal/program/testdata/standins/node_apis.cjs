@@ -53,3 +53,23 @@ new Legacy().once("event", show).emit("event", new Legacy() instanceof EventEmit
 for (const [hash, key] of [["sha256", "key"], ["sha1", "k".repeat(65)], ["sha512", Buffer.from("k")]]) {
   console.log(require("crypto").createHmac(hash, key).update("a").update("b").digest("hex"));
 }
+
+for (const text of ["/a/b.tar.gz", "b.lua", "/a", "./a/.env", "a/b/", "/", ""]) show(path.parse(text), path.relative("/a/c", `/${text}`));
+for (const text of ["redis://n1", "rediss://:p%40ss@Cache.example:6380/2?family=6", "http://u@[::1]:80"]) {
+  const u = require("node:url").parse(text);
+  show(u.protocol, u.auth, u.host, u.hostname, u.port, u.pathname, u.path, u.search, u.query, require("node:url").parse(text, true).query);
+}
+
+const original = { at: new Date(5), tags: new Set([{ a: 1 }]), byKey: new Map([["k", [1]]]), error: new RangeError("r") };
+original.self = original;
+const copy = structuredClone(original);
+show(copy.self === copy, copy.at, copy.at === original.at, [...copy.tags], [...copy.byKey], String(copy.error), util.isDeepStrictEqual(copy, original));
+copy.byKey.get("k").push(2);
+show(original.byKey.get("k"), util.isDeepStrictEqual(copy, original), util.isDeepStrictEqual([1], ["1"]), util.isDeepStrictEqual({ a: undefined }, { b: undefined }));
+try {
+  structuredClone({ show });
+} catch (error) {
+  show(error.name, error.code, error instanceof DOMException, AbortSignal.abort().reason instanceof DOMException);
+}
+show(new WeakRef(path).deref() === path, bytes.readUInt16BE(1), bytes.readInt32LE(1), bytes.readInt8(2), String(bytes.readBigUInt64BE()));
+show(util.promisify(Object.assign(() => {}, { [util.promisify.custom]: show })) === show, crypto.hash("sha1", "a"));
