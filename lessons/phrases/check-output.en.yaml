@@ -40,3 +40,8 @@ check-output.allow.unused: "There is no {id} finding here to allow. Remove the c
 check-output.unchecked-hint: "Some requirements can be checked only after the errors are fixed."
 check-output.elsewhere: "{message} See {position}."
 check-output.unused-variable: "--env sets {name}, but the checked code does not mention that name. Check its spelling."
+check-output.same-reason: "The same applies to {position}."
+check-output.dismissed-hint: "Files that resemble a lock but showed none when they ran: {n}. Add --verbose to list them."
+check-output.warnings-hint: "--max-warnings fails because the number of warnings is above {max}."
+check-output.missed-lock: "This file seems to use the lock in {file}, but no run reached that lock. Name the function with --acquire, or call it from a driver with --driver."
+check-output.missed-lock.package: "This file seems to use a lock from a package, but no run reached that lock. Install the package if it is missing, or call the function from a driver with --driver."

@@ -39,3 +39,8 @@ check-output.allow.unused: "Tiada penemuan {id} di sini. Buang komen ini, atau p
 check-output.unchecked-hint: "Ada keperluan yang hanya boleh disemak selepas ralat dibetulkan."
 check-output.elsewhere: "{message} Lihat {position}."
 check-output.unused-variable: "--env menetapkan {name}, tetapi nama itu tiada dalam kod yang disemak. Semak ejaannya."
+check-output.same-reason: "Sebab yang sama terpakai pada {position}."
+check-output.dismissed-hint: "Fail yang menyerupai kunci tetapi tidak menunjukkan kunci apabila dijalankan: {n}. Tambah --verbose untuk menyenaraikannya."
+check-output.warnings-hint: "--max-warnings gagal kerana bilangan amaran melebihi {max}."
+check-output.missed-lock: "Fail ini nampaknya menggunakan kunci dalam {file}, tetapi tiada larian yang sampai ke kunci itu. Namakan fungsinya dengan --acquire, atau panggil fungsi itu daripada pemacu dengan --driver."
+check-output.missed-lock.package: "Fail ini nampaknya menggunakan kunci daripada sebuah pakej, tetapi tiada larian yang sampai ke kunci itu. Pasang pakej itu jika belum ada, atau panggil fungsinya daripada pemacu dengan --driver."

@@ -39,3 +39,8 @@ check-output.allow.unused: "这里没有 {id} 问题需要豁免。请删除这�
 check-output.unchecked-hint: "有些要求要等错误修复之后才能检查。"
 check-output.elsewhere: "{message}（见 {position}）"
 check-output.unused-variable: "--env 设置了 {name}，但被检查的代码里没有这个名字。请检查拼写。"
+check-output.same-reason: "{position} 的原因相同。"
+check-output.dismissed-hint: "有 {n} 个文件看起来像锁，但运行时没有发现锁。加上 --verbose 可列出这些文件。"
+check-output.warnings-hint: "警告数量超过 {max}，因此 --max-warnings 判定为失败。"
+check-output.missed-lock: "这个文件似乎使用了 {file} 中的锁，但没有一次运行执行到那把锁。请用 --acquire 指定函数，或用 --driver 提供驱动代码来调用它。"
+check-output.missed-lock.package: "这个文件似乎使用了某个依赖包中的锁，但没有一次运行执行到那把锁。如果尚未安装该包，请先安装；也可以用 --driver 提供驱动代码来调用相关函数。"

@@ -10,6 +10,7 @@ import (
 
 	"lockstep/lessons"
 	"lockstep/server/internal/checking/lockcheck"
+	"lockstep/server/internal/checking/lockcheck/output"
 	"lockstep/server/internal/program/bundle"
 	"lockstep/sim/strictyaml"
 )
@@ -19,6 +20,7 @@ type checkCommand struct {
 
 	Allow       []string `placeholder:"ID" help:"Report this requirement's findings without failing. Repeatable."`
 	Strict      bool     `help:"Also fail if anything was not checked."`
+	MaxWarnings *int     `placeholder:"N" help:"Also fail if there are more than N warnings."`
 	Exclude     []string `placeholder:"PATTERN" sep:"none" help:"Skip what matches in a folder, as in .gitignore. Repeatable."`
 	Format      string   `placeholder:"text|json|sarif" default:"text" help:"Print an explanation, one JSON object per file, or a SARIF log."`
 	OmitAllowed bool     `help:"Leave allowed findings out of the SARIF log, because GitHub would show them."`
@@ -59,23 +61,27 @@ func (c *checkCommand) Run(env *environment) error {
 	if command != nil {
 		return c.checkProcess(env, command, phrases, allowed)
 	}
-	checked, err := c.checkFiles(env, phrases)
-	if err != nil {
+	printer := &checkPrinter{command: c, color: env.color, builder: output.Builder{Phrases: phrases, Allowed: allowed}}
+	if err := c.checkFiles(env, printer); err != nil {
 		return err
 	}
-	for _, name := range checked.unusedVariables(c.Env) {
+	for _, name := range printer.unusedVariables(c.Env) {
 		fmt.Fprintf(env.stderr, "lockstep: warning: %s\n", phrases.Say("check-output.unused-variable", "name", name))
 	}
-	printer := newCheckPrinter(c, env, phrases, allowed, checked)
 	if c.Web && printer.hasReplays() {
 		err = serveLocally(env, printer)
 	} else {
-		err = printer.print(env.stdout, "/")
+		err = printer.finish(env.stdout, "/")
 	}
 	if err != nil {
 		return err
 	}
 	return printer.status()
+}
+
+// tooManyWarnings reports whether --max-warnings fails.
+func (c *checkCommand) tooManyWarnings(results ...*output.Result) bool {
+	return c.MaxWarnings != nil && output.Warnings(results...) > *c.MaxWarnings
 }
 
 func (c *checkCommand) validate() (allowed []lockcheck.ID, err error) {
@@ -84,6 +90,8 @@ func (c *checkCommand) validate() (allowed []lockcheck.ID, err error) {
 		return nil, usagef("--format: unknown format %q; use text, json or sarif", c.Format)
 	case c.Permits != nil && (*c.Permits < 1 || *c.Permits > lockcheck.MaxPermits):
 		return nil, usagef("--permits: %d is not from 1 to %d; check a larger semaphore with a lower limit", *c.Permits, lockcheck.MaxPermits)
+	case c.MaxWarnings != nil && *c.MaxWarnings < 0:
+		return nil, usagef("--max-warnings: %d is negative; use 0 to fail on any warning, or omit the flag to allow all", *c.MaxWarnings)
 	case c.Web && c.Format != "text":
 		return nil, usagef("--web shows the replays in a browser and cannot be combined with --format %s", c.Format)
 	case c.OmitAllowed && c.Format != "sarif":

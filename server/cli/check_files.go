@@ -1,6 +1,7 @@
 package cli
 
 import (
+	"context"
 	"errors"
 	"io/fs"
 	"path/filepath"
@@ -9,8 +10,7 @@ import (
 	"slices"
 	"strconv"
 	"strings"
-
-	"golang.org/x/sync/errgroup"
+	"sync"
 
 	"lockstep/server/internal/checking/explore"
 	"lockstep/server/internal/checking/filecheck"
@@ -21,7 +21,6 @@ import (
 	"lockstep/server/internal/program/bundle"
 	"lockstep/server/internal/program/driver"
 	"lockstep/sim/scenario"
-	"lockstep/web/phrase"
 )
 
 // checkedFiles is the outcome of checking the command's files and folders.
@@ -37,6 +36,7 @@ type checkedFile struct {
 	name     string
 	found    bool                // a search of a folder chose it
 	evidence lockfinder.Evidence // why it did; 0 if the file could not be read
+	uses     string              // see [lockfinder.File]
 	program  string              // "" if the file could not be read
 	outcome  *filecheck.Outcome  // nil if the file could not be read
 	err      error
@@ -46,6 +46,12 @@ type checkedFile struct {
 func (f *checkedFile) hasNoLock() bool {
 	refusal, ok := errors.AsType[*driver.Refusal](f.err)
 	return ok && refusal.Kind == driver.NoLock
+}
+
+// missedLock reports whether the runs of a caller never got to the lock that it seems to use.
+func (f *checkedFile) missedLock() bool {
+	refusal, ok := errors.AsType[*driver.Refusal](f.err)
+	return ok && refusal.Kind == driver.NoLock && refusal.Line == 0 && f.evidence == lockfinder.Caller
 }
 
 // unusedVariables returns the names of the NAME=VALUE settings that occur in no checked program,
@@ -74,53 +80,73 @@ func (c *checkedFiles) unusedVariables(settings []string) (names []string) {
 	return names
 }
 
-func (c *checkCommand) checkFiles(env *environment, phrases phrase.Catalog) (*checkedFiles, error) {
+// checkFiles checks several files at once, and gives each to the printer as soon as it and all
+// earlier ones are done.
+func (c *checkCommand) checkFiles(env *environment, printer *checkPrinter) error {
 	job, err := c.job()
 	if err != nil {
-		return nil, err
+		return err
 	}
-	progress := newProgressLine(env.stderr)
+	phrases, progress := printer.builder.Phrases, newProgressLine(env.stderr)
 	defer progress.clear()
 	checked, err := c.listFiles(env, func(folder string) { progress.show(phrases.Say("check-output.searching", "folder", folder)) })
 	if err != nil {
-		return nil, err
+		return err
 	}
 	var ok bool
 	if checked.library, ok = editions.OpenBuiltin(lockcheck.Scenario, driver.Scenario); !ok {
-		return nil, errors.New("the built-in scenarios for checks are missing")
+		return errors.New("the built-in scenarios for checks are missing")
 	}
 	editions.Attach(checked.library)
-	workers := program.NewPool(job.Workers)
-	defer workers.Close()
-	checked.library.SetProgramRunner(workers)
-	pool := explore.NewPool(checked.library, job.Workers)
-	defer pool.Close()
-
-	var group errgroup.Group
-	group.SetLimit(job.Workers)
+	printer.checkedFiles = checked
+	ctx, cancel := context.WithCancel(env.ctx)
+	done, wait := checked.start(ctx, job)
+	defer wait()
+	defer cancel()
 	for i, f := range checked.files {
-		job := job
-		if len(checked.files)-i > job.Workers {
-			job.Workers = 1 // other files keep the other workers busy, and only one has to compile this file
-		}
-		group.Go(func() (err error) {
-			defer func() {
-				if panicked := recover(); panicked != nil {
-					f.err = panicError(panicked)
-				}
-			}()
-			if f.err == nil && env.ctx.Err() == nil {
-				f.check(env, job, workers, pool)
-			}
-			return env.ctx.Err()
-		})
 		progress.replace(phrases.Say("check-output.progress", "n", strconv.Itoa(i+1), "total", strconv.Itoa(len(checked.files)), "file", f.name))
+		if <-done[i]; ctx.Err() != nil {
+			return ctx.Err()
+		}
+		progress.clear()
+		if err := printer.add(env.stdout, f); err != nil {
+			return err
+		}
 	}
-	if err := group.Wait(); err != nil {
-		return nil, err
+	return nil
+}
+
+// start checks the files in the background. It closes a file's channel when that file is done.
+func (c *checkedFiles) start(ctx context.Context, job filecheck.Job) (done []chan struct{}, wait func()) {
+	workers := program.NewPool(job.Workers)
+	c.library.SetProgramRunner(workers)
+	pool := explore.NewPool(c.library, job.Workers)
+	queue := make(chan int, len(c.files))
+	for i := range c.files {
+		queue <- i
+		done = append(done, make(chan struct{}))
 	}
-	checked.files = slices.DeleteFunc(checked.files, func(f *checkedFile) bool { return f.evidence == lockfinder.Suspected && f.hasNoLock() })
-	return checked, nil
+	close(queue)
+	var group sync.WaitGroup
+	for range job.Workers {
+		group.Go(func() {
+			for i := range queue {
+				job := job
+				if len(c.files)-i > job.Workers {
+					job.Workers = 1 // other files keep the other workers busy, and only one has to compile this file
+				}
+				if f := c.files[i]; f.err == nil && ctx.Err() == nil {
+					f.check(ctx, job, workers, pool)
+				}
+				close(done[i])
+			}
+		})
+	}
+	return done, func() {
+		group.Wait()
+		pool.Close()
+		workers.Close()
+	}
 }
 
 // job returns what the checks of all files share.
@@ -160,9 +186,14 @@ func (c *checkCommand) listFiles(env *environment, searching func(folder string)
 			return nil, usagef("%s: %s", escape(name), withoutPath(err))
 		}
 		checked.folders, checked.searched = append(checked.folders, name), checked.searched+result.Searched
+		// Locks come before their callers, so that a finding is reported with the file that has its line.
+		order := []lockfinder.Evidence{lockfinder.Definition, lockfinder.Named, lockfinder.Caller, lockfinder.Suspected}
+		slices.SortStableFunc(result.Files, func(a, b lockfinder.File) int {
+			return slices.Index(order, a.Evidence) - slices.Index(order, b.Evidence)
+		})
 		for _, f := range result.Files {
 			if isNew(f.Path) {
-				checked.files = append(checked.files, &checkedFile{name: f.Path, found: true, evidence: f.Evidence})
+				checked.files = append(checked.files, &checkedFile{name: f.Path, found: true, evidence: f.Evidence, uses: f.Uses})
 			}
 		}
 		for _, f := range result.Unread {
@@ -174,7 +205,12 @@ func (c *checkCommand) listFiles(env *environment, searching func(folder string)
 	return checked, nil
 }
 
-func (f *checkedFile) check(env *environment, job filecheck.Job, workers *program.Pool, player filecheck.Player) {
+func (f *checkedFile) check(ctx context.Context, job filecheck.Job, workers *program.Pool, player filecheck.Player) {
+	defer func() {
+		if panicked := recover(); panicked != nil {
+			f.err = panicError(panicked)
+		}
+	}()
 	if !isProgramFile(f.name) {
 		f.err = errors.New("expected a JavaScript or TypeScript file: .js, .mjs, .cjs, .ts, .mts or .cts; for any other lock, run lockstep new check")
 		return
@@ -184,7 +220,7 @@ func (f *checkedFile) check(env *environment, job filecheck.Job, workers *progra
 		return
 	}
 	job.Program = f.program
-	f.outcome, f.err = filecheck.Check(env.ctx, job, player)
+	f.outcome, f.err = filecheck.Check(ctx, job, player)
 }
 
 // withoutPath returns a file's error for a caller that names the file itself.

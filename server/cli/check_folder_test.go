@@ -2,6 +2,7 @@ package cli
 
 import (
 	"encoding/json"
+	"io"
 	"path/filepath"
 	"strings"
 	"testing"
@@ -79,6 +80,54 @@ func TestCheckFolderNamesTheCallerThatWasNotChecked(t *testing.T) {
 		"app.js":  "import {withLock} from './lock.js'\nexport const refund = (id) => withLock(id, () => 1)",
 	}))
 	expectOutput(t, []string{"check", "."}, 1, "app.js: not checked: ", "See lock.js:4.")
+}
+
+func TestCheckFolderSetsAsideWhatShowedNoLock(t *testing.T) {
+	testenv.Long(t)
+	const unreachable = "import {withLock} from './lock.js'\nif (globalThis.never) withLock('a', () => {})"
+	t.Chdir(writeProject(t, map[string]string{
+		"lock.js": plainDelete, "a.js": unreachable, "b.js": unreachable,
+		"seen.js": "const seen = new Map()\nexport const mode = 'NX', releaseName = (id) => seen.delete(id)",
+	}))
+	args := []string{".", "--allow", "owner-only-release"}
+	out := checkOutput(t, 0, args...)
+	want := "a.js: not checked: This file seems to use the lock in lock.js, but no run reached that lock."
+	if !strings.Contains(out, want) || !strings.Contains(out, "\n  The same applies to b.js.\n") || !strings.Contains(out, "showed none when they ran: 1.") ||
+		strings.Contains(out, "seen.js") || !strings.Contains(out, "1 fully, 0 in part, 2 not at all") {
+		t.Errorf("got:\n%s", out)
+	}
+	lines := strings.Split(checkOutput(t, 0, append(args, "--format", "json")...), "\n")
+	if len(lines) != 5 || !strings.Contains(lines[1], `"tolerated":true}`) || !strings.HasPrefix(lines[3], `{"file":"seen.js"`) || !strings.Contains(lines[3], `"dismissed":true`) {
+		t.Errorf("got %q", lines)
+	}
+	expectOutput(t, []string{"check", ".", "--exclude", "lock.js", "--exclude", "?.js", "--verbose"}, 2, "seen.js: note: ", "found no Redis lock")
+}
+
+// writerFunc sees output when it leaves the command's buffer.
+type writerFunc func(text string)
+
+func (f writerFunc) Write(b []byte) (int, error) {
+	f(string(b))
+	return len(b), nil
+}
+
+func TestCheckFolderPrintsEachResultWhenItIsReady(t *testing.T) {
+	testenv.Long(t)
+	t.Chdir(writeProject(t, map[string]string{"lock.js": plainDelete, "job.js": plainDeleteCaller}))
+	var writes []string
+	Run(t.Context(), []string{"check", "."}, writerFunc(func(text string) { writes = append(writes, text) }), io.Discard)
+	if len(writes) != 3 || !strings.HasPrefix(writes[0], "lock.js:5: error") || !strings.HasPrefix(writes[1], "\njob.js: ") {
+		t.Errorf("want the lock, its caller and the totals in turn, got %q", writes)
+	}
+}
+
+func TestCheckMaxWarnings(t *testing.T) {
+	testenv.Long(t)
+	args := []string{"check", programFile(t, strings.Replace(plainDelete, "crypto.randomUUID()", "'1'", 1)), "--allow", "owner-only-release"}
+	expectOutput(t, append(args, "--max-warnings", "0"), 1, "(unique-token)", "the number of warnings is above 0")
+	expectOutput(t, append(args, "--max-warnings", "1"), 0)
+	expectOutput(t, append(args, "--max-warnings", "0", "--allow", "unique-token"), 0)
+	expectOutput(t, append(args, "--max-warnings=-1"), 2, "is negative")
 }
 
 func TestCheckWarnsAboutAnUnusedVariable(t *testing.T) {

@@ -9,6 +9,7 @@ import (
 	"path"
 	"path/filepath"
 	"slices"
+	"strconv"
 	"strings"
 	"sync"
 
@@ -22,7 +23,6 @@ import (
 	"lockstep/sim/run"
 	"lockstep/sim/scenario"
 	"lockstep/sim/trace"
-	"lockstep/web/phrase"
 )
 
 // checkPrinter writes the results of lockstep check.
@@ -31,47 +31,65 @@ type checkPrinter struct {
 	command *checkCommand
 	color   bool
 	builder output.Builder
-	results []*output.Result
+
+	results   []*output.Result
+	dismissed []*output.Result // these count neither in the totals nor for the exit status
+	repeats   output.Repeats
+	printed   int  // of the results
+	started   bool // a block of text has been written
 }
 
-func newCheckPrinter(c *checkCommand, env *environment, phrases phrase.Catalog, allowed []lockcheck.ID, checked *checkedFiles) *checkPrinter {
-	p := &checkPrinter{checkedFiles: checked, command: c, color: env.color, builder: output.Builder{Phrases: phrases, Allowed: allowed}}
-	p.build(func(r run.Run) string {
-		if p.private() || c.Format == "text" && !c.Verbose {
-			return ""
-		}
-		if link := checked.library.Link(&r); isLink(link) {
-			return link
-		}
+// add records the result of the next file. It prints it at once, unless it must wait for the other
+// results or for the address of the replays.
+func (p *checkPrinter) add(out io.Writer, f *checkedFile) error {
+	p.record(f, p.link)
+	if p.command.Web || p.command.Format == "sarif" {
+		return nil
+	}
+	defer flushOutput(out)
+	return p.printResults(out, "/")
+}
+
+func (p *checkPrinter) link(r run.Run) string {
+	if p.private() || p.command.Format == "text" && !p.command.Verbose {
 		return ""
-	})
-	return p
+	}
+	if link := p.library.Link(&r); isLink(link) {
+		return link
+	}
+	return ""
 }
 
 // private reports whether the programs contain values that must stay out of links and SARIF.
 func (p *checkPrinter) private() bool { return p.command.Env != nil }
 
-// build creates the localized results. The link function supplies each replay's link.
-func (p *checkPrinter) build(link func(run.Run) string) {
-	p.results = nil
+// record creates a file's localized result. The link function supplies each replay's link.
+func (p *checkPrinter) record(f *checkedFile, link func(run.Run) string) {
 	p.builder.Link = func(r lockcheck.Replay) string { return link(r.Run) }
-	for _, f := range p.files {
-		p.builder.Locate = func(at lockcheck.Position) output.Position { return p.locate(f, at) }
-		p.builder.Lines = sourceLines(f.program)
-		result := output.Empty(f.name)
-		result.Found = f.found
-		if f.err == nil {
-			p.builder.AddOutcome(result, f.outcome)
-		} else {
-			if f.outcome != nil {
-				p.builder.AddDrivers(result, f.outcome)
-			}
-			p.builder.AddError(result, f.err)
+	p.builder.Locate = func(at lockcheck.Position) output.Position { return p.locate(f, at) }
+	p.builder.Lines = sourceLines(f.program)
+	result := output.Empty(f.name)
+	result.Found = f.found
+	if f.err == nil {
+		p.builder.AddOutcome(result, f.outcome)
+	} else {
+		if f.outcome != nil {
+			p.builder.AddDrivers(result, f.outcome)
 		}
-		result.Tolerated = f.found && (f.evidence != lockfinder.Definition || f.hasNoLock()) || !f.found && f.err == nil
-		p.results = append(p.results, result)
+		p.builder.AddError(result, f.err)
 	}
-	output.MarkRepeats(p.results)
+	if f.missedLock() && f.uses != "" {
+		result.Error.Message = p.builder.Phrases.Say("check-output.missed-lock", "file", f.uses)
+	} else if f.missedLock() {
+		result.Error.Message = p.builder.Phrases.Say("check-output.missed-lock.package")
+	}
+	result.Tolerated = result.Unanswered() && (f.found && (f.evidence != lockfinder.Definition || f.hasNoLock()) || !f.found && f.err == nil)
+	if result.Dismissed = f.evidence == lockfinder.Suspected && f.hasNoLock(); result.Dismissed {
+		p.dismissed = append(p.dismissed, result)
+		return
+	}
+	p.repeats.Mark(result)
+	p.results = append(p.results, result)
 }
 
 // sourceLines returns a function that gives the lines of a program's files.
@@ -107,50 +125,72 @@ func (p *checkPrinter) hasReplays() bool {
 }
 
 func (p *checkPrinter) register(library *scenario.Library) error {
-	p.build(func(r run.Run) string {
-		if p.private() {
-			return attachedLink(library, r)
-		}
-		return localLink(library, r)
-	})
+	p.results, p.dismissed, p.repeats = nil, nil, output.Repeats{}
+	for _, f := range p.files {
+		p.record(f, func(r run.Run) string {
+			if p.private() {
+				return attachedLink(library, r)
+			}
+			return localLink(library, r)
+		})
+	}
 	return nil
 }
 
 func (p *checkPrinter) announce(out io.Writer, address string) {
-	_ = p.print(out, address) // the server's flush reports a write error
+	_ = p.finish(out, address) // the server's flush reports a write error
 	fmt.Fprintf(out, "\n%s\n", p.builder.Phrases.Say("check-output.serving"))
 }
 
-// print writes every result. root is the address of the site that the links refer to.
-func (p *checkPrinter) print(out io.Writer, root string) error {
+// printResults writes the results that are not printed yet, as text or JSON. root is the address
+// of the site that the links refer to.
+func (p *checkPrinter) printResults(out io.Writer, root string) (err error) {
+	for ; p.printed < len(p.results) && err == nil; p.printed++ {
+		switch result := p.results[p.printed]; {
+		case p.command.Format == "json":
+			err = jsonEncoder(out).Encode(result)
+		case result.Error == nil || result.Found && !result.Deferred(): // a named file's is the command's error
+			err = p.printBlock(out, p.text(root).Render(result))
+		}
+	}
+	return err
+}
+
+func (p *checkPrinter) printBlock(out io.Writer, lines []string) error {
+	if len(lines) == 0 {
+		return nil
+	} else if p.started {
+		lines = append([]string{""}, lines...)
+	}
+	p.started = true
+	_, err := fmt.Fprintln(out, strings.Join(lines, "\n"))
+	return err
+}
+
+func jsonEncoder(out io.Writer) *json.Encoder {
 	encoder := json.NewEncoder(out)
 	encoder.SetEscapeHTML(false)
+	return encoder
+}
+
+// finish writes all that is not printed yet.
+func (p *checkPrinter) finish(out io.Writer, root string) error {
 	switch p.command.Format {
 	case "sarif":
+		encoder := jsonEncoder(out)
 		encoder.SetIndent("", "  ")
 		sarif := output.SARIF{Phrases: p.builder.Phrases, Version: versionLine(buildCommit), OmitAllowed: p.command.OmitAllowed, Private: p.private()}
-		return encoder.Encode(sarif.Log(p.results))
+		return encoder.Encode(sarif.Log(slices.Concat(p.results, p.dismissed)))
 	case "json":
-		for _, result := range p.results {
-			if err := encoder.Encode(result); err != nil {
+		for _, result := range p.dismissed {
+			if err := jsonEncoder(out).Encode(result); err != nil {
 				return err
 			}
 		}
 		return nil
 	}
 	text := p.text(root)
-	var blocks []string
-	for _, result := range p.results {
-		if result.Error == nil || result.Found { // otherwise it is the command's error
-			blocks = append(blocks, strings.Join(text.Render(result), "\n"))
-		}
-	}
-	blocks = slices.DeleteFunc(append(blocks, strings.Join(p.closingLines(text), "\n")), func(block string) bool { return block == "" })
-	if len(blocks) == 0 {
-		return nil
-	}
-	_, err := fmt.Fprintln(out, strings.Join(blocks, "\n\n"))
-	return err
+	return cmp.Or(p.printResults(out, root), p.printBlock(out, text.Refusals(p.results)), p.printBlock(out, p.closingLines(text)))
 }
 
 func (p *checkPrinter) text(root string) output.Text {
@@ -165,6 +205,7 @@ func (p *checkPrinter) text(root string) output.Text {
 // closingLines returns the hints that apply, and the totals of several files.
 func (p *checkPrinter) closingLines(text output.Text) (lines []string) {
 	some := func(test func(*output.Result) bool) bool { return slices.ContainsFunc(p.results, test) }
+	lines = text.Dismissals(p.dismissed)
 	if !text.Verbose && !text.Serving && some(func(r *output.Result) bool {
 		return slices.ContainsFunc(r.Findings, func(f output.Finding) bool { return !f.Allowed })
 	}) {
@@ -178,6 +219,9 @@ func (p *checkPrinter) closingLines(text output.Text) (lines []string) {
 	}
 	if p.command.Strict && some((*output.Result).Incomplete) {
 		lines = append(lines, text.Hint("strict-hint"))
+	}
+	if p.command.tooManyWarnings(p.results...) {
+		lines = append(lines, text.Hint("warnings-hint", "max", strconv.Itoa(*p.command.MaxWarnings)))
 	}
 	if len(p.results) > 1 || len(p.results) == 1 && p.folders != nil {
 		lines = append(lines, text.Totals(p.results, p.searched))
@@ -218,10 +262,14 @@ func (p *checkPrinter) status() error {
 	switch {
 	case problems != nil:
 		return usagef("%s", strings.Join(problems, "\nlockstep: "))
-	case !slices.ContainsFunc(p.results, func(r *output.Result) bool { return !r.Unanswered() || !r.Found }):
+	case len(p.results) > 0 && !slices.ContainsFunc(p.results, func(r *output.Result) bool { return !r.Unanswered() || !r.Found }):
+		return usagef("could not check any of the files in %s that seem to use a lock (%d); check one on its own to see how to go on",
+			escape(strings.Join(p.folders, ", ")), len(p.results))
+	case len(p.results) == 0:
 		return usagef("found no Redis lock to check in %s (JavaScript and TypeScript files searched: %d); name the lock's file, or run lockstep new check for another language",
 			escape(strings.Join(p.folders, ", ")), p.searched)
-	case slices.ContainsFunc(p.results, (*output.Result).Fails), p.command.Strict && slices.ContainsFunc(p.results, (*output.Result).Incomplete):
+	case slices.ContainsFunc(p.results, (*output.Result).Fails), p.command.Strict && slices.ContainsFunc(p.results, (*output.Result).Incomplete),
+		p.command.tooManyWarnings(p.results...):
 		return errFailureFound
 	}
 	return nil

@@ -113,7 +113,7 @@ func (c *checkCommand) checkProcess(env *environment, command []string, phrases 
 			return err
 		}
 	}
-	if result.Fails() || p.failsStrictly(result) {
+	if result.Fails() || p.failsStrictly(result) || c.tooManyWarnings(result) {
 		return errFailureFound
 	}
 	return nil
@@ -212,6 +212,9 @@ func (p *processPrinter) print(result *output.Result, findings []lockcheck.Findi
 	}
 	if p.failsStrictly(result) {
 		lines = append(lines, p.text.Hint("process-strict-hint"))
+	}
+	if p.command.tooManyWarnings(result) {
+		lines = append(lines, p.text.Hint("warnings-hint", "max", strconv.Itoa(*p.command.MaxWarnings)))
 	}
 	_, err := fmt.Fprintln(p.env.stdout, strings.Join(lines, "\n"))
 	return err

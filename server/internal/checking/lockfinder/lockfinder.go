@@ -37,6 +37,7 @@ const (
 type File struct {
 	Path     string // starts with the folder's path as it was given
 	Evidence Evidence
+	Uses     string // for a caller: the path of a file whose lock it uses, or "" for a package's
 }
 
 // Unread is a file or folder that the search could not read. It may hold a lock.
@@ -79,28 +80,18 @@ func Search(ctx context.Context, folder string, exclude []string) (*Result, erro
 	if err := group.Wait(); err != nil {
 		return nil, err
 	}
-	result.Files = choose(slices.DeleteFunc(sources, func(s *source) bool { return s == nil }))
+	sources = slices.DeleteFunc(sources, func(s *source) bool { return s == nil })
+	slices.SortFunc(sources, func(a, b *source) int { return strings.Compare(a.path, b.path) })
+	if err := findCallers(ctx, sources); err != nil {
+		return nil, err
+	}
+	for _, s := range sources {
+		if s.uses != nil {
+			result.Files = append(result.Files, File{s.path, s.evidence, s.uses.path})
+		} else if s.evidence != none {
+			result.Files = append(result.Files, File{s.path, s.evidence, ""})
+		}
+	}
 	slices.SortFunc(result.Unread, func(a, b Unread) int { return strings.Compare(a.Path, b.Path) })
 	return result, nil
-}
-
-// choose returns the sources that define a lock, and those that call one of them.
-func choose(sources []*source) (files []File) {
-	var locks []*source
-	for _, s := range sources {
-		if s.evidence != none {
-			locks = append(locks, s)
-		}
-	}
-	for _, s := range sources {
-		evidence := s.evidence
-		if evidence < Caller && slices.ContainsFunc(locks, s.calls) {
-			evidence = Caller
-		}
-		if evidence != none {
-			files = append(files, File{s.path, evidence})
-		}
-	}
-	slices.SortFunc(files, func(a, b File) int { return strings.Compare(a.Path, b.Path) })
-	return files
 }

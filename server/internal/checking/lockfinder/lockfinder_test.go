@@ -76,6 +76,10 @@ func TestEvidence(t *testing.T) {
 		"status.js":    {"import { isLocked } from './lock.js'\nawait isLocked()", none},
 		"table.js":     {strings.Repeat("export const rows = []\n", 60000), none},
 		"expired.js":   {"await orders.clearExpiredLocks()", none},
+		"apart.js":     {"export const seen = (id) => redis.set(id, 1, 'NX'), visible = (form) => form.lockedFields", none},
+		"memo.js":      {"export const add = (k) => redis.set(k, 1), drop = (k) => redis.del(k); export function save(row) { try { row.lock() } finally { row.end() } }", none},
+		"set-up.ts":    {"import { LockModule } from '@redis-tools/lock'\nexport const imports = [LockModule.forRoot()]", none},
+		"test.js":      {lock, none},
 		"screen.js":    {"import { screen } from './device.js'\nawait screen.lock()", none},
 	}
 	sources := map[string]string{}
@@ -86,6 +90,59 @@ func TestEvidence(t *testing.T) {
 	for name, f := range files {
 		if found[name] != f.want {
 			t.Errorf("%s has evidence %d, want %d", name, found[name], f.want)
+		}
+	}
+}
+
+func TestCallers(t *testing.T) {
+	// A name that starts with "no" must not be chosen. The others must be callers, apart from the locks.
+	projects := map[string]map[string]string{
+		"wrappers": {
+			"lock.js":          lock,
+			"waiting.js":       "import { acquireLock } from './lock.js'\nexport async function acquireLockWithWait(k) { while (!await acquireLock(r, k)); }",
+			"job.js":           "import { acquireLockWithWait } from './waiting.js'\nexport async function lockSeat(id) { await acquireLockWithWait(id); await book(id) }",
+			"no-controller.js": "import { lockSeat } from './job.js'\nexport const post = (id) => lockSeat(id)",
+		},
+		"an instance from a factory": {
+			"lock.js":     "export function createLockClient(r) { const take = (k) => r.set(k, 1, 'NX'); return { async coalesce(k, f) { if (await take(k)) await f() } } }",
+			"no-index.js": "import { createLockClient } from './lock.js'\nexport const jobLock = createLockClient(redis)",
+			"cron.js":     "import { jobLock } from './no-index.js'\nexport const tick = () => jobLock.coalesce('a', run)",
+			"no-stop.js":  "import { jobLock } from './no-index.js'\nexport const stop = () => jobLock.close()",
+		},
+		"a package on a shared object": {
+			"no-server.js": "const Lock = require('ioredfour')\nserver.lock = new Lock({ redis })",
+			"move.js":      "module.exports = (server) => server.lock.waitAcquireLock('a', 100, () => {})",
+			"no-local.js":  "class Cache { run() { return this.lock.acquire('a') } }",
+		},
+		"a base class": {
+			"lock.ts": "import { BaseLock } from '@app/base'\nexport class RedisLock extends BaseLock { take(k) { return this.r.set(k, 1, 'NX') } }",
+			"base.ts": "export abstract class BaseLock { async withLock(k, f) { await this.take(k); await f() } }",
+		},
+		"other functions": {
+			"lock.js":     lock + "\nexport const dropLockedFields = (form) => form.drop(), cached = (k) => redis.get(k)",
+			"no-sql.js":   "export const acquireLock = (db) => db.query('SELECT pg_advisory_lock(1)')",
+			"no-orm.js":   "import { acquireLock } from './no-sql.js'\nawait acquireLock(db)",
+			"no-form.js":  "import { dropLockedFields } from './lock.js'\nawait dropLockedFields(form)",
+			"no-pools.js": "import { cached } from './lock.js'\nasync function lockPool(id) { await cached(id) }\nawait lockPool(1)",
+			"no-type.ts":  "import './lock.js'\nexport interface Store { acquireLock(key: string): Promise<void> }",
+		},
+		"a default export": {
+			"lock.js": "module.exports = async (k) => redis.set(k, 1, 'NX')",
+			"job.js":  "const obtainLock = require('./lock')\nobtainLock('a').then(run)",
+		},
+	}
+	for title, files := range projects {
+		found := search(t, writeFiles(t, files))
+		for name := range files {
+			want := Caller
+			if strings.HasPrefix(name, "lock.") {
+				want = Definition
+			} else if strings.HasPrefix(name, "no-") {
+				want = none
+			}
+			if found[name] != want {
+				t.Errorf("%s: %s has evidence %d, want %d", title, name, found[name], want)
+			}
 		}
 	}
 }

@@ -1,6 +1,7 @@
 package lockfinder
 
 import (
+	"iter"
 	"regexp"
 	"slices"
 	"strings"
@@ -33,6 +34,45 @@ func namesLock(text string) bool {
 	return false
 }
 
+// lockNames returns the words of a text that name a lock or an acquire function, and reports whether
+// one of them seems to be called or to have a method called.
+func lockNames(text, lower string) (names map[string]bool, called bool) {
+	names = make(map[string]bool)
+	for _, part := range []string{"lock", "lease", "mutex", "semaphore", "leader", "acquire", "runexclusive"} {
+		for word, rest := range wordsWith(text, lower, part) {
+			if names[word] || namesLock(word) || namesAcquire(word) {
+				rest = strings.TrimLeft(rest, " \t\r\n")
+				names[word], called = true, called || rest != "" && strings.Contains("(<.?!/", rest[:1])
+			}
+		}
+	}
+	return names, called
+}
+
+// wordsWith yields the words that contain a lower-case part, including those in strings and comments,
+// each with the text that follows it.
+func wordsWith(text, lower, part string) iter.Seq2[string, string] {
+	inWord := func(b byte) bool { return 'a' <= b && b <= 'z' || '0' <= b && b <= '9' || b == '_' || b == '$' }
+	return func(yield func(string, string) bool) {
+		for end := 0; ; {
+			i := strings.Index(lower[end:], part)
+			if i < 0 {
+				return
+			}
+			start := end + i
+			for end = start; end < len(lower) && inWord(lower[end]); {
+				end++
+			}
+			for start > 0 && inWord(lower[start-1]) {
+				start--
+			}
+			if !yield(text[start:end], text[end:]) {
+				return
+			}
+		}
+	}
+}
+
 // lowerASCII keeps every byte at its index, unlike [strings.ToLower].
 func lowerASCII(text string) string {
 	lower := []byte(text)
@@ -51,13 +91,38 @@ func words(name string) []string {
 	return strings.Fields(strings.ToLower(strings.Join(wordPattern.FindAllString(name, -1), " ")))
 }
 
-// passiveWords mark functions that read, release or build a lock without acquiring it.
-var passiveWords = []string{"is", "has", "release", "unlock", "extend", "renew", "key", "error", "exception", "service", "module", "manager"}
+func hasWord(name string, list []string) bool {
+	return slices.ContainsFunc(words(name), func(word string) bool { return slices.Contains(list, word) })
+}
+
+// isSpecific reports whether two files are unlikely to use a name for different things.
+func isSpecific(name string) bool {
+	return namesLock(name) && (len(words(name)) > 1 || strings.EqualFold(name, "redlock"))
+}
+
+var (
+	// passiveWords mark functions that read, release or describe a lock without acquiring it.
+	passiveWords = strings.Fields("is has assert release unlock unlocked extend renew key keys error exception service module manager quit close disconnect")
+	// setUpWords mark functions that build a lock.
+	setUpWords = strings.Fields("client provider factory init initialize setup configure register")
+	// wrapperWords mark functions that acquire a lock for their caller's work.
+	wrapperWords = strings.Fields("with acquire try obtain take wait get create")
+)
+
+func isPassive(name string) bool {
+	return name == "on" || name == "once" || hasWord(name, passiveWords)
+}
+
+func namesWrapper(name string) bool { return namesAcquire(name) && hasWord(name, wrapperWords) }
+
+func namesSetUp(name string) bool {
+	return hasWord(name, setUpWords) && !hasWord(name, []string{"with", "acquire"})
+}
 
 // namesAcquire reports whether a function's name suggests that it acquires a lock.
 func namesAcquire(name string) bool {
 	if !namesLock(name) {
 		return slices.Contains([]string{"acquire", "tryAcquire", "using", "runExclusive"}, name)
 	}
-	return !slices.ContainsFunc(words(name), func(word string) bool { return slices.Contains(passiveWords, word) })
+	return !isPassive(name) || strings.HasPrefix(name, "with") || strings.HasPrefix(name, "acquire")
 }

@@ -53,7 +53,11 @@ func listSources(ctx context.Context, folder string, exclude []string) (paths []
 
 func isSource(name string) bool {
 	extension := path.Ext(name)
-	kind := path.Ext(strings.TrimSuffix(name, extension))
+	stem := strings.TrimSuffix(name, extension)
+	kind := path.Ext(stem)
+	if stem == "test" || stem == "tests" {
+		return false
+	}
 	return (scenario.IsProgramFile(name) || extension == ".tsx" || extension == ".jsx") && !slices.Contains(skippedKinds, kind)
 }
 

@@ -33,11 +33,13 @@ type Result struct {
 	// Caveats are the assumptions on which the verdict may depend.
 	Caveats []string `json:"caveats,omitempty"`
 
-	// Found is set if a search of a folder chose the file.
-	Found bool `json:"-"`
 	// Tolerated is set if the command does not fail when the file is unanswered. That applies to a
 	// found file that may have no lock of its own, and to a named file whose lock ran.
-	Tolerated bool `json:"-"`
+	Tolerated bool `json:"tolerated,omitempty"`
+	// Dismissed is set if a search only suspected the file, and its runs showed no lock.
+	Dismissed bool `json:"dismissed,omitempty"`
+	// Found is set if a search of a folder chose the file.
+	Found bool `json:"-"`
 }
 
 // Position is a line of a file on disk. Line is 0 if it is unknown.
@@ -140,22 +142,31 @@ func (r *Result) Blocked() bool {
 	return r.Fails() && slices.ContainsFunc(r.NotChecked, func(n NotChecked) bool { return n.blocked })
 }
 
-// MarkRepeats makes text and SARIF report a finding only once when several files import its
-// line. The file that has the line keeps it.
-func MarkRepeats(results []*Result) {
-	type key struct {
-		id lockcheck.ID
-		at Position
+// Deferred reports whether text lists r only after the other results, with [Text.Refusals].
+func (r *Result) Deferred() bool { return r.Found && r.Error != nil && r.Tolerated }
+
+// Repeats makes text and SARIF report a finding only once when several files import its line.
+// The zero value has seen no finding.
+type Repeats struct {
+	seen map[findingKey]lockcheck.Severity
+}
+
+type findingKey struct {
+	id lockcheck.ID
+	at Position
+}
+
+// Mark marks the findings of r that an earlier result has reported. An error does not repeat a warning.
+func (s *Repeats) Mark(r *Result) {
+	if s.seen == nil {
+		s.seen = make(map[findingKey]lockcheck.Severity)
 	}
-	seen := map[key]bool{}
-	for _, own := range []bool{true, false} {
-		for _, r := range results {
-			for i := range r.Findings {
-				if f := &r.Findings[i]; (f.File == r.File) == own {
-					k := key{f.ID, Position{filepath.Clean(f.File), f.Line}}
-					f.repeated, seen[k] = seen[k], true
-				}
-			}
+	for i := range r.Findings {
+		f := &r.Findings[i]
+		key := findingKey{f.ID, Position{filepath.Clean(f.File), f.Line}}
+		earlier, ok := s.seen[key]
+		if f.repeated = ok && (earlier == lockcheck.Error || earlier == f.Severity); !f.repeated {
+			s.seen[key] = f.Severity
 		}
 	}
 }

@@ -98,7 +98,9 @@ func (s SARIF) notifications(r *Result) (notifications []object) {
 	if d := r.Driver; d != nil && !s.Private {
 		notify("note", file, strings.Join(append([]string{c.Say("check-output.driver", "file", r.File), d.Source}, d.Assumptions...), "\n"))
 	}
-	if r.Error != nil && r.Tolerated {
+	if r.Dismissed {
+		notify("note", r.Error.Position, quote(r.Error.Message))
+	} else if r.Error != nil && r.Tolerated {
 		notify("warning", r.Error.Position, quote(r.Error.Message))
 	} else if r.Error != nil {
 		notify("error", r.Error.Position, quote(r.Error.Message))

@@ -53,20 +53,29 @@ func Summary(c phrase.Catalog, r *Result) string {
 	return summary
 }
 
+func countFindings(results []*Result) (findings tally) {
+	for _, r := range results {
+		for i := range r.Findings {
+			if f := &r.Findings[i]; !f.repeated {
+				findings.add(f)
+			}
+		}
+	}
+	return findings
+}
+
+// Warnings counts the warnings that are neither allowed nor repeated.
+func Warnings(results ...*Result) int { return countFindings(results).warnings }
+
 // Totals sums up a check of several files. searched is the number of source files in its folders.
 func (t Text) Totals(results []*Result, searched int) string {
-	var findings tally
+	findings := countFindings(results)
 	var checked, incomplete int
 	for _, r := range results {
 		if !r.Unanswered() {
 			checked++
 			if r.Incomplete() {
 				incomplete++
-			}
-		}
-		for i := range r.Findings {
-			if f := &r.Findings[i]; !f.repeated {
-				findings.add(f)
 			}
 		}
 	}

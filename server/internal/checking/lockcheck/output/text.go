@@ -3,6 +3,7 @@ package output
 import (
 	"path/filepath"
 	"slices"
+	"strconv"
 	"strings"
 
 	"lockstep/server/internal/checking/lockcheck"
@@ -101,10 +102,7 @@ func (t Text) Finding(f *Finding) []string {
 // Conclusion returns the lines that follow a result's findings.
 func (t Text) Conclusion(r *Result) (lines []string) {
 	if r.Error != nil && r.Found {
-		at, message := r.Error.Position, r.Error.Message
-		if filepath.Clean(at.File) != filepath.Clean(r.File) { // that import may have a result of its own
-			at, message = Position{File: r.File}, t.say("elsewhere", "message", message, "position", at.String())
-		}
+		at, message := t.refusal(r)
 		lines = append(lines, t.diagnostic(at, "not checked", yellow, message))
 	}
 	for _, n := range r.Notes {
@@ -144,6 +142,50 @@ func (t Text) Conclusion(r *Result) (lines []string) {
 		if !t.Verbose && !t.Serving || r.Driver == nil || !slices.Contains(r.Driver.Assumptions, caveat) {
 			lines = append(lines, t.indented(1, t.say("caveat", "text", caveat))...)
 		}
+	}
+	return lines
+}
+
+// refusal says why a found file was not checked, at a position in that file.
+func (t Text) refusal(r *Result) (at Position, message string) {
+	if at, message = r.Error.Position, r.Error.Message; filepath.Clean(at.File) != filepath.Clean(r.File) { // that import may have a result of its own
+		return Position{File: r.File}, t.say("elsewhere", "message", message, "position", at.String())
+	}
+	return at, message
+}
+
+// Refusals lists the deferred results. Files that were refused for one reason share its message.
+func (t Text) Refusals(results []*Result) (lines []string) {
+	var messages []string
+	groups := make(map[string][]*Result)
+	for _, r := range results {
+		if r.Deferred() {
+			_, message := t.refusal(r)
+			if groups[message] = append(groups[message], r); len(groups[message]) == 1 {
+				messages = append(messages, message)
+			}
+		}
+	}
+	for _, message := range messages {
+		for i, r := range groups[message] {
+			if at, _ := t.refusal(r); i == 0 || t.Verbose || len(r.Notes) > 0 {
+				lines = append(lines, t.Conclusion(r)...)
+			} else {
+				lines = append(lines, t.indented(1, t.say("same-reason", "position", at.String()))...)
+			}
+		}
+	}
+	return lines
+}
+
+// Dismissals counts the dismissed results, or lists them if the text is verbose.
+func (t Text) Dismissals(dismissed []*Result) (lines []string) {
+	if len(dismissed) > 0 && !t.Verbose {
+		return []string{t.Hint("dismissed-hint", "n", strconv.Itoa(len(dismissed)))}
+	}
+	for _, r := range dismissed {
+		at, message := t.refusal(r)
+		lines = append(lines, t.diagnostic(at, "note", cyan, message))
 	}
 	return lines
 }
@@ -228,4 +270,4 @@ func (t Text) replay(r Replay) string {
 }
 
 // Hint renders a remark that follows all results.
-func (t Text) Hint(key string) string { return t.paint(dim, t.say(key)) }
+func (t Text) Hint(key string, args ...string) string { return t.paint(dim, t.say(key, args...)) }

@@ -1,0 +1,237 @@
+package lockfinder
+
+import (
+	"slices"
+	"strings"
+
+	"github.com/evanw/esbuild/pkg/api"
+
+	"lockstep/server/internal/program/bundle"
+	"lockstep/server/internal/program/jsscan"
+)
+
+// code is a file's text without comments, types and optional white space, so that none of them can
+// affect the search.
+type code struct {
+	text    string
+	tokens  jsscan.List
+	closing []int // by token: the index of the bracket that closes it, or its own index
+
+	file     *declaration              // encloses all others
+	within   []*declaration            // by token: the innermost declaration
+	declared map[string][]*declaration // by name
+	imports  map[string]string         // the specifier of each imported name
+}
+
+// A declaration gives a name to a function, a class, or a value that outlives a call.
+type declaration struct {
+	name        string
+	kind        declarationKind
+	first, last int // tokens
+	parent      *declaration
+}
+
+type declarationKind int
+
+const (
+	fileKind declarationKind = iota
+	functionKind
+	classKind
+	variableKind // at the top level
+	propertyKind // as in server.lock = ...
+)
+
+func parse(text string) *code {
+	c := &code{text: normalize(text), declared: make(map[string][]*declaration), imports: make(map[string]string)}
+	c.tokens = jsscan.Tokens(c.text)
+	c.matchBrackets()
+	c.readDeclarations()
+	c.readImports()
+	return c
+}
+
+// normalize returns text that does not parse unchanged. The check reports its error.
+func normalize(text string) string {
+	nested := bundle.Bundle{Files: []bundle.File{{Source: text}}}
+	if nested.CheckNesting() != nil {
+		return text
+	}
+	for _, loader := range []api.Loader{api.LoaderTS, api.LoaderTSX} {
+		result := api.Transform(text, api.TransformOptions{
+			Loader: loader, MinifyWhitespace: true, LegalComments: api.LegalCommentsNone,
+			TsconfigRaw: `{"compilerOptions":{"experimentalDecorators":true,"preserveValueImports":true}}`,
+		})
+		if len(result.Errors) == 0 {
+			return string(result.Code)
+		}
+	}
+	return text
+}
+
+func (c *code) matchBrackets() {
+	c.closing = make([]int, len(c.tokens))
+	var open []int
+	for i, token := range c.tokens {
+		if c.closing[i] = i; token.Nesting() > 0 {
+			open = append(open, i)
+		} else if n := len(open); token.Nesting() < 0 && n > 0 {
+			c.closing[open[n-1]], open = i, open[:n-1]
+		}
+	}
+}
+
+// after returns the index that follows a token, or the brackets that it opens.
+func (c *code) after(i int) int {
+	if i >= len(c.tokens) {
+		return len(c.tokens)
+	}
+	return c.closing[i] + 1
+}
+
+var blockKeywords = []string{"if", "for", "while", "switch", "catch", "with", "function", "async", "await"}
+
+func (c *code) readDeclarations() {
+	t := c.tokens
+	ends := make([]int, len(t)+1) // by token: the index after the expression that starts there
+	ends[len(t)] = len(t)
+	for i, token := range slices.Backward(t) {
+		if ends[i] = ends[c.after(i)]; token.Text == "," || token.Text == ";" || token.Nesting() < 0 {
+			ends[i] = i
+		}
+	}
+	c.file, c.within = &declaration{last: len(t) - 1}, make([]*declaration, len(t))
+	current, depth := c.file, 0
+	for i, token := range t {
+		for i > current.last {
+			current = current.parent
+		}
+		if depth += token.Nesting(); token.Kind == jsscan.Name {
+			if kind, end := c.declarationAt(i, depth, ends); end > i {
+				current = &declaration{token.Text, kind, i, min(end-1, current.last), current}
+				c.declared[token.Text] = append(c.declared[token.Text], current)
+			}
+		}
+		c.within[i] = current
+	}
+}
+
+// declarationAt returns what the name at i declares, and the index after it. That is 0 if the name
+// declares nothing.
+func (c *code) declarationAt(i, depth int, ends []int) (kind declarationKind, end int) {
+	t := c.tokens
+	assigned := t.Match(i+1, "=") && !t.Match(i+2, "=")
+	switch {
+	case t.Match(i-1, "class") && t[i].Text != "extends":
+		const maxHeritage = 20 // tokens and brackets between a class's name and its body
+		for at, n := i+1, 0; n < maxHeritage; at, n = c.after(at), n+1 {
+			if t.Match(at, "{") {
+				return classKind, c.after(at)
+			}
+		}
+	case t.Match(i+1, "(") && t.Match(c.after(i+1), "{") && !slices.Contains(blockKeywords, t[i].Text):
+		return functionKind, c.after(c.after(i + 1))
+	case assigned && t.Match(i+2, "class"):
+		return classKind, ends[i+2]
+	case (assigned || t.Match(i+1, ":") && (t.Match(i-1, "{") || t.Match(i-1, ","))) && c.startsFunction(i+2):
+		return functionKind, ends[i+2]
+	case assigned && t.IsMember(i):
+		return propertyKind, ends[i+2]
+	case assigned && depth == 0:
+		return variableKind, ends[i+2]
+	}
+	return fileKind, 0
+}
+
+func (c *code) startsFunction(i int) bool {
+	return c.tokens.Match(i, "async") || c.tokens.Match(i, "function") || c.tokens.Match(c.after(i), "=>")
+}
+
+func (c *code) readImports() {
+	t := c.tokens
+	for i, token := range t {
+		specifier, ok := token.Literal()
+		if !ok || !t.Match(i-1, "from") && !t.Match(i-2, "require", "(") && !t.Match(i-2, "import", "(") {
+			continue
+		}
+		for at := i - 1; at >= 0 && t[at].Kind != jsscan.String && !slices.Contains([]string{";", "const", "let", "var"}, t[at].Text); at-- {
+			if t.Match(at, "import") && !t.Match(at+1, "(") || t.Match(at, "export") {
+				break
+			} else if t[at].Kind == jsscan.Name && !slices.Contains([]string{"from", "require", "import", "await", "as", "new", "this"}, t[at].Text) {
+				c.imports[t[at].Text] = specifier
+			}
+		}
+	}
+}
+
+// isCall reports whether the token at i names a function that is called there.
+func (c *code) isCall(i int) bool {
+	t := c.tokens
+	return t[i].Kind == jsscan.Name && (t.Match(i+1, "(") || t.Match(i+1, "?.", "(")) && !t.Match(i-1, "new") && !c.declares(i)
+}
+
+// declares reports whether the token at i is the name of a declaration.
+func (c *code) declares(i int) bool { return c.within[i] != c.file && c.within[i].first == i }
+
+// receiver returns the name before the dot that precedes a token, or "".
+func (c *code) receiver(i int) string {
+	if name := c.tokens.At(i - 2); c.tokens.IsMember(i) && name.Kind == jsscan.Name {
+		return name.Text
+	}
+	return ""
+}
+
+// find returns the tokens at which a pattern's matches end.
+func (c *code) find(p pattern, lower string) (found []int) {
+	if !p.mayMatch(lower) {
+		return nil
+	}
+	for _, match := range p.expression.FindAllStringIndex(c.text, -1) {
+		i, _ := slices.BinarySearchFunc(c.tokens, match[1], func(t jsscan.Token, end int) int { return t.End() - end })
+		if i < len(c.tokens) { // otherwise it is in a comment of a file that does not parse
+			found = append(found, i)
+		}
+	}
+	return found
+}
+
+func (c *code) textOf(d *declaration) string {
+	return c.text[c.tokens[d.first].Offset:c.tokens[d.last].End()]
+}
+
+// outermostFunction returns the file itself for a token that is in no named function.
+func (c *code) outermostFunction(i int) *declaration {
+	found := c.file
+	for d := c.within[i]; d != nil; d = d.parent {
+		if d.kind == functionKind {
+			found = d
+		}
+	}
+	return found
+}
+
+// reaching returns the declarations that contain one of the tokens, or that mention such a
+// declaration by name.
+func (c *code) reaching(tokens []int) map[*declaration]bool {
+	reached := make(map[*declaration]bool)
+	if len(tokens) == 0 {
+		return reached
+	}
+	mentions := make(map[string][]int)
+	for i, token := range c.tokens {
+		// The names of commands would connect any two functions that use a Map.
+		if token.Kind == jsscan.Name && c.declared[token.Text] != nil && !c.declares(i) && (!isCommonMember(token.Text) || c.receiver(i) == "this") {
+			mentions[token.Text] = append(mentions[token.Text], i)
+		}
+	}
+	for queue := slices.Clone(tokens); len(queue) > 0; queue = queue[1:] {
+		for d := c.within[queue[0]]; d != c.file && !reached[d]; d = d.parent {
+			reached[d], queue = true, append(queue, mentions[d.name]...)
+			delete(mentions, d.name)
+		}
+	}
+	return reached
+}
+
+func isCommonMember(name string) bool {
+	return slices.Contains([]string{"set", "del", "delete", "add", "exports", "constructor"}, strings.ToLower(name))
+}
