@@ -9,6 +9,12 @@ const METHOD = "method";
 /** A trial records each kind of event this often for one site or stand-in. */
 const MAX_RECORDS = 12;
 
+/** A trial stops a client that has begun this many awaits in one second without recording anything. */
+const MAX_FRUITLESS_AWAITS = 300;
+
+/** Longer than any trial. */
+const STOP_MS = 60_000;
+
 const START_TIMEOUT_MS = 200;
 
 /** The globals that a business function may use and that Lockstep lacks. */
@@ -77,6 +83,7 @@ module.exports = function install(sites) {
   let leads = false;
   let doubts = false;
   let unworked = 0;
+  let worked = false;
   /** @type {unknown} */
   let discriminant;
 
@@ -143,6 +150,7 @@ module.exports = function install(sites) {
       const result = standIn(sites.awaitText(label) || label);
       if (!work.has(label) || (options.once && unworked === 0)) return Promise.resolve(evaluated(label, result, true));
       unworked = Math.max(unworked - 1, 0);
+      worked = true;
       sites.flush();
       const waiting = listeners.splice(0);
       const done = require("./lockstep.cjs").work().finally(() => respond(waiting));
@@ -297,12 +305,25 @@ module.exports = function install(sites) {
         const schedule = Reflect.get(globalThis, name);
         Reflect.set(globalThis, name, (/** @type {unknown[]} */ ...args) => (settings.record("scheduled"), schedule(...args)));
       }
+      let fruitless = 0;
+      let since = 0;
+      // A busy loop shows nothing new, and would go on until a limit on CPU time. A rival may retry freely.
+      const stopIfSpinning = () => {
+        if (++fruitless === 1) since = host.now();
+        if (fruitless < MAX_FRUITLESS_AWAITS) return;
+        fruitless = 0;
+        if (host.now() - since > 1000 || !(leads || worked)) return;
+        sites.flush();
+        host.block(STOP_MS);
+      };
       settings.record = (kind, label = "", text = "", outcome = false) => {
         const key = `${kind} ${label}`;
         const count = (counts.get(key) ?? 0) + 1;
         const wanted = kind === "awaited" ? latest !== kind : count <= (kind === "converted" || kind === "called" ? 2 : MAX_RECORDS);
         counts.set(key, count);
         if (wanted) sites.record((latest = kind), label, text, outcome);
+        if (kind === "began" && wanted) fruitless = 0;
+        else if (kind === "began") stopIfSpinning();
       };
     },
   };
