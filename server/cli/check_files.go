@@ -33,13 +33,12 @@ type checkedFiles struct {
 
 // checkedFile is the outcome of checking one file.
 type checkedFile struct {
-	name     string
-	found    bool                // a search of a folder chose it
-	evidence lockfinder.Evidence // why it did; 0 if the file could not be read
-	uses     string              // see [lockfinder.File]
-	program  string              // "" if the file could not be read
-	outcome  *filecheck.Outcome  // nil if the file could not be read
-	err      error
+	name    string
+	found   bool               // a search of a folder chose it
+	choice  lockfinder.File    // why it did; zero if the file could not be read
+	program string             // "" if the file could not be read
+	outcome *filecheck.Outcome // nil if the file could not be read
+	err     error
 }
 
 // hasNoLock reports whether running the file showed no lock.
@@ -51,7 +50,7 @@ func (f *checkedFile) hasNoLock() bool {
 // missedLock reports whether the runs of a caller never got to the lock that it seems to use.
 func (f *checkedFile) missedLock() bool {
 	refusal, ok := errors.AsType[*driver.Refusal](f.err)
-	return ok && refusal.Kind == driver.NoLock && refusal.Line == 0 && f.evidence == lockfinder.Caller
+	return ok && refusal.Kind == driver.NoLock && refusal.Line == 0 && f.choice.Evidence == lockfinder.Caller
 }
 
 // unusedVariables returns the names of the NAME=VALUE settings that occur in no checked program,
@@ -193,7 +192,7 @@ func (c *checkCommand) listFiles(env *environment, searching func(folder string)
 		})
 		for _, f := range result.Files {
 			if isNew(f.Path) {
-				checked.files = append(checked.files, &checkedFile{name: f.Path, found: true, evidence: f.Evidence, uses: f.Uses})
+				checked.files = append(checked.files, &checkedFile{name: f.Path, found: true, choice: f})
 			}
 		}
 		for _, f := range result.Unread {
@@ -219,7 +218,7 @@ func (f *checkedFile) check(ctx context.Context, job filecheck.Job, workers *pro
 		f.err = withoutPath(f.err)
 		return
 	}
-	job.Program = f.program
+	job.Program, job.Unrelated = f.program, f.choice.Unrelated
 	f.outcome, f.err = filecheck.Check(ctx, job, player)
 }
 

@@ -78,13 +78,13 @@ func (p *checkPrinter) record(f *checkedFile, link func(run.Run) string) {
 		}
 		p.builder.AddError(result, f.err)
 	}
-	if f.missedLock() && f.uses != "" {
-		result.Error.Message = p.builder.Phrases.Say("check-output.missed-lock", "file", f.uses)
+	if f.missedLock() && f.choice.Uses != "" {
+		result.Error.Message = p.builder.Phrases.Say("check-output.missed-lock", "file", f.choice.Uses)
 	} else if f.missedLock() {
 		result.Error.Message = p.builder.Phrases.Say("check-output.missed-lock.package")
 	}
-	result.Tolerated = result.Unanswered() && (f.found && (f.evidence != lockfinder.Definition || f.hasNoLock()) || !f.found && f.err == nil)
-	if result.Dismissed = f.evidence == lockfinder.Suspected && f.hasNoLock(); result.Dismissed {
+	result.Tolerated = result.Unanswered() && (f.found && (f.choice.Evidence != lockfinder.Definition || f.hasNoLock()) || !f.found && f.err == nil)
+	if result.Dismissed = f.choice.Evidence == lockfinder.Suspected && f.hasNoLock(); result.Dismissed {
 		p.dismissed = append(p.dismissed, result)
 		return
 	}

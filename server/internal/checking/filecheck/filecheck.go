@@ -36,6 +36,8 @@ type Job struct {
 	Client           string // the Redis client package, as NAME or NAME@MAJOR
 	Acquire, Release string // the names of the lock's functions
 
+	Unrelated []string // see [driver.Options]
+
 	// Env holds environment variables. Their values become part of every program and replay in
 	// the outcome.
 	Env map[string]string
@@ -145,7 +147,7 @@ func prepare(ctx context.Context, job Job, player Player) (*driver.Plan, error) 
 	if files.Production = files.Production || !job.AsIs; len(job.Env) > 0 {
 		files.Env = job.Env
 	}
-	options := driver.Options{Own: job.Driver, Permits: job.Permits, Client: job.Client, Acquire: job.Acquire, Release: job.Release}
+	options := driver.Options{Own: job.Driver, Permits: job.Permits, Client: job.Client, Acquire: job.Acquire, Release: job.Release, Unrelated: job.Unrelated}
 	return driver.PrepareAll(ctx, files.Program(), options, player)
 }
 

@@ -31,6 +31,15 @@ type offer struct {
 	named     map[string]declarationKind
 }
 
+func (o *offer) hasClassIn(s *source) bool {
+	for name := range s.names {
+		if kind := o.named[name]; kind == classKind || kind == variableKind { // a decorated class becomes a variable
+			return true
+		}
+	}
+	return false
+}
+
 // findCallers raises the evidence of the sources that use another's lock.
 func findCallers(ctx context.Context, sources []*source) error {
 	p := &project{
@@ -185,7 +194,8 @@ func (p *project) calledLock(s *source, i int, linked []*source) *source {
 	}
 	for _, lock := range linked {
 		_, isOffered := p.offers[lock].named[receiver]
-		if p.offers[lock].functions[name] || lock.opaque && (isOffered && c.imports[receiver] != "" || acquires && (onLock || !isSpecific(name))) {
+		// A class may inherit the method.
+		if p.offers[lock].functions[name] || acquires && !isSpecific(name) && p.offers[lock].hasClassIn(s) || lock.opaque && (isOffered && c.imports[receiver] != "" || acquires && (onLock || !isSpecific(name))) {
 			return lock
 		}
 	}

@@ -182,11 +182,8 @@ func (c *code) receiver(i int) string {
 
 // find returns the tokens at which a pattern's matches end.
 func (c *code) find(p pattern, lower string) (found []int) {
-	if !p.mayMatch(lower) {
-		return nil
-	}
-	for _, match := range p.expression.FindAllStringIndex(c.text, -1) {
-		i, _ := slices.BinarySearchFunc(c.tokens, match[1], func(t jsscan.Token, end int) int { return t.End() - end })
+	for _, end := range p.ends(c.text, lower) {
+		i, _ := slices.BinarySearchFunc(c.tokens, end, func(t jsscan.Token, end int) int { return t.End() - end })
 		if i < len(c.tokens) { // otherwise it is in a comment of a file that does not parse
 			found = append(found, i)
 		}

@@ -9,7 +9,7 @@ import (
 )
 
 // A pattern is a regular expression for normalized code. Every match contains one of its
-// lower-case hints, and looking for those is much faster than running the expression.
+// lower-case hints, so the expression, which is far slower, runs only around those.
 type pattern struct {
 	expression *regexp.Regexp
 	hints      []string
@@ -23,14 +23,41 @@ func (p pattern) mayMatch(lower string) bool {
 	return slices.ContainsFunc(p.hints, func(hint string) bool { return strings.Contains(lower, hint) })
 }
 
+// ends returns the offset after each match.
+func (p pattern) ends(text, lower string) (offsets []int) {
+	const before, after = 64, 96 // how far a match may extend from the start of its hint
+	var hints []int
+	for _, hint := range p.hints {
+		for at := 0; ; at++ {
+			i := strings.Index(lower[at:], hint)
+			if i < 0 {
+				break
+			}
+			at += i
+			hints = append(hints, at)
+		}
+	}
+	slices.Sort(hints)
+	for len(hints) > 0 {
+		start, end := max(hints[0]-before, 0), hints[0]+after
+		for ; len(hints) > 0 && hints[0]-before <= end; hints = hints[1:] {
+			end = hints[0] + after
+		}
+		for _, match := range p.expression.FindAllStringIndex(text[start:min(end, len(text))], -1) {
+			offsets = append(offsets, start+match[1])
+		}
+	}
+	return offsets
+}
+
 var (
 	conditionalWrite = newPattern("(?i)[\"'`]f?nx\\\\?[\"'`]|[{,]\\s*nx\\s*[:,}]|\\bh?setnx|\\.setIf(Not|Absent)", "nx", ".setif")
-	scriptedDeletion = newPattern(`(?i)redis\.p?call\(\s*\\?["']del\b`, "call(")
+	scriptedDeletion = newPattern(`(?i)redis\.p?call\(\s*\\?["']del\b`, "redis.call(", "redis.pcall(")
 	redisName        = newPattern(`(?i)redis|valkey|\bkv\b|cache(service|manager|client)|\.(multi|p?setex|pexpire)\(`, ".multi(", "setex(", ".pexpire(", "redis", "valkey", "kv", "cacheservice", "cachemanager", "cacheclient")
 
-	plainWrite = newPattern(`(?i)\.(p?setex|set|getset|incr|eval|evalsha|zadd|sadd|hset|defineCommand|sendCommand)(Async)?\(`, "set", ".incr", ".eval", "add", "command")
+	plainWrite = newPattern(`(?i)\.(p?setex|set|getset|incr|eval|evalsha|zadd|sadd|hset|defineCommand|sendCommand)(Async)?\(`, ".set(", ".setasync", "setex", ".getset", ".hset", ".incr", ".eval", ".zadd", ".sadd", "command(", "commandasync")
 	deletion   = newPattern(`(?i)\.(del|delete|unlink|decr|eval|evalsha|zrem|srem|hdel|getdel|defineCommand)(Async)?\(|\.p?expire(Async)?\([^,()]+,-?[01]\b|\(\[?["'](h?del|delex|unlink)["']`,
-		"del", "unlink", ".decr", ".eval", "rem", ".definecommand", "expire")
+		".del", "del\"", "del'", "delex", ".hdel", ".getdel", "unlink", ".decr", ".eval", ".zrem", ".srem", ".definecommand", "expire(", "expireasync")
 
 	// awaitedWrite tells a store behind an interface from a Map.
 	awaitedWrite = newPattern(`await [\w$.#]+\.(set|incr)\w*\(`, ".set", ".incr")
@@ -89,7 +116,7 @@ func weighCommands(fileName string, c *code, lower string) (Evidence, []int) {
 	if namesLock(fileName) && strings.Contains(lower, ".lua") {
 		return Named, c.allCalls()
 	}
-	usesRedis := c.find(redisName, lower) != nil
+	usesRedis := strings.Contains(lower, "redis") || c.find(redisName, lower) != nil
 	if conditional == nil && !usesRedis {
 		return none, nil
 	}

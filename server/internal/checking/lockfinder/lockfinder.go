@@ -38,6 +38,10 @@ type File struct {
 	Path     string // starts with the folder's path as it was given
 	Evidence Evidence
 	Uses     string // for a caller: the path of a file whose lock it uses, or "" for a package's
+
+	// Unrelated lists the functions of a caller or a suspect that lead to no lock, as far as the search
+	// can tell. Trying them all would take most of a large file's check.
+	Unrelated []string
 }
 
 // Unread is a file or folder that the search could not read. It may hold a lock.
@@ -86,11 +90,14 @@ func Search(ctx context.Context, folder string, exclude []string) (*Result, erro
 		return nil, err
 	}
 	for _, s := range sources {
-		if s.uses != nil {
-			result.Files = append(result.Files, File{s.path, s.evidence, s.uses.path})
-		} else if s.evidence != none {
-			result.Files = append(result.Files, File{s.path, s.evidence, ""})
+		if s.evidence == none {
+			continue
 		}
+		f := File{Path: s.path, Evidence: s.evidence, Unrelated: s.unrelatedFunctions()}
+		if s.uses != nil {
+			f.Uses = s.uses.path
+		}
+		result.Files = append(result.Files, f)
 	}
 	slices.SortFunc(result.Unread, func(a, b Unread) int { return strings.Compare(a.Path, b.Path) })
 	return result, nil

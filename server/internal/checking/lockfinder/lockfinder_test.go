@@ -147,6 +147,18 @@ func TestCallers(t *testing.T) {
 	}
 }
 
+func TestUnrelatedFunctions(t *testing.T) {
+	result, err := Search(t.Context(), writeFiles(t, map[string]string{
+		"lock.js": lock + "\nexport function other() {}",
+		"orders.js": `import { acquireLock } from './lock.js'
+			export class Orders { async pay() { await acquireLock() } retry() { return this.pay() } list() { redis.set('k', 1) } }
+			export const once = () => redis.set('k', 1, 'NX'), total = () => 1`,
+	}), nil)
+	if err != nil || len(result.Files) != 2 || result.Files[0].Unrelated != nil || !slices.Equal(result.Files[1].Unrelated, []string{"list", "total"}) {
+		t.Errorf("got %+v, %v", result, err)
+	}
+}
+
 func TestSkippedFiles(t *testing.T) {
 	files := map[string]string{
 		".git/HEAD": "", ".gitignore": "dist/\r\n*.gen.js\n!kept.gen.js\n/top.js\n", "app/.gitignore": "local.js",

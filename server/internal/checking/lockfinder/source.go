@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 
 	"golang.org/x/text/encoding/unicode"
@@ -64,6 +65,22 @@ func readText(file string) (string, error) {
 		data, err = unicode.UTF16(unicode.LittleEndian, unicode.UseBOM).NewDecoder().Bytes(data)
 	}
 	return string(data), err
+}
+
+// unrelatedFunctions returns [File.Unrelated].
+func (s *source) unrelatedFunctions() (names []string) {
+	if s.evidence != Caller && s.evidence != Suspected || s.acquires == nil || namesLock(filepath.Base(s.path)) {
+		return nil
+	}
+	c := s.code()
+	related := c.reaching(slices.Concat(s.acquires, c.find(conditionalWrite, lowerASCII(c.text))))
+	for name, declarations := range c.declared {
+		if !namesLock(name) && !slices.ContainsFunc(declarations, func(d *declaration) bool { return related[d] || d.kind != functionKind }) {
+			names = append(names, name)
+		}
+	}
+	slices.Sort(names)
+	return names
 }
 
 func (s *source) code() *code {

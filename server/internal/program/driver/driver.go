@@ -48,6 +48,9 @@ type Options struct {
 
 	// Acquire and Release name the functions to call, as NAME or OBJECT.NAME.
 	Acquire, Release string
+
+	// Unrelated names functions that lead to no lock, and so need no trial.
+	Unrelated []string
 }
 
 // Plan holds the ways through a file that each need a check.

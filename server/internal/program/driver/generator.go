@@ -138,7 +138,7 @@ func (g *generator) chooseTargets() ([]target, *Refusal) {
 			return nil, &Refusal{Kind: CannotDrive, Reason: text("refuse.unknown-function", "name", name, "names", cmp.Or(strings.Join(names, ", "), "-"))}
 		}
 	}
-	targets := findTargets(g.outline)
+	targets := slices.DeleteFunc(findTargets(g.outline), func(t target) bool { return slices.Contains(g.options.Unrelated, t.acquire.Name) })
 	if g.options.Acquire != "" {
 		targets = slices.DeleteFunc(all, func(t target) bool { return !t.isCalled(g.options.Acquire) })
 	}

@@ -86,7 +86,8 @@ func (g *generator) inlineTargets() (found []inlineTarget) {
 			}
 		}
 		inDecorator := slices.ContainsFunc(t.chain[:len(t.chain)-1], func(f *sites.Function) bool { return f.Decorator })
-		if reachable && all[i].Locks && !inDecorator && (g.options.Acquire == "" || t.isCalled(g.options.Acquire)) {
+		unrelated := slices.ContainsFunc(t.chain, func(f *sites.Function) bool { return slices.Contains(g.options.Unrelated, f.Name) })
+		if reachable && all[i].Locks && !inDecorator && !unrelated && (g.options.Acquire == "" || t.isCalled(g.options.Acquire)) {
 			found = append(found, t)
 		}
 	}

@@ -4,7 +4,6 @@
 package jsscan
 
 import (
-	"slices"
 	"strings"
 	"unicode"
 	"unicode/utf8"
@@ -174,6 +173,10 @@ type scanner struct {
 func scan(source string, emit func(Token)) {
 	s := &scanner{source: source}
 	for at := 0; at < len(source); {
+		if c := source[at]; c == ' ' || c == '\n' || c == '\t' {
+			at++
+			continue
+		}
 		r, size := utf8.DecodeRuneInString(source[at:])
 		if unicode.IsSpace(r) || r == '\ufeff' {
 			at += size
@@ -224,10 +227,17 @@ func (s *scanner) next(at int) (Kind, int) {
 	return Punct, 1
 }
 
-var (
-	beforeOperand   = strings.Fields("await case delete do else in instanceof new of return throw typeof void yield")
-	beforeCondition = []string{"if", "for", "while", "with"}
-)
+func precedesOperand(word string) bool {
+	switch word {
+	case "await", "case", "delete", "do", "else", "in", "instanceof", "new", "of", "return", "throw", "typeof", "void", "yield":
+		return true
+	}
+	return false
+}
+
+func precedesCondition(word string) bool {
+	return word == "if" || word == "for" || word == "while" || word == "with"
+}
 
 // follow updates the state after a token.
 func (s *scanner) follow(t Token) {
@@ -238,12 +248,12 @@ func (s *scanner) follow(t Token) {
 	switch {
 	case t.Kind == Template && strings.HasSuffix(t.Text, "${"):
 		s.open, s.operand = append(s.open, "${"), false
-	case t.Text == "(" && !s.operand && slices.Contains(beforeCondition, s.previous.Text):
+	case t.Text == "(" && !s.operand && precedesCondition(s.previous.Text):
 		s.open = append(s.open, s.previous.Text)
 	case t.Nesting() > 0:
 		s.open, s.operand = append(s.open, ""), false
 	case t.Kind == Name:
-		s.operand = s.previous.Text == "." || !slices.Contains(beforeOperand, t.Text) && !slices.Contains(beforeCondition, t.Text)
+		s.operand = s.previous.Text == "." || !precedesOperand(t.Text) && !precedesCondition(t.Text)
 	case t.Text == "!": // TypeScript's x! is still an operand
 		s.operand = s.operand && s.previous.End() == t.Offset
 	case t.Text == "++" || t.Text == "--":
@@ -277,8 +287,10 @@ func (s *scanner) delimited(at int) int {
 }
 
 func lineLength(text string) int {
-	if end := strings.IndexAny(text, "\r\n\u2028\u2029"); end >= 0 {
-		return end
+	for i := range len(text) {
+		if c := text[i]; c == '\n' || c == '\r' || c == "\u2028"[0] && (strings.HasPrefix(text[i:], "\u2028") || strings.HasPrefix(text[i:], "\u2029")) {
+			return i
+		}
 	}
 	return len(text)
 }
