@@ -191,6 +191,10 @@ func TestInjectedClasses(t *testing.T) {
 				export async function initRedis(url) { client = await createClient({url}).connect(); console.log(name) } export const get = () => client`,
 			"name.ts": "export const name = 'connected'",
 		}, calls: start + "await project.setUp(); console.log(await ping())", want: "connected; PONG"},
+		{name: "a client that is created on first use", files: project{
+			"lock.ts":  "import {getRedis} from './redis'; export const status = () => getRedis().status",
+			"redis.ts": "import Redis from 'ioredis'; let client; export const getRedis = () => (client ??= new Redis()); export function getSpareRedis() { console.log('unused') }",
+		}, calls: start + "await project.setUp(); await require('lockstep').sleep(100); console.log(status())", want: "ready"},
 		{name: "set-up without a top-level name", files: project{
 			"lock.ts": "import {get} from './a'; import b from './b'; export const ping = async () => [await get().ping(), await b.client.ping()].join()",
 			"a.js":    "let client; exports.connectRedis = async () => { client = await require('redis').createClient().connect() }; exports.get = () => client",

@@ -43,6 +43,8 @@ type module struct {
 	targets map[request]*module // nil for what is not a file of the project
 	asked   map[string]bool     // the exports that are needed
 
+	importsClient bool // set when it is added to the bundle
+
 	exportWords map[string]bool // nil until [module.mayExport] needs them
 	keptStars   []string        // the stars that remain after [reach.finish]
 }
@@ -181,7 +183,7 @@ func (r *reach) keep(m *module, d demand) (problem string) {
 	if r.code+m.size > maxCode {
 		return tooMuch
 	}
-	r.code += m.size
+	r.code, m.importsClient = r.code+m.size, createsClient
 	r.kept = append(r.kept, m)
 	index := r.add(m.path, m.file)
 	for _, st := range m.statements {
@@ -226,6 +228,18 @@ func (r *reach) importsClient(tokens jsscan.List) bool {
 }
 
 var setUpName = regexp.MustCompile(`(?i)^(init|connect|setup|start|boot|open)|^(redis|valkey|cache)(init|connect|setup|start)`)
+
+var clientGetter = regexp.MustCompile(`(?i)^(get|use|ensure)\w*(redis|valkey)(client|connection|instance)?$|^get(client|connection)$`)
+
+// addGetters lists the functions that may create a module's client when the code first calls them.
+func (r *reach) addGetters(m *module) {
+	f := &r.Files[r.indexes[m.path]]
+	for _, st := range m.statements {
+		if st.live && len(st.names) > 0 && clientGetter.MatchString(st.names[0]) && m.importsClient {
+			f.SetUp = append(f.SetUp, st.names[0])
+		}
+	}
+}
 
 // setsUp reports whether a declaration, in a file that imports a client, may be what a main program
 // calls to connect: a function with such a name, or a class or an instance, which may have such a method.

@@ -20,6 +20,7 @@ func (r *reach) finish() {
 	}
 	for _, m := range r.kept[1:] {
 		f := &r.Files[r.indexes[m.path]]
+		r.addGetters(m)
 		gone := func(specifier string) bool { return !r.present(m, specifier) }
 		f.Source, m.keptStars = withoutReexports(f.Source, gone), slices.DeleteFunc(slices.Clone(m.stars), gone)
 	}

@@ -13,6 +13,7 @@ const START_TIMEOUT_MS = 200;
 const FRAMEWORK_HOOKS = ["onModuleInit", "onApplicationBootstrap"];
 const OWN_HOOKS = ["init", "initialize", "connect"];
 const SET_UP = /^(init|connect|setup|boot|open)|^start(redis|client|$)|^(redis|valkey|cache)(init|connect|setup|start)/i;
+const GETS_CLIENT = /^(get|use|ensure)\w*(redis|valkey|client|connection)/i;
 const SETS_CLIENT = /^(set|use)(redis|valkey|cache|client)/i;
 
 /** @typedef {import("./host").Injection} Injection */
@@ -147,10 +148,13 @@ async function setUp() {
     const argument = () => (takesURL ? `redis://${host.nodes[0]}:6379` : standIn.create("redisOptions", `its caller ${host.notInProgram}`, ""));
     await runSteps([() => step.apply(owner, step.length === 0 ? [] : [argument()])], owner);
   }
-  for (const value of files().flatMap((file) => file.setUp)) {
+  const values = files().flatMap((file) => file.setUp);
+  for (const value of values) {
     if (isFunction(value) && (SET_UP.test(value.name) || setsClient(value) || /\.connect\(|createClient\)?\(/.test(String(value)))) await call(value);
     for (const name of setUpMethods(value).slice(0, 1)) await call(value[name], value);
   }
+  // In a running application, earlier requests have created a client that is made on first use.
+  for (const getter of values.filter((value) => isFunction(value) && GETS_CLIENT.test(value.name) && value.length === 0)) await call(getter);
   await start();
 }
 
