@@ -126,7 +126,8 @@ func TestBriefStaysBrief(t *testing.T) {
 	} {
 		out, _ := runAndCapture(t, append([]string{"run", lockProgram(t, tt.source), "--brief"}, strings.Fields(tt.flags)...)...)
 		wantOutput(t, out, tt.want, "Run without --brief")
-		if lines := strings.Count(out, "\n"); lines > 42 || strings.Count(out, "prints: retry") > 2 {
+		const legendLines = 5
+		if lines := strings.Count(out, "\n"); lines > 42+legendLines || strings.Count(out, "prints: retry") > 2 {
 			t.Errorf("%d lines:\n%s", lines, out)
 		}
 	}
