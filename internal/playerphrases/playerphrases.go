@@ -23,7 +23,8 @@ func Select(all phrase.Catalog) phrase.Catalog {
 func serverOnly(key string) bool {
 	topic, rest, _ := strings.Cut(key, ".")
 	switch topic {
-	case "site", "ask", "explore", "model", "editor", "demo", "live", "challenge", "compare", "input", "glossary", "goal", "room":
+	case "site", "ask", "explore", "model", "editor", "demo", "live", "challenge", "compare", "input", "glossary", "goal", "room",
+		"check", "check-output", "driver", "feedback", "grading":
 		return true
 	case "verdict":
 		return !slices.Contains(trace.Outcomes, rest)

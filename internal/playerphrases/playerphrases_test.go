@@ -9,7 +9,7 @@ import (
 func TestSelect(t *testing.T) {
 	for key, want := range map[string]bool{
 		"verdict.ok": true, "verdict.broken": true, "viewer.pending": true, "event.end": true,
-		"verdict.head.held": false, "verdict.pending": false, "compare.equal": false, "site.home": false,
+		"verdict.head.held": false, "verdict.pending": false, "compare.equal": false, "site.home": false, "check.skip.no-ttl": false,
 	} {
 		all := phrase.Catalog{key: "text"}
 		if got := Select(all).Has(key); got != want || !all.Has(key) {
