@@ -161,16 +161,6 @@ func (c *Chart) Position() (int, bool) {
 	return int(c.frame.position(m.at, 1000)), true
 }
 
-// Fits reports whether the frame's scales have room for everything that happens in the run.
-func (c *Chart) Fits() bool {
-	for _, m := range c.moments {
-		if !m.optional && (m.at < c.frame.From || m.at > c.frame.To) {
-			return false
-		}
-	}
-	return c.pile == nil || c.pile.height(&c.frame) <= c.frame.count
-}
-
 // fit sets the scales. The slider's moment ranges from low to high, if high is not 0.
 func (f *Frame) fit(charts []*Chart, runs *Runs, low, high trace.Time) {
 	from, to := never, high

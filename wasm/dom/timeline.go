@@ -42,10 +42,6 @@ func (f *figure) chartOf(c *cachedChart, p *player.Player, encoded string) *time
 		frame.Local = o.Detail == scene.DetailMutex
 		frame.Pile = o.Detail == scene.DetailLoad || !o.Detail.Traffic() && scene.ViewOf(events[0]) == scene.DetailLoad
 		c.key, c.chart = key, timechart.New(events, o.Words, frame)
-		if f.stageView != nil && frame.To > 0 && f.labels[0] == "" && !c.chart.Fits() { // a fault has made the run longer
-			frame.To = 0
-			c.chart = timechart.New(events, o.Words, frame)
-		}
 	}
 	return c.chart
 }
