@@ -48,6 +48,11 @@ func (x *editorView) Lede() string {
 	return "editor.lede"
 }
 
+// Rebased returns text from the exercise's lesson with links that work on the code page.
+func (x *editorView) Rebased(text template.HTML) template.HTML {
+	return rebaseLinks(text, "lesson/", x.Exercise.Slug)
+}
+
 // Checkable reports whether the page offers the lock check and a driver.
 func (x *editorView) Checkable() bool { return x.Exercise == nil && !x.Traffic }
 

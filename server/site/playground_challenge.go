@@ -82,6 +82,11 @@ func newChallengeView(lang string, say phrase.Catalog, spec *stageSpec, grade st
 	return x
 }
 
+// Rebased returns text from the lesson with links that work on the challenge's page.
+func (x *challengeView) Rebased(text template.HTML) template.HTML {
+	return rebaseLinks(text, "../", x.Slug)
+}
+
 // Name returns the challenge's identifier, SLUG/ID.
 func (x *challengeView) Name() string { return x.Slug + "/" + x.ID }
 

@@ -69,6 +69,10 @@ func TestChallengesArePlayedInTheLesson(t *testing.T) {
 			eval[int](b, "("+inFrame(`[name="lock.wait"]`)+").selectedIndex = 1")
 			b.pressInFrame("[data-form=params] [type=submit]")
 			b.waitInFrame(".won a.btn-main")
+
+			// A link in the lesson's text leads to the other lesson, outside the frame.
+			b.navigate(f.address + "en/lesson/stuck-locks/on-call?inline")
+			b.wait(`(a => a?.target === "_top" && a.pathname === "/en/lesson/the-watchdog")(document.querySelector(".won p a"))`)
 		})
 	}
 }

@@ -24,7 +24,10 @@
   const setAddress = lockstep.address;
   lockstep.address = (/** @type {string} */ to) => setAddress(to, false);
 
-  for (const link of document.querySelectorAll(/** @type {"a"} */ (".result a"))) {
+  // A link in the lesson's text must not open a page inside the frame.
+  for (const link of document.querySelectorAll(/** @type {"a"} */ (".challenge a, .result p a"))) link.target = "_top";
+
+  for (const link of document.querySelectorAll(/** @type {"a"} */ (".result a.btn"))) {
     if (!frame?.closest("[data-block=challenge]")) link.remove();
     link.addEventListener("click", (event) => {
       event.preventDefault();
