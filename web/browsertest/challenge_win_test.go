@@ -45,7 +45,8 @@ func TestChallengeWinIsVisible(t *testing.T) {
 		}},
 		{"locks-and-idempotency/charge-twice", ".damaged", func(g stage) {
 			g.submitField("[name=time]", "2.004")
-			fault(g, "delay", "Message from A")
+			g.clickOn(".challenge [data-do=fault][data-arg=delay]")
+			g.waitOpen("menu") // only one message is in flight
 			g.chooseItem(mouse, "Delay", "30 s")
 		}},
 		{"redlock-in-five-steps/nobody-gets-in", ".store.off", func(g stage) {
