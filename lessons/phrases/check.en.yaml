@@ -241,6 +241,8 @@ check.gap.unawaited-call: "The call on line {line} is not awaited. If it returns
 check.gap.uncommitted: "Line {line} releases the lock inside a transaction. The next holder may read the data before that transaction commits."
 check.gap.closing-hook: "It depends on whether the framework calls {name} after the work has failed."
 check.gap.synchronous: "The code before the release on line {line} is synchronous. Lockstep does not know how long it takes, or whether it can throw, return early or leave work running."
+check.gap.stand-in-pair: "{name} ran only with stand-ins for its data and services. The real ones may decide what it does when Redis fails."
+check.gap.heartbeat: "The process has one token, never releases the lock, and keeps it by acquiring it again. That suits a leader election, but it does not keep two calls in one process apart."
 check.gap.owner-in-key: "The key contains {name}, and Lockstep gave every client the same value. Clients with different values do not exclude each other."
 check.gap.unknown-ttl: "The TTL may come from {name}, for which Lockstep made up a value. Give the real one with --env."
 check.unreached: "{call} seems to use the lock, but no probe ran it."

@@ -241,6 +241,8 @@ check.gap.unawaited-call: "Panggilan di baris {line} tidak ditunggu dengan await
 check.gap.uncommitted: "Baris {line} melepaskan kunci di dalam transaksi. Pemegang seterusnya mungkin membaca data sebelum transaksi itu di-commit."
 check.gap.closing-hook: "Ini bergantung pada sama ada rangka kerja memanggil {name} selepas kerja gagal."
 check.gap.synchronous: "Kod sebelum kunci dilepaskan pada baris {line} adalah segerak. Lockstep tidak tahu berapa lama ia berjalan, atau sama ada ia boleh melontar ralat, kembali awal atau meninggalkan kerja yang belum selesai."
+check.gap.stand-in-pair: "{name} hanya dijalankan dengan pengganti bagi data dan servisnya. Data dan servis sebenar mungkin menentukan tindakannya apabila Redis gagal."
+check.gap.heartbeat: "Proses ini mempunyai satu token, tidak pernah melepaskan kunci, dan mengekalkannya dengan memperolehnya semula. Cara ini sesuai untuk pemilihan ketua, tetapi tidak memberikan pengecualian bersama antara dua panggilan dalam satu proses."
 check.gap.owner-in-key: "Nama kunci mengandungi {name}, dan Lockstep memberi nilai yang sama kepada setiap klien. Klien dengan nilai yang berbeza tidak menghalang satu sama lain."
 check.gap.unknown-ttl: "TTL mungkin datang daripada {name}, yang nilainya direka oleh Lockstep. Berikan nilai sebenar dengan --env."
 check.unreached: "{call} nampaknya menggunakan kunci, tetapi tiada ujian yang menjalankannya."

@@ -241,6 +241,8 @@ check.gap.unawaited-call: "第 {line} 行的调用没有 await。如果它返回
 check.gap.uncommitted: "第 {line} 行在事务内部释放了锁。下一个持锁者可能在事务提交之前就读取数据。"
 check.gap.closing-hook: "这取决于业务逻辑失败后，框架是否还会调用 {name}。"
 check.gap.synchronous: "第 {line} 行释放锁之前的代码是同步的。Lockstep 不知道它的耗时，也不知道它是否会抛出异常、提前返回或留下未完成的任务。"
+check.gap.stand-in-pair: "{name} 运行时，其数据和服务都是替代实现。Redis 故障时它的行为可能取决于真实的数据和服务。"
+check.gap.heartbeat: "进程只有一个令牌，从不释放锁，而是靠再次加锁来续期。这适用于 leader 选举，但不能让同一进程内的两次调用互斥。"
 check.gap.owner-in-key: "键名中包含 {name}，而 Lockstep 给所有客户端传了相同的值。取值不同的客户端之间不会互斥。"
 check.gap.unknown-ttl: "过期时间可能来自 {name}，而它的值是 Lockstep 假设的。请用 --env 提供真实值。"
 check.unreached: "{call} 似乎操作了这把锁，但没有任何探测执行到它。"

@@ -30,6 +30,8 @@ func (c *checker) findDoubts(p *Path) (doubts []doubt, err error) {
 		switch {
 		case f.Doubt != nil:
 			question, at = lockcheck.NewText("doubt.skipped", "name", f.Doubt.Subject), f.Doubt.Position
+		case c.job.Driver == "" && len(f.SharedToken()) > 1 && strings.Contains(p.Source, ": "+inline.Quote(f.SharedToken())): // an option that the driver made up
+			question = lockcheck.NewText("gap.unknown-token", "name", f.SharedToken())
 		case tokenIsAbsent(p, f.SharedToken()):
 			question = lockcheck.NewText("doubt.token", "token", f.SharedToken())
 		case f.Severity == lockcheck.Error || aboutTTL(f.ID) || f.ID == lockcheck.OwnerOnlyRenewal || f.SaysNeverReleased():

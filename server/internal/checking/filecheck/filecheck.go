@@ -199,9 +199,9 @@ func (c *checker) checkPaths(paths []*Path) (*lockcheck.Report, error) {
 // leaveDriver moves the findings in a generated driver, which is not one of the user's files, to
 // the line that asks for the lock.
 func leaveDriver(r *lockcheck.Report) {
-	for i, f := range r.Findings {
-		if f.File == driver.File && r.Acquires.Line > 0 && r.Acquires.File != driver.File {
-			r.Findings[i].Position = r.Acquires
+	for i := range r.Findings {
+		if r.Acquires.Line > 0 && r.Acquires.File != driver.File {
+			r.Findings[i].Leave(driver.File, r.Acquires)
 		}
 	}
 }

@@ -41,6 +41,12 @@ func (c *checker) closeGaps(p *Path) error {
 			withdraw(r, lockcheck.HoldUntilDone, reason)
 		case driver.OwnerInKey:
 			withdraw(r, lockcheck.MutualExclusion, reason)
+		case driver.Heartbeat:
+			if i := slices.IndexFunc(r.Findings, lockcheck.Finding.SaysCallsReenter); i >= 0 {
+				withdrawFinding(r, r.Findings[i], reason)
+			}
+		case driver.StandInPair:
+			withdraw(r, lockcheck.FailClosed, reason)
 		case driver.ClosingHook:
 			withdraw(r, lockcheck.ReleaseOnError, reason)
 		case driver.Synchronous:

@@ -21,7 +21,9 @@ func (c *checker) addEvidence(h *history) {
 	}
 	var e coverage.Evidence
 	for _, mark := range h.marks {
-		e.Ran = append(e.Ran, mark.Place)
+		if !mark.Returned {
+			e.Ran = append(e.Ran, mark.Place)
+		}
 	}
 	for _, cmd := range h.commands {
 		if place := (coverage.Place{File: cmd.pos.File, Line: cmd.pos.Line}); cmd.onLock && !slices.Contains(e.OnLock, place) {
@@ -42,4 +44,9 @@ func (c *checker) sortedEvidence() coverage.Evidence {
 	slices.SortFunc(c.evidence.OnLock, byPlace)
 	slices.Sort(c.evidence.Keys)
 	return c.evidence
+}
+
+// returnedAfter reports whether a client's calls are known to have ended after an event.
+func (h *history) returnedAfter(who string, m moment) bool {
+	return m.happened() && slices.ContainsFunc(h.marks, func(mark coverage.Mark) bool { return mark.Returned && mark.Who == who && mark.Before > m.seq })
 }

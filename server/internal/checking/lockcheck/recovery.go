@@ -137,5 +137,7 @@ func (c *checker) probeWaiter() []result {
 		}
 		return []result{fail(CrashRecovery, "waiter", wait.pos, h.replay(at), "who", rival.id, "command", wait.ref(), "wait", limit)}
 	}
-	return []result{confirm(CrashRecovery, arrival != nil && !waits(), "waiter")}
+	// If a call lasts as long as its work, a refused one that has returned is no longer waiting.
+	gaveUp := arrival != nil && h.returnedAfter(rival.id, arrival.replied) && c.solo.returnedAfter(c.subject, c.section.leave)
+	return []result{confirm(CrashRecovery, arrival != nil && (!waits() || gaveUp), "waiter")}
 }

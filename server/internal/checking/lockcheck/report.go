@@ -100,6 +100,17 @@ func (f Finding) SaysNeverReleased() bool {
 	return f.ID == ReleaseAfterWork && slices.Contains([]string{"never", "forever", "permits"}, f.kind())
 }
 
+// SaysCallsReenter reports whether the finding is that a second call in the holder's process is admitted.
+func (f Finding) SaysCallsReenter() bool { return f.ID == UniqueToken && f.kind() == "calls-enter" }
+
+// Leave moves a finding out of a file, and removes that file's lines from its texts.
+func (f *Finding) Leave(file string, to Position) {
+	if f.File == file {
+		f.Position = to
+	}
+	f.Headline, f.Story, f.Fix = f.Headline.outside(file, to), f.Story.outside(file, to), f.Fix.outside(file, to)
+}
+
 // SharedToken returns the owner value that a finding about [UniqueToken] quotes, or "".
 func (f Finding) SharedToken() string {
 	for i := 0; f.ID == UniqueToken && i+1 < len(f.Story.args); i += 2 {

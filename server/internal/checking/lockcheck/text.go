@@ -2,6 +2,7 @@ package lockcheck
 
 import (
 	"fmt"
+	"slices"
 
 	"lockstep/sim/trace"
 	"lockstep/web/narrate"
@@ -56,6 +57,24 @@ func (t Text) In(c phrase.Catalog) string {
 		key += t.suffix
 	}
 	return c.Say(key, args...)
+}
+
+// outside returns the text with another position in place of those in a file.
+func (t Text) outside(file string, to Position) Text {
+	t.args = slices.Clone(t.args)
+	for i, arg := range t.args {
+		switch v := arg.(type) {
+		case Text:
+			t.args[i] = v.outside(file, to)
+		case Position:
+			if v.File == file && t.key == "check.command-at" {
+				return text("command", t.args[:2]...)
+			} else if v.File == file {
+				t.args[i] = to
+			}
+		}
+	}
+	return t
 }
 
 // long is a duration that is shown in minutes or hours.

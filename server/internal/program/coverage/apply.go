@@ -14,10 +14,14 @@ import (
 // [Answer.Reached]. It must return an empty array. No identifier can shadow its name.
 const Marker = "<mark>"
 
+// ReturnMarker is the global function, if there is one, that makeCalls() calls once its calls have ended.
+const ReturnMarker = "<returned>"
+
 // An Answer holds the text of a program's Log events.
 type Answer struct {
-	AtStart []string
-	Reached []string // each is logged when [Marker] is first called with its index
+	AtStart  []string
+	Reached  []string // each is logged when [Marker] is first called with its index
+	Returned string   // logged when [ReturnMarker] is called, or "" if there is no such marker
 
 	edits []func()
 }
@@ -49,6 +53,7 @@ func Read(request []byte, statements []ast.Statement, locate Locator) *Answer {
 			answer.edits = append(answer.edits, func() { markCall(c.node, marker) })
 		}
 		code.markBypasses(answer)
+		answer.Returned = encode(Mark{Returned: true})
 	case Branches:
 		code.markBranches(answer)
 	case Unreached:

@@ -82,6 +82,9 @@ const (
 type Mark struct {
 	Place
 
+	// Returned is set, without a place, when the client's calls have ended. It is only for [Calls].
+	Returned bool `json:",omitempty"`
+
 	// These are set only for [Unreached].
 	Effects Effects `json:",omitempty"`
 	Direct  bool    `json:",omitempty"` // it is on a lock's key, in the entry file or in a function that used the lock

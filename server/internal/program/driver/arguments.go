@@ -87,7 +87,7 @@ func (w *writer) supplyValue(v *outline.Value, inOptional bool) string {
 	}
 	// In JavaScript, a parameter is optional if the code tests for it.
 	omittable := inOptional || v.Omittable || r == ttlRole && v.Switch && v.Type == ""
-	needed := r == clientRole || r == clientsRole || r == keyRole && !w.hasKey || r == permitsRole && w.semaphore ||
+	needed := r == clientRole || r == clientsRole || r == keyRole && !w.hasKey && !(v.Optional && w.style == inlineStyle) || r == permitsRole && w.semaphore ||
 		!v.Optional && (r == tokenRole || r == dependencyRole && holdsClient(v))
 	switch {
 	case needed:
@@ -143,7 +143,7 @@ func (w *writer) fill(v *outline.Value, name string, r role) string {
 		return w.newClient()
 	case clientsRole:
 		w.usesClient, w.usesNodes = true, true
-		if w.addresses {
+		if w.addresses != (name == "servers" && w.code.entry.Contains(".", "host")) {
 			return "lockstep.nodes.map((host) => ({ host, port: 6379 }))"
 		}
 		return "lockstep.nodes.map((node) => driver.connect(" + quote(w.guess.client.specifier(w.files)) + ", node))"

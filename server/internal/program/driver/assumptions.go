@@ -75,7 +75,7 @@ func (w *writer) callAssumptions() (list []Text) {
 	case w.style == wrapperStyle:
 		list = append(list, text("assume.wrapper", "name", w.acquire.Name))
 	case w.isElection():
-		list = append(list, text("assume.election", "name", w.acquire.Name, "event", w.election.won))
+		list = append(list, w.election.assumption(w.acquire.Name))
 	case identifier.MatchString(w.test):
 		list = append(list, text("assume.truthy", "name", w.acquire.Name))
 	default:
@@ -86,6 +86,9 @@ func (w *writer) callAssumptions() (list []Text) {
 		list = append(list, text("assume.release", "call", w.release.code))
 	case w.style == pairStyle:
 		list = append(list, caveat("assume.no-release"))
+	}
+	if w.oneCall {
+		list = append(list, text("assume.one-call"))
 	}
 	switch r := w.renewal; {
 	case r.everyMs > 0:

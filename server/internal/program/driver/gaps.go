@@ -10,7 +10,7 @@ import (
 	"lockstep/sim/trace"
 )
 
-// A Gap is something that a driver decided in the lock's favor, so that a pass would prove nothing.
+// A Gap is something that a driver decided, so that some passes or findings would prove nothing.
 type Gap struct {
 	Kind    GapKind
 	Subject string // the argument, stand-in or variable
@@ -33,6 +33,8 @@ const (
 	UnknownTTL     GapKind = "unknown-ttl"     // a variable that the driver set may be the TTL
 	OwnerInKey     GapKind = "owner-in-key"    // all clients got the same owner, which is a part of the key
 	ClosingHook    GapKind = "closing-hook"    // a framework decides whether the release follows failed work
+	Heartbeat      GapKind = "heartbeat"       // nothing deletes the key, so acquiring it again may be meant to renew it
+	StandInPair    GapKind = "stand-in-pair"   // stand-ins may decide what the acquire function does without Redis
 	Synchronous    GapKind = "synchronous"     // the driver adds work to a function that awaits none
 )
 
@@ -52,6 +54,9 @@ func (c *candidate) gaps() []Gap {
 	gaps, rest := c.ttlGaps(), c.value
 	if hook := c.closingHook(); hook != nil {
 		gaps = append(gaps, Gap{Kind: ClosingHook, Subject: hook.Name + "()"})
+	}
+	if !c.releases() {
+		gaps = append(gaps, Gap{Kind: Heartbeat})
 	}
 	if c.invented != "" {
 		gaps = append(gaps, Gap{Kind: UnknownToken, Subject: c.invented})
@@ -94,6 +99,9 @@ func (s *surroundings) ttlGaps() (gaps []Gap) {
 func (s *inlineSearch) gaps(r *inline.Result, w *inlineWriter) []Gap {
 	program := func(c inline.Choices) string { return s.files.WithDriver(w.driver(c)).Program() }
 	gaps := w.ttlGaps()
+	if !r.Released {
+		gaps = append(gaps, Gap{Kind: Heartbeat})
+	}
 	if r.Choices.Before {
 		gaps = append(gaps, Gap{Kind: Synchronous, File: r.Work.File, Line: r.Work.Line})
 	}

@@ -45,6 +45,8 @@ type generator struct {
 	tried []*candidate // the best candidate of each target, whether or not it can be used
 	paths []*candidate
 
+	stuck []*candidate // the pairs that lacked some data or service to hold a key of their own
+
 	doubtful []*Refusal // about functions that may be locks, which matter only beside a real one
 }
 
@@ -165,9 +167,12 @@ func (g *generator) search(targets []target) error {
 			})
 			break
 		}
-		c, err := g.drive(t, guess{})
+		c, err := g.drive(t, guess{oneCall: t.isElectionStep()})
 		if err != nil {
 			return err
+		}
+		if c.isStuck() {
+			g.stuck = append(g.stuck, c)
 		}
 		switch made := madeTargets(g.outline, t, &c.trial.result); {
 		case c.style == pairStyle && c.key == "" && t.maker == nil && len(made) > 0:
@@ -200,6 +205,8 @@ func (g *generator) redundant(t target) bool {
 		switch {
 		case c.acquire.ID == f.ID && f.ID != 0:
 			return usable && (c.group.Class == t.group.Class || t.maker != nil && c.maker == nil || t.group.Class == "")
+		case usable && c.oneCall && campaigns(f) && reaches(f, c.acquire.Name):
+			return true // the loop of an election, which its release function does not stop
 		case usable && slices.ContainsFunc(c.called(), func(called *outline.Function) bool { return called.ID == f.ID && f.ID != 0 }):
 			return true
 		case slices.ContainsFunc(c.called(), func(called *outline.Function) bool { return reaches(called, f.Name) }) && f.Name != c.acquire.Name:
@@ -260,7 +267,7 @@ func (g *generator) addPaths(plan *Plan) error {
 		// A function that a path runs has been checked, if only with that path's arguments.
 		ran := slices.ContainsFunc(g.paths, func(path *candidate) bool { return reaches(path.acquire, c.acquire.Name) || g.options.Release != "" })
 		listed := slices.ContainsFunc(plan.Refused, func(r *Refusal) bool { return r.function == c.acquire.Name })
-		if c.refusal != nil && !g.covers(c.acquire) && !ran && !listed {
+		if c.refusal != nil && !g.covers(c.acquire) && !ran && !listed && (len(g.paths) == 0 || !c.onlyReads()) {
 			if c.refusal.function = c.acquire.Name; !c.refusal.inCode && !g.isOwnSlip(c, c.refusal.Reason.note) {
 				c.refusal.Source = g.suggestion(c)
 			}
@@ -304,6 +311,10 @@ func (g *generator) bestRefusal(refused []*Refusal) *Refusal {
 		if bundle.IsPath(module.Name) && len(g.outline.Groups[0].Functions)+len(g.outline.Groups) == 1 {
 			return &Refusal{Kind: Missing, File: trace.ProgramFile, Line: module.Line, Reason: text("refuse.no-file", "name", strconv.Quote(module.Name))}
 		}
+	}
+	if len(g.doubtful) > 0 && g.doubtful[0].Reason.key == "driver.refuse.without-nx" {
+		g.doubtful[0].Kind = NoLock // it may as well be a cache
+		return g.doubtful[0]
 	}
 	return &Refusal{Kind: NoLock, Reason: text("refuse.no-lock")}
 }

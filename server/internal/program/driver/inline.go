@@ -31,6 +31,10 @@ type inlineTarget struct {
 	// the top-level code.
 	group *outline.Group
 	root  *outline.Function
+
+	// closer releases the lock, if the function only acquires it.
+	closer  *outline.Function
+	success string // see [code.successSuffixes]
 }
 
 func (t inlineTarget) function() *sites.Function { return t.chain[len(t.chain)-1] }
@@ -181,6 +185,14 @@ func (g *generator) addInlinePaths(plan *Plan) error {
 				Kind: CannotDrive, File: trace.ProgramFile, Line: t.function().Line, Reason: text("inline.refuse.too-many", "function", t.title()),
 			})
 			break
+		}
+		pair := t
+		if pair.closer = s.closerOf(t); pair.closer != nil {
+			if found, err := s.searchPair(pair); err != nil {
+				return err
+			} else if found || s.full() {
+				continue
+			}
 		}
 		if err := s.search(t); err != nil {
 			return err
@@ -363,7 +375,9 @@ func (s *inlineSearch) path(t inlineTarget, r *inline.Result, w *inlineWriter) *
 		assumption.caveat = matters
 		list = append(list, assumption)
 	}
-	if t.function().Decorator {
+	if t.closer != nil {
+		list = append(list, text("assume.test", "name", t.root.Name, "test", w.variable("lock")+t.success), text("assume.release", "call", t.closer.Name+"()"))
+	} else if t.function().Decorator {
 		assume(false, "method")
 	} else if c.Before {
 		assume(true, "synchronous", "line", strconv.Itoa(r.Work.Line))
@@ -397,6 +411,9 @@ func (s *inlineSearch) path(t inlineTarget, r *inline.Result, w *inlineWriter) *
 	path.NoRelease, path.Untested = r.NoRelease, w.untested()
 	if path.Gaps = s.gaps(r, w); t.function().Spawns > 0 {
 		path.Gaps = append(path.Gaps, Gap{Kind: UnawaitedCall, File: trace.ProgramFile, Line: t.function().Spawns})
+	}
+	if t.closer != nil {
+		path.Gaps = append(path.Gaps, t.pairGaps()...)
 	}
 	for _, reading := range r.Readings {
 		question := text("inline.doubt."+string(reading.Doubt), "function", t.title(), "call", reading.Site.Text, "line", lineList([]inline.Site{reading.Site}))
@@ -437,8 +454,8 @@ func standInArguments(f *sites.Function, known func(i int) string) string {
 
 // statements returns what a driver does to call the target: the statements that run before the
 // program, those that run once after it, and the call. callee and arguments are for the first
-// function of the chain, if the outline has it.
-func (t inlineTarget) statements(callee, arguments string) (before, once []string, call string) {
+// function of the chain, if the outline has it. services is as [generator.decoratedServices] returns it.
+func (t inlineTarget) statements(callee, arguments, services string) (before, once []string, call string) {
 	const module = inline.Variable
 	var passed []string
 	for i, f := range t.chain {
@@ -454,7 +471,11 @@ func (t inlineTarget) statements(callee, arguments string) (before, once []strin
 			for _, property := range slices.Sorted(maps.Keys(f.Injected)) {
 				once = append(once, module+".set("+quote("this."+property)+", project.instance("+f.Injected[property]+"));", "await project.start();")
 			}
-			once, call = append(once, "const decoratedMethod = "+module+".decorate("+callee+");"), "decoratedMethod()"
+			if call = "decoratedMethod()"; services == "" {
+				once = append(once, "const decoratedMethod = "+module+".decorate("+callee+");")
+			} else {
+				once = append(once, "const decoratedMethod = "+module+".decorate("+callee+", "+services+");", "await project.start();")
+			}
 		}
 	}
 	if len(passed) > 0 {

@@ -23,6 +23,9 @@ func (g *generator) newInlineWriter(t inlineTarget, guess guess) *inlineWriter {
 		acquire.Params, called.acquire = nil, &acquire
 	}
 	guess.leaseMs, guess.semaphore, guess.permits = ttlMs, g.options.Permits > 0, g.options.Permits
+	if t.closer != nil { // an object whose release takes no arguments stores what one call has acquired
+		guess.release.function, guess.ownInstance = t.closer, guess.ownInstance || len(t.closer.Params) == 0
+	}
 	w := &inlineWriter{writer: g.newWriter(called, guess, forUsers)}
 	if w.setup = w.setupLines(); called.acquire == nil {
 		return w
@@ -39,7 +42,9 @@ func (g *generator) newInlineWriter(t inlineTarget, guess guess) *inlineWriter {
 	})
 	w.attempt()
 	var once []string
-	if w.before, once, w.statement = t.statements(w.callee, arguments); len(once) > 0 {
+	if t.closer != nil {
+		w.statement = w.pairCall(t, arguments)
+	} else if w.before, once, w.statement = t.statements(w.callee, arguments, g.decoratedServices()); len(once) > 0 {
 		w.prepare, w.body = slices.Concat(w.prepare, w.body, once), nil
 	}
 	w.prepare = slices.Insert(w.prepare, 0, inline.Import)
@@ -50,7 +55,9 @@ func (g *generator) newInlineWriter(t inlineTarget, guess guess) *inlineWriter {
 func (w *inlineWriter) driver(c inline.Choices) string {
 	h := w.harness
 	h.setup = slices.Concat([]string{inline.Import}, w.before, c.Statements(func(suggested string) string {
-		if w.guess.client.guessed {
+		if suggested == "redlock" {
+			return newRedlock("driver.connect('ioredis')")
+		} else if w.guess.client.guessed {
 			return "driver.connect(" + quote(suggested) + ")"
 		}
 		return h.client

@@ -59,6 +59,22 @@ func (c *candidate) isLock() bool {
 		lockName.matches(c.key) && c.trial.result.truthy())
 }
 
+var readCommand = regexp.MustCompile(`(?i)^([hm]?get(all)?|exists|has|p?ttl)(Async)?$`)
+
+// onlyReads reports whether a function has read from Redis, and neither writes itself nor calls other
+// code that may.
+func (c *candidate) onlyReads() bool {
+	var mayWrite func(v *outline.Value) bool
+	mayWrite = func(v *outline.Value) bool {
+		if telemetryName.matches(nameOf(v)) {
+			return false
+		}
+		return v.Called && reaches(c.acquire, v.Name, v.Alias) && !readCommand.MatchString(v.Name) && !getterName.matches(nameOf(v)) || slices.ContainsFunc(v.Members, mayWrite)
+	}
+	foreign := slices.Concat(c.outline.Imports, c.outline.Neighbors, c.outline.Undefined, c.group.Params, c.group.Injected, c.acquire.Params)
+	return !c.acquire.Locks && c.commands > 0 && c.key == "" && c.rejected == nil && !slices.ContainsFunc(foreign, mayWrite)
+}
+
 // mayOnlyRead reports whether a function that is no lock by itself may be the read side of one.
 func (c *candidate) mayOnlyRead() bool {
 	return c.held && c.overlapped && c.shared && c.sentLater && len(c.keys) > 1
@@ -141,6 +157,10 @@ func (g *generator) failedCall(c *candidate) *Refusal {
 		refusal := c.refuse(CannotDrive, c.errors[0].position, "not-a-number", "name", g.textVariable())
 		refusal.inCode = true
 		return refusal
+	case guessedClient && c.lacksKeyCount():
+		refusal := c.refuse(CannotDrive, c.errors[0].position, "key-count", "value", c.rejected[2])
+		refusal.inCode = true
+		return refusal
 	case guessedClient && len(c.dropped) > 0:
 		return c.refuse(CannotDrive, c.dropped[0].position, "client", "error", c.dropped[0].Call+": "+cmp.Or(c.dropped[0].Subject, "[object Object]"))
 	case guessedClient && wrong >= 0:
@@ -159,6 +179,11 @@ func (g *generator) failedCall(c *candidate) *Refusal {
 		return c.refuse(CannotDrive, c.acquired, "wrapped-client")
 	}
 	return nil
+}
+
+// lacksKeyCount reports whether Redis rejected a script that has the lock's key in place of the number of keys.
+func (t *trial) lacksKeyCount() bool {
+	return len(t.rejected) > 2 && strings.HasPrefix(strings.ToUpper(t.rejected[0]), "EVAL") && t.rejected[2] == t.key
 }
 
 // textVariable returns a variable from the user that sounds like a duration and is not a number, or "".

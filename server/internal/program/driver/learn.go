@@ -476,10 +476,10 @@ func (g *generator) learnCallback(c *candidate) (*candidate, error) {
 	}
 	first := c.trial.callback
 	c.guess.result = first
-	// An error-first callback also runs after a failure, so it is never the work. A release that
-	// the trial saw may belong to a failed attempt.
-	errorFirst := first.Type == "error" || first.Type == "null" && c.second.Type != "undefined"
-	if !c.entered || c.released && !c.releasedEarly && first.Type != "function" && !errorFirst {
+	// A callback that gets an error or a verdict also runs after a failure, so it is never the work. A
+	// release that the trial saw may belong to a failed attempt.
+	getsOutcome := first.Type == "error" || first.Type == "null" && c.second.Type != "undefined" || first.Type == "boolean" && c.overlapped
+	if !c.entered || c.released && !c.releasedEarly && first.Type != "function" && !getsOutcome {
 		return c, nil
 	}
 	if first.Type == "function" && (!c.released || c.releasedEarly) {
@@ -488,7 +488,7 @@ func (g *generator) learnCallback(c *candidate) (*candidate, error) {
 			return done, err
 		}
 	}
-	if !errorFirst && (c.released || c.sentLater || c.guess.callback.Awaited && len(first.Members) == 0) {
+	if !getsOutcome && (c.released || c.sentLater || c.guess.callback.Awaited && len(first.Members) == 0) {
 		return c, nil
 	}
 	t, next := c.target, c.guess

@@ -100,7 +100,7 @@ func roleOf(v *outline.Value) role {
 		return functionRole
 	case v.TTL:
 		return ttlRole
-	case v.Type == outline.BooleanType || listenerName.matches(name) && len(members) == 0 || signalName.matches(name):
+	case v.Type == outline.BooleanType || listenerName.matches(name) && len(members) == 0 && !(name == "wait" && isNumber(v)) || signalName.matches(name):
 		return omittedRole
 	case name != "" && hasMethod(v) && !optionsName.matches(name) && !hasKeyField(v) || isConfigService(v):
 		return dependencyRole

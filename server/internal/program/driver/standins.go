@@ -130,7 +130,7 @@ func (w *writer) standIn(v *outline.Value, label string) string {
 	switch {
 	case w.isInjectedRedlock(v):
 		w.settings = append(w.settings, nameOf(v))
-		return "new (require('redlock').default ?? require('redlock'))([" + w.newClient() + "])"
+		return newRedlock(w.newClient())
 	case isClient(v) || holdsClient(v) && !v.Called && !slices.ContainsFunc(v.Members, holdsClient):
 		return w.newClient()
 	case isConfigService(v):
@@ -166,6 +166,11 @@ func (w *writer) missingValue(v *outline.Value, label string) string {
 }
 
 var redlockName = anyWord(`red ?lock`)
+
+// newRedlock returns an expression for a Redlock with the default settings.
+func newRedlock(client string) string {
+	return "new (require('redlock').default ?? require('redlock'))([" + client + "])"
+}
 
 // isInjectedRedlock reports whether a constructor is given a Redlock that another file creates. If
 // the entry creates one itself, its settings must be used.

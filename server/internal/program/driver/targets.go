@@ -158,13 +158,19 @@ func findTargets(o *outline.Outline) []target {
 	return append(found, redlockTargets(o, found)...)
 }
 
-// redlockTargets drives a bare Redlock instance, unless the file has lock code of its own.
+// redlockTargets drives a bare Redlock instance or subclass, unless the file has lock code of its own.
 func redlockTargets(o *outline.Outline, others []target) []target {
-	if len(o.Redlocks) == 0 || len(o.Demos) > 0 || len(o.Methods) > 0 || len(others) > 0 {
+	if len(o.Demos) > 0 || len(o.Methods) > 0 || len(others) > 0 {
 		return nil
 	}
 	acquire := &outline.Function{Name: "acquire", Path: ".acquire", Locks: true, Params: []*outline.Value{{Name: "resources"}, {Name: "ttlMs"}}}
-	return []target{{style: pairStyle, group: &outline.Group{Path: o.Redlocks[0]}, acquire: acquire, named: true}}
+	if len(o.Redlocks) > 0 {
+		return []target{{style: pairStyle, group: &outline.Group{Path: o.Redlocks[0]}, acquire: acquire, named: true}}
+	}
+	if i := slices.IndexFunc(o.Groups, func(g outline.Group) bool { return strings.EqualFold(g.Extends, "Redlock") }); i >= 0 {
+		return []target{{style: pairStyle, group: &o.Groups[i], acquire: acquire, named: true}}
+	}
+	return nil
 }
 
 // methodsOf returns the functions of a value that a trial reported. Their parameters are known

@@ -66,6 +66,7 @@ type trial struct {
 
 	// These follow the driver's call of a function that may renew the lock, or else the entry.
 	extendedTo trace.Duration // the TTL that the call gave the key at once, or 0
+	rewritten  bool           // the call also gave it another value
 	renews     bool           // the holder extends the key later
 
 	result, rivalResult shape // the holder's result, and the rival's while the lock was held
@@ -331,7 +332,7 @@ func (o *observer) readLease() {
 			exists, o.released, o.releasedEarly = false, true, true
 		case before || release != nil:
 		case extends && f.Seq > renewing.Seq && o.reports["renewing"] != nil && f.T.Sub(renewing.T) < immediate:
-			o.extendedTo = f.PTTL
+			o.extendedTo, o.rewritten = f.PTTL, !o.shared && f.After.Value != o.value
 		case extends && (working || o.reports["renewing"] != nil || f.TTLChange() == history.TTLExtended):
 			o.renews = true
 		case f.Deleted() || f.Step != 0 && !working || f.TTLChange() == history.TTLShortened || f.Modified() && !working && !o.shared:

@@ -156,6 +156,8 @@ func (g *generator) learnRenewal(c *candidate, f heldFunction, automatic bool, l
 		switch {
 		case tried.renews && !automatic:
 			r.stop = g.stopCall(&w, f)
+		case tried.rewritten && !renewName.matches(f.function.Name) && !timestamp.MatchString(c.value):
+			return nil, nil // it stores an outcome in the key
 		case tried.extendedTo > 0:
 			r.everyMs = max(1, int(min(c.ttl, tried.extendedTo)/trace.Millisecond/3))
 			r.reassign = renewed.Type == held.Type && (held.Type == "object" && len(renewed.Members) == len(held.Members) || held.Type == "string" && held.isText() && len(renewed.Text) == len(held.Text))
@@ -207,7 +209,7 @@ func (g *generator) readings(c *candidate) (list []Reading, err error) {
 		}
 	}
 	if c.isElection() {
-		add(text("question.election", "event", c.election.lost), func(g *guess) { g.abandons = true })
+		add(c.election.question(), func(g *guess) { g.abandons = true })
 	}
 	g.questions(c, add)
 	return list, err

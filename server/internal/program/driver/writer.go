@@ -45,10 +45,11 @@ type guess struct {
 	longTTL     bool              // the code rejects the usual TTL as too short
 	lists       bool              // the key is a list if it does not look like one, and the reverse
 	numericIDs  bool              // an identifier whose type is number gets one
-	addresses   bool              // a list of nodes holds addresses instead of clients
+	addresses   bool              // a list of nodes holds addresses if it looks like clients, and the reverse
 	patient     bool              // the trial lasts until a slow rival has given up
 	lingers     bool              // a subscription keeps a refused client alive, which would look like waiting
 	abandons    bool              // a leader exits as soon as it learns that it has lost the lock
+	oneCall     bool              // a process never makes overlapping calls
 	leaseMs     int               // the TTL that a trial showed
 
 	invented    string            // the label of the missing value that yields a random text, or ""
@@ -168,7 +169,11 @@ func (g *generator) write(t target, guess guess, p purpose) *writer {
 	case forLongWork:
 		lines = append(lines, "if (lockstep.id === 'A') await "+attempt+"().catch(console.error);")
 	default:
-		if lines = append(lines, makeCalls(attempt)); w.lingers {
+		calls := makeCalls(attempt)
+		if w.oneCall {
+			calls = "await " + attempt + "().catch(console.error);"
+		}
+		if lines = append(lines, calls); w.lingers {
 			lines = append(lines, "setTimeout(() => process.exit(0), 30000).unref();")
 		}
 	}
@@ -279,7 +284,7 @@ func (w *writer) attempt() []string {
 	instance := w.instance()
 	// Each call needs its own instance if the instance is given the key or token, or must
 	// store them in order to release the lock.
-	stateful := w.release.function != nil && strings.HasPrefix(w.release.code, w.object()+".") && len(w.release.function.Params) == 0
+	stateful := w.release.code != "" && strings.HasPrefix(w.release.code, w.object()+".") && len(w.release.function.Params) == 0
 	// A framework creates a service once, so a name in its options cannot be one call's key.
 	singleton := serviceName.matches(w.group.Path) && w.code.mentions("Injectable") && !w.code.mentions("Scope")
 	if w.sharesInstance = (!w.hasKey || singleton) && len(w.tokens) == 0 && !stateful && !w.ownInstance && w.maker == nil || w.group.Make == outline.Existing; w.sharesInstance {
@@ -339,7 +344,7 @@ func (w *writer) setupMethod(g *outline.Group) *outline.Function {
 			return other.ID != f.ID && strings.HasPrefix(other.Name, "on") && initName.matches(other.Name) && reaches(&other, f.Name)
 		})
 		automatic := slices.Contains(g.Reaches, f.Name) || reaches(w.acquire, f.Name) || calledByHook
-		if w.acquire != nil && w.acquire.Locks && w.acquire.Name != f.Name && reaches(f, w.acquire.Name) {
+		if w.acquire != nil && w.acquire.Locks && w.acquire.Name != f.Name && reaches(f, w.acquire.Name) || w.isElection() && f.ID == w.acquire.ID {
 			continue // it would acquire the lock, as in a leader election
 		}
 		if initName.matches(f.Name) && g.Path != "" && !automatic && !w.skipSetup && !w.container {

@@ -161,6 +161,7 @@ func (s *search) judge(a, solo *attempt, r *Result) {
 	counts := first(attempts, func(c *command) bool { return slices.Contains(c.changed, key) && sharesKey(c, key) })
 	releases := a.releases() || !a.section.onError && a.holder.triesToRelease(a.section.hold, a.holder.left)
 	r.Verdict, r.Key, r.At, r.NoRelease = Found, key, a.section.acquire.Place, !releases
+	r.Exclusive, r.Released = !a.rival.overlapped && len(attempts) > 0, a.releases()
 	switch {
 	case !releases && (solo.releases() || !a.section.conditional || !a.section.named || !a.finished() || a.rival.overlapped || solo.kind != external):
 		r.refuse(a, NotALock)

@@ -86,6 +86,8 @@ type Result struct {
 
 	// These are set for Found.
 	Work        Site
+	Exclusive   bool     // the rival asked for the key and stayed out
+	Released    bool     // the holder deleted its key
 	NoRelease   bool     // the function leaves the key to expire
 	Others      []string // the keys of other locks that the function holds at other times
 	Outside     []Site   // what a refused client awaits too, and so was not taken for the work

@@ -213,13 +213,13 @@ func (s *section) premature() []*span {
 }
 
 // synchronousEnd returns the await that releases the lock, if the function's work can only be the
-// synchronous code before it, or else nil. A refused client may run a finally block too.
+// synchronous code before it, or else nil.
 func (s *section) synchronousEnd() *span {
-	if s.release == nil || !s.conditional || s.waitsForStandIn(s.started, never) {
+	if s.release == nil || s.onError || !s.conditional || s.waitsForStandIn(s.acquire.sent, s.release.sent) {
 		return nil
 	}
 	return first(s.spans, func(a *span) bool {
-		return a.Pausable && !s.partOfLock(a) && a.began > s.acquire.ran && a.during(s.release.sent)
+		return a.Pausable && (a.InFinally || !s.partOfLock(a)) && a.began > s.acquire.ran && a.during(s.release.sent)
 	})
 }
 

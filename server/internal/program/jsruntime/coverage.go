@@ -36,6 +36,10 @@ func (p *process) startCoverage() {
 	for _, text := range answer.AtStart {
 		log(text)
 	}
+	if answer.Returned != "" {
+		returned := p.vm.ToValue(func() { log(answer.Returned) })
+		must(returned, p.vm.GlobalObject().DefineDataProperty(coverage.ReturnMarker, returned, sobek.FLAG_FALSE, sobek.FLAG_FALSE, sobek.FLAG_FALSE))
+	}
 	logged := make(map[int64]bool)
 	marker := p.vm.ToValue(func(call sobek.FunctionCall) sobek.Value {
 		if i := call.Argument(0).ToInteger(); i >= 0 && i < int64(len(answer.Reached)) && !logged[i] && len(logged) < coverage.MaxMarks {

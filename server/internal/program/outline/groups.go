@@ -323,6 +323,9 @@ func (r *reader) class(g Group, name string, class ast.Expression) Group {
 	if len(methods) > 0 {
 		g.Class = name
 	}
+	if literal, ok := class.(*ast.ClassLiteral); ok {
+		g.Extends = lastName(literal.SuperClass)
+	}
 	g.Injected = r.injected(class, methods)
 	return r.withFunctions(g, methods)
 }

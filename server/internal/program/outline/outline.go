@@ -70,6 +70,7 @@ type Group struct {
 	Path      string     `json:",omitempty"` // an expression for the object, its class or its factory
 	Make      string     `json:",omitempty"`
 	Class     string     `json:",omitempty"` // the class of the object, if the file defines it
+	Extends   string     `json:",omitempty"` // the name of that class's parent
 	Params    []*Value   `json:",omitempty"` // the parameters of the constructor or factory
 	Injected  []*Value   `json:",omitempty"` // properties that the class reads but never sets
 	Reaches   []string   `json:",omitempty"` // as in Function, for the constructor or factory

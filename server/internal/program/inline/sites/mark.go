@@ -108,6 +108,8 @@ func (m *marker) visit(node any, ancestors []any) {
 		m.destructuring(n)
 		m.lookup(n)
 		m.plain(&n.Initializer, ancestors)
+	case *ast.AssignExpression:
+		m.plain(&n.Right, ancestors)
 	}
 	m.visitCondition(node, ancestors)
 }

@@ -215,9 +215,18 @@ function stop(watchdog) {
 }
 
 /**
+ * Calls a listener with each value that is assigned to a property. It replaces an earlier listener.
+ * @param {any} object @param {string} name @param {(value: unknown) => unknown} listener
+ */
+function watch(object, name, listener) {
+  let value = object[name];
+  Object.defineProperty(object, name, { configurable: true, enumerable: true, get: () => value, set: (next) => void listener((value = next)) });
+}
+
+/**
  * Makes missing settings undefined where an imported file tests them.
  * @param {...string} names Without any, this applies to all.
  */
 const unset = (...names) => require("./standin_settings.cjs").assumeUnset(names);
 
-module.exports = { connect, ready, stop, missing, unset, setting, config, outcome, every, ignored, report, occupy, crowd };
+module.exports = { connect, ready, stop, missing, unset, setting, config, outcome, every, watch, ignored, report, occupy, crowd };

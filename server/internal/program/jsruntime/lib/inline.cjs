@@ -261,15 +261,19 @@ module.exports = function install(sites) {
     },
     /** Returns the function that was last created at a line. @param {Label} label */
     functionAt: (label) => closures.get(String(label)) ?? host.unsupported(`the function at line ${label} has not been created`),
-    /** Applies a decorator, legacy or standard, to a method that is the await named "method". @param {Function} decorator */
-    decorate(decorator) {
+    /**
+     * Applies a decorator, legacy or standard, to a method that is the await named "method".
+     * @param {Function} decorator @param {object} [services] The properties of the method's object that are not stand-ins.
+     */
+    decorate(decorator, services) {
       const method = async function run() {
         return hooks.begin(METHOD) ? hooks.replace(METHOD) : hooks.awaited(METHOD, standIn(METHOD)());
       };
       const descriptor = { value: method, writable: true, configurable: true, enumerable: false };
       const context = { kind: "method", name: "run", static: false, private: false, addInitializer() {} };
       const decorated = decorator.length < 3 ? (decorator(method, context) ?? method) : (decorator(class Service {}.prototype, "run", descriptor) ?? descriptor).value;
-      return () => decorated.call(standIn("this"), standIn("argument"), standIn("secondArgument"), standIn("thirdArgument"));
+      const self = () => (services ? Object.create(standIn("this"), Object.getOwnPropertyDescriptors(services)) : standIn("this"));
+      return () => decorated.call(self(), standIn("argument"), standIn("secondArgument"), standIn("thirdArgument"));
     },
 
     /** Calls a function that creates the one under test. It may never return. @param {() => unknown} call */

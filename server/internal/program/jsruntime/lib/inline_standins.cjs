@@ -111,8 +111,10 @@ const isCallback = (value) => typeof value === "function" && !stateOf(value) && 
 /** Returns a stand-in for what the text of a stand-in contains, or undefined for any other text. @param {unknown} text */
 const fromText = (text) => (texts.has(text) ? standIn(`${texts.get(text)}.parsed`) : undefined);
 
-/** Returns the style of a call that can only be a Redis command, or "". @param {string} method @param {any[]} args */
-function commandStyle(method, args) {
+/** Returns the style of a call that can only be a Redis command or Redlock's, or "". @param {string} name @param {any[]} args */
+function commandStyle(name, args) {
+  if (/(^|\.)_?redlock\.(acquire|using|lock)$/i.test(name) && args.length > 1) return "redlock";
+  const method = lastPart(name);
   const options = args.length === 3 && typeof args[2] === "object" ? Object(args[2]) : {};
   if (method === "set" && args.slice(2).some((arg) => arg === "NX" || arg === "nx")) return "ioredis";
   if (method === "set" && (options.NX || options.condition)) return "redis";
@@ -155,7 +157,7 @@ function call(state, args, constructs) {
   if ((method === "on" || method === "once") && (args[0] === "finish" || args[0] === "close") && RESPONSE.test(name)) listen(args[1]);
   if (!constructs) {
     const signature = args.some((arg) => arg === null || arg === false || arg === 0) ? `${name}!` : name;
-    settings.record("called", signature, commandStyle(method, args));
+    settings.record("called", signature, commandStyle(name, args));
     throwIfExpected(name, args, signature);
   }
   const word = typeof args[0] === "string" && /^[A-Za-z][A-Za-z_.:-]{0,39}$/.test(args[0]) ? args[0] : "";

@@ -237,6 +237,14 @@ function sleep(ms = 0) {
  */
 async function makeCalls(call) {
   if (typeof call !== "function") throw new TypeError("makeCalls expects a function, such as () => withLock(key, work)");
+  const calls = startCalls(call);
+  const returned = Reflect.get(globalThis, "<returned>"); // as coverage.ReturnMarker
+  calls.then(returned, returned ?? (() => {}));
+  return calls;
+}
+
+/** @template T @param {() => T | Promise<T>} call @returns {Promise<T[]>} */
+function startCalls(call) {
   if (host.callDelay === 0) return Promise.all(Array.from({ length: host.calls }, () => call()));
   const entry = new Promise((resolve) => entryWaiters.push(() => resolve(undefined)));
   const first = call();
