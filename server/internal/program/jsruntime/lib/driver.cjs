@@ -220,7 +220,15 @@ function stop(watchdog) {
  */
 function watch(object, name, listener) {
   let value = object[name];
-  Object.defineProperty(object, name, { configurable: true, enumerable: true, get: () => value, set: (next) => void listener((value = next)) });
+  Object.defineProperty(object, name, {
+    configurable: true,
+    enumerable: true,
+    get: () => value,
+    set(next) {
+      value = next;
+      listener(next);
+    },
+  });
 }
 
 /**

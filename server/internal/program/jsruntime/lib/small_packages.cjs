@@ -54,7 +54,7 @@ async function pRetry(operation, { onFailedAttempt, shouldRetry, signal, ...opti
 /** Its two arguments may be in either order. @param {...any} args */
 async function promiseRetry(...args) {
   const [operation, options] = typeof args[1] === "function" ? [args[1], args[0]] : args;
-  /** @type {any} */
+  // @ts-expect-error The package has no type declarations.
   const timer = require("../npm/node_modules/retry/index.js").operation(options);
   /** @type {WeakMap<object, unknown>} */
   const causes = new WeakMap();
