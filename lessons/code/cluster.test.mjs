@@ -16,3 +16,10 @@ test("locks on every primary exclude, and only their owner releases them", async
     assert.equal(await second.release(), 1);
   }
 });
+
+test("a failed release does not throw", async () => {
+  const lock = await acquire("d", 60_000);
+  await cluster.del("lock:{d}");
+  await cluster.sadd("lock:{d}", "another type");
+  await assert.doesNotReject(lock.release());
+});

@@ -47,3 +47,7 @@ test("work that catches an SQL error is not reported as committed", async () => 
 test("a conditional update never oversells", async () => {
   assert.equal(await successes(() => sell(7)), 3);
 });
+
+test("a missing key is not reported as a held lock", async () => {
+  await assert.rejects(tryWithLock(undefined, async () => {}), /key is missing/);
+});

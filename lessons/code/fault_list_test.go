@@ -37,6 +37,8 @@ var faults = []fault{
 	{"slow work", slowWork},
 	{"frozen Redis", func(r *rig) ([]trial, string) { return frozen(r, r.healthy.redis, r.nodes...) }},
 	{"frozen database", func(r *rig) ([]trial, string) { return frozen(r, r.healthy.sql, r.database) }},
+	{"full Redis", fullRedis},
+	{"failover", failover},
 	{"full URL", fullURL},
 	{"Redis Cluster", onCluster},
 	{"SIGTERM", terminated},
@@ -54,6 +56,8 @@ var (
 	losesMessage = excusedBy(`lost`)
 	overlaps     = excusedBy(`another|renews|overlap|repeat|expires|outlasts|not told|never cached`)
 	changesValue = excusedBy(`string`)
+	needsRestart = excusedBy(`restart`)
+	refuses      = excusedBy(`fail`)
 	crossesSlots = excusedBy(`slot|SLOT`)
 
 	// Nothing excuses these.

@@ -28,7 +28,11 @@ type proxy struct {
 	requests string   // everything that was sent since forget
 	seen     []string // the last command of each request
 	trap     *trap
+	era      *era // of the connections that it accepts now
 }
+
+// An era is shared by the connections between two failovers.
+type era struct{ over, silent atomic.Bool }
 
 // A trap lets the server run a command once, and then delays or loses the reply.
 type trap struct {
@@ -40,7 +44,7 @@ type trap struct {
 func startProxy(t *testing.T, network, target string, commands func(string) []string) *proxy {
 	listener, err := net.Listen("tcp", "127.0.0.1:0")
 	must(t, err)
-	p := &proxy{listener: listener, network: network, target: target, commands: commands}
+	p := &proxy{listener: listener, network: network, target: target, commands: commands, era: &era{}}
 	// An open connection keeps the port from being reused while the proxy refuses others.
 	placeholder, err := net.Dial("tcp", p.addr())
 	must(t, err)
@@ -96,6 +100,7 @@ func (p *proxy) port() string { return fmt.Sprint(p.listener.Addr().(*net.TCPAdd
 
 func (p *proxy) serve(client net.Conn) {
 	p.mu.Lock()
+	era := p.era
 	server, err := net.Dial(p.network, p.target)
 	if err == nil {
 		p.conns = append(p.conns, client, server)
@@ -106,14 +111,17 @@ func (p *proxy) serve(client net.Conn) {
 		return
 	}
 	var sprung atomic.Pointer[trap]
-	go p.forward(client, server, func(string) bool {
+	go p.forward(client, server, era, func(string) bool {
 		trap := sprung.Swap(nil)
 		if trap != nil {
 			time.Sleep(trap.delay)
 		}
 		return trap == nil || trap.delay > 0
 	})
-	p.forward(server, client, func(request string) bool {
+	p.forward(server, client, era, func(request string) bool {
+		if era.over.Load() {
+			return true
+		}
 		if trap := p.record(request); trap != nil {
 			sprung.Store(trap)
 		}
@@ -121,13 +129,16 @@ func (p *proxy) serve(client net.Conn) {
 	})
 }
 
-func (p *proxy) forward(to, from net.Conn, allow func(string) bool) {
+func (p *proxy) forward(to, from net.Conn, era *era, allow func(string) bool) {
 	defer to.Close()
 	for buf := make([]byte, 16<<10); ; {
 		n, err := from.Read(buf)
 		p.frozen.RLock()
 		pass := err == nil
 		p.frozen.RUnlock()
+		if pass && era.silent.Load() {
+			continue
+		}
 		if !pass || !allow(string(buf[:n])) {
 			return
 		}
@@ -175,6 +186,16 @@ func (p *proxy) redirect(target string) {
 	p.target = target
 	p.mu.Unlock()
 	p.disconnect()
+}
+
+// failOver sends new connections to target, and records only those. The old ones stay open, and
+// carry nothing more if silent is set.
+func (p *proxy) failOver(target string, silent bool) {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	p.era.over.Store(true)
+	p.era.silent.Store(silent)
+	p.target, p.era = target, &era{}
 }
 
 func (p *proxy) disconnect() {

@@ -69,7 +69,7 @@ func newRig(t *testing.T, s sample, command []string, pg *postgres) *rig {
 		t.Fatal("the sample ignores REDIS_URL, so it would not reach the test's server")
 	}
 	count := 1
-	if s.mentions(`[rR]edlock|redsync`) {
+	if s.mentions(`[^-][rR]edlock|redsync`) { // but not in the name of a lesson's folder
 		count = 3
 	}
 	var urls []string

@@ -14,8 +14,8 @@ import (
 	"lockstep/internal/testenv/testtls"
 )
 
-// urlPassword has characters that a URL must escape.
-const urlPassword = "p@ss/w:rd"
+// urlPassword has characters that a URL must escape, and a plus sign, which it need not.
+const urlPassword = "p@s+/w:rd"
 
 var selectsDatabase = regexp.MustCompile(`(?i)\nselect\r\n\$1\r\n3\r\n`)
 

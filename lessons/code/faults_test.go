@@ -174,6 +174,9 @@ var controls = []control{
 	{"releases early", "run-once/once.shutdown.mjs", "stopping = true;", `client.del("lock:report");`, "SIGTERM", wrongAnswer},
 	{"drops the database", "rate-limiting/atomic.mjs", "REDIS_URL,", `REDIS_URL.replace(/\/3$/, ""),`, "full URL", wrongAnswer},
 	{"unnamed late SET", "releasing-safely/release.mjs", "(outage, ", "(", "outage", leavesLock},
+	{"stays on a replica", "stuck-locks/traced.mjs", `"READONLY"`, `"never"`, "failover", needsRestart},
+	{"keeps a silent connection", "do-you-need-redlock/cache.mjs", "socketTimeout: 3000,", "", "failover", needsRestart},
+	{"cannot drain a full Redis", "streams/idempotent.mjs", "BUSYGROUP|OOM", "BUSYGROUP", "full Redis", stuck},
 	{"plain DEL", "how-long/two.mjs", `redis.call("get", KEYS[1]) == ARGV[1]`, "true", "owner-only-release", nil},
 
 	{"unnamed SIGTERM", "releasing-safely/release.go", "lost reply, SIGTERM", "lost reply", "SIGTERM", leavesLock},

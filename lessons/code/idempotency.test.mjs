@@ -30,3 +30,7 @@ test("of two who have read the same, one sells", async () => {
   assert.ok((await client.ttl("stock:7")) > 0);
   assert.equal(await client.get("stock:7"), "0");
 });
+
+test("a lost key is not reported as sold out", async () => {
+  await assert.rejects(sell(pool, "stock:lost"), /holds no count/);
+});

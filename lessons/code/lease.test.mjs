@@ -40,3 +40,7 @@ test("an overrun on a blocked event loop is detected and logged", async (t) => {
   assert.equal(warn.mock.callCount(), 1);
   assert.equal(await client.get(key), "next holder");
 });
+
+test("a TTL is required", async () => {
+  await assert.rejects(acquire(client, "no-ttl", {}), /ttl must be/);
+});

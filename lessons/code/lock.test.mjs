@@ -42,3 +42,7 @@ test("who waits gives up when told to", async () => {
   await client.set(key, "somebody");
   await assert.rejects(acquireWithRetry(client, key, hour, AbortSignal.abort()), { name: "AbortError" });
 });
+
+test("a TTL is required", async () => {
+  await assert.rejects(acquire(client, "no-ttl", undefined), /ttl must be/);
+});

@@ -107,3 +107,7 @@ test("three of five are enough, and two are not", async () => {
   assert.deepEqual(await acquire(nodes, key, hour, enough), null);
   assert.equal(await holders(nodes.slice(3)), 0);
 });
+
+test("a TTL is required", async () => {
+  await assert.rejects(acquire([], "no-ttl", undefined), /ttl must be/);
+});

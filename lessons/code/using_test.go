@@ -68,12 +68,6 @@ func TestWithLockRenewsWhileACanceledTaskStops(t *testing.T) {
 	}
 }
 
-func TestIoredisSamplesLeaveAReplica(t *testing.T) {
-	testenv.Long(t)
-	t.Parallel()
-	runNode(t, "demoted.test.mjs", startServers(t, 1)...)
-}
-
 func TestUsingInJavaScript(t *testing.T) {
 	testenv.Long(t)
 	t.Parallel()

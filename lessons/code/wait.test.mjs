@@ -30,3 +30,7 @@ test("held, with a warning, after a failover leaves no replica", async (t) => {
   assert.equal(await promoted.get(key), token);
   assert.match(warn.mock.calls[0].arguments[0], /no replica/);
 });
+
+test("a TTL is required", async () => {
+  await assert.rejects(acquire(primary, "no-ttl", undefined, 100), /ttl must be/);
+});

@@ -78,3 +78,7 @@ test("no answer comes", async () => {
 test("the bound is used up", async () => {
   assert.deepEqual(await watched(2, () => true), { turns: 2, lost: 15 });
 });
+
+test("a TTL is required", async () => {
+  await assert.rejects(renew(client, "no-ttl", "token", 0), /ttl must be/);
+});

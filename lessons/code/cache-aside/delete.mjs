@@ -4,6 +4,10 @@
 import { createClient } from "redis";
 import { db } from "lockstep";
 
+// The URL must follow the primary; with Sentinel, use createSentinel().
+// If your TLS host requires SNI, set socket.servername.
+// Limit (failover): if the connection to the old primary stays open,
+// commands fail or hang until you restart the process.
 const redis = createClient({ url: process.env.REDIS_URL });
 redis.on("error", console.error); // or a disconnect ends the process
 await redis.connect();
@@ -14,9 +18,8 @@ await redis.connect();
 // Values must survive JSON: a Date comes back as a string.
 // Limit (slow work): after a slow read or a failed DEL, an old value
 // can stay until its TTL ends.
-// Limit (frozen Redis, outage): requests wait for Redis or fail, and
-// a miss fails while Redis is full or read-only. Add timeouts, and
-// decide what to do without the cache.
+// Limit (frozen Redis, outage, full Redis): requests wait or fail.
+// Add timeouts, and decide what to do without the cache.
 /** @param {import("lockstep").Request} request */
 export async function handle({ op, key, value }) {
   const cacheKey = `product:${key}`;

@@ -5,6 +5,10 @@ import { randomUUID } from "node:crypto";
 import { createClient } from "redis";
 import { db } from "lockstep";
 
+// The URL must follow the primary; with Sentinel, use createSentinel().
+// If your TLS host requires SNI, set socket.servername.
+// Limit (failover): if the connection to the old primary stays open,
+// commands fail or hang until you restart the process.
 const redis = createClient({ url: process.env.REDIS_URL });
 redis.on("error", console.error); // or a disconnect ends the process
 await redis.connect();
@@ -31,9 +35,8 @@ return 1`;
 // Limit (failed work, lost reply, SIGTERM): an unused lease stays for
 // 5 s, and until then every reader queries the table.
 // Limit (slow work): a read that takes over 5 s is never cached.
-// Limit (frozen Redis, outage): requests wait for Redis or fail, and
-// a miss fails while Redis is full or read-only. Add timeouts, and
-// decide what to do without the cache.
+// Limit (frozen Redis, outage, full Redis): requests wait or fail.
+// Add timeouts, and decide what to do without the cache.
 /** @param {import("lockstep").Request} request */
 export async function handle({ op, key, value }) {
   // The hash tag in braces puts both keys in one Redis Cluster slot.

@@ -3,6 +3,10 @@ import { randomUUID } from "node:crypto";
 import { db, sleep } from "lockstep";
 import { createClient } from "redis";
 
+// The URL must follow the primary; with Sentinel, use createSentinel().
+// If your TLS host requires SNI, set socket.servername.
+// Limit (failover): if the connection to the old primary stays open,
+// commands fail or hang until you restart the process.
 const redis = createClient({ url: process.env.REDIS_URL });
 redis.on("error", console.error); // or a disconnect ends the process
 await redis.connect();
@@ -23,12 +27,13 @@ async function rebuild(key) {
 // end
 
 // part handle
+// Nothing here handles writes: an old value stays until it expires.
 // Values must survive JSON: a Date comes back as a string.
+// Limit (failed work): each waiting request tries the query in turn.
 // Limit (slow work): after 1 s, another client starts a rebuild too.
 // Limit (lost reply, SIGTERM): the lock stays until its TTL ends.
-// Limit (frozen Redis, outage): requests wait for Redis or fail, and
-// a miss fails while Redis is full or read-only. Add timeouts, and
-// decide what to do without the cache.
+// Limit (frozen Redis, outage, full Redis): requests wait or fail.
+// Add timeouts, and decide what to do without the cache.
 /** @param {import("lockstep").Request} request */
 export async function handle({ key }) {
   const lock = `lock:product:${key}`;

@@ -59,6 +59,7 @@ type Job struct {
 
 // Run runs a job under a lock with the given TTL.
 //
+// A node that loses its key in a restart or an eviction votes again.
 // Limit (closed connection, lost reply, SIGTERM): the keys can stay
 // until their TTL ends.
 // Limit (frozen Redis): it waits through 32 tries, or until ctx ends.

@@ -21,6 +21,8 @@ type Work func(tx pgx.Tx) error
 // Create db with pgxpool.New(ctx, os.Getenv("DATABASE_URL")).
 // Behind PgBouncer, add default_query_exec_mode=exec to the URL,
 // unless its max_prepared_statements is above 0.
+// A failover to an asynchronous standby can undo a commit. At a
+// stricter level than READ COMMITTED, retry after error 40001.
 func Transaction(
 	ctx context.Context, db *pgxpool.Pool, work Work,
 ) error {
@@ -40,6 +42,7 @@ func Transaction(
 
 // Charge charges an invoice once, and reports whether this call did.
 //
+// A rollback undoes only what debit did through tx.
 // PostgreSQL rolls back a debit that spends 5 s outside SQL. After a
 // connection error, the charge may have committed; call it again.
 // Limit (frozen database): it waits, unless ctx has a deadline.
@@ -108,6 +111,7 @@ func TryWithLock(
 // held. A failed heartbeat cancels its context, and the job must then
 // return. A closed connection frees the lock up to 1 s before that,
 // a silent failover up to 6 s. A pause of 10 s also loses the lock.
+// A job that hangs keeps the lock.
 // Each job occupies one connection, so size the pool for that.
 //
 // Limit (frozen database): it waits, unless ctx has a deadline.
@@ -154,6 +158,7 @@ func beat(ctx context.Context, tx pgx.Tx, done <-chan struct{}) error {
 
 // Sell sells one item, and reports false if none is left.
 //
+// It waits for as long as another transaction has locked the row.
 // After a connection error, the item may have been sold.
 // Limit (frozen database): it waits, unless ctx has a deadline.
 func Sell(ctx context.Context, db *pgxpool.Pool, id int) (bool, error) {

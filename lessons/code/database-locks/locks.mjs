@@ -17,6 +17,8 @@ pool.on("connect", (client) => client.on("error", report));
 
 /**
  * Runs work in a transaction. Use tx for every query, never pool.
+ * A failover to an asynchronous standby can undo a commit. At a
+ * stricter level than READ COMMITTED, retry after error 40001.
  * @template T
  * @param {(tx: pg.PoolClient) => Promise<T>} work
  */
@@ -44,6 +46,7 @@ export async function transaction(work) {
 
 // part row-lock
 
+// A rollback undoes only what debit did through tx.
 // PostgreSQL rolls back a debit that spends 5 s outside SQL. After a
 // connection error, the charge may have committed; call it again.
 // Limit (frozen database): it waits, unless pool has a query_timeout.
@@ -85,6 +88,7 @@ export function tryWithLock(key, work) {
         pg_is_in_recovery() AS standby`, [key]);
     // A standby has its own locks, which exclude nobody.
     if (rows[0].standby) throw new Error("connected to a standby");
+    if (rows[0].locked === null) throw new Error("the key is missing");
     if (!rows[0].locked) return false;
     // The work may spend longer than 5 s outside SQL.
     await tx.query("SET LOCAL idle_in_transaction_session_timeout = 0");
@@ -103,6 +107,7 @@ export function tryWithLock(key, work) {
  * A failed heartbeat aborts the signal, and the job must then return.
  * A closed connection frees the lock up to 1 s before that,
  * a silent failover up to 6 s. A pause of 10 s also loses the lock.
+ * A job that hangs keeps the lock.
  * Each job occupies one connection, so size the pool for that.
  * @param {number} key
  * @param {(signal: AbortSignal) => Promise<unknown>} job
@@ -135,6 +140,7 @@ export function runJob(key, job) {
 
 // part conditional
 
+// It waits for as long as another transaction has locked the row.
 // After a connection error, the item may have been sold.
 // Limit (frozen database): it waits, unless pool has a query_timeout.
 /**

@@ -17,6 +17,8 @@ import (
 // NewClient connects to REDIS_URL, or else to addr (host:port). The
 // client fails fast when Redis is down.
 func NewClient(addr string) *redis.Client {
+	// The URL must follow the primary. With Sentinel, use
+	// redis.NewFailoverClient.
 	url := cmp.Or(os.Getenv("REDIS_URL"), "redis://"+addr)
 	options, err := redis.ParseURL(url)
 	if err != nil {

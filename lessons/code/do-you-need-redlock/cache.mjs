@@ -5,9 +5,12 @@
 import { randomUUID } from "node:crypto";
 import Redis from "ioredis";
 
+// The URL must follow the primary; with Sentinel, set sentinels.
+// If your TLS host requires SNI, set tls.servername.
 // Fail fast. By default, commands wait for Redis to come back.
 export const client = new Redis(process.env.REDIS_URL, {
   commandTimeout: 1000,
+  socketTimeout: 3000, // replaces a connection that has gone silent
   maxRetriesPerRequest: 0,
   // A failover can leave the connection on a replica.
   reconnectOnError: (err) => err.message.includes("READONLY"),

@@ -9,7 +9,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.UnaryOperator;
-import org.springframework.dao.DataAccessException;
 import org.springframework.data.redis.connection.lettuce.*;
 import org.springframework.data.redis.core.StringRedisTemplate;
 import org.springframework.data.redis.core.script.RedisScript;
@@ -19,8 +18,10 @@ public record FencedReport(StringRedisTemplate redis) {
 
   // In Spring Boot, inject its template instead, and set
   // spring.data.redis.timeout, which is 60 s by default.
-  // If a failover leaves this connection on a replica, writes fail with
-  // READONLY until you reconnect or restart the process.
+  // Leave its transaction support off, or commands run at the commit.
+  // The URL must follow the primary, as a redis-sentinel:// URL does.
+  // Limit (failover): if the connection to the old primary stays open,
+  // commands fail until you restart the process.
   public static StringRedisTemplate connect() {
     var uri = RedisURI.create(
         System.getenv().getOrDefault("REDIS_URL", "redis://localhost"));
@@ -117,7 +118,11 @@ public record FencedReport(StringRedisTemplate redis) {
       return 0""", Long.class);
 
   // Rewrites the report. Returns false if the lock is already held.
+  // After an error, the change may be saved; a retry applies it again.
+  // Redis is also the store here. A failover, a restart or an eviction
+  // can lose writes, or the highest token and with it the protection.
   // If Redis loses the counter, tokens are stale until it catches up.
+  // Limit (failover): the client can need a restart, as its setup says.
   // Limit (SIGTERM, lost reply): the key can stay until its TTL ends.
   public boolean update(UnaryOperator<String> change) {
     Lock lock = acquire(Duration.ofSeconds(10)).orElse(null);
@@ -128,12 +133,17 @@ public record FencedReport(StringRedisTemplate redis) {
       write(lock, change.apply(read(lock)));
       return true;
     } finally {
+      // Lettuce gives up on a command if its thread is interrupted.
+      boolean interrupted = Thread.interrupted();
       try {
         if (redis.execute(RELEASE, List.of(LOCK), lock.owner()) == 0) {
           log.log(Level.WARNING, "lock expired before release");
         }
-      } catch (DataAccessException e) {
+      } catch (RuntimeException e) {
         log.log(Level.WARNING, "release failed", e);
+      }
+      if (interrupted) {
+        Thread.currentThread().interrupt();
       }
     }
   }

@@ -17,6 +17,8 @@ import (
 
 // NewClient connects to REDIS_URL, or else to addr (host:port).
 func NewClient(addr string) *redis.Client {
+	// The URL must follow the primary. With Sentinel, use
+	// redis.NewFailoverClient.
 	url := cmp.Or(os.Getenv("REDIS_URL"), "redis://"+addr)
 	options, err := redis.ParseURL(url)
 	if err != nil {
@@ -139,6 +141,8 @@ func release(
 // Append appends a line to the report.
 //
 // After an error, the line may be there already; a retry adds it again.
+// Redis is also the store here. A failover, a restart or an eviction
+// can lose writes, or the highest token and with it the protection.
 // If Redis loses the counter, tokens are stale until it catches up.
 // Limit (lost reply, SIGTERM): the key stays until its TTL ends.
 func Append(ctx context.Context, rdb *redis.Client, line string) error {

@@ -5,8 +5,10 @@
 import { randomUUID } from "node:crypto";
 import { createClient } from "redis";
 
-// If a failover leaves this connection on a replica, writes fail with
-// READONLY until you reconnect or restart the process.
+// The URL must follow the primary; with Sentinel, use createSentinel().
+// If your TLS host requires SNI, set socket.servername.
+// Limit (failover): if the connection to the old primary stays open,
+// commands fail or hang until you restart the process.
 export const client = createClient({ url: process.env.REDIS_URL });
 client.on("error", (err) => console.error("Redis:", err.message));
 await withTimeout(client.connect(), 5000);
@@ -102,7 +104,10 @@ return 0`;
 
 // Appends a line. Returns false if the lock is already held.
 // After an error, the line may be there already; a retry adds it again.
+// Redis is also the store here. A failover, a restart or an eviction
+// can lose writes, or the highest token and with it the protection.
 // If Redis loses the counter, tokens are stale until it catches up.
+// Limit (failover): the client can need a restart, as its setup says.
 // Limit (outage, lost reply, SIGTERM): the key stays for its TTL.
 export async function append(client, line) {
   const lock = await acquire(client, 10_000);

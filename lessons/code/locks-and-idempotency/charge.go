@@ -20,6 +20,8 @@ import (
 
 // NewClient connects to REDIS_URL, or else to addr (host:port).
 func NewClient(addr string) *redis.Client {
+	// The URL must follow the primary. With Sentinel, use
+	// redis.NewFailoverClient.
 	url := cmp.Or(os.Getenv("REDIS_URL"), "redis://"+addr)
 	options, err := redis.ParseURL(url)
 	if err != nil {
@@ -116,6 +118,8 @@ type Charge struct {
 }
 
 // Worker charges invoices to cards.
+// With pgx behind PgBouncer, add default_query_exec_mode=exec to the
+// URL of DB, unless max_prepared_statements is above 0.
 type Worker struct {
 	Redis *redis.Client
 	DB    *sql.DB
@@ -160,6 +164,10 @@ func (w *Worker) pay(
 
 // Charge charges an invoice once. The lock only saves work.
 //
+// A database failover that loses the payment's row loses its
+// idempotency key and can charge twice, so replicate synchronously.
+// Never change, cancel or reopen an invoice that has a payment: this
+// code would mark it paid with that payment, or never resolve it.
 // Limit (lost reply, SIGTERM): the key stays until its TTL ends.
 // Limit (frozen database): it waits, unless ctx has a deadline.
 func (w *Worker) Charge(

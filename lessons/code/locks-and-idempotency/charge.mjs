@@ -5,8 +5,10 @@
 import { randomUUID } from "node:crypto";
 import { createClient } from "redis";
 
-// If a failover leaves this connection on a replica, writes fail with
-// READONLY until you reconnect or restart the process.
+// The URL must follow the primary; with Sentinel, use createSentinel().
+// If your TLS host requires SNI, set socket.servername.
+// Limit (failover): if the connection to the old primary stays open,
+// commands fail or hang until you restart the process.
 export const client = createClient({ url: process.env.REDIS_URL });
 client.on("error", (err) => console.error("Redis:", err.message));
 await withTimeout(client.connect(), 5000);
@@ -98,6 +100,10 @@ async function pay({ payments, provider }, invoice, cents) {
 }
 
 // billing is { payments, provider }. The lock only saves work.
+// A database failover that loses the payment's row loses its
+// idempotency key and can charge twice, so replicate synchronously.
+// Never change, cancel or reopen an invoice that has a payment: this
+// code would mark it paid with that payment, or never resolve it.
 // Limit (outage, lost reply, SIGTERM): the key stays for its TTL.
 // Limit (frozen database): it waits, unless db has a query_timeout.
 export async function charge(client, billing, invoice, cents) {

@@ -5,8 +5,10 @@
 import { WatchError, createClientPool } from "redis";
 
 // WATCH applies to a connection, so each sale borrows its own.
-// If a failover leaves this connection on a replica, writes fail with
-// READONLY until you reconnect or restart the process.
+// The URL must follow the primary; with Sentinel, use createSentinel().
+// If your TLS host requires SNI, set socket.servername.
+// Limit (failover): if the connection to the old primary stays open,
+// commands fail or hang until you restart the process.
 export const pool = createClientPool({ url: process.env.REDIS_URL });
 pool.on("error", (err) => console.error("Redis:", err.message));
 await pool.connect();
@@ -19,14 +21,16 @@ export class SoldOutError extends Error {}
 export class ConflictError extends Error {}
 
 // Sells one item without a lock. Retry after a ConflictError.
+// A failover or a restart can undo sales, which are then made again.
 // After a connection error, the item may have been sold.
 // Limit (frozen Redis, outage): a sale waits until Redis answers.
 export async function sell(pool, key) {
   await pool.execute(async (client) => {
     await client.watch(key);
-    const stock = Number(await client.get(key));
+    const stock = Number((await client.get(key)) ?? NaN);
     if (!(stock > 0)) {
       await client.unwatch();
+      if (isNaN(stock)) throw new Error(`${key} holds no count`);
       throw new SoldOutError("sold out");
     }
     try {

@@ -61,6 +61,7 @@ func release(
 
 // Acquire succeeds only if a replica acknowledges the key in time.
 // If no replica is online, as after a failover, it skips the wait.
+// The Redis user needs INFO, which the ACL rule -@dangerous removes.
 // Keep timeout between 1 ms and the TTL: WAIT treats 0 as no limit.
 func Acquire(
 	ctx context.Context, rdb *redis.Client, key string,
@@ -116,6 +117,8 @@ func confirm(
 func Run(
 	ctx context.Context, addr string, work func(context.Context) error,
 ) error {
+	// The URL must follow the primary. With Sentinel, use
+	// redis.NewFailoverClient.
 	url := cmp.Or(os.Getenv("REDIS_URL"), "redis://"+addr)
 	options, err := redis.ParseURL(url)
 	if err != nil {

@@ -4,8 +4,11 @@ import { randomUUID } from "node:crypto";
 import { createClient } from "redis";
 
 // WAIT blocks its connection, so give the lock its own client.
-// If a failover leaves this connection on a replica, writes fail with
-// READONLY until you reconnect or restart the process.
+// Calls that share one can time out behind a WAIT, and leave keys.
+// The URL must follow the primary; with Sentinel, use createSentinel().
+// If your TLS host requires SNI, set socket.servername.
+// Limit (failover): if the connection to the old primary stays open,
+// commands fail or hang until you restart the process.
 export const client = createClient({
   url: process.env.REDIS_URL,
   // WAIT only covers writes made on the same connection, so it
@@ -46,8 +49,10 @@ export const release = (client, key, token) =>
 
 // Returns the token once a replica has acknowledged the key, or null.
 // If no replica is online, as after a failover, it skips the wait.
+// The Redis user needs INFO, which the ACL rule -@dangerous removes.
 // Keep timeout between 1 ms and the TTL: WAIT treats 0 as no limit.
 export async function acquire(client, key, ttl, timeout) {
+  if (!(ttl >= 1)) throw new Error("ttl must be at least 1 ms");
   const token = randomUUID();
   const reply = await withTimeout(
     client.set(key, token, { NX: true, PX: ttl }),

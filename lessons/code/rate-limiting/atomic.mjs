@@ -4,11 +4,14 @@
 import { createClient } from "redis";
 import { db } from "lockstep";
 
-// If a failover leaves this connection on a replica, every call is
-// admitted (READONLY) until you reconnect or restart the process.
+// The URL must follow the primary; with Sentinel, use createSentinel().
+// If your TLS host requires SNI, set socket.servername.
+// Limit (failover): if the connection to the old primary stays open,
+// every call is admitted until you restart the process.
 const redis = createClient({
   url: process.env.REDIS_URL,
   disableOfflineQueue: true, // fail at once while disconnected
+  commandsQueueMaxLength: 10_000, // or a frozen Redis fills the heap
 });
 redis.on("error", console.error); // or a disconnect ends the process
 await redis.connect(); // at start-up, this waits for Redis

@@ -7,6 +7,7 @@ import { db } from "lockstep";
 const redis = createClient({
   url: process.env.REDIS_URL,
   disableOfflineQueue: true, // fail at once while disconnected
+  commandsQueueMaxLength: 10_000, // or a frozen Redis fills the heap
 });
 redis.on("error", console.error); // or a disconnect ends the process
 await redis.connect(); // at start-up, this waits for Redis
@@ -32,6 +33,8 @@ function failOpen(admitted) {
 // part handle
 
 // Needs the client and failOpen() from atomic.mjs.
+// Pods whose clocks differ count in different windows.
+// Limit (failover): it can admit every call until you restart it.
 /** @param {import("lockstep").Request} request */
 export async function handle({ key }) {
   const counter = `rate:${key}:${Math.floor(Date.now() / 1000)}`;

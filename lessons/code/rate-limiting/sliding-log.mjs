@@ -8,6 +8,7 @@ import { db } from "lockstep";
 const redis = createClient({
   url: process.env.REDIS_URL,
   disableOfflineQueue: true, // fail at once while disconnected
+  commandsQueueMaxLength: 10_000, // or a frozen Redis fills the heap
 });
 redis.on("error", console.error); // or a disconnect ends the process
 await redis.connect(); // at start-up, this waits for Redis
@@ -43,6 +44,9 @@ redis.call("zadd", KEYS[1], now, ARGV[1])
 redis.call("pexpire", KEYS[1], 1000)
 return 1`;
 
+// Use a new key prefix if you change the algorithm: a key of another
+// type causes an error, which admits the call.
+// Limit (failover): it can admit every call until you restart it.
 /** @param {import("lockstep").Request} request */
 export async function handle({ key }) {
   const admitted = redis.eval(ADMIT, {

@@ -25,6 +25,8 @@ func NewClient(seeds ...string) *redis.ClusterClient {
 		}
 	}
 	options.ContextTimeoutEnabled = true
+	// A silent primary gets its commands until the next reload.
+	options.ClusterStateReloadInterval = 5 * time.Second
 	return redis.NewClusterClient(options)
 }
 
@@ -54,8 +56,10 @@ var ErrBusy = errors.New("the lock is already held")
 // Acquire returns a fencing token and a function that releases the
 // lock.
 //
+// A failover, a restart or an eviction can lose the lock early, and set
+// the counter back, so that tokens are issued again.
 // Limit (slow work): the lock expires after ttl, so the resource must
-// check the fencing token. A failover can issue a token twice.
+// check the fencing token.
 // Limit (lost reply, SIGTERM): the key stays until its TTL ends.
 func Acquire(
 	ctx context.Context, rdb *redis.ClusterClient,
@@ -63,7 +67,7 @@ func Acquire(
 ) (fence int64, release func(context.Context) error, err error) {
 	ctx, cancel := context.WithTimeout(ctx, 3*time.Second)
 	defer cancel()
-	// The hash tag {id} puts both keys in one slot.
+	// The hash tag {id} puts both keys in one slot, unless id is empty.
 	keys := []string{"lock:{" + id + "}", "fence:{" + id + "}"}
 	owner := rand.Text()
 	fence, err = acquireScript.Run(

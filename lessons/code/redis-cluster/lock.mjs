@@ -10,11 +10,15 @@ const urls = process.env.REDIS_URLS ?? process.env.REDIS_URL;
 const seeds = (urls ?? "redis://localhost:7000").split(",");
 const { protocol, username, password } = new URL(seeds[0]);
 export const cluster = new Redis.Cluster(seeds, {
+  // Keep host names, because TLS checks them against the certificate.
+  dnsLookup: (host, done) => done(null, host),
   // The discovered nodes get only these options, not the seed's URL.
   redisOptions: {
     username: decodeURIComponent(username),
     password: decodeURIComponent(password),
-    tls: protocol === "rediss:" ? {} : undefined,
+    tls: protocol === "rediss:" ? {} : undefined, // SNI: add servername
+    // Leave a silent primary, and look for its replacement.
+    socketTimeout: 3000,
   },
 });
 cluster.on("error", (err) => console.error("Redis:", err.message));
@@ -52,22 +56,25 @@ if redis.call("get", KEYS[1]) == ARGV[1] then
 end
 return 0`;
 
+// A failover, a restart or an eviction can lose the lock early, and set
+// the counter back, so that tokens are issued again.
 // Limit (slow work): the lock expires after ttl, so the resource must
-// check the fencing token. A failover can issue a token twice.
+// check the fencing token.
 // Limit (outage, lost reply, SIGTERM): the key stays for its TTL.
 /**
  * Returns null if the lock is already held. Release it in finally.
  * @param {string} id @param {number} ttl
  */
 export async function acquire(id, ttl) {
-  // The hash tag {id} puts both keys in one slot.
+  // The hash tag {id} puts both keys in one slot, unless id is empty.
   const keys = [`lock:{${id}}`, `fence:{${id}}`];
   const owner = randomUUID();
   const fence = await withTimeout(
     cluster.eval(ACQUIRE, 2, ...keys, owner, ttl));
   if (fence === null) return null;
   const release = () =>
-    withTimeout(cluster.eval(RELEASE, 1, keys[0], owner));
+    withTimeout(cluster.eval(RELEASE, 1, keys[0], owner))
+      .catch(console.error); // must not hide the result of the work
   return { fence: Number(fence), release };
 }
 

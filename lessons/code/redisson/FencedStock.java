@@ -9,13 +9,18 @@ import org.redisson.api.RedissonClient;
 import org.springframework.jdbc.core.JdbcTemplate;
 
 // For PostgreSQL. The table needs: fence bigint NOT NULL DEFAULT 0.
+// Behind PgBouncer, add prepareThreshold=0 to the JDBC URL, unless
+// max_prepared_statements is above 0.
 public record FencedStock(RedissonClient redisson, JdbcTemplate db) {
-  // Returns false, and leaves the quantity alone, if the lock is busy
-  // or the token is stale. Call it outside any transaction.
+  // Returns false, and leaves the quantity alone, if the lock is busy,
+  // the token is stale or the row is missing. Call it outside any
+  // transaction. After a connection error, the change may be saved.
   // If Redis loses its counter, every token is stale until you set
   // redisson_lock_token:{lock:stock-ITEM} to the row's fence.
   // A call can hang if the client shuts down while it waits.
-  // Limit (SIGTERM, lost reply): the key can stay until its TTL ends.
+  // Limit (SIGTERM, lost reply, full Redis): the key can stay until
+  // its TTL ends.
+  // Limit (failover): the Redis client can fail until you restart it.
   // Limit (frozen database): it waits until JDBC's socketTimeout,
   // which is off by default.
   public boolean update(int item, IntUnaryOperator change) {

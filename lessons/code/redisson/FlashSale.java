@@ -6,6 +6,9 @@ import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 import org.springframework.transaction.support.TransactionTemplate;
 
+// Declare Locks and its RedissonClient as beans.
+// Behind PgBouncer, add prepareThreshold=0 to the JDBC URL, unless
+// max_prepared_statements is above 0.
 @Service
 public class FlashSale {
   public static class SoldOut extends RuntimeException {
@@ -25,9 +28,13 @@ public class FlashSale {
 
   // Returns false if the lock is busy. NEVER rejects a caller that is
   // in a transaction, which would commit after the unlock.
-  // Limit (SIGTERM, lost reply): the key can stay until its TTL ends.
+  // After a connection error, the order may exist. A retry buys again,
+  // unless orders has UNIQUE (item, buyer).
+  // Limit (SIGTERM, lost reply, full Redis): the key can stay until
+  // its TTL ends.
   // Limit (slow work): if renewals fail for 30 s, the lock expires
   // and the work is not told.
+  // Limit (failover): the Redis client can fail until you restart it.
   // Limit (frozen database): it waits until JDBC's socketTimeout,
   // which is off by default.
   @Transactional(propagation = Propagation.NEVER)

@@ -9,6 +9,8 @@ import org.springframework.transaction.support.TransactionTemplate;
 // Before the sale: SET stock:{7} 100, and UNIQUE (item, buyer) on
 // orders. If buy() throws, retry it: the reservation stays, and
 // nothing here returns an abandoned one to the stock.
+// Behind PgBouncer, add prepareThreshold=0 to the JDBC URL, unless
+// max_prepared_statements is above 0.
 public record LockFreeSale(
     StringRedisTemplate redis, TransactionTemplate tx, JdbcTemplate db
 ) {
@@ -31,6 +33,8 @@ public record LockFreeSale(
   // Returns whether the buyer has an order. It throws if Redis has
   // lost the stock key; set it again from the table. A buyer whose
   // reservation was lost can get false, although the order exists.
+  // Call it outside any transaction, which it could roll back.
+  // Limit (failover): the Redis client can fail until you restart it.
   // Limit (frozen database): it waits until JDBC's socketTimeout,
   // which is off by default.
   public boolean buy(int item, String buyer) {

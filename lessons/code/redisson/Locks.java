@@ -29,11 +29,17 @@ public class Locks {
         .getOrDefault("REDIS_URL", "redis://localhost:6379"));
   }
 
+  // The URL needs a port, and must follow the primary; with Sentinel,
+  // call useSentinelServers(). An ACL user needs &redisson_* channels.
+  // Limit (failover): if the connection to the old primary stays open,
+  // calls can fail until you restart the process.
   public static RedissonClient connect(String url) {
     // Redisson ignores the database number in an address.
     String database = URI.create(url).getPath().replace("/", "");
+    // It would also read a + in the password as a space.
+    String address = url.replace("+", "%2B");
     Config config = new Config();
-    config.useSingleServer().setAddress(url).setDatabase(
+    config.useSingleServer().setAddress(address).setDatabase(
         database.isEmpty() ? 0 : Integer.parseInt(database));
     return Redisson.create(config);
   }
@@ -44,8 +50,10 @@ public class Locks {
 
   // Returns false, without working, if it gets no lock within 2 s.
   // It is not reentrant: a nested call for the same key is refused.
+  // Work that hangs keeps the lock, so give it its own timeouts.
   // A failover, a restart or an eviction can lose the key early.
-  // Limit (SIGTERM, lost reply): the key can stay until its TTL ends.
+  // Limit (SIGTERM, lost reply, full Redis): the key can stay until
+  // its TTL ends.
   // Limit (slow work): if renewals fail for 30 s, the lock expires
   // and the work is not told.
   public boolean run(String key, Runnable work) {

@@ -15,6 +15,9 @@ end`;
 
 // part nodes
 
+// If your TLS hosts require SNI, set socket.servername.
+// Limit (failover): a node that vanishes without closing its connection
+// can lose its vote until you restart the process.
 export async function connect(urls) {
   const nodes = urls.map((url) =>
     createClient({
@@ -46,6 +49,7 @@ async function onEveryNode(nodes, timeout, command) {
 
 // Makes one attempt. Returns { token, validity }, or null.
 export async function acquire(nodes, key, ttl, timeout = 50) {
+  if (!(ttl >= 1)) throw new Error("ttl must be at least 1 ms");
   const token = randomUUID();
   const quorum = Math.floor(nodes.length / 2) + 1;
 

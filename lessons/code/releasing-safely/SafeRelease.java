@@ -7,7 +7,6 @@ import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.List;
 import java.util.UUID;
-import org.springframework.dao.DataAccessException;
 import org.springframework.data.redis.connection.lettuce.*;
 import org.springframework.data.redis.core.StringRedisTemplate;
 import org.springframework.data.redis.core.script.RedisScript;
@@ -17,8 +16,10 @@ public record SafeRelease(StringRedisTemplate redis) {
 
   // In Spring Boot, inject its template instead, and set
   // spring.data.redis.timeout, which is 60 s by default.
-  // If a failover leaves this connection on a replica, writes fail with
-  // READONLY until you reconnect or restart the process.
+  // Leave its transaction support off, or commands run at the commit.
+  // The URL must follow the primary, as a redis-sentinel:// URL does.
+  // Limit (failover): if the connection to the old primary stays open,
+  // commands fail until you restart the process.
   public static StringRedisTemplate connect() {
     var uri = RedisURI.create(
         System.getenv().getOrDefault("REDIS_URL", "redis://localhost"));
@@ -69,13 +70,18 @@ public record SafeRelease(StringRedisTemplate redis) {
       work.run();
       return true;
     } finally {
+      // Lettuce gives up on a command if its thread is interrupted.
+      boolean interrupted = Thread.interrupted();
       // Log a failed release, so that it cannot mask the result.
       try {
         if (!release(key, token)) {
           log.log(Level.WARNING, "lock expired before release");
         }
-      } catch (DataAccessException e) {
+      } catch (RuntimeException e) {
         log.log(Level.WARNING, "release failed", e);
+      }
+      if (interrupted) {
+        Thread.currentThread().interrupt();
       }
     }
   }

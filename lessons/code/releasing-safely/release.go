@@ -80,6 +80,8 @@ func Delex(
 func Run(
 	ctx context.Context, addr string, work func(context.Context) error,
 ) error {
+	// The URL must follow the primary. With Sentinel, use
+	// redis.NewFailoverClient.
 	url := cmp.Or(os.Getenv("REDIS_URL"), "redis://"+addr)
 	options, err := redis.ParseURL(url)
 	if err != nil {

@@ -76,6 +76,7 @@ var stopping atomic.Bool
 // So can a failover, a restart or an eviction, and two jobs can then
 // overlap until the next renewal, up to 10 s later.
 //
+// After SIGINT or a failed release, the key stays for its TTL.
 // Limit (lost reply): after a timeout, the key can stay for its TTL.
 func RunLocked(
 	ctx context.Context, rdb redis.Cmdable, key string,
@@ -165,6 +166,8 @@ func deferSIGTERM(cancel func()) (resume func()) {
 func Run(
 	ctx context.Context, addr string, work func(context.Context) error,
 ) error {
+	// The URL must follow the primary. With Sentinel, use
+	// redis.NewFailoverClient.
 	url := cmp.Or(os.Getenv("REDIS_URL"), "redis://"+addr)
 	options, err := redis.ParseURL(url)
 	if err != nil {

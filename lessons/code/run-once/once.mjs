@@ -4,8 +4,10 @@ import { randomUUID } from "node:crypto";
 import { createClient } from "redis";
 
 // Connects to localhost:6379 if REDIS_URL is not set.
-// If a failover leaves this connection on a replica, writes fail with
-// READONLY until you reconnect or restart the process.
+// The URL must follow the primary; with Sentinel, use createSentinel().
+// If your TLS host requires SNI, set socket.servername.
+// Limit (failover): if the connection to the old primary stays open,
+// commands fail or hang until you restart the process.
 export const client = createClient({ url: process.env.REDIS_URL });
 client.on("error", console.error);
 await withTimeout(client.connect(), 5000);
@@ -84,6 +86,8 @@ process.on("SIGTERM", async () => {
  * A job that hangs keeps the lock; a long pause can still lose it.
  * So can a failover, a restart or an eviction, and two jobs can then
  * overlap until the next renewal, up to 10 s later.
+ * After SIGINT or a failed release, the key stays for its TTL.
+ * Limit (failover): the client can need a restart, as its setup says.
  * @param {Client} client
  * @param {string} key
  * @param {(signal: AbortSignal) => Promise<unknown>} work

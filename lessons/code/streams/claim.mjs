@@ -4,6 +4,10 @@ import { createClient } from "redis";
 
 const MIN_IDLE_MS = 500; // in production, well above the slowest job
 
+// The URL must follow the primary; with Sentinel, use createSentinel().
+// If your TLS host requires SNI, set socket.servername.
+// Limit (failover): if the connection to the old primary stays open,
+// commands fail or hang until you restart the process.
 const redis = createClient({ url: process.env.REDIS_URL });
 redis.on("error", console.error); // or a disconnect ends the process
 await redis.connect();
@@ -12,6 +16,7 @@ await redis.connect();
 // part produce
 // Limit (non-string values): the worker gets a string, so send an ID.
 // Limit (frozen Redis): requests and workers wait until it answers.
+// Limit (full Redis): requests fail until you trim the stream.
 /** @param {import("lockstep").Request} request */
 export async function handle({ value }) {
   return redis.xAdd("orders", "*", { order: String(value) });
@@ -26,8 +31,8 @@ async function apply(order) {
 // end
 
 // part consume
-// Limit (closed connection, outage, lost reply): this first version
-// exits on any error.
+// Limit (closed connection, outage, lost reply, failover, full Redis):
+// this first version exits on any error.
 // Limit (failed work, slow work): it exits, or it repeats an order.
 // For production, copy the last sample of this lesson.
 // Call this once in each worker process.

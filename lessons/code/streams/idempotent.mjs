@@ -5,6 +5,10 @@ import { createClient } from "redis";
 const MIN_IDLE_MS = 500; // in production, well above the slowest job
 const MAX_DELIVERIES = 5;
 
+// The URL must follow the primary; with Sentinel, use createSentinel().
+// If your TLS host requires SNI, set socket.servername.
+// Limit (failover): if the connection to the old primary stays open,
+// commands fail or hang until you restart the process.
 const redis = createClient({ url: process.env.REDIS_URL });
 redis.on("error", console.error); // or a disconnect ends the process
 await redis.connect();
@@ -13,6 +17,7 @@ await redis.connect();
 // part produce
 // Limit (non-string values): the worker gets a string, so send an ID.
 // Limit (frozen Redis, outage): requests wait or fail; workers wait.
+// Limit (full Redis): requests fail until you trim the stream.
 /** @param {import("lockstep").Request} request */
 export async function handle({ value }) {
   return redis.xAdd("orders", "*", { order: String(value) });
@@ -72,8 +77,7 @@ async function poll() {
 }
 
 // Redis needs appendonly and noeviction, or it can lose the stream.
-// A failover can still lose the newest entries. If it leaves these
-// connections on a replica (READONLY), restart the process.
+// A failover can still lose the newest entries.
 // Nothing here trims the stream, or sets aside an order that makes
 // apply() hang or crash the process.
 // Call this once in each worker process.

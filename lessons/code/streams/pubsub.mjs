@@ -2,6 +2,10 @@
 import { db, id } from "lockstep";
 import { createClient } from "redis";
 
+// The URL must follow the primary; with Sentinel, use createSentinel().
+// If your TLS host requires SNI, set socket.servername.
+// Limit (failover): if the connection to the old primary stays open,
+// orders hang or are lost until you restart the process.
 const redis = createClient({ url: process.env.REDIS_URL });
 redis.on("error", console.error); // or a disconnect ends the process
 await redis.connect();
@@ -18,7 +22,7 @@ export async function handle({ value }) {
 
 // Limit (closed connection, outage, failed work, SIGTERM): the order
 // is lost.
-// Call this once in each worker process.
+// Every subscriber gets every order, so two workers bill it twice.
 async function consume() {
   const worker = redis.duplicate().on("error", console.error);
   await worker.connect();

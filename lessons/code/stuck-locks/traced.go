@@ -18,6 +18,8 @@ import (
 
 // Connect returns a client for REDIS_URL.
 func Connect() (*redis.Client, error) {
+	// The URL must follow the primary. With Sentinel, use
+	// redis.NewFailoverClient.
 	url := cmp.Or(os.Getenv("REDIS_URL"), "redis://localhost:6379")
 	options, err := redis.ParseURL(url)
 	if err != nil {

@@ -6,9 +6,12 @@ import { randomUUID } from "node:crypto";
 import { hostname } from "node:os";
 import { Redis } from "ioredis";
 
+// The URL must follow the primary; with Sentinel, set sentinels.
+// If your TLS host requires SNI, set tls.servername.
 const url = process.env.REDIS_URL ?? "redis://localhost:6379";
 export const redis = new Redis(url, {
   commandTimeout: 1000,
+  socketTimeout: 3000, // replaces a connection that has gone silent
   // A failover can leave the connection on a replica.
   reconnectOnError: (err) => err.message.includes("READONLY"),
 }).on("error", (err) => console.error("Redis:", err.message));

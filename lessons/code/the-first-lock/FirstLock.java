@@ -13,8 +13,10 @@ import org.springframework.data.redis.core.StringRedisTemplate;
 public record FirstLock(StringRedisTemplate redis) {
   // In Spring Boot, inject its template instead, and set
   // spring.data.redis.timeout, which is 60 s by default.
-  // If a failover leaves this connection on a replica, writes fail with
-  // READONLY until you reconnect or restart the process.
+  // Leave its transaction support off, or commands run at the commit.
+  // The URL must follow the primary, as a redis-sentinel:// URL does.
+  // Limit (failover): if the connection to the old primary stays open,
+  // commands fail until you restart the process.
   public static StringRedisTemplate connect() {
     var uri = RedisURI.create(
         System.getenv().getOrDefault("REDIS_URL", "redis://localhost"));

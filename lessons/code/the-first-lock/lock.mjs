@@ -5,8 +5,10 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { createClient } from "redis";
 
 // Connects to localhost:6379 if REDIS_URL is not set.
-// If a failover leaves this connection on a replica, writes fail with
-// READONLY until you reconnect or restart the process.
+// The URL must follow the primary; with Sentinel, use createSentinel().
+// If your TLS host requires SNI, set socket.servername.
+// Limit (failover): if the connection to the old primary stays open,
+// commands fail or hang until you restart the process.
 export const client = createClient({ url: process.env.REDIS_URL });
 client.on("error", console.error);
 await withTimeout(client.connect(), 5000);
@@ -28,6 +30,7 @@ function withTimeout(promise, ms = 1000) {
 
 // Returns the token, or null if the lock is held. ttl is in ms.
 export async function acquire(client, key, ttl) {
+  if (!(ttl >= 1)) throw new Error("ttl must be at least 1 ms");
   const token = randomUUID();
   const reply = await withTimeout(
     client.set(key, token, { NX: true, PX: ttl }),

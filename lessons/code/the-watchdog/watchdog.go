@@ -154,11 +154,14 @@ func (w Watchdog) Keep(
 // Run calls work while holding the lock. It connects to REDIS_URL,
 // or else to addr (host:port).
 //
+// Renewals end after an hour. Work that hangs keeps the lock that long.
 // A failover, a restart or an eviction can lose the key early.
 // Limit (lost reply, SIGTERM): the key stays until its TTL ends.
 func Run(
 	ctx context.Context, addr string, work func(context.Context) error,
 ) error {
+	// The URL must follow the primary. With Sentinel, use
+	// redis.NewFailoverClient.
 	url := cmp.Or(os.Getenv("REDIS_URL"), "redis://"+addr)
 	options, err := redis.ParseURL(url)
 	if err != nil {

@@ -4,8 +4,10 @@ import { randomUUID } from "node:crypto";
 import { createClient } from "redis";
 
 // Connects to localhost:6379 if REDIS_URL is not set.
-// If a failover leaves this connection on a replica, writes fail with
-// READONLY until you reconnect or restart the process.
+// The URL must follow the primary; with Sentinel, use createSentinel().
+// If your TLS host requires SNI, set socket.servername.
+// Limit (failover): if the connection to the old primary stays open,
+// commands fail or hang until you restart the process.
 export const client = createClient({ url: process.env.REDIS_URL });
 client.on("error", console.error);
 await withTimeout(client.connect(), 5000);
@@ -41,6 +43,7 @@ end`;
 
 // Resets the TTL if the key holds our token. Returns whether it did.
 export async function renew(client, key, token, ttl) {
+  if (!(ttl >= 1)) throw new Error("ttl must be at least 1 ms");
   const renewed = await withTimeout(
     client.eval(RENEW, { keys: [key], arguments: [token, `${ttl}`] }),
   );
@@ -91,6 +94,7 @@ export async function withWatchdog(client, lease, maxRenewals, task) {
 
 // part usage
 
+// Renewals end after an hour. Work that hangs keeps the lock that long.
 // A failover, a restart or an eviction can lose the key early.
 // Limit (outage, lost reply, SIGTERM): the key stays for its TTL.
 const key = "lock:job-7";

@@ -2,6 +2,10 @@ import { createHash } from "node:crypto";
 import { db } from "lockstep";
 import { createClient } from "redis";
 
+// The URL must follow the primary; with Sentinel, use createSentinel().
+// If your TLS host requires SNI, set socket.servername.
+// Limit (failover): if the connection to the old primary stays open,
+// commands fail or hang until you restart the process.
 const redis = createClient({ url: process.env.REDIS_URL });
 redis.on("error", console.error); // or a disconnect ends the process
 await redis.connect();
@@ -23,6 +27,8 @@ function positions(key) {
 
 // The IDs are 1 to 100. A real service reads them from its table,
 // adds each new one, and packs eight bits into a byte.
+// Each process has its own filter. Until it adds a new ID, it answers
+// null for that row, so announce each insert to every process.
 for (let id = 1; id <= ROWS; id++) {
   for (const position of positions(String(id))) bits[position] = 1;
 }
@@ -30,10 +36,10 @@ for (let id = 1; id <= ROWS; id++) {
 // Draw a new TTL for every SET.
 const ttl = () => TTL_MS + Math.floor(Math.random() * JITTER_MS);
 
+// Nothing here handles writes: an old value stays until it expires.
 // Values must survive JSON: a Date comes back as a string.
-// Limit (frozen Redis, outage): requests wait for Redis or fail, and
-// a miss fails while Redis is full or read-only. Add timeouts, and
-// decide what to do without the cache.
+// Limit (frozen Redis, outage, full Redis): requests wait or fail.
+// Add timeouts, and decide what to do without the cache.
 /** @param {import("lockstep").Request} request */
 export async function handle({ key }) {
   if (!positions(key).every((position) => bits[position])) return null;

@@ -77,6 +77,7 @@ type Office interface {
 // Charge charges an invoice if the lock is valid for at least margin.
 // Give each call a new mutex: it stores the token of its holder.
 //
+// A node that loses its key in a restart or an eviction votes again.
 // Limit (closed connection, lost reply, SIGTERM): the keys can stay
 // until their TTL ends.
 func Charge(

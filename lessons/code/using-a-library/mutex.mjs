@@ -5,9 +5,12 @@
 import { Redis } from "ioredis";
 import { Mutex } from "redis-semaphore";
 
+// The URL must follow the primary; with Sentinel, set sentinels.
+// If your TLS host requires SNI, set tls.servername.
 const url = process.env.REDIS_URL ?? "redis://localhost:6379";
 export const redis = new Redis(url, {
   commandTimeout: 1000,
+  socketTimeout: 3000, // replaces a connection that has gone silent
   // A failover can leave the connection on a replica.
   reconnectOnError: (err) => err.message.includes("READONLY"),
 }).on("error", (err) => console.error("Redis:", err.message));
@@ -20,6 +23,7 @@ class GuardedMutex extends Mutex {
   }
 }
 
+// A task that hangs keeps the lock, so give it its own timeouts.
 // A failover, a restart or an eviction can lose the key early.
 // Limit (SIGTERM, lost reply): the key can stay until its TTL ends.
 // Limit (outage): a SET that timed out can run later; its key stays.

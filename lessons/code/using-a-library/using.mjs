@@ -7,17 +7,23 @@ import { Redis } from "ioredis";
 import Redlock from "redlock";
 
 // Three or five independent servers: redis://a,redis://b,redis://c
+// Give them no replicas: a failover can lose a key, and leaves this
+// client on a read-only node. For SNI over TLS, set tls.servername.
 const urls =
   (process.env.REDIS_URLS ?? process.env.REDIS_URL)?.split(",") ?? [];
 export const nodes = urls.map((url) =>
-  new Redis(url, { commandTimeout: 200, maxRetriesPerRequest: 0 })
-    .on("error", (err) => console.error("Redis:", err.message)));
+  new Redis(url, {
+    commandTimeout: 200,
+    maxRetriesPerRequest: 0,
+    socketTimeout: 3000, // replaces a connection that has gone silent
+  }).on("error", (err) => console.error("Redis:", err.message)));
 
 // The library's own retries would count against the lock's validity.
 const redlock = new Redlock(nodes, { retryCount: 0 });
 
 /**
  * Runs task at most once, under a lock that renews itself.
+ * A task that hangs keeps the lock, so give it its own timeouts.
  * @template T
  * @param {string} key
  * @param {{ttl: number, wait: number}} options In milliseconds.

@@ -14,6 +14,8 @@ import (
 
 // NewClient connects to REDIS_URL, or else to addr (host:port).
 func NewClient(addr string) *redis.Client {
+	// The URL must follow the primary. With Sentinel, use
+	// redis.NewFailoverClient.
 	url := cmp.Or(os.Getenv("REDIS_URL"), "redis://"+addr)
 	options, err := redis.ParseURL(url)
 	if err != nil {
@@ -64,15 +66,19 @@ var chargeScript = redis.NewScript(`
 if redis.call("get", KEYS[1]) ~= ARGV[1] then
   return 0
 end
-if redis.call("get", KEYS[2]) ~= "paid" then
+local status = redis.call("get", KEYS[2]) or "unpaid"
+if status == "unpaid" then
   redis.call("decrby", KEYS[3], ARGV[2])
   redis.call("set", KEYS[2], "paid")
+elseif status ~= "paid" then
+  return redis.error_reply("ERR the invoice is " .. status)
 end
 return 1`)
 
 // Charge debits the balance and marks the invoice paid, unless another
 // client has entered since. These keys are the data and have no TTL,
-// so Redis needs appendonly and noeviction.
+// so Redis needs appendonly and noeviction. A failover can still undo
+// a charge. An invoice without a status counts as unpaid.
 func (i Invoice) Charge(
 	ctx context.Context, rdb redis.Cmdable, token string, cents int,
 ) error {

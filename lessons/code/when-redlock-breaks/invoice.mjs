@@ -4,8 +4,10 @@
 
 import { createClient } from "redis";
 
-// If a failover leaves this connection on a replica, writes fail with
-// READONLY until you reconnect or restart the process.
+// The URL must follow the primary; with Sentinel, use createSentinel().
+// If your TLS host requires SNI, set socket.servername.
+// Limit (failover): if the connection to the old primary stays open,
+// commands fail or hang until you restart the process.
 export const client = createClient({ url: process.env.REDIS_URL });
 client.on("error", (err) => console.error("Redis:", err.message));
 await withTimeout(client.connect(), 5000);
@@ -52,15 +54,19 @@ const CHARGE = `
 if redis.call("get", KEYS[1]) ~= ARGV[1] then
   return 0
 end
-if redis.call("get", KEYS[2]) ~= "paid" then
+local status = redis.call("get", KEYS[2]) or "unpaid"
+if status == "unpaid" then
   redis.call("decrby", KEYS[3], ARGV[2])
   redis.call("set", KEYS[2], "paid")
+elseif status ~= "paid" then
+  return redis.error_reply("ERR the invoice is " .. status)
 end
 return 1`;
 
 // Debits the balance and marks the invoice paid, unless another
 // client has entered since. These keys are the data and have no TTL,
-// so Redis needs appendonly and noeviction.
+// so Redis needs appendonly and noeviction. A failover can still undo
+// a charge. An invoice without a status counts as unpaid.
 export async function charge(client, invoice, token, cents) {
   const { holder, status, balance } = keysOf(invoice);
   const accepted = await withTimeout(client.eval(CHARGE, {

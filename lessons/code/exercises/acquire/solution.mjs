@@ -20,3 +20,6 @@ if redis.call("get", KEYS[1]) == ARGV[1] then
 end`;
 await redis.eval(RELEASE, { keys: [key], arguments: [token] });
 await redis.quit();
+
+// This solution handles only the faults of its exercise. For
+// production, start from the lesson's sample, which states its limits.

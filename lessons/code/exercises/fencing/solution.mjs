@@ -28,3 +28,6 @@ if (!(await redis.eval(RELEASE, { keys: [key], arguments: [token] }))) {
   console.warn("lock expired before release");
 }
 await redis.quit();
+
+// This solution handles only the faults of its exercise. For
+// production, start from the lesson's sample, which states its limits.

@@ -1,7 +1,7 @@
 import { db } from "lockstep";
 import { createClient } from "redis";
 
-const redis = await createClient().connect();
+const redis = await createClient().on("error", console.error).connect();
 const jitter = () => Math.floor(Math.random() * 10000);
 
 /** @param {import("lockstep").Request} request */
@@ -22,3 +22,6 @@ export async function handle({ op, key, value }) {
   await redis.set(name, JSON.stringify(found), { PX: ttl });
   return found;
 }
+
+// This solution handles only the faults of its exercise. For
+// production, start from the lesson's sample, which states its limits.

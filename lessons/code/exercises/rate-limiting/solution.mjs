@@ -26,3 +26,6 @@ export async function handle({ key }) {
   await db.get(key); // the work that the limit protects
   return 200;
 }
+
+// This solution handles only the faults of its exercise. For
+// production, start from the lesson's sample, which states its limits.

@@ -45,3 +45,6 @@ for (let attempt = 0; attempt < 20; attempt++) {
   await sleep(400 + Math.random() * 400);
 }
 for (const client of clients) client.disconnect();
+
+// This solution handles only the faults of its exercise. For
+// production, start from the lesson's sample, which states its limits.

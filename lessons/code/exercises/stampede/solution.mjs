@@ -2,7 +2,7 @@ import { randomUUID } from "node:crypto";
 import { db, sleep } from "lockstep";
 import { createClient } from "redis";
 
-const redis = await createClient().connect();
+const redis = await createClient().on("error", console.error).connect();
 
 const RELEASE = `
   if redis.call("GET", KEYS[1]) == ARGV[1] then
@@ -39,3 +39,6 @@ export async function handle({ key }) {
   }
   throw new Error(`timed out waiting for product ${key}`);
 }
+
+// This solution handles only the faults of its exercise. For
+// production, start from the lesson's sample, which states its limits.

@@ -1,7 +1,7 @@
 import { db, id } from "lockstep";
 import { createClient } from "redis";
 
-const redis = await createClient().connect();
+const redis = await createClient().on("error", console.error).connect();
 
 /** @param {import("lockstep").Request} request */
 export async function handle({ value }) {
@@ -9,11 +9,13 @@ export async function handle({ value }) {
 }
 
 async function consume() {
-  const worker = await redis.duplicate().connect();
+  const worker = redis.duplicate().on("error", console.error);
+  await worker.connect();
   await worker
     .xGroupCreate("orders", "billing", "0", { MKSTREAM: true })
     .catch((error) => {
-      if (!error.message.startsWith("BUSYGROUP")) throw error;
+      // A full Redis replies OOM even if the group exists.
+      if (!/^(BUSYGROUP|OOM)/.test(error.message)) throw error;
     });
   for (let cursor = "0-0"; ; ) {
     const idle = await worker.xAutoClaim(
@@ -40,3 +42,6 @@ async function consume() {
 
 // A accepts the orders, and B and C are workers.
 if (id !== "A") consume();
+
+// This solution handles only the faults of its exercise. For
+// production, start from the lesson's sample, which states its limits.

@@ -32,3 +32,6 @@ for (let attempt = 0; attempt < 12; attempt++) {
   }
 }
 for (const client of clients) client.disconnect();
+
+// This solution handles only the faults of its exercise. For
+// production, start from the lesson's sample, which states its limits.

@@ -38,3 +38,6 @@ export async function handle({ op, key, value }) {
   await store(cacheKey, row);
   return row.value;
 }
+
+// This solution handles only the faults of its exercise. For
+// production, start from the lesson's sample, which states its limits.

@@ -42,6 +42,21 @@ class TemplateCases {
     Cases.expect("holder", redis.opsForValue().getAndDelete("lock:stock-7"), "next");
   }
 
+  void testInterruptedWorkStillReleases() {
+    try (var connection = redis.getRequiredConnectionFactory().getConnection()) {
+      connection.scriptingCommands().scriptFlush(); // the release now takes two commands
+    }
+    new SafeRelease(redis).run(Thread.currentThread()::interrupt);
+    Cases.expect("interrupted", Thread.interrupted(), true);
+    Cases.expect("key remained", redis.delete("lock:stock-7"), false);
+  }
+
+  void testShutdownDoesNotMaskTheResult() {
+    var own = connect(System.getenv("REDIS_URL") + "/5");
+    var factory = (LettuceConnectionFactory) own.getRequiredConnectionFactory();
+    Cases.expect("ran", new SafeRelease(own).run(factory::stop), true);
+  }
+
   void testReportRejectsStaleAndReissuedTokens() throws Exception {
     var report = new FencedReport(redis);
     var paused = report.acquire(HOUR).orElseThrow();

@@ -1,0 +1,91 @@
+//go:build unix
+
+package code_test
+
+import (
+	"net"
+	"testing"
+	"time"
+
+	"lockstep/internal/testenv"
+	clusterlock "lockstep/lessons/code/redis-cluster"
+	"lockstep/server/real/realtest"
+)
+
+// failover moves the address to a new primary, while the old one keeps its connections open.
+func failover(r *rig) (trials []trial, evidence string) {
+	if r.healthy.redis == nil {
+		return nil, noServer
+	}
+	if len(r.nodes) == 1 && !r.cluster { // Redlock has no replicas, and a cluster redirects.
+		trials = append(trials, trial{"demoted primary", func() *failure {
+			addr := startServers(r.t, 1)[0]
+			host, port, _ := net.SplitHostPort(addr)
+			r.reset()
+			r.nodes[0].failOver(addr, false)
+			must(r.t, r.admin.Do(r.t.Context(), "REPLICAOF", host, port).Err())
+			r.admin = dialPatiently(r.t, addr)
+			r.admins[0] = r.admin
+			return r.reconnects()
+		}})
+	}
+	return append(trials, trial{"silent primary", func() *failure {
+		for i, node := range r.nodes {
+			node.failOver(r.admins[i].Options().Addr, true)
+		}
+		return r.reconnects()
+	}}), ""
+}
+
+// reconnects checks that a call succeeds over a new connection. It reads the requests, because a
+// sample that fails open succeeds without reaching Redis.
+func (r *rig) reconnects() *failure {
+	c := &call{process: r.process}
+	defer func() { r.closeOldConnections(c) }()
+	wait := patience
+	if r.limits()["failover"] != "" { // only an exit could fail the test
+		wait = grace
+	}
+	for deadline := time.Now().Add(wait); time.Now().Before(deadline) && r.process.alive(); {
+		r.nodes[0].forget()
+		c = r.begin(call{})
+		c.until(time.Until(deadline), func() bool { return c.ended })
+		c.wait(200 * time.Millisecond)
+		if seen, _ := r.nodes[0].forget(); seen != nil && c.ended && !c.failed && (c.works > 0 || !r.healthy.works) {
+			return nil
+		}
+	}
+	return r.unless(false, needsRestart, "no call succeeds on the new primary within %v", wait)
+}
+
+// closeOldConnections prepares the process for the next trial, which is cheaper than a restart.
+func (r *rig) closeOldConnections(last *call) {
+	for _, node := range r.nodes {
+		node.disconnect()
+	}
+	if !last.until(grace, func() bool { return last.ended }) || r.recovers(call{}) != nil {
+		r.kill()
+	}
+}
+
+// A frozen primary neither closes its connections nor redirects them. By default, go-redis would
+// use it for another minute.
+func TestClusterLockLeavesAFrozenPrimary(t *testing.T) {
+	testenv.Long(t)
+	t.Parallel()
+	nodes := realtest.ShardedWithReplica(t, 3)
+	rdb := clusterlock.NewClient(nodes[0].Addr())
+	defer rdb.Close()
+	acquire := func() error {
+		_, _, err := clusterlock.Acquire(t.Context(), rdb, "a", time.Millisecond) // on the last primary
+		return err
+	}
+	must(t, acquire())
+	must(t, nodes[2].Pause())
+	defer nodes[2].Kill()
+	for start := time.Now(); acquire() != nil; time.Sleep(100 * time.Millisecond) {
+		if time.Since(start) > 55*time.Second {
+			t.Fatal("the client has not found the new primary")
+		}
+	}
+}
