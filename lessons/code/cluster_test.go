@@ -40,5 +40,5 @@ func TestClusterLock(t *testing.T) {
 		}
 		must(t, releaseSecond(ctx))
 	}
-	runNode(t, "cluster.test.mjs", addrs[0])
+	runNodeWith(t, "cluster.test.mjs", "REDIS_URLS="+addrs[0]) // TestFaults gives it URLs
 }

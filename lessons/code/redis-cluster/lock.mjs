@@ -7,7 +7,8 @@ import Redis from "ioredis";
 
 // A few seed nodes are enough. The client discovers the rest.
 const urls = process.env.REDIS_URLS ?? process.env.REDIS_URL;
-const seeds = (urls ?? "redis://localhost:7000").split(",");
+const seeds = (urls ?? "redis://localhost:7000").split(",")
+  .map((seed) => (seed.includes("://") ? seed : `redis://${seed}`));
 const { protocol, username, password } = new URL(seeds[0]);
 export const cluster = new Redis.Cluster(seeds, {
   // Keep host names, because TLS checks them against the certificate.
