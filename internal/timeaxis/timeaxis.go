@@ -8,9 +8,15 @@ import (
 	"lockstep/web/draw"
 )
 
-// Step returns the smallest round interval between ticks that is at least minimum.
+// Step returns the smallest round interval between ticks that is at least minimum. Long intervals
+// are whole minutes or hours.
 func Step(minimum trace.Duration) trace.Time {
 	step := trace.Duration(10)
+	if minimum > 20*trace.Minute {
+		step = 60 * trace.Minute
+	} else if minimum > 50*trace.Second {
+		step = trace.Minute
+	}
 	for k := 0; step < minimum; k++ {
 		if k%3 == 1 { // 1, 2, 5, 10
 			step = step / 2 * 5

@@ -41,12 +41,13 @@ type Chart struct {
 
 // A row is one lane.
 type row struct {
-	id     string // the machine, key or resource
-	names  []string
-	icon   string
-	who    int
-	narrow bool // one of several nodes, which are drawn close together
-	piled  bool // the row holds the pile, and takes the remaining height
+	id      string // the machine, key or resource
+	names   []string
+	icon    string
+	who     int
+	narrow  bool // one of several nodes, which are drawn close together
+	counter bool // its bars are steps that rise towards the frame's limit
+	piled   bool // the row holds the pile, and takes the remaining height
 }
 
 // A bar is a state that lasts for a period. Its style is a CSS class.
@@ -57,6 +58,7 @@ type bar struct {
 	badges   []int    // the clients whose badges it carries
 	struck   int      // how many of the last badges are crossed out
 	texts    []string // alternatives, longest first
+	count    int      // the height of a counter's step
 	known    trace.Time
 	ttls     []*history.Effect // of a key that is renewed
 }
@@ -183,9 +185,9 @@ const maxSummaryClients = 4
 
 // Concludes reports whether p rests where a figure sums up its run with the whole chart: at its last
 // pause point, at its end, or on an opening picture that already has a violation. Clients with their
-// own mutexes keep their boxes, because lanes do not show a mutex.
+// own mutexes keep their boxes, because lanes do not show a mutex, unless it is the resource that stops them.
 func (c *Chart) Concludes(p *player.Player) bool {
-	if p.Playing() || c.frame.Local || len(c.start.Clients) > maxSummaryClients && !c.start.HasTraffic() {
+	if p.Playing() || c.frame.Local && !c.rejectsWrite() || len(c.start.Clients) > maxSummaryClients && !c.start.HasTraffic() {
 		return false
 	}
 	return p.AtEnd() || c.frame.Last > 0 && p.Reached() == c.frame.Last || !p.Moved() && len(c.broken) > 0 && c.broken[0].T <= p.Reached()
@@ -325,8 +327,12 @@ func (c *Chart) last() *trace.Event { return c.events[len(c.events)-1] }
 // onlyOverlaps reports whether the run is complete, and its clients have overlapped without harm.
 // The resource has not had to reject a write either.
 func (c *Chart) onlyOverlaps() bool {
-	return c.last().Verdict == trace.VerdictGuarded && c.last().Why != trace.EndAsked &&
-		first(c.events, func(e *trace.Event) bool { return e.Kind == trace.Write && (!e.OK || e.Why != "") }) == nil
+	return c.last().Verdict == trace.VerdictGuarded && c.last().Why != trace.EndAsked && !c.rejectsWrite()
+}
+
+// rejectsWrite reports whether a resource rejects or ignores a write.
+func (c *Chart) rejectsWrite() bool {
+	return first(c.events, func(e *trace.Event) bool { return e.Kind == trace.Write && (!e.OK || e.Why != "") }) != nil
 }
 
 // passed reports whether the run is complete and its verdict is ok.

@@ -80,7 +80,7 @@ func TestPicturesShowTheCause(t *testing.T) {
 		{run: []string{"delayed-charge"}, want: ">request in transit<|delayed 90 s"},
 		{run: []string{"numbered-writer", "faults.1.when.phase", "count", "lock.stop_at_validity", "false", "lock.fence_on_read", "true", "clients.B.work.takes", "5s", "clients.B.work.write_at", "4s"},
 			want: "✕ stale write|B is rejected", omit: "✓"},
-		{run: []string{"commit-after-release"}, want: "! commits after the release|>read: 1 left<|✕ oversold"},
+		{run: []string{"commit-after-release"}, want: "! commits after|the release<|>read: 1 left<|✕ oversold"},
 		{run: []string{"commit-after-release", "clients.A.work.takes", "200ms"}, want: ">read: 0 left<", omit: "commits|1 left"},
 		{run: []string{"hung-holder"}, want: `class="ttl-left|no progress`},
 		{run: []string{"renewed"}, want: ">TTL renewed to 9 s<", omit: "no progress"},
@@ -94,26 +94,31 @@ func TestPicturesShowTheCause(t *testing.T) {
 		{run: []string{"provider-shared-key"}, want: ">key payment-7<", omit: "forgotten"},
 		{run: []string{"provider-forgets"}, want: "! key forgotten|>10 h<"},
 		{run: []string{"setnx-crash"}, want: "crash before a TTL is set"},
+		{run: []string{"setnx-crash", "clients.B.start", "1380m"}, want: ">zoomed<|>10 h<"},
 		{run: []string{"setnx-forever"}, want: "never released", omit: "before a TTL"},
 		{run: []string{"counter-forgets"}, want: "A is rejected: token reused"},
 		{run: []string{"advisory-pooled"}, want: "! B shares A’s session"},
 		{run: []string{"foreign-release-spared"}, want: "A’s release leaves B’s key|sold 2 of 2", omit: "✓"},
 		{run: []string{"opposite-orders"}, want: "waits for lock:bob|waits for lock:alice"},
-		{run: []string{"limiter-crash"}, want: "✕ still refused 8.1 s later|no TTL|>2–10<", omit: "✓"},
+		{run: []string{"limiter-crash"}, want: "✕ still refused 8.1 s later|no TTL|>limit 10<|threshold", omit: "✓"},
+		{run: []string{"late-replies"}, want: "too late: took 12 s, TTL is 10 s", omit: "waits"},
+		{run: []string{"advisory-leaked"}, want: ">held by the pooler’s session<"},
+		{run: []string{"numbered-writer", "faults.1.pause.for", "9.5s"}, want: "A’s write is overwritten|>zoomed<", omit: "stale write|read with"},
+		{run: []string{"numbered-writer", "faults.1.pause.for", "9.5s", "lock.fence_on_read", "true"}, want: ">read with #33<|A is rejected"},
 		{run: []string{"redelivered-order"}, want: "no XACK|claims the entry"},
 		{run: []string{"stampede", "program_file", "cache-stampede/no-reread.mjs"}, frame: timechart.Frame{Pile: true}, want: `>Lock<|class="queued"|21 queries, one at a time`},
 		{run: []string{"cache-avalanche"}, frame: timechart.Frame{Pile: true}, want: ">Expiries<|✕ after warm-up: up to 40 in 1 s"},
 		{run: []string{"redlock-node-down"}, want: ">n5<|Quorum of 3|A 4 of 5|valid for 9.8 s"},
-		{run: []string{"cluster-crossslot"}, want: "CROSSSLOT error", omit: "✓"},
+		{run: []string{"cluster-crossslot"}, want: "CROSSSLOT error", omit: "✓|still locked"},
 		{run: []string{"leaked-permits"}, want: ">Permit 1<|>Permit 2<|never released", omit: "Permit 3"},
 		{run: []string{"leaked-permits", "lock.kind", "semaphore"}, want: "Permit 1: A from 2 ms, C from", omit: "Permit 3"},
 		{run: []string{"cron-twice", "lock.min_hold", "3600ms"}, want: ">kept until 3.6 s<", omit: "renewed"},
-		{run: []string{"watchdog"}, want: "✕ renewed, but no progress"},
+		{run: []string{"watchdog"}, want: "✕ renewed, but no progress|still locked, gives up"},
 		{run: []string{"watchdog-bound"}, want: "✓ A stops|without writing|B’s write is kept", omit: "no progress"},
 		{run: []string{"row-lock-timeout"}, want: "✓ A fails: session ended"},
-		{run: []string{"limiter-crash", "program_file", "rate-limiting/atomic.mjs"}, want: ">2–5<|✓ no call is refused"},
+		{run: []string{"limiter-crash", "program_file", "rate-limiting/atomic.mjs"}, want: ">2–5<|✓ no call is refused", omit: "limit"},
 		{run: []string{"stale-set"}, frame: timechart.Frame{Unit: "${n}", Roles: []string{"C", "Shopper"}}, want: ">Reader<|>Writer<|>Shopper<|>read $100<|>DEL<|>SET $100<|✕ gets $100"},
-		{run: []string{"missed-messages"}, want: "✕ 4, 5, 6 lost", omit: "✓"},
+		{run: []string{"missed-messages"}, want: "✕ 4, 5, 6 lost|>2<|>4<|>6<|>8<|>10<", omit: "✓"},
 		{run: []string{"stampede"}, frame: timechart.Frame{Pile: true}, want: ">limit 2<|21 queries, 20 at once|slab excess|>expired<"},
 		{run: []string{"stampede", "program_file", "cache-stampede/lock.mjs"}, frame: timechart.Frame{Pile: true}, want: ">✓ 1 query<|20 wait", omit: "excess"},
 		{run: []string{"window-boundary", "traffic.requests", burst}, frame: timechart.Frame{Pile: true}, want: ">count restarts<|✕ 20 admitted in 190 ms"},
@@ -132,6 +137,14 @@ func TestPicturesShowTheCause(t *testing.T) {
 			if omit != "" && strings.Contains(got, omit) {
 				t.Errorf("%v has %q", c.run, omit)
 			}
+		}
+	}
+}
+
+func TestNotesKeepClearOfMarks(t *testing.T) {
+	for _, name := range []string{"failover", "late-delete", "watchdog-bound", "row-lock-timeout", "delayed-charge", "deploy", "limiter-crash"} {
+		if n := timechart.New(play(name), english(), timechart.Frame{}).NotesOnMarks(); n > 0 {
+			t.Errorf("%s: %d notes touch a line, a cross or an overlap", name, n)
 		}
 	}
 }
@@ -230,9 +243,11 @@ func TestFitFindsWhatASliderMoves(t *testing.T) {
 }
 
 func TestFrameSurvivesEncoding(t *testing.T) {
-	f := timechart.Fit(timechart.Frame{Pile: true, Unit: "${n}", Roles: []string{"A", "Reader"}}, timechart.Runs{Events: [][]*trace.Event{play("limiter-crash")}})
-	if got := timechart.ParseFrame(f.String()); !reflect.DeepEqual(got, f) {
-		t.Errorf("got %+v, want %+v", got, f)
+	for _, pile := range []bool{false, true} {
+		f := timechart.Fit(timechart.Frame{Pile: pile, Unit: "${n}", Roles: []string{"A", "Reader"}}, timechart.Runs{Events: [][]*trace.Event{play("limiter-crash")}})
+		if got := timechart.ParseFrame(f.String()); !reflect.DeepEqual(got, f) {
+			t.Errorf("got %+v, want %+v", got, f)
+		}
 	}
 	if got := timechart.ParseFrame("0|9|3|0|0|0||"); got.To != 0 {
 		t.Errorf("a reversed range was accepted: %+v", got)

@@ -58,8 +58,13 @@ func (l *lockLanes) readWait(row int, began, failed, end *trace.Event) {
 	var n *note
 	switch waited := to.Sub(began.T); {
 	case end != nil && (end.Kind == trace.Hold || end.Kind == trace.Enter):
-		if failed == nil && waited < trace.Second {
-			return
+		decided := l.next(began, func(e *trace.Event) bool { return e.Kind == trace.Decide && e.Who == began.From })
+		if failed != nil && decided != nil && len(decided.Acks) > 0 && l.whyFailed(decided) != nil {
+			n, to = l.addNote(row, began.T, fault, l.whyFailed(decided)...), decided.T
+			break
+		}
+		if failed == nil && waited < trace.Second || failed != nil && l.violation(trace.RuleMutualExclusion) != nil {
+			return // beside an overlap, an ordinary wait is only clutter
 		}
 		key := "waits"
 		if failed == nil {
@@ -73,16 +78,16 @@ func (l *lockLanes) readWait(row int, began, failed, end *trace.Event) {
 		return
 	default:
 		texts := []string{l.say("gives-up")}
-		if failed.Why == trace.WhyNoMajority && l.quorum > 0 || failed.Why == trace.WhyTooLate {
-			key := "scene.too-few"
-			if failed.Why == trace.WhyTooLate {
-				key = "scene.too-late"
-			}
-			texts = []string{l.words.Say(key, "n", strconv.Itoa(len(failed.Acks)), "of", strconv.Itoa(len(l.keyRows))), texts[0]}
+		if why := l.whyFailed(failed); why != nil {
+			texts = append(why, texts...)
 		} else if waited >= trace.Second {
 			texts = []string{l.say("gives-up.after", "time", l.span(waited)), texts[0]}
 		} else if failed.Attempt <= 1 {
 			texts = []string{l.say("turned-away")}
+		} else if slices.ContainsFunc(l.h.Effects, func(f *history.Effect) bool {
+			return f.Who == began.From && f.Purpose == trace.ToAcquire && !f.OK && began.T <= f.T && f.T <= to && f.After.Exists
+		}) {
+			texts = []string{l.say("gives-up.locked"), texts[0]}
 		}
 		for _, f := range l.h.Effects { // with a row for each key, name the one that it waited for
 			if f.Who == began.From && f.Purpose == trace.ToAcquire && !f.OK && f.T >= began.T && len(l.keyRows) > 1 && l.keyRows[0].key != "" {
@@ -95,6 +100,19 @@ func (l *lockLanes) readWait(row int, began, failed, end *trace.Event) {
 		n = l.addNote(row, began.T, fault, texts...)
 	}
 	n.to, n.known, n.centered = to, to, true
+}
+
+// whyFailed returns the labels of an attempt that missed its quorum or took too long, or else nil.
+func (l *lockLanes) whyFailed(e *trace.Event) []string {
+	count := []string{"n", strconv.Itoa(len(e.Acks)), "of", strconv.Itoa(len(l.keyRows))}
+	switch {
+	case e.Why == trace.WhyTooLate:
+		ttl := l.start.Clients[l.client(e.Who)].TTL
+		return []string{l.say("too-late", "time", l.span(e.Elapsed), "ttl", l.span(ttl)), l.words.Say("scene.too-late", count...)}
+	case e.Why == trace.WhyNoMajority && l.quorum > 0:
+		return []string{l.words.Say("scene.too-few", count...)}
+	}
+	return nil
 }
 
 // readWork draws the holds and the critical sections.

@@ -26,7 +26,7 @@ func (d *canvas) panel(area draw.Box, before *Chart) {
 		d.drawRow(i)
 	}
 	if d.pile != nil { // it has labels of its own, which the break must not cover
-		d.drawBreak(area)
+		d.drawBreak()
 	}
 	d.end()
 	if d.pile != nil {
@@ -52,7 +52,7 @@ func (d *canvas) panel(area draw.Box, before *Chart) {
 		}
 	}
 	if d.pile == nil {
-		d.drawBreak(area)
+		d.drawBreak()
 	}
 	d.end()
 	d.begin("marks")
@@ -60,6 +60,7 @@ func (d *canvas) panel(area draw.Box, before *Chart) {
 	d.drawMarks()
 	d.drawBarLabels()
 	if !d.thin {
+		d.drawLimits()
 		d.drawNotes(area, bad)
 		d.drawPills()
 		d.drawNotes(area, warning, good, fault, plain)
@@ -68,15 +69,21 @@ func (d *canvas) panel(area draw.Box, before *Chart) {
 	d.end()
 }
 
-func (d *canvas) drawBreak(area draw.Box) {
-	if d.zoomed() {
-		timeaxis.Tear(d.Picture, draw.At(d.x(d.frame.Break)-5*px, area.Y+2*px, 10*px, area.H-2*px))
+// drawBreak tears each row where the scale changes. The space between the rows stays clear for labels.
+func (d *canvas) drawBreak() {
+	for i, b := range d.boxes {
+		if d.rows[i].piled { // its summary is at the top
+			b.Y, b.H = b.Y+2*lineHeight, b.H-2*lineHeight
+		}
+		if d.zoomed() && b.H > 0 {
+			timeaxis.Tear(d.Picture, draw.At(d.x(d.frame.Break)-5*px, b.Y-2*px, 10*px, b.H+4*px))
+		}
 	}
 }
 
 // arrange gives each row its box. Spare height goes between the rows, or to the pile.
 func (d *canvas) arrange(area draw.Box) {
-	d.boxes, d.taken, d.lines, d.signs = make([]draw.Box, len(d.rows)), nil, nil, nil
+	d.boxes, d.taken, d.lines, d.signs = make([]draw.Box, len(d.rows)), []draw.Box{d.zoomLabel()}, nil, nil
 	if d.thin {
 		d.arrangeThin(area)
 		return
@@ -98,6 +105,8 @@ func (d *canvas) arrange(area draw.Box) {
 		switch r := &d.rows[i]; {
 		case r.piled:
 			h = 0
+		case r.counter:
+			h = max(h, min(3*h, (area.H-top-bottom)/unit(len(d.rows))*5/4))
 		case r.narrow:
 			h = narrowHeight
 		case d.pile != nil && (r.icon == "" || d.name != ""):
@@ -197,7 +206,11 @@ func (d *canvas) drawRow(i int) {
 	if r.piled || b.H == 0 {
 		return
 	}
-	if d.Line("lane", d.left, b.MidY(), d.right, b.MidY()); d.thin {
+	line := b.MidY()
+	if r.counter {
+		line = b.Bottom()
+	}
+	if d.Line("lane", d.left, line, d.right, line); d.thin {
 		d.drawThinName(i)
 		return
 	}
@@ -272,7 +285,7 @@ func (d *canvas) overlapBox(o overlap) (draw.Box, bool) {
 	if b.W < minOverlapWidth && !d.thin { // the outline must not hide the bar inside it
 		b.X, b.W, shown = b.X-3*px, b.W+6*px, shown+6*px
 	}
-	d.lines, d.signs = append(d.lines, b), append(d.signs, b)
+	d.signs = append(d.signs, draw.At(b.X-4*px, b.Y-px, b.W+8*px, b.H+2*px))
 	b.W = shown
 	return b, d.visible(o.from)
 }
@@ -289,6 +302,9 @@ func (d *canvas) drawBars() {
 				continue
 			}
 			b := d.box(bar.row, bar.from, min(bar.to, d.now))
+			if bar.count > 0 {
+				b = d.stepOf(b, bar.count)
+			}
 			if b.Y == last.Y && b.X >= last.X && b.Right() < last.Right()+px {
 				continue // it would not show
 			}
@@ -379,6 +395,10 @@ func (d *canvas) drawBarLabels() {
 			}
 			continue
 		}
+		if id := d.identity(bar.who); bar.style == keyBar && len(bar.badges) == 1 && b.W >= 10*px && b.W+px < badgeStep {
+			d.text("letter strong mid "+id.Class, b.MidX(), y, id.Letter)
+			continue
+		}
 		if bar.style == pauseBar {
 			x += 15 * px
 		}
@@ -406,6 +426,9 @@ func (d *canvas) drawBarLabels() {
 			}
 			if text = unseen.Escape(text); TextWidth(text, textSize, bold) > room {
 				continue
+			}
+			if bar.style == pauseBar { // lines pass behind the text
+				d.Rect("pause-ground", draw.At(x+px, y-b.H/3, TextWidth(text, textSize, false)+3*px, b.H*2/3), 0)
 			}
 			if class := "on-" + strings.ReplaceAll(bar.style, " ", " on-") + " " + d.identity(bar.who).Class; x > b.X+3*px {
 				d.text(class, x+3*px, y, text)
@@ -454,17 +477,14 @@ func (d *canvas) clearPart(bar *bar) draw.Box {
 		}
 	}
 	for _, o := range d.overlaps {
-		if (bar.style == workBar || bar.style == transitBar) && (o.a == bar.row || o.b == bar.row) && o.from <= d.now && d.x(o.to)-d.x(o.from) < b.W/2 {
+		roomAfter := bar.style == pauseBar && b.Right()-d.x(o.to) > 100*px
+		if (bar.style == workBar || bar.style == transitBar || roomAfter) && (o.a == bar.row || o.b == bar.row) && o.from <= d.now && d.x(o.to)-d.x(o.from) < b.W/2 {
 			avoid(d.x(o.from), d.x(o.to))
 		}
 	}
 	for i := range d.arrows {
 		if a := &d.arrows[i]; a.lost && a.from < bar.row && bar.row < a.to && bar.style == keyBar && a.at <= d.now {
-			y1, y2, _ := d.ends(a)
-			x := func(y unit) unit {
-				return d.x(a.sent) + unit(int64(d.x(a.at)-d.x(a.sent))*int64(y-y1)/int64(max(y2-9*px-y1, 1)))
-			}
-			avoid(x(b.Y), x(b.Bottom()))
+			avoid(d.shaftAt(a, b.Y), d.shaftAt(a, b.Bottom()))
 		}
 	}
 	if d.zoomed() {
@@ -481,6 +501,15 @@ func (d *canvas) ends(a *arrow) (from, to, down unit) {
 	return d.boxes[a.from].Y, d.boxes[a.to].Bottom(), -1
 }
 
+// shaftAt returns where an arrow, which may slant, passes a height.
+func (d *canvas) shaftAt(a *arrow, y unit) unit {
+	from, to, down := d.ends(a)
+	if a.lost {
+		to -= down * 9 * px
+	}
+	return d.x(a.sent) + unit(int64(d.x(a.at)-d.x(a.sent))*int64((y-from)*down)/int64(max((to-from)*down, px)))
+}
+
 func (d *canvas) drawArrows() {
 	last := make([]unit, len(d.rows)*len(d.rows))
 	for i := range d.arrows {
@@ -495,7 +524,12 @@ func (d *canvas) drawArrows() {
 			continue
 		}
 		if *previous = x2; x1 == x2 {
-			d.lines = append(d.lines, draw.At(x2-3*px, min(y1, y2), 6*px, (y2-y1)*down))
+			d.lines = append(d.lines, draw.At(x2-4*px, min(y1, y2), 8*px, (y2-y1)*down))
+		}
+		for y, bottom := min(y1, y2), max(y1, y2); x1 != x2 && y < bottom; y += lineHeight {
+			h := min(lineHeight, bottom-y)
+			above, below := d.shaftAt(a, y), d.shaftAt(a, y+h)
+			d.lines = append(d.lines, draw.At(min(above, below)-2*px, y, max(above-below, below-above)+4*px, h))
 		}
 		if a.lost {
 			d.signs = append(d.signs, draw.At(x2-8*px, y2-down*9*px-5*px, 16*px, 10*px))
@@ -526,7 +560,7 @@ func (d *canvas) drawArrows() {
 	}
 }
 
-// drawPills names the arrows, in the first gap between rows that has room, starting at the client.
+// drawPills names the first few arrows.
 func (d *canvas) drawPills() {
 	const maxPills = 5
 	placed := 0
@@ -535,35 +569,68 @@ func (d *canvas) drawPills() {
 		if a.text == "" || a.at > d.frame.To || placed == maxPills {
 			continue
 		}
-		from, to, class := a.from, a.to, d.identity(a.who).Class
+		class := d.identity(a.who).Class
 		if a.read {
-			from, to, class = to, from, class+" reading"
+			class += " reading"
 		}
-		step := 1
-		if to < from {
-			step = -1
-		}
-		for row := from; row != to; row += step {
-			upper := min(row, row+step)
-			top, bottom := d.boxes[upper].Bottom(), d.boxes[upper+1].Y
-			at := func(y unit) bool {
-				y1, y2, _ := d.ends(a)
-				x := d.x(a.at)
-				if y1 != y2 { // the arrow may slant
-					x -= unit(int64(x-d.x(a.sent)) * int64(y2-y) / int64(y2-y1))
-				}
-				return d.pill(class, x, y, a.text, a.at <= d.now)
-			}
-			if mid := (top + bottom) / 2; at(mid) || bottom-top >= 56*px && (at(mid-19*px) || at(mid+19*px)) {
-				placed++
-				break
-			}
+		if b, ok := d.placePill(a); ok {
+			d.pill(class, b, a.text, a.at <= d.now)
+			placed++
 		}
 	}
 }
 
+// drawChips draws the messages on a row. If they are too close for their texts, they alternate
+// between two levels.
+func (d *canvas) drawChips(row int) {
+	var chips []*mark
+	width := func(m *mark) unit { return TextWidth(unseen.Escape(m.text), textSize, true) + 4*px }
+	levels, right := 1, unit(0)
+	for i := range d.marks {
+		if m := &d.marks[i]; m.row == row && strings.HasPrefix(m.style, chipMark) && m.at <= d.frame.To {
+			if d.x(m.at)-width(m)/2 < right && d.boxes[row].H >= 20*px {
+				levels = 2
+			}
+			chips, right = append(chips, m), d.x(m.at)+width(m)/2
+		}
+	}
+	var ends [2]unit
+	for i, m := range chips {
+		text, x, w, b := unseen.Escape(m.text), d.x(m.at), width(m), d.boxes[row]
+		if m.at > d.now || b.H == 0 {
+			continue
+		}
+		if w > 60*px || x-w/2+2*px < ends[i%levels] || x+w/2 > d.area.Right() || x-w/2 < d.left-8*px {
+			w, text = 4*px, ""
+		}
+		ends[i%levels] = x + w/2
+		if b = draw.At(x-w/2, b.Y+2*px, w, b.H-4*px); levels == 2 {
+			b.Y, b.H = b.MidY()-unit(1-i%2)*15*px, 15*px
+		}
+		if d.Rect(m.style, b, 2*px); m.style == badChipMark {
+			d.text("on-stored on-ruined mid", x, b.MidY(), text)
+		} else {
+			d.text("on-stored mid", x, b.MidY(), text)
+		}
+	}
+}
+
+// drawFlag draws the line from a note to its row, and on to the row of the mark's client.
+func (d *canvas) drawFlag(m *mark) {
+	x, top, bottom := d.x(m.at), d.boxes[m.row].Y-4*px, d.boxes[m.row].Y
+	if m.who != nobody {
+		bottom = d.boxes[d.clientRow(string(d.start.Clients[m.who].ID))].Y
+	}
+	if d.lines = append(d.lines, draw.At(x-4*px, top+2*px, 8*px, bottom-top-2*px)); m.at <= d.now {
+		d.Line("flag", x, top, x, bottom)
+	}
+}
+
 func (d *canvas) drawMarks() {
-	lastChip, lastDot := make([]unit, len(d.rows)), map[string]unit{}
+	for row := range d.rows {
+		d.drawChips(row)
+	}
+	lastDot := map[string]unit{}
 	for i := range d.marks {
 		m := &d.marks[i]
 		b := d.boxes[m.row]
@@ -572,7 +639,9 @@ func (d *canvas) drawMarks() {
 			if !d.thin && !d.rows[m.row].narrow && d.pile == nil {
 				y = b.Y
 			}
-			d.taken = append(d.taken, draw.At(x-9*px, y-9*px, 18*px, 18*px))
+			d.taken = append(d.taken, draw.At(x-11*px, y-9*px, 22*px, 18*px))
+		} else if m.style == flagMark && !d.thin && m.at <= d.frame.To {
+			d.drawFlag(m)
 		}
 		if !d.visible(m.at) || b.H == 0 {
 			continue
@@ -581,16 +650,6 @@ func (d *canvas) drawMarks() {
 		case faultMark:
 			d.Circle("bolt-ground", x, y, min(9*px, max(b.H/2+px, 6*px)))
 			d.Path("bolt", draw.Bolt, x, y)
-		case flagMark:
-			if bottom := b.Y; !d.thin {
-				if m.who != nobody {
-					bottom = d.boxes[d.clientRow(string(d.start.Clients[m.who].ID))].Y
-				}
-				if m.who == nobody && !d.rows[m.row].narrow {
-					b.Y -= 12 * px
-				}
-				d.Line("flag", x, b.Y-4*px, x, bottom)
-			}
 		case stopMark:
 			d.Line(class, x, b.Y+b.H/6, x, b.Bottom()-b.H/6)
 		case tickMark:
@@ -602,20 +661,7 @@ func (d *canvas) drawMarks() {
 					d.Line(class, x, y-b.H/9, x, y+b.H/9)
 				}
 			}
-		case chipMark, badChipMark:
-			text := unseen.Escape(m.text)
-			w := TextWidth(text, textSize, true) + 4*px
-			if w > 60*px || x-w/2 < lastChip[m.row] || x+w/2 > d.area.Right() || x-w/2 < d.left-6*px {
-				w, text = 4*px, ""
-			}
-			lastChip[m.row] = x + w/2
-			d.Rect(class, draw.At(x-w/2, b.Y+2*px, w, b.H-4*px), 2*px)
-			if m.style == badChipMark {
-				d.text("on-stored on-ruined mid", x, y, text)
-			} else {
-				d.text("on-stored mid", x, y, text)
-			}
-		default:
+		case hitDot, queryDot, hollowDot, badDot:
 			r := 2*px + px/2
 			if m.style == hitDot {
 				r = px + px/2

@@ -101,7 +101,7 @@ func (p *pileCanvas) drawTurns() {
 	if len(p.items) > 0 {
 		q, text := p.items[len(p.items)*3/4], p.say("pile.queued")
 		if from, to := p.x(q.asked), p.x(q.from); q.from <= p.now && TextWidth(text, textSize, false)+12*px <= to-from {
-			p.pill("reading who-none", (from+to)/2, p.y(q.n), text, true)
+			p.pill("reading who-none", p.pillBox((from+to)/2, p.y(q.n), text), text, true)
 		}
 	}
 }
@@ -229,7 +229,7 @@ func (p *pileCanvas) drawWindows() {
 		}
 		if t > p.frame.From {
 			p.Line("boundary", from, p.box.Y, from, p.box.Bottom())
-			p.pill("reading who-none", from, p.box.Y+32*px, p.say("restarts"), true)
+			p.pill("reading who-none", p.pillBox(from, p.box.Y+32*px, p.say("restarts")), p.say("restarts"), true)
 		}
 	}
 }

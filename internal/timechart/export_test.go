@@ -1,5 +1,21 @@
 package timechart
 
+import "lockstep/web/draw"
+
+// NotesOnMarks counts the notes that cover a line or a sign in the final picture on a phone.
+func (c *Chart) NotesOnMarks() (n int) {
+	area := draw.At(0, 0, 360*px, 380*px)
+	d := &canvas{Picture: new(draw.Picture), Chart: c, area: area, left: gutter, right: area.W - rightEdge, now: never - 1, labels: new([]draw.Box)}
+	d.Reset(0, draw.Options{})
+	d.panel(area, nil)
+	for _, b := range d.taken[1+len(d.rows):] { // after the zoom's label and the rows
+		if b.X, b.W = b.X+notePadding, b.W-2*notePadding; b.H%lineHeight == 0 && covered(b, d.lines)+covered(b, d.signs) > 0 {
+			n++
+		}
+	}
+	return n
+}
+
 // Fits reports whether the frame's scales have room for everything that happens in the run.
 func (c *Chart) Fits() bool {
 	for _, m := range c.moments {

@@ -21,11 +21,12 @@ type Frame struct {
 	Roles []string // pairs of an id and the name of its row
 
 	From, To trace.Time
-	Break    trace.Time // where the axis changes to a coarser scale; 0 for one scale
+	Break    trace.Time // where the axis changes its scale; 0 for one scale
 	Moved    string     // the moment that the slider moves, or ""
 	Last     trace.Time // the scene's last pause point; 0 if it plays to the end
 
 	count   int // the top of the pile
+	limit   int // the highest count that a limiter admits, if lanes show its counter
 	measure measure
 	locked  bool // one of the piles has a row for a lock, so all do
 }
@@ -41,7 +42,7 @@ func (f *Frame) role(id string) string {
 
 // String encodes the frame for an HTML attribute.
 func (f Frame) String() string {
-	flags := int64(f.measure) << 3
+	flags := int64(f.limit)<<8 | int64(f.measure)<<3
 	if f.Pile {
 		flags |= 1
 	}
@@ -76,7 +77,8 @@ func ParseFrame(text string) Frame {
 		n[2] = 0
 	}
 	return Frame{
-		Pile: n[0]&1 != 0, Local: n[0]&2 != 0, locked: n[0]&4 != 0, measure: measure(n[0] >> 3), From: trace.Time(n[1]), To: trace.Time(n[2]), Break: trace.Time(n[3]),
+		Pile: n[0]&1 != 0, Local: n[0]&2 != 0, locked: n[0]&4 != 0, measure: measure(n[0] >> 3 & 31), limit: int(n[0] >> 8),
+		From: trace.Time(n[1]), To: trace.Time(n[2]), Break: trace.Time(n[3]),
 		count: int(n[4]), Last: trace.Time(n[5]), Moved: fields[6], Unit: fields[7], Roles: fields[8:],
 	}
 }
@@ -166,6 +168,7 @@ func (f *Frame) fit(charts []*Chart, runs *Runs, low, high trace.Time) {
 	from, to := never, high
 	var times [][]trace.Time
 	for _, c := range charts {
+		f.limit = max(f.limit, c.frame.limit)
 		var own []trace.Time
 		for _, m := range c.moments {
 			if !m.optional && (runs.Until == 0 || m.at <= runs.Until) {
@@ -189,9 +192,15 @@ func (f *Frame) fit(charts []*Chart, runs *Runs, low, high trace.Time) {
 	length := max(to-from, trace.Time(10*trace.Millisecond))
 	f.From, f.To, f.Break = max(from-length/40, 0), from+length+length/6, 0
 	if !f.Pile {
-		f.chooseBreak(times, runs.Stops, low, high, charts[0].start.HasTraffic())
+		var brief *overlap // too brief to show what happens in it
+		if o := charts[0].overlaps; len(o) > 0 && high == 0 && o[0].to-o[0].from < length/20 {
+			brief = &o[0]
+		}
+		f.chooseBreak(times, runs.Stops, low, high, charts[0].start.HasTraffic(), brief)
 		if f.Break > 0 {
 			f.From = max(from-(f.Break-from)/10, 0)
+		} else if brief != nil && brief.from < to && (to-brief.from)*5 < length { // zoom in on the end instead
+			f.Break, f.To = brief.from-(to-brief.from)/4, to+(to-brief.from)*2/3
 		}
 		return
 	}
@@ -215,6 +224,9 @@ func (f *Frame) fit(charts []*Chart, runs *Runs, low, high trace.Time) {
 // zoomShare is the part of the axis, in percent, that lies before a break.
 const zoomShare = 45
 
+// zoomsEnd reports whether the finer scale comes after the break.
+func (f *Frame) zoomsEnd() bool { return (f.Break-f.From)*100 > (f.To-f.From)*zoomShare }
+
 // position maps a time to an axis of some length. Times outside the frame map to its ends.
 func (f *Frame) position(t trace.Time, length int64) int64 {
 	t = min(max(t, f.From), f.To)
@@ -230,8 +242,9 @@ func (f *Frame) position(t trace.Time, length int64) int64 {
 
 // chooseBreak zooms in on the beginning of the run if that sets many more moments apart, or makes
 // the slider long enough to use. Lanes with traffic are about order. Those with a lock are about
-// durations, which a second scale distorts, so they get one only for a slider or for several captions.
-func (f *Frame) chooseBreak(times [][]trace.Time, stops []trace.Time, low, high trace.Time, traffic bool) {
+// durations, which a second scale distorts, so they get one only for a slider, for several captions
+// or for a brief overlap, which may be nil.
+func (f *Frame) chooseBreak(times [][]trace.Time, stops []trace.Time, low, high trace.Time, traffic bool, brief *overlap) {
 	const length, apart, minSlider, maxCandidates = 1000, 30, 200, 60
 	usable := func() bool { return high > 0 && f.position(high, length)-f.position(low, length) >= minSlider }
 	score := func() (n int) {
@@ -261,7 +274,8 @@ func (f *Frame) chooseBreak(times [][]trace.Time, stops []trace.Time, low, high 
 		}
 		f.Break = t + max(t-times[0][0], 0)/4
 		ratio := (f.To - f.From) / (f.Break - f.From)
-		wanted := traffic || cramped && usable() || len(stops) > 1 && stops[1] <= min(t, trace.Time(trace.Second)) && ratio >= 10 || len(stops) == 0 && ratio >= 30 && t > trace.Time(50*trace.Millisecond)
+		wanted := traffic || cramped && usable() || brief != nil && brief.to <= t ||
+			len(stops) > 1 && stops[1] <= min(t, trace.Time(trace.Second)) && ratio >= 10 || len(stops) == 0 && ratio >= 30 && (t > trace.Time(50*trace.Millisecond) || f.To > trace.Time(60*trace.Minute))
 		if !wanted || ratio < 4 || high > 0 && low < f.Break && f.Break < high {
 			continue
 		}

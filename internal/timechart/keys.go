@@ -49,7 +49,10 @@ func (c *Chart) addKeyRow(k *storedKey) {
 		return
 	}
 	k.row = c.addRow(k.name, IconDatabase, nobody, names...)
-	c.addBar(k.row, nobody, 0, k.changes[0].T, emptyBar, c.say("empty"))
+	counter := c.frame.limit > 0 && countOf(k.changes[0]) > 0
+	if c.rows[k.row].counter = counter; !counter {
+		c.addBar(k.row, nobody, 0, k.changes[0].T, emptyBar, c.say("empty"))
+	}
 	versions := c.cachedVersions(k.name)
 	counting := "" // the first value of a series of increments
 	for i, f := range k.changes {
@@ -59,6 +62,8 @@ func (c *Chart) addKeyRow(k *storedKey) {
 		}
 		value := bare(f.After.Value)
 		switch {
+		case counter:
+			c.addCount(k.row, f, to)
 		case f.Kind == trace.Expire:
 			c.addBar(k.row, nobody, f.T, to, emptyBar, c.words.Say("scene.ghost-expired"))
 			if k.cached && c.pile == nil {
@@ -80,11 +85,7 @@ func (c *Chart) addKeyRow(k *storedKey) {
 			}
 			continue
 		case isNumber(value) && len(value) < 10:
-			b := c.addBar(k.row, nobody, f.T, to, valueBar, value)
-			if f.After.Persistent() && f.Lease != nil && len(f.Lease.TTLs) == 1 {
-				b.texts = []string{c.say("no-ttl", "value", value), value}
-				c.addNote(k.row, f.T, fault, c.words.Say("scene.slot.no-ttl"), c.words.Say("scene.no-ttl"))
-			}
+			c.noteMissingTTL(c.addBar(k.row, nobody, f.T, to, valueBar, value), f)
 		default: // a token
 			who := c.client(f.After.Writer)
 			if b := c.addBar(k.row, who, f.T, to, keyBar); who != nobody {
@@ -92,6 +93,14 @@ func (c *Chart) addKeyRow(k *storedKey) {
 			}
 		}
 		counting = ""
+	}
+}
+
+// noteMissingTTL labels the bar of a number whose key never gets a TTL.
+func (c *Chart) noteMissingTTL(b *bar, f *history.Effect) {
+	if f.After.Persistent() && f.Lease != nil && len(f.Lease.TTLs) == 1 {
+		b.texts = []string{c.say("no-ttl", "value", b.texts[0]), b.texts[0]}
+		c.addNote(b.row, f.T, fault, c.words.Say("scene.slot.no-ttl"), c.words.Say("scene.no-ttl"))
 	}
 }
 

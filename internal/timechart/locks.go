@@ -210,6 +210,8 @@ func (l *lockLanes) readLease(lease *history.Lease) {
 		if wait != nil && wait.OK && from <= wait.T {
 			b.texts, b.known = []string{l.say("confirmed"), "WAIT OK"}, max(b.known, wait.T)
 		}
+	case database && trace.Pooled(lease.Start.After.Value):
+		b.texts = []string{l.say("pooled"), l.say("pooled.short")}
 	case database:
 	case ttl.After.Persistent():
 		b.texts = []string{l.words.Say("scene.slot.no-ttl"), l.words.Say("scene.no-ttl")}
@@ -322,6 +324,7 @@ func (l *lockLanes) readSharing() {
 func (l *lockLanes) flag(row, who int, at trace.Time, text string) {
 	if n := l.addNote(row, at, plain, text); n.texts != nil {
 		n.centered = true
+		l.notes = append([]note{*n}, l.notes[:len(l.notes)-1]...) // it has first claim to the top of its line
 		l.addMark(row, who, at, flagMark, "")
 		l.addMoment("end", row, at)
 	}

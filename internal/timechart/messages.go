@@ -92,7 +92,7 @@ func (l *requestLanes) readPending(k *storedKey) {
 				l.arrows = append(l.arrows, arrow{from: k.row, to: row, who: l.rows[row].who, sent: f.T, at: f.T, read: true})
 			}
 			if entry.Deliveries > 1 {
-				l.addNote(row, f.T, fault, l.say("claims"))
+				l.addNote(row, f.T, fault, l.say("claims")).below = true
 				if i := slices.IndexFunc(open, func(old trace.PendingEntry) bool { return old.ID == entry.ID }); i >= 0 {
 					pending := l.bars[bars[i]]
 					n := l.addNote(pending.row, f.T, fault, l.say("unacknowledged"))

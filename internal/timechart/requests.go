@@ -1,6 +1,7 @@
 package timechart
 
 import (
+	"cmp"
 	"slices"
 
 	"lockstep/internal/admission"
@@ -39,6 +40,7 @@ func (c *Chart) readRequests() {
 	l := &requestLanes{Chart: c, keys: c.storedKeys()}
 	if limitsCalls(c.start) {
 		l.calls = admission.Of(c.events)
+		c.frame.limit = cmp.Or(l.counterLimit(), c.frame.limit)
 	}
 	// The cache comes last, next to the clients, and is the last to be left out.
 	if i := slices.IndexFunc(l.keys, func(k *storedKey) bool { return k.cached }); i >= 0 {
@@ -216,7 +218,9 @@ func (l *requestLanes) readCommand(command *history.Command) {
 		if !k.cached {
 			a.text = ""
 		}
-		l.arrows = append(l.arrows, a)
+		if !l.rows[k.row].counter || f == k.changes[0] || countOf(f) > l.frame.limit { // a counter's steps show the other calls
+			l.arrows = append(l.arrows, a)
+		}
 		l.addMoment("command", from, t)
 		return
 	}
@@ -236,6 +240,9 @@ func (l *requestLanes) readQuery(q *history.Query) {
 	switch {
 	case l.calls != nil:
 		l.addMark(l.table, nobody, e.T, queryDot, "")
+		if !l.passed() {
+			l.addNote(l.table, e.T, plain, l.say("call-admitted"))
+		}
 		return
 	case e.Op == trace.OpGet:
 		if a.from, a.to, a.read = l.table, client, true; e.Value != "" {

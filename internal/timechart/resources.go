@@ -78,7 +78,7 @@ func (c *Chart) readResource(r *trace.ResourceInfo) {
 			b.style = damagedBar
 		}
 	}
-	if last != nil && !damaged && (c.passed() || c.onlyOverlaps()) && len(c.start.Resources) == 1 {
+	if last != nil && !damaged && (c.passed() || c.onlyOverlaps() || c.frame.Local && c.last().Kind == trace.End) && len(c.start.Resources) == 1 {
 		t := good
 		if !c.passed() {
 			t = plain
@@ -89,7 +89,7 @@ func (c *Chart) readResource(r *trace.ResourceInfo) {
 }
 
 // readRead draws the arrow of a read that explains the outcome: another client writes before the
-// reader does, or the reader finds an earlier write and makes none.
+// reader does, the reader finds an earlier write and makes none, or its token fences off the next write.
 func (c *Chart) readRead(e *trace.Event, r *trace.ResourceInfo, from, to int) {
 	write := func(own bool) *trace.Event {
 		return c.next(e, func(w *trace.Event) bool {
@@ -98,8 +98,12 @@ func (c *Chart) readRead(e *trace.Event, r *trace.ResourceInfo, from, to int) {
 	}
 	own, other := write(true), write(false)
 	outdated := len(c.broken) > 0 && own != nil && own.Kind == trace.Write && other != nil && other.Seq < own.Seq
+	a := arrow{from: from, to: to, who: c.rows[to].who, sent: e.T, at: e.T, read: true}
+	next := c.next(e, func(w *trace.Event) bool { return w.Resource == r.ID && w.Kind == trace.Write })
 	key, n := e.Value, e.Value
 	switch {
+	case next != nil && next.Why == trace.WhyStaleNumber && next.Fence < e.Fence:
+		a.text = c.say("read.fenced", "token", strconv.FormatInt(e.Fence, 10))
 	case r.Kind == trace.ResourceCron, !outdated && (own != nil || e.Version == 0 || r.Kind == "file"):
 		return
 	case r.Kind == "stock":
@@ -107,8 +111,7 @@ func (c *Chart) readRead(e *trace.Event, r *trace.ResourceInfo, from, to int) {
 	case r.Kind == "file":
 		key, n = [...]string{"empty", "line", "lines"}[min(strings.Count(e.Value, "\n"), 2)], strconv.Itoa(strings.Count(e.Value, "\n"))
 	}
-	a := arrow{from: from, to: to, who: c.rows[to].who, sent: e.T, at: e.T, read: true}
-	if key = "scene.read." + key; c.words.Has(key) {
+	if key = "scene.read." + key; a.text == "" && c.words.Has(key) {
 		a.text = c.words.Say(key, "n", n)
 	}
 	c.arrows = append(c.arrows, a)
@@ -125,6 +128,7 @@ func (c *Chart) readWrite(e *trace.Event, r *trace.ResourceInfo, from, to int) b
 				return next.Who == e.Who && next.Activity == "" && (next.Kind == trace.Timeout || next.Kind == trace.Leave || isCrash(next))
 			})
 			c.addBar(from, a.who, a.sent, min(e.T, timeOf(gaveUp)), transitBar, c.say("in-transit"), c.say("in-transit.short"))
+			a.sent = min(e.T, timeOf(gaveUp)) // the arrow continues the bar
 		}
 		if i := slices.Index(send.Cmd, "KEY"); i >= 0 && i+1 < len(send.Cmd) && r.Guard == "idempotency-key" {
 			if a.text = send.Cmd[i+1]; len(a.text) >= 16 { // a random token
@@ -190,8 +194,8 @@ func (c *Chart) harmOf(write *trace.Event, r *trace.ResourceInfo) (harm *trace.E
 			return e
 		case trace.RuleLostUpdate:
 			harm = e
-		case trace.RuleStaleWrite: // what fencing is there to stop
-			if harm == nil && r.Kind == "file" && r.Guard == "fencing" {
+		case trace.RuleStaleWrite: // what fencing is there to stop; a lost update says more
+			if r.Kind == "file" && r.Guard == "fencing" && c.violation(trace.RuleLostUpdate) == nil {
 				harm = e
 			}
 		}

@@ -19,6 +19,9 @@ const (
 // maxNotes is the most labels that a picture has beside its bars.
 const maxNotes = 6
 
+// notePadding keeps two notes from reading as one.
+const notePadding = 6 * px
+
 // TextWidth estimates the width of a text. The glyph widths approximate DejaVu Sans, which is wider
 // than other common system fonts.
 func TextWidth(text string, size draw.Unit, bold bool) draw.Unit {
@@ -108,16 +111,6 @@ func (d *canvas) text(class string, x, y unit, text string) {
 	d.CloseText(d.area.W)
 }
 
-func intersects(a, b draw.Box) bool {
-	return a.X < b.Right() && b.X < a.Right() && a.Y < b.Bottom() && b.Y < a.Bottom()
-}
-
-// free reports whether a label in b would cover nothing. A tidy one covers no line either.
-func (d *canvas) free(b draw.Box, tidy bool) bool {
-	covered := func(other draw.Box) bool { return intersects(b, other) }
-	return !slices.ContainsFunc(d.taken, covered) && !(tidy && slices.ContainsFunc(d.lines, covered))
-}
-
 var toneStyles = [...]struct{ class, sign string }{
 	plain: {"remark", ""}, fault: {"finding-text amber", ""}, good: {"finding-text good", "✓ "}, warning: {"finding-text amber", "! "}, bad: {"finding-text bad", "✕ "},
 }
@@ -135,9 +128,9 @@ func (d *canvas) drawNotes(panel draw.Box, tones ...tone) {
 			if d.rows[n.row].narrow && t == fault && d.drawInRow(n) {
 				continue
 			}
-			if lines, b := d.place(n, panel); lines != nil {
+			if lines, b := d.placeNote(n, panel); lines != nil {
 				placed++
-				d.taken = append(d.taken, draw.At(b.X-6*px, b.Y, b.W+12*px, b.H)) // so that two notes do not read as one
+				d.taken = append(d.taken, draw.At(b.X-notePadding, b.Y, b.W+2*notePadding, b.H))
 				for k := 0; k < len(lines) && n.known <= d.now; k++ {
 					d.text(toneStyles[t].class+" mid halo", b.MidX(), b.Y+unit(k)*lineHeight+lineHeight/2, lines[k])
 				}
@@ -167,9 +160,9 @@ func (d *canvas) drawInRow(n *note) bool {
 				avoid = append(avoid, draw.At(d.x(d.frame.Break)-5*px, row.Y, 24*px, row.H))
 			}
 			for _, step := range []unit{3 * px, -3 * px} {
-				for x := at + step*2 + min(step/(3*px), 0)*w; x >= d.left && x+w <= d.right+8*px && (!tidy || x-at < 120*px); x += step {
+				for x := at + step*2 + min(step/(3*px), 0)*w; x >= d.left && x+w <= d.right+8*px && (!tidy || x-at < 170*px); x += step {
 					probe := draw.At(x-2*px, row.MidY()-2*px, w+2*px, 4*px)
-					if !slices.ContainsFunc(avoid, func(b draw.Box) bool { return intersects(b, probe) }) {
+					if covered(probe, avoid) == 0 {
 						if d.taken = append(d.taken, probe); n.known <= d.now {
 							d.text("strong amber halo", x, row.MidY(), unseen.Escape(text))
 						}
@@ -182,76 +175,29 @@ func (d *canvas) drawInRow(n *note) bool {
 	return false
 }
 
-// place finds room for a note beside its period, above or below its row. It returns no lines if
-// there is none.
-func (d *canvas) place(n *note, panel draw.Box) ([]string, draw.Box) {
-	size, bold := resultSize, n.tone != plain
-	if !bold {
-		size = textSize
+const maxPillWidth = 150 * px
+
+// pillBox returns the box of a pill around a point, moved into the picture if necessary.
+func (d *canvas) pillBox(x, y unit, text string) draw.Box {
+	w := TextWidth(text, textSize, false) + 12*px
+	left := d.left - 12*px
+	if !d.start.HasTraffic() && !slices.ContainsFunc(d.rows, func(r row) bool { return r.who != nobody && len(r.names) > 0 }) {
+		left -= 24 * px // the clients have no names that it could cover
 	}
-	row, from, to := d.boxes[n.row], d.x(n.from), d.x(n.to)
-	for i := n.row; d.rows[n.row].narrow && i >= 0 && d.rows[i].narrow; i-- {
-		row.Y, row.H = d.boxes[i].Y, row.Bottom()-d.boxes[i].Y // above the group of nodes
-	}
-	for _, pass := range [...]struct{ tidy, clear bool }{{true, true}, {false, n.tone != bad}, {false, false}} {
-		tidy := pass.tidy
-		for _, text := range n.texts {
-			if r := &d.rows[n.row]; r.narrow && n.tone == fault {
-				text = r.names[len(r.names)-1] + ": " + text
-			}
-			text = toneStyles[n.tone].sign + text
-			for _, below := range []bool{n.below, !n.below} {
-				for _, width := range []unit{d.right - d.left, TextWidth(text, size, bold) * 2 / 3} {
-					lines := wrap(text, size, bold, width)
-					b := draw.At(0, row.Bottom()+3*px, widest(lines, size, bold), unit(len(lines))*lineHeight)
-					if !below {
-						b.Y = row.Y - b.H - 3*px
-					}
-					if lines == nil || len(lines) > 2 || b.Y < panel.Y || b.Bottom() > panel.Bottom()+px {
-						continue
-					}
-					middle := min(max((from+to-b.W)/2, d.left), d.right+8*px-b.W)
-					places := []unit{to + 6*px, from - 6*px - b.W, to + 13*px, from - 13*px - b.W, middle}
-					if !tidy {
-						places = append(places, to+30*px, from-30*px-b.W)
-						for _, sign := range d.signs {
-							if pass.clear && sign.X <= to+6*px && from-6*px <= sign.Right() {
-								places = append(places, sign.X-4*px-b.W, sign.Right()+4*px)
-							}
-						}
-					}
-					if n.centered {
-						places = append([]unit{middle}, places...)
-					}
-					for _, b.X = range places {
-						if pass.clear && slices.ContainsFunc(d.signs, func(sign draw.Box) bool { return intersects(b, sign) }) {
-							continue
-						}
-						if b.X >= d.left-2*px && b.Right() <= d.right+8*px && d.free(b, tidy && !(n.centered && from == to)) {
-							return lines, b
-						}
-					}
-				}
-			}
-		}
-	}
-	return nil, draw.Box{}
+	return draw.At(min(max(x-w/2, left), d.right+10*px-w), y-9*px, w, 18*px)
 }
 
-// pill writes a text on a rounded background, if there is room. It reports whether there was.
-func (d *canvas) pill(class string, x, y unit, text string, shown bool) bool {
-	w := TextWidth(text, textSize, false) + 12*px
-	b := draw.At(min(max(x-w/2, d.left-12*px), d.right+10*px-w), y-9*px, w, 18*px)
-	if w > 150*px || !d.free(b, false) {
-		return false
+// pill writes a text on a rounded background, if there is room.
+func (d *canvas) pill(class string, b draw.Box, text string, shown bool) {
+	if b.W > maxPillWidth || !d.free(b) {
+		return
 	}
 	if d.taken = append(d.taken, b); shown {
 		d.group("pill " + class)
 		d.Rect("pill-body", b, 9*px)
-		d.text("mid", b.MidX(), y, unseen.Escape(text))
+		d.text("mid", b.MidX(), b.MidY(), unseen.Escape(text))
 		d.S("</g>")
 	}
-	return true
 }
 
 func (d *canvas) group(class string) {
@@ -299,6 +245,9 @@ func (c *Chart) describe(now trace.Time) string {
 			if n.row == i && n.known <= now {
 				add(n.texts[0])
 			}
+		}
+		if c.rows[i].counter {
+			add(c.count("limit", c.frame.limit))
 		}
 		if c.rows[i].piled {
 			text, _ := c.summary(now)

@@ -1,7 +1,6 @@
 package timechart
 
 import (
-	"slices"
 	"sort"
 
 	"lockstep/internal/timeaxis"
@@ -87,7 +86,7 @@ var overlapTile = draw.Tile{
 // events it advances about a pixel at a time, which spares most frames a redraw.
 func (v *View) playhead(t trace.Time) (now, until trace.Time) {
 	f := &v.Chart.frame
-	grain := (f.To-f.From)/400 + 1
+	grain := max(f.To-max(f.From, f.Break), 0)/400 + 1
 	if until = never; t < f.Break {
 		grain, until = (f.Break-f.From)/200+1, f.Break
 	}
@@ -166,13 +165,29 @@ func (d *canvas) x(t trace.Time) unit {
 
 func (d *canvas) zoomed() bool { return d.frame.Break > d.frame.From && d.frame.Break < d.frame.To }
 
+// zoomLabel returns the place of the label of the finer scale, which is empty if there is none.
+func (d *canvas) zoomLabel() draw.Box {
+	if !d.zoomed() || d.thin {
+		return draw.Box{}
+	}
+	w := 26*px + TextWidth(d.say("zoomed"), textSize, false)
+	if d.frame.zoomsEnd() {
+		return draw.At(d.right-w, d.area.Y+4*px, w, lineHeight)
+	}
+	return draw.At(d.area.X, d.area.Bottom()-lineHeight, w, lineHeight)
+}
+
 func (d *canvas) zoomGround(plot draw.Box) {
 	if d.zoomed() {
 		d.begin("zoom")
-		d.Rect("zoom", draw.At(d.left-3*px, plot.Y+2*px, d.x(d.frame.Break)-d.left, plot.H-2*px), 0)
-		if text := d.say("zoomed"); !d.thin {
-			d.Path("glyph", iconLens, d.area.X+12*px, plot.Bottom()+14*px)
-			d.text("muted", d.area.X+22*px, plot.Bottom()+14*px, text)
+		from, to := d.left-3*px, d.x(d.frame.Break)
+		if d.frame.zoomsEnd() {
+			from, to = to, d.right+3*px
+		}
+		d.Rect("zoom", draw.At(from, plot.Y+2*px, to-from, plot.H-2*px), 0)
+		if b := d.zoomLabel(); b.W > 0 {
+			d.Path("glyph", iconLens, b.X+12*px, b.MidY())
+			d.text("muted", b.X+22*px, b.MidY(), d.say("zoomed"))
 		}
 		d.end()
 	}
@@ -183,10 +198,7 @@ func (d *canvas) axis(plot draw.Box) {
 	f, y := &d.frame, plot.Bottom()+2*px
 	d.begin("axis")
 	d.Line("time-axis", d.left, y, d.right, y)
-	d.taken = d.taken[:0]
-	if d.zoomed() && !d.thin {
-		d.taken = append(d.taken, draw.At(d.area.X, y, 26*px+TextWidth(d.say("zoomed"), textSize, false), lineHeight))
-	}
+	d.taken = append(d.taken[:0], d.zoomLabel())
 	if d.zoomed() {
 		d.ticks(f.From, f.Break, y)
 		d.ticks(f.Break+1, f.To, y)
@@ -203,7 +215,7 @@ func (d *canvas) drawPlayhead(plot draw.Box) {
 		d.begin("now")
 		x := d.x(d.now)
 		clear := func(y unit) bool {
-			return !slices.ContainsFunc(*d.labels, func(b draw.Box) bool { return intersects(b, draw.At(x-3*px, y, 6*px, 2*px)) })
+			return covered(draw.At(x-3*px, y, 6*px, 2*px), *d.labels) == 0
 		}
 		for y, bottom := plot.Y+6*px, plot.Bottom()+6*px; y < bottom; y += 2 * px {
 			from := y
@@ -227,11 +239,6 @@ func (d *canvas) ticks(from, to trace.Time, y unit) {
 	gap := min(max(width/6, int64(44*px)), width*4/10)
 	least := trace.Duration(int64(to-from) * gap / width)
 	major := timeaxis.Step(least)
-	for _, round := range [...]trace.Duration{trace.Minute, 60 * trace.Minute} {
-		if least > round { // whole minutes or hours
-			major = timeaxis.Step(least*10/round+1) / 10 * trace.Time(round)
-		}
-	}
 	minor := major / 5
 	if int64(minor)*width/int64(to-from) < int64(12*px) {
 		minor = major
@@ -251,7 +258,7 @@ func (d *canvas) ticks(from, to trace.Time, y unit) {
 			text = words.Rounded(d.words, trace.Duration(t))
 		}
 		w := TextWidth(text, textSize, false)
-		if b := draw.At(min(x-w/2, d.area.Right()-w-px), y, w+8*px, lineHeight); d.free(b, false) {
+		if b := draw.At(min(x-w/2, d.area.Right()-w-px), y, w+8*px, lineHeight); d.free(b) {
 			d.taken = append(d.taken, b)
 			d.text("muted mid halo", b.X+w/2, y+12*px, text)
 		}

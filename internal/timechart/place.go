@@ -1,0 +1,130 @@
+package timechart
+
+import (
+	"math"
+
+	"lockstep/web/draw"
+)
+
+// A label goes to the free place that costs least. Each flaw of a place costs as much as some distance
+// from the thing that the label names.
+const (
+	otherSideCost = 10 * px
+	wrapCost      = 14 * px
+	shorterCost   = 40 * px // for each alternative text that is passed over
+	lineCost      = 60 * px
+	signCost      = 110 * px
+	noPlace       = unit(math.MaxInt32)
+)
+
+// A placement is the best place found so far.
+type placement struct {
+	box  draw.Box
+	cost unit
+}
+
+// consider replaces best with b if that is free and costs less, including what it covers. It reports
+// whether it did.
+func (d *canvas) consider(best *placement, b draw.Box, cost unit) bool {
+	if cost >= best.cost || !d.free(b) {
+		return false
+	}
+	if cost += min(covered(b, d.lines), 3)*lineCost + covered(b, d.signs)*signCost; cost >= best.cost {
+		return false
+	}
+	*best = placement{b, cost}
+	return true
+}
+
+func intersects(a, b draw.Box) bool {
+	return a.X < b.Right() && b.X < a.Right() && a.Y < b.Bottom() && b.Y < a.Bottom()
+}
+
+// covered counts the boxes that b intersects.
+func covered(b draw.Box, boxes []draw.Box) (n unit) {
+	for _, other := range boxes {
+		if intersects(b, other) {
+			n++
+		}
+	}
+	return n
+}
+
+// free reports whether a label in b would cover no row and no other label.
+func (d *canvas) free(b draw.Box) bool { return covered(b, d.taken) == 0 }
+
+// placeNote finds room for a note near its period, above or below its row. It returns no lines if
+// there is none.
+func (d *canvas) placeNote(n *note, panel draw.Box) (chosen []string, _ draw.Box) {
+	const maxDistance = 48 * px
+	size, bold := resultSize, n.tone != plain
+	if !bold {
+		size = textSize
+	}
+	row, from, to := d.boxes[n.row], d.x(n.from), d.x(n.to)
+	for i := n.row; d.rows[n.row].narrow && i >= 0 && d.rows[i].narrow; i-- {
+		row.Y, row.H = d.boxes[i].Y, row.Bottom()-d.boxes[i].Y // above the group of nodes
+	}
+	best := placement{cost: noPlace}
+	for i, text := range n.texts {
+		if r := &d.rows[n.row]; r.narrow && n.tone == fault {
+			text = r.names[len(r.names)-1] + ": " + text
+		}
+		text = toneStyles[n.tone].sign + text
+		for _, width := range [...]unit{d.right - d.left, TextWidth(text, size, bold) * 2 / 3} {
+			lines := wrap(text, size, bold, width)
+			if lines == nil || len(lines) > 2 {
+				continue
+			}
+			b := draw.At(0, 0, widest(lines, size, bold), unit(len(lines))*lineHeight)
+			for _, gap := range [...]unit{-3 * px, 3 * px, -10 * px, 10 * px} { // the wider gap clears an overlap or a bolt
+				cost := unit(i)*shorterCost + unit(len(lines)-1)*wrapCost + 2*max(gap, -gap)
+				if b.Y = row.Bottom() + gap; gap < 0 {
+					b.Y = row.Y + gap - b.H
+				}
+				if otherSide := (gap > 0) != n.below; otherSide && n.tone == bad { // it would crowd out its cause
+					cost += shorterCost
+				} else if otherSide {
+					cost += otherSideCost
+				}
+				if b.Y < panel.Y || b.Bottom() > panel.Bottom()+px {
+					continue
+				}
+				for b.X = max(d.left-2*px, from-maxDistance-b.W); b.X <= min(d.right+8*px-b.W, to+maxDistance); b.X += 2 * px {
+					off := (b.X - to - 6*px) / 32
+					if n.centered {
+						off = (b.MidX() - (from+to)/2) / 4
+					}
+					if d.consider(&best, b, cost+max(off, -off)+max(b.X-to-12*px, from-12*px-b.Right(), 0)*2) {
+						chosen = lines
+					}
+				}
+			}
+		}
+	}
+	if n.tone == plain && covered(best.box, d.signs) > 0 {
+		return nil, draw.Box{}
+	}
+	return chosen, best.box
+}
+
+// placePill finds room for an arrow's name on its shaft, near the client. It reports whether there is any.
+func (d *canvas) placePill(a *arrow) (draw.Box, bool) {
+	client, other, step := d.ends(a)
+	pull := unit(8) // in quarters of the distance; a write's name must stay by its writer
+	if a.read {
+		client, other, step, pull = other, client, -step, 1
+	}
+	best := placement{cost: noPlace}
+	for along := 9 * px; along <= (other-client)*step-9*px; along += 2 * px {
+		y := client + along*step
+		x := d.shaftAt(a, y)
+		reach := d.pillBox(x, y, a.text).W/2 - 8*px
+		for _, shift := range [...]unit{0, -reach, reach} {
+			if b := d.pillBox(x+shift, y, a.text); b.W <= maxPillWidth {
+				d.consider(&best, b, max(along-21*px, 21*px-along)*pull/4+max(shift, -shift)/2)
+			}
+		}
+	}
+	return best.box, best.cost != noPlace
+}
