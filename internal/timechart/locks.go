@@ -239,7 +239,8 @@ func (l *lockLanes) readLease(lease *history.Lease) {
 			if l.last().Verdict == trace.VerdictStuck && l.stalled(lease.Owner, f.T) {
 				l.addNote(row, f.T, bad, l.say("renewed.stuck")).below = true
 			} else {
-				l.addNote(row, f.T, plain, l.say("renewed.to", "time", l.span(ttl.TTL())), l.say("renewed")).below = true
+				n := l.addNote(row, f.T, plain, l.say("renewed.to", "time", l.span(ttl.TTL())), l.say("renewed"))
+				n.below, n.centered = true, true
 			}
 			b.ttls = lease.TTLs
 		}
@@ -256,7 +257,7 @@ func (l *lockLanes) readLease(lease *history.Lease) {
 	wanted := len(l.h.Sections) > 0 && l.h.Sections[len(l.h.Sections)-1].Enter.T >= to
 	switch end := lease.End; {
 	case end != nil && (end.Kind == trace.Demote || end.Kind == trace.Replicate && end.Why != ""):
-		l.addNote(row, to, fault, l.say("synced"), l.say("synced.short"))
+		l.addNote(row, to, fault, l.say("synced"), l.say("synced.short")).centered = true
 	case end == nil || lease.Origin != nil || row > 0 && !l.rows[row].narrow:
 	case end.Kind == trace.Expire && (wanted || l.working(lease.Owner, to)):
 		text := l.say("expires")
@@ -533,9 +534,8 @@ func (l *lockLanes) readConsole() {
 		if !changed && !strings.HasPrefix(command.Name, "DEL") {
 			for _, row := range l.rowsOf(string(command.Node)) {
 				if command.Is("GET") {
-					l.addMark(row, nobody, command.Ran.T, tickMark, "")
-					n := l.addNote(row, command.Ran.T, plain, l.say("by-hand", "command", command.Name), command.Name)
-					n.below, n.centered = true, true
+					l.addMark(row, nobody, command.Ran.T, flagMark, "")
+					l.addNote(row, command.Ran.T, plain, l.say("by-hand", "command", command.Name), command.Name).centered = true
 				}
 			}
 			continue

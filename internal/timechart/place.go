@@ -9,7 +9,7 @@ import (
 // A label goes to the free place that costs least. Each flaw of a place costs as much as some distance
 // from the thing that the label names.
 const (
-	otherSideCost = 10 * px
+	otherSideCost = 16 * px
 	wrapCost      = 14 * px
 	shorterCost   = 40 * px // for each alternative text that is passed over
 	lineCost      = 60 * px
@@ -56,10 +56,9 @@ func (d *canvas) free(b draw.Box) bool { return covered(b, d.taken) == 0 }
 // placeNote finds room for a note near its period, above or below its row. It returns no lines if
 // there is none.
 func (d *canvas) placeNote(n *note, panel draw.Box) (chosen []string, _ draw.Box) {
-	const maxDistance = 48 * px
-	size, bold := resultSize, n.tone != plain
+	size, bold, maxDistance := resultSize, n.tone != plain, 48*px
 	if !bold {
-		size = textSize
+		size, maxDistance = textSize, 24*px // a remark is better left out than put beside another mark
 	}
 	row, from, to := d.boxes[n.row], d.x(n.from), d.x(n.to)
 	for i := n.row; d.rows[n.row].narrow && i >= 0 && d.rows[i].narrow; i-- {
@@ -113,7 +112,7 @@ func (d *canvas) placePill(a *arrow) (draw.Box, bool) {
 	client, other, step := d.ends(a)
 	pull := unit(8) // in quarters of the distance; a write's name must stay by its writer
 	if a.read {
-		client, other, step, pull = other, client, -step, 1
+		client, other, step, pull = other, client, -step, 2
 	}
 	best := placement{cost: noPlace}
 	for along := 9 * px; along <= (other-client)*step-9*px; along += 2 * px {

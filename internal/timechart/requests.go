@@ -159,6 +159,8 @@ func (l *requestLanes) readRequest(r *history.Request) {
 	text := l.say("gets", "value", l.value(bare(r.Answer.Value)))
 	if slices.ContainsFunc(l.broken, func(v *trace.Event) bool { return v.Rule == trace.RuleStaleRead && v.Request == e.Request }) {
 		l.addNote(row, end, bad, text)
+	} else if since, _ := staleSince(l.versionsOf(e.Key), bare(r.Answer.Value)); since < e.T && len(l.broken) == 0 {
+		l.addNote(row, end, fault, text).below = true // stale, but for no longer than the scenario allows
 	} else if r == l.h.Requests[len(l.h.Requests)-1] {
 		t := plain
 		if l.passed() {

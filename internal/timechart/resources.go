@@ -84,7 +84,9 @@ func (c *Chart) readResource(r *trace.ResourceInfo) {
 			t = plain
 		}
 		n := c.addNote(row, last.T, t, c.result(r, len(versions)-1, last.Who))
-		n.below, n.known = true, c.last().T
+		if n.below, n.known = true, c.last().T; t == plain {
+			n.to, n.centered = n.known, true // along the final value
+		}
 	}
 }
 
@@ -178,7 +180,7 @@ func (c *Chart) readWrite(e *trace.Event, r *trace.ResourceInfo, from, to int) b
 		case trace.WhyChanged:
 			texts = []string{c.say("rejected.changed", "who", e.Who), texts[0]}
 		}
-		c.addNote(to, e.T, t, texts...).below = true
+		c.addNote(to, e.T, t, texts...).below = !c.frame.Local // there, the result goes below
 	}
 	return !a.lost
 }
