@@ -117,7 +117,7 @@ func serve() error {
 
 func pack(entry string) (result response) {
 	var err error
-	withCompileLimits(func(renew func()) {
+	withCompileLimits(hardTimeLimit, func(renew func()) {
 		result.Program, err = bundle.Pack(entry, func(specifier string) bool {
 			renew() // the time limit is for one file, not for the whole project
 			return jsruntime.AlwaysBuiltin(specifier)
@@ -131,7 +131,7 @@ func pack(entry string) (result response) {
 
 func playWithinLimits(engine *jsruntime.Engine, r *scenario.ProgramRun) response {
 	// Compiling has its own budget, so that a large program's first run is like the later ones.
-	withCompileLimits(func(func()) { engine.Prepare(&r.Run) })
+	withCompileLimits(compileTimeLimit(len(r.Run.WholeProgram())), func(func()) { engine.Prepare(&r.Run) })
 	done, interrupted := make(chan struct{}), make(chan bool)
 	start := cpuTime()
 	go func() { interrupted <- enforceLimits(engine, start, done) }()
@@ -141,9 +141,17 @@ func playWithinLimits(engine *jsruntime.Engine, r *scenario.ProgramRun) response
 	return result
 }
 
+// compileTimeLimit allows more time for a program that is too large for a link.
+func compileTimeLimit(size int) time.Duration {
+	if size > run.MaxLinkSource {
+		return 3 * hardTimeLimit
+	}
+	return hardTimeLimit
+}
+
 // withCompileLimits ends the worker if the task, which cannot be interrupted, exceeds a hard
 // limit. The task can call renew to restart the time limit.
-func withCompileLimits(task func(renew func())) {
+func withCompileLimits(limit time.Duration, task func(renew func())) {
 	var start atomic.Int64
 	renew := func() { start.Store(int64(cpuTime())) }
 	renew()
@@ -158,7 +166,7 @@ func withCompileLimits(task func(renew func())) {
 				return
 			case <-ticker.C:
 			}
-			if cpuTime()-time.Duration(start.Load()) > hardTimeLimit || memoryMetric("/memory/classes/heap/objects:bytes") > hardMemoryLimit {
+			if cpuTime()-time.Duration(start.Load()) > limit || memoryMetric("/memory/classes/heap/objects:bytes") > hardMemoryLimit {
 				os.Exit(exitCompileLimit)
 			}
 		}
