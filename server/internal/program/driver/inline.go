@@ -337,6 +337,8 @@ func (s *inlineSearch) refuse(t inlineTarget, r *inline.Result, w *inlineWriter)
 	switch {
 	case r.Verdict == inline.Shared && slices.ContainsFunc(s.plan.Refused, lacksValue):
 		// Without that value, the function may have got no further than its queue of waiters.
+	case r.Verdict == inline.Failed && slices.ContainsFunc(s.plan.Refused, lacksValue) && (acquireName.matches(t.root.Name) || plainName.matches(t.root.Name)):
+		// The missing value says more about an acquire function than the error that a stand-in led to.
 	case r.Verdict == inline.NotALock || r.Verdict == inline.Delegated:
 		refusal.Kind = NoLock
 		s.remarks = append(s.remarks, refusal)

@@ -283,6 +283,20 @@ func (g *generator) repairs(c *candidate) (changes []func(*guess)) {
 		add(true, func(g *guess) { g.env = env })
 		add(silent, func(g *guess) { g.env, g.connect, g.setUp = env, true, true })
 	}
+	if names := c.unsetDurations(); len(names) > 0 {
+		add(true, func(g *guess) {
+			for _, name := range names {
+				g.env, g.madeUp = with(g.env, name, numberFor(name)), append(slices.Clip(g.madeUp), name)
+			}
+		})
+	}
+	if names := g.code.restVariables(); len(names) > 0 && len(c.dropped) > 0 && len(g.files.Env) == 0 {
+		add(true, func(g *guess) {
+			for _, name := range names {
+				g.env = with(g.env, name, quote(""))
+			}
+		})
+	}
 	add(failed && silent && c.group.Make == outline.Construct && len(c.group.Params) == 0 && slices.ContainsFunc(c.group.Injected, isClient), func(g *guess) { g.inherited = true })
 	add(c.usesNodes, func(g *guess) { g.addresses = true })
 	add(len(c.services) > 0, func(g *guess) { g.fakes = true })
@@ -332,50 +346,6 @@ func (g *generator) startups(c *candidate) (changes []func(*guess)) {
 	return append(changes, func(g *guess) { g.connect, g.skipSetup = true, true })
 }
 
-var lockSetting = anyWord(`redis|valkey|kv|locks?|locking|mutex|redlock|lease|cache`)
-
-// environmentFor returns values for the unset variables that a lock cannot do without.
-func (c *code) environmentFor(unset []string) map[string]string {
-	env := make(map[string]string)
-	for _, name := range unset {
-		switch {
-		case !identifier.MatchString(name):
-		case c.selectsRedis(name):
-			env[name] = quote("redis")
-		case !lockSetting.matches(name):
-		case enabledName.matches(name):
-			env[name] = quote("true")
-		case hostName.matches(name):
-			env[name] = address(name)
-		case addressName.matches(name):
-			env[name] = "String(" + address(name) + ")"
-		case c.hasDefault(name):
-		case numberFor(name) != "":
-			env[name] = numberFor(name)
-		}
-	}
-	return env
-}
-
-// numberFor returns a value for a variable that is named like a TTL, an interval or a count, or "".
-func numberFor(variable string) string {
-	ms := ttlMs
-	switch isDelay := delayName.matches(variable); {
-	case countName.matches(variable):
-		return quote(strconv.Itoa(retries))
-	case isDelay && (renewName.matches(variable) || secondsName.matches(variable)):
-		ms = 1000
-	case isDelay:
-		ms = delayMs
-	case !ttlName.matches(variable):
-		return ""
-	}
-	if secondsName.matches(variable) {
-		ms /= 1000
-	}
-	return quote(strconv.Itoa(ms))
-}
-
 // correct follows where the arguments ended up, until a trial suggests no further correction.
 func (g *generator) correct(c *candidate) (*candidate, error) {
 	for range maxCorrections {
@@ -415,7 +385,7 @@ func (c *candidate) correction() func(*guess) {
 		return withRole(name, otherRole)
 	}
 	if name := unassigned(c.constants, func(name string) bool {
-		return strings.Contains(c.value, name+"-1") && !strings.Contains(c.key, name+"-1")
+		return strings.Contains(c.value+c.entries, name+"-1") && !strings.Contains(c.key, name+"-1")
 	}); name != "" {
 		return withRole(name, tokenRole)
 	}

@@ -60,6 +60,7 @@ type trial struct {
 
 	key, value string
 	shared     bool           // the key is a counter or a collection
+	entries    string         // the contents of the other collections that the holder joined before it got the key
 	keys       []string       // every key that the holder used
 	ttl        trace.Duration // the key's TTL; 0 or less if it has none
 	commands   int            // the holder's commands that used a key or failed
@@ -298,6 +299,9 @@ func (o *observer) readCommands() {
 		for _, f := range c.Effects {
 			if !slices.Contains(o.keys, f.After.Name) {
 				o.keys = append(o.keys, f.After.Name)
+			}
+			if o.grant != nil && f.Seq < o.grant.Seq && f.Stored() && history.IsCollection(f.After.Value) {
+				o.entries += f.After.Value
 			}
 		}
 	}
