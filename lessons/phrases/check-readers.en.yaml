@@ -31,7 +31,7 @@ check.mutual-exclusion.permits-early.headline.reader: "All read locks expire tog
 check.mutual-exclusion.permits-early.story.reader: "The expiry from {command} also ended the read lock that S acquired later. A writer then entered while S was reading."
 check.mutual-exclusion.permits-early.fix.reader: "Keep the readers in a sorted set scored by expiry time, and remove the expired ones before counting."
 check.hold-until-done.permits.headline.reader: "A reader releases its lock before its work ends"
-check.hold-until-done.permits.story.reader: "{command} released the read lock before the work on line {work} had ended, so a writer could enter."
+check.hold-until-done.permits.story.reader: "{command} released the read lock before the work{where} had ended, so a writer could enter."
 check.crash-recovery.permits-window.headline.reader: "A reader’s crash can block the writer for good"
 check.crash-recovery.permits-window.story.reader: "R crashed just after {command}. A still could not acquire the write lock {wait} later."
 check.crash-recovery.permits-window.fix.reader: "Record the reader and its expiry in one command or Lua script."

@@ -31,7 +31,7 @@ check.mutual-exclusion.permits-early.headline.reader: "Semua kunci baca luput be
 check.mutual-exclusion.permits-early.story.reader: "Masa luput daripada {command} turut menamatkan kunci baca yang diperoleh S kemudian. Seorang penulis lalu masuk semasa S sedang membaca."
 check.mutual-exclusion.permits-early.fix.reader: "Simpan pembaca dalam sorted set dengan masa luput sebagai skor, dan buang yang telah luput sebelum mengira."
 check.hold-until-done.permits.headline.reader: "Pembaca melepaskan kunci sebelum kerjanya selesai"
-check.hold-until-done.permits.story.reader: "{command} melepaskan kunci baca sebelum kerja pada baris {work} selesai, jadi penulis boleh masuk."
+check.hold-until-done.permits.story.reader: "{command} melepaskan kunci baca sebelum kerja{where} selesai, jadi penulis boleh masuk."
 check.crash-recovery.permits-window.headline.reader: "Pembaca yang ranap boleh menyekat penulis selama-lamanya"
 check.crash-recovery.permits-window.story.reader: "R ranap sejurus selepas {command}. A masih tidak dapat memperoleh kunci tulis {wait} kemudian."
 check.crash-recovery.permits-window.fix.reader: "Rekodkan pembaca dan masa luputnya dalam satu perintah atau skrip Lua."

@@ -31,7 +31,7 @@ check.mutual-exclusion.permits-early.headline.reader: "所有读锁都随第一�
 check.mutual-exclusion.permits-early.story.reader: "{command} 设置的过期时间也终止了 S 之后获取的读锁。于是写者在 S 读取期间进入了临界区。"
 check.mutual-exclusion.permits-early.fix.reader: "把读者存入以过期时间为分数的有序集合，计数前先删除已过期的读者。"
 check.hold-until-done.permits.headline.reader: "读者在读取结束前就释放了读锁"
-check.hold-until-done.permits.story.reader: "{command} 在第 {work} 行的读取结束前释放了读锁，写者因此可以进入。"
+check.hold-until-done.permits.story.reader: "{command} 在读取{where}结束前释放了读锁，写者因此可以进入。"
 check.crash-recovery.permits-window.headline.reader: "读者崩溃可能永久阻塞写者"
 check.crash-recovery.permits-window.story.reader: "R 在 {command} 之后立即崩溃。{wait}后，A 仍然无法获取写锁。"
 check.crash-recovery.permits-window.fix.reader: "在同一条命令或同一个 Lua 脚本中登记读者及其过期时间。"

@@ -274,7 +274,7 @@ func (c *checker) judgeSolo() []result {
 	for _, lease := range slices.Backward(lock.LostTooSoon(s.fact, diagnosis.Released)) {
 		if lease.Key == h.keys[0] { // another key may only have guarded the acquisition
 			release := h.commandOf[lease.End.Command]
-			return []result{fail(HoldUntilDone, "early", release.pos, h.replay(release.ran), "command", release.ref(), "work", s.pos)}
+			return []result{fail(HoldUntilDone, "early", release.pos, h.replay(release.ran), "command", release.ref(), "where", where(s.pos))}
 		}
 	}
 	return append(c.judgeTTL(), pass(HoldUntilDone))

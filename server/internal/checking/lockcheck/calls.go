@@ -2,6 +2,7 @@ package lockcheck
 
 import (
 	"fmt"
+	"slices"
 
 	"lockstep/internal/diagnosis"
 	"lockstep/sim/trace"
@@ -82,9 +83,22 @@ func (c *checker) probeLateCall() []result {
 		return nil
 	}
 	if value := stale.grant.effects[0].value; value == next.grant.effects[0].value {
-		return []result{warn(UniqueToken, "calls", next.grant.pos, h.replay(release.ran), "who", c.subject, "token", shown(value))}
+		results := []result{warn(UniqueToken, "calls", next.grant.pos, h.replay(release.ran), "who", c.subject, "token", shown(value)), causedBy(OwnerOnlyRelease, UniqueToken)}
+		if c.renews { // a renewal cannot tell the two calls apart either
+			results = append(results, causedBy(OwnerOnlyRenewal, UniqueToken))
+		}
+		return results
 	}
 	return []result{fail(OwnerOnlyRelease, "calls", release.pos, h.replay(release.ran), "who", c.subject, "command", release.ref())}
+}
+
+// betweenProcesses drops what [lateCall] left unchecked if a second call enters with the token of the
+// first. That is an error already, unless each process makes one call at a time, as in an election.
+func betweenProcesses(results []result) []result {
+	if !slices.ContainsFunc(results, func(r result) bool { return r.finding != nil && r.finding.SaysCallsReenter() }) {
+		return results
+	}
+	return filter(results, func(r result) bool { return r.probe != lateCall || r.skipped == nil })
 }
 
 // judgeCountedLateCall adds rivals to a plan of [checker.probeLateCall]. They arrive once the

@@ -196,7 +196,7 @@ func (c *checker) overAdmitted(h *history, x *section, kind string) []result {
 	if kind == "permits-exceeded" && c.lacksPermit(h, x) {
 		kind, pos = "permits-unchanged", x.pos
 	}
-	return []result{fail(MutualExclusion, kind, pos, h.replay(x.enter), "who", x.who, "n", x.holders, "permits", c.permits, "work", x.pos)}
+	return []result{fail(MutualExclusion, kind, pos, h.replay(x.enter), "who", x.who, "n", x.holders, "permits", c.permits, "where", where(x.pos))}
 }
 
 // admissionLine returns the line of the command that admitted a client, or else that of its work.

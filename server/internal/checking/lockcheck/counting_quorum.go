@@ -19,7 +19,7 @@ func (c *checker) probeHalfOfFull() []result {
 	if x := c.excess(h, ""); x != nil {
 		n := len(c.nodes)
 		return []result{
-			fail(MajorityQuorum, "minority", h.admissionLine(x), h.replay(x.enter), "who", x.who, "held", n/2, "nodes", n, "quorum", n/2+1, "work", x.pos),
+			fail(MajorityQuorum, "minority", h.admissionLine(x), h.replay(x.enter), "who", x.who, "held", n/2, "nodes", n, "quorum", n/2+1, "where", where(x.pos)),
 			causedBy(FailedAttemptCleanup, MajorityQuorum),
 		}
 	}

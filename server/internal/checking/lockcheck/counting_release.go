@@ -26,7 +26,7 @@ func (c *checker) earlyRelease() *command {
 }
 
 func (c *checker) releasedEarly(release *command) []result {
-	return []result{fail(HoldUntilDone, "permits", release.pos, c.solo.replay(release.ran), "command", release.ref(), "work", c.section.pos)}
+	return []result{fail(HoldUntilDone, "permits", release.pos, c.solo.replay(release.ran), "command", release.ref(), "where", where(c.section.pos))}
 }
 
 // playHandover lets the last holder finish while the others work. Two newcomers arrive at the returned time.

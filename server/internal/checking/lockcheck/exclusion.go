@@ -49,7 +49,7 @@ func (c *checker) judgeEntries(h *history) []result {
 			return overlap(h, s)
 		}
 		if c.section.held > 0 && !s.keyExists && !s.lostEarlier {
-			return []result{fail(MutualExclusion, "no-key", s.pos, h.replay(s.enter), "who", s.who, "work", s.pos)}
+			return []result{fail(MutualExclusion, "no-key", s.pos, h.replay(s.enter), "who", s.who, "where", where(s.pos))}
 		}
 	}
 	return nil
@@ -59,7 +59,7 @@ func (c *checker) judgeEntries(h *history) []result {
 func overlap(h *history, s *section) []result {
 	other := s.overlaps
 	report := func(kind string, pos Position, more ...any) []result {
-		args := append([]any{"who", s.who, "holder", other.who, "work", s.pos}, more...)
+		args := append([]any{"who", s.who, "holder", other.who, "where", where(s.pos)}, more...)
 		r := fail(MutualExclusion, kind, pos, h.replay(s.enter), args...)
 		if r.isolated = kind == "calls"; !r.isolated && s.entry.Key != "" && s.entry.Key == other.entry.Key {
 			r.finding.Fix = text("mutual-exclusion.semaphore", "fix", r.finding.Fix)

@@ -73,37 +73,45 @@ func (c *checker) judgeFailOpen(h *history, kind string, reached bool) []result 
 		return []result{fail(FailClosed, kind, s.pos, h.replay(s.enter), "who", s.who)}
 	}
 	cause := cmp.Or(first(h.commands, func(cmd *command) bool { return cmd.onLock && strings.Contains(cmd.reply, "READONLY") }), h.arrival(c.subject))
-	return []result{fail(FailClosed, kind, cause.pos, h.replay(s.enter), "who", s.who, "command", cause.ref(), "work", s.pos)}
+	return []result{fail(FailClosed, kind, cause.pos, h.replay(s.enter), "who", s.who, "command", cause.ref(), "where", where(s.pos))}
 }
 
-// locateFallback moves the finding about [FailClosed] from the command that failed to the line
-// that goes on without the lock. That is the last branch before the work that the same run does
-// not take without its faults. If there is none, the code ignores the command's reply.
-func (c *checker) locateFallback(results []result) {
-	r, _ := heaviest(results, FailClosed)
-	if r.finding == nil || stopper(results) != nil {
+// locateFallbacks moves the findings about work after an error to the lines that go on without the lock.
+func (c *checker) locateFallbacks(results []result) {
+	if stopper(results) != nil {
 		return
 	}
+	if r, _ := heaviest(results, FailClosed); r.finding != nil {
+		c.locateFallback(r.finding, 0)
+	}
+	if r, _ := heaviest(results, MutualExclusion); r.finding != nil && r.finding.kind() == "repeated" {
+		c.locateFallback(r.finding, 1)
+	}
+}
+
+// locateFallback moves a finding to the last branch before a section of its replay, among those that
+// the first section does not need without faults. If there is none, the code ignores a command's reply.
+func (c *checker) locateFallback(f *Finding, section int) {
 	program, err := coverage.Request{Mode: coverage.Branches}.Program(c.program)
 	if err != nil {
 		return
 	}
-	branches := func(probe run.Run) (taken []coverage.Place, entered bool) {
-		h := c.playRun(probe, program, r.finding.Replay.At.Add(settle))
+	branches := func(probe run.Run, section int) (taken []coverage.Place, entered bool) {
+		h := c.playRun(probe, program, f.Replay.At.Add(settle))
 		for _, mark := range h.marks {
-			if len(h.sections) > 0 && mark.Before <= h.sections[0].enter.seq {
+			if len(h.sections) > section && mark.Before <= h.sections[section].enter.seq {
 				taken = append(taken, mark.Place)
 			}
 		}
-		return taken, len(h.sections) > 0
+		return taken, len(h.sections) > section
 	}
-	faultless := r.finding.Replay.Run
+	faultless := f.Replay.Run
 	faultless.Actions = nil
-	usual, entered := branches(faultless)
-	failing, _ := branches(r.finding.Replay.Run)
+	usual, entered := branches(faultless, 0)
+	failing, _ := branches(f.Replay.Run, section)
 	for _, place := range slices.Backward(failing) {
 		if entered && !slices.Contains(usual, place) {
-			r.finding.Position = Position{place.File, place.Line}
+			f.Position = Position{place.File, place.Line}
 			return
 		}
 	}

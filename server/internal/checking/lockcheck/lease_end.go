@@ -31,7 +31,7 @@ func (c *checker) probeLeaseEnd() []result {
 		// A timeout close to the TTL gives up little more than the expiry would.
 		if release := h.commandOf[lease.End.Command]; lease.Key == c.keys[0] && release.who == c.subject && release.ran.at < c.origin.Add(c.ttl*9/10) {
 			return []result{fail(HoldUntilDone, "timeout", release.pos, h.replay(release.ran),
-				"command", release.ref(), "work", holder.pos, "after", release.ran.at.Sub(holder.enter.at))}
+				"command", release.ref(), "where", where(holder.pos), "after", release.ran.at.Sub(holder.enter.at))}
 		}
 	}
 	switch s := h.section(clientB); {

@@ -105,11 +105,11 @@ func judge(ctx context.Context, program string, o Options, player Player) (*chec
 	} else if err != nil {
 		return nil, nil, err
 	}
-	results := c.probeRoles()
+	results := betweenProcesses(c.probeRoles())
 	if c.exhausted {
 		results = withoutPasses(results, text("skip.runs", "max", c.runs))
 	}
-	c.locateFallback(results)
+	c.locateFallbacks(results)
 	if c.err != nil {
 		return nil, nil, c.err
 	}

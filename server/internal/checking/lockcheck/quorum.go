@@ -14,7 +14,7 @@ func minority(h *history, s *section) bool { return s.held > 0 && 2*s.held <= le
 
 func minorityEntry(h *history, s *section) result {
 	n := len(h.nodes)
-	return fail(MajorityQuorum, "minority", s.grant.pos, h.replay(s.enter), "who", s.who, "held", s.held, "nodes", n, "quorum", n/2+1, "work", s.pos)
+	return fail(MajorityQuorum, "minority", s.grant.pos, h.replay(s.enter), "who", s.who, "held", s.held, "nodes", n, "quorum", n/2+1, "where", where(s.pos))
 }
 
 // probeQuorum frees half of the nodes for a rival. A lock that takes its nodes from the

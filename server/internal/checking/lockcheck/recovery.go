@@ -129,7 +129,9 @@ func (c *checker) probeWaiter() []result {
 	hangs := h.section(rival.id) == nil && b.failure != nil && b.failure.What == trace.FailHang
 	// A process that stays up after its work may also stay up after giving up.
 	timedOut := waits() && c.solo.client(c.subject).ended.happened() && (h.endedBy == trace.EndAsked || h.endedBy == trace.EndNothingLeft)
-	if arrival != nil && (hangs || timedOut) {
+	// If a call lasts as long as its work, a refused one that has returned is no longer waiting.
+	gaveUp := arrival != nil && h.returnedAfter(rival.id, arrival.replied) && c.solo.returnedAfter(c.subject, c.section.leave)
+	if arrival != nil && !gaveUp && (hangs || timedOut) {
 		wait := last(h.commands, func(cmd *command) bool { return cmd.who == rival.id })
 		at := wait.sent
 		if len(h.expiries) > 0 {
@@ -137,7 +139,5 @@ func (c *checker) probeWaiter() []result {
 		}
 		return []result{fail(CrashRecovery, "waiter", wait.pos, h.replay(at), "who", rival.id, "command", wait.ref(), "wait", limit)}
 	}
-	// If a call lasts as long as its work, a refused one that has returned is no longer waiting.
-	gaveUp := arrival != nil && h.returnedAfter(rival.id, arrival.replied) && c.solo.returnedAfter(c.subject, c.section.leave)
 	return []result{confirm(CrashRecovery, arrival != nil && (!waits() || gaveUp), "waiter")}
 }

@@ -98,10 +98,29 @@ func (c *checker) probeFailedWork() []result {
 	if c.counts() {
 		h, handover = c.playHandover(throws)
 	}
-	s, failure := h.section(who), h.client(who).failure
+	s := h.section(who)
 	if !s.finished() || s.cutShort != trace.WhyThrew {
 		return []result{confirm(ReleaseOnError, false, "throws")}
 	}
+	return append(c.judgeReleaseOnError(h, lingering, s, handover), c.judgeRepeatedWork(h, s)...)
+}
+
+// judgeRepeatedWork reports work that starts again after it has failed and the lock has been
+// released. That happens when a fallback for Redis errors also catches the errors of the work.
+func (c *checker) judgeRepeatedWork(h *history, failed *section) []result {
+	again, release := h.nextSection(failed), releaseOf(h, failed)
+	if c.counts() || again == nil || again.held > 0 || release == nil || !release.ran.precedes(again.enter) {
+		return nil
+	}
+	r := fail(MutualExclusion, "repeated", again.pos, h.replay(again.enter), "who", again.who, "command", release.ref())
+	r.isolated = true
+	return []result{r}
+}
+
+// judgeReleaseOnError judges a run in which the work of s threw. For a role that is judged by
+// counting, a rival arrives at handover, and lingering is the run that watched the renewals.
+func (c *checker) judgeReleaseOnError(h, lingering *history, s *section, handover trace.Time) []result {
+	who, failure := s.who, h.client(s.who).failure
 	freed, renewed, release := c.released(h, s), c.keptAlive(h, s), releaseOf(c.solo, c.section)
 	expiring, lasting := "kept", "forever"
 	if c.counts() {
@@ -112,7 +131,7 @@ func (c *checker) probeFailedWork() []result {
 	if release != nil {
 		pos = release.pos
 	}
-	args := []any{"who", who, "work", s.pos, "line", pos}
+	args := []any{"who", who, "where", where(s.pos), "line", pos}
 	switch {
 	case freed && len(c.renewals) > 0:
 		return append(c.judgeRenewalStops(lingering, "after-error"), pass(ReleaseOnError))

@@ -115,7 +115,20 @@ func (c *checker) judgeTimeliness(s *section) []result {
 	case after != nil:
 		return []result{c.lateRenewal(h, after, expired)}
 	}
+	if only := onlyRenewal(attempts); only != nil {
+		return []result{warn(TimelyRenewal, "once", only.pos, h.replay(expired), "command", only.ref())}
+	}
 	return []result{pass(TimelyRenewal)} // renewals may be capped
+}
+
+// onlyRenewal returns a renewal that a timer sent and never repeated, or nil.
+func onlyRenewal(attempts []*command) *command {
+	renewals := filter(attempts, renewed)
+	if len(renewals) == 0 || !slices.ContainsFunc(attempts, func(cmd *command) bool { return cmd.tick != nil }) ||
+		renewals[len(renewals)-1].sent.at > renewals[0].sent.at.Add(margin) {
+		return nil
+	}
+	return renewals[0]
 }
 
 // probeDistantRenewal looks for a renewal that long work does not show: one whose interval is

@@ -48,7 +48,7 @@ type requirement struct {
 var table = []requirement{
 	{
 		id: MutualExclusion, severity: Error, lesson: "the-first-lock", fundamental: true,
-		probes: []*probe{clientClocks, simultaneousStart, betweenSteps, exhaustedRetries, leaseEnd, staggeredLeases, secondReader, overlappingCalls, halfOfNodes, crashes},
+		probes: []*probe{clientClocks, simultaneousStart, betweenSteps, exhaustedRetries, leaseEnd, staggeredLeases, secondReader, overlappingCalls, halfOfNodes, crashes, endOfWork},
 	},
 	{
 		id: MajorityQuorum, severity: Error, lesson: "redlock-in-five-steps",

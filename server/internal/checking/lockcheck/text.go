@@ -24,6 +24,9 @@ func text(key string, args ...any) Text { return Text{key: "check." + key, args:
 // [Position], or anything that renders itself as a Text does.
 func NewText(key string, args ...any) Text { return text(key, args...) }
 
+// where returns the words that give the line of the work. They are left out if a generated driver has that line.
+func where(work Position) Text { return text("where", "line", work) }
+
 // IsZero reports whether t is the zero Text.
 func (t Text) IsZero() bool { return t.key == "" }
 
@@ -69,6 +72,8 @@ func (t Text) outside(file string, to Position) Text {
 		case Position:
 			if v.File == file && t.key == "check.command-at" {
 				return text("command", t.args[:2]...)
+			} else if v.File == file && t.key == "check.where" {
+				return Text{}
 			} else if v.File == file {
 				t.args[i] = to
 			}

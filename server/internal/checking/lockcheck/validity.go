@@ -57,7 +57,7 @@ func (c *checker) outlast() trace.Duration {
 func (c *checker) probeSlowNode(grant *command) []result {
 	h, s := c.playExpiring(delayReply(grant, c.outlast()))
 	if s != nil {
-		return []result{fail(ValidityCheck, "slow", grant.pos, h.replay(s.enter), "who", s.who, "node", grant.node, "ttl", c.ttl, "work", s.pos)}
+		return []result{fail(ValidityCheck, "slow", grant.pos, h.replay(s.enter), "who", s.who, "node", grant.node, "ttl", c.ttl, "where", where(s.pos))}
 	}
 	slow := h.find(grant)
 	return []result{confirm(ValidityCheck, slow != nil && slow.ran.happened() && (!slow.replied.happened() || slow.replied.at > slow.ran.at.Add(c.ttl)), "slow")}
@@ -84,7 +84,7 @@ func (c *checker) probePausedAcquisition(grants []*command) []result {
 		kind = "wall-clock"
 	}
 	if s != nil {
-		return []result{warn(ValidityCheck, kind, decisive.pos, h.replay(s.enter), "who", s.who, "ttl", c.ttl, "work", s.pos)}
+		return []result{warn(ValidityCheck, kind, decisive.pos, h.replay(s.enter), "who", s.who, "ttl", c.ttl, "where", where(s.pos))}
 	}
 	return []result{confirm(ValidityCheck, len(h.expiries) > 0 || c.counts() && h.client(c.subject).resumed.happened(), "acquiring")}
 }

@@ -62,21 +62,56 @@ func testsForAbsence(test ast.Expression) bool {
 	return false
 }
 
-// goesOn reports whether a branch returns true or calls one of its function's parameters.
+// goesOn reports whether a branch may work or report success. It may if it returns something like a
+// lock, or calls one of its function's parameters or any method but a logger's.
 func goesOn(branch ast.Statement, s *scope) (found bool) {
 	astwalk.Pre(branch, func(node any) bool {
 		switch n := node.(type) {
 		case *ast.ReturnStatement:
-			flag, ok := n.Argument.(*ast.BooleanLiteral)
-			found = found || ok && flag.Value
+			found = found || mayBeGrant(n.Argument)
 		case *ast.CallExpression:
+			if logs(n) {
+				return false
+			}
 			variable, known := s.lookup(nameOf(n.Callee))
 			failure := hasWord(nameOf(n.Callee), []string{"reject"}) || len(n.ArgumentList) > 0 && isRefusal(n.ArgumentList[0])
-			found = found || known && variable.Expression == nil && !failure
+			isMethod := nameOf(n.Callee) == ""
+			found = found || (isMethod || known && variable.Expression == nil) && !failure
 		}
 		return !found && !astwalk.IsFunction(node)
 	})
 	return found
+}
+
+func logs(call *ast.CallExpression) bool {
+	return hasWord(pathOf(unwrap(call.Callee)), []string{"console", "log", "logger"})
+}
+
+// mayBeGrant reports whether a caller could take a result for the lock, as with a token or { acquired: true }.
+func mayBeGrant(result ast.Expression) bool {
+	switch n := unwrap(result).(type) {
+	case nil, *ast.NullLiteral, *ast.UnaryExpression:
+		return false
+	case *ast.BooleanLiteral:
+		return n.Value
+	case *ast.Identifier:
+		return n.Name != "undefined"
+	case *ast.CallExpression:
+		return !logs(n) && !hasWord(pathOf(unwrap(n.Callee)), []string{"reject"}) && (len(n.ArgumentList) == 0 || !isRefusal(n.ArgumentList[0]))
+	case *ast.ObjectLiteral:
+		has := func(value bool) bool {
+			return slices.ContainsFunc(n.Value, func(p ast.Property) bool {
+				keyed, ok := p.(*ast.PropertyKeyed)
+				if !ok {
+					return false
+				}
+				flag, ok := keyed.Value.(*ast.BooleanLiteral)
+				return ok && flag.Value == value
+			})
+		}
+		return has(true) || !has(false)
+	}
+	return true
 }
 
 // isRefusal reports whether a callback's argument is false or a new object, such as an error.
