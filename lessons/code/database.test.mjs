@@ -51,3 +51,16 @@ test("a conditional update never oversells", async () => {
 test("a missing key is not reported as a held lock", async () => {
   await assert.rejects(tryWithLock(undefined, async () => {}), /key is missing/);
 });
+
+test("a branch that outlives the rollback cannot write", async () => {
+  let resume, late;
+  const paused = new Promise((resolve) => (resume = resolve));
+  const work = (tx) => {
+    late = paused.then(() => debit(5)(tx));
+    return Promise.all([late, Promise.reject(new Error("declined"))]);
+  };
+  await assert.rejects(tryWithLock(44, work), /declined/);
+  resume();
+  await assert.rejects(late, /has ended/);
+  assert.equal(await debits(5), 0);
+});

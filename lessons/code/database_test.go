@@ -48,6 +48,28 @@ func TestDatabaseLocks(t *testing.T) {
 			runNodeWith(t, "database.test.mjs", "DATABASE_URL="+p.url(port, "js_"+name))
 		})
 	}
+	t.Run("repeatable read by default", func(t *testing.T) {
+		t.Parallel()
+		p.create(t, "snapshots")
+		other := p.connect(t, postgresPort, "snapshots")
+		defer other.Close(t.Context())
+		_, err := other.Exec(t.Context(), "ALTER DATABASE snapshots SET default_transaction_isolation = 'repeatable read'")
+		must(t, err)
+		db, err := pgxpool.New(t.Context(), p.url(postgresPort, "snapshots"))
+		must(t, err)
+		defer db.Close()
+		var seen int
+		_, err = dblocks.TryWithLock(t.Context(), db, 42, func(tx pgx.Tx) error {
+			if _, err := other.Exec(t.Context(), "INSERT INTO debits VALUES (1)"); err != nil {
+				return err
+			}
+			return tx.QueryRow(t.Context(), "SELECT count(*) FROM debits").Scan(&seen)
+		})
+		if err != nil || seen != 1 {
+			t.Errorf("the work sees %d rows committed after the locking statement began, want 1: %v", seen, err)
+		}
+		runNodeWith(t, "isolation.test.mjs", "DATABASE_URL="+p.url(postgresPort, "snapshots"))
+	})
 	t.Run("session advisory lock", func(t *testing.T) {
 		t.Parallel()
 		testSessionAdvisoryLock(t, p)

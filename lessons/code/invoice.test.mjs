@@ -19,4 +19,5 @@ test("A and B both find the invoice unpaid, and the balance is debited once", as
   await client.set("{account:7}:invoice:42", "canceled");
   await assert.rejects(charge(client, invoice, "C", 1000), /is canceled/);
   assert.equal(await client.get("{account:7}:balance"), "4000");
+  assert.equal(await enter(client, { account: 7, id: "new" }, "A"), "unpaid");
 });

@@ -37,6 +37,9 @@ func TestInvoiceIsDebitedOnce(t *testing.T) {
 			t.Errorf("%s: balance %s, error %v; want %s, %v", step.name, balance, err, step.balance, step.err)
 		}
 	}
+	if status, err := (invoice.Invoice{Account: "7", ID: "new"}).Enter(t.Context(), rdb, "A"); err != nil || status != "unpaid" {
+		t.Errorf("an invoice without a status is %q: %v", status, err)
+	}
 	if status, err := i.Enter(t.Context(), rdb, "C"); status != "paid" {
 		t.Errorf("the invoice is %q: %v", status, err)
 	}

@@ -44,3 +44,9 @@ test("an overrun on a blocked event loop is detected and logged", async (t) => {
 test("a TTL is required", async () => {
   await assert.rejects(acquire(client, "no-ttl", {}), /ttl must be/);
 });
+
+test("unparsed or missing settings are refused", async () => {
+  for (const options of [{ ttl: "6000", wait: 0 }, { ttl: 6000, wait: "1000" }, { ttl: 6000, wait: NaN }]) {
+    await assert.rejects(acquire(client, "lock:settings", options), /must be numbers/);
+  }
+});

@@ -10,6 +10,7 @@ const hour = 3_600_000;
 test("concurrent clients get only as many permits as the limit", async () => {
   await client.flushAll();
   await assert.rejects(acquire(client, key, 2, 0), /at least 1/);
+  await assert.rejects(acquire(client, key, NaN, hour), /limit must/);
   const attempts = await Promise.all(Array.from({ length: 5 }, () => acquire(client, key, 2, hour)));
   const tokens = attempts.filter(Boolean);
   assert.equal(tokens.length, 2);

@@ -58,3 +58,9 @@ test("charge debits under the lock, and not after losing it", async (t) => {
   await assert.rejects(charge({ prepare, debitIfUnpaid }, "43"), /lock lost/);
   assert.deepEqual(debitIfUnpaid.mock.calls.map((call) => call.arguments), [["42", 4900]]);
 });
+
+test("unparsed or missing settings are refused", async () => {
+  for (const options of [{ ttl: "6000", wait: 0 }, { ttl: 6000, wait: "1000" }, { ttl: 6000, wait: NaN }]) {
+    await assert.rejects(withLock("lock:settings", options, async () => {}), /must be numbers/);
+  }
+});

@@ -82,3 +82,8 @@ test("the bound is used up", async () => {
 test("a TTL is required", async () => {
   await assert.rejects(renew(client, "no-ttl", "token", 0), /ttl must be/);
 });
+
+test("an unparsed TTL is refused before the task starts", async () => {
+  const lease = { key, token: "ours", ttl: "9000", expiresAt: Infinity };
+  await assert.rejects(withWatchdog(client, lease, 1, async () => {}), /must be a number/);
+});

@@ -16,8 +16,8 @@ await redis.connect();
 // part handle
 
 // Values must survive JSON: a Date comes back as a string.
-// Limit (slow work): after a slow read or a failed DEL, an old value
-// can stay until its TTL ends.
+// Limit (slow work): after a slow read, or an error from db.set() or
+// DEL, an old value can stay until its TTL ends.
 // Limit (frozen Redis, outage, full Redis): requests wait or fail.
 // Add timeouts, and decide what to do without the cache.
 /** @param {import("lockstep").Request} request */

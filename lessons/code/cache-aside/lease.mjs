@@ -31,7 +31,7 @@ redis.call("del", KEYS[2])
 return 1`;
 
 // Values must survive JSON: a Date comes back as a string.
-// If the DEL fails, the old value stays until its TTL ends.
+// If db.set() or DEL throws, a stale value can stay for its TTL.
 // Limit (failed work, lost reply, SIGTERM): an unused lease stays for
 // 5 s, and until then every reader queries the table.
 // Limit (slow work): a read that takes over 5 s is never cached.

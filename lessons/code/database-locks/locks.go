@@ -83,7 +83,14 @@ func TryWithLock(
 ) (bool, error) {
 	var locked, standby bool
 	err := Transaction(ctx, db, func(tx pgx.Tx) error {
-		err := tx.QueryRow(ctx,
+		// A stricter level takes its snapshot before it gets the lock,
+		// and can miss what the previous holder wrote.
+		_, err := tx.Exec(ctx,
+			"SET TRANSACTION ISOLATION LEVEL READ COMMITTED")
+		if err != nil {
+			return err
+		}
+		err = tx.QueryRow(ctx,
 			"SELECT pg_try_advisory_xact_lock($1), pg_is_in_recovery()",
 			key).Scan(&locked, &standby)
 		if standby { // it has its own locks, which exclude nobody

@@ -16,29 +16,45 @@ pool.on("error", report);
 pool.on("connect", (client) => client.on("error", report));
 
 /**
+ * @typedef {object} Tx
+ * @property {(sql: string | pg.QueryConfig, values?: unknown[]) =>
+ *   Promise<pg.QueryResult>} query
+ */
+
+/**
  * Runs work in a transaction. Use tx for every query, never pool.
  * A failover to an asynchronous standby can undo a commit. At a
  * stricter level than READ COMMITTED, retry after error 40001.
  * @template T
- * @param {(tx: pg.PoolClient) => Promise<T>} work
+ * @param {(tx: Tx) => Promise<T>} work
  */
 export async function transaction(work) {
-  const tx = await pool.connect();
+  const client = await pool.connect();
+  // If one branch of a Promise.all fails, the others keep running.
+  // Refuse their queries, which would commit after the ROLLBACK.
+  let ended = false;
+  /** @type {Tx["query"]} */
+  const query = async (sql, values) => {
+    if (ended) throw new Error("the transaction has ended");
+    return client.query(sql, values);
+  };
   let broken = false;
   try {
-    await tx.query(`BEGIN;
+    await client.query(`BEGIN;
       SET LOCAL lock_timeout = '10s';
       SET LOCAL idle_in_transaction_session_timeout = '5s'`);
-    const result = await work(tx);
+    const result = await work({ query });
+    ended = true;
     // If work caught an SQL error, COMMIT rolls back without an error.
-    const { command } = await tx.query("COMMIT");
+    const { command } = await client.query("COMMIT");
     if (command !== "COMMIT") throw new Error("work was rolled back");
     return result;
   } catch (err) {
-    await tx.query("ROLLBACK").catch(() => (broken = true));
+    ended = true;
+    await client.query("ROLLBACK").catch(() => (broken = true));
     throw err;
   } finally {
-    tx.release(broken); // true discards the connection
+    client.release(broken); // true discards the connection
   }
 }
 
@@ -53,7 +69,7 @@ export async function transaction(work) {
 /**
  * Charges an invoice once, and returns whether this call did.
  * @param {number} id
- * @param {(tx: pg.PoolClient) => Promise<unknown>} debit
+ * @param {(tx: Tx) => Promise<unknown>} debit
  */
 export function charge(id, debit) {
   return transaction(async (tx) => {
@@ -79,10 +95,13 @@ export function charge(id, debit) {
 /**
  * Runs work unless the lock is held, and returns whether it ran.
  * @param {number} key
- * @param {(tx: pg.PoolClient) => Promise<unknown>} work
+ * @param {(tx: Tx) => Promise<unknown>} work
  */
 export function tryWithLock(key, work) {
   return transaction(async (tx) => {
+    // A stricter level takes its snapshot before it gets the lock,
+    // and can miss what the previous holder wrote.
+    await tx.query("SET TRANSACTION ISOLATION LEVEL READ COMMITTED");
     const { rows } = await tx.query(
       `SELECT pg_try_advisory_xact_lock($1) AS locked,
         pg_is_in_recovery() AS standby`, [key]);

@@ -14,6 +14,7 @@ client.on("error", console.error);
 await withTimeout(client.connect(), 5000);
 
 // node-redis can wait forever. A timed-out command may still run later.
+// It stays in memory, so a long freeze under load fills the heap.
 function withTimeout(promise, ms = 1000) {
   let timer;
   const timeout = new Promise((_, reject) => {
@@ -42,6 +43,9 @@ const release = (client, key, token) =>
 // ttl is how long the lock lasts; wait is how long to keep retrying.
 export async function acquire(client, key, { ttl, wait = 0 }) {
   if (!(ttl >= 1)) throw new Error("ttl must be at least 1 ms");
+  if (typeof (ttl + wait) !== "number" || isNaN(ttl + wait)) {
+    throw new Error("ttl and wait must be numbers");
+  }
   const deadline = performance.now() + wait;
   for (;;) {
     const token = randomUUID();

@@ -11,6 +11,7 @@ import { createClient } from "redis";
 // commands fail or hang until you restart the process.
 export const client = createClient({
   url: process.env.REDIS_URL,
+  commandsQueueMaxLength: 10_000, // or a frozen Redis fills the heap
   // WAIT only covers writes made on the same connection, so it
   // must not be queued and sent after a reconnect.
   disableOfflineQueue: true,

@@ -15,6 +15,8 @@ public record FencedStock(RedissonClient redisson, JdbcTemplate db) {
   // Returns false, and leaves the quantity alone, if the lock is busy,
   // the token is stale or the row is missing. Call it outside any
   // transaction. After a connection error, the change may be saved.
+  // Every writer must use this method: it can overwrite a plain
+  // UPDATE, such as a restock, which leaves the fence unchanged.
   // If Redis loses its counter, every token is stale until you set
   // redisson_lock_token:{lock:stock-ITEM} to the row's fence.
   // A call can hang if the client shuts down while it waits.

@@ -44,7 +44,8 @@ public class FlashSale {
   }
 
   // Only the lock protects this read and write. If a pause or a
-  // failover loses it, the item can be oversold.
+  // failover loses it, the item can be oversold. Every other writer,
+  // such as a restock, needs the lock too, or its change can be lost.
   private void sell(int item, String buyer) {
     int left = db.queryForObject(
         "SELECT quantity FROM stock WHERE id = ?", int.class, item);

@@ -42,7 +42,8 @@ public record LockFreeSale(
     return redis.execute(RESERVE, keys, buyer) && tx.execute(status -> {
       int added = db.update("""
           INSERT INTO orders (item, buyer) VALUES (?, ?)
-          ON CONFLICT DO NOTHING""", item, buyer); // PostgreSQL
+          ON CONFLICT (item, buyer) DO NOTHING""",
+          item, buyer); // PostgreSQL
       if (added == 0) {
         return true; // an earlier call made the sale
       }

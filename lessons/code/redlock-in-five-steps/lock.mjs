@@ -24,6 +24,8 @@ export async function connect(urls) {
       url,
       // Fail fast instead of queueing commands for a dead node.
       disableOfflineQueue: true,
+      // Without a limit, a frozen node fills the heap.
+      commandsQueueMaxLength: 10_000,
     }).on("error", (err) => console.warn(err.message)),
   );
   // A node that is down keeps reconnecting in the background.

@@ -13,6 +13,7 @@ client.on("error", console.error);
 await withTimeout(client.connect(), 5000);
 
 // node-redis can wait forever. A timed-out command may still run later.
+// It stays in memory, so a long freeze under load fills the heap.
 function withTimeout(promise, ms = 1000) {
   let timer;
   const timeout = new Promise((_, reject) => {

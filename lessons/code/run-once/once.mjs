@@ -14,6 +14,7 @@ await withTimeout(client.connect(), 5000);
 
 /**
  * node-redis can wait forever. A timed-out command may still run later.
+ * It stays in memory, so a long freeze under load fills the heap.
  * @template T
  * @param {Promise<T>} promise
  * @returns {Promise<T>}

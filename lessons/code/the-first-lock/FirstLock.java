@@ -36,6 +36,9 @@ public record FirstLock(StringRedisTemplate redis) {
 
   // Returns the token, or nothing if the lock is held.
   public Optional<String> acquire(String key, Duration ttl) {
+    if (ttl.toMillis() < 1) { // -1 would set a key that never expires
+      throw new IllegalArgumentException("ttl must be at least 1 ms");
+    }
     String token = UUID.randomUUID().toString();
     // With a Duration, setIfAbsent sends one SET with NX and the TTL.
     Boolean set = redis.opsForValue().setIfAbsent(key, token, ttl);

@@ -13,6 +13,7 @@ client.on("error", console.error);
 await withTimeout(client.connect(), 5000);
 
 // node-redis can wait forever. A timed-out command may still run later.
+// It stays in memory, so a long freeze under load fills the heap.
 function withTimeout(promise, ms = 1000) {
   let timer;
   const timeout = new Promise((_, reject) => {
@@ -57,6 +58,7 @@ export async function renew(client, key, token, ttl) {
 // Renews the lease every ttl / 3, at most maxRenewals times.
 function startWatchdog(client, lease, maxRenewals) {
   const { key, token, ttl } = lease;
+  if (!Number.isFinite(ttl)) throw new Error("ttl must be a number");
   let attempts = 0;
   return setInterval(async () => {
     const start = performance.now();

@@ -31,6 +31,9 @@ const redlock = new Redlock(nodes, { retryCount: 0 });
  * @returns {Promise<T>}
  */
 export async function withLock(key, { ttl, wait }, task) {
+  if (typeof (ttl + wait) !== "number" || isNaN(ttl + wait)) {
+    throw new Error("ttl and wait must be numbers");
+  }
   const deadline = performance.now() + wait;
   for (;;) {
     /** @type {Promise<T> | undefined} */

@@ -50,7 +50,11 @@ func (i Invoice) Enter(
 	if err := rdb.Set(ctx, holder, token, 0).Err(); err != nil {
 		return "", err
 	}
-	return rdb.Get(ctx, status).Result()
+	value, err := rdb.Get(ctx, status).Result()
+	if errors.Is(err, redis.Nil) {
+		return "unpaid", nil
+	}
+	return value, err
 }
 
 // end

@@ -38,7 +38,7 @@ function store(cacheKey, row) {
 // Use a new key prefix if the cache already holds plain values.
 // Values must survive JSON: a Date comes back as a string.
 // Limit (slow work): once the key expires, an old version can return.
-// If store() fails, the old value stays until its TTL ends.
+// If db.set() or store() throws, a stale value can stay for its TTL.
 // Limit (frozen Redis, outage, full Redis): requests wait or fail.
 // Add timeouts, and decide what to do without the cache.
 /** @param {import("lockstep").Request} request */

@@ -185,4 +185,12 @@ class SaleCases {
       Cases.expect("reservations", TemplateCases.redis.opsForSet().size("buyers:{" + item + "}"), (long) reservations);
     }
   }
+
+  void testAnotherConstraintIsNotTakenForAnEarlierOrder() throws Exception {
+    db.execute("CREATE UNIQUE INDEX ON orders (item) WHERE item = 90");
+    db.update("INSERT INTO orders VALUES (90, 'imported')");
+    TemplateCases.redis.opsForValue().set("stock:{90}", "1");
+    var sale = new LockFreeSale(TemplateCases.redis, spring.getBean(TransactionTemplate.class), db);
+    Cases.expectThrown(DataAccessException.class, () -> sale.buy(90, "new"));
+  }
 }

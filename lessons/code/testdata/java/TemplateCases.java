@@ -34,6 +34,10 @@ class TemplateCases {
     Cases.expect("same token after waiting", locks.acquire("first", HOUR, HOUR).equals(token), false);
   }
 
+  void testAcquireRefusesAKeyWithoutTTL() throws Exception {
+    Cases.expectThrown(IllegalArgumentException.class, () -> new FirstLock(redis).acquire("forever", Duration.ofMillis(-1)));
+  }
+
   void testReleaseSparesTheNextHolder() {
     var locks = new SafeRelease(redis);
     Cases.expect("ran", locks.run(() -> Cases.expect("rival ran", locks.run(() -> {}), false)), true);
