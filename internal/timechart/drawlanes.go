@@ -573,8 +573,14 @@ func (d *canvas) drawPills() {
 		if a.read {
 			class += " reading"
 		}
-		if b, ok := d.placePill(a); ok {
-			d.pill(class, b, a.text, a.at <= d.now)
+		text := a.text
+		b, ok := d.placePill(a, text)
+		if ok && a.read && a.from > a.to+1 && b.Y > d.boxes[a.to+1].Y { // it would pass for another client's read
+			text = d.identity(a.who).Letter + " " + text
+			b, ok = d.placePill(a, text)
+		}
+		if ok {
+			d.pill(class, b, text, a.at <= d.now)
 			placed++
 		}
 	}

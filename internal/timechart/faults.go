@@ -64,7 +64,7 @@ func (c *Chart) readFault(e *trace.Event, row int, labeled bool) {
 		c.addBar(row, who, e.T, back, downBar)
 		c.addMoment("restart", row, back).optional = true
 		if back != never && labeled && who == nobody && !c.rows[row].narrow && c.pile == nil {
-			c.addNote(row, back, plain, c.say("restarts.node"))
+			c.addNote(row, back, plain, c.say("restarts.node")).below = true // the crash is named above
 		}
 		if e.Data == trace.SignalTerm {
 			return // the signal has its own mark

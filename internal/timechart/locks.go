@@ -447,7 +447,13 @@ func (l *lockLanes) readErrors() {
 		if code, _, _ := strings.Cut(text, " "); isError && e.Kind == trace.Exec && e.Purpose == trace.ToAcquire && (code != "MOVED" || l.quorum > 0) {
 			for _, row := range l.rowsOf(string(e.Node)) {
 				l.addMark(row, l.client(e.Who), e.T, stopMark, "")
-				l.addNote(row, e.T, warning, l.say("error", "code", code))
+				texts := []string{l.say("error", "code", code)}
+				if code == "CROSSSLOT" {
+					texts = []string{l.say("error.slots"), texts[0]}
+				} else if code == "MOVED" {
+					texts = []string{l.say("error.moved"), texts[0]}
+				}
+				l.addNote(row, e.T, warning, texts...)
 			}
 		}
 	}

@@ -61,8 +61,8 @@ func (d *canvas) placeNote(n *note, panel draw.Box) (chosen []string, _ draw.Box
 		size, maxDistance = textSize, 24*px // a remark is better left out than put beside another mark
 	}
 	row, from, to := d.boxes[n.row], d.x(n.from), d.x(n.to)
-	for i := n.row; d.rows[n.row].narrow && i >= 0 && d.rows[i].narrow; i-- {
-		row.Y, row.H = d.boxes[i].Y, row.Bottom()-d.boxes[i].Y // above the group of nodes
+	if first, count := d.groupOf(n.row); d.rows[n.row].narrow { // above or below the group of nodes
+		row.Y, row.H = d.boxes[first].Y, d.boxes[first+count-1].Bottom()-d.boxes[first].Y
 	}
 	best := placement{cost: noPlace}
 	for i, text := range n.texts {
@@ -94,7 +94,10 @@ func (d *canvas) placeNote(n *note, panel draw.Box) (chosen []string, _ draw.Box
 					if n.centered {
 						off = (b.MidX() - (from+to)/2) / 4
 					}
-					if d.consider(&best, b, cost+max(off, -off)+max(b.X-to-12*px, from-12*px-b.Right(), 0)*2) {
+					if off = max(off, -off); !bold && !d.free(draw.At(b.X-2*notePadding, b.Y, b.W+4*notePadding, b.H)) {
+						off += shorterCost // it would read as part of its neighbor
+					}
+					if d.consider(&best, b, cost+off+max(b.X-to-12*px, from-12*px-b.Right(), 0)*2) {
 						chosen = lines
 					}
 				}
@@ -108,7 +111,7 @@ func (d *canvas) placeNote(n *note, panel draw.Box) (chosen []string, _ draw.Box
 }
 
 // placePill finds room for an arrow's name on its shaft, near the client. It reports whether there is any.
-func (d *canvas) placePill(a *arrow) (draw.Box, bool) {
+func (d *canvas) placePill(a *arrow, text string) (draw.Box, bool) {
 	client, other, step := d.ends(a)
 	pull := unit(8) // in quarters of the distance; a write's name must stay by its writer
 	if a.read {
@@ -118,9 +121,9 @@ func (d *canvas) placePill(a *arrow) (draw.Box, bool) {
 	for along := 9 * px; along <= (other-client)*step-9*px; along += 2 * px {
 		y := client + along*step
 		x := d.shaftAt(a, y)
-		reach := d.pillBox(x, y, a.text).W/2 - 8*px
+		reach := d.pillBox(x, y, text).W/2 - 8*px
 		for _, shift := range [...]unit{0, -reach, reach} {
-			if b := d.pillBox(x+shift, y, a.text); b.W <= maxPillWidth {
+			if b := d.pillBox(x+shift, y, text); b.W <= maxPillWidth {
 				d.consider(&best, b, max(along-21*px, 21*px-along)*pull/4+max(shift, -shift)/2)
 			}
 		}

@@ -16,11 +16,12 @@ const maxStoredKeys = 2
 // requestLanes reads a run with traffic as lanes: Redis, the clients and the table.
 type requestLanes struct {
 	*Chart
-	keys     []*storedKey
-	redis    int // the row that shows Redis's faults and messages
-	table    int // the table's row
-	tableKey string
-	calls    *admission.Log // nil unless the run tests a rate limiter
+	keys      []*storedKey
+	redis     int // the row that shows Redis's faults and messages
+	table     int // the table's row
+	tableKey  string
+	rewritten bool           // the table's row changes more than once, so a value may be too brief for its label
+	calls     *admission.Log // nil unless the run tests a rate limiter
 }
 
 func limitsCalls(start *trace.Event) bool {
@@ -128,6 +129,7 @@ func (l *requestLanes) addTableRow() {
 		}
 	}
 	versions := l.versionsOf(l.tableKey)
+	l.rewritten = len(versions) > 2
 	for i, v := range versions {
 		b := l.addBar(l.table, nobody, v.at, never, valueBar, l.value(v.value))
 		if i+1 < len(versions) {
@@ -208,7 +210,7 @@ func (l *requestLanes) readCommand(command *history.Command) {
 		case f.Stored():
 		case command.Script != "" && command.Request != nil && len(command.Request.Queries) > 0 && command.Request.Queries[0].Arrival.T < t:
 			a.lost = true
-			l.addNote(k.row, t, fault, l.say("not-stored")).below = true
+			l.addNote(from, t, fault, l.say("not-stored", "who", command.Who))
 		case k.cached && f.After.Exists && command.Request != nil && command.Request.Arrival.Op == trace.OpRead:
 			a.from, a.to, a.read = k.row, from, true
 			if command.Is("GETEX", "EXPIRE", "PEXPIRE") {
@@ -250,6 +252,8 @@ func (l *requestLanes) readQuery(q *history.Query) {
 		if a.from, a.to, a.read = l.table, client, true; e.Value != "" {
 			a.text = l.say("read", "value", l.value(e.Value))
 		}
+	case e.Op == trace.OpSet && e.Key == l.tableKey && l.rewritten:
+		a.text = "UPDATE " + l.value(e.Value)
 	case e.Op == trace.OpInsert && !a.lost:
 		l.readEffect(e)
 	case e.Why == trace.WhyNotUnique:

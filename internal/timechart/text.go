@@ -140,17 +140,21 @@ func (d *canvas) drawNotes(panel draw.Box, tones ...tone) {
 }
 
 // drawInRow writes a note on a narrow row itself, which shows the node that it concerns. It prefers
-// a nearby stretch without a bar, and reports whether it found room.
+// a nearby stretch without a bar, and reports whether it found room. A fault that ends a key stays
+// before the next key, which it would otherwise seem to end.
 func (d *canvas) drawInRow(n *note) bool {
 	row, at := d.boxes[n.row], d.x(n.from)
+	endsKey := slices.ContainsFunc(d.bars, func(b bar) bool { return b.row == n.row && b.style == keyBar && d.x(b.to) == at })
 	for _, text := range n.texts {
 		w := TextWidth(text, textSize, true)
 		for _, tidy := range []bool{true, false} {
-			avoid := slices.DeleteFunc(slices.Clone(d.taken), func(b draw.Box) bool { return b == row })
+			var avoid []draw.Box
 			for i := range d.bars {
 				if bar := &d.bars[i]; bar.row == n.row && bar.style != downBar && bar.from <= d.frame.To {
 					b := d.box(bar.row, bar.from, bar.to)
-					if !tidy && bar.style == keyBar {
+					if endsKey && bar.from > n.from {
+						b.W = d.area.W
+					} else if !tidy && bar.style == keyBar {
 						b.W = 14 * px // its letter
 					}
 					avoid = append(avoid, b)
@@ -162,7 +166,7 @@ func (d *canvas) drawInRow(n *note) bool {
 			for _, step := range []unit{3 * px, -3 * px} {
 				for x := at + step*2 + min(step/(3*px), 0)*w; x >= d.left && x+w <= d.right+8*px && (!tidy || x-at < 170*px); x += step {
 					probe := draw.At(x-2*px, row.MidY()-2*px, w+2*px, 4*px)
-					if covered(probe, avoid) == 0 {
+					if covered(probe, avoid) == 0 && covered(probe, d.taken) <= 1 { // the row itself is taken
 						if d.taken = append(d.taken, probe); n.known <= d.now {
 							d.text("strong amber halo", x, row.MidY(), unseen.Escape(text))
 						}
@@ -175,7 +179,7 @@ func (d *canvas) drawInRow(n *note) bool {
 	return false
 }
 
-const maxPillWidth = 150 * px
+const maxPillWidth = 165 * px
 
 // pillBox returns the box of a pill around a point, moved into the picture if necessary.
 func (d *canvas) pillBox(x, y unit, text string) draw.Box {

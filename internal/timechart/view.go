@@ -260,6 +260,9 @@ func (d *canvas) ticks(from, to trace.Time, y unit) {
 		w := TextWidth(text, textSize, false)
 		if b := draw.At(min(x-w/2, d.area.Right()-w-px), y, w+8*px, lineHeight); d.free(b) {
 			d.taken = append(d.taken, b)
+			if d.frame.Moved != "" { // the line to the slider passes behind the number
+				d.Rect("fold", draw.At(b.X, y+6*px, w, textSize), 0)
+			}
 			d.text("muted mid halo", b.X+w/2, y+12*px, text)
 		}
 	}
