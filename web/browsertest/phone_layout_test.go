@@ -24,6 +24,12 @@ func TestChallengesFitAPhone(t *testing.T) {
 		if scale := eval[float64](b, `[...document.querySelectorAll(".stage-main .scene")].find(e => e.checkVisibility()).getScreenCTM().a`); scale < minScale {
 			t.Errorf("%s: the picture is drawn at %.2f of its size, want at least %v", path, scale, minScale)
 		}
+		if eval[bool](b, `!!document.querySelector("#stage > .challenge .fieldsets .field")`) {
+			eval[string](b, `document.querySelector("#stage").dataset.mode = "playing"`)
+			if hidden := eval[[]string](b, challengeLayoutProblems); len(hidden) > 0 {
+				t.Errorf("%s: while the run plays, the form hides %q", path, hidden)
+			}
+		}
 	}
 }
 
