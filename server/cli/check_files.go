@@ -1,6 +1,7 @@
 package cli
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"io/fs"
@@ -161,6 +162,9 @@ func (c *checkCommand) job() (job filecheck.Job, err error) {
 	return job, err
 }
 
+// sizeClass orders the files of a search by size, so that a slow file does not hold back the results of quick ones.
+const sizeClass = 16 << 10
+
 // listFiles returns the files to check. A search adds none that is already listed.
 func (c *checkCommand) listFiles(env *environment, searching func(folder string)) (*checkedFiles, error) {
 	checked, listed := &checkedFiles{}, map[string]bool{}
@@ -188,7 +192,7 @@ func (c *checkCommand) listFiles(env *environment, searching func(folder string)
 		// Locks come before their callers, so that a finding is reported with the file that has its line.
 		order := []lockfinder.Evidence{lockfinder.Definition, lockfinder.Named, lockfinder.Caller, lockfinder.Suspected}
 		slices.SortStableFunc(result.Files, func(a, b lockfinder.File) int {
-			return slices.Index(order, a.Evidence) - slices.Index(order, b.Evidence)
+			return cmp.Or(slices.Index(order, a.Evidence)-slices.Index(order, b.Evidence), a.Size/sizeClass-b.Size/sizeClass)
 		})
 		for _, f := range result.Files {
 			if isNew(f.Path) {

@@ -36,6 +36,7 @@ const (
 // File is a file that should be checked.
 type File struct {
 	Path     string // starts with the folder's path as it was given
+	Size     int    // in bytes
 	Evidence Evidence
 	Uses     string // for a caller: the path of a file whose lock it uses, or "" for a package's
 
@@ -86,14 +87,14 @@ func Search(ctx context.Context, folder string, exclude []string) (*Result, erro
 	}
 	sources = slices.DeleteFunc(sources, func(s *source) bool { return s == nil })
 	slices.SortFunc(sources, func(a, b *source) int { return strings.Compare(a.path, b.path) })
-	if err := findCallers(ctx, sources); err != nil {
+	if err := findCallers(ctx, slices.Concat(sources, importedSources(sources, paths))); err != nil {
 		return nil, err
 	}
 	for _, s := range sources {
 		if s.evidence == none {
 			continue
 		}
-		f := File{Path: s.path, Evidence: s.evidence, Unrelated: s.unrelatedFunctions()}
+		f := File{Path: s.path, Size: len(s.text), Evidence: s.evidence, Unrelated: s.unrelatedFunctions()}
 		if s.uses != nil {
 			f.Uses = s.uses.path
 		}

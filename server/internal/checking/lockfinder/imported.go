@@ -1,0 +1,51 @@
+package lockfinder
+
+import (
+	"path/filepath"
+	"slices"
+	"strings"
+
+	"lockstep/server/internal/program/resolver"
+)
+
+// importedSources returns the files that possible callers import and that the search did not list.
+// A folder of routes needs them to show that it calls a lock.
+func importedSources(sources []*source, listed []string) (found []*source) {
+	modules, seen := resolver.New(), make(map[string]bool)
+	for _, path := range listed {
+		seen[realPath(path)] = true
+	}
+	importers := slices.DeleteFunc(slices.Clone(sources), func(s *source) bool { return !s.called })
+	for depth := range maxWrappers + 1 {
+		var next []*source
+		for _, s := range importers {
+			folder := filepath.Dir(realPath(s.path))
+			for _, specifier := range s.specifiers() {
+				if depth > 0 && !s.called && !namesLock(specifier) { // an index file may pass a lock on
+					continue
+				}
+				file := modules.Resolve(folder, specifier, "import")
+				if file == "" || seen[file] || !isSource(filepath.Base(file)) || strings.Contains(filepath.ToSlash(file), "/node_modules/") {
+					continue
+				}
+				seen[file] = true
+				if imported, _ := readSource(file); imported != nil { // an unreadable file offers no lock
+					next = append(next, imported)
+				}
+			}
+		}
+		found, importers = append(found, next...), next
+	}
+	return found
+}
+
+// specifiers returns what a file imports, requires or exports again.
+func (s *source) specifiers() (found []string) {
+	tokens := s.code().tokens
+	for i, token := range tokens {
+		if text, ok := token.Literal(); ok && (tokens.Match(i-1, "from") || tokens.Match(i-2, "require", "(") || tokens.Match(i-2, "import", "(")) {
+			found = append(found, text)
+		}
+	}
+	return found
+}
