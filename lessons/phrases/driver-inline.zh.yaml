@@ -7,7 +7,7 @@ driver.inline.assume.stand-ins: "参数和缺失的服务由替代实现代替�
 driver.inline.assume.twins: "以下各行的相同调用也算作业务逻辑：{lines}。"
 driver.inline.assume.no-release: "{function} 不释放 {key}，而是等它过期，因此不检查释放。"
 driver.inline.assume.outside: "未获取到锁的客户端也会执行以下各行，因此它们不算作业务逻辑：{lines}。"
-driver.inline.assume.unawaited: "以下各行的调用没有 await 就直接返回：{lines}。如果调用是异步的，它可能在释放锁之后才结束。"
+driver.inline.assume.unawaited: "以下各行的调用没有被 await：{lines}。如果调用是异步的，它可能在释放锁之后才结束。"
 driver.inline.assume.skipped: "以下各行的调用缺少真实数据就无法运行，因此由替代实现代替：{lines}。"
 driver.inline.assume.guesses: "以下各行的条件取决于替代实现，因此每个条件只检查了一个分支：{lines}。"
 driver.inline.assume.forced: "为了执行到加锁的代码，以下各行的条件被强制改写：{lines}。"
@@ -15,7 +15,7 @@ driver.inline.assume.clients: "以下对象被当作 Redis 客户端：{names}�
 driver.inline.assume.ttl: "{name} 是过期时间（TTL），设为 {value}。"
 
 driver.inline.refuse.not-a-lock: "{function} 没有把 {key} 当作锁使用：它从不释放这个键，或者这个键挡不住其他客户端。它更像缓存、标记或计数器。如果它确实是锁，请编写驱动代码，在持有锁期间调用 work()。"
-driver.inline.refuse.no-work: "{function} 在持有 {key} 期间没有 await 任何操作，因此没有需要保护的业务逻辑。如果业务逻辑是同步的或没有被 await，请从 lockstep 模块导入 work，并在该处调用 await work()。"
+driver.inline.refuse.no-work: "{function} 在持有 {key} 期间没有 await 任何操作，因此没有需要保护的业务逻辑。如果业务逻辑是同步的或没有被 await，请从 lockstep 模块导入 work，并在该处调用 await work()，然后在文件末尾或驱动代码中调用这个函数。"
 driver.inline.refuse.delegated: "{function} 只是调用了导入的代码，由那段代码获取 {key}、在这一行执行业务逻辑并释放锁。请改为检查这一行所在的文件。"
 driver.inline.refuse.failed: "Lockstep 用替代实现调用 {function} 时出错：{error}"
 driver.inline.refuse.unfinished: "Lockstep 用替代实现调用 {function} 时，它没有执行完。"

@@ -39,7 +39,7 @@ driver.assume.variables: "Kunci ini memerlukan pemboleh ubah persekitaran, jadi 
 
 driver.refuse.no-lock: "Tiada kunci ditemui. Namakan fungsinya dengan --acquire, takrifkan fungsi seperti acquire() atau withLock(), atau panggil await work() daripada modul lockstep semasa memegang kunci."
 driver.refuse.no-file: "Lockstep tidak menemui fail {name}. Tambah fail itu, atau tampal kodnya."
-driver.refuse.missing: "Kunci ini memerlukan {name}, yang tiada. Takrifkannya dalam kod atau dalam pemacu."
+driver.refuse.missing: "Kunci ini memerlukan {name}, yang tiada. Takrifkannya dalam kod atau dalam driver."
 driver.refuse.uninstalled: "Kunci ini memerlukan pakej {name}, yang belum dipasang. Pasang kebergantungan projek, contohnya dengan npm install, kemudian semak semula."
 driver.refuse.client: "Panggilan dalam {function}() tidak sepadan dengan mana-mana klien Redis yang dicuba oleh Lockstep ({error}). Namakan klien dengan --client, atau ciptanya dalam pemacu."
 driver.refuse.key-count: "Redis menolak skrip pada baris ini kerana ia menerima key {value} di tempat bilangan key. Dengan ioredis, panggil eval(script, 1, key, token)."

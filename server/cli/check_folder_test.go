@@ -203,3 +203,27 @@ func TestCheckSARIFForGitHub(t *testing.T) {
 		t.Errorf("want a schema, and no file that does not exist:\n%s", out)
 	}
 }
+
+func TestCheckFolderFindsCallersOfALockOutsideIt(t *testing.T) {
+	testenv.Long(t)
+	const lock = `import Redis from 'ioredis'
+const redis = new Redis()
+export const acquireLock = (key, token) => redis.set(key, token, 'PX', 5000, 'NX')
+export const releaseLock = (key, token) => redis.eval("if redis.call('get', KEYS[1]) == ARGV[1] then return redis.call('del', KEYS[1]) end", 1, key, token)`
+	const caller = `import { acquireLock, releaseLock } from '../lib/index.js'
+import { db } from './db.js'
+export async function pay(id) {
+  const token = crypto.randomUUID()
+  await acquireLock('lock:' + id, token)
+  try { await db.pay(id) } finally { await releaseLock('lock:' + id, token) }
+}
+`
+	t.Chdir(writeProject(t, map[string]string{
+		"package.json": "{}", "lib/lock.js": lock, "lib/index.js": "export * from './lock.js'",
+		"routes/large.js": caller + strings.Repeat("// padding\n", sizeClass/10), "routes/small.js": caller,
+	}))
+	out := checkOutput(t, 1, "routes")
+	if small, large := strings.Index(out, "small.js:6: error"), strings.Index(out, "large.js:6: error"); small < 0 || large < small {
+		t.Errorf("want an error in each caller, the smaller one first:\n%s", out)
+	}
+}

@@ -175,6 +175,7 @@ func (c *checker) checkPaths(paths []*Path) (*lockcheck.Report, error) {
 		}
 		if c.job.Driver == "" {
 			leaveDriver(p.Report)
+			pointAtCaller(p)
 		}
 		doubts, err := c.findDoubts(p)
 		if err != nil {
@@ -202,6 +203,19 @@ func leaveDriver(r *lockcheck.Report) {
 	for i := range r.Findings {
 		if r.Acquires.Line > 0 && r.Acquires.File != driver.File {
 			r.Findings[i].Leave(driver.File, r.Acquires)
+		}
+	}
+}
+
+// pointAtCaller moves the findings about the order of calls from an imported lock to the work of the
+// file that makes those calls. Otherwise the mistakes of all callers would merge into one finding.
+func pointAtCaller(p *Path) {
+	for i, f := range p.Report.Findings {
+		if p.WorkLine > 0 && f.File != trace.ProgramFile && f.ConcernsCaller() {
+			p.Report.Findings[i].Position = lockcheck.Position{File: trace.ProgramFile, Line: p.WorkLine}
+			if f.ID == lockcheck.ReleaseOnError {
+				p.Report.Findings[i].Line = p.FailureLine
+			}
 		}
 	}
 }

@@ -37,7 +37,7 @@ func (c *checker) closeGaps(p *Path) error {
 			}
 		case driver.EarlyReturn:
 			err = c.demonstrate(p, gap, lockcheck.ReleaseAfterWork, reason)
-		case driver.UnawaitedCall, driver.Uncommitted:
+		case driver.UnawaitedCall, driver.Uncommitted, driver.ParallelWork:
 			withdraw(r, lockcheck.HoldUntilDone, reason)
 		case driver.OwnerInKey:
 			withdraw(r, lockcheck.MutualExclusion, reason)
@@ -45,9 +45,13 @@ func (c *checker) closeGaps(p *Path) error {
 			if i := slices.IndexFunc(r.Findings, lockcheck.Finding.SaysCallsReenter); i >= 0 {
 				withdrawFinding(r, r.Findings[i], reason)
 			}
+		case driver.SharedWatch:
+			if r.Watch.Line > 0 {
+				withdraw(r, lockcheck.OwnerOnlyRelease, lockcheck.NewText("gap.shared-watch", "line", r.Watch))
+			}
 		case driver.StandInPair:
 			withdraw(r, lockcheck.FailClosed, reason)
-		case driver.ClosingHook:
+		case driver.ClosingHook, driver.RiskyCleanup:
 			withdraw(r, lockcheck.ReleaseOnError, reason)
 		case driver.Synchronous:
 			for _, f := range slices.Clone(r.Findings) {

@@ -146,6 +146,8 @@ type checker struct {
 	permits int      // a semaphore's capacity, 1 for a reader, and 0 for a holder
 	baseline
 
+	holderOptions string // of A's process; see [role]
+
 	reader  *checker // for a writer: the checker of its readers, once they are known to work
 	swapped *checker // for a reader: the checker whose writer comes first, with the reader as its rival
 }

@@ -86,6 +86,25 @@ func (c *checker) probeOwnership() []result {
 	)
 }
 
+// probeStaleCleanup is like [checker.probeOwnership], for the commands that only follow failed work,
+// such as a DEL in a catch block.
+func (c *checker) probeStaleCleanup(h *history, failed *section) []result {
+	release := releaseOf(h, failed)
+	if c.counts() || c.lease == 0 || release == nil {
+		return nil
+	}
+	cleanup := filter(h.lockCommands(c.subject, failed.leave, release.ran), func(cmd *command) bool {
+		return !slices.ContainsFunc(c.solo.commands, func(usual *command) bool { return usual.signature() == cmd.signature() })
+	})
+	failing := new(*c)
+	if !c.waitable() {
+		failing = c.withEviction()
+	}
+	failing.holderOptions = throws
+	results := c.eachStep(OwnerOnlyRelease, h.steps(cleanup), func(step []*command) []result { return failing.probeStale(OwnerOnlyRelease, step) })
+	return filter(results, func(r result) bool { return r.id == OwnerOnlyRelease })
+}
+
 // waitable reports whether the lease ends within a run's time limit.
 func (c *checker) waitable() bool { return c.lease > 0 && c.lease <= maxLease }
 

@@ -105,7 +105,7 @@ func (c *checker) compile(p plan) run.Run {
 
 // holder returns A's role, with work that takes as long as given.
 func (c *checker) holder(takes trace.Duration) role {
-	return role{id: c.subject, arrive: c.origin, takes: takes}
+	return role{id: c.subject, arrive: c.origin, takes: takes, process: c.holderOptions}
 }
 
 // midWork returns when a client that arrives at a free lock is halfway through its work.

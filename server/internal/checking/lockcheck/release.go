@@ -84,9 +84,11 @@ func (c *checker) keptAlive(h *history, s *section) bool {
 	})
 }
 
+// throws is the option of a process whose work fails.
+const throws = "work_throws: true"
+
 // probeFailedWork makes work() throw.
 func (c *checker) probeFailedWork() []result {
-	const throws = "work_throws: true"
 	if c.counts() && !c.handsOver {
 		return nil
 	}
@@ -102,7 +104,7 @@ func (c *checker) probeFailedWork() []result {
 	if !s.finished() || s.cutShort != trace.WhyThrew {
 		return []result{confirm(ReleaseOnError, false, "throws")}
 	}
-	return append(c.judgeReleaseOnError(h, lingering, s, handover), c.judgeRepeatedWork(h, s)...)
+	return slices.Concat(c.judgeReleaseOnError(h, lingering, s, handover), c.judgeRepeatedWork(h, s), c.probeStaleCleanup(h, s))
 }
 
 // judgeRepeatedWork reports work that starts again after it has failed and the lock has been

@@ -74,6 +74,7 @@ func (c *checker) probeRenewal() []result {
 		return append(results, passTrivially(RenewalStops))
 	}
 	results = append(results, c.judgeRenewalStops(c.long, "continues")...)
+	results = append(results, c.probeFailedRelease()...)
 	return append(results, c.eachStep(RenewalStops, c.renewals, c.probeReleaseDuringRenewal)...)
 }
 
@@ -202,6 +203,20 @@ func (c *checker) probeReleaseDuringRenewal(step []*command) []result {
 	}
 	reached := s.finished() && renewal != nil && renewal.sent.precedes(s.leave) && (s.leave.precedes(renewal.replied) || slices.ContainsFunc(h.commands, queued))
 	return append(c.judgeRenewalStops(h, "restarts"), confirm(RenewalStops, reached, "renewing"))
+}
+
+// probeFailedRelease answers the release with an error. The key must then be left to expire.
+func (c *checker) probeFailedRelease() []result {
+	release := releaseOf(c.solo, c.section)
+	if c.counts() || release == nil || len(c.nodes) > 1 {
+		return nil
+	}
+	h := c.playLingering(shortWork, "", run.Action{At: release.sent.at.Add(trace.Microsecond), Verb: run.Reject, Msg: release.msg.String()})
+	s, attempt := h.section(c.subject), h.find(release)
+	if !s.finished() || attempt == nil || !rejected(attempt) || h.nextSection(s) != nil || !c.keptAlive(h, s) {
+		return nil
+	}
+	return []result{warn(RenewalStops, "failed-release", attempt.pos, h.replay(attempt.ran), "command", attempt.ref())}
 }
 
 // renewalTimers returns the timers that send commands on the lock during long work, with

@@ -22,9 +22,12 @@ type Report struct {
 	Runs       int
 
 	Assumptions []Assumption
-	Acquires    Position          // the line that asks for the lock, or else the last command before the work
-	Stopped     bool              // a finding ended the check, so most probes were not played
-	Evidence    coverage.Evidence // empty without [Options.Coverage]
+
+	// Watch is the line of the WATCH on which the release relies, or zero.
+	Watch    Position
+	Acquires Position          // the line that asks for the lock, or else the last command before the work
+	Stopped  bool              // a finding ended the check, so most probes were not played
+	Evidence coverage.Evidence // empty without [Options.Coverage]
 }
 
 // HasErrors reports whether any finding is an error.
@@ -109,6 +112,12 @@ func (f *Finding) Leave(file string, to Position) {
 		f.Position = to
 	}
 	f.Headline, f.Story, f.Fix = f.Headline.outside(file, to), f.Story.outside(file, to), f.Fix.outside(file, to)
+}
+
+// ConcernsCaller reports whether a finding is about when the code works or releases, and not about
+// the commands that it sends.
+func (f Finding) ConcernsCaller() bool {
+	return f.ID == ReleaseOnError || f.ID == HoldUntilDone && f.kind() == "early" || f.ID == MutualExclusion && (f.kind() == "refused" || f.kind() == "unawaited")
 }
 
 // SharedToken returns the owner value that a finding about [UniqueToken] quotes, or "".

@@ -68,7 +68,7 @@ var table = []requirement{
 	},
 	{
 		id: OwnerOnlyRelease, severity: Error, lesson: "releasing-safely", needsRelease: true,
-		probes: []*probe{simultaneousStart, betweenSteps, exhaustedRetries, halfOfNodes, staleHolder, lateCall},
+		probes: []*probe{simultaneousStart, betweenSteps, exhaustedRetries, halfOfNodes, staleHolder, lateCall, endOfWork},
 	},
 	{
 		id: OwnerOnlyRenewal, severity: Error, lesson: "the-watchdog",

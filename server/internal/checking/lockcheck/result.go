@@ -131,6 +131,9 @@ func (c *checker) report(results []result) *Report {
 	if request != nil {
 		report.Acquires = request.pos
 	}
+	if watch := first(c.solo.commands, func(cmd *command) bool { return cmd.name == "WATCH" && c.section.leave.precedes(cmd.sent) }); watch != nil {
+		report.Watch = watch.pos
+	}
 	endless := c.solo.endedBy == trace.EndAsked
 	unprobed := Skipped{Reason: text("skip.no-key")}
 	if stop := stopper(results); stop != nil {

@@ -90,6 +90,9 @@ type Result struct {
 	Gaps []Gap
 	// NoRelease is set if the code has no release function, so release cannot be judged.
 	NoRelease bool
+	// WorkLine is the line of the work, if the entry file does it between its own calls that acquire
+	// and release. Otherwise it is 0. FailureLine is where that work throws in a probe.
+	WorkLine, FailureLine int
 	// ReadSide is the identifier that shows the code to be a read-write lock, or "". The
 	// program does not necessarily start readers.
 	ReadSide string

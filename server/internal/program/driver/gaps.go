@@ -35,6 +35,9 @@ const (
 	ClosingHook    GapKind = "closing-hook"    // a framework decides whether the release follows failed work
 	Heartbeat      GapKind = "heartbeat"       // nothing deletes the key, so acquiring it again may be meant to renew it
 	StandInPair    GapKind = "stand-in-pair"   // stand-ins may decide what the acquire function does without Redis
+	SharedWatch    GapKind = "shared-watch"    // calls for other keys, which the driver does not make, may share the connection
+	RiskyCleanup   GapKind = "risky-cleanup"   // a call that never fails in a run could skip the release
+	ParallelWork   GapKind = "parallel-work"   // one work() replaces several tasks, which could outlive a failed one
 	Synchronous    GapKind = "synchronous"     // the driver adds work to a function that awaits none
 )
 
@@ -51,7 +54,7 @@ var (
 
 // gaps returns those of a lock that is called with generated arguments.
 func (c *candidate) gaps() []Gap {
-	gaps, rest := c.ttlGaps(), c.value
+	gaps, rest := append(c.ttlGaps(), c.code.connectionGaps()...), c.value
 	if hook := c.closingHook(); hook != nil {
 		gaps = append(gaps, Gap{Kind: ClosingHook, Subject: hook.Name + "()"})
 	}
@@ -83,6 +86,14 @@ func (c *candidate) gaps() []Gap {
 	return append(gaps, Gap{Kind: kind, Subject: strings.Join(given, ", ")})
 }
 
+// connectionGaps returns a gap if the code uses WATCH, and shows no way to give it a connection of its own.
+func (c *code) connectionGaps() []Gap {
+	if !c.mentions("watch", "WATCH") || c.mentions("duplicate", "executeIsolated", "createClientPool", "createPool") {
+		return nil
+	}
+	return []Gap{{Kind: SharedWatch}}
+}
+
 // ttlGaps returns the variables of a driver that may give the lock another timing than it has in
 // production: their names state no unit, or the project has values for them that cannot load.
 func (s *surroundings) ttlGaps() (gaps []Gap) {
@@ -98,7 +109,7 @@ func (s *surroundings) ttlGaps() (gaps []Gap) {
 // gaps returns those of a function that holds a lock of its own.
 func (s *inlineSearch) gaps(r *inline.Result, w *inlineWriter) []Gap {
 	program := func(c inline.Choices) string { return s.files.WithDriver(w.driver(c)).Program() }
-	gaps := w.ttlGaps()
+	gaps := append(w.ttlGaps(), s.code.connectionGaps()...)
 	if !r.Released {
 		gaps = append(gaps, Gap{Kind: Heartbeat})
 	}
@@ -117,6 +128,12 @@ func (s *inlineSearch) gaps(r *inline.Result, w *inlineWriter) []Gap {
 	}
 	if at := r.Uncommitted; at != nil {
 		gaps = append(gaps, Gap{Kind: Uncommitted, File: at.File, Line: at.Line})
+	}
+	if at := r.Cleanup; at != nil {
+		gaps = append(gaps, Gap{Kind: RiskyCleanup, File: at.File, Line: at.Line})
+	}
+	if at := r.Parallel; at != nil && r.Released {
+		gaps = append(gaps, Gap{Kind: ParallelWork, File: at.File, Line: at.Line})
 	}
 	for _, call := range r.Unawaited {
 		gaps = append(gaps, Gap{Kind: UnawaitedCall, File: call.File, Line: call.Line})

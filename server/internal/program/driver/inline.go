@@ -411,6 +411,9 @@ func (s *inlineSearch) path(t inlineTarget, r *inline.Result, w *inlineWriter) *
 	}
 	path := s.result(t.title(), w.driver(c), append(list, w.argumentAssumptions()...))
 	path.NoRelease, path.Untested = r.NoRelease, w.untested()
+	if r.Separate && r.Work.File == trace.ProgramFile {
+		path.WorkLine, path.FailureLine = r.Work.Line, cmp.Or(sites.PlaceOf(c.FailsAt).Line, r.Work.Line)
+	}
 	if path.Gaps = s.gaps(r, w); t.function().Spawns > 0 {
 		path.Gaps = append(path.Gaps, Gap{Kind: UnawaitedCall, File: trace.ProgramFile, Line: t.function().Spawns})
 	}

@@ -78,6 +78,9 @@ func (s *search) contend(solo *attempt, r *Result) error {
 			c.trial = false
 			r.Choices, r.Work = c, work.site()
 			r.describe(a, solo, work)
+			if all := first(candidates, func(s *span) bool { return s.Text == "Promise.all()" && solo.section.canThrow(s) }); all != nil {
+				r.Parallel = new(all.site())
+			}
 			r.addReadings(a, solo, work, candidates)
 			if err := s.findSameToken(r); err != nil {
 				return err
@@ -111,12 +114,20 @@ func (s *search) findSameToken(r *Result) error {
 // lock's name is a marker if it is meant to stay after the work, and is only deleted to allow a retry.
 func (s *search) findLeaks(a *attempt, r *Result) error {
 	release := a.section.release
-	if release == nil || slices.ContainsFunc(a.holder.spans, func(span *span) bool { return span.InFinally && span.during(release.sent) }) {
+	if release == nil {
 		return nil
+	}
+	exposedUntil := never
+	if cleanup := first(a.holder.spans, func(span *span) bool { return span.InFinally && span.during(release.sent) }); cleanup != nil {
+		// A return before the try block skips its finally block.
+		guarded := first(a.holder.spans, func(span *span) bool {
+			return span.Protected && span.Function == cleanup.Function && a.section.covers(span.began)
+		})
+		exposedUntil = min(cmp.Or(guarded, cleanup).began, a.holder.entered)
 	}
 	for _, n := range a.holder.notesOf(sites.Guessed) {
 		known := slices.ContainsFunc(r.Leaks, func(l Leak) bool { return l.Place == n.Condition.Place })
-		if !n.Condition.Guard || n.Condition.Loop != 0 || !a.section.covers(n.at) || known || s.trials >= MaxTrials {
+		if !n.Condition.Guard || n.Condition.Loop != 0 || !a.section.covers(n.at) || n.at > exposedUntil || known || s.trials >= MaxTrials {
 			continue
 		}
 		c := r.Choices.clone()
@@ -207,6 +218,9 @@ func (a *attempt) undecided() *note {
 
 // describe lists what the driver assumes.
 func (r *Result) describe(a, solo *attempt, work *span) {
+	r.Separate = !slices.ContainsFunc(a.holder.spans, func(s *span) bool {
+		return s.File != trace.ProgramFile && !s.Plain && s.began > a.section.acquire.ran && s.during(a.holder.entered)
+	})
 	for _, label := range r.Choices.Skipped {
 		if site := a.holder.awaits[label]; site != nil {
 			r.Skipped = append(r.Skipped, Site{site.Place, site.Text})
@@ -227,12 +241,15 @@ func (r *Result) describe(a, solo *attempt, work *span) {
 		r.Forced = append(r.Forced, Site{Place: sites.PlaceOf(label)})
 	}
 	for _, s := range solo.holder.spans {
-		if s.label != work.label && s.Protected && s.Function == work.Function && (solo.section.likeness(s) == unawaited || solo.section.outlivesLock(s)) {
+		if s.label != work.label && s.Protected && s.Function == work.Function && (solo.section.likeness(s) == unawaited || solo.section.outlivesLock(s)) || solo.section.floats(s) {
 			r.Unawaited = append(r.Unawaited, s.site())
 		}
 	}
 	if s := first(a.holder.spans, func(s *span) bool { return s.Uncommitted && s.during(a.section.until()) }); s != nil {
 		r.Uncommitted = new(s.site())
+	}
+	if s := a.section.riskyCleanup(); s != nil {
+		r.Cleanup = new(s.site())
 	}
 	for _, h := range solo.holder.holds() {
 		if h.Name != r.Key && h.conditional && h.release != nil && !h.onError && !h.covers(work.began) {

@@ -87,12 +87,15 @@ type Result struct {
 	// These are set for Found.
 	Work        Site
 	Exclusive   bool     // the rival asked for the key and stayed out
+	Separate    bool     // the call that acquires the lock does not run the work, as a wrapper would
 	Released    bool     // the holder deleted its key
 	NoRelease   bool     // the function leaves the key to expire
 	Others      []string // the keys of other locks that the function holds at other times
 	Outside     []Site   // what a refused client awaits too, and so was not taken for the work
-	Unawaited   []Site   // returned calls that may be promises which outlive the lock
+	Unawaited   []Site   // calls that may be promises which outlive the lock
 	Uncommitted *Site    // the await that releases the lock inside a transaction, or nil
+	Cleanup     *Site    // a call in a finally block whose error would skip the release, or nil
+	Parallel    *Site    // a Promise.all() that can reject while some of its tasks still run, or nil
 	Leaks       []Leak
 	SameToken   *Choices        // if the token is made only of stand-ins: the choices under which all clients agree on them
 	OtherBranch map[string]bool // the outcomes that avoid the branch in which the lock was acquired, or nil

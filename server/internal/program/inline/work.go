@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"regexp"
 	"slices"
+	"strings"
 
 	"lockstep/server/internal/program/inline/sites"
 	"lockstep/sim/trace"
@@ -127,6 +128,38 @@ func (s *section) outlivesLock(a *span) bool {
 		return call.Returned && call.Protected && s.covers(call.began) && call.evaluated < s.release.sent && call.during(s.release.sent) &&
 			call.began <= a.began && a.began < call.evaluated
 	})
+}
+
+// floats reports whether a call under the lock may start work that nothing waits for. A stand-in counts
+// as asynchronous if the function awaits another call of the same service.
+func (s *section) floats(a *span) bool {
+	if !a.Discarded || !s.covers(a.began) || responds.MatchString(a.Text) {
+		return false
+	}
+	// An async function has begun an await by the time that it returns.
+	waits := slices.ContainsFunc(s.spans, func(inner *span) bool {
+		return !inner.Returned && a.began < inner.began && inner.began < a.evaluated && a.evaluated != never && inner.value == "stand-in"
+	})
+	awaitedElsewhere := slices.ContainsFunc(s.spans, func(other *span) bool {
+		return !other.Returned && other.service() == a.service() && !s.sends(other.began, s.end(other), s.locking)
+	})
+	return a.Spawns || waits || awaitedElsewhere && (a.value == "stand-in" || a.value == "promise") && !s.sends(a.began, a.evaluated, s.locking)
+}
+
+// riskyCleanup returns a call of a service that precedes the release in a finally block, or nil. If it
+// throws, the release is skipped.
+func (s *section) riskyCleanup() *span {
+	release := first(s.spans, func(a *span) bool { return a.InFinally && a.during(s.until()) })
+	return first(s.spans, func(a *span) bool {
+		return release != nil && a.InFinally && a.Function == release.Function && s.covers(a.began) && a.settled < release.began &&
+			!a.Protected && s.waitsForStandIn(a.began, a.settled) && s.canThrow(a) && !responds.MatchString(a.Text)
+	})
+}
+
+// service returns db for this.db.orders.save().
+func (a *span) service() string {
+	name, _, _ := strings.Cut(strings.TrimPrefix(a.Text, "this."), ".")
+	return name
 }
 
 // keyAt returns the key that the lock's command has created and that the client still has at a

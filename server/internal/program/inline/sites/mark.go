@@ -96,8 +96,8 @@ func (m *marker) visit(node any, ancestors []any) {
 	case *ast.ExpressionStatement:
 		if callsParameter(n.Expression, ancestors) {
 			m.returned(&n.Expression, append(slices.Clip(ancestors), n))
-		} else {
-			m.plain(&n.Expression, ancestors)
+		} else if site := m.plain(&n.Expression, ancestors); site != nil {
+			site.Discarded, site.Spawns = true, spawnsEach(n.Expression)
 		}
 	case *ast.CallExpression:
 		if _, promise := chained(n); promise != nil && !isOptional(*promise) {
@@ -196,16 +196,17 @@ func (m *marker) await(slot *ast.Expression, at file.Idx, ancestors []any, retur
 }
 
 // plain makes a site of a call that is not awaited, so that a driver can skip it if it throws.
-func (m *marker) plain(slot *ast.Expression, ancestors []any) {
+// It returns nil for any other expression.
+func (m *marker) plain(slot *ast.Expression, ancestors []any) *Await {
 	_, called := (*slot).(*ast.CallExpression)
 	_, constructed := (*slot).(*ast.NewExpression)
 	if _, promise := chained(*slot); !called && !constructed || promise != nil {
-		return
+		return nil
 	}
 	at, text := (*slot).Idx0(), describe(*slot)
 	place, own := m.place(at)
 	if !own || place.File != trace.ProgramFile || notPlain.MatchString(text) || !slices.ContainsFunc(ancestors, m.isEntryFunction) {
-		return
+		return nil
 	}
 	label := m.calls.next(place) + plainSuffix
 	m.Awaits[label] = &Await{Place: place, Text: text, Returned: true, Plain: true}
@@ -215,6 +216,17 @@ func (m *marker) plain(slot *ast.Expression, ancestors []any) {
 			Consequent: hook("omit", at, stringAt(at, label)),
 			Alternate:  hook("returned", at, stringAt(at, label), *slot),
 		}
+	})
+	return m.Awaits[label]
+}
+
+// spawnsEach recognizes items.forEach(async (item) => …), which waits for none of its calls.
+func spawnsEach(e ast.Expression) bool {
+	call, ok := e.(*ast.CallExpression)
+	return ok && lastName(call.Callee) == "forEach" && slices.ContainsFunc(call.ArgumentList, func(arg ast.Expression) bool {
+		arrow, _ := arg.(*ast.ArrowFunctionLiteral)
+		function, _ := arg.(*ast.FunctionLiteral)
+		return arrow != nil && arrow.Async || function != nil && function.Async
 	})
 }
 

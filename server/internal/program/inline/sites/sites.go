@@ -51,6 +51,8 @@ type Await struct {
 	Returned    bool   `json:",omitempty"` // it is returned without await, so it may not be a promise
 	Detached    bool   `json:",omitempty"` // it is not even returned, like a middleware's call of next()
 	Plain       bool   `json:",omitempty"` // it is any other call, which can be skipped but is never the work
+	Discarded   bool   `json:",omitempty"` // it is a plain call whose result is not used
+	Spawns      bool   `json:",omitempty"` // it is a call of forEach with an async function
 	Protected   bool   `json:",omitempty"` // it is in a try block
 	Caught      bool   `json:",omitempty"` // its function swallows its errors
 	Pausable    bool   `json:",omitempty"` // it may release a lock, so a driver can add work before it
