@@ -29,8 +29,9 @@ func (c *checker) judgeContention(h *history) []result {
 
 // judgeIntrusions is like [judgeOwnership], for a run in which no lease has ended. A client that
 // deletes the holder's key there frees the lock for a third one, so mutual exclusion cannot pass.
-func judgeIntrusions(h *history) []result {
-	results := judgeOwnership(h)
+func judgeIntrusions(h *history) []result { return withExclusionInDoubt(judgeOwnership(h)) }
+
+func withExclusionInDoubt(results []result) []result {
 	for _, r := range results {
 		if r.finding != nil && (r.id == OwnerOnlyRelease || r.id == UniqueToken && r.finding.kind() == "deletes") {
 			return append(results, causedBy(MutualExclusion, r.id))
@@ -263,7 +264,7 @@ func (c *checker) probeExhaustedRetries() []result {
 	if s == nil && !gaveUp.happened() && h.arrival(clientB) != nil {
 		results = append(results, c.probeLongWait(h, rival)...)
 	}
-	return append(results, confirm(MutualExclusion, h.arrival(clientB) != nil, "contention"))
+	return append(withExclusionInDoubt(results), confirm(MutualExclusion, h.arrival(clientB) != nil, "contention"))
 }
 
 // tookBlindly reports whether a client entered without ever learning who held the lock. However

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
+	"strings"
 
 	facts "lockstep/internal/history"
 	"lockstep/sim/run"
@@ -93,6 +94,9 @@ func (c *checker) judgeTimeliness(s *section) []result {
 	case c.longWork() < 3*c.period():
 		return []result{confirm(TimelyRenewal, false, "long")}
 	case len(attempts) == 0 && !c.renews:
+		if stray := h.strayRenewal(s); stray != nil {
+			return append(c.probeDistantRenewal(), skip(TimelyRenewal, text("skip.stray-renewal", "command", stray.ref())))
+		}
 		return c.probeDistantRenewal()
 	case c.ttl == 0:
 		return []result{inapplicable(TimelyRenewal, text("skip.no-ttl"))}
@@ -120,6 +124,16 @@ func (c *checker) judgeTimeliness(s *section) []result {
 		return []result{warn(TimelyRenewal, "once", only.pos, h.replay(expired), "command", only.ref())}
 	}
 	return []result{pass(TimelyRenewal)} // renewals may be capped
+}
+
+// strayRenewal returns a command that may be a renewal with the wrong key, or nil. A timer that was
+// set with the lock sends it during the work, and it finds nothing to change.
+func (h *history) strayRenewal(s *section) *command {
+	return first(h.commands, func(cmd *command) bool {
+		mayRenew := cmd.script != "" || strings.Contains(cmd.name, "EXPIRE")
+		futile := cmd.reply == "(integer) 0" || cmd.reply == "(nil)" || rejected(cmd)
+		return mayRenew && futile && !cmd.onLock && s.during(cmd.sent) && cmd.tick != nil && h.setAfterArrival(cmd.tick)
+	})
 }
 
 // onlyRenewal returns a renewal that a timer sent and never repeated, or nil.

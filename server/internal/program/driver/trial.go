@@ -339,6 +339,7 @@ func (o *observer) readLease() {
 			o.extendedTo, o.rewritten = f.PTTL, !o.shared && f.After.Value != o.value
 		case extends && (working || o.reports["renewing"] != nil || f.TTLChange() == history.TTLExtended):
 			o.renews = true
+		case f.Step != 0 && history.IsCounting(f.Cmd) && slices.Equal(f.Cmd, o.grant.Cmd): // counting again is no release
 		case f.Deleted() || f.Step != 0 && !working || f.TTLChange() == history.TTLShortened || f.Modified() && !working && !o.shared:
 			release, o.released, o.releasedEarly = f, true, working
 		}
