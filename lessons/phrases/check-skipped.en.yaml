@@ -1,3 +1,4 @@
+# Why a lock check leaves a requirement unchecked.
 check.skip.missed: "The probe did not reach its state: {state}."
 check.skip.stopped: "The check stopped at {id}. Fix that first."
 check.skip.caused: "It cannot be judged until {id} is fixed."
@@ -8,6 +9,7 @@ check.skip.no-key: "The client holds no Redis key of its own while it works."
 check.skip.no-release: "The code has no release function."
 check.skip.acquires-again: "After its work, the client asks for the lock that it still holds, with {command}."
 check.skip.stray-renewal: "A timer sends {command} during the work, but not for the lock’s key. If it is meant to renew the lock, check its arguments."
+check.skip.dies: "During long work, an uncaught error on line {line} ended the process: {error}"
 check.skip.runs: "The check reached its limit of {max} runs."
 check.skip.unreached: "The call on line {line} never ran, and it may do what this requirement is about."
 check.skip.bypass: "The branch on line {line} seems to go on without the lock when Redis is unavailable, and no probe reached it."

@@ -71,6 +71,11 @@ func (c *checker) probeRenewal() []result {
 		return []result{skip(TimelyRenewal, reason), skip(RenewalStops, reason), skip(OwnerOnlyRenewal, reason)}
 	}
 	results := c.judgeRenewals(s)
+	// A watchdog that throws before its first command would look like no watchdog at all.
+	if f := c.long.client(c.subject).failure; f != nil && f.What == trace.FailException && !c.renews && f.T < s.enter.at.Add(c.period()*9/10) {
+		reason := text("skip.dies", "line", Position{f.File, f.Line}, "error", brief(f.Detail))
+		results = append(results, skip(TimelyRenewal, reason), skip(RenewalStops, reason), skip(OwnerOnlyRenewal, reason))
+	}
 	if len(c.renewals) == 0 {
 		return append(results, passTrivially(RenewalStops))
 	}
