@@ -24,7 +24,7 @@ func TestSearchBetweenCommands(t *testing.T) {
 		{"cache", "delete.mjs", "delay", "stale-read", []string{"is delayed"}},
 		{"cache", "double-delete.mjs", "", "stale-read", []string{"A pauses for", "db.get at line 14"}},
 		{"cache", "lease.mjs", "", "stale-read", []string{"B crashes", "db.set at line 10"}}, // between commit and delete
-		{"cache", "lease.mjs", "pause,delay,clock", "", []string{"did not count"}},
+		{"cache", "lease.mjs", "pause,delay,clock", "", []string{"ignored effects"}},
 		{"limit", "incr.mjs", "", "under-limit", []string{"A crashes", "INCR at line 7"}},
 		{"limit", "multi.mjs", "", "", nil},
 		{"limit", "log.mjs", "pause,delay", "", nil},
