@@ -232,7 +232,8 @@ func TestUnusedRoomHasNoOwner(t *testing.T) {
 	withSharedRoom(t, func(t *testing.T, x *sharedRoom) {
 		x.presenter.ws.Close()
 		x.viewer.ws.Close()
-		advance(replicaLinger + 2*heartbeatInterval)
+		// A server that takes over while it unloads the room may have to let its lease expire.
+		advance(replicaLinger + 2*heartbeatInterval + leaseTTL)
 		expect(t, "lease", x.redis.command(t, "GET", redisKey(x.room.code, ":lease")), nil)
 		x.connect(person(1)).mustSend(vote(1, 1, 0))
 	})
