@@ -42,7 +42,7 @@ func TestInvalidPrograms(t *testing.T) {
 
 func TestRunaways(t *testing.T) {
 	if testing.Short() {
-		t.Skip("each case uses up to two seconds of CPU")
+		t.Skip("each case uses up to four seconds of CPU")
 	}
 	timeLimit, memoryLimit := []string{run.ProgramTimeLimit}, []string{run.ProgramMemoryLimit}
 	either := slices.Concat(timeLimit, memoryLimit) // depends on the machine's speed

@@ -23,8 +23,9 @@ const workerArgument = "--program-worker"
 // A run that exceeds a soft limit is interrupted, which reveals the line it was executing.
 // Built-in functions ignore interrupts, so the worker exits at the hard limit.
 const (
-	softTimeLimit   = limitScale * 1500 * time.Millisecond
-	hardTimeLimit   = limitScale * 2 * time.Second
+	softTimeLimit   = limitScale * 3 * time.Second
+	hardTimeLimit   = limitScale * 4 * time.Second
+	maxCompileTime  = limitScale * 2 * time.Second
 	softMemoryLimit = 256 << 20
 	hardMemoryLimit = 384 << 20
 	maxGoStack      = 64 << 20 // for recursion in the parser and in built-in functions
@@ -117,7 +118,7 @@ func serve() error {
 
 func pack(entry string) (result response) {
 	var err error
-	withCompileLimits(hardTimeLimit, func(renew func()) {
+	withCompileLimits(maxCompileTime, func(renew func()) {
 		result.Program, err = bundle.Pack(entry, func(specifier string) bool {
 			renew() // the time limit is for one file, not for the whole project
 			return jsruntime.AlwaysBuiltin(specifier)
@@ -144,9 +145,9 @@ func playWithinLimits(engine *jsruntime.Engine, r *scenario.ProgramRun) response
 // compileTimeLimit allows more time for a program that is too large for a link.
 func compileTimeLimit(size int) time.Duration {
 	if size > run.MaxLinkSource {
-		return 3 * hardTimeLimit
+		return 3 * maxCompileTime
 	}
-	return hardTimeLimit
+	return maxCompileTime
 }
 
 // withCompileLimits ends the worker if the task, which cannot be interrupted, exceeds a hard
