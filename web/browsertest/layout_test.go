@@ -12,7 +12,12 @@ import (
 // openCell opens the run of a matrix cell and waits until it can be played.
 func openCell(t *testing.T, f *frontend, name string, s screen) figure {
 	t.Helper()
-	g := figure{open(t, f.address+"en/run/"+(&run.Run{Scenario: name}).Link(), s), "scene-1"}
+	return openRunPage(t, f, &run.Run{Scenario: name}, s)
+}
+
+func openRunPage(t *testing.T, f *frontend, r *run.Run, s screen) figure {
+	t.Helper()
+	g := figure{open(t, f.address+"en/run/"+r.Link(), s), "scene-1"}
 	g.wait("!" + g.element("[data-do=play]") + ".disabled")
 	return g
 }
@@ -46,7 +51,11 @@ func TestHashDoesNotOverlap(t *testing.T) {
 // event's client is shown.
 func TestVisibleSourcesDependOnHeight(t *testing.T) {
 	t.Parallel()
-	g := openCell(t, serve(t), "S21.G", desktop)
+	const program = "import { work } from 'lockstep';\nawait work();\n"
+	g := openRunPage(t, serve(t), &run.Run{Scenario: "redlock", Params: []run.Param{
+		{Name: "clients.A.program", Value: program},
+		{Name: "clients.B.program", Value: program + "console.log('done');\n"},
+	}}, desktop)
 	for _, s := range []screen{{width: 1440, height: 900}, {width: 1440, height: 1400}} {
 		g.resize(s)
 		g.press(kb.Home)
