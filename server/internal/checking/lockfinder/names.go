@@ -1,7 +1,6 @@
 package lockfinder
 
 import (
-	"iter"
 	"regexp"
 	"slices"
 	"strings"
@@ -51,7 +50,7 @@ func lockNames(text, lower string) (names map[string]bool, called bool) {
 
 // wordsWith yields the words that contain a lower-case part, including those in strings and comments,
 // each with the text that follows it.
-func wordsWith(text, lower, part string) iter.Seq2[string, string] {
+func wordsWith(text, lower, part string) func(yield func(string, string) bool) {
 	inWord := func(b byte) bool { return 'a' <= b && b <= 'z' || '0' <= b && b <= '9' || b == '_' || b == '$' }
 	return func(yield func(string, string) bool) {
 		for end := 0; ; {
