@@ -51,7 +51,7 @@ func (c *checker) closeGaps(p *Path) error {
 			}
 		case driver.StandInPair:
 			withdraw(r, lockcheck.FailClosed, reason)
-		case driver.ClosingHook, driver.RiskyCleanup:
+		case driver.ClosingHook:
 			withdraw(r, lockcheck.ReleaseOnError, reason)
 		case driver.Synchronous:
 			for _, f := range slices.Clone(r.Findings) {
@@ -68,6 +68,8 @@ func (c *checker) closeGaps(p *Path) error {
 					withdrawFinding(r, f, reason)
 				}
 			}
+			fallthrough
+		case driver.StandInTTL: // its findings are judged by the readings of the path
 			withdraw(r, lockcheck.TTLCoversWork, reason)
 			if withdraw(r, lockcheck.TTLBounded, reason); r.Lock.Renews {
 				withdraw(r, lockcheck.TimelyRenewal, reason)

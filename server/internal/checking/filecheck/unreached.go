@@ -32,6 +32,10 @@ func (c *checker) findUnreached(paths []*Path, report *lockcheck.Report) (unreac
 	}
 	for _, mark := range marks {
 		at := lockcheck.Position{File: mark.File, Line: mark.Line}
+		if mark.Cleanup {
+			withdraw(report, lockcheck.ReleaseOnError, lockcheck.NewText("gap.risky-cleanup", "line", at))
+			continue
+		}
 		if mark.Bypass {
 			unreached = append(unreached, Unreached{at, lockcheck.NewText("unreached.bypass")})
 			withdraw(report, lockcheck.FailClosed, lockcheck.NewText("skip.bypass", "line", at))

@@ -89,6 +89,7 @@ type Mark struct {
 	Effects Effects `json:",omitempty"`
 	Direct  bool    `json:",omitempty"` // it is on a lock's key, in the entry file or in a function that used the lock
 	Bypass  bool    `json:",omitempty"` // it is no call, but a branch that goes on when Redis is unavailable
+	Cleanup bool    `json:",omitempty"` // it is a call whose failure would skip the release
 
 	Who    string `json:"-"` // the client
 	Before int    `json:"-"` // the index of the next event that is not a mark

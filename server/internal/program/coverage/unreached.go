@@ -66,7 +66,7 @@ func (c *code) unreached(e Evidence) (marks []Mark) {
 		}
 		marks = append(marks, mark)
 	}
-	marks = append(marks, use.unreachedBypasses(ran)...)
+	marks = slices.Concat(marks, use.unreachedBypasses(ran), use.riskyCleanups(ran))
 	return marks[:min(len(marks), MaxMarks)]
 }
 

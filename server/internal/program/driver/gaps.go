@@ -31,12 +31,12 @@ const (
 	UnawaitedCall  GapKind = "unawaited-call"  // a call under the lock may be a promise that outlives it
 	Uncommitted    GapKind = "uncommitted"     // a transaction commits after the release
 	UnknownTTL     GapKind = "unknown-ttl"     // a variable that the driver set may be the TTL
+	StandInTTL     GapKind = "stand-in-ttl"    // the TTL depends on a stand-in
 	OwnerInKey     GapKind = "owner-in-key"    // all clients got the same owner, which is a part of the key
 	ClosingHook    GapKind = "closing-hook"    // a framework decides whether the release follows failed work
 	Heartbeat      GapKind = "heartbeat"       // nothing deletes the key, so acquiring it again may be meant to renew it
 	StandInPair    GapKind = "stand-in-pair"   // stand-ins may decide what the acquire function does without Redis
 	SharedWatch    GapKind = "shared-watch"    // calls for other keys, which the driver does not make, may share the connection
-	RiskyCleanup   GapKind = "risky-cleanup"   // a call that never fails in a run could skip the release
 	ParallelWork   GapKind = "parallel-work"   // one work() replaces several tasks, which could outlive a failed one
 	Synchronous    GapKind = "synchronous"     // the driver adds work to a function that awaits none
 )
@@ -113,6 +113,9 @@ func (s *inlineSearch) gaps(r *inline.Result, w *inlineWriter) []Gap {
 	if !r.Released {
 		gaps = append(gaps, Gap{Kind: Heartbeat})
 	}
+	if len(r.TTLSources) > 0 {
+		gaps = append(gaps, Gap{Kind: StandInTTL, Subject: strings.Join(r.TTLSources, ", ")})
+	}
 	if r.Choices.Before {
 		gaps = append(gaps, Gap{Kind: Synchronous, File: r.Work.File, Line: r.Work.Line})
 	}
@@ -128,9 +131,6 @@ func (s *inlineSearch) gaps(r *inline.Result, w *inlineWriter) []Gap {
 	}
 	if at := r.Uncommitted; at != nil {
 		gaps = append(gaps, Gap{Kind: Uncommitted, File: at.File, Line: at.Line})
-	}
-	if at := r.Cleanup; at != nil {
-		gaps = append(gaps, Gap{Kind: RiskyCleanup, File: at.File, Line: at.Line})
 	}
 	if at := r.Parallel; at != nil && r.Released {
 		gaps = append(gaps, Gap{Kind: ParallelWork, File: at.File, Line: at.Line})

@@ -17,7 +17,7 @@ import (
 // isStuck reports whether a pair may hold its lock if it gets stand-ins.
 func (c *candidate) isStuck() bool {
 	if name, _, _ := strings.Cut(c.needed, " "); ttlName.matches(name) {
-		return false // the requirements about the TTL would pass for a stand-in's number
+		return false // the refusal asks for the real TTL, without which less is checked
 	}
 	return c.style == pairStyle && c.refusal != nil && (!c.held || c.invented != "") && len(c.dropped) == 0 && (c.refusal.Kind == Missing || c.problem() != "")
 }

@@ -248,9 +248,6 @@ func (r *Result) describe(a, solo *attempt, work *span) {
 	if s := first(a.holder.spans, func(s *span) bool { return s.Uncommitted && s.during(a.section.until()) }); s != nil {
 		r.Uncommitted = new(s.site())
 	}
-	if s := a.section.riskyCleanup(); s != nil {
-		r.Cleanup = new(s.site())
-	}
 	for _, h := range solo.holder.holds() {
 		if h.Name != r.Key && h.conditional && h.release != nil && !h.onError && !h.covers(work.began) {
 			r.Others = append(r.Others, h.Name)

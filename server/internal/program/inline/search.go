@@ -10,7 +10,6 @@ import (
 	"cmp"
 	"errors"
 	"slices"
-	"strconv"
 	"strings"
 
 	"lockstep/internal/history"
@@ -91,10 +90,10 @@ type Result struct {
 	Released    bool     // the holder deleted its key
 	NoRelease   bool     // the function leaves the key to expire
 	Others      []string // the keys of other locks that the function holds at other times
+	TTLSources  []string // the stand-ins that may decide the TTL
 	Outside     []Site   // what a refused client awaits too, and so was not taken for the work
 	Unawaited   []Site   // calls that may be promises which outlive the lock
 	Uncommitted *Site    // the await that releases the lock inside a transaction, or nil
-	Cleanup     *Site    // a call in a finally block whose error would skip the release, or nil
 	Parallel    *Site    // a Promise.all() that can reject while some of its tasks still run, or nil
 	Leaks       []Leak
 	SameToken   *Choices        // if the token is made only of stand-ins: the choices under which all clients agree on them
@@ -152,6 +151,9 @@ func Search(play Player, o Options) (*Result, error) {
 		r.refuse(solo, NotALock)
 	default:
 		err = s.contend(solo, r)
+	}
+	if err == nil && r.Verdict == Found && r.TTL > 0 {
+		r.TTLSources, err = s.ttlSources(solo)
 	}
 	r.Choices.trial, r.Choices.alone = false, false
 	return r, err
@@ -306,21 +308,6 @@ func (a *attempt) corrected() (c Choices, changed bool) {
 		}
 	}
 	return c, changed
-}
-
-// ttlUnit returns the milliseconds by which a stand-in was multiplied to give the TTL, or 0.
-func (s *section) ttlUnit(converted note) int {
-	number, _ := strconv.Atoi(converted.Text)
-	for _, unit := range ttlUnits {
-		if len(converted.Text) > 4 && s.PTTL == trace.Duration(number*unit)*trace.Millisecond {
-			return unit
-		}
-	}
-	return 0
-}
-
-func (s *section) isTTL(name string) bool {
-	return slices.ContainsFunc(s.notesOf(sites.Converted), func(n note) bool { return n.Label == name && s.ttlUnit(n) > 0 })
 }
 
 // lastRead returns the last await that found nothing in Redis, such as a job to take from a

@@ -146,16 +146,6 @@ func (s *section) floats(a *span) bool {
 	return a.Spawns || waits || awaitedElsewhere && (a.value == "stand-in" || a.value == "promise") && !s.sends(a.began, a.evaluated, s.locking)
 }
 
-// riskyCleanup returns a call of a service that precedes the release in a finally block, or nil. If it
-// throws, the release is skipped.
-func (s *section) riskyCleanup() *span {
-	release := first(s.spans, func(a *span) bool { return a.InFinally && a.during(s.until()) })
-	return first(s.spans, func(a *span) bool {
-		return release != nil && a.InFinally && a.Function == release.Function && s.covers(a.began) && a.settled < release.began &&
-			!a.Protected && s.waitsForStandIn(a.began, a.settled) && s.canThrow(a) && !responds.MatchString(a.Text)
-	})
-}
-
 // service returns db for this.db.orders.save().
 func (a *span) service() string {
 	name, _, _ := strings.Cut(strings.TrimPrefix(a.Text, "this."), ".")
