@@ -43,3 +43,18 @@ test("nothing is sent after the event loop was blocked past the TTL", async () =
   const prepare = () => Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 300);
   await assert.rejects(run(redlock, { id: "8", prepare, send }, 200), /already-expired/);
 });
+
+test("a failed attempt releases its keys before the next one", async (t) => {
+  const rivals = nodes.slice(0, 3);
+  await Promise.all(rivals.map((node) => node.set("lock:job-9", "another owner")));
+  const releaseKeys = redlock.scripts.releaseScript.hash;
+  const evalsha = nodes[4].evalsha.bind(nodes[4]);
+  // The rival gives way only after this worker has.
+  t.mock.method(nodes[4], "evalsha", (hash, ...args) => {
+    if (hash === releaseKeys) rivals.splice(0).forEach((node) => node.del("lock:job-9"));
+    return evalsha(hash, ...args);
+  });
+  const sent = t.mock.fn();
+  await run(redlock, { id: "9", prepare() {}, send: sent });
+  assert.equal(sent.mock.callCount(), 1);
+});

@@ -31,3 +31,9 @@ test("another client's lock is left alone", async () => {
   await runLocked(client, "lock:report", () => assert.fail("worked without the lock"));
   assert.equal(await client.get("lock:report"), "theirs");
 });
+
+test("a client that resends its SET still gets the tick", async () => {
+  const resending = { get: (key) => client.get(key), set: (...args) => client.set(...args).then(() => client.set(...args)) };
+  assert.equal(await claimTick(resending, "resent", new Date(0)), true);
+  assert.equal(await claimTick(resending, "resent", new Date(0)), false);
+});

@@ -90,3 +90,14 @@ test("a worker that starts on a full Redis gets past an order that always fails"
   await drained(redis);
   assert.equal(await redis.xLen("orders:dead"), 1);
 });
+
+test("new orders take turns with a backlog of abandoned ones", options, async (t) => {
+  const { pods: [a], table, redis, startPod } = await startPods(t, "streams/idempotent.mjs", { pods: 1 });
+  await redis.xGroupCreate("orders", "billing", "0", { MKSTREAM: true });
+  for (const order of [1, 2, "new"]) await a.handle("send", "", order);
+  const [{ messages }] = await redis.xReadGroup("billing", "gone", { key: "orders", id: ">" }, { COUNT: 2 });
+  await redis.xClaim("orders", "billing", "gone", 0, messages.map(({ id }) => id), { IDLE: 60_000 });
+  await startPod("B");
+  await drained(redis);
+  assert.deepEqual(table.effects, ["1", "new", "2"]);
+});

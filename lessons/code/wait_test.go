@@ -5,6 +5,8 @@ import (
 	"testing"
 	"time"
 
+	"github.com/redis/go-redis/v9"
+
 	"lockstep/internal/testenv"
 	"lockstep/server/real"
 	"lockstep/server/real/realtest"
@@ -80,4 +82,14 @@ func promoted(t *testing.T) (addr string) {
 	p.Kill()
 	realtest.Dial(t, replica.Addr()).Ask("REPLICAOF NO ONE")
 	return replica.Addr()
+}
+
+func TestWaitReleasesWhenThePoolIsFull(t *testing.T) {
+	testenv.Long(t)
+	t.Parallel()
+	rdb := redis.NewClient(&redis.Options{Addr: stalledPrimary(t), PoolSize: 1})
+	defer rdb.Close()
+	if _, ok, err := wait.Acquire(t.Context(), rdb, invoiceLock, time.Hour, time.Millisecond); ok || err != nil || get(t, rdb, invoiceLock) != "" {
+		t.Errorf("Acquire = %v, %v, and the key holds %q", ok, err, get(t, rdb, invoiceLock))
+	}
 }

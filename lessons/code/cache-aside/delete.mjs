@@ -4,7 +4,8 @@
 import { createClient } from "redis";
 import { db } from "lockstep";
 
-// The URL must follow the primary; with Sentinel, use createSentinel().
+// The URL must follow the primary. Cluster needs createCluster(), and
+// Sentinel needs createSentinel(), which can run a command twice.
 // If your TLS host requires SNI, set socket.servername.
 // Limit (failover): if the connection to the old primary stays open,
 // commands fail or hang until you restart the process.
@@ -16,8 +17,11 @@ await redis.connect();
 // part handle
 
 // Values must survive JSON: a Date comes back as a string.
-// Limit (slow work): after a slow read, or an error from db.set() or
-// DEL, an old value can stay until its TTL ends.
+// Every miss runs a query, and a missing row is always a miss.
+// Limit (slow work): after a slow read, or a write that fails or
+// crashes halfway, an old value can stay until its TTL ends.
+// So can one from a lagging database replica, or one that a failover
+// or a restart of Redis brings back.
 // Limit (frozen Redis, outage, full Redis): requests wait or fail.
 // Add timeouts, and decide what to do without the cache.
 /** @param {import("lockstep").Request} request */

@@ -5,7 +5,8 @@ import { randomUUID } from "node:crypto";
 import { createClient } from "redis";
 import { db } from "lockstep";
 
-// The URL must follow the primary; with Sentinel, use createSentinel().
+// The URL must follow the primary. Cluster needs createCluster(), and
+// Sentinel needs createSentinel(), which can run a command twice.
 // If your TLS host requires SNI, set socket.servername.
 // Limit (failover): if the connection to the old primary stays open,
 // commands fail or hang until you restart the process.
@@ -31,7 +32,10 @@ redis.call("del", KEYS[2])
 return 1`;
 
 // Values must survive JSON: a Date comes back as a string.
-// If db.set() or DEL throws, a stale value can stay for its TTL.
+// Every miss runs a query, and a missing row is always a miss.
+// If a write fails or crashes halfway, an old value stays for its TTL.
+// So can one from a lagging database replica, or one that a failover
+// or a restart of Redis brings back.
 // Limit (failed work, lost reply, SIGTERM): an unused lease stays for
 // 5 s, and until then every reader queries the table.
 // Limit (slow work): a read that takes over 5 s is never cached.

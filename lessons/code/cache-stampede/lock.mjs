@@ -3,7 +3,8 @@ import { randomUUID } from "node:crypto";
 import { db, sleep } from "lockstep";
 import { createClient } from "redis";
 
-// The URL must follow the primary; with Sentinel, use createSentinel().
+// The URL must follow the primary. Cluster needs createCluster(), and
+// Sentinel needs createSentinel(), which can run a command twice.
 // If your TLS host requires SNI, set socket.servername.
 // Limit (failover): if the connection to the old primary stays open,
 // commands fail or hang until you restart the process.

@@ -2,7 +2,8 @@
 import { db } from "lockstep";
 import { createClient } from "redis";
 
-// The URL must follow the primary; with Sentinel, use createSentinel().
+// The URL must follow the primary. Cluster needs createCluster(), and
+// Sentinel needs createSentinel(), which can run a command twice.
 // If your TLS host requires SNI, set socket.servername.
 // Limit (failover): if the connection to the old primary stays open,
 // commands fail or hang until you restart the process.
@@ -24,6 +25,8 @@ const DELTA_MS = 200; // how long a rebuild takes
 const BETA = 1; // a higher value refreshes earlier
 
 // It does not protect an empty cache: every miss runs the query.
+// Limit (slow work): if a query takes longer than DELTA_MS, many
+// requests run it at once.
 // Nothing here handles writes: an old value stays until it expires.
 // Values must survive JSON: a Date comes back as a string.
 // Limit (frozen Redis, outage, full Redis): requests wait or fail.

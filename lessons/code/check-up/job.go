@@ -59,9 +59,10 @@ type Job struct {
 
 // Run runs a job under a lock with the given TTL.
 //
-// A node that loses its key in a restart or an eviction votes again.
+// After a restart, an eviction or a clock jump, a node can vote twice.
 // Limit (closed connection, lost reply, SIGTERM): the keys can stay
 // until their TTL ends.
+// Any other error, cancellation or crash can have the same effect.
 // Limit (frozen Redis): it waits through 32 tries, or until ctx ends.
 func Run(
 	ctx context.Context, rs *redsync.Redsync, j Job, ttl time.Duration,

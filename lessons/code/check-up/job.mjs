@@ -2,6 +2,7 @@
 
 // part setup
 
+import { setTimeout as sleep } from "node:timers/promises";
 import Redis from "ioredis";
 import Redlock from "redlock";
 
@@ -15,19 +16,33 @@ export const nodes = urls.split(",").map((url) =>
     maxRetriesPerRequest: 0,
     socketTimeout: 3000, // replaces a connection that has gone silent
   }).on("error", (err) => console.error("Redis:", err.message)));
-export const redlock = new Redlock(nodes);
+export const redlock = new Redlock(nodes, { retryCount: 0 });
 
 // end
 
 // part job
 
+// The library's own retries keep the keys of a failed attempt, so two
+// workers can block each other. Retry outside it instead.
+async function acquire(redlock, key, ttl) {
+  for (let attempt = 0; ; attempt++) {
+    try {
+      return await redlock.acquire([key], ttl);
+    } catch (err) {
+      if (attempt === 10) throw err;
+    }
+    await sleep(100 + Math.random() * 200);
+  }
+}
+
 // job is your own code, with an id, prepare() and send().
-// A node that loses its key in a restart or an eviction votes again.
+// After a restart, an eviction or a clock jump, a node can vote twice.
 // Limit (closed connection, lost reply, SIGTERM): the keys can stay
 // until their TTL ends.
+// Any other error, timeout or crash can have the same effect.
 // Limit (frozen Redis): with its retries, it waits for up to 30 s.
 export async function run(redlock, job, ttl = 10_000) {
-  let lock = await redlock.acquire([`lock:job-${job.id}`], ttl);
+  let lock = await acquire(redlock, `lock:job-${job.id}`, ttl);
   try {
     const message = await job.prepare(); // the slow part
 
@@ -38,7 +53,7 @@ export async function run(redlock, job, ttl = 10_000) {
     await job.send(`job:${job.id}`, message);
   } finally {
     // If the release fails, the keys expire with their TTL.
-    await redlock.release(lock, { retryCount: 0 }).catch((err) => {
+    await redlock.release(lock).catch((err) => {
       console.warn("lock expired or release failed:", err.message);
     });
   }

@@ -23,6 +23,7 @@ type Work func(tx pgx.Tx) error
 // unless its max_prepared_statements is above 0.
 // A failover to an asynchronous standby can undo a commit. At a
 // stricter level than READ COMMITTED, retry after error 40001.
+// Work that hangs keeps its connection, and can exhaust the pool.
 func Transaction(
 	ctx context.Context, db *pgxpool.Pool, work Work,
 ) error {
@@ -119,6 +120,7 @@ func TryWithLock(
 // return. A closed connection frees the lock up to 1 s before that,
 // a silent failover up to 6 s. A pause of 10 s also loses the lock.
 // A job that hangs keeps the lock.
+// After an error, the job may have run in part or completely.
 // Each job occupies one connection, so size the pool for that.
 //
 // Limit (frozen database): it waits, unless ctx has a deadline.
@@ -163,10 +165,10 @@ func beat(ctx context.Context, tx pgx.Tx, done <-chan struct{}) error {
 
 // part conditional
 
-// Sell sells one item, and reports false if none is left.
+// Sell sells one item, and reports false if it is sold out or unknown.
 //
 // It waits for as long as another transaction has locked the row.
-// After a connection error, the item may have been sold.
+// After a timeout or a connection error, the item may have been sold.
 // Limit (frozen database): it waits, unless ctx has a deadline.
 func Sell(ctx context.Context, db *pgxpool.Pool, id int) (bool, error) {
 	tag, err := db.Exec(ctx, `UPDATE stock SET quantity = quantity - 1

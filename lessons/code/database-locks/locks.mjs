@@ -25,6 +25,7 @@ pool.on("connect", (client) => client.on("error", report));
  * Runs work in a transaction. Use tx for every query, never pool.
  * A failover to an asynchronous standby can undo a commit. At a
  * stricter level than READ COMMITTED, retry after error 40001.
+ * Work that hangs keeps its connection, and can exhaust the pool.
  * @template T
  * @param {(tx: Tx) => Promise<T>} work
  */
@@ -66,6 +67,8 @@ export async function transaction(work) {
 // PostgreSQL rolls back a debit that spends 5 s outside SQL. After a
 // connection error, the charge may have committed; call it again.
 // Limit (frozen database): it waits, unless pool has a query_timeout.
+// Also set a shorter statement_timeout, or a query that you give up
+// on keeps its server connection, and can still commit.
 /**
  * Charges an invoice once, and returns whether this call did.
  * @param {number} id
@@ -92,6 +95,8 @@ export function charge(id, debit) {
 // Limit (closed connection): the lock ends, and work is not told. Only
 // its writes through tx are safe; use runJob() for anything else.
 // Limit (frozen database): it waits, unless pool has a query_timeout.
+// Also set a shorter statement_timeout, or a query that you give up
+// on keeps its server connection, and can still commit.
 /**
  * Runs work unless the lock is held, and returns whether it ran.
  * @param {number} key
@@ -127,6 +132,7 @@ export function tryWithLock(key, work) {
  * A closed connection frees the lock up to 1 s before that,
  * a silent failover up to 6 s. A pause of 10 s also loses the lock.
  * A job that hangs keeps the lock.
+ * After an error, the job may have run in part or completely.
  * Each job occupies one connection, so size the pool for that.
  * @param {number} key
  * @param {(signal: AbortSignal) => Promise<unknown>} job
@@ -160,10 +166,12 @@ export function runJob(key, job) {
 // part conditional
 
 // It waits for as long as another transaction has locked the row.
-// After a connection error, the item may have been sold.
+// After a timeout or a connection error, the item may have been sold.
 // Limit (frozen database): it waits, unless pool has a query_timeout.
+// Also set a shorter statement_timeout, or a query that you give up
+// on keeps its server connection, and can still commit.
 /**
- * Sells one item, and returns false if none is left.
+ * Sells one item, and returns false if it is sold out or unknown.
  * @param {number} id
  */
 export async function sell(id) {

@@ -18,7 +18,7 @@ import (
 // client fails fast when Redis is down.
 func NewClient(addr string) *redis.Client {
 	// The URL must follow the primary. With Sentinel, use
-	// redis.NewFailoverClient.
+	// redis.NewFailoverClient. Neither client supports Redis Cluster.
 	url := cmp.Or(os.Getenv("REDIS_URL"), "redis://"+addr)
 	options, err := redis.ParseURL(url)
 	if err != nil {
@@ -57,7 +57,9 @@ func release(
 // is already rebuilding it. rebuild renders and stores the page.
 //
 // Limit (lost reply, SIGTERM): the key stays until its TTL ends.
-// Limit (fail-closed): while Redis is down, every worker rebuilds.
+// Any other error, cancellation or crash can have the same effect.
+// Limit (fail-closed): after any Redis error or timeout, even one that
+// a paused process causes, every worker rebuilds.
 // Limit (slow work): after 30 s, another worker rebuilds the page too.
 func Refresh(
 	ctx context.Context, rdb *redis.Client, name, stale string,

@@ -5,7 +5,8 @@
 import { randomUUID } from "node:crypto";
 import Redis from "ioredis";
 
-// The URL must follow the primary; with Sentinel, set sentinels.
+// The URL must follow the primary. Sentinel needs the sentinels option,
+// and Redis Cluster needs Redis.Cluster.
 // If your TLS host requires SNI, set tls.servername.
 // Fail fast. By default, commands wait for Redis to come back.
 export const client = new Redis(process.env.REDIS_URL, {
@@ -30,7 +31,9 @@ return 0`;
 // Rebuilds a page, or returns the stale copy if another worker is
 // already rebuilding it. rebuild() renders and stores the page.
 // Limit (lost reply, SIGTERM): the key stays until its TTL ends.
-// Limit (fail-closed): while Redis is down, every worker rebuilds.
+// Any other error, timeout or crash can have the same effect.
+// Limit (fail-closed): after any Redis error or timeout, even one that
+// a paused process causes, every worker rebuilds.
 // Limit (slow work): after 30 s, another worker rebuilds the page too.
 export async function refresh(client, name, stale, rebuild) {
   const key = `lock:${name}`;

@@ -20,6 +20,7 @@ public record FencedReport(StringRedisTemplate redis) {
   // spring.data.redis.timeout, which is 60 s by default.
   // Leave its transaction support off, or commands run at the commit.
   // The URL must follow the primary, as a redis-sentinel:// URL does.
+  // Redis Cluster needs a RedisClusterConfiguration.
   // Limit (failover): if the connection to the old primary stays open,
   // commands fail until you restart the process.
   public static StringRedisTemplate connect() {
@@ -124,6 +125,7 @@ public record FencedReport(StringRedisTemplate redis) {
   // If Redis loses the counter, tokens are stale until it catches up.
   // Limit (failover): the client can need a restart, as its setup says.
   // Limit (SIGTERM, lost reply): the key can stay until its TTL ends.
+  // Any other error, interrupt or crash can have the same effect.
   public boolean update(UnaryOperator<String> change) {
     Lock lock = acquire(Duration.ofSeconds(10)).orElse(null);
     if (lock == null) {

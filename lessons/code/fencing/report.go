@@ -18,7 +18,7 @@ import (
 // NewClient connects to REDIS_URL, or else to addr (host:port).
 func NewClient(addr string) *redis.Client {
 	// The URL must follow the primary. With Sentinel, use
-	// redis.NewFailoverClient.
+	// redis.NewFailoverClient. Neither client supports Redis Cluster.
 	url := cmp.Or(os.Getenv("REDIS_URL"), "redis://"+addr)
 	options, err := redis.ParseURL(url)
 	if err != nil {
@@ -145,6 +145,7 @@ func release(
 // can lose writes, or the highest token and with it the protection.
 // If Redis loses the counter, tokens are stale until it catches up.
 // Limit (lost reply, SIGTERM): the key stays until its TTL ends.
+// Any other error, cancellation or crash can have the same effect.
 func Append(ctx context.Context, rdb *redis.Client, line string) error {
 	owner, fence, err := Acquire(ctx, rdb, 10*time.Second)
 	if err != nil {

@@ -5,7 +5,8 @@
 import { randomUUID } from "node:crypto";
 import { createClient } from "redis";
 
-// The URL must follow the primary; with Sentinel, use createSentinel().
+// The URL must follow the primary. Cluster needs createCluster(), and
+// Sentinel needs createSentinel(), which can run a command twice.
 // If your TLS host requires SNI, set socket.servername.
 // Limit (failover): if the connection to the old primary stays open,
 // commands fail or hang until you restart the process.
@@ -110,6 +111,7 @@ return 0`;
 // If Redis loses the counter, tokens are stale until it catches up.
 // Limit (failover): the client can need a restart, as its setup says.
 // Limit (outage, lost reply, SIGTERM): the key stays for its TTL.
+// Any other error, timeout or crash can have the same effect.
 export async function append(client, line) {
   const lock = await acquire(client, 10_000);
   if (lock === null) return false;

@@ -89,6 +89,7 @@ func Acquire(
 
 // Work calls work with a context that expires with the lease, then
 // releases the lock. It reports whether the lock had already expired.
+// A context cannot stop a write that a pause or the network delays.
 func Work(
 	ctx context.Context, rdb redis.Cmdable, l Lease,
 	work func(context.Context) error,
@@ -116,13 +117,14 @@ func Work(
 // Run calls work while holding the lock. It connects to REDIS_URL,
 // or else to addr (host:port).
 //
-// A failover, a restart or an eviction can lose the key early.
+// A failover, restart, eviction or clock jump can end the lock early.
 // Limit (lost reply, SIGTERM): the key stays until its TTL ends.
+// Any other error, cancellation or crash can have the same effect.
 func Run(
 	ctx context.Context, addr string, work func(context.Context) error,
 ) error {
 	// The URL must follow the primary. With Sentinel, use
-	// redis.NewFailoverClient.
+	// redis.NewFailoverClient. Neither client supports Redis Cluster.
 	url := cmp.Or(os.Getenv("REDIS_URL"), "redis://"+addr)
 	options, err := redis.ParseURL(url)
 	if err != nil {

@@ -5,7 +5,8 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { createClient } from "redis";
 
 // Connects to localhost:6379 if REDIS_URL is not set.
-// The URL must follow the primary; with Sentinel, use createSentinel().
+// The URL must follow the primary. Cluster needs createCluster(), and
+// Sentinel needs createSentinel(), which can run a command twice.
 // If your TLS host requires SNI, set socket.servername.
 // Limit (failover): if the connection to the old primary stays open,
 // commands fail or hang until you restart the process.
@@ -74,6 +75,7 @@ export async function acquire(client, key, { ttl, wait = 0 }) {
 
 // Runs task, then releases the lock. The task calls timeLeft() before
 // each side effect and uses the result as that call's timeout.
+// A pause after the check can still make a write arrive too late.
 export async function withLease(client, lease, task) {
   function timeLeft() {
     // Read the clock: timers don't fire on a blocked event loop.
@@ -94,8 +96,9 @@ export async function withLease(client, lease, task) {
 
 // part usage
 
-// A failover, a restart or an eviction can lose the key early.
+// A failover, restart, eviction or clock jump can end the lock early.
 // Limit (lost reply, SIGTERM): the key stays until its TTL ends.
+// Any other error, timeout or crash can have the same effect.
 const key = "lock:stock-7";
 const lease = await acquire(client, key, { ttl: 6000, wait: 1000 });
 await withLease(client, lease, async (timeLeft) => {

@@ -21,7 +21,7 @@ import (
 // NewClient connects to REDIS_URL, or else to addr (host:port).
 func NewClient(addr string) *redis.Client {
 	// The URL must follow the primary. With Sentinel, use
-	// redis.NewFailoverClient.
+	// redis.NewFailoverClient. Neither client supports Redis Cluster.
 	url := cmp.Or(os.Getenv("REDIS_URL"), "redis://"+addr)
 	options, err := redis.ParseURL(url)
 	if err != nil {
@@ -163,12 +163,14 @@ func (w *Worker) pay(
 }
 
 // Charge charges an invoice once. The lock only saves work.
+// After an error or a crash, the card may be charged; call it again.
 //
 // A database failover that loses the payment's row loses its
 // idempotency key and can charge twice, so replicate synchronously.
 // Never change, cancel or reopen an invoice that has a payment: this
 // code would mark it paid with that payment, or never resolve it.
 // Limit (lost reply, SIGTERM): the key stays until its TTL ends.
+// Any other error, cancellation or crash can have the same effect.
 // Limit (frozen database): it waits, unless ctx has a deadline.
 func (w *Worker) Charge(
 	ctx context.Context, invoice string, cents int,

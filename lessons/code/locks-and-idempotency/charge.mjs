@@ -5,7 +5,8 @@
 import { randomUUID } from "node:crypto";
 import { createClient } from "redis";
 
-// The URL must follow the primary; with Sentinel, use createSentinel().
+// The URL must follow the primary. Cluster needs createCluster(), and
+// Sentinel needs createSentinel(), which can run a command twice.
 // If your TLS host requires SNI, set socket.servername.
 // Limit (failover): if the connection to the old primary stays open,
 // commands fail or hang until you restart the process.
@@ -101,12 +102,16 @@ async function pay({ payments, provider }, invoice, cents) {
 }
 
 // billing is { payments, provider }. The lock only saves work.
+// After an error or a crash, the card may be charged; call it again.
 // A database failover that loses the payment's row loses its
 // idempotency key and can charge twice, so replicate synchronously.
 // Never change, cancel or reopen an invoice that has a payment: this
 // code would mark it paid with that payment, or never resolve it.
 // Limit (outage, lost reply, SIGTERM): the key stays for its TTL.
+// Any other error, timeout or crash can have the same effect.
 // Limit (frozen database): it waits, unless db has a query_timeout.
+// Also set a shorter statement_timeout, or a query that you give up
+// on keeps its server connection, and can still commit.
 export async function charge(client, billing, invoice, cents) {
   const key = `lock:invoice-${invoice}`;
   const token = randomUUID();

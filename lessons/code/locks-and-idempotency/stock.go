@@ -21,7 +21,7 @@ var (
 
 // Sell sells one item without a lock. Retry after ErrLate.
 // A failover or a restart can undo sales, which are then made again.
-// After a connection error, the item may have been sold.
+// After a timeout or a connection error, the item may have been sold.
 // Create rdb with NewClient from the previous sample.
 // Limit (failover): if the connection to the old primary stays open,
 // sales can fail until you restart the process.

@@ -5,7 +5,8 @@
 import { WatchError, createClientPool } from "redis";
 
 // WATCH applies to a connection, so each sale borrows its own.
-// The URL must follow the primary; with Sentinel, use createSentinel().
+// The URL must follow the primary. With Sentinel or Redis Cluster,
+// you must find the primary of the key yourself.
 // If your TLS host requires SNI, set socket.servername.
 // Limit (failover): if the connection to the old primary stays open,
 // commands fail or hang until you restart the process.
@@ -22,8 +23,8 @@ export class ConflictError extends Error {}
 
 // Sells one item without a lock. Retry after a ConflictError.
 // A failover or a restart can undo sales, which are then made again.
-// After a connection error, the item may have been sold.
-// Limit (frozen Redis, outage): a sale waits until Redis answers.
+// After a timeout or a connection error, the item may have been sold.
+// Limit (frozen Redis, outage): a sale waits for Redis, or fails.
 export async function sell(pool, key) {
   await pool.execute(async (client) => {
     await client.watch(key);

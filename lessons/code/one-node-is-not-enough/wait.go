@@ -82,6 +82,7 @@ func Acquire(
 		return token, true, nil
 	}
 	// A failed WAIT does not roll back the SET.
+	conn.Close() // or a full pool has no connection for the release
 	release(ctx, rdb, key, token)
 	return "", false, err
 }
@@ -110,15 +111,16 @@ func confirm(
 // Run calls work while holding the lock. It connects to REDIS_URL,
 // or else to addr (host:port).
 //
-// A failover, a restart or an eviction can lose the key early.
+// A failover, restart, eviction or clock jump can end the lock early.
 // Limit (closed connection, lost reply, SIGTERM): the key can stay
 // until its TTL ends.
+// Any other error, cancellation or crash can have the same effect.
 // Limit (slow work): after 30 s, another client can get the lock.
 func Run(
 	ctx context.Context, addr string, work func(context.Context) error,
 ) error {
 	// The URL must follow the primary. With Sentinel, use
-	// redis.NewFailoverClient.
+	// redis.NewFailoverClient. Neither client supports Redis Cluster.
 	url := cmp.Or(os.Getenv("REDIS_URL"), "redis://"+addr)
 	options, err := redis.ParseURL(url)
 	if err != nil {

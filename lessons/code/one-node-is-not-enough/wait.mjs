@@ -5,7 +5,8 @@ import { createClient } from "redis";
 
 // WAIT blocks its connection, so give the lock its own client.
 // Calls that share one can time out behind a WAIT, and leave keys.
-// The URL must follow the primary; with Sentinel, use createSentinel().
+// The URL must follow the primary. With Sentinel or Redis Cluster,
+// you must find the primary of the key yourself.
 // If your TLS host requires SNI, set socket.servername.
 // Limit (failover): if the connection to the old primary stays open,
 // commands fail or hang until you restart the process.
@@ -84,9 +85,10 @@ async function confirm(client, timeout) {
 
 // part usage
 
-// A failover, a restart or an eviction can lose the key early.
+// A failover, restart, eviction or clock jump can end the lock early.
 // Limit (closed connection, lost reply, SIGTERM): the key can stay
 // until its TTL ends.
+// Any other error, timeout or crash can have the same effect.
 // Limit (slow work): after 30 s, another client can get the lock.
 const key = "lock:stock-7";
 const token = await acquire(client, key, 30_000, 1000);

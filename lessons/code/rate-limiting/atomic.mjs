@@ -4,7 +4,8 @@
 import { createClient } from "redis";
 import { db } from "lockstep";
 
-// The URL must follow the primary; with Sentinel, use createSentinel().
+// The URL must follow the primary. Cluster needs createCluster(), and
+// Sentinel needs createSentinel(), which can run a command twice.
 // If your TLS host requires SNI, set socket.servername.
 // Limit (failover): if the connection to the old primary stays open,
 // every call is admitted until you restart the process.
@@ -36,6 +37,8 @@ function failOpen(admitted) {
 
 // part handle
 
+// A failover, a restart or an eviction can reset the count.
+// The end of one window and the start of the next admit up to 20 calls.
 /** @param {import("lockstep").Request} request */
 export async function handle({ key }) {
   const admitted = redis

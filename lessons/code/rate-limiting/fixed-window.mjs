@@ -34,6 +34,8 @@ function failOpen(admitted) {
 
 // Needs the client and failOpen() from atomic.mjs.
 // Pods whose clocks differ count in different windows.
+// The end of one window and the start of the next admit up to 20 calls.
+// A failover, restart, eviction or clock jump can upset the count.
 // Limit (failover): it can admit every call until you restart it.
 /** @param {import("lockstep").Request} request */
 export async function handle({ key }) {

@@ -33,6 +33,7 @@ function failOpen(admitted) {
 // part handle
 
 // Needs the client and failOpen() from atomic.mjs.
+// The count is an estimate, so a burst can exceed 10 calls in a second.
 const ADMIT = `
 local time = redis.call("time")
 local now = time[1] * 1000 + math.floor(time[2] / 1000)
@@ -54,6 +55,7 @@ return 1`;
 
 // Use a new key prefix if you change the algorithm: a key of another
 // type causes an error, which admits the call.
+// A failover, restart, eviction or clock jump can upset the count.
 // Limit (failover): it can admit every call until you restart it.
 /** @param {import("lockstep").Request} request */
 export async function handle({ key }) {

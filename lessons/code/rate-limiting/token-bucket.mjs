@@ -49,6 +49,7 @@ return 1`;
 
 // Use a new key prefix if you change the algorithm: a key of another
 // type causes an error, which admits the call.
+// A failover, restart, eviction or clock jump can upset the count.
 // Limit (failover): it can admit every call until you restart it.
 /** @param {import("lockstep").Request} request */
 export async function handle({ key }) {

@@ -58,16 +58,20 @@ var ErrBusy = errors.New("the lock is already held")
 //
 // A failover, a restart or an eviction can lose the lock early, and set
 // the counter back, so that tokens are issued again.
+// Each id keeps its counter forever, so Redis needs memory for that.
+// While its slot moves to another node, acquiring can fail.
 // Limit (slow work): the lock expires after ttl, so the resource must
 // check the fencing token.
 // Limit (lost reply, SIGTERM): the key stays until its TTL ends.
+// Any other error, cancellation or crash can have the same effect.
 func Acquire(
 	ctx context.Context, rdb *redis.ClusterClient,
 	id string, ttl time.Duration,
 ) (fence int64, release func(context.Context) error, err error) {
 	ctx, cancel := context.WithTimeout(ctx, 3*time.Second)
 	defer cancel()
-	// The hash tag {id} puts both keys in one slot, unless id is empty.
+	// The hash tag {id} puts both keys in one slot. An id that is empty
+	// or starts with } fails with CROSSSLOT.
 	keys := []string{"lock:{" + id + "}", "fence:{" + id + "}"}
 	owner := rand.Text()
 	fence, err = acquireScript.Run(

@@ -59,15 +59,19 @@ return 0`;
 
 // A failover, a restart or an eviction can lose the lock early, and set
 // the counter back, so that tokens are issued again.
+// Each id keeps its counter forever, so Redis needs memory for that.
+// While its slot moves to another node, acquiring can fail.
 // Limit (slow work): the lock expires after ttl, so the resource must
 // check the fencing token.
 // Limit (outage, lost reply, SIGTERM): the key stays for its TTL.
+// Any other error, timeout or crash can have the same effect.
 /**
  * Returns null if the lock is already held. Release it in finally.
  * @param {string} id @param {number} ttl
  */
 export async function acquire(id, ttl) {
-  // The hash tag {id} puts both keys in one slot, unless id is empty.
+  // The hash tag {id} puts both keys in one slot. An id that is empty
+  // or starts with } fails with CROSSSLOT.
   const keys = [`lock:{${id}}`, `fence:{${id}}`];
   const owner = randomUUID();
   const fence = await withTimeout(

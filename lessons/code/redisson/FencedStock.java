@@ -22,9 +22,12 @@ public record FencedStock(RedissonClient redisson, JdbcTemplate db) {
   // A call can hang if the client shuts down while it waits.
   // Limit (SIGTERM, lost reply, full Redis): the key can stay until
   // its TTL ends.
+  // Any other error, timeout or crash can have the same effect.
   // Limit (failover): the Redis client can fail until you restart it.
   // Limit (frozen database): it waits until JDBC's socketTimeout,
   // which is off by default.
+  // Also set a shorter statement_timeout, or a query that you give up
+  // on keeps its server connection, and can still commit.
   public boolean update(int item, IntUnaryOperator change) {
     // As in Locks.run(). The RFencedLock interface takes no owner.
     var lock = (RedissonFencedLock)

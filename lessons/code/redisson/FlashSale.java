@@ -32,11 +32,14 @@ public class FlashSale {
   // unless orders has UNIQUE (item, buyer).
   // Limit (SIGTERM, lost reply, full Redis): the key can stay until
   // its TTL ends.
+  // Any other error, timeout or crash can have the same effect.
   // Limit (slow work): if renewals fail for 30 s, the lock expires
   // and the work is not told.
   // Limit (failover): the Redis client can fail until you restart it.
   // Limit (frozen database): it waits until JDBC's socketTimeout,
   // which is off by default.
+  // Also set a shorter statement_timeout, or a query that you give up
+  // on keeps its server connection, and can still commit.
   @Transactional(propagation = Propagation.NEVER)
   public boolean buy(int item, String buyer) {
     return locks.run("lock:stock-" + item,

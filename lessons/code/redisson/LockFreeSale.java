@@ -37,6 +37,8 @@ public record LockFreeSale(
   // Limit (failover): the Redis client can fail until you restart it.
   // Limit (frozen database): it waits until JDBC's socketTimeout,
   // which is off by default.
+  // Also set a shorter statement_timeout, or a query that you give up
+  // on keeps its server connection, and can still commit.
   public boolean buy(int item, String buyer) {
     var keys = List.of("stock:{" + item + "}", "buyers:{" + item + "}");
     return redis.execute(RESERVE, keys, buyer) && tx.execute(status -> {

@@ -31,6 +31,7 @@ public class Locks {
 
   // The URL needs a port, and must follow the primary; with Sentinel,
   // call useSentinelServers(). An ACL user needs &redisson_* channels.
+  // Redis Cluster needs useClusterServers().
   // Limit (failover): if the connection to the old primary stays open,
   // calls can fail until you restart the process.
   public static RedissonClient connect(String url) {
@@ -49,11 +50,14 @@ public class Locks {
   // part lock
 
   // Returns false, without working, if it gets no lock within 2 s.
+  // It throws if Redis fails, or if threads wait for more keys than
+  // the client has subscriptions (see subscriptionsPerConnection).
   // It is not reentrant: a nested call for the same key is refused.
   // Work that hangs keeps the lock, so give it its own timeouts.
-  // A failover, a restart or an eviction can lose the key early.
+  // A failover, restart, eviction or clock jump can end the lock early.
   // Limit (SIGTERM, lost reply, full Redis): the key can stay until
   // its TTL ends.
+  // Any other error, timeout or crash can have the same effect.
   // Limit (slow work): if renewals fail for 30 s, the lock expires
   // and the work is not told.
   public boolean run(String key, Runnable work) {

@@ -68,6 +68,7 @@ func nodeURLs(addrs []string) []string {
 // part lock
 
 // Lock makes one attempt. A validity of zero means that it failed.
+// A node that fails or times out counts as busy.
 func (r *Redlock) Lock(
 	ctx context.Context, key string, ttl time.Duration,
 ) (token string, validity time.Duration) {
@@ -142,9 +143,11 @@ func (r *Redlock) each(
 
 // Run connects to Redis and calls work while holding the lock.
 //
-// A node that loses its key in a restart or an eviction votes again.
+// After a restart, an eviction or a clock jump, a node can vote twice.
+// A context cannot stop a write that a pause or the network delays.
 // Limit (closed connection, lost reply, SIGTERM): the keys can stay
 // until their TTL ends.
+// Any other error, cancellation or crash can have the same effect.
 func Run(
 	ctx context.Context, addrs []string, work func(context.Context) error,
 ) error {

@@ -50,6 +50,7 @@ async function onEveryNode(nodes, timeout, command) {
 // part lock
 
 // Makes one attempt. Returns { token, validity }, or null.
+// A node that fails, or needs more than timeout ms, counts as busy.
 export async function acquire(nodes, key, ttl, timeout = 50) {
   if (!(ttl >= 1)) throw new Error("ttl must be at least 1 ms");
   const token = randomUUID();
@@ -93,9 +94,10 @@ async function deleteKeys(nodes, key, token, timeout) {
 
 // part usage
 
-// A node that loses its key in a restart or an eviction votes again.
+// After a restart, an eviction or a clock jump, a node can vote twice.
 // Limit (closed connection, lost reply, SIGTERM): the keys can stay
 // until their TTL ends.
+// Any other error, timeout or crash can have the same effect.
 // Limit (slow work): nothing stops work that outlasts lock.validity.
 const nodes = await connect(
   (process.env.REDIS_URLS ?? process.env.REDIS_URL)?.split(",") ??

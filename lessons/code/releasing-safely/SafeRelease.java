@@ -18,6 +18,7 @@ public record SafeRelease(StringRedisTemplate redis) {
   // spring.data.redis.timeout, which is 60 s by default.
   // Leave its transaction support off, or commands run at the commit.
   // The URL must follow the primary, as a redis-sentinel:// URL does.
+  // Redis Cluster needs a RedisClusterConfiguration.
   // Limit (failover): if the connection to the old primary stays open,
   // commands fail until you restart the process.
   public static StringRedisTemplate connect() {
@@ -54,9 +55,10 @@ public record SafeRelease(StringRedisTemplate redis) {
   // part usage
 
   // Returns false, without working, if the lock is held.
-  // A failover, a restart or an eviction can lose the key early.
+  // A failover, restart, eviction or clock jump can end the lock early.
   // Limit (slow work): after 10 s, another client can get the lock.
   // Limit (SIGTERM, lost reply): the key can stay until its TTL ends.
+  // Any other error, interrupt or crash can have the same effect.
   public boolean run(Runnable work) {
     String key = "lock:stock-7";
     String token = UUID.randomUUID().toString();

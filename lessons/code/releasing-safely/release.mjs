@@ -4,7 +4,8 @@ import { randomUUID } from "node:crypto";
 import { createClient } from "redis";
 
 // Connects to localhost:6379 if REDIS_URL is not set.
-// The URL must follow the primary; with Sentinel, use createSentinel().
+// The URL must follow the primary. Cluster needs createCluster(), and
+// Sentinel needs createSentinel(), which can run a command twice.
 // If your TLS host requires SNI, set socket.servername.
 // Limit (failover): if the connection to the old primary stays open,
 // commands fail or hang until you restart the process.
@@ -57,8 +58,9 @@ export async function delex(client, key, token) {
 
 // part usage
 
-// A failover, a restart or an eviction can lose the key early.
+// A failover, restart, eviction or clock jump can end the lock early.
 // Limit (outage, lost reply, SIGTERM): the key stays for its TTL.
+// Any other error, timeout or crash can have the same effect.
 // Limit (slow work): after 10 s, another client can get the lock.
 const key = "lock:stock-7";
 const token = randomUUID();

@@ -45,6 +45,7 @@ func setOnce(
 
 // ClaimTick claims the tick that was scheduled for due.
 // The key is never released: it records that the tick is taken.
+// It expires after a day, and a replay then runs the tick again.
 func ClaimTick(
 	ctx context.Context, rdb redis.Cmdable, job string, due time.Time,
 ) (bool, error) {
@@ -73,10 +74,10 @@ var stopping atomic.Bool
 // RunLocked runs work under the lock, or returns nil if it is held.
 // SIGTERM or a lost lock cancels its context; the work must then end.
 // A job that hangs keeps the lock; a long pause can still lose it.
-// So can a failover, a restart or an eviction, and two jobs can then
-// overlap until the next renewal, up to 10 s later.
+// So can a failover, restart, eviction or clock jump, and two jobs can
+// then overlap for up to 25 s, until this one is told to stop.
 //
-// After SIGINT or a failed release, the key stays for its TTL.
+// After SIGINT, a crash or an error, the key can stay for its TTL.
 // Limit (lost reply): after a timeout, the key can stay for its TTL.
 func RunLocked(
 	ctx context.Context, rdb redis.Cmdable, key string,
@@ -167,7 +168,7 @@ func Run(
 	ctx context.Context, addr string, work func(context.Context) error,
 ) error {
 	// The URL must follow the primary. With Sentinel, use
-	// redis.NewFailoverClient.
+	// redis.NewFailoverClient. Neither client supports Redis Cluster.
 	url := cmp.Or(os.Getenv("REDIS_URL"), "redis://"+addr)
 	options, err := redis.ParseURL(url)
 	if err != nil {

@@ -4,7 +4,8 @@ import { randomUUID } from "node:crypto";
 import { createClient } from "redis";
 
 // Connects to localhost:6379 if REDIS_URL is not set.
-// The URL must follow the primary; with Sentinel, use createSentinel().
+// The URL must follow the primary. Cluster needs createCluster(), and
+// Sentinel needs createSentinel(), which can run a command twice.
 // If your TLS host requires SNI, set socket.servername.
 // Limit (failover): if the connection to the old primary stays open,
 // commands fail or hang until you restart the process.
@@ -35,6 +36,7 @@ function withTimeout(promise, ms = 1000) {
 /**
  * Claims the tick that was scheduled for `due`. The key is never
  * released: it records that the tick is taken.
+ * It expires after a day, and a replay then runs the tick again.
  * @param {Client} client
  * @param {string} job
  * @param {Date} due
@@ -44,11 +46,13 @@ export async function claimTick(client, job, due) {
   const key = `cron:${job}:${due.getTime()}`;
   const token = randomUUID();
   const reply = client.set(key, token, { NX: true, PX: 86_400_000 });
+  // The SET may have been applied, and only its reply lost.
+  const isOurs = async () =>
+    (await withTimeout(client.get(key))) === token;
   try {
-    return (await withTimeout(reply)) !== null;
+    return (await withTimeout(reply)) !== null || (await isOurs());
   } catch (err) {
-    // The SET may have been applied, and only its reply lost.
-    if ((await withTimeout(client.get(key))) === token) return true;
+    if (await isOurs()) return true;
     throw err;
   }
 }
@@ -57,6 +61,7 @@ export async function claimTick(client, job, due) {
 
 // part shutdown
 
+// Needs the client from the previous sample, without its destroy().
 const RELEASE = `
 if redis.call("get", KEYS[1]) == ARGV[1] then
   return redis.call("del", KEYS[1])
@@ -85,9 +90,9 @@ process.on("SIGTERM", async () => {
  * Runs work(signal) under the lock, unless it is held. SIGTERM or a
  * lost lock aborts the signal, and the work must then return.
  * A job that hangs keeps the lock; a long pause can still lose it.
- * So can a failover, a restart or an eviction, and two jobs can then
- * overlap until the next renewal, up to 10 s later.
- * After SIGINT or a failed release, the key stays for its TTL.
+ * So can a failover, restart, eviction or clock jump, and two jobs can
+ * then overlap for up to 25 s, until this one is told to stop.
+ * After SIGINT, a crash or an error, the key can stay for its TTL.
  * Limit (failover): the client can need a restart, as its setup says.
  * @param {Client} client
  * @param {string} key

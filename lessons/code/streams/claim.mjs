@@ -4,7 +4,8 @@ import { createClient } from "redis";
 
 const MIN_IDLE_MS = 500; // in production, well above the slowest job
 
-// The URL must follow the primary; with Sentinel, use createSentinel().
+// The URL must follow the primary. Cluster needs createCluster(), and
+// Sentinel needs createSentinel(), which can run a command twice.
 // If your TLS host requires SNI, set socket.servername.
 // Limit (failover): if the connection to the old primary stays open,
 // commands fail or hang until you restart the process.
@@ -17,6 +18,7 @@ await redis.connect();
 // Limit (non-string values): the worker gets a string, so send an ID.
 // Limit (frozen Redis): requests and workers wait until it answers.
 // Limit (full Redis): requests fail until you trim the stream.
+// Trim only acknowledged entries, because the others would be lost.
 /** @param {import("lockstep").Request} request */
 export async function handle({ value }) {
   return redis.xAdd("orders", "*", { order: String(value) });

@@ -5,7 +5,8 @@ import { createClient } from "redis";
 const MIN_IDLE_MS = 500; // in production, well above the slowest job
 const MAX_DELIVERIES = 5;
 
-// The URL must follow the primary; with Sentinel, use createSentinel().
+// The URL must follow the primary. Cluster needs createCluster(), and
+// Sentinel needs createSentinel(), which can run a command twice.
 // If your TLS host requires SNI, set socket.servername.
 // Limit (failover): if the connection to the old primary stays open,
 // commands fail or hang until you restart the process.
@@ -18,6 +19,7 @@ await redis.connect();
 // Limit (non-string values): the worker gets a string, so send an ID.
 // Limit (frozen Redis, outage): requests wait or fail; workers wait.
 // Limit (full Redis): requests fail until you trim the stream.
+// Trim only acknowledged entries, because the others would be lost.
 /** @param {import("lockstep").Request} request */
 export async function handle({ value }) {
   return redis.xAdd("orders", "*", { order: String(value) });
@@ -63,21 +65,23 @@ async function poll() {
       if (!/^(BUSYGROUP|OOM)/.test(error.message)) throw error;
     });
   for (let cursor = "0-0"; ; ) {
-    // Take over an abandoned entry, or else wait for a new one.
+    // Alternate, so that failing entries cannot hold up the new ones.
     const idle = await worker.xAutoClaim(
       "orders", "billing", id, MIN_IDLE_MS, cursor, { COUNT: 1 });
     cursor = idle.nextId;
+    const [abandoned] = idle.messages;
+    if (abandoned) await deliver(abandoned);
     /** @type {any} node-redis does not type this reply */
-    const fresh = idle.messages[0] ? null : await worker.xReadGroup(
+    const fresh = await worker.xReadGroup(
       "billing", id, { key: "orders", id: ">" },
-      { COUNT: 1, BLOCK: 200 });
-    const entry = idle.messages[0] ?? fresh?.[0].messages[0];
-    if (entry) await deliver(entry);
+      { COUNT: 1, BLOCK: abandoned ? undefined : 200 });
+    if (fresh) await deliver(fresh[0].messages[0]);
   }
 }
 
 // Redis needs appendonly and noeviction, or it can lose the stream.
 // A failover can still lose the newest entries.
+// Entries can finish out of order, and reach orders:dead twice.
 // Nothing here trims the stream, or sets aside an order that makes
 // apply() hang or crash the process.
 // Call this once in each worker process.

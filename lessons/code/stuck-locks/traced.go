@@ -19,7 +19,7 @@ import (
 // Connect returns a client for REDIS_URL.
 func Connect() (*redis.Client, error) {
 	// The URL must follow the primary. With Sentinel, use
-	// redis.NewFailoverClient.
+	// redis.NewFailoverClient. Neither client supports Redis Cluster.
 	url := cmp.Or(os.Getenv("REDIS_URL"), "redis://localhost:6379")
 	options, err := redis.ParseURL(url)
 	if err != nil {
@@ -42,9 +42,10 @@ return 0`)
 
 // WithLock returns false, without working, if the lock is held.
 //
-// A failover, a restart or an eviction can lose the key early.
+// A failover, restart, eviction or clock jump can end the lock early.
 // Limit (slow work): nothing renews the lock; "lock lost" reports it.
 // Limit (SIGTERM, lost reply): the key can stay until its TTL ends.
+// Any other error, cancellation or crash can have the same effect.
 // Limit (lost reply): a resent release also logs "lock lost".
 func WithLock(
 	ctx context.Context, rdb redis.Cmdable, key string,

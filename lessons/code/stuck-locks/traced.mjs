@@ -6,7 +6,8 @@ import { randomUUID } from "node:crypto";
 import { hostname } from "node:os";
 import { Redis } from "ioredis";
 
-// The URL must follow the primary; with Sentinel, set sentinels.
+// The URL must follow the primary. Sentinel needs the sentinels option,
+// and Redis Cluster needs Redis.Cluster.
 // If your TLS host requires SNI, set tls.servername.
 const url = process.env.REDIS_URL ?? "redis://localhost:6379";
 export const redis = new Redis(url, {
@@ -26,9 +27,10 @@ return 0`;
 
 // part lock
 
-// A failover, a restart or an eviction can lose the key early.
+// A failover, restart, eviction or clock jump can end the lock early.
 // Limit (slow work): nothing renews the lock; "lock lost" reports it.
 // Limit (SIGTERM, lost reply): the key can stay until its TTL ends.
+// Any other error, timeout or crash can have the same effect.
 // Limit (lost reply): a resent release also logs "lock lost".
 // Limit (outage): a SET that timed out can run later; its key stays.
 /**

@@ -15,6 +15,7 @@ public record FirstLock(StringRedisTemplate redis) {
   // spring.data.redis.timeout, which is 60 s by default.
   // Leave its transaction support off, or commands run at the commit.
   // The URL must follow the primary, as a redis-sentinel:// URL does.
+  // Redis Cluster needs a RedisClusterConfiguration.
   // Limit (failover): if the connection to the old primary stays open,
   // commands fail until you restart the process.
   public static StringRedisTemplate connect() {
@@ -71,8 +72,9 @@ public record FirstLock(StringRedisTemplate redis) {
 
   // part usage
 
-  // A failover, a restart or an eviction can lose the key early.
+  // A failover, restart, eviction or clock jump can end the lock early.
   // Limit (failed work, SIGTERM): the key stays until its TTL ends.
+  // Any other error, interrupt or crash can have the same effect.
   // The next lesson adds the release.
   // Limit (lost reply): if SET times out, its key can stay too.
   // Limit (slow work): after 10 s, another client can get the lock.

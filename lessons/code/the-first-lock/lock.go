@@ -80,14 +80,15 @@ func Wait(
 // Run calls work while holding the lock. It connects to REDIS_URL,
 // or else to addr (host:port).
 //
-// A failover, a restart or an eviction can lose the key early.
+// A failover, restart, eviction or clock jump can end the lock early.
 // Limit (failed work, lost reply, SIGTERM): the key stays for its TTL.
+// Any other error, cancellation or crash can have the same effect.
 // Limit (slow work): after 10 s, another client can get the lock.
 func Run(
 	ctx context.Context, addr string, work func(context.Context) error,
 ) error {
 	// The URL must follow the primary. With Sentinel, use
-	// redis.NewFailoverClient.
+	// redis.NewFailoverClient. Neither client supports Redis Cluster.
 	url := cmp.Or(os.Getenv("REDIS_URL"), "redis://"+addr)
 	options, err := redis.ParseURL(url)
 	if err != nil {

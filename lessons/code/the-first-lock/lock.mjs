@@ -5,7 +5,8 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { createClient } from "redis";
 
 // Connects to localhost:6379 if REDIS_URL is not set.
-// The URL must follow the primary; with Sentinel, use createSentinel().
+// The URL must follow the primary. Cluster needs createCluster(), and
+// Sentinel needs createSentinel(), which can run a command twice.
 // If your TLS host requires SNI, set socket.servername.
 // Limit (failover): if the connection to the old primary stays open,
 // commands fail or hang until you restart the process.
@@ -56,9 +57,10 @@ export async function acquireWithRetry(client, key, ttl, signal) {
 
 // part usage
 
-// A failover, a restart or an eviction can lose the key early.
+// A failover, restart, eviction or clock jump can end the lock early.
 // Limit (outage, failed work, lost reply, SIGTERM): the key stays
 // until its TTL ends.
+// Any other error, timeout or crash can have the same effect.
 // Limit (slow work): after 10 s, another client can get the lock.
 const key = "lock:invoice-42";
 const signal = AbortSignal.timeout(15_000);

@@ -122,6 +122,7 @@ func (w Watchdog) watch(
 
 // Keep calls work while renewing a lock that is valid until the given
 // time. If the lock is lost, it cancels the context passed to work.
+// A context cannot stop a write that a pause or the network delays.
 func (w Watchdog) Keep(
 	ctx context.Context, until time.Time,
 	work func(context.Context) error,
@@ -155,13 +156,14 @@ func (w Watchdog) Keep(
 // or else to addr (host:port).
 //
 // Renewals end after an hour. Work that hangs keeps the lock that long.
-// A failover, a restart or an eviction can lose the key early.
+// A failover, restart, eviction or clock jump can end the lock early.
 // Limit (lost reply, SIGTERM): the key stays until its TTL ends.
+// Any other error, cancellation or crash can have the same effect.
 func Run(
 	ctx context.Context, addr string, work func(context.Context) error,
 ) error {
 	// The URL must follow the primary. With Sentinel, use
-	// redis.NewFailoverClient.
+	// redis.NewFailoverClient. Neither client supports Redis Cluster.
 	url := cmp.Or(os.Getenv("REDIS_URL"), "redis://"+addr)
 	options, err := redis.ParseURL(url)
 	if err != nil {

@@ -4,7 +4,8 @@ import { randomUUID } from "node:crypto";
 import { createClient } from "redis";
 
 // Connects to localhost:6379 if REDIS_URL is not set.
-// The URL must follow the primary; with Sentinel, use createSentinel().
+// The URL must follow the primary. Cluster needs createCluster(), and
+// Sentinel needs createSentinel(), which can run a command twice.
 // If your TLS host requires SNI, set socket.servername.
 // Limit (failover): if the connection to the old primary stays open,
 // commands fail or hang until you restart the process.
@@ -77,6 +78,7 @@ function startWatchdog(client, lease, maxRenewals) {
 // part keep
 
 // Runs task, which must call assertHeld() before each side effect.
+// A pause after the check can still make a write arrive too late.
 export async function withWatchdog(client, lease, maxRenewals, task) {
   function assertHeld() {
     // Read the clock: timers don't fire on a blocked event loop.
@@ -97,8 +99,9 @@ export async function withWatchdog(client, lease, maxRenewals, task) {
 // part usage
 
 // Renewals end after an hour. Work that hangs keeps the lock that long.
-// A failover, a restart or an eviction can lose the key early.
+// A failover, restart, eviction or clock jump can end the lock early.
 // Limit (outage, lost reply, SIGTERM): the key stays for its TTL.
+// Any other error, timeout or crash can have the same effect.
 const key = "lock:job-7";
 const token = randomUUID();
 const ttl = 9000;

@@ -2,7 +2,8 @@ import { createHash } from "node:crypto";
 import { db } from "lockstep";
 import { createClient } from "redis";
 
-// The URL must follow the primary; with Sentinel, use createSentinel().
+// The URL must follow the primary. Cluster needs createCluster(), and
+// Sentinel needs createSentinel(), which can run a command twice.
 // If your TLS host requires SNI, set socket.servername.
 // Limit (failover): if the connection to the old primary stays open,
 // commands fail or hang until you restart the process.
@@ -38,6 +39,7 @@ const ttl = () => TTL_MS + Math.floor(Math.random() * JITTER_MS);
 
 // Nothing here handles writes: an old value stays until it expires.
 // Values must survive JSON: a Date comes back as a string.
+// Concurrent misses for one key each run the query.
 // Limit (frozen Redis, outage, full Redis): requests wait or fail.
 // Add timeouts, and decide what to do without the cache.
 /** @param {import("lockstep").Request} request */

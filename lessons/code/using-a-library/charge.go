@@ -77,9 +77,10 @@ type Office interface {
 // Charge charges an invoice if the lock is valid for at least margin.
 // Give each call a new mutex: it stores the token of its holder.
 //
-// A node that loses its key in a restart or an eviction votes again.
+// After a restart, an eviction or a clock jump, a node can vote twice.
 // Limit (closed connection, lost reply, SIGTERM): the keys can stay
 // until their TTL ends.
+// Any other error, cancellation or crash can have the same effect.
 func Charge(
 	ctx context.Context, mutex *redsync.Mutex, billing Office,
 	invoice string, margin time.Duration,

@@ -44,9 +44,10 @@ async function acquire(redlock, key, ttl, retries = 10) {
 // part charge
 
 // billing is your own code, with prepare() and charge().
-// A node that loses its key in a restart or an eviction votes again.
+// After a restart, an eviction or a clock jump, a node can vote twice.
 // Limit (closed connection, lost reply, SIGTERM): the keys can stay
 // until their TTL ends.
+// Any other error, timeout or crash can have the same effect.
 // Limit (frozen Redis): with its retries, it waits for up to 30 s.
 export async function charge(redlock, billing, invoice, ttl = 10_000) {
   let lock = await acquire(redlock, `lock:invoice-${invoice}`, ttl);

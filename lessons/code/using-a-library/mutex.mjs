@@ -5,7 +5,8 @@
 import { Redis } from "ioredis";
 import { Mutex } from "redis-semaphore";
 
-// The URL must follow the primary; with Sentinel, set sentinels.
+// The URL must follow the primary. Sentinel needs the sentinels option,
+// and Redis Cluster needs Redis.Cluster.
 // If your TLS host requires SNI, set tls.servername.
 const url = process.env.REDIS_URL ?? "redis://localhost:6379";
 export const redis = new Redis(url, {
@@ -17,6 +18,7 @@ export const redis = new Redis(url, {
 
 // The library does not catch a Redis error during a renewal, which
 // would end the process. Report it as a lost lock instead.
+// One failed renewal thus aborts the task, and skips the release.
 class GuardedMutex extends Mutex {
   _refresh() {
     return super._refresh().catch(() => false);
@@ -24,8 +26,9 @@ class GuardedMutex extends Mutex {
 }
 
 // A task that hangs keeps the lock, so give it its own timeouts.
-// A failover, a restart or an eviction can lose the key early.
+// A failover, restart, eviction or clock jump can end the lock early.
 // Limit (SIGTERM, lost reply): the key can stay until its TTL ends.
+// Any other error, timeout or crash can have the same effect.
 // Limit (outage): a SET that timed out can run later; its key stays.
 /**
  * Throws, without running task, if it gets no lock within 2 s.

@@ -36,7 +36,8 @@ func WithLock(
 	taskCtx, cancel := context.WithCancelCause(ctx)
 	defer cancel(nil)
 	// Renew until task returns: it can be slow to stop after ctx ends.
-	// A task that hangs therefore keeps the lock.
+	// A task that hangs therefore keeps the lock. One failed renewal
+	// cancels the task and ends the renewals.
 	running, finish := context.WithCancel(context.WithoutCancel(ctx))
 	var renewer sync.WaitGroup
 	defer renewer.Wait()
@@ -72,9 +73,10 @@ type Billing interface {
 // A node gets 5% of the TTL to connect and reply, here 150 ms. For
 // distant nodes, raise that with redsync.WithTimeoutFactor.
 //
-// A node that loses its key in a restart or an eviction votes again.
+// After a restart, an eviction or a clock jump, a node can vote twice.
 // Limit (closed connection, lost reply, SIGTERM): the keys can stay
 // until their TTL ends.
+// Any other error, cancellation or crash can have the same effect.
 func Debit(
 	ctx context.Context, rs *redsync.Redsync, b Billing, id string,
 ) error {

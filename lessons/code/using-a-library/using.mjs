@@ -63,9 +63,10 @@ export async function withLock(key, { ttl, wait }, task) {
  *   debitIfUnpaid Checks, debits and marks paid in one transaction.
  */
 
-// A node that loses its key in a restart or an eviction votes again.
+// After a restart, an eviction or a clock jump, a node can vote twice.
 // Limit (closed connection, lost reply, SIGTERM): the keys can stay
 // until their TTL ends.
+// Any other error, timeout or crash can have the same effect.
 // Limit (slow work): the signal can come after the lock expires.
 /** @param {Billing} billing @param {string} id */
 export function charge(billing, id) {

@@ -15,7 +15,7 @@ import (
 // NewClient connects to REDIS_URL, or else to addr (host:port).
 func NewClient(addr string) *redis.Client {
 	// The URL must follow the primary. With Sentinel, use
-	// redis.NewFailoverClient.
+	// redis.NewFailoverClient. Neither client supports Redis Cluster.
 	url := cmp.Or(os.Getenv("REDIS_URL"), "redis://"+addr)
 	options, err := redis.ParseURL(url)
 	if err != nil {
@@ -83,6 +83,7 @@ return 1`)
 // client has entered since. These keys are the data and have no TTL,
 // so Redis needs appendonly and noeviction. A failover can still undo
 // a charge. An invoice without a status counts as unpaid.
+// Nothing checks the amount or the balance, which can become negative.
 func (i Invoice) Charge(
 	ctx context.Context, rdb redis.Cmdable, token string, cents int,
 ) error {

@@ -4,7 +4,8 @@
 
 import { createClient } from "redis";
 
-// The URL must follow the primary; with Sentinel, use createSentinel().
+// The URL must follow the primary. Cluster needs createCluster(), and
+// Sentinel needs createSentinel(), which can run a command twice.
 // If your TLS host requires SNI, set socket.servername.
 // Limit (failover): if the connection to the old primary stays open,
 // commands fail or hang until you restart the process.
@@ -68,6 +69,7 @@ return 1`;
 // client has entered since. These keys are the data and have no TTL,
 // so Redis needs appendonly and noeviction. A failover can still undo
 // a charge. An invoice without a status counts as unpaid.
+// Nothing checks the amount or the balance, which can become negative.
 export async function charge(client, invoice, token, cents) {
   const { holder, status, balance } = keysOf(invoice);
   const accepted = await withTimeout(client.eval(CHARGE, {

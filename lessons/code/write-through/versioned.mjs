@@ -4,7 +4,8 @@
 import { createClient } from "redis";
 import { db } from "lockstep";
 
-// The URL must follow the primary; with Sentinel, use createSentinel().
+// The URL must follow the primary. Cluster needs createCluster(), and
+// Sentinel needs createSentinel(), which can run a command twice.
 // If your TLS host requires SNI, set socket.servername.
 // Limit (failover): if the connection to the old primary stays open,
 // commands fail or hang until you restart the process.
@@ -37,8 +38,12 @@ function store(cacheKey, row) {
 
 // Use a new key prefix if the cache already holds plain values.
 // Values must survive JSON: a Date comes back as a string.
-// Limit (slow work): once the key expires, an old version can return.
-// If db.set() or store() throws, a stale value can stay for its TTL.
+// Every miss runs a query, and a missing row is always a miss.
+// Limit (slow work): once the key expires or is evicted, an old
+// version can return.
+// If a write fails or crashes halfway, an old value stays for its TTL.
+// So can one from a lagging database replica, or one that a failover
+// or a restart of Redis brings back.
 // Limit (frozen Redis, outage, full Redis): requests wait or fail.
 // Add timeouts, and decide what to do without the cache.
 /** @param {import("lockstep").Request} request */
