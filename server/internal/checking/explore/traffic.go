@@ -3,10 +3,7 @@ package explore
 import (
 	"slices"
 
-	"lockstep/internal/admission"
-	"lockstep/internal/history"
 	"lockstep/server/internal/checking/faultsweep"
-	"lockstep/sim/because"
 	"lockstep/sim/run"
 	"lockstep/sim/trace"
 )
@@ -138,60 +135,4 @@ func (f *frontier) addTraffic(t *trial) {
 		m := moves{summary: sum, from: p, rank: rank, allowed: f.faults}
 		f.push(&branch{tier: tier + rank, faults: n + 1, parent: sum, generate: m.handlerFaultPlans})
 	}
-}
-
-// trafficViolation returns the first violation that the program is to blame for, or nil. It
-// ignores violations that the injected faults would cause in any program.
-func trafficViolation(events []trace.Event, faults []run.Action) *trace.Event {
-	only := func(verbs ...run.Verb) bool {
-		return !slices.ContainsFunc(faults, func(a run.Action) bool { return !slices.Contains(verbs, a.Verb) })
-	}
-	blamed := func(e *trace.Event) bool {
-		switch {
-		case len(faults) == 0:
-			return true
-		case e.Rule == trace.RuleOverload: // avoiding stale reads costs extra queries
-			return events[0].Declared(trace.RuleStaleRead) == nil && only(run.Crash, run.Terminate, run.Clock)
-		case e.Rule == trace.RuleUnderLimit: // calls that were held back arrive as a burst
-			return only(run.Crash, run.Terminate, run.Clock) || only(run.Pause, run.Delay, run.Reject, run.Crash) && lockedOut(events)
-		case e.Rule != trace.RuleUnanswered:
-			return true
-		case e.Why == trace.AnswerLate:
-			return false
-		case e.Why == trace.AnswerThrew || e.Why == trace.AnswerMissing:
-			return only(run.Crash, run.Terminate, run.Clock)
-		}
-		return true
-	}
-	for i := range events {
-		if e := &events[i]; e.Kind == trace.Violation && blamed(e) {
-			return e
-		}
-	}
-	return nil
-}
-
-// lockedOut reports whether a rate limiter keeps refusing a user long after the faults have ended.
-// It looks at the second half of the time between the end of the last fault and the last request. A
-// user is locked out if none of their calls is admitted then, and one of those calls used a key
-// without a TTL.
-func lockedOut(events []trace.Event) bool {
-	var healed trace.Time
-	for i := range events {
-		if e := &events[i]; e.Kind == trace.Fault && e.Why == "" {
-			healed = max(healed, e.T.Add(e.Lasts))
-		}
-	}
-	if healed > midpoint(events[0].Since, events[0].Arrive) { // too little traffic is left to tell
-		return false
-	}
-	from, admitted := midpoint(healed, events[0].Arrive), map[string]bool{}
-	pointers := because.Pointers(events)
-	for _, call := range admission.Of(pointers).Calls {
-		admitted[call.User()] = admitted[call.User()] || call.Arrival.T >= from && call.Query != nil
-	}
-	return slices.ContainsFunc(history.Read(pointers).Requests, func(r *history.Request) bool {
-		return r.Arrival.Op == trace.OpCall && r.Arrival.T >= from && !admitted[r.Arrival.Key] &&
-			slices.ContainsFunc(r.Effects, func(f *history.Effect) bool { return f.PTTL == trace.NoExpiry })
-	})
 }
