@@ -69,7 +69,7 @@ install: build
 release: embedded-npm
 	$(GO) run ./web/build -best
 	rm -rf bin/release
-	$(GO) run ./server/deploy/release -version '$(VERSION)' -ldflags '$(LINK_FLAGS)' -npm '$(EMBEDDED_NPM)' -npm-name '$(NPM_NAME)' $(TARGETS)
+	$(GO) run ./server/deploy/release -version '$(VERSION)' -ldflags '$(LINK_FLAGS) -X lockstep/server/cli.buildVersion=$(VERSION)' -npm '$(EMBEDDED_NPM)' -npm-name '$(NPM_NAME)' $(TARGETS)
 
 test: tools client lint apidiff test-race
 	$(GO) test -vet=off -timeout 45m $$($(GO) list ./... | grep -v /sim/sweep$$)

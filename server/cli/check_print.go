@@ -179,7 +179,7 @@ func (p *checkPrinter) finish(out io.Writer, root string) error {
 	case "sarif":
 		encoder := jsonEncoder(out)
 		encoder.SetIndent("", "  ")
-		sarif := output.SARIF{Phrases: p.builder.Phrases, Version: versionLine(buildCommit), OmitAllowed: p.command.OmitAllowed, Private: p.private()}
+		sarif := output.SARIF{Phrases: p.builder.Phrases, Version: versionLine(buildCommit, buildVersion), OmitAllowed: p.command.OmitAllowed, Private: p.private()}
 		return encoder.Encode(sarif.Log(slices.Concat(p.results, p.dismissed)))
 	case "json":
 		for _, result := range p.dismissed {
@@ -263,7 +263,7 @@ func (p *checkPrinter) status() error {
 	case problems != nil:
 		return usagef("%s", strings.Join(problems, "\nlockstep: "))
 	case len(p.results) > 0 && !slices.ContainsFunc(p.results, func(r *output.Result) bool { return !r.Unanswered() || !r.Found }):
-		return usagef("could not check any of the files in %s that seem to use a lock (%d); check one on its own to see how to go on",
+		return usagef("could not check any of the files in %s that seem to use a lock (%d); check one on its own for advice",
 			escape(strings.Join(p.folders, ", ")), len(p.results))
 	case len(p.results) == 0:
 		return usagef("found no Redis lock to check in %s (JavaScript and TypeScript files searched: %d); name the lock's file, or run lockstep new check for another language",

@@ -198,7 +198,7 @@ func (p *processPrinter) print(result *output.Result, findings []lockcheck.Findi
 		return encoder.Encode(result)
 	case c.Format == "sarif":
 		encoder.SetIndent("", "  ")
-		sarif := output.SARIF{Phrases: p.builder.Phrases, Version: versionLine(buildCommit), OmitAllowed: c.OmitAllowed, Private: c.Env != nil}
+		sarif := output.SARIF{Phrases: p.builder.Phrases, Version: versionLine(buildCommit, buildVersion), OmitAllowed: c.OmitAllowed, Private: c.Env != nil}
 		return encoder.Encode(sarif.Log([]*output.Result{result}))
 	case result.Error != nil:
 		return nil

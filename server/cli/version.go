@@ -11,15 +11,21 @@ import (
 // -buildvcs=false.
 var buildCommit string
 
+// buildVersion is set in the same way, but only for a release.
+var buildVersion string
+
 // versionLine returns the output of --version. Without a commit from the linker it
 // uses the one that the go command recorded, if any.
-func versionLine(commit string) string {
+func versionLine(commit, version string) string {
 	line := "lockstep, engine " + world.Version
 	if info, ok := debug.ReadBuildInfo(); ok {
 		commit = cmp.Or(commit, recordedCommit(info.Settings))
 	}
 	if commit != "" {
 		line += ", commit " + commit
+	}
+	if version != "" && version != commit {
+		line += ", version " + version
 	}
 	return line
 }
