@@ -113,6 +113,8 @@ func (c *exploreCommand) Run(env *environment) error {
 	switch {
 	case result.Found:
 		return errFailureFound
+	case result.Inconclusive && c.Format == "text": // the report has given the reason
+		return usagef("%s", t.phrases.Say("explore.inconclusive"))
 	case result.Inconclusive:
 		return usagef("%s", t.phrases.Say("verdict.traffic.unproven"))
 	}
