@@ -2,6 +2,7 @@
 // Runs the binary from the package for this platform, which npm chose among the optional dependencies.
 const { spawn } = require("node:child_process");
 const { readFileSync } = require("node:fs");
+const { constants } = require("node:os");
 const path = require("node:path");
 
 const { name, optionalDependencies } = JSON.parse(readFileSync(path.join(__dirname, "package.json"), "utf8"));
@@ -30,6 +31,8 @@ process.on("SIGTERM", () => child.kill("SIGTERM"));
 child.on("error", (error) => fail(error.message));
 child.on("exit", (status, signal) => {
   if (!signal) process.exit(status);
+  // Node.js ignores some signals, such as SIGPIPE, and would then exit with 0.
+  process.exitCode = 128 + constants.signals[signal];
   process.removeAllListeners(signal);
   process.kill(process.pid, signal);
 });

@@ -86,6 +86,18 @@ func TestNPMInstallation(t *testing.T) {
 		t.Errorf("got the status %d and:\n%s", status, out)
 	}
 
+	if runtime.GOOS != "windows" {
+		reader, writer, err := os.Pipe()
+		check(t, err)
+		defer writer.Close()
+		check(t, reader.Close())
+		cmd := exec.Command("node", filepath.Join("node_modules", main.Name, "lockstep.cjs"), "check", ".")
+		cmd.Dir, cmd.Stdout = project, writer
+		if err := cmd.Run(); cmd.ProcessState.ExitCode() != 141 {
+			t.Errorf("with a closed pipe, got %v, want the status of SIGPIPE", err)
+		}
+	}
+
 	check(t, os.RemoveAll(filepath.Join(project, "node_modules", packages[1].Name)))
 	if out, status := run(project, "node", filepath.Join("node_modules", main.Name, "lockstep.cjs")); status != 2 || !strings.Contains(out, packages[1].Name+" is not installed") {
 		t.Errorf("without the binary, got the status %d and:\n%s", status, out)
