@@ -218,6 +218,7 @@ var codeHTML = template.Must(template.New("code").Parse(`<section class="block s
 {{- end}}
 <button class="btn" type="button" data-do="copy" disabled>{{.Say "lesson.copy"}}</button>
 </div>
+<p class="status" role="status" data-part="status"></p>
 {{- range .Samples}}
 <div class="code" data-lang="{{.Lang}}"><p class="file"><span>{{.Name}}</span> <span class="num">{{.File}}</span></p>
 {{- if and $.Program (eq .Lang "js")}}
@@ -229,6 +230,5 @@ var codeHTML = template.Must(template.New("code").Parse(`<section class="block s
 <pre tabindex="0" aria-label="{{.Name}}"><code>{{range .Lines}}{{.HTML}}
 {{end}}</code></pre></div>
 {{- end}}
-<p class="status" role="status" data-part="status"></p>
 </section>
 `))
