@@ -11,7 +11,7 @@ check.skip.acquires-again: "After its work, the client asks for the lock that it
 check.skip.stray-renewal: "A timer sends {command} during the work, but not for the lock’s key. If it is meant to renew the lock, check its arguments."
 check.skip.dies: "During long work, an uncaught error on line {line} ended the process: {error}"
 check.skip.runs: "The check reached its limit of {max} runs."
-check.skip.unreached: "The call on line {line} never ran, and it may do what this requirement is about."
+check.skip.unreached: "The call on line {line} never ran, so Lockstep could not check whether it meets this requirement."
 check.skip.bypass: "The branch on line {line} seems to go on without the lock when Redis is unavailable, and no probe reached it."
 check.skip.other-lock: "It holds for what was checked, but another lock in this file was not checked. {reason}"
 check.skip.path: "For {path}: {reason}"

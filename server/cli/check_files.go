@@ -74,7 +74,11 @@ func (c *checkedFiles) unusedVariables(settings []string) (names []string) {
 			sources = append(sources, path.Source)
 		}
 		names = slices.DeleteFunc(names, func(name string) bool {
-			return slices.ContainsFunc(sources, regexp.MustCompile(`\b`+name+`\b`).MatchString)
+			pattern := name
+			if words := strings.Split(name, "_"); len(words) > 1 && f.outcome.Report != nil && len(f.outcome.Report.Assumptions) > 0 {
+				pattern = `(?i)(get)?` + strings.Join(words, `[._]?`) // LOCK_TTL also sets a missing config.lock.ttl
+			}
+			return slices.ContainsFunc(sources, regexp.MustCompile(`\b`+pattern+`\b`).MatchString)
 		})
 	}
 	return names

@@ -3,6 +3,7 @@ package cli
 import (
 	"encoding/json"
 	"io"
+	"os"
 	"path/filepath"
 	"strings"
 	"testing"
@@ -134,6 +135,16 @@ func TestCheckWarnsAboutAnUnusedVariable(t *testing.T) {
 	testenv.Long(t)
 	file := programFile(t, strings.Replace(plainDelete, "5000", "Number(process.env.LOCK_TTL ?? 5000)", 1))
 	expectOutput(t, []string{"check", file, "--env", "LOCK_TTL=3000", "--env", "LOCK=1"}, 1, "--env sets LOCK, but")
+
+	file = programFile(t, "const { config } = require('./config.js');\n"+strings.Replace(plainDelete, "5000", "config.ttlMs", 1))
+	const config = `exports.config = JSON.parse(require("fs").readFileSync("settings.json", "utf8"));`
+	if err := os.WriteFile(filepath.Join(filepath.Dir(file), "config.js"), []byte(config), 0o600); err != nil {
+		t.Fatal(err)
+	}
+	var out strings.Builder
+	if status := Run(t.Context(), []string{"check", file, "--env", "TTL_MS=3000"}, io.Discard, &out); status != 1 || out.Len() > 0 {
+		t.Errorf("a variable for a missing setting: got the status %d and %q", status, out.String())
+	}
 }
 
 func TestCheckSARIFKeepsTheReasonOfAComment(t *testing.T) {
