@@ -12,6 +12,8 @@ import (
 	job "lockstep/lessons/code/check-up"
 
 	"lockstep/internal/testenv"
+	"lockstep/server/real"
+	"lockstep/server/real/realtest"
 )
 
 // startRedsync starts five independent servers and connects to them with a sample's
@@ -81,4 +83,22 @@ func TestJobInJavaScript(t *testing.T) {
 	testenv.Long(t)
 	t.Parallel()
 	runNode(t, "job.test.mjs", startServers(t, 5)...)
+}
+
+// With go-redis's default read timeout, a frozen node would use up the whole TTL in Extend.
+func TestJobRunsWithOneNodeFrozen(t *testing.T) {
+	testenv.Long(t)
+	t.Parallel()
+	frozen := realtest.Server(t, real.Settings{})
+	t.Cleanup(frozen.Kill)
+	rs := job.NewRedsync(append(startServers(t, 2), frozen.Addr()))
+	sent := false
+	err := job.Run(t.Context(), rs, job.Job{
+		ID:      "7",
+		Prepare: func(context.Context) (string, error) { return "", frozen.Pause() },
+		Send:    func(context.Context, string, string) error { sent = true; return nil },
+	}, 5*time.Second)
+	if err != nil || !sent {
+		t.Errorf("Run = %v, sent = %v", err, sent)
+	}
 }

@@ -50,3 +50,15 @@ test("unparsed or missing settings are refused", async () => {
     await assert.rejects(acquire(client, "lock:settings", options), /must be numbers/);
   }
 });
+
+test("a wait that is shorter than the backoff still retries", async (t) => {
+  t.mock.method(performance, "now", () => 0);
+  const replies = [null, "OK"];
+  const lease = await acquire({ set: async () => replies.shift() }, key, { ttl: hour, wait: 1 });
+  assert.equal(lease.expiresAt, hour);
+});
+
+test("no time is left once the lock has been released", async () => {
+  const lease = await acquire(client, "released", { ttl: hour });
+  assert.throws(await withLease(client, lease, (timeLeft) => timeLeft), /expired/);
+});

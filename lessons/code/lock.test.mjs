@@ -46,3 +46,8 @@ test("who waits gives up when told to", async () => {
 test("a TTL is required", async () => {
   await assert.rejects(acquire(client, "no-ttl", undefined), /ttl must be/);
 });
+
+test("an aborted call does not acquire a free lock", async () => {
+  await assert.rejects(acquireWithRetry(client, "aborted", hour, AbortSignal.abort()), { name: "AbortError" });
+  assert.equal(await client.get("aborted"), null);
+});

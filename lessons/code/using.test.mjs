@@ -16,6 +16,18 @@ const evict = (key) => Promise.all(nodes.map((node) => node.del(key)));
 const wait = 30_000;
 
 // The lesson's 3 s TTL and 3.5 s wait, divided by ten.
+test("the signal aborts once the task has ended", async (t) => {
+  const mutex = await import("./using-a-library/mutex.mjs");
+  t.after(() => mutex.redis.disconnect());
+  lengthenTimeouts([mutex.redis]);
+  async function task(signal) {
+    assert.equal(signal.aborted, false);
+    return signal;
+  }
+  assert.ok((await withLock("ended", { ttl: 60_000, wait: 60_000 }, task)).aborted);
+  assert.ok((await mutex.withLock("ended", task)).aborted);
+});
+
 test("using(): after a wait longer than the TTL, two callbacks overlap", async () => {
   const redlock = new Redlock(nodes, { retryCount: 1000, retryDelay: 20, retryJitter: 0, automaticExtensionThreshold: 50 });
   let overlapped = false;

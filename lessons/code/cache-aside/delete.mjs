@@ -2,7 +2,7 @@
 
 // part setup
 import { createClient } from "redis";
-import { db } from "lockstep";
+import { db } from "lockstep"; // replace with your own
 
 // The URL must follow the primary. Cluster needs createCluster(), and
 // Sentinel needs createSentinel(), which can run a command twice.
@@ -17,6 +17,7 @@ await redis.connect();
 // part handle
 
 // Values must survive JSON: a Date comes back as a string.
+// Normalize the key first: "02" and "2" are different cache entries.
 // Every miss runs a query, and a missing row is always a miss.
 // Limit (slow work): after a slow read, or a write that fails or
 // crashes halfway, an old value can stay until its TTL ends.

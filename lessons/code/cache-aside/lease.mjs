@@ -3,7 +3,7 @@
 // part setup
 import { randomUUID } from "node:crypto";
 import { createClient } from "redis";
-import { db } from "lockstep";
+import { db } from "lockstep"; // replace with your own
 
 // The URL must follow the primary. Cluster needs createCluster(), and
 // Sentinel needs createSentinel(), which can run a command twice.
@@ -32,6 +32,7 @@ redis.call("del", KEYS[2])
 return 1`;
 
 // Values must survive JSON: a Date comes back as a string.
+// Normalize the key first: "02" and "2" are different cache entries.
 // Every miss runs a query, and a missing row is always a miss.
 // If a write fails or crashes halfway, an old value stays for its TTL.
 // So can one from a lagging database replica, or one that a failover

@@ -1,6 +1,6 @@
 // part setup
 import { randomUUID } from "node:crypto";
-import { db, sleep } from "lockstep";
+import { db, sleep } from "lockstep"; // replace with your own
 import { createClient } from "redis";
 
 // The URL must follow the primary. Cluster needs createCluster(), and

@@ -1,5 +1,5 @@
 // part setup
-import { db } from "lockstep";
+import { db } from "lockstep"; // replace with your own
 import { createClient } from "redis";
 
 // The URL must follow the primary. Cluster needs createCluster(), and

@@ -19,6 +19,7 @@ import (
 )
 
 // NewRedsync connects to three or five independent Redis servers.
+// Give them no replicas, because a failover can lose a key.
 func NewRedsync(addrs []string) *redsync.Redsync {
 	var pools []rsredis.Pool
 	for _, url := range nodeURLs(addrs) {
@@ -28,6 +29,10 @@ func NewRedsync(addrs []string) *redsync.Redsync {
 		}
 		options.MaxRetries = -1              // redsync retries
 		options.ContextTimeoutEnabled = true // obey its node timeout
+		// Extend and Unlock wait for every node. Even with these
+		// timeouts, a frozen one takes a few seconds of the TTL.
+		options.ReadTimeout = time.Second
+		options.DialTimeout, options.DialerRetries = time.Second, 1
 		pools = append(pools, goredis.NewPool(redis.NewClient(options)))
 	}
 	return redsync.New(pools...)
@@ -58,12 +63,15 @@ type Job struct {
 }
 
 // Run runs a job under a lock with the given TTL.
+// To acquire, a node gets 5% of the TTL to connect and reply. For
+// distant nodes, raise that with redsync.WithTimeoutFactor.
 //
 // After a restart, an eviction or a clock jump, a node can vote twice.
 // Limit (closed connection, lost reply, SIGTERM): the keys can stay
 // until their TTL ends.
 // Any other error, cancellation or crash can have the same effect.
 // Limit (frozen Redis): it waits through 32 tries, or until ctx ends.
+// Even one such node can make contending workers run out of tries.
 func Run(
 	ctx context.Context, rs *redsync.Redsync, j Job, ttl time.Duration,
 ) error {

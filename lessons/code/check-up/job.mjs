@@ -9,6 +9,8 @@ import Redlock from "redlock";
 // Three or five independent servers: redis://a,redis://b,redis://c
 // Give them no replicas: a failover can lose a key, and leaves this
 // client on a read-only node. For SNI over TLS, set tls.servername.
+// Use database 0. If SELECT fails, ioredis stays in that database, and
+// does not see the locks of the other clients.
 const urls = process.env.REDIS_URLS ?? process.env.REDIS_URL;
 export const nodes = urls.split(",").map((url) =>
   new Redis(url, {
@@ -41,6 +43,7 @@ async function acquire(redlock, key, ttl) {
 // until their TTL ends.
 // Any other error, timeout or crash can have the same effect.
 // Limit (frozen Redis): with its retries, it waits for up to 30 s.
+// Even one such node can make contending workers run out of tries.
 export async function run(redlock, job, ttl = 10_000) {
   let lock = await acquire(redlock, `lock:job-${job.id}`, ttl);
   try {

@@ -118,7 +118,7 @@ func TryWithLock(
 // RunJob runs a job that uses other connections, unless the lock is
 // held. A failed heartbeat cancels its context, and the job must then
 // return. A closed connection frees the lock up to 1 s before that,
-// a silent failover up to 6 s. A pause of 10 s also loses the lock.
+// a silent failover up to 6 s. A pause of 9 s can also lose it.
 // A job that hangs keeps the lock.
 // After an error, the job may have run in part or completely.
 // Each job occupies one connection, so size the pool for that.

@@ -67,8 +67,8 @@ export async function transaction(work) {
 // PostgreSQL rolls back a debit that spends 5 s outside SQL. After a
 // connection error, the charge may have committed; call it again.
 // Limit (frozen database): it waits, unless pool has a query_timeout.
-// Also set a shorter statement_timeout, or a query that you give up
-// on keeps its server connection, and can still commit.
+// A query that you give up on can still commit, and keeps its server
+// connection until then. Cap those with the role's CONNECTION LIMIT.
 /**
  * Charges an invoice once, and returns whether this call did.
  * @param {number} id
@@ -95,8 +95,8 @@ export function charge(id, debit) {
 // Limit (closed connection): the lock ends, and work is not told. Only
 // its writes through tx are safe; use runJob() for anything else.
 // Limit (frozen database): it waits, unless pool has a query_timeout.
-// Also set a shorter statement_timeout, or a query that you give up
-// on keeps its server connection, and can still commit.
+// A query that you give up on can still commit, and keeps its server
+// connection until then. Cap those with the role's CONNECTION LIMIT.
 /**
  * Runs work unless the lock is held, and returns whether it ran.
  * @param {number} key
@@ -130,7 +130,7 @@ export function tryWithLock(key, work) {
  * Runs a job that uses other connections, unless the lock is held.
  * A failed heartbeat aborts the signal, and the job must then return.
  * A closed connection frees the lock up to 1 s before that,
- * a silent failover up to 6 s. A pause of 10 s also loses the lock.
+ * a silent failover up to 6 s. A pause of 9 s can also lose it.
  * A job that hangs keeps the lock.
  * After an error, the job may have run in part or completely.
  * Each job occupies one connection, so size the pool for that.
@@ -168,8 +168,8 @@ export function runJob(key, job) {
 // It waits for as long as another transaction has locked the row.
 // After a timeout or a connection error, the item may have been sold.
 // Limit (frozen database): it waits, unless pool has a query_timeout.
-// Also set a shorter statement_timeout, or a query that you give up
-// on keeps its server connection, and can still commit.
+// A query that you give up on can still commit, and keeps its server
+// connection until then. Cap those with the role's CONNECTION LIMIT.
 /**
  * Sells one item, and returns false if it is sold out or unknown.
  * @param {number} id

@@ -60,13 +60,18 @@ func release(
 // Any other error, cancellation or crash can have the same effect.
 // Limit (fail-closed): after any Redis error or timeout, even one that
 // a paused process causes, every worker rebuilds.
+// A frozen Redis takes 1 s of the deadline of ctx before the rebuild,
+// so allow for that. The release takes another second.
 // Limit (slow work): after 30 s, another worker rebuilds the page too.
 func Refresh(
 	ctx context.Context, rdb *redis.Client, name, stale string,
 	rebuild func(context.Context) (string, error),
 ) (string, error) {
 	key, token := "lock:"+name, rand.Text()
-	acquired, err := rdb.SetNX(ctx, key, token, 30*time.Second).Result()
+	setCtx, cancel := context.WithTimeout(ctx, time.Second)
+	defer cancel()
+	acquired, err := rdb.SetNX(
+		setCtx, key, token, 30*time.Second).Result()
 	if err == nil && !acquired {
 		return stale, nil
 	}

@@ -8,6 +8,8 @@ import Redis from "ioredis";
 // The URL must follow the primary. Sentinel needs the sentinels option,
 // and Redis Cluster needs Redis.Cluster.
 // If your TLS host requires SNI, set tls.servername.
+// Use database 0. If SELECT fails, ioredis stays in that database, and
+// does not see the locks of the other clients.
 // Fail fast. By default, commands wait for Redis to come back.
 export const client = new Redis(process.env.REDIS_URL, {
   commandTimeout: 1000,

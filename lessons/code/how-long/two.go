@@ -62,7 +62,7 @@ func Acquire(
 	if ttl < time.Millisecond { // 0 would set a key that never expires
 		return Lease{}, errors.New("ttl must be at least 1 ms")
 	}
-	timeout := time.After(wait)
+	deadline := time.Now().Add(wait)
 	for {
 		start := time.Now() // before the TTL starts
 		token, ok, err := tryAcquire(ctx, rdb, key, ttl)
@@ -72,13 +72,15 @@ func Acquire(
 		if ok {
 			return Lease{key, token, start.Add(ttl)}, nil
 		}
+		left := time.Until(deadline)
+		if left <= 0 {
+			return Lease{}, ErrBusy
+		}
+		jitter := mathrand.N(100 * time.Millisecond)
 		select {
 		case <-ctx.Done():
 			return Lease{}, ctx.Err()
-		case <-timeout:
-			return Lease{}, ErrBusy
-		case <-time.After(200*time.Millisecond +
-			mathrand.N(100*time.Millisecond)):
+		case <-time.After(min(left, 200*time.Millisecond+jitter)):
 		}
 	}
 }
@@ -89,6 +91,7 @@ func Acquire(
 
 // Work calls work with a context that expires with the lease, then
 // releases the lock. It reports whether the lock had already expired.
+// A release that go-redis has resent also looks like an expiry.
 // A context cannot stop a write that a pause or the network delays.
 func Work(
 	ctx context.Context, rdb redis.Cmdable, l Lease,

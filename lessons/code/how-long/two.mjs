@@ -61,11 +61,9 @@ export async function acquire(client, key, { ttl, wait = 0 }) {
       release(client, key, token).catch(console.error);
       throw err;
     }
-    const backoff = 200 + Math.random() * 100;
-    if (performance.now() + backoff > deadline) {
-      throw new Error("lock is busy; try again later");
-    }
-    await sleep(backoff);
+    const left = deadline - performance.now();
+    if (left <= 0) throw new Error("lock is busy; try again later");
+    await sleep(Math.min(left, 200 + Math.random() * 100));
   }
 }
 
@@ -86,6 +84,7 @@ export async function withLease(client, lease, task) {
   try {
     return await task(timeLeft);
   } finally {
+    lease.expiresAt = 0; // stops what is left of a failed Promise.all
     const deleted = await release(client, lease.key, lease.token)
       .catch(console.error);
     if (deleted === 0) console.warn("lock expired before release");

@@ -163,6 +163,7 @@ func (w *Worker) pay(
 }
 
 // Charge charges an invoice once. The lock only saves work.
+// Even so, no charge starts while Redis is failing.
 // After an error or a crash, the card may be charged; call it again.
 //
 // A database failover that loses the payment's row loses its

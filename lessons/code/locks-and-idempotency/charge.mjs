@@ -102,6 +102,7 @@ async function pay({ payments, provider }, invoice, cents) {
 }
 
 // billing is { payments, provider }. The lock only saves work.
+// Even so, no charge starts while Redis is failing.
 // After an error or a crash, the card may be charged; call it again.
 // A database failover that loses the payment's row loses its
 // idempotency key and can charge twice, so replicate synchronously.
@@ -110,8 +111,8 @@ async function pay({ payments, provider }, invoice, cents) {
 // Limit (outage, lost reply, SIGTERM): the key stays for its TTL.
 // Any other error, timeout or crash can have the same effect.
 // Limit (frozen database): it waits, unless db has a query_timeout.
-// Also set a shorter statement_timeout, or a query that you give up
-// on keeps its server connection, and can still commit.
+// A query that you give up on can still commit, and keeps its server
+// connection until then. Cap those with the role's CONNECTION LIMIT.
 export async function charge(client, billing, invoice, cents) {
   const key = `lock:invoice-${invoice}`;
   const token = randomUUID();

@@ -2,7 +2,7 @@
 
 // part setup
 import { createClient } from "redis";
-import { db } from "lockstep";
+import { db } from "lockstep"; // replace with your own
 
 // The URL must follow the primary. Cluster needs createCluster(), and
 // Sentinel needs createSentinel(), which can run a command twice.

@@ -3,7 +3,7 @@
 // part setup
 import { randomUUID } from "node:crypto";
 import { createClient } from "redis";
-import { db } from "lockstep";
+import { db } from "lockstep"; // replace with your own
 
 const redis = createClient({
   url: process.env.REDIS_URL,

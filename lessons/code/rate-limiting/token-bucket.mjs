@@ -2,7 +2,7 @@
 
 // part setup
 import { createClient } from "redis";
-import { db } from "lockstep";
+import { db } from "lockstep"; // replace with your own
 
 const redis = createClient({
   url: process.env.REDIS_URL,
@@ -34,6 +34,7 @@ function failOpen(admitted) {
 
 // Needs the client and failOpen() from atomic.mjs.
 // A token is stored as the 100 ms that it takes to earn one.
+// A full bucket and its refill admit up to 20 calls in one second.
 const ADMIT = `
 local time = redis.call("time")
 local now = time[1] * 1000 + math.floor(time[2] / 1000)

@@ -9,6 +9,8 @@ import org.redisson.api.RedissonClient;
 import org.springframework.jdbc.core.JdbcTemplate;
 
 // For PostgreSQL. The table needs: fence bigint NOT NULL DEFAULT 0.
+// Connections need auto-commit, or every update returns false.
+// Redis keeps the counter of each item forever.
 // Behind PgBouncer, add prepareThreshold=0 to the JDBC URL, unless
 // max_prepared_statements is above 0.
 public record FencedStock(RedissonClient redisson, JdbcTemplate db) {
@@ -26,8 +28,8 @@ public record FencedStock(RedissonClient redisson, JdbcTemplate db) {
   // Limit (failover): the Redis client can fail until you restart it.
   // Limit (frozen database): it waits until JDBC's socketTimeout,
   // which is off by default.
-  // Also set a shorter statement_timeout, or a query that you give up
-  // on keeps its server connection, and can still commit.
+  // A query that you give up on can still commit, and keeps its server
+  // connection until then. Cap those with the role's CONNECTION LIMIT.
   public boolean update(int item, IntUnaryOperator change) {
     // As in Locks.run(). The RFencedLock interface takes no owner.
     var lock = (RedissonFencedLock)

@@ -38,8 +38,8 @@ public class FlashSale {
   // Limit (failover): the Redis client can fail until you restart it.
   // Limit (frozen database): it waits until JDBC's socketTimeout,
   // which is off by default.
-  // Also set a shorter statement_timeout, or a query that you give up
-  // on keeps its server connection, and can still commit.
+  // A query that you give up on can still commit, and keeps its server
+  // connection until then. Cap those with the role's CONNECTION LIMIT.
   @Transactional(propagation = Propagation.NEVER)
   public boolean buy(int item, String buyer) {
     return locks.run("lock:stock-" + item,
@@ -47,8 +47,10 @@ public class FlashSale {
   }
 
   // Only the lock protects this read and write. If a pause or a
-  // failover loses it, the item can be oversold. Every other writer,
-  // such as a restock, needs the lock too, or its change can be lost.
+  // failover loses it, the item can be oversold. The same happens if
+  // a COMMIT times out, and completes after the unlock. Adding
+  // FOR UPDATE to the SELECT prevents both. Without it, every other
+  // writer, such as a restock, needs the lock too.
   private void sell(int item, String buyer) {
     int left = db.queryForObject(
         "SELECT quantity FROM stock WHERE id = ?", int.class, item);

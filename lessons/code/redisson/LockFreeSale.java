@@ -31,14 +31,15 @@ public record LockFreeSale(
       return 1""", Boolean.class);
 
   // Returns whether the buyer has an order. It throws if Redis has
-  // lost the stock key; set it again from the table. A buyer whose
-  // reservation was lost can get false, although the order exists.
+  // lost the stock key; restore both keys from the tables, the buyers
+  // first. A buyer whose reservation was lost can get false, although
+  // the order exists, or can reserve an item that then stays unsold.
   // Call it outside any transaction, which it could roll back.
   // Limit (failover): the Redis client can fail until you restart it.
   // Limit (frozen database): it waits until JDBC's socketTimeout,
   // which is off by default.
-  // Also set a shorter statement_timeout, or a query that you give up
-  // on keeps its server connection, and can still commit.
+  // A query that you give up on can still commit, and keeps its server
+  // connection until then. Cap those with the role's CONNECTION LIMIT.
   public boolean buy(int item, String buyer) {
     var keys = List.of("stock:{" + item + "}", "buyers:{" + item + "}");
     return redis.execute(RESERVE, keys, buyer) && tx.execute(status -> {

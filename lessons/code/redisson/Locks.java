@@ -30,8 +30,8 @@ public class Locks {
   }
 
   // The URL needs a port, and must follow the primary; with Sentinel,
-  // call useSentinelServers(). An ACL user needs &redisson_* channels.
-  // Redis Cluster needs useClusterServers().
+  // call useSentinelServers(). Cluster needs useClusterServers().
+  // An ACL user also needs ~redisson_* keys and &redisson_* channels.
   // Limit (failover): if the connection to the old primary stays open,
   // calls can fail until you restart the process.
   public static RedissonClient connect(String url) {

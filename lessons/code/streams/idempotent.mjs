@@ -1,5 +1,5 @@
 // part setup
-import { db, id, sleep } from "lockstep";
+import { db, id, sleep } from "lockstep"; // replace with your own
 import { createClient } from "redis";
 
 const MIN_IDLE_MS = 500; // in production, well above the slowest job

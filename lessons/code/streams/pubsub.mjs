@@ -1,5 +1,5 @@
 // part setup
-import { db, id } from "lockstep";
+import { db, id } from "lockstep"; // replace with your own
 import { createClient } from "redis";
 
 // The URL must follow the primary. Cluster needs createCluster(), and
@@ -24,6 +24,7 @@ export async function handle({ value }) {
 // Limit (closed connection, outage, failed work, SIGTERM): the order
 // is lost.
 // Every subscriber gets every order, so two workers bill it twice.
+// If the database is too slow, orders pile up in memory.
 async function consume() {
   const worker = redis.duplicate().on("error", console.error);
   await worker.connect();

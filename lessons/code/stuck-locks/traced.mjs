@@ -9,6 +9,8 @@ import { Redis } from "ioredis";
 // The URL must follow the primary. Sentinel needs the sentinels option,
 // and Redis Cluster needs Redis.Cluster.
 // If your TLS host requires SNI, set tls.servername.
+// Use database 0. If SELECT fails, ioredis stays in that database, and
+// does not see the locks of the other clients.
 const url = process.env.REDIS_URL ?? "redis://localhost:6379";
 export const redis = new Redis(url, {
   commandTimeout: 1000,
@@ -33,6 +35,7 @@ return 0`;
 // Any other error, timeout or crash can have the same effect.
 // Limit (lost reply): a resent release also logs "lock lost".
 // Limit (outage): a SET that timed out can run later; its key stays.
+// Until then, ioredis keeps each such command in memory.
 /**
  * Returns false, without working, if the lock is held.
  * @param {string} key

@@ -2,6 +2,8 @@
 
 // Needs spring-data-redis and lettuce-core.
 import io.lettuce.core.RedisURI;
+import io.lettuce.core.resource.ClientResources;
+import io.lettuce.core.resource.Delay;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.UUID;
@@ -22,11 +24,17 @@ public record FirstLock(StringRedisTemplate redis) {
     var uri = RedisURI.create(
         System.getenv().getOrDefault("REDIS_URL", "redis://localhost"));
     var server = LettuceConnectionFactory.createRedisConfiguration(uri);
+    // By default, Lettuce waits up to 30 s before it reconnects.
+    var resources = ClientResources.builder()
+        .reconnectDelay(Delay.constant(Duration.ofMillis(200))).build();
     // Without apply(), a rediss:// URL would connect without TLS.
     // The timeout also limits the handshake, slow in a new JVM.
     var client = LettuceClientConfiguration.builder().apply(uri)
+        .clientResources(resources)
         .commandTimeout(Duration.ofSeconds(3)).build();
     var factory = new LettuceConnectionFactory(server, client);
+    // Connect now, or throw. Otherwise the first callers try in turn.
+    factory.setEagerInitialization(true);
     factory.start();
     return new StringRedisTemplate(factory);
   }

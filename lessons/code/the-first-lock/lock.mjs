@@ -47,6 +47,7 @@ export async function acquire(client, key, ttl) {
 // Retries with jitter until it succeeds or the signal aborts.
 export async function acquireWithRetry(client, key, ttl, signal) {
   for (;;) {
+    signal?.throwIfAborted();
     const token = await acquire(client, key, ttl);
     if (token) return token;
     await sleep(200 + Math.random() * 100, undefined, { signal });

@@ -94,6 +94,7 @@ type Watchdog struct {
 }
 
 // watch renews the lock every TTL/3, at most Bound times.
+// Start it right after acquiring, or the first renewal comes too late.
 func (w Watchdog) watch(
 	ctx context.Context, expiry *time.Timer, cancel func(cause error),
 ) {

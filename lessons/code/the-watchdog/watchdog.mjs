@@ -57,6 +57,7 @@ export async function renew(client, key, token, ttl) {
 // part watchdog
 
 // Renews the lease every ttl / 3, at most maxRenewals times.
+// Start it right after acquiring, or the first renewal comes too late.
 function startWatchdog(client, lease, maxRenewals) {
   const { key, token, ttl } = lease;
   if (!Number.isFinite(ttl)) throw new Error("ttl must be a number");
@@ -80,9 +81,10 @@ function startWatchdog(client, lease, maxRenewals) {
 // Runs task, which must call assertHeld() before each side effect.
 // A pause after the check can still make a write arrive too late.
 export async function withWatchdog(client, lease, maxRenewals, task) {
+  let ended = false;
   function assertHeld() {
     // Read the clock: timers don't fire on a blocked event loop.
-    if (performance.now() >= lease.expiresAt) {
+    if (ended || performance.now() >= lease.expiresAt) {
       throw new Error("lock lost");
     }
   }
@@ -90,6 +92,7 @@ export async function withWatchdog(client, lease, maxRenewals, task) {
   try {
     return await task(assertHeld);
   } finally {
+    ended = true; // stops what is left of a failed Promise.all
     clearInterval(timer);
   }
 }

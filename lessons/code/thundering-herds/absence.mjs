@@ -1,4 +1,4 @@
-import { db } from "lockstep";
+import { db } from "lockstep"; // replace with your own
 import { createClient } from "redis";
 
 // The URL must follow the primary. Cluster needs createCluster(), and

@@ -1,5 +1,5 @@
 import { createHash } from "node:crypto";
-import { db } from "lockstep";
+import { db } from "lockstep"; // replace with your own
 import { createClient } from "redis";
 
 // The URL must follow the primary. Cluster needs createCluster(), and
@@ -39,6 +39,7 @@ const ttl = () => TTL_MS + Math.floor(Math.random() * JITTER_MS);
 
 // Nothing here handles writes: an old value stays until it expires.
 // Values must survive JSON: a Date comes back as a string.
+// Normalize the key first: the filter knows "2", but not "02".
 // Concurrent misses for one key each run the query.
 // Limit (frozen Redis, outage, full Redis): requests wait or fail.
 // Add timeouts, and decide what to do without the cache.

@@ -1,4 +1,4 @@
-import { db, sleep } from "lockstep";
+import { db, sleep } from "lockstep"; // replace with your own
 
 const BASE_MS = 5;
 const CAP_MS = 2000;

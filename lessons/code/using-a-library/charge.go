@@ -20,6 +20,7 @@ import (
 )
 
 // NewRedsync connects to three or five independent Redis servers.
+// Give them no replicas, because a failover can lose a key.
 func NewRedsync(addrs []string) *redsync.Redsync {
 	var pools []rsredis.Pool
 	for _, url := range nodeURLs(addrs) {
@@ -29,6 +30,10 @@ func NewRedsync(addrs []string) *redsync.Redsync {
 		}
 		options.MaxRetries = -1              // redsync retries
 		options.ContextTimeoutEnabled = true // obey its node timeout
+		// Extend and Unlock wait for every node. Even with these
+		// timeouts, a frozen one takes a few seconds of the TTL.
+		options.ReadTimeout = time.Second
+		options.DialTimeout, options.DialerRetries = time.Second, 1
 		pools = append(pools, goredis.NewPool(redis.NewClient(options)))
 	}
 	return redsync.New(pools...)
@@ -49,6 +54,8 @@ func nodeURLs(addrs []string) []string {
 // part lock
 
 // NewMutex returns a lock with explicit retry and drift settings.
+// To acquire, a node gets 5% of the TTL to connect and reply. For
+// distant nodes, raise that with redsync.WithTimeoutFactor.
 func NewMutex(rs *redsync.Redsync, name string) *redsync.Mutex {
 	return rs.NewMutex(name,
 		redsync.WithExpiry(10*time.Second), // the TTL

@@ -8,6 +8,8 @@ import { Mutex } from "redis-semaphore";
 // The URL must follow the primary. Sentinel needs the sentinels option,
 // and Redis Cluster needs Redis.Cluster.
 // If your TLS host requires SNI, set tls.servername.
+// Use database 0. If SELECT fails, ioredis stays in that database, and
+// does not see the locks of the other clients.
 const url = process.env.REDIS_URL ?? "redis://localhost:6379";
 export const redis = new Redis(url, {
   commandTimeout: 1000,
@@ -30,6 +32,7 @@ class GuardedMutex extends Mutex {
 // Limit (SIGTERM, lost reply): the key can stay until its TTL ends.
 // Any other error, timeout or crash can have the same effect.
 // Limit (outage): a SET that timed out can run later; its key stays.
+// Until then, ioredis keeps each such command in memory.
 /**
  * Throws, without running task, if it gets no lock within 2 s.
  * A pause can outlast the TTL before the signal aborts, so protect
@@ -52,6 +55,7 @@ export async function withLock(name, task) {
   try {
     return await task(lost.signal);
   } finally {
+    lost.abort(); // stops what is left of a failed Promise.all
     // A failed release must not hide the result of the task.
     await mutex.release().catch((err) => {
       console.warn("release failed:", err.message);

@@ -70,8 +70,8 @@ type Billing interface {
 }
 
 // Debit charges an invoice. Create rs with NewRedsync, as above.
-// A node gets 5% of the TTL to connect and reply, here 150 ms. For
-// distant nodes, raise that with redsync.WithTimeoutFactor.
+// To acquire, a node gets 5% of the TTL to connect and reply, here
+// 150 ms. For distant nodes, raise that with redsync.WithTimeoutFactor.
 //
 // After a restart, an eviction or a clock jump, a node can vote twice.
 // Limit (closed connection, lost reply, SIGTERM): the keys can stay

@@ -9,11 +9,13 @@ import Redlock from "redlock";
 // Three or five independent servers: redis://a,redis://b,redis://c
 // Give them no replicas: a failover can lose a key, and leaves this
 // client on a read-only node. For SNI over TLS, set tls.servername.
+// Use database 0. If SELECT fails, ioredis stays in that database, and
+// does not see the locks of the other clients.
 const urls =
   (process.env.REDIS_URLS ?? process.env.REDIS_URL)?.split(",") ?? [];
 export const nodes = urls.map((url) =>
   new Redis(url, {
-    commandTimeout: 200,
+    commandTimeout: 200, // must be well above a round trip
     maxRetriesPerRequest: 0,
     socketTimeout: 3000, // replaces a connection that has gone silent
   }).on("error", (err) => console.error("Redis:", err.message)));
@@ -23,6 +25,7 @@ const redlock = new Redlock(nodes, { retryCount: 0 });
 
 /**
  * Runs task at most once, under a lock that renews itself.
+ * It renews 500 ms before expiry, so a pause that long can lose it.
  * A task that hangs keeps the lock, so give it its own timeouts.
  * @template T
  * @param {string} key
@@ -40,7 +43,11 @@ export async function withLock(key, { ttl, wait }, task) {
     let started;
     try {
       return await redlock.using([key], ttl, (signal) => {
-        started = Promise.resolve(signal).then(task);
+        // Also abort what is left of a failed Promise.all.
+        const stop = new AbortController();
+        signal.addEventListener("abort", () => stop.abort());
+        started = Promise.resolve(stop.signal).then(task)
+          .finally(() => stop.abort());
         return started;
       });
     } catch (err) {

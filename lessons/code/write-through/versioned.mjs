@@ -2,7 +2,7 @@
 
 // part setup
 import { createClient } from "redis";
-import { db } from "lockstep";
+import { db } from "lockstep"; // replace with your own
 
 // The URL must follow the primary. Cluster needs createCluster(), and
 // Sentinel needs createSentinel(), which can run a command twice.
@@ -38,6 +38,7 @@ function store(cacheKey, row) {
 
 // Use a new key prefix if the cache already holds plain values.
 // Values must survive JSON: a Date comes back as a string.
+// Normalize the key first: "02" and "2" are different cache entries.
 // Every miss runs a query, and a missing row is always a miss.
 // Limit (slow work): once the key expires or is evicted, an old
 // version can return.
