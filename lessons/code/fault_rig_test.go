@@ -80,7 +80,7 @@ func newRig(t *testing.T, s sample, command []string, pg *postgres) *rig {
 	}
 	r.admin = r.admins[0]
 	r.env = []string{"REDIS_URL=" + urls[0], "REDIS_URLS=" + strings.Join(urls, ",")}
-	if s.mentions(`Redis\.Cluster|createCluster|ClusterClient|useClusterServers`) {
+	if s.mentions(`(?m)^[^/\n]*(Redis\.Cluster|createCluster|ClusterClient|useClusterServers)`) { // but not in a comment
 		r.useCluster()
 	}
 	if s.mentions(`DATABASE_URL|JDBC_URL|database/sql|pgx`) {
