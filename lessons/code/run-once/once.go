@@ -75,7 +75,7 @@ var stopping atomic.Bool
 // SIGTERM or a lost lock cancels its context; the work must then end.
 // A job that hangs keeps the lock; a long pause can still lose it.
 // So can a failover, restart, eviction or clock jump, and two jobs can
-// then overlap for up to 25 s, until this one is told to stop.
+// then overlap for up to 25 s, until the first job is canceled.
 //
 // After SIGINT, a crash or an error, the key can stay for its TTL.
 // Limit (lost reply): after a timeout, the key can stay for its TTL.

@@ -91,7 +91,7 @@ process.on("SIGTERM", async () => {
  * lost lock aborts the signal, and the work must then return.
  * A job that hangs keeps the lock; a long pause can still lose it.
  * So can a failover, restart, eviction or clock jump, and two jobs can
- * then overlap for up to 25 s, until this one is told to stop.
+ * then overlap for up to 25 s, until the first job is canceled.
  * After SIGINT, a crash or an error, the key can stay for its TTL.
  * Limit (failover): the client can need a restart, as its setup says.
  * @param {Client} client
