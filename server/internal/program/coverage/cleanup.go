@@ -1,8 +1,8 @@
 package coverage
 
 import (
+	"regexp"
 	"slices"
-	"strings"
 
 	"github.com/grafana/sobek/ast"
 	"github.com/grafana/sobek/file"
@@ -20,8 +20,8 @@ type cleanupSearch struct {
 	throwing           map[*function]bool
 }
 
-// waitingWords name the calls that only wait.
-var waitingWords = strings.Fields("sleep delay timeout immediate settled")
+// harmlessCall matches the paths of the calls that only wait or write a log line.
+var harmlessCall = regexp.MustCompile(`^(sleep|delay|setTimeout|setImmediate|Promise\.allSettled)$|(^|\.)_?(console|log|logger)\.(log|debug|info|warn|error)$`)
 
 // riskyCleanups returns the first such call of each function that releases the lock.
 func (u *lockUse) riskyCleanups(ran map[Place]bool) (marks []Mark) {
@@ -86,7 +86,7 @@ func (s *cleanupSearch) firstUnhandled(f *function, match func(c *call, around [
 				around = around[i+1:]
 				break
 			}
-			if try, ok := outer.(*ast.TryStatement); ok && try.Catch != nil && around[i+1] == any(try.Body) {
+			if try, ok := outer.(*ast.TryStatement); ok && try.Catch != nil && around[i+1] == any(try.Body) && (!throws(try.Catch) || s.contains(try.Catch, s.releases, anywhere)) {
 				return
 			}
 		}
@@ -100,14 +100,15 @@ func (s *cleanupSearch) firstUnhandled(f *function, match func(c *call, around [
 // mayThrow reports whether a call can fail while Redis is healthy enough for the release.
 func (s *cleanupSearch) mayThrow(c *call) bool {
 	onRedis := c.receiver != "" && c.receiver != "this" && s.receivers[c.receiver]
-	if onRedis || s.releases[c] || s.acquires[c] || c.Name == "catch" || logs(c.node) || hasWord(c.Name, waitingWords) {
+	if onRedis || s.releases[c] || s.acquires[c] || c.Name == "catch" && !throws(c.node.ArgumentList) || harmlessCall.MatchString(pathOf(unwrap(c.node.Callee))) {
 		return false
 	}
 	definitions := s.code.functions[c.Name]
-	return len(definitions) == 0 || slices.ContainsFunc(definitions, func(f *function) bool {
+	onOtherObject := c.receiver != "" && c.receiver != "this" // its name does not tell which method it calls
+	return onOtherObject || len(definitions) == 0 || slices.ContainsFunc(definitions, func(f *function) bool {
 		if _, known := s.throwing[f]; !known {
 			s.throwing[f] = true // ends a recursion
-			s.throwing[f] = s.firstUnhandled(f, func(*call, []any) bool { return true }) != nil
+			s.throwing[f] = throws(f.body) || s.firstUnhandled(f, func(*call, []any) bool { return true }) != nil
 		}
 		return s.throwing[f]
 	})
@@ -120,7 +121,6 @@ func (s *cleanupSearch) skipsRelease(c *call, around []any) (skips bool) {
 		return false
 	}
 	at := c.node.LeftParenthesis
-	anywhere := func(file.Idx) bool { return true }
 	before, after := func(i file.Idx) bool { return i < at }, func(i file.Idx) bool { return i > at }
 	for i, outer := range around {
 		try, ok := outer.(*ast.TryStatement)
@@ -147,6 +147,18 @@ func (s *cleanupSearch) contains(root any, calls map[*call]bool, where func(file
 	astwalk.Pre(root, func(node any) bool {
 		n, ok := node.(*ast.CallExpression)
 		found = found || ok && calls[s.callAt[n]] && where(n.LeftParenthesis)
+		return !found
+	})
+	return found
+}
+
+func anywhere(file.Idx) bool { return true }
+
+// throws reports whether a node has a throw statement.
+func throws(root any) (found bool) {
+	astwalk.Pre(root, func(node any) bool {
+		_, isThrow := node.(*ast.ThrowStatement)
+		found = found || isThrow
 		return !found
 	})
 	return found
