@@ -2,7 +2,6 @@ package jsruntime
 
 import (
 	"cmp"
-	"errors"
 	"reflect"
 	"slices"
 	"strconv"
@@ -32,11 +31,7 @@ func (p *process) newError(message string) *sobek.Object {
 
 // uncaughtError handles an error that the interpreter returned.
 func (p *process) uncaughtError(err error) {
-	line := p.lines.task
-	var traced interface{ Stack() []sobek.StackFrame }
-	if errors.As(err, &traced) {
-		line = cmp.Or(p.code.ofStack(traced.Stack()), line)
-	}
+	line := p.lines.ofError(err)
 	if reason := p.engine.stop.Load(); reason != nil {
 		stopped := abort{*reason}
 		stopped.reason.File, stopped.reason.Line = p.code.locate(line)

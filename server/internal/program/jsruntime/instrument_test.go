@@ -9,11 +9,12 @@ import (
 
 // An interrupt can arrive at any instruction of a loop, so each loop is stopped many times.
 func TestInterruptedLoopsReportTheirLine(t *testing.T) {
-	for _, loop := range []string{"for (;;) tick()", "while (true) tick()", "do tick(); while (true)", "{ for (;;) tick() }"} {
+	for _, loop := range []string{"for (;;) tick()", "while (true) tick()", "do tick(); while (true)", "{ for (;;) tick() }", "(async () => { for (;;) await tick() })()"} {
 		code := must(New().compileProgram("Math.abs(1);\n" + loop))
-		for range 100 {
+		for range 500 {
 			vm, started := sobek.New(), false
-			(&lineTracker{vm: vm, positions: &code.positions}).install()
+			lines := &lineTracker{vm: vm, positions: &code.positions}
+			lines.install()
 			must(vm, vm.Set("tick", func(sobek.FunctionCall) sobek.Value {
 				if !started {
 					started = true
@@ -23,7 +24,7 @@ func TestInterruptedLoopsReportTheirLine(t *testing.T) {
 			}))
 			main, _ := sobek.AssertFunction(must(vm.RunProgram(code.script)))
 			_, err := main(nil)
-			if stopped, ok := errors.AsType[*sobek.InterruptedError](err); !ok || code.ofStack(stopped.Stack()) != 2 {
+			if _, ok := errors.AsType[*sobek.InterruptedError](err); !ok || lines.ofError(err) != 2 {
 				t.Fatalf("%s: got %v, want an interrupt at line 2", loop, err)
 			}
 		}

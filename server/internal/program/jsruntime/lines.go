@@ -1,7 +1,9 @@
 package jsruntime
 
 import (
+	"cmp"
 	"container/list"
+	"errors"
 	"reflect"
 
 	"github.com/grafana/sobek"
@@ -84,6 +86,19 @@ func (t *lineTracker) current() int {
 		if line := t.search(depth); line > 0 {
 			return line
 		}
+	}
+	return t.task
+}
+
+// ofError returns the line of an error that the interpreter returned.
+func (t *lineTracker) ofError(err error) int {
+	// While a function suspends, its frame reports the start of the file.
+	if _, interrupted := errors.AsType[*sobek.InterruptedError](err); interrupted && t.nextAwait > 0 {
+		return t.nextAwait
+	}
+	var traced interface{ Stack() []sobek.StackFrame }
+	if errors.As(err, &traced) {
+		return cmp.Or(t.positions.ofStack(traced.Stack()), t.task)
 	}
 	return t.task
 }
