@@ -69,6 +69,9 @@ func (c *checker) closeGaps(p *Path) error {
 				}
 			}
 			fallthrough
+		case driver.AssumedTTL: // a wrong unit is a finding for any value
+			reason = lockcheck.NewText("gap.unknown-ttl", "name", gap.Subject)
+			fallthrough
 		case driver.StandInTTL: // its findings are judged by the readings of the path
 			withdraw(r, lockcheck.TTLCoversWork, reason)
 			if withdraw(r, lockcheck.TTLBounded, reason); r.Lock.Renews {

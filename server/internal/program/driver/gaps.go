@@ -31,6 +31,7 @@ const (
 	UnawaitedCall  GapKind = "unawaited-call"  // a call under the lock may be a promise that outlives it
 	Uncommitted    GapKind = "uncommitted"     // a transaction commits after the release
 	UnknownTTL     GapKind = "unknown-ttl"     // a variable that the driver set may be the TTL
+	AssumedTTL     GapKind = "assumed-ttl"     // like UnknownTTL, but the variable's name states its unit
 	StandInTTL     GapKind = "stand-in-ttl"    // the TTL depends on a stand-in
 	OwnerInKey     GapKind = "owner-in-key"    // all clients got the same owner, which is a part of the key
 	ClosingHook    GapKind = "closing-hook"    // a framework decides whether the release follows failed work
@@ -95,12 +96,15 @@ func (c *code) connectionGaps() []Gap {
 }
 
 // ttlGaps returns the variables of a driver that may give the lock another timing than it has in
-// production: their names state no unit, or the project has values for them that cannot load.
+// production. Even the magnitude is unknown if their names state no unit, or if the project has
+// values for them that cannot load.
 func (s *surroundings) ttlGaps() (gaps []Gap) {
 	for _, name := range slices.Sorted(maps.Keys(s.env)) {
 		unknown := !secondsName.matches(name) && !millisName.matches(name) || s.noSettings || slices.Contains(s.madeUp, name)
 		if ttlName.matches(name) && !delayName.matches(name) && unknown || renewName.matches(name) && delayName.matches(name) {
 			gaps = append(gaps, Gap{Kind: UnknownTTL, Subject: name})
+		} else if ttlName.matches(name) && !delayName.matches(name) {
+			gaps = append(gaps, Gap{Kind: AssumedTTL, Subject: name})
 		}
 	}
 	return gaps
