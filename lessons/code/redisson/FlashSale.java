@@ -1,5 +1,6 @@
 // part sale
 
+import org.springframework.dao.ConcurrencyFailureException;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.stereotype.Service;
 import org.springframework.transaction.annotation.Propagation;
@@ -9,6 +10,8 @@ import org.springframework.transaction.support.TransactionTemplate;
 // Declare Locks and its RedissonClient as beans.
 // Behind PgBouncer, add prepareThreshold=0 to the JDBC URL, unless
 // max_prepared_statements is above 0.
+// Add targetServerType=primary to the JDBC URL, or a failover can
+// leave the pool on a read-only standby.
 @Service
 public class FlashSale {
   public static class SoldOut extends RuntimeException {
@@ -30,6 +33,7 @@ public class FlashSale {
   // in a transaction, which would commit after the unlock.
   // After a connection error, the order may exist. A retry buys again,
   // unless orders has UNIQUE (item, buyer).
+  // A failover to an asynchronous standby can undo a commit.
   // Limit (SIGTERM, lost reply, full Redis): the key can stay until
   // its TTL ends.
   // Any other error, timeout or crash can have the same effect.
@@ -46,19 +50,20 @@ public class FlashSale {
         () -> tx.executeWithoutResult(status -> sell(item, buyer)));
   }
 
-  // Only the lock protects this read and write. If a pause or a
-  // failover loses it, the item can be oversold. The same happens if
-  // a COMMIT times out, and completes after the unlock. Adding
-  // FOR UPDATE to the SELECT prevents both. Without it, every other
-  // writer, such as a restock, needs the lock too.
   private void sell(int item, String buyer) {
     int left = db.queryForObject(
         "SELECT quantity FROM stock WHERE id = ?", int.class, item);
     if (left <= 0) {
       throw new SoldOut();
     }
-    db.update(
-        "UPDATE stock SET quantity = ? WHERE id = ?", left - 1, item);
+    // A pause or a failover can lose the lock, and a COMMIT that timed
+    // out can complete after the unlock. So check the stock again.
+    int changed = db.update(
+        "UPDATE stock SET quantity = ? WHERE id = ? AND quantity = ?",
+        left - 1, item, left);
+    if (changed == 0) {
+      throw new ConcurrencyFailureException("the stock changed; retry");
+    }
     db.update(
         "INSERT INTO orders (item, buyer) VALUES (?, ?)", item, buyer);
   }

@@ -1,10 +1,14 @@
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.IntPredicate;
 import java.util.function.IntUnaryOperator;
 import java.util.stream.IntStream;
 import org.springframework.context.annotation.AnnotationConfigApplicationContext;
+import org.springframework.dao.ConcurrencyFailureException;
 import org.springframework.dao.DataAccessException;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.DataSourceTransactionManager;
@@ -24,8 +28,8 @@ class SaleCases {
   /** Has the two mistakes that the lesson describes. */
   static class WrongSale {
     @Transactional
-    public void buy(int item) {
-      locks.run("lock:stock-" + item, () -> sell(item));
+    public boolean buy(int item) {
+      return locks.run("lock:stock-" + item, () -> sell(item));
     }
 
     public boolean sellsInATransaction(int item) {
@@ -35,7 +39,7 @@ class SaleCases {
     @Transactional
     public boolean sell(int item) {
       db.update("UPDATE stock SET quantity = ? WHERE id = ?", quantity(item) - 1, item);
-      db.update("INSERT INTO orders VALUES (?, 'first')", item);
+      db.update("INSERT INTO orders VALUES (?, ?)", item, Thread.currentThread().getName());
       return TransactionSynchronizationManager.isActualTransactionActive();
     }
   }
@@ -88,18 +92,31 @@ class SaleCases {
     return RedissonCases.redisson.getLock("lock:stock-" + item).isLocked();
   }
 
-  void testTransactionalCommitsAfterTheUnlockAndOversells() throws Exception {
-    int item = stock(101, 1);
+  /** Lets a second buyer read the stock between the unlock and the commit of the first. */
+  Future<Boolean> buyBeforeALateCommit(int item, IntPredicate second) {
     var rival = new AtomicReference<Future<Boolean>>();
     beforeCommit.set(() -> {
       Cases.expect("locked at the commit", isLocked(item), false);
-      rival.set(Cases.start(() -> sale.buy(item, "second")));
+      rival.set(Cases.start(() -> second.test(item)));
       Cases.await("the rival has read the stock and waits for the row",
           () -> db.queryForObject("SELECT count(*) FROM pg_locks WHERE NOT granted", int.class) > 0);
     });
     wrong.buy(item);
-    Cases.expect("the rival bought", Cases.result(rival.get()), true);
+    return rival.get();
+  }
+
+  void testTransactionalCommitsAfterTheUnlockAndOversells() {
+    int item = stock(101, 1);
+    Cases.expect("the rival bought", Cases.result(buyBeforeALateCommit(item, wrong::buy)), true);
     Cases.expect("orders", orders(item), 2);
+  }
+
+  void testFlashSaleDoesNotOversellAfterALateCommit() throws Exception {
+    int item = stock(109, 1);
+    var rival = buyBeforeALateCommit(item, i -> sale.buy(i, "second"));
+    var error = Cases.expectThrown(ExecutionException.class, () -> rival.get(1, TimeUnit.MINUTES));
+    Cases.expect("the rival's error", error.getCause().getClass(), ConcurrencyFailureException.class);
+    Cases.expect("orders and stock", List.of(orders(item), quantity(item)), List.of(1, 0));
   }
 
   void testCallWithinABeanStartsNoTransaction() {
