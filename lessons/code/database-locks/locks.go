@@ -19,6 +19,8 @@ type Work func(tx pgx.Tx) error
 
 // Transaction runs work and commits unless it fails.
 // Create db with pgxpool.New(ctx, os.Getenv("DATABASE_URL")).
+// Add target_session_attrs=read-write to the URL, or a failover can
+// leave the pool on a read-only standby.
 // Behind PgBouncer, add default_query_exec_mode=exec to the URL,
 // unless its max_prepared_statements is above 0.
 // A failover to an asynchronous standby can undo a commit. At a

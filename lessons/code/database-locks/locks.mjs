@@ -39,7 +39,7 @@ export async function transaction(work) {
     if (ended) throw new Error("the transaction has ended");
     return client.query(sql, values);
   };
-  let broken = false;
+  let failed = false;
   try {
     await client.query(`BEGIN;
       SET LOCAL lock_timeout = '10s';
@@ -51,11 +51,13 @@ export async function transaction(work) {
     if (command !== "COMMIT") throw new Error("work was rolled back");
     return result;
   } catch (err) {
-    ended = true;
-    await client.query("ROLLBACK").catch(() => (broken = true));
+    ended = failed = true;
+    await client.query("ROLLBACK").catch(report);
     throw err;
   } finally {
-    client.release(broken); // true discards the connection
+    // Close the connection after an error, as pool.query() does.
+    // Otherwise a failover can leave the pool on a read-only standby.
+    client.release(failed);
   }
 }
 

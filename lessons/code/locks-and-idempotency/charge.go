@@ -120,6 +120,8 @@ type Charge struct {
 // Worker charges invoices to cards.
 // With pgx behind PgBouncer, add default_query_exec_mode=exec to the
 // URL of DB, unless max_prepared_statements is above 0.
+// Add target_session_attrs=read-write to the URL, or a failover can
+// leave the pool on a read-only standby.
 type Worker struct {
 	Redis *redis.Client
 	DB    *sql.DB
@@ -168,6 +170,8 @@ func (w *Worker) pay(
 //
 // A database failover that loses the payment's row loses its
 // idempotency key and can charge twice, so replicate synchronously.
+// Even then, a query that is canceled while it waits for the standby
+// reports success, and its row can be lost.
 // Never change, cancel or reopen an invoice that has a payment: this
 // code would mark it paid with that payment, or never resolve it.
 // Limit (lost reply, SIGTERM): the key stays until its TTL ends.

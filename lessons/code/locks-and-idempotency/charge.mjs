@@ -106,6 +106,8 @@ async function pay({ payments, provider }, invoice, cents) {
 // After an error or a crash, the card may be charged; call it again.
 // A database failover that loses the payment's row loses its
 // idempotency key and can charge twice, so replicate synchronously.
+// Even then, a query that is canceled while it waits for the standby
+// reports success, and its row can be lost.
 // Never change, cancel or reopen an invoice that has a payment: this
 // code would mark it paid with that payment, or never resolve it.
 // Limit (outage, lost reply, SIGTERM): the key stays for its TTL.

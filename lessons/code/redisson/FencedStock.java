@@ -13,10 +13,13 @@ import org.springframework.jdbc.core.JdbcTemplate;
 // Redis keeps the counter of each item forever.
 // Behind PgBouncer, add prepareThreshold=0 to the JDBC URL, unless
 // max_prepared_statements is above 0.
+// Add targetServerType=primary to the JDBC URL, or a failover can
+// leave the pool on a read-only standby.
 public record FencedStock(RedissonClient redisson, JdbcTemplate db) {
   // Returns false, and leaves the quantity alone, if the lock is busy,
   // the token is stale or the row is missing. Call it outside any
   // transaction. After a connection error, the change may be saved.
+  // A failover to an asynchronous standby can undo a commit.
   // Every writer must use this method: it can overwrite a plain
   // UPDATE, such as a restock, which leaves the fence unchanged.
   // If Redis loses its counter, every token is stale until you set

@@ -11,6 +11,8 @@ import org.springframework.transaction.support.TransactionTemplate;
 // nothing here returns an abandoned one to the stock.
 // Behind PgBouncer, add prepareThreshold=0 to the JDBC URL, unless
 // max_prepared_statements is above 0.
+// Add targetServerType=primary to the JDBC URL, or a failover can
+// leave the pool on a read-only standby.
 public record LockFreeSale(
     StringRedisTemplate redis, TransactionTemplate tx, JdbcTemplate db
 ) {
@@ -35,6 +37,7 @@ public record LockFreeSale(
   // first. A buyer whose reservation was lost can get false, although
   // the order exists, or can reserve an item that then stays unsold.
   // Call it outside any transaction, which it could roll back.
+  // A failover to an asynchronous standby can undo a commit.
   // Limit (failover): the Redis client can fail until you restart it.
   // Limit (frozen database): it waits until JDBC's socketTimeout,
   // which is off by default.
