@@ -7,11 +7,15 @@ import (
 	"os"
 	"strings"
 	"testing"
+	"time"
+
+	"github.com/redis/go-redis/v9"
 
 	lease "lockstep/lessons/code/how-long"
 	wait "lockstep/lessons/code/one-node-is-not-enough"
 	redlock "lockstep/lessons/code/redlock-in-five-steps"
 	release "lockstep/lessons/code/releasing-safely"
+	once "lockstep/lessons/code/run-once"
 	lock "lockstep/lessons/code/the-first-lock"
 	watchdog "lockstep/lessons/code/the-watchdog"
 )
@@ -56,5 +60,43 @@ func TestRedlockSampleQuotesTheDefaultTimeout(t *testing.T) {
 	want := fmt.Sprintf("defaults to %g s", newServerClient(t).Options().ReadTimeout.Seconds())
 	if !strings.Contains(string(source), want) {
 		t.Errorf("the sample does not say %q", want)
+	}
+}
+
+// beforeCommand is a hook that runs before each command is sent.
+type beforeCommand func()
+
+func (beforeCommand) DialHook(next redis.DialHook) redis.DialHook { return next }
+
+func (beforeCommand) ProcessPipelineHook(next redis.ProcessPipelineHook) redis.ProcessPipelineHook {
+	return next
+}
+
+func (f beforeCommand) ProcessHook(next redis.ProcessHook) redis.ProcessHook {
+	return func(ctx context.Context, cmd redis.Cmder) error {
+		f()
+		return next(ctx, cmd)
+	}
+}
+
+// A goroutine that the work has left behind must not outlive the lock.
+func TestWorkIsCanceledBeforeTheRelease(t *testing.T) {
+	t.Parallel()
+	type work = func(context.Context) error
+	for name, run := range map[string]func(*redis.Client, work) error{
+		"RunLocked": func(rdb *redis.Client, w work) error { return once.RunLocked(t.Context(), rdb, invoiceLock, w) },
+		"Work": func(rdb *redis.Client, w work) error {
+			_, err := lease.Work(t.Context(), rdb, lease.Lease{Key: invoiceLock, Until: time.Now().Add(time.Hour)}, w)
+			return err
+		},
+	} {
+		rdb, canceled := newServerClient(t), false
+		must(t, run(rdb, func(ctx context.Context) error {
+			rdb.AddHook(beforeCommand(func() { canceled = ctx.Err() != nil }))
+			return nil
+		}))
+		if !canceled {
+			t.Errorf("%s releases the lock before it cancels the work", name)
+		}
 	}
 }

@@ -97,8 +97,6 @@ func Work(
 	ctx context.Context, rdb redis.Cmdable, l Lease,
 	work func(context.Context) error,
 ) (expired bool, err error) {
-	workCtx, cancel := context.WithDeadline(ctx, l.Until)
-	defer cancel()
 	defer func() { // also after a panic
 		ctx, stop := context.WithTimeout(
 			context.WithoutCancel(ctx), time.Second)
@@ -110,6 +108,8 @@ func Work(
 		}
 		expired = err == nil && n == 0
 	}()
+	workCtx, cancel := context.WithDeadline(ctx, l.Until)
+	defer cancel() // runs before the release
 	return false, work(workCtx)
 }
 

@@ -98,6 +98,7 @@ func RunLocked(
 		return script.Run(ctx, rdb, []string{key}, token).Int()
 	}
 	defer func() { // only once the work has returned
+		cancel()
 		if _, err := run(release); err != nil {
 			slog.Warn("release failed", "err", err)
 		}
