@@ -16,9 +16,9 @@ import (
 	"testing"
 )
 
-// failsOpen is the one requirement of lockstep check that a block may name as a limit, because
-// a lock that only saves work breaks it on purpose.
-const failsOpen = "fail-closed"
+// The limit failsOpen excuses the requirement failClosed of lockstep check, because a lock that only
+// saves work breaks it on purpose. No other requirement can be excused.
+const failsOpen, failClosed = "fails open", "fail-closed"
 
 // A checker runs lockstep check.
 type checker struct {
@@ -54,7 +54,7 @@ type checkReport struct {
 // errors returns the requirements that the sample breaks without saying so.
 func (r checkReport) errors(s sample) (ids []string) {
 	for _, f := range r.Findings {
-		if f.Severity == "error" && (f.ID != failsOpen || s.limits()[failsOpen] == "") {
+		if f.Severity == "error" && (f.ID != failClosed || s.limits()[failsOpen] == "") {
 			ids = append(ids, f.ID)
 		}
 	}

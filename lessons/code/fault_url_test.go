@@ -8,6 +8,7 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+	"time"
 
 	"github.com/redis/go-redis/v9"
 
@@ -67,6 +68,35 @@ func fullURL(r *rig) ([]trial, string) {
 				return wrongAnswer.because("the database is not selected")
 			}
 		}
-		return nil
+		if r.cluster || r.healthy.locks == nil {
+			return nil
+		}
+		return r.refuseSelect(&second)
 	}}}, ""
+}
+
+// refuseSelect makes the second process reconnect while SELECT fails, as it does during a long
+// script. A client that carries on in database 0 does not see the other clients' locks.
+func (r *rig) refuseSelect(second *rig) *failure {
+	permit := func(rule string) {
+		for _, admin := range r.admins {
+			must(r.t, admin.Do(r.t.Context(), "ACL", "SETUSER", "app", rule).Err())
+		}
+	}
+	r.reset()
+	permit("-select")
+	for _, node := range second.nodes {
+		node.disconnect()
+	}
+	time.Sleep(time.Second)
+	c := second.begin(call{hold: true})
+	c.until(grace, func() bool { return c.held != nil || c.ended })
+	key, _ := r.heldKey()
+	if permit("+select"); key != "" {
+		return wrongAnswer.because("after a failed SELECT, %s is set in database 0", key)
+	}
+	if f := second.ends(c); f != nil {
+		return f
+	}
+	return second.recovers(call{})
 }

@@ -173,6 +173,7 @@ var controls = []control{
 	{"swallows SIGTERM", "run-once/once.shutdown.mjs", "process.exit(143);", "", "SIGTERM", stuck},
 	{"releases early", "run-once/once.shutdown.mjs", "stopping = true;", `client.del("lock:report");`, "SIGTERM", wrongAnswer},
 	{"drops the database", "rate-limiting/atomic.mjs", "REDIS_URL,", `REDIS_URL.replace(/\/3$/, ""),`, "full URL", wrongAnswer},
+	{"falls back to database 0", "stuck-locks/traced.mjs", "this.disconnect(true)", "", "full URL", wrongAnswer},
 	{"unnamed late SET", "releasing-safely/release.mjs", "(outage, ", "(", "outage", leavesLock},
 	{"stays on a replica", "stuck-locks/traced.mjs", `"READONLY"`, `"never"`, "failover", needsRestart},
 	{"keeps a silent connection", "do-you-need-redlock/cache.mjs", "socketTimeout: 3000,", "", "failover", needsRestart},
@@ -182,7 +183,9 @@ var controls = []control{
 	{"unnamed SIGTERM", "releasing-safely/release.go", "lost reply, SIGTERM", "lost reply", "SIGTERM", leavesLock},
 	{"limit says something else", "shared-locks/semaphore.go", "the permit stays", "the process exits", "SIGTERM", leavesLock},
 	{"unnamed hang", "database-locks/locks.go", "Limit (frozen database)", "", "frozen database", hangs},
-	{"unnamed fail-open", "do-you-need-redlock/cache.go", "Limit (fail-closed)", "", failsOpen, nil},
+	{"unnamed fail-open", "do-you-need-redlock/cache.go", "Limit (fails open)", "", failClosed, nil},
+
+	{"unnamed SIGTERM", "releasing-safely/SafeRelease.java", "SIGTERM, lost reply", "lost reply", "SIGTERM", leavesLock},
 }
 
 func (c control) test(t *testing.T, samples []sample, launch launcher, pg *postgres, checker *checker, rigs slots) {

@@ -9,16 +9,20 @@ import Redlock from "redlock";
 // Three or five independent servers: redis://a,redis://b,redis://c
 // Give them no replicas: a failover can lose a key, and leaves this
 // client on a read-only node. For SNI over TLS, set tls.servername.
-// Use database 0. If SELECT fails, ioredis stays in that database, and
-// does not see the locks of the other clients.
 const urls = process.env.REDIS_URLS ?? process.env.REDIS_URL;
 export const nodes = urls.split(",").map((url) =>
   new Redis(url, {
     commandTimeout: 1000,
     maxRetriesPerRequest: 0,
     socketTimeout: 3000, // replaces a connection that has gone silent
-  }).on("error", (err) => console.error("Redis:", err.message)));
+  }).on("error", onError));
 export const redlock = new Redlock(nodes, { retryCount: 0 });
+
+function onError(err) {
+  console.error("Redis:", err.message);
+  // Reconnect, or ioredis would go on to lock in database 0.
+  if (err.command?.name === "select") this.disconnect(true);
+}
 
 // end
 

@@ -58,7 +58,7 @@ func release(
 //
 // Limit (lost reply, SIGTERM): the key stays until its TTL ends.
 // Any other error, cancellation or crash can have the same effect.
-// Limit (fail-closed): after any Redis error or timeout, even one that
+// Limit (fails open): after any Redis error or timeout, even one that
 // a paused process causes, every worker rebuilds.
 // A frozen Redis takes 1 s of the deadline of ctx before the rebuild,
 // so allow for that. The release takes another second.

@@ -8,8 +8,6 @@ import Redis from "ioredis";
 // The URL must follow the primary. Sentinel needs the sentinels option,
 // and Redis Cluster needs Redis.Cluster.
 // If your TLS host requires SNI, set tls.servername.
-// Use database 0. If SELECT fails, ioredis stays in that database, and
-// does not see the locks of the other clients.
 // Fail fast. By default, commands wait for Redis to come back.
 export const client = new Redis(process.env.REDIS_URL, {
   commandTimeout: 1000,
@@ -18,7 +16,13 @@ export const client = new Redis(process.env.REDIS_URL, {
   // A failover can leave the connection on a replica.
   reconnectOnError: (err) => err.message.includes("READONLY"),
 });
-client.on("error", (err) => console.error("Redis:", err.message));
+client.on("error", onError);
+
+function onError(err) {
+  console.error("Redis:", err.message);
+  // Reconnect, or ioredis would go on to lock in database 0.
+  if (err.command?.name === "select") this.disconnect(true);
+}
 
 const RELEASE = `
 if redis.call("get", KEYS[1]) == ARGV[1] then
@@ -34,7 +38,7 @@ return 0`;
 // already rebuilding it. rebuild() renders and stores the page.
 // Limit (lost reply, SIGTERM): the key stays until its TTL ends.
 // Any other error, timeout or crash can have the same effect.
-// Limit (fail-closed): after any Redis error or timeout, even one that
+// Limit (fails open): after any Redis error or timeout, even one that
 // a paused process causes, every worker rebuilds.
 // Limit (slow work): after 30 s, another worker rebuilds the page too.
 export async function refresh(client, name, stale, rebuild) {

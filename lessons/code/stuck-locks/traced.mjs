@@ -9,15 +9,20 @@ import { Redis } from "ioredis";
 // The URL must follow the primary. Sentinel needs the sentinels option,
 // and Redis Cluster needs Redis.Cluster.
 // If your TLS host requires SNI, set tls.servername.
-// Use database 0. If SELECT fails, ioredis stays in that database, and
-// does not see the locks of the other clients.
 const url = process.env.REDIS_URL ?? "redis://localhost:6379";
 export const redis = new Redis(url, {
   commandTimeout: 1000,
   socketTimeout: 3000, // replaces a connection that has gone silent
   // A failover can leave the connection on a replica.
   reconnectOnError: (err) => err.message.includes("READONLY"),
-}).on("error", (err) => console.error("Redis:", err.message));
+}).on("error", onError);
+
+/** @this {Redis} @param {Error & {command?: {name: string}}} err */
+function onError(err) {
+  console.error("Redis:", err.message);
+  // Reconnect, or ioredis would go on to lock in database 0.
+  if (err.command?.name === "select") this.disconnect(true);
+}
 
 const RELEASE = `
 if redis.call("get", KEYS[1]) == ARGV[1] then
