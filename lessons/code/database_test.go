@@ -3,11 +3,13 @@
 package code_test
 
 import (
+	"context"
 	"fmt"
 	"strings"
 	"sync"
 	"sync/atomic"
 	"testing"
+	"time"
 
 	"github.com/jackc/pgx/v5"
 	"github.com/jackc/pgx/v5/pgxpool"
@@ -173,4 +175,31 @@ func testSessionAdvisoryLock(t *testing.T, p *postgres) {
 	must(t, b.Close(ctx))
 	expect(direct, tryLock, false, "after both clients have gone")
 	must(t, direct.Close(ctx))
+}
+
+// A switchover can make the old primary read-only and leave its sessions open.
+func TestDemotedPrimaryRunsNoJob(t *testing.T) {
+	testenv.Long(t)
+	t.Parallel()
+	db, err := pgxpool.New(t.Context(), startPostgres(t).url(postgresPort, "postgres"))
+	must(t, err)
+	defer db.Close()
+	ran, err := dblocks.RunJob(t.Context(), db, 42, func(ctx context.Context) error {
+		for _, sql := range []string{"ALTER SYSTEM SET default_transaction_read_only = on", "SELECT pg_reload_conf()"} {
+			_, err := db.Exec(t.Context(), sql)
+			must(t, err)
+		}
+		select {
+		case <-ctx.Done():
+		case <-time.After(processTimeout):
+		}
+		return nil
+	})
+	if ran || !strings.Contains(fmt.Sprint(err), "read-only") {
+		t.Errorf("the running job: %v, %v", ran, err)
+	}
+	if ran, err := dblocks.RunJob(t.Context(), db, 42, func(context.Context) error { return nil }); ran || err == nil {
+		t.Errorf("the next job: %v, %v", ran, err)
+	}
+	runNodeWith(t, "demotion.test.mjs", "DATABASE_URL="+startPostgres(t).url(postgresPort, "postgres"))
 }

@@ -160,7 +160,7 @@ type control struct {
 
 var controls = []control{
 	{"no error listener", "cache-stampede/xfetch.mjs", `redis.on("error", console.error);`, "", "closed connection", exits},
-	{"no heartbeat", "database-locks/locks.heartbeat.mjs", "await tx.query(query);", "", "closed connection", overlaps},
+	{"no heartbeat", "database-locks/locks.heartbeat.mjs", "await tx.query(query);", "{ rows: [{}] };", "closed connection", overlaps},
 	{"own key is busy", "redis-cluster/lock.mjs", `return tonumber(redis.call("get", KEYS[2]))`, "", "lost reply", wrongAnswer},
 	{"no release on error", "redlock-in-five-steps/lock.mjs", "} finally {\n  if (lock)", "} finally {} {\n  if (lock)", "failed work", leavesLock},
 	{"acknowledges failures", "streams/idempotent.mjs", "< MAX_DELIVERIES) return;", "< 0) return;", "failed work", losesMessage},

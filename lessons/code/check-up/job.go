@@ -24,7 +24,7 @@ func NewRedsync(addrs []string) *redsync.Redsync {
 	var pools []rsredis.Pool
 	for _, url := range nodeURLs(addrs) {
 		options, err := redis.ParseURL(url)
-		if err != nil {
+		if err != nil { // it can quote the password
 			panic(err) // call this at start-up
 		}
 		options.MaxRetries = -1              // redsync retries

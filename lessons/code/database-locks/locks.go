@@ -20,7 +20,10 @@ type Work func(tx pgx.Tx) error
 // Transaction runs work and commits unless it fails.
 // Create db with pgxpool.New(ctx, os.Getenv("DATABASE_URL")).
 // Add target_session_attrs=read-write to the URL, or a failover can
-// leave the pool on a read-only standby.
+// leave the pool on a read-only standby. It checks only new
+// connections: old ones can fail until the pool replaces them.
+// PgBouncer can also stay on the old primary after a failover, and
+// calls then fail until its server_lifetime ends.
 // Behind PgBouncer, add default_query_exec_mode=exec to the URL,
 // unless its max_prepared_statements is above 0.
 // A failover to an asynchronous standby can undo a commit. At a
@@ -78,6 +81,8 @@ func Charge(
 // it committed that work.
 //
 // A holder that pauses or vanishes keeps the lock with its connection.
+// Locks are not replicated: if a failover leaves the old primary
+// running, each server can have a holder.
 // Limit (closed connection): the lock ends, and work is not told. Only
 // its writes through tx are safe; use RunJob for anything else.
 // Limit (frozen database): it waits, unless ctx has a deadline.
@@ -93,8 +98,8 @@ func TryWithLock(
 		if err != nil {
 			return err
 		}
-		err = tx.QueryRow(ctx,
-			"SELECT pg_try_advisory_xact_lock($1), pg_is_in_recovery()",
+		err = tx.QueryRow(ctx, `SELECT pg_try_advisory_xact_lock($1),
+			current_setting('transaction_read_only')::bool`,
 			key).Scan(&locked, &standby)
 		if standby { // it has its own locks, which exclude nobody
 			return errors.New("connected to a standby")
@@ -121,6 +126,7 @@ func TryWithLock(
 // held. A failed heartbeat cancels its context, and the job must then
 // return. A closed connection frees the lock up to 1 s before that,
 // a silent failover up to 6 s. A pause of 9 s can also lose it.
+// If the old primary stays writable, its jobs are never stopped.
 // A job that hangs keeps the lock.
 // After an error, the job may have run in part or completely.
 // Each job occupies one connection, so size the pool for that.
@@ -142,7 +148,10 @@ func RunJob(
 		defer heartbeat.Wait()
 		defer close(done)
 		heartbeat.Go(func() { stop(beat(ctx, tx, done)) })
-		return job(jobCtx)
+		if err := job(jobCtx); err != nil {
+			return err
+		}
+		return context.Cause(jobCtx)
 	})
 }
 
@@ -155,8 +164,13 @@ func beat(ctx context.Context, tx pgx.Tx, done <-chan struct{}) error {
 		}
 		ctx, cancel := context.WithTimeout(
 			context.WithoutCancel(ctx), 5*time.Second)
-		_, err := tx.Exec(ctx, "SELECT 1")
+		var demoted bool
+		err := tx.QueryRow(ctx, `SELECT current_setting(
+			'default_transaction_read_only')::bool`).Scan(&demoted)
 		cancel()
+		if demoted {
+			return errors.New("the server is read-only")
+		}
 		if err != nil {
 			return err
 		}

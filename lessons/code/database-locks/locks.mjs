@@ -5,6 +5,8 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import pg from "pg";
 
+// PgBouncer can stay on the old primary after a failover, and
+// calls then fail until its server_lifetime ends.
 export const pool = new pg.Pool({
   connectionString: process.env.DATABASE_URL,
   connectionTimeoutMillis: 10_000, // also for a free connection
@@ -94,6 +96,8 @@ export function charge(id, debit) {
 // part advisory
 
 // A holder that pauses or vanishes keeps the lock with its connection.
+// Locks are not replicated: if a failover leaves the old primary
+// running, each server can have a holder.
 // Limit (closed connection): the lock ends, and work is not told. Only
 // its writes through tx are safe; use runJob() for anything else.
 // Limit (frozen database): it waits, unless pool has a query_timeout.
@@ -111,8 +115,9 @@ export function tryWithLock(key, work) {
     await tx.query("SET TRANSACTION ISOLATION LEVEL READ COMMITTED");
     const { rows } = await tx.query(
       `SELECT pg_try_advisory_xact_lock($1) AS locked,
-        pg_is_in_recovery() AS standby`, [key]);
-    // A standby has its own locks, which exclude nobody.
+        current_setting('transaction_read_only')::bool AS standby`,
+      [key]);
+    // A read-only server has its own locks, which exclude nobody.
     if (rows[0].standby) throw new Error("connected to a standby");
     if (rows[0].locked === null) throw new Error("the key is missing");
     if (!rows[0].locked) return false;
@@ -133,6 +138,7 @@ export function tryWithLock(key, work) {
  * A failed heartbeat aborts the signal, and the job must then return.
  * A closed connection frees the lock up to 1 s before that,
  * a silent failover up to 6 s. A pause of 9 s can also lose it.
+ * If the old primary stays writable, its jobs are never stopped.
  * A job that hangs keeps the lock.
  * After an error, the job may have run in part or completely.
  * Each job occupies one connection, so size the pool for that.
@@ -146,10 +152,13 @@ export function runJob(key, job) {
     const stop = new AbortController();
     const { signal } = stop;
     async function beat() {
-      const query = { text: "SELECT 1", query_timeout: 5000 };
+      const text = `SELECT current_setting(
+        'default_transaction_read_only')::bool AS demoted`;
+      const query = { text, query_timeout: 5000 };
       for (;;) {
         await sleep(1000, undefined, { signal });
-        await tx.query(query);
+        const { rows } = await tx.query(query);
+        if (rows[0].demoted) throw new Error("the server is read-only");
       }
     }
     const heartbeat = beat().catch((err) => stop.abort(err));

@@ -21,7 +21,7 @@ func NewClient(addr string) *redis.Client {
 	// redis.NewFailoverClient. Neither client supports Redis Cluster.
 	url := cmp.Or(os.Getenv("REDIS_URL"), "redis://"+addr)
 	options, err := redis.ParseURL(url)
-	if err != nil {
+	if err != nil { // it can quote the password
 		panic(err) // call this at start-up
 	}
 	options.DialTimeout, options.ReadTimeout = time.Second, time.Second

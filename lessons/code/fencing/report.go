@@ -21,7 +21,7 @@ func NewClient(addr string) *redis.Client {
 	// redis.NewFailoverClient. Neither client supports Redis Cluster.
 	url := cmp.Or(os.Getenv("REDIS_URL"), "redis://"+addr)
 	options, err := redis.ParseURL(url)
-	if err != nil {
+	if err != nil { // it can quote the password
 		panic(err) // call this at start-up
 	}
 	// No retries: a command whose reply was lost may already have run.

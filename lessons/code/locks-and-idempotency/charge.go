@@ -24,7 +24,7 @@ func NewClient(addr string) *redis.Client {
 	// redis.NewFailoverClient. Neither client supports Redis Cluster.
 	url := cmp.Or(os.Getenv("REDIS_URL"), "redis://"+addr)
 	options, err := redis.ParseURL(url)
-	if err != nil {
+	if err != nil { // it can quote the password
 		panic(err) // call this at start-up
 	}
 	// No retries: a command whose reply was lost may already have run.
@@ -121,7 +121,10 @@ type Charge struct {
 // With pgx behind PgBouncer, add default_query_exec_mode=exec to the
 // URL of DB, unless max_prepared_statements is above 0.
 // Add target_session_attrs=read-write to the URL, or a failover can
-// leave the pool on a read-only standby.
+// leave the pool on a read-only standby. It checks only new
+// connections: old ones can fail until the pool replaces them.
+// PgBouncer can also stay on the old primary after a failover, and
+// calls then fail until its server_lifetime ends.
 type Worker struct {
 	Redis *redis.Client
 	DB    *sql.DB

@@ -50,6 +50,8 @@ const MARK_PAID = "UPDATE invoices SET status = 'paid' WHERE id = $1";
 
 // db is a node-postgres pool with an "error" listener. Each statement
 // commits by itself.
+// PgBouncer can stay on the old primary after a failover, and
+// calls then fail until its server_lifetime ends.
 export const sqlPayments = (db) => ({
   // Returns the invoice's payment, or nothing if it is not unpaid.
   async begin(invoice, cents) {

@@ -19,7 +19,7 @@ import (
 func NewClient(seeds ...string) *redis.ClusterClient {
 	options := &redis.ClusterOptions{Addrs: seeds}
 	if url := os.Getenv("REDIS_URL"); url != "" {
-		var err error
+		var err error // it can quote the password
 		if options, err = redis.ParseClusterURL(url); err != nil {
 			panic(err) // call this at start-up
 		}

@@ -12,7 +12,10 @@ import org.springframework.transaction.support.TransactionTemplate;
 // Behind PgBouncer, add prepareThreshold=0 to the JDBC URL, unless
 // max_prepared_statements is above 0.
 // Add targetServerType=primary to the JDBC URL, or a failover can
-// leave the pool on a read-only standby.
+// leave the pool on a read-only standby. It checks only new
+// connections: old ones can fail until the pool replaces them.
+// PgBouncer can also stay on the old primary after a failover, and
+// calls then fail until its server_lifetime ends.
 public record LockFreeSale(
     StringRedisTemplate redis, TransactionTemplate tx, JdbcTemplate db
 ) {

@@ -41,7 +41,7 @@ func New(addrs []string, timeout time.Duration) *Redlock {
 	r := &Redlock{Timeout: timeout}
 	for _, url := range nodeURLs(addrs) {
 		options, err := redis.ParseURL(url)
-		if err != nil {
+		if err != nil { // it can quote the password
 			panic(err) // call this at start-up
 		}
 		// Otherwise reads ignore the context's deadline and use

@@ -172,7 +172,7 @@ func Run(
 	// redis.NewFailoverClient. Neither client supports Redis Cluster.
 	url := cmp.Or(os.Getenv("REDIS_URL"), "redis://"+addr)
 	options, err := redis.ParseURL(url)
-	if err != nil {
+	if err != nil { // it can quote the password
 		return err
 	}
 	// Otherwise commands ignore the context's deadline.

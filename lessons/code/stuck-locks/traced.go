@@ -22,7 +22,7 @@ func Connect() (*redis.Client, error) {
 	// redis.NewFailoverClient. Neither client supports Redis Cluster.
 	url := cmp.Or(os.Getenv("REDIS_URL"), "redis://localhost:6379")
 	options, err := redis.ParseURL(url)
-	if err != nil {
+	if err != nil { // it can quote the password
 		return nil, err
 	}
 	options.ReadTimeout = time.Second
