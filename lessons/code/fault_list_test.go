@@ -50,15 +50,16 @@ type kind struct{ words *regexp.Regexp }
 func excusedBy(words string) *kind { return &kind{regexp.MustCompile(words)} }
 
 var (
-	exits        = excusedBy(`exits`)
-	hangs        = excusedBy(`wait`)
-	leavesLock   = excusedBy(`stay|TTL`)
-	losesMessage = excusedBy(`lost`)
-	overlaps     = excusedBy(`another|renews|overlap|repeat|expires|outlasts|not told|never cached`)
-	changesValue = excusedBy(`string`)
-	needsRestart = excusedBy(`restart`)
-	refuses      = excusedBy(`fail`)
-	crossesSlots = excusedBy(`slot|SLOT`)
+	exits         = excusedBy(`exits`)
+	hangs         = excusedBy(`wait`)
+	leavesLock    = excusedBy(`stay|TTL`)
+	losesMessage  = excusedBy(`lost`)
+	overlaps      = excusedBy(`another|renews|overlap|repeat|expires|outlasts|not told|never cached`)
+	changesValue  = excusedBy(`string`)
+	needsRestart  = excusedBy(`restart`)
+	refuses       = excusedBy(`fail`)
+	usesDefaultDB = excusedBy(`database 0`)
+	crossesSlots  = excusedBy(`slot|SLOT`)
 
 	// Nothing excuses these.
 	wrongAnswer  = &kind{}

@@ -93,7 +93,7 @@ func (r *rig) refuseSelect(second *rig) *failure {
 	c.until(grace, func() bool { return c.held != nil || c.ended })
 	key, _ := r.heldKey()
 	if permit("+select"); key != "" {
-		return wrongAnswer.because("after a failed SELECT, %s is set in database 0", key)
+		return usesDefaultDB.because("after a failed SELECT, %s is set in database 0", key)
 	}
 	if f := second.ends(c); f != nil {
 		return f

@@ -173,7 +173,7 @@ var controls = []control{
 	{"swallows SIGTERM", "run-once/once.shutdown.mjs", "process.exit(143);", "", "SIGTERM", stuck},
 	{"releases early", "run-once/once.shutdown.mjs", "stopping = true;", `client.del("lock:report");`, "SIGTERM", wrongAnswer},
 	{"drops the database", "rate-limiting/atomic.mjs", "REDIS_URL,", `REDIS_URL.replace(/\/3$/, ""),`, "full URL", wrongAnswer},
-	{"falls back to database 0", "stuck-locks/traced.mjs", "this.disconnect(true)", "", "full URL", wrongAnswer},
+	{"falls back to database 0", "stuck-locks/traced.mjs", "this.disconnect(true)", "", "full URL", usesDefaultDB},
 	{"unnamed late SET", "releasing-safely/release.mjs", "(outage, ", "(", "outage", leavesLock},
 	{"stays on a replica", "stuck-locks/traced.mjs", `"READONLY"`, `"never"`, "failover", needsRestart},
 	{"keeps a silent connection", "do-you-need-redlock/cache.mjs", "socketTimeout: 3000,", "", "failover", needsRestart},

@@ -8,6 +8,8 @@ import { createClient } from "redis";
 // The URL must follow the primary. Cluster needs createCluster(), and
 // Sentinel needs createSentinel(), which can run a command twice.
 // If your TLS host requires SNI, set socket.servername.
+// Limit (full URL): if SELECT fails on a reconnect, queued commands run
+// in database 0. Use that database, or set disableOfflineQueue.
 // Limit (failover): if the connection to the old primary stays open,
 // commands fail or hang until you restart the process.
 export const client = createClient({ url: process.env.REDIS_URL });

@@ -9,6 +9,8 @@ import { WatchError, createClientPool } from "redis";
 // The URL must follow the primary. With Sentinel or Redis Cluster,
 // you must find the primary of the key yourself.
 // If your TLS host requires SNI, set socket.servername.
+// Limit (full URL): if SELECT fails on a reconnect, queued commands run
+// in database 0. Use that database, or set disableOfflineQueue.
 // Limit (failover): if the connection to the old primary stays open,
 // commands fail or hang until you restart the process.
 export const pool = createClientPool({ url: process.env.REDIS_URL });

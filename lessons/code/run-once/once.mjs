@@ -7,6 +7,8 @@ import { createClient } from "redis";
 // The URL must follow the primary. Cluster needs createCluster(), and
 // Sentinel needs createSentinel(), which can run a command twice.
 // If your TLS host requires SNI, set socket.servername.
+// Limit (full URL): if SELECT fails on a reconnect, queued commands run
+// in database 0. Use that database, or set disableOfflineQueue.
 // Limit (failover): if the connection to the old primary stays open,
 // commands fail or hang until you restart the process.
 export const client = createClient({ url: process.env.REDIS_URL });
@@ -94,6 +96,7 @@ process.on("SIGTERM", async () => {
  * then overlap for up to 25 s, until the first job is canceled.
  * After SIGINT, a crash or an error, the key can stay for its TTL.
  * Limit (failover): the client can need a restart, as its setup says.
+ * Limit (full URL): a failed SELECT can put the lock in database 0.
  * @param {Client} client
  * @param {string} key
  * @param {(signal: AbortSignal) => Promise<unknown>} work
