@@ -29,6 +29,7 @@ type Work func(tx pgx.Tx) error
 // A failover to an asynchronous standby can undo a commit. At a
 // stricter level than READ COMMITTED, retry after error 40001.
 // Work that hangs keeps its connection, and can exhaust the pool.
+// A running query keeps its locks, even if its process has died.
 func Transaction(
 	ctx context.Context, db *pgxpool.Pool, work Work,
 ) error {
@@ -81,6 +82,7 @@ func Charge(
 // it committed that work.
 //
 // A holder that pauses or vanishes keeps the lock with its connection.
+// One that dies during a query keeps it until that query ends.
 // Locks are not replicated: if a failover leaves the old primary
 // running, each server can have a holder.
 // Limit (closed connection): the lock ends, and work is not told. Only
@@ -129,6 +131,8 @@ func TryWithLock(
 // If the old primary stays writable, its jobs are never stopped.
 // A job that hangs keeps the lock.
 // After an error, the job may have run in part or completely.
+// A query that the job has sent can outlive a cancellation or a crash,
+// and commit without the lock. Make the writes idempotent.
 // Each job occupies one connection, so size the pool for that.
 //
 // Limit (frozen database): it waits, unless ctx has a deadline.

@@ -28,6 +28,7 @@ pool.on("connect", (client) => client.on("error", report));
  * A failover to an asynchronous standby can undo a commit. At a
  * stricter level than READ COMMITTED, retry after error 40001.
  * Work that hangs keeps its connection, and can exhaust the pool.
+ * A running query keeps its locks, even if its process has died.
  * @template T
  * @param {(tx: Tx) => Promise<T>} work
  */
@@ -96,6 +97,7 @@ export function charge(id, debit) {
 // part advisory
 
 // A holder that pauses or vanishes keeps the lock with its connection.
+// One that dies during a query keeps it until that query ends.
 // Locks are not replicated: if a failover leaves the old primary
 // running, each server can have a holder.
 // Limit (closed connection): the lock ends, and work is not told. Only
@@ -141,6 +143,8 @@ export function tryWithLock(key, work) {
  * If the old primary stays writable, its jobs are never stopped.
  * A job that hangs keeps the lock.
  * After an error, the job may have run in part or completely.
+ * A query that the job has sent can outlive a cancellation or a crash,
+ * and commit without the lock. Make the writes idempotent.
  * Each job occupies one connection, so size the pool for that.
  * @param {number} key
  * @param {(signal: AbortSignal) => Promise<unknown>} job
