@@ -203,3 +203,22 @@ func TestDemotedPrimaryRunsNoJob(t *testing.T) {
 	}
 	runNodeWith(t, "demotion.test.mjs", "DATABASE_URL="+startPostgres(t).url(postgresPort, "postgres"))
 }
+
+func TestHeartbeatDoesNotBlockAMigration(t *testing.T) {
+	testenv.Long(t)
+	t.Parallel()
+	ctx, cancel := context.WithTimeout(t.Context(), processTimeout)
+	defer cancel()
+	db, err := pgxpool.New(ctx, startPostgres(t).url(postgresPort, "postgres"))
+	must(t, err)
+	defer db.Close()
+	ran, err := dblocks.RunJob(ctx, db, 42, func(ctx context.Context) error {
+		_, err := db.Exec(ctx, "CREATE TABLE items (id int); SELECT pg_sleep(2)") // past the first heartbeat
+		must(t, err)
+		_, err = db.Exec(ctx, "CREATE INDEX CONCURRENTLY ON items (id)")
+		return err
+	})
+	if !ran || err != nil {
+		t.Errorf("the migration: %v, %v", ran, err)
+	}
+}

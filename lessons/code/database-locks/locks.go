@@ -168,9 +168,12 @@ func beat(ctx context.Context, tx pgx.Tx, done <-chan struct{}) error {
 		}
 		ctx, cancel := context.WithTimeout(
 			context.WithoutCancel(ctx), 5*time.Second)
+		// The default protocol would keep a snapshot open, for which
+		// a job's CREATE INDEX CONCURRENTLY would wait forever.
 		var demoted bool
 		err := tx.QueryRow(ctx, `SELECT current_setting(
-			'default_transaction_read_only')::bool`).Scan(&demoted)
+			'default_transaction_read_only')::bool`,
+			pgx.QueryExecModeSimpleProtocol).Scan(&demoted)
 		cancel()
 		if demoted {
 			return errors.New("the server is read-only")
