@@ -9,7 +9,7 @@ import (
 
 // An interrupt can arrive at any instruction of a loop, so each loop is stopped many times.
 func TestInterruptedLoopsReportTheirLine(t *testing.T) {
-	for _, loop := range []string{"for (;;) tick()", "while (true) tick()", "do tick(); while (true)", "{ for (;;) tick() }", "(async () => { for (;;) await tick() })()"} {
+	for _, loop := range []string{"for (;;) tick()", "while (true) tick()", "do tick(); while (true)", "{ for (;;) tick() }", "(async () => { await 0; for (;;) await tick() })()"} {
 		code := must(New().compileProgram("Math.abs(1);\n" + loop))
 		for range 500 {
 			vm, started := sobek.New(), false
@@ -25,7 +25,7 @@ func TestInterruptedLoopsReportTheirLine(t *testing.T) {
 			main, _ := sobek.AssertFunction(must(vm.RunProgram(code.script)))
 			_, err := main(nil)
 			if _, ok := errors.AsType[*sobek.InterruptedError](err); !ok || lines.ofError(err) != 2 {
-				t.Fatalf("%s: got %v, want an interrupt at line 2", loop, err)
+				t.Fatalf("%s: got %T at line %d, want an interrupt at line 2", loop, err, lines.ofError(err))
 			}
 		}
 	}
