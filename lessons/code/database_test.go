@@ -222,3 +222,17 @@ func TestHeartbeatDoesNotBlockAMigration(t *testing.T) {
 		t.Errorf("the migration: %v, %v", ran, err)
 	}
 }
+
+func TestFailedCommitIsNoSale(t *testing.T) {
+	testenv.Long(t)
+	t.Parallel()
+	db, err := pgxpool.New(t.Context(), startPostgres(t).url(postgresPort, "postgres"))
+	must(t, err)
+	defer db.Close()
+	_, err = db.Exec(t.Context(), `CREATE TABLE stock (id int, quantity int UNIQUE DEFERRABLE INITIALLY DEFERRED);
+		INSERT INTO stock VALUES (1, 1), (2, 0)`)
+	must(t, err)
+	if sold, err := dblocks.Sell(t.Context(), db, 1); sold || err == nil {
+		t.Errorf("got %v, %v; want no sale and an error", sold, err)
+	}
+}

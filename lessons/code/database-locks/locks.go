@@ -87,6 +87,7 @@ func Charge(
 // running, each server can have a holder.
 // Limit (closed connection): the lock ends, and work is not told. Only
 // its writes through tx are safe; use RunJob for anything else.
+// An SQL error on tx also ends the lock, even if work catches it.
 // Limit (frozen database): it waits, unless ctx has a deadline.
 func TryWithLock(
 	ctx context.Context, db *pgxpool.Pool, key int64, work Work,
@@ -196,7 +197,7 @@ func beat(ctx context.Context, tx pgx.Tx, done <-chan struct{}) error {
 func Sell(ctx context.Context, db *pgxpool.Pool, id int) (bool, error) {
 	tag, err := db.Exec(ctx, `UPDATE stock SET quantity = quantity - 1
 		WHERE id = $1 AND quantity > 0`, id)
-	return tag.RowsAffected() == 1, err
+	return err == nil && tag.RowsAffected() == 1, err
 }
 
 // end

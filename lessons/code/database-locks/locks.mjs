@@ -102,6 +102,7 @@ export function charge(id, debit) {
 // running, each server can have a holder.
 // Limit (closed connection): the lock ends, and work is not told. Only
 // its writes through tx are safe; use runJob() for anything else.
+// An SQL error on tx also ends the lock, even if work catches it.
 // Limit (frozen database): it waits, unless pool has a query_timeout.
 // A query that you give up on can still commit, and keeps its server
 // connection until then. Cap those with the role's CONNECTION LIMIT.

@@ -82,6 +82,8 @@ public record FencedReport(StringRedisTemplate redis) {
 
   // The store accepts a higher token, or an equal one from the same
   // owner. A failover can make Redis issue one token to two clients.
+  // It does not order the writes of one holder, so acquire a new token
+  // after a write has failed.
   private static final String CHECK = """
       local fence = tonumber(ARGV[1])
       local highest = tonumber(redis.call("get", KEYS[2]) or "0")

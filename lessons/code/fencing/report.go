@@ -85,6 +85,8 @@ var writeScript = redis.NewScript(
 	checkFence + `return redis.call("set", KEYS[1], ARGV[3])`)
 
 // WriteAs replaces the report unless the token is stale.
+// A write that timed out can arrive after your next one, so acquire
+// a new token before you write again.
 func WriteAs(
 	ctx context.Context, rdb *redis.Client,
 	owner string, fence int64, body string,

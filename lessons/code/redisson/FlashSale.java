@@ -40,8 +40,8 @@ public class FlashSale {
   // Limit (SIGTERM, lost reply, full Redis): the key can stay until
   // its TTL ends.
   // Any other error, timeout or crash can have the same effect.
-  // Limit (slow work): if renewals fail for 30 s, the lock expires
-  // and the work is not told.
+  // Limit (slow work): the lock expires 30 s after its last renewal,
+  // so an outage of about 20 s can lose it, and the work is not told.
   // Limit (failover): the Redis client can fail until you restart it.
   // Limit (frozen database): it waits until JDBC's socketTimeout,
   // which is off by default.

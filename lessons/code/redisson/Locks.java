@@ -58,8 +58,8 @@ public class Locks {
   // Limit (SIGTERM, lost reply, full Redis): the key can stay until
   // its TTL ends.
   // Any other error, timeout or crash can have the same effect.
-  // Limit (slow work): if renewals fail for 30 s, the lock expires
-  // and the work is not told.
+  // Limit (slow work): the lock expires 30 s after its last renewal,
+  // so an outage of about 20 s can lose it, and the work is not told.
   public boolean run(String key, Runnable work) {
     RLock lock = redisson.getLock(key);
     long owner = newOwner();
