@@ -27,7 +27,7 @@ function failOpen(admitted) {
     /** @param {unknown} reason */
     const admit = (reason) => {
       console.error("rate limit skipped:", reason);
-      resolve(true);
+      resolve(true); // Redis may count it late and reject other calls
     };
     const timer = setTimeout(admit, 100, "Redis timed out");
     admitted.then(resolve, admit).finally(() => clearTimeout(timer));
