@@ -177,13 +177,19 @@ func testSessionAdvisoryLock(t *testing.T, p *postgres) {
 	must(t, direct.Close(ctx))
 }
 
+// newPostgresPool starts a server for the test and connects to it.
+func newPostgresPool(t *testing.T) *pgxpool.Pool {
+	db, err := pgxpool.New(t.Context(), startPostgres(t).url(postgresPort, "postgres"))
+	must(t, err)
+	t.Cleanup(db.Close)
+	return db
+}
+
 // A switchover can make the old primary read-only and leave its sessions open.
 func TestDemotedPrimaryRunsNoJob(t *testing.T) {
 	testenv.Long(t)
 	t.Parallel()
-	db, err := pgxpool.New(t.Context(), startPostgres(t).url(postgresPort, "postgres"))
-	must(t, err)
-	defer db.Close()
+	db := newPostgresPool(t)
 	ran, err := dblocks.RunJob(t.Context(), db, 42, func(ctx context.Context) error {
 		for _, sql := range []string{"ALTER SYSTEM SET default_transaction_read_only = on", "SELECT pg_reload_conf()"} {
 			_, err := db.Exec(t.Context(), sql)
@@ -209,9 +215,7 @@ func TestHeartbeatDoesNotBlockAMigration(t *testing.T) {
 	t.Parallel()
 	ctx, cancel := context.WithTimeout(t.Context(), processTimeout)
 	defer cancel()
-	db, err := pgxpool.New(ctx, startPostgres(t).url(postgresPort, "postgres"))
-	must(t, err)
-	defer db.Close()
+	db := newPostgresPool(t)
 	ran, err := dblocks.RunJob(ctx, db, 42, func(ctx context.Context) error {
 		_, err := db.Exec(ctx, "CREATE TABLE items (id int); SELECT pg_sleep(2)") // past the first heartbeat
 		must(t, err)
@@ -226,10 +230,8 @@ func TestHeartbeatDoesNotBlockAMigration(t *testing.T) {
 func TestFailedCommitIsNoSale(t *testing.T) {
 	testenv.Long(t)
 	t.Parallel()
-	db, err := pgxpool.New(t.Context(), startPostgres(t).url(postgresPort, "postgres"))
-	must(t, err)
-	defer db.Close()
-	_, err = db.Exec(t.Context(), `CREATE TABLE stock (id int, quantity int UNIQUE DEFERRABLE INITIALLY DEFERRED);
+	db := newPostgresPool(t)
+	_, err := db.Exec(t.Context(), `CREATE TABLE stock (id int, quantity int UNIQUE DEFERRABLE INITIALLY DEFERRED);
 		INSERT INTO stock VALUES (1, 1), (2, 0)`)
 	must(t, err)
 	if sold, err := dblocks.Sell(t.Context(), db, 1); sold || err == nil {
