@@ -52,6 +52,7 @@ public class Locks {
   // Returns false, without working, if it gets no lock within 2 s.
   // It throws if Redis fails, or if threads wait for more keys than
   // the client has subscriptions (see subscriptionsPerConnection).
+  // If their connection goes silent, waiters can fail for a minute.
   // It is not reentrant: a nested call for the same key is refused.
   // Work that hangs keeps the lock, so give it its own timeouts.
   // A failover, restart, eviction or clock jump can end the lock early.

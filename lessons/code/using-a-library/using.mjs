@@ -31,6 +31,7 @@ const redlock = new Redlock(nodes, { retryCount: 0 });
 /**
  * Runs task at most once, under a lock that renews itself.
  * It renews 500 ms before expiry, so a pause that long can lose it.
+ * During that time, it retries a failed renewal without any delay.
  * A task that hangs keeps the lock, so give it its own timeouts.
  * @template T
  * @param {string} key
