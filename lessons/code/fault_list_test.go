@@ -70,10 +70,12 @@ var (
 type failure struct {
 	kind *kind
 	text string
+	// fault is set if the trial also causes another fault, whose limit then applies.
+	fault string
 }
 
 func (k *kind) because(format string, args ...any) *failure {
-	return &failure{k, fmt.Sprintf(format, args...)}
+	return &failure{kind: k, text: fmt.Sprintf(format, args...)}
 }
 
 func (f *failure) excusedBy(limit string) bool {

@@ -68,7 +68,7 @@ func fullURL(r *rig) ([]trial, string) {
 				return wrongAnswer.because("the database is not selected")
 			}
 		}
-		if r.cluster || r.healthy.locks == nil {
+		if r.cluster {
 			return nil
 		}
 		return r.refuseSelect(&second)
@@ -84,19 +84,34 @@ func (r *rig) refuseSelect(second *rig) *failure {
 		}
 	}
 	r.reset()
+	second.reset()
+	writes, stop := r.watchDefaultDB()
+	defer stop()
 	permit("-select")
 	for _, node := range second.nodes {
 		node.disconnect()
 	}
 	time.Sleep(time.Second)
-	c := second.begin(call{hold: true})
-	c.until(grace, func() bool { return c.held != nil || c.ended })
-	key, _ := r.heldKey()
-	if permit("+select"); key != "" {
-		return usesDefaultDB.because("after a failed SELECT, %s is set in database 0", key)
+	c := second.process.begin(call{})
+	// Each command can wait for another reconnect, and a queued one can run after the call has ended.
+	c.until(patience/2, func() bool { return c.ended || len(writes) > 0 })
+	c.until(2*grace, func() bool { return len(writes) > 0 })
+	if permit("+select"); len(writes) > 0 {
+		return usesDefaultDB.because("after a failed SELECT, %s is set in database 0", (<-writes).Payload)
 	}
 	if f := second.ends(c); f != nil {
+		f.fault = "outage" // the client could not reconnect
 		return f
 	}
 	return second.recovers(call{})
+}
+
+// watchDefaultDB reports each write to database 0, even to a key that is deleted at once.
+func (r *rig) watchDefaultDB() (writes <-chan *redis.Message, stop func()) {
+	ctx := r.t.Context()
+	must(r.t, r.admin.ConfigSet(ctx, "notify-keyspace-events", "E$lshzt").Err())
+	events := r.admin.PSubscribe(ctx, "__keyevent@0__:*")
+	_, err := events.Receive(ctx)
+	must(r.t, err)
+	return events.Channel(), func() { events.Close() }
 }

@@ -3,6 +3,7 @@
 package code_test
 
 import (
+	"cmp"
 	"fmt"
 	"maps"
 	"path"
@@ -119,7 +120,7 @@ func (r *rig) inject(f fault, attempts int) (unnamed []*failure) {
 	if trials == nil {
 		r.t.Logf("%s: does not apply, because %s", f.name, evidence)
 	}
-	limit := r.limits()[f.name]
+	limits := r.limits()
 	for _, trial := range trials {
 		for attempt := 1; ; attempt++ {
 			start := time.Now()
@@ -132,7 +133,7 @@ func (r *rig) inject(f fault, attempts int) (unnamed []*failure) {
 				r.t.Logf("%s: survives", label)
 				break
 			}
-			excused := failure.excusedBy(limit)
+			excused := failure.excusedBy(limits[cmp.Or(failure.fault, f.name)])
 			if !excused || failure.kind == losesMessage {
 				r.kill()
 			}
@@ -174,6 +175,7 @@ var controls = []control{
 	{"releases early", "run-once/once.shutdown.mjs", "stopping = true;", `client.del("lock:report");`, "SIGTERM", wrongAnswer},
 	{"drops the database", "rate-limiting/atomic.mjs", "REDIS_URL,", `REDIS_URL.replace(/\/3$/, ""),`, "full URL", wrongAnswer},
 	{"falls back to database 0", "stuck-locks/traced.mjs", "this.disconnect(true)", "", "full URL", usesDefaultDB},
+	{"unnamed cache in database 0", "cache-stampede/soft.mjs", "Limit (full URL)", "", "full URL", usesDefaultDB},
 	{"unnamed late SET", "releasing-safely/release.mjs", "(outage, ", "(", "outage", leavesLock},
 	{"stays on a replica", "stuck-locks/traced.mjs", `"READONLY"`, `"never"`, "failover", needsRestart},
 	{"keeps a silent connection", "do-you-need-redlock/cache.mjs", "socketTimeout: 3000,", "", "failover", needsRestart},

@@ -114,6 +114,7 @@ return 0`;
 // can lose writes, or the highest token and with it the protection.
 // If Redis loses the counter, tokens are stale until it catches up.
 // Limit (failover): the client can need a restart, as its setup says.
+// Limit (full URL): a failed SELECT can put the lock in database 0.
 // Limit (outage, lost reply, SIGTERM): the key stays for its TTL.
 // Any other error, timeout or crash can have the same effect.
 export async function append(client, line) {
