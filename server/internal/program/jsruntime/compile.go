@@ -111,6 +111,7 @@ func (c *compiled) compile(javaScript string) error {
 
 func (c *compiled) rewrite(tree *ast.Program, wrapped bool) {
 	tree.File.SetSourceMap(c.sourceMap)
+	c.start = tree.File.Position(0)
 	c.markSites(tree, wrapped, func() {
 		if c.driven != nil && c.driven.HasCalls {
 			c.removeDemonstrations(tree, wrapped)

@@ -9,7 +9,7 @@ import (
 
 // An interrupt can arrive at any instruction of a loop, so each loop is stopped many times.
 func TestInterruptedLoopsReportTheirLine(t *testing.T) {
-	for _, loop := range []string{"for (;;) tick()", "while (true) tick()", "do tick(); while (true)", "{ for (;;) tick() }", "(async () => { await 0; for (;;) await tick() })()"} {
+	for _, loop := range []string{"for (;;) tick()", "while (true) tick()", "do tick(); while (true)", "{ for (;;) tick() }", "(async () => { await 0; for (;;) await tick() })()", "for (const _ of (function* () { for (;;) yield tick() })());"} {
 		code := must(New().compileProgram("Math.abs(1);\n" + loop))
 		for range 500 {
 			vm, started := sobek.New(), false

@@ -93,8 +93,12 @@ func (t *lineTracker) current() int {
 // ofError returns the line of an error that the interpreter returned.
 func (t *lineTracker) ofError(err error) int {
 	// While a function suspends, its frame reports the start of the file.
-	if _, interrupted := errors.AsType[*sobek.InterruptedError](err); interrupted && t.nextAwait > 0 {
-		return t.nextAwait
+	if interrupt, ok := errors.AsType[*sobek.InterruptedError](err); ok {
+		stack := interrupt.Stack()
+		if len(stack) > 1 && stack[0].Position() == t.positions.start {
+			stack = stack[1:] // a generator yields to its caller
+		}
+		return cmp.Or(t.nextAwait, t.positions.ofStack(stack), t.task)
 	}
 	var traced interface{ Stack() []sobek.StackFrame }
 	if errors.As(err, &traced) {

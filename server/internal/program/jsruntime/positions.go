@@ -31,6 +31,7 @@ type positions struct {
 	fileNames []string            // as in [trace.Event], by index
 	indexes   map[string]int      // by the name that the interpreter reports
 	driven    *bundle.Driven      // nil without a driver
+	start     file.Position       // of the code that runs
 	cache     map[sobek.StackFrame]int
 }
 
