@@ -39,6 +39,14 @@ test("a SET that times out while disconnected runs after the reconnect", async (
   await until(() => mutex.redis.exists("lock:late"));
 });
 
+test("the mutex stops waiting although the clock steps back", async (t) => {
+  await redis.set("mutex:held", "another", "PX", 60_000);
+  const waiting = mutex.withLock("held", assert.fail);
+  const { now } = Date;
+  t.mock.method(Date, "now", () => now() - 3_600_000);
+  await assert.rejects(waiting, /Acquire mutex .* timeout/);
+});
+
 // A hash makes the renewal's GET fail with WRONGTYPE.
 const faults = {
   gone: "redis.call('del', KEYS[1])",

@@ -5,8 +5,8 @@
 import { randomUUID } from "node:crypto";
 import Redis from "ioredis";
 
-// The URL must follow the primary. Sentinel needs the sentinels option,
-// and Redis Cluster needs Redis.Cluster.
+// The URL must follow the primary. Sentinel needs the sentinels and
+// failoverDetector options, and Redis Cluster needs Redis.Cluster.
 // If your TLS host requires SNI, set tls.servername.
 // Fail fast. By default, commands wait for Redis to come back.
 export const client = new Redis(process.env.REDIS_URL, {

@@ -37,7 +37,7 @@ function failOpen(admitted) {
 
 // part handle
 
-// A failover, a restart or an eviction can reset the count.
+// A failover, restart, eviction or clock jump can upset the count.
 // The end of one window and the start of the next admit up to 20 calls.
 /** @param {import("lockstep").Request} request */
 export async function handle({ key }) {

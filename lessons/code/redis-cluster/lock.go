@@ -57,7 +57,8 @@ var ErrBusy = errors.New("the lock is already held")
 // lock.
 //
 // A failover, a restart or an eviction can lose the lock early, and set
-// the counter back, so that tokens are issued again.
+// the counter back, so that tokens are issued again. A clock jump can
+// also end the lock early.
 // Each id keeps its counter forever, so Redis needs memory for that.
 // While its slot moves to another node, acquiring can fail.
 // Limit (slow work): the lock expires after ttl, so the resource must

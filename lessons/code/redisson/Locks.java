@@ -31,6 +31,8 @@ public class Locks {
 
   // The URL needs a port, and must follow the primary; with Sentinel,
   // call useSentinelServers(). Cluster needs useClusterServers().
+  // There, one failed shard can stop the renewals on every shard, so
+  // lower cluster-node-timeout to about 5 s.
   // An ACL user also needs ~redisson_* keys and &redisson_* channels.
   // Limit (failover): if the connection to the old primary stays open,
   // calls can fail until you restart the process.
@@ -50,6 +52,7 @@ public class Locks {
   // part lock
 
   // Returns false, without working, if it gets no lock within 2 s.
+  // A jump of the wall clock makes that wait shorter or longer.
   // It throws if Redis fails, or if threads wait for more keys than
   // the client has subscriptions (see subscriptionsPerConnection).
   // If their connection goes silent, waiters can fail for a minute.

@@ -6,8 +6,8 @@ import { randomUUID } from "node:crypto";
 import { hostname } from "node:os";
 import { Redis } from "ioredis";
 
-// The URL must follow the primary. Sentinel needs the sentinels option,
-// and Redis Cluster needs Redis.Cluster.
+// The URL must follow the primary. Sentinel needs the sentinels and
+// failoverDetector options, and Redis Cluster needs Redis.Cluster.
 // If your TLS host requires SNI, set tls.servername.
 const url = process.env.REDIS_URL ?? "redis://localhost:6379";
 export const redis = new Redis(url, {

@@ -32,6 +32,7 @@ func NewRedsync(addrs []string) *redsync.Redsync {
 		options.ContextTimeoutEnabled = true // obey its node timeout
 		// Extend and Unlock wait for every node. Even with these
 		// timeouts, a frozen one takes a few seconds of the TTL.
+		// It can also make contending workers run out of tries.
 		options.ReadTimeout = time.Second
 		options.DialTimeout, options.DialerRetries = time.Second, 1
 		pools = append(pools, goredis.NewPool(redis.NewClient(options)))

@@ -62,6 +62,7 @@ export async function charge(redlock, billing, invoice, ttl = 10_000) {
     const cents = await billing.prepare(invoice); // the slow part
 
     // Throws if the lock has expired or a quorum no longer has it.
+    // Both checks read the wall clock, so a jump can mislead them.
     lock = await lock.extend(ttl);
     if (lock.expiration - Date.now() < ttl / 2) {
       throw new Error("the lock may expire during the charge");

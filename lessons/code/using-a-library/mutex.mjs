@@ -5,8 +5,8 @@
 import { Redis } from "ioredis";
 import { Mutex } from "redis-semaphore";
 
-// The URL must follow the primary. Sentinel needs the sentinels option,
-// and Redis Cluster needs Redis.Cluster.
+// The URL must follow the primary. Sentinel needs the sentinels and
+// failoverDetector options, and Redis Cluster needs Redis.Cluster.
 // If your TLS host requires SNI, set tls.servername.
 const url = process.env.REDIS_URL ?? "redis://localhost:6379";
 export const redis = new Redis(url, {
@@ -39,7 +39,7 @@ class GuardedMutex extends Mutex {
 // Limit (outage): a SET that timed out can run later; its key stays.
 // Until then, ioredis keeps each such command in memory.
 /**
- * Throws, without running task, if it gets no lock within 2 s.
+ * Throws, without running task, if it gets no lock in 2 to 4 s.
  * A pause can outlast the TTL before the signal aborts, so protect
  * important writes in the database too.
  * @template T
@@ -51,7 +51,8 @@ export async function withLock(name, task) {
   const mutex = new GuardedMutex(redis, name, {
     lockTimeout: 10_000, // the TTL
     refreshInterval: 3000,
-    acquireTimeout: 2000,
+    acquireTimeout: 2000, // on the wall clock, which can jump
+    acquireAttemptsLimit: 20,
     retryInterval: 100 + Math.random() * 100,
     // The default throws in a timer, which ends the process.
     onLockLost: (err) => lost.abort(err),

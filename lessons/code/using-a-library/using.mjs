@@ -32,6 +32,8 @@ const redlock = new Redlock(nodes, { retryCount: 0 });
  * Runs task at most once, under a lock that renews itself.
  * It renews 500 ms before expiry, so a pause that long can lose it.
  * During that time, it retries a failed renewal without any delay.
+ * It reads the wall clock: a jump forward can lose the lock, and a jump
+ * back prolongs those retries, which delays the signal and the result.
  * A task that hangs keeps the lock, so give it its own timeouts.
  * @template T
  * @param {string} key
