@@ -111,7 +111,8 @@ var (
 	javaCaller  = regexp.MustCompile(`(?m)^(?:final )?class (\w*Caller\w*)`)
 )
 
-func prepareJava(t *testing.T, samples []sample) launcher {
+// compileJava compiles the samples and their callers, and returns the command that starts a JVM.
+func compileJava(t *testing.T, samples ...sample) []string {
 	dir := t.TempDir()
 	write := func(name, text string) { must(t, os.WriteFile(filepath.Join(dir, name), []byte(text), 0o644)) }
 	sources, _ := filepath.Glob("*/*.java")
@@ -122,11 +123,16 @@ func prepareJava(t *testing.T, samples []sample) launcher {
 		write(filepath.Base(name), string(text))
 	}
 	for _, s := range samples {
+		write(path.Base(s.file), s.source)
 		if class := javaCaller.FindStringSubmatch(s.caller); class != nil {
 			write(class[1]+".java", s.caller)
 		}
 	}
-	java := withClassArchive(t, testenv.Java(t, dir))
+	return testenv.Java(t, dir)
+}
+
+func prepareJava(t *testing.T, samples []sample) launcher {
+	java := withClassArchive(t, compileJava(t, samples...))
 	return func(t *testing.T, s sample) []string {
 		class := javaCaller.FindStringSubmatch(s.caller)
 		if class == nil {
@@ -136,6 +142,9 @@ func prepareJava(t *testing.T, samples []sample) launcher {
 		name := class[1]
 		if match := javaPackage.FindStringSubmatch(s.caller); match != nil {
 			name = match[1] + "." + name
+		}
+		if !slices.Contains(samples, s) { // a control has changed it
+			return append(compileJava(t, s), name)
 		}
 		return append(java[:len(java):len(java)], name)
 	}

@@ -188,6 +188,8 @@ var controls = []control{
 	{"unnamed fail-open", "do-you-need-redlock/cache.go", "Limit (fails open)", "", failClosed, nil},
 
 	{"unnamed SIGTERM", "releasing-safely/SafeRelease.java", "SIGTERM, lost reply", "lost reply", "SIGTERM", leavesLock},
+	{"own key is busy", "releasing-safely/SafeRelease.java", "&& !token.equals(values.get(key))", "", "lost reply", wrongAnswer},
+	{"no unlock on error", "redisson/Locks.java", "return true;\n    } finally {\n      unlock(lock, owner);", "unlock(lock, owner); return true; } finally {", "failed work", leavesLock},
 }
 
 func (c control) test(t *testing.T, samples []sample, launch launcher, pg *postgres, checker *checker, rigs slots) {
