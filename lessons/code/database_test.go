@@ -227,6 +227,22 @@ func TestHeartbeatDoesNotBlockAMigration(t *testing.T) {
 	}
 }
 
+func TestHeartbeatWorksInAnyEncoding(t *testing.T) {
+	testenv.Long(t)
+	t.Parallel()
+	db := newPostgresPool(t)
+	_, err := db.Exec(t.Context(), "ALTER DATABASE postgres SET client_encoding = 'LATIN1'")
+	must(t, err)
+	db.Reset()
+	ran, err := dblocks.RunJob(t.Context(), db, 42, func(ctx context.Context) error {
+		_, err := db.Exec(ctx, "SELECT pg_sleep(2)") // past the first heartbeat
+		return err
+	})
+	if !ran || err != nil {
+		t.Errorf("the job: %v, %v", ran, err)
+	}
+}
+
 func TestFailedCommitIsNoSale(t *testing.T) {
 	testenv.Long(t)
 	t.Parallel()

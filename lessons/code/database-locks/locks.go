@@ -169,14 +169,13 @@ func beat(ctx context.Context, tx pgx.Tx, done <-chan struct{}) error {
 		}
 		ctx, cancel := context.WithTimeout(
 			context.WithoutCancel(ctx), 5*time.Second)
-		// The default protocol would keep a snapshot open, for which
-		// a job's CREATE INDEX CONCURRENTLY would wait forever.
-		var demoted bool
-		err := tx.QueryRow(ctx, `SELECT current_setting(
-			'default_transaction_read_only')::bool`,
-			pgx.QueryExecModeSimpleProtocol).Scan(&demoted)
+		// A SELECT would keep a snapshot open, for which a job's
+		// CREATE INDEX CONCURRENTLY would wait forever.
+		var readOnly string
+		err := tx.QueryRow(ctx,
+			"SHOW default_transaction_read_only").Scan(&readOnly)
 		cancel()
-		if demoted {
+		if readOnly == "on" {
 			return errors.New("the server is read-only")
 		}
 		if err != nil {
