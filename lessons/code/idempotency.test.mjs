@@ -14,6 +14,7 @@ test("of two who have read the same, one sells", async () => {
     execute: (work) =>
       pool.execute((own) =>
         work({
+          isReady: true,
           watch: (key) => own.watch(key),
           get: async (key) => {
             const value = await own.get(key);

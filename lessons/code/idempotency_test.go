@@ -38,6 +38,21 @@ func TestSellComparesAndSets(t *testing.T) {
 	}
 }
 
+func TestSellDoesNotOutliveItsWatch(t *testing.T) {
+	t.Parallel()
+	addr := startServers(t, 1)[0]
+	rdb, late := dial(t, addr), idempotency.NewClient(addr)
+	defer late.Close()
+	must(t, rdb.Set(t.Context(), "stock:7", 1, 0).Err())
+	late.AddHook(beforeExec{func() {
+		must(t, rdb.ClientKillByFilter(t.Context(), "TYPE", "normal").Err())
+	}})
+	err := idempotency.Sell(t.Context(), late, "stock:7")
+	if left := get(t, rdb, "stock:7"); err == nil || left != "1" {
+		t.Errorf("got %v with %s left, want an error and no sale", err, left)
+	}
+}
+
 // beforeExec is a hook that runs between a transaction's reads and its MULTI.
 type beforeExec struct{ run func() }
 
@@ -60,4 +75,5 @@ func TestIdempotencyInJavaScript(t *testing.T) {
 	testenv.Long(t)
 	t.Parallel()
 	runNode(t, "idempotency.test.mjs", startServers(t, 1)...)
+	runNode(t, "watch-reconnect.test.mjs", startServers(t, 1)...)
 }

@@ -9,11 +9,13 @@ import { WatchError, createClientPool } from "redis";
 // The URL must follow the primary. With Sentinel or Redis Cluster,
 // you must find the primary of the key yourself.
 // If your TLS host requires SNI, set socket.servername.
-// Limit (full URL): if SELECT fails on a reconnect, queued commands run
-// in database 0. Use that database, or set disableOfflineQueue.
 // Limit (failover): if the connection to the old primary stays open,
 // commands fail or hang until you restart the process.
-export const pool = createClientPool({ url: process.env.REDIS_URL });
+export const pool = createClientPool({
+  url: process.env.REDIS_URL,
+  // A queued EXEC would run on a new connection, without its WATCH.
+  disableOfflineQueue: true,
+});
 pool.on("error", (err) => console.error("Redis:", err.message));
 await pool.connect();
 
@@ -37,6 +39,8 @@ export async function sell(pool, key) {
       if (isNaN(stock)) throw new Error(`${key} holds no count`);
       throw new SoldOutError("sold out");
     }
+    // Older versions of node-redis queue a MULTI even while offline.
+    if (!client.isReady) throw new Error("the connection closed");
     try {
       // EXEC fails if the key has changed since WATCH.
       const keep = { KEEPTTL: true };
