@@ -41,7 +41,7 @@ public class FlashSale {
   // its TTL ends.
   // Any other error, timeout or crash can have the same effect.
   // Limit (slow work): the lock expires 30 s after its last renewal,
-  // so an outage of about 20 s can lose it, and the work is not told.
+  // so an outage of over 10 s can lose it, and the work is not told.
   // Limit (failover): the Redis client can fail until you restart it.
   // Limit (frozen database): it waits until JDBC's socketTimeout,
   // which is off by default.

@@ -63,7 +63,8 @@ public class Locks {
   // its TTL ends.
   // Any other error, timeout or crash can have the same effect.
   // Limit (slow work): the lock expires 30 s after its last renewal,
-  // so an outage of about 20 s can lose it, and the work is not told.
+  // so an outage of over 10 s can lose it, and the work is not told.
+  // Locks are renewed together, so one key's error affects them all.
   public boolean run(String key, Runnable work) {
     RLock lock = redisson.getLock(key);
     long owner = newOwner();
