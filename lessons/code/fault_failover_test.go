@@ -4,6 +4,7 @@ package code_test
 
 import (
 	"net"
+	"slices"
 	"testing"
 	"time"
 
@@ -87,5 +88,24 @@ func TestClusterLockLeavesAFrozenPrimary(t *testing.T) {
 		if time.Since(start) > 55*time.Second {
 			t.Fatal("the client has not found the new primary")
 		}
+	}
+}
+
+// A firewall that loses its state drops the packets of every pooled connection. By default,
+// Redisson would replace them only after the lock has expired.
+func TestRedissonRenewsAfterItsConnectionsGoSilent(t *testing.T) {
+	testenv.Long(t)
+	t.Parallel()
+	samples := findSamples(t)
+	s := samples[slices.IndexFunc(samples, func(s sample) bool { return s.name == "redisson/Locks.java" })]
+	r := observedRig(t, s, prepareJava(t, []sample{s})(t, s), nil)
+	c, f := r.beginWork(call{})
+	if f != nil {
+		t.Fatal(f.text)
+	}
+	r.nodes[0].failOver(r.admin.Options().Addr, true)
+	_, ttl := r.heldKey()
+	if c.wait(ttl + time.Second); !r.holdsLock() {
+		t.Error("the lock has expired during the work")
 	}
 }

@@ -44,6 +44,8 @@ public class Locks {
     Config config = new Config();
     config.useSingleServer().setAddress(address).setDatabase(
         database.isEmpty() ? 0 : Integer.parseInt(database));
+    // Replace silent connections before the lock expires.
+    config.useSingleServer().setPingConnectionInterval(3000);
     return Redisson.create(config);
   }
 
