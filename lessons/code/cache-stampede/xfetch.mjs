@@ -46,7 +46,7 @@ export async function handle({ key }) {
   } catch (err) {
     if (hit === null) throw err;
     console.error("early refresh failed:", err);
-    return JSON.parse(hit); // it has not expired yet
+    return JSON.parse(hit); // it was still valid when we read it
   }
 }
 // end

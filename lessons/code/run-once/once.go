@@ -132,6 +132,7 @@ func RunLocked(
 // deferSIGTERM turns SIGTERM into a call of cancel. The function that
 // it returns sends the signal again, which ends the process unless
 // another job or handler is still listening. A handler gets it twice.
+// The caller can run on briefly before that signal arrives.
 func deferSIGTERM(cancel func()) (resume func()) {
 	signals, received := make(chan os.Signal, 1), make(chan bool)
 	signal.Notify(signals, syscall.SIGTERM)
