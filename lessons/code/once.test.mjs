@@ -1,4 +1,5 @@
 import assert from "node:assert/strict";
+import { spawnSync } from "node:child_process";
 import { test } from "node:test";
 
 import { runSample } from "./program.mjs";
@@ -36,4 +37,23 @@ test("a client that resends its SET still gets the tick", async () => {
   const resending = { get: (key) => client.get(key), set: (...args) => client.set(...args).then(() => client.set(...args)) };
   assert.equal(await claimTick(resending, "resent", new Date(0)), true);
   assert.equal(await claimTick(resending, "resent", new Date(0)), false);
+});
+
+test("a job that throws on SIGTERM lets the others release their locks", async () => {
+  const program = `
+    import { once } from "node:events";
+    import { setTimeout as sleep } from "node:timers/promises";
+    import { client, runLocked } from "./run-once/once.mjs";
+    const redis = await client.duplicate().connect();
+    await Promise.all([
+      runLocked(redis, "lock:throws", (signal) => sleep(60_000, null, { signal })),
+      runLocked(redis, "lock:cleans-up", async (signal) => {
+        process.kill(process.pid, "SIGTERM");
+        await once(signal, "abort");
+        await sleep(500);
+      }),
+    ]);`;
+  const { status } = spawnSync(process.execPath, ["--input-type=module", "-e", program], { cwd: import.meta.dirname });
+  assert.equal(await client.exists(["lock:throws", "lock:cleans-up"]), 0);
+  assert.equal(status, 143);
 });

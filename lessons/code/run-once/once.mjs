@@ -135,7 +135,14 @@ export async function runLocked(client, key, work) {
   }
   const job = hold().finally(() => jobs.delete(stop));
   jobs.set(stop, job);
-  await job;
+  await job.catch(async (err) => {
+    // An uncaught error would cut the other jobs' shutdown short.
+    if (stopping) {
+      console.error(err);
+      await Promise.allSettled(jobs.values());
+    }
+    throw err;
+  });
 }
 
 // end
