@@ -67,6 +67,8 @@ public class Locks {
   // Limit (slow work): the lock expires 30 s after its last renewal,
   // so an outage of over 10 s can lose it, and the work is not told.
   // Locks are renewed together, so one key's error affects them all.
+  // Work that has lost its lock also delays the renewals of the key's
+  // next holder in this process, which can then lose the lock too.
   public boolean run(String key, Runnable work) {
     RLock lock = redisson.getLock(key);
     long owner = newOwner();
