@@ -4,6 +4,7 @@ import (
 	_ "embed"
 	"fmt"
 	"testing"
+	"time"
 
 	"github.com/chromedp/cdproto/input"
 	"github.com/chromedp/chromedp/kb"
@@ -105,6 +106,8 @@ func (c control) cross(touch bool) {
 		c.dispatchTouch(input.DispatchTouchEventTypeTouchMove, thumb(c.steps-1))
 		c.dispatchTouch(input.DispatchTouchEventTypeTouchMove, thumb(0))
 		c.dispatchTouch(input.DispatchTouchEventTypeTouchMove, thumb(to))
+		// Lifting a moving finger starts a fling, and a tap that stops a fling is not a click.
+		time.Sleep(200 * time.Millisecond)
 		c.dispatchTouch(input.DispatchTouchEventTypeTouchEnd)
 	case touch:
 		c.tapOn(fmt.Sprintf("%s .scene-control :nth-child(%d of [aria-checked])", c.figure, toggle+1))
