@@ -39,21 +39,30 @@ test("a client that resends its SET still gets the tick", async () => {
   assert.equal(await claimTick(resending, "resent", new Date(0)), false);
 });
 
-test("a job that throws on SIGTERM lets the others release their locks", async () => {
-  const program = `
-    import { once } from "node:events";
-    import { setTimeout as sleep } from "node:timers/promises";
-    import { client, runLocked } from "./run-once/once.mjs";
-    const redis = await client.duplicate().connect();
-    await Promise.all([
-      runLocked(redis, "lock:throws", (signal) => sleep(60_000, null, { signal })),
-      runLocked(redis, "lock:cleans-up", async (signal) => {
-        process.kill(process.pid, "SIGTERM");
-        await once(signal, "abort");
-        await sleep(500);
-      }),
-    ]);`;
-  const { status } = spawnSync(process.execPath, ["--input-type=module", "-e", program], { cwd: import.meta.dirname });
-  assert.equal(await client.exists(["lock:throws", "lock:cleans-up"]), 0);
-  assert.equal(status, 143);
-});
+const throwing = `runLocked(redis, "lock:first", (signal) => sleep(60_000, null, { signal }))`;
+for (const [name, caller] of Object.entries({
+  "a job that throws": throwing,
+  "a nested job that throws": `runLocked(redis, "lock:outer", () => ${throwing})`,
+  "a loop of jobs": `(async () => { for (;;) await runLocked(redis, "lock:first", () => sleep(10)); })()`,
+})) {
+  test(`after SIGTERM, ${name} lets the other jobs release their locks`, async () => {
+    const program = `
+      import { once } from "node:events";
+      import { setTimeout as sleep } from "node:timers/promises";
+      import { client, runLocked } from "./run-once/once.mjs";
+      const redis = await client.duplicate().connect();
+      await Promise.all([
+        ${caller},
+        runLocked(redis, "lock:cleans-up", async (signal) => {
+          await sleep(200);
+          process.kill(process.pid, "SIGTERM");
+          await once(signal, "abort");
+          await sleep(500);
+        }),
+      ]);`;
+    const options = { cwd: import.meta.dirname, timeout: 20_000, killSignal: "SIGKILL" };
+    const { status } = spawnSync(process.execPath, ["--input-type=module", "-e", program], options);
+    assert.equal(await client.exists(["lock:first", "lock:cleans-up"]), 0);
+    assert.equal(status, 143);
+  });
+}

@@ -83,6 +83,8 @@ let stopping = false;
 // A handler replaces the default action, so it has to exit by itself.
 process.on("SIGTERM", async () => {
   stopping = true;
+  // One job's error must not cut the cleanup of the others short.
+  process.on("uncaughtException", (err) => console.error(err));
   for (const stop of jobs.keys()) stop.abort();
   await Promise.allSettled(jobs.values());
   process.exit(143); // Await your other shutdown steps before this.
@@ -102,7 +104,8 @@ process.on("SIGTERM", async () => {
  * @param {(signal: AbortSignal) => Promise<unknown>} work
  */
 export async function runLocked(client, key, work) {
-  if (stopping) return;
+  // Yield, or a caller's loop would keep the other jobs from ending.
+  if (stopping) return new Promise((resolve) => setImmediate(resolve));
   const token = randomUUID();
   const stop = new AbortController();
   /** @param {string} script */
@@ -135,14 +138,7 @@ export async function runLocked(client, key, work) {
   }
   const job = hold().finally(() => jobs.delete(stop));
   jobs.set(stop, job);
-  await job.catch(async (err) => {
-    // An uncaught error would cut the other jobs' shutdown short.
-    if (stopping) {
-      console.error(err);
-      await Promise.allSettled(jobs.values());
-    }
-    throw err;
-  });
+  await job;
 }
 
 // end
