@@ -23,6 +23,8 @@ public record FencedReport(StringRedisTemplate redis) {
   // Leave its transaction support off, or commands run at the commit.
   // The URL must follow the primary, as a redis-sentinel:// URL does.
   // Redis Cluster needs a RedisClusterConfiguration.
+  // Lettuce keeps timed-out commands in memory, so a long outage under
+  // load fills the heap. Cap them with ClientOptions.requestQueueSize.
   // Limit (failover): if the connection to the old primary stays open,
   // commands fail until you restart the process.
   public static StringRedisTemplate connect() {

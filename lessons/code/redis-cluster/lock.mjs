@@ -26,6 +26,7 @@ cluster.on("error", (err) => console.error("Redis:", err.message));
 
 /**
  * ioredis queues commands in an outage. A timed-out one may still run.
+ * It stays in memory, so a long outage under load fills the heap.
  * @template T
  * @param {Promise<T>} promise
  * @returns {Promise<T>}
