@@ -9,7 +9,6 @@ import (
 	"testing"
 	"time"
 
-	"github.com/alicebob/miniredis/v2"
 	"github.com/redis/go-redis/v9"
 
 	traced "lockstep/lessons/code/stuck-locks"
@@ -36,9 +35,8 @@ func lessonCommand(t *testing.T, name string) (args []any) {
 }
 
 func TestStuckLockCommands(t *testing.T) {
-	t.Parallel()
 	const inspected = "00324e285c957251"
-	expect := func(rdb *redis.Client, command, want string) {
+	expect := func(t *testing.T, rdb *redis.Client, command, want string) {
 		t.Helper()
 		if got, err := rdb.Do(t.Context(), lessonCommand(t, command)...).Result(); fmt.Sprint(got) != want {
 			t.Errorf("%s: got %v, %v; want %s", command, got, err, want)
@@ -47,19 +45,19 @@ func TestStuckLockCommands(t *testing.T) {
 	server := newServerClient(t)
 	set(t, server, invoiceLock, inspected)
 	set(t, server, "page:1", "cached")
-	expect(server, "SCAN", "[0 [lock:invoice-42]]")
-	expect(server, "GET", inspected)
-	expect(server, "PTTL", "-1")
+	expect(t, server, "SCAN", "[0 [lock:invoice-42]]")
+	expect(t, server, "GET", inspected)
+	expect(t, server, "PTTL", "-1")
 
-	// DELEX needs a newer Redis than most machines have.
-	for command, rdb := range map[string]*redis.Client{"EVAL": server, "DELEX": dial(t, miniredis.RunT(t).Addr())} {
+	forEachRelease(t, func(t *testing.T, command, addr string) {
+		rdb := dial(t, addr)
 		set(t, rdb, invoiceLock, "the next holder")
-		expect(rdb, command, "0")
-		expect(rdb, "GET", "the next holder")
+		expect(t, rdb, command, "0")
+		expect(t, rdb, "GET", "the next holder")
 		set(t, rdb, invoiceLock, inspected)
-		expect(rdb, command, "1")
-		expect(rdb, "PTTL", "-2")
-	}
+		expect(t, rdb, command, "1")
+		expect(t, rdb, "PTTL", "-2")
+	})
 }
 
 // The lock is in another database than the cache, which does not protect it.
