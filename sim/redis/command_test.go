@@ -76,8 +76,9 @@ func TestReleaseWithoutScript(t *testing.T) {
 		{"IFNE differs", "DELEX k IFNE other", "(integer) 1", "(integer) 0"},
 		{"without condition", "DELEX k", "(integer) 1", "(integer) 0"},
 		{"no such key", "DELEX none IFEQ mine", "(integer) 0", "(integer) 1"},
-		{"no value", "DELEX k IFEQ", "(error) ERR syntax error", "(integer) 1"},
-		{"another condition", "DELEX k XX mine", "(error) ERR syntax error", "(integer) 1"},
+		{"no value", "DELEX k IFEQ", "(error) ERR wrong number of arguments for 'delex' command", "(integer) 1"},
+		{"another condition", "DELEX k XX mine", "(error) ERR Invalid condition. Use IFEQ, IFNE, IFDEQ, or IFDNE", "(integer) 1"},
+		{"another condition and no key", "DELEX none XX mine", "(integer) 0", "(integer) 1"},
 		{"DELIFEQ matches", "DELIFEQ k mine", "(integer) 1", "(integer) 0"},
 		{"DELIFEQ differs", "DELIFEQ k other", "(integer) 0", "(integer) 1"},
 	} {
@@ -90,7 +91,7 @@ func TestReleaseWithoutScript(t *testing.T) {
 	}
 	n := newNode(t)
 	do(n, 0, "HSET k f v")
-	expect(t, n, 0, "DELEX k IFEQ v", errWrongType.String())
+	expect(t, n, 0, "DELEX k IFEQ v", "(error) ERR Key should be of string type if conditions are specified")
 }
 
 // TestSetIfEqual covers SET with IFEQ and IFNE from Redis 8.4, which can renew a lock in one

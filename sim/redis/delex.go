@@ -9,17 +9,20 @@ import (
 // delEx implements DELEX key [IFEQ value|IFNE value] from Redis 8.4, which releases a
 // lock without a script.
 func (n *Node) delEx(args []string) resp.Reply {
-	equal := false
-	switch {
-	case len(args) == 2:
+	if len(args) == 2 {
 		return n.deleteKey(args[1])
-	case len(args) == 4 && strings.EqualFold(args[2], "IFEQ"):
-		equal = true
-	case len(args) == 4 && strings.EqualFold(args[2], "IFNE"):
-	case len(args) == 4 && isDigestCondition(args[2]):
+	}
+	if len(args) != 4 {
+		return wrongArity("delex")
+	}
+	equal := strings.EqualFold(args[2], "IFEQ")
+	switch v, errReply := n.readString(args[1]); {
+	case isDigestCondition(args[2]):
 		return errDigestCondition
-	default:
-		return errSyntax
+	case errReply.IsError():
+		return resp.ErrorOf("ERR Key should be of string type if conditions are specified")
+	case !v.IsNil() && !equal && !strings.EqualFold(args[2], "IFNE"): // Redis looks for the key first
+		return resp.ErrorOf("ERR Invalid condition. Use IFEQ, IFNE, IFDEQ, or IFDNE")
 	}
 	return n.deleteIf(args[1], args[3], equal)
 }
