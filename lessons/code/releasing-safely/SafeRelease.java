@@ -25,6 +25,7 @@ public record SafeRelease(StringRedisTemplate redis) {
   // load fills the heap. Cap them with ClientOptions.requestQueueSize.
   // Limit (failover): if the connection to the old primary stays open,
   // commands fail until you restart the process.
+  // Any other connection that goes silent has the same effect.
   public static StringRedisTemplate connect() {
     var uri = RedisURI.create(
         System.getenv().getOrDefault("REDIS_URL", "redis://localhost"));
@@ -40,7 +41,13 @@ public record SafeRelease(StringRedisTemplate redis) {
     var factory = new LettuceConnectionFactory(server, client);
     // Connect now, or throw. Otherwise the first callers try in turn.
     factory.setEagerInitialization(true);
-    factory.start();
+    try {
+      factory.start();
+    } catch (RuntimeException e) {
+      factory.destroy();
+      resources.shutdown(); // or each attempt leaves threads behind
+      throw e;
+    }
     return new StringRedisTemplate(factory);
   }
 

@@ -1,6 +1,7 @@
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.TimeoutException;
+import org.springframework.data.redis.RedisConnectionFailureException;
 import org.springframework.data.redis.connection.lettuce.LettuceClientConfiguration;
 import org.springframework.data.redis.connection.lettuce.LettuceConnectionFactory;
 import org.springframework.data.redis.core.StringRedisTemplate;
@@ -20,6 +21,24 @@ class TemplateCases {
 
   void testDefaultTimeoutIsAMinute() {
     Cases.expect("timeout", LettuceClientConfiguration.defaultConfiguration().getCommandTimeout(), Duration.ofSeconds(60));
+  }
+
+  void testFailedConnectThrowsAndLeavesNoThreads() throws Exception {
+    try (var connection = redis.getRequiredConnectionFactory().getConnection()) {
+      var server = connection.serverCommands();
+      String limit = server.getConfig("maxclients").getProperty("maxclients");
+      server.setConfig("maxclients", "1");
+      var before = Thread.getAllStackTraces().keySet();
+      try {
+        for (var connect : new Cases.Step[] {FirstLock::connect, SafeRelease::connect, FencedReport::connect}) {
+          Cases.expectThrown(RedisConnectionFailureException.class, connect);
+        }
+      } finally {
+        server.setConfig("maxclients", limit);
+      }
+      Cases.await("the threads have ended", () -> Thread.getAllStackTraces().keySet().stream()
+          .noneMatch(thread -> thread.getName().startsWith("lettuce") && !before.contains(thread)));
+    }
   }
 
   void testAcquireSetsTokenAndTTL() throws Exception {
