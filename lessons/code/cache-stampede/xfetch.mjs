@@ -9,6 +9,7 @@ import { createClient } from "redis";
 // in database 0. Use that database, or set disableOfflineQueue.
 // Limit (failover): if the connection to the old primary stays open,
 // commands fail or hang until you restart the process.
+// Any other connection that goes silent has the same effect.
 const redis = createClient({ url: process.env.REDIS_URL });
 redis.on("error", console.error); // or a disconnect ends the process
 await redis.connect();

@@ -8,6 +8,8 @@ import Redis from "ioredis";
 // The URL must follow the primary. Sentinel needs the sentinels and
 // failoverDetector options, and Redis Cluster needs Redis.Cluster.
 // If your TLS host requires SNI, set tls.servername.
+// While a restarted Redis loads its data, timed-out commands stay in
+// memory and run later. Under load, they can fill the heap.
 // Fail fast. By default, commands wait for Redis to come back.
 export const client = new Redis(process.env.REDIS_URL, {
   commandTimeout: 1000,

@@ -11,6 +11,7 @@ import { WatchError, createClientPool } from "redis";
 // If your TLS host requires SNI, set socket.servername.
 // Limit (failover): if the connection to the old primary stays open,
 // commands fail or hang until you restart the process.
+// Any other connection that goes silent has the same effect.
 export const pool = createClientPool({
   url: process.env.REDIS_URL,
   // A queued EXEC would run on a new connection, without its WATCH.

@@ -9,6 +9,7 @@ import { db } from "lockstep"; // replace with your own
 // If your TLS host requires SNI, set socket.servername.
 // Limit (failover): if the connection to the old primary stays open,
 // every call is admitted until you restart the process.
+// Any other connection that goes silent has the same effect.
 const redis = createClient({
   url: process.env.REDIS_URL,
   disableOfflineQueue: true, // fail at once while disconnected

@@ -161,8 +161,8 @@ func deferSIGTERM(cancel func()) (resume func()) {
 // Run does the work if no other client has claimed this tick.
 // It connects to REDIS_URL, or else to addr (host:port).
 //
-// If a failover, a restart or an eviction loses the key, the tick
-// can run twice.
+// If a failover, restart, eviction or clock jump loses the key, the
+// tick can run twice.
 // Limit (failed work, lost reply, SIGTERM): the key stays, so nobody
 // retries a tick that was claimed and not finished. Alert on that.
 // Limit (slow work): a run of over a minute overlaps the next one.

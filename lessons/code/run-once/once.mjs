@@ -11,6 +11,7 @@ import { createClient } from "redis";
 // in database 0. Use that database, or set disableOfflineQueue.
 // Limit (failover): if the connection to the old primary stays open,
 // commands fail or hang until you restart the process.
+// Any other connection that goes silent has the same effect.
 export const client = createClient({ url: process.env.REDIS_URL });
 client.on("error", console.error);
 await withTimeout(client.connect(), 5000);
@@ -145,8 +146,8 @@ export async function runLocked(client, key, work) {
 
 // part usage
 
-// If a failover, a restart or an eviction loses the key, the tick
-// can run twice.
+// If a failover, restart, eviction or clock jump loses the key, the
+// tick can run twice.
 // Limit (outage, failed work, lost reply, SIGTERM): the key stays, so
 // nobody retries a claimed tick that did not finish. Alert on that.
 // Limit (slow work): a run of over a minute overlaps the next one.

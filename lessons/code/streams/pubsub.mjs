@@ -7,6 +7,7 @@ import { createClient } from "redis";
 // If your TLS host requires SNI, set socket.servername.
 // Limit (failover): if the connection to the old primary stays open,
 // orders hang or are lost until you restart the process.
+// Any other connection that goes silent has the same effect.
 const redis = createClient({ url: process.env.REDIS_URL });
 redis.on("error", console.error); // or a disconnect ends the process
 await redis.connect();
