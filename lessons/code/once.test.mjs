@@ -1,5 +1,6 @@
 import assert from "node:assert/strict";
-import { spawnSync } from "node:child_process";
+import { spawn } from "node:child_process";
+import { once } from "node:events";
 import { test } from "node:test";
 
 import { runSample } from "./program.mjs";
@@ -43,6 +44,7 @@ const throwing = `runLocked(redis, "lock:first", (signal) => sleep(60_000, null,
 for (const [name, caller] of Object.entries({
   "a job that throws": throwing,
   "a nested job that throws": `runLocked(redis, "lock:outer", () => ${throwing})`,
+  "a job that logs": `runLocked(redis, "lock:first", (signal) => once(signal, "abort").then(() => setInterval(console.error, 20)))`,
   "a loop of jobs": `(async () => { for (;;) await runLocked(redis, "lock:first", () => sleep(10)); })()`,
 })) {
   test(`after SIGTERM, ${name} lets the other jobs release their locks`, async () => {
@@ -61,7 +63,9 @@ for (const [name, caller] of Object.entries({
         }),
       ]);`;
     const options = { cwd: import.meta.dirname, timeout: 20_000, killSignal: "SIGKILL" };
-    const { status } = spawnSync(process.execPath, ["--input-type=module", "-e", program], options);
+    const child = spawn(process.execPath, ["--input-type=module", "-e", program], options);
+    child.stderr.destroy(); // the reader of the log has been stopped too
+    const [status] = await once(child, "exit");
     assert.equal(await client.exists(["lock:first", "lock:cleans-up"]), 0);
     assert.equal(status, 143);
   });
