@@ -199,7 +199,7 @@ func TestDemotedPrimaryRunsNoJob(t *testing.T) {
 		case <-ctx.Done():
 		case <-time.After(processTimeout):
 		}
-		return nil
+		return ctx.Err() // must not hide the cause
 	})
 	if ran || !strings.Contains(fmt.Sprint(err), "read-only") {
 		t.Errorf("the running job: %v, %v", ran, err)

@@ -153,10 +153,11 @@ func RunJob(
 		defer heartbeat.Wait()
 		defer close(done)
 		heartbeat.Go(func() { stop(beat(ctx, tx, done)) })
-		if err := job(jobCtx); err != nil {
-			return err
+		err = job(jobCtx)
+		if cause := context.Cause(jobCtx); cause != nil {
+			return errors.Join(cause, err)
 		}
-		return context.Cause(jobCtx)
+		return err
 	})
 }
 
