@@ -18,6 +18,10 @@ const minSnapshotGap = 64 << 10
 // minRetained is the number of updates that trimming leaves for lagging replicas.
 const minRetained = 32
 
+// idleRetained replaces minRetained in a room without connections. Between two polls of a replica
+// that only serves pages, each of several servers can take over and resign, which adds two updates.
+const idleRetained = 16
+
 // lead does the lease holder's work after a sync. It never checks that the lease is still
 // valid: the process could pause right after the check. Instead, the log rejects writes made
 // under an old lease (fencing).
@@ -98,7 +102,7 @@ func (p *replica) resign() {
 		w.Snapshot = mustMarshal(p.state)
 	}
 	if len(p.state.Conns) == 0 {
-		w.Retain = 4 // enough for replicas that only serve pages
+		w.Retain = idleRetained
 	}
 	if _, err := p.rooms.journal.Append(context.Background(), p.room.code, w); err != nil {
 		p.writeFailed(err)

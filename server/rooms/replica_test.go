@@ -232,9 +232,9 @@ func TestUnusedRoomHasNoOwner(t *testing.T) {
 	withSharedRoom(t, func(t *testing.T, x *sharedRoom) {
 		x.presenter.ws.Close()
 		x.viewer.ws.Close()
-		// A server that takes over while it unloads the room may have to let its lease expire.
-		advance(replicaLinger + 2*heartbeatInterval + leaseTTL)
+		advance(replicaLinger + 2*heartbeatInterval)
 		expect(t, "lease", x.redis.command(t, "GET", redisKey(x.room.code, ":lease")), nil)
+		expect(t, "replica failures", metricValue(x.b.rooms.metrics.replicaFailures)+metricValue(x.c.rooms.metrics.replicaFailures), 0)
 		x.connect(person(1)).mustSend(vote(1, 1, 0))
 	})
 }
