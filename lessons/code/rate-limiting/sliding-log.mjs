@@ -35,6 +35,7 @@ function failOpen(admitted) {
 
 // Needs the client and failOpen() from atomic.mjs, and randomUUID
 // from node:crypto.
+// The script removes before it adds, so maxmemory does not stop it.
 const ADMIT = `
 local time = redis.call("time")
 local now = time[1] * 1000 + math.floor(time[2] / 1000)

@@ -87,6 +87,7 @@ async function poll() {
 // Entries can finish out of order, and reach orders:dead twice.
 // Nothing here trims the stream, or sets aside an order that makes
 // apply() hang or crash the process.
+// Each worker ID stays in the group until XGROUP DELCONSUMER.
 // Call this once in each worker process.
 async function consume() {
   await worker.connect();

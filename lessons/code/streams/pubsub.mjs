@@ -25,6 +25,7 @@ export async function handle({ value }) {
 // Limit (closed connection, outage, failed work, SIGTERM): the order
 // is lost.
 // Every subscriber gets every order, so two workers bill it twice.
+// Channels ignore the database number, so name one per environment.
 // If the database is too slow, orders pile up in memory.
 async function consume() {
   const worker = redis.duplicate().on("error", console.error);

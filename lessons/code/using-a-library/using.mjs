@@ -37,6 +37,8 @@ const redlock = new Redlock(nodes, { retryCount: 0 });
  * It reads the wall clock: a jump forward can lose the lock, and a jump
  * back prolongs those retries, which delays the signal and the result.
  * A task that hangs keeps the lock, so give it its own timeouts.
+ * One that ends during a renewal leaves a timer behind, which delays
+ * the exit of the process by up to ttl.
  * @template T
  * @param {string} key
  * @param {{ttl: number, wait: number}} options In milliseconds.
