@@ -88,6 +88,7 @@ func Charge(
 // Limit (closed connection): the lock ends, and work is not told. Only
 // its writes through tx are safe; use RunJob for anything else.
 // An SQL error on tx also ends the lock, even if work catches it.
+// So does a query whose context ends: pgx closes the connection.
 // Limit (frozen database): it waits, unless ctx has a deadline.
 func TryWithLock(
 	ctx context.Context, db *pgxpool.Pool, key int64, work Work,

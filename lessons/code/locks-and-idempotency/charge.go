@@ -130,6 +130,7 @@ type Worker struct {
 	DB    *sql.DB
 	// Any error but ErrDeclined means that the result is unknown,
 	// and the payment then stays pending.
+	// It also keeps its amount, so report a rejected one as declined.
 	Provider interface {
 		Charge(ctx context.Context, c Charge) error
 	}

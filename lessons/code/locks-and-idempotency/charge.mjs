@@ -82,6 +82,7 @@ const RETRY_WINDOW_MS = 12 * 60 * 60 * 1000;
 
 // provider.charge() returns "succeeded" or "declined". After an error
 // or any other status, the payment stays pending.
+// It also keeps its amount, so report a rejected one as "declined".
 async function pay({ payments, provider }, invoice, cents) {
   const payment = await payments.begin(invoice, cents);
   if (!payment) return;

@@ -37,6 +37,7 @@ return 0`)
 
 // New creates a client for each node. Keep timeout far below the TTL.
 // A reconnect must fit in it too, which takes about six round trips.
+// Give the nodes no replicas, because a failover can lose a key.
 func New(addrs []string, timeout time.Duration) *Redlock {
 	r := &Redlock{Timeout: timeout}
 	for _, url := range nodeURLs(addrs) {

@@ -18,6 +18,7 @@ end`;
 // If your TLS hosts require SNI, set socket.servername.
 // Limit (failover): a node that vanishes without closing its connection
 // can lose its vote until you restart the process.
+// So can a node that is demoted. Give the nodes no replicas.
 export async function connect(urls) {
   const nodes = urls.map((url) =>
     createClient({

@@ -68,7 +68,8 @@ async function poll() {
       if (!/^(BUSYGROUP|OOM)/.test(error.message)) throw error;
     });
   for (let cursor = "0-0"; ; ) {
-    // Alternate, so that failing entries cannot hold up the new ones.
+    // Alternate, so that failing entries cannot starve the new ones.
+    // Retries that fail slowly still slow the whole queue down.
     const idle = await worker.xAutoClaim(
       "orders", "billing", id, MIN_IDLE_MS, cursor, { COUNT: 1 });
     cursor = idle.nextId;
