@@ -7,6 +7,8 @@ import Redis from "ioredis";
 
 // The URL must follow the primary. Sentinel needs the sentinels and
 // failoverDetector options, and Redis Cluster needs Redis.Cluster.
+// Open connections stay on an old primary that is not demoted.
+// Calls then fail, or each server has a holder.
 // If your TLS host requires SNI, set tls.servername.
 // While a restarted Redis loads its data, timed-out commands stay in
 // memory and run later. Under load, they can fill the heap.

@@ -28,6 +28,7 @@ public record FencedReport(StringRedisTemplate redis) {
   // Limit (failover): if the connection to the old primary stays open,
   // commands fail until you restart the process.
   // Any other connection that goes silent has the same effect.
+  // If the old primary stays writable, each server can have a holder.
   public static StringRedisTemplate connect() {
     var uri = RedisURI.create(
         System.getenv().getOrDefault("REDIS_URL", "redis://localhost"));

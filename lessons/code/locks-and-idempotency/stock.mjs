@@ -12,6 +12,7 @@ import { WatchError, createClientPool } from "redis";
 // Limit (failover): if the connection to the old primary stays open,
 // commands fail or hang until you restart the process.
 // Any other connection that goes silent has the same effect.
+// If the old primary stays writable, both servers accept the calls.
 export const pool = createClientPool({
   url: process.env.REDIS_URL,
   // A queued EXEC would run on a new connection, without its WATCH.

@@ -11,6 +11,7 @@ import { createClient } from "redis";
 // Limit (failover): if the connection to the old primary stays open,
 // commands fail or hang until you restart the process.
 // Any other connection that goes silent has the same effect.
+// If the old primary stays writable, each server can have a holder.
 export const client = createClient({
   url: process.env.REDIS_URL,
   commandsQueueMaxLength: 10_000, // or a frozen Redis fills the heap

@@ -36,6 +36,7 @@ public class Locks {
   // An ACL user also needs ~redisson_* keys and &redisson_* channels.
   // Limit (failover): if the connection to the old primary stays open,
   // calls can fail until you restart the process.
+  // If the old primary stays writable, each server can have a holder.
   public static RedissonClient connect(String url) {
     // Redisson ignores the database number in an address.
     String database = URI.create(url).getPath().replace("/", "");

@@ -20,6 +20,8 @@ import (
 func Connect() (*redis.Client, error) {
 	// The URL must follow the primary. With Sentinel, use
 	// redis.NewFailoverClient. Neither client supports Redis Cluster.
+	// Open connections stay on an old primary that is not demoted.
+	// Calls then fail, or each server has a holder.
 	url := cmp.Or(os.Getenv("REDIS_URL"), "redis://localhost:6379")
 	options, err := redis.ParseURL(url)
 	if err != nil { // it can quote the password

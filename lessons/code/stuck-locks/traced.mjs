@@ -8,6 +8,8 @@ import { Redis } from "ioredis";
 
 // The URL must follow the primary. Sentinel needs the sentinels and
 // failoverDetector options, and Redis Cluster needs Redis.Cluster.
+// Open connections stay on an old primary that is not demoted.
+// Calls then fail, or each server has a holder.
 // If your TLS host requires SNI, set tls.servername.
 const url = process.env.REDIS_URL ?? "redis://localhost:6379";
 export const redis = new Redis(url, {

@@ -16,6 +16,8 @@ import (
 func NewClient(addr string) *redis.Client {
 	// The URL must follow the primary. With Sentinel, use
 	// redis.NewFailoverClient. Neither client supports Redis Cluster.
+	// Open connections stay on an old primary that is not demoted.
+	// Calls then fail, or each server has a holder.
 	url := cmp.Or(os.Getenv("REDIS_URL"), "redis://"+addr)
 	options, err := redis.ParseURL(url)
 	if err != nil { // it can quote the password
