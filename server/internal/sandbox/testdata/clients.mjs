@@ -56,7 +56,9 @@ const tests = {
   async redlock() {
     const Redis = require("ioredis");
     const Redlock = require("redlock").default;
-    const redlock = new Redlock(servers.map((server) => new Redis(server)));
+    const nodes = servers.map((server) => new Redis(server));
+    await Promise.all(nodes.map((node) => node.ping())); // the sandbox counts only connected nodes
+    const redlock = new Redlock(nodes);
     const lock = await redlock.acquire(["lock"], 60000);
     await assert.rejects(redlock.acquire(["lock"], 60000, { retryCount: 0 }));
     await (await lock.extend(90000)).release();
