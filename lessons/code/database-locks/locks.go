@@ -15,6 +15,8 @@ import (
 )
 
 // Work must use tx for every query, never the pool.
+// Use tx from one goroutine at a time: parallel queries fail, and can
+// crash the process.
 type Work func(tx pgx.Tx) error
 
 // Transaction runs work and commits unless it fails.
