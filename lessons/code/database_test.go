@@ -210,6 +210,12 @@ func TestDemotedPrimaryRunsNoJob(t *testing.T) {
 	runNodeWith(t, "demotion.test.mjs", "DATABASE_URL="+startPostgres(t).url(postgresPort, "postgres"))
 }
 
+func TestJobReturnsFromASilentConnection(t *testing.T) {
+	testenv.Long(t)
+	t.Parallel()
+	runNodeWith(t, "silent-database.test.mjs", "DATABASE_URL="+startPostgres(t).url(postgresPort, "postgres"))
+}
+
 func TestHeartbeatDoesNotBlockAMigration(t *testing.T) {
 	testenv.Long(t)
 	t.Parallel()

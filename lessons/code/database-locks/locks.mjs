@@ -55,7 +55,8 @@ export async function transaction(work) {
     return result;
   } catch (err) {
     ended = failed = true;
-    await client.query("ROLLBACK").catch(report);
+    const rollback = { text: "ROLLBACK", query_timeout: 5000 };
+    await client.query(rollback).catch(report);
     throw err;
   } finally {
     // Close the connection after an error, as pool.query() does.
@@ -135,7 +136,8 @@ export function tryWithLock(key, work) {
 
 // part heartbeat
 
-// Limit (frozen database): the job is stopped, but the call waits.
+// Limit (frozen database): before and after the job, the call waits
+// unless pool has a query_timeout. It does on a silent connection too.
 /**
  * Runs a job that uses other connections, unless the lock is held.
  * A failed heartbeat aborts the signal, and the job must then return.
