@@ -13,6 +13,8 @@ import { db } from "lockstep"; // replace with your own
 // Limit (failover): if the connection to the old primary stays open,
 // commands fail or hang until you restart the process.
 // Any other connection that goes silent has the same effect.
+// If the old primary stays writable, its pods use a separate cache.
+// They miss the writes of other pods until an entry expires.
 const redis = createClient({ url: process.env.REDIS_URL });
 redis.on("error", console.error); // or a disconnect ends the process
 await redis.connect();
@@ -44,6 +46,7 @@ return 1`;
 // 5 s, and until then every reader queries the table.
 // Limit (slow work): a read that takes over 5 s is never cached.
 // Limit (frozen Redis, outage, full Redis): requests wait or fail.
+// Waiting requests can fill the heap, so limit their number.
 // Add timeouts, and decide what to do without the cache.
 /** @param {import("lockstep").Request} request */
 export async function handle({ op, key, value }) {

@@ -10,6 +10,7 @@ import { createClient } from "redis";
 // Limit (failover): if the connection to the old primary stays open,
 // commands fail or hang until you restart the process.
 // Any other connection that goes silent has the same effect.
+// If the old primary stays writable, its pods use a separate cache.
 const redis = createClient({ url: process.env.REDIS_URL });
 redis.on("error", console.error); // or a disconnect ends the process
 await redis.connect();
@@ -33,6 +34,7 @@ const BETA = 1; // a higher value refreshes earlier
 // Nothing here handles writes: an old value stays until it expires.
 // Values must survive JSON: a Date comes back as a string.
 // Limit (frozen Redis, outage, full Redis): requests wait or fail.
+// Waiting requests can fill the heap, so limit their number.
 // Add timeouts, and decide what to do without the cache.
 /** @param {import("lockstep").Request} request */
 export async function handle({ key }) {

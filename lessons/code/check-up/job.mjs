@@ -9,8 +9,8 @@ import Redlock from "redlock";
 // Three or five independent servers: redis://a,redis://b,redis://c
 // Give them no replicas: a failover can lose a key, and leaves this
 // client on a read-only node. For SNI over TLS, set tls.servername.
-// While a restarted Redis loads its data, timed-out commands stay in
-// memory and run later. Under load, they can fill the heap.
+// While Redis is frozen or loading its data, timed-out commands stay
+// in memory and can run later. Under load, they can fill the heap.
 const urls = process.env.REDIS_URLS ?? process.env.REDIS_URL;
 export const nodes = urls.split(",").map((url) =>
   new Redis(url, {

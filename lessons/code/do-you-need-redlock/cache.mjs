@@ -10,8 +10,8 @@ import Redis from "ioredis";
 // Open connections stay on an old primary that is not demoted.
 // Calls then fail, or each server has a holder.
 // If your TLS host requires SNI, set tls.servername.
-// While a restarted Redis loads its data, timed-out commands stay in
-// memory and run later. Under load, they can fill the heap.
+// While Redis is frozen or loading its data, timed-out commands stay
+// in memory and can run later. Under load, they can fill the heap.
 // Fail fast. By default, commands wait for Redis to come back.
 export const client = new Redis(process.env.REDIS_URL, {
   commandTimeout: 1000,

@@ -6,6 +6,7 @@ import { WatchError, createClientPool } from "redis";
 
 // WATCH applies to a connection, so each sale borrows its own.
 // A burst opens up to 100 in each process, so check maxclients.
+// Those connections can stay open after the burst.
 // The URL must follow the primary. With Sentinel or Redis Cluster,
 // you must find the primary of the key yourself.
 // If your TLS host requires SNI, set socket.servername.

@@ -10,6 +10,7 @@ import { db } from "lockstep"; // replace with your own
 // Limit (failover): if the connection to the old primary stays open,
 // every call is admitted until you restart the process.
 // Any other connection that goes silent has the same effect.
+// If the old primary stays writable, each server keeps its own count.
 const redis = createClient({
   url: process.env.REDIS_URL,
   disableOfflineQueue: true, // fail at once while disconnected

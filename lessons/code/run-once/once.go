@@ -76,6 +76,7 @@ var stopping atomic.Bool
 // A job that hangs keeps the lock; a long pause can still lose it.
 // So can a failover, restart, eviction or clock jump, and two jobs can
 // then overlap for up to 25 s, until the first job is canceled.
+// Create rdb as Run does, or commands ignore their timeouts.
 //
 // After SIGINT, a crash or an error, the key can stay for its TTL.
 // Limit (lost reply): after a timeout, the key can stay for its TTL.

@@ -12,6 +12,7 @@ const MIN_IDLE_MS = 500; // in production, well above the slowest job
 // Limit (failover): if the connection to the old primary stays open,
 // commands fail or hang until you restart the process.
 // Any other connection that goes silent has the same effect.
+// If the old primary stays writable, orders sent to it can be lost.
 const redis = createClient({ url: process.env.REDIS_URL });
 redis.on("error", console.error); // or a disconnect ends the process
 await redis.connect();
@@ -20,6 +21,7 @@ await redis.connect();
 // part produce
 // Limit (non-string values): the worker gets a string, so send an ID.
 // Limit (frozen Redis): requests and workers wait until it answers.
+// Waiting requests can fill the heap, so limit their number.
 // Limit (full Redis): requests fail until you trim the stream.
 // Trim only acknowledged entries, because the others would be lost.
 /** @param {import("lockstep").Request} request */

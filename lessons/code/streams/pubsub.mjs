@@ -16,6 +16,7 @@ await redis.connect();
 // part pubsub
 // Limit (non-string values): the worker gets a string, so send an ID.
 // Limit (frozen Redis, outage): requests wait or fail; workers wait.
+// Waiting requests can fill the heap, so limit their number.
 /** @param {import("lockstep").Request} request */
 export async function handle({ value }) {
   // Resolves to the number of subscribers that it was sent to.

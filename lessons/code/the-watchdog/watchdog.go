@@ -124,6 +124,7 @@ func (w Watchdog) watch(
 // Keep calls work while renewing a lock that is valid until the given
 // time. If the lock is lost, it cancels the context passed to work.
 // A context cannot stop a write that a pause or the network delays.
+// It waits for a renewal in progress, about 5 s if Redis is frozen.
 func (w Watchdog) Keep(
 	ctx context.Context, until time.Time,
 	work func(context.Context) error,

@@ -9,6 +9,7 @@ import { createClient } from "redis";
 // Limit (failover): if the connection to the old primary stays open,
 // commands fail or hang until you restart the process.
 // Any other connection that goes silent has the same effect.
+// If the old primary stays writable, its pods use a separate cache.
 const redis = createClient({ url: process.env.REDIS_URL });
 redis.on("error", console.error); // or a disconnect ends the process
 await redis.connect();
@@ -24,6 +25,7 @@ const ttl = () => TTL_MS + Math.floor(Math.random() * JITTER_MS);
 // Values must survive JSON: a Date comes back as a string.
 // Concurrent misses for one key each run the query.
 // Limit (frozen Redis, outage, full Redis): requests wait or fail.
+// Waiting requests can fill the heap, so limit their number.
 // Add timeouts, and decide what to do without the cache.
 /** @param {import("lockstep").Request} request */
 export async function handle({ key }) {

@@ -12,6 +12,8 @@ import { db } from "lockstep"; // replace with your own
 // Limit (failover): if the connection to the old primary stays open,
 // commands fail or hang until you restart the process.
 // Any other connection that goes silent has the same effect.
+// If the old primary stays writable, its pods use a separate cache.
+// They miss the writes of other pods until an entry expires.
 const redis = createClient({ url: process.env.REDIS_URL });
 redis.on("error", console.error); // or a disconnect ends the process
 await redis.connect();
@@ -49,6 +51,7 @@ function store(cacheKey, row) {
 // So can one from a lagging database replica, or one that a failover
 // or a restart of Redis brings back.
 // Limit (frozen Redis, outage, full Redis): requests wait or fail.
+// Waiting requests can fill the heap, so limit their number.
 // Add timeouts, and decide what to do without the cache.
 /** @param {import("lockstep").Request} request */
 export async function handle({ op, key, value }) {
