@@ -19,7 +19,7 @@ const TTL_MS = 5000;
 const JITTER_MS = 10000;
 const ABSENT_MS = 2000;
 const ROWS = 100;
-const HASHES = 7;
+const HASHES = 7; // at most 8, because each takes 32 bits of SHA-256
 const bits = new Uint8Array(Math.ceil(ROWS * 9.6));
 
 /** @param {string} key */
