@@ -47,7 +47,7 @@ func TestLibrarySettings(t *testing.T) {
 		must(t, rdb.Set(t.Context(), "lock:invoice-43", "other-token", 0).Err())
 		must(t, rdb.ConfigResetStat(t.Context()).Err())
 	}
-	if err := library.NewMutex(rs, "lock:invoice-43").Lock(); err == nil {
+	if err := library.Charge(t.Context(), library.NewMutex(rs, "lock:invoice-43"), &fakeBilling{during: func() {}}, "43", 0); err == nil {
 		t.Error("acquired a lock that another client holds")
 	}
 	for _, rdb := range nodes {

@@ -8,6 +8,7 @@ import (
 	"context"
 	"errors"
 	"log/slog"
+	"math/rand/v2"
 	"os"
 	"strings"
 	"time"
@@ -27,7 +28,7 @@ func NewRedsync(addrs []string) *redsync.Redsync {
 		if err != nil { // it can quote the password
 			panic(err) // call this at start-up
 		}
-		options.MaxRetries = -1              // redsync retries
+		options.MaxRetries = -1              // acquire retries
 		options.ContextTimeoutEnabled = true // obey its node timeout
 		// Extend and Unlock wait for every node. Even with these
 		// timeouts, a frozen one takes a few seconds of the TTL.
@@ -51,6 +52,24 @@ func nodeURLs(addrs []string) []string {
 // end
 
 // part job
+
+// acquire makes up to 32 attempts, each with a new token. LockContext
+// keeps one token, so the delayed cleanup of a failed attempt could
+// delete the lock of the next one.
+func acquire(ctx context.Context, mutex *redsync.Mutex) error {
+	for attempt := 1; ; attempt++ {
+		err := mutex.TryLockContext(ctx)
+		if err == nil || attempt == 32 {
+			return err
+		}
+		jitter := rand.N(200 * time.Millisecond)
+		select {
+		case <-ctx.Done():
+			return redsync.ErrFailed
+		case <-time.After(50*time.Millisecond + jitter):
+		}
+	}
+}
 
 // ErrLost means the lock was lost and nothing was sent.
 var ErrLost = errors.New("the lock was lost")
@@ -76,7 +95,7 @@ func Run(
 	ctx context.Context, rs *redsync.Redsync, j Job, ttl time.Duration,
 ) error {
 	mutex := rs.NewMutex("lock:job-"+j.ID, redsync.WithExpiry(ttl))
-	if err := mutex.LockContext(ctx); err != nil {
+	if err := acquire(ctx, mutex); err != nil {
 		return err
 	}
 	// If the release fails, the keys expire with their TTL.

@@ -28,7 +28,7 @@ func NewRedsync(addrs []string) *redsync.Redsync {
 		if err != nil { // it can quote the password
 			panic(err) // call this at start-up
 		}
-		options.MaxRetries = -1              // redsync retries
+		options.MaxRetries = -1              // acquire retries
 		options.ContextTimeoutEnabled = true // obey its node timeout
 		// Extend and Unlock wait for every node. Even with these
 		// timeouts, a frozen one takes a few seconds of the TTL.
@@ -54,19 +54,32 @@ func nodeURLs(addrs []string) []string {
 
 // part lock
 
-// NewMutex returns a lock with explicit retry and drift settings.
+// NewMutex returns a lock for acquire, with a TTL of 10 s.
 // To acquire, a node gets 5% of the TTL to connect and reply. For
 // distant nodes, raise that with redsync.WithTimeoutFactor.
 func NewMutex(rs *redsync.Redsync, name string) *redsync.Mutex {
 	return rs.NewMutex(name,
 		redsync.WithExpiry(10*time.Second), // the TTL
-		redsync.WithTries(11),              // including the first
-		redsync.WithRetryDelayFunc(func(int) time.Duration {
-			return 100*time.Millisecond +
-				rand.N(200*time.Millisecond)
-		}),
-		redsync.WithDriftFactor(0.01), // 1% of the TTL
+		redsync.WithDriftFactor(0.01),      // 1% of the TTL
 	)
+}
+
+// acquire retries with a new token for each attempt, and ignores the
+// retry options of mutex. LockContext keeps one token, so the delayed
+// cleanup of a failed attempt could delete the lock of the next one.
+func acquire(ctx context.Context, mutex *redsync.Mutex) error {
+	for attempt := 1; ; attempt++ {
+		err := mutex.TryLockContext(ctx)
+		if err == nil || attempt == 11 { // 10 retries
+			return err
+		}
+		jitter := rand.N(200 * time.Millisecond)
+		select {
+		case <-ctx.Done():
+			return redsync.ErrFailed
+		case <-time.After(100*time.Millisecond + jitter):
+		}
+	}
 }
 
 // end
@@ -93,7 +106,7 @@ func Charge(
 	ctx context.Context, mutex *redsync.Mutex, billing Office,
 	invoice string, margin time.Duration,
 ) error {
-	if err := mutex.LockContext(ctx); err != nil {
+	if err := acquire(ctx, mutex); err != nil {
 		return err
 	}
 	// If the release fails, the keys expire with their TTL.

@@ -6,6 +6,7 @@ import (
 	"context"
 	"errors"
 	"log/slog"
+	"math/rand/v2"
 	"sync"
 	"time"
 
@@ -17,12 +18,24 @@ var ErrLost = errors.New("lock lost")
 
 // WithLock runs task once, under a lock that renews itself. redsync has
 // no using(), and it measures validity from the successful attempt.
+// It makes 24 attempts, whatever retry options mutex has.
 // Give each call a new mutex: it stores the token of its holder.
 func WithLock(
 	ctx context.Context, mutex *redsync.Mutex,
 	task func(context.Context) error,
 ) error {
-	if err := mutex.LockContext(ctx); err != nil {
+	// Unlike LockContext, use a new token for each attempt.
+	err := mutex.TryLockContext(ctx)
+	for attempts := 1; err != nil && attempts < 24; attempts++ {
+		jitter := rand.N(200 * time.Millisecond)
+		select {
+		case <-ctx.Done():
+			return redsync.ErrFailed
+		case <-time.After(100*time.Millisecond + jitter):
+		}
+		err = mutex.TryLockContext(ctx)
+	}
+	if err != nil {
 		return err
 	}
 	// A failed release must not hide the result of the task.
