@@ -220,8 +220,8 @@ func (c *compiler) verifyHandover(x *Challenge, events []trace.Event) error {
 	if err != nil {
 		return s.Errorf("%v", err)
 	}
-	if !handover.Spared(events, x.NextHolder) {
-		return s.Errorf("the solution changes %[1]s's key when it is repeated while %[1]s holds the lock; make it compare the token, or remove next_holder", x.NextHolder)
+	if victim := handover.Victim(events, x.NextHolder); victim != "" {
+		return s.Errorf("the solution changes %[1]s's key if it arrives while %[1]s holds the lock; stop the old holder first and compare its token, or remove next_holder", victim)
 	}
 	return nil
 }

@@ -80,7 +80,7 @@ func (g *attemptGrader) grade(ctx context.Context, lang string, task *gradebook.
 		if err != nil {
 			return gradedAttempt{}, err
 		}
-		graded.Passed = handover.Spared(replayed.Events, task.Challenge.NextHolder)
+		graded.Passed = handover.Victim(replayed.Events, task.Challenge.NextHolder) == ""
 	}
 	graded.link, graded.at = request.Link, keyMoment(played.Events)
 	return graded, nil

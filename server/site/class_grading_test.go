@@ -43,7 +43,7 @@ func TestClassAttemptsMustSpareTheNextHolder(t *testing.T) {
 	task := &gradebook.Task{Challenge: &lesson.Challenge{Run: run.Run{Scenario: "hung-holder"}, Goal: charged, NextHolder: "B"}}
 	for _, args := range [][]string{{"DEL", "lock:invoice-42"}, {"DELEX", "lock:invoice-42", "IFEQ", "00324e285c957251"}} {
 		r := task.Challenge.Run
-		r.Actions = []run.Action{{At: trace.Time(6 * trace.Second), Verb: run.Command, Target: "n1", Args: args}}
+		r.Actions = []run.Action{{At: trace.Time(5 * trace.Second), Verb: run.Crash, Of: run.OfClient, Target: "A"}, {At: trace.Time(6 * trace.Second), Verb: run.Command, Target: "n1", Args: args}}
 		got, err := grader.grade(t.Context(), "en", task, classRequest{Link: r.Link()})
 		if want := slices.Contains(args, "IFEQ"); err != nil || got.Passed != want {
 			t.Errorf("%s: passed = %v, error %v; want %v", args, got.Passed, err, want)

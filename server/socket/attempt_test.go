@@ -112,7 +112,7 @@ func TestAttemptsAreReplayedAgainstTheNextHolder(t *testing.T) {
 	load := func(command string) (*lesson.Course, error) {
 		front, _, _ := strings.Cut(challengeFile, "```")
 		text := front + "```challenge\n{id: free, scenario: hung-holder, kind: repair, ask: Free it., goal: writes(B), next_holder: B, hints: [h], after: Done.,\n" +
-			"  solution: {do: [{at: 6s, command: {node: n1, args: [" + command + "]}}]}}\n```\n"
+			"  solution: {do: [{at: 6s, command: {node: n1, args: [" + command + "]}}, {at: 5s, crash: {client: A}}]}}\n```\n"
 		return lesson.Load(fstest.MapFS{"stuck.en.md": {Data: []byte(text)}}, lesson.Options{Phrases: phrases(t), Play: play})
 	}
 	// Loading a solution plays both of its runs.

@@ -1,7 +1,7 @@
-// Package handover tests whether a learner's way of freeing a lock can harm its next holder.
+// Package handover tests whether a learner's way of freeing a lock can harm its old or next holder.
 //
 // One run cannot show that: while the key is still the old holder's, a plain DEL has the same
-// effect as a command that compares the token. The actions are therefore played a second time,
+// effect as a command that compares the token. The actions are therefore played again,
 // just after the lock has changed hands.
 package handover
 
@@ -27,14 +27,50 @@ func Rerun(r *run.Run, events []trace.Event, next string) *run.Run {
 	rerun := *r
 	rerun.Actions = slices.DeleteFunc(slices.Clone(r.Actions), func(a run.Action) bool { return a.ReadOnly() })
 	actions := rerun.Actions
-	rerun.Actions = append(rerun.Actions, cleanUp(events, hold)...)
-	for _, a := range actions {
-		if a.Of == run.OfNode {
-			a.At, a.When, a.After = hold.T+1, nil, 0
-			rerun.Actions = append(rerun.Actions, a)
+	all := replay(events).Effects
+	repeat := func(at trace.Time) {
+		rerun.Actions = append(rerun.Actions, cleanUp(all, hold.Key, at)...)
+		for _, a := range actions {
+			if a.Of == run.OfNode {
+				a.At, a.When, a.After = at, nil, 0
+				rerun.Actions = append(rerun.Actions, a)
+			}
 		}
 	}
+	repeat(hold.T + freshOffset)
+	rerun.Actions = append(rerun.Actions, age(all, hold)...)
+	repeat(hold.T + agedOffset)
 	return &rerun
+}
+
+// The steps of a rerun, as offsets from the time at which the next holder acquires the lock.
+const (
+	freshOffset = 1 + iota // the actions meet its new key
+	ageOffset              // the key gets the TTL of the old one
+	agedOffset             // the actions meet a key that differs from the old one only in its token
+)
+
+// age returns actions that give the next holder's key the TTL that the learner's actions found on
+// the old key. Otherwise a script could tell the keys apart by their TTL.
+func age(all []*history.Effect, hold *trace.Event) (actions []run.Action) {
+	aged := map[trace.NodeID]bool{}
+	for _, f := range all {
+		if f.Seq > hold.Seq || !disturbs(f, hold.Key) || aged[f.Node] {
+			continue
+		}
+		aged[f.Node] = true
+		args := []string{"PERSIST", hold.Key}
+		if set := f.Prior.TTLAt(&trace.Event{Seq: f.Seq - 1}); set.PTTL != trace.NoExpiry {
+			left := (set.PTTL - f.T.Sub(set.T)) / trace.Millisecond
+			args = []string{"PEXPIRE", hold.Key, strconv.FormatInt(int64(max(left, 1)), 10)}
+		}
+		actions = append(actions, command(hold.T+ageOffset, f.Node, args))
+	}
+	return actions
+}
+
+func command(at trace.Time, node trace.NodeID, args []string) run.Action {
+	return run.Action{At: at, Verb: run.Command, Of: run.OfNode, Target: string(node), Args: args}
 }
 
 // deleteInDatabase is a script, so that its SELECT does not affect the commands after it.
@@ -42,12 +78,12 @@ const deleteInDatabase = "redis.call('SELECT', ARGV[1]) return redis.call('DEL',
 
 // cleanUp returns actions that delete the other keys that the learner has created. Such a key would
 // make a command that works only once, such as RENAMENX, look harmless when it is repeated.
-func cleanUp(events []trace.Event, hold *trace.Event) (actions []run.Action) {
-	for _, f := range effects(events) {
-		if f.Kind == trace.Exec && f.Who == trace.Operator && f.Verb == history.Created && f.Lease.Key != hold.Key {
+func cleanUp(all []*history.Effect, lockKey string, at trace.Time) (actions []run.Action) {
+	for _, f := range all {
+		if f.Kind == trace.Exec && f.Who == trace.Operator && f.Verb == history.Created && f.Lease.Key != lockKey {
 			db, key := trace.SplitKeyName(f.Lease.Key)
 			args := []string{"EVAL", deleteInDatabase, "0", strconv.Itoa(db), key}
-			actions = append(actions, run.Action{At: hold.T + 1, Verb: run.Command, Of: run.OfNode, Target: string(f.Node), Args: args})
+			actions = append(actions, command(at, f.Node, args))
 		}
 	}
 	return actions
@@ -55,32 +91,53 @@ func cleanUp(events []trace.Event, hold *trace.Event) (actions []run.Action) {
 
 // Grade returns the final grade of an attempt that met its goal, given the trace of its [Rerun].
 func Grade(c phrase.Catalog, events []trace.Event, next string) wire.Attempt {
-	if !Spared(events, next) {
+	switch victim := Victim(events, next); victim {
+	case "":
+		return wire.Attempt{Met: true, Judge: c.Say("challenge.met")}
+	case next:
 		return wire.Attempt{Judge: c.Say("challenge.handover", "name", next)}
+	default:
+		return wire.Attempt{Judge: c.Say("challenge.handover.running", "name", victim)}
 	}
-	return wire.Attempt{Met: true, Judge: c.Say("challenge.met")}
 }
 
-// Spared reports whether next acquires the lock in the trace of a [Rerun], and no console command or
-// fault changes its key or that key's TTL.
-func Spared(events []trace.Event, next string) bool {
+// Victim returns a client whose key or TTL is changed by a console command or a fault while it holds
+// the lock in the trace of a [Rerun], or "". It prefers next, which is also the victim if it never
+// acquires the lock.
+func Victim(events []trace.Event, next string) (victim string) {
 	hold := firstHold(events, next)
 	if hold == nil {
-		return false
+		return next
 	}
-	return !slices.ContainsFunc(effects(events), func(f *history.Effect) bool {
-		injected := f.Kind == trace.Fault || f.Kind == trace.Heal || f.Kind == trace.Exec && f.Who == trace.Operator
-		owned := f.Prior != nil && f.Prior.Key == hold.Key && f.Prior.Owner == next
-		return injected && owned && (f.Changed() || f.TTLChange() != history.TTLKept)
-	})
+	h := replay(events)
+	for _, f := range h.Effects {
+		if !disturbs(f, hold.Key) || f.T == hold.T+ageOffset {
+			continue
+		}
+		if f.Prior.Owner == next {
+			return next
+		}
+		if slices.ContainsFunc(h.Holds, func(old *history.Hold) bool {
+			return old.Start.Who == f.Prior.Owner && old.Start.Seq < f.Seq && (old.End == nil || old.End.Seq > f.Seq)
+		}) {
+			victim = f.Prior.Owner
+		}
+	}
+	return victim
 }
 
-func effects(events []trace.Event) []*history.Effect {
+// disturbs reports whether f is a console command or a fault that changes an existing key or its TTL.
+func disturbs(f *history.Effect, key string) bool {
+	injected := f.Kind == trace.Fault || f.Kind == trace.Heal || f.Kind == trace.Exec && f.Who == trace.Operator
+	return injected && f.Prior != nil && f.Prior.Key == key && (f.Changed() || f.TTLChange() != history.TTLKept)
+}
+
+func replay(events []trace.Event) *history.History {
 	h := history.New()
 	for i := range events {
 		h.Add(&events[i])
 	}
-	return h.Effects
+	return h
 }
 
 func firstHold(events []trace.Event, client string) *trace.Event {

@@ -45,19 +45,20 @@ func TestOnCallChallenge(t *testing.T) {
 		action run.Action
 		solves bool
 	}{
-		"DELEX IFEQ":                   {command("DELEX", key, "IFEQ", token), true},
-		"the release script":           {command("EVAL", lock.CompareAndDelete, "1", key, token), true},
-		"a short TTL, with IFEQ":       {command("SET", key, token, "IFEQ", token, "PX", "1"), true},
-		"DEL":                          {command("DEL", key), false},
-		"UNLINK":                       {command("UNLINK", key), false},
-		"RENAMENX, which works once":   {command("RENAMENX", key, "old"), false},
-		"MOVE, which works once":       {command("MOVE", key, "1"), false},
-		"a script that keeps a copy":   {command("EVAL", "if redis.call('get', KEYS[1]) == ARGV[1] then redis.call('rename', KEYS[1], KEYS[2]) end", "2", key, "old", token), true},
-		"FLUSHALL":                     {command("FLUSHALL"), false},
-		"DELEX IFNE":                   {command("DELEX", key, "IFNE", "other"), false},
-		"a script that only deletes":   {command("EVAL", "return redis.call('del', KEYS[1])", "1", key, token), false},
-		"a TTL that outlasts B's work": {command("PEXPIRE", key, "5000"), false},
-		"a restart without data":       {run.Action{At: at, Verb: run.Crash, Target: "n1", Data: run.DataLose, Restart: trace.Second}, false},
+		"DELEX IFEQ":                       {command("DELEX", key, "IFEQ", token), true},
+		"the release script":               {command("EVAL", lock.CompareAndDelete, "1", key, token), true},
+		"a short TTL, with IFEQ":           {command("SET", key, token, "IFEQ", token, "PX", "1"), true},
+		"DEL":                              {command("DEL", key), false},
+		"UNLINK":                           {command("UNLINK", key), false},
+		"RENAMENX, which works once":       {command("RENAMENX", key, "old"), false},
+		"MOVE, which works once":           {command("MOVE", key, "1"), false},
+		"a script that keeps a copy":       {command("EVAL", "if redis.call('get', KEYS[1]) == ARGV[1] then redis.call('rename', KEYS[1], KEYS[2]) end", "2", key, "old", token), true},
+		"a script that deletes an old key": {command("EVAL", "if redis.call('pttl', KEYS[1]) < 25000 then redis.call('del', KEYS[1]) end", "1", key), false},
+		"FLUSHALL":                         {command("FLUSHALL"), false},
+		"DELEX IFNE":                       {command("DELEX", key, "IFNE", "other"), false},
+		"a script that only deletes":       {command("EVAL", "return redis.call('del', KEYS[1])", "1", key, token), false},
+		"a TTL that outlasts B's work":     {command("PEXPIRE", key, "5000"), false},
+		"a restart without data":           {run.Action{At: at, Verb: run.Crash, Target: "n1", Data: run.DataLose, Restart: trace.Second}, false},
 	} {
 		r := x.Run
 		r.Actions = []run.Action{{At: at - 2, Verb: run.Crash, Of: run.OfClient, Target: "A"}, command("GET", key), c.action}
@@ -71,5 +72,13 @@ func TestOnCallChallenge(t *testing.T) {
 		if got.Met != c.solves || strings.Contains(got.Judge, "B’s key") == c.solves {
 			t.Errorf("%s: got %+v, want solved = %v", name, got, c.solves)
 		}
+	}
+
+	// B does not retry until 8 s, so the run itself shows no overlap.
+	r := x.Run
+	r.Actions = []run.Action{command("DELEX", key, "IFEQ", token), {At: at.Add(trace.Second), Verb: run.Crash, Of: run.OfClient, Target: "A"}}
+	rerun := handover.Rerun(&r, must(play(&r)), x.NextHolder)
+	if got := handover.Grade(phrases["en"], must(play(rerun)), x.NextHolder); got.Met || !strings.Contains(got.Judge, "Stop A first") {
+		t.Errorf("deleting the key before stopping its holder: got %+v", got)
 	}
 }
