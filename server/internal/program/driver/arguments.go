@@ -255,7 +255,7 @@ func (w *writer) optionField(v *outline.Value, inOptional bool) string {
 	return w.supplyValue(v, !isKey && (inOptional || v.Type == "" && (r == otherRole || r == functionRole || r == choiceRole)))
 }
 
-// duration converts milliseconds to the parameter's unit. If the parameter's name states a
+// duration converts milliseconds to the parameter's unit. If its name or JSDoc comment states a
 // unit, that unit is used, and code that treats the value as another unit is at fault.
 func (w *writer) duration(v *outline.Value, ms int, isTTL bool) string {
 	name := baseName(v)
@@ -265,6 +265,8 @@ func (w *writer) duration(v *outline.Value, ms int, isTTL bool) string {
 		return "1"
 	case millisName.matches(name):
 		seconds = false
+	case !seconds && v.Unit != "":
+		seconds = v.Unit == outline.SecondsUnit
 	case !seconds:
 		seconds, stated = v.Seconds != (isTTL && w.otherUnit), false
 	}

@@ -37,7 +37,7 @@ func read(t *testing.T, source string) *Outline {
 func summary(values []*Value) string {
 	var list []string
 	for _, v := range values {
-		facts := []string{v.Name, v.Type, v.TypeName, strings.Join(v.Choices, "|")}
+		facts := []string{v.Name, v.Type, v.TypeName, v.Unit, strings.Join(v.Choices, "|")}
 		for _, flag := range []string{"Optional", "Omittable", "Called", "Awaited", "Switch", "TTL", "Seconds", "Period"} {
 			if reflect.ValueOf(v).Elem().FieldByName(flag).Bool() {
 				facts = append(facts, flag)
@@ -114,5 +114,21 @@ func TestFile(t *testing.T) {
 	}
 	if _, err := Decode(o.Encode()[:40]); err == nil {
 		t.Error("a truncated outline was accepted")
+	}
+}
+
+func TestDocumentedUnits(t *testing.T) {
+	for source, want := range map[string]string{
+		"/** @param {number} a In milliseconds.\r\n * @param b - TTL (seconds) */ async function f(a, b) {}": "a ms, b s",
+		"/** @param {number} [a] in ms, usually 30 seconds */ const f = async (a) => {}":                     "a ms",
+		"/** @param a 过期时间（秒） @param b 单位：毫秒 */ function f(a, b) {}":                                         "a s, b ms",
+		"/** @param a 30 seconds by default @param b in seconds, or in ms */ function f(a, b) {}":            "a, b",
+		"/** @param {{a: number}} o @param o.a Seconds to wait */ function f({ a }) {}":                      "{a s}",
+		"interface O { /** In ms. */ a: number; b: number } function f(o: O) {}":                             "o {a number ms, b number}",
+		"/** @param a in ms */ g(`${1}`, /x/)\nfunction f(a) {}":                                             "a",
+	} {
+		if got := summary(read(t, source).Groups[0].Functions[0].Params); got != want {
+			t.Errorf("%s\ngot  %s\nwant %s", source, got, want)
+		}
 	}
 }

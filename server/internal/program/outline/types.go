@@ -16,6 +16,7 @@ const maxTypeDepth = 4
 // annotations holds what TypeScript says about a file. The syntax tree has no types, so they are
 // read from the tokens of the source.
 type annotations struct {
+	source   string
 	tokens   jsscan.List
 	starts   []int          // the offset of each line
 	declared map[string]int // the index of the keyword that declares each interface, alias and enum
@@ -23,7 +24,7 @@ type annotations struct {
 }
 
 func newAnnotations(source string) *annotations {
-	a := &annotations{tokens: jsscan.Tokens(source), starts: []int{0}, declared: make(map[string]int), private: make(map[string]bool)}
+	a := &annotations{source: source, tokens: jsscan.Tokens(source), starts: []int{0}, declared: make(map[string]int), private: make(map[string]bool)}
 	for line := range strings.Lines(source) {
 		a.starts = append(a.starts, a.starts[len(a.starts)-1]+len(line))
 	}
@@ -51,14 +52,19 @@ func newAnnotations(source string) *annotations {
 	return a
 }
 
-// annotate adds the types of a function's parameters.
+// annotate adds the types and the documented units of a function's parameters.
 func (r *reader) annotate(params []*Value, list *ast.ParameterList) {
+	first := -1
 	for i, b := range list.List {
 		at := r.types.find(cmp.Or(params[i].Name, "{"), r.Line(b.Target.Idx0()), r.Column(b.Target.Idx0()))
 		if at >= 0 {
 			r.types.read(params[i], r.types.tokens.Closing(at)+1, 0)
 		}
+		if i == 0 {
+			first = at
+		}
 	}
+	r.types.readUnits(params, first)
 }
 
 // find returns the index of the token nearest to a column that has a name, or -1. The name may
@@ -190,6 +196,7 @@ func (a *annotations) readMembers(v *Value, open, depth int) {
 				v.Members = append(v.Members, m)
 			}
 		}
+		m.Unit = statedUnit(a.docBefore(at))
 		m.Omittable = m.Omittable || v.Merged
 		at = a.read(m, at+1, depth+1)
 	}
