@@ -33,13 +33,14 @@ the-first-lock#setnx-expire:
   - "is it safe to call SETNX and then EXPIRE"
   - "my lock key has TTL -1 and never expires"
 releasing-safely:
-  - "how do I unlock correctly"
   - "can I just DEL the key in finally"
   - "my code deleted another process's lock"
 releasing-safely#get-del:
   - "why is GET then DEL not safe"
   - "I compare the token before deleting, is that enough"
 releasing-safely#script:
+  - "how do I unlock correctly"
+  - "how do I release a lock safely"
   - "why do I need a Lua script to unlock"
   - "atomic compare and delete with EVAL"
 releasing-safely#delex:

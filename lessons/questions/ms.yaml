@@ -33,13 +33,14 @@ the-first-lock#setnx-expire:
   - "selamat ke panggil SETNX kemudian EXPIRE"
   - "key kunci ada TTL -1 dan tak pernah luput"
 releasing-safely:
-  - "cara betul nak unlock"
   - "boleh terus DEL key dalam finally ke"
   - "kod saya terpadam kunci orang lain"
 releasing-safely#get-del:
   - "kenapa GET kemudian DEL tak selamat"
   - "dah semak token sebelum padam, cukup ke"
 releasing-safely#script:
+  - "cara betul nak unlock"
+  - "cara lepaskan kunci dengan selamat"
   - "kenapa perlu skrip Lua untuk lepaskan kunci"
   - "banding dan padam secara atomik dengan EVAL"
 releasing-safely#delex:

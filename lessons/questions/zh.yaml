@@ -33,13 +33,14 @@ the-first-lock#setnx-expire:
   - "先 SETNX 再 EXPIRE 是原子的吗"
   - "锁的 TTL 是 -1 永不过期"
 releasing-safely:
-  - "怎么正确释放锁"
   - "直接在 finally 里 DEL 可以吗"
   - "误删了别的线程的锁"
 releasing-safely#get-del:
   - "先 GET 判断再 DEL 为什么不安全"
   - "删除前比较了 value 还会误删吗"
 releasing-safely#script:
+  - "怎么正确释放锁"
+  - "如何安全地释放锁"
   - "解锁为什么要用 Lua 脚本"
   - "怎么保证判断和删除的原子性"
 releasing-safely#delex:

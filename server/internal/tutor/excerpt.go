@@ -47,7 +47,7 @@ func (x *Index) excerpt(d *document, query []keyword, r Request) string {
 					specific = specific || !occurs(k, topic)
 				}
 			}
-			if p.row && !specific {
+			if p.step || p.row && !specific {
 				score = -0.5 // still better than nothing
 			}
 			if score > bestScore {

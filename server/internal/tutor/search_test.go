@@ -147,3 +147,10 @@ func TestMalayAffixes(t *testing.T) {
 		}
 	}
 }
+
+func TestStepsOfAFaultyProgramAreNotQuoted(t *testing.T) {
+	got := fmt.Sprint(builtInIndex().Search("ms", Request{Question: "Macam mana nak lepaskan lock dengan selamat?"}))
+	if !strings.Contains(got, "lesson/releasing-safely#script") || strings.Contains(got, "DEL lock:stock-7") {
+		t.Errorf("got %s", got)
+	}
+}

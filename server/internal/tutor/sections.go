@@ -26,6 +26,7 @@ type Section struct {
 type paragraph struct {
 	text       string
 	row        bool   // it is a row of a table, which means little alone
+	step       bool   // it is a step of a scene's program, which is often wrong on purpose
 	prediction string // SLUG/ID of the preceding prediction, whose answer the paragraph may reveal
 }
 
@@ -116,7 +117,7 @@ func (r *sectionReader) read(n *html.Node) {
 		r.current.folds = append(r.current.folds, plainText(n))
 	case atom.P, atom.Li, atom.Tr, atom.Pre, atom.Dt, atom.Dd:
 		if text := plainText(n); text != "" {
-			r.current.paragraphs = append(r.current.paragraphs, paragraph{text: text, row: n.DataAtom == atom.Tr, prediction: r.prediction})
+			r.current.paragraphs = append(r.current.paragraphs, paragraph{text: text, row: n.DataAtom == atom.Tr, step: hasClass(n.Parent, "steps"), prediction: r.prediction})
 		}
 	default:
 		for child := range n.ChildNodes() {
