@@ -140,16 +140,16 @@ func (v *simpleView) renewals(c *trace.ClientState, b box) {
 	if c.Watchdog == 0 || !c.Inside {
 		return
 	}
-	n := 0
+	n, starting := 0, false // the watchdog starts just after the entry, at the same time
 	for _, e := range v.st.History {
 		if e.Who == string(c.ID) && e.Kind == trace.Hold {
-			n = 0
+			n, starting = 0, e.T == v.st.T
 		} else if e.Who == string(c.ID) && e.Kind == trace.Extend && e.Activity != "" {
 			n++
 		}
 	}
 	switch {
-	case !slices.ContainsFunc(c.Others, func(a trace.ActivityState) bool { return a.Name == trace.WatchdogActivity }):
+	case !starting && !slices.ContainsFunc(c.Others, func(a trace.ActivityState) bool { return a.Name == trace.WatchdogActivity }):
 		v.caption("warning", "", b, say("scene.watchdog.stopped"))
 	case c.Paused:
 		v.caption("warning", "", b, say("scene.watchdog.paused"))

@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"math/rand/v2"
 	"regexp"
+	"slices"
 	"strings"
 	"testing"
 
@@ -274,6 +275,16 @@ func TestSimplePicturesNameTheCause(t *testing.T) {
 		if got := strings.Count(svg, tt.text); got != tt.count {
 			t.Errorf("%s shows %q %d times, want %d", tt.scenario, tt.text, got, tt.count)
 		}
+	}
+}
+
+func TestWatchdogIsNotStoppedBeforeItStarts(t *testing.T) {
+	events := simulator(t)(&run.Run{Scenario: "renewed"})
+	entry := slices.IndexFunc(events, func(e trace.Event) bool { return e.Kind == trace.Enter })
+	at := events[entry].T
+	p := scene.Draw(trace.Fold(events[:entry+1], at), at, scene.Options{Detail: scene.DetailKeys, Words: words(t, "en")})
+	if !strings.Contains(string(p.SVG()), "watchdog on") {
+		t.Error("the watchdog is not on when its client enters the critical section")
 	}
 }
 
