@@ -76,3 +76,15 @@ func TestChallengesArePlayedInTheLesson(t *testing.T) {
 		})
 	}
 }
+
+func TestChallengeDialogScrollsIntoView(t *testing.T) {
+	t.Parallel()
+	b := open(t, serve(t).address+"en/lesson/stuck-locks", smallScreens[0])
+	b.clickOn("#on-call [data-part=try]")
+	b.wait(inFrame("#stage[data-mode=paused], #stage[data-mode=ended]"))
+	const crash = "[data-do=fault][data-arg=crash]:not(:disabled)"
+	b.waitInFrame(".moment")
+	b.wait(inFrame(crash))
+	eval[bool](b, `scrollBy({top: -250, behavior: "instant"}), `+inFrame(crash)+".click(), true")
+	b.waitInFrame("dialog:modal")
+}

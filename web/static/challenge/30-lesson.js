@@ -33,7 +33,13 @@
       if (next) open(next);
       else leave();
     });
-    frame.addEventListener("load", () => frame.focus({ preventScroll: true }), { once: true });
+    frame.addEventListener("load", () => {
+      frame.focus({ preventScroll: true });
+      // A dialog is placed within the frame, part of which may be off screen.
+      frame.contentDocument?.addEventListener("focusin", ({ target }) => {
+        if (/** @type {Element} */ (target).closest("dialog:modal")) frame.scrollIntoView({ block: "nearest" });
+      });
+    }, { once: true });
     block.closest(".deeper")?.setAttribute("open", "");
     block.classList.add("playing");
     block.append(frame);
