@@ -124,6 +124,9 @@ func TestDocumentedUnits(t *testing.T) {
 		"/** @param a 过期时间（秒） @param b 单位：毫秒 */ function f(a, b) {}":                                         "a s, b ms",
 		"/** @param a 30 seconds by default @param b in seconds, or in ms */ function f(a, b) {}":            "a, b",
 		"/** @param {{a: number}} o @param o.a Seconds to wait */ function f({ a }) {}":                      "{a s}",
+		"/** Locks for `ttl` seconds. WAIT is in ms. @param ttl the TTL */ function f(ttl, wait) {}":         "ttl s, wait ms",
+		"/** The ttl is 30 seconds. @param a expiry (s) @param b key(s) */ function f(ttl, a, b) {}":         "ttl, a s, b",
+		"/** Turns a ttl in ms into a TTL in seconds. */ function f(ttl) {}":                                 "ttl",
 		"interface O { /** In ms. */ a: number; b: number } function f(o: O) {}":                             "o {a number ms, b number}",
 		"/** @param a in ms */ g(`${1}`, /x/)\nfunction f(a) {}":                                             "a",
 	} {

@@ -1,6 +1,7 @@
 package outline
 
 import (
+	"cmp"
 	"regexp"
 	"slices"
 	"strings"
@@ -16,8 +17,11 @@ var (
 	// paramTag captures the name and the description of a parameter.
 	paramTag = regexp.MustCompile(`@param\s+(?:\{(?:[^{}]|\{[^{}]*\})*\}\s*)?\[?([\w$.]+)([^@]*)`)
 
+	// unitInProse captures the name and the unit in "for `ttl` seconds" and "TTL is in ms".
+	unitInProse = regexp.MustCompile("(?i)([a-z_$][\\w$]*)[`}]? (?:is )?(?:given )?(?:in )?\\(?(seconds|milliseconds|ms)\\b")
+
 	// These match "in seconds" and "(ms)", but not an example such as "30 seconds".
-	inSeconds      = regexp.MustCompile(`(?i)(\bin\s+|\(|^[\s*/:\]-]*)(seconds|secs?)\b|\bdalam saat\b|(单位[为是:：]?|[(（])\s*秒`)
+	inSeconds      = regexp.MustCompile(`(?i)(\bin\s+|\(|^[\s*/:\]-]*)(seconds|secs?)\b|\s\(s\)|\bdalam saat\b|(单位[为是:：]?|[(（])\s*秒`)
 	inMilliseconds = regexp.MustCompile(`(?i)(\bin\s+|\(|^[\s*/:\]-]*)(milliseconds|millis|ms)\b|\bdalam milisaat\b|(单位[为是:：]?|[(（])\s*毫秒`)
 )
 
@@ -50,15 +54,30 @@ func (a *annotations) readUnits(params []*Value, first int) {
 	for at := first - 1; doc == "" && at >= 0 && !slices.Contains([]string{";", ",", "{", "}", ")", "=>"}, a.tokens[at].Text); at-- {
 		doc = a.docBefore(at)
 	}
+	prose, _, _ := strings.Cut(doc, "@param")
+	for _, p := range params {
+		units := ""
+		for _, mention := range unitInProse.FindAllStringSubmatch(prose, -1) {
+			if isNamed(p, mention[1]) {
+				units += " in " + mention[2]
+			}
+		}
+		p.Unit = statedUnit(units)
+	}
 	for _, tag := range paramTag.FindAllStringSubmatch(doc, -1) {
 		name, member, isMember := strings.Cut(tag[1], ".")
 		for _, p := range params {
-			named := p.Name == name || strings.TrimRight(p.Name, "0123456789") == name // esbuild may append a number
+			named := isNamed(p, name)
 			if m := p.Member(member); isMember && m != nil && (named || p.Name == "") {
-				m.Unit = statedUnit(tag[2])
+				m.Unit = cmp.Or(statedUnit(tag[2]), m.Unit)
 			} else if !isMember && named {
-				p.Unit = statedUnit(tag[2])
+				p.Unit = cmp.Or(statedUnit(tag[2]), p.Unit)
 			}
 		}
 	}
+}
+
+// isNamed ignores case, and a number that esbuild has appended.
+func isNamed(p *Value, name string) bool {
+	return strings.EqualFold(p.Name, name) || strings.EqualFold(strings.TrimRight(p.Name, "0123456789"), name)
 }
