@@ -77,6 +77,8 @@ func (x *explainer) describeCause(cause *because.Cause) string {
 			key += "." + strings.ToLower(code)
 		}
 		args = append(args, "error", quoted(text), "command", quoted(strings.ToUpper(e.Cmd[0])))
+	case because.PausedInSection, because.PausedWithKey:
+		key = x.form(key, "."+e.What)
 	case because.TickKeys:
 		args = append(args, "other", quoted(e.Key))
 	case because.ConsoleSet:
