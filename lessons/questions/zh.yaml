@@ -242,6 +242,7 @@ stuck-locks#dead-or-slow:
   - "怎么判断持有锁的进程还活着"
 stuck-locks#delete:
   - "能不能手动删除锁"
+  - "线上的锁一直不释放，能直接删掉吗"
   - "怎么强制解锁"
 stuck-locks#alerts:
   - "分布式锁要监控哪些指标"
