@@ -22,6 +22,9 @@ var arities = map[string]int{
 // isValidCommand reports whether arities lists the upper-case command name and allows the given
 // number of words.
 func isValidCommand(name string, words int) bool {
+	if name == "DELEX" { // its condition takes two words
+		return words == 2 || words == 4
+	}
 	arity, ok := arities[name]
 	return ok && (words == arity || arity < 0 && words >= -arity)
 }

@@ -88,3 +88,23 @@ func TestChallengeDialogScrollsIntoView(t *testing.T) {
 	eval[bool](b, `scrollBy({top: -250, behavior: "instant"}), `+inFrame(crash)+".click(), true")
 	b.waitInFrame("dialog:modal")
 }
+
+// The console covers the grade on a phone.
+func TestConsoleSaysThatTheChallengeIsNotSolved(t *testing.T) {
+	t.Parallel()
+	b := open(t, serve(t).address+"en/lesson/stuck-locks", smallScreens[0])
+	b.clickOn("#on-call [data-part=try]")
+	b.wait(inFrame("#stage[data-mode=paused], #stage[data-mode=ended]"))
+	b.pressInFrame("[data-do=fault][data-arg=command]")
+	eval[bool](b, `window.attempts = 0, addEventListener("lockstep-attempt", () => attempts++), true`)
+	// The mistyped command does not use up one of the two actions.
+	for i, line := range []string{"DELEX lock:invoice-42 token", "DEL other", "DEL lock:invoice-42"} {
+		b.waitInFrame("[name=line]")
+		if eval[bool](b, inFrame(".console-grade")+".checkVisibility()") {
+			t.Fatalf("the attempt has ended before %s", line)
+		}
+		eval[bool](b, fmt.Sprintf(`(el => (el.value = %q, el.form.requestSubmit(), true))(%s)`, line, inFrame("[name=line]")))
+		b.wait(fmt.Sprintf("attempts === %d", i+1))
+	}
+	b.waitInFrame(".console-grade")
+}
