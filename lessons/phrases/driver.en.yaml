@@ -19,6 +19,7 @@ driver.assume.watchdog: "The caller starts {name}() after acquiring the lock, an
 driver.assume.fence: "{name} is a fencing token."
 driver.assume.milliseconds: "{name} is in milliseconds, and is set to {value}."
 driver.assume.seconds: "{name} is in seconds, and is set to {value}."
+driver.assume.documented-unit: "The comment on {name} gives its unit as {unit}, so the driver passes {value}. If your callers use another unit, correct the comment."
 driver.assume.token: "Each call gets a new random value for: {names}."
 driver.assume.constant: "All clients pass the same value for: {names}."
 driver.assume.replaced: "Stand-ins replace: {names}."

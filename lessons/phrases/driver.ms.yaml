@@ -19,6 +19,7 @@ driver.assume.watchdog: "Pemanggil memulakan {name}() selepas memperoleh kunci, 
 driver.assume.fence: "{name} ialah token pagar (fencing token)."
 driver.assume.milliseconds: "{name} dalam milisaat, dan ditetapkan kepada {value}."
 driver.assume.seconds: "{name} dalam saat, dan ditetapkan kepada {value}."
+driver.assume.documented-unit: "Komen bagi {name} menyatakan unitnya sebagai {unit}, jadi Lockstep menghantar {value}. Jika pemanggil anda menggunakan unit lain, betulkan komen itu."
 driver.assume.token: "Setiap panggilan mendapat nilai rawak baharu untuk: {names}."
 driver.assume.constant: "Semua klien memberikan nilai yang sama untuk: {names}."
 driver.assume.replaced: "Pengganti digunakan untuk: {names}."

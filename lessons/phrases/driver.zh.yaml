@@ -19,6 +19,7 @@ driver.assume.watchdog: "调用方在获取锁后启动 {name}()，并在释放�
 driver.assume.fence: "{name} 是防护令牌（fencing token）。"
 driver.assume.milliseconds: "{name} 的单位是毫秒，取值 {value}。"
 driver.assume.seconds: "{name} 的单位是秒，取值 {value}。"
+driver.assume.documented-unit: "注释写明 {name} 的单位是 {unit}，因此传入 {value}。如果调用方用的是别的单位，请更正注释。"
 driver.assume.token: "每次调用都为以下参数生成新的随机值：{names}。"
 driver.assume.constant: "所有客户端为以下参数传入相同的值：{names}。"
 driver.assume.replaced: "以下名称使用替代实现：{names}。"

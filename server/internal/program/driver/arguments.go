@@ -260,13 +260,14 @@ func (w *writer) optionField(v *outline.Value, inOptional bool) string {
 func (w *writer) duration(v *outline.Value, ms int, isTTL bool) string {
 	name := baseName(v)
 	seconds, stated := secondsName.matches(name) && len(name) > 1, true
+	documented := false
 	switch {
 	case minutesName.matches(name):
 		return "1"
 	case millisName.matches(name):
 		seconds = false
 	case !seconds && v.Unit != "":
-		seconds = v.Unit == outline.SecondsUnit
+		seconds, documented = v.Unit == outline.SecondsUnit, true
 	case !seconds:
 		seconds, stated = v.Seconds != (isTTL && w.otherUnit), false
 	}
@@ -277,6 +278,9 @@ func (w *writer) duration(v *outline.Value, ms int, isTTL bool) string {
 	if isTTL && !slices.Contains(w.durations, name) {
 		w.durations, w.guessedUnit = append(w.durations, name), w.guessedUnit || !stated
 		w.details = append(w.details, text(key, "name", name, "value", value))
+		if documented { // a comment can be outdated or misread
+			w.details = append(w.details, caveat("assume.documented-unit", "name", name, "unit", v.Unit, "value", value))
+		}
 	}
 	return value
 }
