@@ -1,5 +1,5 @@
-// Package testenv gives tests the programs that make tools has unpacked, and decides what
-// happens to a test whose tool or package is missing.
+// Package testenv gives tests the programs that make tools has unpacked and an address that
+// refuses connections. It also decides what happens to a test whose tool or package is missing.
 package testenv
 
 import (

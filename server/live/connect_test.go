@@ -10,6 +10,7 @@ import (
 	"testing"
 	"time"
 
+	"lockstep/internal/testenv"
 	"lockstep/server/real"
 	"lockstep/server/real/realtest"
 	"lockstep/sim/lock"
@@ -35,17 +36,6 @@ func serveLines(t *testing.T, reply string) string {
 			}
 		}
 	})
-}
-
-// unusedAddr returns a loopback address with no listener.
-func unusedAddr(t *testing.T) string {
-	t.Helper()
-	l, err := net.Listen("tcp", "127.0.0.1:0")
-	if err != nil {
-		t.Fatal(err)
-	}
-	defer l.Close()
-	return l.Addr().String()
 }
 
 func openError(t *testing.T, c Config) string {
@@ -74,7 +64,7 @@ func TestOpenRejectsUnusableServers(t *testing.T) {
 	host, port, _ := net.SplitHostPort(good)
 	replica := realtest.Server(t, real.Settings{Config: []string{"replicaof", host + " " + port}}).Addr()
 	sentinel := realtest.Sentinel(t, real.Watch{Name: "other", Primary: good, Quorum: 1, DownAfter: time.Minute}, real.Settings{}).Addr()
-	unreachable := unusedAddr(t)
+	unreachable := testenv.ClosedAddress(t)
 	for _, c := range []struct {
 		name   string
 		config Config
@@ -117,7 +107,7 @@ func TestOpensWithAMajority(t *testing.T) {
 	servers := realtest.Cluster(t, 2, settings)
 	var warnings []string
 	ts := openSession(t, Config{
-		Redis: append(addrsOf(servers), unusedAddr(t)), Login: Login{Password: "open-sesame"},
+		Redis: append(addrsOf(servers), testenv.ClosedAddress(t)), Login: Login{Password: "open-sesame"},
 		Clients: []Client{{"A", options(trace.LockRedlock), job(0)}},
 		Warn:    func(text string) { warnings = append(warnings, text) },
 	})
@@ -271,7 +261,7 @@ func TestFindNode(t *testing.T) {
 		}
 		return string(id)
 	}
-	other := unusedAddr(t)
+	other := testenv.ClosedAddress(t)
 	_, otherPort, _ := net.SplitHostPort(other)
 	for _, c := range []struct{ addr, want string }{
 		{net.JoinHostPort("localhost", port), "n1"},

@@ -12,6 +12,7 @@ import (
 	"testing/synctest"
 	"time"
 
+	"lockstep/internal/testenv"
 	"lockstep/server/real"
 	"lockstep/server/real/realtest"
 	"lockstep/server/respio"
@@ -237,7 +238,7 @@ func TestPipeReportsWhetherSent(t *testing.T) {
 		sent bool
 	}{
 		{"refused", func(d failingCall) *pipe {
-			p := newPipe(&node{s: s, addr: unusedAddr(t)}, 0)
+			p := newPipe(&node{s: s, addr: testenv.ClosedAddress(t)}, 0)
 			t.Cleanup(p.close)
 			return p
 		}, "connection refused", false},

@@ -9,6 +9,7 @@ import (
 	"strconv"
 	"testing"
 
+	"lockstep/internal/testenv"
 	"lockstep/server/real"
 	"lockstep/server/real/realtest"
 )
@@ -134,12 +135,7 @@ func goroutineStacks() []byte {
 
 // If the target is down, the relay closes each connection and keeps accepting.
 func TestRelayWithoutTarget(t *testing.T) {
-	l, err := net.Listen("tcp", "127.0.0.1:0")
-	if err != nil {
-		t.Fatal(err)
-	}
-	l.Close()
-	relay := realtest.Relay(t, l.Addr().String())
+	relay := realtest.Relay(t, testenv.ClosedAddress(t))
 	wantClosed(t, connect(t, relay.Addr()))
 	wantClosed(t, connect(t, relay.Addr()))
 }

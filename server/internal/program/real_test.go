@@ -59,7 +59,7 @@ func TestRealClients(t *testing.T) {
 				down := strings.HasPrefix(file.Name(), "down")
 				commands, output := simulate(t, aliasedPackage.ReplaceAllString(source, `require("$1@$2")`), down)
 
-				address, recorded := closedAddress(t), func() []string { return nil }
+				address, recorded := testenv.ClosedAddress(t), func() []string { return nil }
 				if !down {
 					address, recorded = recordCommands(t, realtest.Server(t, real.Settings{}).Addr())
 				}
@@ -99,16 +99,6 @@ func simulate(t *testing.T, source string, down bool) (commands, output []string
 		}
 	}
 	return commands, output
-}
-
-// closedAddress returns an address that refuses connections. Its port stays reserved until the
-// test ends, as the local end of a connection.
-func closedAddress(t *testing.T) string {
-	listener := check(net.Listen("tcp", "127.0.0.1:0"))
-	t.Cleanup(func() { listener.Close() })
-	conn := check(net.Dial("tcp", listener.Addr().String()))
-	t.Cleanup(func() { conn.Close() })
-	return conn.LocalAddr().String()
 }
 
 var (
