@@ -121,6 +121,7 @@ using-a-library:
   - "how do I use the redlock npm package"
   - "should I write my own lock or use a library"
 using-a-library#four-numbers:
+  - "how long should I wait before I try again"
   - "what should retryCount, retryDelay and retryJitter be"
 using-a-library#signal:
   - "what does signal.aborted mean"
@@ -246,6 +247,7 @@ stuck-locks#find:
   - "how do I see who holds a lock"
   - "list all locks with redis-cli"
 stuck-locks#dead-or-slow:
+  - "the holder was killed or crashed, and nobody can get the lock"
   - "how do I know whether the holder is still alive"
 stuck-locks#delete:
   - "is it safe to delete a lock key by hand"

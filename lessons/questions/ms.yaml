@@ -113,6 +113,7 @@ using-a-library:
   - "macam mana nak guna pakej redlock"
   - "patut tulis sendiri atau guna library"
 using-a-library#four-numbers:
+  - "berapa lama perlu tunggu sebelum cuba lagi"
   - "berapa nilai retryCount dan retryDelay yang sesuai"
 using-a-library#signal:
   - "macam mana nak tahu kunci dah hilang masa tengah buat kerja"
@@ -224,6 +225,7 @@ stuck-locks#find:
   - "macam mana nak tahu siapa pegang kunci"
   - "senaraikan semua kunci dengan redis-cli"
 stuck-locks#dead-or-slow:
+  - "pemegang kunci mati atau ranap, dan tiada siapa boleh dapat kunci"
   - "bagaimana tahu pemegang kunci masih hidup"
 stuck-locks#delete:
   - "selamatkah padam key kunci secara manual"

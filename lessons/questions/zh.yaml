@@ -117,6 +117,7 @@ using-a-library:
   - "redlock 这个 npm 包怎么用"
   - "自己写锁还是用现成的库"
 using-a-library#four-numbers:
+  - "加锁失败后隔多久再重试"
   - "重试次数和重试间隔怎么配置"
 using-a-library#signal:
   - "执行到一半怎么知道锁已经丢了"
@@ -239,6 +240,7 @@ stuck-locks#find:
   - "怎么查看锁被谁持有"
   - "用 redis-cli 列出所有的锁"
 stuck-locks#dead-or-slow:
+  - "持有锁的进程被杀掉了，其他进程都拿不到锁"
   - "怎么判断持有锁的进程还活着"
 stuck-locks#delete:
   - "能不能手动删除锁"
