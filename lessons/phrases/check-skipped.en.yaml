@@ -33,6 +33,7 @@ check.gap.heartbeat: "The process has one token, never releases the lock, and ke
 check.gap.shared-watch: "The release relies on WATCH on line {line}. If calls share that connection, the EXEC or UNWATCH of another call cancels it. A Lua script avoids this."
 check.gap.owner-in-key: "The key contains {name}, and Lockstep gave every client the same value. Clients with different values do not exclude each other."
 check.gap.unknown-ttl: "The TTL may come from {name}, for which Lockstep made up a value. Give the real one with --env."
+check.gap.misread-ttl: "A name or comment on line {line} describes {described}, but the key’s TTL is {ttl}. If that line sets the TTL, check its unit: EX takes seconds, and PX takes milliseconds."
 check.gap.stand-in-ttl: "The TTL may come from {name}, for which Lockstep made up a value. Give the real one with inline.set() in a driver."
 check.state.contention: "a rival asks for the lock while its holder works"
 check.state.together: "clients ask for the lock at the same instant"

@@ -32,6 +32,7 @@ check.gap.heartbeat: "Proses ini mempunyai satu token, tidak pernah melepaskan k
 check.gap.shared-watch: "Kod ini bergantung pada WATCH pada baris {line} untuk melepaskan kunci. Jika beberapa panggilan berkongsi sambungan itu, EXEC atau UNWATCH panggilan lain akan membatalkannya. Skrip Lua mengelakkan masalah ini."
 check.gap.owner-in-key: "Nama kunci mengandungi {name}, dan Lockstep memberi nilai yang sama kepada setiap klien. Klien dengan nilai yang berbeza tidak menghalang satu sama lain."
 check.gap.unknown-ttl: "TTL mungkin datang daripada {name}, yang nilainya direka oleh Lockstep. Berikan nilai sebenar dengan --env."
+check.gap.misread-ttl: "Nama atau komen pada baris {line} menyatakan {described}, tetapi TTL key itu ialah {ttl}. Jika baris itu menetapkan TTL, semak unitnya: EX menerima saat, dan PX menerima milisaat."
 check.gap.stand-in-ttl: "TTL mungkin datang daripada {name}, yang nilainya direka oleh Lockstep. Berikan nilai sebenar dengan inline.set() dalam pemacu."
 check.state.contention: "pesaing meminta kunci semasa pemegangnya bekerja"
 check.state.together: "beberapa klien meminta kunci serentak"

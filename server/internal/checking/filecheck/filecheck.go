@@ -173,6 +173,9 @@ func (c *checker) checkPaths(paths []*Path) (*lockcheck.Report, error) {
 		if err := c.closeGaps(p); err != nil {
 			return nil, err
 		}
+		if err := doubtUnit(p); err != nil {
+			return nil, err
+		}
 		if c.job.Driver == "" {
 			leaveDriver(p.Report)
 			pointAtCaller(p)

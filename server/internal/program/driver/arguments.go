@@ -255,7 +255,7 @@ func (w *writer) optionField(v *outline.Value, inOptional bool) string {
 	return w.supplyValue(v, !isKey && (inOptional || v.Type == "" && (r == otherRole || r == functionRole || r == choiceRole)))
 }
 
-// duration converts milliseconds to the parameter's unit. If its name or JSDoc comment states a
+// duration converts milliseconds to the parameter's unit. If its name, type or comment states a
 // unit, that unit is used, and code that treats the value as another unit is at fault.
 func (w *writer) duration(v *outline.Value, ms int, isTTL bool) string {
 	name := baseName(v)
@@ -271,15 +271,17 @@ func (w *writer) duration(v *outline.Value, ms int, isTTL bool) string {
 	case !seconds:
 		seconds, stated = v.Seconds != (isTTL && w.otherUnit), false
 	}
-	value, key := strconv.Itoa(ms), "assume.milliseconds"
+	value, key, unit := strconv.Itoa(ms), "assume.milliseconds", outline.MillisecondsUnit
 	if seconds {
-		value, key = strconv.FormatFloat(float64(ms)/1000, 'f', -1, 64), "assume.seconds"
+		value, key, unit = strconv.FormatFloat(float64(ms)/1000, 'f', -1, 64), "assume.seconds", outline.SecondsUnit
 	}
 	if isTTL && !slices.Contains(w.durations, name) {
 		w.durations, w.guessedUnit = append(w.durations, name), w.guessedUnit || !stated
 		w.details = append(w.details, text(key, "name", name, "value", value))
 		if documented { // a comment can be outdated or misread
 			w.details = append(w.details, caveat("assume.documented-unit", "name", name, "unit", v.Unit, "value", value))
+		} else if !stated {
+			w.details = append(w.details, caveat("assume.inferred-unit", "name", name, "unit", unit))
 		}
 	}
 	return value

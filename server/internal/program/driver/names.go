@@ -5,21 +5,16 @@ import (
 	"strings"
 
 	lru "github.com/hashicorp/golang-lru/v2"
+
+	"lockstep/server/internal/program/jsscan"
 )
 
-var wordPattern = regexp.MustCompile(`[A-Z]+[a-z]*|[a-z]+`)
-
-var acronyms = strings.NewReplacer("TTL", "Ttl", "UUID", "Uuid", "RW", "Rw")
-
-// words returns a name in lower case, with spaces between its words.
+// words is like [jsscan.Words], but also accepts an index.
 func words(name string) string {
 	if name != "" && strings.Trim(name, "0123456789") == "" {
 		return "element" // of a tuple
 	}
-	if name != strings.ToUpper(name) {
-		name = acronyms.Replace(name)
-	}
-	return strings.ToLower(strings.Join(wordPattern.FindAllString(name, -1), " "))
+	return jsscan.Words(name)
 }
 
 // pattern matches names by their words.

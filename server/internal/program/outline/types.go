@@ -58,6 +58,7 @@ func (r *reader) annotate(params []*Value, list *ast.ParameterList) {
 	for i, b := range list.List {
 		at := r.types.find(cmp.Or(params[i].Name, "{"), r.Line(b.Target.Idx0()), r.Column(b.Target.Idx0()))
 		if at >= 0 {
+			r.types.readOwnUnit(params[i], at)
 			r.types.read(params[i], r.types.tokens.Closing(at)+1, 0)
 		}
 		if i == 0 {
@@ -132,6 +133,9 @@ func (a *annotations) apply(v *Value, start, end, depth int) {
 	first := a.tokens[start]
 	literal, isLiteral := first.Literal()
 	declaration, declared := a.declared[first.Text]
+	if first.Kind == jsscan.Name {
+		v.Unit = cmp.Or(unitOfName(first.Text), v.Unit)
+	}
 	kind := ""
 	switch {
 	case a.tokens[end-1].Text == "]" || first.Text == "Array" || first.Text == "ReadonlyArray":
@@ -196,7 +200,7 @@ func (a *annotations) readMembers(v *Value, open, depth int) {
 				v.Members = append(v.Members, m)
 			}
 		}
-		m.Unit = statedUnit(a.docBefore(at))
+		a.readOwnUnit(m, at)
 		m.Omittable = m.Omittable || v.Merged
 		at = a.read(m, at+1, depth+1)
 	}

@@ -5,6 +5,8 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+
+	"lockstep/server/internal/program/jsscan"
 )
 
 // The values of [Value.Unit].
@@ -18,7 +20,10 @@ var (
 	paramTag = regexp.MustCompile(`@param\s+(?:\{(?:[^{}]|\{[^{}]*\})*\}\s*)?\[?([\w$.]+)([^@]*)`)
 
 	// unitInProse captures the name and the unit in "for `ttl` seconds" and "TTL is in ms".
-	unitInProse = regexp.MustCompile("(?i)([a-z_$][\\w$]*)[`}]? (?:is )?(?:given )?(?:in )?\\(?(seconds|milliseconds|ms)\\b")
+	unitInProse = regexp.MustCompile("(?i)([a-z_$][\\w$]*)[`}]?:? (?:is )?(?:given )?(?:in )?\\(?(seconds|milliseconds|ms)\\b")
+
+	// conversion matches prose whose unit may be that of the command, and not of the parameter.
+	conversion = regexp.MustCompile(`(?i)\bconver[ts]|\b(redis|redlock|set|[ep]x|p?expire)\W+(expects|takes|wants|needs|requires|uses|stores)\b`)
 
 	// These match "in seconds" and "(ms)", but not an example such as "30 seconds".
 	inSeconds      = regexp.MustCompile(`(?i)(\bin\s+|\(|^[\s*/:\]-]*)(seconds|secs?)\b|\s\(s\)|\bdalam saat\b|(单位[为是:：]?|[(（])\s*秒`)
@@ -36,33 +41,54 @@ func statedUnit(description string) string {
 	return MillisecondsUnit
 }
 
-// docBefore returns the JSDoc comment just before a token, or "".
-func (a *annotations) docBefore(at int) string {
-	previous := a.tokens.At(at - 1)
-	gap := a.source[previous.Offset+len(previous.Text) : a.tokens[at].Offset]
-	start := strings.LastIndex(gap, "/**")
-	if start < 0 {
-		return ""
+// unitOfName returns the unit that ends a name such as Seconds or TTL_MS, or "".
+func unitOfName(name string) string {
+	words := jsscan.Words(name)
+	if strings.HasSuffix(words, "milli seconds") {
+		return MillisecondsUnit
 	}
-	doc, _, _ := strings.Cut(gap[start:], "*/")
-	return doc
+	return statedUnit(words[strings.LastIndex(words, " ")+1:])
 }
 
-// readUnits applies the JSDoc comment of the function whose first parameter is at an index.
+// readOwnUnit applies the comments on the parameter or member that starts at an index.
+func (a *annotations) readOwnUnit(v *Value, at int) {
+	if !a.tokens.Match(at, "{") {
+		before, after := a.commentsOn(at)
+		v.Unit = cmp.Or(statedUnit(after), statedUnit(before), v.Unit)
+		return
+	}
+	for i, end := at+1, a.tokens.Closing(at); i < end; i = a.tokens.Closing(i) + 1 {
+		if m := v.Member(a.tokens[i].Text); m != nil && (i == at+1 || a.tokens.Match(i-1, ",")) {
+			a.readOwnUnit(m, i)
+		}
+	}
+}
+
+// readUnits applies the comments of the function whose first parameter is at an index.
 func (a *annotations) readUnits(params []*Value, first int) {
+	if first < 0 {
+		return
+	}
 	doc := ""
 	for at := first - 1; doc == "" && at >= 0 && !slices.Contains([]string{";", ",", "{", "}", ")", "=>"}, a.tokens[at].Text); at-- {
-		doc = a.docBefore(at)
+		doc = a.commentBefore(at)
 	}
 	prose, _, _ := strings.Cut(doc, "@param")
+	trailing, _ := a.endOfLine(first)
+	if prose += "\n" + trailing; conversion.MatchString(prose) {
+		prose = ""
+	}
+	mentions := unitInProse.FindAllStringSubmatch(prose, -1)
 	for _, p := range params {
-		units := ""
-		for _, mention := range unitInProse.FindAllStringSubmatch(prose, -1) {
-			if isNamed(p, mention[1]) {
-				units += " in " + mention[2]
+		for _, v := range append([]*Value{p}, p.Members...) {
+			units := ""
+			for _, mention := range mentions {
+				if isNamed(v, mention[1]) {
+					units += " in " + mention[2]
+				}
 			}
+			v.Unit = cmp.Or(v.Unit, statedUnit(units))
 		}
-		p.Unit = statedUnit(units)
 	}
 	for _, tag := range paramTag.FindAllStringSubmatch(doc, -1) {
 		name, member, isMember := strings.Cut(tag[1], ".")

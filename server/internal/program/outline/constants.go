@@ -1,0 +1,93 @@
+package outline
+
+import (
+	"cmp"
+	"regexp"
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+
+	"lockstep/server/internal/program/jsscan"
+)
+
+var (
+	// After any other word, as in "an hour", the amount is 1.
+	numberWords = map[string]float64{
+		"two": 2, "three": 3, "four": 4, "five": 5, "six": 6, "seven": 7, "eight": 8, "nine": 9,
+		"ten": 10, "twelve": 12, "fifteen": 15, "twenty": 20, "thirty": 30, "sixty": 60, "两": 2, "半": 0.5,
+	}
+
+	// durationInProse captures an optional amount, and then one group for each of proseUnits.
+	durationInProse = regexp.MustCompile(`(?:(\d+(?:\.\d+)?|\b[a-z]+\b|[一两半])[ 个-]?|\b)(?:` +
+		`((?:milliseconds?|millis|milisaat|ms)\b|毫秒)|((?:seconds?|secs?|saat|s)\b|秒)|` +
+		`((?:minutes?|minit|mins?|m)\b|分钟)|((?:hours?|hrs?|jam|h)\b|小时)|((?:days?|hari|d)\b|天))`)
+	proseUnits = []time.Duration{time.Millisecond, time.Second, time.Minute, time.Hour, 24 * time.Hour}
+)
+
+// SecondsAsMilliseconds returns the line of a number that is ttl in milliseconds, although its name
+// or comment describes that many seconds, or 0. An example is "60 * 60; // 1 hour" with a ttl of
+// 3.6 s. It is safe outside a program worker.
+func SecondsAsMilliseconds(source string, ttl time.Duration) (line int) {
+	a := &annotations{source: source, tokens: jsscan.Tokens(source)}
+	for at := 0; at < len(a.tokens); at++ {
+		start := at
+		var n float64
+		if n, at = a.product(start); n == 0 || n != float64(ttl.Milliseconds()) {
+			continue
+		}
+		durations := a.describedDurations(start, n)
+		if slices.Contains(durations, ttl) { // this number explains the TTL, so any other is a coincidence
+			return 0
+		}
+		if line == 0 && slices.Contains(durations, 1000*ttl) {
+			line = 1 + strings.Count(source[:a.tokens[start].Offset], "\n")
+		}
+	}
+	return line
+}
+
+// product returns the value of the numbers that are multiplied from an index on, and the index of
+// the last factor. The value is 0 if a factor is not a decimal number.
+func (a *annotations) product(at int) (value float64, last int) {
+	for value = 1; ; at += 2 {
+		factor := 0.0
+		if t := a.tokens.At(at); t.Kind == jsscan.Number {
+			factor, _ = strconv.ParseFloat(strings.ReplaceAll(t.Text, "_", ""), 64)
+		}
+		if value *= factor; !a.tokens.Match(at+1, "*") {
+			return value, at
+		}
+	}
+}
+
+// describedDurations returns what the name and the comments of the number n say that it means.
+// The number starts at an index.
+func (a *annotations) describedDurations(at int, n float64) (durations []time.Duration) {
+	first := at
+	for first > max(0, at-maxDeclarationTokens) && !strings.Contains(a.gapBefore(first), "\n") {
+		first--
+	}
+	name, typeName := "", ""
+	switch {
+	case a.tokens.Match(at-3, ":") && a.tokens.Match(at-1, "="):
+		name, typeName = a.tokens.At(at-4).Text, a.tokens.At(at-2).Text
+	case a.tokens.Match(at-1, "=") || a.tokens.Match(at-1, ":"):
+		name = a.tokens.At(at - 2).Text
+	}
+	before := a.commentBefore(first)
+	after, _ := a.endOfLine(at)
+	switch cmp.Or(unitOfName(name), unitOfName(typeName), statedUnit(after), statedUnit(before)) {
+	case SecondsUnit:
+		durations = append(durations, time.Duration(n)*time.Second)
+	case MillisecondsUnit:
+		durations = append(durations, time.Duration(n)*time.Millisecond)
+	}
+	text := jsscan.Words(name) + "\n" + strings.ToLower(before+"\n"+after)
+	for _, match := range durationInProse.FindAllStringSubmatch(text, -1) {
+		unit := proseUnits[slices.IndexFunc(match[2:], func(group string) bool { return group != "" })]
+		amount, _ := strconv.ParseFloat(match[1], 64) // 0 for a word
+		durations = append(durations, time.Duration(cmp.Or(amount, numberWords[match[1]], 1)*float64(unit)))
+	}
+	return durations
+}
