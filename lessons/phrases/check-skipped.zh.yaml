@@ -32,7 +32,7 @@ check.gap.heartbeat: "进程只有一个令牌，从不释放锁，而是靠再�
 check.gap.shared-watch: "释放锁依赖第 {line} 行的 WATCH。如果多次调用共用这个连接，其他调用的 EXEC 或 UNWATCH 会取消它。改用 Lua 脚本可以避免这个问题。"
 check.gap.owner-in-key: "键名中包含 {name}，而 Lockstep 给所有客户端传了相同的值。取值不同的客户端之间不会互斥。"
 check.gap.unknown-ttl: "过期时间可能来自 {name}，而它的值是 Lockstep 假设的。请用 --env 提供真实值。"
-check.gap.misread-ttl: "第 {line} 行的命名或注释表示 {described}，但 key 的实际过期时间是 {ttl}。如果过期时间来自这一行，请检查单位：EX 用秒，PX 用毫秒。"
+check.gap.misread-ttl: "第 {line} 行的命名或注释表示 {described}，但锁的实际过期时间是 {ttl}。如果过期时间来自这一行，请检查单位：EX 用秒，PX 用毫秒。"
 check.gap.stand-in-ttl: "过期时间可能来自 {name}，而它的值是 Lockstep 假设的。请在驱动代码中用 inline.set() 提供真实值。"
 check.state.contention: "持有者执行业务时，另一个客户端请求锁"
 check.state.together: "多个客户端同时请求锁"

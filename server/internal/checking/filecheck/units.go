@@ -5,6 +5,7 @@ import (
 
 	"lockstep/server/internal/checking/lockcheck"
 	"lockstep/server/internal/program/bundle"
+	"lockstep/server/internal/program/driver"
 	"lockstep/server/internal/program/outline"
 	"lockstep/sim/trace"
 )
@@ -21,16 +22,19 @@ func doubtUnit(p *Path) error {
 		return err
 	}
 	for _, f := range files.Files {
-		if f.Library() {
+		if f.Library() || f.Name == driver.File {
 			continue
 		}
-		if f.Name == trace.ProgramFile {
-			f.Source = files.UserSource()
+		line, meant := outline.Misread(f.Source, time.Duration(ttl/trace.Millisecond)*time.Millisecond)
+		if line == 0 {
+			continue
 		}
-		if line := outline.SecondsAsMilliseconds(f.Source, time.Duration(ttl/trace.Millisecond)*time.Millisecond); line > 0 {
-			at := lockcheck.Position{File: f.Name, Line: line}
-			withdraw(p.Report, lockcheck.TTLCoversWork, lockcheck.NewText("gap.misread-ttl", "line", at, "described", 1000*ttl, "ttl", ttl))
+		id, described := lockcheck.TTLCoversWork, trace.Duration(meant.Milliseconds())*trace.Millisecond
+		if described < ttl {
+			id = lockcheck.TTLBounded
 		}
+		at := lockcheck.Position{File: f.Name, Line: line}
+		withdraw(p.Report, id, lockcheck.NewText("gap.misread-ttl", "line", at, "described", described, "ttl", ttl))
 	}
 	return nil
 }

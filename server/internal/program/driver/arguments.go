@@ -271,17 +271,17 @@ func (w *writer) duration(v *outline.Value, ms int, isTTL bool) string {
 	case !seconds:
 		seconds, stated = v.Seconds != (isTTL && w.otherUnit), false
 	}
-	value, key, unit := strconv.Itoa(ms), "assume.milliseconds", outline.MillisecondsUnit
+	value, key := strconv.Itoa(ms), "assume.milliseconds"
 	if seconds {
-		value, key, unit = strconv.FormatFloat(float64(ms)/1000, 'f', -1, 64), "assume.seconds", outline.SecondsUnit
+		value, key = strconv.FormatFloat(float64(ms)/1000, 'f', -1, 64), "assume.seconds"
 	}
 	if isTTL && !slices.Contains(w.durations, name) {
 		w.durations, w.guessedUnit = append(w.durations, name), w.guessedUnit || !stated
 		w.details = append(w.details, text(key, "name", name, "value", value))
 		if documented { // a comment can be outdated or misread
-			w.details = append(w.details, caveat("assume.documented-unit", "name", name, "unit", v.Unit, "value", value))
+			w.details = append(w.details, caveat(key+".documented", "name", name, "value", value))
 		} else if !stated {
-			w.details = append(w.details, caveat("assume.inferred-unit", "name", name, "unit", unit))
+			w.details = append(w.details, caveat(key+".inferred", "name", name))
 		}
 	}
 	return value

@@ -26,6 +26,15 @@ func (a *annotations) commentBefore(at int) string {
 	return strings.TrimSpace(gap[max(0, strings.LastIndex(gap, "/**")):])
 }
 
+// startOfLine returns the index of the first token on a token's line.
+func (a *annotations) startOfLine(at int) int {
+	first := at
+	for first > max(0, at-maxDeclarationTokens) && !strings.Contains(a.gapBefore(first), "\n") {
+		first--
+	}
+	return first
+}
+
 // endOfLine returns the comment at the end of a token's line, and the index of the next line's
 // first token. The index is -1 if the line is too long.
 func (a *annotations) endOfLine(at int) (comment string, next int) {

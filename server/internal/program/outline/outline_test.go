@@ -136,6 +136,10 @@ func TestDocumentedUnits(t *testing.T) {
 		"type Seconds = number; function f(a: Seconds, b: MilliSeconds, c: Items) {}":                        "a number s, b named MilliSeconds ms, c named Items",
 		"// Redis expects the ttl in ms.\nfunction f(ttl) {}":                                                "ttl",
 		"g(); // ttl in ms\nfunction f(ttl) {}":                                                              "ttl",
+		"// Locks. a is the lifetime in seconds. b is short.\nfunction f(a, b) {}":                           "a s, b",
+		"// 加锁，a 为键名，b 为过期时间，单位：秒\nfunction f(a, b) {}":                                                      "a, b s",
+		"// a is the lifetime, and b the delay in ms\nfunction f(a) {}":                                      "a",
+		"/** @param a stored in seconds @param b in ms, converted */ function f(a, b) {}":                    "a, b ms",
 		"interface O { /** In ms. */ a: number; b: number } function f(o: O) {}":                             "o {a number ms, b number}",
 		"/** @param a in ms */ g(`${1}`, /x/)\nfunction f(a) {}":                                             "a",
 	} {

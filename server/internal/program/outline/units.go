@@ -22,16 +22,22 @@ var (
 	// unitInProse captures the name and the unit in "for `ttl` seconds" and "TTL is in ms".
 	unitInProse = regexp.MustCompile("(?i)([a-z_$][\\w$]*)[`}]?:? (?:is )?(?:given )?(?:in )?\\(?(seconds|milliseconds|ms)\\b")
 
+	// definition captures the name in "expire is the lifetime", "expire: the lifetime" and "expire 为过期时间".
+	definition  = regexp.MustCompile("([A-Za-z_$][\\w$]*)`?(?: is | ialah | - | ?[:：为是]| ?表示)")
+	endOfClause = regexp.MustCompile(`[.,;\n。；]|，\s*[A-Za-z]| and `)
+
 	// conversion matches prose whose unit may be that of the command, and not of the parameter.
-	conversion = regexp.MustCompile(`(?i)\bconver[ts]|\b(redis|redlock|set|[ep]x|p?expire)\W+(expects|takes|wants|needs|requires|uses|stores)\b`)
+	conversion = regexp.MustCompile(`(?i)\bconver[ts]|\b(stored|sent) (in|as) (milli|sec|ms)|转换|换算|\b(redis|redlock|set|[ep]x|p?expire)\W+(expects|takes|wants|needs|requires|uses|stores)\b`)
 
 	// These match "in seconds" and "(ms)", but not an example such as "30 seconds".
 	inSeconds      = regexp.MustCompile(`(?i)(\bin\s+|\(|^[\s*/:\]-]*)(seconds|secs?)\b|\s\(s\)|\bdalam saat\b|(单位[为是:：]?|[(（])\s*秒`)
 	inMilliseconds = regexp.MustCompile(`(?i)(\bin\s+|\(|^[\s*/:\]-]*)(milliseconds|millis|ms)\b|\bdalam milisaat\b|(单位[为是:：]?|[(（])\s*毫秒`)
 )
 
-// statedUnit returns the unit that a description gives, or "" if it gives none or both.
+// statedUnit returns the unit that a description gives, or "" if it gives none or both. It ignores
+// what follows the mention of a conversion.
 func statedUnit(description string) string {
+	description = conversion.Split(description, 2)[0]
 	switch seconds := inSeconds.MatchString(description); {
 	case seconds == inMilliseconds.MatchString(description):
 		return ""
@@ -87,7 +93,7 @@ func (a *annotations) readUnits(params []*Value, first int) {
 					units += " in " + mention[2]
 				}
 			}
-			v.Unit = cmp.Or(v.Unit, statedUnit(units))
+			v.Unit = cmp.Or(v.Unit, statedUnit(cmp.Or(units, definitionOf(v, prose))))
 		}
 	}
 	for _, tag := range paramTag.FindAllStringSubmatch(doc, -1) {
@@ -101,6 +107,16 @@ func (a *annotations) readUnits(params []*Value, first int) {
 			}
 		}
 	}
+}
+
+// definitionOf returns the clause of prose that says what a value is, or "".
+func definitionOf(v *Value, prose string) string {
+	for _, match := range definition.FindAllStringSubmatchIndex(prose, -1) {
+		if isNamed(v, prose[match[2]:match[3]]) {
+			return endOfClause.Split(prose[match[1]:], 2)[0]
+		}
+	}
+	return ""
 }
 
 // isNamed ignores case, and a number that esbuild has appended.
