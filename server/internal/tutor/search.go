@@ -115,8 +115,12 @@ func (x *Index) lookUp(lang, word string) keyword {
 // nearest ones instead, and true.
 func (x *Index) rank(lang string, r Request, query []keyword) (urls []string, nearest bool) {
 	scores, covered, total := map[string]float64{}, map[string]float64{}, 0.0
+	var rarest keyword // a section without this word is not preferred, even in the current lesson
 	for _, k := range query {
 		total += k.weight
+		if len(k.matches) > 0 && k.weight > rarest.weight {
+			rarest = k
+		}
 		for url, strength := range k.matches {
 			scores[url] += k.weight * strength
 			covered[url] += k.weight
@@ -125,7 +129,7 @@ func (x *Index) rank(lang string, r Request, query []keyword) (urls []string, ne
 	shares := resemblance(query)
 	for url := range scores {
 		scores[url] += questionBonus * total * shares[url] * shares[url]
-		if page, _, _ := strings.Cut(url, "#"); page == "lesson/"+r.Lesson {
+		if page, _, _ := strings.Cut(url, "#"); page == "lesson/"+r.Lesson && rarest.matches[url] > 0 {
 			scores[url] *= currentLessonGain
 		}
 	}

@@ -3,6 +3,7 @@ package tutor
 import (
 	"fmt"
 	"regexp"
+	"slices"
 	"strings"
 	"testing"
 	"testing/fstest"
@@ -152,5 +153,12 @@ func TestStepsOfAFaultyProgramAreNotQuoted(t *testing.T) {
 	got := fmt.Sprint(builtInIndex().Search("ms", Request{Question: "Macam mana nak lepaskan lock dengan selamat?"}))
 	if !strings.Contains(got, "lesson/releasing-safely#script") || strings.Contains(got, "DEL lock:stock-7") {
 		t.Errorf("got %s", got)
+	}
+}
+
+func TestCurrentLessonNeedsTheSubject(t *testing.T) {
+	hits := builtInIndex().Search("zh", Request{Question: "Redis 分布式锁怎么实现可重入？", Lesson: "why-a-distributed-lock"}).Hits
+	if !slices.ContainsFunc(hits[:3], func(h Hit) bool { return h.URL == "lesson/the-watchdog#re-entrance" }) {
+		t.Errorf("got %+v", hits)
 	}
 }
