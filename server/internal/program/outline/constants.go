@@ -60,7 +60,7 @@ func Misread(source string, ttl time.Duration) (line int, described time.Duratio
 // namesOf returns the names that lead up to the number at an index, nearest first: those of the
 // setting that it is the default for, of its type and of its variable.
 func (a *annotations) namesOf(at int) (names []string) {
-	for i := at - 1; i >= a.startOfLine(at) && !slices.Contains([]string{",", ";", "{", "/", "+", "-"}, a.tokens[i].Text); i-- {
+	for i, first := at-1, a.startOfLine(at); i >= first && !slices.Contains([]string{",", ";", "{", "/", "+", "-"}, a.tokens[i].Text); i-- {
 		if t := a.tokens[i]; t.Kind == jsscan.Name || t.Kind == jsscan.String {
 			names = append(names, t.Text)
 		}
