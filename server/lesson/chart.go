@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strings"
 
-	"lockstep/internal/timechart"
+	"lockstep/internal/picture/timechart"
 	"lockstep/sim/because"
 	"lockstep/sim/strictyaml"
 	"lockstep/sim/trace"

@@ -10,7 +10,7 @@ import (
 	"slices"
 	"strings"
 
-	"lockstep/internal/timechart"
+	"lockstep/internal/picture/timechart"
 	"lockstep/sim/because"
 	"lockstep/sim/run"
 	"lockstep/sim/trace"

@@ -6,8 +6,8 @@ import (
 	"strconv"
 	"strings"
 
-	"lockstep/internal/liveview"
-	"lockstep/internal/timechart"
+	"lockstep/internal/picture/liveview"
+	"lockstep/internal/picture/timechart"
 	"lockstep/sim/trace"
 	"lockstep/wasm/internal/livefollow"
 	"lockstep/wasm/link"

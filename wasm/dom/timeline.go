@@ -3,7 +3,7 @@
 package dom
 
 import (
-	"lockstep/internal/timechart"
+	"lockstep/internal/picture/timechart"
 	"lockstep/sim/trace"
 	"lockstep/web/player"
 	"lockstep/web/scene"

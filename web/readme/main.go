@@ -9,7 +9,7 @@ import (
 	"log"
 	"os"
 
-	"lockstep/internal/timechart"
+	"lockstep/internal/picture/timechart"
 	"lockstep/lessons"
 	"lockstep/sim/because"
 	"lockstep/sim/run"

@@ -1,6 +1,6 @@
 package scene
 
-import "lockstep/internal/timechart"
+import "lockstep/internal/picture/timechart"
 
 // Icons are stroked paths, centred on their origin and at most 16 px across.
 const (

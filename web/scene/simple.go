@@ -3,7 +3,7 @@ package scene
 import (
 	"slices"
 
-	"lockstep/internal/timechart"
+	"lockstep/internal/picture/timechart"
 	"lockstep/sim/trace"
 	"lockstep/web/draw"
 )

@@ -11,8 +11,8 @@ import (
 	"testing"
 
 	"lockstep/internal/coursetest"
+	"lockstep/internal/picture/timechart"
 	"lockstep/internal/testenv"
-	"lockstep/internal/timechart"
 	"lockstep/lessons"
 	"lockstep/server/lesson"
 	"lockstep/sim/lock"

@@ -3,7 +3,7 @@ package scene
 import (
 	"strings"
 
-	"lockstep/internal/timechart"
+	"lockstep/internal/picture/timechart"
 	"lockstep/sim/trace"
 	"lockstep/sim/unseen"
 	"lockstep/web/draw"

@@ -1,7 +1,7 @@
 package spacetime
 
 import (
-	"lockstep/internal/timeaxis"
+	"lockstep/internal/picture/timeaxis"
 	"lockstep/sim/trace"
 	"lockstep/web/draw"
 	"lockstep/web/words"

@@ -5,7 +5,7 @@ import (
 	"sync"
 	"time"
 
-	"lockstep/internal/liveview"
+	"lockstep/internal/picture/liveview"
 	"lockstep/server/internal/checking/lockwatch"
 	"lockstep/sim/trace"
 )

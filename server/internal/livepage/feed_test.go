@@ -5,7 +5,7 @@ import (
 	"strings"
 	"testing"
 
-	"lockstep/internal/liveview"
+	"lockstep/internal/picture/liveview"
 	"lockstep/lessons"
 	"lockstep/sim/trace"
 	"lockstep/web/phrase"

@@ -8,7 +8,7 @@ import (
 	"strings"
 	"sync"
 
-	"lockstep/internal/liveview"
+	"lockstep/internal/picture/liveview"
 	"lockstep/server/rooms"
 	"lockstep/sim/trace"
 	"lockstep/web/phrase"

@@ -12,7 +12,7 @@ import (
 	"sync/atomic"
 	"testing"
 
-	"lockstep/internal/liveview"
+	"lockstep/internal/picture/liveview"
 	"lockstep/server/rooms"
 	"lockstep/sim/run"
 	"lockstep/sim/trace"

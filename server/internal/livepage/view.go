@@ -5,7 +5,7 @@ import (
 	"sort"
 	"time"
 
-	"lockstep/internal/liveview"
+	"lockstep/internal/picture/liveview"
 	"lockstep/sim/trace"
 	"lockstep/web/phrase"
 	"lockstep/web/verdict"

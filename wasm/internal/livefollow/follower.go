@@ -3,7 +3,7 @@
 package livefollow
 
 import (
-	"lockstep/internal/liveview"
+	"lockstep/internal/picture/liveview"
 	"lockstep/sim/trace"
 	"lockstep/web/player"
 	"lockstep/web/wall"

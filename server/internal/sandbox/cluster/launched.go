@@ -1,7 +1,7 @@
 package cluster
 
 import (
-	"lockstep/internal/liveview"
+	"lockstep/internal/picture/liveview"
 	"lockstep/sim/trace"
 )
 

@@ -3,7 +3,7 @@ package timechart
 import (
 	"slices"
 
-	"lockstep/internal/timeaxis"
+	"lockstep/internal/picture/timeaxis"
 	"lockstep/sim/trace"
 	"lockstep/web/draw"
 )

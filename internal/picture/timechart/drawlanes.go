@@ -4,7 +4,7 @@ import (
 	"slices"
 	"strings"
 
-	"lockstep/internal/timeaxis"
+	"lockstep/internal/picture/timeaxis"
 	"lockstep/sim/trace"
 	"lockstep/sim/unseen"
 	"lockstep/web/draw"

@@ -5,7 +5,7 @@ import (
 	"strconv"
 
 	"lockstep/internal/history"
-	"lockstep/internal/timeaxis"
+	"lockstep/internal/picture/timeaxis"
 	"lockstep/sim/trace"
 )
 

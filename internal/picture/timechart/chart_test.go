@@ -9,8 +9,8 @@ import (
 	"sync"
 	"testing"
 
+	"lockstep/internal/picture/timechart"
 	"lockstep/internal/testenv"
-	"lockstep/internal/timechart"
 	"lockstep/lessons"
 	_ "lockstep/server/lesson" // registers the interpreter of programs
 	"lockstep/sim/because"

@@ -6,7 +6,7 @@ import (
 
 	"lockstep/internal/admission"
 	"lockstep/internal/history"
-	"lockstep/internal/timeaxis"
+	"lockstep/internal/picture/timeaxis"
 	"lockstep/sim/trace"
 )
 

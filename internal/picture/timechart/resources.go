@@ -6,7 +6,7 @@ import (
 	"strings"
 
 	"lockstep/internal/history"
-	"lockstep/internal/timeaxis"
+	"lockstep/internal/picture/timeaxis"
 	"lockstep/sim/trace"
 )
 

@@ -3,7 +3,7 @@ package timechart
 import (
 	"slices"
 
-	"lockstep/internal/liveview"
+	"lockstep/internal/picture/liveview"
 	"lockstep/sim/trace"
 	"lockstep/web/phrase"
 )
