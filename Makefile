@@ -2,8 +2,8 @@
 # make build       build bin/lockstep (FAST=1 for quick, light compression, as make run uses)
 # make install     build and copy it to PREFIX/bin (default /usr/local)
 # make release     write archives and npm packages to bin/release (TARGETS="linux/amd64 ...", NPM_NAME)
-# make test        run every check and test, installing the tools they need
-# make test-short  run the quick tests of every package
+# make test        run the quick tests of every package
+# make test-all    also run the linters and every slow suite, installing the tools they need
 # make bench       run every benchmark
 # make clean       remove build output
 #
@@ -22,6 +22,9 @@ NPM_NAME ?= lockstep
 # They are installed before the client is built and listed in the third-party notices.
 EMBEDDED_NPM = web/editor server/internal/program/jsruntime/npm
 
+# The build tags of the slow suites. Each has a target, such as test-redis. See .ci/README.md.
+SUITES = long redis samples languages browser
+
 # Some shells pass PREFIX=~/.local without expanding the tilde.
 INSTALL_DIR   = $(DESTDIR)$(patsubst ~/%,$(HOME)/%,$(PREFIX))/bin
 LINK_FLAGS    = -s -w -X lockstep/server/cli.buildCommit=$(COMMIT)
@@ -31,7 +34,7 @@ RACE_PACKAGES = $(addprefix ./server/,farewell live real remote rooms runs socke
 RACE_SITE_TESTS    = PageCache|KnobCache|QueuedByAddress|TestServe|TestRoom
 RACE_PROGRAM_TESTS = DuringRunaway|IdleWorker|InAnyWorker|TestProjects|TestFailures|WorkersDoNotChange|Ends?The(Search|Check)|TestLimits$$|PlaysARace
 RACE_PROGRAM_PACKAGES = $(addprefix ./server/internal/,program checking/explore checking/lockcheck)
-RACE_TEST = CGO_ENABLED=1 $(GO) test -vet=off -race -cpu 1 -short
+RACE_TEST = CGO_ENABLED=1 $(GO) test -vet=off -race -cpu 1 -tags long,redis
 
 # Every step uses the same flags, so that builds, checks and tests share compiled packages.
 # The linker would discard the debug information anyway.
@@ -40,7 +43,7 @@ export GOFLAGS := $(shell $(GO) env GOFLAGS) -trimpath -gcflags=all=-dwarf=false
 # The analyzers allocate heavily. This trades their memory for time.
 ANALYZE = GOGC=300 GOMEMLIMIT=4GiB
 
-.PHONY: run build client embedded-npm optional-npm install release test test-short test-race lint lint-js lint-java lint-python apidiff tools bench clean
+.PHONY: run build client embedded-npm optional-npm install release test test-short test-all $(SUITES:%=test-%) test-race lint lint-js lint-java lint-python apidiff tools bench clean
 .NOTPARALLEL:
 
 run: FAST ?= 1
@@ -71,26 +74,33 @@ release: embedded-npm
 	rm -rf bin/release
 	$(GO) run ./server/deploy/release -version '$(VERSION)' -ldflags '$(LINK_FLAGS) -X lockstep/server/cli.buildVersion=$(VERSION)' -npm '$(EMBEDDED_NPM)' -npm-name '$(NPM_NAME)' $(TARGETS)
 
-test: tools client lint apidiff test-race
-	$(GO) test -vet=off -timeout 45m $$($(GO) list ./... | grep -v /sim/sweep$$)
-	$(GO) test -vet=off -timeout 45m -v ./sim/sweep # -v reports what the random scenarios covered
+test: client
+	@.ci/tools quick
+	$(GO) test -vet=off ./...
 
-test-short: client
-	$(GO) test -vet=off -short -p 3 ./... # many of the tests wait for other processes
+test-short: test
+
+test-all:
+	@MAKE='$(MAKE)' .ci/make-each test lint apidiff $(SUITES:%=test-%) test-race
+
+$(SUITES:%=test-%): test-%: client
+	@.ci/tools $*
+	GO='$(GO)' .ci/suite $*
 
 # In Go 1.26, the timers of a synctest bubble share one race detector context, and the process
 # crashes if two threads fire them at once. Races are still detected with -cpu 1.
 test-race: client
+	@.ci/tools race
 	$(RACE_TEST) $(RACE_PACKAGES)
 	$(RACE_TEST) -run '$(RACE_SITE_TESTS)' ./server/site
 	$(RACE_TEST) -run '$(RACE_PROGRAM_TESTS)' $(RACE_PROGRAM_PACKAGES)
-	$(RACE_TEST) ./server/internal/classroom/clustertest # alone, because its servers start slowly
+	$(RACE_TEST) -run SmallFailover ./server/internal/classroom/clustertest # alone, because its servers start slowly
 
 lint: lint-js lint-java lint-python
 	@unformatted=$$("$$($(GO) env GOROOT)/bin/gofmt" -l docs internal lessons server sim wasm web | grep -v /node_modules/); \
 	if [ -n "$$unformatted" ]; then echo "Run gofmt -w on:" $$unformatted >&2; exit 1; fi
-	$(ANALYZE) $(GO) vet ./...
-	$(ANALYZE) $(GO) tool staticcheck ./...
+	$(ANALYZE) $(GO) vet -tags '$(SUITES)' ./...
+	$(ANALYZE) $(GO) tool staticcheck -tags '$(SUITES)' ./...
 	$(ANALYZE) GOOS=js GOARCH=wasm $(GO) vet ./wasm ./wasm/dom ./sim/run # the packages with browser-only files
 
 lint-js: embedded-npm
@@ -112,7 +122,7 @@ tools:
 
 bench: embedded-npm
 	$(GO) run ./web/build -best
-	$(GO) test -p 1 -run '^$$' -bench . ./...
+	$(GO) test -tags '$(SUITES)' -p 1 -run '^$$' -bench . ./...
 	$(GO) -C server/rooms/benchrooms test -bench . # a module of its own, because of its dependencies
 
 clean:

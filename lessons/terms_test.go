@@ -9,8 +9,6 @@ import (
 	"testing"
 
 	"github.com/goccy/go-yaml"
-
-	"lockstep/internal/testenv"
 )
 
 // concept is a row of testdata/terms.yaml.
@@ -34,7 +32,6 @@ var (
 )
 
 func TestTermsAgree(t *testing.T) {
-	testenv.Long(t)
 	var table []concept
 	if err := yaml.UnmarshalWithOptions(must(os.ReadFile("testdata/terms.yaml")), &table, yaml.Strict()); err != nil {
 		t.Fatal(err)

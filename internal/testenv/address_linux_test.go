@@ -1,3 +1,5 @@
+//go:build long
+
 package testenv
 
 import (
@@ -10,7 +12,6 @@ import (
 // The attempts cycle through the kernel's client ports several times. They use system calls,
 // because net.Dial hides a connection to itself by dialing again.
 func TestClosedAddressRefusesEveryClientPort(t *testing.T) {
-	Long(t)
 	address := netip.MustParseAddrPort(ClosedAddress(t))
 	target := &syscall.SockaddrInet4{Addr: address.Addr().As4(), Port: int(address.Port())}
 	for attempt := range 100_000 {

@@ -1,3 +1,5 @@
+//go:build samples
+
 package code_test
 
 import (
@@ -7,7 +9,6 @@ import (
 
 	"github.com/redis/go-redis/v9"
 
-	"lockstep/internal/testenv"
 	"lockstep/server/real"
 	"lockstep/server/real/realtest"
 
@@ -43,7 +44,6 @@ func TestRefresh(t *testing.T) {
 }
 
 func TestRefreshInJavaScript(t *testing.T) {
-	testenv.Long(t)
 	t.Parallel()
 	runNode(t, "cache.test.mjs", startServers(t, 1)...)
 }

@@ -7,8 +7,6 @@ import (
 	"testing"
 
 	charge "lockstep/lessons/code/why-a-distributed-lock"
-
-	"lockstep/internal/testenv"
 )
 
 // fakeBackend is the database and payment provider that the pods share.
@@ -82,10 +80,4 @@ func TestTwoProcessesChargeTwice(t *testing.T) {
 	if b.charges != 2 {
 		t.Errorf("charged %d times", b.charges)
 	}
-}
-
-func TestChargeInJavaScript(t *testing.T) {
-	testenv.Long(t)
-	t.Parallel()
-	runNode(t, "charge.test.mjs")
 }

@@ -1,3 +1,5 @@
+//go:build samples
+
 package code_test
 
 import (
@@ -6,7 +8,6 @@ import (
 	"testing"
 	"time"
 
-	"lockstep/internal/testenv"
 	clusterlock "lockstep/lessons/code/redis-cluster"
 	"lockstep/server/real/realtest"
 )
@@ -23,7 +24,6 @@ func clusterNode(t *testing.T) (addr string) {
 }
 
 func TestClusterLock(t *testing.T) {
-	testenv.Long(t)
 	t.Parallel()
 	addrs, ctx := realtest.Sharded(t, 3), t.Context()
 	rdb := clusterlock.NewClient(addrs[0])

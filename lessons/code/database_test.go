@@ -1,4 +1,4 @@
-//go:build unix
+//go:build samples && unix
 
 package code_test
 
@@ -15,12 +15,9 @@ import (
 	"github.com/jackc/pgx/v5/pgxpool"
 
 	dblocks "lockstep/lessons/code/database-locks"
-
-	"lockstep/internal/testenv"
 )
 
 func TestDatabaseLocks(t *testing.T) {
-	testenv.Long(t)
 	t.Parallel()
 	p := startPostgres(t)
 	p.startStandby(t)
@@ -187,7 +184,6 @@ func newPostgresPool(t *testing.T) *pgxpool.Pool {
 
 // A switchover can make the old primary read-only and leave its sessions open.
 func TestDemotedPrimaryRunsNoJob(t *testing.T) {
-	testenv.Long(t)
 	t.Parallel()
 	db := newPostgresPool(t)
 	ran, err := dblocks.RunJob(t.Context(), db, 42, func(ctx context.Context) error {
@@ -211,13 +207,11 @@ func TestDemotedPrimaryRunsNoJob(t *testing.T) {
 }
 
 func TestJobReturnsFromASilentConnection(t *testing.T) {
-	testenv.Long(t)
 	t.Parallel()
 	runNodeWith(t, "silent-database.test.mjs", "DATABASE_URL="+startPostgres(t).url(postgresPort, "postgres"))
 }
 
 func TestHeartbeatDoesNotBlockAMigration(t *testing.T) {
-	testenv.Long(t)
 	t.Parallel()
 	ctx, cancel := context.WithTimeout(t.Context(), processTimeout)
 	defer cancel()
@@ -234,7 +228,6 @@ func TestHeartbeatDoesNotBlockAMigration(t *testing.T) {
 }
 
 func TestHeartbeatWorksInAnyEncoding(t *testing.T) {
-	testenv.Long(t)
 	t.Parallel()
 	db := newPostgresPool(t)
 	_, err := db.Exec(t.Context(), "ALTER DATABASE postgres SET client_encoding = 'LATIN1'")
@@ -250,7 +243,6 @@ func TestHeartbeatWorksInAnyEncoding(t *testing.T) {
 }
 
 func TestFailedCommitIsNoSale(t *testing.T) {
-	testenv.Long(t)
 	t.Parallel()
 	db := newPostgresPool(t)
 	_, err := db.Exec(t.Context(), `CREATE TABLE stock (id int, quantity int UNIQUE DEFERRABLE INITIALLY DEFERRED);

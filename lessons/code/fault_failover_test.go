@@ -1,4 +1,4 @@
-//go:build unix
+//go:build samples && unix
 
 package code_test
 
@@ -8,7 +8,6 @@ import (
 	"testing"
 	"time"
 
-	"lockstep/internal/testenv"
 	clusterlock "lockstep/lessons/code/redis-cluster"
 	"lockstep/server/real/realtest"
 )
@@ -72,7 +71,6 @@ func (r *rig) closeOldConnections(last *call) {
 // A frozen primary neither closes its connections nor redirects them. By default, go-redis would
 // use it for another minute.
 func TestClusterLockLeavesAFrozenPrimary(t *testing.T) {
-	testenv.Long(t)
 	t.Parallel()
 	nodes := realtest.ShardedWithReplica(t, 3)
 	rdb := clusterlock.NewClient(nodes[0].Addr())
@@ -94,7 +92,6 @@ func TestClusterLockLeavesAFrozenPrimary(t *testing.T) {
 // A firewall that loses its state drops the packets of every pooled connection. By default,
 // Redisson would replace them only after the lock has expired.
 func TestRedissonRenewsAfterItsConnectionsGoSilent(t *testing.T) {
-	testenv.Long(t)
 	t.Parallel()
 	samples := findSamples(t)
 	s := samples[slices.IndexFunc(samples, func(s sample) bool { return s.name == "redisson/Locks.java" })]

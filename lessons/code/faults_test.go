@@ -1,4 +1,4 @@
-//go:build unix
+//go:build samples && unix
 
 package code_test
 
@@ -13,8 +13,6 @@ import (
 	"sync"
 	"testing"
 	"time"
-
-	"lockstep/internal/testenv"
 )
 
 // attempts is how often a trial must fail, because a busy machine can exceed a sample's timeouts.
@@ -33,7 +31,6 @@ func (s slots) acquire() (release func()) {
 // TestFaults puts every sample that a lesson shows through every fault, on real servers, and
 // through lockstep check. With -v, it lists each result. See .ci/README.md.
 func TestFaults(t *testing.T) {
-	testenv.Long(t)
 	t.Parallel()
 	pg, checker := startPostgres(t), newChecker(t)
 	byLanguage := map[string][]sample{}

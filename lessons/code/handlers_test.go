@@ -1,16 +1,15 @@
+//go:build samples
+
 package code_test
 
 import (
 	"path/filepath"
 	"strings"
 	"testing"
-
-	"lockstep/internal/testenv"
 )
 
 // TestHandlers runs each NAME.handler.test.mjs on a Redis server of its own. See pods.mjs.
 func TestHandlers(t *testing.T) {
-	testenv.Long(t)
 	t.Parallel()
 	const suffix = ".handler.test.mjs"
 	files, err := filepath.Glob("*" + suffix)

@@ -1,3 +1,5 @@
+//go:build samples
+
 package code_test
 
 import (
@@ -10,8 +12,6 @@ import (
 	"github.com/redis/go-redis/v9"
 
 	idempotency "lockstep/lessons/code/locks-and-idempotency"
-
-	"lockstep/internal/testenv"
 )
 
 // When two clients read the same stock, only one sells it.
@@ -72,7 +72,6 @@ func (b beforeExec) ProcessPipelineHook(next redis.ProcessPipelineHook) redis.Pr
 }
 
 func TestIdempotencyInJavaScript(t *testing.T) {
-	testenv.Long(t)
 	t.Parallel()
 	runNode(t, "idempotency.test.mjs", startServers(t, 1)...)
 	runNode(t, "watch-reconnect.test.mjs", startServers(t, 1)...)

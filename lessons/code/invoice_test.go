@@ -1,3 +1,5 @@
+//go:build samples
+
 package code_test
 
 import (
@@ -6,12 +8,9 @@ import (
 	"time"
 
 	invoice "lockstep/lessons/code/when-redlock-breaks"
-
-	"lockstep/internal/testenv"
 )
 
 func TestInvoiceIsDebitedOnce(t *testing.T) {
-	testenv.Long(t)
 	t.Parallel()
 	rdb := invoice.NewClient(clusterNode(t))
 	defer rdb.Close()
@@ -73,7 +72,6 @@ func TestRedisExpiryIsAWallClockTime(t *testing.T) {
 }
 
 func TestInvoiceInJavaScript(t *testing.T) {
-	testenv.Long(t)
 	t.Parallel()
 	runNode(t, "invoice.test.mjs", clusterNode(t))
 }

@@ -1,4 +1,4 @@
-//go:build unix
+//go:build samples && unix
 
 package code_test
 
@@ -23,7 +23,6 @@ import (
 // The cases in testdata/java run the Java samples, and test what the lessons say about Redisson
 // and Spring. They share one JVM.
 func TestJavaSamples(t *testing.T) {
-	testenv.Long(t)
 	t.Parallel()
 	samples, err := filepath.Glob("*/*.java")
 	must(t, err)

@@ -1,3 +1,5 @@
+//go:build samples
+
 package code_test
 
 import (
@@ -11,7 +13,6 @@ import (
 
 	job "lockstep/lessons/code/check-up"
 
-	"lockstep/internal/testenv"
 	"lockstep/server/real"
 	"lockstep/server/real/realtest"
 )
@@ -80,14 +81,12 @@ func TestJob(t *testing.T) {
 }
 
 func TestJobInJavaScript(t *testing.T) {
-	testenv.Long(t)
 	t.Parallel()
 	runNode(t, "job.test.mjs", startServers(t, 5)...)
 }
 
 // With go-redis's default read timeout, a frozen node would use up the whole TTL in Extend.
 func TestJobRunsWithOneNodeFrozen(t *testing.T) {
-	testenv.Long(t)
 	t.Parallel()
 	frozen := realtest.Server(t, real.Settings{})
 	t.Cleanup(frozen.Kill)

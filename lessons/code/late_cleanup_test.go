@@ -1,3 +1,5 @@
+//go:build samples
+
 package code_test
 
 import (

@@ -1,3 +1,5 @@
+//go:build samples
+
 package code_test
 
 import (
@@ -7,8 +9,6 @@ import (
 	"time"
 
 	lease "lockstep/lessons/code/how-long"
-
-	"lockstep/internal/testenv"
 )
 
 // The acquire timeout is independent of the lock's TTL.
@@ -64,7 +64,6 @@ func TestWorkDeadlineIsTheLockExpiry(t *testing.T) {
 }
 
 func TestLeaseInJavaScript(t *testing.T) {
-	testenv.Long(t)
 	t.Parallel()
 	runNode(t, "lease.test.mjs", startServers(t, 1)...)
 }

@@ -1,3 +1,5 @@
+//go:build samples
+
 package code_test
 
 import (
@@ -10,8 +12,6 @@ import (
 	"github.com/go-redsync/redsync/v4"
 
 	library "lockstep/lessons/code/using-a-library"
-
-	"lockstep/internal/testenv"
 )
 
 // fakeBilling records the idempotency keys of its charges. Its Prepare method calls the hook
@@ -34,7 +34,6 @@ func (b *fakeBilling) Charge(_ context.Context, _ string, _ int, key string) err
 // The sample's settings take effect: the lock is valid for 10 s minus drift, and acquiring
 // stops after 11 attempts.
 func TestLibrarySettings(t *testing.T) {
-	testenv.Long(t)
 	t.Parallel()
 	nodes, rs := startRedsync(t, library.NewRedsync)
 	before := time.Now()
@@ -87,7 +86,6 @@ func TestLibraryChecksTheLockBeforeCharging(t *testing.T) {
 }
 
 func TestLibraryInJavaScript(t *testing.T) {
-	testenv.Long(t)
 	t.Parallel()
 	runNode(t, "library.test.mjs", startServers(t, 3)...)
 }

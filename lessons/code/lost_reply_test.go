@@ -1,3 +1,5 @@
+//go:build samples
+
 package code_test
 
 import (
@@ -10,7 +12,6 @@ import (
 	redlock "lockstep/lessons/code/redlock-in-five-steps"
 	lock "lockstep/lessons/code/the-first-lock"
 
-	"lockstep/internal/testenv"
 	"lockstep/internal/testenv/testproxy"
 )
 
@@ -75,7 +76,6 @@ func TestRedlockReleasesAfterLostReply(t *testing.T) {
 }
 
 func TestLostReplyInJavaScript(t *testing.T) {
-	testenv.Long(t)
 	t.Parallel()
 	addr := startServers(t, 1)[0]
 	runNode(t, "lost-reply.test.mjs", addr, loseFirstSetReply(t, addr), loseFirstSetReply(t, addr))

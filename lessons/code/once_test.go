@@ -1,3 +1,5 @@
+//go:build samples
+
 package code_test
 
 import (
@@ -6,8 +8,6 @@ import (
 	"time"
 
 	once "lockstep/lessons/code/run-once"
-
-	"lockstep/internal/testenv"
 )
 
 func TestEachTickIsClaimedOnce(t *testing.T) {
@@ -45,7 +45,6 @@ func TestTickComesFromTheSchedule(t *testing.T) {
 }
 
 func TestRunOnceInJavaScript(t *testing.T) {
-	testenv.Long(t)
 	t.Parallel()
 	runNode(t, "once.test.mjs", startServers(t, 1)[0])
 }

@@ -1,3 +1,5 @@
+//go:build samples
+
 package code_test
 
 import (
@@ -7,13 +9,10 @@ import (
 	"regexp"
 	"strings"
 	"testing"
-
-	"lockstep/internal/testenv"
 )
 
 // The parts that lessons show must compile in a module that has no Lockstep packages.
 func TestGoSamplesCompileWhenPasted(t *testing.T) {
-	testenv.Long(t)
 	t.Parallel()
 	module := t.TempDir()
 	paste := func(from, to string, edit func(string) string) {

@@ -1,3 +1,5 @@
+//go:build samples
+
 package code_test
 
 import (
@@ -10,7 +12,6 @@ import (
 	"regexp"
 	"testing"
 
-	"lockstep/internal/testenv"
 	"lockstep/lessons"
 	idempotency "lockstep/lessons/code/locks-and-idempotency"
 )
@@ -148,7 +149,6 @@ func TestCardIsChargedOnce(t *testing.T) {
 
 // Node.js 20 has no SQL driver, so the JavaScript test sends its statements to this Go test.
 func TestCardIsChargedOnceInJavaScript(t *testing.T) {
-	testenv.Long(t)
 	t.Parallel()
 	db := paymentsDB(t)
 	server := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {

@@ -1,10 +1,11 @@
+//go:build samples
+
 package code_test
 
 import (
 	"testing"
 	"time"
 
-	"lockstep/internal/testenv"
 	redlock "lockstep/lessons/code/redlock-in-five-steps"
 	"lockstep/server/real"
 	"lockstep/server/real/realtest"
@@ -55,7 +56,6 @@ func TestRedlock(t *testing.T) {
 
 // Three of five nodes are a quorum, and two are not.
 func TestRedlockWithDeadNodes(t *testing.T) {
-	testenv.Long(t)
 	t.Parallel()
 	list, r := startRedlock(t, generousTimeout)
 	list[0].Kill()
@@ -104,7 +104,6 @@ func TestRedlockWithUnresponsiveNode(t *testing.T) {
 }
 
 func TestRedlockInJavaScript(t *testing.T) {
-	testenv.Long(t)
 	t.Parallel()
 	runNode(t, "redlock.test.mjs", startServers(t, 5)...)
 }

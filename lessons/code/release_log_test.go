@@ -1,3 +1,5 @@
+//go:build samples
+
 package code_test
 
 import (
@@ -20,8 +22,6 @@ import (
 	release "lockstep/lessons/code/releasing-safely"
 	watchdog "lockstep/lessons/code/the-watchdog"
 	library "lockstep/lessons/code/using-a-library"
-
-	"lockstep/internal/testenv"
 )
 
 // Not parallel: it captures the default logger.
@@ -103,7 +103,6 @@ func (b beforeReport) ProcessHook(next redis.ProcessHook) redis.ProcessHook {
 }
 
 func TestSamplesLogALostLockInJavaScript(t *testing.T) {
-	testenv.Long(t)
 	t.Parallel()
 	runNode(t, "release-log.test.mjs", startServers(t, 1)...)
 }

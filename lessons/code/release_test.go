@@ -1,3 +1,5 @@
+//go:build samples
+
 package code_test
 
 import (
@@ -50,7 +52,6 @@ func TestRelease(t *testing.T) {
 }
 
 func TestReleaseInJavaScript(t *testing.T) {
-	testenv.Long(t)
 	forEachRelease(t, func(t *testing.T, command, addr string) {
 		runNodeWith(t, "release.test.mjs", "REDIS_URL=redis://"+addr, "RELEASE_BY="+command)
 	})

@@ -1,3 +1,5 @@
+//go:build samples
+
 package code_test
 
 import (
@@ -6,8 +8,6 @@ import (
 	"time"
 
 	report "lockstep/lessons/code/fencing"
-
-	"lockstep/internal/testenv"
 )
 
 // The store accepts a fencing token at least as high as the highest it has seen, comparing
@@ -88,7 +88,6 @@ func TestReportRejectsAReissuedToken(t *testing.T) {
 }
 
 func TestReportAppendReleasesTheLock(t *testing.T) {
-	testenv.Long(t)
 	t.Parallel()
 	rdb := report.NewClient(clusterNode(t))
 	defer rdb.Close()
@@ -100,7 +99,6 @@ func TestReportAppendReleasesTheLock(t *testing.T) {
 }
 
 func TestReportInJavaScript(t *testing.T) {
-	testenv.Long(t)
 	t.Parallel()
 	runNode(t, "report.test.mjs", clusterNode(t))
 }

@@ -1,4 +1,4 @@
-//go:build unix
+//go:build samples && unix
 
 package code_test
 

@@ -1,3 +1,5 @@
+//go:build samples
+
 package code_test
 
 import (
@@ -13,7 +15,6 @@ import (
 
 	traced "lockstep/lessons/code/stuck-locks"
 
-	"lockstep/internal/testenv"
 	"lockstep/lessons"
 	"lockstep/server/real"
 	"lockstep/server/real/realtest"
@@ -105,7 +106,6 @@ func TestTracedLockNamesItsHolder(t *testing.T) {
 }
 
 func TestTracedLockAndMutexInJavaScript(t *testing.T) {
-	testenv.Long(t)
 	t.Parallel()
 	runNode(t, "lost-lock.test.mjs", startServers(t, 1)[0])
 }

@@ -1,3 +1,5 @@
+//go:build samples
+
 package code_test
 
 import (
@@ -10,8 +12,6 @@ import (
 	"github.com/redis/go-redis/v9"
 
 	library "lockstep/lessons/code/using-a-library"
-
-	"lockstep/internal/testenv"
 )
 
 // slowBilling is a fake that counts debits. Its slow step calls the function in the prepare
@@ -32,7 +32,6 @@ func (b *slowBilling) DebitIfUnpaid(context.Context, string, int) error {
 }
 
 func TestDebitRenewsAndStopsWhenTheLockIsLost(t *testing.T) {
-	testenv.Long(t)
 	t.Parallel()
 	addrs := startServers(t, 1)
 	rdb, rs := dial(t, addrs[0]), library.NewRedsync(addrs)
@@ -51,7 +50,6 @@ func TestDebitRenewsAndStopsWhenTheLockIsLost(t *testing.T) {
 }
 
 func TestWithLockRenewsWhileACanceledTaskStops(t *testing.T) {
-	testenv.Long(t)
 	t.Parallel()
 	addrs := startServers(t, 1)
 	rdb := dial(t, addrs[0])
@@ -69,7 +67,6 @@ func TestWithLockRenewsWhileACanceledTaskStops(t *testing.T) {
 }
 
 func TestUsingInJavaScript(t *testing.T) {
-	testenv.Long(t)
 	t.Parallel()
 	runNode(t, "using.test.mjs", startServers(t, 3)...)
 }

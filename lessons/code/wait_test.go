@@ -1,3 +1,5 @@
+//go:build samples
+
 package code_test
 
 import (
@@ -7,7 +9,6 @@ import (
 
 	"github.com/redis/go-redis/v9"
 
-	"lockstep/internal/testenv"
 	"lockstep/server/real"
 	"lockstep/server/real/realtest"
 
@@ -29,7 +30,6 @@ func startPrimary(t *testing.T) (p, replica *real.Process) {
 
 // The lock is acquired once a replica acknowledges it. Otherwise the key is removed.
 func TestWaitForReplica(t *testing.T) {
-	testenv.Long(t)
 	t.Parallel()
 	p, _ := startPrimary(t)
 	rdb, stalled := dial(t, p.Addr()), dial(t, stalledPrimary(t))
@@ -47,7 +47,6 @@ func TestWaitForReplica(t *testing.T) {
 }
 
 func TestWaitInJavaScript(t *testing.T) {
-	testenv.Long(t)
 	t.Parallel()
 	p, _ := startPrimary(t)
 	runNode(t, "wait.test.mjs", p.Addr(), stalledPrimary(t), promoted(t))
@@ -85,7 +84,6 @@ func promoted(t *testing.T) (addr string) {
 }
 
 func TestWaitReleasesWhenThePoolIsFull(t *testing.T) {
-	testenv.Long(t)
 	t.Parallel()
 	rdb := redis.NewClient(&redis.Options{Addr: stalledPrimary(t), PoolSize: 1})
 	defer rdb.Close()

@@ -5,7 +5,6 @@ import (
 	"strings"
 	"testing"
 
-	"lockstep/internal/testenv"
 	"lockstep/lessons"
 	"lockstep/server/lesson"
 	"lockstep/server/playground"
@@ -113,7 +112,6 @@ func must[T any](value T, err error) T {
 }
 
 func TestBuiltinRepairs(t *testing.T) {
-	testenv.Long(t)
 	library, engine, phrases := must(scenario.Open(lessons.FS)), world.NewEngine(), catalogs(t)
 	defer engine.Close()
 	play := lesson.Playing(library, engine)

@@ -1,19 +1,14 @@
 package cli
 
 import (
-	"context"
 	"encoding/json"
 	"html"
-	"io"
-	"net/http"
 	"path/filepath"
-	"regexp"
 	"slices"
 	"strconv"
 	"strings"
 	"testing"
 
-	"lockstep/internal/testenv"
 	"lockstep/server/internal/checking/lockcheck"
 	"lockstep/server/internal/checking/lockcheck/output"
 )
@@ -38,7 +33,6 @@ func checkOutput(t *testing.T, wantStatus int, args ...string) string {
 }
 
 func TestCheckText(t *testing.T) {
-	testenv.Long(t)
 	const module = "testdata/cases/programs/exports-only.js"
 	for _, tt := range []struct {
 		args   []string
@@ -121,7 +115,6 @@ func testCheckJSONAndReplay(t *testing.T, s *testServer) {
 }
 
 func TestCheckSARIF(t *testing.T) {
-	testenv.Long(t)
 	type location struct {
 		PhysicalLocation struct {
 			ArtifactLocation struct{ URI string }
@@ -152,28 +145,5 @@ func TestCheckSARIF(t *testing.T) {
 	want := []string{"owner-only-release error " + buggyLock + " 11 0", "ttl-bounded warning " + warnedLock + " 10 1"}
 	if !slices.Equal(got, want) || log.Version != "2.1.0" || len(run.Tool.Driver.Rules) != len(lockcheck.Requirements) || !run.Invocations[0].ExecutionSuccessful {
 		t.Errorf("got %q in %+v, want %q", got, log, want)
-	}
-}
-
-func TestCheckWeb(t *testing.T) {
-	testenv.Long(t)
-	needClient(t)
-	ctx, stop := context.WithCancel(t.Context())
-	defer stop()
-	printed, stdout := io.Pipe()
-	status := make(chan int, 1)
-	go func() {
-		defer stdout.Close()
-		status <- Run(ctx, []string{"check", buggyLock, "--web"}, stdout, stdout)
-	}()
-	text := readThrough(t, printed, "The replays stay available")
-	response, err := http.Get(regexp.MustCompile(`http://localhost:\d+/en/run/\S+`).FindString(text))
-	mustSucceed(t, err)
-	defer response.Body.Close()
-	if page, _ := io.ReadAll(response.Body); !strings.Contains(string(page), "(owner-only-release)") {
-		t.Errorf("the replay (%s) does not show the finding", response.Status)
-	}
-	if stop(); <-status != exitFailed {
-		t.Error("--web hides the exit status of an error")
 	}
 }

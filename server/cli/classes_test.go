@@ -6,12 +6,8 @@ import (
 	"net/http"
 	"net/url"
 	"os"
-	"path/filepath"
 	"strings"
 	"testing"
-
-	"lockstep/internal/testenv"
-	"lockstep/server/internal/redisconn/redistest"
 )
 
 const (
@@ -94,22 +90,14 @@ func exerciseFile(t *testing.T, name string) string {
 	return string(source)
 }
 
-func TestClassOnEveryStore(t *testing.T) {
-	testenv.Long(t)
-	for name, start := range map[string]func(t *testing.T) (a, b *testServer){
-		"memory": func(t *testing.T) (a, b *testServer) { a = serve(t); return a, a },
-		"SQLite": func(t *testing.T) (a, b *testServer) { a = serve(t, "--data", t.TempDir()); return a, a },
-		"Redis": func(t *testing.T) (a, b *testServer) {
-			url := redistest.Start(t).URL()
-			return serve(t, "--redis", url), serve(t, "--redis", url)
-		},
-	} {
-		t.Run(name, func(t *testing.T) {
-			a, b := start(t)
-			t.Run("class", func(t *testing.T) { testClass(t, a, b) })
-			t.Run("room", func(t *testing.T) { testRoomTasks(t, a, b) })
-		})
-	}
+func TestClassOnSQLite(t *testing.T) {
+	s := serve(t, "--data", t.TempDir())
+	testClassAndRoom(t, s, s)
+}
+
+func testClassAndRoom(t *testing.T, a, b *testServer) {
+	t.Run("class", func(t *testing.T) { testClass(t, a, b) })
+	t.Run("room", func(t *testing.T) { testRoomTasks(t, a, b) })
 }
 
 // testClass tests a class with the instructor on server a and the learners on server b.
@@ -163,56 +151,4 @@ func TestCreatingAClassNeedsTheTokenAndSpace(t *testing.T) {
 	wantContains(t, s.expect(t, 400, "/en/class", "", "title=+&token=sesame"), "1 to 80 characters")
 	createClass(t, s, "title=A&token=sesame")
 	wantContains(t, s.expect(t, 409, "/en/class", "", "title=B&token=sesame"), "reached its limit")
-}
-
-func TestClassSurvivesBackupAndCopyToRedis(t *testing.T) {
-	testenv.Long(t)
-	dir, _ := releasedData(t)
-	s := serveWithoutExpiry(t, dir)
-	class := createClass(t, s, "title=Locks")
-	ali, mei := class.join(t, s, "Ali"), class.join(t, s, "Mei")
-	classwork(t, s, 200, "report", fields{"token": ali, "saved": fields{classClaim: "yes"}})
-	const column, both = "exercise " + classExercise, "Ali=self-reported Mei="
-
-	restored := t.TempDir()
-	var out strings.Builder
-	if Run(t.Context(), []string{"backup", "--data", dir, filepath.Join(restored, "lockstep.db")}, &out, &out) != exitOK {
-		t.Fatal(out.String())
-	}
-	s.stop()
-	class.wantColumn(t, serve(t, "--data", restored), column, both)
-
-	url := redistest.Start(t).URL()
-	wantContains(t, copyToRedis(t, exitOK, dir, url), "Classes 1 0 Learners 2 0")
-	s = serve(t, "--redis", url)
-	class.wantColumn(t, s, column, both)
-	classwork(t, s, 200, "leave", fields{"token": mei})
-	wantContains(t, copyToRedis(t, exitOK, dir, url), "Classes 0 1 Learners 0 2")
-	class.wantColumn(t, s, column, "Ali=self-reported")
-}
-
-func TestClassOutlivesAnotherServer(t *testing.T) {
-	testenv.Long(t)
-	dir := t.TempDir()
-	s := serve(t, "--data", dir)
-	class := createClass(t, s, "title=Locks")
-	attempt := fields{"token": class.join(t, s, "Ali"), "task": classExercise, "source": exerciseFile(t, "starter")}
-	classwork(t, s, 200, "attempt", attempt)
-	// The token is checked before the task is even looked at.
-	classwork(t, s, 410, "attempt", fields{"token": class.code + ".invented", "task": "no/such"})
-	s.stop()
-
-	s = serve(t)
-	for _, action := range []string{"report", "attempt", "leave"} {
-		if reply := classwork(t, s, 404, action, attempt); reply.Error != "unknown" {
-			t.Errorf("%s on a server without the class: %q", action, reply.Error)
-		}
-	}
-
-	s = serve(t, "--data", dir, "--no-programs")
-	class.wantColumn(t, s, "exercise "+classExercise, "Ali=failing")
-	wantContains(t, s.expect(t, 200, class.path("table"), class.cookie, ""), `data-task="`+classExercise+`" data-status="failing"`)
-	if reply := classwork(t, s, 409, "attempt", attempt); reply.Error != "no-programs" {
-		t.Errorf("an attempt with --no-programs: %q", reply.Error)
-	}
 }

@@ -1,3 +1,5 @@
+//go:build redis
+
 package cli
 
 import (
@@ -8,7 +10,6 @@ import (
 	"testing"
 	"time"
 
-	"lockstep/internal/testenv"
 	"lockstep/server/internal/progress"
 	"lockstep/server/internal/redisconn/redistest"
 	"lockstep/server/internal/storage/redisstore"
@@ -26,7 +27,6 @@ func copyToRedis(t *testing.T, status int, dir, url string, flags ...string) str
 }
 
 func TestCopyReleasedDataToRedis(t *testing.T) {
-	testenv.Long(t)
 	dir, rooms := releasedData(t)
 	url := redistest.Start(t).URL()
 	// The server is already running and lacks the folder's scenario.
@@ -53,7 +53,6 @@ func TestCopyReleasedDataToRedis(t *testing.T) {
 }
 
 func TestCopyResumesAndKeepsNewerProgress(t *testing.T) {
-	testenv.Long(t)
 	ctx, server := t.Context(), redistest.Start(t)
 	target := redisstore.Progress(server.Client(t))
 	put := func(s progress.Store, id, data string) {

@@ -1,3 +1,5 @@
+//go:build long
+
 package cli
 
 import (
@@ -6,13 +8,10 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
-
-	"lockstep/internal/testenv"
 )
 
 // TestCronPrograms simulates common ways to schedule a job, with B 400 ms behind A.
 func TestCronPrograms(t *testing.T) {
-	testenv.Long(t)
 	const (
 		minute = "Math.floor(Date.now() / 60000)"
 		pause  = ` --action {"when":{"kind":"exec","who":"A"},"pause":{"client":"A","for":"70s"}}`

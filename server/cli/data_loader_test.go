@@ -1,3 +1,5 @@
+//go:build long
+
 package cli
 
 import (
@@ -6,8 +8,6 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
-
-	"lockstep/internal/testenv"
 )
 
 // saveFile writes DATA/lessons/NAME by an atomic rename, as many editors do.
@@ -21,7 +21,6 @@ func saveFile(t *testing.T, data, name, text string) string {
 }
 
 func TestInvalidFilesAreSkipped(t *testing.T) {
-	testenv.Long(t)
 	data := t.TempDir()
 	var reported []string
 	for _, name := range []string{

@@ -1,4 +1,4 @@
-//go:build unix
+//go:build redis && unix
 
 package cli
 
@@ -6,13 +6,11 @@ import (
 	"syscall"
 	"testing"
 
-	"lockstep/internal/testenv"
 	"lockstep/server/real/realtest"
 )
 
 // A write to a closed socket raises SIGPIPE, for example when a viewer leaves.
 func TestDemoSurvivesSIGPIPE(t *testing.T) {
-	testenv.Long(t)
 	for _, name := range []string{"failover", "redlock"} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()

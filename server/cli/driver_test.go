@@ -5,12 +5,9 @@ import (
 	"os"
 	"path/filepath"
 	"regexp"
-	"slices"
-	"strconv"
 	"strings"
 	"testing"
 
-	"lockstep/internal/testenv"
 	"lockstep/server/internal/editions"
 	"lockstep/server/internal/program/driver"
 	"lockstep/sim/run"
@@ -33,33 +30,6 @@ func expectOutput(t *testing.T, args []string, wantStatus int, want ...string) s
 		}
 	}
 	return out
-}
-
-func TestDriverStyles(t *testing.T) {
-	testenv.Long(t)
-	archive, err := os.ReadFile("testdata/drivers/styles.txt")
-	if err != nil {
-		t.Fatal(err)
-	}
-	for _, section := range strings.Split(string(archive), "\n-- ")[1:] {
-		name, source, _ := strings.Cut(section, " --\n")
-		t.Run(name, func(t *testing.T) {
-			header, _, _ := strings.Cut(strings.TrimPrefix(source, "// "), "\n")
-			want := strings.Split(header, " | ")
-			status, err := strconv.Atoi(want[0])
-			if err != nil {
-				t.Fatal(err)
-			}
-			dir := writeProject(t, map[string]string{name: strings.ReplaceAll(source, "RELEASE", releaseScript)})
-			present := slices.DeleteFunc(slices.Clone(want[1:]), func(text string) bool { return strings.HasPrefix(text, "!") })
-			out := expectOutput(t, []string{"check", "--verbose", filepath.Join(dir, name)}, status, present...)
-			for _, text := range want[1:] {
-				if absent, ok := strings.CutPrefix(text, "!"); ok && strings.Contains(out, absent) {
-					t.Errorf("the output has %q:\n%s", absent, out)
-				}
-			}
-		})
-	}
 }
 
 func TestRunDrivesModule(t *testing.T) {
@@ -103,32 +73,6 @@ func TestExploreLinkReplaysDriver(t *testing.T) {
 	if err != nil || events[len(events)-1].Verdict != trace.VerdictBroken {
 		t.Errorf("the link does not replay the failure: %v", err)
 	}
-}
-
-func TestOwnDriver(t *testing.T) {
-	testenv.Long(t)
-	dir := writeProject(t, map[string]string{
-		"lock.ts": "import { store } from './store';\nconst take = (id: string) => store.set('k', id, 'PX', 5000, 'NX');\n" +
-			"const drop = () => store.del('k');\nexport { take as begin };\nexport default { drop };\n",
-		"store.ts":   "import Redis from 'ioredis';\nexport const store = new Redis();\n",
-		"imports.js": "import { id, work } from 'lockstep';\nimport locks, { begin } from './lock';\nif (await begin(id)) { await work(); await locks.drop(); }\n",
-		"names.js":   "const { id, work } = require('lockstep');\nif (await take(id)) { await work(); await drop(); }\n",
-		"throws.js":  "// A comment.\n" + "// --- Your code runs here. ---\n\nnull.x;\n",
-		"syntax.js":  "\nlet let = ;\n",
-		"empty.js":   "",
-	})
-	with := func(command, file string) []string {
-		return []string{command, filepath.Join(dir, "lock.ts"), "--driver", filepath.Join(dir, file)}
-	}
-	expectOutput(t, with("run", "imports.js"), 0, "charged exactly once")
-	expectOutput(t, with("run", "names.js"), 0, "charged exactly once")
-	expectOutput(t, with("check", "names.js"), 1, "lock.ts:3: error")
-	expectOutput(t, with("explore", "names.js"), 1, "--driver ")
-	expectOutput(t, with("run", "throws.js"), 1, "driver line 4")
-	expectOutput(t, with("run", "syntax.js"), 2, "driver line 2", "SyntaxError")
-	expectOutput(t, with("run", "empty.js"), 2, "is empty")
-	expectOutput(t, with("run", "absent.js"), 2, "absent.js")
-	expectOutput(t, []string{"run", "redlock", "--driver", filepath.Join(dir, "names.js")}, 2, "--driver applies only to a program")
 }
 
 func TestPrintedDriverCanBePassedBack(t *testing.T) {

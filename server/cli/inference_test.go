@@ -1,3 +1,5 @@
+//go:build long
+
 package cli
 
 import (
@@ -9,8 +11,6 @@ import (
 	"slices"
 	"strings"
 	"testing"
-
-	"lockstep/internal/testenv"
 )
 
 // summarizeRun runs a program and summarizes its trace: each client's lock key, the keys
@@ -58,7 +58,6 @@ func crashAction(client, at string) []string {
 }
 
 func TestInferenceOfReportedPrograms(t *testing.T) {
-	testenv.Long(t)
 	t.Chdir("testdata/cases/reports")
 	const twoTasks = "lock [lock:job] held [lock:job] mutual-exclusion(tasks) lost-update(tasks) broken"
 	flush := []string{"--set", "clients.B.start=1500ms", "--action", `{"at":"1s","command":{"node":"n1","args":["FLUSHDB"]}}`}
@@ -98,7 +97,6 @@ func TestInferenceOfReportedPrograms(t *testing.T) {
 }
 
 func TestInferenceByEffects(t *testing.T) {
-	testenv.Long(t)
 	const (
 		prelude = `import Redis from 'ioredis'; import { id, work, sleep, enter, read, wait, write, leave } from 'lockstep';
 const r = new Redis();

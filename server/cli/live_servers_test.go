@@ -1,3 +1,5 @@
+//go:build redis
+
 package cli
 
 import (
@@ -14,7 +16,6 @@ import (
 	"testing"
 	"time"
 
-	"lockstep/internal/testenv"
 	"lockstep/server/real"
 	"lockstep/server/real/realtest"
 )
@@ -34,7 +35,6 @@ func expectLive(t *testing.T, want string, flags ...string) string {
 const liveAcquired = "A acquires the lock"
 
 func TestLiveServerSetups(t *testing.T) {
-	testenv.Long(t)
 	for _, product := range []string{"redis", "valkey"} {
 		t.Run(product, func(t *testing.T) {
 			if product == "valkey" {
@@ -142,7 +142,6 @@ func TestLiveDeadlineKeepsSourceLines(t *testing.T) {
 }
 
 func TestDemoOnValkey(t *testing.T) {
-	testenv.Long(t)
 	t.Setenv("PATH", realtest.ValkeyPath(t))
 	var stdout, stderr strings.Builder
 	status := Run(t.Context(), []string{"demo", "failover"}, &stdout, &stderr)

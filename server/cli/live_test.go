@@ -1,3 +1,5 @@
+//go:build redis
+
 package cli
 
 import (
@@ -11,7 +13,6 @@ import (
 
 	"github.com/rogpeppe/go-internal/testscript"
 
-	"lockstep/internal/testenv"
 	"lockstep/server/live"
 	"lockstep/server/real"
 	"lockstep/server/real/realtest"
@@ -20,7 +21,6 @@ import (
 // TestLive runs lockstep live against real servers and compares its output, with times,
 // tokens and ports masked.
 func TestLive(t *testing.T) {
-	testenv.Long(t)
 	for _, text := range []string{"  0.012 345", "12ab…", "1.5ms", "9.898 s", "127.0.0.1:7001"} {
 		if got := maskVariableParts(text); got == text {
 			t.Fatalf("%q is not masked", text)

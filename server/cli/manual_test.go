@@ -1,3 +1,5 @@
+//go:build long
+
 package cli
 
 import (
@@ -8,8 +10,6 @@ import (
 	"strconv"
 	"strings"
 	"testing"
-
-	"lockstep/internal/testenv"
 )
 
 var (
@@ -23,7 +23,6 @@ var (
 
 // TestManualExamples follows the conventions at the end of docs/architecture.md.
 func TestManualExamples(t *testing.T) {
-	testenv.Long(t)
 	pages, _ := filepath.Glob("../../docs/*.md")
 	if len(pages) == 0 {
 		t.Fatal("no manual pages found")

@@ -1,3 +1,5 @@
+//go:build long
+
 package cli
 
 import (
@@ -6,7 +8,6 @@ import (
 	"strings"
 	"testing"
 
-	"lockstep/internal/testenv"
 	"lockstep/server/playground"
 )
 
@@ -22,7 +23,6 @@ resources: {report: {kind: file}}
 // The playground lists and opens a user's scenario. An error in the user's playground.yaml
 // is logged, and its valid parts are used.
 func TestServeListsTheUsersScenarios(t *testing.T) {
-	testenv.Long(t)
 	dir := t.TempDir()
 	saveFile(t, dir, "scenarios/of-mine.yaml", userScenario)
 	list := saveFile(t, dir, "playground.yaml", "groups:\n  - {id: a, title: {en: Chosen, ms: A, zh: A}, about: {en: A, ms: A, zh: A}, scenarios: [redlock, nowhere]}\n")
@@ -39,7 +39,6 @@ func TestServeListsTheUsersScenarios(t *testing.T) {
 
 // Without a usable playground.yaml, the built-in groups are followed by the user's scenario.
 func TestPlaygroundFallsBackToBuiltinGroups(t *testing.T) {
-	testenv.Long(t)
 	for _, tt := range []struct{ name, list, wantLine string }{
 		{"no list", "", ""},
 		{"invalid group", "groups:\n  - {id: a, title: x}\n", ":2: "},

@@ -1,3 +1,5 @@
+//go:build long
+
 package cli
 
 import (
@@ -11,8 +13,6 @@ import (
 	"sync"
 	"testing"
 	"time"
-
-	"lockstep/internal/testenv"
 )
 
 type syncReply struct {
@@ -60,7 +60,6 @@ func (s syncServer) post(action, token, body string) (reply syncReply, err error
 
 // The server starts on a released database and gets SIGKILL while four learners upload.
 func TestKillLosesNoAcknowledgedProgress(t *testing.T) {
-	testenv.Long(t)
 	dir, _ := releasedData(t)
 	server := startSyncServer(t, dir)
 	post := func(action, token string) syncReply {

@@ -1,11 +1,11 @@
+//go:build long
+
 package cli
 
 import (
 	"path/filepath"
 	"strings"
 	"testing"
-
-	"lockstep/internal/testenv"
 )
 
 // readWriteScripts is the code that all variants of the read-write lock share. Removing
@@ -56,7 +56,6 @@ if (await lock.lock()) {
 )
 
 func TestCheckReadWriteShapes(t *testing.T) {
-	testenv.Long(t)
 	type outcome struct {
 		status int
 		want   string
@@ -96,7 +95,6 @@ func TestCheckReadWriteShapes(t *testing.T) {
 }
 
 func TestCheckLockThatMentionsReading(t *testing.T) {
-	testenv.Long(t)
 	const source = `import Redis from 'ioredis';
 // This is not a ReadWriteLock: it has no acquireRead() and no mode === 'read'.
 const redis = new Redis();

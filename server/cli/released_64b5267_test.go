@@ -5,12 +5,9 @@ import (
 	"slices"
 	"strings"
 	"testing"
-
-	"lockstep/internal/testenv"
 )
 
 func TestReleased64b5267Data(t *testing.T) {
-	testenv.Long(t)
 	t.Parallel()
 	s := serveReleasedSQLite(t, secondRelease, "profile")
 	checkStoredData(t, s, secondRelease, releasedJSON[map[string]storedData](t, secondRelease+"held.json")["sqlite"])
@@ -25,15 +22,7 @@ func TestReleased64b5267Data(t *testing.T) {
 	}
 }
 
-func TestReleased64b5267Redis(t *testing.T) {
-	testenv.Long(t)
-	t.Parallel()
-	s := serveReleasedRedis(t, secondRelease)
-	checkStoredData(t, s, secondRelease, releasedJSON[map[string]storedData](t, secondRelease+"held.json")["redis"])
-}
-
 func TestReleased64b5267Commands(t *testing.T) {
-	testenv.Long(t)
 	t.Parallel()
 	dir := releasedCopy(t, secondRelease)
 	checkReleasedRuns(t, secondRelease, dir)

@@ -9,8 +9,6 @@ import (
 	"slices"
 	"strings"
 	"testing"
-
-	"lockstep/internal/testenv"
 )
 
 // releasedTask is the exercise in the author's lesson.
@@ -142,7 +140,6 @@ func keepsShape(want, got any) bool {
 }
 
 func TestReleased9c785f0Data(t *testing.T) {
-	testenv.Long(t)
 	t.Parallel()
 	held := releasedJSON[thirdReleaseData](t, thirdRelease+"held.json")
 	s := serveReleasedSQLite(t, thirdRelease, "profile", "roster")
@@ -164,15 +161,7 @@ func TestReleased9c785f0Data(t *testing.T) {
 	}
 }
 
-func TestReleased9c785f0Redis(t *testing.T) {
-	testenv.Long(t)
-	t.Parallel()
-	held := releasedJSON[thirdReleaseData](t, thirdRelease+"held.json")
-	checkThirdReleaseData(t, serveReleasedRedis(t, thirdRelease), held.Redis, held.Challenge)
-}
-
 func TestReleased9c785f0Commands(t *testing.T) {
-	testenv.Long(t)
 	t.Parallel()
 	dir := releasedCopy(t, thirdRelease)
 	checkReleasedRuns(t, thirdRelease, dir)

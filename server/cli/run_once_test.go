@@ -1,3 +1,5 @@
+//go:build long
+
 package cli
 
 import (
@@ -6,12 +8,9 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
-
-	"lockstep/internal/testenv"
 )
 
 func TestCronTicksAndSIGTERM(t *testing.T) {
-	testenv.Long(t)
 	dir := t.TempDir()
 	program := func(name, body string) string {
 		path := filepath.Join(dir, name+".js")

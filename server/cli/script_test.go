@@ -9,11 +9,14 @@ import (
 	"path/filepath"
 	"regexp"
 	"runtime/debug"
+	"slices"
 	"strconv"
 	"strings"
 	"testing"
 
 	"github.com/rogpeppe/go-internal/testscript"
+
+	"lockstep/internal/testenv"
 )
 
 var update = flag.Bool("update", false, "update the expected outputs")
@@ -30,12 +33,13 @@ func TestMain(m *testing.M) {
 var sourcePosition = regexp.MustCompile(`,"file":"[^"]*","line":\d+`)
 
 // TestScripts runs the testscript files, which compare the command's whole output.
-func TestScripts(t *testing.T) {
+func TestScripts(t *testing.T) { testScripts(t, testenv.Chosen) }
+
+func testScripts(t *testing.T, part testenv.Part) {
+	table := testenv.NewTable(t, part, "redlock.txtar", "late-charge.txtar", "bad-action.txtar", "check.txtar", "help.txtar")
 	files, err := filepath.Glob("testdata/script/*.txtar")
 	mustSucceed(t, err)
-	if testing.Short() {
-		files = []string{"testdata/script/redlock.txtar", "testdata/script/late-charge.txtar", "testdata/script/bad-action.txtar"}
-	}
+	files = slices.DeleteFunc(files, func(file string) bool { return !table.Has(filepath.Base(file)) })
 	testscript.Run(t, testscript.Params{
 		Files:               files,
 		UpdateScripts:       *update,
@@ -66,7 +70,7 @@ func TestEveryScenarioHasItsTranscript(t *testing.T) {
 	for _, name := range library.Names() {
 		b, err := os.ReadFile("testdata/script/" + name + ".txtar")
 		if err != nil || !strings.Contains(string(b), "\nexec lockstep run "+name+"\ncmp stdout want\n") {
-			t.Errorf("testdata/script/%s.txtar should hold the transcript: write one like redlock.txtar, and run go test -update (%v)", name, err)
+			t.Errorf("testdata/script/%s.txtar should hold the transcript: write one like redlock.txtar, and run go test -tags long -run Scripts -update (%v)", name, err)
 		}
 	}
 }

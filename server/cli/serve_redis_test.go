@@ -1,35 +1,16 @@
+//go:build redis
+
 package cli
 
 import (
 	"net/http"
-	"os"
 	"strings"
 	"testing"
-	"testing/fstest"
 
-	"github.com/gorilla/websocket"
-
-	"lockstep/internal/testenv"
 	"lockstep/server/internal/redisconn/redistest"
 )
 
-func (s *testServer) waitUntilReady(t *testing.T) {
-	t.Helper()
-	redistest.WaitFor(t, "Redis", func() bool { return strings.Contains(s.get(t, "metrics"), "\nlockstep_redis_up 1") })
-}
-
-// newSession opens a socket and returns the session cookie that the server sets, if any.
-func (s *testServer) newSession(t *testing.T, cookie string) string {
-	t.Helper()
-	ws, response, err := websocket.DefaultDialer.Dial("ws"+strings.TrimPrefix(s.url, "http")+"ws", http.Header{"Cookie": {cookie}})
-	mustSucceed(t, err)
-	ws.Close()
-	cookie, _, _ = strings.Cut(response.Header.Get("Set-Cookie"), ";")
-	return cookie
-}
-
 func TestServersOnRedis(t *testing.T) {
-	testenv.Long(t)
 	ctx, server := t.Context(), redistest.Start(t, "maxmemory-policy", "allkeys-lru")
 	admin := server.Admin(t)
 	dir, _ := releasedData(t)
@@ -101,21 +82,4 @@ func TestServersOnRedis(t *testing.T) {
 	if strings.Count(log, "level=WARN")+strings.Count(log, "level=ERROR") >= attempts || strings.Contains(log, redistest.Password) {
 		t.Errorf("the log repeats the outage or contains the password:\n%s", log)
 	}
-}
-
-func TestTreeDigest(t *testing.T) {
-	file := func(text string) *fstest.MapFile { return &fstest.MapFile{Data: []byte(text)} }
-	original := treeDigest(fstest.MapFS{"a/one.md": file("x")})
-	if treeDigest(fstest.MapFS{"a/one.md": file("x"), ".git/index": file("y"), "a/.DS_Store": file("z")}) != original {
-		t.Error("hidden files change the digest")
-	}
-	if treeDigest(fstest.MapFS{"a/one.md": file("y")}) == original || treeDigest(fstest.MapFS{"a/two.md": file("x")}) == original {
-		t.Error("an edit or a rename does not change the digest")
-	}
-}
-
-func TestDocumentedACLRuleIsTheTestedOne(t *testing.T) {
-	page, err := os.ReadFile("../../docs/scaling.md")
-	mustSucceed(t, err)
-	wantContains(t, string(page), ">PASSWORD "+redistest.ACLRule+"\n")
 }

@@ -11,9 +11,6 @@ import (
 	"net"
 	"net/http"
 	"os"
-	"os/signal"
-	"path/filepath"
-	"runtime"
 	"slices"
 	"strings"
 	"sync"
@@ -103,7 +100,6 @@ func (s *testServer) get(t *testing.T, path string) string {
 
 // TestServe shares one server among its subtests, because each start loads the whole course.
 func TestServe(t *testing.T) {
-	testenv.Long(t)
 	s := serve(t)
 	t.Run("pages have no inline code", func(t *testing.T) { testNoInlineCode(t, s) })
 	t.Run("programs", func(t *testing.T) { testServePrograms(t, s) })
@@ -223,40 +219,6 @@ func TestServeReportsPortInUse(t *testing.T) {
 	}
 }
 
-func TestServeReadsTheDataFolder(t *testing.T) {
-	testenv.Long(t)
-	data := filepath.Join(t.TempDir(), "new", "data")
-	s := serve(t, "--data", data)
-	if s.stop(); strings.Contains(s.stderr.String(), inMemoryNotice) {
-		t.Errorf("a server with --data logged the in-memory notice: %s", s.stderr)
-	}
-	if info, err := os.Stat(data); err != nil || !info.IsDir() {
-		t.Fatalf("the folder was not created: %v", err)
-	}
-	write := func(name, text string) {
-		t.Helper()
-		path := filepath.Join(data, "lessons", name)
-		if err := errors.Join(os.MkdirAll(filepath.Dir(path), 0o755), os.WriteFile(path, []byte(text), 0o644)); err != nil {
-			t.Fatal(err)
-		}
-	}
-	const lesson = "---\ntitle: Mine\nlede: My own.\nsummary: My own lesson.\norder: 2\n---\n\n## Why {#why}\n\n```scene\nscenario: tiny\ntitle: One node\n```\n"
-	write("mine.en.md", lesson)
-	write("scenarios/tiny.yaml", "id: tiny\ntitle: {en: Tiny}\ncluster: {single: {}}\nlock: {kind: redlock}\nclients:\n  - {id: Z, work: {on: r, takes: 5ms}}\nresources: {r: {kind: ledger}}\n")
-	write("invalid.en.md", strings.NewReplacer("scenario: tiny", "scenario: huge", "order: 2", "order: 3", "My own", "Invalid").Replace(lesson))
-	s = serve(t, "--data", data)
-	if page := s.get(t, "zh/lesson/mine"); !strings.Contains(page, "<h1>Mine</h1>") {
-		t.Error("the user's lesson is missing")
-	}
-	if page := s.get(t, "en/"); !strings.Contains(page, "My own lesson.") || !strings.Contains(page, "Redlock in five steps") {
-		t.Error("the course does not list both lessons")
-	}
-	s.get(t, "en/lesson/fencing")
-	if s.stop(); !strings.Contains(s.stderr.String(), filepath.Join(data, "lessons", "invalid.en.md")+":") {
-		t.Errorf("the invalid lesson is not reported: %s", s.stderr)
-	}
-}
-
 // blockedWorld is a fake simulator whose runs block until its channel is closed.
 type blockedWorld struct{ end chan struct{} }
 
@@ -285,36 +247,4 @@ func TestShutdownDoesNotWaitForSimulations(t *testing.T) {
 			t.Error("Shutdown ignored its deadline")
 		}
 	})
-}
-
-func TestServeLeaksNoGoroutines(t *testing.T) {
-	testenv.Long(t)
-	_, stop := signal.NotifyContext(t.Context(), os.Interrupt) // starts a goroutine that never exits
-	stop()
-	http.DefaultClient.CloseIdleConnections()
-	before := runtime.NumGoroutine()
-	s := serve(t)
-	s.get(t, "en/")
-	ws, _, err := websocket.DefaultDialer.Dial("ws"+strings.TrimPrefix(s.url, "http")+"ws", nil)
-	if err != nil {
-		t.Fatal(err)
-	}
-	go func() {
-		for {
-			if _, _, err := ws.ReadMessage(); err != nil {
-				ws.Close()
-				return
-			}
-		}
-	}()
-	s.stop()
-	http.DefaultClient.CloseIdleConnections()
-	var stack []byte
-	for deadline := time.Now().Add(10 * time.Second); time.Now().Before(deadline); runtime.Gosched() {
-		if runtime.NumGoroutine() <= before {
-			return
-		}
-	}
-	stack = make([]byte, 1<<20)
-	t.Errorf("%d goroutines, and %d before:\n%s", runtime.NumGoroutine(), before, stack[:runtime.Stack(stack, true)])
 }

@@ -1,3 +1,5 @@
+//go:build long
+
 package cli
 
 import (
@@ -13,7 +15,6 @@ import (
 
 	"github.com/gorilla/websocket"
 
-	"lockstep/internal/testenv"
 	"lockstep/sim/run"
 	"lockstep/web/wire"
 )
@@ -46,7 +47,6 @@ func (s *testServer) save(t *testing.T, name, text string) string {
 }
 
 func TestWatchKeepsConnectionsAndDropsCaches(t *testing.T) {
-	testenv.Long(t)
 	t.Chdir(t.TempDir())
 	const file = "scenarios/mine.yaml"
 	starter := fillStarter(scenarioStarter, "mine")

@@ -1,16 +1,15 @@
+//go:build long
+
 package cli
 
 import (
 	"slices"
 	"strings"
 	"testing"
-
-	"lockstep/internal/testenv"
 )
 
 // TestStreamsLesson checks the figures and causes that the lesson's text states.
 func TestStreamsLesson(t *testing.T) {
-	testenv.Long(t)
 	const (
 		stream = " --set program_file=streams/claim.mjs"
 		unique = " --set program_file=streams/idempotent.mjs"

@@ -1,15 +1,14 @@
+//go:build long
+
 package cli
 
 import (
 	"bytes"
 	"strings"
 	"testing"
-
-	"lockstep/internal/testenv"
 )
 
 func TestVerdictsOfReportedCases(t *testing.T) {
-	testenv.Long(t)
 	t.Chdir("testdata/cases")
 	const (
 		crashA = ` --action {"at":"1s","crash":{"client":"A"}}`

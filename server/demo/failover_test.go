@@ -1,4 +1,4 @@
-//go:build unix
+//go:build redis && unix
 
 package demo_test
 
@@ -13,7 +13,6 @@ import (
 	"syscall"
 	"testing"
 
-	"lockstep/internal/testenv"
 	"lockstep/server/demo"
 	"lockstep/server/real/realtest"
 	"lockstep/sim/trace"
@@ -48,7 +47,6 @@ func (c *processList) wantStopped(t *testing.T) {
 // On real processes, the lock is lost with the same holders and event order as in the
 // simulator.
 func TestFailover(t *testing.T) {
-	testenv.Long(t)
 	t.Parallel()
 	var c processList
 	result, err := newConfig(t).Failover(t.Context(), demo.Hooks{Started: c.started})
@@ -95,7 +93,6 @@ func checkVotes(t *testing.T, events []trace.Event) {
 
 // The control for TestFailover: without blocked replication, the lock survives.
 func TestFailoverWithReplication(t *testing.T) {
-	testenv.Long(t)
 	t.Parallel()
 	s := newConfig(t)
 	s.Linked = true
@@ -121,7 +118,6 @@ func TestFailoverWithReplication(t *testing.T) {
 // Result.Differs names the first difference. Here another owner has the key on the new
 // primary, so B is refused.
 func TestResultDiffers(t *testing.T) {
-	testenv.Long(t)
 	t.Parallel()
 	var c processList
 	result, err := newConfig(t).Failover(t.Context(), demo.Hooks{Started: c.started, Step: func(_ context.Context, step string) error {
@@ -138,7 +134,6 @@ func TestResultDiffers(t *testing.T) {
 
 // An aborted demo stops its processes and returns the cause.
 func TestAbort(t *testing.T) {
-	testenv.Long(t)
 	errAborted := errors.New("aborted by the hook")
 	for _, c := range []struct {
 		name   string
@@ -173,7 +168,6 @@ func TestAbort(t *testing.T) {
 
 // A process that exits unexpectedly is reported.
 func TestProcessDies(t *testing.T) {
-	testenv.Long(t)
 	t.Parallel()
 	var c processList
 	_, err := newConfig(t).Failover(t.Context(), demo.Hooks{Started: c.started, Step: func(_ context.Context, step string) error {

@@ -1,4 +1,4 @@
-//go:build unix
+//go:build redis && unix
 
 package demo
 
@@ -7,7 +7,6 @@ import (
 	"strings"
 	"testing"
 
-	"lockstep/internal/testenv"
 	"lockstep/lessons"
 	"lockstep/server/internal/course/livedemo"
 	"lockstep/server/internal/livepage"
@@ -49,7 +48,6 @@ func perform(t *testing.T, l *Lab, target string, verbs ...string) {
 }
 
 func TestRedlockLabScript(t *testing.T) {
-	testenv.Long(t)
 	for want, fencing := range map[string]bool{trace.VerdictGuarded: true, trace.VerdictBroken: false} {
 		t.Run(want, func(t *testing.T) {
 			t.Parallel()
@@ -81,7 +79,6 @@ func TestRedlockLabScript(t *testing.T) {
 }
 
 func TestLabControlsItsOwnProcesses(t *testing.T) {
-	testenv.Long(t)
 	t.Parallel()
 	l := openLab(t, func(library *scenario.Library) (*Lab, error) {
 		return RedlockLab(t.Context(), library, 10*trace.Minute, true, func(*trace.Event) {})
@@ -105,7 +102,6 @@ func TestLabControlsItsOwnProcesses(t *testing.T) {
 }
 
 func TestLinkedFailoverLabKeepsTheLock(t *testing.T) {
-	testenv.Long(t)
 	t.Parallel()
 	l := openLab(t, func(library *scenario.Library) (*Lab, error) {
 		return Config{Library: library, Linked: true, Lease: 10 * trace.Minute}.FailoverLab(t.Context(), false, func(*trace.Event) {})
@@ -121,7 +117,6 @@ func TestLinkedFailoverLabKeepsTheLock(t *testing.T) {
 }
 
 func TestFailoverLabFencesAndRecovers(t *testing.T) {
-	testenv.Long(t)
 	t.Parallel()
 	l := openLab(t, func(library *scenario.Library) (*Lab, error) {
 		return Config{Library: library, Lease: 10 * trace.Minute}.FailoverLab(t.Context(), true, func(*trace.Event) {})
@@ -155,7 +150,6 @@ func TestGuideRecoversFromALostLock(t *testing.T) {
 }
 
 func TestShortTTLAdvancesAutomatically(t *testing.T) {
-	testenv.Long(t)
 	t.Parallel()
 	l := openLab(t, func(library *scenario.Library) (*Lab, error) {
 		return RedlockLab(t.Context(), library, minManualTTL-trace.Second, true, func(*trace.Event) {})

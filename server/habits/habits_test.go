@@ -7,7 +7,6 @@ import (
 	"testing"
 	"testing/fstest"
 
-	"lockstep/internal/testenv"
 	"lockstep/lessons"
 	"lockstep/server/habits"
 	"lockstep/sim/matrix"
@@ -167,7 +166,6 @@ resources: {invoice: {kind: ledger}}
 
 // Errors name the file and line, and suggest a fix.
 func TestBadFiles(t *testing.T) {
-	testenv.Long(t)
 	const names = "cure, habit, id, order, profiles, releases, right, scenario, title"
 	for name, row := range map[string]struct{ old, new, want string }{
 		"invalid YAML":                  {"title: {en: T", "title: {en: T}", ":5: "},

@@ -7,7 +7,6 @@ import (
 	"strings"
 	"testing"
 
-	"lockstep/internal/testenv"
 	"lockstep/lessons"
 	"lockstep/server/lesson"
 	"lockstep/sim/run"
@@ -94,7 +93,6 @@ func TestControlValidityBar(t *testing.T) {
 }
 
 func TestControlErrors(t *testing.T) {
-	testenv.Long(t)
 	slider := func(old, replacement string) string { return strings.Replace(pauseSlider, old, replacement, 1) }
 	for _, tt := range []struct{ control, want string }{
 		{"at: 1s", "needs a slider, a switch or nodes"},

@@ -13,7 +13,6 @@ import (
 	"sync"
 	"testing"
 
-	"lockstep/internal/testenv"
 	"lockstep/lessons"
 	"lockstep/server/lesson"
 	"lockstep/sim/lock"
@@ -59,7 +58,6 @@ var loadCourse = sync.OnceValues(func() (*lesson.Course, error) {
 })
 
 func TestCourseAgreesAcrossLanguages(t *testing.T) {
-	testenv.Long(t)
 	for _, problem := range builtInCourse(t).Disagreements() {
 		t.Error(problem)
 	}
@@ -68,7 +66,6 @@ func TestCourseAgreesAcrossLanguages(t *testing.T) {
 // The content security policy forbids inline styles and scripts. Ids must be unique, and every
 // aria-labelledby must resolve.
 func TestCourseFollowsContentSecurityPolicy(t *testing.T) {
-	testenv.Long(t)
 	c := builtInCourse(t)
 	for _, lang := range phrase.Languages {
 		for _, l := range c.Lessons(lang) {

@@ -1,14 +1,13 @@
+//go:build long
+
 package lint_test
 
 import (
 	"strings"
 	"testing"
-
-	"lockstep/internal/testenv"
 )
 
 func TestControlOfAProgramSceneIsPlayed(t *testing.T) {
-	testenv.Long(t)
 	c := validCourse(t)
 	c["scenarios/unlocked.yaml"] = `
 id: unlocked

@@ -3,7 +3,6 @@ package lint_test
 import (
 	"testing"
 
-	"lockstep/internal/testenv"
 	"lockstep/lessons"
 	"lockstep/server/lint"
 )
@@ -13,7 +12,6 @@ const minLessons = 25
 
 // The built-in course has no problems in any language.
 func TestCourse(t *testing.T) {
-	testenv.Long(t)
 	r, err := lint.Check(lessons.FS)
 	if err != nil {
 		t.Fatal(err)

@@ -4,7 +4,6 @@ import (
 	"io/fs"
 	"testing"
 
-	"lockstep/internal/testenv"
 	"lockstep/lessons"
 	"lockstep/server/lesson"
 	"lockstep/sim/lock"
@@ -35,14 +34,4 @@ func loadLessons(t *testing.T, tree fs.FS) []*lesson.Lesson {
 		t.Fatal(err)
 	}
 	return course.Lessons("en")
-}
-
-func TestDurationOfBuiltInLessons(t *testing.T) {
-	testenv.Long(t)
-	for _, l := range loadLessons(t, lessons.FS) {
-		t.Logf("%s: %d min", l.File, l.Minutes())
-		if l.Minutes() < 5 || l.Minutes() > 10 {
-			t.Errorf("%s: the main path should take 5 to 10 minutes", l.File)
-		}
-	}
 }

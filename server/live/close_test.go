@@ -1,10 +1,11 @@
+//go:build redis
+
 package live
 
 import (
 	"strings"
 	"testing"
 
-	"lockstep/internal/testenv"
 	"lockstep/server/real"
 	"lockstep/server/real/realtest"
 	"lockstep/sim/lock"
@@ -129,7 +130,6 @@ var shutdownCases = []shutdownCase{
 
 // However a session ends, it leaves no keys and no goroutines.
 func TestCloseLeavesNothing(t *testing.T) {
-	testenv.Long(t)
 	for _, c := range shutdownCases {
 		t.Run(c.name, func(t *testing.T) {
 			servers := realtest.Cluster(t, 5, real.Settings{})
@@ -189,7 +189,6 @@ func lockByStranger(t *testing.T, servers []*real.Process) {
 // A paused server buffers the SET and the release. Its replies arrive after the timeout
 // and are still recorded.
 func TestLateReplies(t *testing.T) {
-	testenv.Long(t)
 	servers := realtest.Cluster(t, 3, real.Settings{})
 	o := options(trace.LockRedlock, func(o *lock.Options) { o.NodeTimeout = trace.Second })
 	ts := openSession(t, Config{Redis: addrsOf(servers), Clients: []Client{{"A", o, job(trace.Millisecond)}}})

@@ -1,3 +1,5 @@
+//go:build redis
+
 package live
 
 import (
@@ -5,7 +7,6 @@ import (
 	"sync/atomic"
 	"testing"
 
-	"lockstep/internal/testenv"
 	"lockstep/server/real"
 	"lockstep/server/real/realtest"
 	"lockstep/sim/lock"
@@ -58,7 +59,6 @@ func TestPanicLeavesNothing(t *testing.T) {
 
 // A client never mistakes an invalid sentinel reply for a node ID.
 func TestInvalidSentinelReplies(t *testing.T) {
-	testenv.Long(t)
 	for _, reply := range []string{"+OK\r\n", "+HELLO\r\n", bulk("n99"), bulk("s1"), bulk("stock-7"), "*3\r\n+a\r\n+b\r\n+c\r\n", "*0\r\n", ":1\r\n"} {
 		t.Run(strings.TrimSpace(reply), func(t *testing.T) {
 			p := realtest.Server(t, real.Settings{})

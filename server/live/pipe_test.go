@@ -7,16 +7,12 @@ import (
 	"io"
 	"net"
 	"strings"
-	"sync"
 	"testing"
 	"testing/synctest"
 	"time"
 
 	"lockstep/internal/testenv"
-	"lockstep/server/real"
-	"lockstep/server/real/realtest"
 	"lockstep/server/respio"
-	"lockstep/sim/lock"
 	"lockstep/sim/redis/resp"
 	"lockstep/sim/trace"
 )
@@ -39,59 +35,6 @@ func (e *echo) onReply(wire []byte) {
 func (e *echo) record(trace.Time) *activity { return nil }
 
 func (e *echo) onError(err error, _ bool) { e.reply <- err.Error() }
-
-// Each caller gets its own reply, under concurrency and with large payloads.
-func TestPipe(t *testing.T) {
-	p := realtest.Server(t, real.Settings{})
-	ts := openSession(t, Config{Redis: []string{p.Addr()}, Clients: []Client{{"A", options(trace.LockToken), job(0)}}})
-	conn := ts.node("n1").pipeFor(nil)
-	var all sync.WaitGroup
-	for worker := range 32 {
-		all.Go(func() {
-			e := &echo{reply: make(chan string, 1)}
-			for iteration := range 100 {
-				e.want = fmt.Sprintf("%d/%d\r\n%s", worker, iteration, strings.Repeat("x", iteration*iteration))
-				conn.submit(e, encodeCommand([]string{"ECHO", e.want}))
-				if got := <-e.reply; got != e.want {
-					t.Errorf("ECHO %.40q returned %.40q", e.want, got)
-					return
-				}
-			}
-		})
-	}
-	all.Wait()
-}
-
-// When the server dies, each request in flight fails exactly once, and the next request
-// reconnects.
-func TestPipeBreaks(t *testing.T) {
-	p := realtest.Server(t, real.Settings{})
-	ts := openSession(t, Config{Redis: []string{p.Addr()}, Clients: []Client{{"A", lock.Defaults(trace.LockToken), job(0)}}})
-	conn := ts.node("n1").pipeFor(nil)
-	realtest.Must(t, p.Pause())
-	calls := make([]*echo, 100)
-	for i := range calls {
-		calls[i] = &echo{want: "x", reply: make(chan string, 2)}
-		conn.submit(calls[i], encodeCommand([]string{"ECHO", "x"}))
-	}
-	p.Kill()
-	for _, e := range calls {
-		if got := <-e.reply; got == "x" {
-			t.Error("a killed server replied")
-		}
-	}
-	realtest.Server(t, real.Settings{Port: p.Port()})
-	again := &echo{reply: make(chan string, 2)}
-	conn.submit(again, encodeCommand([]string{"ECHO", "here"}))
-	if got := <-again.reply; got != "here" {
-		t.Errorf("the restarted server returned %q", got)
-	}
-	for _, e := range calls {
-		if len(e.reply) > 0 {
-			t.Errorf("a request failed twice: %q", <-e.reply)
-		}
-	}
-}
 
 // slowConn is a connection whose writes block until the test allows them.
 type slowConn struct {

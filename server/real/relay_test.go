@@ -6,7 +6,6 @@ import (
 	"io"
 	"net"
 	"runtime"
-	"strconv"
 	"testing"
 
 	"lockstep/internal/testenv"
@@ -138,34 +137,4 @@ func TestRelayWithoutTarget(t *testing.T) {
 	relay := realtest.Relay(t, testenv.ClosedAddress(t))
 	wantClosed(t, connect(t, relay.Addr()))
 	wantClosed(t, connect(t, relay.Addr()))
-}
-
-// A held relay makes the replica miss a write that the primary acknowledged.
-func TestRelayLosesReplicatedWrite(t *testing.T) {
-	primary := realtest.Server(t, real.Settings{})
-	relay := realtest.Relay(t, primary.Addr())
-	replica := realtest.Server(t, real.Settings{Config: []string{"replicaof", "127.0.0.1 " + strconv.Itoa(relay.Port())}})
-	p, r := realtest.Dial(t, primary.Addr()), realtest.Dial(t, replica.Addr())
-	r.Await("INFO replication", "master_link_status:up")
-	// The primary streams writes only after the replica has acknowledged the initial sync.
-	p.Await("INFO replication", "state=online")
-
-	relay.Hold()
-	p.Ask("SET late 1")
-	relay.Release()
-	r.Await("GET late", "1")
-
-	relay.Hold()
-	if got := p.Ask("SET lost 1"); got != "OK" {
-		t.Errorf("SET returned %s", got)
-	}
-	primary.Kill()
-	relay.Close()
-	r.Await("INFO replication", "master_link_status:down")
-	if got := r.Ask("GET lost"); got != "(nil)" {
-		t.Errorf("the replica has %s", got)
-	}
-	if got := r.Ask("GET late"); got != `"1"` {
-		t.Errorf("the replica has lost %s", got)
-	}
 }

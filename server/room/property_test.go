@@ -64,9 +64,6 @@ func TestRandomCommandSequences(t *testing.T) {
 			c.checkRestore(t)
 		}
 	})
-	if testing.Short() {
-		return // rapid runs too few cases under -short to reach every situation
-	}
 	for _, situation := range []string{"an answer in the second round", "an answer that was changed", "counts shown", "counts hidden in a second round", "correct answer revealed", "control granted", "an absent controller", "another run", "another scene"} {
 		if coverage[situation] == 0 {
 			t.Errorf("the random sequences never reached: %s", situation)

@@ -11,8 +11,8 @@ import (
 
 // After 200 commands in two seconds, all viewers have the presenter's state, from far fewer
 // frames.
-func TestManyCommands(t *testing.T) {
-	onAllStores(t, func(t *testing.T, s *testServer) {
+func testManyCommands(t *testing.T, on backend) {
+	on.stores(t, func(t *testing.T, s *testServer) {
 		s.rooms.limits.Commands.Burst, s.rooms.limits.Heads.Burst = 400, 400
 		c := s.open()
 		presenter := c.connect(c.owner)
@@ -51,8 +51,8 @@ func TestManyCommands(t *testing.T) {
 
 // The first change after an idle period is sent at once. Later ones are batched, and
 // low-priority ones wait longer.
-func TestChangesAreBatched(t *testing.T) {
-	onAllDeployments(t, func(t *testing.T, s *testServer) {
+func testChangesAreBatched(t *testing.T, on backend) {
+	on.deployments(t, func(t *testing.T, s *testServer) {
 		c := s.open()
 		presenter, viewer := c.connect(c.owner), c.connect(person(1))
 		presenter.mustSend(openPoll)
@@ -104,8 +104,8 @@ func TestChangesAreBatched(t *testing.T) {
 
 // A page can ignore the echo of its own playhead commands, but must follow other pages and
 // scene changes.
-func TestFramesNameTheCommandThatMovedThePlayhead(t *testing.T) {
-	onAllDeployments(t, func(t *testing.T, s *testServer) {
+func testFramesNameTheCommandThatMovedThePlayhead(t *testing.T, on backend) {
+	on.deployments(t, func(t *testing.T, s *testServer) {
 		c := s.open()
 		a, b := c.connect(c.owner), c.connect(c.owner)
 		last := func() receivedFrame {

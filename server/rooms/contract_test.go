@@ -15,29 +15,19 @@ import (
 // restartFunc stops all running servers and starts new ones on the same storage.
 type restartFunc func(Limits) *testServer
 
-// TestStorageContract checks what rooms guarantee on every store.
+// storageContract checks what rooms guarantee on every store.
+var storageContract = map[string]func(*testing.T, restartFunc){
+	"restart": contractRestart, "ended room": contractEndedRoom, "expiry": contractExpiry,
+	"room limits": contractRoomLimits, "connection limits": contractConnectionLimits,
+}
+
 func TestStorageContract(t *testing.T) {
-	for name, test := range map[string]func(*testing.T, restartFunc){
-		"restart": contractRestart, "ended room": contractEndedRoom, "expiry": contractExpiry,
-		"room limits": contractRoomLimits, "connection limits": contractConnectionLimits,
-	} {
+	for name, test := range storageContract {
 		t.Run(name+"/memory", func(t *testing.T) {
 			synctest.Test(t, func(t *testing.T) { test(t, memoryServers(t)) })
 		})
 		t.Run(name+"/sqlite", func(t *testing.T) {
 			synctest.Test(t, func(t *testing.T) { test(t, sqliteServers(t, t.TempDir())) })
-		})
-		t.Run(name+"/redis", func(t *testing.T) {
-			withRedis(t, func(t *testing.T, v *virtualRedis) {
-				s := new(testServer)
-				test(t, func(limits Limits) *testServer {
-					for _, running := range s.balanced {
-						running.stop()
-					}
-					s = v.serveBalanced(t, limits)
-					return s
-				})
-			})
 		})
 	}
 }

@@ -7,8 +7,8 @@ import (
 	"lockstep/server/room"
 )
 
-func TestIdleWarning(t *testing.T) {
-	onAllStores(t, func(t *testing.T, s *testServer) {
+func testIdleWarning(t *testing.T, on backend) {
+	on.stores(t, func(t *testing.T, s *testServer) {
 		s.rooms.limits.Silence = 4 * time.Minute
 		c := s.open()
 		presenter := c.connect(c.owner)

@@ -6,8 +6,8 @@ import (
 	"time"
 )
 
-func TestKeepalivesAreSentOnRequest(t *testing.T) {
-	onAllDeployments(t, func(t *testing.T, s *testServer) {
+func testKeepalivesAreSentOnRequest(t *testing.T, on backend) {
+	on.deployments(t, func(t *testing.T, s *testServer) {
 		c := s.open()
 		for query, want := range map[string]int{"keepalive=1": 10, "": 0} {
 			p := c.connectWithoutReading(person(1), query)

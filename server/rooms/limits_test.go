@@ -25,8 +25,8 @@ func requestFrom(addr string, cookies http.Header) *http.Request {
 
 // Wrong codes are rate-limited by address. Over the limit, a browser finds only rooms that it
 // owns or has joined. Occasional typos do not lock out a school.
-func TestWrongCodes(t *testing.T) {
-	onAllDeployments(t, func(t *testing.T, s *testServer) {
+func testWrongCodes(t *testing.T, on backend) {
+	on.deployments(t, func(t *testing.T, s *testServer) {
 		c := s.open()
 		c.connect(person(1))
 		right, wrong := string(c.room.code), "222222"
@@ -72,8 +72,8 @@ func TestWrongCodes(t *testing.T) {
 }
 
 // A hall of phones that retry a missing room neither locks its address out nor learns a code.
-func TestRejoiningIsNotGuessing(t *testing.T) {
-	onAllDeployments(t, func(t *testing.T, s *testServer) {
+func testRejoiningIsNotGuessing(t *testing.T, on backend) {
+	on.deployments(t, func(t *testing.T, s *testServer) {
 		c := s.open()
 		c.connect(person(1))
 		right := string(c.room.code)
@@ -96,8 +96,8 @@ func TestRejoiningIsNotGuessing(t *testing.T) {
 }
 
 // An address can open ten rooms at once and then one a minute, up to the server's limit.
-func TestRoomCreationLimits(t *testing.T) {
-	onAllStores(t, func(t *testing.T, s *testServer) {
+func testRoomCreationLimits(t *testing.T, on backend) {
+	on.stores(t, func(t *testing.T, s *testServer) {
 		s.rooms.limits.Rooms = 13
 		open := func(addr string, scenes ...room.Scene) error {
 			_, _, err := s.rooms.Open(requestFrom(addr, nil), "en", scenes, nil)
@@ -131,8 +131,8 @@ func TestRoomCreationLimits(t *testing.T) {
 }
 
 // Connections are limited per person and per room, each with its own close code.
-func TestMemberLimits(t *testing.T) {
-	onAllStores(t, func(t *testing.T, s *testServer) {
+func testMemberLimits(t *testing.T, on backend) {
+	on.stores(t, func(t *testing.T, s *testServer) {
 		s.rooms.limits.Members = 12
 		c := s.open()
 		var all []*testClient
@@ -162,8 +162,8 @@ func TestMemberLimits(t *testing.T) {
 }
 
 // A browser that keeps reconnecting is throttled without affecting others at its address.
-func TestReconnectionsAreRateLimited(t *testing.T) {
-	onAllStores(t, func(t *testing.T, s *testServer) {
+func testReconnectionsAreRateLimited(t *testing.T, on backend) {
+	on.stores(t, func(t *testing.T, s *testServer) {
 		c := s.open()
 		joinAndLeave := func(n int) int {
 			p := c.connect(person(n))
@@ -185,14 +185,14 @@ func TestReconnectionsAreRateLimited(t *testing.T) {
 }
 
 // A client that exceeds its rate is read more slowly, without delaying others.
-func TestCommandsAreRateLimited(t *testing.T) {
+func testCommandsAreRateLimited(t *testing.T, on backend) {
 	for _, row := range []struct {
 		command          room.Command
 		burst, perSecond int
 	}{
 		{room.Command{Do: "lost"}, 40, 20}, {room.Command{Do: "head", Head: playhead(1)}, 30, 15}, {room.Command{Do: "again"}, 5, 1},
 	} {
-		onAllStores(t, func(t *testing.T, s *testServer) {
+		on.stores(t, func(t *testing.T, s *testServer) {
 			c := s.open()
 			owner, flood, other := c.connect(c.owner), c.connect(person(1)), c.connect(person(2))
 			owner.mustSend(room.Command{N: 1, Do: "wheel-give", To: 1})
@@ -226,8 +226,8 @@ func TestCommandsAreRateLimited(t *testing.T) {
 
 // The server stops reading from a client that does not read its replies, so its queue does not
 // overflow.
-func TestBackpressureOnAClientThatOnlySends(t *testing.T) {
-	onAllStores(t, func(t *testing.T, s *testServer) {
+func testBackpressureOnAClientThatOnlySends(t *testing.T, on backend) {
+	on.stores(t, func(t *testing.T, s *testServer) {
 		c := s.open()
 		p := c.connectWithoutReading(person(1), "lang=en")
 		go func() {
@@ -248,8 +248,8 @@ func TestBackpressureOnAClientThatOnlySends(t *testing.T) {
 }
 
 // A page that joins while the replica closes reconnects, and then finds out whether the room exists.
-func TestJoinWhileTheReplicaCloses(t *testing.T) {
-	onAllStores(t, func(t *testing.T, s *testServer) {
+func testJoinWhileTheReplicaCloses(t *testing.T, on backend) {
+	on.stores(t, func(t *testing.T, s *testServer) {
 		c := s.open()
 		release := s.pushes.block(linkOf(1))
 		late := c.connect(person(1))
@@ -267,7 +267,7 @@ func TestJoinWhileTheReplicaCloses(t *testing.T) {
 	})
 }
 
-func TestInvalidFramesAndOrigins(t *testing.T) {
+func testInvalidFramesAndOrigins(t *testing.T, on backend) {
 	for name, row := range map[string]struct {
 		kind  int
 		text  string
@@ -282,7 +282,7 @@ func TestInvalidFramesAndOrigins(t *testing.T) {
 		"invalid command number": {websocket.TextMessage, `{"n":"5","do":"lost"}`, 0, 0, "n"},
 	} {
 		t.Run(name, func(t *testing.T) {
-			onAllStores(t, func(t *testing.T, s *testServer) {
+			on.stores(t, func(t *testing.T, s *testServer) {
 				p := s.open().connect(person(1))
 				if err := p.ws.WriteMessage(row.kind, []byte(row.text)); err != nil {
 					t.Fatal(err)
@@ -294,7 +294,7 @@ func TestInvalidFramesAndOrigins(t *testing.T) {
 			})
 		})
 	}
-	onAllStores(t, func(t *testing.T, s *testServer) {
+	on.stores(t, func(t *testing.T, s *testServer) {
 		c := s.open()
 		d := websocket.Dialer{NetDialContext: s.dial}
 		url := "ws://lockstep.test/room/" + string(c.room.code) + "/ws"

@@ -65,8 +65,8 @@ func TestLateCommitDoesNotReviveARejectedRoom(t *testing.T) {
 	})
 }
 
-func TestPresenterJoinsAFullRoom(t *testing.T) {
-	onAllStores(t, func(t *testing.T, s *testServer) {
+func testPresenterJoinsAFullRoom(t *testing.T, on backend) {
+	on.stores(t, func(t *testing.T, s *testServer) {
 		s.rooms.limits.Members = 1
 		c := s.open()
 		c.connect(person(1))

@@ -13,8 +13,8 @@ import (
 )
 
 // The room and the server survive a panic on the room's goroutine.
-func TestPanicInARoom(t *testing.T) {
-	onAllStores(t, func(t *testing.T, s *testServer) {
+func testPanicInARoom(t *testing.T, on backend) {
+	on.stores(t, func(t *testing.T, s *testServer) {
 		c, other := s.open(), s.open()
 		viewer := c.connect(person(1))
 		c.room.Inspect(t.Context(), func(*room.Room, time.Time) { panic("index out of range") })
@@ -33,8 +33,8 @@ func TestPanicInARoom(t *testing.T) {
 
 // A tick that always panics is retried once a second, so it floods neither the CPU nor the
 // log.
-func TestRecurringPanicBacksOff(t *testing.T) {
-	onAllStores(t, func(t *testing.T, s *testServer) {
+func testRecurringPanicBacksOff(t *testing.T, on backend) {
+	on.stores(t, func(t *testing.T, s *testServer) {
 		c := s.open()
 		state := c.room.state
 		advance(time.Second)
@@ -50,8 +50,8 @@ func TestRecurringPanicBacksOff(t *testing.T) {
 }
 
 // A panic during a join closes only the joining connection.
-func TestPanicDuringAJoin(t *testing.T) {
-	onAllStores(t, func(t *testing.T, s *testServer) {
+func testPanicDuringAJoin(t *testing.T, on backend) {
+	on.stores(t, func(t *testing.T, s *testServer) {
 		c := s.open()
 		viewer := c.connect(person(1))
 		c.room.Inspect(t.Context(), func(*room.Room, time.Time) { s.rooms.metrics.resyncs = nil }) // makes sendSnapshot panic
@@ -80,8 +80,8 @@ func (c panickingConn) Read(b []byte) (int, error) {
 }
 
 // A panic in a reader closes only that connection, and its page can reconnect.
-func TestPanicInAConnection(t *testing.T) {
-	onAllStores(t, func(t *testing.T, s *testServer) {
+func testPanicInAConnection(t *testing.T, on backend) {
+	on.stores(t, func(t *testing.T, s *testServer) {
 		c, broken := s.open(), new(atomic.Bool)
 		other := c.connect(person(2))
 		s.wrap = func(conn net.Conn) net.Conn { return panickingConn{conn, broken} }

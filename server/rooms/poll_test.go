@@ -16,8 +16,8 @@ func vote(n, round, choice int) room.Command {
 }
 
 // A person counts once, however many votes their pages send.
-func TestRepeatedVotesCountOnce(t *testing.T) {
-	onAllStores(t, func(t *testing.T, s *testServer) {
+func testRepeatedVotesCountOnce(t *testing.T, on backend) {
+	on.stores(t, func(t *testing.T, s *testServer) {
 		c := s.open()
 		owner, a, b := c.connect(c.owner), c.connect(person(1)), c.connect(person(1))
 		owner.mustSend(openPoll)
@@ -38,7 +38,7 @@ func TestRepeatedVotesCountOnce(t *testing.T) {
 }
 
 // A reload keeps the person's number and votes in every phase of a poll.
-func TestReloadInEveryPhase(t *testing.T) {
+func testReloadInEveryPhase(t *testing.T, on backend) {
 	phases := []struct {
 		name    string
 		command room.Command // the owner's command that starts the phase
@@ -53,7 +53,7 @@ func TestReloadInEveryPhase(t *testing.T) {
 		{"closed", room.Command{Do: "poll-close"}, "round-over", true},
 		{"ended", room.Command{Do: "poll-end"}, "no-poll", false},
 	}
-	onAllDeployments(t, func(t *testing.T, s *testServer) {
+	on.deployments(t, func(t *testing.T, s *testServer) {
 		c := s.open()
 		owner, viewer := c.connect(c.owner), c.connect(person(1))
 		round, answered := 1, map[int]int{}

@@ -55,8 +55,8 @@ func wantPush(seed, base uint64) string {
 
 // A run's events arrive before the update that shows it. They are relative to the run that the
 // members have, even if other runs were skipped.
-func TestPushes(t *testing.T) {
-	onAllStores(t, func(t *testing.T, s *testServer) {
+func testPushes(t *testing.T, on backend) {
+	on.stores(t, func(t *testing.T, s *testServer) {
 		x := newPushFixture(s)
 		zh := x.connectWithoutReading(person(2), "lang=zh")
 		go zh.listen()
@@ -82,8 +82,8 @@ func TestPushes(t *testing.T) {
 }
 
 // If a push fails or times out, the update is sent without it, and without a stale one.
-func TestSlowOrFailedPushIsSkipped(t *testing.T) {
-	onAllStores(t, func(t *testing.T, s *testServer) {
+func testSlowOrFailedPushIsSkipped(t *testing.T, on backend) {
+	on.stores(t, func(t *testing.T, s *testServer) {
 		x := newPushFixture(s)
 		release := s.pushes.block(linkOf(8))
 		x.show(x.owner, 8)
@@ -105,8 +105,8 @@ func TestSlowOrFailedPushIsSkipped(t *testing.T) {
 }
 
 // A run that is replaced while its push is being prepared is skipped.
-func TestSupersededPushIsSkipped(t *testing.T) {
-	onAllStores(t, func(t *testing.T, s *testServer) {
+func testSupersededPushIsSkipped(t *testing.T, on backend) {
+	on.stores(t, func(t *testing.T, s *testServer) {
 		x := newPushFixture(s)
 		other := x.connect(x.testRoom.owner)
 		release := s.pushes.block(linkOf(5))
@@ -120,8 +120,8 @@ func TestSupersededPushIsSkipped(t *testing.T) {
 }
 
 // A member that joins during a run change sees the new run, and gets no events of the old one.
-func TestJoinDuringARunChange(t *testing.T) {
-	onAllStores(t, func(t *testing.T, s *testServer) {
+func testJoinDuringARunChange(t *testing.T, on backend) {
+	on.stores(t, func(t *testing.T, s *testServer) {
 		x := newPushFixture(s)
 		x.connect(person(2)) // makes the room cache a snapshot
 		x.show(x.owner, 5)
@@ -144,8 +144,8 @@ func TestJoinDuringARunChange(t *testing.T) {
 }
 
 // A run's events are encoded once for 300 members who join together.
-func TestConcurrentJoinsShareAPush(t *testing.T) {
-	onAllStores(t, func(t *testing.T, s *testServer) {
+func testConcurrentJoinsShareAPush(t *testing.T, on backend) {
+	on.stores(t, func(t *testing.T, s *testServer) {
 		s.rooms.limits.PushWait = time.Minute // page loads on Redis take time
 		c := s.open()
 		release := s.pushes.block(linkOf(1))

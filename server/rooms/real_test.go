@@ -1,3 +1,5 @@
+//go:build long
+
 package rooms
 
 import (
@@ -16,7 +18,6 @@ import (
 	"github.com/gorilla/websocket"
 	"github.com/prometheus/client_golang/prometheus"
 
-	"lockstep/internal/testenv"
 	"lockstep/lessons"
 	"lockstep/server/room"
 	"lockstep/server/runs"
@@ -149,7 +150,6 @@ func runWithCrash(ms int) *run.Run {
 // end up with the engine's exact events and the presenter's playhead. Their votes must survive
 // a restart, both before and after the room ends.
 func TestClassOverTCP(t *testing.T) {
-	testenv.Long(t)
 	library, err := scenario.Open(lessons.FS)
 	if err != nil {
 		t.Fatal(err)

@@ -21,7 +21,7 @@ import (
 
 // A reconnecting page gets the updates that it missed, or a snapshot if the history lacks them
 // or the run has changed.
-func TestResume(t *testing.T) {
+func testResume(t *testing.T, on backend) {
 	for _, row := range []struct {
 		name      string
 		missed    int
@@ -35,7 +35,7 @@ func TestResume(t *testing.T) {
 		{"too much missed", 200, false, 1, 1},
 	} {
 		t.Run(row.name, func(t *testing.T) {
-			onAllStores(t, func(t *testing.T, s *testServer) {
+			on.stores(t, func(t *testing.T, s *testServer) {
 				c := s.open()
 				presenter, viewer := c.connect(c.owner), c.connect(nil) // an anonymous viewer causes no audience updates
 				advance(time.Second)
@@ -68,8 +68,8 @@ func TestResume(t *testing.T) {
 
 // Heartbeat frames are periodic, and reveal lost updates that a page could not otherwise
 // detect.
-func TestBeatRevealsMissedFrames(t *testing.T) {
-	onAllDeployments(t, func(t *testing.T, s *testServer) {
+func testBeatRevealsMissedFrames(t *testing.T, on backend) {
+	on.deployments(t, func(t *testing.T, s *testServer) {
 		c := s.open()
 		presenter, viewer := c.connect(c.owner), c.connect(person(1))
 		for _, row := range []struct {

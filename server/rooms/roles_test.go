@@ -22,8 +22,8 @@ var privilegedCommands = []room.Command{
 }
 
 // A viewer's privileged commands change nothing. A client with a wrong key is a viewer.
-func TestViewerCannotSendPrivilegedCommands(t *testing.T) {
-	onAllDeployments(t, func(t *testing.T, s *testServer) {
+func testViewerCannotSendPrivilegedCommands(t *testing.T, on backend) {
+	on.deployments(t, func(t *testing.T, s *testServer) {
 		c := s.open()
 		owner := c.connect(c.owner)
 		owner.mustSend(openPoll)
@@ -68,8 +68,8 @@ func TestViewerCannotSendPrivilegedCommands(t *testing.T) {
 
 // Control for the previous test: the owner never gets a permission error for the same
 // commands.
-func TestOwnerCanSendPrivilegedCommands(t *testing.T) {
-	onAllDeployments(t, func(t *testing.T, s *testServer) {
+func testOwnerCanSendPrivilegedCommands(t *testing.T, on backend) {
+	on.deployments(t, func(t *testing.T, s *testServer) {
 		c := s.open()
 		owner := c.connect(c.owner)
 		for n, cmd := range privilegedCommands {
@@ -85,8 +85,8 @@ func TestOwnerCanSendPrivilegedCommands(t *testing.T) {
 
 // Exactly one participant has control. A handover takes effect at once, and excludes the owner
 // until control is taken back or returned.
-func TestControlHandover(t *testing.T) {
-	onAllDeployments(t, func(t *testing.T, s *testServer) {
+func testControlHandover(t *testing.T, on backend) {
+	on.deployments(t, func(t *testing.T, s *testServer) {
 		c := s.open()
 		owner, a, b := c.connect(c.owner), c.connect(person(1)), c.connect(person(2))
 		wantController := func(who *testClient) {
@@ -133,8 +133,8 @@ func TestControlHandover(t *testing.T) {
 }
 
 // The owner's devices share control, and do not count as audience.
-func TestTwoDevicesOfTheOwner(t *testing.T) {
-	onAllDeployments(t, func(t *testing.T, s *testServer) {
+func testTwoDevicesOfTheOwner(t *testing.T, on backend) {
+	on.deployments(t, func(t *testing.T, s *testServer) {
 		c := s.open()
 		desk, screen := c.connect(c.owner), c.connect(c.owner)
 		desk.mustSend(room.Command{N: 1, Do: "head", Head: playhead(1)})
@@ -180,8 +180,8 @@ func TestCookies(t *testing.T) {
 }
 
 // A projector is neither counted nor allowed to vote, even if its browser has a person cookie.
-func TestProjectorIsAnonymous(t *testing.T) {
-	onAllDeployments(t, func(t *testing.T, s *testServer) {
+func testProjectorIsAnonymous(t *testing.T, on backend) {
+	on.deployments(t, func(t *testing.T, s *testServer) {
 		c := s.open()
 		presenter, viewer := c.connect(c.owner), c.connect(person(0))
 		projector := c.connectWithoutReading(person(1), "lang=en&role=screen")
@@ -199,8 +199,8 @@ func TestProjectorIsAnonymous(t *testing.T) {
 }
 
 // Viewers see the presenter leave and return, but not reload.
-func TestPresenterIsAway(t *testing.T) {
-	onAllDeployments(t, func(t *testing.T, s *testServer) {
+func testPresenterIsAway(t *testing.T, on backend) {
+	on.deployments(t, func(t *testing.T, s *testServer) {
 		c := s.open()
 		presenter, viewer := c.connect(c.owner), c.connect(person(0))
 		presenter = presenter.reload(c, c.owner)

@@ -10,23 +10,6 @@ import (
 	"lockstep/server/room"
 )
 
-// onAllStores runs a test on a single server with each store.
-func onAllStores(t *testing.T, test func(t *testing.T, s *testServer)) {
-	onLocalStores(t, test)
-	t.Run("redis", func(t *testing.T) {
-		withRedis(t, func(t *testing.T, v *virtualRedis) { test(t, v.serve(t, DefaultLimits())) })
-	})
-}
-
-// onAllDeployments is like onAllStores, but with Redis three servers take turns accepting
-// connections.
-func onAllDeployments(t *testing.T, test func(t *testing.T, s *testServer)) {
-	onLocalStores(t, test)
-	t.Run("redis", func(t *testing.T) {
-		withRedis(t, func(t *testing.T, v *virtualRedis) { test(t, v.serveBalanced(t, DefaultLimits())) })
-	})
-}
-
 func onLocalStores(t *testing.T, test func(t *testing.T, s *testServer)) {
 	t.Run("memory", func(t *testing.T) {
 		synctest.Test(t, func(t *testing.T) { test(t, serveWith(t, DefaultLimits(), New)) })
@@ -48,8 +31,8 @@ var openPoll = room.Command{N: 900, Do: "poll-open", Ask: "Who holds it?", Optio
 
 // A late joiner immediately gets the current run, playhead and poll, with the run's events
 // first.
-func TestLateJoiner(t *testing.T) {
-	onAllDeployments(t, func(t *testing.T, s *testServer) {
+func testLateJoiner(t *testing.T, on backend) {
+	on.deployments(t, func(t *testing.T, s *testServer) {
 		c := s.open()
 		presenter := c.connect(c.owner)
 		presenter.mustSend(room.Command{N: 1, Do: "run", Fragment: fragment(7), Head: &room.Head{At: 1_000_000, Playing: true, Speed: 50}})

@@ -6,15 +6,13 @@ import (
 	"testing/synctest"
 	"time"
 
-	"lockstep/internal/testenv"
 	"lockstep/server/room"
 )
 
 // One of 300 viewers never reads. The others still get every frame without delay or overflow.
 // It is dropped, and catches up when it reconnects.
-func TestOneOf300NeverReads(t *testing.T) {
-	testenv.Long(t)
-	onAllStores(t, func(t *testing.T, s *testServer) {
+func testOneOf300NeverReads(t *testing.T, on backend) {
+	on.stores(t, func(t *testing.T, s *testServer) {
 		c := s.open()
 		presenter, stuck := c.connect(c.owner), c.connectWithoutReading(person(0), "lang=en")
 		synctest.Wait()
@@ -54,8 +52,8 @@ func TestOneOf300NeverReads(t *testing.T) {
 }
 
 // A client that disconnects during a write does not count as too slow.
-func TestDisconnectIsNotCountedAsADrop(t *testing.T) {
-	onAllStores(t, func(t *testing.T, s *testServer) {
+func testDisconnectIsNotCountedAsADrop(t *testing.T, on backend) {
+	on.stores(t, func(t *testing.T, s *testServer) {
 		c := s.open()
 		p := c.connectWithoutReading(person(1), "lang=en")
 		synctest.Wait() // until a write blocks
@@ -68,8 +66,8 @@ func TestDisconnectIsNotCountedAsADrop(t *testing.T) {
 }
 
 // A slow reader gets the current state instead of the whole backlog.
-func TestASlowReaderSkips(t *testing.T) {
-	onAllStores(t, func(t *testing.T, s *testServer) {
+func testASlowReaderSkips(t *testing.T, on backend) {
+	on.stores(t, func(t *testing.T, s *testServer) {
 		s.rooms.limits.Heads.Burst, s.rooms.limits.Commands.Burst = 400, 400
 		c := s.open()
 		presenter, slow := c.connect(c.owner), c.connectWithoutReading(person(0), "lang=en")

@@ -8,7 +8,6 @@ import (
 
 	"pgregory.net/rapid"
 
-	"lockstep/internal/testenv"
 	"lockstep/lessons"
 	"lockstep/sim/run"
 	"lockstep/sim/scenario"
@@ -41,7 +40,6 @@ func commonPrefix(t rapid.TB, a, b Trace, limit int) int {
 // On real runs, CommonPrefix agrees with the reference, and an action never changes earlier
 // events.
 func TestCommonPrefixEndsAtTheFirstDifference(t *testing.T) {
-	testenv.Long(t)
 	library, err := scenario.Open(lessons.FS)
 	if err != nil {
 		t.Fatal(err)

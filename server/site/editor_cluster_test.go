@@ -1,3 +1,5 @@
+//go:build long
+
 package site
 
 import (
@@ -6,12 +8,10 @@ import (
 	"strings"
 	"testing"
 
-	"lockstep/internal/testenv"
 	"lockstep/sim/run"
 )
 
 func TestEditorRunsAClusterClient(t *testing.T) {
-	testenv.Long(t)
 	s := newCheckingSite(t)
 	source := strings.Replace(lockModule, "new Redis()", `new Redis.Cluster([{ host: "redis", port: 7000 }])`, 1)
 	post := func(world, source, link string) (programReply, bool) {

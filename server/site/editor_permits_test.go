@@ -1,3 +1,5 @@
+//go:build long
+
 package site
 
 import (
@@ -5,7 +7,6 @@ import (
 	"strings"
 	"testing"
 
-	"lockstep/internal/testenv"
 	"lockstep/server/internal/checking/lockcheck"
 	"lockstep/server/internal/course/grading"
 	"lockstep/sim/run"
@@ -22,7 +23,6 @@ export async function release(redis, key, token) {
 }`
 
 func TestEditorChecksASemaphore(t *testing.T) {
-	testenv.Long(t)
 	s := newCheckingSite(t)
 	world := s.config.Library.Link(&run.Run{Scenario: semaphoreWorld})
 	clean := submit(t, s, "/en/check", programRequest{Source: new(pastedSemaphore), Link: world}, http.StatusOK)

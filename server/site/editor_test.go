@@ -7,7 +7,6 @@ import (
 	"strings"
 	"testing"
 
-	"lockstep/internal/testenv"
 	"lockstep/lessons"
 	"lockstep/server/internal/program"
 	"lockstep/sim/run"
@@ -29,33 +28,6 @@ func postProgram(t *testing.T, s *testSite, source, link string) (reply programR
 		t.Fatalf("%v: %s", err, w.Body)
 	}
 	return reply
-}
-
-func TestEditorExplainsErrors(t *testing.T) {
-	testenv.Long(t)
-	s := newProgramSite(t)
-	for _, c := range []struct {
-		source, link, want string
-		line               int
-	}{
-		{"\nlet = = 1", "", "Syntax", 2},
-		{"import fs from 'node:fs';\nfs.readFileSync('a')", "", "node:fs", 2},
-		{"interface A {}\n\nmissing<A>()", "", "ReferenceError: missing", 3},
-		{"\n\nmissing()", "", "client A ReferenceError: missing", 3},
-		{"new MessageChannel()", "", "only part of Node.js", 1},
-		{"await new Promise(() => {})", "", "never finished", 0},
-		{"console.log(1)", "", "No client did the work", 0},
-		{"\nfor (;;) Math.abs(1);", "", "Time limit", 2},
-		{" \n", "", "no code", 0},
-		{strings.Repeat(";", run.MaxProgram+1), "", "32 KiB", 0},
-		{strings.Repeat(";", maxProgramRequest), "", "32 KiB", 0},
-		{";", "nonsense", "rejected", 0},
-	} {
-		p := postProgram(t, s, c.source, c.link).Problem
-		if p == nil || !strings.Contains(p.Title+" "+p.Message+p.Advice, c.want) || c.line > 0 && p.Line != c.line {
-			t.Errorf("%.40q: got %+v, want %q at line %d", c.source, p, c.want, c.line)
-		}
-	}
 }
 
 func TestEditorKeepsFaultsWhenTheCodeChanges(t *testing.T) {

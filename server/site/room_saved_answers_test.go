@@ -1,10 +1,11 @@
+//go:build long
+
 package site
 
 import (
 	"strings"
 	"testing"
 
-	"lockstep/internal/testenv"
 	"lockstep/lessons"
 	"lockstep/server/internal/classroom/gradebook"
 	"lockstep/server/lesson"
@@ -16,7 +17,6 @@ import (
 // In every built-in lesson, the lesson page marks a saved vote as correct if and only if the
 // room did.
 func TestVotesAreSavedAsLessonAnswers(t *testing.T) {
-	testenv.Long(t)
 	catalogs, err := lessons.Catalogs(lessons.FS)
 	if err != nil {
 		t.Fatal(err)

@@ -1,3 +1,5 @@
+//go:build redis
+
 package site
 
 import (
@@ -8,13 +10,11 @@ import (
 	"strings"
 	"testing"
 
-	"lockstep/internal/testenv"
 	"lockstep/server/internal/redisconn/redistest"
 	"lockstep/server/rooms"
 )
 
 func TestRoomPagesOnRedis(t *testing.T) {
-	testenv.Long(t)
 	redis := redistest.Start(t, "appendonly", "yes", "appendfsync", "always")
 	serve := func() roomSite {
 		shared, err := rooms.New(rooms.Config{Redis: redis.Client(t), Pushes: noPushes{}, Limits: rooms.DefaultLimits(), Log: slog.New(slog.DiscardHandler)})

@@ -8,13 +8,9 @@ import (
 	"strings"
 	"testing"
 
-	"lockstep/internal/testenv"
-	"lockstep/lessons"
 	"lockstep/server/cells"
 	"lockstep/sim/run"
-	"lockstep/sim/scenario"
 	"lockstep/sim/trace"
-	"lockstep/sim/world"
 	"lockstep/web/phrase"
 )
 
@@ -83,26 +79,6 @@ func TestKeyMoment(t *testing.T) {
 	} {
 		if got := keyMoment(row.events); got != row.want {
 			t.Errorf("%s: the figure opens at %v, want %v", name, got, row.want)
-		}
-	}
-}
-
-// No built-in scenario opens at time 0, where there is nothing to see.
-func TestScenariosOpenAfterTimeZero(t *testing.T) {
-	testenv.Long(t)
-	library, err := scenario.Open(lessons.FS)
-	if err != nil {
-		t.Fatal(err)
-	}
-	engine := world.NewEngine()
-	defer engine.Close()
-	for _, name := range library.Names() {
-		events, err := library.Play(engine, &run.Run{Scenario: name}, 0)
-		if err != nil {
-			t.Fatal(err)
-		}
-		if at := keyMoment(events); at == 0 {
-			t.Errorf("%s opens at its beginning", name)
 		}
 	}
 }

@@ -8,14 +8,12 @@ import (
 	"testing"
 	"time"
 
-	"lockstep/internal/testenv"
 	"lockstep/server/internal/progress"
 )
 
 // A file size limit stands in for the full disk. It applies to the whole process, so the
 // test runs in a child.
 func TestRestartOnAFullDisk(t *testing.T) {
-	testenv.Long(t)
 	if os.Getenv("STORE_TEST_CHILD") == "" {
 		child := exec.Command(os.Args[0], "-test.run=^"+t.Name()+"$")
 		child.Env = append(os.Environ(), "STORE_TEST_CHILD=1")

@@ -12,7 +12,6 @@ import (
 	"testing"
 	"time"
 
-	"lockstep/internal/testenv"
 	"lockstep/server/internal/progress"
 	"lockstep/server/internal/progress/storetest"
 )
@@ -22,7 +21,6 @@ func TestProgressContract(t *testing.T) {
 }
 
 func TestProgressAfterMigration(t *testing.T) {
-	testenv.Long(t)
 	for _, schema := range []int{2, 3} {
 		t.Run(fmt.Sprint("schema ", schema), func(t *testing.T) {
 			storetest.Run(t, func(t *testing.T) progress.Store {

@@ -7,13 +7,11 @@ import (
 	"testing"
 	"time"
 
-	"lockstep/internal/testenv"
 	"lockstep/server/internal/classroom/roster"
 	"lockstep/server/internal/classroom/roster/rostertest"
 )
 
 func TestRosterContract(t *testing.T) {
-	testenv.Long(t)
 	for name, released := range map[string]string{"memory": "", "27c134d": "data", "64b5267": "64b5267/data"} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()

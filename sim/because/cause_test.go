@@ -5,7 +5,6 @@ import (
 	"strings"
 	"testing"
 
-	"lockstep/internal/testenv"
 	"lockstep/lessons"
 	"lockstep/sim/because"
 	"lockstep/sim/matrix"
@@ -245,7 +244,6 @@ func TestCausesAtSeveralNodes(t *testing.T) {
 // A matrix cell has causes if and only if its outcome is not ok, and every cause precedes its
 // effect.
 func TestCausesPrecedeTheirEffect(t *testing.T) {
-	testenv.Long(t)
 	f := newFixture(t)
 	found := 0
 	for _, s := range f.matrix.Scenarios {

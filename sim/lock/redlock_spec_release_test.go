@@ -4,7 +4,6 @@ import (
 	"slices"
 	"testing"
 
-	"lockstep/internal/testenv"
 	"lockstep/sim/choice"
 	"lockstep/sim/lock"
 	"lockstep/sim/run"
@@ -216,7 +215,6 @@ func TestFailedHolderBlocksForOneTTL(t *testing.T) {
 // Under any message timing, while a client believes it holds the lock, a majority of the
 // nodes has its key and no other client believes the same.
 func TestKeysOutliveValidity(t *testing.T) {
-	testenv.Long(t)
 	held := 0
 	for seed := range choice.Seeded(200) {
 		o := redlockDefaults(5)

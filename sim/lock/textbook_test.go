@@ -7,7 +7,6 @@ import (
 	"slices"
 	"testing"
 
-	"lockstep/internal/testenv"
 	"lockstep/sim/lock"
 	"lockstep/sim/trace"
 )
@@ -84,7 +83,6 @@ func optionVariants(base lock.Options) []lock.Options {
 }
 
 func TestTextbookMatchesConfigurable(t *testing.T) {
-	testenv.Long(t)
 	reasons := map[string]bool{}
 	for _, kind := range []string{trace.LockRedlock, trace.LockToken, trace.LockSetPX, trace.LockWatchdog, trace.LockSetNXExpire} {
 		base := lock.Defaults(kind)

@@ -9,8 +9,6 @@ import (
 	"testing"
 	"testing/fstest"
 
-	"lockstep/internal/testenv"
-	"lockstep/lessons"
 	"lockstep/sim/matrix"
 	"lockstep/sim/run"
 	"lockstep/sim/scenario"
@@ -75,40 +73,6 @@ func isDataDamage(e *trace.Event) bool {
 
 func isExclusionFailure(e *trace.Event) bool {
 	return e.Rule == trace.RuleMutualExclusion || e.Rule == trace.RuleForeignRelease
-}
-
-// A link to a cell opens the cell's run, in any library that has the matrix.
-func TestLinksOpenTheRun(t *testing.T) {
-	testenv.Long(t)
-	library, err := scenario.Open(lessons.FS)
-	if err != nil {
-		t.Fatal(err)
-	}
-	if _, err := matrix.Load(lessons.FS, library); err != nil {
-		t.Fatal(err)
-	}
-	e := world.NewEngine()
-	defer e.Close()
-	for _, c := range allCells(t) {
-		if c.Lacks != "" {
-			continue
-		}
-		r, err := run.Parse(c.Run.Link())
-		if err != nil {
-			t.Fatal(err)
-		}
-		events, err := library.Play(e, r, 0)
-		if err != nil {
-			t.Fatal(err)
-		}
-		end := events[len(events)-1]
-		if end.Hash != c.Hash || end.Verdict != c.Outcome {
-			t.Errorf("%s: its link opens a run that ends %s with %s, not %s with %s", c.Run.Scenario, end.Verdict, end.Hash, c.Outcome, c.Hash)
-		}
-		if end.Why != trace.EndNothingLeft {
-			t.Errorf("%s: the run was cut off by %s, so its outcome is unknown", c.Run.Scenario, end.Why)
-		}
-	}
 }
 
 // These outcomes follow from the algorithms, independently of the simulator. Each row covers

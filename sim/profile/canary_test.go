@@ -1,10 +1,11 @@
+//go:build long
+
 package profile_test
 
 import (
 	"strings"
 	"testing"
 
-	"lockstep/internal/testenv"
 	"lockstep/sim/run"
 	"lockstep/sim/world"
 )
@@ -12,7 +13,6 @@ import (
 // The comparison must be able to fail: changing one option of a profile has to produce a
 // difference.
 func TestComparisonDetectsWrongOption(t *testing.T) {
-	testenv.Long(t)
 	leftover := func(s *fixture) { s.overrideOnce(lost, three, "set<", "del>"); s.tries = 3 }
 	contended := func(s *fixture) { s.lockedByOther(three...); s.tries = 3 }
 	late := func(s *fixture) { s.lockedByOther(three...); s.deadline = 4*ms + us }

@@ -1,10 +1,11 @@
+//go:build long
+
 package profile_test
 
 import (
 	"strings"
 	"testing"
 
-	"lockstep/internal/testenv"
 	"lockstep/sim/choice"
 	"lockstep/sim/trace"
 	"lockstep/sim/world"
@@ -25,7 +26,6 @@ var nodeConditions = []func(s *fixture, n trace.NodeID){
 
 // The nodes are interchangeable, so combinations suffice instead of permutations.
 func TestAllNodeConditionCombinations(t *testing.T) {
-	testenv.Long(t)
 	e := world.NewEngine()
 	defer e.Close()
 	var counts outcomeCounts

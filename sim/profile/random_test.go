@@ -1,3 +1,5 @@
+//go:build long
+
 package profile_test
 
 import (
@@ -8,7 +10,6 @@ import (
 
 	"pgregory.net/rapid"
 
-	"lockstep/internal/testenv"
 	"lockstep/sim/choice"
 	"lockstep/sim/run"
 	"lockstep/sim/trace"
@@ -16,7 +17,6 @@ import (
 )
 
 func TestRandomFixtures(t *testing.T) {
-	testenv.Long(t)
 	e := world.NewEngine()
 	defer e.Close()
 	var counts outcomeCounts

@@ -14,7 +14,7 @@ import (
 )
 
 // setChecks sets how many cases rapid generates in this test. It reports whether all of them
-// will run, since -rapid.checks and -short take precedence.
+// will run, since -rapid.checks takes precedence.
 func setChecks(t *testing.T, count string) bool {
 	f := flag.Lookup("rapid.checks")
 	if f.Value.String() != f.DefValue {
@@ -22,7 +22,7 @@ func setChecks(t *testing.T, count string) bool {
 	}
 	f.Value.Set(count)
 	t.Cleanup(func() { f.Value.Set(f.DefValue) })
-	return !testing.Short()
+	return true
 }
 
 // rapidSeed returns the value of -rapid.seed, first setting a random one if there is none.

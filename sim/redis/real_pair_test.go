@@ -1,3 +1,5 @@
+//go:build redis
+
 package redis_test
 
 import (
@@ -10,7 +12,6 @@ import (
 
 	"pgregory.net/rapid"
 
-	"lockstep/internal/testenv"
 	"lockstep/server/real/realtest"
 	"lockstep/sim/redis"
 	"lockstep/sim/redis/resp"
@@ -72,7 +73,6 @@ func infoValue(info []byte, name string) string {
 // TestAgainstRealReplica sends the same writes to a real and a simulated primary, and
 // compares their replicas' replies to arbitrary commands.
 func TestAgainstRealReplica(t *testing.T) {
-	testenv.Long(t)
 	setChecks(t, "400")
 	real := startPair(t)
 	primary, replica := newNode(t, "n1"), newNode(t, "n2")

@@ -6,7 +6,6 @@ import (
 	"strings"
 	"testing"
 
-	"lockstep/internal/testenv"
 	"lockstep/lessons"
 	"lockstep/sim/run"
 	"lockstep/sim/trace"
@@ -36,7 +35,6 @@ func libraryOf(t testing.TB, s *Scenario) *Library {
 // it must run to completion, meet the expectation, and have the holders that its lesson
 // describes.
 func TestLessonScenarios(t *testing.T) {
-	testenv.Long(t)
 	l, err := Open(lessons.FS)
 	if err != nil {
 		t.Fatal(err)

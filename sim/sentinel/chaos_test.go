@@ -172,9 +172,6 @@ func TestChaos(t *testing.T) {
 			}
 		}
 	})
-	if testing.Short() {
-		return // rapid then makes too few checks to reach the rare outcomes
-	}
 	for _, want := range []string{
 		"sdown", "-sdown", "odown", "-odown", "stood", "voted", "elected", "selected", "promoted", "reconfigured", "switched",
 		"aborted " + WhyNotElected, "aborted " + WhyOvertaken, "aborted " + WhyNoGoodReplica, "aborted " + WhyNotPromoted,

@@ -1,3 +1,5 @@
+//go:build long
+
 package sweep_test
 
 import (
@@ -8,7 +10,6 @@ import (
 	"strings"
 	"testing"
 
-	"lockstep/internal/testenv"
 	"lockstep/sim/run"
 	"lockstep/sim/sweep"
 	"lockstep/sim/trace"
@@ -29,7 +30,6 @@ const (
 // A replica that is undisturbed for two resync intervals must match its primary, whatever was
 // lost earlier.
 func TestReplicasCatchUp(t *testing.T) {
-	testenv.Long(t)
 	t.Parallel()
 	e := world.NewEngine()
 	defer e.Close()

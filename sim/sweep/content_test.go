@@ -1,3 +1,5 @@
+//go:build long
+
 package sweep_test
 
 import (
@@ -8,7 +10,6 @@ import (
 	"strings"
 	"testing"
 
-	"lockstep/internal/testenv"
 	"lockstep/sim/run"
 	"lockstep/sim/sweep"
 	"lockstep/sim/trace"
@@ -18,7 +19,6 @@ import (
 // The state folded from a trace must match the nodes' real contents, which the test dumps at
 // the end of each run.
 func TestFoldedStateMatchesNodes(t *testing.T) {
-	testenv.Long(t)
 	t.Parallel()
 	e := world.NewEngine()
 	defer e.Close()

@@ -1,3 +1,5 @@
+//go:build long
+
 package sweep_test
 
 import (
@@ -8,7 +10,6 @@ import (
 	"strings"
 	"testing"
 
-	"lockstep/internal/testenv"
 	"lockstep/sim/sweep"
 	"lockstep/sim/trace"
 	"lockstep/sim/world"
@@ -17,7 +18,6 @@ import (
 // A connected replica that has acknowledged its primary's last change must have the same keys.
 // The test dumps both at the end of each run.
 func TestReplicasConverge(t *testing.T) {
-	testenv.Long(t)
 	t.Parallel()
 	e := world.NewEngine()
 	defer e.Close()

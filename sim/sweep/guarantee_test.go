@@ -10,13 +10,11 @@ import (
 
 // If all clients use the same lock kind with standard options, no fault may cause a violation
 // that is marked as a broken guarantee.
-func TestGuaranteesHold(t *testing.T) {
-	n := 4000
-	if testing.Short() {
-		n = 2000
-	}
+func TestGuaranteesHold(t *testing.T) { testGuaranteesHold(t, 0, quickSeeds) }
+
+func testGuaranteesHold(t *testing.T, first, n int) {
 	standard, violations := 0, 0
-	sweepAll(t, n, sweep.Random, func(w *sweep.World, events []trace.Event) {
+	sweepAll(t, first, n, sweep.Random, func(w *sweep.World, events []trace.Event) {
 		for i := range w.Config.Clients {
 			if o := &w.Config.Clients[i].Lock; !isStandard(o) || o.Kind != w.Config.Clients[0].Lock.Kind {
 				return

@@ -1,3 +1,5 @@
+//go:build long
+
 package sweep_test
 
 import (
@@ -6,7 +8,6 @@ import (
 	"slices"
 	"testing"
 
-	"lockstep/internal/testenv"
 	"lockstep/sim/sweep"
 	"lockstep/sim/trace"
 	"lockstep/sim/world"
@@ -31,7 +32,6 @@ func playPair(t *testing.T, e *world.Engine, seed uint64) *runPair {
 // A fault must change only its consequences. Events before it are identical, and a message
 // sent in both runs has the same random latency and loss.
 func TestOnlyConsequencesChange(t *testing.T) {
-	testenv.Long(t)
 	t.Parallel()
 	e := world.NewEngine()
 	defer e.Close()

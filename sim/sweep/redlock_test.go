@@ -7,11 +7,13 @@ import (
 	"sync"
 	"testing"
 
-	"lockstep/internal/testenv"
 	"lockstep/sim/sweep"
 	"lockstep/sim/trace"
 	"lockstep/sim/world"
 )
+
+// quickSeeds is the number of seeds that the quick suite sweeps.
+const quickSeeds = 2000
 
 // guaranteedRules are the rules that hold under Redlock's assumptions. Orphaned keys are
 // allowed, because they only cost time.
@@ -23,12 +25,10 @@ var guaranteedRules = []string{
 
 // Under its assumptions, a correct Redlock never violates mutual exclusion or any rule that
 // follows from it.
-func TestRedlockWithinAssumptions(t *testing.T) {
-	n := 100_000
-	if testing.Short() {
-		n = 2000
-	}
-	counts := sweepAll(t, n, sweep.Within, func(w *sweep.World, events []trace.Event) {
+func TestRedlockWithinAssumptions(t *testing.T) { testRedlockWithinAssumptions(t, 0, quickSeeds) }
+
+func testRedlockWithinAssumptions(t *testing.T, first, n int) {
+	counts := sweepAll(t, first, n, sweep.Within, func(w *sweep.World, events []trace.Event) {
 		for i := range events {
 			if e := &events[i]; e.Kind == trace.Violation && slices.Contains(guaranteedRules, e.Rule) {
 				t.Errorf("seed %d broke %s at %d: %s, %s; promised: %v", w.Seed, e.Rule, e.T, e.Who, e.Detail, e.Promised)
@@ -50,9 +50,9 @@ func TestRedlockWithinAssumptions(t *testing.T) {
 	}
 }
 
-// sweepAll runs the first n seeds in parallel and counts their situations. It calls inspect
+// sweepAll runs n seeds, from first, in parallel and counts their situations. It calls inspect
 // for each run, one call at a time.
-func sweepAll(t *testing.T, n int, newWorld func(uint64) *sweep.World, inspect func(*sweep.World, []trace.Event)) *sweep.Counts {
+func sweepAll(t *testing.T, first, n int, newWorld func(uint64) *sweep.World, inspect func(*sweep.World, []trace.Event)) *sweep.Counts {
 	defer debug.SetGCPercent(debug.SetGCPercent(800)) // traces are short-lived and few are live at once
 	var all sweep.Counts
 	var mu sync.Mutex
@@ -63,7 +63,7 @@ func sweepAll(t *testing.T, n int, newWorld func(uint64) *sweep.World, inspect f
 			e := world.NewEngine()
 			defer e.Close()
 			var counts sweep.Counts
-			for seed := worker; seed < n; seed += workers {
+			for seed := first + worker; seed < first+n; seed += workers {
 				w := newWorld(uint64(seed))
 				events, err := w.Play(e)
 				if err != nil {
@@ -82,54 +82,4 @@ func sweepAll(t *testing.T, n int, newWorld func(uint64) *sweep.World, inspect f
 	}
 	wg.Wait()
 	return &all
-}
-
-// Each breach must violate mutual exclusion in some run. The violation counts as a broken
-// guarantee only if the breach is an implementation bug.
-func TestRedlockOutsideAssumptions(t *testing.T) {
-	testenv.Long(t)
-	const n = 200
-	rules := make(map[string]int)
-	for i := range sweep.Breaches {
-		b := &sweep.Breaches[i]
-		t.Run(b.Name, func(t *testing.T) {
-			violated, promised := 0, 0
-			sweepAll(t, n, func(seed uint64) *sweep.World { return sweep.Outside(seed, b) }, func(w *sweep.World, events []trace.Event) {
-				first := true
-				for i := range events {
-					e := &events[i]
-					if e.Kind != trace.Violation {
-						continue
-					}
-					rules[e.Rule]++
-					if e.Rule != trace.RuleMutualExclusion {
-						continue
-					}
-					if e.Promised && !b.Habit {
-						t.Errorf("seed %d: %s at %d was promised: %s, %s", w.Seed, e.Rule, e.T, e.Who, e.Detail)
-					}
-					if first {
-						first = false
-						violated++
-						if e.Promised {
-							promised++
-						}
-					}
-				}
-			})
-			t.Logf("mutual exclusion failed in %d of %d runs, %d of them despite the guarantee", violated, n, promised)
-			if violated == 0 {
-				t.Error("mutual exclusion held in every run, so this breach has no effect")
-			}
-			if b.Habit && promised == 0 {
-				t.Error("no violation is marked as a broken guarantee")
-			}
-		})
-	}
-	for _, rule := range guaranteedRules[:8] { // no breach affects fencing order or causes a deadlock
-		t.Logf("%s broke %d times", rule, rules[rule])
-		if rules[rule] == 0 {
-			t.Errorf("no breach violates %s, so TestRedlockWithinAssumptions proves nothing about it", rule)
-		}
-	}
 }

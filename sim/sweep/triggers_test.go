@@ -1,3 +1,5 @@
+//go:build long
+
 package sweep_test
 
 import (
@@ -5,7 +7,6 @@ import (
 	"slices"
 	"testing"
 
-	"lockstep/internal/testenv"
 	"lockstep/sim/run"
 	"lockstep/sim/sweep"
 	"lockstep/sim/trace"
@@ -15,7 +16,6 @@ import (
 // For every kind of trigger, a crash or pause of the event's machine takes effect before that
 // machine's next step, and the machine does nothing until it resumes.
 func TestTriggersComeFirst(t *testing.T) {
-	testenv.Long(t)
 	t.Parallel()
 	e := world.NewEngine()
 	defer e.Close()

@@ -9,7 +9,6 @@ import (
 	"strings"
 	"testing"
 
-	"lockstep/internal/testenv"
 	"lockstep/lessons"
 	"lockstep/server/lesson"
 	"lockstep/sim/lock"
@@ -108,7 +107,6 @@ func questionsOf(l *lesson.Lesson) (list []*Question) {
 }
 
 func TestReleasedProgressSurvives(t *testing.T) {
-	testenv.Long(t)
 	engine := world.NewEngine()
 	defer engine.Close()
 	course := make(map[string]*lesson.Lesson)

@@ -57,8 +57,16 @@ func TestExperimentsDependOnTheRun(t *testing.T) {
 }
 
 func TestEveryOfferedExperimentTakesEffect(t *testing.T) {
+	testEveryOfferedExperimentTakesEffect(t, testenv.Chosen)
+}
+
+func testEveryOfferedExperimentTakesEffect(t *testing.T, part testenv.Part) {
+	table := testenv.NewTable(t, part, "redlock", "failover", "paused-writer", "consensus", "stampede")
 	r := newHarness(t, "sandbox", "")
-	for _, name := range testenv.Sample(r.library.Names()) {
+	for _, name := range r.library.Names() {
+		if !table.Has(name) {
+			continue
+		}
 		base := *r.currentRun()
 		base.Scenario = name
 		for _, x := range experiment.For(r.v.Phrases(), pointers(r.trace(base.Link()))) {

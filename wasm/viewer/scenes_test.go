@@ -16,11 +16,16 @@ import (
 // In every scenario, each step shows the same narration, clock and highlighted lines however it
 // is reached, and playback shows every step.
 func TestStepLooksTheSameHoweverReached(t *testing.T) {
+	testStepLooksTheSameHoweverReached(t, testenv.Chosen)
+}
+
+func testStepLooksTheSameHoweverReached(t *testing.T, part testenv.Part) {
+	table := testenv.NewTable(t, part, "redlock", "failover", "paused-writer", "consensus", "stampede")
 	library := coursetest.Library(t)
 	engine := world.NewEngine()
 	defer engine.Close()
-	for _, name := range testenv.Sample(library.Names()) {
-		t.Run(name, func(t *testing.T) {
+	for _, name := range library.Names() {
+		table.Run(name, func(t *testing.T) {
 			events, err := library.Play(engine, &run.Run{Scenario: name}, 0)
 			if err != nil {
 				t.Fatal(err)

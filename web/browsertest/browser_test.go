@@ -7,10 +7,8 @@ import (
 	"fmt"
 	"os"
 	"os/exec"
-	"reflect"
 	goruntime "runtime"
 	"strconv"
-	"strings"
 	"sync"
 	"sync/atomic"
 	"testing"
@@ -99,22 +97,6 @@ var browser struct {
 	err   error
 }
 
-// smokeTests are the tests that run with -short. They cover a lesson, the playground, the editor
-// and a room.
-var smokeTests = []func(*testing.T){
-	TestFirstFrameMatchesServerRendering, TestBackAndForward, TestEditorShowsNotes, TestRoomControlHandover,
-}
-
-// runPattern returns the value of -run that selects exactly the given tests.
-func runPattern(tests []func(*testing.T)) string {
-	var names []string
-	for _, test := range tests {
-		name := goruntime.FuncForPC(reflect.ValueOf(test).Pointer()).Name()
-		names = append(names, name[strings.LastIndex(name, ".")+1:])
-	}
-	return "^(" + strings.Join(names, "|") + ")$"
-}
-
 // TestMain runs more tests in parallel than there are CPUs, because they spend much of
 // their time waiting for a frame. It stops the shared browser and servers at the end.
 func TestMain(m *testing.M) {
@@ -123,9 +105,6 @@ func TestMain(m *testing.M) {
 	flag.Visit(func(f *flag.Flag) { isSet[f.Name] = true })
 	if !isSet["test.parallel"] {
 		flag.Set("test.parallel", strconv.Itoa(2*goruntime.GOMAXPROCS(0)))
-	}
-	if testing.Short() && !isSet["test.run"] {
-		flag.Set("test.run", runPattern(smokeTests))
 	}
 	code := m.Run()
 	if browser.stop != nil {

@@ -1,3 +1,5 @@
+//go:build browser
+
 package browsertest
 
 import (
@@ -9,7 +11,6 @@ import (
 	"github.com/chromedp/cdproto/input"
 	"github.com/chromedp/chromedp/kb"
 
-	"lockstep/internal/testenv"
 	"lockstep/web/phrase"
 )
 
@@ -169,7 +170,6 @@ var sweepControl string
 // or covered on a phone, in any language.
 func TestEveryPositionOfEveryControl(t *testing.T) {
 	t.Parallel()
-	testenv.Long(t)
 	f := serve(t)
 	for _, slug := range lessonSlugs(t) {
 		runParallel(t, slug, func(t *testing.T) {

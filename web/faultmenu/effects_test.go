@@ -8,7 +8,6 @@ import (
 	"pgregory.net/rapid"
 
 	"lockstep/internal/coursetest"
-	"lockstep/internal/testenv"
 	"lockstep/sim/run"
 	"lockstep/sim/scenario"
 	"lockstep/sim/trace"
@@ -205,7 +204,6 @@ const ignoredTail = 64
 // Every menu item in the course's scenarios has a valid action, and together they cover every
 // run.Verb.
 func TestEveryOfferIsAnAction(t *testing.T) {
-	testenv.Long(t)
 	p := newSimulator(t)
 	offered := make(map[run.Verb]bool)
 	for _, name := range p.library.Names() {

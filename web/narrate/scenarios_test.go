@@ -6,7 +6,6 @@ import (
 	"strings"
 	"testing"
 
-	"lockstep/internal/testenv"
 	"lockstep/lessons"
 	"lockstep/sim/matrix"
 	"lockstep/sim/run"
@@ -20,7 +19,6 @@ import (
 // In every scenario, with and without faults, and in every matrix cell, each reason has a
 // phrase and each sentence is complete and ends with one full stop.
 func TestScenariosInEveryLanguage(t *testing.T) {
-	testenv.Long(t)
 	library, err := scenario.Open(lessons.FS)
 	if err != nil {
 		t.Fatal(err)

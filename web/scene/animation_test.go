@@ -3,6 +3,7 @@ package scene_test
 import (
 	"bytes"
 	"math/rand/v2"
+	"slices"
 	"testing"
 
 	"lockstep/internal/coursetest"
@@ -17,13 +18,16 @@ import (
 
 // Updating slots between events gives the same picture as a redraw. Any other time-dependent
 // content must therefore have called Until.
-func TestAnimationMatchesRedraw(t *testing.T) {
+func TestAnimationMatchesRedraw(t *testing.T) { testAnimationMatchesRedraw(t, testenv.Chosen) }
+
+func testAnimationMatchesRedraw(t *testing.T, part testenv.Part) {
+	table := testenv.NewTable(t, part, "redlock", "failover", "paused-writer", "consensus", "stampede")
 	library := coursetest.Library(t)
 	engine := simulated.NewEngine()
 	defer engine.Close()
 	rng := rand.New(rand.NewPCG(7, 8))
 	moved := 0
-	names := testenv.Sample(library.Names())
+	names := slices.DeleteFunc(slices.Clone(library.Names()), func(name string) bool { return !table.Has(name) })
 	for i, name := range names {
 		events, err := library.Play(engine, &run.Run{Scenario: name}, 0)
 		if err != nil {

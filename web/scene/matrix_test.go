@@ -1,10 +1,11 @@
+//go:build long
+
 package scene_test
 
 import (
 	"bytes"
 	"testing"
 
-	"lockstep/internal/testenv"
 	"lockstep/lessons"
 	"lockstep/sim/matrix"
 	"lockstep/sim/run"
@@ -18,7 +19,6 @@ import (
 // For every failure scenario and lock in the matrix, all text fits and every in-flight message
 // and violation is drawn. The sampled instants rotate through the languages and layouts.
 func TestRunsOfTheMatrix(t *testing.T) {
-	testenv.Long(t)
 	library, err := scenario.Open(lessons.FS)
 	if err != nil {
 		t.Fatal(err)

@@ -16,7 +16,6 @@ import (
 
 	"lockstep/internal/coursetest"
 	"lockstep/internal/playerphrases"
-	"lockstep/internal/testenv"
 	"lockstep/sim/trace"
 	"lockstep/web/draw"
 	"lockstep/web/phrase"
@@ -52,7 +51,7 @@ func forEachCase(t *testing.T, f func(t *testing.T, name string, st *trace.State
 	for _, lang := range phrase.Languages {
 		w := words(t, lang)
 		for layoutName, layout := range layouts {
-			for _, c := range testenv.Sample(allCases()) {
+			for _, c := range allCases() {
 				name := c.name + "-" + layoutName + "-" + lang
 				t.Run(name, func(t *testing.T) {
 					st := trace.Fold(c.build().events, c.at)

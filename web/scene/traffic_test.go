@@ -2,15 +2,12 @@ package scene_test
 
 import (
 	"bytes"
-	"fmt"
-	"math/rand/v2"
 	"os"
 	"regexp"
 	"slices"
 	"strings"
 	"testing"
 
-	"lockstep/internal/testenv"
 	"lockstep/sim/run"
 	"lockstep/sim/scenario"
 	"lockstep/sim/trace"
@@ -81,37 +78,6 @@ var (
 	description = regexp.MustCompile(`<desc.*</desc>`)
 	aboutLocks  = regexp.MustCompile(`\block|kunci|锁|scene\.`)
 )
-
-// Either picture can be chosen for any run, in any layout and language.
-func TestTrafficPicturesAtAnyTime(t *testing.T) {
-	testenv.Long(t)
-	runs := [][]string{
-		{"race"}, {"stream"}, {"limit"}, {"load", "traffic.requests.0.for", "1s"},
-		{"race", "cluster", "{replicated: {replicas: 2, sentinels: 3}}"},
-		{"load", "traffic.requests.0.for", "1s", "rules.overload", "{queries: 5, per: 200ms, in_flight: 2, after: 100ms}", "table.connections", "2", "table.queue", "3"},
-		{"limit", "clients", "[{id: A}, {id: B}, {id: C}, {id: D}, {id: E}, {id: F}, {id: G}, {id: H}, {id: I}]"},
-	}
-	for _, r := range runs {
-		events := trafficRun(t, r[0], r[1:]...)
-		var st trace.State
-		for i := range events {
-			if st.Apply(&events[i]); i%(1+len(events)/25) != 0 && i != len(events)-1 {
-				continue
-			}
-			for k, view := range []scene.Detail{scene.DetailRace, scene.DetailLoad} {
-				lang := phrase.Languages[(i+k)%3]
-				o := scene.Options{Layout: scene.Layout(i / 3 % 3), Detail: view, Words: words(t, lang), Hands: i%5 == 0}
-				p, where := scene.Draw(&st, st.T, o), fmt.Sprintf("%v, %s, event %d, %s", r, view, i, lang)
-				checkMarkup(t, p.SVG())
-				simpleLabels(t, where, p)
-				if word := aboutLocks.Find(p.SVG()); word != nil {
-					t.Errorf("%s: the picture says %q", where, word)
-				}
-			}
-		}
-		play(t, r[0], events, scene.Options{Words: words(t, "en")}, rand.New(rand.NewPCG(1, 2)))
-	}
-}
 
 func TestComparedRunsShareAxes(t *testing.T) {
 	const at = 6000 * ms

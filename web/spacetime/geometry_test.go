@@ -1,3 +1,5 @@
+//go:build long
+
 package spacetime_test
 
 import (
@@ -7,7 +9,6 @@ import (
 	"testing"
 
 	"lockstep/internal/coursetest"
-	"lockstep/internal/testenv"
 	"lockstep/sim/trace"
 	"lockstep/web/draw"
 	"lockstep/web/phrase"
@@ -22,7 +23,6 @@ var (
 // At any width and scale, no text crosses an edge of the picture and no two violation icons
 // overlap.
 func TestTextsAndIconsDoNotOverflow(t *testing.T) {
-	testenv.Long(t)
 	library := coursetest.Library(t)
 	texts, octagons := 0, 0
 	for i, name := range library.Names() {

@@ -15,10 +15,18 @@ import (
 // A diagram animated by its slots equals one drawn from scratch, so every other change over
 // time must be declared with Until.
 func TestAnimatedDiagramEqualsRedraw(t *testing.T) {
+	testAnimatedDiagramEqualsRedraw(t, testenv.Chosen)
+}
+
+func testAnimatedDiagramEqualsRedraw(t *testing.T, part testenv.Part) {
+	table := testenv.NewTable(t, part, "redlock", "failover", "paused-writer", "consensus", "stampede")
 	rng := rand.New(rand.NewPCG(9, 10))
 	library := coursetest.Library(t)
 	moved, drawn := 0, 0
-	for i, name := range testenv.Sample(library.Names()) {
+	for i, name := range library.Names() {
+		if !table.Has(name) {
+			continue
+		}
 		events := scenarioEvents(t, name)
 		s, undrawn := newStory(events), newStory(events)
 		o := spacetime.Options{Words: phrases(t, "en"), Hands: i%2 == 0}

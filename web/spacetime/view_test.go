@@ -6,7 +6,6 @@ import (
 	"pgregory.net/rapid"
 
 	"lockstep/internal/coursetest"
-	"lockstep/internal/testenv"
 	"lockstep/sim/trace"
 	"lockstep/web/spacetime"
 )
@@ -93,7 +92,7 @@ func TestFollowKeepsPlayheadVisible(t *testing.T) {
 
 func TestFitShowsWholeRun(t *testing.T) {
 	library := coursetest.Library(t)
-	for _, name := range testenv.Sample(library.Names()) {
+	for _, name := range library.Names() {
 		s := newStory(scenarioEvents(t, name))
 		for _, width := range []int{320, 1400} {
 			v := s.Fit(spacetime.View{Width: width})

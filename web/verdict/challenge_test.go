@@ -1,10 +1,11 @@
+//go:build long
+
 package verdict_test
 
 import (
 	"strings"
 	"testing"
 
-	"lockstep/internal/testenv"
 	"lockstep/lessons"
 	"lockstep/server/lesson"
 	"lockstep/sim/because"
@@ -21,7 +22,6 @@ import (
 // Comparing a challenge with its solution must report a changed outcome, and the verdict of a
 // solved repair challenge must not describe a failure.
 func TestChallengeSolutions(t *testing.T) {
-	testenv.Long(t)
 	headlines := map[string]string{
 		"who-looks":         "A’s stale write was rejected.",
 		"sell-once":         "stock-7 was not oversold (sold 1 of 1).",

@@ -10,7 +10,6 @@ import (
 	"testing"
 
 	"lockstep/internal/picture/timechart"
-	"lockstep/internal/testenv"
 	"lockstep/lessons"
 	_ "lockstep/server/lesson" // registers the interpreter of programs
 	"lockstep/sim/because"
@@ -187,7 +186,6 @@ func TestAFigureConcludesOnlyAtItsLastPausePointOrEnd(t *testing.T) {
 
 // The playground draws any run, at any time and as either picture.
 func TestEveryScenarioCanBeDrawn(t *testing.T) {
-	testenv.Long(t)
 	files := must(fs.Glob(lessons.FS, "scenarios/*.yaml"))
 	for _, file := range files {
 		events := play(strings.TrimSuffix(path.Base(file), ".yaml"))

@@ -1,3 +1,5 @@
+//go:build languages
+
 package program
 
 import (
@@ -5,7 +7,6 @@ import (
 	"os/exec"
 	"testing"
 
-	"lockstep/internal/testenv"
 	"lockstep/server/real/realtest"
 )
 
@@ -13,7 +14,6 @@ import (
 // It compares every method on generated arguments, and checks that every option is classified.
 // The environment variable SEED selects other arguments.
 func TestClientsAgainstRealPackages(t *testing.T) {
-	testenv.Long(t)
 	node := realtest.Need(t, "node", "to compare the Redis clients with the real packages")
 	packages := realPackages(t)
 	for _, name := range []string{"redis", "ioredis", "upstash", "options"} {

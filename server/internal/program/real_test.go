@@ -1,3 +1,5 @@
+//go:build languages
+
 package program
 
 import (
@@ -44,7 +46,6 @@ var (
 // Redis. The commands must match, and so must the output, which shows the replies.
 // The programs whose names start with down find that Redis is not running.
 func TestRealClients(t *testing.T) {
-	testenv.Long(t)
 	node := realtest.Need(t, "node", "to run programs with the real Redis clients")
 	packages := realPackages(t)
 	for _, file := range check(os.ReadDir("testdata/real")) {

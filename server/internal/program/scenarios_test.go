@@ -1,50 +1,13 @@
 package program
 
 import (
-	"regexp"
 	"strings"
 	"testing"
 
 	"lockstep/lessons"
 	"lockstep/sim/because"
-	"lockstep/sim/run"
-	"lockstep/sim/trace"
-	"lockstep/web/narrate"
-	"lockstep/web/scene"
 	"lockstep/web/verdict"
 )
-
-// A program can be put into any scenario, and every event of it can be narrated and drawn.
-func TestEveryScenario(t *testing.T) {
-	if testing.Short() {
-		t.Skip("plays every scenario three times")
-	}
-	words := check(lessons.Phrases(lessons.FS, "en"))
-	untranslated := regexp.MustCompile(`\{\w+\}|\b(program|verdict|event|phase|scene)\.[a-z]`)
-	for _, name := range library().Names() {
-		if library().HasProgram(&run.Run{Scenario: name}) {
-			continue // it expects a request handler
-		}
-		for _, source := range []string{prelude + "block(5); await sleep(5); work()", simple, strings.Replace(redlock, "300", "10000", 1)} {
-			events := mustPlay(t, newRun(name, source))
-			v := verdict.Judge(words, because.Pointers(events))
-			texts := []string{v.Headline, v.Why, v.Promise}
-			var state trace.State
-			for i := range events[:min(len(events), 300)] {
-				e := &events[i]
-				texts = append(texts, narrate.Group(words, &state, events[i:i+1]))
-				state.Apply(e)
-				if e.Kind == trace.Enter || e.Kind == trace.Failure || e.Kind == trace.End {
-					picture := scene.Draw(&state, e.T, scene.Options{Layout: scene.Stage, Words: words, Lang: "en"})
-					texts = append(texts, string(picture.Standalone("")))
-				}
-			}
-			if found := untranslated.FindString(strings.Join(texts, "\n")); found != "" {
-				t.Errorf("%s: the text contains %q", name, found)
-			}
-		}
-	}
-}
 
 func TestCauseWithASharedValue(t *testing.T) {
 	events := mustPlay(t, newRun("pair", strings.Replace(simple, "id, {NX", "'me', {NX", 1), pauseHolder))

@@ -9,8 +9,6 @@ import (
 	"testing"
 
 	"pgregory.net/rapid"
-
-	"lockstep/internal/testenv"
 )
 
 // anyEntries generates valid documents, including ones in which two values have the same write
@@ -50,7 +48,6 @@ func TestMergeLaws(t *testing.T) {
 // After any history, every browser has exactly the drafts that nobody edited or discarded,
 // every completed lesson, and the same answer, which nobody had replaced.
 func TestHistoriesConvergeAndLoseNothing(t *testing.T) {
-	testenv.Long(t)
 	rapid.Check(t, func(t *rapid.T) {
 		s, a, b := pairedBrowsers(t)
 		browsers := []*browser{a, b, s.newBrowser()}

@@ -2,29 +2,38 @@ package ratelimit
 
 import (
 	"context"
-	"strconv"
 	"sync"
 	"sync/atomic"
 	"testing"
 	"time"
 
 	"lockstep/server/internal/redisconn"
-	"lockstep/server/internal/redisconn/redistest"
 	"lockstep/server/pace"
 )
 
 var burstOfFive = pace.Rate{Each: time.Hour, Burst: 5}
 
-// onBothBackends runs a test on one limit in memory, then on two servers that share one.
-func onBothBackends[L any](t *testing.T, create func(*redisconn.Client) L, test func(t *testing.T, a, b L)) {
-	t.Run("memory", func(t *testing.T) {
-		limit := create(nil)
-		test(t, limit, limit)
-	})
-	t.Run("Redis", func(t *testing.T) {
-		server := redistest.Start(t)
-		test(t, create(server.Client(t)), create(server.Client(t)))
-	})
+// A backend returns the clients of two servers that share Redis, or nil for limits in memory.
+type backend func(*testing.T) (a, b *redisconn.Client)
+
+func TestInMemory(t *testing.T) {
+	testBackend(t, func(*testing.T) (a, b *redisconn.Client) { return nil, nil })
+}
+
+func testBackend(t *testing.T, on backend) {
+	t.Run("limiter", func(t *testing.T) { testLimiter(t, on) })
+	t.Run("refill", func(t *testing.T) { testLimiterRefillsAfterTheDelay(t, on) })
+	t.Run("quota", func(t *testing.T) { testQuota(t, on) })
+}
+
+// withLimit runs a test on one limit in memory, or on two servers that share one.
+func withLimit[L any](t *testing.T, on backend, create func(*redisconn.Client) L, test func(t *testing.T, a, b L)) {
+	if a, b := on(t); a != nil {
+		test(t, create(a), create(b))
+		return
+	}
+	limit := create(nil)
+	test(t, limit, limit)
 }
 
 // wantAllowed makes parallel attempts on each limit and checks how many succeed in all.
@@ -49,8 +58,8 @@ func takeToken(ctx context.Context, key string) func(*Limiter) bool {
 	return func(l *Limiter) bool { return l.Take(ctx, key) == 0 }
 }
 
-func TestLimiter(t *testing.T) {
-	onBothBackends(t, func(c *redisconn.Client) *Limiter { return New(c, "test", burstOfFive) }, func(t *testing.T, a, b *Limiter) {
+func testLimiter(t *testing.T, on backend) {
+	withLimit(t, on, func(c *redisconn.Client) *Limiter { return New(c, "test", burstOfFive) }, func(t *testing.T, a, b *Limiter) {
 		ctx := t.Context()
 		a.Refund(ctx, "x") // does not overfill the bucket
 		wantAllowed(t, 20, func(l *Limiter) bool { return l.Delay(ctx, "x") == 0 }, a, b)
@@ -67,9 +76,9 @@ func TestLimiter(t *testing.T) {
 	})
 }
 
-func TestLimiterRefillsAfterTheDelay(t *testing.T) {
+func testLimiterRefillsAfterTheDelay(t *testing.T, on backend) {
 	rate := pace.Rate{Each: 20 * time.Millisecond, Burst: 2}
-	onBothBackends(t, func(c *redisconn.Client) *Limiter { return New(c, "test", rate) }, func(t *testing.T, a, b *Limiter) {
+	withLimit(t, on, func(c *redisconn.Client) *Limiter { return New(c, "test", rate) }, func(t *testing.T, a, b *Limiter) {
 		for range 6 {
 			time.Sleep(a.Delay(t.Context(), "x"))
 			if delay := b.Take(t.Context(), "x"); delay != 0 {
@@ -79,23 +88,9 @@ func TestLimiterRefillsAfterTheDelay(t *testing.T) {
 	})
 }
 
-func TestLimiterKeepsHeavyUsersWhenFull(t *testing.T) {
-	ctx, client := t.Context(), redistest.Start(t).Client(t)
-	l := New(client, "test", burstOfFive)
-	l.maxKeys = 3
-	wantAllowed(t, 5, takeToken(ctx, "heavy"), l)
-	for i := range 10 {
-		l.Take(ctx, strconv.Itoa(i))
-	}
-	wantAllowed(t, 0, takeToken(ctx, "heavy"), l)
-	if size, ttl := client.ZCard(ctx, l.redisKey).Val(), client.TTL(ctx, l.redisKey).Val(); size != 3 || ttl < 4*time.Hour {
-		t.Errorf("Redis holds %d buckets for %v, want 3 for 5h", size, ttl)
-	}
-}
-
-func TestQuota(t *testing.T) {
+func testQuota(t *testing.T, on backend) {
 	var now time.Time
-	onBothBackends(t, func(c *redisconn.Client) *Quota {
+	withLimit(t, on, func(c *redisconn.Client) *Quota {
 		q := NewQuota(c, "test", 3)
 		q.maxKeys, q.now = 2, func() time.Time { return now }
 		return q
@@ -120,23 +115,4 @@ func TestQuota(t *testing.T) {
 		a.Refund(t.Context(), "x")
 		wantAllowed(t, 3, take("x"), a, b)
 	})
-}
-
-func TestLimitsDuringAnOutage(t *testing.T) {
-	server := redistest.Start(t)
-	client := server.Client(t)
-	server.Kill()
-	wantAllowed(t, 5, takeToken(t.Context(), "x"), New(client, "test", burstOfFive))
-	if ok, err := NewQuota(client, "test", 3).Take(t.Context(), "x"); ok || err == nil {
-		t.Errorf("quota: Take = %t, %v; want an error", ok, err)
-	}
-}
-
-func TestLimiterOnAFullServer(t *testing.T) {
-	server := redistest.Start(t, "maxmemory", "1")
-	l := New(server.Client(t), "test", burstOfFive)
-	wantAllowed(t, 5, takeToken(t.Context(), "x"), l)
-	if l.Delay(t.Context(), "x") == 0 {
-		t.Error("Delay reports a token that Take refuses")
-	}
 }

@@ -1,3 +1,5 @@
+//go:build redis
+
 package redisconn_test
 
 import (
@@ -11,7 +13,6 @@ import (
 	miniredis "github.com/alicebob/miniredis/v2/server"
 	"github.com/redis/go-redis/v9"
 
-	"lockstep/internal/testenv"
 	"lockstep/server/internal/redisconn"
 	"lockstep/server/internal/redisconn/redistest"
 	"lockstep/server/real"
@@ -144,7 +145,6 @@ func TestDatabasesAreSeparate(t *testing.T) {
 }
 
 func TestOutagesFailFastAndAreLoggedOnce(t *testing.T) {
-	testenv.Long(t)
 	t.Parallel()
 	server := redistest.Start(t)
 	server.Kill()
@@ -171,7 +171,6 @@ func TestOutagesFailFastAndAreLoggedOnce(t *testing.T) {
 }
 
 func TestRunningClientNoticesChanges(t *testing.T) {
-	testenv.Long(t)
 	t.Parallel()
 	server := redistest.Start(t)
 	client, admin := server.Client(t), server.Admin(t)
@@ -195,7 +194,6 @@ func TestFullServerStaysReadable(t *testing.T) {
 }
 
 func TestSentinelFailover(t *testing.T) {
-	testenv.Long(t)
 	onRedisAndValkey(t, func(t *testing.T) {
 		ctx := t.Context()
 		primary, replica := redistest.Start(t), redistest.Start(t)
@@ -219,7 +217,6 @@ func TestSentinelFailover(t *testing.T) {
 
 // A sentinel whose machine is lost stops replying but does not close its connections.
 func TestFrozenSentinelIsAbandoned(t *testing.T) {
-	testenv.Long(t)
 	t.Parallel()
 	primary := redistest.Start(t)
 	first, second := startSentinel(t, primary), startSentinel(t, primary)

@@ -1,3 +1,5 @@
+//go:build languages
+
 package sandbox
 
 import (
@@ -8,17 +10,13 @@ import (
 	"testing"
 	"time"
 
-	"lockstep/internal/refusal"
 	"lockstep/internal/testenv"
-	"lockstep/server/real"
-	"lockstep/server/real/realtest"
 	"lockstep/sim/run"
 	"lockstep/sim/trace"
 )
 
 // One JVM uses Redisson, Jedis and Lettuce on a node, on Redis Cluster and through Sentinel.
 func TestJavaClients(t *testing.T) {
-	testenv.Long(t)
 	t.Parallel()
 	java := append(testenv.Java(t, "testdata/java"), "Clients")
 	quick := run.Param{Name: "network.latency", Value: "100us"}
@@ -37,17 +35,5 @@ func TestJavaClients(t *testing.T) {
 	cmd.Env = append(os.Environ(), "REDIS_URLS="+strings.Join(urls, ","))
 	if out, err := cmd.CombinedOutput(); err != nil {
 		t.Errorf("%v\n%s", err, out)
-	}
-}
-
-func TestWaitAOFProbeMatchesRedis70(t *testing.T) {
-	s, _ := start(t, "one-node")
-	simulated, reference := realtest.Dial(t, s.Servers[0].Addr), realtest.Dial(t, realtest.Server(t, real.Settings{}).Addr())
-	if got := simulated.Ask("WAITAOF 1 0 100"); !refusal.Is(got) {
-		t.Errorf("a real wait returned %s", got)
-	}
-	got, want := simulated.Ask("WAITAOF 0 0 0"), reference.Ask("WAITAOF 0 0 0")
-	if !strings.Contains(got, "ERR unknown command 'WAITAOF'") || strings.Contains(reference.Ask("INFO server"), "redis_version:7.0.") && got != want {
-		t.Errorf("got  %s\nwant %s", got, want)
 	}
 }

@@ -1,3 +1,5 @@
+//go:build redis
+
 package sandbox
 
 import (
@@ -5,7 +7,6 @@ import (
 	"strings"
 	"testing"
 
-	"lockstep/internal/testenv"
 	"lockstep/server/real/realtest"
 	"lockstep/sim/run"
 )
@@ -45,7 +46,6 @@ func (c failingCluster) transcript(t *testing.T) (replies []string) {
 }
 
 func TestClusterFailoverMatchesRedis(t *testing.T) {
-	testenv.Long(t)
 	t.Parallel()
 	nodes := realtest.ShardedWithReplica(t, 3)
 	want := failingCluster{

@@ -1,17 +1,13 @@
+//go:build redis
+
 package sandbox
 
 import (
 	"regexp"
 	"strings"
 	"testing"
-	"time"
 
-	"github.com/redis/go-redis/v9"
-
-	"lockstep/internal/testenv"
 	"lockstep/server/real/realtest"
-	"lockstep/sim/run"
-	"lockstep/sim/trace"
 )
 
 // clusterScript runs on the third primary, which serves the slots of a, x and {invoice-42}.
@@ -29,7 +25,6 @@ EVAL "return redis.call('get','b')" 1 a;EVAL "return redis.pcall('mget','a','x')
 EVAL "#!lua flags=allow-cross-slot-keys\nreturn redis.call('get','x')" 1 a;EVAL "#!lua flags=no-cluster\nreturn 1" 0;INFO cluster`
 
 func TestClusterRepliesMatchRedis(t *testing.T) {
-	testenv.Long(t)
 	t.Parallel()
 	s, _ := start(t, "cluster-votes")
 	reference := realtest.Sharded(t, 3)
@@ -51,33 +46,4 @@ func TestClusterRepliesMatchRedis(t *testing.T) {
 	if want := ask(reference, "CLUSTER INFO"); !strings.Contains(want, strings.TrimSuffix(got, "\r\n+OK\r\n")) {
 		t.Errorf("CLUSTER INFO\ngot  %q\nwant %q", got, want)
 	}
-}
-
-func TestGoRedisClusterClient(t *testing.T) {
-	testenv.Long(t)
-	t.Parallel()
-	s, feed := start(t, "cluster-failover", run.Param{Name: "cluster.lag", Value: "1h"})
-	client := redis.NewClusterClient(&redis.ClusterOptions{Addrs: []string{s.Servers[0].Addr}, ClientName: "pod"})
-	defer client.Close()
-	if shards, err := client.ClusterShards(background).Result(); err != nil || len(shards) != 3 || len(shards[2].Nodes) != 2 {
-		t.Errorf("CLUSTER SHARDS: %v, %v", shards, err)
-	}
-	if !client.SetNX(background, "lock:invoice-42", "a", time.Hour).Val() {
-		t.Fatal("the lock was not acquired")
-	}
-	must(t, s.Inject(run.Action{Verb: run.Crash, Target: "n3"}))
-	for deadline := time.Now().Add(time.Minute); client.Get(background, "lock:invoice-42").Err() != redis.Nil; client.ReloadState(background) {
-		if time.Now().After(deadline) {
-			t.Fatal("the client never reached the new primary")
-		}
-	}
-	expectWho(t, feed, trace.Promote, "n6")
-}
-
-func TestNodeClusterClients(t *testing.T) {
-	testenv.Long(t)
-	t.Parallel()
-	s, feed := start(t, "cluster-failover")
-	runClient(t, s, realtest.Need(t, "node", "to run cluster clients"), "testdata/clients.mjs", "cluster")
-	expectWho(t, feed, trace.Promote, "n4")
 }

@@ -6,8 +6,6 @@ import (
 	"strings"
 	"testing"
 
-	"lockstep/internal/testenv"
-	"lockstep/sim/because"
 	"lockstep/sim/run"
 	"lockstep/sim/trace"
 )
@@ -53,22 +51,6 @@ func TestChains(t *testing.T) {
 		got := explained(events, must(Request{Event: &seq}.Select(events)))
 		if !regexp.MustCompile("(?s)"+c.want).MatchString(got) || strings.Contains(got, c.absent) {
 			t.Errorf("%s at %v: want %q without %q, got\n%s", c.scenario, c.kind, c.want, c.absent, got)
-		}
-	}
-}
-
-func TestEveryEventHasAShortChainOfEarlierEvents(t *testing.T) {
-	testenv.Long(t)
-	needCause := []trace.Kind{trace.Violation, trace.Hold, trace.Decide, trace.Write, trace.Timeout, trace.Drop, trace.Promote}
-	for _, name := range library().Names() {
-		events := play(t, name)
-		for _, e := range events {
-			steps, _ := because.Chain(events, e)
-			ordered := slices.IsSortedFunc(steps, func(a, b *trace.Event) int { return a.Seq - b.Seq })
-			if !ordered || len(steps) > because.MaxChain || len(steps) == 1 && slices.Contains(needCause, e.Kind) {
-				t.Errorf("%s, event %d:\n%s", name, e.Seq, explained(events, e))
-				break
-			}
 		}
 	}
 }

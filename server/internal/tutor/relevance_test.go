@@ -7,7 +7,6 @@ import (
 	"strings"
 	"testing"
 
-	"lockstep/internal/testenv"
 	"lockstep/web/phrase"
 )
 
@@ -44,27 +43,9 @@ func (q labelledQuestion) topThree() (urls []string, correct bool) {
 	return urls, slices.ContainsFunc(urls, q.want.MatchString)
 }
 
-func TestRelevance(t *testing.T) {
-	testenv.Long(t)
-	for _, q := range readQuestions("questions.txt") {
-		if urls, correct := q.topThree(); !correct {
-			t.Errorf("%s %q: got %v, want %v", q.lang, q.text, urls, q.want)
-		}
-	}
-}
-
 func (q labelledQuestion) answeredFirst() (urls []string, correct bool) {
 	urls, _ = q.topThree()
 	return urls, len(urls) > 0 && q.want.MatchString(urls[0])
-}
-
-func TestEverydayQuestionsAreAnsweredFirst(t *testing.T) {
-	testenv.Long(t)
-	for _, q := range readQuestions("everyday.txt") {
-		if urls, correct := q.answeredFirst(); !correct {
-			t.Errorf("%s %q: got %v, want %v first", q.lang, q.text, urls, q.want)
-		}
-	}
 }
 
 func TestHeldOutEverydayQuestions(t *testing.T) { requireAnswers(t, "everyday-held-out.txt", 8) }

@@ -1,3 +1,5 @@
+//go:build redis
+
 package replay
 
 import (
@@ -6,7 +8,6 @@ import (
 	"strings"
 	"testing"
 
-	"lockstep/internal/testenv"
 	"lockstep/lessons"
 	"lockstep/sim/matrix"
 	"lockstep/sim/run"
@@ -108,7 +109,6 @@ func TestScenarios(t *testing.T) {
 // TestMatrix compares every cell. In the rows about lost keys and clocks, each cell with
 // independent nodes must have at least one comparable command.
 func TestMatrix(t *testing.T) {
-	testenv.Long(t)
 	h := newHarness(t)
 	rows := map[string]int{}
 	for _, name := range h.cells {
@@ -132,7 +132,6 @@ var crashAndClockRows = map[string]bool{"S12": true, "S13": true, "S15": true, "
 
 // TestJumps compares scenarios with random forward and backward clock jumps.
 func TestJumps(t *testing.T) {
-	testenv.Long(t)
 	h := newHarness(t)
 	names := slices.DeleteFunc(append(h.lockScenarios(), "S19.G", "S19.D", "S17.G", "S17.D", "S12.G"), func(name string) bool { return !h.hasIndependentNodes(name) })
 	for seed := range uint64(400) {
@@ -192,7 +191,6 @@ func (h *harness) randomJumps(rnd *rand.Rand, name string) []run.Action {
 
 // TestSweep compares randomly generated scenarios.
 func TestSweep(t *testing.T) {
-	testenv.Long(t)
 	h := newHarness(t)
 	for seed := range uint64(300) {
 		w := sweep.Random(seed)

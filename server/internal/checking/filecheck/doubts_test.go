@@ -6,9 +6,7 @@ import (
 	"strings"
 	"testing"
 
-	"lockstep/internal/testenv"
 	"lockstep/server/internal/checking/lockcheck"
-	"lockstep/server/internal/program/driver"
 )
 
 // lockWith returns a program that calls work() itself.
@@ -26,43 +24,6 @@ var (
 	blindDelete = lockWith(", 'NX'", "del('job')")
 	withoutNX   = lockWith("", ownersRelease)
 )
-
-func pathWith(program string, readings ...string) *Path {
-	p := &Path{Result: &driver.Result{Program: program}}
-	for _, reading := range readings {
-		p.Readings = append(p.Readings, driver.Reading{Program: reading})
-	}
-	return p
-}
-
-func TestAnErrorMustSurviveEveryReading(t *testing.T) {
-	type row struct {
-		name  string
-		paths []*Path
-		want  string // empty for a refusal
-	}
-	for _, tt := range testenv.Sample([]row{
-		{"it disappears under the second", []*Path{pathWith(withoutNX, withoutNX, correct)}, ""},
-		{"another path is clean", []*Path{pathWith(correct), pathWith(withoutNX, correct)}, ""},
-		{"the reading does not run", []*Path{pathWith(withoutNX, "throw new Error('no')")}, "mutual-exclusion 3"},
-		{"another error hides it", []*Path{pathWith(blindDelete, withoutNX)}, "owner-only-release 4"},
-		{"another path's error stands", []*Path{pathWith(withoutNX, correct), pathWith(blindDelete)}, "owner-only-release 4"},
-	}) {
-		t.Run(tt.name, func(t *testing.T) {
-			t.Parallel()
-			c := &checker{ctx: t.Context(), player: player(), budget: DefaultMaxRuns}
-			report, err := c.checkPaths(tt.paths)
-			if refusal, ok := errors.AsType[*driver.Refusal](err); tt.want == "" && (!ok || refusal.Line != 3) {
-				t.Errorf("got %v, want a refusal on line 3", err)
-			} else if tt.want != "" && (err != nil || errorsOf(report) != tt.want) {
-				t.Fatalf("got %+v, %v, want %s", report, err, tt.want)
-			}
-			if len(tt.paths) > 1 && err == nil && len(report.Passed) > 0 {
-				t.Errorf("%v pass, although one path was not judged", report.Passed)
-			}
-		})
-	}
-}
 
 func TestRunsAreLimited(t *testing.T) {
 	const limit = 12
@@ -119,10 +80,10 @@ func TestMerge(t *testing.T) {
 
 func TestAStandInThatMayPreventAnErrorIsNamed(t *testing.T) {
 	const imports = "import { fail, count } from './helpers.js'; "
-	for _, tt := range testenv.Sample([]struct{ name, source, want string }{
+	for _, tt := range []struct{ name, source, want string }{
 		{"it may throw", strings.Replace(correct, "'NX'))", "'NX')) {} else fail('busy');", 1), ""},
 		{"it precedes every entry", strings.Replace(withoutNX, "try {", "try { count();", 1), "mutual-exclusion 3"},
-	}) {
+	} {
 		t.Run(tt.name, func(t *testing.T) {
 			t.Parallel()
 			outcome, err := check(t, Job{Program: imports + tt.source})
@@ -132,17 +93,5 @@ func TestAStandInThatMayPreventAnErrorIsNamed(t *testing.T) {
 				t.Errorf("got %+v, %v, want %s", outcome.Report, err, tt.want)
 			}
 		})
-	}
-}
-
-func TestATokenFromAnAbsentValueIsNotBlamed(t *testing.T) {
-	testenv.Long(t)
-	source := strings.Replace(correct, "crypto.randomUUID()", "String(process.env.WORKER_NAME)", 1)
-	if _, err := check(t, Job{Program: source}); err == nil || !strings.Contains(explain(err), "does not have") {
-		t.Errorf("got %v, want a refusal that names the token", err)
-	}
-	constant := strings.Replace(source, "String(process.env.WORKER_NAME)", "'locked'", 1)
-	if outcome, err := check(t, Job{Program: constant}); err != nil || errorsOf(outcome.Report) != "unique-token 3" {
-		t.Errorf("a constant token gives %+v, %v", outcome.Report, err)
 	}
 }

@@ -17,7 +17,10 @@ import (
 	"lockstep/sim/trace"
 )
 
-func TestUnreachedCalls(t *testing.T) {
+func TestUnreachedCalls(t *testing.T) { testUnreachedCalls(t, testenv.Chosen) }
+
+func testUnreachedCalls(t *testing.T, part testenv.Part) {
+	table := testenv.NewTable(t, part, "forced-release", "release-never-called")
 	archive := must(txtar.ParseFile("testdata/unreached.txtar"))
 	projects := make(map[string]map[string]string)
 	for _, f := range archive.Files[1:] {
@@ -27,8 +30,8 @@ func TestUnreachedCalls(t *testing.T) {
 		}
 		projects[name][file] = string(archive.Files[0].Data) + string(f.Data)
 	}
-	for _, name := range testenv.Sample(slices.Sorted(maps.Keys(projects))) {
-		t.Run(name, func(t *testing.T) {
+	for _, name := range slices.Sorted(maps.Keys(projects)) {
+		table.Run(name, func(t *testing.T) {
 			t.Parallel()
 			var want, got []string
 			var skips []lockcheck.ID
@@ -89,38 +92,5 @@ redis.disconnect();`
 		if events, marks := play(must(coverage.Request{Mode: mode}.Program(program))); len(marks) == 0 || !reflect.DeepEqual(events, plain) {
 			t.Errorf("%s: %d marks and %d events, for %d plain ones", mode, len(marks), len(events), len(plain))
 		}
-	}
-}
-
-// A driver for a business function rewrites the program's calls, which must not hide their keys.
-func TestACallerDoesNotListItsWrappersOtherMethods(t *testing.T) {
-	testenv.Long(t)
-	outcome, err := check(t, Job{Program: must(pack(t, map[string]string{
-		"store.mjs": `import Redis from 'ioredis';
-export class Store {
-  client = new Redis();
-  async set(key, value, ttl) { return this.client.setex(key, ttl, value); }
-  async del(key) { return this.client.del(key); }
-}`,
-		"mail.mjs": `import Redlock from 'redlock'; import { Store } from './store.mjs'; import { send } from './mailer.mjs';
-const redlock = new Redlock([new Store().client], { retryCount: 0 });
-export async function deliver(id) {
-  const lock = await redlock.acquire(['mail:' + id], 30000);
-  try { await send(id); } finally { await lock.release(); }
-}`,
-	}, "mail.mjs"))})
-	if err != nil || len(outcome.Unreached) > 0 || len(notChecked(outcome.Report)) > 0 {
-		t.Errorf("got %v and %d unreached calls", err, len(outcome.Unreached))
-	}
-}
-
-func TestCallingAMissingMethodCountsAsRunning(t *testing.T) {
-	testenv.Long(t)
-	outcome, err := check(t, Job{Program: `import Redis from 'ioredis'; import Redlock from 'redlock'; import { work } from 'lockstep';
-const redlock = new Redlock([new Redis()], { retryCount: 0 }), lock = { ...(await redlock.acquire(['job'], 5000)) };
-await work();
-try { await lock.unlock(); } catch {}`})
-	if err != nil || len(outcome.Unreached) > 0 || !hasFinding(outcome.Report, lockcheck.ReleaseAfterWork) {
-		t.Errorf("got %+v, %v", outcome, err)
 	}
 }

@@ -14,11 +14,14 @@ import (
 	"lockstep/sim/trace"
 )
 
-func TestVerdicts(t *testing.T) {
+func TestVerdicts(t *testing.T) { testVerdicts(t, testenv.Chosen) }
+
+func testVerdicts(t *testing.T, part testenv.Part) {
+	table := testenv.NewTable(t, part, "token-is-a-user.js", "token-is-a-user-and-random.js", "takeover-races.js")
 	files := must(txtar.ParseFile("testdata/verdicts.txtar")).Files
 	prelude, store := string(files[0].Data), files[1]
-	for _, f := range testenv.Sample(files[2:]) {
-		t.Run(f.Name, func(t *testing.T) {
+	for _, f := range files[2:] {
+		table.Run(f.Name, func(t *testing.T) {
 			t.Parallel()
 			want, _, _ := strings.Cut(strings.TrimPrefix(string(f.Data), "// want:"), "\n")
 			source := prelude + string(f.Data)
@@ -48,12 +51,15 @@ func TestVerdicts(t *testing.T) {
 	}
 }
 
-func TestProjects(t *testing.T) {
+func TestProjects(t *testing.T) { testProjects(t, testenv.Chosen) }
+
+func testProjects(t *testing.T, part testenv.Part) {
+	table := testenv.NewTable(t, part, "interface-in-another-folder", "pair-that-throws")
 	files := must(txtar.ParseFile("testdata/projects.txtar")).Files
 	entries := slices.DeleteFunc(slices.Clone(files), func(f txtar.File) bool { return !strings.HasPrefix(string(f.Data), "// want:") })
-	for _, f := range testenv.Sample(entries) {
+	for _, f := range entries {
 		folder, entry, _ := strings.Cut(f.Name, "/")
-		t.Run(folder, func(t *testing.T) {
+		table.Run(folder, func(t *testing.T) {
 			t.Parallel()
 			project := map[string]string{files[0].Name: string(files[0].Data)}
 			for _, other := range files {

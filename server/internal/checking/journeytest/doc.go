@@ -4,6 +4,6 @@
 //
 // To try more journeys than the default, or to repeat one:
 //
-//	go test ./server/internal/checking/journeytest -seeds 2000
-//	go test ./server/internal/checking/journeytest -first-seed 1234 -seeds 1 -v
+//	go test -tags long -run Others ./server/internal/checking/journeytest -seeds 2000
+//	go test -tags long -run Others ./server/internal/checking/journeytest -first-seed 1234 -seeds 1 -v
 package journeytest

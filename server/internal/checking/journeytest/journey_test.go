@@ -2,7 +2,6 @@ package journeytest
 
 import (
 	"errors"
-	"flag"
 	"maps"
 	"math/rand/v2"
 	"os"
@@ -28,11 +27,6 @@ import (
 	"lockstep/web/faultmenu"
 	"lockstep/web/phrase"
 	"lockstep/web/tree"
-)
-
-var (
-	seeds     = flag.Uint64("seeds", 40, "number of journeys")
-	firstSeed = flag.Uint64("first-seed", 0, "seed of the first journey")
 )
 
 const (
@@ -103,12 +97,14 @@ var steps = map[string]func(*journey){
 	"search":     (*journey).search,
 }
 
-func TestJourneys(t *testing.T) {
+// quickSeeds is the number of journeys in the quick suite.
+const quickSeeds = 4
+
+func TestJourneys(t *testing.T) { testJourneys(t, 0, quickSeeds) }
+
+func testJourneys(t *testing.T, first, count uint64) {
 	f, names := newFixture(t), slices.Sorted(maps.Keys(steps))
-	if testing.Short() {
-		*seeds = min(*seeds, 4)
-	}
-	for seed := *firstSeed; seed < *firstSeed+*seeds; seed++ {
+	for seed := first; seed < first+count; seed++ {
 		t.Run(strconv.FormatUint(seed, 10), func(t *testing.T) {
 			j := &journey{fixture: f, t: t, random: rand.New(rand.NewPCG(seed, 0))}
 			defer func() {
@@ -138,7 +134,7 @@ func TestJourneys(t *testing.T) {
 		})
 	}
 	for _, name := range names {
-		if *seeds >= 40 && f.taken[name] == 0 {
+		if count >= 40 && f.taken[name] == 0 {
 			t.Errorf("no journey got a new run from the step %q", name)
 		}
 	}

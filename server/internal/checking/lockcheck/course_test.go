@@ -1,3 +1,5 @@
+//go:build long
+
 package lockcheck_test
 
 import (
@@ -22,9 +24,6 @@ var shownAsWrong = map[string]lockcheck.ID{
 }
 
 func TestCourseIsClean(t *testing.T) {
-	if testing.Short() {
-		t.Skip("loads and checks the whole course")
-	}
 	engine := world.NewEngine()
 	defer engine.Close()
 	course, err := lesson.Load(lessons.FS, lesson.Options{Phrases: lockcheck.Catalogs(), Source: lock.Source, Play: lesson.Playing(lockcheck.SharedLibrary(), engine)})

@@ -74,9 +74,6 @@ func checkOnce(source string, o Options) (*Report, error) {
 
 func checkWith(t *testing.T, source string, o Options) *Report {
 	t.Helper()
-	if source != readCase("c1-token.js") && source != readCase("b02-get-then-del.js") {
-		testenv.Long(t) // -short checks one correct lock and one wrong one
-	}
 	report, err := checkOnce(source, o)
 	if err != nil {
 		t.Fatal(err)
@@ -127,7 +124,10 @@ func summarize(r *Report) (findings []string) {
 	return slices.Sorted(slices.Values(findings))
 }
 
-func TestCases(t *testing.T) {
+func TestCases(t *testing.T) { testCases(t, testenv.Chosen) }
+
+func testCases(t *testing.T, part testenv.Part) {
+	table := testenv.NewTable(t, part, "c1-token.js/prompt", "b01-setnx-then-expire.js/prompt", "b02-get-then-del.js/prompt")
 	rows := strings.Split(strings.TrimSpace(readCase("expected.tsv")), "\n")
 	rows = append(rows, "blind-delete.js\towner-only-release\t10\terror", "wrong-token.js\trelease-after-work\t11\terror")
 	for _, row := range rows {
@@ -137,7 +137,7 @@ func TestCases(t *testing.T) {
 		// Clients that start at random times must still contend for the lock.
 		delayed := strings.Replace(prompt, "'lockstep';", "'lockstep'; await new Promise((go) => setTimeout(go, Math.random() * 3000));", 1)
 		for variant, source := range map[string]string{"prompt": prompt, "delayed": delayed} {
-			t.Run(name+"/"+variant, func(t *testing.T) {
+			table.Run(name+"/"+variant, func(t *testing.T) {
 				t.Parallel()
 				r := check(t, source)
 				if id == "none" {
@@ -168,35 +168,3 @@ var variants = sync.OnceValue(func() map[string]string {
 	}
 	return programs
 })
-
-func TestVariants(t *testing.T) {
-	for name, source := range variants() {
-		t.Run(name, func(t *testing.T) {
-			t.Parallel()
-			var want, skips, skipped []string
-			for i, line := range strings.Split(source, "\n") {
-				if _, findings, ok := strings.Cut(line, "// finds: "); ok {
-					for finding := range strings.SplitSeq(findings, ", ") {
-						want = append(want, fmt.Sprintf("%s %d", finding, i+1))
-					}
-				}
-				if _, ids, ok := strings.Cut(line, "// skips: "); ok {
-					skips = strings.Fields(ids)
-				}
-			}
-			r := check(t, source)
-			if slices.Sort(want); !slices.Equal(summarize(r), want) {
-				t.Errorf("got %v, want %v", summarize(r), want)
-			}
-			for _, s := range r.NotChecked {
-				if s.Reason.key != "check.skip.stopped" {
-					skipped = append(skipped, string(s.ID))
-					t.Logf("%s: %s", s.ID, s.Reason.In(catalogs()["en"]))
-				}
-			}
-			if !slices.Equal(skipped, skips) {
-				t.Errorf("did not check %v, want %v", skipped, skips)
-			}
-		})
-	}
-}

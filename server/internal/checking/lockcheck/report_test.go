@@ -9,7 +9,6 @@ import (
 	"testing"
 	"time"
 
-	"lockstep/internal/testenv"
 	"lockstep/lessons"
 	"lockstep/sim/run"
 	"lockstep/sim/trace"
@@ -131,7 +130,6 @@ func TestNoRelease(t *testing.T) {
 }
 
 func TestOnlyChosenRequirements(t *testing.T) {
-	testenv.Long(t)
 	for _, row := range []struct {
 		name             string
 		only             ID

@@ -1,7 +1,6 @@
 package processcheck
 
 import (
-	"errors"
 	"maps"
 	"os"
 	"slices"
@@ -84,16 +83,17 @@ var probed = map[string]want{
 	"clock-fence":    {"fencing-order": "skip: The fencing token is a time"},
 }
 
-func TestProbes(t *testing.T) {
+func TestProbes(t *testing.T) { testProbes(t, testenv.Chosen) }
+
+func testProbes(t *testing.T, part testenv.Part) {
+	table := testenv.NewTable(t, part, "correct", "queued-delete", "deletes-stale", "fence-after")
 	t.Parallel()
 	rows := maps.Clone(probed)
 	if len(host()) >= minHostLength {
 		rows["host-token"], rows["host-and-pid"] = want{"unique-token": "warning: host name"}, want{"unique-token": "pass"}
 	}
 	names := slices.Sorted(maps.Keys(rows))
-	if testing.Short() {
-		names = []string{"correct", "queued-delete", "deletes-stale", "fence-after"}
-	}
+	names = slices.DeleteFunc(names, func(name string) bool { return !table.Has(name) })
 	together(t, names, func(name string) string { return name }, func(t *testing.T, name string) {
 		o := lockOptions(t, name)
 		if name == "spins" {
@@ -117,37 +117,6 @@ func TestProbes(t *testing.T) {
 			}
 		}
 	})
-}
-
-func TestCommandsThatCannotBeChecked(t *testing.T) {
-	testenv.Long(t)
-	t.Parallel()
-	for name, reason := range map[string]string{
-		"hangs":          "The command ran for 1 s without connecting",
-		"only-pings":     "The command exited without asking for a lock",
-		"forgets-work":   "The command exited without requesting its work, although it wrote a key",
-		"bad-arguments":  "Redis rejected SET: ERR value is not an integer",
-		"unsupported":    "something that Lockstep does not support",
-		"negative-fence": "the fencing token “-1”",
-		"other-redis":    "it may have reached your own Redis",
-	} {
-		o := lockOptions(t, name)
-		if o.Patience = patience; name == "hangs" {
-			o.Patience = time.Second
-		}
-		_, err := Check(t.Context(), o)
-		failed, ok := errors.AsType[*RunError](err)
-		if !ok {
-			t.Errorf("%s: %v, want a RunError", name, err)
-			continue
-		}
-		if checkWording(t, failed.Reason); !strings.Contains(english(failed.Reason), reason) {
-			t.Errorf("%s: %s, want %q", name, english(failed.Reason), reason)
-		}
-		if started, _ := os.ReadDir(o.Dir); name == "other-redis" && len(started) != 1 {
-			t.Errorf("%d processes were started, although the first did not use Lockstep's nodes", len(started))
-		}
-	}
 }
 
 func TestEnvironmentBypassesProxies(t *testing.T) {

@@ -1,4 +1,4 @@
-//go:build linux
+//go:build redis && linux
 
 package clustertest
 
@@ -18,13 +18,6 @@ const (
 	classSize   = 300
 )
 
-func longTest(t *testing.T) {
-	if testing.Short() {
-		t.Skip("starts several servers")
-	}
-	t.Parallel()
-}
-
 // startRelayedClass starts a class whose servers reach Redis through a relay.
 func startRelayedClass(t *testing.T, cutFromScripts string) (*class, *relay) {
 	db := startRedis(t)
@@ -41,9 +34,9 @@ func (c *class) voteThrough(name string, fault func(*poll)) {
 	p.finish()
 }
 
-// shortFailover is TestFailover with -short, for the race detector. Loading the course
+// TestSmallFailover is a TestFailover small enough for the race detector. Loading the course
 // dominates its time, so it starts two servers and replaces neither.
-func shortFailover(t *testing.T) {
+func TestSmallFailover(t *testing.T) {
 	db := startRedis(t)
 	relay := startRelay(t, db.Addr(), "")
 	c := startCluster(t, 2, db, relay.addr).openRoom().startClass(classSize / 10)
@@ -59,10 +52,6 @@ func shortFailover(t *testing.T) {
 }
 
 func TestFailover(t *testing.T) {
-	if testing.Short() {
-		shortFailover(t)
-		return
-	}
 	t.Parallel()
 	c, relay := startRelayedClass(t, "")
 	defer c.violations.report(t.Errorf)
@@ -100,7 +89,7 @@ func TestFailover(t *testing.T) {
 // Without fence.lua, the freeze in TestFailover must damage the data in Redis. Votes
 // survive even then, because every write also names the update that it follows.
 func TestFailoverFailsWithoutFence(t *testing.T) {
-	longTest(t)
+	t.Parallel()
 	c, relay := startRelayedClass(t, roomScript(t, "fence.lua"))
 	c.startPoll("freeze the owner").freezeOwner(relay)
 	c.expectViolations(staleWrite, staleUpdate, stolenLease)
@@ -109,7 +98,7 @@ func TestFailoverFailsWithoutFence(t *testing.T) {
 // If Redis restarts from an old RDB snapshot and the servers lose their copies too, the
 // ledgers must notice the lost votes. The room must still recover.
 func TestFailoverFailsWithoutAOF(t *testing.T) {
-	longTest(t)
+	t.Parallel()
 	db := redistest.Start(t)
 	c := startCluster(t, 1, db, db.Addr()).openRoom().startClass(classSize / 10)
 	c.voteThrough("restart Redis", func(p *poll) {

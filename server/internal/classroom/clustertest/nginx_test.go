@@ -1,4 +1,4 @@
-//go:build linux
+//go:build redis && linux
 
 package clustertest
 
@@ -66,7 +66,7 @@ func startNginx(t *testing.T, servers []*server) (url string) {
 
 // A request that reached a frozen server would get no reply before the test's timeout.
 func TestNginxAvoidsFrozenServer(t *testing.T) {
-	longTest(t)
+	t.Parallel()
 	db := startRedis(t)
 	c := startCluster(t, clusterSize, db, db.Addr())
 	servers := c.running()

@@ -1,4 +1,4 @@
-//go:build linux
+//go:build redis && linux
 
 package clustertest
 
@@ -13,14 +13,11 @@ import (
 )
 
 func TestSentinelFailover(t *testing.T) {
-	longTest(t)
+	t.Parallel()
 	voteThroughSentinelFailover(t, redistest.StartGroup(t))
 }
 
 func TestSentinelFailoverOnValkey(t *testing.T) {
-	if testing.Short() {
-		t.Skip("starts several servers")
-	}
 	path := os.Getenv("PATH")
 	t.Setenv("PATH", realtest.ValkeyPath(t))
 	group := redistest.StartGroup(t)
@@ -51,7 +48,7 @@ func voteThroughSentinelFailover(t *testing.T, group *redistest.Group) {
 // accepts after the promotion. They send no receipts, so the servers alone restore the votes,
 // and the work of a class.
 func TestPlannedFailoverLosesNoVote(t *testing.T) {
-	longTest(t)
+	t.Parallel()
 	group := redistest.StartGroup(t)
 	c := startServers(t, 2, "--redis", group.URL()).openRoom().startClass(classSize / 10)
 	defer c.violations.report(t.Errorf)
@@ -77,7 +74,7 @@ func TestPlannedFailoverLosesNoVote(t *testing.T) {
 // The control: without the servers' copies, the same failover loses every vote and all the work
 // of a class. The browsers' copies then restore them, although the round has closed.
 func TestPlannedFailoverLosesVotesWithoutACopy(t *testing.T) {
-	longTest(t)
+	t.Parallel()
 	group := redistest.StartGroup(t)
 	c := startServers(t, 1, "--redis", group.URL()).openRoom().startClass(classSize / 10)
 	c.present(room.Command{Do: "poll-open", Ask: "planned failover", Options: options}, nil)

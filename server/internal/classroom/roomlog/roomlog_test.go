@@ -1,3 +1,5 @@
+//go:build redis
+
 package roomlog
 
 import (
@@ -8,7 +10,6 @@ import (
 
 	"github.com/redis/go-redis/v9"
 
-	"lockstep/internal/testenv"
 	"lockstep/server/internal/redisconn/redistest"
 	"lockstep/server/room"
 )
@@ -107,7 +108,6 @@ func TestWatchSurvivesADisconnect(t *testing.T) {
 }
 
 func TestWatchFollowsASentinelFailover(t *testing.T) {
-	testenv.Long(t)
 	t.Parallel()
 	group := redistest.StartGroup(t)
 	l := New(group.Client(t))

@@ -9,7 +9,6 @@ import (
 	"testing"
 	"time"
 
-	"lockstep/internal/testenv"
 	"lockstep/server/internal/classroom/roomlog"
 	"lockstep/server/room"
 	"lockstep/sim/run"
@@ -76,7 +75,6 @@ func observed(t *testing.T, s *State, entry roomlog.Entry) (results []Result, vi
 }
 
 func TestSnapshotPlusReplayEqualsReplay(t *testing.T) {
-	testenv.Long(t)
 	succeeded := make(map[string]bool)
 	for seed := range uint64(40) {
 		opened, err := room.New(room.State{

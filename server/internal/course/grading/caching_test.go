@@ -8,6 +8,7 @@ import (
 	"strings"
 	"testing"
 
+	"lockstep/internal/testenv"
 	"lockstep/lessons"
 	"lockstep/server/internal/checking/explore"
 	"lockstep/server/internal/course/grading"
@@ -125,7 +126,10 @@ func countOrderings(t *testing.T, play cachePlayer, source string, actors []cach
 	return stale, total
 }
 
-func TestCacheOrderings(t *testing.T) {
+func TestCacheOrderings(t *testing.T) { testCacheOrderings(t, testenv.Chosen) }
+
+func testCacheOrderings(t *testing.T, part testenv.Part) {
+	table := testenv.NewTable(t, part, "delete first", "commit first", "lease")
 	const query = "query>products"
 	reader := func(steps ...string) cacheActor { return cacheActor{trace.OpRead, steps} }
 	writer := func(steps ...string) cacheActor { return cacheActor{trace.OpWrite, steps} }
@@ -148,10 +152,7 @@ func TestCacheOrderings(t *testing.T) {
 	}
 	play := newCachePlayer(t)
 	for _, tt := range tests {
-		t.Run(tt.name, func(t *testing.T) {
-			if testing.Short() && tt.total > 10 {
-				t.Skipf("plays %d runs", tt.total)
-			}
+		table.Run(tt.name, func(t *testing.T) {
 			if stale, total := countOrderings(t, play, tt.source, tt.actors, nil); stale != tt.stale || total != tt.total {
 				t.Errorf("%d of %d orderings end stale, want %d of %d", stale, total, tt.stale, tt.total)
 			}

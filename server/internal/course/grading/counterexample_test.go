@@ -11,7 +11,6 @@ import (
 
 // testCounterexamples checks that the exercise's search breaks the starter code but not the solution.
 func testCounterexamples(t *testing.T, library *scenario.Library, x *lesson.Exercise) {
-	skipIfShort(t)
 	pool := explore.NewPool(library, 1)
 	defer pool.Close()
 	found := func(source string) bool {

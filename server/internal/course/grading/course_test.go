@@ -5,6 +5,7 @@ import (
 	"strings"
 	"testing"
 
+	"lockstep/internal/testenv"
 	"lockstep/lessons"
 	"lockstep/server/internal/course/grading"
 	"lockstep/server/internal/program"
@@ -72,7 +73,10 @@ func loadCourse(t testing.TB) testCourse {
 	return testCourse{library, play, grading.NewGrader(library, 1), phrases, course}
 }
 
-func TestCourse(t *testing.T) {
+func TestCourse(t *testing.T) { testLessons(t, testenv.Chosen) }
+
+func testLessons(t *testing.T, part testenv.Part) {
+	table := testenv.NewTable(t, part, "write-acquire", "write-acquire submissions", "the-first-lock/lock.mjs", "redlock-in-five-steps/lock.mjs", "fencing/report.mjs")
 	c := loadCourse(t)
 	library, play, grader, phrases, course := c.library, c.play, c.grader, c.phrases, c.course
 	tested := map[string]bool{}
@@ -85,15 +89,15 @@ func TestCourse(t *testing.T) {
 				}
 				tested[part.ID] = true
 				testPositions(t, part)
-				t.Run(part.ID, func(t *testing.T) { testExercise(t, grader, play, part) })
-				t.Run(part.ID+" submissions", func(t *testing.T) { testSubmissions(t, grader, play, phrases, part) })
+				table.Run(part.ID, func(t *testing.T) { testExercise(t, grader, play, part) })
+				table.Run(part.ID+" submissions", func(t *testing.T) { testSubmissions(t, grader, play, phrases, part) })
 				if part.ID == "write-acquire" {
-					t.Run("other goals", func(t *testing.T) { testOtherGoals(t, play, phrases, part) })
+					table.Run("other goals", func(t *testing.T) { testOtherGoals(t, play, phrases, part) })
 				}
 				if overlaps[part.ID] != nil {
-					t.Run(part.ID+" overlaps", func(t *testing.T) { testOverlaps(t, play, phrases, part) })
+					table.Run(part.ID+" overlaps", func(t *testing.T) { testOverlaps(t, play, phrases, part) })
 				}
-				t.Run(part.ID+" search", func(t *testing.T) { testCounterexamples(t, library, part) })
+				table.Run(part.ID+" search", func(t *testing.T) { testCounterexamples(t, library, part) })
 			case *lesson.Code:
 				if strings.HasPrefix(l.File, "database-locks.") {
 					continue // programs have no SQL; lessons/code runs these on PostgreSQL
@@ -108,20 +112,14 @@ func TestCourse(t *testing.T) {
 					t.Errorf("%s:%d: the sample has no driver", l.File, b.Line)
 				} else if !tested[p.File] {
 					tested[p.File] = true
-					t.Run(p.File, func(t *testing.T) { testSample(t, play, p) })
-					t.Run(p.File+" search", func(t *testing.T) { testSampleSearch(t, library, play, p) })
+					table.Run(p.File, func(t *testing.T) { testSample(t, play, p) })
+					table.Run(p.File+" search", func(t *testing.T) { testSampleSearch(t, library, play, p) })
 				}
 			}
 		}
 	}
 	if want := len(samples) + len(submissions); len(tested) != want {
 		t.Errorf("the course has %d samples and exercises, want %d", len(tested), want)
-	}
-}
-
-func skipIfShort(t *testing.T) {
-	if testing.Short() {
-		t.Skip("plays many runs")
 	}
 }
 
@@ -140,7 +138,6 @@ func testSample(t *testing.T, play grading.Player, p *lesson.Program) {
 }
 
 func testExercise(t *testing.T, grader *grading.Grader, play grading.Player, x *lesson.Exercise) {
-	skipIfShort(t)
 	starter := must(grader.Grade(t.Context(), play, x.Checks, x.Starter))
 	for i, result := range starter {
 		for _, a := range x.Checks[i].Run.Actions {

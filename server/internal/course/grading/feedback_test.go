@@ -25,9 +25,6 @@ var unfilled = regexp.MustCompile(`\{[a-z]+\}(?:[^"]|$)|\b(?:check|grading|feedb
 func testSubmissions(t *testing.T, grader *grading.Grader, play grading.Player, phrases map[string]phrase.Catalog, x *lesson.Exercise) {
 	var report strings.Builder
 	all := append([]submission{right("the solution")}, submissions[x.ID]...)
-	if testing.Short() {
-		all = all[len(all)-1:]
-	}
 	for i, s := range all {
 		source, checks := s.source(t, x.Solution), x.Checks
 		if s.fails > 0 {
@@ -56,7 +53,7 @@ func testSubmissions(t *testing.T, grader *grading.Grader, play grading.Player, 
 				t.Errorf("want check %d to blame %q and say %q; got %s", s.fails, s.blames, s.says, text)
 			}
 		}
-		if !*padEach && (testing.Short() || i > 0 && !s.stored) {
+		if !*padEach && i > 0 && !s.stored {
 			continue
 		}
 		for _, padded := range lockPaddings(t, source) {
@@ -65,9 +62,7 @@ func testSubmissions(t *testing.T, grader *grading.Grader, play grading.Player, 
 			}
 		}
 	}
-	if !testing.Short() {
-		golden.Compare(t, "testdata/"+x.ID+".txt", report.String())
-	}
+	golden.Compare(t, "testdata/"+x.ID+".txt", report.String())
 }
 
 var (

@@ -40,7 +40,6 @@ var keys = map[string]string{
 
 // testSampleSearch checks that Find a failure agrees with what a sample claims.
 func testSampleSearch(t *testing.T, library *scenario.Library, play grading.Player, p *lesson.Program) {
-	skipIfShort(t)
 	pool := explore.NewPool(library, 1)
 	defer pool.Close()
 	search := func(source, faults string, maxFaults int) (found bool, events string) {

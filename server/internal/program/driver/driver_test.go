@@ -118,9 +118,12 @@ var layouts = []func(source string) string{
 	},
 }
 
-func TestPlans(t *testing.T) {
-	for i, f := range testenv.Sample(locks()) {
-		t.Run(f.Name, func(t *testing.T) {
+func TestPlans(t *testing.T) { testPlans(t, testenv.Chosen) }
+
+func testPlans(t *testing.T, part testenv.Part) {
+	table := testenv.NewTable(t, part, "manager-handle.ts", "redlock-service.ts", "legacy-callback.js", "two-pairs.js", "three-permits.js")
+	for i, f := range locks() {
+		table.Run(f.Name, func(t *testing.T) {
 			t.Parallel()
 			var want []string
 			for line := range strings.Lines(string(f.Data)) {
@@ -171,7 +174,7 @@ func TestOptionsAreHonoredOrRefused(t *testing.T) {
 	const store = `export const setFlag = (redis, key) => redis.setnx(key, 1);
 export const del = (redis, key) => redis.del(key);
 export const drop = (redis, key) => redis.unlink(key);`
-	for _, tt := range testenv.Sample([]struct {
+	for _, tt := range []struct {
 		options      Options
 		source, want string
 	}{
@@ -185,7 +188,7 @@ export const drop = (redis, key) => redis.unlink(key);`
 		{Options{Client: "memcached"}, store, "refused: unknown-client"},
 		{Options{Acquire: "withLock", Client: "redis"}, pairWithExtend, "refused: needless-client"},
 		{Options{Acquire: "setFlag", Own: "await setFlag();"}, store, "refused: needless-function"},
-	}) {
+	} {
 		p, refusal := plan(t, tt.options, "lock.js", tt.source)
 		expect(t, p, refusal, tt.want)
 	}

@@ -14,7 +14,10 @@ import (
 )
 
 // TestProjects drives locks whose neighbors cannot simply run.
-func TestProjects(t *testing.T) {
+func TestProjects(t *testing.T) { testProjects(t, testenv.Chosen) }
+
+func testProjects(t *testing.T, part testenv.Part) {
+	table := testenv.NewTable(t, part, "unknown-settings.js", "no-client.js")
 	var projects [][]string
 	for _, f := range must(txtar.ParseFile("testdata/projects.txtar")).Files {
 		if strings.HasPrefix(string(f.Data), "// want ") {
@@ -22,8 +25,8 @@ func TestProjects(t *testing.T) {
 		}
 		projects[len(projects)-1] = append(projects[len(projects)-1], f.Name, string(f.Data))
 	}
-	for _, files := range testenv.Sample(projects) {
-		t.Run(files[0], func(t *testing.T) {
+	for _, files := range projects {
+		table.Run(files[0], func(t *testing.T) {
 			t.Parallel()
 			want, _, _ := strings.Cut(strings.TrimPrefix(files[1], "// want "), "\n")
 			p, refusal := plan(t, Options{}, files...)

@@ -63,7 +63,10 @@ export async function bill(id) { await db.check(id); if (await redis.set(id, cry
 	}
 }
 
-func TestFunctions(t *testing.T) {
+func TestFunctions(t *testing.T) { testFunctions(t, testenv.Chosen) }
+
+func testFunctions(t *testing.T, part testenv.Part) {
+	table := testenv.NewTable(t, part, "express-route.js", "express-missing-return.js", "nest-cron.ts")
 	workers, player := start(t)
 	catalogs := must(lessons.Catalogs(lessons.FS))
 
@@ -75,8 +78,8 @@ func TestFunctions(t *testing.T) {
 		}
 	}
 	files = slices.DeleteFunc(files, func(f txtar.File) bool { return strings.Contains(f.Name, "/") })
-	for _, f := range testenv.Sample(files) {
-		t.Run(f.Name, func(t *testing.T) {
+	for _, f := range files {
+		table.Run(f.Name, func(t *testing.T) {
 			t.Parallel()
 			source := string(f.Data)
 			want, _, _ := strings.Cut(strings.TrimPrefix(source, "// want: "), "\n")

@@ -5,8 +5,6 @@ import (
 	"strings"
 	"testing"
 	"time"
-
-	"lockstep/server/internal/redisconn/redistest"
 )
 
 // from sets a request's address and, unless browser is empty, a cookie made of that hex digit.
@@ -45,17 +43,6 @@ func checkQuotas(t *testing.T, servers ...*fixture) {
 }
 
 func TestQuotas(t *testing.T) { checkQuotas(t, start(t, says("Yes"), smallQuotas)) }
-
-func TestQuotasAcrossServers(t *testing.T) {
-	redis := redistest.Start(t)
-	checkQuotas(t, startWithRedis(t, redis.Client(t), says("Yes"), smallQuotas), startWithRedis(t, redis.Client(t), says("Yes"), smallQuotas))
-
-	f := startWithRedis(t, redis.Client(t), says("Yes"))
-	redis.Kill()
-	if a := f.ask(about("late-charge")); a.result != resultError || len(f.upstream.Requests()) > 0 {
-		t.Errorf("without Redis: got %s", a.Body)
-	}
-}
 
 func TestConcurrencyLimit(t *testing.T) {
 	f := start(t, says("Yes"), smallQuotas)
@@ -111,23 +98,5 @@ func TestFailedConnectionsUseNoQuota(t *testing.T) {
 		if a := f.ask(about("late-charge")); a.result != resultError {
 			t.Errorf("got %s", a.result)
 		}
-	}
-}
-
-func TestStopFreesSharedSlots(t *testing.T) {
-	redis, streaming := redistest.Start(t), make(chan struct{})
-	stopping := startWithRedis(t, redis.Client(t), func(r *reply) {
-		close(streaming)
-		<-r.Disconnected
-	})
-	go func() {
-		<-streaming
-		stopping.Stop()
-	}()
-	if a := stopping.ask(about("late-charge")); a.result != resultError {
-		t.Errorf("on the stopping server: got %s", a.result)
-	}
-	if a := startWithRedis(t, redis.Client(t), says("Yes")).ask(about("late-charge")); a.result != resultOK {
-		t.Errorf("on another server: got %s", a.result)
 	}
 }

@@ -1,14 +1,11 @@
 package model
 
 import (
-	"bufio"
 	"net/http"
-	"net/http/httptest"
 	"strings"
 	"testing"
 	"time"
 
-	"lockstep/internal/testenv"
 	"lockstep/server/internal/tutor/model/modeltest"
 )
 
@@ -149,34 +146,5 @@ func TestOnlyTheConfiguredKeyIsSent(t *testing.T) {
 		if h := f.upstream.Requests()[0].Header; h.Get("Authorization") != want || h.Get("OpenAI-Organization")+h.Get("Cookie") != "" {
 			t.Errorf("headers %v, want only Authorization %q", h, want)
 		}
-	}
-}
-
-func TestStreamOutlivesServerTimeouts(t *testing.T) {
-	testenv.Long(t)
-	const timeout = 2 * time.Second
-	cancelled := make(chan struct{})
-	f := start(t, func(r *reply) {
-		time.Sleep(timeout + timeout/4)
-		r.Delta("content", "Late")
-		<-r.Disconnected
-		close(cancelled)
-	})
-	f.keepalive = 10 * time.Millisecond
-	server := httptest.NewUnstartedServer(f.Handler(f.site))
-	server.Config.ReadTimeout, server.Config.WriteTimeout = timeout, timeout
-	server.Start()
-	defer server.Close()
-
-	response := must(http.Post(server.URL, "application/json", strings.NewReader(`{"question":"Why?"}`)))
-	received, _ := bufio.NewReader(response.Body).ReadString('}')
-	response.Body.Close()
-	wantContains(t, received, ":\n\n:\n\n", `{"text":"Late"}`)
-	wantContains(t, response.Header.Get("Cache-Control"), "no-transform")
-	wantContains(t, response.Header.Get("X-Accel-Buffering"), "no")
-	select {
-	case <-cancelled:
-	case <-time.After(30 * time.Second):
-		t.Error("the model kept running after the browser disconnected")
 	}
 }

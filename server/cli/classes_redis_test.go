@@ -1,0 +1,41 @@
+//go:build redis
+
+package cli
+
+import (
+	"path/filepath"
+	"strings"
+	"testing"
+
+	"lockstep/server/internal/redisconn/redistest"
+)
+
+func TestClassOnRedis(t *testing.T) {
+	url := redistest.Start(t).URL()
+	testClassAndRoom(t, serve(t, "--redis", url), serve(t, "--redis", url))
+}
+
+func TestClassSurvivesBackupAndCopyToRedis(t *testing.T) {
+	dir, _ := releasedData(t)
+	s := serveWithoutExpiry(t, dir)
+	class := createClass(t, s, "title=Locks")
+	ali, mei := class.join(t, s, "Ali"), class.join(t, s, "Mei")
+	classwork(t, s, 200, "report", fields{"token": ali, "saved": fields{classClaim: "yes"}})
+	const column, both = "exercise " + classExercise, "Ali=self-reported Mei="
+
+	restored := t.TempDir()
+	var out strings.Builder
+	if Run(t.Context(), []string{"backup", "--data", dir, filepath.Join(restored, "lockstep.db")}, &out, &out) != exitOK {
+		t.Fatal(out.String())
+	}
+	s.stop()
+	class.wantColumn(t, serve(t, "--data", restored), column, both)
+
+	url := redistest.Start(t).URL()
+	wantContains(t, copyToRedis(t, exitOK, dir, url), "Classes 1 0 Learners 2 0")
+	s = serve(t, "--redis", url)
+	class.wantColumn(t, s, column, both)
+	classwork(t, s, 200, "leave", fields{"token": mei})
+	wantContains(t, copyToRedis(t, exitOK, dir, url), "Classes 0 1 Learners 0 2")
+	class.wantColumn(t, s, column, "Ali=self-reported")
+}

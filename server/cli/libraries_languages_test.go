@@ -1,0 +1,25 @@
+//go:build languages
+
+package cli
+
+import (
+	"path/filepath"
+	"testing"
+)
+
+func TestInstalledLibraries(t *testing.T) {
+	needPackage(t, libraryPrograms+"/node_modules")
+	files, err := filepath.Glob(libraryPrograms + "/*.[cm]js")
+	if err != nil || len(files) < 9 {
+		t.Fatalf("found %v (%v), want a program for each of the nine libraries", files, err)
+	}
+	for _, file := range files {
+		t.Run(filepath.Base(file), func(t *testing.T) {
+			if filepath.Base(file) == "redis-lock.mjs" { // it also fails on Node.js with node-redis 5.9
+				wantOutput(t, exitsWith(t, exitFailed, "run", file, "--brief"), "You must specify a v4 client instance")
+				return
+			}
+			checkLibrary(t, file)
+		})
+	}
+}

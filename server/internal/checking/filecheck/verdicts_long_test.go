@@ -1,0 +1,13 @@
+//go:build long
+
+package filecheck
+
+import (
+	"testing"
+
+	"lockstep/internal/testenv"
+)
+
+func TestVerdictsOthers(t *testing.T) { testVerdicts(t, testenv.Others) }
+
+func TestProjectsOthers(t *testing.T) { testProjects(t, testenv.Others) }

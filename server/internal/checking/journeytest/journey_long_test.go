@@ -1,0 +1,15 @@
+//go:build long
+
+package journeytest
+
+import (
+	"flag"
+	"testing"
+)
+
+var (
+	seeds     = flag.Uint64("seeds", 40, "number of journeys")
+	firstSeed = flag.Uint64("first-seed", quickSeeds, "seed of the first journey")
+)
+
+func TestJourneysOthers(t *testing.T) { testJourneys(t, *firstSeed, *seeds) }

@@ -1,0 +1,45 @@
+//go:build long
+
+package processcheck
+
+import (
+	"errors"
+	"os"
+	"strings"
+	"testing"
+	"time"
+
+	"lockstep/internal/testenv"
+)
+
+func TestProbesOthers(t *testing.T) { testProbes(t, testenv.Others) }
+
+func TestCommandsThatCannotBeChecked(t *testing.T) {
+	t.Parallel()
+	for name, reason := range map[string]string{
+		"hangs":          "The command ran for 1 s without connecting",
+		"only-pings":     "The command exited without asking for a lock",
+		"forgets-work":   "The command exited without requesting its work, although it wrote a key",
+		"bad-arguments":  "Redis rejected SET: ERR value is not an integer",
+		"unsupported":    "something that Lockstep does not support",
+		"negative-fence": "the fencing token “-1”",
+		"other-redis":    "it may have reached your own Redis",
+	} {
+		o := lockOptions(t, name)
+		if o.Patience = patience; name == "hangs" {
+			o.Patience = time.Second
+		}
+		_, err := Check(t.Context(), o)
+		failed, ok := errors.AsType[*RunError](err)
+		if !ok {
+			t.Errorf("%s: %v, want a RunError", name, err)
+			continue
+		}
+		if checkWording(t, failed.Reason); !strings.Contains(english(failed.Reason), reason) {
+			t.Errorf("%s: %s, want %q", name, english(failed.Reason), reason)
+		}
+		if started, _ := os.ReadDir(o.Dir); name == "other-redis" && len(started) != 1 {
+			t.Errorf("%d processes were started, although the first did not use Lockstep's nodes", len(started))
+		}
+	}
+}

@@ -1,0 +1,11 @@
+//go:build long
+
+package grading_test
+
+import (
+	"testing"
+
+	"lockstep/internal/testenv"
+)
+
+func TestCourseOthers(t *testing.T) { testLessons(t, testenv.Others) }

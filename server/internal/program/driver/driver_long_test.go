@@ -1,0 +1,11 @@
+//go:build long
+
+package driver
+
+import (
+	"testing"
+
+	"lockstep/internal/testenv"
+)
+
+func TestPlansOthers(t *testing.T) { testPlans(t, testenv.Others) }

@@ -1,0 +1,11 @@
+//go:build long
+
+package driver
+
+import (
+	"testing"
+
+	"lockstep/internal/testenv"
+)
+
+func TestProjectsOthers(t *testing.T) { testProjects(t, testenv.Others) }

@@ -1,0 +1,11 @@
+//go:build long
+
+package inline_test
+
+import (
+	"testing"
+
+	"lockstep/internal/testenv"
+)
+
+func TestFunctionsOthers(t *testing.T) { testFunctions(t, testenv.Others) }

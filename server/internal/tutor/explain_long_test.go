@@ -1,0 +1,26 @@
+//go:build long
+
+package tutor
+
+import (
+	"slices"
+	"testing"
+
+	"lockstep/sim/because"
+	"lockstep/sim/trace"
+)
+
+func TestEveryEventHasAShortChainOfEarlierEvents(t *testing.T) {
+	needCause := []trace.Kind{trace.Violation, trace.Hold, trace.Decide, trace.Write, trace.Timeout, trace.Drop, trace.Promote}
+	for _, name := range library().Names() {
+		events := play(t, name)
+		for _, e := range events {
+			steps, _ := because.Chain(events, e)
+			ordered := slices.IsSortedFunc(steps, func(a, b *trace.Event) int { return a.Seq - b.Seq })
+			if !ordered || len(steps) > because.MaxChain || len(steps) == 1 && slices.Contains(needCause, e.Kind) {
+				t.Errorf("%s, event %d:\n%s", name, e.Seq, explained(events, e))
+				break
+			}
+		}
+	}
+}

@@ -1,0 +1,13 @@
+//go:build long
+
+package stage
+
+import (
+	"testing"
+
+	"lockstep/internal/testenv"
+)
+
+func TestEveryOfferedExperimentTakesEffectOthers(t *testing.T) {
+	testEveryOfferedExperimentTakesEffect(t, testenv.Others)
+}

@@ -1,0 +1,11 @@
+//go:build long
+
+package scene_test
+
+import (
+	"testing"
+
+	"lockstep/internal/testenv"
+)
+
+func TestAnimationMatchesRedrawOthers(t *testing.T) { testAnimationMatchesRedraw(t, testenv.Others) }
