@@ -13,3 +13,4 @@ site.score.perfect: "Semua jawapan betul, jadi tiada topik yang perlu diulang ka
 site.score.unfinished: "Pelajaran yang belum selesai:"
 site.sheet: "Nota ringkas"
 site.sheet.link: "Satu halaman untuk dicetak: pilihan kunci, pakej dan TTL, senarai semak dan ralat biasa."
+site.ship: "Sebelum ke produksi"

@@ -198,5 +198,5 @@ func (c *Course) Lessons(lang string) []*Lesson {
 		}
 	}
 	group.Wait()
-	return slices.DeleteFunc(list, (*Lesson).IsCheatSheet)
+	return slices.DeleteFunc(list, (*Lesson).IsReference)
 }

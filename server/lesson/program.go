@@ -8,6 +8,7 @@ import (
 	"slices"
 	"strings"
 
+	"lockstep/internal/samplefile"
 	"lockstep/sim/run"
 )
 
@@ -36,15 +37,18 @@ func (c *compiler) readProgram(name string) (string, error) {
 var (
 	driverSetting  = regexp.MustCompile(`^// (scenario|set|cut): *(.*\S)`)
 	relativeImport = regexp.MustCompile(`(?m)^import [^;"']*["']\.\.?/.*\n`)
-	partMarker     = regexp.MustCompile(`(?m)^[ \t]*// (part .*|end *)(\n+|$)`)
 )
 
-// readDriver joins a sample with its driver. It returns nil if there is no driver.
-func (c *compiler) readDriver(file, sample string) (*Program, error) {
+// readDriver joins a sample's complete file with its driver. It returns nil if there is no driver.
+func (c *compiler) readDriver(file string) (*Program, error) {
 	driver, err := c.readProgram("drivers/" + file)
 	if errors.Is(err, fs.ErrNotExist) {
 		return nil, nil
 	} else if err != nil {
+		return nil, err
+	}
+	sample, err := samplefile.Complete(c.readSampleFile, file)
+	if err != nil {
 		return nil, err
 	}
 	p := &Program{File: file}
@@ -73,8 +77,7 @@ func (c *compiler) readDriver(file, sample string) (*Program, error) {
 		return nil, fmt.Errorf("code/drivers/%s: %w", file, err)
 	}
 	sample, _, _ = strings.Cut(sample, cut)
-	sample = strings.TrimSpace(partMarker.ReplaceAllString(sample, ""))
-	p.Source = sample + "\n"
+	p.Source = samplefile.WithoutMarkers(sample)
 	if strings.TrimSpace(body.String()) != "" { // a request handler needs only a scenario
 		p.Source += "\n// ---- " + c.phrases.Say("editor.driver") + " ----\n\n" + body.String()
 	}

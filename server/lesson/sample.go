@@ -5,10 +5,10 @@ import (
 	"fmt"
 	"html/template"
 	"io/fs"
-	"slices"
 	"strconv"
 	"strings"
 
+	"lockstep/internal/samplefile"
 	"lockstep/sim/strictyaml"
 )
 
@@ -21,6 +21,11 @@ type Code struct {
 	Samples []Sample
 	Program *Program // nil if the JavaScript sample has no driver, or programs are disabled
 
+	Limits []samplefile.Limit
+
+	isExcerpt bool    // the complete file is in a fold below the parts
+	shipPage  string  // the address of "Before you ship" below /LANG/, if the course has it
+	lesson    *Lesson // which has this block
 	localizer
 }
 
@@ -31,16 +36,18 @@ type Sample struct {
 	File  string // relative to the code folder
 	Lines []Line
 
+	Complete []Line // the complete file, if Lines are an excerpt of it
+
 	Install string // the shell command that installs its dependencies; optional
 }
 
 // MaxColumns is the maximum width of a sample, chosen so that phones need little scrolling.
-const MaxColumns = 72
+const MaxColumns = samplefile.MaxColumns
 
 // readCode reads a code block and the parts of the files that it names.
 func (c *compiler) readCode(at location, text []byte) (*blockNode, error) {
 	c.codeBlocks++
-	x := &Code{ID: "code-" + strconv.Itoa(c.codeBlocks), Title: c.phrases.Say("lesson.code"), localizer: localizer{c.phrases}}
+	x := &Code{ID: "code-" + strconv.Itoa(c.codeBlocks), Title: c.phrases.Say("lesson.code"), lesson: c.lesson, localizer: localizer{c.phrases}}
 	if message := c.claim(x.ID); message != "" {
 		return nil, at.errorf("%s", message)
 	}
@@ -49,16 +56,13 @@ func (c *compiler) readCode(at location, text []byte) (*blockNode, error) {
 	if c.lesson.Lang == "zh" { // most backend developers in China write Java
 		tabs = []*Sample{java, js, golang}
 	}
-	var parts []string
+	var parts, excerpt []string
 	installs := make(map[string]strictyaml.Reader)
 	keys := map[string]strictyaml.Reader{
-		"title": strictyaml.IntoText(&x.Title),
-		"part": func(v strictyaml.Value) error {
-			if _, err := v.Text(); err == nil {
-				return appendText(&parts)(v)
-			}
-			return v.Each("[setup, lock]", appendText(&parts))
-		},
+		"title":   strictyaml.IntoText(&x.Title),
+		"part":    partNames(&parts),
+		"excerpt": partNames(&excerpt),
+		"limits":  c.readLimits(&x.Limits),
 		"install": func(v strictyaml.Value) error { return v.Fields(installs) },
 	}
 	for _, s := range tabs {
@@ -70,6 +74,15 @@ func (c *compiler) readCode(at location, text []byte) (*blockNode, error) {
 	if js.File+golang.File+java.File == "" {
 		return nil, at.errorf("a code block needs at least one of js, go and java, such as js: first-lock/lock.mjs")
 	}
+	if excerpt != nil {
+		if parts != nil {
+			return nil, at.errorf("a code block cannot have both part and excerpt; keep excerpt to offer the complete file too")
+		}
+		parts, x.isExcerpt = excerpt, true
+	}
+	if _, err := fs.Stat(c.fsys, "pages/"+shipPage+".en.md"); err == nil {
+		x.shipPage = shipPage
+	}
 	x.Part = strings.Join(parts, " ")
 	for _, s := range tabs {
 		if s.File == "" {
@@ -78,26 +91,66 @@ func (c *compiler) readCode(at location, text []byte) (*blockNode, error) {
 			}
 			continue
 		}
-		text, err := readFile(c.fsys, "code/"+s.File)
-		if errors.Is(err, fs.ErrNotExist) {
-			return nil, at.errorf("sample file not found: code/%s", s.File)
-		} else if err != nil {
+		if err := c.readSample(x, s, parts); err != nil {
 			return nil, at.errorf("%w", err)
 		}
-		code, err := excerpt("code/"+s.File, string(text), parts)
-		if err != nil {
-			return nil, at.errorf("%w", err)
-		}
-		if s.Lang == "js" && !c.options.NoPrograms {
-			if x.Program, err = c.readDriver(s.File, string(text)); err != nil {
-				return nil, at.errorf("%w", err)
-			}
-		}
-		s.Lines = c.splitLines(s.Lang, code)
 		x.Samples = append(x.Samples, *s)
 	}
 	structure := strings.TrimSpace(joinStructure(golang.File, js.File, x.Part, js.Install, golang.Install, java.File, java.Install))
+	if x.isExcerpt {
+		structure += " excerpt"
+	}
+	for _, limit := range x.Limits {
+		structure += " " + limit.ID
+	}
 	return &blockNode{id: x.ID, part: x, html: codeHTML, structure: structure}, nil
+}
+
+// partNames returns a reader for one name or a list of names.
+func partNames(to *[]string) strictyaml.Reader {
+	return func(v strictyaml.Value) error {
+		if _, err := v.Text(); err == nil {
+			return appendText(to)(v)
+		}
+		return v.Each("[setup, lock]", appendText(to))
+	}
+}
+
+// readSample fills in the lines of s and, for JavaScript, the block's program.
+func (c *compiler) readSample(x *Code, s *Sample, parts []string) error {
+	text, err := c.readSampleFile(s.File)
+	if err != nil {
+		return err
+	}
+	choose := samplefile.Parts
+	if x.isExcerpt {
+		choose = samplefile.Excerpt
+		complete, err := samplefile.Complete(c.readSampleFile, s.File)
+		if err != nil {
+			return err
+		}
+		s.Complete = c.splitLines(s.Lang, samplefile.WithoutMarkers(complete))
+	}
+	shown, err := choose("code/"+s.File, text, parts)
+	if err != nil {
+		return err
+	}
+	s.Lines = c.splitLines(s.Lang, shown)
+	if s.Lang == "js" && !c.options.NoPrograms {
+		x.Program, err = c.readDriver(s.File)
+	}
+	return err
+}
+
+func (c *compiler) readSampleFile(file string) (string, error) {
+	if !fs.ValidPath(file) {
+		return "", fmt.Errorf("%s is outside the code folder; move it there", file)
+	}
+	text, err := readFile(c.fsys, "code/"+file)
+	if errors.Is(err, fs.ErrNotExist) {
+		return "", fmt.Errorf("sample file not found: code/%s", file)
+	}
+	return string(text), err
 }
 
 func (s *Sample) setFile(name string) error {
@@ -108,105 +161,11 @@ func (s *Sample) setFile(name string) error {
 	return nil
 }
 
-// excerpt joins the named parts of a file with blank lines. Without names it returns the
-// whole file, minus the part markers.
-func excerpt(file, text string, names []string) (string, error) {
-	var shown []string
-	for i, name := range names {
-		part, err := partOf(file, text, name)
-		if err != nil {
-			return "", err
-		}
-		if i > 0 && shown[len(shown)-1] != "" {
-			shown = append(shown, "")
-		}
-		shown = append(shown, part...)
-	}
-	if len(names) == 0 {
-		shown = strings.Split(text, "\n")
-		if err := checkWidth(file, 1, shown); err != nil {
-			return "", err
-		}
-		shown = slices.DeleteFunc(shown, func(line string) bool {
-			line = strings.TrimSpace(line)
-			return line == "// end" || strings.HasPrefix(line, "// part ")
-		})
-	}
-	return strings.Join(shown, "\n"), nil
-}
-
-// checkWidth rejects lines wider than MaxColumns. Line numbers in errors start at the given
-// one.
-func checkWidth(file string, first int, lines []string) error {
-	for i, line := range lines {
-		if width := len([]rune(strings.ReplaceAll(line, "\t", "  "))); width > MaxColumns {
-			return fmt.Errorf("%s:%d: this line is %d columns wide; the limit is %d", file, first+i, width, MaxColumns)
-		}
-	}
-	return nil
-}
-
-// partOf returns the lines between the markers // part NAME and // end, without their common
-// indentation. Java keeps it, because its parts are pieces of one class.
-func partOf(file, text, name string) ([]string, error) {
-	var parts, found []string
-	first, inPart := 0, false
-	for i, line := range strings.Split(text, "\n") {
-		mark := strings.TrimSpace(line)
-		if partName, ok := strings.CutPrefix(mark, "// part "); ok {
-			parts, inPart = append(parts, partName), partName == name
-			if inPart {
-				first = i + 2
-			}
-			continue
-		}
-		if mark == "// end" {
-			inPart = false
-		}
-		if inPart {
-			found = append(found, strings.TrimRight(line, " \r"))
-		}
-	}
-	// Formatters put a blank line between a marker and a following comment.
-	for len(found) > 0 && found[0] == "" {
-		found, first = found[1:], first+1
-	}
-	switch {
-	case !slices.Contains(parts, name):
-		return nil, fmt.Errorf("%s has no marker // part %s; %s", file, name, strictyaml.Suggest(name, parts))
-	case inPart:
-		return nil, fmt.Errorf("%s: part %s has no closing // end marker", file, name)
-	case len(found) == 0:
-		return nil, fmt.Errorf("%s: no code between // part %s and // end", file, name)
-	}
-	if !strings.HasSuffix(file, ".java") {
-		indent := commonIndent(found)
-		for i, line := range found {
-			found[i] = strings.TrimPrefix(line, indent)
-		}
-	}
-	return found, checkWidth(file, first, found)
-}
-
-// commonIndent returns the leading white space shared by all non-empty lines.
-func commonIndent(list []string) string {
-	indent, found := "", false
-	for _, line := range list {
-		if line == "" {
-			continue
-		}
-		lineIndent := line[:len(line)-len(strings.TrimLeft(line, " \t"))]
-		if !found {
-			indent, found = lineIndent, true
-		}
-		for !strings.HasPrefix(lineIndent, indent) {
-			indent = indent[:len(indent)-1]
-		}
-	}
-	return indent
-}
-
-var codeHTML = template.Must(template.New("code").Parse(`<section class="block sample panel" id="{{.ID}}" data-block="code" aria-labelledby="{{.ID}}-title">
+var codeHTML = template.Must(template.New("code").Funcs(template.FuncMap{
+	"isExcerpt":     func(x *Code) bool { return x.isExcerpt },
+	"shipPage":      func(x *Code) string { return x.shipPage },
+	"limitsComment": (*Code).limitsComment,
+}).Parse(`<section class="block sample panel" id="{{.ID}}" data-block="code" aria-labelledby="{{.ID}}-title">
 <div class="panel-head">
 <h3 id="{{.ID}}-title">{{.Title}}</h3>
 {{- if gt (len .Samples) 1}}
@@ -216,19 +175,39 @@ var codeHTML = template.Must(template.New("code").Parse(`<section class="block s
 {{- else}}
 <span class="push"></span>
 {{- end}}
-<button class="btn" type="button" data-do="copy" disabled>{{.Say "lesson.copy"}}</button>
+<button class="btn" type="button" data-do="copy" disabled>{{if isExcerpt .}}{{.Say "lesson.copy.complete"}}{{else}}{{.Say "lesson.copy"}}{{end}}</button>
 </div>
 <p class="status" role="status" data-part="status"></p>
 {{- range .Samples}}
-<div class="code" data-lang="{{.Lang}}"><p class="file"><span>{{.Name}}</span> <span class="num">{{.File}}</span></p>
+{{- if isExcerpt $}}
+<div class="code excerpt" data-lang="{{.Lang}}">{{template "lines" .}}
+{{- else}}
+<div class="code" data-lang="{{.Lang}}">{{template "file" .}}
+{{- end}}
 {{- if and $.Program (eq .Lang "js")}}
 <p class="sample-run"><a class="btn btn-main" href="../code?sample={{.File}}#run">{{$.Say "editor.run"}}</a><a class="btn btn-line" href="../code?sample={{.File}}#edit">{{$.Say "editor.edit"}}</a></p>
 {{- end}}
-{{- with .Install}}
-<p class="install"><code>{{.}}</code></p>
+{{- if isExcerpt $}}
+<details class="complete"><summary>{{$.Say "lesson.code.complete"}}</summary>
+{{template "file" .}}{{template "install" .}}
+<pre tabindex="0" aria-label="{{$.Say "lesson.code.complete"}}"><code><span class="c">{{limitsComment $ .File}}</span>{{range .Complete}}{{.HTML}}
+{{end}}</code></pre>
+{{- if and (shipPage $) (not $.Limits)}}
+<p class="limits">{{template "ship" $}}</p>
 {{- end}}
-<pre tabindex="0" aria-label="{{.Name}}"><code>{{range .Lines}}{{.HTML}}
-{{end}}</code></pre></div>
+</details></div>
+{{- else}}{{template "install" .}}
+{{template "lines" .}}</div>
+{{- end}}
+{{- end}}
+{{- with .Limits}}
+<p class="limits"><strong>{{$.Say "lesson.code.limits"}}</strong>{{range .}} {{.HTML}}{{end}} {{template "ship" $}}</p>
 {{- end}}
 </section>
+{{define "file"}}<p class="file"><span>{{.Name}}</span> <span class="num">{{.File}}</span></p>{{end -}}
+{{define "install"}}{{with .Install}}
+<p class="install"><code>{{.}}</code></p>{{end}}{{end -}}
+{{define "lines"}}<pre tabindex="0" aria-label="{{.Name}}"><code>{{range .Lines}}{{.HTML}}
+{{end}}</code></pre>{{end -}}
+{{define "ship"}}{{with shipPage .}}<a href="../{{.}}">{{$.Say "lesson.code.ship"}}</a>{{end}}{{end -}}
 `))

@@ -11,8 +11,8 @@ import (
 // linkTerms links the first use of each glossary term. It skips blocks, headings, tables, code
 // and existing links.
 func (c *compiler) linkTerms(doc ast.Node) {
-	if c.lesson.IsCheatSheet() {
-		return // the cheat sheet is meant for printing
+	if c.lesson.IsReference() {
+		return // these pages are meant for printing
 	}
 	var texts []*ast.Text
 	// The callback never returns an error.

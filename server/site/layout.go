@@ -42,6 +42,7 @@ func (l *pageLayout) view(lang, rest string) *view {
 	v.Lang, v.phrases = lang, l.phrases[lang]
 	v.Root = strings.Repeat("../", 1+strings.Count(rest, "/"))
 	v.HasCheatSheet = l.course != nil && l.course.CheatSheet(lang) != nil
+	v.HasShipPage = l.course != nil && l.course.Reference(lang, shipPage) != nil
 	v.Programs = l.library != nil && l.library.ProgramsEnabled()
 	for _, other := range phrase.Languages {
 		v.Languages = append(v.Languages, translation{

@@ -30,7 +30,7 @@ func (lp *lessonPages) register(mux *http.ServeMux) error {
 		var pages sync.Map // *lazyPage by slug
 		withLesson := func(serve func(http.ResponseWriter, *http.Request, *lesson.Lesson)) http.HandlerFunc {
 			return func(w http.ResponseWriter, r *http.Request) {
-				if l, ok := lp.course.Lesson(lang, r.PathValue("slug")); ok && !l.IsCheatSheet() {
+				if l, ok := lp.course.Lesson(lang, r.PathValue("slug")); ok && !l.IsReference() {
 					serve(w, r, l)
 				} else {
 					lp.errors.serve(w, r, http.StatusNotFound)
@@ -46,7 +46,7 @@ func (lp *lessonPages) register(mux *http.ServeMux) error {
 		}))
 	}
 	mux.HandleFunc("GET /media/{name}", lp.serveMedia)
-	return lp.registerCheatSheet(mux)
+	return lp.registerReferences(mux)
 }
 
 func (lp *lessonPages) page(t *template.Template, lang string, l *lesson.Lesson) *lazyPage {

@@ -47,6 +47,7 @@ type view struct {
 	Model           *model.Tutor // nil if no language model is configured
 	PublicURL       string       // the server's root without a trailing slash, if known
 	HasCheatSheet   bool
+	HasShipPage     bool
 	EmbedRestricted bool // not every site may frame this server's pages
 
 	phrases       phrase.Catalog

@@ -221,7 +221,11 @@
         save("lockstep.code", button.dataset.arg);
         showCode(button.dataset.arg);
       } else if (button) {
-        const copied = await copy(block.querySelector(".code:not([hidden]) pre"));
+        const code = block.querySelector(".code:not([hidden])");
+        const closed = code.querySelector(".complete:not([open])");
+        if (closed) closed.open = true; // hidden text cannot be selected
+        const copied = await copy(code.querySelector(".complete pre") ?? code.querySelector("pre"));
+        if (closed && copied) closed.open = false;
         block.querySelector("[data-part=status]").textContent = say(copied ? "course.copied" : "course.select");
       }
     });

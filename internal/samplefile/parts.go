@@ -1,0 +1,146 @@
+// Package samplefile derives what a lesson shows from a code sample: the parts between its
+// markers, and the complete file that a reader copies.
+package samplefile
+
+import (
+	"fmt"
+	"regexp"
+	"slices"
+	"strings"
+
+	"lockstep/sim/strictyaml"
+)
+
+// MaxColumns is the maximum width of a part, chosen so that phones need little scrolling.
+const MaxColumns = 72
+
+var docComment = regexp.MustCompile(`(?m)^[ \t]*/\*\*(?:[^*]|\*+[^*/])*\*+/\n`)
+
+// Excerpt is like [Parts], but leaves out documentation comments and a class's indentation.
+func Excerpt(file, text string, names []string) (string, error) {
+	code, err := Parts(file, text, names)
+	lines := strings.Split(docComment.ReplaceAllString(code, ""), "\n")
+	dedent(lines)
+	return strings.Trim(strings.Join(lines, "\n"), "\n"), err
+}
+
+// WithoutMarkers removes the part markers, and the extra blank lines around them.
+func WithoutMarkers(text string) string {
+	var kept []string
+	afterMarker := false
+	for line := range strings.SplitSeq(text, "\n") {
+		followsBlank := len(kept) == 0 || kept[len(kept)-1] == ""
+		switch {
+		case isMarker(line):
+			afterMarker = true
+		case afterMarker && followsBlank && line == "":
+		default:
+			kept, afterMarker = append(kept, line), false
+		}
+	}
+	return paragraphs(strings.Join(kept, "\n"))
+}
+
+func isMarker(line string) bool {
+	line = strings.TrimSpace(line)
+	return line == "// end" || strings.HasPrefix(line, "// part ")
+}
+
+// Parts joins the named parts of a file with blank lines. Without names it returns the
+// whole file, minus the part markers.
+func Parts(file, text string, names []string) (string, error) {
+	var shown []string
+	for i, name := range names {
+		part, err := partOf(file, text, name)
+		if err != nil {
+			return "", err
+		}
+		if i > 0 && shown[len(shown)-1] != "" {
+			shown = append(shown, "")
+		}
+		shown = append(shown, part...)
+	}
+	if len(names) == 0 {
+		shown = strings.Split(text, "\n")
+		if err := checkWidth(file, 1, shown); err != nil {
+			return "", err
+		}
+		shown = slices.DeleteFunc(shown, isMarker)
+	}
+	return strings.Join(shown, "\n"), nil
+}
+
+// checkWidth rejects lines wider than MaxColumns. Line numbers in errors start at the given
+// one.
+func checkWidth(file string, first int, lines []string) error {
+	for i, line := range lines {
+		if width := len([]rune(strings.ReplaceAll(line, "\t", "  "))); width > MaxColumns {
+			return fmt.Errorf("%s:%d: this line is %d columns wide; the limit is %d", file, first+i, width, MaxColumns)
+		}
+	}
+	return nil
+}
+
+// partOf returns the lines between the markers // part NAME and // end, without their common
+// indentation. Java keeps it, because its parts are pieces of one class.
+func partOf(file, text, name string) ([]string, error) {
+	var parts, found []string
+	first, inPart := 0, false
+	for i, line := range strings.Split(text, "\n") {
+		mark := strings.TrimSpace(line)
+		if partName, ok := strings.CutPrefix(mark, "// part "); ok {
+			parts, inPart = append(parts, partName), partName == name
+			if inPart {
+				first = i + 2
+			}
+			continue
+		}
+		if mark == "// end" {
+			inPart = false
+		}
+		if inPart {
+			found = append(found, strings.TrimRight(line, " \r"))
+		}
+	}
+	// Formatters put a blank line between a marker and a following comment.
+	for len(found) > 0 && found[0] == "" {
+		found, first = found[1:], first+1
+	}
+	switch {
+	case !slices.Contains(parts, name):
+		return nil, fmt.Errorf("%s has no marker // part %s; %s", file, name, strictyaml.Suggest(name, parts))
+	case inPart:
+		return nil, fmt.Errorf("%s: part %s has no closing // end marker", file, name)
+	case len(found) == 0:
+		return nil, fmt.Errorf("%s: no code between // part %s and // end", file, name)
+	}
+	if !strings.HasSuffix(file, ".java") {
+		dedent(found)
+	}
+	return found, checkWidth(file, first, found)
+}
+
+// commonIndent returns the leading white space shared by all non-empty lines.
+func commonIndent(list []string) string {
+	indent, found := "", false
+	for _, line := range list {
+		if line == "" {
+			continue
+		}
+		lineIndent := line[:len(line)-len(strings.TrimLeft(line, " \t"))]
+		if !found {
+			indent, found = lineIndent, true
+		}
+		for !strings.HasPrefix(lineIndent, indent) {
+			indent = indent[:len(indent)-1]
+		}
+	}
+	return indent
+}
+
+func dedent(lines []string) {
+	indent := commonIndent(lines)
+	for i, line := range lines {
+		lines[i] = strings.TrimPrefix(line, indent)
+	}
+}

@@ -1,0 +1,58 @@
+package lesson
+
+import (
+	"slices"
+	"strings"
+)
+
+const (
+	// CheatSheetPage is the cheat sheet's address below /LANG/.
+	CheatSheetPage = "cheat-sheet"
+
+	// shipPage is the address of "Before you ship", which has the limits that the samples share.
+	shipPage = "before-you-ship"
+
+	referencePrefix = "pages-" // of a reference page's slug
+)
+
+var referencePages = []string{CheatSheetPage, shipPage}
+
+// IsReference reports whether l is a reference page, such as pages/cheat-sheet.LANG.md, which is
+// written and checked like a lesson but is not listed as one.
+func (l *Lesson) IsReference() bool {
+	page, ok := strings.CutPrefix(l.Slug, referencePrefix)
+	return ok && slices.Contains(referencePages, page) && strings.HasPrefix(l.File, "pages/")
+}
+
+// IsCheatSheet reports whether l is the cheat sheet.
+func (l *Lesson) IsCheatSheet() bool { return l.Page() == CheatSheetPage }
+
+// Page returns the address of the lesson or reference page below /LANG/, unescaped.
+func (l *Lesson) Page() string {
+	if l.IsReference() {
+		return strings.TrimPrefix(l.Slug, referencePrefix)
+	}
+	return "lesson/" + l.Slug
+}
+
+// CheatSheet returns the cheat sheet in lang or a fallback language, or nil if there is none.
+func (c *Course) CheatSheet(lang string) *Lesson { return c.Reference(lang, CheatSheetPage) }
+
+// Reference returns the reference page at an address below /LANG/, or nil if there is none.
+func (c *Course) Reference(lang, page string) *Lesson {
+	if l, ok := c.Lesson(lang, referencePrefix+page); ok && l.IsReference() {
+		return l
+	}
+	return nil
+}
+
+// Pages returns the lessons in order, followed by the reference pages.
+func (c *Course) Pages(lang string) []*Lesson {
+	pages := c.Lessons(lang)
+	for _, page := range referencePages {
+		if l := c.Reference(lang, page); l != nil {
+			pages = append(pages, l)
+		}
+	}
+	return pages
+}

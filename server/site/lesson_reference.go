@@ -1,0 +1,38 @@
+package site
+
+import (
+	"net/http"
+
+	"lockstep/server/lesson"
+	"lockstep/web/phrase"
+)
+
+// shipPage is the address of "Before you ship" below /LANG/.
+const shipPage = "before-you-ship"
+
+// registerReferences routes the reference pages that the course has.
+func (lp *lessonPages) registerReferences(mux *http.ServeMux) error {
+	t, err := parseTemplates("cheat-sheet.html")
+	if err != nil {
+		return err
+	}
+	for _, lang := range phrase.Languages {
+		for _, page := range []string{lesson.CheatSheetPage, shipPage} {
+			l := lp.course.Reference(lang, page)
+			if l == nil {
+				continue
+			}
+			path := lang + "/" + page
+			mux.Handle("GET /"+path, lazyView(lp.errors, t, page, func() (*view, error) {
+				v := lp.layout.view(lang, page)
+				v.Title, v.Description = l.Title+" · Lockstep", l.Summary
+				v.Main, v.Canonical, v.Translations = page, l.Lang+"/"+page, v.translationsOf(l)
+				var err error
+				v.Lesson, err = l.Played()
+				return v, err
+			}))
+			mux.Handle("GET /"+path+"/{$}", movedTo("../"+page))
+		}
+	}
+	return nil
+}
