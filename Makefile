@@ -108,17 +108,18 @@ lint-js: embedded-npm
 	node .ci/js/check.js
 
 lint-java:
+	@.ci/tools $@
 	.ci/lint-java
 
 lint-python:
-	@.ci/libraries ruff
+	@.ci/tools $@
 	.cache/libraries/ruff/bin/ruff check --no-cache --config .ci/python/ruff.toml
 
 apidiff:
 	.ci/apidiff
 
 tools:
-	@.ci/tools
+	@.ci/tools $(SUITES) race
 
 bench: embedded-npm
 	$(GO) run ./web/build -best

@@ -17,6 +17,8 @@ import (
 	"slices"
 	"strings"
 	"testing"
+
+	"lockstep/internal/testenv"
 )
 
 // importRules lists the packages that each package may not depend on, even indirectly. A
@@ -121,10 +123,12 @@ func matches(path, pattern string) bool {
 }
 
 func TestImports(t *testing.T) {
+	testenv.DependOn(t, "lockstep/...")
+	tags := "-tags=" + strings.Join(testenv.Suites(t), ",")
 	for _, env := range [][]string{nil, {"GOOS=js", "GOARCH=wasm"}} {
-		list := goList(t, env, "./sim/...", "./web/...", "./wasm/...", "./internal/...")
+		list := goList(t, env, tags, "./sim/...", "./web/...", "./wasm/...", "./internal/...")
 		if env == nil {
-			list = goList(t, nil, "./...")
+			list = goList(t, nil, tags, "./...")
 		}
 		for _, p := range list {
 			for _, violation := range importViolations(p) {

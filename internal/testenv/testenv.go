@@ -1,5 +1,5 @@
-// Package testenv gives tests the programs that make tools has unpacked and an address that
-// refuses connections. It also decides what happens to a test whose tool or package is missing.
+// Package testenv gives tests their tools and the lockstep binary, and decides what happens when
+// a tool is missing. It also divides long tables between the quick suite and a slow one.
 package testenv
 
 import (

@@ -6,14 +6,14 @@ import (
 	"bytes"
 	"encoding/json"
 	"errors"
-	"fmt"
 	"os"
 	"os/exec"
 	"path"
 	"path/filepath"
 	"slices"
-	"sync"
 	"testing"
+
+	"lockstep/internal/testenv"
 )
 
 // The limit failsOpen excuses the requirement failClosed of lockstep check, because a lock that only
@@ -22,19 +22,13 @@ const failsOpen, failClosed = "fails open", "fail-closed"
 
 // A checker runs lockstep check.
 type checker struct {
-	binary func() (string, error)
+	binary string
 	// These limit how many checks run at once. A file's uses every processor, and a process's mostly waits.
 	files, processes, jvms slots
 }
 
 func newChecker(t *testing.T) *checker {
-	binary := filepath.Join(t.TempDir(), "lockstep")
-	return &checker{files: make(slots, 1), processes: newSlots(2), jvms: newSlots(1), binary: sync.OnceValues(func() (string, error) {
-		if out, err := exec.Command("go", "build", "-ldflags=-s -w", "-o", binary, "lockstep/server").CombinedOutput(); err != nil {
-			return "", fmt.Errorf("%w\n%s", err, out)
-		}
-		return binary, nil
-	})}
+	return &checker{binary: testenv.Binary(t), files: make(slots, 1), processes: newSlots(2), jvms: newSlots(1)}
 }
 
 // A checkReport is the JSON that lockstep check prints.
@@ -132,9 +126,7 @@ func (c *checker) run(t *testing.T, s sample, command, env []string) checkReport
 }
 
 func (c *checker) lockstep(t *testing.T, how string, env []string, args ...string) checkReport {
-	binary, err := c.binary()
-	must(t, err)
-	cmd := exec.CommandContext(t.Context(), binary, append([]string{"check", "--format", "json"}, args...)...)
+	cmd := exec.CommandContext(t.Context(), c.binary, append([]string{"check", "--format", "json"}, args...)...)
 	var stderr bytes.Buffer
 	cmd.Env, cmd.Stderr = append(os.Environ(), env...), &stderr
 	stdout, err := cmd.Output()

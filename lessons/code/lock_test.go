@@ -8,6 +8,7 @@ import (
 	"testing"
 	"time"
 
+	"lockstep/internal/testenv"
 	lease "lockstep/lessons/code/how-long"
 	wait "lockstep/lessons/code/one-node-is-not-enough"
 	traced "lockstep/lessons/code/stuck-locks"
@@ -67,7 +68,7 @@ func TestWait(t *testing.T) {
 	// Wait for a retry, so that the first attempt is known to have failed.
 	awaitCommandCount(t, rdb, "set", 2)
 	must(t, rdb.Del(t.Context(), invoiceLock).Err())
-	if token := <-acquired; token == "" || get(t, rdb, invoiceLock) != token {
+	if token := testenv.Receive(t, acquired); token == "" || get(t, rdb, invoiceLock) != token {
 		t.Errorf("got %q, and the key holds %q", token, get(t, rdb, invoiceLock))
 	}
 	ctx, cancel := context.WithCancel(t.Context())

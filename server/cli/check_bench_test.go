@@ -9,6 +9,8 @@ import (
 	"time"
 
 	"github.com/evanw/esbuild/pkg/api"
+
+	"lockstep/internal/testenv"
 )
 
 const benchLock = `import Redis from "ioredis";
@@ -40,7 +42,7 @@ export async function settle%[1]d(id: string) {
 // BenchmarkCheckProject checks a project of 5,000 files, in which eight files call one lock and
 // the configuration has 200 variables. The baseline reads every file and compiles it with esbuild.
 func BenchmarkCheckProject(b *testing.B) {
-	binary, dir := buildBinary(b), b.TempDir()
+	binary, dir := testenv.Binary(b), b.TempDir()
 	var settings, functions strings.Builder
 	for i := range 200 {
 		fmt.Fprintf(&settings, "  SETTING_%d: z.coerce.number().positive().default(%[1]d),\n", i)

@@ -9,6 +9,8 @@ import (
 	"regexp"
 	"strings"
 	"testing"
+
+	"lockstep/internal/testenv"
 )
 
 func TestCheckWeb(t *testing.T) {
@@ -28,7 +30,7 @@ func TestCheckWeb(t *testing.T) {
 	if page, _ := io.ReadAll(response.Body); !strings.Contains(string(page), "(owner-only-release)") {
 		t.Errorf("the replay (%s) does not show the finding", response.Status)
 	}
-	if stop(); <-status != exitFailed {
+	if stop(); testenv.Receive(t, status) != exitFailed {
 		t.Error("--web hides the exit status of an error")
 	}
 }

@@ -13,6 +13,7 @@ import (
 
 	"github.com/rogpeppe/go-internal/testscript"
 
+	"lockstep/internal/testenv"
 	"lockstep/server/live"
 	"lockstep/server/real"
 	"lockstep/server/real/realtest"
@@ -120,12 +121,12 @@ func TestLiveSecondInterruptAborts(t *testing.T) {
 	realtest.Dial(t, p.Addr()).Await("EXISTS lockstep:live:stock-7", "(integer) 1")
 	realtest.Must(t, p.Pause())
 	signals <- os.Interrupt
-	if got := <-stderr; got != "lockstep: releasing locks; press Ctrl-C again to exit immediately\n" {
+	if got := testenv.Receive(t, stderr); got != "lockstep: releasing locks; press Ctrl-C again to exit immediately\n" {
 		t.Errorf("stderr = %q", got)
 	}
 	signals <- os.Interrupt
 	want := regexp.MustCompile(`^aborted; these keys may remain:\n  n1 \(127\.0\.0\.1:\d+\): lockstep:live:stock-7, expires within (20m|1[0-9.]+s): the server (was not sent a release|has not confirmed the release)$`)
-	if err := <-ended; err == nil || !want.MatchString(err.Error()) {
+	if err := testenv.Receive(t, ended); err == nil || !want.MatchString(err.Error()) {
 		t.Errorf("error = %v, want %v", err, want)
 	}
 }

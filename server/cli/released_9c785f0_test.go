@@ -167,21 +167,8 @@ func TestReleased9c785f0Commands(t *testing.T) {
 	checkReleasedRuns(t, thirdRelease, dir)
 	mustRun(t, "lint", filepath.Join(dir, "data"))
 
-	type check struct {
-		Args  []string
-		Exit  int
-		JSON  []any
-		SARIF any
+	for _, check := range releasedJSON[[]releasedCheck](t, thirdRelease+"checks.json") {
+		check.repeat(t, dir, "--format", "json")
 	}
-	for _, want := range releasedJSON[[]check](t, thirdRelease+"checks.json") {
-		got := releasedCommand(t, dir, slices.Concat([]string{"check", "--format", "json"}, want.Args), want.Exit)
-		if !keepsShape(want.JSON, got) {
-			t.Errorf("check %q prints %v, want %v", want.Args, got, want.JSON)
-		}
-	}
-	want := releasedJSON[check](t, thirdRelease+"sarif.json")
-	got := releasedCommand(t, dir, slices.Concat([]string{"check", "--format", "sarif"}, want.Args), want.Exit)
-	if !keepsShape([]any{want.SARIF}, got) {
-		t.Errorf("check %q prints %v, want %v", want.Args, got, want.SARIF)
-	}
+	releasedJSON[releasedCheck](t, thirdRelease+"sarif.json").repeat(t, dir, "--format", "sarif")
 }

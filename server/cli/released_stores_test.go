@@ -21,7 +21,7 @@ import (
 	"lockstep/web/phrase"
 )
 
-// This file has the checks that releases 64b5267 and 9c785f0 share.
+// This file has the checks that the releases since 64b5267 share.
 
 func releasedJSON[T any](t *testing.T, name string) (value T) {
 	t.Helper()
@@ -58,7 +58,7 @@ func serveReleasedSQLite(t *testing.T, release string, tables ...string) *testSe
 
 // renewReleasedKeys sets the expiry of every profile and roster, given in milliseconds and as text.
 const renewReleasedKeys = `
-for _, index in ipairs({'profiles', 'rosters:class', 'rosters:room'}) do
+for _, index in ipairs({'profiles', 'rosters:class', 'rosters:room', 'rosters:marker'}) do
   for _, id in ipairs(redis.call('ZRANGE', 'lockstep:' .. index, 0, -1)) do
     redis.call('ZADD', 'lockstep:' .. index, ARGV[1], id)
     if index == 'profiles' then
@@ -155,8 +155,12 @@ func releasedCommand(t *testing.T, dir string, args []string, wantStatus int) (o
 	if status := Run(t.Context(), args, &out, io.Discard); status != wantStatus {
 		t.Errorf("lockstep %q: exit status %d, want %d", args, status, wantStatus)
 	}
-	relative := strings.NewReplacer("file://"+dir+"/", "", dir+"/", "").Replace(out.String())
-	for decoder := json.NewDecoder(strings.NewReader(relative)); decoder.More(); {
+	return decodeJSONLines(t, strings.NewReplacer("file://"+dir+"/", "", dir+"/", "").Replace(out.String()))
+}
+
+func decodeJSONLines(t *testing.T, text string) (objects []any) {
+	t.Helper()
+	for decoder := json.NewDecoder(strings.NewReader(text)); decoder.More(); {
 		var object any
 		mustSucceed(t, decoder.Decode(&object))
 		objects = append(objects, object)
@@ -204,10 +208,10 @@ func checkReleasedRuns(t *testing.T, release, dir string) {
 }
 
 func TestReleasedRecordings(t *testing.T) {
-	for _, release := range []string{secondRelease, thirdRelease} {
-		recording := strings.NewReader(string(releasedFile(t, release+"sandbox.lockstep")))
+	for _, name := range []string{secondRelease + "sandbox.lockstep", thirdRelease + "sandbox.lockstep", fourthRelease + "check.lockstep"} {
+		recording := strings.NewReader(string(releasedFile(t, name)))
 		if err := cluster.Replay(t.Context(), recording, livepage.NewFeed()); err != nil {
-			t.Errorf("%s: %v", release, err)
+			t.Errorf("%s: %v", name, err)
 		}
 	}
 }

@@ -60,7 +60,7 @@ func serve(t *testing.T, args ...string) *testServer {
 	}()
 	s.stop = sync.OnceValue(func() int {
 		cancel()
-		return <-ended
+		return testenv.Receive(t, ended)
 	})
 	t.Cleanup(func() { s.stop() })
 	deadline := time.AfterFunc(2*time.Minute, func() { out.CloseWithError(os.ErrDeadlineExceeded) })

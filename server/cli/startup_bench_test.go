@@ -5,16 +5,17 @@ import (
 	"io"
 	"net/http"
 	"os/exec"
-	"path/filepath"
 	"strings"
 	"testing"
 	"time"
+
+	"lockstep/internal/testenv"
 )
 
 // BenchmarkStartup compares whole processes with lockstep --version, which only starts and
 // initializes its packages. For serve, it measures the time until the home page has arrived.
 func BenchmarkStartup(b *testing.B) {
-	binary := buildBinary(b)
+	binary := testenv.Binary(b)
 	for _, command := range []string{"run redlock", "run S12.G", "serve --addr localhost:0"} {
 		b.Run(command, func(b *testing.B) {
 			var baseline, total time.Duration
@@ -26,14 +27,6 @@ func BenchmarkStartup(b *testing.B) {
 			b.ReportMetric(float64(total)/float64(baseline), "x-version")
 		})
 	}
-}
-
-func buildBinary(b *testing.B) string {
-	binary := filepath.Join(b.TempDir(), "lockstep")
-	if out, err := exec.Command("go", "build", "-o", binary, "lockstep/server").CombinedOutput(); err != nil {
-		b.Fatalf("%v\n%s", err, out)
-	}
-	return binary
 }
 
 // timeToResult runs a command until it exits or, if it is a server, until its home page has arrived.

@@ -15,6 +15,8 @@ import (
 	"strings"
 	"testing"
 	"time"
+
+	"lockstep/internal/testenv"
 )
 
 func TestRunWeb(t *testing.T) {
@@ -52,7 +54,7 @@ func TestRunWeb(t *testing.T) {
 				t.Errorf("the page (%s) lacks %q", response.Status, want)
 			}
 		}
-		if stop(); <-status != exitOK {
+		if stop(); testenv.Receive(t, status) != exitOK {
 			t.Error("the command failed")
 		}
 	}

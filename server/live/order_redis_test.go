@@ -9,6 +9,7 @@ import (
 	"testing"
 	"time"
 
+	"lockstep/internal/testenv"
 	"lockstep/server/real"
 	"lockstep/server/real/realtest"
 	"lockstep/sim/lock"
@@ -70,7 +71,7 @@ func TestRemovalStaysBehindItsSet(t *testing.T) {
 	})
 	ts := openSession(t, Config{Redis: []string{proxy}, Patience: 50 * time.Millisecond, Clients: []Client{{"A", o, job(0)}}})
 	ts.Start("A")
-	<-held
+	testenv.Receive(t, held)
 	ts.Wait()
 	r := ts.Close()
 	if len(r.Removed) > 0 || len(r.Left) != 1 || r.Left[0].Name != key {
@@ -98,7 +99,7 @@ func TestCloseTwice(t *testing.T) {
 	ts.await("A to be killed", func(e *trace.Event) bool { return e.Kind == trace.Fault })
 	realtest.Must(t, p.Resume())
 	for range 2 {
-		if r := <-reports; len(r.Removed) != 1 || r.Removed[0].Name != key {
+		if r := testenv.Receive(t, reports); len(r.Removed) != 1 || r.Removed[0].Name != key {
 			t.Errorf("%+v", r)
 		}
 	}

@@ -8,6 +8,7 @@ import (
 	"sync"
 	"testing"
 
+	"lockstep/internal/testenv"
 	"lockstep/server/real"
 	"lockstep/server/real/realtest"
 	"lockstep/sim/lock"
@@ -33,7 +34,9 @@ func TestPipe(t *testing.T) {
 			}
 		})
 	}
-	all.Wait()
+	done := make(chan struct{})
+	go func() { all.Wait(); close(done) }()
+	testenv.Receive(t, done)
 }
 
 // When the server dies, each request in flight fails exactly once, and the next request
@@ -50,14 +53,14 @@ func TestPipeBreaks(t *testing.T) {
 	}
 	p.Kill()
 	for _, e := range calls {
-		if got := <-e.reply; got == "x" {
+		if got := testenv.Receive(t, e.reply); got == "x" {
 			t.Error("a killed server replied")
 		}
 	}
 	realtest.Server(t, real.Settings{Port: p.Port()})
 	again := &echo{reply: make(chan string, 2)}
 	conn.submit(again, encodeCommand([]string{"ECHO", "here"}))
-	if got := <-again.reply; got != "here" {
+	if got := testenv.Receive(t, again.reply); got != "here" {
 		t.Errorf("the restarted server returned %q", got)
 	}
 	for _, e := range calls {

@@ -15,6 +15,7 @@ import (
 	"testing"
 	"time"
 
+	"lockstep/internal/testenv"
 	"lockstep/server/real"
 	"lockstep/server/real/realtest"
 )
@@ -91,7 +92,7 @@ func TestServerOutlivesItsThread(t *testing.T) {
 		p, err := real.Server(t.Context(), real.Settings{})
 		c <- started{p, err, syscall.Gettid()}
 	}()
-	s := <-c
+	s := testenv.Receive(t, c)
 	realtest.Must(t, s.err)
 	defer s.p.Kill()
 	if s.tid != os.Getpid() { // the main thread never exits

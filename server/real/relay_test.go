@@ -115,7 +115,7 @@ func TestRelayDiscardsHeldData(t *testing.T) {
 			}()
 			c.close(relay, cancel)
 			wantClosed(t, client)
-			<-wrote
+			testenv.Receive(t, wrote)
 			if _, err := net.Dial("tcp", relay.Addr()); err == nil {
 				t.Error("the port is still open")
 			}

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"testing"
 
+	"lockstep/internal/testenv"
 	"lockstep/lessons"
 	"lockstep/server/playground"
 	"lockstep/sim/run"
@@ -89,7 +90,7 @@ func TestKnobCacheDoesNotBlockOtherScenarios(t *testing.T) {
 	default:
 	}
 	close(found)
-	<-done
+	testenv.Receive(t, done)
 }
 
 // A field carries each library's default for the page's script.

@@ -12,6 +12,7 @@ import (
 	"sync"
 	"testing"
 
+	"lockstep/internal/testenv"
 	"lockstep/server/room"
 )
 
@@ -223,7 +224,7 @@ func TestFullDisk(t *testing.T) {
 		t.Helper()
 		result := make(chan error, 1)
 		f(func(err error) { result <- err })
-		if err := <-result; err == nil || !strings.Contains(err.Error(), filepath.Join(dir, fileName)+" cannot be written") || !strings.Contains(err.Error(), "disk full") {
+		if err := testenv.Receive(t, result); err == nil || !strings.Contains(err.Error(), filepath.Join(dir, fileName)+" cannot be written") || !strings.Contains(err.Error(), "disk full") {
 			t.Errorf("a full disk: %v", err)
 		}
 	}
@@ -266,7 +267,7 @@ func TestCloseRetriesFailedWrites(t *testing.T) {
 		big.Lang = strings.Repeat("x", 64<<10)
 		result := make(chan error, 1)
 		s.Save(big, func(err error) { result <- err })
-		if err := <-result; err == nil {
+		if err := testenv.Receive(t, result); err == nil {
 			t.Fatal("the write succeeded on a full disk")
 		}
 		if freed {

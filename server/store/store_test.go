@@ -14,6 +14,7 @@ import (
 	"testing"
 	"time"
 
+	"lockstep/internal/testenv"
 	"lockstep/server/room"
 	"lockstep/sim/run"
 )
@@ -50,7 +51,7 @@ func mustCommit(t testing.TB, f func(done func(error))) {
 	t.Helper()
 	committed := make(chan error, 1)
 	f(func(err error) { committed <- err })
-	if err := <-committed; err != nil {
+	if err := testenv.Receive(t, committed); err != nil {
 		t.Fatal(err)
 	}
 }
@@ -218,10 +219,10 @@ func TestWriteAfterClose(t *testing.T) {
 }
 
 // blockWriter blocks the writer goroutine until unblock is called.
-func blockWriter(s *Store) (unblock func()) {
+func blockWriter(t testing.TB, s *Store) (unblock func()) {
 	started, resume := make(chan struct{}), make(chan struct{})
 	s.submit(false, func(*sql.Tx) error { close(started); <-resume; return nil }, func(error) {})
-	<-started
+	testenv.Receive(t, started)
 	return func() { close(resume) }
 }
 
@@ -229,7 +230,7 @@ func blockWriter(s *Store) (unblock func()) {
 // saves.
 func TestPendingSavesAreCoalesced(t *testing.T) {
 	s := open(t, "")
-	unblock := blockWriter(s)
+	unblock := blockWriter(t, s)
 	r := roomWithPoll(t, "AAAAAA")
 	var all sync.WaitGroup
 	for n := range 2 * maxPendingJobs {
@@ -254,7 +255,7 @@ func TestPendingSavesAreCoalesced(t *testing.T) {
 	}
 	// A save after a deletion must not be merged into the save before it.
 	mustCommit(t, func(done func(error)) { s.Save(roomWithPoll(t, "AAAAAA").State(noon), done) })
-	unblock = blockWriter(s)
+	unblock = blockWriter(t, s)
 	s.Save(r.State(noon), func(error) {})
 	s.Delete("AAAAAA", func(error) {})
 	recreated := roomWithPoll(t, "AAAAAA")
@@ -271,7 +272,7 @@ func TestPendingSavesAreCoalesced(t *testing.T) {
 // later.
 func TestQueueLimit(t *testing.T) {
 	s := open(t, "")
-	unblock := blockWriter(s)
+	unblock := blockWriter(t, s)
 	var committed sync.WaitGroup
 	for n := range maxPendingJobs {
 		committed.Add(1)
@@ -315,10 +316,10 @@ func TestRetryWithoutNewWrites(t *testing.T) {
 		}
 		return errors.New("the disk does not answer")
 	}, func(err error) { refused <- err })
-	if err := <-refused; err == nil {
+	if err := testenv.Receive(t, refused); err == nil {
 		t.Error("the first attempt reported success")
 	}
-	<-committed
+	testenv.Receive(t, committed)
 }
 
 // Even if the failed writes fill more than one batch, they are committed no later than the
@@ -326,7 +327,7 @@ func TestRetryWithoutNewWrites(t *testing.T) {
 func TestRetriesPrecedeLaterVotes(t *testing.T) {
 	s := open(t, "")
 	r := roomWithPoll(t, "AAAAAA")
-	unblock := blockWriter(s)
+	unblock := blockWriter(t, s)
 	failed := false
 	s.submit(true, func(*sql.Tx) error {
 		s.retryDelay = 0 // safe, because jobs run on the writer's goroutine
@@ -360,7 +361,7 @@ func TestRetriesPrecedeLaterVotes(t *testing.T) {
 func TestEndedRoomIsLoadedOnDemand(t *testing.T) {
 	dir := t.TempDir()
 	s := open(t, dir)
-	unblock := blockWriter(s)
+	unblock := blockWriter(t, s)
 	r := roomWithPoll(t, "AAAAAA")
 	later := noon.Add(time.Hour)
 	if _, err := r.Do(later, owner, &room.Command{Do: "end"}); err != nil {
@@ -376,7 +377,7 @@ func TestEndedRoomIsLoadedOnDemand(t *testing.T) {
 		found := make(chan struct{})
 		s.Room(code, later, func(stored *room.Room, failed error) { got, err = stored, failed; close(found) })
 		unblock()
-		<-found
+		testenv.Receive(t, found)
 		return got, err
 	}
 	r, err := loadRoom("AAAAAA")

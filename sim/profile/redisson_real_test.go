@@ -69,7 +69,7 @@ func startRedisson(t *testing.T, cases []redissonCase) (runs []*redissonRun, def
 	jvm.Stderr = t.Output()
 	realtest.Must(t, jvm.Start())
 	go func() { jvm.Wait(); close(exited) }()
-	t.Cleanup(func() { <-exited })
+	t.Cleanup(func() { testenv.Receive(t, exited) })
 	return runs[:len(cases)], main.nextStep()
 }
 

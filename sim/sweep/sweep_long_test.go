@@ -140,6 +140,7 @@ func TestNativeAgainstWASM(t *testing.T) {
 
 func build(t *testing.T, to string, env ...string) string {
 	t.Helper()
+	testenv.DependOn(t, "lockstep/sim/sweep/print")
 	cmd := exec.Command("go", "build", "-o", to, "lockstep/sim/sweep/print")
 	cmd.Env = append(os.Environ(), env...)
 	output(t, cmd)

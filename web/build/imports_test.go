@@ -6,10 +6,13 @@ import (
 	"slices"
 	"strings"
 	"testing"
+
+	"lockstep/internal/testenv"
 )
 
 // The linker keeps the initializers of every imported package, even if nothing calls it.
 func TestViewerDoesNotLinkLargePackages(t *testing.T) {
+	testenv.DependOn(t, "lockstep/...")
 	list := exec.Command("go", "list", "-deps", "-tags="+viewerTag, "-f", `{{.ImportPath}} {{join .Imports " "}}`, "lockstep/wasm")
 	list.Env = append(os.Environ(), "GOOS=js", "GOARCH=wasm")
 	out, err := output(list)

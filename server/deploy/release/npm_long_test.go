@@ -40,13 +40,9 @@ func TestNPMInstallation(t *testing.T) {
 		return string(out), cmd.ProcessState.ExitCode()
 	}
 
-	// Unlike a release's cross-compilation, this build reuses the packages that the tests compiled.
 	own := target{runtime.GOOS, runtime.GOARCH}
 	binary := file{name: own.binaryName(), mode: 0o755}
-	if out, status := run("", "go", "build", "-ldflags=-s -w", "-o", filepath.Join(tarballs, binary.name), "lockstep/server"); status != 0 {
-		t.Fatal(out)
-	}
-	binary.body, err = os.ReadFile(filepath.Join(tarballs, binary.name))
+	binary.body, err = os.ReadFile(testenv.Binary(t))
 	check(t, err)
 	main, err := newNPMPackage("@example/locks", "dev")
 	check(t, err)

@@ -7,6 +7,7 @@ import (
 	"testing"
 	"testing/fstest"
 
+	"lockstep/internal/testenv"
 	"lockstep/server/runs"
 	"lockstep/sim/run"
 	"lockstep/sim/scenario"
@@ -58,12 +59,12 @@ func TestLessonsPlayDuringRunaway(t *testing.T) {
 		_, err := pool.Trace(t.Context(), l.Link(newRun("solo", "for (;;);")))
 		stopped <- err
 	}()
-	<-runner.started
+	testenv.Receive(t, runner.started)
 	if lesson, err := pool.Trace(t.Context(), l.Link(&run.Run{Scenario: "redlock"})); summary(lesson.Events) != "ok" {
 		t.Errorf("the lesson did not play: %v", err)
 	}
 	close(runner.release)
-	if _, ok := errors.AsType[*run.ProgramError](<-stopped); !ok {
+	if _, ok := errors.AsType[*run.ProgramError](testenv.Receive(t, stopped)); !ok {
 		t.Error("the program's error was lost")
 	}
 }
@@ -92,7 +93,7 @@ func TestProgramFilesPlayDuringRunaway(t *testing.T) {
 	defer pool.Close(t.Context())
 	defer close(runner.release)
 	go pool.Trace(t.Context(), l.Link(newRun("x", "for (;;);")))
-	<-runner.started
+	testenv.Receive(t, runner.started)
 	if scene, err := pool.Trace(t.Context(), l.Link(&run.Run{Scenario: "x"})); summary(scene.Events) != "ok" {
 		t.Errorf("the scene did not play: %v", err)
 	}

@@ -11,6 +11,8 @@ import (
 	"time"
 
 	"github.com/gorilla/websocket"
+
+	"lockstep/internal/testenv"
 )
 
 // The kernel buffers little for a peer that does not read, and discards it when the peer is dropped.
@@ -54,7 +56,7 @@ func TestSlowPeerIsDropped(t *testing.T) {
 		t.Fatal(err)
 	}
 	defer ws.Close()
-	n := <-written
+	n := testenv.Receive(t, written)
 	if n*frame > 512<<10 {
 		t.Errorf("%d KiB were written to a page that reads nothing", n*frame>>10)
 	}

@@ -33,6 +33,7 @@ const patience = 10 * time.Minute
 // TestRecordedResults checks every program again. With -update, it rewrites results.json.
 func TestRecordedResults(t *testing.T) {
 	java, python, binaries := testenv.Java(t, "programs/java"), testenv.PythonPath(t), t.TempDir()
+	testenv.DependOn(t, "./programs/...")
 	if out, err := exec.Command("go", "build", "-o", binaries, "./programs/...").CombinedOutput(); err != nil {
 		t.Fatalf("go build: %v\n%s", err, out)
 	}

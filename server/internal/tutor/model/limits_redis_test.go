@@ -5,6 +5,7 @@ package model
 import (
 	"testing"
 
+	"lockstep/internal/testenv"
 	"lockstep/server/internal/redisconn/redistest"
 )
 
@@ -26,7 +27,7 @@ func TestStopFreesSharedSlots(t *testing.T) {
 		<-r.Disconnected
 	})
 	go func() {
-		<-streaming
+		testenv.Receive(t, streaming)
 		stopping.Stop()
 	}()
 	if a := stopping.ask(about("late-charge")); a.result != resultError {
