@@ -3,6 +3,7 @@
 package browsertest
 
 import (
+	_ "embed"
 	"testing"
 
 	"github.com/chromedp/cdproto/cdp"

@@ -2,7 +2,6 @@ package browsertest
 
 import (
 	"context"
-	_ "embed"
 
 	"github.com/chromedp/cdproto/cdp"
 	"github.com/chromedp/chromedp"
