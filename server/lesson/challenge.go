@@ -113,17 +113,10 @@ func (c *compiler) challengeFields(x *Challenge) map[string]strictyaml.Reader {
 				return err
 			}))
 		},
-		"knobs":   func(v strictyaml.Value) error { return v.Each("[lock.ttl]", appendText(&x.Knobs)) },
-		"choices": x.readChoices,
-		"most":    strictyaml.Into(&x.Most, parseCount),
-		"hints": func(v strictyaml.Value) error {
-			return v.Each("[Look at the clock of n3.]", func(v strictyaml.Value) error {
-				var h template.HTML
-				err := c.inline(&h)(v)
-				x.Hints = append(x.Hints, h)
-				return err
-			})
-		},
+		"knobs":       func(v strictyaml.Value) error { return v.Each("[lock.ttl]", appendText(&x.Knobs)) },
+		"choices":     x.readChoices,
+		"most":        strictyaml.Into(&x.Most, parseCount),
+		"hints":       c.inlineList(&x.Hints, "[Look at the clock of n3.]"),
 		"moments":     x.readMoments,
 		"detail":      strictyaml.Into(&x.Detail, scene.ParseDetail),
 		"next_holder": strictyaml.IntoText(&x.NextHolder),

@@ -24,6 +24,7 @@ const maxChecks = 12
 type Exercise struct {
 	ID, Slug, Title   string
 	Ask, After        template.HTML
+	Conditions        []template.HTML // what the checks demand besides Ask
 	Hints             []template.HTML
 	Run               run.Run // the scenario and parameters that all checks share
 	Starter, Solution string  // JavaScript source
@@ -70,12 +71,8 @@ func (c *compiler) readExercise(at location, text []byte) (*blockNode, error) {
 			}))
 		},
 		"explore_goal": strictyaml.Into(&x.ExploreGoal, parseGoal),
-		"hints": func(v strictyaml.Value) error {
-			return v.Each("[Use one command.]", func(v strictyaml.Value) error {
-				x.Hints = append(x.Hints, "")
-				return c.inline(&x.Hints[len(x.Hints)-1])(v)
-			})
-		},
+		"conditions":   c.inlineList(&x.Conditions, "[Keep the TTL.]"),
+		"hints":        c.inlineList(&x.Hints, "[Use one command.]"),
 	}, "id", "title", "ask", "scenario", "starter", "solution", "checks")
 	if err != nil {
 		return nil, err
@@ -98,6 +95,18 @@ func (c *compiler) readExercise(at location, text []byte) (*blockNode, error) {
 		return nil, checks.Errorf("an exercise needs at least one check")
 	}
 	return &blockNode{id: x.ID, part: x, html: exerciseHTML, structure: x.structure()}, nil
+}
+
+// inlineList reads a list of paragraphs. The example appears in the error for any other value.
+func (c *compiler) inlineList(to *[]template.HTML, example string) strictyaml.Reader {
+	return func(v strictyaml.Value) error {
+		return v.Each(example, func(v strictyaml.Value) error {
+			var item template.HTML
+			err := c.inline(&item)(v)
+			*to = append(*to, item)
+			return err
+		})
+	}
 }
 
 // readCheck reads a check and validates it by running it with the scenario's own lock or program.
@@ -174,6 +183,9 @@ func readActions(to *[]run.Action) strictyaml.Reader {
 // that their comments can be translated.
 func (x *Exercise) structure() string {
 	parts := []any{"hints", len(x.Hints), "explore", x.Explore}
+	if len(x.Conditions) > 0 {
+		parts = append(parts, "conditions", len(x.Conditions))
+	}
 	if x.ExploreGoal != nil {
 		parts = append(parts, "explore_goal", x.ExploreGoal)
 	}
@@ -214,6 +226,9 @@ var exerciseHTML = template.Must(template.New("exercise").Parse(`{{if not .Hidde
 <p class="block-kind">{{.Say "editor.exercise"}}</p>
 <h3 id="{{.ID}}-title">{{.Title}}</h3>
 <p>{{.Ask}}</p>
+{{- with .Conditions}}
+<ul class="conditions">{{range .}}<li>{{.}}</li>{{end}}</ul>
+{{- end}}
 <p class="do"><a class="btn btn-main" href="../code?exercise={{.Slug}}/{{.ID}}">{{.Say "editor.exercise.open"}}</a></p>
 <div class="reply" role="status" data-part="reply"></div>
 </section>

@@ -53,6 +53,18 @@ func TestNoProgramsRemovesEditorLinks(t *testing.T) {
 	}
 }
 
+func TestConditionsAreListedBelowTheTask(t *testing.T) {
+	blocks := strings.Replace(programBlocks, "scenario:", "conditions: [Keep the TTL., \"Use `SET`.\"]\nscenario:", 1)
+	course, err := loadPrograms(blocks, fakeOptions)
+	if err != nil {
+		t.Fatal(err)
+	}
+	const want = "<p>Do it.</p>\n" + `<ul class="conditions"><li>Keep the TTL.</li><li>Use <code>SET</code>.</li></ul>`
+	if body := string(course.Lessons("en")[0].Body); !strings.Contains(body, want) {
+		t.Errorf("the lesson lacks %s:\n%s", want, body)
+	}
+}
+
 func TestExerciseErrors(t *testing.T) {
 	const check = "{name: N, goal: holds(A)}"
 	for _, c := range []struct{ old, new, want string }{
