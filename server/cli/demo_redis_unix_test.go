@@ -60,7 +60,7 @@ func TestDemoFailover(t *testing.T) {
 		t.Fatal(err)
 	}
 	if got != string(want) {
-		t.Errorf("the transcript differs from %s (go test -update rewrites it):\n%s", golden, p.output.String())
+		t.Errorf("the transcript differs from %s (go test -tags redis -update rewrites it):\n%s", golden, p.output.String())
 	}
 }
 

@@ -92,7 +92,7 @@ func (r *comparison) exec(args []string) (difference string) {
 func TestAgainstRedis(t *testing.T) {
 	fullRun := setChecks(t, "4400")
 	r := newComparison(t)
-	rerun := fmt.Sprintf("go test ./sim/redis -run '^TestAgainstRedis$' -rapid.seed=%s", rapidSeed(t))
+	rerun := fmt.Sprintf("go test -tags redis ./sim/redis -run '^TestAgainstRedis$' -rapid.seed=%s", rapidSeed(t))
 	t.Cleanup(func() {
 		if t.Failed() {
 			t.Log("to reproduce, including the preceding cases:\n\t" + rerun)

@@ -64,7 +64,7 @@ func caseOptions(t *testing.T, file, command string) Options {
 
 // TestCases checks the programs in testdata/cases, in six languages. To repeat them as a user would run them:
 //
-//	go test ./server/internal/checking/processcheck -run TestCases -verbatim -count 10 -timeout 1h
+//	go test -tags languages ./server/internal/checking/processcheck -run TestCases -verbatim -count 10 -timeout 1h
 func TestCases(t *testing.T) {
 	t.Parallel()
 	table, err := os.ReadFile("testdata/cases/expected.tsv")
