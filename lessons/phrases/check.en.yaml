@@ -74,6 +74,9 @@ check.crash-recovery.no-ttl.story: "{command} created the key without a TTL, and
 check.crash-recovery.waiter.headline: "{who} keeps waiting after the holder has crashed"
 check.crash-recovery.waiter.story: "A crashed, so it never released the lock. {who} waited after {command}, and had neither entered nor given up {wait} later."
 check.crash-recovery.waiter.fix: "An expiring key sends no release message. Time out the wait and try again."
+check.crash-recovery.kept-alive.headline: "{who}’s retries keep a crashed holder’s key alive"
+check.crash-recovery.kept-alive.story: "The holder crashed, but {command} reset the key’s TTL while {who} waited. The key had still not expired {wait} later."
+check.crash-recovery.kept-alive.fix: "A failed attempt must not change the TTL. Set it only when the attempt succeeds, as SET NX PX does."
 check.crash-recovery.observed.headline: "{who} creates the lock without a TTL"
 check.crash-recovery.observed.story: "{command} created {key} without a TTL. If {who} crashes at that point, the key stays until someone removes it."
 

@@ -74,6 +74,9 @@ check.crash-recovery.no-ttl.story: "{command} mencipta key tanpa TTL, dan A rana
 check.crash-recovery.waiter.headline: "{who} terus menunggu selepas pemegang kunci ranap"
 check.crash-recovery.waiter.story: "A ranap, jadi ia tidak melepaskan kunci. {who} menunggu selepas {command}, dan masih belum masuk atau berhenti mencuba {wait} kemudian."
 check.crash-recovery.waiter.fix: "Key yang luput tidak menghantar mesej bahawa kunci sudah bebas. Hadkan masa menunggu dan cuba lagi."
+check.crash-recovery.kept-alive.headline: "Cubaan semula {who} mengekalkan key pemegang yang ranap"
+check.crash-recovery.kept-alive.story: "Pemegang ranap, tetapi {command} menetapkan semula TTL key semasa {who} menunggu. Key itu masih belum luput {wait} kemudian."
+check.crash-recovery.kept-alive.fix: "Cubaan yang gagal tidak boleh mengubah TTL. Tetapkannya hanya apabila cubaan berjaya, seperti SET NX PX."
 check.crash-recovery.observed.headline: "{who} mencipta kunci tanpa TTL"
 check.crash-recovery.observed.story: "{command} mencipta {key} tanpa TTL. Jika {who} ranap ketika itu, key kekal sehingga dipadam."
 

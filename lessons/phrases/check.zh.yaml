@@ -74,6 +74,9 @@ check.crash-recovery.no-ttl.story: "{command} 创建的键没有过期时间，A
 check.crash-recovery.waiter.headline: "持有者崩溃后 {who} 一直等待"
 check.crash-recovery.waiter.story: "A 崩溃了，没有释放锁。{who} 在{command} 之后开始等待，{wait}后既没进入也没放弃。"
 check.crash-recovery.waiter.fix: "键过期时不会发出解锁消息。等待要设超时，超时后重试。"
+check.crash-recovery.kept-alive.headline: "{who} 的重试让已崩溃持有者的键一直不过期"
+check.crash-recovery.kept-alive.story: "持有者崩溃了，但 {who} 等待期间，{command} 重置了键的过期时间。{wait}后，键仍未过期。"
+check.crash-recovery.kept-alive.fix: "加锁失败时不应改动过期时间。要像 SET NX PX 那样，只在成功时设置。"
 check.crash-recovery.observed.headline: "{who} 创建的锁没有过期时间"
 check.crash-recovery.observed.story: "{command} 创建的 {key} 没有过期时间。如果 {who} 此时崩溃，这个键会一直留着，直到有人删除。"
 

@@ -109,6 +109,7 @@ verdict.finding.load.cold: "The cache was cold: {n} rows were each read for the 
 verdict.finding.wait.gave-up: "The {cmd} found {key} taken, and the request gave up. Wait, then read the cache again."
 verdict.finding.wait.dead: "{who} acquired {key} with the {cmd} and crashed at {t2} without releasing it."
 verdict.finding.wait.long-ttl: "The others had to wait for its TTL of {for}."
+verdict.finding.wait.no-retry: "The lock expired at {t2}, but no waiting request repeated the {cmd}. Try the lock again on every retry."
 verdict.finding.wait.in-turn: "{n} requests held {key} in turn, and each ran the {cmd} for the same row. Read the cache again after acquiring the lock."
 verdict.finding.wait.locked: "The {cmd} found {key} held by {with}."
 verdict.finding.wait.queued: "The {cmd} had to queue for a connection, and took {for}."

@@ -109,6 +109,7 @@ verdict.finding.load.cold: "Cache masih kosong: {n} baris dibaca buat kali perta
 verdict.finding.wait.gave-up: "Ketika {cmd} dijalankan, {key} sudah dipegang, lalu permintaan itu berhenti mencuba. Tunggu, kemudian baca cache sekali lagi."
 verdict.finding.wait.dead: "{who} memperoleh {key} dengan {cmd} lalu ranap pada {t2} tanpa melepaskannya."
 verdict.finding.wait.long-ttl: "Yang lain terpaksa menunggu TTLnya, {for}."
+verdict.finding.wait.no-retry: "Kunci luput pada {t2}, tetapi tiada permintaan yang menunggu mengulang {cmd}. Cuba peroleh kunci pada setiap cubaan semula."
 verdict.finding.wait.in-turn: "{n} permintaan memegang {key} secara bergilir, dan setiap satu menjalankan {cmd} bagi baris yang sama. Baca cache sekali lagi selepas memperoleh kunci."
 verdict.finding.wait.locked: "Ketika {cmd} dijalankan, {key} sedang dipegang oleh {with}."
 verdict.finding.wait.queued: "Pertanyaan {cmd} terpaksa menunggu sambungan dan mengambil masa {for}."

@@ -109,6 +109,7 @@ verdict.finding.load.cold: "缓存尚未预热：{cmd} 首次读取了 {n} 条�
 verdict.finding.wait.gave-up: "{cmd} 发现 {key} 已被占用，请求就放弃了。应等待后再读一次缓存。"
 verdict.finding.wait.dead: "{who} 用 {cmd} 获取 {key} 后在 {t2} 时崩溃，没有释放锁。"
 verdict.finding.wait.long-ttl: "其他请求只能等它的 TTL（{for}）到期。"
+verdict.finding.wait.no-retry: "锁在 {t2} 时过期，但等待的请求都没有再执行 {cmd}。每次重试都应重新尝试加锁。"
 verdict.finding.wait.in-turn: "{n} 个请求依次持有 {key}，每个都为同一条记录执行了 {cmd}。获取锁后应再读一次缓存。"
 verdict.finding.wait.locked: "{cmd} 发现 {key} 被 {with} 持有。"
 verdict.finding.wait.queued: "{cmd} 排队等待连接，共耗时 {for}。"

@@ -34,7 +34,7 @@ var FindingKinds = []string{
 	StaleOverwrote, StaleErased, StaleDeletedFirst, StaleIfAbsent, StaleLateToken, StaleKeptToken,
 	StaleLeaseLast, StaleUnwatched, StaleSharedToken, StaleChecked, StaleCrashed, StaleRefused,
 	StaleOtherKey, StaleUntouched, StaleRenewed, StaleLongTTL,
-	WaitGaveUp, WaitDead, WaitLongTTL, WaitInTurn, WaitLocked, WaitQueued, WaitRetries, WaitSilent,
+	WaitGaveUp, WaitDead, WaitLongTTL, waitNoRetry, WaitInTurn, WaitLocked, WaitQueued, WaitRetries, WaitSilent,
 	WaitStopped, WaitIdle, WaitExited, WaitConflict, WaitRow,
 }
 
@@ -48,7 +48,7 @@ var ReviewKinds = []string{
 	MistakeMinority, MistakeDifferentKeys, MistakeExpired, MistakeExpiredBefore, MistakeRenewalFailed,
 	MistakeKeyLost, MistakeReleasedEarly, MistakeStaleWrite, MistakeDeleted, MistakeOverwritten,
 	MistakeOverwriteRace, MistakeReleaseNotHeld, MistakeReleaseBlind, MistakeReleaseRace,
-	MistakeSharedToken, MistakeForeignRenewal, MistakeTokenMissing, MistakeTokenLocal, MistakeTokenLate,
+	MistakeSharedToken, MistakeForeignRenewal, mistakeAttemptRenews, MistakeTokenMissing, MistakeTokenLocal, MistakeTokenLate,
 	MistakeTokenEarly, MistakeTokenCounter, MistakeOtherWrote, MistakeUnused, MistakeUnusedQuorum,
 	MistakeRedisError, MistakePrinted, MistakeNoRetry, MistakeBusy, MistakeReleasedLate,
 	MistakeUnreleased, MistakeReleaseFailed, MistakeNoCleanup, MistakeCrashedNoTTL, MistakeCrashedTTL,

@@ -74,6 +74,7 @@ const (
 	MistakeReleaseRace    = "release.race"         // the client's key expired (At) between the check (Check) and the command
 	MistakeSharedToken    = "release.shared-token" // both clients use the same token (Text)
 	MistakeForeignRenewal = "foreign-renewal"      // the command changed the TTL
+	mistakeAttemptRenews  = "attempt-renews"       // the command changed the TTL, and its client never had the lock
 
 	// Why a fencing token did not protect the resource.
 	MistakeTokenMissing = "token.missing"

@@ -132,6 +132,8 @@ func (r *Review) whyStillHeld(l *history.Lease, at *trace.Event) Mistake {
 	owner, crash := l.Owner, r.lastUpTo(at, crashOf(l.Owner))
 	remains := r.lock.WhyRemains(l, at, crash != nil)
 	switch set, release := remains.TTL, execEventOf(remains.Release); {
+	case remains.Why == diagnosis.RenewedByAnother && r.lock.IntrusionOf(set).Kind == diagnosis.NeverHeld:
+		return Mistake{Kind: mistakeAttemptRenews, Blamed: set.Event, Who: set.Who, With: owner, Command: set.Event}
 	case remains.Why == diagnosis.RenewedByAnother:
 		return Mistake{Kind: MistakeForeignRenewal, Blamed: set.Event, Who: set.Who, With: owner, Command: set.Event}
 	case remains.Why == diagnosis.Replacement:

@@ -111,8 +111,9 @@ func (r *Review) whyUnlocked(who string, e *trace.Event) Mistake {
 // whyExpired explains why a lease expired. entry is the start of the work that relied on it.
 func (r *Review) whyExpired(l *history.Lease, entry *trace.Event) Mistake {
 	who, end := entry.Who, l.End.Event
+	set := diagnosis.TTLSetter(l, end)
 	if kind, fault := r.earlyExpiry(l); fault != nil {
-		return Mistake{Kind: kind, Blamed: entry, Who: who, At: end.T, Node: l.Node, Fault: fault}
+		return Mistake{Kind: kind, Blamed: set.Event, Who: who, At: end.T, Node: l.Node, Fault: fault}
 	}
 	if end.Seq < entry.Seq {
 		return Mistake{Kind: MistakeExpiredBefore, Blamed: entry, Who: who, At: end.T, Then: entry.T}
@@ -120,7 +121,6 @@ func (r *Review) whyExpired(l *history.Lease, entry *trace.Event) Mistake {
 	if tried := execEventOf(r.lock.FailedRenewal(l, entry)); tried != nil {
 		return Mistake{Kind: MistakeRenewalFailed, Blamed: tried, Who: who, At: end.T, Command: tried}
 	}
-	set := diagnosis.TTLSetter(l, end)
 	return Mistake{Kind: MistakeExpired, Blamed: set.Event, Who: who, At: end.T, Command: set.Event, TTL: set.PTTL}
 }
 

@@ -13,6 +13,7 @@ const (
 	WaitGaveUp   = "wait.gave-up"   // a command (Event) found the lock Key held, and the request answered null
 	WaitDead     = "wait.dead"      // a client acquired the lock Key (Event) and crashed (Other)
 	WaitLongTTL  = "wait.long-ttl"  // a command (Event) acquired the lock Key with a long TTL (Span)
+	waitNoRetry  = "wait.no-retry"  // the lock Key expired (Other), and nobody tried it again after a refusal (Event)
 	WaitInTurn   = "wait.in-turn"   // Count holders of the lock Key each ran a query (such as Event)
 	WaitLocked   = "wait.locked"    // a command (Event) found the lock Key held since an earlier command (Other)
 	WaitQueued   = "wait.queued"    // a query (Event) was slow; Span includes its time in the queue
@@ -83,7 +84,7 @@ func (d *Diagnosis) explainSlowRequest(r *history.Request, end *trace.Event) {
 			}
 		}
 	}
-	if refused != nil && d.explainLockWait(r, refused.After.Name, end) {
+	if refused != nil && d.explainLockWait(r, refused, end) {
 		return
 	}
 	if fault := l.delayingFault(who, r.Arrival, end); fault != nil && fault.What != trace.WhatPause {
@@ -130,10 +131,19 @@ func (d *Diagnosis) findLongestGap(steps []*trace.Event, end *trace.Event) {
 	}
 }
 
+// expiredUnnoticed reports whether freed is an expiry of key before end, after which no command
+// used that key until end.
+func (l *trafficLog) expiredUnnoticed(key string, freed *history.Effect, end *trace.Event) bool {
+	if freed == nil || freed.Kind != trace.Expire || freed.Seq > end.Seq {
+		return false
+	}
+	return !slices.ContainsFunc(l.keys[key], func(u *history.Effect) bool { return between(u.Event, freed.Event, end) })
+}
+
 // explainLockWait explains a wait by what the holders of a lock did, and reports whether it found an
 // explanation.
-func (d *Diagnosis) explainLockWait(r *history.Request, key string, end *trace.Event) bool {
-	l := d.log
+func (d *Diagnosis) explainLockWait(r *history.Request, refused *history.Effect, end *trace.Event) bool {
+	l, key := d.log, refused.After.Name
 	holders := filter(l.keys[key], func(u *history.Effect) bool {
 		return u.Stored() && u.Request != nil && between(u.Event, r.Arrival, end)
 	})
@@ -149,6 +159,8 @@ func (d *Diagnosis) explainLockWait(r *history.Request, key string, end *trace.E
 		d.add(Finding{Kind: WaitDead, Event: taken.Event, Other: crash, Key: key})
 		if held := l.keyAt(key, cmp.Or(eventOf(freed), end)); held.After.Persistent() {
 			d.add(Finding{Kind: FindNoTTL, Event: taken.Event, Key: key})
+		} else if l.expiredUnnoticed(key, freed, end) {
+			d.add(Finding{Kind: waitNoRetry, Event: refused.Event, Other: freed.Event, Key: key})
 		} else if !taken.After.Persistent() && (freed == nil || freed.Kind == trace.Expire) {
 			d.add(Finding{Kind: WaitLongTTL, Event: taken.Event, Key: key, Span: taken.TTL()})
 		}

@@ -133,6 +133,12 @@ func (c *checker) probeWaiter() []result {
 	gaveUp := arrival != nil && h.returnedAfter(rival.id, arrival.replied) && c.solo.returnedAfter(c.subject, c.section.leave)
 	if arrival != nil && !gaveUp && (hangs || timedOut) {
 		wait := last(h.commands, func(cmd *command) bool { return cmd.who == rival.id })
+		renewal := last(h.commands, func(cmd *command) bool {
+			return cmd.who == rival.id && slices.ContainsFunc(cmd.effects, func(e effect) bool { return e.kind == extended && !e.own })
+		})
+		if renewal != nil && len(h.expiries) == 0 {
+			return []result{fail(CrashRecovery, "kept-alive", renewal.pos, h.replay(renewal.ran), "who", rival.id, "command", renewal.ref(), "wait", limit)}
+		}
 		at := wait.sent
 		if len(h.expiries) > 0 {
 			at = h.expiries[0].moment

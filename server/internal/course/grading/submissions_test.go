@@ -46,6 +46,7 @@ func wrong(name string, fails int, blames, says string, edits ...string) submiss
 
 const (
 	setNX       = "await redis.set(key, token, { NX: true, PX: 5000 })"
+	multiSetNX  = "(await redis.multi().setNX(key, token).pExpire(key, 5000).exec())[0]"
 	evalRelease = `if (!(await redis.eval(RELEASE, { keys: [key], arguments: [token] }))) {
   console.warn("lock expired before release");
 }`
@@ -81,8 +82,9 @@ var submissions = map[string][]submission{
 		wrong("a TTL of 5 ms", 1, "redis.set", "TTL of 5", "5000", "5"),
 		wrong("no release", 7, "redis.set", "not released", bareRelease, ""),
 		wrong("GET, then SET", 2, "redis.set", "overwrites", setNX, "!(await redis.get(key)) &&\nawait redis.set(key, token, {PX: 5000})"),
-		wrong("SETNX and PEXPIRE in a transaction", 7, "redis.multi", "A failed attempt must leave the key alone", setNX,
-			"(await redis.multi().setNX(key, token).pExpire(key, 5000).exec())[0]"),
+		wrong("SETNX and PEXPIRE in a transaction", 7, "redis.multi", "A failed attempt must leave the key alone", setNX, multiSetNX),
+		wrong("that transaction after a crash", 3, "redis.multi", "with one SET NX PX", setNX, multiSetNX),
+		wrong("that transaction, for the lock check", 4, "redis.multi", "reset the key’s TTL", setNX, multiSetNX),
 		right("sleeping until the key expires", "sleep(300)", "sleep(Math.max(1, await redis.pTTL(key)))"),
 		wrong("no TTL", 3, "redis.set", "without a TTL", ", PX: 5000", ""),
 		wrong("seconds instead of milliseconds", 3, "redis.set", "TTL of 5000", "PX", "EX"),
@@ -154,7 +156,8 @@ var submissions = map[string][]submission{
 		wrong("cleaning up only after an OK", 3, "client.set", "replied late", "  await release();", `await Promise.allSettled(clients.filter((_, i) => replies[i]).map((c) => c.eval(RELEASE, 1, key, token)));`),
 		wrong("releasing only where it got an OK", 10, "granted[i]", "its key stayed", "const ttl = 5000;", "const ttl = 5000; let granted;", "const drift =", "granted = replies; const drift =",
 			"await work();\n    await release();", "await work();\n    await Promise.allSettled(clients.filter((_, i) => granted[i]).map((c) => c.eval(RELEASE, 1, key, token)));"),
-		wrong("no drift allowance", 11, "work()", "expired early", " - drift;", ";"),
+		wrong("no drift allowance", 11, "client.set", "expired early", " - drift;", ";"),
+		wrong("adding the drift allowance", 11, "client.set", "Subtract a drift allowance", " - drift;", " + drift;"),
 		stored("redlock-returns-at-quorum", 0, "", ""),
 		stored("redlock-majority-of-replies", 6, "client.set", "2 of 5 nodes"),
 		stored("redlock-wall-clock", 4, "client.set", "wall clock"),

@@ -140,7 +140,9 @@ func (x *explainer) miss(m goal.Miss) finding {
 		return x.describe(x.review.NoWrite(m.Name))
 	case !m.Not && m.Kind == "finishes":
 		if write := x.first(func(e *trace.Event) bool { return e.Kind == trace.Write && e.Who == m.Name }); write != nil {
-			return x.describe(x.review.UnwantedWrite(write))
+			f := x.describe(x.review.UnwantedWrite(write))
+			f.actual = x.say("unfinished.work", "who", m.Name)
+			return f
 		}
 		return x.describe(x.review.NoWrite(m.Name))
 	case !m.Not && m.Kind == "holds" && m.Bound == "":

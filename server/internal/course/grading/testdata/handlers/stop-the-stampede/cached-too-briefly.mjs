@@ -1,0 +1,25 @@
+// fails: 9
+// says: each expiry costs another query
+import { createClient } from "redis";
+import { db, id, sleep } from "lockstep";
+
+const redis = createClient().on("error", console.error);
+await redis.connect();
+
+async function rebuild(key) {
+  const row = await db.get(key);
+  const json = JSON.stringify(row?.value ?? null);
+  await redis.set(`product:${key}`, json, { EX: 6 });
+  return json;
+}
+
+export async function handle({ key }) {
+  for (;;) {
+    const hit = await redis.get(`product:${key}`);
+    if (hit !== null) return JSON.parse(hit);
+    if (await redis.set(`lock:${key}`, id, { NX: true, PX: 700 })) {
+      return JSON.parse((await redis.get(`product:${key}`)) ?? (await rebuild(key)));
+    }
+    await sleep(40);
+  }
+}
