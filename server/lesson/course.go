@@ -12,6 +12,7 @@ import (
 	"time"
 
 	"lockstep/server/glossary"
+	"lockstep/server/internal/course/overview"
 	"lockstep/sim/run"
 	"lockstep/sim/trace"
 	"lockstep/web/phrase"
@@ -188,7 +189,7 @@ func (l *Lesson) Challenge(id string) (*Challenge, bool) {
 	return nil, false
 }
 
-// Lessons returns all lessons in order, with the same language fallback as [Course.Lesson].
+// Lessons returns the numbered lessons in order, with the language fallback of [Course.Lesson].
 func (c *Course) Lessons(lang string) []*Lesson {
 	list := make([]*Lesson, len(c.slugs))
 	var group sync.WaitGroup
@@ -198,5 +199,8 @@ func (c *Course) Lessons(lang string) []*Lesson {
 		}
 	}
 	group.Wait()
-	return slices.DeleteFunc(list, (*Lesson).IsReference)
+	return slices.DeleteFunc(list, (*Lesson).isUnnumbered)
 }
+
+// isUnnumbered reports whether l is outside the sequence of lessons.
+func (l *Lesson) isUnnumbered() bool { return l.IsReference() || l.Slug == overview.Slug }

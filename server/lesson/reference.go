@@ -3,6 +3,8 @@ package lesson
 import (
 	"slices"
 	"strings"
+
+	"lockstep/server/internal/course/overview"
 )
 
 const (
@@ -46,9 +48,12 @@ func (c *Course) Reference(lang, page string) *Lesson {
 	return nil
 }
 
-// Pages returns the lessons in order, followed by the reference pages.
+// Pages returns the lessons in order, followed by the overview and the reference pages.
 func (c *Course) Pages(lang string) []*Lesson {
 	pages := c.Lessons(lang)
+	if l, ok := c.Lesson(lang, overview.Slug); ok {
+		pages = append(pages, l)
+	}
 	for _, page := range referencePages {
 		if l := c.Reference(lang, page); l != nil {
 			pages = append(pages, l)

@@ -19,25 +19,23 @@ func TestSignpostsLeadToBuiltInLessons(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		for prefix, list := range map[string][]signpost{"site.home.symptom.": symptoms, "site.home.path.": shortPath} {
-			for _, s := range list {
-				if _, err := fs.Stat(lessons.FS, s.Slug+"."+lang+".md"); err != nil {
-					t.Errorf("%s has no lesson: %v", s.ID, err)
-				}
-				if !say.Has(prefix + s.ID) {
-					t.Errorf("%s: no phrase %s", lang, prefix+s.ID)
-				}
+		const prefix = "site.home.symptom."
+		for _, s := range symptoms {
+			if _, err := fs.Stat(lessons.FS, s.Slug+"."+lang+".md"); err != nil {
+				t.Errorf("%s has no lesson: %v", s.ID, err)
+			}
+			if !say.Has(prefix + s.ID) {
+				t.Errorf("%s: no phrase %s", lang, prefix+s.ID)
 			}
 		}
 	}
 }
 
 func TestHomeLinksOnlyToLessonsOfTheCourse(t *testing.T) {
-	links := regexp.MustCompile(`<h2 id="(symptoms|short-path)"|<li><a href="lesson/([^"]+)"(?:><svg| data-step)`)
+	links := regexp.MustCompile(`<h2 id="(symptoms)"|<li><a href="lesson/([^"]+)"><svg`)
 	for _, tt := range []struct{ course, want string }{
 		{"notes", ""},
 		{"cache-aside fencing stuck-locks", "symptoms stuck-locks cache-aside"},
-		{"fencing releasing-safely the-first-lock why-a-distributed-lock", "short-path why-a-distributed-lock the-first-lock releasing-safely fencing"},
 	} {
 		files := fstest.MapFS{}
 		for _, slug := range strings.Fields(tt.course) {
@@ -61,10 +59,30 @@ func TestHomeLinksOnlyToLessonsOfTheCourse(t *testing.T) {
 	}
 }
 
-func TestPathMinutesAreRounded(t *testing.T) {
-	for minutes, want := range map[int]string{1: "10", 24: "20", 25: "30", 34: "30", 35: "40"} {
-		if got := (lessonPath{{Lesson: lessonEntry{Minutes: minutes - 1}}, {Lesson: lessonEntry{Minutes: 1}}}).Minutes(); got != want {
-			t.Errorf("%d minutes: got %s, want %s", minutes, got, want)
+func TestOverviewPrecedesTheNumberedLessons(t *testing.T) {
+	text := &fstest.MapFile{Data: []byte("# Title\n\nText.\n")}
+	files := fstest.MapFS{"a.md": text, "z.md": text, "locks-in-ten-minutes.en.md": text}
+	s, _ := newSiteWith(t, func(c *Config) {
+		var err error
+		if c.Course, err = lesson.Load(files, lesson.Options{Phrases: c.Phrases, BuiltIn: fstest.MapFS{}}); err != nil {
+			t.Fatal(err)
+		}
+	})
+	const next, listed = `rel="next" href="([^"]+)"`, `data-slug="([^"]+)"`
+	for _, tt := range []struct{ page, pattern, want string }{
+		{"/en/", `id="start" href="([^"]+)"`, "lesson/locks-in-ten-minutes"},
+		{"/en/", listed, "a z"},
+		{"/en/progress", listed, "a z"},
+		{"/en/lesson/locks-in-ten-minutes", next, "a"},
+		{"/en/lesson/a", next, "z"},
+		{"/en/lesson/z", next, ""},
+	} {
+		var got []string
+		for _, m := range regexp.MustCompile(tt.pattern).FindAllStringSubmatch(get(s, tt.page).Body.String(), -1) {
+			got = append(got, m[1])
+		}
+		if !slices.Equal(slices.Compact(got), strings.Fields(tt.want)) {
+			t.Errorf("%s, %s: got %q, want %q", tt.page, tt.pattern, got, tt.want)
 		}
 	}
 }

@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strconv"
 
+	"lockstep/server/internal/course/overview"
 	"lockstep/server/lesson"
 	"lockstep/web/phrase"
 )
@@ -113,8 +114,14 @@ func (v *view) UntranslatedNotice() string {
 	return v.Say("site.untranslated.other")
 }
 
+// OnOverview reports whether the page is the overview, which precedes lesson 1.
+func (v *view) OnOverview() bool { return v.Lesson.Slug == overview.Slug }
+
 // NextLesson returns the lesson after the current one, or nil if it is the last.
 func (v *view) NextLesson() *lessonEntry {
+	if v.OnOverview() && len(v.Course) > 0 {
+		return &v.Course[0]
+	}
 	for i := 1; i < len(v.Course); i++ {
 		if v.Course[i-1].Here {
 			return &v.Course[i]

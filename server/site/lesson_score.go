@@ -64,7 +64,8 @@ func (lp *lessonPages) scoreAfter(lang string, l *lesson.Lesson) *scoreView {
 // endsPart reports whether l is the last lesson of its part.
 func endsPart(all []*lesson.Lesson, l *lesson.Lesson) bool {
 	next := slices.IndexFunc(all, func(other *lesson.Lesson) bool { return other.Slug == l.Slug }) + 1
-	return next == len(all) || all[next].Part != l.Part
+	numbered := next > 0
+	return numbered && (next == len(all) || all[next].Part != l.Part)
 }
 
 func (lp *lessonPages) scoredQuestion(lang string, l *lesson.Lesson, b lesson.Block) (scoredQuestion, bool) {

@@ -44,8 +44,9 @@ type view struct {
 	Programs     bool // this server runs learners' programs
 
 	Home            *homeSceneView
-	Model           *model.Tutor // nil if no language model is configured
-	PublicURL       string       // the server's root without a trailing slash, if known
+	Overview        *lesson.Lesson // on the home page; nil if the course has none
+	Model           *model.Tutor   // nil if no language model is configured
+	PublicURL       string         // the server's root without a trailing slash, if known
 	HasCheatSheet   bool
 	HasShipPage     bool
 	EmbedRestricted bool // not every site may frame this server's pages

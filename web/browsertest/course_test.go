@@ -7,7 +7,6 @@ import (
 	"io"
 	"io/fs"
 	"net/http"
-	"path"
 	"regexp"
 	"slices"
 	"strings"
@@ -36,7 +35,7 @@ func lessonSlugs(t *testing.T) (slugs []string) {
 func TestNextLinksReachEveryLesson(t *testing.T) {
 	t.Parallel()
 	nextLink := regexp.MustCompile(`class="next lesson-next" rel="next" href="([^"]+)"`)
-	root, slug := serve(t).address, path.Base(firstLesson)
+	root, slug := serve(t).address, "locks-in-ten-minutes"
 	for unvisited := lessonSlugs(t); len(unvisited) > 0; {
 		at := slices.Index(unvisited, slug)
 		if at < 0 {

@@ -93,7 +93,8 @@ func TestHomeContinuesAtTheFirstUnfinishedLesson(t *testing.T) {
 		done []string
 		want string
 	}{
-		{nil, "Start the course /en/lesson/" + slugs[0]},
+		{nil, "Start the course /en/lesson/locks-in-ten-minutes"},
+		{[]string{"locks-in-ten-minutes"}, "Continue with lesson 1 /en/lesson/" + slugs[0]},
 		{[]string{slugs[0], slugs[2]}, "Continue with lesson 2 /en/lesson/" + slugs[1]},
 		{slugs, "Course complete: open the playground /en/play"},
 	} {
@@ -113,8 +114,6 @@ func TestHomeShowsProgress(t *testing.T) {
 	const state = `(() => {
 		const all = (selector, show) => [...document.querySelectorAll(selector)].map(show).join();
 		return [
-			all("[data-step]", a => "passed" in a.dataset ? "done" : a.ariaCurrent ? "next" : "-"),
-			all("#path-start", a => a.hash || a.pathname),
 			all(".outline-part [aria-current]", a => a.dataset.slug),
 			all("#lessons + [data-count]", e => e.textContent),
 			all(".outline-part:has(#part-1) [data-count]", e => e.textContent.split(" ")[0]),
@@ -125,10 +124,10 @@ func TestHomeShowsProgress(t *testing.T) {
 		done []string
 		want string
 	}{
-		{nil, "next,-,-,- | /en/lesson/why-a-distributed-lock | why-a-distributed-lock | 0 done | 0 | 0"},
-		{[]string{"why-a-distributed-lock", "releasing-safely", "run-once"}, "done,next,done,- | /en/lesson/the-first-lock | the-first-lock | 3 done | 2 | 3"},
-		{[]string{"the-first-lock"}, "done,done,done,next | /en/lesson/fencing | how-long | 4 done | 3 | 4"},
-		{[]string{"fencing"}, "done,done,done,done | #lessons | how-long | 5 done | 4 | 5"},
+		{nil, "why-a-distributed-lock | 0 done | 0 | 0"},
+		{[]string{"why-a-distributed-lock", "releasing-safely", "run-once"}, "the-first-lock | 3 done | 2 | 3"},
+		{[]string{"the-first-lock"}, "how-long | 4 done | 3 | 4"},
+		{[]string{"fencing"}, "how-long | 5 done | 4 | 5"},
 	} {
 		for _, slug := range step.done {
 			eval[string](b, fmt.Sprintf(`localStorage["lockstep.lesson.%s.done"] = "1"`, slug))

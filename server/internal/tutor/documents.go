@@ -6,6 +6,7 @@ import (
 
 	"lockstep/server/glossary"
 	"lockstep/server/habits"
+	"lockstep/server/internal/course/overview"
 	"lockstep/server/lesson"
 	"lockstep/web/phrase"
 )
@@ -56,6 +57,9 @@ func (c Content) documents(lang string) []*document {
 	var all []*document
 	questions := builtInQuestions(lang)
 	for _, l := range c.Course.Pages(lang) {
+		if l.Slug == overview.Slug {
+			continue // the lessons answer the same questions in full
+		}
 		for _, s := range sections(l) {
 			link := url.URL{Path: l.Page(), Fragment: s.ID}
 			if len(s.paragraphs) == 0 && s.ID != "" && questions[link.String()] == nil || s.ID == furtherReading {
