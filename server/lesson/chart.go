@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"lockstep/internal/picture/pacing"
 	"lockstep/internal/picture/timechart"
 	"lockstep/sim/because"
 	"lockstep/sim/strictyaml"
@@ -139,7 +140,8 @@ func (s *Scene) Timeline(p *player.Player, detail scene.Detail, c phrase.Catalog
 	shown.Detail = detail
 	frame := shown.frameFor(events[0])
 	view := &timechart.View{Chart: timechart.New(events, c, frame)}
-	view.Whole = view.Chart.Concludes(p)
+	view.Moment = pacing.MomentOf(p)
+	view.Whole = detail.Traffic() && view.Chart.Concludes(p)
 	if x := s.Compare; x != nil && x.events != nil {
 		view.Other, view.Labels = timechart.New(because.Pointers(x.events), c, frame), x.Labels
 	}

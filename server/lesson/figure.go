@@ -144,6 +144,9 @@ var figureHTML = template.Must(template.Must(panels.Clone()).New("figure").Parse
 {{- if .Guide}}
 <span class="guide-step"></span>
 {{- end}}
+{{- if and .Detail.Simple (not .Detail.Traffic)}}
+<button class="show-lanes" type="button" aria-pressed="false" disabled>{{.Say "motion.lanes"}}</button>
+{{- end}}
 </div>
 <div class="stage" data-part="stage">{{.Frame.SVG}}</div>
 {{- with .ControlHTML}}

@@ -4,6 +4,7 @@ import (
 	"errors"
 	"fmt"
 	"html/template"
+	"sort"
 	"strings"
 
 	"lockstep/sim/goal"
@@ -23,6 +24,8 @@ type Predict struct {
 
 	Identity
 	localizer
+
+	decided trace.Time // the first stop that shows the answer; 0 for the end of the scene
 }
 
 // Answer is one option of a prediction or quiz.
@@ -135,6 +138,7 @@ func (p *Predict) markRightAnswer(at location, f *figure) error {
 		}
 		if a.Right = a.when.Met(f.events); a.Right {
 			right++
+			p.decided = p.firstProof(a.when, f.events)
 		}
 	}
 	switch {
@@ -146,6 +150,23 @@ func (p *Predict) markRightAnswer(at location, f *figure) error {
 		p.Answers[otherwise].Right = right == 0
 	}
 	return checkReplies(p.Answers)
+}
+
+// firstProof returns the first stop at which the right answer comes true. It returns 0 if the answer
+// says that something never happens, which only the end of the scene can show.
+func (p *Predict) firstProof(right *goal.Goal, events []trace.Event) trace.Time {
+	metAt := func(t trace.Time) bool {
+		return right.Met(events[:sort.Search(len(events), func(i int) bool { return events[i].T > t })])
+	}
+	if metAt(p.At) {
+		return 0
+	}
+	for _, stop := range p.Scene.Stops {
+		if stop.At > p.At && metAt(stop.At) {
+			return stop.At
+		}
+	}
+	return 0
 }
 
 // metConditions returns the conditions of the answers marked right.
@@ -201,7 +222,9 @@ var questionTemplates = template.Must(template.New("questions").Parse(`
 </details>
 {{end}}`))
 
-var predictHTML = template.Must(template.Must(questionTemplates.Clone()).New("predict").Parse(`<section class="block predict" id="{{.ID}}" data-block="predict" data-scene="{{.Scene.ID}}" data-at="{{printf "%d" .At}}" {{template "identity" .}} aria-labelledby="{{.ID}}-ask">
+var predictHTML = template.Must(template.Must(questionTemplates.Clone()).New("predict").Funcs(template.FuncMap{
+	"decided": func(p *Predict) int64 { return int64(p.decided) },
+}).Parse(`<section class="block predict" id="{{.ID}}" data-block="predict" data-scene="{{.Scene.ID}}" data-at="{{printf "%d" .At}}" {{template "identity" .}}{{with decided .}} data-decided="{{.}}"{{end}} aria-labelledby="{{.ID}}-ask">
 <p class="block-kind">{{.Say "lesson.predict" "t" .Clock}}</p>
 <h3 id="{{.ID}}-ask">{{.Ask}}</h3>
 <div class="options" role="radiogroup" aria-labelledby="{{.ID}}-ask">

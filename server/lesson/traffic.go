@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strings"
 
+	"lockstep/internal/picture/pacing"
 	"lockstep/sim/run"
 	"lockstep/sim/scenario"
 	"lockstep/sim/strictyaml"
@@ -59,6 +60,9 @@ func (c *compiler) prepareTraffic(f *figure) error {
 	case !f.events[0].HasTraffic() && (s.view != "" || x != nil):
 		return s.at.errorf("view and compare need a scenario with traffic, which %s lacks; use detail", s.Run.Scenario)
 	case !f.events[0].HasTraffic():
+		return nil
+	case x == nil && s.view == "" && pacing.Animated(&f.events[0]):
+		s.Detail = scene.DetailKeys
 		return nil
 	case x == nil:
 		s.Detail = cmp.Or(s.view, scene.ViewOf(&f.events[0]))

@@ -8,6 +8,8 @@ import (
 	"strconv"
 	"strings"
 
+	"lockstep/internal/picture/pacing"
+	"lockstep/internal/picture/timechart"
 	"lockstep/sim/because"
 	"lockstep/sim/run"
 	"lockstep/sim/scenario"
@@ -21,6 +23,7 @@ import (
 
 const (
 	homeScenario = "late-charge"
+	homeHeight   = 400 // of the picture, as in 64-home.css
 
 	// replyDelay is the time from an event to the pause that shows its caption, so that
 	// replies have arrived.
@@ -124,6 +127,7 @@ func newHomeSceneView(lang string, say phrase.Catalog, runs []homeRun) *homeScen
 	x := &homeSceneView{Detail: scene.DetailKeys, Clock: words.Clocked(p.Time())}
 	frame := func(layout scene.Layout, id string) template.HTML {
 		o := scene.Options{Layout: layout, Detail: x.Detail, Words: say, Lang: lang, ID: id}
+		o.Timeline = &timechart.View{Moment: pacing.MomentOf(p), MaxHeight: homeHeight}
 		return template.HTML(scene.Draw(p.State(), p.Time(), o).SVG())
 	}
 	x.Wide, x.Narrow = frame(scene.Stage, "home-wide"), frame(scene.Figure, "home-narrow")

@@ -4,14 +4,10 @@ import (
 	"math"
 	"slices"
 
+	"lockstep/internal/picture/pacing"
 	"lockstep/sim/trace"
 	"lockstep/wasm/viewer"
-	"lockstep/web/wall"
 )
-
-// maxAnimation is the longest time that the Continue button's animation takes to reach the
-// next pause point.
-const maxAnimation = 4 * wall.Second
 
 // endOfRun is a waypoint that stands for the end of the scene.
 const endOfRun trace.Time = math.MaxInt64
@@ -33,6 +29,7 @@ type guide struct {
 	waypoints instants
 	details   bool
 	shown     GuideState
+	playing   bool
 }
 
 // Guide gives the scene Continue, Back and Show details controls. Call it before
@@ -55,9 +52,16 @@ func (s *Scene) beginGuide() {
 	s.figure.Player().SeekTo(points[0], -1)
 }
 
-// position returns the time that the caption describes. During the Continue button's
-// animation, that is the destination, so the learner can read the caption while watching the
-// events it describes.
+// captionTime returns the time that the caption describes. During a step, the caption waits for its event.
+func (s *Scene) captionTime() trace.Time {
+	p := s.figure.Player()
+	if t, ok := p.Destination(); ok && !pacing.MomentOf(p).Arriving(t) {
+		return min(p.Reached(), t-1)
+	}
+	return s.position()
+}
+
+// position returns the time at which the scene is paused or, during a step, will pause.
 func (s *Scene) position() trace.Time {
 	p := s.figure.Player()
 	if t, ok := p.Destination(); ok {
@@ -70,10 +74,15 @@ func (s *Scene) position() trace.Time {
 }
 
 // Do handles the buttons "continue", "previous" and "details" of a guided scene, and
-// reports whether name is one of them.
+// reports whether name is one of them. After [Scene.ShowVariant], "replay-change" makes the
+// variant play from the step in which it first differs.
 func (s *Scene) Do(name string) bool {
 	if s.guide == nil || !s.figure.Player().Ready() {
 		return false
+	}
+	if name == "replay-change" {
+		s.replayChange = true
+		return true
 	}
 	if s.figure.ShowsVariant() {
 		return s.doVariant(name)
@@ -114,7 +123,7 @@ func (s *Scene) advance() {
 	case next == len(points), p.AtEnd() && points[next] == endOfRun:
 		s.jump(points[0])
 	default:
-		p.PlayTo(points[next], maxAnimation)
+		p.PlayTo(points[next], pacing.MomentOf(p).StepLimit())
 		s.moved()
 	}
 }
@@ -157,10 +166,10 @@ func (s *Scene) Pressed(k viewer.Key) bool {
 }
 
 // show updates the controls for the position t.
-func (g *guide) show(t trace.Time) {
+func (g *guide) show(t trace.Time, playing bool) {
 	state := GuideState{Step: max(g.waypoints.passed(t), 1), Steps: len(g.waypoints), AtStart: t <= g.waypoints[0], Details: g.details}
-	if state != g.shown {
-		g.shown = state
+	if state != g.shown || playing != g.playing {
+		g.shown, g.playing = state, playing
 		g.view.ShowGuide(state)
 	}
 }

@@ -24,7 +24,8 @@ type Scene struct {
 	stops       instants
 	predictions []*Question // in page order
 
-	variantAt trace.Time // the time at which the displayed variant is paused
+	variantAt    trace.Time // the time at which the displayed variant is paused
+	replayChange bool       // the variant that is loading will play
 
 	playing         bool      // whether the figure was playing in the last frame
 	stop            int       // index of the visible caption
@@ -73,12 +74,12 @@ func (s *Scene) Framed() {
 		return
 	}
 	now := s.position()
-	stop := s.stops.passed(now) - 1
+	stop := s.stops.passed(s.captionTime()) - 1
 	if s.figure.ShowsVariant() {
 		now, stop = endOfRun, -1
 	}
 	if s.guide != nil {
-		s.guide.show(now)
+		s.guide.show(now, p.Playing())
 	}
 	if stop != s.stop {
 		s.stop = stop

@@ -1,6 +1,12 @@
 package course
 
-import "lockstep/sim/trace"
+import (
+	"slices"
+
+	"lockstep/internal/picture/pacing"
+	"lockstep/sim/trace"
+	"lockstep/web/player"
+)
 
 // ShowVariant replaces the scene's run with another, paused at the given time or, if
 // that is negative, at its end. The captions are hidden, since they describe the
@@ -15,7 +21,31 @@ func (s *Scene) ShowVariant(run string, at trace.Time) {
 	if at < 0 {
 		at = endOfRun
 	}
-	s.figure.ShowVariant(run, at, func() { s.variantAt = at })
+	before := s.figure.Player()
+	s.replayChange = false
+	s.figure.ShowVariant(run, at, func() {
+		if s.variantAt = at; s.replayChange {
+			p, points := s.figure.Player(), s.guide.waypoints
+			p.Home()
+			if step := points.passed(min(firstDifference(before, p), at) - 1); step > 0 {
+				p.SeekTo(points[step-1], -1)
+			}
+			p.PlayTo(at, pacing.MomentOf(p).StepLimit())
+		}
+	})
+}
+
+// firstDifference returns the time at which two runs part.
+func firstDifference(a, b *player.Player) trace.Time {
+	alike := func(x, y *trace.Event) bool {
+		return x.Kind == y.Kind && x.T == y.T && x.OK == y.OK && x.Who+x.Why == y.Who+y.Why
+	}
+	for step := range min(a.Steps(), b.Steps()) {
+		if !slices.EqualFunc(a.StepEvents(step), b.StepEvents(step), alike) {
+			return min(a.StepTime(step), b.StepTime(step))
+		}
+	}
+	return endOfRun
 }
 
 // doVariant handles the guide's buttons while a variant is displayed: Back returns to
@@ -28,7 +58,7 @@ func (s *Scene) doVariant(name string) bool {
 		s.jump(s.variantAt)
 	case name == "continue":
 		p.SeekTo(s.guide.waypoints[0], -1)
-		p.PlayTo(s.variantAt, 2*maxAnimation)
+		p.PlayTo(s.variantAt, 2*pacing.MomentOf(p).StepLimit())
 		s.moved()
 	case name == "details":
 		s.guide.details = !s.guide.details

@@ -7,6 +7,7 @@ import (
 	"slices"
 	"syscall/js"
 
+	"lockstep/internal/picture/pacing"
 	"lockstep/sim/trace"
 	"lockstep/wasm/viewer"
 	"lockstep/web/phrase"
@@ -28,6 +29,7 @@ type figure struct {
 	parts        [viewer.Parts]element
 	topology     topology
 	timeline     timeline
+	underway     bool      // the last value of data-underway
 	height       int       // last height set on the page
 	labels       [2]string // the labels of the two compared runs; empty without a comparison
 	speeds       []int
@@ -229,11 +231,22 @@ func (f *figure) SetSpeed(percent int) {
 }
 
 func (f *figure) Draw(s *trace.State, t trace.Time, scrubbing bool) {
-	f.topology.options.Passing, f.topology.options.Timeline = scrubbing, f.updateTimeline(s, t)
+	f.topology.options.Passing, f.topology.options.Timeline = scrubbing, f.updateTimeline(s)
+	f.markProgress()
 	f.topology.draw(&f.page.changes, s, t)
 	if height := f.topology.screen.Picture().Height; height != f.height {
 		f.height = height
 		f.page.changes.pictureHeight(f.parts[viewer.Root], height)
+	}
+}
+
+// markProgress sets data-underway while a step plays whose caption is not due yet.
+func (f *figure) markProgress() {
+	p := f.controller.Player()
+	to, stepping := p.Destination()
+	if underway := stepping && !pacing.MomentOf(p).Arriving(to); underway != f.underway {
+		f.underway = underway
+		f.page.changes.flag(f.parts[viewer.Root], "data-underway", underway)
 	}
 }
 

@@ -38,7 +38,8 @@ func newGuide(f *figure, s *course.Scene) *guide {
 func (g *guide) ShowGuide(s course.GuideState) {
 	c, phrases := &g.figure.page.changes, g.figure.page.viewer.Phrases()
 	next, toggle := "guide.continue", "guide.details.show"
-	if s.Step == s.Steps {
+	finished := s.Step == s.Steps && !g.figure.controller.Player().Playing()
+	if finished {
 		next = "guide.replay"
 	}
 	if s.Details {
@@ -48,7 +49,7 @@ func (g *guide) ShowGuide(s course.GuideState) {
 		c.removeAttr(button, "disabled")
 	}
 	c.text(g.next, phrases.Say(next))
-	c.class(g.next, "btn-main", s.Step < s.Steps)
+	c.class(g.next, "btn-main", !finished)
 	c.attr(g.previous, "aria-disabled", strconv.FormatBool(s.AtStart)) // "disabled" would drop the focus
 	c.text(g.toggle, phrases.Say(toggle))
 	c.attr(g.toggle, "aria-expanded", strconv.FormatBool(s.Details))
@@ -62,6 +63,7 @@ func (g *guide) ShowGuide(s course.GuideState) {
 
 func (g *guide) resize(width int) {
 	g.width = width
+	g.figure.measureHeight()
 	g.choosePicture()
 }
 

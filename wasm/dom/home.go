@@ -78,6 +78,7 @@ func (h *homeScene) showRun() {
 }
 
 func (h *homeScene) resize(width int) {
+	h.figure.measureHeight()
 	h.figure.topology.options.Layout = scene.Figure
 	if width >= minWidePicture {
 		h.figure.topology.options.Layout = scene.Stage

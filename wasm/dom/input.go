@@ -69,6 +69,9 @@ func (f *figure) handle(message any) bool {
 	case variantMsg:
 		if f.ask.scene != nil {
 			f.ask.scene.ShowVariant(m.run, m.at)
+			if data(f.root, "lanes") == "" && !f.topology.options.Detail.Traffic() {
+				f.ask.scene.Do("replay-change")
+			}
 		}
 	case goToMsg:
 		if f.ask.scene != nil {
@@ -80,6 +83,7 @@ func (f *figure) handle(message any) bool {
 		if f.guide != nil {
 			f.guide.resize(m.pixels)
 		}
+		f.controller.Redraw()
 	case actionMsg:
 		if f.guide != nil && f.guide.scene.Do(m.action) {
 			return true

@@ -7,7 +7,6 @@ import (
 	"strings"
 
 	"lockstep/internal/picture/liveview"
-	"lockstep/internal/picture/timechart"
 	"lockstep/sim/trace"
 	"lockstep/wasm/internal/livefollow"
 	"lockstep/wasm/link"
@@ -40,7 +39,7 @@ func newLiveScene(f *figure) *liveScene {
 	}
 	l.follower.Say = p.viewer.Phrases()
 	l.timer.init(p.window)
-	f.topology.options.Detail, f.timeline.recent = scene.DetailKeys, new(timechart.Recent)
+	f.topology.options.Detail, f.timeline.off = scene.DetailKeys, true
 	f.controller = p.viewer.AddWithCompanion(f, viewer.Scene{Guided: true}, l)
 	f.controller.Show(player.New(0, 0), new(link.Feed), "")
 	return l
@@ -52,10 +51,6 @@ func (l *liveScene) handle(_ int, message any) bool {
 	switch m := message.(type) {
 	case pushedMsg:
 		if frame, err := wire.ReadLive(m.frame); err == nil {
-			if frame.Base != nil {
-				f.timeline.recent.Reset(frame.Base)
-			}
-			f.timeline.recent.Add(frame.Events)
 			l.follower.Receive(frame, l.now())
 		}
 	case widthMsg:

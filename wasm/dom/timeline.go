@@ -3,18 +3,20 @@
 package dom
 
 import (
+	"strings"
+
+	"lockstep/internal/picture/pacing"
 	"lockstep/internal/picture/timechart"
 	"lockstep/sim/trace"
 	"lockstep/web/player"
 	"lockstep/web/scene"
-	"lockstep/web/thing"
 )
 
 // timeline holds the lanes or the pile of a figure, and reads a run again only when it changes.
 type timeline struct {
-	off                bool // the figure shows no lanes below its boxes
+	off                bool // the figure has no lanes
 	own, other, before cachedChart
-	recent             *timechart.Recent // nil unless the figure follows a live session
+	maxHeight          int // of the animated picture; 0 for no limit
 	view               *timechart.View
 }
 
@@ -46,38 +48,44 @@ func (f *figure) chartOf(c *cachedChart, p *player.Player, encoded string) *time
 	return c.chart
 }
 
-// updateTimeline returns what the figure draws against time, or nil. The result is the same pointer
-// for as long as only the playhead moves.
-func (f *figure) updateTimeline(s *trace.State, now trace.Time) *timechart.View {
-	t, p := &f.timeline, f.controller.Player()
-	if t.recent != nil && len(s.Resources) > 0 {
-		return t.recent.View(s, now, f.topology.options.Words)
-	}
-	if t.off || t.recent != nil || !s.HasTraffic() && !f.topology.options.Detail.Simple() {
+// updateTimeline returns what the figure draws besides its state, or nil. For a chart, the result is the
+// same pointer for as long as only the playhead moves.
+func (f *figure) updateTimeline(s *trace.State) *timechart.View {
+	t, p, detail := &f.timeline, f.controller.Player(), f.topology.options.Detail
+	if !s.HasTraffic() && !detail.Simple() {
 		return nil
 	}
-	frame := data(f.root, "chart")
-	view := timechart.View{Chart: f.chartOf(&t.own, p, frame), Labels: f.labels}
-	if view.Chart == nil {
-		return nil
+	view, frame := timechart.View{Labels: f.labels, MaxHeight: t.maxHeight}, data(f.root, "chart")
+	if !t.off {
+		if view.Chart = f.chartOf(&t.own, p, frame); view.Chart == nil {
+			return nil
+		}
 	}
 	if f.labels[0] != "" {
 		view.Other = f.chartOf(&t.other, f.controller.ComparedRun(), frame)
 	}
-	varied := f.controller.ShowsVariant() || f.stageView != nil && data(f.root, "variant") != ""
+	charted := s.HasTraffic() && (detail.Traffic() || !detail.Simple() || !pacing.Animated(s.History[0]))
+	view.Lanes = !t.off && (charted || f.root.Call("hasAttribute", "data-lanes").Bool())
 	switch {
+	case !view.Lanes:
+		view.Moment = pacing.MomentOf(p)
 	case f.guide != nil && f.guide.details:
-	case varied && !p.Playing():
+	case !p.Playing() && (f.controller.ShowsVariant() || data(f.root, "variant") != ""):
 		view.Whole, view.Before = true, f.chartOf(&t.before, f.controller.OriginalRun(), frame)
-	case f.topology.options.Held != (thing.Thing{}): // a fault's menu points at its box
-	case f.stageView == nil || frame != "":
+	default:
 		view.Whole = view.Chart.Concludes(p)
-	case len(s.Broken) > 0 && len(s.Clients) > 0 && s.Clients[0].Lock == trace.LockProgram:
-		// A failed check opens at its violation. Any other stage keeps its boxes, on which faults are injected.
-		view.Whole = view.Chart.Concludes(p) || !p.Playing() && s.Broken[len(s.Broken)-1].T == p.Reached()
 	}
 	if t.view == nil || *t.view != view {
 		t.view = new(view)
 	}
 	return t.view
+}
+
+// measureHeight reads the height that the stylesheet allows the animated picture.
+func (f *figure) measureHeight() {
+	if svg := f.container.Call("querySelector", ".scene-simple"); !svg.IsNull() {
+		limit := f.page.window.Call("getComputedStyle", svg).Get("maxHeight").String()
+		pixels, _, _ := strings.Cut(strings.TrimSuffix(limit, "px"), ".")
+		f.timeline.maxHeight = parseCount(pixels)
+	}
 }

@@ -1,6 +1,7 @@
 package stage
 
 import (
+	"lockstep/internal/picture/pacing"
 	"lockstep/sim/trace"
 	"lockstep/wasm/viewer"
 	"lockstep/web/wall"
@@ -20,9 +21,6 @@ type Standing struct {
 // maxDrift is how far a playing follower may be from the presenter before it jumps. A smaller
 // difference is less noticeable than the jump.
 const maxDrift = 150 * wall.Millisecond
-
-// maxAnimation is the longest time that a room's animation between two pause points takes.
-const maxAnimation = 4 * wall.Second
 
 // roomFollower shows the state that a room sends.
 type roomFollower struct {
@@ -81,7 +79,7 @@ func (f *roomFollower) catchUp() {
 		}
 	case to.Animate && to.Runs == f.applied.Runs: // a page that has just joined jumps instead
 		if animating && destination != to.T || !animating && (p.Playing() || p.Reached() != to.T) {
-			p.PlayTo(to.T, maxAnimation)
+			p.PlayTo(to.T, pacing.MomentOf(p).StepLimit())
 		}
 	case to.T < 0: // paused by a sender that knows only the position
 		p.Pause()

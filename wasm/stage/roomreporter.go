@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strconv"
 
+	"lockstep/internal/picture/pacing"
 	"lockstep/sim/trace"
 	"lockstep/wasm/viewer"
 )
@@ -108,7 +109,7 @@ func (r *roomReporter) present(t trace.Time, animate bool) {
 		return
 	}
 	if animate {
-		p.PlayTo(t, maxAnimation)
+		p.PlayTo(t, pacing.MomentOf(p).StepLimit())
 	} else {
 		p.Pause()
 		p.SeekTo(t, -1)

@@ -263,7 +263,8 @@ func (f *Figure) updatePicture() {
 		last.narrated = happened
 	}
 	scrubbing := f.scrub.active()
-	if !last.drawn || last.happened != happened || last.time != t || last.scrubbing != scrubbing {
+	moved := last.happened != happened || last.time != t || last.position != at
+	if !last.drawn || moved || last.scrubbing != scrubbing {
 		f.view.Draw(p.State(), t, scrubbing)
 		f.view.SetText(ScrubTime, words.Clocked(t))
 		f.view.SetAttr(Scrubber, "aria-valuetext", f.phrases.Say("viewer.seconds", "n", words.Seconds(t)))
@@ -319,7 +320,7 @@ func (f *Figure) updateControls() {
 	last := &f.rendered
 	if mode := f.mode(); mode != last.mode {
 		f.view.SetAttr(Root, "data-mode", mode)
-		last.drawn = false // a variant has another picture while it plays
+		last.drawn = false // a paused picture shows every change complete
 		if last.mode == "" || last.mode == modeLoading {
 			f.enable(mode != modeLoading)
 		}

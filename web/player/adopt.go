@@ -11,15 +11,11 @@ func Adopt(from *Player, n int) *Player {
 	p := New(from.start, from.until)
 	p.events = from.events[:n:n]
 	p.steps.steps = from.steps.steps[:last:last]
-	p.positions = from.positions[:last:last]
 	if last > 0 {
 		p.steps.first = p.steps.steps[last-1].End
 	}
-	for lane, marks := range from.marks {
-		before := marksBefore(marks, last)
-		p.marks[lane] = marks[:before:before]
-	}
 	p.checkpoints = from.checkpoints.upTo(n)
+	p.pace()
 	p.furthest = min(from.furthest, last-1)
 	p.speed, p.reducedMotion, p.playing, p.poster = from.speed, from.reducedMotion, from.playing, false
 	switch {

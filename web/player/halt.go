@@ -36,10 +36,5 @@ func (p *Player) halt(from wall.Span) {
 
 // positionOf returns the position of time t, after all steps up to and including t.
 func (p *Player) positionOf(t trace.Time) wall.Span {
-	i := min(p.stepAtTime(t), p.last())
-	at, from := p.positions[i], p.StepTime(i)
-	if i < p.last() && t > from {
-		at += (p.positions[i+1] - at) * wall.Span(t-from) / wall.Span(p.StepTime(i+1)-from)
-	}
-	return at
+	return min(p.script.PositionOf(t), p.maxPosition())
 }

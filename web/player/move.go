@@ -38,7 +38,9 @@ func (p *Player) moveToStep(step int) {
 	p.animation = animation{}
 	p.moves++
 	if step < len(p.positions) {
-		p.at = p.positions[step]
+		if p.at = p.positions[step]; step > 0 && step == p.last() {
+			p.at = p.maxPosition()
+		}
 		p.updateFurthest()
 	}
 }
@@ -55,7 +57,7 @@ type exactTime struct {
 func (p *Player) moveToTime(t trace.Time) {
 	i := min(p.stepAtTime(t), p.last())
 	p.moveToStep(i)
-	if (i < p.last() || t <= min(p.until, p.loadedUntil())) && t > p.StepTime(i) {
+	if (i < p.last() || t <= min(p.until, p.loadedUntil())) && t >= p.StepTime(i) {
 		p.at = p.positionOf(t)
 		p.exact = exactTime{true, p.at, t}
 	}
@@ -91,7 +93,7 @@ func (p *Player) Back() bool {
 		return false
 	}
 	i := p.Shown()
-	if p.at-p.positions[i] < minStep || p.Time() == p.StepTime(i) {
+	if p.Time() == p.StepTime(i) {
 		i--
 	}
 	if i < 0 {
@@ -114,6 +116,7 @@ func (p *Player) End() {
 	p.seekWhenLoaded(func(p *Player) {
 		if p.complete() {
 			p.moveToStep(p.last())
+			p.at = p.maxPosition()
 		}
 	})
 }

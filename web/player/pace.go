@@ -1,38 +1,52 @@
 package player
 
 import (
+	"lockstep/internal/picture/pacing"
 	"lockstep/sim/trace"
 	"lockstep/web/wall"
 )
 
-// Durations of steps at normal speed. A message takes milliseconds and a TTL takes seconds, so
-// no single rate suits both: short gaps are stretched, long gaps are compressed, and every step
-// has a minimum duration. Motion between two steps is linear.
-const (
-	stretchFactor = 80                     // slowdown of a short gap
-	maxStretched  = 800 * wall.Millisecond // longest result of stretching
-	maxRealTime   = 2 * wall.Second        // how much of the remaining gap plays in real time
-
-	minStep        = 120 * wall.Millisecond  // minimum for any step
-	minPhaseStep   = 400 * wall.Millisecond  // minimum if no time passes or a phase begins
-	minNotableStep = 1000 * wall.Millisecond // minimum for a notable event
-)
-
-// stepDuration returns the duration of a step with these events, followed by gap.
-func stepDuration(events []*trace.Event, gap trace.Duration) wall.Span {
-	g := wall.Span(gap)
-	scaled := min(g*stretchFactor, maxStretched) + min(max(g-maxStretched/stretchFactor, 0), maxRealTime)
-	return max(scaled, minDuration(events, gap))
+func init() {
+	pacing.MomentOf = func(p interface{ Position() wall.Span }) pacing.Moment { return p.(*Player).moment() }
 }
 
-func minDuration(events []*trace.Event, gap trace.Duration) wall.Span {
-	switch {
-	case hasNotable(events):
-		return minNotableStep
-	case gap == 0 || events[0].Kind == trace.Phase:
-		return minPhaseStep
+// moment returns what the animated picture shows at the playhead.
+func (p *Player) moment() pacing.Moment {
+	m := pacing.Moment{Script: p.script, At: p.at, Happened: p.Happened(), Still: !p.playing || p.reducedMotion}
+	if i := p.Shown(); p.playing && p.reducedMotion && i < p.last() {
+		m.At = max(p.positions[i], p.positions[i+1]-pacing.FlightTime/2) // a message stays in the air
 	}
-	return minStep
+	return m
+}
+
+// shortRun is the number of events up to which a run is paced again whenever events arrive. A longer
+// one waits until it has doubled or is complete.
+const shortRun = 1000
+
+// pace computes the positions and marks of all steps. New events can move earlier ones, for example
+// by showing that a retry fails, so the playhead keeps its step and not its position.
+func (p *Player) pace() {
+	steps, paced := p.steps.steps, len(p.script.Cues)
+	if len(steps) == len(p.positions) || !p.loaded && paced > shortRun && len(p.events) < 2*paced {
+		return
+	}
+	step, before, old := p.Shown(), p.at, p.positions
+	p.script, p.positions, p.marks = pacing.New(p.checkpoints.origin, p.events), make([]wall.Span, len(steps)), [Lanes][]Mark{}
+	for i, s := range steps {
+		p.positions[i] = p.script.Cues[s.First].Position
+		p.mark(i)
+	}
+	switch {
+	case len(old) == 0:
+	case p.exact.valid && p.exact.at == before:
+		p.at = p.positionOf(p.exact.t)
+		p.exact.at = p.at
+	default:
+		p.at = min(p.positions[step]+before-old[step], p.positions[step+1]-1)
+	}
+	if p.halts.startedAt == before {
+		p.halts.startedAt = p.at
+	}
 }
 
 func hasNotable(events []*trace.Event) bool {
@@ -44,33 +58,5 @@ func hasNotable(events []*trace.Event) bool {
 	return false
 }
 
-// A run with traffic can have thousands of steps. With at most slowRequests requests, it plays
-// like any other run. With more, each step is shortened in proportion. With more than
-// evenRequests, simulated time passes at a constant rate, so that the playhead crosses a plot
-// evenly.
-const (
-	slowRequests = 6
-	evenRequests = 40
-
-	arrivalsDuration = 12 * wall.Second        // playback time of the period in which requests arrive
-	maxTrafficStep   = 1500 * wall.Millisecond // maximum playback time between two steps
-	minTrafficStep   = 100                     // microseconds; keeps positions distinct
-)
-
-// durationOf returns the duration of any step but the last.
-func (p *Player) durationOf(step int) wall.Span {
-	start, gap := p.events[0], p.StepTime(step+1).Sub(p.StepTime(step))
-	switch {
-	case !start.HasTraffic() || start.Count <= slowRequests:
-		return stepDuration(p.StepEvents(step), gap)
-	case start.Count <= evenRequests:
-		return stepDuration(p.StepEvents(step), gap) * slowRequests / wall.Span(start.Count)
-	}
-	span := max(start.Arrive.Sub(start.Since), trace.Second)
-	return max(min(wall.Span(min(gap, span))*(arrivalsDuration/wall.Millisecond)/wall.Span(span/trace.Millisecond), maxTrafficStep), minTrafficStep)
-}
-
 // Hurried reports whether the player is passing steps faster than they can be read.
-func (p *Player) Hurried() bool {
-	return p.playing && len(p.events) > 0 && p.events[0].HasTraffic() && p.events[0].Count > evenRequests
-}
+func (p *Player) Hurried() bool { return p.playing && len(p.events) > 0 && pacing.Heavy(p.events[0]) }

@@ -1,6 +1,7 @@
 package player
 
 import (
+	"lockstep/internal/picture/pacing"
 	"lockstep/sim/trace"
 	"lockstep/web/wall"
 )
@@ -21,6 +22,7 @@ type Player struct {
 	events    []*trace.Event
 	loaded    bool // all events have been added
 	steps     stepper
+	script    *pacing.Script
 	positions []wall.Span // each step's wall time from the start, at normal speed
 
 	start trace.Time // time of the preview frame (see New)
@@ -54,7 +56,7 @@ type Player struct {
 //
 // Stepping continues from the preview frame, while Play starts from the beginning.
 func New(start, until trace.Time) *Player {
-	return &Player{start: start, until: until, poster: true, speed: Normal, furthest: -1}
+	return &Player{script: new(pacing.Script), start: start, until: until, poster: true, speed: Normal, furthest: -1}
 }
 
 // Add appends events. complete means that they are the last.
@@ -69,7 +71,7 @@ func (p *Player) Add(events []trace.Event, complete bool) {
 // update lays out new steps, retries a pending seek and sets the initial position.
 func (p *Player) update() {
 	p.steps.extend(p.events, p.loaded)
-	p.extend()
+	p.pace()
 	if len(p.positions) == 0 {
 		return
 	}
@@ -158,7 +160,7 @@ func (p *Player) AtEnd() bool { return p.ready && p.complete() && p.at >= p.maxP
 // Position returns the playhead's position: the wall time from the start at normal speed. Every
 // step has a position of its own.
 func (p *Player) Position() wall.Span {
-	if p.reducedMotion && len(p.positions) > 0 {
+	if p.reducedMotion && len(p.positions) > 0 && !p.AtEnd() {
 		return p.positions[p.Shown()]
 	}
 	return p.at
@@ -178,5 +180,5 @@ func (p *Player) exactTimeAt(at wall.Span) trace.Time {
 	if p.exact.valid && p.exact.at == at {
 		return p.exact.t
 	}
-	return p.timeAt(at)
+	return p.script.TimeAt(at)
 }

@@ -8,19 +8,6 @@ import (
 	"lockstep/web/wall"
 )
 
-// extend computes the positions and marks of new steps.
-func (p *Player) extend() {
-	steps := p.steps.steps
-	for i := len(p.positions); i < len(steps); i++ {
-		at := wall.Span(0)
-		if i > 0 {
-			at = p.positions[i-1] + p.durationOf(i-1)
-		}
-		p.positions = append(p.positions, at)
-		p.mark(i)
-	}
-}
-
 // stepAt returns the last step at or before position w.
 func (p *Player) stepAt(w wall.Span) int {
 	return max(sort.Search(len(p.positions), func(i int) bool { return p.positions[i] > w })-1, 0)
@@ -75,10 +62,14 @@ func (p *Player) last() int {
 	return max(len(p.positions)-1, 0)
 }
 
-// maxPosition returns the position of the last step that playback can reach.
+// maxPosition returns the furthest position that playback can reach. At the end, that is where the
+// last step has come to rest.
 func (p *Player) maxPosition() wall.Span {
 	if len(p.positions) == 0 {
 		return 0
+	}
+	if p.complete() {
+		return p.script.PositionOf(p.StepTime(p.last()))
 	}
 	return p.positions[p.last()]
 }
@@ -93,16 +84,3 @@ func (p *Player) loadedUntil() trace.Time {
 
 // LoadedThrough reports whether all events up to and including time t have loaded.
 func (p *Player) LoadedThrough(t trace.Time) bool { return p.loaded || p.loadedUntil() > t }
-
-// timeAt returns the simulated time at position w.
-func (p *Player) timeAt(w wall.Span) trace.Time {
-	if len(p.positions) == 0 {
-		return 0
-	}
-	i := p.stepAt(w)
-	t, at := p.StepTime(i), p.positions[i]
-	if i+1 == len(p.positions) || w < at {
-		return t
-	}
-	return t + (p.StepTime(i+1)-t)*trace.Time(w-at)/trace.Time(p.positions[i+1]-at)
-}

@@ -1,6 +1,9 @@
 package scene
 
-import "lockstep/web/draw"
+import (
+	"lockstep/internal/picture/labels"
+	"lockstep/web/draw"
+)
 
 const (
 	arrowHeight         = 20 * px
@@ -9,7 +12,7 @@ const (
 
 // arrowSize returns the size of a labeled arrow along and across its direction of travel.
 func arrowSize(name string, vertical bool) (length, across unit) {
-	w := draw.TextWidth(name, nameFontSize, true)
+	w := draw.TextWidth(name, labels.NameFontSize, true)
 	if vertical {
 		return verticalArrowLength, w + 14*px
 	}

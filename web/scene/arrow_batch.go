@@ -1,6 +1,9 @@
 package scene
 
-import "lockstep/sim/trace"
+import (
+	"lockstep/internal/picture/labels"
+	"lockstep/sim/trace"
+)
 
 // arrowSnapshot is the position and style of an in-flight message at one instant.
 type arrowSnapshot struct {
@@ -12,7 +15,7 @@ type arrowSnapshot struct {
 }
 
 func (d *drawing) snapshotOf(m *trace.Message, rt *route) arrowSnapshot {
-	reply := isReply(m)
+	reply := labels.IsReply(m)
 	x, y := d.courseOf(m, rt, reply, denseArrowLength, denseArrowWidth)(d.t)
 	return arrowSnapshot{
 		style: rt.client % len(messageClasses), kind: kindOf(m, reply), at: point{x, y},

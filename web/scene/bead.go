@@ -1,6 +1,7 @@
 package scene
 
 import (
+	"lockstep/internal/picture/labels"
 	"lockstep/sim/trace"
 	"lockstep/web/draw"
 )
@@ -8,7 +9,7 @@ import (
 // drawBead draws a message between two nodes as a small marker: filled for a request, outlined
 // for a reply. A replicated key has its owner's color.
 func (d *drawing) drawBead(m *trace.Message, rt *route) {
-	reply := isReply(m)
+	reply := labels.IsReply(m)
 	class := beadClass(reply, isReplication(m.Purpose))
 	d.beginMessage(m, class)
 	if !isReplication(m.Purpose) {
@@ -47,7 +48,7 @@ func beadClass(reply, replication bool) string {
 // payloadClass returns the CSS class of the client whose key m replicates.
 func (d *drawing) payloadClass(m *trace.Message) string {
 	n := d.st.Node(trace.NodeID(m.From))
-	if n == nil || isReply(m) || m.Purpose != trace.ToReplicate {
+	if n == nil || labels.IsReply(m) || m.Purpose != trace.ToReplicate {
 		return draw.Operator.Class
 	}
 	for _, name := range m.Cmd {

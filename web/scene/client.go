@@ -4,6 +4,7 @@ import (
 	"math"
 	"strings"
 
+	"lockstep/internal/picture/labels"
 	"lockstep/sim/trace"
 	"lockstep/web/draw"
 	"lockstep/web/thing"
@@ -163,7 +164,7 @@ func (d *drawing) drawBelief(c *trace.ClientState, w unit) {
 		if rows.stripX == 0 {
 			d.Rect("belief-track", bar, 3*px)
 		}
-		if admitted(c) {
+		if labels.Admitted(c) {
 			d.Text("muted", pad, y, w-2*pad, "scene.shares-key")
 		} else {
 			d.Text("muted", pad, y, w-2*pad, "scene.believes-nothing")

@@ -1,6 +1,7 @@
 package scene
 
 import (
+	"lockstep/internal/picture/labels"
 	"lockstep/sim/trace"
 	"lockstep/web/draw"
 	"lockstep/web/truth"
@@ -55,7 +56,7 @@ func (d *drawing) clientStatus(c *trace.ClientState) (title, subtitle filledPhra
 		return filledPhrase{key: "scene.waits"}, filledPhrase{key: "scene.subscribed"}
 	case c.Phase == trace.PhaseWait:
 		return filledPhrase{key: "scene.waits"}, filledPhrase{key: "scene.again-in", a: draw.TimeLeft(remainingWait(c))}
-	case runsProgram(c):
+	case labels.RunsProgram(c):
 		return programStatus(c)
 	}
 	switch c.Phase {

@@ -3,6 +3,7 @@ package scene
 import (
 	"strconv"
 
+	"lockstep/internal/picture/labels"
 	"lockstep/sim/trace"
 	"lockstep/web/draw"
 	"lockstep/web/words"
@@ -157,17 +158,17 @@ func (d *drawing) describeResource(r *trace.ResourceState) {
 
 func (d *drawing) sayResourceState(r *trace.ResourceState) {
 	d.Say("scene.kind-"+r.Kind, draw.Word("value", d.valueOf(r)))
-	if o := outcomeOf(d.st, r); len(o.receipts) > 0 {
-		d.Escape(", " + d.translate(o.headline))
-		if o.blocked != nil {
-			d.Escape(", " + d.translate(say("scene.refused-write", "client", o.blocked.Who)))
+	if o := labels.OutcomeOf(d.st, r); len(o.Receipts) > 0 {
+		d.Escape(", " + d.translate(o.Headline))
+		if o.Blocked != nil {
+			d.Escape(", " + d.translate(labels.Say("scene.refused-write", "client", o.Blocked.Who)))
 		}
 	}
-	if guarded(r) {
+	if labels.Guarded(r) {
 		d.S(", ")
 		d.Say("scene.guard-" + r.Guard)
 	}
-	if ignoresTokens(r) {
+	if labels.IgnoresTokens(r) {
 		d.S(", ")
 		d.Say("scene.tokens-ignored")
 	} else if r.Fence > 0 {

@@ -2,9 +2,8 @@
 // state between calls, so rewinding is a call with an earlier time, and the server, the
 // exporter, the browser's player and the tests share one renderer.
 //
-// Options.Detail selects the simple view of lessons (simple*.go) or the full view described
-// below. Both draw the outcome of every write (outcome.go). Package timechart draws the lanes
-// below them, and the lanes or the pile of a run with traffic.
+// Options.Detail selects the animated picture, which package motion draws, or the full view described
+// below. Package timechart draws lanes and piles.
 //
 // # Visual conventions
 //

@@ -3,6 +3,7 @@ package scene
 import (
 	"strconv"
 
+	"lockstep/internal/picture/labels"
 	"lockstep/sim/trace"
 	"lockstep/web/draw"
 	"lockstep/web/thing"
@@ -160,15 +161,15 @@ func (d *drawing) messageTarget(m *trace.Message, width unit) {
 		return
 	}
 	key := "scene.request"
-	if isReply(m) {
+	if labels.IsReply(m) {
 		key = "scene.reply"
 	}
-	d.Say(key, draw.Word("name", messageName(m)), draw.Word("from", m.From), draw.Word("to", m.To))
+	d.Say(key, draw.Word("name", labels.MessageName(m)), draw.Word("from", m.From), draw.Word("to", m.To))
 	if isDuplicate(m) {
 		d.S(", ")
 		d.Say("scene.a-copy")
 	}
-	if c := d.clientIndex(m.To); c >= 0 && d.isLate(m, c, isReply(m)) {
+	if c := d.clientIndex(m.To); c >= 0 && d.isLate(m, c, labels.IsReply(m)) {
 		d.S(", ")
 		d.Say("scene.late")
 	}

@@ -1,9 +1,7 @@
 package scene
 
 import (
-	"strconv"
-	"strings"
-
+	"lockstep/internal/picture/labels"
 	"lockstep/sim/trace"
 	"lockstep/web/draw"
 )
@@ -60,7 +58,7 @@ func (d *drawing) drawKey(n *trace.NodeState, k *trace.HeldKey, b box) {
 		d.Literal("", b.X+26*px, b.Y+17*px, b.W-26*px-6*px, k.Name)
 	}
 	d.Badge(&who, b.X+14*px, badgeY, draw.Small, false)
-	d.Literal("num", token.X, token.Y, token.W, shownValue(k.Value))
+	d.Literal("num", token.X, token.Y, token.W, labels.ShownValue(k.Value))
 	if k.Stays {
 		d.Text("small end", time.Right(), time.Y, time.W, "scene.no-ttl")
 	} else {
@@ -155,35 +153,4 @@ func ghostKey(g *trace.Ghost) string {
 		return "scene.ghost-lost"
 	}
 	return "scene.ghost-expired"
-}
-
-// shownValue abbreviates a key's value. It shows a stream as its length, and a reentrant
-// lock's hash as the owner's token and hold count.
-func shownValue(value string) string {
-	if stream, ok := trace.ParseStream(value); ok {
-		return "[" + strconv.Itoa(stream.Length) + "]"
-	}
-	if rest, ok := strings.CutPrefix(value, `["`); ok {
-		token, rest, _ := strings.Cut(rest, `"`)
-		_, rest, _ = strings.Cut(rest, `"`)
-		if count, _, ok := strings.Cut(rest, `"`); ok && !strings.Contains(rest, `", `) {
-			return firstRunes(token, 2) + "×" + count
-		}
-		return shortToken(token)
-	}
-	return shortToken(value)
-}
-
-// shortToken returns a prefix long enough to distinguish tokens.
-func shortToken(token string) string { return firstRunes(token, 4) }
-
-// firstRunes returns the first n runes of text.
-func firstRunes(text string, n int) string {
-	for at := range text {
-		if n == 0 {
-			return text[:at]
-		}
-		n--
-	}
-	return text
 }

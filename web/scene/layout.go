@@ -1,6 +1,7 @@
 package scene
 
 import (
+	"lockstep/internal/picture/labels"
 	"lockstep/sim/trace"
 	"lockstep/web/draw"
 )
@@ -147,13 +148,11 @@ func (d *drawing) resourceHeight() unit {
 	if d.anyResource(func(r *trace.ResourceState) bool { return r.Kind != "" }) {
 		h += outcomeHeight
 	}
-	if d.anyResource(guarded) {
+	if d.anyResource(labels.Guarded) {
 		h += 20 * px
 	}
 	return h
 }
-
-func guarded(r *trace.ResourceState) bool { return r.Guard != "" && r.Guard != "none" }
 
 func (d *drawing) anyResource(match func(*trace.ResourceState) bool) bool {
 	for i := range d.st.Resources {

@@ -1,6 +1,7 @@
 package scene
 
 import (
+	"lockstep/internal/picture/labels"
 	"lockstep/sim/trace"
 	"lockstep/web/draw"
 )
@@ -38,10 +39,10 @@ func (d *drawing) isLossStale(m *trace.Message) bool {
 // drawLost draws a cross where a message was lost.
 func (d *drawing) drawLost(m *trace.Message, rt *route) {
 	from := rt.points[0]
-	if isReply(m) {
+	if labels.IsReply(m) {
 		from = rt.points[rt.n-1]
 	}
-	x, y := rt.along(progress(m, isReply(m), m.LostAt), 0)
+	x, y := rt.along(progress(m, labels.IsReply(m), m.LostAt), 0)
 	kind := kindLost
 	if m.By != "" || m.Why == trace.WhyNodeDown || m.Why == trace.WhyClientDown {
 		kind = kindLostByFault
@@ -67,7 +68,7 @@ func (d *drawing) drawLostLabel(m *trace.Message, rt *route, x, y unit) {
 		below = y - 12*px
 	}
 	maxWidth, key := 100*px, "scene.lost"
-	name := messageName(m)
+	name := labels.MessageName(m)
 	switch a, b := rt.points[0], rt.points[rt.n-1]; {
 	case rt.onRail:
 		maxWidth, key = railGutter, "scene.ghost-lost" // omit the message's name

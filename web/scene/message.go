@@ -3,6 +3,7 @@ package scene
 import (
 	"strings"
 
+	"lockstep/internal/picture/labels"
 	"lockstep/sim/trace"
 	"lockstep/web/draw"
 )
@@ -36,22 +37,11 @@ func (d *drawing) drawMessages() {
 // routeOf returns m's route. A reply shares the route of its request.
 func (d *drawing) routeOf(m *trace.Message) (rt route, ok bool) {
 	from, to := m.From, m.To
-	if isReply(m) {
+	if labels.IsReply(m) {
 		from, to = to, from
 	}
 	from, _, _ = strings.Cut(from, ".") // strip an activity suffix, as in A.watchdog
 	return d.routeBetween(from, to, isReplication(m.Purpose))
-}
-
-// isReply reports whether m is a reply. It reads the direction from the name, because a
-// replication message can have an empty command.
-func isReply(m *trace.Message) bool {
-	for i := range len(m.Name) { // hot path: runs for every message in every frame
-		if c := m.Name[i]; c == '<' || c == '>' {
-			return c == '<'
-		}
-	}
-	return m.IsReply()
 }
 
 // isDuplicate reports whether m is a copy made by the network.
@@ -84,8 +74,8 @@ func progress(m *trace.Message, reply bool, t trace.Time) int64 {
 }
 
 func (d *drawing) drawInFlight(m *trace.Message, rt *route) {
-	name := messageName(m)
-	reply := isReply(m)
+	name := labels.MessageName(m)
+	reply := labels.IsReply(m)
 	length, across := arrowSize(name, rt.vertical)
 	if d.dense() {
 		length, across = denseArrowLength, denseArrowWidth
@@ -131,7 +121,7 @@ func (d *drawing) annotate(m *trace.Message, rt *route, course draw.Course, acro
 	switch {
 	case isDuplicate(m):
 		d.Text("small muted halo mid", 0, across/2+12*px, 80*px, "scene.copy")
-	case d.isLate(m, rt.client, isReply(m)):
+	case d.isLate(m, rt.client, labels.IsReply(m)):
 		d.drawLateLabel(m, rt, across)
 	case m.Arrive.Sub(m.Sent) >= slowMessageLatency:
 		d.Until(d.t) // the label's position depends on the arrow's, so redraw every frame
@@ -180,7 +170,7 @@ func (d *drawing) drawArrivalLabel(m *trace.Message, rt *route, x, y, across uni
 // followsTether reports whether the line from a client to its key is drawn along m's route.
 func (d *drawing) followsTether(m *trace.Message, rt *route) bool {
 	to := m.To
-	if isReply(m) {
+	if labels.IsReply(m) {
 		to = m.From
 	}
 	j := d.nodeIndex(to)

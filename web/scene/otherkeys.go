@@ -2,10 +2,9 @@ package scene
 
 import (
 	"slices"
-	"strings"
 
+	"lockstep/internal/picture/labels"
 	"lockstep/sim/trace"
-	"lockstep/sim/unseen"
 	"lockstep/web/draw"
 )
 
@@ -69,17 +68,6 @@ func (d *drawing) listKeys(keys []*trace.HeldKey, b box) {
 			d.Text("small muted", 8*px, y, b.W-12*px, "scene.more", draw.Count("n", len(keys)-i))
 			return
 		}
-		d.Literal("num", 8*px, y, b.W-12*px, keyAndValue(k, d.Small, b.W-12*px))
+		d.Literal("num", 8*px, y, b.W-12*px, labels.KeyAndValue(k, d.Small, b.W-12*px))
 	}
-}
-
-// keyAndValue formats a key as name=value for a monospaced font. If that is too wide, it
-// shortens the name first.
-func keyAndValue(k *trace.HeldKey, size, maxWidth unit) string {
-	name, value := unseen.Escape(firstRunes(k.Name, 80)), "="+unseen.Escape(shownValue(k.Value))
-	maxWidth -= draw.TextWidth(value, size, true)
-	if prefix, _, _ := strings.Cut(name, ":"); prefix == "fence" && draw.TextWidth(name, size, true) > maxWidth {
-		name = prefix
-	}
-	return draw.Shorten(name, size, true, maxWidth) + value
 }

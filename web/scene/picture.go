@@ -1,6 +1,7 @@
 package scene
 
 import (
+	"lockstep/internal/picture/labels"
 	"lockstep/internal/picture/timechart"
 	"lockstep/sim/trace"
 	"lockstep/web/draw"
@@ -37,8 +38,8 @@ type Options struct {
 
 	Compare *Comparison // a second run for the pile; nil for none
 
-	// Timeline is the whole run, for drawing against time. If it is nil, a run with locks has no
-	// lanes, and a run with traffic is drawn from what its state remembers.
+	// Timeline is the whole run and the playhead's place in it. If it is nil, a run with locks is
+	// a still without lanes, and a run with traffic is drawn from what its state remembers.
 	Timeline *timechart.View
 }
 
@@ -64,8 +65,11 @@ func Redraw(p *draw.Picture, s *trace.State, t trace.Time, o Options) {
 	p.Label, p.Hands = o.Words.Say("scene.title"), o.Hands
 
 	d := drawing{Picture: p, o: o, st: s, t: t, numNodes: len(s.Nodes), numClients: len(s.Clients)}
+	d.labels = labels.At(s, t, o.Detail == DetailMutex)
 	if s.HasTraffic() {
-		d.drawTraffic()
+		if !d.animatesTraffic() || !d.drawSimple() {
+			d.drawTraffic()
+		}
 		return
 	}
 	if o.Detail.Traffic() {
@@ -131,6 +135,7 @@ type drawing struct {
 	t                    trace.Time
 	numNodes, numClients int
 	plan                 geometry
+	labels               *labels.Reader
 
 	nodeSides [maxNodes]int // partition side of each node, from 1
 	showSides bool          // at least two sides of a partition have several nodes
@@ -154,3 +159,5 @@ func (d *drawing) inLastEvent(name string) bool {
 	}
 	return e.From == name
 }
+
+func (d *drawing) translate(t labels.Text) string { return t.In(d.o.Words) }

@@ -3,6 +3,7 @@ package scene
 import (
 	"strconv"
 
+	"lockstep/internal/picture/labels"
 	"lockstep/sim/trace"
 	"lockstep/web/draw"
 )
@@ -15,7 +16,7 @@ const (
 
 // receiptRow draws unlabeled receipts in b, from left to right. If they do not all fit, it
 // first omits their icons and then replaces the oldest with a count.
-func (d *drawing) receiptRow(receipts []receipt, b box) {
+func (d *drawing) receiptRow(receipts []labels.Receipt, b box) {
 	step := receiptStep
 	if unit(len(receipts))*step > b.W+3*px {
 		step = receiptHeight + 5*px
@@ -33,22 +34,22 @@ func (d *drawing) receiptRow(receipts []receipt, b box) {
 
 // openReceipt opens a group and draws a receipt with the writer's badge and an icon for the
 // write's result. The caller closes the group.
-func (d *drawing) openReceipt(x receipt, b box) {
-	who := d.owner(x.event.Who)
-	d.group("receipt " + string(x.result) + " " + who.Class)
+func (d *drawing) openReceipt(x labels.Receipt, b box) {
+	who := d.owner(x.Event.Who)
+	d.group("receipt " + string(x.Result) + " " + who.Class)
 	d.Rect("slip", b, 5*px)
 	d.Badge(&who, b.X+b.H/2+px, b.MidY(), draw.Small, false)
 	if b.W < receiptWidth {
 		return
 	}
-	mark := iconCheck
-	switch x.result {
-	case writeExcess:
-		mark = iconAlert
-	case writeOverwritten:
-		mark = iconCross
-	case writeBlocked:
-		mark = iconBlocked
+	mark := labels.IconCheck
+	switch x.Result {
+	case labels.WriteExcess:
+		mark = labels.IconAlert
+	case labels.WriteOverwritten:
+		mark = labels.IconCross
+	case labels.WriteBlocked:
+		mark = labels.IconBlocked
 	}
 	d.Path("glyph", mark, b.Right()-b.H/2+px, b.MidY())
 }
@@ -64,16 +65,16 @@ func (d *drawing) rescued(r *trace.ResourceState) bool {
 			return false
 		}
 	}
-	o := outcomeOf(d.st, r)
-	return o.blocked != nil && !o.damaged
+	o := labels.OutcomeOf(d.st, r)
+	return o.Blocked != nil && !o.Damaged
 }
 
 // drawRescued marks a resource that survived violation e with a shield instead of a red frame.
 func (d *drawing) drawRescued(resource string, e *trace.Event, b box) {
 	section := d.sectionBox(b)
 	d.begin("broken", resource, "rescued parting", b.X, b.Y)
-	d.Path("shield", iconShield, section.MidX(), section.MidY())
-	d.Path("neq-bars", iconCheck, section.MidX(), section.MidY())
+	d.Path("shield", labels.IconShield, section.MidX(), section.MidY())
+	d.Path("neq-bars", labels.IconCheck, section.MidX(), section.MidY())
 	d.Text("strong mid", b.W/2, captionY(section), b.W-8*px, "scene.outcome.intact")
 	if d.isTall(b) {
 		d.drawWithCount("small muted mid", b.W/2, captionY(section)+17*px, b.W-8*px, ruleKey(e), d.otherRuleCount(e))

@@ -4,6 +4,8 @@ import (
 	"strconv"
 	"strings"
 
+	"lockstep/internal/picture/labels"
+	"lockstep/internal/picture/timechart"
 	"lockstep/sim/trace"
 	"lockstep/web/draw"
 	"lockstep/web/thing"
@@ -35,7 +37,7 @@ func (d *drawing) drawResource(k int) {
 	if !d.hasViolation(k) {
 		d.drawOccupancy(r, b.W/2, captionY(section), b.W-8*px)
 	}
-	if guarded(r) {
+	if labels.Guarded(r) {
 		d.drawGuard(r, b, section)
 	}
 	d.resourceTarget(k, b.W, b.H)
@@ -59,18 +61,18 @@ const outcomeHeight = 40 * px
 
 // drawOutcome draws a resource's outcome so far, with a receipt for each write.
 func (d *drawing) drawOutcome(r *trace.ResourceState, b, section box) {
-	o := outcomeOf(d.st, r)
-	class, text := "strong", d.translate(o.headline)
-	if o.damaged {
+	o := labels.OutcomeOf(d.st, r)
+	class, text := "strong", d.translate(o.Headline)
+	if o.Damaged {
 		class = "broken-text"
 	}
 	row := draw.At(section.X, section.Y-receiptHeight-3*px, section.W, receiptHeight)
-	used := unit(len(o.receipts))*receiptStep - 3*px
+	used := unit(len(o.Receipts))*receiptStep - 3*px
 	if d.isTall(b) {
-		row.W = min(used, max(section.W-labelWidth("strong", text, false)-4*px, receiptWidth))
+		row.W = min(used, max(section.W-timechart.TextWidth(text, 13*px, true)-4*px, receiptWidth))
 		row.X = section.Right() - row.W
 		d.Literal(class, section.X, 43*px, section.W-row.W, text)
-		if !guarded(r) {
+		if !labels.Guarded(r) {
 			d.Text("small muted end", section.Right(), 21*px, section.W/2-6*px, "scene.guard-none")
 		}
 	} else {
@@ -80,7 +82,7 @@ func (d *drawing) drawOutcome(r *trace.ResourceState, b, section box) {
 			row.X += (row.W - used) / 2
 		}
 	}
-	d.receiptRow(o.receipts, row)
+	d.receiptRow(o.Receipts, row)
 }
 
 // headingAnchor returns the class and x of a short card's headings. They are centered in the
@@ -98,9 +100,9 @@ func (d *drawing) valueOf(r *trace.ResourceState) string {
 		return strconv.Itoa(strings.Count(r.Value, "\n"))
 	}
 	if r.Kind == trace.ResourceCron && r.Version == 0 {
-		return d.translate(say("scene.never-run"))
+		return d.translate(labels.Say("scene.never-run"))
 	}
-	if known, ok := d.o.Words["scene."+r.Value]; ok && chargeable(r) {
+	if known, ok := d.o.Words["scene."+r.Value]; ok && labels.Chargeable(r) {
 		return known
 	}
 	return draw.Shorten(r.Value, 1250, false, 45*px)
@@ -110,7 +112,7 @@ func (d *drawing) valueOf(r *trace.ResourceState) string {
 // extra position for a violation icon if hasIcon is set or their number is even; for an even
 // number, that position is the center.
 func (d *drawing) drawOccupants(r *trace.ResourceState, section box, hasIcon bool) {
-	inside := d.occupantCount(r)
+	inside := d.labels.Occupants(r)
 	positions, size := inside, draw.Small
 	if section.H > 30*px {
 		size = draw.Large
@@ -121,7 +123,7 @@ func (d *drawing) drawOccupants(r *trace.ResourceState, section box, hasIcon boo
 	k := 0
 	for i := range d.st.Clients {
 		c := &d.st.Clients[i]
-		if !inCriticalSection(c, r) {
+		if !labels.InCriticalSection(c, r) {
 			continue
 		}
 		who := draw.Identify(i, string(c.ID))
@@ -144,20 +146,6 @@ func (d *drawing) drawOccupants(r *trace.ResourceState, section box, hasIcon boo
 	}
 }
 
-func inCriticalSection(c *trace.ClientState, r *trace.ResourceState) bool {
-	return c.Inside && (c.Resource == r.ID || c.Resource == "")
-}
-
-func (d *drawing) occupantCount(r *trace.ResourceState) int {
-	n := 0
-	for i := range d.st.Clients {
-		if inCriticalSection(&d.st.Clients[i], r) {
-			n++
-		}
-	}
-	return n
-}
-
 func (d *drawing) drawOccupancy(r *trace.ResourceState, x, y, maxWidth unit) {
 	d.OpenText("small muted mid", x, y)
 	d.sayOccupancy(r)
@@ -165,17 +153,17 @@ func (d *drawing) drawOccupancy(r *trace.ResourceState, x, y, maxWidth unit) {
 }
 
 func (d *drawing) sayOccupancy(r *trace.ResourceState) {
-	switch d.occupantCount(r) {
+	switch d.labels.Occupants(r) {
 	case 0:
 		d.Say("scene.nobody-inside")
 	case 1:
 		for i := range d.st.Clients {
-			if c := &d.st.Clients[i]; inCriticalSection(c, r) {
+			if c := &d.st.Clients[i]; labels.InCriticalSection(c, r) {
 				d.Say("scene.inside", draw.Word("client", string(c.ID)))
 			}
 		}
 	default:
-		d.Say("scene.many-inside", draw.Count("n", d.occupantCount(r)))
+		d.Say("scene.many-inside", draw.Count("n", d.labels.Occupants(r)))
 	}
 }
 
@@ -186,7 +174,7 @@ func (d *drawing) drawGuard(r *trace.ResourceState, b, section box) {
 	if d.isTall(b) {
 		row = draw.At(section.X, b.H-25*px, section.W, 20*px)
 	}
-	e := outcomeOf(d.st, r).blocked
+	e := labels.OutcomeOf(d.st, r).Blocked
 	switch {
 	case e != nil && !e.OK && e.Fence > 0 && e.Fence < r.Fence:
 		d.Rect("refused", row, 5*px)
@@ -197,7 +185,7 @@ func (d *drawing) drawGuard(r *trace.ResourceState, b, section box) {
 		d.Text("small refused-text mid", row.MidX(), row.MidY()+4*px, row.W-6*px, "scene.refused-write", draw.Word("client", e.Who))
 	case e != nil && e.Kind == trace.Write && e.Why != "":
 		d.Text("small strong mid", row.MidX(), row.MidY()+4*px, row.W, "scene.done-already")
-	case ignoresTokens(r):
+	case labels.IgnoresTokens(r):
 		d.Text("small strong mid", row.MidX(), row.MidY()+4*px, row.W, "scene.tokens-ignored.short")
 	case r.Fence > 0:
 		d.Text("small strong mid", row.MidX(), row.MidY()+4*px, row.W, "scene.has-seen", draw.Word("seen", strconv.FormatInt(r.Fence, 10)))

@@ -1,6 +1,7 @@
 package scene
 
 import (
+	"lockstep/internal/picture/labels"
 	"lockstep/sim/trace"
 	"lockstep/web/draw"
 	"lockstep/web/truth"
@@ -101,7 +102,7 @@ func (d *drawing) pendingChanges(n *trace.NodeState) int {
 	count := 0
 	for i := range d.st.Messages {
 		m := &d.st.Messages[i]
-		if m.To == string(n.ID) && !m.Lost && isReplication(m.Purpose) && !isReply(m) {
+		if m.To == string(n.ID) && !m.Lost && isReplication(m.Purpose) && !labels.IsReply(m) {
 			count++
 		}
 	}

@@ -1,6 +1,9 @@
 package scene
 
-import "lockstep/web/draw"
+import (
+	"lockstep/internal/picture/labels"
+	"lockstep/web/draw"
+)
 
 // The Stage layout has clients and resources above a row of nodes.
 
@@ -172,7 +175,7 @@ func (d *drawing) cardHeight(w unit) unit {
 // if any resource has one.
 func (d *drawing) tallResourceHeight() unit {
 	h := 139 * px
-	if d.anyResource(guarded) {
+	if d.anyResource(labels.Guarded) {
 		h += 23 * px
 	}
 	return h

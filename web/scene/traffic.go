@@ -5,6 +5,9 @@ import (
 	"slices"
 	"strconv"
 
+	"lockstep/internal/picture/labels"
+	"lockstep/internal/picture/motion"
+	"lockstep/internal/picture/pacing"
 	"lockstep/internal/picture/timechart"
 	"lockstep/sim/trace"
 	"lockstep/web/draw"
@@ -29,14 +32,14 @@ func ViewOf(start *trace.Event) Detail {
 }
 
 const (
-	trafficHeight = 360 * px
-	stripHeight   = 40 * px
+	trafficHeight  = 360 * px
+	comparedHeight = 400 * px
+	stripHeight    = 40 * px
 )
 
 // drawTraffic draws a run with traffic as lanes or as a pile. An interactive picture has a strip of
 // the run's machines above it.
 func (d *drawing) drawTraffic() {
-	v := simpleView{drawing: d, wide: d.o.Layout == Stage}
 	view := d.o.Detail
 	if !view.Traffic() {
 		view = ViewOf(d.st.History[0])
@@ -48,18 +51,16 @@ func (d *drawing) drawTraffic() {
 	}
 	area := box{H: max(trafficHeight, chart.MinHeight())}
 	if chart.Other != nil {
-		area.H = simpleHeight
+		area.H = comparedHeight
 	}
 	if d.o.Hands {
 		area.Y = stripHeight
 	}
-	v.setSize(area.Bottom())
-	area.W = v.plan.w
-	v.Class += " scene-" + string(view)
-	v.Label = d.o.Words.Say("scene.title." + string(view))
-	v.drawChart(chart, area)
+	d.drawChart(chart, area)
+	d.Class += " scene-" + string(view)
+	d.Label = d.o.Words.Say("scene.title." + string(view))
 	if d.o.Hands {
-		v.machineStrip()
+		d.machineStrip()
 	}
 }
 
@@ -90,74 +91,90 @@ func remembered(s *trace.State) []*trace.Event {
 	return events
 }
 
-// drawChart draws a chart with its labels, and makes it the picture's description.
-func (v *simpleView) drawChart(chart *timechart.View, area box) {
-	if !v.o.Hands {
-		v.BeginDescription()
-		v.Escape(chart.Describe(v.t))
-		v.EndDescription()
+// drawChart makes a chart the whole picture and its description. It sets the width of area.
+func (d *drawing) drawChart(chart *timechart.View, area box) {
+	d.Width, d.Height, d.Small, d.Class = motion.NarrowWidth, int(area.Bottom()/px), 13*px, "scene-simple"
+	if d.o.Layout == Stage {
+		d.Width, d.Class = motion.WideWidth, "scene-simple scene-wide"
 	}
-	chart.Draw(v.Picture, area, v.t)
+	if !d.o.Hands {
+		d.BeginDescription()
+		d.Escape(chart.Describe(d.t))
+		d.EndDescription()
+	}
+	area.W = unit(d.Width) * px
+	chart.Draw(d.Picture, area, d.t)
+}
+
+func (d *drawing) machineTarget(t thing.Thing, b box, name string, fault labels.Text) {
+	if fault.Key == "" {
+		fault = labels.Say("scene.traffic.up")
+	}
+	d.Begin("target", t.String(), d.withSelection(t, "target"), b.X, b.Y)
+	d.OpenHit(t.String(), cardHitBox(b.W, b.H), 14*px)
+	d.Escape(name + ": " + d.translate(fault))
+	d.CloseHit()
+	d.End()
+}
+
+func tableFault(table *trace.TableState) labels.Text {
+	if table.Down {
+		return labels.Say("scene.crashed")
+	}
+	return labels.Text{}
 }
 
 // machineStrip draws the clients, nodes and table that fit in one row, each with a hit target.
-func (v *simpleView) machineStrip() {
-	const y, h, gap, maxNodes, step = 4 * px, 30 * px, 8 * px, 3, 38 * px
-	target := func(t thing.Thing, b box, name string, fault wording) {
-		if fault.key == "" {
-			fault = say("scene.traffic.up")
-		}
-		v.Begin("target", t.String(), v.withSelection(t, "target"), b.X, b.Y)
-		v.OpenHit(t.String(), cardHitBox(b.W, b.H), 14*px)
-		v.Escape(name + ": " + v.translate(fault))
-		v.CloseHit()
-		v.End()
-	}
-	x := v.plan.w - 8*px
-	store := func(t thing.Thing, name string, fault wording) {
-		name = v.truncate("", 80*px, name)
-		b, class := draw.At(0, y, v.width("", name)+16*px, h), "store"
-		if fault.key != "" {
+func (d *drawing) machineStrip() {
+	const y, h, gap, maxNodes, step, baseline = 4 * px, 30 * px, 8 * px, 3, 38 * px, 24 * px
+	x := unit(d.Width)*px - gap
+	store := func(t thing.Thing, name string, fault labels.Text) {
+		b, class := draw.At(0, y, min(draw.TextWidth(name, d.Small, false), 80*px)+16*px, h), "store"
+		if fault.Key != "" {
 			class += " faulty"
 		}
 		b.X, x = x-b.W, x-b.W-gap
-		v.Begin("node", t.Name, class, 0, 0)
-		v.Rect("card", b, 8*px)
-		v.label("mid", b.MidX(), b.MidY(), name)
-		v.End()
-		target(t, b, name, fault)
+		d.Begin("node", t.Name, class, 0, 0)
+		d.Rect("card", b, 8*px)
+		d.Literal("small mid", b.MidX(), baseline, 80*px, name)
+		d.End()
+		d.machineTarget(t, b, name, fault)
 	}
-	if table := v.st.Table(); table != nil {
-		var fault wording
-		if table.Down {
-			fault = say("scene.crashed")
-		}
-		store(thing.Thing{Kind: thing.Node, Name: table.ID}, table.ID, fault)
+	if table := d.st.Table(); table != nil {
+		store(thing.Thing{Kind: thing.Node, Name: table.ID}, table.ID, tableFault(table))
 	}
-	for j := min(v.numNodes, maxNodes) - 1; j >= 0; j-- {
-		n, name := &v.st.Nodes[j], v.o.Words.Say("scene.store.redis")
-		if v.numNodes > 1 {
+	for j := min(d.numNodes, maxNodes) - 1; j >= 0; j-- {
+		n, name := &d.st.Nodes[j], d.o.Words.Say("scene.store.redis")
+		if d.numNodes > 1 {
 			name = string(n.ID)
 		}
-		store(nodeThing(n), name, v.storeFault(n))
+		store(nodeThing(n), name, d.labels.NodeFault(n))
 	}
-	shown := v.numClients
+	shown := d.numClients
 	if fit := int((x - 4*px) / step); shown > fit {
 		shown = max(fit-1, 0)
-		v.Begin("crowd", "", "crowd", 0, 0)
-		v.label("muted", 8*px+unit(shown)*step, y+h/2, "+"+strconv.Itoa(v.numClients-shown))
-		v.End()
+		d.Begin("crowd", "", "crowd", 0, 0)
+		d.Literal("muted", gap+unit(shown)*step, baseline, step, "+"+strconv.Itoa(d.numClients-shown))
+		d.End()
 	}
 	for i := range shown {
-		c, b := &v.st.Clients[i], draw.At(8*px+unit(i)*step, y, h, h)
+		c, b := &d.st.Clients[i], draw.At(gap+unit(i)*step, y, h, h)
 		who := draw.Identify(i, string(c.ID))
-		fault, icon := v.podFault(c)
-		v.Begin("client", string(c.ID), "pod "+who.Class, 0, 0)
-		v.Badge(&who, b.MidX(), b.MidY(), draw.Large, c.Down)
-		if fault.key != "" {
-			v.dot("amber", icon, b.Right()-2*px, b.Bottom()-4*px)
+		fault, _ := d.labels.ClientFault(c)
+		d.Begin("client", string(c.ID), "pod "+who.Class, 0, 0)
+		d.Badge(&who, b.MidX(), b.MidY(), draw.Large, c.Down)
+		if fault.Key != "" {
+			d.Circle("fault", b.Right()-2*px, b.Bottom()-4*px, 9*px)
+			d.Path("fault-mark", draw.Bolt, b.Right()-2*px, b.Bottom()-4*px)
 		}
-		v.End()
-		target(thing.Thing{Kind: thing.Client, Name: string(c.ID)}, b, v.translate(say("scene.pod.name", "client", string(c.ID))), fault)
+		d.End()
+		d.machineTarget(thing.Thing{Kind: thing.Client, Name: string(c.ID)}, b, d.o.Words.Say("scene.pod.name", "client", string(c.ID)), fault)
 	}
+}
+
+// animatesTraffic reports whether a run with traffic gets the animated picture instead of a chart.
+func (d *drawing) animatesTraffic() bool {
+	chart := d.o.Timeline
+	single := chart != nil && chart.Other == nil
+	return single && d.o.Detail.Simple() && !d.o.Detail.Traffic() && pacing.Animated(d.st.History[0])
 }

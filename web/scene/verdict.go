@@ -1,6 +1,7 @@
 package scene
 
 import (
+	"lockstep/internal/picture/labels"
 	"lockstep/sim/trace"
 	"lockstep/web/draw"
 	"lockstep/web/truth"
@@ -66,8 +67,8 @@ func (d *drawing) tally(c *trace.ClientState) filledPhrase {
 	switch {
 	case c.Phase == trace.PhaseDone || c.Phase == trace.PhaseGiveBack:
 		return filledPhrase{}
-	case c.Count != nil && !c.Count.OK && failurePhrase(c.Count.Why) != "":
-		return filledPhrase{failurePhrase(c.Count.Why), n1, of}
+	case c.Count != nil && !c.Count.OK && labels.FailurePhrase(c.Count.Why) != "":
+		return filledPhrase{labels.FailurePhrase(c.Count.Why), n1, of}
 	case c.Lock == trace.LockFencing || lacksLock(c):
 		return filledPhrase{}
 	case usesQuorum(c):
@@ -76,29 +77,6 @@ func (d *drawing) tally(c *trace.ClientState) filledPhrase {
 		return filledPhrase{key: "scene.has-yes"}
 	}
 	return filledPhrase{key: "scene.needs-yes"}
-}
-
-// failurePhrase returns the phrase key for the reason an attempt failed, or "".
-func failurePhrase(why string) string {
-	switch why {
-	case trace.WhyNoMajority:
-		return "scene.too-few"
-	case trace.WhyTooLate:
-		return "scene.too-late"
-	case trace.WhyRefused:
-		return "scene.was-refused"
-	case trace.WhyNoAnswer:
-		return "scene.no-answer"
-	case trace.WhyNotCopied:
-		return "scene.not-copied"
-	case trace.WhyNoNumber:
-		return "scene.no-number"
-	case trace.WhyNoPrimary:
-		return "scene.no-primary"
-	case trace.WhyNodeFailed:
-		return "scene.node-failed"
-	}
-	return ""
 }
 
 // drawAgreement draws = if c's belief is true and ≠ otherwise, without a label.

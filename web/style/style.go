@@ -9,7 +9,7 @@ var (
 	tokens string
 	//go:embed 40-scene.css
 	scene string
-	//go:embed 41-scene-simple.css
+	//go:embed 41-motion.css
 	simple string
 	//go:embed 42-chart.css
 	chart string

@@ -3,6 +3,7 @@ package timechart
 import (
 	"sort"
 
+	"lockstep/internal/picture/pacing"
 	"lockstep/internal/picture/timeaxis"
 	"lockstep/sim/trace"
 	"lockstep/web/draw"
@@ -21,6 +22,19 @@ type View struct {
 	Other  *Chart    // a second run, whose pile is drawn below the first
 	Labels [2]string // the names of the two
 	Before *Chart    // the run as the scene has it, which is outlined behind a varied run
+
+	// Unless Whole or Lanes is set, the animated picture takes the place of the lanes. It needs no Chart.
+	Lanes     bool
+	Moment    pacing.Moment
+	MaxHeight int // in pixels; 0 for no limit
+}
+
+// Role returns the name that the scene gives to a row, or "".
+func (v *View) Role(id string) string {
+	if v.Chart == nil {
+		return ""
+	}
+	return v.Chart.frame.role(id)
 }
 
 const (

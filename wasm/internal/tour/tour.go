@@ -3,15 +3,14 @@
 package tour
 
 import (
+	"lockstep/internal/picture/pacing"
 	"lockstep/sim/trace"
 	"lockstep/web/player"
 	"lockstep/web/wall"
 )
 
-const (
-	maxAnimation = 1500 * wall.Millisecond // the longest animation from one caption to the next
-	readingTime  = 2200 * wall.Millisecond // the pause at each caption
-)
+// readingTime is the pause at each caption, which has already appeared with its event.
+const readingTime = 1400 * wall.Millisecond
 
 // Run is one run of the scene and the times of its captions.
 type Run struct {
@@ -59,7 +58,11 @@ func (t *Tour) Frame() State {
 			t.after(readingTime, t.advance)
 		}
 	}
-	return State{Run: t.run, Step: t.step, Playing: t.playing, Finished: t.finished(), ReducedMotion: t.reducedMotion}
+	step := t.step
+	if step > 0 && t.Ready() && !pacing.MomentOf(t.playhead()).Arriving(t.stop()) {
+		step-- // a caption waits for its event
+	}
+	return State{Run: t.run, Step: step, Playing: t.playing, Finished: t.finished(), ReducedMotion: t.reducedMotion}
 }
 
 // Toggle pauses, resumes or replays. With reduced motion it shows the next step.
@@ -123,7 +126,7 @@ func (t *Tour) advance() {
 
 func (t *Tour) animate() {
 	t.playing, t.resting = true, false
-	t.playhead().PlayTo(t.stop(), maxAnimation)
+	t.playhead().PlayTo(t.stop(), pacing.Never)
 }
 
 func (t *Tour) playhead() *player.Player { return t.runs[t.run].Player }

@@ -30,6 +30,49 @@
   };
 
   /**
+   * Plays on from a prediction, and shows its mark only at the step that answers it.
+   * @param {HTMLElement} block
+   * @param {HTMLElement} figure
+   */
+  const playThenMark = (block, figure) => {
+    const [next, counter] = [".guide [data-do=continue]", ".guide-step"].map((part) => /** @type {HTMLElement} */ (figure.querySelector(part)));
+    const isLast = () => new Set(counter.textContent?.split("/")).size === 1;
+    const isDue = () => {
+      const shown = Number(figure.querySelector(".stops > .shown")?.getAttribute("data-at"));
+      return figure.dataset.mode !== "playing" && !figure.dataset.asking && (isLast() || shown >= Number(block.dataset.decided));
+    };
+    const listeners = new AbortController();
+    const dismiss = () => {
+      const focused = block.contains(document.activeElement);
+      steps.disconnect();
+      listeners.abort();
+      block.classList.remove("marked");
+      delete block.dataset.pending;
+      if (focused) focus(next);
+    };
+    const steps = new MutationObserver(() => {
+      if (block.classList.contains("marked")) {
+        if (!isDue()) dismiss();
+      } else if (isDue()) {
+        const focused = figure.contains(document.activeElement);
+        block.classList.add("marked");
+        if (focused) focus(block.querySelector("[data-do=watch]"));
+        reveal(figure, figure.querySelector(".stage"), block);
+      }
+    });
+    block.dataset.pending = "";
+    block.querySelector(/** @type {"button"} */ ("[data-do=watch]"))?.click();
+    steps.observe(figure, { attributeFilter: ["data-mode", "data-asking"] });
+    steps.observe(counter, { childList: true });
+    document.addEventListener("click", (event) => {
+      if (!(event.target instanceof Element) || event.target.closest(".marked [data-do=watch]")?.closest(".predict") !== block) return;
+      event.stopImmediatePropagation();
+      dismiss();
+      if (!isLast()) next.click();
+    }, { capture: true, signal: listeners.signal });
+  };
+
+  /**
    * @param {HTMLElement} block
    * @param {HTMLElement} figure
    */
@@ -61,9 +104,14 @@
     addEventListener("hashchange", openIfLinked);
     addEventListener("DOMContentLoaded", openIfLinked);
 
+    let checked = false; // on this page, as opposed to a saved answer
+    figure.addEventListener("click", ({ target }) => {
+      checked ||= target instanceof Element && block.contains(target.closest("[data-do=check]"));
+    }, true);
     watch(block, "data-result", () => {
       if (!block.dataset.result || !block.classList.contains("asked")) return;
       if (block.contains(document.activeElement)) focus(block.querySelector("[data-do=watch]"));
+      if (checked && figure.classList.contains("guided")) return playThenMark(block, figure);
       reveal(figure, figure.querySelector(".stage"), block);
     });
   };
@@ -71,10 +119,11 @@
   for (const figure of document.querySelectorAll("figure.player")) {
     if (!(figure instanceof HTMLElement)) continue;
     const blocks = [...document.querySelectorAll(`.predict[data-scene="${figure.id}"]`)].filter((block) => block instanceof HTMLElement);
-    const markUnanswered = () => figure.toggleAttribute("data-unanswered", blocks.some((block) => !("answered" in block.dataset)));
+    const markUnanswered = () => figure.toggleAttribute("data-unanswered", blocks.some((block) => !("answered" in block.dataset) || "pending" in block.dataset));
     for (const block of blocks) {
       adopt(block, figure);
       watch(block, "data-answered", markUnanswered);
+      watch(block, "data-pending", markUnanswered);
     }
     markUnanswered();
 

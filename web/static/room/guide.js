@@ -38,8 +38,9 @@ let drawnComparison = "";
 function draw() {
   const time = captionTime();
   const captions = all(".room-caption [data-at]");
-  const stop = captions.findLastIndex((element) => timeOf(element) <= time);
-  const predictions = state.room.poll ? [] : currentPredictions();
+  const underway = "underway" in stage.dataset; // a caption waits for its event
+  const stop = captions.findLastIndex((element) => timeOf(element) <= time - Number(underway));
+  const predictions = state.room.poll || underway ? [] : currentPredictions();
   show(part("summary"), state.room.screen?.summary && !state.exploring);
   show(guide(), time >= 0);
   const learnersProgram = Boolean(sceneTemplate()?.matches("[data-extra]") && find('.stage [data-source="program.js"]'));
@@ -71,4 +72,4 @@ const scheduleDraw = () => queueMicrotask(draw); // the viewer may be in the mid
 onChange(scheduleDraw);
 onScene(scheduleDraw);
 lockstepViewer.onStart(scheduleDraw);
-new MutationObserver(draw).observe(stage, { attributeFilter: ["data-caption-time", "data-variant"] });
+new MutationObserver(draw).observe(stage, { attributeFilter: ["data-caption-time", "data-underway", "data-variant"] });

@@ -1,0 +1,171 @@
+package labels
+
+import (
+	"slices"
+	"strconv"
+	"strings"
+
+	"lockstep/sim/trace"
+	"lockstep/sim/unseen"
+	"lockstep/web/draw"
+	"lockstep/web/words"
+)
+
+// NodeFault names the fault that affects a node, or the last one that touched its keys.
+func (v *Reader) NodeFault(n *trace.NodeState) Text {
+	if n.Down {
+		return Say("scene.crashed")
+	}
+	if n.Role == trace.RoleDatabase {
+		return v.sessionFault(n)
+	}
+	last := v.st.Latest(func(e *trace.Event) bool { return e.Who == string(n.ID) && e.Why == "" })
+	if last != nil && last.Kind == trace.Fault && last.What == trace.WhatPause { // only a real Redis process can be paused
+		return Say("scene.paused")
+	}
+	if w := v.clockFault(n.Clock); w.Key != "" {
+		return w
+	}
+	if e := v.st.Latest(func(e *trace.Event) bool {
+		return e.Who == string(n.ID) && e.Why == "" && (e.What == trace.WhatRestart || e.What == trace.WhatFlush || e.What == trace.WhatEvict)
+	}); e != nil {
+		return Say("scene.store." + e.What)
+	}
+	if n.Role == trace.RoleMaster && v.anyClient(func(c *trace.ClientState) bool { return v.abandoned(c, n) }) {
+		return Say("scene.store.orphan")
+	}
+	return Text{}
+}
+
+// abandoned reports whether c no longer uses the lock but its key remains on n.
+func (v *Reader) abandoned(c *trace.ClientState, n *trace.NodeState) bool {
+	k := n.Key(c.Key)
+	idle := c.Phase == trace.PhaseWait || c.Phase == trace.PhaseGaveUp || c.Phase == trace.PhaseDone
+	if kept := v.LastBy(c, trace.Release); k != nil && kept != nil && kept.Why == trace.WhyKept && kept.Key == k.Name && kept.T >= k.Set {
+		return false
+	}
+	return idle && !v.keptForTick(c, k) && !c.SharesKey() && (c.Lock != trace.LockNested || c.Phase != trace.PhaseWait) && c.Belief == nil && k != nil && k.Owner == string(c.ID) && !v.inFlight(k.Owner, string(n.ID))
+}
+
+func (v *Reader) clockFault(c trace.Clock) Text {
+	if c.Rate() != trace.Million {
+		return Say("scene.clock-rate", "rate", words.Ratio(c.Rate()))
+	}
+	if offset := c.At(v.t).Sub(trace.Local(v.t)); offset != 0 {
+		return Say("scene.clock-off", "time", draw.FormatOffset(offset))
+	}
+	return Text{}
+}
+
+// sessionFault describes a problem with the session that holds a database lock: a connection
+// pooler shares it or keeps it open, its client is paused but still connected, or it has
+// ended.
+func (v *Reader) sessionFault(n *trace.NodeState) Text {
+	for _, k := range n.Keys {
+		owner := v.st.Client(trace.ClientID(k.Owner))
+		if owner == nil {
+			continue
+		}
+		if !trace.Pooled(k.Value) {
+			if owner.Paused || owner.Stalled {
+				return Say("scene.session.open", "client", k.Owner)
+			}
+			continue
+		}
+		if owner.Down {
+			return Say("scene.session.leaked")
+		}
+		for i := range v.st.Clients {
+			if c := &v.st.Clients[i]; c != owner && c.Belief != nil && c.Belief.Key == k.Name {
+				return Say("scene.session.shared", "a", k.Owner, "b", string(c.ID))
+			}
+		}
+		return Say("scene.session.pooled")
+	}
+	for _, ghost := range n.Ghosts {
+		if ghost.Why == trace.GhostExpired {
+			return Say("scene.session.timed-out", "client", ghost.Owner)
+		}
+	}
+	last := v.st.Latest(func(e *trace.Event) bool { return e.Kind == trace.Exec && e.Node == n.ID })
+	if last != nil && last.Cmd[0] == trace.SessionClosed && len(n.Keys) == 0 {
+		return Say("scene.session.closed", "client", last.Who)
+	}
+	return Text{}
+}
+
+// SlotPhrase returns the key of a phrase about a lock on n. A database has sessions
+// where Redis has TTLs.
+func SlotPhrase(n *trace.NodeState, key string) string {
+	if n.Role != trace.RoleDatabase {
+		return key
+	}
+	switch key {
+	case "scene.slot.ttl", "scene.slot.no-ttl":
+		return key + ".session"
+	case "scene.ghost-expired":
+		return "scene.slot.free"
+	}
+	return "scene.slot.session-ended"
+}
+
+// ShownValue abbreviates a key's value. It shows a stream as its length, and a reentrant
+// lock's hash as the owner's token and hold count.
+func ShownValue(value string) string {
+	if stream, ok := trace.ParseStream(value); ok {
+		return "[" + strconv.Itoa(stream.Length) + "]"
+	}
+	if rest, ok := strings.CutPrefix(value, `["`); ok {
+		token, rest, _ := strings.Cut(rest, `"`)
+		_, rest, _ = strings.Cut(rest, `"`)
+		if count, _, ok := strings.Cut(rest, `"`); ok && !strings.Contains(rest, `", `) {
+			return FirstRunes(token, 2) + "×" + count
+		}
+		return ShortToken(token)
+	}
+	return ShortToken(value)
+}
+
+// ShortToken returns a prefix long enough to distinguish tokens.
+func ShortToken(token string) string { return FirstRunes(token, 4) }
+
+// FirstRunes returns the first n runes of text.
+func FirstRunes(text string, n int) string {
+	for at := range text {
+		if n == 0 {
+			return text[:at]
+		}
+		n--
+	}
+	return text
+}
+
+// KeyAndValue formats a key as name=value for a monospaced font. If that is too wide, it
+// shortens the name first.
+func KeyAndValue(k *trace.HeldKey, size, maxWidth draw.Unit) string {
+	name, value := unseen.Escape(FirstRunes(k.Name, 80)), "="+unseen.Escape(ShownValue(k.Value))
+	maxWidth -= draw.TextWidth(value, size, true)
+	if prefix, _, _ := strings.Cut(name, ":"); prefix == "fence" && draw.TextWidth(name, size, true) > maxWidth {
+		name = prefix
+	}
+	return draw.Shorten(name, size, true, maxWidth) + value
+}
+
+// Vacancy says why a node lacks a key, and returns the client that still counts on it, if any.
+func (v *Reader) Vacancy(n *trace.NodeState, key string) (text Text, owner string) {
+	for _, g := range slices.Backward(n.Ghosts) {
+		if g.Name == key {
+			return Say(SlotPhrase(n, "scene.slot."+g.Why), "client", g.Owner), g.Owner
+		}
+	}
+	last := v.st.Latest(func(e *trace.Event) bool {
+		return e.Node == n.ID && (e.Kind == trace.Expire && e.Key == key || e.Kind == trace.Exec && e.OK)
+	})
+	switch {
+	case last != nil && last.Kind == trace.Expire:
+		return Say(SlotPhrase(n, "scene.ghost-expired")), ""
+	case v.st.HasTraffic():
+		return Say("motion.empty"), ""
+	}
+	return Say("scene.slot.free"), ""
+}

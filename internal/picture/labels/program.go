@@ -1,0 +1,89 @@
+package labels
+
+import (
+	"slices"
+	"strconv"
+
+	"lockstep/sim/trace"
+	"lockstep/web/truth"
+)
+
+// ProgramTitle returns the phrase for what a user's program is doing, and whether it
+// differs from what a built-in lock shows in the same phase.
+func ProgramTitle(c *trace.ClientState) (key string, special bool) {
+	switch {
+	case c.Failure != nil:
+		return "scene.program." + c.Failure.What, true
+	case c.Phase == trace.PhaseBlock:
+		return "scene.program.block", true
+	case c.Inside:
+		return "scene.working", true
+	}
+	switch c.Phase {
+	case trace.PhaseAsk:
+		return "scene.wants-in", false
+	case trace.PhaseWait:
+		return "scene.waits", false
+	case trace.PhaseGiveBack:
+		return "scene.gives-back", false
+	case trace.PhaseDone:
+		return "scene.done", false
+	case trace.PhaseGaveUp:
+		return "scene.program.no-work", true
+	case trace.PhaseConnected, trace.PhaseDisconnected:
+		return "scene.program." + c.Phase, true
+	case trace.PhaseSleep:
+		return "scene.program.sleep", true
+	}
+	return "scene.program.running", true
+}
+
+// RunsProgram reports whether the client has started a user's program.
+func RunsProgram(c *trace.ClientState) bool {
+	return c.Lock == trace.LockProgram && (c.Phase != "" || c.Line != 0)
+}
+
+// Admitted reports whether a program entered the critical section through a key that several
+// clients can share, such as a counter or a collection.
+func Admitted(c *trace.ClientState) bool {
+	return slices.ContainsFunc(c.Sections, func(enter *trace.Event) bool { return enter.Key != "" })
+}
+
+// observedStatus returns the status of a sandbox client. It reports only what the commands
+// show, since the program's beliefs are unknown.
+func (v *Reader) observedStatus(c *trace.ClientState) Status {
+	connection, _ := ProgramTitle(c)
+	switch {
+	case c.Belief == nil:
+		return Status{Class: "resting", Title: Say("scene.slot.free"), Note: Say(connection)}
+	case !truth.Agrees(v.st, c):
+		return Status{Class: "believer", Title: Say("scene.parted"), Note: Say(connection)}
+	case truth.Participants(v.st, c) > 1 && truth.Primary(v.st) < 0:
+		count := Say("scene.pod.nodes", "n", strconv.Itoa(truth.Count(v.st, c)), "of", strconv.Itoa(truth.Participants(v.st, c)))
+		return Status{Class: "holder", Icon: IconLocked, Title: Say("scene.pod.holds"), Note: count}
+	}
+	return Status{Class: "holder", Icon: IconLocked, Title: Say("scene.pod.holds"), Note: Say(connection)}
+}
+
+// requestStatus returns the status of a client that serves requests: its latest one, and its answer.
+func (v *Reader) requestStatus(c *trace.ClientState) Status {
+	for _, r := range slices.Backward(v.st.Requests) {
+		stale := func(e trace.Event) bool { return e.Rule == trace.RuleStaleRead && e.Request == r.Request.Request }
+		switch {
+		case r.Request.Who != string(c.ID):
+		case r.Lost, r.Answer != nil && !r.Answer.OK:
+			return Status{Class: "resting", Title: Say("scene.unanswered")}
+		case r.Pending() && r.Request.Op == trace.OpWrite:
+			return Status{Title: Say("motion.writing", "value", r.Request.Value)}
+		case r.Pending():
+			return Status{Title: Say("scene.reads")}
+		case slices.ContainsFunc(v.st.Broken, stale):
+			return Status{Class: "culprit", Title: Say("motion.returned", "value", r.Answer.Value), Note: Say("scene.stale-read")}
+		case r.Request.Op == trace.OpRead:
+			return Status{Title: Say("motion.returned", "value", r.Answer.Value)}
+		default:
+			return Status{Class: "resting", Title: Say("scene.done")}
+		}
+	}
+	return Status{Class: "resting", Title: Say("scene.pod.idle")}
+}

@@ -1,0 +1,108 @@
+package labels
+
+import (
+	"slices"
+	"strconv"
+
+	"lockstep/internal/history"
+	"lockstep/sim/trace"
+	"lockstep/web/truth"
+)
+
+// sharedStatus is the status of a client that holds a permit or a read or write lock, or that
+// holds some of its nested locks. It reports false for any other.
+func (v *Reader) sharedStatus(c *trace.ClientState) (Status, bool) {
+	holder := func(key string) (Status, bool) {
+		return Status{Class: "holder", Icon: IconLocked, Title: Say(key)}, true
+	}
+	switch {
+	case c.Lock == trace.LockNested && !c.Down && c.Belief == nil && c.Phase != trace.PhaseGiveBack:
+		return v.nestedStatus(c)
+	case c.Down && c.SharesKey() && v.LastBy(c, trace.Hold) != nil && v.LastBy(c, trace.Exec) == nil:
+		return Status{Class: "off", Title: Say("scene.pod.never-released")}, true
+	case c.Down && c.UsesPermits():
+		return Status{Class: "off", Title: Say("scene.pod.no-permit")}, true
+	case c.Down:
+	case Admitted(c) && v.st.CapacityOf(c.Resource) > 0:
+		return holder("scene.pod.permit")
+	case len(c.Sections) > 0 && c.Sections[0].Shared:
+		return holder("scene.pod.reads")
+	case !c.SharesKey() || c.Belief == nil:
+	case !truth.Agrees(v.st, c) && c.UsesPermits():
+		return Status{Class: "believer", Title: Say("scene.pod.believes"), Note: Say("scene.pod.permit"), NoteClass: "doing"}, true
+	case !truth.Agrees(v.st, c):
+	case c.UsesPermits():
+		return holder("scene.pod.permit")
+	case trace.IsReaderToken(c.Belief.Token):
+		return holder("scene.pod.reads")
+	default:
+		return holder("scene.pod.writes")
+	}
+	return Status{}, false
+}
+
+// nestedStatus names the last key that a client holds, and the one that it waits for.
+func (v *Reader) nestedStatus(c *trace.ClientState) (Status, bool) {
+	keys := v.st.History[0].LockSetOf(&c.ClientInfo).Keys
+	next := slices.IndexFunc(keys, func(name string) bool {
+		k := v.st.Node(c.Nodes[0]).Key(name)
+		return k == nil || k.Owner != string(c.ID)
+	})
+	if next <= 0 || c.Phase == trace.PhaseGaveUp || c.Phase == trace.PhaseDone {
+		return Status{}, false
+	}
+	return Status{
+		Title: Say("scene.pod.holds-key", "key", keys[next-1]),
+		Note:  Say("scene.pod.needs-key", "key", keys[next]), NoteClass: "warning",
+	}, true
+}
+
+// A Permit is one holder's entry in the key of a semaphore or a read-write lock.
+type Permit struct {
+	Client *trace.ClientState // nil if its reply is in flight or was lost
+	Left   trace.Duration     // of its TTL, if it has one
+	Role   Text
+}
+
+// MaxPermits is the most entries that a key is drawn with.
+const MaxPermits = 6
+
+// Permits lists the entries of a shared key in the order of the run's clients.
+func (v *Reader) Permits(k *trace.HeldKey) (permits []Permit) {
+	if k == nil {
+		return nil
+	}
+	count, err := strconv.Atoi(k.Value)
+	if err != nil {
+		count = max(history.Size(k.Value), 1) // a sorted set, or one writer's token
+	}
+	count = min(count, MaxPermits)
+	for i := range v.st.Clients {
+		c := &v.st.Clients[i]
+		grant := v.st.Latest(func(e *trace.Event) bool {
+			return e.Who == string(c.ID) && (e.Kind == trace.Hold || e.Kind == trace.Extend || e.Kind == trace.Exec)
+		})
+		if grant != nil && grant.Key == k.Name && k.Holds(grant.Token) && len(permits) < count {
+			permits = append(permits, v.permit(c, grant))
+		}
+	}
+	for len(permits) < count {
+		permits = append(permits, Permit{Role: Say("scene.permit.taken")})
+	}
+	return permits
+}
+
+func (v *Reader) permit(c *trace.ClientState, grant *trace.Event) Permit {
+	p := Permit{c, grant.Until.Sub(c.Clock.At(v.t)), Say("scene.permit.held")}
+	switch {
+	case c.TTL > 0 && p.Left <= 0:
+		p.Role.Key = "scene.permit.expired"
+	case c.Down && c.TTL == 0:
+		p.Role.Key = "scene.permit.leaked"
+	case trace.IsReaderToken(grant.Token):
+		p.Role.Key = "scene.permit.reader"
+	case !c.UsesPermits():
+		p.Role.Key = "scene.permit.writer"
+	}
+	return p
+}

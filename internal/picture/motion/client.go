@@ -1,0 +1,207 @@
+package motion
+
+import (
+	"cmp"
+	"strconv"
+	"strings"
+
+	"lockstep/internal/picture/labels"
+	"lockstep/sim/trace"
+	"lockstep/web/draw"
+)
+
+// client draws a client: idle, acquiring, holding (tinted), only believing (dashed), paused (amber)
+// or done.
+func (f *Frame) client(c *trace.ClientState) {
+	id := string(c.ID)
+	b, who, s := f.boxes[id], f.who(id), f.status(c)
+	held, faulted := f.since(trace.Hold, id), f.since(trace.Fault, id)
+	f.part("client", id, "pod "+who.Class+" "+s.Class)
+	f.rect("card", b, corner)
+	if c.Down {
+		f.card("card crashed", b, faulted.over(500))
+	} else if s.Class == "holder" {
+		f.card("tinted", b, held.over(300))
+	}
+	body := b
+	if f.counts(c) {
+		f.tally(c)
+		body.y, body.h = b.y+tallyHeight, b.h-tallyHeight
+	}
+	if b.w < roomyClient {
+		f.briefStatus(c, s, body)
+	} else {
+		f.fullStatus(c, s, body)
+	}
+	f.End()
+	f.part("ripple", id, who.Class)
+	f.ripple("", b, min(held, f.since(trace.Heal, id)))
+	f.ripple("amber", b, faulted)
+	f.End()
+}
+
+// status returns a client's status, with its watchdog on the second line if that is free.
+func (f *Frame) status(c *trace.ClientState) labels.Status {
+	s := f.read.Status(c)
+	if fault, _ := f.read.ClientFault(c); fault.Key != "" { // it takes the first line
+		if s.Note = s.Title; c.Belief != nil {
+			s.Note = labels.Text{}
+		}
+		s.NoteClass = ""
+	}
+	if text, works := f.read.Watchdog(c); s.Note.Key == "" {
+		if s.Note = text; !works {
+			s.NoteClass = "warning"
+		}
+	}
+	return s
+}
+
+// validity returns how long a client thinks that its lock lasts, and out of what. With a quorum, it
+// starts to drain when the attempt starts. whole is 0 if there is nothing to show.
+func (f *Frame) validity(c *trace.ClientState) (left, whole trace.Duration) {
+	switch {
+	case c.Down || !f.o.Technical:
+	case c.Belief != nil && c.Belief.Until < trace.Forever:
+		return c.Belief.Until.Sub(c.Clock.At(f.t)), max(c.TTL, c.Belief.Until.Sub(c.Belief.From))
+	case c.Phase == trace.PhaseAsk && f.counts(c):
+		return c.TTL - c.Clock.At(f.t).Sub(c.Clock.At(c.Since)), c.TTL
+	}
+	return 0, 0
+}
+
+// fullStatus draws a badge beside up to two lines and the validity bar.
+func (f *Frame) fullStatus(c *trace.ClientState, s labels.Status, b box) {
+	f.badge(f.who(string(c.ID)), b.x+21, b.midY(), draw.Large)
+	x, y, room := b.x+40, b.midY(), b.w-44
+	left, whole := f.validity(c)
+	if whole > 0 {
+		f.meter(box{x, b.bottom() - 12, room - 8, 3.5}, left, whole)
+		y -= 5
+	}
+	switch {
+	case s.Note.Key != "":
+		y -= lineHeight / 2
+		f.say(cmp.Or(s.NoteClass, "muted"), x, y+lineHeight, room, s.Note)
+	case whole > 0 && f.o.Timing:
+		y -= lineHeight / 2
+		f.timer("muted", x, y+lineHeight, room, "scene.pod.valid-for", left)
+	}
+	if fault, icon := f.read.ClientFault(c); fault.Key != "" {
+		f.group("amber", f.since(trace.Fault, string(c.ID)).over(300))
+		f.rect("tag-body", box{x - 2, y - 10.5, room - 4, 20}, 7)
+		f.icon("", icon, x+10, y-.5, 1)
+		f.say("strong", x+22, y-.5, room-30, fault)
+		f.close()
+	} else if s.Class == "holder" && f.fits("strong", room, s.Title) {
+		f.say("strong", x, y, room, s.Title)
+	} else {
+		f.say("doing", x, y, room, s.Title)
+	}
+}
+
+// briefStatus draws a badge above whatever fits of the status, and the validity bar.
+func (f *Frame) briefStatus(c *trace.ClientState, s labels.Status, b box) {
+	f.badge(f.who(string(c.ID)), b.midX(), b.y+16, draw.Small)
+	y := b.y + 37
+	if left, whole := f.validity(c); whole > 0 {
+		f.meter(box{b.x + b.w/6, b.bottom() - 9, b.w * 2 / 3, 3}, left, whole)
+	}
+	switch fault, icon := f.read.ClientFault(c); {
+	case fault.Key != "" && f.fits("strong", b.w-22, fault):
+		f.pill("amber", f.fit("strong", b.w-22, fault), point{b.midX(), y + 3})
+	case fault.Key != "":
+		f.sign("amber", icon, point{b.midX(), y + 1}, 9)
+	case s.Class != "believer" && f.fits("", b.w-6, s.Title):
+		f.say("doing mid", b.midX(), y, b.w-6, s.Title)
+	case s.Icon != "":
+		f.icon("", s.Icon, b.midX(), y, .9)
+	}
+}
+
+// carried hangs what a client will write with below it: its token, or else the value that it read.
+func (f *Frame) carried(c *trace.ClientState) {
+	id := string(c.ID)
+	working := c.Inside || c.Belief != nil || c.Phase == trace.PhaseWork || c.Phase == trace.PhaseWrite
+	if !working || c.Down || f.rejected(c) != nil {
+		return
+	}
+	reading := false
+	for _, x := range f.air {
+		if x.From == id && x.Purpose == trace.ToWrite {
+			return
+		}
+		reading = reading || x.Owner == id && x.Purpose == trace.ToRead
+	}
+	b, held, last := f.boxes[id], f.read.LastBy(c, trace.Hold), f.lastAccess(c)
+	if last != nil && held != nil && last.Seq < held.Seq {
+		last = nil
+	}
+	var text labels.Text
+	class, scale := "plain", 1.
+	switch {
+	case last != nil && last.Kind == trace.Write:
+	case held != nil && held.Fence > 0:
+		text, class, scale = labels.Say("scene.pod.token", "number", strconv.FormatInt(held.Fence, 10)), "solid", f.ageOf(held).grown(240)
+	case last != nil && !reading && f.answered(last):
+		text = labels.ReadResult(f.st.Resource(last.Resource), last.Value)
+	}
+	if text.Key != "" && f.fits("strong", b.w-12, text) {
+		f.part("carried", id, f.who(id).Class)
+		f.place("", point{b.midX(), b.bottom() + hang}, scale, 0, 1)
+		f.pill(class, f.fit("strong", b.w-12, text), point{})
+		f.close()
+		f.End()
+	}
+}
+
+// hang is how far below a client the center of its token is.
+const hang = 7
+
+// answered reports whether the reply to a read has reached its client.
+func (f *Frame) answered(read *trace.Event) bool {
+	return f.st.Resource(read.Resource) != nil && f.st.Message(strings.Replace(read.Msg, ">", "<", 1)) == nil
+}
+
+func (f *Frame) lastAccess(c *trace.ClientState) *trace.Event {
+	return f.st.Latest(func(e *trace.Event) bool {
+		return e.Who == string(c.ID) && (e.Kind == trace.Read || e.Kind == trace.Write)
+	})
+}
+
+// twoHolders raises the alarm between two clients in the critical section, unless a guard stands
+// between them and the data.
+func (f *Frame) twoHolders() {
+	for i := len(f.st.Broken) - 1; i >= 0; i-- {
+		e := &f.st.Broken[i]
+		if e.Rule != trace.RuleMutualExclusion || !f.working(e.Who) || !f.working(e.With) {
+			continue
+		}
+		if r := f.st.Resource(e.Resource); r != nil && checks(r) {
+			return
+		}
+		a, b := f.boxes[e.With], f.boxes[e.Who]
+		if a.x > b.x {
+			a, b = b, a
+		}
+		line := straight(point{a.right() + 2, a.midY()}, point{b.x - 2, a.midY()})
+		if gap := b.x - a.right(); gap < minRoute || len(f.st.Clients) > 2 { // go over the top
+			from, to := point{a.right() - min(a.w/2, 30), a.y}, point{b.x + min(b.w/2, 30), a.y}
+			line = curve{from, {from.x, a.y - 20}, {to.x, a.y - 20}, to}
+		}
+		at, text := line.at(.5), f.words.Say("scene.two-believe")
+		f.part("overlap", "", "")
+		f.group("harm", f.ageOf(e).over(300))
+		f.stroke("tie", line, 1)
+		f.sign("solid", labels.IconAlert, at, 10)
+		f.label("toned strong halo mid", f.inside(at.x, TextWidth("strong", text)), at.y-21, text)
+		f.close()
+		f.End()
+		return
+	}
+}
+
+func (f *Frame) working(id string) bool {
+	c := f.st.Client(trace.ClientID(id))
+	return c != nil && c.Inside
+}

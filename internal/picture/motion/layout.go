@@ -1,0 +1,239 @@
+package motion
+
+import (
+	"math"
+	"slices"
+
+	"lockstep/internal/picture/labels"
+	"lockstep/internal/picture/pacing"
+	"lockstep/sim/trace"
+	"lockstep/web/truth"
+)
+
+// The picture's size in pixels. It is taller if its rows need that.
+const (
+	NarrowWidth = 360
+	WideWidth   = 600
+	Height      = 466
+)
+
+const (
+	minRoute    = 90 // between two rows
+	shortRoute  = 52 // the same on a short screen
+	longRoute   = 190
+	gateHeight  = 42
+	keyHeight   = 28
+	lineHeight  = 17
+	roomyNode   = 110 // a narrower node centers its key and has no TTL in digits
+	roomyClient = 150 // a narrower client has its status below its badge, if at all
+
+	maxNodes, maxSentinels, maxClients, maxResources, maxKeys = 9, 5, 12, 4, 3
+)
+
+// A layout depends on the run's machines and on the size, never on time.
+type layout struct {
+	width, height float64
+	boxes         map[string]box
+
+	nodes     []int
+	sentinels []*trace.NodeState
+	keys      []string // the lock keys; each has a line in every node
+	quorum    bool     // clients count votes
+	gated     bool     // the resource has a gate, or the outline of one
+}
+
+// A row is a line of equal boxes.
+type row struct {
+	ids           []string
+	w, h          float64
+	spread        float64 // the most distance between the centers of its first and last box
+	above, weight float64 // space reserved above it, and its share of the space for routes
+}
+
+func (f *Frame) arrange() bool {
+	f.cast()
+	crowded := len(f.nodes) > maxNodes || len(f.sentinels) > maxSentinels || len(f.st.Clients) > maxClients
+	if crowded || len(f.st.Resources) > maxResources {
+		return false
+	}
+	inner := NarrowWidth - 16.
+	if f.width = NarrowWidth; f.o.Wide {
+		f.width, inner = WideWidth, WideWidth-48
+	}
+	var rows []row
+	if len(f.sentinels) > 0 {
+		rows = append(rows, f.sentinelRow(inner))
+	}
+	if len(f.nodes) > 0 {
+		rows = append(rows, f.nodeRow(inner))
+	}
+	rows = append(rows, f.clientRow(inner))
+	if r := f.resourceRow(inner); len(r.ids) > 0 {
+		rows = append(rows, r)
+	}
+	f.stack(rows, inner)
+	return true
+}
+
+// cast finds what the picture has to show.
+func (f *Frame) cast() {
+	f.nodes = pacing.Nodes(f.st)
+	for j := range f.st.Nodes {
+		if n := &f.st.Nodes[j]; n.Role == trace.RoleSentinel {
+			f.sentinels = append(f.sentinels, n)
+		}
+	}
+	for i := range f.st.Clients {
+		c := &f.st.Clients[i]
+		f.quorum = f.quorum || f.counts(c)
+		f.gated = f.gated || c.Fence != "" && len(f.st.Resources) == 1
+		if c.Lock != trace.LockProgram || len(f.st.Resources) > 0 || c.Belief != nil {
+			f.addKeys(c.Key) // a sandbox may have more locks than fit, so those that are held come first
+		}
+	}
+	for i := range f.st.Clients {
+		f.addKeys(f.st.Clients[i].Key)
+	}
+	if len(f.st.History) > 0 {
+		for _, set := range f.st.History[0].LockSets {
+			f.addKeys(set.Keys...)
+		}
+	}
+	if slices.Sort(f.keys); len(f.keys) == 0 || f.st.HasTraffic() {
+		f.keys = []string{""} // whichever key a node has
+	}
+	for i := range f.st.Resources {
+		f.gated = f.gated || labels.Guarded(&f.st.Resources[i])
+	}
+}
+
+func (f *Frame) addKeys(keys ...string) {
+	for _, key := range keys {
+		if key != "" && len(f.keys) < maxKeys && !slices.Contains(f.keys, key) {
+			f.keys = append(f.keys, key)
+		}
+	}
+}
+
+// counts reports whether a client needs a majority of several nodes.
+func (f *Frame) counts(c *trace.ClientState) bool {
+	independent := truth.Primary(f.st) < 0 || f.st.Shards() > 0
+	return c.UsesQuorum() && independent && len(c.Nodes) > 1
+}
+
+// share returns the width of each of n boxes with gaps between them.
+func share(inner float64, n int, gap, most float64) float64 {
+	return min((inner+gap)/float64(max(n, 1))-gap, most)
+}
+
+func (f *Frame) sentinelRow(inner float64) row {
+	r := row{w: share(inner, len(f.sentinels), 8, 66), h: 30, spread: float64(len(f.sentinels)-1) * inner * .3}
+	if f.o.Wide {
+		r.w = share(inner, len(f.sentinels), 8, 122)
+	}
+	for _, n := range f.sentinels {
+		r.ids = append(r.ids, string(n.ID))
+	}
+	return r
+}
+
+func (f *Frame) nodeRow(inner float64) row {
+	n := len(f.nodes)
+	r := row{w: share(inner, n, inner/50, 160), h: 36 + keyHeight*float64(len(f.keys)), spread: inner, weight: .8}
+	switch {
+	case f.o.Mutexes:
+		clients := f.clientRow(inner)
+		r.w, r.spread = clients.w, clients.spread
+	case n == 1:
+		r.w = 250
+	case n == 2:
+		r.w, r.spread = share(inner, n, minRoute+4, 190), 302
+	case f.quorum:
+		r.w = min(r.w, 96)
+	}
+	if r.w < roomyNode {
+		r.h += 8
+	}
+	if f.hasFooters() {
+		r.h += lineHeight
+	}
+	if len(f.sentinels) == 0 {
+		r.above = 14 // for the name of a fault
+	}
+	if f.bannerText().Key != "" {
+		r.above += 20
+	}
+	for _, j := range f.nodes {
+		r.ids = append(r.ids, string(f.st.Nodes[j].ID))
+	}
+	return r
+}
+
+func (f *Frame) clientRow(inner float64) row {
+	n := len(f.st.Clients)
+	r := row{w: share(inner, n, 6, 200), h: 56, spread: 302 * float64(n-1), weight: 1}
+	if n <= 4 {
+		r.w = share(inner, n, inner/43, 200)
+	}
+	if f.o.Mutexes {
+		r.w = share(inner, n, 24, 200)
+	}
+	if f.quorum {
+		r.w, r.h, r.weight = share(inner, n, 8, 240), r.h+tallyHeight, 1.2
+	}
+	for i := range f.st.Clients {
+		r.ids = append(r.ids, string(f.st.Clients[i].ID))
+	}
+	return r
+}
+
+func (f *Frame) resourceRow(inner float64) row {
+	r := row{w: share(inner, len(f.st.Resources), 8, 330), h: 54, spread: inner, weight: 1}
+	if f.gated {
+		r.above, r.weight = gateHeight, .9 // a route to the gate runs diagonally
+	}
+	for i := range f.st.Resources {
+		r.ids = append(r.ids, f.st.Resources[i].ID)
+	}
+	if table := f.st.Table(); table != nil {
+		r.ids, r.w = []string{table.ID}, 250
+	}
+	return r
+}
+
+// stack places the rows from top to bottom. The routes share the height that the boxes leave.
+func (f *Frame) stack(rows []row, inner float64) {
+	const top = 4
+	fixed, weights := top+6., 0.
+	if len(f.st.Resources) > 1 {
+		fixed += 22 // for the summary
+	}
+	rows[0].weight = 0
+	for _, r := range rows {
+		fixed, weights = fixed+r.above+r.h, weights+r.weight
+	}
+	f.height = max(Height, fixed+weights*minRoute)
+	if f.o.MaxHeight > 0 {
+		f.height = max(min(f.height, float64(f.o.MaxHeight)), fixed+weights*shortRoute)
+	}
+	route := min((f.height-fixed)/max(weights, .1), longRoute)
+	y := top + (f.height-fixed-route*weights)/2
+	f.boxes = make(map[string]box)
+	for _, r := range rows {
+		y += r.above + route*r.weight
+		for i, id := range r.ids {
+			x := f.width / 2
+			if len(r.ids) > 1 {
+				x += min(r.spread, inner-r.w) * (float64(i)/float64(len(r.ids)-1) - .5)
+			}
+			f.boxes[id] = box{x - r.w/2, math.Floor(y), r.w, r.h}
+		}
+		y += r.h
+	}
+}
+
+// inside returns the center nearest to x at which something of width w is within the picture.
+func (l *layout) inside(x, w float64) float64 { return max(w/2+2, min(x, l.width-w/2-2)) }
+
+// Size returns the frame's height in pixels.
+func (f *Frame) Size() int { return int(f.height) }

@@ -1,0 +1,205 @@
+package motion
+
+import (
+	"lockstep/internal/picture/labels"
+	"lockstep/internal/picture/pacing"
+	"lockstep/sim/trace"
+)
+
+// maxPill is the width of the longest text on a message.
+const maxPill = 150
+
+// visible reports whether a message has left, and it or its mark is still there.
+func (f *Frame) visible(x *pacing.Flight) bool {
+	if f.after(x.Start) < 0 || f.after(x.Start) < 1 && x.Seq >= f.st.Seq {
+		return false
+	}
+	lingers, end := age(500), x.End
+	if x.Effect != nil {
+		end = x.Decided
+	}
+	if x.Lost {
+		lingers = age(millis(pacing.FallTime))
+	} else if f.o.Moment.Still || x.Purpose == trace.ToRead && x.IsReply {
+		lingers = 0
+	}
+	if f.after(end) >= lingers && !f.missed(x) && !f.awaited(x) {
+		return false
+	}
+	_, from := f.boxes[x.From]
+	_, to := f.boxes[x.To]
+	return from && to
+}
+
+// awaited reports whether x is lost while its client still waits for the reply.
+func (f *Frame) awaited(x *pacing.Flight) bool {
+	return x.Lost && x.TimedOut > 0 && f.after(x.TimedOut) < 0
+}
+
+// route returns the way of a message.
+func (f *Frame) route(x *pacing.Flight) curve {
+	way := f.wire(x.From, x.To)
+	if c := f.voter(x); c != nil {
+		slot, _ := f.slotFor(c, x)
+		return drop(way[0], slot, .45)
+	}
+	switch r := f.st.Resource(x.To); {
+	case r != nil && labels.Guarded(r):
+		way[3].y -= 11 // it stops on the gate
+	case r != nil:
+		way[3].y = f.boxes[x.To].y
+	case x.IsReply && x.Purpose == trace.ToRead:
+		way[3].y += hang
+	}
+	return way
+}
+
+// progress returns how far along its route a message is, from 0 to 1.
+func (f *Frame) progress(x *pacing.Flight) float64 {
+	flight := millis(pacing.FlightTime)
+	u := ease(f.after(x.Start).over(flight))
+	n := f.st.Node(trace.NodeID(x.To))
+	switch {
+	case x.Slow && !x.Lost:
+		return u/2 + ease(f.after(x.End-pacing.FlightTime).over(flight))/2
+	case x.Slow, x.Lost && (n == nil || !n.Down): // the network loses it on the way
+		return u / 2
+	}
+	return u
+}
+
+func (f *Frame) tone(x *pacing.Flight) string {
+	switch who := f.who(x.Owner); {
+	case x.Purpose == pacing.ToPing, x.IsReply && !x.OK && f.bare(x):
+		return "edge"
+	case who.Index < 0:
+		return "ink"
+	default:
+		return who.Class
+	}
+}
+
+// trails draws the way that each message has come.
+func (f *Frame) trails() {
+	f.part("trails", "", "")
+	for _, x := range f.air {
+		if x.Purpose != trace.ToReplicate {
+			f.stroke("tie "+f.tone(x), f.route(x).upTo(f.progress(x)), .4*(1-f.after(x.End).over(240)))
+		}
+	}
+	f.End()
+}
+
+// message draws a message in the air, at a gate, fading into its recipient, or lost.
+func (f *Frame) message(x *pacing.Flight) {
+	at, landed := f.route(x).at(f.progress(x)), f.after(x.End)
+	scale, alpha := 1., 1.
+	switch {
+	case landed < 0:
+	case x.Lost:
+		f.loss(x, at)
+		return
+	case x.Effect != nil && f.st.Resource(x.To) != nil && blocked(x.Effect):
+		if f.after(x.Decided) >= 0 {
+			return // it bounces
+		}
+	case x.Effect != nil && x.Decided > x.End:
+		at.y = mix(at.y, f.boxes[x.To].y+12, ease(f.after(x.Decided-pacing.PassTime).over(millis(pacing.PassTime))))
+		alpha = 1 - f.after(x.Decided).over(150)
+	case f.voter(x) != nil:
+		return // it has become its slot
+	default:
+		scale, alpha = 1-landed.over(160)/2, 1-landed.over(160)
+	}
+	if alpha <= 0 {
+		return
+	}
+	if !f.bare(x) {
+		at.x = f.inside(at.x, pillWidth(f.text(x)))
+	}
+	f.part("msg", x.Msg, "packet "+f.tone(x))
+	f.moving(at)
+	f.place("", point{0, .1}, scale, 0, alpha)
+	f.body(x)
+	if waits := x.Slow && f.after(x.Start+pacing.FlightTime) >= 0 && f.after(x.End-pacing.FlightTime) <= 0; waits {
+		if x.Purpose == trace.ToReplicate {
+			f.say("muted halo mid", 0, 26, minRoute, labels.Say("motion.replicate"))
+		} else if !f.bare(x) {
+			f.sign("amber", labels.IconClock, point{pillWidth(f.text(x))/2 - 2, -12}, 8)
+		}
+	}
+	f.close()
+	f.close()
+	f.End()
+}
+
+// bare reports whether a message is an icon without words, because it is one of many.
+func (f *Frame) bare(x *pacing.Flight) bool {
+	switch x.Purpose {
+	case trace.ToAcquire, trace.ToRelease, trace.ToExtend:
+		return x.Fan || f.voter(x) != nil || len(f.st.Clients) > 4
+	case trace.ToVote:
+		return x.IsReply
+	}
+	return false
+}
+
+func (f *Frame) text(x *pacing.Flight) string {
+	return f.fit("strong", maxPill, f.read.Flight(x, f.o.Technical))
+}
+
+// body draws a message around the origin. Requests are solid, and replies are outlined.
+func (f *Frame) body(x *pacing.Flight) {
+	class, icon, radius := "solid", labels.IconLocked, 12.
+	if c := f.voter(x); c != nil {
+		_, radius = f.slot(c, 0)
+	}
+	switch {
+	case x.Purpose == trace.ToReplicate:
+		f.copyOfKey(x.Owner)
+		return
+	case !f.bare(x) && x.IsReply:
+		f.pill("plain", f.text(x), point{})
+		return
+	case !f.bare(x):
+		f.pill("solid", f.text(x), point{})
+		return
+	case x.IsReply && x.OK:
+		icon = labels.IconCheck
+	case x.IsReply:
+		class, icon = "plain", labels.IconCross
+	case x.Purpose == trace.ToRelease:
+		icon = labels.IconUnlocked
+	case x.Purpose == trace.ToExtend:
+		icon = labels.IconPulse
+	}
+	f.sign(class, icon, point{}, radius)
+}
+
+// loss lets a lost message fall, and marks where it was.
+func (f *Frame) loss(x *pacing.Flight, at point) {
+	k := f.after(x.End).over(900)
+	if f.o.Moment.Still {
+		k = 1
+	}
+	f.part("msg", x.Msg, "packet lost "+f.tone(x))
+	defer f.End()
+	switch {
+	case x.Purpose == trace.ToReplicate:
+		f.group("warning", k*2)
+		f.rect("slot missing", box{at.x - 24, at.y - 14, 48, 28}, 9)
+		f.icon("", labels.IconCross, at.x, at.y, 1.2)
+		f.say("toned strong halo mid", at.x, at.y+26, minRoute+4, labels.Say("motion.copy-lost"))
+		f.close()
+	case x.IsReply: // the node has run the command, although the client cannot know that
+		text := f.fit("strong", maxPill, labels.Say("scene.lost", "name", f.text(x)))
+		f.pill("amber", text, point{f.inside(at.x, pillWidth(text)), at.y})
+	default:
+		f.sign("amber", labels.IconCross, at, 10)
+	}
+	if k < 1 && x.Slow {
+		f.place("", point{at.x, at.y + 64*k*k}, 1, 32*k*k, 1-k*k*k)
+		f.body(x)
+		f.close()
+	}
+}

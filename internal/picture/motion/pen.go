@@ -1,0 +1,208 @@
+package motion
+
+import (
+	"strconv"
+	"strings"
+
+	"lockstep/internal/picture/labels"
+	"lockstep/internal/picture/timechart"
+	"lockstep/sim/trace"
+	"lockstep/sim/unseen"
+	"lockstep/web/draw"
+	"lockstep/web/phrase"
+)
+
+// A pen draws the picture's marks. Their colors are in 41-motion.css. Most take the color of the
+// enclosing group: a client's, or one of the tones "ink", "edge", "amber" and "harm".
+type pen struct {
+	*draw.Picture
+	words phrase.Catalog
+}
+
+// part opens a part of the picture. The page replaces only the parts that differ from the last frame.
+func (p pen) part(kind, name, class string) { p.Begin(kind, name, class, 0, 0) }
+
+// group opens a group with an opacity.
+func (p pen) group(class string, alpha float64) { p.place(class, point{}, 1, 0, alpha) }
+
+// place opens a group that is moved, scaled and turned.
+func (p pen) place(class string, at point, scale, degrees, alpha float64) {
+	p.S("<g")
+	if class != "" {
+		p.S(` class="`)
+		p.S(class)
+		p.S(`"`)
+	}
+	if at != (point{}) {
+		more := ""
+		if scale != 1 || degrees != 0 {
+			more = " scale(" + trace.Decimal(int64(scale*100), 2) + ") rotate(" + trace.Decimal(int64(degrees*10), 1) + ")"
+		}
+		p.Translate(unit(at.x), unit(at.y), more)
+	}
+	if alpha < 1 {
+		p.Attr("opacity", draw.Unit(max(alpha, 0)*100))
+	}
+	p.S(">")
+}
+
+// moving opens a group whose position the page updates without replacing it.
+func (p pen) moving(at point) {
+	p.S(`<g data-slot="move"`)
+	p.Slot(draw.Move, func(trace.Time) (x, y int32) { return unit(at.x), unit(at.y) })
+	p.S(">")
+}
+
+func (p pen) close() { p.S("</g>") }
+
+//go:noinline
+func (p pen) rect(class string, b box, radius float64) { p.Rect(class, b.units(), unit(radius)) }
+
+const corner = 12
+
+// card draws a machine's box with an opacity.
+func (p pen) card(class string, b box, alpha float64) {
+	if alpha > 0 {
+		p.group("", alpha)
+		p.rect(class, b, corner)
+		p.close()
+	}
+}
+
+// ripple draws a ring that spreads from a box that has just changed.
+func (p pen) ripple(tone string, b box, a age) {
+	const lasts = 440
+	if a < lasts {
+		p.group(tone, .6*(1-a.over(lasts)))
+		p.rect("ring", b.grow(9*a.grown(lasts)), corner+9*a.grown(lasts))
+		p.close()
+	}
+}
+
+func (p pen) stroke(class string, c curve, alpha float64) {
+	if alpha <= 0 {
+		return
+	}
+	p.S(`<path class="`)
+	p.S(class)
+	for i, command := range [...]string{`" d="M`, "C", " ", " "} {
+		p.S(command)
+		p.Px(unit(c[i].x))
+		p.S(" ")
+		p.Px(unit(c[i].y))
+	}
+	if p.S(`"`); alpha < 1 {
+		p.Attr("opacity", draw.Unit(alpha*100))
+	}
+	p.S("/>")
+}
+
+func (p pen) icon(tone, path string, x, y, scale float64) {
+	p.place(tone, point{x, y}, scale, 0, 1)
+	if path == labels.IconBolt || path == labels.IconCrown {
+		p.S(`<path class="icon filled" d="`)
+	} else {
+		p.S(`<path class="icon" d="`)
+	}
+	p.S(path)
+	p.S(`"/></g>`)
+}
+
+func (p pen) badge(who draw.Identity, x, y float64, size draw.BadgeSize) {
+	p.Badge(&who, unit(x), unit(y), size, false)
+}
+
+// meter draws a bar that is filled in the proportion of left to whole.
+func (p pen) meter(b box, left, whole trace.Duration) {
+	filled := int64(clamp(float64(left)/float64(max(whole, 1))) * trace.Million)
+	p.rect("meter", b, 2)
+	p.Bar("fill-who", b.units(), func(trace.Time) int64 { return filled }, nil)
+}
+
+// sign draws an icon on a disc. Its class is "solid", "plain" or "amber", and may add a tone.
+func (p pen) sign(class, path string, at point, radius float64) {
+	p.place(class, at, 1, 0, 1)
+	p.Circle("tag-body", 0, 0, unit(radius))
+	if path == labels.IconCheck || path == labels.IconCross {
+		radius *= 1.2
+	}
+	p.icon("", path, 0, -.1, radius/13)
+	p.close()
+}
+
+// pill draws a text on a rounded background. Its class is as for sign.
+func (p pen) pill(class, text string, at point) {
+	w := pillWidth(text)
+	p.place(class, at, 1, 0, 1)
+	p.rect("tag-body", box{-w / 2, -11.5, w, 23}, 11.5)
+	p.label("strong mid", 0, 0, text)
+	p.close()
+}
+
+func pillWidth(text string) float64 { return TextWidth("strong", text) + 18 }
+
+// fontSize mirrors 41-motion.css.
+func fontSize(class string) float64 {
+	switch {
+	case strings.Contains(class, "token"):
+		return 21
+	case strings.Contains(class, "headline"):
+		return 16
+	}
+	return 13
+}
+
+// TextWidth estimates the width of a text with the given classes.
+func TextWidth(class, text string) float64 {
+	return float64(timechart.TextWidth(text, unit(fontSize(class)), strings.Contains(class, "strong"))) / 100
+}
+
+// shortest translates t, in its ".short" form if the full one is wider than room.
+func (p pen) shortest(class string, room float64, t labels.Text) string {
+	text := t.In(p.words)
+	if TextWidth(class, text) > room && p.words.Has(t.Key+".short") {
+		text = p.words.Say(t.Key+".short", t.Args...)
+	}
+	return strings.TrimSpace(unseen.Escape(labels.FirstRunes(text, 80)))
+}
+
+func (p pen) fits(class string, room float64, t labels.Text) bool {
+	return TextWidth(class, p.shortest(class, room, t)) <= room
+}
+
+// fit is like shortest, and truncates the text as a last resort.
+func (p pen) fit(class string, room float64, t labels.Text) string {
+	text := p.shortest(class, room, t)
+	for runes := []rune(text); len(runes) > 0 && TextWidth(class, text) > room; {
+		runes = runes[:len(runes)-1]
+		text = string(runes) + "…"
+	}
+	return text
+}
+
+// label writes a text that is known to fit, vertically centered on y.
+func (p pen) label(class string, x, y float64, text string) {
+	if text != "" {
+		p.OpenText(class, unit(x), unit(y+fontSize(class)*.36))
+		p.Escape(text)
+		p.S("</text>")
+	}
+}
+
+func (p pen) say(class string, x, y, room float64, t labels.Text) {
+	if t.Key != "" {
+		p.label(class, x, y, p.fit(class, room, t))
+	}
+}
+
+// timer writes a phrase whose {time} the page updates without replacing it. If the phrase is wider
+// than room, it writes only the seconds, or nothing.
+func (p pen) timer(class string, x, y, room float64, key string, left trace.Duration) {
+	digits := strconv.Itoa(int(max(left/trace.Second, 10))) + ".00"
+	for _, key := range [...]string{key, "scene.seconds"} {
+		if TextWidth(class, p.words.Say(key, "time", digits)) <= room {
+			p.Text(class, unit(x), unit(y+4.7), unit(room), key, draw.TimeLeft(func(trace.Time) trace.Duration { return left }))
+			return
+		}
+	}
+}

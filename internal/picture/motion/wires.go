@@ -1,0 +1,141 @@
+package motion
+
+import (
+	"math"
+	"slices"
+
+	"lockstep/internal/picture/labels"
+	"lockstep/sim/trace"
+	"lockstep/web/draw"
+	"lockstep/web/truth"
+)
+
+// wire returns the way from one box to another.
+func (f *Frame) wire(from, to string) curve {
+	a, b := f.boxes[from], f.boxes[to]
+	if a.y > b.y || a.y == b.y && a.x > b.x {
+		return f.wire(to, from).reversed()
+	}
+	start, end, n := point{a.midX(), a.bottom()}, point{b.midX(), b.y}, f.st.Node(trace.NodeID(from))
+	sentinel := n != nil && n.Role == trace.RoleSentinel
+	switch {
+	case a.y == b.y && len(f.nodes) == 2 && !sentinel:
+		return straight(point{a.right(), a.midY()}, point{b.x, b.midY()})
+	case a.y == b.y:
+		return curve{start, {start.x + 16, start.y + 46}, {end.x - 16, start.y + 46}, {end.x, start.y}}
+	case sentinel: // to a corner far enough away for a message to be seen
+		if end.x = towards(end.x, f.width/2, b.w/2-16); math.Abs(end.x-start.x) < 54 {
+			end.x = b.midX() - math.Copysign(b.w/2-10, start.x-b.midX())
+		}
+	case n == nil && f.gated:
+		end.y -= gateHeight
+	case n == nil:
+		end.x += (start.x - end.x) * b.w / f.width / 2
+	case f.quorum:
+		end.x += (start.x/f.width - .5) * b.w / 4
+		return drop(start, end, .35)
+	case len(f.nodes) == 1:
+		start.x += (end.x - start.x) / 5
+	}
+	return drop(start, end, .55)
+}
+
+// wires draws the hairlines that messages follow, and the ties between clients and their keys.
+func (f *Frame) wires() {
+	for i := range f.st.Clients {
+		c := &f.st.Clients[i]
+		f.part("wires", string(c.ID), draw.ClassOf(i))
+		for _, j := range f.nodes {
+			if truth.Participates(f.st, c, j) {
+				f.tie(c, j)
+			}
+		}
+		for _, id := range f.resourcesOf(c) {
+			if f.rejected(c) == nil {
+				f.link("wire", string(c.ID), id)
+			}
+		}
+		f.End()
+	}
+	f.part("wires", "", "")
+	for k, j := range f.nodes {
+		n := &f.st.Nodes[j]
+		if _, ok := f.boxes[string(n.Follows)]; ok {
+			f.link("wire replication", string(n.Follows), string(n.ID))
+		} else if b := f.boxes[string(n.ID)]; k > 0 && n.Role == trace.RoleConsensus {
+			left := f.boxes[string(f.st.Nodes[f.nodes[k-1]].ID)]
+			f.stroke("wire replication", straight(point{left.right(), b.midY()}, point{b.x, b.midY()}), 1)
+		}
+	}
+	f.End()
+}
+
+// link draws a wire, and any fault on it.
+func (f *Frame) link(class, from, to string) {
+	w, there, back := f.wire(from, to), f.st.Link(from, to), f.st.Link(to, from)
+	switch {
+	case there.Cut || back.Cut:
+		f.stroke("wire faulty", w, 1)
+		f.sign("amber", labels.IconCross, w.at(.5), 8)
+	case there.Slow+back.Slow > 0 || there.PPM+back.PPM > 0:
+		f.stroke("wire faulty", w, 1)
+	case class != "":
+		f.stroke(class, w, 1)
+	}
+}
+
+// tie joins a client to node j: solidly while the node has its key, and with dashes when only the
+// belief is left.
+func (f *Frame) tie(c *trace.ClientState, j int) {
+	n, id := &f.st.Nodes[j], string(c.ID)
+	if f.o.Mutexes { // the process that contains both
+		a, b := f.boxes[string(n.ID)], f.boxes[id]
+		f.rect("process", box{b.x, a.y, b.w, b.bottom() - a.y}.grow(7), corner+7)
+	}
+	class := ""
+	if n.Role != trace.RoleReplica && !truth.Replaced(f.st, n) && (!f.quorum || f.untouched(c)) {
+		class = "wire"
+	}
+	holds := truth.Holds(f.st, c, j) && n.Role != trace.RoleReplica
+	if c.Belief != nil && (holds || truth.Counted(c, j)) {
+		style, alpha := "tie", 1.
+		if !holds {
+			style = "tie believed"
+		} else if f.quorum {
+			alpha = .6 - .42*f.rivalry(id)
+		}
+		f.stroke(style, f.wire(string(n.ID), id).upTo(f.since(trace.Hold, id).grown(500)), alpha)
+		class = ""
+	}
+	if class != "" || c.Phase != "" && c.Phase != trace.PhaseDone {
+		f.link(class, string(n.ID), id)
+	}
+}
+
+// untouched reports whether c is the first client and has yet to get a vote. With a quorum, only its
+// wires are drawn, because all of them would be a tangle.
+func (f *Frame) untouched(c *trace.ClientState) bool {
+	return c == &f.st.Clients[0] && c.Attempt <= 1 && c.OKs == 0 && c.Count == nil
+}
+
+// rivalry returns how far a client's ties step back for another client's messages, from 0 to 1.
+func (f *Frame) rivalry(id string) (most float64) {
+	for _, x := range f.air {
+		if x.Owner != id {
+			most = max(most, f.after(x.Start).over(300)*(1-f.after(x.End).over(500)))
+		}
+	}
+	return most
+}
+
+func (f *Frame) resourcesOf(c *trace.ClientState) (ids []string) {
+	switch {
+	case f.st.Table() != nil:
+		return []string{f.st.Table().ID}
+	case len(f.st.Resources) == 1:
+		return []string{f.st.Resources[0].ID}
+	case len(f.st.Resources) > 1:
+		ids = slices.Clone(f.st.History[0].LockSetOf(&c.ClientInfo).Resources)
+	}
+	return slices.DeleteFunc(ids, func(id string) bool { return f.st.Resource(id) == nil })
+}

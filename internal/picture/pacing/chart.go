@@ -1,0 +1,48 @@
+package pacing
+
+import (
+	"lockstep/sim/trace"
+	"lockstep/web/wall"
+)
+
+// A run with traffic can have thousands of events. Beyond slowRequests requests, its gaps are
+// shortened in proportion. Beyond evenRequests, simulated time passes at a constant rate, so that
+// the playhead crosses a pile evenly.
+const (
+	slowRequests  = 6
+	cacheRequests = 12
+	evenRequests  = 40
+
+	arrivalsDuration = 12 * wall.Second // playback time of the period in which requests arrive
+	maxChartGap      = 1500 * ms
+	maxChartStep     = 4 * wall.Second
+)
+
+// Animated reports whether the run with this Start event plays as moving messages: a run with
+// locks, or a few requests to a cache. Other traffic plays as lanes or as a pile.
+func Animated(start *trace.Event) bool {
+	return !start.HasTraffic() || start.Count <= cacheRequests && start.Declared(trace.RuleStaleRead) != nil
+}
+
+// Heavy reports whether the run's events pass faster than they can be read.
+func Heavy(start *trace.Event) bool { return start.HasTraffic() && start.Count > evenRequests }
+
+// chartScript paces a run in which no message flies.
+func chartScript(start *trace.Event, events []*trace.Event) *Script {
+	s := &Script{charted: true}
+	for i, e := range events {
+		if i > 0 {
+			s.End += max(chartGap(start, e.T.Sub(events[i-1].T)), wall.Microsecond)
+		}
+		s.Cues, s.clock = append(s.Cues, Cue{e, s.End, s.End, true}), append(s.clock, tick{s.End, e.T})
+	}
+	return s
+}
+
+func chartGap(start *trace.Event, gap trace.Duration) wall.Span {
+	if Heavy(start) {
+		span := max(start.Arrive.Sub(start.Since), trace.Second)
+		return min(wall.Span(min(gap, span))*(arrivalsDuration/ms)/wall.Span(span/trace.Millisecond), maxChartGap)
+	}
+	return (restLanding + quiet(gap)) * slowRequests / wall.Span(max(start.Count, slowRequests))
+}

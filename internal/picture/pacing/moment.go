@@ -1,0 +1,83 @@
+package pacing
+
+import (
+	"slices"
+
+	"lockstep/sim/trace"
+	"lockstep/web/wall"
+)
+
+// A Moment is a position in a script.
+type Moment struct {
+	Script   *Script
+	At       wall.Span
+	Happened int  // how many cues the playhead has passed
+	Still    bool // nothing moves, so every change is drawn complete
+}
+
+// MomentOf returns the moment at the playhead of a *player.Player. That package sets it, which
+// keeps scripts out of its frozen API.
+var MomentOf func(player interface{ Position() wall.Span }) Moment
+
+// Of returns a still of a state without its trace. Its messages are halfway.
+func Of(st *trace.State) Moment { return Moment{Script: New(st, nil), Still: true} }
+
+// overtaking returns the cues that have appeared although the playhead has yet to pass them.
+func (m Moment) overtaking() (cues []Cue) {
+	ahead := m.Script.Cues[m.Happened:]
+	for _, c := range ahead {
+		if c.T.Sub(ahead[0].T) > slow {
+			break
+		}
+		if c.At < c.Position && c.At <= m.At {
+			cues = append(cues, c)
+		}
+	}
+	return cues
+}
+
+// State returns the state to draw, given the state at the playhead, which it does not modify.
+func (m Moment) State(st *trace.State) *trace.State {
+	for i, c := range m.overtaking() {
+		if i == 0 {
+			st = st.Clone()
+		}
+		st.Apply(c.Event)
+	}
+	return st
+}
+
+// Recent returns the cues whose change may still be under way, latest first.
+func (m Moment) Recent() []Cue {
+	if m.Still {
+		return nil
+	}
+	cues := m.overtaking()
+	slices.Reverse(cues)
+	for i := m.Happened - 1; i >= 0 && m.Script.Cues[i].Position > m.At-longestRest; i-- {
+		cues = append(cues, m.Script.Cues[i])
+	}
+	return cues
+}
+
+// Arriving reports whether the last event before time t has just appeared, so that a caption for t
+// gives nothing away.
+func (m Moment) Arriving(t trace.Time) bool {
+	for _, c := range m.Script.Cues[m.Happened:] {
+		if c.T > t {
+			break
+		}
+		if c.Shown {
+			return false
+		}
+	}
+	return m.Script.PositionOf(t)-m.At <= longestRest
+}
+
+// StepLimit returns how long the way from one caption to the next may take. Only charts are hurried.
+func (m Moment) StepLimit() wall.Span {
+	if m.Script.charted {
+		return maxChartStep
+	}
+	return Never
+}

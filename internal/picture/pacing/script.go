@@ -1,0 +1,111 @@
+// Package pacing maps a trace to wall time, so that one thing happens at a time.
+//
+// A message takes a millisecond and a TTL takes seconds, so no single playback rate suits both.
+// [New] selects the events worth watching (select.go), adds what the trace only implies
+// (derive.go), groups concurrent messages (volley.go) and gives everything its time (pace.go).
+// Package player moves a playhead along the resulting [Script], and package motion draws one
+// [Moment] of it.
+package pacing
+
+import (
+	"math"
+	"sort"
+
+	"lockstep/sim/trace"
+	"lockstep/web/wall"
+)
+
+// Never is the time of something that does not happen during the run.
+const Never wall.Span = math.MaxInt64 / 4
+
+// A Script says when each event of a run appears.
+type Script struct {
+	Cues    []Cue     // one for each event, in the order of the trace
+	Flights []*Flight // the messages that are drawn, in the order in which they were sent
+	End     wall.Span // when the last event has come to rest
+
+	charted bool // the run is drawn as lanes or as a pile
+	clock   []tick
+}
+
+// A Cue is the wall time of an event.
+type Cue struct {
+	*trace.Event
+	Position wall.Span // where the playhead passes it; positions increase along the trace
+	At       wall.Span // when it appears; before Position for a request that overtakes a reply
+	Shown    bool      // it takes time of its own
+}
+
+// A Flight is a message on its way.
+type Flight struct {
+	*trace.Event        // its Send
+	Owner        string // the client or sentinel on whose behalf it travels
+	IsReply      bool
+	Fan          bool // the same request goes to several machines
+	Slow         bool // it waits halfway while other things happen
+	Lost         bool
+	Start, End   wall.Span
+	Effect       *trace.Event // what its recipient did with it, or nil
+	Decided      wall.Span    // when that effect appears; after End if a guard checks it first
+	TimedOut     wall.Span    // when its client stops waiting for the reply, or 0
+	Suspected    trace.Time   // for a ping, when its sentinel gives up
+
+	landing *trace.Event // its Deliver or Drop, or nil
+	flies   bool
+}
+
+// A tick ties simulated time to wall time. Time passes evenly between two ticks.
+type tick struct {
+	at wall.Span
+	t  trace.Time
+}
+
+// New returns the script of a run. If origin is not nil, the events continue a live session from
+// that state.
+func New(origin *trace.State, events []*trace.Event) *Script {
+	start := origin
+	if start == nil {
+		start = new(trace.State)
+		if len(events) > 0 {
+			start.Apply(events[0])
+		}
+	}
+	if start.HasTraffic() && !Animated(start.History[0]) {
+		return chartScript(start.History[0], events)
+	}
+	beats, waiting := selectBeats(start, events)
+	if origin == nil { // a live session shows only what was observed
+		beats = derive(start, beats)
+	}
+	pace(start, inVolleys(beats))
+	s := &Script{Flights: waiting, Cues: make([]Cue, 0, len(events))}
+	s.record(beats)
+	return s
+}
+
+// TimeAt returns the simulated time at a position.
+func (s *Script) TimeAt(at wall.Span) trace.Time {
+	a, b := s.ticksAround(func(k tick) bool { return k.at > at })
+	if b.at == a.at {
+		return a.t
+	}
+	return a.t + (b.t-a.t)*trace.Time(at-a.at)/trace.Time(b.at-a.at)
+}
+
+// PositionOf returns the position of time t, where the events up to t have come to rest.
+func (s *Script) PositionOf(t trace.Time) wall.Span {
+	a, b := s.ticksAround(func(k tick) bool { return k.t > t })
+	if b.t == a.t {
+		return a.at
+	}
+	return a.at + (b.at-a.at)*wall.Span(t-a.t)/wall.Span(b.t-a.t)
+}
+
+// ticksAround returns the first tick that is later, and the one before it.
+func (s *Script) ticksAround(later func(tick) bool) (a, b tick) {
+	if len(s.clock) == 0 {
+		return a, b
+	}
+	i := sort.Search(len(s.clock), func(i int) bool { return later(s.clock[i]) })
+	return s.clock[max(i-1, 0)], s.clock[min(i, len(s.clock)-1)]
+}

@@ -1,0 +1,23 @@
+// Switches a figure between its animated picture and its lanes. The viewer reads data-lanes:
+// "played" ends the lanes at the playhead, and "whole" shows the whole run that a slider has chosen.
+for (const figure of document.querySelectorAll("figure.player")) {
+  const button = figure.querySelector(".show-lanes");
+  if (!(figure instanceof HTMLElement) || !button) continue;
+
+  /** @param {"" | "played" | "whole"} lanes */
+  const show = (lanes) => {
+    if ((figure.dataset.lanes ?? "") === lanes) return;
+    if (lanes) figure.dataset.lanes = lanes;
+    else delete figure.dataset.lanes;
+    button.ariaPressed = String(lanes !== "");
+    lockstepViewer.send("width", figure, figure.querySelector(".stage")?.clientWidth ?? 0); // redraws it
+  };
+
+  button.addEventListener("click", () => show(figure.dataset.lanes ? "" : "played"));
+  figure.querySelector(".scene-control input")?.addEventListener("input", () => show("whole"), true);
+  new MutationObserver((changes) => {
+    if (figure.dataset.mode !== "loading") button.removeAttribute("disabled");
+    const wentBack = !figure.dataset.variant && changes.some((change) => change.attributeName === "data-variant");
+    if (figure.dataset.lanes === "whole" && (wentBack || figure.dataset.mode === "playing")) show("");
+  }).observe(figure, { attributeFilter: ["data-mode", "data-variant"] });
+}
