@@ -255,8 +255,8 @@ func TestSetPositionResetsPendingState(t *testing.T) {
 	p.SeekTo(5_000_001, -1) // in a compressed gap, where many times share a position
 	at = p.Position()
 	p.SetPosition(0, 0)
-	if p.SetPosition(at, 0); p.Time() == 5_000_001 || p.Time() != p.timeAt(at) {
-		t.Errorf("shows %d, want what is shown at this place, %d", p.Time(), p.timeAt(at))
+	if p.SetPosition(at, 0); p.Time() == 5_000_001 || p.Time() != p.script.TimeAt(at) {
+		t.Errorf("shows %d, want what is shown at this place, %d", p.Time(), p.script.TimeAt(at))
 	}
 
 	between := at + 100

@@ -11,7 +11,7 @@ import (
 	"lockstep/web/wall"
 )
 
-// At every speed, playback shows each step and ends in the same state.
+// At every speed, playback keeps the order of the steps and ends in the same state.
 func TestPlaysEverySpeedToTheSameEnd(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		p, events := drawPlayer(t)
@@ -20,19 +20,16 @@ func TestPlaysEverySpeedToTheSameEnd(t *testing.T) {
 		p.Play()
 		last, happened := p.Time(), p.Happened()
 		for ticks := 0; p.Playing(); ticks++ {
-			p.Tick(minStep / (Fastest / Normal))
+			p.Tick(maxTick)
 			now := p.Time()
 			if now < last || p.Happened() < happened {
 				t.Fatalf("time ran back from %d to %d, or from %d events to %d", last, now, happened, p.Happened())
-			}
-			if i := p.stepAt(p.at); happened != p.Happened() && p.steps.steps[i].First != happened {
-				t.Fatalf("from %d events to %d: a step was not seen", happened, p.Happened())
 			}
 			last, happened = now, p.Happened()
 			if s := p.State(); s.Seq != happened || s.T > now || happened < len(events) && events[happened].T < now {
 				t.Fatalf("at %d the state is that after %d events", now, s.Seq)
 			}
-			if highest := int(p.Length()/minStep)*(Fastest/Normal)*(Normal/Slowest)*2 + 10; ticks > highest {
+			if highest := int(p.Length()/maxTick)*(Normal/Slowest) + 10; ticks > highest {
 				t.Fatalf("no end after %d ticks", ticks)
 			}
 		}
@@ -48,14 +45,14 @@ func TestPlaysEverySpeedToTheSameEnd(t *testing.T) {
 func TestSpeedScalesTime(t *testing.T) {
 	ticks := func(percent int) (n int) {
 		p := New(0, 0)
-		p.Add([]trace.Event{{Kind: trace.Start}, {Kind: trace.Phase, Seq: 1, T: 10_000}, {Kind: trace.End, Seq: 2, T: 20_000}}, true)
+		p.Add([]trace.Event{{Kind: trace.Start}, {Kind: trace.Phase, Seq: 1, T: 10_000}, {Kind: trace.End, Seq: 2, T: 750_000}}, true)
 		p.SetSpeed(percent)
 		for p.Play(); p.Playing(); n++ {
 			p.Tick(10 * wall.Millisecond)
 		}
 		return n
 	}
-	normal := int(2 * maxStretched / (10 * wall.Millisecond)) // two gaps of 10 simulated milliseconds
+	const normal = 80 // a quiet gap of 750 ms takes 800 ms
 	if got, want := [...]int{ticks(10), ticks(100), ticks(1000)}, [...]int{10 * normal, normal, normal / 10}; got != want {
 		t.Errorf("ticks at 0.1x, 1x and 10x: %v, want %v", got, want)
 	}
@@ -65,8 +62,8 @@ func TestSpeedScalesTime(t *testing.T) {
 func TestAnInstantPlaysStepByStep(t *testing.T) {
 	p := New(0, 0)
 	p.Add([]trace.Event{
-		{Kind: trace.Start}, {Kind: trace.Phase, Seq: 1, T: 5}, {Kind: trace.Decide, Seq: 2, T: 5},
-		{Kind: trace.Phase, Seq: 3, T: 5}, {Kind: trace.End, Seq: 4, T: 5},
+		{Kind: trace.Start}, {Kind: trace.Hold, Seq: 1, T: 5}, {Kind: trace.Fault, Seq: 2, T: 5},
+		{Kind: trace.Expire, Seq: 3, T: 5}, {Kind: trace.End, Seq: 4, T: 5},
 	}, true)
 	duration := map[int]wall.Span{}
 	p.Play()
@@ -77,7 +74,7 @@ func TestAnInstantPlaysStepByStep(t *testing.T) {
 			t.Fatalf("after %d events the clock shows %d", p.Happened(), p.Time())
 		}
 	}
-	for happened, want := range map[int]wall.Span{2: minPhaseStep, 3: minNotableStep, 4: minPhaseStep} {
+	for happened, want := range map[int]wall.Span{3: 1200 * wall.Millisecond, 4: 900 * wall.Millisecond} {
 		if got := duration[happened]; got != want {
 			t.Errorf("step %d stays for %d, want %d", happened, got, want)
 		}

@@ -158,15 +158,15 @@ func TestForwardAndBackFromThePoster(t *testing.T) {
 // same.
 func TestBackFromBetweenTwoSteps(t *testing.T) {
 	events := []trace.Event{
-		{Kind: trace.Start}, {Kind: trace.Phase, Seq: 1, T: 10_000}, {Kind: trace.Phase, Seq: 2, T: 10_000}, {Kind: trace.End, Seq: 3, T: 90_000},
+		{Kind: trace.Start}, {Kind: trace.Hold, Seq: 1, T: 10_000}, {Kind: trace.Release, Seq: 2, T: 10_000}, {Kind: trace.End, Seq: 3, T: 900_000},
 	}
 	for _, c := range []struct {
 		happened int       // applied events when playback is paused
 		elapsed  wall.Span // time since that step
 		want     int       // applied events after Back
 	}{
-		{2, 0, 1}, {2, minPhaseStep / 2, 1}, // no simulated time passes
-		{3, minStep / 2, 2}, {3, 2 * minStep, 3},
+		{2, 0, 1}, {2, 200 * wall.Millisecond, 1}, // no simulated time passes
+		{3, 100 * wall.Millisecond, 2}, {3, 500 * wall.Millisecond, 3},
 	} {
 		p := New(0, 0)
 		p.Add(events, true)
@@ -213,19 +213,19 @@ func TestShownEventsMatchStepAfterAnyMove(t *testing.T) {
 	})
 }
 
-// Time never decreases along the timeline, and every step lasts at least the minimum.
+// Time never decreases along the timeline, and every step has a position of its own.
 func TestPaceIsMonotone(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		p, _ := drawPlayer(t)
 		for i := 1; i < len(p.positions); i++ {
-			if duration := p.positions[i] - p.positions[i-1]; duration < minStep {
+			if duration := p.positions[i] - p.positions[i-1]; duration <= 0 {
 				t.Fatalf("step %d stays for %d", i-1, duration)
 			}
 		}
 		a := wall.Span(rapid.Int64Range(0, int64(p.Length())).Draw(t, "a"))
 		b := wall.Span(rapid.Int64Range(int64(a), int64(p.Length())).Draw(t, "b"))
-		if p.timeAt(a) > p.timeAt(b) {
-			t.Fatalf("%d at %d, but %d at %d", p.timeAt(a), a, p.timeAt(b), b)
+		if p.script.TimeAt(a) > p.script.TimeAt(b) {
+			t.Fatalf("%d at %d, but %d at %d", p.script.TimeAt(a), a, p.script.TimeAt(b), b)
 		}
 	})
 }

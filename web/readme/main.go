@@ -1,6 +1,6 @@
-// Command readme draws the animation at the top of the README, from the run that it shows.
+// Command readme records the animated picture of a fenced write, for the top of the README.
 //
-//	go run ./web/readme > web/readme/lanes.svg
+//	go run ./web/readme > web/readme/fencing.svg
 package main
 
 import (
@@ -8,23 +8,28 @@ import (
 	"fmt"
 	"log"
 	"os"
+	"slices"
+	"strings"
 
-	"lockstep/internal/picture/timechart"
+	"lockstep/internal/picture/motion"
+	"lockstep/internal/picture/pacing"
 	"lockstep/lessons"
-	"lockstep/sim/because"
 	"lockstep/sim/run"
 	"lockstep/sim/scenario"
 	"lockstep/sim/trace"
 	"lockstep/sim/world"
 	"lockstep/web/draw"
+	"lockstep/web/phrase"
+	"lockstep/web/player"
 	"lockstep/web/style"
+	"lockstep/web/wall"
 )
 
 const (
-	width, height = 600, 290
-	frames        = 32 // they show the run as it grows
-	hold          = 20 // the last one stays for this many more
-	frameMillis   = 160
+	frameMillis = 40
+	speed       = 150 // percent
+	hold        = 75  // the last frame stays for this many more
+	height      = 400
 )
 
 func main() {
@@ -37,7 +42,13 @@ func main() {
 	}
 }
 
-// animate returns an SVG file that shows the frames in turn, or only the last with reduced motion.
+// A clip is a part of the picture that stays the same for some frames.
+type clip struct {
+	markup        string
+	first, frames int
+}
+
+// animate returns an SVG file that plays the run in a loop, or shows its end with reduced motion.
 func animate() ([]byte, error) {
 	words, err := lessons.Phrases(lessons.FS, "en")
 	if err != nil {
@@ -49,36 +60,65 @@ func animate() ([]byte, error) {
 	}
 	engine := world.NewEngine()
 	defer engine.Close()
-	events, err := library.Play(engine, &run.Run{Scenario: "late-charge"}, 0)
+	events, err := library.Play(engine, &run.Run{Scenario: "late-charge", Params: []run.Param{{Name: scenario.FencingParam, Value: "on"}}}, 0)
 	if err != nil {
 		return nil, err
 	}
-	frame := timechart.Fit(timechart.Frame{}, timechart.Runs{Events: [][]*trace.Event{because.Pointers(events)}})
-	view := timechart.View{Chart: timechart.New(because.Pointers(events), words, frame)}
+	rejection := events[slices.IndexFunc(events, func(e trace.Event) bool { return e.Kind == trace.Write && !e.OK })]
+	p := player.New(0, rejection.T)
+	p.Add(events, true)
 
-	var p draw.Picture
-	var body bytes.Buffer
-	css := style.Scene() + fmt.Sprintf(`
-.frame { visibility: hidden; animation: frame %[1]dms step-end infinite; }
-.last { animation-name: last; }
-@keyframes frame { 0%% { visibility: visible; } %.2[2]f%% { visibility: hidden; } }
-@keyframes last { 0%% { visibility: visible; } %.2[3]f%% { visibility: hidden; } }
-@media (prefers-reduced-motion: reduce) { .frame { animation: none; } .last { visibility: visible; } }
-`, (frames+hold)*frameMillis, 100.5/(frames+hold), 100.0*(hold+1)/(frames+hold))
-	for i := range frames {
-		t, class := frame.To*trace.Time(i+1)/frames, "frame"
-		if i == frames-1 {
-			class += " last"
+	var picture draw.Picture
+	clips, frames := record(p, &picture, words)
+	picture.Reset(0, draw.Options{Lang: "en", ID: "fencing"})
+	picture.Label = words.Say("scene.title")
+	picture.BeginDescription()
+	picture.Escape(words.Say("site.home.rejected", "who", rejection.Who, "token", fmt.Sprint(rejection.Fence)))
+	picture.EndDescription()
+	css, body := loop(clips, frames)
+	return bytes.Replace(picture.Standalone(style.Scene()+css), []byte("</svg>"), []byte(body+"</svg>"), 1), nil
+}
+
+const partStart = `<g data-part="`
+
+// record plays a run and returns its clips from back to front.
+func record(p *player.Player, picture *draw.Picture, words phrase.Catalog) (clips []*clip, frames int) {
+	latest := make(map[string]*clip)
+	p.SetSpeed(speed)
+	for p.Play(); p.Playing(); frames++ {
+		p.Tick(frameMillis * wall.Millisecond)
+		picture.Reset(p.Time(), draw.Options{Words: words})
+		motion.New(picture, p.State(), p.Time(), motion.Options{Words: words, Moment: pacing.MomentOf(p), Wide: true, Technical: true, MaxHeight: height}).Draw()
+		var behind *clip
+		for _, part := range strings.Split(string(picture.AppendParts(nil)), partStart)[1:] {
+			c := latest[part]
+			if c == nil || c.first+c.frames < frames {
+				c = &clip{markup: part, first: frames}
+				latest[part], clips = c, slices.Insert(clips, slices.Index(clips, behind)+1, c)
+			}
+			c.frames++
+			behind = c
 		}
-		p.Reset(t, draw.Options{Words: words, ID: fmt.Sprint("f", i)})
-		view.Draw(&p, draw.At(0, 0, width*draw.Px, height*draw.Px), t)
-		fmt.Fprintf(&body, "\n<g id=\"frame%d\" class=%q><rect class=\"paper\" width=\"100%%\" height=\"100%%\"/>%s</g>", i, class, p.AppendParts(nil))
-		css += fmt.Sprintf("#frame%d { animation-delay: %dms; }\n", i, i*frameMillis)
 	}
-	p.Reset(0, draw.Options{Lang: "en", ID: "lanes"})
-	p.Width, p.Height, p.Class, p.Label = width, height, "scene-simple", words.Say("scene.title.race")
-	p.BeginDescription()
-	p.Escape(view.Describe(frame.To))
-	p.EndDescription()
-	return bytes.Replace(p.Standalone(css), []byte("</svg>"), append(body.Bytes(), "</svg>"...), 1), nil
+	return clips, frames
+}
+
+// loop returns the styles and markup that show each clip during its frames.
+func loop(clips []*clip, frames int) (css, body string) {
+	css = fmt.Sprintf(`.clip { visibility: hidden; animation: %dms step-end infinite; }
+@media (prefers-reduced-motion: reduce) { .clip { animation: none !important; } .last { visibility: visible; } }
+`, (frames+hold)*frameMillis)
+	var b strings.Builder
+	for _, c := range clips {
+		class, n := "clip", c.frames
+		if c.first+n == frames {
+			class, n = "clip last", n+hold
+		}
+		rule := fmt.Sprintf("@keyframes for%d { 0%% { visibility: visible; } %.4f%% { visibility: hidden; } }\n", n, 100*float64(n)/float64(frames+hold))
+		if !strings.Contains(css, rule) {
+			css += rule
+		}
+		fmt.Fprintf(&b, "\n<g class=%q style=\"animation-name:for%d;animation-delay:%dms\">%s%s</g>", class, n, c.first*frameMillis, partStart, c.markup)
+	}
+	return css, b.String()
 }

@@ -14,12 +14,12 @@ func TestAnimationIsCurrent(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	got, err := os.ReadFile("lanes.svg")
+	got, err := os.ReadFile("fencing.svg")
 	if err != nil {
 		t.Fatal(err)
 	}
 	labels := regexp.MustCompile(`>[^<>]+</text>`)
-	if !slices.EqualFunc(labels.FindAll(got, -1), labels.FindAll(want, -1), bytes.Equal) || !bytes.Contains(got, []byte("✕ charged twice")) {
-		t.Error("lanes.svg is out of date; run go run ./web/readme > web/readme/lanes.svg")
+	if !slices.EqualFunc(labels.FindAll(got, -1), labels.FindAll(want, -1), bytes.Equal) || !bytes.Contains(got, []byte(">rejected<")) {
+		t.Error("fencing.svg is out of date; run go run ./web/readme > web/readme/fencing.svg")
 	}
 }

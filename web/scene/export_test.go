@@ -13,6 +13,3 @@ func DrawMeasured(s *trace.State, t trace.Time, o Options, report func(text stri
 	Redraw(p, s, t, o)
 	return p
 }
-
-// LabelWidth estimates the width of a text in the simple view.
-var LabelWidth = labelWidth

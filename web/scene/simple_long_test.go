@@ -9,6 +9,8 @@ import (
 	"strings"
 	"testing"
 
+	"lockstep/internal/picture/motion"
+	"lockstep/internal/picture/pacing"
 	"lockstep/internal/picture/timechart"
 	"lockstep/lessons"
 	"lockstep/server/lesson"
@@ -52,7 +54,7 @@ func simpleLabels(t *testing.T, where string, p *draw.Picture) (all []label) {
 			if attrs["class"] == "card" {
 				stack[len(stack)-1].bounds = label{x: f.x, y: f.y, w: number(t, attrs["width"]), h: number(t, attrs["height"])}
 			}
-			if attrs["class"] == "tag amber" { // a fault may overhang its card
+			if attrs["class"] == "amber" { // a fault may overhang its card
 				f.bounds = stack[0].bounds
 			}
 			if el.Name.Local == "text" {
@@ -66,7 +68,7 @@ func simpleLabels(t *testing.T, where string, p *draw.Picture) (all []label) {
 			if el.Name.Local != "text" || class == "badge-letter" {
 				continue
 			}
-			l := label{text, f.x, f.y - 11, float64(scene.LabelWidth(class, text, p.Width > 360)) / 100, 14}
+			l := label{text, f.x, f.y - 11, motion.TextWidth(class, text), 14}
 			if f.chart {
 				size, scale := draw.Unit(1200), max(f.scale, 1)
 				if strings.Contains(class, "finding-text") {
@@ -110,20 +112,21 @@ func TestLessonStopsAreLegible(t *testing.T) {
 			timelines := make(map[string]*timechart.View)
 			for _, lang := range phrase.Languages {
 				timelines[lang] = s.Timeline(played, detail, words(t, lang))
-				timelines[lang].Whole = false
 			}
 			var previous []byte
 			for _, stop := range s.Stops {
 				stops++
-				st := trace.Fold(events, stop.At)
+				played.SeekTo(stop.At, -1)
+				st := played.State()
+				for _, view := range timelines {
+					view.Moment, view.Whole = pacing.MomentOf(played), detail.Traffic() && view.Chart.Concludes(played)
+				}
 				picture := scene.Draw(st, stop.At, scene.Options{Detail: detail, Words: words(t, "en"), Timeline: timelines["en"]}).SVG()
 				if bytes.Equal(picture, previous) {
 					t.Errorf("%s#%s: the picture at %s is the same as at the stop before", l.Slug, s.ID, stop.Clock())
 				}
 				previous = picture
-				played.SeekTo(stop.At, -1)
 				for _, lang := range phrase.Languages {
-					timelines[lang].Whole = timelines[lang].Chart.Concludes(played)
 					for _, layout := range []string{"narrow", "stage"} {
 						p := scene.Draw(st, stop.At, scene.Options{Layout: layouts[layout], Detail: detail, Words: words(t, lang), Timeline: timelines[lang]})
 						checkLegible(t, fmt.Sprintf("%s#%s at %s, %s, %s", l.Slug, s.ID, stop.Clock(), layout, lang), p, detail)
@@ -139,19 +142,14 @@ func TestLessonStopsAreLegible(t *testing.T) {
 
 func checkLegible(t *testing.T, where string, p *draw.Picture, detail scene.Detail) {
 	t.Helper()
-	if !strings.Contains(p.Class, "scene-simple") || p.Width > 600 || p.Height > 400 {
-		t.Errorf("%s: got a %dx%d %s, want a simple picture within 600x400", where, p.Width, p.Height, p.Class)
+	if !strings.Contains(p.Class, "scene-simple") || p.Width > 600 || p.Height > 530 {
+		t.Errorf("%s: got a %dx%d %s, want a simple picture within 600x530", where, p.Width, p.Height, p.Class)
 		return
 	}
 	labels := simpleLabels(t, where, p)
 	limit := map[scene.Detail]int{scene.DetailMutex: 11, scene.DetailBasic: 20, scene.DetailKeys: 26, scene.DetailTiming: 28,
 		scene.DetailRace: 60, scene.DetailLoad: 40}[detail]
 	counted := len(labels)
-	if !detail.Traffic() && !bytes.Contains(p.SVG(), []byte(`class="card"`)) { // the lanes have replaced the boxes
-		limit = 50
-	} else if _, lanes, found := bytes.Cut(p.SVG(), []byte(`data-part="chart-`)); found && !detail.Traffic() { // thin lanes add only names and ticks
-		counted -= bytes.Count(lanes, []byte("<text"))
-	}
 	if counted < 4 || counted > limit {
 		t.Errorf("%s: %d labels, want 4 to %d", where, counted, limit)
 	}

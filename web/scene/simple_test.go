@@ -1,7 +1,6 @@
 package scene_test
 
 import (
-	"math/rand/v2"
 	"regexp"
 	"slices"
 	"strings"
@@ -149,15 +148,6 @@ func TestEachLevelAddsOneIdea(t *testing.T) {
 	}
 }
 
-func TestSimplePicturesAnimateExactly(t *testing.T) {
-	simulate, rng := simulator(t), rand.New(rand.NewPCG(1, 2))
-	for _, name := range []string{"redlock-in-turn", "failover", "watchdog-paused", "fast-clocks", "cache-rebuilt", "idempotency", "consensus"} {
-		o := scene.Options{Detail: scene.DetailTiming, Words: words(t, "en")}
-		if play(t, name, simulate(&run.Run{Scenario: name}), o, rng) == 0 {
-			t.Errorf("%s: every frame was redrawn", name)
-		}
-	}
-}
 
 func TestEveryCastDrawsAtEveryLevel(t *testing.T) {
 	for _, c := range allCases() {

@@ -188,7 +188,7 @@ func (f *Frame) clientRow(inner float64) row {
 }
 
 func (f *Frame) resourceRow(inner float64) row {
-	r := row{w: share(inner, len(f.st.Resources), 8, 330), h: 54, spread: inner, weight: 1}
+	r := row{w: share(inner, len(f.st.Resources), 8, 330), h: 54, spread: inner, above: hang, weight: 1}
 	if f.gated {
 		r.above, r.weight = gateHeight, .9 // a route to the gate runs diagonally
 	}

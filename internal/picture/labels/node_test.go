@@ -1,4 +1,4 @@
-package scene
+package labels
 
 import "testing"
 
@@ -16,8 +16,8 @@ func TestShownValue(t *testing.T) {
 		{`["é", "1"]`, "é×1"},
 		{`["a7f30c99", "1", "b41e77aa", "1"]`, "a7f3"},
 	} {
-		if got := shownValue(tt.value); got != tt.want {
-			t.Errorf("shownValue(%q) = %q, want %q", tt.value, got, tt.want)
+		if got := ShownValue(tt.value); got != tt.want {
+			t.Errorf("ShownValue(%q) = %q, want %q", tt.value, got, tt.want)
 		}
 	}
 }

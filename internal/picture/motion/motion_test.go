@@ -1,0 +1,139 @@
+package motion
+
+import (
+	"bytes"
+	"html"
+	"maps"
+	"math"
+	"regexp"
+	"slices"
+	"strings"
+	"testing"
+
+	"lockstep/internal/coursetest"
+	"lockstep/internal/picture/pacing"
+	"lockstep/sim/run"
+	"lockstep/sim/world"
+	"lockstep/web/draw"
+	"lockstep/web/phrase"
+	"lockstep/web/player"
+	"lockstep/web/wall"
+)
+
+func load(t testing.TB, scenario string) *player.Player {
+	t.Helper()
+	engine := world.NewEngine()
+	defer engine.Close()
+	events, err := coursetest.Library(t).Play(engine, &run.Run{Scenario: scenario}, 0)
+	if err != nil {
+		t.Fatal(err)
+	}
+	p := player.New(0, 0)
+	p.Add(events, true)
+	p.Play()
+	return p
+}
+
+func frameAt(p *player.Player, at wall.Span, o Options) *Frame {
+	p.SetPosition(at, 0)
+	picture := new(draw.Picture)
+	picture.Reset(p.Time(), draw.Options{Words: o.Words})
+	o.Moment, o.Technical = pacing.MomentOf(p), true
+	f := New(picture, p.State(), p.Time(), o)
+	f.Draw()
+	return f
+}
+
+func length(c curve) (sum float64) {
+	for i := range 32 {
+		a, b := c.at(float64(i)/32), c.at(float64(i+1)/32)
+		sum += math.Hypot(a.x-b.x, a.y-b.y)
+	}
+	return sum
+}
+
+// Halfway through its flight, every message is in the picture, on a route that is long enough to follow.
+func TestEveryMessageOfEveryScenarioIsSeen(t *testing.T) {
+	raw := regexp.MustCompile(`>[^<]*(scene\.|motion\.|\{[a-z]+\}[^:])[^<]*`)
+	for i, name := range coursetest.Library(t).Names() {
+		p, catalog := load(t, name), coursetest.Phrases(t, phrase.Languages[i%3])
+		flights := pacing.MomentOf(p).Script.Flights
+		if pacing.Animated(p.StepEvents(0)[0]) && len(flights) == 0 {
+			t.Errorf("%s: nothing flies", name)
+		}
+		for _, wide := range []bool{false, true} {
+			var boxes map[string]box
+			for _, x := range flights {
+				f := frameAt(p, x.Start+pacing.FlightTime/2, Options{Words: catalog, Wide: wide})
+				svg := string(f.SVG())
+				if !strings.Contains(svg, `"msg-`+html.EscapeString(x.Msg)) {
+					t.Errorf("%s: %s is not drawn", name, x.Msg)
+				}
+				if got := length(f.route(x)); got < minRoute-1 {
+					t.Errorf("%s, wide %t: %s travels %.0f px", name, wide, x.Msg, got)
+					break
+				}
+				if text := raw.FindString(svg); text != "" {
+					t.Errorf("%s: %s is not translated", name, text)
+				}
+				if boxes != nil && !maps.Equal(boxes, f.boxes) {
+					t.Errorf("%s: the boxes have moved", name)
+				}
+				boxes = f.boxes
+			}
+		}
+	}
+}
+
+// Each mark first appears in a later frame than the one before it.
+func TestTheThreeMoments(t *testing.T) {
+	o := Options{Words: coursetest.Phrases(t, "en"), Wide: true}
+	for scenario, marks := range map[string][]string{
+		"redlock":         {"msg-A/1/set&gt;", "owned who-a", "msg-A/1/set&lt;", "vote solid", "majority reached", "holds the lock", "refusal", "no majority"},
+		"failover":        {">SET NX<", ">copy<", "holds the lock", "crashed", "copy lost", ">ping<", "silence", ">vote?<", ">promote<", "crown-n2", "two holders", "damaged"},
+		"numbered-writer": {"token 32", "paused", "lock expired", "token 33", "write 33", "highest", "write 32", ">&lt;<", "bounce-A"},
+	} {
+		p := load(t, scenario)
+		for at := wall.Span(0); at < p.Length() && len(marks) > 0; at += 100 * wall.Millisecond {
+			svg := string(frameAt(p, at, o).SVG())
+			for _, later := range marks[1:] {
+				if strings.Contains(svg, later) {
+					t.Fatalf("%s: %q does not wait for %q", scenario, later, marks[0])
+				}
+			}
+			if strings.Contains(svg, marks[0]) {
+				marks = marks[1:]
+			}
+		}
+		if len(marks) > 0 {
+			t.Errorf("%s never shows %q", scenario, marks[0])
+		}
+	}
+}
+
+func TestAFrameDoesNotDependOnTheWayThere(t *testing.T) {
+	p, o := load(t, "redlock"), Options{Words: coursetest.Phrases(t, "en")}
+	const step = 70 * wall.Millisecond
+	var forwards [][]byte
+	for at := wall.Span(0); at < p.Length(); at += step {
+		forwards = append(forwards, frameAt(p, at, o).SVG())
+	}
+	for i, want := range slices.Backward(forwards) {
+		if !bytes.Equal(frameAt(p, wall.Span(i)*step, o).SVG(), want) {
+			t.Fatalf("frame %d differs on the way back", i)
+		}
+	}
+}
+
+func TestAShortScreenShortensOnlyTheRoutes(t *testing.T) {
+	p := load(t, "failover")
+	tall, short := frameAt(p, 0, Options{}), frameAt(p, 0, Options{MaxHeight: 380})
+	if tall.Height != Height || short.Height != 380 {
+		t.Errorf("heights are %d and %d", tall.Height, short.Height)
+	}
+	for id, b := range short.boxes {
+		if b.w != tall.boxes[id].w || b.h != tall.boxes[id].h || b.bottom() > 380 {
+			t.Errorf("%s is %v, and %v on a tall screen", id, b, tall.boxes[id])
+		}
+	}
+}

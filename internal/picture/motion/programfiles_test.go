@@ -1,0 +1,3 @@
+package motion_test
+
+import _ "lockstep/server/lesson" // links the interpreter, for scenarios with a program file
