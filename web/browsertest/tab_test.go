@@ -191,6 +191,16 @@ func (b *tab) injectScript(script string) {
 	b.scripts = append(b.scripts, added.Identifier)
 }
 
+// cdpCall sends a DevTools protocol command and returns its result.
+func cdpCall[P, R any](b *tab, c cdp.Command[P, R], params P) (r R) {
+	b.t.Helper()
+	b.do(chromedp.Func(func(ctx context.Context, t *chromedp.Target) (err error) {
+		r, err = cdp.Call(ctx, t, c, params)
+		return err
+	}))
+	return r
+}
+
 // command returns an action that sends one DevTools protocol command.
 func command[P, R any](c cdp.Command[P, R], params P) chromedp.Action[chromedp.Void] {
 	return chromedp.Func(func(ctx context.Context, t *chromedp.Target) error {
@@ -358,6 +368,11 @@ func (b *tab) handleEvent(event any) {
 			text = "console:" + text
 		}
 	case *cdplog.EventEntryAdded:
+		// A full browser fetches a page's icon in its own time, when the tab may already belong
+		// to the next test.
+		if namesRetiredFrontend(e.Entry.Text + " " + e.Entry.URL) {
+			return
+		}
 		if e.Entry.Level == cdplog.EntryLevelError || e.Entry.Level == cdplog.EntryLevelWarning {
 			text = "log: " + e.Entry.Text + " " + e.Entry.URL
 		}
