@@ -22,7 +22,7 @@ import (
 
 // killAfter is the wall time after which a worker is killed. A worker normally stops
 // itself much earlier, by CPU time, which does not penalize programs on a busy machine.
-const killAfter = limitScale * 40 * time.Second
+var killAfter = limitScale * 40 * time.Second
 
 // killPackingAfter allows for a large project on a slow disk.
 const killPackingAfter = 2 * time.Minute
