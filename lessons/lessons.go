@@ -4,6 +4,7 @@
 //	redlock-in-five-steps.en.md     a lesson in English
 //	redlock-in-five-steps.ms.md     its Malay translation
 //	pages/cheat-sheet.en.md         the printable summary of the course
+//	pages/before-you-ship.en.md     the limits that the code samples share
 //	scenarios/redlock.yaml          a scenario
 //	matrix/S12.yaml                 a failure scenario for every lock; see package matrix
 //	habits/counted-twice.yaml       a library pitfall, demonstrated by the scenario
@@ -23,5 +24,5 @@ import "embed"
 
 // FS is the embedded tree.
 //
-//go:embed *.md code/*/*.go code/*/*.java code/*/*.mjs code/drivers code/exercises habits matrix pages phrases questions scenarios glossary.yaml playground.yaml
+//go:embed *.md code/*/*.go code/*/*.java code/*/*.mjs code/drivers code/exercises code/internal habits matrix pages phrases questions scenarios glossary.yaml playground.yaml
 var FS embed.FS

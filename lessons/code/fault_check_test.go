@@ -16,9 +16,9 @@ import (
 	"lockstep/internal/testenv"
 )
 
-// The limit failsOpen excuses the requirement failClosed of lockstep check, because a lock that only
-// saves work breaks it on purpose. No other requirement can be excused.
-const failsOpen, failClosed = "fails open", "fail-closed"
+// failClosed is the only requirement of lockstep check that can be excused, because a lock that
+// only saves work breaks it on purpose.
+const failClosed = "fail-closed"
 
 // A checker runs lockstep check.
 type checker struct {
@@ -48,7 +48,7 @@ type checkReport struct {
 // errors returns the requirements that the sample breaks without saying so.
 func (r checkReport) errors(s sample) (ids []string) {
 	for _, f := range r.Findings {
-		if f.Severity == "error" && (f.ID != failClosed || s.limits()[failsOpen] == "") {
+		if f.Severity == "error" && (f.ID != failClosed || !s.expects("outage", failsOpen)) {
 			ids = append(ids, f.ID)
 		}
 	}
@@ -105,11 +105,8 @@ func (c *checker) check(t *testing.T, s sample, command []string, healthy behavi
 // one whose file lockstep check cannot drive.
 func (c *checker) run(t *testing.T, s sample, command, env []string) checkReport {
 	if path.Ext(s.file) == ".mjs" && s.name == s.file {
-		file := s.file
-		if source, _ := os.ReadFile(file); string(source) != s.source { // a control
-			file = filepath.Join(t.TempDir(), "sample.mjs")
-			must(t, os.WriteFile(file, []byte(s.source), 0o644))
-		}
+		file := filepath.Join(t.TempDir(), path.Base(s.file))
+		must(t, os.WriteFile(file, []byte(s.source), 0o644))
 		release := c.files.acquire()
 		report := c.lockstep(t, "file", nil, file)
 		release()
@@ -122,7 +119,7 @@ func (c *checker) run(t *testing.T, s sample, command, env []string) checkReport
 		limit, wait = c.jvms, "2m" // a JVM starts slowly, and Redisson renews only every 10 s
 	}
 	defer limit.acquire()()
-	return c.lockstep(t, "process", env, append([]string{"--wait", wait, "--"}, command...)...)
+	return c.lockstep(t, "process", append(env, noReplicas), append([]string{"--wait", wait, "--"}, command...)...)
 }
 
 func (c *checker) lockstep(t *testing.T, how string, env []string, args ...string) checkReport {

@@ -43,8 +43,8 @@ func (r *rig) reconnects() *failure {
 	c := &call{process: r.process}
 	defer func() { r.closeOldConnections(c) }()
 	wait := patience
-	if r.limits()["failover"] != "" { // only an exit could fail the test
-		wait = grace
+	if r.expects("failover", needsRestart) { // still longer than any sample's socket timeout
+		wait = 3 * grace
 	}
 	for deadline := time.Now().Add(wait); time.Now().Before(deadline) && r.process.alive(); {
 		r.nodes[0].forget()

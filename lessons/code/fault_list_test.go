@@ -15,7 +15,7 @@ import (
 
 // A fault is something that production does to every sample.
 type fault struct {
-	name string // as a limit names it
+	name string
 	// plan returns the fault's trials, or else the evidence that it does not apply.
 	plan func(*rig) (trials []trial, evidence string)
 }
@@ -32,6 +32,7 @@ var faults = []fault{
 	{"closed connection", closedConnection},
 	{"outage", outage},
 	{"lost reply", lostReply},
+	{"late reply", lateReply},
 	{"failed work", failedWork},
 	{"non-string values", nonStringValues},
 	{"slow work", slowWork},
@@ -44,42 +45,35 @@ var faults = []fault{
 	{"SIGTERM", terminated},
 }
 
-// A kind of failure is excused by a limit that names its fault and has one of its words.
-type kind struct{ words *regexp.Regexp }
-
-func excusedBy(words string) *kind { return &kind{regexp.MustCompile(words)} }
+// A kind is a way in which a sample fails.
+type kind struct{ name string }
 
 var (
-	exits         = excusedBy(`exits`)
-	hangs         = excusedBy(`wait`)
-	leavesLock    = excusedBy(`stay|TTL`)
-	losesMessage  = excusedBy(`lost`)
-	overlaps      = excusedBy(`another|renews|overlap|repeat|expires|outlasts|not told|never cached`)
-	changesValue  = excusedBy(`string`)
-	needsRestart  = excusedBy(`restart`)
-	refuses       = excusedBy(`fail`)
-	usesDefaultDB = excusedBy(`database 0`)
-	crossesSlots  = excusedBy(`slot|SLOT`)
+	exits         = &kind{"exits"}
+	hangs         = &kind{"hangs"}
+	leavesLock    = &kind{"leavesLock"}
+	losesMessage  = &kind{"losesMessage"}
+	overlaps      = &kind{"overlaps"}
+	changesValue  = &kind{"changesValue"}
+	needsRestart  = &kind{"needsRestart"}
+	refuses       = &kind{"refuses"}
+	usesDefaultDB = &kind{"usesDefaultDB"}
+	crossesSlots  = &kind{"crossesSlots"}
+	failsOpen     = &kind{"failsOpen"}
 
 	// Nothing excuses these.
-	wrongAnswer  = &kind{}
-	stuck        = &kind{}
-	inconclusive = &kind{}
+	wrongAnswer  = &kind{"wrongAnswer"}
+	stuck        = &kind{"stuck"}
+	inconclusive = &kind{"inconclusive"}
 )
 
 type failure struct {
 	kind *kind
 	text string
-	// fault is set if the trial also causes another fault, whose limit then applies.
-	fault string
 }
 
 func (k *kind) because(format string, args ...any) *failure {
 	return &failure{kind: k, text: fmt.Sprintf(format, args...)}
-}
-
-func (f *failure) excusedBy(limit string) bool {
-	return f.kind.words != nil && f.kind.words.MatchString(limit)
 }
 
 // aftermath checks that an ended call has left no lock, and that later calls succeed. It
@@ -132,10 +126,16 @@ func closedConnection(r *rig) ([]trial, string) {
 		if f != nil {
 			return f
 		}
-		if disconnect(); r.healthy.sqlLock { // the lock has ended with its session
+		if r.healthy.sqlLock { // the lock ends with its session
+			disconnect()
 			c.until(2*grace, func() bool { return c.stopped })
-		} else {
+		} else { // Delay the reconnect, or it would race with the end of the work.
+			thaw := freeze(r.proxies())
+			disconnect()
 			c.wait(20 * time.Millisecond)
+			c.resume()
+			c.wait(400 * time.Millisecond)
+			thaw()
 		}
 		if f := r.ends(c); f != nil {
 			return f
@@ -174,9 +174,6 @@ func outage(r *rig) ([]trial, string) {
 		} else if f != nil {
 			return f
 		}
-		if unlocked && r.limits()[failsOpen] == "" {
-			return wrongAnswer.because("the work starts without the lock")
-		}
 		if c.failed && saysBusy.MatchString(c.result) {
 			return wrongAnswer.because("the outage is reported as a busy lock: %s", c.result)
 		}
@@ -184,51 +181,61 @@ func outage(r *rig) ([]trial, string) {
 			c.until(grace, r.nodes[0].connected)
 			c.wait(200 * time.Millisecond)
 		}
-		return r.aftermath(c)
+		if f := r.aftermath(c); f != nil {
+			return f
+		}
+		return r.unless(!unlocked, failsOpen, "the work starts without the lock")
 	}}}, ""
 }
 
 var saysBusy = regexp.MustCompile(`(?i)busy|already held`)
 
-// lostReply loses the reply to each command in turn, and lets the first one time out.
+// lostReply loses the reply to each command in turn.
 func lostReply(r *rig) (trials []trial, evidence string) {
-	add := func(name string, proxies []*proxy, command string, delay time.Duration) {
-		trials = append(trials, trial{name + " " + command, func() *failure {
-			r.reset()
-			var sprung atomic.Bool
-			for _, p := range proxies {
-				p.setTrap(&trap{command, delay, &sprung})
-				defer p.setTrap(nil)
-			}
-			c := r.process.begin(call{})
-			if f := r.ends(c); f != nil {
-				return f
-			}
-			if !c.until(grace, sprung.Load) {
-				return r.unless(false, inconclusive, "the call did not send %s", command)
-			}
-			c.wait(delay + 100*time.Millisecond)
-			// Only a lock's result is the same every time: a cache's is the row, and a stream's an ID.
-			differs := r.healthy.commits && !r.healthy.consumer && c.result != r.healthy.result
-			if c.failed && saysBusy.MatchString(c.result) || !c.failed && (differs || r.healthy.works && c.works == 0) {
-				return wrongAnswer.because("the only client is refused: %s", c.result)
-			}
-			if repeats(c.commits) {
-				return overlaps.because("the work takes effect %d times", len(c.commits))
-			}
-			return r.aftermath(c)
-		}})
-	}
 	for _, command := range r.healthy.redis {
-		add("to", r.nodes, command, 0)
-	}
-	if r.healthy.locks != nil {
-		add("late", r.nodes, r.healthy.redis[0], 1500*time.Millisecond)
+		trials = append(trials, r.withholdReply(r.nodes, command, 0))
 	}
 	for _, command := range r.healthy.sql {
-		add("to", []*proxy{r.database}, command, 0)
+		trials = append(trials, r.withholdReply([]*proxy{r.database}, command, 0))
 	}
 	return trials, noServer
+}
+
+// lateReply lets a lock's first command time out.
+func lateReply(r *rig) ([]trial, string) {
+	if r.healthy.locks == nil {
+		return nil, "a healthy call holds no lock in Redis"
+	}
+	return []trial{r.withholdReply(r.nodes, r.healthy.redis[0], 1500*time.Millisecond)}, ""
+}
+
+// withholdReply delays the reply to a command, or loses it if delay is 0.
+func (r *rig) withholdReply(proxies []*proxy, command string, delay time.Duration) trial {
+	return trial{"to " + command, func() *failure {
+		r.reset()
+		var sprung atomic.Bool
+		for _, p := range proxies {
+			p.setTrap(&trap{command, delay, &sprung})
+			defer p.setTrap(nil)
+		}
+		c := r.process.begin(call{})
+		if f := r.ends(c); f != nil {
+			return f
+		}
+		if !c.until(grace, sprung.Load) {
+			return r.unless(false, inconclusive, "the call did not send %s", command)
+		}
+		c.wait(delay + 100*time.Millisecond)
+		// Only a lock's result is the same every time: a cache's is the row, and a stream's an ID.
+		differs := r.healthy.commits && !r.healthy.consumer && c.result != r.healthy.result
+		if c.failed && saysBusy.MatchString(c.result) || !c.failed && (differs || r.healthy.works && c.works == 0) {
+			return wrongAnswer.because("the only client is refused: %s", c.result)
+		}
+		if repeats(c.commits) {
+			return overlaps.because("the work takes effect %d times", len(c.commits))
+		}
+		return r.aftermath(c)
+	}}
 }
 
 func failedWork(r *rig) ([]trial, string) {

@@ -42,13 +42,14 @@ func (r *rig) callWhileFull() *failure {
 	switch {
 	case f != nil:
 		return f
-	case unlocked && r.limits()[failsOpen] == "":
-		return wrongAnswer.because("the work starts without the lock")
 	case saysBusy.MatchString(c.result), !c.failed && r.healthy.works && c.works == 0:
 		return wrongAnswer.because("the error is reported as a busy lock: %s", c.result)
 	}
 	if f := r.aftermath(c); f != nil {
 		return f
+	}
+	if unlocked {
+		return failsOpen.because("the work starts without the lock")
 	}
 	return r.unless(!c.failed || !r.isHandler(), refuses, "the request fails: %s", c.result)
 }

@@ -42,9 +42,19 @@ var launchers = map[string]func(*testing.T, []sample) launcher{
 	".go": prepareGo, ".mjs": prepareJavaScript, ".java": prepareJava,
 }
 
-func prepareGo(t *testing.T, _ []sample) launcher {
-	self, err := os.Executable()
-	must(t, err)
+// prepareGo builds this test again, with each sample replaced by its complete file.
+func prepareGo(t *testing.T, samples []sample) launcher {
+	dir, replace := t.TempDir(), map[string]string{}
+	for i, s := range samples {
+		replace[s.file] = filepath.Join(dir, fmt.Sprint(i, ".go"))
+		must(t, os.WriteFile(replace[s.file], []byte(s.source), 0o644))
+	}
+	overlay, self := filepath.Join(dir, "overlay.json"), filepath.Join(dir, "callers")
+	must(t, os.WriteFile(overlay, orPanic(json.Marshal(map[string]any{"Replace": replace})), 0o644))
+	build := exec.CommandContext(t.Context(), "go", "test", "-c", "-tags=samples", "-vet=off", "-ldflags=-s -w", "-overlay", overlay, "-o", self)
+	if out, err := build.CombinedOutput(); err != nil {
+		t.Fatalf("%v\n%s", err, out)
+	}
 	return func(t *testing.T, s sample) []string {
 		if goCallers[s.name] == nil {
 			t.Fatalf("add %q to goCallers", s.name)
@@ -56,7 +66,7 @@ func prepareGo(t *testing.T, _ []sample) launcher {
 var (
 	usagePart  = regexp.MustCompile(`(?ms)^// part usage\n(.*?)^// end$`)
 	workLine   = regexp.MustCompile(`(?m)^.*// Do the work here\.$`)
-	closesLine = regexp.MustCompile(`(?m)^(await )?client\.\w+\(\);.*$`)
+	closesLine = regexp.MustCompile(`(?m)^.*\.destroy\(\);$`)
 	importPath = regexp.MustCompile(`"\.\./\.\./\.\./[^"]*"`)
 )
 
@@ -143,7 +153,7 @@ func prepareJava(t *testing.T, samples []sample) launcher {
 		if match := javaPackage.FindStringSubmatch(s.caller); match != nil {
 			name = match[1] + "." + name
 		}
-		if !slices.Contains(samples, s) { // a control has changed it
+		if !slices.ContainsFunc(samples, func(compiled sample) bool { return compiled.source == s.source }) { // a control has changed it
 			return append(compileJava(t, s), name)
 		}
 		return append(java[:len(java):len(java)], name)

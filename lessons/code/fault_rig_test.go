@@ -32,6 +32,9 @@ const (
 	healthyTries = 10
 )
 
+// noReplicas lets the WAIT sample lock on the servers of a rig or of lockstep check.
+const noReplicas = "MIN_REPLICAS=0"
+
 // A rig is one sample with its own servers.
 type rig struct {
 	t *testing.T
@@ -65,7 +68,7 @@ type behavior struct {
 
 func newRig(t *testing.T, s sample, command []string, pg *postgres) *rig {
 	r := &rig{t: t, sample: s, command: command}
-	if s.ignoresRedisURL() {
+	if s.ignoresRedisURL(t) {
 		t.Fatal("the sample ignores REDIS_URL, so it would not reach the test's server")
 	}
 	count := 1
@@ -79,7 +82,7 @@ func newRig(t *testing.T, s sample, command []string, pg *postgres) *rig {
 		urls = append(urls, "redis://"+node.addr())
 	}
 	r.admin = r.admins[0]
-	r.env = []string{"REDIS_URL=" + urls[0], "REDIS_URLS=" + strings.Join(urls, ",")}
+	r.env = []string{"REDIS_URL=" + urls[0], "REDIS_URLS=" + strings.Join(urls, ","), noReplicas}
 	if s.mentions(`(?m)^[^/\n]*(Redis\.Cluster|createCluster|ClusterClient|useClusterServers)`) { // but not in a comment
 		r.useCluster()
 	}

@@ -13,6 +13,8 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/goccy/go-yaml"
+
 	"lockstep/lessons"
 )
 
@@ -22,108 +24,63 @@ const callersDir = "testdata/callers"
 type sample struct {
 	name   string // FILE, or FILE with a part before its extension
 	file   string
-	source string
+	source string // the complete file that the reader copies, with its part markers
 	caller string // the source of its file in callersDir, if it has one
-	shown  string // the block that the reader copies
+
+	includes []string // the shared files in source
+	limits   []string // the ids of its blocks' limits
+	expected []expectation
 }
 
-var (
-	codeBlock  = regexp.MustCompile("(?ms)^```code\n(.*?)^```")
-	blockFile  = regexp.MustCompile(`(?m)^\w+: "?([\w-]+/[\w./-]+\.\w+)"?$`)
-	blockParts = regexp.MustCompile(`(?m)^part: (.*)`)
-	partName   = regexp.MustCompile(`[\w-]+`)
-	filePart   = regexp.MustCompile(`(?ms)^[ \t]*// part (\S+)\n(.*?)^[ \t]*// end$`)
-	limitStart = regexp.MustCompile(`^Limit \(([^)]*)\):(.*)`)
-)
+var codeBlock = regexp.MustCompile("(?ms)^```code\n(.*?)^```")
 
-// findSamples returns every file that a code block shows, unless the block marks it with BUG.
+// findSamples returns every file that a code block shows, unless it is marked with BUG.
 func findSamples(t *testing.T) (samples []sample) {
-	blocks := map[string][][]string{} // the parts that each block shows of a file
+	limits := map[string][]string{} // by file
 	names, err := fs.Glob(lessons.FS, "*.en.md")
 	must(t, err)
 	for _, name := range names {
 		text, err := lessons.FS.ReadFile(name)
 		must(t, err)
-		for _, block := range codeBlock.FindAllStringSubmatch(string(text), -1) {
-			var parts []string
-			if match := blockParts.FindStringSubmatch(block[1]); match != nil {
-				parts = partName.FindAllString(match[1], -1)
+		for _, match := range codeBlock.FindAllSubmatch(text, -1) {
+			var block struct {
+				JS, Go, Java string
+				Limits       map[string]string
 			}
-			files := blockFile.FindAllStringSubmatch(block[1], -1)
-			if files == nil {
-				t.Errorf("%s: no file found in the block\n%s", name, block[1])
-			}
-			for _, file := range files {
-				blocks[file[1]] = append(blocks[file[1]], parts)
-			}
-		}
-	}
-	for _, file := range slices.Sorted(maps.Keys(blocks)) {
-		source, err := os.ReadFile(file)
-		must(t, err)
-		samples = append(samples, samplesOf(file, string(source), blocks[file])...)
-	}
-	return samples
-}
-
-// samplesOf returns a sample for the last part that is shown, and for each part with a caller.
-func samplesOf(file, source string, blocks [][]string) (samples []sample) {
-	parts := filePart.FindAllStringSubmatch(source, -1)
-	shownWith := func(part string) (shown string) {
-		for _, block := range blocks {
-			if block == nil {
-				return source
-			}
-			if slices.Contains(block, part) {
-				for _, p := range parts {
-					if slices.Contains(block, p[1]) {
-						shown += p[2]
-					}
+			must(t, yaml.Unmarshal(match[1], &block))
+			for _, file := range []string{block.JS, block.Go, block.Java} {
+				if file != "" {
+					limits[file] = slices.AppendSeq(limits[file], maps.Keys(block.Limits))
 				}
-				return shown
 			}
 		}
-		return ""
 	}
-	add := func(name, shown string, required bool) {
-		caller, err := os.ReadFile(filepath.Join(callersDir, name))
-		if _, inGo := goCallers[name]; (required || inGo || err == nil) && !strings.Contains(shown, "// BUG:") {
-			samples = append(samples, sample{name, file, source, string(caller), shown})
+	for _, file := range slices.Sorted(maps.Keys(limits)) {
+		s := sample{file: file, limits: limits[file]}
+		if s.source, s.includes = completeFile(t, file); !strings.Contains(s.source, "// BUG:") {
+			samples = append(samples, s.variants()...)
 		}
 	}
-	last, ext := shownWith(""), path.Ext(file)
-	for _, p := range parts {
-		if shown := shownWith(p[1]); shown != "" {
-			last = shown
-			add(strings.TrimSuffix(file, ext)+"."+p[1]+ext, shown, false)
-		}
-	}
-	add(file, last, true)
 	return samples
 }
 
-// limits maps each fault that the block names to what its comments say about it. A limit ends at
-// the first line that ends a sentence.
-func (s sample) limits() map[string]string {
-	limits := map[string]string{}
-	var open []string
-	for line := range strings.Lines(s.shown) {
-		line = strings.TrimSpace(line)
-		text := strings.TrimLeft(line, "/* ")
-		if match := limitStart.FindStringSubmatch(text); match != nil {
-			open, text = strings.Split(match[1], ", "), match[2]
-		}
-		if text == line {
-			open = nil
-		}
-		for _, name := range open {
-			limits[name] += " " + strings.TrimSpace(text)
-		}
-		if strings.HasSuffix(text, ".") {
-			open = nil
+var partMarker = regexp.MustCompile(`// part (\S+)`)
+
+// variants returns a sample for the file, and one for each part that has its own caller.
+func (s sample) variants() (samples []sample) {
+	names, ext := []string{s.file}, path.Ext(s.file)
+	for _, part := range partMarker.FindAllStringSubmatch(s.source, -1) {
+		names = append(names, strings.TrimSuffix(s.file, ext)+"."+part[1]+ext)
+	}
+	for _, name := range names {
+		caller, err := os.ReadFile(filepath.Join(callersDir, name))
+		if name == s.file || err == nil || goCallers[name] != nil {
+			s.name, s.caller = name, string(caller)
+			s.expected = s.expectations()
+			samples = append(samples, s)
 		}
 	}
-	return limits
+	return samples
 }
 
 func (s sample) mentions(pattern string) bool {
@@ -134,12 +91,12 @@ var javaConnect = regexp.MustCompile(`(\w+)\.connect\(\)`)
 
 // ignoresRedisURL reports whether the sample would connect to an address of its own. A Go sample
 // has no default address, and a Java caller may connect through another sample.
-func (s sample) ignoresRedisURL() bool {
+func (s sample) ignoresRedisURL(t *testing.T) bool {
 	for _, match := range javaConnect.FindAllStringSubmatch(s.caller, -1) {
 		files, _ := filepath.Glob("*/" + match[1] + ".java")
 		for _, file := range files {
-			source, _ := os.ReadFile(file)
-			s.source += string(source)
+			source, _ := completeFile(t, file)
+			s.source += source
 		}
 	}
 	return path.Ext(s.file) != ".go" && s.mentions(`"(io)?redis"|import .*[rR]edis`) && !s.mentions("REDIS_URL")
@@ -151,34 +108,4 @@ func (s sample) isHandler() bool { return s.caller == "" && s.mentions(`function
 func (s sample) fixture(name string) string {
 	text, _ := os.ReadFile(filepath.Join(callersDir, path.Dir(s.file), name))
 	return string(text)
-}
-
-func TestLimitsNameAFault(t *testing.T) {
-	t.Parallel()
-	for _, s := range findSamples(t) {
-		for name := range s.limits() {
-			if name != failsOpen && !slices.ContainsFunc(faults, func(f fault) bool { return f.name == name }) {
-				t.Errorf("%s: the limit %q is not a fault of the suite", s.name, name)
-			}
-		}
-	}
-}
-
-func TestOnlyTheCopiedBlockNamesLimits(t *testing.T) {
-	t.Parallel()
-	const source = `// Limit (slow work): outside every part.
-// part a
-// Limit (failed work): in another block.
-// end
-// part b
-// Limit (lost reply, SIGTERM): the key
-// stays.
-// The process exits.
-// end
-`
-	samples := samplesOf("new/sample.mjs", source, [][]string{{"a"}, {"b"}})
-	want := map[string]string{"lost reply": " the key stays.", "SIGTERM": " the key stays."}
-	if len(samples) != 1 || !maps.Equal(samples[0].limits(), want) {
-		t.Errorf("got %+v, want one sample with the limits %q", samples, want)
-	}
 }

@@ -100,7 +100,6 @@ func (r *rig) refuseSelect(second *rig) *failure {
 		return usesDefaultDB.because("after a failed SELECT, %s is set in database 0", (<-writes).Payload)
 	}
 	if f := second.ends(c); f != nil {
-		f.fault = "outage" // the client could not reconnect
 		return f
 	}
 	return second.recovers(call{})

@@ -3,7 +3,6 @@
 package code_test
 
 import (
-	"cmp"
 	"fmt"
 	"maps"
 	"path"
@@ -81,8 +80,12 @@ func injectAll(t *testing.T, s sample, command []string, pg *postgres, observed 
 		r := observedRig(t, s, command, pg)
 		observed(r.healthy, r.cluster)
 		for _, f := range faults {
-			for _, failure := range r.inject(f, attempts) {
-				t.Errorf("%s: %s\nFix the sample, or say what happens in its block: // Limit (%[1]s): ...", f.name, failure.text)
+			unexpected, outdated := r.compare(f)
+			for _, failure := range unexpected {
+				t.Errorf("%s: %s: %s\nFix the sample, or add it to expectations.", f.name, failure.kind.name, failure.text)
+			}
+			for _, e := range outdated {
+				t.Errorf("%s: %s no longer happens. Remove the sample from expectations.", f.name, e.kind.name)
 			}
 		}
 	})
@@ -111,13 +114,42 @@ func (r *rig) mustObserve() {
 	r.t.Fatal(f.text)
 }
 
-// inject runs a fault's trials, and returns the failures that the sample's block does not name.
-func (r *rig) inject(f fault, attempts int) (unnamed []*failure) {
+// compare injects a fault, and returns the differences from the sample's expectations. A busy
+// machine can hide a failure, so an expectation is outdated only if it is missed repeatedly.
+func (r *rig) compare(f fault) (unexpected []*failure, outdated []expectation) {
+	outdated = slices.DeleteFunc(slices.Clone(r.expected), func(e expectation) bool { return e.fault != f.name || slices.Contains(races, e) })
+	for range 2 * attempts {
+		for _, failure := range r.inject(f, attempts) {
+			if !r.expects(f.name, failure.kind) {
+				unexpected = append(unexpected, failure)
+			}
+			outdated = slices.DeleteFunc(outdated, func(e expectation) bool { return e.kind == failure.kind })
+		}
+		if len(outdated) == 0 || unexpected != nil {
+			break
+		}
+		r.t.Logf("%s: repeated, because %s did not happen", f.name, outdated[0].kind.name)
+	}
+	return unexpected, outdated
+}
+
+func TestOutdatedExpectationIsAnError(t *testing.T) {
+	t.Parallel()
+	samples := findSamples(t)
+	s := samples[slices.IndexFunc(samples, func(s sample) bool { return s.name == "releasing-safely/release.mjs" })]
+	s.expected = []expectation{{fault: "failed work", kind: exits}}
+	r := observedRig(t, s, prepareJavaScript(t, nil)(t, s), nil)
+	if _, outdated := r.compare(fault{"failed work", failedWork}); len(outdated) != 1 {
+		t.Errorf("outdated = %v, want %v", outdated, s.expected)
+	}
+}
+
+// inject runs a fault's trials and returns their failures. It repeats a trial that fails unexpectedly.
+func (r *rig) inject(f fault, attempts int) (failures []*failure) {
 	trials, evidence := f.plan(r)
 	if trials == nil {
 		r.t.Logf("%s: does not apply, because %s", f.name, evidence)
 	}
-	limits := r.limits()
 	for _, trial := range trials {
 		for attempt := 1; ; attempt++ {
 			start := time.Now()
@@ -130,25 +162,22 @@ func (r *rig) inject(f fault, attempts int) (unnamed []*failure) {
 				r.t.Logf("%s: survives", label)
 				break
 			}
-			excused := failure.excusedBy(limits[cmp.Or(failure.fault, f.name)])
-			if !excused || failure.kind == losesMessage {
+			expected := r.expects(f.name, failure.kind)
+			if !expected || failure.kind == losesMessage {
 				r.kill()
 			}
-			if excused {
-				r.t.Logf("%s: a named limit: %s", label, strings.SplitN(failure.text, "\n", 2)[0])
+			if expected || attempt >= attempts {
+				r.t.Logf("%s: %s: %s", label, failure.kind.name, strings.SplitN(failure.text, "\n", 2)[0])
+				failures = append(failures, failure.kind.because("%s: %s", trial.name, failure.text))
 				break
 			}
-			if attempt >= attempts {
-				unnamed = append(unnamed, failure.kind.because("%s: %s", trial.name, failure.text))
-				break
-			}
-			r.t.Logf("%s: repeated: %s", label, failure.text)
+			r.t.Logf("%s: repeated: %s: %s", label, failure.kind.name, failure.text)
 		}
 	}
-	return unnamed
+	return failures
 }
 
-// A control is a sample with a bug put back, or with a limit taken out, which the suite must catch.
+// A control is a sample with a bug put back, which the suite must catch. It has no expectations.
 type control struct {
 	name, sample string
 	old, new     string
@@ -171,21 +200,16 @@ var controls = []control{
 	{"swallows SIGTERM", "run-once/once.shutdown.mjs", "process.exit(143);", "", "SIGTERM", stuck},
 	{"releases early", "run-once/once.shutdown.mjs", "stopping = true;", `client.del("lock:report");`, "SIGTERM", wrongAnswer},
 	{"drops the database", "rate-limiting/atomic.mjs", "REDIS_URL,", `REDIS_URL.replace(/\/3$/, ""),`, "full URL", wrongAnswer},
-	{"falls back to database 0", "stuck-locks/traced.mjs", "this.disconnect(true)", "", "full URL", usesDefaultDB},
-	{"unnamed cache in database 0", "cache-stampede/soft.mjs", "Limit (full URL)", "", "full URL", usesDefaultDB},
-	{"unnamed late SET", "releasing-safely/release.mjs", "(outage, ", "(", "outage", leavesLock},
+	{"falls back to database 0", "stuck-locks/traced.mjs", "client.disconnect(true)", "", "full URL", usesDefaultDB},
+	{"no release after a late SET", "stuck-locks/traced.mjs", "await redis.eval(RELEASE, 1, key, token).catch(() => {});", "", "outage", leavesLock},
 	{"stays on a replica", "stuck-locks/traced.mjs", `"READONLY"`, `"never"`, "failover", needsRestart},
 	{"keeps a silent connection", "do-you-need-redlock/cache.mjs", "socketTimeout: 3000,", "", "failover", needsRestart},
 	{"cannot drain a full Redis", "streams/idempotent.mjs", "BUSYGROUP|OOM", "BUSYGROUP", "full Redis", stuck},
 	{"plain DEL", "how-long/two.mjs", `redis.call("get", KEYS[1]) == ARGV[1]`, "true", "owner-only-release", nil},
 
-	{"unnamed SIGTERM", "releasing-safely/release.go", "lost reply, SIGTERM", "lost reply", "SIGTERM", leavesLock},
-	{"limit says something else", "shared-locks/semaphore.go", "the permit stays", "the process exits", "SIGTERM", leavesLock},
-	{"unnamed hang", "database-locks/locks.go", "Limit (frozen database)", "", "frozen database", hangs},
-	{"unnamed fail-open", "do-you-need-redlock/cache.go", "Limit (fails open)", "", failClosed, nil},
+	{"unexpected fail-open", "do-you-need-redlock/cache.go", "", "", failClosed, nil},
 
-	{"unnamed SIGTERM", "releasing-safely/SafeRelease.java", "SIGTERM, lost reply", "lost reply", "SIGTERM", leavesLock},
-	{"own key is busy", "releasing-safely/SafeRelease.java", "&& !token.equals(values.get(key))", "", "lost reply", wrongAnswer},
+	{"own key is busy", "releasing-safely/SafeRelease.java", "|| token.equals(values.get(key))", "", "lost reply", wrongAnswer},
 	{"no unlock on error", "redisson/Locks.java", "return true;\n    } finally {\n      unlock(lock, owner);", "unlock(lock, owner); return true; } finally {", "failed work", leavesLock},
 }
 
@@ -195,7 +219,7 @@ func (c control) test(t *testing.T, samples []sample, launch launcher, pg *postg
 		t.Fatalf("%s no longer has %q", c.sample, c.old)
 	}
 	s := samples[i]
-	s.source, s.shown = strings.ReplaceAll(s.source, c.old, c.new), strings.ReplaceAll(s.shown, c.old, c.new)
+	s.source, s.expected = strings.ReplaceAll(s.source, c.old, c.new), nil
 	if c.want == nil {
 		if report := checker.run(t, s, launch(t, s), nil); !slices.Contains(report.errors(s), c.fault) {
 			t.Errorf("lockstep check does not find %s:\n%s", c.fault, report.output)

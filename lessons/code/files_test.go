@@ -20,7 +20,10 @@ func TestSamplesComeInPairs(t *testing.T) {
 		if name == "code/drivers" || name == "code/exercises" || name == "code/libraries" {
 			return fs.SkipDir // JavaScript only
 		}
-		if err != nil || d.IsDir() {
+		if name == "code/shared" || name == "code/internal" {
+			return fs.SkipDir // included in the samples
+		}
+		if err != nil || d.IsDir() || path.Base(name) == "deprecated.go" {
 			return err
 		}
 		if path.Ext(name) == ".java" || name == "code/using-a-library/mutex.mjs" {
@@ -52,22 +55,5 @@ func TestSamplesComeInPairs(t *testing.T) {
 	}
 	if len(parts) == 0 {
 		t.Error("no sample is embedded")
-	}
-}
-
-// node-redis keeps a command until its reply arrives, even if the caller has stopped waiting.
-// A bound is safe only without the offline queue, which would leave no room for the handshake.
-func TestSamplesBoundAbandonedCommandsOrWarn(t *testing.T) {
-	t.Parallel()
-	names, err := fs.Glob(lessons.FS, "code/*/*.mjs")
-	must(t, err)
-	for _, name := range names {
-		text, err := fs.ReadFile(lessons.FS, name)
-		must(t, err)
-		has := func(s string) bool { return strings.Contains(string(text), s) }
-		bounded := has("commandsQueueMaxLength") && has("disableOfflineQueue: true")
-		if has("createClient(") && has("timer = setTimeout(") && !bounded && !has("stays in memory") {
-			t.Errorf("%s neither bounds its timed-out commands nor says that they stay in memory", name)
-		}
 	}
 }

@@ -47,7 +47,7 @@ test("a TTL is required", async () => {
 
 test("unparsed or missing settings are refused", async () => {
   for (const options of [{ ttl: "6000", wait: 0 }, { ttl: 6000, wait: "1000" }, { ttl: 6000, wait: NaN }]) {
-    await assert.rejects(acquire(client, "lock:settings", options), /must be numbers/);
+    await assert.rejects(acquire(client, "lock:settings", options), /(ttl|wait) must be/);
   }
 });
 

@@ -7,7 +7,7 @@ import { hostname } from "node:os";
 import { after, test } from "node:test";
 import { promisify } from "node:util";
 
-import { lengthenTimeouts, until } from "./servers.mjs";
+import { calls, lengthenTimeouts, until } from "./servers.mjs";
 import * as traced from "./stuck-locks/traced.mjs";
 import * as mutex from "./using-a-library/mutex.mjs";
 
@@ -29,14 +29,16 @@ test("the traced lock logs its holder and its loss", async (t) => {
   assert.equal(error.mock.calls[0].arguments[0], "lock lost");
 });
 
-test("a SET that times out while disconnected runs after the reconnect", async () => {
+test("a SET that times out while disconnected is released after the reconnect", async () => {
+  const before = await calls(mutex.redis, "del");
   redis.disconnect(true);
   redis.options.retryStrategy = () => 1500;
   await once(redis, "reconnecting");
   redis.options.commandTimeout = commandTimeout;
   await assert.rejects(traced.withLock("lock:late", 3_600_000, assert.fail), /timed out/);
   lengthenTimeouts([redis]);
-  await until(() => mutex.redis.exists("lock:late"));
+  await until(async () => (await calls(mutex.redis, "del")) > before);
+  assert.equal(await mutex.redis.exists("lock:late"), 0);
 });
 
 test("the mutex stops waiting although the clock steps back", async (t) => {

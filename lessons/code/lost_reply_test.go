@@ -67,8 +67,11 @@ func TestAcquireRecognizesItsOwnRetry(t *testing.T) {
 
 func TestRedlockReleasesAfterLostReply(t *testing.T) {
 	t.Parallel()
-	r := redlock.New([]string{loseFirstSetReply(t, startServers(t, 1)[0])}, generousTimeout)
-	defer r.Nodes[0].Close()
+	addrs := startServers(t, 3)
+	r := redlock.New([]string{loseFirstSetReply(t, addrs[0]), loseFirstSetReply(t, addrs[1]), addrs[2]}, generousTimeout)
+	for _, node := range r.Nodes {
+		defer node.Close()
+	}
 	_, validity := r.Lock(t.Context(), invoiceLock, time.Hour)
 	if owner := get(t, r.Nodes[0], invoiceLock); validity != 0 || owner != "" {
 		t.Errorf("validity %v, key %q; want no lock and no key", validity, owner)

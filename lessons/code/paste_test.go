@@ -6,12 +6,27 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
-	"regexp"
 	"strings"
 	"testing"
+
+	"lockstep/internal/samplefile"
+	"lockstep/lessons"
 )
 
-// The parts that lessons show must compile in a module that has no Lockstep packages.
+// completeFile returns the text that a reader copies, and the shared files in it.
+func completeFile(t *testing.T, file string) (source string, includes []string) {
+	source, err := samplefile.Complete(func(name string) (string, error) {
+		if name != file {
+			includes = append(includes, name)
+		}
+		text, err := lessons.FS.ReadFile("code/" + name)
+		return string(text), err
+	}, file)
+	must(t, err)
+	return source, includes
+}
+
+// The complete files must compile in a module that has no Lockstep packages.
 func TestGoSamplesCompileWhenPasted(t *testing.T) {
 	t.Parallel()
 	module := t.TempDir()
@@ -29,11 +44,11 @@ func TestGoSamplesCompileWhenPasted(t *testing.T) {
 	if err != nil || len(samples) == 0 {
 		t.Fatalf("no samples: %v", err)
 	}
-	part := regexp.MustCompile(`(?ms)^// part .*?^// end\n`)
 	for _, name := range samples {
-		paste(name, strings.TrimSuffix(name, ".go")+"/sample.go", func(s string) string {
-			return "package sample\n" + strings.Join(part.FindAllString(s, -1), "")
-		})
+		if filepath.Base(name) != "deprecated.go" { // which no lesson shows
+			source, _ := completeFile(t, filepath.ToSlash(name))
+			paste(name, strings.TrimSuffix(name, ".go")+"/sample.go", func(string) string { return source })
+		}
 	}
 	build := exec.CommandContext(t.Context(), "go", "build", "./...")
 	build.Dir = module

@@ -3,10 +3,14 @@
 package code_test
 
 import (
+	"fmt"
+	"strings"
 	"testing"
 	"time"
 
+	job "lockstep/lessons/code/check-up"
 	redlock "lockstep/lessons/code/redlock-in-five-steps"
+	library "lockstep/lessons/code/using-a-library"
 	"lockstep/server/real"
 	"lockstep/server/real/realtest"
 )
@@ -106,4 +110,27 @@ func TestRedlockWithUnresponsiveNode(t *testing.T) {
 func TestRedlockInJavaScript(t *testing.T) {
 	t.Parallel()
 	runNode(t, "redlock.test.mjs", startServers(t, 5)...)
+}
+
+// Not parallel: it sets REDIS_URL, which many hosts set too.
+func TestRedlockSamplesRequireThreeNodes(t *testing.T) {
+	two := startServers(t, 2)
+	t.Setenv("REDIS_URL", "redis://"+two[0])
+	for name, connect := range map[string]func([]string){
+		"lesson 7":  func(addrs []string) { redlock.New(addrs, time.Second) },
+		"lesson 8":  func(addrs []string) { library.NewRedsync(addrs) },
+		"lesson 13": func(addrs []string) { job.NewRedsync(addrs) },
+	} {
+		for _, addrs := range [][]string{nil, two, {two[0], two[1], two[0]}} {
+			t.Run(fmt.Sprint(name, "/", len(addrs)), func(t *testing.T) {
+				defer func() {
+					if cause := recover(); !strings.Contains(fmt.Sprint(cause), "three or more") {
+						t.Errorf("got %v, want a refusal", cause)
+					}
+				}()
+				connect(addrs)
+			})
+		}
+	}
+	runNode(t, "three-nodes.test.mjs", two...)
 }

@@ -10,7 +10,6 @@ import { lengthenTimeouts } from "./servers.mjs";
 import * as library from "./using-a-library/charge.mjs";
 
 lengthenTimeouts([cache.client, ...job.nodes, ...library.nodes]);
-const wait = await runSample("./one-node-is-not-enough/wait.mjs");
 const redlock = await runSample("./redlock-in-five-steps/lock.mjs");
 const { client } = report;
 after(() => {
@@ -21,11 +20,6 @@ const hour = 3_600_000;
 
 // Each runs a sample, and calls work() while it holds the lock.
 const samples = {
-  async "lesson 6"(work) {
-    const token = await wait.acquire(client, "lock:6", hour, 1);
-    await work();
-    await wait.release(client, "lock:6", token);
-  },
   async "lesson 7"(work) {
     const { token } = await redlock.acquire([client], "lock:7", hour, 60_000);
     await work();
@@ -51,7 +45,7 @@ for (const [name, run] of Object.entries(samples)) {
     const count = () => warn.mock.calls.filter((call) => /lock expired/.test(call.arguments[0])).length;
     await run(() => {});
     assert.equal(count(), 0);
-    await run(() => client.flushAll());
+    await run(() => Promise.all(job.nodes.map((node) => node.flushall())));
     assert.equal(count(), 1);
   });
 }

@@ -10,6 +10,8 @@ import (
 	"testing"
 	"time"
 
+	"github.com/go-redsync/redsync/v4"
+	"github.com/go-redsync/redsync/v4/redis/goredis/v9"
 	"github.com/redis/go-redis/v9"
 
 	job "lockstep/lessons/code/check-up"
@@ -26,8 +28,9 @@ import (
 
 // Not parallel: it captures the default logger.
 func TestSamplesLogALostLock(t *testing.T) {
-	addrs := startServers(t, 1)
-	ctx, addr, rdb, rs := t.Context(), addrs[0], dial(t, addrs[0]), library.NewRedsync(addrs)
+	primary, _ := startPrimary(t)
+	ctx, addr, rdb := t.Context(), primary.Addr(), dial(t, primary.Addr())
+	rs := redsync.New(goredis.NewPool(rdb))
 	var logged strings.Builder
 	log.SetOutput(&logged)
 	defer log.SetOutput(os.Stderr)
@@ -38,8 +41,7 @@ func TestSamplesLogALostLock(t *testing.T) {
 		"lesson 5": func(work func(context.Context) error) { watchdog.Run(ctx, addr, work) },
 		"lesson 6": func(work func(context.Context) error) { wait.Run(ctx, addr, work) },
 		"lesson 7": func(work func(context.Context) error) {
-			r := redlock.New(addrs, generousTimeout)
-			defer r.Nodes[0].Close()
+			r := redlock.Redlock{Nodes: []*redis.Client{rdb}, Timeout: generousTimeout}
 			token, _ := r.Lock(ctx, invoiceLock, time.Hour)
 			work(ctx)
 			r.Unlock(ctx, invoiceLock, token)
@@ -104,5 +106,5 @@ func (b beforeReport) ProcessHook(next redis.ProcessHook) redis.ProcessHook {
 
 func TestSamplesLogALostLockInJavaScript(t *testing.T) {
 	t.Parallel()
-	runNode(t, "release-log.test.mjs", startServers(t, 1)...)
+	runNode(t, "release-log.test.mjs", startServers(t, 3)...)
 }

@@ -14,11 +14,15 @@ import (
 // go-redis discards a connection whose handshake times out, so retries alone would never succeed.
 func TestRedlockConnectsBeforeItsTimeoutApplies(t *testing.T) {
 	t.Parallel()
-	node := startProxy(t, "tcp", startServers(t, 1)[0], func(request string) []string {
-		if strings.Contains(request, "hello") {
-			time.Sleep(60 * time.Millisecond)
-		}
-		return nil
-	})
-	must(t, redlock.Run(t.Context(), []string{node.addr()}, func(context.Context) error { return nil }))
+	var addrs []string
+	for _, addr := range startServers(t, 3) {
+		node := startProxy(t, "tcp", addr, func(request string) []string {
+			if strings.Contains(request, "hello") {
+				time.Sleep(60 * time.Millisecond)
+			}
+			return nil
+		})
+		addrs = append(addrs, node.addr())
+	}
+	must(t, redlock.Run(t.Context(), addrs, func(context.Context) error { return nil }))
 }

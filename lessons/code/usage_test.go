@@ -5,9 +5,6 @@ package code_test
 import (
 	"context"
 	"errors"
-	"fmt"
-	"os"
-	"strings"
 	"testing"
 	"time"
 
@@ -40,7 +37,9 @@ func TestRunHoldsTheLockDuringWork(t *testing.T) {
 		{"lease", lease.Run, true},
 		{"watchdog", watchdog.Run, true},
 		{"wait", wait.Run, true},
-		{"redlock", func(ctx context.Context, addr string, w work) error { return redlock.Run(ctx, []string{addr}, w) }, false},
+		{"redlock", func(ctx context.Context, addr string, w work) error {
+			return redlock.Run(ctx, append(startServers(t, 2), addr), w)
+		}, false},
 	} {
 		must(t, rdb.FlushAll(t.Context()).Err())
 		var during int64
@@ -52,16 +51,6 @@ func TestRunHoldsTheLockDuringWork(t *testing.T) {
 		if !errors.Is(err, errWork) || during != 1 || c.releases && after != 0 {
 			t.Errorf("%s: error %v, %d keys during the work, %d after", c.name, err, during, after)
 		}
-	}
-}
-
-func TestRedlockSampleQuotesTheDefaultTimeout(t *testing.T) {
-	t.Parallel()
-	source, err := os.ReadFile("redlock-in-five-steps/lock.go")
-	must(t, err)
-	want := fmt.Sprintf("defaults to %g s", newServerClient(t).Options().ReadTimeout.Seconds())
-	if !strings.Contains(string(source), want) {
-		t.Errorf("the sample does not say %q", want)
 	}
 }
 

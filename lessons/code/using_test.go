@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"github.com/go-redsync/redsync/v4"
+	"github.com/go-redsync/redsync/v4/redis/goredis/v9"
 	"github.com/redis/go-redis/v9"
 
 	library "lockstep/lessons/code/using-a-library"
@@ -34,7 +35,8 @@ func (b *slowBilling) DebitIfUnpaid(context.Context, string, int) error {
 func TestDebitRenewsAndStopsWhenTheLockIsLost(t *testing.T) {
 	t.Parallel()
 	addrs := startServers(t, 1)
-	rdb, rs := dial(t, addrs[0]), library.NewRedsync(addrs)
+	rdb := dial(t, addrs[0])
+	rs := redsync.New(goredis.NewPool(rdb))
 	b := &slowBilling{prepare: func(context.Context) { awaitCommandCount(t, rdb, "pexpire", 1) }}
 	must(t, library.Debit(t.Context(), rs, b, "42"))
 	if n := countKeys(t, []*redis.Client{rdb}, invoiceLock); b.debits != 1 || n != 0 {
@@ -53,7 +55,7 @@ func TestWithLockRenewsWhileACanceledTaskStops(t *testing.T) {
 	t.Parallel()
 	addrs := startServers(t, 1)
 	rdb := dial(t, addrs[0])
-	mutex := library.NewRedsync(addrs).NewMutex(invoiceLock, redsync.WithExpiry(6*time.Second), redsync.WithTimeoutFactor(0.5))
+	mutex := redsync.New(goredis.NewPool(rdb)).NewMutex(invoiceLock, redsync.WithExpiry(6*time.Second), redsync.WithTimeoutFactor(0.5))
 	ctx, cancel := context.WithCancel(t.Context())
 	defer cancel()
 	err := library.WithLock(ctx, mutex, func(ctx context.Context) error {

@@ -22,13 +22,10 @@ test("not held, nor left behind, if none has it", async () => {
   assert.equal(await lonely.get(key), null);
 });
 
-test("held, with a warning, after a failover leaves no replica", async (t) => {
-  const warn = t.mock.method(console, "warn", () => {});
+test("refused after a failover leaves no replica", async () => {
   const promoted = await duplicate(primary, servers[2]);
-  const token = await acquire(promoted, key, hour, 1);
-  assert.ok(token);
-  assert.equal(await promoted.get(key), token);
-  assert.match(warn.mock.calls[0].arguments[0], /no replica/);
+  assert.equal(await acquire(promoted, key, hour, 1), null);
+  assert.equal(await promoted.get(key), null);
 });
 
 test("a TTL is required", async () => {

@@ -52,16 +52,11 @@ func TestWaitInJavaScript(t *testing.T) {
 	runNode(t, "wait.test.mjs", p.Addr(), stalledPrimary(t), promoted(t))
 }
 
-func TestWaitAfterFailoverLeavesNoReplica(t *testing.T) {
+func TestWaitRefusesWithoutAReplica(t *testing.T) {
 	t.Parallel()
 	rdb := dial(t, promoted(t))
-	token, ok, err := wait.Acquire(t.Context(), rdb, invoiceLock, time.Hour, time.Millisecond)
-	if !ok || err != nil || get(t, rdb, invoiceLock) != token {
-		t.Errorf("Acquire = %q, %v, %v", token, ok, err)
-	}
-	must(t, rdb.ConfigSet(t.Context(), "min-replicas-to-write", "1").Err())
-	if _, ok, err := wait.Acquire(t.Context(), rdb, "lock:other", time.Hour, time.Millisecond); ok || err == nil {
-		t.Errorf("with min-replicas-to-write: %v, %v; want a refusal", ok, err)
+	if _, ok, err := wait.Acquire(t.Context(), rdb, invoiceLock, time.Hour, time.Millisecond); ok || err != nil || get(t, rdb, invoiceLock) != "" {
+		t.Errorf("Acquire = %v, %v, and the key holds %q", ok, err, get(t, rdb, invoiceLock))
 	}
 }
 

@@ -83,11 +83,6 @@ test("a TTL is required", async () => {
   await assert.rejects(renew(client, "no-ttl", "token", 0), /ttl must be/);
 });
 
-test("an unparsed TTL is refused before the task starts", async () => {
-  const lease = { key, token: "ours", ttl: "9000", expiresAt: Infinity };
-  await assert.rejects(withWatchdog(client, lease, 1, async () => {}), /must be a number/);
-});
-
 test("the lock no longer counts as held once the task has ended", async () => {
   const lease = { key: "ended", token: "ours", ttl: 3_600_000, expiresAt: Infinity };
   assert.throws(await withWatchdog(client, lease, 1, (assertHeld) => assertHeld), /lock lost/);

@@ -273,11 +273,11 @@ func quotedDurations(text string) map[string]bool {
 func TestSamplesShowTheSimulatedScripts(t *testing.T) {
 	compact := func(s string) string { return strings.Join(strings.Fields(s), "") }
 	for file, script := range map[string]string{
-		"releasing-safely/release.go":    lock.CompareAndDelete,
-		"releasing-safely/release.mjs":   lock.CompareAndDelete,
-		"redlock-in-five-steps/lock.mjs": lock.CompareAndDelete,
-		"the-watchdog/watchdog.go":       lock.CompareAndExpire,
-		"the-watchdog/watchdog.mjs":      lock.CompareAndExpire,
+		"releasing-safely/release.go":  lock.CompareAndDelete,
+		"releasing-safely/release.mjs": lock.CompareAndDelete,
+		"shared/release-script.mjs":    lock.CompareAndDelete,
+		"the-watchdog/watchdog.go":     lock.CompareAndExpire,
+		"the-watchdog/watchdog.mjs":    lock.CompareAndExpire,
 	} {
 		text, err := lessons.FS.ReadFile("code/" + file)
 		if err != nil {

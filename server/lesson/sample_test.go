@@ -44,3 +44,43 @@ func TestChineseSamplesOpenOnJava(t *testing.T) {
 		}
 	}
 }
+
+func TestExcerptFoldsTheCompleteFile(t *testing.T) {
+	tree := map[string]string{
+		"x.en.md": frontMatter + fence("code", "js: s.js", "excerpt: idea") +
+			fence("code", "js: s.js", "excerpt: idea", "limits: {slow: It is *slow*.}"),
+		"pages/before-you-ship.en.md": "# Ship\n\nText.\n",
+		"code/s.js":                   "import { shared } from './shared.js';\nsetup();\n// part idea\nidea();\n// end\n",
+		"code/shared.js":              "connect();\n",
+	}
+	l, _ := load(t, tree).Lesson("en", "x")
+	for want, times := range map[string]int{
+		"<code>idea();\n</code>":                   2,
+		`<details class="complete">`:               2,
+		"// It is *slow*.\n":                       2,
+		"connect();\n\nsetup();\nidea();\n</code>": 2,
+		`href="../before-you-ship"`:                2,
+		"It is <em>slow</em>.":                     1,
+	} {
+		if got := strings.Count(string(l.Body), want); got != times {
+			t.Errorf("%q occurs %d times, want %d:\n%s", want, got, times, l.Body)
+		}
+	}
+}
+
+func TestExcerptMistakes(t *testing.T) {
+	for _, c := range []struct{ key, imports, want string }{
+		{"part: a", "x", "both part and excerpt"},
+		{"limits: It is slow.", "x", "{overlap: "},
+		{"", "./gone.js", "code/s.js: sample file not found: code/gone.js"},
+		{"", "../x.en.md", "outside the code folder"},
+	} {
+		_, err := lesson.Load(mapFS(map[string]string{
+			"x.en.md":   frontMatter + fence("code", "js: s.js", "excerpt: a", c.key),
+			"code/s.js": "import { x } from '" + c.imports + "';\n// part a\nx();\n// end\n",
+		}), fakeOptions)
+		if err == nil || !strings.Contains(err.Error(), c.want) {
+			t.Errorf("got %v, want %q", err, c.want)
+		}
+	}
+}

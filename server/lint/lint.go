@@ -98,6 +98,7 @@ func (c *checker) check() error {
 	if c.course != nil {
 		c.checkPrograms()
 		c.checkParts()
+		c.checkSamples()
 		c.checkKnobs()
 		c.checkTerms()
 		if err := c.checkLinks(); err != nil {

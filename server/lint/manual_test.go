@@ -21,12 +21,16 @@ func TestLessonManualExamples(t *testing.T) {
 	text, rest, _ := strings.Cut(rest, "````\n")
 	text += strings.Join(regexp.MustCompile("(?s)```\\w+\n.*?```\n").FindAllString(rest, -1), "\n")
 	tree := fstest.MapFS{"example.en.md": {Data: []byte(text)}}
-	for _, name := range []string{"code/the-first-lock/lock.go", "code/the-first-lock/lock.mjs", "code/exercises/acquire/starter.mjs", "code/exercises/acquire/solution.mjs"} {
-		data, err := fs.ReadFile(lessons.FS, name)
-		if err != nil {
-			t.Fatal(err)
+	err = fs.WalkDir(lessons.FS, "code", func(name string, entry fs.DirEntry, err error) error {
+		if err != nil || entry.IsDir() {
+			return err
 		}
+		data, err := fs.ReadFile(lessons.FS, name)
 		tree[name] = &fstest.MapFile{Data: data}
+		return err
+	})
+	if err != nil {
+		t.Fatal(err)
 	}
 	if blocks := loadLessons(t, tree)[0].Blocks; len(blocks) < 6 {
 		t.Errorf("loaded only %d example blocks", len(blocks))

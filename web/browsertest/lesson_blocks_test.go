@@ -428,6 +428,11 @@ func testCodeSamples(t *testing.T, f *frontend) {
 	if got := eval[string](b, "String(getSelection())"); strings.TrimSpace(got) != "const ok = await set(key, token);" {
 		t.Errorf("copied %q", got)
 	}
+	// An excerpt copies its complete file, and leaves the fold closed.
+	b.clickOn("#code-2 [data-arg=go]")
+	eval[bool](b, "(addEventListener('copy', () => window.copied = String(getSelection())), true)")
+	b.clickOn("#code-2 [data-do=copy]")
+	b.wait("window.copied?.includes('package main') && !document.querySelector('#code-2 .complete[open]')")
 	// If copying fails, the code is selected instead.
 	eval[bool](b, "(document.execCommand = () => false, true)")
 	for _, clipboard := range []string{"{writeText: () => Promise.reject(new Error('denied'))}", "undefined"} {

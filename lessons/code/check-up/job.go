@@ -4,54 +4,23 @@ package job
 // part setup
 
 import (
-	"cmp"
 	"context"
 	"errors"
 	"log/slog"
 	"math/rand/v2"
-	"os"
-	"strings"
 	"time"
 
 	"github.com/go-redsync/redsync/v4"
-	rsredis "github.com/go-redsync/redsync/v4/redis"
-	"github.com/go-redsync/redsync/v4/redis/goredis/v9"
-	"github.com/redis/go-redis/v9"
+
+	"lockstep/lessons/code/internal/pools"
 )
 
 // NewRedsync connects to three or five independent Redis servers.
-// Give them no replicas, because a failover can lose a key.
 func NewRedsync(addrs []string) *redsync.Redsync {
-	var pools []rsredis.Pool
-	for _, url := range nodeURLs(addrs) {
-		options, err := redis.ParseURL(url)
-		if err != nil { // it can quote the password
-			panic(err) // call this at start-up
-		}
-		options.MaxRetries = -1              // acquire retries
-		options.ContextTimeoutEnabled = true // obey its node timeout
-		// Extend and Unlock wait for every node. Even with these
-		// timeouts, a frozen one takes a few seconds of the TTL.
-		options.ReadTimeout = time.Second
-		options.DialTimeout, options.DialerRetries = time.Second, 1
-		pools = append(pools, goredis.NewPool(redis.NewClient(options)))
-	}
-	return redsync.New(pools...)
-}
-
-// nodeURLs prefers REDIS_URLS, as in redis://a,redis://b,redis://c,
-// then addrs (host:port), and then the single node in REDIS_URL.
-func nodeURLs(addrs []string) []string {
-	urls := os.Getenv("REDIS_URLS")
-	if urls == "" && len(addrs) > 0 {
-		urls = "redis://" + strings.Join(addrs, ",redis://")
-	}
-	return strings.Split(cmp.Or(urls, os.Getenv("REDIS_URL")), ",")
+	return redsync.New(pools.MustDialPools(addrs)...)
 }
 
 // end
-
-// part job
 
 // acquire makes up to 32 attempts, each with a new token. LockContext
 // keeps one token, so the delayed cleanup of a failed attempt could
@@ -81,16 +50,9 @@ type Job struct {
 	Send    func(ctx context.Context, key, message string) error
 }
 
+// part job
+
 // Run runs a job under a lock with the given TTL.
-// To acquire, a node gets 5% of the TTL to connect and reply. For
-// distant nodes, raise that with redsync.WithTimeoutFactor.
-//
-// After a restart, an eviction or a clock jump, a node can vote twice.
-// Limit (closed connection, lost reply, SIGTERM): the keys can stay
-// until their TTL ends.
-// Any other error, cancellation or crash can have the same effect.
-// Limit (frozen Redis): it waits through 32 tries, or until ctx ends.
-// Even one such node can make contending workers run out of tries.
 func Run(
 	ctx context.Context, rs *redsync.Redsync, j Job, ttl time.Duration,
 ) error {
@@ -98,13 +60,7 @@ func Run(
 	if err := acquire(ctx, mutex); err != nil {
 		return err
 	}
-	// If the release fails, the keys expire with their TTL.
-	defer func() {
-		ok, err := mutex.UnlockContext(context.WithoutCancel(ctx))
-		if !ok {
-			slog.Warn("lock expired or release failed", "err", err)
-		}
-	}()
+	defer release(ctx, mutex)
 
 	message, err := j.Prepare(ctx) // the slow part
 	if err != nil {
@@ -119,3 +75,10 @@ func Run(
 }
 
 // end
+
+// release logs a failure. The keys then expire with their TTL.
+func release(ctx context.Context, mutex *redsync.Mutex) {
+	if ok, err := mutex.UnlockContext(context.WithoutCancel(ctx)); !ok {
+		slog.Warn("lock expired or release failed", "err", err)
+	}
+}

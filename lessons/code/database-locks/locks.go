@@ -15,23 +15,10 @@ import (
 )
 
 // Work must use tx for every query, never the pool.
-// Use tx from one goroutine at a time: parallel queries fail, and can
-// crash the process.
 type Work func(tx pgx.Tx) error
 
 // Transaction runs work and commits unless it fails.
 // Create db with pgxpool.New(ctx, os.Getenv("DATABASE_URL")).
-// Add target_session_attrs=read-write to the URL, or a failover can
-// leave the pool on a read-only standby. It checks only new
-// connections: old ones can fail until the pool replaces them.
-// PgBouncer can also stay on the old primary after a failover, and
-// calls then fail until its server_lifetime ends.
-// Behind PgBouncer, add default_query_exec_mode=exec to the URL,
-// unless its max_prepared_statements is above 0.
-// A failover to an asynchronous standby can undo a commit. At a
-// stricter level than READ COMMITTED, retry after error 40001.
-// Work that hangs keeps its connection, and can exhaust the pool.
-// A running query keeps its locks, even if its process has died.
 func Transaction(
 	ctx context.Context, db *pgxpool.Pool, work Work,
 ) error {
@@ -50,11 +37,6 @@ func Transaction(
 // part row-lock
 
 // Charge charges an invoice once, and reports whether this call did.
-//
-// A rollback undoes only what debit did through tx.
-// PostgreSQL rolls back a debit that spends 5 s outside SQL. After a
-// connection error, the charge may have committed; call it again.
-// Limit (frozen database): it waits, unless ctx has a deadline.
 func Charge(
 	ctx context.Context, db *pgxpool.Pool, id int, debit Work,
 ) (bool, error) {
@@ -82,41 +64,17 @@ func Charge(
 
 // TryWithLock runs work unless the lock is held, and reports whether
 // it committed that work.
-//
-// A holder that pauses or vanishes keeps the lock with its connection.
-// One that dies during a query keeps it until that query ends.
-// Locks are not replicated: if a failover leaves the old primary
-// running, each server can have a holder.
-// Limit (closed connection): the lock ends, and work is not told. Only
-// its writes through tx are safe; use RunJob for anything else.
-// An SQL error on tx also ends the lock, even if work catches it.
-// So does a query whose context ends: pgx closes the connection.
-// Limit (frozen database): it waits, unless ctx has a deadline.
 func TryWithLock(
 	ctx context.Context, db *pgxpool.Pool, key int64, work Work,
 ) (bool, error) {
-	var locked, standby bool
+	var locked bool
 	err := Transaction(ctx, db, func(tx pgx.Tx) error {
-		// A stricter level takes its snapshot before it gets the lock,
-		// and can miss what the previous holder wrote.
-		_, err := tx.Exec(ctx,
-			"SET TRANSACTION ISOLATION LEVEL READ COMMITTED")
-		if err != nil {
+		if err := prepareToLock(ctx, tx); err != nil {
 			return err
 		}
-		err = tx.QueryRow(ctx, `SELECT pg_try_advisory_xact_lock($1),
-			current_setting('transaction_read_only')::bool`,
-			key).Scan(&locked, &standby)
-		if standby { // it has its own locks, which exclude nobody
-			return errors.New("connected to a standby")
-		}
+		err := tx.QueryRow(ctx,
+			"SELECT pg_try_advisory_xact_lock($1)", key).Scan(&locked)
 		if err != nil || !locked {
-			return err
-		}
-		// The work may spend longer than 5 s outside SQL.
-		_, err = tx.Exec(ctx,
-			"SET LOCAL idle_in_transaction_session_timeout = 0")
-		if err != nil {
 			return err
 		}
 		return work(tx)
@@ -126,20 +84,27 @@ func TryWithLock(
 
 // end
 
+func prepareToLock(ctx context.Context, tx pgx.Tx) error {
+	// A stricter level could miss what the previous holder wrote, and
+	// the work may spend longer than 5 s outside SQL.
+	_, err := tx.Exec(ctx, `
+		SET TRANSACTION ISOLATION LEVEL READ COMMITTED;
+		SET LOCAL idle_in_transaction_session_timeout = 0`)
+	if err != nil {
+		return err
+	}
+	var readOnly string
+	err = tx.QueryRow(ctx, "SHOW transaction_read_only").Scan(&readOnly)
+	if readOnly == "on" { // it has its own locks, which exclude nobody
+		return errors.New("connected to a standby")
+	}
+	return err
+}
+
 // part heartbeat
 
 // RunJob runs a job that uses other connections, unless the lock is
-// held. A failed heartbeat cancels its context, and the job must then
-// return. A closed connection frees the lock up to 1 s before that,
-// a silent failover up to 6 s. A pause of 9 s can also lose it.
-// If the old primary stays writable, its jobs are never stopped.
-// A job that hangs keeps the lock.
-// After an error, the job may have run in part or completely.
-// A query that the job has sent can outlive a cancellation or a crash,
-// and commit without the lock. Make the writes idempotent.
-// Each job occupies one connection, so size the pool for that.
-//
-// Limit (frozen database): it waits, unless ctx has a deadline.
+// held. A failed heartbeat cancels its context.
 func RunJob(
 	ctx context.Context, db *pgxpool.Pool, key int64,
 	job func(context.Context) error,
@@ -163,6 +128,8 @@ func RunJob(
 		return err
 	})
 }
+
+// end
 
 func beat(ctx context.Context, tx pgx.Tx, done <-chan struct{}) error {
 	for {
@@ -188,15 +155,9 @@ func beat(ctx context.Context, tx pgx.Tx, done <-chan struct{}) error {
 	}
 }
 
-// end
-
 // part conditional
 
 // Sell sells one item, and reports false if it is sold out or unknown.
-//
-// It waits for as long as another transaction has locked the row.
-// After a timeout or a connection error, the item may have been sold.
-// Limit (frozen database): it waits, unless ctx has a deadline.
 func Sell(ctx context.Context, db *pgxpool.Pool, id int) (bool, error) {
 	tag, err := db.Exec(ctx, `UPDATE stock SET quantity = quantity - 1
 		WHERE id = $1 AND quantity > 0`, id)

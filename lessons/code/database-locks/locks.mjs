@@ -5,8 +5,6 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import pg from "pg";
 
-// PgBouncer can stay on the old primary after a failover, and
-// calls then fail until its server_lifetime ends.
 export const pool = new pg.Pool({
   connectionString: process.env.DATABASE_URL,
   connectionTimeoutMillis: 10_000, // also for a free connection
@@ -25,10 +23,6 @@ pool.on("connect", (client) => client.on("error", report));
 
 /**
  * Runs work in a transaction. Use tx for every query, never pool.
- * A failover to an asynchronous standby can undo a commit. At a
- * stricter level than READ COMMITTED, retry after error 40001.
- * Work that hangs keeps its connection, and can exhaust the pool.
- * A running query keeps its locks, even if its process has died.
  * @template T
  * @param {(tx: Tx) => Promise<T>} work
  */
@@ -69,12 +63,6 @@ export async function transaction(work) {
 
 // part row-lock
 
-// A rollback undoes only what debit did through tx.
-// PostgreSQL rolls back a debit that spends 5 s outside SQL. After a
-// connection error, the charge may have committed; call it again.
-// Limit (frozen database): it waits, unless pool has a query_timeout.
-// A query that you give up on can still commit, and keeps its server
-// connection until then. Cap those with the role's CONNECTION LIMIT.
 /**
  * Charges an invoice once, and returns whether this call did.
  * @param {number} id
@@ -97,16 +85,6 @@ export function charge(id, debit) {
 
 // part advisory
 
-// A holder that pauses or vanishes keeps the lock with its connection.
-// One that dies during a query keeps it until that query ends.
-// Locks are not replicated: if a failover leaves the old primary
-// running, each server can have a holder.
-// Limit (closed connection): the lock ends, and work is not told. Only
-// its writes through tx are safe; use runJob() for anything else.
-// An SQL error on tx also ends the lock, even if work catches it.
-// Limit (frozen database): it waits, unless pool has a query_timeout.
-// A query that you give up on can still commit, and keeps its server
-// connection until then. Cap those with the role's CONNECTION LIMIT.
 /**
  * Runs work unless the lock is held, and returns whether it ran.
  * @param {number} key
@@ -114,8 +92,7 @@ export function charge(id, debit) {
  */
 export function tryWithLock(key, work) {
   return transaction(async (tx) => {
-    // A stricter level takes its snapshot before it gets the lock,
-    // and can miss what the previous holder wrote.
+    // A stricter level could miss what the previous holder wrote.
     await tx.query("SET TRANSACTION ISOLATION LEVEL READ COMMITTED");
     const { rows } = await tx.query(
       `SELECT pg_try_advisory_xact_lock($1) AS locked,
@@ -136,19 +113,9 @@ export function tryWithLock(key, work) {
 
 // part heartbeat
 
-// Limit (frozen database): before and after the job, the call waits
-// unless pool has a query_timeout. It does on a silent connection too.
 /**
  * Runs a job that uses other connections, unless the lock is held.
  * A failed heartbeat aborts the signal, and the job must then return.
- * A closed connection frees the lock up to 1 s before that,
- * a silent failover up to 6 s. A pause of 9 s can also lose it.
- * If the old primary stays writable, its jobs are never stopped.
- * A job that hangs keeps the lock.
- * After an error, the job may have run in part or completely.
- * A query that the job has sent can outlive a cancellation or a crash,
- * and commit without the lock. Make the writes idempotent.
- * Each job occupies one connection, so size the pool for that.
  * @param {number} key
  * @param {(signal: AbortSignal) => Promise<unknown>} job
  */
@@ -158,17 +125,7 @@ export function runJob(key, job) {
       "SET LOCAL idle_in_transaction_session_timeout = '10s'");
     const stop = new AbortController();
     const { signal } = stop;
-    async function beat() {
-      const text = `SELECT current_setting(
-        'default_transaction_read_only')::bool AS demoted`;
-      const query = { text, query_timeout: 5000 };
-      for (;;) {
-        await sleep(1000, undefined, { signal });
-        const { rows } = await tx.query(query);
-        if (rows[0].demoted) throw new Error("the server is read-only");
-      }
-    }
-    const heartbeat = beat().catch((err) => stop.abort(err));
+    const heartbeat = beat(tx, signal).catch((err) => stop.abort(err));
     try {
       await job(signal);
       signal.throwIfAborted();
@@ -181,13 +138,24 @@ export function runJob(key, job) {
 
 // end
 
+/**
+ * Queries every second, until that fails or the signal aborts.
+ * @param {Tx} tx
+ * @param {AbortSignal} signal
+ */
+async function beat(tx, signal) {
+  const text = `SELECT current_setting(
+    'default_transaction_read_only')::bool AS demoted`;
+  const query = { text, query_timeout: 5000 };
+  for (;;) {
+    await sleep(1000, undefined, { signal });
+    const { rows } = await tx.query(query);
+    if (rows[0].demoted) throw new Error("the server is read-only");
+  }
+}
+
 // part conditional
 
-// It waits for as long as another transaction has locked the row.
-// After a timeout or a connection error, the item may have been sold.
-// Limit (frozen database): it waits, unless pool has a query_timeout.
-// A query that you give up on can still commit, and keeps its server
-// connection until then. Cap those with the role's CONNECTION LIMIT.
 /**
  * Sells one item, and returns false if it is sold out or unknown.
  * @param {number} id

@@ -3,38 +3,12 @@
 // part setup
 
 import { randomUUID } from "node:crypto";
-import { createClient } from "redis";
+import { newClient } from "../shared/node-redis.mjs";
+import { release } from "../shared/release.mjs";
+import { tryLock } from "../shared/try-lock.mjs";
 
-// The URL must follow the primary. Cluster needs createCluster(), and
-// Sentinel needs createSentinel(), which can run a command twice.
-// If your TLS host requires SNI, set socket.servername.
-// Limit (full URL): if SELECT fails on a reconnect, queued commands run
-// in database 0. Use that database, or set disableOfflineQueue.
-// Limit (failover): if the connection to the old primary stays open,
-// commands fail or hang until you restart the process.
-// Any other connection that goes silent has the same effect.
-// If the old primary stays writable, each server can have a holder.
-export const client = createClient({ url: process.env.REDIS_URL });
-client.on("error", (err) => console.error("Redis:", err.message));
-await withTimeout(client.connect(), 5000);
-
-// node-redis can wait forever. A timed-out command may still run later.
-// It stays in memory, so a long freeze under load fills the heap.
-function withTimeout(promise, ms = 1000) {
-  let timer;
-  const timeout = new Promise((_, reject) => {
-    timer = setTimeout(() => reject(new Error("Redis timed out")), ms);
-  });
-  return Promise.race([promise, timeout]).finally(() =>
-    clearTimeout(timer),
-  );
-}
-
-const RELEASE = `
-if redis.call("get", KEYS[1]) == ARGV[1] then
-  return redis.call("del", KEYS[1])
-end
-return 0`;
+export const client = newClient();
+await client.connect();
 
 // end
 
@@ -54,8 +28,6 @@ const MARK_PAID = "UPDATE invoices SET status = 'paid' WHERE id = $1";
 
 // db is a node-postgres pool with an "error" listener. Each statement
 // commits by itself.
-// PgBouncer can stay on the old primary after a failover, and
-// calls then fail until its server_lifetime ends.
 export const sqlPayments = (db) => ({
   // Returns the invoice's payment, or nothing if it is not unpaid.
   async begin(invoice, cents) {
@@ -72,8 +44,6 @@ export const sqlPayments = (db) => ({
 
 // end
 
-// part charge
-
 export class BusyError extends Error {}
 export class DeclinedError extends Error {}
 export class UnresolvedError extends Error {}
@@ -83,7 +53,7 @@ const RETRY_WINDOW_MS = 12 * 60 * 60 * 1000;
 
 // provider.charge() returns "succeeded" or "declined". After an error
 // or any other status, the payment stays pending.
-// It also keeps its amount, so report a rejected one as "declined".
+// part pay
 async function pay({ payments, provider }, invoice, cents) {
   const payment = await payments.begin(invoice, cents);
   if (!payment) return;
@@ -108,35 +78,21 @@ async function pay({ payments, provider }, invoice, cents) {
   await payments.markPaid(invoice);
 }
 
+// end
+
+// part charge
+
 // billing is { payments, provider }. The lock only saves work.
-// Even so, no charge starts while Redis is failing.
-// After an error or a crash, the card may be charged; call it again.
-// A database failover that loses the payment's row loses its
-// idempotency key and can charge twice, so replicate synchronously.
-// Even then, a query that is canceled while it waits for the standby
-// reports success, and its row can be lost.
-// Never change, cancel or reopen an invoice that has a payment: this
-// code would mark it paid with that payment, or never resolve it.
-// Limit (outage, lost reply, SIGTERM): the key stays for its TTL.
-// Any other error, timeout or crash can have the same effect.
-// Limit (frozen database): it waits, unless db has a query_timeout.
-// A query that you give up on can still commit, and keeps its server
-// connection until then. Cap those with the role's CONNECTION LIMIT.
 export async function charge(client, billing, invoice, cents) {
   const key = `lock:invoice-${invoice}`;
-  const token = randomUUID();
-  const reply = client.set(key, token, { NX: true, PX: 10_000 });
-  if (!(await withTimeout(reply))) {
+  const lease = await tryLock(client, key, 10_000);
+  if (!lease) {
     throw new BusyError("another worker is charging this invoice");
   }
   try {
     await pay(billing, invoice, cents);
   } finally {
-    await withTimeout(
-      client.eval(RELEASE, { keys: [key], arguments: [token] }),
-    ).then((deleted) => {
-      if (!deleted) console.warn("lock expired before release");
-    }, console.error);
+    await release(client, key, lease.token);
   }
 }
 

@@ -11,20 +11,15 @@ import (
 
 // end
 
-// part compare-and-set
-
 // Errors returned by Sell.
 var (
 	ErrSoldOut = errors.New("sold out")
 	ErrLate    = errors.New("the stock changed after it was read")
 )
 
+// part compare-and-set
+
 // Sell sells one item without a lock. Retry after ErrLate.
-// A failover or a restart can undo sales, which are then made again.
-// After a timeout or a connection error, the item may have been sold.
-// Create rdb with NewClient from the previous sample.
-// Limit (failover): if the connection to the old primary stays open,
-// sales can fail until you restart the process.
 func Sell(ctx context.Context, rdb *redis.Client, key string) error {
 	err := rdb.Watch(ctx, func(tx *redis.Tx) error {
 		stock, err := tx.Get(ctx, key).Int()

@@ -4,13 +4,6 @@
 import { createClient } from "redis";
 import { db } from "lockstep"; // replace with your own
 
-// The URL must follow the primary. Cluster needs createCluster(), and
-// Sentinel needs createSentinel(), which can run a command twice.
-// If your TLS host requires SNI, set socket.servername.
-// Limit (failover): if the connection to the old primary stays open,
-// every call is admitted until you restart the process.
-// Any other connection that goes silent has the same effect.
-// If the old primary stays writable, each server keeps its own count.
 const redis = createClient({
   url: process.env.REDIS_URL,
   disableOfflineQueue: true, // fail at once while disconnected
@@ -39,8 +32,6 @@ function failOpen(admitted) {
 
 // part handle
 
-// A failover, restart, eviction or clock jump can upset the count.
-// The end of one window and the start of the next admit up to 20 calls.
 /** @param {import("lockstep").Request} request */
 export async function handle({ key }) {
   const admitted = redis

@@ -32,11 +32,6 @@ function failOpen(admitted) {
 
 // part handle
 
-// Needs the client and failOpen() from atomic.mjs.
-// Pods whose clocks differ count in different windows.
-// The end of one window and the start of the next admit up to 20 calls.
-// A failover, restart, eviction or clock jump can upset the count.
-// Limit (failover): it can admit every call until you restart it.
 /** @param {import("lockstep").Request} request */
 export async function handle({ key }) {
   const counter = `rate:${key}:${Math.floor(Date.now() / 1000)}`;

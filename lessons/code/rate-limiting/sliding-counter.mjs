@@ -30,11 +30,8 @@ function failOpen(admitted) {
 }
 // end
 
-// part handle
+// part script
 
-// Needs the client and failOpen() from atomic.mjs.
-// The count is an estimate, so a burst can exceed 10 calls in a second.
-// It can also reject a client that is under the limit.
 const ADMIT = `
 local time = redis.call("time")
 local now = time[1] * 1000 + math.floor(time[2] / 1000)
@@ -54,10 +51,10 @@ redis.call("hset", KEYS[1],
 redis.call("pexpire", KEYS[1], 2000)
 return 1`;
 
-// Use a new key prefix if you change the algorithm: a key of another
-// type causes an error, which admits the call.
-// A failover, restart, eviction or clock jump can upset the count.
-// Limit (failover): it can admit every call until you restart it.
+// end
+
+// part handle
+
 /** @param {import("lockstep").Request} request */
 export async function handle({ key }) {
   const admitted = redis.eval(ADMIT, { keys: [`rate:${key}`] });

@@ -33,9 +33,6 @@ function failOpen(admitted) {
 
 // part handle
 
-// Needs the client and failOpen() from atomic.mjs, and randomUUID
-// from node:crypto.
-// The script removes before it adds, so maxmemory does not stop it.
 const ADMIT = `
 local time = redis.call("time")
 local now = time[1] * 1000 + math.floor(time[2] / 1000)
@@ -45,10 +42,6 @@ redis.call("zadd", KEYS[1], now, ARGV[1])
 redis.call("pexpire", KEYS[1], 1000)
 return 1`;
 
-// Use a new key prefix if you change the algorithm: a key of another
-// type causes an error, which admits the call.
-// A failover, restart, eviction or clock jump can upset the count.
-// Limit (failover): it can admit every call until you restart it.
 /** @param {import("lockstep").Request} request */
 export async function handle({ key }) {
   const admitted = redis.eval(ADMIT, {

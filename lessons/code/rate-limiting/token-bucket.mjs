@@ -32,9 +32,7 @@ function failOpen(admitted) {
 
 // part handle
 
-// Needs the client and failOpen() from atomic.mjs.
 // A token is stored as the 100 ms that it takes to earn one.
-// A full bucket and its refill admit up to 20 calls in one second.
 const ADMIT = `
 local time = redis.call("time")
 local now = time[1] * 1000 + math.floor(time[2] / 1000)
@@ -48,10 +46,6 @@ redis.call("hset", KEYS[1], "credit", credit - 100, "at", now)
 redis.call("pexpire", KEYS[1], 1000)
 return 1`;
 
-// Use a new key prefix if you change the algorithm: a key of another
-// type causes an error, which admits the call.
-// A failover, restart, eviction or clock jump can upset the count.
-// Limit (failover): it can admit every call until you restart it.
 /** @param {import("lockstep").Request} request */
 export async function handle({ key }) {
   const admitted = redis.eval(ADMIT, { keys: [`rate:${key}`] });

@@ -1,5 +1,3 @@
-// part fenced
-
 import static java.util.concurrent.TimeUnit.SECONDS;
 
 import java.util.List;
@@ -9,33 +7,11 @@ import org.redisson.api.RedissonClient;
 import org.springframework.jdbc.core.JdbcTemplate;
 
 // For PostgreSQL. The table needs: fence bigint NOT NULL DEFAULT 0.
-// Connections need auto-commit, or every update returns false.
-// Redis keeps the counter of each item forever.
-// Behind PgBouncer, add prepareThreshold=0 to the JDBC URL, unless
-// max_prepared_statements is above 0.
-// Add targetServerType=primary to the JDBC URL, or a failover can
-// leave the pool on a read-only standby. It checks only new
-// connections: old ones can fail until the pool replaces them.
-// PgBouncer can also stay on the old primary after a failover, and
-// calls then fail until its server_lifetime ends.
+// Needs Locks.java.
 public record FencedStock(RedissonClient redisson, JdbcTemplate db) {
-  // Returns false, and leaves the quantity alone, if the lock is busy,
-  // the token is stale or the row is missing. Call it outside any
-  // transaction. After a connection error, the change may be saved.
-  // A failover to an asynchronous standby can undo a commit.
-  // Every writer must use this method: it can overwrite a plain
-  // UPDATE, such as a restock, which leaves the fence unchanged.
-  // If Redis loses its counter, every token is stale until you set
-  // redisson_lock_token:{lock:stock-ITEM} to the row's fence.
-  // A call can hang if the client shuts down while it waits.
-  // Limit (SIGTERM, lost reply, full Redis): the key can stay until
-  // its TTL ends.
-  // Any other error, timeout or crash can have the same effect.
-  // Limit (failover): the Redis client can fail until you restart it.
-  // Limit (frozen database): it waits until JDBC's socketTimeout,
-  // which is off by default.
-  // A query that you give up on can still commit, and keeps its server
-  // connection until then. Cap those with the role's CONNECTION LIMIT.
+  // part fenced
+
+  // Returns false if the lock is busy or the token is stale.
   public boolean update(int item, IntUnaryOperator change) {
     // As in Locks.run(). The RFencedLock interface takes no owner.
     var lock = (RedissonFencedLock)
@@ -58,6 +34,6 @@ public record FencedStock(RedissonClient redisson, JdbcTemplate db) {
       Locks.unlock(lock, owner);
     }
   }
-}
 
-// end
+  // end
+}

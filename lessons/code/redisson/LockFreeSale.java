@@ -1,5 +1,3 @@
-// part sale
-
 import java.util.List;
 import org.springframework.data.redis.core.StringRedisTemplate;
 import org.springframework.data.redis.core.script.RedisScript;
@@ -7,18 +5,12 @@ import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.transaction.support.TransactionTemplate;
 
 // Before the sale: SET stock:{7} 100, and UNIQUE (item, buyer) on
-// orders. If buy() throws, retry it: the reservation stays, and
-// nothing here returns an abandoned one to the stock.
-// Behind PgBouncer, add prepareThreshold=0 to the JDBC URL, unless
-// max_prepared_statements is above 0.
-// Add targetServerType=primary to the JDBC URL, or a failover can
-// leave the pool on a read-only standby. It checks only new
-// connections: old ones can fail until the pool replaces them.
-// PgBouncer can also stay on the old primary after a failover, and
-// calls then fail until its server_lifetime ends.
+// orders.
 public record LockFreeSale(
     StringRedisTemplate redis, TransactionTemplate tx, JdbcTemplate db
 ) {
+  // part reserve
+
   // One reservation per buyer, so a repeated call takes no more.
   private static final RedisScript<Boolean> RESERVE = RedisScript.of("""
       if redis.call('sismember', KEYS[2], ARGV[1]) == 1 then
@@ -35,17 +27,11 @@ public record LockFreeSale(
       redis.call('sadd', KEYS[2], ARGV[1])
       return 1""", Boolean.class);
 
-  // Returns whether the buyer has an order. It throws if Redis has
-  // lost the stock key; restore both keys from the tables, the buyers
-  // first. A buyer whose reservation was lost can get false, although
-  // the order exists, or can reserve an item that then stays unsold.
-  // Call it outside any transaction, which it could roll back.
-  // A failover to an asynchronous standby can undo a commit.
-  // Limit (failover): the Redis client can fail until you restart it.
-  // Limit (frozen database): it waits until JDBC's socketTimeout,
-  // which is off by default.
-  // A query that you give up on can still commit, and keeps its server
-  // connection until then. Cap those with the role's CONNECTION LIMIT.
+  // end
+
+  // part sale
+
+  // Returns whether the buyer has an order.
   public boolean buy(int item, String buyer) {
     var keys = List.of("stock:{" + item + "}", "buyers:{" + item + "}");
     return redis.execute(RESERVE, keys, buyer) && tx.execute(status -> {
@@ -65,6 +51,6 @@ public record LockFreeSale(
       return sold == 1;
     });
   }
-}
 
-// end
+  // end
+}

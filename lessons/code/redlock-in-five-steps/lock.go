@@ -4,19 +4,18 @@ package redlock
 // part setup
 
 import (
-	"cmp"
 	"context"
 	"crypto/rand"
 	"errors"
 	"log/slog"
 	mathrand "math/rand/v2"
-	"os"
-	"strings"
 	"sync"
 	"sync/atomic"
 	"time"
 
 	"github.com/redis/go-redis/v9"
+
+	"lockstep/lessons/code/internal/nodes"
 )
 
 // Redlock holds the independent nodes and the per-node timeout.
@@ -35,33 +34,27 @@ return 0`)
 
 // part nodes
 
-// New creates a client for each node. Keep timeout far below the TTL.
-// A reconnect must fit in it too, which takes about six round trips.
-// Give the nodes no replicas, because a failover can lose a key.
+// New connects to three or more nodes. Keep timeout far below the TTL.
 func New(addrs []string, timeout time.Duration) *Redlock {
-	r := &Redlock{Timeout: timeout}
-	for _, url := range nodeURLs(addrs) {
-		options, err := redis.ParseURL(url)
-		if err != nil { // it can quote the password
-			panic(err) // call this at start-up
-		}
-		// Otherwise reads ignore the context's deadline and use
-		// ReadTimeout, which defaults to 5 s.
-		options.ContextTimeoutEnabled = true
-		options.MaxRetries = -1 // disables retries
-		r.Nodes = append(r.Nodes, redis.NewClient(options))
-	}
-	return r
+	clients := nodes.MustDialNodes(addrs, max(timeout, time.Second))
+	return &Redlock{Nodes: clients, Timeout: timeout}
 }
 
-// nodeURLs prefers REDIS_URLS, as in redis://a,redis://b,redis://c,
-// then addrs (host:port), and then the single node in REDIS_URL.
-func nodeURLs(addrs []string) []string {
-	urls := os.Getenv("REDIS_URLS")
-	if urls == "" && len(addrs) > 0 {
-		urls = "redis://" + strings.Join(addrs, ",redis://")
+// end
+
+// part every-node
+
+// each calls fn for all nodes in parallel, with the per-node timeout.
+func (r *Redlock) each(
+	ctx context.Context, fn func(context.Context, *redis.Client),
+) {
+	ctx, cancel := context.WithTimeout(ctx, r.Timeout)
+	defer cancel()
+	var wg sync.WaitGroup
+	for _, node := range r.Nodes {
+		wg.Go(func() { fn(ctx, node) })
 	}
-	return strings.Split(cmp.Or(urls, os.Getenv("REDIS_URL")), ",")
+	wg.Wait()
 }
 
 // end
@@ -69,7 +62,6 @@ func nodeURLs(addrs []string) []string {
 // part lock
 
 // Lock makes one attempt. A validity of zero means that it failed.
-// A node that fails or times out counts as busy.
 func (r *Redlock) Lock(
 	ctx context.Context, key string, ttl time.Duration,
 ) (token string, validity time.Duration) {
@@ -78,15 +70,12 @@ func (r *Redlock) Lock(
 	}
 	token = rand.Text()
 	start := time.Now() // includes a monotonic reading
-
 	var votes atomic.Int32
 	r.each(ctx, func(ctx context.Context, node *redis.Client) {
-		ok, err := node.SetNX(ctx, key, token, ttl).Result()
-		if err == nil && ok {
+		if node.SetNX(ctx, key, token, ttl).Val() {
 			votes.Add(1)
 		}
 	})
-
 	quorum := len(r.Nodes)/2 + 1
 	drift := ttl/100 + 2*time.Millisecond
 	validity = ttl - time.Since(start) - drift
@@ -125,30 +114,11 @@ func (r *Redlock) deleteKeys(
 	return int(deleted.Load())
 }
 
-// each calls fn for all nodes in parallel, with the per-node timeout.
-func (r *Redlock) each(
-	ctx context.Context, fn func(context.Context, *redis.Client),
-) {
-	ctx, cancel := context.WithTimeout(ctx, r.Timeout)
-	defer cancel()
-	var wg sync.WaitGroup
-	for _, node := range r.Nodes {
-		wg.Go(func() { fn(ctx, node) })
-	}
-	wg.Wait()
-}
-
 // end
 
 // part usage
 
 // Run connects to Redis and calls work while holding the lock.
-//
-// After a restart, an eviction or a clock jump, a node can vote twice.
-// A context cannot stop a write that a pause or the network delays.
-// Limit (closed connection, lost reply, SIGTERM): the keys can stay
-// until their TTL ends.
-// Any other error, cancellation or crash can have the same effect.
 func Run(
 	ctx context.Context, addrs []string, work func(context.Context) error,
 ) error {

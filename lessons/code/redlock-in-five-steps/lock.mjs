@@ -2,48 +2,32 @@
 
 import { randomUUID } from "node:crypto";
 import { setTimeout as sleep } from "node:timers/promises";
-import { createClient } from "redis";
-
-const RELEASE = `
-if redis.call("get", KEYS[1]) == ARGV[1] then
-  return redis.call("del", KEYS[1])
-else
-  return 0
-end`;
+import { newClient } from "../shared/node-redis.mjs";
+import { nodeURLs } from "../shared/node-urls.mjs";
+import { RELEASE } from "../shared/release-script.mjs";
+import { withTimeout } from "../shared/timeout.mjs";
 
 // end
 
 // part nodes
 
-// If your TLS hosts require SNI, set socket.servername.
-// Limit (failover): a node that vanishes without closing its connection
-// can lose its vote until you restart the process.
-// So can a node that is demoted. Give the nodes no replicas.
 export async function connect(urls) {
-  const nodes = urls.map((url) =>
-    createClient({
-      url,
-      // Fail fast instead of queueing commands for a dead node.
-      disableOfflineQueue: true,
-      // Without a limit, a frozen node fills the heap.
-      commandsQueueMaxLength: 10_000,
-    }).on("error", (err) => console.warn(err.message)),
-  );
+  const nodes = urls.map((url) => newClient(url));
   // A node that is down keeps reconnecting in the background.
   await onEveryNode(nodes, 2000, (node) => node.connect());
   return nodes;
 }
 
+// end
+
+// part every-node
+
 // Calls all nodes in parallel. An error or a timeout yields null.
-async function onEveryNode(nodes, timeout, command) {
-  let timer;
-  const timedOut = new Promise((resolve) => {
-    timer = setTimeout(() => resolve(null), timeout);
-  });
+function onEveryNode(nodes, timeout, command) {
   const replies = nodes.map((node) =>
-    Promise.race([command(node).catch(() => null), timedOut]),
+    withTimeout(command(node), timeout).catch(() => null),
   );
-  return Promise.all(replies).finally(() => clearTimeout(timer));
+  return Promise.all(replies);
 }
 
 // end
@@ -51,7 +35,6 @@ async function onEveryNode(nodes, timeout, command) {
 // part lock
 
 // Makes one attempt. Returns { token, validity }, or null.
-// A node that fails, or needs more than timeout ms, counts as busy.
 export async function acquire(nodes, key, ttl, timeout = 50) {
   if (!(ttl >= 1)) throw new Error("ttl must be at least 1 ms");
   const token = randomUUID();
@@ -93,17 +76,10 @@ async function deleteKeys(nodes, key, token, timeout) {
 
 // end
 
+export const nodes = await connect(nodeURLs());
+
 // part usage
 
-// After a restart, an eviction or a clock jump, a node can vote twice.
-// Limit (closed connection, lost reply, SIGTERM): the keys can stay
-// until their TTL ends.
-// Any other error, timeout or crash can have the same effect.
-// Limit (slow work): nothing stops work that outlasts lock.validity.
-const nodes = await connect(
-  (process.env.REDIS_URLS ?? process.env.REDIS_URL)?.split(",") ??
-    [7001, 7002, 7003, 7004, 7005].map((p) => `redis://localhost:${p}`),
-);
 const key = "lock:invoice-42";
 let lock = await acquire(nodes, key, 10_000);
 for (let retry = 0; !lock && retry < 10; retry++) {
@@ -115,7 +91,7 @@ try {
   console.log("acquired"); // Do the work here.
 } finally {
   if (lock) await release(nodes, key, lock.token);
-  nodes.forEach((node) => node.destroy());
 }
+for (const node of nodes) node.destroy();
 
 // end

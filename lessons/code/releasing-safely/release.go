@@ -4,35 +4,17 @@ package release
 // part setup
 
 import (
-	"cmp"
 	"context"
 	"crypto/rand"
 	"errors"
 	"log/slog"
-	"os"
 	"time"
 
 	"github.com/redis/go-redis/v9"
-)
 
-// tryAcquire makes one attempt, as in lesson 2.
-func tryAcquire(
-	ctx context.Context, rdb redis.Cmdable, key string, ttl time.Duration,
-) (token string, ok bool, err error) {
-	ctx, cancel := context.WithTimeout(ctx, time.Second)
-	defer cancel()
-	token = rand.Text()
-	ok, err = rdb.SetNX(ctx, key, token, ttl).Result()
-	if ok || err != nil {
-		return token, ok, err
-	}
-	// After a lost reply and a retry, the key may be our own.
-	owner, err := rdb.Get(ctx, key).Result()
-	if errors.Is(err, redis.Nil) {
-		return token, false, nil
-	}
-	return token, owner == token, err
-}
+	"lockstep/lessons/code/internal/connect"
+	"lockstep/lessons/code/internal/setnx"
+)
 
 // end
 
@@ -45,9 +27,7 @@ else
   return 0
 end`)
 
-// Release deletes the key if it holds our token, and reports whether
-// it did. False means the lock had expired or, rarely, that go-redis
-// retried a release that had already succeeded.
+// Release reports false if the lock was no longer ours.
 func Release(
 	ctx context.Context, rdb redis.Cmdable, key, token string,
 ) (released bool, err error) {
@@ -69,51 +49,43 @@ func Delex(
 
 // end
 
-// part usage
+// part with-lock
 
-// Run calls work while holding the lock. It connects to REDIS_URL,
-// or else to addr (host:port).
-//
-// A failover, restart, eviction or clock jump can end the lock early.
-// Limit (lost reply, SIGTERM): the key stays until its TTL ends.
-// Any other error, cancellation or crash can have the same effect.
-// Limit (slow work): after 10 s, another client can get the lock.
-func Run(
-	ctx context.Context, addr string, work func(context.Context) error,
+func withLock(
+	ctx context.Context, rdb redis.Cmdable, key string,
+	ttl time.Duration, work func(context.Context) error,
 ) error {
-	// The URL must follow the primary. With Sentinel, use
-	// redis.NewFailoverClient. Neither client supports Redis Cluster.
-	// Open connections stay on an old primary that is not demoted.
-	// Calls then fail, or each server has a holder.
-	url := cmp.Or(os.Getenv("REDIS_URL"), "redis://"+addr)
-	options, err := redis.ParseURL(url)
-	if err != nil { // it can quote the password
-		return err
-	}
-	// Otherwise commands ignore the context's deadline.
-	options.ContextTimeoutEnabled = true
-	rdb := redis.NewClient(options)
-	defer rdb.Close()
-
-	const key = "lock:stock-7"
-	token, ok, err := tryAcquire(ctx, rdb, key, 10*time.Second)
-	if err != nil {
-		return err
-	}
-	if !ok {
+	token := rand.Text()
+	ok, err := setnx.SetOnce(ctx, rdb, key, token, ttl)
+	if err == nil && !ok {
 		return errors.New("lock is busy")
 	}
-	defer func() {
-		// Release even if ctx was canceled.
-		ctx, cancel := context.WithTimeout(
-			context.WithoutCancel(ctx), time.Second)
-		defer cancel()
-		ok, err := Release(ctx, rdb, key, token)
-		if !ok {
+	defer func() { // also after a timeout: the SET may have run
+		ctx := context.WithoutCancel(ctx)
+		if ok, err := Release(ctx, rdb, key, token); !ok {
 			slog.Warn("lock expired or release failed", "err", err)
 		}
 	}()
+	if err != nil {
+		return err
+	}
 	return work(ctx)
+}
+
+// end
+
+// part usage
+
+// Run calls work while holding the lock.
+func Run(
+	ctx context.Context, addr string, work func(context.Context) error,
+) error {
+	rdb, err := connect.Dial(addr)
+	if err != nil {
+		return err
+	}
+	defer rdb.Close()
+	return withLock(ctx, rdb, "lock:stock-7", 10*time.Second, work)
 }
 
 // end

@@ -4,26 +4,12 @@ import { createClient } from "redis";
 
 const MIN_IDLE_MS = 500; // in production, well above the slowest job
 
-// The URL must follow the primary. Cluster needs createCluster(), and
-// Sentinel needs createSentinel(), which can run a command twice.
-// If your TLS host requires SNI, set socket.servername.
-// Limit (full URL): if SELECT fails on a reconnect, queued commands run
-// in database 0. Use that database, or set disableOfflineQueue.
-// Limit (failover): if the connection to the old primary stays open,
-// commands fail or hang until you restart the process.
-// Any other connection that goes silent has the same effect.
-// If the old primary stays writable, orders sent to it can be lost.
 const redis = createClient({ url: process.env.REDIS_URL });
 redis.on("error", console.error); // or a disconnect ends the process
 await redis.connect();
 // end
 
 // part produce
-// Limit (non-string values): the worker gets a string, so send an ID.
-// Limit (frozen Redis): requests and workers wait until it answers.
-// Waiting requests can fill the heap, so limit their number.
-// Limit (full Redis): requests fail until you trim the stream.
-// Trim only acknowledged entries, because the others would be lost.
 /** @param {import("lockstep").Request} request */
 export async function handle({ value }) {
   return redis.xAdd("orders", "*", { order: String(value) });
@@ -38,11 +24,6 @@ async function apply(order) {
 // end
 
 // part consume
-// Limit (closed connection, outage, lost reply, failover, full Redis):
-// this first version exits on any error.
-// Limit (failed work, slow work): it exits, or it repeats an order.
-// For production, copy the last sample of this lesson.
-// Call this once in each worker process.
 async function consume() {
   // A blocking read holds up its connection, so open a second one.
   const worker = redis.duplicate().on("error", console.error);

@@ -5,26 +5,12 @@ import { createClient } from "redis";
 const MIN_IDLE_MS = 500; // in production, well above the slowest job
 const MAX_DELIVERIES = 5;
 
-// The URL must follow the primary. Cluster needs createCluster(), and
-// Sentinel needs createSentinel(), which can run a command twice.
-// If your TLS host requires SNI, set socket.servername.
-// Limit (full URL): if SELECT fails on a reconnect, queued commands run
-// in database 0. Use that database, or set disableOfflineQueue.
-// Limit (failover): if the connection to the old primary stays open,
-// commands fail or hang until you restart the process.
-// Any other connection that goes silent has the same effect.
-// If the old primary stays writable, orders sent to it can be lost.
 const redis = createClient({ url: process.env.REDIS_URL });
 redis.on("error", console.error); // or a disconnect ends the process
 await redis.connect();
 // end
 
 // part produce
-// Limit (non-string values): the worker gets a string, so send an ID.
-// Limit (frozen Redis, outage): requests wait or fail; workers wait.
-// Waiting requests can fill the heap, so limit their number.
-// Limit (full Redis): requests fail until you trim the stream.
-// Trim only acknowledged entries, because the others would be lost.
 /** @param {import("lockstep").Request} request */
 export async function handle({ value }) {
   return redis.xAdd("orders", "*", { order: String(value) });
@@ -39,12 +25,10 @@ async function apply(order) {
 }
 // end
 
-// part consume
 // A blocking read holds up its connection, so open a second one.
 const worker = redis.duplicate().on("error", console.error);
 
-// Every error counts, so a database outage that outlasts the retries
-// moves good orders too. Alert on orders:dead, and resend from it.
+// part deliver
 /** @param {{id: string, message: Record<string, string>}} entry */
 async function deliver({ id, message }) {
   try {
@@ -61,7 +45,9 @@ async function deliver({ id, message }) {
   }
   await worker.xAck("orders", "billing", id);
 }
+// end
 
+// part consume
 async function poll() {
   await worker
     .xGroupCreate("orders", "billing", "0", { MKSTREAM: true })
@@ -71,7 +57,6 @@ async function poll() {
     });
   for (let cursor = "0-0"; ; ) {
     // Alternate, so that failing entries cannot starve the new ones.
-    // Retries that fail slowly still slow the whole queue down.
     const idle = await worker.xAutoClaim(
       "orders", "billing", id, MIN_IDLE_MS, cursor, { COUNT: 1 });
     cursor = idle.nextId;
@@ -85,12 +70,6 @@ async function poll() {
   }
 }
 
-// Redis needs appendonly and noeviction, or it can lose the stream.
-// A failover can still lose the newest entries.
-// Entries can finish out of order, and reach orders:dead twice.
-// Nothing here trims the stream, or sets aside an order that makes
-// apply() hang or crash the process.
-// Each worker ID stays in the group until XGROUP DELCONSUMER.
 // Call this once in each worker process.
 async function consume() {
   await worker.connect();

@@ -2,15 +2,6 @@ import { createHash } from "node:crypto";
 import { db } from "lockstep"; // replace with your own
 import { createClient } from "redis";
 
-// The URL must follow the primary. Cluster needs createCluster(), and
-// Sentinel needs createSentinel(), which can run a command twice.
-// If your TLS host requires SNI, set socket.servername.
-// Limit (full URL): if SELECT fails on a reconnect, queued commands run
-// in database 0. Use that database, or set disableOfflineQueue.
-// Limit (failover): if the connection to the old primary stays open,
-// commands fail or hang until you restart the process.
-// Any other connection that goes silent has the same effect.
-// If the old primary stays writable, its pods use a separate cache.
 const redis = createClient({ url: process.env.REDIS_URL });
 redis.on("error", console.error); // or a disconnect ends the process
 await redis.connect();
@@ -19,6 +10,8 @@ const TTL_MS = 5000;
 const JITTER_MS = 10000;
 const ABSENT_MS = 2000;
 const ROWS = 100;
+
+// part filter
 const HASHES = 7; // at most 8, because each takes 32 bits of SHA-256
 const bits = new Uint8Array(Math.ceil(ROWS * 9.6));
 
@@ -32,25 +25,20 @@ function positions(key) {
 
 // The IDs are 1 to 100. A real service reads them from its table,
 // adds each new one, and packs eight bits into a byte.
-// Each process has its own filter. Until it adds a new ID, it answers
-// null for that row, so announce each insert to every process.
 for (let id = 1; id <= ROWS; id++) {
   for (const position of positions(String(id))) bits[position] = 1;
 }
 
+/** @param {string} key */
+const mayExist = (key) => positions(key).every((i) => bits[i]);
+// end
+
 // Draw a new TTL for every SET.
 const ttl = () => TTL_MS + Math.floor(Math.random() * JITTER_MS);
 
-// Nothing here handles writes: an old value stays until it expires.
-// Values must survive JSON: a Date comes back as a string.
-// Normalize the key first: the filter knows "2", but not "02".
-// Concurrent misses for one key each run the query.
-// Limit (frozen Redis, outage, full Redis): requests wait or fail.
-// Waiting requests can fill the heap, so limit their number.
-// Add timeouts, and decide what to do without the cache.
 /** @param {import("lockstep").Request} request */
 export async function handle({ key }) {
-  if (!positions(key).every((position) => bits[position])) return null;
+  if (!mayExist(key)) return null;
 
   const name = `product:${key}`;
   const hit = await redis.get(name);

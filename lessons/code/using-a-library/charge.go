@@ -4,50 +4,20 @@ package library
 // part setup
 
 import (
-	"cmp"
 	"context"
 	"errors"
 	"log/slog"
 	"math/rand/v2"
-	"os"
-	"strings"
 	"time"
 
 	"github.com/go-redsync/redsync/v4"
-	rsredis "github.com/go-redsync/redsync/v4/redis"
-	"github.com/go-redsync/redsync/v4/redis/goredis/v9"
-	"github.com/redis/go-redis/v9"
+
+	"lockstep/lessons/code/internal/pools"
 )
 
 // NewRedsync connects to three or five independent Redis servers.
-// Give them no replicas, because a failover can lose a key.
 func NewRedsync(addrs []string) *redsync.Redsync {
-	var pools []rsredis.Pool
-	for _, url := range nodeURLs(addrs) {
-		options, err := redis.ParseURL(url)
-		if err != nil { // it can quote the password
-			panic(err) // call this at start-up
-		}
-		options.MaxRetries = -1              // acquire retries
-		options.ContextTimeoutEnabled = true // obey its node timeout
-		// Extend and Unlock wait for every node. Even with these
-		// timeouts, a frozen one takes a few seconds of the TTL.
-		// It can also make contending workers run out of tries.
-		options.ReadTimeout = time.Second
-		options.DialTimeout, options.DialerRetries = time.Second, 1
-		pools = append(pools, goredis.NewPool(redis.NewClient(options)))
-	}
-	return redsync.New(pools...)
-}
-
-// nodeURLs prefers REDIS_URLS, as in redis://a,redis://b,redis://c,
-// then addrs (host:port), and then the single node in REDIS_URL.
-func nodeURLs(addrs []string) []string {
-	urls := os.Getenv("REDIS_URLS")
-	if urls == "" && len(addrs) > 0 {
-		urls = "redis://" + strings.Join(addrs, ",redis://")
-	}
-	return strings.Split(cmp.Or(urls, os.Getenv("REDIS_URL")), ",")
+	return redsync.New(pools.MustDialPools(addrs)...)
 }
 
 // end
@@ -55,8 +25,6 @@ func nodeURLs(addrs []string) []string {
 // part lock
 
 // NewMutex returns a lock for acquire, with a TTL of 10 s.
-// To acquire, a node gets 5% of the TTL to connect and reply. For
-// distant nodes, raise that with redsync.WithTimeoutFactor.
 func NewMutex(rs *redsync.Redsync, name string) *redsync.Mutex {
 	return rs.NewMutex(name,
 		redsync.WithExpiry(10*time.Second), // the TTL
@@ -64,9 +32,7 @@ func NewMutex(rs *redsync.Redsync, name string) *redsync.Mutex {
 	)
 }
 
-// acquire retries with a new token for each attempt, and ignores the
-// retry options of mutex. LockContext keeps one token, so the delayed
-// cleanup of a failed attempt could delete the lock of the next one.
+// Unlike LockContext, acquire uses a new token for each attempt.
 func acquire(ctx context.Context, mutex *redsync.Mutex) error {
 	for attempt := 1; ; attempt++ {
 		err := mutex.TryLockContext(ctx)
@@ -84,8 +50,6 @@ func acquire(ctx context.Context, mutex *redsync.Mutex) error {
 
 // end
 
-// part charge
-
 // ErrEnding means the lock was lost or is about to expire.
 var ErrEnding = errors.New("the lock may expire during the charge")
 
@@ -95,13 +59,10 @@ type Office interface {
 	Charge(ctx context.Context, id string, cents int, key string) error
 }
 
+// part charge
+
 // Charge charges an invoice if the lock is valid for at least margin.
 // Give each call a new mutex: it stores the token of its holder.
-//
-// After a restart, an eviction or a clock jump, a node can vote twice.
-// Limit (closed connection, lost reply, SIGTERM): the keys can stay
-// until their TTL ends.
-// Any other error, cancellation or crash can have the same effect.
 func Charge(
 	ctx context.Context, mutex *redsync.Mutex, billing Office,
 	invoice string, margin time.Duration,
@@ -109,13 +70,7 @@ func Charge(
 	if err := acquire(ctx, mutex); err != nil {
 		return err
 	}
-	// If the release fails, the keys expire with their TTL.
-	defer func() {
-		ok, err := mutex.UnlockContext(context.WithoutCancel(ctx))
-		if !ok {
-			slog.Warn("lock expired or release failed", "err", err)
-		}
-	}()
+	defer release(ctx, mutex)
 
 	cents, err := billing.Prepare(ctx, invoice) // the slow part
 	if err != nil {
@@ -131,3 +86,10 @@ func Charge(
 }
 
 // end
+
+// release logs a failure. The keys then expire with their TTL.
+func release(ctx context.Context, mutex *redsync.Mutex) {
+	if ok, err := mutex.UnlockContext(context.WithoutCancel(ctx)); !ok {
+		slog.Warn("lock expired or release failed", "err", err)
+	}
+}

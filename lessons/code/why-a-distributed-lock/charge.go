@@ -2,8 +2,6 @@
 // processes share.
 package charge
 
-// part charge
-
 import (
 	"context"
 	"sync"
@@ -25,13 +23,14 @@ type Pod struct {
 	Invoices Invoices
 	Provider Provider
 
-	// BUG: every process has its own mutex.
 	mu sync.Mutex
 }
 
+// part charge
+
 // Charge charges the invoice unless it is already paid.
 func (p *Pod) Charge(ctx context.Context, id string) error {
-	p.mu.Lock()
+	p.mu.Lock() // BUG: every process has its own mutex.
 	defer p.mu.Unlock()
 
 	status, err := p.Invoices.Status(ctx, id)

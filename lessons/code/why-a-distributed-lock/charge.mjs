@@ -1,6 +1,6 @@
-// part charge
-
 import { setTimeout as sleep } from "node:timers/promises";
+
+// part charge
 
 export function createPod(invoices, debitBalance) {
   // An in-process mutex: each task waits for the previous one.
@@ -21,6 +21,8 @@ export function createPod(invoices, debitBalance) {
   return { charge };
 }
 
+// end
+
 // Stand-ins for the invoices and balances in the shared database.
 const invoices = new Map([[42, "unpaid"]]);
 async function debitBalance(id) {
@@ -31,5 +33,3 @@ async function debitBalance(id) {
 const podA = createPod(invoices, debitBalance);
 const podB = createPod(invoices, debitBalance);
 await Promise.all([podA.charge(42), podB.charge(42)]);
-
-// end

@@ -2,7 +2,8 @@
 // set: faults=[]
 // set: cluster.replicated.lag=200ms
 // set: clients.B.start=1s
-import { acquire, client, release } from "../../one-node-is-not-enough/wait.mjs";
+import { acquire, client } from "../../one-node-is-not-enough/wait.mjs";
+import { release } from "../../shared/release.mjs";
 import { work } from "lockstep";
 
 const key = "lock:stock-7";

@@ -1,9 +1,8 @@
 // scenario: redlock
-import { acquire, connect, release } from "../../redlock-in-five-steps/lock.mjs";
+import { acquire, nodes, release } from "../../redlock-in-five-steps/lock.mjs";
 import { setTimeout as sleep } from "node:timers/promises";
-import { nodes as hosts, work } from "lockstep";
+import { work } from "lockstep";
 
-const nodes = await connect(hosts.map((host) => `redis://${host}`));
 const key = "lock:invoice-42";
 for (let attempt = 0; attempt < 100; attempt++) {
   const lock = await acquire(nodes, key, 10_000);

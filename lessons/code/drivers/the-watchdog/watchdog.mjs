@@ -1,6 +1,7 @@
 // scenario: first-lock
-import { RELEASE, client, withWatchdog } from "../../the-watchdog/watchdog.mjs";
-import { randomUUID } from "node:crypto";
+import { client, withWatchdog } from "../../the-watchdog/watchdog.mjs";
+import { release } from "../../shared/release.mjs";
+import { tryLock } from "../../shared/try-lock.mjs";
 import * as job from "lockstep";
 
 /** @param {() => void} assertHeld */
@@ -17,16 +18,8 @@ async function task(assertHeld) {
 }
 
 const key = "lock:invoice-42";
-const token = randomUUID();
-const ttl = 3000;
-let start = performance.now();
-while (!(await client.set(key, token, { NX: true, PX: ttl }))) {
-  await job.sleep(1000);
-  start = performance.now();
-}
-const lease = { key, token, ttl, expiresAt: start + ttl };
+let lease;
+while (!(lease = await tryLock(client, key, 3000))) await job.sleep(1000);
 await withWatchdog(client, lease, 20, task).catch(console.error);
-if (!(await client.eval(RELEASE, { keys: [key], arguments: [token] }))) {
-  console.warn("lock expired before release");
-}
+await release(client, key, lease.token);
 await client.close();

@@ -63,6 +63,10 @@ func (p *positions) addDriver(driven *bundle.Driven) {
 // commandWrapper matches the name of a function that stands for one Redis command.
 var commandWrapper = regexp.MustCompile(`(?i)^(redis|cache)?(p?set(nx|ex)?|set(if|with)\w+|get|del(ete)?|remove|unlink|p?expire|(eval|\w+(?-i:Eval))(sha)?|incr|decr|exists)(key|value|async)?\d*$`)
 
+// forwarder is the clients' name for a function through which every command passes. A line in it
+// would not tell the commands apart, so they belong to its caller.
+const forwarder = "sendCommand"
+
 // pastWrappers is like ofStack. In a driven program, it passes over an imported function such as
 // cache.del(), because the lock is at fault for calling it. It returns 0 if the stack does not have
 // the caller, as when it is cut short or when the function has resumed after an await.
@@ -70,7 +74,7 @@ func (p *positions) pastWrappers(stack []sobek.StackFrame) int {
 	innermost := 0
 	for i := range stack {
 		position := p.ofStack(stack[i : i+1])
-		if position == 0 {
+		if position == 0 || stack[i].FuncName() == forwarder {
 			continue
 		}
 		file, _ := p.locate(position)
