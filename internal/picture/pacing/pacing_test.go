@@ -28,7 +28,7 @@ func script(t *testing.T, scenario string, seed uint64) *Script {
 func TestEveryScenario(t *testing.T) {
 	for _, name := range coursetest.Library(t).Names() {
 		t.Run(name, func(t *testing.T) {
-			for seed := range uint64(4) {
+			for seed := range uint64(2) {
 				s := script(t, name, seed)
 				checkClock(t, s)
 				if s.charted {

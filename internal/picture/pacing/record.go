@@ -49,7 +49,8 @@ func placeUnshown(beats []*beat) {
 		free, now, from = max(free, next.rest), next.T, i+1
 	}
 	for i, b := range beats[1:] {
-		if b.Kind == trace.Send && b.flight.IsReply && b.T == beats[i].T {
+		follows := b.Kind == trace.Send && b.flight.IsReply || b.Kind == trace.Violation && !b.shown
+		if follows && b.T == beats[i].T {
 			b.at = beats[i].at // a reply is sent as its request lands, however late it flies
 		}
 	}
