@@ -95,9 +95,9 @@ func TestInterruptingAnAnimation(t *testing.T) {
 func TestLongAnimationsAreSpedUp(t *testing.T) {
 	g := newGuided(t, false, 0)
 	start := g.window.now
-	g.sceneFixture.figure.Player().PlayTo(80_000, wall.Second)
-	if g.run(); g.window.now-start < 900*wall.Millisecond || g.window.now-start > 1100*wall.Millisecond {
-		t.Errorf("took %d µs of simulated wall time, want about 1 s", g.window.now-start)
+	g.sceneFixture.figure.Player().PlayTo(80_000, 50*wall.Millisecond)
+	if g.run(); g.window.now-start < 50*wall.Millisecond || g.window.now-start > 100*wall.Millisecond {
+		t.Errorf("took %d µs of simulated wall time, want about 50 ms", g.window.now-start)
 	}
 }
 

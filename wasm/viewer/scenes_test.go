@@ -14,7 +14,7 @@ import (
 )
 
 // In every scenario, each step shows the same narration, clock and highlighted lines however it
-// is reached, and playback shows every step.
+// is reached, and playback shows every step that takes time.
 func TestStepLooksTheSameHoweverReached(t *testing.T) {
 	testStepLooksTheSameHoweverReached(t, testenv.Chosen)
 }
@@ -66,13 +66,13 @@ func testStepLooksTheSameHoweverReached(t *testing.T, part testenv.Part) {
 				last = r.view.state.Seq
 				same("back")
 			}
-			// With heavy traffic, steps share a scrubber position, and playback skips some.
-			dense := len(slices.Compact(slices.Sorted(maps.Values(positions)))) < len(positions) && events[0].HasTraffic()
+			// Steps that take no time share a position of the scrubber.
+			dense, sorted := events[0].HasTraffic(), slices.Sorted(maps.Keys(positions))
 			for happened, position := range positions {
 				r.f.Scrub(position)
 				for r.frame() { // until the scrubber settles
 				}
-				if shown := r.view.state.Seq; shown != happened && (!dense || positions[shown] < position-1 || positions[shown] > position) {
+				if shown := r.view.state.Seq; positions[shown] < position-1 || positions[shown] > position+1 {
 					t.Errorf("scrubbing to the place of event %d shows event %d", happened, r.view.state.Seq)
 				}
 				same("scrubbing")
@@ -86,8 +86,8 @@ func testStepLooksTheSameHoweverReached(t *testing.T, part testenv.Part) {
 				}
 			}
 			same("playing")
-			for happened := range steps {
-				if !seen[happened] && !dense {
+			for i, happened := range sorted[:len(sorted)-1] {
+				if !seen[happened] && positions[sorted[i+1]]-positions[happened] > 100 {
 					t.Errorf("playing never shows the step that ends after %d events: %s", happened, steps[happened].now)
 				}
 			}

@@ -15,7 +15,7 @@ func (d *drawing) drawSimple() bool {
 		Mutexes: d.o.Detail == DetailMutex, Technical: d.o.Detail != DetailMutex && d.o.Detail != DetailBasic, Timing: d.o.Detail == DetailTiming,
 	}
 	if chart != nil {
-		o.Moment, o.MaxHeight, o.Role = chart.Moment, chart.MaxHeight, chart.Role
+		o.Moment, o.MaxHeight, o.Role, o.Unit = chart.Moment, chart.MaxHeight, chart.Role, chart.Unit()
 	}
 	frame := motion.New(d.Picture, d.st, d.t, o)
 	if chart != nil && (chart.Whole || chart.Lanes) {

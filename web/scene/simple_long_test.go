@@ -6,6 +6,7 @@ import (
 	"bytes"
 	"encoding/xml"
 	"fmt"
+	"regexp"
 	"strings"
 	"testing"
 
@@ -140,10 +141,12 @@ func TestLessonStopsAreLegible(t *testing.T) {
 	}
 }
 
+var unfinished = regexp.MustCompile(`…|\{[a-z]+\}|(chart|scene|motion)\.`)
+
 func checkLegible(t *testing.T, where string, p *draw.Picture, detail scene.Detail) {
 	t.Helper()
-	if !strings.Contains(p.Class, "scene-simple") || p.Width > 600 || p.Height > 530 {
-		t.Errorf("%s: got a %dx%d %s, want a simple picture within 600x530", where, p.Width, p.Height, p.Class)
+	if !strings.Contains(p.Class, "scene-simple") || p.Width > 600 || p.Height > 540 {
+		t.Errorf("%s: got a %dx%d %s, want a simple picture within 600x540", where, p.Width, p.Height, p.Class)
 		return
 	}
 	labels := simpleLabels(t, where, p)
@@ -154,7 +157,7 @@ func checkLegible(t *testing.T, where string, p *draw.Picture, detail scene.Deta
 		t.Errorf("%s: %d labels, want 4 to %d", where, counted, limit)
 	}
 	for i, a := range labels {
-		if strings.ContainsAny(a.text, "…{") || strings.Contains(a.text, "chart.") || strings.Contains(a.text, "scene.") {
+		if unfinished.MatchString(a.text) {
 			t.Errorf("%s: %q is truncated or untranslated", where, a.text)
 		}
 		for _, b := range labels[:i] {

@@ -169,3 +169,12 @@ func (v *Reader) Vacancy(n *trace.NodeState, key string) (text Text, owner strin
 	}
 	return Say("scene.slot.free"), ""
 }
+
+// PlainValue returns the start of a stored value, without the brackets and quotes of a hash or JSON.
+func PlainValue(value string) string {
+	fields := strings.FieldsFunc(FirstRunes(value, 80), func(r rune) bool { return strings.ContainsRune(`[]{}",: `, r) })
+	for i := range fields {
+		fields[i] = FirstRunes(fields[i], 8)
+	}
+	return strings.Join(fields, " ")
+}

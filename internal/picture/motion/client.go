@@ -43,13 +43,16 @@ func (f *Frame) client(c *trace.ClientState) {
 // status returns a client's status, with its watchdog on the second line if that is free.
 func (f *Frame) status(c *trace.ClientState) labels.Status {
 	s := f.read.Status(c)
+	if s.Title.Key == "scene.pod.idle" {
+		s.Title = f.name(string(c.ID), s.Title)
+	}
 	if fault, _ := f.read.ClientFault(c); fault.Key != "" { // it takes the first line
 		if s.Note = s.Title; c.Belief != nil {
 			s.Note = labels.Text{}
 		}
 		s.NoteClass = ""
 	}
-	if text, works := f.read.Watchdog(c); s.Note.Key == "" {
+	if text, works := f.read.Watchdog(c); s.Note.Key == "" || !works && c.Belief == nil {
 		if s.Note = text; !works {
 			s.NoteClass = "warning"
 		}
@@ -112,7 +115,10 @@ func (f *Frame) briefStatus(c *trace.ClientState, s labels.Status, b box) {
 		f.pill("amber", f.fit("strong", b.w-22, fault), point{b.midX(), y + 3})
 	case fault.Key != "":
 		f.sign("amber", icon, point{b.midX(), y + 1}, 9)
-	case s.Class != "believer" && f.fits("", b.w-6, s.Title):
+	case b.bottom()-y > 2*lineHeight && f.fits("", b.w-6, s.Title) && f.fits("", b.w-6, s.Note):
+		f.say("doing mid", b.midX(), y, b.w-6, s.Title)
+		f.say(cmp.Or(s.NoteClass, "muted")+" mid", b.midX(), y+16, b.w-6, s.Note)
+	case s.NoteClass != "doing" && f.fits("", b.w-6, s.Title): // unless it is half of a sentence
 		f.say("doing mid", b.midX(), y, b.w-6, s.Title)
 	case s.Icon != "":
 		f.icon("", s.Icon, b.midX(), y, .9)

@@ -122,6 +122,9 @@ func (f *Frame) missed(x *pacing.Flight) bool {
 	if x.Purpose != trace.ToReplicate || !x.Lost {
 		return false
 	}
+	if len(f.nodes) > 2 && len(f.st.Broken) > 0 { // its mark would be in the way of the consequence
+		return false
+	}
 	arrived := slices.ContainsFunc(f.st.Node(trace.NodeID(x.To)).Keys, func(k trace.HeldKey) bool { return k.Owner == x.Owner && k.Set > x.T })
 	return f.st.Node(trace.NodeID(x.From)).Role == trace.RolePrimary && !arrived
 }

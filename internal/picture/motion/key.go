@@ -45,7 +45,7 @@ func (f *Frame) key(n *trace.NodeState, name string, b box) {
 	used := 42.
 	switch {
 	case name == "": // not a lock, such as a cached value
-		text := f.fit("strong", b.w, labels.Literal(labels.FirstRunes(k.Name, 14)+" = "+labels.FirstRunes(k.Value, 12)))
+		text := f.fit("strong", b.w, labels.Literal(f.amount(labels.PlainValue(k.Value))))
 		f.label("strong", b.x, y, text)
 		used = TextWidth("strong", text) + 6
 	case roomy:

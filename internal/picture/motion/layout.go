@@ -178,6 +178,9 @@ func (f *Frame) clientRow(inner float64) row {
 	if f.o.Mutexes {
 		r.w = share(inner, n, 24, 200)
 	}
+	if r.w < roomyClient && n <= 4 && !f.quorum {
+		r.h += lineHeight
+	}
 	if f.quorum {
 		r.w, r.h, r.weight = share(inner, n, 8, 240), r.h+tallyHeight, 1.2
 	}

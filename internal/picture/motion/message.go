@@ -189,7 +189,9 @@ func (f *Frame) loss(x *pacing.Flight, at point) {
 		f.group("warning", k*2)
 		f.rect("slot missing", box{at.x - 24, at.y - 14, 48, 28}, 9)
 		f.icon("", labels.IconCross, at.x, at.y, 1.2)
+		f.group("", k*5-4)
 		f.say("toned strong halo mid", at.x, at.y+26, minRoute+4, labels.Say("motion.copy-lost"))
+		f.close()
 		f.close()
 	case x.IsReply: // the node has run the command, although the client cannot know that
 		text := f.fit("strong", maxPill, labels.Say("scene.lost", "name", f.text(x)))

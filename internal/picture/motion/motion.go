@@ -8,8 +8,12 @@
 package motion
 
 import (
+	"strconv"
+	"strings"
+
 	"lockstep/internal/picture/labels"
 	"lockstep/internal/picture/pacing"
+	"lockstep/internal/picture/timechart"
 	"lockstep/sim/trace"
 	"lockstep/web/draw"
 	"lockstep/web/phrase"
@@ -23,6 +27,7 @@ type Options struct {
 	Wide      bool
 	MaxHeight int                    // in pixels; 0 for no limit. The routes are shortened to fit.
 	Role      func(id string) string // the name that a lesson gives to a machine, or ""
+	Unit      string                 // the lesson's format of a table's values, or ""
 
 	Mutexes   bool // each node is a mutex inside its client
 	Technical bool // show Redis commands and TTLs
@@ -151,4 +156,12 @@ func (f *Frame) name(id string, otherwise labels.Text) labels.Text {
 		return labels.Literal(f.o.Role(id))
 	}
 	return otherwise
+}
+
+// amount formats a table's value in the lesson's unit.
+func (f *Frame) amount(value string) string {
+	if _, err := strconv.Atoi(value); err != nil || f.o.Unit == "" {
+		return value
+	}
+	return strings.Replace(f.o.Unit, timechart.UnitPlaceholder, value, 1)
 }

@@ -64,7 +64,9 @@ func (f *Frame) header(n *trace.NodeState, b box) {
 		name = labels.Say("scene.store.database", "node", "")
 	case len(f.nodes) == 1:
 		name = f.name(string(n.ID), labels.Say("scene.store.redis"))
-		note = f.otherKey(n, b.w-100)
+		if note = f.otherKey(n, b.w-100); f.keys[0] == "" && len(n.Keys) > 0 {
+			note = labels.Literal(n.Keys[0].Name)
+		}
 	case n.Role == trace.RoleReplica:
 		note = labels.Say("scene.replica")
 	case truth.Replaced(f.st, n):
@@ -127,7 +129,11 @@ func (f *Frame) nodeFault(n *trace.NodeState, b box, a age) {
 		f.close()
 		return
 	}
-	fault, room := f.read.NodeFault(n), min(f.width/float64(len(f.nodes))-16, b.w+60)
+	fault, room := f.read.NodeFault(n), b.w+60
+	alsoFaulty := func(j int) bool { return &f.st.Nodes[j] != n && f.read.NodeFault(&f.st.Nodes[j]).Key != "" }
+	if fault.Key != "" && slices.ContainsFunc(f.nodes, alsoFaulty) {
+		room = f.width/float64(len(f.nodes)) - 16
+	}
 	switch {
 	case fault.Key == "":
 	case f.fits("strong", room, fault):

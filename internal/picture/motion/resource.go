@@ -81,7 +81,7 @@ func (f *Frame) resource(r *trace.ResourceState) {
 		name, noteClass = warning, "toned harm"
 	case f.st.CapacityOf(r.ID) > 0:
 		name = f.read.Load(r)
-	case r.Kind == "provider":
+	case r.Kind == "provider", r.Kind == "ledger" && f.gated: // its owner decides which guards it can have
 		name = labels.Location(r)
 	}
 	if f.fits("strong headline", room, o.Headline) {
@@ -135,5 +135,5 @@ func (f *Frame) table(t *trace.TableState) {
 	if n := len(f.st.Requests); n > 0 {
 		row = cmp.Or(t.Row(f.st.Requests[n-1].Request.Key), row)
 	}
-	f.say("strong headline", b.x+44, b.y+36, b.w-50, labels.Say("motion.row", "key", row.Key, "value", row.Value))
+	f.say("strong headline", b.x+44, b.y+36, b.w-50, labels.Say("motion.row", "key", row.Key, "value", f.amount(row.Value)))
 }

@@ -10,7 +10,7 @@ import (
 )
 
 // tallyHeight is what a client's slots add to its height.
-const tallyHeight = 56
+const tallyHeight = 60
 
 // slot returns the center and radius of one of a client's slots. A gap follows the majority.
 func (f *Frame) slot(c *trace.ClientState, i int) (at point, radius float64) {
@@ -79,7 +79,7 @@ func (f *Frame) tally(c *trace.ClientState) {
 	if granted >= need {
 		line, class = "majority reached", "strong end"
 	}
-	f.stroke(line, straight(point{x, b.y + 7}, point{x, b.y + tallyHeight}), 1)
+	f.stroke(line, straight(point{x, b.y + 7}, point{x, b.y + tallyHeight - 3}), 1)
 	if text, room := labels.Say("motion.majority"), x-b.x-9; f.fits("strong", room, text) {
 		f.say(class, x-6, b.y+50, room, text)
 	}

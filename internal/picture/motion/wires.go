@@ -93,11 +93,13 @@ func (f *Frame) tie(c *trace.ClientState, j int) {
 		f.rect("process", box{b.x, a.y, b.w, b.bottom() - a.y}.grow(7), corner+7)
 	}
 	class := ""
-	if n.Role != trace.RoleReplica && !truth.Replaced(f.st, n) && (!f.quorum || f.untouched(c)) {
+	serves := n.Role != trace.RoleReplica && !truth.Replaced(f.st, n)
+	if serves && c.Belief == nil && (!f.quorum || f.untouched(c)) {
 		class = "wire"
 	}
 	holds := truth.Holds(f.st, c, j) && n.Role != trace.RoleReplica
-	if c.Belief != nil && (holds || truth.Counted(c, j)) {
+	relies := truth.Counted(c, j) && (f.quorum || !truth.Agrees(f.st, c))
+	if c.Belief != nil && (holds || relies) {
 		style, alpha := "tie", 1.
 		if !holds {
 			style = "tie believed"

@@ -43,8 +43,12 @@ func placeUnshown(beats []*beat) {
 			next.at = free
 			continue
 		}
+		burst := now // a burst, such as a failed retry, passes at once, so that the picture does not flicker
 		for _, b := range beats[min(from, i):i] {
-			b.at = min(free+next.wait*wall.Span(b.T-now)/wall.Span(max(next.T-now, 1)), next.at)
+			if b.T.Sub(burst) > 2*slow || b.T == next.T {
+				burst = b.T
+			}
+			b.at = min(free+next.wait*wall.Span(burst-now)/wall.Span(max(next.T-now, 1)), next.at)
 		}
 		free, now, from = max(free, next.rest), next.T, i+1
 	}

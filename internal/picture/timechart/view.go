@@ -29,6 +29,14 @@ type View struct {
 	MaxHeight int // in pixels; 0 for no limit
 }
 
+// Unit returns the scene's format of a table's values, or "".
+func (v *View) Unit() string {
+	if v.Chart == nil {
+		return ""
+	}
+	return v.Chart.frame.Unit
+}
+
 // Role returns the name that the scene gives to a row, or "".
 func (v *View) Role(id string) string {
 	if v.Chart == nil {
