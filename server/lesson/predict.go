@@ -232,6 +232,5 @@ var predictHTML = template.Must(template.Must(questionTemplates.Clone()).New("pr
 <label class="option"><input type="radio" name="{{$.ID}}" value="{{$i}}" disabled><span>{{.Text}}</span></label>
 {{- end}}
 </div>
-{{template "check" .}}{{template "answers" .}}<p class="predict-link" hidden><a href="#{{.ID}}" data-review="{{.Say "guide.predict.review"}}">{{.Say "guide.predict"}}</a></p>
-</section>
+{{template "check" .}}{{template "answers" .}}</section>
 {{define "back"}}<button class="btn btn-line" type="button" data-do="previous">{{.Say "guide.back"}}</button>{{end}}`))

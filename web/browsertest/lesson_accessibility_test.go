@@ -23,7 +23,7 @@ const answerAllJS = `(async () => {
 		block.querySelector("[data-do=check]").click();
 		await drawn();
 	}
-	document.querySelector(".predict-link a")?.click();
+	location.hash = document.querySelector(".predict")?.id ?? "";
 	for (const details of document.querySelectorAll("main details:not([hidden])")) details.open = true;
 	for (const way of document.querySelectorAll("[data-node]:not([hidden]) .ways a")) if (way.checkVisibility()) way.click();
 	await drawn();

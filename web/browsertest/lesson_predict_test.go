@@ -67,9 +67,7 @@ func TestPredictionHaltsThePlayer(t *testing.T) {
 				t.Errorf("key %q skips the prediction", key)
 			}
 		}
-		b.waitForText(".predict-link a", "Predict what happens next")
 		chooseAnswer(b, i == 0)
-		b.waitForText(".predict-link a", "Review your prediction")
 		b.waitInViewport(".asked [data-do=watch]")
 		colors[eval[string](b, `getComputedStyle(document.querySelector(".asked .reply")).borderLeftColor`)] = true
 		b.press(kb.Enter) // Continue has the focus

@@ -77,29 +77,14 @@
    * @param {HTMLElement} figure
    */
   const adopt = (block, figure) => {
-    const link = block.querySelector(".predict-link");
-    const anchor = link?.querySelector("a");
-    if (!link || !anchor) return;
     block.toggleAttribute("data-optional", block.closest(".deeper") !== null);
-    block.replaceWith(link);
     figure.querySelector(".guide, .controls")?.after(block);
-    link.removeAttribute("hidden");
 
     const open = () => {
       figure.closest(".deeper")?.setAttribute("open", "");
       figure.dispatchEvent(new CustomEvent("lockstep-go-to", { detail: { at: Number(block.dataset.at), prediction: block.id } }));
       figure.scrollIntoView();
     };
-    const invitation = anchor.textContent;
-    const relabel = () => {
-      anchor.textContent = "answered" in block.dataset ? anchor.dataset.review ?? invitation : invitation;
-    };
-    relabel();
-    watch(block, "data-answered", relabel);
-    anchor.addEventListener("click", (event) => {
-      event.preventDefault();
-      open();
-    });
     const openIfLinked = () => location.hash === `#${block.id}` && open();
     addEventListener("hashchange", openIfLinked);
     addEventListener("DOMContentLoaded", openIfLinked);
@@ -138,7 +123,7 @@
         if (before?.contains(focused)) focus(figure.querySelector("[data-do=continue], [data-do=play]"));
         // The question pushed the picture's top off the screen, and the answer plays there.
         requestAnimationFrame(() => reveal(figure, figure.querySelector(".stage"), figure.querySelector(".guide")));
-      } else if (focused?.closest(".predict-link") || figure.contains(focused) && !focused?.closest(".controls")) {
+      } else if (figure.contains(focused) && !focused?.closest(".controls")) {
         focus(asked.querySelector("h3"));
         for (const element of [figure, asked]) element.scrollIntoView({ block: "nearest" });
       }
