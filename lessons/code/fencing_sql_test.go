@@ -3,6 +3,7 @@ package code_test
 import (
 	"database/sql"
 	"regexp"
+	"strings"
 	"testing"
 
 	_ "modernc.org/sqlite"
@@ -10,56 +11,58 @@ import (
 	"lockstep/lessons"
 )
 
-// The fencing lesson's SQL writes and reads accept what its text and quiz say
-// they do, after the store has recorded token 33 from B.
+// sqlStatements returns the statements in a lesson's SQL fences, of which there must be n.
+func sqlStatements(t *testing.T, file string, n int) (statements []string) {
+	t.Helper()
+	text, err := lessons.FS.ReadFile(file)
+	must(t, err)
+	for _, fence := range regexp.MustCompile("(?s)```sql\n(.*?);\n```").FindAllStringSubmatch(string(text), -1) {
+		statements = append(statements, strings.Split(fence[1], ";")...)
+	}
+	if len(statements) != n {
+		t.Fatalf("%s has %d SQL statements, want %d", file, len(statements), n)
+	}
+	return statements
+}
+
+// The SQL of the fencing lesson and the overview accepts what their text says it does, after the
+// store has recorded token 33 from B.
 func TestFencingSQL(t *testing.T) {
 	t.Parallel()
-	text, err := lessons.FS.ReadFile("fencing.en.md")
-	must(t, err)
-	statements := regexp.MustCompile("(?s)```sql\n(.*?)```").FindAllStringSubmatch(string(text), -1)
-	if len(statements) != 2 {
-		t.Fatalf("the lesson has %d SQL statements, want a write and a read", len(statements))
-	}
+	lesson, overview := sqlStatements(t, "fencing.en.md", 3), sqlStatements(t, "locks-in-ten-minutes.en.md", 2)
+	write, read, writeAsOwner := lesson[0], lesson[1], lesson[2]
+	readInvoice, charge := overview[0], overview[1]
 	db, err := sql.Open("sqlite", ":memory:")
 	must(t, err)
 	defer db.Close()
 	db.SetMaxOpenConns(1)
-	_, err = db.Exec("CREATE TABLE report (id INTEGER PRIMARY KEY, body, fence, owner)")
+	_, err = db.Exec(`CREATE TABLE report (id INTEGER PRIMARY KEY, body, fence, owner);
+		CREATE TABLE invoice (id INTEGER PRIMARY KEY, status, fence)`)
 	must(t, err)
-	for _, tt := range []struct {
-		owner    string
-		token    any
-		accepted bool
-	}{
-		{"A", 32, false},
-		{"A", 33, false},
-		{"B", 33, true},
-		{"C", 34, true},
-		{"C", 40, true},
-		{"A", nil, false},
+	type step struct {
+		statement, owner string
+		token            any
+		accepted         bool
+	}
+	for name, steps := range map[string][]step{
+		"a lower token":        {{write, "A", 32, false}, {read, "A", 32, false}, {writeAsOwner, "A", 32, false}, {readInvoice, "A", 32, false}},
+		"no token":             {{write, "A", nil, false}, {read, "A", nil, false}, {writeAsOwner, "A", nil, false}},
+		"the same holder":      {{write, "B", 33, true}, {read, "B", 33, true}, {writeAsOwner, "B", 33, true}},
+		"a reissued token":     {{write, "A", 33, true}, {writeAsOwner, "A", 33, false}},
+		"higher tokens":        {{write, "C", 34, true}, {write, "B", 33, false}, {writeAsOwner, "D", 40, true}},
+		"a new holder reads":   {{read, "C", 34, true}, {write, "B", 33, false}, {write, "C", 34, true}},
+		"a new holder charges": {{readInvoice, "C", 34, true}, {charge, "B", 33, false}, {charge, "C", 34, true}},
 	} {
-		for _, statement := range statements {
-			_, err := db.Exec("REPLACE INTO report VALUES (7, '', 33, 'B')")
-			must(t, err)
-			result, err := db.Exec(statement[1], sql.Named("body", "new"), sql.Named("token", tt.token), sql.Named("owner", tt.owner))
+		_, err := db.Exec("REPLACE INTO report VALUES (7, '', 33, 'B'); REPLACE INTO invoice VALUES (42, 'unpaid', 33)")
+		must(t, err)
+		for _, s := range steps {
+			result, err := db.Exec(s.statement, sql.Named("body", "new"), sql.Named("token", s.token), sql.Named("owner", s.owner))
 			must(t, err)
 			rows, err := result.RowsAffected()
 			must(t, err)
-			if got := rows == 1; got != tt.accepted {
-				t.Errorf("token %v from %s: accepted = %t, want %t, by\n%s", tt.token, tt.owner, got, tt.accepted, statement[1])
+			if got := rows == 1; got != s.accepted {
+				t.Errorf("%s: token %v from %s: accepted = %t, want %t, by\n%s", name, s.token, s.owner, got, s.accepted, s.statement)
 			}
 		}
-	}
-
-	// A new holder's read must stop the old holder's write.
-	write, read := statements[0][1], statements[1][1]
-	_, err = db.Exec("REPLACE INTO report VALUES (7, 'old', 33, 'B')")
-	must(t, err)
-	var body string
-	must(t, db.QueryRow(read, sql.Named("token", 34), sql.Named("owner", "C")).Scan(&body))
-	result, err := db.Exec(write, sql.Named("body", "stale"), sql.Named("token", 33), sql.Named("owner", "B"))
-	must(t, err)
-	if rows, _ := result.RowsAffected(); body != "old" || rows != 0 {
-		t.Errorf("read %q, and a stale write changed %d rows after\n%s", body, rows, read)
 	}
 }
