@@ -76,7 +76,7 @@ func loadCourse(t testing.TB) testCourse {
 func TestCourse(t *testing.T) { testLessons(t, testenv.Chosen) }
 
 func testLessons(t *testing.T, part testenv.Part) {
-	table := testenv.NewTable(t, part, "write-acquire", "write-acquire submissions", "the-first-lock/lock.mjs", "redlock-in-five-steps/lock.mjs", "fencing/report.mjs")
+	table := testenv.NewTable(t, part, "write-acquire", "the-first-lock/lock.mjs", "redlock-in-five-steps/lock.mjs", "fencing/report.mjs")
 	c := loadCourse(t)
 	library, play, grader, phrases, course := c.library, c.play, c.grader, c.phrases, c.course
 	tested := map[string]bool{}
