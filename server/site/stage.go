@@ -73,7 +73,8 @@ func (b *stageBuilder) build(ctx context.Context, lang string, spec stageSpec, r
 	if spec.start != nil {
 		shown.Start = *spec.start
 	}
-	if spec.front {
+	autoplay := spec.front || spec.lab && spec.simple
+	if autoplay {
 		shown.Start = 0
 	}
 	x := &stageView{
@@ -84,7 +85,7 @@ func (b *stageBuilder) build(ctx context.Context, lang string, spec stageSpec, r
 		x.Detail, x.Simple = spec.challenge.Detail, spec.challenge.Detail.Simple()
 		x.NoCode = !b.library.HasProgram(&spec.run)
 	} else if spec.lab || spec.simple {
-		x.Detail, x.Simple, x.Autoplay = scene.DetailKeys, spec.simple, spec.front
+		x.Detail, x.Simple, x.Autoplay = scene.DetailKeys, spec.simple, autoplay
 	}
 	if x.Simple {
 		shown.Detail = x.Detail
@@ -96,7 +97,7 @@ func (b *stageBuilder) build(ctx context.Context, lang string, spec stageSpec, r
 	if err := b.showProgramFiles(x, definition, &spec.run); err != nil {
 		return nil, err
 	}
-	x.Example = exampleCommand(&played.Events[0])
+	x.Example, x.Traffic = exampleCommand(&played.Events[0]), played.Events[0].HasTraffic()
 	j := verdict.Judge(v.phrases, because.Pointers(played.Events))
 	x.Verdict = newVerdictView(v.phrases, &j)
 	x.listEvents(played.Events, x.Wide.Happened)

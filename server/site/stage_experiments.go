@@ -11,7 +11,6 @@ import (
 
 // labView is the playground's panel of suggested experiments, with the fencing switch.
 type labView struct {
-	Traffic     bool // the run is about requests, not about a lock
 	Experiments []experiment.Experiment
 	Fencing     string // "on" or "off"; empty if the scenario cannot switch it
 }
@@ -19,7 +18,7 @@ type labView struct {
 // addLab adds the experiments panel to the stage. Its switch replaces the fencing field of the
 // parameter form.
 func (x *stageView) addLab(events []trace.Event) {
-	x.Lab = &labView{Experiments: experiment.For(x.view.phrases, because.Pointers(events)), Traffic: events[0].HasTraffic()}
+	x.Lab = &labView{Experiments: experiment.For(x.view.phrases, because.Pointers(events))}
 	for i := range x.Fieldsets {
 		set := &x.Fieldsets[i]
 		if j := slices.IndexFunc(set.Fields, func(f field) bool { return f.Name == scenario.FencingParam }); j >= 0 {

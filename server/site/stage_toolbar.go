@@ -10,6 +10,8 @@ type toolButton struct {
 	Part  string // data-part of the label, if the player updates it
 	Why   string // why the button is initially disabled
 
+	KeyLabel string // the shortcut as the menu shows it
+
 	Outlined    bool
 	IconOnly    bool // the label is only for screen readers
 	OpensDialog bool
@@ -45,7 +47,7 @@ func (x *stageView) Tool(do string) toolButton {
 		t.Text = x.view.Say("stage.seed", "seed", "0")
 	}
 	if x.view.phrases.Has("stage.key." + do) {
-		t.Title = x.Keyed(t.Text, do)
+		t.Title, t.KeyLabel = x.Keyed(t.Text, do), x.view.Say("stage.key."+do)
 	}
 	if do == "compare" {
 		t.Why = x.view.Say("viewer.compare.none")

@@ -39,6 +39,7 @@ type stageView struct {
 	Detail    scene.Detail   // the detail level of the simple picture, if the page offers one
 	Simple    bool           // the page opens with that picture
 	Autoplay  bool
+	Traffic   bool // the run has request traffic
 
 	view *view
 }
@@ -111,16 +112,16 @@ func (x *stageView) Keyed(text, do string) string {
 }
 
 // tab is one of the panels that a narrow screen shows one at a time.
-type tab struct{ Name, Text string }
+type tab struct{ Name, Text, Key string }
 
 // Tabs returns the tabs in display order.
 func (x *stageView) Tabs() []tab {
 	var tabs []tab
-	for _, name := range board.Tabs {
+	for i, name := range board.Tabs {
 		if name == "code" && (x.NoCode || x.view.Editor != nil) {
 			continue // the editor already shows the code
 		}
-		tabs = append(tabs, tab{name, x.view.Say("play.tab." + name)})
+		tabs = append(tabs, tab{name, x.view.Say("play.tab." + name), strconv.Itoa(i + 1)})
 	}
 	return tabs
 }

@@ -25,26 +25,45 @@ type experiments struct {
 	editor   *editor
 	replay   *replay
 
-	drawn *loadedRun // the run that the card describes
+	drawn   *loadedRun              // the run that the card describes
+	offered []experiment.Experiment // every experiment that the card has shown
 }
 
-// draw shows the experiments and the fencing switch once the shown run has loaded.
+// draw shows the experiments and the fencing switch once the shown run has loaded. An
+// experiment that no longer applies keeps its place, disabled.
 func (e *experiments) draw() {
 	l := e.playback.shown
 	if e.drawn == l || !l.complete || !e.view.Has(Experiments) {
 		return
 	}
 	e.drawn = l
+	available := experiment.For(e.phrases, l.events)
+	for _, x := range available {
+		if indexOfExperiment(e.offered, x.Name()) < 0 {
+			e.offered = append(e.offered, x)
+		}
+	}
 	var h html
-	for _, x := range experiment.For(e.phrases, l.events) {
-		h.write(`<button type="button" class="btn btn-line" data-do="experiment" data-arg="%" aria-current="%" title="%"><b>%</b><small>%</small></button>`,
-			x.Name(), strconv.FormatBool(hasFault(l.run, &x.Action)), x.Detail, x.Label, x.Detail)
+	for _, x := range e.offered {
+		i := indexOfExperiment(available, x.Name())
+		if i >= 0 {
+			x = available[i]
+		} else {
+			x.Detail = e.phrases.Say("experiment.unavailable")
+		}
+		h.write(`<button type="button" class="btn btn-line" data-do="experiment" data-arg="%" aria-current="%" aria-disabled="%" title="%">`,
+			x.Name(), strconv.FormatBool(hasFault(l.run, &x.Action)), strconv.FormatBool(i < 0), x.Detail)
+		h.write(`<svg class="emblem" aria-hidden="true"><use href="#emblem-%"/></svg><b>%</b><small>%</small></button>`, x.Name(), x.Label, x.Detail)
 	}
 	if len(h) == 0 {
 		h.write(`<p class="hint">%</p>`, e.phrases.Say("experiment.none"))
 	}
 	e.view.SetHTML(Experiments, h)
 	e.view.SetAttr(FencingSwitch, "aria-checked", strconv.FormatBool(e.fenced()))
+}
+
+func indexOfExperiment(list []experiment.Experiment, name string) int {
+	return slices.IndexFunc(list, func(x experiment.Experiment) bool { return x.Name() == name })
 }
 
 // hasFault reports whether r injects the fault at any time.

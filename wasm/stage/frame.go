@@ -19,10 +19,11 @@ func (s *Stage) Framed() {
 	}
 	s.syncViews()
 	s.compare.draw()
-	s.timeline.drawLanes(s.playback.shown, s.compare.divergence())
-	s.timeline.drawVisited(s.playback.shown)
 	s.console.update()
 	s.replay.startIfReady()
+	s.timeline.drawVisited(s.playback.shown)
+	s.timeline.drawPins(s.playback.shown, s.compare.divergence())
+	s.verdict.drawDecided()
 	if s.rules.active() {
 		s.card.draw()
 	} else {

@@ -42,6 +42,7 @@ var commands = [...]struct {
 	{"params", func(s *Stage, arg string) { s.params.open(arg) }},
 	{"seed", func(s *Stage, _ string) { s.params.newSeed() }},
 	{"tab", func(s *Stage, arg string) { s.tabs.choose(arg); s.address.write(false) }},
+	{"view", func(s *Stage, arg string) { s.tabs.open(arg); s.address.write(false) }},
 	{"tab-step", func(s *Stage, arg string) { s.tabs.step(arg); s.address.write(false) }},
 	{"keys", func(s *Stage, _ string) { s.openKeys() }},
 	{"failure", func(s *Stage, arg string) { s.experiments.showFailure(arg) }},

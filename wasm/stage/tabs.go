@@ -40,6 +40,11 @@ func (t *tabs) choose(name string) {
 // step selects the neighboring tab in the direction that arg names, and focuses its button.
 func (t *tabs) step(arg string) {
 	n := len(t.names)
-	t.choose(t.names[(t.index+n+direction(arg))%n])
+	t.open(t.names[(t.index+n+direction(arg))%n])
+}
+
+// open shows the named tab and focuses its button.
+func (t *tabs) open(name string) {
+	t.choose(name)
 	t.view.Focus(TabTopology + Part(t.index))
 }

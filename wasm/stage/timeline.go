@@ -1,22 +1,25 @@
 package stage
 
 import (
+	"sort"
+
 	"lockstep/sim/trace"
+	"lockstep/web/draw"
 	"lockstep/web/player"
 	"lockstep/web/wall"
 )
 
-// timeline draws over the figure's scrubber: the markers of important events, and the part of
+// timeline draws over the figure's scrubber: pins for the important events, and the part of
 // the run that the user has visited.
 type timeline struct {
 	view View
 
-	lanes   drawnLanes
+	pins    drawnPins
 	visited drawnVisit
 }
 
-// drawnLanes records what the lanes of markers show.
-type drawnLanes struct {
+// drawnPins records what the pins show.
+type drawnPins struct {
 	run        *loadedRun
 	length     wall.Span
 	marks      int // total over all lanes
@@ -29,41 +32,59 @@ type drawnVisit struct {
 	to, length wall.Span
 }
 
-// laneMarkers holds each lane's SVG marker, centered on the origin.
-var laneMarkers = [player.Lanes]string{
-	player.Violations: `<path class="tick-broken" d="M-4.6-11H4.6L11-4.6V4.6L4.6 11H-4.6L-11 4.6V-4.6Z" transform="scale(.5)"/>`,
-	player.Decisions:  `<path class="tick-decision" d="M0-6 6 0 0 6-6 0Z" transform="scale(.75)"/>`,
-	player.Faults:     `<path class="tick-fault" d="M2-9-6 2H-1L-2 9 6-2H1Z" transform="scale(.7)"/>`,
+// visitedMarks returns the marks of a lane that lie in the visited part of the timeline.
+func (t *timeline) visitedMarks(p *player.Player, lane player.Lane) []player.Mark {
+	marks := p.Marks(lane)
+	return marks[:sort.Search(len(marks), func(i int) bool { return marks[i].At > t.visited.to })]
 }
 
-// laneCenters holds each lane's vertical center, in pixels.
-var laneCenters = [player.Lanes]string{"7", "22", "37"}
-
-// drawLanes draws markers for the events of l seen so far, and a line at the position where a
-// compared run diverges, unless that is negative.
-func (t *timeline) drawLanes(l *loadedRun, divergence wall.Span) {
-	p := l.player
-	now := drawnLanes{run: l, length: p.Length(), divergence: divergence}
-	for lane := range player.Lane(player.Lanes) {
-		now.marks += len(p.Marks(lane))
+// pinHead returns the head of an event's pin, centered on the origin, or nil if it gets no pin.
+func pinHead(start, e *trace.Event) (h html) {
+	switch e.Kind {
+	case trace.Fault:
+		h.write(`<use class="tick-fault" href="#pin-fault"/>`)
+	case trace.Violation:
+		h.write(`<use class="tick-broken" href="#pin-broken"/>`)
+	case trace.Promote:
+		h.write(`<use class="tick-decision" href="#pin-promoted"/>`)
+	case trace.Hold:
+		for i := range start.Clients {
+			if string(start.Clients[i].ID) == e.Who {
+				who := draw.Identify(i, e.Who)
+				h.write(`<g class="tick-decision pin %"><circle r="9"/><text y="4">%</text></g>`, who.Class, who.Letter)
+			}
+		}
 	}
-	if now == t.lanes || now.length == 0 {
+	return h
+}
+
+// drawPins draws pins for the events of l seen so far, and a line at the position where a
+// compared run diverges, unless that is negative.
+func (t *timeline) drawPins(l *loadedRun, divergence wall.Span) {
+	p := l.player
+	backToFront := [...]player.Lane{player.Decisions, player.Faults, player.Violations}
+	now := drawnPins{run: l, length: p.Length(), divergence: divergence}
+	for _, lane := range backToFront {
+		now.marks += len(t.visitedMarks(p, lane))
+	}
+	if now == t.pins || now.length == 0 {
 		return
 	}
-	t.lanes = now
+	t.pins = now
 	var h html
 	h.write(`<svg class="lanes" aria-hidden="true">`)
-	for lane := range player.Lane(player.Lanes) {
+	for _, lane := range backToFront {
+		h.write(`<g>`)
 		last := wall.Span(-1)
-		for _, m := range p.Marks(lane) {
-			// Skip markers that would overlap.
-			if at := m.At * 1000 / now.length; at != last {
+		for _, m := range t.visitedMarks(p, lane) {
+			if at, head := m.At*1000/now.length, pinHead(l.events[0], l.events[m.Seq]); head != nil && at != last {
 				last = at
-				h.write(`<svg x="%" y="%" overflow="visible">`, percent(m.At, now.length), laneCenters[lane])
-				h.write(laneMarkers[lane])
+				h.write(`<svg x="%" y="4" overflow="visible"><path class="pin-stem" d="M0 9V18"/>`, percent(m.At, now.length))
+				h = append(h, head...)
 				h.write(`</svg>`)
 			}
 		}
+		h.write(`</g>`)
 	}
 	if divergence >= 0 {
 		h.write(`<svg x="%" overflow="visible"><path class="tick-parting" d="M0 0V44"/></svg>`, percent(divergence, now.length))
@@ -72,16 +93,13 @@ func (t *timeline) drawLanes(l *loadedRun, divergence wall.Span) {
 	t.view.SetHTML(Lanes, h)
 }
 
-// drawVisited highlights the visited part of l. Markers beyond it are hidden to avoid spoilers,
-// and the highlight keeps that stretch from looking uneventful.
+// drawVisited highlights the part of l that was visited since it was shown. Pins beyond it are hidden
+// to avoid spoilers, and the highlight keeps that stretch from looking uneventful.
 func (t *timeline) drawVisited(l *loadedRun) {
 	p := l.player
 	now := drawnVisit{run: l, to: p.Position(), length: p.Length()}
-	if last := p.Furthest(); last >= 0 && now.length > 0 {
-		now.to = max(now.to, p.StepPosition(last))
-		if p.Loaded() && last == p.Steps()-1 {
-			now.to = now.length
-		}
+	if p.AtEnd() {
+		now.to = now.length
 	}
 	if l == t.visited.run {
 		now.to = max(now.to, t.visited.to)

@@ -19,6 +19,10 @@ type verdictPanel struct {
 	// What the panel shows. run is nil while that is the verdict that the server rendered.
 	run     *loadedRun
 	outcome *wire.Outcome
+
+	decidedAt trace.Time // when the last event that affects the outcome happens
+	asked     bool       // the user has jumped to the verdict, and has not played since
+	decided   bool       // the page has the attribute data-decided
 }
 
 // invalidate makes the next draw replace whatever the panel shows.
@@ -36,7 +40,10 @@ func (v *verdictPanel) draw() {
 	if v.run != l {
 		v.view.SetText(VerdictChange, "")
 	}
-	v.run, v.outcome = l, o
+	v.run, v.outcome, v.asked = l, o, false
+	if o != nil && len(l.events) > 0 {
+		v.decidedAt = lastDecisiveTime(l.events)
+	}
 	setFlag(v.view, Whole, "data-branched", branched) // the page marks text that describes only the default run
 	if !serverRendered {
 		v.result.draw(l, branched)
@@ -56,9 +63,27 @@ func (v *verdictPanel) draw() {
 	}
 }
 
-// seek moves the playhead to the event that decides the outcome.
-func (v *verdictPanel) seek() {
-	if o := v.playback.shown.verdict; o != nil && o.Seq >= 0 {
-		v.playback.pauseAtEvent(o.Seq)
+// drawDecided tells the page whether playback has reached the outcome. Beside the simple picture,
+// the verdict stays hidden until then.
+func (v *verdictPanel) drawDecided() {
+	p := v.playback.shown.player
+	v.asked = v.asked && !p.Playing()
+	decided := v.outcome != nil && p.Ready() && (v.asked || p.AtEnd() || p.StepTime(p.Shown()) >= v.decidedAt)
+	if decided != v.decided {
+		v.decided = decided
+		setFlag(v.view, Whole, "data-decided", decided)
 	}
+}
+
+// seek moves the playhead to the event that decides the outcome, and reveals the verdict.
+func (v *verdictPanel) seek() {
+	switch o := v.playback.shown.verdict; {
+	case o == nil:
+		return
+	case o.Seq >= 0:
+		v.playback.pauseAtEvent(o.Seq)
+	default:
+		v.playback.pauseAt(v.decidedAt)
+	}
+	v.asked = true
 }

@@ -48,7 +48,8 @@ func For(say phrase.Catalog, events []*trace.Event) []Experiment {
 	at := strikeTime(hold, events[first:])
 	var state trace.State
 	for _, e := range events {
-		if e.T >= at {
+		replaced := e.Kind == trace.Fault && e.By != trace.ByScenario && e.T > hold.T // by Apply
+		if e.T >= at || replaced {
 			break
 		}
 		state.Apply(e)

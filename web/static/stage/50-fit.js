@@ -31,8 +31,8 @@
   const lanes = stage.querySelector("[data-part=lanes]");
   keep(lanes, () => {
     const last = new Map(); // place of the last mark, by lane
-    for (const mark of lanes.querySelectorAll("svg > svg[y]")) {
-      const lane = mark.getAttribute("y");
+    for (const mark of lanes.querySelectorAll("g > svg")) {
+      const lane = mark.parentNode;
       const at = (parseFloat(mark.getAttribute("x")) / 100) * lanes.clientWidth;
       const covers = at - (last.get(lane) ?? -apart) < apart;
       mark.setAttribute("visibility", covers ? "hidden" : "visible");

@@ -34,6 +34,28 @@
     });
   });
 
+  const lanes = stage.querySelector("button.show-lanes");
+  /** @param {boolean} on */
+  const showLanes = (on) => {
+    stage.dataset.lanes = String(on);
+    lanes?.setAttribute("aria-pressed", String(on));
+    lockstepViewer.send("resized", stage);
+  };
+  lanes?.addEventListener("click", () => showLanes(stage.dataset.lanes !== "true"));
+  lockstepViewer.onStart(() => lanes?.removeAttribute("disabled"));
+  watch(stage, "data-mode", () => {
+    if (stage.dataset.mode === "playing" && stage.dataset.lanes === "true") showLanes(false);
+  });
+
+  // The tabs disappear when the simple picture returns, and a solved challenge's form when its result
+  // appears. The focus must not be lost with them.
+  new MutationObserver(() => {
+    const focused = document.activeElement;
+    if (!focused?.closest(".views, .challenge") || focused.checkVisibility()) return;
+    const next = [...stage.querySelectorAll(".won .btn-main, [data-do=play]")].find((button) => button.checkVisibility());
+    if (next instanceof HTMLElement) next.focus({ preventScroll: true });
+  }).observe(stage, { subtree: true, attributeFilter: ["data-tab", "data-met", "data-decided", "data-mode"] });
+
   watch(stage, "data-replay", () => {
     const view = stage.querySelector(".single .stage-main, .topology")?.getBoundingClientRect();
     const controls = stage.querySelector(".controls")?.getBoundingClientRect();
@@ -54,7 +76,7 @@
     });
   }
 
-  // The playground's front page starts playing, unless a link names a moment.
+  // The playground starts playing, unless a link names a moment.
   let autoplay = "autoplay" in stage.dataset && !location.hash && !matchMedia("(prefers-reduced-motion: reduce)").matches;
   watch(stage, "data-mode", () => {
     const play = stage.querySelector("[data-do=play]");
