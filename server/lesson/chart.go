@@ -106,6 +106,9 @@ func (c *compiler) fitFrame(f *figure) {
 		}
 		for _, low := range slices.Compact([]int{0, x.Positions() - x.steps()}) {
 			ends := timechart.Slider{Low: play(low)}
+			if low == 0 && x.slider == nil && len(x.toggles) == 1 {
+				runs.Unfixed = ends.Low
+			}
 			if sl := x.slider; sl != nil {
 				ends.High, ends.Range = play(low+x.steps()-1), trace.Duration(sl.values[x.steps()-1].n-sl.values[0].n)
 				if sl.values[0].duration {

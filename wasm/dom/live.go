@@ -26,8 +26,8 @@ type liveScene struct {
 	follower livefollow.Follower
 	timer    timer
 
-	events, decisive, conflict, clock element
-	shown                             map[element]string
+	headline, events, decisive, conflict, clock element
+	shown                                       map[element]string
 }
 
 func newLiveScene(f *figure) *liveScene {
@@ -35,7 +35,7 @@ func newLiveScene(f *figure) *liveScene {
 	find := func(name string) element { return p.host.first(f.root, "#live-"+name) }
 	l := &liveScene{
 		figure: f, shown: map[element]string{},
-		events: find("events"), decisive: find("decisive"), conflict: find("conflict"), clock: find("clock"),
+		headline: find("headline"), events: find("events"), decisive: find("decisive"), conflict: find("conflict"), clock: find("clock"),
 	}
 	l.follower.Say = p.viewer.Phrases()
 	l.timer.init(p.window)
@@ -88,6 +88,7 @@ func (l *liveScene) Framed() {
 	t := live.Player.Reached()
 	seconds := int(t / trace.Time(trace.Second))
 	l.setHTML(l.clock, strconv.Itoa(seconds/60)+":"+strconv.Itoa(100 + seconds%60)[1:])
+	l.setHTML(l.headline, escapeText(live.Headline))
 	l.setHTML(l.events, listItems(live.Lines...))
 	l.setHTML(l.conflict, escapeText(live.Conflict(t)))
 	if line, ok := live.Decisive(); ok {

@@ -81,3 +81,25 @@ func testEveryOfferedExperimentTakesEffect(t *testing.T, part testenv.Part) {
 		clear(r.traces)
 	}
 }
+
+func TestFaultButtonsSurviveAChangeOfOptions(t *testing.T) {
+	r := newHarness(t, "sandbox", "")
+	r.do("experiment", "crash")
+	r.do("fencing", "off")
+	if n := len(experiment.For(r.v.Phrases(), r.s.playback.shown.events)); n != 3 {
+		t.Errorf("%d experiments apply, want 3", n)
+	}
+}
+
+func TestTheVerdictWaitsForTheOutcome(t *testing.T) {
+	r := newHarness(t, "sandbox", "")
+	for _, step := range []struct {
+		do, arg string
+		decided bool
+	}{{"experiment", "crash", true}, {"event", "1", false}, {"verdict", "", true}, {"start-over", "", false}} {
+		r.do(step.do, step.arg)
+		if _, decided := r.view.attr[Whole]["data-decided"]; decided != step.decided {
+			t.Errorf("after %s, the verdict is shown: %t", step.do, decided)
+		}
+	}
+}

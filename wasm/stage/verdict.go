@@ -22,7 +22,8 @@ type verdictPanel struct {
 
 	decidedAt trace.Time // when the last event that affects the outcome happens
 	asked     bool       // the user has jumped to the verdict, and has not played since
-	decided   bool       // the page has the attribute data-decided
+	decided   bool       // playback has reached the outcome
+ deciding bool // it is on its way there
 }
 
 // invalidate makes the next draw replace whatever the panel shows.
@@ -69,8 +70,9 @@ func (v *verdictPanel) drawDecided() {
 	p := v.playback.shown.player
 	v.asked = v.asked && !p.Playing()
 	decided := v.outcome != nil && p.Ready() && (v.asked || p.AtEnd() || p.StepTime(p.Shown()) >= v.decidedAt)
-	if decided != v.decided {
-		v.decided = decided
+	if deciding := !decided && p.Playing(); decided != v.decided || deciding != v.deciding {
+		v.decided, v.deciding = decided, deciding
+		setFlag(v.view, Whole, "data-deciding", deciding)
 		setFlag(v.view, Whole, "data-decided", decided)
 	}
 }

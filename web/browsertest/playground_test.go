@@ -17,11 +17,16 @@ func TestPlaygroundFirstVisit(t *testing.T) {
 			g.waitOnScreen(".host .damaged")
 			g.pressAction(keyboard, "fencing")
 			g.waitOnScreen(".host .protected:not(.damaged) .inked")
-			// The selected branch's tab is scrolled into view.
-			g.wait(`(el => {
-				const box = el.getBoundingClientRect();
-				return el.contains(document.elementFromPoint(box.left + 20, box.top + box.height / 2));
-			})(document.querySelector(".branches [aria-pressed=true]"))`)
+			g.wait(`document.querySelector(".verdict").checkVisibility()`)
+			if n := eval[int](g.tab, `[...document.querySelectorAll("#stage :is(a, button, input, select, summary)")].filter(el => el.checkVisibility()).length`); n > 12 {
+				t.Errorf("the playground shows %d controls, want at most 12", n)
+			}
+			g.enterOn(".more")
+			g.waitOnScreen(".branches [aria-pressed=true]")
+			g.enterOn("[data-do=view][data-arg=events]")
+			g.wait(`document.activeElement.id === "tab-events"`)
+			g.enterOn("#tab-topology")
+			g.wait(`document.activeElement.dataset.do === "play"`)
 			g.checkWidth(s)
 			for _, found := range g.axeViolations(needAxe(t)) {
 				t.Error(found)

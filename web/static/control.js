@@ -34,7 +34,7 @@
       const zone = document.createElement("span");
       zone.dataset.tone = tone;
       zone.title = label;
-      zone.appendChild(document.createElement("span")).textContent = label;
+      zone.appendChild(document.createElement("b")).appendChild(document.createElement("span")).textContent = label;
       // A boundary lies halfway between two values.
       zone.style.flexGrow = String(Math.min(end - 0.5, row.length - 1) - Math.max(start - 0.5, 0));
       track.append(zone);
@@ -42,14 +42,27 @@
   };
 
   /**
-   * Reduces the zones' labels to their signs unless all the words fit, and drops a sign without room.
+   * Puts each zone's name as near to the zone's middle as its neighbors allow. If the names do not
+   * fit between two edges, only their signs remain.
    * @param {HTMLElement} track
+   * @param {number} left
+   * @param {number} right
    */
-  const fitTrack = (track) => {
-    const zones = [...track.children];
+  const placeNames = (track, left, right) => {
+    const gap = 8;
+    const names = [...track.querySelectorAll("b")];
+    for (const name of names) name.style.translate = "";
     delete track.dataset.signs;
-    track.toggleAttribute("data-signs", zones.some((zone) => zone.scrollWidth > zone.clientWidth));
-    for (const zone of zones) zone.toggleAttribute("data-tiny", zone.clientWidth < 11);
+    const needed = () => names.reduce((sum, name) => sum + name.offsetWidth + gap, -gap);
+    track.toggleAttribute("data-signs", needed() > right - left);
+    let remaining = needed();
+    for (const name of names) {
+      const box = name.getBoundingClientRect();
+      const x = Math.max(left, Math.min(box.left, right - remaining));
+      name.style.translate = `${x - box.left}px`;
+      left = x + box.width + gap;
+      remaining -= box.width + gap;
+    }
   };
 
   /**
@@ -276,12 +289,13 @@
         box.style.marginLeft = `${from - thumb / 2 - box.getBoundingClientRect().left}px`;
         box.style.maxWidth = `${to - from + thumb}px`;
       }
-      fitTrack(track);
+      const room = this.part("row").getBoundingClientRect();
+      placeNames(track, room.left, room.right);
     }
 
     drawInputs() {
       const position = this.position();
-      const { value, label, validity } = this.positions[position];
+      const { value, label, tone, validity } = this.positions[position];
       if (this.slider) {
         const first = position - position % this.steps;
         const track = this.part("track");
@@ -290,6 +304,7 @@
           track.dataset.first = String(first);
           this.align();
         }
+        this.slider.dataset.tone = tone;
         this.part("value").textContent = value;
         this.slider.ariaValueText = `${value}, ${label}`;
       }

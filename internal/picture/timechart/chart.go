@@ -29,6 +29,7 @@ type Chart struct {
 	notes    []note
 	moments  []moment
 	pile     *pile // nil for lanes
+	guarded  bool  // a safeguard has made the overlaps harmless
 
 	frame   Frame
 	words   phrase.Catalog
@@ -61,6 +62,8 @@ type bar struct {
 	count    int      // the height of a counter's step
 	known    trace.Time
 	ttls     []*history.Effect // of a key that is renewed
+	number   int               // its place among the steps of the cause, or 0
+	repeated bool              // an earlier key has the same text
 }
 
 // The styles of bars.
@@ -108,6 +111,8 @@ type arrow struct {
 	text          string
 	read, lost    bool // a lost arrow ends in a cross
 	bad           bool
+	guarded       bool // a safeguard has stopped it, and prevented damage
+	decisive      bool // it is a read that decides the outcome
 }
 
 // An overlap is a period in which two clients are in the critical section.
@@ -116,7 +121,7 @@ type overlap struct {
 	from, to trace.Time
 }
 
-// A tone is the importance of a note. Notes are placed in descending order of it.
+// A tone selects the color and the sign of a note.
 type tone uint8
 
 const (
@@ -136,6 +141,15 @@ type note struct {
 	below    bool // the preferred side of the row
 	centered bool
 	texts    []string // alternatives, longest first
+
+	// Its part in a failure. Unless these say otherwise, faults and warnings are steps of the cause.
+	causal  bool // it is a step, although it is neither
+	aside   bool // it is no step, such as a wait
+	outcome bool // it is the result
+	overlap bool // it names an overlap
+
+	number  int  // its place among the steps of the cause, or 0
+	dropped bool // only the description has it
 }
 
 // A moment is an instant that the axis should include and set apart from its neighbors. Its name

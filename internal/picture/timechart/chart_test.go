@@ -67,19 +67,19 @@ func TestPicturesShowTheCause(t *testing.T) {
 	}{
 		{run: []string{"paused-writer"}, want: `>expires<|>paused 12 s<|class="overlap"|✕ B’s write is overwritten|class="struck"`, omit: "✓"},
 		{run: []string{"paused-writer", "faults.0.pause.for", "6s"}, want: ">✓ 2 writes kept<", omit: `class="overlap"|✕`},
-		{run: []string{"numbered-writer"}, want: ">#32<|>#33<|A is rejected", omit: "ruined"},
+		{run: []string{"numbered-writer"}, want: ">#32<|>#33<|A is rejected|guard-shield|harmless", omit: `ruined|✕|class="overlap"`},
 		{run: []string{"deploy"}, want: "SIGTERM: dies|left behind, 30 s TTL|waits 29 s"},
 		{run: []string{"failover"}, want: "copy lost|takes over|✕ oversold"},
 		{run: []string{"failover", "cluster.replicated.lag", "0s"}, want: "takes over|✓ sold 1 of 1", omit: "copy lost"},
 		{run: []string{"foreign-release"}, want: "A deletes another client’s key"},
 		{run: []string{"late-delete", "faults.2.at", "24s"}, want: "DEL by hand", omit: "removes"},
-		{run: []string{"late-delete", "faults.2.at", "38s"}, want: "! DEL removes B’s lock"},
+		{run: []string{"late-delete", "faults.2.at", "38s"}, want: "DEL removes B’s lock"},
 		{run: []string{"lost-reply-left"}, want: ">n1’s OK is lost<|>left by a failed attempt<", omit: "Quorum of 2: "},
 		{run: []string{"lost-reply"}, want: ">n1’s OK is lost<|Quorum of 2: A 2 of 3 from 3", omit: "2 of 3 from 2|failed attempt"},
 		{run: []string{"delayed-charge"}, want: ">request in transit<|delayed 90 s"},
 		{run: []string{"numbered-writer", "faults.1.when.phase", "count", "lock.stop_at_validity", "false", "lock.fence_on_read", "true", "clients.B.work.takes", "5s", "clients.B.work.write_at", "4s"},
 			want: "✕ stale write|B is rejected", omit: "✓"},
-		{run: []string{"commit-after-release"}, want: "! commits after|the release<|>read: 1 left<|✕ oversold"},
+		{run: []string{"commit-after-release"}, want: ">commits after|the release<|>read: 1 left<|✕ oversold"},
 		{run: []string{"commit-after-release", "clients.A.work.takes", "200ms"}, want: ">read: 0 left<", omit: "commits|1 left"},
 		{run: []string{"hung-holder"}, want: `class="ttl-left|no progress`},
 		{run: []string{"renewed"}, want: ">TTL renewed to 9 s<", omit: "no progress"},
@@ -88,16 +88,16 @@ func TestPicturesShowTheCause(t *testing.T) {
 		{run: []string{"clock-jump"}, want: ">expires<|>n3: clock jumps +10 s<|>cut off from A<|>cut off from B<"},
 		{run: []string{"restart-empty"}, want: ">n3: crash, keys lost<"},
 		{run: []string{"fast-clocks"}, want: ">clock 1% fast<|100 ms kept for drift|stops"},
-		{run: []string{"failover-wait"}, want: "confirmed by WAIT|full sync erases the key|new primary|>A read: 1 left<"},
+		{run: []string{"failover-wait"}, want: "confirmed by WAIT|full sync erases the key|>copy lost<|>takes over<", omit: "read:"},
 		{run: []string{"duplicate-write"}, want: "the request is duplicated"},
 		{run: []string{"provider-shared-key"}, want: ">key payment-7<", omit: "forgotten"},
-		{run: []string{"provider-forgets"}, want: "! key forgotten|>10 h<"},
+		{run: []string{"provider-forgets"}, want: ">key forgotten<|>20 h<"},
 		{run: []string{"setnx-crash"}, want: "crash before a TTL is set"},
 		{run: []string{"setnx-crash", "clients.B.start", "1380m"}, want: ">zoomed<|>10 h<"},
 		{run: []string{"setnx-forever"}, want: "never released", omit: "before a TTL"},
 		{run: []string{"counter-forgets"}, want: "A is rejected: token reused"},
 		{run: []string{"advisory-pooled"}, want: "! B shares A’s session"},
-		{run: []string{"foreign-release-spared"}, want: "A’s release leaves B’s key|sold 2 of 2", omit: "✓"},
+		{run: []string{"foreign-release-spared"}, want: "A’s release leaves B’s key|sold 2 of 2|guard-shield", omit: `✕|class="overlap"`},
 		{run: []string{"opposite-orders"}, want: "waits for lock:bob|waits for lock:alice"},
 		{run: []string{"limiter-crash"}, want: "✕ still refused 8.1 s later|no TTL|>limit 10<|threshold", omit: "✓"},
 		{run: []string{"late-replies"}, want: "too late: took 12 s, TTL is 10 s", omit: "waits"},
@@ -151,13 +151,19 @@ func TestNotesKeepClearOfMarks(t *testing.T) {
 	}
 }
 
-func TestThinLanesTellADelayFromWork(t *testing.T) {
-	v := &timechart.View{Chart: timechart.New(play("delayed-charge"), english(), timechart.Frame{})}
-	var p draw.Picture
-	p.Reset(end, draw.Options{})
-	v.DrawThin(&p, draw.At(0, 0, 360*draw.Px, v.ThinHeight()), end)
-	if got := string(p.AppendParts(nil)); !strings.Contains(got, ">request in transit<") || strings.Contains(got, ">works<") {
-		t.Errorf("only the delay should have a label: %s", got)
+func TestALateReleaseShowsItsCheckAndItsDelay(t *testing.T) {
+	starter := string(must(fs.ReadFile(lessons.FS, "code/exercises/release/starter.mjs")))
+	program := strings.Replace(starter, "await redis.del", "if (await redis.get(key) === token) await redis.del", 1)
+	events := play("check", run.ProgramParam, program, "clients.B.work.takes", "2s",
+		"faults", `[{at: 208500us, delay: {msg: "A/1/del>n1", by: 5500ms}}]`)
+	got := picture(&timechart.View{Chart: timechart.New(events, english(), timechart.Frame{})}, end)
+	for _, want := range []string{">GET", ">DEL is delayed", ">expires<", `class="transit`} {
+		if !strings.Contains(got, want) {
+			t.Errorf("the picture lacks %q", want)
+		}
+	}
+	if strings.Contains(got, "✓") {
+		t.Error("the picture has a check mark")
 	}
 }
 
@@ -250,7 +256,7 @@ func TestFrameSurvivesEncoding(t *testing.T) {
 			t.Errorf("got %+v, want %+v", got, f)
 		}
 	}
-	if got := timechart.ParseFrame("0|9|3|0|0|0||"); got.To != 0 {
+	if got := timechart.ParseFrame("0|9|3|0|0|0|||"); got.To != 0 {
 		t.Errorf("a reversed range was accepted: %+v", got)
 	}
 }

@@ -99,7 +99,7 @@ func (l *lockLanes) readWait(row int, began, failed, end *trace.Event) {
 		l.addMoment("attempt", row, to)
 		n = l.addNote(row, began.T, fault, texts...)
 	}
-	n.to, n.known, n.centered = to, to, true
+	n.to, n.known, n.centered, n.aside = to, to, true, true
 }
 
 // whyFailed returns the labels of an attempt that missed its quorum or took too long, or else nil.
@@ -163,13 +163,38 @@ func (l *lockLanes) readViolations() {
 		case trace.RuleForeignRelease:
 			for _, key := range l.rowsOf(string(e.Node)) {
 				l.arrows = append(l.arrows, arrow{from: row, to: key, who: l.rows[row].who, sent: e.T, at: e.T, bad: true})
-				l.addNote(key, e.T, bad, l.say("deletes-key", "who", e.Who), text)
+				l.addNote(key, e.T, bad, l.say("deletes-key", "who", e.Who), text).causal = true
+				l.readLateRelease(e, row, key)
 			}
 		case trace.RuleDeadlock:
 			l.addNote(0, e.T, bad, l.say("never-released"))
 		case trace.RuleCircularWait, trace.RuleReaderWrites, trace.RuleDoubleVote:
 			l.addNote(row, e.T, bad, text)
 		}
+	}
+}
+
+// readLateRelease draws how a client came to delete another's key: the GET that still found its own
+// token, and the time that the deleting command spent in the network.
+func (l *lockLanes) readLateRelease(violation *trace.Event, row, keyRow int) {
+	var check, release *history.Effect
+	for _, f := range l.h.Effects {
+		if f.Command != nil && f.Who == violation.Who && f.Node == violation.Node && f.Seq < violation.Seq {
+			check, release = release, f
+		}
+	}
+	if release == nil || release.Command.Sent == nil || release.Prior == nil {
+		return
+	}
+	who, sent := l.rows[row].who, release.Command.Sent.T
+	if check != nil && check.Command.Is("GET") && check.Own {
+		l.arrows = append(l.arrows, arrow{from: keyRow, to: row, who: who, sent: check.T, at: check.T, read: true, decisive: true})
+		l.addNote(row, check.T, plain, l.say("own-token"), "GET").causal = true
+	}
+	if delay := release.T.Sub(sent); sent < release.Prior.Start.T { // the other client set its key meanwhile
+		l.addBar(row, who, sent, release.T, transitBar)
+		n := l.addNote(row, sent, fault, l.say("command-delayed", "command", release.Command.Name, "time", l.span(delay)))
+		n.to, n.below, n.centered = release.T, true, true
 	}
 }
 
@@ -197,5 +222,5 @@ func (l *lockLanes) readOverlap(e *trace.Event, row int, text string) {
 		texts = []string{l.say("both-hold"), l.words.Say("scene.two-believe")}
 	}
 	n := l.addNote(o.a, o.from, bad, texts...)
-	n.to, n.below = o.to, true
+	n.to, n.below, n.overlap = o.to, true, true
 }

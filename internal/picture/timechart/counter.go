@@ -68,6 +68,7 @@ func (d *canvas) drawLimits() {
 		if d.rows[i].counter {
 			y := d.stepOf(d.boxes[i], d.frame.limit).Y
 			d.Line("threshold", d.left, y, d.right, y)
+			d.spend()
 			d.text("strong halo", d.left, y-9*px, d.count("limit", d.frame.limit))
 		}
 	}

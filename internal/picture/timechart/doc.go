@@ -8,6 +8,9 @@
 // [Fit] chooses one [Frame] for several runs, which fixes both scales across the positions of a
 // control.
 //
+// A picture has at most 12 labels (labels.go). If a lock has failed, the steps that led to the
+// failure are numbered, and come first after the outcome (cause.go).
+//
 // Text is never truncated. A label that collides is moved, wrapped, replaced by a shorter one or
 // dropped, and the picture's description still has it. Red marks only what a violation in the
 // trace shows, and a check mark only a finished run whose verdict is ok.

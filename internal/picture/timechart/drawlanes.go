@@ -21,6 +21,10 @@ const (
 // panel draws the rows of one run. before is outlined behind it, and may be nil.
 func (d *canvas) panel(area draw.Box, before *Chart) {
 	d.arrange(area)
+	d.spare = maxLabels - minAxisNumbers
+	if d.zoomed() {
+		d.spend()
+	}
 	d.begin("rows")
 	for i := range d.rows {
 		d.drawRow(i)
@@ -34,7 +38,9 @@ func (d *canvas) panel(area draw.Box, before *Chart) {
 	}
 	d.begin("bars")
 	for _, o := range d.overlaps {
-		if b, ok := d.overlapBox(o); ok {
+		if b, ok := d.overlapBox(o); ok && d.guarded {
+			d.Rect("harmless", b, 3*px)
+		} else if ok {
 			d.S(`<rect`)
 			d.Attr("x", b.X)
 			d.Attr("y", b.Y)
@@ -47,7 +53,7 @@ func (d *canvas) panel(area draw.Box, before *Chart) {
 	d.drawMoved()
 	d.drawBars()
 	for _, o := range d.overlaps {
-		if b, ok := d.overlapBox(o); ok {
+		if b, ok := d.overlapBox(o); ok && !d.guarded {
 			d.Rect("overlap", b, 3*px)
 		}
 	}
@@ -58,12 +64,9 @@ func (d *canvas) panel(area draw.Box, before *Chart) {
 	d.begin("marks")
 	d.drawArrows()
 	d.drawMarks()
-	d.drawBarLabels()
 	if !d.thin {
 		d.drawLimits()
-		d.drawNotes(area, bad)
-		d.drawPills()
-		d.drawNotes(area, warning, good, fault, plain)
+		d.drawLabels(area)
 		d.drawBefore(before)
 	}
 	d.end()
@@ -247,9 +250,13 @@ func (d *canvas) drawRow(i int) {
 			d.Path("glyph", r.icon, x, y-10*px)
 		}
 	}
-	for k, line := range lines {
-		d.text("strong mid", x, y+7*px+unit(k)*14*px, line)
+	class := "strong mid"
+	if r.who != nobody || r.narrow {
+		class += " identity"
+	} else {
+		d.spend()
 	}
+	d.paragraph(class, x, y+7*px, 14*px, lines)
 }
 
 // groupOf returns the first of the adjacent narrow rows around row i, and their number.
@@ -335,7 +342,7 @@ func (d *canvas) drawBar(bar *bar, b draw.Box) {
 	case pauseBar:
 		inset := b.H / 8
 		d.Rect(class, draw.At(b.X, b.Y+inset, b.W, b.H-2*inset), radius/2)
-		if b.W >= 14*px && b.H >= 10*px {
+		if b.W >= 14*px && b.H >= 10*px && bar.number == 0 {
 			d.Path("pause-sign", "M-2.3-4v8M2.3-4v8", b.X+min(10*px, b.W/2), y)
 		}
 	default:
@@ -373,70 +380,95 @@ func (d *canvas) drawTTL(bar *bar, b draw.Box) {
 	}
 }
 
-// drawBarLabels writes each bar's badges and the longest of its texts that fits. Thin lanes label only
-// a network delay, which would otherwise look like a gap.
-func (d *canvas) drawBarLabels() {
+// drawBarLabels writes the badges and the texts of the bars of a rank.
+func (d *canvas) drawBarLabels(r rank) {
 	for i := range d.bars {
 		bar := &d.bars[i]
-		if d.drawBadgeBeside(bar) {
+		if bar.rank() != r || len(bar.texts)+len(bar.badges) == 0 || bar.from > d.frame.To || d.drawBadgeBeside(bar) {
 			continue
 		}
-		if len(bar.texts)+len(bar.badges) == 0 || !d.visible(bar.from) || bar.known > d.now || d.box(bar.row, bar.from, bar.to).W < 10*px {
+		labeled := d.textOn(bar, d.clearPart(bar, never)) != "" && d.spend()
+		if !d.visible(bar.from) || bar.known > d.now {
 			continue
 		}
-		if d.thin && (bar.style != transitBar || d.boxes[bar.row].H < 12*px) {
-			continue
+		b := d.clearPart(bar, d.now)
+		if bar.number > 0 {
+			d.drawNumber(bar.number, b.X+min(10*px, b.W/2), b.MidY())
 		}
-		b := d.clearPart(bar)
-		x, y := b.X+3*px, b.MidY()
-		if d.rows[bar.row].narrow {
-			if b.W >= 14*px && bar.who != nobody {
-				d.text("letter strong "+d.identity(bar.who).Class, x, y, d.identity(bar.who).Letter)
-			}
-			continue
+		text := ""
+		if labeled {
+			text = d.textOn(bar, b)
 		}
-		if id := d.identity(bar.who); bar.style == keyBar && len(bar.badges) == 1 && b.W >= 10*px && b.W+px < badgeStep {
-			d.text("letter strong mid "+id.Class, b.MidX(), y, id.Letter)
-			continue
+		if d.drawBadges(bar, b, labeled); text != "" {
+			d.drawBarText(bar, b, text)
 		}
-		if bar.style == pauseBar {
-			x += 15 * px
+	}
+}
+
+// indent returns the room that a bar's badges or its sign take before its text.
+func (b *bar) indent() unit {
+	switch {
+	case b.style == pauseBar:
+		return 21 * px
+	case len(b.badges) > 0:
+		return 6*px + unit(len(b.badges))*badgeStep
+	}
+	return 0
+}
+
+// textOn returns the longest of a bar's texts that fits in b, or "".
+func (d *canvas) textOn(bar *bar, b draw.Box) string {
+	if d.rows[bar.row].narrow {
+		return ""
+	}
+	for _, text := range bar.texts {
+		if bar.style == damagedBar {
+			text = toneStyles[bad].sign + text
 		}
-		badges := bar.badges[max(len(bar.badges)-int((b.W+px)/badgeStep), 0):]
-		if bar.struck > 0 && len(badges) < len(bar.badges) {
-			badges = nil
+		if text = unseen.Escape(text); TextWidth(text, textSize, strings.HasPrefix(bar.style, valueBar)) <= b.W-bar.indent()-3*px {
+			return text
 		}
-		if len(bar.texts) == 0 || b.W < 60*px && len(badges) > 0 {
-			x = b.MidX() - unit(len(badges))*badgeStep/2
+	}
+	return ""
+}
+
+func (d *canvas) drawBarText(bar *bar, b draw.Box, text string) {
+	class, x := "on-"+strings.ReplaceAll(bar.style, " ", " on-")+" "+d.identity(bar.who).Class, b.X+bar.indent()
+	if bar.style == pauseBar { // lines pass behind the text
+		d.Rect("pause-ground", draw.At(x-2*px, b.MidY()-b.H/3, TextWidth(text, textSize, false)+3*px, b.H*2/3), 0)
+	}
+	if bar.indent() == 0 {
+		class, x = class+" mid", b.MidX()
+	}
+	d.text(class, x, b.MidY(), text)
+}
+
+// drawBadges draws as many of a bar's badges as fit in b, or else its owner's letter. They are
+// centered, unless a text follows.
+func (d *canvas) drawBadges(bar *bar, b draw.Box, textFollows bool) {
+	id, x, y := d.identity(bar.who), b.X+3*px, b.MidY()
+	if d.rows[bar.row].narrow {
+		if b.W >= 14*px && bar.who != nobody {
+			d.text("letter strong "+id.Class, x, y, id.Letter)
 		}
-		for k, who := range badges {
-			if d.badge(who, x+badgeStep/2, y); k >= len(badges)-bar.struck {
-				d.Line("struck", x, y+9*px, x+badgeStep, y-9*px)
-			}
-			x += badgeStep
+		return
+	}
+	fitting := max(int((b.W+px)/badgeStep), 0)
+	if bar.style == keyBar && len(bar.badges) == 1 && b.W >= 10*px && fitting == 0 {
+		d.text("letter strong mid "+id.Class, b.MidX(), y, id.Letter)
+	}
+	badges := bar.badges[max(len(bar.badges)-fitting, 0):]
+	if bar.struck > 0 && len(badges) < len(bar.badges) {
+		return
+	}
+	if !textFollows {
+		x = b.MidX() - unit(len(badges))*badgeStep/2
+	}
+	for k, who := range badges {
+		if d.badge(who, x+badgeStep/2, y); k >= len(badges)-bar.struck {
+			d.Line("struck", x, y+9*px, x+badgeStep, y-9*px)
 		}
-		bold := strings.HasPrefix(bar.style, valueBar)
-		for _, text := range bar.texts {
-			if bar.style == damagedBar {
-				text = toneStyles[bad].sign + text
-			}
-			room := b.W - 3*px
-			if x > b.X+3*px {
-				room = b.Right() - x - 6*px
-			}
-			if text = unseen.Escape(text); TextWidth(text, textSize, bold) > room {
-				continue
-			}
-			if bar.style == pauseBar { // lines pass behind the text
-				d.Rect("pause-ground", draw.At(x+px, y-b.H/3, TextWidth(text, textSize, false)+3*px, b.H*2/3), 0)
-			}
-			if class := "on-" + strings.ReplaceAll(bar.style, " ", " on-") + " " + d.identity(bar.who).Class; x > b.X+3*px {
-				d.text(class, x+3*px, y, text)
-			} else {
-				d.text(class+" mid", b.MidX(), y, text)
-			}
-			break
-		}
+		x += badgeStep
 	}
 }
 
@@ -455,9 +487,9 @@ func (d *canvas) drawBadgeBeside(key *bar) bool {
 	return true
 }
 
-// clearPart returns the widest part of a bar so far that no pause, overlap, lost copy or break in the axis covers.
-func (d *canvas) clearPart(bar *bar) draw.Box {
-	b := d.box(bar.row, bar.from, min(bar.to, d.now))
+// clearPart returns the widest part of a bar up to now that no pause, overlap, lost copy or break in the axis covers.
+func (d *canvas) clearPart(bar *bar, now trace.Time) draw.Box {
+	b := d.box(bar.row, bar.from, min(bar.to, now))
 	avoid := func(from, to unit) {
 		if from >= b.Right() || to <= b.X {
 			return
@@ -472,18 +504,18 @@ func (d *canvas) clearPart(bar *bar) draw.Box {
 		other := &d.bars[i]
 		covers := other.style == pauseBar && bar.style != pauseBar || other.style == transitBar && bar.style == workBar ||
 			other.style == bar.style && other.from > bar.from
-		if other.row == bar.row && covers && other.from <= d.now && other.from < bar.to {
+		if other.row == bar.row && covers && other.from <= now && other.from < bar.to {
 			avoid(d.x(other.from), d.x(other.to))
 		}
 	}
 	for _, o := range d.overlaps {
 		roomAfter := bar.style == pauseBar && b.Right()-d.x(o.to) > 100*px
-		if (bar.style == workBar || bar.style == transitBar || roomAfter) && (o.a == bar.row || o.b == bar.row) && o.from <= d.now && d.x(o.to)-d.x(o.from) < b.W/2 {
+		if (bar.style == workBar || bar.style == transitBar || roomAfter) && (o.a == bar.row || o.b == bar.row) && o.from <= now && d.x(o.to)-d.x(o.from) < b.W/2 {
 			avoid(d.x(o.from), d.x(o.to))
 		}
 	}
 	for i := range d.arrows {
-		if a := &d.arrows[i]; a.lost && a.from < bar.row && bar.row < a.to && bar.style == keyBar && a.at <= d.now {
+		if a := &d.arrows[i]; a.lost && a.from < bar.row && bar.row < a.to && bar.style == keyBar && a.at <= now {
 			avoid(d.shaftAt(a, b.Y), d.shaftAt(a, b.Bottom()))
 		}
 	}
@@ -531,7 +563,9 @@ func (d *canvas) drawArrows() {
 			above, below := d.shaftAt(a, y), d.shaftAt(a, y+h)
 			d.lines = append(d.lines, draw.At(min(above, below)-2*px, y, max(above-below, below-above)+4*px, h))
 		}
-		if a.lost {
+		if a.guarded {
+			d.taken = append(d.taken, draw.At(x2-20*px, y2-down*9*px-13*px, 40*px, 26*px))
+		} else if a.lost {
 			d.signs = append(d.signs, draw.At(x2-8*px, y2-down*9*px-5*px, 16*px, 10*px))
 		}
 		if a.at > d.now || d.thin && (!a.lost || d.boxes[a.to].H == 0) {
@@ -544,7 +578,10 @@ func (d *canvas) drawArrows() {
 			class += " harmful"
 		}
 		d.group("link " + class)
-		if a.lost {
+		if a.guarded {
+			d.Line("shaft", x1, y1, x2, y2-down*9*px)
+			d.drawGuard(x2, y2-down*9*px)
+		} else if a.lost {
 			y2 -= down * min(9*px, (y2-y1)*down/2)
 			d.Line("shaft", x1, y1, x2, y2)
 			d.Path("blocked", "M-4-4 4 4M4-4-4 4", x2, y2)
@@ -560,13 +597,18 @@ func (d *canvas) drawArrows() {
 	}
 }
 
-// drawPills names the first few arrows.
+// drawGuard draws the barrier and the shield that stop an arrow.
+func (d *canvas) drawGuard(x, y unit) {
+	d.Line("guard-bar", x-18*px, y, x+18*px, y)
+	d.Path("guard-shield", "M0-15 12-11V-2C12 5 6 10 0 12-6 10-12 5-12-2V-11Z", x, y)
+	d.Path("guard-check", "M-5-2-1 2 5-6", x, y)
+}
+
+// drawPills names the arrows.
 func (d *canvas) drawPills() {
-	const maxPills = 5
-	placed := 0
 	for i := range d.arrows {
 		a := &d.arrows[i]
-		if a.text == "" || a.at > d.frame.To || placed == maxPills {
+		if a.text == "" || a.at > d.frame.To || d.spare <= 0 {
 			continue
 		}
 		class := d.identity(a.who).Class
@@ -581,7 +623,7 @@ func (d *canvas) drawPills() {
 		}
 		if ok {
 			d.pill(class, b, text, a.at <= d.now)
-			placed++
+			d.spend()
 		}
 	}
 }
@@ -614,9 +656,9 @@ func (d *canvas) drawChips(row int) {
 			b.Y, b.H = b.MidY()-unit(1-i%2)*15*px, 15*px
 		}
 		if d.Rect(m.style, b, 2*px); m.style == badChipMark {
-			d.text("on-stored on-ruined mid", x, b.MidY(), text)
+			d.text("on-stored on-ruined mid identity", x, b.MidY(), text)
 		} else {
-			d.text("on-stored mid", x, b.MidY(), text)
+			d.text("on-stored mid identity", x, b.MidY(), text)
 		}
 	}
 }
@@ -720,7 +762,7 @@ func (d *canvas) drawBefore(before *Chart) {
 		}
 		if clear {
 			d.Rect("outline-of", b, 4*px)
-			if text := d.say("before"); TextWidth(text, textSize, false)+4*px <= b.W {
+			if text := d.say("before"); TextWidth(text, textSize, false)+4*px <= b.W && d.spend() {
 				d.text("muted mid", b.MidX(), b.MidY(), text)
 			}
 		}

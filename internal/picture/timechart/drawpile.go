@@ -34,7 +34,7 @@ func (d *canvas) drawPile(before *Chart) {
 	d.begin("pile")
 	if p.warmUp > d.frame.From {
 		d.Rect("zoom", draw.At(d.left, p.box.Y, d.x(p.warmUp)-d.left, p.box.H), 0)
-		if text := d.say("warm-up"); TextWidth(text, textSize, false) < d.x(p.warmUp)-d.left+60*px {
+		if text := d.say("warm-up"); TextWidth(text, textSize, false) < d.x(p.warmUp)-d.left+60*px && d.spend() {
 			d.text("muted", d.left, p.box.Y+lineHeight/2, text)
 		}
 	}
@@ -50,6 +50,7 @@ func (d *canvas) drawPile(before *Chart) {
 	}
 	if p.measure < attempts && d.name == "" {
 		base, name := draw.At(d.left, p.box.Bottom()+px, d.right-d.left, baseHeight-3*px), d.say("row.database")
+		d.spend()
 		d.Rect(valueBar, base, 4*px)
 		d.Path("glyph", IconDatabase, base.MidX()-TextWidth(name, textSize, true)/2-4*px, base.MidY())
 		d.text("strong mid", base.MidX()+10*px, base.MidY(), name)
@@ -100,7 +101,7 @@ func (p *pileCanvas) drawTurns() {
 	}
 	if len(p.items) > 0 {
 		q, text := p.items[len(p.items)*3/4], p.say("pile.queued")
-		if from, to := p.x(q.asked), p.x(q.from); q.from <= p.now && TextWidth(text, textSize, false)+12*px <= to-from {
+		if from, to := p.x(q.asked), p.x(q.from); TextWidth(text, textSize, false)+12*px <= to-from && p.spend() && q.from <= p.now {
 			p.pill("reading who-none", p.pillBox((from+to)/2, p.y(q.n), text), text, true)
 		}
 	}
@@ -151,31 +152,32 @@ func (p *pileCanvas) drawDrops() {
 	}
 }
 
-// drawOutline draws the pile of the run before it was varied, if that was much higher.
+// drawOutline draws the pile of the run without the fix, or before it was varied, if that is much higher.
 func (p *pileCanvas) drawOutline(before *Chart) {
-	if before == nil || before.pile == nil || before.pile.measure != p.measure || p.measure >= fixedWindow {
-		return
+	levels, label := p.frame.unfixed, p.say("unfixed")
+	if levels == nil && before != nil && before.pile != nil && before.pile.measure == p.measure {
+		levels, label = before.pile.levels, p.say("before")
 	}
-	top := peak(before.pile.levels, 0, never)
-	if p.y(peak(p.levels, 0, never).n)-p.y(top.n) < 3*lineHeight {
+	top := peak(levels, 0, never)
+	if p.measure >= fixedWindow || p.y(peak(p.levels, 0, never).n)-p.y(top.n) < 3*lineHeight {
 		return
 	}
 	p.S(`<path class="outline-of" d="M`)
 	p.Px(p.left)
 	p.S(" ")
 	p.Px(p.y(0))
-	for _, l := range before.pile.levels {
+	for _, l := range levels {
 		p.S("H")
 		p.Px(p.x(l.at))
 		p.S("V")
 		p.Px(p.y(l.n))
 	}
 	p.S(`"/>`)
-	p.labelBefore(p.x(top.at)+14*px, p.y(top.n)+lineHeight)
+	p.labelOutline(p.x(top.at)+12*px, p.y(top.n), label)
 }
 
-func (p *pileCanvas) labelBefore(x, y unit) {
-	text := p.say("before")
+func (p *pileCanvas) labelOutline(x, y unit, text string) {
+	p.spend()
 	b := draw.At(0, y-lineHeight/2, TextWidth(text, textSize, false), lineHeight)
 	b.X = min(x, p.right-b.W)
 	p.text("muted halo", b.X, y, text)
@@ -195,7 +197,7 @@ func (p *pileCanvas) drawBlocks(before *Chart) {
 			}
 		}
 		if x := p.left + unit(last)*pitch; x > p.x(p.settled)+80*px {
-			p.labelBefore(x-20*px, p.y(height)-2*lineHeight)
+			p.labelOutline(x-20*px, p.y(height)-2*lineHeight, p.say("before"))
 		}
 	}
 	for i, bin := range bins {
@@ -210,13 +212,16 @@ func (p *pileCanvas) drawBlocks(before *Chart) {
 			p.Rect(class, draw.At(p.left+unit(i)*pitch, p.y(k), pitch-px*3/2, h), px)
 		}
 	}
-	if p.settled <= p.now {
+	if p.settled > p.frame.To && p.now >= p.frame.To { // the retries go on
+		p.Path("pail", "M-16 0H0M-5-4 0 0-5 4", p.right, p.box.Y+3*lineHeight)
+	} else if p.settled <= p.now {
 		p.Line("flag", p.x(p.settled)+pitch, p.box.Y+2*lineHeight, p.x(p.settled)+pitch, p.y(0))
 	}
 }
 
 // drawWindows draws the boundaries at which a fixed window's count restarts.
 func (p *pileCanvas) drawWindows() {
+	const namesAndSummary = 4 // labels that matter more than the names of the windows
 	window := trace.Time(p.window)
 	if (p.frame.To-p.frame.From)/window > 12 {
 		return
@@ -224,11 +229,13 @@ func (p *pileCanvas) drawWindows() {
 	for t := p.frame.From / window * window; t < p.frame.To; t += window {
 		from, to := p.x(t), p.x(t+window)
 		text := p.say("window", "from", trace.Decimal(int64(t), 6), "to", p.words.Say("unit.s", "n", trace.Decimal(int64(t+window), 6)))
-		if TextWidth(text, textSize, true)+4*px <= to-from {
+		if TextWidth(text, textSize, true)+4*px <= to-from && p.spare > namesAndSummary && p.spend() {
 			p.text("strong mid", (from+to)/2, p.box.Y+8*px, text)
 		}
 		if t > p.frame.From {
 			p.Line("boundary", from, p.box.Y, from, p.box.Bottom())
+		}
+		if isFirst := t > p.frame.From && t-window <= p.frame.From; isFirst && p.spend() {
 			p.pill("reading who-none", p.pillBox(from, p.box.Y+32*px, p.say("restarts")), p.say("restarts"), true)
 		}
 	}
@@ -254,6 +261,7 @@ func (p *pileCanvas) drawBucket() {
 	}
 	p.Rect("slab", draw.At(x-17*px, top-48*px, 34*px, 10*px), 5*px)
 	p.Path("pail", "M0 0V20M-4 15 0 21 4 15", x, top-34*px)
+	p.spare -= 2
 	p.text("remark", p.left, top-46*px, p.say("refill", "time", p.span(p.window/trace.Duration(p.limit))))
 	p.text("muted", p.left, top-9*px, p.count("full", p.limit))
 	p.Line("tie-line", x+27*px, p.y(n), p.x(at), p.y(n))
@@ -272,8 +280,8 @@ func (p *pileCanvas) drawNames() {
 				b.Y = limit.Bottom() + 2*px
 			}
 		}
-		for k := 0; k < len(lines) && b.Bottom() <= p.box.Bottom()+6*px; k++ {
-			p.text(class+" mid", x, b.Y+7*px+unit(k)*14*px, lines[k])
+		if b.Bottom() <= p.box.Bottom()+6*px && p.spend() {
+			p.paragraph(class+" mid", x, b.Y+7*px, 14*px, lines)
 		}
 		return b
 	}
@@ -371,8 +379,7 @@ func (p *pileCanvas) drawSummary() {
 	}
 	b := draw.At(0, y-unit(len(lines)-1)*lineHeight, widest(lines, resultSize, true), unit(len(lines))*lineHeight)
 	b.X = max(min(x-b.W/2, p.right+8*px-b.W), p.left)
-	for k, line := range lines {
-		p.text(class+" mid halo", b.MidX(), b.Y+unit(k)*lineHeight+lineHeight/2, line)
-	}
+	p.spend()
+	p.paragraph(class+" mid halo", b.MidX(), b.Y+lineHeight/2, lineHeight, lines)
 	p.taken = append(p.taken, b)
 }

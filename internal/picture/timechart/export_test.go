@@ -1,6 +1,9 @@
 package timechart
 
-import "lockstep/web/draw"
+import (
+	"lockstep/sim/trace"
+	"lockstep/web/draw"
+)
 
 // NotesOnMarks counts the notes that cover a line or a sign in the final picture on a phone.
 func (c *Chart) NotesOnMarks() (n int) {
@@ -24,4 +27,19 @@ func (c *Chart) Fits() bool {
 		}
 	}
 	return c.pile == nil || c.pile.height(&c.frame) <= c.frame.count
+}
+
+// Steps returns the number of steps of the cause, and the times of those that are faults.
+func (c *Chart) Steps() (n int, faults []trace.Time) {
+	for _, note := range c.notes {
+		if n = max(n, note.number); note.number > 0 && note.tone != plain {
+			faults = append(faults, note.from)
+		}
+	}
+	for _, b := range c.bars {
+		if n = max(n, b.number); b.number > 0 {
+			faults = append(faults, b.from)
+		}
+	}
+	return n, faults
 }

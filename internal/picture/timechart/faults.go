@@ -28,8 +28,8 @@ func (c *Chart) readFaults(rowsOf func(machine string) []int) {
 			c.readLinkFault(e, rowsOf)
 		case e.Kind == trace.Promote:
 			for _, row := range rowsOf(string(e.Node)) {
-				c.addMark(row, nobody, e.T, flagMark, "")
-				c.addNote(row, e.T, plain, c.say("promoted"))
+				c.addMark(row, nobody, e.T, stopMark, "")
+				c.addNote(row, e.T, plain, c.say("promoted")).causal = true
 				c.addMoment("promote", row, e.T)
 			}
 		case e.Kind == trace.Failure:
@@ -64,7 +64,8 @@ func (c *Chart) readFault(e *trace.Event, row int, labeled bool) {
 		c.addBar(row, who, e.T, back, downBar)
 		c.addMoment("restart", row, back).optional = true
 		if back != never && labeled && who == nobody && !c.rows[row].narrow && c.pile == nil {
-			c.addNote(row, back, plain, c.say("restarts.node")).below = true // the crash is named above
+			n := c.addNote(row, back, plain, c.say("restarts.node"))
+n.causal, n.below = true, true // the crash is named above
 		}
 		if e.Data == trace.SignalTerm {
 			return // the signal has its own mark
@@ -112,7 +113,7 @@ func (c *Chart) readLinkFault(e *trace.Event, rowsOf func(string) []int) {
 			if !slices.Contains(marked, row) {
 				marked = append(marked, row)
 				c.addMark(row, nobody, e.T, faultMark, "")
-				c.addNote(row, e.T, fault, text)
+				c.addNote(row, e.T, fault, text).aside = c.rows[row].narrow // a partition alone breaks no quorum
 			}
 		}
 	}

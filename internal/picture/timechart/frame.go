@@ -28,7 +28,8 @@ type Frame struct {
 	count   int // the top of the pile
 	limit   int // the highest count that a limiter admits, if lanes show its counter
 	measure measure
-	locked  bool // one of the piles has a row for a lock, so all do
+	locked  bool    // one of the piles has a row for a lock, so all do
+	unfixed []level // the pile with the scene's switch turned off, if the scene has it on
 }
 
 func (f *Frame) role(id string) string {
@@ -56,7 +57,11 @@ func (f Frame) String() string {
 	for _, n := range []int64{flags, int64(f.From), int64(f.To), int64(f.Break), int64(f.count), int64(f.Last)} {
 		fields = append(fields, strconv.FormatInt(n, 10))
 	}
-	for _, text := range append([]string{f.Moved, f.Unit}, f.Roles...) {
+	var outline []string
+	for _, l := range f.unfixed {
+		outline = append(outline, strconv.FormatInt(int64(l.at), 10), strconv.Itoa(l.n))
+	}
+	for _, text := range append([]string{f.Moved, f.Unit, strings.Join(outline, " ")}, f.Roles...) {
 		fields = append(fields, strings.ReplaceAll(text, "|", "¦"))
 	}
 	return strings.Join(fields, "|")
@@ -65,7 +70,7 @@ func (f Frame) String() string {
 // ParseFrame is the inverse of [Frame.String]. It returns the zero Frame for any other text.
 func ParseFrame(text string) Frame {
 	fields := strings.Split(text, "|")
-	if len(fields) < 8 {
+	if len(fields) < 9 {
 		return Frame{}
 	}
 	var n [6]int64
@@ -79,8 +84,18 @@ func ParseFrame(text string) Frame {
 	return Frame{
 		Pile: n[0]&1 != 0, Local: n[0]&2 != 0, locked: n[0]&4 != 0, measure: measure(n[0] >> 3 & 31), limit: int(n[0] >> 8),
 		From: trace.Time(n[1]), To: trace.Time(n[2]), Break: trace.Time(n[3]),
-		count: int(n[4]), Last: trace.Time(n[5]), Moved: fields[6], Unit: fields[7], Roles: fields[8:],
+		count: int(n[4]), Last: trace.Time(n[5]), Moved: fields[6], Unit: fields[7], unfixed: parseLevels(fields[8]), Roles: fields[9:],
 	}
+}
+
+// parseLevels reads pairs of a time and a count, separated by spaces.
+func parseLevels(text string) (levels []level) {
+	for numbers := strings.Split(text, " "); len(numbers) >= 2; numbers = numbers[2:] {
+		at, _ := trace.ParseWhole(numbers[0], math.MaxInt64)
+		n, _ := trace.ParseWhole(numbers[1], math.MaxInt32)
+		levels = append(levels, level{trace.Time(at), int(n)})
+	}
+	return levels
 }
 
 // A Slider tells [Fit] about a slider that sets a duration.
@@ -93,6 +108,7 @@ type Slider struct {
 type Runs struct {
 	Events   [][]*trace.Event // the scene's own run comes first
 	Sliders  []Slider
+	Unfixed  int          // the index of the run with the scene's only switch turned off, or 0
 	Compared bool         // they are shown side by side, and must count the same thing
 	Stops    []trace.Time // the times that have captions
 	Until    trace.Time   // the last time that is shown; 0 for the end
@@ -119,7 +135,9 @@ func Fit(f Frame, runs Runs) Frame {
 				f.measure = max(f.measure, c.pile.measure)
 			}
 		}
-		charts = read()
+		if charts = read(); runs.Unfixed > 0 && charts[runs.Unfixed].pile != nil {
+			f.unfixed = charts[runs.Unfixed].pile.levels
+		}
 	}
 	low, high := never, trace.Time(0)
 	for _, s := range runs.Sliders {
@@ -208,9 +226,9 @@ func (f *Frame) fit(charts []*Chart, runs *Runs, low, high trace.Time) {
 	if charts[0].pile != nil && charts[0].pile.measure == fixedWindow {
 		f.From, f.To = max(from-length/8, 0), to+length/8
 	}
-	if p := charts[0].pile; p != nil && p.measure == attempts && len(p.items) > 0 { // backoff starts with short delays
-		if t := p.items[len(p.items)*7/10].from; (t-f.From)*6 < f.To-f.From {
-			f.From, f.Break = from, t+(t-from)/8
+	for _, c := range charts { // the waves of a slow run must not squeeze those of the fastest into one column
+		if c.pile != nil && c.pile.measure == attempts && c.last().Kind == trace.End && c.pile.settled > from {
+			f.To = min(f.To, from+(c.pile.settled-from)*7/2)
 		}
 	}
 	f.count = 1
@@ -264,6 +282,7 @@ func (f *Frame) chooseBreak(times [][]trace.Time, stops []trace.Time, low, high 
 		}
 		return n
 	}
+	switched := len(times) > 1 && high == 0 // a second scale would hide how much the runs differ
 	best, most, cramped := trace.Time(0), score()*12/10, high > 0 && !usable()
 	if usable() { // a break would shorten the slider
 		most = score() * 15 / 10
@@ -275,7 +294,7 @@ func (f *Frame) chooseBreak(times [][]trace.Time, stops []trace.Time, low, high 
 		f.Break = t + max(t-times[0][0], 0)/4
 		ratio := (f.To - f.From) / (f.Break - f.From)
 		wanted := traffic || cramped && usable() || brief != nil && brief.to <= t ||
-			len(stops) > 1 && stops[1] <= min(t, trace.Time(trace.Second)) && ratio >= 10 || len(stops) == 0 && ratio >= 30 && (t > trace.Time(50*trace.Millisecond) || f.To > trace.Time(60*trace.Minute))
+			!switched && len(stops) > 1 && stops[1] <= min(t, trace.Time(trace.Second)) && ratio >= 10 || len(stops) == 0 && ratio >= 30 && (t > trace.Time(50*trace.Millisecond) || f.To > trace.Time(60*trace.Minute))
 		if !wanted || ratio < 4 || high > 0 && low < f.Break && f.Break < high {
 			continue
 		}

@@ -73,6 +73,7 @@ func (c *Chart) readLocks() {
 		}
 	}
 	l.readViolations()
+	c.explain()
 }
 
 // isLock reports whether a lease is of a lock key, rather than of a counter or of a program's data.
@@ -223,6 +224,7 @@ func (l *lockLanes) readLease(lease *history.Lease) {
 		}
 	default:
 		b.texts = []string{l.say("ttl", "time", l.span(ttl.TTL())), l.span(ttl.TTL())}
+		b.repeated = lease != l.leases[0]
 		if crash := l.crashAfter(lease.Start.Event, lease.Owner); crash < to && lease.End != nil && lease.End.Kind == trace.Expire {
 			b.texts, b.known = append([]string{l.say("left-behind", "time", l.span(ttl.TTL()))}, b.texts...), max(b.known, crash)
 		}
@@ -257,9 +259,10 @@ func (l *lockLanes) readLease(lease *history.Lease) {
 	wanted := len(l.h.Sections) > 0 && l.h.Sections[len(l.h.Sections)-1].Enter.T >= to
 	switch end := lease.End; {
 	case end != nil && (end.Kind == trace.Demote || end.Kind == trace.Replicate && end.Why != ""):
-		l.addNote(row, to, fault, l.say("synced"), l.say("synced.short")).centered = true
+		n := l.addNote(row, to, fault, l.say("synced"), l.say("synced.short"))
+		n.centered, n.aside = true, true // the new primary already lacked the key
 	case end == nil || lease.Origin != nil || row > 0 && !l.rows[row].narrow:
-	case end.Kind == trace.Expire && (wanted || l.working(lease.Owner, to)):
+	case end.Kind == trace.Expire && (wanted || l.working(lease.Owner, to) || l.violation(trace.RuleForeignRelease) != nil):
 		text := l.say("expires")
 		if database {
 			text = l.say("session-ends")
@@ -315,8 +318,8 @@ func (l *lockLanes) readSharing() {
 			l.addMark(row, nobody, f.T, flagMark, "")
 			l.addNote(row, f.T, warning, l.say("same-session", "who", f.Who, "owner", f.Prior.Owner)).centered = true
 		case f.Purpose == trace.ToRelease && !f.OK && slices.ContainsFunc(l.h.Holds, releases) && l.onlyOverlaps():
-			l.arrows = append(l.arrows, arrow{from: from, to: row, who: l.rows[from].who, sent: f.T, at: f.T, lost: true})
-			l.addNote(from, f.T, fault, l.say("spares-key", "who", f.Who, "owner", f.Prior.Owner))
+			l.arrows = append(l.arrows, arrow{from: from, to: row, who: l.rows[from].who, sent: f.T, at: f.T, lost: true, guarded: true})
+			l.addNote(from, f.T, good, l.say("spares-key", "who", f.Who, "owner", f.Prior.Owner))
 		}
 	}
 }
@@ -324,7 +327,7 @@ func (l *lockLanes) readSharing() {
 // flag names the end of a key, with a line down to its owner's row.
 func (l *lockLanes) flag(row, who int, at trace.Time, text string) {
 	if n := l.addNote(row, at, plain, text); n.texts != nil {
-		n.centered = true
+		n.centered, n.causal = true, true
 		l.notes = append([]note{*n}, l.notes[:len(l.notes)-1]...) // it has first claim to the top of its line
 		l.addMark(row, who, at, flagMark, "")
 		l.addMoment("end", row, at)
@@ -370,10 +373,7 @@ func (l *lockLanes) readCopies() {
 					end = min(end, lease.Start.T)
 				}
 			}
-			promoted := min(end, timeOf(first(l.events, func(e *trace.Event) bool { return e.Kind == trace.Promote && e.Node == n.ID })))
-			if l.addBar(row, nobody, a.sent, promoted, emptyBar, l.say("no-key")); promoted < end {
-				l.addBar(row, nobody, promoted, end, emptyBar, l.say("new-primary"))
-			}
+			l.addBar(row, nobody, a.sent, end, emptyBar, l.say("no-key"))
 			l.addNote(row, crash, warning, l.say("copy-lost"))
 		}
 	}
@@ -541,7 +541,8 @@ func (l *lockLanes) readConsole() {
 			for _, row := range l.rowsOf(string(command.Node)) {
 				if command.Is("GET") {
 					l.addMark(row, nobody, command.Ran.T, flagMark, "")
-					l.addNote(row, command.Ran.T, plain, l.say("by-hand", "command", command.Name), command.Name).centered = true
+					n := l.addNote(row, command.Ran.T, plain, l.say("by-hand", "command", command.Name), command.Name)
+					n.centered, n.causal = true, true
 				}
 			}
 			continue

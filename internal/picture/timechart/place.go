@@ -56,7 +56,7 @@ func (d *canvas) free(b draw.Box) bool { return covered(b, d.taken) == 0 }
 // placeNote finds room for a note near its period, above or below its row. It returns no lines if
 // there is none.
 func (d *canvas) placeNote(n *note, panel draw.Box) (chosen []string, _ draw.Box) {
-	size, bold, maxDistance := resultSize, n.tone != plain, 48*px
+	size, bold, maxDistance := resultSize, n.tone != plain || n.number > 0, 48*px
 	if !bold {
 		size, maxDistance = textSize, 24*px // a remark is better left out than put beside another mark
 	}
@@ -69,13 +69,16 @@ func (d *canvas) placeNote(n *note, panel draw.Box) (chosen []string, _ draw.Box
 		if r := &d.rows[n.row]; r.narrow && n.tone == fault {
 			text = r.names[len(r.names)-1] + ": " + text
 		}
-		text = toneStyles[n.tone].sign + text
-		for _, width := range [...]unit{d.right - d.left, TextWidth(text, size, bold) * 2 / 3} {
+		indent := numberWidth
+		if n.number == 0 {
+			text, indent = toneStyles[n.tone].sign+text, 0
+		}
+		for _, width := range [...]unit{d.right - d.left - indent, TextWidth(text, size, bold) * 2 / 3} {
 			lines := wrap(text, size, bold, width)
 			if lines == nil || len(lines) > 2 {
 				continue
 			}
-			b := draw.At(0, 0, widest(lines, size, bold), unit(len(lines))*lineHeight)
+			b := draw.At(0, 0, indent+widest(lines, size, bold), unit(len(lines))*lineHeight)
 			for _, gap := range [...]unit{-3 * px, 3 * px, -10 * px, 10 * px} { // the wider gap clears an overlap or a bolt
 				cost := unit(i)*shorterCost + unit(len(lines)-1)*wrapCost + 2*max(gap, -gap)
 				if b.Y = row.Bottom() + gap; gap < 0 {
@@ -104,7 +107,7 @@ func (d *canvas) placeNote(n *note, panel draw.Box) (chosen []string, _ draw.Box
 			}
 		}
 	}
-	if n.tone == plain && covered(best.box, d.signs) > 0 {
+	if !bold && covered(best.box, d.signs) > 0 {
 		return nil, draw.Box{}
 	}
 	return chosen, best.box

@@ -210,7 +210,10 @@ func (l *requestLanes) readCommand(command *history.Command) {
 		case f.Stored():
 		case command.Script != "" && command.Request != nil && len(command.Request.Queries) > 0 && command.Request.Queries[0].Arrival.T < t:
 			a.lost = true
-			l.addNote(from, t, fault, l.say("not-stored", "who", command.Who))
+			n := l.addNote(from, t, fault, l.say("not-stored", "who", command.Who))
+			if l.passed() {
+				n.tone, a.guarded = good, true
+			}
 		case k.cached && f.After.Exists && command.Request != nil && command.Request.Arrival.Op == trace.OpRead:
 			a.from, a.to, a.read = k.row, from, true
 			if command.Is("GETEX", "EXPIRE", "PEXPIRE") {

@@ -78,13 +78,14 @@ func (c *Chart) readResource(r *trace.ResourceInfo) {
 			b.style = damagedBar
 		}
 	}
-	if last != nil && !damaged && (c.passed() || c.onlyOverlaps() || c.frame.Local && c.last().Kind == trace.End) && len(c.start.Resources) == 1 {
+	endsWell := c.passed() || c.onlyOverlaps() || c.frame.Local && c.last().Kind == trace.End
+	if last != nil && !damaged && endsWell && len(c.start.Resources) == 1 && c.violation(trace.RuleForeignRelease) == nil {
 		t := good
 		if !c.passed() {
 			t = plain
 		}
 		n := c.addNote(row, last.T, t, c.result(r, len(versions)-1, last.Who))
-		if n.below, n.known = true, c.last().T; t == plain {
+		if n.below, n.outcome, n.known = true, true, c.last().T; t == plain {
 			n.to, n.centered = n.known, true // along the final value
 		}
 	}
@@ -105,7 +106,7 @@ func (c *Chart) readRead(e *trace.Event, r *trace.ResourceInfo, from, to int) {
 	key, n := e.Value, e.Value
 	switch {
 	case next != nil && next.Why == trace.WhyStaleNumber && next.Fence < e.Fence:
-		a.text = c.say("read.fenced", "token", strconv.FormatInt(e.Fence, 10))
+		a.text, a.decisive = c.say("read.fenced", "token", strconv.FormatInt(e.Fence, 10)), true
 	case r.Kind == trace.ResourceCron, !outdated && (own != nil || e.Version == 0 || r.Kind == "file"):
 		return
 	case r.Kind == "stock":
@@ -166,7 +167,8 @@ func (c *Chart) readWrite(e *trace.Event, r *trace.ResourceInfo, from, to int) b
 			key = "ignored"
 		}
 		t := good
-		if c.last().Verdict == trace.VerdictBroken || c.last().Kind != trace.End || c.violation(trace.RuleStaleWrite) != nil {
+		admitsStale := !c.frame.Local && c.violation(trace.RuleStaleWrite) != nil // without a shared lock, no writer is the rightful one
+		if c.last().Verdict == trace.VerdictBroken || c.last().Kind != trace.End || admitsStale {
 			t = fault
 		}
 		texts := []string{c.say(key, "who", e.Who)}
@@ -180,7 +182,9 @@ func (c *Chart) readWrite(e *trace.Event, r *trace.ResourceInfo, from, to int) b
 		case trace.WhyChanged:
 			texts = []string{c.say("rejected.changed", "who", e.Who), texts[0]}
 		}
-		c.addNote(to, e.T, t, texts...).below = !c.frame.Local // there, the result goes below
+		c.arrows[len(c.arrows)-1].guarded = t == good
+		n := c.addNote(to, e.T, t, texts...)
+		n.outcome, n.below = true, !c.frame.Local // there, the result goes below
 	}
 	return !a.lost
 }

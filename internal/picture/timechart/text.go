@@ -16,9 +16,6 @@ const (
 	lineHeight = 16 * px
 )
 
-// maxNotes is the most labels that a picture has beside its bars.
-const maxNotes = 6
-
 // notePadding keeps two notes from reading as one.
 const notePadding = 6 * px
 
@@ -115,28 +112,46 @@ var toneStyles = [...]struct{ class, sign string }{
 	plain: {"remark", ""}, fault: {"finding-text amber", ""}, good: {"finding-text good", "✓ "}, warning: {"finding-text amber", "! "}, bad: {"finding-text bad", "✕ "},
 }
 
-// drawNotes places the notes of the whole run, the most important first, and draws those that are
-// known by now. A note therefore never moves during playback.
-func (d *canvas) drawNotes(panel draw.Box, tones ...tone) {
-	placed := 0
-	for _, t := range tones {
-		for i := range d.notes {
-			n := &d.notes[i]
-			if n.tone != t || placed == maxNotes || d.boxes[n.row].H == 0 || n.from > d.frame.To && t < warning {
-				continue
-			}
-			if d.rows[n.row].narrow && t == fault && d.drawInRow(n) {
-				continue
-			}
-			if lines, b := d.placeNote(n, panel); lines != nil {
-				placed++
-				d.taken = append(d.taken, draw.At(b.X-notePadding, b.Y, b.W+2*notePadding, b.H))
-				for k := 0; k < len(lines) && n.known <= d.now; k++ {
-					d.text(toneStyles[t].class+" mid halo", b.MidX(), b.Y+unit(k)*lineHeight+lineHeight/2, lines[k])
-				}
-			}
+// drawNotes places the notes of a rank, and draws those that are known by now.
+func (d *canvas) drawNotes(panel draw.Box, r rank) {
+	for i := range d.notes {
+		n := &d.notes[i]
+		if n.rank() != r || d.spare <= 0 || d.boxes[n.row].H == 0 || n.from > d.frame.To && n.tone < warning {
+			continue
+		}
+		if d.rows[n.row].narrow && n.tone == fault && n.number == 0 && d.drawInRow(n) || d.drawNote(n, panel) {
+			d.spend()
 		}
 	}
+}
+
+// drawNote writes a note above or below its row, and reports whether it found room.
+func (d *canvas) drawNote(n *note, panel draw.Box) bool {
+	lines, b := d.placeNote(n, panel)
+	if lines == nil {
+		return false
+	}
+	if d.taken = append(d.taken, draw.At(b.X-notePadding, b.Y, b.W+2*notePadding, b.H)); n.known > d.now {
+		return true
+	}
+	class, x := toneStyles[n.tone].class+" mid halo", b.MidX()
+	if n.number > 0 {
+		d.drawNumber(n.number, b.X+8*px, b.Y+lineHeight/2)
+		if class, x = "finding-text halo", b.X+numberWidth; n.tone == bad {
+ class += " bad"
+}
+	}
+	d.paragraph(class, x, b.Y+lineHeight/2, lineHeight, lines)
+	return true
+}
+
+// paragraph writes the lines of one label, the first of them centered on y.
+func (d *canvas) paragraph(class string, x, y, pitch unit, lines []string) {
+	d.group("paragraph")
+	for k, line := range lines {
+		d.text(class, x, y+unit(k)*pitch, line)
+	}
+	d.S("</g>")
 }
 
 // drawInRow writes a note on a narrow row itself, which shows the node that it concerns. It prefers

@@ -67,6 +67,7 @@ type canvas struct {
 	lines       []draw.Box  // what labels should not cover
 	signs       []draw.Box  // overlaps and crosses, which a note covers only as a last resort
 	labels      *[]draw.Box // the texts of all panels, which the playhead passes behind
+	spare       int         // how many more labels the panel may have
 	name        string      // tells the parts of two panels apart
 }
 
@@ -160,9 +161,7 @@ func (d *canvas) comparedPanel(area draw.Box, label string) {
 	d.begin("title")
 	d.Line("lane", area.X+8*px, area.Y+px, d.right, area.Y+px)
 	lines := wrap(label, textSize, true, area.W-16*px)
-	for i, line := range lines {
-		d.text("strong", area.X+8*px, area.Y+12*px+unit(i)*lineHeight, line)
-	}
+	d.paragraph("strong", area.X+8*px, area.Y+12*px, lineHeight, lines)
 	d.end()
 	h := unit(len(lines)) * lineHeight
 	d.panel(draw.At(area.X, area.Y+h, area.W, area.H-h), nil)
@@ -221,12 +220,13 @@ func (d *canvas) axis(plot draw.Box) {
 	d.begin("axis")
 	d.Line("time-axis", d.left, y, d.right, y)
 	d.taken = append(d.taken[:0], d.zoomLabel())
+	numbers := min(minAxisNumbers+d.spare, maxAxisNumbers)
 	if d.zoomed() {
-		d.ticks(f.From, f.Break, y)
-		d.ticks(f.Break+1, f.To, y)
+		d.ticks(f.From, f.Break, y, numbers/2)
+		d.ticks(f.Break+1, f.To, y, numbers-numbers/2)
 		d.Rect("fold", draw.At(d.x(f.Break)-3*px, y-2*px, 6*px, 4*px), 0)
 	} else {
-		d.ticks(f.From, f.To, y)
+		d.ticks(f.From, f.To, y, numbers)
 	}
 	d.end()
 }
@@ -255,8 +255,8 @@ func (d *canvas) drawPlayhead(plot draw.Box) {
 	}
 }
 
-// ticks draws the ticks of one linear part of the axis, and numbers a few of them.
-func (d *canvas) ticks(from, to trace.Time, y unit) {
+// ticks draws the ticks of one linear part of the axis, and numbers at most n of them.
+func (d *canvas) ticks(from, to trace.Time, y unit, n int) {
 	width := int64(d.x(to) - d.x(from))
 	gap := min(max(width/6, int64(44*px)), width*4/10)
 	least := trace.Duration(int64(to-from) * gap / width)
@@ -265,10 +265,18 @@ func (d *canvas) ticks(from, to trace.Time, y unit) {
 	if int64(minor)*width/int64(to-from) < int64(12*px) {
 		minor = major
 	}
+	lowest := (from + major - 1) / major * major
+	if lowest == 0 && n == 1 && major <= to { // zero says least about the scale
+		lowest = major
+	}
+	every := ((to-lowest)/major/trace.Time(n) + 1) * major
+	if rounder := (lowest + every - 1) / every * every; rounder+every*trace.Time(n-1) <= to {
+		lowest = rounder
+	}
 	for t := (from + minor - 1) / minor * minor; t <= to; t += minor {
 		x := d.x(t)
 		d.Line("time-tick", x, y, x, y+4*px)
-		if t%major != 0 {
+		if t < lowest || (t-lowest)%every != 0 {
 			continue
 		}
 		text := "0"

@@ -1,6 +1,6 @@
 import { db, sleep } from "lockstep";
 
-const BASE_MS = 5;
+const BASE_MS = 500;
 const CAP_MS = 2000;
 
 /** @param {import("lockstep").Request} request */

@@ -1,6 +1,6 @@
 import { db, sleep } from "lockstep"; // replace with your own
 
-const BASE_MS = 5;
+const BASE_MS = 500;
 const CAP_MS = 2000;
 
 // This retries until it wins. In production, limit the attempts.

@@ -30,9 +30,10 @@ func TestBackoffMatchesAWSModel(t *testing.T) {
 		{"retry-full-jitter", 100, 0.94, "100 | 1.0 s"},
 		{"retry-decorrelated", 101, 0.81, "100 | 0.9 s"},
 	} {
+		source := strings.Replace(herdProgram(c.program), "BASE_MS = 500", "BASE_MS = 5", 1) // as in the model
 		var writes, seconds float64
 		for seed := range uint64(runs) {
-			events := playHerd(t, "retry-storm", seed, herdProgram(c.program))
+			events := playHerd(t, "retry-storm", seed, source)
 			answers := ofKind(events, trace.Answer)
 			seconds += float64(answers[len(answers)-1].Elapsed) / float64(trace.Second) / runs
 			for _, query := range ofKind(events, trace.Query) {

@@ -45,7 +45,7 @@ func TestHerdScenes(t *testing.T) {
 		{"cache-penetration", "bloom", []string{newKeys}, 1, false},
 		{"retry-storm", "retry-at-once", nil, 300, true},
 		{"retry-storm", "retry-backoff", nil, 296, true},
-		{"retry-storm", "retry-full-jitter", nil, 198, false},
+		{"retry-storm", "retry-full-jitter", nil, 88, false},
 	} {
 		events := playHerd(t, c.scenario, 0, herdProgram(c.program), c.changes...)
 		queries, overload := len(ofKind(events, trace.Query)), len(ofKind(events, trace.Violation)) > 0

@@ -33,7 +33,7 @@ func (f *Follower) Receive(frame *wire.Live, at wall.Span) {
 	f.running, f.now, f.received = frame.Running, frame.Now, at
 	switch {
 	case frame.Base != nil:
-		f.State, f.Lines = frame.Base, nil
+		f.Narrator = liveview.Narrator{Say: f.Say, State: frame.Base}
 		f.batch, f.narrated, f.pending = nil, 0, frame.Events
 		f.startBatch().End()
 	case f.Player != nil:

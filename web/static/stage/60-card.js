@@ -54,7 +54,7 @@
     if (!focused?.closest(".views, .challenge") || focused.checkVisibility()) return;
     const next = [...stage.querySelectorAll(".won .btn-main, [data-do=play]")].find((button) => button.checkVisibility());
     if (next instanceof HTMLElement) next.focus({ preventScroll: true });
-  }).observe(stage, { subtree: true, attributeFilter: ["data-tab", "data-met", "data-decided", "data-mode"] });
+  }).observe(stage, { subtree: true, attributeFilter: ["data-tab", "data-met", "data-deciding"] });
 
   watch(stage, "data-replay", () => {
     const view = stage.querySelector(".single .stage-main, .topology")?.getBoundingClientRect();
