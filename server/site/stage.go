@@ -6,6 +6,7 @@ import (
 	"strconv"
 	"strings"
 
+	"lockstep/internal/picture/pacing"
 	"lockstep/server/attempt"
 	"lockstep/server/lesson"
 	"lockstep/sim/because"
@@ -98,6 +99,7 @@ func (b *stageBuilder) build(ctx context.Context, lang string, spec stageSpec, r
 		return nil, err
 	}
 	x.Example, x.Traffic = exampleCommand(&played.Events[0]), played.Events[0].HasTraffic()
+	x.Charted = x.Traffic && !pacing.Animated(&played.Events[0])
 	j := verdict.Judge(v.phrases, because.Pointers(played.Events))
 	x.Verdict = newVerdictView(v.phrases, &j)
 	x.listEvents(played.Events, x.Wide.Happened)

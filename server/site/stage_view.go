@@ -40,6 +40,7 @@ type stageView struct {
 	Simple    bool           // the page opens with that picture
 	Autoplay  bool
 	Traffic   bool // the run has request traffic
+	Charted   bool // that traffic is too heavy to animate
 
 	view *view
 }

@@ -58,6 +58,7 @@ func (l *liveScene) handle(_ int, message any) bool {
 		if m.pixels >= minWidePicture {
 			f.topology.options.Layout = scene.Stage
 		}
+		f.fillContainer()
 		f.controller.Redraw()
 	case reducedMotionMsg:
 		f.page.viewer.SetReducedMotion(m.on)
@@ -82,7 +83,7 @@ func (l *liveScene) Framed() {
 	}
 	if live.Player != f.controller.Player() {
 		f.controller.Show(live.Player, new(link.Feed), "")
-	} else if live.Running() {
+	} else if live.Running() || live.Behind() {
 		l.timer.after(liveClockTick, f.controller.Update)
 	}
 	t := live.Player.Reached()

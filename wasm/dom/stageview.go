@@ -157,6 +157,7 @@ func (b *stageView) resized() {
 	b.measure()
 	if container := b.figure.container; width(container) > 0 {
 		b.figure.topology.options.Layout = b.layout(container)
+		b.figure.fillContainer()
 	}
 	if container := b.elements[stage.Other]; width(container) > 0 {
 		b.other.options.Layout = b.layout(container)

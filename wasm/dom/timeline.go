@@ -5,6 +5,7 @@ package dom
 import (
 	"strings"
 
+	"lockstep/internal/picture/motion"
 	"lockstep/internal/picture/pacing"
 	"lockstep/internal/picture/timechart"
 	"lockstep/sim/trace"
@@ -73,7 +74,7 @@ func (f *figure) updateTimeline(s *trace.State) *timechart.View {
 	case !p.Playing() && (f.controller.ShowsVariant() || data(f.root, "variant") != ""):
 		view.Whole, view.Before = true, f.chartOf(&t.before, f.controller.OriginalRun(), frame)
 	default:
-		view.Whole = view.Chart.Concludes(p)
+		view.Whole = data(f.root, "lanes") == "whole" || view.Chart.Concludes(p)
 	}
 	if t.view == nil || *t.view != view {
 		t.view = new(view)
@@ -88,4 +89,16 @@ func (f *figure) measureHeight() {
 		pixels, _, _ := strings.Cut(strings.TrimSuffix(limit, "px"), ".")
 		f.timeline.maxHeight = parseCount(pixels)
 	}
+}
+
+// fillContainer fits the animated picture to a container whose size the layout fixes. In a wide one,
+// shorter routes let the page enlarge the picture by up to a quarter.
+func (f *figure) fillContainer() {
+	f.timeline.maxHeight = 0
+	picture := f.container.Get("firstElementChild")
+	if picture.IsNull() || f.page.window.Call("getComputedStyle", picture).Get("position").String() != "absolute" {
+		return
+	}
+	enlarged := min(max(width(f.container), motion.WideWidth), motion.WideWidth*5/4)
+	f.timeline.maxHeight = f.container.Get("clientHeight").Int() * motion.WideWidth / enlarged
 }

@@ -1,13 +1,10 @@
 package stage
 
 import (
+	"lockstep/internal/picture/pacing"
 	"lockstep/sim/trace"
 	"lockstep/wasm/viewer"
-	"lockstep/web/wall"
 )
-
-// replayLength limits how long a replay takes at normal speed.
-const replayLength = 7 * wall.Second
 
 // replay plays a changed run once its verdict has arrived, so that the user sees the effect of
 // the change.
@@ -41,7 +38,7 @@ func (r *replay) startIfReady() {
 	}
 	r.dialogs.close() // the console would hide the successful result
 	l.player.SeekTo(r.from, -1)
-	l.player.PlayTo(max(lastDecisiveTime(l.events), r.from), replayLength)
+	l.player.PlayTo(max(lastDecisiveTime(l.events), r.from), pacing.MomentOf(l.player).StepLimit())
 	r.view.SetAttr(Whole, "data-replay", "") // the page scrolls to the picture
 	r.figure.Update()
 }

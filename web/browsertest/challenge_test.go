@@ -69,8 +69,9 @@ func testSolveChallenge(t *testing.T, f *frontend, device inputDevice, s screen)
 	if got := g.text("attempt-said"); got != "Solved." {
 		t.Errorf("status = %q, want Solved.", got)
 	}
-	if !g.visible(".won a") || g.savedChallenge() == "" {
-		t.Errorf("solved, but the return link or the saved result is missing: saved %q", g.savedChallenge())
+	g.waitOnScreen(".won a") // after the replay
+	if g.savedChallenge() == "" {
+		t.Error("the result is not saved")
 	}
 	address := g.shareURL()
 	g.reload()
@@ -78,7 +79,8 @@ func testSolveChallenge(t *testing.T, f *frontend, device inputDevice, s screen)
 	if n := len(g.run().Actions); n != 1 {
 		t.Errorf("after a reload the run has %d actions, want 1", n)
 	}
-	g.changeRun(func() { g.pressAction(device, "start-over") })
+	device.activate(g.tab, "#stage .more")
+	g.changeRun(func() { device.activate(g.tab, "#tools [data-do=start-over]") })
 	g.wait("!" + solvedJS)
 
 	other := waitStage(open(t, address, s)) // separate storage

@@ -103,14 +103,14 @@ func TestScrubberMarksDoNotOverlap(t *testing.T) {
 		extents := eval[map[string][]float64](g.tab, `[...document.querySelectorAll("#stage [data-part=lanes] svg svg[y]")]
 			.filter(mark => mark.checkVisibility({visibilityProperty: true}))
 			.reduce((lanes, mark) => {
-				const {left, right} = mark.firstElementChild.getBoundingClientRect();
-				(lanes[mark.getAttribute("y")] ??= []).push(left, right);
+				const {left, right} = mark.lastElementChild.getBoundingClientRect();
+				(lanes[mark.lastElementChild.classList[0]] ??= []).push(left, right);
 				return lanes;
 			}, {})`)
 		for lane, at := range extents {
 			for i := 2; i < len(at); i += 2 {
 				if at[i] < at[i-1] {
-					t.Errorf("%d px, lane at y=%s: a mark that starts at %.1f overlaps one that ends at %.1f", s.width, lane, at[i], at[i-1])
+					t.Errorf("%d px, lane %s: a mark that starts at %.1f overlaps one that ends at %.1f", s.width, lane, at[i], at[i-1])
 				}
 			}
 			seen[s.width] += len(at) / 2

@@ -98,7 +98,7 @@ func testMarksAppearOnceReached(t *testing.T, f *frontend) {
 	if got := marks(); got["broken"] != seen["broken"] {
 		t.Errorf("marks after returning to the start = %v, want %v", got, seen)
 	}
-	shapes := eval[int](g.tab, `new Set(["broken", "decision", "fault"].map(kind => `+g.part("lanes")+`.querySelector(".tick-" + kind).getAttribute("d"))).size`)
+	shapes := eval[int](g.tab, `new Set(["broken", "decision", "fault"].map(kind => `+g.part("lanes")+`.querySelector(".tick-" + kind).getAttribute("href"))).size`)
 	if shapes != 3 {
 		t.Errorf("three kinds of mark have %d shapes, want 3", shapes)
 	}

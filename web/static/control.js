@@ -66,6 +66,20 @@
   };
 
   /**
+   * Returns where a figure's time axis lies, or will lie once lanes replace the animated picture.
+   * The margins are those of timechart/view.go.
+   * @param {HTMLElement} figure
+   */
+  const axisOf = (figure) => {
+    const picture = figure.querySelector(".stage .scene-simple");
+    const toScreen = picture instanceof SVGSVGElement && picture.getScreenCTM();
+    if (!toScreen) return undefined;
+    const scale = picture.matches(".scene-wide") ? 13 / 12 : 1;
+    const [gutter, rightEdge] = [80 * scale, 14 * scale];
+    return { left: toScreen.e + gutter * toScreen.a, width: (picture.viewBox.baseVal.width - gutter - rightEdge) * toScreen.a };
+  };
+
+  /**
    * Reports whether the events that a slider moves lie along the time axis as its values do.
    * @param {Position[]} row
    */
@@ -267,7 +281,8 @@
       if (this.inRoom) {
         if (varied) this.figure.dataset.variant = link;
         else delete this.figure.dataset.variant;
-        queueMicrotask(() => lockstepViewer.send("resized", this.figure)); // a variant is drawn as lanes
+        if (varied && this.slider) this.figure.dataset.lanes = "whole";
+        queueMicrotask(() => lockstepViewer.send("resized", this.figure));
       }
       if (answered && link && index !== this.position()) this.request(); // the inputs have moved on
       else if (index >= 0) this.setPosition(index); // Back, or a room's presenter
@@ -279,7 +294,7 @@
       const [box, track] = [this.part("slider"), this.part("track")];
       const first = Number(track.dataset.first);
       const row = this.positions.slice(first, first + this.steps);
-      const axis = this.inRoom ? undefined : this.figure.querySelector(".stage .time-axis")?.getBoundingClientRect();
+      const axis = this.inRoom ? undefined : axisOf(this.figure);
       const aligned = axis !== undefined && this.root.clientWidth > 0 && followsAxis(row);
       this.figure.toggleAttribute("data-aligned", aligned);
       box.style.marginLeft = box.style.maxWidth = "";
@@ -289,6 +304,7 @@
         box.style.marginLeft = `${from - thumb / 2 - box.getBoundingClientRect().left}px`;
         box.style.maxWidth = `${to - from + thumb}px`;
       }
+      this.part("name").toggleAttribute("data-below", parseFloat(box.style.marginLeft) < 0); // the track needs its place
       const room = this.part("row").getBoundingClientRect();
       placeNames(track, room.left, room.right);
     }

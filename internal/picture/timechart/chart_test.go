@@ -8,6 +8,7 @@ import (
 	"strings"
 	"sync"
 	"testing"
+	"testing/fstest"
 
 	"lockstep/internal/picture/timechart"
 	"lockstep/lessons"
@@ -154,8 +155,22 @@ func TestNotesKeepClearOfMarks(t *testing.T) {
 func TestALateReleaseShowsItsCheckAndItsDelay(t *testing.T) {
 	starter := string(must(fs.ReadFile(lessons.FS, "code/exercises/release/starter.mjs")))
 	program := strings.Replace(starter, "await redis.del", "if (await redis.get(key) === token) await redis.del", 1)
-	events := play("check", run.ProgramParam, program, "clients.B.work.takes", "2s",
-		"faults", `[{at: 208500us, delay: {msg: "A/1/del>n1", by: 5500ms}}]`)
+	files := fstest.MapFS{
+		"code/release.mjs": {Data: []byte(program)},
+		"scenarios/late.yaml": {Data: []byte(`
+id: late
+title: {en: A late release}
+cluster: {single: {}}
+network: {latency: 1ms}
+program_file: release.mjs
+clients:
+  - {id: A, work: {on: report, takes: 200ms}}
+  - {id: B, start: 50ms, work: {on: report, takes: 2s}}
+resources: {report: {kind: file}}
+faults: [{at: 208500us, delay: {msg: "A/1/del>n1", by: 5500ms}}]
+`)},
+	}
+	events := because.Pointers(must(must(scenario.Open(files)).Play(nil, &run.Run{Scenario: "late"}, 0)))
 	got := picture(&timechart.View{Chart: timechart.New(events, english(), timechart.Frame{})}, end)
 	for _, want := range []string{">GET", ">DEL is delayed", ">expires<", `class="transit`} {
 		if !strings.Contains(got, want) {
@@ -197,12 +212,7 @@ func TestEveryScenarioCanBeDrawn(t *testing.T) {
 		events := play(strings.TrimSuffix(path.Base(file), ".yaml"))
 		for i, n := range []int{1, len(events) / 2, len(events), len(events)} {
 			v := &timechart.View{Chart: timechart.New(events[:max(n, 1)], english(), timechart.Frame{Pile: i%2 == 1})}
-			var thin draw.Picture
-			thin.Reset(0, draw.Options{})
-			if !events[0].HasTraffic() {
-				v.DrawThin(&thin, draw.At(0, 0, 360*draw.Px, timechart.MinThinHeight), end)
-			}
-			if fault := regexp.MustCompile(`(chart|scene|space)\.[a-z.-]+|(width|height)="-`).FindString(picture(v, end) + string(thin.AppendParts(nil))); fault != "" {
+			if fault := regexp.MustCompile(`(chart|scene|space)\.[a-z.-]+|(width|height)="-`).FindString(picture(v, end)); fault != "" {
 				t.Errorf("%s after %d events has %s", file, n, fault)
 			}
 		}
@@ -258,21 +268,5 @@ func TestFrameSurvivesEncoding(t *testing.T) {
 	}
 	if got := timechart.ParseFrame("0|9|3|0|0|0|||"); got.To != 0 {
 		t.Errorf("a reversed range was accepted: %+v", got)
-	}
-}
-
-func TestRecentKeepsTheOwnerOfAKeyThatWasSetEarlier(t *testing.T) {
-	var events []trace.Event
-	for _, e := range play("holder-crash") {
-		events = append(events, *e)
-	}
-	const joined, now = 1000 * ms, 5000 * ms
-	base := trace.Fold(events, joined)
-	var r timechart.Recent
-	r.Reset(base)
-	r.Add(events[base.Seq:])
-	got := r.View(trace.Fold(events, now), now, english()).Describe(now)
-	if !strings.Contains(got, "Redis key: A ") || strings.Contains(got, ", B ") {
-		t.Errorf("B's failed attempts must not make it the owner: %s", got)
 	}
 }

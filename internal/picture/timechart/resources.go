@@ -126,7 +126,8 @@ func (c *Chart) readWrite(e *trace.Event, r *trace.ResourceInfo, from, to int) b
 	a := arrow{from: from, to: to, who: c.rows[from].who, sent: e.T, at: e.T, lost: !e.OK || e.Why != ""}
 	if send := c.h.Send(e.Msg); send != nil {
 		if a.sent = send.T; e.T.Sub(a.sent) >= trace.Second {
-			c.addNote(from, a.sent, fault, c.say("delayed", "time", c.span(e.T.Sub(a.sent)))).below = true
+			n := c.addNote(from, a.sent, fault, c.say("delayed", "time", c.span(e.T.Sub(a.sent))))
+			n.to, n.below, n.centered = e.T, true, true
 			gaveUp := c.next(send, func(next *trace.Event) bool {
 				return next.Who == e.Who && next.Activity == "" && (next.Kind == trace.Timeout || next.Kind == trace.Leave || isCrash(next))
 			})

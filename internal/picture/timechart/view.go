@@ -45,11 +45,10 @@ func (v *View) Role(id string) string {
 	return v.Chart.frame.role(id)
 }
 
+// web/static/control.js mirrors gutter and rightEdge.
 const (
 	gutter     = 80 * px // for the names of the rows
 	axisHeight = 22 * px
-	thinTop    = 7 * px
-	thinGap    = 2 * px
 	rightEdge  = 14 * px // leaves room for a slider's thumb
 )
 
@@ -60,7 +59,6 @@ type canvas struct {
 	area        draw.Box
 	left, right unit // the ends of the axis
 	now         trace.Time
-	thin        bool
 	wide        bool        // everything is enlarged by 13/12, so the text stays legible if the page shrinks it
 	boxes       []draw.Box  // of the rows
 	taken       []draw.Box  // what labels must not cover
@@ -71,34 +69,8 @@ type canvas struct {
 	name        string      // tells the parts of two panels apart
 }
 
-// Draw adds the picture at time t to p, within area.
-func (v *View) Draw(p *draw.Picture, area draw.Box, t trace.Time) { v.draw(p, area, t, false) }
-
-// DrawThin adds lanes without labels to p, within an area that is at least [MinThinHeight] high.
-func (v *View) DrawThin(p *draw.Picture, area draw.Box, t trace.Time) { v.draw(p, area, t, true) }
-
-// MinThinHeight is the least height that thin lanes need.
-const MinThinHeight = 52 * px
-
-// ThinHeight returns the height beyond which thin lanes would not grow.
-func (v *View) ThinHeight() unit {
-	h := axisHeight + thinTop
-	for i := range v.Chart.rows {
-		h += v.Chart.thinRow(i) + thinGap
-	}
-	return h * 13 / 12
-}
-
 // MinHeight returns the least height at which the rows have room for their names.
 func (v *View) MinHeight() unit { return axisHeight + 48*px + unit(len(v.Chart.rows))*19*px }
-
-// thinRow returns the height of a thin row, if there is room for all.
-func (c *Chart) thinRow(i int) unit {
-	if c.rows[i].narrow || len(c.start.Clients) > 4 && c.rows[i].who != nobody {
-		return 3 * px
-	}
-	return 14 * px
-}
 
 var overlapTile = draw.Tile{
 	Name: "overlap", Attrs: `width="7" height="7" patternUnits="userSpaceOnUse" patternTransform="rotate(45)"`,
@@ -131,12 +103,13 @@ func (v *View) playhead(t trace.Time) (now, until trace.Time) {
 	return now, until
 }
 
-func (v *View) draw(p *draw.Picture, area draw.Box, t trace.Time, thin bool) {
+// Draw adds the picture at time t to p, within area.
+func (v *View) Draw(p *draw.Picture, area draw.Box, t trace.Time) {
 	wide := area.W > 400*px
 	if wide {
 		area = draw.At(area.X*12/13, area.Y*12/13, area.W*12/13, area.H*12/13)
 	}
-	d := &canvas{wide: wide, Picture: p, Chart: v.Chart, area: area, left: area.X + gutter, right: area.Right() - rightEdge, now: t, thin: thin, labels: new([]draw.Box)}
+	d := &canvas{wide: wide, Picture: p, Chart: v.Chart, area: area, left: area.X + gutter, right: area.Right() - rightEdge, now: t, labels: new([]draw.Box)}
 	var until trace.Time
 	d.now, until = v.playhead(t)
 	p.Until(until)
@@ -188,7 +161,7 @@ func (d *canvas) zoomed() bool { return d.frame.Break > d.frame.From && d.frame.
 
 // zoomLabel returns the place of the label of the finer scale, which is empty if there is none.
 func (d *canvas) zoomLabel() draw.Box {
-	if !d.zoomed() || d.thin {
+	if !d.zoomed() {
 		return draw.Box{}
 	}
 	w := 26*px + TextWidth(d.say("zoomed"), textSize, false)

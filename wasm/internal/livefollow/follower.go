@@ -3,7 +3,10 @@
 package livefollow
 
 import (
+	"slices"
+
 	"lockstep/internal/picture/liveview"
+	"lockstep/internal/picture/pacing"
 	"lockstep/sim/trace"
 	"lockstep/web/player"
 	"lockstep/web/wall"
@@ -11,8 +14,20 @@ import (
 )
 
 const (
-	maxAnimation = 1200 * wall.Millisecond // the longest animation of one batch; the lag is at most twice this
-	maxPending   = 1000                    // if more events are waiting, as in a hidden tab, they are not animated
+	// Events are paced once their exchange has ended, which is when no more arrive.
+	settleTime = 150 * wall.Millisecond
+	maxQueued  = wall.Second // unless they never stop arriving
+
+	// The longer the next events have waited, the more of the current batch is skipped.
+	skipQuietAfter = 3 * wall.Second
+	skipRestsAfter = 8 * wall.Second
+
+	// A batch that would take longer than maxAnimation comes from a busy session. Its messages could
+	// never catch up one by one, so it is hurried.
+	maxAnimation     = 20 * wall.Second
+	hurriedAnimation = 1200 * wall.Millisecond
+
+	maxPending = 1000 // if more events are waiting, as in a hidden tab, they are not animated
 )
 
 // Follower follows the playhead of a live room. Set Say before the first frame.
@@ -21,7 +36,8 @@ type Follower struct {
 	Player *player.Player // plays the current batch; nil before the first keyframe
 
 	batch, pending []trace.Event
-	narrated       int // how many events of the batch have been narrated
+	narrated       int       // how many events of the batch have been narrated
+	queued         wall.Span // when the first pending event arrived
 
 	running  bool
 	now      trace.Time // the session's time when the last frame arrived
@@ -37,6 +53,9 @@ func (f *Follower) Receive(frame *wire.Live, at wall.Span) {
 		f.batch, f.narrated, f.pending = nil, 0, frame.Events
 		f.startBatch().End()
 	case f.Player != nil:
+		if len(f.pending) == 0 {
+			f.queued = at
+		}
 		if f.pending = append(f.pending, frame.Events...); len(f.pending) > maxPending {
 			f.startBatch().End()
 		}
@@ -51,14 +70,48 @@ func (f *Follower) Advance(at wall.Span) {
 	}
 	switch {
 	case f.Player.Playing():
+		if len(f.pending) > 0 {
+			f.catchUp(at - f.queued)
+		}
 	case len(f.pending) > 0:
-		p := f.startBatch()
-		p.Home()
-		p.PlayTo(f.batch[len(f.batch)-1].T, maxAnimation)
+		if at-f.received >= settleTime || at-f.queued >= maxQueued {
+			f.playBatch()
+		}
 	case f.running:
 		f.Player.IdleUntil(f.now + trace.Time(at-f.received))
 	}
 	f.narrate(f.Player.Happened())
+}
+
+func (f *Follower) playBatch() {
+	p, limit := f.startBatch(), pacing.Never
+	if p.Length() > maxAnimation {
+		limit = hurriedAnimation
+	}
+	p.Home()
+	p.PlayTo(f.batch[len(f.batch)-1].T, limit)
+}
+
+// catchUp moves the playhead over what can be skipped at this lag.
+func (f *Follower) catchUp(lag wall.Span) {
+	const stride = 20 * wall.Millisecond
+	for moved := true; moved && canSkip(pacing.MomentOf(f.Player), lag); {
+		moved = f.Player.Tick(stride)
+	}
+}
+
+// canSkip reports whether a moment may be skipped: quiet time first, then rests, but never a flight.
+func canSkip(m pacing.Moment, lag wall.Span) bool {
+	for _, x := range m.Script.Flights {
+		atGuard := x.Decided != pacing.Never && m.At < x.Decided
+		if x.Start <= m.At && (m.At < x.End || atGuard) {
+			return false
+		}
+	}
+	if resting := slices.ContainsFunc(m.Recent(), func(c pacing.Cue) bool { return c.Shown }); resting {
+		return lag > skipRestsAfter
+	}
+	return lag > skipQuietAfter
 }
 
 // Behind reports whether some events have yet to be shown.
@@ -71,7 +124,11 @@ func (f *Follower) startBatch() *player.Player {
 	f.narrate(len(f.batch))
 	liveview.Trim(f.State)
 	f.batch, f.narrated, f.pending = f.pending, 0, nil
-	f.Player = player.From(f.State.Clone(), f.batch)
+	origin := f.State.Clone()
+	if len(f.batch) > 0 {
+		origin.T = f.batch[0].T // the quiet time before it has passed in real time
+	}
+	f.Player = player.From(origin, f.batch)
 	return f.Player
 }
 

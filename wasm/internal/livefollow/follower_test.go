@@ -2,8 +2,11 @@ package livefollow
 
 import (
 	"reflect"
+	"slices"
 	"testing"
 
+	"lockstep/internal/coursetest"
+	"lockstep/internal/picture/pacing"
 	"lockstep/lessons"
 	"lockstep/sim/run"
 	"lockstep/sim/scenario"
@@ -53,7 +56,7 @@ func TestJoiningAnywhereReachesTheSameState(t *testing.T) {
 			f.Receive(transmit(t, wire.Live{Base: fold(events[:joined-1]), Events: events[joined-1 : joined]}), 0)
 			f.Receive(transmit(t, wire.Live{Events: events[joined:]}), 0)
 			elapsed := wall.Span(0)
-			for f.Advance(0); f.Behind(); f.Advance(0) {
+			for f.Advance(settleTime); f.Behind(); f.Advance(settleTime) {
 				f.Player.Tick(10 * wall.Millisecond)
 				if elapsed += 10 * wall.Millisecond; elapsed > maxAnimation+10*wall.Millisecond {
 					t.Fatalf("%s from %d: the batch takes more than %v", id, joined, maxAnimation)
@@ -88,5 +91,54 @@ func TestHiddenTabDoesNotAccumulateEvents(t *testing.T) {
 	}
 	if held := len(f.pending) + len(f.batch) + len(f.State.History); held > 4*maxPending {
 		t.Errorf("%d events are held", held)
+	}
+}
+
+func TestCatchingUpKeepsTheFlights(t *testing.T) {
+	const frame = 20 * wall.Millisecond
+	events := play(t, "paused-writer")
+	split := slices.IndexFunc(events, func(e trace.Event) bool { return e.Kind == trace.Expire }) + 1
+	watch := func(lag wall.Span) (total, flying wall.Span) {
+		var f Follower
+		f.Receive(&wire.Live{Base: new(trace.State), Events: events[:1]}, 0)
+		f.Receive(&wire.Live{Events: events[1:split]}, 0)
+		if f.Advance(settleTime / 2); f.Player.Playing() {
+			t.Error("the batch plays before its exchange can have ended")
+		}
+		f.Advance(settleTime)
+		f.Receive(&wire.Live{Events: events[split:]}, settleTime)
+		for p := f.Player; p.Playing(); p.Tick(frame) {
+			f.Advance(lag)
+			m := pacing.MomentOf(p)
+			if total += frame; slices.ContainsFunc(m.Script.Flights, func(x *pacing.Flight) bool { return x.Start <= m.At && m.At < x.End }) {
+				flying += frame
+			}
+		}
+		return total, flying
+	}
+	previous, want := watch(wall.Second)
+	for _, lag := range []wall.Span{skipQuietAfter + wall.Second, skipRestsAfter + wall.Second} {
+		total, flying := watch(lag)
+		if total >= previous || flying != want {
+			t.Errorf("%d behind: takes %d with %d of flights, want less than %d with %d", lag, total, flying, previous, want)
+		}
+		previous = total
+	}
+}
+
+func TestTheHeadlineSaysWhatHasJustHappened(t *testing.T) {
+	var f Follower
+	f.Say, f.State = coursetest.Phrases(t, "en"), new(trace.State)
+	var got []string
+	for _, e := range play(t, "failover") {
+		f.Add([]trace.Event{e})
+		got = slices.Compact(append(got, f.Headline))
+	}
+	want := []string{
+		"", "A has acquired the lock.", "n1 has crashed.", "The sentinels have made n2 the primary.",
+		"B has acquired the lock, but A still believes it holds it.", "B has written to stock-7.", "A has written to stock-7.",
+	}
+	if !slices.Equal(got, want) {
+		t.Errorf("got %q, want %q", got, want)
 	}
 }

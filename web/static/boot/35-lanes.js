@@ -1,5 +1,6 @@
 // Switches a figure between its animated picture and its lanes. The viewer reads data-lanes:
-// "played" ends the lanes at the playhead, and "whole" shows the whole run that a slider has chosen.
+// "played" ends the lanes at the playhead, and "whole" shows the whole run that a slider or a failed
+// check has chosen. Other scripts may set it too.
 for (const figure of document.querySelectorAll("figure.player")) {
   const button = figure.querySelector(".show-lanes");
   if (!(figure instanceof HTMLElement) || !button) continue;
@@ -9,9 +10,12 @@ for (const figure of document.querySelectorAll("figure.player")) {
     if ((figure.dataset.lanes ?? "") === lanes) return;
     if (lanes) figure.dataset.lanes = lanes;
     else delete figure.dataset.lanes;
-    button.ariaPressed = String(lanes !== "");
-    lockstepViewer.send("width", figure, figure.querySelector(".stage")?.clientWidth ?? 0); // redraws it
   };
+  new MutationObserver(() => {
+    button.ariaPressed = String("lanes" in figure.dataset);
+    if (figure.matches(".stage")) lockstepViewer.send("resized", figure); // either message redraws it
+    else lockstepViewer.send("width", figure, figure.querySelector(".stage")?.clientWidth ?? 0);
+  }).observe(figure, { attributeFilter: ["data-lanes"] });
 
   button.addEventListener("click", () => show(figure.dataset.lanes ? "" : "played"));
   figure.querySelector(".scene-control input")?.addEventListener("input", () => show("whole"), true);

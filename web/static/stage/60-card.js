@@ -34,18 +34,18 @@
     });
   });
 
-  const lanes = stage.querySelector("button.show-lanes");
-  /** @param {boolean} on */
-  const showLanes = (on) => {
-    stage.dataset.lanes = String(on);
-    lanes?.setAttribute("aria-pressed", String(on));
-    lockstepViewer.send("resized", stage);
-  };
-  lanes?.addEventListener("click", () => showLanes(stage.dataset.lanes !== "true"));
-  lockstepViewer.onStart(() => lanes?.removeAttribute("disabled"));
-  watch(stage, "data-mode", () => {
-    if (stage.dataset.mode === "playing" && stage.dataset.lanes === "true") showLanes(false);
-  });
+  // A failed check opens on its lanes, which show the whole cause at once. Playing it shows the animation.
+  const failure = document.querySelector(".check-replay");
+  if (failure) {
+    const chooseView = () => {
+      if (!failure.hasAttribute("hidden") && stage.dataset.mode !== "playing") stage.dataset.lanes = "whole";
+      else if (stage.dataset.lanes === "whole") delete stage.dataset.lanes;
+    };
+    watch(stage, "data-shown-run", chooseView);
+    new MutationObserver((changes) => {
+      if (changes.some((change) => change.oldValue !== failure.getAttribute("hidden"))) chooseView();
+    }).observe(failure, { attributeFilter: ["hidden"], attributeOldValue: true });
+  }
 
   // The tabs disappear when the simple picture returns, and a solved challenge's form when its result
   // appears. The focus must not be lost with them.

@@ -1,0 +1,155 @@
+package timechart
+
+import (
+	"slices"
+	"strings"
+
+	"lockstep/sim/trace"
+	"lockstep/sim/unseen"
+	"lockstep/web/draw"
+)
+
+// drawBarLabels writes the badges and the texts of the bars of a rank.
+func (d *canvas) drawBarLabels(r rank) {
+	for i := range d.bars {
+		bar := &d.bars[i]
+		if bar.rank() != r || len(bar.texts)+len(bar.badges) == 0 || bar.from > d.frame.To || d.drawBadgeBeside(bar) {
+			continue
+		}
+		labeled := d.textOn(bar, d.clearPart(bar, never)) != "" && d.spend()
+		if !d.visible(bar.from) || bar.known > d.now {
+			continue
+		}
+		b := d.clearPart(bar, d.now)
+		if bar.number > 0 {
+			d.drawNumber(bar.number, b.X+min(10*px, b.W/2), b.MidY())
+		}
+		text := ""
+		if labeled {
+			text = d.textOn(bar, b)
+		}
+		if d.drawBadges(bar, b, labeled); text != "" {
+			d.drawBarText(bar, b, text)
+		}
+	}
+}
+
+// indent returns the room that a bar's badges or its sign take before its text.
+func (b *bar) indent() unit {
+	switch {
+	case b.style == pauseBar:
+		return 21 * px
+	case len(b.badges) > 0:
+		return 6*px + unit(len(b.badges))*badgeStep
+	}
+	return 0
+}
+
+// textOn returns the longest of a bar's texts that fits in b, or "".
+func (d *canvas) textOn(bar *bar, b draw.Box) string {
+	if d.rows[bar.row].narrow {
+		return ""
+	}
+	for _, text := range bar.texts {
+		if bar.style == damagedBar {
+			text = toneStyles[bad].sign + text
+		}
+		if text = unseen.Escape(text); TextWidth(text, textSize, strings.HasPrefix(bar.style, valueBar)) <= b.W-bar.indent()-3*px {
+			return text
+		}
+	}
+	return ""
+}
+
+func (d *canvas) drawBarText(bar *bar, b draw.Box, text string) {
+	class, x := "on-"+strings.ReplaceAll(bar.style, " ", " on-")+" "+d.identity(bar.who).Class, b.X+bar.indent()
+	if bar.style == pauseBar { // lines pass behind the text
+		d.Rect("pause-ground", draw.At(x-2*px, b.MidY()-b.H/3, TextWidth(text, textSize, false)+3*px, b.H*2/3), 0)
+	}
+	if bar.indent() == 0 {
+		class, x = class+" mid", b.MidX()
+	}
+	d.text(class, x, b.MidY(), text)
+}
+
+// drawBadges draws as many of a bar's badges as fit in b, or else its owner's letter. They are
+// centered, unless a text follows.
+func (d *canvas) drawBadges(bar *bar, b draw.Box, textFollows bool) {
+	id, x, y := d.identity(bar.who), b.X+3*px, b.MidY()
+	if d.rows[bar.row].narrow {
+		if b.W >= 14*px && bar.who != nobody {
+			d.text("letter strong "+id.Class, x, y, id.Letter)
+		}
+		return
+	}
+	fitting := max(int((b.W+px)/badgeStep), 0)
+	if bar.style == keyBar && len(bar.badges) == 1 && b.W >= 10*px && fitting == 0 {
+		d.text("letter strong mid "+id.Class, b.MidX(), y, id.Letter)
+	}
+	badges := bar.badges[max(len(bar.badges)-fitting, 0):]
+	if bar.struck > 0 && len(badges) < len(bar.badges) {
+		return
+	}
+	if !textFollows {
+		x = b.MidX() - unit(len(badges))*badgeStep/2
+	}
+	for k, who := range badges {
+		if d.badge(who, x+badgeStep/2, y); k >= len(badges)-bar.struck {
+			d.Line("struck", x, y+9*px, x+badgeStep, y-9*px)
+		}
+		x += badgeStep
+	}
+}
+
+// drawBadgeBeside puts the owner's badge after a row's last key if that is too short to hold it. It
+// reports whether it did.
+func (d *canvas) drawBadgeBeside(key *bar) bool {
+	if key.style != keyBar || len(key.badges) != 1 || d.rows[key.row].narrow || d.start.HasTraffic() || !d.visible(key.to) {
+		return false
+	}
+	b := d.box(key.row, key.from, key.to)
+	if b.W+px >= badgeStep || b.Right()+badgeStep+2*px > d.right ||
+		slices.ContainsFunc(d.bars, func(other bar) bool { return other.row == key.row && other.to > key.to }) {
+		return false
+	}
+	d.badge(key.badges[0], b.Right()+badgeStep/2+2*px, b.MidY())
+	return true
+}
+
+// clearPart returns the widest part of a bar up to now that no pause, overlap, lost copy or break in the axis covers.
+func (d *canvas) clearPart(bar *bar, now trace.Time) draw.Box {
+	b := d.box(bar.row, bar.from, min(bar.to, now))
+	avoid := func(from, to unit) {
+		if from >= b.Right() || to <= b.X {
+			return
+		}
+		if from-b.X >= b.Right()-to {
+			b.W = from - b.X
+		} else {
+			b.X, b.W = to, b.Right()-to
+		}
+	}
+	for i := range d.bars {
+		other := &d.bars[i]
+		covers := other.style == pauseBar && bar.style != pauseBar || other.style == transitBar && bar.style == workBar ||
+			other.style == bar.style && other.from > bar.from
+		if other.row == bar.row && covers && other.from <= now && other.from < bar.to {
+			avoid(d.x(other.from), d.x(other.to))
+		}
+	}
+	for _, o := range d.overlaps {
+		roomAfter := bar.style == pauseBar && b.Right()-d.x(o.to) > 100*px
+		if (bar.style == workBar || bar.style == transitBar || roomAfter) && (o.a == bar.row || o.b == bar.row) && o.from <= now && d.x(o.to)-d.x(o.from) < b.W/2 {
+			avoid(d.x(o.from), d.x(o.to))
+		}
+	}
+	for i := range d.arrows {
+		if a := &d.arrows[i]; a.lost && a.from < bar.row && bar.row < a.to && bar.style == keyBar && a.at <= now {
+			avoid(d.shaftAt(a, b.Y), d.shaftAt(a, b.Bottom()))
+		}
+	}
+	if d.zoomed() {
+		avoid(d.x(d.frame.Break)-5*px, d.x(d.frame.Break)+5*px)
+	}
+	return b
+}
