@@ -82,7 +82,7 @@ func (r *harness) open(name, fragment string) {
 // settle answers requests and draws frames until the stage is idle.
 func (r *harness) settle() {
 	r.Helper()
-	for range 600 {
+	for range 4800 {
 		switch {
 		case len(r.page.requests) > 0:
 			q := r.page.requests[0]

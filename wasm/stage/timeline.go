@@ -44,7 +44,11 @@ func pinHead(start, e *trace.Event) (h html) {
 	case trace.Fault:
 		h.write(`<use class="tick-fault" href="#pin-fault"/>`)
 	case trace.Violation:
-		h.write(`<use class="tick-broken" href="#pin-broken"/>`)
+		x := "0"
+		if e.Rule == trace.RuleTwoBelievers || e.Rule == trace.RuleMutualExclusion {
+			x = "15" // beside the pin of the second holder
+		}
+		h.write(`<use class="tick-broken" href="#pin-broken" x="%"/>`, x)
 	case trace.Promote:
 		h.write(`<use class="tick-decision" href="#pin-promoted"/>`)
 	case trace.Hold:

@@ -137,6 +137,7 @@ func TestTheHeadlineSaysWhatHasJustHappened(t *testing.T) {
 	want := []string{
 		"", "A has acquired the lock.", "n1 has crashed.", "The sentinels have made n2 the primary.",
 		"B has acquired the lock, but A still believes it holds it.", "B has written to stock-7.", "A has written to stock-7.",
+		"n1 restarts and loads its keys from disk.",
 	}
 	if !slices.Equal(got, want) {
 		t.Errorf("got %q, want %q", got, want)

@@ -17,7 +17,10 @@ for (const figure of document.querySelectorAll("figure.player")) {
     else lockstepViewer.send("width", figure, figure.querySelector(".stage")?.clientWidth ?? 0);
   }).observe(figure, { attributeFilter: ["data-lanes"] });
 
-  button.addEventListener("click", () => show(figure.dataset.lanes ? "" : "played"));
+  button.addEventListener("click", () => {
+    if (figure.dataset.lanes) show("");
+    else show("decided" in figure.dataset ? "whole" : "played");
+  });
   figure.querySelector(".scene-control input")?.addEventListener("input", () => show("whole"), true);
   new MutationObserver((changes) => {
     if (figure.dataset.mode !== "loading") button.removeAttribute("disabled");
