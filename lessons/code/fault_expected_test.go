@@ -34,9 +34,9 @@ var expectations = []expectation{
 
 	{"lost reply", leavesLock, "#key-stays", `
 		fencing/report.mjs how-long/two.mjs locks-and-idempotency/charge.mjs one-node-is-not-enough/wait.mjs
-		redlock-in-five-steps/lock.mjs releasing-safely/release.mjs run-once/once.shutdown.mjs
-		shared-locks/semaphore.mjs the-first-lock/lock.go the-first-lock/lock.mjs the-watchdog/watchdog.mjs
-		using-a-library/mutex.mjs`},
+		redisson/FencedStock.java redisson/FlashSale.java redisson/Locks.java redlock-in-five-steps/lock.mjs
+		releasing-safely/release.mjs run-once/once.shutdown.mjs shared-locks/semaphore.mjs the-first-lock/lock.go
+		the-first-lock/lock.mjs the-watchdog/watchdog.mjs using-a-library/mutex.mjs`},
 	{"lost reply", leavesLock, "skipped", `run-once/once.go run-once/once.mjs`},
 	{"lost reply", leavesLock, "unused", `cache-aside/lease.mjs`},
 	{"lost reply", exits, "exits", `streams/claim.mjs`},
@@ -55,8 +55,8 @@ var expectations = []expectation{
 	{"non-string values", changesValue, "#strings", `streams/claim.mjs streams/idempotent.mjs streams/pubsub.mjs`},
 
 	{"slow work", overlaps, "#ends-early", `
-		one-node-is-not-enough/wait.go one-node-is-not-enough/wait.mjs redisson/FlashSale.java
-		the-first-lock/FirstLock.java the-first-lock/lock.go the-first-lock/lock.mjs`},
+		one-node-is-not-enough/wait.go one-node-is-not-enough/wait.mjs the-first-lock/FirstLock.java
+		the-first-lock/lock.go the-first-lock/lock.mjs`},
 	{"slow work", overlaps, "overlap", `
 		releasing-safely/SafeRelease.java releasing-safely/release.go releasing-safely/release.mjs`},
 	{"slow work", overlaps, "validity", `redlock-in-five-steps/lock.mjs`},

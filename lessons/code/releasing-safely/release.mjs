@@ -17,10 +17,13 @@ else
   return 0
 end`;
 
-// Returns false if the lock was no longer ours.
-export async function release(client, key, token) {
-  const args = { keys: [key], arguments: [token] };
-  return (await client.eval(RELEASE, args)) === 1;
+// Returns false if the lock was not ours.
+export async function release(
+  client, key, token,
+) {
+  const deleted = await client.eval(RELEASE,
+    { keys: [key], arguments: [token] });
+  return deleted === 1;
 }
 
 // end

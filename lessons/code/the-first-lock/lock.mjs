@@ -11,12 +11,16 @@ await client.connect();
 
 // part acquire
 
-// Returns the token, or null if the lock is held.
-export async function acquire(client, key, ttl) {
-  if (!(ttl >= 1)) throw new Error("ttl must be at least 1 ms");
+// Returns null if the lock is held.
+export async function acquire(
+  client, key, ttl,
+) {
+  if (!(ttl >= 1)) {
+    throw new Error("ttl must be positive");
+  }
   const token = randomUUID();
-  const options = { NX: true, PX: ttl };
-  const reply = await client.set(key, token, options);
+  const reply = await client.set(
+    key, token, { NX: true, PX: ttl });
   return reply === "OK" ? token : null;
 }
 

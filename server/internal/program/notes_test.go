@@ -96,3 +96,11 @@ func TestTwoTimersOnOneLine(t *testing.T) {
 		t.Errorf("the timers fired as %q, want the first and the second in turn", got)
 	}
 }
+
+func TestForwardedCommandBelongsToItsCaller(t *testing.T) {
+	const program = "function sendCommand(name, ...args) { return r[name](...args); }\nawait sendCommand('exists', 'a', 'c');"
+	notes := notesOf(mustPlay(t, newRun("solo", redis+program)), "en")
+	if len(notes) != 1 || !strings.HasPrefix(notes[0], "Note on line 3: ") {
+		t.Errorf("got %q, want one note on the caller's line", notes)
+	}
+}
