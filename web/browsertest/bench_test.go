@@ -8,6 +8,7 @@ import (
 	"slices"
 	"testing"
 
+	"github.com/chromedp/cdproto/emulation"
 	"github.com/chromedp/chromedp/kb"
 
 	"lockstep/sim/run"
@@ -95,6 +96,55 @@ func benchmarkFrames(b *testing.B, address string, at int) {
 	b.ReportMetric(percentile(durations, 99), "p99-ms/frame")
 	b.ReportMetric(percentile(floor, 50), "floor-ms/frame")
 	b.ReportMetric(percentile(durations, 50)/percentile(floor, 50), "x/floor")
+}
+
+// playVoteJS plays the Redlock lesson's first figure until a client holds the lock, and returns the
+// intervals between its frames in ms.
+const playVoteJS = `(async figure => {
+	const frame = () => new Promise(requestAnimationFrame), intervals = [];
+	do {
+		figure.querySelector("[data-do=continue]").click();
+		let last = await frame();
+		while (figure.dataset.mode === "playing") {
+			const now = await frame();
+			intervals.push(now - last);
+			last = now;
+		}
+	} while (!figure.querySelector(".stage .holder"));
+	return intervals;
+})(document.getElementById("scene-1"))`
+
+// BenchmarkVote reports the intervals between frames while the Redlock vote plays. The baseline
+// only moves the same elements in each frame.
+func BenchmarkVote(b *testing.B) {
+	b.Run("plain", func(b *testing.B) { benchmarkVote(b, 1) })
+	b.Run("throttled", func(b *testing.B) { benchmarkVote(b, 4) })
+}
+
+func benchmarkVote(b *testing.B, slowdown float64) {
+	g := figure{instrumentedTab(b, desktop), "scene-1"}
+	g.navigate(serve(b).address + "en/lesson/redlock-in-five-steps")
+	g.waitLessonReady()
+	throttle := func(rate float64) {
+		g.do(command(emulation.SetCPUThrottlingRate, emulation.SetCPUThrottlingRateParams{Rate: rate}))
+	}
+	throttle(slowdown)
+	defer throttle(1) // the tab is reused
+	var intervals, floor []float64
+	for b.Loop() {
+		eval[bool](g.tab, g.element("[data-do=continue]")+".focus(), true")
+		g.press(kb.Home)
+		g.waitPaint()
+		vote := eval[[]float64](g.tab, playVoteJS)
+		if len(vote) == 0 {
+			b.Fatal("the vote did not play")
+		}
+		intervals = append(intervals, vote...)
+		floor = append(floor, eval[[]float64](g.tab, fmt.Sprintf("spy.floorIntervals(%s, %d)", g.element(".stage > svg"), len(vote)))...)
+	}
+	b.ReportMetric(percentile(intervals, 95), "p95-ms/frame")
+	b.ReportMetric(percentile(floor, 95), "floor-p95-ms/frame")
+	b.ReportMetric(percentile(intervals, 95)/percentile(floor, 95), "x/floor")
 }
 
 // BenchmarkScrub drags the scrubber forward and back through runs of more than 10,000

@@ -196,10 +196,10 @@ func TestEveryPositionOfEveryControl(t *testing.T) {
 
 func TestClickingANodeInThePictureCrashesIt(t *testing.T) {
 	t.Parallel()
-	c := waitControl(open(t, serve(t).address+"en/lesson/redlock-in-five-steps", desktop), "#scene-1")
+	c := waitControl(open(t, serve(t).address+"en/lesson/redlock-in-five-steps", smallScreens[1]), "#scene-1")
 	c.clickOn("#scene-1 [data-part=node-n2]")
 	c.waitVariant(1 << 1)
-	c.waitFor(`figure.querySelector(".chart .dead") && root.querySelector("[data-node=n2]").ariaChecked === "true"`)
+	c.waitFor(`figure.querySelector("[data-part=node-n2] .crashed") && root.querySelector("[data-node=n2]").ariaChecked === "true"`)
 }
 
 func TestClassFollowsThePresentersControl(t *testing.T) {

@@ -197,13 +197,13 @@ func testPlaybackStops(t *testing.T, f *frontend) {
 		if got := b.texts("#who .option"); !strings.Contains(got[0], "✓ actual result") || !strings.Contains(got[1], "✗ your prediction") {
 			t.Errorf("option labels = %q", got)
 		}
-		b.clickOn("#who [data-do=watch]")
-		b.waitPaint()
-		if !eval[bool](b, "document.activeElement.matches('#two [data-do=continue]')") || !b.visible("#two [data-do=continue]") {
-			t.Error("after Watch, the Continue button is not focused and visible")
-		}
 		g.setSpeed("10")
 		g.waitMode("ended")
+		b.clickOn("#who.marked [data-do=watch]")
+		b.waitPaint()
+		if !eval[bool](b, "document.activeElement.matches('#two [data-do=continue]')") || !b.visible("#two [data-do=continue]") {
+			t.Error("after the mark, the Continue button is not focused and visible")
+		}
 	}
 }
 

@@ -48,7 +48,22 @@ func chooseAnswer(b *tab, right bool) {
 	value := eval[string](b, fmt.Sprintf(`[...document.querySelectorAll(".asked .answers [data-of]")].find(li => "right" in li.dataset === %t).dataset.of`, right))
 	b.clickOn(".asked [value='" + value + "']")
 	b.clickOn(".asked [data-do=check]")
-	b.wait(`document.querySelector(".asked").dataset.result`)
+	b.wait(`!document.querySelector(".asked")`)
+}
+
+// continueToMark presses Continue in the first lesson until the second charge, which answers its
+// question. No earlier step may show the mark.
+func continueToMark(b *tab) {
+	b.t.Helper()
+	for _, step := range []string{"3/5", "4/5"} {
+		b.waitForText("#own-mutex .guide-step", step)
+		b.waitInViewport("#own-mutex > .stage", "#own-mutex > .guide")
+		if b.visible("#how-often") || b.visible("#own-mutex .scene-control") {
+			b.t.Errorf("step %s gives the answer away", step)
+		}
+		b.press(kb.Enter) // Continue has the focus
+	}
+	b.waitInViewport("#own-mutex > .stage", ".marked .reply", ".marked [data-do=watch]:focus")
 }
 
 func TestPredictionHaltsThePlayer(t *testing.T) {
@@ -68,11 +83,13 @@ func TestPredictionHaltsThePlayer(t *testing.T) {
 			}
 		}
 		chooseAnswer(b, i == 0)
-		b.waitInViewport(".asked [data-do=watch]")
-		colors[eval[string](b, `getComputedStyle(document.querySelector(".asked .reply")).borderLeftColor`)] = true
+		continueToMark(b)
+		if !b.exists(`:focus[aria-description*="` + []string{"✓", "✗"}[i] + `"]`) {
+			t.Error("screen readers are not told the mark")
+		}
+		colors[eval[string](b, `getComputedStyle(document.querySelector(".marked .reply")).borderLeftColor`)] = true
 		b.press(kb.Enter) // Continue has the focus
-		b.wait(fmt.Sprintf(`!document.querySelector(".asked") && %s.textContent !== %q`, g.part("clock"), asked))
-		b.waitInViewport("#own-mutex > .stage", "#own-mutex > .guide")
+		b.waitInViewport("#own-mutex > .stage", "#own-mutex .scene-control", "#own-mutex [data-do=continue]:focus")
 	}
 	if len(colors) != 2 {
 		t.Errorf("right and wrong answers have the colors %v", colors)
@@ -81,8 +98,9 @@ func TestPredictionHaltsThePlayer(t *testing.T) {
 
 func TestViewerTakesOverFromStaticFrames(t *testing.T) {
 	t.Parallel()
-	// Numbers in attributes are left out: the viewer rewrites them in another format.
-	const snapshotJS = `(f => [f.querySelector(".stage > svg").getAttribute("viewBox"), f.querySelector(".stage").textContent, f.querySelector(".stops .shown").textContent,
+	// Numbers in attributes are left out: the viewer rewrites them in another format. It also
+	// shortens the routes on a short screen, where a still is scaled to the same height.
+	const snapshotJS = `(f => [f.querySelector(".stage > svg").viewBox.baseVal.width, f.querySelector(".stage").textContent, f.querySelector(".stops .shown").textContent,
 		f.querySelector(".guide-step").textContent, f.querySelector("[data-part=clock]").textContent, f.dataset.asking,
 		f.querySelector(".guide").getBoundingClientRect().top].join("|"))(document.getElementById("own-mutex"))`
 	for _, s := range smallScreens {
@@ -91,7 +109,6 @@ func TestViewerTakesOverFromStaticFrames(t *testing.T) {
 		b.navigate(serve(t).address + firstLesson)
 		continueToPrediction(b)
 		chooseAnswer(b, true)
-		b.clickOn(".asked [data-do=watch]")
 		b.waitPaint() // the figure scrolls back into view in the next frame
 		still := eval[string](b, snapshotJS)
 		if b.exists("#own-mutex[data-mode]") || b.exists(".asked") {
@@ -103,7 +120,21 @@ func TestViewerTakesOverFromStaticFrames(t *testing.T) {
 			t.Errorf("the viewer shows\n%s\nafter the still\n%s", live, still)
 		}
 		b.wait(`localStorage["lockstep.lesson.why-a-distributed-lock.answer." + document.querySelector(".predict").id]`)
+		continueToMark(b)
 	}
+}
+
+func TestStillsMarkAPredictionThatTheNextStepAnswers(t *testing.T) {
+	t.Parallel()
+	b := blankTab(t, smallScreens[0])
+	b.injectScript(delayViewerJS)
+	b.navigate(serve(t).address + "en/lesson/fencing#which-lines")
+	b.wait(`document.querySelector(".asked input:enabled")`)
+	chooseAnswer(b, true)
+	b.waitInViewport(".marked [data-do=watch]")
+	eval[bool](b, "releaseViewer(), true")
+	b.waitLessonReady()
+	b.waitInViewport(".marked [data-do=watch]")
 }
 
 // BenchmarkFirstContinue loads the first lesson on a slow phone (1.6 Mbit/s, 150 ms

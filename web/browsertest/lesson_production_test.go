@@ -49,7 +49,7 @@ func checkRepairs(b *tab, scenes []repair) {
 			c.waitPaint()
 			pictures = append(pictures, g.picture())
 			damaged := slices.Contains([]string{"Ran twice", "Charged twice", "Oversold"}, label)
-			if b.exists("#"+s.id+" .stage .ruined") != damaged {
+			if b.exists("#"+s.id+" .stage :is(.ruined, .damaged)") != damaged {
 				b.t.Errorf("#%s: the picture does not agree with %q", s.id, label)
 			}
 		}

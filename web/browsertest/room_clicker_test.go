@@ -20,7 +20,7 @@ func TestRoomClickerFollowsStops(t *testing.T) {
 	projector.wait(followingJS)
 	viewer := c.join(t, "en", screen{width: 390, height: 700, touch: true, reducedMotion: true})
 	captions := c.presenter.texts(".room-caption > span")
-	clocks := []string{"0.005 s", "0.010 s", "1.270 s", "3.010 s", "5.008 s"}
+	clocks := []string{"0.000 s", "0.010 s", "0.060 s", "1.230 s", "1.270 s", "3.010 s", "3.510 s", "5.008 s"}
 	if len(captions) != len(clocks) {
 		t.Fatalf("captions = %q, want %d", captions, len(clocks))
 	}
@@ -33,11 +33,15 @@ func TestRoomClickerFollowsStops(t *testing.T) {
 		}
 		c.presenter.wait(fmt.Sprintf(`document.querySelector(".notes [aria-current=step]").textContent.endsWith(%q)`, captions[i]))
 	}
+	c.presenter.speedUp()
+	projector.speedUp()
 	next := func() { c.presenter.press(kb.PageDown) }
 
 	expectStop(0)
 	next()
 	expectStop(1)
+	next()
+	expectStop(2)
 	projector.wait(`document.querySelector(".room-prediction").checkVisibility()`)
 	eval[bool](c.presenter.tab, `(document.querySelector(".keep").scrollIntoView(), true)`)
 	next()
@@ -66,13 +70,13 @@ func TestRoomClickerFollowsStops(t *testing.T) {
 	}
 	viewer.waitRoomText("poll-explanation", "Why not option 2?")
 	projector.wait(`getComputedStyle(document.querySelectorAll(".bars .bar")[1]).backgroundColor !== "rgba(0, 0, 0, 0)"`)
-	expectStop(1)
-	next()
 	expectStop(2)
+	next()
+	expectStop(3)
 
 	c.presenter.press(kb.PageUp)
-	expectStop(1)
-	for i := 2; i < len(clocks); i++ { // the prediction is not polled again
+	expectStop(2)
+	for i := 3; i < len(clocks); i++ { // the prediction is not polled again
 		next()
 		expectStop(i)
 	}
@@ -84,7 +88,7 @@ func TestRoomClickerFollowsStops(t *testing.T) {
 	projector.waitRoomText("poll-explanation", "Replication happens later")
 
 	changeScene("3", next, &c.presenter, &projector, &viewer) // scenes 1 and 2 are in "Going deeper"
-	if got := c.presenter.texts(".notes li .num"); len(got) != 4 || slices.Contains(got, clocks[3]) {
+	if got := c.presenter.texts(".notes li .num"); len(got) != 6 || slices.Contains(got, "3.010 s") {
 		t.Errorf("the scene with WAIT has notes at %q", got)
 	}
 	viewer.wait(`document.title.includes("WAIT") && document.querySelector('.code-panel [data-source$="confirm.go"]')`)

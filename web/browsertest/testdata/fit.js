@@ -9,7 +9,8 @@
     const report = (text) => problems.add(`${figure.lang} #${figure.id}: ${text}`);
     const box = figure.getBoundingClientRect();
     if (box.height > innerHeight || figure.scrollHeight > figure.clientHeight + 1) report(`${figure.scrollHeight} px high`);
-    for (const selector of [".panel-title", ".stage > svg", ".stops", "[data-do=previous]", "[data-do=continue]", "[data-do=details]"]) {
+    const buttons = figure.querySelector(".marked") ? [".marked [data-do=watch]"] : ["[data-do=previous]", "[data-do=continue]", "[data-do=details]"];
+    for (const selector of [".panel-title", ".stage > svg", ".stops", ...buttons]) {
       const part = figure.querySelector(selector)?.getBoundingClientRect();
       if (!part?.height || part.left < 0 || part.right > Math.min(box.right, innerWidth)) report(`${selector} is missing or cut off`);
     }
@@ -41,7 +42,12 @@
       if (!figure.dataset.asking) measure(figure);
       unseen.delete(figure.querySelector(".stops .shown"));
       const step = counter.textContent;
-      figure.querySelector("[data-do=continue]").click();
+      const mark = figure.querySelector(".marked [data-do=watch]");
+      (mark ?? figure.querySelector("[data-do=continue]")).click();
+      if (mark && new Set(step.split("/")).size === 1) { // the last step stays, and gains its control
+        await frame();
+        continue;
+      }
       while (counter.textContent === step) {
         await frame();
         const asked = figure.querySelector(".asked");
@@ -49,17 +55,18 @@
         if (figure.scrollHeight > innerHeight) problems.add(`#${asked.id}: ${figure.scrollHeight} px high with its scene`);
         asked.querySelector("input").click();
         asked.querySelector("[data-do=check]").click();
-        while (!asked.dataset.result) await frame();
-        asked.querySelector("[data-do=watch]").click();
         while (asked.matches(".asked")) await frame();
       }
     } while (!counter.textContent.startsWith("1/"));
     for (const stop of unseen) problems.add(`#${figure.id}: Continue skips "${stop.textContent}"`);
+    for (const { id } of figure.querySelectorAll(".predict[data-pending]")) problems.add(`#${id} is never marked`);
 
-    // A scene is equally high at all stops, so a translation's first frame is enough.
+    // A scene is equally high at all stops, so a translation's first frame is enough. It borrows
+    // the animated picture that the viewer has fitted to the window.
     for (const page of translations) {
       const translated = page.getElementById(figure.id);
       translated.querySelector(".guide-step").textContent = counter.textContent;
+      translated.querySelector(".scene-motion")?.replaceWith(figure.querySelector(".stage > svg").cloneNode(true));
       figure.replaceWith(translated);
       measure(translated);
       translated.replaceWith(figure);

@@ -101,4 +101,18 @@
     copy.remove();
     return all;
   };
+
+  // The ms between n frames, each of which does the floor's work and paints it.
+  spy.floorIntervals = async (svg, n) => {
+    const copy = svg.cloneNode(true);
+    svg.replaceWith(copy);
+    const slots = copy.querySelectorAll("[data-slot]");
+    const times = [];
+    while (times.length <= n) {
+      times.push(await new Promise(request));
+      for (const slot of slots) slot.setAttribute("transform", `translate(${times.length % 20} 0)`);
+    }
+    copy.replaceWith(svg);
+    return times.slice(1).map((time, i) => time - times[i]);
+  };
 })();

@@ -57,6 +57,16 @@ async (figure) => {
     if (Math.abs(thumb - tie.getBoundingClientRect().left) > 6) problems.add("the thumb is not below the event that it moves");
   };
 
+  // A slider opens the lanes by itself. Switches show the animated picture until Lanes is pressed.
+  const lanes = figure.querySelector(".show-lanes");
+  if (lanes && !slider) {
+    for (const position of [0, root.positions.length - 1]) {
+      await show(position);
+      checkLabels(figure.querySelector(".stage svg"));
+    }
+    lanes.click();
+  }
+
   const pictures = [];
   const axes = new Set();
   for (const position of root.positions.keys()) {

@@ -56,14 +56,17 @@
       } else if (isDue()) {
         const focused = figure.contains(document.activeElement);
         block.classList.add("marked");
-        if (focused) focus(block.querySelector("[data-do=watch]"));
+        const onward = block.querySelector("[data-do=watch]");
+        // The reply was written while it was hidden, so screen readers have not announced it.
+        onward?.setAttribute("aria-description", [...block.querySelectorAll(".reply > p")].map((p) => p.textContent).join(" "));
+        if (focused) focus(onward);
         reveal(figure, figure.querySelector(".stage"), block);
       }
     });
     block.dataset.pending = "";
-    block.querySelector(/** @type {"button"} */ ("[data-do=watch]"))?.click();
     steps.observe(figure, { attributeFilter: ["data-mode", "data-asking"] });
     steps.observe(counter, { childList: true });
+    block.querySelector(/** @type {"button"} */ ("[data-do=watch]"))?.click(); // stills move at once
     document.addEventListener("click", (event) => {
       if (!(event.target instanceof Element) || event.target.closest(".marked [data-do=watch]")?.closest(".predict") !== block) return;
       event.stopImmediatePropagation();

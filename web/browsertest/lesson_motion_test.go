@@ -1,0 +1,122 @@
+//go:build browser
+
+package browsertest
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/chromedp/chromedp/kb"
+)
+
+// filmFrame is what a guided figure shows in one frame.
+type filmFrame struct {
+	Caption                                   string
+	Seconds                                   float64
+	Playing, Underway, Marked, Damaged, Lanes bool
+}
+
+// film clicks an element of the figure, and returns the frames that it plays and the one at which it stops.
+func (g figure) film(selector string) (played []filmFrame, last filmFrame) {
+	g.t.Helper()
+	frames := eval[[]filmFrame](g.tab, fmt.Sprintf(`(async figure => {
+		const frames = [], find = (selector) => figure.querySelector(selector);
+		find(%q).click();
+		while (figure.dataset.mode !== "playing") await new Promise(requestAnimationFrame);
+		do {
+			frames.push({
+				caption: find(".stops").innerText, seconds: parseFloat(find("[data-part=clock]").textContent),
+				playing: figure.dataset.mode === "playing", underway: "underway" in figure.dataset,
+				marked: find(".predict .reply").checkVisibility(), damaged: !!find(".damaged"), lanes: !find(".scene-motion"),
+			});
+			await new Promise(requestAnimationFrame);
+		} while (frames.at(-1).playing);
+		return frames;
+	})(document.getElementById(%q))`, selector, g.id))
+	return frames[:len(frames)-1], frames[len(frames)-1]
+}
+
+func TestCaptionAndMarkWaitForTheirEvent(t *testing.T) {
+	t.Parallel()
+	g := figure{open(t, serve(t).address+"en/lesson/fencing#which-lines", desktop), "paused"}
+	g.waitLessonReady()
+	g.clickOn("#which-lines.asked input")
+	played, last := g.film(".asked [data-do=check]")
+	if first := played[0]; !first.Underway || !strings.Contains(first.Caption, "adds its line") {
+		t.Errorf("the step begins with %+v, want the previous caption, dimmed", first)
+	}
+	for _, f := range played {
+		if told := strings.Contains(f.Caption, "line is lost"); f.Marked || told && !f.Damaged {
+			t.Fatalf("a frame gives the outcome away: %+v", f)
+		}
+	}
+	if last.Underway || !last.Marked || !last.Damaged || !strings.Contains(last.Caption, "line is lost") {
+		t.Errorf("the step ends with %+v, want the lost line, its caption and the mark", last)
+	}
+
+	// A second Continue finishes the step, although no time passes.
+	g.clickOn(".marked [data-do=watch]")
+	g.click("previous")
+	g.setTimeRate(0)
+	g.click("continue")
+	g.waitMode("playing")
+	g.click("continue")
+	g.waitMode("paused")
+	g.waitForText("#paused:not([data-underway]) .stops .shown", "line is lost")
+}
+
+func TestSwitchReplaysTheChangedStep(t *testing.T) {
+	t.Parallel()
+	g := figure{open(t, serve(t).address+"en/lesson/fencing", desktop), "numbered"}
+	g.waitLessonReady()
+	g.answerPredictions()
+	waitControl(g.tab, "#numbered")
+	for _, outcome := range []string{"Line lost", "Line kept"} {
+		played, last := g.film("[role=switch]")
+		if first := played[0]; first.Seconds < 12 || first.Damaged {
+			t.Errorf("%s: the replay begins with %+v, want the step of A's write", outcome, first)
+		}
+		if slices.ContainsFunc(played, func(f filmFrame) bool { return f.Lanes || strings.Contains(f.Caption, outcome) }) {
+			t.Errorf("%s: the replay shows lanes or its outcome", outcome)
+		}
+		if last.Lanes || last.Damaged != (outcome == "Line lost") || !strings.Contains(last.Caption, outcome) {
+			t.Errorf("%s: the replay ends with %+v", outcome, last)
+		}
+		held := g.picture()
+		if g.waitPaint(); g.picture() != held || !g.visible("#numbered .scene-motion") {
+			t.Errorf("%s: the last frame does not hold", outcome)
+		}
+	}
+}
+
+func TestLanesAppearOnRequest(t *testing.T) {
+	t.Parallel()
+	g := figure{open(t, serve(t).address+firstLesson, smallScreens[0]), "own-mutex"}
+	g.waitLessonReady()
+	g.answerPredictions()
+	c := waitControl(g.tab, "#own-mutex")
+	height := eval[int](g.tab, g.part("stage")+".offsetHeight")
+	expectLanes := func(shown bool) {
+		t.Helper()
+		c.waitFor(fmt.Sprintf(`[figure.querySelector(".time-axis"), !figure.querySelector(".scene-motion"),
+			figure.querySelector(".show-lanes[aria-pressed=true]")].every((sign) => Boolean(sign) === %t)`, shown))
+		if got := eval[int](g.tab, g.part("stage")+".offsetHeight"); got != height {
+			t.Errorf("the picture's height changed from %d to %d px", height, got)
+		}
+	}
+	g.enterOn("#own-mutex [data-do=continue]")
+	g.press(kb.End)
+	g.waitForText("#own-mutex .guide-step", "5/5")
+	expectLanes(false)
+	for _, shown := range []bool{true, false} {
+		g.enterOn("#own-mutex .show-lanes")
+		expectLanes(shown)
+	}
+	c.set(0)
+	c.waitVariant(0)
+	expectLanes(true)
+	c.reset()
+	expectLanes(false)
+}
