@@ -131,9 +131,16 @@ func (v *Reader) Flight(f *pacing.Flight, technical bool) Text {
 		return v.reply(f, name, technical)
 	}
 	token, c := ArgAfter(f.Cmd, "FENCE"), v.st.Client(trace.ClientID(f.From))
+	if token != "" {
+		token = "#" + token
+	}
 	switch f.Purpose {
 	case pacing.ToPing, trace.ToVote, trace.ToCopy, trace.ToReplicate:
 		return Say("motion." + string(f.Purpose))
+	case trace.ToNumber:
+		if name != "INCR" {
+			return Say("motion.number")
+		}
 	case trace.ToConfigure:
 		if f.Effect != nil && f.Effect.Kind == trace.Promote {
 			return Say("motion.promote")

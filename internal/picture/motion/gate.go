@@ -128,7 +128,7 @@ func (f *Frame) verdict(r *trace.ResourceState, bar box, request *trace.Event, a
 func (f *Frame) bounce(e *trace.Event) {
 	hit, a, token := f.wire(e.Who, e.Resource)[3], f.ageOf(e), ""
 	if hit.y -= 11; e.Fence > 0 {
-		token = strconv.FormatInt(e.Fence, 10)
+		token = "#" + strconv.FormatInt(e.Fence, 10)
 	}
 	text, sender := f.fit("strong", maxPill, labels.Say("scene.message."+e.Op, "token", token)), f.boxes[e.Who]
 	side := math.Copysign(1, sender.midX()-hit.x-1)

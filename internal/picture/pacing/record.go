@@ -43,11 +43,13 @@ func placeUnshown(beats []*beat) {
 			next.at = free
 			continue
 		}
-		burst := now // a burst, such as a failed retry, passes at once, so that the picture does not flicker
+		// A burst, such as a failed retry, passes at once, so that the picture does not flicker.
+		burst, previous := now, now
 		for _, b := range beats[min(from, i):i] {
-			if b.T.Sub(burst) > 2*slow || b.T == next.T {
+			if b.T.Sub(previous) >= slow/2 || b.T.Sub(burst) > 2*slow || b.T == next.T {
 				burst = b.T
 			}
+			previous = b.T
 			b.at = min(free+next.wait*wall.Span(burst-now)/wall.Span(max(next.T-now, 1)), next.at)
 		}
 		free, now, from = max(free, next.rest), next.T, i+1
