@@ -19,8 +19,6 @@ driver.assume.watchdog: "The caller starts {name}() after acquiring the lock, an
 driver.assume.fence: "{name} is a fencing token."
 driver.assume.milliseconds: "{name} is in milliseconds, and is set to {value}."
 driver.assume.seconds: "{name} is in seconds, and is set to {value}."
-driver.assume.milliseconds.documented: "The type or comment of {name} gives its unit as milliseconds, so the driver passes {value}. If your callers use another unit, correct that description."
-driver.assume.seconds.documented: "The type or comment of {name} gives its unit as seconds, so the driver passes {value}. If your callers use another unit, correct that description."
 driver.assume.milliseconds.inferred: "The unit of {name} is taken to be milliseconds, because the code uses it that way. Whether your callers pass that unit is not checked."
 driver.assume.seconds.inferred: "The unit of {name} is taken to be seconds, because the code uses it that way. Whether your callers pass that unit is not checked."
 driver.assume.token: "Each call gets a new random value for: {names}."
@@ -76,3 +74,4 @@ driver.question.argument: "Whether this is an error depends on {name}, which Loc
 driver.question.election: "This is an error only if the leader goes on working after the event “{event}”. Write a driver that reacts to it as your callers do, and use --driver FILE."
 driver.question.leader-flag: "This is an error only if the leader goes on working after {flag} becomes false. Write a driver that reacts to it as your callers do, and use --driver FILE."
 driver.question.instance: "This is an error only if calls in one process share a {name} object. Write a driver that creates it as your callers do, and use --driver FILE."
+driver.refuse.high-limit: "{function}() admits {value} clients at once, like a semaphore. Lockstep can check at most {max}, so lower the limit for the check and pass that number to --permits."

@@ -19,8 +19,6 @@ driver.assume.watchdog: "Pemanggil memulakan {name}() selepas memperoleh kunci, 
 driver.assume.fence: "{name} ialah token pagar (fencing token)."
 driver.assume.milliseconds: "{name} dalam milisaat, dan ditetapkan kepada {value}."
 driver.assume.seconds: "{name} dalam saat, dan ditetapkan kepada {value}."
-driver.assume.milliseconds.documented: "Jenis atau komen bagi {name} menyatakan unitnya sebagai milisaat, jadi Lockstep menghantar {value}. Jika pemanggil anda menggunakan unit lain, betulkan keterangan itu."
-driver.assume.seconds.documented: "Jenis atau komen bagi {name} menyatakan unitnya sebagai saat, jadi Lockstep menghantar {value}. Jika pemanggil anda menggunakan unit lain, betulkan keterangan itu."
 driver.assume.milliseconds.inferred: "Unit bagi {name} dianggap milisaat, kerana kod menggunakannya begitu. Lockstep tidak menyemak sama ada pemanggil anda menggunakan unit itu."
 driver.assume.seconds.inferred: "Unit bagi {name} dianggap saat, kerana kod menggunakannya begitu. Lockstep tidak menyemak sama ada pemanggil anda menggunakan unit itu."
 driver.assume.token: "Setiap panggilan mendapat nilai rawak baharu untuk: {names}."
@@ -76,3 +74,4 @@ driver.question.argument: "Sama ada ini ralat bergantung pada {name}, yang terpa
 driver.question.election: "Ini hanya ralat jika ketua terus bekerja selepas peristiwa “{event}”. Tulis pemacu yang bertindak balas seperti pemanggil anda, dan gunakan --driver FILE."
 driver.question.leader-flag: "Ini hanya ralat jika ketua terus bekerja selepas {flag} menjadi false. Tulis pemacu yang bertindak balas seperti pemanggil anda, dan gunakan --driver FILE."
 driver.question.instance: "Ini hanya ralat jika panggilan dalam satu proses berkongsi objek {name}. Tulis pemacu yang menciptanya seperti pemanggil anda, dan gunakan --driver FILE."
+driver.refuse.high-limit: "{function}() membenarkan {value} klien masuk serentak, seperti semafor. Lockstep boleh menyemak paling banyak {max}, jadi rendahkan had itu untuk semakan dan berikan nombornya kepada --permits."

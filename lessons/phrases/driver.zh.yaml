@@ -19,8 +19,6 @@ driver.assume.watchdog: "调用方在获取锁后启动 {name}()，并在释放�
 driver.assume.fence: "{name} 是防护令牌（fencing token）。"
 driver.assume.milliseconds: "{name} 的单位是毫秒，取值 {value}。"
 driver.assume.seconds: "{name} 的单位是秒，取值 {value}。"
-driver.assume.milliseconds.documented: "类型或注释写明 {name} 的单位是毫秒，因此传入 {value}。如果调用方用的是别的单位，请更正类型或注释。"
-driver.assume.seconds.documented: "类型或注释写明 {name} 的单位是秒，因此传入 {value}。如果调用方用的是别的单位，请更正类型或注释。"
 driver.assume.milliseconds.inferred: "根据代码的用法，推断 {name} 的单位是毫秒。调用方是否按这个单位传值，未作检查。"
 driver.assume.seconds.inferred: "根据代码的用法，推断 {name} 的单位是秒。调用方是否按这个单位传值，未作检查。"
 driver.assume.token: "每次调用都为以下参数生成新的随机值：{names}。"
@@ -76,3 +74,4 @@ driver.question.argument: "这是否算错误，取决于 Lockstep 只能猜测�
 driver.question.election: "只有当 leader 在“{event}”事件之后仍继续执行业务逻辑时，这才算错误。请编写驱动代码，按调用方的实际方式处理该事件，并使用 --driver FILE。"
 driver.question.leader-flag: "只有当 leader 在 {flag} 变为 false 之后仍继续执行业务逻辑时，这才算错误。请编写驱动代码，按调用方的实际方式处理这一变化，并使用 --driver FILE。"
 driver.question.instance: "只有当同一进程内的多次调用共用一个 {name} 对象时，这才算错误。请编写驱动代码，按调用方的实际方式创建它，并使用 --driver FILE。"
+driver.refuse.high-limit: "{function}() 像信号量一样允许 {value} 个客户端同时进入。Lockstep 最多能检查 {max} 个，请在检查时调低上限，并把这个数传给 --permits。"

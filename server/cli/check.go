@@ -106,9 +106,9 @@ func (c *checkCommand) validate() (allowed []lockcheck.ID, err error) {
 	}
 	for _, name := range c.Allow {
 		id := lockcheck.ID(strings.TrimSpace(name))
-		if !id.Valid() {
+		if !slices.Contains(lockcheck.FindingIDs, id) {
 			var ids []string
-			for _, id := range lockcheck.Requirements {
+			for _, id := range lockcheck.FindingIDs {
 				ids = append(ids, string(id))
 			}
 			return nil, usagef("--allow: unknown requirement %q; %s", name, strictyaml.Suggest(name, ids))

@@ -143,7 +143,7 @@ func TestCheckSARIF(t *testing.T) {
 		got = append(got, strings.Join([]string{r.RuleID, r.Level, at.ArtifactLocation.URI, strconv.Itoa(at.Region.StartLine), strconv.Itoa(len(r.Suppressions))}, " "))
 	}
 	want := []string{"owner-only-release error " + buggyLock + " 11 0", "ttl-bounded warning " + warnedLock + " 10 1"}
-	if !slices.Equal(got, want) || log.Version != "2.1.0" || len(run.Tool.Driver.Rules) != len(lockcheck.Requirements) || !run.Invocations[0].ExecutionSuccessful {
+	if !slices.Equal(got, want) || log.Version != "2.1.0" || len(run.Tool.Driver.Rules) != len(lockcheck.FindingIDs) || !run.Invocations[0].ExecutionSuccessful {
 		t.Errorf("got %q in %+v, want %q", got, log, want)
 	}
 }

@@ -137,7 +137,7 @@ func (lc *lockChecker) describe(lang string, result *output.Result) *checkReport
 	if report.Outcome == "clean" && len(result.Limits) > 0 {
 		report.Headline = c.Say("editor.outcome.clean.limits")
 	}
-	for _, id := range lockcheck.Requirements {
+	for _, id := range lockcheck.FindingIDs {
 		report.Titles[id] = id.Title(c)
 	}
 	for _, f := range result.Findings {

@@ -105,8 +105,36 @@ func (o *Outcome) MainDriver() *driver.Result {
 // The error is a [*driver.Refusal], a [*lockcheck.RunError], a [*run.ProgramError],
 // [lockcheck.ErrTooManyRuns] or an error of the player.
 func Check(ctx context.Context, job Job, player Player) (*Outcome, error) {
+	files, err := bundle.Decode(job.Program)
+	if err != nil {
+		return &Outcome{}, err
+	}
+	if files.Production = files.Production || !job.AsIs; len(job.Env) > 0 {
+		files.Env = job.Env
+	}
+	// One run is kept for the question which calls never ran.
+	c := &checker{ctx: ctx, job: job, player: player, budget: cmp.Or(job.MaxRuns, DefaultMaxRuns) - 1}
+	futile, err := c.futilePaths(files)
+	if err != nil {
+		return &Outcome{}, err
+	}
+	outcome, err := c.checkLocks(files)
+	if futile != nil && (isRefusal(err) || concernsProgram(err)) { // they explain why nothing ran
+		outcome = &Outcome{Report: futile[0].Report}
+	} else if err != nil {
+		return outcome, err
+	}
+	for _, p := range futile {
+		outcome.Paths, outcome.Report = append(outcome.Paths, p), merge([]*lockcheck.Report{outcome.Report, p.Report})
+	}
+	outcome.Report.Runs = c.runs
+	return outcome, nil
+}
+
+// checkLocks judges the locks that a driver can acquire.
+func (c *checker) checkLocks(files *bundle.Bundle) (*Outcome, error) {
 	outcome := &Outcome{}
-	plan, err := prepare(ctx, job, player)
+	plan, err := c.prepare(files)
 	if err != nil {
 		return outcome, err
 	}
@@ -114,8 +142,6 @@ func Check(ctx context.Context, job Job, player Player) (*Outcome, error) {
 	for _, result := range plan.Paths {
 		outcome.Paths = append(outcome.Paths, &Path{Result: result})
 	}
-	// One run is kept for the question which calls never ran.
-	c := &checker{ctx: ctx, job: job, player: player, budget: cmp.Or(job.MaxRuns, DefaultMaxRuns) - 1}
 	report, err := c.checkPaths(outcome.Paths)
 	if err != nil {
 		return outcome, err
@@ -128,27 +154,19 @@ func Check(ctx context.Context, job Job, player Player) (*Outcome, error) {
 	for _, p := range outcome.Paths {
 		if p.Err != nil {
 			withdrawPasses(report, lockcheck.NewText("skip.path", "path", p.Name, "reason", c.reasonOf(p.Err)))
-		} else if p.Untested != nil {
-			withdraw(report, lockcheck.FailClosed, lockcheck.NewText("skip.path", "path", p.Name, "reason", *p.Untested))
 		}
 	}
 	for _, refusal := range plan.Refused {
 		withdrawPasses(report, lockcheck.NewText("skip.other-lock", "reason", refusal.Reason))
 	}
-	report.Runs, outcome.Report = c.runs, report
+	outcome.Report = report
 	return outcome, nil
 }
 
-func prepare(ctx context.Context, job Job, player Player) (*driver.Plan, error) {
-	files, err := bundle.Decode(job.Program)
-	if err != nil {
-		return nil, err
-	}
-	if files.Production = files.Production || !job.AsIs; len(job.Env) > 0 {
-		files.Env = job.Env
-	}
+func (c *checker) prepare(files *bundle.Bundle) (*driver.Plan, error) {
+	job := c.job
 	options := driver.Options{Own: job.Driver, Permits: job.Permits, Client: job.Client, Acquire: job.Acquire, Release: job.Release, Unrelated: job.Unrelated}
-	return driver.PrepareAll(ctx, files.Program(), options, player)
+	return driver.PrepareAll(c.ctx, files.Program(), options, c.player)
 }
 
 type checker struct {
@@ -171,9 +189,6 @@ func (c *checker) checkPaths(paths []*Path) (*lockcheck.Report, error) {
 			continue
 		}
 		if err := c.closeGaps(p); err != nil {
-			return nil, err
-		}
-		if err := doubtUnit(p); err != nil {
 			return nil, err
 		}
 		if c.job.Driver == "" {

@@ -28,7 +28,8 @@ func (c *checker) closeGaps(p *Path) error {
 		case driver.UnknownToken:
 			withdraw(r, lockcheck.UniqueToken, reason)
 		case driver.SharedToken:
-			err = c.demonstrate(p, gap, lockcheck.UniqueToken, reason)
+			withdraw(r, lockcheck.UniqueToken, reason)
+			err = c.demonstrate(p, gap, lockcheck.UniqueToken)
 			// The runs gave every request a token of its own, so they say nothing about two that share one.
 			for _, id := range []lockcheck.ID{lockcheck.MutualExclusion, lockcheck.OwnerOnlyRelease, lockcheck.OwnerOnlyRenewal} {
 				if hasFinding(r, lockcheck.UniqueToken) && !slices.Contains(r.Trivial, id) {
@@ -36,7 +37,10 @@ func (c *checker) closeGaps(p *Path) error {
 				}
 			}
 		case driver.EarlyReturn:
-			err = c.demonstrate(p, gap, lockcheck.ReleaseAfterWork, reason)
+			withdraw(r, lockcheck.ReleaseAfterWork, reason)
+			err = c.demonstrate(p, gap, lockcheck.ReleaseAfterWork)
+		case driver.DocumentedUnit:
+			err = errors.Join(c.demonstrate(p, gap, lockcheck.TTLCoversWork), c.demonstrate(p, gap, lockcheck.TTLBounded))
 		case driver.UnawaitedCall, driver.Uncommitted, driver.ParallelWork:
 			withdraw(r, lockcheck.HoldUntilDone, reason)
 		case driver.OwnerInKey:
@@ -49,7 +53,7 @@ func (c *checker) closeGaps(p *Path) error {
 			if r.Watch.Line > 0 {
 				withdraw(r, lockcheck.OwnerOnlyRelease, lockcheck.NewText("gap.shared-watch", "line", r.Watch))
 			}
-		case driver.StandInPair:
+		case driver.StandInPair, driver.PlainClient:
 			withdraw(r, lockcheck.FailClosed, reason)
 		case driver.ClosingHook:
 			withdraw(r, lockcheck.ReleaseOnError, reason)
@@ -89,13 +93,12 @@ func aboutTTL(id lockcheck.ID) bool {
 	return id == lockcheck.TTLBounded || id == lockcheck.TTLCoversWork
 }
 
-// demonstrate adds a warning if the other side of a gap violates a requirement, and otherwise leaves
-// the requirement unchecked. It is no error, because only the real data can show that it happens.
-func (c *checker) demonstrate(p *Path, gap driver.Gap, id lockcheck.ID, reason lockcheck.Text) error {
+// demonstrate adds a warning if the other side of a gap violates a requirement. It is no error,
+// because only the real data can show that it happens.
+func (c *checker) demonstrate(p *Path, gap driver.Gap, id lockcheck.ID) error {
 	if hasFinding(p.Report, id) {
 		return nil
 	}
-	withdraw(p.Report, id, reason)
 	other, err := c.judge(p.Result, gap.Program, lockcheck.Options{Permits: c.job.Permits, Only: []lockcheck.ID{id}})
 	var replay lockcheck.Replay
 	if failed, ok := errors.AsType[*lockcheck.RunError](err); ok && gap.Kind == driver.EarlyReturn {
@@ -110,7 +113,6 @@ func (c *checker) demonstrate(p *Path, gap driver.Gap, id lockcheck.ID, reason l
 		return nil
 	}
 	at := lockcheck.Position{File: gap.File, Line: gap.Line}
-	p.Report.NotChecked = slices.DeleteFunc(p.Report.NotChecked, func(s lockcheck.Skipped) bool { return s.ID == id })
-	p.Report.Findings = append(p.Report.Findings, lockcheck.NewWarning(id, string(gap.Kind), at, replay, "name", gap.Subject, "line", at))
+	addFinding(p.Report, lockcheck.NewWarning(id, string(gap.Kind), at, replay, "name", gap.Subject, "line", at))
 	return nil
 }

@@ -51,6 +51,7 @@ func hasFinding(r *lockcheck.Report, id lockcheck.ID) bool {
 // addFinding keeps the more severe of two findings at one position. The lines of different
 // drivers count as one position.
 func addFinding(r *lockcheck.Report, f lockcheck.Finding) {
+	forget(r, f.ID)
 	i := slices.IndexFunc(r.Findings, func(other lockcheck.Finding) bool {
 		return f.SameAs(other) || f.ID == other.ID && f.File == driver.File && other.File == driver.File
 	})
@@ -101,10 +102,16 @@ func withdraw(r *lockcheck.Report, id lockcheck.ID, reason lockcheck.Text) {
 	if hasFinding(r, id) || slices.ContainsFunc(r.NotChecked, func(s lockcheck.Skipped) bool { return s.ID == id && !s.Inapplicable }) {
 		return
 	}
+	forget(r, id)
+	r.NotChecked = append(r.NotChecked, lockcheck.Skipped{ID: id, Reason: reason})
+	slices.SortFunc(r.NotChecked, func(a, b lockcheck.Skipped) int { return rank(a.ID) - rank(b.ID) })
+}
+
+// forget removes a requirement from those that passed or were not checked.
+func forget(r *lockcheck.Report, id lockcheck.ID) {
 	is := func(other lockcheck.ID) bool { return other == id }
 	r.Passed, r.Trivial = slices.DeleteFunc(r.Passed, is), slices.DeleteFunc(r.Trivial, is)
-	r.NotChecked = append(slices.DeleteFunc(r.NotChecked, func(s lockcheck.Skipped) bool { return s.ID == id }), lockcheck.Skipped{ID: id, Reason: reason})
-	slices.SortFunc(r.NotChecked, func(a, b lockcheck.Skipped) int { return rank(a.ID) - rank(b.ID) })
+	r.NotChecked = slices.DeleteFunc(r.NotChecked, func(s lockcheck.Skipped) bool { return s.ID == id })
 }
 
 func withdrawPasses(r *lockcheck.Report, reason lockcheck.Text) {

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"lockstep/server/internal/checking/lockcheck"
+	"lockstep/server/internal/program/bundle"
 	"lockstep/server/internal/program/coverage"
 	"lockstep/sim/run"
 	"lockstep/sim/trace"
@@ -13,17 +14,8 @@ import (
 // says about the requirements that those calls may affect.
 func (c *checker) findUnreached(paths []*Path, report *lockcheck.Report) (unreached []Unreached, err error) {
 	checked := paths[slices.IndexFunc(paths, func(p *Path) bool { return p.Report != nil })]
-	program, err := coverage.Request{Mode: coverage.Unreached, Evidence: report.Evidence}.Program(checked.Program)
+	marks, err := c.unreachedMarks(checked.Program, report.Evidence)
 	if err != nil {
-		return nil, err
-	}
-	question := run.Run{Scenario: lockcheck.Scenario, Seed: 1, Params: []run.Param{
-		{Name: "clients", Value: "[{id: A, work: {on: invoice-42, takes: 200ms}}]"}, {Name: run.ProgramParam, Value: program},
-	}}
-	var marks []coverage.Mark
-	c.runs++
-	// The answer comes before the program's first line runs.
-	if err := c.player.Play(c.ctx, &question, trace.Time(trace.Microsecond), func(events []trace.Event) { _, marks = coverage.Split(events) }); err != nil {
 		return nil, err
 	}
 	if i := unreachedLock(marks); i >= 0 {
@@ -32,27 +24,76 @@ func (c *checker) findUnreached(paths []*Path, report *lockcheck.Report) (unreac
 	}
 	for _, mark := range marks {
 		at := lockcheck.Position{File: mark.File, Line: mark.Line}
-		if mark.Cleanup {
-			withdraw(report, lockcheck.ReleaseOnError, lockcheck.NewText("gap.risky-cleanup", "line", at))
-			continue
-		}
-		if mark.Bypass {
-			unreached = append(unreached, Unreached{at, lockcheck.NewText("unreached.bypass")})
-			withdraw(report, lockcheck.FailClosed, lockcheck.NewText("skip.bypass", "line", at))
-			continue
-		}
-		if !slices.ContainsFunc(unreached, func(u Unreached) bool { return u.Position == at }) {
-			unreached = append(unreached, Unreached{at, lockcheck.NewText("unreached", "call", mark.Name+"()")})
-		}
-		reason := lockcheck.NewText("skip.unreached", "line", at)
-		withdrawAbsences(report, mark.Effects, reason)
-		for _, row := range atRisk {
-			if mark.Direct && mark.Effects&row.effects != 0 {
-				withdraw(report, row.id, reason)
+		list := func(text lockcheck.Text) {
+			if !slices.ContainsFunc(unreached, func(u Unreached) bool { return u.Position == at }) {
+				unreached = append(unreached, Unreached{at, text})
 			}
+		}
+		switch mark.Kind {
+		case coverage.Cleanup:
+			withdraw(report, lockcheck.ReleaseOnError, lockcheck.NewText("gap.risky-cleanup", "line", at))
+		case coverage.ForcedRelease:
+			report.Notes = append(report.Notes, lockcheck.Note{Position: at, Text: lockcheck.NewText("unreached.forced")})
+		case coverage.Bypass:
+			if shown, err := c.demonstrateBypass(checked, mark.Place, report); err != nil {
+				return nil, err
+			} else if !shown {
+				list(lockcheck.NewText("unreached.bypass"))
+				withdraw(report, lockcheck.FailClosed, lockcheck.NewText("skip.bypass", "line", at))
+			}
+		case coverage.Script:
+			list(lockcheck.NewText("unreached.script"))
+			withdrawAtRisk(report, mark, at)
+		case coverage.Call:
+			list(lockcheck.NewText("unreached", "call", mark.Name+"()"))
+			withdrawAtRisk(report, mark, at)
 		}
 	}
 	return unreached, nil
+}
+
+// unreachedMarks asks a program for the places that the evidence lacks.
+func (c *checker) unreachedMarks(program string, evidence coverage.Evidence) (marks []coverage.Mark, err error) {
+	program, err = coverage.Request{Mode: coverage.Unreached, Evidence: evidence}.Program(program)
+	if err != nil {
+		return nil, err
+	}
+	question := run.Run{Scenario: lockcheck.Scenario, Seed: 1, Params: []run.Param{
+		{Name: "clients", Value: "[{id: A, work: {on: invoice-42, takes: 200ms}}]"}, {Name: run.ProgramParam, Value: program},
+	}}
+	c.runs++
+	// The answer comes before the program's first line runs.
+	err = c.player.Play(c.ctx, &question, trace.Time(trace.Microsecond), func(events []trace.Event) { _, marks = coverage.Split(events) })
+	return marks, err
+}
+
+// demonstrateBypass runs a path without the address of Redis. If the client then takes the branch and
+// works, it adds a warning and reports true. That is no error, because production may always have the address.
+func (c *checker) demonstrateBypass(p *Path, branch coverage.Place, report *lockcheck.Report) (bool, error) {
+	files, err := bundle.Decode(p.Program)
+	if err != nil {
+		return false, err
+	}
+	files.Unconfigured = true
+	solo, err := c.playSolo(files.Program())
+	if solo == nil || !solo.Worked || solo.Acquired || !slices.Contains(solo.Ran, branch) {
+		return false, err
+	}
+	warning := lockcheck.NewWarning(lockcheck.FailClosed, "unconfigured", lockcheck.Position{File: branch.File, Line: branch.Line}, solo.Replay)
+	addFinding(p.Report, warning)
+	addFinding(report, warning)
+	return true, nil
+}
+
+// withdrawAtRisk withdraws what the report says about the requirements that unreached code may affect.
+func withdrawAtRisk(report *lockcheck.Report, mark coverage.Mark, at lockcheck.Position) {
+	reason := lockcheck.NewText("skip.unreached", "line", at)
+	withdrawAbsences(report, mark.Effects, reason)
+	for _, row := range atRisk {
+		if mark.Direct && mark.Effects&row.effects != 0 {
+			withdraw(report, row.id, reason)
+		}
+	}
 }
 
 // atRisk lists the requirements that a call can violate, and so cannot pass while it is unreached.

@@ -3,6 +3,7 @@ package lockcheck
 import (
 	"cmp"
 	"slices"
+	"strings"
 
 	"lockstep/server/internal/program/coverage"
 )
@@ -25,7 +26,14 @@ func (c *checker) addEvidence(h *history) {
 			e.Ran = append(e.Ran, mark.Place)
 		}
 	}
+	scripts := map[string]bool{"": true}
 	for _, cmd := range h.commands {
+		if hash := cmd.script; !scripts[cmd.script] {
+			if !strings.HasPrefix(cmd.name, "EVALSHA") {
+				hash = coverage.ScriptHash(cmd.script)
+			}
+			scripts[cmd.script], e.Scripts = true, append(e.Scripts, hash)
+		}
 		if place := (coverage.Place{File: cmd.pos.File, Line: cmd.pos.Line}); cmd.onLock && !slices.Contains(e.OnLock, place) {
 			e.OnLock, e.Keys = append(e.OnLock, place), append(e.Keys, cmd.keys...)
 		}
@@ -43,6 +51,7 @@ func (c *checker) sortedEvidence() coverage.Evidence {
 	slices.SortFunc(c.evidence.Ran, byPlace)
 	slices.SortFunc(c.evidence.OnLock, byPlace)
 	slices.Sort(c.evidence.Keys)
+	slices.Sort(c.evidence.Scripts)
 	return c.evidence
 }
 

@@ -88,8 +88,7 @@ func Check(ctx context.Context, program string, o Options, player Player) (*Repo
 	return c.report(results), nil
 }
 
-// judge plays the probes of a check, and returns all their results.
-func judge(ctx context.Context, program string, o Options, player Player) (*checker, []result, error) {
+func newChecker(ctx context.Context, program string, o Options, player Player) *checker {
 	c := &checker{
 		session: &session{ctx: ctx, player: player, program: program, options: o, slots: make(chan struct{}, max(o.Workers, 1))},
 		subject: clientA, permits: o.Permits,
@@ -97,6 +96,12 @@ func judge(ctx context.Context, program string, o Options, player Player) (*chec
 	if o.Permits > 0 {
 		c.role = asPermitHolder
 	}
+	return c
+}
+
+// judge plays the probes of a check, and returns all their results.
+func judge(ctx context.Context, program string, o Options, player Player) (*checker, []result, error) {
+	c := newChecker(ctx, program, o, player)
 	if err := c.requestCoverage(); err != nil {
 		return nil, nil, err
 	}

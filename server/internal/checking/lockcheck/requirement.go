@@ -28,6 +28,9 @@ const (
 	TTLCoversWork        ID = "ttl-covers-work"
 	TTLBounded           ID = "ttl-bounded"
 	FencingOrder         ID = "fencing-order"
+
+	// NeverAcquires is a precondition of all the others, so a report has it only as a finding.
+	NeverAcquires ID = "never-acquires"
 )
 
 // A requirement is one thing that a check verifies.
@@ -116,7 +119,7 @@ var table = []requirement{
 	},
 }
 
-// Requirements lists every requirement, in the order of a report.
+// Requirements lists every requirement that has probes, in the order of a report.
 var Requirements = func() (ids []ID) {
 	for _, r := range table {
 		ids = append(ids, r.id)
@@ -124,15 +127,21 @@ var Requirements = func() (ids []ID) {
 	return ids
 }()
 
+// FindingIDs lists every id that a finding can have.
+var FindingIDs = append(slices.Clone(Requirements), NeverAcquires)
+
 // requirement returns the entry of id, or the zero entry if there is none.
 func (id ID) requirement() requirement {
 	if i := slices.Index(Requirements, id); i >= 0 {
 		return table[i]
 	}
+	if id == NeverAcquires {
+		return requirement{id: id, severity: Error, lesson: "the-first-lock"}
+	}
 	return requirement{}
 }
 
-// Valid reports whether id names a requirement.
+// Valid reports whether id is one of [Requirements].
 func (id ID) Valid() bool { return slices.Contains(Requirements, id) }
 
 // Title states the requirement in one short sentence.

@@ -59,7 +59,7 @@ type Result struct {
 }
 
 // Search looks for locks in folder and below it. It skips tests, generated code, hidden folders,
-// node_modules, what .gitignore files list, and the paths that match an exclude pattern. Those
+// node_modules, what Git ignores, and the paths that match an exclude pattern. Those
 // patterns have the syntax of .gitignore, and are relative to folder. It follows no links.
 func Search(ctx context.Context, folder string, exclude []string) (*Result, error) {
 	paths, unread, err := listSources(ctx, folder, exclude)

@@ -4,10 +4,12 @@ import (
 	"context"
 	"io/fs"
 	"os"
+	"os/exec"
 	"path"
 	"path/filepath"
 	"slices"
 	"strings"
+	"sync"
 
 	"github.com/git-pkgs/gitignore"
 
@@ -24,6 +26,7 @@ var (
 // listSources returns the paths of the source files in a folder.
 func listSources(ctx context.Context, folder string, exclude []string) (paths []string, unread []Unread, err error) {
 	ignored, prefix := enclosingIgnores(folder)
+	tracked := sync.OnceValue(func() map[string]bool { return trackedPaths(ctx, folder) })
 	excluded := gitignore.New("")
 	excluded.AddPatterns([]byte(strings.Join(exclude, "\n")), "")
 	err = fs.WalkDir(os.DirFS(folder), ".", func(name string, entry fs.DirEntry, err error) error {
@@ -36,7 +39,7 @@ func listSources(ctx context.Context, folder string, exclude []string) (paths []
 			return nil
 		}
 		skipped := func() bool {
-			return ignored.MatchPath(inRepository, entry.IsDir()) || excluded.MatchPath(name, entry.IsDir())
+			return ignored.MatchPath(inRepository, entry.IsDir()) && !tracked()[name] || excluded.MatchPath(name, entry.IsDir())
 		}
 		if entry.IsDir() {
 			if name != "." && (strings.HasPrefix(entry.Name(), ".") || slices.Contains(skippedFolders, entry.Name()) || skipped()) {
@@ -49,6 +52,20 @@ func listSources(ctx context.Context, folder string, exclude []string) (paths []
 		return ctx.Err()
 	})
 	return paths, unread, err
+}
+
+// trackedPaths returns the files in a folder that Git tracks, and the folders that hold them.
+// .gitignore does not apply to those. Without Git or a repository, there are none.
+func trackedPaths(ctx context.Context, folder string) map[string]bool {
+	// A repository's configuration could name any program as its monitor.
+	listing, _ := exec.CommandContext(ctx, "git", "-C", folder, "-c", "core.fsmonitor=", "ls-files", "-z").Output()
+	tracked := make(map[string]bool)
+	for name := range strings.SplitSeq(string(listing), "\x00") {
+		for ; !tracked[name]; name = path.Dir(name) {
+			tracked[name] = true
+		}
+	}
+	return tracked
 }
 
 func isSource(name string) bool {

@@ -42,6 +42,9 @@ type Bundle struct {
 	// to the simulated nodes, and what cannot be loaded gets a stand-in.
 	Production bool `json:"production,omitempty"`
 
+	// Unconfigured leaves those variables unset, to show what the program does without Redis.
+	Unconfigured bool `json:"unconfigured,omitempty"`
+
 	// Env holds environment variables, which override the runtime's own.
 	Env map[string]string `json:"env,omitempty"`
 

@@ -99,7 +99,7 @@ func (a *Answer) marker(place Place, at file.Idx) ast.Expression {
 	return &ast.CallExpression{Callee: &ast.Identifier{Name: Marker, Idx: at}, LeftParenthesis: at, RightParenthesis: at, ArgumentList: []ast.Expression{index}}
 }
 
-// markBranches instruments the places at which a function that uses Redis can decide to go on:
+// markBranches instruments the places at which a function that may acquire can decide to go on:
 // a handler of errors, a branch, a return, and setting a flag.
 func (c *code) markBranches(answer *Answer) {
 	counts := make(map[Place]int)
@@ -148,7 +148,8 @@ func (c *code) markBranches(answer *Answer) {
 			}
 		}
 	}
-	for _, f := range c.withCallers(c.sites) {
+	mayAcquire := slices.DeleteFunc(slices.Clone(c.sites), func(s *call) bool { return s.effects == Releases })
+	for _, f := range c.withCallers(mayAcquire) {
 		astwalk.Pre(f.body, func(node any) bool {
 			answer.edits = append(answer.edits, func() { mark(node) })
 			return c.functionAt[node] == nil

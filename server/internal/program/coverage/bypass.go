@@ -135,16 +135,9 @@ func (c *code) markBypasses(answer *Answer) {
 // unreachedBypasses returns the bypasses that did not run, in the functions that acquired the lock
 // and in their callers.
 func (u *lockUse) unreachedBypasses(ran map[Place]bool) (marks []Mark) {
-	var acquiring []*call
-	for _, s := range u.sites {
-		if ran[s.Place] && u.functions[s.in] && s.effects&Acquires != 0 && !s.in.isDataMethod() {
-			acquiring = append(acquiring, s)
-		}
-	}
-	functions := u.withCallers(acquiring)
 	for _, b := range u.bypasses {
-		if !ran[b.Place] && slices.Contains(functions, b.in) && (b.File == trace.ProgramFile || u.modules[module{b.File, b.in.class}]) {
-			marks = append(marks, Mark{Place: b.Place, Bypass: true})
+		if !ran[b.Place] && slices.Contains(u.acquiring, b.in) && (b.File == trace.ProgramFile || u.modules[module{b.File, b.in.class}]) {
+			marks = append(marks, Mark{Place: b.Place, Kind: Bypass})
 		}
 	}
 	return marks

@@ -40,7 +40,7 @@ func (u *lockUse) riskyCleanups(ran map[Place]bool) (marks []Mark) {
 	}
 	for _, f := range functions {
 		if c := s.firstUnhandled(f, s.skipsRelease); c != nil {
-			marks = append(marks, Mark{Place: c.Place, Cleanup: true})
+			marks = append(marks, Mark{Place: c.Place, Kind: Cleanup})
 		}
 	}
 	return marks

@@ -15,6 +15,7 @@ type code struct {
 	calls      []*call // in the user's files
 	sites      []*call // the calls that may write to Redis
 	bypasses   []*bypass
+	scripts    []script
 	functions  map[string][]*function
 	functionAt map[any]*function // by syntax node
 	members    map[string][]value
@@ -118,6 +119,8 @@ func (r *reader) walk(root any, in *function, s *scope, class *ast.ClassLiteral)
 			member(nameOf(n.Key), n.Initializer)
 		case *ast.MethodDefinition:
 			member(nameOf(n.Key), n.Body)
+		case *ast.StringLiteral, *ast.TemplateLiteral:
+			r.noteScript(value{n.(ast.Expression), s})
 		case *ast.IfStatement:
 			r.noteBypass(n, in, s)
 		case *ast.ReturnStatement:

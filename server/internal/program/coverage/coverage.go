@@ -37,14 +37,16 @@ type Request struct {
 
 // Evidence holds the observations from a check's runs.
 type Evidence struct {
-	Ran    []Place  `json:",omitempty"` // the calls that ran
-	OnLock []Place  `json:",omitempty"` // the lines that sent a command on a lock's key
-	Keys   []string `json:",omitempty"` // the keys of those commands
+	Ran     []Place  `json:",omitempty"` // the calls that ran
+	OnLock  []Place  `json:",omitempty"` // the lines that sent a command on a lock's key
+	Keys    []string `json:",omitempty"` // the keys of those commands
+	Scripts []string `json:",omitempty"` // the [ScriptHash] of each script that was sent
 }
 
 // Add merges other evidence into e.
 func (e *Evidence) Add(other Evidence) {
 	e.Ran, e.OnLock, e.Keys = union(e.Ran, other.Ran), union(e.OnLock, other.OnLock), union(e.Keys, other.Keys)
+	e.Scripts = union(e.Scripts, other.Scripts)
 }
 
 // maxEvidence bounds each list of an [Evidence], because a program can invent keys without end.
@@ -78,6 +80,18 @@ const (
 	Overwrites // it may replace or remove a rival's key on the way to acquiring
 )
 
+// A Kind says what is at an unreached place.
+type Kind uint8
+
+// The kinds.
+const (
+	Call          Kind = iota // a call that may write to Redis
+	Script                    // a script that a call may choose
+	ForcedRelease             // an operator's way to delete the key, which the lock's own code does not use
+	Bypass                    // a branch that goes on when Redis is unavailable
+	Cleanup                   // a call whose failure would skip the release
+)
+
 // A Mark reports a place.
 type Mark struct {
 	Place
@@ -88,8 +102,7 @@ type Mark struct {
 	// These are set only for [Unreached].
 	Effects Effects `json:",omitempty"`
 	Direct  bool    `json:",omitempty"` // it is on a lock's key, in the entry file or in a function that used the lock
-	Bypass  bool    `json:",omitempty"` // it is no call, but a branch that goes on when Redis is unavailable
-	Cleanup bool    `json:",omitempty"` // it is a call whose failure would skip the release
+	Kind    Kind    `json:",omitempty"`
 
 	Who    string `json:"-"` // the client
 	Before int    `json:"-"` // the index of the next event that is not a mark

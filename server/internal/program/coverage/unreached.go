@@ -25,6 +25,7 @@ type lockUse struct {
 	shapes    map[shape]bool
 	receivers map[string]bool
 	functions map[*function]bool
+	acquiring []*function // those that acquired the lock, and their callers
 	modules   map[module]bool
 	shared    map[module]bool // those that also keep other data
 	library   bool            // a lock library sent the commands
@@ -63,10 +64,12 @@ func (c *code) unreached(e Evidence) (marks []Mark) {
 		mark := Mark{Place: s.Place, Effects: s.effects, Direct: onLock && (s.File == trace.ProgramFile || use.functions[s.in])}
 		if s.overwrites(ran) {
 			mark.Effects |= Overwrites
+		} else if use.isForcedRelease(s) {
+			mark = Mark{Place: s.Place, Kind: ForcedRelease}
 		}
 		marks = append(marks, mark)
 	}
-	marks = slices.Concat(marks, use.unreachedBypasses(ran), use.riskyCleanups(ran))
+	marks = slices.Concat(marks, use.unsentScripts(e.Scripts, ran), use.unreachedBypasses(ran), use.riskyCleanups(ran))
 	return marks[:min(len(marks), MaxMarks)]
 }
 
@@ -121,7 +124,17 @@ func (c *code) lockUse(e Evidence, ran map[Place]bool) *lockUse {
 			u.shared[s.module()] = true
 		}
 	}
+	u.acquiring = c.withCallers(slices.DeleteFunc(slices.Clone(c.sites), func(s *call) bool {
+		return !ran[s.Place] || !u.functions[s.in] || s.effects&Acquires == 0 || s.in.isDataMethod()
+	}))
 	return u
+}
+
+// isForcedRelease reports whether a site is in a function such as forceUnlock(), and no code that
+// acquires the lock leads to it.
+func (u *lockUse) isForcedRelease(s *call) bool {
+	acquires := func(f *function) bool { return f.name != "" && slices.Contains(u.acquiring, f) }
+	return s.effects == Releases && hasWord(s.in.name, []string{"force"}) && !slices.ContainsFunc(u.withCallers([]*call{s}), acquires)
 }
 
 // lockNamed reports whether the names of a site's function or key speak of a lock.

@@ -255,19 +255,16 @@ func (w *writer) optionField(v *outline.Value, inOptional bool) string {
 	return w.supplyValue(v, !isKey && (inOptional || v.Type == "" && (r == otherRole || r == functionRole || r == choiceRole)))
 }
 
-// duration converts milliseconds to the parameter's unit. If its name, type or comment states a
-// unit, that unit is used, and code that treats the value as another unit is at fault.
+// duration converts milliseconds to the parameter's unit. If its name states a unit, that unit is
+// used, and code that treats the value as another unit is at fault.
 func (w *writer) duration(v *outline.Value, ms int, isTTL bool) string {
 	name := baseName(v)
 	seconds, stated := secondsName.matches(name) && len(name) > 1, true
-	documented := false
 	switch {
 	case minutesName.matches(name):
 		return "1"
 	case millisName.matches(name):
 		seconds = false
-	case !seconds && v.Unit != "":
-		seconds, documented = v.Unit == outline.SecondsUnit, true
 	case !seconds:
 		seconds, stated = v.Seconds != (isTTL && w.otherUnit), false
 	}
@@ -278,10 +275,10 @@ func (w *writer) duration(v *outline.Value, ms int, isTTL bool) string {
 	if isTTL && !slices.Contains(w.durations, name) {
 		w.durations, w.guessedUnit = append(w.durations, name), w.guessedUnit || !stated
 		w.details = append(w.details, text(key, "name", name, "value", value))
-		if documented { // a comment can be outdated or misread
-			w.details = append(w.details, caveat(key+".documented", "name", name, "value", value))
-		} else if !stated {
+		if !stated && v.Unit == "" {
 			w.details = append(w.details, caveat(key+".inferred", "name", name))
+		} else if !stated && seconds != (v.Unit == outline.SecondsUnit) {
+			w.misdocumented = name
 		}
 	}
 	return value

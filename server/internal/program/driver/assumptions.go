@@ -36,8 +36,14 @@ func (g *generator) describe(c *candidate, first bool) (*Result, error) {
 		list = append(list, caveat("assume.unused", "names", strings.Join(unused, ", ")))
 	}
 	path := g.result(c.label()+"()"+c.name, w.source, list)
-	path.NoRelease, path.ReadSide, path.Untested = !c.releases(), c.readSide, w.untested()
-	path.Gaps = c.gaps()
+	path.NoRelease, path.ReadSide, path.Gaps = !c.releases(), c.readSide, c.gaps()
+	if w.misdocumented != "" {
+		guess.otherUnit = !guess.otherUnit
+		path.Gaps = append(path.Gaps, Gap{
+			Kind: DocumentedUnit, Subject: w.misdocumented, File: c.acquired.file, Line: c.acquired.line,
+			Program: g.files.WithDriver(g.write(c.target, guess, forUsers).source).Program(),
+		})
+	}
 	if c.readSide == "" && g.options.Permits == 0 && !slices.ContainsFunc(g.tried, func(other *candidate) bool { return other.readSide != "" }) {
 		path.ReadSide = g.readSideName()
 	}

@@ -96,9 +96,6 @@ type Result struct {
 	// ReadSide is the identifier that shows the code to be a read-write lock, or "". The
 	// program does not necessarily start readers.
 	ReadSide string
-	// Untested is set if the driver replaces the code that connects to Redis, and says so. What the
-	// lock does without Redis is then not fully known.
-	Untested *Text
 	// Runs is the number of runs played.
 	Runs int
 }

@@ -3,6 +3,7 @@ package driver
 import (
 	"slices"
 	"strconv"
+	"strings"
 
 	"lockstep/server/internal/program/jsscan"
 )
@@ -30,6 +31,22 @@ func (c *code) environmentFor(unset []string) map[string]string {
 		}
 	}
 	return env
+}
+
+// nameProcess looks for an unset variable that only becomes a part of the token, such as POD_ID, and
+// gives it another value in each process.
+func (g *generator) nameProcess(c *candidate) (*candidate, error) {
+	const maxTrials = 3
+	if !strings.Contains(c.value, "undefined") {
+		return c, nil
+	}
+	for _, name := range slices.Backward(c.unset[max(0, len(c.unset)-maxTrials):]) {
+		named, err := g.retry(c, func(g *guess) { g.env = with(g.env, name, "lockstep.id") })
+		if err != nil || named.key == c.key && !strings.Contains(named.value, "undefined") {
+			return named, err
+		}
+	}
+	return c, nil
 }
 
 // numberFor returns a value for a variable that is named like a TTL, an interval or a count, or "".

@@ -170,15 +170,6 @@ func (w *writer) replacedNames() (names []string) {
 	return names
 }
 
-// untested implements [Result.Untested].
-func (w *writer) untested() *Text {
-	if !w.plainClient {
-		return nil
-	}
-	reason := text("assume.plain-client", "names", strings.Join(w.replacedNames(), ", "))
-	return &reason
-}
-
 // doubtfulFallback refuses a lock that shows a flaw which a fallback could have caused.
 func (c *candidate) doubtfulFallback(permits int) *Refusal {
 	if c.ttl > 0 && (!c.overlapped || permits > 0 || c.reads) || c.key == "" {

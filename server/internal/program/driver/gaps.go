@@ -39,6 +39,8 @@ const (
 	StandInPair    GapKind = "stand-in-pair"   // stand-ins may decide what the acquire function does without Redis
 	SharedWatch    GapKind = "shared-watch"    // calls for other keys, which the driver does not make, may share the connection
 	ParallelWork   GapKind = "parallel-work"   // one work() replaces several tasks, which could outlive a failed one
+	PlainClient    GapKind = "plain-client"    // the driver replaces the code that connects to Redis
+	DocumentedUnit GapKind = "documented-unit" // the driver passes the TTL in the unit of the code, and not of its description
 	Synchronous    GapKind = "synchronous"     // the driver adds work to a function that awaits none
 )
 
@@ -55,7 +57,7 @@ var (
 
 // gaps returns those of a lock that is called with generated arguments.
 func (c *candidate) gaps() []Gap {
-	gaps, rest := append(c.ttlGaps(), c.code.connectionGaps()...), c.value
+	gaps, rest := c.setupGaps(), c.value
 	if hook := c.closingHook(); hook != nil {
 		gaps = append(gaps, Gap{Kind: ClosingHook, Subject: hook.Name + "()"})
 	}
@@ -87,12 +89,17 @@ func (c *candidate) gaps() []Gap {
 	return append(gaps, Gap{Kind: kind, Subject: strings.Join(given, ", ")})
 }
 
-// connectionGaps returns a gap if the code uses WATCH, and shows no way to give it a connection of its own.
-func (c *code) connectionGaps() []Gap {
-	if !c.mentions("watch", "WATCH") || c.mentions("duplicate", "executeIsolated", "createClientPool", "createPool") {
-		return nil
+// setupGaps returns the gaps that come from a driver's variables and connection.
+func (w *writer) setupGaps() []Gap {
+	gaps := w.ttlGaps()
+	isolates := w.code.mentions("duplicate", "executeIsolated", "createClientPool", "createPool")
+	if w.code.mentions("watch", "WATCH") && !isolates {
+		gaps = append(gaps, Gap{Kind: SharedWatch})
 	}
-	return []Gap{{Kind: SharedWatch}}
+	if w.plainClient {
+		gaps = append(gaps, Gap{Kind: PlainClient, Subject: strings.Join(w.replacedNames(), ", ")})
+	}
+	return gaps
 }
 
 // ttlGaps returns the variables of a driver that may give the lock another timing than it has in
@@ -113,7 +120,7 @@ func (s *surroundings) ttlGaps() (gaps []Gap) {
 // gaps returns those of a function that holds a lock of its own.
 func (s *inlineSearch) gaps(r *inline.Result, w *inlineWriter) []Gap {
 	program := func(c inline.Choices) string { return s.files.WithDriver(w.driver(c)).Program() }
-	gaps := append(w.ttlGaps(), s.code.connectionGaps()...)
+	gaps := w.setupGaps()
 	if !r.Released {
 		gaps = append(gaps, Gap{Kind: Heartbeat})
 	}

@@ -156,6 +156,7 @@ type inlineSearch struct {
 	// calls them needs none. blocked holds those that failed before they got to a key.
 	whole, blocked []string
 	fruitless      int
+	markers        []sites.Place // the commands whose key stays after successful work
 
 	// These matter only if the file has no other lock. A function that does not release its key is
 	// otherwise likely to be a part of that lock, and so is one that awaits no work.
@@ -198,13 +199,26 @@ func (g *generator) addInlinePaths(plan *Plan) error {
 			return err
 		}
 	}
-	if len(plan.Paths) == 0 {
+	if s.dropMarkers(); len(plan.Paths) == 0 {
 		plan.Paths = s.lesser[:min(len(s.lesser), MaxPaths)]
 	}
 	if len(plan.Paths)+len(plan.Refused) == 0 && len(s.remarks) > 0 {
 		plan.Refused = s.remarks[:1]
 	}
 	return nil
+}
+
+// dropMarkers removes the paths of the pairs that the file itself uses only to set a marker. Their
+// drivers would delete the key after every success, which the real caller never does.
+func (s *inlineSearch) dropMarkers() {
+	for i, c := range slices.Backward(s.paths) { // they are the first paths of the plan
+		at := sites.Place{File: c.acquired.file, Line: c.acquired.line}
+		usedAsLock := slices.ContainsFunc(s.found, func(r *inline.Result) bool { return r.At == at })
+		calledLock := lockName.matches(c.label()) || c.presented
+		if slices.Contains(s.markers, at) && !usedAsLock && !calledLock {
+			s.plan.Paths = slices.Delete(s.plan.Paths, i, i+1)
+		}
+	}
 }
 
 // search adds a path for each lock that a function holds, in turn or in different branches.
@@ -223,6 +237,9 @@ func (s *inlineSearch) search(t inlineTarget) error {
 		if refusal := s.misusedClient(t, w, r); refusal != nil {
 			s.plan.Refused = append(s.plan.Refused, refusal)
 			break
+		}
+		if r.Verdict == inline.NotALock && r.Stays {
+			s.markers = append(s.markers, r.At)
 		}
 		if r.Verdict != inline.Found {
 			s.refuse(t, r, w)
@@ -410,7 +427,7 @@ func (s *inlineSearch) path(t inlineTarget, r *inline.Result, w *inlineWriter) *
 		assume(true, "ttl", "name", name, "value", strconv.Itoa(c.TTLs[name]))
 	}
 	path := s.result(t.title(), w.driver(c), append(list, w.argumentAssumptions()...))
-	path.NoRelease, path.Untested = r.NoRelease, w.untested()
+	path.NoRelease = r.NoRelease
 	if r.Separate && r.Work.File == trace.ProgramFile {
 		path.WorkLine, path.FailureLine = r.Work.Line, cmp.Or(sites.PlaceOf(c.FailsAt).Line, r.Work.Line)
 	}

@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"lockstep/server/internal/program/outline"
+	"lockstep/sim/scenario"
 	"lockstep/sim/trace"
 )
 
@@ -204,6 +205,8 @@ func (g *generator) unclearOutcome(c *candidate) *Refusal {
 	switch {
 	case c.key == "" && len(unset) > 0:
 		return c.refuse(CannotDrive, here, "unset", "name", unset[0])
+	case c.key == "" && c.staysInMemory():
+		return c.refuse(NoLock, here, "no-key")
 	case c.key == "":
 		return c.refuse(CannotDrive, here, "no-key")
 	case c.style == pairStyle && (c.test == "" || c.overlapped && !c.reads && (c.guess.result.Type == "undefined" || c.rivalRefused && c.hasOtherMethods())):
@@ -211,7 +214,11 @@ func (g *generator) unclearOutcome(c *candidate) *Refusal {
 	case !c.entered || c.unfinished:
 		return c.refuse(CannotDrive, here, "no-entry")
 	case mutex && c.isSemaphore():
-		refusal := c.refuse(CannotDrive, here, "limit", "value", strconv.Itoa(c.admitted))
+		key := "limit"
+		if c.admitted > scenario.MaxCapacity {
+			key = "high-limit"
+		}
+		refusal := c.refuse(CannotDrive, here, key, "value", strconv.Itoa(c.admitted), "max", strconv.Itoa(scenario.MaxCapacity))
 		refusal.inCode = true
 		return refusal
 	case mutex && c.keysDiffer && c.overlapped && !c.namedReader():
@@ -226,6 +233,11 @@ func (g *generator) unclearOutcome(c *candidate) *Refusal {
 		return c.refuse(CannotDrive, position{trace.ProgramFile, c.release.function.Line}, "release", "call", c.release.code)
 	}
 	return nil
+}
+
+// staysInMemory reports whether a function sent no command and has no client with which it could.
+func (c *candidate) staysInMemory() bool {
+	return c.commands == 0 && !c.usesClient && len(c.code.clients(c.files)) == 0
 }
 
 // hasOtherMethods reports whether the result has a method that may say whether the lock was acquired.

@@ -135,6 +135,9 @@ func (g *generator) learn(t target, first guess) (c *candidate, err error) {
 	if c, err = g.correct(c); err != nil {
 		return nil, err
 	}
+	if c, err = g.nameProcess(c); err != nil {
+		return nil, err
+	}
 	switch {
 	case c.style == wrapperStyle:
 		c, err = g.learnCallback(c)
@@ -452,8 +455,12 @@ func (g *generator) learnCallback(c *candidate) (*candidate, error) {
 	if !c.entered || c.released && !c.releasedEarly && first.Type != "function" && !getsOutcome {
 		return c, nil
 	}
-	if first.Type == "function" && (!c.released || c.releasedEarly) {
-		done, err := g.retry(c, func(g *guess) { g.done = true })
+	for i, parameters := range []string{"done", "_, done"} {
+		mayBeDone := []shape{first, c.second}[i].Type == "function" && !c.reportsOutcome()
+		if !mayBeDone || c.released && !c.releasedEarly {
+			continue
+		}
+		done, err := g.retry(c, func(g *guess) { g.done = parameters })
 		if err != nil || done.released && !done.releasedEarly {
 			return done, err
 		}

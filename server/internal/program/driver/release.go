@@ -64,7 +64,7 @@ func (g *generator) releaseFunctions(w *writer) []heldFunction {
 			return !resignName.matches(name) || h.function.Private
 		case w.closingHook() != nil:
 			return h.function != w.closingHook()
-		case forceName.matches(name) || queryName.matches(name):
+		case forceName.matches(w.ownWords(name)) || queryName.matches(w.ownWords(name)):
 			return true
 		case releaseName.matches(name) || h.onResult && finishName.matches(name):
 			return false
@@ -98,6 +98,14 @@ func (g *generator) releaseFunctions(w *writer) []heldFunction {
 		)
 	})
 	return found
+}
+
+// ownWords returns a function's name without the words that it shares with the acquire function.
+// Those say what is locked, as in releaseLoadTestLock(), and not what the function does.
+func (t target) ownWords(name string) string {
+	shared := strings.Fields(words(t.acquire.Name))
+	isSubject := func(word string) bool { return word != "lock" && slices.Contains(shared, word) }
+	return strings.Join(slices.DeleteFunc(strings.Fields(words(name)), isSubject), " ")
 }
 
 // learnRelease returns the first candidate whose call releases the lock. It prefers a call that

@@ -124,7 +124,7 @@ func (g *generator) renewals(c *candidate) ([]*candidate, error) {
 func (g *generator) mayRenew(c *candidate, h heldFunction) bool {
 	f := h.function
 	switch {
-	case f.ID == 0 || f.Private || c.isElection() || !g.all && !usesTimer(f) || stopName.matches(f.Name) || queryName.matches(f.Name):
+	case f.ID == 0 || f.Private || c.isElection() || !g.all && !usesTimer(f) || stopName.matches(f.Name) || queryName.matches(c.ownWords(f.Name)):
 		return false // a library's methods are not the user's code
 	case slices.ContainsFunc(c.called(), func(called *outline.Function) bool {
 		return called.ID == f.ID || !h.onResult && usesTimer(called) && reaches(called, f.Name) && !usesTimer(f) && len(c.switches) == 0

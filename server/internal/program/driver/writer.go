@@ -62,7 +62,7 @@ type guess struct {
 
 	callback *outline.Value // the work of a wrapper, or what receives the outcome of a pair
 	curried  bool           // the wrapper returns the function to call
-	done     bool           // the work must call its argument when it ends
+	done     string         // the parameters of the work, if it must call one named done when it ends
 
 	result  shape  // the acquire function's result, or the first argument of a wrapper's callback
 	test    string // see successTest
@@ -122,6 +122,7 @@ type writer struct {
 	foreignClient                       bool // the driver's client replaces that of a package which Lockstep lacks
 	defaultTTL, guessedUnit, omitted    bool
 	guessedOptional                     bool   // an option was left out, although nothing says that it may be
+	misdocumented                       string // a TTL whose type or @param tag gives another unit than the code uses
 	keyParam                            string // the parameter that was taken for the key
 	fullKey                             string // the key that a trial showed, once it is known
 	tokens, constants, durations        []string
@@ -457,8 +458,8 @@ func (w *writer) callbackArgument() string {
 	}
 	lock, work := w.variable("lock"), w.workCall()
 	switch {
-	case w.done:
-		return "(done) => " + work + ".then(() => done(), done)"
+	case w.done != "":
+		return "(" + w.done + ") => " + work + ".then(() => done(), done)"
 	case w.result.Type == "" && w.purpose != forUsers:
 		return "(...args) => (driver.report('callback', args[0]), driver.report('second', args[1]), " + work + ")"
 	case w.renewal.code != "":

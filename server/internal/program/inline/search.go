@@ -81,6 +81,7 @@ type Result struct {
 	Commands int            // the Redis commands that the function sent
 	Dropped  bool           // a client package ignored an option
 	Unset    []string       // the environment variables that the program missed
+	Stays    bool           // the function completed its work and kept the key, which is not named like a lock
 	IsData   bool           // the key is a collection that is neither named nor released like a lock
 
 	// These are set for Found.
@@ -134,7 +135,8 @@ func Search(play Player, o Options) (*Result, error) {
 		return c.sent > solo.holder.started && !loading
 	}))
 	if solo.section != nil {
-		r.TTL = solo.section.PTTL
+		worked := solo.finished() && len(solo.candidates) > 0
+		r.TTL, r.Stays = solo.section.PTTL, worked && !solo.releases() && !solo.section.named
 		r.IsData = history.IsCollection(solo.section.Value) && !solo.section.named && solo.section.release == nil && len(filter(solo.holder.holds(), (*hold).isExclusive)) == 0
 	}
 	switch {

@@ -259,8 +259,18 @@ func (s *section) importedWork() *span {
 	})
 }
 
+// onlySleeps reports whether an await waits for a timer, and for neither a service nor Redis.
+func (s *section) onlySleeps(a *span) bool {
+	callsService := s.noted(sites.Called, a.began, a.settled) || s.waitsForStandIn(a.began, a.settled)
+	usesRedis := s.sends(a.began, a.settled, func(c *command) bool { return !s.locking(c) })
+	return a.slept && a.failure == "" && !callsService && !usesRedis
+}
+
 // canThrow reports whether an error of something that an await waits for would reach it.
 func (s *section) canThrow(a *span) bool {
+	if s.onlySleeps(a) {
+		return false
+	}
 	inner := filter(s.spans, func(b *span) bool { return !b.Plain && a.encloses(b) })
 	children := filter(inner, func(child *span) bool {
 		return !slices.ContainsFunc(inner, func(parent *span) bool { return parent.encloses(child) })

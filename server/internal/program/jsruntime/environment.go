@@ -18,12 +18,14 @@ func (p *process) environment() *sobek.Object {
 	for _, node := range p.client.Hosts(false) {
 		urls = append(urls, nodeURL(node))
 	}
-	env := p.object(member{"REDIS_URL", urls[0]}, member{"REDIS_URLS", strings.Join(urls, ",")})
-	files := p.code.project
+	env, files := p.object(), p.code.project
+	if !files.Unconfigured {
+		assign(env, member{"REDIS_URL", urls[0]}, member{"REDIS_URLS", strings.Join(urls, ",")})
+	}
 	if files.Production {
 		assign(env, member{"NODE_ENV", "production"})
 	}
-	if files.UsesStandIns() {
+	if files.UsesStandIns() && !files.Unconfigured {
 		assign(env, member{"REDIS_HOST", p.client.Hosts(false)[0]}, member{"REDIS_PORT", "6379"})
 	}
 	for _, name := range slices.Sorted(maps.Keys(files.Env)) {
@@ -37,7 +39,7 @@ func nodeURL(node string) string { return "redis://" + node + ":6379" }
 // impliedVariable returns the value of a variable that process.env has but cannot list, because
 // each project spells it differently, or "".
 func (p *process) impliedVariable(name string) string {
-	if !p.code.project.UsesStandIns() {
+	if !p.code.project.UsesStandIns() || p.code.project.Unconfigured {
 		return ""
 	}
 	if text := p.code.text; strings.Contains(name, "_REST_") && !strings.Contains(text, "@upstash/redis") && !strings.Contains(text, "@vercel/kv") {

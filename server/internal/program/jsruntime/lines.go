@@ -36,9 +36,10 @@ type lineTracker struct {
 
 // ambient is what running code passes on to the promise callbacks and timers that it sets up.
 type ambient struct {
-	context sobek.Value // the stores of AsyncLocalStorage, or nil
-	attempt *attempt
-	timer   timerSite // where the timer that led to this code was set
+	context   sobek.Value // the stores of AsyncLocalStorage, or nil
+	attempt   *attempt
+	connected bool      // it comes from a listener of a connection's state
+	timer     timerSite // where the timer that led to this code was set
 }
 
 const maxOrigins, maxSearchDepth = 256, 32

@@ -56,6 +56,8 @@ func (p *process) standInHost() *sobek.Object {
 			p.assume(trace.NoteReplaced, module, cmp.Or(p.code.project.Omitted[module], "MODULE_NOT_FOUND"))
 		}},
 		{"loading", func() bool { return p.loading() != nil }},
+		{"announce", p.announce},
+		{"skips", p.skips},
 		{"decorating", p.decorating},
 		{"caller", p.caller},
 		{"attempt", func(code sobek.Value, name string, repair sobek.Value) sobek.Value {

@@ -38,3 +38,20 @@ func (p *process) failNow(text string) {
 	p.fail(p.lines.current(), text)
 	p.vm.Interrupt(nil)
 }
+
+// announce runs the listeners of a connection's state.
+func (p *process) announce(emit sobek.Value) {
+	defer func(outer bool) { p.lines.ambient.connected = outer }(p.lines.ambient.connected)
+	p.lines.ambient.connected = true
+	must(p.call(emit))
+}
+
+// skips reports whether a Redis call that Lockstep lacks may simply stay unanswered, and records it
+// if so. When a driver calls the lock, the listeners of a connection only run beside it.
+func (p *process) skips(call string) bool {
+	beside := p.lines.ambient.connected && p.code.driven != nil && p.code.driven.HasCalls
+	if beside {
+		p.assume(trace.NoteSkipped, call, "")
+	}
+	return beside
+}

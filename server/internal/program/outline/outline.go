@@ -122,7 +122,7 @@ type Value struct {
 	// Choices are expressions for the constants that it is compared with, or that its type allows.
 	Choices []string `json:",omitempty"`
 	Default string   `json:",omitempty"` // an expression for its default, if that is a constant
-	Unit    string   `json:",omitempty"` // the unit of time that its type or a comment states
+	Unit    string   `json:",omitempty"` // the unit of time that its type or its @param tag states
 
 	Optional    bool  `json:",omitempty"` // it has a default
 	Omittable   bool  `json:",omitempty"` // its type has a question mark, or its object is merged with defaults

@@ -58,7 +58,6 @@ func (r *reader) annotate(params []*Value, list *ast.ParameterList) {
 	for i, b := range list.List {
 		at := r.types.find(cmp.Or(params[i].Name, "{"), r.Line(b.Target.Idx0()), r.Column(b.Target.Idx0()))
 		if at >= 0 {
-			r.types.readOwnUnit(params[i], at)
 			r.types.read(params[i], r.types.tokens.Closing(at)+1, 0)
 		}
 		if i == 0 {
@@ -200,7 +199,6 @@ func (a *annotations) readMembers(v *Value, open, depth int) {
 				v.Members = append(v.Members, m)
 			}
 		}
-		a.readOwnUnit(m, at)
 		m.Omittable = m.Omittable || v.Merged
 		at = a.read(m, at+1, depth+1)
 	}

@@ -63,7 +63,7 @@ func (b *Builder) noteUnusedComments(r *Result) {
 			failed := func(f Finding) bool { return f.ID == id }
 			used := func(f Finding) bool { return f.ID == id && f.Position == Position{r.File, target} }
 			switch {
-			case !id.Valid():
+			case !slices.Contains(lockcheck.FindingIDs, id):
 				note("unknown", "id", name)
 			case !slices.ContainsFunc(r.Findings, used) && (slices.Contains(r.Passed, id) || slices.ContainsFunc(r.Findings, failed)):
 				note("unused", "id", name)

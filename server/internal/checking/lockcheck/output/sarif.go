@@ -30,13 +30,13 @@ type SARIF struct {
 // raises no alert on the code.
 func (s SARIF) Log(results []*Result) any {
 	var rules []object
-	for _, id := range lockcheck.Requirements {
+	for _, id := range lockcheck.FindingIDs {
 		rules = append(rules, object{
 			"id": id, "shortDescription": message(id.Title(s.Phrases)),
 			"fullDescription": message(s.describe(id)), "help": message(s.fix(id)),
 		})
 	}
-	findings, notifications, succeeded := []object{}, []object{}, true
+	findings, notifications, succeeded := []object{}, []object{}, len(results) == 0
 	for _, r := range results {
 		for i := range r.Findings {
 			if f := &r.Findings[i]; !f.repeated && !(f.Allowed && s.OmitAllowed) {
@@ -44,7 +44,8 @@ func (s SARIF) Log(results []*Result) any {
 			}
 		}
 		notifications = append(notifications, s.notifications(r)...)
-		succeeded = succeeded && (!r.Unanswered() || r.Tolerated)
+		// GitHub rejects a log without success, so one refusal must not hide the other files' findings.
+		succeeded = succeeded || !r.Unanswered() || r.Tolerated
 	}
 	return object{"$schema": sarifSchema, "version": "2.1.0", "runs": []object{{
 		"tool":        object{"driver": object{"name": "Lockstep", "version": s.Version, "rules": rules}},

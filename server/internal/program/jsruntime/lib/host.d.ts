@@ -132,6 +132,10 @@ export function standIns(): {
   any(): boolean;
   loading(): boolean;
   decorating(): boolean;
+  /** Runs the listeners of a connection's state. */
+  announce(emit: () => unknown): void;
+  /** Whether an unsupported Redis call comes from such a listener, and may stay unanswered. */
+  skips(call: string): boolean;
   /** Whose code is running: a logger's or tracer's, another imported file's, or the entry's. */
   caller(): "telemetry" | "neighbor" | "";
   /** Runs code as if a module were loading. If it fails, the result is a stand-in of that name. Without a name, it must return a promise. */

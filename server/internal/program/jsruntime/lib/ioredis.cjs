@@ -97,7 +97,7 @@ class Redis extends Commands {
   /** @param {string} status @param {number} [delay] */
   #setStatus(status, delay) {
     this.status = status;
-    queueMicrotask(() => this.emit(status, delay));
+    queueMicrotask(() => this.listenerCount(status) > 0 && host.standIns().announce(() => this.emit(status, delay)));
   }
 
   /** @param {Error} error */

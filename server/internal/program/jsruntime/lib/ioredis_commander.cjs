@@ -41,6 +41,7 @@ function withCallback(promise, callback) {
 
 /** @param {any} target @param {string} method @param {string} name @param {any[]} given @param {boolean} buffers @param {Script} [script] */
 function dispatch(target, method, name, given, buffers, script) {
+  if (name === "config" && host.standIns().skips(method)) return new Promise(() => {});
   if (name === "config" && host.standIns().loading()) host.lacks(`CONFIG ${host.notSupported}`); // a module may tune its server
   const callback = typeof given.at(-1) === "function" ? given.pop() : undefined;
   if (script) given.unshift(script.sha, typeof script.numberOfKeys === "number" ? script.numberOfKeys : []);

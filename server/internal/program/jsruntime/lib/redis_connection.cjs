@@ -113,7 +113,7 @@ class Connection {
         idleTimeout: this.#major === 4 ? undefined : socketTimeout,
         ReplyError: this.#major === 4 ? errors.ErrorReply : errors.SimpleError,
         onConnect: () => {
-          this.#emit("connect");
+          host.standIns().announce(() => this.#emit("connect"));
           if (this.database === 0) resolve();
           else this.#socket?.write({ args: ["SELECT", String(this.database)], line: host.line(), settle: selected });
         },
@@ -141,7 +141,7 @@ class Connection {
       if (channels.size > 0) this.send([`${prefix}SUBSCRIBE`, ...channels.keys()]).catch(() => {});
     }
     for (const command of this.#offline.splice(0)) this.#socket?.write(command);
-    this.#emit("ready");
+    host.standIns().announce(() => this.#emit("ready"));
     this.#schedulePing();
   }
 

@@ -59,7 +59,8 @@ const UPSTASH = `
 const has = (list, name) => name !== "" && (list.includes(` ${name} `) || list.includes(` ${name}\n`));
 
 /** @param {string} client @param {string} method */
-const refuse = (client, method) => () => host.lacks(`The ${method} method of ${client} ${host.notSupported}`);
+const refuse = (client, method) => () =>
+  host.standIns().skips(method) ? new Promise(() => {}) : host.lacks(`The ${method} method of ${client} ${host.notSupported}`);
 
 module.exports = {
   /** Returns a function for a missing method or its upper-case alias, or else undefined. @param {string} method */
