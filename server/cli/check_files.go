@@ -40,12 +40,28 @@ type checkedFile struct {
 	program string             // "" if the file could not be read
 	outcome *filecheck.Outcome // nil if the file could not be read
 	err     error
+
+	done chan struct{} // closed when the check has ended
 }
 
-// hasNoLock reports whether running the file showed no lock.
-func (f *checkedFile) hasNoLock() bool {
+func (f *checkedFile) refusedAs(kind driver.Kind) bool {
 	refusal, ok := errors.AsType[*driver.Refusal](f.err)
-	return ok && refusal.Kind == driver.NoLock
+	return ok && refusal.Kind == kind
+}
+
+// definesLock reports whether a search chose the file for a lock of its own.
+func (f *checkedFile) definesLock() bool {
+	return f.choice.Evidence == lockfinder.Definition || f.choice.Evidence == lockfinder.Named
+}
+
+// needsVerdict reports whether the command fails if the file gets none.
+func (f *checkedFile) needsVerdict() bool {
+	if !f.found {
+		return f.err != nil
+	}
+	refusal, ok := errors.AsType[*driver.Refusal](f.err)
+	showedNoLock := ok && (refusal.Kind == driver.NoLock || refusal.BeforeLock)
+	return f.choice.Evidence == lockfinder.Definition && !showedNoLock
 }
 
 // missedLock reports whether the runs of a caller never got to the lock that it seems to use.
@@ -104,12 +120,12 @@ func (c *checkCommand) checkFiles(env *environment, printer *checkPrinter) error
 	editions.Attach(checked.library)
 	printer.checkedFiles = checked
 	ctx, cancel := context.WithCancel(env.ctx)
-	done, wait := checked.start(ctx, job)
+	wait := checked.start(ctx, job)
 	defer wait()
 	defer cancel()
 	for i, f := range checked.files {
 		progress.replace(phrases.Say("check-output.progress", "n", strconv.Itoa(i+1), "total", strconv.Itoa(len(checked.files)), "file", f.name))
-		if <-done[i]; ctx.Err() != nil {
+		if <-f.done; ctx.Err() != nil {
 			return ctx.Err()
 		}
 		progress.clear()
@@ -120,15 +136,15 @@ func (c *checkCommand) checkFiles(env *environment, printer *checkPrinter) error
 	return nil
 }
 
-// start checks the files in the background. It closes a file's channel when that file is done.
-func (c *checkedFiles) start(ctx context.Context, job filecheck.Job) (done []chan struct{}, wait func()) {
+// start checks the files in the background.
+func (c *checkedFiles) start(ctx context.Context, job filecheck.Job) (wait func()) {
 	workers := program.NewPool(job.Workers)
 	c.library.SetProgramRunner(workers)
 	pool := explore.NewPool(c.library, job.Workers)
 	queue := make(chan int, len(c.files))
-	for i := range c.files {
+	for i, f := range c.files {
 		queue <- i
-		done = append(done, make(chan struct{}))
+		f.done = make(chan struct{})
 	}
 	close(queue)
 	var group sync.WaitGroup
@@ -140,13 +156,13 @@ func (c *checkedFiles) start(ctx context.Context, job filecheck.Job) (done []cha
 					job.Workers = 1 // other files keep the other workers busy, and only one has to compile this file
 				}
 				if f := c.files[i]; f.err == nil && ctx.Err() == nil {
-					f.check(ctx, job, workers, pool)
+					f.checkAfter(ctx, c.files[:i], job, workers, pool)
 				}
-				close(done[i])
+				close(c.files[i].done)
 			}
 		})
 	}
-	return done, func() {
+	return func() {
 		group.Wait()
 		pool.Close()
 		workers.Close()
@@ -212,7 +228,8 @@ func (c *checkCommand) listFiles(env *environment, searching func(folder string)
 	return checked, nil
 }
 
-func (f *checkedFile) check(ctx context.Context, job filecheck.Job, workers *program.Pool, player filecheck.Player) {
+// check packs the file and checks it, unless it has just checked the same program.
+func (f *checkedFile) check(ctx context.Context, job filecheck.Job, workers *program.Pool, player filecheck.Player, lockFiles ...string) {
 	defer func() {
 		if panicked := recover(); panicked != nil {
 			f.err = panicError(panicked)
@@ -222,12 +239,13 @@ func (f *checkedFile) check(ctx context.Context, job filecheck.Job, workers *pro
 		f.err = errors.New("expected a JavaScript or TypeScript file: .js, .mjs, .cjs, .ts, .mts or .cts; for any other lock, run lockstep new check")
 		return
 	}
-	if f.program, f.err = packProgram(workers, f.name); f.err != nil {
-		f.err = withoutPath(f.err)
-		return
+	packed, err := packProgram(workers, f.name, lockFiles...)
+	if err != nil {
+		f.err = withoutPath(err)
+	} else if f.outcome == nil || packed != f.program {
+		f.program, job.Program, job.Unrelated = packed, packed, f.choice.Unrelated
+		f.outcome, f.err = filecheck.Check(ctx, job, player)
 	}
-	job.Program, job.Unrelated = f.program, f.choice.Unrelated
-	f.outcome, f.err = filecheck.Check(ctx, job, player)
 }
 
 // withoutPath returns a file's error for a caller that names the file itself.

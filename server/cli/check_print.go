@@ -7,13 +7,13 @@ import (
 	"io"
 	"os"
 	"path"
-	"path/filepath"
 	"slices"
 	"strconv"
 	"strings"
 	"sync"
 
 	"lockstep/lessons"
+	"lockstep/server/internal/checking/filecheck"
 	"lockstep/server/internal/checking/lockcheck"
 	"lockstep/server/internal/checking/lockcheck/output"
 	"lockstep/server/internal/checking/lockfinder"
@@ -35,8 +35,8 @@ type checkPrinter struct {
 	results   []*output.Result
 	dismissed []*output.Result // these count neither in the totals nor for the exit status
 	repeats   output.Repeats
-	printed   int  // of the results
-	started   bool // a block of text has been written
+	printed   int // of the results
+	lastBlock int // the number of lines in the last block of text
 }
 
 // add records the result of the next file. It prints it at once, unless it must wait for the other
@@ -69,7 +69,8 @@ func (p *checkPrinter) record(f *checkedFile, link func(run.Run) string) {
 	p.builder.Locate = func(at lockcheck.Position) output.Position { return p.locate(f, at) }
 	p.builder.Lines = sourceLines(f.program)
 	result := output.Empty(f.name)
-	result.Found = f.found
+	result.Found, result.Caller = f.found, f.choice.Evidence == lockfinder.Caller
+	result.NoLock, result.NoWork = f.refusedAs(driver.NoLock) && !f.missedLock(), f.refusedAs(driver.NoWork)
 	if f.err == nil {
 		p.builder.AddOutcome(result, f.outcome)
 	} else {
@@ -83,8 +84,8 @@ func (p *checkPrinter) record(f *checkedFile, link func(run.Run) string) {
 	} else if f.missedLock() {
 		result.Error.Message = p.builder.Phrases.Say("check-output.missed-lock.package")
 	}
-	result.Tolerated = result.Unanswered() && (f.found && (f.choice.Evidence != lockfinder.Definition || f.hasNoLock()) || !f.found && f.err == nil)
-	if result.Dismissed = f.choice.Evidence == lockfinder.Suspected && f.hasNoLock(); result.Dismissed {
+	result.Tolerated = result.Unanswered() && !f.needsVerdict()
+	if result.Dismissed = f.choice.Evidence == lockfinder.Suspected && result.NoLock; result.Dismissed {
 		p.dismissed = append(p.dismissed, result)
 		return
 	}
@@ -114,10 +115,7 @@ func (p *checkPrinter) locate(f *checkedFile, at lockcheck.Position) output.Posi
 	if at.File == driver.File {
 		return output.Position{File: cmp.Or(p.command.Driver, path.Base(driver.File)), Line: at.Line}
 	}
-	if trace.IsImportedFile(at.File) {
-		return output.Position{File: filepath.Join(filepath.Dir(f.name), filepath.FromSlash(at.File)), Line: at.Line}
-	}
-	return output.Position{File: f.name, Line: at.Line}
+	return output.Position{File: filecheck.PathOnDisk(f.name, at.File), Line: at.Line}
 }
 
 func (p *checkPrinter) hasReplays() bool {
@@ -159,10 +157,10 @@ func (p *checkPrinter) printResults(out io.Writer, root string) (err error) {
 func (p *checkPrinter) printBlock(out io.Writer, lines []string) error {
 	if len(lines) == 0 {
 		return nil
-	} else if p.started {
-		lines = append([]string{""}, lines...)
+	} else if p.lastBlock > 1 || p.lastBlock == 1 && len(lines) > 1 { // single lines form a list
+		fmt.Fprintln(out)
 	}
-	p.started = true
+	p.lastBlock = len(lines)
 	_, err := fmt.Fprintln(out, strings.Join(lines, "\n"))
 	return err
 }
@@ -197,7 +195,7 @@ func (p *checkPrinter) text(root string) output.Text {
 	lang := p.command.Lang
 	return output.Text{
 		Phrases: p.builder.Phrases, Site: root + lang + "/", Escape: escape,
-		Color: p.color, Verbose: p.command.Verbose, Serving: root != "/", Private: p.private(),
+		Color: p.color, Verbose: p.command.Verbose, Strict: p.command.Strict, Serving: root != "/", Private: p.private(),
 		LessonTitle: func(slug string) string { return lesson.DeclaredTitle(lessons.FS, slug+"."+lang+".md") },
 	}
 }
@@ -205,7 +203,7 @@ func (p *checkPrinter) text(root string) output.Text {
 // closingLines returns the hints that apply, and the totals of several files.
 func (p *checkPrinter) closingLines(text output.Text) (lines []string) {
 	some := func(test func(*output.Result) bool) bool { return slices.ContainsFunc(p.results, test) }
-	lines = text.Dismissals(p.dismissed)
+	lines = text.Overview(p.results, p.dismissed)
 	if !text.Verbose && !text.Serving && some(func(r *output.Result) bool {
 		return slices.ContainsFunc(r.Findings, func(f output.Finding) bool { return !f.Allowed })
 	}) {
@@ -214,7 +212,7 @@ func (p *checkPrinter) closingLines(text output.Text) (lines []string) {
 	if !text.Verbose && some((*output.Result).Blocked) {
 		lines = append(lines, text.Hint("unchecked-hint"))
 	}
-	if some(func(r *output.Result) bool { return r.Error != nil && r.Found }) {
+	if some(func(r *output.Result) bool { return r.Error != nil && r.Found && !r.NoLock }) {
 		lines = append(lines, text.Hint("refusal-hint"))
 	}
 	if p.command.Strict && some((*output.Result).Incomplete) {

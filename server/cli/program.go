@@ -52,13 +52,13 @@ func readProgram(file string) (run.Param, error) {
 }
 
 // packProgram returns a regular file and its imports as a value for [run.ProgramParam].
-func packProgram(workers *program.Pool, file string) (string, error) {
+func packProgram(workers *program.Pool, file string, lockFiles ...string) (string, error) {
 	f, err := (plainFiles{os.DirFS(filepath.Dir(file))}).Open(filepath.Base(file))
 	if err != nil {
 		return "", err
 	}
 	f.Close()
-	return workers.Pack(file)
+	return workers.Pack(file, lockFiles...)
 }
 
 // warnIgnoredSettings warns about parameters that have no effect because a program replaces

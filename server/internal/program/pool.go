@@ -53,13 +53,13 @@ func (p *Pool) Play(r *scenario.ProgramRun) ([]trace.Event, error) {
 	return decodeEvents(result)
 }
 
-// Pack is [bundle.Pack] in a worker, where a file that exhausts the parser is refused. It
+// Pack is [bundle.PackCaller] in a worker, where a file that exhausts the parser is refused. It
 // reads files, so the path must come from the user of this computer.
-func (p *Pool) Pack(entry string) (program string, err error) {
+func (p *Pool) Pack(entry string, lockFiles ...string) (program string, err error) {
 	if entry, err = filepath.Abs(entry); err != nil {
 		return "", err
 	}
-	result, err := p.do(&request{Pack: entry}, killPackingAfter, tooComplexError())
+	result, err := p.do(&request{Pack: entry, LockFiles: lockFiles}, killPackingAfter, tooComplexError())
 	if err != nil {
 		return "", err
 	}

@@ -52,8 +52,9 @@ func memoryLimitError() *run.ProgramError {
 
 // request asks a worker to play a run, or else to pack the program in a file.
 type request struct {
-	Run  *scenario.ProgramRun
-	Pack string
+	Run       *scenario.ProgramRun
+	Pack      string
+	LockFiles []string // see [bundle.PackCaller]
 }
 
 type response struct {
@@ -104,7 +105,7 @@ func serve() error {
 		debug.SetGCPercent(gcPercent)
 		var result response
 		if r.Run == nil {
-			result = pack(r.Pack)
+			result = pack(r.Pack, r.LockFiles)
 		} else {
 			result = playWithinLimits(engine, r.Run)
 		}
@@ -116,10 +117,10 @@ func serve() error {
 	}
 }
 
-func pack(entry string) (result response) {
+func pack(entry string, lockFiles []string) (result response) {
 	var err error
 	withCompileLimits(maxCompileTime, func(renew func()) {
-		result.Program, err = bundle.Pack(entry, func(specifier string) bool {
+		result.Program, err = bundle.PackCaller(entry, lockFiles, func(specifier string) bool {
 			renew() // the time limit is for one file, not for the whole project
 			return jsruntime.AlwaysBuiltin(specifier)
 		})

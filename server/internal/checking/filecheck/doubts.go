@@ -28,6 +28,8 @@ func (c *checker) findDoubts(p *Path) (doubts []doubt, err error) {
 		var question lockcheck.Text
 		at := f.Position
 		switch {
+		case !c.job.Known.IsNew(f): // it appeared without this file's guesses
+			continue
 		case f.Doubt != nil:
 			question, at = lockcheck.NewText("doubt.skipped", "name", f.Doubt.Subject), f.Doubt.Position
 		case c.job.Driver == "" && len(f.SharedToken()) > 1 && strings.Contains(p.Source, ": "+inline.Quote(f.SharedToken())): // an option that the driver made up

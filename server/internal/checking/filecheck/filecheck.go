@@ -37,6 +37,7 @@ type Job struct {
 	Acquire, Release string // the names of the lock's functions
 
 	Unrelated []string // see [driver.Options]
+	Known     Known
 
 	// Env holds environment variables. Their values become part of every program and replay in
 	// the outcome.
@@ -244,6 +245,7 @@ func (c *checker) judge(path *driver.Result, program string, o lockcheck.Options
 		return nil, lockcheck.ErrTooManyRuns
 	}
 	o.Workers, o.MaxRuns, o.NoRelease, o.ReadSide = c.job.Workers, c.budget-c.runs, path.NoRelease, path.ReadSide
+	o.Probed = c.job.Known.probed
 	player := &countingPlayer{Player: c.player}
 	report, err := lockcheck.Check(c.ctx, program, o, player)
 	c.runs += int(player.runs.Load())

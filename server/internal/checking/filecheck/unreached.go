@@ -18,6 +18,9 @@ func (c *checker) findUnreached(paths []*Path, report *lockcheck.Report) (unreac
 	if err != nil {
 		return nil, err
 	}
+	if !slices.ContainsFunc(report.Findings, lockcheck.Finding.SaysNeverReleased) { // otherwise an unreached release matters
+		marks = slices.DeleteFunc(marks, c.job.Known.covers)
+	}
 	if i := unreachedLock(marks); i >= 0 {
 		at := lockcheck.Position{File: marks[i].File, Line: marks[i].Line}
 		withdrawPasses(report, lockcheck.NewText("skip.other-lock", "reason", lockcheck.NewText("unreached.lock", "line", at)))
@@ -33,7 +36,9 @@ func (c *checker) findUnreached(paths []*Path, report *lockcheck.Report) (unreac
 		case coverage.Cleanup:
 			withdraw(report, lockcheck.ReleaseOnError, lockcheck.NewText("gap.risky-cleanup", "line", at))
 		case coverage.ForcedRelease:
-			report.Notes = append(report.Notes, lockcheck.Note{Position: at, Text: lockcheck.NewText("unreached.forced")})
+			if at.File == trace.ProgramFile {
+				report.Notes = append(report.Notes, lockcheck.Note{Position: at, Text: lockcheck.NewText("unreached.forced")})
+			}
 		case coverage.Bypass:
 			if shown, err := c.demonstrateBypass(checked, mark.Place, report); err != nil {
 				return nil, err

@@ -67,6 +67,10 @@ type Options struct {
 
 	// Coverage makes the check record [Report.Evidence].
 	Coverage bool
+
+	// Probed lists the lines whose commands have had every probe in the check of their own file. A
+	// program that uses its lock only through them is checked as a caller.
+	Probed []Position
 }
 
 // ErrTooManyRuns reports that [Options.MaxRuns] did not suffice to measure the lock.

@@ -74,7 +74,14 @@ func (c *checker) neededProbes(isEarly bool) (probes []*probe) {
 
 func (c *checker) playEarlyProbes() []result { return c.playProbes(c.neededProbes(true)) }
 
-func (c *checker) playOtherProbes() []result { return c.playProbes(c.neededProbes(false)) }
+func (c *checker) playOtherProbes() []result {
+	probes := c.neededProbes(false)
+	if c.role != asHolder || !c.isCaller() {
+		return c.playProbes(probes)
+	}
+	probes = slices.DeleteFunc(probes, func(p *probe) bool { return slices.Contains(lockProbes, p) })
+	return append(c.playProbes(probes), leftToLock()...)
+}
 
 // playProbes plays probes for the checker's role.
 func (c *checker) playProbes(probes []*probe) []result {

@@ -143,8 +143,9 @@ type Skipped struct {
 	ID     ID
 	Reason Text
 
-	// Inapplicable marks a requirement about a TTL or a release that the lock lacks. Otherwise
-	// a probe did not reach its intended state, or another finding ended the check.
+	// Inapplicable marks a requirement about a TTL or a release that the lock lacks, or one that a
+	// caller leaves to its lock. Otherwise a probe did not reach its intended state, or another
+	// finding ended the check.
 	Inapplicable bool
 
 	Cause ID // the requirement whose finding kept this one from being checked, if there is one

@@ -48,7 +48,7 @@ func findCallers(ctx context.Context, sources []*source) error {
 	}
 	var changed []*source
 	for _, s := range sources {
-		if p.byPath[realPath(s.path)] = s; s.acquires != nil {
+		if p.byPath[RealPath(s.path)] = s; s.acquires != nil {
 			changed = append(changed, s)
 		}
 	}
@@ -71,7 +71,8 @@ func findCallers(ctx context.Context, sources []*source) error {
 	return nil
 }
 
-func realPath(file string) string {
+// RealPath returns the absolute path of a file, without links.
+func RealPath(file string) string {
 	file, _ = filepath.Abs(file)
 	if real, err := filepath.EvalSymlinks(file); err == nil {
 		return real
@@ -226,7 +227,7 @@ func (p *project) providers(s *source, name string) []*source {
 	if len(offered)+len(alike) == 0 {
 		return nil
 	}
-	file := p.resolver.Resolve(filepath.Dir(realPath(s.path)), specifier, "import")
+	file := p.resolver.Resolve(filepath.Dir(RealPath(s.path)), specifier, "import")
 	switch target := p.byPath[file]; {
 	case p.offers[target] != nil && (len(offered) == 0 || target.code().declared[name] != nil):
 		return []*source{target}

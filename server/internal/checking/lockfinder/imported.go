@@ -13,13 +13,13 @@ import (
 func importedSources(sources []*source, listed []string) (found []*source) {
 	modules, seen := resolver.New(), make(map[string]bool)
 	for _, path := range listed {
-		seen[realPath(path)] = true
+		seen[RealPath(path)] = true
 	}
 	importers := slices.DeleteFunc(slices.Clone(sources), func(s *source) bool { return !s.called })
 	for depth := range maxWrappers + 1 {
 		var next []*source
 		for _, s := range importers {
-			folder := filepath.Dir(realPath(s.path))
+			folder := filepath.Dir(RealPath(s.path))
 			for _, specifier := range s.specifiers() {
 				if depth > 0 && !s.called && !namesLock(specifier) { // an index file may pass a lock on
 					continue

@@ -26,6 +26,12 @@ import (
 //
 // The error is a [*run.ProgramError], or else it is about reading the entry.
 func Pack(entry string, builtin func(specifier string) bool) (string, error) {
+	return PackCaller(entry, nil, builtin)
+}
+
+// PackCaller is like [Pack], for a file that calls a lock. lockFiles are the real paths of the files
+// that the lock needs. Unless that is empty, the caller's models and services are left out.
+func PackCaller(entry string, lockFiles []string, builtin func(specifier string) bool) (string, error) {
 	entry, err := filepath.Abs(entry)
 	if err != nil {
 		return "", err
@@ -36,7 +42,7 @@ func Pack(entry string, builtin func(specifier string) bool) (string, error) {
 	if entry, err = filepath.EvalSymlinks(entry); err != nil {
 		return "", err
 	}
-	p := &packer{builtin: builtin, root: filepath.Dir(entry), project: resolver.New()}
+	p := &packer{builtin: builtin, lockFiles: lockFiles, root: filepath.Dir(entry), project: resolver.New()}
 	file, err := p.readFile(entry)
 	if err != nil {
 		return "", err
@@ -71,6 +77,7 @@ func Pack(entry string, builtin func(specifier string) bool) (string, error) {
 type packer struct {
 	Bundle
 	builtin     func(string) bool
+	lockFiles   []string       // see [PackCaller]
 	root        string         // the entry's folder
 	paths       []string       // on disk, parallel to Files
 	indexes     map[string]int // by path

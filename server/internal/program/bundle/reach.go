@@ -28,7 +28,7 @@ const (
 	maxLeafTokens, maxLeafBytes = 200, 4 << 10 // see [isSmallLeaf]
 )
 
-var related = regexp.MustCompile(`(?i)redis|valkey|lock|verrou|mutex|semaphore|lease|cache|kv|config|env|const|setting|key|lua|script|error|exception|sleep|delay|retry|timeout|uuid|random|token`)
+var related = regexp.MustCompile(`(?i)redis|valkey|lock|verrou|mutex|semaphore|lease|cache|kv|config|env|const|setting|key|lua|script|error|exception|sleep|delay|retry|timeout|uuid|random|token|ttl`)
 
 // envValidators are packages that the runtime imitates even if they are installed. The real ones
 // would reject the empty environment, and the defaults of all variables would be lost.
@@ -140,7 +140,7 @@ func (r *reach) ask(from *module, ref reference, distance, step int) {
 		step = farStep
 	}
 	distance = min(distance+step, len(r.queue)-1)
-	r.queue[distance] = append(r.queue[distance], demand{from, ref, distance, isRelated || from == r.kept[0]})
+	r.queue[distance] = append(r.queue[distance], demand{from, ref, distance, isRelated})
 }
 
 func (r *reach) satisfy(d demand) {
@@ -174,7 +174,11 @@ func (r *reach) keep(m *module, d demand) (problem string) {
 	}
 	written := jsscan.Tokens(m.file.Source) // lacks the names that esbuild adds to the summary
 	createsClient := r.importsClient(written)
-	if !d.related && !createsClient && r.code > usualCode && !isSmallLeaf(written) {
+	switch mayMatter := d.related || createsClient || isSmallLeaf(written); {
+	case mayMatter || slices.Contains(r.lockFiles, m.path):
+	case r.lockFiles != nil:
+		return "the lock does not need it"
+	case r.code > usualCode && d.from != r.kept[0]:
 		return tooMuch
 	}
 	if !r.parse(m) {

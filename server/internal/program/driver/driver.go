@@ -120,6 +120,9 @@ type Refusal struct {
 	Reason Text
 	Source string // the closest driver, for the user to correct, or ""
 
+	// BeforeLock is set if a business function failed on made-up data before it got to any lock.
+	BeforeLock bool
+
 	function string // the function that could not be driven, or ""
 	failure  string // the error with which a stand-in ended the trial, or ""
 	inCode   bool   // the problem is in the user's code, so no driver would help

@@ -79,15 +79,6 @@ func (c *candidate) unsetDurations() []string {
 	})
 }
 
-// restVariables returns the variables that select Upstash in a project that also reads REDIS_URL.
-// A check sets both kinds, but a deployment has only one, so the code may disagree about its client.
-func (c *code) restVariables() []string {
-	if !c.mentions("REDIS_URL") {
-		return nil
-	}
-	return slices.DeleteFunc([]string{"UPSTASH_REDIS_REST_URL", "KV_REST_API_URL"}, func(name string) bool { return !c.mentions(name) })
-}
-
 var backendName = lastWord(`driver|backend|provider|type|store|storage|mode|adapter|engine|strategy`)
 
 // selectsRedis reports whether "redis" is among the values of an environment variable that chooses a backend.

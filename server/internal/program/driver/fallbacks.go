@@ -34,9 +34,6 @@ func (g *generator) fallbacks(c *candidate) (changes []func(*guess)) {
 func (g *generator) settingsFiles() (names []string) {
 	for _, f := range g.files.Files[1:] {
 		name := path.Base(strings.TrimSuffix(bundle.ModuleKey(f.Name), "/index"))
-		if name == "services" || name == "src" { // as in config-service/src
-			name = path.Base(path.Dir(strings.TrimSuffix(bundle.ModuleKey(f.Name), "/index")))
-		}
 		if !f.Library() && settingsName.matches(name) && !lockName.matches(name) && len(clientsIn(g.files, jsscan.Tokens(f.Source))) == 0 {
 			names = append(names, f.Name)
 		}

@@ -339,7 +339,7 @@ func (s *inlineSearch) refuse(t inlineTarget, r *inline.Result, w *inlineWriter)
 		key = "unfinished"
 	}
 	refusal := &Refusal{
-		Kind: CannotDrive, File: r.At.File, Line: r.At.Line,
+		Kind: CannotDrive, File: r.At.File, Line: r.At.Line, BeforeLock: r.Verdict == inline.NoKey && !t.function().Direct,
 		Reason: text("inline.refuse."+key, "function", t.title(), "key", r.Key, "error", r.Error),
 	}
 	if r.At.Line == 0 || r.At.File == File {

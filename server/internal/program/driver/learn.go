@@ -293,13 +293,6 @@ func (g *generator) repairs(c *candidate) (changes []func(*guess)) {
 			}
 		})
 	}
-	if names := g.code.restVariables(); len(names) > 0 && len(c.dropped) > 0 && len(g.files.Env) == 0 {
-		add(true, func(g *guess) {
-			for _, name := range names {
-				g.env = with(g.env, name, quote(""))
-			}
-		})
-	}
 	add(failed && silent && c.group.Make == outline.Construct && len(c.group.Params) == 0 && slices.ContainsFunc(c.group.Injected, isClient), func(g *guess) { g.inherited = true })
 	add(c.usesNodes, func(g *guess) { g.addresses = true })
 	add(len(c.services) > 0, func(g *guess) { g.fakes = true })

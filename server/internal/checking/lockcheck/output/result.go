@@ -40,6 +40,12 @@ type Result struct {
 	Dismissed bool `json:"dismissed,omitempty"`
 	// Found is set if a search of a folder chose the file.
 	Found bool `json:"-"`
+	// Caller is set if the search chose it because it uses the lock of another file.
+	Caller bool `json:"-"`
+	// NoLock is set if its runs showed a marker, a cache or no key at all.
+	NoLock bool `json:"-"`
+	// NoWork is set if it awaits nothing under its lock, which may mean a missing await.
+	NoWork bool `json:"-"`
 }
 
 // Position is a line of a file on disk. Line is 0 if it is unknown.

@@ -3,7 +3,6 @@ package output
 import (
 	"path/filepath"
 	"slices"
-	"strconv"
 	"strings"
 
 	"lockstep/server/internal/checking/lockcheck"
@@ -20,6 +19,7 @@ type Text struct {
 
 	Color   bool
 	Verbose bool // show drivers, links, every limit and the requirements that do not apply
+	Strict  bool // what was not checked fails the command, so show it for a found file too
 	Serving bool // Site is a running server, so show links and every limit
 	Private bool // links are empty on purpose
 
@@ -74,6 +74,9 @@ func (t Text) Render(r *Result) (lines []string) {
 			lines = append(append(lines, t.Finding(f)...), "")
 		}
 	}
+	if t.isBrief(r) {
+		return t.briefly(r, lines)
+	}
 	return append(lines, t.Conclusion(r)...)
 }
 
@@ -117,13 +120,7 @@ func (t Text) Conclusion(r *Result) (lines []string) {
 	for _, n := range r.UncheckedCode {
 		lines = append(lines, t.diagnostic(n.Position, "not checked", yellow, n.Message))
 	}
-	color := green
-	if r.Fails() {
-		color = red
-	} else if r.Incomplete() || len(r.Findings) > 0 {
-		color = yellow
-	}
-	lines = append(lines, t.paint(color, r.File+":")+" "+t.paint(plain, Summary(t.Phrases, r)))
+	lines = append(lines, t.summary(r))
 	for _, f := range r.Findings {
 		if f.repeated {
 			lines = append(lines, t.indented(1, t.say("repeated", "id", string(f.ID), "position", f.Position.String()))...)
@@ -146,6 +143,16 @@ func (t Text) Conclusion(r *Result) (lines []string) {
 	return lines
 }
 
+func (t Text) summary(r *Result) string {
+	color := green
+	if r.Fails() {
+		color = red
+	} else if r.Incomplete() || len(r.Findings) > 0 {
+		color = yellow
+	}
+	return t.paint(color, r.File+":") + " " + t.paint(plain, Summary(t.Phrases, r))
+}
+
 // refusal says why a found file was not checked, at a position in that file.
 func (t Text) refusal(r *Result) (at Position, message string) {
 	if at, message = r.Error.Position, r.Error.Message; filepath.Clean(at.File) != filepath.Clean(r.File) { // that import may have a result of its own
@@ -159,7 +166,7 @@ func (t Text) Refusals(results []*Result) (lines []string) {
 	var messages []string
 	groups := make(map[string][]*Result)
 	for _, r := range results {
-		if r.Deferred() {
+		if r.Deferred() && !t.isCounted(r) {
 			_, message := t.refusal(r)
 			if groups[message] = append(groups[message], r); len(groups[message]) == 1 {
 				messages = append(messages, message)
@@ -174,18 +181,6 @@ func (t Text) Refusals(results []*Result) (lines []string) {
 				lines = append(lines, t.indented(1, t.say("same-reason", "position", at.String()))...)
 			}
 		}
-	}
-	return lines
-}
-
-// Dismissals counts the dismissed results, or lists them if the text is verbose.
-func (t Text) Dismissals(dismissed []*Result) (lines []string) {
-	if len(dismissed) > 0 && !t.Verbose {
-		return []string{t.Hint("dismissed-hint", "n", strconv.Itoa(len(dismissed)))}
-	}
-	for _, r := range dismissed {
-		at, message := t.refusal(r)
-		lines = append(lines, t.diagnostic(at, "note", cyan, message))
 	}
 	return lines
 }
@@ -216,7 +211,7 @@ func (t Text) unchecked(r *Result) (lines []string) {
 
 func (t Text) limits(r *Result) (lines []string) {
 	for _, l := range r.Limits {
-		if t.Verbose || t.Serving || l.ID == "pause" && !r.Fails() {
+		if t.Verbose || t.Serving || l.ID == "pause" && !r.Fails() && !r.Found {
 			lines = append(lines, t.indented(1, l.Message)...)
 		}
 		if t.Serving { // otherwise several long links would bury the findings

@@ -1,0 +1,50 @@
+package cli
+
+import (
+	"context"
+	"slices"
+
+	"lockstep/server/internal/checking/filecheck"
+	"lockstep/server/internal/checking/lockfinder"
+	"lockstep/server/internal/program"
+	"lockstep/server/internal/program/bundle"
+)
+
+// checkAfter checks a file. A caller waits for the locks among the earlier files, and builds on
+// their results.
+//
+// Loading the application takes most of a caller's time, so it first runs with little more than the
+// lock's own files. If that shows a problem, a stand-in may be the cause, and it runs with all its imports.
+func (f *checkedFile) checkAfter(ctx context.Context, earlier []*checkedFile, job filecheck.Job, workers *program.Pool, player filecheck.Player) {
+	var lockFiles []string
+	for _, lock := range earlier {
+		if f.choice.Evidence != lockfinder.Caller || !lock.definesLock() {
+			continue
+		}
+		if <-lock.done; lock.err != nil || lock.outcome == nil {
+			continue
+		}
+		job.Known.Add(lock.outcome, lockfinder.RealPath(lock.name), lockfinder.RealPath(f.name))
+		if lock.name == f.choice.Uses {
+			lockFiles = lock.sourcePaths()
+		}
+	}
+	if lockFiles != nil {
+		f.check(ctx, job, workers, player, lockFiles...)
+		if f.err == nil && !slices.ContainsFunc(f.outcome.Report.Findings, job.Known.IsNew) {
+			return
+		}
+	}
+	f.check(ctx, job, workers, player)
+}
+
+// sourcePaths returns the real paths of the project's files in a checked file's program.
+func (f *checkedFile) sourcePaths() (paths []string) {
+	if files, err := bundle.Decode(f.program); err == nil {
+		entry := lockfinder.RealPath(f.name)
+		for _, file := range files.Files {
+			paths = append(paths, filecheck.PathOnDisk(entry, file.Name))
+		}
+	}
+	return paths
+}

@@ -1,0 +1,67 @@
+package filecheck
+
+import (
+	"path/filepath"
+	"slices"
+	"strings"
+
+	"lockstep/server/internal/checking/lockcheck"
+	"lockstep/server/internal/program/coverage"
+	"lockstep/sim/trace"
+)
+
+// Known holds what the checks of a project's locks have shown, so that the check of a caller does not
+// repeat it. Its files are named as in the caller's program.
+type Known struct {
+	probed   []lockcheck.Position // see [lockcheck.Options.Probed]
+	covered  []lockcheck.Position // the lines that ran, or that have been reported
+	findings []lockcheck.Finding
+}
+
+// Add records the outcome for a lock's file. lock and caller are the real paths of the two files.
+func (k *Known) Add(outcome *Outcome, lock, caller string) {
+	rebase := func(file string, line int) lockcheck.Position {
+		name, _ := filepath.Rel(filepath.Dir(caller), PathOnDisk(lock, file)) // on another volume, it matches no import
+		if name = filepath.ToSlash(name); !strings.HasPrefix(name, "../") {
+			name = "./" + name
+		}
+		return lockcheck.Position{File: name, Line: line}
+	}
+	for _, p := range outcome.Paths {
+		if p.Report != nil && p.Report.ProbedFully() {
+			for _, at := range p.Report.Evidence.OnLock {
+				k.probed = append(k.probed, rebase(at.File, at.Line))
+			}
+		}
+	}
+	for _, at := range outcome.Report.Evidence.Ran {
+		k.covered = append(k.covered, rebase(at.File, at.Line))
+	}
+	for _, at := range outcome.Unreached {
+		k.covered = append(k.covered, rebase(at.File, at.Line))
+	}
+	for _, f := range outcome.Report.Findings {
+		f.Position = rebase(f.File, f.Line)
+		k.findings, k.covered = append(k.findings, f), append(k.covered, f.Position)
+	}
+}
+
+// PathOnDisk returns the path of one of a program's files, given that of its entry file.
+func PathOnDisk(entry, file string) string {
+	if !trace.IsImportedFile(file) {
+		return entry
+	}
+	return filepath.Join(filepath.Dir(entry), filepath.FromSlash(file))
+}
+
+// IsNew reports whether a finding is absent from the locks' own checks, or was milder there.
+func (k *Known) IsNew(f lockcheck.Finding) bool {
+	return !slices.ContainsFunc(k.findings, func(known lockcheck.Finding) bool {
+		return known.SameAs(f) && (known.Severity == f.Severity || known.Severity == lockcheck.Error)
+	})
+}
+
+// covers reports whether the locks' own checks account for a place that a caller's runs did not reach.
+func (k *Known) covers(mark coverage.Mark) bool {
+	return slices.Contains(k.covered, lockcheck.Position{File: mark.File, Line: mark.Line})
+}

@@ -1,0 +1,68 @@
+package output
+
+import (
+	"slices"
+	"strconv"
+)
+
+// isBrief reports whether a file of a folder gets no more than its findings and one line.
+func (t Text) isBrief(r *Result) bool {
+	explainsFailure := t.Strict && r.Incomplete() || r.Unanswered() && !r.Tolerated
+	return r.Found && !t.Verbose && !t.Serving && !explainsFailure
+}
+
+// isCounted reports whether [Text.Overview] stands for a file's own line.
+func (t Text) isCounted(r *Result) bool { return t.isBrief(r) && (r.Caller && !r.NoWork || r.NoLock) }
+
+// briefly completes the lines of a file's findings, each of which ends with an empty line.
+func (t Text) briefly(r *Result, findings []string) []string {
+	lines := findings
+	for _, n := range r.Notes {
+		if n.File == r.File || !r.Caller {
+			lines = append(lines, t.diagnostic(n.Position, "note", cyan, n.Message))
+		}
+	}
+	if !t.isCounted(r) {
+		return append(lines, t.summary(r))
+	}
+	if n := len(lines); n > 0 && lines[n-1] == "" {
+		return lines[:n-1]
+	}
+	return lines
+}
+
+// Overview counts the files that have no line of their own, and states the limit that all locks share.
+func (t Text) Overview(results, dismissed []*Result) (lines []string) {
+	if t.Verbose {
+		for _, r := range dismissed {
+			at, message := t.refusal(r)
+			lines = append(lines, t.diagnostic(at, "note", cyan, message))
+		}
+		return lines
+	}
+	var clean, partial, unreached int
+	noLock, hasLease := len(dismissed), false
+	for _, r := range results {
+		hasLease = hasLease || r.Found && slices.ContainsFunc(r.Limits, func(l Limit) bool { return l.ID == "pause" })
+		switch {
+		case !t.isCounted(r) || countFindings([]*Result{r}) != tally{}:
+		case r.NoLock:
+			noLock++
+		case r.Unanswered():
+			unreached++
+		case r.Incomplete():
+			partial++
+		default:
+			clean++
+		}
+	}
+	if n := strconv.Itoa; clean+partial+unreached+noLock > 0 {
+		lines = append(lines, t.paint(plain, t.say("others", "clean", n(clean), "partial", n(partial), "unreached", n(unreached), "none", n(noLock))))
+	} else if slices.ContainsFunc(results, func(r *Result) bool { return t.isBrief(r) && r.Incomplete() }) {
+		lines = append(lines, t.Hint("reasons-hint"))
+	}
+	if hasLease && !t.Serving {
+		lines = append(lines, t.Hint("lease-limit"))
+	}
+	return lines
+}
