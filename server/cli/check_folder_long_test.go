@@ -30,7 +30,7 @@ func TestCheckFolder(t *testing.T) {
 	for _, want := range []string{
 		"src/lock.js:5: error: A deletes B’s lock (owner-only-release)\n    4 |   if (!await",
 		"  > 5 |   try { await job() }",
-		"The finding owner-only-release is reported at src/lock.js:5.",
+		"Callers with no finding of their own: 1 checked,",
 		"Errors: 1, warnings: 0, allowed: 0. Files checked: 2 fully, 0 in part, 0 not at all. Files searched: 4.\n",
 	} {
 		if !strings.Contains(out, want) {
@@ -76,8 +76,12 @@ func TestCheckFolderSetsAsideWhatShowedNoLock(t *testing.T) {
 	}))
 	args := []string{".", "--allow", "owner-only-release"}
 	out := checkOutput(t, 0, args...)
+	if !strings.Contains(out, "2 not reached") || strings.Contains(out, "a.js") {
+		t.Errorf("want the callers only counted:\n%s", out)
+	}
+	out = checkOutput(t, 1, append(args, "--strict")...)
 	want := "a.js: not checked: This file seems to use the lock in lock.js, but no run reached that lock."
-	if !strings.Contains(out, want) || !strings.Contains(out, "\n  The same applies to b.js.\n") || !strings.Contains(out, "showed none when they ran: 1.") ||
+	if !strings.Contains(out, want) || !strings.Contains(out, "\n  The same applies to b.js.\n") || !strings.Contains(out, "marker or no lock: 1.") ||
 		strings.Contains(out, "seen.js") || !strings.Contains(out, "1 fully, 0 in part, 2 not at all") {
 		t.Errorf("got:\n%s", out)
 	}
@@ -99,7 +103,7 @@ func (f writerFunc) Write(b []byte) (int, error) {
 func TestCheckFolderPrintsEachResultWhenItIsReady(t *testing.T) {
 	t.Chdir(writeProject(t, map[string]string{"lock.js": plainDelete, "job.js": plainDeleteCaller}))
 	var writes []string
-	Run(t.Context(), []string{"check", "."}, writerFunc(func(text string) { writes = append(writes, text) }), io.Discard)
+	Run(t.Context(), []string{"check", ".", "--verbose"}, writerFunc(func(text string) { writes = append(writes, text) }), io.Discard)
 	if len(writes) != 3 || !strings.HasPrefix(writes[0], "lock.js:5: error") || !strings.HasPrefix(writes[1], "\njob.js: ") {
 		t.Errorf("want the lock, its caller and the totals in turn, got %q", writes)
 	}
