@@ -87,7 +87,9 @@ func (w *writer) supplyValue(v *outline.Value, inOptional bool) string {
 	}
 	// In JavaScript, a parameter is optional if the code tests for it.
 	omittable := inOptional || v.Omittable || r == ttlRole && v.Switch && v.Type == ""
-	needed := r == clientRole || r == clientsRole || r == keyRole && !w.hasKey && !(v.Optional && w.style == inlineStyle) || r == permitsRole && w.semaphore ||
+	isFirstKey := r == keyRole && !w.hasKey && !(v.Optional && w.style == inlineStyle)
+	isConnection := r == clientRole || r == clientsRole
+	needed := isConnection || isFirstKey || r == permitsRole && w.semaphore ||
 		!v.Optional && (r == tokenRole || r == dependencyRole && holdsClient(v))
 	switch {
 	case needed:
@@ -250,9 +252,12 @@ func (w *writer) optionField(v *outline.Value, inOptional bool) string {
 	if r == optionsRole && len(fields(v)) == 0 {
 		return ""
 	}
-	isKey := r == otherRole && !w.hasKey && (idName.matches(v.Name) || !inOptional && !v.Switch && !prefixName.matches(v.Name))
-	w.guessedOptional = w.guessedOptional || !isKey && !inOptional && !v.Optional && !v.Omittable && v.Type == "" && r == otherRole
-	return w.supplyValue(v, !isKey && (inOptional || v.Type == "" && (r == otherRole || r == functionRole || r == choiceRole)))
+	mayNameKey := idName.matches(v.Name) || !inOptional && !v.Switch && !prefixName.matches(v.Name)
+	isKey := r == otherRole && !w.hasKey && mayNameKey
+	mayBeRequired := !inOptional && !v.Optional && !v.Omittable && v.Type == ""
+	w.guessedOptional = w.guessedOptional || !isKey && mayBeRequired && r == otherRole
+	unknown := v.Type == "" && (r == otherRole || r == functionRole || r == choiceRole)
+	return w.supplyValue(v, !isKey && (inOptional || unknown))
 }
 
 // duration converts milliseconds to the parameter's unit. If its name states a unit, that unit is
@@ -290,14 +295,18 @@ func (w *writer) period(v *outline.Value) string { return w.duration(v, min(3000
 // noteOption records the other values of a flag, a mode or an optional interval.
 func (w *writer) noteOption(v *outline.Value, name string, r role, inOptional bool) {
 	o := option{name: name, current: w.values[name], required: !v.Optional && !v.Omittable && !inOptional}
+	isDuration := r == delayRole || r == ttlRole && renewName.matches(name)
+	repeats := v.Period || renewName.matches(name)
+	usedAsFlag := v.Switch || readFlag.matches(name) || writeFlag.matches(name) || renewName.matches(name)
+	leftOut := r == omittedRole || r == otherRole && !o.required
 	switch {
 	case r == choiceRole || len(v.Choices) > 0 && r == otherRole:
 		if o.others = w.choices(v); o.required && len(o.others) > 0 {
 			o.current = cmp.Or(o.current, o.others[0])
 		}
-	case (r == delayRole || r == ttlRole && renewName.matches(name)) && (v.Period || renewName.matches(name)) && !o.required && v.Switch:
+	case isDuration && repeats && !o.required && v.Switch:
 		o.others = []string{w.period(v)}
-	case v.Type == outline.BooleanType || (r == omittedRole || r == otherRole && !o.required) && v.Type == "" && (v.Switch || readFlag.matches(name) || writeFlag.matches(name) || renewName.matches(name)):
+	case v.Type == outline.BooleanType || leftOut && v.Type == "" && usedAsFlag:
 		o.others = []string{"true", "false"}
 		o.current = cmp.Or(o.current, v.Default, "false")
 		if len(v.Choices) == 1 && v.Choices[0] == "false" && w.values[name] == "" && v.Default == "" { // as in flag !== false

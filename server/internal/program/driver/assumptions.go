@@ -149,8 +149,10 @@ func (g *generator) unusedLocks() (names []string) {
 				f.Forwards && reaches(f, c.acquire.Name)
 		})
 		i := slices.IndexFunc(g.tried, func(c *candidate) bool { return same(c.acquire) })
-		unexplained := i >= 0 && (g.tried[i].refusal == nil || !g.all) || i < 0 && (g.options.Acquire != "" || g.runs >= MaxRuns-reservedRuns)
-		if label := cmp.Or(t.label(), f.Name) + "()"; t.named && f.Locks && !f.Private && !ran && unexplained && !slices.Contains(names, label) {
+		untried := i < 0 && (g.options.Acquire != "" || g.runs >= MaxRuns-reservedRuns)
+		unexplained := i >= 0 && (g.tried[i].refusal == nil || !g.all) || untried
+		isPublicLock := t.named && f.Locks && !f.Private
+		if label := cmp.Or(t.label(), f.Name) + "()"; isPublicLock && !ran && unexplained && !slices.Contains(names, label) {
 			names = append(names, label)
 		}
 	}

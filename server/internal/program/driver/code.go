@@ -142,10 +142,11 @@ func (c *code) readSideName(withModes bool) string {
 		for names.Match(operator-1, "=") || names.Match(operator-1, "!") {
 			operator--
 		}
+		startsItem := !names.IsMember(i) && (names.Match(i-1, "{") || names.Match(i-1, ","))
 		switch {
 		case isMode(literal, readModes[:3]) && (names.Match(i-1, "=") || names.Match(i-1, ":")) && lockModeName.matches(names.At(operator-1).Text):
 			return quote(literal)
-		case t.Text == "shared" && !names.IsMember(i) && (names.Match(i-1, "{") || names.Match(i-1, ",")) && !names.Match(i+1, ":", "false") && isOption(names, i):
+		case t.Text == "shared" && startsItem && !names.Match(i+1, ":", "false") && isOption(names, i):
 			return t.Text
 		case t.Text == "exclusive" && (names.Match(i+1, "=", "true") || names.Match(i+1, "=", "false")) && isOption(names, i):
 			return t.Text
@@ -180,7 +181,8 @@ func (c *code) scriptModes() []string {
 		}
 		lua := jsscan.Tokens(strings.ReplaceAll(literal, `\`, ""))
 		for i, t := range lua {
-			if word, ok := t.Literal(); ok && lua.Match(i-1, "=") && (lua.Match(i-2, "=") || lua.Match(i-2, "~")) && (lua.Match(i-6, "ARGV") || modeName.matches(lua.At(i-3).Text)) {
+			compared := lua.Match(i-1, "=") && (lua.Match(i-2, "=") || lua.Match(i-2, "~"))
+			if word, ok := t.Literal(); ok && compared && (lua.Match(i-6, "ARGV") || modeName.matches(lua.At(i-3).Text)) {
 				found[word] = true
 			}
 		}

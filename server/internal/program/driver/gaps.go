@@ -168,8 +168,11 @@ func (c *candidate) keepsRecord() bool {
 // doubtAboutNX returns a refusal if a function that is no lock by its behavior may be one without
 // NX, or else nil. Unlike a cache, it stores nothing of its caller's, and it reports success.
 func (c *candidate) doubtAboutNX() *Refusal {
-	if c.style != pairStyle || c.named || !c.held || !c.touched || !c.overlapped || c.shared || c.ttl <= 0 || !c.trial.result.truthy() ||
-		len(c.tokens) > 0 || len(c.constants) > 1 || len(c.acquire.Params) > 1+len(c.durations) || markerKey.matches(c.key) || c.acquired.file != trace.ProgramFile {
+	unnamedPair := c.style == pairStyle && !c.named && c.acquired.file == trace.ProgramFile
+	actsLikeLock := c.held && c.touched && c.ttl > 0 && c.trial.result.truthy()
+	overwrites := c.overlapped && !c.shared
+	storesData := len(c.tokens) > 0 || len(c.constants) > 1 || len(c.acquire.Params) > 1+len(c.durations) || markerKey.matches(c.key)
+	if !unnamedPair || !actsLikeLock || !overwrites || storesData {
 		return nil
 	}
 	return c.refuse(CannotDrive, c.acquired, "without-nx")

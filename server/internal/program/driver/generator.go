@@ -174,10 +174,11 @@ func (g *generator) search(targets []target) error {
 		if c.isStuck() {
 			g.stuck = append(g.stuck, c)
 		}
+		releasesItself := c.key != "" && !c.held && c.problem() == ""
 		switch made := madeTargets(g.outline, t, &c.trial.result); {
 		case c.style == pairStyle && c.key == "" && t.maker == nil && len(made) > 0:
 			targets = append(targets, made...)
-		case c.style == pairStyle && (c.key != "" && !c.held && c.problem() == "" || c.key == "" && c.trial.result.Type == "function"):
+		case c.style == pairStyle && (releasesItself || c.key == "" && c.trial.result.Type == "function"):
 			// It acquires and releases by itself, so it is left to addInlinePaths.
 		case !c.isLock() && c.mayOnlyRead():
 			g.tried = append(g.tried, c)
@@ -212,8 +213,9 @@ func (g *generator) redundant(t target) bool {
 		case slices.ContainsFunc(c.called(), func(called *outline.Function) bool { return reaches(called, f.Name) }) && f.Name != c.acquire.Name:
 			return (usable || c.held) && (f.Private || !t.named || !f.Locks)
 		}
+		onlyForwards := f.Forwards && t.style == c.style && len(c.switches) == 0 && !c.acquire.Private
 		// Two functions that forward to one are often its read and write sides.
-		passesOn := f.Forwards && t.style == c.style && len(c.switches) == 0 && !c.acquire.Private || !t.named && t.style == pairStyle
+		passesOn := onlyForwards || !t.named && t.style == pairStyle
 		return usable && reaches(f, c.acquire.Name) && f.Name != c.acquire.Name && passesOn
 	})
 }
@@ -267,7 +269,8 @@ func (g *generator) addPaths(plan *Plan) error {
 		// A function that a path runs has been checked, if only with that path's arguments.
 		ran := slices.ContainsFunc(g.paths, func(path *candidate) bool { return reaches(path.acquire, c.acquire.Name) || g.options.Release != "" })
 		listed := slices.ContainsFunc(plan.Refused, func(r *Refusal) bool { return r.function == c.acquire.Name })
-		if c.refusal != nil && !g.covers(c.acquire) && !ran && !listed && (len(g.paths) == 0 || !c.onlyReads()) {
+		unreported := c.refusal != nil && !g.covers(c.acquire) && !ran && !listed
+		if unreported && (len(g.paths) == 0 || !c.onlyReads()) {
 			if c.refusal.function = c.acquire.Name; !c.refusal.inCode && !g.isOwnSlip(c, c.refusal.Reason.note) {
 				c.refusal.Source = g.suggestion(c)
 			}

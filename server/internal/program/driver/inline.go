@@ -91,7 +91,8 @@ func (g *generator) inlineTargets() (found []inlineTarget) {
 		}
 		inDecorator := slices.ContainsFunc(t.chain[:len(t.chain)-1], func(f *sites.Function) bool { return f.Decorator })
 		unrelated := slices.ContainsFunc(t.chain, func(f *sites.Function) bool { return slices.Contains(g.options.Unrelated, f.Name) })
-		if reachable && all[i].Locks && !inDecorator && !unrelated && (g.options.Acquire == "" || t.isCalled(g.options.Acquire)) {
+		wanted := !unrelated && (g.options.Acquire == "" || t.isCalled(g.options.Acquire))
+		if reachable && all[i].Locks && !inDecorator && wanted {
 			found = append(found, t)
 		}
 	}
@@ -136,8 +137,10 @@ func (g *generator) outlined(f *sites.Function) (group *outline.Group, found *ou
 			anonymous := f.Parent == "" && !f.Passed && (f.Name == "" || isAnonymous(candidate.Name) || candidate.Path == "module.exports")
 			// The line of f is that of its first parameter, which may follow the line of its name.
 			gap := f.Line - candidate.Line
-			wrapped := gap > 0 && gap <= maxParameterGap && f.Parent == "" && (sameName(candidate.Name) || anonymous && isAnonymous(candidate.Name))
-			if candidate.Path != "" && (found == nil || candidate.Line > found.Line) && (wrapped || gap == 0 && (sameName(candidate.Name) || anonymous)) {
+			follows := gap > 0 && gap <= maxParameterGap && f.Parent == ""
+			wrapped := follows && (sameName(candidate.Name) || anonymous && isAnonymous(candidate.Name))
+			matches := wrapped || gap == 0 && (sameName(candidate.Name) || anonymous)
+			if candidate.Path != "" && (found == nil || candidate.Line > found.Line) && matches {
 				group, found = &g.outline.Groups[i], candidate
 			}
 		}
@@ -174,7 +177,9 @@ func (g *generator) addInlinePaths(plan *Plan) error {
 			continue
 		}
 		exhausted := s.fruitless >= 2*maxFruitlessTrials
-		if covered || neverCreated || t.function().Label == "" && len(plan.Paths) > 0 || exhausted && !t.function().Likely {
+		needlessScript := t.function().Label == "" && len(plan.Paths) > 0
+		notWorthTrying := exhausted && !t.function().Likely
+		if covered || neverCreated || needlessScript || notWorthTrying {
 			continue
 		}
 		if !g.all && len(plan.Paths) > 0 {
@@ -312,7 +317,8 @@ func (s *inlineSearch) firstLock(t inlineTarget) (w *inlineWriter, r *inline.Res
 // misusedClient refuses a lock whose flaw may come from the client that the driver gave it.
 func (s *inlineSearch) misusedClient(t inlineTarget, w *inlineWriter, r *inline.Result) *Refusal {
 	replaces := len(r.Choices.Clients) > 0 || w.plainClient || w.usesClient && (&candidate{writer: w.writer}).wrapsClient()
-	if r.Verdict != inline.Found || !(r.Dropped && (replaces || w.usesClient && w.guess.client.guessed) || replaces && r.TTL <= 0) {
+	misread := r.Dropped && (replaces || w.usesClient && w.guess.client.guessed)
+	if r.Verdict != inline.Found || !(misread || replaces && r.TTL <= 0) {
 		return nil
 	}
 	s.dropRefusal(t)

@@ -19,7 +19,8 @@ func (c *candidate) isStuck() bool {
 	if name, _, _ := strings.Cut(c.needed, " "); ttlName.matches(name) {
 		return false // the refusal asks for the real TTL, without which less is checked
 	}
-	return c.style == pairStyle && c.refusal != nil && (!c.held || c.invented != "") && len(c.dropped) == 0 && (c.refusal.Kind == Missing || c.problem() != "")
+	lacksData := c.refusal != nil && len(c.dropped) == 0 && (c.refusal.Kind == Missing || c.problem() != "")
+	return c.style == pairStyle && lacksData && (!c.held || c.invented != "")
 }
 
 // closerOf returns the function that releases what a target acquires, if no driver could call the
@@ -39,7 +40,8 @@ func (s *inlineSearch) closerOf(t inlineTarget) *outline.Function {
 	c := s.stuck[i]
 	for _, f := range s.releaseFunctions(c.writer) {
 		beside := !f.onResult && f.callee == c.object()+f.function.Path
-		if beside && releaseName.matches(f.function.Name) && s.isCounterpart(c, f) && (c.named || t.function().Direct && !reaches(t.root, f.function.Name)) {
+		onlyAcquires := c.named || t.function().Direct && !reaches(t.root, f.function.Name)
+		if beside && releaseName.matches(f.function.Name) && s.isCounterpart(c, f) && onlyAcquires {
 			return f.function
 		}
 	}
@@ -117,7 +119,8 @@ func (g *generator) decoratedServices() string {
 	for _, module := range g.outline.Neighbors {
 		for _, m := range module.Members {
 			class := cmp.Or(m.Alias, m.Name)
-			if serviceName.matches(class) && (lockName.matches(class) || redisName.matches(class)) && class[0] >= 'A' && class[0] <= 'Z' && g.code.entry.Contains("instanceof", class) {
+			isLockService := serviceName.matches(class) && (lockName.matches(class) || redisName.matches(class))
+			if isLockService && class[0] >= 'A' && class[0] <= 'Z' && g.code.entry.Contains("instanceof", class) {
 				members = append(members, strings.ToLower(class[:1])+class[1:]+": project.instance("+class+")")
 			}
 		}

@@ -20,7 +20,8 @@ func invention(v *outline.Value) string { return inventedText(v, false, true) }
 // part of the value. The only result of a value may be tested, because it must be the token.
 func inventedText(v *outline.Value, isResult, only bool) string {
 	isToken := isResult && only && len(v.Members) == 0
-	if (v.Tested || v.Switch) && !isToken || v.Number || v.Awaited || v.Constructed {
+	decides := (v.Tested || v.Switch) && !isToken
+	if decides || v.Number || v.Awaited || v.Constructed {
 		return ""
 	}
 	if v.Called {
@@ -64,7 +65,9 @@ func (c *candidate) inventable() string {
 // misusedInvention refuses a lock in which the invented text is more than a part of the key's value.
 // Without a TTL, that value may be a deadline.
 func (c *candidate) misusedInvention() *Refusal {
-	if c.invented == "" || strings.Contains(c.value, inventedPrefix) && !strings.Contains(c.key, inventedPrefix) && c.ttl > 0 && !c.overlapped && c.problem() == "" {
+	onlyInValue := strings.Contains(c.value, inventedPrefix) && !strings.Contains(c.key, inventedPrefix)
+	works := c.ttl > 0 && !c.overlapped && c.problem() == ""
+	if c.invented == "" || onlyInValue && works {
 		return nil
 	}
 	return c.refuse(Missing, c.acquired, "missing", "name", c.invented)

@@ -15,7 +15,9 @@ import (
 
 // flawless reports whether the lock did everything right in its trial.
 func (c *candidate) flawless() bool {
-	return c.entered && c.held && !c.overlapped && c.plausibleTTL() && (c.released || !c.releases()) && len(c.dropped)+len(c.errors) == 0
+	excludes := c.entered && c.held && !c.overlapped
+	freed := c.released || !c.releases()
+	return excludes && c.plausibleTTL() && freed && len(c.dropped)+len(c.errors) == 0
 }
 
 func (c *candidate) releases() bool { return c.style != pairStyle || c.release.code != "" }
@@ -36,7 +38,9 @@ func (c *candidate) score() (score int) {
 // it excludes a rival or proves ownership and has a release function. SET and DEL alone are a cache.
 func (c *candidate) isLock() bool {
 	acquires := c.style == wrapperStyle || acquireName.matches(c.acquire.Name) || plainName.matches(c.acquire.Name)
-	if c.named && !acquires && c.overlapped && !c.rivalRefused && !c.shared && (c.trial.result.Type == "undefined" || lockoutName.matches(c.acquire.Name)) {
+	admitsAll := c.overlapped && !c.rivalRefused && !c.shared
+	onlyMarks := c.trial.result.Type == "undefined" || lockoutName.matches(c.acquire.Name)
+	if c.named && !acquires && admitsAll && onlyMarks {
 		return false // it marks something as locked, as after failed logins
 	}
 	if !acquires && c.keysDiffer && c.overlapped && !c.isSemaphore() && storageName.matches(c.acquire.Name) {
@@ -48,15 +52,21 @@ func (c *candidate) isLock() bool {
 	if c.named {
 		// Some functions only look like one: they read the key, or build its name.
 		silentlyFailed := c.commands == 0 && (c.acquire.Locks || len(c.skipped) > 0) && acquires
-		return c.held || c.key != "" && acquires || silentlyFailed || c.problem() != "" && (acquires || c.acquire.Locks && c.rejected != nil)
+		failed := c.problem() != "" && (acquires || c.acquire.Locks && c.rejected != nil)
+		wrote := c.held || c.key != "" && acquires
+		return wrote || silentlyFailed || failed
 	}
 	if c.style == wrapperStyle && c.releasedEarly && c.guess.callback.Assigned {
 		return false // the callback only computes a value for the function's own work
 	}
 	if c.style == wrapperStyle {
-		return c.held && c.entered && ((c.released || c.overlapped && c.touched) && (!c.overlapped || !c.shared || c.isSemaphore()) || lockName.matches(c.key))
+		triesToRelease := c.released || c.overlapped && c.touched
+		limitsEntry := !c.overlapped || !c.shared || c.isSemaphore()
+		return c.held && c.entered && (triesToRelease && limitsEntry || lockName.matches(c.key))
 	}
-	return c.held && c.released && (!c.overlapped && (c.rivalRefused || !c.shared) || c.presented && !c.shared || c.isSemaphore() ||
+	excludes := !c.overlapped && (c.rivalRefused || !c.shared)
+	provesOwner := c.presented && !c.shared
+	return c.held && c.released && (excludes || provesOwner || c.isSemaphore() ||
 		lockName.matches(c.key) && c.trial.result.truthy())
 }
 
@@ -120,8 +130,10 @@ func (c *candidate) missingPart() *Refusal {
 	for _, call := range c.skipped {
 		i := slices.IndexFunc(c.missing, func(m missingValue) bool { return m.label == call.text })
 		decides, awaited := i >= 0 && usesResult(c.missing[i].Value, call.line), i < 0 || isAwaited(c.missing[i].Value)
+		mayAcquire := call.early && awaited && (c.overlapped || c.ttl <= 0)
+		mayRelease := !call.early && c.releases() && !c.released
 		// A call whose result is ignored can still be the part that writes, waits or releases.
-		explains := !c.entered || !c.held || call.early && awaited && (c.overlapped || c.ttl <= 0) || !call.early && c.releases() && !c.released
+		explains := !c.entered || !c.held || mayAcquire || mayRelease
 		if decides || explains || renewName.matches(call.text) {
 			return c.refuse(Missing, call.position, "missing", "name", call.text)
 		}
@@ -202,6 +214,9 @@ func (g *generator) unclearOutcome(c *candidate) *Refusal {
 	here := position{}
 	unset := slices.DeleteFunc(slices.Clone(c.unset), func(name string) bool { return !lockSetting.matches(name) })
 	mutex := g.options.Permits == 0 && !c.reads
+	vagueResult := c.guess.result.Type == "undefined" || c.rivalRefused && c.hasOtherMethods()
+	mayMisreadResult := c.overlapped && !c.reads && vagueResult
+	sharedWithoutLimit := c.overlapped && c.shared && !c.hasLimit
 	switch {
 	case c.key == "" && len(unset) > 0:
 		return c.refuse(CannotDrive, here, "unset", "name", unset[0])
@@ -209,7 +224,7 @@ func (g *generator) unclearOutcome(c *candidate) *Refusal {
 		return c.refuse(NoLock, here, "no-key")
 	case c.key == "":
 		return c.refuse(CannotDrive, here, "no-key")
-	case c.style == pairStyle && (c.test == "" || c.overlapped && !c.reads && (c.guess.result.Type == "undefined" || c.rivalRefused && c.hasOtherMethods())):
+	case c.style == pairStyle && (c.test == "" || mayMisreadResult):
 		return c.refuse(CannotDrive, here, "result")
 	case !c.entered || c.unfinished:
 		return c.refuse(CannotDrive, here, "no-entry")
@@ -225,7 +240,7 @@ func (g *generator) unclearOutcome(c *candidate) *Refusal {
 		return c.refuse(CannotDrive, c.acquired, "keys")
 	case c.ttl <= 0 && len(c.tokens)+len(c.durations) > 0 && g.code.mentions("getset", "getSet") && !timestamp.MatchString(c.value):
 		return c.refuse(CannotDrive, c.acquired, "value")
-	case mutex && c.overlapped && c.shared && !c.hasLimit && g.code.entryName(semaphoreName.matches) != "" && !c.namedReader():
+	case mutex && sharedWithoutLimit && g.code.entryName(semaphoreName.matches) != "" && !c.namedReader():
 		return c.refuse(CannotDrive, here, "semaphore")
 	case c.style == wrapperStyle && !c.released && !c.sentLater && c.guess.result.Type == "object" && !c.guess.callback.Awaited:
 		return c.refuse(CannotDrive, here, "callback")
@@ -285,7 +300,8 @@ func (c *candidate) condition(v *outline.Value) *outline.Value {
 		}
 	}
 	isCollaborator := v.Type == outline.NamedType || v.Property != "" && v.Switch
-	if v.Tested && len(v.Members) == 0 && v.Name != outline.Result && !enabledName.matches(v.Name) && !v.Constructed && !isCollaborator {
+	isLeaf := len(v.Members) == 0 && v.Name != outline.Result
+	if v.Tested && isLeaf && !enabledName.matches(v.Name) && !v.Constructed && !isCollaborator {
 		return v
 	}
 	return nil

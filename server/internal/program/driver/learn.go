@@ -92,7 +92,8 @@ func (g *generator) drive(t target, first guess) (best *candidate, err error) {
 		// Another client can help only if this one misunderstood a call.
 		// With the wrong client, a library may retry forever without sending a command.
 		sentNothing := c.named && c.acquire.Locks && c.guess.client.guessed && c.commands == 0 && c.trial.result.Type == ""
-		if !c.usesClient || !sentNothing && c.problem() == "" && len(c.dropped) == 0 && (c.key == "" || c.flawless()) {
+		understood := !sentNothing && c.problem() == "" && len(c.dropped) == 0
+		if !c.usesClient || understood && (c.key == "" || c.flawless()) {
 			break
 		}
 	}
@@ -117,7 +118,8 @@ func (g *generator) learn(t target, first guess) (c *candidate, err error) {
 	if c, err = g.fallBack(c); err != nil || c.key == "" {
 		return c, err
 	}
-	if c.style == wrapperStyle && c.named && c.held && !c.entered && c.failure == nil {
+	neverCalledBack := c.held && !c.entered && c.failure == nil
+	if c.style == wrapperStyle && c.named && neverCalledBack {
 		// The function that it takes may be a listener, which a lone client never needs.
 		t, next := c.target, c.guess
 		t.style, next.callback = pairStyle, nil
@@ -167,7 +169,8 @@ func (c *candidate) settled() bool {
 	case needed != "" || c.inventable() != "" && (c.problem() != "" || !c.held):
 		return false
 	case c.style == wrapperStyle:
-		return c.entered && c.held && (c.rejected == nil || c.sentLater) || !c.named && c.problem() == "" && c.commands > 0
+		worked := c.entered && c.held && (c.rejected == nil || c.sentLater)
+		return worked || !c.named && c.problem() == "" && c.commands > 0
 	case c.problem() != "":
 		return c.key != "" && c.held && c.plausibleTTL()
 	}
@@ -212,7 +215,8 @@ func (g *generator) repair(c *candidate) (*candidate, error) {
 
 // fallBack returns the first fallback with which a lock that sent no command gets a key, or else c.
 func (g *generator) fallBack(c *candidate) (*candidate, error) {
-	if c.commands > 0 || !c.named || !c.acquire.Locks || c.settled() || g.learned != nil || g.fallbackRuns >= maxFallbackRuns {
+	silentLock := c.commands == 0 && c.named && c.acquire.Locks
+	if !silentLock || c.settled() || g.learned != nil || g.fallbackRuns >= maxFallbackRuns {
 		return c, nil
 	}
 	defer func(before int) { g.fallbackRuns += g.runs - before }(g.runs)
@@ -314,7 +318,8 @@ func (g *generator) startups(c *candidate) (changes []func(*guess)) {
 	changes = append(changes, func(g *guess) { g.connect = true })
 	prepares := func(f *outline.Function) bool {
 		takesClient := slices.ContainsFunc(f.Params, func(v *outline.Value) bool { return roleOf(v) == clientRole || roleOf(v) == clientsRole })
-		return f.ID != c.acquire.ID && !shutdownName.matches(f.Name) && (initName.matches(f.Name) || !f.Locks && (takesClient || reaches(f, "connect", "createClient", "Redis", "Redlock")))
+		createsClient := !f.Locks && (takesClient || reaches(f, "connect", "createClient", "Redis", "Redlock"))
+		return f.ID != c.acquire.ID && !shutdownName.matches(f.Name) && (initName.matches(f.Name) || createsClient)
 	}
 	for _, named := range []bool{true, false} {
 		for i := range g.outline.Groups[0].Functions {
@@ -476,7 +481,8 @@ func (g *generator) learnCallback(c *candidate) (*candidate, error) {
 // reportsOutcome reports whether the callback's arguments look like (error, result).
 func (c *candidate) reportsOutcome() bool {
 	first := c.trial.callback
-	return first.Type == "null" || first.Type == "boolean" || first.Type == "error" || successWord.matches(first.Text) || first.Type == "undefined" && c.second.Type != "undefined"
+	errorFirst := first.Type == "null" || first.Type == "error" || first.Type == "undefined" && c.second.Type != "undefined"
+	return first.Type == "boolean" || successWord.matches(first.Text) || errorFirst
 }
 
 // learnPair finds the test for success, and the call that releases.

@@ -69,8 +69,10 @@ func (g *generator) releaseFunctions(w *writer) []heldFunction {
 		case releaseName.matches(name) || h.onResult && finishName.matches(name):
 			return false
 		}
-		acquires := acquireName.matches(name) || plainName.matches(name) || len(workSlots(h.function)) > 0 && lockName.matches(name) || reaches(h.function, w.acquire.Name) && !h.onResult
-		return !h.function.Locks || h.function.Private || acquires || renewName.matches(name) || initName.matches(name) || shutdownName.matches(name) && !h.onResult
+		wraps := len(workSlots(h.function)) > 0 && lockName.matches(name) || reaches(h.function, w.acquire.Name) && !h.onResult
+		acquires := acquireName.matches(name) || plainName.matches(name) || wraps
+		hasOtherJob := renewName.matches(name) || initName.matches(name) || shutdownName.matches(name) && !h.onResult
+		return !h.function.Locks || h.function.Private || acquires || hasOtherJob
 	})
 	own := strings.Fields(words(w.acquire.Name))
 	rank := func(h heldFunction) (n int) {
@@ -119,7 +121,8 @@ func (g *generator) learnRelease(c *candidate) (*candidate, error) {
 	for _, f := range g.releaseFunctions(c.writer) {
 		named := releaseName.matches(f.function.Name) || g.options.Release != "" || f.function == c.closingHook() || c.isElection()
 		calls := c.heldCalls(f)
-		if works != nil && (len(calls) == 0 || !c.passesToken(calls[0].code)) || meant != nil && meant.touched && !named {
+		noBetter := works != nil && (len(calls) == 0 || !c.passesToken(calls[0].code))
+		if noBetter || meant != nil && meant.touched && !named {
 			continue
 		}
 		var first *candidate
@@ -134,8 +137,9 @@ func (g *generator) learnRelease(c *candidate) (*candidate, error) {
 				return nil, err
 			}
 			touched = touched || tried.touched
+			takesOnlyKey := !c.passesToken(call.code) && (c.key == lockKey || strings.Contains(call.code, quote(c.key)))
 			// A plain del(key) beside the lock is not its release function.
-			generic := !named && storageName.matches(f.function.Name) && !c.passesToken(call.code) && (c.key == lockKey || strings.Contains(call.code, quote(c.key))) && !lockName.matches(c.group.Path)
+			generic := !named && storageName.matches(f.function.Name) && takesOnlyKey && !lockName.matches(c.group.Path)
 			if tried.released && !generic {
 				if tried.releaseDoubt = c.key != lockKey && strings.Contains(call.code, quote(c.key)); tried.releaseDoubt {
 					if first == nil { // the function takes a key that the acquire function does not
@@ -188,7 +192,8 @@ func (g *generator) isCounterpart(c *candidate, f heldFunction) bool {
 		return n - len(strings.Fields(words(name)))
 	}
 	return f.onResult || !slices.ContainsFunc(findTargets(g.outline), func(t target) bool {
-		return t.named && t.style == pairStyle && t.group == c.group && t.acquire.Locks && shared(t.acquire.Name) > shared(c.acquire.Name) && !reaches(c.acquire, t.acquire.Name)
+		isSibling := t.named && t.style == pairStyle && t.group == c.group && t.acquire.Locks
+		return isSibling && shared(t.acquire.Name) > shared(c.acquire.Name) && !reaches(c.acquire, t.acquire.Name)
 	})
 }
 
@@ -367,7 +372,8 @@ func (w *writer) heldReadings(v *outline.Value, isField bool) (found []reading) 
 		}
 		return unlikely
 	}
-	if optional && r != tokenRole && (r != keyRole || v.Default != "") || v.Default != "" && len(w.tokens) == 0 && !w.hasToken() {
+	needless := optional && r != tokenRole && (r != keyRole || v.Default != "")
+	if needless || v.Default != "" && len(w.tokens) == 0 && !w.hasToken() {
 		omitted := reading{cost: unlikely - 1}
 		if v.Default != "" || isField && r != keyRole || !w.hasToken() {
 			omitted.cost = sameRole
@@ -386,7 +392,8 @@ func (w *writer) heldReadings(v *outline.Value, isField bool) (found []reading) 
 	}
 	for _, m := range w.result.Members {
 		if m.Type == "string" && m.isText() || m.Type == "number" && (fenceName.matches(m.Name) || tokenName.matches(m.Name)) {
-			add(lock+m.access(), cost(r == keyRole && keyName.matches(m.Name) || r == tokenRole && (tokenName.matches(m.Name) || idName.matches(m.Name)) && !fenceName.matches(m.Name))+1)
+			namesToken := (tokenName.matches(m.Name) || idName.matches(m.Name)) && !fenceName.matches(m.Name)
+			add(lock+m.access(), cost(r == keyRole && keyName.matches(m.Name) || r == tokenRole && namesToken)+1)
 		}
 	}
 	for _, constant := range w.constants {

@@ -87,12 +87,15 @@ func isNumber(v *outline.Value) bool {
 func roleOf(v *outline.Value) role {
 	name, members := v.Name, fields(v)
 	scalar := v.Type == outline.StringType || v.Type == outline.NumberType || v.Type == outline.BooleanType || v.Number
+	mayBeService := !optionsName.matches(name) && name != "" && !scalar
+	usedAsService := v.Called || len(members) > 0 || telemetryName.matches(name)
+	isListener := listenerName.matches(name) && len(members) == 0 && !(name == "wait" && isNumber(v))
 	switch {
 	case clientsName.matches(name) && !scalar || clientType.matches(v.ItemType):
 		return clientsRole
 	case isClient(v) || isNamedClient(v) && !scalar:
 		return clientRole
-	case !optionsName.matches(name) && name != "" && !scalar && (holdsClient(v) && !hasKeyField(v) || knownStandIn(v) != "" && (v.Called || len(members) > 0 || telemetryName.matches(name))):
+	case mayBeService && (holdsClient(v) && !hasKeyField(v) || knownStandIn(v) != "" && usedAsService):
 		return dependencyRole
 	case isClientGetter(v):
 		return dependencyRole
@@ -100,7 +103,7 @@ func roleOf(v *outline.Value) role {
 		return functionRole
 	case v.TTL:
 		return ttlRole
-	case v.Type == outline.BooleanType || listenerName.matches(name) && len(members) == 0 && !(name == "wait" && isNumber(v)) || signalName.matches(name):
+	case v.Type == outline.BooleanType || isListener || signalName.matches(name):
 		return omittedRole
 	case name != "" && hasMethod(v) && !optionsName.matches(name) && !hasKeyField(v) || isConfigService(v):
 		return dependencyRole

@@ -111,8 +111,11 @@ func successTest(variable string, holder, rival *shape, c *code) string {
 		if rival.Type == "" && len(holder.Members) > 8 && m.Type != "boolean" {
 			continue // a handle, whose status fields are no test
 		}
+		namesSuccess := flagName.matches(m.Name) || rival.Type == "" && ownerName.matches(m.Name)
+		isSuccessFlag := m.Type == "boolean" && m.truthy() && namesSuccess
+		decisive := len(conditions) == 1 || m.Type == "boolean" && other.Type == "boolean"
 		switch {
-		case m.Type == "boolean" && m.truthy() && (flagName.matches(m.Name) || rival.Type == "" && ownerName.matches(m.Name)), differs && m.truthy() && (len(conditions) == 1 || m.Type == "boolean" && other.Type == "boolean"):
+		case isSuccessFlag, differs && m.truthy() && decisive:
 			conditions = append(conditions, value)
 		case !m.truthy() && (failureName.matches(m.Name) && m.Type != "undefined" || differs && m.Type == "boolean"):
 			conditions = append(conditions, "!"+value)

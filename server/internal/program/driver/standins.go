@@ -50,7 +50,8 @@ func isClient(v *outline.Value) bool {
 		if strings.EqualFold(m.Name, "setnx") && m.Arguments > 2 {
 			return false // a wrapper around the client, with unknown semantics
 		}
-		commands = commands || redisCommand.MatchString(m.Name) && (m.Called || m.Member("bind") != nil || m.Name == "set" || m.Name == "eval")
+		used := m.Called || m.Member("bind") != nil || m.Name == "set" || m.Name == "eval"
+		commands = commands || redisCommand.MatchString(m.Name) && used
 	}
 	return (commands || clientType.matches(v.TypeName)) && !telemetryName.matches(nameOf(v))
 }
@@ -59,7 +60,8 @@ func isClient(v *outline.Value) bool {
 // that.
 func isNamedClient(v *outline.Value) bool {
 	name := nameOf(v)
-	return !v.Called && !v.Connection && !v.Constructed && clientName.matches(name) && name != strings.ToUpper(name) &&
+	isObject := !v.Called && !v.Connection && !v.Constructed
+	return isObject && clientName.matches(name) && name != strings.ToUpper(name) &&
 		!slices.ContainsFunc(v.Members, func(m *outline.Value) bool { return !clientMember.MatchString(m.Name) })
 }
 
@@ -176,7 +178,8 @@ func newRedlock(client string) string {
 // the entry creates one itself, its settings must be used.
 func (w *writer) isInjectedRedlock(v *outline.Value) bool {
 	locks := slices.ContainsFunc(v.Members, func(m *outline.Value) bool { return m.Name == "using" || m.Name == "acquire" || m.Name == "lock" })
-	return w.building != nil && locks && (redlockName.matches(v.TypeName) || redlockName.matches(nameOf(v))) && !serviceName.matches(v.TypeName) &&
+	isRedlock := (redlockName.matches(v.TypeName) || redlockName.matches(nameOf(v))) && !serviceName.matches(v.TypeName)
+	return w.building != nil && locks && isRedlock &&
 		slices.Contains(specifiersOf(w.code.entry), "redlock") && !w.code.entry.Contains("new", "Redlock")
 }
 
@@ -193,7 +196,8 @@ func (w *writer) injection(v *outline.Value) string {
 		if index < 0 {
 			place = quote(v.Name)
 		}
-		if injection.Real && injection.Class == g.Class && injection.Param == index && (index >= 0 || slices.Contains(g.Injected, v) && injection.Property == v.Name) {
+		samePlace := injection.Param == index && (index >= 0 || slices.Contains(g.Injected, v) && injection.Property == v.Name)
+		if injection.Real && injection.Class == g.Class && samePlace {
 			w.services = append(w.services, cmp.Or(strings.TrimPrefix(injection.Export, "default"), injection.Type))
 			return "project.dependency(" + g.Path + ", " + place + ")"
 		}
@@ -286,7 +290,9 @@ func (w *writer) setupLines() (lines []string) {
 	}
 	for _, module := range w.outline.Imports {
 		var exports string
-		if whole := module.Called || module.Constructed || isClient(module) || module.Name == "config" && isConfigService(module) || module.Alias != "" && (len(module.Members) == 0 || knownStandIn(module) != ""); whole {
+		isService := isClient(module) || module.Name == "config" && isConfigService(module)
+		usedByAlias := module.Alias != "" && (len(module.Members) == 0 || knownStandIn(module) != "")
+		if whole := module.Called || module.Constructed || isService || usedByAlias; whole {
 			exports = w.standIn(module, module.Name)
 			if exports == "undefined" {
 				exports = "{}"

@@ -78,7 +78,8 @@ func newTarget(g *outline.Group, f *outline.Function) target {
 	}
 	// A class called Lock has run(), but also getters and helpers.
 	byClass := (lockName.matches(g.Path) || lockName.matches(g.Class)) && f.Locks && !storageName.matches(f.Name)
-	t.named = acquireName.matches(f.Name) || lockName.matches(f.Name) || isAnonymous(f.Name) || byClass && t.style == wrapperStyle ||
+	byName := acquireName.matches(f.Name) || lockName.matches(f.Name) || isAnonymous(f.Name)
+	t.named = byName || byClass && t.style == wrapperStyle ||
 		t.closingHook() != nil && slices.ContainsFunc(f.Reaches, asksForLock.matches)
 	return t
 }
@@ -143,7 +144,8 @@ func findTargets(o *outline.Outline) []target {
 	helpers := make(map[*outline.Function]bool)
 	for _, t := range found {
 		helpers[t.acquire] = slices.ContainsFunc(found, func(other target) bool {
-			return other.named && other.style == t.style && !other.acquire.Forwards && reaches(other.acquire, t.acquire.Name) && !reaches(t.acquire, other.acquire.Name) &&
+			isPeer := other.named && other.style == t.style && !other.acquire.Forwards
+			return isPeer && reaches(other.acquire, t.acquire.Name) && !reaches(t.acquire, other.acquire.Name) &&
 				other.acquire.Name != t.acquire.Name
 		})
 	}

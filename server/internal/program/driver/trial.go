@@ -330,7 +330,10 @@ func (o *observer) readLease() {
 			o.shared = o.shared || history.IsCollection(o.value) || f.Counted || history.IsCounting(f.Cmd)
 		}
 		working := o.section != nil && (end == nil || f.Seq < end.Seq)
-		extends := f.After.Exists && f.Step == 0 && (f.PTTL > immediate || o.reports["renewing"] != nil) && (f.TTLChange() != history.TTLKept && f.TTLChange() != history.TTLRemoved || f.InPlace())
+		setsTTL := f.TTLChange() != history.TTLKept && f.TTLChange() != history.TTLRemoved || f.InPlace()
+		lasts := f.PTTL > immediate || o.reports["renewing"] != nil
+		extends := f.After.Exists && f.Step == 0 && lasts && setsTTL
+		changesAfterWork := !working && (f.Step != 0 || f.Modified() && !o.shared)
 		switch {
 		case before && f.Deleted():
 			exists, o.released, o.releasedEarly = false, true, true
@@ -340,7 +343,7 @@ func (o *observer) readLease() {
 		case extends && (working || o.reports["renewing"] != nil || f.TTLChange() == history.TTLExtended):
 			o.renews = true
 		case f.Step != 0 && history.IsCounting(f.Cmd) && slices.Equal(f.Cmd, o.grant.Cmd): // counting again is no release
-		case f.Deleted() || f.Step != 0 && !working || f.TTLChange() == history.TTLShortened || f.Modified() && !working && !o.shared:
+		case f.Deleted() || f.TTLChange() == history.TTLShortened || changesAfterWork:
 			release, o.released, o.releasedEarly = f, true, working
 		}
 	}

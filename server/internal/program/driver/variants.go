@@ -123,11 +123,14 @@ func (g *generator) renewals(c *candidate) ([]*candidate, error) {
 // mayRenew reports whether a function is worth a trial as an extend function or a watchdog.
 func (g *generator) mayRenew(c *candidate, h heldFunction) bool {
 	f := h.function
+	hasOtherJob := stopName.matches(f.Name) || queryName.matches(c.ownWords(f.Name))
+	uncallable := f.ID == 0 || f.Private || c.isElection()
 	switch {
-	case f.ID == 0 || f.Private || c.isElection() || !g.all && !usesTimer(f) || stopName.matches(f.Name) || queryName.matches(c.ownWords(f.Name)):
+	case uncallable || !g.all && !usesTimer(f) || hasOtherJob:
 		return false // a library's methods are not the user's code
 	case slices.ContainsFunc(c.called(), func(called *outline.Function) bool {
-		return called.ID == f.ID || !h.onResult && usesTimer(called) && reaches(called, f.Name) && !usesTimer(f) && len(c.switches) == 0
+		callsOnTimer := usesTimer(called) && reaches(called, f.Name) && !usesTimer(f)
+		return called.ID == f.ID || !h.onResult && callsOnTimer && len(c.switches) == 0
 	}):
 		return false
 	case slices.ContainsFunc(g.tried, func(other *candidate) bool { return other.acquire.ID == f.ID && other.named }) || acquireName.matches(f.Name) || len(workSlots(f)) > 0 && !renewName.matches(f.Name):
@@ -160,7 +163,9 @@ func (g *generator) learnRenewal(c *candidate, f heldFunction, automatic bool, l
 			return nil, nil // it stores an outcome in the key
 		case tried.extendedTo > 0:
 			r.everyMs = max(1, int(min(c.ttl, tried.extendedTo)/trace.Millisecond/3))
-			r.reassign = renewed.Type == held.Type && (held.Type == "object" && len(renewed.Members) == len(held.Members) || held.Type == "string" && held.isText() && len(renewed.Text) == len(held.Text))
+			sameHandle := held.Type == "object" && len(renewed.Members) == len(held.Members)
+			sameToken := held.Type == "string" && held.isText() && len(renewed.Text) == len(held.Text)
+			r.reassign = renewed.Type == held.Type && (sameHandle || sameToken)
 		case !renewName.matches(f.function.Name):
 			return nil, nil
 		default:
@@ -220,7 +225,8 @@ func (g *generator) readings(c *candidate) (list []Reading, err error) {
 func (g *generator) questions(c *candidate, add func(question Text, change func(*guess))) {
 	for _, v := range g.outline.Variables {
 		_, given := g.files.Env[v.Name]
-		if given || c.env[v.Name] != "" || v.Name == "NODE_ENV" || addressName.matches(v.Name) || telemetryName.matches(v.Name) || !v.Switch && len(v.Choices) == 0 {
+		isSet := given || c.env[v.Name] != "" || v.Name == "NODE_ENV" || addressName.matches(v.Name)
+		if isSet || telemetryName.matches(v.Name) || !v.Switch && len(v.Choices) == 0 {
 			continue
 		}
 		values := slices.DeleteFunc(slices.Clone(v.Choices), func(choice string) bool { return choice[0] != '\'' })

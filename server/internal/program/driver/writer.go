@@ -288,7 +288,8 @@ func (w *writer) attempt() []string {
 	stateful := w.release.code != "" && strings.HasPrefix(w.release.code, w.object()+".") && len(w.release.function.Params) == 0
 	// A framework creates a service once, so a name in its options cannot be one call's key.
 	singleton := serviceName.matches(w.group.Path) && w.code.mentions("Injectable") && !w.code.mentions("Scope")
-	if w.sharesInstance = (!w.hasKey || singleton) && len(w.tokens) == 0 && !stateful && !w.ownInstance && w.maker == nil || w.group.Make == outline.Existing; w.sharesInstance {
+	holdsNoCall := (!w.hasKey || singleton) && len(w.tokens) == 0 && !stateful
+	if w.sharesInstance = holdsNoCall && !w.ownInstance && w.maker == nil || w.group.Make == outline.Existing; w.sharesInstance {
 		w.prepare, instance = append(w.prepare, instance...), nil
 	}
 	w.callee = w.object() + w.acquire.Path
@@ -345,7 +346,8 @@ func (w *writer) setupMethod(g *outline.Group) *outline.Function {
 			return other.ID != f.ID && strings.HasPrefix(other.Name, "on") && initName.matches(other.Name) && reaches(&other, f.Name)
 		})
 		automatic := slices.Contains(g.Reaches, f.Name) || reaches(w.acquire, f.Name) || calledByHook
-		if w.acquire != nil && w.acquire.Locks && w.acquire.Name != f.Name && reaches(f, w.acquire.Name) || w.isElection() && f.ID == w.acquire.ID {
+		callsAcquire := w.acquire != nil && w.acquire.Locks && w.acquire.Name != f.Name && reaches(f, w.acquire.Name)
+		if callsAcquire || w.isElection() && f.ID == w.acquire.ID {
 			continue // it would acquire the lock, as in a leader election
 		}
 		if initName.matches(f.Name) && g.Path != "" && !automatic && !w.skipSetup && !w.container {
@@ -422,7 +424,8 @@ func (w *writer) build(g *outline.Group, object, maker string) (lines []string) 
 // constructorArgument is like [writer.argument], but knows that a service has collaborators which
 // the lock does not use.
 func (w *writer) constructorArgument(v *outline.Value) string {
-	if r := w.roleOf(v); v.Type == outline.NamedType && !v.Optional && !v.Omittable && len(v.Choices) == 0 && r != clientRole && r != clientsRole &&
+	requiresObject := v.Type == outline.NamedType && !v.Optional && !v.Omittable && len(v.Choices) == 0
+	if r := w.roleOf(v); requiresObject && r != clientRole && r != clientsRole &&
 		(!w.uses(v) && v.Property != "" && r != tokenRole && r != keyRole || r == otherRole && w.code.mentions("Injectable")) {
 		return w.standIn(v, v.Name)
 	}
