@@ -39,8 +39,9 @@ func testProjects(t *testing.T, part testenv.Part) {
 						t.Errorf("%s: wanted: %t, stated: %t, in:\n%s", code, wanted, stated, path.Source)
 					}
 				}
-				if replaced := strings.Contains(want, "driver.provide('./redis'") || strings.Contains(want, "globalThis"); (path.Untested != nil) != replaced {
-					t.Errorf("Untested is %v", path.Untested)
+				hasGap := slices.ContainsFunc(path.Gaps, func(gap Gap) bool { return gap.Kind == PlainClient })
+				if replaced := strings.Contains(want, "driver.provide('./redis'") || strings.Contains(want, "globalThis"); hasGap != replaced {
+					t.Errorf("the gaps are %v", path.Gaps)
 				}
 			}
 		})
