@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"lockstep/server/internal/checking/filecheck"
+	"lockstep/server/internal/checking/lockcheck"
 	"lockstep/server/internal/checking/lockfinder"
 	"lockstep/server/internal/program"
 	"lockstep/server/internal/program/bundle"
@@ -29,9 +30,12 @@ func (f *checkedFile) checkAfter(ctx context.Context, earlier []*checkedFile, jo
 			lockFiles = lock.sourcePaths()
 		}
 	}
+	mayRestOnStandIn := func(finding lockcheck.Finding) bool {
+		return job.Known.IsNew(finding) && finding.ID != lockcheck.NeverAcquires // its evidence rules that out
+	}
 	if lockFiles != nil {
 		f.check(ctx, job, workers, player, lockFiles...)
-		if f.err == nil && !slices.ContainsFunc(f.outcome.Report.Findings, job.Known.IsNew) {
+		if f.err == nil && !slices.ContainsFunc(f.outcome.Report.Findings, mayRestOnStandIn) {
 			return
 		}
 	}

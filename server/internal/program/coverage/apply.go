@@ -3,6 +3,7 @@ package coverage
 import (
 	"encoding/json"
 	"slices"
+	"strings"
 
 	"github.com/grafana/sobek/ast"
 	"github.com/grafana/sobek/file"
@@ -181,10 +182,11 @@ func (c *code) withCallers(sites []*call) (functions []*function) {
 	}
 	callers := make(map[string][]*function)
 	for _, call := range c.calls {
-		callers[call.Name] = append(callers[call.Name], call.in)
+		name := writtenName(call.Name)
+		callers[name] = append(callers[name], call.in)
 	}
 	for i := 0; i < len(functions); i++ {
-		name := functions[i].name
+		name := writtenName(functions[i].name)
 		for _, caller := range callers[name] {
 			add(caller)
 		}
@@ -192,3 +194,6 @@ func (c *code) withCallers(sites []*call) (functions []*function) {
 	}
 	return functions
 }
+
+// writtenName drops the number that esbuild appends to a name that two files share.
+func writtenName(name string) string { return strings.TrimRight(name, "0123456789") }

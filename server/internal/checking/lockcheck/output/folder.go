@@ -22,7 +22,8 @@ func (t Text) briefly(r *Result, findings []string) []string {
 			lines = append(lines, t.diagnostic(n.Position, "note", cyan, n.Message))
 		}
 	}
-	if !t.isCounted(r) {
+	elsewhere := func(f Finding) bool { return !f.repeated && f.File != r.File }
+	if !t.isCounted(r) || slices.ContainsFunc(r.Findings, elsewhere) { // nothing else would name that caller
 		return append(lines, t.summary(r))
 	}
 	if n := len(lines); n > 0 && lines[n-1] == "" {
