@@ -37,10 +37,15 @@ func (u *lockUse) unsentScripts(sent []string, ran map[Place]bool) (marks []Mark
 		}
 	}
 	lockFiles := make(map[string]bool)
+	assembled := slices.Clone(sent) // the scripts that are no literal
 	for _, s := range u.scripts {
-		if slices.Contains(sent, ScriptHash(string(s.text))) {
+		if hash := ScriptHash(string(s.text)); slices.Contains(sent, hash) {
 			covered[s.text], lockFiles[s.File] = true, true
+			assembled = slices.DeleteFunc(assembled, func(other string) bool { return other == hash })
 		}
+	}
+	if len(assembled) > 0 {
+		return nil // any literal may have been sent as a part of those
 	}
 	for _, s := range u.scripts {
 		if effects := scriptEffects(s.text); effects != 0 && lockFiles[s.File] && !covered[s.text] {
