@@ -45,4 +45,4 @@ check-output.missed-lock: "这个文件似乎使用了 {file} 中的锁，但没
 check-output.missed-lock.package: "这个文件似乎使用了某个依赖包中的锁，但没有一次运行执行到那把锁。如果尚未安装该包，请先安装；也可以用 --driver 提供驱动代码来调用相关函数。"
 check-output.others: "自身未发现问题的调用方：{clean} 个已检查，{partial} 个部分检查，{unreached} 个未执行到。只有标记或没有锁的文件：{none} 个。加上 --verbose 可列出这些文件。"
 check-output.reasons-hint: "加上 --verbose 可查看哪些内容未检查及其原因。"
-check-output.lease-limit: "任何带过期时间的锁都挡不住比过期时间更长的停顿。这种情况要靠 fencing token（防护令牌）保护数据。"
+check-output.lease-limit: "任何带过期时间的锁都挡不住比过期时间更长的停顿。这种情况要靠防护令牌保护数据。"
