@@ -29,7 +29,7 @@ async function consume() {
           try {
             await db.insert(order, { unique: order });
             break;
-          } catch (err) {
+          } catch {
             if (tries === 3) {
               await worker.xAdd("orders:dead", "*", { order });
               break;
