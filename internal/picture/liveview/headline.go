@@ -22,6 +22,8 @@ func (n *Narrator) noteHeadline(e *trace.Event) {
 		n.Headline = n.line(e).Text
 	case e.Kind == trace.Promote:
 		say("promoted", "node", string(e.Node))
+	case e.Kind == trace.Send && e.Purpose == trace.ToAcquire && n.State.Client(trace.ClientID(e.From)) != nil:
+		say("requests", "client", e.From)
 	case e.Kind == trace.Hold:
 		if i := slices.IndexFunc(n.State.Clients, func(c trace.ClientState) bool { return string(c.ID) != e.Who && c.Belief != nil }); i >= 0 {
 			say("acquired.too", "other", string(n.State.Clients[i].ID))
@@ -33,8 +35,8 @@ func (n *Narrator) noteHeadline(e *trace.Event) {
 	case e.Kind == trace.Expire:
 		say("expired")
 	case e.Kind == trace.Write && e.OK:
-		say("written", "resource", e.Resource)
+		say("written")
 	case e.Kind == trace.Write:
-		say("rejected", "resource", e.Resource)
+		say("rejected")
 	}
 }

@@ -135,8 +135,8 @@ func TestTheHeadlineSaysWhatHasJustHappened(t *testing.T) {
 		got = slices.Compact(append(got, f.Headline))
 	}
 	want := []string{
-		"", "A has acquired the lock.", "n1 has crashed.", "The sentinels have made n2 the primary.",
-		"B has acquired the lock, but A still believes it holds it.", "B has written to stock-7.", "A has written to stock-7.",
+		"", "A requests the lock.", "A has acquired the lock.", "n1 has crashed.", "The sentinels have made n2 the primary.",
+		"B requests the lock.", "B has acquired the lock, but A still believes it holds it.", "B’s write was accepted.", "A’s write was accepted.",
 		"n1 restarts and loads its keys from disk.",
 	}
 	if !slices.Equal(got, want) {
