@@ -51,7 +51,7 @@ func TestChallengeWinIsVisible(t *testing.T) {
 			g.waitOpen("menu") // only one message is in flight
 			g.chooseItem(mouse, "Delay", "30 s")
 		}},
-		{"redlock-in-five-steps/nobody-gets-in", ".store.off", func(g stage) {
+		{"redlock-in-five-steps/nobody-gets-in", "[data-part^=node].off", func(g stage) {
 			for _, node := range []string{"n1", "n2", "n3"} {
 				fault(g, "crash", "Node "+node)
 				g.changeRun(func() { g.chooseItem(mouse, "Crash: Stay down") })
@@ -66,7 +66,7 @@ func TestChallengeWinIsVisible(t *testing.T) {
 		{"redlock-in-five-steps/in-time-after-all", ".holder.who-a", func(g stage) {
 			g.submitField(`.challenge [name="lock.ttl"]`, "60000")
 		}},
-		{"fencing/who-looks", ".protected:not(.damaged) .inked", func(g stage) {
+		{"fencing/who-looks", "[data-part^=bounce]", func(g stage) {
 			eval[string](g.tab, `document.querySelector(".challenge select").value = "fencing"`)
 			g.clickOn(".challenge [type=submit]")
 		}},

@@ -16,7 +16,7 @@ func TestPlaygroundFirstVisit(t *testing.T) {
 			g.pressAction(keyboard, "experiment")
 			g.waitOnScreen(".host .damaged")
 			g.pressAction(keyboard, "fencing")
-			g.waitOnScreen(".host .protected:not(.damaged) .inked")
+			g.waitOnScreen(".host [data-part^=bounce]")
 			g.wait(`document.querySelector(".verdict").checkVisibility()`)
 			if n := eval[int](g.tab, `[...document.querySelectorAll("#stage :is(a, button, input, select, summary)")].filter(el => el.checkVisibility()).length`); n > 12 {
 				t.Errorf("the playground shows %d controls, want at most 12", n)
