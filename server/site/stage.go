@@ -74,8 +74,7 @@ func (b *stageBuilder) build(ctx context.Context, lang string, spec stageSpec, r
 	if spec.start != nil {
 		shown.Start = *spec.start
 	}
-	autoplay := spec.front || spec.lab && spec.simple
-	if autoplay {
+	if spec.front || spec.lab && spec.simple {
 		shown.Start = 0
 	}
 	x := &stageView{
@@ -86,7 +85,7 @@ func (b *stageBuilder) build(ctx context.Context, lang string, spec stageSpec, r
 		x.Detail, x.Simple = spec.challenge.Detail, spec.challenge.Detail.Simple()
 		x.NoCode = !b.library.HasProgram(&spec.run)
 	} else if spec.lab || spec.simple {
-		x.Detail, x.Simple, x.Autoplay = scene.DetailKeys, spec.simple, autoplay
+		x.Detail, x.Simple, x.Autoplay = scene.DetailKeys, spec.simple, spec.front
 	}
 	if x.Simple {
 		shown.Detail = x.Detail

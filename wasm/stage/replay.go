@@ -47,7 +47,8 @@ func (r *replay) startIfReady() {
 func lastDecisiveTime(events []*trace.Event) trace.Time {
 	for i := len(events) - 1; i >= 0; i-- {
 		e := events[i]
-		if e.Kind == trace.Write || e.Kind == trace.Hold || e.Rule != "" && e.Rule != trace.RuleOrphanKey || e.Phase == trace.PhaseGaveUp {
+		progress := e.Kind == trace.Write || e.Kind == trace.Hold || e.Kind == trace.Answer
+		if progress || e.Rule != "" && e.Rule != trace.RuleOrphanKey || e.Phase == trace.PhaseGaveUp {
 			return e.T
 		}
 	}

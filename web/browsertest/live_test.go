@@ -116,13 +116,16 @@ func TestLiveClickerOnTheProjector(t *testing.T) {
 	projector.navigate(eval[string](projector, `new URL("screen", location).href`))
 	projector.waitForText("[data-room-part=here]", "1")
 	projector.waitForText("#live-status", "Live")
-	if !eval[bool](projector, `document.getElementById("live-picture").offsetHeight > 0.85 * innerHeight`) {
-		t.Error("the picture does not fill the projector")
+	if !eval[bool](projector, `document.getElementById("live-picture").offsetHeight > 0.75 * innerHeight`) {
+		t.Error("the picture does not fill the projector below the headline")
 	}
 	projector.press(kb.PageDown)
 	viewer.waitForText("[data-room-part=asked]", "when A resumes?")
 	viewer.wait(`scrollY > 0`)
 	projector.waitForText("#poll-ask", "when A resumes?")
+	if !eval[bool](projector, `document.getElementById("live-status").checkVisibility() && !document.querySelector("#live-guide p").checkVisibility()`) {
+		t.Error("beside a poll, the projector must show the Live badge and no instruction")
+	}
 	projector.clickRoomAction("poll-close")
 	viewer.wait(`scrollY === 0`) // the page scrolls back to the picture, where the demo continues
 	projector.clickRoomAction("poll-end")

@@ -53,7 +53,11 @@ func TestTrafficPictures(t *testing.T) {
 	t.Run("playground", func(t *testing.T) {
 		g := waitStage(open(t, f.address+"en/play/picture-race", desktop))
 		g.waitLessonReady()
+		g.press(kb.End)
+		g.clickOn(".show-lanes")
 		waitPictureText(g.tab, ".host", "gets 100", "SET 100")
+		g.clickOn(".show-lanes")
+		g.wait(`document.querySelector(".host .scene-motion") !== null`)
 		g.enterOn(`.host [data-thing="node:products"]`)
 		g.wait(`document.querySelector("[data-part=menu-title]").textContent.includes("Table products")`)
 	})

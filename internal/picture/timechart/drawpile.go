@@ -299,7 +299,9 @@ func (p *pileCanvas) drawNames() {
 		} else if p.limit > 0 {
 			limit = write("strong", p.y(p.limit), p.count("limit", p.limit))
 		}
-		write("muted", p.y(max(p.frame.count, 1)/2), p.rows[p.row].names[0])
+		if p.frame.unfixed == nil { // or else the outline needs the label more
+			write("muted", p.y(max(p.frame.count, 1)/2), p.rows[p.row].names[0])
+		}
 	}
 }
 

@@ -76,7 +76,7 @@
     });
   }
 
-  // The playground starts playing, unless a link names a moment.
+  // The playground's front page starts playing, unless a link names a moment.
   let autoplay = "autoplay" in stage.dataset && !location.hash && !matchMedia("(prefers-reduced-motion: reduce)").matches;
   watch(stage, "data-mode", () => {
     const play = stage.querySelector("[data-do=play]");
