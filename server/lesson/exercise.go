@@ -23,8 +23,8 @@ const maxChecks = 12
 // Exercise asks the learner for a program, which is graded by its behaviour.
 type Exercise struct {
 	ID, Slug, Title   string
-	Ask, After        template.HTML
-	Conditions        []template.HTML // what the checks demand besides Ask
+	Ask               template.HTML // the task, followed by the list of its conditions, if any
+	After             template.HTML
 	Hints             []template.HTML
 	Run               run.Run // the scenario and parameters that all checks share
 	Starter, Solution string  // JavaScript source
@@ -32,7 +32,8 @@ type Exercise struct {
 	Explore           []string   // the faults that a failure search may inject; empty for all
 	ExploreGoal       *goal.Goal // the condition that the search looks for; nil for damaged data
 
-	Hidden bool // programs are disabled
+	Hidden     bool // programs are disabled
+	conditions []template.HTML
 	localizer
 }
 
@@ -71,12 +72,13 @@ func (c *compiler) readExercise(at location, text []byte) (*blockNode, error) {
 			}))
 		},
 		"explore_goal": strictyaml.Into(&x.ExploreGoal, parseGoal),
-		"conditions":   c.inlineList(&x.Conditions, "[Keep the TTL.]"),
+		"conditions":   c.inlineList(&x.conditions, "[Keep the TTL.]"),
 		"hints":        c.inlineList(&x.Hints, "[Use one command.]"),
 	}, "id", "title", "ask", "scenario", "starter", "solution", "checks")
 	if err != nil {
 		return nil, err
 	}
+	x.Ask += conditionList(x.conditions)
 	runs := 0
 	err = checks.Each("[{name: No faults, goal: writes(A)}]", func(v strictyaml.Value) error {
 		if _, ok := v.Get("requires"); !ok {
@@ -95,6 +97,18 @@ func (c *compiler) readExercise(at location, text []byte) (*blockNode, error) {
 		return nil, checks.Errorf("an exercise needs at least one check")
 	}
 	return &blockNode{id: x.ID, part: x, html: exerciseHTML, structure: x.structure()}, nil
+}
+
+// conditionList renders what an exercise's checks demand besides its task.
+func conditionList(conditions []template.HTML) template.HTML {
+	if len(conditions) == 0 {
+		return ""
+	}
+	var items template.HTML
+	for _, condition := range conditions {
+		items += "<li>" + condition + "</li>"
+	}
+	return `<ul class="conditions">` + items + "</ul>"
 }
 
 // inlineList reads a list of paragraphs. The example appears in the error for any other value.
@@ -183,8 +197,8 @@ func readActions(to *[]run.Action) strictyaml.Reader {
 // that their comments can be translated.
 func (x *Exercise) structure() string {
 	parts := []any{"hints", len(x.Hints), "explore", x.Explore}
-	if len(x.Conditions) > 0 {
-		parts = append(parts, "conditions", len(x.Conditions))
+	if len(x.conditions) > 0 {
+		parts = append(parts, "conditions", len(x.conditions))
 	}
 	if x.ExploreGoal != nil {
 		parts = append(parts, "explore_goal", x.ExploreGoal)
@@ -225,10 +239,7 @@ var exerciseHTML = template.Must(template.New("exercise").Parse(`{{if not .Hidde
 <section class="block exercise" id="{{.ID}}" data-block="exercise" aria-labelledby="{{.ID}}-title">
 <p class="block-kind">{{.Say "editor.exercise"}}</p>
 <h3 id="{{.ID}}-title">{{.Title}}</h3>
-<p>{{.Ask}}</p>
-{{- with .Conditions}}
-<ul class="conditions">{{range .}}<li>{{.}}</li>{{end}}</ul>
-{{- end}}
+<div class="instructions">{{.Ask}}</div>
 <p class="do"><a class="btn btn-main" href="../code?exercise={{.Slug}}/{{.ID}}">{{.Say "editor.exercise.open"}}</a></p>
 <div class="reply" role="status" data-part="reply"></div>
 </section>

@@ -59,9 +59,26 @@ func TestConditionsAreListedBelowTheTask(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	const want = "<p>Do it.</p>\n" + `<ul class="conditions"><li>Keep the TTL.</li><li>Use <code>SET</code>.</li></ul>`
+	const want = `Do it.<ul class="conditions"><li>Keep the TTL.</li><li>Use <code>SET</code>.</li></ul>`
 	if body := string(course.Lessons("en")[0].Body); !strings.Contains(body, want) {
 		t.Errorf("the lesson lacks %s:\n%s", want, body)
+	}
+	if ask := course.Lessons("en")[0].Blocks[0].Part.(*lesson.Exercise).Ask; ask != want {
+		t.Errorf("rooms and the editor get %s, want %s", ask, want)
+	}
+}
+
+func TestNoProgramsLinksToTheEditorsManual(t *testing.T) {
+	for disabled, want := range map[bool]string{false: `href="../code`, true: `href="../../docs/editor"`} {
+		o := fakeOptions
+		o.NoPrograms = disabled
+		course, err := loadPrograms("[One](../code), [two](../code?exercise=l/x), [other](../play).\n", o)
+		if err != nil {
+			t.Fatal(err)
+		}
+		if body := string(course.Lessons("en")[0].Body); strings.Count(body, want) != 2 {
+			t.Errorf("NoPrograms %t: want %s twice in %s", disabled, want, body)
+		}
 	}
 }
 

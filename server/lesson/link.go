@@ -19,6 +19,12 @@ type Link struct {
 // externalURL matches the start of a URL that leaves this server.
 var externalURL = regexp.MustCompile(`^(?:[A-Za-z][A-Za-z0-9+.-]*:|//)`)
 
+// editorURL matches a link from a lesson to the code editor.
+var editorURL = regexp.MustCompile(`^\.\./code(?:$|[?#])`)
+
+// editorManual replaces such a link on a server that has no editor.
+const editorManual = "../../docs/editor"
+
 // escapeURL returns a link destination as it appears in the page. It resolves character
 // references, which can spell any letter, and escapes characters that browsers reinterpret,
 // such as \ for /.
@@ -46,6 +52,9 @@ func (c *compiler) processLink(n ast.Node, destination []byte, line int) error {
 	}
 	escaped := string(escapeURL(destination))
 	address := c.resolveLink(escaped, line)
+	if c.options.NoPrograms && editorURL.MatchString(address) {
+		address = editorManual
+	}
 	if link, ok := n.(*ast.Link); ok && address != escaped {
 		link.Destination = []byte(address)
 	}

@@ -76,7 +76,7 @@ func TestExerciseInARoom(t *testing.T) {
 	checkInRoom(viewer.tab, strconv.Quote(unlockedSource+"// offered"))
 	presenter.waitText(".task-failures", "1 fails “")
 	presenter.waitText(".task-total", "0 of 1 pass")
-	presenter.wait(`document.querySelector(".room-task p:last-child")?.checkVisibility() && !document.getElementById("stage").checkVisibility()`)
+	presenter.wait(`document.querySelector(".room-task .conditions")?.checkVisibility() && !document.getElementById("stage").checkVisibility()`)
 	viewer.clickRoomButton("task-offer")
 	c.presenter.clickRoomButton("task-show")
 	presenter.wait(`document.querySelector(".code-panel").textContent.includes("// offered")`)

@@ -54,7 +54,7 @@ find(".room-stage")?.prepend(slide);
 
 /** @param {Task} described */
 function instructions({ title, ask = "" }) {
-  const text = create("p", { innerHTML: ask }); // the lesson's own markup
+  const text = create("div", { innerHTML: ask }); // the lesson's own markup
   for (const link of text.querySelectorAll("a")) link.replaceWith(...link.childNodes); // they are relative to the lesson
   return [create("p", { className: "hint" }, say("room.task")), ask ? create("h2", {}, title) : create("p", {}, title), text];
 }
