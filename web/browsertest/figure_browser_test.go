@@ -116,9 +116,9 @@ func TestPageWithoutScript(t *testing.T) {
 // successNarration is the final narration of a run without violations.
 const successNarration = "Mutual exclusion held and no client got stuck."
 
-// Playback shows each of Redlock's five steps with its narration, even those that share an
-// instant, and then the verdict.
-func TestPlayingShowsTheFiveSteps(t *testing.T) {
+// Stepping shows each of Redlock's five steps with its narration, even those that share an
+// instant. Playback then ends with the verdict.
+func TestSteppingShowsTheFiveSteps(t *testing.T) {
 	t.Parallel()
 	g := openFigure(t, serve(t), desktop)
 	eval[bool](g.tab, fmt.Sprintf(`((stage, now) => {
@@ -133,9 +133,9 @@ func TestPlayingShowsTheFiveSteps(t *testing.T) {
 		new MutationObserver(look).observe(document.getElementById("scene-1"), {childList: true, characterData: true, subtree: true, attributes: true});
 		return true;
 	})(%s, %s)`, g.part("stage"), g.part("now")))
-	g.click("play")
-	g.wait("steps.has('5')")
-	g.wait("said.size >= 5")
+	g.press(kb.Home)
+	g.waitPaint()
+	g.wait("said.size >= 5 || " + g.modeIs("ended") + " || " + g.element("[data-do=step]") + ".click()")
 	if got := eval[string](g.tab, "[...steps].sort().join()"); got != "1,2,3,4,5" {
 		t.Errorf("the picture showed steps %s, want 1 to 5", got)
 	}
@@ -145,6 +145,7 @@ func TestPlayingShowsTheFiveSteps(t *testing.T) {
 		}
 	}
 	g.setSpeed("10")
+	g.click("play")
 	g.waitMode("ended")
 	if got := g.text("now"); !strings.Contains(got, successNarration) {
 		t.Errorf("final narration = %q", got)

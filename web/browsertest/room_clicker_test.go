@@ -81,12 +81,6 @@ func TestRoomClickerFollowsStops(t *testing.T) {
 		expectStop(i)
 	}
 
-	next()
-	c.presenter.waitRoomText("poll-ask", "from the primary guarantee")
-	c.pressNextUntil(`document.querySelector(".poll-explanation p")`)
-	projector.waitRoomText("poll-bars", "correct answer")
-	projector.waitRoomText("poll-explanation", "Replication happens later")
-
 	changeScene("3", next, &c.presenter, &projector, &viewer) // scenes 1 and 2 are in "Going deeper"
 	if got := c.presenter.texts(".notes li .num"); len(got) != 6 || slices.Contains(got, "3.010 s") {
 		t.Errorf("the scene with WAIT has notes at %q", got)
@@ -99,13 +93,17 @@ func TestRoomClickerFollowsStops(t *testing.T) {
 		g.wait(`document.querySelectorAll(".poll-premise:not([hidden])").length === 1`)
 	}
 
+	c.pressNextUntil(`document.querySelector(".poll-explanation")?.textContent.includes("Replication happens later")`)
+	projector.waitRoomText("poll-bars", "correct answer")
+	projector.waitRoomText("poll-explanation", "Replication happens later")
+
 	const summary = `document.querySelector("[data-room-part=summary]").checkVisibility()`
 	c.pressNextUntil(summary)
 	for _, g := range []stage{projector, viewer} {
 		g.wait(summary + ` && !document.getElementById("stage").checkVisibility()`)
 		g.waitRoomText("summary", "Only independent nodes")
 	}
-	if ask := c.presenter.texts("#poll-ask")[0]; !strings.Contains(ask, "Three keys on one server") || c.presenter.scene() != "4" {
+	if ask := c.presenter.texts("#poll-ask")[0]; !strings.Contains(ask, "from the primary guarantee") || c.presenter.scene() != "4" {
 		t.Errorf("the lesson ended in scene %s, after %q", c.presenter.scene(), ask)
 	}
 	c.presenter.press(kb.PageUp)
