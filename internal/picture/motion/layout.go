@@ -19,7 +19,7 @@ const (
 
 const (
 	minRoute    = 90 // between two rows
-	shortRoute  = 52 // the same on a short screen
+	shortRoute  = 40 // the same on a short screen
 	longRoute   = 190
 	gateHeight  = 42
 	keyHeight   = 28
