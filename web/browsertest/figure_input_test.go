@@ -45,10 +45,10 @@ func TestFigureByKeyboard(t *testing.T) {
 	start, picture := at(), g.picture()
 	g.press(kb.ArrowRight)
 	g.press(kb.ArrowRight)
-	after := at()
+	after, stepped := at(), g.picture()
 	g.press(kb.ArrowLeft)
 	g.press(kb.ArrowLeft)
-	if back := at(); after <= start || back != start || g.picture() != picture {
+	if back := at(); stepped == picture || back != start || g.picture() != picture {
 		t.Errorf("two steps from %d reached %d, and two steps back reached %d", start, after, back)
 	}
 	g.press(kb.ArrowRight, chromedp.ModifierShift)
@@ -88,10 +88,10 @@ func TestShortcutsOutsideTheFigure(t *testing.T) {
 	t.Parallel()
 	g := openFigure(t, serve(t), desktop)
 	start := g.position()
-	g.press(kb.ArrowRight)
+	g.press("n")
 	at := g.position()
 	if at <= start {
-		t.Fatalf("Right moved the playhead from %d to %d, want it to advance", start, at)
+		t.Fatalf("N moved the playhead from %d to %d, want it to advance", start, at)
 	}
 	eval[bool](g.tab, `(f => { document.body.append(f); f.focus(); return true; })(document.createElement("input"))`)
 	for _, key := range []string{"k", "n", "0", kb.ArrowLeft, " "} {

@@ -64,8 +64,7 @@ func (g figure) clockTime() trace.Time {
 	return trace.Time(seconds*1e6 + 0.5)
 }
 
-// position returns the scrubber's value. Unlike the clock, it distinguishes steps within
-// one millisecond.
+// position returns the scrubber's value. Steps that take no time to play share a position.
 func (g figure) position() int {
 	g.t.Helper()
 	g.waitPaint()
