@@ -21,6 +21,7 @@ const (
 	// The longer the next events have waited, the more of the current batch is skipped.
 	skipQuietAfter = 3 * wall.Second
 	skipRestsAfter = 8 * wall.Second
+	maxLag         = 10 * wall.Second // then the rest of it, or a slow device would never catch up
 
 	// A batch that would take longer than maxAnimation comes from a busy session. Its messages could
 	// never catch up one by one, so it is hurried.
@@ -94,6 +95,11 @@ func (f *Follower) playBatch() {
 
 // catchUp moves the playhead over what can be skipped at this lag.
 func (f *Follower) catchUp(lag wall.Span) {
+	if lag > maxLag {
+		f.Player.End()
+		f.Player.Pause()
+		return
+	}
 	const stride = 20 * wall.Millisecond
 	for moved := true; moved && canSkip(pacing.MomentOf(f.Player), lag); {
 		moved = f.Player.Tick(stride)

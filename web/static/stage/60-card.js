@@ -49,8 +49,9 @@
 
   // The tabs disappear when the simple picture returns, and a solved challenge's form when its result
   // appears. The focus must not be lost with them.
+  let focused = document.activeElement; // the browser may have taken the focus from it already
+  document.addEventListener("focusin", () => { focused = document.activeElement; });
   new MutationObserver(() => {
-    const focused = document.activeElement;
     if (!focused?.closest(".views, .challenge") || focused.checkVisibility()) return;
     const next = [...stage.querySelectorAll(".won .btn-main, [data-do=play]")].find((button) => button.checkVisibility());
     if (next instanceof HTMLElement) next.focus({ preventScroll: true });
