@@ -23,7 +23,7 @@ type verdictPanel struct {
 	decidedAt trace.Time // when the last event that affects the outcome happens
 	asked     bool       // the user has jumped to the verdict, and has not played since
 	decided   bool       // playback has reached the outcome
- deciding bool // it is on its way there
+	deciding  bool       // it is on its way there
 }
 
 // invalidate makes the next draw replace whatever the panel shows.

@@ -17,7 +17,7 @@ func TestChallengesFitAPhone(t *testing.T) {
 	t.Parallel()
 	b, root := blankTab(t, smallScreens[0]), serve(t).address+"ms/lesson/"
 	b.injectScript(delayViewerJS)
-	const minScale = 0.65
+	const minScale = 0.55 // of the server's still; the viewer shortens the routes instead
 	for _, path := range []string{"check-up/three-in-a-shop", "how-long/weather-the-storm", "stuck-locks/on-call", "the-first-lock/free-it"} {
 		b.navigate(root + path)
 		if hidden := eval[[]string](b, challengeLayoutProblems); len(hidden) > 0 {

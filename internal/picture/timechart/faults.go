@@ -65,7 +65,7 @@ func (c *Chart) readFault(e *trace.Event, row int, labeled bool) {
 		c.addMoment("restart", row, back).optional = true
 		if back != never && labeled && who == nobody && !c.rows[row].narrow && c.pile == nil {
 			n := c.addNote(row, back, plain, c.say("restarts.node"))
-n.causal, n.below = true, true // the crash is named above
+			n.causal, n.below = true, true // the crash is named above
 		}
 		if e.Data == trace.SignalTerm {
 			return // the signal has its own mark

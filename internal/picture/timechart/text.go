@@ -138,8 +138,8 @@ func (d *canvas) drawNote(n *note, panel draw.Box) bool {
 	if n.number > 0 {
 		d.drawNumber(n.number, b.X+8*px, b.Y+lineHeight/2)
 		if class, x = "finding-text halo", b.X+numberWidth; n.tone == bad {
- class += " bad"
-}
+			class += " bad"
+		}
 	}
 	d.paragraph(class, x, b.Y+lineHeight/2, lineHeight, lines)
 	return true
