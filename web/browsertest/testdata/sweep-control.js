@@ -75,10 +75,11 @@ async (figure) => {
     root.swept = position;
     checkLabels(svg);
     checkThumb(svg);
-    axes.add(svg.querySelector("[data-part=chart-axis]")?.textContent);
+    // A crowded picture numbers fewer of its ticks, so only the ticks must stay.
+    axes.add([...svg.querySelectorAll(".time-tick")].map((tick) => tick.getBBox().x).join(" "));
     pictures.push([...svg.querySelectorAll(":scope > .chart")].map((part) => part.innerHTML).join(""));
   }
-  if (axes.size !== 1 || axes.has(undefined)) problems.add(`the time axis changes: ${[...axes]}`);
+  if (axes.size !== 1 || axes.has("")) problems.add(`the time axis changes: ${[...axes]}`);
 
   // Every step of the slider must show in some setting of the toggles, and the reverse.
   const differs = (from, by) => pictures.some((picture, p) => from(p) && picture !== pictures[p + by]);
