@@ -36,6 +36,7 @@ func TestDamageAndRescueAreDrawn(t *testing.T) {
 		{"first-lock", "charged once", "applied who-a,"},
 		{"failover", "sold 2 of 1", "applied who-b,excess who-a,"},
 		{"foreign-release-spared", "sold 2 of 2", "applied who-a,applied who-b,"},
+		{"foreign-release", "sold 3 of 2", "applied who-a,applied who-c,excess who-b,"},
 		{"paused-writer", "B’s write is lost", "overwritten who-b,applied who-a,"},
 		{"numbered-writer", "&lt;", "applied who-b,blocked who-a,"},
 		{"numbered-writer", "=33<", "applied who-b,blocked who-a,"},
@@ -150,7 +151,6 @@ func TestEachLevelAddsOneIdea(t *testing.T) {
 		t.Error("an unknown level was accepted")
 	}
 }
-
 
 func TestEveryCastDrawsAtEveryLevel(t *testing.T) {
 	for _, c := range allCases() {

@@ -185,6 +185,7 @@ func (v *Reader) reply(f *pacing.Flight, name string, technical bool) Text {
 		return Say("scene.message.replicas", "name", name)
 	case f.Purpose == trace.ToNumber && f.OK:
 		return Say("scene.pod.token", "number", name)
+	case technical && f.Purpose == trace.ToAcquire && v.anyClient(RunsProgram): // a learner sees what the code gets
 	case f.Purpose == trace.ToAcquire && f.OK:
 		name = "OK"
 	case f.Purpose == trace.ToAcquire && (!technical || name != "(nil)"):

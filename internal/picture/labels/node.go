@@ -154,7 +154,8 @@ func KeyAndValue(k *trace.HeldKey, size, maxWidth draw.Unit) string {
 // Vacancy says why a node lacks a key, and returns the client that still counts on it, if any.
 func (v *Reader) Vacancy(n *trace.NodeState, key string) (text Text, owner string) {
 	for _, g := range slices.Backward(n.Ghosts) {
-		if g.Name == key {
+		// A replica gets an expiry as a deletion, so only its primary can name the reason.
+		if g.Name == key && (n.Role != trace.RoleReplica || g.Why != trace.GhostDeleted) {
 			return Say(SlotPhrase(n, "scene.slot."+g.Why), "client", g.Owner), g.Owner
 		}
 	}

@@ -57,7 +57,7 @@ func (f *Frame) route(x *pacing.Flight) curve {
 // progress returns how far along its route a message is, from 0 to 1.
 func (f *Frame) progress(x *pacing.Flight) float64 {
 	flight := millis(pacing.FlightTime)
-	u := ease(f.after(x.Start).over(flight))
+	u := mix(.07, 1, ease(f.after(x.Start).over(flight))) // it starts clear of its sender's text
 	n := f.st.Node(trace.NodeID(x.To))
 	switch {
 	case x.Slow && !x.Lost:

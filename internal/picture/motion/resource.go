@@ -94,24 +94,27 @@ func (f *Frame) resource(r *trace.ResourceState) {
 
 // writers draws the latest writes at the right of a resource, and returns the width that they take.
 func (f *Frame) writers(writes []labels.Receipt, b box) float64 {
-	const step, most = 48, 2
+	const width = 96
+	most := min(max(len(writes), 2), 3)
+	step := width / float64(most)
 	writes = writes[max(len(writes)-most, 0):]
 	for i, x := range writes {
 		who, a := f.who(x.Event.Who), f.ageOf(x.Event)
-		f.place("receipt "+string(x.Result)+" "+who.Class, point{b.right() - 31 - step*float64(most-1-i), b.midY()}, mix(1.4, 1, a.grown(300)), 0, a.over(150))
-		f.rect("slip", box{-22, -15, 44, 30}, 8)
-		f.badge(who, -8, 0, draw.Small)
-		switch x.Result {
-		case labels.WriteApplied:
-			f.icon("", labels.IconCheck, 12, 0, 1.1)
-		case labels.WriteExcess:
+		f.place("receipt "+string(x.Result)+" "+who.Class, point{b.right() - 7 - step/2 - step*float64(most-1-i), b.midY()}, mix(1.4, 1, a.grown(300)), 0, a.over(150))
+		f.rect("slip", box{2 - step/2, -15, step - 4, 30}, 8)
+		f.badge(who, 16-step/2, 0, draw.Small)
+		switch {
+		case x.Result == labels.WriteOverwritten:
+			f.stroke("tie harm", straight(point{-step / 2, 12}, point{step / 2, -12}).upTo(f.ageOf(writes[len(writes)-1].Event).grown(600)), 1)
+		case most > 2: // no room for a mark
+		case x.Result == labels.WriteExcess, i > 0 && writes[i-1].Result == labels.WriteOverwritten:
 			f.icon("harm", labels.IconAlert, 12, 0, 1.1)
 		default:
-			f.stroke("tie harm", straight(point{-24, 12}, point{24, -12}).upTo(f.ageOf(writes[len(writes)-1].Event).grown(600)), 1)
+			f.icon("", labels.IconCheck, 12, 0, 1.1)
 		}
 		f.close()
 	}
-	return float64(min(len(writes), 1)) * (most*step + 2)
+	return float64(min(len(writes), 1)) * (width + 2)
 }
 
 // table draws the database behind a cache, with the row that was last requested.

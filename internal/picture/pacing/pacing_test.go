@@ -202,3 +202,11 @@ func TestACaptionWaitsForItsEvent(t *testing.T) {
 		t.Error("the caption is not due when the key expires")
 	}
 }
+
+func TestAStopAtOneVoteLeavesTheNextInTheAir(t *testing.T) {
+	s := script(t, "redlock", 0)
+	votes := slices.DeleteFunc(slices.Clone(s.Cues), func(c Cue) bool { return c.Kind != trace.Deliver || c.Who != "A" })
+	if left := votes[3].At - s.PositionOf(votes[2].T); left != tallyGap {
+		t.Errorf("the fourth vote lands %d after the stop at the third", left)
+	}
+}

@@ -13,7 +13,9 @@ func (s *Script) record(beats []*beat) {
 	placeUnshown(beats)
 	position, latest := -wall.Microsecond, wall.Span(0)
 	for i, b := range beats {
-		if rested := min(s.End, b.at-1); rested > position && i > 0 {
+		// Time stands still during a rest, unless the next message is already in the air.
+		inAir := b.shown && b.lands() && !b.flight.Slow && b.flight.Start+fanGap < position
+		if rested := min(s.End, b.at-1); rested > position && i > 0 && !inAir {
 			s.clock = append(s.clock, tick{rested, beats[i-1].T})
 		}
 		position = max(b.at, position+wall.Microsecond)
