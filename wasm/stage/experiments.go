@@ -115,13 +115,24 @@ func (e *experiments) toggleFencing(original string) {
 	if e.fenced() {
 		want = "off"
 	}
-	e.changeAndPlay(0, func(r *run.Run) {
+	e.changeAndPlay(beforeFirstWrite(e.playback.shown.events), func(r *run.Run) {
 		before := len(r.Params)
 		r.Params = slices.DeleteFunc(r.Params, func(p run.Param) bool { return p.Name == fencingParam })
 		if want != original || len(r.Params) == before {
 			r.Params = append(r.Params, run.Param{Name: fencingParam, Value: want})
 		}
 	})
+}
+
+// beforeFirstWrite returns the time from which fencing makes a difference, or 0 if nobody writes.
+func beforeFirstWrite(events []*trace.Event) trace.Time {
+	const margin = 100 * trace.Millisecond // getting a token shifts the writes a little
+	for _, e := range events {
+		if e.Kind == trace.Send && e.Purpose == trace.ToWrite {
+			return max(e.T-trace.Time(margin), 0)
+		}
+	}
+	return 0
 }
 
 // changeAndPlay branches from the current run and plays the result from the given time.

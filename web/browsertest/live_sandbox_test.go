@@ -53,11 +53,12 @@ func TestLiveSandboxFailoverWithNode(t *testing.T) {
 	presenter.enterOn("[data-machine=n1] [data-menu]")
 	presenter.wait(`[...document.querySelectorAll("#live-dialog[open] details")].map(e => e.open = true).length > 0`)
 	presenter.pressButton("#live-dialog", "Block traffic from n1 to n2")
-	viewer.waitForText("[data-kind=fault]", "n2")
+	presenter.waitForText("#live-guide", "Heal all links")
 
 	acquireWithNode(t, node, "alice", sentinels)
+	presenter.pressButton("[data-machine=n1]", "Crash") // at once: Sentinel does not promote a replica that was cut off long ago
+	viewer.waitForText("[data-kind=fault]", "n2")
 	viewer.waitForText("[data-kind=hold]", "alice")
-	presenter.pressButton("[data-machine=n1]", "Crash")
 	viewer.waitForText("[data-kind=promote]", "n2")
 	acquireWithNode(t, node, "bob", sentinels)
 	waitBothHolders := func(status string) {

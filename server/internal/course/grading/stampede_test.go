@@ -72,6 +72,9 @@ func TestStampedeFigures(t *testing.T) {
 		}
 		for _, lang := range []string{"en", "ms", "zh"} {
 			row := fmt.Sprintf("| %d | %s |", queries, slowest)
+			if lang == "zh" {
+				row = strings.NewReplacer(" ms", " 毫秒", " s", " 秒").Replace(row)
+			}
 			if !strings.Contains(string(must(lessons.FS.ReadFile("cache-stampede."+lang+".md"))), row) {
 				t.Errorf("the %s table has no row %q for %s", lang, row, c.file)
 			}
