@@ -14,7 +14,6 @@ func (d *drawing) counted(c *trace.ClientState, i int) bool  { return truth.Coun
 func (d *drawing) holdingNodeCount(c *trace.ClientState) int { return truth.Count(d.st, c) }
 func (d *drawing) quorum(c *trace.ClientState) int           { return truth.Need(d.st, c) }
 func (d *drawing) beliefIsTrue(c *trace.ClientState) bool    { return truth.Agrees(d.st, c) }
-func (d *drawing) primary() int                              { return truth.Primary(d.st) }
 func (d *drawing) neverHeld(c *trace.ClientState) bool       { return truth.NeverHeld(d.st, c) }
 
 func (d *drawing) lockLostAt(c *trace.ClientState) trace.Time { return truth.FalseSince(d.st, c) }
