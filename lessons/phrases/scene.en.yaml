@@ -260,6 +260,8 @@ scene.watchdog.stopped.short: "no renewals"
 
 # Simple view: nodes
 scene.store.redis: "Redis"
+scene.store.primary: "{node} primary"
+scene.store.replica: "{node} replica"
 scene.store.priority: "priority {n}"
 scene.store.consensus: "Consensus lock service"
 scene.store.restart: "restarted"

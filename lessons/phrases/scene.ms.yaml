@@ -260,6 +260,8 @@ scene.watchdog.stopped.short: "tiada lanjutan"
 
 # Simple view: nodes
 scene.store.redis: "Redis"
+scene.store.primary: "{node} induk"
+scene.store.replica: "{node} replika"
 scene.store.priority: "prioriti {n}"
 scene.store.consensus: "Servis kunci konsensus"
 scene.store.restart: "dimula semula"

@@ -260,6 +260,8 @@ scene.watchdog.stopped.short: "看门狗已停止"
 
 # Simple view: nodes
 scene.store.redis: "Redis"
+scene.store.primary: "{node} 主节点"
+scene.store.replica: "{node} 从节点"
 scene.store.priority: "优先级 {n}"
 scene.store.consensus: "基于共识的锁服务"
 scene.store.restart: "已重启"

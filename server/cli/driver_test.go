@@ -40,7 +40,7 @@ func TestRunDrivesModule(t *testing.T) {
 
 func TestRunTakesAnAwaitForTheWork(t *testing.T) {
 	const script = "testdata/cases/programs/timer-as-work.js"
-	expectOutput(t, []string{"run", script, "--brief"}, 0, "inline.workAt(5);", "charged exactly once")
+	expectOutput(t, []string{"run", script, "--brief"}, 0, "inline.workAt(5, { caught: true });", "charged exactly once")
 }
 
 func TestRunWithoutLockIsUnchanged(t *testing.T) {
