@@ -202,7 +202,12 @@ func (f *Figure) Scrub(value int) {
 	if end := f.player.Length(); end-to < wall.Millisecond {
 		to = end // the scrubber's resolution is 1 ms
 	}
-	f.player.Seek(to)
+	p := f.player
+	p.Seek(to)
+	// Of the steps that share a value, show the last. The left end stays the start of the run.
+	for next := p.Shown() + 1; value > 0 && next < p.Steps() && p.StepPosition(next).Milliseconds() <= value; next++ {
+		p.SeekStep(next)
+	}
 	f.scrub.move()
 	f.announce = true
 	f.viewer.page.RequestFrame()

@@ -75,6 +75,7 @@ func TestAskModel(t *testing.T) {
 	}
 	watchExperiment := func() {
 		p.navigate(eval[string](p.tab, `document.querySelector(".model-experiment a").href`))
+		waitStage(p.tab).scrub(1) // the verdict waits for the run
 	}
 
 	p.wait(`Boolean(` + stageDataJS + `.shown)`)

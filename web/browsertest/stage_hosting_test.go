@@ -195,7 +195,7 @@ func TestStageUnderAPathPrefix(t *testing.T) {
 	b.clickOn(".pick")
 	b.follow(`main a[href$="play/failover"]`)
 	g := waitStage(b)
-	g.injectFault(keyboard, "node:n2", "Delete all keys")
+	g.injectFault(keyboard, "node:n2", "Crash", "Stay down")
 	g.waitURLSynced()
 	fragment := g.fragment()
 	g.follow(`.langs a[hreflang=zh]`)

@@ -111,7 +111,7 @@ func testEveryRoute(t *testing.T, f *frontend) {
 	dragged := eval[[]string](g.tab, `(() => {
 		const wrong = [];
 		for (let k = sights.length - 1; k > 0; k -= 7) {
-			if (places[k + 1] === places[k]) continue;
+			if (places[k + 1] === places[k] || places[k] === 0) continue; // 0 is the start of the run
 			drag(places[k]);
 			one("dragged to " + places[k], wrong);
 			press("back"), press("step");
