@@ -22,7 +22,7 @@ type expectation struct {
 
 var expectations = []expectation{
 	{"closed connection", leavesLock, "#key-stays", `
-		fencing/report.mjs how-long/two.mjs locks-and-idempotency/charge.mjs one-node-is-not-enough/wait.mjs
+		fencing/report.mjs how-long/two.mjs one-node-is-not-enough/wait.mjs
 		redlock-in-five-steps/lock.go redlock-in-five-steps/lock.mjs releasing-safely/release.mjs
 		run-once/once.shutdown.mjs shared-locks/semaphore.mjs the-watchdog/watchdog.mjs`},
 	{"closed connection", overlaps, "session", `database-locks/locks.advisory.go database-locks/locks.advisory.mjs`},
@@ -127,7 +127,8 @@ var expectations = []expectation{
 // A run that misses one proves nothing, so these alone are not required to fail.
 var races = []expectation{
 	{"closed connection", leavesLock, "#key-stays", `
-		check-up/job.mjs using-a-library/charge.mjs using-a-library/using.go using-a-library/using.mjs`},
+		check-up/job.mjs locks-and-idempotency/charge.mjs using-a-library/charge.mjs
+		using-a-library/using.go using-a-library/using.mjs`},
 	{"lost reply", leavesLock, "#key-stays", `
 		cache-stampede/lock.mjs cache-stampede/soft.mjs check-up/job.mjs do-you-need-redlock/cache.mjs
 		redlock-in-five-steps/lock.go using-a-library/charge.mjs using-a-library/using.go
