@@ -20,7 +20,7 @@ const host = {
   lacks(message) {
     throw new Error(message);
   },
-  standIns: () => ({ loading: () => false }),
+  standIns: () => ({ loading: () => false, skips: () => false, announce: (emit) => emit() }),
   createdNodeRedis() {},
   connectedNodeRedis() {},
   keepAlive() {},
