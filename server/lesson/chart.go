@@ -5,7 +5,6 @@ import (
 	"slices"
 	"strings"
 
-	"lockstep/internal/picture/pacing"
 	"lockstep/internal/picture/timechart"
 	"lockstep/sim/because"
 	"lockstep/sim/strictyaml"
@@ -143,7 +142,7 @@ func (s *Scene) Timeline(p *player.Player, detail scene.Detail, c phrase.Catalog
 	shown.Detail = detail
 	frame := shown.frameFor(events[0])
 	view := &timechart.View{Chart: timechart.New(events, c, frame)}
-	view.Moment = pacing.MomentOf(p)
+	view.Moment = p.Moment()
 	view.Whole = detail.Traffic() && view.Chart.Concludes(p)
 	if x := s.Compare; x != nil && x.events != nil {
 		view.Other, view.Labels = timechart.New(because.Pointers(x.events), c, frame), x.Labels

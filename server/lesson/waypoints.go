@@ -3,7 +3,6 @@ package lesson
 import (
 	"slices"
 
-	"lockstep/internal/picture/pacing"
 	"lockstep/sim/trace"
 	"lockstep/web/phrase"
 	"lockstep/web/player"
@@ -48,7 +47,7 @@ func (l *Lesson) Waypoints(s *Scene, events []trace.Event, c phrase.Catalog) []W
 			p.SeekTo(at, -1)
 		}
 		if timeline != nil {
-			timeline.Moment, timeline.Whole = pacing.MomentOf(p), s.Detail.Traffic() && timeline.Chart.Concludes(p)
+			timeline.Moment, timeline.Whole = p.Moment(), s.Detail.Traffic() && timeline.Chart.Concludes(p)
 		}
 		draw := func(layout scene.Layout) string {
 			return string(scene.Draw(p.State(), p.Reached(), scene.Options{Layout: layout, ID: s.ID, Detail: s.Detail, Words: c, Lang: s.Lang, Timeline: timeline}).SVG())

@@ -4,7 +4,6 @@ import (
 	"math"
 	"slices"
 
-	"lockstep/internal/picture/pacing"
 	"lockstep/sim/trace"
 	"lockstep/wasm/viewer"
 )
@@ -55,7 +54,7 @@ func (s *Scene) beginGuide() {
 // captionTime returns the time that the caption describes. During a step, the caption waits for its event.
 func (s *Scene) captionTime() trace.Time {
 	p := s.figure.Player()
-	if t, ok := p.Destination(); ok && !pacing.MomentOf(p).Arriving(t) {
+	if t, ok := p.Destination(); ok && !p.Moment().Arriving(t) {
 		return min(p.Reached(), t-1)
 	}
 	return s.position()
@@ -123,7 +122,7 @@ func (s *Scene) advance() {
 	case next == len(points), p.AtEnd() && points[next] == endOfRun:
 		s.jump(points[0])
 	default:
-		p.PlayTo(points[next], pacing.MomentOf(p).StepLimit())
+		p.PlayTo(points[next], p.Moment().StepLimit())
 		s.moved()
 	}
 }

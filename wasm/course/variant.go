@@ -3,7 +3,6 @@ package course
 import (
 	"slices"
 
-	"lockstep/internal/picture/pacing"
 	"lockstep/sim/trace"
 	"lockstep/web/player"
 )
@@ -30,7 +29,7 @@ func (s *Scene) ShowVariant(run string, at trace.Time) {
 			if step := points.passed(min(firstDifference(before, p), at) - 1); step > 0 {
 				p.SeekTo(points[step-1], -1)
 			}
-			p.PlayTo(at, pacing.MomentOf(p).StepLimit())
+			p.PlayTo(at, p.Moment().StepLimit())
 		}
 	})
 }
@@ -58,7 +57,7 @@ func (s *Scene) doVariant(name string) bool {
 		s.jump(s.variantAt)
 	case name == "continue":
 		p.SeekTo(s.guide.waypoints[0], -1)
-		p.PlayTo(s.variantAt, 2*pacing.MomentOf(p).StepLimit())
+		p.PlayTo(s.variantAt, 2*p.Moment().StepLimit())
 		s.moved()
 	case name == "details":
 		s.guide.details = !s.guide.details

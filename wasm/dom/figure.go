@@ -7,7 +7,6 @@ import (
 	"slices"
 	"syscall/js"
 
-	"lockstep/internal/picture/pacing"
 	"lockstep/sim/trace"
 	"lockstep/wasm/viewer"
 	"lockstep/web/phrase"
@@ -244,7 +243,7 @@ func (f *figure) Draw(s *trace.State, t trace.Time, scrubbing bool) {
 func (f *figure) markProgress() {
 	p := f.controller.Player()
 	to, stepping := p.Destination()
-	if underway := stepping && !pacing.MomentOf(p).Arriving(to); underway != f.underway {
+	if underway := stepping && !p.Moment().Arriving(to); underway != f.underway {
 		f.underway = underway
 		f.page.changes.flag(f.parts[viewer.Root], "data-underway", underway)
 	}

@@ -69,7 +69,7 @@ func (f *figure) updateTimeline(s *trace.State) *timechart.View {
 	view.Lanes = !t.off && (charted || f.root.Call("hasAttribute", "data-lanes").Bool())
 	switch {
 	case !view.Lanes:
-		view.Moment = pacing.MomentOf(p)
+		view.Moment = p.Moment()
 	case f.guide != nil && f.guide.details:
 	case !p.Playing() && (f.controller.ShowsVariant() || data(f.root, "variant") != ""):
 		view.Whole, view.Before = true, f.chartOf(&t.before, f.controller.OriginalRun(), frame)

@@ -1,7 +1,6 @@
 package stage
 
 import (
-	"lockstep/internal/picture/pacing"
 	"lockstep/sim/trace"
 	"lockstep/wasm/viewer"
 )
@@ -38,7 +37,7 @@ func (r *replay) startIfReady() {
 	}
 	r.dialogs.close() // the console would hide the successful result
 	l.player.SeekTo(r.from, -1)
-	l.player.PlayTo(max(lastDecisiveTime(l.events), r.from), pacing.MomentOf(l.player).StepLimit())
+	l.player.PlayTo(max(lastDecisiveTime(l.events), r.from), l.player.Moment().StepLimit())
 	r.view.SetAttr(Whole, "data-replay", "") // the page scrolls to the picture
 	r.figure.Update()
 }

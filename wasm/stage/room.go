@@ -1,7 +1,6 @@
 package stage
 
 import (
-	"lockstep/internal/picture/pacing"
 	"lockstep/sim/trace"
 	"lockstep/wasm/viewer"
 	"lockstep/web/wall"
@@ -79,7 +78,7 @@ func (f *roomFollower) catchUp() {
 		}
 	case to.Animate && to.Runs == f.applied.Runs: // a page that has just joined jumps instead
 		if animating && destination != to.T || !animating && (p.Playing() || p.Reached() != to.T) {
-			p.PlayTo(to.T, pacing.MomentOf(p).StepLimit())
+			p.PlayTo(to.T, p.Moment().StepLimit())
 		}
 	case to.T < 0: // paused by a sender that knows only the position
 		p.Pause()

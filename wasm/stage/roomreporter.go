@@ -4,7 +4,6 @@ import (
 	"slices"
 	"strconv"
 
-	"lockstep/internal/picture/pacing"
 	"lockstep/sim/trace"
 	"lockstep/wasm/viewer"
 )
@@ -109,7 +108,7 @@ func (r *roomReporter) present(t trace.Time, animate bool) {
 		return
 	}
 	if animate {
-		p.PlayTo(t, pacing.MomentOf(p).StepLimit())
+		p.PlayTo(t, p.Moment().StepLimit())
 	} else {
 		p.Pause()
 		p.SeekTo(t, -1)

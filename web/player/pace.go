@@ -6,12 +6,8 @@ import (
 	"lockstep/web/wall"
 )
 
-func init() {
-	pacing.MomentOf = func(p interface{ Position() wall.Span }) pacing.Moment { return p.(*Player).moment() }
-}
-
-// moment returns what the animated picture shows at the playhead.
-func (p *Player) moment() pacing.Moment {
+// Moment returns what the animated picture shows at the playhead.
+func (p *Player) Moment() pacing.Moment {
 	m := pacing.Moment{Script: p.script, At: p.at, Happened: p.Happened(), Still: !p.playing || p.reducedMotion}
 	if i := p.Shown(); p.playing && p.reducedMotion && i < p.last() {
 		m.At = max(p.positions[i], p.positions[i+1]-pacing.FlightTime/2) // a message stays in the air

@@ -12,7 +12,6 @@ import (
 	"strings"
 
 	"lockstep/internal/picture/motion"
-	"lockstep/internal/picture/pacing"
 	"lockstep/lessons"
 	"lockstep/sim/run"
 	"lockstep/sim/scenario"
@@ -88,7 +87,7 @@ func record(p *player.Player, picture *draw.Picture, words phrase.Catalog) (clip
 	for p.Play(); p.Playing(); frames++ {
 		p.Tick(frameMillis * wall.Millisecond)
 		picture.Reset(p.Time(), draw.Options{Words: words})
-		motion.New(picture, p.State(), p.Time(), motion.Options{Words: words, Moment: pacing.MomentOf(p), Wide: true, Technical: true, MaxHeight: height}).Draw()
+		motion.New(picture, p.State(), p.Time(), motion.Options{Words: words, Moment: p.Moment(), Wide: true, Technical: true, MaxHeight: height}).Draw()
 		var behind *clip
 		for _, part := range strings.Split(string(picture.AppendParts(nil)), partStart)[1:] {
 			c := latest[part]

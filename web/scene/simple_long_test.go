@@ -11,7 +11,6 @@ import (
 	"testing"
 
 	"lockstep/internal/picture/motion"
-	"lockstep/internal/picture/pacing"
 	"lockstep/internal/picture/timechart"
 	"lockstep/lessons"
 	"lockstep/server/lesson"
@@ -120,7 +119,7 @@ func TestLessonStopsAreLegible(t *testing.T) {
 				played.SeekTo(stop.At, -1)
 				st := played.State()
 				for _, view := range timelines {
-					view.Moment, view.Whole = pacing.MomentOf(played), detail.Traffic() && view.Chart.Concludes(played)
+					view.Moment, view.Whole = played.Moment(), detail.Traffic() && view.Chart.Concludes(played)
 				}
 				picture := scene.Draw(st, stop.At, scene.Options{Detail: detail, Words: words(t, "en"), Timeline: timelines["en"]}).SVG()
 				if bytes.Equal(picture, previous) {

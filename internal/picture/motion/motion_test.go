@@ -38,7 +38,7 @@ func frameAt(p *player.Player, at wall.Span, o Options) *Frame {
 	p.SetPosition(at, 0)
 	picture := new(draw.Picture)
 	picture.Reset(p.Time(), draw.Options{Words: o.Words})
-	o.Moment, o.Technical = pacing.MomentOf(p), true
+	o.Moment, o.Technical = p.Moment(), true
 	f := New(picture, p.State(), p.Time(), o)
 	f.Draw()
 	return f
@@ -57,7 +57,7 @@ func TestEveryMessageOfEveryScenarioIsSeen(t *testing.T) {
 	raw := regexp.MustCompile(`>[^<]*(scene\.|motion\.|\{[a-z]+\}[^:])[^<]*`)
 	for i, name := range coursetest.Library(t).Names() {
 		p, catalog := load(t, name), coursetest.Phrases(t, phrase.Languages[i%3])
-		flights := pacing.MomentOf(p).Script.Flights
+		flights := p.Moment().Script.Flights
 		if pacing.Animated(p.StepEvents(0)[0]) && len(flights) == 0 {
 			t.Errorf("%s: nothing flies", name)
 		}

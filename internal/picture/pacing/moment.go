@@ -15,10 +15,6 @@ type Moment struct {
 	Still    bool // nothing moves, so every change is drawn complete
 }
 
-// MomentOf returns the moment at the playhead of a *player.Player. That package sets it, which
-// keeps scripts out of its frozen API.
-var MomentOf func(player interface{ Position() wall.Span }) Moment
-
 // Of returns a still of a state without its trace. Its messages are halfway.
 func Of(st *trace.State) Moment { return Moment{Script: New(st, nil), Still: true} }
 

@@ -101,7 +101,7 @@ func (f *Follower) catchUp(lag wall.Span) {
 		return
 	}
 	const stride = 20 * wall.Millisecond
-	for moved := true; moved && canSkip(pacing.MomentOf(f.Player), lag); {
+	for moved := true; moved && canSkip(f.Player.Moment(), lag); {
 		moved = f.Player.Tick(stride)
 	}
 }

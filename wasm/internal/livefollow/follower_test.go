@@ -109,7 +109,7 @@ func TestCatchingUpKeepsTheFlights(t *testing.T) {
 		f.Receive(&wire.Live{Events: events[split:]}, settleTime)
 		for p := f.Player; p.Playing(); p.Tick(frame) {
 			f.Advance(lag)
-			m := pacing.MomentOf(p)
+			m := p.Moment()
 			if total += frame; slices.ContainsFunc(m.Script.Flights, func(x *pacing.Flight) bool { return x.Start <= m.At && m.At < x.End }) {
 				flying += frame
 			}

@@ -59,7 +59,7 @@ func (t *Tour) Frame() State {
 		}
 	}
 	step := t.step
-	if step > 0 && t.Ready() && !pacing.MomentOf(t.playhead()).Arriving(t.stop()) {
+	if step > 0 && t.Ready() && !t.playhead().Moment().Arriving(t.stop()) {
 		step-- // a caption waits for its event
 	}
 	return State{Run: t.run, Step: step, Playing: t.playing, Finished: t.finished(), ReducedMotion: t.reducedMotion}
