@@ -34,6 +34,14 @@ func (e *env) Now() trace.Local { return e.a.clock() }
 // Interrupted implements [lock.Interruptible].
 func (e *env) Interrupted() bool { return e.a.p.s.isInterrupted() }
 
+// WatchConnection tells a lock when its connection to a node has closed, so that it asks Sentinel
+// before it reconnects.
+func (e *env) WatchConnection(id trace.NodeID) (closed func() bool) {
+	p := e.a.p.s.nodes.byID(id).pipeFor(e.a.p)
+	before := p.disconnects.Load()
+	return func() bool { return p.disconnects.Load() != before }
+}
+
 func (e *env) Wall() trace.Local {
 	return e.a.p.s.rec.wall()
 }

@@ -6,6 +6,7 @@ import (
 	"net"
 	"runtime"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	"lockstep/sim/trace"
@@ -27,6 +28,7 @@ type pipe struct {
 	replyTimeout time.Duration // defaultReplyTimeout plus any WAIT timeout
 	wake         chan struct{}
 	done         chan struct{} // closed when run returns
+	disconnects  atomic.Int64  // how many connections have broken
 
 	mu      sync.Mutex
 	out     []byte   // bytes not yet written
@@ -159,6 +161,7 @@ func (p *pipe) attach(conn net.Conn, release func()) {
 	p.mu.Unlock()
 	p.n.s.pipes.Go(func() {
 		err := p.read(conn)
+		p.disconnects.Add(1)
 		release()
 		p.mu.Lock()
 		p.conn = nil

@@ -250,3 +250,18 @@ func TestClientsDiscoverPrimary(t *testing.T) {
 		t.Errorf("A should have released the lock on n2, but its key is on %q", holders)
 	}
 }
+
+// A crash closes the connection, so a client asks Sentinel again instead of renewing on the old
+// primary, whether that has returned as a primary or has been demoted since.
+func TestClientsLeaveARestartedPrimary(t *testing.T) {
+	for _, interval := range []trace.Duration{7 * s, 25 * s} {
+		o := lockOf(trace.LockWatchdog)
+		o.TTL, o.Watchdog = 30*s, interval
+		res := play(t, replicated(1), stock(resource.None), at(s, crash("n1", 5*s)),
+			client("A", 0, o, 40*s, 40*s), client("B", 32*s, lockOf(trace.LockToken), s, s))
+		res.wantSafe()
+		if holders := res.nodesHolding("A", 35*s); !slices.Contains(holders, "n2") {
+			t.Errorf("renewing every %v: A's key is on %q, want it on the new primary", interval, holders)
+		}
+	}
+}

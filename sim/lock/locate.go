@@ -2,12 +2,13 @@ package lock
 
 import "lockstep/sim/trace"
 
-// locate returns the primary. It queries the sentinels and caches the address.
+// locate returns the primary. It queries the sentinels and caches the address for
+// as long as the connection lasts: a node that has restarted may have been replaced.
 func (s *single) locate(env Env) (node trace.NodeID, known bool) {
 	switch {
 	case len(s.Sentinels) == 0:
 		return s.Nodes[0], true
-	case s.primary != "":
+	case s.primary != "" && !s.disconnected():
 		return s.primary, true
 	}
 	env.Phase(Locate)
@@ -16,7 +17,25 @@ func (s *single) locate(env Env) (node trace.NodeID, known bool) {
 		Grants: func(text string) bool { return parsePrimaryName(text) != "" },
 	}, s.Sentinels...))
 	s.primary = parsePrimaryName(reply.Text)
-	return s.primary, s.primary != ""
+	if s.primary == "" {
+		return "", false
+	}
+	s.disconnected = watchConnection(env, s.primary)
+	return s.primary, true
+}
+
+// A connectionWatcher is an [Env] whose connections can close.
+type connectionWatcher interface {
+	// WatchConnection returns a function that reports whether the client's present
+	// connection to a node is known to have closed.
+	WatchConnection(node trace.NodeID) (closed func() bool)
+}
+
+func watchConnection(env Env, node trace.NodeID) (closed func() bool) {
+	if watcher, ok := withoutDeadline(env).(connectionWatcher); ok {
+		return watcher.WatchConnection(node)
+	}
+	return func() bool { return false }
 }
 
 // invalidatePrimary clears the cached address after a timeout or a READONLY error, either

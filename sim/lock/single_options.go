@@ -7,9 +7,10 @@ import "lockstep/sim/trace"
 type single struct {
 	baseLock
 	key
-	primary  trace.NodeID // cached from the last Sentinel lookup
-	replicas replicaCount
-	listener releaseListener
+	primary      trace.NodeID // cached from the last Sentinel lookup
+	disconnected func() bool  // reports whether the connection to primary has closed
+	replicas     replicaCount
+	listener     releaseListener
 }
 
 // attempt tries once to acquire the lock.

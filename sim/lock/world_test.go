@@ -130,10 +130,9 @@ func TestFailoverLosesALock(t *testing.T) {
 	}
 }
 
-// A restarted primary accepts renewals until Sentinel demotes it. It then copies the new
-// primary, where the key was never renewed. The next renewal gets 0 rather than READONLY,
-// because a replica runs a script that reaches no write.
-func TestOldPrimaryBecomesAReplica(t *testing.T) {
+// A restarted primary would accept renewals until Sentinel demotes it. The client has lost its
+// connection, so it looks up the new primary and keeps its lock there.
+func TestRenewalsAvoidARestartedPrimary(t *testing.T) {
 	c := newWorld(trace.LockWatchdog, 1, "A")
 	c.Clients[0].Job.Takes, c.Clients[0].Job.WriteAt = 20*trace.Second, 20*trace.Second
 	events := runWorld(t, c, run.Action{
@@ -145,12 +144,11 @@ func TestOldPrimaryBecomesAReplica(t *testing.T) {
 			renewals = append(renewals, string(e.Node)+" "+e.Reply)
 		}
 	}
-	want := []string{"n1 (integer) 1", "n1 (integer) 1", "n1 (integer) 1", "n1 (integer) 0"}
+	want := slices.Repeat([]string{"n2 (integer) 1"}, 5)
 	if !slices.Equal(renewals, want) {
 		t.Errorf("A's renewals: %q", renewals)
 	}
-	lost := filterEvents(events, trace.Lost, "A")
-	if len(lost) != 1 || lost[0].Why != trace.WhyRenewalRefused || len(filterEvents(events, trace.Extend, "A")) != 3 {
-		t.Errorf("want A to lose its lock after three renewals, got %+v", lost)
+	if lost := filterEvents(events, trace.Lost, "A"); len(lost) > 0 {
+		t.Errorf("A lost its lock: %+v", lost)
 	}
 }

@@ -87,6 +87,17 @@ func (e *env) await(q lock.Question) []lock.Reply {
 	return call.replies
 }
 
+// WatchConnection tells a built-in lock when its connection to a node has closed. To such a lock,
+// a node that is down or cut off is silent. A node that has restarted resets the connection.
+func (e *env) WatchConnection(node trace.NodeID) (closed func() bool) {
+	client := e.a.p
+	server := client.w.mustServer(node).base()
+	connectedTo := server.incarnation
+	return func() bool {
+		return server.incarnation != connectedTo && !server.down && !client.w.links.get(client.name, server.name).cut
+	}
+}
+
 func (e *env) Token() string {
 	key := "token " + e.a.attemptKey()
 	if e.a.tokens++; e.a.tokens > 1 {
