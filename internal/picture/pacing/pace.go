@@ -59,17 +59,17 @@ func quiet(gap trace.Duration) wall.Span {
 	return wall.Span(min(1800, math.Round(400*math.Log2(1+float64(gap)/float64(250*trace.Millisecond))))) * ms
 }
 
-// A pacer gives beats their wall times, one after the other.
+// A pacer gives items their wall times, one after the other.
 type pacer struct {
 	free     wall.Span // when the next thing may start
 	now      trace.Time
-	previous *beat
-	landed   *beat           // the latest landing, if others may still join it
+	previous *item
+	landed   *item           // the latest landing, if others may still join it
 	guards   map[string]bool // for each guarded resource, whether it has something to compare with
 }
 
-func pace(start *trace.State, order []*beat) {
-	p := pacer{now: start.T, previous: &beat{Event: new(trace.Event)}, guards: make(map[string]bool)}
+func pace(start *trace.State, order []*item) {
+	p := pacer{now: start.T, previous: &item{Event: new(trace.Event)}, guards: make(map[string]bool)}
 	for _, r := range start.Resources {
 		if r.Guard != "" && r.Guard != "none" {
 			p.guards[r.ID] = r.Fence > 0 || r.Version > 0
@@ -104,7 +104,7 @@ func pace(start *trace.State, order []*beat) {
 }
 
 // send returns the rest after it. A quick message leaves only when its landing is due.
-func (p *pacer) send(b *beat) wall.Span {
+func (p *pacer) send(b *item) wall.Span {
 	f, before := b.flight, p.previous.flight
 	b.at, f.Start = p.free, p.free
 	switch {
@@ -125,7 +125,7 @@ func (p *pacer) send(b *beat) wall.Span {
 }
 
 // land returns the rest after it.
-func (p *pacer) land(b *beat) wall.Span {
+func (p *pacer) land(b *item) wall.Span {
 	f, gap := b.flight, fanGap
 	if f.IsReply {
 		gap = tallyGap
@@ -157,7 +157,7 @@ func (p *pacer) joins(f *Flight) bool {
 }
 
 // check returns how long a resource's guard takes over a request.
-func (p *pacer) check(b *beat) wall.Span {
+func (p *pacer) check(b *item) wall.Span {
 	seen, guarded := p.guards[b.Resource]
 	if !guarded || b.Kind == trace.Read && b.OK && b.Fence == 0 {
 		return 0

@@ -5,18 +5,18 @@ import (
 	"lockstep/web/wall"
 )
 
-// record turns paced beats into flights, cues and ticks.
-func (s *Script) record(beats []*beat) {
-	if len(beats) == 0 {
+// record turns paced items into flights, cues and ticks.
+func (s *Script) record(items []*item) {
+	if len(items) == 0 {
 		return
 	}
-	placeUnshown(beats)
+	placeUnshown(items)
 	position, latest := -wall.Microsecond, wall.Span(0)
-	for i, b := range beats {
+	for i, b := range items {
 		// Time stands still during a rest, unless the next message is already in the air.
 		inAir := b.shown && b.lands() && !b.flight.Slow && b.flight.Start+fanGap < position
 		if rested := min(s.End, b.at-1); rested > position && i > 0 && !inAir {
-			s.clock = append(s.clock, tick{rested, beats[i-1].T})
+			s.clock = append(s.clock, tick{rested, items[i-1].T})
 		}
 		position = max(b.at, position+wall.Microsecond)
 		s.clock, s.End = append(s.clock, tick{position, b.T}), max(s.End, b.rest, position)
@@ -34,20 +34,20 @@ func (s *Script) record(beats []*beat) {
 			s.Cues = append(s.Cues, cue)
 		}
 	}
-	s.clock = append(s.clock, tick{s.End, beats[len(beats)-1].T})
+	s.clock = append(s.clock, tick{s.End, items[len(items)-1].T})
 }
 
-// placeUnshown spreads the beats that take no time over the quiet time before the next shown one.
-func placeUnshown(beats []*beat) {
-	free, now, from := wall.Span(0), beats[0].T, 1
-	for i, next := range beats {
+// placeUnshown spreads the items that take no time over the quiet time before the next shown one.
+func placeUnshown(items []*item) {
+	free, now, from := wall.Span(0), items[0].T, 1
+	for i, next := range items {
 		if !next.shown {
 			next.at = free
 			continue
 		}
 		// A burst, such as a failed retry, passes at once, so that the picture does not flicker.
 		burst, previous := now, now
-		for _, b := range beats[min(from, i):i] {
+		for _, b := range items[min(from, i):i] {
 			if b.T.Sub(previous) >= slow/2 || b.T.Sub(burst) > 2*slow || b.T == next.T {
 				burst = b.T
 			}
@@ -56,10 +56,10 @@ func placeUnshown(beats []*beat) {
 		}
 		free, now, from = max(free, next.rest), next.T, i+1
 	}
-	for i, b := range beats[1:] {
+	for i, b := range items[1:] {
 		follows := b.Kind == trace.Send && b.flight.IsReply || b.Kind == trace.Violation && !b.shown
-		if follows && b.T == beats[i].T {
-			b.at = beats[i].at // a reply is sent as its request lands, however late it flies
+		if follows && b.T == items[i].T {
+			b.at = items[i].at // a reply is sent as its request lands, however late it flies
 		}
 	}
 }

@@ -73,13 +73,13 @@ func New(origin *trace.State, events []*trace.Event) *Script {
 	if start.HasTraffic() && !Animated(start.History[0]) {
 		return chartScript(start.History[0], events)
 	}
-	beats, waiting := selectBeats(start, events)
+	items, waiting := selectItems(start, events)
 	if origin == nil { // a live session shows only what was observed
-		beats = derive(start, beats)
+		items = derive(start, items)
 	}
-	pace(start, inVolleys(beats))
+	pace(start, inVolleys(items))
 	s := &Script{Flights: waiting, Cues: make([]Cue, 0, len(events))}
-	s.record(beats)
+	s.record(items)
 	return s
 }
 

@@ -8,8 +8,8 @@ import (
 	"lockstep/web/wall"
 )
 
-// A beat is an event on its way to becoming a cue.
-type beat struct {
+// An item is an event on its way to becoming a cue.
+type item struct {
 	*trace.Event
 	flight  *Flight   // the message that it concerns, or nil
 	opens   *exchange // the exchange that it begins, or nil
@@ -20,17 +20,17 @@ type beat struct {
 	wait     wall.Span // the quiet time before it
 }
 
-func (b *beat) lands() bool { return b.Kind == trace.Deliver || b.Kind == trace.Drop }
+func (b *item) lands() bool { return b.Kind == trace.Deliver || b.Kind == trace.Drop }
 
 // isEffect reports whether b is what the recipient of a message did with it.
-func (b *beat) isEffect() bool { return b.flight != nil && b.flight.Effect == b.Event }
+func (b *item) isEffect() bool { return b.flight != nil && b.flight.Effect == b.Event }
 
 // shownRenewals is how many renewals fly. Later ones only refill the TTL.
 const shownRenewals = 2
 
-// selectBeats decides which events take time of their own. It also returns the messages that were
+// selectItems decides which events take time of their own. It also returns the messages that were
 // already on their way at the start.
-func selectBeats(start *trace.State, events []*trace.Event) (beats []*beat, waiting []*Flight) {
+func selectItems(start *trace.State, events []*trace.Event) (items []*item, waiting []*Flight) {
 	m := messages{calls: make(map[string]*call)}
 	for _, x := range start.Messages {
 		if !x.Lost {
@@ -38,29 +38,29 @@ func selectBeats(start *trace.State, events []*trace.Event) (beats []*beat, wait
 			f.Start, waiting = -FlightTime, append(waiting, f)
 		}
 	}
-	beats = m.link(events)
-	countRepeats(start, beats)
+	items = m.link(events)
+	countRepeats(start, items)
 	hidden := offstage(start)
 	for _, x := range m.exchanges {
 		x.chooseFlights(start, hidden)
 	}
-	chooseCopies(beats)
+	chooseCopies(items)
 	silent := make(map[string]bool) // by client, whether its latest attempt is a repeat
-	for _, b := range beats {
+	for _, b := range items {
 		if x := b.opens; x != nil && x.Purpose != trace.ToRelease {
 			silent[x.From] = x.repeats > 0
 		}
 		b.shown = b.worthWatching(silent[b.Who]) && !slices.Contains(hidden, string(b.Node))
 	}
-	return beats, slices.DeleteFunc(waiting, func(f *Flight) bool { return !f.flies })
+	return items, slices.DeleteFunc(waiting, func(f *Flight) bool { return !f.flies })
 }
 
-// link returns a beat for each event, tied to its message.
-func (m *messages) link(events []*trace.Event) []*beat {
-	all, beats := make([]beat, len(events)), make([]*beat, len(events))
+// link returns an item for each event, tied to its message.
+func (m *messages) link(events []*trace.Event) []*item {
+	all, items := make([]item, len(events)), make([]*item, len(events))
 	for i, e := range events {
 		b := &all[i]
-		b.Event, beats[i] = e, b
+		b.Event, items[i] = e, b
 		switch e.Kind {
 		case trace.Send:
 			b.flight, b.opens = m.send(e)
@@ -79,11 +79,11 @@ func (m *messages) link(events []*trace.Event) []*beat {
 			}
 		}
 	}
-	return beats
+	return items
 }
 
 // delivers reports whether b is the arrival of the request that has this effect.
-func (b *beat) delivers(effect *trace.Event) bool {
+func (b *item) delivers(effect *trace.Event) bool {
 	if b.Kind != trace.Deliver || b.flight == nil {
 		return false
 	}
@@ -99,7 +99,7 @@ type sender struct {
 }
 
 // countRepeats finds the exchanges that end exactly as the one before.
-func countRepeats(start *trace.State, beats []*beat) {
+func countRepeats(start *trace.State, items []*item) {
 	senders := make(map[string]*sender)
 	of := func(name string) *sender {
 		if senders[name] == nil {
@@ -108,7 +108,7 @@ func countRepeats(start *trace.State, beats []*beat) {
 		}
 		return senders[name]
 	}
-	for _, b := range beats {
+	for _, b := range items {
 		switch {
 		case b.opens != nil:
 			of(b.From).add(b.opens)
@@ -201,7 +201,7 @@ func foundKey(f *Flight) bool {
 
 // worthWatching reports whether b takes time of its own. repeated is set if its client is only
 // repeating itself.
-func (b *beat) worthWatching(repeated bool) bool {
+func (b *item) worthWatching(repeated bool) bool {
 	if b.flight != nil {
 		return b.flight.flies && (b.Kind != trace.Timeout || b.Purpose != trace.ToRelease)
 	}

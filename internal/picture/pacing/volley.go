@@ -2,12 +2,12 @@ package pacing
 
 import "lockstep/sim/trace"
 
-// inVolleys returns the shown beats in the order in which they appear. That is the order of the
+// inVolleys returns the shown items in the order in which they appear. That is the order of the
 // trace, except that a volley lands all its requests before the replies return.
-func inVolleys(beats []*beat) (order []*beat) {
-	var first *beat              // of the current volley
-	var replies, answers []*beat // held back: its replies leaving, and landing
-	for _, b := range beats {
+func inVolleys(items []*item) (order []*item) {
+	var first *item              // of the current volley
+	var replies, answers []*item // held back: its replies leaving, and landing
+	for _, b := range items {
 		if !b.shown {
 			continue
 		}
@@ -29,8 +29,8 @@ func inVolleys(beats []*beat) (order []*beat) {
 	return append(append(order, replies...), answers...)
 }
 
-// sameVolley reports whether two beats belong to concurrent messages with one purpose.
-func sameVolley(a, b *beat) bool {
+// sameVolley reports whether two items belong to concurrent messages with one purpose.
+func sameVolley(a, b *item) bool {
 	if a == nil || a.flight == nil || b.flight == nil {
 		return false
 	}
