@@ -39,9 +39,9 @@ func (stored fourthReleaseStore) checkClasses(t *testing.T, s *testServer) {
 	classwork(t, s, 404, "report", fields{"token": "BCDFGH" + stored.Deleted[6:], "saved": fields{}})
 }
 
-func (stored fourthReleaseStore) checkRoom(t *testing.T, s *testServer) {
-	room, path := stored.Room, "/en/room/"+stored.Room.Code
-	text := s.expect(t, 200, path+"/answers.csv", room.cookie(), "")
+// votes returns the room's first votes, sorted. Each is a poll, and right, wrong or open.
+func (r releasedRoom) votes(t *testing.T, s *testServer) [][]string {
+	text := s.expect(t, 200, "/en/room/"+r.Code+"/answers.csv", r.cookie(), "")
 	rows, err := csv.NewReader(strings.NewReader(strings.TrimPrefix(text, "\ufeff"))).ReadAll()
 	mustSucceed(t, err)
 	poll, first, right := slices.Index(rows[0], "poll"), slices.Index(rows[0], "first"), slices.Index(rows[0], "right")
@@ -57,7 +57,13 @@ func (stored fourthReleaseStore) checkRoom(t *testing.T, s *testServer) {
 			votes = append(votes, []string{row[poll], "wrong"})
 		}
 	}
-	if slices.SortFunc(votes, slices.Compare); !slices.EqualFunc(votes, room.Votes, slices.Equal) {
+	slices.SortFunc(votes, slices.Compare)
+	return votes
+}
+
+func (stored fourthReleaseStore) checkRoom(t *testing.T, s *testServer) {
+	room, path := stored.Room, "/en/room/"+stored.Room.Code
+	if votes := room.votes(t, s); !slices.EqualFunc(votes, room.Votes, slices.Equal) {
 		t.Errorf("the room has the votes %v, want %v", votes, room.Votes)
 	}
 	if _, got := s.callJSON(t, path+"/task?name="+rotaExercise, room.cookie(), nil); !keepsShape(room.Tally, got["tally"]) {

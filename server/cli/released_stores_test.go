@@ -113,16 +113,19 @@ func checkStoredData(t *testing.T, s *testServer, release string, stored storedD
 	if frames := s.roomCommand(t, room.Code, room.person(4), `{"n":1,"do":"vote","poll":"q2","round":1,"choice":0}`); frames["ack"] == nil {
 		t.Errorf("the open poll refuses a vote: %v", frames)
 	}
+	checkSyncedProfile(t, s, stored.Token, releasedJSON[progressEntries](t, release+"lockstep-progress.json"))
+}
 
+func checkSyncedProfile(t *testing.T, s *testServer, token string, want progressEntries) {
 	request, err := http.NewRequest("POST", s.url+"progress/sync", strings.NewReader("{}"))
 	mustSucceed(t, err)
-	request.Header.Set("Lockstep-Sync-Token", stored.Token)
+	request.Header.Set("Lockstep-Sync-Token", token)
 	response, err := http.DefaultClient.Do(request)
 	mustSucceed(t, err)
 	defer response.Body.Close()
 	var got progressEntries
 	mustSucceed(t, json.NewDecoder(response.Body).Decode(&got))
-	if want := releasedJSON[progressEntries](t, release+"lockstep-progress.json"); len(want.Entries) == 0 || !reflect.DeepEqual(got, want) {
+	if len(want.Entries) == 0 || !reflect.DeepEqual(got, want) {
 		t.Errorf("the synced profile is %v, want %v", got, want)
 	}
 }
@@ -130,6 +133,9 @@ func checkStoredData(t *testing.T, s *testServer, release string, stored storedD
 // checkReleasedRoutes requests each route in every language. Codes replace placeholders in the routes.
 func checkReleasedRoutes(t *testing.T, s *testServer, release string, codes ...string) {
 	for _, row := range releasedTable(t, release+"routes.tsv")[1:] {
+		if len(row) == 2 { // the table has no column for the method
+			row = slices.Insert(row, 0, "GET")
+		}
 		status, err := strconv.Atoi(row[2])
 		mustSucceed(t, err)
 		paths := make(map[string]bool)

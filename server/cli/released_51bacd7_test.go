@@ -1,0 +1,121 @@
+package cli
+
+import (
+	"encoding/json"
+	"path/filepath"
+	"regexp"
+	"slices"
+	"strings"
+	"testing"
+
+	"lockstep/web/phrase"
+)
+
+type fifthReleaseData struct {
+	Class struct {
+		Code, Key, Token string
+		CSV              map[string]string // the only learner's cells, by column
+	}
+	Rooms map[string]struct {
+		releasedRoom
+		Right bool // whether its only vote is right
+	}
+	Sync    string
+	Anchors []string // of the overview's headings
+}
+
+func fifthReleaseStorage(t *testing.T) map[string]string {
+	return releasedJSON[map[string]string](t, fifthRelease+"local-storage.json")
+}
+
+// checkChangedVote checks a stored wrong vote, which only a vote of the same round may replace.
+func (held fifthReleaseData) checkChangedVote(t *testing.T, s *testServer) {
+	type rows = map[string]map[string]string
+	class := releasedClass{Code: held.Class.Code, Key: held.Class.Key, CSV: rows{"Changer": held.Class.CSV}}
+	class.expectRows(t, s, class.CSV)
+
+	saved := fifthReleaseStorage(t)
+	_, joined := s.callJSON(t, "/en/classwork/join", "", fields{"code": class.Code, "nickname": "Twin"})
+	classwork(t, s, 200, "report", fields{"token": joined["token"], "saved": saved})
+	class.CSV["Twin"] = held.Class.CSV
+	class.expectRows(t, s, class.CSV)
+
+	for _, vote := range []struct{ round, right string }{{"2", "0"}, {"1", "1"}} {
+		saved["lockstep.lesson.ferry.answer.twice"] = "twice"
+		saved["lockstep.lesson.ferry.vote.twice"] = held.Rooms["ferry"].Code + "/q1/" + vote.round + " twice"
+		classwork(t, s, 200, "report", fields{"token": held.Class.Token, "saved": saved})
+		class.expectRows(t, s, rows{"Changer": {"lesson ferry right first time (self-reported)": vote.right}})
+	}
+}
+
+func (held fifthReleaseData) checkRooms(t *testing.T, s *testServer) {
+	for name, room := range held.Rooms {
+		s.expect(t, 200, "/en/room/"+room.Code+"/drive", room.cookie(), "")
+		if votes := room.votes(t, s); len(votes) != 1 || (votes[0][1] == "right") != room.Right {
+			t.Errorf("the room of %s has the votes %v, want one (right: %t)", name, votes, room.Right)
+		}
+	}
+}
+
+// checkOverview looks for the anchors, and for the ids by which the page restores a saved answer.
+func (held fifthReleaseData) checkOverview(t *testing.T, s *testServer) {
+	const prefix, question = "lockstep.lesson.locks-in-ten-minutes.", "after-the-pause"
+	saved := fifthReleaseStorage(t)
+	wanted := append([]string{question, saved[prefix+"edition."+question], saved[prefix+"answer."+question]}, held.Anchors...)
+	attribute := regexp.MustCompile(` (?:id|value|data-[\w-]+)="([^"]*)"`)
+	for _, lang := range phrase.Languages {
+		var names []string
+		for _, match := range attribute.FindAllStringSubmatch(s.get(t, lang+"/lesson/locks-in-ten-minutes"), -1) {
+			names = append(names, strings.Fields(match[1])...)
+		}
+		for _, name := range wanted {
+			if !slices.Contains(names, name) {
+				t.Errorf("the overview in %s lacks %q", lang, name)
+			}
+		}
+	}
+}
+
+// checkFerryLesson checks the excerpts, limits and conditions of the author's lesson.
+func checkFerryLesson(t *testing.T, s *testServer) {
+	page := s.get(t, "en/lesson/ferry")
+	for _, part := range []string{"until the ferry leaves", "never blocks the pier"} {
+		if !strings.Contains(page, part) {
+			t.Errorf("the author's lesson lacks %s", part)
+		}
+	}
+	blocks := regexp.MustCompile(`(?s)<pre.*?</pre>`).FindAllString(page, -1)
+	for _, language := range []string{"js", "go", "java"} {
+		var excerpt, complete bool
+		for _, block := range blocks {
+			has := func(name string) bool { return strings.Contains(block, language+name) }
+			hasOthers := has("Outside") || has("Shared") || has("Comment")
+			excerpt = excerpt || has("Reserve") && has("Confirm") && !hasOthers
+			complete = complete || has("Reserve") && has("Outside") && has("Shared")
+		}
+		if !excerpt || !complete {
+			t.Errorf("the sample in %s has an excerpt: %t, and a complete file: %t", language, excerpt, complete)
+		}
+	}
+}
+
+func TestReleased51bacd7Data(t *testing.T) {
+	t.Parallel()
+	held := releasedJSON[fifthReleaseData](t, fifthRelease+"held.json")
+	s := serveReleasedSQLite(t, fifthRelease, "profile", "roster")
+	checkReleasedRoutes(t, s, fifthRelease)
+	checkReleasedLinks(t, s, releasedJSON[[]releasedRun](t, fifthRelease+"runs.json"))
+	held.checkChangedVote(t, s)
+	held.checkRooms(t, s)
+	held.checkOverview(t, s)
+	checkFerryLesson(t, s)
+
+	var profile progressEntries
+	mustSucceed(t, json.Unmarshal([]byte(fifthReleaseStorage(t)["lockstep.progress.entries"]), &profile.Entries))
+	checkSyncedProfile(t, s, held.Sync, profile)
+}
+
+func TestReleased51bacd7Commands(t *testing.T) {
+	t.Parallel()
+	mustRun(t, "lint", filepath.Join(releasedCopy(t, fifthRelease), "data"))
+}
