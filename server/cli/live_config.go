@@ -56,6 +56,9 @@ func (c *liveCommand) config() (live.Config, []world.Client, error) {
 		if client.Lock.Kind == trace.LockGetSet || len(client.ExtraJobs) > 0 {
 			return config, nil, usagef("--lock, --set: client %s uses a getset lock or several resources, which only the simulator supports; use lockstep run", client.ID)
 		}
+		if client.RepeatUntil > 0 {
+			return config, nil, usagef("--set: client %s uses repeat, which only the simulator supports; use lockstep run", client.ID)
+		}
 		if len(c.Sentinel) > 0 {
 			client.Lock.Sentinels = nil // the session fills them in
 		}

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"time"
 
+	"lockstep/internal/playground/shop"
 	"lockstep/sim/run"
 	"lockstep/sim/scenario"
 )
@@ -39,6 +40,8 @@ func (p *runPage) register(library *scenario.Library) error {
 		if err := library.Add(p.scenario); err != nil {
 			return err
 		}
+	} else if known.ID == shop.Scenario { // no lesson needs the built-in one
+		*known = *p.scenario
 	} else if known.Edition != p.scenario.Edition {
 		return usagef("--web: a built-in scenario is also called %s; give yours another id", escape(p.scenario.ID))
 	}

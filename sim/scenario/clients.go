@@ -34,7 +34,7 @@ func (r *worldReader) readClient(v strictyaml.Value) error {
 		return v.Errorf("a scenario can have at most %d clients", world.MaxClients)
 	}
 	var c world.Client
-	var own, work strictyaml.Value
+	var own, work, repeat strictyaml.Value
 	err := v.Fields(map[string]strictyaml.Reader{
 		"id": strictyaml.Into(&c.ID, func(id string) (trace.ClientID, error) {
 			if !clientName.MatchString(id) {
@@ -48,6 +48,7 @@ func (r *worldReader) readClient(v strictyaml.Value) error {
 		"start":   strictyaml.Into(&c.Start, parseTime),
 		"lock":    capture(&own),
 		"work":    capture(&work),
+		"repeat":  capture(&repeat),
 		"process": readProcess(&c.Process),
 		"program": strictyaml.Into(&c.Program, checkProgram),
 	}, "id")
@@ -56,6 +57,9 @@ func (r *worldReader) readClient(v strictyaml.Value) error {
 	}
 	r.clients = append(r.clients, string(c.ID))
 	if r.config.Traffic != nil {
+		if !repeat.IsZero() {
+			return repeat.Errorf("a client that serves traffic has no work to repeat; remove this key")
+		}
 		return r.addServer(v, c)
 	}
 	if work.IsZero() {
@@ -63,6 +67,9 @@ func (r *worldReader) readClient(v strictyaml.Value) error {
 	}
 	jobs, err := r.readWork(work)
 	if err != nil {
+		return err
+	}
+	if err := readRepeat(repeat, &c, jobs); err != nil {
 		return err
 	}
 	r.assignTicks(jobs, c.Start)

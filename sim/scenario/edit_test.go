@@ -101,7 +101,7 @@ func TestBadParameters(t *testing.T) {
 		"too deep":                      {"lock.a.b.c.d.e.f.g.h.i.j.k.l.m.n.o.p", "1s", "parameter lock.a.b.c.d.e.f.g.h.i.j.k.l.m.n.o.p: a path can have at most 16 segments"},
 		"an unknown client":             {"clients.B.start", "1s", `parameter clients.B.start: no item "B" in clients; available: A`},
 		"an unknown option":             {"clients.A.lock.knid", "token", `parameter clients.A.lock.knid: unknown key "knid"; did you mean kind? Available: ` + lockKeys},
-		"an unknown field":              {"clients.A.statr", "1s", `parameter clients.A.statr: unknown key "statr"; did you mean start? Available: id, lock, process, program, start, work`},
+		"an unknown field":              {"clients.A.statr", "1s", `parameter clients.A.statr: unknown key "statr"; did you mean start? Available: id, lock, process, program, repeat, start, work`},
 		"an unknown resource":           {"resources.invioce.guard", "fencing", `parameter resources.invioce.guard: unknown resource "invioce"; did you mean invoice? Available: invoice`},
 		"a profile without its section": {"profile", "redsync", "parameter profile: unknown parameter; did you mean lock.profile? Available: clients, cluster, faults, lock, network, resources, rules, table, traffic"},
 		"an invalid look":               {"clients.A.work.look", "never", `parameter clients.A.work.look: "never": must be before or after`},

@@ -162,7 +162,7 @@ var badFiles = []struct{ name, text, want string }{
 	{"an empty client list", minimalWith("  - {id: A, work: {on: invoice, takes: 1s}}", "  []"), ":9: clients: a scenario needs at least one client, such as {id: A, lock: {kind: redlock}, work: {on: invoice-42, takes: 1s}}"},
 	{"null clients", minimalWith("  - {id: A, work: {on: invoice, takes: 1s}}\n", ""), ":8: clients: missing value; expected a list, such as [{id: A, lock: {kind: redlock}, work: {on: invoice-42, takes: 1s}}]"},
 	{"25 clients", withClients(25), ":33: clients.C24: a scenario can have at most 24 clients"},
-	{"a scalar for a client", minimalWith("{id: A, work: {on: invoice, takes: 1s}}", "A"), ":9: clients.0: expected a mapping with the keys id, lock, process, program, start, work"},
+	{"a scalar for a client", minimalWith("{id: A, work: {on: invoice, takes: 1s}}", "A"), ":9: clients.0: expected a mapping with the keys id, lock, process, program, repeat, start, work"},
 	{"a lowercase id", minimalWith("id: A", "id: a"), `:9: clients.a.id: "a": a client id must be a capital letter followed by up to 15 letters, digits, - or _`},
 	{"a name like a path", minimalWith("id: A", "id: A/1"), `:9: clients.A/1.id: "A/1": a client id must be a capital letter followed by up to 15 letters, digits, - or _`},
 	{"no name", minimalWith("id: A, ", ""), `:9: clients.0: "id" is missing`},

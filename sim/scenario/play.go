@@ -45,6 +45,8 @@ func (l *Library) Play(e *world.Engine, r *run.Run, until trace.Time) ([]trace.E
 func (s *Scenario) checkRunnable(c *world.Config) error {
 	for i := range c.Clients {
 		switch client := &c.Clients[i]; {
+		case client.Program != "" && client.RepeatUntil > 0:
+			return inputf("client %s has repeat, which only built-in locks support; write a loop in the program, and use a scenario without repeat", client.ID)
 		case client.Program != "":
 		case c.Traffic != nil:
 			return inputf("%s", NoHandlerText)

@@ -109,6 +109,7 @@ func TestLessonScenarios(t *testing.T) {
 		"row-lock-paused":        "A B",
 		"row-lock-provider":      "A B",
 		"row-lock-timeout":       "A B",
+		"shop":                   strings.Repeat("A B ", 10) + "A",
 		"watchdog":               "A",
 		"watchdog-bound":         "A B",
 		"watchdog-paused":        "A B",

@@ -42,7 +42,7 @@ type Event struct {
 	Why      string // the reason, usually a Why constant
 
 	Token string
-	Until Local // when the client believes that the lock expires, by its own clock
+	Until Local // when the client believes that the lock expires, by its own clock; for Start, when clients stop repeating
 	Fence int64 // fencing token; 0 for none
 
 	// Task distinguishes overlapping critical sections of one program: 0 for the first,

@@ -48,7 +48,7 @@ var kinds = [...]struct {
 	required fieldList
 	optional fieldList
 }{
-	Start:     {"start", fieldList{fRun, fEngine, fNodes, fClients}, fieldList{fResources, fLockSets, fPriorities, fCapacities, fCount, fSince, fArrive, fLasts, fTables, fRules}},
+	Start:     {"start", fieldList{fRun, fEngine, fNodes, fClients}, fieldList{fResources, fLockSets, fPriorities, fCapacities, fCount, fSince, fArrive, fLasts, fTables, fRules, fUntil}},
 	Phase:     {"phase", fieldList{fWho, fPhase}, fieldList{fActivity, fAttempt, fLasts, fLocal, fFile, fLine, fWhy}},
 	Send:      {"send", fieldList{fMsg, fFrom, fTo}, fieldList{fCmd, fReply, fArrive, fLocal, fFile, fLine, fPurpose, fOk, fActivity, fKeys, fRequest}},
 	Deliver:   {"deliver", fieldList{fMsg, fWho}, nil},

@@ -128,6 +128,7 @@ func (w *world) start(actions []run.Action) {
 	}
 	for i := range w.config.Clients {
 		start.Clients = append(start.Clients, w.config.Clients[i].info())
+		start.Until = max(start.Until, trace.Local(w.config.Clients[i].RepeatUntil))
 		if c := &w.config.Clients[i]; len(c.ExtraJobs) > 0 {
 			start.LockSets = append(start.LockSets, c.lockSet())
 		}

@@ -91,6 +91,10 @@ type Client struct {
 	// ExtraJobs are the other resources that the client works on under the same lock.
 	ExtraJobs []lock.Job
 
+	// If RepeatUntil is not 0, a built-in client starts over RepeatAfter each round, until then.
+	RepeatAfter trace.Duration
+	RepeatUntil trace.Time
+
 	// Life, if set, is the client's main function. It replaces the default of acquiring the
 	// lock, doing the job and releasing the lock, and runs again after each restart.
 	Life func(lock.Env)

@@ -61,9 +61,14 @@ func (e *env) Wall() trace.Local {
 
 func (e *env) Sleep(ph lock.Phase, d trace.Duration) {
 	e.recordCallSite()
-	a, w := e.a, e.a.p.w
 	d = max(d, 0)
-	a.report(trace.Event{Kind: trace.Phase, Phase: string(ph), Lasts: d})
+	e.a.report(trace.Event{Kind: trace.Phase, Phase: string(ph), Lasts: d})
+	e.idle(d)
+}
+
+// idle blocks for d on the monotonic clock, without starting a phase.
+func (e *env) idle(d trace.Duration) {
+	a, w := e.a, e.a.p.w
 	a.wakeAt = a.p.monotonic().Add(d)
 	w.queue.push(item{at: w.trueTime(a.p, a.wakeAt), priority: priorityNormal, op: opWake, activity: a, generation: a.generation})
 	e.park(parkSleep)

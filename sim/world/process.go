@@ -48,7 +48,11 @@ func (p *process) countersFor(name string) *counters {
 func (p *process) spawn(at trace.Time) {
 	p.activities = p.activities[:0]
 	body := p.client.Life
-	if body == nil {
+	switch {
+	case body != nil:
+	case p.client.RepeatUntil > 0:
+		body = p.repeat
+	default:
 		body = p.client.run
 	}
 	p.startActivity("", at, body)

@@ -1,0 +1,68 @@
+package shop
+
+import (
+	"slices"
+	"strings"
+
+	"lockstep/sim/run"
+	"lockstep/sim/trace"
+)
+
+// Setup is where the shop stores its lock.
+type Setup string
+
+// The setups. The scenario's own is Sentinel.
+const (
+	Single   Setup = "single"
+	Sentinel Setup = "sentinel"
+	Redlock  Setup = "redlock"
+)
+
+// Setups lists the setups in display order.
+var Setups = [...]Setup{Single, Sentinel, Redlock}
+
+// SetupOf returns the setup of a shop, given its Start event.
+func SetupOf(start *trace.Event) Setup {
+	switch {
+	case start.Clients[0].Lock == trace.LockRedlock:
+		return Redlock
+	case len(start.Nodes) > 0 && start.Nodes[0].Role == trace.RolePrimary:
+		return Sentinel
+	}
+	return Single
+}
+
+// Apply makes r a new shop with this setup. It keeps the switches.
+func (s Setup) Apply(r *run.Run) {
+	r.Actions = nil
+	r.Params = slices.DeleteFunc(r.Params, func(p run.Param) bool {
+		return strings.HasPrefix(p.Name, "cluster") || p.Name == "lock.kind" || p.Name == "lock.profile"
+	})
+	switch s {
+	case Single:
+		r.Params = append(r.Params, run.Param{Name: "cluster", Value: "{single: {}}"})
+	case Redlock:
+		r.Params = append(r.Params, run.Param{Name: "cluster", Value: "{independent: 5}"}, run.Param{Name: "lock.kind", Value: trace.LockRedlock})
+	}
+}
+
+// A Switch is a protection that the shop can turn on.
+type Switch struct{ param, on, off string }
+
+// The switches. A faster watchdog would seem to cure failovers: its renewals would keep the
+// previous holder's key alive on the replica.
+var (
+	Watchdog = Switch{"lock.watchdog", "ttl*3/5", "none"}
+	Fencing  = Switch{"fencing", "on", "off"}
+)
+
+// Set turns the switch on or off in r.
+func (s Switch) Set(r *run.Run, on bool) {
+	before := len(r.Params)
+	r.Params = slices.DeleteFunc(r.Params, func(p run.Param) bool { return p.Name == s.param })
+	if on {
+		r.Params = append(r.Params, run.Param{Name: s.param, Value: s.on})
+	} else if len(r.Params) == before { // another parameter turned it on
+		r.Params = append(r.Params, run.Param{Name: s.param, Value: s.off})
+	}
+}

@@ -1,0 +1,128 @@
+package tap
+
+import (
+	"slices"
+
+	"lockstep/sim/run"
+	"lockstep/sim/trace"
+	"lockstep/web/thing"
+)
+
+const (
+	// maxGap is how long a tap on an unused resource waits for the next holder.
+	maxGap = 1500 * trace.Millisecond
+	// resumeDelay is the time from a rival's write to the end of the holder's suspension.
+	resumeDelay = 250 * trace.Millisecond
+)
+
+// A Run is a list of actions with its trace.
+type Run struct {
+	Actions []run.Action
+	Events  []*trace.Event
+
+	// Expected are the predicted events of the latest taps, if Events does not have them yet.
+	Expected []*trace.Event
+}
+
+// Tap returns the actions after a tap on a target at a time, and the event that the tap will
+// cause. That is nil if the tap has no effect. Later actions are dropped.
+func (r Run) Tap(target thing.Thing, at trace.Time) ([]run.Action, *trace.Event) {
+	t := On(r.stateBefore(at), target)
+	if t.Kind == "" && target.Kind == thing.Resource && len(r.Expected) == 0 {
+		at = r.afterNextHold(at)
+		t = On(r.stateBefore(at), target)
+	}
+	switch t.Kind {
+	case "":
+		return nil, nil
+	case Resume, Hurry:
+		return r.shorten(t, at)
+	}
+	return r.Add(t.action, at), t.event(at)
+}
+
+// Add returns the actions before a time, followed by a at that time.
+func (r Run) Add(a run.Action, at trace.Time) []run.Action {
+	schedule(&a, r.Events, at)
+	return append(r.Before(at), a)
+}
+
+// Before returns a copy of the actions that apply before a time.
+func (r Run) Before(at trace.Time) (actions []run.Action) {
+	for i := range r.Actions {
+		if t, applies := TimeOf(r.Events, &r.Actions[i]); applies && t < at {
+			actions = append(actions, r.Actions[i])
+		}
+	}
+	return actions
+}
+
+func (r Run) stateBefore(at trace.Time) *trace.State {
+	st := new(trace.State)
+	for _, e := range r.Events {
+		if e.T >= at {
+			break
+		}
+		st.Apply(e)
+	}
+	for _, e := range r.Expected {
+		st.Apply(e)
+	}
+	return st
+}
+
+// afterNextHold returns the instant after an acquisition that is about to happen, or else at.
+func (r Run) afterNextHold(at trace.Time) trace.Time {
+	for _, e := range r.Events {
+		if e.Kind == trace.Hold && e.T >= at && e.T.Sub(at) <= maxGap {
+			return e.T + 1
+		}
+	}
+	return at
+}
+
+// shorten ends a pause or stall at a time. No action does that, so it edits the one that began
+// it. A suspension that the scenario defines cannot be ended.
+func (r Run) shorten(t Tap, at trace.Time) (actions []run.Action, ended *trace.Event) {
+	actions = r.Before(at)
+	for i := range actions {
+		a := &actions[i]
+		if from, _ := TimeOf(r.Events, a); a.Verb == t.action.Verb && a.Target == t.Who && from.Add(a.For) >= at {
+			a.For, ended = at.Sub(from), t.event(at)
+		}
+	}
+	return actions, ended
+}
+
+// ResumeEarly ends a tapped holder's suspension just after another client has written, since
+// nothing new happens after that. It changes nothing before the time notBefore. It returns the new
+// actions, or nil if there is nothing to shorten.
+func (r Run) ResumeEarly(notBefore trace.Time) []run.Action {
+	for i := range r.Actions {
+		a := &r.Actions[i]
+		if a.When == nil || a.Verb != run.Pause && a.Verb != run.Stall {
+			continue
+		}
+		from, applies := TimeOf(r.Events, a)
+		end := r.rivalWrite(a.Target, from).Add(resumeDelay)
+		if !applies || end < notBefore || end >= from.Add(a.For) {
+			continue
+		}
+		if c := r.stateBefore(from).Client(trace.ClientID(a.Target)); c != nil && c.Inside && a.For == fullLength(&c.ClientInfo) {
+			actions := slices.Clone(r.Actions)
+			actions[i].For = end.Sub(from)
+			return actions
+		}
+	}
+	return nil
+}
+
+// rivalWrite returns the time of the next write by another client, or the time limit of runs.
+func (r Run) rivalWrite(client string, from trace.Time) trace.Time {
+	for _, e := range r.Events {
+		if e.Kind == trace.Write && e.T > from && e.Who != client {
+			return e.T
+		}
+	}
+	return trace.Time(run.TimeLimit)
+}
