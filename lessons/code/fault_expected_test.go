@@ -22,21 +22,24 @@ type expectation struct {
 
 var expectations = []expectation{
 	{"closed connection", leavesLock, "#key-stays", `
-		fencing/report.mjs how-long/two.mjs one-node-is-not-enough/wait.mjs
+		fencing/report.mjs how-long/two.mjs locks-and-idempotency/charge.mjs one-node-is-not-enough/wait.mjs
 		redlock-in-five-steps/lock.go redlock-in-five-steps/lock.mjs releasing-safely/release.mjs
-		run-once/once.shutdown.mjs shared-locks/semaphore.mjs the-watchdog/watchdog.mjs`},
+		run-once/once.shutdown.mjs shared-locks/semaphore.mjs the-watchdog/watchdog.mjs using-a-library/using.mjs`},
 	{"closed connection", overlaps, "session", `database-locks/locks.advisory.go database-locks/locks.advisory.mjs`},
 	{"closed connection", exits, "exits", `streams/claim.mjs`},
 
 	{"outage", failsOpen, "fails-open", `do-you-need-redlock/cache.go do-you-need-redlock/cache.mjs`},
 	{"outage", leavesLock, "#key-stays", `using-a-library/mutex.mjs`},
+	{"outage", losesMessage, "at-most-once", `streams/pubsub.mjs`},
 	{"outage", exits, "exits", `streams/claim.mjs`},
 
 	{"lost reply", leavesLock, "#key-stays", `
+		cache-stampede/lock.mjs check-up/job.mjs
 		fencing/report.mjs how-long/two.mjs locks-and-idempotency/charge.mjs one-node-is-not-enough/wait.mjs
 		redisson/FencedStock.java redisson/FlashSale.java redisson/Locks.java redlock-in-five-steps/lock.mjs
 		releasing-safely/release.mjs run-once/once.shutdown.mjs shared-locks/semaphore.mjs the-first-lock/lock.go
-		the-first-lock/lock.mjs the-watchdog/watchdog.mjs using-a-library/mutex.mjs`},
+		the-first-lock/lock.mjs the-watchdog/watchdog.mjs using-a-library/charge.mjs using-a-library/mutex.mjs
+		using-a-library/using.mjs`},
 	{"lost reply", leavesLock, "skipped", `run-once/once.go run-once/once.mjs`},
 	{"lost reply", leavesLock, "unused", `cache-aside/lease.mjs`},
 	{"lost reply", exits, "exits", `streams/claim.mjs`},
@@ -106,6 +109,7 @@ var expectations = []expectation{
 		cache-aside/delete.mjs cache-aside/lease.mjs cache-stampede/lock.mjs cache-stampede/promise.mjs
 		cache-stampede/soft.mjs cache-stampede/xfetch.mjs streams/idempotent.mjs thundering-herds/absence.mjs
 		thundering-herds/bloom.mjs write-through/versioned.mjs`},
+	{"full URL", losesMessage, "at-most-once", `streams/pubsub.mjs`},
 	{"full URL", exits, "exits", `streams/claim.mjs`},
 
 	{"SIGTERM", leavesLock, "#key-stays", `
@@ -123,28 +127,12 @@ var expectations = []expectation{
 	{"SIGTERM", losesMessage, "at-most-once", `streams/pubsub.mjs`},
 }
 
-// races are expectations whose failure depends on which of two timers or connections is faster.
-// A run that misses one proves nothing, so these alone are not required to fail.
-var races = []expectation{
-	{"closed connection", leavesLock, "#key-stays", `
-		check-up/job.mjs locks-and-idempotency/charge.mjs using-a-library/charge.mjs
-		using-a-library/using.go using-a-library/using.mjs`},
-	{"lost reply", leavesLock, "#key-stays", `
-		cache-stampede/lock.mjs cache-stampede/soft.mjs check-up/job.mjs do-you-need-redlock/cache.mjs
-		redlock-in-five-steps/lock.go using-a-library/charge.mjs using-a-library/using.go
-		using-a-library/using.mjs`},
-	{"late reply", leavesLock, "#key-stays", `redlock-in-five-steps/lock.go using-a-library/using.go`},
-	{"slow work", overlaps, "late-signal", `using-a-library/using.mjs`},
-	{"outage", losesMessage, "at-most-once", `streams/pubsub.mjs`},
-	{"full URL", losesMessage, "at-most-once", `streams/pubsub.mjs`},
-}
-
 func (s sample) answersTo(name string) bool {
 	return name == s.name || slices.Contains(s.includes, name)
 }
 
 func (s sample) expectations() (list []expectation) {
-	for _, e := range slices.Concat(expectations, races) {
+	for _, e := range expectations {
 		if slices.ContainsFunc(strings.Fields(e.samples), s.answersTo) {
 			list = append(list, e)
 		}
@@ -161,7 +149,7 @@ func TestExpectedFailuresAreDocumented(t *testing.T) {
 	page, err := os.ReadFile("../pages/before-you-ship.en.md")
 	must(t, err)
 	samples := findSamples(t)
-	for _, e := range slices.Concat(expectations, races) {
+	for _, e := range expectations {
 		if !slices.ContainsFunc(faults, func(f fault) bool { return f.name == e.fault }) {
 			t.Errorf("%q is not a fault of the suite", e.fault)
 		}

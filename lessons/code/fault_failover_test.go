@@ -42,10 +42,7 @@ func failover(r *rig) (trials []trial, evidence string) {
 func (r *rig) reconnects() *failure {
 	c := &call{process: r.process}
 	defer func() { r.closeOldConnections(c) }()
-	wait := patience
-	if r.expects("failover", needsRestart) { // still longer than any sample's socket timeout
-		wait = 3 * grace
-	}
+	wait := r.patienceFor(needsRestart)
 	for deadline := time.Now().Add(wait); time.Now().Before(deadline) && r.process.alive(); {
 		r.nodes[0].forget()
 		c = r.begin(call{})

@@ -3,7 +3,6 @@
 package code_test
 
 import (
-	"fmt"
 	"net/http"
 	"regexp"
 	"slices"
@@ -43,37 +42,6 @@ var faults = []fault{
 	{"full URL", fullURL},
 	{"Redis Cluster", onCluster},
 	{"SIGTERM", terminated},
-}
-
-// A kind is a way in which a sample fails.
-type kind struct{ name string }
-
-var (
-	exits         = &kind{"exits"}
-	hangs         = &kind{"hangs"}
-	leavesLock    = &kind{"leavesLock"}
-	losesMessage  = &kind{"losesMessage"}
-	overlaps      = &kind{"overlaps"}
-	changesValue  = &kind{"changesValue"}
-	needsRestart  = &kind{"needsRestart"}
-	refuses       = &kind{"refuses"}
-	usesDefaultDB = &kind{"usesDefaultDB"}
-	crossesSlots  = &kind{"crossesSlots"}
-	failsOpen     = &kind{"failsOpen"}
-
-	// Nothing excuses these.
-	wrongAnswer  = &kind{"wrongAnswer"}
-	stuck        = &kind{"stuck"}
-	inconclusive = &kind{"inconclusive"}
-)
-
-type failure struct {
-	kind *kind
-	text string
-}
-
-func (k *kind) because(format string, args ...any) *failure {
-	return &failure{kind: k, text: fmt.Sprintf(format, args...)}
 }
 
 // aftermath checks that an ended call has left no lock, and that later calls succeed. It
@@ -129,23 +97,35 @@ func closedConnection(r *rig) ([]trial, string) {
 		if r.healthy.sqlLock { // the lock ends with its session
 			disconnect()
 			c.until(2*grace, func() bool { return c.stopped })
-		} else { // Delay the reconnect, or it would race with the end of the work.
-			thaw := freeze(r.proxies())
+		} else {
+			thaw := freeze(r.nodes)
 			disconnect()
-			c.wait(20 * time.Millisecond)
-			c.resume()
-			c.wait(400 * time.Millisecond)
+			r.finishWhileReconnecting(c)
 			thaw()
 		}
 		if f := r.ends(c); f != nil {
 			return f
 		}
 		if r.healthy.sqlLock && len(c.commits) > 0 {
-			return overlaps.because("the work goes on after the lock has ended")
+			return overlaps.late("the work goes on after the lock has ended")
 		}
 		return r.aftermath(c)
 	}}), ""
 }
+
+// finishWhileReconnecting ends a call's work after its client has noticed the closed connection,
+// and before the frozen nodes answer the new one. Otherwise, these would race.
+func (r *rig) finishWhileReconnecting(c *call) {
+	if r.healthy.redis != nil && r.reconnectsWhileIdle() {
+		c.until(grace, r.nodes[0].connected)
+	}
+	c.wait(20 * time.Millisecond)
+	c.resume()
+	c.wait(400 * time.Millisecond)
+}
+
+// reconnectsWhileIdle is false for go-redis, which connects when it has a command to send.
+func (s sample) reconnectsWhileIdle() bool { return !strings.HasSuffix(s.file, ".go") }
 
 // outage makes a call while the servers refuse every connection. It outlasts a lock's timeout,
 // so a command that a client has queued runs after its call has failed.
@@ -166,9 +146,11 @@ func outage(r *rig) ([]trial, string) {
 		c := r.process.begin(call{})
 		c.until(length, func() bool { return c.ended })
 		unlocked := locks && c.works > 0
-		for _, p := range r.proxies() {
-			p.reopen(r.t)
-		}
+		r.subscribeLast(c, func() {
+			for _, p := range r.proxies() {
+				p.reopen(r.t)
+			}
+		})
 		if f := r.ends(c); f != nil && f.kind == hangs {
 			return stuck.because("the call does not end when the server is back")
 		} else if f != nil {
@@ -177,7 +159,7 @@ func outage(r *rig) ([]trial, string) {
 		if c.failed && saysBusy.MatchString(c.result) {
 			return wrongAnswer.because("the outage is reported as a busy lock: %s", c.result)
 		}
-		if r.healthy.locks != nil && c.failed && !strings.HasSuffix(r.file, ".go") { // go-redis has no queue to send
+		if r.healthy.locks != nil && c.failed && r.reconnectsWhileIdle() { // it may have a queue to send
 			c.until(grace, r.nodes[0].connected)
 			c.wait(200 * time.Millisecond)
 		}
@@ -186,6 +168,19 @@ func outage(r *rig) ([]trial, string) {
 		}
 		return r.unless(!unlocked, failsOpen, "the work starts without the lock")
 	}}}, ""
+}
+
+// subscribeLast calls restore, and keeps a consumer from subscribing again until the call has
+// ended. Otherwise, its connection would race with the publisher's.
+func (r *rig) subscribeLast(c *call, restore func()) {
+	if !r.healthy.consumer {
+		restore()
+		return
+	}
+	r.nodes[0].subscribing.Lock()
+	defer r.nodes[0].subscribing.Unlock()
+	restore()
+	c.until(patience, func() bool { return c.ended })
 }
 
 var saysBusy = regexp.MustCompile(`(?i)busy|already held`)
@@ -214,8 +209,13 @@ func (r *rig) withholdReply(proxies []*proxy, command string, delay time.Duratio
 	return trial{"to " + command, func() *failure {
 		r.reset()
 		var sprung atomic.Bool
-		for _, p := range proxies {
-			p.setTrap(&trap{command, delay, &sprung})
+		for i, p := range proxies {
+			t := &trap{command: command, delay: delay, sprung: &sprung}
+			if i == 0 && delay == 0 && r.healthy.quorum {
+				// Redlock cleans up once the other nodes have failed, which would race with this close.
+				t.linger = 300 * time.Millisecond
+			}
+			p.setTrap(t)
 			defer p.setTrap(nil)
 		}
 		c := r.process.begin(call{})
@@ -361,7 +361,7 @@ func (r *rig) cutOff(c *call) *failure {
 	thaw()
 	if lost && slices.Contains(c.commits, "") {
 		r.finish(c)
-		return overlaps.because("the work takes effect after failed renewals have let the lock expire")
+		return overlaps.late("the work takes effect after failed renewals have let the lock expire")
 	}
 	return nil
 }
@@ -372,7 +372,7 @@ func (r *rig) compete(holder *call, stream bool) (*call, *failure) {
 	defer p.stop()
 	if stream {
 		rival := &call{process: p, value: holder.value}
-		if !rival.until(patience, func() bool { return rival.works > 0 }) {
+		if !rival.until(r.patienceFor(losesMessage), func() bool { return rival.works > 0 }) {
 			return nil, losesMessage.because("no other consumer takes the message over")
 		}
 		return rival, nil
@@ -390,6 +390,7 @@ func frozen(r *rig, commands []string, proxies ...*proxy) ([]trial, string) {
 	if commands == nil {
 		return nil, noServer
 	}
+	wait := r.patienceFor(hangs)
 	return []trial{{"before and during a call", func() *failure {
 		for _, duringWork := range slices.Compact([]bool{false, r.healthy.works}) {
 			var c *call
@@ -404,7 +405,7 @@ func frozen(r *rig, commands []string, proxies ...*proxy) ([]trial, string) {
 				c = r.process.begin(call{})
 			}
 			c.resume()
-			ended := c.until(patience, func() bool { return c.ended })
+			ended := c.until(wait, func() bool { return c.ended })
 			thaw()
 			c.until(2*patience, func() bool { return c.ended })
 			c.wait(300 * time.Millisecond)
@@ -415,7 +416,7 @@ func frozen(r *rig, commands []string, proxies ...*proxy) ([]trial, string) {
 				return f
 			}
 			if !ended {
-				return hangs.because("the call has not ended after %v", patience)
+				return hangs.because("the call has not ended after %v", wait)
 			}
 		}
 		return nil

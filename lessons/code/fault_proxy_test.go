@@ -3,6 +3,7 @@
 package code_test
 
 import (
+	"cmp"
 	"fmt"
 	"hash/crc32"
 	"net"
@@ -17,10 +18,11 @@ import (
 
 // A proxy stands between a sample and a real server. It records commands and injects faults.
 type proxy struct {
-	listener net.Listener
-	network  string
-	commands func(request string) []string
-	frozen   sync.RWMutex // nothing passes while it is locked
+	listener    net.Listener
+	network     string
+	commands    func(request string) []string
+	frozen      sync.RWMutex // nothing passes while it is locked
+	subscribing sync.RWMutex // no SUBSCRIBE passes while it is locked
 
 	mu       sync.Mutex
 	target   string
@@ -38,6 +40,7 @@ type era struct{ over, silent atomic.Bool }
 type trap struct {
 	command string
 	delay   time.Duration // 0 closes the connection instead
+	linger  time.Duration // how long the connection drops requests before it closes
 	sprung  *atomic.Bool
 }
 
@@ -114,16 +117,26 @@ func (p *proxy) serve(client net.Conn) {
 	go p.forward(client, server, era, func(string) bool {
 		trap := sprung.Swap(nil)
 		if trap != nil {
-			time.Sleep(trap.delay)
+			time.Sleep(cmp.Or(trap.delay, trap.linger))
 		}
 		return trap == nil || trap.delay > 0
 	})
+	var lingering time.Duration
 	p.forward(server, client, era, func(request string) bool {
+		if lingering > 0 {
+			time.Sleep(lingering)
+			return false
+		}
+		if slices.Contains(redisCommands(request), "SUBSCRIBE") {
+			p.subscribing.RLock()
+			defer p.subscribing.RUnlock()
+		}
 		if era.over.Load() {
 			return true
 		}
 		if trap := p.record(request); trap != nil {
 			sprung.Store(trap)
+			lingering = trap.linger
 		}
 		return true
 	})

@@ -48,6 +48,7 @@ type rig struct {
 	database     *proxy // nil unless the sample has SQL
 	sql          *pgx.Conn
 	healthy      behavior
+	fault        string // the one being injected
 }
 
 // behavior records the result and effects of a call without faults. The suite uses it to choose
@@ -62,6 +63,7 @@ type behavior struct {
 	locks      []string      // the keys that it holds during the work, without their digits
 	ttl        time.Duration // of such a key
 	releases   bool
+	quorum     bool // it sends commands to several nodes
 	sqlLock    bool
 	keyTypes   []string // of all keys during the work
 }
@@ -205,10 +207,19 @@ func (r *rig) beginWork(c call) (*call, *failure) {
 	}
 }
 
+// patienceFor returns how long to wait before reporting a failure of this kind. The wait for an
+// expected one is shorter, but still longer than any sample's socket timeout.
+func (r *rig) patienceFor(k *kind) time.Duration {
+	if r.expects(r.fault, k) {
+		return 3 * grace
+	}
+	return patience
+}
+
 // finish lets a call end, and reports whether it did. A consumer also has to get its message.
 func (r *rig) finish(c *call) bool {
 	c.resume()
-	return c.until(patience, func() bool { return c.ended && (c.failed || !r.healthy.consumer || c.works > 0) })
+	return c.until(r.patienceFor(losesMessage), func() bool { return c.ended && (c.failed || !r.healthy.consumer || c.works > 0) })
 }
 
 // recovers checks that the process makes a healthy call again.
@@ -285,6 +296,10 @@ func (r *rig) observe() *failure {
 	b.result, b.commits, b.caches = c.result, len(c.commits) > 0, c.result == c.value
 	var requests string
 	b.redis, requests = r.nodes[0].forget()
+	if len(r.nodes) > 1 {
+		seen, _ := r.nodes[1].forget()
+		b.quorum = seen != nil
+	}
 	if r.database != nil {
 		b.sql, _ = r.database.forget()
 	}

@@ -52,7 +52,7 @@ func fullURL(r *rig) ([]trial, string) {
 		second.admin = second.admins[0]
 		second.env = slices.Concat(r.env, testtls.Env(r.t), []string{"REDIS_URL=" + urls[0], "REDIS_URLS=" + strings.Join(urls, ",")})
 		if f := second.ready(); f != nil {
-			return wrongAnswer.because("%s", f.text)
+			return f
 		}
 		used := second.nodes
 		if !r.mentions(`REDIS_URLS|redsync`) {
@@ -61,7 +61,7 @@ func fullURL(r *rig) ([]trial, string) {
 		for _, node := range used {
 			switch _, requests := node.forget(); {
 			case redisCommands(requests) == nil:
-				return wrongAnswer.because("no command arrives over TLS")
+				return wrongAnswer.late("no command arrives over TLS")
 			case !strings.Contains(requests, "\napp\r\n$9\r\n"+urlPassword+"\r\n"):
 				return wrongAnswer.because("the user or the password is not sent")
 			case !r.cluster && !selectsDatabase.MatchString(requests):
@@ -96,9 +96,11 @@ func (r *rig) refuseSelect(second *rig) *failure {
 	// Each command can wait for another reconnect, and a queued one can run after the call has ended.
 	c.until(patience/2, func() bool { return c.ended || len(writes) > 0 })
 	c.until(2*grace, func() bool { return len(writes) > 0 })
-	if permit("+select"); len(writes) > 0 {
+	if len(writes) > 0 {
+		permit("+select")
 		return usesDefaultDB.because("after a failed SELECT, %s is set in database 0", (<-writes).Payload)
 	}
+	second.subscribeLast(c, func() { permit("+select") })
 	if f := second.ends(c); f != nil {
 		return f
 	}

@@ -14,7 +14,7 @@ import (
 	"time"
 )
 
-// attempts is how often a trial must fail, because a busy machine can exceed a sample's timeouts.
+// attempts is how often a trial may time out, because a busy machine can exceed a sample's timeouts.
 const attempts = 3
 
 // slots limits how many of something run at once.
@@ -117,7 +117,7 @@ func (r *rig) mustObserve() {
 // compare injects a fault, and returns the differences from the sample's expectations. A busy
 // machine can hide a failure, so an expectation is outdated only if it is missed repeatedly.
 func (r *rig) compare(f fault) (unexpected []*failure, outdated []expectation) {
-	outdated = slices.DeleteFunc(slices.Clone(r.expected), func(e expectation) bool { return e.fault != f.name || slices.Contains(races, e) })
+	outdated = slices.DeleteFunc(slices.Clone(r.expected), func(e expectation) bool { return e.fault != f.name })
 	for range 2 * attempts {
 		for _, failure := range r.inject(f, attempts) {
 			if !r.expects(f.name, failure.kind) {
@@ -144,8 +144,27 @@ func TestOutdatedExpectationIsAnError(t *testing.T) {
 	}
 }
 
-// inject runs a fault's trials and returns their failures. It repeats a trial that fails unexpectedly.
+func TestOnlyTimeoutsAreRepeated(t *testing.T) {
+	t.Parallel()
+	samples := findSamples(t)
+	s := samples[slices.IndexFunc(samples, func(s sample) bool { return s.name == "releasing-safely/release.mjs" })]
+	r := observedRig(t, s, prepareJavaScript(t, nil)(t, s), nil)
+	for k, want := range map[*kind]int{wrongAnswer: 1, overlaps: 1, hangs: 0} {
+		next := k.because("only the first time")
+		once := trial{"once", func() (f *failure) {
+			f, next = next, nil
+			return f
+		}}
+		unexpected, _ := r.compare(fault{"intermittent", func(*rig) ([]trial, string) { return []trial{once}, "" }})
+		if len(unexpected) != want {
+			t.Errorf("%s: got %d failures, want %d", k.name, len(unexpected), want)
+		}
+	}
+}
+
+// inject runs a fault's trials and returns their failures. It repeats a trial that times out unexpectedly.
 func (r *rig) inject(f fault, attempts int) (failures []*failure) {
+	r.fault = f.name
 	trials, evidence := f.plan(r)
 	if trials == nil {
 		r.t.Logf("%s: does not apply, because %s", f.name, evidence)
@@ -166,7 +185,7 @@ func (r *rig) inject(f fault, attempts int) (failures []*failure) {
 			if !expected || failure.kind == losesMessage {
 				r.kill()
 			}
-			if expected || attempt >= attempts {
+			if expected || !failure.timeout || attempt >= attempts {
 				r.t.Logf("%s: %s: %s", label, failure.kind.name, strings.SplitN(failure.text, "\n", 2)[0])
 				failures = append(failures, failure.kind.because("%s: %s", trial.name, failure.text))
 				break
