@@ -34,16 +34,18 @@ RACE_PACKAGES = $(addprefix ./server/,farewell live real remote rooms runs socke
 RACE_SITE_TESTS    = PageCache|KnobCache|QueuedByAddress|TestServe|TestRoom
 RACE_PROGRAM_TESTS = DuringRunaway|IdleWorker|InAnyWorker|TestProjects|TestFailures|WorkersDoNotChange|Ends?The(Search|Check)|TestLimits$$|PlaysARace
 RACE_PROGRAM_PACKAGES = $(addprefix ./server/internal/,program checking/explore checking/lockcheck)
-RACE_TEST = CGO_ENABLED=1 $(GO) test -vet=off -race -cpu 1 -tags long,redis
+RACE_TAGS = long,redis
+RACE_TEST = CGO_ENABLED=1 $(GO) test -vet=off -count=1 -timeout 30m -race -cpu 1 -tags $(RACE_TAGS) $(TESTFLAGS)
 
 # Every step uses the same flags, so that builds, checks and tests share compiled packages.
 # The linker would discard the debug information anyway.
 export GOFLAGS := $(shell $(GO) env GOFLAGS) -trimpath -gcflags=all=-dwarf=false
 
-# The analyzers allocate heavily. This trades their memory for time.
-ANALYZE = GOGC=300 GOMEMLIMIT=4GiB
+# The compiler, the analyzers and the simulator allocate heavily. This trades their memory for time.
+test test-all $(SUITES:%=test-%) test-combined test-race lint apidiff: export GOGC ?= 400
+ANALYZE = GOMEMLIMIT=4GiB
 
-.PHONY: run build client embedded-npm optional-npm install release test test-short test-all $(SUITES:%=test-%) test-race lint lint-js lint-java lint-python apidiff tools bench clean
+.PHONY: run build client embedded-npm optional-npm install release test test-short test-all $(SUITES:%=test-%) test-combined build-race test-race lint lint-js lint-java lint-python apidiff tools bench clean
 .NOTPARALLEL:
 
 run: FAST ?= 1
@@ -76,16 +78,26 @@ release: embedded-npm
 
 test: client
 	@.ci/tools quick
-	$(GO) test -vet=off ./...
+	$(GO) test -vet=off $(if $(CI),-count=1) $(TESTFLAGS) ./...
 
 test-short: test
 
+# Many slow tests wait for servers, which leaves processor time for the linters and the compiler.
 test-all:
-	@MAKE='$(MAKE)' .ci/make-each test lint apidiff $(SUITES:%=test-%) test-race
+	@MAKE='$(MAKE)' .ci/make-each test tools \
+		background='build-race lint apidiff' test-samples test-combined test-browser test-race
 
 $(SUITES:%=test-%): test-%: client
 	@.ci/tools $*
-	GO='$(GO)' .ci/suite $*
+	GO='$(GO)' .ci/suite $* $(TESTFLAGS)
+
+# Three suites share each test binary and its fixtures. The slow tests of RACE_PACKAGES are left to test-race.
+test-combined: client
+	@.ci/tools long redis languages
+	GO='$(GO)' EXCEPT='-tags $(RACE_TAGS) $(RACE_PACKAGES)' .ci/suite long,redis,languages $(TESTFLAGS)
+
+build-race:
+	CGO_ENABLED=1 $(GO) build -race ./server/cli
 
 # In Go 1.26, the timers of a synctest bubble share one race detector context, and the process
 # crashes if two threads fire them at once. Races are still detected with -cpu 1.
@@ -104,7 +116,7 @@ lint: lint-js lint-java lint-python
 	$(ANALYZE) GOOS=js GOARCH=wasm $(GO) vet ./wasm ./wasm/dom ./sim/run # the packages with browser-only files
 
 lint-js: embedded-npm
-	@.ci/npm-install .ci/js lessons/code
+	@.ci/tools $@
 	node .ci/js/check.js
 
 lint-java:
@@ -119,7 +131,7 @@ apidiff:
 	.ci/apidiff
 
 tools:
-	@.ci/tools $(SUITES) race
+	@.ci/tools $(SUITES) race lint-js lint-java lint-python
 
 bench: embedded-npm
 	$(GO) run ./web/build -best
