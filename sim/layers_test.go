@@ -19,7 +19,7 @@ var layers = []struct {
 	{"analysis", []string{"internal/analysis"}},
 	{"simulator", []string{"sim"}},
 	{"text", []string{"web", "lessons", "docs", "internal/playerphrases", "internal/playground", "internal/samplefile"}},
-	{"playback", []string{"internal/picture/pacing", "web/player"}},
+	{"playback", []string{"internal/picture/beats", "internal/picture/pacing", "web/player"}},
 	{"pictures", []string{"internal/picture", "web/scene", "web/spacetime", "web/readme"}},
 	{"browser", []string{"wasm"}},
 

@@ -3,6 +3,7 @@ package lesson
 import (
 	"errors"
 	"html/template"
+	"slices"
 	"strconv"
 
 	"github.com/yuin/goldmark/ast"
@@ -45,6 +46,11 @@ type Scene struct {
 
 // HasSteps reports whether the run's phases highlight the items of a list of steps.
 func (s *Scene) HasSteps() bool { return len(s.steps) > 0 }
+
+// ListsRedlockSteps reports whether that list has an item for each of Redlock's five steps.
+func (s *Scene) ListsRedlockSteps() bool {
+	return slices.ContainsFunc(s.steps, func(phases []string) bool { return slices.Equal(phases, []string{trace.PhaseReadClockAgain}) })
+}
 
 // Guided reports whether a lesson plays the scene with the "Continue" and "Back" buttons,
 // keeping the event controls under "Show details".

@@ -3,6 +3,7 @@ package lesson
 import (
 	"html/template"
 
+	"lockstep/internal/picture/beats"
 	"lockstep/sim/run"
 	"lockstep/sim/scenario"
 	"lockstep/sim/trace"
@@ -32,10 +33,19 @@ func drawFrame(s *Scene, events []trace.Event, c phrase.Catalog, o scene.Options
 	if s.Guided() {
 		p.SeekTo(s.Opening(), -1)
 	}
-	before, latest := p.ShownEvents()
 	o.Words, o.Lang, o.Timeline = c, s.Lang, s.Timeline(p, o.Detail, c)
 	return Frame{
-		SVG: template.HTML(scene.Draw(p.State(), p.Time(), o).SVG()), Now: narrate.Group(c, before, latest), At: p.Time(), Happened: p.Happened(),
+		SVG: template.HTML(scene.Draw(p.State(), p.Time(), o).SVG()), Now: captionOf(s, p, c), At: p.Time(), Happened: p.Happened(),
 		Running: running.Lines(p.State()), Follow: running.Client(p.State()), Signs: signsOf(events),
 	}
+}
+
+// captionOf returns the words below a still: its beat in a simple picture without an author's
+// captions, and otherwise its event.
+func captionOf(s *Scene, p *player.Player, c phrase.Catalog) string {
+	if s.Detail.Simple() && len(s.Stops) == 0 {
+		return p.Caption(beats.Voice{Words: c, Mutexes: s.Detail == scene.DetailMutex})
+	}
+	before, latest := p.ShownEvents()
+	return narrate.Group(c, before, latest)
 }

@@ -18,6 +18,7 @@ type roomGuide struct {
 	Chart     string // the scales and names of its lanes or pile
 	Compare   *lesson.Comparison
 	Stops     []lesson.Stop
+	Steps     bool         // the scene spells out Redlock's five steps
 	Waypoints []trace.Time // the times at which the presenter's clicker stops, in ascending order
 	Title     string       // the lesson's title
 	Address   string       // the scene's URL in the lesson
@@ -50,7 +51,7 @@ func (b *roomViewBuilder) addGuide(ctx context.Context, v *roomRequest, page *vi
 		return err
 	}
 	page.Room.Guide = &roomGuide{
-		Detail: authored.Detail, Chart: authored.ChartFrame(), Compare: authored.Compare, Stops: authored.Stops,
+		Detail: authored.Detail, Chart: authored.ChartFrame(), Compare: authored.Compare, Stops: authored.Stops, Steps: authored.ListsRedlockSteps(),
 		Waypoints: waypoints(authored, predictions, played.Events[len(played.Events)-1].T),
 		Title:     l.Title, Address: page.Root + v.lang + "/lesson/" + l.Slug + "#" + authored.ID,
 	}

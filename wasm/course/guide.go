@@ -4,6 +4,7 @@ import (
 	"math"
 	"slices"
 
+	"lockstep/internal/picture/pacing"
 	"lockstep/sim/trace"
 	"lockstep/wasm/viewer"
 )
@@ -34,6 +35,19 @@ type guide struct {
 // Guide gives the scene Continue, Back and Show details controls. Call it before
 // [Lesson.Begin].
 func (s *Scene) Guide(view GuideView) { s.guide = &guide{view: view} }
+
+// Telling returns the words that a guided scene shows now.
+func (s *Scene) Telling() pacing.Telling {
+	switch {
+	case s.guide.details:
+		return pacing.ByEvents
+	case len(s.Stops) == 0:
+		return pacing.ByBeats
+	case slices.Contains(s.Steps, trace.PhaseReadClockAgain): // its list has an item for each of Redlock's steps
+		return pacing.ByAuthorWithSteps
+	}
+	return pacing.ByAuthor
+}
 
 // beginGuide computes the waypoints and goes to the first.
 func (s *Scene) beginGuide() {
@@ -145,6 +159,9 @@ func (s *Scene) moved() {
 func (s *Scene) Pressed(k viewer.Key) bool {
 	if s.guide == nil || s.guide.details || !s.figure.Player().Ready() {
 		return false
+	}
+	if c := k.Command(); len(s.Stops)+len(s.predictions) == 0 && (c == viewer.Step || c == viewer.Back) {
+		return false // the figure moves by beats
 	}
 	switch points := s.guide.waypoints; k.Command() {
 	case viewer.Toggle, viewer.Step, viewer.Next:

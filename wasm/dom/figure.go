@@ -31,6 +31,7 @@ type figure struct {
 	underway     bool      // the last value of data-underway
 	height       int       // last height set on the page
 	labels       [2]string // the labels of the two compared runs; empty without a comparison
+	beatItem     element   // repeats the narration among the author's captions
 	speeds       []int
 	sources      []sourcePanel
 	followedLine element // the line that the followed client is executing
@@ -85,6 +86,7 @@ func newFigure(p *page, root js.Value, phrases phrase.Catalog) *figure {
 	f := &figure{page: p, root: root, followedLine: noElement}
 	f.addLiveRegion()
 	f.addScrubTime()
+	f.beatItem = f.addBeatItem()
 	f.parts[viewer.Root] = p.host.register(root)
 	for part, selector := range selectors {
 		if selector != "" {
@@ -179,6 +181,7 @@ func (f *figure) scene() viewer.Scene {
 		Start:  trace.Time(number(data.Get("start"))),
 		Until:  trace.Time(number(data.Get("until"))),
 		Speeds: f.speeds,
+		InText: data.Get("scenario").IsUndefined(),
 		Guided: f.root.Get("classList").Call("contains", "guided").Bool() || f.page.room() != "",
 	}
 }
@@ -212,7 +215,12 @@ func (f *figure) compare(changes, label, otherLabel string) {
 	f.controller.Compare(changes)
 }
 
-func (f *figure) SetText(p viewer.Part, text string) { f.page.changes.text(f.parts[p], text) }
+func (f *figure) SetText(p viewer.Part, text string) {
+	f.page.changes.text(f.parts[p], text)
+	if p == viewer.Narration {
+		f.page.changes.text(f.beatItem, text)
+	}
+}
 
 func (f *figure) SetAttr(p viewer.Part, name, value string) {
 	f.page.changes.attr(f.parts[p], name, value)

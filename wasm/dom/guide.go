@@ -58,6 +58,7 @@ func (g *guide) ShowGuide(s course.GuideState) {
 		g.details = s.Details
 		c.class(g.figure.parts[0], "detailed", s.Details)
 		g.choosePicture()
+		g.figure.chooseTelling()
 	}
 }
 

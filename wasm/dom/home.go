@@ -6,6 +6,7 @@ import (
 	"strconv"
 	"syscall/js"
 
+	"lockstep/internal/picture/pacing"
 	"lockstep/sim/trace"
 	"lockstep/wasm/internal/tour"
 	"lockstep/wasm/link"
@@ -41,6 +42,7 @@ func newHomeScene(f *figure, reducedMotion bool) *homeScene {
 	}
 	f.timeline.off = true
 	f.controller = p.viewer.AddWithCompanion(f, viewer.Scene{Guided: true}, h)
+	f.controller.SetTelling(pacing.ByAuthor, false)
 	lists := f.root.Call("querySelectorAll", "ol[data-run]")
 	for i := range h.runs {
 		h.load(i, lists.Index(i))

@@ -37,6 +37,7 @@ func (p *page) beginLesson(phrases phrase.Catalog) {
 		f.ask.scene = s
 		if f.controller.Scene().Guided {
 			f.guide = newGuide(f, s)
+			f.chooseTelling()
 		}
 	}
 	p.lesson = l

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"lockstep/internal/picture/liveview"
+	"lockstep/internal/picture/pacing"
 	"lockstep/sim/trace"
 	"lockstep/wasm/internal/livefollow"
 	"lockstep/wasm/link"
@@ -41,6 +42,11 @@ func newLiveScene(f *figure) *liveScene {
 	l.timer.init(p.window)
 	f.topology.options.Detail, f.timeline.off = scene.DetailKeys, true
 	f.controller = p.viewer.AddWithCompanion(f, viewer.Scene{Guided: true}, l)
+	l.follower.Telling = pacing.ByBeats
+	if f.root.Call("querySelector", "#live-headline:not([hidden])").IsNull() { // a sandbox has no captions to wait for
+		l.follower.Telling = pacing.ByAuthor
+	}
+	f.controller.SetTelling(l.follower.Telling, false)
 	f.controller.Show(player.New(0, 0), new(link.Feed), "")
 	return l
 }
@@ -89,7 +95,7 @@ func (l *liveScene) Framed() {
 	t := live.Player.Reached()
 	seconds := int(t / trace.Time(trace.Second))
 	l.setHTML(l.clock, strconv.Itoa(seconds/60)+":"+strconv.Itoa(100 + seconds%60)[1:])
-	l.setHTML(l.headline, escapeText(live.Headline))
+	l.setHTML(l.headline, escapeText(live.Caption))
 	l.setHTML(l.events, listItems(live.Lines...))
 	l.setHTML(l.conflict, escapeText(live.Conflict(t)))
 	if line, ok := live.Decisive(); ok {

@@ -36,6 +36,7 @@ func (f *figure) attach(phrases phrase.Catalog) {
 	p := f.page
 	if f.root.Get("dataset").Get("scenario").IsUndefined() {
 		f.controller = p.viewer.Add(f, f.scene())
+		f.chooseTelling()
 		f.compare(data(f.root, "compare"), data(f.root, "label"), data(f.root, "compareLabel"))
 		return
 	}
@@ -43,6 +44,7 @@ func (f *figure) attach(phrases phrase.Catalog) {
 	browser := newStagePage(p)
 	browser.view = f.stageView
 	f.stageView.controller, f.controller = stage.New(p.viewer, f, f.stageView, browser, f.scene(), f.challenge(), p.room())
+	f.chooseTelling()
 }
 
 // challenge reads the stage's challenge from its data attributes.

@@ -162,6 +162,7 @@ func (b *stageView) resized() {
 	if container := b.elements[stage.Other]; width(container) > 0 {
 		b.other.options.Layout = b.layout(container)
 	}
+	b.figure.chooseTelling()
 	b.controller.Redraw()
 }
 

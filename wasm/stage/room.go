@@ -70,12 +70,15 @@ func (f *roomFollower) catchUp() {
 	p, to := f.playback.shown.player, f.target
 	p.SetSpeed(to.Speed)
 	destination, animating := p.Destination()
+	script := p.Moment().Script
 	switch {
 	case to.Playing:
 		p.SetPosition(to.At, maxDrift)
 		if _, animating = p.Destination(); animating || !p.Playing() {
 			f.playback.resume()
 		}
+	case script.RestsAt(to.At) && script.TimeAt(to.At) == to.T:
+		f.followBeat()
 	case to.Animate && to.Runs == f.applied.Runs: // a page that has just joined jumps instead
 		if animating && destination != to.T || !animating && (p.Playing() || p.Reached() != to.T) {
 			p.PlayTo(to.T, p.Moment().StepLimit())
@@ -93,4 +96,19 @@ func (f *roomFollower) catchUp() {
 	f.figure.Update()
 	f.applied, f.moves = to, p.Moves()
 	f.reporter.markShared()
+}
+
+// followBeat moves to a target that is a beat. Its position tells it from others at the same time.
+func (f *roomFollower) followBeat() {
+	p, to := f.playback.shown.player, f.target
+	switch at, ok := p.BeatStop(); {
+	case ok && at == to.At:
+	case to.Animate && to.Runs == f.applied.Runs:
+		if ok { // the presenter has skipped the rest of that beat
+			p.StopAtBeat(at)
+		}
+		p.PlayToBeat(to.At)
+	default:
+		p.StopAtBeat(to.At)
+	}
 }

@@ -6,6 +6,7 @@ import (
 
 	"lockstep/sim/trace"
 	"lockstep/wasm/viewer"
+	"lockstep/web/wall"
 )
 
 // roomReporter reports this page's changes to its room, through Page.Moved.
@@ -30,6 +31,7 @@ type playbackSnapshot struct {
 	moves   int
 
 	destination trace.Time // the time at which the current animation ends; 0 if there is none
+	beat        wall.Span  // the position of the beat that it has stepped to or is stepping to; 0 if there is none
 }
 
 // runsSnapshot identifies the state that Standing.Runs encodes.
@@ -47,6 +49,9 @@ func (r *roomReporter) snapshot() playbackSnapshot {
 	}
 	if t, animating := p.Destination(); animating {
 		now.destination = t
+	}
+	if at, ok := p.BeatStop(); ok {
+		now.beat = at
 	}
 	return now
 }
@@ -91,12 +96,15 @@ func (r *roomReporter) reportChanges() {
 	stopped.playing, stopped.destination = false, 0
 	byUser := *now != stopped || !p.AtEnd() // playback stops by itself only at the end
 	stopped.moves = now.moves
-	if prev.destination > 0 && *now == stopped && p.Reached() == prev.destination {
+	if (prev.destination > 0 || prev.beat > 0) && *now == stopped && p.Reached() == prev.destination {
 		return // an animation has reached the destination that the room already knows
 	}
 	to := Standing{Runs: r.history.runsFragment(), At: p.Position(), T: p.Reached(), Happened: p.Happened(), Playing: now.playing, Speed: now.speed}
 	if now.destination > 0 {
 		to.T, to.Happened, to.Playing, to.Animate = now.destination, -1, false, true
+	}
+	if now.beat > 0 { // several beats can share one time
+		to.At, to.Playing, to.Animate = now.beat, false, now.playing
 	}
 	r.report(to, byUser)
 }

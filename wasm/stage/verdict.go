@@ -69,7 +69,9 @@ func (v *verdictPanel) draw() {
 func (v *verdictPanel) drawDecided() {
 	p := v.playback.shown.player
 	v.asked = v.asked && !p.Playing()
-	decided := v.outcome != nil && p.Ready() && (v.asked || p.AtEnd() || p.StepTime(p.Shown()) >= v.decidedAt)
+	_, atBeat := p.BeatStop()
+	telling := (p.Playing() || atBeat) && !p.Moment().Told() // the verdict would replace a beat
+	decided := v.outcome != nil && p.Ready() && (v.asked || p.AtEnd() || !telling && p.StepTime(p.Shown()) >= v.decidedAt)
 	if deciding := !decided && p.Playing(); decided != v.decided || deciding != v.deciding {
 		v.decided, v.deciding = decided, deciding
 		setFlag(v.view, Whole, "data-deciding", deciding)

@@ -13,7 +13,12 @@ const maxMillisecondSpeed = 25
 // reduced motion the clock pauses at every step, so it always shows milliseconds.
 func (f *Figure) updateClock(t trace.Time) {
 	clock := words.Clocked(t)
-	if f.moving() && !f.viewer.reducedMotion && f.player.Speed() > maxMillisecondSpeed {
+	const tenth = trace.Time(100 * trace.Millisecond)
+	switch {
+	case !f.moving():
+		f.rendered.pausedAt = t
+	case t >= f.rendered.pausedAt && t-t%tenth < f.rendered.pausedAt: // dropping the milliseconds would set the clock back
+	case !f.viewer.reducedMotion && f.player.Speed() > maxMillisecondSpeed:
 		clock = words.Tenths(t)
 	}
 	if clock != f.rendered.clock {

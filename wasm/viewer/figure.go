@@ -1,9 +1,9 @@
 package viewer
 
 import (
+	"lockstep/internal/picture/pacing"
 	"lockstep/sim/trace"
 	"lockstep/wasm/link"
-	"lockstep/web/narrate"
 	"lockstep/web/phrase"
 	"lockstep/web/player"
 	"lockstep/web/running"
@@ -21,6 +21,7 @@ type Scene struct {
 	Until  trace.Time // end of playback; 0 for the end of the run
 	Speeds []int      // selectable speeds in percent, ascending
 	Guided bool       // the learner steps between pause points that the lesson defines
+	InText bool       // Page Down scrolls the text around the figure, unless the figure has the focus
 }
 
 // Figure is the controller of one figure, which plays a run.
@@ -37,6 +38,9 @@ type Figure struct {
 	held      bool
 	sinceText wall.Span // time since the last text update during fast playback
 	errorText string    // error for the status line
+
+	telling pacing.Telling
+	mutexes bool
 
 	rendered       rendered
 	scrub          scrubState
@@ -60,6 +64,7 @@ type Companion interface {
 func (f *Figure) Show(p *player.Player, feed *link.Feed, seed string) {
 	p.SetReducedMotion(f.viewer.reducedMotion)
 	f.player, f.feed, f.scene.Seed = p, feed, seed
+	p.SetTelling(f.currentTelling())
 	f.rendered.drawn, f.rendered.mode = false, ""
 	f.viewer.page.RequestFrame()
 }
@@ -106,21 +111,23 @@ func (f *Figure) Refresh(prefix string) {
 
 // rendered is the state last written to the view, so that only changes are written.
 type rendered struct {
-	drawn         bool
-	happened      int
-	narrated      int // events applied when the narration was written
-	highlighted   int // events applied when the source lines were last highlighted
-	time          trace.Time
-	clock         string
-	position      wall.Span
-	length        wall.Span
-	scrubbing     bool
-	mode          string
-	narration     string
-	status        string
-	statusWritten bool
-	speed         int
-	hash          string
+	drawn            bool
+	happened         int
+	narrated         int // events applied when the narration was written
+	highlighted      int // events applied when the source lines were last highlighted
+	time             trace.Time
+	clock            string
+	pausedAt         trace.Time // the time of the last still
+	position         wall.Span
+	length           wall.Span
+	scrubbing        bool
+	mode             string
+	narration        string
+	narrationWritten bool
+	status           string
+	statusWritten    bool
+	speed            int
+	hash             string
 }
 
 // Use records that the learner operated the figure: it becomes the target of keys, and
@@ -153,12 +160,8 @@ func (f *Figure) Do(c Command) {
 		} else {
 			f.player.Play()
 		}
-	case Step:
-		f.player.Step()
-	case Back:
-		f.player.Back()
-	case Next:
-		f.player.Next()
+	case Step, Back, Next:
+		f.step(c)
 	case Home:
 		f.player.Home()
 	case End:
@@ -266,6 +269,8 @@ func (f *Figure) updatePicture() {
 		f.updateNarration()
 		f.updateHash()
 		last.narrated = happened
+	} else if f.telling != pacing.ByEvents {
+		f.updateNarration()
 	}
 	scrubbing := f.scrub.active()
 	moved := last.happened != happened || last.time != t || last.position != at
@@ -394,16 +399,6 @@ func (f *Figure) status() string {
 		return f.phrases.Say("status.loading")
 	}
 	return ""
-}
-
-// updateNarration describes the current step. It is announced only after a step or a pause,
-// because a screen reader cannot keep up with playback.
-func (f *Figure) updateNarration() {
-	before, events := f.player.ShownEvents()
-	if text := narrate.Group(f.phrases, before, events); text != f.rendered.narration {
-		f.rendered.narration = text
-		f.view.SetText(Narration, text)
-	}
 }
 
 // highlightLines highlights the lines that the clients are executing, and follows the most

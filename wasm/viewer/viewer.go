@@ -3,6 +3,7 @@ package viewer
 import (
 	"strings"
 
+	"lockstep/internal/picture/pacing"
 	"lockstep/sim/trace"
 	"lockstep/wasm/link"
 	"lockstep/web/phrase"
@@ -79,6 +80,7 @@ func (v *Viewer) Phrases() phrase.Catalog { return v.phrases }
 // Press handles a key on figure f, and reports whether it used the key. If f is nil, the key
 // goes to the last used figure if that is visible, or else to the first visible one.
 func (v *Viewer) Press(f *Figure, k Key, visible []*Figure) bool {
+	focused := f != nil
 	if f == nil {
 		if len(visible) == 0 {
 			return false // let the key scroll the page
@@ -94,6 +96,9 @@ func (v *Viewer) Press(f *Figure, k Key, visible []*Figure) bool {
 		return true
 	}
 	c := k.Command()
+	if f.telling == pacing.ByBeats && (focused || !f.scene.InText) {
+		c = pageCommand(k)
+	}
 	if c == None || !f.player.Ready() {
 		return false
 	}
@@ -125,6 +130,9 @@ func (v *Viewer) Frame(now wall.Span) {
 // announce announces the position of each paused figure that the user has moved.
 func (v *Viewer) announce() {
 	for _, f := range v.figures {
+		if _, underway := f.player.BeatDestination(); underway {
+			continue
+		}
 		if f.announce && !f.player.Playing() {
 			f.view.SetText(LiveRegion, strings.TrimSpace(f.announcePrefix+" "+f.rendered.narration))
 		}

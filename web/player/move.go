@@ -25,6 +25,7 @@ func (p *Player) SetPosition(at, tolerance wall.Span) {
 		return
 	}
 	p.poster, p.pendingSeek, p.carry, p.exact, p.at = false, nil, 0, exactTime{}, at
+	p.since = min(p.since, at)
 	p.moves++
 	p.updateFurthest()
 }
@@ -35,7 +36,7 @@ func (p *Player) Moved() bool { return !p.poster }
 // moveToStep moves the playhead to the start of a step.
 func (p *Player) moveToStep(step int) {
 	p.poster, p.pendingSeek, p.carry, p.exact = false, nil, 0, exactTime{}
-	p.animation = animation{}
+	p.animation, p.since = animation{}, 0
 	p.moves++
 	if step < len(p.positions) {
 		if p.at = p.positions[step]; step > 0 && step == p.last() {

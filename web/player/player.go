@@ -41,10 +41,13 @@ type Player struct {
 	speed         int
 	halts         halts
 	animation     animation
+	telling       pacing.Telling
+	since         wall.Span // where playback started; 0 after a jump
 
-	moves    int // see Moves
-	furthest int // the furthest step shown, or -1
-	marks    [Lanes][]Mark
+	moves     int // see Moves
+	beatMoves int // its value after the last step to a beat
+	furthest  int // the furthest step shown, or -1
+	marks     [Lanes][]Mark
 
 	checkpoints                         checkpoints
 	currentFold, previousFold, listFold fold
@@ -106,8 +109,15 @@ func (p *Player) Play() {
 	if p.poster || p.AtEnd() {
 		p.moveToStep(0)
 	}
-	p.playing, p.pendingSeek = true, nil
+	p.startPlaying()
 	p.halts.startedAt, p.animation = p.at, animation{}
+}
+
+func (p *Player) startPlaying() {
+	if !p.playing {
+		p.since = p.at
+	}
+	p.poster, p.playing, p.pendingSeek = false, true, nil
 }
 
 // Pause stops playback and cancels a pending seek.
@@ -140,7 +150,7 @@ func (p *Player) Tick(elapsed wall.Span) bool {
 	}
 	shown, from := p.Position(), p.at
 	p.carry += min(max(elapsed, 0), maxTick) * wall.Span(p.speed*max(p.animation.speed, Normal)/Normal)
-	p.at = min(p.at+p.carry/100, max(p.maxPosition(), p.at))
+	p.at = min(p.script.Advance(p.at, p.carry/100, p.skipping()), max(p.maxPosition(), p.at))
 	p.carry %= 100
 	if p.animation.speed > 0 {
 		p.stopAtDestination()

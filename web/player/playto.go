@@ -1,6 +1,7 @@
 package player
 
 import (
+	"lockstep/internal/picture/pacing"
 	"lockstep/sim/trace"
 	"lockstep/web/wall"
 )
@@ -8,7 +9,8 @@ import (
 // animation is a PlayTo in progress. It ends when playback stops or the playhead is moved.
 type animation struct {
 	to    trace.Time
-	speed int // percent of the player's speed; 0 if there is no animation
+	beat  wall.Span // for PlayToBeat, the exact destination; otherwise 0
+	speed int       // percent of the player's speed; 0 if there is no animation
 }
 
 // PlayTo plays forward to t, or to the end if that comes first, and pauses there. It ignores
@@ -20,8 +22,26 @@ func (p *Player) PlayTo(t trace.Time, limit wall.Span) {
 		p.SeekTo(t, -1)
 		return
 	}
-	p.poster, p.playing, p.pendingSeek = false, true, nil
-	p.animation = animation{t, max(Normal, int((p.positionOf(t)-p.at)*Normal/max(limit, 1))+1)}
+	p.animate(animation{to: t}, p.positionOf(t), limit)
+}
+
+func (p *Player) animate(a animation, to, limit wall.Span) {
+	p.startPlaying()
+	p.animation = a
+	p.animation.speed = Normal
+	takes := p.script.Between(p.at, to, p.skipping())
+	p.animation.speed = max(Normal, int(takes*Normal/max(limit, 1))+1)
+}
+
+// skipping returns the telling that decides which waits for reading playback skips.
+func (p *Player) skipping() pacing.Telling {
+	switch {
+	case p.animation.beat > 0:
+		return pacing.ByAuthor
+	case p.animation.speed > 0:
+		return p.telling
+	}
+	return pacing.ByBeats
 }
 
 // Destination returns the target of the PlayTo in progress, if there is one.
@@ -31,6 +51,12 @@ func (p *Player) Destination() (trace.Time, bool) {
 
 // stopAtDestination ends the animation if the playhead has reached its destination.
 func (p *Player) stopAtDestination() {
+	if to := p.animation.beat; to > 0 {
+		if p.at >= to {
+			p.StopAtBeat(to)
+		}
+		return
+	}
 	if t := p.animation.to; (p.LoadedThrough(t) || p.complete()) && p.at >= p.positionOf(t) {
 		p.moveToTime(t)
 		p.playing = false

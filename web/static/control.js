@@ -340,10 +340,7 @@
       if (captions && varied && !captions.contains(this.outcome)) { // take their place, so that nothing moves
         const item = document.createElement("li");
         item.className = "control-caption";
-        const [narration, now] = [document.createElement("p"), this.figure.querySelector("p.now")];
-        narration.className = "control-narration";
-        if (now) new MutationObserver(() => { narration.textContent = now.textContent; }).observe(now, { childList: true, characterData: true, subtree: true });
-        item.append(this.outcome, narration);
+        item.append(this.outcome);
         captions.append(item);
       }
       this.outcome.hidden = !varied;

@@ -72,8 +72,6 @@ type Narrator struct {
 	Say   phrase.Catalog
 	State *trace.State
 	Lines []Line // newest first
-
-	Headline string // the latest turning point, in one short sentence
 }
 
 // Add applies the next events, which must not change afterwards.
@@ -82,7 +80,6 @@ func (n *Narrator) Add(events []trace.Event) {
 		if e := &events[i]; IsStep(e) {
 			n.Lines = slices.Insert(n.Lines[:min(len(n.Lines), MaxLines-1)], 0, n.line(e))
 		}
-		n.noteHeadline(&events[i])
 		n.State.Apply(&events[i])
 	}
 }

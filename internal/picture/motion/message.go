@@ -20,7 +20,7 @@ func (f *Frame) visible(x *pacing.Flight) bool {
 	}
 	if x.Lost {
 		lingers = age(millis(pacing.FallTime))
-	} else if f.o.Moment.Still || x.Purpose == trace.ToRead && x.IsReply {
+	} else if f.o.Moment.Settled(end) || x.Purpose == trace.ToRead && x.IsReply {
 		lingers = 0
 	}
 	if f.after(end) >= lingers && !f.missed(x) && !f.awaited(x) {
@@ -179,7 +179,7 @@ func (f *Frame) body(x *pacing.Flight) {
 // loss lets a lost message fall, and marks where it was.
 func (f *Frame) loss(x *pacing.Flight, at point) {
 	k := f.after(x.End).over(900)
-	if f.o.Moment.Still {
+	if f.o.Moment.Settled(x.End) {
 		k = 1
 	}
 	f.part("msg", x.Msg, "packet lost "+f.tone(x))

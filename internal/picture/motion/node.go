@@ -47,7 +47,7 @@ func (f *Frame) node(j int) {
 	f.part("ripple", id, "")
 	f.ripple("amber", b, min(faulted, f.since(trace.Expire, id)))
 	for _, x := range f.air {
-		if x.To == id && x.Effect != nil && f.after(x.End) >= 0 && !f.o.Moment.Still {
+		if x.To == id && x.Effect != nil && f.after(x.End) >= 0 && !f.o.Moment.Settled(x.End) {
 			f.ripple(f.tone(x), b, f.after(x.End))
 		}
 	}

@@ -48,7 +48,7 @@ func TestLessonStepsAreShort(t *testing.T) {
 				if to < 0 {
 					to = cmp.Or(s.Until, events[len(events)-1].T)
 				}
-				if took := script.PositionOf(to) - script.PositionOf(from); took > pacing.MaxStep {
+				if took := script.Between(script.PositionOf(from), script.PositionOf(to), pacing.ByAuthor); took > pacing.MaxStep {
 					t.Errorf("%s#%s: the step from %v to %v plays for %d ms; add a stop", l.Slug, s.ID, trace.Duration(from), trace.Duration(to), took/wall.Millisecond)
 				}
 				from = to

@@ -3,6 +3,7 @@ package pacing
 import (
 	"slices"
 
+	"lockstep/internal/picture/beats"
 	"lockstep/sim/trace"
 	"lockstep/web/wall"
 )
@@ -11,9 +12,15 @@ import (
 type Moment struct {
 	Script   *Script
 	At       wall.Span
-	Happened int  // how many cues the playhead has passed
-	Still    bool // nothing moves, so every change is drawn complete
+	Happened int       // how many cues the playhead has passed
+	Still    bool      // nothing moves, so every change is drawn complete
+	Since    wall.Span // where playback started
+	Telling  Telling
 }
+
+// Settled reports whether a change that appeared at a position is drawn complete, whatever its age.
+// Playback thus starts on the still that preceded it.
+func (m Moment) Settled(at wall.Span) bool { return m.Still || m.Since > 0 && at <= m.Since+tolerance }
 
 // Of returns a still of a state without its trace. Its messages are halfway.
 func Of(st *trace.State) Moment { return Moment{Script: New(st, nil), Still: true} }
@@ -53,7 +60,7 @@ func (m Moment) Recent() []Cue {
 	for i := m.Happened - 1; i >= 0 && m.Script.Cues[i].Position > m.At-longestRest; i-- {
 		cues = append(cues, m.Script.Cues[i])
 	}
-	return cues
+	return slices.DeleteFunc(cues, func(c Cue) bool { return m.Settled(c.At) })
 }
 
 // Arriving reports whether the last event before time t has just appeared, so that a caption for t
@@ -67,7 +74,10 @@ func (m Moment) Arriving(t trace.Time) bool {
 			return false
 		}
 	}
-	return m.Script.PositionOf(t)-m.At <= longestRest
+	if c := m.Caption(); m.Telling == ByAuthorWithSteps && c.Kind == beats.Step && m.At < c.Until {
+		return false
+	}
+	return m.Script.Between(m.At, m.Script.PositionOf(t), ByAuthor) <= longestRest
 }
 
 // StepLimit returns how long the way from one caption to the next may take. Only charts are hurried.

@@ -81,6 +81,8 @@ func pace(start *trace.State, order []*item) {
 		}
 		rest := restAfter(b.Event)
 		switch {
+		case b.brief:
+			b.at, rest, p.landed = p.free, 4*tolerance, nil
 		case b.Kind == trace.Send:
 			rest = p.send(b)
 		case b.lands():
@@ -116,7 +118,7 @@ func (p *pacer) send(b *item) wall.Span {
 			f.Start += windUp
 		}
 		return f.Start - b.at + FlightTime
-	case f.IsReply && b.wait == 0:
+	case f.IsReply && b.wait == 0 && p.previous.Kind != trace.Hold:
 		b.at = p.previous.at
 	case f.Purpose == trace.ToWrite:
 		return windUp

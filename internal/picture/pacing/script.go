@@ -3,6 +3,7 @@
 // A message takes a millisecond and a TTL takes seconds, so no single playback rate suits both.
 // [New] selects the events worth watching (select.go), adds what the trace only implies
 // (derive.go), groups concurrent messages (volley.go) and gives everything its time (pace.go).
+// It then adds the captions, and the time to read them (reading.go).
 // Package player moves a playhead along the resulting [Script], and package motion draws one
 // [Moment] of it.
 package pacing
@@ -11,6 +12,7 @@ import (
 	"math"
 	"sort"
 
+	"lockstep/internal/picture/beats"
 	"lockstep/sim/trace"
 	"lockstep/web/wall"
 )
@@ -20,12 +22,14 @@ const Never wall.Span = math.MaxInt64 / 4
 
 // A Script says when each event of a run appears.
 type Script struct {
-	Cues    []Cue     // one for each event, in the order of the trace
-	Flights []*Flight // the messages that are drawn, in the order in which they were sent
-	End     wall.Span // when the last event has come to rest
+	Cues     []Cue     // one for each event, in the order of the trace
+	Flights  []*Flight // the messages that are drawn, in the order in which they were sent
+	Captions []Caption // the beats, in order
+	End      wall.Span // when the last event has come to rest
 
 	charted bool // the run is drawn as lanes or as a pile
 	clock   []tick
+	waits   []wait
 }
 
 // A Cue is the wall time of an event.
@@ -70,16 +74,21 @@ func New(origin *trace.State, events []*trace.Event) *Script {
 			start.Apply(events[0])
 		}
 	}
+	told := beats.Of(origin, events)
 	if start.HasTraffic() && !Animated(start.History[0]) {
-		return chartScript(start.History[0], events)
+		s := chartScript(start.History[0], events)
+		s.caption(told, nil)
+		return s
 	}
 	items, waiting := selectItems(start, events)
+	showSteps(told, items)
 	if origin == nil { // a live session shows only what was observed
 		items = derive(start, items)
 	}
 	pace(start, inVolleys(items))
 	s := &Script{Flights: waiting, Cues: make([]Cue, 0, len(events))}
 	s.record(items)
+	s.caption(told, items)
 	return s
 }
 

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 
+	"lockstep/internal/picture/beats"
 	"lockstep/sim/trace"
 	"lockstep/web/wall"
 )
@@ -14,6 +15,7 @@ type item struct {
 	flight  *Flight   // the message that it concerns, or nil
 	opens   *exchange // the exchange that it begins, or nil
 	shown   bool
+	brief   bool // it is shown only for as long as its caption takes to read
 	derived bool // it is not in the trace
 
 	at, rest wall.Span // when it appears, and when it has come to rest
@@ -53,6 +55,15 @@ func selectItems(start *trace.State, events []*trace.Event) (items []*item, wait
 		b.shown = b.worthWatching(silent[b.Who]) && !slices.Contains(hidden, string(b.Node))
 	}
 	return items, slices.DeleteFunc(waiting, func(f *Flight) bool { return !f.flies })
+}
+
+// showSteps gives each of Redlock's steps a moment of its own, although most take no simulated time.
+func showSteps(told []beats.Beat, items []*item) {
+	for _, b := range told {
+		if step := items[b.Event]; b.Kind == beats.Step && !step.shown {
+			step.shown, step.brief = true, true
+		}
+	}
 }
 
 // link returns an item for each event, tied to its message.

@@ -3,8 +3,10 @@
 package livefollow
 
 import (
+	"cmp"
 	"slices"
 
+	"lockstep/internal/picture/beats"
 	"lockstep/internal/picture/liveview"
 	"lockstep/internal/picture/pacing"
 	"lockstep/sim/trace"
@@ -34,7 +36,9 @@ const (
 // Follower follows the playhead of a live room. Set Say before the first frame.
 type Follower struct {
 	liveview.Narrator
-	Player *player.Player // plays the current batch; nil before the first keyframe
+	Player  *player.Player // plays the current batch; nil before the first keyframe
+	Telling pacing.Telling
+	Caption string // the latest beat, which may be from an earlier batch
 
 	batch, pending []trace.Event
 	narrated       int       // how many events of the batch have been narrated
@@ -52,6 +56,7 @@ func (f *Follower) Receive(frame *wire.Live, at wall.Span) {
 	case frame.Base != nil:
 		f.Narrator = liveview.Narrator{Say: f.Say, State: frame.Base}
 		f.batch, f.narrated, f.pending = nil, 0, frame.Events
+		f.Player, f.Caption = nil, ""
 		f.startBatch().End()
 	case f.Player != nil:
 		if len(f.pending) == 0 {
@@ -82,11 +87,18 @@ func (f *Follower) Advance(at wall.Span) {
 		f.Player.IdleUntil(f.now + trace.Time(at-f.received))
 	}
 	f.narrate(f.Player.Happened())
+	f.updateCaption()
+}
+
+func (f *Follower) updateCaption() {
+	if f.Player != nil {
+		f.Caption = cmp.Or(f.Player.Caption(beats.Voice{Words: f.Say}), f.Caption)
+	}
 }
 
 func (f *Follower) playBatch() {
 	p, limit := f.startBatch(), pacing.Never
-	if p.Length() > maxAnimation {
+	if p.Moment().Script.Between(0, p.Length(), pacing.ByAuthor) > maxAnimation {
 		limit = hurriedAnimation
 	}
 	p.Home()
@@ -106,8 +118,12 @@ func (f *Follower) catchUp(lag wall.Span) {
 	}
 }
 
-// canSkip reports whether a moment may be skipped: quiet time first, then rests, but never a flight.
+// canSkip reports whether a moment may be skipped: quiet time first, then rests, but never a flight
+// or the time for reading a caption.
 func canSkip(m pacing.Moment, lag wall.Span) bool {
+	if m.Telling == pacing.ByBeats && m.At < m.Caption().Until {
+		return false
+	}
 	for _, x := range m.Script.Flights {
 		atGuard := x.Decided != pacing.Never && m.At < x.Decided
 		if x.Start <= m.At && (m.At < x.End || atGuard) {
@@ -128,6 +144,7 @@ func (f *Follower) Running() bool { return f.running }
 
 func (f *Follower) startBatch() *player.Player {
 	f.narrate(len(f.batch))
+	f.updateCaption()
 	liveview.Trim(f.State)
 	f.batch, f.narrated, f.pending = f.pending, 0, nil
 	origin := f.State.Clone()
@@ -135,6 +152,7 @@ func (f *Follower) startBatch() *player.Player {
 		origin.T = f.batch[0].T // the quiet time before it has passed in real time
 	}
 	f.Player = player.From(origin, f.batch)
+	f.Player.SetTelling(f.Telling)
 	return f.Player
 }
 

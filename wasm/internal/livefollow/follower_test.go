@@ -3,6 +3,7 @@ package livefollow
 import (
 	"reflect"
 	"slices"
+	"strings"
 	"testing"
 
 	"lockstep/internal/picture/pacing"
@@ -51,7 +52,7 @@ func TestJoiningAnywhereReachesTheSameState(t *testing.T) {
 	for _, id := range []string{"failover", "paused-redlock"} {
 		events := play(t, id)
 		for joined := 1; joined < len(events); joined += 7 {
-			var f Follower
+			f := Follower{Telling: pacing.ByAuthor}                  // without time for reading
 			f.Receive(transmit(t, wire.Live{Events: events[:1]}), 0) // a delta before the keyframe is ignored
 			f.Receive(transmit(t, wire.Live{Base: fold(events[:joined-1]), Events: events[joined-1 : joined]}), 0)
 			f.Receive(transmit(t, wire.Live{Events: events[joined:]}), 0)
@@ -126,20 +127,38 @@ func TestCatchingUpKeepsTheFlights(t *testing.T) {
 	}
 }
 
-func TestTheHeadlineSaysWhatHasJustHappened(t *testing.T) {
-	var f Follower
-	f.Say, f.State = coursetest.Phrases(t, "en"), new(trace.State)
+// The session runs ahead, so the follower has to catch up.
+func TestCaptionsAreBeatsAndStayToBeRead(t *testing.T) {
+	const frame = 20 * wall.Millisecond
+	f := Follower{Telling: pacing.ByBeats}
+	f.Say = coursetest.Phrases(t, "en")
+	events := play(t, "failover")
+	f.Receive(&wire.Live{Base: new(trace.State), Events: events[:1]}, 0)
 	var got []string
-	for _, e := range play(t, "failover") {
-		f.Add([]trace.Event{e})
-		got = slices.Compact(append(got, f.Headline))
+	shown := make(map[string]wall.Span)
+	for events = events[1:]; len(events) > 0 || f.Behind() || f.Player.Playing(); f.Player.Tick(frame) {
+		if len(f.pending) == 0 && len(events) > 0 {
+			n := 1
+			for n < len(events) && events[n].T.Sub(events[n-1].T) < 150*trace.Millisecond {
+				n++
+			}
+			f.Receive(&wire.Live{Events: events[:n]}, 0)
+			events = events[n:]
+		}
+		f.Advance(skipRestsAfter + wall.Second)
+		got = slices.Compact(append(got, f.Caption))
+		shown[f.Caption] += frame
 	}
-	want := []string{
-		"", "A requests the lock.", "A has acquired the lock.", "n1 has crashed.", "The sentinels have made n2 the primary.",
-		"B requests the lock.", "B has acquired the lock, but A still believes it holds it.", "B’s write was accepted.", "A’s write was accepted.",
-		"n1 restarts and loads its keys from disk.",
-	}
-	if !slices.Equal(got, want) {
-		t.Errorf("got %q, want %q", got, want)
+	for _, want := range []string{
+		"A gets it.", "n1 crashes.", "n2 takes over, without A’s lock.", "B gets it, but A has not finished.", "0 left.", "That item was already sold.",
+	} {
+		i := slices.IndexFunc(got, func(caption string) bool { return strings.HasSuffix(caption, want) })
+		if i < 0 {
+			t.Fatalf("%q is not among the remaining captions %q", want, got)
+		}
+		if reading := wall.Span(300+300*len(strings.Fields(want))) * wall.Millisecond; shown[got[i]] < reading-2*frame {
+			t.Errorf("%q stays for %d", got[i], shown[got[i]])
+		}
+		got = got[i:]
 	}
 }

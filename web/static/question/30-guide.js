@@ -6,6 +6,14 @@
   for (const figure of document.querySelectorAll(".guided")) {
     const reveal = () => requestAnimationFrame(() => figure.scrollIntoView());
     new MutationObserver(reveal).observe(figure, { attributeFilter: ["class"] });
+
+    // The keyboard can reach Continue while the picture is above the window.
+    let mode = "";
+    new MutationObserver(() => {
+      const before = mode;
+      mode = figure.getAttribute("data-mode") ?? "";
+      if (mode === "playing" && before !== mode && figure.contains(document.activeElement)) figure.scrollIntoView({ block: "nearest" });
+    }).observe(figure, { attributeFilter: ["data-mode"] });
   }
 
   lockstepViewer.onStart(() => {

@@ -35,6 +35,14 @@ export function currentPredictions() {
 let drawnDetail = "";
 let drawnComparison = "";
 
+const narration = stage.querySelector("p.now");
+
+/** On the way to a caption, the lead of a beat takes its place. */
+function drawLead() {
+  const leads = "underway" in stage.dataset && stage.dataset.telling === guide()?.dataset.telling;
+  setText(find(".room-lead"), (leads && narration?.textContent) || "");
+}
+
 function draw() {
   const time = captionTime();
   const captions = all(".room-caption [data-at]");
@@ -44,8 +52,8 @@ function draw() {
   show(part("summary"), state.room.screen?.summary && !state.exploring);
   show(guide(), time >= 0);
   const learnersProgram = Boolean(sceneTemplate()?.matches("[data-extra]") && find('.stage [data-source="program.js"]'));
-  show(button("details"), guide() || learnersProgram);
-  captions.forEach((element, i) => show(element, i === stop));
+  show(button("details"), !stage.dataset.live);
+  captions.forEach((element, i) => show(element, i === stop && !underway));
   all(".desk .notes [data-at]").forEach((element, i) => element.setAttribute("aria-current", i === stop ? "step" : "false"));
   for (const element of all(".room-prediction")) show(element, predictions.includes(element));
   setText(find(".room-step"), `${Math.max(1, waypoints().filter((t) => t <= time).length)}/${waypoints().length}`);
@@ -60,6 +68,12 @@ function draw() {
     stage.dataset.chart = chart;
     lockstepViewer.send("detail", stage, detail);
   }
+  const telling = fullView ? "events" : (time >= 0 && guide()?.dataset.telling) || "beats";
+  if (lockstepViewer.started() && !stage.dataset.live && telling !== stage.dataset.telling) {
+    stage.dataset.telling = telling;
+    lockstepViewer.send("resized", stage);
+  }
+  drawLead();
   const { compare = "", label = "", compareLabel = "" } = (simple && guide()?.dataset) || {};
   if (lockstepViewer.started() && compare + label + compareLabel !== drawnComparison) {
     drawnComparison = compare + label + compareLabel;
@@ -73,3 +87,4 @@ onChange(scheduleDraw);
 onScene(scheduleDraw);
 lockstepViewer.onStart(scheduleDraw);
 new MutationObserver(draw).observe(stage, { attributeFilter: ["data-caption-time", "data-underway", "data-variant"] });
+if (narration) new MutationObserver(drawLead).observe(narration, { childList: true, characterData: true, subtree: true });

@@ -1,0 +1,117 @@
+package beats
+
+import (
+	"slices"
+
+	"lockstep/sim/trace"
+	"lockstep/web/truth"
+)
+
+func (s *story) exec(e *trace.Event) {
+	stored := func(k trace.Key) bool { return k.PTTL != trace.Gone }
+	switch {
+	case e.Who == trace.Operator:
+		if owner := s.ownerOfRemoved(e.Node, e.Keys); owner != "" {
+			s.tell(Fault, owner, lead{}, say("operator.removes"))
+		} else if e.T > 0 { // at time 0, it is set-up
+			s.tell(Fault, string(e.Node), lead{}, say("operator.runs"))
+		}
+	case !e.OK:
+	case e.Purpose == trace.ToAcquire && len(e.Keys) > 0 && !slices.ContainsFunc(e.Keys, stored):
+		s.tell(Expired, e.Who, s.interrupt(e.Who), say("arrives-expired"))
+	case e.Purpose == trace.ToRelease:
+		s.release(e.Who)
+	}
+}
+
+// release tells a release if it comes before the write, or if another client is waiting for it.
+func (s *story) release(who string) {
+	c := s.client(who)
+	if !c.releasing || s.holds(who) || s.violated(who, trace.RuleForeignRelease) != nil {
+		return
+	}
+	c.releasing = false
+	switch {
+	case s.st.Client(trace.ClientID(who)) == nil:
+	case s.st.Client(trace.ClientID(who)).Down:
+		s.tell(Released, who, lead{}, say("freed"))
+	case c.unwritten:
+		s.tell(Released, who, lead{}, say("releases.early"))
+	case s.anyWaiting():
+		s.tell(Released, who, lead{}, say("releases"))
+	}
+}
+
+// owner returns the client whose lock is stored under a key, or nil.
+func (s *story) owner(n *trace.NodeState, key string) *trace.ClientState {
+	if n == nil || n.Key(key) == nil {
+		return nil
+	}
+	c := s.st.Client(trace.ClientID(n.Key(key).Owner))
+	if c == nil || c.Key != key && !slices.Contains(c.HeldKeys(), key) {
+		return nil
+	}
+	return c
+}
+
+// ownerOfRemoved returns the client whose lock these changes remove from a node, or "".
+func (s *story) ownerOfRemoved(node trace.NodeID, changes []trace.Key) string {
+	for _, k := range changes {
+		if c := s.owner(s.st.Node(node), k.Name); c != nil && k.PTTL == trace.Gone {
+			return string(c.ID)
+		}
+	}
+	return ""
+}
+
+// expire tells the expiry that ends a lock, if a client relies on that lock or waits for it.
+func (s *story) expire(e *trace.Event) {
+	n := s.st.Node(e.Node)
+	c := s.owner(n, e.Key)
+	if c == nil || n.Role == trace.RoleReplica || truth.Replaced(s.st, n) || !s.anyActive() {
+		return
+	}
+	who := string(c.ID)
+	relies := c.Belief != nil || c.Inside
+	switch {
+	case !relies && !c.Down && !c.Paused && !s.client(who).unwritten && !s.anyWaiting():
+	case c.UsesQuorum() && relies && n.Clock.At(e.T) != trace.Local(e.T):
+		s.tell(Expired, who, lead{}, say("expires.on", "node", string(n.ID)))
+	case c.UsesQuorum() && truth.Count(s.st, c) != truth.Need(s.st, c):
+	case c.SharesKey(): // its last writer need not be its last holder
+		s.tell(Expired, who, lead{}, say("expires.shared"))
+	case relies || c.Down:
+		s.tell(Expired, who, lead{}, say("expires"))
+	default:
+		s.tell(Expired, who, lead{}, say("expires.key"))
+	}
+}
+
+// anyActive reports whether a client may still do something.
+func (s *story) anyActive() bool {
+	return s.live || slices.ContainsFunc(s.st.Clients, func(c trace.ClientState) bool {
+		return c.Phase != trace.PhaseDone && c.Phase != trace.PhaseGaveUp
+	})
+}
+
+func (s *story) promote(node trace.NodeID) {
+	var l lead
+	if s.election >= 0 {
+		l = lead{say("vote"), s.election}
+	}
+	s.election = -1
+	text := say("takes-over")
+	j := slices.IndexFunc(s.st.Nodes, func(n trace.NodeState) bool { return n.ID == node })
+	for i := range s.st.Clients {
+		c := &s.st.Clients[i]
+		if j < 0 || c.Belief == nil || !truth.Participates(s.st, c, j) {
+			continue
+		}
+		if !truth.Holds(s.st, c, j) {
+			text = say("takes-over.without", "with", string(c.ID))
+			break
+		}
+		text = say("takes-over.with", "with", string(c.ID))
+	}
+	s.tell(Promoted, string(node), l, text)
+}

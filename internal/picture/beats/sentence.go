@@ -1,0 +1,137 @@
+package beats
+
+import (
+	"slices"
+	"strconv"
+	"strings"
+
+	"lockstep/sim/trace"
+	"lockstep/sim/unseen"
+	"lockstep/web/phrase"
+	"lockstep/web/truth"
+	"lockstep/web/wall"
+	"lockstep/web/words"
+)
+
+// A Sentence is a phrase with its values, in no language yet. The zero value says nothing.
+type Sentence struct {
+	key     string         // without "beat."
+	args    []string       // names and values; a value is a list of names, separated by listSeparator
+	time    trace.Duration // the value of {time}
+	lock    string         // the phrase that is the value of {lock}
+	message string         // and that of {message}
+}
+
+// Control characters, which no name has, structure the values.
+const (
+	listSeparator = "\x00"
+	onlyRedis     = "\x01" // stands for the only node
+	database      = "\x02" // stands for the database
+)
+
+func say(key string, args ...string) Sentence { return Sentence{key: key, args: args} }
+
+func (s Sentence) lasting(d trace.Duration) Sentence {
+	s.time = d
+	return s
+}
+
+func (s Sentence) equal(other Sentence) bool {
+	return s.key == other.key && s.time == other.time && s.message == other.message && slices.Equal(s.args, other.args)
+}
+
+// Empty reports whether s says nothing.
+func (s Sentence) Empty() bool { return s.key == "" }
+
+// about makes a machine the subject of a sentence.
+func (s *story) about(who string, text Sentence) Sentence {
+	text.args, text.lock = append(text.args, "who", s.name(who)), "beat.noun.lock"
+	if s.usesPermits(who) {
+		text.lock = "beat.noun.permit"
+	}
+	return text
+}
+
+func (s *story) usesPermits(who string) bool {
+	c := s.st.Client(trace.ClientID(who))
+	return c != nil && (c.UsesPermits() || c.Lock == trace.LockProgram && s.st.CapacityOf(c.Resource) > 1)
+}
+
+// name returns what the picture calls a machine.
+func (s *story) name(id string) string {
+	n := s.st.Node(trace.NodeID(id))
+	if n == nil {
+		return id
+	}
+	if n.Role == trace.RoleDatabase {
+		return database
+	}
+	for j := range s.st.Nodes {
+		used := func(c trace.ClientState) bool { return truth.Participates(s.st, &c, j) }
+		if &s.st.Nodes[j] != n && (len(s.st.Resources) == 0 || slices.ContainsFunc(s.st.Clients, used)) {
+			return id
+		}
+	}
+	return onlyRedis
+}
+
+func itoa[N int | int64](n N) string { return strconv.FormatInt(int64(n), 10) }
+
+// A Voice translates sentences, with the names that the picture uses.
+type Voice struct {
+	Words   phrase.Catalog
+	Mutexes bool // each node is a mutex inside its client
+}
+
+// Say translates sentences, one to a line.
+func (v Voice) Say(sentences ...Sentence) string {
+	var lines []string
+	for _, s := range sentences {
+		if !s.Empty() {
+			lines = append(lines, v.sentence(s))
+		}
+	}
+	return strings.Join(lines, "\n")
+}
+
+func (v Voice) sentence(s Sentence) string {
+	if v.Mutexes {
+		s.lock = "beat.noun.mutex"
+	}
+	args := []string{"lock", v.Words.Say(s.lock), "message", v.Words.Say(s.message), "time", words.Rounded(v.Words, s.time)}
+	for i := 0; i < len(s.args); i += 2 {
+		names := strings.Split(s.args[i+1], listSeparator)
+		for j := range names {
+			names[j] = v.name(names[j])
+		}
+		args = append(args, s.args[i], words.List(v.Words, names))
+	}
+	// A phrase may have a form for one noun, such as beat.asks.permit.
+	return v.Words.Say(words.Form(v.Words, "beat."+s.key, strings.TrimPrefix(s.lock, "beat.noun")), args...)
+}
+
+func (v Voice) name(name string) string {
+	switch name {
+	case onlyRedis:
+		return v.Words.Say("scene.store.redis")
+	case database:
+		return strings.TrimSpace(v.Words.Say("scene.store.database", "node", ""))
+	}
+	return unseen.Escape(name)
+}
+
+// ReadingTime returns how long sentences that appear together must stay. It is the same in every
+// language, because the pages of a room share one playhead.
+func ReadingTime(sentences ...Sentence) wall.Span {
+	n := 0
+	for _, s := range sentences {
+		n += lengths[s.key]
+		for _, value := range s.args {
+			if more := strings.Count(value, listSeparator); more > 0 {
+				n += more + 1 // with "and"
+			}
+			n += strings.Count(value, database) // up to two words
+		}
+	}
+	return wall.Span(max(1200, 300+300*n)) * wall.Millisecond
+}

@@ -1,0 +1,44 @@
+//go:build js
+
+package dom
+
+import (
+	"lockstep/internal/picture/pacing"
+	"lockstep/web/scene"
+)
+
+// chooseTelling gives the figure the words that suit what it shows now.
+func (f *figure) chooseTelling() {
+	f.controller.SetTelling(f.telling(), f.topology.options.Detail == scene.DetailMutex)
+}
+
+func (f *figure) telling() pacing.Telling {
+	if f.guide != nil {
+		return f.guide.scene.Telling()
+	}
+	switch data(f.root, "telling") { // a room sets it
+	case "events":
+		return pacing.ByEvents
+	case "author":
+		return pacing.ByAuthor
+	case "steps":
+		return pacing.ByAuthorWithSteps
+	}
+	details := f.root.Call("querySelector", `button.details[aria-expanded="true"]`)
+	if !details.IsNull() || f.stageView == nil && f.topology.options.Detail == scene.DetailFull {
+		return pacing.ByEvents
+	}
+	return pacing.ByBeats
+}
+
+// addBeatItem adds an item to the author's captions, which takes their place while none applies.
+func (f *figure) addBeatItem() element {
+	captions := f.root.Call("querySelector", partSelector("stops"))
+	if captions.IsNull() {
+		return noElement
+	}
+	item := f.page.document.Call("createElement", "li")
+	item.Set("className", "beat")
+	captions.Call("append", item)
+	return f.page.host.register(item)
+}

@@ -1,0 +1,87 @@
+package player
+
+import (
+	"lockstep/internal/picture/beats"
+	"lockstep/internal/picture/pacing"
+	"lockstep/web/wall"
+)
+
+// SetTelling says which words accompany playback. Under an author's captions, [Player.PlayTo] does
+// not wait for beats to be read.
+func (p *Player) SetTelling(t pacing.Telling) { p.telling = t }
+
+// Caption returns the words of the beat at the playhead. Under an author's captions, it returns
+// words only while [Player.PlayTo] is on its way to one.
+func (p *Player) Caption(v beats.Voice) string {
+	m := p.Moment()
+	m.At = p.at // with reduced motion, several beats may share one picture
+	if !p.telling.Authored() {
+		c := m.Caption()
+		return v.Say(c.Lead, c.Result)
+	}
+	if t, ok := p.Destination(); ok && !m.Arriving(t) {
+		return v.Say(m.Underway(t))
+	}
+	return ""
+}
+
+// NextBeat plays to the next beat or, after the last one, to the end. If it is already on its way to
+// a beat, it starts from there.
+func (p *Player) NextBeat() {
+	if to, ok := p.BeatDestination(); ok {
+		p.StopAtBeat(to)
+	}
+	for i := range p.script.Captions {
+		if c := &p.script.Captions[i]; c.At > p.at+wall.Millisecond {
+			p.PlayToBeat(c.Rest)
+			return
+		}
+	}
+	p.PlayToBeat(p.maxPosition())
+}
+
+// PreviousBeat pauses at the beat before the current one, or at the start.
+func (p *Player) PreviousBeat() {
+	m := p.Moment()
+	m.At = p.at
+	current, to := m.Caption(), wall.Span(0)
+	for i := range p.script.Captions {
+		if c := &p.script.Captions[i]; c.From < current.From || p.AtEnd() && c.Rest < p.at {
+			to = c.Rest
+		}
+	}
+	p.StopAtBeat(to)
+}
+
+// PlayToBeat plays forward to the position at which a beat rests, and pauses there. The user sets
+// the pace, so it does not wait for earlier beats to be read. With reduced motion it jumps.
+func (p *Player) PlayToBeat(to wall.Span) {
+	to = min(to, p.maxPosition())
+	if p.reducedMotion || to <= p.at {
+		p.StopAtBeat(to)
+		return
+	}
+	p.animate(animation{to: p.script.TimeAt(to), beat: to}, to, p.Moment().StepLimit())
+}
+
+// BeatDestination returns the target of the PlayToBeat in progress, if there is one.
+func (p *Player) BeatDestination() (wall.Span, bool) {
+	return p.animation.beat, p.playing && p.animation.beat > 0
+}
+
+// StopAtBeat pauses at the position at which a beat rests.
+func (p *Player) StopAtBeat(at wall.Span) {
+	p.playing, p.animation = false, animation{}
+	p.SetPosition(at, -1)
+	p.beatMoves = p.moves
+}
+
+// BeatStop returns the position of the beat that the playhead has stepped to or is stepping to, and
+// reports whether there is one.
+func (p *Player) BeatStop() (wall.Span, bool) {
+	at, underway := p.BeatDestination()
+	if !underway {
+		at = p.at
+	}
+	return at, (underway || !p.playing && p.beatMoves == p.moves) && p.script.RestsAt(at)
+}
