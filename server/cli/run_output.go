@@ -5,6 +5,7 @@ import (
 	"io"
 	"strconv"
 
+	"lockstep/internal/picture/depiction"
 	"lockstep/internal/picture/timechart"
 	"lockstep/sim/because"
 	"lockstep/sim/trace"
@@ -65,7 +66,7 @@ func writeSVG(env *environment, o *runOutput) error {
 		at = min(at, o.until) // the run may have ended earlier
 	}
 	events := because.Pointers(o.events)
-	pile := events[0].HasTraffic() && scene.ViewOf(events[0]) == scene.DetailLoad
+	pile := depiction.Choose(events[0], "").Pile
 	timeline := &timechart.View{Chart: timechart.New(events, o.phrases, timechart.Frame{Pile: pile})}
 	picture := scene.Draw(state, at, scene.Options{Layout: scene.Stage, Words: o.phrases, Lang: o.lang, Timeline: timeline})
 	_, err := env.stdout.Write(picture.Standalone(style.Scene()))

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"lockstep/internal/picture/depiction"
 	"lockstep/internal/picture/timechart"
 	"lockstep/sim/because"
 	"lockstep/sim/strictyaml"
@@ -52,7 +53,7 @@ func (s *Scene) checkRoles(events []trace.Event) error {
 func (s *Scene) frameFor(start *trace.Event) timechart.Frame {
 	f := s.frame
 	f.Local = s.Detail == scene.DetailMutex
-	f.Pile = start.HasTraffic() && (s.Detail == scene.DetailLoad || !s.Detail.Traffic() && scene.ViewOf(start) == scene.DetailLoad)
+	f.Pile = depiction.Choose(start, string(s.Detail)).Pile
 	return f
 }
 
@@ -133,6 +134,7 @@ func (c *compiler) predictsAfter(s *Scene, t trace.Time) bool {
 }
 
 // Timeline returns the lanes or the pile of the run in p, or nil if a picture of that detail has none.
+// The result stays valid while the playhead moves.
 func (s *Scene) Timeline(p *player.Player, detail scene.Detail, c phrase.Catalog) *timechart.View {
 	events := timechart.Events(p)
 	if !detail.Simple() && !events[0].HasTraffic() {
@@ -141,8 +143,7 @@ func (s *Scene) Timeline(p *player.Player, detail scene.Detail, c phrase.Catalog
 	shown := *s
 	shown.Detail = detail
 	frame := shown.frameFor(events[0])
-	view := &timechart.View{Chart: timechart.New(events, c, frame)}
-	view.Moment = p.Moment()
+	view := timechart.Following(p, timechart.New(events, c, frame))
 	view.Whole = detail.Traffic() && view.Chart.Concludes(p)
 	if x := s.Compare; x != nil && x.events != nil {
 		view.Other, view.Labels = timechart.New(because.Pointers(x.events), c, frame), x.Labels

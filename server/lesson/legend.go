@@ -4,6 +4,7 @@ import (
 	"html/template"
 	"slices"
 
+	"lockstep/internal/picture/labels"
 	"lockstep/sim/trace"
 )
 
@@ -21,9 +22,11 @@ func (v figureView) Signs() []Sign {
 		return v.Frame.Signs // the common entries apply only to locks
 	}
 	return append([]Sign{
-		{Name: "filled"}, {Name: "outlined"}, {Name: "equal", Text: "="}, {Name: "unequal", Text: "≠"}, {Name: "tether"},
-		{Name: "message"}, {Name: "edge"}, {Name: "token", Text: "0032"}, {Name: "clock"},
-		{Name: "try", Text: v.Say("scene.try", "n", "2")}, {Name: "hash", Text: "cf8a5768"},
+		{Name: "filled", Drawing: `<rect class="tinted who-a" x="1" y="1" width="28" height="14" rx="5"/>`},
+		{Name: "outlined", Drawing: `<g class="believer who-a"><rect class="card" x="1" y="1" width="28" height="14" rx="5"/></g>`},
+		{Name: "tether", Drawing: `<path class="tie who-a" d="M1 4H29"/><path class="tie believed who-a" d="M1 12H29"/>`},
+		{Name: "message", Drawing: `<circle class="tag-body" cx="7" cy="8" r="6"/><circle class="ring" cx="23" cy="8" r="5"/>`},
+		{Name: "token", Text: "0032"}, {Name: "clock"}, {Name: "hash", Text: "cf8a5768"},
 	}, v.Frame.Signs...)
 }
 
@@ -33,23 +36,23 @@ var optionalSigns = []struct {
 	Sign
 	matches func(*trace.Event) bool
 }{
-	{Sign{Name: "primary", Drawing: `<rect class="card" x="2" y="3" width="26" height="12" rx="4"/><path class="primary-edge" d="M6 3H24"/>`},
+	{Sign{Name: "primary", Drawing: `<path class="icon filled ink" transform="translate(15 9)" d="` + labels.IconCrown + `"/>`},
 		hasRole(trace.RolePrimary)},
-	{Sign{Name: "beads", Drawing: `<g class="change"><rect class="bead" x="2" y="2.5" width="11" height="11" rx="2"/></g><g class="word"><circle class="bead" cx="22" cy="8" r="6"/></g>`},
+	{Sign{Name: "beads", Drawing: `<path class="wire replication" d="M1 8H29"/>`},
 		hasRole(trace.RoleReplica)},
-	{Sign{Name: "lens", Drawing: `<path class="lens" d="M1 8Q15-6 29 8Q15 22 1 8Z"/>`},
+	{Sign{Name: "lens", Drawing: `<path class="icon" transform="translate(15 8)" d="` + labels.IconEye + `"/>`},
 		hasRole(trace.RoleSentinel)},
-	{Sign{Name: "wall", Drawing: `<path class="way-fault" d="M1 8H29"/><path class="wall" d="M12.5 1V15M17.5 1V15"/>`},
+	{Sign{Name: "wall", Drawing: `<rect class="boundary" x="3" y="3" width="24" height="10" rx="4"/><rect class="island" x="3" y="3" width="24" height="10" rx="4"/>`},
 		isFault(trace.WhatPartition)},
 	{Sign{Name: "chip", Drawing: `<rect class="fault" x="1" y="1" width="28" height="14" rx="5"/><text class="fault-text mid" x="15" y="12">+2</text>`},
 		func(e *trace.Event) bool {
 			return e.Kind == trace.ClockSet || isFault(trace.WhatSlow)(e) || isFault(trace.WhatLose)(e)
 		}},
-	{Sign{Name: "ticket", Drawing: `<path class="ticket" d="M5 1H25L29 5V11L25 15H5L1 11V5Z"/><text class="num strong mid" x="15" y="12">33</text>`},
+	{Sign{Name: "ticket", Drawing: `<g class="solid who-a"><rect class="tag-body" width="30" height="16" rx="8"/><text class="mid" x="15" y="12">33</text></g>`},
 		func(e *trace.Event) bool { return e.Fence > 0 }},
-	{Sign{Name: "refused", Drawing: `<rect class="refused" x="1" y="2" width="28" height="12" rx="5"/>`},
+	{Sign{Name: "refused", Drawing: `<rect class="tag-body ink" x="1" y="2" width="28" height="12" rx="4"/>`},
 		func(e *trace.Event) bool { return e.Kind == trace.Write && !e.OK }},
-	{Sign{Name: "broken", Drawing: `<path class="broken-line not-promised" d="M1 4H29"/><path class="broken-line" d="M1 12H29"/>`},
+	{Sign{Name: "broken", Drawing: `<path class="tie harm" d="M1 8H29"/>`},
 		func(e *trace.Event) bool { return e.Kind == trace.Violation }},
 }
 

@@ -55,7 +55,7 @@ var panels = template.Must(template.New("panels").Parse(`
 </div>{{end}}{{end}}
 {{- define "signs"}}<dl>
 {{- range .Signs}}
-<div class="legend-{{.Name}}"><dt>{{if .Text}}{{.Text}}{{else if .Drawing}}<svg class="scene sample who-none" viewBox="0 0 30 16" aria-hidden="true">{{.Drawing}}</svg>{{else}}<span class="sample" aria-hidden="true"></span>{{end}}</dt><dd>{{$.Say (printf "legend.%s" .Name)}}</dd></div>
+<div class="legend-{{.Name}}"><dt>{{if .Text}}{{.Text}}{{else if .Drawing}}<svg class="scene sample scene-motion who-none" viewBox="0 0 30 16" aria-hidden="true">{{.Drawing}}</svg>{{else}}<span class="sample" aria-hidden="true"></span>{{end}}</dt><dd>{{$.Say (printf "legend.%s" .Name)}}</dd></div>
 {{- end}}
 </dl>{{end}}`))
 

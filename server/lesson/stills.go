@@ -34,6 +34,7 @@ func drawFrame(s *Scene, events []trace.Event, c phrase.Catalog, o scene.Options
 		p.SeekTo(s.Opening(), -1)
 	}
 	o.Words, o.Lang, o.Timeline = c, s.Lang, s.Timeline(p, o.Detail, c)
+	o.Playback.Moment = p.Moment()
 	return Frame{
 		SVG: template.HTML(scene.Draw(p.State(), p.Time(), o).SVG()), Now: captionOf(s, p, c), At: p.Time(), Happened: p.Happened(),
 		Running: running.Lines(p.State()), Follow: running.Client(p.State()), Signs: signsOf(events),

@@ -7,7 +7,7 @@ import (
 	"slices"
 	"strings"
 
-	"lockstep/internal/picture/pacing"
+	"lockstep/internal/picture/depiction"
 	"lockstep/sim/run"
 	"lockstep/sim/scenario"
 	"lockstep/sim/strictyaml"
@@ -61,7 +61,7 @@ func (c *compiler) prepareTraffic(f *figure) error {
 		return s.at.errorf("view and compare need a scenario with traffic, which %s lacks; use detail", s.Run.Scenario)
 	case !f.events[0].HasTraffic():
 		return nil
-	case x == nil && s.view == "" && pacing.Animated(&f.events[0]):
+	case x == nil && !depiction.Choose(&f.events[0], string(s.view)).Charted:
 		s.Detail = scene.DetailKeys
 		return nil
 	case x == nil:

@@ -3,6 +3,7 @@ package lesson
 import (
 	"slices"
 
+	"lockstep/internal/picture/motion"
 	"lockstep/sim/trace"
 	"lockstep/web/phrase"
 	"lockstep/web/player"
@@ -16,7 +17,7 @@ type Waypoint struct {
 	At     trace.Time `json:"at"` // -1 for the end of the scene
 	Clock  string     `json:"clock"`
 	Narrow string     `json:"narrow"`         // SVG
-	Wide   string     `json:"wide,omitempty"` // SVG; only simple pictures have a wide layout
+	Wide   string     `json:"wide,omitempty"` // SVG
 }
 
 // Waypoints draws a guided scene at its start, its captions and its predictions, and at its
@@ -47,16 +48,14 @@ func (l *Lesson) Waypoints(s *Scene, events []trace.Event, c phrase.Catalog) []W
 			p.SeekTo(at, -1)
 		}
 		if timeline != nil {
-			timeline.Moment, timeline.Whole = p.Moment(), s.Detail.Traffic() && timeline.Chart.Concludes(p)
+			timeline.Whole = s.Detail.Traffic() && timeline.Chart.Concludes(p)
 		}
 		draw := func(layout scene.Layout) string {
-			return string(scene.Draw(p.State(), p.Reached(), scene.Options{Layout: layout, ID: s.ID, Detail: s.Detail, Words: c, Lang: s.Lang, Timeline: timeline}).SVG())
+			o := scene.Options{Layout: layout, ID: s.ID, Detail: s.Detail, Words: c, Lang: s.Lang, Timeline: timeline}
+			o.Playback = motion.Playback{Moment: p.Moment(), MaxWidth: motion.WideWidth}
+			return string(scene.Draw(p.State(), p.Reached(), o).SVG())
 		}
-		w := Waypoint{At: at, Clock: words.Clocked(p.Reached()), Narrow: draw(scene.Figure)}
-		if s.Detail.Simple() {
-			w.Wide = draw(scene.Stage)
-		}
-		list = append(list, w)
+		list = append(list, Waypoint{At: at, Clock: words.Clocked(p.Reached()), Narrow: draw(scene.Figure), Wide: draw(scene.Stage)})
 	}
 	return list
 }

@@ -8,7 +8,7 @@ import (
 	"strconv"
 	"strings"
 
-	"lockstep/internal/picture/timechart"
+	"lockstep/internal/picture/motion"
 	"lockstep/sim/because"
 	"lockstep/sim/run"
 	"lockstep/sim/scenario"
@@ -126,7 +126,7 @@ func newHomeSceneView(lang string, say phrase.Catalog, runs []homeRun) *homeScen
 	x := &homeSceneView{Detail: scene.DetailKeys, Clock: words.Clocked(p.Time())}
 	frame := func(layout scene.Layout, id string) template.HTML {
 		o := scene.Options{Layout: layout, Detail: x.Detail, Words: say, Lang: lang, ID: id}
-		o.Timeline = &timechart.View{Moment: p.Moment(), MaxHeight: homeHeight}
+		o.Playback = motion.Playback{Moment: p.Moment(), MaxHeight: homeHeight}
 		return template.HTML(scene.Draw(p.State(), p.Time(), o).SVG())
 	}
 	x.Wide, x.Narrow = frame(scene.Stage, "home-wide"), frame(scene.Figure, "home-narrow")

@@ -9,6 +9,7 @@ import (
 	"slices"
 	"strconv"
 
+	"lockstep/internal/picture/depiction"
 	"lockstep/server/cells"
 	"lockstep/server/habits"
 	"lockstep/server/internal/checking/exploreapi"
@@ -160,7 +161,7 @@ func (rp *runPages) view(v *view, shown *lesson.Scene, events []trace.Event) (*r
 // that, the first fault, client failure or entry into the critical section. For a run with
 // request traffic, it falls back to the last response.
 func keyMoment(events []trace.Event) trace.Time {
-	if start := &events[0]; start.HasTraffic() && scene.ViewOf(start) == scene.DetailLoad {
+	if depiction.Choose(&events[0], "").Pile {
 		return events[len(events)-1].T // open at the end, where the plot is complete
 	}
 	why := because.Of(because.Pointers(events))

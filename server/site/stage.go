@@ -6,7 +6,7 @@ import (
 	"strconv"
 	"strings"
 
-	"lockstep/internal/picture/pacing"
+	"lockstep/internal/picture/depiction"
 	"lockstep/server/attempt"
 	"lockstep/server/lesson"
 	"lockstep/sim/because"
@@ -98,7 +98,7 @@ func (b *stageBuilder) build(ctx context.Context, lang string, spec stageSpec, r
 		return nil, err
 	}
 	x.Example, x.Traffic = exampleCommand(&played.Events[0]), played.Events[0].HasTraffic()
-	x.Charted = x.Traffic && !pacing.Animated(&played.Events[0])
+	x.Charted = depiction.Choose(&played.Events[0], "").Charted
 	j := verdict.Judge(v.phrases, because.Pointers(played.Events))
 	x.Verdict = newVerdictView(v.phrases, &j)
 	x.listEvents(played.Events, x.Wide.Happened)

@@ -51,7 +51,7 @@ func TestStageWithoutJavaScript(t *testing.T) {
 		if _, ok := find(list, "div", "data-source", "single.go"); !ok {
 			t.Errorf("%s: the code that runs is not shown", lang)
 		}
-		for _, class := range []string{"scene scene-stage", "scene scene-narrow", "scene spacetime"} {
+		for _, class := range []string{"scene scene-detailed scene-motion scene-wide scene-beside", "scene scene-detailed scene-motion", "scene spacetime"} {
 			if _, ok := find(list, "svg", "class", class); !ok {
 				t.Errorf("%s: there is no picture of class %q", lang, class)
 			}

@@ -239,6 +239,7 @@ func (f *figure) SetSpeed(percent int) {
 
 func (f *figure) Draw(s *trace.State, t trace.Time, scrubbing bool) {
 	f.topology.options.Passing, f.topology.options.Timeline = scrubbing, f.updateTimeline(s)
+	f.topology.options.Playback.Moment = f.controller.Player().Moment()
 	f.markProgress()
 	f.topology.draw(&f.page.changes, s, t)
 	if height := f.topology.screen.Picture().Height; height != f.height {

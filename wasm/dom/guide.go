@@ -5,6 +5,7 @@ package dom
 import (
 	"strconv"
 
+	"lockstep/internal/picture/motion"
 	"lockstep/wasm/course"
 	"lockstep/web/scene"
 )
@@ -75,7 +76,8 @@ func (g *guide) choosePicture() {
 	if g.details && !o.Detail.Traffic() {
 		o.Detail = scene.DetailFull
 	}
-	if o.Detail.Simple() && g.width >= minWidePicture {
+	o.Playback.MaxWidth = motion.NarrowWidth // the table goes below, so that the boxes stay where they are
+	if g.width >= minWidePicture {
 		o.Layout = scene.Stage
 	}
 	g.figure.controller.Redraw()

@@ -60,11 +60,7 @@ func (l *liveScene) handle(_ int, message any) bool {
 			l.follower.Receive(frame, l.now())
 		}
 	case widthMsg:
-		f.topology.options.Layout = scene.Narrow
-		if m.pixels >= minWidePicture {
-			f.topology.options.Layout = scene.Stage
-		}
-		f.fillContainer()
+		f.topology.fit(f.page.window, f.container)
 		f.controller.Redraw()
 	case reducedMotionMsg:
 		f.page.viewer.SetReducedMotion(m.on)

@@ -108,31 +108,13 @@ func newStageView(f *figure, phrases phrase.Catalog) *stageView {
 	b.measure()
 	c := f.challenge()
 	f.topology.options.Hands = c.Name == "" || c.Allow != ""
-	f.topology.options.Layout = b.layout(f.container)
+	f.topology.fit(f.page.window, f.container)
 	b.other.el, b.other.options = b.parts[stage.Other], f.topology.options
 	b.other.options.ID += "-other"
 	b.other.options.Hands = false
 	b.diagram.el = b.parts[stage.Space]
 	b.diagram.options = spacetime.Options{Words: phrases, Lang: f.topology.options.Lang, ID: f.topology.options.ID + "-space", Hands: true}
 	return b
-}
-
-// The minimum widths, in pixels, at which the text of each layout is legible.
-const (
-	minStageWidth  = 848
-	minFigureWidth = 400
-)
-
-// layout returns the widest layout that is legible in container. When two pictures are side by
-// side, it prefers a short layout.
-func (b *stageView) layout(container js.Value) scene.Layout {
-	switch w := width(container); {
-	case w >= minStageWidth, w >= minWidePicture && b.figure.topology.options.Detail.Simple():
-		return scene.Stage
-	case w >= minFigureWidth && width(b.elements[stage.Other]) > 0:
-		return scene.Figure
-	}
-	return scene.Narrow
 }
 
 // width returns the width of el in pixels, or 0 if it is hidden or absent.
@@ -156,11 +138,10 @@ func (b *stageView) resized() {
 	}
 	b.measure()
 	if container := b.figure.container; width(container) > 0 {
-		b.figure.topology.options.Layout = b.layout(container)
-		b.figure.fillContainer()
+		b.figure.topology.fit(b.figure.page.window, container)
 	}
 	if container := b.elements[stage.Other]; width(container) > 0 {
-		b.other.options.Layout = b.layout(container)
+		b.other.fit(b.figure.page.window, container)
 	}
 	b.figure.chooseTelling()
 	b.controller.Redraw()

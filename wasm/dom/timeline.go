@@ -4,9 +4,10 @@ package dom
 
 import (
 	"strings"
+	"syscall/js"
 
+	"lockstep/internal/picture/depiction"
 	"lockstep/internal/picture/motion"
-	"lockstep/internal/picture/pacing"
 	"lockstep/internal/picture/timechart"
 	"lockstep/sim/trace"
 	"lockstep/web/player"
@@ -17,7 +18,6 @@ import (
 type timeline struct {
 	off                bool // the figure has no lanes
 	own, other, before cachedChart
-	maxHeight          int // of the animated picture; 0 for no limit
 	view               *timechart.View
 }
 
@@ -43,33 +43,31 @@ func (f *figure) chartOf(c *cachedChart, p *player.Player, encoded string) *time
 	if key := (chartKey{p, p.Steps(), encoded, o.Detail}); key != c.key {
 		events, frame := timechart.Events(p), timechart.ParseFrame(encoded)
 		frame.Local = o.Detail == scene.DetailMutex
-		frame.Pile = o.Detail == scene.DetailLoad || !o.Detail.Traffic() && scene.ViewOf(events[0]) == scene.DetailLoad
+		frame.Pile = depiction.Choose(events[0], string(o.Detail)).Pile
 		c.key, c.chart = key, timechart.New(events, o.Words, frame)
 	}
 	return c.chart
 }
 
-// updateTimeline returns what the figure draws besides its state, or nil. For a chart, the result is the
+// updateTimeline returns the figure's lanes or pile, or nil. The result is the
 // same pointer for as long as only the playhead moves.
 func (f *figure) updateTimeline(s *trace.State) *timechart.View {
 	t, p, detail := &f.timeline, f.controller.Player(), f.topology.options.Detail
-	if !s.HasTraffic() && !detail.Simple() {
+	if t.off {
 		return nil
 	}
-	view, frame := timechart.View{Labels: f.labels, MaxHeight: t.maxHeight}, data(f.root, "chart")
-	if !t.off {
-		if view.Chart = f.chartOf(&t.own, p, frame); view.Chart == nil {
-			return nil
-		}
+	view, frame := timechart.View{Labels: f.labels}, data(f.root, "chart")
+	view.Chart = f.chartOf(&t.own, p, frame)
+	if view.Chart == nil {
+		return nil
 	}
 	if f.labels[0] != "" {
 		view.Other = f.chartOf(&t.other, f.controller.ComparedRun(), frame)
 	}
-	charted := s.HasTraffic() && (detail.Traffic() || !detail.Simple() || !pacing.Animated(s.History[0]))
-	view.Lanes = !t.off && (charted || f.root.Call("hasAttribute", "data-lanes").Bool())
+	requested := detail.Simple() && f.root.Call("hasAttribute", "data-lanes").Bool()
+	view.Lanes = requested || s.HasTraffic() && depiction.Choose(s.History[0], string(detail)).Charted
 	switch {
 	case !view.Lanes:
-		view.Moment = p.Moment()
 	case f.guide != nil && f.guide.details:
 	case !p.Playing() && (f.controller.ShowsVariant() || data(f.root, "variant") != ""):
 		view.Whole, view.Before = true, f.chartOf(&t.before, f.controller.OriginalRun(), frame)
@@ -87,18 +85,33 @@ func (f *figure) measureHeight() {
 	if svg := f.container.Call("querySelector", ".scene-simple"); !svg.IsNull() {
 		limit := f.page.window.Call("getComputedStyle", svg).Get("maxHeight").String()
 		pixels, _, _ := strings.Cut(strings.TrimSuffix(limit, "px"), ".")
-		f.timeline.maxHeight = parseCount(pixels)
+		f.topology.options.Playback.MaxHeight = parseCount(pixels)
 	}
 }
 
-// fillContainer fits the animated picture to a container whose size the layout fixes. In a wide one,
-// shorter routes let the page enlarge the picture by up to a quarter.
-func (f *figure) fillContainer() {
-	f.timeline.maxHeight = 0
-	picture := f.container.Get("firstElementChild")
-	if picture.IsNull() || f.page.window.Call("getComputedStyle", picture).Get("position").String() != "absolute" {
+// fit chooses the layout of the picture in a container. If the page fixes the container's height, the
+// routes are shortened to fit. In a wide one, that lets the page enlarge the picture by up to a quarter.
+func (g *topology) fit(window, container js.Value) {
+	o, room := &g.options, width(container)
+	o.Layout, o.Playback.MaxWidth, o.Playback.MaxHeight = scene.Narrow, room*motion.WideWidth/minWidePicture, 0
+	if room >= minWidePicture {
+		o.Layout = scene.Stage
+	}
+	picture := container.Get("firstElementChild")
+	if picture.IsNull() || window.Call("getComputedStyle", picture).Get("position").String() != "absolute" {
 		return
 	}
-	enlarged := min(max(width(f.container), motion.WideWidth), motion.WideWidth*5/4)
-	f.timeline.maxHeight = f.container.Get("clientHeight").Int() * motion.WideWidth / enlarged
+	natural := motion.WideWidth
+	switch {
+	case o.Detail.Simple():
+	case o.Playback.MaxWidth >= motion.WideWidth+motion.TableWidth:
+		natural += motion.TableWidth
+	case o.Playback.MaxWidth >= motion.NarrowWidth+motion.TableWidth:
+		o.Layout, natural = scene.Narrow, motion.NarrowWidth+motion.TableWidth
+	default:
+		o.Playback.MaxHeight = 1 // the shortest routes, because the table goes below
+		return
+	}
+	enlarged := min(max(room, natural), natural*5/4)
+	o.Playback.MaxHeight = container.Get("clientHeight").Int() * natural / enlarged
 }

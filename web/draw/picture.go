@@ -22,6 +22,7 @@ type Picture struct {
 	Label         string // accessible name
 	Small         Unit   // font size of small text; must match the stylesheet
 	Hands         bool   // the picture is interactive: its ARIA role is a group, not an image
+	Decorative    bool   // the parts that begin while this is set are hidden from screen readers
 
 	o     Options
 	t     trace.Time // the time shown
@@ -48,7 +49,7 @@ type part struct {
 
 // Reset starts a picture of time t, reusing the buffers.
 func (p *Picture) Reset(t trace.Time, o Options) {
-	p.o, p.Small, p.Hands = o, 1150, false
+	p.o, p.Small, p.Hands, p.Decorative = o, 1150, false, false
 	p.t, p.until = t, math.MaxInt64
 	p.parts, p.buf, p.slots = p.parts[:0], p.buf[:0], p.slots[:0]
 }
@@ -83,6 +84,9 @@ func (p *Picture) BeginPair(kind, name, other, class string, x, y Unit) {
 		p.S(" ")
 		p.Px(y)
 		p.S(")")
+	}
+	if p.Decorative {
+		p.S(`" aria-hidden="true`)
 	}
 	p.S(`">`)
 }

@@ -87,7 +87,8 @@ func record(p *player.Player, picture *draw.Picture, words phrase.Catalog) (clip
 	for p.Play(); p.Playing(); frames++ {
 		p.Tick(frameMillis * wall.Millisecond)
 		picture.Reset(p.Time(), draw.Options{Words: words})
-		motion.New(picture, p.State(), p.Time(), motion.Options{Words: words, Moment: p.Moment(), Wide: true, Technical: true, MaxHeight: height}).Draw()
+		playback := motion.Playback{Moment: p.Moment(), MaxHeight: height}
+		motion.New(picture, p.State(), p.Time(), motion.Options{Words: words, Playback: playback, Wide: true, Technical: true}).Draw()
 		var behind *clip
 		for _, part := range strings.Split(string(picture.AppendParts(nil)), partStart)[1:] {
 			c := latest[part]

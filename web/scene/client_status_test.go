@@ -21,7 +21,7 @@ func TestSubscribedWaiterHasNoRetryCountdown(t *testing.T) {
 	}
 	at := events[i].T
 	svg := string(scene.Draw(trace.Fold(events, at), at, scene.Options{Layout: scene.Stage, Words: words(t, "en")}).SVG())
-	if !strings.Contains(svg, ">subscribed<") || strings.Contains(svg, "retry in") {
+	if !strings.Contains(svg, " subscribed<") || strings.Contains(svg, "retry in") {
 		t.Errorf("want a subscribed waiter without a countdown:\n%s", svg)
 	}
 }

@@ -3,11 +3,13 @@
 package scene_test
 
 import (
+	"bytes"
 	"math/rand/v2"
 	"strconv"
 	"strings"
 	"testing"
 
+	"lockstep/internal/testing/picturetest"
 	"lockstep/sim/trace"
 	"lockstep/web/draw"
 	"lockstep/web/scene"
@@ -90,8 +92,8 @@ func TestDeltaReproducesPicture(t *testing.T) {
 	inserted, numbers := 0, 0
 	for i, name := range []string{"asking", "refused", "releasing", "broken", "crowd", "electing", "split", "fenced", "partitioned", "stalled", "rooms", "multitude"} {
 		o := scene.Options{Words: words(t, "en"), Layout: scene.Layout(i % 3), Hands: i%2 == 0}
-		c := caseNamed(t, name)
-		events := c.build().events
+		c := picturetest.Named(t, name)
+		events := c.Build().Events
 		var d draw.Delta
 		from, to := new(draw.Picture), new(draw.Picture)
 		scene.Redraw(from, trace.Fold(events, 0), 0, o)
@@ -99,9 +101,9 @@ func TestDeltaReproducesPicture(t *testing.T) {
 		at := trace.Time(0)
 		for range 300 {
 			if rng.IntN(2) == 0 {
-				at = trace.Time(rng.Int64N(int64(c.at) + 1))
+				at = trace.Time(rng.Int64N(int64(c.At) + 1))
 			} else {
-				at = min(at+trace.Time(rng.Int64N(2000)), c.at)
+				at = min(at+trace.Time(rng.Int64N(2000)), c.At)
 			}
 			o.Held = thing.Thing{}
 			if rng.IntN(3) == 0 {
@@ -124,4 +126,28 @@ func TestDeltaReproducesPicture(t *testing.T) {
 	if inserted == 0 || numbers == 0 {
 		t.Errorf("%d changes and %d numbers, want some of each", inserted, numbers)
 	}
+}
+
+// splitElements splits markup into its top-level elements.
+func splitElements(markup []byte) []string {
+	var children []string
+	depth, from := 0, 0
+	for i := 0; i < len(markup); i++ {
+		if markup[i] != '<' {
+			continue
+		}
+		end := i + bytes.IndexByte(markup[i:], '>')
+		switch {
+		case markup[i+1] == '/':
+			depth--
+		case markup[end-1] != '/':
+			depth++
+		}
+		if depth == 0 {
+			children = append(children, string(markup[from:end+1]))
+			from = end + 1
+		}
+		i = end
+	}
+	return children
 }

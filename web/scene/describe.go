@@ -6,11 +6,12 @@ import (
 	"lockstep/internal/picture/labels"
 	"lockstep/sim/trace"
 	"lockstep/web/draw"
+	"lockstep/web/truth"
 	"lockstep/web/words"
 )
 
-// describe writes the picture's text alternative for screen readers.
-func (d *drawing) describe() {
+// describeLocks writes the text alternative of a run with locks.
+func (d *drawing) describeLocks() {
 	d.BeginDescription()
 	for i := range d.st.Clients {
 		d.describeClient(&d.st.Clients[i])
@@ -25,7 +26,7 @@ func (d *drawing) describe() {
 		d.describeLink(&d.st.Links[i])
 	}
 	for i := range d.st.Broken {
-		d.Say(ruleKey(&d.st.Broken[i]))
+		d.Say(labels.RulePhrase(&d.st.Broken[i]))
 		d.S(". ")
 	}
 	d.EndDescription()
@@ -46,28 +47,25 @@ func (d *drawing) describeClient(c *trace.ClientState) {
 // sayClientState writes what a client is doing and believes. It omits countdowns, so that the
 // text changes only at events.
 func (d *drawing) sayClientState(c *trace.ClientState) {
-	title, subtitle := d.clientStatus(c)
-	switch {
-	case hasCountdown(c):
-		d.Say(title.key)
-	case title.key == "scene.client": // the title would repeat the client's name
-		d.Say(subtitle.key, subtitle.a, subtitle.b)
+	switch title, subtitle := d.labels.Step(c); {
+	case labels.Countdown(c) != nil:
+		d.Escape(d.translate(title))
+	case title.Key == "":
+		d.Escape(d.translate(subtitle))
 	default:
-		d.Say(title.key, title.a, title.b)
-		d.S(", ")
-		d.Say(subtitle.key, subtitle.a, subtitle.b)
+		d.Escape(d.translate(title) + ", " + d.translate(subtitle))
 	}
 	switch {
 	case c.Down || c.Belief == nil || c.Lock == trace.LockFencing:
-	case d.beliefIsTrue(c):
+	case truth.Agrees(d.st, c):
 		d.S("; ")
-		d.Say("scene.believes-truly", draw.Count("n", d.holdingNodeCount(c)), draw.Count("of", d.usedNodeCount(c)))
-	case d.neverHeld(c):
+		d.Say("scene.believes-truly", draw.Count("n", truth.Count(d.st, c)), draw.Count("of", truth.Participants(d.st, c)))
+	case truth.NeverHeld(d.st, c):
 		d.S("; ")
-		d.Say("scene.believes-never", draw.Count("n", d.holdingNodeCount(c)), draw.Count("of", d.usedNodeCount(c)))
+		d.Say("scene.believes-never", draw.Count("n", truth.Count(d.st, c)), draw.Count("of", truth.Participants(d.st, c)))
 	default:
 		d.S("; ")
-		d.Say("scene.believes-falsely", draw.Count("n", d.holdingNodeCount(c)), draw.Count("of", d.usedNodeCount(c)))
+		d.Say("scene.believes-falsely", draw.Count("n", truth.Count(d.st, c)), draw.Count("of", truth.Participants(d.st, c)))
 	}
 	d.saySide(string(c.ID))
 }
@@ -88,13 +86,13 @@ func (d *drawing) sayNodeState(n *trace.NodeState) {
 		d.sayRole(n)
 		d.S(", ")
 	}
-	key, _ := d.mainKey(n)
+	key := d.mainKey(n)
 	switch {
 	case n.Down:
 		d.Say("scene.crashed")
 	case key == nil:
 		d.Say("scene.no-key")
-	case d.clientIndex(key.Owner) < 0:
+	case d.st.Client(trace.ClientID(key.Owner)) == nil:
 		d.Say("scene.other-key")
 	case d.isProgramData(key):
 		d.Say("scene.key-changed-by", draw.Word("client", key.Owner))
@@ -113,7 +111,7 @@ func (d *drawing) sayNodeState(n *trace.NodeState) {
 
 func (d *drawing) sayRole(n *trace.NodeState) {
 	switch lag := d.replicationLag(n); {
-	case d.replaced(n):
+	case truth.Replaced(d.st, n):
 		d.Say("scene.old-primary")
 	case n.Role == trace.RolePrimary && d.nodeIndex(string(n.By)) >= 0 && n.By != n.ID:
 		d.Say("scene.promoted-by", draw.Word("who", string(n.By)))
@@ -194,5 +192,41 @@ func (d *drawing) sayLinkState(l *trace.LinkState) {
 		d.Say("scene.slower", draw.Word("time", draw.FormatOffset(l.Slow)))
 	default:
 		d.Say("scene.loses", draw.Word("part", draw.PerCent(l.PPM)))
+	}
+}
+
+func (d *drawing) sayOccupancy(r *trace.ResourceState) {
+	switch d.labels.Occupants(r) {
+	case 0:
+		d.Say("scene.nobody-inside")
+	case 1:
+		for i := range d.st.Clients {
+			if c := &d.st.Clients[i]; labels.InCriticalSection(c, r) {
+				d.Say("scene.inside", draw.Word("client", string(c.ID)))
+			}
+		}
+	default:
+		d.Say("scene.many-inside", draw.Count("n", d.labels.Occupants(r)))
+	}
+}
+
+// describe writes the text alternative. Mutexes and caches are not described as lock nodes.
+func (d *drawing) describe() {
+	if d.o.Detail != DetailMutex && !d.st.HasTraffic() {
+		d.describeLocks()
+		return
+	}
+	d.BeginDescription()
+	defer d.EndDescription()
+	if d.st.HasTraffic() {
+		d.Escape(d.chart().Describe(d.t))
+		return
+	}
+	for i := range d.st.Clients {
+		c := &d.st.Clients[i]
+		d.Escape(string(c.ID) + ": " + d.translate(d.labels.Status(c).Title) + ", " + d.translate(labels.MutexState(c)) + ". ")
+	}
+	for i := range d.st.Resources {
+		d.describeResource(&d.st.Resources[i])
 	}
 }

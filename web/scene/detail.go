@@ -3,6 +3,8 @@ package scene
 import (
 	"errors"
 	"strconv"
+
+	"lockstep/internal/picture/depiction"
 )
 
 // Detail is how much a picture shows. The zero value is the same as DetailFull.
@@ -14,14 +16,14 @@ const (
 	DetailBasic  Detail = "basic"  // keys and their owners, with messages in plain words
 	DetailKeys   Detail = "keys"   // adds Redis commands and TTLs
 	DetailTiming Detail = "timing" // adds the validity that each client computed
-	DetailFull   Detail = "full"   // everything in the trace
+	DetailFull   Detail = "full"   // adds every message, and a table of keys, TTLs and clocks
 )
 
 // A run with traffic has two pictures instead of levels. These select one of them; any other
 // Detail leaves the choice to the run.
 const (
-	DetailRace Detail = "race" // lanes: who did what, and when
-	DetailLoad Detail = "load" // a pile: how many, and when
+	DetailRace Detail = depiction.Race // lanes: who did what, and when
+	DetailLoad Detail = depiction.Load // a pile: how many, and when
 )
 
 // ParseDetail returns the level with the given name.

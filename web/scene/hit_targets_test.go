@@ -11,6 +11,7 @@ import (
 	"strings"
 	"testing"
 
+	"lockstep/internal/testing/picturetest"
 	"lockstep/sim/trace"
 	"lockstep/web/draw"
 	"lockstep/web/scene"
@@ -20,7 +21,7 @@ import (
 var targetPattern = regexp.MustCompile(`<rect class="hit" data-thing="([^"]*)" role="button" tabindex="0" aria-haspopup="dialog"[^>]*? height="([0-9.]+)" width="([0-9.]+)"[^>]* aria-label="([^"]+)"/>`)
 
 // tetherTargetPattern matches the pointer-only target of a healthy link.
-var tetherTargetPattern = regexp.MustCompile(`<g class="hold" data-thing="([^"]*)" aria-hidden="true"><(?:line|polyline) class="hit" [^>]*/></g>`)
+var tetherTargetPattern = regexp.MustCompile(`<g class="hold" data-thing="([^"]*)" aria-hidden="true"><path class="hit" [^>]*/></g>`)
 
 // targets returns the label of each hit target in svg.
 func targets(t *testing.T, svg []byte) map[thing.Thing]string {
@@ -80,6 +81,8 @@ func TestEachObjectHasHitTarget(t *testing.T) {
 		for th := range got {
 			if th.Kind != thing.Link {
 				t.Errorf("%s has a target but is not in the state", th)
+			} else if n := st.Node(trace.NodeID(th.To)); n != nil && string(n.Follows) == th.Name {
+				continue // a replication link
 			} else if st.Link(th.Name, th.To) == (trace.LinkState{From: th.Name, To: th.To}) {
 				t.Errorf("%s has a target but no fault", th)
 			}
@@ -131,8 +134,8 @@ func checkHidden(t *testing.T, svg []byte) {
 		switch el := token.(type) {
 		case xml.StartElement:
 			for _, a := range el.Attr {
-				if a.Name.Local == "data-thing" && hidden > 0 {
-					t.Errorf("the target of %s is hidden", a.Value)
+				if a.Name.Local == "tabindex" && hidden > 0 {
+					t.Errorf("a target is hidden: %v", el.Attr)
 				}
 				if a.Name.Local == "aria-hidden" && hidden == 0 {
 					hidden = 1
@@ -160,10 +163,10 @@ func checkHidden(t *testing.T, svg []byte) {
 // A label that changed between events would be announced repeatedly.
 func TestLabelsStayBetweenEvents(t *testing.T) {
 	for _, name := range []string{"asking", "paused", "stalled", "clocks", "delayed", "partitioned", "replicating"} {
-		c := caseNamed(t, name)
-		st := trace.Fold(c.build().events, c.at)
+		c := picturetest.Named(t, name)
+		st := trace.Fold(c.Build().Events, c.At)
 		o := scene.Options{Words: words(t, "en"), Hands: true}
-		from, to := scene.Draw(st, c.at, o), scene.Draw(st, c.at+ms, o)
+		from, to := scene.Draw(st, c.At, o), scene.Draw(st, c.At+ms, o)
 		var d draw.Delta
 		d.Between(from, to)
 		if d.Whole || len(d.Changes) > 0 {
@@ -173,11 +176,11 @@ func TestLabelsStayBetweenEvents(t *testing.T) {
 }
 
 func TestOnlySelectedObjectIsMarked(t *testing.T) {
-	c := caseNamed(t, "partitioned")
-	st := trace.Fold(c.build().events, c.at)
+	c := picturetest.Named(t, "partitioned")
+	st := trace.Fold(c.Build().Events, c.At)
 	for _, name := range []string{"client:A", "node:n3", "resource:invoice-42", "link:A>n4", "link:B>n1"} {
 		held, _ := thing.Parse(name)
-		svg := scene.Draw(st, c.at, scene.Options{Words: words(t, "en"), Hands: true, Held: held}).SVG()
+		svg := scene.Draw(st, c.At, scene.Options{Words: words(t, "en"), Hands: true, Held: held}).SVG()
 		marked := regexp.MustCompile(`class="[^"]* selected"`).FindAll(svg, -1)
 		part := regexp.MustCompile(`(?s)class="[^"]* selected".*?data-thing="([^"]*)"`).FindSubmatch(svg)
 		if len(marked) != 1 || part == nil || html.UnescapeString(string(part[1])) != name {
@@ -199,10 +202,11 @@ func TestTargetLabels(t *testing.T) {
 		{"broken", "resource:invoice-42", "invoice-42: two at once, not guaranteed"},
 		{"refused", "msg:B/1/set<n4", "(nil), reply from n4 to B"},
 		{"refused", "msg:B/1/set<n5", "(nil), reply from n5 to B, late"},
+		{"replicating", "link:n1>n2", "link from n1 to n2"},
 		{"partitioned", "link:A>n4", "link from A to n4: cut"},
 	} {
-		c := caseNamed(t, row.of)
-		svg := scene.Draw(trace.Fold(c.build().events, c.at), c.at, scene.Options{Words: words(t, "en"), Hands: true}).SVG()
+		c := picturetest.Named(t, row.of)
+		svg := scene.Draw(trace.Fold(c.Build().Events, c.At), c.At, scene.Options{Words: words(t, "en"), Hands: true}).SVG()
 		th, _ := thing.Parse(row.thing)
 		if got := targets(t, svg)[th]; got != row.label {
 			t.Errorf("row %s: %s is called %q, want %q", strconv.Itoa(i), row.thing, got, row.label)

@@ -3,41 +3,14 @@ package scene_test
 import (
 	"bytes"
 	"encoding/xml"
-	"errors"
-	"io"
 	"regexp"
 	"strings"
 	"testing"
 
-	"lockstep/sim/trace"
+	"lockstep/internal/picture/motion"
+	"lockstep/internal/picture/timechart"
 	"lockstep/web/draw"
-	"lockstep/web/phrase"
-	"lockstep/web/scene"
 )
-
-// Labels beside routes do not overlap in the Stage layout, with up to three clients and five
-// nodes.
-func TestLabelsDoNotCoverEachOther(t *testing.T) {
-	found := 0
-	for _, name := range []string{"asking", "refused", "releasing", "parted", "broken", "three", "partitioned", "delayed", "fenced", "split"} {
-		c := caseNamed(t, name)
-		st := trace.Fold(c.build().events, c.at)
-		for _, lang := range phrase.Languages {
-			all := routeLabels(t, scene.Draw(st, c.at, scene.Options{Layout: scene.Stage, Words: catalogs(t)[lang]}).SVG())
-			found += len(all)
-			for i, a := range all {
-				for _, b := range all[:i] {
-					if a.x < b.x+b.w && b.x < a.x+a.w && a.y < b.y+b.h && b.y < a.y+a.h {
-						t.Errorf("%s, %s: %q and %q cover each other", name, lang, a.text, b.text)
-					}
-				}
-			}
-		}
-	}
-	if found < 60 {
-		t.Errorf("only %d texts were found", found)
-	}
-}
 
 // label is a text with its approximate bounds.
 type label struct {
@@ -47,53 +20,70 @@ type label struct {
 
 var translatePattern = regexp.MustCompile(`translate\((-?[0-9.]+) (-?[0-9.]+)\)`)
 
-// routeLabels returns the texts outside cards, which it recognizes by their outline (the halo
-// class).
-func routeLabels(t *testing.T, svg []byte) (all []label) {
+// textBounds returns the estimated bounds of every text except badge letters, and
+// reports those that leave their card or the picture.
+func textBounds(t *testing.T, where string, p *draw.Picture) (all []label) {
 	t.Helper()
-	type place struct{ x, y float64 }
-	at := []place{{}}
-	var open *label
-	anchor := ""
-	d := xml.NewDecoder(bytes.NewReader(svg))
-	for {
-		token, err := d.Token()
-		if errors.Is(err, io.EOF) {
-			return all
-		}
-		if err != nil {
-			t.Fatal(err)
-		}
+	type frame struct {
+		x, y   float64
+		bounds label
+		chart  bool    // its text is smaller
+		scale  float64 // of a wide chart; 0 for none
+	}
+	stack := []frame{{bounds: label{w: float64(p.Width), h: float64(p.Height)}}}
+	var text, class string
+	decoder := xml.NewDecoder(bytes.NewReader(p.SVG()))
+	for token, err := decoder.Token(); err == nil; token, err = decoder.Token() {
+		f := stack[len(stack)-1]
 		switch el := token.(type) {
 		case xml.StartElement:
-			p := at[len(at)-1]
-			attrs := make(map[string]string)
+			attrs := map[string]string{"x": "0", "y": "0"}
 			for _, a := range el.Attr {
 				attrs[a.Name.Local] = a.Value
 			}
 			if m := translatePattern.FindStringSubmatch(attrs["transform"]); m != nil {
-				p.x, p.y = p.x+number(t, m[1]), p.y+number(t, m[2])
+				f.x, f.y = f.x+number(t, m[1]), f.y+number(t, m[2])
 			}
-			at = append(at, p)
-			if class := attrs["class"]; el.Name.Local == "text" && strings.Contains(class, "halo") {
-				open, anchor = &label{x: p.x, y: p.y + number(t, attrs["y"]) - 9, h: 11}, class
-				if attrs["x"] != "" {
-					open.x += number(t, attrs["x"])
-				}
+			f.x, f.y = f.x+number(t, attrs["x"]), f.y+number(t, attrs["y"])
+			if f.chart = f.chart || attrs["class"] == "chart"; f.chart && attrs["transform"] == "scale(1.0833)" {
+				f.scale = 1.0833
 			}
+			if attrs["class"] == "card" {
+				stack[len(stack)-1].bounds = label{x: f.x, y: f.y, w: number(t, attrs["width"]), h: number(t, attrs["height"])}
+			}
+			if attrs["class"] == "amber" { // a fault may overhang its card
+				f.bounds = stack[0].bounds
+			}
+			if el.Name.Local == "text" {
+				text, class = "", attrs["class"]
+			}
+			stack = append(stack, f)
 		case xml.CharData:
-			if open != nil {
-				open.text += string(el)
-			}
+			text += string(el)
 		case xml.EndElement:
-			at = at[:len(at)-1]
-			if el.Name.Local == "text" && open != nil {
-				open.w = float64(draw.TextWidth(open.text, 1150, false)) / 100
-				if strings.Contains(anchor, "mid") {
-					open.x -= open.w / 2
-				}
-				all, open = append(all, *open), nil
+			stack = stack[:len(stack)-1]
+			if el.Name.Local != "text" || class == "badge-letter" {
+				continue
 			}
+			l := label{text, f.x, f.y - 11, motion.TextWidth(class, text), 14}
+			if f.chart {
+				size, scale := draw.Unit(1200), max(f.scale, 1)
+				if strings.Contains(class, "finding-text") {
+					size = 1300
+				}
+				width := timechart.TextWidth(text, size, size == 1300 || strings.Contains(class, "strong") || strings.Contains(class, "on-stored"))
+				l = label{text, f.x * scale, (f.y - 9) * scale, float64(width) / 100 * scale, 10 * scale}
+			}
+			if strings.Contains(class, "mid") {
+				l.x -= l.w / 2
+			} else if strings.Contains(class, "end") {
+				l.x -= l.w
+			}
+			if b := f.bounds; l.x < b.x || l.y < b.y || l.x+l.w > b.x+b.w || l.y+l.h > b.y+b.h {
+				t.Errorf("%s: %q overflows", where, text)
+			}
+			all = append(all, l)
 		}
 	}
+	return all
 }

@@ -4,13 +4,11 @@ import (
 	"strings"
 	"testing"
 
+	"lockstep/internal/testing/picturetest"
 	"lockstep/sim/trace"
 	"lockstep/web/phrase"
 	"lockstep/web/scene"
 )
-
-// topologySize returns the numbers of nodes, clients and resources.
-func topologySize(w topology) [3]int { return [3]int{len(w.nodes), len(w.clients), len(w.resources)} }
 
 // checkTextFits draws a state in every layout and language and reports text that is too wide.
 func checkTextFits(t *testing.T, about string, st *trace.State, at trace.Time) {
@@ -18,11 +16,7 @@ func checkTextFits(t *testing.T, about string, st *trace.State, at trace.Time) {
 	for _, lang := range phrase.Languages {
 		for _, layout := range layouts {
 			o := scene.Options{Words: catalogs(t)[lang], Layout: layout}
-			scene.DrawMeasured(st, at, o, func(text string, width, room int) {
-				if width > room {
-					t.Errorf("%s, %s, layout %d: %q is %d wide and has room for %d", lang, about, layout, text, width, room)
-				}
-			})
+			textBounds(t, about+", "+lang, scene.Draw(st, at, o))
 		}
 	}
 }
@@ -44,9 +38,9 @@ func TestUndecidedVotes(t *testing.T) {
 		{0, "waiting forever", "ends in"},
 		{2 * trace.Second, "ends in", "for ever"},
 	} {
-		s := newTrace(4, 1)
-		s.phase(100*ms, "A", trace.PhaseUndecided, 1, row.lasts)
-		st := trace.Fold(s.events, 200*ms)
+		s := picturetest.NewTrace(4, 1)
+		s.Phase(100*ms, "A", trace.PhaseUndecided, 1, row.lasts)
+		st := trace.Fold(s.Events, 200*ms)
 		checkTextFits(t, row.has, st, 200*ms)
 		svg := string(scene.Draw(st, st.T, scene.Options{Words: catalogs(t)["en"]}).SVG())
 		if !strings.Contains(svg, row.has) || strings.Contains(svg, row.lack) {

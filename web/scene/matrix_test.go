@@ -59,18 +59,16 @@ func TestRunsOfTheMatrix(t *testing.T) {
 // checkShowsState checks that text fits and that st's messages and violations are drawn.
 func checkShowsState(t *testing.T, name string, st *trace.State, o scene.Options) {
 	t.Helper()
-	svg := scene.DrawMeasured(st, st.T, o, func(text string, width, room int) {
-		if width > room {
-			t.Errorf("%s at %v, layout %d: %q is %d wide and has room for %d", name, trace.Duration(st.T), o.Layout, text, width, room)
-		}
-	}).SVG()
+	p := scene.Draw(st, st.T, o)
+	textBounds(t, name, p)
+	svg := p.SVG()
 	inFlight := 0
 	for i := range st.Messages {
 		if !st.Messages[i].Lost {
 			inFlight++
 		}
 	}
-	if got := bytes.Count(svg, []byte(`data-part="msg-`)); got != inFlight {
+	if got := bytes.Count(svg, []byte(`data-part="pending-`)); got != inFlight {
 		t.Errorf("%s at %v: %d messages are drawn of %d", name, trace.Duration(st.T), got, inFlight)
 	}
 	if len(st.Broken) > 0 && !bytes.Contains(svg, []byte(`data-part="broken`)) {

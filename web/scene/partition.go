@@ -1,17 +1,21 @@
 package scene
 
-import "lockstep/web/draw"
+import (
+	"slices"
 
-// If a partition has several nodes on each side, the barriers drawn across their links would
-// overlap. Each card shows the number of its side instead.
+	"lockstep/sim/trace"
+)
+
+// If a partition has several nodes on each side, the descriptions number the sides.
 
 // maxNodes is the limit on nodes, including sentinels and members of a lock service.
 const maxNodes = 32
 
 // partitionSides numbers the connected components of the nodes, from 1. It reports whether at
-// least two have several nodes. An isolated node gets a barrier instead of a number.
+// least two have several nodes.
 func (d *drawing) partitionSides() (sideOf [maxNodes]int, numbered bool) {
-	if len(d.st.Links) == 0 || !d.plan.hasBus || d.numNodes > maxNodes {
+	talks := func(n trace.NodeState) bool { return n.Role != trace.RoleMaster } // to other nodes
+	if len(d.st.Links) == 0 || !slices.ContainsFunc(d.st.Nodes, talks) || d.numNodes > maxNodes {
 		return sideOf, false
 	}
 	large, sides := 0, 0
@@ -61,17 +65,7 @@ func (d *drawing) sideOf(name string) int {
 	return side
 }
 
-// side labels the card of the named client or node with its partition side, if it has one.
-func (t *tabRow) side(name string) {
-	n := t.d.sideOf(name)
-	if n == 0 {
-		return
-	}
-	d := t.d
-	size, mono := d.SizeOf("fault-text")
-	text := d.o.Words.Say("scene.side", "n", string(rune('0'+n)))
-	if b, ok := t.reserve(draw.TextWidth(text, size, mono) + 7*px); ok {
-		d.Rect("fault", b, 5*px)
-		d.Text("fault-text mid", b.MidX(), b.MidY()+4*px, b.W, "scene.side", draw.Count("n", n))
-	}
-}
+// cutBothWays reports whether the link between a and b is cut in both directions.
+func (d *drawing) cutBothWays(a, b string) bool { return d.st.Link(a, b).Cut && d.st.Link(b, a).Cut }
+
+func (d *drawing) nodeName(j int) string { return string(d.st.Nodes[j].ID) }

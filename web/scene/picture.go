@@ -1,7 +1,11 @@
 package scene
 
 import (
+	"cmp"
+
+	"lockstep/internal/picture/depiction"
 	"lockstep/internal/picture/labels"
+	"lockstep/internal/picture/motion"
 	"lockstep/internal/picture/timechart"
 	"lockstep/sim/trace"
 	"lockstep/web/draw"
@@ -9,17 +13,23 @@ import (
 	"lockstep/web/thing"
 )
 
+// Short names for the geometry of package draw.
+type (
+	unit = draw.Unit
+	box  = draw.Box
+)
+
+const px = draw.Px
+
 // Layout selects the size and arrangement of a picture.
 type Layout uint8
 
 const (
-	// Figure is 400 px wide, to fit beside a lesson's text, with clients on the left and nodes
-	// on the right. It stays legible when scaled to 346 px.
+	// Figure is 360 px wide, to fit beside a lesson's text. The table of DetailFull goes below.
 	Figure Layout = iota
-	// Stage is 928 px wide, with clients above nodes.
+	// Stage is 600 px wide, or 928 px with the table of DetailFull beside the machines.
 	Stage
-	// Narrow is 350 px wide, for phones, with clients above rows of nodes and messages on
-	// tracks along the edges. It stays legible when scaled to 330 px.
+	// Narrow is for phones, and is the same as Figure.
 	Narrow
 )
 
@@ -34,13 +44,17 @@ type Options struct {
 	Hands bool        // make the picture interactive: selectable objects get hit targets
 	Held  thing.Thing // the selected object, whose menu is open
 
-	Passing bool // another frame follows at once, so a dense picture may draw its messages as static arrows
+	Passing bool // another frame follows at once, so a dense picture may leave out the targets of its messages
 
 	Compare *Comparison // a second run for the pile; nil for none
 
-	// Timeline is the whole run and the playhead's place in it. If it is nil, a run with locks is
-	// a still without lanes, and a run with traffic is drawn from what its state remembers.
+	// Timeline is the chart of the whole run. If it is nil, a run with locks has no lanes, and a run
+	// with traffic is drawn from what its state remembers.
 	Timeline *timechart.View
+
+	// Playback is the playhead's place in the animation, and the space for it. Without one, the picture
+	// follows the Timeline or is a still, and DetailFull has the Timeline's lanes below it.
+	Playback motion.Playback
 }
 
 // Comparison is a second run with traffic, plotted on the same axes as the first.
@@ -67,61 +81,54 @@ func Redraw(p *draw.Picture, s *trace.State, t trace.Time, o Options) {
 	d := drawing{Picture: p, o: o, st: s, t: t, numNodes: len(s.Nodes), numClients: len(s.Clients)}
 	d.labels = labels.At(s, t, o.Detail == DetailMutex)
 	if s.HasTraffic() {
-		if !d.animatesTraffic() || !d.drawSimple() {
-			d.drawTraffic()
-		}
+		d.choice = depiction.Choose(s.History[0], string(o.Detail))
+	}
+	// Traffic is animated from its trace, and for one run at a time.
+	if d.choice.Charted || s.HasTraffic() && (o.Timeline == nil || o.Timeline.Other != nil) {
+		d.drawTraffic()
+	} else {
+		d.drawMachines()
+	}
+}
+
+// drawMachines draws the animated picture, or the lanes in its place if the reader has asked for them.
+func (d *drawing) drawMachines() {
+	chart, o := d.o.Timeline, d.motionOptions()
+	frame := motion.New(d.Picture, d.st, d.t, o)
+	if chart != nil && !o.Detailed && (chart.Whole || chart.Lanes) {
+		d.Label = d.o.Words.Say("scene.title.race")
+		d.drawChart(chart, box{H: max(unit(frame.Size())*px, chart.MinHeight())}) // the buttons below stay where they are
 		return
 	}
-	if o.Detail.Traffic() {
-		d.o.Detail = DetailKeys
-	}
-	if o.Detail.Simple() {
-		if d.drawSimple() {
-			return
-		}
-		if o.Layout == Stage && !o.Hands { // the full Stage is too wide for the space of a simple picture
-			d.o.Layout = Figure
-		}
-	}
-	d.arrange()
-	if d.dense() {
-		p.Class += " scene-dense"
-	}
 	d.nodeSides, d.showSides = d.partitionSides()
-	if !o.Hands { // otherwise each hit target carries its own label
+	if d.o.Hands {
+		d.Decorative = true // each hit target carries its own label
+		frame.Draw()
+		d.Decorative = false
+		d.drawTargets(frame)
+	} else {
 		d.describe()
+		frame.Draw()
 	}
-	d.Definitions(d.numClients)
-	d.drawTopology()
-	d.drawTethers()
-	d.drawFaultyLinks()
-	// Messages are drawn on top where they cross rows of cards, and in interactive pictures,
-	// where they must come last in the focus order.
-	messagesOnTop := d.plan.resourcesAbove || d.plan.lowerRow < d.numNodes || d.plan.hasRails || o.Hands
-	if !messagesOnTop {
-		d.drawMessages()
-		d.drawMismatches() // after the messages, which must not cover the labels
+	if o.Detailed && d.o.Playback.Moment.Script == nil && chart != nil && chart.Chart != nil {
+		area := draw.At(0, unit(d.Height)*px, unit(d.Width)*px, max(chart.MinHeight(), exportLanesHeight))
+		chart.Draw(d.Picture, area, d.t)
+		d.Height += int(area.H / px)
 	}
-	for i := range s.Clients {
-		d.drawClient(i)
+}
+
+func (d *drawing) motionOptions() motion.Options {
+	detail := d.o.Detail
+	o := motion.Options{
+		Words: d.o.Words, Playback: d.o.Playback, Wide: d.o.Layout == Stage,
+		Mutexes: detail == DetailMutex, Technical: detail != DetailMutex && detail != DetailBasic,
+		Timing: detail == DetailTiming, Detailed: !detail.Simple(),
 	}
-	for k := range s.Resources {
-		d.drawResource(k)
+	if chart := d.o.Timeline; chart != nil {
+		o.Role, o.Unit = chart.Role, chart.Unit()
+		o.Moment, o.MaxHeight = cmp.Or(o.Moment, timechart.CurrentMoment(chart)), cmp.Or(o.MaxHeight, chart.MaxHeight)
 	}
-	for i := range s.Nodes {
-		d.drawNode(i)
-	}
-	d.drawLinkTabs()
-	if messagesOnTop {
-		d.drawMessages()
-		d.drawMismatches()
-	}
-	d.drawViolations()
-	if chart := o.Timeline; chart != nil && !o.Detail.Simple() {
-		area := draw.At(0, unit(p.Height)*px, unit(p.Width)*px, max(chart.MinHeight(), exportLanesHeight))
-		chart.Draw(p, area, t)
-		p.Height += int(area.H / px)
-	}
+	return o
 }
 
 // exportLanesHeight is the height of the lanes below the full view.
@@ -134,30 +141,11 @@ type drawing struct {
 	st                   *trace.State
 	t                    trace.Time
 	numNodes, numClients int
-	plan                 geometry
 	labels               *labels.Reader
+	choice               depiction.Choice
 
 	nodeSides [maxNodes]int // partition side of each node, from 1
 	showSides bool          // at least two sides of a partition have several nodes
-
-	// The arrow being drawn.
-	arrowVertical bool
-	arrowCenter   point
-}
-
-// inLastEvent reports whether the last event concerns the named client or node. Its card is
-// highlighted to match the narration.
-func (d *drawing) inLastEvent(name string) bool {
-	e := d.st.Last
-	switch {
-	case e == nil:
-		return false
-	case e.Node != "":
-		return string(e.Node) == name
-	case e.Who != "":
-		return e.Who == name
-	}
-	return e.From == name
 }
 
 func (d *drawing) translate(t labels.Text) string { return t.In(d.o.Words) }

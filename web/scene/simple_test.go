@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"lockstep/internal/testing/coursetest"
+	"lockstep/internal/testing/picturetest"
 	"lockstep/sim/run"
 	"lockstep/sim/trace"
 	simulated "lockstep/sim/world"
@@ -153,16 +154,16 @@ func TestEachLevelAddsOneIdea(t *testing.T) {
 }
 
 func TestEveryCastDrawsAtEveryLevel(t *testing.T) {
-	for _, c := range allCases() {
-		st := trace.Fold(c.build().events, c.at)
+	for _, c := range picturetest.Cases() {
+		st := trace.Fold(c.Build().Events, c.At)
 		for _, detail := range []scene.Detail{scene.DetailMutex, scene.DetailBasic, scene.DetailTiming} {
-			p := scene.Draw(st, c.at, scene.Options{Layout: scene.Stage, Detail: detail, Words: words(t, "en")})
+			p := scene.Draw(st, c.At, scene.Options{Layout: scene.Stage, Detail: detail, Words: words(t, "en")})
 			checkMarkup(t, p.SVG())
 			if p.Width > 600 {
-				t.Errorf("%s is %d wide", c.name, p.Width)
+				t.Errorf("%s is %d wide", c.Name, p.Width)
 			}
 			if strings.Count(string(p.SVG()), `data-part="resource`) < len(st.Resources) {
-				t.Errorf("%s: the simple view hides a resource", c.name)
+				t.Errorf("%s: the simple view hides a resource", c.Name)
 			}
 		}
 	}

@@ -5,30 +5,23 @@ import (
 	"slices"
 	"strconv"
 
+	"lockstep/internal/picture/depiction"
 	"lockstep/internal/picture/labels"
 	"lockstep/internal/picture/motion"
-	"lockstep/internal/picture/pacing"
 	"lockstep/internal/picture/timechart"
 	"lockstep/sim/trace"
 	"lockstep/web/draw"
 	"lockstep/web/thing"
 )
 
-// Lanes (DetailRace) are chosen if a run has at most fewRequests requests, or at most
-// manyRequests if its rules concern individual requests.
-const (
-	fewRequests  = 12
-	manyRequests = 100
-)
-
 // ViewOf returns the picture that suits a run with traffic, given its start event.
-func ViewOf(start *trace.Event) Detail {
-	aboutOrder := start.Declared(trace.RuleStaleRead) != nil || start.Declared(trace.RuleLostMessage) != nil ||
-		start.Declared(trace.RuleDuplicateEffect) != nil
-	if start.Count <= fewRequests || aboutOrder && start.Count <= manyRequests {
-		return DetailRace
+func ViewOf(start *trace.Event) Detail { return chartName(depiction.Choose(start, "")) }
+
+func chartName(c depiction.Choice) Detail {
+	if c.Pile {
+		return DetailLoad
 	}
-	return DetailLoad
+	return DetailRace
 }
 
 const (
@@ -40,15 +33,7 @@ const (
 // drawTraffic draws a run with traffic as lanes or as a pile. An interactive picture has a strip of
 // the run's machines above it.
 func (d *drawing) drawTraffic() {
-	view := d.o.Detail
-	if !view.Traffic() {
-		view = ViewOf(d.st.History[0])
-	}
-	d.o.Detail = DetailKeys
-	chart := d.o.Timeline
-	if chart == nil {
-		chart = d.chartOfState(view)
-	}
+	view, chart := chartName(d.choice), d.chart()
 	area := box{H: max(trafficHeight, chart.MinHeight())}
 	if chart.Other != nil {
 		area.H = comparedHeight
@@ -64,15 +49,19 @@ func (d *drawing) drawTraffic() {
 	}
 }
 
-// chartOfState returns the chart of what the state remembers, for a caller that has no trace.
-func (d *drawing) chartOfState(view Detail) *timechart.View {
+// chart returns the caller's timeline, or else the chart of what the state remembers.
+func (d *drawing) chart() *timechart.View {
+	if d.o.Timeline != nil {
+		return d.o.Timeline
+	}
 	runs := [][]*trace.Event{remembered(d.st)}
 	chart := new(timechart.View)
 	if c := d.o.Compare; c != nil && c.Other != nil && c.Other.HasTraffic() {
 		runs, chart.Labels = append(runs, remembered(c.Other)), c.Labels
 	}
-	frame := timechart.Fit(timechart.Frame{Pile: view == DetailLoad}, timechart.Runs{Events: runs, Compared: len(runs) == 2})
-	if chart.Chart = timechart.New(runs[0], d.o.Words, frame); len(runs) == 2 {
+	frame := timechart.Fit(timechart.Frame{Pile: d.choice.Pile}, timechart.Runs{Events: runs, Compared: len(runs) == 2})
+	chart.Chart = timechart.New(runs[0], d.o.Words, frame)
+	if len(runs) == 2 {
 		chart.Other = timechart.New(runs[1], d.o.Words, frame)
 	}
 	return chart
@@ -107,14 +96,14 @@ func (d *drawing) drawChart(chart *timechart.View, area box) {
 }
 
 func (d *drawing) machineTarget(t thing.Thing, b box, name string, fault labels.Text) {
+	d.drawTarget(motion.Target{Thing: t, Box: b}, func() { d.sayFault(name, fault) })
+}
+
+func (d *drawing) sayFault(name string, fault labels.Text) {
 	if fault.Key == "" {
 		fault = labels.Say("scene.traffic.up")
 	}
-	d.Begin("target", t.String(), d.withSelection(t, "target"), b.X, b.Y)
-	d.OpenHit(t.String(), cardHitBox(b.W, b.H), 14*px)
 	d.Escape(name + ": " + d.translate(fault))
-	d.CloseHit()
-	d.End()
 }
 
 func tableFault(table *trace.TableState) labels.Text {
@@ -148,7 +137,7 @@ func (d *drawing) machineStrip() {
 		if d.numNodes > 1 {
 			name = string(n.ID)
 		}
-		store(nodeThing(n), name, d.labels.NodeFault(n))
+		store(thing.Thing{Kind: thing.Node, Name: string(n.ID)}, name, d.labels.NodeFault(n))
 	}
 	shown := d.numClients
 	if fit := int((x - 4*px) / step); shown > fit {
@@ -170,11 +159,4 @@ func (d *drawing) machineStrip() {
 		d.End()
 		d.machineTarget(thing.Thing{Kind: thing.Client, Name: string(c.ID)}, b, d.o.Words.Say("scene.pod.name", "client", string(c.ID)), fault)
 	}
-}
-
-// animatesTraffic reports whether a run with traffic gets the animated picture instead of a chart.
-func (d *drawing) animatesTraffic() bool {
-	chart := d.o.Timeline
-	single := chart != nil && chart.Other == nil
-	return single && d.o.Detail.Simple() && !d.o.Detail.Traffic() && pacing.Animated(d.st.History[0])
 }

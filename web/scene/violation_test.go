@@ -11,8 +11,7 @@ import (
 	"lockstep/web/scene"
 )
 
-// With several violations, Stage and Narrow name the latest. Figure has space only for a
-// count.
+// With several violations, the table names the latest and counts the others.
 func TestMultipleViolations(t *testing.T) {
 	library := coursetest.Library(t)
 	engine := simulated.NewEngine()
@@ -28,9 +27,8 @@ func TestMultipleViolations(t *testing.T) {
 			break
 		}
 	}
-	for layout, want := range map[scene.Layout]string{
-		scene.Stage: ">two at once<", scene.Narrow: ">two at once; +1 violation<", scene.Figure: ">2 violations<",
-	} {
+	const want = ">two at once; +1 violation<"
+	for _, layout := range layouts {
 		svg := scene.Draw(&st, st.Last.T, scene.Options{Layout: layout, Words: catalogs(t)["en"]}).SVG()
 		if !strings.Contains(string(svg), want) {
 			t.Errorf("layout %d does not say %q", layout, want)

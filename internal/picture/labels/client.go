@@ -12,11 +12,33 @@ import (
 
 // Status is the text on a client's card: a title and an optional second line.
 type Status struct {
-	Class       string // CSS class of the card
+	State       State
 	Icon        string
 	Title, Note Text
-	NoteClass   string
+	NoteKind    NoteKind
 }
+
+// State is how a client stands towards its lock.
+type State uint8
+
+const (
+	Busy State = iota // acquiring, waiting or releasing
+	Idle              // it has not started
+	Holding
+	Believing // it acts as if it had a lock that it lacks
+	Finished
+	Crashed
+	Culprit // it has harmed another client, or returned stale data
+)
+
+// NoteKind is how a status's note relates to its title.
+type NoteKind uint8
+
+const (
+	Remark       NoteKind = iota
+	Continuation          // the two are one sentence
+	Warning
+)
 
 // Status says what a client is doing.
 func (v *Reader) Status(c *trace.ClientState) Status {
@@ -33,37 +55,37 @@ func (v *Reader) Status(c *trace.ClientState) Status {
 	case v.observed():
 		return v.observedStatus(c)
 	case c.Down && c.Lock == trace.LockSetNXExpire && v.ownsKeyWithoutTTL(c):
-		return Status{Class: "off", Title: Say("scene.pod.no-expire")}
+		return Status{State: Crashed, Title: Say("scene.pod.no-expire")}
 	case c.Down && truth.Count(v.st, c) > 0:
-		return Status{Class: "off", Title: Say("scene.pod.never-released")}
+		return Status{State: Crashed, Title: Say("scene.pod.never-released")}
 	case c.Down:
-		return Status{Class: "off", Title: Say("scene.not-had")}
+		return Status{State: Crashed, Title: Say("scene.not-had")}
 	case c.Belief != nil && (v.mutexes || c.Lock == trace.LockFencing):
-		return Status{Class: "holder", Title: Say("scene.working")}
+		return Status{State: Holding, Title: Say("scene.working")}
 	case c.Belief != nil && !truth.Agrees(v.st, c):
-		return Status{Class: "believer", Icon: IconUnlocked, Title: Say("scene.pod.believes"), Note: Say("scene.pod.believes-2"), NoteClass: "doing"}
+		return Status{State: Believing, Icon: IconUnlocked, Title: Say("scene.pod.believes"), Note: Say("scene.pod.believes-2"), NoteKind: Continuation}
 	case c.Belief != nil:
-		return Status{Class: "holder", Icon: IconLocked, Title: Say("scene.pod.holds")}
+		return Status{State: Holding, Icon: IconLocked, Title: Say("scene.pod.holds")}
 	case RunsProgram(c):
 		if key, special := ProgramTitle(c); special {
 			return Status{Title: Say(key)}
 		}
 	case c.Inside:
-		return Status{Class: "believer", Icon: IconUnlocked, Title: Say("scene.pod.lost"), Note: Say("scene.pod.still-working")}
+		return Status{State: Believing, Icon: IconUnlocked, Title: Say("scene.pod.lost"), Note: Say("scene.pod.still-working")}
 	}
 	switch c.Phase {
 	case "":
-		return Status{Class: "resting", Title: Say("scene.pod.idle")}
+		return Status{State: Idle, Title: Say("scene.pod.idle")}
 	case trace.PhaseWork, trace.PhaseWrite:
 		if v.LastBy(c, trace.Leave) != nil {
-			return Status{Icon: IconUnlocked, Title: Say("scene.gave-it-back"), Note: Say("scene.pod.uncommitted"), NoteClass: "warning"}
+			return Status{Icon: IconUnlocked, Title: Say("scene.gave-it-back"), Note: Say("scene.pod.uncommitted"), NoteKind: Warning}
 		}
 	case trace.PhaseGiveBack:
 		return v.withEnding(c, Status{Icon: IconUnlocked, Title: Say("scene.gives-back")})
 	case trace.PhaseDone:
-		return v.withEnding(c, Status{Class: "resting", Title: Say("scene.done")})
+		return v.withEnding(c, Status{State: Finished, Title: Say("scene.done")})
 	case trace.PhaseGaveUp:
-		return Status{Class: "resting", Icon: IconCross, Title: Say("scene.gave-up"), Note: v.attemptNote(c)}
+		return Status{State: Finished, Icon: IconCross, Title: Say("scene.gave-up"), Note: v.attemptNote(c)}
 	case trace.PhaseWait, trace.PhaseUndecided:
 		s := Status{Icon: IconClock, Title: Say("scene.waits"), Note: v.attemptNote(c)}
 		if truth.Votes(c) && c.Waits > 0 { // show the backoff, since its length decides who wins after a split vote
@@ -112,7 +134,7 @@ func (v *Reader) attemptNote(c *trace.ClientState) Text {
 func (v *Reader) withEnding(c *trace.ClientState, s Status) Status {
 	for i := range v.st.Broken {
 		if e := &v.st.Broken[i]; e.Rule == trace.RuleForeignRelease && e.Who == string(c.ID) {
-			return Status{Class: "culprit", Title: Say("scene.pod.deleted"), Note: Say("scene.pod.others-lock", "client", e.With), NoteClass: "doing"}
+			return Status{State: Culprit, Title: Say("scene.pod.deleted"), Note: Say("scene.pod.others-lock", "client", e.With), NoteKind: Continuation}
 		}
 	}
 	left, r := v.LastBy(c, trace.Leave), &v.st.Resources[0]
@@ -126,7 +148,7 @@ func (v *Reader) withEnding(c *trace.ClientState, s Status) Status {
 	case left.Why == trace.WhyValidityEnded && len(v.st.Broken) == 0:
 		s.Title = Say("scene.pod.stopped")
 	case owner != "" && len(v.shown) == 1 && !Guarded(r) && !OutcomeOf(v.st, r).Damaged: // in other cases this detail would distract
-		return Status{Title: Say("scene.pod.not-deleted"), Note: Say("scene.pod.others-lock", "client", owner), NoteClass: "doing"}
+		return Status{Title: Say("scene.pod.not-deleted"), Note: Say("scene.pod.others-lock", "client", owner), NoteKind: Continuation}
 	}
 	return s
 }
@@ -236,4 +258,9 @@ func (v *Reader) Watchdog(c *trace.ClientState) (text Text, works bool) {
 		return Say("scene.watchdog.on"), true
 	}
 	return Say("scene.watchdog.renewed", "n", strconv.Itoa(n)), true
+}
+
+// CountsTokens reports whether c takes its fencing tokens from a counter in Redis.
+func CountsTokens(c *trace.ClientState) bool {
+	return c.Fence != "" && c.Fence != trace.FenceResource && c.Fence != trace.FenceConsensus
 }

@@ -71,14 +71,14 @@ func (v *Reader) scheduledStatus(c *trace.ClientState) (Status, bool) {
 	switch {
 	case c.Down || c.Belief != nil:
 	case release == nil && c.Phase == trace.PhaseDone && v.releasedAfterTick(c):
-		return Status{Class: "resting", Title: Say("scene.done"), Note: Say("scene.gave-it-back")}, true
+		return Status{State: Finished, Title: Say("scene.done"), Note: Say("scene.gave-it-back")}, true
 	case release == nil || RunsProgram(c):
 	case release.Why == trace.WhyTerminated && c.Inside:
-		return Status{Class: "believer", Icon: IconUnlocked, Title: Say("scene.gave-it-back"), Note: Say("scene.pod.still-working")}, true
+		return Status{State: Believing, Icon: IconUnlocked, Title: Say("scene.gave-it-back"), Note: Say("scene.pod.still-working")}, true
 	case release.Why == trace.WhyTerminated && c.Phase == trace.PhaseDone && v.Aborted(c):
-		return Status{Class: "resting", Title: Say("scene.pod.stopped"), Note: Say("scene.gave-it-back")}, true
+		return Status{State: Finished, Title: Say("scene.pod.stopped"), Note: Say("scene.gave-it-back")}, true
 	case release.Why == trace.WhyKept && c.Phase == trace.PhaseDone:
-		return Status{Class: "resting", Title: Say("scene.done"), Note: Say("scene.pod.kept-key")}, true
+		return Status{State: Finished, Title: Say("scene.done"), Note: Say("scene.pod.kept-key")}, true
 	}
 	return Status{}, false
 }

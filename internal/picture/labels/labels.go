@@ -1,5 +1,5 @@
 // Package labels says in a few words what a client, a node, a resource or a message is doing in a
-// state. The animated picture and the detailed view draw these words.
+// state. Package motion draws these words, and package scene describes a picture with them.
 package labels
 
 import (

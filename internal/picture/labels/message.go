@@ -200,3 +200,12 @@ func (v *Reader) reply(f *pacing.Flight, name string, technical bool) Text {
 
 // Literal returns a text that is not translated.
 func Literal(text string) Text { return Say("motion.literal", "text", text) }
+
+// Duplicate reports whether m is a copy that the network made.
+func Duplicate(m *trace.Message) bool { return strings.Contains(m.Name, "+") }
+
+// Late reports whether m is a vote that its client has stopped waiting for.
+func (v *Reader) Late(m *trace.Message) bool {
+	c := v.st.Client(trace.ClientID(m.To))
+	return c != nil && IsReply(m) && m.Purpose == trace.ToAcquire && !c.Awaits(m.Name)
+}

@@ -5,6 +5,7 @@ import (
 	"strconv"
 	"strings"
 
+	"lockstep/internal/picture/pacing"
 	"lockstep/sim/trace"
 	"lockstep/sim/unseen"
 	"lockstep/web/draw"
@@ -26,9 +27,7 @@ func (v *Reader) NodeFault(n *trace.NodeState) Text {
 	if w := v.clockFault(n.Clock); w.Key != "" {
 		return w
 	}
-	if e := v.st.Latest(func(e *trace.Event) bool {
-		return e.Who == string(n.ID) && e.Why == "" && (e.What == trace.WhatRestart || e.What == trace.WhatFlush || e.What == trace.WhatEvict)
-	}); e != nil {
+	if e := v.lastWipe(n); e != nil {
 		return Say("scene.store." + e.What)
 	}
 	if n.Role == trace.RoleMaster && v.anyClient(func(c *trace.ClientState) bool { return v.abandoned(c, n) }) {
@@ -151,24 +150,67 @@ func KeyAndValue(k *trace.HeldKey, size, maxWidth draw.Unit) string {
 	return draw.Shorten(name, size, true, maxWidth) + value
 }
 
-// Vacancy says why a node lacks a key, and returns the client that still counts on it, if any.
-func (v *Reader) Vacancy(n *trace.NodeState, key string) (text Text, owner string) {
+// Vacancy says how a node last lost a key, and returns the client that still counts on it, if any.
+// past holds the run's events so far, if they are known.
+func (v *Reader) Vacancy(n *trace.NodeState, key string, past []pacing.Cue) (text Text, owner string) {
+	last := v.lastSighting(n, key, past)
 	for _, g := range slices.Backward(n.Ghosts) {
+		outdated := last != nil && last.T > g.At
 		// A replica gets an expiry as a deletion, so only its primary can name the reason.
-		if g.Name == key && (n.Role != trace.RoleReplica || g.Why != trace.GhostDeleted) {
+		if g.Name == key && !outdated && (n.Role != trace.RoleReplica || g.Why != trace.GhostDeleted) {
 			return Say(SlotPhrase(n, "scene.slot."+g.Why), "client", g.Owner), g.Owner
 		}
 	}
-	last := v.st.Latest(func(e *trace.Event) bool {
-		return e.Node == n.ID && (e.Kind == trace.Expire && e.Key == key || e.Kind == trace.Exec && e.OK)
-	})
 	switch {
-	case last != nil && last.Kind == trace.Expire:
+	case last != nil && last.Kind == trace.Expire && last.Node == n.ID:
 		return Say(SlotPhrase(n, "scene.ghost-expired")), ""
 	case v.st.HasTraffic():
 		return Say("motion.empty"), ""
 	}
 	return Say("scene.slot.free"), ""
+}
+
+// lastSighting returns the latest event at which a node had a key, or nil.
+func (v *Reader) lastSighting(n *trace.NodeState, key string, past []pacing.Cue) *trace.Event {
+	sights := func(e *trace.Event) bool {
+		released := e.Kind == trace.Exec && e.Purpose == trace.ToRelease && e.OK
+		existed := func(k trace.Key) bool { return k.Name == key && (k.PTTL != trace.Gone || released) }
+		return (e.Kind == trace.Expire && e.Key == key || slices.ContainsFunc(e.Keys, existed)) && v.concerns(e, n)
+	}
+	last := v.st.Latest(sights) // a state remembers only expiries and releases
+	for i := len(past) - 1; i >= 0 && (last == nil || past[i].Seq > last.Seq); i-- {
+		if sights(past[i].Event) {
+			return past[i].Event
+		}
+	}
+	return last
+}
+
+// concerns reports whether e is about n's keys. The members of a lock service share theirs.
+func (v *Reader) concerns(e *trace.Event, n *trace.NodeState) bool {
+	if n.Role == trace.RoleConsensus {
+		member := v.st.Node(e.Node)
+		return member != nil && member.Role == trace.RoleConsensus
+	}
+	return e.Node == n.ID || e.Who == string(n.ID)
+}
+
+// lastWipe returns the latest restart, flush or eviction on a node, or nil. It is forgotten once the
+// node has released a lock again and the next one has been acquired.
+func (v *Reader) lastWipe(n *trace.NodeState) *trace.Event {
+	acquired := false
+	for _, e := range slices.Backward(v.st.History) {
+		wipes := e.What == trace.WhatRestart || e.What == trace.WhatFlush || e.What == trace.WhatEvict
+		switch {
+		case wipes && e.Who == string(n.ID) && e.Why == "":
+			return e
+		case e.Kind == trace.Hold:
+			acquired = true
+		case acquired && e.Kind == trace.Exec && e.OK && (e.Node == n.ID || e.Node == n.Follows):
+			return nil
+		}
+	}
+	return nil
 }
 
 // PlainValue returns the start of a stored value, without the brackets and quotes of a hash or JSON.

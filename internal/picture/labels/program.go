@@ -55,14 +55,14 @@ func (v *Reader) observedStatus(c *trace.ClientState) Status {
 	connection, _ := ProgramTitle(c)
 	switch {
 	case c.Belief == nil:
-		return Status{Class: "resting", Title: Say("scene.slot.free"), Note: Say(connection)}
+		return Status{State: Finished, Title: Say("scene.slot.free"), Note: Say(connection)}
 	case !truth.Agrees(v.st, c):
-		return Status{Class: "believer", Title: Say("scene.parted"), Note: Say(connection)}
+		return Status{State: Believing, Title: Say("scene.parted"), Note: Say(connection)}
 	case truth.Participants(v.st, c) > 1 && truth.Primary(v.st) < 0:
 		count := Say("scene.pod.nodes", "n", strconv.Itoa(truth.Count(v.st, c)), "of", strconv.Itoa(truth.Participants(v.st, c)))
-		return Status{Class: "holder", Icon: IconLocked, Title: Say("scene.pod.holds"), Note: count}
+		return Status{State: Holding, Icon: IconLocked, Title: Say("scene.pod.holds"), Note: count}
 	}
-	return Status{Class: "holder", Icon: IconLocked, Title: Say("scene.pod.holds"), Note: Say(connection)}
+	return Status{State: Holding, Icon: IconLocked, Title: Say("scene.pod.holds"), Note: Say(connection)}
 }
 
 // requestStatus returns the status of a client that serves requests: its latest one, and its answer.
@@ -72,18 +72,18 @@ func (v *Reader) requestStatus(c *trace.ClientState) Status {
 		switch {
 		case r.Request.Who != string(c.ID):
 		case r.Lost, r.Answer != nil && !r.Answer.OK:
-			return Status{Class: "resting", Title: Say("scene.unanswered")}
+			return Status{State: Finished, Title: Say("scene.unanswered")}
 		case r.Pending() && r.Request.Op == trace.OpWrite:
 			return Status{Title: Say("motion.writing", "value", r.Request.Value)}
 		case r.Pending():
 			return Status{Title: Say("scene.reads")}
 		case slices.ContainsFunc(v.st.Broken, stale):
-			return Status{Class: "culprit", Title: Say("motion.returned", "value", r.Answer.Value), Note: Say("scene.stale-read")}
+			return Status{State: Culprit, Title: Say("motion.returned", "value", r.Answer.Value), Note: Say("scene.stale-read")}
 		case r.Request.Op == trace.OpRead:
 			return Status{Title: Say("motion.returned", "value", r.Answer.Value)}
 		default:
-			return Status{Class: "resting", Title: Say("scene.done")}
+			return Status{State: Finished, Title: Say("scene.done")}
 		}
 	}
-	return Status{Class: "resting", Title: Say("scene.pod.idle")}
+	return Status{State: Idle, Title: Say("scene.pod.idle")}
 }

@@ -13,15 +13,15 @@ import (
 // holds some of its nested locks. It reports false for any other.
 func (v *Reader) sharedStatus(c *trace.ClientState) (Status, bool) {
 	holder := func(key string) (Status, bool) {
-		return Status{Class: "holder", Icon: IconLocked, Title: Say(key)}, true
+		return Status{State: Holding, Icon: IconLocked, Title: Say(key)}, true
 	}
 	switch {
 	case c.Lock == trace.LockNested && !c.Down && c.Belief == nil && c.Phase != trace.PhaseGiveBack:
 		return v.nestedStatus(c)
 	case c.Down && c.SharesKey() && v.LastBy(c, trace.Hold) != nil && v.LastBy(c, trace.Exec) == nil:
-		return Status{Class: "off", Title: Say("scene.pod.never-released")}, true
+		return Status{State: Crashed, Title: Say("scene.pod.never-released")}, true
 	case c.Down && c.UsesPermits():
-		return Status{Class: "off", Title: Say("scene.pod.no-permit")}, true
+		return Status{State: Crashed, Title: Say("scene.pod.no-permit")}, true
 	case c.Down:
 	case Admitted(c) && v.st.CapacityOf(c.Resource) > 0:
 		return holder("scene.pod.permit")
@@ -29,7 +29,7 @@ func (v *Reader) sharedStatus(c *trace.ClientState) (Status, bool) {
 		return holder("scene.pod.reads")
 	case !c.SharesKey() || c.Belief == nil:
 	case !truth.Agrees(v.st, c) && c.UsesPermits():
-		return Status{Class: "believer", Title: Say("scene.pod.believes"), Note: Say("scene.pod.permit"), NoteClass: "doing"}, true
+		return Status{State: Believing, Title: Say("scene.pod.believes"), Note: Say("scene.pod.permit"), NoteKind: Continuation}, true
 	case !truth.Agrees(v.st, c):
 	case c.UsesPermits():
 		return holder("scene.pod.permit")
@@ -53,7 +53,7 @@ func (v *Reader) nestedStatus(c *trace.ClientState) (Status, bool) {
 	}
 	return Status{
 		Title: Say("scene.pod.holds-key", "key", keys[next-1]),
-		Note:  Say("scene.pod.needs-key", "key", keys[next]), NoteClass: "warning",
+		Note:  Say("scene.pod.needs-key", "key", keys[next]), NoteKind: Warning,
 	}, true
 }
 

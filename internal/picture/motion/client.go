@@ -1,7 +1,7 @@
 package motion
 
 import (
-	"cmp"
+	"slices"
 	"strconv"
 	"strings"
 
@@ -10,21 +10,29 @@ import (
 	"lockstep/web/draw"
 )
 
+var (
+	stateClasses = [...]string{
+		labels.Idle: "resting", labels.Holding: "holder", labels.Believing: "believer",
+		labels.Finished: "resting", labels.Crashed: "off", labels.Culprit: "culprit",
+	}
+	noteClasses = [...]string{labels.Remark: "muted", labels.Continuation: "doing", labels.Warning: "warning"}
+)
+
 // client draws a client: idle, acquiring, holding (tinted), only believing (dashed), paused (amber)
 // or done.
 func (f *Frame) client(c *trace.ClientState) {
 	id := string(c.ID)
 	b, who, s := f.boxes[id], f.who(id), f.status(c)
 	held, faulted := f.since(trace.Hold, id), f.since(trace.Fault, id)
-	f.part("client", id, "pod "+who.Class+" "+s.Class)
+	f.part("client", id, "pod "+who.Class+" "+stateClasses[s.State])
 	f.rect("card", b, corner)
 	if c.Down {
 		f.card("card crashed", b, faulted.over(500))
-	} else if s.Class == "holder" {
+	} else if s.State == labels.Holding {
 		f.card("tinted", b, held.over(300))
 	}
 	body := b
-	if f.counts(c) {
+	if f.tallied && f.counts(c) {
 		f.tally(c)
 		body.y, body.h = b.y+tallyHeight, b.h-tallyHeight
 	}
@@ -43,18 +51,20 @@ func (f *Frame) client(c *trace.ClientState) {
 // status returns a client's status, with its watchdog on the second line if that is free.
 func (f *Frame) status(c *trace.ClientState) labels.Status {
 	s := f.read.Status(c)
-	if s.Title.Key == "scene.pod.idle" {
+	if s.State == labels.Idle {
 		s.Title = f.name(string(c.ID), s.Title)
 	}
 	if fault, _ := f.read.ClientFault(c); fault.Key != "" { // it takes the first line
-		if s.Note = s.Title; c.Belief != nil {
+		s.Note = s.Title
+		if c.Belief != nil {
 			s.Note = labels.Text{}
 		}
-		s.NoteClass = ""
+		s.NoteKind = labels.Remark
 	}
 	if text, works := f.read.Watchdog(c); s.Note.Key == "" || !works && c.Belief == nil {
-		if s.Note = text; !works {
-			s.NoteClass = "warning"
+		s.Note = text
+		if !works {
+			s.NoteKind = labels.Warning
 		}
 	}
 	return s
@@ -62,15 +72,15 @@ func (f *Frame) status(c *trace.ClientState) labels.Status {
 
 // validity returns how long a client thinks that its lock lasts, and out of what. With a quorum, it
 // starts to drain when the attempt starts. whole is 0 if there is nothing to show.
-func (f *Frame) validity(c *trace.ClientState) (left, whole trace.Duration) {
+func (f *Frame) validity(c *trace.ClientState) (left countdown, whole trace.Duration) {
 	switch {
 	case c.Down || !f.o.Technical:
 	case c.Belief != nil && c.Belief.Until < trace.Forever:
-		return c.Belief.Until.Sub(c.Clock.At(f.t)), max(c.TTL, c.Belief.Until.Sub(c.Belief.From))
+		return until(c.Belief.Until, c.Clock), max(c.TTL, c.Belief.Until.Sub(c.Belief.From))
 	case c.Phase == trace.PhaseAsk && f.counts(c):
-		return c.TTL - c.Clock.At(f.t).Sub(c.Clock.At(c.Since)), c.TTL
+		return until(c.Clock.At(c.Since).Add(c.TTL), c.Clock), c.TTL
 	}
-	return 0, 0
+	return nil, 0
 }
 
 // fullStatus draws a badge beside up to two lines and the validity bar.
@@ -85,7 +95,7 @@ func (f *Frame) fullStatus(c *trace.ClientState, s labels.Status, b box) {
 	switch {
 	case s.Note.Key != "":
 		y -= lineHeight / 2
-		f.say(cmp.Or(s.NoteClass, "muted"), x, y+lineHeight, room, s.Note)
+		f.say(noteClasses[s.NoteKind], x, y+lineHeight, room, s.Note)
 	case whole > 0 && f.o.Timing:
 		y -= lineHeight / 2
 		f.timer("muted", x, y+lineHeight, room, "scene.pod.valid-for", left)
@@ -96,7 +106,7 @@ func (f *Frame) fullStatus(c *trace.ClientState, s labels.Status, b box) {
 		f.icon("", icon, x+10, y-.5, 1)
 		f.say("strong", x+22, y-.5, room-30, fault)
 		f.close()
-	} else if s.Class == "holder" && f.fits("strong", room, s.Title) {
+	} else if s.State == labels.Holding && f.fits("strong", room, s.Title) {
 		f.say("strong", x, y, room, s.Title)
 	} else {
 		f.say("doing", x, y, room, s.Title)
@@ -117,8 +127,8 @@ func (f *Frame) briefStatus(c *trace.ClientState, s labels.Status, b box) {
 		f.sign("amber", icon, point{b.midX(), y + 1}, 9)
 	case b.bottom()-y > 2*lineHeight && f.fits("", b.w-6, s.Title) && f.fits("", b.w-6, s.Note):
 		f.say("doing mid", b.midX(), y, b.w-6, s.Title)
-		f.say(cmp.Or(s.NoteClass, "muted")+" mid", b.midX(), y+16, b.w-6, s.Note)
-	case s.NoteClass != "doing" && f.fits("", b.w-6, s.Title): // unless it is half of a sentence
+		f.say(noteClasses[s.NoteKind]+" mid", b.midX(), y+16, b.w-6, s.Note)
+	case s.NoteKind != labels.Continuation && f.fits("", b.w-6, s.Title):
 		f.say("doing mid", b.midX(), y, b.w-6, s.Title)
 	case s.Icon != "":
 		f.icon("", s.Icon, b.midX(), y, .9)
@@ -138,6 +148,9 @@ func (f *Frame) carried(c *trace.ClientState) {
 			return
 		}
 		reading = reading || x.Owner == id && x.Purpose == trace.ToRead
+	}
+	if slices.ContainsFunc(f.pending, func(p pending) bool { return p.From == id && p.Purpose == trace.ToWrite }) {
+		return
 	}
 	b, held, last := f.boxes[id], f.read.LastBy(c, trace.Hold), f.lastAccess(c)
 	if last != nil && held != nil && last.Seq < held.Seq {
@@ -192,8 +205,8 @@ func (f *Frame) twoHolders() {
 		}
 		line := straight(point{a.right() + 2, a.midY()}, point{b.x - 2, a.midY()})
 		if gap := b.x - a.right(); gap < minRoute || len(f.st.Clients) > 2 { // go over the top
-			from, to := point{a.right() - min(a.w/2, 30), a.y}, point{b.x + min(b.w/2, 30), a.y}
-			line = curve{from, {from.x, a.y - 20}, {to.x, a.y - 20}, to}
+			from, to := point{a.right() - min(a.w/2, 30), a.y}, point{b.x + min(b.w/2, 30), b.y}
+			line = curve{from, {from.x, a.y - 20}, {to.x, b.y - 20}, to}
 		}
 		at, text := line.at(.5), f.words.Say("scene.two-believe")
 		f.part("overlap", "", "")

@@ -52,6 +52,7 @@ func (f *Frame) sentinel(n *trace.NodeState) {
 func (f *Frame) silence(id string) float64 {
 	for _, x := range f.o.Moment.Script.Flights {
 		if x.Purpose == pacing.ToPing && x.From == id && f.after(x.End) >= 0 && f.t <= x.Suspected {
+			f.Until(f.t)
 			return max(float64(f.t-x.T)/float64(max(x.Suspected-x.T, 1)), .01)
 		}
 	}

@@ -66,7 +66,10 @@ func (f *Frame) gate(r *trace.ResourceState) {
 	if half := b.w/2 - min(56, b.w/3)*open; open > .01 {
 		f.rect("tag-body", box{bar.x, bar.y, half, h}, 4)
 		f.rect("tag-body", box{bar.right() - half, bar.y, half, h}, 4)
-	} else if f.rect("tag-body", bar, min(10, h/2)); h > 28 {
+		return
+	}
+	f.rect("tag-body", bar, min(10, h/2))
+	if h > 28 {
 		f.verdict(r, bar, request, a)
 	}
 }
@@ -127,7 +130,8 @@ func (f *Frame) verdict(r *trace.ResourceState, bar box, request *trace.Event, a
 // bounce throws a rejected request back towards its sender, where it stays.
 func (f *Frame) bounce(e *trace.Event) {
 	hit, a, token := f.wire(e.Who, e.Resource)[3], f.ageOf(e), ""
-	if hit.y -= 11; e.Fence > 0 {
+	hit.y -= 11
+	if e.Fence > 0 {
 		token = "#" + strconv.FormatInt(e.Fence, 10)
 	}
 	text, sender := f.fit("strong", maxPill, labels.Say("scene.message."+e.Op, "token", token)), f.boxes[e.Who]

@@ -21,6 +21,10 @@ func (b box) bottom() float64    { return b.y + b.h }
 func (b box) grow(d float64) box { return box{b.x - d, b.y - d, b.w + 2*d, b.h + 2*d} }
 func (b box) units() draw.Box    { return draw.At(unit(b.x), unit(b.y), unit(max(b.w, 0)), unit(b.h)) }
 
+func (b box) overlaps(o box) bool {
+	return b.x < o.right() && o.x < b.right() && b.y < o.bottom() && o.y < b.bottom()
+}
+
 // unit rounds to a tenth of a pixel.
 func unit(v float64) draw.Unit { return draw.Unit(math.Floor(v*10+.5)) * 10 }
 

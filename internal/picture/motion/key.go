@@ -19,6 +19,10 @@ func (f *Frame) keyOf(n *trace.NodeState, name string) *trace.HeldKey {
 	return n.Key(name)
 }
 
+func ttl(n *trace.NodeState, k *trace.HeldKey) countdown {
+	return func(t trace.Time) trace.Duration { return n.Left(k, t) }
+}
+
 // stored returns how long ago a key appeared on a node.
 func (f *Frame) stored(n *trace.NodeState, k *trace.HeldKey) age {
 	_, a := f.latest(func(e *trace.Event) bool { return e.Node == n.ID && e.T == k.Set && len(e.Keys) > 0 })
@@ -62,8 +66,8 @@ func (f *Frame) key(n *trace.NodeState, name string, b box) {
 		return
 	}
 	if forever := labels.Say(labels.SlotPhrase(n, "scene.slot.no-ttl")); !k.Stays {
-		f.meter(box{b.x, b.y + 23, b.w, 4}, n.Left(k, f.t), k.Granted)
-		f.timer("toned end", b.right(), y, b.w-used, labels.SlotPhrase(n, "scene.slot.ttl"), n.Left(k, f.t))
+		f.meter(box{b.x, b.y + 23, b.w, 4}, ttl(n, k), k.Granted)
+		f.timer("toned end", b.right(), y, b.w-used, labels.SlotPhrase(n, "scene.slot.ttl"), ttl(n, k))
 	} else if f.fits("", b.w-used, forever) {
 		f.say("toned end", b.right(), y, b.w-used, forever)
 	}
@@ -84,7 +88,7 @@ func (f *Frame) keyName(k *trace.HeldKey, x, y, room float64) float64 {
 }
 
 func (f *Frame) vacancy(n *trace.NodeState, name string, b box) {
-	text, owner := f.read.Vacancy(n, name)
+	text, owner := f.read.Vacancy(n, name, f.past())
 	y, roomy := b.y+11, b.w >= roomyNode-24
 	if n.Down && (owner == "" || !roomy) {
 		return
@@ -131,7 +135,8 @@ func (f *Frame) permits(k *trace.HeldKey, sharer *trace.ClientState, b box) {
 			p = permits[i]
 		}
 		if p.Client == nil {
-			if f.rect("slot", cell, 7); f.fits("", cell.w-4, p.Role) {
+			f.rect("slot", cell, 7)
+			if f.fits("", cell.w-4, p.Role) {
 				f.say("muted mid", cell.midX(), cell.midY(), cell.w-4, p.Role)
 			}
 			continue
@@ -144,7 +149,7 @@ func (f *Frame) permits(k *trace.HeldKey, sharer *trace.ClientState, b box) {
 			f.say("", cell.x+29, cell.y+13, cell.w-31, p.Role)
 		}
 		if p.Client.TTL > 0 {
-			f.meter(box{cell.x + 6, cell.bottom() - 5.5, cell.w - 12, 3}, p.Left, p.Client.TTL)
+			f.meter(box{cell.x + 6, cell.bottom() - 5.5, cell.w - 12, 3}, until(p.Client.Clock.At(f.t).Add(p.Left), p.Client.Clock), p.Client.TTL)
 		}
 		f.close()
 	}

@@ -27,7 +27,12 @@ const (
 	roomyNode   = 110 // a narrower node centers its key and has no TTL in digits
 	roomyClient = 150 // a narrower client has its status below its badge, if at all
 
-	maxNodes, maxSentinels, maxClients, maxResources, maxKeys = 9, 5, 12, 4, 3
+	lineGap = 22 // between the lines of a row that wraps
+	maxKeys = 3  // in a node, unless there are more resources
+
+	// A row with more boxes than this wraps.
+	nodesPerLine, sentinelsPerLine, clientsPerLine, resourcesPerLine = 9, 5, 12, 4
+	touchablePerLine                                                 = 8 // in a narrow picture, more boxes than this are too small for a finger
 )
 
 // A layout depends on the run's machines and on the size, never on time.
@@ -37,29 +42,30 @@ type layout struct {
 
 	nodes     []int
 	sentinels []*trace.NodeState
-	keys      []string // the lock keys; each has a line in every node
-	quorum    bool     // clients count votes
-	gated     bool     // the resource has a gate, or the outline of one
+	offstage  []*trace.NodeState // the nodes that store no lock, which only the details show
+	keys      []string           // the lock keys; each has a line in every node
+	quorum    bool               // clients count votes
+	tallied   bool               // they have room for a slot for each vote
+	gated     bool               // the resource has a gate, or the outline of one
 }
 
-// A row is a line of equal boxes.
+// A row is one or more lines of equal boxes.
 type row struct {
 	ids           []string
+	columns       int
 	w, h          float64
 	spread        float64 // the most distance between the centers of its first and last box
 	above, weight float64 // space reserved above it, and its share of the space for routes
 }
 
-func (f *Frame) arrange() bool {
+func (f *Frame) arrange() {
 	f.cast()
-	crowded := len(f.nodes) > maxNodes || len(f.sentinels) > maxSentinels || len(f.st.Clients) > maxClients
-	if crowded || len(f.st.Resources) > maxResources {
-		return false
-	}
-	inner := NarrowWidth - 16.
-	if f.width = NarrowWidth; f.o.Wide {
+	f.width = NarrowWidth
+	inner := f.width - 16
+	if f.o.Wide {
 		f.width, inner = WideWidth, WideWidth-48
 	}
+	f.tallied = f.quorum && share(inner, len(f.st.Clients), 8, 240) >= minSlotWidth*float64(len(f.nodes))
 	var rows []row
 	if len(f.sentinels) > 0 {
 		rows = append(rows, f.sentinelRow(inner))
@@ -72,7 +78,9 @@ func (f *Frame) arrange() bool {
 		rows = append(rows, r)
 	}
 	f.stack(rows, inner)
-	return true
+	if f.o.Detailed {
+		f.placeOffstage(inner)
+	}
 }
 
 // cast finds what the picture has to show.
@@ -99,7 +107,8 @@ func (f *Frame) cast() {
 			f.addKeys(set.Keys...)
 		}
 	}
-	if slices.Sort(f.keys); len(f.keys) == 0 || f.st.HasTraffic() {
+	slices.Sort(f.keys)
+	if len(f.keys) == 0 || f.st.HasTraffic() {
 		f.keys = []string{""} // whichever key a node has
 	}
 	for i := range f.st.Resources {
@@ -109,7 +118,7 @@ func (f *Frame) cast() {
 
 func (f *Frame) addKeys(keys ...string) {
 	for _, key := range keys {
-		if key != "" && len(f.keys) < maxKeys && !slices.Contains(f.keys, key) {
+		if key != "" && len(f.keys) < max(maxKeys, len(f.st.Resources)) && !slices.Contains(f.keys, key) {
 			f.keys = append(f.keys, key)
 		}
 	}
@@ -121,15 +130,27 @@ func (f *Frame) counts(c *trace.ClientState) bool {
 	return c.UsesQuorum() && independent && len(c.Nodes) > 1
 }
 
+// columns returns how many of n boxes go on each line, so that the lines are about equally full.
+func columns(n, perLine int) int {
+	lines := max((n+perLine-1)/perLine, 1)
+	return max((n+lines-1)/lines, 1)
+}
+
+// pitch returns the distance from one line of a row to the next.
+func (r *row) pitch() float64 { return r.h + max(lineGap, r.above+8) }
+
+func (r *row) height() float64 { return r.h + r.pitch()*float64(max(len(r.ids)-1, 0)/r.columns) }
+
 // share returns the width of each of n boxes with gaps between them.
 func share(inner float64, n int, gap, most float64) float64 {
 	return min((inner+gap)/float64(max(n, 1))-gap, most)
 }
 
 func (f *Frame) sentinelRow(inner float64) row {
-	r := row{w: share(inner, len(f.sentinels), 8, 66), h: 30, spread: float64(len(f.sentinels)-1) * inner * .3}
+	n := columns(len(f.sentinels), sentinelsPerLine)
+	r := row{columns: n, w: share(inner, n, 8, 66), h: 30, spread: float64(n-1) * inner * .3}
 	if f.o.Wide {
-		r.w = share(inner, len(f.sentinels), 8, 122)
+		r.w = share(inner, n, 8, 122)
 	}
 	for _, n := range f.sentinels {
 		r.ids = append(r.ids, string(n.ID))
@@ -138,8 +159,8 @@ func (f *Frame) sentinelRow(inner float64) row {
 }
 
 func (f *Frame) nodeRow(inner float64) row {
-	n := len(f.nodes)
-	r := row{w: share(inner, n, inner/50, 160), h: 36 + keyHeight*float64(len(f.keys)), spread: inner, weight: .8}
+	n := columns(len(f.nodes), nodesPerLine)
+	r := row{columns: n, w: share(inner, n, inner/50, 160), h: 36 + keyHeight*float64(len(f.keys)), spread: inner, weight: .8}
 	switch {
 	case f.o.Mutexes:
 		clients := f.clientRow(inner)
@@ -170,18 +191,21 @@ func (f *Frame) nodeRow(inner float64) row {
 }
 
 func (f *Frame) clientRow(inner float64) row {
-	n := len(f.st.Clients)
-	r := row{w: share(inner, n, 6, 200), h: 56, spread: 302 * float64(n-1), weight: 1}
+	n := columns(len(f.st.Clients), clientsPerLine)
+	if !f.o.Wide && (f.Hands || n < len(f.st.Clients)) {
+		n = columns(len(f.st.Clients), touchablePerLine)
+	}
+	r := row{columns: n, w: share(inner, n, 6, 200), h: 56, spread: 302 * float64(n-1), weight: 1}
 	if n <= 4 {
 		r.w = share(inner, n, inner/43, 200)
 	}
 	if f.o.Mutexes {
 		r.w = share(inner, n, 24, 200)
 	}
-	if r.w < roomyClient && n <= 4 && !f.quorum {
+	if r.w < roomyClient && n <= 4 && !f.tallied {
 		r.h += lineHeight
 	}
-	if f.quorum {
+	if f.tallied {
 		r.w, r.h, r.weight = share(inner, n, 8, 240), r.h+tallyHeight, 1.2
 	}
 	for i := range f.st.Clients {
@@ -191,7 +215,8 @@ func (f *Frame) clientRow(inner float64) row {
 }
 
 func (f *Frame) resourceRow(inner float64) row {
-	r := row{w: share(inner, len(f.st.Resources), 8, 330), h: 54, spread: inner, above: hang, weight: 1}
+	n := columns(len(f.st.Resources), resourcesPerLine)
+	r := row{columns: n, w: share(inner, n, 8, 330), h: 54, spread: inner, above: hang, weight: 1}
 	if f.gated {
 		r.above, r.weight = gateHeight, .9 // a route to the gate runs diagonally
 	}
@@ -213,7 +238,7 @@ func (f *Frame) stack(rows []row, inner float64) {
 	}
 	rows[0].weight = 0
 	for _, r := range rows {
-		fixed, weights = fixed+r.above+r.h, weights+r.weight
+		fixed, weights = fixed+r.above+r.height(), weights+r.weight
 	}
 	f.height = max(Height, fixed+weights*minRoute)
 	if f.o.MaxHeight > 0 {
@@ -224,15 +249,48 @@ func (f *Frame) stack(rows []row, inner float64) {
 	f.boxes = make(map[string]box)
 	for _, r := range rows {
 		y += r.above + route*r.weight
-		for i, id := range r.ids {
+		f.placeRow(&r, y, inner)
+		y += r.height()
+	}
+}
+
+// placeRow centers each line of a row, from y downwards.
+func (f *Frame) placeRow(r *row, y, inner float64) {
+	for line := range slices.Chunk(r.ids, r.columns) {
+		indent := float64(r.columns-len(line)) / 2
+		for i, id := range line {
 			x := f.width / 2
-			if len(r.ids) > 1 {
-				x += min(r.spread, inner-r.w) * (float64(i)/float64(len(r.ids)-1) - .5)
+			if r.columns > 1 {
+				x += min(r.spread, inner-r.w) * ((indent+float64(i))/float64(r.columns-1) - .5)
 			}
 			f.boxes[id] = box{x - r.w/2, math.Floor(y), r.w, r.h}
 		}
-		y += r.h
+		y += r.pitch()
 	}
+}
+
+// placeOffstage adds the nodes that have no box yet below all others, so that those stay in place.
+func (f *Frame) placeOffstage(inner float64) {
+	r := row{h: 30}
+	for j := range f.st.Nodes {
+		if n := &f.st.Nodes[j]; !f.has(string(n.ID)) {
+			f.offstage, r.ids = append(f.offstage, n), append(r.ids, string(n.ID))
+		}
+	}
+	if len(r.ids) == 0 {
+		return
+	}
+	r.columns = columns(len(r.ids), sentinelsPerLine)
+	r.w = share(inner, r.columns, 8, 160)
+	r.spread = (r.w + 8) * float64(r.columns-1)
+	f.placeRow(&r, f.height+10, inner)
+	f.height += r.height() + 18
+}
+
+// has reports whether a machine or resource has a box.
+func (l *layout) has(id string) bool {
+	_, ok := l.boxes[id]
+	return ok
 }
 
 // inside returns the center nearest to x at which something of width w is within the picture.

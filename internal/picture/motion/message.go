@@ -9,6 +9,9 @@ import (
 // maxPill is the width of the longest text on a message.
 const maxPill = 150
 
+// departure is how far along its route a message starts, which keeps it clear of its sender's text.
+const departure = .07
+
 // visible reports whether a message has left, and it or its mark is still there.
 func (f *Frame) visible(x *pacing.Flight) bool {
 	if f.after(x.Start) < 0 || f.after(x.Start) < 1 && x.Seq >= f.st.Seq {
@@ -23,12 +26,10 @@ func (f *Frame) visible(x *pacing.Flight) bool {
 	} else if f.o.Moment.Settled(end) || x.Purpose == trace.ToRead && x.IsReply {
 		lingers = 0
 	}
-	if f.after(end) >= lingers && !f.missed(x) && !f.awaited(x) {
+	if f.after(end) >= lingers && !f.missed(x) && !f.awaited(x) && !f.stands(x) {
 		return false
 	}
-	_, from := f.boxes[x.From]
-	_, to := f.boxes[x.To]
-	return from && to
+	return f.has(x.From) && f.has(x.To)
 }
 
 // awaited reports whether x is lost while its client still waits for the reply.
@@ -50,6 +51,8 @@ func (f *Frame) route(x *pacing.Flight) curve {
 		way[3].y = f.boxes[x.To].y
 	case x.IsReply && x.Purpose == trace.ToRead:
 		way[3].y += hang
+	case refusal(x) && !f.bare(x):
+		way[3].y -= hang
 	}
 	return way
 }
@@ -57,7 +60,7 @@ func (f *Frame) route(x *pacing.Flight) curve {
 // progress returns how far along its route a message is, from 0 to 1.
 func (f *Frame) progress(x *pacing.Flight) float64 {
 	flight := millis(pacing.FlightTime)
-	u := mix(.07, 1, ease(f.after(x.Start).over(flight))) // it starts clear of its sender's text
+	u := mix(departure, 1, ease(f.after(x.Start).over(flight)))
 	n := f.st.Node(trace.NodeID(x.To))
 	switch {
 	case x.Slow && !x.Lost:
@@ -70,7 +73,7 @@ func (f *Frame) progress(x *pacing.Flight) float64 {
 
 func (f *Frame) tone(x *pacing.Flight) string {
 	switch who := f.who(x.Owner); {
-	case x.Purpose == pacing.ToPing, x.IsReply && !x.OK && f.bare(x):
+	case x.Purpose == pacing.ToPing, x.IsReply && !x.OK && f.bare(x), refusal(x):
 		return "edge"
 	case who.Index < 0:
 		return "ink"
@@ -85,6 +88,11 @@ func (f *Frame) trails() {
 	for _, x := range f.air {
 		if x.Purpose != trace.ToReplicate {
 			f.stroke("tie "+f.tone(x), f.route(x).upTo(f.progress(x)), .4*(1-f.after(x.End).over(240)))
+		}
+	}
+	for _, p := range f.pending {
+		if !f.Dense() {
+			f.stroke("wire", f.wire(p.From, p.To), 1)
 		}
 	}
 	f.End()
@@ -108,6 +116,7 @@ func (f *Frame) message(x *pacing.Flight) {
 		alpha = 1 - f.after(x.Decided).over(150)
 	case f.voter(x) != nil:
 		return // it has become its slot
+	case f.stands(x):
 	default:
 		scale, alpha = 1-landed.over(160)/2, 1-landed.over(160)
 	}
@@ -157,6 +166,9 @@ func (f *Frame) body(x *pacing.Flight) {
 	switch {
 	case x.Purpose == trace.ToReplicate:
 		f.copyOfKey(x.Owner)
+		return
+	case !f.bare(x) && refusal(x):
+		f.refusalPill(f.text(x))
 		return
 	case !f.bare(x) && x.IsReply:
 		f.pill("plain", f.text(x), point{})

@@ -22,16 +22,16 @@ import (
 
 // Options configures a frame.
 type Options struct {
-	Words     phrase.Catalog
-	Moment    pacing.Moment
-	Wide      bool
-	MaxHeight int                    // in pixels; 0 for no limit. The routes are shortened to fit.
-	Role      func(id string) string // the name that a lesson gives to a machine, or ""
-	Unit      string                 // the lesson's format of a table's values, or ""
+	Words phrase.Catalog
+	Playback
+	Wide bool
+	Role func(id string) string // the name that a lesson gives to a machine, or ""
+	Unit string                 // the lesson's format of a table's values, or ""
 
 	Mutexes   bool // each node is a mutex inside its client
 	Technical bool // show Redis commands and TTLs
 	Timing    bool // show the validity that each client computed
+	Detailed  bool // show every machine and message, and a table of keys, TTLs and clocks
 }
 
 // A Frame is one picture. Create it with [New].
@@ -44,34 +44,51 @@ type Frame struct {
 	read   *labels.Reader
 	recent []pacing.Cue
 	air    []*pacing.Flight // the messages that have left and are still drawn
+
+	playhead *trace.State // st, without the events that appear ahead of the playhead
+	pending  []pending    // with details, the messages in flight that are not in the air
+	faults   []faultyLink
 }
 
-// New lays out the state at the playhead, at time t. It returns nil if there are too many machines.
+// New lays out the state at the playhead, at time t.
 func New(p *draw.Picture, st *trace.State, t trace.Time, o Options) *Frame {
 	if o.Moment.Script == nil {
 		o.Moment = pacing.Of(st)
 	}
-	st = o.Moment.State(st)
-	f := &Frame{pen: pen{p, o.Words}, o: o, st: st, t: t, read: labels.At(st, t, o.Mutexes), recent: o.Moment.Recent()}
-	if !f.arrange() {
-		return nil
+	f := &Frame{pen: pen{p, o.Words}, o: o, st: st, playhead: st, t: t, recent: o.Moment.Recent()}
+	if !f.inspected() {
+		f.st = o.Moment.State(st)
 	}
+	f.read = labels.At(f.st, t, o.Mutexes)
+	f.arrange()
+	f.faults = f.faultyLinks()
 	for _, x := range o.Moment.Script.Flights {
 		if f.visible(x) {
 			f.air = append(f.air, x)
 		}
 	}
+	if o.Detailed {
+		f.findPending()
+	}
 	return f
 }
 
+// past returns the cues that the playhead has passed.
+func (f *Frame) past() []pacing.Cue { return f.o.Moment.Script.Cues[:f.o.Moment.Happened] }
+
 // Draw draws the frame, from back to front.
 func (f *Frame) Draw() {
-	f.Until(f.t) // a frame also depends on wall time
 	f.Width, f.Height, f.Class, f.Small = int(f.width), int(f.height), "scene-simple scene-motion", 13*draw.Px
+	if f.o.Detailed {
+		f.Class = "scene-detailed scene-motion"
+	}
 	if f.o.Wide {
 		f.Class += " scene-wide"
 	}
+	sides := f.partitions()
+	f.boundaries(sides)
 	f.wires()
+	f.faultyWires()
 	f.trails()
 	f.banner()
 	for _, n := range f.sentinels {
@@ -89,15 +106,13 @@ func (f *Frame) Draw() {
 	for i := range f.st.Clients {
 		f.carried(&f.st.Clients[i])
 	}
+	f.faultSigns(sides)
+	if f.o.Detailed {
+		f.details()
+	}
 	for _, x := range f.air {
 		f.message(x)
 	}
-}
-
-// Box returns the box of a machine or resource, and reports whether the frame has it.
-func (f *Frame) Box(id string) (draw.Box, bool) {
-	b, ok := f.boxes[id]
-	return b.units(), ok
 }
 
 // age is the wall time since something appeared, in milliseconds.

@@ -13,6 +13,7 @@ import (
 	"lockstep/internal/picture/pacing"
 	"lockstep/internal/testing/coursetest"
 	"lockstep/sim/run"
+	"lockstep/sim/trace"
 	"lockstep/sim/world"
 	"lockstep/web/draw"
 	"lockstep/web/phrase"
@@ -127,13 +128,63 @@ func TestAFrameDoesNotDependOnTheWayThere(t *testing.T) {
 
 func TestAShortScreenShortensOnlyTheRoutes(t *testing.T) {
 	p := load(t, "failover")
-	tall, short := frameAt(p, 0, Options{}), frameAt(p, 0, Options{MaxHeight: 380})
+	tall, short := frameAt(p, 0, Options{}), frameAt(p, 0, Options{Playback: Playback{MaxHeight: 380}})
 	if tall.Height < Height || short.Height != 380 {
 		t.Errorf("heights are %d and %d", tall.Height, short.Height)
 	}
 	for id, b := range short.boxes {
 		if b.w != tall.boxes[id].w || b.h != tall.boxes[id].h || b.bottom() > 380 {
 			t.Errorf("%s is %v, and %v on a tall screen", id, b, tall.boxes[id])
+		}
+	}
+}
+
+func TestARefusalStaysUntilTheStoryMovesOn(t *testing.T) {
+	p, o := load(t, "first-lock"), Options{Words: coursetest.Phrases(t, "en")}
+	flights := p.Moment().Script.Flights
+	i := slices.IndexFunc(flights, refusal)
+	stop := p.Moment().Script.PositionOf(flights[i].Arrive)
+	for at, want := range map[wall.Span]bool{flights[1].End - 1: false, flights[i].End - 1: true, stop: true, flights[i+1].End: false} {
+		if got := bytes.Contains(frameAt(p, at, o).SVG(), []byte("declined")); got != want {
+			t.Errorf("at %d ms, a refusal is drawn: %t", at.Milliseconds(), got)
+		}
+	}
+}
+
+func TestAWaitingCopyIsInsideTheTargetOfItsLink(t *testing.T) {
+	p := load(t, "failover")
+	flights := p.Moment().Script.Flights
+	x := flights[slices.IndexFunc(flights, func(x *pacing.Flight) bool { return x.Purpose == trace.ToReplicate })]
+	f := frameAt(p, x.Start+pacing.FlightTime, Options{})
+	at, link := f.route(x).at(f.progress(x)), f.Targets()[0]
+	if b := link.Box; link.Thing != linkThing("n1", "n2") || b.X > unit(at.x-24) || b.Right() < unit(at.x+24) || b.MidY() != unit(at.y) {
+		t.Errorf("the copy is at %v, and the first target is %v", at, link)
+	}
+}
+
+// A page skips the frames whose normalized playback is unchanged, and only updates their slots.
+func TestSkippedFramesEqualDrawnOnes(t *testing.T) {
+	for i, name := range []string{"failover", "numbered-writer", "dead-reader"} {
+		p, o := load(t, name), Options{Words: coursetest.Phrases(t, "en"), Technical: true, Detailed: i%2 == 1}
+		var screen draw.Screen
+		var previous Playback
+		skipped := 0
+		for at := wall.Span(0); at < p.Length(); at += 45 * wall.Millisecond {
+			want := frameAt(p, at, o).SVG()
+			o.Moment = p.Moment()
+			skipped++
+			screen.Show(Normalized(o.Playback) == previous, p.Time(), func(picture *draw.Picture) {
+				skipped--
+				picture.Reset(p.Time(), draw.Options{Words: o.Words})
+				New(picture, p.State(), p.Time(), o).Draw()
+			})
+			previous = Normalized(o.Playback)
+			if !bytes.Equal(screen.Picture().SVG(), want) {
+				t.Fatalf("%s: the frame at %d ms is stale", name, at.Milliseconds())
+			}
+		}
+		if skipped == 0 {
+			t.Errorf("%s: every frame is drawn again", name)
 		}
 	}
 }

@@ -64,7 +64,8 @@ func (f *Frame) header(n *trace.NodeState, b box) {
 		name = labels.Say("scene.store.database", "node", "")
 	case len(f.nodes) == 1:
 		name = f.name(string(n.ID), labels.Say("scene.store.redis"))
-		if note = f.otherKey(n, b.w-100); f.keys[0] == "" && len(n.Keys) > 0 {
+		note = f.otherKey(n, b.w-100)
+		if f.keys[0] == "" && len(n.Keys) > 0 {
 			note = labels.Literal(n.Keys[0].Name)
 		}
 	case n.Role == trace.RoleReplica:

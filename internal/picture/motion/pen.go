@@ -85,16 +85,22 @@ func (p pen) stroke(class string, c curve, alpha float64) {
 	}
 	p.S(`<path class="`)
 	p.S(class)
-	for i, command := range [...]string{`" d="M`, "C", " ", " "} {
+	p.segment(`" d="M`, c)
+	p.S(`"`)
+	if alpha < 1 {
+		p.Attr("opacity", draw.Unit(alpha*100))
+	}
+	p.S("/>")
+}
+
+// segment writes a curve as path data, after the command that leads to its start.
+func (p pen) segment(lead string, c curve) {
+	for i, command := range [...]string{lead, "C", " ", " "} {
 		p.S(command)
 		p.Px(unit(c[i].x))
 		p.S(" ")
 		p.Px(unit(c[i].y))
 	}
-	if p.S(`"`); alpha < 1 {
-		p.Attr("opacity", draw.Unit(alpha*100))
-	}
-	p.S("/>")
 }
 
 func (p pen) icon(tone, path string, x, y, scale float64) {
@@ -112,11 +118,19 @@ func (p pen) badge(who draw.Identity, x, y float64, size draw.BadgeSize) {
 	p.Badge(&who, unit(x), unit(y), size, false)
 }
 
+// A countdown returns what is left at a time, so that a page can update it without a new frame.
+type countdown = func(trace.Time) trace.Duration
+
+// until returns the countdown to a reading of a clock.
+func until(end trace.Local, clock trace.Clock) countdown {
+	return func(t trace.Time) trace.Duration { return end.Sub(clock.At(t)) }
+}
+
 // meter draws a bar that is filled in the proportion of left to whole.
-func (p pen) meter(b box, left, whole trace.Duration) {
-	filled := int64(clamp(float64(left)/float64(max(whole, 1))) * trace.Million)
+func (p pen) meter(b box, left countdown, whole trace.Duration) {
+	filled := func(t trace.Time) int64 { return int64(clamp(float64(left(t))/float64(max(whole, 1))) * trace.Million) }
 	p.rect("meter", b, 2)
-	p.Bar("fill-who", b.units(), func(trace.Time) int64 { return filled }, nil)
+	p.Bar("fill-who", b.units(), filled, nil)
 }
 
 // sign draws an icon on a disc. Its class is "solid", "plain" or "amber", and may add a tone.
@@ -197,12 +211,15 @@ func (p pen) say(class string, x, y, room float64, t labels.Text) {
 
 // timer writes a phrase whose {time} the page updates without replacing it. If the phrase is wider
 // than room, it writes only the seconds, or nothing.
-func (p pen) timer(class string, x, y, room float64, key string, left trace.Duration) {
-	digits := strconv.Itoa(int(max(left/trace.Second, 10))) + ".00"
+func (f *Frame) timer(class string, x, y, room float64, key string, left countdown) {
+	seconds := max(left(f.t)/trace.Second, 10)
 	for _, key := range [...]string{key, "scene.seconds"} {
-		if TextWidth(class, p.words.Say(key, "time", digits)) <= room {
-			p.Text(class, unit(x), unit(y+4.7), unit(room), key, draw.TimeLeft(func(trace.Time) trace.Duration { return left }))
+		if TextWidth(class, f.words.Say(key, "time", strconv.FormatInt(int64(seconds), 10)+".00")) <= room {
+			f.Text(class, unit(x), unit(y+4.7), unit(room), key, draw.TimeLeft(left))
 			return
+		}
+		if seconds >= 100 { // it may fit with a digit less
+			f.Until(f.t)
 		}
 	}
 }

@@ -16,7 +16,8 @@ func (f *Frame) resources() {
 	}
 	for i := range f.st.Resources {
 		r := &f.st.Resources[i]
-		if f.resource(r); f.gated {
+		f.resource(r)
+		if f.gated {
 			f.gate(r)
 		}
 	}
@@ -31,7 +32,7 @@ func (f *Frame) resources() {
 			class, summary = "toned harm strong mid", labels.Say("scene.circular-wait.long")
 		}
 		f.part("summary", "", "")
-		f.say(class, f.width/2, f.boxes[f.st.Resources[0].ID].bottom()+15, f.width-4, summary)
+		f.say(class, f.width/2, f.boxes[f.st.Resources[len(f.st.Resources)-1].ID].bottom()+15, f.width-4, summary)
 		f.End()
 	}
 }
@@ -122,7 +123,8 @@ func (f *Frame) table(t *trace.TableState) {
 	b := f.boxes[t.ID]
 	f.part("resource", t.ID, "protected")
 	defer f.End()
-	if f.rect("card", b, corner); t.Down {
+	f.rect("card", b, corner)
+	if t.Down {
 		f.card("card crashed", b, 1)
 		f.sign("amber", labels.IconBolt, point{b.x + 5, b.y - 4}, 12)
 	}

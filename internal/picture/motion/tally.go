@@ -12,6 +12,9 @@ import (
 // tallyHeight is what a client's slots add to its height.
 const tallyHeight = 60
 
+// minSlotWidth is the least width of a client, for each node, at which its slots can be read.
+const minSlotWidth = 12
+
 // slot returns the center and radius of one of a client's slots. A gap follows the majority.
 func (f *Frame) slot(c *trace.ClientState, i int) (at point, radius float64) {
 	b, n := f.boxes[string(c.ID)], float64(len(c.Nodes))
@@ -87,7 +90,7 @@ func (f *Frame) tally(c *trace.ClientState) {
 
 // voter returns the client that counts x as a vote, or nil.
 func (f *Frame) voter(x *pacing.Flight) *trace.ClientState {
-	if c := f.st.Client(trace.ClientID(x.To)); c != nil && x.Purpose == trace.ToAcquire && f.counts(c) {
+	if c := f.st.Client(trace.ClientID(x.To)); c != nil && x.Purpose == trace.ToAcquire && f.tallied && f.counts(c) {
 		return c
 	}
 	return nil

@@ -4,7 +4,6 @@ import (
 	"math"
 	"slices"
 
-	"lockstep/internal/picture/labels"
 	"lockstep/sim/trace"
 	"lockstep/web/draw"
 	"lockstep/web/truth"
@@ -24,7 +23,8 @@ func (f *Frame) wire(from, to string) curve {
 	case a.y == b.y:
 		return curve{start, {start.x + 16, start.y + 46}, {end.x - 16, start.y + 46}, {end.x, start.y}}
 	case sentinel: // to a corner far enough away for a message to be seen
-		if end.x = towards(end.x, f.width/2, b.w/2-16); math.Abs(end.x-start.x) < 54 {
+		end.x = towards(end.x, f.width/2, b.w/2-16)
+		if math.Abs(end.x-start.x) < 54 {
 			end.x = b.midX() - math.Copysign(b.w/2-10, start.x-b.midX())
 		}
 	case n == nil && f.gated:
@@ -51,7 +51,7 @@ func (f *Frame) wires() {
 			}
 		}
 		for _, id := range f.resourcesOf(c) {
-			if f.rejected(c) == nil {
+			if f.rejected(c) == nil && (c.Inside || !f.crowded()) {
 				f.link("wire", string(c.ID), id)
 			}
 		}
@@ -60,27 +60,25 @@ func (f *Frame) wires() {
 	f.part("wires", "", "")
 	for k, j := range f.nodes {
 		n := &f.st.Nodes[j]
-		if _, ok := f.boxes[string(n.Follows)]; ok {
+		if f.has(string(n.Follows)) {
 			f.link("wire replication", string(n.Follows), string(n.ID))
 		} else if b := f.boxes[string(n.ID)]; k > 0 && n.Role == trace.RoleConsensus {
 			left := f.boxes[string(f.st.Nodes[f.nodes[k-1]].ID)]
-			f.stroke("wire replication", straight(point{left.right(), b.midY()}, point{b.x, b.midY()}), 1)
+			if left.y == b.y && f.st.Nodes[f.nodes[k-1]].Role == n.Role {
+				f.stroke("wire replication", straight(point{left.right(), b.midY()}, point{b.x, b.midY()}), 1)
+			}
 		}
 	}
 	f.End()
 }
 
-// link draws a wire, and any fault on it.
+// crowded reports whether there are so many clients that only those at work get wires.
+func (f *Frame) crowded() bool { return len(f.st.Clients) > clientsPerLine }
+
+// link draws a wire, unless it has a fault.
 func (f *Frame) link(class, from, to string) {
-	w, there, back := f.wire(from, to), f.st.Link(from, to), f.st.Link(to, from)
-	switch {
-	case there.Cut || back.Cut:
-		f.stroke("wire faulty", w, 1)
-		f.sign("amber", labels.IconCross, w.at(.5), 8)
-	case there.Slow+back.Slow > 0 || there.PPM+back.PPM > 0:
-		f.stroke("wire faulty", w, 1)
-	case class != "":
-		f.stroke(class, w, 1)
+	if !faulty(f.st.Link(from, to)) && !faulty(f.st.Link(to, from)) {
+		f.stroke(class, f.wire(from, to), 1)
 	}
 }
 
@@ -109,7 +107,7 @@ func (f *Frame) tie(c *trace.ClientState, j int) {
 		f.stroke(style, f.wire(string(n.ID), id).upTo(f.since(trace.Hold, id).grown(500)), alpha)
 		class = ""
 	}
-	if class != "" || c.Phase != "" && c.Phase != trace.PhaseDone {
+	if class != "" && !f.crowded() {
 		f.link(class, string(n.ID), id)
 	}
 }

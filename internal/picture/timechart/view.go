@@ -7,6 +7,7 @@ import (
 	"lockstep/internal/picture/timeaxis"
 	"lockstep/sim/trace"
 	"lockstep/web/draw"
+	"lockstep/web/player"
 	"lockstep/web/words"
 )
 
@@ -23,10 +24,14 @@ type View struct {
 	Labels [2]string // the names of the two
 	Before *Chart    // the run as the scene has it, which is outlined behind a varied run
 
-	// Unless Whole or Lanes is set, the animated picture takes the place of the lanes. It needs no Chart.
-	Lanes     bool
+	Lanes bool // the lanes take the place of the machines, as they also do if Whole is set
+
+	// Moment and MaxHeight are for other modules. Within this one, use scene.Options.Playback.
 	Moment    pacing.Moment
-	MaxHeight int // in pixels; 0 for no limit
+	MaxHeight int
+
+	player  *player.Player
+	initial pacing.Moment // the value of Moment when the view began to follow the player
 }
 
 // Unit returns the scene's format of a table's values, or "".

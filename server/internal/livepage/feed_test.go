@@ -111,7 +111,7 @@ func TestPictureDrawsAnyNumberOfClients(t *testing.T) {
 		f.SetClients(clients)
 		for _, layout := range []scene.Layout{scene.Stage, scene.Narrow} {
 			svg := picture(f.view(latest), say, layout)
-			if !strings.Contains(svg, "n2") || n > 0 && !strings.Contains(svg, string(clients[n-1].ID)) || strings.Contains(svg, "scene-simple") != (n <= 12) {
+			if !strings.Contains(svg, "n2") || n > 0 && !strings.Contains(svg, string(clients[n-1].ID)) || !strings.Contains(svg, "scene-motion") {
 				t.Errorf("the picture of %d clients is incomplete: %s", n, svg)
 			}
 		}

@@ -68,6 +68,30 @@
     }
   };
 
+  // Makes an element equal to a model with the same tag, and keeps the nodes that they share.
+  // Inserting an element would make the browser check the page's :has() rules again.
+  const update = (el, model) => {
+    for (const name of el.getAttributeNames()) if (!model.hasAttribute(name)) el.removeAttribute(name);
+    for (const name of model.getAttributeNames()) {
+      const value = model.getAttribute(name);
+      if (el.getAttribute(name) !== value) el.setAttribute(name, value);
+    }
+    let old = el.firstChild;
+    for (const node of [...model.childNodes]) {
+      if (old?.nodeName !== node.nodeName) {
+        el.insertBefore(node, old);
+        continue;
+      }
+      if (!old.isEqualNode(node)) {
+        if (node instanceof Text) old.data = node.data;
+        else update(old, node);
+      }
+      old = old.nextSibling;
+    }
+    while (old?.nextSibling) old.nextSibling.remove();
+    old?.remove();
+  };
+
   // The same for many parts of a picture, in the order of their places: their markup is read
   // at once, and each place is found from the one before.
   const sheet = document.createElementNS("http://www.w3.org/2000/svg", "svg");
@@ -81,8 +105,8 @@
         case 1: svg.insertBefore(sheet.firstElementChild, child); at++; break;
         case 2: {
           const part = sheet.firstElementChild;
-          child.replaceWith(part);
-          child = part;
+          part.remove();
+          update(child, part);
           break;
         }
         case 3: {

@@ -1,0 +1,41 @@
+// Package depiction chooses the picture of a run: its machines, lanes or a pile.
+package depiction
+
+import (
+	"lockstep/internal/picture/pacing"
+	"lockstep/sim/trace"
+)
+
+// A Choice says how a run is drawn.
+type Choice struct {
+	Charted bool // a chart takes the place of the machines, even if the reader does not ask for it
+	Pile    bool // the run's chart is a pile, and not lanes
+}
+
+// The views that an author can choose for a run with traffic.
+const (
+	Race = "race"
+	Load = "load"
+)
+
+// Lanes suit a run with at most fewRequests requests, or at most manyRequests if its rules concern
+// individual requests.
+const (
+	fewRequests  = 12
+	manyRequests = 100
+)
+
+// Choose returns the picture of the run with a Start event. Any view other than Race and Load
+// leaves the choice to the run.
+func Choose(start *trace.Event, view string) Choice {
+	switch {
+	case !start.HasTraffic():
+		return Choice{}
+	case view == Race || view == Load:
+		return Choice{Charted: true, Pile: view == Load}
+	}
+	aboutOrder := start.Declared(trace.RuleStaleRead) != nil || start.Declared(trace.RuleLostMessage) != nil ||
+		start.Declared(trace.RuleDuplicateEffect) != nil
+	few := start.Count <= fewRequests || aboutOrder && start.Count <= manyRequests
+	return Choice{Charted: !pacing.Animated(start), Pile: !few}
+}

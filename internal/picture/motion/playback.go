@@ -1,0 +1,33 @@
+package motion
+
+import (
+	"lockstep/internal/picture/pacing"
+	"lockstep/web/wall"
+)
+
+// Playback is what a frame needs from the page that plays it. Lengths are in pixels.
+type Playback struct {
+	Moment    pacing.Moment
+	MaxHeight int // of the machines, whose routes are shortened to fit; 0 for no limit
+	MaxWidth  int // decides whether the table fits beside the machines; if 0, it does in a wide picture
+}
+
+// Normalized returns a value that stays the same for as long as nothing moves. A page compares it
+// between frames, and then only has to update the picture's timers and bars.
+func Normalized(p Playback) Playback {
+	m := p.Moment
+	if m.Script == nil || len(m.Recent()) > 0 {
+		return p
+	}
+	var restingSince wall.Span
+	for _, x := range m.Script.Flights {
+		// A message moves as it leaves, as it arrives and as it passes a gate.
+		for _, around := range [...]wall.Span{x.Start, x.End, x.Decided, x.TimedOut} {
+			if m.At >= around-pacing.FlightTime {
+				restingSince = max(restingSince, around+pacing.FallTime)
+			}
+		}
+	}
+	p.Moment.At = min(m.At, restingSince)
+	return p
+}

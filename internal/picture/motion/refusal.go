@@ -1,0 +1,45 @@
+package motion
+
+import (
+	"slices"
+
+	"lockstep/internal/picture/labels"
+	"lockstep/internal/picture/pacing"
+	"lockstep/sim/trace"
+)
+
+// concurrent is the simulated time within which two events belong to one moment of the story.
+const concurrent = 20 * trace.Millisecond
+
+// refusal reports whether x tells a client that the lock is not its own.
+func refusal(x *pacing.Flight) bool {
+	return x.IsReply && !x.OK && (x.Purpose == trace.ToAcquire || x.Purpose == trace.ToExtend || x.Purpose == trace.ToRelease)
+}
+
+// stands reports whether x is a refusal that stays on its client, because the story has not moved on.
+func (f *Frame) stands(x *pacing.Flight) bool {
+	if !refusal(x) || x.Lost || f.bare(x) {
+		return false
+	}
+	for _, c := range slices.Backward(f.past()) {
+		if c.Position <= x.End {
+			break
+		}
+		later := c.T.Sub(max(x.Arrive, x.T)) > concurrent
+		asksAgain := c.Kind == trace.Send && c.From == x.Owner
+		if c.Shown && c.Kind != trace.End && (later || asksAgain) {
+			return false
+		}
+	}
+	return true
+}
+
+// refusalPill draws a reply with a cross, around the origin.
+func (p pen) refusalPill(text string) {
+	w := pillWidth(text) + 16
+	p.group("plain declined", 1)
+	p.rect("tag-body", box{-w / 2, -11.5, w, 23}, 11.5)
+	p.sign("solid", labels.IconCross, point{11.5 - w/2, 0}, 11.5)
+	p.label("strong mid", 9.5, 0, text)
+	p.close()
+}

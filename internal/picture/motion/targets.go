@@ -1,0 +1,119 @@
+package motion
+
+import (
+	"math"
+	"slices"
+
+	"lockstep/internal/picture/pacing"
+	"lockstep/sim/trace"
+	"lockstep/web/draw"
+	"lockstep/web/thing"
+	"lockstep/web/truth"
+)
+
+// A Target is where an object can be selected. Package scene enlarges it for a finger and labels it.
+type Target struct {
+	Thing thing.Thing
+	Box   draw.Box
+}
+
+// Targets returns the selectable objects, from back to front. Messages, and links other than those of
+// replication, are selectable only with details.
+func (f *Frame) Targets() []Target {
+	targets := f.linkTargets()
+	machine := func(kind thing.Kind, id string) {
+		if f.has(id) {
+			targets = append(targets, Target{thing.Thing{Kind: kind, Name: id}, f.boxes[id].units()})
+		}
+	}
+	for i := range f.st.Clients {
+		machine(thing.Client, string(f.st.Clients[i].ID))
+	}
+	for j := range f.st.Nodes {
+		machine(thing.Node, string(f.st.Nodes[j].ID))
+	}
+	for k := range f.st.Resources {
+		machine(thing.Resource, f.st.Resources[k].ID)
+	}
+	if table := f.st.Table(); table != nil {
+		machine(thing.Node, table.ID)
+	}
+	if f.o.Detailed {
+		targets = append(targets, f.messageTargets()...)
+	}
+	return targets
+}
+
+func around(p point, w float64) draw.Box { return box{p.x - w/2, p.y, w, 0}.units() }
+
+func linkThing(from, to string) thing.Thing { return thing.Thing{Kind: thing.Link, Name: from, To: to} }
+
+// linkTargets returns the faulty links and those of replication. The target of a replication link
+// covers the copy that waits on it, and stays while the link is cut, even after a failover.
+func (f *Frame) linkTargets() (targets []Target) {
+	add := func(from, to string) {
+		known := func(t Target) bool { return t.Thing == linkThing(from, to) || t.Thing == linkThing(to, from) }
+		if slices.ContainsFunc(targets, known) {
+			return
+		}
+		width := 0.
+		if w := f.wire(from, to); w[0].y == w[3].y {
+			width = min(math.Abs(w[3].x-w[0].x), minRoute) - 12
+		}
+		targets = append(targets, Target{linkThing(from, to), around(f.middle(from, to), width)})
+	}
+	replicated := func(id string) bool {
+		n := f.st.Node(trace.NodeID(id))
+		return n != nil && pacing.Replicated(n)
+	}
+	for _, l := range f.faults {
+		if f.o.Detailed || replicated(l.From) && replicated(l.To) && !f.used(l) {
+			add(l.From, l.To)
+		}
+	}
+	for _, j := range f.nodes {
+		if n := &f.st.Nodes[j]; f.has(string(n.Follows)) {
+			add(string(n.Follows), string(n.ID))
+		}
+	}
+	return targets
+}
+
+func (f *Frame) messageTargets() (targets []Target) {
+	places := make(map[string]point)
+	for _, x := range f.air {
+		places[x.Msg] = f.route(x).at(f.progress(x))
+	}
+	for _, p := range f.pending {
+		places[p.Msg] = p.at
+	}
+	for i := range f.playhead.Messages {
+		m := &f.playhead.Messages[i]
+		if at, drawn := places[m.Name]; drawn && !m.Lost {
+			targets = append(targets, Target{thing.Thing{Kind: thing.Msg, Name: m.Name}, around(at, 0)})
+		}
+	}
+	return targets
+}
+
+// tieTargets lets a pointer select the link from a client to its key by their line. Those are too many
+// to be tab stops, so keyboard users select them from the list of all objects.
+func (f *Frame) tieTargets() {
+	f.part("tie-targets", "", "")
+	defer f.End()
+	for i := range f.st.Clients {
+		c := &f.st.Clients[i]
+		for _, j := range f.nodes {
+			n := &f.st.Nodes[j]
+			from, to, k := string(c.ID), string(n.ID), n.Key(c.Key)
+			owns := k != nil && k.Owner == from && !n.Down && (n.Role != trace.RoleReplica || truth.Counted(c, j))
+			if (owns || c.Belief != nil && truth.Counted(c, j)) && !faulty(f.st.Link(from, to)) {
+				f.S(`<g class="hold" data-thing="`)
+				f.Escape(linkThing(from, to).String())
+				f.S(`" aria-hidden="true">`)
+				f.stroke("hit", f.wire(from, to), 1)
+				f.close()
+			}
+		}
+	}
+}

@@ -1,0 +1,2 @@
+// Package outside tests programs in another module that were written against a release of Lockstep.
+package outside

@@ -1,0 +1,120 @@
+package scene
+
+import (
+	"cmp"
+	"slices"
+	"strconv"
+	"strings"
+
+	"lockstep/internal/picture/labels"
+	"lockstep/sim/trace"
+	"lockstep/web/draw"
+)
+
+// These methods find what the descriptions say.
+
+func (d *drawing) nodeIndex(name string) int {
+	for i := range d.st.Nodes {
+		if d.st.Nodes[i].ID == trace.NodeID(name) {
+			return i
+		}
+	}
+	return -1
+}
+
+// replicationLag returns how far a replica is behind its primary: the number of differing keys
+// or of in-flight changes, whichever is greater.
+func (d *drawing) replicationLag(n *trace.NodeState) int {
+	p := d.st.Node(n.Follows)
+	if n.Role != trace.RoleReplica || p == nil {
+		return 0
+	}
+	differ := 0
+	for i := range p.Keys {
+		if k := n.Key(p.Keys[i].Name); k == nil || k.Value != p.Keys[i].Value {
+			differ++
+		}
+	}
+	for i := range n.Keys {
+		if !p.Down && p.Key(n.Keys[i].Name) == nil {
+			differ++
+		}
+	}
+	return max(differ, d.pendingChanges(n))
+}
+
+// pendingChanges counts the replication messages in flight to n.
+func (d *drawing) pendingChanges(n *trace.NodeState) int {
+	count := 0
+	for i := range d.st.Messages {
+		m := &d.st.Messages[i]
+		if m.To == string(n.ID) && !m.Lost && isReplication(m.Purpose) && !labels.IsReply(m) {
+			count++
+		}
+	}
+	return count
+}
+
+// isReplication reports whether p belongs to the traffic between a primary and its replica.
+func isReplication(p trace.Purpose) bool {
+	return p == trace.ToReplicate || p == trace.ToCopy || p == trace.ToFollow
+}
+
+// suspectedNode returns the node that the sentinel considers down (SDOWN), or "". Of several
+// it returns the first, which is the original primary.
+func (d *drawing) suspectedNode(sentinel trace.NodeID) string {
+	for i := range d.st.Nodes {
+		for _, s := range d.st.Nodes[i].Doubters {
+			if s == sentinel {
+				return string(d.st.Nodes[i].ID)
+			}
+		}
+	}
+	return ""
+}
+
+// valueOf returns a resource's value, abbreviated for display.
+func (d *drawing) valueOf(r *trace.ResourceState) string {
+	if r.Kind == "file" {
+		return strconv.Itoa(strings.Count(r.Value, "\n"))
+	}
+	if r.Kind == trace.ResourceCron && r.Version == 0 {
+		return d.translate(labels.Say("scene.never-run"))
+	}
+	if known, ok := d.o.Words["scene."+r.Value]; ok && labels.Chargeable(r) {
+		return known
+	}
+	return draw.Shorten(r.Value, 1250, false, 45*px)
+}
+
+// isProgramData reports whether a program last changed k, and k is not its lock. Such a key
+// has no owner.
+func (d *drawing) isProgramData(k *trace.HeldKey) bool {
+	c := d.st.Client(trace.ClientID(k.Owner))
+	return c != nil && c.Lock == trace.LockProgram && c.Key != k.Name && !slices.Contains(c.HeldKeys(), k.Name)
+}
+
+// mainKey returns a node's lock key, or else any key other than a counter of fencing tokens.
+func (d *drawing) mainKey(n *trace.NodeState) *trace.HeldKey {
+	counts := slices.ContainsFunc(d.st.Clients, func(c trace.ClientState) bool { return labels.CountsTokens(&c) })
+	for i := range n.Keys {
+		if slices.ContainsFunc(d.st.Clients, func(c trace.ClientState) bool { return c.Key == n.Keys[i].Name }) {
+			return &n.Keys[i]
+		}
+	}
+	if len(n.Keys) == 0 || len(n.Keys) == 1 && counts {
+		return nil
+	}
+	return &n.Keys[0]
+}
+
+// latestViolation returns the latest violation at a resource, or nil. A violation without a resource
+// is attributed to the first one.
+func (d *drawing) latestViolation(r *trace.ResourceState) *trace.Event {
+	for i := len(d.st.Broken) - 1; i >= 0; i-- {
+		if e := &d.st.Broken[i]; cmp.Or(d.st.Resource(e.Resource), &d.st.Resources[0]) == r {
+			return e
+		}
+	}
+	return nil
+}
