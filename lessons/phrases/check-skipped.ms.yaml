@@ -26,6 +26,8 @@ check.gap.uncommitted: "Baris {line} melepaskan kunci di dalam transaksi. Pemega
 check.gap.parallel-work: "Jika satu tugas dalam Promise.all() pada baris {line} gagal, tugas lain mungkin terus berjalan selepas kunci dilepaskan. Promise.allSettled() menunggu kesemuanya."
 check.gap.risky-cleanup: "Jika panggilan pada baris {line} melontar ralat, kunci tidak akan dilepaskan. Tangkap ralat itu, atau lepaskan kunci dahulu."
 check.gap.closing-hook: "Ini bergantung pada sama ada rangka kerja memanggil {name} selepas kerja gagal."
+check.gap.synchronous: "Kod sebelum kunci dilepaskan pada baris {line} adalah segerak. Lockstep tidak tahu berapa lama ia berjalan, atau sama ada ia boleh melontar ralat, kembali awal atau meninggalkan kerja yang belum selesai."
+check.gap.stand-in-pair: "{name} hanya dijalankan dengan pengganti bagi data dan servisnya. Data dan servis sebenar mungkin menentukan tindakannya apabila Redis gagal."
 check.gap.heartbeat: "Proses ini mempunyai satu token, tidak pernah melepaskan kunci, dan mengekalkannya dengan memperolehnya semula. Cara ini sesuai untuk pemilihan ketua, tetapi tidak memberikan pengecualian bersama antara dua panggilan dalam satu proses."
 check.gap.shared-watch: "Kod ini bergantung pada WATCH pada baris {line} untuk melepaskan kunci. Jika beberapa panggilan berkongsi sambungan itu, EXEC atau UNWATCH panggilan lain akan membatalkannya. Skrip Lua mengelakkan masalah ini."
 check.gap.owner-in-key: "Nama kunci mengandungi {name}, dan Lockstep memberi nilai yang sama kepada setiap klien. Klien dengan nilai yang berbeza tidak menghalang satu sama lain."

@@ -1,6 +1,7 @@
 # Drivers for functions that hold a lock of their own: assumptions, refusals and open questions.
 
 driver.inline.assume.work: "In {function}, the work is {call} at line {line}. The driver replaces it with work()."
+driver.inline.assume.synchronous: "{function} awaits nothing while it holds the lock, so the driver adds work() before the release at line {line}."
 driver.inline.assume.method: "{function} is a method decorator. The driver applies it to a method that calls work()."
 driver.inline.assume.stand-ins: "Stand-ins replace the arguments and the services that are missing. Every client gets the same ones."
 driver.inline.assume.twins: "The same call is also the work at these lines: {lines}."

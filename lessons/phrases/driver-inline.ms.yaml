@@ -1,6 +1,7 @@
 # Drivers for functions that hold a lock of their own: assumptions, refusals and open questions.
 
 driver.inline.assume.work: "Dalam {function}, kerjanya ialah {call} pada baris {line}. Pemacu menggantikannya dengan work()."
+driver.inline.assume.synchronous: "{function} tidak menunggu apa-apa semasa memegang kunci, jadi pemacu menambah work() sebelum kunci dilepaskan pada baris {line}."
 driver.inline.assume.method: "{function} ialah decorator kaedah. Pemacu menggunakannya pada kaedah yang memanggil work()."
 driver.inline.assume.stand-ins: "Argumen dan servis yang tiada diisi dengan pengganti. Setiap klien mendapat pengganti yang sama."
 driver.inline.assume.twins: "Panggilan yang sama pada baris ini juga dikira sebagai kerja: {lines}."

@@ -35,6 +35,7 @@ driver.assume.extend: "Pemanggil memperbaharui kunci dengan {call} setiap {value
 driver.assume.services: "Servis ini datang daripada projek sendiri: {names}."
 driver.assume.plain-client: "{names} tidak menghasilkan klien yang berfungsi di sini, jadi klien Redis biasa menggantikannya. Pilihan dan pengendalian ralat dalam kod itu tidak disemak."
 driver.assume.unset: "Tetapan ini tiada, dan dianggap tidak ditetapkan: {names}."
+driver.assume.settings: "Lockstep memilih nilai bagi tetapan ini: {names}."
 driver.assume.variables: "Kunci ini memerlukan pemboleh ubah persekitaran, jadi pemacu menetapkan {names}. Gunakan --env untuk memberikan nilai anda sendiri."
 
 driver.refuse.no-lock: "Tiada kunci ditemui. Namakan fungsinya dengan --acquire, takrifkan fungsi seperti acquire() atau withLock(), atau panggil await work() daripada modul lockstep semasa memegang kunci."
@@ -42,6 +43,7 @@ driver.refuse.no-file: "Lockstep tidak menemui fail {name}. Tambah fail itu, ata
 driver.refuse.missing: "Kunci ini memerlukan {name}, yang tiada. Takrifkannya dalam kod atau dalam driver."
 driver.refuse.uninstalled: "Kunci ini memerlukan pakej {name}, yang belum dipasang. Pasang kebergantungan projek, contohnya dengan npm install, kemudian semak semula."
 driver.refuse.client: "Panggilan dalam {function}() tidak sepadan dengan mana-mana klien Redis yang dicuba oleh Lockstep ({error}). Namakan klien dengan --client, atau ciptanya dalam pemacu."
+driver.refuse.key-count: "Redis menolak skrip pada baris ini kerana ia menerima key {value} di tempat bilangan key. Dengan ioredis, panggil eval(script, 1, key, token)."
 driver.refuse.error: "{function}() gagal apabila dipanggil oleh Lockstep: {error}"
 driver.refuse.note: "{function}() gagal memperoleh kunci. {note}"
 driver.refuse.no-key: "{function}() tidak memegang sebarang kunci Redis apabila dipanggil oleh Lockstep."

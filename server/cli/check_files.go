@@ -245,7 +245,8 @@ func (f *checkedFile) check(ctx context.Context, job filecheck.Job, workers *pro
 	if err != nil {
 		f.err = withoutPath(err)
 	} else if f.outcome == nil || packed != f.program {
-		f.program, job.Program, job.Unrelated = packed, packed, f.choice.Unrelated
+		f.program, job.Program = packed, packed
+		job.Unrelated, job.Searched = f.choice.Unrelated, f.found
 		f.outcome, f.err = filecheck.Check(ctx, job, player)
 	}
 }

@@ -37,6 +37,7 @@ type Job struct {
 	Acquire, Release string // the names of the lock's functions
 
 	Unrelated []string // see [driver.Options]
+	Searched  bool     // see [driver.Options]
 	Known     Known
 
 	// Env holds environment variables. Their values become part of every program and replay in
@@ -165,7 +166,10 @@ func (c *checker) checkLocks(files *bundle.Bundle) (*Outcome, error) {
 
 func (c *checker) prepare(files *bundle.Bundle) (*driver.Plan, error) {
 	job := c.job
-	options := driver.Options{Own: job.Driver, Permits: job.Permits, Client: job.Client, Acquire: job.Acquire, Release: job.Release, Unrelated: job.Unrelated}
+	options := driver.Options{
+		Own: job.Driver, Permits: job.Permits, Client: job.Client, Acquire: job.Acquire, Release: job.Release,
+		Unrelated: job.Unrelated, Searched: job.Searched,
+	}
 	return driver.PrepareAll(c.ctx, files.Program(), options, c.player)
 }
 

@@ -17,6 +17,7 @@ var restsOn = map[driver.Aspect][]lockcheck.ID{
 	driver.EndOfWork: {lockcheck.HoldUntilDone},
 	driver.Release:   {lockcheck.ReleaseAfterWork},
 	driver.Cleanup:   {lockcheck.ReleaseOnError},
+	driver.WorkTime:  {lockcheck.TTLCoversWork},
 	driver.Outage:    {lockcheck.FailClosed},
 }
 

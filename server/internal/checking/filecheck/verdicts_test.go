@@ -25,7 +25,8 @@ func testVerdicts(t *testing.T, part testenv.Part) {
 			t.Parallel()
 			want, _, _ := strings.Cut(strings.TrimPrefix(string(f.Data), "// want:"), "\n")
 			source := prelude + string(f.Data)
-			outcome, err := check(t, Job{Program: must(pack(t, map[string]string{f.Name: source, store.Name: string(store.Data)}, f.Name))})
+			program := must(pack(t, map[string]string{f.Name: source, store.Name: string(store.Data)}, f.Name))
+			outcome, err := check(t, Job{Program: program, Searched: strings.Contains(source, "// searched\n")})
 			got := "refused"
 			if err == nil {
 				got = verdictOf(outcome.Report)

@@ -48,6 +48,8 @@ func (d *draft) roleOf(v *outline.Value) role {
 		return permitsRole
 	case r == functionRole && v != d.callback && !isFunction(v) && jobName.Matches(v.Name):
 		return keyRole // as in runOnce(job, fn)
+	case r == functionRole && slices.Contains(d.data, baseName(v)):
+		return keyRole
 	default:
 		return r
 	}
@@ -144,8 +146,14 @@ func (w *writer) fill(v *outline.Value, name string, r role) string {
 		return w.newClient()
 	case clientsRole:
 		w.usesClient = true
+		if w.addresses != (name == "servers" && w.code.entry.Contains(".", "host")) {
+			return "lockstep.nodes.map((host) => ({ host, port: 6379 }))"
+		}
 		return "lockstep.nodes.map((node) => driver.connect(" + quote(w.guess.client.specifier(w.files)) + ", node))"
 	case dependencyRole:
+		if isClientGetter(v) {
+			return "() => " + w.newClient()
+		}
 		return w.standIn(v, name)
 	case choiceRole:
 		if choices := w.choices(v); len(choices) > 0 {
@@ -180,6 +188,9 @@ func (w *writer) fill(v *outline.Value, name string, r role) string {
 		constant, w.constants = quote(name+"-1"), append(w.constants, name)
 	} else {
 		w.hasKey, w.keyParam = true, name
+	}
+	if w.numericIDs && v.Type == outline.NumberType {
+		return "42"
 	}
 	if isArray(v) != w.lists {
 		return "[" + constant + "]"

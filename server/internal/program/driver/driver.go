@@ -51,6 +51,8 @@ type Options struct {
 
 	// Unrelated names functions that lead to no lock, and so need no trial.
 	Unrelated []string
+	// Searched says that a search of a folder chose the file, so nobody has claimed that it has a lock.
+	Searched bool
 }
 
 // Plan holds the ways through a file that each need a check.

@@ -16,9 +16,16 @@ func (c *code) environmentFor(unset []string) map[string]string {
 	env := make(map[string]string)
 	for _, name := range unset {
 		switch {
-		case !jsscan.IsIdentifier(name) || !lockSetting.Matches(name):
+		case !jsscan.IsIdentifier(name):
+		case c.selectsRedis(name):
+			env[name] = quote("redis")
+		case !lockSetting.Matches(name):
 		case enabledName.Matches(name):
 			env[name] = quote("true")
+		case hostName.Matches(name):
+			env[name] = address(name)
+		case addressName.Matches(name):
+			env[name] = "String(" + address(name) + ")"
 		case c.hasDefault(name):
 		case numberFor(name) != "":
 			env[name] = numberFor(name)
@@ -60,6 +67,44 @@ func numberFor(variable string) string {
 		ms /= 1000
 	}
 	return quote(strconv.Itoa(ms))
+}
+
+// setDurations sets all the unset variables that may have turned a TTL into NaN, whether or not
+// their names mention a lock.
+func (c *candidate) setDurations(g *guess) {
+	for _, name := range c.unset {
+		if jsscan.IsIdentifier(name) && ttlName.Matches(name) && !c.code.hasDefault(name) {
+			g.env, g.madeUp = with(g.env, name, numberFor(name)), append(slices.Clip(g.madeUp), name)
+		}
+	}
+}
+
+// clearUpstash empties the variables that select Upstash in a project that also reads REDIS_URL.
+// A check sets both kinds, but a deployment has only one, so the code may disagree about its client.
+func (c *code) clearUpstash(g *guess) {
+	for _, name := range []string{"UPSTASH_REDIS_REST_URL", "KV_REST_API_URL"} {
+		if c.mentions(name) && c.mentions("REDIS_URL") {
+			g.env = with(g.env, name, quote(""))
+		}
+	}
+}
+
+var backendName = lastWord(`driver|backend|provider|type|store|storage|mode|adapter|engine|strategy`)
+
+// selectsRedis reports whether "redis" is among the values of an environment variable that chooses a backend.
+func (c *code) selectsRedis(variable string) bool {
+	const nearby = 14 // tokens
+	return backendName.Matches(variable) && slices.ContainsFunc(c.files, func(t jsscan.List) bool {
+		for i := range t {
+			if text, _ := t[i].Literal(); t[i].Text != variable && text != variable {
+				continue
+			}
+			if slices.ContainsFunc(t[i:min(i+nearby, len(t))], func(token jsscan.Token) bool { text, _ := token.Literal(); return text == "redis" }) {
+				return true
+			}
+		}
+		return false
+	})
 }
 
 // hasDefault reports whether the code gives an environment variable a default value.

@@ -24,7 +24,7 @@ func (g *generator) fallbacks(c *candidate) (changes []func(*guess)) {
 	if c.problem() != "" && len(g.settingsFiles()) > 0 {
 		changes = append(changes, func(g *guess) { g.lenient, g.noSettings, g.connect = true, true, true })
 	}
-	if !c.plainClient && len(g.clientModules()) > 0 {
+	if !c.plainClient && g.hasClientToReplace() {
 		changes = append(changes, func(g *guess) { g.plainClient, g.lenient = true, false })
 	}
 	return changes
@@ -33,7 +33,11 @@ func (g *generator) fallbacks(c *candidate) (changes []func(*guess)) {
 // settingsFiles returns the imported files that hold a configuration, and neither a client nor a lock.
 func (p *project) settingsFiles() (names []string) {
 	for _, f := range p.files.Files[1:] {
-		name := path.Base(strings.TrimSuffix(bundle.ModuleKey(f.Name), "/index"))
+		module := strings.TrimSuffix(bundle.ModuleKey(f.Name), "/index")
+		name := path.Base(module)
+		if name == "services" || name == "src" { // as in config-service/src
+			name = path.Base(path.Dir(module))
+		}
 		if !f.Library() && vocabulary.Settings.Matches(name) && !vocabulary.Lock.Matches(name) && len(clientsIn(p.files, jsscan.Tokens(f.Source))) == 0 {
 			names = append(names, f.Name)
 		}
@@ -94,6 +98,15 @@ func (p *project) clientModules() (modules []*outline.Value) {
 	return modules
 }
 
+// clientGlobals returns the globals that hold a client, which the project's main program sets.
+func (d *draft) clientGlobals() []*outline.Value {
+	return slices.DeleteFunc(slices.Clone(d.outline.Globals), func(v *outline.Value) bool { return !d.plainClient || !isClient(v) })
+}
+
+func (g *generator) hasClientToReplace() bool {
+	return len(g.clientModules()) > 0 || slices.ContainsFunc(g.outline.Globals, isClient)
+}
+
 // isWhole reports whether a module is itself a client, or a function that returns one.
 func isWhole(module *outline.Value) bool {
 	return module.Called || isClient(module) || len(module.Members) == 0
@@ -131,6 +144,9 @@ func (w *writer) fallbackLines() (lines []string) {
 		}
 		lines = append(lines, "driver.unset("+strings.Join(names, ", ")+");")
 	}
+	for _, v := range w.clientGlobals() {
+		lines = append(lines, "globalThis."+v.Name+" = "+w.newClient()+";")
+	}
 	for _, name := range w.replacedSettings() {
 		lines = append(lines, fmt.Sprintf("driver.provide(%s, {});", quote(name)))
 	}
@@ -140,10 +156,13 @@ func (w *writer) fallbackLines() (lines []string) {
 	return lines
 }
 
-// replacedNames lists the modules that a plain client replaces.
+// replacedNames lists the modules and globals that a plain client replaces.
 func (d *draft) replacedNames() (names []string) {
 	for _, module := range d.replacedModules() {
 		names = append(names, module.Name)
+	}
+	for _, v := range d.clientGlobals() {
+		names = append(names, "globalThis."+v.Name)
 	}
 	return names
 }

@@ -38,6 +38,7 @@ const (
 	EndOfWork // whether anything goes on after the release
 	Release   // whether it follows successful work
 	Cleanup   // whether it follows failed work
+	WorkTime  // how long the work takes
 	Outage    // what happens when Redis fails
 )
 
@@ -57,6 +58,9 @@ func (c *candidate) gaps() []Gap {
 	gaps, rest := c.setupGaps(), c.value
 	if hook := c.closingHook(); hook != nil {
 		gaps = append(gaps, Gap{Decides: Cleanup, Reason: "closing-hook", Subject: hook.Name + "()"})
+	}
+	if c.invented != "" {
+		gaps = append(gaps, Gap{Decides: Token, Reason: "unknown-token", Subject: c.invented})
 	}
 	for _, name := range c.constants {
 		if callerName.Matches(name) && strings.Contains(c.key, name+"-1") {
@@ -115,6 +119,11 @@ func (s *inlineSearch) gaps(r *inline.Result, w *inlineWriter) []Gap {
 	gaps := w.setupGaps()
 	if len(r.TTLSources) > 0 {
 		gaps = append(gaps, Gap{Decides: TTL, Reason: "stand-in-ttl", Subject: strings.Join(r.TTLSources, ", ")})
+	}
+	if r.Choices.Before {
+		for _, aspect := range []Aspect{EndOfWork, Release, Cleanup, WorkTime} {
+			gaps = append(gaps, Gap{Decides: aspect, Reason: "synchronous", Place: r.Work.Place, Arbitrary: aspect == WorkTime})
+		}
 	}
 	if r.SameToken != nil {
 		gap := Gap{Decides: Token, Reason: "unknown-token", Subject: strings.Join(r.Choices.Unique, ", "), Place: r.At}

@@ -50,6 +50,7 @@ type generator struct {
 
 	tried []*candidate // the best candidate of each target, whether or not it can be used
 	paths []*candidate
+	stuck []*candidate // the pairs that lacked some data or service to hold a key of their own
 
 	doubtful []*Refusal // about functions that may be locks, which matter only beside a real one
 	hindered *Refusal   // about a function that failed too early to show whether it is a lock
@@ -180,6 +181,9 @@ func (g *generator) search(targets []target) error {
 		if err != nil {
 			return err
 		}
+		if c.isStuck() {
+			g.stuck = append(g.stuck, c)
+		}
 		if c.isHindered() {
 			g.hindered = cmp.Or(g.hindered, c.refusal)
 		}
@@ -194,7 +198,8 @@ func (g *generator) search(targets []target) error {
 		case c.style == wrapperStyle && !c.named && c.releasedEarly:
 			// The callback may only compute a value for the function's own work.
 		case c.isLock():
-			if g.tried = append(g.tried, c); c.refusal == nil && g.learned == nil {
+			g.tried = append(g.tried, c)
+			if c.refusal == nil && g.learned == nil {
 				g.learned = &c.surroundings
 			}
 		default:
@@ -280,8 +285,10 @@ func (g *generator) addPaths(plan *Plan) error {
 		// A function that a path runs has been checked, if only with that path's arguments.
 		ran := slices.ContainsFunc(g.paths, func(path *candidate) bool { return reaches(path.acquire, c.acquire.Name) || g.options.Release != "" })
 		listed := slices.ContainsFunc(plan.Refused, func(r *Refusal) bool { return r.function == c.acquire.Name })
-		if c.refusal != nil && !g.covers(c.acquire) && !ran && !listed {
-			if c.refusal.function = c.acquire.Name; !c.refusal.inCode && !g.isOwnSlip(c, c.refusal.Reason.note) {
+		unreported := c.refusal != nil && !g.covers(c.acquire) && !ran && !listed
+		if unreported && (len(g.paths) == 0 || !c.onlyReads()) {
+			c.refusal.function = c.acquire.Name
+			if !c.refusal.inCode && !g.isOwnSlip(c, c.refusal.Reason.note) {
 				c.refusal.Source = g.suggestion(c)
 			}
 			plan.Refused = append(plan.Refused, c.refusal)

@@ -32,6 +32,10 @@ type inlineTarget struct {
 	// the top-level code.
 	group *outline.Group
 	root  *outline.Function
+
+	// closer releases the lock, if the function only acquires it.
+	closer  *outline.Function
+	success string // see [code.successSuffixes]
 }
 
 func (t inlineTarget) function() *sites.Function { return t.chain[len(t.chain)-1] }
@@ -190,6 +194,13 @@ func (g *generator) addInlinePaths(plan *Plan) error {
 			})
 			break
 		}
+		isPair, err := s.searchPair(t)
+		if err != nil {
+			return err
+		}
+		if isPair || s.full() {
+			continue
+		}
 		if err := s.search(t); err != nil {
 			return err
 		}
@@ -211,11 +222,13 @@ func (s *inlineSearch) search(t inlineTarget) error {
 	w, r, err := s.firstLock(t)
 	branches := t.function().Attempts - 1
 	for o := (inline.Options{Semaphore: s.options.Permits > 0}); err == nil; r, err = s.try(w, o) {
-		if o.Assumed != nil && (r.Verdict != inline.Found || r.NoRelease) {
+		isLesser := r.NoRelease || r.Choices.Before
+		if o.Assumed != nil && (r.Verdict != inline.Found || isLesser) {
 			break // the other branch has no lock that can be checked, which coverage will show
 		}
 		if r.Verdict != inline.NoKey {
-			if s.settled = append(s.settled, t.function()); t.function().Decorator {
+			s.settled = append(s.settled, t.function())
+			if t.function().Decorator {
 				s.settled = append(s.settled, t.chain...)
 			}
 		}
@@ -230,12 +243,12 @@ func (s *inlineSearch) search(t inlineTarget) error {
 			s.refuse(t, r, w)
 			break
 		}
-		if r.NoRelease {
+		if isLesser {
 			s.lesser = append(s.lesser, s.path(t, r, w))
 		} else if !slices.ContainsFunc(s.found, func(other *inline.Result) bool { return other.Choices.Work[0] == r.Choices.Work[0] && other.At == r.At }) {
 			s.found, s.plan.Paths = append(s.found, r), append(s.plan.Paths, s.path(t, r, w))
 		}
-		if !r.NoRelease {
+		if !isLesser {
 			s.whole = append(s.whole, t.function().Label)
 			s.dropHelpers(t)
 		}
@@ -262,6 +275,7 @@ func (s *inlineSearch) full() bool {
 }
 
 func (s *inlineSearch) try(w *inlineWriter, o inline.Options) (*inline.Result, error) {
+	o.Script = w.statement == ""
 	return inline.Search(func(c inline.Choices, inspect func([]trace.Event)) error {
 		return s.play(s.files.WithDriver(w.driver(c)), trialLength, inspect)
 	}, o)
@@ -382,9 +396,15 @@ func (s *inlineSearch) path(t inlineTarget, r *inline.Result, w *inlineWriter) *
 		assumption.caveat = matters
 		list = append(list, assumption)
 	}
-	if t.function().Decorator {
+	switch {
+	case t.closer != nil:
+		list = append(list, text("assume.test", "name", t.root.Name, "test", w.variable("lock")+t.success))
+		list = append(list, text("assume.release", "call", t.closer.Name+"()"))
+	case t.function().Decorator:
 		assume(false, "method")
-	} else {
+	case c.Before:
+		assume(true, "synchronous", "line", strconv.Itoa(r.Work.Line))
+	default:
 		assume(false, "work", "call", r.Work.Text, "line", strconv.Itoa(r.Work.Line))
 	}
 	assume(false, "stand-ins")
@@ -415,7 +435,8 @@ func (s *inlineSearch) path(t inlineTarget, r *inline.Result, w *inlineWriter) *
 	if (r.Separate || r.Abandoned) && r.Work.File == trace.ProgramFile {
 		path.WorkLine, path.FailureLine = r.Work.Line, cmp.Or(sites.PlaceOf(c.FailsAt).Line, r.Work.Line)
 	}
-	if path.Gaps = s.gaps(r, w); t.function().Spawns > 0 {
+	path.Gaps = append(s.gaps(r, w), t.pairGaps()...)
+	if t.function().Spawns > 0 {
 		path.Gaps = append(path.Gaps, Gap{Decides: EndOfWork, Reason: "unawaited-call", Place: sites.Place{File: trace.ProgramFile, Line: t.function().Spawns}})
 	}
 	for _, reading := range r.Readings {
@@ -424,7 +445,8 @@ func (s *inlineSearch) path(t inlineTarget, r *inline.Result, w *inlineWriter) *
 	}
 	s.questions(&w.draft, func(question Text, change func(*guess)) {
 		other := w.guess
-		if change(&other); len(path.Readings) < len(r.Readings)+maxReadings {
+		change(&other)
+		if len(path.Readings) < len(r.Readings)+maxReadings {
 			path.Readings = append(path.Readings, Reading{Question: question, Program: s.files.WithDriver(s.newInlineWriter(t, other).driver(c)).Program()})
 		}
 	})
@@ -457,8 +479,8 @@ func standInArguments(f *sites.Function, known func(i int) string) string {
 
 // statements returns what a driver does to call the target: the statements that run before the
 // program, those that run once after it, and the call. callee and arguments are for the first
-// function of the chain, if the outline has it.
-func (t inlineTarget) statements(callee, arguments string) (before, once []string, call string) {
+// function of the chain, if the outline has it. services is as [generator.decoratedServices] returns it.
+func (t inlineTarget) statements(callee, arguments, services string) (before, once []string, call string) {
 	const module = inline.Variable
 	var passed []string
 	for i, f := range t.chain {
@@ -468,10 +490,11 @@ func (t inlineTarget) statements(callee, arguments string) (before, once []strin
 		if f.Passed {
 			passed = append(passed, inline.Label(f.Label))
 		}
-		if call = callee + "(" + arguments + ")"; i < len(t.chain)-1 {
+		call = callee + "(" + arguments + ")"
+		if i < len(t.chain)-1 {
 			once = append(once, "await "+module+".start(() => "+call+");")
 		} else if f.Decorator {
-			once, call = append(once, "const decoratedMethod = "+module+".decorate("+callee+");"), "decoratedMethod()"
+			once, call = append(once, decoration(f, callee, services)...), "decoratedMethod()"
 		}
 	}
 	if len(passed) > 0 {

@@ -23,8 +23,12 @@ func (g *generator) newInlineWriter(t inlineTarget, guess guess) *inlineWriter {
 		acquire.Params, called.acquire = nil, &acquire
 	}
 	guess.leaseMs, guess.semaphore, guess.permits = ttlMs, g.options.Permits > 0, g.options.Permits
+	if t.closer != nil { // an object whose release takes no arguments stores what one call has acquired
+		guess.release.function, guess.ownInstance = t.closer, guess.ownInstance || len(t.closer.Params) == 0
+	}
 	w := &inlineWriter{writer: g.newWriter(called, guess, forUsers)}
-	if w.setup = w.setupLines(); called.acquire == nil {
+	w.setup = w.setupLines()
+	if called.acquire == nil {
 		return w
 	}
 	arguments := standInArguments(t.chain[0], func(i int) string {
@@ -39,7 +43,12 @@ func (g *generator) newInlineWriter(t inlineTarget, guess guess) *inlineWriter {
 	})
 	w.attempt()
 	var once []string
-	if w.before, once, w.statement = t.statements(w.callee, arguments); len(once) > 0 {
+	if t.closer != nil {
+		w.statement = w.pairCall(t, arguments)
+	} else {
+		w.before, once, w.statement = t.statements(w.callee, arguments, g.decoratedServices())
+	}
+	if len(once) > 0 {
 		w.prepare, w.body = slices.Concat(w.prepare, w.body, once), nil
 	}
 	w.prepare = slices.Insert(w.prepare, 0, inline.Import)
@@ -50,6 +59,9 @@ func (g *generator) newInlineWriter(t inlineTarget, guess guess) *inlineWriter {
 func (w *inlineWriter) driver(c inline.Choices) string {
 	h := w.harness
 	h.setup = slices.Concat([]string{inline.Import}, w.before, c.Statements(func(suggested string) string {
+		if suggested == "redlock" {
+			return newRedlock("driver.connect('ioredis')")
+		}
 		if w.guess.client.guessed {
 			return "driver.connect(" + quote(suggested) + ")"
 		}
@@ -74,6 +86,8 @@ func (g *generator) nextGuess(w *inlineWriter, r *inline.Result, tried int) (gue
 	case r.Verdict != inline.NoKey || w.acquire == nil:
 		return next, false
 	case tried == 1: // do everything that a main program may do
+		// The names of stand-ins are doubted only if one of their values was refused.
+		next.convertsTelemetry = missingValueError.MatchString(r.Error) || r.Error != "" && r.Commands > 0
 		next.setUp, next.env = len(g.files.Files) > 1, g.code.environmentFor(r.Unset)
 		for _, change := range slices.Backward(g.startups(&w.draft)) {
 			if startup := (guess{}); r.Commands == 0 {
@@ -83,6 +97,14 @@ func (g *generator) nextGuess(w *inlineWriter, r *inline.Result, tried int) (gue
 		}
 		return next, true
 	}
-	next.plainClient, next.setUp, next.initializer, next.configure = true, false, nil, nil
-	return next, r.Commands == 0 && !w.plainClient && g.learned == nil && len(g.clientModules()) > 0
+	next.initializer, next.configure = nil, nil
+	switch {
+	case r.Commands > 0 || w.container:
+		return next, false
+	case !w.plainClient && g.learned == nil && g.hasClientToReplace():
+		next.plainClient, next.setUp = true, false
+		return next, true
+	}
+	next.container = true
+	return next, w.hasInjections()
 }

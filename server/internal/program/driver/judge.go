@@ -81,6 +81,21 @@ func (c *candidate) isHindered() bool {
 	return likely && c.key == "" && failed
 }
 
+// onlyReads reports whether a function has read from Redis, and neither writes itself nor calls other
+// code that may.
+func (c *candidate) onlyReads() bool {
+	var mayWrite func(v *outline.Value) bool
+	mayWrite = func(v *outline.Value) bool {
+		if vocabulary.Telemetry.Matches(nameOf(v)) {
+			return false
+		}
+		harmless := vocabulary.Command(v.Name).Has(vocabulary.Reads) || getterName.Matches(nameOf(v))
+		return v.Called && reaches(c.acquire, v.Name, v.Alias) && !harmless || slices.ContainsFunc(v.Members, mayWrite)
+	}
+	foreign := slices.Concat(c.outline.Imports, c.outline.Neighbors, c.outline.Undefined, c.group.Params, c.group.Injected, c.acquire.Params)
+	return !c.acquire.Locks && c.commands > 0 && c.key == "" && c.rejected == nil && !slices.ContainsFunc(foreign, mayWrite)
+}
+
 // mayOnlyRead reports whether a function that is no lock by itself may be the read side of one.
 func (c *candidate) mayOnlyRead() bool {
 	joins := c.held && c.overlapped && c.shared
@@ -108,7 +123,7 @@ func (c *candidate) refuse(kind Kind, at position, key string, args ...string) *
 // judge returns why a driver cannot be used, or nil. A flaw in the trial counts against the
 // driver only if one of its guesses could have caused it.
 func (g *generator) judge(c *candidate) *Refusal {
-	return cmp.Or(c.missingPart(), g.failedCall(c), c.doubtfulFallback(g.options.Permits), g.unclearOutcome(c))
+	return cmp.Or(c.missingPart(), c.misusedInvention(), g.failedCall(c), c.doubtfulFallback(g.options.Permits), g.unclearOutcome(c))
 }
 
 // missingPart refuses a lock whose behavior depends on a stand-in.
@@ -148,6 +163,10 @@ func (g *generator) failedCall(c *candidate) *Refusal {
 		refusal := c.refuse(CannotDrive, c.errors[0].position, "not-a-number", "name", g.textVariable())
 		refusal.inCode = true
 		return refusal
+	case guessedClient && c.lacksKeyCount():
+		refusal := c.refuse(CannotDrive, c.errors[0].position, "key-count", "value", c.rejected[2])
+		refusal.inCode = true
+		return refusal
 	case guessedClient && len(c.dropped) > 0:
 		return c.refuse(CannotDrive, c.dropped[0].position, "client", "error", c.dropped[0].Call+": "+cmp.Or(c.dropped[0].Subject, "[object Object]"))
 	case guessedClient && wrong >= 0:
@@ -166,6 +185,11 @@ func (g *generator) failedCall(c *candidate) *Refusal {
 		return c.refuse(CannotDrive, c.acquired, "wrapped-client")
 	}
 	return nil
+}
+
+// lacksKeyCount reports whether Redis rejected a script that has the lock's key in place of the number of keys.
+func (t *trial) lacksKeyCount() bool {
+	return len(t.rejected) > 2 && strings.HasPrefix(strings.ToUpper(t.rejected[0]), "EVAL") && t.rejected[2] == t.key
 }
 
 // textVariable returns a variable from the user that sounds like a duration and is not a number, or "".
@@ -274,7 +298,7 @@ func (d *draft) wrapsClient() bool {
 	if d.acquire != nil {
 		values = append(values, d.acquire.Params...)
 	}
-	return len(d.services) == 0 && slices.ContainsFunc(values, wraps)
+	return slices.ContainsFunc(d.outline.Imports, isClientWrapper) || len(d.services) == 0 && slices.ContainsFunc(values, wraps)
 }
 
 var storeName = lastWord(`store|storage|cache|adapter|backend|keyv`)

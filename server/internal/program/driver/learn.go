@@ -3,6 +3,7 @@ package driver
 import (
 	"cmp"
 	"errors"
+	"slices"
 
 	"lockstep/sim/run"
 	"lockstep/sim/trace"
@@ -55,9 +56,47 @@ func (g *generator) retry(c *candidate, change func(*guess)) (*candidate, error)
 	return g.try(c.target, next, c.purpose)
 }
 
-// drive returns the best driver for a target, over the clients that the project allows. first
-// holds what is already decided.
-func (g *generator) drive(t target, first guess) (best *candidate, err error) {
+// drive returns the best driver for a target. first holds what is already decided.
+//
+// A function that looks like a wrapper but never calls back is tried again as a pair. Its parameter
+// may be a listener, which a lone client never needs, or only be named like a function.
+func (g *generator) drive(t target, first guess) (*candidate, error) {
+	c, err := g.driveAs(t, first)
+	if err != nil || !c.mayBePair() {
+		return c, err
+	}
+	t = t.withStyle(pairStyle)
+	if g.options.Acquire != "" {
+		t.named = true
+	} else if !t.mayAcquire() {
+		return c, nil
+	}
+	for _, v := range t.acquire.Params {
+		if roleOf(v) == functionRole && !isFunction(v) {
+			first.data = append(first.data, baseName(v))
+		}
+	}
+	pair, err := g.driveAs(t, first)
+	if err != nil || pair.held && pair.isLock() {
+		return pair, err
+	}
+	return c, nil
+}
+
+// mayBePair reports whether a trial casts doubt on a function's being a wrapper.
+func (c *candidate) mayBePair() bool {
+	if c.style != wrapperStyle || c.entered || c.released {
+		return false
+	}
+	if slices.ContainsFunc(workSlots(c.acquire), isFunction) {
+		return c.named && c.held && c.problem() == ""
+	}
+	// A stand-in that was given the callback under the lock might have called it.
+	return c.acquire.Locks && c.key == "" || c.key != "" && c.needed == nil
+}
+
+// driveAs returns the best driver in the target's style, over the clients that the project allows.
+func (g *generator) driveAs(t target, first guess) (best *candidate, err error) {
 	first.leaseMs, first.semaphore = ttlMs, g.options.Permits > 0
 	var starts []surroundings
 	if g.learned != nil {
@@ -107,7 +146,10 @@ func (g *generator) learn(t target, first guess) (c *candidate, err error) {
 	if c, err = g.repair(c); err != nil {
 		return nil, err
 	}
-	if c, err = g.fallBack(c); err != nil || c.key == "" {
+	if c, err = g.fallBack(c); err != nil {
+		return nil, err
+	}
+	if c, err = g.inventToken(c); err != nil || c.key == "" {
 		return c, err
 	}
 	if !c.named && c.style == pairStyle && c.rivalJoined && !c.trial.result.truthy() {

@@ -13,7 +13,11 @@ const maxOutcomeTrials = 3
 
 // dropMarkers removes the paths of the pairs that the file uses only to set a marker. Their
 // drivers would delete the key after every success, which the real caller never does.
+//
+// Without such a caller, an outcome function only suggests a marker. The pair is still checked if the
+// user chose the file and it has no other lock.
 func (s *inlineSearch) dropMarkers() error {
+	var uncertain []*Result
 	for i, c := range slices.Backward(s.paths) { // they are the first paths of the plan
 		usedAsLock := slices.ContainsFunc(s.found, func(r *inline.Result) bool { return r.At == c.acquired })
 		calledLock := vocabulary.Lock.Matches(c.label()) || c.presented
@@ -27,9 +31,13 @@ func (s *inlineSearch) dropMarkers() error {
 			} else if name == "" {
 				continue
 			}
+			uncertain = slices.Insert(uncertain, 0, s.plan.Paths[i])
 			s.remarks = slices.Insert(s.remarks, 0, c.refuse(NoLock, c.acquired, "outcome", "name", name))
 		}
 		s.plan.Paths = slices.Delete(s.plan.Paths, i, i+1)
+	}
+	if !s.options.Searched && len(s.lesser) == 0 {
+		s.lesser = uncertain
 	}
 	return nil
 }

@@ -32,7 +32,7 @@ func testProjects(t *testing.T, part testenv.Part) {
 			p, refusal := plan(t, Options{}, files...)
 			expect(t, p, refusal, want)
 			for _, path := range p.Paths {
-				for code, key := range map[string]string{`driver.unset\(|provide\('./config`: "driver.assume.unset", `provide\('./redis'`: "driver.assume.plain-client"} {
+				for code, key := range map[string]string{`driver.unset\(|provide\('./config`: "driver.assume.unset", `provide\('./redis'|globalThis`: "driver.assume.plain-client"} {
 					fallback := regexp.MustCompile(code)
 					stated := slices.ContainsFunc(path.Caveats, func(c Text) bool { return c.key == key })
 					if wanted := fallback.MatchString(want); fallback.MatchString(path.Source) != wanted || stated != wanted {
@@ -40,7 +40,7 @@ func testProjects(t *testing.T, part testenv.Part) {
 					}
 				}
 				hasGap := slices.ContainsFunc(path.Gaps, func(gap Gap) bool { return gap.Decides == Outage })
-				if replaced := strings.Contains(want, "driver.provide('./redis'"); hasGap != replaced {
+				if replaced := strings.Contains(want, "driver.provide('./redis'") || strings.Contains(want, "globalThis"); hasGap != replaced {
 					t.Errorf("the gaps are %v", path.Gaps)
 				}
 			}

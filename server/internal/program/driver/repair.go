@@ -3,6 +3,7 @@ package driver
 import (
 	"maps"
 	"slices"
+	"strings"
 
 	"lockstep/server/internal/program/outline"
 )
@@ -60,11 +61,15 @@ func (g *generator) repair(c *candidate) (*candidate, error) {
 			if err != nil {
 				return nil, err
 			}
+			if tried.container && !c.container && tried.commands == 0 && tried.trial.result.Type == "function" {
+				continue // the constructor failed, and a stand-in replaced the object
+			}
 			newError := tried.rejected != nil && !problems[tried.problem()]
 			newNeed := len(tried.madeUp) > len(c.madeUp) && tried.neededName() != c.neededName()
 			// With two wrong arguments, correcting one only changes the error.
 			another := tried.progress() == c.progress() && (newError || newNeed)
-			if problems[tried.problem()] = true; tried.progress() > c.progress() || another {
+			problems[tried.problem()] = true
+			if tried.progress() > c.progress() || another {
 				c, improved = tried, true
 				break
 			}
@@ -150,6 +155,8 @@ func (g *generator) repairs(c *candidate) (changes []func(*guess)) {
 		add(true, func(g *guess) { g.env = env })
 		add(silent, func(g *guess) { g.env, g.connect, g.setUp = env, true, true })
 	}
+	add(slices.Contains(c.rejected, "NaN"), c.setDurations)
+	add(len(c.dropped) > 0 && len(g.files.Env) == 0, g.code.clearUpstash)
 	add(len(c.services) > 0, func(g *guess) { g.fakes = true })
 	add(c.omitted, func(g *guess) { g.supply = true })
 	for _, name := range slices.Backward(c.constants) {
@@ -159,7 +166,18 @@ func (g *generator) repairs(c *candidate) (changes []func(*guess)) {
 	add(failed && silent && c.keyParam != "", func(g *guess) { g.lists = true })
 	add(failed && silent && c.keyParam != "" && len(c.constants) > 0, withRole(c.keyParam, clientRole))
 	add(c.rejected != nil && slices.Contains(c.rejected, lockKey) && c.keyParam != "", withRole(c.keyParam, ttlRole))
+	mayInherit := c.group.Make == outline.Construct && len(c.group.Params) == 0 && slices.ContainsFunc(c.group.Injected, isClient)
+	add(failed && silent && mayInherit, func(g *guess) { g.inherited = true })
+	add(failed && silent, func(g *guess) { g.numericIDs = true })
+	add(c.usesClient, func(g *guess) { g.addresses = true })
+	add(silent && c.setupMethod(c.group) != nil, func(g *guess) { g.connect, g.skipSetup = true, true })
+	add(silent && c.hasInjections(), func(g *guess) { g.container = true })
 	return changes
+}
+
+// hasInjections reports whether a framework may construct the target's object.
+func (d *draft) hasInjections() bool {
+	return d.group.Make == outline.Construct && len(d.files.Files[0].Injections) > 0
 }
 
 // startups lists the ways in which a main program may prepare the lock's client.
@@ -185,5 +203,25 @@ func (g *generator) startups(d *draft) (changes []func(*guess)) {
 			changes = append(changes, func(g *guess) { g.connect, g.setUp = true, true })
 		}
 	}
+	for _, f := range d.ownerInitializers() {
+		changes = append(changes, func(g *guess) { g.connect, g.initializer = true, &f })
+	}
 	return changes
+}
+
+// ownerInitializers returns the setup methods of the object to which the acquire function was added,
+// as by store.lock = function () {}. Their paths include the object.
+func (d *draft) ownerInitializers() (found []outline.Function) {
+	for _, owner := range d.outline.Groups[1:] {
+		if owner.Make != outline.Existing || !strings.HasPrefix(d.acquire.Path, owner.Path+".") {
+			continue
+		}
+		for _, f := range owner.Functions {
+			if initName.Matches(f.Name) {
+				f.Path = owner.Path + f.Path
+				found = append(found, f)
+			}
+		}
+	}
+	return found
 }

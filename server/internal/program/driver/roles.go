@@ -100,7 +100,7 @@ func roleOf(v *outline.Value) role {
 		return clientsRole
 	case isClient(v) || isNamedClient(v) && !scalar:
 		return clientRole
-	case mayBeService && (holdsClient(v) && !hasKeyField(v) || isTool):
+	case mayBeService && (holdsClient(v) && !hasKeyField(v) || isTool), isClientGetter(v):
 		return dependencyRole
 	case isFunction(v) || len(members) == 0 && !scalar && workName.Matches(name):
 		return functionRole
@@ -138,6 +138,14 @@ func roleOf(v *outline.Value) role {
 		return omittedRole
 	}
 	return otherRole
+}
+
+var clientGetterName = anyWord(`^(get|create|make) (redis|valkey|(redis )?(client|connection))$|^(redis|client|connection) (factory|provider)$`)
+
+// isClientGetter reports whether a parameter is a function that supplies a client, which the code only passes on.
+func isClientGetter(v *outline.Value) bool {
+	result := v.Member(outline.Result)
+	return v.Called && v.Arguments == 0 && clientGetterName.Matches(v.Name) && (result == nil || len(result.Members) == 0)
 }
 
 func hasMethod(v *outline.Value) bool {

@@ -80,6 +80,9 @@ func (w *writer) standIn(v *outline.Value, label string) string {
 		return real
 	}
 	switch result := v.Member(outline.Result); {
+	case w.isInjectedRedlock(v):
+		w.details = append(w.details, caveat("assume.settings", "names", nameOf(v)))
+		return newRedlock(w.newClient())
 	case isConfigService(v):
 		label = "config"
 	case !holdsClient(v):
@@ -92,10 +95,37 @@ func (w *writer) standIn(v *outline.Value, label string) string {
 	default:
 		return "() => " + w.newClient()
 	}
-	if w.replaced = append(w.replaced, label); len(v.Members) > 0 || w.building != nil {
+	w.replaced = append(w.replaced, label)
+	if len(v.Members) > 0 || w.building != nil {
 		return "driver.service(" + quote(label) + ")"
 	}
 	return "driver.standIn(" + quote(label) + ")"
+}
+
+var redlockName = anyWord(`red ?lock`)
+
+// newRedlock returns an expression for a Redlock with the default settings.
+func newRedlock(client string) string {
+	return "new (require('redlock').default ?? require('redlock'))([" + client + "])"
+}
+
+// isInjectedRedlock reports whether a constructor is given a Redlock that another file creates. If
+// the entry creates one itself, its settings must be used.
+func (w *writer) isInjectedRedlock(v *outline.Value) bool {
+	locks := slices.ContainsFunc(v.Members, func(m *outline.Value) bool { return m.Name == "using" || m.Name == "acquire" || m.Name == "lock" })
+	isRedlock := (redlockName.Matches(v.TypeName) || redlockName.Matches(nameOf(v))) && !serviceName.Matches(v.TypeName)
+	return w.building != nil && locks && isRedlock &&
+		slices.Contains(w.code.entry.Specifiers(), "redlock") && !w.code.entry.Contains("new", "Redlock")
+}
+
+// createsOwnClient reports whether a missing module is a package with a createClient(), as many have.
+func createsOwnClient(module *outline.Value) bool {
+	return !bundle.IsPath(module.Name) && module.Member("createClient") != nil
+}
+
+// isClientWrapper reports whether a missing package wraps a Redis client, whose calls it may change.
+func isClientWrapper(module *outline.Value) bool {
+	return createsOwnClient(module) && vocabulary.Redis.Matches(module.Name)
 }
 
 // standInObject returns an object with the members of a value. prefix starts their labels.
@@ -189,11 +219,17 @@ func (w *writer) setupLines() (lines []string) {
 		lines = append(lines, fmt.Sprintf("globalThis.%s = %s;", v.Name, w.undefinedName(v)))
 	}
 	for _, module := range w.outline.Imports {
-		// Other packages have a createClient() too, and those that wrap Redis have their own calls.
-		foreign := !bundle.IsPath(module.Name) && module.Member("createClient") != nil
+		foreign := createsOwnClient(module) && !isClientWrapper(module)
 		if holdsClient(aliased(module)) && !foreign {
 			lines = append(lines, w.provide(module))
 		}
+	}
+	if w.invented != "" {
+		w.replaced = append(w.replaced, w.invented)
+		lines = append(lines, "driver.invent("+quote(w.invented)+");")
+	}
+	if w.convertsTelemetry {
+		lines = append(lines, "driver.convertTelemetry();")
 	}
 	lines = append(lines, w.fallbackLines()...)
 	if w.guess.client.legacy {

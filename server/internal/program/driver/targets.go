@@ -73,10 +73,17 @@ func compareBools(a, b bool) int {
 }
 
 func newTarget(g *outline.Group, f *outline.Function) target {
-	t := target{style: pairStyle, group: g, acquire: f}
+	t := target{group: g, acquire: f}
 	if slices.ContainsFunc(workSlots(f), func(v *outline.Value) bool { return !v.Optional && !v.Omittable || workName.Matches(v.Name) }) {
-		t.style = wrapperStyle
+		return t.withStyle(wrapperStyle)
 	}
+	return t.withStyle(pairStyle)
+}
+
+// withStyle returns the target in a style, on which it depends whether its names call it a lock.
+func (t target) withStyle(s style) target {
+	g, f := t.group, t.acquire
+	t.style = s
 	// A class called Lock has run(), but also getters and helpers.
 	byClass := (vocabulary.Lock.Matches(g.Path) || vocabulary.Lock.Matches(g.Class)) && f.Locks && !vocabulary.Storage.Matches(f.Name)
 	byName := vocabulary.Acquire.Matches(f.Name) || vocabulary.Lock.Matches(f.Name) || isAnonymous(f.Name)

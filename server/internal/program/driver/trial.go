@@ -135,6 +135,9 @@ func (o *observer) dropSetupWrites(events []trace.Event) {
 // firstWrite returns the first change that a client made to the key that it is seen to hold, or
 // else to any key.
 func (o *observer) firstWrite(who string) (first *history.Effect) {
+	if f := o.writeAfterQueue(who); f != nil {
+		return f
+	}
 	key := ""
 	if i := slices.IndexFunc(o.Holds, func(h *history.Hold) bool { return h.Start.Who == who }); i >= 0 {
 		key = o.Holds[i].Start.Key
@@ -151,6 +154,27 @@ func (o *observer) firstWrite(who string) (first *history.Effect) {
 		}
 	}
 	return first
+}
+
+// writeAfterQueue returns the SET NX of a fair lock, or nil. Its client joins a queue before that
+// command, and leaves the queue next.
+func (o *observer) writeAfterQueue(who string) (write *history.Effect) {
+	isNX := func(arg string) bool { return strings.EqualFold(arg, "NX") }
+	queue := ""
+	for _, f := range o.Effects {
+		switch {
+		case f.Command == nil || f.Who != who:
+		case queue == "" && f.Stored() && history.IsCollection(f.After.Value):
+			queue = f.After.Name
+		case queue != "" && write == nil && f.Stored() && f.After.Name != queue && slices.ContainsFunc(f.Cmd, isNX):
+			write = f
+		case write != nil && f.After.Name == queue && f.Changed():
+			return write
+		case write != nil && f.After.Name == write.After.Name && f.Deleted():
+			return nil // it only guarded the collection
+		}
+	}
+	return nil
 }
 
 func isAnotherLease(f, earlier *history.Effect) bool {

@@ -39,12 +39,15 @@ type guess struct {
 	semaphore bool
 
 	roles       map[string]role   // by parameter, overriding roleOf
+	data        []string          // the parameters that are only named like functions
 	values      map[string]string // expressions for flags and modes, by parameter
 	supply      bool              // pass the arguments that look optional, but have no default
 	overrideTTL bool              // pass a TTL although it is optional
 	otherUnit   bool              // durations are not in the unit that the code suggests
 	longTTL     bool              // the code rejects the usual TTL as too short
 	lists       bool              // the key is a list if it does not look like one, and the reverse
+	numericIDs  bool              // an identifier whose type is number gets one
+	addresses   bool              // a list of nodes holds addresses if it looks like clients, and the reverse
 	patient     bool              // the trial lasts until a slow rival has given up
 	lingers     bool              // a subscription keeps a refused client alive, which would look like waiting
 	abandons    bool              // a leader exits as soon as it learns that it has lost the lock
@@ -53,8 +56,14 @@ type guess struct {
 	leaseMs     int               // the TTL that a trial showed
 
 	fakes       bool              // use stand-ins instead of the project's own services
+	container   bool              // construct the object as the project's framework would
+	inherited   bool              // an imported base class has a constructor, which gets stand-ins
+	skipSetup   bool              // the object has run its own setup method
 	configure   *outline.Function // another method to call first, or nil
 	ownInstance bool              // each call constructs the object
+
+	invented          string // the call of a missing function that returns a random text, or ""
+	convertsTelemetry bool   // a stand-in that is named like a logger or a tracer may be data
 
 	callback *outline.Value // the work of a wrapper, or what receives the outcome of a pair
 	done     string         // the parameters of the work, if it must call one named done when it ends
@@ -342,6 +351,9 @@ func indent(lines []string) (indented []string) {
 
 // setupMethod returns the method that a framework or the caller runs after the constructor.
 func (d *draft) setupMethod(g *outline.Group) *outline.Function {
+	if d.skipSetup || d.container {
+		return nil
+	}
 	for i := range g.Functions {
 		f := &g.Functions[i]
 		calledByHook := slices.ContainsFunc(g.Functions, func(other outline.Function) bool {
@@ -389,6 +401,9 @@ func (w *writer) instance() []string {
 func (w *writer) build(g *outline.Group, object, maker string) (lines []string) {
 	w.building = g
 	defer func() { w.building = nil }()
+	if w.container && g.Make == outline.Construct {
+		return []string{"const " + object + " = project.instance(" + maker + ");", "await project.start();"}
+	}
 	services := len(w.services)
 	if g.Make != outline.Existing {
 		operator := map[string]string{outline.Construct: "new", outline.Call: "await"}[g.Make]
@@ -396,11 +411,16 @@ func (w *writer) build(g *outline.Group, object, maker string) (lines []string) 
 		keyLater := !w.hasKey && (slices.ContainsFunc(w.acquire.Params, namesKey) || g != w.group) && !slices.ContainsFunc(g.Params, namesKey)
 		w.hasKey = w.hasKey || keyLater
 		args := arguments(g.Params, w.constructorArgument)
+		if w.inherited && g == w.group {
+			args = "...project.standIns()"
+		}
 		lines = append(lines, fmt.Sprintf("const %s = %s %s(%s);", object, operator, maker, args))
 		w.hasKey = w.hasKey && !keyLater
 	}
 	for _, v := range g.Injected {
-		if w.uses(v) {
+		if w.inherited && isClient(v) {
+			lines = append(lines, fmt.Sprintf("%s.%s = project.orElse(%[1]s.%[2]s, %s);", object, v.Name, w.newClient()))
+		} else if w.uses(v) {
 			lines = append(lines, fmt.Sprintf("%s.%s ??= %s;", object, v.Name, w.standIn(v, "this."+v.Name)))
 		}
 	}

@@ -19,6 +19,7 @@ const Variable = "inline"
 type Choices struct {
 	Work    []string // the awaits that become the work
 	FailsAt string   // the await that becomes the work in a run in which the work throws, if it is another
+	Before  bool     // the work is synchronous, and is added before the await in Work
 	Once    bool     // the work is in a loop, and is done only in its first round
 	Caught  bool     // the real work never throws
 
@@ -59,7 +60,9 @@ func (c Choices) Statements(client func(suggested string) string) (lines []strin
 	if c.trial {
 		call("trial", strconv.FormatBool(c.alone))
 	}
-	if len(c.Work) > 0 {
+	if len(c.Work) > 0 && c.Before {
+		call("workBefore", Label(c.Work[0]))
+	} else if len(c.Work) > 0 {
 		call("workAt", c.workArguments()...)
 	}
 	if len(c.Skipped) > 0 {

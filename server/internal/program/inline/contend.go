@@ -55,6 +55,10 @@ func (s *search) contend(solo *attempt, r *Result) error {
 			r.Error, r.At = a.holder.error()
 			return nil
 		}
+		if c.Before && a.rival.overlapped { // a rival that only releases has done no work
+			r.refuse(solo, NoWork)
+			return nil
+		}
 		// The stand-in for the work's result may lead to awaits that the real result did not.
 		if o := first(a.holder.obstacles(), func(o *span) bool { return o.began > a.holder.left && a.section.covers(o.began) }); o != nil && s.trials < MaxTrials && !slices.Contains(c.Skipped, o.label) {
 			c.Skipped = append(c.Skipped, o.label)
@@ -170,7 +174,7 @@ func (s *search) judge(a, solo *attempt, r *Result) {
 	counts := first(attempts, func(c *command) bool { return slices.Contains(c.changed, key) && sharesKey(c, key) })
 	releases := a.releases() || !a.section.onError && a.holder.triesToRelease(a.section.hold, a.holder.left)
 	r.Verdict, r.Key, r.At, r.NoRelease = Found, key, a.section.acquire.Place, !releases
-	r.Released = a.releases()
+	r.Exclusive, r.Released = !a.rival.overlapped && len(attempts) > 0, a.releases()
 	excludes := a.section.conditional && a.section.named && !a.rival.overlapped
 	leftToExpire := excludes && !solo.releases() && a.finished() && solo.kind == external
 	ignoresRefusal := len(attempts) == 1 && !wrote

@@ -36,6 +36,7 @@ type Player func(c Choices, inspect func([]trace.Event)) error
 type Options struct {
 	Semaphore bool            // several clients may hold the lock
 	Brief     bool            // give up unless the function creates a key in its first trials
+	Script    bool            // it is the top-level code, which can call work() itself
 	Assumed   map[string]bool // the outcomes of conditions to start with
 	Except    []string        // the keys of locks that have already been found in the function
 }
@@ -87,6 +88,7 @@ type Result struct {
 
 	// These are set for Found.
 	Work        Site
+	Exclusive   bool     // the rival asked for the key and stayed out
 	Separate    bool     // the call that acquires the lock does not run the work, as a wrapper would
 	Abandoned   bool     // a wrapper awaits its callback, but the callback does not wait for the work
 	Released    bool     // the holder deleted its key
@@ -144,6 +146,9 @@ func Search(play Player, o Options) (*Result, error) {
 	case solo.section == nil:
 		r.Error, r.At = solo.holder.error()
 		r.Lacks = solo.holder.missingLock()
+	case len(solo.candidates) == 0 && !o.Script && solo.finished() && solo.section.synchronousEnd() != nil:
+		solo.candidates, solo.Before = []*span{solo.section.synchronousEnd()}, true
+		err = s.contend(solo, r)
 	case len(solo.candidates) == 0 && solo.importedWork() != nil:
 		r.Verdict, r.Key, r.At = Delegated, solo.section.Name, solo.importedWork().Place
 	case len(solo.candidates) == 0:

@@ -246,6 +246,17 @@ func (s *section) premature() []*span {
 	return []*span{work}
 }
 
+// synchronousEnd returns the await that releases the lock, if the function's work can only be the
+// synchronous code before it, or else nil.
+func (s *section) synchronousEnd() *span {
+	if !s.released() || !s.conditional || s.waitsForStandIn(s.acquire.sent, s.release.sent) {
+		return nil
+	}
+	return first(s.spans, func(a *span) bool {
+		return a.Pausable && (a.InFinally || !s.partOfLock(a)) && a.began > s.acquire.ran && a.during(s.release.sent)
+	})
+}
+
 // importedWork returns the last call of a service under a lock that one imported function acquires
 // and releases. It returns nil if the entry file makes any call meanwhile.
 func (s *section) importedWork() *span {

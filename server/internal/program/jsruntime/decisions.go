@@ -53,7 +53,7 @@ var inspectors = strings.Fields("Boolean assign entries has hasOwn includes inde
 var converters = []string{"String", "parseInt", "parseFloat"}
 
 // testEnvironment matches the values that a setting does not have in production.
-var testEnvironment = regexp.MustCompile(`(?i)^(test(ing)?|dev(elopment)?|e2e|ci|mock)$`)
+var testEnvironment = regexp.MustCompile(`(?i)^((reg)?test(ing|net)?|dev(elopment)?|e2e|ci|mock)$`)
 
 // guardDecisions marks every value that is tested, compared or enumerated. standIns says that the
 // program's own code may meet stand-ins. It leaves out the code for which generated returns true.

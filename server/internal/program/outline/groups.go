@@ -56,6 +56,7 @@ func (r *reader) groups() []Group {
 			}
 		}
 	}
+	existing = append(existing, r.namespaces()...)
 	groups := slices.Concat([]Group{loose}, existing, made)
 	for i := range groups {
 		groups[i].Functions = groups[i].Functions[:min(len(groups[i].Functions), maxListed)]
@@ -73,6 +74,37 @@ func decorated(e ast.Expression) ast.Expression {
 		}
 	}
 	return e
+}
+
+// namespaces returns the TypeScript namespaces, which are compiled to ((N) => { N.f = f })(N || (N = {})).
+func (r *reader) namespaces() (found []Group) {
+	for _, statement := range r.statements {
+		expression, _ := statement.(*ast.ExpressionStatement)
+		if expression == nil {
+			continue
+		}
+		call, _ := expression.Expression.(*ast.CallExpression)
+		if call == nil || len(call.ArgumentList) != 1 {
+			continue
+		}
+		params, body := astwalk.Function(call.Callee)
+		block, _ := body.(*ast.BlockStatement)
+		object, _ := call.ArgumentList[0].(*ast.BinaryExpression)
+		if block == nil || object == nil || len(params.List) != 1 || syntax.Path(object.Left) == "" {
+			continue
+		}
+		local := declarations(block.List)
+		var members []property
+		for _, key := range local.order {
+			if name, ok := strings.CutPrefix(key, syntax.Path(params.List[0].Target)+"."); ok {
+				members = append(members, property{name, local.resolve(local.values[key])})
+			}
+		}
+		if g := r.withFunctions(Group{Path: syntax.Path(object.Left)}, members); len(g.Functions) > 0 {
+			found = append(found, g)
+		}
+	}
+	return found
 }
 
 // nestedFunctions lists the functions that may be methods of an object that another one returns.

@@ -30,6 +30,7 @@ type Outline struct {
 	Undefined []*Value   `json:",omitempty"` // names that the file uses but does not define
 	Imports   []*Value   `json:",omitempty"` // modules that cannot be loaded, named by specifier
 	Neighbors []*Value   `json:",omitempty"` // the project's files that it imports, named by specifier
+	Globals   []*Value   `json:",omitempty"` // the properties of the global object that it uses
 	Methods   []Function `json:",omitempty"` // the named functions that may use a key, at any depth
 	Variables []*Value   `json:",omitempty"` // the members of process.env that the file reads
 	Clients   []string   `json:",omitempty"` // top-level variables that hold a node-redis client
@@ -163,7 +164,7 @@ func Read(statements []ast.Statement, env Environment) *Outline {
 	r.types, r.exported = newAnnotations(env.Source), exportedNames(statements)
 	o := &Outline{}
 	o.Undefined, o.Imports, o.Variables = r.unknowns()
-	o.Neighbors = r.neighbors()
+	o.Neighbors, o.Globals = r.neighbors()
 	o.Groups, o.Methods = r.groups(), r.nestedFunctions()
 	o.Discarded = discardedCalls(statements)
 	demos := r.graph.demonstrations(statements)

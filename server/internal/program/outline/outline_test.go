@@ -83,6 +83,7 @@ export class Locks {
   mutex(key: string) { return new Mutex(key); }
   static free(key: string) { return redis.del(key); }
 }
+export namespace Jobs { export function once() { return take('job'); } }
 await lockUser('a');
 `
 
@@ -98,13 +99,14 @@ func TestFile(t *testing.T) {
 		" take line 4 private=true locks=true forwards=false builds=false",
 		" lockUser line 5 private=false locks=true forwards=true builds=false",
 		" Locks.free line 9 private=false locks=true forwards=false builds=false",
+		" Jobs.once line 11 private=false locks=true forwards=true builds=false",
 		"new Locks.put line 7 private=true locks=true forwards=false builds=false",
 		"new Locks.mutex line 8 private=false locks=false forwards=false builds=true",
 	}
 	if !slices.Equal(got, want) {
 		t.Errorf("got\n%s\nwant\n%s", strings.Join(got, "\n"), strings.Join(want, "\n"))
 	}
-	if got, want := summary(slices.Concat(o.Undefined, o.Imports, o.Variables)), "Mutex, ./db {db {id}}, MODE 'on'"; got != want || !slices.Equal(o.Demos, []int{11}) {
+	if got, want := summary(slices.Concat(o.Undefined, o.Imports, o.Variables)), "Mutex, ./db {db {id}}, MODE 'on'"; got != want || !slices.Equal(o.Demos, []int{12}) {
 		t.Errorf("got %s and the demonstrations %v, want %s", got, o.Demos, want)
 	}
 	if decoded, err := Decode(o.Encode()); err != nil || decoded.Encode() != o.Encode() {

@@ -47,9 +47,10 @@ func (r *reader) unknowns() (undefined, imports, variables []*Value) {
 	return undefined, imports, environment.Members
 }
 
-// neighbors returns the project's files that the file imports.
-func (r *reader) neighbors() (found []*Value) {
-	u := r.newUsage()
+// neighbors returns the project's files that the file imports, and the globals that they may set.
+func (r *reader) neighbors() (found, globals []*Value) {
+	u, global := r.newUsage(), &Value{}
+	u.roots["global"], u.roots["globalThis"] = global, global
 	u.followModules(&found, r.IsOwnFile)
 	for _, statement := range r.statements {
 		if n, ok := statement.(*ast.ImportDeclaration); ok {
@@ -58,7 +59,7 @@ func (r *reader) neighbors() (found []*Value) {
 	}
 	u.read(r.statements)
 	u.read(r.statements)
-	return found
+	return found, global.Members
 }
 
 // followModules records the uses of the wanted modules in a list.

@@ -154,6 +154,7 @@ func (m *marker) pausable(n *ast.AwaitExpression, ancestors []any) {
 	at, outer := n.Await, len(m.edits)
 	label := m.await(&n.Argument, at, ancestors, false)
 	if site := m.Awaits[label]; site != nil && site.File == trace.ProgramFile && mayRelease.MatchString(site.Text) {
+		site.Pausable = true
 		m.edits = slices.Insert(m.edits, outer, func() {
 			work := &ast.AwaitExpression{Await: at, Argument: hook("pause", at)}
 			pause := &ast.ConditionalExpression{Test: hook("pauses", at, stringAt(at, label)), Consequent: work, Alternate: numberAt(at, 0)}

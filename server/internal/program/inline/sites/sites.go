@@ -51,6 +51,7 @@ type Await struct {
 	Spawns      bool   `json:",omitempty"` // it is a call of forEach with an async function
 	Protected   bool   `json:",omitempty"` // it is in a try block
 	Caught      bool   `json:",omitempty"` // its function swallows its errors
+	Pausable    bool   `json:",omitempty"` // it may release a lock, so a driver can add work before it
 	InCatch     bool   `json:",omitempty"`
 	InFinally   bool   `json:",omitempty"`
 	Uncommitted bool   `json:",omitempty"` // it is in the callback of a database transaction

@@ -33,6 +33,9 @@ type Function struct {
 
 	Spawns int `json:",omitempty"` // the line of an async function that it calls in place without await, or 0
 
+	// For a decorator, Injected gives the class that it injects into each property of this.
+	Injected map[string]string `json:",omitempty"`
+
 	Locks     bool `json:",omitempty"` // it may acquire a lock
 	Likely    bool `json:",omitempty"` // it may do so with a conditional command, not only by writing and deleting
 	Direct    bool `json:",omitempty"` // that command is in its own body
@@ -80,6 +83,9 @@ func Survey(statements []ast.Statement, locate syntax.Locator) (found []Function
 		f.Through, f.Direct = g.through(c, closures), own.acquires
 		if task := spawnedBy(c, closures); task != nil {
 			f.Spawns = task.line
+		}
+		if f.Decorator {
+			f.Injected = c.injected()
 		}
 		if c.parent != nil {
 			f.Parent = c.parent.label
@@ -190,6 +196,29 @@ func isDecorator(literal ast.Expression) (is bool) {
 		return true
 	})
 	return is
+}
+
+// injected recognizes Inject(Class)(target, 'property') in a decorator, also if its factory has
+// stored Inject(Class) in a variable.
+func (c *closure) injected() map[string]string {
+	classes, variables := make(map[string]string), make(map[string]string)
+	classOf := func(e ast.Expression) string {
+		if call, ok := e.(*ast.CallExpression); ok && syntax.LastName(call.Callee) == "Inject" && len(call.ArgumentList) == 1 && isPath(call.ArgumentList[0]) {
+			return syntax.Describe(call.ArgumentList[0])
+		}
+		return variables[syntax.LastName(e)]
+	}
+	astwalk.Pre(cmp.Or(c.parent, c).literal, func(node any) bool {
+		if b, ok := node.(*ast.Binding); ok {
+			variables[syntax.LastName(b.Target)] = classOf(b.Initializer)
+		} else if call, ok := node.(*ast.CallExpression); ok && len(call.ArgumentList) == 2 && classOf(call.Callee) != "" {
+			if property, ok := call.ArgumentList[1].(*ast.StringLiteral); ok {
+				classes[property.Value.String()] = classOf(call.Callee)
+			}
+		}
+		return true
+	})
+	return classes
 }
 
 // callGraph finds the signs of a lock in the user's functions.

@@ -245,4 +245,10 @@ function watch(object, name, listener) {
  */
 const unset = (...names) => require("./standin_settings.cjs").assumeUnset(names);
 
-module.exports = { connect, ready, stop, standIn, service, missing, unset, setting, config, outcome, every, watch, ignored, report, occupy, crowd };
+/** Makes a call of a stand-in, such as "generate()", return a new random text. @param {string} call */
+const invent = (call) => void require("./standin_settings.cjs").readings.invented.push(call);
+
+/** Lets lockstep/inline convert the stand-ins that are named like loggers or tracers, as it does all others. */
+const convertTelemetry = () => void (require("./standin_settings.cjs").readings.convertsTelemetry = true);
+
+module.exports = { connect, ready, stop, standIn, service, invent, convertTelemetry, missing, unset, setting, config, outcome, every, watch, ignored, report, occupy, crowd };

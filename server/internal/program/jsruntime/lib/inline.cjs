@@ -1,7 +1,7 @@
 // The module lockstep/inline, with which a driver runs a function that holds a lock of its own.
 // Package sites describes the labels, and inserts the calls of the hooks.
 const host = require("./host");
-const { adopt, fromText, listeners, missing, promiseOf, settings, standIn, stateOf } = require("./inline_standins.cjs");
+const { adopt, chosenFor, fromText, listeners, missing, promiseOf, settings, standIn, stateOf } = require("./inline_standins.cjs");
 
 // As sites.Method.
 const METHOD = "method";
@@ -202,6 +202,7 @@ module.exports = function install(sites) {
     },
     /** @param {any} receiver @param {string} method @param {any[]} args */
     command(receiver, method, args) {
+      receiver = chosenFor(receiver) ?? receiver;
       if (typeof receiver === "function") return args; // a stand-in or a class
       if (!/^(acquire|lock|using|extend)$/.test(method)) return receiver === null || typeof receiver?.eval === "function" ? args.map((arg) => asText(arg)) : args;
       if (!receiver?.clients && !receiver?.servers && !receiver?.redlock) return args;

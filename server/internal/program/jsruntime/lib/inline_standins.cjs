@@ -105,14 +105,18 @@ function missing(name) {
 /** Replaces a stand-in of standin.cjs with its value or with one of these, once loading is over. @param {any} value @returns {any} */
 const adopt = (value) => (typeof value === "function" && loader.any() && !loader.loading() ? require("./standin.cjs").tested(value) : value);
 
+/** Returns what the driver has put in place of a stand-in of standin.cjs, such as a client. @param {any} value */
+const chosenFor = (value) => (typeof value === "function" && loader.any() ? settings.values.get(require("./standin.cjs").nameOf(value) ?? "") : undefined);
+
 /** @param {unknown} value */
 const isCallback = (value) => typeof value === "function" && !stateOf(value) && !(loader.any() && require("./standin.cjs").isStandIn(value)) && !/^class\b/.test(Function.prototype.toString.call(value));
 
 /** Returns a stand-in for what the text of a stand-in contains, or undefined for any other text. @param {unknown} text */
 const fromText = (text) => (texts.has(text) ? standIn(`${texts.get(text)}.parsed`) : undefined);
 
-/** Returns the style of a call that can only be a Redis command, or "". @param {string} name @param {any[]} args */
+/** Returns the style of a call that can only be a Redis command or Redlock's, or "". @param {string} name @param {any[]} args */
 function commandStyle(name, args) {
+  if (/(^|\.)_?redlock\.(acquire|using|lock)$/i.test(name) && args.length > 1) return "redlock";
   const method = lastPart(name);
   const options = args.length === 3 && typeof args[2] === "object" ? Object(args[2]) : {};
   if (method === "set" && args.slice(2).some((arg) => arg === "NX" || arg === "nx")) return "ioredis";
@@ -241,4 +245,4 @@ function create(state) {
   return self;
 }
 
-module.exports = { adopt, fromText, listeners, missing, promiseOf, settings, standIn, stateOf };
+module.exports = { adopt, chosenFor, fromText, listeners, missing, promiseOf, settings, standIn, stateOf };

@@ -2,7 +2,7 @@
 // called, constructed and extended. When its value would decide something, the run either reports
 // what it assumed or ends.
 const host = require("./host");
-const { isUnset, knownValue, wordsOf } = require("./standin_settings.cjs");
+const { isUnset, knownValue, readings, wordsOf } = require("./standin_settings.cjs");
 
 const api = host.standIns();
 
@@ -87,7 +87,7 @@ function decide(origin, self, use) {
 function convert(origin, hint) {
   const known = knownValue(origin.name, undefined);
   if (known) return known.value;
-  const inline = inlineValue(origin);
+  const inline = inlineValue(readings.convertsTelemetry ? { ...origin, telemetry: false } : origin);
   if (inline) return inline.value?.[Symbol.toPrimitive]?.(hint) ?? inline.value;
   const isText = hint === "string" || (hint === "default" && (origin.telemetry || TEXT.test(wordsOf(origin.name))));
   if (isText) return api.text(origin.name, origin.reason);
@@ -104,6 +104,7 @@ const decorates = ([target, key]) =>
 function call(origin, args) {
   if (origin.module) api.used(origin.module);
   if (decorates(args) && api.decorating()) return undefined;
+  if (readings.invented.includes(`${origin.name}()`)) return `invented-${crypto.randomUUID()}`;
   const method = lastName(origin);
   const words = wordsOf(method);
   const result = () => make({ ...derive(origin, `${origin.name}()`), pending: true });

@@ -54,4 +54,12 @@ function isUnset(name) {
   return true;
 }
 
-module.exports = { assumeUnset, isUnset, knownValue, wordsOf };
+/** How a driver reads the stand-ins whose names misled a trial. */
+const readings = {
+  /** The calls that return a random text, as in "generate()". @type {string[]} */
+  invented: [],
+  /** A value such as config.span is data where it is converted, although it is named like telemetry. */
+  convertsTelemetry: false,
+};
+
+module.exports = { assumeUnset, isUnset, knownValue, readings, wordsOf };
