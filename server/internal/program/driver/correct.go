@@ -70,6 +70,9 @@ func (c *candidate) correction() func(*guess) {
 			return withRole(n.name, ttlRole)
 		}
 	}
+	if name, value := c.misnamedTTL(); name != "" {
+		return func(g *guess) { g.env, g.ttlVariable = with(g.env, name, value), name }
+	}
 	env := c.code.environmentFor(c.unset)
 	switch {
 	case c.lacksOwner() && !c.supply:
@@ -88,6 +91,21 @@ func (c *candidate) correction() func(*guess) {
 		}
 	}
 	return nil
+}
+
+// misnamedTTL returns a made-up variable that is named like an interval but became the key's TTL, and
+// a value that suits a TTL. The name is "" if there is none.
+func (c *candidate) misnamedTTL() (name, value string) {
+	for _, name := range c.madeUp {
+		n, _ := strconv.Atoi(strings.Trim(c.env[name], "'"))
+		for _, unitMs := range []int{1, 1000} {
+			shortfall := n*unitMs - int(c.ttl/trace.Millisecond) // a trial may see the key 1 ms late
+			if c.ttlVariable == "" && delayName.Matches(name) && c.ttl > 0 && (shortfall == 0 || shortfall == 1) {
+				return name, quote(strconv.Itoa(ttlMs / unitMs))
+			}
+		}
+	}
+	return "", ""
 }
 
 // lacksOwner reports whether the key's value may be an option that the driver left out.

@@ -104,7 +104,7 @@ func (d *draft) setupGaps() []Gap {
 func (s *surroundings) ttlGaps() (gaps []Gap) {
 	for _, name := range slices.Sorted(maps.Keys(s.env)) {
 		unknown := !secondsName.Matches(name) && !millisName.Matches(name) || s.noSettings || slices.Contains(s.madeUp, name)
-		isTTL := ttlName.Matches(name) && !delayName.Matches(name)
+		isTTL := ttlName.Matches(name) && !delayName.Matches(name) || name == s.ttlVariable
 		isPeriod := vocabulary.Renew.Matches(name) && delayName.Matches(name)
 		if isTTL || isPeriod {
 			gaps = append(gaps, Gap{Decides: TTL, Reason: "unknown-ttl", Subject: name, Arbitrary: unknown || isPeriod})

@@ -23,6 +23,7 @@ type surroundings struct {
 	env         map[string]string // expressions for environment variables
 	madeUp      []string          // those among them that replace numbers in a configuration which cannot load
 
+	ttlVariable string   // the made-up variable that is the TTL despite its name, or ""
 	lenient     bool     // missing settings are unset where an imported file tests them
 	absent      []string // those settings, once the trials are over
 	noSettings  bool     // stand-ins replace the configuration files
