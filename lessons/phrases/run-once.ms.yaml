@@ -13,7 +13,6 @@ verdict.brief.damage.duplicate-run: "{resource} dijalankan dua kali untuk satu t
 verdict.head.held.cron: "{resource} dijalankan paling banyak sekali setiap tick."
 verdict.brief.held.cron: "{resource} dijalankan paling banyak sekali setiap tick"
 verdict.duplicate-run: "{who} menjalankan tick yang sama sekali lagi."
-verdict.violation.duplicate-run: "larian pendua ({names})"
 verdict.cause.tick-released: "{who} menjalankan tick itu dan melepaskan kunci pada {gone}, jadi {with} dapat memperolehnya pada {t}."
 verdict.cause.tick-expired: "{who} menjalankan tick itu, tetapi key-nya luput pada {gone}, sebelum {with} memperoleh kunci pada {t}."
 verdict.cause.tick-keys: "{who} menjalankan tick itu dengan key {key}, kemudian {with} memperoleh key lain, {other}."

@@ -61,7 +61,7 @@ verdict.finding.unawaited: "{with} answered before the {cmd} reached Redis. Awai
 verdict.finding.no-ttl: "{key} has no TTL after the {cmd}, so it never expires."
 verdict.finding.clock: "The {cmd} relies on a time from the client’s clock, and {with}’s clock was wrong."
 verdict.finding.repeated-error: "From {t} on, {who}’s {cmd} kept failing: {error}."
-verdict.finding.old-primary: "{node} became the primary at {t2}, but {who} kept its connection to {from} and was still using it at {t}. A client follows a failover only when it reconnects, for example after a socket timeout or, with Sentinel, through ioredis’s failoverDetector."
+verdict.finding.old-primary: "{node} became the primary at {t2}, but {who} was still using {from} at {t}. A client follows a failover only when it looks up the primary again, for example after a socket timeout or, with Sentinel, through ioredis’s failoverDetector."
 
 verdict.finding.stale.uncommitted: "The write was answered at {t}, before it was committed."
 verdict.finding.stale.joined: "The read shared the result of an earlier {cmd}, which read the row before {with}’s commit."

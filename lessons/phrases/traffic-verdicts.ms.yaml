@@ -61,7 +61,7 @@ verdict.finding.unawaited: "{with} menjawab sebelum {cmd} sampai ke Redis. Tungg
 verdict.finding.no-ttl: "{key} tiada TTL selepas {cmd}, jadi ia tidak akan luput."
 verdict.finding.clock: "Masa yang digunakan oleh {cmd} datang daripada jam klien, dan jam {with} tidak tepat."
 verdict.finding.repeated-error: "Mulai {t}, {cmd} oleh {who} terus gagal: {error}."
-verdict.finding.old-primary: "{node} menjadi induk pada {t2}, tetapi {who} mengekalkan sambungannya ke {from} dan masih menggunakannya pada {t}. Klien mengikut failover hanya apabila ia menyambung semula, contohnya selepas soket tamat masa atau, dengan Sentinel, melalui failoverDetector ioredis."
+verdict.finding.old-primary: "{node} menjadi induk pada {t2}, tetapi {who} masih menggunakan {from} pada {t}. Klien hanya mengikut failover apabila ia mencari induk semula, contohnya selepas soket tamat masa atau, dengan Sentinel, melalui failoverDetector dalam ioredis."
 
 verdict.finding.stale.uncommitted: "Penulisan itu dijawab pada {t}, sebelum commit."
 verdict.finding.stale.joined: "Bacaan itu berkongsi hasil {cmd} yang terdahulu, yang membaca baris sebelum commit {with}."

@@ -61,7 +61,7 @@ verdict.finding.unawaited: "{cmd} 还没到达 Redis，{with} 就响应了。应
 verdict.finding.no-ttl: "{cmd} 执行后 {key} 没有 TTL，永不过期。"
 verdict.finding.clock: "{cmd} 依赖客户端时钟给出的时间，而 {with} 的时钟不准。"
 verdict.finding.repeated-error: "从 {t} 起，{who} 的 {cmd} 一直报错：{error}。"
-verdict.finding.old-primary: "{node} 在 {t2} 升为主节点，但 {who} 一直保持着与 {from} 的连接，到 {t} 仍在使用。客户端只有重连才会切换到新的主节点，例如设置 socket 超时，或在使用哨兵时开启 ioredis 的 failoverDetector。"
+verdict.finding.old-primary: "{node} 在 {t2} 成为主节点，但 {who} 到 {t} 仍在使用 {from}。客户端只有重新查询主节点才会跟随故障转移，例如在套接字超时之后，或在使用 Sentinel 时通过 ioredis 的 failoverDetector。"
 
 verdict.finding.stale.uncommitted: "写请求在 {t} 时就已响应，当时尚未提交。"
 verdict.finding.stale.joined: "该请求复用了先前 {cmd} 的结果，而那次查询早于 {with} 的提交。"

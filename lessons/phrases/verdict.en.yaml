@@ -154,7 +154,6 @@ verdict.cause.missed: "A request or reply between {who} and {nodes} was lost."
 verdict.cause.unheard: "The round trip to {nodes} exceeded {who}’s {patience} timeout."
 verdict.cause.too-late: "{who} spent {elapsed} acquiring the lock, which left no validity time."
 verdict.cause.split: "{who} and {with} split the vote, so neither reached a quorum."
-verdict.unexplained: "No injected fault explains the wait."
 
 verdict.held: "{names} held the lock one at a time."
 verdict.held.one: "{who} was in the critical section from {from} to {to}."

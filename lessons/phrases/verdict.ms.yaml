@@ -154,7 +154,6 @@ verdict.cause.missed: "Permintaan atau balasan antara {who} dan {nodes} hilang."
 verdict.cause.unheard: "Masa pergi balik ke {nodes} melebihi had masa {who}, iaitu {patience}."
 verdict.cause.too-late: "{who} mengambil {elapsed} untuk memperoleh kunci hingga tempoh sahnya habis."
 verdict.cause.split: "Undi berpecah antara {who} dan {with}, maka tiada yang mencapai kuorum."
-verdict.unexplained: "Penantian ini tidak dapat dikaitkan dengan kegagalan yang disuntik."
 
 verdict.held: "{names} memegang kunci secara bergilir."
 verdict.held.one: "{who} berada dalam bahagian kritikal dari {from} hingga {to}."

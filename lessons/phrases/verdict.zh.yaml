@@ -154,7 +154,6 @@ verdict.cause.missed: "{who} 与 {nodes} 之间的请求或响应丢失。"
 verdict.cause.unheard: "到 {nodes} 的往返耗时超过了 {who} 的超时时间 {patience}。"
 verdict.cause.too-late: "{who} 加锁耗时 {elapsed}，有效期已耗尽。"
 verdict.cause.split: "{who} 和 {with} 各锁住部分节点，都未过半数。"
-verdict.unexplained: "没有找到导致等待的注入故障。"
 
 verdict.held: "{names} 依次持有锁。"
 verdict.held.one: "{who} 从 {from} 到 {to} 处于临界区。"

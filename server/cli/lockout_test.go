@@ -53,7 +53,7 @@ func TestFencingOrderOfPrograms(t *testing.T) {
 func TestBriefStaysBrief(t *testing.T) {
 	for _, tt := range []struct{ source, flags, want string }{
 		{`for (let i = 0; i < 40; i++) { await lock(); await work(); await unlock(); await sleep(1000) }`, `--action {"at":"30s","flush":{"node":"n2"}}`, "Action 1"},
-		{`for (let i = 0; i < 50; i++) console.log('retry', i); await work(); r.disconnect()`, "", "charged again"},
+		{`for (let i = 0; i < 50; i++) console.log('retry', i); await work(); r.disconnect()`, "", "was charged twice"},
 	} {
 		out, _ := runAndCapture(t, append([]string{"run", lockProgram(t, tt.source), "--brief"}, strings.Fields(tt.flags)...)...)
 		wantOutput(t, out, tt.want, "Run without --brief")

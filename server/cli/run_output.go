@@ -7,6 +7,7 @@ import (
 
 	"lockstep/internal/picture/depiction"
 	"lockstep/internal/picture/timechart"
+	"lockstep/server/internal/evidence"
 	"lockstep/sim/because"
 	"lockstep/sim/trace"
 	"lockstep/web/narrate"
@@ -124,6 +125,7 @@ func writeText(env *environment, o *runOutput) error {
 			fmt.Fprintln(out, escape(text))
 		}
 	}
+	fmt.Fprint(out, evidence.Text(o.phrases, events))
 	end := state.Stopped
 	if end.Why == trace.EndAsked && end.Verdict != trace.VerdictBroken {
 		fmt.Fprintln(out, o.phrases.Say("links.until"))

@@ -19,21 +19,21 @@ func TestVerdictsOfReportedCases(t *testing.T) {
 		want, not     string // text that the verdict must and must not contain
 	}{
 		{"programs/prepare-first.js", "ok", "charged exactly once", "delayed"},
-		{`programs/late-release.js --action {"at":"0s","delay":{"msg":"A/1/eval>n1","by":"2s"}}`, "stuck", "An injected fault delayed A’s release request to n1 by 2 s.", "No injected fault"},
+		{`programs/late-release.js --action {"at":"0s","delay":{"msg":"A/1/eval>n1","by":"2s"}}`, "stuck", "An injected fault delayed A’s release request to n1 by 2 s.", "iolations:"},
 		{"programs/logs-and-skips.js", "error", "A printed an error at line 12: TypeError", "Call work()"},
-		{`programs/look-then-delete.js --action {"at":"0s","delay":{"msg":"A/1/del>n1","by":"3700ms"}}`, "stuck", "A deleted B’s key on n1.", "No injected fault"},
+		{`programs/look-then-delete.js --action {"at":"0s","delay":{"msg":"A/1/del>n1","by":"3700ms"}}`, "stuck", "A deleted B’s key on n1.", "iolations:"},
 		{"programs/busy.js", "ok", "B reported this at line 9: Error: the till is in use.", "exception"},
 		{"programs/every-minute.js", "ok", "A and B kept starting new rounds", "hangs"},
 		{"reports/peek-by-locking.js --world reports/pair.yaml --set clients.B.start=10ms --set network.latency=2ms", "stuck", "B held lock:job just as A asked for it", "Call work()"},
 		{"reports/replicas-as-nodes.yaml", "stuck", "n2 and n3 are read-only replicas", "split"},
-		{"reports/replicas-as-nodes.yaml --set clients.B.start=30s", "stuck", "n2 and n3 are read-only replicas", "No injected fault"},
-		{`reports/pair.yaml --action {"at":"500ms","command":{"node":"n1","args":["PERSIST","lock:invoice"]}}` + crashA, "stuck", "The console command PERSIST lock:invoice", "No injected fault"},
-		{`reports/pair.yaml --set lock.retries=99 --action {"at":"2s","clock":{"node":"n1","jump":"-5s"}}` + crashA, "stuck", "which extended the TTL of A’s key", "No injected fault"},
+		{"reports/replicas-as-nodes.yaml --set clients.B.start=30s", "stuck", "n2 and n3 are read-only replicas", "iolations:"},
+		{`reports/pair.yaml --action {"at":"500ms","command":{"node":"n1","args":["PERSIST","lock:invoice"]}}` + crashA, "stuck", "The console command PERSIST lock:invoice", "iolations:"},
+		{`reports/pair.yaml --set lock.retries=99 --action {"at":"2s","clock":{"node":"n1","jump":"-5s"}}` + crashA, "stuck", "which extended the TTL of A’s key", "iolations:"},
 		{"reports/two-tasks.js --world reports/pair.yaml --set resources.invoice.kind=file", "broken", "two overlapping tasks of A were both in the critical section. They are two holders", "A and A"},
 		{"reports/counted-permits.js --world reports/seats.yaml", "ok", "never worked on the same resource", "orphaned"},
 		{"reports/counted-permits.js --world reports/seats.yaml" + crashA + crashB, "stuck", "A crashed at 1 s and never released its permit.", "the lock"},
 		{"reports/shared-read.js --world reports/readers.yaml", "ok", "Only readers used a resource at the same time.", "overwrote"},
-		{"reports/shared-read.js --world reports/readers.yaml" + crashA, "stuck", "W was delayed 28", "No injected fault"},
+		{"reports/shared-read.js --world reports/readers.yaml" + crashA, "stuck", "W was delayed 28", "iolations:"},
 	} {
 		t.Run(tt.args, func(t *testing.T) {
 			for _, lang := range []string{"en", []string{"ms", "zh"}[i%2]} {

@@ -6,7 +6,6 @@ import (
 	"slices"
 	"strings"
 
-	"lockstep/lessons"
 	"lockstep/server/internal/checking/librarycheck"
 	"lockstep/server/lesson"
 	"lockstep/sim/run"
@@ -62,7 +61,7 @@ func (f *editorFinder) ownProgram(lang, world string) *editorView {
 		return nil
 	}
 	say := f.phrases[lang].Say
-	x := &editorView{Title: say("editor.title"), Query: "world=" + url.QueryEscape(world), Draft: "own", Source: lessons.DefaultProgram, base: run.Run{Scenario: world}}
+	x := &editorView{Title: say("editor.title"), Query: "world=" + url.QueryEscape(world), Draft: "own", Source: starterFor(world), base: run.Run{Scenario: world}}
 	for _, id := range editorWorlds {
 		x.Worlds = append(x.Worlds, scenarioEntry{ID: id, Title: say("editor.world." + id)})
 	}

@@ -8,6 +8,7 @@ import (
 
 	"lockstep/internal/picture/depiction"
 	"lockstep/server/attempt"
+	"lockstep/server/internal/evidence"
 	"lockstep/server/lesson"
 	"lockstep/sim/because"
 	"lockstep/sim/run"
@@ -101,6 +102,7 @@ func (b *stageBuilder) build(ctx context.Context, lang string, spec stageSpec, r
 	x.Charted = depiction.Choose(&played.Events[0], "").Charted
 	j := verdict.Judge(v.phrases, because.Pointers(played.Events))
 	x.Verdict = newVerdictView(v.phrases, &j)
+	x.Verdict.Evidence = evidence.HTML(v.phrases, because.Pointers(played.Events))
 	x.listEvents(played.Events, x.Wide.Happened)
 	x.Fieldsets = paramFieldsets(v.phrases, knobs)
 	v.Stage = x

@@ -132,7 +132,7 @@ func TestStageHasItsParts(t *testing.T) {
 	s, _ := newSite(t)
 	for _, path := range stagePaths {
 		list := parseHTML(t, get(s, path).Body.String())
-		for _, part := range strings.Fields(`stage stage-other verdict verdict-headline verdict-why verdict-promise verdict-change verdict-go
+		for _, part := range strings.Fields(`stage stage-other verdict verdict-headline verdict-why verdict-promise verdict-change verdict-evidence verdict-go
 			compare compare-name-this compare-name-that compare-verdict-this compare-verdict-that compare-changed compare-difference
 			space events branches lanes scrubber clock speed now status hash seed
 			menu menu-title menu-list amount amount-title amount-label amount-hint console console-title console-log

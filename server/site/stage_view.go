@@ -48,7 +48,11 @@ type stageView struct {
 // verdictView shows the outcome of a run. The Go field is the label of the button that jumps
 // to the decisive moment, and is empty if there is none. The Gap field is the language's
 // sentence separator.
-type verdictView struct{ Outcome, Headline, Why, Promise, Go, Gap string }
+type verdictView struct {
+	Outcome, Headline, Why, Promise, Go, Gap string
+
+	Evidence template.HTML
+}
 
 // eventView is a step in the list of events.
 type eventView struct {

@@ -10,6 +10,7 @@ import (
 
 	"lockstep/server/attempt"
 	"lockstep/server/internal/course/handover"
+	"lockstep/server/internal/evidence"
 	"lockstep/server/lesson"
 	"lockstep/server/runs"
 	"lockstep/server/turns"
@@ -29,7 +30,7 @@ type analyzer struct {
 	phrases     map[string]phrase.Catalog // keyed by language
 	course      *lesson.Course
 	queue       *turns.Queue
-	verdicts    *lru.Cache[verdictKey, verdict.Verdict]
+	verdicts    *lru.Cache[verdictKey, judgment]
 	attempts    *lru.Cache[attemptKey, wire.Attempt]
 	comparisons *lru.Cache[[sha256.Size]byte, wire.Comparison] // see comparisonKey
 }
@@ -47,7 +48,7 @@ type attemptKey struct {
 }
 
 func newAnalyzer(phrases map[string]phrase.Catalog, limits Limits) *analyzer {
-	verdicts, err := lru.New[verdictKey, verdict.Verdict](limits.Outcomes)
+	verdicts, err := lru.New[verdictKey, judgment](limits.Outcomes)
 	if err != nil {
 		panic(err) // only for a limit below 1
 	}
@@ -87,18 +88,31 @@ func (an *analyzer) withSlot(ctx context.Context, do func()) (err error) {
 	return nil
 }
 
-func (an *analyzer) cachedVerdict(link, lang string) (verdict.Verdict, bool) {
+// A judgment is a run's verdict with its evidence, as HTML.
+type judgment struct {
+	verdict.Verdict
+	evidence string
+}
+
+func (j *judgment) outcome() wire.Outcome {
+	o := wireOutcome(j.Verdict)
+	o.Evidence = j.evidence
+	return o
+}
+
+func (an *analyzer) cachedVerdict(link, lang string) (judgment, bool) {
 	lang, _ = an.catalog(lang)
 	return an.verdicts.Get(verdictKey{sha256.Sum256([]byte(link)), lang})
 }
 
 // verdict returns a run's verdict and caches it. The caller must hold a slot.
-func (an *analyzer) verdict(link, lang string, t runs.Trace) verdict.Verdict {
+func (an *analyzer) verdict(link, lang string, t runs.Trace) judgment {
 	if v, ok := an.cachedVerdict(link, lang); ok {
 		return v // another request computed it first
 	}
 	lang, c := an.catalog(lang)
-	v := verdict.Judge(c, because.Pointers(t.Events))
+	events := because.Pointers(t.Events)
+	v := judgment{verdict.Judge(c, events), string(evidence.HTML(c, events))}
 	an.verdicts.Add(verdictKey{sha256.Sum256([]byte(link)), lang}, v)
 	return v
 }
@@ -142,8 +156,8 @@ func (an *analyzer) compare(q wire.Compare, a, b runs.Trace) wire.Comparison {
 	}
 	_, c := an.catalog(q.Lang)
 	diff := verdict.Between(c,
-		verdict.Side{Name: q.NameA, Events: because.Pointers(a.Events), Verdict: an.verdict(q.A, q.Lang, a)},
-		verdict.Side{Name: q.NameB, Events: because.Pointers(b.Events), Verdict: an.verdict(q.B, q.Lang, b)})
+		verdict.Side{Name: q.NameA, Events: because.Pointers(a.Events), Verdict: an.verdict(q.A, q.Lang, a).Verdict},
+		verdict.Side{Name: q.NameB, Events: because.Pointers(b.Events), Verdict: an.verdict(q.B, q.Lang, b).Verdict})
 	result := wire.Comparison{
 		ID: q.ID, Same: diff.Same, FirstA: diff.FirstA, FirstB: diff.FirstB, At: diff.At,
 		A: wireOutcome(diff.OutcomeA), B: wireOutcome(diff.OutcomeB), Changed: diff.Changed,
@@ -199,7 +213,7 @@ func (c *conn) sendVerdict(ctx context.Context, q *wire.Ask) {
 			an.attempts.Add(an.attemptKey(q), graded)
 		}
 	}
-	c.send(ctx, wire.AppendVerdict(nil, wire.Verdict{ID: q.ID, Outcome: wireOutcome(v), Attempt: graded}))
+	c.send(ctx, wire.AppendVerdict(nil, wire.Verdict{ID: q.ID, Outcome: v.outcome(), Attempt: graded}))
 }
 
 // sendComparison sends the differences between two runs.

@@ -65,5 +65,5 @@ func (h *Hub) PushedVerdict(ctx context.Context, link, lang string) ([]byte, err
 			return nil, err
 		}
 	}
-	return wire.AppendPushed(nil, wire.Pushed{Run: link, Lang: lang, Answer: wire.AppendVerdict(nil, wire.Verdict{Outcome: wireOutcome(v)})}), nil
+	return wire.AppendPushed(nil, wire.Pushed{Run: link, Lang: lang, Answer: wire.AppendVerdict(nil, wire.Verdict{Outcome: v.outcome()})}), nil
 }

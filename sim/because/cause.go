@@ -66,14 +66,15 @@ const (
 	SplitVote       = "split"    // no client has a quorum
 
 	// Further causes of a violation.
-	LateCommit   = "late-commit"   // the writer released the lock before it committed
-	Takeover     = "takeover"      // another client replaced a timestamp lock with GETSET
-	Overwritten  = "overwritten"   // another client set the key although it existed
-	ShareRemoved = "share-removed" // another client removed the holder's entry from a shared key
-	ShareExpired = "share-expired" // a shared key expired with the holder's entry in it
-	BothAdmitted = "both-admitted" // a shared key admitted a second client
-	sameToken    = "same-token"    // a command accepted the holder's key as its own, because both use one value
-	Skew         = "skew"          // a client of a timestamp lock has a wrong clock
+	LateCommit    = "late-commit"    // the writer released the lock before it committed
+	Takeover      = "takeover"       // another client replaced a timestamp lock with GETSET
+	Overwritten   = "overwritten"    // another client set the key although it existed
+	ShareRemoved  = "share-removed"  // another client removed the holder's entry from a shared key
+	ShareExpired  = "share-expired"  // a shared key expired with the holder's entry in it
+	BothAdmitted  = "both-admitted"  // a shared key admitted a second client
+	sameToken     = "same-token"     // a command accepted the holder's key as its own, because both use one value
+	renewalsEnded = "renewals-ended" // the holder sent no renewal after one that failed
+	Skew          = "skew"           // a client of a timestamp lock has a wrong clock
 
 	// Further causes of a wait.
 	MessageFault  = "message"        // a fault delayed, dropped or duplicated one message
@@ -88,7 +89,8 @@ const (
 	Refreshed     = "refreshed"      // the waiting client's retries reset the TTL of the key that blocked it
 	ownKey        = "own-key"        // the client waited for its own key to expire
 	ownKeyHeld    = "own-key.held"   // the client was refused by its own key, and never acquired it again
-	LastFault     = "preceded"       // the last fault before the wait ended; its effect is not known
+	ownKeyUnused  = "own-key.unused" // the client waited for a key that it had set, but never used or released
+	minorityAsked = "minority-asked" // the client asked too few of its nodes to reach a quorum
 )
 
 // maxCauses limits an explanation to what can be read at a glance.
@@ -110,6 +112,9 @@ func Causes(events []*trace.Event, w *Why) []Cause {
 			s.findLostCounter(w.RejectedHolder)
 		}
 		s.findRecreationAfterLoss(w.DataEvent())
+	case w.selfWait != nil && !w.selfWait.Nested:
+		lease := w.selfWait.Lease
+		s.add(Cause{Kind: ownKeyUnused, Who: w.Wait.Who, Key: lease.Key, Event: lease.Grant(w.Wait.Who).Event, Gone: lease.End.Event})
 	case w.selfWait != nil:
 		s.add(Cause{Kind: ownKey, Who: w.Wait.Who, Key: w.selfWait.Lease.Key, Event: w.selfWait.First.Event, Gone: w.selfWait.Lease.End.Event})
 	case w.Wait.Who != "":

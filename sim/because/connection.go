@@ -42,7 +42,11 @@ func stayedOnOldPrimary(events []*trace.Event, who string, from trace.Time) (pro
 // findOldPrimary looks for a program that used the old primary at or after a time.
 func (s *search) findOldPrimary(who string, from trace.Time) {
 	if p, sent := stayedOnOldPrimary(s.past, who, from); p != nil && s.isProgram(who) {
-		s.add(Cause{Kind: oldPrimary, Who: who, Nodes: []trace.NodeID{p.Node}, Event: p, Gone: sent})
+		cause := Cause{Kind: oldPrimary, Who: who, Nodes: []trace.NodeID{p.Node}, Event: p, Gone: sent}
+		if f := s.faultBehindPromotion(p); f != nil && isCrash(f) {
+			cause.Away = f
+		}
+		s.add(cause)
 	}
 }
 

@@ -15,7 +15,7 @@ const (
 )
 
 // explainDuplicateRun explains why the lock was free for a tick that had already run. It reports
-// whether it found a cause.
+// whether the search is complete.
 func (s *search) explainDuplicateRun(v *trace.Event) bool {
 	earlier, ranAt := cmp.Or(v.With, v.Who), v.Since
 	if v.Rule != trace.RuleDuplicateRun {
@@ -51,6 +51,8 @@ func (s *search) explainDuplicateRun(v *trace.Event) bool {
 	for _, k := range s.keyCopies(c, first.Key, first.Token) {
 		switch gone := k.removal; {
 		case gone == nil || gone.Seq > second.Seq:
+		case gone.T >= ranAt && gone.Kind != trace.Fault && s.readMarkerOf(earlier, second):
+			return true // the program relied on its marker, and not on the lock, to stop a second run
 		case gone.Kind == trace.Exec && gone.Who == earlier:
 			s.add(Cause{Kind: TickReleased, Who: earlier, With: v.Who, Event: second, Gone: gone})
 			return true
@@ -61,6 +63,22 @@ func (s *search) explainDuplicateRun(v *trace.Event) bool {
 	}
 	s.explainLockLoss(c, first.Key)
 	return len(s.found) > 0
+}
+
+// readMarkerOf reports whether a client, after acquiring the lock, read another key that the earlier
+// holder had written on any node.
+func (s *search) readMarkerOf(earlier string, hold *trace.Event) bool {
+	written := make(map[string]bool)
+	for _, f := range s.history().Effects {
+		switch key := f.After.Name; {
+		case f.Command == nil || key == hold.Key:
+		case f.Who == earlier && f.Stored():
+			written[key] = true
+		case f.Who == hold.Who && f.Seq > hold.Seq && !f.Changed() && written[key]:
+			return true
+		}
+	}
+	return false
 }
 
 // findEarlyRelease looks for a holder that released its lock after SIGTERM without leaving the

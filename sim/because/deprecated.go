@@ -53,3 +53,8 @@ const (
 	// Deprecated: Use [SplitVote].
 	Split = SplitVote
 )
+
+// LastFault was the kind of a fault that preceded a wait, with no known effect on it.
+//
+// Deprecated: [Causes] returns only causes that the trace shows.
+const LastFault = "preceded"

@@ -113,8 +113,9 @@ func (s *search) explainKeyExpiry(c *trace.ClientInfo, hold *trace.Event, k *key
 		return e.Who == who && e.Purpose == trace.ToExtend && e.T >= l.since && (name.Node == k.node || !c.UsesQuorum())
 	}
 	timeout := s.last(func(e *trace.Event) bool { return e.Kind == trace.Timeout && isRenewal(e) })
-	if e := s.last(func(e *trace.Event) bool { return e.T <= l.gone && ErrorReply(e) != "" && isRenewal(e) }); e != nil {
-		addCause(Rejected, e)
+	rejected := s.last(func(e *trace.Event) bool { return e.T <= l.gone && ErrorReply(e) != "" && isRenewal(e) })
+	if rejected != nil {
+		s.add(Cause{Kind: Rejected, Who: who, Nodes: []trace.NodeID{rejected.Node}, Event: rejected, Gone: k.removal})
 	}
 	enter := s.last(func(e *trace.Event) bool { return e.Kind == trace.Enter && e.Who == who })
 	switch {
@@ -122,9 +123,18 @@ func (s *search) explainKeyExpiry(c *trace.ClientInfo, hold *trace.Event, k *key
 		addCause(ExpiredOnArrival, k.removal)
 	case timeout != nil && c.Watchdog > 0:
 		addCause(Unrenewed, timeout)
+	case rejected != nil && !s.renewsAfter(rejected):
+		addCause(renewalsEnded, nil)
 	case enter != nil && enter.T <= l.gone:
 		addCause(WorkOverran, nil)
 	default:
 		addCause(ExpiredBeforeEntry, nil)
 	}
+}
+
+// renewsAfter reports whether a client sent another renewal after the given one had run.
+func (s *search) renewsAfter(renewal *trace.Event) bool {
+	return slices.ContainsFunc(s.all, func(e *trace.Event) bool {
+		return e.Kind == trace.Send && e.From == renewal.Who && e.Purpose == trace.ToExtend && e.Seq > renewal.Seq
+	})
 }

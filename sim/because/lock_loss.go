@@ -260,7 +260,11 @@ func (s *search) inSection(who string, t trace.Time) bool {
 
 // addPromotion adds the failover p as a cause, with the fault that disabled the old primary.
 func (s *search) addPromotion(kind string, c *trace.ClientInfo, p *trace.Event) {
-	cause := Cause{Kind: kind, Who: string(c.ID), Nodes: []trace.NodeID{p.Node}, Event: p}
+	s.add(Cause{Kind: kind, Who: string(c.ID), Nodes: []trace.NodeID{p.Node}, Event: p, Away: s.faultBehindPromotion(p)})
+}
+
+// faultBehindPromotion returns the fault that disabled the old primary of the failover p, or nil.
+func (s *search) faultBehindPromotion(p *trace.Event) *trace.Event {
 	detected := p.T
 	if e := s.last(func(e *trace.Event) bool { return e.Kind == trace.ODown && string(e.Node) == p.From && e.T <= p.T }); e != nil {
 		detected = e.T
@@ -270,14 +274,13 @@ func (s *search) addPromotion(kind string, c *trace.ClientInfo, p *trace.Event) 
 	current := func(f *trace.Event) bool {
 		return isInjected(f) && f.T <= detected && !s.healed(f, detected.Add(-trace.Second))
 	}
-	cause.Away = cmp.Or(
+	return cmp.Or(
 		s.last(func(f *trace.Event) bool { return f.What == trace.WhatCrash && f.Who == p.From && current(f) }),
 		s.last(func(f *trace.Event) bool {
 			return f.What == trace.WhatPartition && current(f) &&
 				slices.ContainsFunc(s.start.Nodes, func(n trace.NodeInfo) bool { return joins(f.Links, p.From, string(n.ID)) })
 		}),
 	)
-	s.add(cause)
 }
 
 // touches reports whether one of the links begins or ends at the given machine.

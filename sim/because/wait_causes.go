@@ -53,9 +53,35 @@ func (s *search) explainWait(w *Why) {
 	if len(s.found) == 0 {
 		s.findFailedQuorums(wait)
 	}
-	s.addFallbackCauses(obstacles, wait)
+	s.findUnreleasedKey(obstacles, wait)
 	s.findRefreshByRetries(obstacles, wait)
 	s.findRecreationAfterRelease()
+	s.findMinorityAsked(c)
+}
+
+// findMinorityAsked looks for a program that uses its lock key on several nodes, but never asked a
+// majority of them for it. Unless it could not reach the others, this replaces the causes found
+// so far, because a minority cannot block a quorum lock.
+func (s *search) findMinorityAsked(c *trace.ClientInfo) {
+	who := string(c.ID)
+	replicated := slices.ContainsFunc(s.start.Nodes, func(n trace.NodeInfo) bool { return n.Role == trace.RolePrimary })
+	if replicated || !s.isProgram(who) || first(s.all, ofKind(trace.Enter, who)) != nil {
+		return
+	}
+	var used, asked []trace.NodeID
+	for _, e := range s.all {
+		if e.Kind != trace.Send || e.From != who || !slices.Contains(e.Cmd, c.Key) {
+			continue
+		}
+		used = append(used, trace.NodeID(e.To))
+		if e.Purpose == trace.ToAcquire {
+			asked = append(asked, trace.NodeID(e.To))
+		}
+	}
+	used, asked = s.sortNodes(used), s.sortNodes(asked)
+	if len(asked) > 0 && 2*len(asked) <= len(used) && len(s.outages(who, used, 0)) == 0 {
+		s.found = []Cause{{Kind: minorityAsked, Who: who, Nodes: asked}}
+	}
 }
 
 // findRefreshByRetries looks for another client's key that the waiting client's own retries kept alive.
@@ -102,18 +128,13 @@ func (s *search) addInjectedFaults(c *trace.ClientInfo, w *Why, obstacles []obst
 	s.found = slices.Insert(slices.Delete(s.found, known, known+1), 0, first)
 }
 
-// addFallbackCauses adds what is known when the search has found no fault to blame. If there is no
-// cause at all, it names the client that kept the blocking key. It also names the last fault of the
-// run so far, without claiming that this fault caused the wait.
-func (s *search) addFallbackCauses(obstacles []obstacle, wait *Wait) {
+// findUnreleasedKey names the client that kept the blocking key, if the search has found no other
+// cause.
+func (s *search) findUnreleasedKey(obstacles []obstacle, wait *Wait) {
 	for _, o := range obstacles {
 		if len(s.found) == 0 && o.owner != wait.Who && s.client(o.owner) != nil && s.heldThroughWait(&o, wait) {
 			s.add(Cause{Kind: Unreleased, Who: o.owner, Key: o.key, Event: o.set})
 		}
-	}
-	selfContained := func(c Cause) bool { return c.isFault() || c.Kind == HeldBriefly || c.Kind == HeldUnused }
-	if f := s.last(IsFault); f != nil && !slices.ContainsFunc(s.found, selfContained) {
-		s.found = append(s.found[:min(len(s.found), maxCauses-1)], Cause{Kind: LastFault, Who: f.Who, Event: f})
 	}
 }
 

@@ -154,7 +154,7 @@ func (w *Why) haltedHolder() string {
 func (w *Why) failedAttempt(events []*trace.Event, causes []Cause) *trace.Event {
 	from := w.Wait.From
 	for _, c := range causes {
-		if c.Event != nil && c.Kind != LastFault {
+		if c.Event != nil {
 			from = max(from, c.Event.T)
 		}
 	}

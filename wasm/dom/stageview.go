@@ -18,8 +18,8 @@ import (
 type stageView struct {
 	figure     *figure
 	controller *stage.Stage
-	parts      [stage.AllParts]element
-	elements   [stage.AllParts]js.Value // the same elements; undefined if absent
+	parts      [len(stageSelectors)]element
+	elements   [len(stageSelectors)]js.Value // the same elements; undefined if absent
 
 	buttons     element // the first server-rendered button
 	buttonCount int
@@ -28,13 +28,14 @@ type stageView struct {
 	diagram diagram
 }
 
-var stageSelectors = [stage.AllParts]string{
+var stageSelectors = [...]string{
 	stage.Verdict:          "verdict",
 	stage.VerdictHeadline:  "verdict-headline",
 	stage.VerdictWhy:       "verdict-why",
 	stage.VerdictPromise:   "verdict-promise",
 	stage.VerdictChange:    "verdict-change",
 	stage.VerdictButton:    `[data-do="verdict"]`,
+	stage.VerdictEvidence:  "verdict-evidence",
 	stage.VerdictGo:        "verdict-go",
 	stage.Compare:          "compare",
 	stage.NameThis:         "compare-name-this",

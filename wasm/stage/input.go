@@ -15,6 +15,7 @@ var commands = [...]struct {
 	{"event", func(s *Stage, arg string) { s.events.goToEvent(arg) }},
 	{"earlier", func(s *Stage, _ string) { s.events.showEarlier() }},
 	{"verdict", func(s *Stage, _ string) { s.verdict.seek() }},
+	{"evidence", func(s *Stage, arg string) { s.verdict.seekEvidence(parseIndex(arg)) }},
 	{"zoom-in", func(s *Stage, _ string) { s.diagram.zoomAtPlayhead(zoomInPercent) }},
 	{"zoom-out", func(s *Stage, _ string) { s.diagram.zoomAtPlayhead(zoomOutPercent) }},
 	{"fit", func(s *Stage, _ string) { s.diagram.fit() }},

@@ -3,12 +3,14 @@ package stage
 import (
 	"lockstep/wasm/link"
 	"lockstep/wasm/viewer"
+	"lockstep/web/phrase"
 	"lockstep/web/wire"
 )
 
 // outcomeChange reports how the last edit changed the run's outcome.
 type outcomeChange struct {
 	view     View
+	phrases  phrase.Catalog
 	figure   *viewer.Figure
 	link     *link.Link
 	playback *playback
@@ -30,9 +32,17 @@ func (o *outcomeChange) request() {
 	}
 	o.cancel()
 	o.call = o.link.Compare(wire.Compare{A: before.link, B: now.link, Lang: o.figure.Scene().Lang}, func(c *wire.Comparison) {
-		o.view.SetText(VerdictChange, c.Changed)
+		o.view.SetText(VerdictChange, o.describeBefore(c))
 		o.figure.Refresh(c.Changed)
 	})
+}
+
+// describeBefore returns the earlier outcome. It stands beside the verdict, which has the new one.
+func (o *outcomeChange) describeBefore(c *wire.Comparison) string {
+	if c.A.Headline == c.B.Headline {
+		return o.phrases.Say("stage.before.same")
+	}
+	return o.phrases.Say("stage.before", "headline", c.A.Headline)
 }
 
 // cancel abandons the request, if any.

@@ -91,7 +91,7 @@ func New(v *viewer.Viewer, figure viewer.View, view View, page Page, scene viewe
 		diagram:  diagram{view: view, playback: &s.playback},
 		timeline: timeline{view: view},
 		tabs:     tabs{view: view, names: tabList},
-		outcome:  outcomeChange{view: view, figure: f, link: link, playback: &s.playback},
+		outcome:  outcomeChange{view: view, phrases: phrases, figure: f, link: link, playback: &s.playback},
 		dialogs:  dialogs{view: view, figure: f, playback: &s.playback},
 
 		address:   addressBar{page: page, playback: &s.playback, history: &s.history, tabs: &s.tabs, diagram: &s.diagram},

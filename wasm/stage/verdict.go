@@ -56,6 +56,7 @@ func (v *verdictPanel) draw() {
 	v.view.SetText(VerdictHeadline, o.Headline)
 	v.view.SetText(VerdictWhy, o.Why)
 	v.view.SetText(VerdictPromise, o.Promise)
+	v.view.SetHTML(VerdictEvidence, []byte(o.Evidence))
 	setFlag(v.view, VerdictButton, "hidden", o.Seq < 0)
 	if o.Seq >= 0 {
 		label := v.phrases.Say("stage.go", "t", words.Reading(v.phrases, trace.Local(o.At)))
@@ -90,4 +91,12 @@ func (v *verdictPanel) seek() {
 		v.playback.pauseAt(v.decidedAt)
 	}
 	v.asked = true
+}
+
+// seekEvidence moves the playhead to a command of the evidence, and keeps the verdict in view.
+func (v *verdictPanel) seekEvidence(seq int) {
+	if seq >= 0 && seq < len(v.playback.shown.events) {
+		v.playback.pauseAtEvent(seq)
+		v.asked = true
+	}
 }

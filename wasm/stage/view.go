@@ -82,8 +82,11 @@ const (
 	TimeValue
 	TimeProblem
 	ActionsUsed
-	AllParts // the total number of parts
+	AllParts // the number of the parts above
 )
+
+// VerdictEvidence is the list of the commands that led to a program's failure.
+const VerdictEvidence Part = AllParts
 
 // View is the stage's interface to the DOM. Changes appear at the next repaint.
 type View interface {

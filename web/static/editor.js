@@ -493,14 +493,15 @@ byId("program-restore").onclick = () => {
 };
 byId("program-world")?.addEventListener("change", ({ target }) => {
   const source = editor.text();
-  saveLastRun(source, driver?.own());
+  // An unedited starter gives way to the next scenario's own.
+  saveLastRun(source === starter && !driver?.own() ? "" : source, driver?.own());
   save(handlerKey, source !== starter && /\bhandle\b/.test(source) ? source : "");
   location.assign(`?world=${encodeURIComponent(/** @type {HTMLSelectElement} */ (target).value)}#rerun`);
 });
 
 if (area.value !== starter) onEdit(); // typed before this script ran
 else if (intent === "#rerun" && page.traffic) replaceSource(load(handlerKey) || starter);
-else if (intent === "#rerun") replaceSource(load(lastRunKey) ?? starter, load(lastDriverKey));
+else if (intent === "#rerun") replaceSource(load(lastRunKey) || starter, load(lastDriverKey));
 else if (intent === "#run" || !draft.saved()) replaceSource(starter);
 else replaceSource(draft.saved() ?? starter, load(driverKey));
 if (stage.dataset.shown) followStage(); // the viewer started first

@@ -19,29 +19,13 @@ func (x *explainer) addCauses(causes []because.Cause, forever bool) {
 	for i := range causes {
 		cause := &causes[i]
 		x.addSentence(x.describeCause(cause))
-		x.mentionCause(cause)
+		if cause.Kind == because.ForeignDelete {
+			x.mentioned = append(x.mentioned, &trace.Event{Rule: trace.RuleForeignRelease})
+		}
 		first := i == 0 || causes[0].Event != nil && causes[0].Event.Kind != trace.Violation && cause.Kind == because.Orphaned && causes[0].Who == cause.Who
 		if e := cause.OrphanExpiry(x.events); e != nil && first && !forever {
 			x.say("verdict.expired", "t", x.time(e.T))
 		}
-	}
-}
-
-// mentionCause records the violation that a cause's sentence describes, if there is one.
-func (x *explainer) mentionCause(cause *because.Cause) {
-	switch cause.Kind {
-	case because.OrphanedByCrash, because.Orphaned:
-		x.mentioned = append(x.mentioned, cause.Event)
-	case because.CircularWait:
-		for _, e := range x.events {
-			if e.Rule == trace.RuleCircularWait {
-				x.mentioned = append(x.mentioned, e)
-			}
-		}
-	case because.ForeignDelete:
-		x.mentioned = append(x.mentioned, &trace.Event{Rule: trace.RuleForeignRelease, Who: cause.With})
-	case because.DoubleVote:
-		x.mentioned = append(x.mentioned, &trace.Event{Rule: trace.RuleDoubleVote, Who: cause.Who})
 	}
 }
 
@@ -86,8 +70,10 @@ func (x *explainer) describeCause(cause *because.Cause) string {
 		args = append(args, "command", quoted(strings.Join(e.Cmd, " ")))
 	case because.HolderCrashed, because.EntryExpired, because.ReleaseLost:
 		key = x.form(key, x.holdingSuffix(cause.Who))
-	case because.LastFault:
-		args = append(args, "fault", x.narration(e))
+	case because.WorkOverran:
+		if e != nil {
+			key += ".wrote"
+		}
 	}
 	if e := cause.Event; e != nil && e.Kind == trace.Exec && because.IsProgram(x.events[0], e.Who) {
 		key = x.form(key, ".program")

@@ -41,7 +41,7 @@ var incidentCases = []reportedCase{
 
 	{
 		name: "the holder's read is rejected", scenario: "counter-wiped", outcome: "guarded",
-		says: list(rightful, "restart of n1 rolled back the token counter", "Violations: fencing"), omits: list("Other violations"),
+		says: list(rightful, "restart of n1 rolled back the token counter"), omits: list("iolations:"),
 	},
 	{
 		name: "the holder's write is rejected", scenario: "counter-wiped", set: "lock.fence_on_read=false",
@@ -74,14 +74,14 @@ var incidentCases = []reportedCase{
 	},
 	{name: "a group that is created again", scenario: "lost-group", edits: list("await sleep(500);", "await createGroup();"), outcome: "ok"},
 
-	{name: "a silent primary", scenario: "frozen-primary", outcome: "stuck", says: list("n2 became the primary at 2.3 s", "A kept its connection to n1")},
+	{name: "a silent primary", scenario: "frozen-primary", outcome: "stuck", says: list("n2 became the primary at 2.3 s", "A was still using n1")},
 	{name: "a failover detector", scenario: "frozen-primary", edits: list(sentinels, sentinels+", failoverDetector: true"), outcome: "ok"},
 	{
 		name: "a failover detector and a sentinel that is down", scenario: "frozen-primary", edits: list(sentinels, sentinels+", failoverDetector: true"),
 		set: "faults.2={at: 500ms, crash: {sentinel: s1}}", outcome: "ok",
 	},
 	{
-		name: "a failover detector waits for disconnectTimeout", scenario: "frozen-primary", outcome: "stuck", says: list("delayed 3.7 s"), omits: list("kept its connection"),
+		name: "a failover detector waits for disconnectTimeout", scenario: "frozen-primary", outcome: "stuck", says: list("delayed 3.7 s"), omits: list("still using"),
 		edits: list(sentinels, sentinels+", failoverDetector: true", "sleep(5000)", "sleep(1500)"),
 	},
 	{
@@ -98,7 +98,7 @@ var incidentCases = []reportedCase{
 		edits: list(sentinels, sentinels+", failoverDetector: true, disconnectTimeout: 1000", "sleep(5000)", "sleep(1500)"),
 	},
 	{
-		name: "a handler on a silent primary", scenario: "crowded-burst", outcome: "broken", says: list("A kept its connection to n1"),
+		name: "a handler on a silent primary", scenario: "crowded-burst", outcome: "broken", says: list("A was still using n1"),
 		set: "cluster={replicated: {replicas: 1}}; traffic.requests.0.at=5s; faults=[{at: 1s, partition: {cut: [[n1], [A, n2, s1, s2, s3]]}}]",
 	},
 

@@ -50,6 +50,7 @@ func (x *explainer) explainOK() {
 	if later != nil && earlier.Key == later.Key {
 		x.say("verdict.held.overlap", "who", later.Who, "with", earlier.Who, "key", quoted(later.Key), "t", x.time(later.T))
 	}
+	x.addCauses(because.NearMisses(x.events), false)
 	x.addInterruptedWork()
 	if delay := x.why.Delay; delay.Who != "" {
 		x.say("verdict.retried", "who", delay.Who, "for", words.Rounded(x.phrases, delay.Duration()))

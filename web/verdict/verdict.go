@@ -76,7 +76,7 @@ func JudgeWithClock(c phrase.Catalog, events []*trace.Event, clock func(trace.Ti
 	if end.Verdict == trace.VerdictGuarded || end.Verdict == trace.VerdictIncomplete {
 		x.addLongWait()
 	}
-	x.addOtherViolations()
+	x.addFurtherHarm()
 	x.addErrorOnDenial()
 	if names := x.periodicPrograms(); len(names) > 0 {
 		x.say("verdict.periodic", "names", words.List(c, names), "t", x.time(end.T))
@@ -148,9 +148,12 @@ func (x *explainer) explainViolation() {
 		}
 		x.addCauses(unsaid[:due], x.why.Forever)
 		unsaid = unsaid[due:]
-		// Releasing another client's lock after all other deciding events had no effect on the
-		// outcome.
-		if e.Rule != trace.RuleForeignRelease || i+1 < len(x.why.Events) {
+		switch {
+		case e.Rule == trace.RuleForeignRelease && i+1 == len(x.why.Events):
+			// It came after all other deciding events, and had no effect on the outcome.
+		case because.IsDamage(e) && x.verdict.Why != "":
+			x.mentioned = append(x.mentioned, e) // the headline states it
+		default:
 			x.say("verdict.then", "t", x.time(e.T), "what", x.describeEvent(e))
 		}
 	}
@@ -227,9 +230,7 @@ func (x *explainer) explainWait() {
 		x.verdict.Seq = slices.IndexFunc(x.events, func(e *trace.Event) bool { return e.T > x.verdict.At || e.Kind == trace.End }) - 1
 	}
 	x.addCauses(x.causes, x.why.Forever)
-	if len(x.causes) == 0 {
-		x.say("verdict.unexplained")
-	}
+	x.addExpiryDuringWork()
 	if len(x.why.Denials) > 0 {
 		x.say("verdict.nobody-ran")
 	}
@@ -242,6 +243,16 @@ func (x *explainer) explainWait() {
 		promised = promised || e != nil && e.Promised
 	}
 	x.setGuarantee(promised, w.Who)
+}
+
+// addExpiryDuringWork mentions a lock that expired under its holder, in a run whose outcome has
+// another cause.
+func (x *explainer) addExpiryDuringWork() {
+	for _, cause := range because.NearMisses(x.events) {
+		if cause.Gone.Kind == trace.Expire {
+			x.addSentence(x.describeCause(&cause))
+		}
+	}
 }
 
 // addLongWait mentions a wait that would have made the run stuck if it had no worse outcome.

@@ -14,6 +14,10 @@ type Outcome struct {
 	Promise  string
 	At       trace.Time
 	Seq      int // the decisive event, or -1
+
+	// Evidence is the commands that led to a program's failure, as HTML list items. Only a
+	// [Verdict] carries it, as an optional last field.
+	Evidence string
 }
 
 // Verdict is the outcome of the run that an [Ask] requested. It follows the last batch.
@@ -52,7 +56,11 @@ func AppendVerdict(b []byte, v Verdict) []byte {
 	if v.Met {
 		met = 1
 	}
-	return appendText(append(appendOutcome(b, &v.Outcome), met), v.Judge)
+	b = appendText(append(appendOutcome(b, &v.Outcome), met), v.Judge)
+	if v.Evidence != "" {
+		b = appendText(b, v.Evidence)
+	}
+	return b
 }
 
 func readVerdict(b []byte) (Answer, error) {
@@ -69,7 +77,13 @@ func readVerdict(b []byte) (Answer, error) {
 		return nil, ErrMalformed
 	}
 	v.Met = b[0] == 1
-	if v.Judge, b, err = readText(b[1:]); err != nil || len(b) > 0 {
+	if v.Judge, b, err = readText(b[1:]); err != nil {
+		return nil, ErrMalformed
+	}
+	if len(b) == 0 {
+		return v, nil
+	}
+	if v.Evidence, b, err = readText(b); err != nil || v.Evidence == "" || len(b) > 0 {
 		return nil, ErrMalformed
 	}
 	return v, nil

@@ -48,6 +48,7 @@ func TestReplyRoundTrip(t *testing.T) {
 		&Problem{ID: 9, Reason: ReasonInput, Text: "there is no scenario “x”"},
 		&Verdict{ID: 10, Outcome: outcome}, &Verdict{ID: 13, Outcome: outcome, Attempt: Attempt{Judge: "Not yet."}},
 		&Verdict{ID: 14, Outcome: outcome, Attempt: Attempt{Met: true, Judge: "目标达成。"}}, &Verdict{ID: 11, Outcome: Outcome{Verdict: trace.VerdictOK, Headline: "Held:", Seq: -1}},
+		&Verdict{ID: 15, Outcome: Outcome{Verdict: trace.VerdictBroken, Evidence: "<li>SET</li>"}},
 		&Comparison{ID: 12, Same: 40, FirstA: "A asks.", FirstB: "A crashes.", At: 1_000, A: Outcome{Seq: -1}, B: outcome, Changed: "Before: … Now: …"},
 	} {
 		got, err := ReadAnswer(encodeReply(want))

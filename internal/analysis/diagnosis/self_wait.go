@@ -13,6 +13,10 @@ type SelfWait struct {
 	Lease       *history.Lease  // the caller's lease
 	First, Last *history.Effect // the first and the last refusal
 	Acquired    *trace.Event    // the Hold event that ended the wait, or nil
+
+	// Nested reports that the client was working under Lease, or tried to release it afterwards.
+	// Otherwise it may not have known that it had the key. Only [ExpiredSelfWait] sets it.
+	Nested bool
 }
 
 // ExpiredSelfWait returns the first wait of a client for its own key that ended only because the
@@ -30,8 +34,10 @@ func ExpiredSelfWait(h *history.History) *SelfWait {
 		if w == nil || w.Lease.End == nil || w.Lease.End.Kind != trace.Expire || worksConcurrently(h, inner) {
 			continue
 		}
+		released := callerReleases(h, w)
+		w.Nested = released || slices.ContainsFunc(h.Sections, func(s *history.Section) bool { return slices.Contains(s.Holds, outer) })
 		// A scheduled job may leave its key on purpose, so that its own next rounds are skipped.
-		if !finishedWork(h, outer, inner.Start) || callerReleases(h, w) {
+		if !finishedWork(h, outer, inner.Start) || released {
 			return w
 		}
 	}

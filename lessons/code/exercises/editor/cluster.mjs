@@ -1,0 +1,27 @@
+// Every client runs this file as its own process.
+import { randomUUID } from "node:crypto";
+import Redis from "ioredis";
+import { nodes, sleep, work } from "lockstep";
+
+const redis = new Redis.Cluster(
+  nodes.map((host) => ({ host, port: 6379 })),
+);
+redis.on("error", console.error);
+const key = "lock:invoice-42";
+const token = randomUUID();
+
+while (!(await redis.set(key, token, "PX", 30000, "NX"))) {
+  await sleep(300);
+}
+console.log("acquired");
+await work();
+
+const RELEASE = `
+if redis.call("get", KEYS[1]) == ARGV[1] then
+  return redis.call("del", KEYS[1])
+end
+return 0`;
+if (!(await redis.eval(RELEASE, 1, key, token))) {
+  console.warn("lock lost before release");
+}
+redis.disconnect();

@@ -1,0 +1,132 @@
+package evidence
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"lockstep/internal/analysis/history"
+	"lockstep/sim/because"
+	"lockstep/sim/redis"
+	"lockstep/sim/trace"
+)
+
+// A statement is the place in a program that sends a command.
+type statement struct {
+	name, file string
+	line       int
+}
+
+// A command is a command of the history, with its relations to the others.
+type command struct {
+	*history.Command
+	statement  statement
+	keys       []string   // or its channel
+	lastWrites []*command // the last earlier write to each of its keys, on any node
+	group      *group
+}
+
+// event returns the command's execution or, if it has not run, its Send event.
+func (c *command) event() *trace.Event { return cmp.Or(c.Ran, c.Sent) }
+
+// readCommands returns the commands that can be evidence, in order of execution.
+func readCommands(events []*trace.Event) (commands []*command) {
+	h := history.Read(events)
+	for _, original := range h.Commands {
+		c := &command{Command: original, statement: statement{name: original.Name}}
+		if sent := cmp.Or(c.Sent, h.Send(c.event().Msg)); sent != nil && because.IsProgram(events[0], c.Who) {
+			c.statement.file, c.statement.line = sent.File, sent.Line
+		}
+		c.keys = keysOf(c)
+		if !c.isHousekeeping() {
+			commands = append(commands, c)
+		}
+	}
+	slices.SortFunc(commands, func(a, b *command) int { return cmp.Compare(a.event().Seq, b.event().Seq) })
+	linkWrites(commands)
+	replicated := slices.ContainsFunc(events[0].Nodes, func(n trace.NodeInfo) bool { return n.Role == trace.RolePrimary })
+	foldRepeats(commands, replicated)
+	return commands
+}
+
+func keysOf(c *command) (keys []string) {
+	for _, f := range c.Effects {
+		keys = append(keys, f.After.Name)
+	}
+	switch cmd := c.event().Cmd; {
+	case len(keys) > 0 || len(cmd) < 2:
+		return keys
+	case c.Is("PUBLISH", "SUBSCRIBE"):
+		return cmd[1:2]
+	default:
+		return redis.CommandKeys(cmd)
+	}
+}
+
+// isHousekeeping reports whether a command only sets up a connection or finds a script missing.
+func (c *command) isHousekeeping() bool {
+	e := c.event()
+	return strings.HasPrefix(e.Reply, "(error) NOSCRIPT") || len(c.keys) == 0 && !c.Is("WAIT", "EXEC") && because.ErrorReply(e) == ""
+}
+
+func linkWrites(commands []*command) {
+	written := make(map[string]*command)
+	for _, c := range commands {
+		for _, key := range c.keys {
+			if w := written[key]; w != nil {
+				c.lastWrites = append(c.lastWrites, w)
+			}
+		}
+		for _, f := range c.Effects {
+			if f.Verb != history.Kept || f.TTLChange() != history.TTLKept {
+				written[f.After.Name] = c
+			}
+		}
+	}
+}
+
+// A group is a command and its repeats, which share one line.
+type group struct{ commands []*command }
+
+func (g *group) first() *command { return g.commands[0] }
+func (g *group) last() *command  { return g.commands[len(g.commands)-1] }
+
+// foldRepeats groups the commands that one statement of a client sent with the same arguments and
+// result. A group spans independent nodes, but not a primary and its replica.
+func foldRepeats(commands []*command, replicated bool) {
+	type signature struct {
+		statement
+		who, args, reply string
+		node             trace.NodeID
+	}
+	groups := make(map[signature]*group)
+	for _, c := range commands {
+		e := c.event()
+		args := e.Cmd
+		if e.Purpose == trace.ToAcquire && !e.OK {
+			args = c.keys // each retry may have a new token
+		}
+		s := signature{statement: c.statement, who: c.Who, args: strings.Join(args, "\x00"), reply: e.Reply}
+		if replicated {
+			s.node = c.Node
+		}
+		if groups[s] == nil || groups[s].keysChangedBefore(c) {
+			groups[s] = new(group)
+		}
+		c.group = groups[s]
+		c.group.commands = append(c.group.commands, c)
+	}
+}
+
+// keysChangedBefore reports whether a key of c has changed since the group's last command on the
+// same node.
+func (g *group) keysChangedBefore(c *command) bool {
+	for _, earlier := range slices.Backward(g.commands) {
+		if earlier.Node == c.Node {
+			return slices.ContainsFunc(c.Effects, func(f *history.Effect) bool {
+				return f.Previous != nil && f.Previous.Setter.Seq > earlier.event().Seq
+			})
+		}
+	}
+	return false
+}

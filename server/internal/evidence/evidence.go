@@ -1,0 +1,135 @@
+// Package evidence lists the Redis commands that led to the failure of a program's run.
+//
+// One rule chooses them, whatever the failure. It goes through the commands that the cause cites,
+// and then through the last commands of the failing clients or request, each with the last write to
+// its keys on any node. If there is room left, it adds the last other commands on those keys.
+package evidence
+
+import (
+	"cmp"
+	"slices"
+
+	"lockstep/sim/because"
+	"lockstep/sim/trace"
+	"lockstep/web/phrase"
+)
+
+const (
+	maxLines = 5
+	maxCited = 3 // leaves room for what the cause does not know
+)
+
+// Of returns the evidence of a finished run, in order of time. It returns none if the run did not
+// fail, or if no client is a program.
+func Of(c phrase.Catalog, events []*trace.Event) (lines []Line) {
+	isProgram := func(c trace.ClientInfo) bool { return c.Lock == trace.LockProgram }
+	if len(events) == 0 || events[len(events)-1].Kind != trace.End || !slices.ContainsFunc(events[0].Clients, isProgram) {
+		return nil
+	}
+	f, failed := failureOf(events)
+	if !failed {
+		return nil
+	}
+	for _, g := range f.choose(readCommands(events[:f.end])) {
+		lines = append(lines, describe(c, events, g))
+	}
+	return lines
+}
+
+// A failure is what decided a run's outcome.
+type failure struct {
+	end     int            // the number of events that precede it
+	clients []string       // the clients that failed
+	request *trace.Event   // in a run with traffic, the request that failed
+	cited   []*trace.Event // the events that its cause rests on
+}
+
+func failureOf(events []*trace.Event) (f failure, failed bool) {
+	outcome := events[len(events)-1].Verdict
+	if outcome == trace.VerdictOK {
+		return f, false
+	}
+	why := because.Of(events)
+	switch thrown := because.FirstFailure(events); {
+	case outcome == trace.VerdictError && thrown != nil:
+		return failure{end: thrown.Seq, clients: []string{thrown.Who}}, true
+	case len(why.Events) > 0 && events[0].HasTraffic():
+		d := because.Diagnose(events, why.Events[0])
+		return failure{end: d.Violation.Seq, request: d.Request, cited: d.Evidence()}, true
+	case len(why.Events) > 0:
+		e := why.Events[0]
+		f = failure{end: e.Seq, clients: []string{e.Who, e.With}}
+	case why.Wait.Who != "":
+		end := slices.IndexFunc(events, func(e *trace.Event) bool { return e.T > why.Wait.To || e.Kind == trace.End })
+		f = failure{end: end, clients: []string{why.Wait.Who}}
+	default:
+		return f, false
+	}
+	f.cited = because.Evidence(events)
+	return f, true
+}
+
+// choose applies the package's rule.
+func (f *failure) choose(commands []*command) []*group {
+	var s selection
+	for _, c := range slices.Backward(commands) {
+		if len(s) < maxCited && (slices.Contains(f.cited, c.Sent) || slices.Contains(f.cited, c.Ran)) {
+			s.add(c)
+		}
+	}
+	for _, c := range f.lastCommands(commands) {
+		s.add(c)
+		s.add(c.lastWrites...)
+	}
+	for _, c := range slices.Backward(commands) {
+		// An overload has no failing request, and its cause may cite no command.
+		related := s.touches(c.keys) || len(s) == 0 && len(f.clients) == 0
+		if related && !s.shows(c.statement) {
+			s.add(c)
+		}
+	}
+	slices.SortFunc(s, func(a, b *group) int { return cmp.Compare(a.first().event().Seq, b.first().event().Seq) })
+	return s
+}
+
+// lastCommands returns the commands of the failing clients or request, the latest first. It keeps
+// only the last success and the last failure of each statement, so that a loop cannot crowd out
+// the rest.
+func (f *failure) lastCommands(commands []*command) (last []*command) {
+	type result struct {
+		statement
+		who string
+		ok  bool
+	}
+	seen := make(map[result]bool)
+	for _, c := range slices.Backward(commands) {
+		failing := slices.Contains(f.clients, c.Who) || c.Request != nil && c.Request.Arrival == f.request
+		r := result{c.statement, c.Who, c.event().OK}
+		if failing && !seen[r] {
+			seen[r] = true
+			last = append(last, c)
+		}
+	}
+	return last
+}
+
+// A selection holds up to maxLines distinct groups.
+type selection []*group
+
+func (s *selection) add(commands ...*command) {
+	for _, c := range commands {
+		if len(*s) < maxLines && !slices.Contains(*s, c.group) {
+			*s = append(*s, c.group)
+		}
+	}
+}
+
+func (s selection) shows(st statement) bool {
+	return slices.ContainsFunc(s, func(g *group) bool { return g.first().statement == st })
+}
+
+func (s selection) touches(keys []string) bool {
+	return slices.ContainsFunc(s, func(g *group) bool {
+		return slices.ContainsFunc(g.first().keys, func(key string) bool { return slices.Contains(keys, key) })
+	})
+}

@@ -1,0 +1,66 @@
+package because
+
+import (
+	"slices"
+
+	"lockstep/internal/analysis/history"
+	"lockstep/sim/trace"
+)
+
+// NearMisses returns what went wrong in a finished run, whether or not it did harm: the first lock
+// that expired before its work was done, and the first program that did not follow a failover.
+func NearMisses(events []*trace.Event) []Cause {
+	s := newSearch(events)
+	for _, f := range s.history().Effects {
+		if len(s.found) == 0 && f.Kind == trace.Expire && f.Prior != nil {
+			s.findWorkAfterExpiry(f.Prior)
+		}
+	}
+	known := len(s.found)
+	for i := 0; i < len(s.start.Clients) && len(s.found) == known; i++ {
+		s.findOldPrimary(string(s.start.Clients[i].ID), 0)
+	}
+	return s.found
+}
+
+// findWorkAfterExpiry adds a cause if the expiry of a lease cost its owner a lock under which it
+// went on working. The cause's Event is the owner's first write without the lock, if any.
+func (s *search) findWorkAfterExpiry(lease *history.Lease) {
+	gone := lease.End.Event
+	spansExpiry := func(hold *history.Hold) bool {
+		released := hold.End != nil && hold.End.Kind == trace.Release && hold.End.Seq < gone.Seq
+		return hold.Start.Key == lease.Key && hold.Start.Seq < gone.Seq && !released
+	}
+	section := first(s.history().Sections, func(section *history.Section) bool {
+		return section.Enter.Who == lease.Owner && lastsUntil(section, gone) && slices.ContainsFunc(section.Holds, spansExpiry)
+	})
+	if section == nil {
+		return
+	}
+	before := s.all[slices.Index(s.all, gone)-1]
+	if !s.ownsLock(lease.Owner, lease.Key, before) || s.ownsLock(lease.Owner, lease.Key, gone) {
+		return
+	}
+	write := first(s.all, func(e *trace.Event) bool {
+		applied := e.Kind == trace.Write && e.Who == lease.Owner && !Refusal(e)
+		return applied && e.Seq > gone.Seq && lastsUntil(section, e) && !s.ownsLock(lease.Owner, lease.Key, e)
+	})
+	cause := Cause{Kind: WorkOverran, Who: lease.Owner, Event: write, Gone: gone}
+	if gone.Seq < section.Enter.Seq {
+		cause.Kind = ExpiredBeforeEntry
+	}
+	s.add(cause)
+}
+
+func lastsUntil(section *history.Section, e *trace.Event) bool {
+	return section.End == nil || section.End.Seq > e.Seq
+}
+
+// ownsLock reports whether enough nodes have a client's key just after e.
+func (s *search) ownsLock(who, key string, e *trace.Event) bool {
+	nodes, need := searchBefore(s.all, e).lockNodes(s.client(who))
+	leases := filter(s.history().Leases, func(l *history.Lease) bool {
+		return l.Owner == who && l.Key == key && l.Covers(e) && slices.Contains(nodes, l.Node)
+	})
+	return len(leases) >= need
+}
