@@ -50,7 +50,7 @@ func (x *explainer) explainOK() {
 	if later != nil && earlier.Key == later.Key {
 		x.say("verdict.held.overlap", "who", later.Who, "with", earlier.Who, "key", quoted(later.Key), "t", x.time(later.T))
 	}
-	x.addCauses(because.NearMisses(x.events), false)
+	x.addCauses(slices.DeleteFunc(because.NearMisses(x.events), x.stoppedAtExpiry), false)
 	x.addInterruptedWork()
 	if delay := x.why.Delay; delay.Who != "" {
 		x.say("verdict.retried", "who", delay.Who, "for", words.Rounded(x.phrases, delay.Duration()))
@@ -83,6 +83,12 @@ func (x *explainer) overlappingHolds() (earlier, later *trace.Event) {
 // competes reports whether two Hold events concern one key, or the main lock of each client.
 func competes(start, a, b *trace.Event) bool {
 	return a.Key == b.Key || a.Key == because.Client(start, a.Who).Key && b.Key == because.Client(start, b.Who).Key
+}
+
+// stoppedAtExpiry reports whether a cause is an expiry after which its client stopped without
+// writing. addInterruptedWork says so.
+func (x *explainer) stoppedAtExpiry(c because.Cause) bool {
+	return c.Event == nil && slices.ContainsFunc(x.why.Stays, func(s because.Stay) bool { return s.Who == c.Who && s.Cut })
 }
 
 // addInterruptedWork mentions the first visit to the critical section that was cut short.
