@@ -44,8 +44,8 @@ func TestCaptionAndMarkWaitForTheirEvent(t *testing.T) {
 	g.waitLessonReady()
 	g.clickOn("#which-lines.asked input")
 	played, last := g.film(".asked [data-do=check]")
-	if first := played[0]; !first.Underway || !strings.Contains(first.Caption, "adds its line") {
-		t.Errorf("the step begins with %+v, want the previous caption, dimmed", first)
+	if first := played[0]; !first.Underway || strings.Contains(first.Caption, "adds its line") {
+		t.Errorf("the step begins with %+v, want the previous caption gone", first)
 	}
 	for _, f := range played {
 		if told := strings.Contains(f.Caption, "line is lost"); f.Marked || told && !f.Damaged {
@@ -119,4 +119,26 @@ func TestLanesAppearOnRequest(t *testing.T) {
 	expectLanes(true)
 	c.reset()
 	expectLanes(false)
+}
+
+// Continue lights each item of the lesson's list while the caption describes that step.
+func TestPlayingShowsTheFiveSteps(t *testing.T) {
+	t.Parallel()
+	g := figure{open(t, serve(t).address+"en/lesson/redlock-in-five-steps", desktop), "scene-1"}
+	g.waitLessonReady()
+	got := eval[string](g.tab, `(async figure => {
+		const seen = new Set(), frame = () => new Promise(requestAnimationFrame);
+		for (let press = 0; press < 3; press++) {
+			figure.querySelector("[data-do=continue]").click();
+			while (figure.dataset.mode !== "playing") await frame();
+			for (; figure.dataset.mode === "playing"; await frame()) {
+				const step = figure.querySelector(".stops").innerText.match(/Step (\d)/)?.[1];
+				if (step && document.querySelector("li.active[aria-current=step]:nth-child(" + step + ")")) seen.add(step);
+			}
+		}
+		return [...seen].join();
+	})(document.getElementById("scene-1"))`)
+	if got != "1,2,3,4,5" {
+		t.Errorf("the list and the caption showed steps %s, want 1 to 5", got)
+	}
 }

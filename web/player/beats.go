@@ -13,8 +13,7 @@ func (p *Player) SetTelling(t pacing.Telling) { p.telling = t }
 // Caption returns the words of the beat at the playhead. Under an author's captions, it returns
 // words only while [Player.PlayTo] is on its way to one.
 func (p *Player) Caption(v beats.Voice) string {
-	m := p.Moment()
-	m.At = p.at // with reduced motion, several beats may share one picture
+	m := p.captionMoment()
 	if !p.telling.Authored() {
 		c := m.Caption()
 		return v.Say(c.Lead, c.Result)
@@ -25,14 +24,22 @@ func (p *Player) Caption(v beats.Voice) string {
 	return ""
 }
 
+// captionMoment is like Moment, but moves on with reduced motion too, where beats may share a picture.
+func (p *Player) captionMoment() pacing.Moment {
+	m := p.Moment()
+	m.At = p.at
+	return m
+}
+
 // NextBeat plays to the next beat or, after the last one, to the end. If it is already on its way to
 // a beat, it starts from there.
 func (p *Player) NextBeat() {
 	if to, ok := p.BeatDestination(); ok {
 		p.StopAtBeat(to)
 	}
+	m := p.captionMoment()
 	for i := range p.script.Captions {
-		if c := &p.script.Captions[i]; c.At > p.at+wall.Millisecond {
+		if c := &p.script.Captions[i]; !m.Landed(c) {
 			p.PlayToBeat(c.Rest)
 			return
 		}
@@ -42,9 +49,7 @@ func (p *Player) NextBeat() {
 
 // PreviousBeat pauses at the beat before the current one, or at the start.
 func (p *Player) PreviousBeat() {
-	m := p.Moment()
-	m.At = p.at
-	current, to := m.Caption(), wall.Span(0)
+	current, to := p.captionMoment().Caption(), wall.Span(0)
 	for i := range p.script.Captions {
 		if c := &p.script.Captions[i]; c.From < current.From || p.AtEnd() && c.Rest < p.at {
 			to = c.Rest

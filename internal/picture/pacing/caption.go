@@ -56,8 +56,8 @@ func (s *Script) Between(from, to wall.Span, t Telling) wall.Span {
 	return d
 }
 
-// landed reports whether a caption's result has appeared.
-func (m Moment) landed(c *Caption) bool { return m.Happened > c.Event && m.At+tolerance >= c.At }
+// Landed reports whether a caption's result has appeared.
+func (m Moment) Landed(c *Caption) bool { return m.Happened > c.Event && m.At+tolerance >= c.At }
 
 // Caption returns the current caption, without its result until that appears. Before the first, it
 // returns one without words.
@@ -65,13 +65,13 @@ func (m Moment) Caption() Caption {
 	all := m.Script.Captions
 	n := sort.Search(len(all), func(i int) bool {
 		c := &all[i]
-		return !m.landed(c) && (c.From > m.At || c.Lead.Empty())
+		return !m.Landed(c) && (c.From > m.At || c.Lead.Empty())
 	})
 	if n == 0 {
 		return Caption{}
 	}
 	c := all[n-1]
-	if !m.landed(&c) {
+	if !m.Landed(&c) {
 		c.Result = beats.Sentence{}
 	}
 	return c
