@@ -116,15 +116,30 @@ func TestPageWithoutScript(t *testing.T) {
 // successNarration is the final narration of a run without violations.
 const successNarration = "Mutual exclusion held and no client got stuck."
 
-// Stepping shows each of Redlock's five steps with its narration, even those that share an
-// instant. Playback then ends with the verdict.
+func TestPlayingShowsTheFiveSteps(t *testing.T) {
+	checkFiveSteps(t, func(g figure) {
+		g.speedUp()
+		g.click("play")
+		g.wait("said.size >= 5 || " + g.modeIs("ended"))
+		g.press(kb.Home)
+	})
+}
+
 func TestSteppingShowsTheFiveSteps(t *testing.T) {
+	checkFiveSteps(t, func(g figure) {
+		g.wait("said.size >= 5 || " + g.modeIs("ended") + " || " + g.element("[data-do=step]") + ".click()")
+	})
+}
+
+// checkFiveSteps checks that advance shows each of Redlock's five steps with its narration, even
+// those that share an instant. Playback then ends with the verdict.
+func checkFiveSteps(t *testing.T, advance func(figure)) {
 	t.Parallel()
 	g := openFigure(t, serve(t), desktop)
 	eval[bool](g.tab, fmt.Sprintf(`((stage, now) => {
 		window.steps = new Set(), window.said = new Set();
 		const look = () => {
-			const step = stage.querySelector('[data-part="client-A"]')?.textContent.match(/step (\d) of 5/)?.[1];
+			const step = stage.querySelector('[data-part="state-A"]')?.textContent.match(/step (\d) of 5/)?.[1];
 			const lit = document.querySelector('#scene-1 li.now[data-who~=A] code')?.textContent.trim() ?? "";
 			const tells = now.textContent.match(/^Step (\d) of 5.*\bA\b/)?.[1];
 			if (step) steps.add(step);
@@ -135,7 +150,7 @@ func TestSteppingShowsTheFiveSteps(t *testing.T) {
 	})(%s, %s)`, g.part("stage"), g.part("now")))
 	g.press(kb.Home)
 	g.waitPaint()
-	g.wait("said.size >= 5 || " + g.modeIs("ended") + " || " + g.element("[data-do=step]") + ".click()")
+	advance(g)
 	if got := eval[string](g.tab, "[...steps].sort().join()"); got != "1,2,3,4,5" {
 		t.Errorf("the picture showed steps %s, want 1 to 5", got)
 	}

@@ -122,7 +122,7 @@ func TestLanesAppearOnRequest(t *testing.T) {
 }
 
 // Continue lights each item of the lesson's list while the caption describes that step.
-func TestPlayingShowsTheFiveSteps(t *testing.T) {
+func TestContinueShowsTheFiveSteps(t *testing.T) {
 	t.Parallel()
 	g := figure{open(t, serve(t).address+"en/lesson/redlock-in-five-steps", desktop), "scene-1"}
 	g.waitLessonReady()
@@ -140,5 +140,17 @@ func TestPlayingShowsTheFiveSteps(t *testing.T) {
 	})(document.getElementById("scene-1"))`)
 	if got != "1,2,3,4,5" {
 		t.Errorf("the list and the caption showed steps %s, want 1 to 5", got)
+	}
+}
+
+func TestKeysPlayOneBeatEach(t *testing.T) {
+	t.Parallel()
+	g := waitStage(open(t, serve(t).address+"en/play/failover", desktop))
+	g.speedUp()
+	for _, step := range [][2]string{
+		{kb.ArrowRight, "A gets it."}, {kb.PageDown, "n1 crashes."}, {kb.ArrowRight, "n2 takes over"}, {kb.ArrowLeft, "n1 crashes."},
+	} {
+		g.press(step[0])
+		g.waitForText("#stage[data-mode=paused] > .now", step[1])
 	}
 }

@@ -15,6 +15,7 @@ type client struct {
 	unwritten bool // it has read the resource, and has yet to write
 	releasing bool // it has held the lock since its last release reached a node
 	overlaps  bool // its acquisition was told as an overlap
+	renewal   int  // index of its latest request to renew, or 0
 	reader    bool // its critical section only reads
 
 	spelled bool        // its attempt is told step by step
@@ -86,6 +87,8 @@ func (s *story) send(e *trace.Event) {
 		}
 	case e.Purpose == trace.ToAcquire, e.Purpose == trace.ToConfigure && slices.Equal(e.Cmd, []string{"REPLICAOF", "NO", "ONE"}):
 		s.awaited[e.Msg] = e
+	case e.Purpose == trace.ToExtend && request:
+		s.client(e.From).renewal = s.index
 	case e.Purpose == trace.ToVote && request:
 		if s.election < 0 || e.T.Sub(s.events[s.election].T) > trace.Second {
 			s.election = s.index

@@ -159,7 +159,7 @@ func (s *story) readLockEvent(e *trace.Event) {
 	case trace.Hold:
 		s.hold(e)
 	case trace.Extend:
-		s.tell(Renewed, e.Who, lead{}, say("renews"))
+		s.renew(e.Who)
 	case trace.Enter:
 		s.enter(e)
 	case trace.Lost, trace.Leave:

@@ -53,7 +53,7 @@ func TestStories(t *testing.T) {
 	for scenario, want := range map[string]string{
 		"failover": "A asks for the lock. A gets it. | n1 crashes. | The sentinels vote. n2 takes over, without A’s lock. | " +
 			"B asks for the lock. B gets it, but A has not finished. | B sells one. 0 left. | A sells one. That item was already sold.",
-		"watchdog":              "A renews its lock. | B asks for the lock. Redis refuses. | B gives up.",
+		"watchdog":              "A renews its lock. Its TTL starts over. | B asks for the lock. Redis refuses. | B gives up.",
 		"habit-absolute-expiry": "A’s key has already expired when it arrives.",
 		"two-permits":           "C asks for a permit. Redis refuses.",
 		"own-mutex":             "A asks for its mutex. A gets it.",

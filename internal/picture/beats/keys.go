@@ -1,6 +1,7 @@
 package beats
 
 import (
+	"cmp"
 	"slices"
 
 	"lockstep/sim/trace"
@@ -22,6 +23,11 @@ func (s *story) exec(e *trace.Event) {
 	case e.Purpose == trace.ToRelease:
 		s.release(e.Who)
 	}
+}
+
+func (s *story) renew(who string) {
+	opens := cmp.Or(s.client(who).renewal, s.index)
+	s.tell(Renewed, who, lead{s.about(who, say("renews")), opens}, say("renewed"))
 }
 
 // release tells a release if it comes before the write, or if another client is waiting for it.

@@ -124,9 +124,7 @@ func checkSteps(t *testing.T, p *player.Player) {
 	picture := func() []byte {
 		picture := new(draw.Picture)
 		picture.Reset(p.Time(), draw.Options{Words: v.Words})
-		if f := motion.New(picture, p.State(), p.Time(), motion.Options{Words: v.Words, Moment: p.Moment()}); f != nil {
-			f.Draw()
-		}
+		motion.New(picture, p.State(), p.Time(), motion.Options{Words: v.Words, Playback: motion.Playback{Moment: p.Moment()}}).Draw()
 		return picture.SVG()
 	}
 	checkStart := func(start func()) {

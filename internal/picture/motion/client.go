@@ -79,6 +79,14 @@ func (f *Frame) validity(c *trace.ClientState) (left countdown, whole trace.Dura
 		return until(c.Belief.Until, c.Clock), max(c.TTL, c.Belief.Until.Sub(c.Belief.From))
 	case c.Phase == trace.PhaseAsk && f.counts(c):
 		return until(c.Clock.At(c.Since).Add(c.TTL), c.Clock), c.TTL
+	case c.Phase == trace.PhaseReadClockAgain && f.counts(c):
+		for _, cue := range slices.Backward(f.o.Moment.Script.Cues[:f.o.Moment.Happened]) {
+			if cue.Phase == trace.PhaseAsk && cue.Who == string(c.ID) {
+				return until(c.Clock.At(cue.T).Add(c.TTL), c.Clock), c.TTL
+			}
+		}
+	case c.Phase == trace.PhaseCount && c.Count != nil && c.Count.OK && f.counts(c):
+		return until(c.Clock.At(c.Count.T).Add(c.Count.Validity), c.Clock), c.TTL
 	}
 	return nil, 0
 }

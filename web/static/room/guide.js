@@ -51,7 +51,6 @@ function draw() {
   const predictions = state.room.poll || underway ? [] : currentPredictions();
   show(part("summary"), state.room.screen?.summary && !state.exploring);
   show(guide(), time >= 0);
-  const learnersProgram = Boolean(sceneTemplate()?.matches("[data-extra]") && find('.stage [data-source="program.js"]'));
   show(button("details"), !stage.dataset.live);
   captions.forEach((element, i) => show(element, i === stop && !underway));
   all(".desk .notes [data-at]").forEach((element, i) => element.setAttribute("aria-current", i === stop ? "step" : "false"));
@@ -61,7 +60,7 @@ function draw() {
   const fullView = state.exploring || state.room.screen?.details;
   const simple = (time >= 0 || isVariant()) && !fullView;
   find("main.room")?.classList.toggle("room-simple", simple);
-  const detail = simple ? guide()?.dataset.detail ?? "" : learnersProgram && !fullView ? "keys" : "";
+  const detail = fullView ? "" : guide()?.dataset.detail ?? "keys";
   const chart = (simple && guide()?.dataset.chart) || "";
   if (lockstepViewer.started() && detail + chart !== drawnDetail) {
     drawnDetail = detail + chart;
