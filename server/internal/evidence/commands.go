@@ -44,8 +44,7 @@ func readCommands(events []*trace.Event) (commands []*command) {
 	}
 	slices.SortFunc(commands, func(a, b *command) int { return cmp.Compare(a.event().Seq, b.event().Seq) })
 	linkWrites(commands)
-	replicated := slices.ContainsFunc(events[0].Nodes, func(n trace.NodeInfo) bool { return n.Role == trace.RolePrimary })
-	foldRepeats(commands, replicated)
+	foldRepeats(commands, events)
 	return commands
 }
 
@@ -92,16 +91,23 @@ func (g *group) first() *command { return g.commands[0] }
 func (g *group) last() *command  { return g.commands[len(g.commands)-1] }
 
 // foldRepeats groups the commands that one statement of a client sent with the same arguments and
-// result. A group spans independent nodes, but not a primary and its replica.
-func foldRepeats(commands []*command, replicated bool) {
+// result, with no fault between them. A group spans independent nodes, but not a primary and its
+// replica.
+func foldRepeats(commands []*command, events []*trace.Event) {
 	type signature struct {
 		statement
 		who, args, reply string
 		node             trace.NodeID
 	}
+	replicated := slices.ContainsFunc(events[0].Nodes, func(n trace.NodeInfo) bool { return n.Role == trace.RolePrimary })
 	groups := make(map[signature]*group)
+	previous := 0
 	for _, c := range commands {
 		e := c.event()
+		if slices.ContainsFunc(events[previous:e.Seq], because.IsFault) {
+			clear(groups)
+		}
+		previous = e.Seq
 		args := e.Cmd
 		if e.Purpose == trace.ToAcquire && !e.OK {
 			args = c.keys // each retry may have a new token

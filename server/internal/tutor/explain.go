@@ -97,7 +97,7 @@ func explainEvent(say phrase.Catalog, c *Context) Answer {
 		// One event's chain of causes does not show what prolonged a wait, or why work was
 		// skipped.
 		if v := verdict.Judge(say, c.Events); v.Outcome == trace.VerdictStuck || v.Outcome == trace.VerdictError {
-			answer.Note = say.Say("sentence.and", "sentence", v.Why, "more", say.Say("ask.why.steps"))
+			answer.Note = verdict.Join(say, v.Why, say.Say("ask.why.steps"))
 		}
 	}
 	if node := soleRedisNode(&state); node != "" && slices.ContainsFunc(answer.Steps, func(s Step) bool { return strings.Contains(s.Text, node) }) {
