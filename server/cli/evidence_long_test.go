@@ -49,6 +49,10 @@ var evidenceCases = []struct {
 		[]string{"A asked only n1", "console → n1 SET lock:log leftover", "A → n1 line 12 SET .*15 times", "A → n1, n2, n3 line 19 EVAL"}, "kept the lock taken",
 	},
 	{
+		"a DEL follows the first overlap", "../../../../../lessons/code/exercises/editor/plain-del.mjs --world foreign-release", "broken",
+		[]string{`B → n1 line \d+ SET .* OK`, `A → n1 line \d+ DEL lock:stock-7 ⇒ \(integer\) 1`}, "iolations",
+	},
+	{
 		"XREAD skips entries", "only-new.mjs --world only-new.yaml", "broken",
 		[]string{"line 7 XADD .* order-2", `line 10 XREAD BLOCK 0 STREAMS orders \$ ⇒ no reply`}, "order-5",
 	},

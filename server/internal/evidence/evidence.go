@@ -30,7 +30,11 @@ func Of(c phrase.Catalog, events []*trace.Event) (lines []Line) {
 	if !failed {
 		return nil
 	}
-	for _, g := range f.choose(readCommands(events[:f.end])) {
+	end := f.end
+	for _, e := range f.sequels {
+		end = e.Seq
+	}
+	for _, g := range f.choose(readCommands(events[:end])) {
 		lines = append(lines, describe(c, events, g))
 	}
 	return lines
@@ -42,6 +46,7 @@ type failure struct {
 	clients []string       // the clients that failed
 	request *trace.Event   // in a run with traffic, the request that failed
 	cited   []*trace.Event // the events that its cause rests on
+	sequels []*trace.Event // the deciding events after the first, up to the one in the headline
 }
 
 func failureOf(events []*trace.Event) (f failure, failed bool) {
@@ -59,6 +64,7 @@ func failureOf(events []*trace.Event) (f failure, failed bool) {
 	case len(why.Events) > 0:
 		e := why.Events[0]
 		f = failure{end: e.Seq, clients: []string{e.Who, e.With}}
+		f.sequels = why.Events[1 : slices.Index(why.Events, why.DataEvent())+1]
 	case why.Wait.Who != "":
 		end := slices.IndexFunc(events, func(e *trace.Event) bool { return e.T > why.Wait.To || e.Kind == trace.End })
 		f = failure{end: end, clients: []string{why.Wait.Who}}
@@ -77,6 +83,15 @@ func (f *failure) choose(commands []*command) []*group {
 			s.add(c)
 		}
 	}
+	for _, e := range f.sequels {
+		for _, c := range slices.Backward(before(commands, e.Seq)) {
+			if c.Who == e.Who {
+				s.add(c)
+				break
+			}
+		}
+	}
+	commands = before(commands, f.end)
 	for _, c := range f.lastCommands(commands) {
 		s.add(c)
 		s.add(c.lastWrites...)
@@ -90,6 +105,12 @@ func (f *failure) choose(commands []*command) []*group {
 	}
 	slices.SortFunc(s, func(a, b *group) int { return cmp.Compare(a.first().event().Seq, b.first().event().Seq) })
 	return s
+}
+
+// before returns the commands that precede an event.
+func before(commands []*command, seq int) []*command {
+	n, _ := slices.BinarySearchFunc(commands, seq, func(c *command, seq int) int { return cmp.Compare(c.event().Seq, seq) })
+	return commands[:n]
 }
 
 // lastCommands returns the commands of the failing clients or request, the latest first. It keeps

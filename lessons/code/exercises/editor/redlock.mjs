@@ -3,9 +3,18 @@ import { randomUUID } from "node:crypto";
 import Redis from "ioredis";
 import { nodes, sleep, work } from "lockstep";
 
+// A node that is unreachable must fail fast, and get no late commands.
+const options = {
+  lazyConnect: true,
+  enableOfflineQueue: false,
+  connectTimeout: 100,
+  commandTimeout: 100,
+};
 const clients = nodes.map((host) =>
-  new Redis({ host, commandTimeout: 100 }).on("error", () => {}),
+  new Redis({ host, ...options }).on("error", () => {}),
 );
+await Promise.allSettled(clients.map((client) => client.connect()));
+
 const key = "lock:invoice-42";
 const ttl = 10000;
 const drift = ttl * 0.01 + 2;
