@@ -7,7 +7,7 @@ beat.noun.request: "Permintaan"
 beat.noun.reply: "Balasan"
 beat.noun.write: "Penulisan"
 beat.noun.extend: "Pembaharuan"
-beat.noun.release: "Pelepasan"
+beat.noun.release: "Perintah"
 
 beat.asks: "{who} meminta kunci."
 beat.asks.mutex: "{who} meminta mutex sendiri."

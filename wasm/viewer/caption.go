@@ -11,7 +11,9 @@ import (
 func (f *Figure) SetTelling(t pacing.Telling, mutexes bool) {
 	if t != f.telling || mutexes != f.mutexes {
 		f.telling, f.mutexes = t, mutexes
-		f.player.SetTelling(f.currentTelling())
+		if f.player != nil { // a companion may have yet to show a run
+			f.player.SetTelling(f.currentTelling())
+		}
 		f.Redraw()
 	}
 }
