@@ -19,7 +19,7 @@ func TestRoomClickerFollowsStops(t *testing.T) {
 	projector := waitStage(open(t, c.frontend.address+"en/room/"+c.code+"/screen", screen{width: 1366, height: 768}))
 	projector.wait(followingJS)
 	viewer := c.join(t, "en", screen{width: 390, height: 700, touch: true, reducedMotion: true})
-	captions := c.presenter.texts(".room-caption > span")
+	captions := c.presenter.texts(".room-caption > [data-at]")
 	clocks := []string{"0.000 s", "0.010 s", "0.060 s", "1.230 s", "1.270 s", "3.010 s", "3.510 s", "5.008 s"}
 	if len(captions) != len(clocks) {
 		t.Fatalf("captions = %q, want %d", captions, len(clocks))
@@ -139,7 +139,8 @@ func TestRoomDetailsAndBranches(t *testing.T) {
 	c.presenter.chooseItem(keyboard, "Stay down, keep all keys")
 	c.presenter.clickRoomButton("details")
 	c.presenter.wait(`document.querySelector("[data-room-do=details][aria-pressed=false]")`)
-	expect(false, false)
+	expect(true, false)
+	viewer.wait(`document.querySelector("#stage[data-telling=beats] > .now")?.offsetHeight > 20`)
 	eval[bool](c.presenter.tab, `(document.querySelector("[data-do=undo]").click(), true)`)
 	expect(true, true)
 

@@ -78,7 +78,7 @@ func TestLessonThenFailoverThenExercise(t *testing.T) {
 	presenter.waitForText("#live-events [data-kind=fault]", "n1 crashes")
 	presenter.clickRoomAction("wheel-take")
 	presenter.pressButton("#live-guide", "B: Acquire the lock")
-	viewer.waitForText("#live-headline", "A still believes")
+	viewer.waitForText("#live-headline", "A has not finished")
 	viewer.wait(`!!document.querySelector("#live-picture .believer") && !!document.querySelector("#live-picture .holder")`)
 	presenter.clickRoomAction("poll-reveal")
 	viewer.waitForText("[data-room-part=poll-bars] .right", "both clients believe")

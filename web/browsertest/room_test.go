@@ -49,6 +49,7 @@ type playhead struct{ Clock, Now, Hash string }
 func (g stage) playhead() playhead {
 	g.t.Helper()
 	g.waitPaint()
+	g.wait("!(" + g.modeIs("playing") + ")") // a step to a beat is animated
 	return eval[playhead](g.tab, fmt.Sprintf(`({Clock: %s.textContent, Now: %s.textContent, Hash: %s?.dataset.hash ?? ""})`, g.part("clock"), g.part("now"), g.part("hash")))
 }
 
