@@ -10,7 +10,7 @@ groups:
       en: One key on one node. See why a lock needs a TTL and an owner token.
       ms: Satu key pada satu nod. Ketahui sebab kunci memerlukan TTL dan token pemilik.
       zh: 单节点上的一个键。了解锁为什么需要过期时间和持有者令牌。
-    scenarios: [sandbox, shop, own-mutex, first-lock, shared-report, cache-rebuilt, setnx-forever, setnx-crash, holder-crash, foreign-release, foreign-release-spared]
+    scenarios: [shop, sandbox, own-mutex, first-lock, shared-report, cache-rebuilt, setnx-forever, setnx-crash, holder-crash, foreign-release, foreign-release-spared]
 
   - id: keeping
     title: {en: TTLs and renewal, ms: TTL dan pembaharuan, zh: 过期与续期}

@@ -12,7 +12,7 @@ import (
 // parseTemplates parses the named files of web/templates, together with the layout and the
 // parts that all pages share.
 func parseTemplates(names ...string) (*template.Template, error) {
-	return template.New("page").ParseFS(templates.FS, append([]string{"layout.html", "ask.html", "ask-model.html", "share.html", "explore.html", "experiments.html"}, names...)...)
+	return template.New("page").ParseFS(templates.FS, append([]string{"layout.html", "ask.html", "ask-model.html", "share.html", "explore.html", "experiments.html", "shop.html"}, names...)...)
 }
 
 func renderPage(t *template.Template, v *view) (*page, error) {

@@ -3,6 +3,7 @@ package site
 import (
 	"slices"
 
+	"lockstep/internal/playground/shop"
 	"lockstep/sim/because"
 	"lockstep/sim/scenario"
 	"lockstep/sim/trace"
@@ -12,13 +13,17 @@ import (
 // labView is the playground's panel of suggested experiments, with the fencing switch.
 type labView struct {
 	Experiments []experiment.Experiment
-	Fencing     string // "on" or "off"; empty if the scenario cannot switch it
+	Fencing     string       // "on" or "off"; empty if the scenario cannot switch it
+	Setups      []shop.Setup // only in the shop
 }
 
 // addLab adds the experiments panel to the stage. Its switch replaces the fencing field of the
 // parameter form.
 func (x *stageView) addLab(events []trace.Event) {
 	x.Lab = &labView{Experiments: experiment.For(x.view.phrases, because.Pointers(events))}
+	if x.Scenario == shop.Scenario && shop.Is(&events[0]) && shop.SetupOf(&events[0]) == shop.Sentinel { // an author's own may differ
+		x.Shop, x.Lab.Setups, x.Autoplay = shop.Sentinel, shop.Setups[:], x.Simple
+	}
 	for i := range x.Fieldsets {
 		set := &x.Fieldsets[i]
 		if j := slices.IndexFunc(set.Fields, func(f field) bool { return f.Name == scenario.FencingParam }); j >= 0 {

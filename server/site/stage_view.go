@@ -2,9 +2,11 @@ package site
 
 import (
 	"html/template"
+	"slices"
 	"strconv"
 	"strings"
 
+	"lockstep/internal/playground/shop"
 	"lockstep/server/lesson"
 	"lockstep/sim/because"
 	"lockstep/sim/trace"
@@ -36,6 +38,7 @@ type stageView struct {
 	Challenge *challengeView // nil outside a challenge
 	NoCode    bool           // a challenge shows programs, but not the simulator's own locks
 	Lab       *labView       // nil outside the playground
+	Shop      shop.Setup     // the setup that the shop opens with; empty on other pages
 	Detail    scene.Detail   // the detail level of the simple picture, if the page offers one
 	Simple    bool           // the page opens with that picture
 	Autoplay  bool
@@ -148,14 +151,18 @@ type shortcut struct {
 // Keys returns the keyboard help: the shortcuts of every figure, then the stage's own.
 func (x *stageView) Keys() []shortcut {
 	say := x.view.Say
-	return []shortcut{
+	onTarget := []shortcut{{[]string{say("stage.key.enter")}, say("stage.legend.menu")}}
+	if x.Lab != nil {
+		onTarget = []shortcut{{[]string{say("stage.key.enter")}, say("tap.legend")}, {[]string{"Shift+F10"}, say("stage.legend.menu")}}
+	}
+	return slices.Concat([]shortcut{
 		{[]string{say("key.play"), "K"}, say("legend.key.play")},
 		{[]string{"←", "→"}, say("legend.key.step")},
 		{[]string{say("key.next"), say("key.on")}, say("legend.key.next")},
 		{[]string{say("key.home"), say("key.restart"), say("key.end")}, say("legend.key.ends")},
 		{[]string{"[", "]"}, say("legend.key.speed")},
 		{[]string{say("stage.key.verdict")}, say("stage.legend.verdict")},
-		{[]string{say("stage.key.enter")}, say("stage.legend.menu")},
+	}, onTarget, []shortcut{
 		{[]string{say("stage.key.hands")}, say("stage.legend.hands")},
 		{[]string{say("stage.key.undo"), say("stage.key.redo")}, say("stage.legend.undo")},
 		{[]string{say("stage.key.compare")}, say("stage.legend.compare")},
@@ -163,5 +170,5 @@ func (x *stageView) Keys() []shortcut {
 		{[]string{say("stage.key.zoom-in"), say("stage.key.zoom-out")}, say("stage.legend.zoom")},
 		{[]string{say("stage.key.keys")}, say("stage.legend.keys")},
 		{[]string{say("stage.key.escape")}, say("stage.legend.escape")},
-	}
+	})
 }

@@ -6,6 +6,7 @@ import (
 	"syscall/js"
 
 	"lockstep/sim/trace"
+	"lockstep/wasm/internal/labpart"
 	"lockstep/wasm/stage"
 	"lockstep/web/draw"
 	"lockstep/web/phrase"
@@ -91,6 +92,14 @@ var stageSelectors = [...]string{
 	stage.TimeValue:        `[data-form="time"] [name="time"]`,
 	stage.TimeProblem:      "time-problem",
 	stage.ActionsUsed:      "actions-used",
+
+	labpart.Hint:       "tap-hint",
+	labpart.Faults:     "faults",
+	labpart.Story:      "shop-story",
+	labpart.Watchdog:   `[data-do="watchdog"]`,
+	labpart.Setups:     `[data-do="setup"]:nth-child(1)`,
+	labpart.Setups + 1: `[data-do="setup"]:nth-child(2)`,
+	labpart.Setups + 2: `[data-do="setup"]:nth-child(3)`,
 }
 
 func newStageView(f *figure, phrases phrase.Catalog) *stageView {
@@ -113,6 +122,7 @@ func newStageView(f *figure, phrases phrase.Catalog) *stageView {
 	b.other.el, b.other.options = b.parts[stage.Other], f.topology.options
 	b.other.options.ID += "-other"
 	b.other.options.Hands = false
+	f.topology.options.Playback.Taps = b.Has(labpart.Hint)
 	b.diagram.el = b.parts[stage.Space]
 	b.diagram.options = spacetime.Options{Words: phrases, Lang: f.topology.options.Lang, ID: f.topology.options.ID + "-space", Hands: true}
 	return b

@@ -9,6 +9,7 @@ import (
 	"lockstep/internal/picture/depiction"
 	"lockstep/internal/picture/motion"
 	"lockstep/internal/picture/timechart"
+	"lockstep/internal/playground/shop"
 	"lockstep/sim/trace"
 	"lockstep/web/player"
 	"lockstep/web/scene"
@@ -53,7 +54,8 @@ func (f *figure) chartOf(c *cachedChart, p *player.Player, encoded string) *time
 // same pointer for as long as only the playhead moves.
 func (f *figure) updateTimeline(s *trace.State) *timechart.View {
 	t, p, detail := &f.timeline, f.controller.Player(), f.topology.options.Detail
-	if t.off {
+	requested := detail.Simple() && f.root.Call("hasAttribute", "data-lanes").Bool()
+	if t.off || shop.In(s) && !requested && f.stageView != nil { // reading a long run would delay each tap
 		return nil
 	}
 	view, frame := timechart.View{Labels: f.labels}, data(f.root, "chart")
@@ -64,7 +66,6 @@ func (f *figure) updateTimeline(s *trace.State) *timechart.View {
 	if f.labels[0] != "" {
 		view.Other = f.chartOf(&t.other, f.controller.ComparedRun(), frame)
 	}
-	requested := detail.Simple() && f.root.Call("hasAttribute", "data-lanes").Bool()
 	view.Lanes = requested || s.HasTraffic() && depiction.Choose(s.History[0], string(detail)).Charted
 	switch {
 	case !view.Lanes:

@@ -130,7 +130,15 @@ func (b *branchBar) delete() {
 	b.showAtPlayhead("", true)
 }
 
-func (b *branchBar) undo() { b.stepHistory(b.history.tree.CanUndo(), (*tree.Tree).Undo) }
+// undo reverts the last change. The shop has moved on since then, so it also rewinds.
+func (b *branchBar) undo() {
+	if !showsShop(b.view, b.playback) || !b.history.tree.CanUndo() {
+		b.stepHistory(b.history.tree.CanUndo(), (*tree.Tree).Undo)
+		return
+	}
+	b.history.edit(func(t *tree.Tree) error { t.Undo(); return nil })
+	b.editor.showEdit(&transition{at: b.playback.rewindFor(b.history.current().Run), happened: -1, announcement: b.names.announcement()})
+}
 
 func (b *branchBar) redo() { b.stepHistory(b.history.tree.CanRedo(), (*tree.Tree).Redo) }
 

@@ -20,5 +20,6 @@
 // When the user injects a fault, faultMenu passes the action to editor, which adds it to the
 // tree in history. Then switcher requests the new branch's run from runCache. Once enough events
 // have arrived, switcher makes it the shown run in playback, and addressBar writes it to the
-// URL. The views read the shown run from playback in the next frame.
+// URL. The views read the shown run from playback in the next frame. A tap (taps.go) takes
+// the same way, except that playback goes on meanwhile.
 package stage

@@ -66,10 +66,10 @@ func indexOfExperiment(list []experiment.Experiment, name string) int {
 	return slices.IndexFunc(list, func(x experiment.Experiment) bool { return x.Name() == name })
 }
 
-// hasFault reports whether r injects the fault at any time.
+// hasFault reports whether r injects the fault at its time.
 func hasFault(r *run.Run, fault *run.Action) bool {
 	for i := range r.Actions {
-		if a := &r.Actions[i]; a.Verb == fault.Verb && a.Target == fault.Target && a.For == fault.For && a.Jump == fault.Jump {
+		if a := &r.Actions[i]; a.At == fault.At && a.Verb == fault.Verb && a.Target == fault.Target && a.For == fault.For && a.Jump == fault.Jump {
 			return true
 		}
 	}

@@ -3,6 +3,7 @@ package stage
 import (
 	"strconv"
 
+	"lockstep/internal/playground/tap"
 	"lockstep/sim/run"
 	"lockstep/wasm/hands"
 	"lockstep/web/phrase"
@@ -97,6 +98,9 @@ func (m *faultMenu) openTarget(name string) {
 	t, ok := thing.Parse(name)
 	if !ok || !m.playback.shown.player.Ready() || m.playback.deferUntilShown(m.openTarget, name) {
 		return
+	}
+	if t.To == tap.EveryNode { // the client's menu has its links
+		t = thing.Thing{Kind: thing.Client, Name: t.Name}
 	}
 	m.view.Hold(t)
 	if m.verbFilter == run.Command {
@@ -197,6 +201,10 @@ func (m *faultMenu) back() {
 
 // inject adds an action at the displayed time and shows the resulting branch.
 func (m *faultMenu) inject(a run.Action) {
+	if showsShop(m.view, m.playback) {
+		m.injectAsTap(a)
+		return
+	}
 	if err := m.editor.addAction(a); err != nil {
 		m.dialogs.close() // the dialog would cover the error message
 		m.editor.showError(err)
@@ -204,4 +212,16 @@ func (m *faultMenu) inject(a run.Action) {
 	}
 	m.editor.showNewBranch(&transition{at: m.history.lastActionTime(), happened: -1, play: m.dialogs.wasPlaying})
 	m.dialogs.close()
+}
+
+// injectAsTap is like inject, but stores the action as a tap, so that the shop's switches replay it.
+func (m *faultMenu) injectAsTap(a run.Action) {
+	defer m.dialogs.close()
+	at, events := m.playback.now()+1, m.playback.shown.events
+	err := m.history.revise(func(r *run.Run) { r.Actions = tap.Run{Actions: r.Actions, Events: events}.Add(a, at) })
+	if err != nil {
+		m.editor.showError(err)
+		return
+	}
+	m.editor.showEdit(&transition{at: at, happened: -1, play: m.dialogs.wasPlaying, push: true})
 }

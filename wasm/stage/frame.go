@@ -4,6 +4,8 @@ package stage
 func (s *Stage) Framed() {
 	s.redirect.handleLoadError()
 	s.navigation.fallBackToDefault()
+	s.taps.undoIfFailed()
+	s.taps.resumeEarly()
 	if rejection := s.switcher.handleLoadError(); rejection != "" {
 		s.console.setReply(rejection)
 	}
@@ -23,11 +25,17 @@ func (s *Stage) Framed() {
 	s.replay.startIfReady()
 	s.timeline.drawVisited(s.playback.shown)
 	s.timeline.drawPins(s.playback.shown, s.compare.divergence())
-	s.verdict.drawDecided()
-	if s.rules.active() {
+	switch {
+	case s.rules.active():
+		s.verdict.drawDecided()
 		s.card.draw()
-	} else {
+	case showsShop(s.view, &s.playback): // its sum replaces the verdict
+		s.shop.loop()
+		s.shopPanel.draw()
+	default:
+		s.verdict.drawDecided()
 		s.experiments.draw()
+		s.faultList.draw()
 	}
 	s.outcome.request()
 	s.address.scheduleWrite()

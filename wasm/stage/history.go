@@ -102,6 +102,11 @@ func (h *history) restart(change func(*run.Run)) error {
 	return h.edit(func(t *tree.Tree) error { return t.Restart(change) })
 }
 
+// revise changes the current run, on the branch that earlier revisions made.
+func (h *history) revise(change func(*run.Run)) error {
+	return h.edit(func(t *tree.Tree) error { return t.Revise(change) })
+}
+
 // open selects r's branch, and adds it under the given name if the tree lacks it.
 func (h *history) open(r *run.Run, name string) error {
 	return h.edit(func(t *tree.Tree) error { return t.Open(r, name) })

@@ -50,9 +50,30 @@ var commands = [...]struct {
 	{"solution", func(s *Stage, arg string) { s.card.watchSolution(arg) }},
 	{"moment", func(s *Stage, arg string) { s.card.goToMoment(arg) }},
 	{"fault", func(s *Stage, arg string) { s.faults.openForVerb(arg) }},
-	{"start-over", func(s *Stage, _ string) { s.card.startOver() }},
+	{"start-over", func(s *Stage, _ string) { s.startOver() }},
 	{"experiment", func(s *Stage, arg string) { s.experiments.start(arg) }},
-	{"fencing", func(s *Stage, arg string) { s.experiments.toggleFencing(arg) }},
+	{"fencing", (*Stage).toggleFencing},
+	{"remove-fault", func(s *Stage, arg string) { s.faultList.remove(arg) }},
+	{"tap", func(s *Stage, arg string) { s.taps.tap(arg) }},
+	{"setup", func(s *Stage, arg string) { s.shop.chooseSetup(arg) }},
+	{"watchdog", func(s *Stage, _ string) { s.shop.toggle("watchdog") }},
+	{"reopen", func(s *Stage, _ string) { s.shop.reopen() }},
+}
+
+func (s *Stage) startOver() {
+	if showsShop(s.view, &s.playback) {
+		s.shop.reopen()
+	} else {
+		s.card.startOver()
+	}
+}
+
+func (s *Stage) toggleFencing(original string) {
+	if showsShop(s.view, &s.playback) {
+		s.shop.toggle("fencing")
+	} else {
+		s.experiments.toggleFencing(original)
+	}
 }
 
 // Do runs a button's command and reports whether the stage knows it.

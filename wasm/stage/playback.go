@@ -29,6 +29,9 @@ type transition struct {
 	push         bool   // whether a browser history entry still has to be added
 	onShown      func() // may be nil
 
+	seamless bool // playback goes on while the run loads, and continues in it from the same frame
+	order    int  // if not 0, at is the time of this acquisition in the incoming run
+
 	view *tree.View // the view to restore from the URL, or nil
 }
 

@@ -55,6 +55,10 @@ type Stage struct {
 	params      paramsForm
 	card        challengeCard
 	experiments experiments
+	faultList   faultList
+	taps        taps
+	shop        shopControls
+	shopPanel   shopPanel
 
 	// The room.
 	reporter roomReporter
@@ -153,6 +157,14 @@ func New(v *viewer.Viewer, figure viewer.View, view View, page Page, scene viewe
 			view: view, phrases: phrases,
 			playback: &s.playback, history: &s.history, names: &s.names, editor: &s.editor, replay: &s.replay,
 		},
+		faultList: faultList{view: view, phrases: phrases, playback: &s.playback, history: &s.history, editor: &s.editor},
+		taps: taps{
+			phrases: phrases, figure: f, link: link,
+			playback: &s.playback, history: &s.history, switcher: &s.switcher, editor: &s.editor, replay: &s.replay,
+			faults: &s.faults,
+		},
+		shop:      shopControls{view: view, playback: &s.playback, history: &s.history, editor: &s.editor, experiments: &s.experiments},
+		shopPanel: shopPanel{view: view, phrases: phrases, figure: f, playback: &s.playback, experiments: &s.experiments},
 
 		reporter: roomReporter{view: view, page: page, figure: f, playback: &s.playback, history: &s.history, inRoom: inRoom},
 		follower: roomFollower{

@@ -1,6 +1,9 @@
 package stage
 
 import (
+	"lockstep/internal/playground/tap"
+	"lockstep/sim/run"
+	"lockstep/sim/trace"
 	"lockstep/wasm/viewer"
 	"lockstep/web/phrase"
 	"lockstep/web/player"
@@ -45,10 +48,16 @@ func (s *switcher) upToDate() bool {
 // show starts a transition to the current branch.
 func (s *switcher) show(to *transition) {
 	p := s.playback
+	if p.awaitsTap() && !p.incoming.complete { // it has been superseded
+		s.cache.remove(p.incoming)
+	}
+	if p.awaitsTap() && !to.seamless {
+		p.forgetTaps()
+	}
 	p.transition = *to
 	p.transition.play = to.play || p.shown.player.Playing()
 	p.incoming = s.cache.load(s.history.current(), p.shown)
-	s.figure.Hold(true)
+	s.figure.Hold(!to.seamless)
 	s.finishIfLoaded(p.incoming)
 }
 
@@ -58,17 +67,16 @@ func (s *switcher) finishIfLoaded(l *loadedRun) {
 	if l != s.playback.incoming || !l.player.Ready() || !l.player.LoadedThrough(to.at) {
 		return
 	}
+	if !l.complete && (to.seamless || to.order > 0) {
+		return
+	}
 	s.playback.incoming = nil
 	s.showStatus(to.problem)
 	s.history.commit()
-	s.replaceShown(l)
-	l.player.Pause()
-	l.player.SeekTo(to.at, to.happened)
-	if to.view != nil {
-		s.diagram.restore(to.view)
-	}
-	if to.play {
-		s.dialogs.play()
+	if to.seamless {
+		s.continueIn(l)
+	} else {
+		s.jumpTo(l, &to)
 	}
 	s.dialogs.acceptForm()
 	s.figure.Hold(false)
@@ -78,6 +86,22 @@ func (s *switcher) finishIfLoaded(l *loadedRun) {
 		to.onShown()
 	}
 	s.retryEdits(to.problem)
+}
+
+// jumpTo shows l at the place that a transition names.
+func (s *switcher) jumpTo(l *loadedRun, to *transition) {
+	if to.order > 0 {
+		to.at, _ = tap.TimeOf(l.events, &run.Action{When: &run.Trigger{Kind: trace.Hold, Nth: to.order}})
+	}
+	s.replaceShown(l)
+	l.player.Pause()
+	l.player.SeekTo(to.at, to.happened)
+	if to.view != nil {
+		s.diagram.restore(to.view)
+	}
+	if to.play {
+		s.dialogs.play()
+	}
 }
 
 // replaceShown puts l in the picture, keeping the playback speed.

@@ -3,6 +3,7 @@ package stage
 import (
 	"sort"
 
+	"lockstep/internal/playground/shop"
 	"lockstep/sim/trace"
 	"lockstep/web/draw"
 	"lockstep/web/player"
@@ -40,6 +41,9 @@ func (t *timeline) visitedMarks(p *player.Player, lane player.Lane) []player.Mar
 
 // pinHead returns the head of an event's pin, centered on the origin, or nil if it gets no pin.
 func pinHead(start, e *trace.Event) (h html) {
+	if shop.Is(start) && e.Kind != trace.Fault && e.Rule != trace.RuleLostUpdate {
+		return nil // its timeline is too long for more
+	}
 	switch e.Kind {
 	case trace.Fault:
 		h.write(`<use class="tick-fault" href="#pin-fault"/>`)

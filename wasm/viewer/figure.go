@@ -388,6 +388,9 @@ func (f *Figure) status() string {
 		if f.held { // waiting for a new run
 			return f.phrases.Say("status.unsent")
 		}
+		if f.errorText != "" {
+			return f.phrases.Say("sentence.and", "sentence", f.errorText, "more", f.phrases.Say("status.reconnecting"))
+		}
 		return f.phrases.Say("status.reconnecting")
 	}
 	switch {

@@ -11,14 +11,14 @@ func TestPlaygroundFirstVisit(t *testing.T) {
 	t.Parallel()
 	for _, s := range smallScreens {
 		runParallel(t, fmt.Sprint(s.width), func(t *testing.T) {
-			g := waitStage(open(t, serve(t).address+"en/play", s))
+			g := waitStage(open(t, serve(t).address+"en/play/sandbox", s))
 			g.waitOnScreen("[data-do=fencing]")
 			g.pressAction(keyboard, "experiment")
 			g.waitOnScreen(".host .damaged")
 			g.pressAction(keyboard, "fencing")
 			g.waitOnScreen(".host [data-part^=bounce]")
 			g.wait(`document.querySelector(".verdict").checkVisibility()`)
-			if n := eval[int](g.tab, `[...document.querySelectorAll("#stage :is(a, button, input, select, summary)")].filter(el => el.checkVisibility()).length`); n > 12 {
+			if n := eval[int](g.tab, `[...document.querySelectorAll("#stage :is(a, button, input, select, summary):not(.own-faults *)")].filter(el => el.checkVisibility()).length`); n > 12 {
 				t.Errorf("the playground shows %d controls, want at most 12", n)
 			}
 			g.enterOn(".more")

@@ -34,7 +34,7 @@ func (g stage) waitOutcome(outcome string) {
 
 func TestBreakRepairAndSearchInThePlayground(t *testing.T) {
 	t.Parallel()
-	g := waitStage(open(t, serve(t).address+"en/play", desktop))
+	g := waitStage(open(t, serve(t).address+"en/play/sandbox", desktop))
 	g.speedUp()
 	g.waitOnScreen("[data-do=fencing]")
 	g.pressAction(keyboard, "experiment")

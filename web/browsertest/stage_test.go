@@ -234,7 +234,12 @@ func targetSelector(name string) string {
 // openMenu opens the menu of a fault target, such as node:n3.
 func (g stage) openMenu(device inputDevice, name string) {
 	g.t.Helper()
-	device.activate(g.tab, targetSelector(name))
+	if target := targetSelector(name); g.count(target+":not([aria-haspopup])") > 0 { // activating it would tap it
+		eval[bool](g.tab, fmt.Sprintf("document.querySelector(%q).focus(), true", target))
+		g.press(kb.F10, chromedp.ModifierShift)
+	} else {
+		device.activate(g.tab, target)
+	}
 	g.waitOpen("menu")
 }
 

@@ -24,7 +24,7 @@ func (x Experiment) Name() string { return x.Action.Verb.String() }
 // Apply adds the fault to r. It replaces the actions that follow the acquisition, so
 // successive experiments start from the same state.
 func (x Experiment) Apply(r *run.Run) {
-	later := func(a run.Action) bool { return a.At > x.Acquired }
+	later := func(a run.Action) bool { return a.At > x.Acquired || a.When != nil && a.When.Kind == trace.Hold }
 	r.Actions = append(slices.DeleteFunc(slices.Clone(r.Actions), later), x.Action)
 }
 

@@ -27,7 +27,7 @@ func (p *Player) Caption(v beats.Voice) string {
 // captionMoment is like Moment, but moves on with reduced motion too, where beats may share a picture.
 func (p *Player) captionMoment() pacing.Moment {
 	m := p.Moment()
-	m.At = p.at
+	m.At = p.script.Drawn(p.at)
 	return m
 }
 

@@ -10,6 +10,8 @@ import (
 func (p *Player) Moment() pacing.Moment {
 	m := pacing.Moment{Script: p.script, At: p.at, Happened: p.Happened(), Still: !p.playing || p.reducedMotion}
 	m.Since, m.Telling = p.since, p.telling
+	m.At, m.Expected = p.script.Drawn(p.at), len(p.script.Expected())
+	m.Overrun = p.at - m.At
 	if i := p.Shown(); p.playing && p.reducedMotion && i < p.last() {
 		m.At = max(p.positions[i], p.positions[i+1]-pacing.FlightTime/2) // a message stays in the air
 	}

@@ -190,5 +190,5 @@ func (p *Player) exactTimeAt(at wall.Span) trace.Time {
 	if p.exact.valid && p.exact.at == at {
 		return p.exact.t
 	}
-	return p.script.TimeAt(at)
+	return p.script.TimeAt(p.script.Drawn(at))
 }

@@ -71,7 +71,7 @@ func (p *Player) StepOf(seq int) int {
 func (p *Player) StepPosition(step int) wall.Span { return p.positions[step] }
 
 // Shown returns the current step.
-func (p *Player) Shown() int { return p.stepAt(p.at) }
+func (p *Player) Shown() int { return p.stepAt(p.script.Drawn(p.at)) }
 
 // Furthest returns the furthest step shown so far, or -1.
 func (p *Player) Furthest() int { return p.furthest }

@@ -1,6 +1,6 @@
-// Command readme records the animated picture of a fenced write, for the top of the README.
+// Command readme records the animated picture of a failover in the shop, for the top of the README.
 //
-//	go run ./web/readme > web/readme/fencing.svg
+//	go run ./web/readme > web/readme/shop.svg
 package main
 
 import (
@@ -11,7 +11,9 @@ import (
 	"slices"
 	"strings"
 
+	"lockstep/internal/picture/beats"
 	"lockstep/internal/picture/motion"
+	"lockstep/internal/playground/shop"
 	"lockstep/lessons"
 	"lockstep/sim/run"
 	"lockstep/sim/scenario"
@@ -26,9 +28,11 @@ import (
 
 const (
 	frameMillis = 40
-	speed       = 150 // percent
+	speed       = 125 // percent
 	hold        = 75  // the last frame stays for this many more
 	height      = 400
+
+	captionHeight = 52
 )
 
 func main() {
@@ -59,20 +63,24 @@ func animate() ([]byte, error) {
 	}
 	engine := world.NewEngine()
 	defer engine.Close()
-	events, err := library.Play(engine, &run.Run{Scenario: "late-charge", Params: []run.Param{{Name: scenario.FencingParam, Value: "on"}}}, 0)
+	crash := run.Action{When: &run.Trigger{Kind: trace.Hold, Nth: 3}, After: 1500 * trace.Millisecond, Verb: run.Crash, Target: "n1"}
+	events, err := library.Play(engine, &run.Run{Scenario: shop.Scenario, Actions: []run.Action{crash}}, 0)
 	if err != nil {
 		return nil, err
 	}
-	rejection := events[slices.IndexFunc(events, func(e trace.Event) bool { return e.Kind == trace.Write && !e.OK })]
-	p := player.New(0, rejection.T)
+	damage := events[slices.IndexFunc(events, func(e trace.Event) bool { return e.Rule == trace.RuleLostUpdate })]
+	fault := events[slices.IndexFunc(events, func(e trace.Event) bool { return e.Kind == trace.Fault })]
+	p := player.New(0, damage.T)
 	p.Add(events, true)
+	p.SeekTo(fault.T.Add(-crash.After), -1)
 
 	var picture draw.Picture
 	clips, frames := record(p, &picture, words)
-	picture.Reset(0, draw.Options{Lang: "en", ID: "fencing"})
+	picture.Reset(0, draw.Options{Lang: "en", ID: shop.Scenario})
+	picture.Height = height + captionHeight
 	picture.Label = words.Say("scene.title")
 	picture.BeginDescription()
-	picture.Escape(words.Say("site.home.rejected", "who", rejection.Who, "token", fmt.Sprint(rejection.Fence)))
+	picture.Escape(words.Say("beat.shop.sum.wrong", shop.StockOf(p.State()).Args()...))
 	picture.EndDescription()
 	css, body := loop(clips, frames)
 	return bytes.Replace(picture.Standalone(style.Scene()+css), []byte("</svg>"), []byte(body+"</svg>"), 1), nil
@@ -89,6 +97,7 @@ func record(p *player.Player, picture *draw.Picture, words phrase.Catalog) (clip
 		picture.Reset(p.Time(), draw.Options{Words: words})
 		playback := motion.Playback{Moment: p.Moment(), MaxHeight: height}
 		motion.New(picture, p.State(), p.Time(), motion.Options{Words: words, Playback: playback, Wide: true, Technical: true}).Draw()
+		drawCaption(picture, p.Caption(beats.Voice{Words: words}))
 		var behind *clip
 		for _, part := range strings.Split(string(picture.AppendParts(nil)), partStart)[1:] {
 			c := latest[part]
@@ -101,6 +110,19 @@ func record(p *player.Player, picture *draw.Picture, words phrase.Catalog) (clip
 		}
 	}
 	return clips, frames
+}
+
+// drawCaption writes the lines of a beat below the machines.
+func drawCaption(picture *draw.Picture, caption string) {
+	picture.Begin("caption", "", "", 0, 0)
+	class, y := "headline mid", (height+18)*draw.Px
+	for line := range strings.SplitSeq(caption, "\n") {
+		picture.OpenText(class, motion.WideWidth/2*draw.Px, y)
+		picture.Escape(line)
+		picture.S("</text>")
+		class, y = "strong headline mid", y+22*draw.Px
+	}
+	picture.End()
 }
 
 // loop returns the styles and markup that show each clip during its frames.

@@ -14,12 +14,12 @@ func TestAnimationIsCurrent(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	got, err := os.ReadFile("fencing.svg")
+	got, err := os.ReadFile("shop.svg")
 	if err != nil {
 		t.Fatal(err)
 	}
 	labels := regexp.MustCompile(`>[^<>]+</text>`)
-	if !slices.EqualFunc(labels.FindAll(got, -1), labels.FindAll(want, -1), bytes.Equal) || !bytes.Contains(got, []byte(">rejected<")) {
-		t.Error("fencing.svg is out of date; run go run ./web/readme > web/readme/fencing.svg")
+	if !slices.EqualFunc(labels.FindAll(got, -1), labels.FindAll(want, -1), bytes.Equal) || !bytes.Contains(got, []byte(">= 21, not 20<")) {
+		t.Error("shop.svg is out of date; run go run ./web/readme > web/readme/shop.svg")
 	}
 }

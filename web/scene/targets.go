@@ -5,6 +5,7 @@ import (
 
 	"lockstep/internal/picture/labels"
 	"lockstep/internal/picture/motion"
+	"lockstep/internal/playground/shop"
 	"lockstep/sim/trace"
 	"lockstep/web/draw"
 	"lockstep/web/thing"
@@ -13,6 +14,8 @@ import (
 // hitMargin is how far a hit target extends beyond its object. The focus ring is drawn there.
 const hitMargin = 4 * px
 
+const hitRadius = 14 * px
+
 // minTouchSize keeps a hit target at least 44 px across when the picture is scaled down slightly.
 const minTouchSize = 46 * px
 
@@ -20,14 +23,17 @@ const minTouchSize = 46 * px
 func (d *drawing) drawTargets(frame *motion.Frame) {
 	for _, t := range frame.Targets() {
 		fleeting := d.o.Passing && frame.Dense() && t.Thing.Kind == thing.Msg && t.Thing != d.o.Held
-		if !fleeting {
+		if frame.TapName(t) != "" {
+			d.drawTap(frame, t)
+		} else if !fleeting {
 			d.drawTarget(t, func() { d.sayThing(t.Thing) })
 		}
 	}
 }
 
-// drawTarget adds a hit target. Its position is a slot, so it keeps the focus while it moves.
-func (d *drawing) drawTarget(t motion.Target, label func()) {
+// openTarget opens a hit target and returns its area. Its position is a slot, so it keeps the focus
+// while it moves.
+func (d *drawing) openTarget(t motion.Target, attributes string) box {
 	name, class := t.Thing.String(), "target"
 	if t.Thing == d.o.Held {
 		class += " selected"
@@ -36,12 +42,45 @@ func (d *drawing) drawTarget(t motion.Target, label func()) {
 	d.Begin("target", name, class, 0, 0)
 	d.S(`<g data-slot="move"`)
 	d.Slot(draw.Move, func(trace.Time) (x, y unit) { return t.Box.MidX(), t.Box.MidY() })
-	d.S(">")
-	d.OpenHit(name, draw.At(-w/2, -h/2, w, h), 14*px)
-	label()
-	d.CloseHit()
+	d.S(attributes + ">")
+	return draw.At(-w/2, -h/2, w, h)
+}
+
+func (d *drawing) closeTarget() {
 	d.S("</g>")
 	d.End()
+}
+
+// drawTarget adds a hit target that opens a menu.
+func (d *drawing) drawTarget(t motion.Target, label func()) {
+	hit := d.openTarget(t, "")
+	defer d.closeTarget()
+	d.OpenHit(t.Thing.String(), hit, hitRadius)
+	label()
+	d.CloseHit()
+}
+
+// drawTap adds a hit target that acts at once, instead of opening a menu. Its name is the action, and
+// its description the object's state.
+func (d *drawing) drawTap(frame *motion.Frame, t motion.Target) {
+	hit := d.openTarget(t, ` data-tap=""`)
+	defer d.closeTarget()
+	d.S(`<rect class="hit" role="button" tabindex="0" data-thing="`)
+	d.Escape(t.Thing.String())
+	d.S(`" aria-label="`)
+	d.Escape(frame.TapName(t))
+	if t.Thing.Kind != thing.Link {
+		d.S(`" aria-description="`)
+		d.sayThing(t.Thing)
+	}
+	d.S(`"`)
+	d.Attr("x", hit.X)
+	d.Attr("y", hit.Y)
+	d.Attr("width", hit.W)
+	d.Attr("height", hit.H)
+	d.Attr("rx", hitRadius)
+	d.S("/>")
+	frame.TapHighlight(t)
 }
 
 // sayThing writes a hit target's label. It names the object and its state, and changes only at events.
@@ -87,6 +126,11 @@ func (d *drawing) sayNode(id string) {
 
 func (d *drawing) sayResource(r *trace.ResourceState) {
 	d.Escape(r.ID + ": ")
+	if shop.In(d.st) {
+		args := shop.StockOf(d.st).Args()
+		d.Escape(d.o.Words.Say("shop.stock", args...) + "; " + d.o.Words.Say("shop.stock.of", args...))
+		return
+	}
 	if r.Kind != "" {
 		d.sayResourceState(r)
 		d.S("; ")

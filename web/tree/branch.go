@@ -38,10 +38,35 @@ func (t *Tree) Act(now trace.Time, a run.Action) error {
 // Restart starts a branch with other parameters or another seed. change modifies a copy of the
 // current run.
 func (t *Tree) Restart(change func(*run.Run)) error {
+	return t.addRun(t.changed(change), false)
+}
+
+// Revise is like Restart, but successive revisions share one branch: it replaces the current
+// branch's run, unless that has a name or no parent. Any change is one undo step.
+func (t *Tree) Revise(change func(*run.Run)) error {
+	r, current := t.changed(change), &t.state.branches[t.state.current]
+	link, replace := r.Link(), current.Parent >= 0 && current.Name == ""
+	switch {
+	case len(r.Actions) > run.MaxActions:
+		return ErrActions
+	case t.IndexOf(link) < 0:
+		return t.addRun(r, replace)
+	case link == current.Link:
+	case replace:
+		t.Delete(t.state.current)
+	default:
+		t.commit(t.state)
+	}
+	t.Choose(t.IndexOf(link))
+	return nil
+}
+
+// changed returns a changed copy of the current run.
+func (t *Tree) changed(change func(*run.Run)) *run.Run {
 	r := *t.state.branches[t.state.current].Run
 	r.Params, r.Choices, r.Actions = slices.Clone(r.Params), slices.Clone(r.Choices), slices.Clone(r.Actions)
 	change(&r)
-	return t.addRun(&r, false)
+	return &r
 }
 
 // Open adds a run as a named branch without a parent. If a branch already has the run, Open

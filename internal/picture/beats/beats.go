@@ -8,6 +8,7 @@
 package beats
 
 import (
+	"lockstep/internal/playground/shop"
 	"lockstep/sim/trace"
 )
 
@@ -16,8 +17,9 @@ type Beat struct {
 	Kind         Kind
 	Who          string
 	Lead, Result Sentence
-	Opens        int // index of the Send event that the lead describes, or else Event
-	Event        int // index of the event that the result describes
+	Opens        int  // index of the Send event that the lead describes, or else Event
+	Event        int  // index of the event that the result describes
+	Quick        bool // a shop's routine order, for which playback does not slow down
 }
 
 // Kind classifies a beat.
@@ -43,6 +45,7 @@ const (
 	Violation
 	Rejected
 	Damage
+	Closed // a shop ends
 )
 
 // Routine reports whether beats of this kind occur while all goes well.
@@ -61,6 +64,8 @@ func Of(origin *trace.State, events []*trace.Event) []Beat {
 	}
 	if origin != nil {
 		s.st = origin.Clone()
+	} else if shop.Is(events[0]) {
+		s.shop, s.stepsBegun = new(shopStory), true
 	}
 	for i, e := range events {
 		if i == 0 || e.T != events[i-1].T {
@@ -79,6 +84,7 @@ type story struct {
 	index  int // of the current event
 	live   bool
 	beats  []Beat
+	shop   *shopStory // nil unless the run is a shop
 
 	violations []*trace.Event // of the current instant
 	clients    map[string]*client
@@ -131,6 +137,8 @@ func (s *story) read(e *trace.Event) {
 		s.messageFault(trace.WhatDrop, e.Msg)
 	case e.Kind == trace.Failure:
 		s.failure(e)
+	case e.Kind == trace.End && s.shop != nil:
+		s.closeShop()
 	case !traffic:
 		s.readLockEvent(e)
 	case e.Kind == trace.Violation && !s.damaged:
@@ -185,7 +193,13 @@ type lead struct {
 
 // tell adds a beat for the current event, if it is news.
 func (s *story) tell(kind Kind, who string, l lead, result Sentence) {
-	if !s.isNews(kind, who, result.key) {
+	var news bool
+	if s.shop != nil {
+		news = s.tellsInShop(kind, who, result)
+	} else {
+		news = s.isNews(kind, who, result.key)
+	}
+	if !news {
 		return
 	}
 	b := Beat{Kind: kind, Who: who, Lead: l.Sentence, Result: s.about(who, result), Opens: l.opens, Event: s.index}
@@ -194,6 +208,9 @@ func (s *story) tell(kind Kind, who string, l lead, result Sentence) {
 	}
 	if n := len(s.beats); n == 0 || kind == Damage || !s.beats[n-1].Result.equal(b.Result) {
 		s.beats = append(s.beats, b)
+	}
+	if s.shop != nil && kind == Damage {
+		s.shop.damage = new(b)
 	}
 }
 

@@ -27,4 +27,5 @@ var lengths = map[string]int{
 	"fault.clock.back": 6, "fault.partition": 5, "fault.partition.from": 7, "fault.slow": 4, "fault.lose": 6,
 	"message.drop": 6, "message.delay": 6, "message.duplicate": 6, "message.reject": 8, "heal.network": 3,
 	"heal.pause": 3, "heal.restart": 3, "heal.restart.several": 3, "heal.restart.without": 6,
+	"shop.holds": 4, "shop.sold-out": 2, "shop.closes": 3, "shop.sum": 7, "shop.sum.wrong": 9,
 }

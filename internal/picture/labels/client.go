@@ -5,6 +5,7 @@ import (
 	"strconv"
 	"strings"
 
+	"lockstep/internal/playground/shop"
 	"lockstep/sim/trace"
 	"lockstep/web/draw"
 	"lockstep/web/truth"
@@ -73,6 +74,9 @@ func (v *Reader) Status(c *trace.ClientState) Status {
 	case c.Inside:
 		return Status{State: Believing, Icon: IconUnlocked, Title: Say("scene.pod.lost"), Note: Say("scene.pod.still-working")}
 	}
+	if shop.In(v.st) {
+		return v.orderStatus(c)
+	}
 	switch c.Phase {
 	case "":
 		return Status{State: Idle, Title: Say("scene.pod.idle")}
@@ -96,6 +100,18 @@ func (v *Reader) Status(c *trace.ClientState) Status {
 		return Status{Icon: IconCross, Title: Say("scene.not-had"), Note: v.attemptNote(c)}
 	}
 	return Status{Title: Say("scene.wants-in"), Note: v.attemptNote(c)}
+}
+
+// orderStatus describes a shop's client that does not hold the lock. It stays the same from one retry
+// to the next.
+func (v *Reader) orderStatus(c *trace.ClientState) Status {
+	switch c.Phase {
+	case "", trace.PhaseDone, trace.PhaseGaveUp:
+		return Status{State: Idle, Title: Say("scene.pod.idle")}
+	case trace.PhaseGiveBack:
+		return Status{Icon: IconUnlocked, Title: Say("scene.gives-back")}
+	}
+	return Status{Icon: IconClock, Title: Say("scene.wants-in")}
 }
 
 func (v *Reader) ownsKeyWithoutTTL(c *trace.ClientState) bool {

@@ -6,6 +6,7 @@ import (
 
 	"lockstep/internal/picture/labels"
 	"lockstep/internal/picture/pacing"
+	"lockstep/internal/playground/shop"
 	"lockstep/sim/trace"
 	"lockstep/web/draw"
 	"lockstep/web/truth"
@@ -125,6 +126,9 @@ func (f *Frame) missed(x *pacing.Flight) bool {
 	}
 	if len(f.nodes) > 2 && len(f.st.Broken) > 0 { // its mark would be in the way of the consequence
 		return false
+	}
+	if c := f.st.Client(trace.ClientID(x.Owner)); shop.In(f.st) && c != nil { // until that order is over
+		return c.Belief != nil && c.Belief.Since.Sub(x.T) <= concurrent
 	}
 	arrived := slices.ContainsFunc(f.st.Node(trace.NodeID(x.To)).Keys, func(k trace.HeldKey) bool { return k.Owner == x.Owner && k.Set > x.T })
 	return f.st.Node(trace.NodeID(x.From)).Role == trace.RolePrimary && !arrived

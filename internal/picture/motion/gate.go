@@ -7,6 +7,7 @@ import (
 
 	"lockstep/internal/picture/labels"
 	"lockstep/internal/picture/pacing"
+	"lockstep/internal/playground/shop"
 	"lockstep/sim/trace"
 )
 
@@ -18,6 +19,9 @@ func blocked(e *trace.Event) bool { return e != nil && (!e.OK || e.Why != "") }
 
 // rejected returns a client's last request if the resource stopped it, or nil.
 func (f *Frame) rejected(c *trace.ClientState) *trace.Event {
+	if shop.In(f.st) && c.Belief != nil && c.Phase != trace.PhaseWrite {
+		return nil // it has gone on to its next order
+	}
 	if e := f.lastAccess(c); blocked(e) && f.st.Resource(e.Resource) != nil {
 		return e
 	}

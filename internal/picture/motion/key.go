@@ -4,6 +4,7 @@ import (
 	"strings"
 
 	"lockstep/internal/picture/labels"
+	"lockstep/internal/playground/shop"
 	"lockstep/sim/trace"
 	"lockstep/web/draw"
 )
@@ -16,7 +17,16 @@ func (f *Frame) keyOf(n *trace.NodeState, name string) *trace.HeldKey {
 	case name == "" && len(n.Keys) > 0:
 		return &n.Keys[0]
 	}
-	return n.Key(name)
+	k := n.Key(name)
+	if k != nil && !k.Stays && n.Role == trace.RoleReplica && shop.In(f.st) {
+		// A replica hides an expired key until its primary deletes it, which a shop's lag delays.
+		left := n.Left(k, f.t)
+		if left <= 0 {
+			return nil
+		}
+		f.Until(f.t.Add(left))
+	}
+	return k
 }
 
 func ttl(n *trace.NodeState, k *trace.HeldKey) countdown {

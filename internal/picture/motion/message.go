@@ -59,12 +59,12 @@ func (f *Frame) route(x *pacing.Flight) curve {
 
 // progress returns how far along its route a message is, from 0 to 1.
 func (f *Frame) progress(x *pacing.Flight) float64 {
-	flight := millis(pacing.FlightTime)
+	flight := millis(x.Takes())
 	u := mix(departure, 1, ease(f.after(x.Start).over(flight)))
 	n := f.st.Node(trace.NodeID(x.To))
 	switch {
 	case x.Slow && !x.Lost:
-		return u/2 + ease(f.after(x.End-pacing.FlightTime).over(flight))/2
+		return u/2 + ease(f.after(x.End-x.Takes()).over(flight))/2
 	case x.Slow, x.Lost && (n == nil || !n.Down): // the network loses it on the way
 		return u / 2
 	}
@@ -130,7 +130,7 @@ func (f *Frame) message(x *pacing.Flight) {
 	f.moving(at)
 	f.place("", point{0, .1}, scale, 0, alpha)
 	f.body(x)
-	if waits := x.Slow && f.after(x.Start+pacing.FlightTime) >= 0 && f.after(x.End-pacing.FlightTime) <= 0; waits {
+	if waits := x.Slow && f.after(x.Start+x.Takes()) >= 0 && f.after(x.End-x.Takes()) <= 0; waits {
 		if x.Purpose == trace.ToReplicate {
 			f.say("muted halo mid", 0, 26, minRoute, labels.Say("motion.replicate"))
 		} else if !f.bare(x) {

@@ -107,6 +107,7 @@ func (f *Frame) Draw() {
 		f.carried(&f.st.Clients[i])
 	}
 	f.faultSigns(sides)
+	f.tapSigns()
 	if f.o.Detailed {
 		f.details()
 	}

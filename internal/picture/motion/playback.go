@@ -8,8 +8,9 @@ import (
 // Playback is what a frame needs from the page that plays it. Lengths are in pixels.
 type Playback struct {
 	Moment    pacing.Moment
-	MaxHeight int // of the machines, whose routes are shortened to fit; 0 for no limit
-	MaxWidth  int // decides whether the table fits beside the machines; if 0, it does in a wide picture
+	MaxHeight int  // of the machines, whose routes are shortened to fit; 0 for no limit
+	MaxWidth  int  // decides whether the table fits beside the machines; if 0, it does in a wide picture
+	Taps      bool // a tap on a target injects or ends a fault
 }
 
 // Normalized returns a value that stays the same for as long as nothing moves. A page compares it

@@ -6,6 +6,7 @@ import (
 	"strconv"
 
 	"lockstep/internal/picture/labels"
+	"lockstep/internal/playground/shop"
 	"lockstep/sim/trace"
 	"lockstep/web/draw"
 )
@@ -53,6 +54,10 @@ func resourceIcon(kind string) string {
 
 // resource draws a resource's value and its writers. Red appears only with damage.
 func (f *Frame) resource(r *trace.ResourceState) {
+	if shop.In(f.st) {
+		f.stock(r)
+		return
+	}
 	b, o := f.boxes[r.ID], labels.OutcomeOf(f.st, r)
 	class, headline, tone := "protected", "strong", "edge"
 	if o.Damaged || f.read.Violated(trace.RuleOverCapacity) {

@@ -20,7 +20,7 @@ type Target struct {
 // Targets returns the selectable objects, from back to front. Messages, and links other than those of
 // replication, are selectable only with details.
 func (f *Frame) Targets() []Target {
-	targets := f.linkTargets()
+	targets := append(f.linkTargets(), f.scissors()...)
 	machine := func(kind thing.Kind, id string) {
 		if f.has(id) {
 			targets = append(targets, Target{thing.Thing{Kind: kind, Name: id}, f.boxes[id].units()})

@@ -4,6 +4,7 @@ import (
 	"math"
 	"slices"
 
+	"lockstep/internal/playground/shop"
 	"lockstep/sim/trace"
 	"lockstep/web/draw"
 	"lockstep/web/truth"
@@ -92,7 +93,7 @@ func (f *Frame) tie(c *trace.ClientState, j int) {
 	}
 	class := ""
 	serves := n.Role != trace.RoleReplica && !truth.Replaced(f.st, n)
-	if serves && c.Belief == nil && (!f.quorum || f.untouched(c)) {
+	if serves && c.Belief == nil && (!f.quorum || f.untouched(c) || shop.In(f.st)) {
 		class = "wire"
 	}
 	holds := truth.Holds(f.st, c, j) && n.Role != trace.RoleReplica

@@ -112,7 +112,7 @@ func holdCopy(items []*item, after [][]*item, replica string) {
 			return
 		case b.Kind == trace.Fault && b.What == trace.WhatCrash && b.Who == string(grant.Node):
 			f := derivedFlight(trace.ToReplicate, b.Who, replica, grant.Who, grant.T)
-			f.Slow = true
+			f.Slow, f.quick = true, grant.quick
 			after[0] = append(after[0], f.item(trace.Send, grant.T))
 			after[i] = append(after[i], f.item(trace.Drop, b.T))
 			return

@@ -16,6 +16,8 @@ type Moment struct {
 	Still    bool      // nothing moves, so every change is drawn complete
 	Since    wall.Span // where playback started
 	Telling  Telling
+	Overrun  wall.Span // how far the playhead is past At, while a tap's run loads
+	Expected int       // the number of such taps
 }
 
 // Settled reports whether a change that appeared at a position is drawn complete, whatever its age.
@@ -36,7 +38,7 @@ func (m Moment) overtaking() (cues []Cue) {
 			cues = append(cues, c)
 		}
 	}
-	return cues
+	return append(cues, m.appeared()...)
 }
 
 // State returns the state to draw, given the state at the playhead, which it does not modify.

@@ -3,6 +3,7 @@ package pacing
 import (
 	"math"
 
+	"lockstep/internal/playground/shop"
 	"lockstep/sim/trace"
 	"lockstep/web/wall"
 )
@@ -76,11 +77,18 @@ func pace(start *trace.State, order []*item) {
 		}
 	}
 	for _, b := range order {
-		if b.wait = quiet(b.T.Sub(p.now)); b.wait > 0 {
+		b.wait = quiet(b.T.Sub(p.now))
+		if b.wait > 0 && shop.In(start) { // real time
+			b.wait = wall.Span(b.T.Sub(p.now)/trace.Microsecond) * wall.Microsecond
+		}
+		if b.wait > 0 {
 			p.free, p.landed = p.free+b.wait, nil
 		}
 		rest := restAfter(b.Event)
 		switch {
+		case b.isQuick():
+			p.hurry(b)
+			rest = 0
 		case b.brief:
 			b.at, rest, p.landed = p.free, 4*tolerance, nil
 		case b.Kind == trace.Send:

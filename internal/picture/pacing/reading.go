@@ -44,6 +44,9 @@ func (s *Script) caption(told []beats.Beat, items []*item) {
 				opens = max(move.from, lastResult)
 			}
 		}
+		if last.Quick { // routine gives way to news at once
+			last.Until = min(last.Until, max(s.delayed(opens), last.At+4*tolerance))
+		}
 		if begins := movementAt(moves, opens).from; begins > lastResult {
 			s.waitBefore(begins, last.Until-s.delayed(opens), last.Kind)
 		} else if move.from > lastResult {
@@ -63,7 +66,7 @@ func (s *Script) caption(told []beats.Beat, items []*item) {
 		s.Captions, last, lastResult = append(s.Captions, c), c, result
 	}
 	end := s.End + 1
-	if n := len(s.Cues); n > 0 && s.Cues[n-1].Kind == trace.End {
+	if n := len(s.Cues); n > 0 && s.Cues[n-1].Kind == trace.End && last.Kind != beats.Closed {
 		end = s.Cues[n-1].Position
 	}
 	s.waitBefore(end, last.Until-s.delayed(end), last.Kind)
@@ -84,7 +87,7 @@ func movements(items []*item) (merged []span) {
 		switch f := b.flight; {
 		case !b.shown:
 		case b.lands() && !(f.Slow && f.Lost):
-			add(min(max(f.Start, f.End-FlightTime), b.at), b.rest)
+			add(min(max(f.Start, f.End-f.Takes()), b.at), b.rest)
 		case b.rest > b.at:
 			add(b.at, b.rest)
 		}

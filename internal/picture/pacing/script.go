@@ -13,6 +13,7 @@ import (
 	"sort"
 
 	"lockstep/internal/picture/beats"
+	"lockstep/internal/playground/shop"
 	"lockstep/sim/trace"
 	"lockstep/web/wall"
 )
@@ -30,6 +31,9 @@ type Script struct {
 	charted bool // the run is drawn as lanes or as a pile
 	clock   []tick
 	waits   []wait
+
+	expected []Cue     // the events of taps whose run has not loaded
+	parting  wall.Span // where that run leaves this one
 }
 
 // A Cue is the wall time of an event.
@@ -56,6 +60,7 @@ type Flight struct {
 
 	landing *trace.Event // its Deliver or Drop, or nil
 	flies   bool
+	quick   bool // it is part of a shop's routine
 }
 
 // A tick ties simulated time to wall time. Time passes evenly between two ticks.
@@ -82,6 +87,9 @@ func New(origin *trace.State, events []*trace.Event) *Script {
 	}
 	items, waiting := selectItems(start, events)
 	showSteps(told, items)
+	if shop.In(start) {
+		hurryRoutine(told, items)
+	}
 	if origin == nil { // a live session shows only what was observed
 		items = derive(start, items)
 	}

@@ -16,6 +16,7 @@ type item struct {
 	opens   *exchange // the exchange that it begins, or nil
 	shown   bool
 	brief   bool // it is shown only for as long as its caption takes to read
+	quick   bool // it is part of a shop's routine
 	derived bool // it is not in the trace
 
 	at, rest wall.Span // when it appears, and when it has come to rest

@@ -42,3 +42,6 @@ func (s Stock) Args() []string {
 
 // IsSale reports whether e is a write that the stock accepted.
 func IsSale(e *trace.Event) bool { return e.Kind == trace.Write && e.OK && e.Why == "" }
+
+// Overwrites reports whether a sale replaces a count that its seller has not read.
+func Overwrites(sale *trace.Event) bool { return sale.Version != sale.Base+1 }

@@ -126,3 +126,21 @@ func (r Run) rivalWrite(client string, from trace.Time) trace.Time {
 	}
 	return trace.Time(run.TimeLimit)
 }
+
+// SharedUntil returns the last instant before r's first action that other lacks or has with another
+// length, or the time limit of runs.
+func (r Run) SharedUntil(other []run.Action) trace.Time {
+	for i, a := range r.Actions {
+		at, _ := TimeOf(r.Events, &a)
+		if i >= len(other) {
+			return max(at-1, 0)
+		}
+		switch otherAt, _ := TimeOf(r.Events, &other[i]); {
+		case otherAt != at || other[i].Verb != a.Verb || other[i].Target != a.Target:
+			return max(at-1, 0)
+		case other[i].For != a.For && len(other) >= len(r.Actions):
+			return at.Add(a.For) - 1
+		}
+	}
+	return trace.Time(run.TimeLimit)
+}

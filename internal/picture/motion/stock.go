@@ -1,0 +1,71 @@
+package motion
+
+import (
+	"lockstep/internal/picture/labels"
+	"lockstep/internal/playground/shop"
+	"lockstep/sim/trace"
+)
+
+// maxItems is the largest stock whose items are drawn one by one.
+const maxItems = 40
+
+// stock draws a shop's sales beside its stored count. It turns red when they stop adding up.
+func (f *Frame) stock(r *trace.ResourceState) {
+	const inset = 15
+	b, count := f.boxes[r.ID], shop.StockOf(f.st)
+	class, noteClass, note := "protected", "muted end", labels.Say("shop.stock.of", count.Args()...)
+	if count.Damaged() {
+		class, noteClass, note.Key = "protected damaged", "toned harm strong end", "shop.stock.wrong"
+	}
+	f.part("resource", r.ID, class)
+	defer f.End()
+	f.rect("card", b, corner)
+
+	var sales []*trace.Event
+	for _, e := range f.st.History {
+		if shop.IsSale(e) {
+			sales = append(sales, e)
+		}
+	}
+	if n := len(sales); n > 0 {
+		tone := f.who(sales[n-1].Who).Class
+		if shop.Overwrites(sales[n-1]) {
+			tone = "harm"
+		}
+		f.ripple(tone, b, f.ageOf(sales[n-1]))
+	}
+
+	sum, room := labels.Say("shop.stock", count.Args()...), b.w-2*inset
+	f.say("strong headline", b.x+inset, b.y+18, room, sum)
+	rest := room - TextWidth("strong headline", sum.In(f.words)) - 6
+	if count.Damaged() && f.fits(noteClass+" headline", rest, note) {
+		noteClass += " headline"
+	}
+	f.say(noteClass, b.right()-inset, b.y+18, rest, note)
+	if count.Sum() <= maxItems {
+		f.items(count, sales, box{b.x + inset, b.y + 34, room, 10})
+	}
+}
+
+// items draws the sold items in their sellers' colors, and then those on offer. Items past the
+// line do not exist.
+func (f *Frame) items(count shop.Stock, sales []*trace.Event, row box) {
+	const gap, divider = 3.5, 4
+	pitch := min((row.w-divider+gap)/float64(max(count.Sum(), count.Initial+1)), 16)
+	for i := range count.Sum() {
+		item, class, radius := box{row.x + pitch*float64(i), row.y, pitch - gap, row.h}, "item", 2.5
+		switch {
+		case i >= count.Initial:
+			item.x, class = item.x+divider, "tag-body harm"
+		case i < len(sales):
+			seller := f.who(sales[i].Who)
+			item, class = item.grow(3*(1-f.ageOf(sales[i]).grown(400))), "tag-body "+seller.Class
+			if seller.Index == 0 { // like its badge
+				radius = item.h / 2
+			}
+		}
+		f.rect(class, item, radius)
+	}
+	x := row.x + pitch*float64(count.Initial)
+	f.stroke("majority", straight(point{x, row.y - 4}, point{x, row.bottom() + 4}), 1)
+}

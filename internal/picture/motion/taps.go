@@ -1,0 +1,167 @@
+package motion
+
+import (
+	"slices"
+
+	"lockstep/internal/picture/labels"
+	"lockstep/internal/playground/shop"
+	"lockstep/internal/playground/tap"
+	"lockstep/sim/trace"
+	"lockstep/web/draw"
+	"lockstep/web/thing"
+	"lockstep/web/truth"
+)
+
+const (
+	iconPower     = "M0-6V-.5M-3.4-3.8A5.2 5.2 0 1 0 3.4-3.8"
+	iconRestart   = "M5 1.5A5.2 5.2 0 1 1 4.6-2.4M5.2-6V-2H1.2"
+	iconResume    = "M-3-5 5 0-3 5Z"
+	iconHourglass = "M-4-5.5H4L-4 5.5H4Z"
+	iconScissors  = "M-2-2 6.5 4M-2 2 6.5-4M-2-2A2.3 2.3 0 1 0-2.1-1.9M-2 2A2.3 2.3 0 1 1-2.1 1.9"
+
+	signRadius = 10
+	// scissorsRise is the height of a client's scissors above it, which keeps their targets apart.
+	scissorsRise = 27
+	// maxScissors is the most clients that have room for scissors.
+	maxScissors = 4
+)
+
+// tappable reports whether the frame's targets answer a tap. With details, they open their menus.
+func (f *Frame) tappable() bool { return f.o.Taps && !f.o.Detailed }
+
+// scissors returns the targets that cut each client off from the nodes.
+func (f *Frame) scissors() (targets []Target) {
+	if !f.tappable() || len(f.nodes) == 0 || len(f.st.Clients) > maxScissors || f.o.Mutexes {
+		return nil
+	}
+	node := f.nodes[len(f.nodes)/2]
+	if primary := truth.Primary(f.st); slices.Contains(f.nodes, primary) {
+		node = primary
+	}
+	for i := range f.st.Clients {
+		id := string(f.st.Clients[i].ID)
+		b, wire := f.boxes[id], f.wire(id, string(f.st.Nodes[node].ID))
+		at := point{b.midX(), b.y - scissorsRise}
+		for u := 0.; !f.quorum && u < .3 && wire.at(u).y > at.y; u += .02 { // along its one wire
+			at.x = wire.at(u).x
+		}
+		targets = append(targets, Target{linkThing(id, tap.EveryNode), around(at, 0)})
+	}
+	return targets
+}
+
+// TapName says what a tap on a target does. It is empty if the target opens its menu instead.
+func (f *Frame) TapName(t Target) string {
+	x := f.tapOn(t)
+	if x.Kind == "" {
+		return ""
+	}
+	if len(f.st.Nodes) == 1 && t.Thing.Kind == thing.Node && f.st.Nodes[0].Role == trace.RoleMaster {
+		x.Who = f.words.Say("scene.store.redis")
+	}
+	return f.words.Say("tap."+string(x.Kind), "who", x.Who, "far", x.Far)
+}
+
+func (f *Frame) tapOn(t Target) tap.Tap {
+	if !f.tappable() {
+		return tap.Tap{}
+	}
+	x := tap.On(f.st, t.Thing)
+	if x.Kind == "" && t.Thing.Kind == thing.Resource && shop.In(f.st) { // the next holder is about to come
+		x.Kind = tap.Slow
+	}
+	return x
+}
+
+func tapIcon(x tap.Tap) string {
+	switch x.Kind {
+	case tap.Crash:
+		return iconPower
+	case tap.Pause:
+		return labels.IconPause
+	case tap.Slow:
+		return iconHourglass
+	case tap.Resume, tap.Hurry:
+		return iconResume
+	case tap.Cut, tap.CutOff:
+		return iconScissors
+	}
+	return iconRestart
+}
+
+func (t Target) area() box {
+	pixels := func(u draw.Unit) float64 { return float64(u) / float64(draw.Px) }
+	return box{pixels(t.Box.X), pixels(t.Box.Y), pixels(t.Box.W), pixels(t.Box.H)}
+}
+
+// signPlace returns the corner of a box, or a point on a link beside the copy that waits halfway.
+func (t Target) signPlace() point {
+	b := t.area()
+	if t.Thing.Kind == thing.Link {
+		return point{max(b.right()-signRadius/2, b.midX()), b.y}
+	}
+	return point{b.right() - 4, b.y + 1}
+}
+
+// tapSigns marks each target with what a tap does. A running sentinel is too small for a sign.
+func (f *Frame) tapSigns() {
+	if !f.tappable() {
+		return
+	}
+	f.part("tap-signs", "", "")
+	defer f.End()
+	for _, t := range f.Targets() {
+		x := f.tapOn(t)
+		if x.Kind == "" || x.Kind == tap.Crash && f.st.Node(trace.NodeID(x.Who)).Role == trace.RoleSentinel {
+			continue
+		}
+		class := "tap-sign"
+		if t.Thing.Kind == thing.Link && x.Repairs() {
+			class = "amber"
+		}
+		f.sign(class, tapIcon(x), t.signPlace(), signRadius)
+		if f.invites(x) {
+			for _, device := range [...]string{"mouse", "touch"} {
+				f.tip(t, " for-"+device, f.words.Say("tap.invite", "tap", f.words.Say("tap.with."+device)))
+			}
+		}
+	}
+}
+
+// TapHighlight draws what the page shows while a target has the pointer or the focus. The origin is
+// the target's center.
+func (f *Frame) TapHighlight(t Target) {
+	x, b := f.tapOn(t), t.area()
+	f.S(`<g class="tap-highlight" aria-hidden="true">`)
+	f.place("", point{-b.midX(), -b.midY()}, 1, 0, 1)
+	f.sign("solid ink", tapIcon(x), t.signPlace(), signRadius+1)
+	if !f.invites(x) {
+		f.tip(t, "", f.TapName(t))
+	}
+	f.close()
+	f.close()
+}
+
+// tip writes a text above a target, or below one at the top of the picture.
+func (f *Frame) tip(t Target, class, text string) {
+	b := t.area()
+	rise := max(b.h/2, signRadius) + 16
+	if b.midY()-rise < signRadius {
+		rise = -rise
+	}
+	f.pill("solid ink"+class, text, point{f.inside(b.midX(), pillWidth(text)), b.midY() - rise})
+}
+
+// invites reports whether a tap is the one that an untouched shop suggests: crashing the primary
+// while its copy is on the way.
+func (f *Frame) invites(x tap.Tap) bool {
+	if x.Kind != tap.Crash || !shop.In(f.st) || f.st.Latest(func(e *trace.Event) bool { return e.Kind == trace.Fault }) != nil {
+		return false
+	}
+	for _, flight := range f.air {
+		if flight.Purpose == trace.ToReplicate && flight.From == x.Who && f.after(flight.End-flight.Takes()) < 0 {
+			return true
+		}
+	}
+	return false
+}

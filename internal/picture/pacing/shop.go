@@ -1,0 +1,83 @@
+package pacing
+
+import (
+	"lockstep/internal/picture/beats"
+	"lockstep/sim/trace"
+	"lockstep/web/wall"
+)
+
+// Wall times of a shop's routine.
+const (
+	quickFlight = 300 * ms
+	quickGap    = 20 * ms // between messages that fly together
+)
+
+// Takes returns how long a message flies.
+func (f *Flight) Takes() wall.Span {
+	if f.quick {
+		return quickFlight
+	}
+	return FlightTime
+}
+
+// hurryRoutine makes everything quick that a shop's beats do not tell, except a failover.
+func hurryRoutine(told []beats.Beat, items []*item) {
+	for _, b := range items {
+		b.quick = b.Kind != trace.SDown && b.Kind != trace.Fault
+		if b.opens != nil {
+			b.opens.setQuick(b.Purpose != trace.ToVote && b.Purpose != trace.ToConfigure)
+		}
+	}
+	for _, b := range told {
+		if b.Quick {
+			continue
+		}
+		items[b.Event].quick = false
+		if x := items[b.Opens].opens; x != nil {
+			x.setQuick(false)
+		}
+	}
+}
+
+func (x *exchange) setQuick(quick bool) {
+	for _, c := range x.calls {
+		for _, f := range [...]*Flight{c.request, c.reply} {
+			if f != nil {
+				f.quick = quick
+			}
+		}
+	}
+}
+
+// isQuick reports whether b is routine, which has no rests.
+func (b *item) isQuick() bool {
+	if f := b.flight; f != nil {
+		return f.quick && !(b.lands() && f.Slow && f.Lost)
+	}
+	return b.quick
+}
+
+// hurry gives a quick item its time. A slow message leaves and lands while time passes.
+func (p *pacer) hurry(b *item) {
+	f := b.flight
+	b.at = p.free
+	switch {
+	case b.Kind == trace.Send:
+		f.Start = b.at
+	case b.lands() && f.Slow:
+		f.End = b.at
+	case b.lands():
+		b.at += quickFlight
+		if p.joins(f) {
+			b.at = p.landed.at + quickGap
+		}
+		f.Start, f.End, p.landed = b.at-quickFlight, b.at, b
+	case b.isEffect():
+		b.at, f.Decided = p.previous.at, p.previous.at
+		if _, guarded := p.guards[b.Resource]; guarded {
+			p.guards[b.Resource] = true
+		}
+	case b.Kind == trace.Violation && b.wait == 0:
+		b.at = p.previous.at
+	}
+}

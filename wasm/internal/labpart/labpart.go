@@ -1,0 +1,12 @@
+// Package labpart numbers the elements that only the playground's stage has. They are values of
+// stage.Part, well above the exported ones.
+package labpart
+
+// The parts.
+const (
+	Hint     = 96 + iota // the line that suggests a tap
+	Faults               // the list of the visitor's faults
+	Story                // the shop's beats since the last fault
+	Watchdog             // the shop's switch
+	Setups               // the first of the shop's three setup buttons
+)

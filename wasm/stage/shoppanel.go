@@ -1,0 +1,114 @@
+package stage
+
+import (
+	"strconv"
+
+	"lockstep/internal/picture/beats"
+	"lockstep/internal/picture/pacing"
+	"lockstep/internal/playground/shop"
+	"lockstep/wasm/internal/labpart"
+	"lockstep/wasm/viewer"
+	"lockstep/web/phrase"
+	"lockstep/web/wall"
+)
+
+// maxStory is the number of beats that the shop lists.
+const maxStory = 8
+
+// shopPanel draws the shop's settings, its hint, and the beats since the last fault.
+type shopPanel struct {
+	view        View
+	phrases     phrase.Catalog
+	figure      *viewer.Figure
+	playback    *playback
+	experiments *experiments
+
+	// What the panel shows.
+	run  *loadedRun
+	hint shop.Hint
+	told int // the number of beats whose result has appeared
+}
+
+func (s *shopPanel) draw() {
+	l := s.playback.shown
+	changed, m := s.run != l, l.player.Moment()
+	if changed {
+		s.run = l
+		s.drawSettings()
+	}
+	if hint := shop.HintAt(l.player.State()); changed || hint != s.hint {
+		s.hint = hint
+		s.drawHint()
+	}
+	told := 0
+	for all := m.Script.Captions; told < len(all) && all[told].Event < m.Happened; told++ {
+		if !m.Still && all[told].At > m.At+wall.Millisecond {
+			break
+		}
+	}
+	if changed || told != s.told {
+		s.told = told
+		s.drawStory(m.Script.Captions[:told])
+	}
+}
+
+func (s *shopPanel) drawSettings() {
+	start := s.run.events[0]
+	for i, setup := range shop.Setups {
+		s.view.SetAttr(Part(labpart.Setups+i), "aria-pressed", strconv.FormatBool(setup == shop.SetupOf(start)))
+	}
+	s.view.SetAttr(Whole, "data-shop", string(shop.SetupOf(start)))
+	s.view.SetAttr(labpart.Watchdog, "aria-checked", strconv.FormatBool(start.Clients[0].Watchdog > 0))
+	s.view.SetAttr(FencingSwitch, "aria-checked", strconv.FormatBool(s.experiments.fenced()))
+}
+
+// drawHint writes the hint for a mouse and for a touch screen. The stylesheet shows one of them.
+func (s *shopPanel) drawHint() {
+	var h html
+	for _, device := range [...]string{"mouse", "touch"} {
+		if s.hint.Key != "" {
+			h.write(`<span class="for-%">%</span>`, device, s.phrases.Say(s.hint.Key, "who", s.hint.Who, "tap", s.phrases.Say("tap.with."+device)))
+		}
+	}
+	s.view.SetHTML(labpart.Hint, h)
+}
+
+// drawStory lists the beats since the last fault, and announces the newest during playback.
+func (s *shopPanel) drawStory(told []pacing.Caption) {
+	var story []*pacing.Caption
+	for i := range told {
+		switch c := &told[i]; {
+		case c.Kind == beats.Fault:
+			story = append(story[:0], c)
+		case len(story) > 0 && !c.Quick && c.Kind != beats.Closed:
+			story = append(story, c)
+		}
+	}
+	var h html
+	for _, c := range story[max(len(story)-maxStory, 0):] {
+		text := beats.Voice{Words: s.phrases}.Say(c.Lead, c.Result)
+		h.write(`<li class="%">%</li>`, toneOf(c.Kind), text)
+		if c == &told[len(told)-1] && s.run.player.Playing() {
+			s.figure.Announce(text)
+		}
+	}
+	s.view.SetHTML(labpart.Story, h)
+	tone := ""
+	if len(told) > 0 {
+		tone = toneOf(told[len(told)-1].Kind)
+	}
+	s.view.SetAttr(Whole, "data-told", tone)
+}
+
+// toneOf returns the class that sets off a beat, or "".
+func toneOf(kind beats.Kind) string {
+	switch kind {
+	case beats.Fault:
+		return "fault"
+	case beats.Damage:
+		return "damage"
+	case beats.Closed:
+		return "closed"
+	}
+	return ""
+}

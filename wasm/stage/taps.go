@@ -1,0 +1,122 @@
+package stage
+
+import (
+	"lockstep/internal/playground/shop"
+	"lockstep/internal/playground/tap"
+	"lockstep/sim/run"
+	"lockstep/sim/trace"
+	"lockstep/wasm/link"
+	"lockstep/wasm/viewer"
+	"lockstep/web/phrase"
+	"lockstep/web/thing"
+	"lockstep/web/tree"
+	"lockstep/web/wall"
+)
+
+// tapTimeout is how long playback waits for a tap's run.
+const tapTimeout = 8000 * wall.Millisecond
+
+// taps injects the fault that a tap on the picture stands for, without interrupting playback. The
+// shown run draws the fault at once, and the tap's run takes over when it has loaded.
+type taps struct {
+	phrases  phrase.Catalog
+	figure   *viewer.Figure
+	link     *link.Link
+	playback *playback
+	history  *history
+	switcher *switcher
+	editor   *editor
+	replay   *replay
+	faults   *faultMenu
+
+	unsettled string // link of the last tap's run, until its suspensions have been shortened
+}
+
+// tap handles a tap on the named object. If that has no effect, it opens the object's menu.
+func (t *taps) tap(name string) {
+	target, ok := thing.Parse(name)
+	p := t.playback.shown.player
+	if !ok || !p.Ready() || !t.playback.awaitsTap() && t.playback.deferUntilShown(t.tap, name) {
+		return
+	}
+	inShop := shop.In(p.State())
+	if inShop && p.State().Stopped != nil {
+		t.figure.SetError(t.phrases.Say("shop.tap.closed"))
+		return
+	}
+	m := p.Moment()
+	at := max(tap.Instant(t.playback.shown.events, p.Happened(), p.Time()), m.LastTap()+1)
+	actions, event := t.current().Tap(target, at)
+	switch {
+	case event == nil && target.Kind == thing.Resource && inShop:
+		t.figure.SetError(t.phrases.Say("shop.tap.idle"))
+		return
+	case event == nil:
+		t.faults.openTarget(name)
+		return
+	}
+	if err := t.history.revise(func(r *run.Run) { r.Actions = actions }); err != nil {
+		t.editor.showError(err)
+		return
+	}
+	if t.switcher.upToDate() { // the run already has this tap, just ahead
+		t.history.commit()
+		p.SeekTo(event.T, -1)
+		return
+	}
+	m.Expect(event)
+	t.replay.cancel()
+	t.unsettled = t.history.current().Link
+	t.editor.showEdit(&transition{at: event.T, happened: -1, push: true, seamless: true})
+	t.figure.Redraw()
+}
+
+// current returns the current branch with the shown trace, which is valid up to the pending taps.
+func (t *taps) current() tap.Run {
+	l := t.playback.shown
+	return tap.Run{Actions: t.history.current().Run.Actions, Events: l.events, Expected: l.player.Moment().Script.Expected()}
+}
+
+// resumeEarly shortens the last tap's pause once its run shows when the other client writes. The
+// result replaces the tap's step in the undo history.
+func (t *taps) resumeEarly() {
+	if t.unsettled == "" || t.playback.incoming != nil {
+		return
+	}
+	tapped := t.unsettled
+	t.unsettled = ""
+	if tapped != t.playback.shown.link {
+		return
+	}
+	actions := t.current().ResumeEarly(t.playback.now().Add(trace.Second))
+	if actions == nil {
+		return
+	}
+	err := t.history.edit(func(branches *tree.Tree) error {
+		branches.Undo()
+		return branches.Revise(func(r *run.Run) { r.Actions = actions })
+	})
+	if err != nil {
+		t.history.rollback()
+		return
+	}
+	t.editor.showEdit(&transition{at: t.playback.now(), happened: -1, seamless: true})
+}
+
+// undoIfFailed takes back the pending taps if their run cannot be loaded.
+func (t *taps) undoIfFailed() {
+	if !t.playback.awaitsTap() {
+		return
+	}
+	feed, m := t.playback.incoming.feed, t.playback.shown.player.Moment()
+	problem := t.phrases.Say("tap.unreachable")
+	if feed.Problem() != "" {
+		problem = viewer.Problem(t.phrases, feed)
+	} else if t.link.Status() == link.Open && m.Overrun < tapTimeout {
+		return
+	}
+	if m.Expected > 0 { // otherwise a pause merely keeps its full length
+		t.figure.SetError(t.phrases.Say("tap.undone", "problem", problem))
+	}
+	t.switcher.abandon()
+}

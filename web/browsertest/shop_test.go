@@ -1,0 +1,98 @@
+//go:build browser
+
+package browsertest
+
+import (
+	"testing"
+
+	"github.com/chromedp/chromedp/kb"
+)
+
+const shopPlays = `document.getElementById("stage")?.dataset.mode === "playing"`
+
+func TestShopOversellsUntilItIsFenced(t *testing.T) {
+	t.Parallel()
+	s := screen{width: 1366, height: 768}
+	g := stage{figure{open(t, serve(t).address+"en/play", s), "stage"}}
+	g.wait(shopPlays)
+	// The page makes the tap, because a busy test could miss the copy's flight.
+	responded := eval[bool](g.tab, `(async () => {
+		const frame = () => new Promise(requestAnimationFrame);
+		while (!document.querySelector(".host .for-mouse")) await frame();
+		const primary = document.querySelector('[aria-label="Crash n1"]');
+		primary.dispatchEvent(new MouseEvent("click", {bubbles: true}));
+		await frame();
+		return primary.getAttribute("aria-label") === "Restart n1" && `+shopPlays+`;
+	})()`)
+	if !responded {
+		t.Error("the primary is not down in the frame after the tap")
+	}
+	g.speedUp()
+	g.waitForText(".host .damaged", "= 21, not 20")
+	g.clickOn("[data-do=fencing]")
+	g.waitForText(".shop-story", "Rejected")
+	if g.count(".host .damaged") > 0 {
+		t.Error("the fenced stock is damaged")
+	}
+	eval[bool](g.tab, `Object.defineProperty(document, "hidden", {value: true}).dispatchEvent(new Event("visibilitychange"))`)
+	waitStage(g.tab)
+	g.checkWidth(s)
+}
+
+func TestShopByKeyboardWithReducedMotion(t *testing.T) {
+	t.Parallel()
+	s := screen{width: 390, height: 844, reducedMotion: true}
+	g := waitStage(open(t, serve(t).address+"en/play", s))
+	g.enterOn("[data-do=step]")
+	g.waitForText(".now", "A holds the lock")
+	g.enterOn(`[aria-label="Pause A"]`)
+	g.waitForText(".now", "A pauses")
+	g.press(kb.ArrowRight)
+	g.waitForText(".now", "lock expires")
+	if small := eval[[]string](g.tab, `[...document.querySelectorAll(".host [data-thing]")]
+		.filter(el => (box => Math.min(box.width, box.height) < 44)(el.getBoundingClientRect())).map(el => el.dataset.thing)`); len(small) > 0 {
+		t.Errorf("targets under 44 px: %q", small)
+	}
+	g.checkWidth(s)
+	for _, found := range g.axeViolations(needAxe(t)) {
+		t.Error(found)
+	}
+	g.openMenu(keyboard, "node:n1")
+}
+
+// tapJS crashes a node at a part of the run that differs each time, so that no cache has the result.
+// It returns the milliseconds until the new run is drawn, and those of an HTTP round trip.
+const tapJS = `(async stage => {
+	const frame = () => new Promise(requestAnimationFrame), scrubber = stage.querySelector("[data-part=scrubber]");
+	const change = async act => {
+		const before = stage.dataset.shownRun, start = performance.now();
+		act();
+		while (stage.dataset.shownRun === before) await frame();
+		return performance.now() - start;
+	};
+	scrubber.value = scrubber.max * (.8 + Math.random() / 20);
+	scrubber.dispatchEvent(new Event("input", {bubbles: true}));
+	scrubber.dispatchEvent(new Event("change", {bubbles: true}));
+	await new Promise(done => setTimeout(done, 500));
+	const tap = await change(() => stage.querySelector('.host [data-thing="node:n2"]').dispatchEvent(new MouseEvent("click", {bubbles: true})));
+	await change(() => stage.querySelector("[data-do=undo]").click());
+	const start = performance.now();
+	await (await fetch("/healthz", {cache: "no-store"})).text();
+	return [tap, performance.now() - start];
+})(document.getElementById("stage"))`
+
+// BenchmarkTap measures the time from a tap to its new run, late in a Redlock shop that is playing.
+func BenchmarkTap(b *testing.B) {
+	g := open(b, serve(b).address+"en/play", screen{width: 1366, height: 768})
+	g.wait(shopPlays)
+	g.clickOn("[data-do=setup][data-arg=redlock]")
+	g.wait(`document.getElementById("stage").dataset.shop === "redlock" && document.querySelector("[data-part=verdict]").dataset.outcome === "ok"`)
+	var taps, trips []float64
+	for b.Loop() {
+		times := eval[[]float64](g, tapJS)
+		taps, trips = append(taps, times[0]), append(trips, times[1])
+	}
+	b.ReportMetric(percentile(taps, 50), "ms/tap")
+	b.ReportMetric(percentile(trips, 50), "ms/round-trip")
+	b.ReportMetric(percentile(taps, 50)/percentile(trips, 50), "x/round-trip")
+}

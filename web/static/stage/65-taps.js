@@ -1,0 +1,73 @@
+// Input on the playground's picture. A click or Enter taps a target. A right click, a long press or
+// Shift+F10 opens its full menu.
+(() => {
+  "use strict";
+
+  const stage = document.getElementById("stage");
+  if (!stage?.querySelector(":scope > .lab")) return;
+
+  const longPressMillis = 500;
+  let pressTimer = 0;
+  let longPressed = false;
+
+  /**
+   * @param {Event} event
+   * @returns {SVGElement | null}
+   */
+  const targetOf = ({ target }) => (target instanceof SVGElement && target.matches("[data-tap] > [data-thing]") ? target : null);
+
+  /**
+   * @param {"tap" | "thing"} command
+   * @param {SVGElement} target
+   */
+  const send = (command, target) => {
+    target.focus({ preventScroll: true });
+    lockstepViewer.send("do", stage, command, target.dataset.thing ?? "");
+  };
+
+  stage.addEventListener("click", (event) => {
+    const target = targetOf(event);
+    if (!target) return;
+    event.stopPropagation();
+    send("tap", target);
+  });
+
+  stage.addEventListener("keydown", (event) => {
+    const target = targetOf(event);
+    const taps = event.key === "Enter" || event.key === " ";
+    const opensMenu = event.key === "F10" && event.shiftKey;
+    if (!target || event.ctrlKey || event.metaKey || event.altKey || !(taps || opensMenu)) return;
+    event.preventDefault();
+    if (!event.repeat) send(taps ? "tap" : "thing", target);
+  });
+
+  stage.addEventListener("contextmenu", (event) => {
+    const target = targetOf(event);
+    if (target || longPressed) event.preventDefault();
+    if (target) send("thing", target);
+  });
+
+  // Safari on a phone has no contextmenu event.
+  stage.addEventListener("pointerdown", (event) => {
+    const target = targetOf(event);
+    clearTimeout(pressTimer);
+    longPressed = false;
+    if (!target || event.pointerType !== "touch") return;
+    pressTimer = window.setTimeout(() => {
+      longPressed = true;
+      send("thing", target);
+    }, longPressMillis);
+  });
+  for (const type of ["pointerup", "pointercancel"]) stage.addEventListener(type, () => clearTimeout(pressTimer));
+  stage.addEventListener("touchend", (event) => {
+    if (longPressed && event.cancelable) event.preventDefault(); // its click would close the menu
+  });
+
+  // A hidden tab stops playing, and continues when it returns.
+  let interrupted = false;
+  document.addEventListener("visibilitychange", () => {
+    const stop = document.hidden && stage.dataset.mode === "playing";
+    if (stop !== interrupted) lockstepViewer.send("do", stage, "play", "");
+    interrupted = stop;
+  });
+})();
