@@ -3,6 +3,7 @@ package processcheck
 import (
 	"cmp"
 	"io/fs"
+	"net/url"
 	"os"
 	"path/filepath"
 	"regexp"
@@ -26,12 +27,15 @@ var (
 
 	// These come with or after the message, with the innermost first.
 	trailingFrames = []*regexp.Regexp{
-		regexp.MustCompile(`(\S+\.rb):(\d+):in `),                               // Ruby
-		regexp.MustCompile(`(/\S+\.php)[:(](\d+)`),                              // PHP
-		regexp.MustCompile(`^\s+at (?:.*\(|async )?(?:file://)?(.+):(\d+):\d+`), // Node.js
+		regexp.MustCompile(`^\s*(?:from |# )?(.+?\.rb):(\d+):in `),                 // Ruby, with spaces in the path
+		regexp.MustCompile(`(\S+\.rb):(\d+):in `),                                  // Ruby
+		regexp.MustCompile(`((?:\b[A-Za-z]:\\|/)[^:]+?\.php)[:(](\d+)`),            // PHP, with spaces or a drive
+		regexp.MustCompile(`(/\S+\.php)[:(](\d+)`),                                 // PHP
+		regexp.MustCompile(`^\s+at (?:async )?(?:[^/(:][^(:]* \()?(.+):(\d+):\d+`), // Node.js
 	}
 	javaFrame = regexp.MustCompile(`\bat (?:\S*/)?((?:\w+\.)*)[\w$]+\.[^.(]+\((\w+\.\w+):(\d+)\)`)
 
+	drivePath = regexp.MustCompile(`^/[A-Za-z]:/`)
 	colorCode = regexp.MustCompile(`\x1b\[[\d;]*m`)
 
 	// dependencyFolders are where package managers put code that is not the user's.
@@ -111,7 +115,7 @@ func (p project) frame(line string, formats []*regexp.Regexp) lockcheck.Position
 		if match == nil {
 			continue
 		}
-		file := p.absolute(match[1])
+		file := p.absolute(framePath(match[1]))
 		if info, err := os.Stat(file); err != nil || !info.Mode().IsRegular() {
 			continue
 		}
@@ -124,6 +128,20 @@ func (p project) frame(line string, formats []*regexp.Regexp) lockcheck.Position
 		}
 	}
 	return lockcheck.Position{}
+}
+
+// framePath returns the path of a frame's file, which an ES module gives as a URL.
+func framePath(name string) string {
+	u, err := url.Parse(name)
+	switch {
+	case err != nil || u.Scheme != "file":
+		return name
+	case u.Host != "": // a Windows share
+		return "//" + u.Host + u.Path
+	case drivePath.MatchString(u.Path):
+		return u.Path[1:]
+	}
+	return u.Path
 }
 
 func (p project) absolute(name string) string {

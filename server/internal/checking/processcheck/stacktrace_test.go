@@ -38,3 +38,38 @@ func TestInnermostFrame(t *testing.T) {
 		}
 	}
 }
+
+func TestFramesInFoldersWithSpaces(t *testing.T) {
+	p := newProject(t.TempDir(), nil)
+	for _, tt := range []struct{ file, output string }{
+		{"take.mjs", "MARK\n    at file://DIR/my%20shop%20(2)/take.mjs:4:1"},
+		{"take.mjs", "MARK\n    at async release (file://DIR/my%20shop%20(2)/take.mjs?v=1:4:1)"},
+		{"take.cjs", "MARK\n    at Lock.free [as release] (DIR/my shop (2)/take.cjs:4:1)"},
+		{"take.cjs", "MARK\n    at async DIR/my shop (2)/take.cjs:4:1"},
+		{"take.rb", "MARK\n\tfrom DIR/my shop (2)/take.rb:4:in `release'"},
+		{"take.php", "RedisException: MARK in DIR/my shop (2)/take.php:4"},
+	} {
+		name := filepath.Join("my shop (2)", tt.file)
+		file := filepath.Join(p.dir, name)
+		if err := errors.Join(os.MkdirAll(filepath.Dir(file), 0o755), os.WriteFile(file, nil, 0o644)); err != nil {
+			t.Fatal(err)
+		}
+		if at := p.innermostFrame(strings.NewReplacer("DIR", p.dir, "MARK", errorMark).Replace(tt.output)); at.File != name || at.Line != 4 {
+			t.Errorf("got %v in:\n%s", at, tt.output)
+		}
+	}
+}
+
+func TestFramePath(t *testing.T) {
+	for name, want := range map[string]string{
+		"file:///C:/my%20shop/take.mjs": "C:/my shop/take.mjs",
+		"file://host/share/take.mjs":    "//host/share/take.mjs",
+		"file:///%E9%94%81/take.mjs":    "/锁/take.mjs",
+		`C:\shop\take.cjs`:              `C:\shop\take.cjs`,
+		"/a%20b/take.cjs":               "/a%20b/take.cjs",
+	} {
+		if got := framePath(name); got != want {
+			t.Errorf("framePath(%q) = %q, want %q", name, got, want)
+		}
+	}
+}
