@@ -301,9 +301,7 @@ func (c *checker) judgeTTL() []result {
 		return []result{inapplicable(TTLCoversWork, text("skip.no-ttl")), inapplicable(TTLBounded, text("skip.no-ttl"))}
 	}
 	results := []result{pass(TTLCoversWork), pass(TTLBounded)}
-	// 30,000 s is a round number only in milliseconds, whereas 18,000 s is five hours.
-	wrongUnit := c.ttl >= 1000*trace.Second && c.ttl%(500*trace.Second) == 0 && c.ttl%hour != 0
-	if c.ttl > 24*hour || wrongUnit {
+	if ExcessiveTTL(c.ttl) {
 		results = append(results, fail(TTLBounded, "acquire", c.ttlBy.pos, c.solo.replay(c.ttlBy.ran), "command", c.ttlBy.ref(), "ttl", long(c.ttl)))
 	}
 	return results

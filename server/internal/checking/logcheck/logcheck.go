@@ -1,0 +1,146 @@
+// Package logcheck judges the locks in the output of redis-cli monitor, in one pass and bounded memory.
+//
+// It follows keys and not connections, because a pool spreads one holder's commands over several. A
+// log has no replies and no expiries, so timestamps and TTLs decide whether a key exists. A hold
+// begins with a write that is conditional on the key's absence. Changing or deleting the key must
+// then be atomic with a read: in one script, under WATCH, or by IFEQ. The log does not show whether
+// the value that was read is compared, so no requirement ever passes.
+package logcheck
+
+import (
+	"cmp"
+	"io"
+	"slices"
+	"strings"
+
+	"github.com/hashicorp/golang-lru/v2/simplelru"
+
+	"lockstep/server/internal/checking/lockcheck"
+)
+
+// docs/check.md states these limits.
+const (
+	maxLineBytes = 1 << 20
+	maxNameBytes = 1 << 10 // of a key, a client or a token
+	maxKeys      = 10_000  // tracked at once; also of clients and WATCHes
+)
+
+type checker struct {
+	patterns []*pattern // nil to follow every key, in search of candidates
+	keys     *simplelru.LRU[keyID, *key]
+	clients  *simplelru.LRU[string, client]
+	watches  *simplelru.LRU[watch, int] // the line of each WATCH
+	script   script
+
+	flushed    map[uint16]int // the line of each database's last FLUSHDB
+	flushedAll int
+
+	findings              map[lockcheck.ID]finding
+	candidates            candidates
+	acquisitions          int
+	skipped, firstSkipped int
+	hasCommands           bool
+	released              bool
+	dropped               bool // a key was evicted before its release
+}
+
+// Check judges the keys that match any of the patterns, in which * and ? are wildcards. The error is
+// a [*Refusal] if there is no pattern, or if one matches no lock.
+func Check(log io.Reader, patterns []string) (*Report, error) {
+	c := &checker{flushed: map[uint16]int{}, findings: map[lockcheck.ID]finding{}, candidates: candidates{}}
+	c.keys, c.clients, c.watches = newTable(c.settle), newTable[string, client](nil), newTable[watch, int](nil)
+	c.script = script{read: true, releases: true} // the log may start in the middle of a release
+	for _, text := range patterns {
+		p, err := newPattern(text)
+		if err != nil {
+			return nil, err
+		}
+		c.patterns = append(c.patterns, p)
+	}
+	if err := readLines(log, c.readLine); err != nil {
+		return nil, err
+	}
+	c.endScript()
+	for c.keys.Len() > 0 {
+		c.keys.RemoveOldest()
+	}
+	if refusal := c.refusal(); refusal != nil {
+		return nil, refusal
+	}
+	return c.report(), nil
+}
+
+func newTable[K comparable, V any](evicted func(K, V)) *simplelru.LRU[K, V] {
+	table, _ := simplelru.NewLRU(maxKeys, evicted) // it refuses only a size below 1
+	return table
+}
+
+func (c *checker) readLine(number int, text string, whole bool) {
+	cmd, ok := parse(text)
+	if !ok {
+		if text != "" && text != "OK" && text != "+OK" {
+			c.skip(number)
+		}
+		return
+	}
+	cmd.line, c.hasCommands = number, true
+	if !cmd.inScript() {
+		c.begin(&cmd)
+	}
+	s, known := syntaxes[cmd.name]
+	hasOptions := cmd.name == "SET" || cmd.name == "DELEX" // a lost one would change its meaning
+	switch {
+	case cmd.name == "FLUSHALL":
+		c.flushedAll = number
+	case cmd.name == "FLUSHDB":
+		c.flushed[cmd.db] = number
+	case !known:
+	case cmd.cut || !whole && hasOptions || len(cmd.args) == 0:
+		c.skip(number)
+	default:
+		c.execute(&cmd, s)
+	}
+}
+
+func (c *checker) skip(line int) {
+	c.script.read = true // the line may have been a script's check of the owner
+	c.skipped++
+	c.firstSkipped = cmp.Or(c.firstSkipped, line)
+}
+
+func (c *checker) execute(cmd *command, s syntax) {
+	for words := range slices.Chunk(cmd.args, cmp.Or(s.stride, len(cmd.args))) {
+		a, ok := newAccess(cmd, s, words)
+		if !ok {
+			return
+		}
+		if name := unescape(words[0]); c.follows(name) {
+			c.apply(c.track(keyID{cmd.db, name}), &a)
+		}
+		if cmd.inScript() {
+			c.script.read = c.script.read || a.verb == reads || a.verb == removesField
+			c.script.releases = c.script.releases || a.verb == deletes || a.verb == removesField
+		}
+	}
+}
+
+func (c *checker) follows(name string) bool {
+	matches := func(p *pattern) bool { return p.matcher.MatchString(name) }
+	return len(name) <= maxNameBytes && (c.patterns == nil || slices.ContainsFunc(c.patterns, matches))
+}
+
+// track returns a key's state. A new key may evict the one that has been unused for longest.
+func (c *checker) track(id keyID) *key {
+	k, found := c.keys.Get(id)
+	if !found {
+		if _, oldest, _ := c.keys.GetOldest(); c.keys.Len() == maxKeys && oldest.hold != nil {
+			c.dropped = true
+		}
+		k = &key{id: keyID{id.db, strings.Clone(id.name)}} // or it would keep its whole line in memory
+		c.keys.Add(k.id, k)
+	}
+	if k.hold != nil && k.hold.start.line < max(c.flushedAll, c.flushed[id.db]) {
+		k.hold = nil
+	}
+	return k
+}

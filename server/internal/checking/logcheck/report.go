@@ -1,0 +1,116 @@
+package logcheck
+
+import (
+	"fmt"
+	"strconv"
+
+	"lockstep/server/internal/checking/lockcheck"
+)
+
+// Report is the result of a check. Its positions are lines of the log, and nothing in it has passed.
+type Report struct {
+	lockcheck.Report
+	Acquisitions int // at least 1
+}
+
+// A Refusal reports a log that could not be judged.
+type Refusal struct {
+	Reasons    []lockcheck.Text
+	Candidates []string // patterns for the keys that look like locks, if none was given
+}
+
+func (r *Refusal) Error() string { return "the log shows no lock to check" }
+
+func refuse(reasons ...lockcheck.Text) *Refusal { return &Refusal{Reasons: reasons} }
+
+func say(key string, args ...any) lockcheck.Text { return lockcheck.NewText("log."+key, args...) }
+
+// A finding is a violation that has not been worded yet.
+type finding struct {
+	id       lockcheck.ID
+	severity lockcheck.Severity
+	kind     string  // selects the phrases check.log.KIND.headline and .story
+	quotes   []quote // the last one is to blame
+	span     any     // the duration that its phrases name, if any
+}
+
+func newError(id lockcheck.ID, kind string, quotes ...quote) finding {
+	return finding{id: id, severity: lockcheck.Error, kind: kind, quotes: quotes}
+}
+
+func newWarning(id lockcheck.ID, kind string, quotes ...quote) finding {
+	return finding{id: id, severity: lockcheck.Warning, kind: kind, quotes: quotes}
+}
+
+func (f finding) line() int { return f.quotes[len(f.quotes)-1].line }
+
+// add keeps each requirement's first error, or else its first warning.
+func (c *checker) add(f finding) {
+	old, found := c.findings[f.id]
+	if !found || f.severity == old.severity && f.line() < old.line() || f.severity == lockcheck.Error && old.severity == lockcheck.Warning {
+		c.findings[f.id] = f
+	}
+}
+
+func (f finding) worded() lockcheck.Finding {
+	worded := lockcheck.Finding{
+		ID: f.id, Severity: f.severity, Position: lockcheck.Position{Line: f.line()},
+		Headline: say(f.kind+".headline", "span", f.span), Story: say(f.kind+".story", "span", f.span),
+		Fix: lockcheck.Phrase(string(f.id) + ".fix"),
+	}
+	if f.id == lockcheck.TTLCoversWork { // real work can outlast a TTL that has the right unit
+		worded.Fix = say("overrun.fix")
+	}
+	width := len(strconv.Itoa(f.line()))
+	for _, q := range f.quotes {
+		worded.Commands = append(worded.Commands, say("line", "number", fmt.Sprintf("%*d", width, q.line), "text", q.text))
+	}
+	return worded
+}
+
+// refusal returns the reason why a log that has been read cannot be judged, or nil.
+func (c *checker) refusal() *Refusal {
+	switch {
+	case !c.hasCommands:
+		return refuse(say("empty"))
+	case c.patterns == nil && len(c.candidates) == 0:
+		return refuse(say("no-key"), say("no-candidates"))
+	case c.patterns == nil:
+		return &Refusal{[]lockcheck.Text{say("no-key"), say("candidates")}, c.candidates.patterns()}
+	}
+	for _, p := range c.patterns {
+		if !p.acquired && p.readThenSet == nil {
+			return refuse(say("no-match", "pattern", p.text), say("omit-key"))
+		}
+	}
+	return nil
+}
+
+func (c *checker) report() *Report {
+	r := &Report{Acquisitions: c.acquisitions}
+	for _, p := range c.patterns {
+		if f := p.readThenSet; f != nil && p.acquired { // the pattern may also match the data beside a lock
+			c.add(newWarning(f.id, f.kind, f.quotes...))
+		} else if f != nil {
+			c.add(*f)
+			r.Acquisitions += p.twoStepUses
+		}
+	}
+	for _, id := range lockcheck.Requirements {
+		if f, found := c.findings[id]; found {
+			r.Findings = append(r.Findings, f.worded())
+		} else {
+			r.NotChecked = append(r.NotChecked, lockcheck.Skipped{ID: id, Reason: say("unseen")})
+		}
+	}
+	if c.skipped > 0 {
+		r.Notes = append(r.Notes, lockcheck.Note{Position: lockcheck.Position{Line: c.firstSkipped}, Text: say("note.unreadable", "n", c.skipped)})
+	}
+	if c.dropped {
+		r.Notes = append(r.Notes, lockcheck.Note{Text: say("note.dropped", "max", maxKeys)})
+	}
+	if !c.released && len(r.Findings) == 0 {
+		r.Notes = append(r.Notes, lockcheck.Note{Text: say("note.unreleased")})
+	}
+	return r
+}
