@@ -15,7 +15,7 @@ import (
 )
 
 type checkCommand struct {
-	Files []string `arg:"" name:"path" help:"Folders to search for locks, JavaScript or TypeScript files, or -- and a command that takes a lock."`
+	Files []string `arg:"" optional:"" name:"path" help:"Folders to search for locks, JavaScript or TypeScript files, or -- and a command that takes a lock."`
 
 	Allow       []string `placeholder:"ID" help:"Report this requirement's findings without failing. Repeatable."`
 	Strict      bool     `help:"Also fail if anything was not checked."`
@@ -34,18 +34,23 @@ type checkCommand struct {
 	Permits    *int     `placeholder:"N" help:"Judge a semaphore that admits N clients at once."`
 	driverFlag `embed:""`
 
+	logFlags     `embed:""`
 	processFlags `embed:""`
 }
 
 // Help adds to lockstep check --help.
 func (c *checkCommand) Help() string {
-	return "With -- COMMAND, checks a lock in any language. The command is a test or a program that acquires and releases the lock on REDIS_URL, or with --request, a service. " +
-		"It really runs, and the requests are real, so give it a test database. With a hard-coded address, it reaches your own Redis.\n\n" +
+	return "With --monitor, checks a lock in any language from a log. Run redis-cli monitor > redis.log while you use the application.\n\n" +
+		"With -- COMMAND, also provokes races. The command is a test or a program that acquires and releases the lock on REDIS_URL, or with --request, a service. " +
+		"It really runs, and the requests are real, so give it a test database. With a hard-coded address, or Spring's Sentinel or Cluster settings, it reaches your own Redis.\n\n" +
 		"Exits with 1 if a lock has an error, 0 if there are only warnings or no findings, and 2 if the input is invalid, a lock could not be run, or no lock was found."
 }
 
 // Run checks each file, even after one that cannot be run, and prints the results.
 func (c *checkCommand) Run(env *environment) error {
+	if err := c.validateInput(); err != nil {
+		return err
+	}
 	command, err := c.takeCommand(env.afterDashes)
 	if err != nil {
 		return err
@@ -57,6 +62,9 @@ func (c *checkCommand) Run(env *environment) error {
 	phrases, err := lessons.Phrases(lessons.FS, c.Lang)
 	if err != nil {
 		return err
+	}
+	if c.Monitor != nil {
+		return c.checkLog(env, phrases, allowed)
 	}
 	if command != nil {
 		return c.checkProcess(env, command, phrases, allowed)

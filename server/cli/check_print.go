@@ -23,6 +23,7 @@ import (
 	"lockstep/sim/run"
 	"lockstep/sim/scenario"
 	"lockstep/sim/trace"
+	"lockstep/web/phrase"
 )
 
 // checkPrinter writes the results of lockstep check.
@@ -171,14 +172,34 @@ func jsonEncoder(out io.Writer) *json.Encoder {
 	return encoder
 }
 
+// encode writes the only result of a check as JSON or SARIF.
+func (c *checkCommand) encode(out io.Writer, phrases phrase.Catalog, result *output.Result) error {
+	if c.Format == "json" {
+		return jsonEncoder(out).Encode(result)
+	}
+	return c.writeSARIF(out, phrases, result)
+}
+
+func (c *checkCommand) writeSARIF(out io.Writer, phrases phrase.Catalog, results ...*output.Result) error {
+	encoder := jsonEncoder(out)
+	encoder.SetIndent("", "  ")
+	sarif := output.SARIF{Phrases: phrases, Version: versionLine(buildCommit, buildVersion), OmitAllowed: c.OmitAllowed, Private: c.Env != nil}
+	return encoder.Encode(sarif.Log(results))
+}
+
+// recordedText returns the renderer for the check of a command or a log, whose findings have no links.
+func (c *checkCommand) recordedText(env *environment, phrases phrase.Catalog) output.Text {
+	return output.Text{
+		Phrases: phrases, Site: "/" + c.Lang + "/", Escape: escape, Color: env.color, Verbose: c.Verbose, Recorded: true, NameBlocked: true,
+		LessonTitle: func(slug string) string { return lesson.DeclaredTitle(lessons.FS, slug+"."+c.Lang+".md") },
+	}
+}
+
 // finish writes all that is not printed yet.
 func (p *checkPrinter) finish(out io.Writer, root string) error {
 	switch p.command.Format {
 	case "sarif":
-		encoder := jsonEncoder(out)
-		encoder.SetIndent("", "  ")
-		sarif := output.SARIF{Phrases: p.builder.Phrases, Version: versionLine(buildCommit, buildVersion), OmitAllowed: p.command.OmitAllowed, Private: p.private()}
-		return encoder.Encode(sarif.Log(slices.Concat(p.results, p.dismissed)))
+		return p.command.writeSARIF(out, p.builder.Phrases, slices.Concat(p.results, p.dismissed)...)
 	case "json":
 		for _, result := range p.dismissed {
 			if err := jsonEncoder(out).Encode(result); err != nil {

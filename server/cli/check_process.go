@@ -3,7 +3,6 @@ package cli
 import (
 	"bytes"
 	"cmp"
-	"encoding/json"
 	"errors"
 	"fmt"
 	"io"
@@ -16,12 +15,10 @@ import (
 	"syscall"
 	"time"
 
-	"lockstep/lessons"
 	"lockstep/server/internal/checking/lockcheck"
 	"lockstep/server/internal/checking/lockcheck/output"
 	"lockstep/server/internal/checking/processcheck"
 	"lockstep/server/internal/livepage"
-	"lockstep/server/lesson"
 	"lockstep/web/phrase"
 )
 
@@ -93,10 +90,7 @@ func (c *checkCommand) checkProcess(env *environment, command []string, phrases 
 			return strings.Split(lineEnds.Replace(string(source)), "\n")
 		},
 	}
-	p.text = output.Text{
-		Phrases: phrases, Site: "/" + c.Lang + "/", Escape: escape, Color: env.color, Verbose: c.Verbose, Recorded: true, NameBlocked: true,
-		LessonTitle: func(slug string) string { return lesson.DeclaredTitle(lessons.FS, slug+"."+c.Lang+".md") },
-	}
+	p.text = c.recordedText(env, phrases)
 	options.Found, options.Progress = p.printFinding, p.showProgress
 	ctx, stop := signal.NotifyContext(env.ctx, os.Interrupt, syscall.SIGTERM)
 	defer stop()
@@ -104,6 +98,7 @@ func (c *checkCommand) checkProcess(env *environment, command []string, phrases 
 	p.progress = ""
 	p.line.clear()
 	result := output.Empty(p.name)
+	result.Anchor = commandAnchor(command)
 	if failed, ok := errors.AsType[*processcheck.RunError](err); ok {
 		return p.refuse(result, failed)
 	} else if err != nil && ctx.Err() != nil {
@@ -208,16 +203,9 @@ func (p *processPrinter) printFinding(f lockcheck.Finding) {
 
 // print writes what has not been printed yet.
 func (p *processPrinter) print(result *output.Result, findings []lockcheck.Finding) error {
-	encoder := json.NewEncoder(p.env.stdout)
-	encoder.SetEscapeHTML(false)
-	switch c := p.command; {
-	case c.Format == "json":
-		return encoder.Encode(result)
-	case c.Format == "sarif":
-		encoder.SetIndent("", "  ")
-		sarif := output.SARIF{Phrases: p.builder.Phrases, Version: versionLine(buildCommit, buildVersion), OmitAllowed: c.OmitAllowed, Private: c.Env != nil}
-		return encoder.Encode(sarif.Log([]*output.Result{result}))
-	case result.Error != nil:
+	if p.command.Format != "text" {
+		return p.command.encode(p.env.stdout, p.builder.Phrases, result)
+	} else if result.Error != nil {
 		return nil
 	}
 	for _, f := range findings {
@@ -240,6 +228,9 @@ func (p *processPrinter) print(result *output.Result, findings []lockcheck.Findi
 // refuse reports a command that could not be checked, with its last output.
 func (p *processPrinter) refuse(result *output.Result, failed *processcheck.RunError) error {
 	lines := []string{failed.Reason.In(p.builder.Phrases)}
+	if !failed.Advice.IsZero() {
+		lines = append(lines, failed.Advice.In(p.builder.Phrases))
+	}
 	if len(failed.Output) > 0 {
 		lines = append(lines, p.builder.Phrases.Say("check.process.output"))
 	}

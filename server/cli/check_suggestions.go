@@ -66,7 +66,7 @@ func otherLockLines(phrases phrase.Catalog, locks []lockfinder.OtherLock) (lines
 		lines = append(lines, "  "+escape(lock.Path))
 	}
 	if lines != nil {
-		lines = append(lines, phrases.Say("check.process.other-language.address"))
+		lines = append(lines, phrases.Say("check.process.other-language.address", "log", phrases.Say("check.process.use-log")))
 	}
 	return lines
 }

@@ -182,8 +182,6 @@ func rewordParseError(text string) string {
 	switch {
 	case text == `expected "<scenario>"`:
 		return "SCENARIO is missing; run lockstep scenarios for a list"
-	case text == `expected "<path> ..."`:
-		return "PATH is missing; run lockstep check . to search this folder"
 	case strings.HasPrefix(text, "unexpected argument , "):
 		return `unexpected argument ""` // kong would list every command
 	case strings.HasPrefix(text, `expected one of "lesson", `):

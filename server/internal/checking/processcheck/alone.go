@@ -27,6 +27,7 @@ const (
 // A RunError reports a command whose lock could not be checked.
 type RunError struct {
 	Reason lockcheck.Text // what happened, and its likely cause
+	Advice lockcheck.Text // another likely cause and the way on, if there is one
 	Output []string       // the last lines that the process printed
 }
 
@@ -70,7 +71,9 @@ func (s *session) runAlone() []lockcheck.Judgment {
 	}
 	if len(a.steps) == 0 || !a.hasEntered() {
 		// On a busy machine, a client's own timeout may have failed its attempt.
-		if s.again = (len(a.steps) > 0 || s.inferred != nil) && a.exited && s.try < maxTries; !s.again {
+		attempted := s.inferred != nil || len(a.steps) > 0 && !a.declined()
+		s.again = attempted && a.exited && s.try < maxTries
+		if !s.again {
 			s.cancel(s.explainFailure(a))
 		}
 		return nil
@@ -180,13 +183,15 @@ func (s *session) explainFailure(a *process) error {
 	reason := say("run.no-work", "ending", ending)
 	switch {
 	case s.inferred != nil:
-		reason = say("run.unrepeatable", "key", abbreviate(s.keys[0]))
+		reason = say("run.unrepeatable", "key", abbreviate(s.keys[0]), "log", say("use-log"))
 	case len(a.steps) == 0 && a.answer != "" && !a.hasEntered():
 		reason = say("run.no-command", "ending", ending)
 	case a.hasEntered():
 		reason = say("run.no-lock")
 	case len(a.steps) == 0 && a.startup == 0 && a.exited && a.status != nil && len(a.output.lines()) > 0:
 		reason = say("run.early", "ending", ending)
+	case len(a.steps) == 0 && a.startup == 0 && !a.exited:
+		reason = say("run.slow", "ending", ending)
 	case len(a.steps) == 0 && a.startup == 0:
 		reason = say("run.silent", "ending", ending)
 	case len(a.steps) == 0:
@@ -203,7 +208,33 @@ func (s *session) explainFailure(a *process) error {
 	if s.service == nil && !a.decided() {
 		reason = say("run.maybe-service", "reason", reason)
 	}
-	return &RunError{Reason: reason, Output: a.output.lines()}
+	failure := &RunError{Reason: reason, Output: a.output.lines()}
+	switch misses := filter(a.steps, foundNothing); {
+	case s.inferred != nil || len(s.releasedLocks(a)) > 0:
+	case len(a.steps) == 0:
+		failure.Advice = ownAddressAdvice()
+	case len(misses) > 0:
+		args := misses[len(misses)-1].args
+		failure.Advice = say("run.empty", "command", abbreviate(strings.Join(args, " ")))
+	}
+	return failure
+}
+
+func ownAddressAdvice() lockcheck.Text { return say("run.own-address", "log", say("use-log")) }
+
+// foundNothing reports whether a command changed nothing, and was answered as if its key were missing.
+func foundNothing(r *request) bool {
+	if r.fact == nil || slices.ContainsFunc(r.fact.Effects, changes) {
+		return false
+	}
+	return slices.ContainsFunc([]string{"(nil)", "(empty", "(integer) 0", "(error) NOGROUP"}, func(prefix string) bool {
+		return strings.HasPrefix(r.reply(), prefix)
+	})
+}
+
+// declined reports whether a service answered with a 4xx status after only looking for missing data.
+func (p *process) declined() bool {
+	return strings.HasPrefix(p.answer, "4") && len(filter(p.steps, foundNothing)) == len(p.steps)
 }
 
 // ending says what has become of a process that had the given time.

@@ -58,7 +58,7 @@ func TestCommandsThatCannotBeChecked(t *testing.T) {
 			t.Errorf("%s: %v, want a RunError", name, err)
 			continue
 		}
-		if checkWording(t, failed.Reason); !strings.Contains(english(failed.Reason), reason) {
+		if checkWording(t, failed.Reason, failed.Advice); !strings.Contains(english(failed.Reason)+english(failed.Advice), reason) {
 			t.Errorf("%s: %s, want %q", name, english(failed.Reason), reason)
 		}
 		if started, _ := os.ReadDir(o.Dir); name == "other-redis" && len(started) != 1 {

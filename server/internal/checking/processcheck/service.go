@@ -109,9 +109,22 @@ func (s *session) boot() *instance {
 	case v.bootTime > 0:
 		s.cancel(&RunError{Reason: say("run.one-instance"), Output: p.output.lines()})
 	default:
-		s.cancel(&RunError{Reason: say("run.no-port", "ending", p.ending(limit)), Output: p.output.lines()})
+		s.cancel(explainBootFailure(p, limit))
 	}
 	return p.instance
+}
+
+// explainBootFailure says why the first instance of a service did not listen.
+func explainBootFailure(p *process, waited time.Duration) error {
+	reason := "run.no-port"
+	if p.gone && p.status != nil {
+		reason = "run.dies"
+	}
+	failure := &RunError{Reason: say(reason, "ending", p.ending(waited)), Output: p.output.lines()}
+	if len(p.sent) == 0 {
+		failure.Advice = ownAddressAdvice()
+	}
+	return failure
 }
 
 // send returns the status of the response, and copies its body, which may explain an error. It uses

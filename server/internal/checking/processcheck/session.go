@@ -230,7 +230,7 @@ func (s *session) missed(state string, ids ...lockcheck.ID) []lockcheck.Judgment
 	s.again = !s.gaveUp
 	for _, p := range s.processes {
 		if p.answer != "" && !s.arrived(p) {
-			return skipAll(say("skip.answered", "status", p.answer), ids...)
+			return skipAll(say("skip.answered", "status", p.answer, "log", say("use-log")), ids...)
 		} else if p.exited && len(p.steps) == 0 {
 			return skipAll(say("skip.exited", "output", p.output.lastLine()), ids...)
 		}

@@ -23,6 +23,11 @@ type Result struct {
 	Runs       int            `json:"runs"`
 	Error      *Note          `json:"error,omitempty"` // why the lock could not be checked
 
+	// Acquisitions is how often a MONITOR log shows the lock being acquired. It is 0 for other checks.
+	Acquisitions int `json:"acquisitions,omitempty"`
+	// Anchor is where SARIF places a finding without a source line, if File is a command.
+	Anchor string `json:"-"`
+
 	// NotTried lists the probes without which a command has passed some requirements.
 	NotTried []NotTried `json:"not_tried,omitempty"`
 	// UncheckedCode lists the Redis calls that never ran, and the locks that could not be driven
@@ -141,10 +146,10 @@ func (r *Result) Fails() bool {
 }
 
 // Unanswered reports whether the check gave no verdict: it could not run the lock, or it found no
-// error and no requirement passed.
+// error and no requirement passed. A log is answered without a pass.
 func (r *Result) Unanswered() bool {
 	isError := func(f Finding) bool { return f.Severity == lockcheck.Error }
-	return r.Error != nil || len(r.Passed) == len(r.Trivial) && !slices.ContainsFunc(r.Findings, isError)
+	return r.Error != nil || r.Acquisitions == 0 && len(r.Passed) == len(r.Trivial) && !slices.ContainsFunc(r.Findings, isError)
 }
 
 // Incomplete reports whether some code, or a requirement that applies, was not checked.

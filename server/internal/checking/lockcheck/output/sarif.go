@@ -68,6 +68,9 @@ func (s SARIF) finding(r *Result, f *Finding) object {
 	finding := located(r, f.Position, object{
 		"ruleId": f.ID, "level": f.Severity, "message": message(text), "properties": object{"link": f.Link, "lesson": f.Lesson},
 	})
+	if finding["locations"] == nil { // GitHub rejects the whole log if one result has none
+		finding["locations"] = locations(Position{cmp.Or(r.Anchor, r.File), f.Line})
+	}
 	if f.comment != "" {
 		finding["suppressions"] = []object{{"kind": "inSource", "justification": f.comment}}
 	} else if f.Allowed {
@@ -118,17 +121,20 @@ func message(text string) object { return object{"text": messageEscaper.Replace(
 // are not files on disk, so the checked file stands in for them, if it exists itself.
 func located(r *Result, at Position, o object) object {
 	for _, at := range []Position{at, {File: r.File}} {
-		if info, err := os.Stat(at.File); err != nil || !info.Mode().IsRegular() {
-			continue
+		if info, err := os.Stat(at.File); err == nil && info.Mode().IsRegular() {
+			o["locations"] = locations(at)
+			break
 		}
-		uri := url.URL{Path: filepath.ToSlash(filepath.Clean(at.File))}
-		if filepath.IsAbs(at.File) {
-			uri.Scheme, uri.Path = "file", "/"+strings.TrimPrefix(uri.Path, "/")
-		}
-		o["locations"] = []object{{"physicalLocation": object{
-			"artifactLocation": object{"uri": uri.String()}, "region": object{"startLine": cmp.Or(at.Line, 1)},
-		}}}
-		break
 	}
 	return o
+}
+
+func locations(at Position) []object {
+	uri := url.URL{Path: filepath.ToSlash(filepath.Clean(at.File))}
+	if filepath.IsAbs(at.File) {
+		uri.Scheme, uri.Path = "file", "/"+strings.TrimPrefix(uri.Path, "/")
+	}
+	return []object{{"physicalLocation": object{
+		"artifactLocation": object{"uri": uri.String()}, "region": object{"startLine": cmp.Or(at.Line, 1)},
+	}}}
 }

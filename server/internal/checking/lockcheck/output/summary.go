@@ -42,6 +42,9 @@ func Summary(c phrase.Catalog, r *Result) string {
 	if findings.allowed > 0 {
 		failed = say("failed-with-allowed", findings.allowed, "failed", failed)
 	}
+	if r.Acquisitions > 0 {
+		return c.Say("check.log.summary", "n", strconv.Itoa(r.Acquisitions), "failed", failed)
+	}
 	unchecked := len(slices.DeleteFunc(slices.Clone(r.NotChecked), func(n NotChecked) bool { return n.Inapplicable }))
 	summary := say("summary", len(r.Passed)-len(r.Trivial), "failed", failed, "skipped", strconv.Itoa(unchecked))
 	if n := len(r.Trivial) + len(r.NotChecked) - unchecked; n > 0 {

@@ -188,6 +188,9 @@ func (t Text) Refusals(results []*Result) (lines []string) {
 // unchecked gives the reasons for requirements that neither passed nor failed. Beside an error,
 // it omits those that only wait for its fix, and those that do not apply.
 func (t Text) unchecked(r *Result) (lines []string) {
+	if r.Acquisitions > 0 && !t.Verbose {
+		return t.indented(1, t.Phrases.Say("check.log.unseen"))
+	}
 	skipped := slices.Clone(r.NotChecked)
 	if r.Fails() && !t.Verbose {
 		skipped = slices.DeleteFunc(skipped, func(n NotChecked) bool { return n.blocked && !t.NameBlocked || n.Inapplicable })
