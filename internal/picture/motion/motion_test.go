@@ -65,12 +65,16 @@ func TestEveryMessageOfEveryScenarioIsSeen(t *testing.T) {
 		for _, wide := range []bool{false, true} {
 			var boxes map[string]box
 			for _, x := range flights {
-				f := frameAt(p, x.Start+pacing.FlightTime/2, Options{Words: catalog, Wide: wide})
+				f := frameAt(p, x.Start+x.Takes()/2, Options{Words: catalog, Wide: wide})
 				svg := string(f.SVG())
 				if !strings.Contains(svg, `"msg-`+html.EscapeString(x.Msg)) {
 					t.Errorf("%s: %s is not drawn", name, x.Msg)
 				}
-				if got := length(f.route(x)); got < minRoute-1 {
+				want := minRoute - 1.
+				if name == "shop" && refusal(x) { // it stops short of its client, on the shortest of routes
+					want -= 8
+				}
+				if got := length(f.route(x)); got < want {
 					t.Errorf("%s, wide %t: %s travels %.0f px", name, wide, x.Msg, got)
 					break
 				}

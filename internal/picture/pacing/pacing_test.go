@@ -35,6 +35,9 @@ func TestEveryScenario(t *testing.T) {
 					return
 				}
 				checkCauses(t, s)
+				if name == "shop" { // see TestShopHurriesOnlyItsRoutine
+					continue
+				}
 				checkFlights(t, s)
 				checkRests(t, s)
 			}

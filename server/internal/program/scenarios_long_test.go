@@ -24,6 +24,9 @@ func TestEveryScenario(t *testing.T) {
 		if library().HasProgram(&run.Run{Scenario: name}) {
 			continue // it expects a request handler
 		}
+		if name == "shop" {
+			continue // programs cannot repeat
+		}
 		for _, source := range []string{prelude + "block(5); await sleep(5); work()", simple, strings.Replace(redlock, "300", "10000", 1)} {
 			events := mustPlay(t, newRun(name, source))
 			v := verdict.Judge(words, because.Pointers(events))

@@ -144,7 +144,7 @@ func (j *journey) begin() {
 	j.lang = pick(j, phrase.Languages[:])
 	j.say = j.catalogs[j.lang]
 	r := run.Run{Scenario: pick(j, j.library.All()).ID}
-	if j.random.IntN(4) == 0 {
+	if j.random.IntN(4) == 0 && r.Scenario != "shop" { // programs cannot repeat
 		r = grading.WithProgram(run.Run{Scenario: pick(j, []string{"redlock", "redlock", "failover", r.Scenario})}, pick(j, j.programs))
 	}
 	j.t.Logf("%s, program %.80q", r.Scenario, r.Program())
