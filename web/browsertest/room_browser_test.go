@@ -40,7 +40,9 @@ func TestRoomViewerFollowsPresenter(t *testing.T) {
 	c.presenter.chooseItem(keyboard, "Crash")
 	c.presenter.chooseItem(keyboard, "Stay down, keep all keys")
 	c.presenter.wait(`document.querySelectorAll("#stage [data-part=branches] button").length === 2`)
-	c.presenter.stepTo("promotes n2 to replace")
+	c.presenter.speedUp()
+	viewer.speedUp()
+	c.presenter.stepTo("n2 takes over")
 	c.waitInSync(viewer)
 	if n := viewer.count("#stage [data-part=branches] button"); n != 2 {
 		t.Errorf("the viewer's page has %d branches, want 2", n)

@@ -315,7 +315,7 @@ func (g stage) stepTo(text string) {
 		const drawn = () => new Promise(done => requestAnimationFrame(() => requestAnimationFrame(done)));
 		for (await drawn(); !now.textContent.includes(%q); await drawn()) {
 			if (document.getElementById("stage").dataset.mode === "ended") return now.textContent;
-			step.click();
+			if (document.getElementById("stage").dataset.mode !== "playing") step.click();
 		}
 		return "";
 	})(%s, %s)`, text, g.part("now"), g.element("[data-do=step]"))); last != "" {
