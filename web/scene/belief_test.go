@@ -62,7 +62,7 @@ func TestRecreatedKeyHasNoGhost(t *testing.T) {
 		ghost bool
 	}{{11 * sec, true}, {12_410 * ms, false}} {
 		svg := string(scene.Draw(trace.Fold(events, row.at), row.at, scene.Options{Layout: scene.Stage, Words: catalogs(t)["en"]}).SVG())
-		if strings.Contains(svg, ">expired<") != row.ghost {
+		if strings.Contains(svg, "A’s lock expired<") != row.ghost {
 			t.Errorf("at %v: ghost drawn: want %v", trace.Duration(row.at), row.ghost)
 		}
 	}

@@ -132,7 +132,7 @@ func (f *Frame) pendingMessage(p pending, taken []box) box {
 	if p.IsReply {
 		class = "plain"
 	}
-	if !f.Dense() {
+	if !f.Dense() && (p.Purpose != trace.ToVote || !p.IsReply) {
 		text = f.text(p.Flight)
 	}
 	w := pillWidth(text)

@@ -102,7 +102,11 @@ func (f *Frame) crowns() {
 		}
 		hop := 4 * u * (1 - u)
 		f.part("crown", string(n.ID), "")
-		f.place("solid ink", point{mix(from.right(), b.right(), u) - w/2 - 5, b.y + 16 - min(44, b.y)*hop}, 1+.3*hop, 0, 1)
+		at := point{mix(from.right(), b.right(), u) - w/2 - 5, b.y + 16 - min(44, b.y)*hop}
+		if b.w < crownedNode {
+			at.y -= 20
+		}
+		f.place("solid ink", at, 1+.3*hop, 0, 1)
 		f.rect("tag-body", box{-w / 2, -10.5, w, 21}, 10.5)
 		f.icon("", labels.IconCrown, 12-w/2, -.1, .85)
 		f.label("", 23-w/2, -.5, text)

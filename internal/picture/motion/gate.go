@@ -11,6 +11,9 @@ import (
 	"lockstep/sim/trace"
 )
 
+// narrowGate is the width up to which a gate has no room for a sentence.
+const narrowGate = 200
+
 // checks reports whether a resource has a guard that looks at what the clients send.
 func checks(r *trace.ResourceState) bool { return labels.Guarded(r) && !labels.IgnoresTokens(r) }
 
@@ -42,7 +45,9 @@ func (f *Frame) gate(r *trace.ResourceState) {
 			text = labels.GuardState(r)
 		}
 		f.rect("slot", box{b.x, b.y - 14, b.w, low}, low/2)
-		f.say("muted", b.x+2, b.y-26, b.w/2-6, text)
+		if b.w > narrowGate {
+			f.say("muted", b.x+2, b.y-26, b.w/2-6, text)
+		}
 		return
 	}
 	h := mix(low, gateHeight-6, f.raised(r))
@@ -62,7 +67,9 @@ func (f *Frame) gate(r *trace.ResourceState) {
 	if h == low {
 		f.group("", 1-open)
 		f.icon("ink", labels.IconShield, b.x+9, bar.y-13, 1)
-		f.say("muted", b.x+21, bar.y-13, b.w/2-24, labels.Say("scene.pod.no-token-yet"))
+		if b.w > narrowGate {
+			f.say("muted", b.x+21, bar.y-13, b.w/2-24, labels.Say("scene.pod.no-token-yet"))
+		}
 		f.close()
 	}
 	f.group("solid ink", 1)
@@ -94,10 +101,14 @@ func (f *Frame) raised(r *trace.ResourceState) float64 {
 // verdict writes on a raised gate what it knows, or how a request that arrived a ago compares.
 func (f *Frame) verdict(r *trace.ResourceState, bar box, request *trace.Event, a age) {
 	x, y, decided := bar.midX(), bar.midY(), request != nil && request == r.Last
-	if bar.w > 200 {
+	if bar.w > narrowGate {
 		f.icon("", labels.IconShield, bar.x+22, y, 1.25)
 	}
 	compares := r.Guard == "fencing" && r.Fence > 0 && (request == nil || request.Fence > 0)
+	if bar.w <= narrowGate && (request == nil || !compares) {
+		f.briefVerdict(r, bar, compares)
+		return
+	}
 	if decided && request.Why != trace.WhyStaleNumber {
 		f.say("strong mid", x, y, bar.w-76, labels.BlockReason(request, r))
 		return
@@ -128,6 +139,19 @@ func (f *Frame) verdict(r *trace.ResourceState, bar box, request *trace.Event, a
 		f.group("", f.ageOf(request).over(300))
 		f.say("end", bar.right()-12, y, room, text)
 		f.close()
+	}
+}
+
+// briefVerdict writes a narrow gate's highest token or its kind, or else draws only the shield.
+func (f *Frame) briefVerdict(r *trace.ResourceState, bar box, compares bool) {
+	text := labels.GuardState(r)
+	if compares {
+		text = labels.Say("scene.pod.token", "number", strconv.FormatInt(r.Fence, 10))
+	}
+	if f.fits("", bar.w-8, text) {
+		f.say("mid", bar.midX(), bar.midY(), bar.w-8, text)
+	} else {
+		f.icon("", labels.IconShield, bar.midX(), bar.midY(), 1.25)
 	}
 }
 

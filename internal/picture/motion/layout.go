@@ -25,6 +25,7 @@ const (
 	keyHeight   = 28
 	lineHeight  = 17
 	roomyNode   = 110 // a narrower node centers its key and has no TTL in digits
+	crownedNode = 60  // a narrower node wears its crown above its name
 	roomyClient = 150 // a narrower client has its status below its badge, if at all
 
 	lineGap = 22 // between the lines of a row that wraps
@@ -216,6 +217,9 @@ func (f *Frame) clientRow(inner float64) row {
 
 func (f *Frame) resourceRow(inner float64) row {
 	n := columns(len(f.st.Resources), resourcesPerLine)
+	if !f.o.Wide && n < len(f.st.Resources) {
+		n = resourcesPerLine - 1
+	}
 	r := row{columns: n, w: share(inner, n, 8, 330), h: 54, spread: inner, above: hang, weight: 1}
 	if f.gated {
 		r.above, r.weight = gateHeight, .9 // a route to the gate runs diagonally

@@ -13,7 +13,11 @@ import (
 type faultyLink struct {
 	trace.LinkState // a direction with a fault; the client's, if that has one
 	back            trace.LinkState
+	at              point // of its sign and its hit target
 }
+
+// With more faulty links than this, their signs have no words.
+const maxLabelled = 6
 
 func faulty(l trace.LinkState) bool { return l.Cut || l.Slow > 0 || l.PPM > 0 }
 
@@ -26,9 +30,21 @@ func (f *Frame) faultyLinks() (links []faultyLink) {
 		case i < 0:
 			links = append(links, faultyLink{LinkState: l})
 		case f.isClient(l.From):
-			links[i] = faultyLink{l, links[i].LinkState}
+			links[i] = faultyLink{LinkState: l, back: links[i].LinkState}
 		default:
 			links[i].back = l
+		}
+	}
+	var taken []box
+	for i := range links {
+		l, width := &links[i], 18.
+		if text := f.faultText(*l); f.o.Detailed && text != "" {
+			width = pillWidth(text)
+		}
+		place := f.clearSpot(l.From, l.To, width, taken)
+		l.at = point{place.midX(), place.midY()}
+		if len(taken) < maxLabelled {
+			taken = append(taken, place)
 		}
 	}
 	return links
@@ -63,25 +79,22 @@ func (f *Frame) faultyWires() {
 	f.End()
 }
 
-// middle returns the point of a link that carries its sign and its hit target: the one nearest to
-// halfway that no box covers.
-func (f *Frame) middle(from, to string) point {
+// clearSpot returns the place for a sign on a link that is nearest to halfway, and covers neither a box
+// nor what is taken.
+func (f *Frame) clearSpot(from, to string, width float64, taken []box) (spot box) {
 	w := f.wire(from, to)
-	for _, u := range [...]float64{.5, .65, .35, .8, .2} {
-		if at := w.at(u); !f.covered(at) {
-			return at
+	for _, u := range [...]float64{.5, .65, .35, .8, .2, .5} {
+		at := w.at(u)
+		spot = box{at.x - width/2, at.y - 11, width, 22}
+		covers := slices.ContainsFunc(taken, spot.overlaps)
+		for _, b := range f.boxes {
+			covers = covers || b.overlaps(spot)
+		}
+		if !covers {
+			break
 		}
 	}
-	return w.at(.5)
-}
-
-func (f *Frame) covered(p point) bool {
-	for _, b := range f.boxes {
-		if b.x < p.x && p.x < b.right() && b.y < p.y && p.y < b.bottom() {
-			return true
-		}
-	}
-	return false
+	return spot
 }
 
 // faultSigns names each partition, and marks the faulty links that none of them explains.
@@ -104,8 +117,7 @@ func (f *Frame) faultSigns(sides []side) {
 // faultSign crosses out a cut link. With details, it gives the direction of a one-way cut, or a link's
 // delay and loss.
 func (f *Frame) faultSign(l faultyLink) {
-	const maxLabelled = 6
-	cut, at := l.Cut || l.back.Cut, f.middle(l.From, l.To)
+	cut, at := l.Cut || l.back.Cut, l.at
 	if cut && !f.used(l) {
 		f.stroke("wire faulty", f.wire(l.From, l.To), .6)
 	}

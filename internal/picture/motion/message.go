@@ -51,8 +51,6 @@ func (f *Frame) route(x *pacing.Flight) curve {
 		way[3].y = f.boxes[x.To].y
 	case x.IsReply && x.Purpose == trace.ToRead:
 		way[3].y += hang
-	case refusal(x) && !f.bare(x):
-		way[3].y -= hang
 	}
 	return way
 }

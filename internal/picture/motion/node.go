@@ -73,7 +73,7 @@ func (f *Frame) header(n *trace.NodeState, b box) {
 	case truth.Replaced(f.st, n):
 		note = labels.Say("scene.old-primary")
 	}
-	if b.w < roomyNode && !pacing.Replicated(n) {
+	if b.w < crownedNode || b.w < roomyNode && !pacing.Replicated(n) {
 		f.say("strong mid", b.midX(), y+1, b.w-4, name)
 		return
 	}

@@ -19,7 +19,7 @@ const (
 	tableLine    = 19
 	tablePadding = 5 // above and below a machine's lines
 	maxKeyLines  = 8 // for each node
-	maxExplained = 6 // more clients than this get one line each
+	maxExplained = 6 // of more clients than this, only those with a lock or a wrong clock are listed
 )
 
 // A stateTable lists each node's keys and each client's belief, with their TTLs and clocks.
@@ -66,12 +66,16 @@ func (t *stateTable) beginRow(id, class string, clock trace.Clock, down bool) {
 	t.Line("wire", unit(t.left), unit(rule), unit(t.right), unit(rule))
 	t.y += tablePadding
 	tone := "muted end"
-	if clock.Rate() != trace.Million || clock.At(t.t) != trace.Local(t.t) {
+	if t.wrong(clock) {
 		tone = "warning end"
 	}
 	if !down {
 		t.Text(tone, unit(t.right), unit(t.y+4.7), unit(t.right-t.ttl), "scene.seconds", draw.ClockTime(clock))
 	}
+}
+
+func (t *stateTable) wrong(clock trace.Clock) bool {
+	return clock.Rate() != trace.Million || clock.At(t.t) != trace.Local(t.t)
 }
 
 func (t *stateTable) nodeSection() {
@@ -136,10 +140,13 @@ func (t *stateTable) timeLeft(left countdown) {
 
 func (t *stateTable) clientSection() {
 	t.heading("clients", "motion.table.token", "motion.table.validity")
+	reserved := t.y + float64(min(len(t.st.Clients), 2))*(2*tableLine+tablePadding)
 	for i := range t.st.Clients {
-		t.clientRow(&t.st.Clients[i])
+		if c := &t.st.Clients[i]; len(t.st.Clients) <= maxExplained || c.Belief != nil || t.wrong(c.Clock) {
+			t.clientRow(c)
+		}
 	}
-	t.y += 12
+	t.y = max(t.y, reserved) + 12
 }
 
 // clientRow writes the lock that a client believes it holds, and below it its step and its library.
@@ -151,16 +158,14 @@ func (t *stateTable) clientRow(c *trace.ClientState) {
 	switch {
 	case c.Belief != nil && !c.Down:
 		t.belief(c)
-	case !explained:
-		t.step(c, t.ttl)
 	case labels.Admitted(c):
-		t.say("", t.key, t.y, t.ttl-t.key, labels.Literal(c.Sections[0].Key))
+		t.say("", t.key, t.y, t.ttl-t.key, labels.Say("scene.shares-key"))
 	default:
 		t.say("muted", t.key, t.y, t.ttl-t.key, labels.Say("scene.not-had"))
 	}
 	t.y += tableLine
 	if explained {
-		t.step(c, t.right)
+		t.step(c)
 		t.y += tableLine
 	}
 	if explained && c.Profile != "" {
@@ -188,15 +193,15 @@ func (t *stateTable) belief(c *trace.ClientState) {
 	}
 }
 
-// step writes what a client is doing, up to the column at right.
-func (t *stateTable) step(c *trace.ClientState, right float64) {
+// step writes what a client is doing.
+func (t *stateTable) step(c *trace.ClientState) {
 	title, subtitle := t.read.Step(c)
 	lead, rest, left := title.In(t.words), subtitle.In(t.words), labels.Countdown(c)
 	if lead != "" {
 		lead += " · "
 	}
-	if TextWidth("", lead+rest) > right-t.key {
-		t.say("muted", t.key, t.y, right-t.key, labels.Literal(cmp.Or(title.In(t.words), rest)))
+	if TextWidth("", lead+rest) > t.right-t.key {
+		t.say("muted", t.key, t.y, t.right-t.key, labels.Literal(cmp.Or(title.In(t.words), rest)))
 		return
 	}
 	t.OpenText("muted", unit(t.key), unit(t.y+4.7))
@@ -206,7 +211,7 @@ func (t *stateTable) step(c *trace.ClientState, right float64) {
 	} else {
 		t.Escape(rest)
 	}
-	t.CloseText(unit(right - t.key))
+	t.CloseText(unit(t.right - t.key))
 }
 
 // violations names the latest violated rule, how many others there are, and whether the lock guarantees it.

@@ -51,7 +51,7 @@ func linkThing(from, to string) thing.Thing { return thing.Thing{Kind: thing.Lin
 // linkTargets returns the faulty links and those of replication. The target of a replication link
 // covers the copy that waits on it, and stays while the link is cut, even after a failover.
 func (f *Frame) linkTargets() (targets []Target) {
-	add := func(from, to string) {
+	add := func(from, to string, at point) {
 		known := func(t Target) bool { return t.Thing == linkThing(from, to) || t.Thing == linkThing(to, from) }
 		if slices.ContainsFunc(targets, known) {
 			return
@@ -60,7 +60,7 @@ func (f *Frame) linkTargets() (targets []Target) {
 		if w := f.wire(from, to); w[0].y == w[3].y {
 			width = min(math.Abs(w[3].x-w[0].x), minRoute) - 12
 		}
-		targets = append(targets, Target{linkThing(from, to), around(f.middle(from, to), width)})
+		targets = append(targets, Target{linkThing(from, to), around(at, width)})
 	}
 	replicated := func(id string) bool {
 		n := f.st.Node(trace.NodeID(id))
@@ -68,12 +68,13 @@ func (f *Frame) linkTargets() (targets []Target) {
 	}
 	for _, l := range f.faults {
 		if f.o.Detailed || replicated(l.From) && replicated(l.To) && !f.used(l) {
-			add(l.From, l.To)
+			add(l.From, l.To, l.at)
 		}
 	}
 	for _, j := range f.nodes {
 		if n := &f.st.Nodes[j]; f.has(string(n.Follows)) {
-			add(string(n.Follows), string(n.ID))
+			from, to := string(n.Follows), string(n.ID)
+			add(from, to, f.wire(from, to).at(.5))
 		}
 	}
 	return targets
