@@ -12,7 +12,6 @@ verdict.cause.error-reply.crossslot: "{nodes} rejected {who}’s {command} with 
 verdict.cause.error-reply.clusterdown: "{nodes} rejected {who}’s {command} with CLUSTERDOWN, because a primary was unavailable."
 scene.cluster.slots: "{first}–{last}"
 scene.cluster.slots.short: "≤ {last}"
-scene.cluster.doubted: "PFAIL {n}/{of}"
 scene.cluster.route: "{key} → slot {slot} → {node}"
 scene.cluster.crossslot: "CROSSSLOT: keys in different slots"
 scene.cluster.crossslot.slots: "CROSSSLOT: keys in slots {slot} and {other}"

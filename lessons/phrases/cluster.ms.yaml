@@ -12,7 +12,6 @@ verdict.cause.error-reply.crossslot: "{nodes} menolak {command} daripada {who} d
 verdict.cause.error-reply.clusterdown: "{nodes} menolak {command} daripada {who} dengan CLUSTERDOWN kerana ada induk yang tidak tersedia."
 scene.cluster.slots: "{first}–{last}"
 scene.cluster.slots.short: "≤ {last}"
-scene.cluster.doubted: "PFAIL {n}/{of}"
 scene.cluster.route: "{key} → slot {slot} → {node}"
 scene.cluster.crossslot: "CROSSSLOT: key dalam slot berbeza"
 scene.cluster.crossslot.slots: "CROSSSLOT: key dalam slot {slot} dan {other}"

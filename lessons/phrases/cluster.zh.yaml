@@ -12,7 +12,6 @@ verdict.cause.error-reply.crossslot: "{who} 的 {command} 用到的键不在同�
 verdict.cause.error-reply.clusterdown: "有主节点不可用，{nodes} 以 CLUSTERDOWN 拒绝了 {who} 的 {command}。"
 scene.cluster.slots: "{first}–{last}"
 scene.cluster.slots.short: "≤ {last}"
-scene.cluster.doubted: "PFAIL {n}/{of}"
 scene.cluster.route: "{key} → 槽 {slot} → {node}"
 scene.cluster.crossslot: "CROSSSLOT：键不在同一个槽"
 scene.cluster.crossslot.slots: "CROSSSLOT：键分别在槽 {slot} 和 {other}"

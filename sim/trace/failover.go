@@ -62,3 +62,14 @@ func (s *State) applyFailover(e *Event) {
 		s.setKeys(n, e.Keys, "", GhostLost)
 	}
 }
+
+// applyReelection handles a sentinel's REPLICAOF NO ONE to a former primary that was never demoted.
+// Its role does not change, so no Promote event follows.
+func (s *State) applyReelection(m *Message) {
+	if m.Purpose != ToConfigure || !slices.Equal(m.Cmd, []string{"REPLICAOF", "NO", "ONE"}) {
+		return
+	}
+	if n := s.Node(NodeID(m.To)); n != nil && n.Role == RolePrimary {
+		n.Promoted, n.By = s.T, NodeID(m.From)
+	}
+}

@@ -220,6 +220,7 @@ func (s *State) applyDeliver(e *Event) {
 			s.recordVoteReply(e.Msg, Refused)
 		}
 	}
+	s.applyReelection(&s.Messages[i])
 	s.Messages = slices.Delete(s.Messages, i, i+1)
 }
 

@@ -5,7 +5,6 @@ package dom
 import (
 	"strconv"
 
-	"lockstep/internal/picture/motion"
 	"lockstep/wasm/course"
 	"lockstep/web/scene"
 )
@@ -72,13 +71,10 @@ func (g *guide) resize(width int) {
 // choosePicture selects the picture's level of detail and layout, and redraws it.
 func (g *guide) choosePicture() {
 	o := &g.figure.topology.options
-	o.Detail, o.Layout = scene.Detail(data(g.figure.root, "detail")), scene.Figure
+	o.Detail = scene.Detail(data(g.figure.root, "detail"))
 	if g.details && !o.Detail.Traffic() {
 		o.Detail = scene.DetailFull
 	}
-	o.Playback.MaxWidth = motion.NarrowWidth // the table goes below, so that the boxes stay where they are
-	if g.width >= minWidePicture {
-		o.Layout = scene.Stage
-	}
+	g.figure.topology.fitWidth(g.width)
 	g.figure.controller.Redraw()
 }

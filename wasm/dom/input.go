@@ -82,6 +82,8 @@ func (f *figure) handle(message any) bool {
 	case widthMsg:
 		if f.guide != nil {
 			f.guide.resize(m.pixels)
+		} else if !f.topology.options.Detail.Simple() {
+			f.topology.fitWidth(m.pixels)
 		}
 		f.controller.Redraw()
 	case actionMsg:

@@ -90,29 +90,37 @@ func (f *figure) measureHeight() {
 	}
 }
 
+// fitWidth chooses the layout for a width in CSS pixels, and returns the picture's own width. The
+// details may shrink their text to 11 px to keep the table beside the machines.
+func (g *topology) fitWidth(room int) int {
+	o, natural := &g.options, motion.NarrowWidth
+	o.Layout, o.Playback.MaxWidth = scene.Narrow, max(room*13/11, 1)
+	beside := o.Playback.MaxWidth - motion.TableWidth
+	switch tabled := !o.Detail.Simple(); {
+	case tabled && beside >= motion.WideWidth:
+		o.Layout, natural = scene.Stage, motion.WideWidth+motion.TableWidth
+	case tabled && beside >= motion.NarrowWidth:
+		natural += motion.TableWidth
+	case room >= minWidePicture:
+		o.Layout, natural = scene.Stage, motion.WideWidth
+	}
+	return natural
+}
+
 // fit chooses the layout of the picture in a container. If the page fixes the container's height, the
 // routes are shortened to fit. In a wide one, that lets the page enlarge the picture by up to a quarter.
 func (g *topology) fit(window, container js.Value) {
-	o, room := &g.options, width(container)
-	o.Layout, o.Playback.MaxWidth, o.Playback.MaxHeight = scene.Narrow, room*motion.WideWidth/minWidePicture, 0
-	if room >= minWidePicture {
-		o.Layout = scene.Stage
-	}
-	picture := container.Get("firstElementChild")
-	if picture.IsNull() || window.Call("getComputedStyle", picture).Get("position").String() != "absolute" {
-		return
-	}
-	natural := motion.WideWidth
+	room, picture := width(container), container.Get("firstElementChild")
+	natural, limit := max(g.fitWidth(room), motion.WideWidth), &g.options.Playback.MaxHeight
 	switch {
-	case o.Detail.Simple():
-	case o.Playback.MaxWidth >= motion.WideWidth+motion.TableWidth:
-		natural += motion.TableWidth
-	case o.Playback.MaxWidth >= motion.NarrowWidth+motion.TableWidth:
-		o.Layout, natural = scene.Narrow, motion.NarrowWidth+motion.TableWidth
+	case !g.options.Detail.Simple() && natural == motion.WideWidth:
+		*limit = stackedHeight
+	case picture.IsNull() || window.Call("getComputedStyle", picture).Get("position").String() != "absolute":
+		*limit = 0
 	default:
-		o.Playback.MaxHeight = 1 // the shortest routes, because the table goes below
-		return
+		*limit = container.Get("clientHeight").Int() * natural / min(max(room, natural), natural*5/4)
 	}
-	enlarged := min(max(room, natural), natural*5/4)
-	o.Playback.MaxHeight = container.Get("clientHeight").Int() * natural / enlarged
 }
+
+// stackedHeight is the height of a stage's machines if the table goes below them.
+const stackedHeight = 372

@@ -6,6 +6,7 @@ import (
 	"strings"
 	"unicode/utf8"
 
+	"lockstep/internal/textwidth"
 	"lockstep/sim/trace"
 	"lockstep/sim/unseen"
 )
@@ -195,7 +196,7 @@ func runeWidth(r rune, size Unit, mono bool) Unit {
 	case mono:
 		return size * 60 / 100
 	}
-	return size * 56 / 100
+	return textwidth.Of(string(r), size, false)
 }
 
 // Shorten truncates a text with an ellipsis to fit the available width, room.

@@ -6,6 +6,7 @@ import (
 	"bytes"
 	"fmt"
 	"regexp"
+	"slices"
 	"strings"
 	"testing"
 
@@ -58,7 +59,9 @@ func TestLessonStopsAreLegible(t *testing.T) {
 				previous = picture
 				for _, lang := range phrase.Languages {
 					for _, layout := range []string{"narrow", "stage"} {
-						p := scene.Draw(st, stop.At, scene.Options{Layout: layouts[layout], Detail: detail, Words: words(t, lang), Timeline: timelines[lang]})
+						o := scene.Options{Layout: layouts[layout], Detail: detail, Words: words(t, lang), Timeline: timelines[lang]}
+						o.Playback.MaxHeight = pictureHeight
+						p := scene.Draw(st, stop.At, o)
 						checkLegible(t, fmt.Sprintf("%s#%s at %s, %s, %s", l.Slug, s.ID, stop.Clock(), layout, lang), p, detail)
 					}
 				}
@@ -70,18 +73,35 @@ func TestLessonStopsAreLegible(t *testing.T) {
 	}
 }
 
+// A figure is a card of at most 600 by 620 px. Its title, a caption and its buttons leave the rest to
+// the picture. A chart has at most 12 labels, which may wrap.
+const (
+	cardWidth, cardHeight                     = 600, 620
+	titleHeight, captionHeight, buttonsHeight = 40, 54, 60
+	pictureHeight                             = cardHeight - titleHeight - captionHeight - buttonsHeight
+	chartLabels                               = 12
+)
+
+var (
+	chartLabel = regexp.MustCompile(`<g class="paragraph"><text.*?</g>|<text.*?</text>`)
+	chartBadge = regexp.MustCompile(`class="[^"]*(letter|identity|step-number)`)
+)
+
 var unfinished = regexp.MustCompile(`…|\{[a-z]+\}|(chart|scene|motion)\.`)
 
 func checkLegible(t *testing.T, where string, p *draw.Picture, detail scene.Detail) {
 	t.Helper()
-	if !strings.Contains(p.Class, "scene-simple") || p.Width > 600 || p.Height > 540 {
-		t.Errorf("%s: got a %dx%d %s, want a simple picture within 600x540", where, p.Width, p.Height, p.Class)
+	if !strings.Contains(p.Class, "scene-simple") || p.Width > cardWidth || p.Height > pictureHeight {
+		t.Errorf("%s: got a %dx%d %s, want a simple picture within %dx%d", where, p.Width, p.Height, p.Class, cardWidth, pictureHeight)
 		return
 	}
 	labels := textBounds(t, where, p)
 	limit := map[scene.Detail]int{scene.DetailMutex: 11, scene.DetailBasic: 20, scene.DetailKeys: 26, scene.DetailTiming: 28,
-		scene.DetailRace: 60, scene.DetailLoad: 40}[detail]
+		scene.DetailRace: chartLabels, scene.DetailLoad: chartLabels}[detail]
 	counted := len(labels)
+	if detail.Traffic() {
+		counted = len(slices.DeleteFunc(chartLabel.FindAll(p.SVG(), -1), chartBadge.Match))
+	}
 	if counted < 4 || counted > limit {
 		t.Errorf("%s: %d labels, want 4 to %d", where, counted, limit)
 	}

@@ -32,7 +32,7 @@ func TestTrafficPicturesAtAnyTime(t *testing.T) {
 				o := scene.Options{Layout: scene.Layout(i / 3 % 3), Detail: view, Words: words(t, lang), Hands: i%5 == 0}
 				p, where := scene.Draw(&st, st.T, o), fmt.Sprintf("%v, %s, event %d, %s", r, view, i, lang)
 				checkMarkup(t, p.SVG())
-				simpleLabels(t, where, p)
+				textBounds(t, where, p)
 				if word := aboutLocks.Find(p.SVG()); word != nil {
 					t.Errorf("%s: the picture says %q", where, word)
 				}

@@ -155,6 +155,7 @@
         });
       }
       if (!this.inRoom) { // in a room, clicking a node opens its fault menu
+        root.classList.toggle("picks-nodes", this.toggles.some((t) => t.dataset.node));
         figure.addEventListener("click", ({ target }) => {
           const node = target instanceof Element && target.closest("svg [data-part^=node-]");
           if (node && !root.hidden) this.toggles.find((t) => `node-${t.dataset.node}` === node.getAttribute("data-part"))?.click();

@@ -9,7 +9,6 @@ const (
 	IconCheck    = "M-4 .3-1.2 3.2 4-3.2"
 	IconCross    = "M-3.3-3.3 3.3 3.3M3.3-3.3-3.3 3.3"
 	IconAlert    = "M0-5V1M0 4.6v.4"
-	IconBlocked  = "M-3.5-3.5a5 5 0 0 0 7 7 5 5 0 0 0-7-7l7 7"
 	IconPause    = "M-2.3-4.5v9M2.3-4.5v9"
 	IconClock    = timechart.IconClock
 	IconPulse    = "M-7 1H-3L-1-5 2 5 4 1H7"

@@ -162,7 +162,7 @@ func (v *Reader) Vacancy(n *trace.NodeState, key string, past []pacing.Cue) (tex
 		}
 	}
 	switch {
-	case last != nil && last.Kind == trace.Expire && last.Node == n.ID:
+	case last != nil && last.Kind == trace.Expire:
 		return Say(SlotPhrase(n, "scene.ghost-expired")), ""
 	case v.st.HasTraffic():
 		return Say("motion.empty"), ""

@@ -12,6 +12,7 @@ import (
 
 	"lockstep/internal/picture/pacing"
 	"lockstep/internal/testing/coursetest"
+	"lockstep/internal/testing/picturetest"
 	"lockstep/sim/run"
 	"lockstep/sim/trace"
 	"lockstep/sim/world"
@@ -189,6 +190,20 @@ func TestSkippedFramesEqualDrawnOnes(t *testing.T) {
 		}
 		if skipped == 0 {
 			t.Errorf("%s: every frame is drawn again", name)
+		}
+	}
+}
+
+// A former primary that is elected again before it was demoted has no Promote event.
+func TestTheCrownReturnsToAReelectedPrimary(t *testing.T) {
+	s := picturetest.SentinelTopology(trace.LockToken).Start()
+	s.Add(1, trace.Event{Kind: trace.Promote, Who: "s1", Node: "n2", From: "n1"})
+	const msg = "s1/2/replicaof>n1"
+	s.Add(2, trace.Event{Kind: trace.Send, Msg: msg, From: "s1", To: "n1", Purpose: trace.ToConfigure, Cmd: []string{"REPLICAOF", "NO", "ONE"}})
+	s.Add(3, trace.Event{Kind: trace.Deliver, Msg: msg, Who: "n1"})
+	for at, want := range map[trace.Time]string{2: "crown-n2", 3: "crown-n1"} {
+		if svg := string(drawState(trace.Fold(s.Events, at), at, Options{}).SVG()); !strings.Contains(svg, want) || strings.Count(svg, "crown-") != 1 {
+			t.Errorf("at %d, want only %s", at, want)
 		}
 	}
 }

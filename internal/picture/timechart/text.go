@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strings"
 
+	"lockstep/internal/textwidth"
 	"lockstep/sim/trace"
 	"lockstep/sim/unseen"
 	"lockstep/web/draw"
@@ -19,30 +20,9 @@ const (
 // notePadding keeps two notes from reading as one.
 const notePadding = 6 * px
 
-// TextWidth estimates the width of a text. The glyph widths approximate DejaVu Sans, which is wider
-// than other common system fonts.
+// TextWidth estimates the width of a text.
 func TextWidth(text string, size draw.Unit, bold bool) draw.Unit {
-	var latin, han int64 // in hundredths of an em
-	for _, r := range text {
-		switch {
-		case r >= 0x2E80:
-			han += 100
-		case strings.ContainsRune(" ijlI.,:’/", r):
-			latin += 31
-		case strings.ContainsRune("frt-()", r):
-			latin += 41
-		case strings.ContainsRune("mwMW…#<≥+−×%✕✓", r):
-			latin += 90
-		case 'A' <= r && r <= 'Z':
-			latin += 70
-		default:
-			latin += 62
-		}
-	}
-	if bold {
-		latin = latin * 113 / 100
-	}
-	return draw.Unit(int64(size) * min(latin+han, 1e5) / 100)
+	return textwidth.Of(text, size, bold)
 }
 
 // wrap breaks a text into lines of a width, at spaces, after hyphens and colons, and between

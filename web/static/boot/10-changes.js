@@ -177,7 +177,10 @@
       const op = list[at++];
       const el = elements[number()];
       switch (op) {
-        case 1: el.textContent = text(); break;
+        case 1:
+          if (el.firstChild instanceof Text && el.firstChild === el.lastChild) el.firstChild.data = text();
+          else el.textContent = text();
+          break;
         case 2: el.setAttribute(text(), text()); break;
         case 3: el.removeAttribute(text()); break;
         case 4: replaceChildren(el, text()); slots.delete(el); break;
