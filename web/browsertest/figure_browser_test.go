@@ -51,7 +51,7 @@ func TestStepForwardBackAndPlayToTheEnd(t *testing.T) {
 		}
 	}
 	const card = `[data-part="client-A"]`
-	if got := eval[int](g.tab, "document.querySelectorAll('#scene-1 "+card+" .cell-held').length"); got < 3 {
+	if got := eval[int](g.tab, "document.querySelectorAll('#scene-1 "+card+" .vote').length"); got < 3 {
 		t.Errorf("A holds the lock with %d OK marks, want at least 3", got)
 	}
 	const bar = card + ` [data-slot="width"]`

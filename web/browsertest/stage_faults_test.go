@@ -106,7 +106,7 @@ func (g stage) checkFault(device inputDevice, fault faultCase) {
 func testCrashKeepsOrLosesKeys(t *testing.T, f *frontend) {
 	g := openStage(t, f, "redlock", desktop)
 	g.stepTo(g.narration(trace.Hold, "A"))
-	card := `document.querySelector('[data-part=stage] [data-part="node-n2"]').textContent`
+	card := `document.querySelector('[data-part=stage] [data-part="state-n2"]').textContent`
 	if got := eval[string](g.tab, card); !strings.Contains(got, "lock:invoice-42") {
 		t.Fatalf("n2 has no key yet: %q", got)
 	}

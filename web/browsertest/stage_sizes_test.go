@@ -14,7 +14,7 @@ import (
 	"lockstep/web/phrase"
 )
 
-// The picture's smallest text is legible at every viewport size, in both layouts.
+// The picture's smallest text is legible at every viewport size, in every layout.
 func TestStageTextIsLegible(t *testing.T) {
 	t.Parallel()
 	const minSize = 10.5 // CSS pixels
@@ -36,7 +36,7 @@ func TestStageTextIsLegible(t *testing.T) {
 			if size < minSize {
 				t.Errorf("%dx%d: the smallest text is %.2f px", width, height, size)
 			}
-			if box := eval[string](b, `document.querySelector("#stage [data-part=stage] > svg").getAttribute("viewBox")`); !slices.Contains(layouts, box) {
+			if box := eval[string](b, `document.querySelector("#stage [data-part=stage] > svg").getAttribute("viewBox").split(" ")[2]`); !slices.Contains(layouts, box) {
 				layouts = append(layouts, box)
 			}
 			if got := eval[int64](b, "document.documentElement.scrollWidth"); got > width {
@@ -44,8 +44,8 @@ func TestStageTextIsLegible(t *testing.T) {
 			}
 		}
 	}
-	if len(layouts) != 2 {
-		t.Errorf("viewBoxes = %s, want one for desktops and one for smaller screens", fmt.Sprint(layouts))
+	if !slices.Contains(layouts, "360") || !slices.Contains(layouts, "928") {
+		t.Errorf("widths = %s, want one for desktops and one for smaller screens", fmt.Sprint(layouts))
 	}
 }
 

@@ -311,7 +311,7 @@ func testTTLFollowsNodeClock(t *testing.T, f *frontend) {
 	g := openStage(t, f, "redlock", desktop)
 	g.stepTo(g.narration(trace.Hold, "A"))
 	remainingTTL := func(node string) float64 {
-		return eval[float64](g.tab, fmt.Sprintf(`parseFloat(document.querySelector('[data-part=stage] [data-part="node-%s"] [data-slot=hundredths]')?.textContent ?? -1)`, node))
+		return eval[float64](g.tab, fmt.Sprintf(`parseFloat(document.querySelector('[data-part=stage] [data-part="state-%s"] [data-slot=hundredths]')?.textContent ?? -1)`, node))
 	}
 	bar := func(node string) float64 {
 		return eval[float64](g.tab, fmt.Sprintf(`parseFloat(document.querySelector('[data-part=stage] [data-part="node-%s"] [data-slot=width]')?.getAttribute("width") ?? -1)`, node))

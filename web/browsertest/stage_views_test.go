@@ -301,7 +301,7 @@ func testNodeConsole(t *testing.T, f *frontend) {
 	g.wait(`document.querySelectorAll("[data-part=console-log] li .reply").length === 1`)
 	g.press(kb.Escape)
 	g.waitClosed()
-	if got := eval[string](g.tab, g.part("stage")+`.querySelector('[data-part="node-n2"]').textContent`); strings.Contains(got, "lock:invoice-42") {
+	if got := eval[string](g.tab, g.part("stage")+`.querySelector('[data-part="state-n2"]').textContent`); strings.Contains(got, "lock:invoice-42") {
 		t.Errorf("the key is still shown after DEL: %q", got)
 	}
 	if r := g.run(); len(r.Actions) < 2 || r.Actions[len(r.Actions)-1].Target != "n2" {

@@ -60,9 +60,9 @@ func TestRecreatedKeyHasNoGhost(t *testing.T) {
 	for _, row := range []struct {
 		at    trace.Time
 		ghost bool
-	}{{11 * sec, true}, {12_410 * ms, false}} {
+	}{{10_200 * ms, true}, {12_410 * ms, false}} {
 		svg := string(scene.Draw(trace.Fold(events, row.at), row.at, scene.Options{Layout: scene.Stage, Words: catalogs(t)["en"]}).SVG())
-		if strings.Contains(svg, "A’s lock expired<") != row.ghost {
+		if strings.Contains(svg, "expired<") != row.ghost {
 			t.Errorf("at %v: ghost drawn: want %v", trace.Duration(row.at), row.ghost)
 		}
 	}

@@ -288,7 +288,7 @@ func (f *Frame) placeOffstage(inner float64) {
 	r.w = share(inner, r.columns, 8, 160)
 	r.spread = (r.w + 8) * float64(r.columns-1)
 	f.placeRow(&r, f.height+10, inner)
-	f.height += r.height() + 18
+	f.height += r.height() + 56 // messages between them dip below
 }
 
 // has reports whether a machine or resource has a box.

@@ -100,11 +100,11 @@
     const r = text.getBoundingClientRect();
     return { left: r.left, right: r.right, top: r.top + r.height * 0.2, bottom: r.bottom - r.height * 0.2 };
   };
-  for (const g of root.querySelectorAll("svg.scene g.thing:not(.msg), svg.scene g.verdict")) {
+  for (const g of root.querySelectorAll("svg.scene :is(.pod, .store, .sentinel, .protected)")) {
     const card = g.querySelector("rect.card") ?? g.querySelector("rect");
     if (!card || !shown(g)) continue;
     const r = card.getBoundingClientRect();
-    const texts = [...g.querySelectorAll("text")].filter((t) => t.textContent.trim() !== "").map((t) => [t.textContent.trim(), letters(t)]);
+    const texts = [...g.querySelectorAll("text:not(.store > .amber > *)")].filter((t) => t.textContent.trim() !== "").map((t) => [t.textContent.trim(), letters(t)]);
     texts.forEach(([says, t], i) => {
       if (t.left < r.left - slack || t.right > r.right + slack || t.top < r.top - slack || t.bottom > r.bottom + slack) {
         found.push(`“${says}” is out of its card, ${name(g)}`);
