@@ -23,6 +23,7 @@ declare module "lockstep" {
   export const id: string;
   export const calls: number;
   export const nodes: string[];
+  export const sentinels: string[];
   export function makeCalls<T>(call: () => T | Promise<T>): Promise<T[]>;
   export function sleep(ms: number): Promise<void>;
   export function block(ms: number): void;

@@ -38,16 +38,23 @@ func TestFencingOrderOfPrograms(t *testing.T) {
 		fenced  = "--set fencing=on "
 		file    = "--world testdata/cases/reports/pair.yaml --set resources.invoice.kind=file"
 	)
-	runBriefCases(t, []briefCase{
-		{"constant", `await lock(); await work({ fence: 1 }); await unlock()`, fenced, "guarded", "fencing token out of order (B)", "guarantee"},
+	cases := []briefCase{
+		{"constant", `await lock(); await work({ fence: 1 }); await unlock()`, fenced, "guarded", "B’s token 1, which was no higher", "guarantee"},
 		{"decreasing", `await lock(); enter(); await read(); await write({ fence: id == 'A' ? 2 : 1 }); leave(); await unlock()`, file, "ok", "B’s " + warning, "A’s " + warning},
 		{"reused by one client", `if (id == 'A') for (const _ of [1, 2]) { await lock(); await work({ fence: 1 }); await unlock() }`, fenced, "ok", "A’s " + warning, "B’s " + warning},
-		{"flushed counter", counter, fenced + `--set clients.B.start=2s --action {"at":"1s","flush":{"node":"n1"}}`, "guarded", "fencing token out of order (B)", "out of order (A"},
+		{"flushed counter", counter, fenced + `--set clients.B.start=2s --action {"at":"1s","flush":{"node":"n1"}}`, "guarded", "B’s token 1, which was no higher", "A’s token"},
 		{"counter", counter, fenced, "ok", "one at a time", warning},
 		{"two sections under one lock", `await lock(); const fence = await r.incr('n'); await work({ fence }); await work({ fence }); await unlock()`, fenced, "ok", "one at a time", warning},
 		{"a stale holder enters late", `await lock(); const fence = await r.incr('n'); if (id == 'A') await sleep(15000); await work({ fence }); await unlock()`,
-			fenced, "guarded", "A was fenced off", "out of order"},
-	})
+			fenced, "guarded", "A was fenced off", "no higher"},
+	}
+	runBriefCases(t, cases)
+	for _, c := range cases { // the JSON has the rule exactly when the text blames a token
+		out, _ := runAndCapture(t, append([]string{"run", lockProgram(t, c.source), "--format", "json"}, strings.Fields(c.flags)...)...)
+		if got := strings.Contains(out, `"rule":"fencing-order"`); got != strings.Contains(c.want, "token") {
+			t.Errorf("%s: fencing-order violated: %t", c.name, got)
+		}
+	}
 }
 
 func TestBriefStaysBrief(t *testing.T) {
