@@ -11,7 +11,7 @@ import (
 	"lockstep/sim/strictyaml"
 )
 
-// MaxColumns is the maximum width of a part, chosen so that phones need little scrolling.
+// MaxColumns is the maximum width of a part, chosen so that phones need little wrapping.
 const MaxColumns = 72
 
 var docComment = regexp.MustCompile(`(?m)^[ \t]*/\*\*(?:[^*]|\*+[^*/])*\*+/\n`)
@@ -82,16 +82,18 @@ func checkWidth(file string, first int, lines []string) error {
 }
 
 // partOf returns the lines between the markers // part NAME and // end, without their common
-// indentation. Java keeps it, because its parts are pieces of one class.
+// indentation. Java keeps it, because its parts are pieces of one class. A marker can list
+// several names, as in // part acquire, set.
 func partOf(file, text, name string) ([]string, error) {
 	var parts, found []string
 	first, inPart := 0, false
 	for i, line := range strings.Split(text, "\n") {
 		mark := strings.TrimSpace(line)
 		if partName, ok := strings.CutPrefix(mark, "// part "); ok {
-			parts, inPart = append(parts, partName), partName == name
+			names := strings.Split(partName, ", ")
+			parts, inPart = append(parts, names...), partName == name || slices.Contains(names, name)
 			if inPart {
-				first = i + 2
+				first = i + 2 - len(found)
 			}
 			continue
 		}
@@ -107,7 +109,7 @@ func partOf(file, text, name string) ([]string, error) {
 		found, first = found[1:], first+1
 	}
 	switch {
-	case !slices.Contains(parts, name):
+	case first == 0:
 		return nil, fmt.Errorf("%s has no marker // part %s; %s", file, name, strictyaml.Suggest(name, parts))
 	case inPart:
 		return nil, fmt.Errorf("%s: part %s has no closing // end marker", file, name)

@@ -52,3 +52,12 @@ func TestCommentWraps(t *testing.T) {
 		t.Errorf("got %q, want %q", got, want)
 	}
 }
+
+func TestLinesInSeveralParts(t *testing.T) {
+	const text = "// part all\nf {\n  // part all, core\n  x\n  // part all\n}\n// end\n"
+	for name, want := range map[string]string{"all": "f {\n  x\n}", "core": "x"} {
+		if got, err := Excerpt("a.mjs", text, []string{name}); got != want || err != nil {
+			t.Errorf("%s = %q, %v; want %q", name, got, err, want)
+		}
+	}
+}

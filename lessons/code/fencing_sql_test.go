@@ -29,16 +29,23 @@ func sqlStatements(t *testing.T, file string, n int) (statements []string) {
 // store has recorded token 33 from B.
 func TestFencingSQL(t *testing.T) {
 	t.Parallel()
-	lesson, overview := sqlStatements(t, "fencing.en.md", 3), sqlStatements(t, "locks-in-ten-minutes.en.md", 2)
+	lesson, overview := sqlStatements(t, "fencing.en.md", 3), sqlStatements(t, "locks-in-ten-minutes.en.md", 4)
 	write, read, writeAsOwner := lesson[0], lesson[1], lesson[2]
-	readInvoice, charge := overview[0], overview[1]
+	anyToken := strings.NewReplacer("= 2", "= :token").Replace
+	addFence, readInvoice, readStatus, charge := overview[0], anyToken(overview[1]), overview[2], anyToken(overview[3])
 	db, err := sql.Open("sqlite", ":memory:")
 	must(t, err)
 	defer db.Close()
 	db.SetMaxOpenConns(1)
 	_, err = db.Exec(`CREATE TABLE report (id INTEGER PRIMARY KEY, body, fence, owner);
-		CREATE TABLE invoice (id INTEGER PRIMARY KEY, status, fence)`)
+		CREATE TABLE invoice (id INTEGER PRIMARY KEY, status);
+		INSERT INTO invoice VALUES (42, 'unpaid');` + addFence + ";" + overview[1])
 	must(t, err)
+	var status string
+	must(t, db.QueryRow(readStatus).Scan(&status))
+	if status != "unpaid" {
+		t.Errorf("the first holder of an existing invoice reads %q", status)
+	}
 	type step struct {
 		statement, owner string
 		token            any

@@ -35,3 +35,6 @@ ask.error.request: "The server cannot read this question or its run. Reload the 
 ask.error.rate: "Too many questions from your network. Try again in a few seconds."
 ask.error.server: "The server did not answer. Check your connection and try again."
 ask.error.internal: "An error on the server prevented an answer. The server log has the details."
+ask.picture.down: "A gray, dashed box with a lightning bolt has crashed."
+ask.picture.crown: "The crown marks a primary, the node that accepts writes. After a failover, it moves to the promoted replica."
+ask.picture.inject: "In the playground, the editor or a challenge, tap a client, a node or a link, or choose “{button}”. The fault happens at the moment shown. A lesson’s figures accept no faults."

@@ -35,3 +35,6 @@ ask.error.request: "Pelayan tidak dapat membaca soalan ini atau lariannya. Muat 
 ask.error.rate: "Terlalu banyak soalan dari rangkaian anda. Cuba lagi dalam beberapa saat."
 ask.error.server: "Pelayan tidak menjawab. Semak sambungan anda dan cuba lagi."
 ask.error.internal: "Soalan ini tidak dapat dijawab kerana ralat pada pelayan. Butirannya ada dalam log pelayan."
+ask.picture.down: "Kotak kelabu bergaris putus dengan tanda kilat telah ranap."
+ask.picture.crown: "Mahkota menandakan induk, iaitu nod yang menerima penulisan. Selepas failover, mahkota berpindah ke replika yang dinaikkan."
+ask.picture.inject: "Dalam makmal, editor atau cabaran, ketik klien, nod atau pautan, atau pilih “{button}”. Kegagalan berlaku pada saat yang dipaparkan. Rajah dalam pelajaran tidak menerima kegagalan."

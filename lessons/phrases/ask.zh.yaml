@@ -35,3 +35,6 @@ ask.error.request: "服务器无法读取这个问题或对应的运行，请刷
 ask.error.rate: "你所在的网络提问过于频繁，请过几秒再试。"
 ask.error.server: "服务器没有响应，请检查网络后重试。"
 ask.error.internal: "服务器出错，无法回答。详情见服务器日志。"
+ask.picture.down: "带闪电的灰色虚线框表示已崩溃。"
+ask.picture.crown: "皇冠标出主节点，也就是接受写入的节点。故障转移后，它会移到被提升的从节点上。"
+ask.picture.inject: "在演练场、编辑器或挑战中，点击客户端、节点或连线，或者选择“{button}”。故障发生在画面所示的时刻。课程里的图不能注入故障。"

@@ -1,6 +1,10 @@
 package lesson
 
 import (
+	"html/template"
+	"strconv"
+	"strings"
+
 	"github.com/yuin/goldmark/ast"
 	"github.com/yuin/goldmark/util"
 )
@@ -12,10 +16,31 @@ func renderCode(w util.BufWriter, source []byte, n ast.Node, entering bool) (ast
 		if _, err := w.WriteString(`<div class="code"><pre tabindex="0"><code>`); err != nil {
 			return ast.WalkStop, err
 		}
-		html := highlight(codeLanguage(n, source), string(n.Lines().Value(source)))
-		if _, err := w.WriteString(html + "</code></pre></div>\n"); err != nil {
+		code := string(n.Lines().Value(source))
+		lines := strings.Split(highlight(codeLanguage(n, source), code), "\n")
+		for i, text := range strings.Split(code, "\n") {
+			lines[i] = string(wrappable(Line{Code: text, HTML: template.HTML(lines[i])}))
+		}
+		if _, err := w.WriteString(strings.Join(lines, "\n") + "</code></pre></div>\n"); err != nil {
 			return ast.WalkStop, err
 		}
 	}
 	return ast.WalkContinue, nil
+}
+
+const (
+	// unwrappedLength is the length in bytes up to which a line fits the narrowest screen.
+	unwrappedLength = 28
+	// maxIndentLevel is the deepest level, of two columns each, that the stylesheet knows.
+	maxIndentLevel = 5
+)
+
+// wrappable marks a long line with its level of indentation, below which a phone continues it.
+func wrappable(l Line) template.HTML {
+	text := strings.ReplaceAll(l.Code+l.Comment, "\t", "    ")
+	if len(text) <= unwrappedLength {
+		return l.HTML
+	}
+	level := min((len(text)-len(strings.TrimLeft(text, " ")))/2, maxIndentLevel)
+	return template.HTML(`<span class="ln in`+strconv.Itoa(level)+`">`) + l.HTML + "</span>"
 }

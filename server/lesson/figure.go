@@ -9,6 +9,7 @@ import (
 	"github.com/yuin/goldmark/ast"
 	"github.com/yuin/goldmark/util"
 
+	"lockstep/server/internal/course/overview"
 	"lockstep/sim/trace"
 	"lockstep/web/phrase"
 	"lockstep/web/words"
@@ -56,6 +57,7 @@ func (c *compiler) renderFigure(w util.BufWriter, _ []byte, n ast.Node, entering
 	return ast.WalkContinue, figureHTML.Execute(w, figureView{
 		Scene: f.scene, Sources: f.sources, Frame: draw(f.scene.ComparedWith(f.compared), f.events, c.phrases), phrases: c.phrases,
 		Column: f.beside, Guide: f.scene.Guided(), ControlHTML: control,
+		Autoplay: f.scene.Guided() && c.lesson.Slug == overview.Slug,
 		Editable: !c.options.NoPrograms && len(f.events) > 0 && f.events[0].HasTraffic(),
 	})
 }
@@ -71,6 +73,7 @@ type figureView struct {
 
 	ControlHTML template.HTML
 	Editable    bool // show a link to the editor
+	Autoplay    bool // it plays by itself, and has "Pause" in place of the clock and the details
 }
 
 // Say returns the phrase for key, with its placeholders filled from name-value pairs.
@@ -139,8 +142,10 @@ var figureHTML = template.Must(template.Must(panels.Clone()).New("figure").Parse
 {{end}}<figure class="player panel{{if .Guide}} guided{{end}}" id="{{.ID}}" data-run="{{.Link}}" data-until="{{printf "%d" .Until}}" data-start="{{printf "%d" .Opening}}"{{with .Detail}} data-detail="{{.}}"{{end}}{{with .ChartFrame}} data-chart="{{.}}"{{end}}{{with .Compare}} data-compare="{{.Changes}}" data-label="{{index .Labels 0}}" data-compare-label="{{index .Labels 1}}"{{end}} data-seed="{{.Run.Seed}}" data-lang="{{.Lang}}"{{with .StopTimes}} data-stops="{{.}}"{{end}} lang="{{.Lang}}" aria-labelledby="{{.ID}}-title">
 <div class="panel-head">
 <p class="panel-title" id="{{.ID}}-title">{{.Heading}}</p>
+{{- if not .Autoplay}}
 <output class="num push" data-part="clock" aria-live="off">{{.Clock}}</output>
 <details class="about-clock"><summary>{{.Say "figure.clock"}}</summary><p>{{.Say "figure.clock.about"}}</p></details>
+{{- end}}
 {{- if .Guide}}
 <span class="guide-step"></span>
 {{- end}}
@@ -166,7 +171,11 @@ var figureHTML = template.Must(template.Must(panels.Clone()).New("figure").Parse
 <div class="guide">
 <button class="btn btn-line" type="button" data-do="previous" disabled>{{.Say "guide.back"}}</button>
 <button class="btn btn-line btn-main" type="button" data-do="continue" disabled>{{.Say "guide.continue"}}</button>
+{{- if .Autoplay}}
+<button class="btn btn-line autoplay" type="button" data-play="{{.Say "figure.play"}}" data-pause="{{.Say "figure.pause"}}">{{.Say "figure.pause"}}</button>
+{{- else}}
 <button class="btn" type="button" data-do="details" aria-expanded="false" disabled>{{.Say "guide.details.show"}}</button>
+{{- end}}
 </div>
 {{- end}}
 {{- if eq .Detail "mutex"}}

@@ -41,7 +41,7 @@ type Sample struct {
 	Install string // the shell command that installs its dependencies; optional
 }
 
-// MaxColumns is the maximum width of a sample, chosen so that phones need little scrolling.
+// MaxColumns is the maximum width of a sample, chosen so that phones need little wrapping.
 const MaxColumns = samplefile.MaxColumns
 
 // readCode reads a code block and the parts of the files that it names.
@@ -165,6 +165,7 @@ var codeHTML = template.Must(template.New("code").Funcs(template.FuncMap{
 	"isExcerpt":     func(x *Code) bool { return x.isExcerpt },
 	"shipPage":      func(x *Code) string { return x.shipPage },
 	"limitsComment": (*Code).limitsComment,
+	"wrappable":     wrappable,
 }).Parse(`<section class="block sample panel" id="{{.ID}}" data-block="code" aria-labelledby="{{.ID}}-title">
 <div class="panel-head">
 <h3 id="{{.ID}}-title">{{.Title}}</h3>
@@ -190,7 +191,7 @@ var codeHTML = template.Must(template.New("code").Funcs(template.FuncMap{
 {{- if isExcerpt $}}
 <details class="complete"><summary>{{$.Say "lesson.code.complete"}}</summary>
 {{template "file" .}}{{template "install" .}}
-<pre tabindex="0" aria-label="{{$.Say "lesson.code.complete"}}"><code><span class="c">{{limitsComment $ .File}}</span>{{range .Complete}}{{.HTML}}
+<pre tabindex="0" aria-label="{{$.Say "lesson.code.complete"}}"><code><span class="c">{{limitsComment $ .File}}</span>{{range .Complete}}{{wrappable .}}
 {{end}}</code></pre>
 {{- if and (shipPage $) (not $.Limits)}}
 <p class="limits">{{template "ship" $}}</p>
@@ -207,7 +208,7 @@ var codeHTML = template.Must(template.New("code").Funcs(template.FuncMap{
 {{define "file"}}<p class="file"><span>{{.Name}}</span> <span class="num">{{.File}}</span></p>{{end -}}
 {{define "install"}}{{with .Install}}
 <p class="install"><code>{{.}}</code></p>{{end}}{{end -}}
-{{define "lines"}}<pre tabindex="0" aria-label="{{.Name}}"><code>{{range .Lines}}{{.HTML}}
+{{define "lines"}}<pre tabindex="0" aria-label="{{.Name}}"><code>{{range .Lines}}{{wrappable .}}
 {{end}}</code></pre>{{end -}}
 {{define "ship"}}{{with shipPage .}}<a href="../{{.}}">{{$.Say "lesson.code.ship"}}</a>{{end}}{{end -}}
 `))

@@ -44,6 +44,7 @@ type programProblem struct {
 	Advice  string `json:"advice,omitempty"`
 	File    string `json:"file,omitempty"` // the editor that contains the line
 	Line    int    `json:"line,omitempty"`
+	Syntax  bool   `json:"syntax,omitempty"` // the code may be in another language
 
 	kind string // the kind of the grading.Problem that this describes, if any
 }
@@ -115,6 +116,7 @@ func describeProblem(c phrase.Catalog, p *grading.Problem) *programProblem {
 	key := "editor.problem." + p.Kind
 	described := &programProblem{
 		kind:   p.Kind,
+		Syntax: p.Kind == run.ProgramSyntax,
 		Title:  c.Say(key, "client", p.Client),
 		Advice: c.Say(key+".advice", "max", strconv.Itoa(run.MaxProgram>>10)),
 	}

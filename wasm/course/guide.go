@@ -30,6 +30,7 @@ type guide struct {
 	details   bool
 	shown     GuideState
 	playing   bool
+	held      bool // the step in progress is suspended
 }
 
 // Guide gives the scene Continue, Back and Show details controls. Call it before
@@ -88,15 +89,25 @@ func (s *Scene) position() trace.Time {
 
 // Do handles the buttons "continue", "previous" and "details" of a guided scene, and
 // reports whether name is one of them. After [Scene.ShowVariant], "replay-change" makes the
-// variant play from the step in which it first differs.
+// variant play from the step in which it first differs. A scene that plays by itself also gets
+// "hold" and "resume", which suspend a step, and "start-over".
 func (s *Scene) Do(name string) bool {
 	if s.guide == nil || !s.figure.Player().Ready() {
 		return false
 	}
-	if name == "replay-change" {
+	switch {
+	case name == "replay-change":
 		s.replayChange = true
 		return true
+	case name == "hold", name == "resume", name == "continue" && s.guide.held:
+		s.hold(name == "hold" && s.figure.Player().Playing())
+		return true
+	case name == "start-over":
+		s.ShowVariant("", 0)
+		s.jump(s.guide.waypoints[0])
+		return true
 	}
+	s.hold(false)
 	if s.figure.ShowsVariant() {
 		return s.doVariant(name)
 	}
@@ -141,6 +152,14 @@ func (s *Scene) advance() {
 	}
 }
 
+// hold suspends or resumes the step in progress.
+func (s *Scene) hold(on bool) {
+	if s.guide != nil {
+		s.guide.held = on
+		s.figure.Hold(on)
+	}
+}
+
 func (s *Scene) jump(t trace.Time) {
 	p := s.figure.Player()
 	p.Pause()
@@ -151,6 +170,7 @@ func (s *Scene) jump(t trace.Time) {
 // moved redraws the figure, and has screen readers announce the caption once the playhead
 // stops moving.
 func (s *Scene) moved() {
+	s.hold(false)
 	s.playing = true
 	s.figure.Use()
 }
@@ -173,12 +193,20 @@ func (s *Scene) Pressed(k viewer.Key) bool {
 	case viewer.End:
 		s.jump(s.limit(points[len(points)-1]))
 	case viewer.Keys:
-		s.Do("details") // the list of keys is part of the details
+		if s.guide.offersDetails() {
+			s.Do("details") // the list of keys is part of the details
+		}
 		return false
 	default:
 		return false
 	}
 	return true
+}
+
+// offersDetails reports whether the reader could hide the details again.
+func (g *guide) offersDetails() bool {
+	view, ok := g.view.(interface{ HasDetailsButton() bool })
+	return !ok || view.HasDetailsButton()
 }
 
 // show updates the controls for the position t.

@@ -117,3 +117,21 @@ func TestReloadKeepsTheStopWithReducedMotion(t *testing.T) {
 		}
 	}
 }
+
+func TestHoldSuspendsAStep(t *testing.T) {
+	for _, button := range []string{"resume", "continue"} {
+		g := newGuided(t, false, 0, Stop{20_000, "one"}, Stop{50_000, "two"})
+		p := g.sceneFixture.figure.Player()
+		g.Do("continue")
+		g.Do("hold")
+		before := p.Position()
+		for range 10 {
+			g.frame()
+		}
+		if p.Position() != before {
+			t.Errorf("a held step moved from %d to %d", before, p.Position())
+		}
+		g.expect(button, 20_000, 0, 2)
+		g.expect("start-over", 15_000, -1, 1)
+	}
+}

@@ -59,6 +59,7 @@ func (s *Scene) GoTo(at trace.Time, prediction string) {
 	if at < 0 {
 		at = endOfRun
 	}
+	s.hold(false)
 	s.figure.ShowOriginal()
 	s.figure.Player().Pause()
 	s.figure.Player().SeekTo(at, -1)

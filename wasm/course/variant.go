@@ -23,6 +23,7 @@ func (s *Scene) ShowVariant(run string, at trace.Time) {
 	before := s.figure.Player()
 	s.replayChange = false
 	s.figure.ShowVariant(run, at, func() {
+		s.hold(false)
 		if s.variantAt = at; s.replayChange {
 			p, points := s.figure.Player(), s.guide.waypoints
 			p.Home()

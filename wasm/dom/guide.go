@@ -35,6 +35,8 @@ func newGuide(f *figure, s *course.Scene) *guide {
 	return g
 }
 
+func (g *guide) HasDetailsButton() bool { return g.toggle != noElement }
+
 func (g *guide) ShowGuide(s course.GuideState) {
 	c, phrases := &g.figure.page.changes, g.figure.page.viewer.Phrases()
 	next, toggle := "guide.continue", "guide.details.show"

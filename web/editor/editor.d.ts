@@ -9,6 +9,8 @@ interface ProgramProblem {
   title: string;
   message?: string;
   advice?: string;
+  /** The code did not compile, so it may be in another language. */
+  syntax?: boolean;
   /** The editor that holds the line: "program" or "driver". */
   file?: string;
   line?: number;

@@ -339,9 +339,10 @@ for (const figure of figures) {
   figure.addEventListener("pointerdown", () => { lastUsed = figure; });
   new MutationObserver(dropStaleChain).observe(figure, { attributeFilter: ["data-shown"] });
 
-  // The header scrolls away in a lesson, so each scene has its own button.
+  // The header scrolls away in a lesson, so each scene has its own button. The overview has
+  // none, and neither has a mutex, whose events are those of the Redis node that models it.
   const title = figure.querySelector(":scope > .panel-head > .panel-title");
-  if (!title) continue;
+  if (!title || figure.matches("[data-overview] *, [data-detail=mutex]")) continue;
   const button = element("button", { type: "button", className: "btn ask-scene", lang: document.documentElement.lang }, text.why);
   button.setAttribute("aria-describedby", title.id);
   button.onclick = () => {

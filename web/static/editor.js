@@ -228,6 +228,7 @@ function showResults(reply) {
     }
     if (problem.message) box.append(element("pre", problem.message));
     if (problem.advice) box.append(element("p", problem.advice));
+    if (problem.syntax && report) box.append(/** @type {HTMLTemplateElement} */ (byId("other-languages")).content.cloneNode(true));
   }
   if (reply.source === editor.text()) editor.showProblem(inDriver ? undefined : problem, output);
   else editor.showProblem();

@@ -12,7 +12,8 @@ const byId = (id) => /** @type {HTMLElement} */ (document.getElementById(id));
  */
 export function createChecks({ open, focus, reveal }) {
   const words = /** @type {Record<string, string>} */ (byId("program-grade").dataset);
-  const buttons = [...byId("program-grade").querySelectorAll("button")];
+  const buttons = [...byId("program-grade").querySelectorAll(/** @type {"button"} */ ("li > button"))];
+  const fold = byId("checks-fold"); // hides all but the checks that need attention
   /** @type {ProgramReply} The last graded submission. */
   let graded = {};
   /** @type {ExerciseCheck | undefined} The check in the picture. */
@@ -38,6 +39,7 @@ export function createChecks({ open, focus, reveal }) {
   buttons.forEach((button, i) => {
     button.onclick = () => replay(graded.checks?.[i]);
   });
+  fold.onclick = () => fold.setAttribute("aria-expanded", String(fold.getAttribute("aria-expanded") !== "true"));
   byId("exercise-moment").onclick = () => replay(selected);
   byId("exercise-line").onclick = () => focus(selected?.failure?.line ?? 1);
 
@@ -53,6 +55,7 @@ export function createChecks({ open, focus, reveal }) {
     wait() {
       byId("program-grade").ariaBusy = "true";
       byId("program-solved").hidden = true;
+      fold.textContent = words.pending;
       for (const button of buttons) {
         button.dataset.state = "pending";
         button.firstElementChild?.replaceChildren(words.pending);
@@ -72,6 +75,8 @@ export function createChecks({ open, focus, reveal }) {
         button.firstElementChild?.replaceChildren(words[state] ?? "");
         button.querySelectorAll("small").forEach((small, j) => small.replaceChildren(details[j] ?? ""));
       });
+      const { some = "", none = "" } = fold.dataset;
+      fold.textContent = reply.checks ? some.replace("{n}", String(reply.checks.filter(({ passed }) => passed).length)) : none;
       byId("program-solved").hidden = !reply.solved;
     },
 

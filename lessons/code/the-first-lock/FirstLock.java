@@ -23,12 +23,15 @@ public record FirstLock(StringRedisTemplate redis) {
     if (ttl.toMillis() < 1) { // -1 would set a key that never expires
       throw new IllegalArgumentException("ttl must be at least 1 ms");
     }
-    String token = UUID.randomUUID().toString();
     // With a Duration, setIfAbsent sends one SET with NX and the TTL.
-    Boolean set = redis.opsForValue().setIfAbsent(key, token, ttl);
+    // part acquire, set
+    String token = UUID.randomUUID().toString();
+    Boolean acquired = redis.opsForValue()
+        .setIfAbsent(key, token, ttl);
+    // part acquire
     // Lettuce resends a command whose reply is lost, so the key that
     // blocked this SET may be our own.
-    boolean ours = Boolean.TRUE.equals(set)
+    boolean ours = Boolean.TRUE.equals(acquired)
         || token.equals(redis.opsForValue().get(key));
     return ours ? Optional.of(token) : Optional.empty();
   }

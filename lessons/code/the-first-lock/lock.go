@@ -27,9 +27,11 @@ func Acquire(
 	if ttl < time.Millisecond { // 0 would set a key that never expires
 		return "", false, errors.New("ttl must be at least 1 ms")
 	}
-	token = newToken()
 	// Despite its name, SetNX sends one SET with NX and the TTL.
+	// part acquire, set
+	token = newToken()
 	ok, err = rdb.SetNX(ctx, key, token, ttl).Result()
+	// part acquire
 	if ok || err != nil {
 		return token, ok, err
 	}

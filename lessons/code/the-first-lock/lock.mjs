@@ -18,10 +18,12 @@ export async function acquire(
   if (!(ttl >= 1)) {
     throw new Error("ttl must be positive");
   }
+  // part acquire, set
   const token = randomUUID();
   const reply = await client.set(
     key, token, { NX: true, PX: ttl });
   return reply === "OK" ? token : null;
+  // part acquire
 }
 
 // end

@@ -16,13 +16,20 @@ const (
 )
 
 // Answer replies to a typed question. If the screen shows a failure, the answer starts with its
-// cause, whatever the question's words are, and the search results follow.
+// cause, unless the question is about the picture's symbols. The search results follow.
 func (x *Index) Answer(r Request, c *Context) Answer {
 	found := x.Search(c.Lang, r)
+	say := x.phrases[c.Lang]
+	if note := explainPicture(say, r.Question); note != "" {
+		answer := Answer{Title: say.Say("legend"), Note: note}
+		if !found.Nearest && len(found.Hits) > 0 {
+			answer.HitsTitle, answer.Hits = say.Say("ask.search.related"), found.Hits[:min(len(found.Hits), maxRelated)]
+		}
+		return answer
+	}
 	if !r.showsFailure(c.Events) {
 		return found
 	}
-	say := x.phrases[c.Lang]
 	answer := explainFailure(say, c)
 	if found.Nearest {
 		found.Hits = nil

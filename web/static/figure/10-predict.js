@@ -39,7 +39,7 @@
     const isLast = () => new Set(counter.textContent?.split("/")).size === 1;
     const isDue = () => {
       const shown = Number(figure.querySelector(".stops > .shown")?.getAttribute("data-at"));
-      return figure.dataset.mode !== "playing" && !figure.dataset.asking && (isLast() || shown >= Number(block.dataset.decided));
+      return !figure.matches("[data-mode=playing], [data-mode=waiting]") && !figure.dataset.asking && (isLast() || shown >= Number(block.dataset.decided));
     };
     const listeners = new AbortController();
     const dismiss = () => {
@@ -67,6 +67,7 @@
     steps.observe(figure, { attributeFilter: ["data-mode", "data-asking"] });
     steps.observe(counter, { childList: true });
     block.querySelector(/** @type {"button"} */ ("[data-do=watch]"))?.click(); // stills move at once
+    figure.dispatchEvent(new Event("lockstep-answered"));
     document.addEventListener("click", (event) => {
       if (!(event.target instanceof Element) || event.target.closest(".marked [data-do=watch]")?.closest(".predict") !== block) return;
       event.stopImmediatePropagation();
@@ -76,10 +77,33 @@
   };
 
   /**
+   * Submits an option as soon as it is tapped, or chosen with Enter or Space.
+   * @param {HTMLElement} block
+   */
+  const answerOnChoice = (block) => {
+    const submit = () => block.querySelector(/** @type {"button"} */ ("[data-do=check]"))?.click();
+    let browsing = false; // an arrow key clicks the radio button that it moves to
+    block.addEventListener("keydown", (event) => {
+      if (!(event.target instanceof HTMLInputElement)) return;
+      browsing = event.key.startsWith("Arrow");
+      if (event.key !== "Enter" && event.key !== " ") return;
+      event.preventDefault();
+      event.target.checked = true;
+      submit();
+    });
+    for (const type of ["keyup", "pointerdown"]) block.addEventListener(type, () => { browsing = false; });
+    block.querySelector(/** @type {"div"} */ (".options"))?.addEventListener("click", (event) => {
+      if (event.detail > 1) event.preventDefault(); // the second half of a double click on Continue
+      else if (event.target instanceof HTMLInputElement && !browsing) submit();
+    });
+  };
+
+  /**
    * @param {HTMLElement} block
    * @param {HTMLElement} figure
    */
   const adopt = (block, figure) => {
+    answerOnChoice(block);
     block.toggleAttribute("data-optional", block.closest(".deeper") !== null);
     figure.querySelector(".guide, .controls")?.after(block);
 
@@ -126,7 +150,7 @@
         if (before?.contains(focused)) focus(figure.querySelector("[data-do=continue], [data-do=play]"));
         // The question pushed the picture's top off the screen, and the answer plays there.
         requestAnimationFrame(() => reveal(figure, figure.querySelector(".stage"), figure.querySelector(".guide")));
-      } else if (figure.contains(focused) && !focused?.closest(".controls")) {
+      } else if (figure.contains(focused) && !focused?.closest(".controls") && !("auto" in figure.dataset)) {
         focus(asked.querySelector("h3"));
         for (const element of [figure, asked]) element.scrollIntoView({ block: "nearest" });
       }

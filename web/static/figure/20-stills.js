@@ -75,7 +75,7 @@
       stage.innerHTML = wide && stage.clientWidth >= minWidePicture ? wide : narrow;
       const caption = captions.findLast((li) => Number(li.dataset.at) <= timeOf(i));
       for (const li of captions) li.classList.toggle("shown", li === caption);
-      part("[data-part=clock]").textContent = clock;
+      figure.querySelector("[data-part=clock]")?.replaceChildren(clock);
       part(".guide-step").textContent = `${i + 1}/${waypoints.length}`;
       next.textContent = say(last ? "guide.replay" : "guide.continue");
       next.classList.toggle("btn-main", !last);

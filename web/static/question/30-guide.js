@@ -12,6 +12,7 @@
     new MutationObserver(() => {
       const before = mode;
       mode = figure.getAttribute("data-mode") ?? "";
+      if (figure.hasAttribute("data-auto")) return;
       if (mode === "playing" && before !== mode && figure.contains(document.activeElement)) figure.scrollIntoView({ block: "nearest" });
     }).observe(figure, { attributeFilter: ["data-mode"] });
   }

@@ -65,6 +65,8 @@ func withIORedis(edits ...string) []string {
 
 var submissions = map[string][]submission{
 	"write-acquire": {
+		wrong("backoff without a limit", 9, "", "", "while (", "let delay = 225;\nwhile (", "sleep(300)", "sleep(delay *= 2)"),
+		right("backoff up to 2 s", "while (", "let delay = 225;\nwhile (", "sleep(300)", "sleep(Math.min(delay *= 2, 2000))"),
 		right("a Lua script", setNX, `await redis.eval("if redis.call('setnx', KEYS[1], ARGV[1]) == 0 then return 0 end return redis.call('expire', KEYS[1], 5)", {keys: [key], arguments: [token]})`),
 		right("node-redis 5 options", "NX: true, PX: 5000", `condition: "NX", expiration: {type: "EX", value: 5}`),
 		right("ioredis", withIORedis("{ NX: true, PX: 5000 }", `"EX", 5, "NX"`, "{ keys: [key], arguments: [token] }", "1, key, token")...),
