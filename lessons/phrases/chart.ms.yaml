@@ -181,3 +181,7 @@ chart.failing: "{n} gagal"
 
 # The text alternative
 chart.since: "{what} dari {time}"
+chart.renews-key: "{who} memperbaharui key {owner}"
+chart.no-subscriber: "tiada pelanggan"
+chart.crash.before-expire: "ranap sebelum EXPIRE"
+chart.line: "baris {n}: {command}"

@@ -181,3 +181,7 @@ chart.failing: "{n} 个失败"
 
 # The text alternative
 chart.since: "{time} 起 {what}"
+chart.renews-key: "{who} 给 {owner} 的键续期"
+chart.no-subscriber: "没有订阅者"
+chart.crash.before-expire: "EXPIRE 之前崩溃"
+chart.line: "第 {n} 行：{command}"

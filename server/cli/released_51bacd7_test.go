@@ -55,6 +55,12 @@ func (held fifthReleaseData) checkRooms(t *testing.T, s *testServer) {
 			t.Errorf("the room of %s has the votes %v, want one (right: %t)", name, votes, room.Right)
 		}
 	}
+	// The overview has since gained a figure before the one that this room shows.
+	room := held.Rooms["locks-in-ten-minutes"]
+	page := s.expect(t, 200, "/en/room/"+room.Code+"/drive", room.cookie(), "")
+	if !strings.Contains(page, `data-scenario="late-charge"`) || !strings.Contains(page, "The watchdog is paused too") {
+		t.Error("the overview's room does not open at the pause, with its captions")
+	}
 }
 
 // checkOverview looks for the anchors, and for the ids by which the page restores a saved answer.

@@ -30,6 +30,7 @@ func drawStill(s *Scene, events []trace.Event, c phrase.Catalog) Frame {
 func drawFrame(s *Scene, events []trace.Event, c phrase.Catalog, o scene.Options) Frame {
 	p := player.New(s.Start, s.Until)
 	p.Add(events, true)
+	p.SetTelling(s.telling())
 	if s.Guided() {
 		p.SeekTo(s.Opening(), -1)
 	}

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"lockstep/internal/picture/motion"
+	"lockstep/internal/picture/pacing"
 	"lockstep/sim/trace"
 	"lockstep/web/phrase"
 	"lockstep/web/player"
@@ -39,6 +40,7 @@ func (l *Lesson) Waypoints(s *Scene, events []trace.Event, c phrase.Catalog) []W
 	}
 	p := player.New(s.Opening(), s.Until)
 	p.Add(events, true)
+	p.SetTelling(s.telling())
 	timeline := s.Timeline(p, s.Detail, c)
 	var list []Waypoint
 	for _, at := range times {
@@ -58,6 +60,14 @@ func (l *Lesson) Waypoints(s *Scene, events []trace.Event, c phrase.Catalog) []W
 		list = append(list, Waypoint{At: at, Clock: words.Clocked(p.Reached()), Narrow: draw(scene.Figure), Wide: draw(scene.Stage)})
 	}
 	return list
+}
+
+// telling returns the words that accompany the scene's stills.
+func (s *Scene) telling() pacing.Telling {
+	if len(s.Stops) > 0 {
+		return pacing.ByAuthor
+	}
+	return pacing.ByEvents
 }
 
 // FirstGuided returns the scene whose static pictures the lesson's page preloads, or nil.

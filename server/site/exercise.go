@@ -38,6 +38,7 @@ type checkFailure struct {
 	Actual string `json:"actual"`
 	Cause  string `json:"cause,omitempty"`
 	Line   int    `json:"line,omitempty"`
+	Note   string `json:"note"` // what the line did wrong
 	Time   string `json:"time"`
 	Where  string `json:"where"` // the line and the time, in words
 }
@@ -119,8 +120,11 @@ func describeExerciseCheck(library *scenario.Library, c phrase.Catalog, check le
 	}
 	described.Reason = f.Expected
 	described.Failure = &checkFailure{
-		Actual: f.Actual, Cause: f.Cause, Line: f.Line, Time: time,
+		Actual: f.Actual, Cause: f.Cause, Line: f.Line, Note: f.Actual, Time: time,
 		Where: c.Say(where, "line", strconv.Itoa(f.Line), "t", time),
+	}
+	if result.Finding == nil && f.Cause != "" { // a missed goal is only the consequence
+		described.Failure.Note = f.Cause
 	}
 	return described
 }

@@ -33,6 +33,7 @@ type chartKey struct {
 	steps  int
 	frame  string
 	detail scene.Detail
+	blame  string // the line and the time that a failed check names, or ""
 }
 
 // chartOf returns the chart of the run in p, which may be nil.
@@ -41,11 +42,14 @@ func (f *figure) chartOf(c *cachedChart, p *player.Player, encoded string) *time
 		return nil
 	}
 	o := &f.topology.options
-	if key := (chartKey{p, p.Steps(), encoded, o.Detail}); key != c.key {
+	if key := (chartKey{p, p.Steps(), encoded, o.Detail, data(f.root, "blame")}); key != c.key {
 		events, frame := timechart.Events(p), timechart.ParseFrame(encoded)
 		frame.Local = o.Detail == scene.DetailMutex
 		frame.Pile = depiction.Choose(events[0], string(o.Detail)).Pile
 		c.key, c.chart = key, timechart.New(events, o.Words, frame)
+		if line, at, ok := strings.Cut(key.blame, " "); ok {
+			c.chart.Blame(parseCount(line), trace.Time(parseCount(at)))
+		}
 	}
 	return c.chart
 }

@@ -53,7 +53,6 @@ func TestClassAcrossWeeks(t *testing.T) {
 	learner.wait(`!` + question + `.querySelector("input").disabled`)
 	eval[bool](learner.tab, `(q => {
 		q.querySelector('input[value="' + q.querySelector(".answers [data-of]:not([data-right])").dataset.of + '"]').click();
-		q.querySelector("[data-do=check]").click();
 		return true;
 	})(`+question+`)`)
 	ask := eval[string](learner.tab, question+`.querySelector("h3").textContent`)

@@ -128,7 +128,7 @@ func (c control) cross(touch bool) {
 func (b *tab) answerPredictions() {
 	b.t.Helper()
 	eval[bool](b, `(document.querySelectorAll("details.deeper").forEach((fold) => { fold.open = true; }),
-		document.querySelectorAll(".predict:not([data-result])").forEach((q) => { q.querySelector("input").click(); q.querySelector("[data-do=check]").click(); }), true)`)
+		document.querySelectorAll(".predict:not([data-result])").forEach((q) => { q.querySelector("input").click(); }), true)`)
 }
 
 // crossControls moves each control of the lesson until the outcome changes.

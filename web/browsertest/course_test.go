@@ -74,7 +74,9 @@ func TestEverySceneAndControl(t *testing.T) {
 			}
 			checkScenes(b, wide)
 			b.resize(narrow)
-			checkFirstPicture(b)
+			if !b.exists("[data-overview]") { // which opens with its introduction
+				checkFirstPicture(b)
+			}
 			checkScenes(b, narrow)
 			if slug == "check-up" {
 				return // it has no controls

@@ -45,6 +45,10 @@ func TestFailedExerciseOpensAtItsMistake(t *testing.T) {
 	p.wait(codeMirrorJS + `.activeElement?.matches(".cm-content")`)
 
 	// Selecting a passed check shows the verdict of its run instead of a failure message.
+	if p.visible(".program-checks [data-state=passed]") {
+		t.Error("the passed checks are not folded")
+	}
+	p.activate("#checks-fold")
 	p.activate(".program-checks [data-state=passed]")
 	p.wait(`document.getElementById("exercise-failure").hidden && document.querySelector("[data-part=verdict]").checkVisibility()`)
 
@@ -54,6 +58,31 @@ func TestFailedExerciseOpensAtItsMistake(t *testing.T) {
 		t.Error("the checks do not show that they are running")
 	}
 	p.wait(`!document.querySelector(".program-checks [data-state=pending]")`)
+}
+
+func TestFailedExerciseDrawsTheCauseThatItNames(t *testing.T) {
+	t.Parallel()
+	p := editorPage{open(t, serve(t).address+"en/code?exercise=the-watchdog/write-watchdog", screen{width: 1366, height: 768})}
+	p.waitEditorReady()
+	solution := eval[string](p.tab, `document.getElementById("program").dataset.solution`)
+	p.run(strings.Replace(solution, ".eval(RENEW, { keys: [key], arguments: [token] })", ".pExpire(key, 3000)", 1))
+	p.waitText("#stage .scene", "A renews B’s key")
+	p.waitText("#stage .scene", "PEXPIRE")
+	p.waitText(".program-source", "A changed the TTL of B’s key")
+	if p.exists("#stage .scene .overlap") {
+		t.Error("the picture blames an overlap")
+	}
+	if !eval[bool](p.tab, `[...document.querySelectorAll(".program-source")].some(e => e.offsetHeight > e.closest(".program").offsetHeight / 2)`) {
+		t.Error("the code has less than half of its column")
+	}
+}
+
+func TestJavaInTheEditorLinksToOtherLanguages(t *testing.T) {
+	t.Parallel()
+	p := editorPage{open(t, serve(t).address+"zh/code", desktop)}
+	p.waitEditorReady()
+	p.run("public class Lock {}")
+	p.waitText(`#program-problem a[href$="docs/check#any-language"]`, "Java")
 }
 
 func TestHomeOffersTheLockCheck(t *testing.T) {

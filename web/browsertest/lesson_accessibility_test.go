@@ -20,7 +20,7 @@ const answerAllJS = `(async () => {
 			number.dispatchEvent(new Event("input", {bubbles: true}));
 		}
 		block.querySelector(".options input")?.click();
-		block.querySelector("[data-do=check]").click();
+		block.querySelector(".quiz [data-do=check]")?.click();
 		await drawn();
 	}
 	location.hash = document.querySelector(".predict")?.id ?? "";

@@ -192,7 +192,6 @@ func testPlaybackStops(t *testing.T, f *frontend) {
 		g.waitMode("paused")
 		b.wait("document.querySelector('#two > #who').checkVisibility()")
 		b.clickOn("#who [value='1']")
-		b.clickOn("#who [data-do=check]")
 		b.waitFeedback("who", "✗ Not quite.It has three.")
 		if got := b.texts("#who .option"); !strings.Contains(got[0], "✓ actual result") || !strings.Contains(got[1], "✗ your prediction") {
 			t.Errorf("option labels = %q", got)
@@ -304,7 +303,7 @@ func testLessonInTwoTabs(t *testing.T, f *frontend) {
 	b.clickOn("#some [data-do=check]")
 	b.waitFeedback("some", "✗")
 	other.waitFeedback("some", "✗") // synchronized from the first tab
-	eval[bool](other, "(document.querySelector('#who [value=\"0\"]').click(), document.querySelector('#who [data-do=check]').click(), true)")
+	eval[bool](other, "(document.querySelector('#who [value=\"0\"]').click(), true)")
 	other.waitFeedback("who", "✓ You predicted correctly.")
 	b.waitFeedback("who", "✓ You predicted correctly.")
 	second := b.openSibling(f.address + "en/lesson/second")

@@ -42,8 +42,8 @@ func TestCaptionAndMarkWaitForTheirEvent(t *testing.T) {
 	t.Parallel()
 	g := figure{open(t, serve(t).address+"en/lesson/fencing#which-lines", desktop), "paused"}
 	g.waitLessonReady()
-	g.clickOn("#which-lines.asked input")
-	played, last := g.film(".asked [data-do=check]")
+	g.wait(`document.querySelector("#which-lines.asked")`)
+	played, last := g.film(".asked input")
 	if first := played[0]; !first.Underway || strings.Contains(first.Caption, "adds its line") {
 		t.Errorf("the step begins with %+v, want the previous caption gone", first)
 	}

@@ -47,7 +47,6 @@ func chooseAnswer(b *tab, right bool) {
 	b.t.Helper()
 	value := eval[string](b, fmt.Sprintf(`[...document.querySelectorAll(".asked .answers [data-of]")].find(li => "right" in li.dataset === %t).dataset.of`, right))
 	b.clickOn(".asked [value='" + value + "']")
-	b.clickOn(".asked [data-do=check]")
 	b.wait(`!document.querySelector(".asked")`)
 }
 
@@ -74,7 +73,7 @@ func TestPredictionHaltsThePlayer(t *testing.T) {
 		b.waitLessonReady()
 		g := figure{b, "own-mutex"}
 		continueToPrediction(b)
-		b.waitInViewport("#own-mutex .stage > svg", ".asked h3", ".asked [data-do=check]")
+		b.waitInViewport("#own-mutex .stage > svg", ".asked h3", ".asked .do")
 		asked := g.text("clock")
 		for _, key := range []string{kb.ArrowRight, kb.End} {
 			b.press(key)

@@ -96,11 +96,13 @@ func TestLessonStateIsRestored(t *testing.T) {
 	feedback := make(map[string]string)
 	for _, id := range blocks[:3] {
 		b.dispatchClick("#" + id + " .options input")
-		b.dispatchClick("#" + id + " [data-do=check]")
+		if b.exists(".quiz#" + id) {
+			b.dispatchClick("#" + id + " [data-do=check]")
+		}
 		b.wait("document.querySelector('#" + id + " [data-part=reply]').textContent !== ''")
 		feedback[id] = b.feedback(id)
 	}
-	draft := eval[string](b, `[...document.querySelectorAll("[data-block=quiz], [data-block=predict]")].slice(3).find(e => e.querySelector(".options input")).id`)
+	draft := eval[string](b, `[...document.querySelectorAll("[data-block=quiz], [data-block=predict]")].slice(3).find(e => e.querySelector(".quiz .options input")).id`)
 	b.dispatchClick("#" + draft + " .options label:nth-child(2) input")
 	player := figure{b, "paused"}
 	player.click("details")

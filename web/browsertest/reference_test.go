@@ -38,7 +38,7 @@ func TestLastLessonEndsWithAScore(t *testing.T) {
 	b := open(t, serve(t).address+"en/lesson/check-up", phone)
 	b.waitLessonReady()
 	answer := func(id, script string) {
-		eval[bool](b, `(block => {`+script+`; block.querySelector("[data-do=check]").click(); return true; })(document.getElementById("`+id+`"))`)
+		eval[bool](b, `(block => {`+script+`; block.querySelector(".quiz [data-do=check]")?.click(); return true; })(document.getElementById("`+id+`"))`)
 	}
 	choose := func(selector string) string {
 		return `for (const { dataset } of block.querySelectorAll(".answers ` + selector + `")) block.querySelector("input[value='" + dataset.of + "']").click()`

@@ -61,6 +61,8 @@ interface ExerciseFailure {
   actual: string;
   cause?: string;
   line?: number;
+  /** What the line did wrong. */
+  note: string;
   time: string;
   where: string;
 }

@@ -95,7 +95,7 @@ func TestSimplePicturesNameTheCause(t *testing.T) {
 		count    int
 	}{
 		{"late-charge", 10100 * ms, "A’s lock expired", 1},
-		{"idempotency", sec, "in your database", 1},
+		{"idempotency", sec, ">invoice-42<", 1},
 		{"provider-fenced", sec, "external payment provider", 1},
 		{"setnx-crash", sec, "never sent EXPIRE", 1},
 		{"foreign-release", 12100 * ms, ">deleted<", 1},

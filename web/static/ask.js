@@ -273,6 +273,7 @@ async function ask(question, figure = currentFigure(), aboutVerdict = false) {
 
   const answer = await post(request, signal);
   if (signal.aborted) return;
+  if (answer.steps) answer.note = [figure?.querySelector(".model-note")?.textContent, answer.note].filter(Boolean).join("\n");
   show(answer);
   part("form").parentElement?.scrollTo(0, 0);
   if (answer.steps && figure) {

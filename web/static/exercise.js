@@ -89,13 +89,17 @@ export function createChecks({ open, focus, reveal }) {
     render(link, isCurrent) {
       const shown = graded.checks?.filter(({ run }) => run && run.link === link) ?? [];
       const check = shown.find(({ passed }) => !passed) ?? shown[0]; // checks can share a run
-      if (check !== selected) explain(check?.failure);
+      if (check !== selected) {
+        explain(check?.failure);
+        byId("stage").dataset.blame = check?.failure?.line ? `${check.failure.line} ${check.run?.at}` : ""; // the lanes label that command
+        queueMicrotask(() => lockstepViewer.send("resized", byId("stage")));
+      }
       selected = check;
       buttons.forEach((button, i) => {
         button.ariaCurrent = String(check !== undefined && graded.checks?.[i] === check);
       });
-      const { line, actual = "" } = check?.failure ?? {};
-      const marks = line && isCurrent(graded) ? [{ file: "program", line, severity: /** @type {const} */ ("error"), text: actual }] : [];
+      const { line, note = "" } = check?.failure ?? {};
+      const marks = line && isCurrent(graded) ? [{ file: "program", line, severity: /** @type {const} */ ("error"), text: note }] : [];
       byId("exercise-line").hidden = marks.length === 0;
       return marks;
     },

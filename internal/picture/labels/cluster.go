@@ -21,19 +21,19 @@ func (v *Reader) refusal() (e *trace.Event, code string) {
 	return e, trace.ClusterError(e)
 }
 
-// otherSlot returns a slot other than key's among the keys of a script that also names key.
-func otherSlot(cmd []string, key string) (slot int, ok bool) {
+// strayKey returns a key outside key's slot, among the keys of a script that also names key.
+func strayKey(cmd []string, key string) (stray string, ok bool) {
 	if len(cmd) < 3 || !strings.HasPrefix(strings.ToUpper(cmd[0]), "EVAL") {
-		return 0, false
+		return "", false
 	}
 	count, _ := strconv.Atoi(cmd[2])
 	keys := cmd[3:][:min(max(count, 0), len(cmd)-3)]
 	for _, other := range keys {
 		if trace.Slot(other) != trace.Slot(key) {
-			return trace.Slot(other), slices.Contains(keys, key)
+			return other, slices.Contains(keys, key)
 		}
 	}
-	return 0, false
+	return "", false
 }
 
 // Cluster says where a key lives in a Redis Cluster, or why the cluster does not serve it.
@@ -47,8 +47,8 @@ func (v *Reader) Cluster(key string) Text {
 	switch last, code := v.refusal(); {
 	case code == "CROSSSLOT":
 		text.Key = "scene.cluster.crossslot"
-		if other, ok := otherSlot(last.Cmd, key); ok {
-			text.Key, text.Args = "scene.cluster.crossslot.slots", append(text.Args, "other", strconv.Itoa(other))
+		if other, ok := strayKey(last.Cmd, key); ok {
+			text.Key, text.Args = "scene.cluster.crossslot.slots", append(text.Args, "other", strconv.Itoa(trace.Slot(other)))
 		}
 	case code == "CLUSTERDOWN":
 		text.Key = "scene.cluster.down"
@@ -58,4 +58,17 @@ func (v *Reader) Cluster(key string) Text {
 		text.Key = "scene.cluster.promoted"
 	}
 	return text
+}
+
+// SplitKeys returns key and the key in another slot for which a cluster has refused a script, or nil.
+func (v *Reader) SplitKeys(key string) []string {
+	if v.st.Shards() == 0 {
+		return nil
+	}
+	if last, code := v.refusal(); code == "CROSSSLOT" {
+		if other, ok := strayKey(last.Cmd, key); ok {
+			return []string{key, other}
+		}
+	}
+	return nil
 }

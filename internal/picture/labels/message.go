@@ -46,7 +46,7 @@ func scriptName(m *trace.Message) string {
 	case trace.ToAcquire:
 		return "LOCK"
 	case trace.ToExtend:
-		return "EXTEND"
+		return "RENEW"
 	case trace.ToRelease:
 		return "DEL"
 	}
@@ -153,7 +153,7 @@ func (v *Reader) Flight(f *pacing.Flight, technical bool) Text {
 		return Say("scene.message.read", "token", token)
 	case trace.ToAcquire, trace.ToExtend, trace.ToRelease:
 		lowersCount := f.Purpose == trace.ToRelease && c != nil && (c.Lock == trace.LockReentrant || c.SharesKey())
-		if !technical || lowersCount || name == "LOCK" {
+		if !technical || lowersCount || name == "LOCK" || name == "RENEW" {
 			return Say("scene.message." + string(f.Purpose))
 		}
 	}

@@ -36,15 +36,6 @@ const (
 // Chargeable reports whether r is an invoice or a card payment.
 func Chargeable(r *trace.ResourceState) bool { return r.Kind == "ledger" || r.Kind == "provider" }
 
-// Location returns the phrase that says who owns an invoice or payment resource. The owner
-// determines which guards it can have.
-func Location(r *trace.ResourceState) Text {
-	if !Chargeable(r) {
-		return Text{}
-	}
-	return Say("scene.location." + r.Kind)
-}
-
 // IgnoresTokens reports whether r is a provider that has received a fencing token.
 func IgnoresTokens(r *trace.ResourceState) bool { return r.Kind == "provider" && r.Fence > 0 }
 

@@ -54,7 +54,8 @@ func (f *Frame) status(c *trace.ClientState) labels.Status {
 	if s.State == labels.Idle {
 		s.Title = f.name(string(c.ID), s.Title)
 	}
-	if fault, _ := f.read.ClientFault(c); fault.Key != "" { // it takes the first line
+	fault, _ := f.read.ClientFault(c)
+	if fault.Key != "" { // it takes the first line
 		s.Note = s.Title
 		if c.Belief != nil {
 			s.Note = labels.Text{}
@@ -66,6 +67,9 @@ func (f *Frame) status(c *trace.ClientState) labels.Status {
 		if !works {
 			s.NoteKind = labels.Warning
 		}
+	}
+	if s.Title.Key == "scene.pod.holds" && s.Note.Key == "" && fault.Key == "" && c.Inside && !f.o.Timing && f.boxes[string(c.ID)].w >= roomyClient {
+		s.Note = f.holderNote(c)
 	}
 	return s
 }
@@ -143,8 +147,18 @@ func (f *Frame) briefStatus(c *trace.ClientState, s labels.Status, b box) {
 	}
 }
 
-// carried hangs what a client will write with below it: its token, or else the value that it read.
+// carried hangs what a client will write with below it: its tick, its token, or else the value that it read.
 func (f *Frame) carried(c *trace.ClientState) {
+	if tick, class := f.tick(c); tick.Key != "" && c.Fence == "" {
+		f.hangBelow(c, tick, class, 1)
+	} else if f.st.HasTraffic() {
+		f.hangBelow(c, f.rowRead(c), "plain", 1)
+	} else {
+		f.carriedByHolder(c)
+	}
+}
+
+func (f *Frame) carriedByHolder(c *trace.ClientState) {
 	id := string(c.ID)
 	working := c.Inside || c.Belief != nil || c.Phase == trace.PhaseWork || c.Phase == trace.PhaseWrite
 	if !working || c.Down || f.rejected(c) != nil {
@@ -160,7 +174,7 @@ func (f *Frame) carried(c *trace.ClientState) {
 	if slices.ContainsFunc(f.pending, func(p pending) bool { return p.From == id && p.Purpose == trace.ToWrite }) {
 		return
 	}
-	b, held, last := f.boxes[id], f.read.LastBy(c, trace.Hold), f.lastAccess(c)
+	held, last := f.read.LastBy(c, trace.Hold), f.lastAccess(c)
 	if last != nil && held != nil && last.Seq < held.Seq {
 		last = nil
 	}
@@ -173,6 +187,12 @@ func (f *Frame) carried(c *trace.ClientState) {
 	case last != nil && !reading && f.answered(last):
 		text = labels.ReadResult(f.st.Resource(last.Resource), last.Value)
 	}
+	f.hangBelow(c, text, class, scale)
+}
+
+func (f *Frame) hangBelow(c *trace.ClientState, text labels.Text, class string, scale float64) {
+	id := string(c.ID)
+	b := f.boxes[id]
 	if text.Key != "" && f.fits("strong", b.w-12, text) {
 		f.part("carried", id, f.who(id).Class)
 		f.place("", point{b.midX(), b.bottom() + hang}, scale, 0, 1)
@@ -196,16 +216,20 @@ func (f *Frame) lastAccess(c *trace.ClientState) *trace.Event {
 	})
 }
 
-// twoHolders raises the alarm between two clients in the critical section, unless a guard stands
-// between them and the data.
+// twoHolders raises the alarm between two clients in the critical section. If a guard stands between
+// them and the data, they only duplicate work, and a fence shows that with their tokens.
 func (f *Frame) twoHolders() {
 	for i := len(f.st.Broken) - 1; i >= 0; i-- {
 		e := &f.st.Broken[i]
 		if e.Rule != trace.RuleMutualExclusion || !f.working(e.Who) || !f.working(e.With) {
 			continue
 		}
+		tone, key := "harm", "scene.two-believe"
 		if r := f.st.Resource(e.Resource); r != nil && checks(r) {
-			return
+			if r.Guard == "fencing" {
+				return
+			}
+			tone, key = "warning", "motion.same-work"
 		}
 		a, b := f.boxes[e.With], f.boxes[e.Who]
 		if a.x > b.x {
@@ -216,9 +240,9 @@ func (f *Frame) twoHolders() {
 			from, to := point{a.right() - min(a.w/2, 30), a.y}, point{b.x + min(b.w/2, 30), b.y}
 			line = curve{from, {from.x, a.y - 20}, {to.x, b.y - 20}, to}
 		}
-		at, text := line.at(.5), f.words.Say("scene.two-believe")
+		at, text := line.at(.5), f.words.Say(key)
 		f.part("overlap", "", "")
-		f.group("harm", f.ageOf(e).over(300))
+		f.group(tone, f.ageOf(e).over(300))
 		f.stroke("tie", line, 1)
 		f.sign("solid", labels.IconAlert, at, 10)
 		f.label("toned strong halo mid", f.inside(at.x, TextWidth("strong", text)), at.y-21, text)

@@ -128,7 +128,8 @@ func (f *Frame) missed(x *pacing.Flight) bool {
 	if x.Purpose != trace.ToReplicate || !x.Lost {
 		return false
 	}
-	if len(f.nodes) > 2 && len(f.st.Broken) > 0 { // its mark would be in the way of the consequence
+	followed := slices.ContainsFunc(f.nodes, func(j int) bool { return string(f.st.Nodes[j].Follows) == x.To })
+	if len(f.nodes) > 2 && (len(f.st.Broken) > 0 || followed) { // its mark would be in the way of the consequence
 		return false
 	}
 	if c := f.st.Client(trace.ClientID(x.Owner)); shop.In(f.st) && c != nil { // until that order is over

@@ -3,6 +3,7 @@ package motion
 import (
 	"cmp"
 	"math"
+	"slices"
 	"strconv"
 
 	"lockstep/internal/picture/labels"
@@ -39,6 +40,10 @@ func (f *Frame) gate(r *trace.ResourceState) {
 	f.part("gate", r.ID, "")
 	defer f.End()
 	f.stroke("wire", straight(point{b.midX(), b.y - gateHeight}, point{b.midX(), b.y}), 1)
+	reaches := func(x *pacing.Flight) bool { return x.To == r.ID }
+	if f.o.Moment.Telling.Authored() && !slices.ContainsFunc(f.o.Moment.Script.Flights, reaches) {
+		return // it has no part in the author's story
+	}
 	if !checks(r) {
 		text := labels.Say("motion.no-check")
 		if labels.IgnoresTokens(r) {
@@ -67,8 +72,12 @@ func (f *Frame) gate(r *trace.ResourceState) {
 	if h == low {
 		f.group("", 1-open)
 		f.icon("ink", labels.IconShield, b.x+9, bar.y-13, 1)
+		text := labels.GuardState(r)
+		if r.Guard == "fencing" {
+			text = labels.Say("scene.pod.no-token-yet")
+		}
 		if b.w > narrowGate {
-			f.say("muted", b.x+21, bar.y-13, b.w/2-24, labels.Say("scene.pod.no-token-yet"))
+			f.say("muted", b.x+21, bar.y-13, b.w/2-24, text)
 		}
 		f.close()
 	}
@@ -87,6 +96,13 @@ func (f *Frame) gate(r *trace.ResourceState) {
 
 // raised returns how far a gate has risen, from 0 to 1.
 func (f *Frame) raised(r *trace.ResourceState) float64 {
+	if r.Guard == "compare-and-set" && len(f.st.Resources) == 1 { // it has nothing to reject before the first write
+		first := f.st.Latest(func(e *trace.Event) bool { return e.Kind == trace.Write && e.OK && e.Version == 1 })
+		if first == nil {
+			return float64(min(r.Version, 1))
+		}
+		return f.ageOf(first).grown(700)
+	}
 	if r.Guard != "fencing" {
 		return 1
 	}
@@ -111,6 +127,9 @@ func (f *Frame) verdict(r *trace.ResourceState, bar box, request *trace.Event, a
 	}
 	if decided && request.Why != trace.WhyStaleNumber {
 		f.say("strong mid", x, y, bar.w-76, labels.BlockReason(request, r))
+		return
+	} else if f.forgotKey(r) {
+		f.say("strong mid", x, y, bar.w-76, labels.Say("chart.key-forgotten"))
 		return
 	} else if !compares {
 		f.say("mid", x+12, y, bar.w-50, labels.GuardState(r))

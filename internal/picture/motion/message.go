@@ -1,6 +1,8 @@
 package motion
 
 import (
+	"cmp"
+
 	"lockstep/internal/picture/labels"
 	"lockstep/internal/picture/pacing"
 	"lockstep/sim/trace"
@@ -14,7 +16,8 @@ const departure = .07
 
 // visible reports whether a message has left, and it or its mark is still there.
 func (f *Frame) visible(x *pacing.Flight) bool {
-	if f.after(x.Start) < 0 || f.after(x.Start) < 1 && x.Seq >= f.st.Seq {
+	// At an author's stop, a message that is about to leave belongs to the next caption.
+	if f.after(x.Start) < 0 || f.after(x.Start) < 1 && (x.Seq >= f.st.Seq || f.o.Moment.Telling.Authored()) {
 		return false
 	}
 	lingers, end := age(500), x.End
@@ -44,6 +47,10 @@ func (f *Frame) route(x *pacing.Flight) curve {
 		slot, _ := f.slotFor(c, x)
 		return drop(way[0], slot, .45)
 	}
+	if x.Twin != nil { // the two bow apart
+		bow := 64 * float64(cmp.Compare(x.Seq, x.Twin.Seq))
+		way[1].x, way[2].x = way[1].x+bow, way[2].x+bow
+	}
 	switch r := f.st.Resource(x.To); {
 	case r != nil && labels.Guarded(r):
 		way[3].y -= 11 // it stops on the gate
@@ -62,6 +69,9 @@ func (f *Frame) progress(x *pacing.Flight) float64 {
 	n := f.st.Node(trace.NodeID(x.To))
 	switch {
 	case x.Slow && !x.Lost:
+		if x.Twin != nil { // it keeps up with the other until halfway
+			u = min(2*u, 1)
+		}
 		return u/2 + ease(f.after(x.End-x.Takes()).over(flight))/2
 	case x.Slow, x.Lost && (n == nil || !n.Down): // the network loses it on the way
 		return u / 2
@@ -131,7 +141,7 @@ func (f *Frame) message(x *pacing.Flight) {
 	if waits := x.Slow && f.after(x.Start+x.Takes()) >= 0 && f.after(x.End-x.Takes()) <= 0; waits {
 		if x.Purpose == trace.ToReplicate {
 			f.say("muted halo mid", 0, 26, minRoute, labels.Say("motion.replicate"))
-		} else if !f.bare(x) {
+		} else if !f.bare(x) && x.Twin == nil {
 			f.sign("amber", labels.IconClock, point{pillWidth(f.text(x))/2 - 2, -12}, 8)
 		}
 	}
@@ -200,7 +210,11 @@ func (f *Frame) loss(x *pacing.Flight, at point) {
 		f.rect("slot missing", box{at.x - 24, at.y - 14, 48, 28}, 9)
 		f.icon("", labels.IconCross, at.x, at.y, 1.2)
 		f.group("", k*5-4)
-		f.say("toned strong halo mid", at.x, at.y+26, minRoute+4, labels.Say("motion.copy-lost"))
+		why := "motion.copy-lost"
+		if f.st.Link(x.From, x.To).Cut {
+			why = "motion.link-cut"
+		}
+		f.say("toned strong halo mid", at.x, at.y+26, minRoute+4, labels.Say(why))
 		f.close()
 		f.close()
 	case x.IsReply: // the node has run the command, although the client cannot know that

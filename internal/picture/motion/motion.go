@@ -106,6 +106,7 @@ func (f *Frame) Draw() {
 	for i := range f.st.Clients {
 		f.carried(&f.st.Clients[i])
 	}
+	f.causes()
 	f.faultSigns(sides)
 	f.tapSigns()
 	if f.o.Detailed {

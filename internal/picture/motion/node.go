@@ -24,6 +24,8 @@ func (f *Frame) node(j int) {
 	f.rect("card", b, corner)
 	if k := f.keyOf(n, f.keys[0]); n.Down {
 		f.card("card crashed", b, faulted.over(500))
+	} else if f.stale(n) {
+		f.card("card outdated", b, 1)
 	} else if k != nil && len(f.keys) == 1 && f.sharer(k.Name) == nil {
 		f.card("tinted "+f.who(k.Owner).Class, b, f.stored(n, k).over(300))
 	}
@@ -112,7 +114,13 @@ func (f *Frame) footer(j int, room float64) labels.Text {
 	}
 	for _, p := range f.st.ReplicaPriorities() {
 		if p.Node == n.ID && (n.Role == trace.RoleReplica || n.Promoted > 0) {
-			return labels.Say("scene.store.priority", "n", strconv.Itoa(p.Priority))
+			key := "motion.preferred" // the lowest number but 0 wins; a prediction may ask which, so this waits for the promotion
+			for _, other := range f.st.ReplicaPriorities() {
+				if n.Promoted == 0 || other.Node != n.ID && other.Priority > 0 && other.Priority <= p.Priority {
+					key = "scene.store.priority"
+				}
+			}
+			return labels.Say(key, "n", strconv.Itoa(p.Priority))
 		}
 	}
 	return f.otherKey(n, room)
@@ -134,6 +142,9 @@ func (f *Frame) nodeFault(n *trace.NodeState, b box, a age) {
 	alsoFaulty := func(j int) bool { return &f.st.Nodes[j] != n && f.read.NodeFault(&f.st.Nodes[j]).Key != "" }
 	if fault.Key != "" && slices.ContainsFunc(f.nodes, alsoFaulty) {
 		room = f.width/float64(len(f.nodes)) - 16
+	}
+	if fault.Key == "" && f.stale(n) {
+		fault = labels.Say("motion.stale")
 	}
 	switch {
 	case fault.Key == "":

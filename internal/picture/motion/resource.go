@@ -87,8 +87,8 @@ func (f *Frame) resource(r *trace.ResourceState) {
 		name, noteClass = warning, "toned harm"
 	case f.st.CapacityOf(r.ID) > 0:
 		name = f.read.Load(r)
-	case r.Kind == "provider", r.Kind == "ledger" && f.gated: // its owner decides which guards it can have
-		name = labels.Location(r)
+	case r.Kind == "provider": // its owner decides which guards it can have
+		name = labels.Say("scene.location.provider")
 	}
 	if f.fits("strong headline", room, o.Headline) {
 		headline += " headline"

@@ -40,6 +40,10 @@ func (m *messages) send(e *trace.Event) (f *Flight, opened *exchange) {
 			return f, nil
 		}
 	}
+	if original, _, isCopy := strings.Cut(name, "+"); isCopy && !f.IsReply && m.flight(original) != nil {
+		f.Twin = m.flight(original)
+		f.Twin.Twin = f
+	}
 	c := &call{request: f}
 	if f.IsReply { // a duplicate, or a message to a subscriber
 		c = &call{reply: f}

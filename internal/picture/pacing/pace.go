@@ -150,6 +150,9 @@ func (p *pacer) land(b *item) wall.Span {
 	}
 	if f.End = b.at; !f.Slow {
 		f.Start = f.End - FlightTime
+		if twin := f.Twin; twin != nil && twin.T == f.T && twin.End == Never && !twin.Slow && !twin.Lost {
+			twin.Start, twin.Slow = f.Start, true // they leave as one, and land in turn
+		}
 	}
 	p.landed = b
 	return rest

@@ -52,6 +52,7 @@ type Flight struct {
 	Fan          bool // the same request goes to several machines
 	Slow         bool // it waits halfway while other things happen
 	Lost         bool
+	Twin         *Flight // the other copy of a request that the network duplicated, or nil
 	Start, End   wall.Span
 	Effect       *trace.Event // what its recipient did with it, or nil
 	Decided      wall.Span    // when that effect appears; after End if a guard checks it first

@@ -3,6 +3,8 @@ package timechart
 import (
 	"cmp"
 	"slices"
+	"strconv"
+	"strings"
 
 	"lockstep/sim/trace"
 )
@@ -22,6 +24,10 @@ type step struct {
 func (c *Chart) explain() {
 	c.muteHarmlessOverlaps()
 	failure := first(c.events, isFailure)
+	if c.usurped != nil && c.last().Verdict != trace.VerdictBroken { // the renewal is the mistake, and any overlap did no harm
+		failure, c.overlaps = c.usurped, nil
+		c.notes = slices.DeleteFunc(c.notes, func(n note) bool { return n.overlap })
+	}
 	if failure == nil {
 		return
 	}
@@ -96,5 +102,21 @@ func (c *Chart) muteHarmlessOverlaps() {
 		if n := &c.notes[i]; c.guarded && n.overlap {
 			n.tone, n.outcome, n.texts = plain, true, []string{c.say("overlap.harmless"), c.say("overlap")}
 		}
+	}
+}
+
+// Blame labels the last command that a line of the program sent up to time t, for a failed check that
+// names this line.
+func (c *Chart) Blame(line int, t trace.Time) {
+	for _, e := range slices.Backward(c.events) {
+		if e.Kind != trace.Send || e.T > t || e.File != trace.ProgramFile || e.Line != line || len(e.Cmd) == 0 {
+			continue
+		}
+		if row := c.clientRow(e.From); row >= 0 && c.pile == nil {
+			c.addMark(row, nobody, e.T, stopMark, "")
+			n := c.addNote(row, e.T, warning, c.say("line", "n", strconv.Itoa(line), "command", strings.ToUpper(e.Cmd[0])))
+			n.below, n.centered, n.outcome = true, true, true
+		}
+		return
 	}
 }

@@ -38,6 +38,7 @@ type Chart struct {
 	h       *history.History
 	broken  []*trace.Event // the violations
 	crashes []*trace.Event
+	usurped *trace.Event // the creation of the first key that another client renews, or nil
 }
 
 // A row is one lane.

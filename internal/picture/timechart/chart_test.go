@@ -101,13 +101,14 @@ func TestPicturesShowTheCause(t *testing.T) {
 		{run: []string{"foreign-release-spared"}, want: "A’s release leaves B’s key|sold 2 of 2|guard-shield", omit: `✕|class="overlap"`},
 		{run: []string{"opposite-orders"}, want: "waits for lock:bob|waits for lock:alice"},
 		{run: []string{"limiter-crash"}, want: "✕ still refused 8.1 s later|no TTL|>limit 10<|threshold", omit: "✓"},
+		{run: []string{"limiter-crash", "traffic.requests", "[{at: 100ms, to: A, op: call, key: mei}, {at: 300ms, count: 10, rate: 5, to: B, op: call, key: mei}]"}, want: ">INCR<|EXPIRE<"},
 		{run: []string{"late-replies"}, want: "too late: took 12 s, TTL is 10 s", omit: "waits"},
 		{run: []string{"advisory-leaked"}, want: ">held by the pooler’s session<"},
 		{run: []string{"numbered-writer", "faults.1.pause.for", "9.5s"}, want: "A’s write is overwritten|>zoomed<", omit: "stale write|read with"},
 		{run: []string{"numbered-writer", "faults.1.pause.for", "9.5s", "lock.fence_on_read", "true"}, want: ">read with #33<|A is rejected"},
 		{run: []string{"redelivered-order"}, want: "no XACK|claims the entry"},
 		{run: []string{"stampede", "program_file", "cache-stampede/no-reread.mjs"}, frame: timechart.Frame{Pile: true}, want: `>Lock<|class="queued"|21 queries, one at a time`},
-		{run: []string{"cache-avalanche"}, frame: timechart.Frame{Pile: true}, want: ">Expiries<|✕ after warm-up: up to 40 in 1 s"},
+		{run: []string{"cache-avalanche"}, frame: timechart.Frame{Pile: true}, want: ">Expiries<|✕ then up to 40 in 1 s"},
 		{run: []string{"redlock-node-down"}, want: ">n5<|Quorum of 3|A 4 of 5|valid for 9.8 s"},
 		{run: []string{"cluster-crossslot"}, want: "CROSSSLOT: key slots differ", omit: "✓|still locked"},
 		{run: []string{"leaked-permits"}, want: ">Permit 1<|>Permit 2<|never released", omit: "Permit 3"},
@@ -122,7 +123,7 @@ func TestPicturesShowTheCause(t *testing.T) {
 		{run: []string{"two-writers"}, want: ">SET 100<|>SET 98<|>SET 99<|99 stale"},
 		{run: []string{"two-writers", "traffic.requests", "[{at: 100ms, to: A, op: write, key: 42, value: 99}, {at: 500ms, to: B, op: write, key: 42, value: 98}, {at: 2s, to: C, op: read, key: 42}]"}, want: ">UPDATE 99<|>UPDATE 98<|>SET 98<|>SET 99<"},
 		{run: []string{"two-writers", "program_file", "write-through/versioned.mjs"}, want: "rejected<|A: paused 1 s from 120 ms, A is rejected"},
-		{run: []string{"missed-messages"}, want: "✕ 4, 5, 6 lost|>2<|>4<|>6<|>8<|>10<", omit: "✓"},
+		{run: []string{"missed-messages"}, want: "✕ 4, 5, 6 lost|>no subscriber<|who-b reading|>2<|>4<|>6<|>8<|>10<", omit: "✓"},
 		{run: []string{"stampede"}, frame: timechart.Frame{Pile: true}, want: ">limit 2<|21 queries, 20 at once|slab excess|>expired<"},
 		{run: []string{"stampede", "program_file", "cache-stampede/lock.mjs"}, frame: timechart.Frame{Pile: true}, want: ">✓ 1 query<|20 wait", omit: "excess"},
 		{run: []string{"window-boundary", "traffic.requests", burst}, frame: timechart.Frame{Pile: true}, want: ">count restarts<|✕ 20 admitted in 190 ms"},
@@ -269,5 +270,16 @@ func TestFrameSurvivesEncoding(t *testing.T) {
 	}
 	if got := timechart.ParseFrame("0|9|3|0|0|0|||"); got.To != 0 {
 		t.Errorf("a reversed range was accepted: %+v", got)
+	}
+}
+
+func TestLanesFollowAMessageAndEndWithIt(t *testing.T) {
+	events := play("missed-messages")
+	frame := timechart.Fit(timechart.Frame{}, timechart.Runs{Events: [][]*trace.Event{events}, Until: events[len(events)-1].T})
+	if frame.To > 400*ms {
+		t.Errorf("the axis ends at %d µs, long after the last order", frame.To)
+	}
+	if got := strings.Join(timechart.New(events, english(), frame).Rows(), " "); got != "A channel B invoices" {
+		t.Errorf("rows = %s", got)
 	}
 }

@@ -73,3 +73,19 @@ func (d *canvas) drawLimits() {
 		}
 	}
 }
+
+// readMissedExpire relabels the crash of a client that had just created a counter, which then never gets a TTL.
+func (l *requestLanes) readMissedExpire() {
+	for _, k := range l.keys {
+		f := k.changes[0]
+		endless := countOf(f) > 0 && f.After.Persistent() && f.Lease != nil && len(f.Lease.TTLs) == 1
+		if l.calls == nil || !endless || f.Command == nil || f.Command.Request == nil || f.Command.Request.Answer != nil {
+			continue
+		}
+		for i := range l.notes {
+			if n := &l.notes[i]; n.row == l.clientRow(f.Who) && n.from == l.crashAfter(f.Event, f.Who) {
+				n.texts, n.below = []string{l.say("crash.before-expire")}, true
+			}
+		}
+	}
+}

@@ -360,7 +360,7 @@ func (c *Chart) summary(now trace.Time) (string, tone) {
 // drawSummary writes the summary above the top of the pile.
 func (p *pileCanvas) drawSummary() {
 	text, t := p.summary(p.now)
-	top := peak(p.levels, 0, p.now)
+	top, left := peak(p.levels, 0, p.now), p.left
 	x, y := p.x(peak(p.levels, p.warmUp, p.now).at), p.y(max(top.n, p.limit))-lineHeight-3*px
 	switch {
 	case p.measure == attempts:
@@ -369,6 +369,12 @@ func (p *pileCanvas) drawSummary() {
 		x, y = p.right, y-lineHeight+2*px
 	case p.measure == fixedWindow && len(p.items) > 0:
 		x, y = p.x(p.items[len(p.items)/2].from), y-8*px
+	case p.warmUp > 0 && p.now >= p.warmUp: // the summary is not about the peak of the warm-up
+		n := peak(p.levels, p.warmUp, p.now).n
+		if p.y(n)-p.y(p.limit) < lineHeight+3*px {
+			n = max(n, p.limit)
+		}
+		y, left = p.y(n)-lineHeight-3*px, p.x(p.warmUp)
 	}
 	text = toneStyles[t].sign + text
 	class := toneStyles[t].class
@@ -380,7 +386,7 @@ func (p *pileCanvas) drawSummary() {
 		lines, x = beside, x+8*px+widest(beside, resultSize, true)/2 // clear of the lines from the requests
 	}
 	b := draw.At(0, y-unit(len(lines)-1)*lineHeight, widest(lines, resultSize, true), unit(len(lines))*lineHeight)
-	b.X = max(min(x-b.W/2, p.right+8*px-b.W), p.left)
+	b.X = max(min(max(x-b.W/2, left), p.right+8*px-b.W), p.left)
 	p.spend()
 	p.paragraph(class+" mid halo", b.MidX(), b.Y+lineHeight/2, lineHeight, lines)
 	p.taken = append(p.taken, b)

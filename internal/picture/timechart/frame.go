@@ -193,7 +193,8 @@ func (f *Frame) fit(charts []*Chart, runs *Runs, low, high trace.Time) {
 				own, from, to = append(own, m.at), min(from, m.at), max(to, m.at)
 			}
 		}
-		if runs.Until > 0 {
+		drained := !f.Pile && c.start.HasTraffic() && c.last().Kind == trace.End && runs.Until >= c.last().T // idle since its last moment
+		if runs.Until > 0 && !drained {
 			to = max(to, runs.Until)
 		} else if c.last().Kind != trace.End || len(own) == 0 {
 			to = max(to, c.last().T, c.start.Arrive)

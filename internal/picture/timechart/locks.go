@@ -233,6 +233,9 @@ func (l *lockLanes) readLease(lease *history.Lease) {
 		if f.Purpose == trace.ToExtend && f.Before.Value != f.After.Value { // a reentrant lock counts its holds
 			l.addMark(row, nobody, f.T, flagMark, "")
 			l.addNote(row, f.T, plain, l.say("reenters", "who", f.Who)).centered = true
+		} else if by := l.client(f.Who); f.Purpose == trace.ToExtend && f.Kind == trace.Exec && by != nobody && by != who && who != nobody && len(b.badges) <= 1 {
+			l.readForeignRenewal(lease, f, row)
+			b.ttls = lease.TTLs
 		} else if f.Purpose == trace.ToExtend && l.keeps(lease, f.T) {
 			l.addMark(row, who, f.T, tickMark, "")
 			l.addNote(row, f.T, plain, l.say("kept-until", "time", l.span(trace.Duration(f.T)+f.TTL()))).below = true
@@ -275,6 +278,15 @@ func (l *lockLanes) readLease(lease *history.Lease) {
 		}
 		l.flag(row, who, to, text)
 	}
+}
+
+// readForeignRenewal draws a client's renewal of another's key.
+func (l *lockLanes) readForeignRenewal(lease *history.Lease, f *history.Effect, row int) {
+	by := l.client(f.Who)
+	name := string(l.start.Clients[by].ID)
+	l.arrows = append(l.arrows, arrow{from: l.clientRow(name), to: row, who: by, sent: f.T, at: f.T, bad: true})
+	l.addNote(row, f.T, bad, l.say("renews-key", "who", name, "owner", lease.Owner)).causal = true
+	l.usurped = cmp.Or(l.usurped, lease.Start.Event)
 }
 
 // keeps reports whether a key's owner has finished by t, and has left the key for a minimum hold.

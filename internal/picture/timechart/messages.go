@@ -48,14 +48,33 @@ func (l *requestLanes) readMessages() {
 		}
 	}
 	if len(lost) > 0 {
-		n := l.addNote(l.redis, lostNote.from, bad, l.say("lost-values", "values", strings.Join(lost, ", ")), l.count("lost", len(lost)))
-		n.to, n.known, n.centered = lostNote.to, lostNote.known, true
+		n := l.addNote(l.table, lostNote.from, bad, l.say("lost-values", "values", strings.Join(lost, ", ")), l.count("lost", len(lost)))
+		n.to, n.known, n.centered, n.below = lostNote.to, lostNote.known, true, true
 	} else if sent > 0 && l.passed() && l.start.Declared(trace.RuleLostMessage) != nil {
 		n := l.addNote(l.table, applied, good, l.count("all-applied", sent))
 		n.below, n.known = true, l.last().T
 	}
 	for _, k := range l.keys {
 		l.readPending(k)
+	}
+	l.readChannel()
+}
+
+// readChannel draws each published message on its way to a subscriber, or says that it had none.
+func (l *requestLanes) readChannel() {
+	var unheard []trace.Time
+	for _, e := range l.events {
+		switch {
+		case e.Kind == trace.Send && strings.HasPrefix(e.Reply, `["message", `) && l.clientRow(e.To) >= 0:
+			to := l.clientRow(e.To)
+			l.arrows = append(l.arrows, arrow{from: l.redis, to: to, who: l.rows[to].who, sent: e.T, at: e.T, read: true})
+		case e.Kind == trace.Exec && e.Reply == "(integer) 0" && strings.EqualFold(e.Cmd[0], "PUBLISH"):
+			unheard = append(unheard, e.T)
+		}
+	}
+	if len(unheard) > 0 {
+		n := l.addNote(l.redis, unheard[0], fault, l.say("no-subscriber"))
+		n.to, n.centered, n.below = unheard[len(unheard)-1], true, true
 	}
 }
 

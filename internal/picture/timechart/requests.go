@@ -13,7 +13,8 @@ import (
 // maxStoredKeys is the most Redis keys that get a row in a run with traffic.
 const maxStoredKeys = 2
 
-// requestLanes reads a run with traffic as lanes: Redis, the clients and the table.
+// requestLanes reads a run with traffic as lanes: Redis, the clients and the table. Producers come
+// before Redis, so that a message travels downwards.
 type requestLanes struct {
 	*Chart
 	keys      []*storedKey
@@ -49,6 +50,7 @@ func (c *Chart) readRequests() {
 	}
 	l.keys = l.keys[:min(len(l.keys), maxStoredKeys)]
 	slices.Reverse(l.keys)
+	l.addClientRows(true)
 	for _, k := range l.keys {
 		c.addKeyRow(k)
 	}
@@ -58,9 +60,7 @@ func (c *Chart) readRequests() {
 		c.addBar(c.addRow("redis", IconDatabase, nobody, "Redis"), nobody, 0, never, emptyBar, c.say("empty"))
 	}
 	l.redis = len(c.rows) - 1
-	for i, client := range c.start.Clients {
-		c.addRow(string(client.ID), "", i, l.roleOf(string(client.ID))...)
-	}
+	l.addClientRows(false)
 	l.addTableRow()
 	for _, r := range c.h.Requests {
 		l.readRequest(r)
@@ -73,9 +73,21 @@ func (c *Chart) readRequests() {
 	}
 	l.readMessages()
 	c.readFaults(l.rowsOf)
+	l.readMissedExpire()
 	l.readViolations()
 	if l.calls != nil && c.passed() && len(c.h.Queries) > 0 && !slices.ContainsFunc(c.marks, func(m mark) bool { return m.style == stopMark }) {
 		c.addNote(l.table, c.h.Queries[len(c.h.Queries)-1].Arrival.T, good, c.say("none-refused")).known = c.last().T
+	}
+}
+
+// addClientRows adds the rows of the clients that send messages, or of all the others.
+func (l *requestLanes) addClientRows(producers bool) {
+	for i, client := range l.start.Clients {
+		id := string(client.ID)
+		sends := func(r *history.Request) bool { return r.Arrival.Who == id && r.Arrival.Op == trace.OpSend }
+		if slices.ContainsFunc(l.h.Requests, sends) == producers {
+			l.addRow(id, "", i, l.roleOf(id)...)
+		}
 	}
 }
 
@@ -109,7 +121,9 @@ func (l *requestLanes) rowsOf(machine string) (rows []int) {
 	for _, n := range l.start.Nodes {
 		if string(n.ID) == machine && n.Role != trace.RoleSentinel && n.Role != trace.RoleReplica {
 			for row := range l.redis + 1 {
-				rows = append(rows, row)
+				if l.rows[row].who == nobody {
+					rows = append(rows, row)
+				}
 			}
 		}
 	}
@@ -224,7 +238,9 @@ func (l *requestLanes) readCommand(command *history.Command) {
 		default:
 			continue
 		}
-		if !k.cached {
+		if l.rows[k.row].counter && f == k.changes[0] && command.Script == "" {
+			a.text = command.Name
+		} else if !k.cached {
 			a.text = ""
 		}
 		if !l.rows[k.row].counter || f == k.changes[0] || countOf(f) > l.frame.limit { // a counter's steps show the other calls

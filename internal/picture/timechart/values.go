@@ -90,3 +90,21 @@ func staleSince(versions []version, value string) (since trace.Time, known bool)
 	}
 	return never, false
 }
+
+// Stale reports whether a key holds an earlier value of the row that it is named after.
+func Stale(st *trace.State, k *trace.HeldKey) bool {
+	if st.Table() == nil || !st.HasTraffic() {
+		return false
+	}
+	value := bare(k.Value)
+	for _, part := range append(tokens(k.Name), k.Name) {
+		row := st.Table().Row(part)
+		if row == nil {
+			continue
+		}
+		initial := st.History[0].Tables[0].Row(part)
+		had := func(e *trace.Event) bool { return e.Kind == trace.Result && e.OK && e.Key == part && e.Value == value }
+		return row.Value != value && (initial != nil && initial.Value == value || st.Latest(had) != nil)
+	}
+	return false
+}

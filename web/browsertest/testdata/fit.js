@@ -9,7 +9,8 @@
     const report = (text) => problems.add(`${figure.lang} #${figure.id}: ${text}`);
     const box = figure.getBoundingClientRect();
     if (box.height > innerHeight || figure.scrollHeight > figure.clientHeight + 1) report(`${figure.scrollHeight} px high`);
-    const buttons = figure.querySelector(".marked") ? [".marked [data-do=watch]"] : ["[data-do=previous]", "[data-do=continue]", "[data-do=details]"];
+    const details = figure.querySelector(".autoplay") ? [] : ["[data-do=details]"];
+    const buttons = figure.querySelector(".marked") ? [".marked [data-do=watch]"] : ["[data-do=previous]", "[data-do=continue]", ...details];
     for (const selector of [".panel-title", ".stage > svg", ".stops", ...buttons]) {
       const part = figure.querySelector(selector)?.getBoundingClientRect();
       if (!part?.height || part.left < 0 || part.right > Math.min(box.right, innerWidth)) report(`${selector} is missing or cut off`);
@@ -54,7 +55,6 @@
         if (!asked) continue;
         if (figure.scrollHeight > innerHeight) problems.add(`#${asked.id}: ${figure.scrollHeight} px high with its scene`);
         asked.querySelector("input").click();
-        asked.querySelector("[data-do=check]").click();
         while (asked.matches(".asked")) await frame();
       }
     } while (!counter.textContent.startsWith("1/"));

@@ -5,7 +5,7 @@
   "use strict";
 
   /** The share of a figure that must be in view for it to start, and to go on. */
-  const [startShare, keepShare] = [0.75, 0.5];
+  const [startShare, keepShare] = [0.8, 0.5];
   const reducedMotion = matchMedia("(prefers-reduced-motion: reduce)");
 
   /**

@@ -1,0 +1,100 @@
+//go:build browser
+
+package browsertest
+
+import (
+	"fmt"
+	"testing"
+
+	"github.com/chromedp/chromedp/kb"
+)
+
+// quickReaderJS shortens the rests on captions.
+const quickReaderJS = `{
+	const later = setTimeout;
+	window.setTimeout = (f, delay) => later(f, String(f).includes(".advance()") ? delay / 20 : delay);
+}`
+
+func openOverview(t *testing.T, s screen) *tab {
+	b := blankTab(t, s)
+	b.injectScript(quickReaderJS)
+	b.navigate(serve(t).address + "en/lesson/locks-in-ten-minutes")
+	b.waitLessonReady()
+	return b
+}
+
+// scrollToFigure returns the page's new position.
+func scrollToFigure(b *tab, id string) float64 {
+	return eval[float64](b, fmt.Sprintf(`document.getElementById(%q).scrollIntoView({block: "center", behavior: "instant"}), scrollY`, id))
+}
+
+func TestOverviewPlaysForAReaderWhoScrolls(t *testing.T) {
+	t.Parallel()
+	b := openOverview(t, phone)
+	if b.exists("figure :is(.ask-scene, [data-do=details], output[data-part=clock])") {
+		t.Error("a figure has a clock, Why? or Show details")
+	}
+	top := scrollToFigure(b, "safe-release")
+	b.waitForText("#safe-release:not([data-auto]) .control-label", "Lock kept")
+	if eval[float64](b, "scrollY") != top || b.exists(":focus") {
+		t.Error("the figure has scrolled the page or taken the focus")
+	}
+	b.waitForText("#slow-work .guide-step", "1/5")
+
+	// A step is suspended out of view, and by Pause. Continue then returns to stepping.
+	g := figure{b, "lost-key"}
+	b.setTimeRate(0)
+	scrollToFigure(b, g.id)
+	g.waitMode("playing")
+	scrollToFigure(b, "choose")
+	g.waitMode("waiting")
+	scrollToFigure(b, g.id)
+	g.waitMode("playing")
+	b.dispatchClick("#lost-key .autoplay")
+	g.waitMode("waiting")
+	b.speedUp()
+	g.click("continue")
+	g.waitMode("paused")
+	b.waitForText("#lost-key:not([data-auto]) .guide-step", "2/8")
+
+	scrollToFigure(b, "paused")
+	b.wait(`document.querySelector("#paused .asked")`)
+	b.clickOn(".asked .option")
+	b.wait(`document.querySelector("#paused:has(.damaged) .marked")`)
+}
+
+func TestOverviewOnAPhoneWithReducedMotion(t *testing.T) {
+	t.Parallel()
+	b := openOverview(t, smallScreens[0])
+	if b.exists("figure[data-auto]") || b.visible(".autoplay") {
+		t.Error("a figure plays by itself")
+	}
+	if !eval[bool](b, `document.querySelector(".prose-lead > p:last-child").getBoundingClientRect().top < document.querySelector("figure").getBoundingClientRect().top`) {
+		t.Error("the first figure precedes the introduction")
+	}
+	const brokenCodeJS = `[...document.querySelectorAll(".code pre")].filter(pre => {
+		pre.closest(".code").hidden = false;
+		pre.closest("details")?.setAttribute("open", "");
+		getSelection().selectAllChildren(pre);
+		return pre.scrollWidth > pre.clientWidth || String(getSelection()).trim() !== pre.textContent.trim();
+	}).map(pre => pre.textContent.slice(0, 60))`
+	if broken := eval[[]string](b, brokenCodeJS); len(broken) > 0 {
+		t.Errorf("these blocks scroll sideways, or are copied wrongly: %q", broken)
+	}
+}
+
+func TestArrowKeysChooseAndEnterPlaysTheAnswer(t *testing.T) {
+	t.Parallel()
+	b := blankTab(t, desktop)
+	b.injectScript(quickReaderJS)
+	b.navigate(serve(t).address + firstLesson + "#how-often")
+	b.waitLessonReady()
+	b.wait(`document.querySelector(".asked input:enabled")`)
+	eval[bool](b, `document.querySelector(".asked input").focus(), true`)
+	b.press(kb.ArrowDown)
+	if b.waitPaint(); !b.exists(".asked:not([data-answered]) [value='1']:checked") {
+		t.Fatal("want the second option chosen, but not submitted")
+	}
+	b.press(kb.Enter)
+	b.wait(`document.querySelector("#own-mutex:has(.damaged) .marked")`) // three stops later
+}
