@@ -29,7 +29,7 @@ func (g figure) film(selector string) (played []filmFrame, last filmFrame) {
 			frames.push({
 				caption: find(".stops").innerText, seconds: parseFloat(find("[data-part=clock]").textContent),
 				playing: figure.dataset.mode === "playing", underway: "underway" in figure.dataset,
-				marked: find(".predict .reply").checkVisibility(), damaged: !!find(".damaged"), lanes: !find(".scene-motion"),
+				marked: find(".predict .reply").checkVisibility(), damaged: !!find(".damaged"), lanes: !find(".stage .scene-motion"),
 			});
 			await new Promise(requestAnimationFrame);
 		} while (frames.at(-1).playing);
@@ -100,7 +100,7 @@ func TestLanesAppearOnRequest(t *testing.T) {
 	height := eval[int](g.tab, g.part("stage")+".offsetHeight")
 	expectLanes := func(shown bool) {
 		t.Helper()
-		c.waitFor(fmt.Sprintf(`[figure.querySelector(".time-axis"), !figure.querySelector(".scene-motion"),
+		c.waitFor(fmt.Sprintf(`[figure.querySelector(".time-axis"), !figure.querySelector(".stage .scene-motion"),
 			figure.querySelector(".show-lanes[aria-pressed=true]")].every((sign) => Boolean(sign) === %t)`, shown))
 		if got := eval[int](g.tab, g.part("stage")+".offsetHeight"); got != height {
 			t.Errorf("the picture's height changed from %d to %d px", height, got)
