@@ -114,3 +114,6 @@ site.class.error.unavailable: "The server cannot do this right now. Try again in
 site.class.error.offline: "The server cannot be reached. Check your connection and try again."
 site.class.error.storage: "This browser cannot save your membership. Allow site data, or free some space."
 room.task.offered: "A learner’s run"
+site.class.present: "Open a room for this class"
+site.class.live: "Your instructor has opened a room."
+site.class.live.join: "Join the room"

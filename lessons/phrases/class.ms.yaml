@@ -114,3 +114,6 @@ site.class.error.unavailable: "Pelayan tidak dapat melakukannya sekarang. Cuba l
 site.class.error.offline: "Pelayan tidak dapat dihubungi. Semak sambungan anda dan cuba lagi."
 site.class.error.storage: "Pelayar ini tidak dapat menyimpan keahlian anda. Benarkan data laman atau kosongkan ruang."
 room.task.offered: "Larian seorang pelajar"
+site.class.present: "Buka bilik untuk kelas ini"
+site.class.live: "Pengajar anda telah membuka bilik."
+site.class.live.join: "Sertai bilik"

@@ -13,8 +13,7 @@ import (
 	"lockstep/sim/trace"
 )
 
-// demoLauncher starts the demos of serve --demos, with the defaults of the commands demo and
-// sandbox.
+// demoLauncher starts the demos of serve --demos. Their locks last long enough to talk.
 type demoLauncher struct{}
 
 func (demoLauncher) Available(d livedemo.Demo) bool {
@@ -29,7 +28,7 @@ func (demoLauncher) Launch(ctx context.Context, library *scenario.Library, d liv
 	case livedemo.Failover:
 		lab, err = demo.Config{Library: library, Lease: presenterTTL}.FailoverLab(ctx, false, ignore)
 	case livedemo.Redlock, livedemo.RedlockNoFencing:
-		lab, err = demo.RedlockLab(ctx, library, redlockPageTTL, d.Name == livedemo.Redlock, ignore)
+		lab, err = demo.RedlockLab(ctx, library, presenterTTL, d.Name == livedemo.Redlock, ignore)
 	case livedemo.Sandbox:
 		return launchSandbox(ctx, library)
 	default:

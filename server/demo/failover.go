@@ -115,7 +115,7 @@ func (r *failoverRun) perform() error {
 	if err := l.connectTimed(config, r.onEvent); err != nil {
 		return err
 	}
-	if err := r.start(r.cfg.Linked); err != nil {
+	if err := r.start(); err != nil {
 		return err
 	}
 	// The second client writes on the scenario's schedule.

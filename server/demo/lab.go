@@ -23,13 +23,14 @@ const (
 	verbAcquire    = "acquire"
 	verbWrite      = "write"
 	verbPauseWrite = "pause-write"
+	verbSkip       = "skip" // has no target
 )
 
 // nodeTimeout replaces the scenario's node timeout, which is too short for a busy machine.
 const nodeTimeout = trace.Second
 
 // Lab is a demo that a presenter controls: real Redis processes, clients that wait for
-// instructions, and a suggested script. It can act only on the processes it started.
+// instructions, and a guide to the next step. It can act only on the processes it started.
 type Lab struct {
 	ctx     context.Context
 	cancel  context.CancelFunc
@@ -41,6 +42,7 @@ type Lab struct {
 	pair    *replicaPair // nil for independent nodes
 
 	prediction prediction
+	guide      func(situation) labStep // the step to suggest to a presenter
 
 	// A short TTL leaves no time to talk while a client holds the lock. If autoDelay is set,
 	// the steps that need the lock run automatically after that delay.
@@ -48,11 +50,13 @@ type Lab struct {
 
 	operating sync.Mutex // serializes Do and Close
 
-	mu     sync.Mutex // guards the fields below; never held while calling the session
-	state  trace.State
-	paused map[string]bool
-	script []labStep // the steps that remain
-	answer int       // the correct option of the prediction; -1 until it is known
+	mu        sync.Mutex // guards the fields below; never held while calling the session
+	state     trace.State
+	paused    map[string]bool
+	script    []labStep // the steps that remain of a run without a presenter
+	holder    string    // the client that acquired the lock last
+	offScript bool      // the prediction's premise did not hold
+	answer    int       // the correct option of the prediction; -1 until it is known
 }
 
 // labClient is a client that a lab can instruct.
@@ -99,7 +103,13 @@ func (l *Lab) record(e *trace.Event) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	l.state.Apply(e)
+	if e.Kind == trace.Hold {
+		l.holder = e.Who
+	}
 	if l.answer < 0 {
+		if l.pair != nil && e.Kind == trace.Hold && l.state.Node(firstReplica).Promoted == 0 {
+			l.offScript = l.state.Link(firstPrimary, firstReplica).Cut == l.pair.linked
+		}
 		l.answer = l.prediction.answer(&l.state, e)
 	}
 	if e.Kind == trace.Fault || e.Kind == trace.Heal {
@@ -122,6 +132,9 @@ func (l *Lab) Source() livepage.Source {
 	source.Prediction = &livepage.Prediction{ID: l.prediction.id, Answer: func() int {
 		l.mu.Lock()
 		defer l.mu.Unlock()
+		if l.offScript {
+			return -1
+		}
 		return l.answer
 	}}
 	for _, s := range l.servers {
@@ -130,9 +143,9 @@ func (l *Lab) Source() livepage.Source {
 	return source
 }
 
-// outcome returns the verdict while the script is finished and the clients are idle.
+// outcome returns the verdict while the demo is finished and the clients are idle.
 func (l *Lab) outcome() string {
-	if step, _ := l.next(); step != "done" || !l.idle() {
+	if step, _ := l.suggest(); step != "done" || !l.idle() {
 		return ""
 	}
 	return l.session.Outcome()
@@ -171,6 +184,9 @@ func (l *Lab) controls() []livepage.Control {
 	for _, c := range l.clients {
 		add(c.id(), c.verbs()...)
 	}
+	if l.canSkip() {
+		add("", verbSkip)
+	}
 	return controls
 }
 
@@ -183,27 +199,16 @@ func (l *Lab) next() (string, *livepage.Control) {
 	if len(script) == 0 {
 		return "done", nil
 	}
-	step, control := script[0], script[0].control()
+	return l.offer(script[0])
+}
+
+// offer returns a step's name and, if the step is possible now, its control.
+func (l *Lab) offer(step labStep) (string, *livepage.Control) {
+	control := step.control()
 	if !slices.Contains(l.controls(), control) || step.ready != nil && !step.ready() {
 		return step.name, nil
 	}
 	return step.name, &control
-}
-
-// suggest is like [Lab.next], but allows for a presenter who may talk for longer than the TTL.
-// If the step needs a lock that its client no longer holds, it offers to acquire the lock
-// again.
-func (l *Lab) suggest() (string, *livepage.Control) {
-	l.mu.Lock()
-	script := l.script
-	l.mu.Unlock()
-	if len(script) > 0 {
-		step := script[0]
-		if (step.verb == verbWrite || step.verb == verbPauseWrite) && l.can(verbAcquire, step.target)() {
-			return "reacquire", &livepage.Control{Verb: verbAcquire, Target: step.target}
-		}
-	}
-	return l.next()
 }
 
 func (l *Lab) do(c livepage.Control) error {
@@ -213,7 +218,9 @@ func (l *Lab) do(c livepage.Control) error {
 	if l.ctx.Err() != nil || !slices.Contains(l.controls(), c) {
 		return unavailable
 	}
-	_, suggested := l.next()
+	if c.Verb == verbSkip {
+		return l.skip()
+	}
 	for _, client := range l.clients {
 		if client.id() == c.Target && !client.instruct(c.Verb) {
 			return unavailable
@@ -226,14 +233,9 @@ func (l *Lab) do(c livepage.Control) error {
 			}
 		}
 	}
-	if suggested != nil && *suggested == c {
-		l.mu.Lock()
-		defer l.mu.Unlock()
-		l.script = l.script[1:]
-	}
 	if c.Verb == verbAcquire && l.autoDelay > 0 {
 		time.AfterFunc(l.autoDelay, func() {
-			if _, next := l.next(); next != nil && next.Target == c.Target && (next.Verb == verbWrite || next.Verb == verbPauseWrite) {
+			if _, next := l.suggest(); next != nil && next.Target == c.Target && (next.Verb == verbWrite || next.Verb == verbPauseWrite) {
 				l.do(*next) // fails only if the presenter has already performed the step
 			}
 		})
@@ -279,6 +281,9 @@ func (l *Lab) play(prepare func(step string, ready func(context.Context) bool) e
 		if err := l.do(*control); err != nil {
 			return err
 		}
+		l.mu.Lock()
+		l.script = l.script[1:]
+		l.mu.Unlock()
 	}
 	return nil
 }

@@ -32,6 +32,7 @@ type replicaPair struct {
 	lab        *Lab
 	deployment *deployment
 	scenario   *world.Config
+	linked     bool // see [Config.Linked]
 	watcher    *sentinelWatcher
 	polling    sync.WaitGroup
 
@@ -71,7 +72,7 @@ func (cfg Config) FailoverLab(ctx context.Context, fencing bool, onEvent func(*t
 		}
 	}
 	if err = l.connectManual(config, onEvent); err == nil {
-		err = p.start(cfg.Linked)
+		err = p.start()
 	}
 	if err != nil {
 		l.Close()
@@ -92,7 +93,8 @@ func (cfg Config) deployLab(ctx context.Context, compiled *world.Config) (*Lab, 
 		l.Close()
 		return nil, err
 	}
-	l.pair = &replicaPair{lab: l, deployment: d, scenario: compiled}
+	l.pair = &replicaPair{lab: l, deployment: d, scenario: compiled, linked: cfg.Linked}
+	l.guide = l.pair.guide
 	question := "failover"
 	if cfg.Linked {
 		question = "failover-linked"
@@ -119,7 +121,7 @@ func (p *replicaPair) sessionConfig(lease trace.Duration) live.Config {
 }
 
 // start subscribes to the sentinels, and gives the lab its servers and its script.
-func (p *replicaPair) start(linked bool) (err error) {
+func (p *replicaPair) start() (err error) {
 	l, d := p.lab, p.deployment
 	if p.watcher, err = watchSentinels(l.ctx, l.session, d); err != nil {
 		return err
@@ -131,7 +133,7 @@ func (p *replicaPair) start(linked bool) (err error) {
 	}
 	reportsOldPrimary := func(s *watchedSentinel) bool { return s.reportsPrimary(l.ctx, d.primary.Addr()) }
 	p.poll(func() { p.switched.Store(!slices.ContainsFunc(p.watcher.sentinels, reportsOldPrimary)) })
-	l.script = p.script(linked)
+	l.script = p.script()
 	return nil
 }
 
@@ -139,8 +141,8 @@ func (p *replicaPair) clientIDs() (first, second string) {
 	return string(p.scenario.Clients[0].ID), string(p.scenario.Clients[1].ID)
 }
 
-func (p *replicaPair) script(linked bool) []labStep {
-	l := p.lab
+func (p *replicaPair) script() []labStep {
+	l, linked := p.lab, p.linked
 	first, second := p.clientIDs()
 	held := func() bool { return l.can(verbWrite, first)() && (!linked || len(l.node(firstReplica).Keys) > 0) }
 	promoted := func() bool { return p.switched.Load() && l.node(firstReplica).Role == trace.RolePrimary }

@@ -66,17 +66,8 @@ func RedlockLab(ctx context.Context, library *scenario.Library, ttl trace.Durati
 		l.Close()
 		return nil, err
 	}
-	startTime := time.Now()
-	expired := func() bool {
-		for _, s := range l.servers {
-			for _, k := range l.node(s.id).Keys {
-				if int64(k.Dies) > time.Since(startTime).Microseconds() {
-					return false
-				}
-			}
-		}
-		return true
-	}
+	l.guide = redlockGuide
+	expired := func() bool { return l.situation().expired }
 	l.script = []labStep{
 		{"kill-node", verbKill, "n5", nil},
 		{"first", verbAcquire, "A", nil},

@@ -141,12 +141,7 @@ func TestGuideRecoversFromALostLock(t *testing.T) {
 	})
 	perform(t, l, "n5", verbKill)
 	perform(t, l, "A", verbAcquire, verbWrite) // leaves A idle, as if its lock had expired
-	for _, want := range []string{"reacquire", "pause"} {
-		eventually(t, "step "+want, func() bool {
-			step, control := l.Source().Next()
-			return step == want && control != nil && l.do(*control) == nil
-		})
-	}
+	follow(t, l, "reacquire", "pause")
 }
 
 func TestShortTTLAdvancesAutomatically(t *testing.T) {
@@ -159,5 +154,51 @@ func TestShortTTLAdvancesAutomatically(t *testing.T) {
 	eventually(t, "A to pause", l.can(verbResume, "A"))
 	if l.outcome() != "" || l.Source().Prediction.Answer() >= 0 {
 		t.Error("the demo has an outcome before its last step")
+	}
+}
+
+// follow performs the suggested steps, and fails unless they have the given names.
+func follow(t *testing.T, l *Lab, steps ...string) {
+	t.Helper()
+	for _, want := range steps {
+		eventually(t, "step "+want, func() bool {
+			step, control := l.Source().Next()
+			return step == want && control != nil && l.do(*control) == nil
+		})
+	}
+}
+
+func TestRedlockGuideFollowsTheState(t *testing.T) {
+	t.Parallel()
+	l := openLab(t, func(library *scenario.Library) (*Lab, error) {
+		return RedlockLab(t.Context(), library, 10*trace.Minute, true, func(*trace.Event) {})
+	})
+	for _, id := range []string{"n2", "n3", "n4"} {
+		perform(t, l, id, verbKill)
+	}
+	follow(t, l, "no-quorum", firstStep, "pause")
+	perform(t, l, "B", verbAcquire) // too early
+	follow(t, l, "skip", "expired", secondWritesStep, "resume")
+	eventually(t, "the conclusion", func() bool { return l.outcome() != "" })
+	say, err := lessons.Phrases(lessons.FS, "en")
+	realtest.Must(t, err)
+	if v := l.feed.Conclude(say, l.outcome()); v.Outcome != trace.VerdictGuarded || !strings.Contains(v.Why, "A paused for") {
+		t.Errorf("the conclusion is %+v", v)
+	}
+}
+
+func TestFailoverGuideFollowsTheState(t *testing.T) {
+	t.Parallel()
+	l := openLab(t, func(library *scenario.Library) (*Lab, error) {
+		return Config{Library: library, Lease: 10 * trace.Minute}.FailoverLab(t.Context(), false, func(*trace.Event) {})
+	})
+	perform(t, l, "A", verbAcquire) // with replication on
+	eventually(t, "the key's copy", func() bool { return len(l.node(firstReplica).Keys) > 0 })
+	perform(t, l, "s1", verbKill)
+	perform(t, l, "s2", verbKill)
+	follow(t, l, "no-sentinels", killPrimaryStep, promotionStep, firstWritesStep)
+	eventually(t, "the conclusion", func() bool { return l.outcome() != "" })
+	if outcome, answer := l.outcome(), l.Source().Prediction.Answer(); outcome != trace.VerdictOK || answer >= 0 {
+		t.Errorf("the verdict is %s, and the question about blocked replication has the answer %d", outcome, answer)
 	}
 }

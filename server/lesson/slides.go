@@ -10,6 +10,9 @@ import (
 	"github.com/yuin/goldmark/extension"
 	"github.com/yuin/goldmark/renderer"
 	"github.com/yuin/goldmark/util"
+
+	"lockstep/server/internal/course/deck"
+	"lockstep/sim/trace"
 )
 
 // Slides holds the prose that a room shows without the lesson's page. It has no links,
@@ -17,6 +20,9 @@ import (
 type Slides struct {
 	Premises map[string]template.HTML // the text that introduces each prediction, by its ID
 	Summary  template.HTML            // the body of the last summary section; can be empty
+
+	Deck    []deck.Slide          // without the summary; empty if the lesson has no scene
+	Decided map[string]trace.Time // the first stop that answers each prediction; 0 for the scene's end
 }
 
 // summaryNames are the heading ids and lowercase titles of a summary section.
@@ -37,12 +43,18 @@ func (c *compiler) extractSlides(doc *ast.Document) {
 		}
 		return template.HTML(pageReferences.ReplaceAllString(out.String(), ""))
 	}
-	slides := Slides{Premises: make(map[string]template.HTML), Summary: render(c.summaryNodes(doc))}
+	summary := c.summaryNodes(doc)
+	slides := Slides{Premises: make(map[string]template.HTML), Summary: render(summary), Decided: make(map[string]trace.Time)}
+	if len(c.figures) > 0 {
+		builder := deckBuilder{compiler: c, html: render, summary: summary}
+		slides.Deck = builder.build(doc)
+	}
 	for _, s := range descendants[*blockNode](doc) {
 		p, ok := s.part.(*Predict)
 		if !ok {
 			continue
 		}
+		slides.Decided[p.ID] = p.decided
 		for _, f := range c.figures {
 			if f.scene == p.Scene {
 				slides.Premises[p.ID] = render(append(leadIn(f), leadIn(s)...))

@@ -2,6 +2,7 @@ package live
 
 import (
 	"sync"
+	"sync/atomic"
 	"time"
 
 	"lockstep/sim/check"
@@ -12,7 +13,8 @@ import (
 // decides races, such as between a reply and its timeout.
 type recorder struct {
 	sync.Mutex
-	start       time.Time // holds both the monotonic and the wall clock reading
+	start       time.Time    // holds both the monotonic and the wall clock reading
+	skipped     atomic.Int64 // microseconds added to both clocks; see [Session.Skip]
 	checker     *check.Checker
 	listener    func(*trace.Event)
 	isUncertain func(*trace.Event) bool // reports whether a violation may be a false alarm
@@ -25,11 +27,13 @@ type recorder struct {
 
 // now returns the time since the session started. The clients share one machine, so this
 // is also their monotonic clock.
-func (r *recorder) now() trace.Time { return trace.Time(time.Since(r.start).Microseconds()) }
+func (r *recorder) now() trace.Time {
+	return trace.Time(time.Since(r.start).Microseconds() + r.skipped.Load())
+}
 
 // wall returns the wall clock in microseconds since 1970. It jumps if the system clock is
 // set.
-func (r *recorder) wall() trace.Local { return trace.Local(time.Now().UnixMicro()) }
+func (r *recorder) wall() trace.Local { return trace.Local(time.Now().UnixMicro() + r.skipped.Load()) }
 
 // epoch returns the wall clock at the start of the session. As in the simulator, commands
 // count from 1970 and the trace counts from the start.

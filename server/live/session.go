@@ -174,6 +174,10 @@ func (p *process) job() lock.Job {
 // sequence number and the time.
 func (s *Session) Emit(e trace.Event) { s.rec.emit(e) }
 
+// Skip moves the session's clocks forward. No client may be waiting for a timer or a reply, and the
+// caller must shorten the TTLs on the servers by the same time.
+func (s *Session) Skip(d trace.Duration) { s.rec.skipped.Add(int64(d)) }
+
 // Interrupt asks the clients to finish. A client waiting to retry gives up. A client in
 // the critical section cuts its work short and releases the lock. A client that is
 // acquiring the lock waits for the replies first.

@@ -52,24 +52,38 @@ func (s *Settings) validate() error {
 	return nil
 }
 
-// baseConfig applies to every server. Shutdown does not wait for lagging replicas, because
-// the lag may be deliberate, and a new replica syncs without delay.
-var baseConfig = []string{"bind", loopback, "save", "", "appendonly", "no", "shutdown-timeout", "0", "repl-diskless-sync-delay", "0"}
+// baseConfig applies to every server. A new replica syncs without delay.
+var baseConfig = []string{"bind", loopback, "save", "", "appendonly", "no", "repl-diskless-sync-delay", "0"}
+
+// promptShutdown keeps a server from waiting for lagging replicas, because the lag may be
+// deliberate. Before version 7, Redis never waits, and rejects the directive.
+var promptShutdown = []string{"shutdown-timeout", "0"}
 
 // Server starts redis-server, or else valkey-server, and returns when it is ready.
 func Server(ctx context.Context, s Settings) (*Process, error) {
 	if err := s.validate(); err != nil {
 		return nil, err
 	}
-	return start(ctx, s, func(string, int) ([]string, error) {
-		var args []string
-		for _, list := range [][]string{baseConfig, s.Config} {
-			for i := 0; i < len(list); i += 2 {
-				args = append(args, "--"+list[i], list[i+1])
-			}
+	startWith := func(extra []string) (*Process, error) {
+		return start(ctx, s, func(string, int) ([]string, error) { return arguments(slices.Concat(baseConfig, extra, s.Config)), nil })
+	}
+	p, err := startWith(promptShutdown)
+	if err != nil && strings.Contains(err.Error(), promptShutdown[0]) {
+		return startWith(nil)
+	}
+	return p, err
+}
+
+// arguments converts directives and their values to a command line.
+func arguments(config []string) (args []string) {
+	for pair := range slices.Chunk(config, 2) {
+		values := pair[1:]
+		if pair[0] == "replicaof" { // before version 7, Redis does not split "HOST PORT"
+			values = strings.Fields(pair[1])
 		}
-		return args, nil
-	})
+		args = append(append(args, "--"+pair[0]), values...)
+	}
+	return args
 }
 
 // Cluster starts n independent servers, not a Redis Cluster. If one fails to start, it

@@ -28,9 +28,9 @@ type Command struct {
 	Round   int      `json:"round"`
 	Choice  int      `json:"choice"`
 	Receipt string   `json:"receipt"` // proof of a stored vote (vote-restore, which package rooms handles)
-	On      bool     `json:"on"`      // turns the option on or off (lost, wheel-ask, poll-show, poll-reveal)
+	On      bool     `json:"on"`      // turns the option on or off (lost, wheel-ask, poll-show, poll-reveal); rewinds the scene (slide)
 	To      int      `json:"to"`      // the number of the participant who receives control (wheel-give)
-	Index   int      `json:"index"`   // the index of the scene to show (scene)
+	Index   int      `json:"index"`   // the index of the scene to show (scene, slide, start-over)
 	Code    bool     `json:"code"`    // shows the room's join code (screen)
 	Black   bool     `json:"black"`   // blanks the screen (screen)
 	Details bool     `json:"details"` // shows the full view of a lesson scene (screen)
@@ -45,6 +45,8 @@ type Command struct {
 	Head     *Head  `json:"head"`     // the new playhead (run, head)
 
 	Task string `json:"task"` // the exercise or challenge to assign (task)
+
+	Slide string `json:"slide,omitempty"` // the slide of text that covers the scene; empty for none (slide, start-over)
 }
 
 // ErrCommand is wrapped by all errors of [ParseCommand].

@@ -35,13 +35,14 @@ func (r *Room) ShowDemo(now time.Time, d Demo) (Result, error) {
 	if r.state.Ended {
 		return Result{}, RoomEnded
 	}
-	changed := r.leaveDemo() | r.hideSummary() | ScreenChanged | HeadMoved
+	changed := r.leaveDemo() | ScreenChanged | HeadMoved
 	if d.Question != nil {
 		q := *d.Question
 		q.Scene, d.Question = r.state.Scene, &q
 	}
 	d.FirstPoll = len(r.state.Polls)
 	r.head = timedHead{r.head.pausedAt(now), now}
+	r.state.Summary = false
 	r.demo, r.state.Task, r.state.Used = &d, "", now
 	return Result{Changed: changed}, nil
 }

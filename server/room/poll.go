@@ -179,10 +179,10 @@ func (r *Room) openPoll(now time.Time, _ Participant, c *Command) (Result, error
 	}
 	if q.Predict && !r.demo.asks(q.ID) {
 		s := &r.state.Scenes[r.state.Scene]
-		s.selectInitialRun()
+		s.selectRun(s.Run)
 		r.showRun(s)
 		r.head = timedHead{Head{T: q.At, Happened: -1, Speed: r.head.head.Speed}, now}
-		changed |= RunShown | HeadMoved | r.hideSummary()
+		changed |= RunShown | HeadMoved | r.uncoverScene()
 	}
 	r.state.Polls = append(r.state.Polls, &Poll{ID: "q" + strconv.Itoa(len(r.state.Polls)+1), Question: *q, Round: 1, Phase: Open})
 	r.state.Asked = true

@@ -24,6 +24,8 @@ type Scene struct {
 	Head     Head   `json:"head"`
 
 	Offered bool `json:"offered,omitempty"` // a learner's run, added while the room is open
+
+	Left *position `json:"left,omitempty"` // where the lesson was left for a "what if"; replaced, never modified
 }
 
 // initialize fills in Fragment and Head. An explicit Head takes precedence over the fragment's
@@ -73,15 +75,14 @@ func (s *Scene) parseFragment(fragment string) (t *tree.Tree, v tree.View, ok bo
 	return t, v, t.Branches()[t.Current()].Run.Scenario == s.Slug // all branches share a scenario
 }
 
-// selectInitialRun selects the initial run among the branches. If it is missing, it replaces
-// them.
-func (s *Scene) selectInitialRun() {
+// selectRun selects a run among the branches. If it is missing, the initial run replaces them.
+func (s *Scene) selectRun(link string) {
 	t, _, err := tree.Parse(s.Fragment)
-	if err != nil || t.IndexOf(s.Run) < 0 {
+	if err != nil || t.IndexOf(link) < 0 {
 		s.Fragment = s.initialFragment()
 		return
 	}
-	t.Choose(t.IndexOf(s.Run))
+	t.Choose(t.IndexOf(link))
 	if s.Fragment = fragmentOf(t); len(s.Fragment) > maxFragment {
 		s.Fragment = s.initialFragment() // the stored room would fail State.Check
 	}
@@ -114,12 +115,14 @@ func (r *Room) showRun(s *Scene) {
 // setRun replaces the current scene's branches and playhead with the controller's.
 func (r *Room) setRun(now time.Time, _ Participant, c *Command) (Result, error) {
 	s := &r.state.Scenes[r.state.Scene]
-	if _, ok := s.selectedLink(c.Fragment); !ok {
+	link, ok := s.selectedLink(c.Fragment)
+	if !ok {
 		return Result{}, BadRun
 	}
 	if c.Head == nil || !c.Head.valid() {
 		return Result{}, BadHead
 	}
+	r.noteDeparture(now, s, link)
 	s.Fragment = c.Fragment
 	r.showRun(s)
 	r.head = timedHead{*c.Head, now}
@@ -131,18 +134,19 @@ func (r *Room) chooseScene(now time.Time, _ Participant, c *Command) (Result, er
 		return Result{}, NoScene
 	}
 	r.state.Scenes[r.state.Scene].Head = r.head.pausedAt(now)
+	r.enterTopicOf(c.Index)
 	r.state.Scene = c.Index
 	r.showScene(now)
 	r.lost = make(map[int]bool) // a checkpoint may hold the old map
-	return Result{Changed: SceneShown | RunShown | HeadMoved | OwnerViewChanged | r.hideSummary() | r.leaveDemo()}, nil
+	return Result{Changed: SceneShown | RunShown | HeadMoved | OwnerViewChanged | r.uncoverScene() | r.leaveDemo()}, nil
 }
 
-// hideSummary hides the lesson's summary, which covers the picture, and returns what changed.
-func (r *Room) hideSummary() Part {
-	if !r.state.Summary {
+// uncoverScene hides the slide or the summary that covers the picture, and returns what changed.
+func (r *Room) uncoverScene() Part {
+	if !r.state.Summary && r.state.Slide == "" {
 		return 0
 	}
-	r.state.Summary = false
+	r.state.Summary, r.state.Slide = false, ""
 	return ScreenChanged
 }
 
@@ -156,13 +160,17 @@ func (r *Room) NextRun(who Participant, c *Command) string {
 	switch {
 	case c.Do == "run":
 		link, ok = s.selectedLink(c.Fragment)
-	case c.Do == "scene" && c.Index >= 0 && c.Index < len(r.state.Scenes):
+	case (c.Do == "start-over" || c.Do == "slide" && c.On) && r.checkSlide(c) == nil:
+		link, ok = r.state.Scenes[c.Index].Run, true
+	case (c.Do == "scene" || c.Do == "slide") && r.checkSlide(c) == nil:
 		s = &r.state.Scenes[c.Index]
 		link, ok = s.selectedLink(s.Fragment)
+	case c.Do == "resume" && r.link != s.Run && s.Left != nil:
+		link, ok = s.Left.Link, true
 	case c.Do == "task-show":
 		scene, valid := offeredScene(c.Fragment)
 		link, ok = scene.Run, valid
-	case c.Do == "poll-open" && c.Predict != "":
+	case c.Do == "resume", c.Do == "poll-open" && c.Predict != "":
 		link, ok = s.Run, true
 	}
 	if !ok || link == r.link {

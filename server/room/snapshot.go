@@ -32,6 +32,12 @@ type State struct {
 	Asked     bool       `json:"asked"` // there is a current poll, which is the last in the list
 	Ended     bool       `json:"ended"`
 	Silent    bool       `json:"silent,omitempty"` // the room ended through inactivity
+
+	Slide     string           `json:"slide,omitempty"`     // the slide of text that covers the scene
+	Topic     int              `json:"topic,omitempty"`     // the index of the first scene of the current [Topic]
+	Bookmarks map[int]bookmark `json:"bookmarks,omitempty"` // where each topic was left, by that index
+	Restarts  int              `json:"restarts,omitempty"`  // how often the presenter has started over
+	Rehearsed int              `json:"rehearsed,omitempty"` // the number of polls before the last restart
 }
 
 // Errors of New and Check.
@@ -58,7 +64,7 @@ func New(state State, now time.Time) (*Room, error) {
 // Check validates a state from storage or a request. A room cannot be restored safely from a
 // state that fails it.
 func (s *State) Check() error {
-	if len(s.Scenes) == 0 || len(s.Scenes) > MaxScenes || s.Scene < 0 || s.Scene >= len(s.Scenes) {
+	if len(s.Scenes) == 0 || len(s.Scenes) > MaxScenes || s.Scene < 0 || s.Scene >= len(s.Scenes) || s.Topic < 0 || s.Topic >= len(s.Scenes) {
 		return ErrNoScene
 	}
 	for i := range s.Scenes {
@@ -76,7 +82,7 @@ func (s *State) Check() error {
 			return ErrPoll
 		}
 	}
-	if s.Asked && len(s.Polls) == 0 {
+	if s.Asked && len(s.Polls) == 0 || s.Rehearsed < 0 || s.Rehearsed > len(s.Polls) {
 		return ErrPoll
 	}
 	return nil

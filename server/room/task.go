@@ -64,8 +64,8 @@ func (r *Room) showOffer(now time.Time, who Participant, c *Command) (Result, er
 	scenes := r.state.Scenes
 	index := slices.IndexFunc(scenes, func(s Scene) bool { return s.Offered && s.Run == scene.Run })
 	if index < 0 {
-		first := slices.IndexFunc(scenes, func(s Scene) bool { return s.Offered })
-		if len(scenes) >= MaxScenes || first >= 0 && len(scenes)-first >= maxOfferedScenes {
+		offered := slices.DeleteFunc(slices.Clone(scenes), func(s Scene) bool { return !s.Offered })
+		if len(scenes) >= MaxScenes || len(offered) >= maxOfferedScenes {
 			return Result{}, Full
 		}
 		index, r.state.Scenes = len(scenes), append(slices.Clip(scenes), scene)

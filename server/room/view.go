@@ -24,6 +24,7 @@ type View struct {
 type SceneView struct {
 	Index int `json:"index"`
 	Count int `json:"count"`
+	Topic int `json:"topic,omitempty"` // see [State]
 }
 
 // RunView gives the current run and the branches that it was selected from.
@@ -50,6 +51,9 @@ type ScreenView struct {
 	Summary bool   `json:"summary,omitempty"` // every page shows the lesson's summary
 	Task    string `json:"task,omitempty"`    // see [Room.Task]
 	Demo    string `json:"demo,omitempty"`    // the ID of the [Demo] that every page shows, unless it is pinned
+
+	Slide    string `json:"slide,omitempty"` // see [State]
+	Restarts int    `json:"restarts,omitempty"`
 }
 
 // PollView is the current poll. Shown (the counts by round) and Right (the correct option) are
@@ -78,7 +82,7 @@ func (r *Room) View(parts Part, now time.Time) View {
 	var v View
 	s := &r.state
 	if parts&SceneShown != 0 {
-		v.Scene = &SceneView{s.Scene, len(s.Scenes)}
+		v.Scene = &SceneView{s.Scene, len(s.Scenes), s.Topic}
 	}
 	if parts&RunShown != 0 {
 		v.Run = &RunView{r.runCount, s.Scenes[s.Scene].Fragment, r.link}
@@ -98,7 +102,10 @@ func (r *Room) View(parts Part, now time.Time) View {
 		v.Poll = &p
 	}
 	if parts&ScreenChanged != 0 {
-		v.Screen = &ScreenView{Code: s.CodeShown, Black: s.Black, Details: s.Details, Deeper: s.Deeper, Summary: s.Summary, Task: s.Task, Demo: r.demoID()}
+		v.Screen = &ScreenView{
+			Code: s.CodeShown, Black: s.Black, Details: s.Details, Deeper: s.Deeper, Summary: s.Summary,
+			Task: s.Task, Demo: r.demoID(), Slide: s.Slide, Restarts: s.Restarts,
+		}
 	}
 	if parts&Ended != 0 {
 		v.Ended, v.Silent = s.Ended, s.Silent
@@ -136,14 +143,14 @@ type OwnerView struct {
 	Asking []int            `json:"asking"` // the people who have requested control
 	Counts map[string][]int `json:"counts"` // the poll's counts by round, even while viewers cannot see them
 
-	Asked       []string `json:"asked,omitempty"`       // IDs of the lesson's questions that have been polled
+	Asked       []string `json:"asked,omitempty"`       // IDs of the lesson's questions that have been polled since the last restart
 	MinutesLeft int      `json:"minutesLeft,omitempty"` // minutes until an idle room ends; 0 until the warning is due
 }
 
 // OwnerView returns the state that only the owner may see.
 func (r *Room) OwnerView() OwnerView {
 	v := OwnerView{Lost: len(r.lost), Asking: slices.Clone(r.controlRequests), MinutesLeft: r.minutesLeft}
-	for _, p := range r.state.Polls {
+	for _, p := range r.state.Polls[r.state.Rehearsed:] {
 		if p.Question.ID != "" && !slices.Contains(v.Asked, p.Question.ID) {
 			v.Asked = append(v.Asked, p.Question.ID)
 		}

@@ -112,7 +112,20 @@ func (p *replica) command(m *member, c *room.Command) {
 // command executes a command from the server itself, with the presenter's rights, and waits
 // until it is stored. It must not be called on the room's goroutine.
 func (r *Room) command(c *room.Command) error {
+	return r.execute(roomstate.Op{Server: true, Command: (*roomstate.Command)(c)})
+}
+
+// MoveTo presents a topic, and waits until that is stored. See [room.Room.MoveTo].
+func (r *Room) MoveTo(t room.Topic) error {
+	err := r.execute(roomstate.MoveTo(t))
+	if errors.Is(err, errOversized) {
+		return room.Full
+	}
+	return err
+}
+
+func (r *Room) execute(op roomstate.Op) error {
 	var refusal error
-	err := r.replica.submit(roomstate.Op{Server: true, Command: (*roomstate.Command)(c)}, func(result roomstate.Result) { refusal = result.Err })
+	err := r.replica.submit(op, func(result roomstate.Result) { refusal = result.Err })
 	return cmp.Or(err, refusal)
 }

@@ -25,7 +25,7 @@ type classView struct {
 	Typed   string // the text submitted in that form
 
 	Class    classes.Class
-	Taught   []classes.Class // the classes whose instructor keys this browser holds
+	Taught   []*classes.Managed // the classes whose instructor keys this browser holds
 	Table    *classTable
 	Token    bool // creating a class needs the instructor token
 	InMemory bool
@@ -112,7 +112,7 @@ func (p *classPages) show(w http.ResponseWriter, r *http.Request, status int, c 
 	}
 	c.Token, c.InMemory = p.needsToken, p.inMemory
 	if c.Page == "index" {
-		c.Taught = p.taught(r)
+		c.Taught = taughtClasses(p.classes, r)
 	}
 	serveUncached(w, p.template, v, status)
 }

@@ -11,6 +11,7 @@ import (
 	"lockstep/server/internal/classroom/classes"
 	"lockstep/server/internal/classroom/gradebook"
 	"lockstep/server/internal/course/handover"
+	"lockstep/server/internal/course/overview"
 	"lockstep/server/lesson"
 	"lockstep/sim/run"
 	"lockstep/sim/scenario"
@@ -34,7 +35,11 @@ func (o *outliner) outline(lang string, answered ...string) *gradebook.Outline {
 			lessons[i] = played(o.log, l)
 		}
 	}
-	return gradebook.NewOutline(lessons).AddDemos(o.phrases[lang])
+	outline := gradebook.NewOutline(lessons).AddDemos(o.phrases[lang])
+	if l, ok := o.course.Lesson(lang, overview.Slug); ok && slices.Contains(answered, l.Slug) {
+		outline.AddOverview(played(o.log, l))
+	}
+	return outline
 }
 
 // attemptGrader grades the attempts that learners submit to a class or a room.

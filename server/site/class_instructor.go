@@ -26,7 +26,7 @@ func (p *classPages) create(w http.ResponseWriter, r *http.Request) {
 		p.show(w, r, status, &classView{Page: "index", Failed: "create", Problem: problem, Typed: title})
 		return
 	}
-	setClassKey(w, r, class.Code, key)
+	setClassCookie(w, r, classCookiePrefix, class.Code, key)
 	seeOther(w, "class/"+string(class.Code)+"/table")
 }
 
@@ -43,20 +43,22 @@ func (p *classPages) admitAndCreate(r *http.Request, title string) (classes.Clas
 	return p.classes.Create(r.Context(), address, title)
 }
 
-// classKeys returns the browser's key cookies, oldest first (RFC 6265, section 5.4).
-func classKeys(r *http.Request) []*http.Cookie {
-	return slices.DeleteFunc(r.Cookies(), func(c *http.Cookie) bool { return !strings.HasPrefix(c.Name, classCookiePrefix) })
+// classCookies returns the browser's instructor keys or learner tokens, oldest first (RFC 6265,
+// section 5.4).
+func classCookies(r *http.Request, prefix string) []*http.Cookie {
+	cookies := slices.DeleteFunc(r.Cookies(), func(c *http.Cookie) bool { return !strings.HasPrefix(c.Name, prefix) })
+	return cookies[:min(len(cookies), maxClassCookies)]
 }
 
-// setClassKey stores a class's key in a cookie. If the browser has too many, it expires the
+// setClassCookie stores a key or a token in a cookie. If the browser has too many, it expires the
 // oldest.
-func setClassKey(w http.ResponseWriter, r *http.Request, code room.Code, key string) {
-	name := classCookiePrefix + string(code)
+func setClassCookie(w http.ResponseWriter, r *http.Request, prefix string, code room.Code, key string) {
+	name := prefix + string(code)
 	http.SetCookie(w, &http.Cookie{
 		Name: name, Value: key, Path: "/", MaxAge: int(classes.Retention.Seconds()),
 		HttpOnly: true, Secure: remote.Secure(r), SameSite: http.SameSiteLaxMode,
 	})
-	if others := slices.DeleteFunc(classKeys(r), func(c *http.Cookie) bool { return c.Name == name }); len(others) >= maxClassCookies {
+	if others := slices.DeleteFunc(classCookies(r, prefix), func(c *http.Cookie) bool { return c.Name == name }); len(others) >= maxClassCookies {
 		expireCookie(w, others[0].Name)
 	}
 }
@@ -65,16 +67,18 @@ func expireCookie(w http.ResponseWriter, name string) {
 	http.SetCookie(w, &http.Cookie{Name: name, Path: "/", MaxAge: -1})
 }
 
-// taught returns the classes for which the browser has a valid instructor key.
-func (p *classPages) taught(r *http.Request) (list []classes.Class) {
-	cookies := classKeys(r)
-	for _, c := range cookies[:min(len(cookies), maxClassCookies)] {
+// taughtClasses returns the classes for which the browser has a valid instructor key. service may be nil.
+func taughtClasses(service *classes.Service, r *http.Request) (list []*classes.Managed) {
+	if service == nil {
+		return nil
+	}
+	for _, c := range classCookies(r, classCookiePrefix) {
 		code, err := room.ParseCode(strings.TrimPrefix(c.Name, classCookiePrefix))
 		if err != nil {
 			continue
 		}
-		if class, err := p.classes.Manage(r.Context(), code, c.Value); err == nil {
-			list = append(list, class.Class)
+		if class, err := service.Manage(r.Context(), code, c.Value); err == nil {
+			list = append(list, class)
 		}
 	}
 	return list
@@ -126,7 +130,7 @@ func (p *classPages) managed(next func(http.ResponseWriter, instructorRequest) e
 func (p *classPages) manage(w http.ResponseWriter, r instructorRequest) error {
 	switch r.PostForm.Get("do") {
 	case "open":
-		setClassKey(w, r.Request, r.class.Code, r.key)
+		setClassCookie(w, r.Request, classCookiePrefix, r.class.Code, r.key)
 		seeOther(w, "table#class") // without a fragment, the browser would keep the key in the address
 	case "remove":
 		if err := r.class.Remove(r.Context(), r.PostForm.Get("learner")); err != nil {

@@ -1,6 +1,7 @@
 package site
 
 import (
+	"errors"
 	"net/http"
 
 	"lockstep/server/internal/classroom/classes"
@@ -12,6 +13,7 @@ import (
 // learnerAPI lets a learner join a class, report progress, submit attempts and leave.
 type learnerAPI struct {
 	classes   *classes.Service
+	rooms     *classRooms
 	outliner  *outliner
 	grader    *attemptGrader
 	responder *classResponder
@@ -20,7 +22,7 @@ type learnerAPI struct {
 
 func (a *learnerAPI) register(mux *http.ServeMux) error {
 	for _, lang := range phrase.Languages {
-		mux.Handle("POST /"+lang+"/classwork/{action}", a.responder.api(a.answer))
+		mux.HandleFunc("POST /"+lang+"/classwork/{action}", a.serve)
 	}
 	return nil
 }
@@ -40,8 +42,49 @@ type departure struct {
 	Repeat bool `json:"repeat,omitempty"` // a failover could undo the erasure
 }
 
-// answer handles POST /LANG/classwork/ACTION.
-func (a *learnerAPI) answer(r *http.Request, request classRequest) (_ any, err error) {
+// serve handles POST /LANG/classwork/ACTION.
+func (a *learnerAPI) serve(w http.ResponseWriter, r *http.Request) {
+	a.responder.api(func(r *http.Request, request classRequest) (any, error) {
+		switch r.PathValue("action") {
+		case "restore":
+			return a.restore(w, r)
+		case "forget":
+			dropMemberships(w, r)
+			return struct{}{}, nil
+		case "room":
+			return a.findRoom(r, request.Credential)
+		case "leave":
+			return a.leave(w, r, request.Credential)
+		}
+		return a.update(w, r, request)
+	}).ServeHTTP(w, r)
+}
+
+// member returns the row that a credential names.
+func (a *learnerAPI) member(r *http.Request, c classes.Credential) (*classes.Member, error) {
+	return a.classes.Update(r.Context(), turns.ClientID(r.RemoteAddr), c, func(*gradebook.Record) {})
+}
+
+// findRoom tells a member which room is open for the class.
+func (a *learnerAPI) findRoom(r *http.Request, c classes.Credential) (any, error) {
+	member, err := a.member(r, c)
+	if err != nil {
+		return nil, err
+	}
+	code, err := a.rooms.openRoom(r, member.Class.Code)
+	return map[string]any{"room": code}, err
+}
+
+func (a *learnerAPI) leave(w http.ResponseWriter, r *http.Request, c classes.Credential) (any, error) {
+	err := a.classes.Leave(r.Context(), turns.ClientID(r.RemoteAddr), c)
+	if err == nil {
+		dropMembership(w, r, c.Token)
+	}
+	return departure{a.classes.CanRollBack()}, err
+}
+
+// update handles the actions that add or change a row.
+func (a *learnerAPI) update(w http.ResponseWriter, r *http.Request, request classRequest) (_ any, err error) {
 	ctx, lang, address := r.Context(), langOf(r), turns.ClientID(r.RemoteAddr)
 	outline := a.outliner.outline(lang, gradebook.SavedLessons(request.Saved)...)
 	var member *classes.Member
@@ -52,14 +95,23 @@ func (a *learnerAPI) answer(r *http.Request, request classRequest) (_ any, err e
 		member, err = a.classes.Update(ctx, address, request.Credential, func(record *gradebook.Record) { record.Report(outline, request.Saved) })
 	case "attempt":
 		member, err = a.recordAttempt(r, outline.Task(request.Task), request)
-	case "leave":
-		return departure{a.classes.CanRollBack()}, a.classes.Leave(ctx, address, request.Credential)
 	default:
 		err = badRequest
+	}
+	if errors.Is(err, classes.NoRow) {
+		dropMembership(w, r, request.Token)
 	}
 	if err != nil {
 		return nil, err
 	}
+	// A report without progress only looks at a row, which the learner may decline to adopt.
+	if r.PathValue("action") == "join" || request.Saved != nil {
+		keepMembership(w, r, member)
+	}
+	return a.describe(lang, outline, member), nil
+}
+
+func (a *learnerAPI) describe(lang string, outline *gradebook.Outline, member *classes.Member) membership {
 	record := member.Record
 	m := membership{Credential: member.Credential, Code: string(member.Class.Code), Title: member.Class.Title, Nickname: record.Nickname, Ungraded: []string{}}
 	for _, task := range outline.Tasks {
@@ -70,14 +122,14 @@ func (a *learnerAPI) answer(r *http.Request, request classRequest) (_ any, err e
 	totals := record.Totals(outline)
 	m.Summary = a.phrases[lang].Say("site.class.summary", "lessons", ratio(totals.Lessons, len(outline.Lessons)),
 		"tasks", ratio(totals.Exercises+totals.Challenges, len(outline.TasksFor(record))))
-	return m, nil
+	return m
 }
 
 // recordAttempt grades an attempt and records it. It checks the token first, so that only a
 // learner can make the server grade.
 func (a *learnerAPI) recordAttempt(r *http.Request, task *gradebook.Task, request classRequest) (*classes.Member, error) {
 	ctx, address := r.Context(), turns.ClientID(r.RemoteAddr)
-	if _, err := a.classes.Update(ctx, address, request.Credential, func(*gradebook.Record) {}); err != nil {
+	if _, err := a.member(r, request.Credential); err != nil {
 		return nil, err
 	}
 	graded, err := a.grader.grade(ctx, langOf(r), task, request)

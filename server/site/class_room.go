@@ -194,7 +194,7 @@ func (a *roomTaskAPI) menu(v *roomRequest) []taskMenu {
 		}
 		switch {
 		case len(group.Tasks) == 0:
-		case l.Slug == v.scenes[0].Lesson:
+		case l.Slug == v.lesson():
 			menu = slices.Insert(menu, 0, group)
 		default:
 			menu = append(menu, group)

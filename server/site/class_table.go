@@ -18,7 +18,9 @@ const maxMissedQuestions = 10
 type classTable struct {
 	Learners []learnerRow
 	Lessons  []*gradebook.Lesson
-	Groups   []taskGroup // exercises, then challenges
+	Columns  []*gradebook.Lesson // the lessons, and the overview once it has answers
+	Topics   []topicChoice       // what a room for the class can open with
+	Groups   []taskGroup         // exercises, then challenges
 	Missed   []gradebook.MissedQuestion
 
 	Invitation, KeyLink string // absolute URLs
@@ -63,6 +65,7 @@ func (p *classPages) serveTable(w http.ResponseWriter, r instructorRequest) erro
 	outline := p.outliner.outline(lang, gradebook.AnsweredLessons(records)...)
 	table := &classTable{
 		Lessons: outline.Lessons, Missed: gradebook.MostMissed(outline, records, maxMissedQuestions),
+		Columns: outline.LessonsFor(records...), Topics: presentableLessons(p.outliner.course, lang),
 		Groups:     []taskGroup{{Kind: "exercises"}, {Kind: "challenges"}},
 		Root:       root,
 		Invitation: root + "c/" + code, KeyLink: root + lang + "/class/" + code + "/table#key=" + r.key, Loopback: isLoopbackURL(root),
@@ -123,7 +126,7 @@ func (p *classPages) serveCSV(w http.ResponseWriter, r instructorRequest) error 
 	}
 	records := classes.Records(learners)
 	outline := p.outliner.outline(langOf(r.Request), gradebook.AnsweredLessons(records)...)
-	tasks := outline.TasksFor(records...)
+	tasks, lessons := outline.TasksFor(records...), outline.LessonsFor(records...)
 	header := []string{"nickname", "last active (UTC)"}
 	for _, task := range tasks {
 		kind := "exercise"
@@ -132,7 +135,7 @@ func (p *classPages) serveCSV(w http.ResponseWriter, r instructorRequest) error 
 		}
 		header = append(header, kind+" "+task.Name())
 	}
-	for _, l := range outline.Lessons {
+	for _, l := range lessons {
 		for _, column := range []string{"completed", "answered", "right first time"} {
 			header = append(header, fmt.Sprintf("lesson %s %s (self-reported)", l.Slug, column))
 		}
@@ -143,7 +146,7 @@ func (p *classPages) serveCSV(w http.ResponseWriter, r instructorRequest) error 
 		for _, task := range tasks {
 			row = append(row, string(learner.Status(task.Name())))
 		}
-		for _, l := range outline.Lessons {
+		for _, l := range lessons {
 			result, completed := learner.Lesson(l), "no"
 			if result.Completed {
 				completed = "yes"

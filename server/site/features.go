@@ -109,15 +109,16 @@ func roomFeatures(c *Config, layout *pageLayout, errors *errorPages, csrf *http.
 	forms := &joinForms{layout: layout, errors: errors}
 	loader := &roomLoader{rooms: c.Rooms, forms: forms, errors: errors, log: c.Log}
 	content := &roomContent{course: c.Course, library: c.Library, phrases: c.Phrases, log: c.Log}
+	classRooms := &classRooms{classes: c.Classes, rooms: c.Rooms}
 	pages := &roomPages{
-		loader: loader, views: &roomViewBuilder{content: content, stage: stage, library: c.Library, runs: c.Runs},
+		classes: classRooms, loader: loader, views: &roomViewBuilder{content: content, stage: stage, library: c.Library, runs: c.Runs},
 		forms: forms, keep: c.RoomKeep, inMemory: c.InMemory, cache: cache, layout: layout, errors: errors, log: c.Log,
 	}
 	features := []feature{
 		forms,
 		pages,
-		&roomOpener{rooms: c.Rooms, tokens: tokenGate(c), ready: c.Ready, content: content, forms: forms, csrf: csrf, errors: errors, log: c.Log},
-		&roomActions{loader: loader, forms: forms, library: c.Library, csrf: csrf, errors: errors},
+		&roomOpener{classes: classRooms, rooms: c.Rooms, tokens: tokenGate(c), ready: c.Ready, content: content, forms: forms, csrf: csrf, errors: errors, log: c.Log},
+		&roomActions{content: content, classes: classRooms, loader: loader, forms: forms, library: c.Library, csrf: csrf, errors: errors},
 	}
 	if c.Demos != nil {
 		pages.demos = &roomDemos{host: c.Demos, loader: loader, course: c.Course, library: c.Library, phrases: c.Phrases, log: c.Log}
@@ -142,7 +143,10 @@ func classFeatures(c *Config, layout *pageLayout, errors *errorPages, csrf *http
 			classes: c.Classes, gate: tokenGate(c), needsToken: c.Token != "", inMemory: c.InMemory, hasRooms: c.Rooms != nil,
 			outliner: outliner, responder: responder, phrases: c.Phrases, csrf: csrf, layout: layout, errors: errors,
 		},
-		&learnerAPI{classes: c.Classes, outliner: outliner, grader: grader, responder: responder, phrases: c.Phrases},
+		&learnerAPI{
+			classes: c.Classes, rooms: &classRooms{classes: c.Classes, rooms: c.Rooms},
+			outliner: outliner, grader: grader, responder: responder, phrases: c.Phrases,
+		},
 	}
 	if loader != nil {
 		features = append(features, &roomTaskAPI{classes: c.Classes, loader: loader, outliner: outliner, grader: grader, responder: responder, phrases: c.Phrases})

@@ -127,7 +127,8 @@ func TestProgramFileScenesWithoutPrograms(t *testing.T) {
 		t.Errorf("a class without answers has %d questions and played %d runs", len(q), plays.Load())
 	}
 	content := &roomContent{course: s.config.Course, library: s.config.Library, phrases: s.config.Phrases, log: s.config.Log}
-	if _, questions, _ := content.forNewRoom("en", "", "", "burst"); len(questions) != 1 || questions[0].Right != 1 {
+	topic, _ := content.topic("en", "", "", "burst")
+	if questions := topic.Questions; len(questions) != 1 || questions[0].Right != 1 {
 		t.Errorf("a room's questions: %+v", questions)
 	}
 	saved := map[string]string{"lockstep.lesson.burst.answer.load": "overloaded", "lockstep.lesson.burst.edition.load": outliner.outline("zh").Questions[0].Edition}

@@ -15,9 +15,12 @@ import (
 const maxKeyForm = 4 << 10
 
 // roomActions handles the requests about a room that do not show it: claiming it with its key,
-// exporting its votes, and opening its run in the playground.
+// moving it to another topic, announcing it to a class, exporting its votes,
+// and opening its run in the playground.
 type roomActions struct {
 	loader  *roomLoader
+	content *roomContent
+	classes *classRooms
 	forms   *joinForms
 	library *scenario.Library
 	csrf    *http.CrossOriginProtection
@@ -28,6 +31,8 @@ func (a *roomActions) register(mux *http.ServeMux) error {
 	for _, lang := range phrase.Languages {
 		at := "/" + lang + "/room/{code}"
 		mux.HandleFunc("POST "+at+"/claim", a.loader.withRoom(a.claim))
+		mux.HandleFunc("POST "+at+"/move", a.ownerCommand(a.move))
+		mux.HandleFunc("POST "+at+"/class", a.ownerCommand(a.classes.toggle))
 		mux.HandleFunc("GET "+at+"/answers.csv", a.loader.withRoom(a.serveAnswers))
 		mux.HandleFunc("GET "+at+"/run", a.loader.withRoom(a.redirectToRun))
 	}

@@ -20,20 +20,20 @@ type roomContent struct {
 	log     *slog.Logger
 }
 
-// forNewRoom returns what a new room presents: the scenes and questions of the lesson with
-// the given slug, or else one scenario with the branches in a playground link's fragment. ok
-// is false if there is nothing to present.
-func (c *roomContent) forNewRoom(lang, scene, fragment, slug string) (scenes []room.Scene, questions []room.Question, ok bool) {
+// topic returns what a room presents: the lesson with the given slug, or else one scenario with
+// the branches in a playground link's fragment. ok is false if there is nothing to present.
+func (c *roomContent) topic(lang, scene, fragment, slug string) (_ room.Topic, ok bool) {
 	if slug != "" {
 		l, ok := c.course.Lesson(lang, slug)
 		if !ok {
-			return nil, nil, false
+			return room.Topic{}, false
 		}
 		l = played(c.log, l)
+		var scenes []room.Scene
 		for _, x := range l.Scenes {
 			scenes = append(scenes, room.Scene{Slug: x.Run.Scenario, Lesson: slug, Of: x.ID, Run: x.Link, Start: x.Opening()})
 		}
-		return scenes, withSavedAnswers(l, c.lessonQuestions(l)), len(scenes) > 0
+		return room.Topic{Scenes: scenes, Questions: withSavedAnswers(l, c.lessonQuestions(l)), Slide: firstSlide(l)}, len(scenes) > 0
 	}
 	start := &run.Run{Scenario: scene}
 	if t, _, err := tree.Parse(fragment); err == nil {
@@ -48,9 +48,9 @@ func (c *roomContent) forNewRoom(lang, scene, fragment, slug string) (scenes []r
 	}
 	definition, err := c.library.Resolve(start)
 	if err != nil {
-		return nil, nil, false
+		return room.Topic{}, false
 	}
-	return []room.Scene{{Slug: definition.ID, Run: c.library.Link(start), Fragment: fragment}}, nil, true
+	return room.Topic{Scenes: []room.Scene{{Slug: definition.ID, Run: c.library.Link(start), Fragment: fragment}}}, true
 }
 
 // sceneIn returns the lesson and the scene that a room's scene came from. Either may be nil.

@@ -54,7 +54,7 @@ func (d *roomDemos) register(mux *http.ServeMux) error {
 // menu returns the demos for a page of the room's owner.
 func (d *roomDemos) menu(v *roomRequest) *demoMenu {
 	m := &demoMenu{NeedsKey: !d.hasKey(v.r)}
-	l, isLesson := d.course.Lesson(v.lang, v.scenes[0].Lesson)
+	l, isLesson := d.course.Lesson(v.lang, v.lesson())
 	for _, demo := range livedemo.All {
 		available := d.host.Available(demo)
 		m.Items, m.NoRedis = append(m.Items, demoItem{demo.Name, available}), m.NoRedis || !available
@@ -133,7 +133,7 @@ func (d *roomDemos) savedAnswer(v *roomRequest, demo livedemo.Demo) *room.SavedA
 	}
 	var home *lesson.Lesson
 	for _, l := range d.course.Lessons(v.lang) {
-		if l.LiveDemo == demo.Name && (home == nil || l.Slug == v.scenes[0].Lesson) {
+		if l.LiveDemo == demo.Name && (home == nil || l.Slug == v.lesson()) {
 			home = l
 		}
 	}

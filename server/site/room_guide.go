@@ -35,7 +35,11 @@ func (b *roomViewBuilder) addGuide(ctx context.Context, v *roomRequest, page *vi
 		if q.Scene != v.index {
 			continue
 		}
-		question := roomQuestion{q.ID, q.At, template.HTML(cmp.Or(q.Ask[v.lang], q.Ask["en"])), questionFolded(l, &q)}
+		question := roomQuestion{ID: q.ID, At: q.At, Ask: template.HTML(cmp.Or(q.Ask[v.lang], q.Ask["en"])), Folded: questionFolded(l, &q)}
+		if l != nil {
+			question.Block = blockID(l, &q)
+			question.Decided = l.Slides.Decided[question.Block]
+		}
 		if q.Predict {
 			predictions = append(predictions, q.At)
 			page.Room.Predictions = append(page.Room.Predictions, question)

@@ -6,6 +6,7 @@ import (
 	"log/slog"
 	"net/http"
 
+	"lockstep/server/room"
 	"lockstep/server/rooms"
 	"lockstep/web/phrase"
 )
@@ -20,6 +21,7 @@ type roomOpener struct {
 	tokens  *rooms.TokenGate
 	ready   func() error // reports why rooms cannot be stored; nil for always ready
 	content *roomContent
+	classes *classRooms
 	forms   *joinForms
 	csrf    *http.CrossOriginProtection
 	errors  *errorPages
@@ -45,7 +47,7 @@ func (o *roomOpener) open(w http.ResponseWriter, r *http.Request) {
 		return
 	}
 	lang := langOf(r)
-	scenes, questions, ok := o.content.forNewRoom(lang, r.PostForm.Get("scene"), r.PostForm.Get("fragment"), r.PostForm.Get("lesson"))
+	topic, ok := o.content.topic(lang, r.PostForm.Get("scene"), r.PostForm.Get("fragment"), r.PostForm.Get("lesson"))
 	if !ok {
 		o.errors.serve(w, r, http.StatusNotFound)
 		return
@@ -63,13 +65,27 @@ func (o *roomOpener) open(w http.ResponseWriter, r *http.Request) {
 			return
 		}
 	}
-	opened, key, err := o.rooms.Open(admitted, lang, scenes, questions)
+	opened, key, err := o.rooms.Open(admitted, lang, topic.Scenes, topic.Questions)
 	if err != nil {
 		o.serveError(w, r, err)
 		return
 	}
+	if err := o.prepare(r, opened, topic); err != nil { // the presenter's page can repeat both steps
+		o.log.Error("site: cannot prepare room", "room", opened.Code().Redacted(), "err", err)
+	}
 	rooms.SetOwnerCookie(w, r, opened.Code(), key)
 	seeOther(w, string(opened.Code())+"/drive")
+}
+
+// prepare shows a new room's first slide, and announces the room to the class that the form names.
+func (o *roomOpener) prepare(r *http.Request, opened *rooms.Room, topic room.Topic) (err error) {
+	if topic.Slide != "" {
+		err = opened.MoveTo(topic)
+	}
+	if class := r.PostForm.Get("class"); class != "" {
+		err = errors.Join(err, o.classes.announce(r, class, opened.Code()))
+	}
+	return err
 }
 
 // serveError explains why a room could not be opened.

@@ -22,6 +22,7 @@ type roomPages struct {
 	loader   *roomLoader
 	views    *roomViewBuilder
 	demos    *roomDemos // nil if the server runs no demos
+	classes  *classRooms
 	forms    *joinForms
 	keep     time.Duration // how long a room is kept after it ends; 0 hides the deletion date
 	inMemory bool          // rooms are lost when the server stops
@@ -67,7 +68,7 @@ func (rp *roomPages) serveScreen(v *roomRequest) {
 // visitor.
 func (rp *roomPages) serveShared(v *roomRequest, role string) {
 	host := rp.layout.rootURL(v.r)
-	key := strings.Join([]string{v.lang, "room", string(v.code), role, strconv.Itoa(v.index), strconv.Itoa(len(v.scenes)), host}, "/")
+	key := strings.Join([]string{v.lang, "room", string(v.code), role, strconv.Itoa(v.topic), strconv.Itoa(v.index), strconv.Itoa(len(v.scenes)), host}, "/")
 	if v.demo != nil {
 		key += v.demo.ID
 	}

@@ -4,6 +4,7 @@ import (
 	"net/http"
 	"time"
 
+	"lockstep/internal/playground/shop"
 	"lockstep/web/phrase"
 )
 
@@ -21,6 +22,13 @@ func (rp *roomPages) servePresenter(v *roomRequest) {
 func (rp *roomPages) addPresenterControls(v *roomRequest, page *view) {
 	x := page.Room
 	x.Screen, x.CSV = "screen", "answers.csv"
+	x.Lessons, x.Classes = presentableLessons(rp.views.content.course, v.lang), rp.classes.choices(v)
+	if first := &v.scenes[0]; first.Lesson == "" && first.Slug != shop.Scenario {
+		x.Scenarios = []topicChoice{{first.Slug, rp.views.content.sceneTitle(v.lang, first)}}
+	}
+	if definition, ok := rp.views.library.Get(shop.Scenario); ok {
+		x.Scenarios, x.HasShop = append(x.Scenarios, topicChoice{shop.Scenario, definition.Title(v.lang)}), true
+	}
 	x.Retention = rp.retention(v, page.phrases)
 	x.Options = []string{"1", "2", "3", "4", "5", "6"} // package room allows up to six options
 	x.LinkRoot = rp.layout.rootURL(v.r)

@@ -23,13 +23,18 @@ type roomRequest struct {
 	owner     bool
 	ended     time.Time // zero while the room is open
 	scenes    []room.Scene
-	index     int // index of the current scene
+	index     int    // index of the current scene
+	topic     int    // index of the first scene of the current topic
+	roomLang  string // the language in which the room was opened
 	questions []room.Question
 	demo      *room.Demo // nil unless the room shows one
 }
 
 // scene returns the current scene.
 func (v *roomRequest) scene() *room.Scene { return &v.scenes[v.index] }
+
+// lesson returns the slug of the lesson that the room presents, or "".
+func (v *roomRequest) lesson() string { return v.scenes[v.topic].Lesson }
 
 // key returns the room's key from the owner's cookie, or "".
 func (v *roomRequest) key() room.Key {
@@ -44,7 +49,8 @@ func (v *roomRequest) key() room.Key {
 func (v *roomRequest) loadState() error {
 	v.owner = v.room.OwnedBy(v.r)
 	return v.room.Inspect(v.r.Context(), func(state *room.Room, now time.Time) {
-		v.scenes, v.index, v.questions = state.Scenes(now), state.Scene(), state.Questions()
+		s := state.State(now)
+		v.scenes, v.index, v.topic, v.roomLang, v.questions = s.Scenes, s.Scene, s.Topic, s.Lang, s.Questions
 		v.demo = state.Demo()
 		if state.HasEnded() {
 			v.ended = state.Used()

@@ -25,6 +25,8 @@ type roomView struct {
 
 	Templates []*view // the scenes, for switching without a request
 
+	Topic  int         // index of the first scene of the lesson or scenario that the room presents
+	Slides []roomSlide // of that topic
 	Lesson *roomLesson // nil unless the room presents a lesson
 	Folded bool        // the scene is in a "Going deeper" section
 	Extra  bool        // the scene was added to the room later, and the clicker skips it
@@ -43,15 +45,18 @@ type roomView struct {
 	Options     []string // option numbers for a poll that the presenter writes
 	Retention   string   // when the room will be deleted
 
+	Lessons, Scenarios []topicChoice // where the room can move
+	HasShop            bool
+	Classes            []classChoice // the classes that the presenter teaches
+
 	Demos *demoMenu // nil unless the server runs live demos and the page is the owner's
 }
 
 // roomScene is an item in a room's list of scenes.
 type roomScene struct {
-	Index  int
-	Title  string
-	Now    bool
-	Folded bool
+	Index   int
+	Title   string
+	Offered bool // a learner's run
 }
 
 // roomQuestion is a prediction or quiz that the presenter can open as a poll.
@@ -60,6 +65,9 @@ type roomQuestion struct {
 	At     trace.Time // predictions only
 	Ask    template.HTML
 	Folded bool // it is in a "Going deeper" section
+
+	Block   string     // the ID of its block in the lesson
+	Decided trace.Time // the first stop that answers a prediction; 0 for the scene's end
 }
 
 // Clock formats the time of a prediction.

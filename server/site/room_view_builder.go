@@ -7,6 +7,7 @@ import (
 	"maps"
 	"strings"
 
+	"lockstep/internal/playground/shop"
 	"lockstep/server/room"
 	"lockstep/sim/run"
 	"lockstep/sim/scenario"
@@ -32,12 +33,12 @@ func (b *roomViewBuilder) build(ctx context.Context, v *roomRequest, role, host 
 	maps.DeleteFunc(phrases, func(key, _ string) bool { return !strings.HasPrefix(key, "room.") })
 	x.Phrases, x.Address, x.ShortURL, x.Loopback = phrases.Lines(), host+"r/"+x.Code, displayURL(host)+"/r", isLoopbackURL(host)
 	for i := range v.scenes {
-		x.Scenes = append(x.Scenes, roomScene{Index: i, Title: b.content.sceneTitle(v.lang, &v.scenes[i]), Now: i == v.index, Folded: b.content.sceneFolded(v.lang, &v.scenes[i])})
+		x.Scenes = append(x.Scenes, roomScene{Index: i, Title: b.content.sceneTitle(v.lang, &v.scenes[i]), Offered: v.scenes[i].Offered})
 		if i == v.index {
 			x.Templates = append(x.Templates, page)
 			continue
-		} else if v.demo != nil {
-			continue // the page reloads when the room returns to its scenes
+		} else if v.demo != nil || !v.scenes[i].Offered && !v.scenes[v.topic].SameTopic(v.scenes[i]) {
+			continue // the page reloads after a demo, and for another topic
 		}
 		other := *v
 		other.index = i
@@ -49,6 +50,7 @@ func (b *roomViewBuilder) build(ctx context.Context, v *roomRequest, role, host 
 	if err := ctx.Err(); err != nil {
 		return nil, err // do not cache a page with missing templates
 	}
+	x.Topic, x.Slides = v.topic, b.content.slides(v)
 	b.content.addLesson(v, page)
 	x.QR, err = encodeQR(x.Address)
 	return page, err
@@ -68,13 +70,16 @@ func (b *roomViewBuilder) buildScene(ctx context.Context, v *roomRequest, role s
 	if err != nil {
 		return nil, err
 	}
-	page, err := b.stage.build(ctx, v.lang, stageSpec{scenario: definition, run: *sceneRun, start: &v.scene().Start}, rest)
+	spec := stageSpec{scenario: definition, run: *sceneRun, start: &v.scene().Start}
+	spec.lab = v.lesson() == "" && v.scene().Slug == shop.Scenario
+	page, err := b.stage.build(ctx, v.lang, spec, rest)
 	if err != nil {
 		return nil, err
 	}
 	page.Stage.Title = b.content.sceneTitle(v.lang, v.scene())
 	page.Title = page.Say("room.title", "code", v.code.Shown()) + " · " + page.Stage.Title + " · Lockstep"
 	page.Canonical = ""
+	page.Stage.Detail, page.Stage.Simple, page.Stage.Autoplay = "", false, false // the presenter decides these
 	up := strings.Repeat("../", strings.Count(rest, "/"))
 	page.Room = &roomView{
 		Code: string(v.code), Shown: v.code.Shown(), Role: role, Scene: v.index,

@@ -30,7 +30,9 @@ func (s *Stage) Framed() {
 		s.verdict.drawDecided()
 		s.card.draw()
 	case showsShop(s.view, &s.playback): // its sum replaces the verdict
-		s.shop.loop()
+		if !s.reporter.inRoom { // a viewer who restarted it would stop following
+			s.shop.loop()
+		}
 		s.shopPanel.draw()
 	default:
 		s.verdict.drawDecided()

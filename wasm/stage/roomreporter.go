@@ -16,6 +16,7 @@ type roomReporter struct {
 	figure   *viewer.Figure
 	playback *playback
 	history  *history
+	whatIf   *whatIf
 	inRoom   bool
 
 	shared      playbackSnapshot // the state that was last reported or followed
@@ -86,6 +87,7 @@ func (r *roomReporter) reportChanges() {
 		return
 	}
 	r.publishCaptionTime()
+	r.whatIf.publish()
 	p, prev := r.playback.shown.player, r.shared
 	r.markShared()
 	now := &r.shared

@@ -61,6 +61,7 @@ type Stage struct {
 	shopPanel   shopPanel
 
 	// The room.
+	whatIf   whatIf
 	reporter roomReporter
 	follower roomFollower
 }
@@ -166,7 +167,8 @@ func New(v *viewer.Viewer, figure viewer.View, view View, page Page, scene viewe
 		shop:      shopControls{view: view, playback: &s.playback, history: &s.history, editor: &s.editor, experiments: &s.experiments},
 		shopPanel: shopPanel{view: view, phrases: phrases, figure: f, playback: &s.playback, experiments: &s.experiments},
 
-		reporter: roomReporter{view: view, page: page, figure: f, playback: &s.playback, history: &s.history, inRoom: inRoom},
+		whatIf:   whatIf{view: view, playback: &s.playback, faults: &s.faultList},
+		reporter: roomReporter{whatIf: &s.whatIf, view: view, page: page, figure: f, playback: &s.playback, history: &s.history, inRoom: inRoom},
 		follower: roomFollower{
 			figure:   f,
 			playback: &s.playback, history: &s.history, fragments: &s.fragments, switcher: &s.switcher,

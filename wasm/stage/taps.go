@@ -110,9 +110,10 @@ func (t *taps) undoIfFailed() {
 	}
 	feed, m := t.playback.incoming.feed, t.playback.shown.player.Moment()
 	problem := t.phrases.Say("tap.unreachable")
+	reachable := t.link.Status() == link.Open || t.link.Status() == link.Connecting // a room connects on demand
 	if feed.Problem() != "" {
 		problem = viewer.Problem(t.phrases, feed)
-	} else if t.link.Status() == link.Open && m.Overrun < tapTimeout {
+	} else if reachable && m.Overrun < tapTimeout {
 		return
 	}
 	if m.Expected > 0 { // otherwise a pause merely keeps its full length

@@ -64,24 +64,35 @@ func TestRoomClickerFollowsStops(t *testing.T) {
 	if viewer.count(".poll-explanation p") > 0 {
 		t.Error("the explanation is shown before the reveal")
 	}
+	const decided = 5 // the outcome plays first
+	for i := 3; i <= decided; i++ {
+		next()
+		expectStop(i)
+	}
+	if viewer.count(".poll-explanation p") > 0 {
+		t.Error("the explanation is shown before the outcome has played")
+	}
 	next()
 	for _, g := range []stage{c.presenter, projector, viewer} {
 		g.waitRoomText("poll-explanation", "SET NX succeeds")
 	}
 	viewer.waitRoomText("poll-explanation", "Why not option 2?")
 	projector.wait(`getComputedStyle(document.querySelectorAll(".bars .bar")[1]).backgroundColor !== "rgba(0, 0, 0, 0)"`)
-	expectStop(2)
+	expectStop(decided)
 	next()
-	expectStop(3)
+	expectStop(decided + 1)
 
-	c.presenter.press(kb.PageUp)
-	expectStop(2)
+	for i := decided; i >= 2; i-- {
+		c.presenter.press(kb.PageUp)
+		expectStop(i)
+	}
 	for i := 3; i < len(clocks); i++ { // the prediction is not polled again
 		next()
 		expectStop(i)
 	}
 
-	changeScene("3", next, &c.presenter, &projector, &viewer) // scenes 1 and 2 are in "Going deeper"
+	toNextScene := func() { c.pressNextUntil(`document.body.dataset.scene !== "0"`) }
+	changeScene("3", toNextScene, &c.presenter, &projector, &viewer) // scenes 1 and 2 are in "Going deeper"
 	if got := c.presenter.texts(".notes li .num"); len(got) != 6 || slices.Contains(got, "3.010 s") {
 		t.Errorf("the scene with WAIT has notes at %q", got)
 	}
@@ -107,10 +118,13 @@ func TestRoomClickerFollowsStops(t *testing.T) {
 		t.Errorf("the lesson ended in scene %s, after %q", c.presenter.scene(), ask)
 	}
 	c.presenter.press(kb.PageUp)
-	viewer.wait(`!` + summary + ` && document.querySelector(".host > .scene-simple").checkVisibility()`)
+	viewer.wait(`!` + summary + ` && document.querySelector(".slide:not([hidden]), .host > .scene-simple").checkVisibility()`)
 
 	eval[bool](c.presenter.tab, `(document.querySelector("[data-room-part=deeper]").click(), true)`)
+	c.selectScene("4")()
+	c.presenter.wait(`document.querySelector("[data-room-do=scene][aria-pressed=true]")`)
 	c.pressNextUntil(`document.body.dataset.scene === "5"`)
+	c.selectScene("5")()
 	c.waitInSync(viewer)
 }
 
@@ -140,7 +154,7 @@ func TestRoomDetailsAndBranches(t *testing.T) {
 	c.presenter.clickRoomButton("details")
 	c.presenter.wait(`document.querySelector("[data-room-do=details][aria-pressed=false]")`)
 	expect(true, false)
-	viewer.wait(`document.querySelector("#stage[data-telling=beats] > .now")?.offsetHeight > 20`)
+	viewer.wait(`document.querySelector("#stage[data-telling=beats]") && document.querySelector(".room-beat").offsetHeight > 20`)
 	eval[bool](c.presenter.tab, `(document.querySelector("[data-do=undo]").click(), true)`)
 	expect(true, true)
 

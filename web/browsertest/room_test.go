@@ -13,7 +13,8 @@ type testRoom struct {
 	code      string
 }
 
-// openRoom creates a room from a page and waits until the presenter's page is connected.
+// openRoom creates a room from a page and waits until the presenter's page is connected. It
+// skips any slides before a lesson's first scene.
 func openRoom(t testing.TB, f *frontend, page string) testRoom {
 	t.Helper()
 	s := desktop
@@ -21,15 +22,16 @@ func openRoom(t testing.TB, f *frontend, page string) testRoom {
 	b := open(t, f.address+page, s)
 	b.emulate(desktop)
 	b.waitNavigation(func() { eval[bool](b, `(document.querySelector("form.open-room").requestSubmit(), true)`) })
+	b.wait(followingJS)
+	eval[bool](b, `(document.querySelector(".slide:not([hidden])") && document.querySelector("[data-room-do=scene]").click(), true)`)
+	b.wait(`!document.querySelector(".slide:not([hidden])")`)
 	g := waitStage(b)
 	at := eval[string](b, `location.pathname`)
 	parts := strings.Split(at, "/")
 	if len(parts) < 4 || parts[len(parts)-1] != "drive" {
 		t.Fatalf("opening a room navigated to %s", at)
 	}
-	c := testRoom{f, g, parts[len(parts)-2]}
-	g.wait(followingJS)
-	return c
+	return testRoom{f, g, parts[len(parts)-2]}
 }
 
 // followingJS is true on a room's page that is connected and follows the room.

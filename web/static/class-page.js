@@ -19,6 +19,8 @@ function takeFromLink(name) {
   return value;
 }
 
+const roomPollMs = 5_000;
+
 function startIndex() {
   const list = byId("class-joined");
   const render = () => {
@@ -54,6 +56,16 @@ function startJoin() {
     field("class-link").value = `${location.origin}${location.pathname}#learner=${member.token}`;
   }
 
+  /** Offers the room that the instructor has opened for the class. */
+  async function showRoom() {
+    const member = stored();
+    if (!member || member.gone || document.hidden) return;
+    const reply = await classes.post("room", { token: member.token, receipt: member.receipt }).catch(() => undefined);
+    if (!reply) return;
+    byId("class-live").hidden = !reply.room;
+    byId("class-room").setAttribute("href", byId("class-room").dataset.base + reply.room);
+  }
+
   /** @param {() => Promise<string | void>} action Returns a message, if any. */
   async function perform(action) {
     if (busy) return;
@@ -61,6 +73,7 @@ function startJoin() {
     byId("class-result").textContent = await action().catch(({ message, cause }) => cause ?? page[message] ?? page.offline) ?? "";
     busy = false;
     render();
+    showRoom();
     byId(byId("class-member").hidden ? "class-name" : "class-nickname").focus();
   }
 
@@ -87,6 +100,8 @@ function startJoin() {
 
   render();
   followLink();
+  showRoom();
+  setInterval(showRoom, roomPollMs);
   classes.recheck(words.code);
   addEventListener("storage", render);
   addEventListener("hashchange", followLink);
@@ -104,4 +119,4 @@ function startKey() {
 document.getElementById("class-link")?.addEventListener("focus", () => field("class-link").select());
 /** @type {Record<string, () => void>} */
 const starters = { index: startIndex, join: startJoin, key: startKey, table: () => takeFromLink("key") };
-starters[page.page]();
+classes.restored.then(starters[page.page]);

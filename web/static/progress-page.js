@@ -138,12 +138,14 @@ byId("data-delete").onclick = async () => {
   if (!scope) return;
   await perform("data-result", async () => {
     try {
+      await classes.restored;
       for (const { token } of scope === "all" ? classes.list() : []) {
         await classes.leave(token).catch((error) => {
           if (error.message !== "unknown") throw error; // the class has expired, or is not on this server
         });
       }
       await sync.deleteData(scope === "all");
+      await classes.forget();
     } catch (error) {
       throw new Error("not-deleted", { cause: say(`error.${/** @type {Error} */ (error).message}`) });
     }

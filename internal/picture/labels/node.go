@@ -150,12 +150,25 @@ func KeyAndValue(k *trace.HeldKey, size, maxWidth draw.Unit) string {
 	return draw.Shorten(name, size, true, maxWidth) + value
 }
 
+// survives reports whether replication has saved a key that node n has lost.
+func (v *Reader) survives(n *trace.NodeState, key, owner string) bool {
+	if n.Role != trace.RolePrimary && n.Role != trace.RoleReplica {
+		return false
+	}
+	for i := range v.st.Nodes {
+		if k := v.st.Nodes[i].Key(key); k != nil && k.Owner == owner && !v.st.Nodes[i].Down {
+			return true
+		}
+	}
+	return false
+}
+
 // Vacancy says how a node last lost a key, and returns the client that still counts on it, if any.
 // past holds the run's events so far, if they are known.
 func (v *Reader) Vacancy(n *trace.NodeState, key string, past []pacing.Cue) (text Text, owner string) {
 	last := v.lastSighting(n, key, past)
 	for _, g := range slices.Backward(n.Ghosts) {
-		outdated := last != nil && last.T > g.At
+		outdated := last != nil && last.T > g.At || g.Why == trace.GhostLost && v.survives(n, g.Name, g.Owner)
 		// A replica gets an expiry as a deletion, so only its primary can name the reason.
 		if g.Name == key && !outdated && (n.Role != trace.RoleReplica || g.Why != trace.GhostDeleted) {
 			return Say(SlotPhrase(n, "scene.slot."+g.Why), "client", g.Owner), g.Owner

@@ -31,6 +31,7 @@ type Feed struct {
 
 	mu       sync.Mutex
 	began    time.Time
+	skipped  trace.Duration // see [Feed.Skip]
 	state    trace.State
 	segments []segment
 	encoder  trace.Encoder
@@ -186,4 +187,19 @@ func stateSize(s *trace.State) int {
 		size += small * len(s.Nodes[i].Keys)
 	}
 	return size
+}
+
+// Now returns the time since the source started.
+func (f *Feed) Now() trace.Time {
+	f.mu.Lock()
+	defer f.mu.Unlock()
+	return trace.Time(time.Since(f.began).Microseconds())
+}
+
+// Skip moves the clock forward, for a source that has shortened a wait. Every page says so.
+func (f *Feed) Skip(d trace.Duration) {
+	f.mu.Lock()
+	defer f.mu.Unlock()
+	f.began = f.began.Add(-time.Duration(d) * time.Microsecond)
+	f.skipped += d
 }

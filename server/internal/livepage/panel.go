@@ -15,6 +15,7 @@ import (
 	"lockstep/web/scene"
 	"lockstep/web/verdict"
 	"lockstep/web/wire"
+	"lockstep/web/words"
 )
 
 //go:embed panel.html
@@ -70,6 +71,9 @@ func (r *roomSession) panel(at *playhead, v *view, lang string, owner bool) *pan
 		p.render("machines", r.machines(say, v.state, owner))
 	}
 	p.Mode, p.Status = mode, say.Say("livepage.mode."+mode)
+	if v.skipped > 0 && mode == modeLive {
+		p.Status = say.Say("livepage.skipped", "time", words.Span(say, v.skipped))
+	}
 	return p
 }
 

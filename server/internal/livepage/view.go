@@ -25,6 +25,7 @@ type view struct {
 	wire.Live
 	state          *trace.State
 	full, outdated bool
+	skipped        trace.Duration
 }
 
 // view replays the feed up to a step, which it clamps to the steps available.
@@ -59,7 +60,7 @@ func (f *Feed) view(step int) *view {
 func (f *Feed) window(step int) (*view, []segment) {
 	f.mu.Lock()
 	defer f.mu.Unlock()
-	v := &view{full: f.full, outdated: f.outdated}
+	v := &view{full: f.full, outdated: f.outdated, skipped: f.skipped}
 	if v.Running = step == latest && f.state.Stopped == nil; v.Running {
 		v.Now = trace.Time(time.Since(f.began).Microseconds())
 		f.expire(v.Now)

@@ -127,7 +127,26 @@
     save(membershipsKey, list().filter((m) => m.token !== token));
   }
 
+  /** The server keeps the tokens in cookies too. Scripts can see only this one, which says so. */
+  const joinedCookie = "lockstep-joined";
+  const hasCookies = () => document.cookie.split("; ").includes(`${joinedCookie}=1`);
+
+  /** Recovers the memberships after the browser has erased its storage, as Safari does after a break. */
+  async function restore() {
+    if (list().length > 0 || !hasCookies()) return;
+    const { memberships } = await post("restore", {});
+    for (const membership of memberships) remember(membership);
+  }
+
+  async function forget() {
+    if (!hasCookies()) return;
+    document.cookie = `${joinedCookie}=; path=/; max-age=0`; // stops restore, even if the server is unreachable
+    await post("forget", {});
+  }
+
   lockstepProgress.classes = {
+    restored: restore().catch(() => {}), // the next page tries again
+    forget: () => enqueue(forget),
     list,
     post,
     leave,

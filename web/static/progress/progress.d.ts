@@ -129,6 +129,10 @@ declare var lockstepProgress: {
     join(code: string, nickname: string): Promise<void>;
     /** Continues a row that another browser has joined. */
     adopt(membership: ClassMembership): Promise<void>;
+    /** Resolves once any memberships that only the cookies held are in the list. */
+    restored: Promise<void>;
+    /** Clears those cookies, and keeps the rows. */
+    forget(): Promise<void>;
     /** Erases the row. */
     leave(token: string): Promise<void>;
     /** Sends progress that has changed. */

@@ -1,8 +1,8 @@
 // Live demos between a room's scenes. A demo has a different stage, so every page reloads when
 // one starts or ends. See server/site/room_demo.go.
 import { all, find, onAction, part, setPressed, show, stage } from "./dom.js";
-import { roomURL } from "./socket.js";
-import { changed, hasEnded, onChange, onUpdate, reload, state } from "./state.js";
+import { post } from "./socket.js";
+import { hasEnded, onChange, onUpdate, reload, report, state } from "./state.js";
 
 const { demo: shown = "", demoName = "", demoOffered = "" } = find("main.room")?.dataset ?? {};
 
@@ -10,14 +10,14 @@ const { demo: shown = "", demoName = "", demoOffered = "" } = find("main.room")?
 export const inDemo = shown !== "";
 
 /** @param {string} name */
-const triedKey = (name) => `lockstep.room.${document.body.dataset.room}.demo.${name}`;
+const triedKey = (name) => `lockstep.room.${document.body.dataset.room}.demo.${name}.${state.room.screen?.restarts ?? 0}`;
 
 /** @type {Set<string>} For a browser that blocks storage. */
 const tried = new Set();
 
 /** @param {string} name */
 function markTried(name) {
-  tried.add(name);
+  tried.add(triedKey(name));
   try {
     sessionStorage.setItem(triedKey(name), "yes");
   } catch { // the clicker then offers the demo again after a reload
@@ -27,26 +27,10 @@ function markTried(name) {
 /** @param {string} name */
 function wasTried(name) {
   try {
-    return tried.has(name) || sessionStorage.getItem(triedKey(name)) !== null;
+    return tried.has(triedKey(name)) || sessionStorage.getItem(triedKey(name)) !== null;
   } catch {
     return false;
   }
-}
-
-/**
- * @param {Record<string, string>} fields
- * @returns {Promise<string>} the last word of a room.refused.* phrase, or "" on success
- */
-async function post(fields) {
-  const response = await fetch(roomURL("demo"), { method: "POST", body: new URLSearchParams(fields) }).catch(() => undefined);
-  if (response?.ok) return "";
-  return response?.headers.get("Content-Type")?.startsWith("text/plain") ? (await response.text()).trim() : "gone";
-}
-
-/** @param {string} refusal */
-function report(refusal) {
-  state.refusal = refusal;
-  changed();
 }
 
 const notice = part("demo-starting");
@@ -58,13 +42,13 @@ export const isDemoStarting = () => notice?.hidden === false;
 async function start(name) {
   if (isDemoStarting()) return "";
   show(notice, true);
-  const refusal = await post({ do: "start", name });
+  const refusal = await post("demo", { do: "start", name });
   if (refusal) show(notice, false);
   else reload();
   return refusal;
 }
 
-export const stopDemo = async () => report(await post({ do: "stop" }));
+export const stopDemo = async () => report(await post("demo", { do: "stop" }));
 
 /**
  * Starts the lesson's demo, once. A presenter without the host's key skips it.
@@ -82,7 +66,7 @@ export async function startOfferedDemo() {
 const keyForm = /** @type {HTMLFormElement | null} */ (part("demo-key"));
 keyForm?.addEventListener("submit", async (event) => {
   event.preventDefault();
-  const refusal = await post({ do: "key", key: String(new FormData(keyForm).get("key")) });
+  const refusal = await post("demo", { do: "key", key: String(new FormData(keyForm).get("key")) });
   show(keyForm, refusal);
   report(refusal);
   if (!refusal) find("[data-room-do=demo-start]:enabled")?.focus();
@@ -96,8 +80,6 @@ onAction("demo-start", async ({ name = "" }) => {
   show(keyForm, true); // a restarted server has a new key
   keyForm?.querySelector("input")?.focus();
 });
-
-if (inDemo) markTried(demoName);
 
 /**
  * Remembers across a reload whether this tab lost its connection during a demo.
@@ -126,6 +108,7 @@ onChange(() => {
   show(part("desk-demos"), !hasEnded());
   for (const element of all("[data-room-do=demo-start]")) setPressed(element, element.dataset.name === demoName);
   const wanted = room.ended ? "" : room.screen?.demo ?? "";
+  if (inDemo && wanted === shown) markTried(demoName);
   if (inDemo && wanted === shown) swapInterrupted(status !== "open");
   if (status === "open" && wanted !== shown && (!exploring || stage.dataset.live)) reload();
 });

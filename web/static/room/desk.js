@@ -36,7 +36,8 @@ function drawPollButtons() {
     "poll-end": poll,
     next: true,
   };
-  const primary = ["poll-close", "poll-show", "poll-reveal", "poll-end", "next"].find((name) => available[name]);
+  const playsFirst = poll?.predict && poll.phase !== "open" && poll.right === undefined;
+  const primary = playsFirst ? "next" : ["poll-close", "poll-show", "poll-reveal", "poll-end", "next"].find((name) => available[name]);
   for (const [name, visible] of Object.entries(available)) {
     show(button(name), visible);
     button(name)?.classList.toggle("btn-main", name === primary);
@@ -81,7 +82,10 @@ onChange(() => {
   show(part("desk-ask"), open && !poll);
   show(part("desk-scenes"), open && !screen?.task);
   for (const element of [button("code"), button("end"), find(".beats")]) show(element, open);
-  for (const element of all("[data-room-do=scene]")) setPressed(element, Number(element.dataset.index) === scene?.index && !screen?.summary && !screen?.demo);
+  for (const element of all(".scenes [data-index]")) {
+    const { index, name } = element.dataset;
+    setPressed(element, Number(index) === scene?.index && name === (screen?.slide ?? "") && !screen?.summary && !screen?.demo);
+  }
   setPressed(button("summary"), screen?.summary);
   if (deeperSwitch) deeperSwitch.checked = Boolean(screenSettings().deeper);
   drawPollButtons();
@@ -96,6 +100,7 @@ onAction("details", () => setScreen({ details: !screenSettings().details }));
 onAction("summary", () => setScreen({ summary: true }));
 onAction("keep-open", () => setScreen({})); // any command restarts the idle timeout
 onAction("scene", ({ index }) => act({ do: "scene", index: Number(index) }));
+onAction("slide", ({ index, name }) => act({ do: "slide", index: Number(index), slide: name }));
 onAction("wheel-give", ({ to }) => act({ do: "wheel-give", to: Number(to) }));
 for (const name of ["wheel-take", "poll-close", "poll-again", "poll-end"]) onAction(name, () => act({ do: name }));
 for (const name of ["poll-show", "poll-reveal"]) onAction(name, () => act({ do: name, on: true }));

@@ -48,11 +48,15 @@ export interface Screen {
   task?: string;
   /** The ID of the live demo that replaces the scene. */
   demo?: string;
+  /** The slide of text that covers the scene. */
+  slide?: string;
+  /** How often the presenter has started over. */
+  restarts?: number;
 }
 
 /** Sent to every page. */
 export interface Room {
-  scene?: { index: number; count: number };
+  scene?: { index: number; count: number; topic?: number };
   run?: { n?: number; fragment: string; link?: string };
   head?: Head;
   wheel?: { to: number; away?: boolean };

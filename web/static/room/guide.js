@@ -1,6 +1,6 @@
-// A lesson scene's captions, presenter notes and level of detail, and the lesson's summary.
+// A lesson scene's captions, presenter notes and level of detail.
 import { screenSettings } from "./desk.js";
-import { all, button, find, part, setText, show, stage } from "./dom.js";
+import { all, button, find, setText, show, stage } from "./dom.js";
 import { onScene, sceneTemplate } from "./scene.js";
 import { onChange, state } from "./state.js";
 
@@ -23,6 +23,8 @@ const timeOf = (element) => Number(element.dataset.at);
  * @param {HTMLElement} element
  */
 export const isIncluded = ({ dataset }) => !("extra" in dataset) && (!("folded" in dataset) || Boolean(screenSettings().deeper));
+
+export const inShop = () => "shop" in stage.dataset && document.body.dataset.scene === find("main.room")?.dataset.topic;
 
 export const inFoldedScene = () => Boolean(sceneTemplate()?.hasAttribute("data-folded"));
 
@@ -49,7 +51,6 @@ function draw() {
   const underway = "underway" in stage.dataset; // a caption waits for its event
   const stop = captions.findLastIndex((element) => timeOf(element) <= time - Number(underway));
   const predictions = state.room.poll || underway ? [] : currentPredictions();
-  show(part("summary"), state.room.screen?.summary && !state.exploring);
   show(guide(), time >= 0);
   show(button("details"), !stage.dataset.live);
   captions.forEach((element, i) => show(element, i === stop && !underway));
@@ -58,10 +59,10 @@ function draw() {
   setText(find(".room-step"), `${Math.max(1, waypoints().filter((t) => t <= time).length)}/${waypoints().length}`);
 
   const fullView = state.exploring || state.room.screen?.details;
-  const simple = (time >= 0 || isVariant()) && !fullView;
-  find("main.room")?.classList.toggle("room-simple", simple);
+  const authored = (time >= 0 || isVariant()) && !fullView;
+  find("main.room")?.classList.toggle("room-simple", Boolean(guide() ?? inShop()) && !fullView);
   const detail = fullView ? "" : guide()?.dataset.detail ?? "keys";
-  const chart = (simple && guide()?.dataset.chart) || "";
+  const chart = (authored && guide()?.dataset.chart) || "";
   if (lockstepViewer.started() && detail + chart !== drawnDetail) {
     drawnDetail = detail + chart;
     stage.dataset.chart = chart;
@@ -73,7 +74,7 @@ function draw() {
     lockstepViewer.send("resized", stage);
   }
   drawLead();
-  const { compare = "", label = "", compareLabel = "" } = (simple && guide()?.dataset) || {};
+  const { compare = "", label = "", compareLabel = "" } = (authored && guide()?.dataset) || {};
   if (lockstepViewer.started() && compare + label + compareLabel !== drawnComparison) {
     drawnComparison = compare + label + compareLabel;
     lockstepViewer.send("compare", stage, compare, label, compareLabel);

@@ -1,6 +1,7 @@
 // Keyboard shortcuts of a room. They take precedence over the stage's.
 import { button, find, runAction } from "./dom.js";
 import { state } from "./state.js";
+import { inWhatIf } from "./what-if.js";
 
 /** @type {Record<string, string>} */
 const clickerKeys = { PageDown: "next", PageUp: "previous", b: "dark", B: "dark", ".": "dark" };
@@ -15,6 +16,7 @@ const arrowKeys = { ArrowRight: "next", ArrowLeft: "previous" };
 function actionFor(key, target) {
   if (target.closest(":read-write, select, dialog[open]")) return undefined;
   if (key.toLowerCase() === "f" && button("wander")?.checkVisibility()) return "wander";
+  if (key === "Escape" && state.you.driver && inWhatIf() && !target.closest("[popover], [popovertarget]")) return "resume";
   if (!state.you.owner) return undefined;
   return clickerKeys[key] ?? (find(".room-simple") && !target.matches("input") ? arrowKeys[key] : undefined);
 }

@@ -170,17 +170,17 @@ function announce({ id, round, phase }) {
   revealPoll();
 }
 
-let waitedForDemo = false;
+let waitedForOutcome = false;
 
 /**
- * A demo runs between the end of its prediction's round and the reveal. Viewers watch the
+ * A scene or a demo plays between the end of its prediction's round and the reveal. Viewers watch the
  * picture meanwhile, which on a phone is above the poll.
  * @param {Poll} poll
  */
-function followDemo(poll) {
-  const waiting = Boolean(stage.dataset.live && poll.predict && poll.phase !== "open" && !poll.shown && poll.right === undefined);
-  if (waiting === waitedForDemo || role !== "view") return;
-  waitedForDemo = waiting;
+function followOutcome(poll) {
+  const waiting = Boolean(poll.predict && poll.phase !== "open" && !poll.shown && poll.right === undefined);
+  if (waiting === waitedForOutcome || role !== "view") return;
+  waitedForOutcome = waiting;
   if (waiting) scrollTo(0, 0);
   else part("poll")?.scrollIntoView({ block: "nearest" });
 }
@@ -202,8 +202,9 @@ onChange(() => {
   render(part("poll-ask"), poll.ask, () => [localized("span", poll.ask)]);
   if (role === "view") drawForm(poll);
   else render(part("poll-options"), poll.options, () => poll.options.map(optionRow));
+  show(part("poll-join"), poll.phase === "open" && !state.room.screen?.code);
   drawResults(poll);
   drawExplanation(poll);
   announce(poll);
-  followDemo(poll);
+  followOutcome(poll);
 });

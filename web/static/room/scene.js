@@ -18,6 +18,9 @@ export const onScene = (listener) => void listeners.push(listener);
 /** Reports whether the page shows the room's scene. An exploring viewer stays behind. */
 export const inRoomScene = () => !state.room.scene || String(state.room.scene.index) === document.body.dataset.scene;
 
+/** A page has the slides of only one lesson. */
+const inRoomTopic = () => String(state.room.scene?.topic ?? 0) === find("main.room")?.dataset.topic;
+
 /** Returns the template of the room's current scene, if the page has it. */
 export const sceneTemplate = () => /** @type {HTMLTemplateElement | null} */ (find(`template[data-scene="${state.room.scene?.index}"]`));
 
@@ -65,6 +68,10 @@ let switchedBeforeStart = false;
  */
 export function enterRoomScene(retry) {
   if (inRoomScene()) return true;
+  if (!inRoomTopic()) {
+    reload();
+    return false;
+  }
   const template = sceneTemplate();
   if (!template) {
     if (fetching) return false;

@@ -19,6 +19,18 @@ export const home = new URL(`../../${document.documentElement.lang}/`, new URL(d
 /** @param {string} path One of the room's HTTP routes. */
 export const roomURL = (path) => new URL(`room/${document.body.dataset.room}/${path}`, home).href;
 
+/**
+ * Posts a presenter's form to one of those routes.
+ * @param {string} path
+ * @param {Record<string, string> | string} fields
+ * @returns {Promise<string>} the last word of a room.refused.* phrase, or "" on success
+ */
+export async function post(path, fields) {
+  const response = await fetch(roomURL(path), { method: "POST", body: new URLSearchParams(fields) }).catch(() => undefined);
+  if (response?.ok) return "";
+  return response?.headers.get("Content-Type")?.startsWith("text/plain") ? (await response.text()).trim() : "gone";
+}
+
 /** The latest update applied. After a reconnect, the server resumes from it. */
 export const cursor = { seq: 0, epoch: "" };
 

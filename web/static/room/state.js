@@ -46,11 +46,15 @@ export const changed = () => preserveFocus(() => changeListeners.forEach((listen
  */
 export async function act(command) {
   const refusal = await send(command).then(() => "", ({ message }) => message);
-  if (refusal !== state.refusal) {
-    state.refusal = refusal;
-    changed();
-  }
+  report(refusal);
   return !refusal;
+}
+
+/** @param {string} refusal The outcome of a command; empty on success. */
+export function report(refusal) {
+  if (refusal === state.refusal) return;
+  state.refusal = refusal;
+  changed();
 }
 
 /** Requests the complete state. If the socket is down, reconnecting has the same effect. */

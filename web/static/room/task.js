@@ -49,7 +49,7 @@ panel.append(create("p", { className: "hint" }, say("room.task")), heading, tota
 
 // ---- The instructions, which cover the scene or summary that may give the answer away ----
 
-const slide = create("section", { className: "room-summary room-task", hidden: true, ariaLabel: say("room.task") });
+const slide = create("section", { className: "room-task", hidden: true, ariaLabel: say("room.task") });
 find(".room-stage")?.prepend(slide);
 
 /** @param {Task} described */

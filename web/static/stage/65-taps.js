@@ -1,10 +1,10 @@
-// Input on the playground's picture. A click or Enter taps a target. A right click, a long press or
-// Shift+F10 opens its full menu.
+// Input on the picture of the playground or of a presenter. A click or Enter taps a target. A right
+// click, a long press or Shift+F10 opens its full menu.
 (() => {
   "use strict";
 
   const stage = document.getElementById("stage");
-  if (!stage?.querySelector(":scope > .lab")) return;
+  if (!stage?.querySelector(":scope > :is(.lab, .tap-hint)")) return;
 
   const longPressMillis = 500;
   let pressTimer = 0;
@@ -62,6 +62,8 @@
   stage.addEventListener("touchend", (event) => {
     if (longPressed && event.cancelable) event.preventDefault(); // its click would close the menu
   });
+
+  if (document.body.dataset.room) return; // the other screens are still watching
 
   // A hidden tab stops playing, and continues when it returns.
   let interrupted = false;

@@ -20,6 +20,7 @@ type Outline struct {
 	Tasks     []*Task // without the exercises, if the server runs no programs
 
 	allTasks []*Task
+	overview *Lesson // see [Outline.AddOverview]
 }
 
 // Lesson is a lesson with its position in the course.

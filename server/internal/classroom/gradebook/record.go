@@ -66,15 +66,15 @@ type Offer struct {
 // stays, because the lesson then shows the correct one.
 func (r *Record) Report(o *Outline, saved map[string]string) {
 	get := func(l *Lesson, suffix string) string { return saved[savedPrefix+l.Slug+suffix] }
-	for _, l := range o.Lessons {
-		if get(l, ".done") != "" {
-			set(&r.Completed, l.Slug, true)
-		}
-	}
 	for _, q := range o.Questions {
 		text := get(q.Lesson, ".answer."+q.ID)
 		if answer, _ := q.Grade(text, get(q.Lesson, ".edition."+q.ID)); answer != "" && len(text) <= maxAnswerBytes {
 			r.addAnswer(q, text, roundOf(get(q.Lesson, ".vote."+q.ID), text))
+		}
+	}
+	for _, l := range o.LessonsFor(r) {
+		if get(l, ".done") != "" {
+			set(&r.Completed, l.Slug, true)
 		}
 	}
 	for _, t := range o.allTasks {

@@ -50,9 +50,9 @@ func (r *Record) Totals(o *Outline) (t Totals) {
 			t.Challenges++
 		}
 	}
-	for _, l := range o.Lessons {
+	for _, l := range o.LessonsFor(r) {
 		result := r.Lesson(l)
-		if result.Completed {
+		if result.Completed && l != o.overview {
 			t.Lessons++
 		}
 		t.Answered, t.Right = t.Answered+result.Answered, t.Right+result.Right

@@ -31,7 +31,7 @@ import (
 
 // format versions snapshots, updates and the result of applying them. A server neither
 // reads nor owns a room that was last written in a newer format.
-const format = 2
+const format = 3
 
 const (
 	openKey  = redisconn.Prefix + "rooms:open"

@@ -46,6 +46,10 @@ func (s *State) execute(session string, op Op, limits Limits, refused bool) (r R
 		}
 	case refused && op.Command != nil:
 		r.Err = room.NotStored
+	case op.needsLectures() && !s.lectures:
+		r.Err = room.Unknown
+	case op.Topic != nil:
+		r.Result, r.Err = s.Room.MoveTo(s.Now, *op.Topic)
 	case op.Restore != nil:
 		s.restore(op.Restore, &r)
 	case op.ShowDemo != nil:

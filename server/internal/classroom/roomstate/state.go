@@ -30,6 +30,7 @@ type State struct {
 	Lost      map[string]bool   `json:"lost,omitempty"`      // by origin, round and person; true until the next poll opens
 
 	restorable bool          // the Restorable field of the update being applied
+	lectures   bool          // its Lectures field
 	tabs       map[int][]int // connection numbers by person
 }
 
@@ -99,7 +100,7 @@ func (s *State) Apply(entry roomlog.Entry, observe func(Result)) error {
 		return err
 	}
 	s.Skew += max(0, s.Now.Sub(s.Time(entry.Time)))
-	s.Now, s.restorable = s.Time(entry.Time), u.Restorable
+	s.Now, s.restorable, s.lectures = s.Time(entry.Time), u.Restorable, u.Lectures
 	for _, b := range u.Batches {
 		if b.Close {
 			changed |= s.closeSession(b.Session)

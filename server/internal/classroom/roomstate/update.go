@@ -1,6 +1,7 @@
 package roomstate
 
 import (
+	"slices"
 	"time"
 
 	"lockstep/server/room"
@@ -14,6 +15,10 @@ type Update struct {
 	// Restorable records the origins of polls and the times of votes. Owners of format 1 do not
 	// set it, so servers agree although those owners' snapshots lack both.
 	Restorable bool `json:"restorable,omitempty"`
+
+	// Lectures allows the commands that format 3 added. Older owners do not set it, and refuse
+	// those commands, so every server refuses them.
+	Lectures bool `json:"lectures,omitempty"`
 }
 
 // Limits are the owner's settings. Each update carries them, so that servers with
@@ -45,6 +50,7 @@ type Op struct {
 	Server  bool     `json:"server,omitempty"` // the server sends Command, as the presenter
 	Restore *Restore `json:"restore,omitempty"`
 
+	Topic *room.Topic `json:"topic,omitempty"` // see [MoveTo]
 	// A demo's processes belong to one server, so these two never reach Redis.
 	ShowDemo *room.Demo `json:"showDemo,omitempty"`
 	EndDemo  string     `json:"endDemo,omitempty"` // the demo's ID
@@ -52,6 +58,14 @@ type Op struct {
 	// RemoteVotes is how many of the votes that [State.RemoteVotes] counts are known to
 	// precede the command.
 	RemoteVotes int `json:"remoteVotes,omitempty"`
+}
+
+// MoveTo returns the operation that presents a topic. It is stored and refused like a command.
+func MoveTo(t room.Topic) Op { return Op{Server: true, Command: &Command{Do: "move"}, Topic: &t} }
+
+// needsLectures reports whether an owner of format 2 would refuse the operation.
+func (op Op) needsLectures() bool {
+	return op.Command != nil && slices.Contains([]string{"move", "slide", "start-over", "resume"}, op.Command.Do)
 }
 
 // CanWait reports whether the operation may be delayed to share a round trip.
@@ -86,6 +100,7 @@ type Command struct {
 	Fragment string     `json:"fragment,omitempty"`
 	Head     *room.Head `json:"head,omitempty"`
 	Task     string     `json:"task,omitempty"`
+	Slide    string     `json:"slide,omitempty"`
 }
 
 // ViewerCommand keeps only what a viewer's commands use, so that viewers cannot fill

@@ -1,0 +1,52 @@
+package demo
+
+import (
+	"fmt"
+	"slices"
+
+	"lockstep/sim/trace"
+)
+
+// shortenTTL subtracts ARGV[1] milliseconds from the TTL of a key, if it exists.
+const shortenTTL = `return redis.call("pexpire", KEYS[1], redis.call("pttl", KEYS[1]) - ARGV[1])`
+
+// untilExpiry returns the time until the last key expires. The caller holds l.mu.
+func (l *Lab) untilExpiry() (left trace.Duration) {
+	now := l.feed.Now()
+	for i := range l.state.Nodes {
+		for _, k := range l.state.Nodes[i].Keys {
+			left = max(left, trace.Time(k.Dies).Sub(now))
+		}
+	}
+	return left
+}
+
+// canSkip reports whether a long wait remains in which only the TTLs change. A working client has
+// a timer, and a paused node cannot be told. The caller holds l.mu.
+func (l *Lab) canSkip() bool {
+	active := func(c labClient) bool { return !l.paused[c.id()] && !slices.Contains(c.verbs(), verbAcquire) }
+	paused := func(s *labServer) bool { return l.paused[s.id] }
+	return l.pair == nil && l.untilExpiry() > minManualTTL && !slices.ContainsFunc(l.clients, active) && !slices.ContainsFunc(l.servers, paused)
+}
+
+// skip shortens the wait for the expiry to a second or two. It takes the same time off every TTL
+// that it adds to the clocks, so the trace is that of a full wait. Redis still expires the keys.
+func (l *Lab) skip() error {
+	l.mu.Lock()
+	by, key := (l.untilExpiry()/trace.Second-1)*trace.Second, l.state.Clients[0].Key
+	l.mu.Unlock()
+	for _, s := range l.servers {
+		if l.node(s.id).Down {
+			continue
+		}
+		c := dial(s.addr)
+		err := c.Eval(l.ctx, shortenTTL, []string{key}, int64(by/trace.Millisecond)).Err()
+		c.Close()
+		if err != nil {
+			return fmt.Errorf("shorten the TTL on %s: %w", s.id, err)
+		}
+	}
+	l.session.Skip(by)
+	l.feed.Skip(by)
+	return nil
+}

@@ -1,0 +1,62 @@
+package lesson_test
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+	"testing"
+
+	"lockstep/server/internal/course/deck"
+	"lockstep/server/internal/course/overview"
+	"lockstep/web/phrase"
+)
+
+func TestEveryLanguageHasTheSameSlides(t *testing.T) {
+	c := builtInCourse(t)
+	outline := func(lang, slug string) (list []string) {
+		l, _ := c.Lesson(lang, slug)
+		for _, s := range l.Slides.Deck {
+			list = append(list, fmt.Sprintln(s.ID, s.Kind, s.Folded, s.Quizzes))
+		}
+		return list
+	}
+	first, _ := c.Lesson("en", overview.Slug)
+	for _, l := range append(c.Lessons("en"), first) {
+		for _, lang := range phrase.Languages {
+			if got, want := outline(lang, l.Slug), outline("en", l.Slug); !slices.Equal(got, want) || len(got) < len(l.Scenes) {
+				t.Errorf("%s in %s has the slides\n%v\nwant\n%v", l.Slug, lang, got, want)
+			}
+		}
+	}
+}
+
+func TestSlidesFromMarkdown(t *testing.T) {
+	long := strings.Repeat("word ", 30) + "more."
+	text := strings.Join([]string{
+		"# Title", "Welcome.",
+		"## Watch", "Look.", "```scene\nid: run\nscenario: redlock\ntitle: A run\n```", "It worked.",
+		"Send this:", "```text\n" + strings.Repeat("a\nb\nc\n\n", 8) + "```", long, "- one\n- two",
+		"## Talk", "Only prose.",
+		"::: deeper Extra", "- three", ":::",
+		"## Summary", "- done", "## Further reading", "- a book\n",
+	}, "\n\n")
+	l, _ := load(t, map[string]string{"x.en.md": text}).Lesson("en", "x")
+	var got []string
+	plain := strings.NewReplacer("<p>", "", "</p>\n", "")
+	for _, s := range l.Slides.Deck {
+		got = append(got, plain.Replace(fmt.Sprintf("%s|%s|%s|%s|%d|%s|%t", s.ID, s.Kind, s.Heading, s.Lead, len(s.Pages), s.Notes, s.Folded)))
+		if s.Kind == deck.Code && !strings.Contains(string(s.Pages[len(s.Pages)-1]), "<code>a") {
+			t.Errorf("the code is not divided at a blank line: %q", s.Pages)
+		}
+	}
+	want := []string{
+		"run|figure|Watch||0|Welcome.Look.It worked.|false",
+		"run+1|code|Watch|Send this:|2||false",
+		"run+2|list|Watch||1|" + long + "|false",
+		"run+3|heading|Talk||1|Only prose.|false",
+		"run+4|list|Extra||1||true",
+	}
+	if !slices.Equal(got, want) {
+		t.Errorf("slides:\n%s\nwant:\n%s", strings.Join(got, "\n"), strings.Join(want, "\n"))
+	}
+}

@@ -1,0 +1,58 @@
+package site
+
+import (
+	"errors"
+	"net/http"
+	"strconv"
+
+	"lockstep/server/internal/course/overview"
+	"lockstep/server/lesson"
+	"lockstep/server/room"
+)
+
+// topicChoice is a lesson or a scenario in a menu.
+type topicChoice struct{ Slug, Title string }
+
+// presentableLessons lists the lessons that have a scene, starting with the overview.
+func presentableLessons(course *lesson.Course, lang string) (list []topicChoice) {
+	if l, ok := course.Lesson(lang, overview.Slug); ok && len(l.Scenes) > 0 {
+		list = append(list, topicChoice{l.Slug, l.Title})
+	}
+	for i, l := range course.Lessons(lang) {
+		if len(l.Scenes) > 0 {
+			list = append(list, topicChoice{l.Slug, strconv.Itoa(i+1) + ". " + l.Title})
+		}
+	}
+	return list
+}
+
+// ownerCommand returns a handler for a form that the presenter's script posts. If the command
+// fails, the body is NAME, and the page shows the phrase room.refused.NAME.
+func (a *roomActions) ownerCommand(do func(*roomRequest) error) http.HandlerFunc {
+	return a.loader.withRoom(func(v *roomRequest) {
+		if !v.owner || a.csrf.Check(v.r) != nil {
+			http.Error(v.w, string(room.NotOwner), http.StatusForbidden)
+			return
+		}
+		v.r.Body = http.MaxBytesReader(v.w, v.r.Body, maxKeyForm)
+		err := do(v)
+		switch refusal, refused := errors.AsType[room.Refusal](err); {
+		case refused:
+			http.Error(v.w, string(refusal), http.StatusConflict)
+		case err != nil:
+			a.loader.log.Error("site: cannot change room", "room", v.code.Redacted(), "err", err)
+			http.Error(v.w, string(room.NotStored), http.StatusServiceUnavailable)
+		default:
+			v.w.WriteHeader(http.StatusNoContent)
+		}
+	})
+}
+
+// move presents the lesson or the scenario that the form names.
+func (a *roomActions) move(v *roomRequest) error {
+	topic, ok := a.content.topic(v.roomLang, v.r.PostFormValue("scene"), "", v.r.PostFormValue("lesson"))
+	if !ok {
+		return room.NoScene
+	}
+	return v.room.MoveTo(topic)
+}

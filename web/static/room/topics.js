@@ -1,0 +1,36 @@
+// The presenter's controls for a whole lecture: another lesson, a restart and the class.
+import { all, onAction, part, show } from "./dom.js";
+import { isIncluded } from "./guide.js";
+import { addressOf, slides } from "./slides.js";
+import { post } from "./socket.js";
+import { act, hasEnded, onChange, onUpdate, report } from "./state.js";
+
+/** @param {string} topic lesson=SLUG or scene=SLUG */
+const move = async (topic) => report(await post("move", topic));
+
+const form = /** @type {HTMLFormElement | null} */ (part("move"));
+form?.addEventListener("submit", (event) => {
+  event.preventDefault();
+  move(String(new FormData(form).get("topic")));
+});
+onAction("shop", () => move("scene=shop"));
+
+/** Tells the presenter that the lesson is over, and shows where to go on. */
+export function offerTopics() {
+  show(part("last-slide"), true);
+  part("desk-topics")?.scrollIntoView({ block: "center" });
+}
+
+onUpdate(({ room }) => room?.screen && show(part("last-slide"), false));
+onChange(() => show(part("desk-topics"), !hasEnded()));
+
+onAction("start-over", () => /** @type {HTMLDialogElement} */ (part("start-over")).showModal());
+onAction("start-over-yes", () => act({ do: "start-over", ...addressOf(slides.find(isIncluded) ?? slides[0]) }));
+
+for (const box of /** @type {HTMLInputElement[]} */ (all("[data-room-part=class]"))) {
+  box.addEventListener("change", async () => {
+    const refusal = await post("class", { class: box.value, on: String(box.checked) });
+    if (refusal) box.checked = !box.checked;
+    report(refusal);
+  });
+}
