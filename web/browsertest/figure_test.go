@@ -160,7 +160,7 @@ func (g figure) numericAttr(selector, attr string) float64 {
 // The viewer's first frame equals the server-rendered one, so nothing jumps on load.
 func TestFirstFrameMatchesServerRendering(t *testing.T) {
 	t.Parallel()
-	g := openFigure(t, serve(t), desktop)
+	g := openFigure(t, serve(t), phone) // the server draws for the narrowest screen
 	for i := range eval[int](g.tab, "document.querySelectorAll('figure.player').length") {
 		g.id = "scene-" + strconv.Itoa(i+1)
 		g.waitMode("paused")

@@ -218,8 +218,8 @@ func TestLayoutCheckDetectsDefects(t *testing.T) {
 		"a sentence cut off":              {`document.querySelector(".verdict p").style.cssText = "height: 20px; overflow: hidden"`, "is not all in p"},
 		"a panel that scrolls sideways":   {`document.querySelector("#view-events .story").firstElementChild.style.width = "900px"`, "scrolls sideways"},
 		"a choice wider than its box":     {`document.querySelector("#stage [data-part=speed]").style.width = "30px"`, "wide in select"},
-		"text outside its card":           {`document.querySelector("[data-part=stage] .client text.title").textContent = "working ".repeat(9)`, "is out of its card"},
-		"overlapping text":                {`(t => t.after(t.cloneNode(true)))(document.querySelector("[data-part=stage] .client text.title"))`, "lies over “working”"},
+		"text outside its card":           {`document.querySelector("[data-part=stage] .pod > text").textContent = "working ".repeat(9)`, "is out of its card"},
+		"overlapping text":                {`(t => t.after(t.cloneNode(true)))(document.querySelector("[data-part=stage] .pod > text"))`, "” lies over “"},
 		"overlapping controls":            {`document.querySelector("#stage [data-do=undo]").style.marginRight = "-60px"`, "lie over each other"},
 	} {
 		// Each fault goes into a fresh copy of the stage, which is cheaper than a reload.

@@ -2,6 +2,7 @@ package motion
 
 import (
 	"cmp"
+	"slices"
 
 	"lockstep/internal/picture/labels"
 	"lockstep/internal/picture/pacing"
@@ -214,7 +215,10 @@ func (f *Frame) loss(x *pacing.Flight, at point) {
 		if f.st.Link(x.From, x.To).Cut {
 			why = "motion.link-cut"
 		}
-		f.say("toned strong halo mid", at.x, at.y+26, minRoute+4, labels.Say(why))
+		// With more than two replicas, the marks are too close for a label each.
+		if len(f.nodes) <= 3 || !slices.ContainsFunc(f.air[:slices.Index(f.air, x)], f.missed) {
+			f.say("toned strong halo mid", at.x, at.y+26, minRoute+4, labels.Say(why))
+		}
 		f.close()
 		f.close()
 	case x.IsReply: // the node has run the command, although the client cannot know that

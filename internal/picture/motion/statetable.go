@@ -17,9 +17,9 @@ const TableWidth = 328
 
 const (
 	tableLine    = 19
-	tablePadding = 5 // above and below a machine's lines
-	maxKeyLines  = 8 // for each node
-	maxExplained = 6 // of more clients than this, only those with a lock or a wrong clock are listed
+	tablePadding = 5  // above and below a machine's lines
+	maxKeyLines  = 27 // of all nodes together
+	maxExplained = 6  // of more clients than this, only those with a lock or a wrong clock are listed
 )
 
 // A stateTable lists each node's keys and each client's belief, with their TTLs and clocks.
@@ -84,10 +84,11 @@ func (t *stateTable) nodeSection() {
 	if slices.ContainsFunc(t.st.Clients, func(c trace.ClientState) bool { return labels.CountsTokens(&c) }) {
 		reserved++
 	}
+	most := max(maxKeyLines/max(len(t.nodes), 3), maxKeys)
 	t.heading("keys", "motion.table.value", "motion.table.ttl")
 	for j := range t.st.Nodes {
 		if n := &t.st.Nodes[j]; n.Role != trace.RoleSentinel {
-			t.nodeRow(n, min(max(min(reserved, maxKeys), len(n.Keys)), maxKeyLines))
+			t.nodeRow(n, min(max(min(reserved, maxKeys), len(n.Keys)), most))
 		}
 	}
 	t.y += 12

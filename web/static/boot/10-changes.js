@@ -71,8 +71,10 @@
   // Makes an element equal to a model with the same tag, and keeps the nodes that they share.
   // Inserting an element would make the browser check the page's :has() rules again.
   const update = (el, model) => {
-    for (const name of el.getAttributeNames()) if (!model.hasAttribute(name)) el.removeAttribute(name);
-    for (const name of model.getAttributeNames()) {
+    const names = model.getAttributeNames();
+    const present = el.getAttributeNames();
+    if (String(present) !== String(names)) for (const name of present) el.removeAttribute(name);
+    for (const name of names) {
       const value = model.getAttribute(name);
       if (el.getAttribute(name) !== value) el.setAttribute(name, value);
     }
