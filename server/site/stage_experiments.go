@@ -2,6 +2,7 @@ package site
 
 import (
 	"slices"
+	"strings"
 
 	"lockstep/internal/playground/shop"
 	"lockstep/sim/because"
@@ -30,6 +31,15 @@ func (x *stageView) addLab(events []trace.Event) {
 			x.Lab.Fencing = set.Fields[j].Default
 			set.Fields = slices.Delete(set.Fields, j, j+1)
 		}
+		if x.Shop != "" {
+			set.Fields = slices.DeleteFunc(set.Fields, chosenInShop)
+		}
 	}
 	x.Fieldsets = slices.DeleteFunc(x.Fieldsets, func(set fieldset) bool { return len(set.Fields) == 0 })
+}
+
+// chosenInShop reports whether the shop's own controls decide a field, or rule it out.
+func chosenInShop(f field) bool {
+	otherLock := f.Kinds != "" && !slices.Contains(strings.Fields(f.Kinds), trace.LockToken)
+	return otherLock || f.Name == "lock.kind" || f.Name == "lock.profile" || f.Name == "lock.watchdog"
 }

@@ -1,5 +1,7 @@
 package stage
 
+import "lockstep/internal/picture/pacing"
+
 // Framed implements viewer.Companion. It updates the stage after the figure draws a frame.
 func (s *Stage) Framed() {
 	s.redirect.handleLoadError()
@@ -51,6 +53,10 @@ const manyMessages = 60
 // updated on alternate frames, or every fourth frame if the picture is slow, so that the
 // picture keeps up with the pointer. Both are updated when scrubbing stops.
 func (s *Stage) syncViews() {
+	onlyPicture := s.playback.shown.player.Moment().Telling == pacing.ByBeats && s.tabs.index == 0
+	if onlyPicture && showsShop(s.view, &s.playback) { // narrating its retries would slow every tap
+		return
+	}
 	if s.playback.shown.player.Hurried() {
 		if !s.figure.SkipsText() {
 			s.events.draw(scrubSteps)

@@ -74,7 +74,7 @@ func (t *taps) tap(name string) {
 // current returns the current branch with the shown trace, which is valid up to the pending taps.
 func (t *taps) current() tap.Run {
 	l := t.playback.shown
-	return tap.Run{Actions: t.history.current().Run.Actions, Events: l.events, Expected: l.player.Moment().Script.Expected()}
+	return tap.Run{Actions: t.history.current().Run.Actions, Events: l.events, Expected: l.player.Moment().Script.Expected(), State: l.player.State()}
 }
 
 // resumeEarly shortens the last tap's pause once its run shows when the other client writes. The

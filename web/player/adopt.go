@@ -1,5 +1,7 @@
 package player
 
+import "lockstep/internal/playground/shop"
+
 // Adopt returns a player for a run whose first n events are the same as those in the player
 // from. The caller adds the remaining events. Shared data is not copied. The new player seeks
 // to the same time once that has loaded, and inherits the playback state and the steps already
@@ -15,6 +17,7 @@ func Adopt(from *Player, n int) *Player {
 		p.steps.first = p.steps.steps[last-1].End
 	}
 	p.checkpoints = from.checkpoints.upTo(n)
+	p.paceOnce = len(from.events) > 0 && shop.Is(from.events[0])
 	p.pace()
 	p.furthest = min(from.furthest, last-1)
 	p.speed, p.reducedMotion, p.playing, p.poster = from.speed, from.reducedMotion, from.playing, false

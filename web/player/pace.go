@@ -25,6 +25,9 @@ const shortRun = 1000
 // pace computes the positions and marks of all steps. New events can move earlier ones, for example
 // by showing that a retry fails, so the playhead keeps its step and not its position.
 func (p *Player) pace() {
+	if p.paceOnce && !p.loaded {
+		return
+	}
 	steps, paced := p.steps.steps, len(p.script.Cues)
 	if len(steps) == len(p.positions) || !p.loaded && paced > shortRun && len(p.events) < 2*paced {
 		return

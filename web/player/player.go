@@ -21,6 +21,7 @@ const maxTick = 100 * wall.Millisecond
 type Player struct {
 	events    []*trace.Event
 	loaded    bool // all events have been added
+	paceOnce  bool // nothing is shown until then, because the run is long and a tap waits for all of it
 	steps     stepper
 	script    *pacing.Script
 	positions []wall.Span // each step's wall time from the start, at normal speed

@@ -71,7 +71,7 @@ func (m Moment) Caption() Caption {
 		return Caption{}
 	}
 	c := all[n-1]
-	if !m.Landed(&c) {
+	if !m.Landed(&c) || m.outdated(&c) {
 		c.Result = beats.Sentence{}
 	}
 	return c

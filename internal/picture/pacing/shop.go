@@ -1,6 +1,8 @@
 package pacing
 
 import (
+	"slices"
+
 	"lockstep/internal/picture/beats"
 	"lockstep/sim/trace"
 	"lockstep/web/wall"
@@ -80,4 +82,10 @@ func (p *pacer) hurry(b *item) {
 	case b.Kind == trace.Violation && b.wait == 0:
 		b.at = p.previous.at
 	}
+}
+
+// outdated reports whether a caption names a holder that has since released the lock.
+func (m Moment) outdated(c *Caption) bool {
+	released := func(cue Cue) bool { return cue.Kind == trace.Release && cue.Who == c.Who }
+	return c.Quick && c.Kind == beats.Acquired && slices.ContainsFunc(m.Script.Cues[c.Event:m.Happened], released)
 }

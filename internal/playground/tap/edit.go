@@ -22,6 +22,9 @@ type Run struct {
 
 	// Expected are the predicted events of the latest taps, if Events does not have them yet.
 	Expected []*trace.Event
+
+	// State is any state of the run, or nil. It saves applying the events before it.
+	State *trace.State
 }
 
 // Tap returns the actions after a tap on a target at a time, and the event that the tap will
@@ -59,7 +62,10 @@ func (r Run) Before(at trace.Time) (actions []run.Action) {
 
 func (r Run) stateBefore(at trace.Time) *trace.State {
 	st := new(trace.State)
-	for _, e := range r.Events {
+	if r.State != nil && r.State.T < at {
+		st = r.State.Clone()
+	}
+	for _, e := range r.Events[st.Seq:] {
 		if e.T >= at {
 			break
 		}
