@@ -94,7 +94,7 @@ func (b *deckBuilder) addText(s *slideSection, n ast.Node) {
 func (b *deckBuilder) addCode(s *slideSection, kind deck.Kind, code []Line) {
 	var lines []string
 	for _, line := range code {
-		lines = append(lines, string(line.HTML))
+		lines = append(lines, string(wrappable(line)))
 	}
 	if len(lines) > 0 {
 		b.add(s, deck.Slide{Kind: kind, Pages: deck.CodePages(lines)})

@@ -4,7 +4,6 @@ import (
 	"html/template"
 	"slices"
 	"strconv"
-	"strings"
 
 	"lockstep/server/internal/course/deck"
 	"lockstep/server/lesson"
@@ -17,14 +16,6 @@ type roomSlide struct {
 	Scene int    // the index of its own scene, or of the one that it covers
 	Title string // its name in the presenter's list
 	Body  template.HTML
-}
-
-// maxShortCode is the number of lines of code that leave room for a paragraph above them.
-const maxShortCode = 6
-
-// Tall reports whether the slide's paragraph has to stand beside its code.
-func (s roomSlide) Tall() bool {
-	return s.Kind != deck.List && strings.Count(string(s.Body), "\n") >= maxShortCode
 }
 
 // firstSlide returns the name of the slide of text that a lesson opens with, or "".

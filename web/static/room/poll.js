@@ -154,7 +154,7 @@ function revealPoll() {
   if (keepInView && state.room.poll?.phase === "open" && !state.exploring) part("poll")?.scrollIntoView({ block: "nearest" });
 }
 
-new ResizeObserver(revealPoll).observe(find(".room-stage") ?? stage);
+new ResizeObserver(revealPoll).observe(find(".room-stage") ?? stage, { box: "border-box" });
 for (const type of ["pointerdown", "wheel", "keydown"]) addEventListener(type, () => (keepInView = false), { capture: true, passive: true });
 
 /**

@@ -29,18 +29,33 @@ const scaleStep = 0.04;
 
 /**
  * Shrinks the text of a box until it needs no scrolling.
- * @param {HTMLElement | null} box
+ * @param {HTMLElement} box
+ * @returns {number} the scale at which it fits
  */
 function fit(box) {
-  for (let scale = 1; box && scale > minScale; scale -= scaleStep) {
+  for (let scale = 1; ; scale -= scaleStep) {
     box.style.setProperty("--fit", scale.toFixed(2));
-    if (box.scrollHeight <= box.clientHeight + 1 && box.scrollWidth <= box.clientWidth + 1) return;
+    const fits = box.scrollHeight <= box.clientHeight + 1 && box.scrollWidth <= box.clientWidth + 1;
+    if (fits || scale <= minScale) return scale;
   }
 }
 
+/**
+ * Puts a slide's paragraph above its code or beside it, whichever allows larger text.
+ * @param {HTMLElement} slide
+ */
+function layOut(slide) {
+  /** @param {boolean} beside */
+  const arrange = (beside) => {
+    slide.classList.toggle("beside", beside);
+    return fit(slide);
+  };
+  arrange(slide.dataset.kind !== "list" && arrange(true) > arrange(false));
+}
+
 function fitAll() {
-  fit(find(".slide:not([hidden])"));
-  if (role === "screen") fit(find(".room-side"));
+  all(".slide:not([hidden])").forEach(layOut);
+  if (role === "screen") all(".room-side").forEach(fit);
 }
 
 let drawn = "";
