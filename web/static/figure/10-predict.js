@@ -65,7 +65,7 @@
     });
     block.dataset.pending = "";
     steps.observe(figure, { attributeFilter: ["data-mode", "data-asking"] });
-    steps.observe(counter, { childList: true });
+    steps.observe(counter, { childList: true, characterData: true, subtree: true });
     block.querySelector(/** @type {"button"} */ ("[data-do=watch]"))?.click(); // stills move at once
     figure.dispatchEvent(new Event("lockstep-answered"));
     document.addEventListener("click", (event) => {

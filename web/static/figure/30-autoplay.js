@@ -37,7 +37,9 @@
       figure.addEventListener("lockstep-answered", () => this.enable(true));
       const changes = new MutationObserver(direct);
       changes.observe(figure, { attributeFilter: ["data-mode", "data-asking", "data-variant", "data-auto"] });
-      for (const part of figure.querySelectorAll(".guide-step, .control-switch")) changes.observe(part, { childList: true, attributes: true });
+      for (const part of figure.querySelectorAll(".guide-step, .control-switch")) {
+        changes.observe(part, { attributes: true, childList: true, characterData: true, subtree: true });
+      }
       new IntersectionObserver((entries) => {
         const { intersectionRect, boundingClientRect } = entries[entries.length - 1];
         this.share = intersectionRect.height / Math.min(boundingClientRect.height, innerHeight) || 0;
