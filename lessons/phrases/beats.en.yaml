@@ -48,6 +48,7 @@ beat.step.work: "Step 5: {who} holds the lock and works."
 beat.step.let-go: "Step 5: {who} releases its keys."
 
 beat.renews: "{who} renews its {lock}."
+beat.renews.other: "{who} renews {with}’s lock."
 beat.renewed: "Its TTL starts over."
 beat.releases: "{who} releases the {lock}."
 beat.releases.early: "{who} releases the {lock} without having written."

@@ -48,6 +48,7 @@ beat.step.work: "Langkah 5: {who} memegang kunci dan bekerja."
 beat.step.let-go: "Langkah 5: {who} melepaskan key miliknya."
 
 beat.renews: "{who} memperbaharui {lock}."
+beat.renews.other: "{who} memperbaharui kunci {with}."
 beat.renewed: "TTL bermula semula."
 beat.releases: "{who} melepaskan {lock}."
 beat.releases.early: "{who} melepaskan {lock} tanpa menulis."

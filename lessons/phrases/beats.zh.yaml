@@ -48,6 +48,7 @@ beat.step.work: "第 5 步：{who} 持有锁，开始执行业务。"
 beat.step.let-go: "第 5 步：{who} 清理自己的键。"
 
 beat.renews: "{who} 为{lock}续期。"
+beat.renews.other: "{who} 为 {with} 的锁续期。"
 beat.renewed: "TTL 重新计时。"
 beat.releases: "{who} 释放{lock}。"
 beat.releases.early: "{who} 还没写入就释放了{lock}。"

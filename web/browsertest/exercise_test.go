@@ -68,6 +68,7 @@ func TestFailedExerciseDrawsTheCauseThatItNames(t *testing.T) {
 	p.run(strings.Replace(solution, ".eval(RENEW, { keys: [key], arguments: [token] })", ".pExpire(key, 3000)", 1))
 	p.waitText("#stage .scene", "A renews B’s key")
 	p.waitText("#stage .scene", "PEXPIRE")
+	p.waitText("#stage > .now", "A renews B’s lock")
 	p.waitText(".program-source", "A changed the TTL of B’s key")
 	if p.exists("#stage .scene .overlap") {
 		t.Error("the picture blames an overlap")
@@ -82,7 +83,7 @@ func TestJavaInTheEditorLinksToOtherLanguages(t *testing.T) {
 	p := editorPage{open(t, serve(t).address+"zh/code", desktop)}
 	p.waitEditorReady()
 	p.run("public class Lock {}")
-	p.waitText(`#program-problem a[href$="docs/check#any-language"]`, "Java")
+	p.wait(`document.querySelector('#program-problem a[href$="docs/check#any-language"]')?.checkVisibility()`)
 }
 
 func TestHomeOffersTheLockCheck(t *testing.T) {

@@ -20,12 +20,24 @@ func (s *story) exec(e *trace.Event) {
 	case !e.OK:
 	case e.Purpose == trace.ToAcquire && len(e.Keys) > 0 && !slices.ContainsFunc(e.Keys, stored):
 		s.tell(Expired, e.Who, s.interrupt(e.Who), say("arrives-expired"))
+	case e.Purpose == trace.ToExtend && len(e.Keys) > 0:
+		n, k := s.st.Node(e.Node), e.Keys[0]
+		if c := s.owner(n, k.Name); c != nil && string(c.ID) != e.Who && !c.SharesKey() && n.Key(k.Name).Value == k.Value {
+			s.tell(Renewed, e.Who, lead{}, say("renews.other", "with", string(c.ID)))
+		}
 	case e.Purpose == trace.ToRelease:
 		s.release(e.Who)
 	}
 }
 
 func (s *story) renew(who string) {
+	if c := s.st.Client(trace.ClientID(who)); c != nil && c.Lock == trace.LockProgram && truth.Count(s.st, c) == 0 {
+		for j := range s.st.Nodes {
+			if other := s.owner(&s.st.Nodes[j], c.Key); other != nil && other != c {
+				return // the key is another client's, which exec has told
+			}
+		}
+	}
 	opens := cmp.Or(s.client(who).renewal, s.index)
 	s.tell(Renewed, who, lead{s.about(who, say("renews")), opens}, say("renewed"))
 }
