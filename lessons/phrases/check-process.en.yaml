@@ -143,6 +143,7 @@ check.probe.stale-holder: "a command arrives after the lock has passed to a riva
 check.probe.expired-key: "a renewal finds that its key has expired"
 check.probe.long-work: "the work outlasts the TTL"
 check.probe.failed-release: "the process keeps running after Redis rejects its release"
+check.probe.failed-renewal: "Redis rejects one renewal"
 check.probe.renewal-in-flight: "the work ends during a renewal"
 check.probe.failed-work: "the process keeps running after its work fails"
 check.probe.fencing: "holders get their fencing tokens out of order"

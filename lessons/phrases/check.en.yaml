@@ -41,6 +41,9 @@ check.mutual-exclusion.takeover.fix: "Let the TTL remove a stale lock. The age o
 check.mutual-exclusion.next-tick.headline: "The key contains the time, so two clients work at once"
 check.mutual-exclusion.next-tick.story: "The time in the key’s name changed while A was working. {command} then created a different key for B."
 check.mutual-exclusion.next-tick.fix: "Name the lock after the resource alone. To run once per period, also set a key for that period and leave it to expire."
+check.mutual-exclusion.busy-lock.headline: "A works without one of its locks"
+check.mutual-exclusion.busy-lock.story: "Another client held {key}, so {command} did not acquire it. A still entered the critical section{where}."
+check.mutual-exclusion.busy-lock.fix: "Check the result of every lock. If one is busy, release the others and return or throw."
 
 check.majority-quorum.title: "A lock on several nodes needs a majority"
 check.majority-quorum.fix: "Require a quorum of Math.floor(N / 2) + 1, where N counts all configured nodes."
@@ -142,6 +145,9 @@ check.timely-renewal.ineffective.fix: "Renew with the key and the token that acq
 check.timely-renewal.once.headline: "The watchdog renews the lock only once"
 check.timely-renewal.once.story: "{command} extended the lock, but no second renewal followed. Without any fault, the key expired during the work."
 check.timely-renewal.once.fix: "Repeat the timer until the work ends. If extend() returns a new lock object, use that object for the next renewal."
+check.timely-renewal.quits.headline: "The watchdog stops after one failed renewal"
+check.timely-renewal.quits.story: "{command} failed once, and no other renewal followed. The key expired while the work went on."
+check.timely-renewal.quits.fix: "An error does not mean that the lock is lost. Keep renewing, or make sure that the work stops."
 
 check.renewal-stops.title: "Any renewal stops after the release"
 check.renewal-stops.fix: "Clear the timer in finally, before releasing."

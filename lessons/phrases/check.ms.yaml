@@ -41,6 +41,9 @@ check.mutual-exclusion.takeover.fix: "Biarkan TTL membuang kunci yang lapuk. Usi
 check.mutual-exclusion.next-tick.headline: "Key mengandungi masa, jadi dua klien bekerja serentak"
 check.mutual-exclusion.next-tick.story: "Masa dalam nama key berubah semasa A sedang bekerja. {command} kemudian mencipta key lain untuk B."
 check.mutual-exclusion.next-tick.fix: "Namakan kunci mengikut sumber sahaja. Untuk berjalan sekali bagi setiap tempoh, tetapkan juga satu key bagi tempoh itu dan biarkan key itu luput."
+check.mutual-exclusion.busy-lock.headline: "A bekerja tanpa salah satu kuncinya"
+check.mutual-exclusion.busy-lock.story: "Klien lain memegang {key}, jadi {command} tidak memperolehnya. A tetap memasuki bahagian kritikal{where}."
+check.mutual-exclusion.busy-lock.fix: "Semak hasil setiap kunci. Jika satu sedang dipegang, lepaskan yang lain, kemudian pulang atau lontar ralat."
 
 check.majority-quorum.title: "Kunci pada beberapa nod memerlukan majoriti"
 check.majority-quorum.fix: "Wajibkan kuorum Math.floor(N / 2) + 1, dengan N ialah bilangan semua nod yang dikonfigurasi."
@@ -142,6 +145,9 @@ check.timely-renewal.ineffective.fix: "Perbaharui dengan key dan token yang memp
 check.timely-renewal.once.headline: "Pengawas memperbaharui kunci sekali sahaja"
 check.timely-renewal.once.story: "{command} memperbaharui kunci, tetapi tiada pembaharuan kedua. Tanpa sebarang kegagalan, key luput semasa kerja berjalan."
 check.timely-renewal.once.fix: "Ulang pemasa sehingga kerja selesai. Jika extend() memulangkan objek kunci baharu, gunakan objek itu untuk pembaharuan seterusnya."
+check.timely-renewal.quits.headline: "Pengawas berhenti selepas satu pembaharuan gagal"
+check.timely-renewal.quits.story: "{command} gagal sekali, dan tiada pembaharuan selepas itu. Key luput semasa kerja masih berjalan."
+check.timely-renewal.quits.fix: "Ralat tidak bermakna kunci sudah hilang. Teruskan pembaharuan, atau pastikan kerja berhenti."
 
 check.renewal-stops.title: "Pembaharuan, jika ada, berhenti selepas kunci dilepaskan"
 check.renewal-stops.fix: "Hentikan pemasa dalam finally, sebelum melepaskan kunci."

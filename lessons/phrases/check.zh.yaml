@@ -41,6 +41,9 @@ check.mutual-exclusion.takeover.fix: "让过期时间来清除陈旧的锁。键
 check.mutual-exclusion.next-tick.headline: "键名包含时间，因此两个客户端同时执行业务"
 check.mutual-exclusion.next-tick.story: "A 执行业务期间，键名中的时间变了，{command} 于是为 B 创建了另一个键。"
 check.mutual-exclusion.next-tick.fix: "锁的键名只应包含资源。如果每个周期只能执行一次，请另外为该周期设置一个键，并让它自然过期。"
+check.mutual-exclusion.busy-lock.headline: "A 少拿了一把锁却执行了业务"
+check.mutual-exclusion.busy-lock.story: "{key} 由另一个客户端持有，{command} 没有拿到它。A 仍进入了临界区{where}。"
+check.mutual-exclusion.busy-lock.fix: "每把锁的结果都要检查。只要有一把被占用，就释放其余的锁，然后返回或抛出异常。"
 
 check.majority-quorum.title: "多节点的锁需要半数以上节点"
 check.majority-quorum.fix: "至少要在 Math.floor(N / 2) + 1 个节点上加锁成功，N 是配置的全部节点数。"
@@ -142,6 +145,9 @@ check.timely-renewal.ineffective.fix: "续期时使用加锁时的键和令牌�
 check.timely-renewal.once.headline: "看门狗只续期了一次"
 check.timely-renewal.once.story: "{command} 续期一次之后就没有再续期。没有任何故障，键就在业务执行期间过期了。"
 check.timely-renewal.once.fix: "让定时器一直运行到业务结束。如果 extend() 返回新的锁对象，下一次续期要使用这个新对象。"
+check.timely-renewal.quits.headline: "一次续期失败后看门狗就停止了"
+check.timely-renewal.quits.story: "{command} 失败一次之后就没有再续期。键过期时，业务仍在执行。"
+check.timely-renewal.quits.fix: "报错不代表锁已丢失。应继续续期，或者确保业务停止。"
 
 check.renewal-stops.title: "如有续期，须在解锁后停止"
 check.renewal-stops.fix: "在 finally 中先清除定时器，再解锁。"

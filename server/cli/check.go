@@ -89,7 +89,7 @@ func (c *checkCommand) Run(env *environment) error {
 	if err != nil {
 		return err
 	}
-	return printer.status()
+	return printer.status(env.args)
 }
 
 // tooManyWarnings reports whether --max-warnings fails.

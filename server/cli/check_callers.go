@@ -15,10 +15,11 @@ import (
 // their results.
 //
 // Loading the application takes most of a caller's time, so it first runs with little more than the
-// lock's own files. If that shows a problem, a stand-in may be the cause, and it runs with all its imports.
-func (f *checkedFile) checkAfter(ctx context.Context, earlier []*checkedFile, job filecheck.Job, workers *program.Pool, player filecheck.Player) {
+// files that define or use a lock. If that shows a problem, a stand-in may be the cause, and it runs
+// with all its imports.
+func (f *checkedFile) checkAfter(ctx context.Context, files []*checkedFile, job filecheck.Job, workers *program.Pool, player filecheck.Player) {
 	var lockFiles []string
-	for _, lock := range earlier {
+	for _, lock := range files[:slices.Index(files, f)] {
 		if f.choice.Evidence != lockfinder.Caller || !lock.definesLock() {
 			continue
 		}
@@ -34,6 +35,9 @@ func (f *checkedFile) checkAfter(ctx context.Context, earlier []*checkedFile, jo
 		return job.Known.IsNew(finding) && finding.ID != lockcheck.NeverAcquires // its evidence rules that out
 	}
 	if lockFiles != nil {
+		for _, other := range files {
+			lockFiles = append(lockFiles, lockfinder.RealPath(other.name))
+		}
 		f.check(ctx, job, workers, player, lockFiles...)
 		if f.err == nil && !f.outcome.OnlyArguments && !slices.ContainsFunc(f.outcome.Report.Findings, mayRestOnStandIn) {
 			return

@@ -157,7 +157,7 @@ func (c *checkedFiles) start(ctx context.Context, job filecheck.Job) (wait func(
 					job.Workers = 1 // other files keep the other workers busy, and only one has to compile this file
 				}
 				if f := c.files[i]; f.err == nil && ctx.Err() == nil {
-					f.checkAfter(ctx, c.files[:i], job, workers, pool)
+					f.checkAfter(ctx, c.files, job, workers, pool)
 				}
 				close(c.files[i].done)
 			}

@@ -264,20 +264,25 @@ func (p *checkPrinter) problem(r *output.Result) string {
 }
 
 // status returns the error that sets the exit status. A lock that could not be checked takes
-// precedence over a finding, so that a broken CI job is not mistaken for a broken lock.
-func (p *checkPrinter) status() error {
+// precedence over a finding, so that a broken CI job is not mistaken for a broken lock. args is the
+// command line.
+func (p *checkPrinter) status(args []string) error {
 	var problems, refused []string
 	for _, r := range p.results {
 		switch {
 		case !r.Unanswered() || r.Tolerated:
 		case r.Found:
-			refused = append(refused, escape(r.File))
+			refused = append(refused, r.File)
 		default:
 			problems = append(problems, p.problem(r))
 		}
 	}
 	if refused != nil {
-		problems = append(problems, "could not check the lock in "+strings.Join(refused, ", "))
+		problem := "could not check the lock in " + escape(strings.Join(refused, ", "))
+		if slices.ContainsFunc(p.results, func(r *output.Result) bool { return !r.Unanswered() }) {
+			problem += "; to check only the other files, run: " + p.commandWithout(args, refused)
+		}
+		problems = append(problems, problem)
 	}
 	switch {
 	case problems != nil:

@@ -70,6 +70,7 @@ type environment struct {
 	terminal bool // stdout is a terminal
 	color    bool // stdout may be colored
 
+	args        []string // the command line, without the program
 	afterDashes []string // the arguments after --, which kong does not tell from the others
 }
 
@@ -131,6 +132,7 @@ func execute(env *environment, args []string) (err error) {
 		}
 		return usagef("%s\nRun lockstep --help for usage.", rewordParseError(escape(err.Error())))
 	}
+	env.args = args
 	if i := slices.Index(args, "--"); i >= 0 {
 		env.afterDashes = args[i+1:]
 	}

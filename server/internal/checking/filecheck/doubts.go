@@ -37,7 +37,7 @@ func (c *checker) findDoubts(p *Path) (doubts []doubt, err error) {
 			question = lockcheck.NewText("gap.unknown-token", "name", f.SharedToken())
 		case tokenIsAbsent(p, f.SharedToken()):
 			question = lockcheck.NewText("doubt.token", "token", f.SharedToken())
-		case f.Severity == lockcheck.Error || aboutTTL(f.ID) || f.ID == lockcheck.OwnerOnlyRenewal || f.SaysNeverReleased():
+		case f.Severity == lockcheck.Error || warningMayRestOnGuess(f):
 			standing = append(standing, f)
 			continue
 		default:
@@ -58,7 +58,8 @@ func (c *checker) findDoubts(p *Path) (doubts []doubt, err error) {
 			return nil, err
 		}
 		standing = slices.DeleteFunc(standing, func(f lockcheck.Finding) bool {
-			if clears(f) && f.Severity != lockcheck.Error {
+			keepsVerdict := f.Severity != lockcheck.Error || f.Key != "" // the client's other locks have been judged
+			if clears(f) && keepsVerdict {
 				withdrawFinding(p.Report, f, lockcheck.NewText("skip.guess", "question", reading.Question))
 			} else if clears(f) {
 				refusal := &driver.Refusal{Kind: driver.CannotDrive, File: f.File, Line: f.Line, Reason: reading.Question, Source: p.Source}
@@ -68,6 +69,10 @@ func (c *checker) findDoubts(p *Path) (doubts []doubt, err error) {
 		})
 	}
 	return doubts, nil
+}
+
+func warningMayRestOnGuess(f lockcheck.Finding) bool {
+	return aboutTTL(f.ID) || f.ID == lockcheck.OwnerOnlyRenewal || f.SaysNeverReleased() || f.SaysWatchdogQuits()
 }
 
 // tokenIsAbsent reports whether a token is made from undefined, in a program that read an unset

@@ -192,12 +192,15 @@ func (c *checker) checkPaths(paths []*Path) (*lockcheck.Report, error) {
 			}
 			continue
 		}
-		if err := c.closeGaps(p); err != nil {
-			return nil, err
+		for _, refine := range []func(*Path) error{c.tryEarlierWork, c.tryLongerTTL, c.closeGaps} {
+			if err := refine(p); err != nil {
+				return nil, err
+			}
 		}
 		if c.job.Driver == "" {
 			leaveDriver(p.Report)
 			pointAtCaller(p)
+			c.pointAtCall(p)
 		}
 		doubts, err := c.findDoubts(p)
 		if err != nil {
@@ -206,6 +209,10 @@ func (c *checker) checkPaths(paths []*Path) (*lockcheck.Report, error) {
 		for _, d := range doubts {
 			doubt = cmp.Or(doubt, d.refusal)
 			withdrawFinding(p.Report, d.finding, lockcheck.NewText("skip.guess", "question", d.question))
+		}
+		allowForMarker(p)
+		if err := c.checkNestedCall(p); err != nil {
+			return nil, err
 		}
 		reports = append(reports, p.Report)
 	}
@@ -238,6 +245,18 @@ func pointAtCaller(p *Path) {
 			if f.ID == lockcheck.ReleaseOnError {
 				p.Report.Findings[i].Line = p.FailureLine
 			}
+		}
+	}
+}
+
+// pointAtCall moves the findings about the TTL or the result of one call from an imported lock to that
+// call, unless the lock's own check has them too.
+func (c *checker) pointAtCall(p *Path) {
+	for i, f := range p.Report.Findings {
+		line := p.CallLines[cmp.Or(f.Key, p.Report.Lock.Key)]
+		aboutCall := f.Key != "" || aboutTTL(f.ID) && f.File != trace.ProgramFile
+		if line > 0 && aboutCall && c.job.Known.IsNew(f) {
+			p.Report.Findings[i].Position = lockcheck.Position{File: trace.ProgramFile, Line: line}
 		}
 	}
 }

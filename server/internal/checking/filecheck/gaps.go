@@ -6,6 +6,7 @@ import (
 
 	"lockstep/server/internal/checking/lockcheck"
 	"lockstep/server/internal/program/driver"
+	"lockstep/sim/trace"
 )
 
 // restsOn lists the requirements whose verdicts rest on each aspect of a lock.
@@ -95,4 +96,22 @@ func (c *checker) demonstrate(p *Path, gap driver.Gap, id lockcheck.ID) error {
 		}
 	}
 	return nil
+}
+
+// checkNestedCall makes the call that a path's driver skips, and adds an error if it waits until its
+// caller's key has expired.
+func (c *checker) checkNestedCall(p *Path) error {
+	if p.Nested == nil || c.runs >= c.budget {
+		return nil
+	}
+	c.runs++
+	f, err := lockcheck.PlayNestedCall(c.ctx, p.Nested.Program, p.Nested.TTL, c.player)
+	if concernsProgram(err) {
+		return nil
+	}
+	if f != nil {
+		f.Position = lockcheck.Position{File: trace.ProgramFile, Line: p.Nested.Line}
+		addFinding(p.Report, *f)
+	}
+	return err
 }

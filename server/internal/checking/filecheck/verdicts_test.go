@@ -26,6 +26,12 @@ func testVerdicts(t *testing.T, part testenv.Part) {
 			want, _, _ := strings.Cut(strings.TrimPrefix(string(f.Data), "// want:"), "\n")
 			source := prelude + string(f.Data)
 			program := must(pack(t, map[string]string{f.Name: source, store.Name: string(store.Data)}, f.Name))
+			if strings.Contains(source, "// dismissed\n") {
+				_, err := check(t, Job{Program: program, Searched: true})
+				if refusal, ok := errors.AsType[*driver.Refusal](err); !ok || refusal.Kind != driver.NoLock {
+					t.Errorf("a search gives %v, want no lock", err)
+				}
+			}
 			outcome, err := check(t, Job{Program: program, Searched: strings.Contains(source, "// searched\n")})
 			got := "refused"
 			if err == nil {

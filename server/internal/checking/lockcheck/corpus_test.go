@@ -22,11 +22,16 @@ func TestCorpus(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			r := check(t, read(name))
+			got := slices.DeleteFunc(slices.Clone(r.Findings), Finding.SaysWatchdogQuits)
+			// Besides its labelled defect, this lock leaves its loop of renewals on any error.
+			if quits := len(got) < len(r.Findings); quits != (name == "lock27.mjs") {
+				t.Errorf("got %v; a watchdog that quits: %t", summarize(r), quits)
+			}
 			if id == "none" {
 				if len(r.Passed) != len(Requirements) {
 					t.Errorf("findings %v, not checked %v", summarize(r), r.NotChecked)
 				}
-			} else if got := r.Findings; len(got) != 1 || got[0].ID != id || got[0].Severity != severity || !slices.Contains(lines, strconv.Itoa(got[0].Line)) {
+			} else if len(got) != 1 || got[0].ID != id || got[0].Severity != severity || !slices.Contains(lines, strconv.Itoa(got[0].Line)) {
 				t.Errorf("got %v, want %s", summarize(r), row)
 			}
 		})

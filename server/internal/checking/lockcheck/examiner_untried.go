@@ -21,6 +21,7 @@ const (
 	ProbeStaleHolder     ProbeID = "stale-holder"
 	ProbeExpiredKey      ProbeID = "expired-key"
 	ProbeLongWork        ProbeID = "long-work"
+	ProbeFailedRenewal   ProbeID = "failed-renewal"
 	ProbeFailedRelease   ProbeID = "failed-release"
 	ProbeRenewalInFlight ProbeID = "renewal-in-flight"
 	ProbeFailedWork      ProbeID = "failed-work"

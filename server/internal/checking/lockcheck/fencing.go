@@ -84,7 +84,7 @@ func (c *checker) probeFencing() []result {
 		next = c.rivalAfterLease(c.solo, c.section.leave.at)
 	}
 	grant := grants[0]
-	return c.all(
+	results := c.all(
 		func() []result { return judge("order", plan{roles: []role{c.holder(0), next}}) },
 		func() []result {
 			ahead := jumpClock(run.OfClient, clientA, 0, trace.Minute)
@@ -131,4 +131,11 @@ func (c *checker) probeFencing() []result {
 			})
 		},
 	)
+	if !failed(results) || results[0].finding != nil {
+		return results
+	}
+	// Random tokens may have been in order by chance. A fault is the cause only if they stay in order
+	// when the clients swap places.
+	swapped := judge("order", plan{roles: []role{{id: clientB, arrive: c.origin}, {id: clientA, arrive: next.arrive}}})
+	return append(swapped, results...)
 }

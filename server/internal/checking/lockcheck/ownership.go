@@ -75,6 +75,7 @@ func (c *checker) probeOwnership() []result {
 	return c.all(
 		atEachStep(OwnerOnlyRelease, c.solo.steps(c.solo.lockCommands(c.subject, c.section.enter, next))),
 		atEachStep(OwnerOnlyRenewal, c.renewals),
+		atEachStep(OwnerOnlyRenewal, c.rewrites()),
 		func() []result { return c.probeStale(OwnerOnlyRelease, nil) },
 		func() []result {
 			if len(c.renewals) == 0 {
@@ -84,6 +85,20 @@ func (c *checker) probeOwnership() []result {
 		},
 		c.probeWaitingRival,
 	)
+}
+
+// rewrites returns the steps before the work that change a key which could already have expired, such
+// as a SET XX that adds a fencing token to the value.
+func (c *checker) rewrites() [][]*command {
+	leased := first(c.solo.lockCommands(c.subject, moment{}, c.section.enter), func(cmd *command) bool {
+		return slices.ContainsFunc(cmd.effects, func(e effect) bool { return e.key == c.keys[0] && e.ttl > 0 })
+	})
+	if c.counts() || leased == nil {
+		return nil
+	}
+	return c.solo.steps(filter(c.solo.lockCommands(c.subject, leased.ran, c.section.enter), func(cmd *command) bool {
+		return cmd.did(updated, extended, shortened) && !cmd.acquired()
+	}))
 }
 
 // probeStaleCleanup is like [checker.probeOwnership], for the commands that only follow failed work,

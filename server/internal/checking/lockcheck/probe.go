@@ -31,6 +31,7 @@ var (
 	clientClocks      = early(&probe{permit: (*checker).probeClientClocks, reader: bothWays((*checker).probeClientClocks)})
 	betweenSteps      = forEveryRole(ProbeRaces, bothWays((*checker).probeAcquireSteps))
 	exhaustedRetries  = &probe{id: ProbeRetries, holder: (*checker).probeExhaustedRetries, permit: (*checker).probePatience, reader: bothWays((*checker).probePatience)}
+	busyLocks         = &probe{id: ProbeRetries, holder: (*checker).probeBusyLocks}
 	leaseEnd          = &probe{id: ProbeLeaseEnd, holder: (*checker).probeLeaseEnd}
 	staggeredLeases   = &probe{permit: (*checker).probeStaggeredLeases, reader: (*checker).probeStaggeredLeases}
 	secondReader      = &probe{reader: (*checker).probeSecondReader}
@@ -47,6 +48,7 @@ var (
 	staleHolder       = forEveryRole(ProbeStaleHolder, (*checker).probeOwnership)
 	expiredKey        = forEveryRole(ProbeExpiredKey, (*checker).probeExpiredKey)
 	longWork          = forEveryRole(ProbeLongWork, (*checker).probeRenewal)
+	failedRenewal     = &probe{id: ProbeFailedRenewal, holder: (*checker).probeFailedRenewal}
 	failedRelease     = forEveryRole(ProbeFailedRelease, (*checker).probeFailedRelease)
 	renewalInFlight   = forEveryRole(ProbeRenewalInFlight, (*checker).probeRenewalsInFlight)
 	endOfWork         = &probe{id: ProbeFailedWork, holder: (*checker).probeRelease, permit: (*checker).probeFailedWork, reader: (*checker).probeFailedWork}

@@ -91,6 +91,9 @@ type Finding struct {
 	// Doubt is a call of a stand-in that may have caused the finding, or nil.
 	Doubt *Assumption
 
+	// Key is the lock that the finding is about, if the client holds several.
+	Key string
+
 	role lockRole
 }
 
@@ -106,6 +109,9 @@ func (f Finding) SaysNeverReleased() bool {
 
 // SaysCallsReenter reports whether the finding is that a second call in the holder's process is admitted.
 func (f Finding) SaysCallsReenter() bool { return f.ID == UniqueToken && f.kind() == "calls-enter" }
+
+// SaysWatchdogQuits reports whether the finding is that the work goes on after one error has ended the renewals.
+func (f Finding) SaysWatchdogQuits() bool { return f.ID == TimelyRenewal && f.kind() == "quits" }
 
 // Leave moves a finding out of a file, and removes that file's lines from its texts.
 func (f *Finding) Leave(file string, to Position) {

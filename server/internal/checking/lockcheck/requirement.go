@@ -52,7 +52,7 @@ type requirement struct {
 var table = []requirement{
 	{
 		id: MutualExclusion, severity: Error, lesson: "the-first-lock", fundamental: true,
-		probes: []*probe{clientClocks, simultaneousStart, betweenSteps, exhaustedRetries, leaseEnd, staggeredLeases, secondReader, overlappingCalls, halfOfNodes, crashes, endOfWork},
+		probes: []*probe{clientClocks, simultaneousStart, betweenSteps, exhaustedRetries, leaseEnd, staggeredLeases, secondReader, overlappingCalls, halfOfNodes, crashes, endOfWork, busyLocks},
 	},
 	{
 		id: MajorityQuorum, severity: Error, lesson: "redlock-in-five-steps",
@@ -84,7 +84,7 @@ var table = []requirement{
 	},
 	{
 		id: TimelyRenewal, severity: Error, lesson: "the-watchdog",
-		probes: []*probe{longWork},
+		probes: []*probe{longWork, failedRenewal},
 	},
 	{
 		id: RenewalStops, severity: Error, lesson: "the-watchdog", needsRelease: true,

@@ -141,9 +141,12 @@ func testProbes(t *testing.T, part testenv.Part) {
 		if name == "unedited-flushes" && (len(report.Notes) != 2 || !strings.Contains(english(report.Notes[1].Text), "exit status 3")) {
 			t.Error("no note says that the test failed")
 		}
-		onlyTwoCalls := len(report.Untried) == 1 && report.Untried[0].Probe == lockcheck.ProbeTwoCalls
-		if (name == "correct" || name == "watchdog") && (!onlyTwoCalls || report.Notes != nil) {
-			t.Errorf("%d notes and %v not tried, want no note and every probe but that of two calls", len(report.Notes), report.Untried)
+		untried := map[string][]lockcheck.ProbeID{
+			"correct": {lockcheck.ProbeTwoCalls}, "watchdog": {lockcheck.ProbeTwoCalls, lockcheck.ProbeFailedRenewal},
+		}[name]
+		asExpected := slices.EqualFunc(report.Untried, untried, func(u lockcheck.Untried, p lockcheck.ProbeID) bool { return u.Probe == p })
+		if untried != nil && (!asExpected || report.Notes != nil) {
+			t.Errorf("%d notes and %v not tried, want no note and %v", len(report.Notes), report.Untried, untried)
 		}
 	})
 }

@@ -128,6 +128,9 @@ func (s *cleanupSearch) skipsRelease(c *call, around []any) (skips bool) {
 	if _, awaited := around[len(around)-1].(*ast.AwaitExpression); !awaited {
 		return false
 	}
+	if syntax.Describe(syntax.Unwrap(c.node.Callee)) == "Promise.all" && s.contains(c.node, s.releases, anywhere) {
+		return false // the release has been sent by the time that this can throw
+	}
 	at := c.node.LeftParenthesis
 	before, after := func(i file.Idx) bool { return i < at }, func(i file.Idx) bool { return i > at }
 	for i, outer := range around {

@@ -15,7 +15,7 @@ const (
 	lockKey = "invoice-42"
 
 	// The values of the numbers that the code leaves to its caller.
-	ttlMs, longTTLMs, delayMs, retries = 10_000, 60_000, 100, 10
+	ttlMs, longTTLMs, ampleTTLMs, delayMs, retries = 10_000, 60_000, 600_000, 100, 10
 )
 
 // option is a parameter with a few possible values, which may change how the lock works.
@@ -167,6 +167,9 @@ func (w *writer) fill(v *outline.Value, name string, r role) string {
 		w.perCall = append(w.perCall, "const "+variable+" = "+quote(name+"-")+" + require('crypto').randomUUID();")
 		return variable
 	case ttlRole:
+		if w.ampleTTL {
+			return w.number(name, w.duration(v, ampleTTLMs, true))
+		}
 		if w.longTTL {
 			return w.number(name, w.duration(v, longTTLMs, true))
 		}

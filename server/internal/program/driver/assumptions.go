@@ -15,6 +15,9 @@ func (g *generator) describe(c *candidate) (*Result, error) {
 	guess.permits = g.options.Permits
 	w := g.write(c.target, guess, forUsers)
 	list := slices.Concat(g.clientAssumptions(w), w.callAssumptions())
+	if w.usesClient && len(c.dropped) > 0 && g.options.Client == "" && len(g.code.clients(g.files)) == 0 {
+		list = append(list, caveat("assume.declared-client", "package", guess.client.Title()))
+	}
 	switch {
 	case c.reader != nil && c.selector != nil:
 		list = append(list, *c.selector)
@@ -34,6 +37,14 @@ func (g *generator) describe(c *candidate) (*Result, error) {
 	path := g.result(c.label()+"()"+c.name, w.source, list)
 	path.NoRelease, path.KeepsKey = !c.releases(), !c.releases()
 	path.ReadSide, path.Gaps = c.readSide, c.gaps()
+	if len(c.durations) > 0 && g.code.mentions("setInterval", "setTimeout") {
+		longer := guess
+		longer.ampleTTL = true
+		path.LongerTTL = &Reading{
+			Question: text("question.ttl", "name", strings.Join(c.durations, ", ")),
+			Program:  g.files.WithDriver(g.write(c.target, longer, forUsers).source).Program(),
+		}
+	}
 	if w.misdocumented != "" {
 		guess.otherUnit = !guess.otherUnit
 		path.Gaps = append(path.Gaps, Gap{

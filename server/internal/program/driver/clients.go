@@ -6,6 +6,7 @@ import (
 
 	"lockstep/server/internal/program/bundle"
 	"lockstep/server/internal/program/jsscan"
+	"lockstep/server/internal/program/vocabulary"
 )
 
 // client is a Redis client that a driver may pass to the lock.
@@ -74,7 +75,8 @@ func (c *code) clients(b *bundle.Bundle) []bundle.Client { return clientsIn(b, c
 func (g *generator) chooseClients() (clients []client) {
 	_, declared := g.files.ProjectClients()
 	// A monorepo may declare ioredis only in a package of its own, which passes on the type Redis.
-	if g.code.entry.Contains(":", "Redis") && !slices.ContainsFunc(declared, func(c bundle.Client) bool { return c.Style() != bundle.NodeRedis }) && len(declared) > 0 {
+	mayHaveOther := g.code.entry.Contains(":", "Redis") || g.importsUnknownClient()
+	if mayHaveOther && !slices.ContainsFunc(declared, func(c bundle.Client) bool { return c.Style() != bundle.NodeRedis }) && len(declared) > 0 {
 		ioredis, _ := g.files.Client("ioredis")
 		declared = append(slices.Clone(declared), ioredis)
 	}
@@ -96,6 +98,20 @@ func (g *generator) chooseClients() (clients []client) {
 		clients = append(clients, client{Client: c, guessed: true})
 	}
 	return g.byStyle(clients)
+}
+
+// importsUnknownClient reports whether the code imports a package that may be a fork, a mock or a
+// wrapper of a client. The client that the manifest lists may then be unused.
+func (g *generator) importsUnknownClient() bool {
+	for _, tokens := range g.code.files {
+		for _, specifier := range tokens.Specifiers() {
+			_, known := g.files.ClientBehind(specifier)
+			if !known && !bundle.IsPath(specifier) && vocabulary.Redis.Matches(bundle.PackageName(specifier)) {
+				return true
+			}
+		}
+	}
+	return false
 }
 
 // byStyle puts first the client whose way of passing options the code uses, which saves trials.

@@ -71,6 +71,13 @@ type Reading struct {
 	Program  string // replaces [Result.Program]
 }
 
+// NestedCall is a call that a driver skips, because it would wait for its caller's lock.
+type NestedCall struct {
+	Line    int
+	TTL     trace.Duration // of that lock
+	Program string         // replaces [Result.Program] to make the call
+}
+
 // Result is a program that is ready to run.
 type Result struct {
 	// Name tells the paths of a file apart, in code: "withLock()" or "acquire() + extend()". It
@@ -87,6 +94,15 @@ type Result struct {
 	Caveats []Text
 	// Readings are the alternatives to the guesses.
 	Readings []Reading
+	// EarlierWork has another call as the work, and LongerTTL passes another TTL than the one that the
+	// driver made up. Marker asks whether the key is a lock at all. Each may be nil. An error that rests
+	// on one of these guesses is still worth a warning.
+	EarlierWork, LongerTTL *Reading
+	Marker                 *Text
+	// Nested is a call that asks for the lock while its caller holds it, or nil.
+	Nested *NestedCall
+	// CallLines gives the line of the entry file that asks for each key, if that file has the work.
+	CallLines map[string]int
 	// Gaps are the guesses that favor the lock.
 	Gaps []Gap
 	// NoRelease is set if the code has no release function, so release cannot be judged.

@@ -135,6 +135,9 @@ func (s *inlineSearch) gaps(r *inline.Result, w *inlineWriter) []Gap {
 	for _, leak := range r.Leaks {
 		gaps = append(gaps, Gap{Decides: Release, Reason: "early-return", Place: leak.Place, Program: program(leak.Choices)})
 	}
+	if r.Nested != nil {
+		gaps = append(gaps, Gap{Decides: EndOfWork, Reason: "nested-call", Place: r.Nested.Place})
+	}
 	if at := r.Uncommitted; at != nil {
 		gaps = append(gaps, Gap{Decides: EndOfWork, Reason: "uncommitted", Place: at.Place})
 	}

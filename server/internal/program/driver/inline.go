@@ -439,18 +439,38 @@ func (s *inlineSearch) path(t inlineTarget, r *inline.Result, w *inlineWriter) *
 	if t.function().Spawns > 0 {
 		path.Gaps = append(path.Gaps, Gap{Decides: EndOfWork, Reason: "unawaited-call", Place: sites.Place{File: trace.ProgramFile, Line: t.function().Spawns}})
 	}
-	for _, reading := range r.Readings {
+	if t.closer == nil {
+		path.CallLines = r.CallLines
+	}
+	if r.Nested != nil && !r.Nested.Guessed {
+		path.Nested = &NestedCall{r.Nested.Line, r.TTL, s.files.WithDriver(w.driver(r.Nested.Choices)).Program()}
+	}
+	s.addReadings(path, t, r, w)
+	return path
+}
+
+// addReadings gives a path the other plausible answers to what its driver had to guess.
+func (s *inlineSearch) addReadings(path *Result, t inlineTarget, r *inline.Result, w *inlineWriter) {
+	written := func(reading inline.Reading) Reading {
 		question := text("inline.doubt."+string(reading.Doubt), "function", t.title(), "call", reading.Site.Text, "line", lineList([]inline.Site{reading.Site}))
-		path.Readings = append(path.Readings, Reading{Question: question, Program: s.files.WithDriver(w.driver(reading.Choices)).Program()})
+		return Reading{Question: question, Program: s.files.WithDriver(w.driver(reading.Choices)).Program()}
+	}
+	for _, reading := range r.Readings {
+		path.Readings = append(path.Readings, written(reading))
+	}
+	if r.EarlierWork != nil {
+		path.EarlierWork = new(written(*r.EarlierWork))
+	}
+	if t.closer != nil {
+		path.Marker = s.markerQuestion(newTarget(t.group, t.root), r.Key, identifiesOwner(r.Value, r.Choices.Unique))
 	}
 	s.questions(&w.draft, func(question Text, change func(*guess)) {
 		other := w.guess
 		change(&other)
 		if len(path.Readings) < len(r.Readings)+maxReadings {
-			path.Readings = append(path.Readings, Reading{Question: question, Program: s.files.WithDriver(s.newInlineWriter(t, other).driver(c)).Program()})
+			path.Readings = append(path.Readings, Reading{Question: question, Program: s.files.WithDriver(s.newInlineWriter(t, other).driver(r.Choices)).Program()})
 		}
 	})
-	return path
 }
 
 // standInArguments returns the arguments for a function's parameters. known returns an argument

@@ -2,6 +2,7 @@ package driver
 
 import (
 	"slices"
+	"strings"
 
 	"lockstep/server/internal/program/inline"
 	"lockstep/server/internal/program/outline"
@@ -15,7 +16,7 @@ const maxOutcomeTrials = 3
 // drivers would delete the key after every success, which the real caller never does.
 //
 // Without such a caller, an outcome function only suggests a marker. The pair is still checked if the
-// user chose the file and it has no other lock.
+// user chose the file and it has no other lock. Any pair that stays and may be a marker gets [Result.Marker].
 func (s *inlineSearch) dropMarkers() error {
 	var uncertain []*Result
 	for i, c := range slices.Backward(s.paths) { // they are the first paths of the plan
@@ -28,7 +29,12 @@ func (s *inlineSearch) dropMarkers() error {
 			name, err := s.outcomeFunction(c)
 			if err != nil {
 				return err
-			} else if name == "" {
+			}
+			if c.style == pairStyle {
+				owned := name == "" && identifiesOwner(c.value, c.tokens)
+				s.plan.Paths[i].Marker = s.markerQuestion(c.target, c.key, owned)
+			}
+			if name == "" {
 				continue
 			}
 			uncertain = slices.Insert(uncertain, 0, s.plan.Paths[i])
@@ -40,6 +46,33 @@ func (s *inlineSearch) dropMarkers() error {
 		s.lesser = uncertain
 	}
 	return nil
+}
+
+// markerQuestion asks whether a pair is a lock, or returns nil if something says so. A marker has the
+// same commands, but its callers delete it only to allow a retry. owned says that the key stores a token.
+func (g *generator) markerQuestion(t target, key string, owned bool) *Text {
+	names := []string{t.label(), t.group.Class, key}
+	for _, v := range t.acquire.Params {
+		names = append(names, v.Name)
+	}
+	stated := g.options.Acquire != "" || g.options.Permits > 0
+	namedLikeLock := slices.ContainsFunc(names, vocabulary.Locking.Matches)
+	namedLikeMarker := vocabulary.MarkerKey.Matches(t.label()) || vocabulary.MarkerKey.Matches(key)
+	alwaysReleases := t.closingHook() != nil || t.isElection()
+	if stated || namedLikeLock || alwaysReleases || owned && !namedLikeMarker {
+		return nil
+	}
+	return new(text("question.marker", "function", t.acquire.Name))
+}
+
+// identifiesOwner reports whether a key's value tells its holders apart. given names the caller's
+// values in it. A marker often records a user or a time.
+func identifiesOwner(value string, given []string) bool {
+	if len(given) > 0 {
+		return !allShared(given)
+	}
+	isTime := timestamp.MatchString(value) && strings.Trim(value, "0123456789") == ""
+	return ownEntropy.MatchString(value) && !isTime
 }
 
 // outcomeFunction returns the name of a function beside a pair that replaces the value of its key, or "".

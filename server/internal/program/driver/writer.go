@@ -46,6 +46,7 @@ type guess struct {
 	overrideTTL bool              // pass a TTL although it is optional
 	otherUnit   bool              // durations are not in the unit that the code suggests
 	longTTL     bool              // the code rejects the usual TTL as too short
+	ampleTTL    bool              // the TTL outlasts any usual interval of a watchdog
 	lists       bool              // the key is a list if it does not look like one, and the reverse
 	numericIDs  bool              // an identifier whose type is number gets one
 	addresses   bool              // a list of nodes holds addresses if it looks like clients, and the reverse

@@ -37,6 +37,7 @@ type Choices struct {
 	KnownCalls []string
 
 	trial, alone bool
+	nested       string // the await among Skipped that asks for the lock again
 }
 
 func (c Choices) clone() Choices {

@@ -64,6 +64,16 @@ func (s *search) contend(solo *attempt, r *Result) error {
 			c.Skipped = append(c.Skipped, o.label)
 			continue
 		}
+		if a.section.runsBeside(work) {
+			if len(candidates) > 1 && s.trials < MaxTrials {
+				candidates = candidates[:len(candidates)-1]
+				continue
+			}
+			if imported := a.section.importedService(); imported != nil {
+				r.Verdict, r.Key, r.At = Delegated, s.key, imported.Place
+				return nil
+			}
+		}
 		exclusive := filter(candidates, func(candidate *span) bool { return !a.rival.reaches(candidate) })
 		if a.rival.overlapped && len(exclusive) > 0 && len(exclusive) < len(candidates) && s.trials < MaxTrials {
 			for _, shared := range filter(candidates, a.rival.reaches) {
@@ -173,7 +183,8 @@ func (s *search) judge(a, solo *attempt, r *Result) {
 	wrote := slices.ContainsFunc(attempts, func(c *command) bool { return slices.Contains(c.changed, key) })
 	counts := first(attempts, func(c *command) bool { return slices.Contains(c.changed, key) && sharesKey(c, key) })
 	releases := a.releases() || !a.section.onError && a.holder.triesToRelease(a.section.hold, a.holder.left)
-	r.Verdict, r.Key, r.At, r.NoRelease = Found, key, a.section.acquire.Place, !releases
+	handsOver := !a.releases() && len(a.holder.notesOf(sites.Handed)) > 0
+	r.Verdict, r.Key, r.At, r.NoRelease = Found, key, a.section.acquire.Place, !releases || handsOver
 	r.Exclusive, r.Released = !a.rival.overlapped && len(attempts) > 0, a.releases()
 	excludes := a.section.conditional && a.section.named && !a.rival.overlapped
 	leftToExpire := excludes && !solo.releases() && a.finished() && solo.kind == external
@@ -227,6 +238,7 @@ func (r *Result) describe(a, solo *attempt, work *span) {
 		return s.File != trace.ProgramFile && !s.Plain && s.began > a.section.acquire.ran && s.during(a.holder.entered)
 	})
 	r.Separate = wrapper == nil
+	r.Value, r.CallLines, r.Nested = a.section.Value, solo.holder.callLines(), solo.describeNested()
 	awaitsCallback := wrapper != nil && wrapper.Callback && !wrapper.Returned
 	r.Abandoned = awaitsCallback && wrapper.settled < cmp.Or(a.holder.left, never)
 	for _, label := range r.Choices.Skipped {
@@ -289,6 +301,10 @@ func (r *Result) addReadings(a, solo *attempt, work *span, candidates []*span) {
 	}
 	if other := last(candidates, func(s *span) bool { return s.Function == work.Function && s.Branch != 0 && s.Branch != work.Branch }); other != nil && !work.Returned {
 		add(OtherWork, other.site(), func(c *Choices) { solo.section.choose(c, other, candidates, solo.kind) })
+	}
+	if n := len(candidates); n > 1 && a.section.releasesEarly() {
+		r.EarlierWork = &Reading{OtherWork, candidates[n-2].site(), r.Choices.clone()}
+		solo.section.choose(&r.EarlierWork.Choices, candidates[n-2], candidates[:n-1], solo.kind)
 	}
 	for _, name := range slices.Sorted(maps.Keys(r.Choices.TTLs)) {
 		add(OtherTTL, Site{Text: name}, func(c *Choices) { c.TTLs[name] *= 20 })

@@ -88,17 +88,21 @@ type Result struct {
 
 	// These are set for Found.
 	Work        Site
-	Exclusive   bool     // the rival asked for the key and stayed out
-	Separate    bool     // the call that acquires the lock does not run the work, as a wrapper would
-	Abandoned   bool     // a wrapper awaits its callback, but the callback does not wait for the work
-	Released    bool     // the holder deleted its key
-	NoRelease   bool     // the function leaves the key to expire
-	Others      []string // the keys of other locks that the function holds at other times
-	TTLSources  []string // the stand-ins that may decide the TTL
-	Outside     []Site   // what a refused client awaits too, and so was not taken for the work
-	Unawaited   []Site   // calls that may be promises which outlive the lock
-	Uncommitted *Site    // the await that releases the lock inside a transaction, or nil
-	Parallel    *Site    // a Promise.all() that can reject while some of its tasks still run, or nil
+	Value       string         // of the key
+	CallLines   map[string]int // for each key, the line of the entry file that asks for it
+	Nested      *NestedCall    // nil if there is none
+	EarlierWork *Reading       // if the release does not wait for the work: another call is the work
+	Exclusive   bool           // the rival asked for the key and stayed out
+	Separate    bool           // the call that acquires the lock does not run the work, as a wrapper would
+	Abandoned   bool           // a wrapper awaits its callback, but the callback does not wait for the work
+	Released    bool           // the holder deleted its key
+	NoRelease   bool           // the function leaves the key to expire, or to its caller
+	Others      []string       // the keys of other locks that the function holds at other times
+	TTLSources  []string       // the stand-ins that may decide the TTL
+	Outside     []Site         // what a refused client awaits too, and so was not taken for the work
+	Unawaited   []Site         // calls that may be promises which outlive the lock
+	Uncommitted *Site          // the await that releases the lock inside a transaction, or nil
+	Parallel    *Site          // a Promise.all() that can reject while some of its tasks still run, or nil
 	Leaks       []Leak
 	SameToken   *Choices        // if the token is made only of stand-ins: the choices under which all clients agree on them
 	OtherBranch map[string]bool // the outcomes that avoid the branch in which the lock was acquired, or nil
@@ -314,7 +318,8 @@ var ttlUnits = []int{1, 1000, 60_000, 3_600_000}
 // guessedTTL is the TTL in milliseconds of a lock that takes it from a stand-in.
 const guessedTTL = 30_000
 
-// corrected gives real values to the stand-ins that turned out to be a client, a token or a TTL.
+// corrected gives real values to the stand-ins that turned out to be a client, a token or a TTL. It
+// also skips a helper whose locking would hide the function's own.
 func (a *attempt) corrected() (c Choices, changed bool) {
 	c = a.clone()
 	for _, n := range a.holder.notesOf(sites.Called) {
@@ -336,7 +341,7 @@ func (a *attempt) corrected() (c Choices, changed bool) {
 			c.TTLs[n.Label], changed = max(guessedTTL/unit, 1), true
 		}
 	}
-	return c, changed
+	return c, changed || a.section.skipHelper(&c)
 }
 
 // lastRead returns the last await that found nothing in Redis, such as a job to take from a

@@ -265,8 +265,13 @@ func (s *section) importedWork() *span {
 		!slices.ContainsFunc(own, func(a *span) bool { return a.during(s.acquire.sent) && a.during(s.release.sent) }) {
 		return nil
 	}
+	return s.importedService()
+}
+
+// importedService returns the last call of a service that an imported file awaits under the lock, or nil.
+func (s *section) importedService() *span {
 	return last(s.spans, func(a *span) bool {
-		awaitsService := s.covers(a.began) && a.value == "stand-in" && !a.Returned
+		awaitsService := a.File != trace.ProgramFile && s.covers(a.began) && a.value == "stand-in" && !a.Returned
 		return awaitsService && !s.partOfLock(a) && !s.inRelease(a) && !responds.MatchString(a.Text)
 	})
 }

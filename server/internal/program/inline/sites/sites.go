@@ -102,6 +102,7 @@ const (
 	Converted = "converted" // Label is the name of a stand-in, Text its number, and Outcome is set for arithmetic
 	Listened  = "listened"  // the function waits for the end of a response
 	Scheduled = "scheduled" // it set a timer
+	Handed    = "handed"    // the function returned a function, or an object that has one
 	Rejected  = "rejected"  // the function threw the error in Text
 )
 

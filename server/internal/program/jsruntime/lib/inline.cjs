@@ -59,6 +59,13 @@ function asText(value, depth = 2) {
 /** Returns a promise with the text of its value, because a synchronous function's caller may not await it. @param {unknown} value */
 const promised = (value) => Object.assign(Promise.resolve(value), { toString: () => String(value) });
 
+/** Reports whether a result is or has a real function, which may release a lock. @param {unknown} result */
+function isHandle(result) {
+  if (Object(result) !== result || stateOf(result)) return false;
+  const members = Reflect.ownKeys(Object(result)).map((key) => Object.getOwnPropertyDescriptor(result, key)?.value);
+  return [result, ...members].some((value) => typeof value === "function" && !stateOf(value));
+}
+
 /** Ends a response, once the code that is running has. @param {Function[]} waiting */
 function respond(waiting) {
   if (waiting.length > 0) setImmediate(() => waiting.forEach((listener) => listener()));
@@ -293,7 +300,8 @@ module.exports = function install(sites) {
       settings.record("started");
       unworked++;
       try {
-        await call();
+        const result = await call();
+        if (inTrial && isHandle(result)) settings.record("handed");
       } catch (error) {
         settings.record("rejected", "", messageOf(error));
         console.error(stateOf(error) ? messageOf(error) : error);

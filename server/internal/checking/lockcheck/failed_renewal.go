@@ -1,0 +1,36 @@
+package lockcheck
+
+import (
+	"slices"
+
+	"lockstep/sim/run"
+	"lockstep/sim/trace"
+)
+
+// probeFailedRenewal answers the first renewal with an error, on every node. The key is still there,
+// so the holder must either try again or stop working.
+func (c *checker) probeFailedRenewal() []result {
+	if !c.hasWatchdog() || !c.renews || c.ttl == 0 {
+		return nil
+	}
+	renewals := filter(c.long.commandsDuring(c.long.section(c.subject)), renewed)
+	if renewals[len(renewals)-1].sent.at <= renewals[0].sent.at.Add(margin) {
+		return nil // it would not have renewed again anyway
+	}
+	var rejections []run.Action
+	for _, cmd := range renewals {
+		if cmd.sent.at == renewals[0].sent.at {
+			rejections = append(rejections, run.Action{At: cmd.sent.at.Add(trace.Microsecond), Verb: run.Reject, Msg: cmd.msg.String()})
+		}
+	}
+	h := c.playLingering(c.longWork(), "", rejections...)
+	s, attempt := h.section(c.subject), h.find(renewals[0])
+	if !s.finished() || s.cutShort != "" || attempt == nil || !rejected(attempt) {
+		return nil
+	}
+	expired := slices.IndexFunc(h.expiries, func(e expiry) bool { return s.during(e.moment) })
+	if expired < 0 || len(h.lockCommands(c.subject, attempt.replied, s.leave)) > 0 {
+		return nil
+	}
+	return []result{warn(TimelyRenewal, "quits", attempt.pos, h.replay(h.expiries[expired].moment), "command", attempt.ref())}
+}
