@@ -8,7 +8,7 @@ import (
 )
 
 // probeFailedRenewal answers the first renewal with an error, on every node. The key is still there,
-// so the holder must either try again or stop working.
+// so the holder must either try again or give up its write.
 func (c *checker) probeFailedRenewal() []result {
 	if !c.hasWatchdog() || !c.renews || c.ttl == 0 {
 		return nil
@@ -29,7 +29,8 @@ func (c *checker) probeFailedRenewal() []result {
 		return nil
 	}
 	expired := slices.IndexFunc(h.expiries, func(e expiry) bool { return s.during(e.moment) })
-	if expired < 0 || len(h.lockCommands(c.subject, attempt.replied, s.leave)) > 0 {
+	goesOn := s.wrote.seq > attempt.replied.seq
+	if expired < 0 || !goesOn || len(h.lockCommands(c.subject, attempt.replied, s.leave)) > 0 {
 		return nil
 	}
 	return []result{warn(TimelyRenewal, "quits", attempt.pos, h.replay(h.expiries[expired].moment), "command", attempt.ref())}

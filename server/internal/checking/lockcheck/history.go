@@ -1,6 +1,7 @@
 package lockcheck
 
 import (
+	"cmp"
 	"slices"
 	"time"
 
@@ -64,6 +65,7 @@ type section struct {
 	pos          Position
 	entry        trace.Event
 	enter, leave moment
+	wrote        moment   // its latest write
 	cutShort     string   // the Leave event's Why field
 	fence        int64    // 0 for none
 	held         int      // the number of nodes on which the client had the key at entry
@@ -235,8 +237,11 @@ func (r *reader) apply(e *trace.Event, now moment) {
 	case trace.Leave:
 		r.leave(e, now)
 	case trace.Read, trace.Write:
-		if s := first(r.open, func(s *section) bool { return s.who == e.Who }); s != nil && s.fence == 0 {
-			s.fence = e.Fence
+		if s := first(r.open, func(s *section) bool { return s.who == e.Who }); s != nil {
+			s.fence = cmp.Or(s.fence, e.Fence)
+			if e.Kind == trace.Write {
+				s.wrote = now
+			}
 		}
 	case trace.Log:
 		r.log(e, now)
