@@ -39,13 +39,21 @@ func TestLectureUnderOneCode(t *testing.T) {
 
 	choose("[data-room-do=scene]", "with five nodes")
 	c.presenter.waitRoomText("heading", "Redlock")
-	c.pressNextUntil(`document.querySelector(".room-caption").innerText.includes("five votes")`)
-	c.presenter.waitMode("paused")
+	for _, caption := range []string{"needs three", "All five", "five votes"} {
+		c.presenter.waitForText(".room-caption > :not([hidden])", caption)
+		c.presenter.wait(`"captionTime" in document.getElementById("stage").dataset`)
+		c.presenter.waitMode("paused")
+		if caption != "five votes" {
+			c.presenter.press(kb.PageDown)
+		}
+	}
 	eval[bool](c.presenter.tab, `(document.querySelector('[data-tap] > [data-thing="node:n2"]').focus(), true)`)
 	c.presenter.press(kb.Enter)
 	projector.waitRoomText("what-if", "What if n2 crashes?")
-	c.pressNextUntil(`document.querySelector(".room-beat").innerText.includes("refuse")`)
-	projector.waitForText(".room-beat", "B")
+	for _, beat := range []string{"n1 crashes", "3 nodes refuse"} {
+		c.presenter.press(kb.PageDown)
+		projector.waitForText(".room-beat", beat)
+	}
 	c.presenter.press(kb.Escape)
 	projector.wait(`(e => e.checkVisibility() && e.innerText.includes("five votes"))(document.querySelector(".room-caption"))`)
 
