@@ -36,6 +36,7 @@ func TestCheckDoesNotRestOnGuesses(t *testing.T) {
 		{"event-after-work.js", 1, []string{"warning: A releases the lock before", "inline.workAt()", ":10: error: A deletes"}},
 
 		{"unused-dependency" + clean, 0, nil},
+		{"injected-mock", 1, []string{"(owner-only-release)", "Errors: 1,"}},
 		{"only-client/lock.js", 1, []string{"(mutual-exclusion)", "pass --client"}},
 
 		{"ttl-from-missing-module.js --max-warnings 0", 0, []string{"Not checked: ttl-covers-work"}},

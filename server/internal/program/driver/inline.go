@@ -310,7 +310,8 @@ func (s *inlineSearch) firstLock(t inlineTarget) (w *inlineWriter, r *inline.Res
 // misusedClient refuses a lock whose flaw may come from the client that the driver gave it.
 func (s *inlineSearch) misusedClient(t inlineTarget, w *inlineWriter, r *inline.Result) *Refusal {
 	replaces := len(r.Choices.Clients) > 0 || w.plainClient || w.usesClient && w.wrapsClient()
-	misread := r.Dropped && (replaces || w.usesClient && w.guess.client.guessed)
+	supplied := w.usesClient || len(s.code.clients(s.files)) == 0 && s.importsUnknownClient() // as for an injected service
+	misread := r.Dropped && (replaces || supplied && w.guess.client.guessed)
 	if r.Verdict != inline.Found || !(misread || replaces && r.TTL <= 0) {
 		return nil
 	}
