@@ -61,10 +61,18 @@ func HintAt(st *trace.State) Hint {
 		return Hint{Key: "shop.hint.holder"}
 	case working == 0 && stalled(st):
 		return repairHint(st)
-	case a.served && working <= 1:
+	case a.served && working <= 1 && !overtaken(st):
 		return Hint{Key: "shop.hint.harmless"}
 	}
 	return Hint{}
+}
+
+// overtaken reports whether one client has sold during another's order, whose write is still to come.
+func overtaken(st *trace.State) bool {
+	return slices.ContainsFunc(st.Clients, func(c trace.ClientState) bool {
+		last := st.Latest(func(e *trace.Event) bool { return IsSale(e) || e.Kind == trace.Hold && e.Who == string(c.ID) })
+		return c.Inside && last != nil && last.Who != string(c.ID)
+	})
 }
 
 // stalled reports whether nobody has acquired the lock for longer than its expiry explains.
