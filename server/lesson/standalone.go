@@ -17,7 +17,7 @@ import (
 func StandaloneFigure(s *Scene, events []trace.Event, o Options) (template.HTML, error) {
 	v := standaloneView(s, events, o)
 	unguided := *s // open at s.Start, even if the detail level would make Scene.Guided true
-	unguided.Detail = ""
+	unguided.Detail = scene.DetailFull
 	v.Frame = drawFrame(&unguided, events, v.phrases, scene.Options{Layout: scene.Figure, ID: s.ID, Detail: s.Detail})
 	var b bytes.Buffer
 	err := figureHTML.Execute(&b, v)

@@ -42,10 +42,10 @@ func drawFrame(s *Scene, events []trace.Event, c phrase.Catalog, o scene.Options
 	}
 }
 
-// captionOf returns the words below a still: its beat in a simple picture without an author's
-// captions, and otherwise its event.
+// captionOf returns the words below a still: its event if the scene asks for full detail or has an
+// author's captions, and otherwise its beat.
 func captionOf(s *Scene, p *player.Player, c phrase.Catalog) string {
-	if s.Detail.Simple() && len(s.Stops) == 0 {
+	if s.Detail != scene.DetailFull && len(s.Stops) == 0 {
 		return p.Caption(beats.Voice{Words: c, Mutexes: s.Detail == scene.DetailMutex})
 	}
 	before, latest := p.ShownEvents()

@@ -88,6 +88,7 @@ func (b *stageBuilder) build(ctx context.Context, lang string, spec stageSpec, r
 	} else if spec.lab || spec.simple {
 		x.Detail, x.Simple, x.Autoplay = scene.DetailKeys, spec.simple, spec.front
 	}
+	shown.Detail = scene.DetailFull
 	if x.Simple {
 		shown.Detail = x.Detail
 	}

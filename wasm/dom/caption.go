@@ -25,7 +25,7 @@ func (f *figure) telling() pacing.Telling {
 		return pacing.ByAuthorWithSteps
 	}
 	details := f.root.Call("querySelector", `button.details[aria-expanded="true"]`)
-	if !details.IsNull() || f.stageView == nil && !f.topology.options.Detail.Simple() {
+	if !details.IsNull() || f.stageView == nil && f.topology.options.Detail == scene.DetailFull {
 		return pacing.ByEvents
 	}
 	return pacing.ByBeats

@@ -124,13 +124,19 @@ func TestLanesAppearOnRequest(t *testing.T) {
 // Continue lights each item of the lesson's list while the caption describes that step.
 func TestContinueShowsTheFiveSteps(t *testing.T) {
 	t.Parallel()
-	g := figure{open(t, serve(t).address+"en/lesson/redlock-in-five-steps", desktop), "scene-1"}
+	runParallel(t, "animated", func(t *testing.T) { testContinueShowsTheFiveSteps(t, desktop) })
+	runParallel(t, "reduced motion", func(t *testing.T) { testContinueShowsTheFiveSteps(t, laptop) })
+}
+
+func testContinueShowsTheFiveSteps(t *testing.T, s screen) {
+	g := figure{open(t, serve(t).address+"en/lesson/redlock-in-five-steps", s), "scene-1"}
 	g.waitLessonReady()
 	got := eval[string](g.tab, `(async figure => {
 		const seen = new Set(), frame = () => new Promise(requestAnimationFrame);
 		for (let press = 0; press < 3; press++) {
+			const counter = figure.querySelector(".guide-step"), before = counter.textContent;
 			figure.querySelector("[data-do=continue]").click();
-			while (figure.dataset.mode !== "playing") await frame();
+			while (counter.textContent === before) await frame();
 			for (; figure.dataset.mode === "playing"; await frame()) {
 				const step = figure.querySelector(".stops").innerText.match(/Step (\d)/)?.[1];
 				if (step && document.querySelector("li.active[aria-current=step]:nth-child(" + step + ")")) seen.add(step);
@@ -141,6 +147,18 @@ func TestContinueShowsTheFiveSteps(t *testing.T) {
 	if got != "1,2,3,4,5" {
 		t.Errorf("the list and the caption showed steps %s, want 1 to 5", got)
 	}
+	g.wait(g.part("stops") + `.innerText.includes("The attempt took")`)
+}
+
+func TestASceneWithoutDetailOrStopsIsToldInBeats(t *testing.T) {
+	t.Parallel()
+	g := figure{open(t, serve(t).address+lessonPath, laptop), "scene-3"}
+	eval[bool](g.tab, g.part("now")+".scrollIntoView(), true")
+	g.waitMode("paused")
+	g.click("step")
+	g.press(kb.Home)
+	g.press(kb.ArrowRight)
+	g.waitForText("#scene-3 > .now", "Step 1: A reads the clock.")
 }
 
 func TestKeysPlayOneBeatEach(t *testing.T) {

@@ -1,8 +1,11 @@
 package player
 
 import (
+	"slices"
+
 	"lockstep/internal/picture/beats"
 	"lockstep/internal/picture/pacing"
+	"lockstep/sim/trace"
 	"lockstep/web/wall"
 )
 
@@ -19,9 +22,18 @@ func (p *Player) Caption(v beats.Voice) string {
 		return v.Say(c.Lead, c.Result)
 	}
 	if t, ok := p.Destination(); ok && !m.Arriving(t) {
+		m.Still = false // the words go on, even if reduced motion stops the picture
 		return v.Say(m.Underway(t))
 	}
 	return ""
+}
+
+// tellsStepBefore reports whether one of Redlock's steps is told on the way to an author's caption at t.
+func (p *Player) tellsStepBefore(t trace.Time) bool {
+	end := p.positionOf(t)
+	return p.telling == pacing.ByAuthorWithSteps && slices.ContainsFunc(p.script.Captions, func(c pacing.Caption) bool {
+		return c.Kind == beats.Step && p.at < c.At && c.At <= end
+	})
 }
 
 // captionMoment is like Moment, but moves on with reduced motion too, where beats may share a picture.

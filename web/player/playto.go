@@ -15,9 +15,10 @@ type animation struct {
 
 // PlayTo plays forward to t, or to the end if that comes first, and pauses there. It ignores
 // the pause points set by [Player.SetHalts]. It speeds up if playback at normal speed would
-// take longer than limit. With reduced motion it jumps to t.
+// take longer than limit. With reduced motion it jumps to t, unless Redlock's steps are told on the
+// way: those appear as a series of stills.
 func (p *Player) PlayTo(t trace.Time, limit wall.Span) {
-	if !p.ready || p.reducedMotion || p.positionOf(t) <= p.at {
+	if !p.ready || p.reducedMotion && !p.tellsStepBefore(t) || p.positionOf(t) <= p.at {
 		p.Pause()
 		p.SeekTo(t, -1)
 		return

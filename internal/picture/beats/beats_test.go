@@ -115,9 +115,13 @@ func TestAFormerPrimaryTakesOverWithoutAPromotion(t *testing.T) {
 
 func TestPlayingShowsTheFiveSteps(t *testing.T) {
 	const frame = 16 * wall.Millisecond
-	for _, telling := range []pacing.Telling{pacing.ByBeats, pacing.ByAuthorWithSteps} {
+	for _, tt := range []struct {
+		telling       pacing.Telling
+		reducedMotion bool
+	}{{pacing.ByBeats, false}, {pacing.ByAuthorWithSteps, false}, {pacing.ByAuthorWithSteps, true}} {
 		p, v := load(play(t, run.Run{Scenario: "redlock"})), voice(t, "en")
-		p.SetTelling(telling)
+		p.SetTelling(tt.telling)
+		p.SetReducedMotion(tt.reducedMotion)
 		shown := make(map[[2]string]wall.Span)
 		for p.PlayTo(21_300, pacing.Never); p.Playing(); p.Tick(frame) {
 			caption := p.Caption(v)
@@ -131,7 +135,7 @@ func TestPlayingShowsTheFiveSteps(t *testing.T) {
 			{trace.PhaseWork, "Step 5: A holds the lock and works."},
 		} {
 			if shown[step]+2*frame < readingTime(step[1]) {
-				t.Errorf("telling %d shows %q for %d ms: %v", telling, step, shown[step].Milliseconds(), shown)
+				t.Errorf("%+v shows %q for %d ms: %v", tt, step, shown[step].Milliseconds(), shown)
 			}
 		}
 	}

@@ -76,7 +76,7 @@ func (m Moment) Arriving(t trace.Time) bool {
 			return false
 		}
 	}
-	if c := m.Caption(); m.Telling == ByAuthorWithSteps && c.Kind == beats.Step && m.At < c.Until {
+	if c := m.Caption(); m.Telling == ByAuthorWithSteps && c.Kind == beats.Step && (m.Still || m.At < c.Until) {
 		return false
 	}
 	return m.Script.Between(m.At, m.Script.PositionOf(t), ByAuthor) <= longestRest
