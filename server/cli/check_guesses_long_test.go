@@ -30,9 +30,14 @@ func TestCheckDoesNotRestOnGuesses(t *testing.T) {
 		{"one-time-link/invites.js", 0, []string{"invites.js:10: warning"}},
 		{"one-time-link/invites.js --acquire claimInvite", 1, []string{"invites.js:10: error"}},
 
+		{"flag/maintenance.js", 0, []string{":5: warning", "--acquire setLock"}},
+		{"flag/maintenance.js --acquire setLock", 1, []string{":5: error"}},
+		{"flag/with-ttl.js flag/with-result.js", 1, []string{"with-ttl.js:4: error", "with-result.js:4: error", "Errors: 2,"}},
+
 		{"log-is-not-work.js" + clean, 0, nil},
 		{"sibling-task" + clean, 0, nil},
 		{"sibling-task/checkout.js sibling-task/in-turn.js" + clean, 0, nil},
+		{"sibling-lock.mjs --max-warnings 0", 0, nil},
 		{"event-after-work.js", 1, []string{"warning: A releases the lock before", "inline.workAt()", ":10: error: A deletes"}},
 
 		{"unused-dependency" + clean, 0, nil},
@@ -46,6 +51,8 @@ func TestCheckDoesNotRestOnGuesses(t *testing.T) {
 		{"nested-in-helper", 1, []string{"restock.js:8: error: A waits for its own", "only-nested.js:5: error", "Errors: 2, warnings: 0"}},
 		{"nested-in-helper/restock.js", 1, []string{"restock.js:8: error: A waits for its own"}},
 		{"second-lock-ignored", 1, []string{"transfer.js:9: error: A works without", "brief.js:4: error: The lock expires", "Errors: 2, warnings: 0"}},
+		{"release-in-block/leaks.ts", 0, []string{":7: warning: An early exit skips the release"}},
+		{"release-in-block/with-else.ts --max-warnings 0 --allow release-on-error", 0, nil},
 		{"stamped-token.mjs", 1, []string{":9: error: A changes B’s lock"}},
 		{"quitting-watchdog.mjs", 0, []string{":10: warning: The watchdog stops"}},
 		{"steady-watchdog.mjs" + clean, 0, nil},

@@ -45,10 +45,14 @@ func (c *checker) tryLongerTTL(p *Path) error {
 }
 
 // allowForMarker turns the errors of a key that may be a marker into warnings. A marker must still
-// admit only one client.
+// admit only one client, but a flag need not.
 func allowForMarker(p *Path) {
 	for i, f := range p.Report.Findings {
-		if p.Marker != nil && f.Severity == lockcheck.Error && f.ID != lockcheck.MutualExclusion {
+		switch {
+		case f.Severity != lockcheck.Error:
+		case p.Flag != nil:
+			soften(&p.Report.Findings[i], *p.Flag)
+		case p.Marker != nil && f.ID != lockcheck.MutualExclusion:
 			soften(&p.Report.Findings[i], *p.Marker)
 		}
 	}

@@ -29,7 +29,7 @@ func (k *Known) Add(outcome *Outcome, lock, caller string) {
 		return lockcheck.Position{File: name, Line: line}
 	}
 	for _, p := range outcome.Paths {
-		if p.Report != nil && p.Report.ProbedFully() && p.Marker == nil { // a caller may show that a marker is a lock
+		if p.Report != nil && p.Report.ProbedFully() && p.Marker == nil && p.Flag == nil { // a caller may show that a marker is a lock
 			for _, at := range p.Report.Evidence.OnLock {
 				k.probed = append(k.probed, rebase(at.File, at.Line))
 			}

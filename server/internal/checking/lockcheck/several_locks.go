@@ -36,8 +36,11 @@ func (c *checker) probeBusyLocks() (results []result) {
 	if c.section.grant == nil {
 		return nil
 	}
-	// A key that is not released is a marker.
-	locks := filter(c.locksAt(c.solo, c.section), func(l *facts.Lease) bool { return l.End != nil && l.End.Command != nil })
+	// A key that is not released is a marker. One that is released during the work belongs to another task.
+	end := c.section.fact.End
+	locks := filter(c.locksAt(c.solo, c.section), func(l *facts.Lease) bool {
+		return l.End != nil && l.End.Command != nil && (end == nil || l.Covers(end))
+	})
 	if len(locks) < 2 {
 		return nil
 	}

@@ -99,6 +99,8 @@ type Result struct {
 	// on one of these guesses is still worth a warning.
 	EarlierWork, LongerTTL *Reading
 	Marker                 *Text
+	// Flag is like Marker, for a key that may not even be meant to keep a second writer out.
+	Flag *Text
 	// Nested is a call that asks for the lock while its caller holds it, or nil.
 	Nested *NestedCall
 	// CallLines gives the line of the entry file that asks for each key, if that file has the work.

@@ -21,6 +21,9 @@ func (s *inlineSearch) dropMarkers() error {
 	var uncertain []*Result
 	for i, c := range slices.Backward(s.paths) { // they are the first paths of the plan
 		usedAsLock := slices.ContainsFunc(s.found, func(r *inline.Result) bool { return r.At == c.acquired })
+		if !usedAsLock && s.options.Acquire == "" && s.options.Permits == 0 && c.maySetFlag() {
+			s.plan.Paths[i].Flag = new(text("question.marker", "function", c.acquire.Name))
+		}
 		calledLock := vocabulary.Lock.Matches(c.label()) || c.presented
 		if usedAsLock || calledLock {
 			continue
@@ -46,6 +49,18 @@ func (s *inlineSearch) dropMarkers() error {
 		s.lesser = uncertain
 	}
 	return nil
+}
+
+// maySetFlag reports whether a pair may only switch a state on and off, such as a maintenance mode.
+// A lock that merely lacks NX still has a TTL, a token, a lock's key or a result that reports success.
+func (c *candidate) maySetFlag() bool {
+	overwrites := c.overlapped && !c.rivalRefused && !c.shared && len(c.dropped) == 0
+	hasLease := c.ttl > 0 || c.presented
+	namedLikeLock := vocabulary.Acquire.Matches(c.acquire.Name) || vocabulary.LockKey.Matches(c.key)
+	returnsRecord := c.guess.result.Type == "object" && c.guess.result.first(func(m *shape) bool {
+		return m.Type == "boolean" || m.Type == "function"
+	}) == nil
+	return c.style == pairStyle && overwrites && returnsRecord && !hasLease && !namedLikeLock
 }
 
 // markerQuestion asks whether a pair is a lock, or returns nil if something says so. A marker has the

@@ -139,7 +139,8 @@ func (s *search) findLeaks(a *attempt, r *Result) error {
 		known := slices.ContainsFunc(r.Leaks, func(l Leak) bool { return l.Place == n.Condition.Place })
 		returnsEarly := n.Condition.Guard && n.Condition.Loop == 0
 		exposed := a.section.covers(n.at) && n.at <= exposedUntil
-		if !returnsEarly || !exposed || known || s.trials >= MaxTrials {
+		skipsRelease := returnsEarly || a.holder.opensBlockOf(n, release)
+		if !skipsRelease || !exposed || known || s.trials >= MaxTrials {
 			continue
 		}
 		c := r.Choices.clone()
@@ -157,6 +158,15 @@ func (s *search) findLeaks(a *attempt, r *Result) error {
 		}
 	}
 	return nil
+}
+
+// opensBlockOf reports whether a condition before the work led into the block that awaits a command.
+// Skipping that block is like returning early.
+func (l *timeline) opensBlockOf(n note, c *command) bool {
+	return n.at < l.entered && slices.ContainsFunc(l.spans, func(s *span) bool {
+		inBlock := s.File == n.Condition.File && n.Condition.Line <= s.Line && s.Line < n.Condition.BlockEnd
+		return inBlock && s.began > n.at && s.during(c.sent)
+	})
 }
 
 func (a *span) site() Site { return Site{a.Place, a.Text} }

@@ -100,6 +100,10 @@ func (m *marker) branch(n *ast.IfStatement, ancestors []any) Condition {
 		return throws || ending(arm) != nil && weight <= maxGuardWeight
 	}
 	c := Condition{Steered: true, Usual: yes >= no}
+	if block, ok := n.Consequent.(*ast.BlockStatement); ok {
+		end, _ := m.place(block.RightBrace)
+		c.BlockEnd = end.Line
+	}
 	exit := n.Consequent
 	switch first, second := givesUp(n.Consequent, yes), givesUp(n.Alternate, no); {
 	case first == second:

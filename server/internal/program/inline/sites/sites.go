@@ -81,6 +81,7 @@ type Condition struct {
 	Default    bool `json:",omitempty"` // it only chooses between a value and its default
 	Connection bool `json:",omitempty"` // it mentions the state of a connection
 	Loop       int  `json:",omitempty"` // identifies the loop that it may end
+	BlockEnd   int  `json:",omitempty"` // the last line of the block that runs if its if statement is true
 }
 
 // Table holds the sites of a program, by label.
