@@ -30,6 +30,19 @@ func TestEveryLanguageHasTheSameSlides(t *testing.T) {
 	}
 }
 
+func TestValidityQuizIsAskedBesideItsFormula(t *testing.T) {
+	c := builtInCourse(t)
+	for _, lang := range phrase.Languages {
+		l, _ := c.Lesson(lang, "redlock-in-five-steps")
+		found := slices.ContainsFunc(l.Slides.Deck, func(s deck.Slide) bool {
+			return slices.Contains(s.Quizzes, "what-is-left") && strings.Contains(fmt.Sprint(s.Pages), "TTL −")
+		})
+		if !found {
+			t.Errorf("in %s, the quiz's slide lacks the formula", lang)
+		}
+	}
+}
+
 func TestSlidesFromMarkdown(t *testing.T) {
 	long := strings.Repeat("word ", 30) + "more."
 	text := strings.Join([]string{

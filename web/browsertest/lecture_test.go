@@ -86,6 +86,24 @@ func TestLectureUnderOneCode(t *testing.T) {
 	}
 }
 
+func TestProjectorShowsNoPlaceholderWhileItLoads(t *testing.T) {
+	t.Parallel()
+	c := openRoom(t, serve(t), "en/lesson/locks-in-ten-minutes")
+	projector := open(t, "about:blank", screen{width: 1024, height: 768, reducedMotion: true})
+	const pictureJS = `document.querySelector(".topology").checkVisibility({opacityProperty: true})`
+	projector.injectScript(`window.shownWhen = {};
+		new MutationObserver(() => { shownWhen[document.body.dataset.status] ??= ` + pictureJS + `; })
+			.observe(document, {subtree: true, attributeFilter: ["data-status"]})`)
+	projector.navigate(c.frontend.address + "en/room/" + c.code + "/screen")
+	projector.wait(`shownWhen.connecting === false && shownWhen.open`)
+
+	c.presenter.clickRoomButton("shop")
+	projector.waitAcrossReloads(`document.querySelector("[data-shop][data-mode=paused]") && ` + pictureJS)
+	if eval[bool](projector, `(delete document.getElementById("stage").dataset.mode, `+pictureJS+`)`) {
+		t.Error("the shop is shown without its viewer")
+	}
+}
+
 func TestLeavingAndErasingClearTheMembershipCookie(t *testing.T) {
 	t.Parallel()
 	f := serve(t)

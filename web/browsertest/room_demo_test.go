@@ -78,9 +78,15 @@ func TestLessonThenFailoverThenExercise(t *testing.T) {
 	presenter.waitForText("#live-events [data-kind=fault]", "n1 crashes")
 	presenter.clickRoomAction("wheel-take")
 	presenter.pressButton("#live-guide", "B: Acquire the lock")
+	// However fast the presenter presses Next, the answer follows the picture.
+	presenter.wait(`document.querySelector("[data-room-do=poll-reveal]").checkVisibility()`)
+	presenter.wait(`"behind" in document.getElementById("stage").dataset ? (document.querySelector("[data-room-do=next]").click(), false) : true`)
+	if !presenter.exists("[data-room-do=poll-reveal]:not([hidden])") {
+		t.Fatal("Next revealed the answer before the picture showed it")
+	}
 	viewer.waitForText("#live-headline", "A has not finished")
 	viewer.wait(`!!document.querySelector("#live-picture .believer") && !!document.querySelector("#live-picture .holder")`)
-	presenter.clickRoomAction("poll-reveal")
+	presenter.press(kb.PageDown)
 	viewer.waitForText("[data-room-part=poll-bars] .right", "both clients believe")
 	presenter.clickRoomAction("poll-end")
 	presenter.pressButton("#live-guide", "B: Write and release")

@@ -106,12 +106,14 @@ function step(by) {
 }
 
 /**
- * Asks the prediction, performs the demo's steps, and reveals the answer once it is known.
+ * Asks the prediction, performs the demo's steps, and reveals the answer once the picture shows it.
  * After the conclusion, it returns to the lesson.
  */
 async function next() {
   const { poll } = state.room;
   const { prediction } = stage.dataset;
+  const revealIsNext = poll?.predict && poll.graded && poll.phase !== "open" && poll.right === undefined;
+  if (revealIsNext && "behind" in stage.dataset) return;
   if (poll && (poll.phase === "open" || poll.graded || !poll.predict)) await advancePoll(poll);
   else if (stage.dataset.liveMode !== "live") element(timeline.value === timeline.max ? "return" : "forward").click();
   else if (inDemo && shown.get("conclusion")) await stopDemo();
