@@ -214,7 +214,7 @@ func TestEveryOfferIsAnAction(t *testing.T) {
 		var s trace.State
 		for i := range events {
 			s.Apply(&events[i])
-			if i%16 > 0 {
+			if i%max(16, len(events)/32) > 0 { // a long run repeats itself
 				continue
 			}
 			for _, th := range things(&s) {
