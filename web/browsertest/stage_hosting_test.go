@@ -294,7 +294,8 @@ func TestActionWhileDisconnected(t *testing.T) {
 	f.reconnect()
 	g.waitURLSynced()
 	g.wait(g.part("status") + ".textContent.trim() === ''")
-	if got := g.branches(); len(got) != 2 || g.selectedBranch() != 1 || !strings.Contains(g.text("now"), "n2") {
+	g.wait(g.part("now") + ".textContent.includes('n2')") // the run arrives after the status has cleared
+	if got := g.branches(); len(got) != 2 || g.selectedBranch() != 1 {
 		t.Errorf("after reconnecting: branches = %q, selected = %d, narration = %q", got, g.selectedBranch(), g.text("now"))
 	}
 	branchVerdict := g.verdict()

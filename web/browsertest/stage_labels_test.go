@@ -239,7 +239,7 @@ func TestLayoutCheckDetectsDefects(t *testing.T) {
 func TestExportedSVGIsSelfContained(t *testing.T) {
 	t.Parallel()
 	f := serve(t)
-	font := eval[string](openStage(t, f, "failover", desktop).tab, `getComputedStyle(document.querySelector("[data-part=stage] text.title")).fontFamily`)
+	font := eval[string](openStage(t, f, "failover", desktop).tab, `getComputedStyle(document.querySelector("[data-part=stage] text.strong")).fontFamily`)
 	for _, lang := range phrase.Languages {
 		runParallel(t, lang, func(t *testing.T) {
 			var picture, stderr bytes.Buffer
@@ -253,7 +253,7 @@ func TestExportedSVGIsSelfContained(t *testing.T) {
 			for _, found := range eval[[]string](b, layoutCheckScript+"(document.documentElement)") {
 				t.Error(found)
 			}
-			if got := eval[string](b, `getComputedStyle(document.querySelector("text.title")).fontFamily`); got != font {
+			if got := eval[string](b, `getComputedStyle(document.querySelector("text.strong")).fontFamily`); got != font {
 				t.Errorf("font = %s, want the stage's %s", got, font)
 			}
 			colors := eval[[]string](b, `[...new Set([...document.querySelectorAll("rect, circle, path, line")].flatMap(e => [getComputedStyle(e).fill, getComputedStyle(e).stroke]))]`)
