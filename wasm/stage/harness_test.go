@@ -66,6 +66,12 @@ func newRoomHarness(t *testing.T, room, name, fragment string) *harness {
 
 // open simulates a page load.
 func (r *harness) open(name, fragment string) {
+	r.connect(name, fragment)
+	r.settle()
+}
+
+// connect simulates a page load up to the request for its run.
+func (r *harness) connect(name, fragment string) {
 	r.page.address = "http://example.org/en/play/" + name
 	if fragment != "" {
 		r.page.address += "#" + fragment
@@ -76,7 +82,6 @@ func (r *harness) open(name, fragment string) {
 	r.s, r.f = New(r.v, r.fig, r.view, r.page, viewer.Scene{Run: own.Link(), Lang: "en", Speeds: []int{100}}, r.challenge, r.room)
 	r.v.Start(false)
 	r.v.Link().Opened()
-	r.settle()
 }
 
 // settle answers requests and draws frames until the stage is idle.

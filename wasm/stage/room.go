@@ -42,10 +42,10 @@ func (f *roomFollower) sceneChanged() { f.applied = Standing{} }
 // follow shows the room's state, loading its run first if necessary.
 func (f *roomFollower) follow(to Standing) {
 	f.target = to
-	if f.reporter.wouldLoseChange(to.Runs) {
+	if f.reporter.wouldLoseChange(to) {
 		return
 	}
-	f.reporter.setRoomRuns(to.Runs)
+	f.reporter.setRoom(to)
 	if to.Runs != f.history.runsFragment() { // an open dialog survives if the runs are the same
 		parsed := f.fragments.parse(to.Runs)
 		if parsed.unusable() { // for another scenario, the room's page navigates by itself
@@ -62,6 +62,11 @@ func (f *roomFollower) follow(to Standing) {
 	} else if l := f.playback.incoming; l == nil || l.link != f.history.current().Link {
 		f.switcher.show(&transition{at: max(to.T, 0), happened: to.Happened, onShown: f.catchUp})
 	}
+}
+
+// pausedIn reports whether the page is following a room that is paused in run l.
+func (f *roomFollower) pausedIn(l *loadedRun) bool {
+	return l == f.playback.shown && f.playback.incoming == nil && !f.applied.Playing && f.reporter.unchangedSince(f.applied)
 }
 
 // catchUp moves the playhead to the room's target. If it is already there, catchUp neither

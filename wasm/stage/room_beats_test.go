@@ -4,6 +4,7 @@ import (
 	"testing"
 
 	"lockstep/internal/picture/pacing"
+	"lockstep/wasm/viewer"
 )
 
 // Several of this run's beats share one time.
@@ -37,6 +38,41 @@ func TestFollowerStepsByBeats(t *testing.T) {
 					t.Errorf("page %d reports its arrival: %+v", i, page.page.moved)
 				}
 			}
+		}
+	}
+}
+
+func TestFollowingBeforeTheRunHasLoaded(t *testing.T) {
+	c := newRoomPair(t)
+	c.presenter.f.SetTelling(pacing.ByBeats, false)
+	for press := range 5 {
+		c.presenter.key("ArrowRight")
+		c.follower.connect(clockJump, "")
+		c.follow(t)
+		c.wantInSync(t)
+		if got, want := c.follower.f.Player().Position(), c.presenter.f.Player().Position(); got != want {
+			t.Errorf("at beat %d, the follower is at position %d, want %d", press, got, want)
+		}
+	}
+}
+
+func TestHeartbeatKeepsUnreportedMove(t *testing.T) {
+	for name, commands := range map[string][2]viewer.Command{
+		"a step":  {viewer.Step, viewer.Step},
+		"a jump":  {viewer.Step, viewer.End},
+		"a pause": {viewer.Toggle, viewer.Toggle},
+	} {
+		c := newRoomPair(t)
+		r := c.presenter
+		r.f.SetTelling(pacing.ByBeats, false)
+		r.f.Do(commands[0])
+		r.frame()
+		heartbeat, _ := c.lastReport()
+		r.f.Do(commands[1])
+		r.s.Follow(heartbeat)
+		r.frame()
+		if to, ok := c.lastReport(); !ok || to == heartbeat {
+			t.Errorf("a heartbeat undid %s", name)
 		}
 	}
 }

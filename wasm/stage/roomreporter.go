@@ -20,7 +20,7 @@ type roomReporter struct {
 	inRoom   bool
 
 	shared      playbackSnapshot // the state that was last reported or followed
-	roomRuns    *string          // the Standing.Runs that was last reported or received; nil in a new scene
+	room        *Standing        // the standing that was last reported or received; nil in a new scene
 	captionTime string           // the last published value of data-caption-time
 }
 
@@ -60,23 +60,35 @@ func (r *roomReporter) snapshot() playbackSnapshot {
 // markShared records that the room already knows the current state.
 func (r *roomReporter) markShared() { r.shared = r.snapshot() }
 
-// setRoomRuns records the runs that the room has.
-func (r *roomReporter) setRoomRuns(runs string) { r.roomRuns = &runs }
+// setRoom records the state that the room has.
+func (r *roomReporter) setRoom(to Standing) { r.room = &to }
 
-// wouldLoseChange reports whether the room is only repeating its runs, while this page has
-// changed them and has not reported that yet. A change is reported in the first frame after its
-// run has loaded, so a heartbeat can arrive before the report.
-func (r *roomReporter) wouldLoseChange(runs string) bool {
-	repeated := r.roomRuns != nil && *r.roomRuns == runs
-	return repeated && r.shared.runs.branches.first != nil && r.snapshot().runs != r.shared.runs && runs != r.history.runsFragment()
+// wouldLoseChange reports whether the room is only repeating its runs or its playhead, while this
+// page has changed them and has not reported that yet. A change is reported in the first frame
+// after its run has loaded, so a heartbeat can arrive before the report.
+func (r *roomReporter) wouldLoseChange(to Standing) bool {
+	if r.room == nil || r.room.Runs != to.Runs || r.shared.runs.branches.first == nil {
+		return false
+	}
+	now := r.snapshot()
+	if now.runs != r.shared.runs {
+		return to.Runs != r.history.runsFragment()
+	}
+	repeated := to == *r.room || to.Playing && r.room.Playing
+	return repeated && now != r.shared
 }
 
-// sceneChanged forgets the previous scene's runs and caption time.
-func (r *roomReporter) sceneChanged() { r.roomRuns, r.captionTime = nil, "" }
+// unchangedSince reports whether to is still the room's state, and this page has nothing to report.
+func (r *roomReporter) unchangedSince(to Standing) bool {
+	return r.room != nil && *r.room == to && r.snapshot() == r.shared
+}
+
+// sceneChanged forgets the previous scene's state and caption time.
+func (r *roomReporter) sceneChanged() { r.room, r.captionTime = nil, "" }
 
 // report sends this page's state to the room.
 func (r *roomReporter) report(to Standing, byUser bool) {
-	r.setRoomRuns(to.Runs)
+	r.setRoom(to)
 	r.page.Moved(to, byUser)
 }
 

@@ -18,8 +18,8 @@ type runCache struct {
 	link      *link.Link
 	figure    *viewer.Figure
 	playback  *playback
-	challenge string           // the challenge that the server grades each run against, or ""
-	onEvents  func(*loadedRun) // called after each batch of events
+	challenge string                                                  // the challenge that the server grades each run against, or ""
+	onEvents  func(l *loadedRun, events []trace.Event, complete bool) // adds a batch to l
 
 	runs     []*loadedRun
 	pinned   *loadedRun // a run to keep in addition to the shown and incoming ones, or nil
@@ -38,8 +38,7 @@ func (c *runCache) load(b *tree.Branch, base *loadedRun) *loadedRun {
 	}
 	l := &loadedRun{run: b.Run, link: b.Link, player: player.New(0, 0), lastUsed: c.useCount}
 	onEvents := func(events []trace.Event, complete bool) {
-		l.add(events, complete)
-		c.onEvents(l)
+		c.onEvents(l, events, complete)
 		c.figure.Update()
 	}
 	judged := link.Judged{Lang: c.figure.Scene().Lang, Challenge: c.challenge, Tell: func(v *wire.Verdict) {

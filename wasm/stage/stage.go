@@ -88,7 +88,7 @@ func New(v *viewer.Viewer, figure viewer.View, view View, page Page, scene viewe
 		history:  history{defaultRun: defaultRun},
 		cache: runCache{
 			link: link, figure: f,
-			playback: &s.playback, challenge: challenge.Name, onEvents: s.switcher.finishIfLoaded,
+			playback: &s.playback, challenge: challenge.Name, onEvents: s.addEvents,
 		},
 		names: branchNames{phrases: phrases, figure: f, history: &s.history},
 
@@ -180,6 +180,17 @@ func New(v *viewer.Viewer, figure viewer.View, view View, page Page, scene viewe
 	return s, f
 }
 
+// addEvents adds a batch to a run. That may complete a room's seek or reveal its beat, so a
+// following page catches up again. Otherwise the move would be reported as the user's.
+func (s *Stage) addEvents(l *loadedRun, events []trace.Event, complete bool) {
+	following := s.follower.pausedIn(l)
+	l.add(events, complete)
+	if following {
+		s.follower.catchUp()
+	}
+	s.switcher.finishIfLoaded(l)
+}
+
 // Shown returns the run in the picture and its link.
 func (s *Stage) Shown() (*run.Run, string) { return s.playback.shown.run, s.playback.shown.link }
 
@@ -214,7 +225,7 @@ func (s *Stage) SetScene(scene viewer.Scene) {
 }
 
 // Follow shows another stage's state, loading its run first if necessary. The local tab and
-// diagram viewport are kept. If the room only repeats its runs, a local change to them that has
+// diagram viewport are kept. If the room only repeats its state, a local change that has
 // not been reported yet is also kept.
 func (s *Stage) Follow(to Standing) { s.follower.follow(to) }
 
