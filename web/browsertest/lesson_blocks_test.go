@@ -218,7 +218,9 @@ func testAnswersSurviveReload(t *testing.T, f *frontend) {
 	b.clickOn("#some [value='1']")
 	b.clickOn("#some [data-do=check]")
 	b.waitFeedback("some", "✗")
-	b.dispatchClick("#who [value='0']") // select an option without submitting it
+	// Select an option without submitting it, as an arrow key does.
+	eval[bool](b, `document.querySelector("#who input").dispatchEvent(new KeyboardEvent("keydown", {key: "ArrowDown", bubbles: true}))`)
+	b.dispatchClick("#who [value='0']")
 	eval[bool](b, "(document.querySelector('#left input').focus(), true)")
 	b.do(chromedp.KeyEvent("9848"))
 	b.press(kb.Enter)
@@ -236,12 +238,17 @@ func testAnswersSurviveReload(t *testing.T, f *frontend) {
 		t.Error("the selected options were not restored")
 	}
 	b.wait(fmt.Sprintf("document.querySelector('#two [data-part=clock]').textContent === %q", at))
-	if got := g.text("now"); got != now {
-		t.Errorf("narration after a reload = %q, want %q", got, now)
-	}
 	if got := eval[float64](b, "document.getElementById('questions').getBoundingClientRect().top"); got < -20 || got > 300 {
 		t.Errorf("the heading was restored at y = %v, want it near the top", got)
 	}
+	g.click("details") // only the details narrate events
+	g.wait(g.part("now") + ".textContent")
+	if got := g.text("now"); got != now {
+		t.Errorf("narration after a reload = %q, want %q", got, now)
+	}
+	b.waitPaint()
+	eval[bool](b, "(document.getElementById('questions').scrollIntoView(), true)")
+	b.waitPaint()
 	// The course index links to the last reading position.
 	b.navigate(f.address + "en/")
 	b.wait("document.querySelector('[data-continue=hands]:not([hidden]) a') !== null")

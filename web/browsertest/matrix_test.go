@@ -4,7 +4,6 @@ package browsertest
 
 import (
 	"fmt"
-	"slices"
 	"strings"
 	"testing"
 
@@ -84,17 +83,20 @@ func testCellOpensItsRun(t *testing.T, f *frontend) {
 			t.Errorf("no step contains %q:\n%s", want, strings.Join(steps, "\n"))
 		}
 	}
+	before := g.text("now")
+	g.speedUp()
 	g.click("step")
+	g.waitMode("paused")
 	if g.picture() == initial {
 		t.Error("stepping did not change the picture")
 	}
-	if now := g.text("now"); !slices.Contains(steps, now) {
-		t.Errorf("narration %q is not among the listed steps", now)
+	if now := g.text("now"); now == before || !strings.Contains(now, "B charges the customer") {
+		t.Errorf("a step leads from %q to %q, want the beat in which B charges", before, now)
 	}
 	g.press(kb.End)
 	g.waitMode("ended")
-	if now := g.text("now"); now != steps[len(steps)-1] {
-		t.Errorf("final narration = %q, last listed step = %q", now, steps[len(steps)-1])
+	if now := g.text("now"); !strings.HasSuffix(now, "The customer pays twice.") {
+		t.Errorf("the last caption is %q, want the damage", now)
 	}
 
 	b.waitNavigation(func() { b.do(chromedp.Click(chromedp.CSS(".kind a"))) })

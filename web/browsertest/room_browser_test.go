@@ -40,8 +40,8 @@ func TestRoomViewerFollowsPresenter(t *testing.T) {
 	c.presenter.chooseItem(keyboard, "Crash")
 	c.presenter.chooseItem(keyboard, "Stay down, keep all keys")
 	c.presenter.wait(`document.querySelectorAll("#stage [data-part=branches] button").length === 2`)
-	c.presenter.speedUp()
-	viewer.speedUp()
+	c.presenter.setSpeed("10") // unlike speedUp, this also saves frames when they are slow
+	viewer.wait(viewer.part("speed") + `.value === "10"`)
 	c.presenter.stepTo("n2 takes over")
 	c.waitInSync(viewer)
 	if n := viewer.count("#stage [data-part=branches] button"); n != 2 {
