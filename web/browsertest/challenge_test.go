@@ -25,7 +25,7 @@ const (
 func openChallenge(t *testing.T, f *frontend, lang string, s screen) stage {
 	t.Helper()
 	g := waitStage(open(t, f.address+lang+"/"+challengePath+"#t=2000000", s))
-	g.speedUp()
+	g.setSpeed("10") // the result waits for a replay, which tells every beat
 	return g
 }
 
