@@ -201,7 +201,14 @@ export const release = (redis, key) => redis.del(key);`
 	if expect(t, guessed, refusal, "acquire() | driver.connect('ioredis')"); len(guessed.Paths[0].Caveats) != 1 {
 		t.Errorf("a guessed client has the caveats %v", guessed.Paths[0].Caveats)
 	}
-	declared, refusal := plan(t, Options{}, "lock.js", lock, "package.json", `{"dependencies": {"redis": "^5.0.0"}}`)
+	const manifest = `{"dependencies": {"redis": "^5.0.0"}}`
+	mismatched, refusal := plan(t, Options{}, "lock.js", lock, "package.json", manifest)
+	expect(t, mismatched, refusal, "acquire() | driver.connect('redis')")
+	if caveats := mismatched.Paths[0].Caveats; len(caveats) != 1 || caveats[0].key != "driver.assume.declared-client" {
+		t.Errorf("a declared client that ignores the lock's options has the caveats %v", caveats)
+	}
+	matching := strings.Replace(lock, "'PX', 5000, 'NX'", "{ PX: 5000, NX: true }", 1)
+	declared, refusal := plan(t, Options{}, "lock.js", matching, "package.json", manifest)
 	if expect(t, declared, refusal, "acquire() | driver.connect('redis')"); len(declared.Paths[0].Caveats) != 0 {
 		t.Errorf("a declared client has the caveats %v", declared.Paths[0].Caveats)
 	}
