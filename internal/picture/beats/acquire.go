@@ -8,7 +8,7 @@ import (
 	"lockstep/web/truth"
 )
 
-// A client is what a story remembers of one, besides its state.
+// A client holds the facts about one client that its trace state lacks.
 type client struct {
 	attempt
 	waiting   bool // it has been refused, and has not given up
@@ -18,7 +18,7 @@ type client struct {
 	renewal   int  // index of its latest request to renew, or 0
 	reader    bool // its critical section only reads
 
-	spelled bool        // its attempt is told step by step
+	spelled bool        // each step of its attempt gets a beat
 	began   trace.Local // when that attempt read the clock
 }
 

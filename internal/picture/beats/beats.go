@@ -77,7 +77,7 @@ func Of(origin *trace.State, events []*trace.Event) []Beat {
 	return s.beats
 }
 
-// A story is what has happened and what has been told so far.
+// A story holds the state of a run and its beats so far.
 type story struct {
 	st     *trace.State // before the current event, and without messages
 	events []*trace.Event

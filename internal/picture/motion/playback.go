@@ -5,7 +5,7 @@ import (
 	"lockstep/web/wall"
 )
 
-// Playback is what a frame needs from the page that plays it. Lengths are in pixels.
+// Playback holds the inputs that a frame needs from the page that plays it. Lengths are in pixels.
 type Playback struct {
 	Moment    pacing.Moment
 	MaxHeight int  // of the machines, whose routes are shortened to fit; 0 for no limit

@@ -12,7 +12,7 @@ import (
 	"lockstep/web/words"
 )
 
-// TableWidth is what the table of the details adds to a picture's width, if it stands beside the machines.
+// TableWidth is the width that the table of the details adds to a picture, if it stands beside the machines.
 const TableWidth = 328
 
 const (
