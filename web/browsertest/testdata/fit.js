@@ -1,5 +1,6 @@
 // Measures every scene of the open lesson and returns what does not fit the window.
-// The page must prefer reduced motion, so that Continue jumps to the next stop.
+// The page must prefer reduced motion, so that Continue jumps to the next stop. Only Redlock's five
+// steps still take time, as a series of stills.
 (async () => {
   const problems = new Set();
   const frame = () => new Promise(requestAnimationFrame);
@@ -57,6 +58,7 @@
         asked.querySelector("input").click();
         while (asked.matches(".asked")) await frame();
       }
+      while (figure.dataset.mode === "playing") await frame(); // Continue would finish this step, and not start the next
     } while (!counter.textContent.startsWith("1/"));
     for (const stop of unseen) problems.add(`#${figure.id}: Continue skips "${stop.textContent}"`);
     for (const { id } of figure.querySelectorAll(".predict[data-pending]")) problems.add(`#${id} is never marked`);
