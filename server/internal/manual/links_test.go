@@ -32,7 +32,8 @@ func renderedPages(t *testing.T) map[string]string {
 	return html
 }
 
-// Templates, messages, comments and READMEs refer to the manual, which refers back to the READMEs.
+// Templates, messages, comments and READMEs refer to the manual, whose pages for contributors
+// refer back to the READMEs.
 func TestReferencesToTheManualResolve(t *testing.T) {
 	html := renderedPages(t)
 	root := os.DirFS("../../..")

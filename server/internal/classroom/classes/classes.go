@@ -26,7 +26,7 @@ import (
 	"lockstep/sim/unseen"
 )
 
-// Limits, which README.md and the manual list.
+// Limits, which the manual lists.
 const (
 	MaxLearners = 500
 	MaxTitle    = 80 // characters
