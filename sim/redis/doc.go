@@ -1,24 +1,27 @@
 // Package redis implements a sandboxed Redis server that runs in virtual time.
 //
-// [Node.Exec] runs one command at a time given by the caller, on the node's wall clock,
+// [Node.Exec] runs one command at the time that the caller gives for the node's wall clock,
 // and returns the reply and the state of every key that the command named. The package
 // never listens, blocks or reads a clock, so the same calls give the same results.
 //
 // # Miniredis
 //
-// Miniredis, which only this package imports, stores the values and executes GET, DEL,
-// EXISTS and the basic hash, list, set and sorted set commands. It is a test double: it
-// trusts its caller, handles time differently from Redis, and builds a Lua VM for every
-// script. The node therefore
+// Each node has its own miniredis, which it calls without a connection. Miniredis stores the
+// values, and executes the basic hash, list, set and sorted set commands and a few others,
+// such as EXISTS, MGET and GETDEL. It is a test double: it trusts its caller, handles time
+// differently from Redis, and builds a Lua VM for every script. The node therefore
 //
 //   - accepts only the commands in commands.go, and checks arguments and sizes before
 //     miniredis sees them;
-//   - implements SET, counters, expiry, transactions, pub/sub, blocking and streams itself;
+//   - implements SET, GET, DEL, counters, scans, transactions, pub/sub and blocking itself;
+//   - keeps the deadlines of keys, so miniredis never sees a TTL;
+//   - keeps streams, because miniredis cannot export or restore their consumer groups;
 //   - runs scripts in package script, within a budget of steps and memory;
 //   - recovers from a panic and returns an error reply.
 //
 // The reference is Redis 7. Differential tests send generated commands to a node and to
-// a real server, and compare the replies byte for byte.
+// a real server, and compare the replies byte for byte. docs/fidelity.md lists the known
+// differences and the limits.
 //
 // # Expiry
 //
@@ -28,7 +31,7 @@
 // # Connections
 //
 // [Node.Connect] opens a [Session], which adds the state of a connection:
-// transactions, subscriptions and blocking commands.
+// the selected database, transactions, subscriptions and blocking commands.
 //
 // # Crashes and replication
 //
