@@ -16,7 +16,8 @@ const maxOutcomeTrials = 3
 // drivers would delete the key after every success, which the real caller never does.
 //
 // Without such a caller, an outcome function only suggests a marker. The pair is still checked if the
-// user chose the file and it has no other lock. Any pair that stays and may be a marker gets [Result.Marker].
+// user chose the file and it has no other lock. Its errors stand, because its key is a lease until the
+// outcome replaces it. Any other pair that may be a marker gets [Result.Marker].
 func (s *inlineSearch) dropMarkers() error {
 	var uncertain []*Result
 	for i, c := range slices.Backward(s.paths) { // they are the first paths of the plan
@@ -33,11 +34,10 @@ func (s *inlineSearch) dropMarkers() error {
 			if err != nil {
 				return err
 			}
-			if c.style == pairStyle {
-				owned := name == "" && identifiesOwner(c.value, c.tokens)
-				s.plan.Paths[i].Marker = s.markerQuestion(c.target, c.key, owned)
-			}
 			if name == "" {
+				if c.style == pairStyle {
+					s.plan.Paths[i].Marker = s.markerQuestion(c.target, c.key, identifiesOwner(c.value, c.tokens))
+				}
 				continue
 			}
 			uncertain = slices.Insert(uncertain, 0, s.plan.Paths[i])
