@@ -17,6 +17,7 @@ var restsOn = map[driver.Aspect][]lockcheck.ID{
 	driver.TTLUnit:   {lockcheck.TTLCoversWork, lockcheck.TTLBounded},
 	driver.EndOfWork: {lockcheck.HoldUntilDone},
 	driver.Release:   {lockcheck.ReleaseAfterWork},
+	driver.Unlock:    {lockcheck.OwnerOnlyRelease, lockcheck.ReleaseAfterWork, lockcheck.ReleaseOnError},
 	driver.Cleanup:   {lockcheck.ReleaseOnError},
 	driver.WorkTime:  {lockcheck.TTLCoversWork},
 	driver.Outage:    {lockcheck.FailClosed},

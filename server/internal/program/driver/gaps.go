@@ -37,6 +37,7 @@ const (
 	TTLUnit   // what a caller means by that value
 	EndOfWork // whether anything goes on after the release
 	Release   // whether it follows successful work
+	Unlock    // what the release does in Redis
 	Cleanup   // whether it follows failed work
 	WorkTime  // how long the work takes
 	Outage    // what happens when Redis fails
@@ -134,6 +135,9 @@ func (s *inlineSearch) gaps(r *inline.Result, w *inlineWriter) []Gap {
 	}
 	for _, leak := range r.Leaks {
 		gaps = append(gaps, Gap{Decides: Release, Reason: "early-return", Place: leak.Place, Program: program(leak.Choices)})
+	}
+	if script := r.LostScript; script != nil {
+		gaps = append(gaps, Gap{Decides: Unlock, Reason: "lost-script", Subject: script.Text, Place: script.Place, Arbitrary: true})
 	}
 	if r.Nested != nil {
 		gaps = append(gaps, Gap{Decides: EndOfWork, Reason: "nested-call", Place: r.Nested.Place})

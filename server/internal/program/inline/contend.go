@@ -9,6 +9,7 @@ import (
 
 	"lockstep/internal/analysis/history"
 	"lockstep/server/internal/program/inline/sites"
+	"lockstep/server/internal/program/vocabulary"
 	"lockstep/sim/trace"
 )
 
@@ -249,6 +250,7 @@ func (r *Result) describe(a, solo *attempt, work *span) {
 	})
 	r.Separate = wrapper == nil
 	r.Value, r.CallLines, r.Nested = a.section.Value, solo.holder.callLines(), solo.describeNested()
+	r.LostScript = a.lostScript()
 	awaitsCallback := wrapper != nil && wrapper.Callback && !wrapper.Returned
 	r.Abandoned = awaitsCallback && wrapper.settled < cmp.Or(a.holder.left, never)
 	for _, label := range r.Choices.Skipped {
@@ -284,6 +286,22 @@ func (r *Result) describe(a, solo *attempt, work *span) {
 			r.Others = append(r.Others, h.Name)
 		}
 	}
+}
+
+// lostScript returns the stand-in that the holder sent as a script or its hash when it tried in vain
+// to release the lock, or nil.
+func (a *attempt) lostScript() *Site {
+	for _, c := range a.holder.commands {
+		if a.releases() || c.sent < a.holder.left || !c.has(vocabulary.Script) || !c.touches(a.section.Name) {
+			continue
+		}
+		for _, n := range a.holder.notesOf(sites.Converted) {
+			if n.Text == c.args[1] {
+				return &Site{c.Place, n.Label}
+			}
+		}
+	}
+	return nil
 }
 
 func (r *Result) addReadings(a, solo *attempt, work *span, candidates []*span) {

@@ -102,6 +102,7 @@ type Result struct {
 	Outside     []Site         // what a refused client awaits too, and so was not taken for the work
 	Unawaited   []Site         // calls that may be promises which outlive the lock
 	Uncommitted *Site          // the await that releases the lock inside a transaction, or nil
+	LostScript  *Site          // a stand-in that was sent as the script that releases the lock, or nil
 	Parallel    *Site          // a Promise.all() that can reject while some of its tasks still run, or nil
 	Leaks       []Leak
 	SameToken   *Choices        // if the token is made only of stand-ins: the choices under which all clients agree on them
