@@ -1,5 +1,6 @@
 # Site navigation and error pages.
 
+site.script-failed: "A script on this page could not start, so some controls will not work. Reload the page, or update your browser."
 site.skip: "Skip to content"
 site.join: "Join a room"
 site.languages: "Language"

@@ -1,5 +1,6 @@
 # Site navigation and error pages.
 
+site.script-failed: "Skrip pada halaman ini tidak dapat dimulakan, jadi sesetengah kawalan tidak akan berfungsi. Muat semula halaman, atau kemas kini pelayar anda."
 site.skip: "Langkau ke kandungan"
 site.join: "Sertai bilik"
 site.languages: "Bahasa"

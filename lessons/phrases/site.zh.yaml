@@ -1,5 +1,6 @@
 # Site navigation and error pages.
 
+site.script-failed: "本页的脚本未能启动，部分功能无法使用。请刷新页面，或升级浏览器。"
 site.skip: "跳到正文"
 site.join: "加入课堂"
 site.languages: "语言"

@@ -56,7 +56,8 @@ func TestStageWithoutJavaScript(t *testing.T) {
 				t.Errorf("%s: there is no picture of class %q", lang, class)
 			}
 		}
-		_, without, _ := strings.Cut(body, "<noscript>")
+		_, content, _ := strings.Cut(body, "<main")
+		_, without, _ := strings.Cut(content, "<noscript>")
 		if without, _, _ = strings.Cut(without, "</noscript>"); !strings.Contains(without, `href="../run/`+s.currentLink(link)+`"`) {
 			t.Errorf("%s: noscript has no link to the run: %s", lang, without)
 		}

@@ -26,6 +26,9 @@ func collect(root, goroot string, level compression, names bool) ([]asset, error
 	if err != nil {
 		return nil, err
 	}
+	if style, err = lower("style.css", style); err != nil {
+		return nil, err
+	}
 	codeMirror, err := bundleEditor(root)
 	if err != nil {
 		return nil, err
@@ -49,20 +52,22 @@ func collect(root, goroot string, level compression, names bool) ([]asset, error
 		return nil, err
 	}
 	for _, f := range files {
-		path := filepath.Join(static, f.Name())
+		name, read := f.Name(), os.ReadFile
 		if f.IsDir() {
-			body, err := bundleScripts(path)
-			if err != nil {
-				return nil, err
-			}
-			client = append(client, asset{name: f.Name() + ".js", body: body})
-			continue
+			name, read = name+".js", bundleScripts
 		}
-		body, err := os.ReadFile(path)
+		body, err := read(filepath.Join(static, f.Name()))
 		if err != nil {
 			return nil, err
 		}
-		assets = append(assets, hashAsset(level, f.Name(), body))
+		if body, err = lower(name, body); err != nil {
+			return nil, err
+		}
+		if f.IsDir() {
+			client = append(client, asset{name: name, body: body})
+		} else {
+			assets = append(assets, hashAsset(level, name, body))
+		}
 	}
 	return append(assets, hashGroup(level, client)...), nil
 }

@@ -2,11 +2,9 @@ package main
 
 import (
 	"errors"
-	"fmt"
 	"io/fs"
 	"os"
 	"path/filepath"
-	"strings"
 
 	"github.com/evanw/esbuild/pkg/api"
 )
@@ -22,11 +20,10 @@ func bundleScripts(dir string) ([]byte, error) {
 	}
 	result := api.Build(api.BuildOptions{
 		AbsWorkingDir: dir, EntryPoints: []string{entryPoint}, Bundle: true,
-		Format: api.FormatIIFE, Target: api.ES2022, Charset: api.CharsetUTF8,
+		Format: api.FormatIIFE, Charset: api.CharsetUTF8,
 	})
-	if len(result.Errors) > 0 {
-		messages := api.FormatMessages(result.Errors, api.FormatMessagesOptions{Kind: api.ErrorMessage})
-		return nil, fmt.Errorf("%s:\n%s", dir, strings.Join(messages, ""))
+	if err := esbuildError(dir, result.Errors); err != nil {
+		return nil, err
 	}
 	return result.OutputFiles[0].Contents, nil
 }

@@ -3,6 +3,12 @@ import { HighlightStyle, syntaxHighlighting } from "@codemirror/language";
 import { EditorView } from "@codemirror/view";
 import { tags } from "@lezer/highlight";
 
+/**
+ * Safari before 26.2 needs the longhands.
+ * @param {string} color
+ */
+const wavy = (color) => ({ textDecorationLine: "underline", textDecorationStyle: "wavy", textDecorationColor: color });
+
 export const theme = [
   syntaxHighlighting(HighlightStyle.define([
     { tag: tags.keyword, color: "var(--c)" },
@@ -18,8 +24,8 @@ export const theme = [
     ".cm-content": { caretColor: "var(--ink)" },
     ".cm-gutters": { border: "none", background: "var(--surface)", color: "var(--muted)" },
     ".cm-tooltip": { border: "1px solid var(--edge)", background: "var(--surface)" },
-    ".cm-lintRange-warning": { backgroundImage: "none", textDecoration: "underline wavy var(--fault)" },
-    ".cm-lintRange-error": { backgroundImage: "none", textDecoration: "underline wavy var(--broken)" },
+    ".cm-lintRange-warning": { backgroundImage: "none", ...wavy("var(--fault)") },
+    ".cm-lintRange-error": { backgroundImage: "none", ...wavy("var(--broken)") },
     "[data-mark]": { "--mark": "var(--fault)", boxShadow: "inset 3px 0 var(--mark)" },
     "[data-mark=error]": { "--mark": "var(--broken)" },
     ".cm-message": {

@@ -47,7 +47,9 @@ function plainEditor(id) {
 }
 
 /** @param {string} url */
-const importAsset = (url) => import(new URL(url, location.href).href);
+const importAsset = (url) => import(new URL(url, location.href).href).catch((cause) => {
+  throw new Error(`could not load ${url}`, { cause }); // page.js only notices errors that name one of our scripts
+});
 
 let editor = plainEditor("program-source");
 
@@ -514,6 +516,7 @@ else if (!intent.includes("=") && editor.text() !== starter) run(false);
 
 importAsset(page.codemirror).then(({ createEditor }) => {
   if (!createEditor) return; // built without npm
+  if (!("adoptedStyleSheets" in document)) return; // Safari before 16.4, where the policy would block CodeMirror's styles
   editor = createEditor(area, onEdit);
   driver?.upgrade(createEditor);
   const todo = editor.text().split("\n").findIndex((line) => line.includes("// TODO"));

@@ -34,7 +34,7 @@ func palettes(t *testing.T) []map[string]string {
 }
 
 func TestColorContrast(t *testing.T) {
-	pairs := [][2]string{{"fault-ink", "fault-fill"}, {"ground", "ink"}, {"ground", "muted"}, {"surface", "ink"}}
+	pairs := [][2]string{{"fault-ink", "fault-fill"}, {"broken", "broken-tint"}, {"ground", "ink"}, {"ground", "muted"}, {"surface", "ink"}}
 	for _, on := range []string{"ground", "surface", "sunken"} {
 		for _, c := range []string{"ink", "muted", "edge", "a", "b", "c", "d", "e", "f", "fault", "broken"} {
 			pairs = append(pairs, [2]string{c, on})

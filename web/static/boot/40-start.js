@@ -19,6 +19,7 @@
 
   // The page does not say it itself: without script it would not be true.
   say("figure.loading", "Loading the player…");
+  document.documentElement.toggleAttribute("data-script", true); // even if an earlier script has failed
 
   const start = async () => {
     if (typeof WebAssembly !== "object") {

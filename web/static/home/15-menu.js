@@ -3,5 +3,5 @@
   "use strict";
 
   const menu = document.getElementById("site-nav");
-  menu?.addEventListener("click", () => menu.togglePopover(false));
+  menu?.addEventListener("click", () => menu.hidePopover());
 })();

@@ -11,7 +11,7 @@
 
   // The autofocus attribute is blocked in an embedded page.
   picker.addEventListener("toggle", () => {
-    if (picker.matches(":popover-open")) search.focus({ preventScroll: true });
+    if (picker.checkVisibility()) search.focus({ preventScroll: true });
   });
 
   search.addEventListener("input", () => {
