@@ -1,0 +1,32 @@
+//go:build browser
+
+package browsertest
+
+import "testing"
+
+// A learner reads the overview, taps a node in the shop, and votes in a room that Chromium presents.
+func TestWebKitJourney(t *testing.T) {
+	t.Parallel()
+	f := serve(t)
+	w := startWebKit(t)
+	const startedJS = `document.documentElement.matches("[data-script]:not([data-script-failed])")`
+
+	w.open(f.address + "en/lesson/locks-in-ten-minutes")
+	w.wait(startedJS)
+	w.wait(`(document.getElementById("slow-work").scrollIntoView({block: "center"}), true)`)
+	w.wait(`parseInt(document.querySelector("#slow-work .guide-step").textContent) > 1`) // it plays by itself
+
+	w.open(f.address + "en/play")
+	w.wait(startedJS + " && " + shopPlays)
+	w.click(`[aria-label="Crash n1"]`)
+	w.waitForText(".shop-story", "n1 crashes")
+
+	room := openRoom(t, f, "en/lesson/locks-in-ten-minutes")
+	w.open(f.address + "zh/room/" + room.code)
+	w.wait(startedJS + " && " + followingJS)
+	eval[bool](room.presenter.tab, `([...document.querySelectorAll("[data-room-do=scene]")].find(b => b.textContent.includes("A pause before")).click(), true)`)
+	room.pressNextUntil(`document.body.hasAttribute("data-poll")`)
+	w.click(".poll-form label")
+	w.click(".poll-form .btn")
+	room.presenter.waitRoomText("poll-answered", "1")
+}
