@@ -60,6 +60,22 @@ var evidenceCases = []struct {
 		"a queued SET runs late", "queued-set.yaml", "stuck",
 		[]string{"set lock:stock at 21.3 s, but B did no work under that key", `21.3\d+ s B → n2 line 6 SET .* OK`}, "reentrant|already held",
 	},
+	{
+		"a TTL is rounded down to zero", "zero-ttl.mjs --world short-jobs.yaml", "broken",
+		[]string{"A’s own EXPIRE on line 6 deleted its key on n1", "EXPIRE task:lock 0"}, "release",
+	},
+	{
+		"a holder replaces its token", "replaced-token.mjs --world short-jobs.yaml", "broken",
+		[]string{"A was still working when its lock expired at 8[0-9] ms", "line 5 SET task:lock running PX 50"}, "release|deleted|overwrote",
+	},
+	{
+		"a waiting client removes the TTL", "getset-mutex.mjs --world crashed-holder.yaml", "stuck",
+		[]string{"A → n1 line 7 EXPIRE", `B → n1 line 5 GETSET .* \[removed the TTL\]`, `B → n1 line 5 GETSET .* \[29 times`}, "TTL, ",
+	},
+	{
+		"an earlier write deleted the tag", "tagged-cache.mjs --world tagged-cache.yaml", "broken",
+		[]string{"line 15 SET q:2 200", `line 9 DEL tag:products ⇒ \(integer\) 1`, `SMEMBERS tag:products ⇒ \[\]`}, "removed the TTL",
+	},
 }
 
 func TestVerdictsShowTheirEvidence(t *testing.T) {

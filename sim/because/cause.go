@@ -40,7 +40,7 @@ const (
 	Evicted            = "evict"
 	ConsoleDelete      = "command" // a console command removed the key
 	ForeignDelete      = "foreign" // another client deleted it
-	OwnDelete          = "own-del" // the holder's own release arrived out of order
+	OwnDelete          = "own-del" // the holder's own command deleted it
 	Resynced           = "copy"    // replication replaced the node's data
 	Promoted           = "promote" // the new primary never had the key
 	PrimaryChanged     = "moved"   // the primary changed

@@ -30,7 +30,7 @@ func (s *search) keyCopies(c *trace.ClientInfo, key, token string) []keyCopy {
 		case f.Exists() && c.Lock == trace.LockProgram && f.Command != nil && f.Who != string(c.ID) && (f.After.Value == token || history.IsCounting(f.Cmd)):
 			// A program's value may not identify it: all copies may store the same value, or a
 			// counter.
-		case f.Exists() && trace.HoldsToken(f.After.Value, token):
+		case f.Exists() && trace.HoldsToken(f.After.Value, token), k != nil && k.removal == nil && keepsOwner(f, c):
 			if k == nil {
 				all = append(all, keyCopy{node: f.Node, key: key})
 				k = &all[len(all)-1]
@@ -44,6 +44,12 @@ func (s *search) keyCopies(c *trace.ClientInfo, key, token string) []keyCopy {
 		}
 	}
 	return all
+}
+
+// keepsOwner reports whether a key still belongs to a program after an effect, although the program
+// may have replaced its token with another value.
+func keepsOwner(f *history.Effect, c *trace.ClientInfo) bool {
+	return c.Lock == trace.LockProgram && f.Exists() && f.Lease != nil && f.Lease.Owner == string(c.ID) && !f.InPlace()
 }
 
 // expiredOnArrival returns the nodes that granted the attempt that led to a Hold event but stored

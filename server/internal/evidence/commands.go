@@ -29,6 +29,11 @@ type command struct {
 // event returns the command's execution or, if it has not run, its Send event.
 func (c *command) event() *trace.Event { return cmp.Or(c.Ran, c.Sent) }
 
+// removedTTL reports whether the command left a key without the TTL that it had. No reply shows that.
+func (c *command) removedTTL() bool {
+	return slices.ContainsFunc(c.Effects, func(f *history.Effect) bool { return f.TTLChange() == history.TTLRemoved })
+}
+
 // readCommands returns the commands that can be evidence, in order of execution.
 func readCommands(events []*trace.Event) (commands []*command) {
 	h := history.Read(events)
@@ -98,6 +103,7 @@ func foldRepeats(commands []*command, events []*trace.Event) {
 		statement
 		who, args, reply string
 		node             trace.NodeID
+		removedTTL       bool
 	}
 	replicated := slices.ContainsFunc(events[0].Nodes, func(n trace.NodeInfo) bool { return n.Role == trace.RolePrimary })
 	groups := make(map[signature]*group)
@@ -112,7 +118,7 @@ func foldRepeats(commands []*command, events []*trace.Event) {
 		if e.Purpose == trace.ToAcquire && !e.OK {
 			args = c.keys // each retry may have a new token
 		}
-		s := signature{statement: c.statement, who: c.Who, args: strings.Join(args, "\x00"), reply: e.Reply}
+		s := signature{statement: c.statement, who: c.Who, args: strings.Join(args, "\x00"), reply: e.Reply, removedTTL: c.removedTTL()}
 		if replicated {
 			s.node = c.Node
 		}

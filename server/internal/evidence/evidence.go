@@ -2,7 +2,8 @@
 //
 // One rule chooses them, whatever the failure. It goes through the commands that the cause cites,
 // and then through the last commands of the failing clients or request, each with the last write to
-// its keys on any node. If there is room left, it adds the last other commands on those keys.
+// its keys on any node. If there is room left, it adds the last writes before the cited commands,
+// and then the last other commands on all those keys.
 package evidence
 
 import (
@@ -78,9 +79,11 @@ func failureOf(events []*trace.Event) (f failure, failed bool) {
 // choose applies the package's rule.
 func (f *failure) choose(commands []*command) []*group {
 	var s selection
+	var citedWrites []*command
 	for _, c := range slices.Backward(commands) {
 		if len(s) < maxCited && (slices.Contains(f.cited, c.Sent) || slices.Contains(f.cited, c.Ran)) {
 			s.add(c)
+			citedWrites = append(citedWrites, c.lastWrites...)
 		}
 	}
 	for _, e := range f.sequels {
@@ -96,6 +99,7 @@ func (f *failure) choose(commands []*command) []*group {
 		s.add(c)
 		s.add(c.lastWrites...)
 	}
+	s.add(citedWrites...)
 	for _, c := range slices.Backward(commands) {
 		// An overload has no failing request, and its cause may cite no command.
 		related := s.touches(c.keys) || len(s) == 0 && len(f.clients) == 0

@@ -20,7 +20,7 @@ type Line struct {
 	Source  string // the line of the program; empty for a built-in lock or the console
 	Command string
 	Reply   string
-	Note    string // how often it was repeated, or that the client did not have the reply
+	Note    string // that it removed a TTL, how often it was repeated, or that the client did not have the reply
 }
 
 // Limits on the text of a line, in characters.
@@ -47,11 +47,16 @@ func describe(say phrase.Catalog, events []*trace.Event, g *group) Line {
 	if e.Reply == "" {
 		l.Reply = say.Say("verdict.evidence.unanswered")
 	}
-	if len(g.commands) > len(nodes) {
-		l.Note = say.Say("verdict.evidence.repeated", "n", strconv.Itoa(len(g.commands)), "t", words.Clocked(g.last().event().T))
-	} else if e.Reply != "" && len(g.commands) == 1 && c.Sent != nil && c.Replied == nil {
-		l.Note = say.Say("verdict.evidence.undelivered")
+	var notes []string
+	if c.removedTTL() {
+		notes = append(notes, say.Say("verdict.evidence.ttl-removed"))
 	}
+	if len(g.commands) > len(nodes) {
+		notes = append(notes, say.Say("verdict.evidence.repeated", "n", strconv.Itoa(len(g.commands)), "t", words.Clocked(g.last().event().T)))
+	} else if e.Reply != "" && len(g.commands) == 1 && c.Sent != nil && c.Replied == nil {
+		notes = append(notes, say.Say("verdict.evidence.undelivered"))
+	}
+	l.Note = strings.Join(notes, say.Say("list.comma"))
 	return l
 }
 
