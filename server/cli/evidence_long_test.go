@@ -23,6 +23,12 @@ var evidenceCases = []struct {
 	{"an overrun without a rival", "lucky-overrun.yaml", "ok", []string{"A’s lock expired at 5 s, and A wrote without it at 9 s"}, "Evidence"},
 	{"an overrun after the write", "lucky-overrun.yaml --set clients.A.work.write_at=1s", "ok", []string{"still working when its lock expired at 5 s"}, "without it"},
 	{"a program's overrun", "demoted.mjs --world lucky-overrun.yaml", "ok", []string{"A’s lock expired at 5 s, and A wrote without it at 9 s"}, "Evidence"},
+	{"an overrun makes the release throw", "throwing-release.mjs --world lucky-overrun.yaml", "error", []string{"cannot release", "A’s lock expired at 5 s"}, "one at a time"},
+	{
+		"an overrun beside other damage",
+		`lucky-overrun.yaml --set resources.invoice={"kind":"ledger"} --set clients.B.work.on=invoice --action {"at":"0s","duplicate":{"msg":"B/1/write>invoice"}}`,
+		"broken", []string{"delivered B’s write twice", "A’s lock expired at 5 s"}, "Evidence",
+	},
 	{"work within the TTL", "lucky-overrun.yaml --set lock.ttl=9500ms", "ok", []string{"one at a time"}, "expired"},
 	{"a minority of keys expires", `redlock --action {"at":"100ms","clock":{"node":"n1","jump":"20s"}}`, "ok", []string{"one at a time"}, "expired"},
 	{"a fenced overrun", "work-overruns --set fencing=on", "guarded", []string{"both in the critical section"}, "iolations|overlapping holders|Evidence"},

@@ -58,7 +58,7 @@ func lastsUntil(section *history.Section, e *trace.Event) bool {
 
 // ownsLock reports whether enough nodes have a client's key just after e.
 func (s *search) ownsLock(who, key string, e *trace.Event) bool {
-	nodes, need := searchBefore(s.all, e).lockNodes(s.client(who))
+	nodes, need := newSearch(s.all[:slices.Index(s.all, e)+1]).lockNodes(s.client(who))
 	leases := filter(s.history().Leases, func(l *history.Lease) bool {
 		return l.Owner == who && l.Key == key && l.Covers(e) && slices.Contains(nodes, l.Node)
 	})

@@ -16,6 +16,7 @@ func (x *explainer) explainFailure(e *trace.Event) {
 	x.verdict.Headline = narrate.Failure(x.phrases, e)
 	x.verdict.clause = x.phrases.Say("verdict.brief.failed", "who", e.Who)
 	x.verdict.presentClause = x.verdict.clause
+	x.addExpiryDuringWork()
 	x.advise(e)
 }
 

@@ -160,6 +160,9 @@ func (x *explainer) explainViolation() {
 	if x.verdict.Outcome == trace.VerdictGuarded && !x.undecided() && len(x.why.Events) == 1 && !because.Refusal(first) {
 		x.say("verdict.intact")
 	}
+	if !slices.ContainsFunc(x.causes, func(c because.Cause) bool { return c.Gone != nil }) { // no cause tells of a lost lock
+		x.addExpiryDuringWork()
+	}
 	promised := false
 	for _, e := range x.why.Events {
 		promised = promised || e.Promised
