@@ -1,14 +1,18 @@
 // Runs ESLint and the TypeScript checker on every JavaScript file that Git does not
 // ignore, except those in exempt.txt. Tests and fixtures are linted but not type-checked.
+// It also checks that the oldest supported browsers can run the site; see compat.js.
 import { execFileSync } from "node:child_process";
 import { existsSync, readFileSync } from "node:fs";
 import path from "node:path";
 import { fileURLToPath } from "node:url";
 import { ESLint } from "eslint";
 import ts from "typescript";
+import { checkCompatibility } from "./compat.js";
 
 const configDir = fileURLToPath(new URL(".", import.meta.url));
 const testFile = /\.test\.[cm]?js$|(^|\/)testdata\//;
+const config = JSON.parse(readFileSync(path.join(configDir, "tsconfig.json"), "utf8"));
+const { options, errors } = ts.convertCompilerOptionsFromJson(config.compilerOptions, configDir);
 
 /**
  * @param {string[]} patterns Git pathspecs.
@@ -36,8 +40,6 @@ async function lint(files) {
  * @returns {string} The problems found, or "".
  */
 function checkTypes(files) {
-  const config = JSON.parse(readFileSync(path.join(configDir, "tsconfig.json"), "utf8"));
-  const { options, errors } = ts.convertCompilerOptionsFromJson(config.compilerOptions, configDir);
   const host = ts.createCompilerHost(options);
   const program = ts.createProgram(files, options, host);
   const diagnostics = files.flatMap((file) => ts.getPreEmitDiagnostics(program, program.getSourceFile(file)));
@@ -48,6 +50,7 @@ process.chdir(path.join(configDir, "../.."));
 const exempt = new Set(readFileSync(path.join(configDir, "exempt.txt"), "utf8").split(/\r?\n/));
 const scripts = listFiles("*.js", "*.mjs", "*.cjs").filter((file) => !exempt.has(file));
 const sources = [...scripts, ...listFiles("*.d.ts")].filter((file) => !testFile.test(file));
-const problems = (await lint(scripts)) + checkTypes(sources);
-console.log(problems || `ESLint: ${scripts.length} files pass; tsc: ${sources.length} files pass`);
+const site = listFiles("web/static", "web/editor", "web/style", "web/templates", ".ci/js/globals.d.ts").filter((file) => /\.(js|ts|css|html)$/.test(file) && !testFile.test(file));
+const problems = (await lint(scripts)) + checkTypes(sources) + checkCompatibility(site, options);
+console.log(problems || `ESLint: ${scripts.length} files pass; tsc: ${sources.length} files pass; browser support: ${site.length} files pass`);
 process.exitCode = problems ? 1 : 0;

@@ -1,0 +1,158 @@
+// Finds what the oldest supported browsers lack in the site's styles, scripts and templates,
+// according to MDN's compatibility data. web/build takes care of syntax.
+import { readFileSync } from "node:fs";
+import { createRequire } from "node:module";
+import postcss from "postcss";
+import ts from "typescript";
+
+/** @typedef {(features: string[], where: string) => void} Report A use is fine if one of its possible features is. */
+
+/** @type {any} A tree in which every feature has a __compat field. */
+const data = createRequire(import.meta.url)("@mdn/browser-compat-data");
+
+/** @type {Record<string, string>} */
+const browsers = JSON.parse(readFileSync(new URL("../../web/build/browsers.json", import.meta.url), "utf8"));
+
+/** @type {Record<string, string[]>} The missing features that may be used, by the reason. Each includes its subfeatures. */
+const accepted = JSON.parse(readFileSync(new URL("compat-accepted.json", import.meta.url), "utf8"));
+
+/** The likely owners of a member whose receiver has no known type. */
+const commonOwners = ["Node", "Element", "HTMLElement", "Document", "Window", "Navigator", "KeyboardEvent", "Array", "String", "Promise"];
+
+/**
+ * @param {string} feature A path such as "css.properties.text-wrap".
+ * @returns {import("@mdn/browser-compat-data").CompatStatement | undefined}
+ */
+const lookUp = (feature) => feature.split(".").reduce((node, key) => (node && Object.hasOwn(node, key) ? node[key] : undefined), data)?.__compat;
+
+/**
+ * @param {string} feature
+ * @returns {string[]} The browsers that lack it.
+ */
+function lacking(feature) {
+  return Object.entries(browsers).filter(([browser, oldest]) => {
+    /** @param {string | false | undefined} version */
+    const reached = (version) => version && parseFloat(version.replace("≤", "")) <= parseFloat(oldest);
+    const support = [lookUp(feature)?.support[/** @type {"chrome"} */ (browser)] ?? []].flat();
+    return !support.some((s) => !s.prefix && !s.alternative_name && !s.flags && reached(s.version_added) && !reached(s.version_removed));
+  }).map((entry) => entry.join(" "));
+}
+
+/** The paths under which the data lists CSS functions. */
+const functionGroups = ["css.types", ...Object.keys(data.css.types).map((type) => `css.types.${type}`)];
+
+/**
+ * @param {string} file
+ * @param {Report} report
+ */
+function scanStyles(file, report) {
+  /** @param {import("postcss").ChildNode} node */
+  const scan = (node) => {
+    /** @param {string[]} features */
+    const use = (...features) => report(features, `${file}:${node.source?.start?.line}`);
+    if (node.type === "decl") {
+      const property = `css.properties.${node.prop}`;
+      const value = node.value.replace(/"[^"]*"/g, '""');
+      use(property);
+      for (const [, word, call] of value.matchAll(/(?<![\w-])([a-z][\w-]*)(\()?/g)) {
+        if (call) use(...functionGroups.map((group) => `${group}.${word}`));
+        else use(`${property}.${word}`);
+      }
+      for (const [, unit] of value.matchAll(/\d([a-z]+)\b/g)) use(`css.types.length.${unit}`);
+      if (node.prop === "content" && value.includes("/")) use(`${property}.alt_text`);
+      if (node.prop === "text-decoration" && value.includes(" ")) use(`${property}.includes_color-and-style`);
+      return;
+    }
+    if (node.type === "rule") {
+      const selector = node.selector.replaceAll(":is(:popover-open, .popover-open)", "");
+      for (const [, name] of selector.matchAll(/:([a-z][a-z-]*)/g)) use(`css.selectors.${name}`);
+      if (/:nth-[a-z-]+\([^)]* of /.test(selector)) use("css.selectors.nth-child.of_syntax");
+    } else if (node.type === "atrule" && node.name !== "supports") {
+      use(`css.at-rules.${node.name}`);
+      for (const [, word] of node.params.matchAll(/\(([a-z-]+)/g)) use(`css.at-rules.${node.name}.${word}`);
+    } else {
+      return;
+    }
+    node.nodes?.forEach(scan);
+  };
+  postcss.parse(readFileSync(file, "utf8"), { from: file }).nodes.forEach(scan);
+}
+
+/**
+ * @param {string} file
+ * @param {Report} report
+ */
+function scanTemplate(file, report) {
+  readFileSync(file, "utf8").split("\n").forEach((line, i) => {
+    for (const [, tag, rest] of line.replace(/\{\{.*?\}\}/g, " ").matchAll(/<([a-z]+)([^>]*)/g)) {
+      const where = `${file}:${i + 1}`;
+      report([`html.elements.${tag}`], where);
+      for (const [name] of rest.replace(/"[^"]*"/g, "").matchAll(/[a-z-]+/g)) report([`html.elements.${tag}.${name}`, `html.global_attributes.${name}`], where);
+    }
+  });
+}
+
+/**
+ * @param {string} owner An interface or a global object.
+ * @param {string} name
+ */
+const memberFeatures = (owner, name) => [`api.${owner}.${name}`, `api.${owner}.${name}_static`, `javascript.builtins.${owner}.${name}`];
+
+/**
+ * @param {import("typescript").Program} program
+ * @param {string} file
+ * @param {Report} report
+ */
+function scanScript(program, file, report) {
+  const checker = program.getTypeChecker();
+  const source = /** @type {import("typescript").SourceFile} */ (program.getSourceFile(file));
+
+  /** @param {import("typescript").Identifier} node */
+  const featuresOf = (node) => {
+    const name = node.text;
+    const declaration = checker.getSymbolAtLocation(node)?.declarations?.[0];
+    if (declaration && !program.isSourceFileDefaultLibrary(declaration.getSourceFile())) return [];
+    if (!ts.isPropertyAccessExpression(node.parent) || node.parent.name !== node) {
+      return declaration ? [`api.${name}`, `javascript.builtins.${name}`, `api.Window.${name}`] : [];
+    }
+    const declaredIn = declaration && ts.isInterfaceDeclaration(declaration.parent) ? declaration.parent.name.text.replace(/^Readonly|(?<=Iterator)Object$/, "") : "";
+    const owner = [declaredIn, node.parent.expression.getText()].find((candidate) => memberFeatures(candidate, name).some(lookUp));
+    return (owner ? [owner] : commonOwners).flatMap((candidate) => memberFeatures(candidate, name));
+  };
+
+  /** @param {import("typescript").Node} node */
+  const scan = (node) => {
+    if (ts.isIdentifier(node)) report(featuresOf(node), `${file}:${source.getLineAndCharacterOfPosition(node.getStart()).line + 1}`);
+    ts.forEachChild(node, scan);
+  };
+  scan(source);
+}
+
+/**
+ * @param {string[]} files Stylesheets, templates and scripts, and the declarations of their types.
+ * @param {import("typescript").CompilerOptions} options
+ * @returns {string} The problems found, or "".
+ */
+export function checkCompatibility(files, options) {
+  const exceptions = Object.values(accepted).flat();
+  const unused = new Set(exceptions);
+  const problems = new Set();
+
+  /** @type {Report} */
+  const report = (features, where) => {
+    const known = features.filter(lookUp);
+    if (known.length === 0 || known.some((feature) => lacking(feature).length === 0)) return;
+    const exception = exceptions.find((path) => `${known[0]}.`.startsWith(`${path}.`));
+    if (exception) unused.delete(exception);
+    else problems.add(`${where}: ${known[0]} is missing in ${lacking(known[0]).join(", ")}; see "Supported browsers" in web/README.md\n`);
+  };
+
+  const program = ts.createProgram(files.filter((file) => /\.[jt]s$/.test(file)), { ...options, types: [] });
+  for (const file of files) {
+    if (file.endsWith(".css")) scanStyles(file, report);
+    if (file.endsWith(".html")) scanTemplate(file, report);
+    if (file.endsWith(".js")) scanScript(program, file, report);
+  }
+  for (const path of unused) problems.add(`.ci/js/compat-accepted.json: nothing needs ${path}; remove it\n`);
+  return [...problems].join("");
+}
