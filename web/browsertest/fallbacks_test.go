@@ -102,4 +102,7 @@ func TestRoomAndEditorInOldSafari(t *testing.T) {
 	// CodeMirror would add a style element, which the policy blocks.
 	b.navigate(f.address + "en/code")
 	b.wait(`import(new URL(document.querySelector("[data-codemirror]").dataset.codemirror, location.href))`)
+	if b.waitPaint(); !b.visible("textarea#program-source") {
+		t.Error("the plain editor has been replaced")
+	}
 }
