@@ -37,8 +37,10 @@ func (m *scriptedModel) say(text string) {
 	m.chunks <- fmt.Sprintf(`{"choices":[{"index":0,"delta":{"content":%s},"finish_reason":null}]}`, quoted)
 }
 
-func (m *scriptedModel) finish() {
-	m.chunks <- `{"choices":[{"index":0,"delta":{},"finish_reason":"stop"}]}`
+func (m *scriptedModel) finish() { m.finishWith("stop") }
+
+func (m *scriptedModel) finishWith(reason string) {
+	m.chunks <- fmt.Sprintf(`{"choices":[{"index":0,"delta":{},"finish_reason":%q}]}`, reason)
 	m.chunks <- "[DONE]"
 	m.hangUp()
 }
@@ -135,7 +137,7 @@ func TestAskModel(t *testing.T) {
 	ask()
 	p.activate(button)
 	model.say(strings.Repeat("wide", 100))
-	model.finish()
+	model.finishWith("length")
 	shows(button, "full answer")
 	wasSent("lesson\\u003e\\n" + eval[string](p.tab, `document.querySelector("h1").lastChild.textContent.trim()`))
 	p.checkWidth(phone)
@@ -144,6 +146,7 @@ func TestAskModel(t *testing.T) {
 	shows(".model-text", "Slow")
 	p.activate(button)
 	shows(".model-status", "Stopped")
+	shows(".model-reply", "wideThe answer was cut off")
 
 	p.allowErrors("429")
 	p.activate("#ask-form [type=submit]")

@@ -161,8 +161,10 @@ function offer({ request, slot, signal }) {
     inFlight = undefined;
     group.ariaBusy = null;
 
-    const answered = result === "ok" || result === "cut" || (result === "cancelled" && text !== "");
-    status.textContent = notice ?? (solution ? page.followUp : "");
+    const cut = result === "cut";
+    const answered = result === "ok" || cut || (result === "cancelled" && text !== "");
+    if (cut) find(reply, ".model-text").append(element("p", element("em", notice ?? ""))); // the next request clears the status
+    status.textContent = (cut ? undefined : notice) ?? (solution ? page.followUp : "");
     if (answered) {
       turns = [...turns, { question: request.question ?? "", answer: (text + outcome).slice(0, maxTurnLength) }].slice(-maxTurns);
       if (document.activeElement === button) reply.focus({ preventScroll: true });

@@ -12,9 +12,6 @@ type chunk struct {
 		Delta struct {
 			Content content `json:"content"`
 			Refusal string  `json:"refusal"`
-
-			Reasoning        content `json:"reasoning"`
-			ReasoningContent content `json:"reasoning_content"`
 		} `json:"delta"`
 		FinishReason openai.FinishReason `json:"finish_reason"`
 	} `json:"choices"`

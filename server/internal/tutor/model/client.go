@@ -54,15 +54,9 @@ func newClient(c Config) *client {
 	return &client{config: c, api: openai.NewClientWithConfig(options)}
 }
 
-// ending describes how a reply ended.
-type ending struct {
-	cut         bool // it is incomplete
-	outOfTokens bool // it was cut by the token limit
-	reasoned    bool // its reasoning came in a field of its own
-}
-
 // stream calls onContent with each piece of the reply, and cuts the reply off if that returns false.
-func (c *client) stream(ctx context.Context, messages []openai.ChatCompletionMessage, onContent func(string) bool) (end ending, err error) {
+// It reports whether the reply is incomplete, for that reason or because of a token limit.
+func (c *client) stream(ctx context.Context, messages []openai.ChatCompletionMessage, onContent func(string) bool) (cut bool, err error) {
 	ctx, stop := context.WithTimeoutCause(ctx, totalTimeouts*c.config.Timeout, errTooSlow)
 	defer stop()
 	ctx, cancel := context.WithCancelCause(ctx)
@@ -77,36 +71,35 @@ func (c *client) stream(ctx context.Context, messages []openai.ChatCompletionMes
 
 	chunks, err := c.open(ctx, messages)
 	if err != nil {
-		return end, err
+		return false, err
 	}
 	defer chunks.Close()
 	for {
 		chunk, err := nextChunk(chunks)
 		if errors.Is(err, io.EOF) {
 			// The library returns io.EOF both for [DONE] and for a stream that just ends.
-			return end, errTruncated
+			return false, errTruncated
 		} else if err != nil {
-			return end, err
+			return false, err
 		}
 		stall.Reset(c.config.Timeout) // reasoning counts as progress
 		if len(chunk.Choices) == 0 {
 			continue
 		}
 		choice := chunk.Choices[0]
-		end.reasoned = end.reasoned || choice.Delta.Reasoning+choice.Delta.ReasoningContent != ""
 		if text := string(choice.Delta.Content) + choice.Delta.Refusal; text != "" && !onContent(text) {
-			return ending{cut: true}, nil
+			return true, nil
 		}
 		switch choice.FinishReason {
 		case "", openai.FinishReasonNull:
 		case openai.FinishReasonContentFilter:
-			return end, errFiltered
+			return false, errFiltered
 		case "error", "abort":
-			return end, fmt.Errorf("the stream ended with finish_reason %q", choice.FinishReason)
+			return false, fmt.Errorf("the stream ended with finish_reason %q", choice.FinishReason)
+		case openai.FinishReasonLength, "model_length", "max_tokens": // the others are Mistral's and Anthropic's
+			return true, nil
 		default:
-			end.outOfTokens = choice.FinishReason == openai.FinishReasonLength
-			end.cut = end.outOfTokens
-			return end, nil
+			return false, nil
 		}
 	}
 }

@@ -114,10 +114,13 @@ func (t *Tutor) answer(ctx context.Context, s Site, req *request, page *tutor.Co
 		label, played = "invalid", &experiment{Invalid: clip(err.Error(), maxLine)}
 	}
 	t.experiments.WithLabelValues(label).Inc()
-	if err != nil && out.shown == "" {
+	switch {
+	case err != nil && out.shown == "":
 		return false, fmt.Errorf("%w, only an invalid experiment", errEmpty)
+	case err != nil && cut: // the experiment is probably unfinished, not wrong
+	default:
+		out.send(event{Experiment: played})
 	}
-	out.send(event{Experiment: played})
 	return cut, nil
 }
 
@@ -175,30 +178,27 @@ func (t *Tutor) generate(ctx context.Context, messages []openai.ChatCompletionMe
 		text, suggested = splitReply(hideKey(raw.String(), t.config.Key, more), more)
 		out.show(clip(text, maxAnswer))
 	}
-	end, err := t.client.stream(ctx, messages, func(content string) bool {
+	cut, err = t.client.stream(ctx, messages, func(content string) bool {
 		raw.WriteString(clip(content, maxOutput))
 		update(true)
 		return len(text) <= maxAnswer && raw.Len() < maxOutput
 	})
 	if errors.Is(err, errTooSlow) && text != "" {
-		end.cut = true
+		cut = true
 	} else if err != nil {
 		return "", false, err
 	}
 	update(false)
 	empty := text == "" && suggested == ""
-	// A chat template can open the reasoning's tag itself. The answers that we ask for are short,
-	// so text that uses up every token without closing such a tag is taken for reasoning.
-	stillReasoning := end.outOfTokens && !end.reasoned && stripReasoning(raw.String()) == raw.String()
 	switch {
-	case stillReasoning, empty && end.cut:
+	case empty && cut:
 		return "", false, fmt.Errorf("%w within the token limit; raise --tutor-max-tokens", errEmpty)
 	case empty:
 		return "", false, errEmpty
 	case text != "" && isEcho(text, messages[0].Content+"\n"+messages[len(messages)-1].Content):
 		return "", false, fmt.Errorf("%w, only parts of the prompt; try a larger model", errEmpty)
 	}
-	return suggested, end.cut, nil
+	return suggested, cut, nil
 }
 
 // costNothing reports whether a request failed before the model could start on it.

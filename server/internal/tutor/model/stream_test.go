@@ -11,6 +11,10 @@ import (
 
 type reply = modeltest.Reply
 
+func cutOff(text, reason string) func(*reply) {
+	return func(r *reply) { r.Delta("content", text); r.Finish(reason) }
+}
+
 func TestAnswers(t *testing.T) {
 	const code = "Try:\n```js\nawait redis.set('a', 1);\n```\nand `del`.\n```json\n{}\n```"
 	for name, c := range map[string]struct {
@@ -40,6 +44,10 @@ func TestAnswers(t *testing.T) {
 		}, "Yes, twice", resultOK},
 		"refusal":                        {func(r *reply) { r.Delta("refusal", "No"); r.Finish("stop") }, "No", resultOK},
 		"length":                         {func(r *reply) { r.Delta("content", "<think>private</think>The"); r.Finish("length") }, "The", resultCut},
+		"length without reasoning":       {cutOff("The lock", "length"), "The lock", resultCut},
+		"length at Mistral":              {cutOff("The lock", "model_length"), "The lock", resultCut},
+		"length at Anthropic":            {cutOff("The lock", "max_tokens"), "The lock", resultCut},
+		"length in an experiment":        {cutOff("Try:\n```experiment\n{faults: [{at:", "length"), "Try:", resultCut},
 		"length after a reasoning field": {func(r *reply) { r.Delta("reasoning", "private"); r.Delta("content", "The"); r.Finish("length") }, "The", resultCut},
 		"repeats the question first":     {says("What went wrong?\nThe lock expired."), "What went wrong?\nThe lock expired.", resultOK},
 		"oversized": {func(r *reply) {
@@ -65,24 +73,24 @@ func TestFailures(t *testing.T) {
 		logged   string
 		refunded bool
 	}{
-		"401":              {func(r *reply) { r.Fail(401, detail+testKey[:12]) }, resultError, KeyVariable, true},
-		"404":              {func(r *reply) { r.Fail(404, detail) }, resultError, "--tutor-model", true},
-		"429":              {func(r *reply) { r.Fail(429, detail) }, resultBusy, "429", true},
-		"500":              {func(r *reply) { r.Fail(500, detail+testKey) }, resultError, detail + redacted, true},
-		"proxy page":       {func(r *reply) { http.Error(r, detail+testKey, http.StatusBadGateway) }, resultError, "502", true},
-		"web page":         {func(r *reply) { r.Header().Set("Content-Type", "text/html"); r.Raw(detail) }, resultError, "text/html", false},
-		"truncated":        {func(r *reply) { r.Delta("content", "The") }, resultError, "finish_reason", false},
-		"disconnected":     {func(r *reply) { r.Delta("content", "The"); panic(http.ErrAbortHandler) }, resultError, "EOF", false},
-		"malformed":        {func(r *reply) { r.Raw("data: {\n\n") }, resultError, "JSON", false},
-		"error event":      {func(r *reply) { r.Raw(`data: {"error":{"message":"` + detail + testKey + "\"}}\n\n") }, resultError, detail, false},
-		"filtered":         {func(r *reply) { r.Finish("content_filter") }, resultError, "filter", false},
-		"empty":            {says(" \n"), resultError, "no answer", false},
-		"only thought":     {func(r *reply) { r.Delta("content", "<think>"+detail); r.Finish("length") }, resultError, "--tutor-max-tokens", false},
-		"untagged thought": {func(r *reply) { r.Delta("content", "Let me think"); r.Finish("length") }, resultError, "--tutor-max-tokens", false},
-		"echoed lesson":    {says("<lesson>\nReleasing a lock\n</lesson>"), resultError, "parts of the prompt", false},
-		"echoed task":      {says("What went wrong?\n\n" + hintPrompt), resultError, "parts of the prompt", false},
-		"bad experiment":   {says(block(`{"faults": [{"when": "later"}]}`)), resultError, "invalid experiment", false},
-		"overflow":         {func(r *reply) { r.Fail(500, "Context size has been exceeded.") }, resultError, "--tutor-concurrency", true},
+		"401":            {func(r *reply) { r.Fail(401, detail+testKey[:12]) }, resultError, KeyVariable, true},
+		"404":            {func(r *reply) { r.Fail(404, detail) }, resultError, "--tutor-model", true},
+		"429":            {func(r *reply) { r.Fail(429, detail) }, resultBusy, "429", true},
+		"500":            {func(r *reply) { r.Fail(500, detail+testKey) }, resultError, detail + redacted, true},
+		"proxy page":     {func(r *reply) { http.Error(r, detail+testKey, http.StatusBadGateway) }, resultError, "502", true},
+		"web page":       {func(r *reply) { r.Header().Set("Content-Type", "text/html"); r.Raw(detail) }, resultError, "text/html", false},
+		"truncated":      {func(r *reply) { r.Delta("content", "The") }, resultError, "finish_reason", false},
+		"disconnected":   {func(r *reply) { r.Delta("content", "The"); panic(http.ErrAbortHandler) }, resultError, "EOF", false},
+		"malformed":      {func(r *reply) { r.Raw("data: {\n\n") }, resultError, "JSON", false},
+		"error event":    {func(r *reply) { r.Raw(`data: {"error":{"message":"` + detail + testKey + "\"}}\n\n") }, resultError, detail, false},
+		"filtered":       {func(r *reply) { r.Finish("content_filter") }, resultError, "filter", false},
+		"empty":          {says(" \n"), resultError, "no answer", false},
+		"only thought":   {func(r *reply) { r.Delta("content", "<think>"+detail); r.Finish("length") }, resultError, "--tutor-max-tokens", false},
+		"thought field":  {func(r *reply) { r.Delta("reasoning", detail); r.Finish("length") }, resultError, "--tutor-max-tokens", false},
+		"echoed lesson":  {says("<lesson>\nReleasing a lock\n</lesson>"), resultError, "parts of the prompt", false},
+		"echoed task":    {says("What went wrong?\n\n" + hintPrompt), resultError, "parts of the prompt", false},
+		"bad experiment": {says(block(`{"faults": [{"when": "later"}]}`)), resultError, "invalid experiment", false},
+		"overflow":       {func(r *reply) { r.Fail(500, "Context size has been exceeded.") }, resultError, "--tutor-concurrency", true},
 		"no quota": {func(r *reply) {
 			http.Error(r, `{"error":{"message":"pay","code":"insufficient_quota"}}`, http.StatusTooManyRequests)
 		}, resultError, "429", true},
