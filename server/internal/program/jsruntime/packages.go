@@ -2,6 +2,7 @@ package jsruntime
 
 import (
 	"embed"
+	"errors"
 	"fmt"
 	"io/fs"
 	"path"
@@ -116,9 +117,10 @@ func (e *Engine) moduleFile(name string) (string, error) {
 	return file, nil
 }
 
-func errWithoutNPM(name string) error {
-	return fmt.Errorf("module %q "+trace.NotSupported+" when it is built without npm; install Node.js and run make build", name)
-}
+// errNoNPM is wrapped by the error for a package that a complete build embeds.
+var errNoNPM = errors.New(trace.NotSupported + " when it is built without npm; install Node.js and run make build")
+
+func errWithoutNPM(name string) error { return fmt.Errorf("module %q %w", name, errNoNPM) }
 
 func (e *Engine) isFile(file string) bool {
 	if e.builtins[file] != nil {

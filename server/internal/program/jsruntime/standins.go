@@ -2,6 +2,7 @@ package jsruntime
 
 import (
 	"cmp"
+	"errors"
 	"slices"
 	"strconv"
 	"strings"
@@ -53,6 +54,10 @@ func (p *process) standInHost() *sobek.Object {
 		}},
 		{"assume", p.assume},
 		{"used", func(module string) {
+			if _, err := p.moduleFile(module); errors.Is(err, errNoNPM) { // the fault is this build's, not the program's
+				p.unsupported(err.Error())
+				return
+			}
 			p.assume(trace.NoteReplaced, module, cmp.Or(p.code.project.Omitted[module], "MODULE_NOT_FOUND"))
 		}},
 		{"loading", func() bool { return p.loading() != nil }},
