@@ -23,7 +23,7 @@ var layers = []struct {
 	{"pictures", []string{"internal/picture", "web/scene", "web/spacetime", "web/readme"}},
 	{"browser", []string{"wasm"}},
 
-	{"connections", inServer("remote turns pace farewell", "wsconn ratelimit lograte redisconn recovery caller")},
+	{"connections", inServer("remote turns pace farewell", "wsconn ratelimit lograte redisconn recovery caller errno")},
 	{"programs", inServer("runs", "program")},
 	{"sandbox", inServer("respio", "sandbox")},
 	{"checking", inServer("", "checking")},

@@ -10,6 +10,7 @@ import (
 
 	"lockstep/server/internal/classroom/roster"
 	"lockstep/server/internal/editions"
+	"lockstep/server/internal/errno"
 	"lockstep/server/internal/progress"
 	"lockstep/server/internal/redisconn"
 	"lockstep/server/internal/storage/redisstore"
@@ -50,7 +51,7 @@ func (c *serveCommand) openDatabase(log *slog.Logger) (*store.Store, error) {
 		return store.Open("")
 	}
 	db, err := store.Open(c.Data)
-	if (errors.Is(err, fs.ErrPermission) || errors.Is(err, syscall.EROFS)) && !store.Exists(c.Data) {
+	if (errors.Is(err, fs.ErrPermission) || errno.Is(err, syscall.EROFS)) && !store.Exists(c.Data) {
 		log.Warn(inMemory, "reason", err)
 		return store.Open("")
 	}

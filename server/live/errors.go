@@ -10,6 +10,7 @@ import (
 	"strings"
 	"syscall"
 
+	"lockstep/server/internal/errno"
 	"lockstep/server/respio"
 	"lockstep/sim/redis/resp"
 )
@@ -30,15 +31,15 @@ func describeError(err error) string {
 		return "rejected the TLS connection (" + sanitize(dial.Err.Error()) + "); check --tls-cert and --tls-key"
 	case errors.As(err, &handshake):
 		return "failed the TLS handshake: " + sanitize(handshake.Error())
-	case errors.Is(err, syscall.ECONNREFUSED):
+	case errno.Is(err, syscall.ECONNREFUSED):
 		return "refused the connection"
-	case errors.Is(err, syscall.EHOSTUNREACH), errors.Is(err, syscall.ENETUNREACH):
+	case errno.Is(err, syscall.EHOSTUNREACH, syscall.ENETUNREACH):
 		return "is unreachable: no route to host"
 	case isTimeout(err) && errors.As(err, &dial) && dial.Op == "dial":
 		return "is unreachable: connection timed out"
 	case isTimeout(err):
 		return "accepted the connection but did not reply in time"
-	case errors.Is(err, io.EOF), errors.Is(err, syscall.ECONNRESET), errors.Is(err, syscall.EPIPE):
+	case errors.Is(err, io.EOF), errno.Is(err, syscall.ECONNRESET, syscall.EPIPE):
 		return "closed the connection without replying; it may require TLS (rediss://) or a client certificate (--tls-cert)"
 	case strings.Contains(text, "DB index is out of range"):
 		return "has no database with that number"

@@ -7,8 +7,10 @@ import (
 	"os"
 	"slices"
 	"strings"
+	"syscall"
 	"unicode/utf8"
 
+	"lockstep/server/internal/errno"
 	"lockstep/sim/trace"
 )
 
@@ -131,7 +133,8 @@ func (q *request) complete() (last bool) {
 // isTimeout reports whether err is a network or context timeout.
 func isTimeout(err error) bool {
 	var t net.Error
-	return errors.Is(err, os.ErrDeadlineExceeded) || errors.Is(err, context.DeadlineExceeded) || errors.As(err, &t) && t.Timeout()
+	return errors.Is(err, os.ErrDeadlineExceeded) || errors.Is(err, context.DeadlineExceeded) || errors.As(err, &t) && t.Timeout() ||
+		errno.Is(err, syscall.ETIMEDOUT)
 }
 
 // sanitize truncates a server's text and makes it valid UTF-8.

@@ -7,10 +7,12 @@ import (
 	"log/slog"
 	"net"
 	"net/http"
+	"runtime"
 	"strconv"
 	"syscall"
 	"time"
 
+	"lockstep/server/internal/errno"
 	"lockstep/server/turns"
 	"lockstep/sim/run"
 )
@@ -33,13 +35,16 @@ func Listen(addr string) (net.Listener, error) {
 	switch {
 	case err == nil:
 		return l, nil
-	case errors.Is(err, syscall.EADDRINUSE):
+	case errno.Is(err, syscall.EADDRINUSE):
 		return nil, fmt.Errorf("%s is already in use, possibly by another Lockstep server. Choose another port, such as --addr %s",
 			addr, net.JoinHostPort(host, otherPort(n)))
-	case errors.Is(err, syscall.EACCES):
+	case errno.Is(err, syscall.EACCES) && runtime.GOOS == "windows":
+		return nil, fmt.Errorf("%s is reserved by Windows or by another program. Choose another port, such as --addr %s",
+			addr, net.JoinHostPort(host, otherPort(n)))
+	case errno.Is(err, syscall.EACCES):
 		return nil, fmt.Errorf("%s: permission denied; ports below 1024 require administrator privileges. Choose another port, such as --addr %s",
 			addr, net.JoinHostPort(host, otherPort(n)))
-	case errors.Is(err, syscall.EADDRNOTAVAIL):
+	case errno.Is(err, syscall.EADDRNOTAVAIL):
 		return nil, fmt.Errorf("%s: %s is not an address of this machine. Try --addr %s, or --addr :%s for every interface",
 			addr, host, net.JoinHostPort("localhost", port), port)
 	}

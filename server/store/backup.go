@@ -10,6 +10,8 @@ import (
 	"path/filepath"
 	"runtime"
 	"syscall"
+
+	"lockstep/server/internal/errno"
 )
 
 // Exists reports whether dir holds a database, or might: it is false only if the file
@@ -75,7 +77,7 @@ var syncDir = func(path string) error {
 		return err
 	}
 	defer dir.Close()
-	if err := dir.Sync(); !errors.Is(err, errors.ErrUnsupported) && !errors.Is(err, syscall.EINVAL) {
+	if err := dir.Sync(); !errors.Is(err, errors.ErrUnsupported) && !errno.Is(err, syscall.EINVAL) {
 		return err
 	}
 	return nil

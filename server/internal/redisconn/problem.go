@@ -11,6 +11,8 @@ import (
 	"syscall"
 
 	"github.com/redis/go-redis/v9"
+
+	"lockstep/server/internal/errno"
 )
 
 // problem explains why Redis cannot be used. Its text contains no password.
@@ -39,7 +41,8 @@ func (c Config) diagnose(err error) *problem {
 	}
 	detail := c.redact(err.Error())
 	fromSentinel := has("all sentinels")
-	timeout, _ := errors.AsType[net.Error](err)
+	netErr, _ := errors.AsType[net.Error](err)
+	timedOut := netErr != nil && netErr.Timeout() || errno.Is(err, syscall.ETIMEDOUT)
 	switch {
 	case fromSentinel && has("NOAUTH", "WRONGPASS", "AUTH <password>"):
 		return permanent("Sentinel rejected the login; check LOCKSTEP_SENTINEL_USERNAME and LOCKSTEP_SENTINEL_PASSWORD")
@@ -75,11 +78,11 @@ func (c Config) diagnose(err error) *problem {
 		return permanent("the server rejected the TLS connection; check --redis-tls-cert and --redis-tls-key (" + detail + ")")
 	case has("can't parse", "invalid reply"):
 		return permanent("the server does not speak the Redis protocol; check the port")
-	case errors.Is(err, io.EOF), errors.Is(err, syscall.ECONNRESET), errors.Is(err, syscall.EPIPE):
+	case errors.Is(err, io.EOF), errno.Is(err, syscall.ECONNRESET, syscall.EPIPE):
 		return temporary("the server closed the connection; it may be restarting, or require TLS (rediss://) or a client certificate (--redis-tls-cert)")
-	case timeout != nil && timeout.Timeout() && c.TLS != nil:
+	case timedOut && c.TLS != nil:
 		return temporary("no reply in time; use redis:// if the server does not support TLS")
-	case timeout != nil && timeout.Timeout():
+	case timedOut:
 		return temporary("no reply in time")
 	}
 	return temporary(detail)
