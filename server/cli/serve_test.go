@@ -186,7 +186,7 @@ func testNoInlineCode(t *testing.T, s *testServer) {
 				for _, a := range e.Attr {
 					name := strings.ToLower(a.Name.Local)
 					// Only links may point to other sites, and only over HTTPS.
-					external := name == "href" && strings.Contains(a.Value, ":")
+					external := name == "href" && strings.Contains(a.Value, ":") && !strings.HasPrefix(a.Value, s.url)
 					if e.Name.Local == "a" && strings.HasPrefix(a.Value, "https://") {
 						external = false
 					}

@@ -61,6 +61,7 @@ func referenceFeatures(c *Config, layout *pageLayout, errors *errorPages) []feat
 			course: c.Course, library: c.Library, runs: c.Runs, layout: layout, errors: errors, log: c.Log,
 		},
 		&manualPages{layout: layout, errors: errors},
+		&sitemap{course: c.Course, groups: c.Groups, layout: layout, errors: errors},
 	}
 }
 

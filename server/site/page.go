@@ -8,6 +8,8 @@ import (
 	"encoding/hex"
 	"html"
 	"net/http"
+	"regexp"
+	"slices"
 	"strings"
 	"sync"
 	"sync/atomic"
@@ -38,7 +40,7 @@ func (p *page) bodyAt(origin string) *pageBody {
 	if body := p.last.Load(); body != nil && body.origin == origin {
 		return body
 	}
-	html := withPreviewOrigin(p.html, origin)
+	html := withOrigin(p.html, origin)
 	sum := sha256.Sum256(html)
 	body := &pageBody{origin: origin, html: html, etag: hex.EncodeToString(sum[:12])}
 	body.gzip = sync.OnceValue(func() []byte {
@@ -80,9 +82,21 @@ func acceptsGzip(r *http.Request) bool {
 	return false
 }
 
-// withPreviewOrigin makes a page's og:image URL absolute, as Open Graph requires. It is
-// already absolute if the server has a configured URL.
-func withPreviewOrigin(page []byte, origin string) []byte {
-	const tag = `<meta property="og:image" content="`
-	return bytes.Replace(page, []byte(tag+"/"), []byte(tag+html.EscapeString(origin)+"/"), 1)
+// rootedURL matches the URLs that Open Graph and search engines require to be absolute, up to
+// their leading slash. They are already absolute if the server has a configured URL.
+var rootedURL = regexp.MustCompile(`<(meta property="og:image" content|link rel="alternate" hreflang="\w+" href)="/`)
+
+// withOrigin completes the rooted URLs in a page's head.
+func withOrigin(page []byte, origin string) []byte {
+	end := bytes.Index(page, []byte("</head>"))
+	if end < 0 {
+		return page
+	}
+	head := rootedURL.ReplaceAllFunc(page[:end], func(match []byte) []byte {
+		return slices.Concat(match[:len(match)-1], []byte(html.EscapeString(origin)+"/"))
+	})
+	if len(head) == end {
+		return page
+	}
+	return slices.Concat(head, page[end:])
 }

@@ -76,6 +76,9 @@ type Rooms interface {
 	Find(from *http.Request, typed string) (*rooms.Room, error)
 }
 
+// maxHostLength is that of the longest DNS name with a port. Pages and the sitemap repeat the host.
+const maxHostLength = 254 + len(":65535")
+
 // Site is the HTTP handler for the whole server.
 type Site struct {
 	mux            *http.ServeMux
@@ -132,6 +135,10 @@ func (s *Site) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 			s.errors.servePanic(w, r, v)
 		}
 	}()
+	if len(r.Host) > maxHostLength {
+		http.Error(w, "400: the Host header is longer than any host name", http.StatusBadRequest)
+		return
+	}
 	if !isCleanPath(r.URL.Path) {
 		s.errors.serve(w, r, http.StatusNotFound)
 		return

@@ -95,8 +95,11 @@ func TestLinksResolve(t *testing.T) {
 	for _, prefix := range []string{"", "/teaching/locks"} {
 		h := http.StripPrefix(prefix, s)
 		for _, path := range pagePaths {
-			w := get(h, prefix+path)
-			if n := checkLinks(t, h, prefix+path, parseHTML(t, w.Body.String())); n < 6 {
+			list := parseHTML(t, get(h, prefix+path).Body.String())
+			if prefix != "" { // alternates are absolute, so only Config.URL can give them the prefix
+				list = slices.DeleteFunc(list, func(e element) bool { return e.attr["rel"] == "alternate" })
+			}
+			if n := checkLinks(t, h, prefix+path, list); n < 6 {
 				t.Errorf("%s: only %d addresses", path, n)
 			}
 		}

@@ -22,6 +22,9 @@ func cspViolations(list []element) []string {
 			bad = append(bad, e.String())
 		}
 		for name, value := range e.attr {
+			if e.name == "link" && e.attr["rel"] == "alternate" && name == "href" {
+				continue // browsers do not load it
+			}
 			value = strings.TrimSpace(strings.ToLower(value))
 			if name == "style" || strings.HasPrefix(name, "on") || strings.HasPrefix(value, "javascript:") ||
 				slices.Contains([]string{"src", "href", "action", "data"}, name) && (strings.HasPrefix(value, "http") || strings.HasPrefix(value, "//")) {

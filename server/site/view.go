@@ -76,6 +76,12 @@ func (v *view) Asset(name string) string {
 	return v.Root + strings.TrimPrefix(v.assets.Path(name), "/")
 }
 
+// Absolute returns the URL of an address that starts with Root. If the public URL is not
+// configured, [withOrigin] completes the result for each request.
+func (v *view) Absolute(address string) string {
+	return v.PublicURL + "/" + strings.TrimPrefix(address, v.Root)
+}
+
 // translationsOf returns the page's language links for which l has a translation.
 func (v *view) translationsOf(l *lesson.Lesson) (list []translation) {
 	for _, t := range v.Languages {
