@@ -55,6 +55,9 @@ func (c *checkCommand) Run(env *environment) error {
 	if err != nil {
 		return err
 	}
+	if c.Files, err = expandWildcards(c.Files); err != nil {
+		return err
+	}
 	allowed, err := c.validate()
 	if err != nil {
 		return err

@@ -12,12 +12,14 @@ import (
 	"strconv"
 	"strings"
 	"sync"
+	"syscall"
 
 	"lockstep/server/internal/checking/explore"
 	"lockstep/server/internal/checking/filecheck"
 	"lockstep/server/internal/checking/lockcheck"
 	"lockstep/server/internal/checking/lockfinder"
 	"lockstep/server/internal/editions"
+	"lockstep/server/internal/errno"
 	"lockstep/server/internal/program"
 	"lockstep/server/internal/program/bundle"
 	"lockstep/server/internal/program/driver"
@@ -203,7 +205,7 @@ func (c *checkCommand) listFiles(env *environment, searching func(folder string)
 			continue
 		}
 		searching(name)
-		result, err := lockfinder.Search(env.ctx, name, c.Exclude)
+		result, err := lockfinder.Search(env.ctx, name, excludePatterns(name, c.Exclude))
 		if env.ctx.Err() != nil {
 			return nil, env.ctx.Err()
 		} else if err != nil {
@@ -253,10 +255,15 @@ func (f *checkedFile) check(ctx context.Context, job filecheck.Job, workers *pro
 
 // withoutPath returns a file's error for a caller that names the file itself.
 func withoutPath(err error) error {
-	if errors.Is(err, fs.ErrNotExist) {
+	if isMissing(err) {
 		return errors.New("no such file")
 	} else if failed, ok := errors.AsType[*fs.PathError](err); ok {
 		return failed.Err
 	}
 	return err
+}
+
+// isMissing reports whether a path that the user typed names nothing.
+func isMissing(err error) bool {
+	return errors.Is(err, fs.ErrNotExist) || errno.Is(err, syscall.ENOENT)
 }

@@ -33,7 +33,7 @@ func (c *checkCommand) takeCommand(afterDashes []string) ([]string, error) {
 		if err := suggestDashes(c.Files); err != nil {
 			return nil, err
 		} else if flag := c.processFlags.given(); flag != "" {
-			return nil, usagef("%s applies only to a command, as in lockstep check -- python3 job.py; a file is checked in simulated time", flag)
+			return nil, usagef("%s applies only to a command, as in lockstep check -- %s job.py; a file is checked in simulated time", flag, python)
 		}
 		return nil, nil
 	case c.Wait != nil && (*c.Wait < time.Second || *c.Wait > processcheck.MaxWait):

@@ -1,10 +1,12 @@
 package cli
 
 import (
+	"cmp"
 	"errors"
 	"os"
 	"os/exec"
 	"path/filepath"
+	"runtime"
 	"slices"
 	"strings"
 
@@ -14,8 +16,11 @@ import (
 	"lockstep/web/phrase"
 )
 
+// python is the command that runs Python. On Windows, python3 usually opens the Microsoft Store.
+var python = cmp.Or(map[string]string{"windows": "python"}[runtime.GOOS], "python3")
+
 // interpreters gives the command that runs a source file, by its extension.
-var interpreters = map[string]string{".py": "python3", ".rb": "ruby", ".php": "php", ".sh": "sh", ".go": "go run", ".java": "java", ".jar": "java -jar"}
+var interpreters = map[string]string{".py": python, ".rb": "ruby", ".php": "php", ".sh": "sh", ".go": "go run", ".java": "java", ".jar": "java -jar"}
 
 // suggestDashes refuses paths that look like a command without its --.
 func suggestDashes(paths []string) error {

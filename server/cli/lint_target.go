@@ -1,8 +1,6 @@
 package cli
 
 import (
-	"errors"
-	"io/fs"
 	"os"
 	"path"
 	"path/filepath"
@@ -21,7 +19,7 @@ type lintTarget struct {
 
 func findLintTarget(arg string) (t lintTarget, err error) {
 	info, err := os.Stat(arg)
-	if errors.Is(err, fs.ErrNotExist) {
+	if isMissing(err) {
 		return t, usagef("no such file or folder: %s", escape(arg))
 	} else if err != nil {
 		return t, err

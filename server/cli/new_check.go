@@ -17,7 +17,7 @@ type checkStarter struct {
 }
 
 var checkStarterList = []checkStarter{
-	{"python", "check_lock.py.txt", "check_lock.py", "python3 check_lock.py"},
+	{"python", "check_lock.py.txt", "check_lock.py", python + " check_lock.py"},
 	{"go", "check_lock.go.txt", "checklock/main.go", "go run ./checklock"},
 	{"java", "CheckLock.java.txt", "CheckLock.java", "java -cp CLASSPATH CheckLock.java"},
 	{"node", "check-lock.mjs.txt", "check-lock.mjs", "node check-lock.mjs"},

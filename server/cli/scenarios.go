@@ -91,7 +91,7 @@ func fileError(file string, err error) error {
 	var input *strictyaml.Error
 	var path *fs.PathError
 	switch {
-	case errors.Is(err, fs.ErrNotExist):
+	case isMissing(err):
 		return usagef("SCENARIO: no such file: %s", escape(file))
 	case errors.As(err, &input):
 		return usagef("SCENARIO: %s: %s", escape(file), input.Text)

@@ -8,6 +8,7 @@ import (
 	"net"
 	"os/exec"
 	"path/filepath"
+	"runtime"
 	"slices"
 	"strconv"
 	"strings"
@@ -26,7 +27,17 @@ const (
 )
 
 // ErrNotInstalled is returned if neither redis-server nor valkey-server is on the PATH.
-var ErrNotInstalled = errors.New(`neither redis-server nor valkey-server is installed; run "apt-get install redis-server" (Debian, Ubuntu) or "brew install redis" (macOS)`)
+var ErrNotInstalled = errors.New("neither redis-server nor valkey-server is installed; " + installAdvice(runtime.GOOS))
+
+func installAdvice(system string) string {
+	switch system {
+	case "windows":
+		return "Redis does not support Windows, so run Lockstep and Redis in WSL, or use lockstep sandbox, which needs no Redis"
+	case "darwin":
+		return `install either one, for example with "brew install redis"`
+	}
+	return `install either one with your package manager, for example with "apt-get install redis-server" on Debian or Ubuntu`
+}
 
 // Program returns the path of redis-server, or else of valkey-server.
 func Program() (string, error) {
