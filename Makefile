@@ -114,6 +114,7 @@ lint: lint-js lint-java lint-python
 	$(ANALYZE) $(GO) vet -tags '$(SUITES)' ./...
 	$(ANALYZE) $(GO) tool staticcheck -tags '$(SUITES)' ./...
 	$(ANALYZE) GOOS=js GOARCH=wasm $(GO) vet ./wasm ./wasm/dom ./sim/run # the packages with browser-only files
+	$(ANALYZE) GO='$(GO)' .ci/vet-platforms windows/amd64 darwin/arm64
 
 lint-js: embedded-npm
 	@.ci/tools $@
