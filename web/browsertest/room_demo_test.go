@@ -78,9 +78,10 @@ func TestLessonThenFailoverThenExercise(t *testing.T) {
 	presenter.waitForText("#live-events [data-kind=fault]", "n1 crashes")
 	presenter.clickRoomAction("wheel-take")
 	presenter.pressButton("#live-guide", "B: Acquire the lock")
-	// However fast the presenter presses Next, the answer follows the picture.
+	// However fast the presenter presses Next, the answer follows the picture, which skips ahead.
 	presenter.wait(`document.querySelector("[data-room-do=poll-reveal]").checkVisibility()`)
-	presenter.wait(`"behind" in document.getElementById("stage").dataset ? (document.querySelector("[data-room-do=next]").click(), false) : true`)
+	presenter.wait(`"behind" in document.getElementById("stage").dataset ? (document.querySelector("[data-room-do=next]").click(), window.hurried = true, false) : true`)
+	presenter.wait(`!window.hurried || performance.getEntriesByType("resource").some((r) => r.name.endsWith("seek?to=live"))`)
 	if !presenter.exists("[data-room-do=poll-reveal]:not([hidden])") {
 		t.Fatal("Next revealed the answer before the picture showed it")
 	}

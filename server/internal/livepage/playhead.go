@@ -52,23 +52,25 @@ func (r *roomSession) mode(at *playhead) string {
 // broadcast streams the events and panels at the playhead until ctx or the stream ends.
 func (r *roomSession) broadcast(ctx context.Context) {
 	var sent *view
-	var sentFeed *Feed
+	sentAt := new(playhead)
 	var panelsSent time.Time
 	for {
 		at := r.playhead.Load()
 		v := at.feed.view(at.step)
-		moved := at.feed != sentFeed || v.state.Seq != sent.state.Seq || v.Last != sent.Last || v.Running != sent.Running
+		// A seek to where the room already is ends every page's animation, as any keyframe does.
+		cut := at.feed != sentAt.feed || at != sentAt && *at == *sentAt
+		moved := cut || v.state.Seq != sent.state.Seq || v.Last != sent.Last || v.Running != sent.Running
 		switch keyframe := wire.AppendLive(nil, v.Live); {
 		case !moved:
 			r.stream.Refresh(keyframe)
-		case at.feed != sentFeed || sent.state.Seq < v.Base.Seq || sent.state.Seq > v.state.Seq || v.Running != sent.Running && sent.state.Seq == v.state.Seq:
+		case cut || sent.state.Seq < v.Base.Seq || sent.state.Seq > v.state.Seq || v.Running != sent.Running && sent.state.Seq == v.state.Seq:
 			r.stream.Publish(keyframe, nil)
 		default:
 			delta := v.Live
 			delta.Base, delta.Events = nil, v.Events[sent.state.Seq-v.Base.Seq:]
 			r.stream.Publish(keyframe, wire.AppendLive(nil, delta))
 		}
-		sent, sentFeed = v, at.feed
+		sent, sentAt = v, at
 		if time.Since(panelsSent) >= idleInterval {
 			r.sendPanels(at, v)
 			r.gradePrediction(ctx)

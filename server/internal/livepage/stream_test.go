@@ -109,6 +109,20 @@ func TestMembersFollowThePlayhead(t *testing.T) {
 	late.awaitValue("1999")
 }
 
+// A page shows a keyframe at once, so this is how Next skips an animation on every screen.
+func TestSeekingToThePlayheadSendsAKeyframe(t *testing.T) {
+	p := newTestPage(t, "http://room.test")
+	viewer := p.join(rooms.NewPersonCookie(false))
+	set(p.source.Feed, 1, "k", "before", trace.NoExpiry)
+	viewer.awaitValue("before")
+	p.expect(http.StatusOK, p.token, "POST seek?to=live", "")
+	set(p.source.Feed, 1, "k", "after", trace.NoExpiry)
+	viewer.awaitValue("after")
+	if viewer.keys != 2 {
+		t.Errorf("the viewer received %d keyframes, want one for joining and one for the seek", viewer.keys)
+	}
+}
+
 func TestControlFollowsTheHandover(t *testing.T) {
 	p := newTestPage(t, "http://room.test")
 	presenter, viewer := p.join(rooms.OwnerCookie(p.Room.code, p.key, false)), p.join(rooms.NewPersonCookie(false))

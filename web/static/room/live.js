@@ -107,14 +107,14 @@ function step(by) {
 
 /**
  * Asks the prediction, performs the demo's steps, and reveals the answer once the picture shows it.
- * After the conclusion, it returns to the lesson.
+ * After the conclusion, it returns to the lesson. During an animation, it skips to its end instead.
  */
 async function next() {
   const { poll } = state.room;
   const { prediction } = stage.dataset;
-  const revealIsNext = poll?.predict && poll.graded && poll.phase !== "open" && poll.right === undefined;
-  if (revealIsNext && "behind" in stage.dataset) return;
-  if (poll && (poll.phase === "open" || poll.graded || !poll.predict)) await advancePoll(poll);
+  if (poll && (poll.phase === "open" || !poll.predict)) await advancePoll(poll);
+  else if ("behind" in stage.dataset) await seek(stage.dataset.liveMode === "live" ? "live" : timeline.value);
+  else if (poll?.graded) await advancePoll(poll);
   else if (stage.dataset.liveMode !== "live") element(timeline.value === timeline.max ? "return" : "forward").click();
   else if (inDemo && shown.get("conclusion")) await stopDemo();
   else if (prediction && state.room.here && !poll && !state.own?.asked?.includes(prediction)) await act({ do: "poll-open", predict: prediction });
