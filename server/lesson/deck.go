@@ -111,7 +111,10 @@ func (b *deckBuilder) add(s *slideSection, slide deck.Slide) {
 		} else {
 			slide.Notes = earlier
 		}
-		if slide.Kind != deck.Figure && s.prose[last].Kind() == ast.KindParagraph && htmlReadingTime(intro) <= maxLead {
+		if slide.Kind != deck.Figure && s.prose[last].Kind() == ast.KindParagraph {
+			slide.Intro = intro
+		}
+		if slide.Intro != "" && htmlReadingTime(intro) <= maxLead {
 			slide.Lead = intro
 		} else {
 			slide.Notes += intro

@@ -30,6 +30,27 @@ func TestEveryLanguageHasTheSameSlides(t *testing.T) {
 	}
 }
 
+func TestEveryLanguageShowsTheSameParagraphs(t *testing.T) {
+	c := builtInCourse(t)
+	first, _ := c.Lesson("en", overview.Slug)
+	for _, l := range append(c.Lessons("en"), first) {
+		for _, roomLang := range phrase.Languages {
+			original, _ := c.Lesson(roomLang, l.Slug)
+			for _, lang := range phrase.Languages {
+				translation, _ := c.Lesson(lang, l.Slug)
+				for i, s := range deck.Translate(original.Slides.Deck, translation.Slides.Deck) {
+					if want := original.Slides.Deck[i].Lead; (s.Lead == "") != (want == "") {
+						t.Errorf("%s, slide %s: %s shows %q, but %s shows %q", l.Slug, s.ID, roomLang, want, lang, s.Lead)
+					}
+					if !strings.Contains(string(s.Lead+s.Notes), string(translation.Slides.Deck[i].Intro)) {
+						t.Errorf("%s, slide %s: in %s, the introduction is neither shown nor in the notes", l.Slug, s.ID, lang)
+					}
+				}
+			}
+		}
+	}
+}
+
 func TestValidityQuizIsAskedBesideItsFormula(t *testing.T) {
 	c := builtInCourse(t)
 	for _, lang := range phrase.Languages {

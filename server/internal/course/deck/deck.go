@@ -24,7 +24,8 @@ type Slide struct {
 	ID      string // a figure's is its scene's; any other counts from the figure before it
 	Kind    Kind
 	Heading string
-	Lead    template.HTML   // the short paragraph that introduces it
+	Intro   template.HTML   // the paragraph that introduces it
+	Lead    template.HTML   // the Intro, if it is short enough to be shown; otherwise the notes have it
 	Pages   []template.HTML // its content, which takes several screens if it is long code; none for a figure
 	Notes   template.HTML   // the prose around it, for the presenter
 	Quizzes []string        // the IDs of the quizzes between it and the next slide
@@ -42,7 +43,12 @@ func Translate(slides, translation []Slide) []Slide {
 			continue
 		}
 		t := translation[j]
-		s.Heading, s.Lead, s.Notes = t.Heading, t.Lead, t.Notes
+		s.Heading, s.Intro, s.Notes = t.Heading, t.Intro, t.Notes
+		if s.Lead != "" { // however long the translation is
+			s.Lead = t.Intro
+		} else {
+			s.Notes = t.Lead + t.Notes
+		}
 		if s.Kind != Sample && len(t.Pages) == len(s.Pages) {
 			s.Pages = t.Pages
 		}
