@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"lockstep/sim/trace"
+	"lockstep/web/truth"
 )
 
 // A Hint suggests what to try next.
@@ -15,6 +16,7 @@ type Hint struct {
 // aftermath is what has happened since the last fault.
 type aftermath struct {
 	fault               *trace.Event // or nil
+	first               bool         // no other fault came before it
 	overwrote, rejected bool
 	acquired            bool
 	served              bool // an order has been started and sold
@@ -24,7 +26,7 @@ func aftermathOf(st *trace.State) (a aftermath) {
 	for _, e := range st.History {
 		switch {
 		case e.Kind == trace.Fault && e.Why == "":
-			a = aftermath{fault: e}
+			a = aftermath{fault: e, first: a.fault == nil}
 		case e.Kind == trace.Hold:
 			a.acquired = true
 		case IsSale(e):
@@ -61,17 +63,23 @@ func HintAt(st *trace.State) Hint {
 		return Hint{Key: "shop.hint.holder"}
 	case working == 0 && stalled(st):
 		return repairHint(st)
-	case a.served && working <= 1 && !overtaken(st):
+	case (a.served || a.first && replaced(st, a.fault.Who)) && !atRisk(st):
 		return Hint{Key: "shop.hint.harmless"}
 	}
 	return Hint{}
 }
 
-// overtaken reports whether one client has sold during another's order, whose write is still to come.
-func overtaken(st *trace.State) bool {
+// replaced reports whether a machine is a crashed primary whose replica has taken over.
+func replaced(st *trace.State, who string) bool {
+	n, primary := st.Node(trace.NodeID(who)), truth.Primary(st)
+	return n != nil && n.Down && primary >= 0 && st.Nodes[primary].Promoted > 0
+}
+
+// atRisk reports whether a client is working without the lock, or another has sold during its order.
+func atRisk(st *trace.State) bool {
 	return slices.ContainsFunc(st.Clients, func(c trace.ClientState) bool {
 		last := st.Latest(func(e *trace.Event) bool { return IsSale(e) || e.Kind == trace.Hold && e.Who == string(c.ID) })
-		return c.Inside && last != nil && last.Who != string(c.ID)
+		return c.Inside && (c.Belief == nil || !truth.Agrees(st, &c) || last != nil && last.Who != string(c.ID))
 	})
 }
 
