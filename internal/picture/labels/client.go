@@ -68,7 +68,7 @@ func (v *Reader) Status(c *trace.ClientState) Status {
 	case c.Belief != nil:
 		return Status{State: Holding, Icon: IconLocked, Title: Say("scene.pod.holds")}
 	case RunsProgram(c):
-		if key, special := ProgramTitle(c); special {
+		if key, special := v.programTitle(c); special {
 			return Status{Title: Say(key)}
 		}
 	case c.Inside:

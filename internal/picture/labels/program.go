@@ -9,13 +9,14 @@ import (
 	"lockstep/web/truth"
 )
 
-// ProgramTitle returns the phrase for what a user's program is doing, and whether it
+// programTitle returns the phrase for what a user's program is doing, and whether it
 // differs from what a built-in lock shows in the same phase.
-func ProgramTitle(c *trace.ClientState) (key string, special bool) {
+func (v *Reader) programTitle(c *trace.ClientState) (key string, special bool) {
+	elapsed := c.Waits > 0 && v.st.T >= c.Since.Add(c.Waits) // no event marks the end of a sleep or a block
 	switch {
 	case c.Failure != nil:
 		return "scene.program." + c.Failure.What, true
-	case c.Phase == trace.PhaseBlock:
+	case c.Phase == trace.PhaseBlock && !elapsed:
 		return "scene.program.block", true
 	case c.Inside:
 		return "scene.working", true
@@ -34,7 +35,9 @@ func ProgramTitle(c *trace.ClientState) (key string, special bool) {
 	case trace.PhaseConnected, trace.PhaseDisconnected:
 		return "scene.program." + c.Phase, true
 	case trace.PhaseSleep:
-		return "scene.program.sleep", true
+		if !elapsed {
+			return "scene.program.sleep", true
+		}
 	}
 	return "scene.program.running", true
 }
@@ -53,7 +56,7 @@ func Admitted(c *trace.ClientState) bool {
 // observedStatus returns the status of a sandbox client. It reports only what the commands
 // show, since the program's beliefs are unknown.
 func (v *Reader) observedStatus(c *trace.ClientState) Status {
-	connection, _ := ProgramTitle(c)
+	connection, _ := v.programTitle(c)
 	switch {
 	case c.Belief == nil:
 		return Status{State: Finished, Title: Say("scene.slot.free"), Note: Say(connection)}

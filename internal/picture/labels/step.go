@@ -53,7 +53,7 @@ func (v *Reader) Step(c *trace.ClientState) (title, subtitle Text) {
 	case c.Phase == trace.PhaseWait:
 		return Say("scene.waits"), Say("scene.again-in")
 	case RunsProgram(c):
-		return programStep(c)
+		return v.programStep(c)
 	}
 	switch c.Phase {
 	case "":
@@ -102,8 +102,8 @@ func stepPhrase(c *trace.ClientState, key, singleNodeKey string) string {
 }
 
 // programStep shows a program's source line where a built-in lock shows its step.
-func programStep(c *trace.ClientState) (title, subtitle Text) {
-	key, _ := ProgramTitle(c)
+func (v *Reader) programStep(c *trace.ClientState) (title, subtitle Text) {
+	key, _ := v.programTitle(c)
 	if c.Phase == trace.PhaseConnected || c.Phase == trace.PhaseDisconnected {
 		return Text{}, Say(key)
 	}
