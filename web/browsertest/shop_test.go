@@ -60,6 +60,27 @@ func TestShopByKeyboardWithReducedMotion(t *testing.T) {
 	g.openMenu(keyboard, "node:n1")
 }
 
+// Replacing the picture would drop a click whose button is still down.
+func TestShopKeepsItsPictureWhileCaptionsChange(t *testing.T) {
+	t.Parallel()
+	g := waitStage(open(t, serve(t).address+"en/play", screen{width: 1366, height: 768, reducedMotion: true}))
+	g.enterOn("[data-do=step]")
+	g.waitForText(".now", "A holds the lock")
+	g.enterOn(`[aria-label="Crash n1"]`)
+	g.wait(`!!document.getElementById("stage").dataset.shownRun`)
+	eval[bool](g.tab, `window.picture = document.querySelector(".host svg"), true`)
+	for _, result := range []string{"No reply comes", "n2 takes over"} {
+		g.press(kb.ArrowRight)
+		g.waitForText(".now", result)
+	}
+	if !eval[bool](g.tab, `(async () => {
+		for (let i = 0; i < 3; i++) await new Promise(requestAnimationFrame);
+		return picture.isConnected;
+	})()`) {
+		t.Error("a caption of two lines replaced the picture")
+	}
+}
+
 // tapJS crashes a node at a part of the run that differs each time, so that no cache has the result.
 // It returns the milliseconds until the new run is drawn, and those of an HTTP round trip.
 const tapJS = `(async stage => {
