@@ -17,6 +17,7 @@ import (
 	"github.com/chromedp/cdproto/network"
 	"github.com/chromedp/cdproto/page"
 	"github.com/chromedp/cdproto/runtime"
+	"github.com/chromedp/cdproto/storage"
 	"github.com/chromedp/chromedp"
 )
 
@@ -72,8 +73,7 @@ var tabPool struct {
 	tabs []*tab
 }
 
-// blankTab returns an empty tab, from the pool if possible. No state leaks between tests,
-// because each frontend has its own origin.
+// blankTab returns an empty tab, from the pool if possible.
 func blankTab(t testing.TB, s screen) *tab {
 	t.Helper()
 	tabPool.Lock()
@@ -121,6 +121,7 @@ func (b *tab) release() {
 		actions = append(actions, command(page.RemoveScriptToEvaluateOnNewDocument, page.RemoveScriptToEvaluateOnNewDocumentParams{Identifier: id}))
 	}
 	actions = append(actions, chromedp.Navigate("about:blank"), command(page.ResetNavigationHistory, cdp.Empty{}))
+	actions = append(actions, b.eraseSiteData()...)
 	if err := chromedp.Do(ctx, actions...); err != nil {
 		b.close()
 		return
@@ -131,6 +132,20 @@ func (b *tab) release() {
 	tabPool.Lock()
 	defer tabPool.Unlock()
 	tabPool.tabs = append(tabPool.tabs, b)
+}
+
+// eraseSiteData returns the actions that erase what the tab's pages have stored. Each frontend has
+// its own port, but cookies ignore ports, and a later test may get the same one.
+func (b *tab) eraseSiteData() []chromedp.Action[chromedp.Void] {
+	b.mu.Lock()
+	defer b.mu.Unlock()
+	actions := []chromedp.Action[chromedp.Void]{command(network.ClearBrowserCookies, cdp.Empty{})}
+	for origin := range b.contextIDs {
+		if strings.HasPrefix(origin, "http") {
+			actions = append(actions, command(storage.ClearDataForOrigin, storage.ClearDataForOriginParams{Origin: origin, StorageTypes: "local_storage"}))
+		}
+	}
+	return actions
 }
 
 // emulate applies a screen to the current page and all later ones.
