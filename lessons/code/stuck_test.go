@@ -109,3 +109,8 @@ func TestTracedLockAndMutexInJavaScript(t *testing.T) {
 	t.Parallel()
 	runNode(t, "lost-lock.test.mjs", startServers(t, 1)[0])
 }
+
+func TestSlowSelectInJavaScript(t *testing.T) {
+	t.Parallel()
+	runNode(t, "slow-select.test.mjs")
+}

@@ -12,9 +12,9 @@ export function connect(options = {}, url = process.env.REDIS_URL) {
     reconnectOnError: (err) => err.message.includes("READONLY"),
     ...options,
   });
-  return client.on("error", (/** @type {any} */ err) => {
+  return client.on("error", (err) => {
     console.error("Redis:", err.message);
-    // Reconnect, or ioredis would go on to lock in database 0.
-    if (err.command?.name === "select") client.disconnect(true);
+    // If SELECT fails or times out, ioredis would lock in database 0.
+    if (client.status === "connect") client.disconnect(true);
   });
 }
