@@ -1,5 +1,5 @@
 # The code page and exercises.
-editor.title: "Write your own lock"
+editor.title: "Check your lock"
 editor.lede: "Paste or write a Node.js lock, then check it for bugs."
 editor.run: "Run"
 editor.edit: "Edit"

@@ -1,5 +1,5 @@
 # The code page and exercises.
-editor.title: "Tulis kunci anda sendiri"
+editor.title: "Semak kunci anda"
 editor.lede: "Tampal atau tulis kunci Node.js, kemudian semak pepijatnya."
 editor.run: "Jalankan"
 editor.edit: "Sunting"

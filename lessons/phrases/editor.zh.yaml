@@ -1,5 +1,5 @@
 # The code page and exercises.
-editor.title: "自己写一把锁"
+editor.title: "检查你的锁"
 editor.lede: "粘贴或编写一把 Node.js 锁，然后检查它有没有 bug。"
 editor.run: "运行"
 editor.edit: "编辑"

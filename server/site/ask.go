@@ -136,7 +136,11 @@ func (a *askAPI) resolve(ctx context.Context, lang string, request tutor.Request
 // HasAsk reports whether the page has the "Ask" panel. Room pages do not, because it would
 // reveal the answers to their polls.
 func (v *view) HasAsk() bool {
-	return v.Room == nil && (v.Main == "lesson" || v.Main == "play" || v.Editor != nil)
+	switch v.Main {
+	case "course", "lesson", "play", "matrix", "libraries", "cheat-sheet", "before-you-ship", "glossary":
+		return v.Room == nil
+	}
+	return v.Room == nil && v.Editor != nil
 }
 
 // AskPlace returns the lesson that the page belongs to, as SLUG or SLUG/BLOCK.

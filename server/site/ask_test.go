@@ -54,3 +54,14 @@ func TestAskIsRateLimited(t *testing.T) {
 		t.Errorf("got %d, then %d with %v", first.Code, second.Code, second.Header())
 	}
 }
+
+func TestAskIsOnTheReferencePages(t *testing.T) {
+	s, _ := newSite(t)
+	for page, want := range map[string]bool{"": true, "glossary": true, "matrix": true, "libraries": true, "progress": false} {
+		w := httptest.NewRecorder()
+		s.ServeHTTP(w, httptest.NewRequest(http.MethodGet, "/en/"+page, nil))
+		if got := strings.Contains(w.Body.String(), `id="ask-open"`); got != want {
+			t.Errorf("/en/%s has Ask: %t, want %t (status %d)", page, got, want, w.Code)
+		}
+	}
+}

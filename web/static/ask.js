@@ -16,7 +16,7 @@ const part = (name) => /** @type {HTMLElement} */ (panel.querySelector(`#ask-${n
 
 const toggle = /** @type {HTMLElement} */ (document.getElementById("ask-open"));
 const input = /** @type {HTMLInputElement} */ (part("question"));
-const figures = [...document.querySelectorAll("figure.player")];
+const figures = [...document.querySelectorAll("figure.player[data-run]")];
 const verdict = document.querySelector("figure.player [data-part=verdict]");
 
 /** @type {Element | undefined} The figure that the learner used last. */
