@@ -21,7 +21,8 @@ const minTouchSize = 46 * px
 
 // drawTargets adds a hit target over each selectable object of a frame.
 func (d *drawing) drawTargets(frame *motion.Frame) {
-	for _, t := range frame.Targets() {
+	targets := frame.Targets()
+	for _, t := range targets {
 		fleeting := d.o.Passing && frame.Dense() && t.Thing.Kind == thing.Msg && t.Thing != d.o.Held
 		if frame.TapName(t) != "" {
 			d.drawTap(frame, t)
@@ -29,6 +30,25 @@ func (d *drawing) drawTargets(frame *motion.Frame) {
 			d.drawTarget(t, func() { d.sayThing(t.Thing) })
 		}
 	}
+	for _, t := range targets {
+		if label, ok := frame.Invitation(t); ok {
+			d.drawInvitation(t.Thing, label)
+		}
+	}
+}
+
+// drawInvitation makes a label pass its taps to the object that it points at.
+func (d *drawing) drawInvitation(target thing.Thing, label box) {
+	d.Begin("invitation", "", "", 0, 0)
+	defer d.End()
+	d.S(`<rect class="hit" aria-hidden="true" data-label-for="`)
+	d.Escape(target.String())
+	d.S(`"`)
+	d.Attr("x", label.X)
+	d.Attr("y", label.Y)
+	d.Attr("width", label.W)
+	d.Attr("height", label.H)
+	d.S("/>")
 }
 
 // openTarget opens a hit target and returns its area. Its position is a slot, so it keeps the focus

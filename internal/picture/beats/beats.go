@@ -20,6 +20,7 @@ type Beat struct {
 	Opens        int  // index of the Send event that the lead describes, or else Event
 	Event        int  // index of the event that the result describes
 	Quick        bool // a shop's routine order, for which playback does not slow down
+	Interrupts   bool // a tap in a shop, which replaces the caption of the tap before it
 }
 
 // Kind classifies a beat.
@@ -51,6 +52,9 @@ const (
 // Routine reports whether beats of this kind occur while all goes well.
 func (k Kind) Routine() bool { return k <= GaveUp }
 
+// injected reports whether beats of this kind tell a fault or its end.
+func (k Kind) injected() bool { return k == Fault || k == Healed }
+
 // Of returns the beats of a run. If origin is not nil, the events continue a live session from that
 // state, which Of does not modify.
 func Of(origin *trace.State, events []*trace.Event) []Beat {
@@ -65,7 +69,7 @@ func Of(origin *trace.State, events []*trace.Event) []Beat {
 	if origin != nil {
 		s.st = origin.Clone()
 	} else if shop.Is(events[0]) {
-		s.shop, s.stepsBegun = new(shopStory), true
+		s.shop = new(shopStory)
 	}
 	for i, e := range events {
 		if i == 0 || e.T != events[i-1].T {
@@ -206,6 +210,7 @@ func (s *story) tell(kind Kind, who string, l lead, result Sentence) {
 	if l.key == "" {
 		b.Opens = s.index
 	}
+	b.Interrupts = s.shop != nil && kind.injected() && len(s.beats) > 0 && s.beats[len(s.beats)-1].Kind.injected()
 	if n := len(s.beats); n == 0 || kind == Damage || !s.beats[n-1].Result.equal(b.Result) {
 		s.beats = append(s.beats, b)
 	}

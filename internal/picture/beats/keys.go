@@ -98,11 +98,30 @@ func (s *story) expire(e *trace.Event) {
 	case c.UsesQuorum() && truth.Count(s.st, c) != truth.Need(s.st, c):
 	case c.SharesKey(): // its last writer need not be its last holder
 		s.tell(Expired, who, lead{}, say("expires.shared"))
+	case relies && c.UsesQuorum() && s.expiresEverywhere(c, e):
+		s.tell(Expired, who, lead{}, say("expires.all", "n", itoa(len(c.Nodes))))
 	case relies || c.Down:
 		s.tell(Expired, who, lead{}, say("expires"))
 	default:
 		s.tell(Expired, who, lead{}, say("expires.key"))
 	}
+}
+
+// expiresEverywhere reports whether a client's key expires on all of its nodes at about the time of e.
+func (s *story) expiresEverywhere(c *trace.ClientState, e *trace.Event) bool {
+	const spread = 20 * trace.Millisecond
+	count := 0
+	for i := s.index - 1; i >= 0 && e.T.Sub(s.events[i].T) <= spread; i-- {
+		if s.events[i].Kind == trace.Expire && s.events[i].Key == e.Key {
+			count++
+		}
+	}
+	for j := range s.st.Nodes {
+		if n := &s.st.Nodes[j]; !n.Down && s.owner(n, e.Key) == c && n.Left(n.Key(e.Key), e.T) <= spread {
+			count++
+		}
+	}
+	return count > 1 && count == len(c.Nodes)
 }
 
 // anyActive reports whether a client may still do something.

@@ -9,7 +9,7 @@ var lengths = map[string]int{
 	"not-copied": 6, "fails": 3, "next-taken": 8, "tied": 7, "gives-up": 3, "step.clock": 6, "step.ask": 9,
 	"step.elapsed": 8, "step.valid": 10, "step.too-late": 10, "step.few-votes": 9, "step.fails": 5,
 	"step.work": 8, "step.let-go": 6, "renews": 4, "renews.other": 4, "renewed": 4, "releases": 4, "releases.early": 7, "freed": 5, "expires": 4,
-	"expires.key": 3, "expires.on": 5, "expires.shared": 3, "arrives-expired": 8, "operator.removes": 6,
+	"expires.all": 7, "expires.key": 3, "expires.on": 5, "expires.shared": 3, "arrives-expired": 8, "operator.removes": 6,
 	"operator.runs": 7, "vote": 3, "takes-over": 3, "takes-over.with": 6, "takes-over.without": 7, "enters": 4,
 	"exits": 6, "lost": 8, "stops": 8, "throws": 5, "program.exception": 6, "program.hang": 4, "reads": 2,
 	"finds.paid": 7, "finds.sold-out": 6, "write.sell": 3, "write.charge": 4, "write.append": 4, "write.run": 4,

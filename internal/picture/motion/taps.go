@@ -3,7 +3,9 @@ package motion
 import (
 	"slices"
 
+	"lockstep/internal/picture/beats"
 	"lockstep/internal/picture/labels"
+	"lockstep/internal/picture/pacing"
 	"lockstep/internal/playground/shop"
 	"lockstep/internal/playground/tap"
 	"lockstep/sim/trace"
@@ -122,7 +124,7 @@ func (f *Frame) tapSigns() {
 		f.sign(class, tapIcon(x), t.signPlace(), signRadius)
 		if f.invites(x) {
 			for _, device := range [...]string{"mouse", "touch"} {
-				f.tip(t, " for-"+device, f.words.Say("tap.invite", "tap", f.words.Say("tap.with."+device)))
+				f.tip(t, " for-"+device, f.invitationText(device))
 			}
 		}
 	}
@@ -142,25 +144,43 @@ func (f *Frame) TapHighlight(t Target) {
 	f.close()
 }
 
-// tip writes a text above a target, or below one at the top of the picture.
 func (f *Frame) tip(t Target, class, text string) {
+	f.pill("solid ink"+class, text, f.tipPlace(t, text))
+}
+
+// tipPlace centers a text above a target, or below one at the top of the picture.
+func (f *Frame) tipPlace(t Target, text string) point {
 	b := t.area()
 	rise := max(b.h/2, signRadius) + 16
 	if b.midY()-rise < signRadius {
 		rise = -rise
 	}
-	f.pill("solid ink"+class, text, point{f.inside(b.midX(), pillWidth(text)), b.midY() - rise})
+	return point{f.inside(b.midX(), pillWidth(text)), b.midY() - rise}
+}
+
+func (f *Frame) invitationText(device string) string {
+	return f.words.Say("tap.invite", "tap", f.words.Say("tap.with."+device))
+}
+
+// Invitation returns the area of the label that invites a tap on t, and reports whether it has one.
+func (f *Frame) Invitation(t Target) (draw.Box, bool) {
+	if t.Thing.Kind != thing.Node || !f.invites(f.tapOn(t)) {
+		return draw.Box{}, false
+	}
+	text := f.invitationText("touch")
+	at, w := f.tipPlace(t, text), max(pillWidth(text), pillWidth(f.invitationText("mouse")))
+	return box{at.x - w/2, at.y - 13, w, 26}.units(), true
 }
 
 // invites reports whether a tap is the one that an untouched shop suggests: crashing the primary
-// while its copy is on the way.
+// while its copy is on the way. A replay, whose fault is still ahead, suggests none.
 func (f *Frame) invites(x tap.Tap) bool {
 	if x.Kind != tap.Crash || !shop.In(f.st) || f.st.Latest(func(e *trace.Event) bool { return e.Kind == trace.Fault }) != nil {
 		return false
 	}
 	for _, flight := range f.air {
 		if flight.Purpose == trace.ToReplicate && flight.From == x.Who && f.after(flight.End-flight.Takes()) < 0 {
-			return true
+			return !slices.ContainsFunc(f.o.Moment.Script.Captions, func(c pacing.Caption) bool { return c.Kind == beats.Fault })
 		}
 	}
 	return false

@@ -100,6 +100,8 @@ func pace(start *trace.State, order []*item) {
 			b.flight.Decided, p.previous.at = b.at, b.at // the state changes with the effect
 		case b.wait == 0 && b.Kind == trace.Violation:
 			b.at = p.previous.at // it appears with its cause
+		case b.wait == 0 && shop.In(start) && b.isTap() && p.previous.isTap():
+			b.at = p.previous.at + fanGap
 		case b.wait == 0 && b.Kind == p.previous.Kind:
 			b.at = p.previous.at + fanGap // such as one key expiring on five nodes
 		default:

@@ -44,7 +44,7 @@ func (s *Script) caption(told []beats.Beat, items []*item) {
 				opens = max(move.from, lastResult)
 			}
 		}
-		if last.Quick { // routine gives way to news at once
+		if last.Quick || b.Interrupts { // routine gives way to news at once
 			last.Until = min(last.Until, max(s.delayed(opens), last.At+4*tolerance))
 		}
 		if begins := movementAt(moves, opens).from; begins > lastResult {

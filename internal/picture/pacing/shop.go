@@ -51,6 +51,8 @@ func (x *exchange) setQuick(quick bool) {
 	}
 }
 
+func (b *item) isTap() bool { return b.Kind == trace.Fault || b.Kind == trace.Heal }
+
 // isQuick reports whether b is routine, which has no rests.
 func (b *item) isQuick() bool {
 	if f := b.flight; f != nil {

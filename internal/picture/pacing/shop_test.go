@@ -1,6 +1,7 @@
 package pacing
 
 import (
+	"slices"
 	"testing"
 
 	"lockstep/internal/picture/beats"
@@ -26,7 +27,8 @@ func TestShopHurriesOnlyItsRoutine(t *testing.T) {
 		s := New(nil, because.Pointers(events))
 		checkClock(t, s)
 		checkCauses(t, s)
-		if order := s.Captions[2].At - s.Captions[1].At; !s.Captions[1].Quick || order < 5000*ms || order > 7000*ms {
+		second := slices.IndexFunc(s.Captions, func(c Caption) bool { return c.Who == "B" })
+		if order := s.Captions[second+1].At - s.Captions[second].At; !s.Captions[second].Quick || order < 5000*ms || order > 7000*ms {
 			t.Errorf("%s: a routine order takes %d ms", setup, order/ms)
 		}
 		told, damaged := make(map[int]bool), false
@@ -38,7 +40,9 @@ func TestShopHurriesOnlyItsRoutine(t *testing.T) {
 		}
 		for _, f := range s.Flights {
 			took := f.End - f.Start
-			if told[f.Seq] && took != FlightTime || f.T < r.Actions[0].At && !f.Slow && took != 300*ms {
+			spelled := setup == shop.Redlock && f.T < trace.Time(slow) && f.Purpose == trace.ToAcquire
+			routine := f.T < r.Actions[0].At && !f.Slow && !spelled
+			if told[f.Seq] && took != FlightTime || routine && took != 300*ms {
 				t.Errorf("%s: %s flies for %d ms", setup, f.Msg, took/ms)
 			}
 		}

@@ -14,7 +14,12 @@
    * @param {Event} event
    * @returns {SVGElement | null}
    */
-  const targetOf = ({ target }) => (target instanceof SVGElement && target.matches("[data-tap] > [data-thing]") ? target : null);
+  const targetOf = ({ target }) => {
+    if (!(target instanceof SVGElement)) return null;
+    const { labelFor } = target.dataset;
+    if (labelFor) return stage.querySelector(`[data-tap] > [data-thing="${CSS.escape(labelFor)}"]`);
+    return target.matches("[data-tap] > [data-thing]") ? target : null;
+  };
 
   /**
    * @param {"tap" | "thing"} command
