@@ -23,7 +23,7 @@ type labView struct {
 func (x *stageView) addLab(events []trace.Event) {
 	x.Lab = &labView{Experiments: experiment.For(x.view.phrases, because.Pointers(events))}
 	if x.Scenario == shop.Scenario && shop.Is(&events[0]) && shop.SetupOf(&events[0]) == shop.Sentinel { // an author's own may differ
-		x.Shop, x.Lab.Setups, x.Autoplay = shop.Sentinel, shop.Setups[:], x.Simple
+		x.Shop, x.Lab.Setups, x.Autoplay = shop.Sentinel, shop.Setups[:], false // the viewer opens it
 	}
 	for i := range x.Fieldsets {
 		set := &x.Fieldsets[i]

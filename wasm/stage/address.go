@@ -11,6 +11,7 @@ const addressWriteDelay = 500 * wall.Millisecond
 
 // addressBar writes the stage's state to the URL fragment. The navigation type reads it back.
 type addressBar struct {
+	view     View
 	page     Page
 	playback *playback
 	history  *history
@@ -66,7 +67,7 @@ func (a *addressBar) write(push bool) {
 	}
 	if f == a.fragment || f == a.fallback {
 		a.push = false
-	} else if a.page.SetAddress(f, a.push) {
+	} else if a.page.SetAddress(f, a.push && !showsShop(a.view, p)) { // Back leaves the shop, which has Undo
 		a.record(f, false)
 		a.push = false
 	} else {

@@ -33,6 +33,7 @@ func (s *Stage) Framed() {
 		s.card.draw()
 	case showsShop(s.view, &s.playback): // its sum replaces the verdict
 		if !s.reporter.inRoom { // a viewer who restarted it would stop following
+			s.shop.open()
 			s.shop.loop()
 		}
 		s.shopPanel.draw()

@@ -1,9 +1,13 @@
 package stage
 
 import (
+	"slices"
 	"strings"
 	"testing"
 
+	"lockstep/internal/picture/pacing"
+	"lockstep/internal/playground/shop"
+	"lockstep/sim/trace"
 	"lockstep/wasm/viewer"
 	"lockstep/web/wall"
 )
@@ -21,7 +25,7 @@ func openRedlockShop(t *testing.T) *harness {
 	r.s.Do("setup", "redlock")
 	r.watch("Step 1")
 	r.watch("Step 5")
-	r.playFor(4 * wall.Second)
+	r.settle()
 	return r
 }
 
@@ -40,6 +44,75 @@ func TestTheNewestTapReplacesTheCaption(t *testing.T) {
 			if got, want := r.fig.text[viewer.Narration], node+" "+verb; !strings.Contains(got, want) {
 				t.Errorf("the caption is %q, want %q", got, want)
 			}
+		}
+	}
+}
+
+// reloadShop loads the page again at its current address.
+func (r *harness) reloadShop(reducedMotion bool) {
+	r.s.Leave()
+	r.connect(shop.Scenario, fragmentOf(r.page.address))
+	r.f.SetTelling(pacing.ByBeats, false)
+	r.f.Player().SetReducedMotion(reducedMotion)
+	r.playFor(3 * frameTime)
+}
+
+func TestAnUntouchedShopWaitsWhereItsHintApplies(t *testing.T) {
+	for _, reducedMotion := range []bool{false, true} {
+		r := openShop(t, 0)
+		r.reloadShop(reducedMotion)
+		if r.f.Player().Playing() == reducedMotion {
+			t.Errorf("reduced motion: %t, and playing: %[1]t", reducedMotion)
+		}
+		r.playFor(5 * wall.Second)
+		r.s.Do("tap", "node:n1")
+		r.playFor(wall.Second)
+		if r.f.Player().Playing() == reducedMotion || r.s.playback.lastStaleWrite() == nil {
+			t.Errorf("reduced motion: %t; after a late tap, playing: %t, and the actions are %+v", reducedMotion, r.f.Player().Playing(), r.currentRun().Actions)
+		}
+	}
+}
+
+func TestASharedShopPlaysFromBeforeItsFault(t *testing.T) {
+	r := openShop(t, 8*wall.Second)
+	r.s.Do("tap", "node:n1")
+	r.watch("without B’s lock")
+	if len(r.page.history) > 0 {
+		t.Errorf("a tap added the history entries %q", r.page.history)
+	}
+	r.reloadShop(false)
+	if st := r.drawnState(); st.Nodes[0].Down || st.Client("B").Belief == nil || !r.f.Player().Playing() {
+		t.Errorf("it opens at %v, want it to play from B's acquisition", r.f.Player().Time())
+	}
+}
+
+func TestAnotherSetupKeepsTheFaultsThatApply(t *testing.T) {
+	r := openShop(t, 1500*wall.Millisecond)
+	for _, target := range []string{"node:s1", "link:n1>n2", "node:n2", "node:n1", "link:B>*"} {
+		r.s.Do("tap", target)
+		r.playFor(100 * wall.Millisecond)
+	}
+	for _, c := range []struct {
+		setup shop.Setup
+		down  string
+	}{{shop.Redlock, "n1 n2"}, {shop.Single, "n1"}, {shop.Sentinel, "n1"}} {
+		r.s.Do("setup", string(c.setup))
+		r.answer()
+		r.f.Player().SeekTo(trace.Time(3*trace.Second), -1)
+		st := r.f.Player().State()
+		var servers, down []string
+		for _, n := range st.Nodes {
+			id := string(n.ID)
+			servers = append(servers, id)
+			if n.Down {
+				down = append(down, id)
+			}
+			if !st.Link("B", id).Cut || st.Link("n1", id).Cut {
+				t.Errorf("%s: %s should be cut off from B alone", c.setup, id)
+			}
+		}
+		if strings.Join(down, " ") != c.down || !slices.Equal(servers, c.setup.Servers()) {
+			t.Errorf("%s: %q of %q are down, want %s", c.setup, down, servers, c.down)
 		}
 	}
 }

@@ -17,7 +17,9 @@ type shopControls struct {
 	history     *history
 	editor      *editor
 	experiments *experiments
+	inRoom      bool
 
+	opened     bool
 	wasPlaying bool // in the last frame
 }
 
@@ -26,17 +28,26 @@ func showsShop(v View, p *playback) bool {
 	return v.Has(labpart.Story) && len(p.shown.events) > 0 && shop.Is(p.shown.events[0])
 }
 
-// chooseSetup opens a new shop with the named setup.
+// chooseSetup replays the shop in the named setup, with the faults that still apply.
 func (c *shopControls) chooseSetup(name string) {
-	if setup := shop.Setup(name); slices.Contains(shop.Setups[:], setup) {
-		c.replay(0, setup.Apply)
+	setup := shop.Setup(name)
+	if !slices.Contains(shop.Setups[:], setup) {
+		return
 	}
+	next := run.Run{Actions: c.history.current().Run.Actions}
+	setup.Apply(&next)
+	order := 0 // a fault in the first order also shows how this setup grants the lock
+	if len(next.Actions) > 0 && next.Actions[0].When != nil && next.Actions[0].When.Nth > 1 {
+		order = next.Actions[0].When.Nth
+	}
+	c.replay(order, setup.Apply)
 }
 
 // reopen opens a new shop with the same settings.
 func (c *shopControls) reopen() { c.replay(0, func(r *run.Run) { r.Actions = nil }) }
 
 // toggle flips the switch "watchdog" or "fencing", and replays the order of the last fault.
+// Fencing changes nothing until a rival acquires the lock, so its replay starts there.
 func (c *shopControls) toggle(name string) {
 	if c.playback.deferUntilShown(c.toggle, name) {
 		return
@@ -46,6 +57,9 @@ func (c *shopControls) toggle(name string) {
 		which, on = shop.Watchdog, c.playback.shown.events[0].Clients[0].Watchdog > 0
 	}
 	order, _ := c.playback.lastFaultsOrder()
+	if write := c.playback.lastStaleWrite(); write != nil && which == shop.Fencing {
+		order, _ = tap.Acquisition(c.playback.shown.events, write.T)
+	}
 	c.replay(order, func(r *run.Run) { which.Set(r, !on) })
 }
 
@@ -62,15 +76,6 @@ func (c *shopControls) replay(nth int, change func(*run.Run)) {
 	}
 }
 
-// play starts playback, unless the user prefers reduced motion.
-func (c *shopControls) play() {
-	p := c.playback.shown.player
-	p.Play()
-	if p.Moment().Still {
-		p.Pause()
-	}
-}
-
 // loop reopens an untouched shop that has played to its end.
 func (c *shopControls) loop() {
 	l := c.playback.shown
@@ -83,16 +88,34 @@ func (c *shopControls) loop() {
 	c.wasPlaying = !m.Still && !stepping && m.Happened == len(l.events)
 }
 
-// lastFaultsOrder returns the number and time of the acquisition before the last injected fault, or
-// else of the one before the playhead.
+// lastFaultsOrder returns the number and time of the acquisition before the last fault that led to
+// a stale write. Failing that, it uses the last fault, or else the playhead.
 func (p *playback) lastFaultsOrder() (nth int, at trace.Time) {
-	before := p.now() + 1
+	before, write := p.now()+1, p.lastStaleWrite()
 	for _, e := range p.shown.events {
+		if e == write {
+			break
+		}
 		if e.Kind == trace.Fault && e.Why == "" {
 			before = e.T
 		}
 	}
 	return tap.Acquisition(p.shown.events, before)
+}
+
+// lastStaleWrite returns the first write that overwrote a sale or was rejected, after the last fault
+// that has one. It returns nil if there is none.
+func (p *playback) lastStaleWrite() (write *trace.Event) {
+	afterFault := false
+	for _, e := range p.shown.events {
+		stale := shop.IsSale(e) && shop.Overwrites(e) || e.Why == trace.WhyStaleNumber
+		if e.Kind == trace.Fault {
+			afterFault = true
+		} else if stale && afterFault {
+			write, afterFault = e, false
+		}
+	}
+	return write
 }
 
 // rewindFor returns the time from which to show a run that undoes a change to the shown one.

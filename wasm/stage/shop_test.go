@@ -64,8 +64,8 @@ func TestShopBreaksAndFencingReplaysTheSameOrder(t *testing.T) {
 	}
 	r.s.Do("fencing", "off")
 	r.answer()
-	if st := r.drawnState(); st.Nodes[0].Down || st.Client("B").Belief == nil || !r.f.Player().Playing() {
-		t.Errorf("the replay starts at %v, want B's acquisition", r.f.Player().Time())
+	if st := r.drawnState(); !st.Nodes[0].Down || st.Client("A").Belief == nil || st.Client("B").Belief == nil || !r.f.Player().Playing() {
+		t.Errorf("the replay starts at %v, want the second holder's acquisition", r.f.Player().Time())
 	}
 	r.watch("Rejected")
 	if n := len(r.s.history.tree.Branches()); n != 2 {
@@ -168,7 +168,7 @@ func TestOnlyAnUntouchedShopReopensByItself(t *testing.T) {
 func TestSettingsNeverUseUpTheBranches(t *testing.T) {
 	r := openShop(t, 0)
 	for _, setup := range slices.Repeat(shop.Setups[:], 3) {
-		for _, command := range [][2]string{{"setup", string(setup)}, {"watchdog"}, {"tap", "node:n1"}} {
+		for _, command := range [][2]string{{"reopen"}, {"setup", string(setup)}, {"watchdog"}, {"tap", "node:n1"}} {
 			r.s.Do(command[0], command[1])
 			r.answer()
 			r.frame()

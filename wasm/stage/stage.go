@@ -99,7 +99,7 @@ func New(v *viewer.Viewer, figure viewer.View, view View, page Page, scene viewe
 		outcome:  outcomeChange{view: view, phrases: phrases, figure: f, link: link, playback: &s.playback},
 		dialogs:  dialogs{view: view, figure: f, playback: &s.playback},
 
-		address:   addressBar{page: page, playback: &s.playback, history: &s.history, tabs: &s.tabs, diagram: &s.diagram},
+		address:   addressBar{view: view, page: page, playback: &s.playback, history: &s.history, tabs: &s.tabs, diagram: &s.diagram},
 		fragments: fragmentParser{page: page, phrases: phrases, figure: f, history: &s.history, challenge: challenge.Name, room: room},
 		redirect:  redirect{page: page, phrases: phrases, figure: f, link: link},
 
@@ -162,9 +162,9 @@ func New(v *viewer.Viewer, figure viewer.View, view View, page Page, scene viewe
 		taps: taps{
 			phrases: phrases, figure: f, link: link,
 			playback: &s.playback, history: &s.history, switcher: &s.switcher, editor: &s.editor, replay: &s.replay,
-			faults: &s.faults,
+			faults: &s.faults, inRoom: inRoom,
 		},
-		shop:      shopControls{view: view, playback: &s.playback, history: &s.history, editor: &s.editor, experiments: &s.experiments},
+		shop:      shopControls{view: view, playback: &s.playback, history: &s.history, editor: &s.editor, experiments: &s.experiments, inRoom: inRoom},
 		shopPanel: shopPanel{view: view, phrases: phrases, figure: f, playback: &s.playback, experiments: &s.experiments},
 
 		whatIf:   whatIf{view: view, playback: &s.playback, faults: &s.faultList},

@@ -28,6 +28,7 @@ type taps struct {
 	editor   *editor
 	replay   *replay
 	faults   *faultMenu
+	inRoom   bool
 
 	unsettled string // link of the last tap's run, until its suspensions have been shortened
 }
@@ -58,6 +59,12 @@ func (t *taps) tap(name string) {
 	if err := t.history.revise(func(r *run.Run) { r.Actions = actions }); err != nil {
 		t.editor.showError(err)
 		return
+	}
+	if inShop && !t.inRoom && !p.Playing() { // a presenter steps through the fault
+		t.playback.playUnlessStill()
+	}
+	if len(t.playback.shown.run.Actions) == 0 && inShop {
+		p.SetHalts(nil) // it no longer waits for a first tap
 	}
 	if t.switcher.upToDate() { // the run already has this tap, just ahead
 		t.history.commit()

@@ -10,17 +10,18 @@ import (
 
 const shopPlays = `document.getElementById("stage")?.dataset.mode === "playing"`
 
+const shopWaits = `!!document.querySelector("#stage[data-mode=paused] [data-label-for]")`
+
 func TestShopOversellsUntilItIsFenced(t *testing.T) {
 	t.Parallel()
 	s := screen{width: 1366, height: 768}
 	g := stage{figure{open(t, serve(t).address+"en/play", s), "stage"}}
-	g.wait(shopPlays)
-	// The page makes the tap, because a busy test could miss the copy's flight.
+	g.wait(shopWaits)
 	responded := eval[bool](g.tab, `(async () => {
 		const frame = () => new Promise(requestAnimationFrame);
-		while (!document.querySelector(".host .for-mouse")) await frame();
+		const label = document.querySelector(matchMedia("(hover: none)").matches ? ".host .for-touch" : ".host .for-mouse").getBoundingClientRect();
 		const primary = document.querySelector('[aria-label="Crash n1"]');
-		primary.dispatchEvent(new MouseEvent("click", {bubbles: true}));
+		document.elementFromPoint(label.x + label.width / 2, label.y + label.height / 2).dispatchEvent(new MouseEvent("click", {bubbles: true}));
 		await frame();
 		return primary.getAttribute("aria-label") === "Restart n1" && `+shopPlays+`;
 	})()`)
@@ -43,7 +44,7 @@ func TestShopByKeyboardWithReducedMotion(t *testing.T) {
 	t.Parallel()
 	s := screen{width: 390, height: 844, reducedMotion: true}
 	g := waitStage(open(t, serve(t).address+"en/play", s))
-	g.enterOn("[data-do=step]")
+	g.wait(shopWaits)
 	g.waitForText(".now", "A holds the lock")
 	g.enterOn(`[aria-label="Pause A"]`)
 	g.waitForText(".now", "A pauses")
@@ -64,7 +65,7 @@ func TestShopByKeyboardWithReducedMotion(t *testing.T) {
 func TestShopKeepsItsPictureWhileCaptionsChange(t *testing.T) {
 	t.Parallel()
 	g := waitStage(open(t, serve(t).address+"en/play", screen{width: 1366, height: 768, reducedMotion: true}))
-	g.enterOn("[data-do=step]")
+	g.wait(shopWaits)
 	g.waitForText(".now", "A holds the lock")
 	g.enterOn(`[aria-label="Crash n1"]`)
 	g.wait(`!!document.getElementById("stage").dataset.shownRun`)
@@ -105,7 +106,7 @@ const tapJS = `(async stage => {
 // BenchmarkTap measures the time from a tap to its new run, late in a Redlock shop that is playing.
 func BenchmarkTap(b *testing.B) {
 	g := open(b, serve(b).address+"en/play", screen{width: 1366, height: 768})
-	g.wait(shopPlays)
+	g.wait(shopWaits)
 	g.clickOn("[data-do=setup][data-arg=redlock]")
 	g.wait(`document.getElementById("stage").dataset.shop === "redlock" && document.querySelector("[data-part=verdict]").dataset.outcome === "ok"`)
 	var taps, trips []float64

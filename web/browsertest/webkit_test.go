@@ -17,7 +17,7 @@ func TestWebKitJourney(t *testing.T) {
 	w.wait(`parseInt(document.querySelector("#slow-work .guide-step").textContent) > 1`) // it plays by itself
 
 	w.open(f.address + "en/play")
-	w.wait(startedJS + " && " + shopPlays)
+	w.wait(startedJS + " && " + shopWaits)
 	w.click(`[aria-label="Crash n1"]`)
 	w.waitForText(".shop-story", "n1 crashes")
 

@@ -32,9 +32,9 @@ func SetupOf(start *trace.Event) Setup {
 	return Single
 }
 
-// Apply makes r a new shop with this setup. It keeps the switches.
+// Apply gives r this setup. It keeps the switches, and the faults that still apply.
 func (s Setup) Apply(r *run.Run) {
-	r.Actions = nil
+	r.Actions = s.carryOver(r.Actions)
 	r.Params = slices.DeleteFunc(r.Params, func(p run.Param) bool {
 		return strings.HasPrefix(p.Name, "cluster") || p.Name == "lock.kind" || p.Name == "lock.profile"
 	})
