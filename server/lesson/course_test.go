@@ -128,7 +128,7 @@ var externalDurations = map[string]map[string]string{
 	"do-you-need-redlock":    {"2ms": "the latency assumed in the table", "50ms": "its timeout"},
 	"the-first-lock":         {"10000ms": "the TTL as PX takes it"},
 	"how-long":               {"0.7s": "the usual duration of a charge", "1.2s": "an example p99"},
-	"one-node-is-not-enough": {"10s": "the default min-replicas-max-lag"},
+	"one-node-is-not-enough": {"10s": "the default min-replicas-max-lag", "30s": "the default down-after-milliseconds"},
 	"using-a-library": {
 		"50ms": "redsync's shortest wait", "250ms": "its longest", "100ms": "node-redlock's shortest wait", "300ms": "its longest",
 		"500ms": "how long before expiry it renews", "30s": "Redisson's TTL", "400ms": "RedLock.net's longest wait", "200ms": "redlock-py's wait",
