@@ -1,4 +1,5 @@
 # make run         build and serve on http://localhost:8080 (PORT=9000, ADDR=:8080)
+# make dev         like make run, but rebuild the browser client and reload the page after every change
 # make build       build bin/lockstep (FAST=1 for quick, light compression, as make run uses)
 # make install     build and copy it to PREFIX/bin (default /usr/local)
 # make release     write archives and npm packages to bin/release (TARGETS="linux/amd64 ...", NPM_NAME)
@@ -29,7 +30,7 @@ SUITES = long redis samples languages browser
 INSTALL_DIR   = $(DESTDIR)$(patsubst ~/%,$(HOME)/%,$(PREFIX))/bin
 LINK_FLAGS    = -s -w -X lockstep/server/cli.buildCommit=$(COMMIT)
 RACE_PACKAGES = $(addprefix ./server/,farewell live real remote rooms runs socket store turns \
-	$(addprefix internal/,checking/exploreapi livepage ratelimit redisconn sandbox tutor/model course/watch wsconn))
+	$(addprefix internal/,checking/exploreapi livepage ratelimit redisconn sandbox tutor/model wsconn))
 # Most tests of these packages are sequential, and ten times slower under the race detector.
 RACE_SITE_TESTS    = PageCache|KnobCache|QueuedByAddress|TestServe|TestRoom
 RACE_PROGRAM_TESTS = DuringRunaway|IdleWorker|InAnyWorker|TestProjects|TestFailures|WorkersDoNotChange|Ends?The(Search|Check)|TestLimits$$|PlaysARace
@@ -45,12 +46,15 @@ export GOFLAGS := $(shell $(GO) env GOFLAGS) -trimpath -gcflags=all=-dwarf=false
 test test-all $(SUITES:%=test-%) test-combined test-race lint apidiff: export GOGC ?= 400
 ANALYZE = GOMEMLIMIT=4GiB
 
-.PHONY: run build client embedded-npm optional-npm install release test test-short test-all $(SUITES:%=test-%) test-combined build-race test-race lint lint-js lint-java lint-python apidiff tools bench clean
+.PHONY: run dev build client embedded-npm optional-npm install release test test-short test-all $(SUITES:%=test-%) test-combined build-race test-race lint lint-js lint-java lint-python apidiff tools bench clean
 .NOTPARALLEL:
 
-run: FAST ?= 1
+run dev: FAST ?= 1
 run: build
 	@bin/lockstep serve --addr $(ADDR)
+
+dev: build
+	@$(GO) run ./web/build -watch bin/lockstep serve --addr $(ADDR) --watch --assets web/dist
 
 build: optional-npm
 	$(GO) run ./web/build $(if $(FAST),,-best)

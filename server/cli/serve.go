@@ -11,7 +11,6 @@ import (
 	"strings"
 	"syscall"
 
-	"lockstep/server/internal/course/watch"
 	"lockstep/server/real"
 	"lockstep/server/remote"
 	"lockstep/server/site"
@@ -41,10 +40,7 @@ func (c *serveCommand) Run(env *environment) (err error) {
 	defer programWorkers.Close()
 	defer visitorWorkers.Close()
 
-	var folder *watch.Folder
-	if c.Watch {
-		folder = watch.NewFolder(c.contentData().lessons())
-	}
+	watcher := c.newWatcher()
 	content, err := c.loadContent(log)
 	if err != nil {
 		return err
@@ -75,7 +71,7 @@ func (c *serveCommand) Run(env *environment) (err error) {
 	ctx, stop := signal.NotifyContext(env.ctx, signals...)
 	defer stop()
 	context.AfterFunc(ctx, stop) // after the first signal, a second one ends the process at once
-	pages, stopWatching, err := c.startSite(ctx, services, content, folder)
+	pages, stopWatching, err := c.startSite(ctx, services, content, watcher)
 	if err != nil {
 		return err
 	}

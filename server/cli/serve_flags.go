@@ -30,6 +30,8 @@ type serveCommand struct {
 	NoPrograms      bool          `env:"LOCKSTEP_NO_PROGRAMS" help:"Do not run learners' JavaScript."`
 	Demos           bool          `env:"LOCKSTEP_DEMOS" help:"Let a presenter who has the printed key start live demos in a room. They run real processes on this machine."`
 
+	Assets string `hidden:"" placeholder:"DIR" help:"For make dev: serve the browser client from this folder, which web/build writes."`
+
 	redisFlags `embed:""`
 	tutorFlags `embed:""`
 	dataFlag   `embed:""`
@@ -77,6 +79,9 @@ func (c *serveCommand) options() (o serveOptions, err error) {
 	}
 	if c.Demos && o.redis != nil {
 		return o, usagef("--demos cannot be used with --redis, because a demo runs on one server and the others could not show it; start a separate server without --redis")
+	}
+	if c.Assets != "" && o.redis != nil {
+		return o, usagef("--assets cannot be used with --redis, because servers on Redis share their embedded assets; leave out one of them")
 	}
 	if o.tutor, err = c.tutorConfig(); err != nil {
 		return o, err

@@ -3,7 +3,9 @@ package cli
 import (
 	"context"
 	"errors"
+	"fmt"
 	"log/slog"
+	"os"
 	"runtime"
 
 	"github.com/prometheus/client_golang/prometheus"
@@ -47,7 +49,7 @@ type services struct {
 
 func (c *serveCommand) startServices(options serveOptions, storage *storage, content *content, log *slog.Logger) (s *services, err error) {
 	s = &services{options: options, storage: storage, log: log, metrics: prometheus.NewRegistry()}
-	if s.assets, err = web.Load(); err != nil {
+	if s.assets, err = c.loadAssets(); err != nil {
 		return nil, err
 	}
 	s.pool = runs.NewLibraryPool(runtime.GOMAXPROCS(0), traceMemory, content.library)
@@ -70,6 +72,18 @@ func (c *serveCommand) startServices(options serveOptions, storage *storage, con
 		s.demos = livepage.NewHost(s.rooms, demoLauncher{})
 	}
 	return s, nil
+}
+
+// loadAssets reads the folder of --assets, or else the embedded assets.
+func (c *serveCommand) loadAssets() (*web.Assets, error) {
+	if c.Assets == "" {
+		return web.Load()
+	}
+	assets, err := web.LoadFS(os.DirFS(c.Assets))
+	if errors.Is(err, web.ErrNotBuilt) {
+		return nil, fmt.Errorf("--assets: %q has no %s: run make client, and pass web/dist", c.Assets, web.Manifest)
+	}
+	return assets, err
 }
 
 // Shutdown runs after the listener closes. It stops a running demo and the connections first,

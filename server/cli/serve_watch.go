@@ -3,10 +3,14 @@ package cli
 import (
 	"context"
 	"net/http"
+	"path/filepath"
 	"sync"
 	"time"
 
+	"lockstep/internal/filewatch"
+	"lockstep/server/internal/course/userfiles"
 	"lockstep/server/internal/course/watch"
+	"lockstep/web"
 )
 
 // contentData returns the folder that holds lessons/. Plain --watch reads the current
@@ -18,6 +22,18 @@ func (c *serveCommand) contentData() dataFlag {
 	return c.dataFlag
 }
 
+// newWatcher returns nil without --watch.
+func (c *serveCommand) newWatcher() *filewatch.Watcher {
+	if !c.Watch {
+		return nil
+	}
+	paths := []string{c.contentData().lessons()}
+	if c.Assets != "" {
+		paths = append(paths, filepath.Join(c.Assets, web.Manifest))
+	}
+	return filewatch.New(userfiles.Ignored, paths...)
+}
+
 // reloader replaces a running server's content.
 type reloader struct {
 	command  *serveCommand
@@ -26,10 +42,10 @@ type reloader struct {
 	retire   context.CancelFunc // releases the resources of the site being served
 }
 
-// startSite serves the content and, if folder is not nil, reloads it on every change.
+// startSite serves the content and, if watcher is not nil, reloads it on every change.
 // stop waits for a reload in progress.
-func (c *serveCommand) startSite(ctx context.Context, s *services, first *content, folder *watch.Folder) (pages http.Handler, stop func(), err error) {
-	if folder == nil {
+func (c *serveCommand) startSite(ctx context.Context, s *services, first *content, watcher *filewatch.Watcher) (pages http.Handler, stop func(), err error) {
+	if watcher == nil {
 		pages, err = c.buildSite(ctx, s, first)
 		return pages, func() {}, err
 	}
@@ -42,7 +58,7 @@ func (c *serveCommand) startSite(ctx context.Context, s *services, first *conten
 	s.log.Info("watching for changes; pages show file paths and errors", "folder", c.contentData().lessons())
 	var running sync.WaitGroup
 	running.Go(func() {
-		for folder.Wait(ctx) {
+		for watcher.Wait(ctx) {
 			if err := r.reload(ctx); err != nil {
 				s.log.Error("cannot reload; serving the previous content", "err", err)
 				previous := *r.handler.Load()
@@ -67,6 +83,11 @@ func (r *reloader) reload(ctx context.Context) (err error) {
 	}
 	if err := r.services.storage.syncContent(next); err != nil {
 		return err
+	}
+	if r.command.Assets != "" {
+		if r.services.assets, err = r.command.loadAssets(); err != nil {
+			return err
+		}
 	}
 	if err := r.publish(ctx, next); err != nil {
 		return err

@@ -1,7 +1,7 @@
 // Command build compiles the WebAssembly viewer and bundles it with web/style and
 // web/static into web/dist, which package web embeds:
 //
-//	go run ./web/build [-best] [-names]
+//	go run ./web/build [-best] [-names] [-watch COMMAND...]
 //
 // Each asset is written uncompressed, with brotli and with gzip, under a name that
 // contains a hash of its content. Unchanged assets are skipped. See web/README.md.
@@ -25,12 +25,20 @@ const viewerTag = "viewer"
 func main() {
 	best := flag.Bool("best", false, "use the best compression instead of the fastest")
 	names := flag.Bool("names", false, "keep WebAssembly function names for the browser's profiler")
+	watching := flag.Bool("watch", false, "run the command in the arguments, and rebuild after every change until it ends")
 	flag.Parse()
 	level := fastCompression
 	if *best {
 		level = bestCompression
 	}
-	if err := run(level, *names); err != nil {
+	build := func() error { return run(level, *names) }
+	var err error
+	if *watching {
+		err = watch(build, flag.Args())
+	} else {
+		err = build()
+	}
+	if err != nil {
 		fmt.Fprintln(os.Stderr, "web/build:", err)
 		os.Exit(1)
 	}

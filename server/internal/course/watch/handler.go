@@ -1,3 +1,4 @@
+// Package watch tells open pages when serve --watch has loaded new content.
 package watch
 
 import (

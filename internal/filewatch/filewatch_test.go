@@ -1,21 +1,22 @@
-package watch
+package filewatch
 
 import (
 	"context"
 	"errors"
 	"os"
+	"strings"
 	"testing"
 	"testing/synctest"
 	"time"
 )
 
-func TestFolderDetectsChanges(t *testing.T) {
+func TestWatcherDetectsChanges(t *testing.T) {
 	t.Chdir(t.TempDir())
 	write := func(name, text string) error { // sets a fixed modification time, as on a file system with coarse timestamps
 		return errors.Join(os.WriteFile(name, []byte(text), 0o644), os.Chtimes(name, time.Unix(1, 0), time.Unix(1, 0)))
 	}
 	synctest.Test(t, func(t *testing.T) {
-		folder := NewFolder("lessons")
+		folder := New(func(name string) bool { return strings.HasSuffix(name, ".tmp") }, "lessons", "manifest.json")
 		check := func(what string, want bool, errs ...error) {
 			t.Helper()
 			if err := errors.Join(errs...); err != nil {
@@ -30,12 +31,13 @@ func TestFolderDetectsChanges(t *testing.T) {
 		check("no folder", false)
 		check("folder created later", true, os.MkdirAll("lessons/img", 0o755))
 		check("new file", true, write("lessons/img/a.png", "one"))
-		check("temporary files", false, write("lessons/.a.md.swp", ""), write("lessons/#a.md#", ""), write("lessons/a.tmp", "two"))
+		check("temporary files", false, write("lessons/a.tmp", "two"))
 		check("atomic rename", true, os.Rename("lessons/a.tmp", "lessons/img/a.png"))
 		check("same size", true, os.WriteFile("lessons/img/a.png", []byte("six"), 0o644))
 		check("symlinks", true, write("b.md", ""), os.Symlink("../b.md", "lessons/b.md"), os.Symlink("..", "lessons/img/loop"))
 		check("symlink target", true, write("b.md", "more"))
 		check("deleted folder", true, os.RemoveAll("lessons"))
+		check("second path", true, write("manifest.json", "{}"))
 		check("idle", false)
 	})
 }

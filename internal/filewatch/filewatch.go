@@ -1,5 +1,5 @@
-// Package watch implements serve --watch: it detects changed files and tells open pages.
-package watch
+// Package filewatch detects changed files, for serve --watch and web/build -watch.
+package filewatch
 
 import (
 	"context"
@@ -9,34 +9,37 @@ import (
 	"path/filepath"
 	"slices"
 	"time"
-
-	"lockstep/server/internal/course/userfiles"
 )
 
 const pollInterval = 200 * time.Millisecond
 
-// Folder detects changes below a folder, which need not exist yet. It polls, because
+// Watcher detects changes in files and folders, which need not exist yet. It polls, because
 // change notifications miss symlink targets, network drives and some container mounts.
-type Folder struct {
-	dir  string
-	seen snapshot
+type Watcher struct {
+	paths   []string
+	ignored func(name string) bool
+	seen    snapshot
 }
 
-// NewFolder records the folder's state. Call it before reading the files, so that no
-// change is missed.
-func NewFolder(dir string) *Folder { return &Folder{dir, scan(dir)} }
+// New records the state of the paths. Call it before reading the files, so that no
+// change is missed. Within a folder, it skips the entries whose names are ignored.
+func New(ignored func(name string) bool, paths ...string) *Watcher {
+	w := &Watcher{paths: paths, ignored: ignored}
+	w.seen = w.scan()
+	return w
+}
 
 // Wait blocks until files have changed and then stayed the same for one interval, so a
 // save made of several steps counts once. It returns false when ctx ends.
-func (f *Folder) Wait(ctx context.Context) bool {
+func (w *Watcher) Wait(ctx context.Context) bool {
 	for changed := false; ; {
 		select {
 		case <-ctx.Done():
 			return false
 		case <-time.After(pollInterval):
 		}
-		if now := scan(f.dir); !maps.EqualFunc(now, f.seen, unchanged) {
-			f.seen, changed = now, true
+		if now := w.scan(); !maps.EqualFunc(now, w.seen, unchanged) {
+			w.seen, changed = now, true
 		} else if changed {
 			return true
 		}
@@ -50,14 +53,16 @@ func unchanged(a, b fs.FileInfo) bool {
 	return a.Mode() == b.Mode() && (a.IsDir() || a.Size() == b.Size() && a.ModTime().Equal(b.ModTime()) && os.SameFile(a, b))
 }
 
-func scan(dir string) snapshot {
+func (w *Watcher) scan() snapshot {
 	s := make(snapshot)
-	s.add(dir, nil)
+	for _, path := range w.paths {
+		w.add(s, path, nil)
+	}
 	return s
 }
 
 // add follows symlinks, except those to a parent. Unreadable files count as absent.
-func (s snapshot) add(path string, parents []fs.FileInfo) {
+func (w *Watcher) add(s snapshot, path string, parents []fs.FileInfo) {
 	info, err := os.Stat(path)
 	if err != nil {
 		return
@@ -68,8 +73,8 @@ func (s snapshot) add(path string, parents []fs.FileInfo) {
 	}
 	entries, _ := os.ReadDir(path)
 	for _, e := range entries {
-		if !userfiles.Ignored(e.Name()) {
-			s.add(filepath.Join(path, e.Name()), append(parents, info))
+		if !w.ignored(e.Name()) {
+			w.add(s, filepath.Join(path, e.Name()), append(parents, info))
 		}
 	}
 }
