@@ -4,6 +4,7 @@ import "lockstep/sim/trace"
 
 // locate returns the primary. It queries the sentinels and caches the address for
 // as long as the connection lasts: a node that has restarted may have been replaced.
+// If no sentinel replies, a client that is still connected keeps its primary.
 func (s *single) locate(env Env) (node trace.NodeID, known bool) {
 	switch {
 	case len(s.Sentinels) == 0:
@@ -17,6 +18,9 @@ func (s *single) locate(env Env) (node trace.NodeID, known bool) {
 		Grants: func(text string) bool { return parsePrimaryName(text) != "" },
 	}, s.Sentinels...))
 	s.primary = parsePrimaryName(reply.Text)
+	if keeper, ok := withoutDeadline(env).(connectionKeeper); ok && failed(reply) && !deadlineInterrupted(env) {
+		s.primary = keeper.ConnectedPrimary()
+	}
 	if s.primary == "" {
 		return "", false
 	}
@@ -29,6 +33,12 @@ type connectionWatcher interface {
 	// WatchConnection returns a function that reports whether the client's present
 	// connection to a node is known to have closed.
 	WatchConnection(node trace.NodeID) (closed func() bool)
+}
+
+// A connectionKeeper is an [Env] whose connections outlast a lock and its timeouts.
+type connectionKeeper interface {
+	// ConnectedPrimary returns the primary to which the client is still connected, or "".
+	ConnectedPrimary() trace.NodeID
 }
 
 func watchConnection(env Env, node trace.NodeID) (closed func() bool) {

@@ -35,6 +35,7 @@ var (
 	errInternal   = resp.ErrorOf("ERR internal error while executing the command")
 	errReadOnly   = resp.ErrorOf("ERR Write commands are not allowed from read-only scripts.")
 	errReplica    = resp.ErrorOf("READONLY You can't write against a read only replica.")
+	errNoReplicas = resp.ErrorOf("NOREPLICAS Not enough good replicas to write.")
 	errEviction   = resp.ErrorOf("ERR cannot evict on a replica: evict the key on its primary")
 )
 
@@ -123,6 +124,9 @@ func (n *Node) admit(args []string, from caller) (*command, resp.Reply) {
 	}
 	if n.role == Replica && n.isWrite(c, args) {
 		return c, errReplica
+	}
+	if n.lacksReplicas() && n.isWrite(c, args) {
+		return c, errNoReplicas
 	}
 	return c, n.checkLimits(c, args)
 }

@@ -77,6 +77,8 @@ type Node struct {
 	offset    int64
 	hiddenAt  int64 // when hideExpired last ran, in milliseconds
 
+	enoughReplicas func() bool // nil without min-replicas-to-write
+
 	now        trace.Local // time of the current command; it does not advance during a script
 	touched    []string    // keys that the current command has named so far
 	changedBuf []string    // buffer reused by takeChanges
@@ -201,7 +203,7 @@ func (n *Node) Reset(id trace.NodeID, p Persistence) {
 	n.clearUnjournaled()
 	n.index.before = n.index.before.reset()
 	n.unsynced = n.unsynced.reset()
-	n.persistence, n.topology = p, nil
+	n.persistence, n.topology, n.enoughReplicas = p, nil, nil
 	n.Restart()
 	n.SetRole(Primary, "")
 	n.id = id

@@ -35,6 +35,12 @@ type Follower struct {
 // SetFollowers sets the connected replicas that ROLE and INFO report. It retains list.
 func (n *Node) SetFollowers(list []Follower) { n.followers = list }
 
+// RequireReplicas implements min-replicas-to-write: as a primary, the node rejects writes while
+// enough returns false. A nil function turns the check off.
+func (n *Node) RequireReplicas(enough func() bool) { n.enoughReplicas = enough }
+
+func (n *Node) lacksReplicas() bool { return n.enoughReplicas != nil && !n.enoughReplicas() }
+
 // SetLinked sets whether ROLE and INFO report the replica as connected to its primary.
 // [Node.Load] also sets that status, and a change of primary clears it.
 func (n *Node) SetLinked(linked bool) { n.linked = linked }

@@ -67,6 +67,8 @@ func (n *Node) execTransaction([]string) resp.Reply {
 	switch {
 	case tx.writes && n.role == Replica:
 		return resp.ErrorOf("EXECABORT Transaction discarded because of: " + errReplica.Text)
+	case tx.writes && n.lacksReplicas():
+		return resp.ErrorOf("EXECABORT Transaction discarded because of: " + errNoReplicas.Text)
 	case tx.failed:
 		return resp.ErrorOf("EXECABORT Transaction discarded because of previous errors.")
 	case modified:

@@ -78,7 +78,7 @@ func (r *worldReader) readSingle(v strictyaml.Value) error {
 const minSentinelTimeout = 50 * trace.Millisecond
 
 func (r *worldReader) readReplicated(v strictyaml.Value) error {
-	replicas, sentinels := 1, 3
+	replicas, sentinels, maxLag := 1, 3, 10*trace.Second
 	var fsync redis.Persistence
 	var quorum, persist, priorities strictyaml.Value
 	replication := &r.config.Replication
@@ -93,9 +93,15 @@ func (r *worldReader) readReplicated(v strictyaml.Value) error {
 		"persistence":      strictyaml.Into(&fsync, readPersistence),
 		"persist":          capture(&persist),
 		"priorities":       capture(&priorities),
+
+		"min_replicas_to_write": strictyaml.Into(&replication.MinReplicasToWrite, intIn(0, world.MaxNodes-1)),
+		"min_replicas_max_lag":  strictyaml.Into(&maxLag, durationIn(trace.Second, run.TimeLimit)),
 	})
 	if err != nil {
 		return err
+	}
+	if replication.MinReplicasToWrite > 0 {
+		replication.MinReplicasMaxLag = maxLag
 	}
 	r.addNode(world.Node{ID: nodeID("n", 0), Role: trace.RolePrimary, Fsync: fsync, Priority: sentinel.DefaultPriority})
 	for i := range replicas {

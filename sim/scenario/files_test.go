@@ -102,7 +102,7 @@ var badFiles = []struct{ name, text, want string }{
 	{"a failover timeout too long", withCluster("{replicated: {failover_timeout: 49h}}", "kind: token"), `:3: cluster.replicated.failover_timeout: "49h": a run lasts at most 48 virtual hours`},
 	{"a priority of an unknown node", withCluster("{replicated: {priorities: {n3: 50}}}", "kind: token"), `:3: cluster.replicated.priorities.n3: unknown node "n3"; available: n1, n2`},
 	{"a negative priority", withCluster("{replicated: {priorities: {n2: -1}}}", "kind: token"), `:3: cluster.replicated.priorities.n2: "-1": must be a whole number from 0 to 1000`},
-	{"a replica misspelt", withCluster("{replicated: {replica: 1}}", "kind: token"), `:3: cluster.replicated: unknown key "replica"; did you mean replicas? Available: down_after, failover_timeout, lag, persist, persistence, priorities, quorum, replicas, sentinels`},
+	{"a replica misspelt", withCluster("{replicated: {replica: 1}}", "kind: token"), `:3: cluster.replicated: unknown key "replica"; did you mean replicas? Available: down_after, failover_timeout, lag, min_replicas_max_lag, min_replicas_to_write, persist, persistence, priorities, quorum, replicas, sentinels`},
 	// The network.
 	{"latency without unit", minimalWith("1ms", "1"), `:4: network.latency: "1": missing unit; use a latency such as 5ms or 1ms..4ms`},
 	{"no latency", minimalWith("1ms", "0s"), `:4: network.latency: "0s": expected a latency such as 5ms or 1ms..4ms, from 1us to 48h`},

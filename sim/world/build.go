@@ -57,6 +57,7 @@ func (w *world) buildNode(n *Node) error {
 			return err
 		}
 		h := &redisHost{endpoint: base, w: w, id: n.ID, redis: node, nextExpiry: noTime}
+		h.requireReplicas()
 		w.hosts = append(w.hosts, h)
 		w.machines = append(w.machines, h)
 	}

@@ -79,6 +79,11 @@ type Replication struct {
 	// FailoverTimeout limits one failover. A sentinel waits twice as long before it tries
 	// again. Zero means Redis's default of three minutes.
 	FailoverTimeout trace.Duration
+
+	// A primary rejects writes unless it has heard from MinReplicasToWrite replicas within
+	// MinReplicasMaxLag. As in Redis, a zero in either turns the check off.
+	MinReplicasToWrite int
+	MinReplicasMaxLag  trace.Duration
 }
 
 // Client configures a client process.

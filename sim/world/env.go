@@ -98,9 +98,23 @@ func (e *env) WatchConnection(node trace.NodeID) (closed func() bool) {
 	client := e.a.p
 	server := client.w.mustServer(node).base()
 	connectedTo := server.incarnation
+	client.primary = nil
+	if host, ok := find[*redisHost](client.w, server.name); ok && !host.down {
+		client.primary, client.primaryTerm = host, host.asPrimary.term
+	}
 	return func() bool {
 		return server.incarnation != connectedTo && !server.down && !client.w.links.get(client.name, server.name).cut
 	}
+}
+
+// ConnectedPrimary returns the node of the last watched connection, if the client can still use
+// it, and otherwise "". A crash closes that connection, and so does a change of role.
+func (e *env) ConnectedPrimary() trace.NodeID {
+	client, host := e.a.p, e.a.p.primary
+	if host == nil || host.asPrimary.term != client.primaryTerm || client.w.links.get(client.name, host.name).cut {
+		return ""
+	}
+	return host.id
 }
 
 func (e *env) Token() string {

@@ -12,6 +12,14 @@ type linkFault struct {
 	cutBy        string // the source of the partition, as in trace.Event.By
 	lossPPM      uint64
 	extraLatency trace.Duration
+
+	silentSince trace.Time // when its latest silence began
+	gapUntil    trace.Time // the end of the silence that a rise in latency causes
+}
+
+// silentAt reports whether nothing arrives over the link at the present time.
+func (f *linkFault) silentAt(now trace.Time) bool {
+	return f.cut || f.lossPPM >= trace.Million || now < f.gapUntil
 }
 
 // linkFaults holds the links that faults have affected. It keeps them in order of first fault,
@@ -82,12 +90,16 @@ func (w *world) applyLinkFault(fault *scheduledFault, e trace.Event) {
 	w.emit(e)
 	for _, p := range ids {
 		w.links.update(p[0], p[1], func(f *linkFault) {
+			if !f.silentAt(w.now) {
+				f.silentSince = w.now
+			}
 			switch fault.Verb {
 			case run.Partition:
 				f.cut, f.cutBy = true, fault.by
 			case run.Lose:
 				f.lossPPM = uint64(fault.PPM)
 			case run.Slow:
+				f.gapUntil = max(f.gapUntil, w.now.Add(fault.By-f.extraLatency))
 				f.extraLatency = fault.By
 			}
 		})

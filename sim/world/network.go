@@ -21,6 +21,9 @@ type message struct {
 	// silent omits the message from the trace, which heartbeats would otherwise flood.
 	silent bool
 
+	// repeatedVote marks a vote that follows a failed failover, or its reply.
+	repeatedVote bool
+
 	arriveAt   trace.Time // when the message arrives or is lost
 	lost       bool       // it will be dropped by random loss
 	generation int        // incremented to invalidate the queued arrival
@@ -175,8 +178,8 @@ func (w *world) scheduleArrival(m *message) {
 }
 
 // keepsRunAlive reports whether the run must wait for the message. It does not wait for a full
-// sync, which may be lost and retried forever.
-func (m *message) keepsRunAlive() bool { return m.purpose != trace.ToCopy }
+// sync or a repeated election, either of which may fail and be retried forever.
+func (m *message) keepsRunAlive() bool { return m.purpose != trace.ToCopy && !m.repeatedVote }
 
 // removeInFlight takes a message off the network and cancels its queued arrival.
 func (w *world) removeInFlight(m *message) {

@@ -19,6 +19,9 @@ type process struct {
 	signals      signals
 
 	primaries []trace.NodeID // by shard: the node to which a built-in lock sends commands in a Redis Cluster
+
+	primary     *redisHost // the node that Sentinel last named to a built-in lock, or nil
+	primaryTerm int        // that node's term at the time
 }
 
 type namedCounters struct {
@@ -63,7 +66,7 @@ func (p *process) crash(_ run.Data, by string) []trace.Key {
 	p.down, p.crashedBy = true, by
 	p.incarnation++
 	p.pause, p.stall = suspension{}, suspension{}
-	p.signals = signals{}
+	p.signals, p.primary = signals{}, nil
 	p.killAll()
 	p.w.database.disconnect(p)
 	return nil

@@ -127,7 +127,9 @@ func (h *redisHost) flush(e trace.Event) {
 		return
 	}
 	h.expire()
+	h.redis.RequireReplicas(nil) // a fault cannot be rejected
 	res := h.redis.Exec(h.unixTime(), []string{"FLUSHALL"})
+	h.requireReplicas()
 	e.Keys = shownKeys(res.Keys)
 	h.w.emit(e)
 	h.propagate(res)

@@ -18,6 +18,9 @@ type primaryState struct {
 	waits         []*pendingWait
 	writeCount    int // numbers replication messages
 	fullSyncCount int // numbers full sync messages
+
+	// silentReplicas holds when it last heard from each replica whose connection broke unnoticed.
+	silentReplicas map[*redisHost]trace.Time
 }
 
 // replicaState is a node's replication state as a replica.
@@ -30,15 +33,7 @@ type replicaState struct {
 
 	dropped   bool // it has lost a connection since it last started or changed role
 	droppedAt trace.Time
-}
-
-// linkDown returns how long a replica has been disconnected from its primary. Like
-// Redis, it reports no downtime if it has not connected since a restart.
-func (h *redisHost) linkDown() trace.Duration {
-	if h.asReplica.stream != nil || !h.asReplica.dropped {
-		return 0
-	}
-	return h.w.now.Sub(h.asReplica.droppedAt)
+	noticesAt trace.Time // when it notices that loss, which may be yet to come
 }
 
 // syncRetryInterval is the delay between a disconnected replica's sync requests.
@@ -78,11 +73,14 @@ func (h *redisHost) attachReplica(replica *redisHost) {
 func (h *redisHost) connect(replica *redisHost) *replicationStream {
 	s := &replicationStream{primary: h, replica: replica, baseOffset: h.offset(), acked: notSynced}
 	h.asPrimary.streams = append(h.asPrimary.streams, s)
+	if h.asPrimary.silentReplicas == nil {
+		h.asPrimary.silentReplicas = make(map[*redisHost]trace.Time)
+	}
 	return s
 }
 
-// close breaks the connection and makes the replica reconnect. Both ends notice at once, even
-// across a partition: detection time is not modelled.
+// close breaks the connection and makes the replica reconnect. Each end counts as
+// connected until replTimeout has passed, unless the other tells it: see hangUp.
 func (s *replicationStream) close() {
 	if s.closed {
 		return
@@ -90,7 +88,11 @@ func (s *replicationStream) close() {
 	s.closed = true
 	s.primary.asPrimary.streams = slices.DeleteFunc(s.primary.asPrimary.streams, func(x *replicationStream) bool { return x == s })
 	s.primary.updateReplicaList()
+	if s.acked != notSynced {
+		s.primary.asPrimary.silentReplicas[s.replica] = s.primary.lastHeard(s.replica)
+	}
 	if s.replica.asReplica.stream == s {
+		s.replica.asReplica.noticesAt = s.replica.lastHeard(s.primary).Add(replTimeout)
 		s.replica.asReplica.stream = nil
 		s.replica.asReplica.dropped, s.replica.asReplica.droppedAt = true, s.replica.w.now
 		s.replica.redis.SetLinked(false)
@@ -108,6 +110,7 @@ func (h *redisHost) resetReplication() {
 			}
 		}
 	}
+	h.hangUp()
 	h.asPrimary.waits = nil
 	h.asPrimary.term++
 	h.asReplica.dropped = false

@@ -15,6 +15,7 @@ type sentinelHost struct {
 	sentinel   *sentinel.Sentinel
 	sent       map[string]int // message counts, by step and recipient
 	votes      []string       // the voters in the last election that it won
+	retrying   bool           // its last failover of the present primary was aborted
 	nextTick   trace.Time     // time of the queued tick, or noTime
 	generation int
 }
@@ -91,8 +92,9 @@ func (s *sentinelHost) handleOutputs(cause *message, outs []sentinel.Out) {
 func (s *sentinelHost) send(cause *message, out *sentinel.Out) {
 	step := out.Msg.Step()
 	name := trace.MsgName{Client: trace.ClientID(s.name), Step: step, Node: trace.NodeID(out.To)}
+	repeated := s.retrying && sentinelPurposes[step] == trace.ToVote
 	if _, ok := out.Msg.(sentinel.Opinion); ok && cause != nil {
-		name = cause.name
+		name, repeated = cause.name, cause.repeatedVote
 		name.Reply = true
 	} else {
 		s.sent[step+">"+out.To]++
@@ -101,7 +103,7 @@ func (s *sentinelHost) send(cause *message, out *sentinel.Out) {
 	to := s.w.machine(out.To)
 	s.w.sendRequest(&message{
 		name: name, id: name.String(), purpose: sentinelPurposes[step], silent: sentinelPurposes[step] == "",
-		from: s, to: to, payload: &sentinelPayload{out.Msg, s.votes},
+		from: s, to: to, payload: &sentinelPayload{out.Msg, s.votes}, repeatedVote: repeated,
 	})
 }
 
@@ -121,7 +123,10 @@ func (s *sentinelHost) recordFact(f *sentinel.Fact) {
 		s.w.emit(trace.Event{Kind: trace.ODown, Who: s.name, Node: f.Node, Votes: f.Votes})
 	case sentinel.Elected:
 		s.votes = f.Votes
+	case sentinel.Aborted:
+		s.retrying = true
 	case sentinel.Switched:
+		s.retrying = false
 		s.publishSwitch(f.From, f.Node)
 	}
 }

@@ -222,7 +222,7 @@ func (c *sharding) candidate(primary *clusterNode) (best *clusterNode) {
 	// timeout.
 	maxAge := 10*trace.Second + 11*c.timeout
 	for _, n := range c.nodes {
-		hasData := n.asReplica.stream != nil || n.asReplica.dropped && n.linkDown() <= maxAge
+		hasData := n.asReplica.stream != nil || n.asReplica.dropped && n.w.now.Sub(n.asReplica.droppedAt) <= maxAge
 		if n.asReplica.primary == primary.redisHost && hasData && len(c.voters(n)) >= c.majority() && (best == nil || n.offset() > best.offset()) {
 			best = n
 		}
