@@ -72,7 +72,8 @@ type Lesson struct {
 	Part     string // id of its part of the course, the same in every language
 	PartName string // the front matter's part, which a translation may translate; can be empty
 
-	LiveDemo string // the live demo that a room offers after the last scene, in every language; can be empty
+	LiveDemos []string // the live demos that a room offers after the last scene, in every language
+	LiveDemo  string   // the last of them, or ""
 
 	File    string // path within the lessons folder
 	Edition string // digest of the outline; saved scene positions are valid while it is unchanged

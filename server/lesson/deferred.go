@@ -64,7 +64,8 @@ func (d *deferredLesson) play() error {
 		if err := ld.render(ld.fsys, doc); err != nil {
 			return fmt.Errorf("cannot play lesson %s: %w", l.Slug, err)
 		}
-		doc.lesson.Part, doc.lesson.LiveDemo, doc.lesson.Translations = l.Part, l.LiveDemo, l.Translations
+		doc.lesson.Part, doc.lesson.Translations = l.Part, l.Translations
+		doc.lesson.LiveDemo, doc.lesson.LiveDemos = l.LiveDemo, l.LiveDemos
 		played[l] = doc.lesson
 	}
 	d.played = played

@@ -32,8 +32,9 @@ var (
 
 // matterField is a top-level value of the front matter.
 type matterField struct {
-	text string // empty for a list or mapping
-	line int
+	text  string // empty for a list or mapping
+	line  int
+	items []string // the entries of a list
 }
 
 // readFrontMatter applies the front matter, if any, and blanks it in the body so that
@@ -88,7 +89,13 @@ func yamlFields(at location, text string) (map[string]matterField, error) {
 		if err != nil && !v.IsNull() && slices.Contains(courseKeys, name) {
 			return err
 		}
-		fields[strings.ToLower(name)] = matterField{text, v.Line()}
+		field := matterField{text: text, line: v.Line()}
+		v.Each("", func(item strictyaml.Value) error { // any other value has no items
+			text, _ := item.Text()
+			field.items = append(field.items, text)
+			return nil
+		})
+		fields[strings.ToLower(name)] = field
 		return nil
 	})
 }
@@ -112,9 +119,15 @@ func tomlFields(at location, text string) (map[string]matterField, error) {
 	}
 	fields := make(map[string]matterField)
 	for name, value := range values {
-		switch value.(type) {
+		switch value := value.(type) {
 		case string, bool, int64, float64:
-			fields[strings.ToLower(name)] = matterField{fmt.Sprint(value), at.line}
+			fields[strings.ToLower(name)] = matterField{text: fmt.Sprint(value), line: at.line}
+		case []any:
+			field := matterField{line: at.line}
+			for _, item := range value {
+				field.items = append(field.items, fmt.Sprint(item))
+			}
+			fields[strings.ToLower(name)] = field
 		}
 	}
 	return fields, nil
@@ -131,11 +144,7 @@ func (d *document) applyFrontMatter(fields map[string]matterField) {
 	l.Title, l.Lede = first("title"), first("lede", "subtitle", "description")
 	l.Summary = first("summary", "description", "excerpt", "lede", "subtitle")
 	l.PartName = first("part")
-	if demo, ok := livedemo.Find(first("live_demo")); ok {
-		l.LiveDemo = demo.Name
-	} else if f := fields["live_demo"]; f.text != "" {
-		l.warnf(f.line, "live_demo %q is ignored; use one of %s", f.text, strings.Join(livedemo.Names(), ", "))
-	}
+	l.readLiveDemos(fields["live_demo"])
 	l.TextLang = cmp.Or(l.TextLang, languageTag(first("lang", "language")))
 	d.draft = strings.EqualFold(first("draft"), "true") || strings.EqualFold(first("published"), "false")
 	if weight, err := strconv.ParseFloat(first("weight", "sidebar_position", "nav_order"), 64); err == nil {
@@ -158,6 +167,22 @@ func (d *document) applyFrontMatter(fields map[string]matterField) {
 	for _, key := range slices.Sorted(maps.Keys(fields)) {
 		if near := strictyaml.Nearest(key, missing); near != "" && near != key {
 			l.warnf(fields[key].line, "the front matter key %q is ignored; did you mean %s?", key, near)
+		}
+	}
+}
+
+// readLiveDemos reads the name of one demo, or a list of names.
+func (l *Lesson) readLiveDemos(f matterField) {
+	names := f.items
+	if f.text != "" {
+		names = []string{f.text}
+	}
+	for _, name := range names {
+		switch demo, ok := livedemo.Find(strings.TrimSpace(name)); {
+		case !ok:
+			l.warnf(f.line, "live_demo %q is ignored; use one of %s", name, strings.Join(livedemo.Names(), ", "))
+		case !slices.Contains(l.LiveDemos, demo.Name):
+			l.LiveDemo, l.LiveDemos = demo.Name, append(l.LiveDemos, demo.Name)
 		}
 	}
 }

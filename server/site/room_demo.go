@@ -4,6 +4,7 @@ import (
 	"errors"
 	"log/slog"
 	"net/http"
+	"slices"
 	"strings"
 
 	"lockstep/server/internal/course/livedemo"
@@ -31,7 +32,7 @@ type roomDemos struct {
 // demoMenu is the presenter's list of live demos.
 type demoMenu struct {
 	Items    []demoItem
-	Offered  string // the demo that the clicker starts after the lesson's last scene, or ""
+	Offered  string // the demos that the clicker starts after the lesson's last scene, separated by spaces
 	NeedsKey bool
 	NoRedis  bool
 }
@@ -39,6 +40,7 @@ type demoMenu struct {
 type demoItem struct {
 	Name      string
 	Available bool
+	Offered   bool
 }
 
 func (d *roomDemos) register(mux *http.ServeMux) error {
@@ -54,14 +56,19 @@ func (d *roomDemos) register(mux *http.ServeMux) error {
 // menu returns the demos for a page of the room's owner.
 func (d *roomDemos) menu(v *roomRequest) *demoMenu {
 	m := &demoMenu{NeedsKey: !d.hasKey(v.r)}
-	l, isLesson := d.course.Lesson(v.lang, v.lesson())
+	var offered []string
+	if l, ok := d.course.Lesson(v.lang, v.lesson()); ok {
+		offered = slices.Clone(l.LiveDemos)
+	}
 	for _, demo := range livedemo.All {
 		available := d.host.Available(demo)
-		m.Items, m.NoRedis = append(m.Items, demoItem{demo.Name, available}), m.NoRedis || !available
-		if isLesson && available && l.LiveDemo == demo.Name {
-			m.Offered = demo.Name
+		if !available {
+			m.NoRedis = true
+			offered = slices.DeleteFunc(offered, func(name string) bool { return name == demo.Name })
 		}
+		m.Items = append(m.Items, demoItem{demo.Name, available, slices.Contains(offered, demo.Name)})
 	}
+	m.Offered = strings.Join(offered, " ")
 	return m
 }
 
@@ -133,14 +140,14 @@ func (d *roomDemos) savedAnswer(v *roomRequest, demo livedemo.Demo) *room.SavedA
 	}
 	var home *lesson.Lesson
 	for _, l := range d.course.Lessons(v.lang) {
-		if l.LiveDemo == demo.Name && (home == nil || l.Slug == v.lesson()) {
+		if slices.Contains(l.LiveDemos, demo.Name) && (home == nil || l.Slug == v.lesson()) {
 			home = l
 		}
 	}
 	if home == nil {
 		return nil
 	}
-	return &room.SavedAnswer{Lesson: home.Slug, Question: livedemo.QuestionID, Edition: demo.Prediction, Values: []string{"0", "1"}, Required: requiredQuestions(home)}
+	return &room.SavedAnswer{Lesson: home.Slug, Question: livedemo.QuestionID(home.LiveDemos, demo.Name), Edition: demo.Prediction, Values: []string{"0", "1"}, Required: requiredQuestions(home)}
 }
 
 // serveControl passes a request to the controls of the room's demo.

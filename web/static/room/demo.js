@@ -51,14 +51,15 @@ async function start(name) {
 export const stopDemo = async () => report(await post("demo", { do: "stop" }));
 
 /**
- * Starts the lesson's demo, once. A presenter without the host's key skips it.
+ * Starts the lesson's next demo. Each is started once. A presenter without the host's key skips it.
  * @returns {Promise<boolean>} whether that used up the clicker's press
  */
 export async function startOfferedDemo() {
-  if (!demoOffered || wasTried(demoOffered)) return false;
-  const refusal = await start(demoOffered);
+  const name = demoOffered.split(" ").find((offered) => !wasTried(offered));
+  if (!name) return false;
+  const refusal = await start(name);
   if (refusal === "demo-key") return false;
-  markTried(demoOffered);
+  markTried(name);
   report(refusal);
   return true;
 }

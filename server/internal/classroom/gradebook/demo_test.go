@@ -9,7 +9,7 @@ import (
 
 func TestDemoPredictionCountsOnlyOnceAnswered(t *testing.T) {
 	say := phrase.Catalog{"livepage.predict.failover": "Does B get it?", "livepage.predict.failover.0": "Yes", "livepage.predict.failover.1": "No"}
-	o := NewOutline([]*lesson.Lesson{{Slug: "sentinel", LiveDemo: "failover"}, {Slug: "tools", LiveDemo: "sandbox"}}).AddDemos(say)
+	o := NewOutline([]*lesson.Lesson{{Slug: "sentinel", LiveDemos: []string{"redlock-crash", "failover", "redlock"}}, {Slug: "tools", LiveDemos: []string{"sandbox"}}}).AddDemos(say)
 	var records []*Record
 	for saved, want := range map[[2]string]LessonResult{
 		{}:                {},

@@ -29,7 +29,7 @@ type Lesson struct {
 	Number    int
 	Questions []*Question
 
-	demo *Question // see [Outline.AddDemos]
+	demos []*Question // see [Outline.AddDemos]
 }
 
 // Question is a quiz or a prediction.

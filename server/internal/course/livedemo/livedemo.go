@@ -8,12 +8,10 @@ import "slices"
 const (
 	Failover         = "failover"
 	Redlock          = "redlock"
+	RedlockCrash     = "redlock-crash"
 	RedlockNoFencing = "redlock-no-fencing"
 	Sandbox          = "sandbox"
 )
-
-// QuestionID is the ID under which a lesson keeps the answer to its demo's prediction.
-const QuestionID = "live-demo"
 
 // Demo describes a live demo.
 type Demo struct {
@@ -52,4 +50,15 @@ func Names() (names []string) {
 func Ask(prediction string) (question string, options []string) {
 	question = "livepage.predict." + prediction
 	return question, []string{question + ".0", question + ".1"}
+}
+
+// QuestionID returns the ID under which a lesson that offers these demos keeps the answer to the
+// prediction of one. Three demos share the ID live-demo in stored progress, so it goes to the first
+// of them that the lesson offers.
+func QuestionID(offered []string, name string) string {
+	shares := func(name string) bool { return name == Failover || name == Redlock || name == RedlockNoFencing }
+	if i := slices.IndexFunc(offered, shares); i >= 0 && offered[i] == name {
+		return "live-demo"
+	}
+	return "live-demo-" + name
 }
