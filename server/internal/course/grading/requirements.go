@@ -54,6 +54,7 @@ func (g *Grader) Grade(ctx context.Context, play Player, checks []lesson.Check, 
 			break
 		}
 	}
+	blockOnCaughtBug(results)
 	return results, nil
 }
 
@@ -61,7 +62,7 @@ func (g *Grader) Grade(ctx context.Context, play Player, checks []lesson.Check, 
 type Unverified struct {
 	Requirement lockcheck.ID   // empty for a check of the TTL
 	Reason      lockcheck.Text // zero if the lock lacks what the check is about
-	Blocked     bool           // another check of the exercise failed in a way that ended the lock check
+	Blocked     bool           // another check of the exercise failed in a way that kept this one from being judged
 }
 
 // A lockVerdict is the outcome of the one lock check that serves all requirements of an exercise.

@@ -120,6 +120,8 @@ var submissions = map[string][]submission{
 	},
 	"write-watchdog": {
 		right("a loop that stops when the lock is lost", "const timer = setInterval(() => {\n  redis", "let held = true; (async () => { while (held) { await sleep(1000); if (0 === await redis", ".catch(console.error);", ".catch(console.error)) held = false;", "}, 1000);", "} })();", "clearInterval(timer)", "held = false"),
+		right("SET with IFEQ", evalRenew, `.set(key, token, { condition: "IFEQ", matchValue: token, PX: 3000 })`),
+		wrong("a number as an argument", 1, ".eval(RENEW", "threw TypeError", evalRenew, renewWithNumber),
 		right("frequent renewals", "}, 1000)", "}, 250)"),
 		wrong("renewing every 2.5 s", 9, "redis.set", "nothing renewed it in time", "}, 1000)", "}, 2500)"),
 		wrong("renewing every 2 s", 6, ".eval(RENEW", "with an error", "}, 1000)", "}, 2000)"),

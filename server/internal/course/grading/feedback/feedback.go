@@ -6,6 +6,8 @@ package feedback
 import (
 	"cmp"
 	"slices"
+	"strconv"
+	"strings"
 	"unicode"
 	"unicode/utf8"
 
@@ -62,6 +64,10 @@ func Explain(c phrase.Catalog, g *goal.Goal, result grading.Result) *Feedback {
 	}
 	f := slices.MinFunc(found, func(a, b finding) int { return cmp.Compare(a.event.T, b.event.T) })
 	line := x.review.Line(cmp.Or(f.blamed, f.event))
+	if bug := result.CaughtBug(); bug != nil && bug.At <= f.event.T && f.event.Kind != trace.Failure {
+		line = bug.Line
+		f.cause = verdict.Join(c, c.Say("grading.caught", "line", strconv.Itoa(line), "error", strings.TrimSuffix(bug.Message, ".")), f.cause)
+	}
 	if result.Injected != nil {
 		f.cause = verdict.Join(c, result.Injected.Describe(c), f.cause)
 	}

@@ -1,7 +1,7 @@
 // The `redis` package in version 6.4. It speaks RESP3 by default, and gives up on a command that waits 5 s to be sent.
 const host = require("./host");
 const redis5 = require("./redis.cjs");
-const { expiry, flag, named, nonZero, number, parameters } = require("./redis_arguments.cjs");
+const { expiry, flag, named, nonZero, number, parameters, setCondition } = require("./redis_arguments.cjs");
 const { deriveTables } = require("./redis_audit.cjs");
 const { RedisClient: RedisClient5 } = require("./redis_client.cjs");
 const { decode: decode5, exactScore } = require("./redis_commands.cjs");
@@ -22,8 +22,7 @@ const changedParameters = {
   setOptions(options) {
     const expiration = options?.expiration;
     const incomplete = expiration && typeof expiration !== "string" && expiration.type !== "KEEPTTL" && expiration.value === undefined;
-    const condition = options?.condition ? [options.condition, ...defined(options.matchValue)] : flag(options, "NX", "XX");
-    return [...(incomplete ? [] : expiry(options)), ...condition, ...flag(options, "GET")];
+    return [...(incomplete ? [] : expiry(options)), ...setCondition(options), ...flag(options, "GET")];
   },
   getExOptions: (options) => parameters.getExOptions(options.type === "PXAT" ? { PXAT: options.value } : options),
   scanOptions,

@@ -29,6 +29,8 @@ const named = (options, name) => (options?.[name] === undefined ? [] : [name, nu
 const nonZero = (options, name) => (options?.[name] ? named(options, name) : []);
 /** @param {any} options */
 const condition = (options) => (options?.condition ? [options.condition] : flag(options, "NX", "XX"));
+/** SET takes matchValue since node-redis 5.10. @param {any} options */
+const setCondition = (options) => (options?.condition && options.matchValue !== undefined ? [options.condition, options.matchValue] : condition(options));
 /** @param {any} options */
 const limit = (options) => (options?.LIMIT ? ["LIMIT", number(options.LIMIT.offset), number(options.LIMIT.count)] : []);
 /** @param {any} options */
@@ -90,7 +92,7 @@ const parameters = {
   keyValues,
   fields,
 
-  setOptions: (options) => expiry(options).concat(condition(options), flag(options, "GET")),
+  setOptions: (options) => expiry(options).concat(setCondition(options), flag(options, "GET")),
   getExOptions,
   delExOptions: (options) => (options ? [options.condition, options.matchValue] : []),
   evalOptions(options) {
@@ -105,4 +107,4 @@ const parameters = {
   keyScanOptions: (options) => [...scan(options), ...(options?.TYPE ? ["TYPE", options.TYPE] : [])],
 };
 
-module.exports = { expiry, flag, isField, list, named, nonZero, number, parameters };
+module.exports = { expiry, flag, isField, list, named, nonZero, number, parameters, setCondition };

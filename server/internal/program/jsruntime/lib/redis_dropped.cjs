@@ -24,11 +24,12 @@ const examples = {
 /** @param {string} method @param {string} kind @param {number} count @param {unknown[]} given @param {Version} [version] */
 function example(method, kind, count, given, version) {
   const { restateGetEx, restateSet } = require("./redis_restate.cjs");
-  if (kind === "getExOptions") return restateGetEx(version?.major === 4 ? "node-redis 4" : "node-redis", given.slice(1));
-  if (kind === "setOptions") return restateSet("node-redis", given.slice(2));
+  const client = version?.major === 4 ? "node-redis 4" : "node-redis";
+  if (kind === "getExOptions") return restateGetEx(client, given.slice(1));
+  if (kind === "setOptions") return restateSet(client, given.slice(2));
   if (method === "xAck") return "xAck(key, group, [a, b])";
-  if (method === "setNX") return restateSet("node-redis", ["NX", ...given.slice(2)]);
-  if (method === "setEx" || method === "pSetEx") return restateSet("node-redis", [method === "setEx" ? "EX" : "PX", given[1], ...given.slice(3)]);
+  if (method === "setNX") return restateSet(client, ["NX", ...given.slice(2)]);
+  if (method === "setEx" || method === "pSetEx") return restateSet(client, [method === "setEx" ? "EX" : "PX", given[1], ...given.slice(3)]);
   return examples[kind]?.replace("METHOD", method).replace("…", count > 1 ? "key, " : "");
 }
 

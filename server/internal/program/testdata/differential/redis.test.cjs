@@ -80,6 +80,22 @@ for (const [name, options, programs] of [
   });
 }
 
+// Without a known version, a program must also get the options of the version that the lessons install.
+for (const [name, reference] of [["redis4", "redis4"], ["redis", "redis"], ["redis6", "redis6"], ["redis", "redis6"]]) {
+  test(`${name} sends every combination of the options of set as ${reference} does`, async () => {
+    const { real, commands } = loadReal(reference);
+    const ours = await load(`./${name}.cjs`).createClient().connect();
+    const declarations = readFileSync(requireIn(reference).resolve("@redis/client/dist/lib/commands/SET.d.ts"), "utf8");
+    const literals = (field) => [...declarations.matchAll(new RegExp(` ${field}\\??: ('.*);`, "g"))].flatMap((match) => match[1].match(/\w+/g));
+    const expiries = [{}, { EX: 5 }, { PX: 5 }, { EXAT: 5 }, { PXAT: 5 }, { KEEPTTL: true }, { expiration: "KEEPTTL" }, ...literals("type").map((type) => ({ expiration: { type, value: 5 } }))];
+    const conditions = [{}, { NX: true }, { XX: true }, ...literals("condition").map((condition) => (condition.startsWith("IF") ? { condition, matchValue: "t" } : { condition }))];
+    const all = expiries.flatMap((expiry) => conditions.flatMap((condition) => [false, true].map((GET) => ({ ...expiry, ...condition, GET }))));
+    assert.deepEqual(optionsOf(commands.set).filter((option) => !all.some((options) => option in options)), [], "add these options");
+    wire.reply = "OK";
+    for (const options of all) assert.deepEqual(await observe(ours, "set", ["k", "v", options]), await observe(real, "set", ["k", "v", options]));
+  });
+}
+
 test("node-redis rejects and drops what the real package does", async () => {
   const { real } = loadReal("redis");
   const ours = await load("./redis.cjs").createClient().connect();

@@ -1,4 +1,6 @@
 const assert = require("node:assert/strict");
+const { readdirSync, readFileSync } = require("node:fs");
+const path = require("node:path");
 const { test } = require("node:test");
 const { Redis } = require("@upstash/redis");
 const { compare } = require("./generate.cjs");
@@ -20,9 +22,12 @@ const replies = [
   [/^/, [null, 0, 1, "OK", ...texts, [...texts, null, 3, ["4"]]]],
 ];
 
+const folder = path.dirname(require.resolve("@upstash/redis"));
+const declarations = readdirSync(folder).filter((name) => name.endsWith(".d.ts")).map((name) => readFileSync(path.join(folder, name), "utf8")).join("\n");
+
 const scan = ["match", "count"];
 const optionsOf = {
-  set: ["nx", "xx", "get", "ex", "px", "exat", "pxat", "keepTtl"],
+  set: [...new Set(/^type SetCommandOptions = [^]*?^\}\);/m.exec(declarations)[0].match(/\w+(?=\??:)/g))],
   getex: ["ex", "px", "exat", "pxat", "persist"],
   zadd: ["nx", "xx", "ch", "incr", "lt", "gt", "score", "member"],
   zrange: ["byScore", "byLex", "rev", "offset", "count", "withScores"],

@@ -1,0 +1,32 @@
+package lessons_test
+
+import (
+	"regexp"
+	"testing"
+
+	"lockstep/lessons"
+	"lockstep/web/phrase"
+)
+
+// Readers copy this advice, and no scene or sample runs it.
+func TestAdviceIsInEveryLanguage(t *testing.T) {
+	for _, tt := range []struct{ file, advice, pattern string }{
+		{"run-once", "a tick's key has the date", `digest:\d{4}-\d\d-\d\dT`},
+		{"run-once", "a tick's row has the date", `'digest', '\d{4}-\d\d-\d\dT`},
+		{"check-up", "the payment row is the idempotency key", `\{#q-provider\}\n\n.*#payment-row`},
+		{"streams", "the payment row is the idempotency key", `ON CONFLICT.*#payment-row`},
+		{"pages/cheat-sheet", "the payment row is the idempotency key", `#payment-row`},
+		{"locks-in-ten-minutes", "a retry charges nothing", `fence = 2\s+AND status = 'unpaid'`},
+		{"one-node-is-not-enough", "Sentinel waits 30 s by default", "`down-after-milliseconds`[^.。]* 30 "},
+	} {
+		for _, lang := range phrase.Languages {
+			text, err := lessons.FS.ReadFile(tt.file + "." + lang + ".md")
+			if err != nil {
+				t.Fatal(err)
+			}
+			if !regexp.MustCompile(tt.pattern).Match(text) {
+				t.Errorf("%s in %s does not say that %s", tt.file, lang, tt.advice)
+			}
+		}
+	}
+}

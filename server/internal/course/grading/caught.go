@@ -1,0 +1,48 @@
+package grading
+
+import (
+	"regexp"
+	"slices"
+	"strconv"
+
+	"lockstep/sim/trace"
+)
+
+// CaughtBug is an error that a program caught and printed, and that comes from a mistake in its
+// code instead of from a fault.
+type CaughtBug struct {
+	Message string
+	Line    int // where it was thrown
+	At      trace.Time
+}
+
+// printedBug matches such an error as the runtime's console prints it.
+var printedBug = regexp.MustCompile(`\b((?:Type|Reference)Error: .*?) \(line (\d+)\)`)
+
+// CaughtBug returns the first one in the result's run, or nil.
+func (r *Result) CaughtBug() *CaughtBug {
+	for i := range r.Events {
+		e := &r.Events[i]
+		if e.Kind != trace.Log {
+			continue
+		}
+		if match := printedBug.FindStringSubmatch(e.Detail); match != nil {
+			line, _ := strconv.Atoi(match[2])
+			return &CaughtBug{Message: match[1], Line: line, At: e.T}
+		}
+	}
+	return nil
+}
+
+// blockOnCaughtBug marks the checks of a feature that the lock seems to lack as blocked, if another
+// check failed with a caught bug. The code that threw may be that feature.
+func blockOnCaughtBug(results []Result) {
+	if !slices.ContainsFunc(results, func(r Result) bool { return !r.Passed && r.CaughtBug() != nil }) {
+		return
+	}
+	for _, r := range results {
+		if r.Unverified != nil && r.Unverified.Reason.IsZero() {
+			r.Unverified.Blocked = true
+		}
+	}
+}
