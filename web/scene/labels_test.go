@@ -1,89 +1,123 @@
 package scene_test
 
 import (
-	"bytes"
-	"encoding/xml"
+	"fmt"
+	"math/rand/v2"
+	"os"
+	"path/filepath"
 	"regexp"
 	"strings"
 	"testing"
 
 	"lockstep/internal/picture/motion"
-	"lockstep/internal/picture/timechart"
+	"lockstep/internal/playground/shop"
+	"lockstep/internal/playground/tap"
+	"lockstep/internal/testing/coursetest"
+	"lockstep/sim/because"
+	"lockstep/sim/run"
+	"lockstep/sim/trace"
+	"lockstep/sim/world"
 	"lockstep/web/draw"
+	"lockstep/web/phrase"
+	"lockstep/web/player"
+	"lockstep/web/scene"
+	"lockstep/web/style"
 )
 
-// label is a text with its approximate bounds.
-type label struct {
-	text       string
-	x, y, w, h float64
-}
+// shortest is a height limit that leaves a picture its shortest routes. A page with less room scales it.
+const shortest = 1
 
-var translatePattern = regexp.MustCompile(`translate\((-?[0-9.]+) (-?[0-9.]+)\)`)
-
-// textBounds returns the estimated bounds of every text except badge letters, and
-// reports those that leave their card or the picture.
-func textBounds(t *testing.T, where string, p *draw.Picture) (all []label) {
+// checkLabels reports clipped and covered labels. With -look, it saves the pictures that have any.
+func checkLabels(t *testing.T, where string, p *draw.Picture) {
 	t.Helper()
-	type frame struct {
-		x, y   float64
-		bounds label
-		chart  bool    // its text is smaller
-		scale  float64 // of a wide chart; 0 for none
+	faults := labelFaults(t, p)
+	if len(faults) == 0 {
+		return
 	}
-	stack := []frame{{bounds: label{w: float64(p.Width), h: float64(p.Height)}}}
-	var text, class string
-	decoder := xml.NewDecoder(bytes.NewReader(p.SVG()))
-	for token, err := decoder.Token(); err == nil; token, err = decoder.Token() {
-		f := stack[len(stack)-1]
-		switch el := token.(type) {
-		case xml.StartElement:
-			attrs := map[string]string{"x": "0", "y": "0"}
-			for _, a := range el.Attr {
-				attrs[a.Name.Local] = a.Value
-			}
-			if m := translatePattern.FindStringSubmatch(attrs["transform"]); m != nil {
-				f.x, f.y = f.x+number(t, m[1]), f.y+number(t, m[2])
-			}
-			f.x, f.y = f.x+number(t, attrs["x"]), f.y+number(t, attrs["y"])
-			if f.chart = f.chart || attrs["class"] == "chart"; f.chart && attrs["transform"] == "scale(1.0833)" {
-				f.scale = 1.0833
-			}
-			if attrs["class"] == "card" {
-				stack[len(stack)-1].bounds = label{x: f.x, y: f.y, w: number(t, attrs["width"]), h: number(t, attrs["height"])}
-			}
-			if attrs["class"] == "amber" { // a fault may overhang its card
-				f.bounds = stack[0].bounds
-			}
-			if el.Name.Local == "text" {
-				text, class = "", attrs["class"]
-			}
-			stack = append(stack, f)
-		case xml.CharData:
-			text += string(el)
-		case xml.EndElement:
-			stack = stack[:len(stack)-1]
-			if el.Name.Local != "text" || class == "badge-letter" {
-				continue
-			}
-			l := label{text, f.x, f.y - 11, motion.TextWidth(class, text), 14}
-			if f.chart {
-				size, scale := draw.Unit(1200), max(f.scale, 1)
-				if strings.Contains(class, "finding-text") {
-					size = 1300
-				}
-				width := timechart.TextWidth(text, size, size == 1300 || strings.Contains(class, "strong") || strings.Contains(class, "on-stored"))
-				l = label{text, f.x * scale, (f.y - 9) * scale, float64(width) / 100 * scale, 10 * scale}
-			}
-			if strings.Contains(class, "mid") {
-				l.x -= l.w / 2
-			} else if strings.Contains(class, "end") {
-				l.x -= l.w
-			}
-			if b := f.bounds; l.x < b.x || l.y < b.y || l.x+l.w > b.x+b.w || l.y+l.h > b.y+b.h {
-				t.Errorf("%s: %q overflows", where, text)
-			}
-			all = append(all, l)
+	t.Errorf("%s: %s", where, strings.Join(faults, "; "))
+	if *previewDir != "" {
+		name := regexp.MustCompile(`\W+`).ReplaceAllString(where, "-") + ".svg"
+		if err := os.WriteFile(filepath.Join(*previewDir, name), p.Standalone(style.Scene()), 0o666); err != nil {
+			t.Fatal(err)
 		}
 	}
-	return all
+}
+
+func TestLabelsDoNotCoverEachOther(t *testing.T) {
+	forEachCase(t, func(t *testing.T, name string, st *trace.State, at trace.Time, o scene.Options) {
+		checkLabels(t, name, scene.Draw(st, at, o))
+	})
+}
+
+func TestLabelFaultsAreFound(t *testing.T) {
+	for markup, want := range map[string]string{
+		`<text x="20" y="55">over</text>`:                                       `"over" covers "label"`,
+		`<circle class="tag-body" cx="20" cy="45" r="9"/>`:                      `a sign of test covers "label"`,
+		`<circle class="tag-body" cx="20" cy="5" r="9"/>`:                       `a sign of test is clipped`,
+		`<rect class="tag-body" y="40" width="90" height="20"/>`:                `a pill of test covers "label"`,
+		`<g class="chart"><line class="boundary" x1="20" x2="20" y2="90"/></g>`: `a line of test covers "label"`,
+		`<text x="10" y="70">below</text>`:                                      ``,
+	} {
+		p := new(draw.Picture)
+		p.Reset(0, draw.Options{})
+		p.Width, p.Height = 100, 100
+		p.Begin("test", "", "", 0, 0)
+		p.S(`<text x="10" y="50">label</text>` + markup)
+		p.End()
+		if got := strings.Join(labelFaults(t, p), "; "); got != want {
+			t.Errorf("%s: got %q, want %q", markup, got, want)
+		}
+	}
+}
+
+func TestLabelsStayClearAfterTaps(t *testing.T) { checkTappedShops(t, 0, 6) }
+
+// checkTappedShops checks the labels at every beat of the shops with a range of seeds.
+func checkTappedShops(t *testing.T, from, to uint64) {
+	engine := world.NewEngine()
+	defer engine.Close()
+	for seed := from; seed < to; seed++ {
+		p := player.New(0, 0)
+		p.Add(tappedShop(t, engine, seed), true)
+		for i, beat := range p.Moment().Script.Captions {
+			p.StopAtBeat(beat.Rest)
+			for _, lang := range phrase.Languages {
+				o := scene.Options{Layout: scene.Narrow, Detail: scene.DetailKeys, Words: words(t, lang)}
+				o.Playback = motion.Playback{Moment: p.Moment(), MaxHeight: shortest, Taps: true}
+				checkLabels(t, fmt.Sprintf("seed %d, beat %d, %s", seed, i, lang), scene.Draw(p.State(), p.Time(), o))
+			}
+		}
+	}
+}
+
+// tappedShop plays a shop with five random taps. A third of them undo the tap before.
+func tappedShop(t *testing.T, engine *world.Engine, seed uint64) []trace.Event {
+	rng, r := rand.New(rand.NewPCG(seed, 0)), run.Run{Scenario: shop.Scenario}
+	shop.Setups[seed%uint64(len(shop.Setups))].Apply(&r)
+	for _, s := range []shop.Switch{shop.Watchdog, shop.Fencing} {
+		if rng.IntN(2) == 0 {
+			s.Set(&r, true)
+		}
+	}
+	play := func(until trace.Time) []trace.Event {
+		events, err := coursetest.Library(t).Play(engine, &r, until)
+		if err != nil {
+			t.Fatal(err)
+		}
+		return events
+	}
+	var target motion.Target
+	var at trace.Time
+	for i := range 5 {
+		at += trace.Time(200+rng.IntN(5000)) * ms
+		events := play(at + sec)
+		if i == 0 || rng.IntN(3) > 0 {
+			targets := motion.New(new(draw.Picture), trace.Fold(events, at), at, motion.Options{Playback: motion.Playback{Taps: true}}).Targets()
+			target = targets[rng.IntN(len(targets))]
+		}
+		if actions, caused := (tap.Run{Actions: r.Actions, Events: because.Pointers(events)}).Tap(target.Thing, at); caused != nil {
+			r.Actions = actions
+		}
+	}
+	return play(at + 12*sec)
 }

@@ -89,19 +89,23 @@ func TestRulesAndGuardsFit(t *testing.T) {
 	for _, guard := range []string{"none", "fencing", "compare-and-set", "idempotency-key", "unique-constraint"} {
 		for _, kind := range []trace.ResourceInfo{{Kind: "ledger", Value: "unpaid"}, {Kind: "ledger", Value: "paid"}, {Kind: "stock", Value: "1000000000"}, {Kind: "file", Value: "x\ny\n"}} {
 			kind.ID, kind.Guard = "invoice-42", guard
-			w := picturetest.Topology{Nodes: picturetest.Nodes("n", 5, ""), Clients: picturetest.Clients(2, trace.LockRedlock, nil), Resources: []trace.ResourceInfo{kind}}
-			s := w.Start()
-			for i, rule := range trace.Rules {
-				checkTextFits(t, "before "+rule, trace.Fold(s.Events, 9*sec), 9*sec)
-				s.Add(sec, trace.Event{Kind: trace.Violation, Rule: rule, Who: "A", With: "B", Node: "n1", Promised: i%2 == 0})
-			}
-			s.Add(2*sec, trace.Event{Kind: trace.Write, Who: "A", Resource: "invoice-42", Op: "charge", Value: kind.Value, Fence: 1234, OK: true})
-			checkTextFits(t, "after a write", trace.Fold(s.Events, 9*sec), 9*sec)
-			for _, e := range []trace.Event{{Fence: 999, Why: trace.WhyStaleNumber}, {Why: trace.WhyChanged}, {OK: true, Why: trace.WhyDoneAlready}} {
-				e.Kind, e.Who, e.Resource, e.Value = trace.Write, "A", "invoice-42", kind.Value
-				s.Add(3*sec, e)
-				checkTextFits(t, guard, trace.Fold(s.Events, 9*sec), 9*sec)
+			for _, clients := range []int{1, 2, 3, 5} {
+				w := picturetest.Topology{Nodes: picturetest.Nodes("n", 5, ""), Clients: picturetest.Clients(clients, trace.LockRedlock, nil), Resources: []trace.ResourceInfo{kind}}
+				s := w.Start()
+				for i, rule := range trace.Rules {
+					checkTextFits(t, "before "+rule, trace.Fold(s.Events, 9*sec), 9*sec)
+					s.Add(sec, trace.Event{Kind: trace.Violation, Rule: rule, Who: "A", With: "B", Node: "n1", Promised: i%2 == 0})
+				}
+				s.Add(2*sec, trace.Event{Kind: trace.Write, Who: "A", Resource: "invoice-42", Op: "charge", Value: kind.Value, Fence: 1234, OK: true})
+				checkTextFits(t, "after a write", trace.Fold(s.Events, 9*sec), 9*sec)
+				for _, e := range []trace.Event{{Fence: 999, Why: trace.WhyStaleNumber}, {Why: trace.WhyChanged}, {OK: true, Why: trace.WhyDoneAlready}} {
+					e.Kind, e.Who, e.Resource, e.Value = trace.Write, "A", "invoice-42", kind.Value
+					s.Add(3*sec, e)
+					checkTextFits(t, guard, trace.Fold(s.Events, 9*sec), 9*sec)
+				}
 			}
 		}
 	}
 }
+
+func TestLabelsStayClearAfterTapsOthers(t *testing.T) { checkTappedShops(t, 6, 90) }

@@ -10,12 +10,13 @@ import (
 	"lockstep/web/scene"
 )
 
-// checkTextFits draws a state for a phone, in every language, and reports text that is too wide.
+// checkTextFits draws a state in every layout and language, and reports text that is too wide.
 func checkTextFits(t *testing.T, about string, st *trace.State, at trace.Time) {
 	t.Helper()
 	for _, lang := range phrase.Languages {
-		o := scene.Options{Words: catalogs(t)[lang], Layout: scene.Narrow}
-		textBounds(t, about+", "+lang, scene.Draw(st, at, o))
+		for name, layout := range layouts {
+			textBounds(t, about+", "+name+", "+lang, scene.Draw(st, at, scene.Options{Words: words(t, lang), Layout: layout}))
+		}
 	}
 }
 

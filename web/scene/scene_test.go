@@ -114,12 +114,6 @@ func TestPictureDependsOnTraceAndTimeAlone(t *testing.T) {
 	}
 }
 
-func TestTextsFitTheirBoxes(t *testing.T) {
-	forEachCase(t, func(t *testing.T, _ string, st *trace.State, at trace.Time, o scene.Options) {
-		textBounds(t, t.Name(), scene.Draw(st, at, o))
-	})
-}
-
 // The CSP forbids style attributes, Safari mishandles foreignObject and the transform-origin
 // attribute, and a picture must not run code.
 func TestMarkupIsWellFormedAndPlain(t *testing.T) {

@@ -10,6 +10,7 @@ import (
 	"strings"
 	"testing"
 
+	"lockstep/internal/picture/pacing"
 	"lockstep/internal/picture/timechart"
 	"lockstep/lessons"
 	"lockstep/server/lesson"
@@ -32,7 +33,7 @@ func TestLessonStopsAreLegible(t *testing.T) {
 		t.Fatal(err)
 	}
 	stops := 0
-	for _, l := range course.Lessons("en") {
+	for _, l := range course.Pages("en") {
 		for _, s := range l.Scenes {
 			events, detail := simulate(&s.Run), s.Detail
 			if !detail.Simple() {
@@ -40,6 +41,7 @@ func TestLessonStopsAreLegible(t *testing.T) {
 			}
 			played := player.New(0, s.Until)
 			played.Add(events, true)
+			played.SetTelling(pacing.ByAuthor)
 			timelines := make(map[string]*timechart.View)
 			for _, lang := range phrase.Languages {
 				timelines[lang] = s.Timeline(played, detail, words(t, lang))
@@ -61,8 +63,10 @@ func TestLessonStopsAreLegible(t *testing.T) {
 					for _, layout := range []string{"narrow", "stage"} {
 						o := scene.Options{Layout: layouts[layout], Detail: detail, Words: words(t, lang), Timeline: timelines[lang]}
 						o.Playback.MaxHeight = pictureHeight
-						p := scene.Draw(st, stop.At, o)
-						checkLegible(t, fmt.Sprintf("%s#%s at %s, %s, %s", l.Slug, s.ID, stop.Clock(), layout, lang), p, detail)
+						where := fmt.Sprintf("%s#%s at %s, %s, %s", l.Slug, s.ID, stop.Clock(), layout, lang)
+						checkLegible(t, where, scene.Draw(st, stop.At, o), detail)
+						o.Playback.MaxHeight = shortest
+						checkLabels(t, where+", shortest", scene.Draw(st, stop.At, o))
 					}
 				}
 			}
@@ -105,14 +109,10 @@ func checkLegible(t *testing.T, where string, p *draw.Picture, detail scene.Deta
 	if counted < 4 || counted > limit {
 		t.Errorf("%s: %d labels, want 4 to %d", where, counted, limit)
 	}
-	for i, a := range labels {
+	for _, a := range labels {
 		if unfinished.MatchString(a.text) {
 			t.Errorf("%s: %q is truncated or untranslated", where, a.text)
 		}
-		for _, b := range labels[:i] {
-			if a.x < b.x+b.w && b.x < a.x+a.w && a.y < b.y+b.h && b.y < a.y+a.h {
-				t.Errorf("%s: %q overlaps %q", where, a.text, b.text)
-			}
-		}
 	}
+	checkLabels(t, where, p)
 }

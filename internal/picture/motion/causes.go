@@ -23,32 +23,26 @@ func (f *Frame) causes() {
 	}
 }
 
-// tag draws a pill as a part of its own, and keeps it inside the picture.
+// tag draws a pill as a part of its own, at the nearest free place.
 func (f *Frame) tag(kind, id, class string, t labels.Text, at point) {
 	text := f.fit("strong", f.width/2, t)
 	f.part(kind, id, f.who(id).Class)
-	f.pill(class, text, point{f.inside(at.x, pillWidth(text)), at.y})
+	f.float(class, text, at)
 	f.End()
 }
 
 // splitKeys hangs the two keys of a script that a cluster has refused below their shards.
 func (f *Frame) splitKeys() {
-	var taken box
 	for i, key := range f.read.SplitKeys(f.keys[0]) {
 		p := truth.PrimaryFor(f.st, key)
 		if p < 0 || !f.has(string(f.st.Nodes[p].ID)) {
 			continue
 		}
-		node, w := f.boxes[string(f.st.Nodes[p].ID)], pillWidth(f.fit("strong", f.width/2, labels.Literal(key)))
-		b := box{f.inside(node.midX(), w) - w/2, node.bottom() - 3, w, 24}
-		if b.overlaps(taken) {
-			b.y = taken.bottom() + 2
-		}
+		node := f.boxes[string(f.st.Nodes[p].ID)]
 		f.part("shard", strconv.Itoa(i), "warning")
 		f.rect("ring", node, corner)
 		f.End()
-		f.tag("split-key", strconv.Itoa(i), "amber", labels.Literal(key), point{b.midX(), b.midY()})
-		taken = b
+		f.tag("split-key", strconv.Itoa(i), "amber", labels.Literal(key), point{node.midX(), node.bottom() + 14})
 	}
 }
 

@@ -68,7 +68,8 @@ func (f *Frame) status(c *trace.ClientState) labels.Status {
 			s.NoteKind = labels.Warning
 		}
 	}
-	if s.Title.Key == "scene.pod.holds" && s.Note.Key == "" && fault.Key == "" && c.Inside && !f.o.Timing && f.boxes[string(c.ID)].w >= roomyClient {
+	holds := s.State == labels.Holding && s.Icon == labels.IconLocked && !c.SharesKey()
+	if holds && s.Note.Key == "" && fault.Key == "" && c.Inside && !f.o.Timing && f.boxes[string(c.ID)].w >= roomyClient {
 		s.Note = f.holderNote(c)
 	}
 	return s
@@ -114,7 +115,9 @@ func (f *Frame) fullStatus(c *trace.ClientState, s labels.Status, b box) {
 	}
 	if fault, icon := f.read.ClientFault(c); fault.Key != "" {
 		f.group("amber", f.since(trace.Fault, string(c.ID)).over(300))
-		f.rect("tag-body", box{x - 2, y - 10.5, room - 4, 20}, 7)
+		banner := box{x - 2, y - 10.5, room - 4, 20}
+		f.take(banner)
+		f.rect("tag-body", banner, 7)
 		f.icon("", icon, x+10, y-.5, 1)
 		f.say("strong", x+22, y-.5, room-30, fault)
 		f.close()
@@ -195,8 +198,9 @@ func (f *Frame) hangBelow(c *trace.ClientState, text labels.Text, class string, 
 	b := f.boxes[id]
 	if text.Key != "" && f.fits("strong", b.w-12, text) {
 		f.part("carried", id, f.who(id).Class)
-		f.place("", point{b.midX(), b.bottom() + hang}, scale, 0, 1)
-		f.pill(class, f.fit("strong", b.w-12, text), point{})
+		words := f.fit("strong", b.w-12, text)
+		f.place("", f.spot(pillWidth(words), pillHeight, point{b.midX(), b.bottom() + hang}), scale, 0, 1)
+		f.pill(class, words, point{})
 		f.close()
 		f.End()
 	}
@@ -235,17 +239,16 @@ func (f *Frame) twoHolders() {
 		if a.x > b.x {
 			a, b = b, a
 		}
+		text := f.words.Say(key)
 		line := straight(point{a.right() + 2, a.midY()}, point{b.x - 2, a.midY()})
-		if gap := b.x - a.right(); gap < minRoute || len(f.st.Clients) > 2 { // go over the top
-			from, to := point{a.right() - min(a.w/2, 30), a.y}, point{b.x + min(b.w/2, 30), b.y}
-			line = curve{from, {from.x, a.y - 20}, {to.x, b.y - 20}, to}
+		if gap := b.x - a.right(); gap < pillWidth(text)+16 || len(f.st.Clients) > 2 { // go over the top
+			from, to := point{a.right() - min(a.w/2, 40), a.y}, point{b.x + min(b.w/2, 40), b.y}
+			line = curve{from, {from.x, a.y - 28}, {to.x, b.y - 28}, to}
 		}
-		at, text := line.at(.5), f.words.Say(key)
 		f.part("overlap", "", "")
 		f.group(tone, f.ageOf(e).over(300))
 		f.stroke("tie", line, 1)
-		f.sign("solid", labels.IconAlert, at, 10)
-		f.label("toned strong halo mid", f.inside(at.x, TextWidth("strong", text)), at.y-21, text)
+		f.float("solid", text, line.at(.5))
 		f.close()
 		f.End()
 		return

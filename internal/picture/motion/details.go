@@ -96,9 +96,8 @@ func (f *Frame) details() {
 	if f.Hands {
 		f.tieTargets()
 	}
-	var taken []box
 	for _, p := range f.pending {
-		taken = append(taken, f.pendingMessage(p, taken))
+		f.pendingMessage(p)
 	}
 }
 
@@ -118,14 +117,13 @@ func (f *Frame) offstageNode(n *trace.NodeState) {
 	f.End()
 }
 
-// pendingMessage draws a message with its name, or as a dot if that would cover another. It returns
-// the space that it takes.
-func (f *Frame) pendingMessage(p pending, taken []box) box {
+// pendingMessage draws a message with its name, or as a dot if that would cover another.
+func (f *Frame) pendingMessage(p pending) {
 	if p.message.Lost {
 		f.part("lost", p.Msg, "packet lost")
-		f.sign("amber", labels.IconCross, p.at, 8)
+		f.floatSign("amber", labels.IconCross, p.at, 8)
 		f.End()
-		return box{}
+		return
 	}
 	f.Until(f.t)
 	class, text := "solid", ""
@@ -135,24 +133,31 @@ func (f *Frame) pendingMessage(p pending, taken []box) box {
 	if !f.Dense() && (p.Purpose != trace.ToVote || !p.IsReply) {
 		text = f.text(p.Flight)
 	}
-	w := pillWidth(text)
-	space := box{f.inside(p.at.x, w) - w/2, p.at.y - 11, w, 22}
+	w, at := pillWidth(text), p.at
+	if text == "" || f.hidesOthers(p, centered(at, w, 22)) {
+		text, w = "", pillHeight
+	} else if refusal(p.Flight) {
+		w += 16
+	}
+	if !f.Dense() {
+		at = f.spot(w, pillHeight, at)
+	}
+	f.places[p.Msg] = at
 	f.part("pending", p.Msg, "packet "+f.tone(p.Flight))
 	defer f.End()
-	defer f.close()
-	if text == "" || f.hidesOthers(p, space) || slices.ContainsFunc(taken, space.overlaps) {
-		f.moving(p.at)
+	f.moving(at)
+	switch {
+	case text == "":
 		f.dot(class, p.Flight)
-		return box{}
-	}
-	f.moving(point{space.midX(), p.at.y})
-	if refusal(p.Flight) {
+	case refusal(p.Flight):
 		f.refusalPill(text)
-	} else {
+	default:
 		f.pill(class, text, point{})
 	}
-	f.say("muted halo mid", 0, 22, maxPill, f.remark(p.message))
-	return space
+	f.close()
+	if remark := f.remark(p.message); text != "" && remark.Key != "" {
+		f.floatText("muted", f.fit("", maxPill, remark), point{at.x, at.y + 21}, point{at.x, at.y - 21})
+	}
 }
 
 func (f *Frame) hidesOthers(p pending, space box) bool {

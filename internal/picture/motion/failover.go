@@ -35,7 +35,6 @@ func (f *Frame) sentinel(n *trace.NodeState) {
 			f.group("amber", mix(.35, 1, f.since(trace.SDown, id).over(300)))
 			f.rect("tag-body", b, b.h/2)
 			f.close()
-			defer f.ballot(id, primary)
 		case silence > 0:
 			f.stroke("wire faulty", wire, .6)
 			f.rect("silence", box{b.x, b.y, mix(b.h, b.w, silence), b.h}, b.h/2)
@@ -58,6 +57,17 @@ func (f *Frame) silence(id string) float64 {
 		}
 	}
 	return 0
+}
+
+func (f *Frame) ballots() {
+	p := truth.Primary(f.st)
+	for _, n := range f.sentinels {
+		if p >= 0 && !n.Down && slices.Contains(f.st.Nodes[p].Doubters, n.ID) {
+			f.part("ballot", string(n.ID), "")
+			f.ballot(string(n.ID), &f.st.Nodes[p])
+			f.End()
+		}
+	}
 }
 
 // ballot draws the votes of a sentinel that stands for election to replace a primary.
@@ -106,11 +116,14 @@ func (f *Frame) crowns() {
 		if b.w < crownedNode {
 			at.y -= 20
 		}
-		f.place("solid ink", at, 1+.3*hop, 0, 1)
-		f.rect("tag-body", box{-w / 2, -10.5, w, 21}, 10.5)
-		f.icon("", labels.IconCrown, 12-w/2, -.1, .85)
-		f.label("", 23-w/2, -.5, text)
-		f.close()
+		f.take(centered(point{b.right() - w/2 - 5, at.y + min(44, b.y)*hop}, w, 21))
+		f.inPassing(func() {
+			f.place("solid ink", at, 1+.3*hop, 0, 1)
+			f.rect("tag-body", box{-w / 2, -10.5, w, 21}, 10.5)
+			f.icon("", labels.IconCrown, 12-w/2, -.1, .85)
+			f.label("", 23-w/2, -.5, text)
+			f.close()
+		})
 		f.End()
 	}
 }

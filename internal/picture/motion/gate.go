@@ -88,6 +88,7 @@ func (f *Frame) gate(r *trace.ResourceState) {
 		f.rect("tag-body", box{bar.right() - half, bar.y, half, h}, 4)
 		return
 	}
+	f.take(bar.grow(-1))
 	f.rect("tag-body", bar, min(10, h/2))
 	if h > 28 {
 		f.verdict(r, bar, request, a)
@@ -174,6 +175,14 @@ func (f *Frame) briefVerdict(r *trace.ResourceState, bar box, compares bool) {
 	}
 }
 
+func (f *Frame) bounces() {
+	for i := range f.st.Clients {
+		if e := f.rejected(&f.st.Clients[i]); e != nil {
+			f.bounce(e)
+		}
+	}
+}
+
 // bounce throws a rejected request back towards its sender, where it stays.
 func (f *Frame) bounce(e *trace.Event) {
 	hit, a, token := f.wire(e.Who, e.Resource)[3], f.ageOf(e), ""
@@ -185,12 +194,17 @@ func (f *Frame) bounce(e *trace.Event) {
 	side := math.Copysign(1, sender.midX()-hit.x-1)
 	d := f.inside(hit.x+side*max(math.Abs(sender.midX()-hit.x), 100)*1.1, pillWidth(text)+8) - hit.x
 	rise, k := min(72, hit.y-sender.bottom()), a.grown(850)
-	arc := curve{hit, {hit.x + d*.15, hit.y - rise*.86}, {hit.x + d*.7, hit.y - rise}, {hit.x + d, hit.y - rise*.3}}.upTo(k)
+	f.take(centered(hit, 18, 18))
+	rest := f.spot(pillWidth(text), pillHeight+8, point{hit.x + d, hit.y - rise*.3}) // it is tilted
+	f.take(centered(rest, pillWidth(text), pillHeight+8))
+	arc := curve{hit, {hit.x + d*.15, hit.y - rise*.86}, {hit.x + d*.7, hit.y - rise}, rest}.upTo(k)
 	f.part("bounce", e.Who, f.who(e.Who).Class)
 	f.stroke("tie rebound", arc, 1)
-	f.sign("plain ink", labels.IconCross, hit, 10*a.grown(250))
-	f.place("", arc[3], 1, side*12*k, 1)
-	f.pill("plain", text, point{})
-	f.close()
+	f.inPassing(func() {
+		f.sign("plain ink", labels.IconCross, hit, 10*a.grown(250))
+		f.place("", arc[3], 1, side*8*k, 1)
+		f.pill("plain", text, point{})
+		f.close()
+	})
 	f.End()
 }

@@ -14,6 +14,10 @@ type (
 	curve [4]point
 )
 
+func (p point) plus(d point) point { return point{p.x + d.x, p.y + d.y} }
+func (p point) length() float64    { return math.Sqrt(p.x*p.x + p.y*p.y) }
+
+func (b box) moved(d point) box  { return box{b.x + d.x, b.y + d.y, b.w, b.h} }
 func (b box) midX() float64      { return b.x + b.w/2 }
 func (b box) midY() float64      { return b.y + b.h/2 }
 func (b box) right() float64     { return b.x + b.w }

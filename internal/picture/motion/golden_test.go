@@ -47,8 +47,8 @@ func TestPictures(t *testing.T) {
 func TestPictureContents(t *testing.T) {
 	for _, tt := range []struct{ name, has, lacks string }{
 		{"before", "not started|no lock|>empty<", `class="tie`},
-		{"asking", "lost-A/1/set&gt;n1|step 2 of 5|vote solid|>OK<|>SET NX<|crashed", "majority reached"},
-		{"held", `holds the lock|majority reached|retry in <tspan data-slot="hundredths">0.18<|no majority|>a7f3<`, "believer"},
+		{"asking", "lost-A/1/set&gt;n1|step 2 of 5|vote solid|>OK<|>SET NX<|crashed", ">3 of 5"},
+		{"held", `holds the lock|>5 of 5, needs 3<|retry in <tspan data-slot="hundredths">0.18<|no majority|>a7f3<`, "believer"},
 		{"refused", "refusal|timeout amber|>late<|>nil<", "broken"},
 		{"releasing", ">DEL if mine<|lost-A/1/del", "EVAL"},
 		{"parted", "believer|lock lost|tie believed|expired", "holder"},

@@ -4,6 +4,7 @@ import (
 	"strings"
 
 	"lockstep/internal/picture/labels"
+	"lockstep/internal/picture/pacing"
 	"lockstep/internal/playground/shop"
 	"lockstep/sim/trace"
 	"lockstep/web/draw"
@@ -31,6 +32,21 @@ func (f *Frame) keyOf(n *trace.NodeState, name string) *trace.HeldKey {
 
 func ttl(n *trace.NodeState, k *trace.HeldKey) countdown {
 	return func(t trace.Time) trace.Duration { return n.Left(k, t) }
+}
+
+// fullTTL returns the TTL that fills a key's bar. A replica's copy arrives with less than that.
+func (f *Frame) fullTTL(n *trace.NodeState, k *trace.HeldKey) trace.Duration {
+	full := k.Granted
+	if !pacing.Replicated(n) {
+		return full
+	}
+	if c := f.st.Client(trace.ClientID(k.Owner)); c != nil {
+		full = max(full, c.TTL)
+	}
+	if primary := f.st.Node(n.Follows); primary != nil && primary.Key(k.Name) != nil {
+		full = max(full, primary.Key(k.Name).Granted)
+	}
+	return full
 }
 
 // stored returns how long ago a key appeared on a node.
@@ -76,7 +92,7 @@ func (f *Frame) key(n *trace.NodeState, name string, b box) {
 		return
 	}
 	if forever := labels.Say(labels.SlotPhrase(n, "scene.slot.no-ttl")); !k.Stays {
-		f.meter(box{b.x, b.y + 23, b.w, 4}, ttl(n, k), k.Granted)
+		f.meter(box{b.x, b.y + 23, b.w, 4}, ttl(n, k), f.fullTTL(n, k))
 		f.timer("toned end", b.right(), y, b.w-used, labels.SlotPhrase(n, "scene.slot.ttl"), ttl(n, k))
 	} else if f.fits("", b.w-used, forever) {
 		f.say("toned end", b.right(), y, b.w-used, forever)

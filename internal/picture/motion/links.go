@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"lockstep/internal/picture/labels"
+	"lockstep/internal/picture/pacing"
 	"lockstep/sim/trace"
 	"lockstep/web/draw"
 )
@@ -121,13 +122,18 @@ func (f *Frame) faultSign(l faultyLink) {
 	if cut && !f.used(l) {
 		f.stroke("wire faulty", f.wire(l.From, l.To), .6)
 	}
+	crossesOut := func(x *pacing.Flight) bool { // the mark of a lost copy is a cross already
+		onLink := x.From == l.From && x.To == l.To || x.From == l.To && x.To == l.From
+		return onLink && f.missed(x)
+	}
 	switch text := f.fit("strong", maxPill, labels.Literal(f.faultText(l))); {
 	case f.o.Detailed && text != "" && len(f.faults) <= maxLabelled:
-		f.pill("amber", text, point{f.inside(at.x, pillWidth(text)), at.y})
+		f.float("amber", text, at)
+	case slices.ContainsFunc(f.air, crossesOut):
 	case cut:
-		f.sign("amber", labels.IconCross, at, 8)
+		f.floatSign("amber", labels.IconCross, at, 8)
 	case f.o.Detailed:
-		f.sign("amber", labels.IconBolt, at, 8)
+		f.floatSign("amber", labels.IconBolt, at, 8)
 	}
 }
 

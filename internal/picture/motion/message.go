@@ -2,6 +2,7 @@ package motion
 
 import (
 	"cmp"
+	"math"
 	"slices"
 
 	"lockstep/internal/picture/labels"
@@ -45,7 +46,7 @@ func (f *Frame) awaited(x *pacing.Flight) bool {
 func (f *Frame) route(x *pacing.Flight) curve {
 	way := f.wire(x.From, x.To)
 	if c := f.voter(x); c != nil {
-		slot, _ := f.slotFor(c, x)
+		slot, _ := f.slot(c, trace.NodeID(x.From))
 		return drop(way[0], slot, .45)
 	}
 	if x.Twin != nil { // the two bow apart
@@ -132,23 +133,72 @@ func (f *Frame) message(x *pacing.Flight) {
 	if alpha <= 0 {
 		return
 	}
-	if !f.bare(x) {
-		at.x = f.inside(at.x, pillWidth(f.text(x)))
+	at, rests := f.settle(x, at)
+	if f.o.Detailed {
+		f.places[x.Msg] = at
 	}
+	waits := x.Slow && f.after(x.Start+x.Takes()) >= 0 && f.after(x.End-x.Takes()) <= 0
 	f.part("msg", x.Msg, "packet "+f.tone(x))
-	f.moving(at)
-	f.place("", point{0, .1}, scale, 0, alpha)
-	f.body(x)
-	if waits := x.Slow && f.after(x.Start+x.Takes()) >= 0 && f.after(x.End-x.Takes()) <= 0; waits {
-		if x.Purpose == trace.ToReplicate {
-			f.say("muted halo mid", 0, 26, minRoute, labels.Say("motion.replicate"))
-		} else if !f.bare(x) && x.Twin == nil {
-			f.sign("amber", labels.IconClock, point{pillWidth(f.text(x))/2 - 2, -12}, 8)
+	defer f.End()
+	f.inPassing(func() {
+		f.moving(at)
+		f.place("", point{0, .1}, scale, 0, alpha)
+		f.body(x)
+		if waits && f.clocked(x) {
+			f.sign("amber", labels.IconClock, point{pillWidth(f.text(x))/2 + 1, -4}, 8)
 		}
+		f.close()
+		f.close()
+	})
+	if rests {
+		f.take(f.extent(x).moved(at))
 	}
-	f.close()
-	f.close()
-	f.End()
+	if waits && x.Purpose == trace.ToReplicate {
+		f.floatText("muted", f.fit("", minRoute, labels.Say("motion.replicate")), point{at.x, at.y + 24}, point{at.x, at.y - 24})
+	}
+}
+
+// clocked reports whether a message has a clock beside it while it waits.
+func (f *Frame) clocked(x *pacing.Flight) bool {
+	return x.Slow && !f.bare(x) && x.Twin == nil && x.Purpose != trace.ToReplicate
+}
+
+// extent returns the space that a message takes around the origin.
+func (f *Frame) extent(x *pacing.Flight) box {
+	if x.Purpose == trace.ToReplicate {
+		return centered(point{}, 48, 28)
+	} else if f.bare(x) {
+		return centered(point{}, 22, 22)
+	}
+	b := centered(point{}, pillWidth(f.text(x)), pillHeight)
+	if refusal(x) {
+		b = centered(point{}, b.w+16, pillHeight+4)
+	}
+	if f.clocked(x) {
+		b.w += 9
+	}
+	return b
+}
+
+// settle moves a message from a point of its route so that it covers no label where it rests: halfway,
+// on its client, or in a still. It reports whether the message is at rest.
+func (f *Frame) settle(x *pacing.Flight, at point) (_ point, rests bool) {
+	b, u := f.extent(x), f.progress(x)
+	rest, share := at, 0.
+	switch {
+	case f.o.Moment.Still:
+		share = 1
+	case x.Slow && (u <= .5 || !refusal(x)):
+		rest, share = f.route(x).at(.5), 1-math.Abs(2*u-1)
+	case refusal(x) && !f.bare(x):
+		rest, share = f.route(x)[3], u
+	}
+	if share > 0 && len(f.air) <= maxNamed {
+		move, _ := f.clearance(b.moved(rest))
+		at = between(at, at.plus(move), share)
+	}
+	at.x = f.inside(at.x+b.midX(), b.w) - b.midX()
+	return at, share > .999
 }
 
 // bare reports whether a message is an icon without words, because it is one of many.
@@ -170,7 +220,7 @@ func (f *Frame) text(x *pacing.Flight) string {
 func (f *Frame) body(x *pacing.Flight) {
 	class, icon, radius := "solid", labels.IconLocked, 12.
 	if c := f.voter(x); c != nil {
-		_, radius = f.slot(c, 0)
+		_, radius = f.slot(c, trace.NodeID(x.From))
 	}
 	switch {
 	case x.Purpose == trace.ToReplicate:
@@ -207,6 +257,8 @@ func (f *Frame) loss(x *pacing.Flight, at point) {
 	defer f.End()
 	switch {
 	case x.Purpose == trace.ToReplicate:
+		at = f.spot(48, 28, at)
+		f.take(f.extent(x).moved(at))
 		f.group("warning", k*2)
 		f.rect("slot missing", box{at.x - 24, at.y - 14, 48, 28}, 9)
 		f.icon("", labels.IconCross, at.x, at.y, 1.2)
@@ -217,19 +269,19 @@ func (f *Frame) loss(x *pacing.Flight, at point) {
 		}
 		// With more than two replicas, the marks are too close for a label each.
 		if len(f.nodes) <= 3 || !slices.ContainsFunc(f.air[:slices.Index(f.air, x)], f.missed) {
-			f.say("toned strong halo mid", at.x, at.y+26, minRoute+4, labels.Say(why))
+			f.floatText("toned strong", f.fit("strong", minRoute+4, labels.Say(why)), point{at.x, at.y + 23}, point{at.x, at.y - 23})
 		}
 		f.close()
 		f.close()
 	case x.IsReply: // the node has run the command, although the client cannot know that
 		text := f.fit("strong", maxPill, labels.Say("scene.lost", "name", f.text(x)))
-		f.pill("amber", text, point{f.inside(at.x, pillWidth(text)), at.y})
+		f.float("amber", text, at)
 	default:
-		f.sign("amber", labels.IconCross, at, 10)
+		f.floatSign("amber", labels.IconCross, at, 10)
 	}
 	if k < 1 && x.Slow {
 		f.place("", point{at.x, at.y + 64*k*k}, 1, 32*k*k, 1-k*k*k)
-		f.body(x)
+		f.inPassing(func() { f.body(x) })
 		f.close()
 	}
 }

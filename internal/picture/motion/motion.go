@@ -48,6 +48,7 @@ type Frame struct {
 	playhead *trace.State // st, without the events that appear ahead of the playhead
 	pending  []pending    // with details, the messages in flight that are not in the air
 	faults   []faultyLink
+	places   map[string]point // with details, where each message was drawn
 }
 
 // New lays out the state at the playhead, at time t.
@@ -55,7 +56,7 @@ func New(p *draw.Picture, st *trace.State, t trace.Time, o Options) *Frame {
 	if o.Moment.Script == nil {
 		o.Moment = pacing.Of(st)
 	}
-	f := &Frame{pen: pen{p, o.Words}, o: o, st: st, playhead: st, t: t, recent: o.Moment.Recent()}
+	f := &Frame{pen: pen{p, &space{taken: make([]box, 0, 64)}, o.Words}, o: o, st: st, playhead: st, t: t, recent: o.Moment.Recent()}
 	if !f.inspected() {
 		f.st = o.Moment.State(st)
 	}
@@ -68,6 +69,7 @@ func New(p *draw.Picture, st *trace.State, t trace.Time, o Options) *Frame {
 		}
 	}
 	if o.Detailed {
+		f.places = make(map[string]point)
 		f.findPending()
 	}
 	return f
@@ -101,14 +103,19 @@ func (f *Frame) Draw() {
 	for i := range f.st.Clients {
 		f.client(&f.st.Clients[i])
 	}
-	f.twoHolders()
 	f.resources()
+	f.tapSigns()
 	for i := range f.st.Clients {
 		f.carried(&f.st.Clients[i])
 	}
+	f.ballots()
+	for _, j := range f.nodes {
+		f.nodeFault(&f.st.Nodes[j])
+	}
+	f.twoHolders()
+	f.bounces()
 	f.causes()
 	f.faultSigns(sides)
-	f.tapSigns()
 	if f.o.Detailed {
 		f.details()
 	}

@@ -95,7 +95,7 @@ func TestEveryMessageOfEveryScenarioIsSeen(t *testing.T) {
 func TestTheThreeMoments(t *testing.T) {
 	o := Options{Words: coursetest.Phrases(t, "en"), Wide: true}
 	for scenario, marks := range map[string][]string{
-		"redlock":         {"msg-A/1/set&gt;", "owned who-a", "msg-A/1/set&lt;", "vote solid", "majority reached", "holds the lock", "refusal", "no majority"},
+		"redlock":         {"msg-A/1/set&gt;", "owned who-a", "msg-A/1/set&lt;", "vote solid", "3 of 5, needs 3", "holds the lock", "refusal", "no majority"},
 		"failover":        {">SET NX<", ">copy<", "holds the lock", "crashed", "copy lost", ">ping<", "silence", ">vote?<", ">promote<", "crown-n2", "two holders", "damaged"},
 		"numbered-writer": {"token 32", "paused", "lock expired", "token 33", "write #33", "highest", "write #32", ">&lt;<", "bounce-A"},
 	} {
@@ -205,5 +205,24 @@ func TestTheCrownReturnsToAReelectedPrimary(t *testing.T) {
 		if svg := string(drawState(trace.Fold(s.Events, at), at, Options{}).SVG()); !strings.Contains(svg, want) || strings.Count(svg, "crown-") != 1 {
 			t.Errorf("at %d, want only %s", at, want)
 		}
+	}
+}
+
+func TestEachVoteKeepsThePlaceOfItsNode(t *testing.T) {
+	st := trace.Fold(picturetest.NewTrace(5, 1).Events, 0)
+	st.Clients[0].Votes = []trace.Vote{trace.NoAnswer, trace.Granted, trace.Refused, trace.Granted, trace.Granted}
+	svg := string(drawState(st, 0, Options{}).SVG())
+	if got := strings.Join(regexp.MustCompile(`"(vote|timeout|refusal) `).FindAllString(svg, 5), ""); got != `"timeout "vote "refusal "vote "vote ` {
+		t.Errorf("A's slots are %s", got)
+	}
+}
+
+func TestEqualTTLsHaveEqualBars(t *testing.T) {
+	p := load(t, "shop")
+	flights := p.Moment().Script.Flights
+	x := flights[slices.IndexFunc(flights, func(x *pacing.Flight) bool { return x.Purpose == trace.ToReplicate })]
+	bars := regexp.MustCompile(`class="fill-who"[^>]* width="(\d+)`).FindAllStringSubmatch(string(frameAt(p, x.End+wall.Millisecond, Options{}).SVG()), -1)
+	if len(bars) != 3 || bars[0][1] != bars[1][1] {
+		t.Errorf("want equal bars on both nodes, and one on the holder; got %q", bars)
 	}
 }

@@ -43,7 +43,6 @@ func (f *Frame) node(j int) {
 	if footer := f.footer(j, b.w-6); f.hasFooters() && f.fits("", b.w-4, footer) {
 		f.say("muted mid", b.midX(), b.bottom()-12, b.w-4, footer)
 	}
-	f.nodeFault(n, b, faulted)
 	f.End()
 
 	f.part("ripple", id, "")
@@ -126,14 +125,20 @@ func (f *Frame) footer(j int, room float64) labels.Text {
 	return f.otherKey(n, room)
 }
 
-// nodeFault marks a crash with a bolt, and names any other fault on the node's top edge.
-func (f *Frame) nodeFault(n *trace.NodeState, b box, a age) {
+// nodeFault marks a crash with a bolt, and names any other fault on an edge of the node.
+func (f *Frame) nodeFault(n *trace.NodeState) {
+	b, a := f.boxes[string(n.ID)], f.since(trace.Fault, string(n.ID))
+	if !n.Down && f.read.NodeFault(n).Key == "" && !f.stale(n) {
+		return
+	}
+	f.part("fault", string(n.ID), "node-fault")
+	defer f.End()
 	if n.Down {
 		at := point{b.x + 5, b.y - 4}
 		if b.w < roomyNode && f.keyOf(n, f.keys[0]) == nil {
 			at = point{b.midX(), b.y + 46}
 		}
-		f.place("", at, mix(1.7, 1, a.grown(400)), 0, a.over(150))
+		f.place("", f.spot(24, 24, at), mix(1.7, 1, a.grown(400)), 0, a.over(150))
 		f.sign("amber", labels.IconBolt, point{}, 12)
 		f.close()
 		return
@@ -146,13 +151,10 @@ func (f *Frame) nodeFault(n *trace.NodeState, b box, a age) {
 	if fault.Key == "" && f.stale(n) {
 		fault = labels.Say("motion.stale")
 	}
-	switch {
-	case fault.Key == "":
-	case f.fits("strong", room, fault):
-		text := f.fit("strong", room, fault)
-		f.pill("amber", text, point{f.inside(b.midX(), pillWidth(text)), b.y - 5})
-	default:
-		f.sign("amber", labels.IconAlert, point{b.midX(), b.y - 4}, 10)
+	if f.fits("strong", room, fault) {
+		f.float("amber", f.fit("strong", room, fault), point{b.midX(), b.y - 5}, point{b.midX(), b.bottom()})
+	} else {
+		f.floatSign("amber", labels.IconAlert, point{b.midX(), b.y - 4}, 10)
 	}
 }
 

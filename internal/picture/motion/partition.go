@@ -132,7 +132,7 @@ func (f *Frame) bridge(class string, above, below box) {
 	f.S(`"/>`)
 }
 
-// partitionSign names a boundary, on the edge that faces the middle of the picture.
+// partitionSign names a boundary, on the edge that faces the middle of the picture if that has room.
 func (f *Frame) partitionSign(s side) {
 	b, text := f.runs(s)[0], f.words.Say("motion.partition")
 	w := pillWidth(text)
@@ -143,5 +143,5 @@ func (f *Frame) partitionSign(s side) {
 	if len(f.st.Clients) > 0 && b.bottom() > f.boxes[string(f.st.Clients[0].ID)].y {
 		at.y = b.y - hang
 	}
-	f.pill("amber", text, point{f.inside(at.x, w), at.y})
+	f.float("amber", text, at, point{at.x, 2*b.midY() - at.y})
 }

@@ -16,6 +16,7 @@ import (
 // enclosing group: a client's, or one of the tones "ink", "edge", "amber" and "harm".
 type pen struct {
 	*draw.Picture
+	*space
 	words phrase.Catalog
 }
 
@@ -27,6 +28,7 @@ func (p pen) group(class string, alpha float64) { p.place(class, point{}, 1, 0, 
 
 // place opens a group that is moved, scaled and turned.
 func (p pen) place(class string, at point, scale, degrees, alpha float64) {
+	p.enter(at)
 	p.S("<g")
 	if class != "" {
 		p.S(` class="`)
@@ -48,12 +50,16 @@ func (p pen) place(class string, at point, scale, degrees, alpha float64) {
 
 // moving opens a group whose position the page updates without replacing it.
 func (p pen) moving(at point) {
+	p.enter(at)
 	p.S(`<g data-slot="move"`)
 	p.Slot(draw.Move, func(trace.Time) (x, y int32) { return unit(at.x), unit(at.y) })
 	p.S(">")
 }
 
-func (p pen) close() { p.S("</g>") }
+func (p pen) close() {
+	p.leave()
+	p.S("</g>")
+}
 
 //go:noinline
 func (p pen) rect(class string, b box, radius float64) { p.Rect(class, b.units(), unit(radius)) }
@@ -111,10 +117,13 @@ func (p pen) icon(tone, path string, x, y, scale float64) {
 		p.S(`<path class="icon" d="`)
 	}
 	p.S(path)
-	p.S(`"/></g>`)
+	p.S(`"/>`)
+	p.close()
+	p.take(centered(point{x, y}, 12*scale, 12*scale))
 }
 
 func (p pen) badge(who draw.Identity, x, y float64, size draw.BadgeSize) {
+	p.take(centered(point{x, y}, 20, 20))
 	p.Badge(&who, unit(x), unit(y), size, false)
 }
 
@@ -135,6 +144,7 @@ func (p pen) meter(b box, left countdown, whole trace.Duration) {
 
 // sign draws an icon on a disc. Its class is "solid", "plain" or "amber", and may add a tone.
 func (p pen) sign(class, path string, at point, radius float64) {
+	p.take(centered(at, 1.8*radius, 1.8*radius))
 	p.place(class, at, 1, 0, 1)
 	p.Circle("tag-body", 0, 0, unit(radius))
 	if path == labels.IconCheck || path == labels.IconCross {
@@ -147,6 +157,7 @@ func (p pen) sign(class, path string, at point, radius float64) {
 // pill draws a text on a rounded background. Its class is as for sign.
 func (p pen) pill(class, text string, at point) {
 	w := pillWidth(text)
+	p.take(centered(at, w, pillHeight))
 	p.place(class, at, 1, 0, 1)
 	p.rect("tag-body", box{-w / 2, -11.5, w, 23}, 11.5)
 	p.label("strong mid", 0, 0, text)
@@ -197,10 +208,21 @@ func (p pen) fit(class string, room float64, t labels.Text) string {
 // label writes a text that is known to fit, vertically centered on y.
 func (p pen) label(class string, x, y float64, text string) {
 	if text != "" {
+		p.take(textBox(class, x, y, text))
 		p.OpenText(class, unit(x), unit(y+fontSize(class)*.36))
 		p.Escape(text)
 		p.S("</text>")
 	}
+}
+
+func textBox(class string, x, y float64, text string) box {
+	b := centered(point{x, y + .5}, TextWidth(class, text), fontSize(class)+2)
+	if strings.Contains(class, "end") {
+		b.x -= b.w / 2
+	} else if !strings.Contains(class, "mid") {
+		b.x += b.w / 2
+	}
+	return b
 }
 
 func (p pen) say(class string, x, y, room float64, t labels.Text) {
@@ -214,7 +236,8 @@ func (p pen) say(class string, x, y, room float64, t labels.Text) {
 func (f *Frame) timer(class string, x, y, room float64, key string, left countdown) {
 	seconds := max(left(f.t)/trace.Second, 10)
 	for _, key := range [...]string{key, "scene.seconds"} {
-		if TextWidth(class, f.words.Say(key, "time", strconv.FormatInt(int64(seconds), 10)+".00")) <= room {
+		if b := textBox(class, x, y, f.words.Say(key, "time", strconv.FormatInt(int64(seconds), 10)+".00")); b.w <= room {
+			f.take(b)
 			f.Text(class, unit(x), unit(y+4.7), unit(room), key, draw.TimeLeft(left))
 			return
 		}

@@ -37,6 +37,7 @@ func (f *Frame) stands(x *pacing.Flight) bool {
 // refusalPill draws a reply with a cross, around the origin.
 func (p pen) refusalPill(text string) {
 	w := pillWidth(text) + 16
+	p.take(centered(point{}, w, pillHeight))
 	p.group("plain declined", 1)
 	p.rect("tag-body", box{-w / 2, -11.5, w, 23}, 11.5)
 	p.sign("solid", labels.IconCross, point{11.5 - w/2, 0}, 11.5)

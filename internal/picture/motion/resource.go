@@ -22,11 +22,6 @@ func (f *Frame) resources() {
 			f.gate(r)
 		}
 	}
-	for i := range f.st.Clients {
-		if e := f.rejected(&f.st.Clients[i]); e != nil {
-			f.bounce(e)
-		}
-	}
 	if len(f.st.Resources) > 1 {
 		class, summary := "strong mid", f.read.Throughput()
 		if summary.Key == "" && f.read.Violated(trace.RuleCircularWait) {

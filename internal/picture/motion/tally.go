@@ -1,7 +1,8 @@
 package motion
 
 import (
-	"strings"
+	"slices"
+	"strconv"
 
 	"lockstep/internal/picture/labels"
 	"lockstep/internal/picture/pacing"
@@ -10,21 +11,16 @@ import (
 )
 
 // tallyHeight is what a client's slots add to its height.
-const tallyHeight = 60
+const tallyHeight = 54
 
 // minSlotWidth is the least width of a client, for each node, at which its slots can be read.
 const minSlotWidth = 12
 
-// slot returns the center and radius of one of a client's slots. A gap follows the majority.
-func (f *Frame) slot(c *trace.ClientState, i int) (at point, radius float64) {
+// slot returns the center and radius of a client's slot for a node. The slots are in the nodes' order.
+func (f *Frame) slot(c *trace.ClientState, node trace.NodeID) (at point, radius float64) {
 	b, n := f.boxes[string(c.ID)], float64(len(c.Nodes))
-	gap := b.w / 17
-	step := min((b.w-2.7*gap)/n, 40)
-	x := b.midX() + (float64(i)-(n-1)/2)*step - gap/2
-	if i >= f.majority(c) {
-		x += gap
-	}
-	return point{x, b.y + 25}, step * .41
+	step := min(b.w*.88/n, 36)
+	return point{b.midX() + (float64(slices.Index(c.Nodes, node))-(n-1)/2)*step, b.y + 23}, step * .41
 }
 
 // majority returns how many votes a client needs. A library with a bug may need fewer than it should.
@@ -40,52 +36,43 @@ func (f *Frame) majority(c *trace.ClientState) int {
 	return len(c.Nodes)/2 + 1
 }
 
-// votes counts the answers to a client's current attempt.
-func (f *Frame) votes(c *trace.ClientState) (granted, refused, late int) {
-	if c.Down || c.Belief == nil && (c.Phase == trace.PhaseDone || c.Phase == trace.PhaseGiveBack) {
-		return 0, 0, 0
+// vote returns the answer of node j to a client's current attempt.
+func (f *Frame) vote(c *trace.ClientState, j int) trace.Vote {
+	switch {
+	case c.Down, c.Belief == nil && (c.Phase == trace.PhaseDone || c.Phase == trace.PhaseGiveBack):
+		return trace.NotAsked
+	case len(f.st.Resources) == 0 && c.OKs == 0 && truth.Holds(f.st, c, j): // a sandbox shows only where the key is
+		return trace.Granted
 	}
-	for _, v := range c.Votes {
-		switch v {
-		case trace.Refused:
-			refused++
-		case trace.NoAnswer:
-			late++
-		}
-	}
-	if len(f.st.Resources) == 0 && c.OKs == 0 { // a sandbox shows only where the key is
-		return truth.Count(f.st, c), refused, late
-	}
-	return c.OKs, refused, late
+	return c.Votes[j]
 }
 
-// tally draws a client's slots. Grants fill them from the left, and refusals and timeouts from the
-// right. A line marks the majority.
+// tally draws a client's slots, one for each node, above the count of its votes.
 func (f *Frame) tally(c *trace.ClientState) {
-	granted, refused, late := f.votes(c)
-	b, n, need := f.boxes[string(c.ID)], len(c.Nodes), f.majority(c)
-	for i := range n {
-		switch at, r := f.slot(c, i); {
-		case i < granted:
+	granted, need := 0, f.majority(c)
+	for j := range f.st.Nodes {
+		node := f.st.Nodes[j].ID
+		if !slices.Contains(c.Nodes, node) {
+			continue
+		}
+		switch at, r := f.slot(c, node); f.vote(c, j) {
+		case trace.Granted:
+			granted++
 			f.sign("vote solid", labels.IconCheck, at, r)
-		case i >= n-refused:
+		case trace.Refused:
 			f.sign("refusal plain edge", labels.IconCross, at, r)
-		case i >= n-refused-late:
+		case trace.NoAnswer:
 			f.sign("timeout amber", labels.IconClock, at, r)
 		default:
 			f.Circle("slot", unit(at.x), unit(at.y), unit(r))
 		}
 	}
-	before, _ := f.slot(c, need-1)
-	after, _ := f.slot(c, need)
-	x, line, class := (before.x+after.x)/2, "majority", "muted end"
+	b, class := f.boxes[string(c.ID)], "muted mid"
 	if granted >= need {
-		line, class = "majority reached", "strong end"
+		class = "strong mid"
 	}
-	f.stroke(line, straight(point{x, b.y + 7}, point{x, b.y + tallyHeight - 3}), 1)
-	if text, room := labels.Say("motion.majority"), x-b.x-9; f.fits("strong", room, text) {
-		f.say(class, x-6, b.y+50, room, text)
-	}
+	count := labels.Say("motion.votes", "n", strconv.Itoa(granted), "of", strconv.Itoa(len(c.Nodes)), "need", strconv.Itoa(need))
+	f.label(class, b.midX(), b.y+48, f.fit("strong", b.w-6, count))
 }
 
 // voter returns the client that counts x as a vote, or nil.
@@ -94,19 +81,4 @@ func (f *Frame) voter(x *pacing.Flight) *trace.ClientState {
 		return c
 	}
 	return nil
-}
-
-// slotFor returns the slot that a vote flies to.
-func (f *Frame) slotFor(c *trace.ClientState, x *pacing.Flight) (at point, radius float64) {
-	attempt, earlier := x.Msg[:strings.LastIndexByte(x.Msg, '/')+1], 0
-	for _, other := range f.o.Moment.Script.Flights {
-		alike := other.IsReply && other.OK == x.OK && other.Purpose == x.Purpose && !other.Lost
-		if alike && other.End < x.End && strings.HasPrefix(other.Msg, attempt) {
-			earlier++
-		}
-	}
-	if earlier %= len(c.Nodes); x.OK {
-		return f.slot(c, earlier)
-	}
-	return f.slot(c, len(c.Nodes)-1-earlier)
 }

@@ -102,6 +102,9 @@ func (t Target) signPlace() point {
 	if t.Thing.Kind == thing.Link {
 		return point{max(b.right()-signRadius/2, b.midX()), b.y}
 	}
+	if b.y < signRadius { // a sentinel has no room above it
+		return point{b.right() - 3, b.midY()}
+	}
 	return point{b.right() - 4, b.y + 1}
 }
 
@@ -155,7 +158,11 @@ func (f *Frame) tipPlace(t Target, text string) point {
 	if b.midY()-rise < signRadius {
 		rise = -rise
 	}
-	return point{f.inside(b.midX(), pillWidth(text)), b.midY() - rise}
+	at := point{f.inside(b.midX(), pillWidth(text)), b.midY() - rise}
+	if sign := centered(t.signPlace(), 2*signRadius, 2*signRadius); rise > 0 && sign.overlaps(centered(at, pillWidth(text), pillHeight)) {
+		at.y = max(sign.y+2, pillHeight) - pillHeight/2.
+	}
+	return at
 }
 
 func (f *Frame) invitationText(device string) string {

@@ -80,17 +80,11 @@ func (f *Frame) linkTargets() (targets []Target) {
 	return targets
 }
 
+// messageTargets returns the messages that Draw has drawn.
 func (f *Frame) messageTargets() (targets []Target) {
-	places := make(map[string]point)
-	for _, x := range f.air {
-		places[x.Msg] = f.route(x).at(f.progress(x))
-	}
-	for _, p := range f.pending {
-		places[p.Msg] = p.at
-	}
 	for i := range f.playhead.Messages {
 		m := &f.playhead.Messages[i]
-		if at, drawn := places[m.Name]; drawn && !m.Lost {
+		if at, drawn := f.places[m.Name]; drawn && !m.Lost {
 			targets = append(targets, Target{thing.Thing{Kind: thing.Msg, Name: m.Name}, around(at, 0)})
 		}
 	}

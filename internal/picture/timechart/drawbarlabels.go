@@ -83,7 +83,7 @@ func (d *canvas) drawBadges(bar *bar, b draw.Box, textFollows bool) {
 		return
 	}
 	fitting := max(int((b.W+px)/badgeStep), 0)
-	if bar.style == keyBar && len(bar.badges) == 1 && b.W >= 10*px && fitting == 0 {
+	if bar.style == keyBar && len(bar.badges) == 1 && b.W >= d.minLetterWidth() && fitting == 0 {
 		d.text("letter strong mid "+id.Class, b.MidX(), y, id.Letter)
 	}
 	badges := bar.badges[max(len(bar.badges)-fitting, 0):]
@@ -99,6 +99,15 @@ func (d *canvas) drawBadges(bar *bar, b draw.Box, textFollows bool) {
 		}
 		x += badgeStep
 	}
+}
+
+// minLetterWidth returns the width of the shortest key that shows its owner's letter. Above a pile,
+// keys follow each other closely, and their letters would read as a word.
+func (d *canvas) minLetterWidth() unit {
+	if d.pile != nil {
+		return 14 * px
+	}
+	return 10 * px
 }
 
 // drawBadgeBeside puts the owner's badge after a row's last key if that is too short to hold it. It

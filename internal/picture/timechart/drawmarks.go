@@ -32,7 +32,7 @@ func (d *canvas) drawChips(row int) {
 		}
 		ends[i%levels] = x + w/2
 		if b = draw.At(x-w/2, b.Y+2*px, w, b.H-4*px); levels == 2 {
-			b.Y, b.H = b.MidY()-unit(1-i%2)*15*px, 15*px
+			b.Y, b.H = b.MidY()-unit(1-i%2)*15*px, 13*px
 		}
 		if d.Rect(m.style, b, 2*px); m.style == badChipMark {
 			d.text("on-stored on-ruined mid identity", x, b.MidY(), text)

@@ -127,6 +127,15 @@ func (d *canvas) drawNote(n *note, panel draw.Box) bool {
 
 // paragraph writes the lines of one label, the first of them centered on y.
 func (d *canvas) paragraph(class string, x, y, pitch unit, lines []string) {
+	for k, line := range lines {
+		if d.pile != nil && strings.HasSuffix(class, "mid halo") { // a pile's lines would show between the letters
+			w := TextWidth(line, textSize, false) + 4*px
+			if strings.Contains(class, "finding") {
+				w = TextWidth(line, resultSize, true) + 4*px
+			}
+			d.Rect("fold", draw.At(x-w/2, y+unit(k)*pitch-lineHeight/2, w, lineHeight), 4*px)
+		}
+	}
 	d.group("paragraph")
 	for k, line := range lines {
 		d.text(class, x, y+unit(k)*pitch, line)
