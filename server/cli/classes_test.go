@@ -34,7 +34,7 @@ func createClass(t *testing.T, s *testServer, form string) taughtClass {
 	return taughtClass{strings.TrimPrefix(cookie.Name, "lockstep-class-"), cookie.Name + "=" + cookie.Value}
 }
 
-type fields map[string]any
+type fields = map[string]any
 
 func postJSON[T any](t *testing.T, s *testServer, status int, path, cookie string, request fields) (reply T) {
 	t.Helper()

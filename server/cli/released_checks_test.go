@@ -15,19 +15,21 @@ type releasedCheck struct {
 	JSON    []any
 	SARIF   any
 	Results *int // the number of results in the SARIF, if it matters
+
+	stdin []byte
 }
 
 func (c releasedCheck) needsPython() bool { return slices.Contains(c.Args, "python3") }
 
-// repeat runs the check again in dir, with further flags, and compares the result.
-func (c releasedCheck) repeat(t *testing.T, dir string, flags ...string) {
+// repeat runs the check again in dir, with further flags, and compares the result. It returns the output.
+func (c releasedCheck) repeat(t *testing.T, dir string, flags ...string) string {
 	t.Helper()
 	var stdout, stderr bytes.Buffer
 	cmd := exec.Command("lockstep", slices.Concat([]string{"check"}, flags, c.Args)...)
-	cmd.Dir, cmd.Stdout, cmd.Stderr = dir, &stdout, &stderr
+	cmd.Dir, cmd.Stdin, cmd.Stdout, cmd.Stderr = dir, bytes.NewReader(c.stdin), &stdout, &stderr
 	if err := cmd.Run(); cmd.ProcessState.ExitCode() != c.Exit {
 		t.Errorf("check %q: %v, want the exit status %d\n%s%s", c.Args, err, c.Exit, &stdout, &stderr)
-		return
+		return stdout.String()
 	}
 	want := c.JSON
 	if c.SARIF != nil {
@@ -43,4 +45,5 @@ func (c releasedCheck) repeat(t *testing.T, dir string, flags ...string) {
 			t.Errorf("check %q has %d results, want %d", c.Args, got, *c.Results)
 		}
 	}
+	return stdout.String()
 }

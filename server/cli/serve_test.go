@@ -129,27 +129,11 @@ func testSocketThenStop(t *testing.T, s *testServer) {
 	}
 	defer ws.Close()
 	ws.SetReadDeadline(time.Now().Add(time.Minute))
-	if err := ws.WriteMessage(websocket.BinaryMessage, wire.AppendAsk(nil, wire.Ask{ID: 1, Run: link, Until: 1e9})); err != nil {
-		t.Fatal(err)
-	}
-	var events []trace.Event
-	for more := true; more; {
-		_, b, err := ws.ReadMessage()
-		if err != nil {
-			t.Fatal(err)
-		}
-		answer, err := wire.ReadAnswer(b)
-		batch, ok := answer.(*wire.Batch)
-		if !ok {
-			t.Fatalf("%v, %+v", err, answer)
-		}
-		events, more = append(events, batch.Events...), batch.More
-	}
 	r, err := run.Parse(link)
 	if err != nil {
 		t.Fatal(err)
 	}
-	last := events[len(events)-1]
+	last := lastStreamedEvent(t, ws, link)
 	text := mustRun(t, "run", r.Scenario)
 	if want := "hash " + last.Hash + ", run " + link + "\n"; last.Hash == "" || !strings.HasSuffix(text, want) {
 		t.Errorf("over the socket %s, on the command line %s", last.Hash, text[strings.LastIndex(text, "\n\n")+2:])
@@ -247,4 +231,26 @@ func TestShutdownDoesNotWaitForSimulations(t *testing.T) {
 			t.Error("Shutdown ignored its deadline")
 		}
 	})
+}
+
+// lastStreamedEvent requests a run as the viewer does, and reads all its events.
+func lastStreamedEvent(t *testing.T, ws *websocket.Conn, link string) trace.Event {
+	t.Helper()
+	if err := ws.WriteMessage(websocket.BinaryMessage, wire.AppendAsk(nil, wire.Ask{ID: 1, Run: link, Until: 1e9})); err != nil {
+		t.Fatal(err)
+	}
+	var events []trace.Event
+	for more := true; more; {
+		_, b, err := ws.ReadMessage()
+		if err != nil {
+			t.Fatal(err)
+		}
+		answer, err := wire.ReadAnswer(b)
+		batch, ok := answer.(*wire.Batch)
+		if !ok {
+			t.Fatalf("%v, %+v", err, answer)
+		}
+		events, more = append(events, batch.Events...), batch.More
+	}
+	return events[len(events)-1]
 }

@@ -1,0 +1,141 @@
+package cli
+
+import (
+	"net/http"
+	"path/filepath"
+	"reflect"
+	"regexp"
+	"slices"
+	"strings"
+	"testing"
+)
+
+type sixthReleaseData struct {
+	Class struct {
+		Code, Cookie, Token string
+		MemberCookies       string            `json:"member_cookies"`
+		CSV                 map[string]string // the only learner's cells, by column
+	}
+	Room struct {
+		Code, Cookie    string
+		Frame, Bookmark fields
+		SlideText       string `json:"slide_text"`
+	}
+}
+
+// presenterState returns what the presenter's page learns when it connects.
+func (held sixthReleaseData) presenterState(t *testing.T, s *testServer) (frames fields) {
+	ws := s.dialSocket(t, "room/"+held.Room.Code+"/ws?lang=en&role=drive", held.Room.Cookie)
+	defer ws.Close()
+	for frames["room"] == nil || frames["own"] == nil {
+		mergeFrame(t, ws, &frames)
+	}
+	return frames
+}
+
+// checkRoom checks a room that has moved between topics, started over, and stands on a slide of text.
+func (held sixthReleaseData) checkRoom(t *testing.T, s *testServer) {
+	room, path := held.Room, "/en/room/"+held.Room.Code
+	if got := held.presenterState(t, s); !keepsShape(room.Frame, got) {
+		t.Errorf("the presenter gets %v, want %v", got, room.Frame)
+	}
+	page := s.expect(t, 200, path+"/drive", room.Cookie, "")
+	slide := regexp.MustCompile(`(?s)data-name="morning(\+|&#43;)2".*?</section>`).FindString(page)
+	if !strings.Contains(slide, room.SlideText) {
+		t.Errorf("the stored name selects the slide %q, want the one with %s", slide, room.SlideText)
+	}
+	_, key, _ := strings.Cut(room.Cookie, "=")
+	votes := releasedRoom{Code: room.Code, Key: key}.votes(t, s)
+	if want := [][]string{{"1", "wrong"}, {"2", "right"}}; !reflect.DeepEqual(votes, want) {
+		t.Errorf("the votes are %v, want %v", votes, want)
+	}
+	for _, move := range []struct {
+		topic string
+		want  any
+	}{
+		{"lesson=locks-in-ten-minutes", fields{"scene": room.Bookmark}},
+		{"scene=shop", fields{"scene": fields{"count": room.Bookmark["count"]}}},
+		{"lesson=bakery", room.Frame["room"]},
+	} {
+		s.expect(t, 204, path+"/move", room.Cookie, move.topic)
+		if got := held.presenterState(t, s)["room"]; !keepsShape(move.want, got) {
+			t.Errorf("back at %s, the room is %v, want %v", move.topic, got, move.want)
+		}
+	}
+}
+
+func (held sixthReleaseData) checkClass(t *testing.T, s *testServer) {
+	class, room := held.Class, held.Room
+	expect := func(action, cookie string, request, want fields) {
+		t.Helper()
+		if _, got := s.callJSON(t, "/en/classwork/"+action, cookie, request); !keepsShape(want, got) {
+			t.Errorf("%s returns %v, want %v", action, got, want)
+		}
+	}
+	membership := fields{"code": class.Code, "token": class.Token, "nickname": class.CSV["nickname"]}
+	expect("restore", class.MemberCookies, fields{}, fields{"memberships": []any{membership}})
+
+	_, key, _ := strings.Cut(class.Cookie, "=")
+	rows := map[string]map[string]string{class.CSV["nickname"]: class.CSV}
+	releasedClass{Code: class.Code, Key: key, CSV: rows}.expectRows(t, s, rows)
+
+	expect("room", "", fields{"token": class.Token}, fields{"room": room.Code})
+	s.expect(t, 204, "/en/room/"+room.Code+"/class", class.Cookie+"; "+room.Cookie, "on=false&class="+class.Code)
+	expect("room", "", fields{"token": class.Token}, fields{"room": ""})
+
+	forget, err := http.NewRequest("POST", s.url+"en/classwork/forget", strings.NewReader("{}"))
+	mustSucceed(t, err)
+	forget.Header = http.Header{"Cookie": {class.MemberCookies}, "Content-Type": {"application/json"}}
+	response, err := http.DefaultClient.Do(forget)
+	mustSucceed(t, err)
+	defer response.Body.Close()
+	for _, old := range forget.Cookies() {
+		if !slices.ContainsFunc(response.Cookies(), func(c *http.Cookie) bool { return c.Name == old.Name && c.Value == "" }) {
+			t.Errorf("forget keeps the cookie %s", old.Name)
+		}
+	}
+}
+
+func TestReleasedEa6330bData(t *testing.T) {
+	t.Parallel()
+	held := releasedJSON[sixthReleaseData](t, sixthRelease+"held.json")
+	s := serveReleasedSQLite(t, sixthRelease, "roster")
+	checkReleasedRoutes(t, s, sixthRelease)
+	checkReleasedLinks(t, s, releasedJSON[[]releasedRun](t, sixthRelease+"runs.json"))
+	held.checkRoom(t, s)
+	held.checkClass(t, s)
+	if !strings.Contains(s.get(t, "sitemap.xml"), "/en/lesson/bakery</loc>") {
+		t.Error("the sitemap lacks the author's lesson")
+	}
+}
+
+func TestReleasedEa6330bCommands(t *testing.T) {
+	t.Parallel()
+	dir := releasedCopy(t, sixthRelease)
+	mustRun(t, "lint", filepath.Join(dir, "data"))
+	if start, end := releasedOutput(t, dir, "run", []string{"bakery"}, 0); start["until"] != 30e6 || end["verdict"] != "ok" {
+		t.Errorf("the author's scenario repeats until %v, and is %v", start["until"], end["verdict"])
+	}
+	for _, check := range releasedJSON[[]releasedCheck](t, sixthRelease+"checks.json") {
+		check.stdin = releasedFile(t, sixthRelease+"tills.log")
+		got := decodeJSONLines(t, check.repeat(t, dir, "--format", "json"))
+		if !slices.Equal(errorsAndPasses(got), errorsAndPasses(check.JSON)) {
+			t.Errorf("check %q reports %v, want %v", check.Args, errorsAndPasses(got), errorsAndPasses(check.JSON))
+		}
+	}
+}
+
+// errorsAndPasses lists the requirements that reports decide either way. A log proves no pass.
+func errorsAndPasses(reports []any) (ids []any) {
+	for _, report := range reports {
+		findings, _ := report.(fields)["findings"].([]any)
+		for _, finding := range findings {
+			if f := finding.(fields); f["severity"] == "error" {
+				ids = append(ids, f["id"])
+			}
+		}
+		passed, _ := report.(fields)["passed"].([]any)
+		ids = append(ids, passed...)
+	}
+	return ids
+}
