@@ -1,4 +1,7 @@
-# The scenario groups in the picker, in display order. The playground opens on the first scenario.
+# The scenario groups in the picker, in display order. Free play opens on the first scenario.
+
+# The lesson whose challenges a first visit plays.
+rounds: break-the-shop
 
 # Scenarios that only links open.
 unlisted: [check]

@@ -29,22 +29,8 @@ func (x *Challenge) Breach(r *run.Run) *Breach {
 	if r.Scenario != x.Run.Scenario || r.Seed != x.Run.Seed || len(r.Choices) > 0 {
 		return &Breach{Of: BreachRun}
 	}
-	for _, p := range r.Params {
-		if !slices.Contains(x.Run.Params, p) && !slices.Contains(x.Knobs, p.Name) {
-			return &Breach{BreachKnobs, p.Name}
-		}
-	}
-	for _, p := range r.Params {
-		if values, limited := x.Choices[p.Name]; limited && !slices.Contains(x.Run.Params, p) && !slices.Contains(values, p.Value) {
-			return &Breach{breachChoices, p.Name}
-		}
-	}
-	// Omitting a parameter also changes it, back to the scenario's default.
-	for _, p := range x.Run.Params {
-		same := func(q run.Param) bool { return q.Name == p.Name }
-		if !slices.ContainsFunc(r.Params, same) && !slices.Contains(x.Knobs, p.Name) {
-			return &Breach{BreachKnobs, p.Name}
-		}
+	if b := x.paramsBreach(r.Params); b != nil && !matchesCard(x.Cards, r.Params) {
+		return b
 	}
 	for i := range r.Actions {
 		if v := r.Actions[i].Verb; x.Allow != nil && !slices.Contains(x.Allow, v) {
@@ -53,6 +39,28 @@ func (x *Challenge) Breach(r *run.Run) *Breach {
 	}
 	if x.Most > 0 && r.Interventions() > x.Most {
 		return &Breach{Of: BreachMost}
+	}
+	return nil
+}
+
+// paramsBreach returns the first rule of Knobs and Choices that params break, or nil.
+func (x *Challenge) paramsBreach(params []run.Param) *Breach {
+	for _, p := range params {
+		if !slices.Contains(x.Run.Params, p) && !slices.Contains(x.Knobs, p.Name) {
+			return &Breach{BreachKnobs, p.Name}
+		}
+	}
+	for _, p := range params {
+		if values, limited := x.Choices[p.Name]; limited && !slices.Contains(x.Run.Params, p) && !slices.Contains(values, p.Value) {
+			return &Breach{breachChoices, p.Name}
+		}
+	}
+	// Omitting a parameter also changes it, back to the scenario's default.
+	for _, p := range x.Run.Params {
+		same := func(q run.Param) bool { return q.Name == p.Name }
+		if !slices.ContainsFunc(params, same) && !slices.Contains(x.Knobs, p.Name) {
+			return &Breach{BreachKnobs, p.Name}
+		}
 	}
 	return nil
 }

@@ -11,6 +11,7 @@ import (
 
 	"lockstep/server/internal/course/goaltext"
 	"lockstep/server/internal/course/handover"
+	"lockstep/server/internal/course/repairs"
 	"lockstep/sim/goal"
 	"lockstep/sim/run"
 	"lockstep/sim/strictyaml"
@@ -49,6 +50,10 @@ type Challenge struct {
 	// Choices lists the only values that some of the Knobs may take, by path.
 	Choices map[string][]string
 
+	// The page offers either Cards or Sliders. A card is legal even if Knobs lacks its parameters.
+	Cards   []repairs.Card
+	Sliders []repairs.Slider
+
 	// NextHolder names a client whose lock the learner's actions must leave alone when they are
 	// repeated while it holds the lock. It is "" if the challenge has no such rule.
 	NextHolder string
@@ -76,13 +81,16 @@ func (c *compiler) readChallenge(at location, text []byte) (*blockNode, error) {
 	if len(x.Hints) == 0 {
 		return nil, at.errorf("a challenge needs at least one hint")
 	}
-	if x.Allow != nil && len(x.Allow) == 0 && len(x.Knobs) == 0 {
-		return nil, at.errorf("the challenge has no controls; add an action to allow or a parameter to knobs")
+	if x.Allow != nil && len(x.Allow) == 0 && len(x.Knobs)+len(x.Cards) == 0 {
+		return nil, at.errorf("the challenge has no controls; add an action to allow or a parameter to knobs, or list cards")
 	}
 	for _, path := range slices.Sorted(maps.Keys(x.Choices)) {
 		if !slices.Contains(x.Knobs, path) {
 			return nil, at.errorf("choices lists %s, which is not editable; add it to knobs", path)
 		}
+	}
+	if err := errors.Join(c.linkCards(at, x), x.checkSliders(at)); err != nil {
+		return nil, err
 	}
 	x.Solved = x.Run
 	x.Solved.Actions = x.solution.actions
@@ -115,6 +123,8 @@ func (c *compiler) challengeFields(x *Challenge) map[string]strictyaml.Reader {
 		},
 		"knobs":       func(v strictyaml.Value) error { return v.Each("[lock.ttl]", appendText(&x.Knobs)) },
 		"choices":     x.readChoices,
+		"cards":       c.readCards(x),
+		"sliders":     x.readSliders,
 		"most":        strictyaml.Into(&x.Most, parseCount),
 		"hints":       c.inlineList(&x.Hints, "[Look at the clock of n3.]"),
 		"moments":     x.readMoments,
@@ -196,6 +206,9 @@ func (c *compiler) verifyChallenge(at location, x *Challenge) error {
 	if !x.Goal.Met(events) {
 		return s.Errorf("the solution does not meet the goal %s; the verdict is %s", x.Goal, events[len(events)-1].Verdict)
 	}
+	if err := c.verifyCards(at, x); err != nil {
+		return err
+	}
 	if x.NextHolder != "" {
 		return c.verifyHandover(x, events)
 	}
@@ -235,6 +248,12 @@ func (x *Challenge) structure() string {
 	parts := []any{x.Run.Link(), x.Kind, x.Goal, "allow", x.Allow, "knobs", x.Knobs, "most", x.Most, "hints", len(x.Hints), "solution", x.Solved.Link()}
 	for _, m := range x.Moments {
 		parts = append(parts, "moment", trace.Duration(m.At))
+	}
+	for i := range x.Cards {
+		parts = append(parts, "card", x.Cards[i].Run.Link())
+	}
+	if len(x.Sliders) > 0 {
+		parts = append(parts, "sliders", x.Sliders)
 	}
 	if len(x.Choices) > 0 {
 		parts = append(parts, "choices", x.Choices)
@@ -309,12 +328,6 @@ var challengeHTML = template.Must(template.New("challenge").Funcs(template.FuncM
 <h3 id="{{.ID}}-ask">{{.Ask}}</h3>
 <dl class="terms">
 <div><dt>{{.Say "lesson.goal"}}</dt><dd>{{range $i, $s := .GoalSentences}}{{if $i}} {{end}}{{$s}}{{end}}</dd></div>
-<div><dt>{{.Say "lesson.allow"}}</dt><dd>
-{{- if .AllowsAllActions}}{{.Say "lesson.allow.all"}}{{else if .Allow}}<ul class="allowed">{{range .Allowed}}<li>{{.}}</li>{{end}}</ul>{{else}}{{.Say "lesson.allow.none"}}{{end}}
-{{- with .ActionLimit}} <span class="most">{{.}}</span>{{end}}</dd></div>
-{{- if .Knobs}}
-<div><dt>{{.Say "lesson.knobs"}}</dt><dd><ul class="allowed">{{range .KnobLabels}}<li>{{.}}</li>{{end}}</ul></dd></div>
-{{- end}}
 </dl>
 <p class="do"><a class="btn btn-main" data-part="try" href="{{.Slug}}/{{.ID}}">{{.Say "lesson.try"}}</a></p>
 <div class="reply" role="status" data-part="reply"></div>

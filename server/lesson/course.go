@@ -75,6 +75,8 @@ type Lesson struct {
 	LiveDemos []string // the live demos that a room offers after the last scene, in every language
 	LiveDemo  string   // the last of them, or ""
 
+	IsRounds bool // the playground plays its challenges in a row, and the course does not list it
+
 	File    string // path within the lessons folder
 	Edition string // digest of the outline; saved scene positions are valid while it is unchanged
 
@@ -124,6 +126,7 @@ type Course struct {
 	slugs   []string // in order
 	lessons map[string]map[string]*Lesson
 	failed  map[string]bool // files that failed to load
+	rounds  string          // see [Course.Rounds]
 
 	skipped  map[string]string // why each file or folder was skipped
 	images   map[string]image
@@ -204,4 +207,4 @@ func (c *Course) Lessons(lang string) []*Lesson {
 }
 
 // isUnnumbered reports whether l is outside the sequence of lessons.
-func (l *Lesson) isUnnumbered() bool { return l.IsReference() || l.Slug == overview.Slug }
+func (l *Lesson) isUnnumbered() bool { return l.IsReference() || l.IsRounds || l.Slug == overview.Slug }

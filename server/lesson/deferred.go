@@ -60,7 +60,7 @@ func (d *deferredLesson) play() error {
 	for _, l := range d.versions {
 		ld.traces.begin(l.Slug)
 		doc := readDocument(ld.options.BuiltIn, l.File)
-		doc.lesson.Slug = l.Slug
+		doc.lesson.Slug, doc.lesson.IsRounds = l.Slug, l.IsRounds
 		if err := ld.render(ld.fsys, doc); err != nil {
 			return fmt.Errorf("cannot play lesson %s: %w", l.Slug, err)
 		}

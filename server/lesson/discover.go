@@ -161,6 +161,7 @@ func (ld *loader) readAll(files []string) (docs []*document) {
 		}
 		owners[[2]string{l.Slug, l.Lang}] = file
 		l.Custom = ld.options.BuiltIn != nil && !ld.isBuiltIn(file)
+		l.IsRounds = slices.Contains(ld.rounds, l.Slug)
 		ld.addLinkTarget(d)
 		docs = append(docs, d)
 	}

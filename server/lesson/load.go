@@ -3,6 +3,7 @@ package lesson
 import (
 	"errors"
 	"io/fs"
+	"slices"
 
 	"lockstep/sim/run"
 )
@@ -15,6 +16,7 @@ type loader struct {
 	traces   *traceCache
 	problems []error
 	deferred map[string]*deferredLesson // by slug
+	rounds   []string                   // their slugs; the built-in rounds stay out of the course when an author has others
 	textOnly bool                       // leave out figures, highlighting and glossary links, which [Lesson.Played] adds
 
 	targets    map[string]*document // by every path that a link may use
@@ -31,12 +33,13 @@ func Load(fsys fs.FS, o Options) (*Course, error) {
 	}
 	c := &Course{
 		lessons: make(map[string]map[string]*Lesson), failed: make(map[string]bool),
-		skipped: make(map[string]string), images: make(map[string]image),
+		skipped: make(map[string]string), images: make(map[string]image), rounds: roundsIn(fsys),
 	}
 	ld := &loader{
 		fsys: fsys, options: o, course: c, traces: &traceCache{play: o.Play}, deferred: make(map[string]*deferredLesson),
 		targets: make(map[string]*document), assets: make(map[string]bool), imageURLs: make(map[string]string),
 	}
+	ld.rounds = []string{c.rounds, roundsIn(o.BuiltIn)}
 	docs := ld.readAll(ld.discover())
 	changed := ld.changedLessons(docs)
 	for _, d := range docs {
@@ -57,7 +60,9 @@ func Load(fsys fs.FS, o Options) (*Course, error) {
 			if !ld.isBuiltIn(file) {
 				continue
 			}
-			if d = readDocument(o.BuiltIn, file); ld.render(o.BuiltIn, d) != nil {
+			d = readDocument(o.BuiltIn, file)
+			d.lesson.IsRounds = slices.Contains(ld.rounds, d.lesson.Slug)
+			if ld.render(o.BuiltIn, d) != nil {
 				continue
 			}
 		}

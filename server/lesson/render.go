@@ -115,7 +115,7 @@ func (c *compiler) Transform(doc *ast.Document, r text.Reader, _ parser.Context)
 	normalizeSoftBreaks(doc, c.source)
 	c.resolveChildren(doc, false)
 	slices.SortStableFunc(l.Links, func(a, b Link) int { return a.Line - b.Line })
-	if !c.textOnly {
+	if !c.textOnly && !l.IsRounds {
 		c.linkTerms(doc)
 	}
 	c.layOut(doc)

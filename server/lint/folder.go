@@ -102,7 +102,7 @@ func (c *checker) pageOf(file string) string {
 		return ""
 	}
 	for _, lang := range phrase.Languages {
-		for _, l := range c.course.Pages(lang) {
+		for _, l := range c.pages(lang) {
 			if l.File == file {
 				return "/" + l.Lang + "/" + l.Page()
 			}

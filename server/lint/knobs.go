@@ -12,7 +12,7 @@ import (
 // checkKnobs verifies that every parameter a challenge allows has a form field on its page,
 // and that its choices are valid. Translations are covered by the comparison of lesson structure.
 func (c *checker) checkKnobs() {
-	for _, l := range c.course.Lessons(phrase.Languages[0]) {
+	for _, l := range c.pages(phrase.Languages[0]) {
 		if c.isTrusted(l.File) {
 			continue
 		}
@@ -27,6 +27,13 @@ func (c *checker) checkKnobs() {
 			}
 			if _, err := playground.KnobsByPath(s, x.Run.Params, x.Knobs); err != nil {
 				c.addf(l.File, b.Line, "challenge.knobs: %v", err)
+			}
+			for _, slider := range x.Sliders {
+				for _, value := range slider.Values {
+					if _, err := s.Compile(append(slices.Clip(x.Run.Params), run.Param{Name: slider.Path, Value: value})); err != nil {
+						c.addf(l.File, b.Line, "challenge.sliders: %v", err)
+					}
+				}
 			}
 			for _, path := range x.Knobs {
 				for _, value := range x.Choices[path] {

@@ -23,7 +23,7 @@ func (c *checker) checkLinks() error {
 	}
 	defer pages.close()
 	for _, lang := range phrase.Languages {
-		for _, l := range c.course.Pages(lang) {
+		for _, l := range c.pages(lang) {
 			// A lesson in another language is the fallback for a missing translation.
 			if l.Lang == lang && !c.isTrusted(l.File) {
 				c.checkLinksOf(l, pages)

@@ -34,7 +34,10 @@ func Groups(fsys fs.FS, library *scenario.Library) ([]Group, error) {
 	r := groupReader{library: library, mentioned: make(map[string]bool)}
 	root, err := strictyaml.ReadFile(fsys, File)
 	if err == nil {
-		err = root.Fields(map[string]strictyaml.Reader{"groups": r.readGroups, "unlisted": r.readUnlisted}, "groups")
+		err = root.Fields(map[string]strictyaml.Reader{
+			"groups": r.readGroups, "unlisted": r.readUnlisted,
+			"rounds": strictyaml.IntoText(new(string)), // package lesson uses it
+		}, "groups")
 	}
 	if r.err == nil {
 		r.err = err

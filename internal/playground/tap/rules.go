@@ -1,0 +1,93 @@
+package tap
+
+import (
+	"slices"
+
+	"lockstep/sim/run"
+	"lockstep/sim/trace"
+	"lockstep/web/thing"
+)
+
+// Rules choose what a tap does in a challenge. A fault of the solution applies, with its
+// arguments, to every target of its kind, so that nothing points to the right one. Other targets
+// keep the tap of [On] if the challenge allows it.
+type Rules struct {
+	Allow    []run.Verb
+	Solution []run.Action
+}
+
+// Console is the kind of a tap that opens a node's console. The other kinds that only challenges
+// have are also named after their verbs.
+const Console Kind = trace.WhatCommand
+
+// On returns the effect of tapping a target in state st.
+func (r *Rules) On(st *trace.State, target thing.Thing) Tap {
+	usual := On(st, target)
+	if usual.Kind == Resume || usual.Kind == Hurry { // that would edit an action instead of adding one
+		return Tap{}
+	}
+	for _, a := range r.Solution {
+		if kindOfTarget(&a) == target.Kind && !usual.Repairs() {
+			if t := retarget(a, st, target, usual); t.Kind != "" {
+				return t
+			}
+		}
+	}
+	switch {
+	case target.Kind == thing.Msg: // a copy's link has its own target
+	case slices.Contains(r.Allow, usual.action.Verb):
+		return usual
+	case usual.Kind == Pause && slices.Contains(r.Allow, run.Crash):
+		return Tap{Kind: Crash, Who: usual.Who, action: run.Action{Verb: run.Crash, Of: run.OfClient, Target: usual.Who}}
+	}
+	return Tap{}
+}
+
+// CoverSolution reports whether every fault of the solution is some target's tap.
+func (r *Rules) CoverSolution() bool {
+	var verbs [thing.Link + 1]run.Verb // a target has only one tap
+	for _, a := range r.Solution {
+		kind := kindOfTarget(&a)
+		if kind == 0 || verbs[kind].Valid() && verbs[kind] != a.Verb {
+			return false
+		}
+		verbs[kind] = a.Verb
+	}
+	return true
+}
+
+// kindOfTarget returns the kind of object whose tap can inject a, or 0.
+func kindOfTarget(a *run.Action) thing.Kind {
+	switch {
+	case a.Msg != "":
+		return thing.Msg
+	case a.Verb == run.Stall:
+		return thing.Resource
+	case a.Target == "" || a.Verb == run.Restart:
+		return 0
+	case a.Of == run.OfClient:
+		return thing.Client
+	}
+	return thing.Node
+}
+
+// retarget aims a at a target, whose tap outside a challenge is usual.
+func retarget(a run.Action, st *trace.State, target thing.Thing, usual Tap) Tap {
+	a.At, a.When, a.After = 0, nil, 0
+	t := Tap{Kind: Kind(a.Verb.String()), Who: usual.Who}
+	if a.Verb == run.Stall {
+		t.Kind = Slow
+	}
+	if m := st.Message(target.Name); target.Kind == thing.Msg && m != nil {
+		a.Msg, t.Who, t.Far = m.Name, m.From, m.To
+	} else {
+		a.Of, a.Target = usual.action.Of, usual.Who
+	}
+	if t.action = a; t.Who == "" || a.Check() != nil {
+		return Tap{}
+	}
+	return t
+}
+
+// Action returns the action that t adds, without a time.
+func (t Tap) Action() run.Action { return t.action }

@@ -1,0 +1,44 @@
+package lint
+
+import (
+	"lockstep/server/internal/course/rounds"
+	"lockstep/server/lesson"
+	"lockstep/server/playground"
+	"lockstep/web/phrase"
+)
+
+// checkRounds verifies that the lesson which the playground opens with can be played as rounds.
+func (c *checker) checkRounds() {
+	lang, slug := phrase.Languages[0], c.course.Rounds()
+	if slug == "" {
+		return
+	}
+	game := rounds.Front(c.course, lang)
+	if game == nil {
+		if !c.anyFailedToLoad(lang) {
+			c.addf(playground.File, 1, "rounds: %q is not a lesson with challenges; name its file without .%s.md", slug, lang)
+		}
+		return
+	}
+	l, startedBy := game.Lesson, make(map[string]string)
+	for _, b := range l.Blocks {
+		x, ok := b.Part.(*lesson.Challenge)
+		if !ok {
+			c.addf(l.File, b.Line, "the rounds show only challenges; move this block to a lesson")
+			continue
+		}
+		if other := startedBy[x.Run.Link()]; other != "" { // a link or a room tells them apart by their runs
+			c.addf(l.File, b.Line, "this challenge starts from the same run as %s; give it another seed", other)
+		}
+		startedBy[x.Run.Link()] = x.ID
+	}
+}
+
+// pages returns the course's pages and its rounds.
+func (c *checker) pages(lang string) []*lesson.Lesson {
+	pages := c.course.Pages(lang)
+	if game := rounds.Front(c.course, lang); game != nil {
+		pages = append(pages, game.Lesson)
+	}
+	return pages
+}
