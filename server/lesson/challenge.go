@@ -286,6 +286,8 @@ func (x *Challenge) GoalSentences() []string {
 }
 
 // KnobLabels returns the form labels of the editable parameters.
+//
+// Deprecated: A challenge shows its moves on its own page.
 func (x *Challenge) KnobLabels() []string {
 	labels := slices.Clone(x.Knobs)
 	for i, path := range x.Knobs {
@@ -297,6 +299,8 @@ func (x *Challenge) KnobLabels() []string {
 }
 
 // Allowed returns the localized names of the permitted actions.
+//
+// Deprecated: A challenge shows its moves on its own page.
 func (x *Challenge) Allowed() []string {
 	var list []string
 	for _, v := range x.Allow {
