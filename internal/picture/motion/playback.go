@@ -2,6 +2,7 @@ package motion
 
 import (
 	"lockstep/internal/picture/pacing"
+	"lockstep/internal/playground/tap"
 	"lockstep/web/wall"
 )
 
@@ -11,6 +12,8 @@ type Playback struct {
 	MaxHeight int  // of the machines, whose routes are shortened to fit; 0 for no limit
 	MaxWidth  int  // decides whether the table fits beside the machines; if 0, it does in a wide picture
 	Taps      bool // a tap on a target injects or ends a fault
+
+	Rules *tap.Rules // the taps that a challenge offers; nil elsewhere
 }
 
 // Normalized returns a value that stays the same for as long as nothing moves. A page compares it

@@ -28,12 +28,13 @@ const (
 	maxScissors = 4
 )
 
-// tappable reports whether the frame's targets answer a tap. With details, they open their menus.
-func (f *Frame) tappable() bool { return f.o.Taps && !f.o.Detailed }
+// tappable reports whether the frame's targets answer a tap. With details, they open their menus,
+// except in a challenge.
+func (f *Frame) tappable() bool { return f.o.Taps && (!f.o.Detailed || f.o.Rules != nil) }
 
 // scissors returns the targets that cut each client off from the nodes.
 func (f *Frame) scissors() (targets []Target) {
-	if !f.tappable() || len(f.nodes) == 0 || len(f.st.Clients) > maxScissors || f.o.Mutexes {
+	if !f.tappable() || f.o.Detailed || len(f.nodes) == 0 || len(f.st.Clients) > maxScissors || f.o.Mutexes {
 		return nil
 	}
 	node := f.nodes[len(f.nodes)/2]
@@ -67,6 +68,9 @@ func (f *Frame) TapName(t Target) string {
 func (f *Frame) tapOn(t Target) tap.Tap {
 	if !f.tappable() {
 		return tap.Tap{}
+	}
+	if f.o.Rules != nil {
+		return f.o.Rules.On(f.playhead, t.Thing)
 	}
 	x := tap.On(f.st, t.Thing)
 	if x.Kind == "" && t.Thing.Kind == thing.Resource && shop.In(f.st) { // the next holder is about to come
@@ -110,7 +114,7 @@ func (t Target) signPlace() point {
 
 // tapSigns marks each target with what a tap does. A running sentinel is too small for a sign.
 func (f *Frame) tapSigns() {
-	if !f.tappable() {
+	if !f.tappable() || f.o.Rules != nil {
 		return
 	}
 	f.part("tap-signs", "", "")
@@ -134,8 +138,12 @@ func (f *Frame) tapSigns() {
 }
 
 // TapHighlight draws what the page shows while a target has the pointer or the focus. The origin is
-// the target's center.
+// the target's center. In a challenge, it draws the target's sign, which is always shown.
 func (f *Frame) TapHighlight(t Target) {
+	if f.o.Rules != nil {
+		f.offer(t)
+		return
+	}
 	x, b := f.tapOn(t), t.area()
 	f.S(`<g class="tap-highlight" aria-hidden="true">`)
 	f.place("", point{-b.midX(), -b.midY()}, 1, 0, 1)
@@ -182,7 +190,7 @@ func (f *Frame) Invitation(t Target) (draw.Box, bool) {
 // invites reports whether a tap is the one that an untouched shop suggests: crashing the primary
 // while its copy is on the way. A replay, whose fault is still ahead, suggests none.
 func (f *Frame) invites(x tap.Tap) bool {
-	if x.Kind != tap.Crash || !shop.In(f.st) || f.st.Latest(func(e *trace.Event) bool { return e.Kind == trace.Fault }) != nil {
+	if x.Kind != tap.Crash || f.o.Rules != nil || !shop.In(f.st) || f.st.Latest(func(e *trace.Event) bool { return e.Kind == trace.Fault }) != nil {
 		return false
 	}
 	for _, flight := range f.air {

@@ -38,8 +38,11 @@ func (f *Frame) Targets() []Target {
 	if table := f.st.Table(); table != nil {
 		machine(thing.Node, table.ID)
 	}
-	if f.o.Detailed {
+	if f.o.Detailed || f.o.Rules != nil {
 		targets = append(targets, f.messageTargets()...)
+	}
+	if !f.o.Detailed && f.o.Rules != nil { // a challenge shows only what it offers
+		targets = slices.DeleteFunc(targets, func(t Target) bool { return f.tapOn(t).Kind == "" })
 	}
 	return targets
 }
