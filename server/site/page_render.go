@@ -6,13 +6,15 @@ import (
 	"net/http"
 	"strings"
 
+	"lockstep/server/internal/frame"
 	"lockstep/web/templates"
 )
 
 // parseTemplates parses the named files of web/templates, together with the layout and the
 // parts that all pages share.
 func parseTemplates(names ...string) (*template.Template, error) {
-	return template.New("page").ParseFS(templates.FS, append([]string{"layout.html", "ask.html", "ask-model.html", "share.html", "explore.html", "experiments.html", "shop.html"}, names...)...)
+	frames := template.Must(template.New("page").Parse(frame.Template("stage") + frame.Template("live")))
+	return frames.ParseFS(templates.FS, append([]string{"layout.html", "ask.html", "ask-model.html", "share.html", "explore.html", "experiments.html", "shop.html"}, names...)...)
 }
 
 func renderPage(t *template.Template, v *view) (*page, error) {
