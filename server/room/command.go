@@ -19,7 +19,7 @@ const maxFieldName = 64
 
 // Command is a request from a page to its room. Do names the action. The comments on the other
 // fields give, in parentheses, the actions that use them. In action names, "wheel" means
-// control of the room.
+// control of the room, and poll-ask has the fields of poll-open.
 type Command struct {
 	N  int    `json:"n"` // a sequence number that the reply echoes
 	Do string `json:"do"`
@@ -30,7 +30,7 @@ type Command struct {
 	Receipt string   `json:"receipt"` // proof of a stored vote (vote-restore, which package rooms handles)
 	On      bool     `json:"on"`      // turns the option on or off (lost, wheel-ask, poll-show, poll-reveal); rewinds the scene (slide)
 	To      int      `json:"to"`      // the number of the participant who receives control (wheel-give)
-	Index   int      `json:"index"`   // the index of the scene to show (scene, slide, start-over)
+	Index   int      `json:"index"`   // the index of the scene to show (scene, slide, start-over); any scene of the lesson (choose)
 	Code    bool     `json:"code"`    // shows the room's join code (screen)
 	Black   bool     `json:"black"`   // blanks the screen (screen)
 	Details bool     `json:"details"` // shows the full view of a lesson scene (screen)
@@ -47,6 +47,8 @@ type Command struct {
 	Task string `json:"task"` // the exercise or challenge to assign (task)
 
 	Slide string `json:"slide,omitempty"` // the slide of text that covers the scene; empty for none (slide, start-over)
+
+	Chosen map[string]bool `json:"chosen,omitempty"` // whether the lecture includes each slide, poll or demo (choose)
 }
 
 // ErrCommand is wrapped by all errors of [ParseCommand].

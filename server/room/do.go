@@ -36,10 +36,13 @@ var commands = map[string]struct {
 	"scene":       {ownerRole, (*Room).chooseScene},
 	"slide":       {ownerRole, (*Room).showSlide},
 	"start-over":  {ownerRole, (*Room).startOver},
+	"choose":      {ownerRole, (*Room).choose},
 	"screen":      {ownerRole, (*Room).setScreen},
 	"task":        {ownerRole, (*Room).assignTask},
 	"task-show":   {ownerRole, (*Room).showOffer},
 	"poll-open":   {ownerRole, (*Room).openPoll},
+	"poll-ask":    {ownerRole, (*Room).askPoll},
+	"poll-undo":   {ownerRole, (*Room).undoPoll},
 	"poll-close":  {ownerRole, (*Room).advancePoll},
 	"poll-again":  {ownerRole, (*Room).advancePoll},
 	"poll-show":   {ownerRole, (*Room).showPoll},
@@ -57,6 +60,7 @@ func (r *Room) Do(now time.Time, who Participant, c *Command) (Result, error) {
 	result, err := commands[c.Do].do(r, now, who, c)
 	if err == nil {
 		r.state.Used = now
+		result.Changed |= r.sealPolls()
 	}
 	return result, err
 }

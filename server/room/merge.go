@@ -55,6 +55,9 @@ func (r *Room) AddLostPoll(lost *Poll) *Poll {
 
 // Behind reports whether [Room.CatchUp] would change p.
 func (r *Room) Behind(p, lost *Poll, ended bool) bool {
+	if lost.Round == p.Round && lost.Reopened < p.Reopened {
+		return false // the copy is older than the reopening
+	}
 	progress := func(p *Poll) int { return 3*p.Round + slices.Index([]Phase{Open, Discussion, Closed}, p.Phase) }
 	return progress(p) < progress(lost) || progress(p) == progress(lost) && ended && p == r.Poll()
 }
@@ -69,6 +72,7 @@ func (r *Room) CatchUp(p, lost *Poll, ended bool) Part {
 		p.Phase = lost.Phase
 	}
 	p.Round, p.Shown, p.Revealed = lost.Round, max(p.Shown, lost.Shown), p.Revealed || lost.Revealed
+	p.Undoable, p.Withdrawn = false, false // the lost updates may have shown the answer
 	if ended && p == r.Poll() {
 		r.state.Asked = false
 	}

@@ -43,6 +43,10 @@ type Poll struct {
 	Shown    int      `json:"shown"`    // the round in which the counts were made public; 0 if they are hidden
 	Revealed bool     `json:"revealed"` // the correct answer is public
 
+	Undoable  bool `json:"undoable,omitempty"`  // poll-ask started it, and nothing has given its answer away
+	Withdrawn bool `json:"withdrawn,omitempty"` // asking its question again continues it
+	Reopened  int  `json:"reopened,omitempty"`  // how often a round has been reopened
+
 	answers [Rounds]map[int]int // for each round, the chosen option by person
 }
 
@@ -74,9 +78,12 @@ func (p *Poll) voteCount() int { return len(p.answers[p.Round-1]) }
 func (p *Poll) counts(rounds int) map[string][]int {
 	all := make(map[string][]int)
 	for round := range rounds {
-		n := make([]int, len(p.Question.Options))
+		n := make([]int, p.Question.choices())
 		for _, choice := range p.answers[round] {
 			n[choice]++
+		}
+		if parts := len(p.Question.Parts); parts > 0 {
+			n = countsByOption(n, parts)
 		}
 		all[strconv.Itoa(round+1)] = n
 	}
@@ -134,7 +141,7 @@ func (r *Room) vote(_ time.Time, who Participant, c *Command) (Result, error) {
 		return Result{}, NoPoll
 	case p.Phase != Open || p.Round != c.Round:
 		return Result{}, RoundOver
-	case c.Choice < 0 || c.Choice >= len(p.Question.Options):
+	case c.Choice < 0 || c.Choice >= p.Question.choices():
 		return Result{}, NoChoice
 	}
 	result := Result{Changed: AnswersChanged | OwnerViewChanged, You: true, Vote: &Vote{p.ID, p.Round, who.Person, c.Choice}}
@@ -163,8 +170,7 @@ func (r *Room) UndoVote(v, replaced *Vote) Part {
 	return AnswersChanged | OwnerViewChanged
 }
 
-// openPoll starts a poll. A scene's prediction also returns to the scene's initial run, at the time
-// that the question is about.
+// openPoll starts a poll that cannot be undone. Pages use askPoll.
 func (r *Room) openPoll(now time.Time, _ Participant, c *Command) (Result, error) {
 	switch {
 	case r.state.Asked:
@@ -172,21 +178,31 @@ func (r *Room) openPoll(now time.Time, _ Participant, c *Command) (Result, error
 	case len(r.state.Polls) >= MaxPolls:
 		return Result{}, Full
 	}
-	changed := PollChanged | OwnerViewChanged
 	q, err := r.questionFor(c)
 	if err != nil {
 		return Result{}, err
 	}
-	if q.Predict && !r.demo.asks(q.ID) {
+	return r.startPoll(now, r.newPoll(q)), nil
+}
+
+func (r *Room) newPoll(q *Question) *Poll {
+	return &Poll{ID: "q" + strconv.Itoa(len(r.state.Polls)+1), Question: *q, Round: 1, Phase: Open}
+}
+
+// startPoll makes p the current poll. A scene's prediction also returns to the scene's initial run,
+// at the time that the question is about.
+func (r *Room) startPoll(now time.Time, p *Poll) Result {
+	changed := PollChanged | OwnerViewChanged
+	if q := &p.Question; q.Predict && !r.demo.asks(q.ID) {
 		s := &r.state.Scenes[r.state.Scene]
 		s.selectRun(s.Run)
 		r.showRun(s)
 		r.head = timedHead{Head{T: q.At, Happened: -1, Speed: r.head.head.Speed}, now}
 		changed |= RunShown | HeadMoved | r.uncoverScene()
 	}
-	r.state.Polls = append(r.state.Polls, &Poll{ID: "q" + strconv.Itoa(len(r.state.Polls)+1), Question: *q, Round: 1, Phase: Open})
+	r.state.Polls = append(r.state.Polls, p)
 	r.state.Asked = true
-	return Result{Changed: changed}, nil
+	return Result{Changed: changed}
 }
 
 func (r *Room) advancePoll(_ time.Time, _ Participant, c *Command) (Result, error) {

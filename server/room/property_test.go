@@ -74,7 +74,7 @@ func TestRandomCommandSequences(t *testing.T) {
 // likelyCommands lists the commands permitted to the owner (key true) and to viewers (key
 // false). Repeated entries are drawn more often.
 var likelyCommands = map[bool][]string{
-	true:  {"poll-open", "poll-close", "poll-again", "poll-show", "poll-show", "poll-reveal", "poll-end", "wheel-give", "wheel-take", "run", "head", "scene", "screen", "end"},
+	true:  {"poll-open", "poll-undo", "poll-close", "poll-again", "poll-show", "poll-show", "poll-reveal", "poll-end", "wheel-give", "wheel-take", "run", "head", "scene", "screen", "end"},
 	false: {"vote", "vote", "vote", "vote", "vote", "lost", "wheel-ask", "wheel-back", "run", "head"},
 }
 
@@ -97,7 +97,7 @@ func (c *model) sendCommand(t *rapid.T, who Participant) {
 		if p := c.Poll(); p != nil && rapid.IntRange(0, 7).Draw(t, "current poll") > 0 {
 			cmd.Poll, cmd.Round = p.ID, p.Round
 		}
-	case name == "poll-open" && rapid.Bool().Draw(t, "predict"):
+	case (name == "poll-open" || name == "poll-ask") && rapid.Bool().Draw(t, "predict"):
 		cmd = Command{Predict: prediction(c.Scene()).ID}
 	case name == "poll-show" || name == "poll-reveal":
 		cmd.On = rapid.IntRange(0, 3).Draw(t, "on") > 0
@@ -115,7 +115,7 @@ func (c *model) sendCommand(t *rapid.T, who Participant) {
 	switch name {
 	case "vote":
 		c.recordVote(*result.Vote)
-	case "poll-open":
+	case "poll-open", "poll-ask", "poll-undo":
 		c.shown, c.revealed = 0, false
 	case "poll-show":
 		if c.shown = 0; cmd.On {
@@ -132,7 +132,7 @@ func (c *model) sendCommand(t *rapid.T, who Participant) {
 func (c *model) nextPollCommand() string {
 	p := c.Poll()
 	if p == nil {
-		return "poll-open"
+		return "poll-ask"
 	}
 	return map[Phase]string{Open: "poll-close", Discussion: "poll-again", Closed: "poll-end"}[p.Phase]
 }

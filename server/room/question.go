@@ -36,11 +36,18 @@ type Question struct {
 	Feedback    []Text `json:"feedback,omitempty"` // the feedback for each option
 
 	Saved *SavedAnswer `json:"saved,omitempty"` // nil if votes do not count as progress
+
+	// Parts has a yes-or-no question for each option, if voters may choose several. Right and each
+	// vote then have one bit for each option.
+	Parts []Question `json:"parts,omitempty"`
 }
 
 // valid reports whether the question is usable in a room with that many scenes.
 func (q *Question) valid(scenes int) bool {
-	return q.Scene >= 0 && q.Scene < scenes && q.At >= 0 && len(q.Options) > 0 && q.Right >= -1 && q.Right < len(q.Options)
+	if n := len(q.Parts); n > 0 && (n > maxParts || n != len(q.Options)) {
+		return false
+	}
+	return q.Scene >= 0 && q.Scene < scenes && q.At >= 0 && len(q.Options) > 0 && q.Right >= -1 && q.Right < q.choices()
 }
 
 // questionFor returns the question that a poll-open command names: a prediction or quiz of the

@@ -170,7 +170,7 @@ func (r *Room) NextRun(who Participant, c *Command) string {
 	case c.Do == "task-show":
 		scene, valid := offeredScene(c.Fragment)
 		link, ok = scene.Run, valid
-	case c.Do == "resume", c.Do == "poll-open" && c.Predict != "":
+	case c.Do == "resume", (c.Do == "poll-open" || c.Do == "poll-ask") && c.Predict != "":
 		link, ok = s.Run, true
 	}
 	if !ok || link == r.link {

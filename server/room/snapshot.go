@@ -38,6 +38,8 @@ type State struct {
 	Bookmarks map[int]bookmark `json:"bookmarks,omitempty"` // where each topic was left, by that index
 	Restarts  int              `json:"restarts,omitempty"`  // how often the presenter has started over
 	Rehearsed int              `json:"rehearsed,omitempty"` // the number of polls before the last restart
+
+	Outlines map[string]outline `json:"outlines,omitempty"` // the presenter's choice of slides, by lesson
 }
 
 // Errors of New and Check.
@@ -136,7 +138,7 @@ func (r *Room) RestorePerson(name Name, number int) {
 func (r *Room) RestoreVote(v Vote) {
 	r.people.lastNumber = max(r.people.lastNumber, v.Person) // the voter's name may not have been stored
 	for _, p := range r.state.Polls {
-		if p.ID == v.Poll && v.Round >= 1 && v.Round <= p.Round && v.Choice >= 0 && v.Choice < len(p.Question.Options) {
+		if p.ID == v.Poll && v.Round >= 1 && v.Round <= p.Round && v.Choice >= 0 && v.Choice < p.Question.choices() {
 			p.setChoice(v.Round, v.Person, v.Choice)
 		}
 	}

@@ -54,6 +54,8 @@ type ScreenView struct {
 
 	Slide    string `json:"slide,omitempty"` // see [State]
 	Restarts int    `json:"restarts,omitempty"`
+
+	Chosen *outline `json:"chosen,omitempty"` // the presenter's choice of the lesson's slides; nil for none
 }
 
 // PollView is the current poll. Shown (the counts by round) and Right (the correct option) are
@@ -75,6 +77,9 @@ type PollView struct {
 	Feedback    []Text `json:"feedback,omitempty"`
 
 	Saved *SavedAnswer `json:"saved,omitempty"`
+
+	Multiple bool `json:"multiple,omitempty"` // see [Question.Parts]; each round's counts end with its number of voters
+	Undoable bool `json:"undoable,omitempty"` // the room accepts poll-undo
 }
 
 // View returns the given parts of the room.
@@ -104,7 +109,7 @@ func (r *Room) View(parts Part, now time.Time) View {
 	if parts&ScreenChanged != 0 {
 		v.Screen = &ScreenView{
 			Code: s.CodeShown, Black: s.Black, Details: s.Details, Deeper: s.Deeper, Summary: s.Summary,
-			Task: s.Task, Demo: r.demoID(), Slide: s.Slide, Restarts: s.Restarts,
+			Task: s.Task, Demo: r.demoID(), Slide: s.Slide, Restarts: s.Restarts, Chosen: s.currentOutline(),
 		}
 	}
 	if parts&Ended != 0 {
@@ -127,6 +132,7 @@ func (r *Room) pollView() *PollView {
 	v := &PollView{
 		ID: p.ID, Predict: p.Question.Predict, Ask: p.Question.Ask, Options: p.Question.Options,
 		Round: p.Round, Phase: p.Phase, Answered: p.voteCount(), Graded: p.Question.Right >= 0, Question: p.Question.ID, Saved: p.Question.Saved,
+		Multiple: len(p.Question.Parts) > 0, Undoable: p.Undoable,
 	}
 	if rounds := p.visibleRounds(); rounds > 0 {
 		v.Shown = p.counts(rounds)
@@ -151,7 +157,7 @@ type OwnerView struct {
 func (r *Room) OwnerView() OwnerView {
 	v := OwnerView{Lost: len(r.lost), Asking: slices.Clone(r.controlRequests), MinutesLeft: r.minutesLeft}
 	for _, p := range r.state.Polls[r.state.Rehearsed:] {
-		if p.Question.ID != "" && !slices.Contains(v.Asked, p.Question.ID) {
+		if p.Question.ID != "" && !p.Withdrawn && !slices.Contains(v.Asked, p.Question.ID) {
 			v.Asked = append(v.Asked, p.Question.ID)
 		}
 	}

@@ -19,7 +19,8 @@ func (r *Room) flush(now time.Time) {
 	if changed&room.OwnerViewChanged != 0 {
 		r.sendOwnerView()
 	}
-	if changed&(room.ControlChanged|room.SceneShown) != 0 {
+	reopened := changed&room.PollChanged != 0 && r.state.Poll() != nil && r.state.Poll().Reopened > 0 // it has votes already
+	if reopened || changed&(room.ControlChanged|room.SceneShown) != 0 {
 		for _, m := range r.members {
 			r.sendMemberView(m)
 		}

@@ -61,7 +61,7 @@ func (p *replica) lead(reply roomlog.Reply, heartbeat bool) error {
 // nextWrite turns the waiting commands into an update that also renews the lease.
 func (p *replica) nextWrite(reply roomlog.Reply) roomlog.Write {
 	limits := p.rooms.limits
-	update := roomstate.Update{Lectures: true, Restorable: p.rooms.shared, Limits: roomstate.Limits{
+	update := roomstate.Update{Lectures: true, Outlines: true, Restorable: p.rooms.shared, Limits: roomstate.Limits{
 		Members: limits.Members, PerPerson: limits.PerPerson, Idle: limits.Silence, Session: sessionTimeout,
 	}}
 	for _, entry := range reply.Commands {

@@ -18,8 +18,12 @@ func (a *roomActions) serveAnswers(v *roomRequest) {
 	}
 	rows := [][]string{{"poll", "question", "first", "second", "right"}}
 	err := v.room.Inspect(v.r.Context(), func(state *room.Room, _ time.Time) {
-		for n, p := range state.Polls() {
-			rows = append(rows, answerRows(v.lang, n+1, p)...)
+		n := 0
+		for _, p := range state.Polls() {
+			for _, part := range p.Split() {
+				n++
+				rows = append(rows, answerRows(v.lang, n, part)...)
+			}
 		}
 	})
 	if err != nil {

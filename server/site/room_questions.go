@@ -104,7 +104,7 @@ func blockPolls(c phrase.Catalog, b lesson.Block) []lessonPoll {
 }
 
 // yesNoPolls returns one yes-or-no poll for each option of a quiz that can have several
-// correct ones.
+// correct ones. A room joins them again; see [room.State.WholeQuestions].
 func yesNoPolls(c phrase.Catalog, q *lesson.Quiz) (polls []lessonPoll) {
 	for i, a := range q.Answers {
 		polls = append(polls, lessonPoll{

@@ -158,7 +158,7 @@ func TestForeignDatabaseIsNotModified(t *testing.T) {
 // The error for a skipped room names the file, but not the room's code.
 func TestUnreadableRoomIsSkipped(t *testing.T) {
 	valid, _ := encodeState(roomWithPoll(t, "AAAAAA").State(noon))
-	newer := strings.Replace(string(valid), `"version":1`, `"version":2`, 1)
+	newer := strings.Replace(string(valid), `"version":2`, `"version":3`, 1)
 	for name, state := range map[string]string{"no JSON": `{"code":`, "no scenes": `{"code":"AAAAAA"}`, "newer": newer} {
 		dir := t.TempDir()
 		s := open(t, dir)

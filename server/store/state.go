@@ -7,8 +7,8 @@ import (
 )
 
 // stateVersion is the version of a room's JSON. Increase it when a field changes its
-// meaning, and convert older versions in decodeState.
-const stateVersion = 1
+// meaning, and convert older versions in decodeState. In version 2, a vote can name several options.
+const stateVersion = 2
 
 type versionedState struct {
 	Version int `json:"version"` // absent in the first release, which has the layout of version 1

@@ -64,6 +64,7 @@ func checkLectureSurvives(t *testing.T, r *testRoom, crash func()) {
 	realtest.Must(t, err)
 	changed.Seed++
 	for _, c := range []room.Command{
+		{Do: "choose", Index: 1, Chosen: map[string]bool{"two-servers": true}},
 		{Do: "start-over", Index: 1},
 		{Do: "head", Head: &room.Head{T: 5000, Speed: 100}},
 		{Do: "run", Fragment: "r=" + changed.Link(), Head: &room.Head{T: 9000, Speed: 100}},
@@ -78,6 +79,7 @@ func checkLectureSurvives(t *testing.T, r *testRoom, crash func()) {
 	await("the second lesson", func(v room.View) bool { return v.Scene.Topic > 1 && v.Screen.Restarts == 1 })
 	r.moveTo(overview)
 	await("the slide that was left", func(v room.View) bool { return v.Screen.Slide == "two-servers+1" && v.Run.Link != original })
+	await("the choice of slides", func(v room.View) bool { return v.Screen.Chosen != nil && (*v.Screen.Chosen)["two-servers"] })
 	realtest.Must(t, presenter.do(room.Command{Do: "resume"}))
 	await("the stop that was left", func(v room.View) bool { return v.Run.Link == original && v.Head.T == 5000 })
 }

@@ -28,3 +28,21 @@ func TestSlidesNeedAnOwnerThatKnowsThem(t *testing.T) {
 		}
 	}
 }
+
+func TestOutlinesNeedAnOwnerThatKnowsThem(t *testing.T) {
+	for _, known := range []bool{false, true} {
+		r, err := room.New(room.State{Scenes: []room.Scene{{Slug: "failover", Run: (&run.Run{Scenario: "failover"}).Link()}}}, time.Time{})
+		if err != nil {
+			t.Fatal(err)
+		}
+		batch := Batch{Session: "a", Seq: 1, Ops: []Op{{Server: true, Command: &Command{Do: "choose", Chosen: map[string]bool{"+1": false}}}}}
+		data, err := json.Marshal(Update{Lectures: true, Outlines: known, Batches: []Batch{batch}})
+		if err != nil {
+			t.Fatal(err)
+		}
+		err = New(r).Apply(roomlog.Entry{Data: string(data)}, func(Result) {})
+		if got := r.State(time.Time{}).Outlines; err != nil || (got != nil) != known {
+			t.Errorf("with Outlines %t, the room has %v (%v)", known, got, err)
+		}
+	}
+}

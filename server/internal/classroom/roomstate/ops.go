@@ -46,7 +46,7 @@ func (s *State) execute(session string, op Op, limits Limits, refused bool) (r R
 		}
 	case refused && op.Command != nil:
 		r.Err = room.NotStored
-	case op.needsLectures() && !s.lectures:
+	case op.needsLectures() && !s.lectures, op.needsOutlines() && !s.outlines:
 		r.Err = room.Unknown
 	case op.Topic != nil:
 		r.Result, r.Err = s.Room.MoveTo(s.Now, *op.Topic)

@@ -75,7 +75,7 @@ func (s *State) Ballot(name room.Name, v room.Vote) (origin string, b Ballot) {
 func (s *State) Backup() (backup []Restore) {
 	names := s.Room.Names()
 	for _, p := range s.Room.Polls() {
-		poll := room.Poll{ID: p.ID, Question: p.Question, Round: p.Round, Phase: p.Phase, Shown: p.Shown, Revealed: p.Revealed}
+		poll := room.Poll{ID: p.ID, Question: p.Question, Round: p.Round, Phase: p.Phase, Shown: p.Shown, Revealed: p.Revealed, Reopened: p.Reopened}
 		r := Restore{Origin: s.origin(p.ID), Poll: &poll, PollEnded: p != s.Room.Poll()}
 		for _, v := range p.Votes() {
 			if len(r.Ballots) == maxBallots {

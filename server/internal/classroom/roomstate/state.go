@@ -31,6 +31,7 @@ type State struct {
 
 	restorable bool          // the Restorable field of the update being applied
 	lectures   bool          // its Lectures field
+	outlines   bool          // its Outlines field
 	tabs       map[int][]int // connection numbers by person
 }
 
@@ -100,7 +101,7 @@ func (s *State) Apply(entry roomlog.Entry, observe func(Result)) error {
 		return err
 	}
 	s.Skew += max(0, s.Now.Sub(s.Time(entry.Time)))
-	s.Now, s.restorable, s.lectures = s.Time(entry.Time), u.Restorable, u.Lectures
+	s.Now, s.restorable, s.lectures, s.outlines = s.Time(entry.Time), u.Restorable, u.Lectures, u.Outlines
 	for _, b := range u.Batches {
 		if b.Close {
 			changed |= s.closeSession(b.Session)

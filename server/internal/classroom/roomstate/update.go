@@ -19,6 +19,9 @@ type Update struct {
 	// Lectures allows the commands that format 3 added. Older owners do not set it, and refuse
 	// those commands, so every server refuses them.
 	Lectures bool `json:"lectures,omitempty"`
+
+	// Outlines does the same for format 4.
+	Outlines bool `json:"outlines,omitempty"`
 }
 
 // Limits are the owner's settings. Each update carries them, so that servers with
@@ -68,6 +71,11 @@ func (op Op) needsLectures() bool {
 	return op.Command != nil && slices.Contains([]string{"move", "slide", "start-over", "resume"}, op.Command.Do)
 }
 
+// needsOutlines reports whether an owner of format 3 would refuse the operation.
+func (op Op) needsOutlines() bool {
+	return op.Command != nil && slices.Contains([]string{"choose", "poll-ask", "poll-undo"}, op.Command.Do)
+}
+
 // CanWait reports whether the operation may be delayed to share a round trip.
 func (op Op) CanWait() bool { return op.Join != nil || op.Leave }
 
@@ -101,6 +109,8 @@ type Command struct {
 	Head     *room.Head `json:"head,omitempty"`
 	Task     string     `json:"task,omitempty"`
 	Slide    string     `json:"slide,omitempty"`
+
+	Chosen map[string]bool `json:"chosen,omitempty"`
 }
 
 // ViewerCommand keeps only what a viewer's commands use, so that viewers cannot fill
