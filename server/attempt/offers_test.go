@@ -1,9 +1,13 @@
 package attempt
 
 import (
+	"fmt"
 	"slices"
+	"strings"
 	"testing"
 
+	"lockstep/internal/picture/motion"
+	"lockstep/internal/playground/tap"
 	"lockstep/internal/testing/coursetest"
 	"lockstep/lessons"
 	"lockstep/server/internal/course/rounds"
@@ -12,6 +16,8 @@ import (
 	"lockstep/sim/run"
 	"lockstep/sim/trace"
 	"lockstep/sim/world"
+	"lockstep/web/draw"
+	"lockstep/web/player"
 )
 
 // learner plays the built-in challenges with what their pages offer.
@@ -72,6 +78,96 @@ func TestCardsWinOrLoseAsTheirTextSays(t *testing.T) {
 		}
 		if len(x.Cards) > 0 && (winners == 0 || winners == len(x.Cards)) {
 			t.Errorf("%s: %d of %d cards win", x.ID, winners, len(x.Cards))
+		}
+	}
+}
+
+// A move is a run that some taps lead to.
+type move struct {
+	name string
+	run  run.Run
+}
+
+// taps returns the moves that the picture offers at a time, after an earlier move.
+func (l *learner) taps(x *lesson.Challenge, after move, at trace.Time) (moves []move) {
+	p := player.New(0, 0)
+	p.Add(l.play(&after.run), true)
+	p.SeekTo(at, -1)
+	rules := &tap.Rules{Allow: x.Allow, Solution: x.Solved.Actions}
+	picture := new(draw.Picture)
+	picture.Reset(at, draw.Options{})
+	frame := motion.New(picture, p.State(), at, motion.Options{
+		Words: coursetest.Phrases(l, "en"), Playback: motion.Playback{Moment: p.Moment(), Taps: true, Rules: rules},
+	})
+	frame.Draw()
+	for _, target := range frame.Targets() {
+		a := rules.On(p.State(), target.Thing).Action() // in the console, the learner types the solution's command
+		a.At = at + 1
+		next := move{strings.TrimPrefix(after.name+", "+frame.TapName(target), ", "), after.run}
+		next.run.Actions = append(slices.Clip(after.run.Actions), a)
+		if b := x.Breach(&next.run); b != nil {
+			l.Errorf("%s offers %q, which breaks the rule %s", x.ID, next.name, b.Of)
+		}
+		moves = append(moves, next)
+	}
+	return moves
+}
+
+// solvesByTaps reports whether as many taps as the solution has can win, starting at a time.
+func (l *learner) solvesByTaps(x *lesson.Challenge, after move, at trace.Time) bool {
+	if len(after.run.Actions) == len(x.Solved.Actions) {
+		return l.wins(x, &after.run)
+	}
+	return slices.ContainsFunc(l.taps(x, after, at), func(m move) bool { return l.solvesByTaps(x, m, at+1) })
+}
+
+// solvesBySliders reports whether some position of the sliders from the ith on wins.
+func (l *learner) solvesBySliders(x *lesson.Challenge, r run.Run, i int) bool {
+	if i == len(x.Sliders) {
+		return l.wins(x, &r)
+	}
+	return slices.ContainsFunc(x.Sliders[i].Values, func(value string) bool {
+		next := r
+		next.Params = append(slices.Clip(r.Params), run.Param{Name: x.Sliders[i].Path, Value: value})
+		return l.solvesBySliders(x, next, i+1)
+	})
+}
+
+func TestEachRoundHasOneWinningTap(t *testing.T) {
+	l := newLearner(t)
+	var winners []string
+	offered := 0
+	for _, x := range l.rounds() {
+		for _, moment := range x.Moments {
+			for _, m := range l.taps(x, move{run: x.Run}, moment.At) {
+				if offered++; l.wins(x, &m.run) {
+					winners = append(winners, fmt.Sprintf("%s: %s at %v", x.ID, m.name, trace.Duration(moment.At)))
+				}
+			}
+		}
+	}
+	want := []string{
+		"outlast-the-lock: Slow the holder’s work at 750ms", "stop-the-shop: Crash Redis at 2.75s",
+		"lose-the-key: Crash n1 at 750ms", "beat-redlock: Pause A at 750ms",
+	}
+	if offered != 41 || !slices.Equal(winners, want) {
+		t.Errorf("of %d taps, these win: %q\nwant of 41: %q", offered, winners, want)
+	}
+}
+
+func TestChallengesAreSolvedWithWhatTheyOffer(t *testing.T) {
+	l := newLearner(t)
+	for _, x := range l.lessonChallenges() {
+		first := slices.IndexFunc(x.Moments, func(m lesson.Moment) bool { return l.solvesByTaps(x, move{run: x.Run}, m.At) })
+		solved := first >= 0 || l.solvesBySliders(x, x.Run, 0)
+		for _, card := range x.Cards {
+			solved = solved || l.wins(x, &card.Run)
+		}
+		if !solved {
+			t.Errorf("%s/%s: no tap, card or slider solves it", x.Slug, x.ID)
+		}
+		if x.Kind == lesson.ChallengeBreak && first == 0 && len(x.Moments) > 1 {
+			t.Errorf("%s/%s asks for a moment, but the first one wins", x.Slug, x.ID)
 		}
 	}
 }

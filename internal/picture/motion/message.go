@@ -134,7 +134,7 @@ func (f *Frame) message(x *pacing.Flight) {
 		return
 	}
 	at, rests := f.settle(x, at)
-	if f.o.Detailed {
+	if f.places != nil {
 		f.places[x.Msg] = at
 	}
 	waits := x.Slow && f.after(x.Start+x.Takes()) >= 0 && f.after(x.End-x.Takes()) <= 0

@@ -48,7 +48,7 @@ type Frame struct {
 	playhead *trace.State // st, without the events that appear ahead of the playhead
 	pending  []pending    // with details, the messages in flight that are not in the air
 	faults   []faultyLink
-	places   map[string]point // with details, where each message was drawn
+	places   map[string]point // where each message was drawn; nil unless they are targets
 }
 
 // New lays out the state at the playhead, at time t.
@@ -68,8 +68,10 @@ func New(p *draw.Picture, st *trace.State, t trace.Time, o Options) *Frame {
 			f.air = append(f.air, x)
 		}
 	}
-	if o.Detailed {
+	if o.Detailed || o.Rules != nil {
 		f.places = make(map[string]point)
+	}
+	if o.Detailed {
 		f.findPending()
 	}
 	return f
