@@ -26,4 +26,7 @@
 //     loaded with the keys that the trace says the node recovered.
 //
 // An equivalent script replaces DELEX, which most installed versions of Redis lack.
+//
+// The tests of Sentinel replay nothing. They inject the same faults into the shop and into real
+// servers, and compare what follows.
 package replay
