@@ -39,8 +39,8 @@ func TestBeliefsThatWereNeverTrue(t *testing.T) {
 			text string
 			want bool
 		}{
-			{">never held<", row.never}, {"but never did", row.never},
-			{">lock lost", !row.never}, {"but has lost it", !row.never},
+			{">false: never held<", row.never}, {"but never did", row.never},
+			{">lock lost", false}, {">false: lock lost<", !row.never}, {"but has lost it", !row.never},
 		} {
 			if strings.Contains(svg, word.text) != word.want {
 				t.Errorf("%s at %v: contains %q: want %v", row.scenario, trace.Duration(row.at), word.text, word.want)

@@ -51,7 +51,7 @@ func TestPictureContents(t *testing.T) {
 		{"held", `holds the lock|>5 of 5, needs 3<|retry in <tspan data-slot="hundredths">0.18<|no majority|>a7f3<`, "believer"},
 		{"refused", "refusal|timeout amber|>late<|>nil<", "broken"},
 		{"releasing", ">DEL if mine<|lost-A/1/del", "EVAL"},
-		{"parted", "believer|lock lost|tie believed|expired", "holder"},
+		{"parted", "believer|holds the lock|false: lock lost|tie believed|expired", "holder"},
 		{"broken", "two at once|not guaranteed|lock lost", "data intact"},
 		{"paused", ">10.00</tspan> s to go|>paused<", "crashed"},
 		{"crashed", "never released|since 1.000 s|gave up|owned who-a", "holds the lock"},

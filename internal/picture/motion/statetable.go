@@ -156,17 +156,23 @@ func (t *stateTable) clientRow(c *trace.ClientState) {
 	t.beginRow(string(c.ID), who.Class, c.Clock, c.Down)
 	defer t.End()
 	t.badge(who, t.left+10, t.y, draw.Small)
+	mistake := ""
 	switch {
 	case c.Belief != nil && !c.Down:
-		t.belief(c)
+		mistake = t.belief(c)
 	case labels.Admitted(c):
 		t.say("", t.key, t.y, t.ttl-t.key, labels.Say("scene.shares-key"))
 	default:
 		t.say("muted", t.key, t.y, t.ttl-t.key, labels.Say("scene.not-had"))
 	}
 	t.y += tableLine
-	if explained {
-		t.step(c)
+	if x := t.key; explained || mistake != "" {
+		if mistake != "" {
+			mistake = t.words.Say("motion.table.false", "reason", mistake)
+			t.label("warning", x, t.y, mistake)
+			x += TextWidth("", mistake) + 10
+		}
+		t.step(c, x)
 		t.y += tableLine
 	}
 	if explained && c.Profile != "" {
@@ -175,16 +181,19 @@ func (t *stateTable) clientRow(c *trace.ClientState) {
 	}
 }
 
-func (t *stateTable) belief(c *trace.ClientState) {
+// belief writes the belief that the client's box shows. If it is false, belief returns why.
+func (t *stateTable) belief(c *trace.ClientState) (mistake string) {
 	name := c.Belief.Key
-	switch {
+	switch s := t.read.Status(c); {
 	case c.Lock == trace.LockFencing:
 		name = t.words.Say("scene.no-lock")
-	case truth.Agrees(t.st, c):
+	case s.State != labels.Believing:
+	case s.NoteKind != labels.Continuation: // the status does not say what it believes
+		name = s.Title.In(t.words)
 	case truth.NeverHeld(t.st, c):
-		name = t.words.Say("scene.never")
+		name, mistake = s.Note.In(t.words), t.words.Say("scene.never")
 	default:
-		name = t.words.Say("scene.parted")
+		name, mistake = s.Note.In(t.words), t.words.Say("scene.parted")
 	}
 	t.nameAndValue(name, labels.ShortToken(c.Belief.Token), string(c.ID))
 	if c.Belief.Until < trace.Forever {
@@ -192,27 +201,28 @@ func (t *stateTable) belief(c *trace.ClientState) {
 	} else {
 		t.label("end", t.ttl, t.y, "∞")
 	}
+	return mistake
 }
 
-// step writes what a client is doing.
-func (t *stateTable) step(c *trace.ClientState) {
+// step writes what a client is doing, starting at x.
+func (t *stateTable) step(c *trace.ClientState, x float64) {
 	title, subtitle := t.read.Step(c)
 	lead, rest, left := title.In(t.words), subtitle.In(t.words), labels.Countdown(c)
 	if lead != "" {
 		lead += " · "
 	}
-	if TextWidth("", lead+rest) > t.right-t.key {
-		t.say("muted", t.key, t.y, t.right-t.key, labels.Literal(cmp.Or(title.In(t.words), rest)))
+	if TextWidth("", lead+rest) > t.right-x {
+		t.say("muted", x, t.y, t.right-x, labels.Literal(cmp.Or(title.In(t.words), rest)))
 		return
 	}
-	t.OpenText("muted", unit(t.key), unit(t.y+4.7))
+	t.OpenText("muted", unit(x), unit(t.y+4.7))
 	t.Escape(lead)
 	if left != nil && !c.Down {
 		t.Say(subtitle.Key, draw.TimeLeft(left))
 	} else {
 		t.Escape(rest)
 	}
-	t.CloseText(unit(t.right - t.key))
+	t.CloseText(unit(t.right - x))
 }
 
 // violations names the latest violated rule, how many others there are, and whether the lock guarantees it.
