@@ -172,3 +172,12 @@ func (x *stageView) Keys() []shortcut {
 		{[]string{say("stage.key.escape")}, say("stage.legend.escape")},
 	})
 }
+
+// Detailed reports whether the stage opens with its toolbars, and not in the fitted frame.
+// The page's scripts keep that up to date.
+func (v *view) Detailed() bool {
+	if v.Room != nil {
+		return v.Room.Role == "drive" && v.Room.Guide == nil && v.Stage.Shop == ""
+	}
+	return v.Editor != nil || !v.Stage.Simple
+}

@@ -5,6 +5,7 @@ package dom
 import (
 	"math"
 	"slices"
+	"strings"
 	"syscall/js"
 
 	"lockstep/sim/trace"
@@ -216,7 +217,11 @@ func (f *figure) compare(changes, label, otherLabel string) {
 }
 
 func (f *figure) SetText(p viewer.Part, text string) {
-	f.page.changes.text(f.parts[p], text)
+	if lead, result, ok := strings.Cut(text, "\n"); ok && p == viewer.Narration {
+		f.page.changes.html(f.parts[p], []byte(escapeText(lead)+"\n<b>"+escapeText(result)+"</b>"))
+	} else {
+		f.page.changes.text(f.parts[p], text)
+	}
 	if p == viewer.Narration {
 		f.page.changes.text(f.beatItem, text)
 	}

@@ -111,18 +111,27 @@ func (g *topology) fitWidth(room int) int {
 	return natural
 }
 
+// labelSize is the font size of a simple picture, in its own units.
+const labelSize = 13
+
 // fit chooses the layout of the picture in a container. If the page fixes the container's height, the
-// routes are shortened to fit. In a wide one, that lets the page enlarge the picture by up to a quarter.
+// routes are shortened to fit. That lets the page enlarge the picture by a quarter, or in a frame
+// until its labels have the container's font size.
 func (g *topology) fit(window, container js.Value) {
-	room, picture := width(container), container.Get("firstElementChild")
-	natural, limit := max(g.fitWidth(room), motion.WideWidth), &g.options.Playback.MaxHeight
+	room, picture := max(width(container), 1), container.Get("firstElementChild")
+	size, _, _ := strings.Cut(strings.TrimSuffix(window.Call("getComputedStyle", container).Get("fontSize").String(), "px"), ".")
+	labels := labelSize
+	if container.Call("closest", ".detailed").IsNull() {
+		labels = max(labels, parseCount(size))
+	}
+	natural, limit := g.fitWidth(room*labelSize/labels), &g.options.Playback.MaxHeight
 	switch {
-	case !g.options.Detail.Simple() && natural == motion.WideWidth:
+	case !g.options.Detail.Simple() && natural <= motion.WideWidth:
 		*limit = stackedHeight
 	case picture.IsNull() || window.Call("getComputedStyle", picture).Get("position").String() != "absolute":
 		*limit = 0
 	default:
-		*limit = container.Get("clientHeight").Int() * natural / min(max(room, natural), natural*5/4)
+		*limit = container.Get("clientHeight").Int() * natural / min(room, max(natural*5/4, natural*labels/labelSize))
 	}
 }
 

@@ -27,7 +27,7 @@ func TestEditorStartersAndEvidence(t *testing.T) {
 	if !p.visible(".evidence button") {
 		t.Error("selecting a line hid the evidence")
 	}
-	if !eval[bool](p.tab, `document.querySelector(".stage > .now").getBoundingClientRect().bottom <= document.querySelector(".stage > .controls").getBoundingClientRect().top + 1`) {
+	if !eval[bool](p.tab, `document.querySelector(".captions > .now").getBoundingClientRect().bottom <= document.querySelector(".stage .controls").getBoundingClientRect().top + 1`) {
 		t.Error("the evidence pushed the caption under the playback bar")
 	}
 

@@ -68,7 +68,7 @@ func TestFailedExerciseDrawsTheCauseThatItNames(t *testing.T) {
 	p.run(strings.Replace(solution, ".eval(RENEW, { keys: [key], arguments: [token] })", ".pExpire(key, 3000)", 1))
 	p.waitText("#stage .scene", "A renews B’s key")
 	p.waitText("#stage .scene", "PEXPIRE")
-	p.waitText("#stage > .now", "A renews B’s lock")
+	p.waitText("#stage .captions > .now", "A renews B’s lock")
 	p.waitText(".program-source", "A changed the TTL of B’s key")
 	if p.exists("#stage .scene .overlap") {
 		t.Error("the picture blames an overlap")

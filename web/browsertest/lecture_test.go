@@ -52,7 +52,7 @@ func TestLectureUnderOneCode(t *testing.T) {
 	projector.waitRoomText("what-if", "What if n2 crashes?")
 	for _, beat := range []string{"n1 crashes", "3 nodes refuse"} {
 		c.presenter.press(kb.PageDown)
-		projector.waitForText(".room-beat", beat)
+		projector.waitForText(".captions > .now", beat)
 	}
 	c.presenter.press(kb.Escape)
 	projector.wait(`(e => e.checkVisibility() && e.innerText.includes("five votes"))(document.querySelector(".room-caption"))`)

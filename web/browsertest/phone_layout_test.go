@@ -8,7 +8,7 @@ import "testing"
 const challengeLayoutProblems = `(card => [...card.querySelectorAll(".ask, .attempt, .moment, .fieldsets .field, .btn-main")].filter(e => {
 	const box = e.getBoundingClientRect(), room = card.getBoundingClientRect();
 	return e.checkVisibility() && (box.bottom > Math.min(room.bottom, innerHeight) || box.right > room.right);
-}).map(e => e.textContent.trim().slice(0, 40)))(document.querySelector("#stage > .challenge"))`
+}).map(e => e.textContent.trim().slice(0, 40)))(document.querySelector("#stage .challenge"))`
 
 // A challenge's task and fields fit a phone, below a legible picture. These are the fullest cards,
 // in the language with the longest texts. The layout comes from the server, so the viewer is held
@@ -26,7 +26,7 @@ func TestChallengesFitAPhone(t *testing.T) {
 		if scale := eval[float64](b, `[...document.querySelectorAll(".stage-main .scene")].find(e => e.checkVisibility()).getScreenCTM().a`); scale < minScale {
 			t.Errorf("%s: the picture is drawn at %.2f of its size, want at least %v", path, scale, minScale)
 		}
-		if eval[bool](b, `!!document.querySelector("#stage > .challenge .fieldsets .field")`) {
+		if eval[bool](b, `!!document.querySelector("#stage .challenge .fieldsets .field")`) {
 			eval[string](b, `document.querySelector("#stage").dataset.mode = "playing"`)
 			if hidden := eval[[]string](b, challengeLayoutProblems); len(hidden) > 0 {
 				t.Errorf("%s: while the run plays, the form hides %q", path, hidden)

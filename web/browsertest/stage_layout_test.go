@@ -29,7 +29,7 @@ func TestStageFits(t *testing.T) {
 				if got := eval[int64](b, "document.documentElement.scrollHeight"); got > s.height {
 					t.Errorf("the page is %d px high in a %d px viewport", got, s.height)
 				}
-				if hidden := eval[[]string](b, `[...document.querySelectorAll("#stage .stage-main > section, #stage > .controls > .row, #stage > .verdict")]
+				if hidden := eval[[]string](b, `[...document.querySelectorAll("#stage .stage-main > section, #stage .controls > .row, #stage .verdict")]
 					.filter(e => { const r = e.getBoundingClientRect(); return r.height < 30 || r.top < 0 || r.bottom > innerHeight + 1; }).map(e => e.className)`); len(hidden) > 0 {
 					t.Errorf("off screen or collapsed: %q", hidden)
 				}

@@ -59,7 +59,7 @@ func TestStageViewsFitALaptop(t *testing.T) {
 		b.navigate(f.address + lang + "/play/failover?view=full")
 		stage{figure{b, "stage"}}.waitMode("paused")
 		b.waitPaint()
-		if under := eval[float64](b, `document.querySelector("#stage [data-part=space]").getBoundingClientRect().bottom - document.querySelector("#stage > .controls").getBoundingClientRect().top`); under > 0 {
+		if under := eval[float64](b, `document.querySelector("#stage [data-part=space]").getBoundingClientRect().bottom - document.querySelector("#stage .controls").getBoundingClientRect().top`); under > 0 {
 			t.Errorf("%s: %v pixels of the space-time diagram are under the controls", lang, under)
 		}
 	}
@@ -81,10 +81,10 @@ func TestPhoneFirstScreenShowsANode(t *testing.T) {
 			stage{figure{b, "stage"}}.waitMode("paused")
 			b.waitPaint()
 			if under := eval[float64](b, `document.querySelector("#stage [data-thing^='node:']").getBoundingClientRect().bottom -
-				document.querySelector("#stage > .now").getBoundingClientRect().top`); under > 0 {
+				document.querySelector("#stage .captions > .now").getBoundingClientRect().top`); under > 0 {
 				t.Errorf("%s, %s: the bottom %.0f px of the first node are covered", lang, scenario, under)
 			}
-			if prefix := eval[float64](b, `document.querySelector("#stage > .controls").getBoundingClientRect().bottom - innerHeight`); prefix > 0 {
+			if prefix := eval[float64](b, `document.querySelector("#stage .controls").getBoundingClientRect().bottom - innerHeight`); prefix > 0 {
 				t.Errorf("%s, %s: %.0f px of the controls are off screen", lang, scenario, prefix)
 			}
 		}

@@ -127,7 +127,7 @@ function revealPicture(figure) {
   requestAnimationFrame(() => {
     const fits = figure.clientHeight < viewHeight();
     const { top, bottom } = (fits ? figure : picture).getBoundingClientRect();
-    const controls = figure.querySelector(":scope > .controls");
+    const controls = figure.querySelector(".controls");
     const covered = !fits && controls && getComputedStyle(controls).position === "sticky" ? controls.clientHeight : 0;
     if (top < 0 || bottom > viewHeight() - covered) scrollBy({ top: top - 4, behavior: "instant" });
   });

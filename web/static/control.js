@@ -116,7 +116,7 @@
     constructor(root, figure) {
       this.root = root;
       this.figure = figure;
-      this.inRoom = !figure.contains(root);
+      this.inRoom = "room" in document.body.dataset;
       this.slider = root.querySelector("input");
       this.toggles = [...root.querySelectorAll("button")].filter((button) => button.hasAttribute("aria-checked"));
       this.steps = Number(this.slider?.max ?? 0) + 1;
@@ -131,6 +131,7 @@
 
     /** Stops following the figure, which a room keeps for its next scene. */
     close() {
+      this.outcome.remove();
       this.changes.disconnect();
       this.resizes.disconnect();
       clearTimeout(this.timer);
@@ -344,6 +345,7 @@
         item.append(this.outcome);
         captions.append(item);
       }
+      if (this.inRoom) this.figure.querySelector(".captions")?.append(this.outcome);
       this.outcome.hidden = !varied;
       const reset = this.part("reset");
       reset.hidden = Boolean(captions); // such a scene has Back
@@ -363,7 +365,7 @@
   }
 
   const attach = () => [...document.querySelectorAll(".scene-control")].flatMap((root) => {
-    const figure = root.closest("figure.player") ?? document.querySelector("figure.stage");
+    const figure = root.closest("figure.player");
     return root instanceof HTMLElement && figure instanceof HTMLElement ? [new Control(root, figure)] : [];
   });
   let controls = attach();

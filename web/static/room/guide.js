@@ -1,6 +1,6 @@
 // A lesson scene's captions, presenter notes and level of detail.
 import { screenSettings } from "./desk.js";
-import { all, button, find, setText, show, stage } from "./dom.js";
+import { all, button, find, role, setText, show, stage } from "./dom.js";
 import { onScene, sceneTemplate } from "./scene.js";
 import { onChange, state } from "./state.js";
 
@@ -37,14 +37,6 @@ export function currentPredictions() {
 let drawnDetail = "";
 let drawnComparison = "";
 
-const narration = stage.querySelector("p.now");
-
-/** On the way to a caption, the lead of a beat takes its place. */
-function drawLead() {
-  const leads = "underway" in stage.dataset && stage.dataset.telling === guide()?.dataset.telling;
-  setText(find(".room-lead"), (leads && narration?.textContent) || "");
-}
-
 function draw() {
   const time = captionTime();
   const captions = all(".room-caption [data-at]");
@@ -52,8 +44,9 @@ function draw() {
   const stop = captions.findLastIndex((element) => timeOf(element) <= time - Number(underway));
   const predictions = state.room.poll || underway ? [] : currentPredictions();
   show(guide(), time >= 0);
+  show(find(".room-step"), time >= 0);
   show(button("details"), !stage.dataset.live);
-  captions.forEach((element, i) => show(element, i === stop && !underway));
+  captions.forEach((element, i) => show(element, i === stop));
   all(".desk .notes [data-at]").forEach((element, i) => element.setAttribute("aria-current", i === stop ? "step" : "false"));
   for (const element of all(".room-prediction")) show(element, predictions.includes(element));
   setText(find(".room-step"), `${Math.max(1, waypoints().filter((t) => t <= time).length)}/${waypoints().length}`);
@@ -61,6 +54,9 @@ function draw() {
   const fullView = state.exploring || state.room.screen?.details;
   const authored = (time >= 0 || isVariant()) && !fullView;
   find("main.room")?.classList.toggle("room-simple", Boolean(guide() ?? inShop()) && !fullView);
+  const needsTools = (role === "drive" || (role === "view" && state.you.driver)) && !(guide() ?? inShop());
+  const showsProgram = !guide() && role === "screen" && stage.querySelector("[data-source='program.js']");
+  if (!stage.dataset.live) stage.classList.toggle("detailed", Boolean(fullView || needsTools || showsProgram));
   const detail = fullView ? "" : guide()?.dataset.detail ?? "keys";
   const chart = (authored && guide()?.dataset.chart) || "";
   if (lockstepViewer.started() && detail + chart !== drawnDetail) {
@@ -73,7 +69,6 @@ function draw() {
     stage.dataset.telling = telling;
     lockstepViewer.send("resized", stage);
   }
-  drawLead();
   const { compare = "", label = "", compareLabel = "" } = (authored && guide()?.dataset) || {};
   if (lockstepViewer.started() && compare + label + compareLabel !== drawnComparison) {
     drawnComparison = compare + label + compareLabel;
@@ -87,4 +82,3 @@ onChange(scheduleDraw);
 onScene(scheduleDraw);
 lockstepViewer.onStart(scheduleDraw);
 new MutationObserver(draw).observe(stage, { attributeFilter: ["data-caption-time", "data-underway", "data-variant"] });
-if (narration) new MutationObserver(drawLead).observe(narration, { childList: true, characterData: true, subtree: true });

@@ -7,7 +7,7 @@ const retryMs = 2_000;
 const timeoutMs = 10_000;
 
 /** The viewer holds references to these elements, so only their children are replaced. */
-const stageParts = [".about", ".code-panel", ".fieldsets", "#console-hint"];
+const stageParts = [".code-panel", ".fieldsets", "#console-hint"];
 
 /** @type {(() => void)[]} */
 const listeners = [];

@@ -69,6 +69,7 @@ function draw() {
   show(part("summary"), summary);
   for (const slide of all(".slide[data-name]")) show(slide, slide.dataset.name === name);
   setText(part("heading"), summary ? say("room.summary") : heading);
+  setText(part("scene-heading"), heading);
   part("heading")?.classList.toggle("unneeded", Boolean(covered ?? find(".slide[data-kind=heading]:not([hidden])")));
   all(".slide-notes").forEach((notes, i) => show(notes, i === position));
   show(find(".desk .notes ol"), !name && !summary);

@@ -78,5 +78,12 @@
   // What happened just now stands above the controls where both stick to the foot of the
   // window.
   const controls = stage.querySelector(".controls");
-  new ResizeObserver(() => stage.style.setProperty("--foot", `${controls.offsetHeight}px`)).observe(controls);
+  const captions = stage.querySelector(".captions");
+  const stuck = (el) => (getComputedStyle(el).position === "sticky" ? el.offsetHeight : 0);
+  const sizes = new ResizeObserver(() => {
+    stage.style.setProperty("--controls-height", `${controls.offsetHeight}px`);
+    document.documentElement.style.setProperty("--foot", `${stuck(controls) + stuck(captions)}px`);
+  });
+  sizes.observe(controls);
+  sizes.observe(captions);
 })();

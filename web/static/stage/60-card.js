@@ -4,7 +4,7 @@
 
   const stage = document.getElementById("stage");
   const editor = document.getElementById("program");
-  const card = editor ?? stage?.querySelector(":scope > :is(.lab, .challenge)");
+  const card = editor ?? stage?.querySelector(".lab, .challenge");
   if (!stage || !card) return;
 
   /**
@@ -13,12 +13,6 @@
    * @param {() => void} changed
    */
   const watch = (element, attribute, changed) => new MutationObserver(changed).observe(element, { attributeFilter: [attribute] });
-
-  // A laptop screen is too short for all views at once, so it shows one at a time.
-  const short = matchMedia("(min-width: 1240px) and (max-height: 879px)");
-  const chooseLayout = () => stage.classList.toggle("single", editor !== null || short.matches || "detail" in stage.dataset || "challenge" in stage.dataset);
-  short.addEventListener("change", chooseLayout);
-  chooseLayout();
 
   lockstepViewer.onStart(() => {
     const toggle = stage.querySelector("button.details");
@@ -29,7 +23,7 @@
       if (expand) delete stage.dataset.detail;
       else stage.dataset.detail = toggle.value;
       toggle.setAttribute("aria-expanded", String(expand));
-      chooseLayout();
+      stage.classList.toggle("detailed", expand || editor !== null);
       lockstepViewer.send("resized", stage);
     });
   });
@@ -58,9 +52,10 @@
   }).observe(stage, { subtree: true, attributeFilter: ["data-tab", "data-met", "data-deciding"] });
 
   watch(stage, "data-replay", () => {
-    const view = stage.querySelector(".single .stage-main, .topology")?.getBoundingClientRect();
+    const view = stage.querySelector(".stage-main")?.getBoundingClientRect();
     const controls = stage.querySelector(".controls")?.getBoundingClientRect();
-    if (view && controls) scrollBy(0, Math.min(view.top, Math.max(0, view.bottom - controls.top)));
+    if (!stage.matches(".detailed")) scrollTo(0, 0);
+    else if (view && controls) scrollBy(0, Math.min(view.top, Math.max(0, view.bottom - controls.top)));
   });
 
   watch(card, "data-time", () => {
@@ -71,7 +66,7 @@
 
   for (const button of stage.querySelectorAll("[data-do=start-over]")) {
     button.addEventListener("click", () => {
-      const first = card.querySelector(".moment, .field :is(input, select), .pick");
+      const first = card.querySelector(".moment, .field :is(input, select), .experiments button, .setups button");
       if (first instanceof HTMLElement) first.focus({ preventScroll: true });
       scrollTo(0, 0);
     });

@@ -4,7 +4,7 @@
   "use strict";
 
   const stage = document.getElementById("stage");
-  if (!stage?.querySelector(":scope > :is(.lab, .tap-hint)")) return;
+  if (!stage?.querySelector(".lab, .tap-hint")) return;
 
   const longPressMillis = 500;
   let pressTimer = 0;
