@@ -3,6 +3,7 @@ package because
 import (
 	"slices"
 
+	"lockstep/internal/analysis/availability"
 	"lockstep/internal/analysis/history"
 	"lockstep/sim/trace"
 )
@@ -147,6 +148,8 @@ type search struct {
 
 	facts     *history.History // see [search.history]
 	factsSize int              // the number of events in facts
+
+	states availability.Timeline // see [search.timeline]
 }
 
 // history returns the history of s.past.

@@ -1,7 +1,7 @@
 package because
 
 // CauseKinds lists the values of Cause.Kind. Each needs a verdict.cause phrase.
-var CauseKinds = []string{
+var CauseKinds = append([]string{
 	NodeClock, NodeRate, OwnClock, OwnRate, NoValidity, ElapsedIgnored, Paused, Stalled, Unrenewed,
 	WorkOverran, ExpiredBeforeEntry, ExpiredOnArrival, LossIgnored, DataLost, Flushed, Evicted,
 	ConsoleDelete, ForeignDelete, OwnDelete, Resynced, Promoted, PrimaryChanged, QuorumTooSmall,
@@ -16,7 +16,7 @@ var CauseKinds = []string{
 	SessionOutside,
 	counterReset, tickMarkers, tickLate, unconfirmed, noReplica,
 	CounterLost, sameToken, ownKey, ownKeyHeld, oldPrimary, repeatedError, recreatedAfterLoss, recreatedAfterRelease,
-}
+}, failoverKinds()...)
 
 // FindingKinds lists the values of Finding.Kind. Each needs a verdict.finding phrase.
 var FindingKinds = []string{

@@ -40,6 +40,9 @@ func (s *search) explainViolation(first *trace.Event) {
 		}
 	}
 	if len(s.found) == 0 && len(parties) > 1 {
+		s.findSplitBrain(parties)
+	}
+	if len(s.found) == 0 && len(parties) > 1 {
 		s.explainLostShare(first.With, first.Who)
 	}
 	if len(s.found) == 0 && len(parties) > 1 {
@@ -124,6 +127,12 @@ func (s *search) explainLockLoss(c *trace.ClientInfo, key string) {
 		s.explainKeyRemoval(c, hold, k)
 	}
 	if len(s.found) == 0 && p != nil {
+		s.findLossBeforeFailover(c, hold, copies, p)
+	}
+	if len(s.found) == 0 {
+		s.findReelection(hold)
+	}
+	if len(s.found) == 0 && p != nil {
 		s.addPromotion(Promoted, c, p)
 	}
 	lossNoticed := s.last(func(e *trace.Event) bool {
@@ -167,7 +176,7 @@ func (s *search) lockNodes(c *trace.ClientInfo) (nodes []trace.NodeID, need int)
 		return nodes, 1
 	}
 	if p := s.last(func(e *trace.Event) bool { return s.promotes(e, c) }); p != nil {
-		return []trace.NodeID{p.Node}, 1
+		return []trace.NodeID{cmp.Or(s.servers().Primary, p.Node)}, 1
 	}
 	for i := range s.start.Nodes {
 		switch n := &s.start.Nodes[i]; n.Role {
@@ -274,11 +283,14 @@ func (s *search) faultBehindPromotion(p *trace.Event) *trace.Event {
 	current := func(f *trace.Event) bool {
 		return isInjected(f) && f.T <= detected && !s.healed(f, detected.Add(-trace.Second))
 	}
+	monitors := s.servers().Sentinels
 	return cmp.Or(
-		s.last(func(f *trace.Event) bool { return f.What == trace.WhatCrash && f.Who == p.From && current(f) }),
+		s.last(func(f *trace.Event) bool { return isHalt(f) && f.Who == p.From && current(f) }),
 		s.last(func(f *trace.Event) bool {
-			return f.What == trace.WhatPartition && current(f) &&
-				slices.ContainsFunc(s.start.Nodes, func(n trace.NodeInfo) bool { return joins(f.Links, p.From, string(n.ID)) })
+			return f.What == trace.WhatPartition && current(f) && slices.ContainsFunc(s.start.Nodes, func(n trace.NodeInfo) bool {
+				// Sentinels do not notice a cut that only stops replication.
+				return (monitors == nil || n.Role == trace.RoleSentinel) && joins(f.Links, p.From, string(n.ID))
+			})
 		}),
 	)
 }

@@ -38,7 +38,11 @@ func joins(links []string, a, b string) bool {
 
 // addOutages adds the outages that kept a waiting client from its lock.
 func (s *search) addOutages(c *trace.ClientInfo, wait *Wait, obstacles []obstacle) {
-	outages := s.outages(wait.Who, c.Nodes, wait.From)
+	used := c.Nodes
+	if primary := s.servers().Primary; primary != "" && !slices.Contains(used, primary) {
+		used = append(slices.Clone(used), primary)
+	}
+	outages := s.outages(wait.Who, used, wait.From)
 	if c.UsesQuorum() {
 		if !s.outagesPreventedQuorum(c, wait, outages, obstacles) {
 			return

@@ -53,6 +53,7 @@ func (s *search) explainWait(w *Why) {
 	if len(s.found) == 0 {
 		s.findFailedQuorums(wait)
 	}
+	s.findMissingPrimary(wait)
 	s.findUnreleasedKey(obstacles, wait)
 	s.findRefreshByRetries(obstacles, wait)
 	s.findRecreationAfterRelease()
@@ -251,7 +252,7 @@ func (s *search) keySurvives(v *trace.Event, t trace.Time) bool {
 	})
 }
 
-// healed reports whether a crash or link fault had ended by t.
+// healed reports whether a crash, pause or link fault had ended by t.
 func (s *search) healed(f *trace.Event, t trace.Time) bool {
 	return slices.ContainsFunc(s.past, func(e *trace.Event) bool {
 		if e.Kind != trace.Heal || e.Seq < f.Seq || e.T > t || e.Why != "" {
@@ -259,6 +260,9 @@ func (s *search) healed(f *trace.Event, t trace.Time) bool {
 		}
 		if f.What == trace.WhatCrash {
 			return e.What == trace.WhatRestart && e.Who == f.Who
+		}
+		if f.What == trace.WhatPause {
+			return e.What == f.What && e.Who == f.Who
 		}
 		return e.What == f.What && len(f.Links) > 0 && slices.Contains(e.Links, f.Links[0])
 	})

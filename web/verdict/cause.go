@@ -18,7 +18,7 @@ import (
 func (x *explainer) addCauses(causes []because.Cause, forever bool) {
 	for i := range causes {
 		cause := &causes[i]
-		x.addSentence(x.describeCause(cause))
+		x.addCause(x.describeCause(cause))
 		if cause.Kind == because.ForeignDelete {
 			x.mentioned = append(x.mentioned, &trace.Event{Rule: trace.RuleForeignRelease})
 		}

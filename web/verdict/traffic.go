@@ -68,7 +68,7 @@ func (x *explainer) explainTraffic() {
 			x.addSentence(explanation.What)
 		}
 		if explanation.Cause != "" && !strings.Contains(x.verdict.Why, explanation.Cause) {
-			x.addSentence(explanation.Cause)
+			x.addCause(explanation.Cause)
 		}
 		if n := x.count(v.Rule); n > 1 && x.phrases.Has("verdict.traffic.count."+v.Rule) {
 			x.say("verdict.traffic.count."+v.Rule, "n", strconv.Itoa(n))

@@ -23,7 +23,11 @@ type Verdict struct {
 	clause        string // the outcome in a few words, for a comparison
 	presentClause string // the same clause in the present tense, for the second half of a comparison
 	gaveUp        string // the clients of an ok run that never acquired the lock
+	firstCause    string
 }
+
+// FirstCause returns the sentence of Why that states the first cause, or "" if there is none.
+func (v Verdict) FirstCause() string { return v.firstCause }
 
 // Judge explains a run's outcome, with the causes that its trace shows. events must begin with
 // the Start event. If they do not end with the End event, the verdict says only that the run is
@@ -101,6 +105,14 @@ type explainer struct {
 // addSentence appends a sentence to the verdict's Why field.
 func (x *explainer) addSentence(sentence string) {
 	x.verdict.Why = Join(x.phrases, x.verdict.Why, sentence)
+}
+
+// addCause appends a sentence that states a cause.
+func (x *explainer) addCause(sentence string) {
+	if x.verdict.firstCause == "" {
+		x.verdict.firstCause = sentence
+	}
+	x.addSentence(sentence)
 }
 
 // say appends a phrase to the verdict's Why field.
@@ -253,7 +265,7 @@ func (x *explainer) explainWait() {
 func (x *explainer) addExpiryDuringWork() {
 	for _, cause := range because.NearMisses(x.events) {
 		if cause.Gone.Kind == trace.Expire {
-			x.addSentence(x.describeCause(&cause))
+			x.addCause(x.describeCause(&cause))
 		}
 	}
 }

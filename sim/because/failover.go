@@ -1,0 +1,124 @@
+package because
+
+import (
+	"cmp"
+	"slices"
+
+	"lockstep/internal/analysis/availability"
+	"lockstep/internal/analysis/history"
+	"lockstep/sim/trace"
+)
+
+// Causes in a primary's replication group.
+const (
+	newPrimaryDown = "new-primary-down" // a node crashed after it had been promoted
+	reelected      = "reelected"        // the sentinels returned to a former primary, which never had the key
+	splitBrain     = "split-brain"      // two primaries each granted the lock
+	noFailover     = "no-failover."     // followed by an [availability.Blocker]
+)
+
+func failoverKinds() []string {
+	kinds := []string{newPrimaryDown, reelected, splitBrain}
+	for _, blocker := range availability.Blockers {
+		kinds = append(kinds, noFailover+string(blocker))
+	}
+	return kinds
+}
+
+// timeline returns the availability of the servers throughout the run.
+func (s *search) timeline() availability.Timeline {
+	if s.states == nil {
+		s.states = availability.Read(s.all)
+	}
+	return s.states
+}
+
+// servers returns their availability at the end of s.past.
+func (s *search) servers() *availability.State { return s.timeline().At(s.past[len(s.past)-1]) }
+
+// findMissingPrimary explains a wait during at least half of which the primary was down. It puts
+// the crash, and what prevented a failover for longest, before the other causes.
+func (s *search) findMissingPrimary(wait *Wait) {
+	var worst *availability.State
+	var total, longest trace.Duration
+	states := s.timeline()
+	for i, state := range states {
+		until := wait.To
+		if i+1 < len(states) {
+			until = min(until, states[i+1].Since.T)
+		}
+		length := until.Sub(max(state.Since.T, wait.From))
+		if length <= 0 || state.Fault(trace.WhatCrash, string(state.Primary)) == nil {
+			continue
+		}
+		total += length
+		if state.Blocker() != "" && length > longest {
+			worst, longest = state, length
+		} else if worst == nil && state.Election != nil {
+			worst = state
+		}
+	}
+	if worst == nil || 2*total < wait.Duration() {
+		return
+	}
+	crash := worst.Fault(trace.WhatCrash, string(worst.Primary))
+	causes := []Cause{{Kind: NodeDown, Who: wait.Who, Nodes: []trace.NodeID{worst.Primary}, Event: crash}}
+	if worst.Election != nil {
+		causes[0].Kind = newPrimaryDown
+	}
+	if blocker := worst.Blocker(); blocker != "" {
+		missing := worst.Down(worst.Sentinels)
+		if blocker == availability.ReplicasDown {
+			missing = worst.Replicas()
+		}
+		causes = append(causes, Cause{Kind: noFailover + string(blocker), Who: wait.Who, Nodes: missing})
+	}
+	s.found = append(causes, slices.DeleteFunc(s.found, func(c Cause) bool { return c.Kind == NodeDown })...)
+}
+
+// findLossBeforeFailover looks for a command or an earlier fault that had removed a key from the
+// old primary already, so that the failover p lost nothing.
+func (s *search) findLossBeforeFailover(c *trace.ClientInfo, hold *trace.Event, copies []keyCopy, p *trace.Event) {
+	outage := cmp.Or(s.faultBehindPromotion(p), p)
+	for i := range copies {
+		k := &copies[i]
+		if string(k.node) == p.From && k.removal != nil && k.removal.Seq < outage.Seq && IsFault(k.removal) {
+			s.explainKeyRemoval(c, hold, k)
+		}
+	}
+}
+
+// findReelection looks for a return to a former primary since a client acquired the lock.
+func (s *search) findReelection(hold *trace.Event) {
+	now := s.servers()
+	if e := now.Election; e != nil && e.Kind != trace.Promote && e.Seq > hold.Seq {
+		s.add(Cause{
+			Kind: reelected, Who: hold.Who, With: string(now.Former), Nodes: []trace.NodeID{now.Primary},
+			Event: e, Away: now.Fault(trace.WhatCrash, string(now.Former)),
+		})
+	}
+}
+
+// findSplitBrain looks for two clients that own the same key, one on the primary and the other on
+// the node that it replaced.
+func (s *search) findSplitBrain(clients []string) {
+	now := s.servers()
+	if now.Election == nil || now.IsDown(now.Former) {
+		return
+	}
+	grantedBy := func(node trace.NodeID) []*history.Lease {
+		return filter(s.history().Leases, func(l *history.Lease) bool {
+			return l.Node == node && l.End == nil && l.Origin == nil && slices.Contains(clients, l.Owner)
+		})
+	}
+	current := grantedBy(now.Primary)
+	for _, old := range grantedBy(now.Former) {
+		if slices.ContainsFunc(current, func(l *history.Lease) bool { return l.Key == old.Key && l.Owner != old.Owner }) {
+			s.add(Cause{
+				Kind: splitBrain, Who: old.Owner, With: string(now.Former), Nodes: []trace.NodeID{now.Primary},
+				Event: now.Election, Away: s.faultBehindPromotion(now.Election),
+			})
+			return
+		}
+	}
+}
