@@ -24,7 +24,7 @@ func serverOnly(key string) bool {
 	topic, rest, _ := strings.Cut(key, ".")
 	switch topic {
 	case "site", "ask", "explore", "model", "editor", "demo", "live", "challenge", "compare", "input", "glossary", "goal", "room",
-		"check", "check-output", "driver", "feedback", "grading":
+		"check", "check-output", "driver", "feedback", "grading", "fault-answer":
 		return true
 	case "verdict":
 		return !slices.Contains(trace.Outcomes, rest)

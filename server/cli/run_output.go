@@ -1,10 +1,13 @@
 package cli
 
 import (
+	"bytes"
+	"encoding/json"
 	"fmt"
 	"io"
 	"strconv"
 
+	"lockstep/internal/faultanswer"
 	"lockstep/internal/picture/depiction"
 	"lockstep/internal/picture/timechart"
 	"lockstep/server/internal/evidence"
@@ -17,15 +20,48 @@ import (
 	"lockstep/web/verdict"
 )
 
-// writeJSON writes one event per line.
+// writeJSON writes one event per line. The last line also has the answer, if there is one.
 func writeJSON(env *environment, o *runOutput) error {
 	line := jsonLines()
+	answer := o.answer()
 	for i := range o.events {
+		if i == len(o.events)-1 && answer != nil {
+			line = answer.writeWith
+		}
 		if err := line(env.stdout, &o.events[i]); err != nil {
 			return err
 		}
 	}
 	return nil
+}
+
+// runAnswer is the answer to a run's last action.
+type runAnswer struct {
+	Class string `json:"class"`
+	Text  string `json:"text"`
+}
+
+// answer returns nil if the run has no action, or only its verdict can explain it. That includes a
+// run that --until cut off, since damage may follow.
+func (o *runOutput) answer() *runAnswer {
+	if len(o.run.Actions) == 0 {
+		return nil
+	}
+	x, ok := faultanswer.Of(o.phrases, because.Pointers(o.events))
+	if !ok || o.events[len(o.events)-1].Why == trace.EndAsked && x.Class != faultanswer.Damaged {
+		return nil
+	}
+	return &runAnswer{x.Class, faultanswer.Text(o.phrases, x)}
+}
+
+// writeWith writes an event as JSON, with the answer as its last member.
+func (a *runAnswer) writeWith(out io.Writer, e *trace.Event) error {
+	member, err := json.Marshal(a)
+	if err != nil {
+		return err
+	}
+	_, err = fmt.Fprintf(out, "%s,\"answer\":%s}\n", bytes.TrimSuffix(e.AppendJSON(nil), []byte("}")), member)
+	return err
 }
 
 // lineWriter writes one event as a line. It must get every event in order, and the events
@@ -74,7 +110,7 @@ func writeSVG(env *environment, o *runOutput) error {
 	return err
 }
 
-// writeText writes the transcript, followed by the verdict and the run's link.
+// writeText writes the transcript, followed by the answer, the verdict and the run's link.
 func writeText(env *environment, o *runOutput) error {
 	out := env.stdout
 	s := o.scenario
@@ -119,6 +155,9 @@ func writeText(env *environment, o *runOutput) error {
 		fmt.Fprintf(out, "\n%s\n%s", o.phrases.Say("symbol.legend"), legend)
 	}
 	fmt.Fprintln(out)
+	if answer := o.answer(); answer != nil {
+		fmt.Fprintf(out, "%s\n\n", escape(answer.Text))
+	}
 	v := verdict.Judge(o.phrases, events)
 	for _, text := range []string{v.Headline, v.Why, v.Promise} {
 		if text != "" {

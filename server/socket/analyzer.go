@@ -8,6 +8,7 @@ import (
 
 	lru "github.com/hashicorp/golang-lru/v2"
 
+	"lockstep/internal/faultanswer"
 	"lockstep/server/attempt"
 	"lockstep/server/internal/course/handover"
 	"lockstep/server/internal/evidence"
@@ -88,10 +89,11 @@ func (an *analyzer) withSlot(ctx context.Context, do func()) (err error) {
 	return nil
 }
 
-// A judgment is a run's verdict with its evidence, as HTML.
+// A judgment is a run's verdict with its evidence, as HTML, and the answer to its last fault.
 type judgment struct {
 	verdict.Verdict
 	evidence string
+	answer   wire.Explanation
 }
 
 func (j *judgment) outcome() wire.Outcome {
@@ -112,7 +114,9 @@ func (an *analyzer) verdict(link, lang string, t runs.Trace) judgment {
 	}
 	lang, c := an.catalog(lang)
 	events := because.Pointers(t.Events)
-	v := judgment{verdict.Judge(c, events), string(evidence.HTML(c, events))}
+	v := judgment{Verdict: verdict.Judge(c, events), evidence: string(evidence.HTML(c, events))}
+	v.answer = faultanswer.OrVerdict(c, events, v.Verdict)
+	v.answer.Headline, v.answer.Reason = words.Unbroken(v.answer.Headline), words.Unbroken(v.answer.Reason)
 	an.verdicts.Add(verdictKey{sha256.Sum256([]byte(link)), lang}, v)
 	return v
 }
@@ -213,7 +217,11 @@ func (c *conn) sendVerdict(ctx context.Context, q *wire.Ask) {
 			an.attempts.Add(an.attemptKey(q), graded)
 		}
 	}
-	c.send(ctx, wire.AppendVerdict(nil, wire.Verdict{ID: q.ID, Outcome: v.outcome(), Attempt: graded}))
+	reply := wire.Verdict{ID: q.ID, Outcome: v.outcome(), Attempt: graded}
+	if q.Explain {
+		reply.Explanation = v.answer
+	}
+	c.send(ctx, wire.AppendVerdict(nil, reply))
 }
 
 // sendComparison sends the differences between two runs.

@@ -4,6 +4,7 @@ import (
 	"context"
 
 	"lockstep/server/runs"
+	"lockstep/sim/run"
 	"lockstep/sim/trace"
 	"lockstep/web/wire"
 )
@@ -52,7 +53,9 @@ func pushFrames(envelope wire.Pushed, remaining []trace.Event, same, batchBytes,
 	}
 }
 
-// PushedVerdict returns the frame that carries a run's verdict in a language.
+// PushedVerdict returns the frame that carries a run's verdict in a language. For a run with
+// actions, it includes the answer. A page of an earlier release discards that frame, and requests
+// the verdict instead.
 func (h *Hub) PushedVerdict(ctx context.Context, link, lang string) ([]byte, error) {
 	j := h.analyzer.Load()
 	v, ok := j.cachedVerdict(link, lang)
@@ -65,5 +68,9 @@ func (h *Hub) PushedVerdict(ctx context.Context, link, lang string) ([]byte, err
 			return nil, err
 		}
 	}
-	return wire.AppendPushed(nil, wire.Pushed{Run: link, Lang: lang, Answer: wire.AppendVerdict(nil, wire.Verdict{Outcome: v.outcome()})}), nil
+	reply := wire.Verdict{Outcome: v.outcome()}
+	if r, err := run.Parse(link); err == nil && len(r.Actions) > 0 {
+		reply.Explanation = v.answer
+	}
+	return wire.AppendPushed(nil, wire.Pushed{Run: link, Lang: lang, Answer: wire.AppendVerdict(nil, reply)}), nil
 }

@@ -34,6 +34,7 @@ type Base struct {
 type Judged struct {
 	Lang      string // language of the verdict; required
 	Challenge string // the challenge that the run attempts, or ""
+	Explain   bool   // also request the answer to the last fault
 
 	// Tell is called once with the verdict, after all events are delivered.
 	Tell func(*wire.Verdict)
@@ -46,6 +47,7 @@ func (f *Feed) pending() bool { return !f.complete || f.verdict.Tell != nil }
 
 func (f *Feed) encode(id uint64) []byte {
 	a := wire.Ask{ID: id, Run: f.run, From: f.received, Until: endOfTime, Lang: f.verdict.Lang, Challenge: f.verdict.Challenge}
+	a.Explain = f.verdict.Explain && a.Lang != ""
 	if f.base != nil && f.base.Have > 0 {
 		a.Base, a.Have = f.base.Run, f.base.Have
 	}

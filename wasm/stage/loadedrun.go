@@ -25,9 +25,10 @@ type loadedRun struct {
 	lastUsed int // runCache.useCount at the last use
 
 	story   spacetime.Story
-	steps   []narratedStep // narration cache by step; empty Text means not yet narrated
-	verdict *wire.Outcome  // nil until the server sends it
-	attempt wire.Attempt   // the challenge result; zero until verdict is set
+	steps   []narratedStep   // narration cache by step; empty Text means not yet narrated
+	verdict *wire.Outcome    // nil until the server sends it
+	attempt wire.Attempt     // the challenge result; zero until verdict is set
+	answer  wire.Explanation // to the last fault; zero until verdict is set
 }
 
 // narratedStep describes one step of a run in words.

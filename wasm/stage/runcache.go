@@ -41,8 +41,8 @@ func (c *runCache) load(b *tree.Branch, base *loadedRun) *loadedRun {
 		c.onEvents(l, events, complete)
 		c.figure.Update()
 	}
-	judged := link.Judged{Lang: c.figure.Scene().Lang, Challenge: c.challenge, Tell: func(v *wire.Verdict) {
-		l.verdict, l.attempt = &v.Outcome, v.Attempt
+	judged := link.Judged{Lang: c.figure.Scene().Lang, Challenge: c.challenge, Explain: true, Tell: func(v *wire.Verdict) {
+		l.verdict, l.attempt, l.answer = &v.Outcome, v.Attempt, v.Explanation
 		c.figure.Update()
 	}}
 	if base == nil {

@@ -34,6 +34,10 @@ type Ask struct {
 	// Challenge is the challenge that the run attempts, as "LESSON/ID", or empty. It requires
 	// Lang.
 	Challenge string
+
+	// Explain requests an [Explanation] with the verdict. It is optional because the readers of
+	// earlier releases reject a verdict that has one. It requires Lang.
+	Explain bool
 }
 
 // Number returns the request's ID.
@@ -56,7 +60,11 @@ func AppendAsk(b []byte, a Ask) []byte {
 	for _, n := range [...]uint64{a.ID, uint64(a.From), uint64(a.Until), uint64(a.Have)} {
 		b = binary.AppendUvarint(b, n)
 	}
-	return appendTexts(b, a.Lang, a.Challenge, a.Base, a.Run)
+	b = appendTexts(b, a.Lang, a.Challenge, a.Base, a.Run)
+	if a.Explain {
+		b = append(b, tagExplain)
+	}
+	return b
 }
 
 // AppendCompare appends the frame of c.
@@ -98,8 +106,9 @@ func readAsk(b []byte) (Question, error) {
 	}
 	a := &Ask{ID: uint64(n[0]), From: n[1], Until: trace.Time(n[2]), Have: n[3]}
 	b, err = readTexts(b, &a.Lang, &a.Challenge, &a.Base, &a.Run)
+	a.Explain = len(b) == 1 && b[0] == tagExplain && a.Lang != ""
 	switch {
-	case err != nil, len(b) > 0, (a.Have > 0) != (a.Base != ""), a.Have > 0 && a.From > 0,
+	case err != nil, len(b) > 0 && !a.Explain, (a.Have > 0) != (a.Base != ""), a.Have > 0 && a.From > 0,
 		a.Challenge != "" && a.Lang == "", len(a.Challenge) > MaxName:
 		return nil, ErrMalformed
 	}

@@ -16,7 +16,7 @@ type Outcome struct {
 	Seq      int // the decisive event, or -1
 
 	// Evidence is the commands that led to a program's failure, as HTML list items. Only a
-	// [Verdict] carries it, as an optional last field.
+	// [Verdict] carries it, as an optional field.
 	Evidence string
 }
 
@@ -25,6 +25,9 @@ type Verdict struct {
 	ID uint64
 	Outcome
 	Attempt
+
+	// Explanation is an optional field after the evidence; see [Ask.Explain].
+	Explanation Explanation
 }
 
 // Attempt is the result of the requested challenge, or zero if there is none.
@@ -57,6 +60,9 @@ func AppendVerdict(b []byte, v Verdict) []byte {
 		met = 1
 	}
 	b = appendText(append(appendOutcome(b, &v.Outcome), met), v.Judge)
+	if v.Explanation.Headline != "" {
+		return appendExplanation(appendText(b, v.Evidence), &v.Explanation)
+	}
 	if v.Evidence != "" {
 		b = appendText(b, v.Evidence)
 	}
@@ -83,7 +89,8 @@ func readVerdict(b []byte) (Answer, error) {
 	if len(b) == 0 {
 		return v, nil
 	}
-	if v.Evidence, b, err = readText(b); err != nil || v.Evidence == "" || len(b) > 0 {
+	v.Evidence, b, err = readText(b)
+	if err != nil || len(b) == 0 && v.Evidence == "" || len(b) > 0 && !readExplanation(b, &v.Explanation) {
 		return nil, ErrMalformed
 	}
 	return v, nil

@@ -42,6 +42,7 @@ const (
 	tagBatch      = 'b'
 	tagCompare    = 'c'
 	tagComparison = 'd'
+	tagExplain    = 'e' // the optional last byte of an Ask
 	tagProblem    = 'p'
 	tagPushed     = 'r'
 	tagVerdict    = 'v'

@@ -39,6 +39,9 @@ func Event(line []byte) (trace.Event, error) {
 	if e.Kind, ok = trace.KindNamed(kind); !ok {
 		return trace.Event{}, fmt.Errorf("%w: there is no kind %q", ErrEvent, kind)
 	}
+	if e.Kind == trace.End {
+		delete(members, "answer") // lockstep run adds it, and it is not part of the trace
+	}
 	if name := e.Missing(func(name string) bool { return members[name] != nil }); name != "" {
 		return trace.Event{}, fmt.Errorf("%w: an event of kind %s needs %q", ErrEvent, kind, name)
 	}

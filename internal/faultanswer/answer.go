@@ -1,0 +1,189 @@
+// Package faultanswer answers a fault with its outcome and one reason.
+//
+// Damage needs five links: (1) a client works under the lock, (2) it loses the lock, (3) a rival
+// acquires it, (4) both write, and (5) the resource accepts both writes. A lock is lost when enough
+// running nodes lack its key to grant it again, so a crash alone loses nothing. The first case
+// that applies is the answer:
+//
+//   - [Damaged]: damage follows the fault. The reason is how link 2 came about.
+//   - [Stopped]: no client can acquire the lock again.
+//   - [Protected] or [Lucky]: the reason is the link that fails, for the work that gets furthest
+//     along the chain. A deadline check, a timely copy and an interrupted watchdog are luck.
+//
+// The rule covers one or two clients that share a built-in, exclusive lock on Redis. It leaves
+// other systems to the verdict, as it does any run whose trace shows no reason. Only the server
+// links this package.
+package faultanswer
+
+import (
+	"slices"
+	"strings"
+
+	"lockstep/sim/trace"
+	"lockstep/web/phrase"
+	"lockstep/web/verdict"
+	"lockstep/web/wire"
+)
+
+// The classes of answers.
+const (
+	Damaged   = "damaged"
+	Stopped   = "stopped"
+	Protected = "protected"
+	Lucky     = "lucky"
+)
+
+// Of answers the last action of a run, or all its faults together if none is an action. The trace
+// may be unfinished. It reports false if the rule has no answer.
+func Of(c phrase.Catalog, events []*trace.Event) (wire.Explanation, bool) {
+	r := read(c, events)
+	if r == nil {
+		return wire.Explanation{}, false
+	}
+	f := r.decide()
+	if f.reason == "" {
+		return wire.Explanation{}, false
+	}
+	x := wire.Explanation{Class: f.kind.class(), Seq: f.at.Seq, Rests: f.kind == damaged || f.kind == guarded}
+	x.Headline, x.Reason = r.headline(f), verdict.Join(c, f.reason, r.note(f))
+	x.Hint, x.HintWho = r.hint(f)
+	return x, true
+}
+
+// OrVerdict is like [Of], but falls back on the headline and first cause of the run's verdict.
+func OrVerdict(c phrase.Catalog, events []*trace.Event, v verdict.Verdict) wire.Explanation {
+	if x, ok := Of(c, events); ok {
+		return x
+	}
+	x := wire.Explanation{Headline: v.Headline, Reason: v.FirstCause(), Seq: max(len(events)-1, 0)}
+	if i := lastIndex(events, affectsVerdict); i >= 0 {
+		x.Seq = max(i, v.Seq)
+	}
+	return x
+}
+
+// affectsVerdict reports whether a verdict's headline, which sums up the whole run, must wait for e.
+func affectsVerdict(e *trace.Event) bool {
+	progress := e.Kind == trace.Write || e.Kind == trace.Hold || e.Kind == trace.Answer
+	return progress || isAction(e) || e.Rule != "" && e.Rule != trace.RuleOrphanKey || e.Phase == trace.PhaseGaveUp
+}
+
+// Text returns an answer's headline, followed by its reason.
+func Text(c phrase.Catalog, x wire.Explanation) string { return verdict.Join(c, x.Headline, x.Reason) }
+
+// A kind classifies a reason. The kinds are ordered by how far along the chain the run got.
+type kind int
+
+const (
+	spare      kind = iota // the lock does not need what failed, or it was repaired
+	majority               // a majority of the nodes remains
+	idle                   // nobody was working under the lock
+	freed                  // the TTL freed a crashed holder's lock
+	renewed                // the watchdog kept the lock
+	inTime                 // the work ended before the lock was lost
+	copied                 // the key outlived its node
+	unknown                // no lock was lost, but the rule does not know why
+	noRival                // nobody acquired the lost lock
+	noConflict             // the two holders did not both write what they had read
+	guarded                // the resource rejected a write
+	stopped
+	damaged
+)
+
+func (k kind) class() string {
+	switch k {
+	case damaged:
+		return Damaged
+	case stopped:
+		return Stopped
+	case spare, majority, freed, renewed, guarded:
+		return Protected
+	}
+	return Lucky
+}
+
+// A finding is a candidate for the answer.
+type finding struct {
+	kind   kind
+	reason string       // a sentence, or "" if the trace shows none
+	at     *trace.Event // completes the reason
+}
+
+// decide applies the rule.
+func (r *run) decide() finding {
+	for _, harm := range r.harms {
+		if harm.Seq > r.tap.Seq {
+			return r.damage(harm)
+		}
+	}
+	undecided := slices.ContainsFunc(r.turns, func(t *turn) bool { return t.open && t.loss != nil })
+	if undecided || r.end.Verdict == trace.VerdictBroken && r.harms == nil {
+		return finding{}
+	}
+	best := r.furthest()
+	// An outage that no client runs into matters less than a lost lock.
+	if stop := r.stop(); stop.reason != "" && (stop.at.Kind == trace.Decide || best.kind < noRival) {
+		return stop
+	}
+	if r.end.Verdict == trace.VerdictIncomplete || best.kind < noRival && r.first(r.tap, r.end, failsOtherwise) != nil {
+		return finding{}
+	}
+	return best
+}
+
+// furthest returns the harmless finding that gets furthest along the chain. Among equals, it
+// prefers the first turn and the last change.
+func (r *run) furthest() (best finding) {
+	consider := func(f finding) {
+		if f.at != nil && f.at.Seq >= r.tap.Seq && (best.at == nil || f.kind > best.kind) {
+			best = f
+		}
+	}
+	for _, t := range r.turns {
+		switch {
+		case t.end.Seq < r.tap.Seq:
+		case t.loss == nil:
+			consider(r.renewal(t))
+		case !r.spoiled(t):
+			consider(r.afterLoss(t))
+		}
+	}
+	for _, change := range slices.Backward(r.changes) {
+		consider(r.beforeLoss(change))
+	}
+	return best
+}
+
+func (r *run) headline(f finding) string {
+	switch {
+	case f.kind == damaged && r.start.Resources[0].Kind == "stock":
+		return r.say("damaged." + trace.RuleOversold)
+	case f.kind == damaged:
+		return r.say("damaged." + f.at.Rule)
+	case f.kind == stopped:
+	case r.endsOutage(f):
+		return r.say("works-again")
+	case r.harms != nil:
+		return r.say("earlier-damage")
+	}
+	return r.say(f.kind.class())
+}
+
+// note returns what else still matters: earlier damage, or the redundancy that has been lost.
+func (r *run) note(f finding) string {
+	switch {
+	case r.harms != nil && (f.kind == stopped || r.endsOutage(f)):
+		return r.say("earlier-damage")
+	case f.kind < noRival:
+		return r.margin(r.states.At(f.at))
+	}
+	return ""
+}
+
+// isAction reports whether e is a fault or repair that the user added to the scenario.
+func isAction(e *trace.Event) bool { return isChange(e) && strings.HasPrefix(e.By, trace.ByAction) }
+
+// isChange reports whether e is a fault or a repair. The end of a pause is part of that pause.
+func isChange(e *trace.Event) bool {
+	return (e.Kind == trace.Fault || e.Kind == trace.Heal && e.What != trace.WhatPause && e.What != trace.WhatStall) && e.Why == ""
+}

@@ -1,0 +1,104 @@
+package faultanswer_test
+
+import (
+	"slices"
+	"strings"
+	"testing"
+
+	"lockstep/internal/faultanswer"
+	"lockstep/internal/testing/coursetest"
+	"lockstep/sim/trace"
+	"lockstep/web/verdict"
+)
+
+func TestAnswers(t *testing.T) {
+	const (
+		safe     = "protected: No damage. "
+		lucky    = "lucky: No damage this time. "
+		stopped  = "stopped: Nobody can acquire the lock. "
+		oversold = "damaged: One item is sold twice. "
+		paused   = "A’s lock expired during its pause, "
+		both     = "so B acquired the lock too, and both wrote."
+	)
+	v := newVisit(t)
+	for _, c := range []struct {
+		settings, taps string
+		at             trace.Kind
+		hint, want     string
+	}{
+		{"single", "client:B@1s", trace.Fault, "pause", lucky + "B held no lock when it paused."},
+		{"sentinel", "node:s1@1s node:s2@2s", trace.Fault, "pause", safe + "s2 is a sentinel, which stores no locks, and n1 still grants the lock. No failover can happen now."},
+		{"sentinel", "link:n1>n2@1s", trace.Fault, "pause", safe + "The replica only keeps a copy, and n1 still grants the lock. No replica gets copies now."},
+		{"redlock", "node:n1@1s", trace.Decide, "pause", safe + "4 of 5 nodes still have A’s key, and 3 are a majority."},
+		{"single; watchdog", "resource:stock@1s", trace.Decide, "pause", safe + "A’s work outlasts the TTL, but its watchdog keeps renewing the lock."},
+		{"single; watchdog", "resource:stock@1s client:A@3.5s client:A@4s", trace.Write, "pause", lucky + "A’s watchdog was interrupted, but its renewals lasted long enough."},
+		{"single; faults=[{at: 1s, crash: {client: A}}]", "", trace.Hold, "pause", safe + "A crashed before it wrote. The TTL freed its lock, so B could acquire it."},
+		{"single", "link:A>*@1s", trace.Write, "reconnect A", lucky + "A finished before its lock expired. A cannot acquire the lock now."},
+		{"sentinel", "node:n1@2.7s", trace.Promote, "pause", lucky + "n2 took over with A’s key, which had been copied in time. No failover can happen now."},
+		{"single", "link:B>*@1s client:A@2s", trace.Write, "reconnect B", lucky + paused + "but B was cut off from Redis."},
+		{"single; lock.stop_at_validity=true", "client:A@1s", trace.Leave, "tap.hint", lucky + paused + "so B acquired the lock too, but A checked its lock and stopped."},
+		{"single; fencing", "client:A@1s", trace.Write, "fenced", safe + paused + "so B acquired the lock too, but fencing rejected A’s old token."},
+		{"single; fencing", "resource:stock@1.7s client:B@7s resource:stock@13.1s", trace.Write, "fenced", safe + "B’s lock expired during its pause, so A acquired the lock too, but fencing rejected B’s old token."},
+		{"scenario redlock", "client:A@100ms", trace.Leave, "", lucky + paused + "but B had given up, and A checked its lock and stopped."},
+
+		{"sentinel", "node:n1@1s", trace.Violation, "fence", oversold + "n2 took over before A’s key was copied, " + both},
+		{"sentinel", "node:n1@3s node:n1@7s node:n2@11s", trace.Violation, "fence", oversold + "n1 took over before A’s key was copied, " + both},
+		{"single", "resource:stock@1s", trace.Violation, "watchdog", oversold + "A’s work outlasted the TTL, " + both},
+		{"single", "node:n1@1s node:n1@2s", trace.Violation, "fence", oversold + "Redis restarted without A’s key, " + both},
+		{"single; watchdog", "link:A>*@1s client:A@3.5s", trace.Violation, "fence", oversold + "A’s lock expired because its renewals did not reach Redis, " + both},
+		{"sentinel", "node:n1@1s node:s1@15s", trace.Fault, "fence", "protected: The earlier damage remains. s1 is a sentinel, which stores no locks, and n2 still grants the lock. No failover can happen now."},
+
+		{"sentinel", "node:s1@1s node:s2@2s node:n1@3s", trace.Decide, "restart", stopped + "n1 is down, and a failover needs 2 of the 3 sentinels, but 2 are down."},
+		{"sentinel; cluster.replicated.quorum=3", "node:s1@1s node:n1@3s", trace.Decide, "restart", stopped + "n1 is down, and the remaining sentinels cannot reach their quorum."},
+		{"sentinel; cluster={replicated: {replicas: 1, sentinels: 0}}", "node:n1@3s", trace.Decide, "restart", stopped + "n1 is down, and without sentinels nothing promotes a replica."},
+		{"sentinel", "node:n1@3s node:n2@13s", trace.Decide, "restart", stopped + "n2 is down, and no replica is up to take over."},
+		{"redlock", "node:n1@1s node:n2@2s node:n3@3s", trace.Decide, "restart", stopped + "3 of 5 nodes are down, and the lock needs 3 that are up."},
+		{"single", "link:A>*@1s link:B>*@2s", trace.Decide, "reconnect A", stopped + "A and B are cut off from Redis."},
+		{"single", "node:n1@1s node:n1@9s", trace.Heal, "pause", "lucky: The lock works again. Nobody was working under the lock when Redis came back."},
+	} {
+		v := v.open(c.settings).taps(c.taps)
+		x, _ := v.answer()
+		got, hint := x.Class+": "+x.Headline+" "+x.Reason, strings.TrimSpace(strings.TrimPrefix(x.Hint, "shop.hint.")+" "+x.HintWho)
+		if at := v.events[x.Seq].Kind; got != c.want || at != c.at || hint != c.hint {
+			t.Errorf("%s, %s:\n got %s (at %v, hint %s)\nwant %s (at %v, hint %s)", c.settings, c.taps, got, at, hint, c.want, c.at, c.hint)
+		}
+		if want := x.Class == faultanswer.Damaged || c.hint == "fenced"; x.Rests != want {
+			t.Errorf("%s, %s: Rests is %t", c.settings, c.taps, x.Rests)
+		}
+	}
+}
+
+func TestTheVerdictExplainsWhatTheRuleDoesNotCover(t *testing.T) {
+	v, en := newVisit(t), coursetest.Phrases(t, "en")
+	for settings, hasCause := range map[string]bool{
+		"consensus": false, "row-lock-paused": false, "reentrant": false, "stampede": true, "cluster-failover": true, "own-mutex": true,
+		"single": false,
+		"single; faults=[{at: 1s, slow: {link: [A, n1], by: 1ms}}]":                                  false,
+		"sentinel; cluster.replicated.min_replicas_to_write=1; faults=[{at: 1s, crash: {node: n2}}]": true,
+	} {
+		events := v.open(settings).events
+		judged := verdict.Judge(en, events)
+		x := faultanswer.OrVerdict(en, events, judged)
+		if x.Class != "" || x.Headline != judged.Headline || !strings.Contains(judged.Why, x.Reason) || hasCause && x.Reason == "" || x.Seq < judged.Seq {
+			t.Errorf("%s: %+v", settings, x)
+		}
+	}
+}
+
+func TestAnUnfinishedRunIsAnsweredOnlyOnceItIsDecided(t *testing.T) {
+	open := newVisit(t).open("sentinel")
+	whole := open.taps("node:n1@1s")
+	damage, _ := whole.answer()
+	for n := range damage.Seq { // the write, which is the event before, comes with its violation
+		part := whole
+		part.events = whole.events[:n]
+		if x, ok := part.answer(); ok {
+			t.Fatalf("after %d of %d events: %+v", n, damage.Seq, x)
+		}
+	}
+	v := open.taps("node:s1@1s node:s2@2s node:n1@3s")
+	v.events = v.events[:1+slices.IndexFunc(v.events, func(e *trace.Event) bool { return e.Kind == trace.Fault && e.Who == "n1" })]
+	if x, _ := v.answer(); x.Class != faultanswer.Stopped {
+		t.Errorf("at a crash without a majority of sentinels: %+v", x)
+	}
+}

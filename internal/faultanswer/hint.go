@@ -1,0 +1,40 @@
+package faultanswer
+
+import (
+	"slices"
+
+	"lockstep/internal/playground/shop"
+	"lockstep/sim/trace"
+)
+
+// hint returns the phrase that suggests a shop's next move after an answer, and whom it names.
+func (r *run) hint(f finding) (key, who string) {
+	if !shop.Is(r.start) {
+		return "", ""
+	}
+	s := r.states.At(f.at)
+	cut := slices.IndexFunc(r.clients, func(who string) bool { return r.obstacle(s, who) == cutOff })
+	switch {
+	case f.kind == stopped && cut < 0:
+		return "shop.hint.restart", ""
+	case f.kind == damaged && r.lackedWatchdog(r.writer(f.at)):
+		return "shop.hint.watchdog", ""
+	case f.kind != stopped && r.harms != nil:
+		return "shop.hint.fence", ""
+	case f.kind == guarded:
+		return "shop.hint.fenced", ""
+	case cut >= 0:
+		return "shop.hint.reconnect", r.clients[cut]
+	case f.kind >= noRival && r.tap.What == trace.WhatPause: // that has just been tried
+		return "tap.hint", ""
+	}
+	return "shop.hint.pause", ""
+}
+
+// lackedWatchdog reports whether a turn's lock expired although its client could have renewed it.
+func (r *run) lackedWatchdog(t *turn) bool {
+	if r.start.Clients[0].Watchdog > 0 || t.loss == nil || t.loss.Kind != trace.Expire {
+		return false
+	}
+	return !r.interrupted(t)
+}

@@ -1,0 +1,192 @@
+package faultanswer
+
+import (
+	"cmp"
+	"slices"
+	"strconv"
+
+	"lockstep/internal/analysis/history"
+	"lockstep/sim/because"
+	"lockstep/sim/trace"
+)
+
+// beforeLoss finds why a change cost nobody the lock, which is link 1 or 2. That depends on the
+// role of what it hit.
+func (r *run) beforeLoss(change *trace.Event) finding {
+	hit := []string{change.Who}
+	for _, link := range change.Links {
+		from, to, _ := trace.ParseLink(link)
+		hit = append(hit, from, to)
+	}
+	clients := slices.DeleteFunc(slices.Clone(r.clients), func(who string) bool { return !slices.Contains(hit, who) })
+	known := []string{trace.WhatCrash, trace.WhatRestart, trace.WhatPause, trace.WhatStall, trace.WhatPartition}
+	s := r.states.At(change)
+	voter := r.voters(s)[0]
+	onSentinel := slices.ContainsFunc(s.Sentinels, func(id trace.NodeID) bool { return slices.Contains(hit, string(id)) })
+	stillGrants := func(key string) finding {
+		return finding{spare, r.say("spare."+key, "who", change.Who, "nodes", r.names(voter)), change}
+	}
+	switch {
+	case !slices.Contains(known, change.What) || len(clients) > 1 || slices.Contains(hit, r.start.Resources[0].ID):
+	case len(clients) == 1:
+		return r.onClient(change, clients[0])
+	case len(r.nodes) > 1:
+		return r.onQuorum(change)
+	case change.Who == string(voter) || s.IsDown(voter):
+		return r.takeover(change, voter)
+	case s.Primary == "":
+	case change.Kind == trace.Heal && change.Who == "":
+		return stillGrants("link-back")
+	case change.Kind == trace.Heal:
+		return stillGrants("back")
+	case s.Election != nil && change.Who == string(s.Former):
+		return stillGrants("former")
+	case !onSentinel:
+		return stillGrants("replica")
+	case change.Who != "":
+		return stillGrants("sentinel")
+	}
+	return finding{kind: unknown, at: change}
+}
+
+// onClient answers a change to a client or its links.
+func (r *run) onClient(change *trace.Event, who string) finding {
+	s, t := r.states.At(change), r.turnAt(change, who)
+	connected := r.obstacle(s, who) == ""
+	switch {
+	case change.Kind == trace.Heal:
+		return finding{spare, r.say("client-back", "who", who), change}
+	case change.What == trace.WhatPartition && connected:
+		// It has lost only some of its links.
+	case t == nil:
+		return r.onIdleClient(change, who)
+	case t.open || t.loss != nil:
+	case t.end.Kind == trace.Fault:
+		return r.onCrashedHolder(t)
+	case t.end.Why == "":
+		if f := r.renewal(t); f.at != nil {
+			return f
+		}
+		return finding{inTime, r.say("finished", "who", who), t.end}
+	case !because.Refusal(t.end):
+		return finding{inTime, r.say("gave-up", "who", who), t.end}
+	}
+	return finding{kind: unknown, at: change}
+}
+
+// onIdleClient answers a fault on a client that is not working under the lock.
+func (r *run) onIdleClient(fault *trace.Event, who string) finding {
+	suffered := r.say("suffered." + fault.What)
+	switch r.phase(who, fault) {
+	case trace.PhaseAsk, trace.PhaseExpire, trace.PhaseConfirm, trace.PhaseNumber:
+		decision := r.first(fault, r.end, func(e *trace.Event) bool { return e.Kind == trace.Decide && e.Who == who })
+		if decision != nil && decision.Why == trace.WhyTooLate {
+			return finding{idle, r.say("idle.too-late", "who", who), decision}
+		}
+		return finding{idle, r.say("idle.acquiring", "who", who, "suffered", suffered), fault}
+	case trace.PhaseWork, trace.PhaseWrite, trace.PhaseGiveBack:
+		return finding{idle, r.say("idle.done", "who", who, "suffered", suffered), fault}
+	}
+	return finding{idle, r.say("idle", "who", who, "suffered", suffered), fault}
+}
+
+// onCrashedHolder credits the TTL if a client acquires the lock after the holder's key has expired.
+func (r *run) onCrashedHolder(t *turn) finding {
+	next := r.first(t.end, r.end, func(e *trace.Event) bool { return e.Kind == trace.Hold })
+	expired := func(l *history.Lease) bool { return l.End != nil && l.End.Kind == trace.Expire && l.End.Seq < next.Seq }
+	if next != nil && slices.ContainsFunc(t.leases, expired) {
+		return finding{freed, r.say("freed", "who", t.who, "with", next.Who), next}
+	}
+	return finding{inTime, r.say("crashed", "who", t.who), t.end}
+}
+
+// renewal credits the watchdog with a turn that kept its lock, if the work outlasted the first TTL.
+func (r *run) renewal(t *turn) finding {
+	deadline := t.hold.T.Add(because.Client(r.start, t.who).TTL)
+	if t.end.T <= deadline || r.first(t.hold, t.end, func(e *trace.Event) bool { return e.Kind == trace.Extend && e.Who == t.who }) == nil {
+		return finding{}
+	}
+	if r.interrupted(t) {
+		return finding{inTime, r.say("renewed.interrupted", "who", t.who), t.end}
+	}
+	overdue := r.first(t.hold, t.end, func(e *trace.Event) bool { return e.T > deadline })
+	if r.tap.Who == t.who {
+		overdue = latest(overdue, r.tap)
+	}
+	return finding{renewed, r.say("renewed", "who", t.who), r.nextRefusal(t, overdue)}
+}
+
+// interrupted reports whether a client was unable to renew its lock at some time during its turn.
+func (r *run) interrupted(t *turn) bool {
+	for _, s := range r.states.From(t.hold) {
+		if s.Since.Seq < t.end.Seq && (s.Fault(trace.WhatPause, t.who) != nil || r.obstacle(s, t.who) != "") {
+			return true
+		}
+	}
+	return false
+}
+
+// nextRefusal returns the rival's next refusal during a turn, which shows that the lock still
+// holds. If there is none, it returns from.
+func (r *run) nextRefusal(t *turn, from *trace.Event) *trace.Event {
+	return cmp.Or(r.first(from, t.end, func(e *trace.Event) bool {
+		return isFailedAttempt(e) && e.Who != t.who && r.obstacle(r.states.At(e), e.Who) == ""
+	}), from)
+}
+
+// onQuorum answers a change to one of Redlock's nodes.
+func (r *run) onQuorum(change *trace.Event) finding {
+	t, at := r.turnAt(change, ""), change
+	key, who, lacking := "majority.up", "", 0
+	if t != nil && t.loss == nil {
+		at = r.nextRefusal(t, change)
+		key, who, lacking = "majority.keys", t.who, len(r.withoutKey(t, at))
+	}
+	n := len(r.states.At(at).Up(r.nodes)) - lacking
+	args := []string{"who", who, "n", strconv.Itoa(n), "total", strconv.Itoa(len(r.nodes)), "need", strconv.Itoa(r.need)}
+	switch {
+	case n >= r.need && r.crashedBy(at) < r.need:
+		return finding{majority, r.say(key, args...), at}
+	case n >= r.need: // with other timing, so many crashes can lose a lock
+		return finding{inTime, r.say(key, args...), at}
+	case who != "" && !t.open:
+		return finding{inTime, r.say("finished.quorum", args...), t.end}
+	}
+	return finding{kind: idle, at: change}
+}
+
+// crashedBy counts the lock's nodes that have crashed at some time up to e.
+func (r *run) crashedBy(e *trace.Event) int {
+	spared := r.nodes
+	for _, s := range r.states {
+		if s.Since.Seq <= e.Seq {
+			spared = s.Up(spared)
+		}
+	}
+	return len(r.nodes) - len(spared)
+}
+
+// takeover answers a change while the only node that grants the lock is down. What matters is the
+// moment at which one is up again.
+func (r *run) takeover(change *trace.Event, old trace.NodeID) finding {
+	for _, s := range r.states.From(change) {
+		node, back := r.voters(s)[0], s.Since
+		if s.IsDown(node) {
+			continue
+		}
+		how := "took-over"
+		if node == old {
+			how = "came-back"
+		}
+		switch t := r.turnAt(change, ""); {
+		case t == nil:
+			return finding{idle, r.say(how+".idle", "nodes", r.names(node)), back}
+		case !t.covers(back):
+			return finding{inTime, r.say(how+".finished", "who", t.who, "nodes", r.names(node)), back}
+		case !t.lostBy(back):
+			return finding{copied, r.say(how+".key", "who", t.who, "nodes", r.names(node)), back}
+		}
+		break
+	}
+	return finding{kind: unknown, at: change}
+}

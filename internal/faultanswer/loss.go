@@ -1,0 +1,210 @@
+package faultanswer
+
+import (
+	"cmp"
+	"slices"
+
+	"lockstep/sim/because"
+	"lockstep/sim/trace"
+)
+
+// howLost returns the clause for link 2, or "". It words the cause that a verdict would give for
+// the event shown, which is an overlap or the end of the turn.
+func (r *run) howLost(t *turn, shown *trace.Event) string {
+	s, free := r.states.At(t.loss), r.withoutKey(t, t.loss)
+	say := func(key string, nodes ...trace.NodeID) string {
+		return r.say("lost."+key, "who", t.who, "with", r.other(t.who), "nodes", r.names(nodes...))
+	}
+	switch {
+	case t.loss.What == trace.WhatRestart: // a verdict names the crash, which by itself loses nothing
+		return say("restarted", r.restarted(free, t)...)
+	case t.sent != nil && t.sent.Seq < t.loss.Seq:
+		return say("in-flight")
+	}
+	cause := r.causeOfLoss(t, shown)
+	renews := because.Client(r.start, t.who).Watchdog > 0
+	if cause.Kind == because.Paused && renews && r.obstacle(r.states.At(cause.Event), t.who) != "" && r.missedRenewal(t) {
+		cause.Kind = because.Unrenewed // its watchdog was failing before the pause
+	}
+	switch cause.Kind {
+	case "":
+		return ""
+	case because.Paused:
+		if renews {
+			return say("paused.watchdog")
+		}
+		return say("paused")
+	case because.Stalled, because.WorkOverran, because.Unrenewed:
+		switch {
+		case !renews || !r.missedRenewal(t):
+			return say("outlasted")
+		case len(r.nodes) > 1:
+			return say("unrenewed.majority")
+		}
+		return say("unrenewed", free...)
+	case because.DataLost, because.Flushed, because.Evicted, because.Resynced:
+		return say("dropped", cause.Nodes...)
+	case because.NodeClock, because.NodeRate:
+		return say("clock", cause.Nodes...)
+	case because.ForeignDelete:
+		return say("deleted")
+	case because.ConsoleDelete:
+		return say("command")
+	}
+	switch {
+	case cause.Event == nil || cause.Event != r.states.At(shown).Election:
+		return ""
+	case cause.Event.Seq < t.hold.Seq:
+		return say("split-brain", s.Former, s.Primary)
+	}
+	return say("not-copied", cause.Nodes...)
+}
+
+// causeOfLoss returns the cause that fits the moment of a turn's loss best, or the zero Cause.
+func (r *run) causeOfLoss(t *turn, shown *trace.Event) because.Cause {
+	causes := slices.DeleteFunc(because.Causes(r.events, &because.Why{Events: []*trace.Event{shown}}), func(c because.Cause) bool {
+		return c.Who != t.who || c.Kind == because.PrimaryChanged || c.Kind == because.LossIgnored
+	})
+	if len(causes) == 0 {
+		return because.Cause{}
+	}
+	fitting := slices.IndexFunc(causes, func(c because.Cause) bool { return c.Gone != nil && c.Gone.Kind == t.loss.Kind })
+	return causes[max(fitting, 0)]
+}
+
+// restarted returns those of the nodes that restarted between a turn's start and its loss.
+func (r *run) restarted(nodes []trace.NodeID, t *turn) []trace.NodeID {
+	return slices.DeleteFunc(nodes, func(id trace.NodeID) bool {
+		return r.first(t.hold, t.loss, func(e *trace.Event) bool { return e.What == trace.WhatRestart && e.Who == string(id) }) == nil
+	})
+}
+
+// missedRenewal reports whether a renewal failed before a turn's loss, or went to a former primary.
+func (r *run) missedRenewal(t *turn) bool {
+	failed := r.first(t.hold, t.loss, func(e *trace.Event) bool { return e.Kind == trace.Decide && e.Who == t.who && !e.OK })
+	return failed != nil || r.states.At(t.hold).Primary != r.states.At(t.loss).Primary
+}
+
+// overlap returns the clause for links 2 and 3, which says how two turns came to overlap, or "".
+func (r *run) overlap(a, b *turn) string {
+	if a.hold.Seq > b.hold.Seq {
+		a, b = b, a
+	}
+	loser, rival := a, b
+	if !a.lostBy(b.hold) { // b may have lost its lock before it learned of the grant
+		loser, rival = b, a
+	}
+	if !loser.lostBy(b.hold) {
+		return ""
+	}
+	violation := r.first(b.hold, a.end, func(e *trace.Event) bool { return e.Rule == trace.RuleMutualExclusion })
+	lost := r.howLost(loser, cmp.Or(violation, loser.end))
+	if lost == "" {
+		return ""
+	}
+	return r.say("overlap", "lost", lost, "with", rival.who)
+}
+
+// damage explains a violation for which all five links held.
+func (r *run) damage(harm *trace.Event) finding {
+	if t := r.writer(harm); t != nil {
+		for _, rival := range r.rivals(t) {
+			if !rival.wrote() || because.Refusal(rival.end) || rival.end.Seq > harm.Seq {
+				continue
+			}
+			if both := r.overlap(t, rival); both != "" {
+				return finding{damaged, r.say("both-wrote", "overlap", both), harm}
+			}
+		}
+	}
+	return finding{}
+}
+
+// afterLoss finds which of links 3 to 5 failed for a turn that lost its lock.
+func (r *run) afterLoss(t *turn) finding {
+	but := func(k kind, danger, escape string, at *trace.Event) finding {
+		if danger == "" || escape == "" {
+			return finding{kind: k, at: at}
+		}
+		return finding{k, r.say("but", "danger", danger, "escape", escape), at}
+	}
+	// A client that was already working counts only if t had lost its lock before it began.
+	rivals := slices.DeleteFunc(r.rivals(t), func(o *turn) bool { return !t.lostBy(latest(t.hold, o.hold)) })
+	if len(rivals) == 0 {
+		escape := r.absence(t)
+		if quit := r.quit(t); quit != "" {
+			escape = r.say("and", "first", escape, "second", quit)
+		}
+		return but(noRival, r.howLost(t, t.end), escape, t.end)
+	}
+	rival := rivals[0]
+	for _, o := range append([]*turn{t}, rivals...) {
+		if because.Refusal(o.end) && o.end.Seq >= r.tap.Seq {
+			if o != t {
+				rival = o
+			}
+			return but(guarded, r.overlap(t, rival), r.rejection(o), o.end)
+		}
+	}
+	both, last := r.overlap(t, rival), latest(t.end, rival.end)
+	switch {
+	case !t.wrote():
+		return but(noConflict, both, r.quit(t), t.end)
+	case rival.open:
+		return finding{kind: noConflict, at: last}
+	case because.Refusal(rival.end):
+		return but(noRival, r.howLost(t, t.end), r.absence(t), t.end)
+	case !slices.ContainsFunc(rivals, (*turn).wrote):
+		return but(noConflict, both, r.quit(rival), last)
+	}
+	return but(noConflict, both, r.say("escape.fresh-read"), last)
+}
+
+// rejection returns the clause for link 5, or "".
+func (r *run) rejection(t *turn) string {
+	switch t.end.Why {
+	case trace.WhyStaleNumber:
+		return r.say("escape.fenced", "who", t.who)
+	case trace.WhyChanged:
+		return r.say("escape.version", "who", t.who)
+	case trace.WhyDoneAlready, trace.WhyNotUnique:
+		return r.say("escape.repeat", "who", t.who)
+	}
+	return ""
+}
+
+// quit returns the clause for link 4, which says why a turn has no write. It returns "" if it has one.
+func (r *run) quit(t *turn) string {
+	key := "escape.no-write"
+	switch e := t.end; {
+	case t.wrote():
+		return ""
+	case e.Kind == trace.Fault:
+		key = "escape.crashed"
+	case e.Why == trace.WhyValidityEnded || e.Why == trace.WhyRenewalRefused:
+		key = "escape.checked"
+	case e.Kind == trace.Leave && e.Why == "":
+		key = "escape.nothing-to-do"
+	}
+	return r.say(key, "who", t.who)
+}
+
+// absence returns the clause for link 3, which says why nobody acquired the lock that a turn lost.
+func (r *run) absence(t *turn) string {
+	who, s := r.other(t.who), r.states.At(t.end)
+	refused := func(e *trace.Event) bool { return isFailedAttempt(e) && e.Who == who && e.Why == trace.WhyRefused }
+	key := "late"
+	switch phase := r.phase(who, t.end); {
+	case who == "":
+		key = "alone"
+	case phase == trace.PhaseGaveUp:
+		key = "gave-up"
+	case r.obstacle(s, who) != "":
+		key = string(r.obstacle(s, who))
+	case s.Fault(trace.WhatPause, who) != nil || s.Fault(trace.WhatStall, who) != nil:
+		key = "paused"
+	case r.first(t.loss, t.end, refused) != nil:
+		key = "refused"
+	}
+	return r.say("absent."+key, "who", who, "nodes", r.grantors(s))
+}

@@ -1,0 +1,3 @@
+package faultanswer_test
+
+import _ "lockstep/server/lesson" // links the interpreter, for scenarios with a program file

@@ -1,0 +1,156 @@
+package faultanswer
+
+import (
+	"cmp"
+	"slices"
+	"strconv"
+	"strings"
+
+	"lockstep/internal/analysis/availability"
+	"lockstep/sim/because"
+	"lockstep/sim/trace"
+	"lockstep/web/verdict"
+	"lockstep/web/words"
+)
+
+// An obstacle keeps a client from the nodes that grant the lock. Its value ends its phrases' keys.
+type obstacle string
+
+const (
+	nodeDown   obstacle = "node-down"
+	noQuorum   obstacle = "no-quorum"
+	clientDown obstacle = "client-down"
+	cutOff     obstacle = "cut-off"
+)
+
+// obstacle returns a client's first obstacle in a state, or "".
+func (r *run) obstacle(s *availability.State, who string) obstacle {
+	switch voters := r.voters(s); {
+	case len(voters) == 1 && s.IsDown(voters[0]):
+		return nodeDown
+	case len(s.Up(voters)) < r.need:
+		return noQuorum
+	case s.Fault(trace.WhatCrash, who) != nil:
+		return clientDown
+	case len(s.Reachable(who, voters)) < r.need:
+		return cutOff
+	}
+	return ""
+}
+
+// blocksAll reports whether every client has an obstacle.
+func (r *run) blocksAll(s *availability.State) bool {
+	return !slices.ContainsFunc(r.clients, func(who string) bool { return r.obstacle(s, who) == "" })
+}
+
+// endsOutage reports whether a finding answers a repair that makes the lock available again.
+func (r *run) endsOutage(f finding) bool {
+	return f.kind < noRival && r.tap.Kind == trace.Heal && r.blocksAll(r.states.At(r.events[r.tap.Seq-1])) && !r.blocksAll(r.states.At(f.at))
+}
+
+// grantors names what a client must reach to acquire the lock.
+func (r *run) grantors(s *availability.State) string {
+	if len(r.nodes) > 1 {
+		return r.say("a-majority")
+	}
+	return r.names(r.voters(s)...)
+}
+
+// stop finds why no client can acquire the lock again, if that is so.
+func (r *run) stop() finding {
+	since := r.tap
+	if len(r.turns) > 0 {
+		since = latest(since, r.turns[len(r.turns)-1].hold)
+	}
+	final := r.states.At(r.end)
+	if reason := r.outage(final); reason != "" {
+		began := final.Since
+		for _, s := range slices.Backward(r.states) {
+			if r.outage(s) != reason {
+				break
+			}
+			began = s.Since
+		}
+		since = latest(since, began)
+		return finding{stopped, reason, cmp.Or(r.first(since, r.end, isFailedAttempt), since)}
+	}
+	if v := r.first(r.start, r.end, func(e *trace.Event) bool { return e.Rule == trace.RuleDeadlock }); v != nil {
+		return finding{stopped, r.say("stopped.no-ttl"), latest(since, v)}
+	}
+	if len(final.Sentinels) == 0 || len(final.Up(final.Sentinels)) > 0 || r.blocksAll(final) {
+		return finding{}
+	}
+	at := since
+	for _, who := range r.clients {
+		lookup := r.first(since, r.end, func(e *trace.Event) bool { return e.Who == who && e.Why == trace.WhyNoPrimary })
+		if lookup == nil && r.obstacle(final, who) == "" {
+			return finding{} // it is still connected
+		}
+		at = latest(at, cmp.Or(lookup, at))
+	}
+	return finding{stopped, r.say("stopped.no-lookup"), at}
+}
+
+// outage returns the sentence that says why no client can acquire the lock in a state, or "".
+func (r *run) outage(s *availability.State) (reason string) {
+	if !r.blocksAll(s) {
+		return ""
+	}
+	switch o := r.obstacle(s, r.clients[0]); {
+	case o == nodeDown:
+		return r.noFailover(s)
+	case o == noQuorum:
+		return r.say("stopped.no-quorum", "n", strconv.Itoa(len(s.Down(r.nodes))), "total", strconv.Itoa(len(r.nodes)), "need", strconv.Itoa(r.need))
+	case s.Election != nil && slices.ContainsFunc(r.clients, func(who string) bool {
+		return r.obstacle(s, who) == cutOff && len(s.Reachable(who, []trace.NodeID{s.Former})) > 0
+	}):
+		return "" // the former primary may still grant the lock
+	case len(r.clients) > 1 && o == r.obstacle(s, r.clients[1]):
+		return r.say("stopped."+string(o)+".both", "who", words.List(r.phrases, r.clients), "nodes", r.grantors(s))
+	}
+	for _, who := range r.clients {
+		reason = verdict.Join(r.phrases, reason, r.say("stopped."+string(r.obstacle(s, who)), "who", who, "nodes", r.grantors(s)))
+	}
+	return reason
+}
+
+// noFailover says why no node replaces the one that is down. It returns "" if one still may.
+func (r *run) noFailover(s *availability.State) string {
+	blocker, running := s.Blocker(), len(s.Up(s.Sentinels))
+	if blocker == availability.NoLeader || blocker == availability.BelowQuorum && running < s.Majority() {
+		blocker = availability.Minority
+	}
+	if blocker == "" && (!s.Agreed() || r.end.Why != trace.EndNothingLeft) {
+		return ""
+	}
+	down := strconv.Itoa(len(s.Sentinels) - running)
+	key := words.Form(r.phrases, "fault-answer.stopped."+cmp.Or(string(blocker), "not-promoted"), "."+down)
+	return r.phrases.Say(key, "nodes", r.grantors(s), "need", strconv.Itoa(s.Majority()), "total", strconv.Itoa(len(s.Sentinels)), "n", down)
+}
+
+// failsOtherwise reports whether e fails an attempt for a reason that is no [obstacle], such as WAIT.
+func failsOtherwise(e *trace.Event) bool {
+	if e.Kind == trace.Exec && e.Purpose == trace.ToAcquire {
+		reply := because.ErrorReply(e)
+		return reply != "" && !strings.HasPrefix(reply, "READONLY") // which only sends the client to the new primary
+	}
+	return e.Kind == trace.Decide && (e.Why == trace.WhyNotCopied || e.Why == trace.WhyNoNumber || e.Why == trace.WhyNodeFailed)
+}
+
+// margin says what the faults that remain in a state have cost, or returns "".
+func (r *run) margin(s *availability.State) string {
+	for _, who := range r.clients {
+		if r.obstacle(s, who) == cutOff {
+			return r.say("margin.cut-off", "who", who)
+		}
+	}
+	switch {
+	case len(s.Sentinels) > 0 && s.Blocker() != "":
+		return r.say("margin.no-failover")
+	case len(s.Replicas()) > 0 && len(s.Reachable(string(s.Primary), s.Replicas())) == 0:
+		return r.say("margin.no-copies")
+	case len(r.nodes) > r.need && len(s.Up(r.nodes)) == r.need:
+		return r.say("margin.last-majority")
+	}
+	return ""
+}

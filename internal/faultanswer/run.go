@@ -1,0 +1,160 @@
+package faultanswer
+
+import (
+	"cmp"
+	"slices"
+
+	"lockstep/internal/analysis/availability"
+	"lockstep/internal/analysis/history"
+	"lockstep/sim/because"
+	"lockstep/sim/trace"
+	"lockstep/web/phrase"
+	"lockstep/web/words"
+)
+
+// A run holds the facts that the rule reads.
+type run struct {
+	phrases    phrase.Catalog
+	events     []*trace.Event
+	start, end *trace.Event
+	states     availability.Timeline
+
+	clients []string
+	nodes   []trace.NodeID // the lock's nodes, as configured
+	need    int            // how many of them grant the lock
+
+	tap     *trace.Event   // the last action, or else start
+	changes []*trace.Event // the faults, repairs and console commands from tap on
+	harms   []*trace.Event // the violations that damaged the resource
+	turns   []*turn
+}
+
+// read returns the facts of a run, or nil if the rule does not cover it.
+func read(c phrase.Catalog, events []*trace.Event) *run {
+	if len(events) == 0 || events[len(events)-1].Seq != len(events)-1 || !covers(events[0]) {
+		return nil
+	}
+	start, lock := events[0], &events[0].Clients[0]
+	r := &run{phrases: c, events: events, start: start, end: events[len(events)-1], tap: start, nodes: lock.Nodes[:1]}
+	if lock.UsesQuorum() {
+		r.nodes = lock.Nodes
+	}
+	r.need = len(r.nodes)/2 + 1
+	for i := range start.Clients {
+		r.clients = append(r.clients, string(start.Clients[i].ID))
+	}
+	h := history.New()
+	for _, e := range events {
+		switch e.Kind {
+		case trace.Phase, trace.Send, trace.Deliver, trace.Timeout, trace.Drop:
+			continue // most events are of these kinds, on which no lease or hold depends
+		case trace.Decide:
+			if e.OK && e.Need != r.need {
+				return nil
+			}
+		case trace.Violation:
+			// Selling out only reveals earlier damage.
+			if because.IsDamage(e) && (e.Rule != trace.RuleOversold || r.harms == nil) {
+				r.harms = append(r.harms, e)
+			}
+		}
+		if effects := h.Add(e); isAction(e) {
+			r.tap, r.changes = e, []*trace.Event{e}
+		} else if isChange(e) || e.Who == trace.Operator && slices.ContainsFunc(effects, altersKey) {
+			r.changes = append(r.changes, e)
+		}
+	}
+	r.states = availability.Read(events)
+	if !r.readTurns(h) {
+		return nil
+	}
+	return r
+}
+
+func altersKey(f *history.Effect) bool { return f.Changed() || f.TTLChange() != history.TTLKept }
+
+// coveredLocks store their holder's token in one Redis string.
+var coveredLocks = []string{trace.LockSetNX, trace.LockSetNXExpire, trace.LockSetPX, trace.LockToken, trace.LockWatchdog, trace.LockRedlock}
+
+// covers reports whether the rule understands the system that a Start event describes.
+func covers(start *trace.Event) bool {
+	if len(start.Clients) == 0 || len(start.Clients) > 2 || len(start.Resources) != 1 || start.Resources[0].Kind == "cron" ||
+		len(start.Capacities) > 0 || start.HasTraffic() || trace.ShardsOf(start.Nodes) > 0 {
+		return false
+	}
+	first := &start.Clients[0]
+	distinct := len(slices.Compact(slices.Sorted(slices.Values(first.Nodes))))
+	replicated := slices.ContainsFunc(start.Nodes, func(n trace.NodeInfo) bool { return n.Role == trace.RolePrimary })
+	if distinct == 0 || distinct < len(first.Nodes) || replicated && first.UsesQuorum() {
+		return false
+	}
+	return !slices.ContainsFunc(start.Clients, func(c trace.ClientInfo) bool {
+		plain := slices.Contains(coveredLocks, c.Lock) && c.Profile == "" && (c.Fence == "" || c.Fence == trace.FenceResource)
+		return !plain || c.Key != first.Key || !slices.Equal(c.Nodes, first.Nodes) || c.UsesQuorum() != first.UsesQuorum()
+	})
+}
+
+// voters returns the nodes that grant the lock in a state.
+func (r *run) voters(s *availability.State) []trace.NodeID {
+	if s.Primary != "" {
+		return []trace.NodeID{s.Primary}
+	}
+	return r.nodes
+}
+
+// other returns a client's rival, or "".
+func (r *run) other(who string) string {
+	for _, client := range r.clients {
+		if client != who {
+			return client
+		}
+	}
+	return ""
+}
+
+// first returns the first event that matches, from one event up to and including another, or nil.
+func (r *run) first(from, to *trace.Event, match func(*trace.Event) bool) *trace.Event {
+	for seq := from.Seq; seq <= to.Seq; seq++ {
+		if match(r.events[seq]) {
+			return r.events[seq]
+		}
+	}
+	return nil
+}
+
+// phase returns the step that a client's worker has reached at e.
+func (r *run) phase(who string, e *trace.Event) string {
+	i := lastIndex(r.events[:e.Seq], func(p *trace.Event) bool { return p.Kind == trace.Phase && p.Who == who && p.Activity == "" })
+	return r.events[max(i, 0)].Phase
+}
+
+func lastIndex(events []*trace.Event, match func(*trace.Event) bool) int {
+	for i, e := range slices.Backward(events) {
+		if match(e) {
+			return i
+		}
+	}
+	return -1
+}
+
+func bySeq(a, b *trace.Event) int { return cmp.Compare(a.Seq, b.Seq) }
+
+func latest(events ...*trace.Event) *trace.Event { return slices.MaxFunc(events, bySeq) }
+
+func isFailedAttempt(e *trace.Event) bool { return e.Kind == trace.Decide && !e.OK && e.Activity == "" }
+
+func (r *run) say(key string, args ...string) string {
+	return r.phrases.Say("fault-answer."+key, args...)
+}
+
+// names lists servers as the picture labels them.
+func (r *run) names(servers ...trace.NodeID) string {
+	if len(r.start.Nodes) == 1 {
+		return r.phrases.Say("scene.store.redis")
+	}
+	var names []string
+	for _, id := range servers {
+		names = append(names, string(id))
+	}
+	return words.List(r.phrases, names)
+}

@@ -1,0 +1,136 @@
+package faultanswer
+
+import (
+	"cmp"
+	"slices"
+
+	"lockstep/internal/analysis/history"
+	"lockstep/sim/because"
+	"lockstep/sim/trace"
+)
+
+// A turn is one client's work, from its acquisition until its write arrives or it stops.
+type turn struct {
+	who       string
+	hold, end *trace.Event
+	open      bool             // the trace ends first
+	sent      *trace.Event     // the sending of its write, or nil
+	loss      *trace.Event     // from here on, enough running nodes would grant the lock again; or nil
+	leases    []*history.Lease // the copies of its key
+}
+
+// readTurns finds the turns, and reports whether each has a key that identifies it.
+func (r *run) readTurns(h *history.History) bool {
+	leases := make(map[string][]*history.Lease)
+	for _, l := range h.Leases {
+		if l.Key == r.start.Clients[0].Key {
+			leases[l.Start.After.Value] = append(leases[l.Start.After.Value], l)
+		}
+	}
+	for _, hold := range h.Holds {
+		t := &turn{who: hold.Start.Who, hold: hold.Start, leases: leases[hold.Start.Token]}
+		if t.leases == nil {
+			return false
+		}
+		delete(leases, t.hold.Token)
+		r.findEnd(t)
+		r.findLoss(t)
+		r.turns = append(r.turns, t)
+	}
+	return true
+}
+
+func (r *run) findEnd(t *turn) {
+	t.end = r.first(t.hold, r.end, func(e *trace.Event) bool {
+		switch e.Kind {
+		case trace.Send:
+			if e.Purpose == trace.ToWrite && e.From == t.who {
+				t.sent = e
+			}
+		case trace.Write, trace.Leave, trace.Release:
+			return e.Who == t.who
+		case trace.Read:
+			return e.Who == t.who && because.Refusal(e)
+		case trace.Fault:
+			return e.Who == t.who && e.What == trace.WhatCrash && e.Why == ""
+		}
+		return false
+	})
+	if t.sent != nil { // the write may arrive after its sender has given up
+		t.end = cmp.Or(r.first(t.sent, r.end, func(e *trace.Event) bool { return e.Kind == trace.Write && e.Msg == t.sent.Msg }), t.end)
+	}
+	if t.end == nil {
+		t.end, t.open = r.end, true
+	}
+}
+
+func (r *run) findLoss(t *turn) {
+	moments := []*trace.Event{t.hold}
+	for _, l := range t.leases {
+		if l.End != nil && t.covers(l.End.Event) {
+			moments = append(moments, l.End.Event)
+		}
+	}
+	for _, s := range r.states.From(t.hold) {
+		if t.covers(s.Since) {
+			moments = append(moments, s.Since)
+		}
+	}
+	slices.SortFunc(moments, bySeq)
+	for _, e := range moments {
+		if len(r.withoutKey(t, e)) >= r.need {
+			t.loss = e
+			return
+		}
+	}
+}
+
+// withoutKey returns the running nodes that grant the lock and lack a turn's key just after e.
+func (r *run) withoutKey(t *turn, e *trace.Event) []trace.NodeID {
+	s := r.states.At(e)
+	return slices.DeleteFunc(s.Up(r.voters(s)), func(id trace.NodeID) bool {
+		return slices.ContainsFunc(t.leases, func(l *history.Lease) bool { return l.Node == id && l.Covers(e) })
+	})
+}
+
+func (t *turn) covers(e *trace.Event) bool { return t.hold.Seq <= e.Seq && e.Seq <= t.end.Seq }
+
+func (t *turn) lostBy(e *trace.Event) bool { return t.loss != nil && t.loss.Seq <= e.Seq }
+
+func (t *turn) wrote() bool { return t.end.Kind == trace.Write && t.end.Who == t.who }
+
+// turnAt returns a client's turn that is under way at e, or nil. For "" it returns anyone's latest.
+func (r *run) turnAt(e *trace.Event, who string) *turn {
+	for _, t := range slices.Backward(r.turns) {
+		if t.covers(e) && (who == "" || who == t.who) {
+			return t
+		}
+	}
+	return nil
+}
+
+// rivals returns the other client's turns that overlap t.
+func (r *run) rivals(t *turn) (rivals []*turn) {
+	for _, o := range r.turns {
+		if o.who != t.who && (t.covers(o.hold) || o.covers(t.hold)) {
+			rivals = append(rivals, o)
+		}
+	}
+	return rivals
+}
+
+// writer returns the turn whose write caused a violation, or nil.
+func (r *run) writer(harm *trace.Event) *turn {
+	for _, t := range r.turns {
+		if t.wrote() && t.who == harm.Who && t.end.T == harm.T {
+			return t
+		}
+	}
+	return nil
+}
+
+// spoiled reports whether a turn had a part in any damage.
+func (r *run) spoiled(t *turn) bool {
+	involved := append(r.rivals(t), t)
+	return slices.ContainsFunc(r.harms, func(harm *trace.Event) bool { return slices.Contains(involved, r.writer(harm)) })
+}
