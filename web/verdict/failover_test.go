@@ -26,7 +26,7 @@ func TestSentinelVerdictsNameTheirCauses(t *testing.T) {
 		{"", firstCrash + ", {at: 13s, crash: {node: n2}}, {at: 23s, restart: {node: n2}}", "n2 had become the primary, and crashed at 13 s."},
 		{"", firstCrash + ", {at: 7s, restart: {node: n1}}, {at: 11s, crash: {node: n2}}", "n2 crashed at 11 s, and the sentinels switched back to n1, which had not yet become a replica"},
 		{"clients.A.start=20s clients.B.start=21s", "{at: 1s, partition: {cut: [[A, n1, s1], [B, n2, s2, s3]]}}", "during a partition. n1 was still a primary, so each granted the lock (split brain)."},
-		{"clients.B.start=3s", "{at: 500ms, flush: {node: n1}}, {at: 1s, crash: {node: n1}}", "n1 was flushed"},
+		{"clients.B.start=3s", "{at: 500ms, flush: {node: n1}}, {at: 1s, crash: {node: n1}}", "Flushing n1 at 500 ms deleted A’s key."},
 	} {
 		r := &run.Run{Scenario: "shop", Params: []run.Param{{Name: "faults", Value: "[" + c.faults + "]"}}}
 		for param := range strings.FieldsSeq(c.set) {
