@@ -1,6 +1,7 @@
 package lesson
 
 import (
+	_ "embed"
 	"html/template"
 	"slices"
 	"strconv"
@@ -10,6 +11,7 @@ import (
 	"github.com/yuin/goldmark/util"
 
 	"lockstep/server/internal/course/overview"
+	"lockstep/server/internal/frame"
 	"lockstep/sim/trace"
 	"lockstep/web/phrase"
 	"lockstep/web/words"
@@ -138,76 +140,7 @@ func (v figureView) Heading() string { return words.Unbroken(v.Title) }
 // figureHTML renders a figure, wrapped in its own column if it is beside the text. The
 // controls stay disabled and the picture is static until the viewer loads. The viewer's boot
 // script adds the loading message, which would be untrue without JavaScript.
-var figureHTML = template.Must(template.Must(panels.Clone()).New("figure").Parse(`{{if .Column}}<div class="figure">
-{{end}}<figure class="player panel{{if .Guide}} guided{{end}}" id="{{.ID}}" data-run="{{.Link}}" data-until="{{printf "%d" .Until}}" data-start="{{printf "%d" .Opening}}"{{with .Detail}} data-detail="{{.}}"{{end}}{{with .ChartFrame}} data-chart="{{.}}"{{end}}{{with .Compare}} data-compare="{{.Changes}}" data-label="{{index .Labels 0}}" data-compare-label="{{index .Labels 1}}"{{end}} data-seed="{{.Run.Seed}}" data-lang="{{.Lang}}"{{with .StopTimes}} data-stops="{{.}}"{{end}} lang="{{.Lang}}" aria-labelledby="{{.ID}}-title">
-<div class="panel-head">
-<p class="panel-title" id="{{.ID}}-title">{{.Heading}}</p>
-{{- if not .Autoplay}}
-<output class="num push" data-part="clock" aria-live="off">{{.Clock}}</output>
-<details class="about-clock"><summary>{{.Say "figure.clock"}}</summary><p>{{.Say "figure.clock.about"}}</p></details>
-{{- end}}
-{{- if .Guide}}
-<span class="guide-step"></span>
-{{- end}}
-{{- if and .Detail.Simple (not .Detail.Traffic)}}
-<button class="show-lanes" type="button" aria-pressed="false" disabled>{{.Say "motion.lanes"}}</button>
-{{- end}}
-</div>
-<div class="stage" data-part="stage">{{.Frame.SVG}}</div>
-{{- with .ControlHTML}}
-{{.}}
-{{- end}}
-{{- if .Stops}}
-<ol class="stops" data-part="stops" aria-label="{{.Say "lesson.stops"}}">
-{{- if lt .Start (index .Stops 0).At}}
-<li class="prompt">{{.Say "guide.start"}}</li>
-{{- end}}
-{{- range .Stops}}
-<li data-at="{{printf "%d" .At}}"><span class="num">{{.Clock}}</span> <span>{{.Say}}</span></li>
-{{- end}}
-</ol>
-{{- end}}
-{{- if .Guide}}
-<div class="guide">
-<button class="btn btn-line" type="button" data-do="previous" disabled>{{.Say "guide.back"}}</button>
-<button class="btn btn-line btn-main" type="button" data-do="continue" disabled>{{.Say "guide.continue"}}</button>
-{{- if .Autoplay}}
-<button class="btn btn-line autoplay" type="button" data-play="{{.Say "figure.play"}}" data-pause="{{.Say "figure.pause"}}">{{.Say "figure.pause"}}</button>
-{{- else}}
-<button class="btn" type="button" data-do="details" aria-expanded="false" disabled>{{.Say "guide.details.show"}}</button>
-{{- end}}
-</div>
-{{- end}}
-{{- if eq .Detail "mutex"}}
-<p class="model-note">{{.Say "guide.details.mutex"}}</p>
-{{- end}}
-<p class="now" data-part="now" aria-live="polite">{{.Frame.Now}}</p>
-<div class="controls" role="group" aria-label="{{.Say "figure.controls"}}">
-<label class="scrub"><span class="hidden">{{.ShortcutLabel "scrubber"}}</span><input type="range" data-part="scrubber" min="0" max="1000" step="1" value="0" title="{{.ShortcutLabel "scrubber"}}" disabled></label>
-<div class="buttons">
-{{- template "buttons" .}}
-{{template "speed" .}}
-<span class="hash" data-part="hash"></span>
-</div>
-</div>
-<p class="status" data-part="status" role="status"></p>
-<noscript><p class="status">{{.Say "figure.noscript"}}</p></noscript>
-{{template "sources" .}}
-{{- if .Editable}}
-<p class="edit-program"><a href="../code?world={{.Run.Scenario}}#r={{.Link}}">{{.Say "editor.handler.open"}}</a></p>
-{{- end}}
-<p class="onward"><a href="../play/{{.Run.Scenario}}{{if .Detail.Simple}}?view=simple{{end}}#r={{.Link}}&amp;t={{printf "%d" .Frame.At}}">{{.Say "figure.onward"}}</a></p>
-<details class="legend" data-part="legend"><summary>{{.Say "legend"}}</summary>
-{{template "signs" .}}
-<div data-part="keys">
-<p>{{.Say "legend.keys"}}</p>
-<dl>
-{{- range .Keys}}
-<div><dt>{{range .Names}}<kbd>{{.}}</kbd> {{end}}</dt><dd>{{$.Say (printf "legend.key.%s" .Name)}}</dd></div>
-{{- end}}
-</dl>
-</div>
-</details>
-</figure>
-{{if .Column}}</div>
-{{end}}`))
+var figureHTML = template.Must(template.Must(panels.Clone()).New("figure").Parse(frame.Template("figure") + figureSource))
+
+//go:embed figure.html
+var figureSource string

@@ -21,7 +21,6 @@ type guide struct {
 	next, previous, toggle, counter element
 
 	details bool
-	width   int // available to the picture
 }
 
 func newGuide(f *figure, s *course.Scene) *guide {
@@ -31,7 +30,7 @@ func newGuide(f *figure, s *course.Scene) *guide {
 		next: find("[data-do=continue]"), previous: find("[data-do=previous]"), toggle: find("[data-do=details]"), counter: find(".guide-step"),
 	}
 	s.Guide(g)
-	g.resize(f.container.Get("clientWidth").Int())
+	g.choosePicture()
 	return g
 }
 
@@ -64,12 +63,6 @@ func (g *guide) ShowGuide(s course.GuideState) {
 	}
 }
 
-func (g *guide) resize(width int) {
-	g.width = width
-	g.figure.measureHeight()
-	g.choosePicture()
-}
-
 // choosePicture selects the picture's level of detail and layout, and redraws it.
 func (g *guide) choosePicture() {
 	o := &g.figure.topology.options
@@ -77,6 +70,6 @@ func (g *guide) choosePicture() {
 	if g.details && !o.Detail.Traffic() {
 		o.Detail = scene.DetailFull
 	}
-	g.figure.topology.fitWidth(g.width)
+	g.figure.topology.fit(g.figure.page.window, g.figure.container)
 	g.figure.controller.Redraw()
 }

@@ -81,7 +81,7 @@ func (f *figure) handle(message any) bool {
 		f.compare(m.changes, m.label, m.otherLabel)
 	case widthMsg:
 		if f.guide != nil {
-			f.guide.resize(m.pixels)
+			f.guide.choosePicture()
 		} else if !f.topology.options.Detail.Simple() {
 			f.topology.fitWidth(m.pixels)
 		}

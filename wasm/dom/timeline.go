@@ -85,15 +85,6 @@ func (f *figure) updateTimeline(s *trace.State) *timechart.View {
 	return t.view
 }
 
-// measureHeight reads the height that the stylesheet allows the animated picture.
-func (f *figure) measureHeight() {
-	if svg := f.container.Call("querySelector", ".scene-simple"); !svg.IsNull() {
-		limit := f.page.window.Call("getComputedStyle", svg).Get("maxHeight").String()
-		pixels, _, _ := strings.Cut(strings.TrimSuffix(limit, "px"), ".")
-		f.topology.options.Playback.MaxHeight = parseCount(pixels)
-	}
-}
-
 // fitWidth chooses the layout for a width in CSS pixels, and returns the picture's own width. The
 // details may shrink their text to 11 px to keep the table beside the machines.
 func (g *topology) fitWidth(room int) int {
@@ -137,3 +128,12 @@ func (g *topology) fit(window, container js.Value) {
 
 // stackedHeight is the height of a stage's machines if the table goes below them.
 const stackedHeight = 372
+
+// measureHeight reads the height that the stylesheet allows the animated picture.
+func (f *figure) measureHeight() {
+	if svg := f.container.Call("querySelector", ".scene-simple"); !svg.IsNull() {
+		limit := f.page.window.Call("getComputedStyle", svg).Get("maxHeight").String()
+		pixels, _, _ := strings.Cut(strings.TrimSuffix(limit, "px"), ".")
+		f.topology.options.Playback.MaxHeight = parseCount(pixels)
+	}
+}

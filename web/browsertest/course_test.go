@@ -74,9 +74,7 @@ func TestEverySceneAndControl(t *testing.T) {
 			}
 			checkScenes(b, wide)
 			b.resize(narrow)
-			if !b.exists("[data-overview]") { // which opens with its introduction
-				checkFirstPicture(b)
-			}
+			checkStoryComesFirst(b)
 			checkScenes(b, narrow)
 			if slug == "check-up" {
 				return // it has no controls
@@ -113,4 +111,12 @@ func checkScenes(b *tab, s screen) {
 		b.t.Errorf("at %dx%d: %s", s.width, s.height, problem)
 	}
 	b.checkWidth(s)
+}
+
+// checkStoryComesFirst checks that a lesson's introduction is above its first figure.
+func checkStoryComesFirst(b *tab) {
+	b.t.Helper()
+	if !eval[bool](b, `document.querySelector(".prose-lead > :last-child").getBoundingClientRect().bottom <= document.querySelector("figure.player").getBoundingClientRect().top`) {
+		b.t.Error("the first figure is above the introduction")
+	}
 }

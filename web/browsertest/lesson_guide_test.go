@@ -28,7 +28,7 @@ func testGuidedScene(t *testing.T, f *frontend) {
 	expect("B is refused.", "0.103")
 	for _, details := range []bool{false, true, false} {
 		b.wait(fmt.Sprintf("%s.classList.contains('scene-simple') !== %t", g.element(".stage > svg"), details))
-		if b.visible("#pods > .now") != details || b.visible("#pods [data-do=play]") != details {
+		if b.visible("#pods p.now") != details || b.visible("#pods [data-do=play]") != details {
 			t.Errorf("narration and controls: want visible = %t", details)
 		}
 		g.click("details")

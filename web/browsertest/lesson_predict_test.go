@@ -56,13 +56,13 @@ func continueToMark(b *tab) {
 	b.t.Helper()
 	for _, step := range []string{"3/5", "4/5"} {
 		b.waitForText("#own-mutex .guide-step", step)
-		b.waitInViewport("#own-mutex > .stage", "#own-mutex > .guide")
+		b.waitInViewport("#own-mutex .stage", "#own-mutex .guide")
 		if b.visible("#how-often") || b.visible("#own-mutex .scene-control") {
 			b.t.Errorf("step %s gives the answer away", step)
 		}
 		b.press(kb.Enter) // Continue has the focus
 	}
-	b.waitInViewport("#own-mutex > .stage", ".marked .reply", ".marked [data-do=watch]:focus")
+	b.waitInViewport("#own-mutex .stage", ".marked .reply", ".marked [data-do=watch]:focus")
 }
 
 func TestPredictionHaltsThePlayer(t *testing.T) {
@@ -88,7 +88,7 @@ func TestPredictionHaltsThePlayer(t *testing.T) {
 		}
 		colors[eval[string](b, `getComputedStyle(document.querySelector(".marked .reply")).borderLeftColor`)] = true
 		b.press(kb.Enter) // Continue has the focus
-		b.waitInViewport("#own-mutex > .stage", "#own-mutex .scene-control", "#own-mutex [data-do=continue]:focus")
+		b.waitInViewport("#own-mutex .stage", "#own-mutex .scene-control", "#own-mutex [data-do=continue]:focus")
 	}
 	if len(colors) != 2 {
 		t.Errorf("right and wrong answers have the colors %v", colors)

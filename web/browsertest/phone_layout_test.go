@@ -34,12 +34,3 @@ func TestChallengesFitAPhone(t *testing.T) {
 		}
 	}
 }
-
-// checkFirstPicture checks that a lesson's first picture starts well within the first screen.
-func checkFirstPicture(b *tab) {
-	b.t.Helper()
-	const minVisible = 200 // px
-	if got := eval[float64](b, `innerHeight - scrollY - document.querySelector("figure > .stage").getBoundingClientRect().top`); got < minVisible {
-		b.t.Errorf("the first screen has %v px for the first picture", got)
-	}
-}

@@ -50,7 +50,7 @@ func TestLessonStaysReadableIfItsScriptsCannotStart(t *testing.T) {
 			changeScripts(f, c.change, c.scripts...)
 			b.navigate(f.address + c.lang + "/lesson/locks-in-ten-minutes")
 			waitScriptNotice(b, c.notice)
-			for _, selector := range []string{".stops li[data-at]", ".predict h3", "figure > .stage"} {
+			for _, selector := range []string{".stops li[data-at]", ".predict h3", "figure .stage"} {
 				if !eval[bool](b, fmt.Sprintf(`(all => all.length > 0 && all.every(el => el.checkVisibility({visibilityProperty: true})))([...document.querySelectorAll(%q)])`, selector)) {
 					t.Errorf("not every %s is visible", selector)
 				}

@@ -20,7 +20,7 @@ func waitPictureText(b *tab, host string, texts ...string) {
 func TestTrafficPictures(t *testing.T) {
 	t.Parallel()
 	f := serveWithPrefix(t, "/", "--data", "testdata/traffic")
-	const compared = "#compared > .stage"
+	const compared = "#compared .stage"
 
 	t.Run("lesson", func(t *testing.T) {
 		b := open(t, f.address+"en/lesson/pictures", desktop)

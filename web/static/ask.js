@@ -150,7 +150,7 @@ function seek(step, button) {
   button.ariaCurrent = "step";
   lockstepViewer.send("select-event", figure, step.event);
   // The authored captions of a guided scene describe only its stops.
-  figure.querySelector(".guided > .stops")?.append(element("li", { className: "ask-caption" }, step.text));
+  figure.querySelector(".guided .stops")?.append(element("li", { className: "ask-caption" }, step.text));
   revealPicture(figure);
 }
 
@@ -342,7 +342,7 @@ for (const figure of figures) {
 
   // The header scrolls away in a lesson, so each scene has its own button. The overview has
   // none, and neither has a mutex, whose events are those of the Redis node that models it.
-  const title = figure.querySelector(":scope > .panel-head > .panel-title");
+  const title = figure.querySelector(".frame-title > .panel-head > .panel-title");
   if (!title || figure.matches("[data-overview] *, [data-detail=mutex]")) continue;
   const button = element("button", { type: "button", className: "btn ask-scene", lang: document.documentElement.lang }, text.why);
   button.setAttribute("aria-describedby", title.id);

@@ -14,7 +14,6 @@
    * @property {string} headline
    * @property {string} said
    * @property {string} [sentence] HTML
-   * @property {number} [axis]
    * @property {{elapsed: number, drift: number, validity: number, text: string}} [validity]
    */
 
@@ -66,29 +65,6 @@
   };
 
   /**
-   * Returns where a figure's time axis lies, or will lie once lanes replace the animated picture.
-   * The margins are those of timechart/view.go.
-   * @param {HTMLElement} figure
-   */
-  const axisOf = (figure) => {
-    const picture = figure.querySelector(".stage .scene-simple");
-    const toScreen = picture instanceof SVGSVGElement && picture.getScreenCTM();
-    if (!toScreen) return undefined;
-    const scale = picture.matches(".scene-wide") ? 13 / 12 : 1;
-    const [gutter, rightEdge] = [80 * scale, 14 * scale];
-    return { left: toScreen.e + gutter * toScreen.a, width: (picture.viewBox.baseVal.width - gutter - rightEdge) * toScreen.a };
-  };
-
-  /**
-   * Reports whether the events that a slider moves lie along the time axis as its values do.
-   * @param {Position[]} row
-   */
-  const followsAxis = (row) => {
-    const [first, last] = [row[0].axis ?? NaN, row[row.length - 1].axis ?? NaN];
-    return last - first >= 200 && row.every(({ axis }, i) => Math.abs((axis ?? NaN) - first - (last - first) * i / (row.length - 1)) <= 15);
-  };
-
-  /**
    * Returns a room's first stop at or after a time, or else that time. The lesson's own run
    * has captions, and between two stops the earlier one would not match the picture.
    * @param {number} time
@@ -107,7 +83,7 @@
     shown = "";
     timer = 0;
     changes = new MutationObserver(() => this.observe());
-    resizes = new ResizeObserver(() => this.align());
+    resizes = new ResizeObserver(() => this.placeNames());
 
     /**
      * @param {HTMLElement} root
@@ -168,8 +144,6 @@
         attributeFilter: ["data-mode", "data-unanswered", "data-caption-time", this.inRoom ? "data-shown-run" : "data-variant"],
       });
       this.resizes.observe(root);
-      const picture = this.inRoom ? null : figure.querySelector(".stage");
-      if (picture) new MutationObserver(() => this.align()).observe(picture, { childList: true });
       const nearby = new IntersectionObserver((entries) => {
         if (!entries.some((entry) => entry.isIntersecting)) return;
         nearby.disconnect();
@@ -290,25 +264,10 @@
       else if (index >= 0) this.setPosition(index); // Back, or a room's presenter
     }
 
-    /** Puts a slider that moves an event below that event's range on the picture's time axis. */
-    align() {
-      if (!this.slider || this.positions.length === 0) return;
-      const [box, track] = [this.part("slider"), this.part("track")];
-      const first = Number(track.dataset.first);
-      const row = this.positions.slice(first, first + this.steps);
-      const axis = this.inRoom ? undefined : axisOf(this.figure);
-      const aligned = axis !== undefined && this.root.clientWidth > 0 && followsAxis(row);
-      this.figure.toggleAttribute("data-aligned", aligned);
-      box.style.marginLeft = box.style.maxWidth = "";
-      if (aligned) {
-        const [from, to] = [row[0], row[row.length - 1]].map((p) => axis.left + axis.width * (p.axis ?? 0) / 1000);
-        const thumb = parseFloat(getComputedStyle(box).getPropertyValue("--thumb"));
-        box.style.marginLeft = `${from - thumb / 2 - box.getBoundingClientRect().left}px`;
-        box.style.maxWidth = `${to - from + thumb}px`;
-      }
-      this.part("name").toggleAttribute("data-below", parseFloat(box.style.marginLeft) < 0); // the track needs its place
+    placeNames() {
+      if (!this.slider) return;
       const room = this.part("row").getBoundingClientRect();
-      placeNames(track, room.left, room.right);
+      placeNames(this.part("track"), room.left, room.right);
     }
 
     drawInputs() {
@@ -320,7 +279,7 @@
         if (track.dataset.first !== String(first)) {
           paintTrack(track, this.positions.slice(first, first + this.steps));
           track.dataset.first = String(first);
-          this.align();
+          this.placeNames();
         }
         this.slider.dataset.tone = tone;
         this.part("value").textContent = value;

@@ -49,12 +49,8 @@ async (figure) => {
     if (caption.scrollHeight > caption.clientHeight + 1) problems.add(`"${caption.innerText}" overflows the caption`);
   };
 
-  const checkThumb = (svg) => {
-    const tie = svg.querySelector(".tie .tie-line");
-    if (!("aligned" in figure.dataset) || !tie) return;
-    const box = slider.getBoundingClientRect();
-    const thumb = box.left + 12 + (box.width - 24) * slider.value / slider.max;
-    if (Math.abs(thumb - tie.getBoundingClientRect().left) > 6) problems.add("the thumb is not below the event that it moves");
+  const checkWidth = () => {
+    if (slider && slider.offsetWidth < root.clientWidth - 1) problems.add("the slider does not take the full width");
   };
 
   // A slider opens the lanes by itself. Switches show the animated picture until Lanes is pressed.
@@ -74,7 +70,7 @@ async (figure) => {
     const svg = figure.querySelector(".stage svg");
     root.swept = position;
     checkLabels(svg);
-    checkThumb(svg);
+    checkWidth();
     // A crowded picture numbers fewer of its ticks, so only the ticks must stay.
     axes.add([...svg.querySelectorAll(".time-tick")].map((tick) => tick.getBBox().x).join(" "));
     pictures.push([...svg.querySelectorAll(":scope > .chart")].map((part) => part.innerHTML).join(""));

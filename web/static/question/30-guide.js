@@ -21,6 +21,6 @@
     const observer = new ResizeObserver((entries) => {
       for (const { target } of entries) lockstepViewer.send("width", target, target.clientWidth);
     });
-    for (const stage of document.querySelectorAll(".player > .stage")) observer.observe(stage);
+    for (const stage of document.querySelectorAll(".frame-picture > .stage")) observer.observe(stage);
   });
 })();

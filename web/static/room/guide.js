@@ -37,6 +37,14 @@ export function currentPredictions() {
 let drawnDetail = "";
 let drawnComparison = "";
 
+const narration = stage.querySelector("p.now");
+
+/** On the way to a caption, the lead of a beat takes its place. */
+function drawLead() {
+  const leads = "underway" in stage.dataset && stage.dataset.telling === guide()?.dataset.telling;
+  setText(find(".room-lead"), (leads && narration?.textContent) || "");
+}
+
 function draw() {
   const time = captionTime();
   const captions = all(".room-caption [data-at]");
@@ -69,6 +77,7 @@ function draw() {
     stage.dataset.telling = telling;
     lockstepViewer.send("resized", stage);
   }
+  drawLead();
   const { compare = "", label = "", compareLabel = "" } = (authored && guide()?.dataset) || {};
   if (lockstepViewer.started() && compare + label + compareLabel !== drawnComparison) {
     drawnComparison = compare + label + compareLabel;
@@ -82,3 +91,4 @@ onChange(scheduleDraw);
 onScene(scheduleDraw);
 lockstepViewer.onStart(scheduleDraw);
 new MutationObserver(draw).observe(stage, { attributeFilter: ["data-caption-time", "data-underway", "data-variant"] });
+if (narration) new MutationObserver(drawLead).observe(narration, { childList: true, characterData: true, subtree: true });
