@@ -29,8 +29,8 @@ func sqlStatements(t *testing.T, file string, n int) (statements []string) {
 // store has recorded token 33 from B.
 func TestFencingSQL(t *testing.T) {
 	t.Parallel()
-	lesson, overview := sqlStatements(t, "fencing.en.md", 3), sqlStatements(t, "locks-in-ten-minutes.en.md", 4)
-	write, read, writeAsOwner := lesson[0], lesson[1], lesson[2]
+	lesson, overview := sqlStatements(t, "fencing.en.md", 4), sqlStatements(t, "locks-in-ten-minutes.en.md", 4)
+	issue, write, read, writeAsOwner := lesson[0], lesson[1], lesson[2], lesson[3]
 	conditional := sqlStatements(t, "locks-and-idempotency.en.md", 3)[2]
 	anyToken := strings.NewReplacer("= 2", "= :token").Replace
 	addFence, readInvoice, readStatus, charge := overview[0], anyToken(overview[1]), overview[2], anyToken(overview[3])
@@ -59,6 +59,7 @@ func TestFencingSQL(t *testing.T) {
 		"a reissued token":     {{write, "A", 33, true}, {writeAsOwner, "A", 33, false}},
 		"higher tokens":        {{write, "C", 34, true}, {write, "B", 33, false}, {writeAsOwner, "D", 40, true}},
 		"a new holder reads":   {{read, "C", 34, true}, {write, "B", 33, false}, {write, "C", 34, true}},
+		"the row issues 34":    {{issue, "C", nil, true}, {write, "B", 33, false}, {write, "C", 34, true}},
 		"a retried charge":     {{charge, "B", 33, true}, {charge, "B", 33, false}},
 		"a retry, unfenced":    {{conditional, "B", nil, true}, {conditional, "B", nil, false}},
 		"a new holder charges": {{readInvoice, "C", 34, true}, {charge, "B", 33, false}, {charge, "C", 34, true}},

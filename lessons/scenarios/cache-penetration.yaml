@@ -1,7 +1,7 @@
 id: cache-penetration
 title:
   en: Requests for an absent row always miss
-  ms: Permintaan untuk baris yang tidak wujud sentiasa terlepas cache
+  ms: Permintaan untuk baris yang tidak wujud sentiasa sampai ke pangkalan data
   zh: 查询不存在的数据，缓存永远不命中
 summary:
   en: Product 999 does not exist, so nothing is cached and every request reaches the database.

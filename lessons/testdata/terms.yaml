@@ -82,5 +82,13 @@
   glossary: deadlock
   ms: {use: deadlock, avoid: kebuntuan}
   zh: {use: 死锁}
+- concept: latency
+  ms: {use: latency, avoid: '\blatensi'}
+- concept: overload
+  ms: {use: terlebih beban, avoid: '\bsarat\b'}
+- concept: cache miss
+  ms: {avoid: terlepas cache}
+- concept: counting phones
+  zh: {avoid: 部手机}
 - concept: abbreviations
   ms: {avoid: '\b(dlm|pd|utk|dgn|drpd|kpd|yg)\b'}

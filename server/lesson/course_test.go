@@ -138,7 +138,7 @@ var externalDurations = map[string]map[string]string{
 	"run-once":            {"200ms": "an example job", "300ms": "an example delay", "70s": "an example hold"},
 	"database-locks":      {"15s": "the usual duration of a Kubernetes Lease"},
 	"redisson":            {"2s": "the samples' wait", "100s": "200 sales of 0.5 s"},
-	"stuck-locks":         {"2s": "the job's usual duration", "29s": "the reply to the second PTTL"},
+	"stuck-locks":         {"2s": "the job's usual duration", "8s": "the time from GET to DEL", "29s": "the reply to the second PTTL"},
 	"rate-limiting":       {"190ms": "the 19 gaps of the burst", "200ms": "the gap between 5 calls per second", "0.05s": "one second before an example call"},
 	"thundering-herds":    {"20s": "the samples' jitter", "13.7s": "a mean over seeds, in package program's tests", "0.6s": "another mean", "1.7s": "another mean", "1.0s": "another mean", "0.9s": "another mean"},
 	"streams":             {"500ms": "the samples' idle time", "60s": "Redis's default limit for a subscriber's buffer"},

@@ -25,7 +25,8 @@ type Quiz struct {
 	ID      string
 	Kind    string
 	Ask     template.HTML
-	Blank   bool // the question is a sentence with a blank to fill in
+	Blank   bool          // the question is a sentence with a blank to fill in
+	Code    template.HTML // the JavaScript that the question is about, as one inline element; can be empty
 	Answers []Answer
 	Reply   template.HTML // feedback for a right answer (single, multiple) or a wrong one (order, number)
 	Edition string        // version shared by all languages; changes when saved answers would change meaning
@@ -84,6 +85,10 @@ func (c *compiler) readQuiz(at location, text []byte) (*blockNode, error) {
 		"kind":  strictyaml.Into(&q.Kind, oneOf(QuizSingle, QuizMultiple, QuizOrder, QuizNumber)),
 		"ask":   c.inlineBlank(&q.Ask, &q.Blank),
 		"reply": c.inline(&q.Reply),
+		"code": strictyaml.Set(func(code string) error {
+			q.Code = template.HTML(`<code class="code quiz-code">` + highlight("js", strings.TrimRight(code, "\n")) + "</code>")
+			return nil
+		}),
 		"review": strictyaml.Set(func(address string) error {
 			if address == "" || externalURL.MatchString(address) {
 				return fmt.Errorf("must name a lesson or one of its headings, such as fencing#atomic")
@@ -233,7 +238,7 @@ func (q *Quiz) structure() string {
 
 var quizHTML = template.Must(template.Must(questionTemplates.Clone()).New("quiz").Parse(`<section class="block quiz quiz-{{.Kind}}" id="{{.ID}}" data-block="quiz" data-kind="{{.Kind}}" {{template "identity" .}} aria-labelledby="{{.ID}}-ask">
 <p class="block-kind">{{if .Blank}}{{.Say "lesson.quiz.blank"}}{{else}}{{.Say (printf "lesson.quiz.%s" .Kind)}}{{end}}</p>
-<h3 id="{{.ID}}-ask">{{.Ask}}</h3>
+<h3 id="{{.ID}}-ask">{{.Ask}}</h3>{{.Code}}
 {{- if eq .Kind "number"}}
 <label class="field"><span class="hidden">{{.Say "lesson.number"}}</span><input type="text" inputmode="numeric" autocomplete="off" data-part="number" disabled> {{.Unit}}</label>
 {{template "check" .}}<details class="answers" data-part="answers"><summary>{{.Say "lesson.answers"}}</summary>

@@ -21,8 +21,8 @@ func TestSlidesOfTheCourse(t *testing.T) {
 			}
 		}
 		l, _ := c.Lesson(lang, "one-node-is-not-enough")
-		if got := l.Slides.Premises["which-one"]; !strings.Contains(string(got), "<code>replica-priority</code>") {
-			t.Errorf("%s: premise = %q, want the replica's priority", l.File, got)
+		if got := l.Slides.Premises["work-or-failover"]; !strings.Contains(string(got), "<code>down-after-milliseconds</code>") {
+			t.Errorf("%s: premise = %q, want the sentinels' setting", l.File, got)
 		}
 	}
 }

@@ -7,6 +7,7 @@ import (
 	"strconv"
 	"strings"
 
+	"lockstep/server/internal/course/retired"
 	"lockstep/server/lesson"
 )
 
@@ -46,7 +47,7 @@ func (lp *lessonPages) scoreAfter(lang string, l *lesson.Lesson) *scoreView {
 			continue
 		}
 		scored := scoredLesson{Slug: member.Slug, Number: i + 1}
-		for _, b := range played(lp.log, member).Blocks {
+		for _, b := range slices.Concat(played(lp.log, member).Blocks, retired.Blocks(member)) {
 			if q, ok := lp.scoredQuestion(lang, member, b); ok {
 				scored.Questions = append(scored.Questions, q)
 				questions++

@@ -87,6 +87,9 @@ func blockPolls(c phrase.Catalog, b lesson.Block) []lessonPoll {
 	case *lesson.Predict:
 		return []lessonPoll{{id: q.ID, ask: q.Ask, answers: q.Answers}}
 	case *lesson.Quiz:
+		withCode := *q
+		withCode.Ask += q.Code
+		q = &withCode
 		switch q.Kind {
 		case lesson.QuizSingle:
 			return []lessonPoll{{q.ID, q.Ask, q.Answers, q.Reply}}

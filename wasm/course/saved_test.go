@@ -64,6 +64,14 @@ func TestFoldedQuestionsAreOptional(t *testing.T) {
 	}
 }
 
+func TestNewQuestionLeavesALessonDone(t *testing.T) {
+	b := &fakePage{storage: map[string]string{"lockstep.lesson.x.done": "yes", "lockstep.lesson.x.answer.retired": "a"}}
+	visit(b, "x", choice("a", "b"))
+	if b.storage["lockstep.lesson.x.done"] != "yes" || b.storage["lockstep.lesson.x.answer.retired"] != "a" {
+		t.Errorf("progress after the visit: %v", b.storage)
+	}
+}
+
 func must[T any](v T, err error) T {
 	if err != nil {
 		panic(err)
@@ -118,7 +126,11 @@ func TestReleasedProgressSurvives(t *testing.T) {
 	}
 
 	t.Run("every question", func(t *testing.T) {
+		retired := string(must(os.ReadFile("../../server/internal/course/retired/questions.tsv")))
 		for _, row := range releasedRows("questions.tsv") {
+			if strings.Contains(retired, "\n"+row[0]+"\t"+row[1]+"\t") {
+				continue // no page shows it; package lesson tests its marks
+			}
 			slug, id, edition, options, correct := row[0], row[1], row[2], must(strconv.Atoi(row[3])), row[4]
 			answers := []string{correct}
 			if len(correct) < options { // neither an order nor a number

@@ -45,7 +45,7 @@ func TestLastLessonEndsWithAScore(t *testing.T) {
 	}
 	b.waitForText("[data-score=lesson]", "0 / 11")
 	b.waitForText("[data-score=unfinished] a", "Lesson 1")
-	answer("votes", choose("[data-right]"))
+	answer("review-votes", choose("[data-right]"))
 	answer("seven", `block.querySelector("input").value = "４"`)
 	answer("px", `block.querySelector("input").value = "30,000"`) // answering this optional question raises the total
 	answer("five-steps", `const list = block.querySelector(".order"); list.append(...[...list.children].sort((a, b) => a.dataset.of - b.dataset.of))`)

@@ -25,7 +25,7 @@ func (o *Outline) AddDemos(c phrase.Catalog) *Outline {
 				rubric.Options = append(rubric.Options, text(key))
 			}
 			q := &Question{Rubric: rubric, ID: livedemo.QuestionID(l.LiveDemos, name), Optional: true, Lesson: l, Text: template.HTML(text(question))}
-			l.demos, o.Questions = append(l.demos, q), append(o.Questions, q)
+			l.extra, o.Questions = append(l.extra, q), append(o.Questions, q)
 		}
 	}
 	return o
@@ -34,7 +34,7 @@ func (o *Outline) AddDemos(c phrase.Catalog) *Outline {
 // questionsOf returns the questions of a lesson that count for the learner.
 func (r *Record) questionsOf(l *Lesson) []*Question {
 	questions := l.Questions
-	for _, q := range l.demos {
+	for _, q := range l.extra {
 		if given, _ := r.answerTo(q); given != "" {
 			questions = append([]*Question{q}, questions...)
 		}

@@ -9,6 +9,7 @@ import (
 	"strconv"
 	"strings"
 
+	"lockstep/server/internal/course/retired"
 	"lockstep/server/lesson"
 	"lockstep/web/answer"
 )
@@ -20,7 +21,8 @@ type Outline struct {
 	Tasks     []*Task // without the exercises, if the server runs no programs
 
 	allTasks []*Task
-	overview *Lesson // see [Outline.AddOverview]
+	retired  []*Question // these have no text to show
+	overview *Lesson     // see [Outline.AddOverview]
 }
 
 // Lesson is a lesson with its position in the course.
@@ -29,7 +31,7 @@ type Lesson struct {
 	Number    int
 	Questions []*Question
 
-	demos []*Question // see [Outline.AddDemos]
+	extra []*Question // retired questions and those of live demos, which count only once answered
 }
 
 // Question is a quiz or a prediction.
@@ -63,16 +65,21 @@ func NewOutline(lessons []*lesson.Lesson) *Outline {
 		for _, b := range source.Blocks {
 			switch part := b.Part.(type) {
 			case *lesson.Predict:
-				l.addQuestion(b, part.Ask, choices(answer.Single, part.Answers), part.Edition, part.Identity)
+				l.Questions = append(l.Questions, l.newQuestion(b, part.Ask, choices(answer.Single, part.Answers), part.Edition, part.Identity))
 			case *lesson.Quiz:
-				l.addQuestion(b, part.Ask, quiz(part), part.Edition, part.Identity)
+				l.Questions = append(l.Questions, l.newQuestion(b, part.Ask, quiz(part), part.Edition, part.Identity))
 			case *lesson.Challenge:
 				o.allTasks = append(o.allTasks, &Task{ID: b.ID, Lesson: l, Challenge: part})
 			case *lesson.Exercise:
 				o.allTasks = append(o.allTasks, &Task{ID: b.ID, Lesson: l, Exercise: part})
 			}
 		}
+		for _, b := range retired.Blocks(source) {
+			q := b.Part.(*lesson.Quiz)
+			l.extra = append(l.extra, l.newQuestion(b, "", quiz(q), q.Edition, q.Identity))
+		}
 		o.Lessons, o.Questions = append(o.Lessons, l), append(o.Questions, l.Questions...)
+		o.retired = append(o.retired, l.extra...)
 	}
 	o.Tasks = slices.DeleteFunc(slices.Clone(o.allTasks), (*Task).Disabled)
 	return o
@@ -99,10 +106,10 @@ func (o *Outline) Task(name string) *Task {
 	return nil
 }
 
-func (l *Lesson) addQuestion(b lesson.Block, text template.HTML, q answer.Rubric, edition string, identity lesson.Identity) {
+func (l *Lesson) newQuestion(b lesson.Block, text template.HTML, q answer.Rubric, edition string, identity lesson.Identity) *Question {
 	q.Edition = edition
 	q.OptionIDs, q.FormerEditions = strings.Fields(identity.OptionIDs), strings.Fields(identity.FormerEditions)
-	l.Questions = append(l.Questions, &Question{Rubric: q, ID: b.ID, Optional: b.Folded, Lesson: l, Text: text})
+	return &Question{Rubric: q, ID: b.ID, Optional: b.Folded, Lesson: l, Text: text}
 }
 
 func quiz(q *lesson.Quiz) answer.Rubric {

@@ -66,7 +66,7 @@ type Offer struct {
 // stays, because the lesson then shows the correct one.
 func (r *Record) Report(o *Outline, saved map[string]string) {
 	get := func(l *Lesson, suffix string) string { return saved[savedPrefix+l.Slug+suffix] }
-	for _, q := range o.Questions {
+	for _, q := range slices.Concat(o.Questions, o.retired) {
 		text := get(q.Lesson, ".answer."+q.ID)
 		if answer, _ := q.Grade(text, get(q.Lesson, ".edition."+q.ID)); answer != "" && len(text) <= maxAnswerBytes {
 			r.addAnswer(q, text, roundOf(get(q.Lesson, ".vote."+q.ID), text))
