@@ -47,3 +47,20 @@ func TestClassLeadsItsMembersToItsRoom(t *testing.T) {
 	s.roomCommand(t, code, owner, `{"n":1,"do":"end"}`)
 	wantRoom("")
 }
+
+func TestPresentingNoSceneAndTooMany(t *testing.T) {
+	s := serve(t, "--data", writeProject(t, map[string]string{
+		"lessons/plain.en.md": "# Plain notes\n\n## One\n\n- A list\n",
+		"lessons/huge.en.md":  "# Huge\n\n" + strings.Repeat("```scene\nscenario: first-lock\ntitle: Again\n```\n\n", 101),
+	}))
+	if page := s.expect(t, 200, "/en/lesson/plain", "", ""); !strings.Contains(page, `form="room:open"`) {
+		t.Error("a lesson without a scene has no Present button")
+	}
+	code, owner := s.openLessonRoom(t, "plain")
+	if page := s.expect(t, 200, "/en/room/"+code+"/drive", owner, ""); !strings.Contains(page, "<li>A list") || strings.Contains(page, `data-room-do="scene"`) {
+		t.Error("its room lacks its slide, or lists a scene")
+	}
+	if page := s.expect(t, 422, "/en/room/open", "", "lesson=huge"); !strings.Contains(page, "at most 100 scenes") {
+		t.Error("the page does not name the limit")
+	}
+}

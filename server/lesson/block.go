@@ -99,6 +99,7 @@ func (c *compiler) compileBlock(doc *ast.Document, n *ast.FencedCodeBlock) {
 			return
 		}
 		c.addBlock(Block{Kind: kind, ID: s.id, Line: at.line, Part: s.part, structure: s.structure})
+		s.SetPos(n.Pos())
 		doc.ReplaceChild(doc, n, s)
 	}
 }

@@ -3,38 +3,73 @@ package lesson
 import (
 	"cmp"
 	"html/template"
+	"regexp"
 	"slices"
 	"strconv"
 	"strings"
 
 	"github.com/yuin/goldmark/ast"
+	extast "github.com/yuin/goldmark/extension/ast"
 
 	"lockstep/server/internal/course/deck"
 )
 
-// maxLead is the length of the longest paragraph that a slide shows.
-const maxLead = 30 * perWord
+const (
+	maxLead         = 30 * perWord // the longest paragraph that is shown with a list, code or an image
+	maxOpening      = 80 * perWord // the same for the lesson's first slide after its title
+	maxShortSection = 60 * perWord // the longest section whose paragraphs are all shown
+)
 
 // deckBuilder turns a lesson's blocks into slides.
 type deckBuilder struct {
 	*compiler
-	html    func([]ast.Node) template.HTML
+	html    func(...ast.Node) template.HTML
 	summary []ast.Node // these have their own slide
 
-	slides     []deck.Slide
-	introNotes template.HTML // an introduction that has no slide of its own
-	figure     string        // the ID of the latest figure
-	count      int           // the number of slides since that figure
-	end        int           // the number of slides before the summary, if that follows the figure; otherwise 0
+	slides  []deck.Slide
+	omitted deck.Omissions
+	figure  string         // the ID of the latest figure
+	counts  map[string]int // the slides since that figure, by series
 }
+
+// The two series of slide IDs; see [deck.Slide].
+const (
+	mainSeries  = "+"
+	extraSeries = "~"
+)
 
 // slideSection collects the slides under one heading.
 type slideSection struct {
 	heading string
 	folded  bool
-	intro   bool       // it precedes the first heading
-	latest  int        // the index of its latest slide, or -1
-	prose   []ast.Node // the text since that slide
+	counted bool      // it needs no further ID of the main series
+	id      string    // an ID that is reserved for its next slide
+	latest  int       // the index of its latest slide, or 0 for none
+	prose   []passage // the text since that slide
+}
+
+// passage is a paragraph, image, quotation or alert that has yet to be placed.
+type passage struct {
+	kind deck.Kind // empty if it shows nothing, as an anchor does
+	html template.HTML
+	line int
+	raw  bool // it is a block of HTML
+}
+
+func joinPassages(list []passage) template.HTML {
+	var b strings.Builder
+	for _, p := range list {
+		b.WriteString(string(p.html))
+	}
+	return template.HTML(b.String())
+}
+
+// build adds the title and the slides of a document.
+func (b *deckBuilder) build(doc *ast.Document) {
+	lede := template.HTML(template.HTMLEscapeString(b.lesson.Lede))
+	b.slides = []deck.Slide{{ID: deck.TitleID, Kind: deck.Title, Heading: b.lesson.Title, Pages: []template.HTML{lede}}}
+	b.counts = make(map[string]int)
+	b.addBlocks(doc, slideSection{heading: b.lesson.Title, counted: true})
 }
 
 // addBlocks adds the slides of the document or of a fold, starting in section s.
@@ -43,12 +78,12 @@ func (b *deckBuilder) addBlocks(parent ast.Node, s slideSection) {
 		switch n := n.(type) {
 		case *ast.Heading:
 			b.flush(&s)
-			s = slideSection{heading: strings.TrimSpace(b.textOf(n)), folded: s.folded, latest: -1}
+			s = slideSection{heading: strings.TrimSpace(b.textOf(n)), folded: s.folded}
 		case *fold:
 			b.flush(&s)
-			b.addBlocks(n, slideSection{heading: cmp.Or(n.title, s.heading), folded: true, latest: -1})
+			b.addBlocks(n, slideSection{heading: cmp.Or(n.title, s.heading), folded: true})
 		case *figure:
-			b.add(&s, deck.Slide{Kind: deck.Figure, ID: n.scene.ID})
+			b.addMain(&s, deck.Slide{Kind: deck.Figure, ID: n.scene.ID})
 		case *blockNode:
 			b.addPart(&s, n)
 		default:
@@ -63,32 +98,63 @@ func (b *deckBuilder) addPart(s *slideSection, n *blockNode) {
 	case *Code:
 		b.addCode(s, deck.Sample, part.Samples[0].Lines)
 	case *Note:
-		s.prose = append(s.prose, n)
+		s.prose = append(s.prose, passage{kind: deck.Quote, html: b.html(n)})
+	case *Decision:
+		b.omit(n)
 	case *Quiz:
 		b.flush(s)
-		if last := len(b.slides) - 1; last >= 0 {
-			b.slides[last].Quizzes = append(b.slides[last].Quizzes, part.ID)
+		last := &b.slides[len(b.slides)-1]
+		last.Quizzes = append(last.Quizzes, part.ID)
+		if part.Kind == QuizNumber && len(part.Near) == 0 {
+			b.omit(n)
 		}
 	}
 }
 
 func (b *deckBuilder) addText(s *slideSection, n ast.Node) {
-	if slices.Contains(b.summary, n) {
-		b.end = len(b.slides)
+	if i := slices.Index(b.summary, n); i >= 0 {
+		if i == 0 {
+			b.add(s, deck.Slide{Kind: deck.Summary, ID: deck.SummaryID, Whole: b.html(b.summary...)}, nil)
+		}
 		return
 	}
 	switch n.Kind() {
 	case ast.KindFencedCodeBlock, ast.KindCodeBlock:
 		b.addCode(s, deck.Code, b.splitLines(codeLanguage(n, b.source), string(n.Lines().Value(b.source))))
 	case ast.KindList, kindTableScroller:
-		b.add(s, deck.Slide{Kind: deck.List, Pages: []template.HTML{b.html([]ast.Node{n})}})
-	case ast.KindParagraph, ast.KindBlockquote:
-		s.prose = append(s.prose, n)
-	case kindMarkup:
-		if !n.(*markup).authored { // raw HTML may open an element that a later block closes
-			s.prose = append(s.prose, n)
+		b.addMain(s, deck.Slide{Kind: deck.List, Whole: b.html(n)})
+	case extast.KindFootnoteList:
+		for _, note := range children(n) {
+			b.omit(note)
+		}
+	case ast.KindParagraph, ast.KindBlockquote, kindMarkup:
+		if len(descendants[*figure](n))+len(descendants[*blockNode](n)) > 0 { // raw HTML around blocks, which need the page's scripts
+			b.omit(n)
+		} else {
+			s.prose = append(s.prose, b.passageOf(n))
 		}
 	}
+}
+
+var (
+	quoteStart = regexp.MustCompile(`^<div class="note|<blockquote`)
+	listStart  = regexp.MustCompile(`<(table|ul|ol|dl|pre)\b`)
+)
+
+func (b *deckBuilder) passageOf(n ast.Node) passage {
+	m, isMarkup := n.(*markup)
+	p := passage{html: b.html(n), line: b.at(n).line, raw: isMarkup && m.authored}
+	switch text := string(p.html); {
+	case quoteStart.MatchString(text):
+		p.kind = deck.Quote
+	case strings.Contains(text, "<img "):
+		p.kind = deck.Image
+	case listStart.MatchString(text):
+		p.kind = deck.List
+	case strings.TrimSpace(htmlTag.ReplaceAllString(text, "")) != "":
+		p.kind = deck.Text
+	}
+	return p
 }
 
 func (b *deckBuilder) addCode(s *slideSection, kind deck.Kind, code []Line) {
@@ -97,61 +163,97 @@ func (b *deckBuilder) addCode(s *slideSection, kind deck.Kind, code []Line) {
 		lines = append(lines, string(wrappable(line)))
 	}
 	if len(lines) > 0 {
-		b.add(s, deck.Slide{Kind: kind, Pages: deck.CodePages(lines)})
+		b.addMain(s, deck.Slide{Kind: kind, Pages: deck.CodePages(lines)})
 	}
 }
 
-// add appends a slide. The paragraph before it introduces it, and earlier prose explains the
-// section's previous slide, if there is one.
-func (b *deckBuilder) add(s *slideSection, slide deck.Slide) {
-	if last := len(s.prose) - 1; last >= 0 {
-		earlier, intro := b.html(s.prose[:last]), b.html(s.prose[last:])
-		if s.latest >= 0 {
-			b.slides[s.latest].Notes += earlier
-		} else {
-			slide.Notes = earlier
-		}
-		if slide.Kind != deck.Figure && s.prose[last].Kind() == ast.KindParagraph {
-			slide.Intro = intro
-		}
-		if slide.Intro != "" && htmlReadingTime(intro) <= maxLead {
-			slide.Lead = intro
-		} else {
-			slide.Notes += intro
+func (b *deckBuilder) nextID(series string) string {
+	b.counts[series]++
+	return b.figure + series + strconv.Itoa(b.counts[series])
+}
+
+// addMain adds a figure, code or a list, after the section's pending prose.
+func (b *deckBuilder) addMain(s *slideSection, slide deck.Slide) {
+	paragraphs := b.addPassages(s)
+	if slide.Kind == deck.Figure {
+		b.figure = slide.ID
+		clear(b.counts)
+	} else {
+		slide.ID = b.nextID(mainSeries)
+	}
+	s.counted = true
+	b.add(s, slide, paragraphs)
+}
+
+// addPassages gives each pending image and quotation a slide, and returns the paragraphs after the last.
+func (b *deckBuilder) addPassages(s *slideSection) (paragraphs []passage) {
+	for _, p := range s.prose {
+		if p.kind == deck.Text {
+			paragraphs = append(paragraphs, p)
+		} else if p.kind != "" {
+			b.add(s, deck.Slide{Kind: p.kind, Whole: p.html}, paragraphs)
+			paragraphs = nil
 		}
 	}
-	if slide.Kind == deck.Figure {
-		b.figure, b.count, b.end = slide.ID, 0, 0
-	} else {
-		b.count++
-		slide.ID = b.figure + "+" + strconv.Itoa(b.count)
+	s.prose = nil
+	return paragraphs
+}
+
+// add appends a slide. The last of the paragraphs before it introduces it, and the others explain
+// the section's previous slide, if there is one.
+func (b *deckBuilder) add(s *slideSection, slide deck.Slide, before []passage) {
+	if last := len(before) - 1; last >= 0 {
+		if s.latest > 0 {
+			b.addNotes(&b.slides[s.latest], before[:last])
+		} else {
+			b.addNotes(&slide, before[:last])
+		}
+		if slide.Kind != deck.Figure {
+			slide.Intro = before[last].html
+		}
+		length := htmlReadingTime(slide.Intro)
+		if slide.Intro != "" && (length <= maxLead || length <= maxOpening && len(b.slides) == 1) {
+			slide.Lead = slide.Intro
+		} else {
+			b.addNotes(&slide, before[last:])
+		}
+	}
+	if slide.ID = cmp.Or(slide.ID, s.id); slide.ID == "" {
+		slide.ID = b.nextID(extraSeries)
+	}
+	if slide.Whole != "" {
+		slide.Pages = deck.TextPages(slide.Whole)
 	}
 	slide.Heading, slide.Folded = s.heading, s.folded
-	s.latest, s.prose = len(b.slides), nil
+	s.latest, s.id = len(b.slides), ""
 	b.slides = append(b.slides, slide)
 }
 
-// flush adds the pending prose to the notes of the section's latest slide. A section without a
-// slide gets one for its heading.
+// flush places the prose at the end of a section. Its last paragraphs are notes, unless the section
+// has no other slide.
 func (b *deckBuilder) flush(s *slideSection) {
-	notes := b.html(s.prose)
-	s.prose = nil
-	switch {
-	case notes == "":
-	case s.latest >= 0:
-		b.slides[s.latest].Notes += notes
-	case s.intro:
-		b.introNotes += notes
-	default:
-		b.add(s, deck.Slide{Kind: deck.Heading, Pages: []template.HTML{""}, Notes: notes})
+	if !s.counted && slices.ContainsFunc(s.prose, func(p passage) bool { return !p.raw }) {
+		s.id, s.counted = b.nextID(mainSeries), true
+	}
+	switch paragraphs := b.addPassages(s); {
+	case s.latest > 0:
+		b.addNotes(&b.slides[s.latest], paragraphs)
+	case len(paragraphs) > 0:
+		slide := deck.Slide{Kind: deck.Text, Whole: paragraphs[0].html, Intro: joinPassages(paragraphs[1:])}
+		if htmlReadingTime(slide.Whole+slide.Intro) <= maxShortSection {
+			slide.Lead = slide.Intro
+		} else {
+			b.addNotes(&slide, paragraphs[1:])
+		}
+		b.add(s, slide, nil)
 	}
 }
 
-// build returns the slides of a document, without any appendix after its summary.
-func (b *deckBuilder) build(doc *ast.Document) []deck.Slide {
-	b.addBlocks(doc, slideSection{heading: b.lesson.Title, intro: true, latest: -1})
-	if len(b.slides) > 0 {
-		b.slides[0].Notes = b.introNotes + b.slides[0].Notes
+func (b *deckBuilder) addNotes(slide *deck.Slide, paragraphs []passage) {
+	slide.Notes += joinPassages(paragraphs)
+	for _, p := range paragraphs {
+		b.omitted.InNotes = append(b.omitted.InNotes, p.line)
 	}
-	return b.slides[:cmp.Or(b.end, len(b.slides))]
 }
+
+func (b *deckBuilder) omit(n ast.Node) { b.omitted.Missing = append(b.omitted.Missing, b.at(n).line) }

@@ -16,6 +16,9 @@ func TestEveryLanguageHasTheSameSlides(t *testing.T) {
 	outline := func(lang, slug string) (list []string) {
 		l, _ := c.Lesson(lang, slug)
 		for _, s := range l.Slides.Deck {
+			if s.Kind != deck.Figure && (len(s.Pages) == 0 || s.Pages[0] == "") {
+				t.Errorf("%s: slide %s is a bare heading", l.File, s.ID)
+			}
 			list = append(list, fmt.Sprintln(s.ID, s.Kind, s.Folded, s.Quizzes))
 		}
 		return list
@@ -84,13 +87,46 @@ func TestSlidesFromMarkdown(t *testing.T) {
 		}
 	}
 	want := []string{
-		"run|figure|Watch||0|Welcome.Look.It worked.|false",
+		"~title|title|Title||1||false",
+		"~1|text|Title||1||false",
+		"run|figure|Watch||0|Look.It worked.|false",
 		"run+1|code|Watch|Send this:|2||false",
 		"run+2|list|Watch||1|" + long + "|false",
-		"run+3|heading|Talk||1|Only prose.|false",
+		"run+3|text|Talk||1||false",
 		"run+4|list|Extra||1||true",
+		"~summary|summary|Summary||1||false",
+		"run+5|list|Further reading||1||false",
 	}
 	if !slices.Equal(got, want) {
 		t.Errorf("slides:\n%s\nwant:\n%s", strings.Join(got, "\n"), strings.Join(want, "\n"))
+	}
+}
+
+// The names with a plus are those that release ea6330b gave to the same sections.
+func TestPassagesBecomeSlidesOutsideTheStoredNumbering(t *testing.T) {
+	text := strings.Join([]string{
+		"# Title",
+		"## Diagram", "Our shop.", "![A shop](shop.svg)", "> A lease ends.",
+		"## Remedies", `<img src="shop.svg" alt="Raw">`, "- wait", "> [!WARNING]\n> It can pause.", "Only in the notes.[^1]",
+		"## Rule", "**Finish in time.**", "Always.",
+		"## Essay", "The point.", strings.Repeat("word ", 60),
+		"[^1]: A footnote.\n",
+	}, "\n\n")
+	l, _ := load(t, map[string]string{"x.en.md": text, "shop.svg": "<svg></svg>"}).Lesson("en", "x")
+	want := [][2]string{
+		{"+1 image", `Our shop.</p>` + "\n" + `<p><img src="../../media/`}, {"~1 quote", "A lease ends."},
+		{"~2 image", `alt="Raw"`}, {"+2 list", "wait"}, {"~3 quote", "It can pause."},
+		{"+3 text", "Always."}, {"+4 text", "The point."},
+	}
+	if len(l.Slides.Deck) != 1+len(want) {
+		t.Fatalf("slides: %+v", l.Slides.Deck)
+	}
+	for i, s := range l.Slides.Deck[1:] {
+		if shown := string(s.Lead + s.Pages[0]); s.ID+" "+string(s.Kind) != want[i][0] || !strings.Contains(shown, want[i][1]) {
+			t.Errorf("%s %s shows %q, want %q", s.ID, s.Kind, shown, want[i])
+		}
+	}
+	if got := l.Slides.Omitted; !slices.Equal(got.InNotes, []int{20, 32}) || !slices.Equal(got.Missing, []int{34}) {
+		t.Errorf("omitted: %+v", got)
 	}
 }

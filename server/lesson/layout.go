@@ -117,7 +117,7 @@ var leadHTML = template.Must(template.New("lead").Funcs(template.FuncMap{"exerci
 <p class="lede">{{.}}</p>
 {{- end}}
 <p class="duration">{{.Say "guide.duration" "n" (print .Minutes)}}{{with exerciseMinutes .Blocks}} · {{$.Say "guide.duration.exercise" "n" (print .)}}{{end}}
-{{- if .Scenes}}<input class="present" type="submit" form="room:open" value="{{.Say "room.present"}}" title="{{.Say "room.open.about"}}">{{end}}</p>
+{{- if not .IsReference}}<input class="present" type="submit" form="room:open" value="{{.Say "room.present"}}" title="{{.Say "room.open.about"}}">{{end}}</p>
 {{- if .Blocks}}{{/* blocks have level 3 headings, and may precede the first section */}}
 <span class="hidden" role="heading" aria-level="2">{{.Say "guide.intro"}}</span>
 {{- end}}

@@ -32,7 +32,10 @@ func descendants[T ast.Node](root ast.Node) (list []T) {
 	return list
 }
 
-func replace(old, with ast.Node) { old.Parent().ReplaceChild(old.Parent(), old, with) }
+func replace(old, with ast.Node) {
+	with.SetPos(old.Pos())
+	old.Parent().ReplaceChild(old.Parent(), old, with)
+}
 
 // rewrap replaces a node but keeps its children.
 func rewrap(old, with ast.Node) {

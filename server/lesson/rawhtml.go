@@ -93,6 +93,7 @@ func (c *compiler) resolveChildren(parent ast.Node, inLink bool) {
 		if clean := f.filter(n, raw); strings.TrimSpace(clean) != "" {
 			if group == nil {
 				group = &markup{authored: true}
+				group.SetPos(n.Pos())
 				if n.Kind() == ast.KindHTMLBlock {
 					group.before, group.after = `<div class="authored">`, "</div>\n"
 				}

@@ -15,39 +15,46 @@ import (
 	"lockstep/sim/trace"
 )
 
-// Slides holds the prose that a room shows without the lesson's page. It has no links,
-// images or footnotes, because their addresses are relative to that page.
+// Slides holds the prose that a room shows without the lesson's page. It has no links or
+// footnotes. Only Deck has images, whose addresses are relative to that page.
 type Slides struct {
 	Premises map[string]template.HTML // the text that introduces each prediction, by its ID
 	Summary  template.HTML            // the body of the last summary section; can be empty
 
-	Deck    []deck.Slide          // without the summary; empty if the lesson has no scene
+	Deck    []deck.Slide // starts with the title
+	Omitted deck.Omissions
 	Decided map[string]trace.Time // the first stop that answers each prediction; 0 for the scene's end
 }
 
 // summaryNames are the heading ids and lowercase titles of a summary section.
 var summaryNames = []string{"in-short", "summary", "conclusion", "recap", "takeaways", "key takeaways", "ringkasan", "rumusan", "小结", "总结"}
 
-// pageReferences matches sanitized markup that only works on the lesson's page.
-var pageReferences = regexp.MustCompile(`<sup id="fnref.*?</sup>|</?a(\s[^>]*)?>|<img\s[^>]*>`)
+var (
+	// pageReferences matches sanitized markup that only works on the lesson's page.
+	pageReferences = regexp.MustCompile(`<sup id="fnref.*?</sup>|</?a(\s[^>]*)?>| id="[^"]*"`)
+	imageTag       = regexp.MustCompile(`<img\s[^>]*>`)
+)
 
 // extractSlides fills in the lesson's Slides. It must run before the document is laid out.
 func (c *compiler) extractSlides(doc *ast.Document) {
 	md := newMarkdown(nil, renderer.WithNodeRenderers(util.Prioritized(c, 100)))
 	extension.Footnote.Extend(md)
 	extension.TaskList.Extend(md)
-	render := func(nodes []ast.Node) template.HTML {
+	render := func(nodes ...ast.Node) template.HTML {
 		var out strings.Builder
 		for _, n := range nodes {
 			c.report(md.Renderer().Render(&out, c.source, n))
 		}
 		return template.HTML(pageReferences.ReplaceAllString(out.String(), ""))
 	}
-	summary := c.summaryNodes(doc)
-	slides := Slides{Premises: make(map[string]template.HTML), Summary: render(summary), Decided: make(map[string]trace.Time)}
-	if len(c.figures) > 0 {
-		builder := deckBuilder{compiler: c, html: render, summary: summary}
-		slides.Deck = builder.build(doc)
+	withoutImages := func(nodes []ast.Node) template.HTML {
+		return template.HTML(imageTag.ReplaceAllString(string(render(nodes...)), ""))
+	}
+	b := deckBuilder{compiler: c, html: render, summary: c.summaryNodes(doc)}
+	b.build(doc)
+	slides := Slides{
+		Premises: make(map[string]template.HTML), Summary: withoutImages(b.summary),
+		Deck: b.slides, Omitted: b.omitted, Decided: make(map[string]trace.Time),
 	}
 	for _, s := range descendants[*blockNode](doc) {
 		p, ok := s.part.(*Predict)
@@ -57,7 +64,7 @@ func (c *compiler) extractSlides(doc *ast.Document) {
 		slides.Decided[p.ID] = p.decided
 		for _, f := range c.figures {
 			if f.scene == p.Scene {
-				slides.Premises[p.ID] = render(append(leadIn(f), leadIn(s)...))
+				slides.Premises[p.ID] = withoutImages(append(leadIn(f), leadIn(s)...))
 			}
 		}
 	}

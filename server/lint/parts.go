@@ -76,6 +76,8 @@ func hasHeading(id string) func(*lesson.Lesson) bool {
 func (c *checker) checkParts() {
 	if c.folder == nil {
 		c.checkOmissions()
+	} else {
+		c.checkSlides()
 	}
 	for _, l := range c.course.Lessons(phrase.Languages[0]) {
 		if c.folder != nil {

@@ -2,8 +2,8 @@ package site
 
 import (
 	"log/slog"
-	"slices"
 
+	"lockstep/server/internal/course/deck"
 	"lockstep/server/lesson"
 	"lockstep/server/room"
 	"lockstep/sim/run"
@@ -33,7 +33,10 @@ func (c *roomContent) topic(lang, scene, fragment, slug string) (_ room.Topic, o
 		for _, x := range l.Scenes {
 			scenes = append(scenes, room.Scene{Slug: x.Run.Scenario, Lesson: slug, Of: x.ID, Run: x.Link, Start: x.Opening()})
 		}
-		return room.Topic{Scenes: scenes, Questions: withSavedAnswers(l, c.lessonQuestions(l)), Slide: firstSlide(l)}, len(scenes) > 0
+		if len(scenes) == 0 {
+			scenes = []room.Scene{{Slug: backdropScenario, Lesson: slug, Of: backdropID, Run: c.library.Link(&run.Run{Scenario: backdropScenario})}}
+		}
+		return room.Topic{Scenes: scenes, Questions: withSavedAnswers(l, c.lessonQuestions(l)), Slide: deck.TitleID}, true
 	}
 	start := &run.Run{Scenario: scene}
 	if t, _, err := tree.Parse(fragment); err == nil {
@@ -75,17 +78,13 @@ func (c *roomContent) sceneTitle(lang string, x *room.Scene) string {
 	if x.Offered {
 		return c.phrases[lang].Say("room.task.offered")
 	}
-	if _, scene := c.sceneIn(lang, x); scene != nil {
+	if l, scene := c.sceneIn(lang, x); scene != nil {
 		return scene.Title
+	} else if l != nil && x.Of == backdropID {
+		return l.Title
 	}
 	if definition, ok := c.library.Get(x.Slug); ok {
 		return definition.Title(lang)
 	}
 	return x.Slug
-}
-
-// sceneFolded reports whether a scene is in a "Going deeper" section of its lesson.
-func (c *roomContent) sceneFolded(lang string, x *room.Scene) bool {
-	l, scene := c.sceneIn(lang, x)
-	return scene != nil && slices.ContainsFunc(l.Blocks, func(b lesson.Block) bool { return b.Folded && b.Part == scene })
 }

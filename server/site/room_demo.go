@@ -32,7 +32,7 @@ type roomDemos struct {
 // demoMenu is the presenter's list of live demos.
 type demoMenu struct {
 	Items    []demoItem
-	Offered  string // the demos that the clicker starts after the lesson's last scene, separated by spaces
+	Offered  []string // the demos that the clicker starts after the lesson's last scene
 	NeedsKey bool
 	NoRedis  bool
 }
@@ -40,7 +40,6 @@ type demoMenu struct {
 type demoItem struct {
 	Name      string
 	Available bool
-	Offered   bool
 }
 
 func (d *roomDemos) register(mux *http.ServeMux) error {
@@ -66,9 +65,9 @@ func (d *roomDemos) menu(v *roomRequest) *demoMenu {
 			m.NoRedis = true
 			offered = slices.DeleteFunc(offered, func(name string) bool { return name == demo.Name })
 		}
-		m.Items = append(m.Items, demoItem{demo.Name, available, slices.Contains(offered, demo.Name)})
+		m.Items = append(m.Items, demoItem{demo.Name, available})
 	}
-	m.Offered = strings.Join(offered, " ")
+	m.Offered = offered
 	return m
 }
 

@@ -26,26 +26,21 @@ type roomGuide struct {
 	Control template.HTML // the scene's live control; empty for none
 }
 
-// addGuide adds the scene's questions to a room page and, if the scene is still part of
+// addGuide adds the scene's predictions to a room page and, if the scene is still part of
 // its lesson, its captions and level of detail.
 func (b *roomViewBuilder) addGuide(ctx context.Context, v *roomRequest, page *view) error {
 	l, authored := b.content.sceneIn(v.lang, v.scene())
 	var predictions []trace.Time
 	for _, q := range v.questions {
-		if q.Scene != v.index {
+		if q.Scene != v.index || !q.Predict {
 			continue
 		}
 		question := roomQuestion{ID: q.ID, At: q.At, Ask: template.HTML(cmp.Or(q.Ask[v.lang], q.Ask["en"])), Folded: questionFolded(l, &q)}
 		if l != nil {
-			question.Block = blockID(l, &q)
-			question.Decided = l.Slides.Decided[question.Block]
+			question.Decided = l.Slides.Decided[blockID(l, &q)]
 		}
-		if q.Predict {
-			predictions = append(predictions, q.At)
-			page.Room.Predictions = append(page.Room.Predictions, question)
-		} else {
-			page.Room.Quizzes = append(page.Room.Quizzes, question)
-		}
+		predictions = append(predictions, q.At)
+		page.Room.Predictions = append(page.Room.Predictions, question)
 	}
 	if authored == nil {
 		return nil

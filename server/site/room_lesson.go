@@ -13,13 +13,10 @@ import (
 // so rooms from earlier releases have it too.
 type roomLesson struct {
 	Slug     string
-	Title    string
-	Summary  template.HTML
 	Premises map[string]template.HTML // the text that introduces each question, by question ID
-	HasFolds bool                     // a slide or question is in a "Going deeper" section
 }
 
-// addLesson adds the lesson's summary and the introductions of its questions to the page of a
+// addLesson adds the introductions of a lesson's questions to the page of a
 // room that presents it.
 func (c *roomContent) addLesson(v *roomRequest, page *view) {
 	l, ok := c.course.Lesson(v.lang, v.lesson())
@@ -27,14 +24,12 @@ func (c *roomContent) addLesson(v *roomRequest, page *view) {
 		return
 	}
 	l = played(c.log, l)
-	x := &roomLesson{Slug: l.Slug, Title: l.Title, Summary: l.Slides.Summary, Premises: make(map[string]template.HTML)}
+	x := &roomLesson{Slug: l.Slug, Premises: make(map[string]template.HTML)}
 	for _, q := range v.questions {
 		if premise := l.Slides.Premises[blockID(l, &q)]; premise != "" {
 			x.Premises[q.ID] = premise
 		}
-		x.HasFolds = x.HasFolds || questionFolded(l, &q)
 	}
-	x.HasFolds = x.HasFolds || slices.ContainsFunc(page.Room.Slides, func(s roomSlide) bool { return s.Folded })
 	page.Room.Lesson = x
 }
 

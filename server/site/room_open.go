@@ -93,6 +93,8 @@ func (o *roomOpener) serveError(w http.ResponseWriter, r *http.Request, err erro
 	problem, status := "room.open.full", http.StatusServiceUnavailable
 	switch {
 	case errors.Is(err, rooms.ErrFull):
+	case errors.Is(err, room.ErrNoScene):
+		problem, status = "room.open.scenes", http.StatusUnprocessableEntity
 	case errors.Is(err, rooms.ErrTooOften):
 		problem, status = "room.open.slow", http.StatusTooManyRequests
 	case roomUnavailable(err):

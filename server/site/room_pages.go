@@ -35,7 +35,7 @@ type roomPages struct {
 }
 
 func (rp *roomPages) register(mux *http.ServeMux) (err error) {
-	if rp.template, err = parseTemplates("play.html", "challenge.html", "live.html", "room.html"); err != nil {
+	if rp.template, err = parseTemplates("play.html", "challenge.html", "live.html", "room.html", "lecture.html"); err != nil {
 		return err
 	}
 	for _, lang := range phrase.Languages {
@@ -110,6 +110,7 @@ func (rp *roomPages) serveOwnerPage(v *roomRequest, role string) {
 	if rp.demos != nil {
 		result.Room.Demos = rp.demos.menu(v)
 	}
+	rp.views.completeOutline(v, result)
 	if role == "drive" {
 		rp.addPresenterControls(v, result)
 	}

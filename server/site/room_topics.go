@@ -13,15 +13,13 @@ import (
 // topicChoice is a lesson or a scenario in a menu.
 type topicChoice struct{ Slug, Title string }
 
-// presentableLessons lists the lessons that have a scene, starting with the overview.
+// presentableLessons lists the lessons, starting with the overview.
 func presentableLessons(course *lesson.Course, lang string) (list []topicChoice) {
-	if l, ok := course.Lesson(lang, overview.Slug); ok && len(l.Scenes) > 0 {
+	if l, ok := course.Lesson(lang, overview.Slug); ok {
 		list = append(list, topicChoice{l.Slug, l.Title})
 	}
 	for i, l := range course.Lessons(lang) {
-		if len(l.Scenes) > 0 {
-			list = append(list, topicChoice{l.Slug, strconv.Itoa(i+1) + ". " + l.Title})
-		}
+		list = append(list, topicChoice{l.Slug, strconv.Itoa(i+1) + ". " + l.Title})
 	}
 	return list
 }

@@ -5,7 +5,6 @@ import (
 
 	"lockstep/server/room"
 	"lockstep/sim/trace"
-	"lockstep/web/words"
 )
 
 // roomView is the data for room.html.
@@ -28,11 +27,10 @@ type roomView struct {
 	Topic  int         // index of the first scene of the lesson or scenario that the room presents
 	Slides []roomSlide // of that topic
 	Lesson *roomLesson // nil unless the room presents a lesson
-	Folded bool        // the scene is in a "Going deeper" section
 	Extra  bool        // the scene was added to the room later, and the clicker skips it
 
-	Guide                *roomGuide     // nil unless the scene is from a lesson
-	Predictions, Quizzes []roomQuestion // this scene's questions
+	Guide       *roomGuide     // nil unless the scene is from a lesson
+	Predictions []roomQuestion // of this scene
 
 	// The remaining fields are for the presenter and the projector.
 	LinkRoot    string   // the URL that the absolute ones start with; only for the presenter
@@ -59,19 +57,15 @@ type roomScene struct {
 	Offered bool // a learner's run
 }
 
-// roomQuestion is a prediction or quiz that the presenter can open as a poll.
+// roomQuestion is a prediction that the presenter can open as a poll.
 type roomQuestion struct {
 	ID     string
-	At     trace.Time // predictions only
+	At     trace.Time
 	Ask    template.HTML
 	Folded bool // it is in a "Going deeper" section
 
-	Block   string     // the ID of its block in the lesson
 	Decided trace.Time // the first stop that answers a prediction; 0 for the scene's end
 }
-
-// Clock formats the time of a prediction.
-func (q roomQuestion) Clock() string { return words.Clocked(q.At) }
 
 // qrView is a QR code as SVG. Size is its width and height in modules, including the quiet
 // zone, and Path draws the dark modules.

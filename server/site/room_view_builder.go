@@ -33,7 +33,9 @@ func (b *roomViewBuilder) build(ctx context.Context, v *roomRequest, role, host 
 	maps.DeleteFunc(phrases, func(key, _ string) bool { return !strings.HasPrefix(key, "room.") })
 	x.Phrases, x.Address, x.ShortURL, x.Loopback = phrases.Lines(), host+"r/"+x.Code, displayURL(host)+"/r", isLoopbackURL(host)
 	for i := range v.scenes {
-		x.Scenes = append(x.Scenes, roomScene{Index: i, Title: b.content.sceneTitle(v.lang, &v.scenes[i]), Offered: v.scenes[i].Offered})
+		if v.scenes[i].Of != backdropID {
+			x.Scenes = append(x.Scenes, roomScene{Index: i, Title: b.content.sceneTitle(v.lang, &v.scenes[i]), Offered: v.scenes[i].Offered})
+		}
 		if i == v.index {
 			x.Templates = append(x.Templates, page)
 			continue
@@ -50,7 +52,7 @@ func (b *roomViewBuilder) build(ctx context.Context, v *roomRequest, role, host 
 	if err := ctx.Err(); err != nil {
 		return nil, err // do not cache a page with missing templates
 	}
-	x.Topic, x.Slides = v.topic, b.content.slides(v)
+	x.Topic, x.Slides = v.topic, b.content.slides(v, page.Root)
 	b.content.addLesson(v, page)
 	x.QR, err = encodeQR(x.Address)
 	return page, err
@@ -83,7 +85,7 @@ func (b *roomViewBuilder) buildScene(ctx context.Context, v *roomRequest, role s
 	up := strings.Repeat("../", strings.Count(rest, "/"))
 	page.Room = &roomView{
 		Code: string(v.code), Shown: v.code.Shown(), Role: role, Scene: v.index,
-		Folded: b.content.sceneFolded(v.lang, v.scene()), Extra: v.scene().Offered,
+		Extra:  v.scene().Offered,
 		Socket: up + "../room/" + string(v.code) + "/ws", Own: up + playgroundPath(b.library, v.scene()), Notice: upgradeNotice(b.library, page.phrases, sceneRun),
 	}
 	if page.Room.Run = "run?scene="; role == "view" {

@@ -25,11 +25,12 @@ func TestLectureUnderOneCode(t *testing.T) {
 	}
 
 	for _, name := range eval[[]string](projector.tab, `[...document.querySelectorAll(".slide[data-name]")].map((s) => s.dataset.name)`) {
-		choose(fmt.Sprintf(".scenes [data-name=%q]", name), "")
+		choose(fmt.Sprintf(".lecture-outline [data-name=%q]", name), "")
 		for _, b := range []*tab{projector.tab, viewer} {
 			b.wait(fmt.Sprintf(`(s => s.checkVisibility() && s.scrollHeight <= s.clientHeight + 1 && s.scrollWidth <= s.clientWidth + 1)(document.querySelector('.slide[data-name=%q]'))`, name))
 		}
 	}
+	c.goToRow("~title")
 	viewer.waitForText(".slide-title", "锁")
 
 	choose("[data-room-do=scene]", "13 s of work")

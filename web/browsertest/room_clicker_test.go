@@ -46,6 +46,7 @@ func TestRoomClickerFollowsStops(t *testing.T) {
 	eval[bool](c.presenter.tab, `(document.querySelector(".keep").scrollIntoView(), true)`)
 	next()
 	viewer.wait(`document.querySelector(".poll-form")?.checkVisibility()`)
+	projector.wait(`document.querySelector(".poll").offsetWidth === innerWidth`)
 	eval[bool](viewer.tab, `(document.querySelector(".room-stage").style.paddingTop = "900px", true)`) // like a picture that arrives late
 	for _, g := range []stage{c.presenter, viewer} {
 		g.wait(`(({ top, height }) => height > 0 && top >= 0 && top < innerHeight - 100)(document.getElementById("poll-ask").getBoundingClientRect())`)
@@ -61,6 +62,7 @@ func TestRoomClickerFollowsStops(t *testing.T) {
 	c.presenter.wait(`document.querySelector("[data-room-do=poll-reveal]").checkVisibility()`)
 	viewer.waitRoomText("poll-said", "The round has ended. Your answer was recorded.")
 	viewer.wait(`document.querySelector(".poll-form input:checked").value === "1"`)
+	projector.wait(`!document.querySelector(".poll").checkVisibility()`)
 	if viewer.count(".poll-explanation p") > 0 {
 		t.Error("the explanation is shown before the reveal")
 	}
@@ -108,11 +110,11 @@ func TestRoomClickerFollowsStops(t *testing.T) {
 	projector.waitRoomText("poll-bars", "correct answer")
 	projector.waitRoomText("poll-explanation", "Replication happens later")
 
-	const summary = `document.querySelector("[data-room-part=summary]").checkVisibility()`
+	const summary = `document.querySelector(".slide[data-kind=summary]").checkVisibility()`
 	c.pressNextUntil(summary)
 	for _, g := range []stage{projector, viewer} {
 		g.wait(summary + ` && !document.getElementById("stage").checkVisibility()`)
-		g.waitRoomText("summary", "Only independent nodes")
+		g.waitForText(".slide[data-kind=summary]", "Only independent nodes")
 	}
 	if ask := c.presenter.texts("#poll-ask")[0]; !strings.Contains(ask, "from the primary guarantee") || c.presenter.scene() != "4" {
 		t.Errorf("the lesson ended in scene %s, after %q", c.presenter.scene(), ask)
@@ -120,7 +122,7 @@ func TestRoomClickerFollowsStops(t *testing.T) {
 	c.presenter.press(kb.PageUp)
 	viewer.wait(`!` + summary + ` && document.querySelector(".slide:not([hidden]), .host > .scene-simple").checkVisibility()`)
 
-	eval[bool](c.presenter.tab, `(document.querySelector("[data-room-part=deeper]").click(), true)`)
+	c.toggleRow("forgets")
 	c.selectScene("4")()
 	c.presenter.wait(`document.querySelector("[data-room-do=scene][aria-pressed=true]")`)
 	c.pressNextUntil(`document.body.dataset.scene === "5"`)

@@ -51,7 +51,7 @@ func TestLessonThenFailoverThenExercise(t *testing.T) {
 	presenter.waitForText("[data-room-part=notice]", "demo key")
 	editorPage{presenter}.fill(".desk-demos input", printed[1])
 	presenter.wait(`!document.querySelector(".desk-demos form").checkVisibility()`)
-	lastScene := eval[string](presenter, `(b => (b.click(), b.dataset.index))([...document.querySelectorAll("[data-room-do=scene]:not(:has(small))")].at(-1))`)
+	lastScene := eval[string](presenter, `(b => (b.click(), b.dataset.index))([...document.querySelectorAll("[data-room-do=scene]:not(:has(i))")].at(-1))`)
 	presenter.wait(fmt.Sprintf(`document.body.dataset.scene === %q`, lastScene))
 	presenter.waitAcrossReloads(`document.querySelector("[data-live]") || (document.querySelector("[data-room-do=next]").click(), false)`)
 	for _, b := range []*tab{presenter, viewer} {
@@ -106,12 +106,12 @@ func TestLessonThenFailoverThenExercise(t *testing.T) {
 	for _, b := range []*tab{presenter, viewer} {
 		b.waitAcrossReloads(fmt.Sprintf(`!document.querySelector("[data-live]") && document.body.dataset.scene === %q && %s`, lastScene, followingJS))
 	}
-	c.pressNextUntil(`document.querySelector("[data-room-part=summary]").checkVisibility()`)
+	c.pressNextUntil(`document.querySelector(".slide[data-kind=summary]").checkVisibility()`)
 
 	assignTask(presenter, classExercise)
 	checkInRoom(viewer, ownSolutionJS)
 	editorPage{presenter}.waitText(".task-total", "1 of 1")
-	if eval[bool](presenter, `document.querySelector("[data-room-part=summary]").checkVisibility()`) {
+	if eval[bool](presenter, `document.querySelector(".slide[data-kind=summary]").checkVisibility()`) {
 		t.Error("the summary is shown during the exercise")
 	}
 	instructor.waitStatus(classExercise, "passed")

@@ -45,7 +45,7 @@ function setUp(form) {
   form.addEventListener("submit", async (event) => {
     event.preventDefault();
     const [ask, ...options] = values().map((text) => text.trim());
-    if (!await act({ do: "poll-open", ask, options: options.filter(Boolean) })) return;
+    if (!await act({ do: "poll-ask", ask, options: options.filter(Boolean) })) return;
     fill([]);
     saveDraft();
   });

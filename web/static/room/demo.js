@@ -1,37 +1,24 @@
 // Live demos between a room's scenes. A demo has a different stage, so every page reloads when
 // one starts or ends. See server/site/room_demo.go.
 import { all, find, onAction, part, setPressed, show, stage } from "./dom.js";
+import { isChosen, rows } from "./outline.js";
 import { post } from "./socket.js";
 import { hasEnded, onChange, onUpdate, reload, report, state } from "./state.js";
+import { recall, remember } from "./tab-memory.js";
 
-const { demo: shown = "", demoName = "", demoOffered = "" } = find("main.room")?.dataset ?? {};
+const { demo: shown = "", demoName = "" } = find("main.room")?.dataset ?? {};
 
 /** The page shows a demo from which the room can return to its scenes. */
 export const inDemo = shown !== "";
 
 /** @param {string} name */
-const triedKey = (name) => `lockstep.room.${document.body.dataset.room}.demo.${name}.${state.room.screen?.restarts ?? 0}`;
-
-/** @type {Set<string>} For a browser that blocks storage. */
-const tried = new Set();
+const markTried = (name) => remember(`demo.${name}`, "yes");
 
 /** @param {string} name */
-function markTried(name) {
-  tried.add(triedKey(name));
-  try {
-    sessionStorage.setItem(triedKey(name), "yes");
-  } catch { // the clicker then offers the demo again after a reload
-  }
-}
+export const wasTried = (name) => recall(`demo.${name}`) !== "";
 
-/** @param {string} name */
-function wasTried(name) {
-  try {
-    return tried.has(triedKey(name)) || sessionStorage.getItem(triedKey(name)) !== null;
-  } catch {
-    return false;
-  }
-}
+/** The clicker asks a demo's prediction, unless the outline leaves it out. */
+export const asksPrediction = () => rows.filter(({ dataset }) => dataset.kind === "predict" && inDemo && dataset.name === demoName).every(isChosen);
 
 const notice = part("demo-starting");
 
@@ -51,12 +38,11 @@ async function start(name) {
 export const stopDemo = async () => report(await post("demo", { do: "stop" }));
 
 /**
- * Starts the lesson's next demo. Each is started once. A presenter without the host's key skips it.
- * @returns {Promise<boolean>} whether that used up the clicker's press
+ * Starts one of the lesson's demos for the clicker. A presenter without the host's key skips it.
+ * @param {string} name
+ * @returns {Promise<boolean>} whether that used up the press
  */
-export async function startOfferedDemo() {
-  const name = demoOffered.split(" ").find((offered) => !wasTried(offered));
-  if (!name) return false;
+export async function startOfferedDemo(name) {
   const refusal = await start(name);
   if (refusal === "demo-key") return false;
   markTried(name);
@@ -70,7 +56,7 @@ keyForm?.addEventListener("submit", async (event) => {
   const refusal = await post("demo", { do: "key", key: String(new FormData(keyForm).get("key")) });
   show(keyForm, refusal);
   report(refusal);
-  if (!refusal) find("[data-room-do=demo-start]:enabled")?.focus();
+  if (!refusal) find(".desk-demos [data-room-do=demo-start]:enabled")?.focus();
 });
 
 onAction("demo-stop", stopDemo);

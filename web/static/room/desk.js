@@ -1,5 +1,6 @@
-// The presenter's controls: projector settings, polls, scenes and handover.
+// The presenter's controls: projector settings, polls and handover.
 import { all, button, create, find, onAction, part, role, say, setPressed, setText, show } from "./dom.js";
+import { lesson } from "./outline.js";
 import { act, changed, hasEnded, onChange, state } from "./state.js";
 
 /** @typedef {import("./frames.js").Screen} Screen */
@@ -8,13 +9,13 @@ import { act, changed, hasEnded, onChange, state } from "./state.js";
 let pendingScreen;
 
 /** @returns {Screen} */
-export const screenSettings = () => pendingScreen ?? state.room.screen ?? {};
+const screenSettings = () => pendingScreen ?? state.room.screen ?? {};
 
 /**
  * A screen command replaces all settings, so it must build on any command still in flight.
  * @param {Screen} change
  */
-export async function setScreen(change) {
+async function setScreen(change) {
   const settings = pendingScreen = { ...screenSettings(), ...change };
   const { code, black, details, deeper, summary } = settings;
   // The server batches updates, so its acknowledgement can arrive before the new state.
@@ -65,14 +66,11 @@ function drawHandover() {
   part("asking")?.append(...[...added].map(controlRequestRow));
 }
 
-const deeperSwitch = /** @type {HTMLInputElement | null} */ (part("deeper"));
-deeperSwitch?.addEventListener("change", () => setScreen({ deeper: deeperSwitch.checked }));
-
 onChange(() => {
-  const { own, room: { poll, scene, screen } } = state;
+  const { own, room: { poll, screen } } = state;
   const open = !hasEnded();
   setText(part("lost"), String(own?.lost ?? "–"));
-  show(part("join"), open && (role === "drive" || screen?.code));
+  show(part("join"), open && (screen?.code || (role === "drive" && !lesson)));
   setText(button("code"), say(screen?.code ? "room.code.hide" : "room.code.show"));
   setPressed(button("code"), screen?.code);
   setPressed(button("dark"), screen?.black);
@@ -80,14 +78,8 @@ onChange(() => {
   show(part("idle"), open && own?.minutesLeft);
   setText(part("idle-text"), own?.minutesLeft ? say("room.idle", { n: own.minutesLeft }) : "");
   show(part("desk-ask"), open && !poll);
-  show(part("desk-scenes"), open && !screen?.task);
+  show(part("desk-scenes"), open);
   for (const element of [button("code"), button("end"), find(".beats")]) show(element, open);
-  for (const element of all(".scenes [data-index]")) {
-    const { index, name } = element.dataset;
-    setPressed(element, Number(index) === scene?.index && name === (screen?.slide ?? "") && !screen?.summary && !screen?.demo);
-  }
-  setPressed(button("summary"), screen?.summary);
-  if (deeperSwitch) deeperSwitch.checked = Boolean(screenSettings().deeper);
   drawPollButtons();
   drawHandover();
 });
@@ -97,14 +89,10 @@ const endDialog = /** @type {HTMLDialogElement | null} */ (part("end"));
 onAction("code", () => setScreen({ code: !screenSettings().code }));
 onAction("dark", () => setScreen({ black: !screenSettings().black }));
 onAction("details", () => setScreen({ details: !screenSettings().details }));
-onAction("summary", () => setScreen({ summary: true }));
 onAction("keep-open", () => setScreen({})); // any command restarts the idle timeout
-onAction("scene", ({ index }) => act({ do: "scene", index: Number(index) }));
-onAction("slide", ({ index, name }) => act({ do: "slide", index: Number(index), slide: name }));
 onAction("wheel-give", ({ to }) => act({ do: "wheel-give", to: Number(to) }));
 for (const name of ["wheel-take", "poll-close", "poll-again", "poll-end"]) onAction(name, () => act({ do: name }));
 for (const name of ["poll-show", "poll-reveal"]) onAction(name, () => act({ do: name, on: true }));
-for (const name of ["predict", "quiz"]) onAction(name, ({ id }) => act({ do: "poll-open", predict: id }));
 onAction("poll-hide", () => act({ do: "poll-show", on: false }));
 onAction("end", () => endDialog?.showModal());
 onAction("end-no", () => endDialog?.close());

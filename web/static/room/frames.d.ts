@@ -24,6 +24,10 @@ export interface Poll {
   explanation?: Text;
   feedback?: Text[];
   saved?: SavedAnswer;
+  /** A vote and right have one bit for each option, and each round's counts end with its number of voters. */
+  multiple?: boolean;
+  /** The room accepts poll-undo. */
+  undoable?: boolean;
 }
 
 /** How a vote is recorded in the voter's own progress. See server/room/task.go. */
@@ -52,6 +56,8 @@ export interface Screen {
   slide?: string;
   /** How often the presenter has started over. */
   restarts?: number;
+  /** Whether the lecture includes each row of the outline, where that differs from the default. */
+  chosen?: Record<string, boolean>;
 }
 
 /** Sent to every page. */

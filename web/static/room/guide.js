@@ -1,7 +1,7 @@
 // A lesson scene's captions, presenter notes and level of detail.
-import { screenSettings } from "./desk.js";
 import { all, button, find, role, setText, show, stage } from "./dom.js";
-import { onScene, sceneTemplate } from "./scene.js";
+import { isChosen, showsText } from "./outline.js";
+import { onScene } from "./scene.js";
 import { onChange, state } from "./state.js";
 
 const guide = () => find(".room-guide");
@@ -18,20 +18,12 @@ export const isVariant = () => "variant" in stage.dataset;
 /** @param {HTMLElement} element */
 const timeOf = (element) => Number(element.dataset.at);
 
-/**
- * Reports whether the clicker visits a scene or question. "Going deeper" is opt-in.
- * @param {HTMLElement} element
- */
-export const isIncluded = ({ dataset }) => !("extra" in dataset) && (!("folded" in dataset) || Boolean(screenSettings().deeper));
-
 export const inShop = () => "shop" in stage.dataset && document.body.dataset.scene === find("main.room")?.dataset.topic;
-
-export const inFoldedScene = () => Boolean(sceneTemplate()?.hasAttribute("data-folded"));
 
 /** The predictions that belong to the current waypoint. */
 export function currentPredictions() {
   const waypoint = waypoints().findLast((t) => t <= captionTime());
-  return all(".room-prediction").filter((element) => timeOf(element) === waypoint && (isIncluded(element) || inFoldedScene()));
+  return all(".room-prediction").filter((element) => timeOf(element) === waypoint && isChosen(element));
 }
 
 let drawnDetail = "";
@@ -55,13 +47,13 @@ function draw() {
   show(find(".room-step"), time >= 0);
   show(button("details"), !stage.dataset.live);
   captions.forEach((element, i) => show(element, i === stop));
-  all(".desk .notes [data-at]").forEach((element, i) => element.setAttribute("aria-current", i === stop ? "step" : "false"));
+  all(".prompter .notes [data-at]").forEach((element, i) => element.setAttribute("aria-current", i === stop ? "step" : "false"));
   for (const element of all(".room-prediction")) show(element, predictions.includes(element));
   setText(find(".room-step"), `${Math.max(1, waypoints().filter((t) => t <= time).length)}/${waypoints().length}`);
 
   const fullView = state.exploring || state.room.screen?.details;
   const authored = (time >= 0 || isVariant()) && !fullView;
-  find("main.room")?.classList.toggle("room-simple", Boolean(guide() ?? inShop()) && !fullView);
+  find("main.room")?.classList.toggle("room-simple", Boolean(guide() ?? (inShop() || (showsText() && !stage.dataset.live))) && !fullView);
   const needsTools = (role === "drive" || (role === "view" && state.you.driver)) && !(guide() ?? inShop());
   const showsProgram = !guide() && role === "screen" && stage.querySelector("[data-source='program.js']");
   if (!stage.dataset.live) stage.classList.toggle("detailed", Boolean(fullView || needsTools || showsProgram));

@@ -1,10 +1,10 @@
 // The controls of a live room: a sandbox, a demo or a live session. The WebAssembly viewer
 // draws the picture and the events; this module draws the panel and the timeline.
-import { advancePoll, setClicker } from "./clicker.js";
-import { inDemo, stopDemo } from "./demo.js";
-import { find, setText, show, stage } from "./dom.js";
+import { advancePoll, ask, hideResults, setClicker, undoPoll } from "./clicker.js";
+import { asksPrediction, inDemo, stopDemo } from "./demo.js";
+import { find, say, setText, show, stage } from "./dom.js";
 import { onBinary, roomURL } from "./socket.js";
-import { act, resync, state } from "./state.js";
+import { changed, resync, state } from "./state.js";
 
 /**
  * @typedef {object} Panel
@@ -63,6 +63,7 @@ function drawPanel({ parts: { conclusion: latest, ...parts }, mode, status, full
   show(element("read-only"), past);
   show(element("save"), mode !== "recording");
   element("return").toggleAttribute("disabled", !past);
+  if (state.you.owner) requestAnimationFrame(changed); // the next step may differ
 }
 
 /** @type {string | undefined} The position that the server has yet to confirm. */
@@ -105,20 +106,33 @@ function step(by) {
   return seek(timeline.value);
 }
 
+/** The demo has moved on since its poll was open, and that cannot be undone. */
+let stepped = false;
+
 /**
  * Asks the prediction, performs the demo's steps, and reveals the answer once the picture shows it.
  * After the conclusion, it returns to the lesson. During an animation, it skips to its end instead.
+ * @returns {import("./clicker.js").Move}
  */
-async function next() {
+function next() {
   const { poll } = state.room;
-  const { prediction } = stage.dataset;
-  if (poll && (poll.phase === "open" || !poll.predict)) await advancePoll(poll);
-  else if ("behind" in stage.dataset) await seek(stage.dataset.liveMode === "live" ? "live" : timeline.value);
-  else if (poll?.graded) await advancePoll(poll);
-  else if (stage.dataset.liveMode !== "live") element(timeline.value === timeline.max ? "return" : "forward").click();
-  else if (inDemo && shown.get("conclusion")) await stopDemo();
-  else if (prediction && state.room.here && !poll && !state.own?.asked?.includes(prediction)) await act({ do: "poll-open", predict: prediction });
-  else find("#live-next")?.click();
+  const { prediction, liveMode } = stage.dataset;
+  const label = say("room.next.step");
+  if (poll && (poll.phase === "open" || !poll.predict)) return advancePoll(poll);
+  if ("behind" in stage.dataset) return { label: say("room.next.skip"), run: () => seek(liveMode === "live" ? "live" : timeline.value) };
+  if (poll?.graded) return advancePoll(poll);
+  if (liveMode !== "live") return { label, run: () => element(timeline.value === timeline.max ? "return" : "forward").click() };
+  if (inDemo && shown.get("conclusion")) return { label: say("room.resume"), run: stopDemo };
+  if (prediction && state.room.here && !poll && asksPrediction() && !state.own?.asked?.includes(prediction)) return ask(prediction);
+  if (poll?.shown) return hideResults;
+  return { label: find("#live-next")?.textContent ?? "", run: () => find("#live-next")?.click() };
+}
+
+/** Undoes a poll's last press, or else looks back at the previous event. */
+async function previous() {
+  const { poll } = state.room;
+  const lookBack = () => element("back").click();
+  await (poll ? undoPoll(poll, poll.predict && stepped && lookBack) : lookBack());
 }
 
 /**
@@ -144,7 +158,7 @@ if (stage.dataset.live) {
     new ResizeObserver(() => lockstepViewer.send("width", stage, element("picture").clientWidth)).observe(element("picture"));
   });
   new MutationObserver(drawConclusion).observe(stage, { attributeFilter: ["data-behind"] });
-  setClicker({ ready: () => true, next, previous: async () => element("back").click() });
+  setClicker({ ready: () => true, next, previous });
 
   on(stage, "click", async ({ target }) => {
     const data = /** @type {Element} */ (target).closest("button")?.dataset;
@@ -153,6 +167,7 @@ if (stage.dataset.live) {
       dialog.showModal();
     } else if (data?.command) {
       dialog.close();
+      stepped = Boolean(state.room.poll);
       await request("command", { method: "POST", body: data.command });
     }
   });

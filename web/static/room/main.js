@@ -33,6 +33,9 @@ import "./slides.js";
 import "./what-if.js";
 import "./topics.js";
 import "./clicker.js";
+import "./outline-editor.js";
+import "./prompter.js";
+import "./handout.js";
 import "./keys.js";
 import "./live.js";
 

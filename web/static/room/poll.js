@@ -21,6 +21,24 @@ function localized(tag, text) {
 const recordedChoice = ({ id, round }) => (role === "view" && state.you.vote?.poll === id ? state.you.vote[round] : undefined);
 
 /**
+ * Reports whether a vote, or the correct answer, includes an option.
+ * @param {Poll} poll
+ * @param {number | undefined} choice
+ * @param {number} option
+ */
+export const includes = ({ multiple }, choice, option) => (multiple ? Boolean((choice ?? 0) & (1 << option)) : choice === option);
+
+/**
+ * Returns the vote that a form would send, or -1 if nothing is selected.
+ * @param {Poll} poll
+ * @param {HTMLFormElement} form
+ */
+function selectedChoice({ multiple }, form) {
+  const options = new FormData(form).getAll("choice").map(Number);
+  return multiple && options.length > 0 ? sum(options.map((i) => 1 << i)) : options[0] ?? -1;
+}
+
+/**
  * @param {Text} option
  * @param {number} index
  */
@@ -33,16 +51,17 @@ let submitting = false;
 /** @param {Poll} poll */
 function createForm(poll) {
   drawnChoice = undefined;
+  const type = poll.multiple ? "checkbox" : "radio";
   const options = poll.options.map((option, i) =>
-    create("label", { className: "option" }, create("input", { type: "radio", name: "choice", value: String(i), required: true }), localized("span", option)));
+    create("label", { className: "option" }, create("input", { type, name: "choice", value: String(i) }), localized("span", option)));
   const group = create("div", { className: "options" }, ...options);
-  group.setAttribute("role", "radiogroup");
+  group.setAttribute("role", poll.multiple ? "group" : "radiogroup");
   group.setAttribute("aria-labelledby", "poll-ask");
   const form = create("form", { className: "poll-form" }, group, create("button", { className: "btn btn-main", type: "submit" }));
   form.addEventListener("change", changed);
   form.addEventListener("submit", async (event) => {
     event.preventDefault();
-    const choice = Number(new FormData(form).get("choice"));
+    const choice = selectedChoice(poll, form);
     submitting = true;
     changed();
     await act({ do: "vote", poll: poll.id, round: poll.round, choice });
@@ -61,13 +80,14 @@ function drawForm(poll) {
   const recorded = recordedChoice(poll);
   const open = poll.phase === "open";
   // Another tab may have voted. Once the round ends, only a recorded answer stays selected.
-  if (!open || (recorded !== undefined && recorded !== drawnChoice)) inputs.forEach((input, i) => { input.checked = i === recorded; });
+  if (!open || (recorded !== undefined && recorded !== drawnChoice)) inputs.forEach((input, i) => { input.checked = includes(poll, recorded, i); });
   drawnChoice = recorded;
-  const selected = inputs.findIndex((input) => input.checked);
   inputs.forEach((input, i) => {
     input.disabled = !open;
-    input.parentElement?.classList.toggle("recorded", i === recorded);
+    input.parentElement?.classList.toggle("recorded", includes(poll, recorded, i));
   });
+  const selected = selectedChoice(poll, form);
+  inputs[0].required = selected < 0;
   show(submit, open);
   submit.disabled = submitting || state.status !== "open";
   setText(submit, say(submitting ? "room.poll.sending" : recorded === undefined ? "room.poll.send" : "room.poll.change"));
@@ -101,6 +121,8 @@ function drawResults(poll) {
   const recorded = recordedChoice(poll);
   const visible = rounds.length > 0 || right !== undefined;
   const largest = Math.max(1, ...rounds.flat());
+  /** @param {number[]} counts */
+  const voters = (counts) => counts[options.length] ?? sum(counts);
   /** @param {number} round */
   const roundClass = (round) => (round < rounds.length - 1 ? "earlier" : "latest");
 
@@ -108,15 +130,15 @@ function drawResults(poll) {
   const resultRow = (option, i) => {
     const row = optionRow(option, i);
     const text = row.lastElementChild?.textContent;
-    row.classList.toggle("right", i === right);
-    if (i === recorded) row.append(create("span", { className: "tag mine", textContent: say("room.poll.mine") }));
-    if (i === right) row.append(create("span", { className: "tag", textContent: say(predict ? "room.poll.run" : "room.poll.correct") }));
+    row.classList.toggle("right", includes(poll, right, i));
+    if (includes(poll, recorded, i)) row.append(create("span", { className: "tag mine", textContent: say("room.poll.mine") }));
+    if (includes(poll, right, i)) row.append(create("span", { className: "tag", textContent: say(predict ? "room.poll.run" : "room.poll.correct") }));
     rounds.forEach((counts, round) => {
       const bar = create("i", { className: `bar ${counts[i] ? roundClass(round) : "zero"}` });
       bar.style.inlineSize = `${(100 * counts[i]) / largest}%`;
       const line = create("span", { className: "bar-line" }, bar, create("span", { className: "num", textContent: String(counts[i]) }));
       line.setAttribute("role", "img");
-      line.setAttribute("aria-label", say("room.poll.bar", { text, n: counts[i], of: sum(counts) }));
+      line.setAttribute("aria-label", say("room.poll.bar", { text, n: counts[i], of: voters(counts) }));
       row.append(line);
     });
     return row;
@@ -125,23 +147,26 @@ function drawResults(poll) {
   show(part("poll-bars"), visible);
   render(find(".poll .bars ol"), [options, right, rounds, recorded, predict], () => (visible ? options.map(resultRow) : []));
   render(find(".poll .bars ul"), rounds, () => (rounds.length < 2 ? [] : rounds.map((counts, round) =>
-    create("li", { className: roundClass(round), textContent: say(round ? "room.poll.second" : "room.poll.first", { n: sum(counts) }) }))));
+    create("li", { className: roundClass(round), textContent: say(round ? "room.poll.second" : "room.poll.first", { n: voters(counts) }) }))));
 }
 
 /**
  * After the reveal: why the correct answer is correct, and why this viewer's was not. If
- * the author explained only the wrong options, everyone sees those explanations.
+ * the author explained only the wrong options, everyone sees those explanations. A poll with
+ * several correct options explains each option.
  * @param {Poll} poll
  */
 function drawExplanation(poll) {
   const { right = -1, explanation = {}, feedback = [] } = poll;
   /** @param {Text | undefined} text */
   const written = (text) => Object.values(text ?? {}).some(Boolean);
-  const reasons = [feedback[right], explanation].filter(written);
-  const wrong = [...feedback.keys()].filter((i) => i !== right && written(feedback[i]) && (i === recordedChoice(poll) || !reasons.length));
-  render(part("poll-explanation"), [poll.id, reasons, wrong], () => [
+  const reasons = poll.multiple ? [] : [feedback[right], explanation].filter(written);
+  /** @param {number} n */
+  const label = (n) => (poll.multiple ? String(n) : say("room.poll.why-not", { n }));
+  const others = [...feedback.keys()].filter((i) => (poll.multiple || i !== right) && written(feedback[i]) && (i === recordedChoice(poll) || !reasons.length));
+  render(part("poll-explanation"), [poll.id, reasons, others], () => [
     ...reasons.map((text) => localized("p", text)),
-    ...wrong.map((i) => create("p", {}, create("b", { textContent: say("room.poll.why-not", { n: i + 1 }) }), " ", localized("span", feedback[i]))),
+    ...others.map((i) => create("p", {}, create("b", { textContent: label(i + 1) }), " ", localized("span", feedback[i]))),
   ]);
 }
 
@@ -170,6 +195,9 @@ function announce({ id, round, phase }) {
   revealPoll();
 }
 
+/** @param {Poll} poll */
+const playsOutcome = (poll) => poll.predict && poll.phase !== "open" && !poll.shown && poll.right === undefined;
+
 let waitedForOutcome = false;
 
 /**
@@ -178,7 +206,7 @@ let waitedForOutcome = false;
  * @param {Poll} poll
  */
 function followOutcome(poll) {
-  const waiting = Boolean(poll.predict && poll.phase !== "open" && !poll.shown && poll.right === undefined);
+  const waiting = playsOutcome(poll);
   if (waiting === waitedForOutcome || role !== "view") return;
   waitedForOutcome = waiting;
   if (waiting) scrollTo(0, 0);
@@ -187,7 +215,7 @@ function followOutcome(poll) {
 
 onChange(() => {
   const { poll } = state.room;
-  show(part("poll"), poll);
+  show(part("poll"), poll && !(role === "screen" && playsOutcome(poll)));
   const justClosed = !poll && document.body.hasAttribute("data-poll");
   if (justClosed && role === "view" && !state.exploring) scrollTo(0, 0); // back to the caption
   document.body.toggleAttribute("data-poll", Boolean(poll));
@@ -195,14 +223,14 @@ onChange(() => {
     setText(part("asked"), "");
     return;
   }
-  const kind = say(poll.predict ? "room.poll.predict" : "room.poll.question");
+  const kind = say(poll.predict ? "room.poll.predict" : poll.multiple ? "room.poll.multiple" : "room.poll.question");
   setText(part("poll-kind"), poll.round > 1 ? say("room.poll.round", { kind, n: poll.round }) : kind);
   setText(part("poll-answered"), say("room.poll.answered", { n: poll.answered }));
   for (const premise of all(".poll-premise")) show(premise, premise.dataset.id === poll.question);
   render(part("poll-ask"), poll.ask, () => [localized("span", poll.ask)]);
   if (role === "view") drawForm(poll);
   else render(part("poll-options"), poll.options, () => poll.options.map(optionRow));
-  show(part("poll-join"), poll.phase === "open" && !state.room.screen?.code);
+  show(part("poll-join"), poll.phase === "open");
   drawResults(poll);
   drawExplanation(poll);
   announce(poll);

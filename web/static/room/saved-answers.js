@@ -3,6 +3,7 @@
 // The viewer may come back and change it, so it is saved with its round: a class then takes the
 // change for the same answer, and not for a second try.
 import { role } from "./dom.js";
+import { includes } from "./poll.js";
 import { hasEnded, onChange, state } from "./state.js";
 
 /** @typedef {import("./frames.js").SavedAnswer} SavedAnswer */
@@ -20,12 +21,12 @@ function combine({ lesson, question, parts, part = 0, joiner = "" }, value) {
   return Object.keys(values).length === parts ? Object.values(values).filter(Boolean).join(joiner) : "";
 }
 
-/** @param {{round: string, saved: SavedAnswer, choice: number}} vote */
-function record({ round, saved, choice }) {
+/** @param {{round: string, saved: SavedAnswer, value: string}} vote */
+function record({ round, saved, value }) {
   const { local, classes } = lockstepProgress;
   const prefix = `lockstep.lesson.${saved.lesson}`;
   try {
-    const answer = combine(saved, saved.values[choice]);
+    const answer = combine(saved, value);
     if (!answer) return;
     const values = { edition: saved.edition, draft: answer, answer, vote: `${round} ${answer}` };
     local.commit(new Map(Object.entries(values).map(([kind, text]) => [`${prefix}.${kind}.${saved.question}`, text])));
@@ -35,7 +36,7 @@ function record({ round, saved, choice }) {
   }
 }
 
-/** @type {{round: string, saved: SavedAnswer, choice: number} | undefined} */
+/** @type {{round: string, saved: SavedAnswer, value: string} | undefined} */
 let pending;
 let recordedRound = "";
 
@@ -51,7 +52,10 @@ function follow() {
   if (pending?.round !== round) flush();
   const choice = poll && vote?.poll === poll.id ? vote[poll.round] : undefined;
   const open = poll?.phase === "open" && !hasEnded();
-  if (poll?.saved && choice !== undefined && (open || round !== recordedRound)) pending = { round, saved: poll.saved, choice };
+  if (poll?.saved && choice !== undefined && (open || round !== recordedRound)) {
+    const { values, joiner = "" } = poll.saved;
+    pending = { round, saved: poll.saved, value: values.filter((_, i) => includes(poll, choice, i)).join(joiner) };
+  }
   if (!open) flush();
 }
 

@@ -1,7 +1,6 @@
 // The presenter's controls for a whole lecture: another lesson, a restart and the class.
 import { all, onAction, part, show } from "./dom.js";
-import { isIncluded } from "./guide.js";
-import { addressOf, slides } from "./slides.js";
+import { addressOf, isChosen, slides } from "./outline.js";
 import { post } from "./socket.js";
 import { act, hasEnded, onChange, onUpdate, report } from "./state.js";
 
@@ -25,7 +24,7 @@ onUpdate(({ room }) => room?.screen && show(part("last-slide"), false));
 onChange(() => show(part("desk-topics"), !hasEnded()));
 
 onAction("start-over", () => /** @type {HTMLDialogElement} */ (part("start-over")).showModal());
-onAction("start-over-yes", () => act({ do: "start-over", ...addressOf(slides.find(isIncluded) ?? slides[0]) }));
+onAction("start-over-yes", () => act({ do: "start-over", ...addressOf(slides.find(isChosen) ?? slides[0]) }));
 
 for (const box of /** @type {HTMLInputElement[]} */ (all("[data-room-part=class]"))) {
   box.addEventListener("change", async () => {

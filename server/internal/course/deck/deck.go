@@ -4,7 +4,6 @@ package deck
 import (
 	"html/template"
 	"slices"
-	"strings"
 )
 
 // Kind says what a slide shows.
@@ -12,24 +11,45 @@ type Kind string
 
 // The kinds of slide.
 const (
+	Title   Kind = "title"
 	Figure  Kind = "figure"
-	Code    Kind = "code"    // a block in the lesson's text
-	Sample  Kind = "sample"  // an excerpt from a file, in the programming language that the lesson shows first
-	List    Kind = "list"    // a list or a table
-	Heading Kind = "heading" // stands for a section that has only prose
+	Code    Kind = "code"   // a block in the lesson's text
+	Sample  Kind = "sample" // an excerpt from a file, in the programming language that the lesson shows first
+	List    Kind = "list"   // a list or a table
+	Image   Kind = "image"
+	Quote   Kind = "quote" // a quotation, an alert or a note
+	Text    Kind = "text"  // the start of a section that has only paragraphs
+	Summary Kind = "summary"
 )
 
-// Slide is one figure, excerpt or list, under its section's heading.
+// The IDs of the slides that a lesson has at most one of.
+const (
+	TitleID   = "~title"
+	SummaryID = "~summary"
+)
+
+// Slide is one figure, excerpt, list, image or passage, under its section's heading.
+//
+// Rooms store its ID, so the numbering must not change. A figure has its scene's ID. FIGURE+N is
+// the Nth code block, list or table after that figure, where a section with none of these counts
+// as one. FIGURE~N is the Nth of the other slides.
 type Slide struct {
-	ID      string // a figure's is its scene's; any other counts from the figure before it
+	ID      string
 	Kind    Kind
 	Heading string
-	Intro   template.HTML   // the paragraph that introduces it
+	Intro   template.HTML   // the paragraph that introduces it; for Text, the remaining paragraphs
 	Lead    template.HTML   // the Intro, if it is short enough to be shown; otherwise the notes have it
-	Pages   []template.HTML // its content, which takes several screens if it is long code; none for a figure
+	Whole   template.HTML   // its content before [TextPages] divided it; empty for code and figures
+	Pages   []template.HTML // its content, which takes several screens if it is long; none for a figure
 	Notes   template.HTML   // the prose around it, for the presenter
 	Quizzes []string        // the IDs of the quizzes between it and the next slide
 	Folded  bool            // it is in a "Going deeper" section
+}
+
+// Omissions lists the lines at which a lesson has something that no slide shows.
+type Omissions struct {
+	InNotes []int // paragraphs that only the presenter sees
+	Missing []int // blocks that a room cannot show
 }
 
 // Translate returns the slides with the texts of their counterparts in another language. A slide
@@ -49,38 +69,12 @@ func Translate(slides, translation []Slide) []Slide {
 		} else {
 			s.Notes = t.Lead + t.Notes
 		}
+		if t.Whole != s.Whole {
+			t.Pages = pagesLike(t.Whole, s.Whole)
+		}
 		if s.Kind != Sample && len(t.Pages) == len(s.Pages) {
 			s.Pages = t.Pages
 		}
 	}
 	return slides
-}
-
-// maxLines is the most code that can be read on a projector.
-const maxLines = 24
-
-// CodePages divides highlighted lines into pages of similar length, at blank lines if possible.
-func CodePages(lines []string) (pages []template.HTML) {
-	for len(lines) > 0 {
-		n := pageLength(lines)
-		code := strings.Trim(strings.Join(lines[:n], "\n"), "\n")
-		pages = append(pages, template.HTML(`<div class="code"><pre><code>`+code+"</code></pre></div>"))
-		lines = lines[n:]
-	}
-	return pages
-}
-
-func pageLength(lines []string) int {
-	if len(lines) <= maxLines {
-		return len(lines)
-	}
-	even := len(lines) / ((len(lines) + maxLines - 1) / maxLines)
-	for distance := range even / 2 {
-		for _, n := range []int{even + distance, even - distance} {
-			if n <= maxLines && lines[n] == "" {
-				return n
-			}
-		}
-	}
-	return even
 }

@@ -1,0 +1,143 @@
+package site
+
+import (
+	"cmp"
+	"context"
+	"html/template"
+	"slices"
+
+	"lockstep/server/internal/course/deck"
+	"lockstep/server/internal/course/livedemo"
+	"lockstep/server/lesson"
+	"lockstep/server/room"
+	"lockstep/web/phrase"
+)
+
+// The rows of an outline that are not slides.
+const (
+	predictionRow deck.Kind = "predict"
+	quizRow       deck.Kind = "quiz"
+	demoRow       deck.Kind = "demo"
+)
+
+// completeOutline adds what only the owner's pages need: the polls, the demos, and the figures as
+// they are printed.
+func (b *roomViewBuilder) completeOutline(v *roomRequest, page *view) {
+	x := page.Room
+	for i, s := range x.Slides {
+		if l, scene := b.content.sceneIn(v.lang, &v.scenes[s.Scene]); s.Kind == deck.Figure && scene != nil && v.demo == nil {
+			// A run that fails is reported when the room reaches it.
+			x.Slides[i].Body, x.Slides[i].Lead, _ = b.lastStop(v.r.Context(), l, scene, page.phrases)
+		}
+	}
+	l, _ := b.content.sceneIn(v.roomLang, &v.scenes[v.topic])
+	state := room.State{Questions: v.questions}
+	for _, q := range state.WholeQuestions() {
+		if v.scenes[v.topic].SameTopic(v.scenes[q.Scene]) {
+			x.Slides = slices.Insert(x.Slides, pollPosition(x.Slides, l, &q), pollRow(v.lang, l, &q))
+		}
+	}
+	if x.Demos != nil {
+		for _, name := range x.Demos.Offered {
+			x.Slides = slices.Insert(x.Slides, demoPosition(x.Slides), demoRows(page.phrases, name)...)
+		}
+	}
+}
+
+// lastStop returns a figure's last picture and its caption.
+func (b *roomViewBuilder) lastStop(ctx context.Context, l *lesson.Lesson, s *lesson.Scene, say phrase.Catalog) (picture, caption template.HTML, err error) {
+	played, err := b.runs.Trace(ctx, s.Link)
+	if err != nil {
+		return "", "", err
+	}
+	if s, err = withComparison(ctx, b.runs, s); err != nil {
+		return "", "", err
+	}
+	last := *s
+	if n := len(s.Stops); n > 0 {
+		last.Start, last.Stops, caption = s.Opening(), s.Stops[n-1:], s.Stops[n-1].Say
+	}
+	last.ID = "print-" + s.ID // keeps the picture's ids apart from the page's
+	pictures := l.Waypoints(&last, played.Events, say)
+	final := pictures[len(pictures)-1]
+	if len(s.Stops) > 0 && final.At < 0 { // its only stop is its start
+		final = pictures[0]
+	}
+	return template.HTML(final.Wide), caption, nil
+}
+
+func pollRow(lang string, l *lesson.Lesson, q *room.Question) roomSlide {
+	text := func(t room.Text) template.HTML { return template.HTML(cmp.Or(t[lang], t["en"])) }
+	row := roomSlide{Slide: deck.Slide{Kind: quizRow, Lead: text(q.Ask), Folded: questionFolded(l, q)}, Key: q.ID, Scene: q.Scene}
+	if q.Predict {
+		row.Kind = predictionRow
+	}
+	for _, option := range q.Options {
+		row.Body += "<li>" + text(option) + "</li>"
+	}
+	row.Title, row.Body = stripTags(string(row.Lead)), "<ol>"+row.Body+"</ol>"
+	return row
+}
+
+// pollPosition puts a quiz after the slide that precedes it in the lesson, which may be nil. Any
+// other question follows its figure.
+func pollPosition(rows []roomSlide, l *lesson.Lesson, q *room.Question) int {
+	at := slices.IndexFunc(rows, func(s roomSlide) bool { return l != nil && slices.Contains(s.Quizzes, blockID(l, q)) })
+	if at < 0 {
+		at = slices.IndexFunc(rows, func(s roomSlide) bool { return s.Kind == deck.Figure && s.Scene == q.Scene })
+	}
+	if at < 0 {
+		return len(rows)
+	}
+	at++
+	for at < len(rows) && (rows[at].Kind == predictionRow || rows[at].Kind == quizRow && !q.Predict) {
+		at++
+	}
+	return at
+}
+
+// demoRows returns the rows of a demo and of its prediction.
+func demoRows(c phrase.Catalog, name string) []roomSlide {
+	row := roomSlide{Slide: deck.Slide{Kind: demoRow}, Key: "demo:" + name, Name: name, Title: c.Say("room.demo.name." + name)}
+	if demo, _ := livedemo.Find(name); demo.Prediction == "" {
+		return []roomSlide{row}
+	}
+	poll := row
+	poll.Kind, poll.Key, poll.Heading = predictionRow, row.Key+"/prediction", c.Say("room.poll.predict")
+	return []roomSlide{row, poll}
+}
+
+// demoPosition puts a demo before the summary, if no figure follows that, and otherwise last.
+func demoPosition(rows []roomSlide) int {
+	at := slices.IndexFunc(rows, func(s roomSlide) bool { return s.Kind == deck.Summary })
+	if at < 0 || slices.ContainsFunc(rows[at:], func(s roomSlide) bool { return s.Kind == deck.Figure && !s.Folded }) {
+		return len(rows)
+	}
+	return at
+}
+
+// Tag returns the key of the phrase that names the row's kind, or "" if its text is enough.
+func (s roomSlide) Tag() string {
+	switch s.Kind {
+	case predictionRow, quizRow:
+		return "room.slide.poll"
+	case deck.Code, deck.Sample:
+		return "room.slide.code"
+	case deck.Figure, deck.Image, deck.List, demoRow:
+		return "room.slide." + string(s.Kind)
+	}
+	return ""
+}
+
+// Action returns the data-room-do of the row's button.
+func (s roomSlide) Action() string {
+	switch {
+	case s.IsText():
+		return "slide"
+	case s.Name != "":
+		return "demo-start"
+	case s.Kind == deck.Figure:
+		return "scene"
+	}
+	return string(s.Kind)
+}
