@@ -24,6 +24,7 @@ verdict.cause.old-primary.crash: "{from} crashed at {away} and {nodes} was promo
 verdict.cause.outlast.wrote: "{who}’s lock expired at {gone}, and {who} wrote without it at {t}."
 verdict.cause.renewals-ended: "{who} never renewed again, and its lock expired at {gone}."
 verdict.cause.own-key.unused: "{who}’s {cmd} set {key} at {t}, but {who} did no work under that key and asked for the lock again. The key blocked it until it expired at {gone}."
+verdict.cause.leaked-count: "{who}’s hold count on {key} never returned to 0, so the key stayed between its jobs."
 verdict.cause.minority-asked: "{who} asked only {nodes} for the lock, which is not a majority of its nodes."
 verdict.cause.recreated: "{who}’s renewal recreated the missing key at {t}, and {who} kept working."
 verdict.cause.recreated.program: "{who}’s {cmd} recreated the missing key at {t}, and {who} kept working."

@@ -24,6 +24,7 @@ verdict.cause.old-primary.crash: "{from} ranap pada {away} dan {nodes} menjadi i
 verdict.cause.outlast.wrote: "Kunci {who} luput pada {gone}, dan {who} menulis tanpa kunci pada {t}."
 verdict.cause.renewals-ended: "{who} tidak memperbaharui kuncinya lagi, dan kunci itu luput pada {gone}."
 verdict.cause.own-key.unused: "{cmd} oleh {who} menetapkan {key} pada {t}, tetapi {who} tidak memulakan kerja dan meminta kunci sekali lagi. {key} menyekatnya sehingga luput pada {gone}."
+verdict.cause.leaked-count: "Kiraan pegangan {who} pada {key} tidak pernah kembali ke 0, jadi key itu kekal walaupun tiada tugas berjalan."
 verdict.cause.minority-asked: "{who} hanya meminta kunci daripada {nodes}, yang bukan majoriti nodnya."
 verdict.cause.recreated: "Pembaharuan {who} mencipta semula key yang hilang pada {t}, dan {who} terus bekerja."
 verdict.cause.recreated.program: "{who} mencipta semula key yang hilang dengan {cmd} pada {t}, lalu terus bekerja."

@@ -24,6 +24,7 @@ verdict.cause.old-primary.crash: "{from} 在 {away} 崩溃，{nodes} 在 {t} 成
 verdict.cause.outlast.wrote: "{who} 的锁在 {gone} 过期，{who} 在 {t} 写入时已不再持有锁。"
 verdict.cause.renewals-ended: "{who} 此后再未续期，锁在 {gone} 过期。"
 verdict.cause.own-key.unused: "{who} 的 {cmd} 在 {t} 设置了 {key}，但 {who} 没有执行业务逻辑，而是再次请求加锁。这个键一直阻塞它，直到 {gone} 过期。"
+verdict.cause.leaked-count: "{who} 对 {key} 的重入计数始终没有归零，所以没有任务时这个键也一直存在。"
 verdict.cause.minority-asked: "{who} 只向 {nodes} 请求过加锁，未达到半数以上节点。"
 verdict.cause.recreated: "{who} 的续期在 {t} 重建了已丢失的键，{who} 随后继续执行业务。"
 verdict.cause.recreated.program: "{who} 在 {t} 用 {cmd} 重建了已丢失的键，随后继续执行业务。"

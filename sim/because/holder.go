@@ -24,6 +24,8 @@ type holding struct {
 	// The waits that ended while the holder was active. ifBusy applies if the holder turns out to
 	// have been busy, and ifIdle otherwise.
 	ifBusy, ifIdle waits
+
+	count holdCount
 }
 
 // trackHolders resolves provisional waits. It processes each event before the waiting clients are
@@ -46,6 +48,8 @@ func (w *Waiting) trackHolders(e *trace.Event) {
 	}
 	h := &c.holding
 	switch e.Kind {
+	case trace.Exec:
+		h.observeCount(e)
 	case trace.Hold:
 		if len(h.keys) == 0 {
 			h.worked = false
@@ -57,8 +61,12 @@ func (w *Waiting) trackHolders(e *trace.Event) {
 		w.endActivePeriod(c, e.T, e.Why != trace.WhyExited)
 		h.worked = true
 	case trace.Release, trace.Lost:
-		w.endActivePeriod(c, e.T, e.Kind == trace.Release || e.Why != trace.WhyExited && !h.worked)
+		busy := e.Kind == trace.Release || e.Why != trace.WhyExited && !h.worked
+		w.endActivePeriod(c, e.T, busy)
 		h.keys = slices.DeleteFunc(h.keys, func(key string) bool { return key == e.Key })
+		if len(h.keys) == 0 {
+			w.settleCount(c, e.Key, busy)
+		}
 	case trace.Fault:
 		if isHalt(e) {
 			w.endActivePeriod(c, e.T, true)
@@ -110,6 +118,9 @@ func (w *Waiting) endActivePeriod(holder *waiter, t trace.Time, busy bool) {
 	if !h.active {
 		return
 	}
+	if h.worked {
+		w.saveWaitsBetweenJobs(holder, t)
+	}
 	until := t
 	if w.heldUp(holder, t) {
 		until = h.busyUntil
@@ -138,7 +149,11 @@ func (w *Waiting) finishHolders(t trace.Time) {
 	for i := range w.clients {
 		c := &w.clients[i]
 		end := c.holding.leaseEnd
-		w.endActivePeriod(c, t, end != trace.Forever && c.clocks.Steady.At(t) < end)
+		busy := end != trace.Forever && c.clocks.Steady.At(t) < end
+		w.endActivePeriod(c, t, busy)
+		if keys := c.holding.keys; len(keys) > 0 {
+			w.settleCount(c, keys[0], busy)
+		}
 	}
 }
 

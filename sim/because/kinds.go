@@ -9,7 +9,7 @@ var CauseKinds = append([]string{
 	PausedWithKey, OrphanedByCrash, Orphaned, NodeDown, Partitioned, Slowed, MessageLost, TimedOut,
 	TooLate, SplitVote, LateCommit, Takeover, Overwritten, ShareRemoved, ShareExpired, BothAdmitted,
 	Skew, MessageFault, Rejected, ConsoleSet, ClockBack, SlowNode, HolderCrashed, HeldBriefly,
-	HeldUnused, Unreleased, Refreshed, ownKeyUnused, minorityAsked, renewalsEnded,
+	HeldUnused, Unreleased, Refreshed, ownKeyUnused, minorityAsked, renewalsEnded, leakedCount,
 	TickReleased, TickExpired, TickKeys, ReleasedEarly,
 	EntryExpired, OverAdmitted, CircularWait, ReleaseLost,
 	SessionPaused, SessionCut, SessionIdle, SessionCrashed, SessionShared, SessionKept, SessionLeaked,

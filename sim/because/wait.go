@@ -51,6 +51,7 @@ type Waiting struct {
 	faulted  bool // a fault has been injected
 
 	schedule schedule
+	leak     leak
 
 	orphans []orphan
 	members []trace.NodeID // the members of the consensus service
