@@ -64,7 +64,15 @@ var evidenceCases = []struct {
 	},
 	{
 		"a queued SET runs late", "queued-set.yaml", "stuck",
-		[]string{"set lock:stock at 21.3 s, but B did no work under that key", `21.3\d+ s B → n2 line 6 SET .* OK`}, "reentrant|already held",
+		[]string{"set lock:stock at 21.3 s, but B did no work under that key", `21.3\d+ s B → n2 line 6 SET .* OK \[B had given up`}, `reentrant|already held|29.6\d+ s .*given up`,
+	},
+	{
+		"a release is in flight when the wait ends", "returned-lock.mjs --world abandoned-attempt.yaml", "stuck",
+		[]string{`line 17 EVAL .* ⇒ \(integer\) 1 \[ran at 1.012 s\]`}, "no reply",
+	},
+	{
+		"a hold count never returns to zero", "leftover-count.mjs --world leftover-count.yaml", "stuck",
+		[]string{"B was locked out and gave up", "A’s hold count on lock:log never returned to 0", "7.006 s B → n1", "until 27.202 s", "line 15 EVAL .* BUSY"}, "does not show",
 	},
 	{
 		"a TTL is rounded down to zero", "zero-ttl.mjs --world short-jobs.yaml", "broken",
@@ -116,4 +124,10 @@ func printedVerdict(t *testing.T, lang, args, outcome string) string {
 		t.Fatalf("want the outcome %s:\n%s%s", outcome, &stdout, &stderr)
 	}
 	return text[strings.LastIndex(text, "\n\n"):]
+}
+
+// The same waits as in leftover-count.mjs are no fault if the holder means to keep its lock.
+func TestJobsNestedInAnOuterHoldAreNotStuck(t *testing.T) {
+	t.Chdir("testdata/cases/evidence")
+	printedVerdict(t, "en", "outer-hold.mjs --world leftover-count.yaml --set faults=[]", "ok")
 }

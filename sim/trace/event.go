@@ -79,6 +79,8 @@ type Event struct {
 	Since    Time   // when the violating condition began
 	Promised bool   // the algorithm guarantees this rule under the run's faults
 
+	Discarded bool // a reply arrived after its client library had failed the command
+
 	Run        string // the run's link encoding, without its engine version
 	Engine     string
 	Nodes      []NodeInfo

@@ -48,6 +48,7 @@ const (
 	fDetail
 	fSince
 	fPromised
+	fDiscarded
 	fRun
 	fEngine
 	fNodes
@@ -166,6 +167,8 @@ func (f field) lookup(e *Event) (name string, ptr any) {
 		return "clients", &e.Clients
 	case fCapacities:
 		return "capacities", &e.Capacities
+	case fDiscarded:
+		return "discarded", &e.Discarded
 	case fPriorities:
 		return "priorities", &e.Priorities
 	case fLockSets:

@@ -51,7 +51,7 @@ var kinds = [...]struct {
 	Start:     {"start", fieldList{fRun, fEngine, fNodes, fClients}, fieldList{fResources, fLockSets, fPriorities, fCapacities, fCount, fSince, fArrive, fLasts, fTables, fRules, fUntil}},
 	Phase:     {"phase", fieldList{fWho, fPhase}, fieldList{fActivity, fAttempt, fLasts, fLocal, fFile, fLine, fWhy}},
 	Send:      {"send", fieldList{fMsg, fFrom, fTo}, fieldList{fCmd, fReply, fArrive, fLocal, fFile, fLine, fPurpose, fOk, fActivity, fKeys, fRequest}},
-	Deliver:   {"deliver", fieldList{fMsg, fWho}, nil},
+	Deliver:   {"deliver", fieldList{fMsg, fWho}, fieldList{fDiscarded}},
 	Drop:      {"drop", fieldList{fMsg, fWho, fWhy}, fieldList{fBy}},
 	Timeout:   {"timeout", fieldList{fMsg, fWho}, fieldList{fLocal, fFile, fLine, fPurpose, fActivity}},
 	Exec:      {"exec", fieldList{fNode, fCmd, fReply}, fieldList{fMsg, fWho, fKeys, fLocal, fPurpose, fOk}},

@@ -98,3 +98,17 @@ func (s *programs) label(e *trace.Event) {
 		e.OK = c.lock.Effective()
 	}
 }
+
+// DiscardReply records that the client library dropped the reply with the given [ConnEvent] ID,
+// because it had already failed the command.
+func (p *Program) DiscardReply(id int) {
+	for i := len(p.w.events) - 1; i >= 0; i-- {
+		if e := &p.w.events[i]; e.Kind == trace.Deliver && e.Who == p.ID() {
+			name, _ := trace.ParseMsg(e.Msg)
+			if name.Reply, name.Copy = false, 0; p.w.programs.commands[name] == p.commands[id] {
+				e.Discarded = true
+				return
+			}
+		}
+	}
+}

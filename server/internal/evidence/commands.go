@@ -24,7 +24,18 @@ type command struct {
 	keys       []string   // or its channel
 	lastWrites []*command // the last earlier write to each of its keys, on any node
 	group      *group
+	result     *trace.Event // the execution that produced its reply, even after the failure; nil if none did
 }
+
+func (c *command) reply() string {
+	if c.result == nil {
+		return ""
+	}
+	return c.result.Reply
+}
+
+// discarded reports whether the reply arrived after the client had given up on the command.
+func (c *command) discarded() bool { return c.Replied != nil && c.Replied.Discarded }
 
 // event returns the command's execution or, if it has not run, its Send event.
 func (c *command) event() *trace.Event { return cmp.Or(c.Ran, c.Sent) }
@@ -34,11 +45,17 @@ func (c *command) removedTTL() bool {
 	return slices.ContainsFunc(c.Effects, func(f *history.Effect) bool { return f.TTLChange() == history.TTLRemoved })
 }
 
-// readCommands returns the commands that can be evidence, in order of execution.
-func readCommands(events []*trace.Event) (commands []*command) {
-	h := history.Read(events)
+// readCommands returns the commands before the event end that can be evidence, in order of execution.
+func readCommands(events []*trace.Event, end int) (commands []*command) {
+	h := history.Read(events[:end])
+	results := make(map[*history.Command]*trace.Event)
+	for _, e := range slices.Backward(events) {
+		if e.Kind == trace.Exec && e.Reply != "" {
+			results[h.CommandOf(e)] = e
+		}
+	}
 	for _, original := range h.Commands {
-		c := &command{Command: original, statement: statement{name: original.Name}}
+		c := &command{Command: original, statement: statement{name: original.Name}, result: results[original]}
 		if sent := cmp.Or(c.Sent, h.Send(c.event().Msg)); sent != nil && because.IsProgram(events[0], c.Who) {
 			c.statement.file, c.statement.line = sent.File, sent.Line
 		}
@@ -101,9 +118,9 @@ func (g *group) last() *command  { return g.commands[len(g.commands)-1] }
 func foldRepeats(commands []*command, events []*trace.Event) {
 	type signature struct {
 		statement
-		who, args, reply string
-		node             trace.NodeID
-		removedTTL       bool
+		who, args, reply           string
+		node                       trace.NodeID
+		removedTTL, discarded, ran bool
 	}
 	replicated := slices.ContainsFunc(events[0].Nodes, func(n trace.NodeInfo) bool { return n.Role == trace.RolePrimary })
 	groups := make(map[signature]*group)
@@ -118,7 +135,10 @@ func foldRepeats(commands []*command, events []*trace.Event) {
 		if e.Purpose == trace.ToAcquire && !e.OK {
 			args = c.keys // each retry may have a new token
 		}
-		s := signature{statement: c.statement, who: c.Who, args: strings.Join(args, "\x00"), reply: e.Reply, removedTTL: c.removedTTL()}
+		s := signature{
+			statement: c.statement, who: c.Who, args: strings.Join(args, "\x00"), reply: c.reply(),
+			removedTTL: c.removedTTL(), discarded: c.discarded(), ran: c.result == e,
+		}
 		if replicated {
 			s.node = c.Node
 		}

@@ -35,7 +35,7 @@ func Of(c phrase.Catalog, events []*trace.Event) (lines []Line) {
 	for _, e := range f.sequels {
 		end = e.Seq
 	}
-	for _, g := range f.choose(readCommands(events[:end])) {
+	for _, g := range f.choose(readCommands(events, end)) {
 		lines = append(lines, describe(c, events, g))
 	}
 	return lines

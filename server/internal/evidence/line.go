@@ -39,17 +39,23 @@ func describe(say phrase.Catalog, events []*trace.Event, g *group) Line {
 	}
 	l := Line{
 		Seq: e.Seq, Time: words.Clocked(e.T), Route: unseen.Escape(who) + " → " + strings.Join(nodes, say.Say("list.comma")),
-		Command: commandText(c), Reply: shorten(e.Reply, maxReply),
+		Command: commandText(c), Reply: shorten(c.reply(), maxReply),
 	}
 	if st := c.statement; st.line > 0 {
 		l.Source = say.Say("verdict.evidence.line", "line", unseen.Escape(words.SourceLine(st.file, st.line)))
 	}
-	if e.Reply == "" {
+	if c.result == nil {
 		l.Reply = say.Say("verdict.evidence.unanswered")
 	}
 	var notes []string
 	if c.removedTTL() {
 		notes = append(notes, say.Say("verdict.evidence.ttl-removed"))
+	}
+	if c.result != nil && c.result != e {
+		notes = append(notes, say.Say("verdict.evidence.later", "t", words.Clocked(c.result.T)))
+	}
+	if c.discarded() {
+		notes = append(notes, say.Say("verdict.evidence.discarded", "who", unseen.Escape(who)))
 	}
 	if len(g.commands) > len(nodes) {
 		notes = append(notes, say.Say("verdict.evidence.repeated", "n", strconv.Itoa(len(g.commands)), "t", words.Clocked(g.last().event().T)))

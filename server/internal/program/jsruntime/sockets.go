@@ -136,7 +136,9 @@ func (p *process) dispatch(event world.ConnEvent) {
 		case world.Connected:
 			must(p.call(s.handler.Get("connected")))
 		case world.Replied:
-			must(p.call(s.handler.Get("replied"), p.replyValue(s, event.Reply, command.binary)))
+			if must(p.call(s.handler.Get("replied"), p.replyValue(s, event.Reply, command.binary))).ToBoolean() {
+				p.client.DiscardReply(event.ID)
+			}
 		case world.Pushed:
 			must(p.call(s.handler.Get("pushed"), p.replyValue(s, event.Reply, false)))
 		case world.Closed:

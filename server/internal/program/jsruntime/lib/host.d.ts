@@ -35,7 +35,8 @@ export function keepAlive(busy: () => boolean): void;
 
 export interface SocketHandler {
   connected(): void;
-  replied(reply: any): void;
+  /** Returns whether the client discarded the reply. */
+  replied(reply: any): boolean;
   pushed(message: string[]): void;
   closed(code: string): void;
   /** Converts an error reply. */

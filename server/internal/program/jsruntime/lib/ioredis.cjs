@@ -321,7 +321,11 @@ class Redis extends Commands {
         };
       }
       // A command that times out stays queued, and may still run later.
-      const timer = typeof commandTimeout === "number" ? host.setTimer(() => settle(new Error("Command timed out")), commandTimeout, false) : 0;
+      const timeOut = () => {
+        command.abandoned = true;
+        settle(new Error("Command timed out"));
+      };
+      const timer = typeof commandTimeout === "number" ? host.setTimer(timeOut, commandTimeout, false) : 0;
       this.#unsettled++;
       this.#submit(command);
     });

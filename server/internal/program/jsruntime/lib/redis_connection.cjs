@@ -245,7 +245,10 @@ class Connection {
     const cancel = (error, inFlight) => {
       const index = this.#offline.indexOf(command);
       if (index >= 0) this.#offline.splice(index, 1)[0].settle(error);
-      else if (rejectInFlight && this.#major === 6) command.settle(inFlight(require("./redis6.cjs")));
+      else if (rejectInFlight && this.#major === 6) {
+        command.abandoned = true;
+        command.settle(inFlight(require("./redis6.cjs")));
+      }
     };
     const message = this.#major === 6 ? `Command timed out after ${timeout}ms waiting to be sent` : "";
     if (timeout) host.setTimer(() => cancel(new errors.TimeoutError(message), (late) => new late.TimeoutReadError(timeout)), timeout, false);

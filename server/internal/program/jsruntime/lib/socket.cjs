@@ -8,6 +8,7 @@ const host = require("./host");
  * @property {(reply: any) => void} settle Receives the reply, or an Error.
  * @property {boolean} [binary] Whether the reply's strings arrive as ArrayBuffers.
  * @property {boolean} [background] Whether the client sent it on a timer, so that its reply is no sign of progress.
+ * @property {boolean} [abandoned] Whether its caller has already been given an error, such as a timeout.
  *
  * @typedef {object} Options
  * @property {number} [connectTimeout]
@@ -54,6 +55,7 @@ class Socket {
         const command = this.pending.shift();
         this.#restartTimeout();
         command?.settle(reply);
+        return !!command?.abandoned;
       },
       pushed: (message) => {
         this.#restartTimeout();
