@@ -102,3 +102,13 @@ func TestAnUnfinishedRunIsAnsweredOnlyOnceItIsDecided(t *testing.T) {
 		t.Errorf("at a crash without a majority of sentinels: %+v", x)
 	}
 }
+
+func TestAPauseBeforeTheGrantArrivesIsNotHarmless(t *testing.T) {
+	v := newVisit(t).open("single")
+	grant := v.events[slices.IndexFunc(v.events, func(e *trace.Event) bool { return e.Kind == trace.Hold && e.Who == "B" })]
+	v = v.tap("client:B", grant.T-1)
+	v.run.Actions[0].For = 9600 * trace.Millisecond // B resumes between two of A's orders
+	if x, _ := v.play().answer(); x.Class != faultanswer.Damaged || !strings.HasPrefix(x.Reason, "B’s lock expired during its pause") {
+		t.Errorf("%+v", x)
+	}
+}

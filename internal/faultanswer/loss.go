@@ -34,6 +34,10 @@ func (r *run) howLost(t *turn, shown *trace.Event) string {
 			return say("paused.watchdog")
 		}
 		return say("paused")
+	case because.ElapsedIgnored, because.NoValidity, because.ExpiredBeforeEntry:
+		if r.states.At(cause.Gone).Fault(trace.WhatPause, t.who) != nil {
+			return say("paused")
+		}
 	case because.Stalled, because.WorkOverran, because.Unrenewed:
 		switch {
 		case !renews || !r.missedRenewal(t):

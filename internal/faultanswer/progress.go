@@ -45,7 +45,7 @@ func (r *run) blocksAll(s *availability.State) bool {
 
 // endsOutage reports whether a finding answers a repair that makes the lock available again.
 func (r *run) endsOutage(f finding) bool {
-	return f.kind < noRival && r.tap.Kind == trace.Heal && r.blocksAll(r.states.At(r.events[r.tap.Seq-1])) && !r.blocksAll(r.states.At(f.at))
+	return f.kind < noRival && r.tap.Kind == trace.Heal && r.blocksAll(r.stateBefore(r.tap)) && !r.blocksAll(r.states.At(f.at))
 }
 
 // grantors names what a client must reach to acquire the lock.
@@ -63,16 +63,14 @@ func (r *run) stop() finding {
 		since = latest(since, r.turns[len(r.turns)-1].hold)
 	}
 	final := r.states.At(r.end)
-	if reason := r.outage(final); reason != "" {
-		began := final.Since
-		for _, s := range slices.Backward(r.states) {
-			if r.outage(s) != reason {
-				break
-			}
-			began = s.Since
+	if f := r.outageAt(r.end, since); f.reason != "" {
+		return f
+	}
+	// A repair that comes after the last attempt helps nobody.
+	if i := lastIndex(r.events[since.Seq:], isFailedAttempt); i >= 0 && r.end.Why == trace.EndNothingLeft {
+		if f := r.outageAt(r.events[since.Seq+i], since); f.reason != "" {
+			return f
 		}
-		since = latest(since, began)
-		return finding{stopped, reason, cmp.Or(r.first(since, r.end, isFailedAttempt), since)}
 	}
 	if v := r.first(r.start, r.end, func(e *trace.Event) bool { return e.Rule == trace.RuleDeadlock }); v != nil {
 		return finding{stopped, r.say("stopped.no-ttl"), latest(since, v)}
@@ -90,6 +88,22 @@ func (r *run) stop() finding {
 	}
 	return finding{stopped, r.say("stopped.no-lookup"), at}
 }
+
+// outageAt returns the outage at e, if any. It shows at its first failed attempt from since on.
+func (r *run) outageAt(e, since *trace.Event) finding {
+	reason := r.outage(r.states.At(e))
+	if reason == "" {
+		return finding{}
+	}
+	began := r.states.At(e).Since
+	for began.Seq > since.Seq && r.outage(r.stateBefore(began)) == reason {
+		began = r.stateBefore(began).Since
+	}
+	since = latest(since, began)
+	return finding{stopped, reason, cmp.Or(r.first(since, e, isFailedAttempt), since)}
+}
+
+func (r *run) stateBefore(e *trace.Event) *availability.State { return r.states.At(r.events[e.Seq-1]) }
 
 // outage returns the sentence that says why no client can acquire the lock in a state, or "".
 func (r *run) outage(s *availability.State) (reason string) {
@@ -120,7 +134,7 @@ func (r *run) noFailover(s *availability.State) string {
 	if blocker == availability.NoLeader || blocker == availability.BelowQuorum && running < s.Majority() {
 		blocker = availability.Minority
 	}
-	if blocker == "" && (!s.Agreed() || r.end.Why != trace.EndNothingLeft) {
+	if blocker == "" && (!s.Agreed() || r.end.Why != trace.EndNothingLeft || s != r.states.At(r.end)) {
 		return ""
 	}
 	down := strconv.Itoa(len(s.Sentinels) - running)

@@ -96,6 +96,7 @@ var stageSelectors = [...]string{
 	labpart.Hint:       "tap-hint",
 	labpart.Faults:     "faults",
 	labpart.Story:      "shop-story",
+	labpart.Answer:     "answer",
 	labpart.Watchdog:   `[data-do="watchdog"]`,
 	labpart.Setups:     `[data-do="setup"]:nth-child(1)`,
 	labpart.Setups + 1: `[data-do="setup"]:nth-child(2)`,

@@ -36,9 +36,11 @@ func (s *Stage) Framed() {
 			s.shop.open()
 			s.shop.loop()
 		}
+		s.answer.draw()
 		s.shopPanel.draw()
 	default:
 		s.verdict.drawDecided()
+		s.answer.draw()
 		s.experiments.draw()
 		s.faultList.draw()
 	}

@@ -5,6 +5,7 @@ import (
 	"strings"
 	"testing"
 
+	"lockstep/internal/faultanswer"
 	"lockstep/internal/playerphrases"
 	"lockstep/internal/testing/coursetest"
 	"lockstep/sim/run"
@@ -175,8 +176,10 @@ func (r *harness) respond(q wire.Question) {
 		from, b.Same = to, 0
 	}
 	if a.Lang != "" && !r.noVerdicts {
+		v := verdict.Judge(r.serverPhrases, pointers(events))
 		r.v.Link().Received(wire.AppendVerdict(nil, wire.Verdict{
-			ID: a.ID, Outcome: outcomeOf(verdict.Judge(r.serverPhrases, pointers(events))), Attempt: r.attempt(a.Challenge, events),
+			ID: a.ID, Outcome: outcomeOf(v), Attempt: r.attempt(a.Challenge, events),
+			Explanation: faultanswer.OrVerdict(r.serverPhrases, pointers(events), v),
 		}))
 	}
 }

@@ -194,22 +194,3 @@ func TestALateFaultIsListedAndLightsNoCard(t *testing.T) {
 		t.Errorf("after removing the fault, the list is %s", list)
 	}
 }
-
-func TestTheHintCallsOnlyAHarmlessFaultHarmless(t *testing.T) {
-	for target, want := range map[string]string{"node:n1": "will oversell", "client:A": "will oversell", "node:s1": "no damage"} {
-		r := openShop(t, 1500*wall.Millisecond)
-		r.s.Do("tap", target)
-		hint := ""
-		for range 4000 {
-			r.answer()
-			r.frame()
-			hint = r.view.html[labpart.Hint]
-			if strings.Contains(hint, "will oversell") || strings.Contains(hint, "no damage") {
-				break
-			}
-		}
-		if !strings.Contains(hint, want) {
-			t.Errorf("after a tap on %s, the first conclusion is %q, want %q", target, hint, want)
-		}
-	}
-}

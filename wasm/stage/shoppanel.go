@@ -22,6 +22,7 @@ type shopPanel struct {
 	figure      *viewer.Figure
 	playback    *playback
 	experiments *experiments
+	answer      *answerPanel
 
 	// What the panel shows.
 	run  *loadedRun
@@ -36,7 +37,11 @@ func (s *shopPanel) draw() {
 		s.run = l
 		s.drawSettings()
 	}
-	if hint := shop.HintAt(l.player.State()); changed || hint != s.hint {
+	var answered shop.Hint
+	if s.answer.shown != nil {
+		answered = shop.Hint{Key: l.answer.Hint, Who: l.answer.HintWho}
+	}
+	if hint := shop.HintAt(l.player.State(), answered, len(l.run.Actions) > 0); changed || hint != s.hint {
 		s.hint = hint
 		s.drawHint()
 	}
@@ -70,6 +75,7 @@ func (s *shopPanel) drawHint() {
 			h.write(`<span class="for-%">%</span>`, device, s.phrases.Say(s.hint.Key, "who", s.hint.Who, "tap", s.phrases.Say("tap.with."+device)))
 		}
 	}
+	s.view.SetAttr(Whole, "data-hint", s.hint.Key)
 	s.view.SetHTML(labpart.Hint, h)
 }
 
@@ -88,7 +94,7 @@ func (s *shopPanel) drawStory(told []pacing.Caption) {
 	for _, c := range story[max(len(story)-maxStory, 0):] {
 		text := beats.Voice{Words: s.phrases}.Say(c.Lead, c.Result)
 		h.write(`<li class="%">%</li>`, toneOf(c.Kind), text)
-		if c == &told[len(told)-1] && s.run.player.Playing() {
+		if c == &told[len(told)-1] && s.run.player.Playing() && s.answer.shown == nil {
 			s.figure.Announce(text)
 		}
 	}

@@ -40,6 +40,7 @@ type Stage struct {
 	replay  replay
 	result  challengeResult
 	verdict verdictPanel
+	answer  answerPanel
 
 	// Editing the tree and replacing the shown run.
 	switcher   switcher
@@ -107,6 +108,7 @@ func New(v *viewer.Viewer, figure viewer.View, view View, page Page, scene viewe
 		replay:  replay{view: view, figure: f, playback: &s.playback, dialogs: &s.dialogs},
 		result:  challengeResult{view: view, page: page, phrases: phrases, challenge: &challenge, history: &s.history, replay: &s.replay},
 		verdict: verdictPanel{view: view, phrases: phrases, figure: f, playback: &s.playback, result: &s.result},
+		answer:  answerPanel{view: view, figure: f, playback: &s.playback, verdict: &s.verdict},
 
 		switcher: switcher{
 			view: view, phrases: phrases, figure: f,
@@ -165,9 +167,9 @@ func New(v *viewer.Viewer, figure viewer.View, view View, page Page, scene viewe
 			faults: &s.faults, inRoom: inRoom,
 		},
 		shop:      shopControls{view: view, playback: &s.playback, history: &s.history, editor: &s.editor, experiments: &s.experiments, inRoom: inRoom},
-		shopPanel: shopPanel{view: view, phrases: phrases, figure: f, playback: &s.playback, experiments: &s.experiments},
+		shopPanel: shopPanel{view: view, answer: &s.answer, phrases: phrases, figure: f, playback: &s.playback, experiments: &s.experiments},
 
-		whatIf:   whatIf{view: view, playback: &s.playback, faults: &s.faultList},
+		whatIf:   whatIf{view: view, phrases: phrases, answer: &s.answer, playback: &s.playback, faults: &s.faultList},
 		reporter: roomReporter{whatIf: &s.whatIf, view: view, page: page, figure: f, playback: &s.playback, history: &s.history, inRoom: inRoom},
 		follower: roomFollower{
 			figure:   f,

@@ -7,6 +7,7 @@ const (
 	Hint     = 96 + iota // the line that suggests a tap
 	Faults               // the list of the visitor's faults
 	Story                // the shop's beats since the last fault
+	Answer               // the answer to the last fault
 	Watchdog             // the shop's switch
 	Setups               // the first of the shop's three setup buttons
 )

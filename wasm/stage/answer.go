@@ -1,0 +1,96 @@
+package stage
+
+import (
+	"lockstep/internal/picture/beats"
+	"lockstep/internal/picture/pacing"
+	"lockstep/internal/playground/shop"
+	"lockstep/wasm/internal/labpart"
+	"lockstep/wasm/viewer"
+	"lockstep/web/wall"
+)
+
+// answerPanel shows the server's answer to the last fault from the moment that completes its
+// reason, and rests playback on damage or a rejected write.
+type answerPanel struct {
+	view     View
+	figure   *viewer.Figure
+	playback *playback
+	verdict  *verdictPanel
+
+	shown  *loadedRun // the run whose answer is on the page, or nil
+	goesOn bool       // a later beat is told beside it
+	rested bool       // playback has come to rest in this frame
+
+	// The run that was on its way to the answer in the last frame, and its player's moves.
+	approaching *loadedRun
+	moves       int
+}
+
+// hasAnswer reports whether l has a fault to answer. A program's verdict, with its evidence, says more.
+func (l *loadedRun) hasAnswer() bool {
+	return len(l.run.Actions) > 0 && l.answer.Headline != "" && l.answer.Seq < len(l.events) && l.verdict.Evidence == ""
+}
+
+// answerPosition returns where the answer's event has been drawn, and its beat told if it has one.
+func (l *loadedRun) answerPosition() wall.Span {
+	script, t := l.player.Moment().Script, l.events[l.answer.Seq].T
+	at := min(script.PositionOf(t), l.player.Length())
+	for i := range script.Captions {
+		if c := &script.Captions[i]; l.events[c.Event].T == t {
+			at = c.Rest
+		}
+	}
+	return at
+}
+
+func (a *answerPanel) draw() {
+	l := a.playback.shown
+	approached := a.approaching == l && a.moves == l.player.Moves()
+	a.approaching, a.rested = nil, false
+	m := l.player.Moment()
+	if !l.hasAnswer() || a.playback.incoming != nil || a.verdict.asked && a.verdict.decided || m.Telling != pacing.ByBeats {
+		a.show(nil, false)
+		return
+	}
+	p, due := l.player, l.answerPosition()
+	at, atBeat := p.BeatStop()
+	_, stepping := p.BeatDestination()
+	if stepping {
+		at = p.Position()
+	}
+	if at < due && (p.Playing() || atBeat || m.Happened <= l.answer.Seq) {
+		a.approaching, a.moves = l, p.Moves()
+		a.show(nil, false)
+		return
+	}
+	if approached && l.answer.Rests && p.Playing() && !stepping {
+		p.StopAtBeat(due)
+		a.rested = true
+		a.figure.Update()
+	}
+	if beat := m.Caption(); beat.Kind == beats.Closed {
+		a.show(nil, false) // the shop's final sum has the last word
+	} else {
+		a.show(l, beat.From > due && !m.Told() && !shop.Is(l.events[0]))
+	}
+}
+
+// show puts a run's answer on the page, or removes the answer if l is nil.
+func (a *answerPanel) show(l *loadedRun, goesOn bool) {
+	if goesOn != a.goesOn {
+		a.goesOn = goesOn
+		setFlag(a.view, Whole, "data-goes-on", goesOn)
+	}
+	if l == a.shown {
+		return
+	}
+	if a.shown = l; l == nil {
+		setFlag(a.view, Whole, "data-answer", false)
+		return
+	}
+	var h html
+	h.write(`<b>%</b> %`, l.answer.Headline, l.answer.Reason)
+	a.view.SetHTML(labpart.Answer, h)
+	a.view.SetAttr(Whole, "data-answer", l.answer.Class)
+	a.figure.Announce(l.answer.Headline + " " + l.answer.Reason)
+}
