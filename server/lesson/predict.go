@@ -7,6 +7,7 @@ import (
 	"sort"
 	"strings"
 
+	"lockstep/internal/picture/depiction"
 	"lockstep/sim/goal"
 	"lockstep/sim/strictyaml"
 	"lockstep/sim/trace"
@@ -77,6 +78,9 @@ func (c *compiler) readPredict(at location, text []byte) (*blockNode, error) {
 	f, err := c.findFigure(at, sceneID)
 	if err != nil {
 		return nil, err
+	}
+	if f.scene.Detail == depiction.Steps {
+		return nil, at.errorf("a scene with detail: steps cannot pause for a prediction; use a quiz, or detail: timing")
 	}
 	p.Scene = f.scene
 	if err := p.markRightAnswer(at, f); err != nil {

@@ -110,6 +110,9 @@ func (c *compiler) compileScene(doc *ast.Document, n ast.Node, at location, text
 	if err := c.prepareTraffic(f); err != nil {
 		c.report(err)
 	}
+	if err := s.checkStepwise(events); err != nil {
+		c.report(err)
+	}
 	if err := s.checkRoles(events); err != nil {
 		c.report(err)
 	}

@@ -6,6 +6,8 @@ import (
 	"github.com/yuin/goldmark/ast"
 	"github.com/yuin/goldmark/util"
 
+	"lockstep/internal/picture/pacing"
+	"lockstep/sim/because"
 	"lockstep/sim/strictyaml"
 	"lockstep/sim/trace"
 )
@@ -86,6 +88,18 @@ func (s *Scene) readStep(v strictyaml.Value) error {
 	}))
 	s.steps = append(s.steps, phases)
 	return err
+}
+
+// checkStepwise reports why a scene with "detail: steps" cannot be played step by step.
+func (s *Scene) checkStepwise(events []trace.Event) error {
+	switch {
+	case s.telling() != pacing.BySteps:
+	case len(s.Stops) > 0 || s.Start > 0 || s.Until > 0:
+		return s.at.errorf("detail: steps stops at each of Redlock's steps; remove stops, start and until, or use detail: timing")
+	case len(pacing.New(nil, because.Pointers(events)).Steps) == 0:
+		return s.at.errorf("detail: steps needs a run that begins with a complete attempt of the built-in Redlock; use detail: timing")
+	}
+	return nil
 }
 
 // bindSteps connects a figure to the list of steps that its run highlights: the nearest

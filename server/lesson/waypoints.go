@@ -3,6 +3,7 @@ package lesson
 import (
 	"slices"
 
+	"lockstep/internal/picture/depiction"
 	"lockstep/internal/picture/motion"
 	"lockstep/internal/picture/pacing"
 	"lockstep/sim/trace"
@@ -19,6 +20,7 @@ type Waypoint struct {
 	Clock  string     `json:"clock"`
 	Narrow string     `json:"narrow"`         // SVG
 	Wide   string     `json:"wide,omitempty"` // SVG
+	Step   string     `json:"step,omitempty"` // its caption, if it is one of Redlock's steps
 }
 
 // Waypoints draws a guided scene at its start, its captions and its predictions, and at its
@@ -43,12 +45,7 @@ func (l *Lesson) Waypoints(s *Scene, events []trace.Event, c phrase.Catalog) []W
 	p.SetTelling(s.telling())
 	timeline := s.Timeline(p, s.Detail, c)
 	var list []Waypoint
-	for _, at := range times {
-		if at < 0 {
-			p.End()
-		} else {
-			p.SeekTo(at, -1)
-		}
+	add := func(at trace.Time, step string) {
 		if timeline != nil {
 			timeline.Whole = s.Detail.Traffic() && timeline.Chart.Concludes(p)
 		}
@@ -57,13 +54,31 @@ func (l *Lesson) Waypoints(s *Scene, events []trace.Event, c phrase.Catalog) []W
 			o.Playback = motion.Playback{Moment: p.Moment(), MaxWidth: motion.WideWidth}
 			return string(scene.Draw(p.State(), p.Reached(), o).SVG())
 		}
-		list = append(list, Waypoint{At: at, Clock: words.Clocked(p.Reached()), Narrow: draw(scene.Figure), Wide: draw(scene.Stage)})
+		list = append(list, Waypoint{At: at, Clock: words.Clocked(p.Reached()), Narrow: draw(scene.Figure), Wide: draw(scene.Stage), Step: step})
+	}
+	if s.telling() == pacing.BySteps {
+		for _, step := range p.Moment().Script.Steps {
+			p.StopAtBeat(step.Rest)
+			add(p.Reached(), captionOf(s, p, c))
+		}
+		return list
+	}
+	for _, at := range times {
+		if at < 0 {
+			p.End()
+		} else {
+			p.SeekTo(at, -1)
+		}
+		add(at, "")
 	}
 	return list
 }
 
 // telling returns the words that accompany the scene's stills.
 func (s *Scene) telling() pacing.Telling {
+	if s.Detail == depiction.Steps {
+		return pacing.BySteps
+	}
 	if len(s.Stops) > 0 {
 		return pacing.ByAuthor
 	}

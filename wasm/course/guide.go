@@ -14,7 +14,7 @@ const endOfRun trace.Time = math.MaxInt64
 
 // GuideState is what the controls of a guided scene show.
 type GuideState struct {
-	Step, Steps int  // the current waypoint, from 1, and how many there are
+	Step, Steps int  // the current waypoint, from 1, and how many there are; or else Redlock's step, from 0
 	AtStart     bool // the Back button has no earlier waypoint to go to
 	Details     bool // the full picture and the event controls are shown
 }
@@ -27,6 +27,7 @@ type GuideView interface{ ShowGuide(GuideState) }
 type guide struct {
 	view      GuideView
 	waypoints instants
+	step      int // of a stepwise scene
 	details   bool
 	shown     GuideState
 	playing   bool
@@ -42,6 +43,8 @@ func (s *Scene) Telling() pacing.Telling {
 	switch {
 	case s.guide.details:
 		return pacing.ByEvents
+	case s.stepwise():
+		return pacing.BySteps
 	case len(s.Stops) == 0:
 		return pacing.ByBeats
 	case slices.Contains(s.Steps, trace.PhaseReadClockAgain): // its list has an item for each of Redlock's steps
@@ -90,8 +93,11 @@ func (s *Scene) position() trace.Time {
 // Do handles the buttons "continue", "previous" and "details" of a guided scene, and
 // reports whether name is one of them. After [Scene.ShowVariant], "replay-change" makes the
 // variant play from the step in which it first differs. A scene that plays by itself also gets
-// "hold" and "resume", which suspend a step, and "start-over".
+// "hold" and "resume", which suspend a step, "start-over", and "conclude", which skips to its outcome.
 func (s *Scene) Do(name string) bool {
+	if s.stepwise() && s.doStep(name) {
+		return true
+	}
 	if s.guide == nil || !s.figure.Player().Ready() {
 		return false
 	}
@@ -101,6 +107,10 @@ func (s *Scene) Do(name string) bool {
 		return true
 	case name == "hold", name == "resume", name == "continue" && s.guide.held:
 		s.hold(name == "hold" && s.figure.Player().Playing())
+		return true
+	case name == "conclude":
+		s.conclude()
+		s.asked = s.unansweredAt(s.position())
 		return true
 	case name == "start-over":
 		s.ShowVariant("", 0)
@@ -152,6 +162,18 @@ func (s *Scene) advance() {
 	}
 }
 
+// conclude skips to the last waypoint, or to an unanswered prediction before it.
+func (s *Scene) conclude() {
+	switch points := s.guide.waypoints; {
+	case s.stepwise():
+		s.jumpToStep(pacing.LastStep)
+	case s.figure.ShowsVariant():
+		s.jump(s.variantAt)
+	default:
+		s.jump(s.limit(points[len(points)-1]))
+	}
+}
+
 // hold suspends or resumes the step in progress.
 func (s *Scene) hold(on bool) {
 	if s.guide != nil {
@@ -180,7 +202,7 @@ func (s *Scene) Pressed(k viewer.Key) bool {
 	if s.guide == nil || s.guide.details || !s.figure.Player().Ready() {
 		return false
 	}
-	if c := k.Command(); len(s.Stops)+len(s.predictions) == 0 && (c == viewer.Step || c == viewer.Back) {
+	if c := k.Command(); len(s.Stops)+len(s.predictions) == 0 && !s.stepwise() && (c == viewer.Step || c == viewer.Back) {
 		return false // the figure moves by beats
 	}
 	switch points := s.guide.waypoints; k.Command() {
@@ -189,9 +211,10 @@ func (s *Scene) Pressed(k viewer.Key) bool {
 	case viewer.Back:
 		s.Do("previous")
 	case viewer.Home:
+		s.guide.step = 0
 		s.jump(points[0])
 	case viewer.End:
-		s.jump(s.limit(points[len(points)-1]))
+		s.conclude()
 	case viewer.Keys:
 		if s.guide.offersDetails() {
 			s.Do("details") // the list of keys is part of the details
@@ -211,7 +234,10 @@ func (g *guide) offersDetails() bool {
 
 // show updates the controls for the position t.
 func (g *guide) show(t trace.Time, playing bool) {
-	state := GuideState{Step: max(g.waypoints.passed(t), 1), Steps: len(g.waypoints), AtStart: t <= g.waypoints[0], Details: g.details}
+	g.update(GuideState{Step: max(g.waypoints.passed(t), 1), Steps: len(g.waypoints), AtStart: t <= g.waypoints[0], Details: g.details}, playing)
+}
+
+func (g *guide) update(state GuideState, playing bool) {
 	if state != g.shown || playing != g.playing {
 		g.shown, g.playing = state, playing
 		g.view.ShowGuide(state)

@@ -6,6 +6,7 @@ import (
 	"strconv"
 	"strings"
 
+	"lockstep/internal/picture/pacing"
 	"lockstep/sim/trace"
 	"lockstep/wasm/viewer"
 	"lockstep/web/running"
@@ -78,7 +79,9 @@ func (s *Scene) Framed() {
 	if s.figure.ShowsVariant() {
 		now, stop = endOfRun, -1
 	}
-	if s.guide != nil {
+	if s.stepwise() {
+		s.followSteps()
+	} else if s.guide != nil {
 		s.guide.show(now, p.Playing())
 	}
 	if stop != s.stop {
@@ -111,7 +114,9 @@ func (s *Scene) highlightStep(state *trace.State) {
 		return
 	}
 	step := -1
-	if c := state.Client(trace.ClientID(running.Client(state))); c != nil && c.Line != 0 {
+	if n, ok := s.figure.Player().Moment().Step(); ok && len(s.Steps) == pacing.LastStep {
+		step = n - 1
+	} else if c := state.Client(trace.ClientID(running.Client(state))); c != nil && c.Line != 0 {
 		for i, phases := range s.Steps {
 			if step < 0 && strings.Contains(" "+phases+" ", " "+c.Phase+" ") {
 				step = i
@@ -148,6 +153,9 @@ func (s *Scene) encodePosition() string {
 	if !p.Ready() || !p.Moved() || s.figure.ShowsVariant() {
 		return ""
 	}
+	if s.stepwise() {
+		return s.lesson.edition + " step " + strconv.Itoa(s.guide.step)
+	}
 	at := p.Time()
 	if s.guide != nil {
 		at = s.position() // with reduced motion, p.Time is the time of the last event before the pause point
@@ -161,7 +169,9 @@ func (s *Scene) restorePosition(saved string) {
 	t, happened, _ := strings.Cut(saved, " ")
 	at, ok := trace.ParseWhole(t, math.MaxInt64)
 	n, _ := trace.ParseWhole(happened, math.MaxInt32)
-	if ok && edition == s.lesson.edition {
+	if t == "step" && edition == s.lesson.edition && s.stepwise() {
+		s.guide.step = min(int(n), pacing.LastStep)
+	} else if ok && edition == s.lesson.edition {
 		s.figure.Player().SeekTo(trace.Time(at), int(n))
 	}
 }

@@ -24,7 +24,10 @@ func (s *Scene) ShowVariant(run string, at trace.Time) {
 	s.replayChange = false
 	s.figure.ShowVariant(run, at, func() {
 		s.hold(false)
-		if s.variantAt = at; s.replayChange {
+		s.variantAt = at
+		if s.stepwise() {
+			s.jumpToStep(s.guide.step)
+		} else if s.replayChange {
 			p, points := s.figure.Player(), s.guide.waypoints
 			p.Home()
 			if step := points.passed(min(firstDifference(before, p), at) - 1); step > 0 {

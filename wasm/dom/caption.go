@@ -3,6 +3,7 @@
 package dom
 
 import (
+	"lockstep/internal/picture/depiction"
 	"lockstep/internal/picture/pacing"
 	"lockstep/web/scene"
 )
@@ -15,6 +16,9 @@ func (f *figure) chooseTelling() {
 func (f *figure) telling() pacing.Telling {
 	if f.guide != nil {
 		return f.guide.scene.Telling()
+	}
+	if f.topology.options.Detail == depiction.Steps {
+		return pacing.BySteps
 	}
 	switch data(f.root, "telling") { // a room sets it
 	case "events":

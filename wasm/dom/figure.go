@@ -5,6 +5,7 @@ package dom
 import (
 	"math"
 	"slices"
+	"strconv"
 	"strings"
 	"syscall/js"
 
@@ -29,6 +30,7 @@ type figure struct {
 	parts        [viewer.Parts]element
 	topology     topology
 	timeline     timeline
+	step         string    // the value of data-step
 	underway     bool      // the last value of data-underway
 	height       int       // last height set on the page
 	labels       [2]string // the labels of the two compared runs; empty without a comparison
@@ -253,11 +255,20 @@ func (f *figure) Draw(s *trace.State, t trace.Time, scrubbing bool) {
 	}
 }
 
-// markProgress sets data-underway while a step plays whose caption is not due yet.
+// markProgress sets data-underway while a step plays whose caption is not due yet, and data-step
+// during Redlock's steps.
 func (f *figure) markProgress() {
 	p := f.controller.Player()
+	step := ""
+	if n, ok := p.Moment().Step(); ok {
+		step = strconv.Itoa(n)
+	}
+	if step != f.step {
+		f.step = step
+		f.page.changes.attr(f.parts[viewer.Root], "data-step", step)
+	}
 	to, stepping := p.Destination()
-	if underway := stepping && !p.Moment().Arriving(to); underway != f.underway {
+	if underway := stepping && step == "" && !p.Moment().Arriving(to); underway != f.underway {
 		f.underway = underway
 		f.page.changes.flag(f.parts[viewer.Root], "data-underway", underway)
 	}

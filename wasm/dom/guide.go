@@ -3,10 +3,14 @@
 package dom
 
 import (
+	"slices"
 	"strconv"
 
+	"lockstep/internal/picture/depiction"
+	"lockstep/sim/trace"
 	"lockstep/wasm/course"
 	"lockstep/web/scene"
+	"lockstep/web/wall"
 )
 
 // minWidePicture is the width in CSS pixels from which the wide layout of a simple
@@ -21,12 +25,13 @@ type guide struct {
 	next, previous, toggle, counter element
 
 	details bool
+	steps   bool // its picture lists Redlock's steps
 }
 
 func newGuide(f *figure, s *course.Scene) *guide {
 	find := func(selector string) element { return f.page.host.first(f.root, selector) }
 	g := &guide{
-		figure: f, scene: s,
+		figure: f, scene: s, steps: data(f.root, "detail") == depiction.Steps,
 		next: find("[data-do=continue]"), previous: find("[data-do=previous]"), toggle: find("[data-do=details]"), counter: find(".guide-step"),
 	}
 	s.Guide(g)
@@ -35,6 +40,21 @@ func newGuide(f *figure, s *course.Scene) *guide {
 }
 
 func (g *guide) HasDetailsButton() bool { return g.toggle != noElement }
+
+func (g *guide) DrawsSteps() bool { return g.steps }
+
+// rest returns how long automatic playback stays at the current stop.
+func (g *guide) rest() wall.Span {
+	p := g.figure.controller.Player()
+	var times []trace.Time
+	for _, stop := range g.scene.Stops {
+		times = append(times, stop.At)
+	}
+	if i := slices.Index(times, p.Reached()); i >= 0 {
+		return p.Moment().Script.RestAt(times, i, g.scene.Stops[i].Say)
+	}
+	return 0
+}
 
 func (g *guide) ShowGuide(s course.GuideState) {
 	c, phrases := &g.figure.page.changes, g.figure.page.viewer.Phrases()
@@ -55,6 +75,9 @@ func (g *guide) ShowGuide(s course.GuideState) {
 	c.text(g.toggle, phrases.Say(toggle))
 	c.attr(g.toggle, "aria-expanded", strconv.FormatBool(s.Details))
 	c.text(g.counter, strconv.Itoa(s.Step)+"/"+strconv.Itoa(s.Steps))
+	c.flag(g.figure.parts[0], "data-last-stop", s.Step == s.Steps)
+	c.attr(g.figure.parts[0], "data-stop", strconv.Itoa(s.Step))
+	c.attr(g.figure.parts[0], "data-rest", strconv.Itoa(g.rest().Milliseconds()))
 	if s.Details != g.details {
 		g.details = s.Details
 		c.class(g.figure.parts[0], "detailed", s.Details)

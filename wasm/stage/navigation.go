@@ -128,8 +128,14 @@ func (n *navigation) openVariant(link string, at trace.Time) {
 	n.dialogs.close()
 	n.history.compared = ""
 	n.switcher.forgetEdits()
+	step, stepwise := n.playback.shown.player.Moment().Step()
 	n.playback.shown.player.Pause()
-	n.switcher.show(&transition{at: at, happened: -1})
+	n.switcher.show(&transition{at: at, happened: -1, onShown: func() {
+		p := n.playback.shown.player
+		if steps := p.Moment().Script.Steps; stepwise && len(steps) > 0 { // Redlock's steps are the same in every variant
+			p.StopAtBeat(steps[step].Rest)
+		}
+	}})
 }
 
 // replaceVariant deletes the previous variant's branch and makes r the current branch.

@@ -44,7 +44,7 @@ func (f *Figure) updateNarration() {
 
 // step moves by a beat or, in the details, by an event.
 func (f *Figure) step(c Command) {
-	switch byBeats := f.currentTelling() == pacing.ByBeats; {
+	switch byBeats := f.currentTelling() == pacing.ByBeats || f.telling == pacing.BySteps; {
 	case byBeats && c == Back:
 		f.player.PreviousBeat()
 	case byBeats:

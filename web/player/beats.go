@@ -14,16 +14,19 @@ import (
 func (p *Player) SetTelling(t pacing.Telling) { p.telling = t }
 
 // Caption returns the words of the beat at the playhead. Under an author's captions, it returns
-// words only while [Player.PlayTo] is on its way to one.
+// only Redlock's steps, while [Player.PlayTo] is on its way to one.
 func (p *Player) Caption(v beats.Voice) string {
 	m := p.captionMoment()
+	if n, ok := m.Step(); ok {
+		return v.Say(p.script.Steps[n].Words)
+	}
 	if !p.telling.Authored() {
 		c := m.Caption()
 		return v.Say(c.Lead, c.Result)
 	}
 	if t, ok := p.Destination(); ok && !m.Arriving(t) {
 		m.Still = false // the words go on, even if reduced motion stops the picture
-		return v.Say(m.Underway(t))
+		return v.Say(m.Underway())
 	}
 	return ""
 }
@@ -50,6 +53,10 @@ func (p *Player) NextBeat() {
 		p.StopAtBeat(to)
 	}
 	m := p.captionMoment()
+	if n, ok := m.Step(); ok && n < pacing.LastStep {
+		p.PlayToBeat(p.script.Steps[n+1].Rest)
+		return
+	}
 	for i := range p.script.Captions {
 		if c := &p.script.Captions[i]; !m.Landed(c) {
 			p.PlayToBeat(c.Rest)
@@ -61,6 +68,10 @@ func (p *Player) NextBeat() {
 
 // PreviousBeat pauses at the beat before the current one, or at the start.
 func (p *Player) PreviousBeat() {
+	if n, ok := p.captionMoment().Step(); ok {
+		p.StopAtBeat(p.script.Steps[max(n-1, 0)].Rest)
+		return
+	}
 	current, to := p.captionMoment().Caption(), wall.Span(0)
 	for i := range p.script.Captions {
 		if c := &p.script.Captions[i]; c.From < current.From || p.AtEnd() && c.Rest < p.at {

@@ -151,7 +151,7 @@ func (p *Player) Tick(elapsed wall.Span) bool {
 	}
 	shown, from := p.Position(), p.at
 	p.carry += min(max(elapsed, 0), maxTick) * wall.Span(p.speed*max(p.animation.speed, Normal)/Normal)
-	p.at = min(p.script.Advance(p.at, p.carry/100, p.skipping()), max(p.maxPosition(), p.at))
+	p.at = min(p.script.Advance(p.at, p.animation.passage.Stretch(p.at, p.carry/100), p.skipping()), max(p.maxPosition(), p.at))
 	p.carry %= 100
 	if p.animation.speed > 0 {
 		p.stopAtDestination()

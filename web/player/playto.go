@@ -8,9 +8,10 @@ import (
 
 // animation is a PlayTo in progress. It ends when playback stops or the playhead is moved.
 type animation struct {
-	to    trace.Time
-	beat  wall.Span // for PlayToBeat, the exact destination; otherwise 0
-	speed int       // percent of the player's speed; 0 if there is no animation
+	to      trace.Time
+	beat    wall.Span       // for PlayToBeat, the exact destination; otherwise 0
+	passage *pacing.Passage // nil unless it leads to an author's stop
+	speed   int             // percent of the player's speed; 0 if there is no animation
 }
 
 // PlayTo plays forward to t, or to the end if that comes first, and pauses there. It ignores
@@ -23,7 +24,11 @@ func (p *Player) PlayTo(t trace.Time, limit wall.Span) {
 		p.SeekTo(t, -1)
 		return
 	}
-	p.animate(animation{to: t}, p.positionOf(t), limit)
+	a := animation{to: t}
+	if p.telling == pacing.ByAuthor && p.checkpoints.origin == nil { // a live session hurries no message
+		a.passage = p.script.Passage(p.at, p.positionOf(t))
+	}
+	p.animate(a, p.positionOf(t), limit)
 }
 
 func (p *Player) animate(a animation, to, limit wall.Span) {

@@ -31,12 +31,12 @@ func ParseDetail(name string) (Detail, error) {
 	if d := Detail(name); d.Simple() && !d.Traffic() || d == DetailFull {
 		return d, nil
 	}
-	return "", errors.New("unknown level of detail " + strconv.Quote(name) + "; use mutex, basic, keys, timing or full")
+	return "", errors.New("unknown level of detail " + strconv.Quote(name) + "; use mutex, basic, keys, timing, steps or full")
 }
 
 // Simple reports whether d selects a simplified picture instead of the full view.
 func (d Detail) Simple() bool {
-	return d == DetailMutex || d == DetailBasic || d == DetailKeys || d == DetailTiming || d.Traffic()
+	return d == DetailMutex || d == DetailBasic || d == DetailKeys || d == DetailTiming || d == depiction.Steps || d.Traffic()
 }
 
 // Traffic reports whether d selects one of the pictures of a run with traffic.

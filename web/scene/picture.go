@@ -6,6 +6,7 @@ import (
 	"lockstep/internal/picture/depiction"
 	"lockstep/internal/picture/labels"
 	"lockstep/internal/picture/motion"
+	"lockstep/internal/picture/pacing"
 	"lockstep/internal/picture/timechart"
 	"lockstep/sim/trace"
 	"lockstep/web/draw"
@@ -127,6 +128,9 @@ func (d *drawing) motionOptions() motion.Options {
 	if chart := d.o.Timeline; chart != nil {
 		o.Role, o.Unit = chart.Role, chart.Unit()
 		o.Moment, o.MaxHeight = cmp.Or(o.Moment, timechart.CurrentMoment(chart)), cmp.Or(o.MaxHeight, chart.MaxHeight)
+	}
+	if detail == depiction.Steps && o.Moment.Script != nil {
+		o.Moment.Telling = pacing.BySteps
 	}
 	return o
 }

@@ -87,6 +87,10 @@
  * @property {string} [shown] the run on a stage
  * @property {string} [running] a program's running lines and their clients, such as "12 A B,15 C"
  * @property {string} [variant] the run that a lesson's scene shows in place of its own
+ * @property {string} [stop] the number of the stop at which a guided scene is, or to which it is playing
+ * @property {""} [lastStop] present if that is its last one
+ * @property {string} [rest] for how many milliseconds automatic playback stays there
+ * @property {string} [step] from 0 to 5 while the picture lists Redlock's steps, and otherwise empty
  * @property {string} [asking] the id of the open prediction
  */
 

@@ -17,6 +17,8 @@ func (s *story) exec(e *trace.Event) {
 		} else if e.T > 0 { // at time 0, it is set-up
 			s.tell(Fault, string(e.Node), lead{}, say("operator.runs"))
 		}
+	case !e.OK && e.Purpose == trace.ToRelease:
+		s.spare(e)
 	case !e.OK:
 	case e.Purpose == trace.ToAcquire && len(e.Keys) > 0 && !slices.ContainsFunc(e.Keys, stored):
 		s.tell(Expired, e.Who, s.interrupt(e.Who), say("arrives-expired"))
@@ -57,6 +59,18 @@ func (s *story) release(who string) {
 		s.tell(Released, who, lead{}, say("releases.early"))
 	case s.anyWaiting():
 		s.tell(Released, who, lead{}, say("releases"))
+	}
+}
+
+// spare tells a late release that leaves the next holder's key alone.
+func (s *story) spare(e *trace.Event) {
+	c, info := s.client(e.Who), s.st.Client(trace.ClientID(e.Who))
+	if info == nil || !c.releasing || info.SharesKey() || info.UsesQuorum() || s.shop != nil {
+		return
+	}
+	if other := s.owner(s.st.Node(e.Node), info.Key); other != nil && other != info {
+		c.releasing = false
+		s.tell(Released, e.Who, lead{s.about(e.Who, say("tries-release")), max(s.sent(e.Msg), 0)}, say("spares", "with", string(other.ID)))
 	}
 }
 

@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+	"unicode"
 
 	"lockstep/sim/trace"
 	"lockstep/sim/unseen"
@@ -120,6 +121,8 @@ func (v Voice) name(name string) string {
 	return unseen.Escape(name)
 }
 
+//go:generate go test -run TestLengths -lengths
+
 // ReadingTime returns how long sentences that appear together must stay. It is the same in every
 // language, because the pages of a room share one playhead.
 func ReadingTime(sentences ...Sentence) wall.Span {
@@ -133,5 +136,19 @@ func ReadingTime(sentences ...Sentence) wall.Span {
 			n += strings.Count(value, database) // up to two words
 		}
 	}
-	return wall.Span(max(1200, 300+300*n)) * wall.Millisecond
+	return TimeToRead(n)
+}
+
+// TimeToRead returns how long a number of words must stay.
+func TimeToRead(words int) wall.Span { return wall.Span(max(1200, 300+300*words)) * wall.Millisecond }
+
+// CountWords counts two Chinese characters as one word.
+func CountWords(text string) int {
+	han := 0
+	for _, r := range text {
+		if 0x4E00 <= r && r <= 0x9FFF {
+			han++
+		}
+	}
+	return han/2 + len(strings.FieldsFunc(text, func(r rune) bool { return unicode.IsSpace(r) || r >= 0x3000 }))
 }

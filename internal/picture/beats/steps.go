@@ -40,10 +40,7 @@ func (s *story) countStep(c *client, e *trace.Event) {
 	c.open, c.waiting = false, !e.OK
 }
 
-// Unnumbered returns a lead without the number of its step.
-func (s Sentence) Unnumbered() Sentence {
-	if s.key == "step.ask" {
-		s.key = "asks"
-	}
-	return s
+// Goal returns what a client needs, which introduces the five steps.
+func Goal(who string, need, nodes int) Sentence {
+	return say("step.goal", "who", who, "need", itoa(need), "of", itoa(nodes))
 }

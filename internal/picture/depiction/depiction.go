@@ -18,6 +18,9 @@ const (
 	Load = "load"
 )
 
+// Steps is the level of detail that draws a run's first Redlock attempt as a list of its five steps.
+const Steps = "steps"
+
 // Lanes suit a run with at most fewRequests requests, or at most manyRequests if its rules concern
 // individual requests.
 const (

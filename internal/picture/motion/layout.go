@@ -41,6 +41,7 @@ type layout struct {
 	width, height float64
 	boxes         map[string]box
 
+	stepper   *trace.ClientState // the only client drawn, as a list of its steps; or nil
 	nodes     []int
 	sentinels []*trace.NodeState
 	offstage  []*trace.NodeState // the nodes that store no lock, which only the details show
@@ -67,6 +68,10 @@ func (f *Frame) arrange() {
 		f.width, inner = WideWidth, WideWidth-48
 	}
 	f.tallied = f.quorum && share(inner, len(f.st.Clients), 8, 240) >= minSlotWidth*float64(len(f.nodes))
+	if _, ok := f.o.Moment.Step(); ok && !f.o.Detailed && f.quorum && len(f.sentinels) == 0 {
+		f.arrangeSteps(inner)
+		return
+	}
 	var rows []row
 	if len(f.sentinels) > 0 {
 		rows = append(rows, f.sentinelRow(inner))

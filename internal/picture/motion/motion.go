@@ -102,6 +102,10 @@ func (f *Frame) Draw() {
 		f.node(j)
 	}
 	f.crowns()
+	if f.stepper != nil {
+		f.steps(sides)
+		return
+	}
 	for i := range f.st.Clients {
 		f.client(&f.st.Clients[i])
 	}

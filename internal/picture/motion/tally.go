@@ -19,6 +19,9 @@ const minSlotWidth = 12
 // slot returns the center and radius of a client's slot for a node. The slots are in the nodes' order.
 func (f *Frame) slot(c *trace.ClientState, node trace.NodeID) (at point, radius float64) {
 	b, n := f.boxes[string(c.ID)], float64(len(c.Nodes))
+	if f.stepper != nil {
+		return point{f.boxes[string(node)].midX(), b.y + 21}, 13
+	}
 	step := min(b.w*.88/n, 36)
 	return point{b.midX() + (float64(slices.Index(c.Nodes, node))-(n-1)/2)*step, b.y + 23}, step * .41
 }
@@ -47,9 +50,8 @@ func (f *Frame) vote(c *trace.ClientState, j int) trace.Vote {
 	return c.Votes[j]
 }
 
-// tally draws a client's slots, one for each node, above the count of its votes.
-func (f *Frame) tally(c *trace.ClientState) {
-	granted, need := 0, f.majority(c)
+// slots draws a client's slots, one for each node, and returns the number of its votes.
+func (f *Frame) slots(c *trace.ClientState) (granted int) {
 	for j := range f.st.Nodes {
 		node := f.st.Nodes[j].ID
 		if !slices.Contains(c.Nodes, node) {
@@ -67,12 +69,20 @@ func (f *Frame) tally(c *trace.ClientState) {
 			f.Circle("slot", unit(at.x), unit(at.y), unit(r))
 		}
 	}
-	b, class := f.boxes[string(c.ID)], "muted mid"
-	if granted >= need {
+	return granted
+}
+
+func (f *Frame) count(c *trace.ClientState, granted int) labels.Text {
+	return labels.Say("motion.votes", "n", strconv.Itoa(granted), "of", strconv.Itoa(len(c.Nodes)), "need", strconv.Itoa(f.majority(c)))
+}
+
+// tally draws a client's slots above the count of its votes.
+func (f *Frame) tally(c *trace.ClientState) {
+	b, class, granted := f.boxes[string(c.ID)], "muted mid", f.slots(c)
+	if granted >= f.majority(c) {
 		class = "strong mid"
 	}
-	count := labels.Say("motion.votes", "n", strconv.Itoa(granted), "of", strconv.Itoa(len(c.Nodes)), "need", strconv.Itoa(need))
-	f.label(class, b.midX(), b.y+48, f.fit("strong", b.w-6, count))
+	f.label(class, b.midX(), b.y+48, f.fit("strong", b.w-6, f.count(c, granted)))
 }
 
 // voter returns the client that counts x as a vote, or nil.

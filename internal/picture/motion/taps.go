@@ -34,7 +34,7 @@ func (f *Frame) tappable() bool { return f.o.Taps && (!f.o.Detailed || f.o.Rules
 
 // scissors returns the targets that cut each client off from the nodes.
 func (f *Frame) scissors() (targets []Target) {
-	if !f.tappable() || f.o.Detailed || len(f.nodes) == 0 || len(f.st.Clients) > maxScissors || f.o.Mutexes {
+	if !f.tappable() || f.o.Detailed || len(f.nodes) == 0 || len(f.st.Clients) > maxScissors || f.o.Mutexes || f.stepper != nil {
 		return nil
 	}
 	node := f.nodes[len(f.nodes)/2]

@@ -32,6 +32,8 @@ func (f *Frame) wire(from, to string) curve {
 		end.y -= gateHeight
 	case n == nil:
 		end.x += (start.x - end.x) * b.w / f.width / 2
+	case f.stepper != nil:
+		end.x = start.x
 	case f.quorum:
 		end.x += (start.x/f.width - .5) * b.w / 4
 		return drop(start, end, .35)
@@ -45,6 +47,9 @@ func (f *Frame) wire(from, to string) curve {
 func (f *Frame) wires() {
 	for i := range f.st.Clients {
 		c := &f.st.Clients[i]
+		if !f.has(string(c.ID)) {
+			continue
+		}
 		f.part("wires", string(c.ID), draw.ClassOf(i))
 		for _, j := range f.nodes {
 			if truth.Participates(f.st, c, j) {
@@ -52,7 +57,7 @@ func (f *Frame) wires() {
 			}
 		}
 		for _, id := range f.resourcesOf(c) {
-			if f.rejected(c) == nil && (c.Inside || !f.crowded()) {
+			if f.has(id) && f.rejected(c) == nil && (c.Inside || !f.crowded()) {
 				f.link("wire", string(c.ID), id)
 			}
 		}
@@ -93,7 +98,7 @@ func (f *Frame) tie(c *trace.ClientState, j int) {
 	}
 	class := ""
 	serves := n.Role != trace.RoleReplica && !truth.Replaced(f.st, n)
-	if serves && c.Belief == nil && (!f.quorum || f.untouched(c) || shop.In(f.st)) {
+	if serves && c.Belief == nil && (!f.quorum || f.stepper != nil || f.untouched(c) || shop.In(f.st)) {
 		class = "wire"
 	}
 	holds := truth.Holds(f.st, c, j) && n.Role != trace.RoleReplica

@@ -1,10 +1,10 @@
 package pacing
 
 import (
+	"slices"
 	"sort"
 
 	"lockstep/internal/picture/beats"
-	"lockstep/sim/trace"
 	"lockstep/web/wall"
 )
 
@@ -24,12 +24,13 @@ type Telling uint8
 const (
 	ByEvents          Telling = iota // the narration of every event
 	ByBeats                          // the beats
-	ByAuthor                         // an author's captions, with a lead on the way to each
-	ByAuthorWithSteps                // the same, with Redlock's five steps
+	ByAuthor                         // an author's captions
+	ByAuthorWithSteps                // the same, with Redlock's five steps on the way to them
+	BySteps                          // those steps alone, and after them the beats
 )
 
 // Authored reports whether an author's captions replace the beats.
-func (t Telling) Authored() bool { return t >= ByAuthor }
+func (t Telling) Authored() bool { return t == ByAuthor || t == ByAuthorWithSteps }
 
 // skips reports whether a wait is for a caption that is not shown.
 func (t Telling) skips(w wait) bool { return t == ByAuthor || t == ByAuthorWithSteps && !w.step }
@@ -77,31 +78,23 @@ func (m Moment) Caption() Caption {
 	return c
 }
 
-// Underway returns what to say on the way to an author's caption at time t: the lead of the last
-// beat before it, or one of Redlock's steps.
-func (m Moment) Underway(t trace.Time) beats.Sentence {
-	c, end := m.Caption(), m.Script.PositionOf(t)
-	if m.Telling == ByAuthorWithSteps && c.Kind == beats.Step && !c.Result.Empty() && !m.Settled(c.At) {
+// Underway returns the step of Redlock to tell on the way to an author's caption, if any. Otherwise,
+// the previous caption stays.
+func (m Moment) Underway() beats.Sentence {
+	switch c := m.Caption(); {
+	case m.Telling != ByAuthorWithSteps || c.Kind != beats.Step:
+	case c.Result.Empty():
+		return c.Lead
+	case !m.Settled(c.At):
 		return c.Result
 	}
-	if !c.Result.Empty() && (m.At > c.Rest || m.Settled(c.At)) {
-		return beats.Sentence{}
-	}
-	for i := range m.Script.Captions {
-		if later := &m.Script.Captions[i]; later.From > c.From && later.From < end && !later.Lead.Empty() {
-			return beats.Sentence{}
-		}
-	}
-	if c.Kind == beats.Step && m.Telling != ByAuthorWithSteps {
-		return c.Lead.Unnumbered()
-	}
-	return c.Lead
+	return beats.Sentence{}
 }
 
 // RestsAt reports whether a step to a beat stops at a position.
 func (s *Script) RestsAt(at wall.Span) bool {
 	i := sort.Search(len(s.Captions), func(i int) bool { return s.Captions[i].Rest >= at })
-	return i < len(s.Captions) && s.Captions[i].Rest == at
+	return i < len(s.Captions) && s.Captions[i].Rest == at || slices.ContainsFunc(s.Steps, func(step Step) bool { return step.Rest == at })
 }
 
 // Told reports whether every beat has been read, or beats are not shown.

@@ -4,25 +4,27 @@ package pacing_test
 
 import (
 	"cmp"
+	"regexp"
+	"slices"
 	"testing"
 
+	"lockstep/internal/picture/beats"
 	"lockstep/internal/picture/pacing"
 	"lockstep/internal/testing/coursetest"
 	"lockstep/lessons"
 	"lockstep/server/lesson"
-	"lockstep/sim/because"
 	"lockstep/sim/lock"
 	"lockstep/sim/run"
 	"lockstep/sim/trace"
 	"lockstep/sim/world"
 	"lockstep/web/phrase"
+	"lockstep/web/player"
 	"lockstep/web/wall"
 )
 
-// Translations have the same stops, so the English lessons stand for all.
-func TestLessonStepsAreShort(t *testing.T) {
+func loadCourse(t *testing.T) (*lesson.Course, func(*run.Run) ([]trace.Event, error)) {
 	engine := world.NewEngine()
-	defer engine.Close()
+	t.Cleanup(engine.Close)
 	play := func(r *run.Run) ([]trace.Event, error) { return coursetest.Library(t).Play(engine, r, 0) }
 	phrases := make(map[string]phrase.Catalog)
 	for _, lang := range phrase.Languages {
@@ -32,7 +34,13 @@ func TestLessonStepsAreShort(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	steps := 0
+	return course, play
+}
+
+// Translations have the same stops, so the English lessons stand for all.
+func TestLessonStepsAreShort(t *testing.T) {
+	course, play := loadCourse(t)
+	steps, phrases := 0, coursetest.Phrases(t, "en")
 	for _, l := range course.Pages("en") {
 		for _, s := range l.Scenes {
 			if !s.Detail.Simple() || s.Detail.Traffic() {
@@ -42,13 +50,14 @@ func TestLessonStepsAreShort(t *testing.T) {
 			if err != nil {
 				t.Fatal(err)
 			}
-			script, from := pacing.New(nil, because.Pointers(events)), s.Opening()
-			for _, w := range l.Waypoints(s, events, phrases["en"])[1:] {
+			p, from := authored(events), s.Opening()
+			for _, w := range l.Waypoints(s, events, phrases)[1:] {
 				to := w.At
 				if to < 0 {
 					to = cmp.Or(s.Until, events[len(events)-1].T)
 				}
-				if took := script.Between(script.PositionOf(from), script.PositionOf(to), pacing.ByAuthor); took > pacing.MaxStep {
+				p.SeekTo(from, -1)
+				if _, took := playTo(p, to); took > pacing.MaxStep {
 					t.Errorf("%s#%s: the step from %v to %v plays for %d ms; add a stop", l.Slug, s.ID, trace.Duration(from), trace.Duration(to), took/wall.Millisecond)
 				}
 				from = to
@@ -59,4 +68,70 @@ func TestLessonStepsAreShort(t *testing.T) {
 	if steps == 0 {
 		t.Error("no lesson has an animated scene")
 	}
+}
+
+func authored(events []trace.Event) *player.Player {
+	p := player.New(0, 0)
+	p.Add(events, true)
+	p.SetTelling(pacing.ByAuthor)
+	return p
+}
+
+// playTo plays to a stop, and returns when its caption appears and when the playhead arrives.
+func playTo(p *player.Player, stop trace.Time) (caption, arrival wall.Span) {
+	const frame = 5 * wall.Millisecond
+	for p.PlayTo(stop, pacing.Never); p.Playing(); p.Tick(frame) {
+		arrival += frame
+		if !p.Moment().Arriving(stop) {
+			caption = arrival
+		}
+	}
+	return caption, arrival
+}
+
+// With -v, this lists the time from each figure's start to its last caption.
+func TestOverviewGetsToThePoint(t *testing.T) {
+	course, play := loadCourse(t)
+	for _, lang := range phrase.Languages {
+		l, _ := course.Lesson(lang, "locks-in-ten-minutes")
+		var times []wall.Span
+		for _, s := range l.Scenes {
+			events, err := play(&s.Run)
+			if err != nil {
+				t.Fatal(err)
+			}
+			took := autoplay(t, s, authored(events))
+			t.Logf("%s, %s: %d ms", lang, s.ID, took.Milliseconds())
+			if took > 20*wall.Second || len(s.Stops) > 5 {
+				t.Errorf("%s, %s: want the outcome within 20 s and five stops", lang, s.ID)
+			}
+			times = append(times, took)
+		}
+		slices.Sort(times)
+		if median := times[len(times)/2]; median > 15*wall.Second {
+			t.Errorf("%s: the median is %d ms", lang, median.Milliseconds())
+		}
+	}
+}
+
+var tag = regexp.MustCompile(`<[^>]*>`)
+
+// autoplay returns when a scene's last caption appears, and checks that there is time to read the others.
+func autoplay(t *testing.T, s *lesson.Scene, p *player.Player) (shown wall.Span) {
+	var stops []trace.Time
+	for _, stop := range s.Stops {
+		stops = append(stops, stop.At)
+	}
+	p.SeekTo(stops[0], -1)
+	var now wall.Span
+	for i, next := range stops[1:] {
+		text := tag.ReplaceAllString(string(s.Stops[i].Say), "")
+		now += p.Moment().Script.RestAt(stops, i, text)
+		caption, arrival := playTo(p, next)
+		if had := now + caption - shown; had+50*wall.Millisecond < beats.TimeToRead(beats.CountWords(text)) {
+			t.Errorf("%q shows for only %d ms", text, had.Milliseconds())
+		}
+		shown, now = now+caption, now+arrival
+	}
+	return shown
 }

@@ -26,6 +26,7 @@ type Script struct {
 	Cues     []Cue     // one for each event, in the order of the trace
 	Flights  []*Flight // the messages that are drawn, in the order in which they were sent
 	Captions []Caption // the beats, in order
+	Steps    []Step    // from 0 to LastStep, or none
 	End      wall.Span // when the last event has come to rest
 
 	charted bool // the run is drawn as lanes or as a pile
@@ -98,6 +99,7 @@ func New(origin *trace.State, events []*trace.Event) *Script {
 	s := &Script{Flights: waiting, Cues: make([]Cue, 0, len(events))}
 	s.record(items)
 	s.caption(told, items)
+	s.findSteps(start)
 	return s
 }
 

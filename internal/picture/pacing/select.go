@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"slices"
 
-	"lockstep/internal/picture/beats"
 	"lockstep/sim/trace"
 	"lockstep/web/wall"
 )
@@ -56,15 +55,6 @@ func selectItems(start *trace.State, events []*trace.Event) (items []*item, wait
 		b.shown = b.worthWatching(silent[b.Who]) && !slices.Contains(hidden, string(b.Node))
 	}
 	return items, slices.DeleteFunc(waiting, func(f *Flight) bool { return !f.flies })
-}
-
-// showSteps gives each of Redlock's steps a moment of its own, although most take no simulated time.
-func showSteps(told []beats.Beat, items []*item) {
-	for _, b := range told {
-		if step := items[b.Event]; b.Kind == beats.Step && !step.shown {
-			step.shown, step.brief = true, true
-		}
-	}
 }
 
 // link returns an item for each event, tied to its message.

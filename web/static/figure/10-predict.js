@@ -35,8 +35,8 @@
    * @param {HTMLElement} figure
    */
   const playThenMark = (block, figure) => {
-    const [next, counter] = [".guide [data-do=continue]", ".guide-step"].map((part) => /** @type {HTMLElement} */ (figure.querySelector(part)));
-    const isLast = () => new Set(counter.textContent?.split("/")).size === 1;
+    const next = /** @type {HTMLElement} */ (figure.querySelector(".guide [data-do=continue]"));
+    const isLast = () => "lastStop" in figure.dataset;
     const isDue = () => {
       const shown = Number(figure.querySelector(".stops > .shown")?.getAttribute("data-at"));
       return !figure.matches("[data-mode=playing], [data-mode=waiting]") && !figure.dataset.asking && (isLast() || shown >= Number(block.dataset.decided));
@@ -64,8 +64,7 @@
       }
     });
     block.dataset.pending = "";
-    steps.observe(figure, { attributeFilter: ["data-mode", "data-asking"] });
-    steps.observe(counter, { childList: true, characterData: true, subtree: true });
+    steps.observe(figure, { attributeFilter: ["data-mode", "data-asking", "data-stop"] });
     block.querySelector(/** @type {"button"} */ ("[data-do=watch]"))?.click(); // stills move at once
     figure.dispatchEvent(new Event("lockstep-answered"));
     document.addEventListener("click", (event) => {

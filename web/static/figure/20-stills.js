@@ -3,7 +3,7 @@
 (() => {
   "use strict";
 
-  /** @typedef {{at: number, clock: string, narrow: string, wide?: string}} Waypoint see server/lesson/waypoints.go */
+  /** @typedef {{at: number, clock: string, narrow: string, wide?: string, step?: string}} Waypoint see server/lesson/waypoints.go */
 
   const minWidePicture = 558; // as in wasm/dom/guide.go
   const { lesson, edition } = document.querySelector("main")?.dataset ?? {};
@@ -62,6 +62,7 @@
     const unanswered = (/** @type {number} */ i) =>
       predictions.find((block) => Number(block.dataset.at) === timeOf(i) && !("answered" in block.dataset) && !load(`answer.${block.id}`));
     const hasCaption = (/** @type {number} */ i) => captions.some((li) => Number(li.dataset.at) === timeOf(i));
+    const stepwise = Boolean(waypoints[0].step); // Redlock's steps count from 0, and share their times
     let index = 0;
 
     /**
@@ -76,7 +77,10 @@
       const caption = captions.findLast((li) => Number(li.dataset.at) <= timeOf(i));
       for (const li of captions) li.classList.toggle("shown", li === caption);
       figure.querySelector("[data-part=clock]")?.replaceChildren(clock);
-      part(".guide-step").textContent = `${i + 1}/${waypoints.length}`;
+      if (stepwise) part("[data-part=now]").textContent = waypoints[i].step ?? "";
+      figure.dataset.stop = String(stepwise ? i : i + 1);
+      figure.toggleAttribute("data-last-stop", last);
+      part(".guide-step").textContent = `${figure.dataset.stop}/${waypoints.length - Number(stepwise)}`;
       next.textContent = say(last ? "guide.replay" : "guide.continue");
       next.classList.toggle("btn-main", !last);
       back.ariaDisabled = String(i === 0);
@@ -86,7 +90,8 @@
     /** @type {typeof show} */
     const move = (i, asking) => {
       show(i, asking);
-      lockstepViewer.sendLatest(figure, "go-to", figure, waypoints[i].at, figure.dataset.asking ?? "");
+      if (stepwise) lockstepViewer.sendLatest(figure, "do", figure, `step ${i}`, "");
+      else lockstepViewer.sendLatest(figure, "go-to", figure, waypoints[i].at, figure.dataset.asking ?? "");
     };
     const advance = () => (unanswered(index) ? move(index, unanswered(index)?.id) : move((index + 1) % waypoints.length));
     const retreat = () => move(figure.dataset.asking && hasCaption(index) ? index : Math.max(index - 1, 0));
@@ -113,9 +118,9 @@
     });
 
     const linked = predictions.find((block) => location.hash === `#${block.id}`);
-    const [savedEdition, savedAt] = load(`figure.${figure.id}`).split(" ");
+    const [savedEdition, savedAt, savedStep] = load(`figure.${figure.id}`).split(" ");
     if (linked) move(indexOf(Number(linked.dataset.at)), linked.id);
-    else if (savedEdition === edition) show(indexOf(Number(savedAt)));
+    else if (savedEdition === edition) show(savedAt === "step" ? Number(savedStep) : indexOf(Number(savedAt)));
     else show(0);
     for (const button of [next, back]) button.removeAttribute("disabled");
     if (lockstepViewer.started()) return; // the viewer has enabled the questions

@@ -8,13 +8,17 @@
   const [startShare, keepShare] = [0.8, 0.5];
   const reducedMotion = matchMedia("(prefers-reduced-motion: reduce)");
 
+  /** How many times faster than usual the rests pass. A test sets data-reading-rate on the root. */
+  const readingRate = () => Number(document.documentElement.dataset.readingRate ?? 1);
+
   /**
-   * Returns the milliseconds that a caption needs, at the rate of beats.ReadingTime.
-   * @param {string} text
+   * Returns the share of a figure that is in view, or the share of the view that it fills if that is more.
+   * An embedded page sees only what its host's window leaves of it.
+   * @param {IntersectionObserverEntry} entry
    */
-  const readingTime = (text) => {
-    const words = text.match(/\p{Script=Han}{1,2}|[^\s\p{Script=Han}]+/gu) ?? [];
-    return Math.max(1200, 300 + 300 * words.length);
+  const shareOf = ({ intersectionRect: seen, boundingClientRect: whole, rootBounds }) => {
+    if (seen.height > 0 && seen.top > whole.top + 1 && seen.bottom < whole.bottom - 1) return 1;
+    return seen.height / Math.min(whole.height, innerHeight, rootBounds?.height || Infinity) || 0;
   };
 
   class Autoplay {
@@ -34,17 +38,18 @@
           if (!this.clicking && target instanceof Element && target.closest("button:not(.autoplay), input")) this.enable(false);
         }, true);
       }
+      this.part(".guide [data-do=continue]")?.addEventListener("click", (event) => {
+        if (!this.button || reducedMotion.matches || !this.loaded || !this.atLastStop || this.underway) return;
+        event.stopPropagation(); // Replay plays the whole figure again
+        this.send("start-over");
+        this.toggle();
+      });
       figure.addEventListener("lockstep-answered", () => this.enable(true));
       const changes = new MutationObserver(direct);
-      changes.observe(figure, { attributeFilter: ["data-mode", "data-asking", "data-variant", "data-auto"] });
-      for (const part of figure.querySelectorAll(".guide-step, .control-switch")) {
-        changes.observe(part, { attributes: true, childList: true, characterData: true, subtree: true });
-      }
-      new IntersectionObserver((entries) => {
-        const { intersectionRect, boundingClientRect } = entries[entries.length - 1];
-        this.share = intersectionRect.height / Math.min(boundingClientRect.height, innerHeight) || 0;
-        direct();
-      }, { threshold: Array.from({ length: 21 }, (_, i) => i / 20) }).observe(figure);
+      changes.observe(figure, { attributeFilter: ["data-mode", "data-asking", "data-variant", "data-auto", "data-stop"] });
+      for (const part of figure.querySelectorAll(".control-switch")) changes.observe(part, { attributes: true });
+      const threshold = Array.from({ length: 101 }, (_, i) => i / 100);
+      new IntersectionObserver((entries) => this.scrolled(entries[entries.length - 1]), { threshold }).observe(figure);
       this.enable(this.button !== null);
     }
 
@@ -74,7 +79,7 @@
     }
 
     get atLastStop() {
-      return new Set(this.part(".guide-step")?.textContent?.split("/")).size === 1;
+      return "lastStop" in this.figure.dataset;
     }
 
     /** The switch that gives the figure a second run. */
@@ -91,6 +96,9 @@
     enable(on) {
       on &&= !reducedMotion.matches;
       this.cancelRest();
+      if (!on && this.atLastStop && !this.underway && document.activeElement === this.button) { // it is about to be hidden
+        this.part(".guide [data-do=continue]")?.focus({ preventScroll: true });
+      }
       this.figure.toggleAttribute("data-auto", on);
       this.button?.replaceChildren(this.button.dataset[on ? "pause" : "play"] ?? "");
       this.muteCaptions(false);
@@ -104,13 +112,29 @@
       for (const region of this.figure.querySelectorAll("[data-part=said], .control-said")) region.setAttribute("aria-live", muted ? "off" : "polite");
     }
 
+    /**
+     * Shows the outcome of a figure that is leaving by the top of the view.
+     * @param {IntersectionObserverEntry} entry
+     */
+    scrolled(entry) {
+      const before = this.share;
+      this.share = shareOf(entry);
+      const leaving = this.share > 0 && this.share < Math.min(before, startShare) && entry.intersectionRect.top > entry.boundingClientRect.top + 1;
+      if (leaving && this.enabled && this.loaded && !this.figure.dataset.asking) {
+        this.held = false;
+        this.send("conclude");
+        this.enable(false);
+        this.muteCaptions(true);
+      }
+      direct();
+    }
+
     toggle() {
       if (this.enabled) {
         this.suspend();
         this.enable(false);
         return;
       }
-      if (this.finished) this.send("start-over");
       requestAnimationFrame(() => { // the viewer has drawn by now
         this.enable(true);
         current = this;
@@ -134,7 +158,7 @@
       if (this.held) this.send("resume");
       this.held = false;
       if (this.underway) this.cancelRest();
-      else this.timer ||= window.setTimeout(() => this.advance(), readingTime(this.part(".stops > .shown > :last-child")?.textContent ?? ""));
+      else this.timer ||= window.setTimeout(() => this.advance(), Number(this.figure.dataset.rest) / readingRate());
     }
 
     advance() {
