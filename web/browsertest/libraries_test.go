@@ -75,7 +75,7 @@ func testPitfallOpensItsRun(t *testing.T, f *frontend) {
 	}
 	g := figure{b, "scene-1"}
 	g.wait("!" + g.element("[data-do=play]") + ".disabled")
-	if card := eval[string](b, `document.querySelector("#scene-1 .scene-motion").textContent`); !strings.Contains(card, ", needs ") {
+	if card := eval[string](b, `document.querySelector("#scene-1 .scene-motion").textContent`); !strings.Contains(card, "needs ") {
 		t.Errorf("the run does not open in the simple picture: %q", card)
 	}
 	b.waitNavigation(func() { b.do(chromedp.Click(chromedp.CSS(`.kind a[href*="libraries"]`))) })

@@ -141,17 +141,20 @@ func TestPlayingShowsTheFiveSteps(t *testing.T) {
 	}
 }
 
-func TestAnAuthorsStepShowsOnlyItsLastLead(t *testing.T) {
-	events := play(t, run.Run{Scenario: "first-lock"})
-	refusal := slices.IndexFunc(events, func(e trace.Event) bool { return e.Kind == trace.Decide && !e.OK })
-	p, v := load(events), voice(t, "en")
+func TestAnAuthorsCaptionGetsNoSecondSentence(t *testing.T) {
+	p, v := load(play(t, run.Run{Scenario: "first-lock"})), voice(t, "en")
 	p.SetTelling(pacing.ByAuthor)
-	var got []string
-	for p.PlayTo(events[refusal].T, pacing.Never); p.Playing(); p.Tick(frame) {
-		got = slices.Compact(append(got, p.Caption(v)))
+	for p.PlayTo(200_000, pacing.Never); p.Playing(); p.Tick(frame) {
+		if got := p.Caption(v); got != "" {
+			t.Fatalf("%q replaces the previous caption", got)
+		}
 	}
-	if want := []string{"", "B asks for the lock.", ""}; !slices.Equal(got, want) {
-		t.Errorf("got %q, want %q", got, want)
+}
+
+func TestATokenCheckIsTold(t *testing.T) {
+	got := story(voice(t, "en"), play(t, run.Run{Scenario: "foreign-release-spared"}))
+	if !strings.Contains(got, "A tries to release. The key is B’s, so it stays.") {
+		t.Errorf("got %s", got)
 	}
 }
 

@@ -108,6 +108,14 @@ func SlotPhrase(n *trace.NodeState, key string) string {
 	return "scene.slot.session-ended"
 }
 
+// Lifetime says how long a key without a TTL lasts.
+func (v *Reader) Lifetime(n *trace.NodeState, k *trace.HeldKey) Text {
+	if c := v.st.Client(trace.ClientID(k.Owner)); c != nil && (c.Lock == trace.LockRow || c.Lock == trace.LockAdvisoryXact) {
+		return Say("motion.until-commit")
+	}
+	return Say(SlotPhrase(n, "scene.slot.no-ttl"))
+}
+
 // ShownValue abbreviates a key's value. It shows a stream as its length, and a reentrant
 // lock's hash as the owner's token and hold count.
 func ShownValue(value string) string {

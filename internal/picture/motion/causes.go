@@ -18,6 +18,7 @@ import (
 func (f *Frame) causes() {
 	f.splitKeys()
 	f.duplications()
+	f.aftermath()
 	for i := range f.st.Clients {
 		f.subscription(&f.st.Clients[i])
 	}

@@ -30,6 +30,13 @@ func TestStopsShowTheirCause(t *testing.T) {
 		{"flash-sale", 515 * ms, "woken by release", "subscribed"},
 		{"stale-set", 630 * ms, "read: 100|wrote 99|DEL: no key", "stale"},
 		{"stale-set", 1130 * ms, "stale value", "read: 100"},
+		{"commit-after-release", 150 * ms, "holds the lock", "wrote after"},
+		{"commit-after-release", 250 * ms, "cause-A|wrote after release", "cause-B"},
+		{"ttl-as-patience", 1607 * ms, "cause-A|wrote after expiry", "cause-B"},
+		{"delayed-charge", 92_006 * ms, "delayed by 90 s", "cause-B"},
+		{"deploy", 31_000 * ms, "waited 29", "cause-"},
+		{"late-delete", 43_100 * ms, "cause-B|manual DEL", "expiry"},
+		{"row-lock-crash", 600 * ms, "until the commit", "session"},
 		{"provider-forgets", 90_002_006 * ms, "key forgotten", "checks only"},
 	} {
 		p := load(t, tt.scenario)

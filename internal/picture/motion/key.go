@@ -91,7 +91,7 @@ func (f *Frame) key(n *trace.NodeState, name string, b box) {
 	if n.Down || !f.o.Technical {
 		return
 	}
-	if forever := labels.Say(labels.SlotPhrase(n, "scene.slot.no-ttl")); !k.Stays {
+	if forever := f.read.Lifetime(n, k); !k.Stays {
 		f.meter(box{b.x, b.y + 23, b.w, 4}, ttl(n, k), f.fullTTL(n, k))
 		f.timer("toned end", b.right(), y, b.w-used, labels.SlotPhrase(n, "scene.slot.ttl"), ttl(n, k))
 	} else if f.fits("", b.w-used, forever) {

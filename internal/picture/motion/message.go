@@ -184,21 +184,25 @@ func (f *Frame) extent(x *pacing.Flight) box {
 // on its client, or in a still. It reports whether the message is at rest.
 func (f *Frame) settle(x *pacing.Flight, at point) (_ point, rests bool) {
 	b, u := f.extent(x), f.progress(x)
-	rest, share := at, 0.
-	switch {
-	case f.o.Moment.Still:
-		share = 1
-	case x.Slow && (u <= .5 || !refusal(x)):
-		rest, share = f.route(x).at(.5), 1-math.Abs(2*u-1)
-	case refusal(x) && !f.bare(x):
-		rest, share = f.route(x)[3], u
+	dodge := func(rest point, share float64) {
+		if share > 0 && len(f.air) <= maxNamed {
+			move, _ := f.clearance(b.moved(rest))
+			at, rests = between(at, at.plus(move), share), rests || share > .999
+		}
 	}
-	if share > 0 && len(f.air) <= maxNamed {
-		move, _ := f.clearance(b.moved(rest))
-		at = between(at, at.plus(move), share)
+	switch {
+	case x.Slow && (u <= .5 || !refusal(x)):
+		dodge(f.route(x).at(.5), 1-math.Abs(2*u-1))
+	case refusal(x) && !f.bare(x):
+		dodge(f.route(x)[3], u)
+	}
+	if m := f.o.Moment; m.Still {
+		dodge(at, 1)
+	} else if m.Settled(x.Start) && !rests { // it returns from its place in the still
+		dodge(at, 1-f.after(m.Since).over(300))
 	}
 	at.x = f.inside(at.x+b.midX(), b.w) - b.midX()
-	return at, share > .999
+	return at, rests
 }
 
 // bare reports whether a message is an icon without words, because it is one of many.

@@ -66,7 +66,8 @@ func (f *Frame) header(n *trace.NodeState, b box) {
 	case len(f.nodes) == 1:
 		name = f.name(string(n.ID), labels.Say("scene.store.redis"))
 		note = f.otherKey(n, b.w-100)
-		if f.keys[0] == "" && len(n.Keys) > 0 {
+		scheduled := len(f.keys) == 1 && len(f.st.Resources) == 1 && f.st.Resources[0].Kind == trace.ResourceCron // its key may name the tick
+		if (f.keys[0] == "" || scheduled && note.Key == "") && len(n.Keys) > 0 {
 			note = labels.Literal(n.Keys[0].Name)
 		}
 	case n.Role == trace.RoleReplica:

@@ -118,6 +118,7 @@ func (f *Frame) validitySum(c *trace.ClientState, bar box, known bool) {
 		name, sign, tone string
 		millis           int64
 	}{{"ttl", "", "ink", ttl}, {"elapsed", "−", "warning", elapsed}, {"drift", "−", "edge", drift}, {"validity", "=", "", ttl - elapsed - drift}}
+	signShift := [...]float64{0, 6, 0, -3} // the outer terms are longer
 	f.rect("meter", bar, 2)
 	left, column := bar, bar.w/float64(len(terms))
 	for i, term := range terms {
@@ -133,7 +134,7 @@ func (f *Frame) validitySum(c *trace.ClientState, bar box, known bool) {
 		}
 		f.say("toned mid", x, y, column-11, labels.Say("motion.sum.millis", "n", value))
 		f.say("toned mid", x, y+lineHeight, column, labels.Say("motion.sum."+term.name))
-		f.label("mid", x-column/2, y, term.sign)
+		f.label("mid", x-column/2+signShift[i], y, term.sign)
 		f.close()
 	}
 }

@@ -82,7 +82,13 @@ func (f *Frame) tally(c *trace.ClientState) {
 	if granted >= f.majority(c) {
 		class = "strong mid"
 	}
-	f.label(class, b.midX(), b.y+48, f.fit("strong", b.w-6, f.count(c, granted)))
+	count := f.count(c, granted)
+	if !slices.ContainsFunc(f.nodes, func(j int) bool { return f.vote(c, j) != trace.NotAsked }) {
+		count.Key = "motion.votes.needed"
+	}
+	if f.fits("strong", b.w-6, count) {
+		f.label(class, b.midX(), b.y+48, f.fit("strong", b.w-6, count))
+	}
 }
 
 // voter returns the client that counts x as a vote, or nil.

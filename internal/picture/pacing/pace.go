@@ -23,7 +23,6 @@ const (
 	compareTime = 1200 * ms // a guard compares a write with what it has seen
 	glanceTime  = 200 * ms  // a guard has nothing to compare it with
 	restLanding = 250 * ms
-	restHold    = 600 * ms
 	longestRest = 1300 * ms
 )
 
@@ -42,7 +41,7 @@ func restAfter(e *trace.Event) wall.Span {
 	case trace.Exec, trace.Replicate, trace.Result:
 		return 450 * ms
 	case trace.Hold, trace.Enter, trace.Lost, trace.Heal, trace.Demote:
-		return restHold
+		return 600 * ms
 	case trace.Write, trace.Read, trace.Expire, trace.Violation, trace.Failure:
 		return 900 * ms
 	case trace.Fault:

@@ -10,7 +10,8 @@ import (
 )
 
 // A Passage is the way from one of an author's stops to the next. A caption describes what happens
-// last, so the routine messages before that are quick. A nil Passage hurries nothing.
+// last, so the routine messages before that are quick, and so is the time after each.
+// A nil Passage hurries nothing.
 type Passage struct {
 	quick []span // in order
 }
@@ -25,13 +26,21 @@ func (s *Script) Passage(from, to wall.Span) *Passage {
 		if f.Start >= told || f.Purpose == trace.ToWrite {
 			continue
 		}
-		until := f.End + restHold
-		if i+1 < len(flights) {
-			until = min(until, flights[i+1].Start)
+		until := flights[i+1].Start
+		if s.troubleBetween(f.End, until) {
+			until = min(until, f.End+restLanding)
 		}
 		p.quick = append(p.quick, span{f.Start, until})
 	}
 	return p
+}
+
+// troubleBetween reports whether anything but routine appears between two positions.
+func (s *Script) troubleBetween(from, to wall.Span) bool {
+	return slices.ContainsFunc(s.Captions, func(c Caption) bool {
+		at := s.Cues[c.Event].Position
+		return !c.Kind.Routine() && c.Kind != beats.Step && from <= at && at < to
+	})
 }
 
 // toldFrom returns where the last exchange among flights begins, or the last acquisition if only
