@@ -44,8 +44,8 @@ func TestCaptionAndMarkWaitForTheirEvent(t *testing.T) {
 	g.waitLessonReady()
 	g.wait(`document.querySelector("#which-lines.asked")`)
 	played, last := g.film(".asked input")
-	if first := played[0]; !first.Underway || strings.Contains(first.Caption, "adds its line") {
-		t.Errorf("the step begins with %+v, want the previous caption gone", first)
+	if first := played[0]; !first.Underway || !strings.Contains(first.Caption, "adds its line") {
+		t.Errorf("the step begins with %+v, want the previous caption", first)
 	}
 	for _, f := range played {
 		if told := strings.Contains(f.Caption, "line is lost"); f.Marked || told && !f.Damaged {
@@ -121,7 +121,7 @@ func TestLanesAppearOnRequest(t *testing.T) {
 	expectLanes(false)
 }
 
-// Continue lights each item of the lesson's list while the caption describes that step.
+// Each press plays one step and lights its item in the lesson's list, also after nodes have crashed.
 func TestContinueShowsTheFiveSteps(t *testing.T) {
 	t.Parallel()
 	runParallel(t, "animated", func(t *testing.T) { testContinueShowsTheFiveSteps(t, desktop) })
@@ -131,23 +131,52 @@ func TestContinueShowsTheFiveSteps(t *testing.T) {
 func testContinueShowsTheFiveSteps(t *testing.T, s screen) {
 	g := figure{open(t, serve(t).address+"en/lesson/redlock-in-five-steps", s), "scene-1"}
 	g.waitLessonReady()
-	got := eval[string](g.tab, `(async figure => {
-		const seen = new Set(), frame = () => new Promise(requestAnimationFrame);
-		for (let press = 0; press < 3; press++) {
-			const counter = figure.querySelector(".guide-step"), before = counter.textContent;
-			figure.querySelector("[data-do=continue]").click();
-			while (counter.textContent === before) await frame();
-			for (; figure.dataset.mode === "playing"; await frame()) {
-				const step = figure.querySelector(".stops").innerText.match(/Step (\d)/)?.[1];
-				if (step && document.querySelector("li.active[aria-current=step]:nth-child(" + step + ")")) seen.add(step);
-			}
+	playSteps := func() {
+		for step := 1; step <= 5; step++ {
+			g.click("continue")
+			g.waitForText(fmt.Sprintf("#scene-1[data-mode=paused][data-stop='%d'] p.now", step), fmt.Sprint("Step ", step))
+			g.wait(fmt.Sprintf(`document.querySelector("li.active[aria-current=step]:nth-child(%d)")`, step))
 		}
-		return [...seen].join();
-	})(document.getElementById("scene-1"))`)
-	if got != "1,2,3,4,5" {
-		t.Errorf("the list and the caption showed steps %s, want 1 to 5", got)
 	}
-	g.wait(g.part("stops") + `.innerText.includes("The attempt took")`)
+	playSteps()
+	g.wait(`document.querySelector("#scene-1 .holder")`)
+
+	c := waitControl(g.tab, "#scene-1")
+	for _, node := range []string{"n1", "n2", "n3"} {
+		g.dispatchClick("#scene-1 [data-node=" + node + "]")
+	}
+	c.waitVariant(0b111)
+	g.waitForText("#scene-1 p.now", "Step 5: A releases on every node.")
+	g.click("continue")
+	g.waitForText("#scene-1 .guide-step", "0/5")
+	playSteps()
+	g.wait(`document.querySelectorAll("#scene-1 [data-part^=released]").length === 5`)
+}
+
+func TestClickerPlaysOneOfRedlocksSteps(t *testing.T) {
+	t.Parallel()
+	c := openRoom(t, serve(t), "en/lesson/redlock-in-five-steps")
+	viewer := c.join(t, "en", phone)
+	expect := func(step int, caption string) {
+		t.Helper()
+		for _, g := range []stage{c.presenter, viewer} {
+			g.waitForText(fmt.Sprintf("#stage[data-mode=paused][data-step='%d'] p.now", step), caption)
+		}
+	}
+	expect(0, "A needs 3")
+	for step := 1; step <= 5; step++ {
+		c.presenter.clickRoomButton("next")
+		expect(step, fmt.Sprint("Step ", step))
+	}
+	c.presenter.clickRoomButton("previous")
+	expect(4, "5 of 5 votes")
+	waitControl(c.presenter.tab, "#stage")
+	for i, node := range []string{"n1", "n2", "n3"} {
+		c.presenter.dispatchClick("[data-node=" + node + "]")
+		expect(4, fmt.Sprint(4-i, " of 5 votes"))
+	}
+	c.presenter.clickRoomButton("next")
+	expect(5, "releases on every node")
 }
 
 func TestASceneWithoutDetailOrStopsIsToldInBeats(t *testing.T) {

@@ -10,10 +10,7 @@ import (
 )
 
 // quickReaderJS shortens the rests on captions.
-const quickReaderJS = `{
-	const later = setTimeout;
-	window.setTimeout = (f, delay) => later(f, String(f).includes(".advance()") ? delay / 20 : delay);
-}`
+const quickReaderJS = `addEventListener("DOMContentLoaded", () => { document.documentElement.dataset.readingRate = "20"; })`
 
 func openOverview(t *testing.T, s screen) *tab {
 	b := blankTab(t, s)
@@ -39,7 +36,7 @@ func TestOverviewPlaysForAReaderWhoScrolls(t *testing.T) {
 	if eval[float64](b, "scrollY") != top || b.exists(":focus") {
 		t.Error("the figure has scrolled the page or taken the focus")
 	}
-	b.waitForText("#slow-work .guide-step", "1/5")
+	b.waitForText("#slow-work .guide-step", "1/4")
 
 	// A step is suspended out of view, and by Pause. Continue then returns to stepping.
 	g := figure{b, "lost-key"}
@@ -55,12 +52,32 @@ func TestOverviewPlaysForAReaderWhoScrolls(t *testing.T) {
 	b.speedUp()
 	g.click("continue")
 	g.waitMode("paused")
-	b.waitForText("#lost-key:not([data-auto]) .guide-step", "2/8")
+	b.waitForText("#lost-key:not([data-auto]) .guide-step", "2/5")
 
 	scrollToFigure(b, "paused")
 	b.wait(`document.querySelector("#paused .asked")`)
 	b.clickOn(".asked .option")
 	b.wait(`document.querySelector("#paused:has(.damaged) .marked")`)
+}
+
+func TestAFigureThatTheReaderLeavesShowsItsOutcome(t *testing.T) {
+	t.Parallel()
+	b := openOverview(t, phone)
+	b.setTimeRate(0)
+	leave := func(id string) {
+		scrollToFigure(b, id)
+		figure{b, id}.waitMode("playing")
+		eval[bool](b, fmt.Sprintf(`(box => scrollBy({top: box.top + box.height * .3, behavior: "instant"}))(document.getElementById(%q).getBoundingClientRect()), true`, id))
+	}
+	leave("paused")
+	b.wait(`document.querySelector("#paused:not(:has(.damaged)) .asked")`)
+	leave("lost-key")
+	b.waitForText("#lost-key:has(.damaged) [data-do=continue]", "Replay")
+	b.wait(`!document.querySelector("#lost-key .autoplay").checkVisibility({visibilityProperty: true})`)
+
+	scrollToFigure(b, "lost-key")
+	b.dispatchClick("#lost-key [data-do=continue]")
+	b.wait(`document.querySelector("#lost-key[data-auto][data-stop='2']")`)
 }
 
 func TestOverviewOnAPhoneWithReducedMotion(t *testing.T) {

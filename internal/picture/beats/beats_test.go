@@ -1,7 +1,6 @@
 package beats_test
 
 import (
-	"slices"
 	"strings"
 	"testing"
 	"testing/fstest"

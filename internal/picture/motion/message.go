@@ -198,7 +198,7 @@ func (f *Frame) settle(x *pacing.Flight, at point) (_ point, rests bool) {
 	}
 	if m := f.o.Moment; m.Still {
 		dodge(at, 1)
-	} else if m.Settled(x.Start) && !rests { // it returns from its place in the still
+	} else if (m.Settled(x.Start) || x.Start <= m.Since) && !rests { // it returns from its place in the still
 		dodge(at, 1-f.after(m.Since).over(300))
 	}
 	at.x = f.inside(at.x+b.midX(), b.w) - b.midX()

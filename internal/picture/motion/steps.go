@@ -36,6 +36,10 @@ func (f *Frame) arrangeSteps(inner float64) {
 // steps draws all that is in front of the nodes, in the picture of Redlock's steps.
 func (f *Frame) steps(sides []side) {
 	f.stepList(f.stepper)
+	b, who := f.boxes[string(f.stepper.ID)], f.who(string(f.stepper.ID))
+	f.part("badge", "", who.Class)
+	f.badge(who, b.x+6, b.y-2, draw.Large)
+	f.End()
 	f.tapSigns()
 	for _, j := range f.nodes {
 		f.nodeFault(&f.st.Nodes[j])
@@ -55,7 +59,6 @@ func (f *Frame) stepList(c *trace.ClientState) {
 	f.part("client", id, "pod "+who.Class+" "+stateClasses[f.read.Status(c).State])
 	defer f.End()
 	f.rect("card", b, corner)
-	f.badge(who, b.x+6, b.y-2, draw.Large)
 	granted := f.slots(c)
 	line := box{b.x + 5, b.y + slotsHeight, b.w - 10, 0}
 	for n := readClock; n <= workOrRelease; n++ {

@@ -1,7 +1,7 @@
 // Next and Previous, which follow the chosen rows of the outline, and each figure's stops and switch.
 import { isDemoStarting, startOfferedDemo, wasTried } from "./demo.js";
 import { all, find, onAction, say, stage } from "./dom.js";
-import { captionTime, currentPredictions, inShop, isVariant, waypoints } from "./guide.js";
+import { captionTime, currentPredictions, inShop, isVariant, redlockStep, redlockSteps, waypoints } from "./guide.js";
 import { addressOf, currentSlide, isChosen, rows, showsText, slides } from "./outline.js";
 import { inRoomScene, onScene, sceneTemplate } from "./scene.js";
 import { act, changed, onChange, state } from "./state.js";
@@ -110,6 +110,7 @@ async function previousSlide() {
 }
 
 function atSceneEnd() {
+  if (redlockStep() >= 0 && !inWhatIf()) return redlockStep() === redlockSteps && stage.dataset.mode !== "playing";
   const time = captionTime();
   return stage.dataset.mode === "ended" || isVariant() || (time >= 0 && waypoints().every((t) => t <= time));
 }
@@ -152,7 +153,8 @@ const approachesStop = () => stage.dataset.mode === "playing" && waypoints().inc
 function playOn() {
   const time = captionTime();
   if (approachesStop()) return { label: say("room.next.skip"), run: () => lockstepViewer.send("present", stage, time, false) };
-  if (time < 0) return { label: say("room.next.step"), run: () => find(".stage [data-do=next]")?.click() };
+  if (redlockStep() === redlockSteps && !inWhatIf()) return { label: say("room.next.step"), run: () => {} }; // it is about to end
+  if (time < 0 || redlockStep() >= 0) return { label: say("room.next.step"), run: () => find(".stage [data-do=next]")?.click() };
   const stop = waypoints().find((t) => t > time) ?? time;
   const label = find(`.room-caption [data-at="${stop}"]`)?.textContent ?? say("room.next.step");
   return { label, run: () => lockstepViewer.send("present", stage, stop, true) };
@@ -174,10 +176,11 @@ async function back() {
   const previous = waypoints().findLast((t) => t < time);
   const scrubber = /** @type {HTMLInputElement} */ (find("[data-part=scrubber]"));
   if (showsText()) await previousSlide();
+  else if (redlockStep() > 0) find(".stage [data-do=back]")?.click();
   else if (isVariant()) await step({ do: "resume" });
   else if (time < 0 && scrubber.value !== scrubber.min) find(".stage [data-do=back]")?.click();
   else if (restoredCure() && atSceneEnd()) await flipSwitch();
-  else if (previous === undefined) await previousSlide();
+  else if (previous === undefined || redlockStep() === 0) await previousSlide();
   else lockstepViewer.send("present", stage, previous, false);
 }
 

@@ -12,6 +12,11 @@ export const waypoints = () => guide()?.dataset.waypoints?.trim().split(" ").map
 /** The time that the caption describes, in microseconds; -1 if the run is not the lesson's. */
 export const captionTime = () => (guide() ? Number(stage.dataset.captionTime ?? stage.dataset.start) : -1);
 
+export const redlockSteps = 5;
+
+/** The step that a picture of Redlock's steps has reached, from 0; -1 in any other picture. */
+export const redlockStep = () => Number(stage.dataset.step || -1);
+
 /** Reports whether the run is a position of the lesson's live control. */
 export const isVariant = () => "variant" in stage.dataset;
 
@@ -49,7 +54,7 @@ function draw() {
   captions.forEach((element, i) => show(element, i === stop));
   all(".prompter .notes [data-at]").forEach((element, i) => element.setAttribute("aria-current", i === stop ? "step" : "false"));
   for (const element of all(".room-prediction")) show(element, predictions.includes(element));
-  setText(find(".room-step"), `${Math.max(1, waypoints().filter((t) => t <= time).length)}/${waypoints().length}`);
+  setText(find(".room-step"), redlockStep() >= 0 ? `${redlockStep()}/${redlockSteps}` : `${Math.max(1, waypoints().filter((t) => t <= time).length)}/${waypoints().length}`);
 
   const fullView = state.exploring || state.room.screen?.details;
   const authored = (time >= 0 || isVariant()) && !fullView;
@@ -82,5 +87,5 @@ const scheduleDraw = () => queueMicrotask(draw); // the viewer may be in the mid
 onChange(scheduleDraw);
 onScene(scheduleDraw);
 lockstepViewer.onStart(scheduleDraw);
-new MutationObserver(draw).observe(stage, { attributeFilter: ["data-caption-time", "data-underway", "data-variant"] });
+new MutationObserver(draw).observe(stage, { attributeFilter: ["data-caption-time", "data-underway", "data-step", "data-variant"] });
 if (narration) new MutationObserver(drawLead).observe(narration, { childList: true, characterData: true, subtree: true });

@@ -1,6 +1,7 @@
 // The presenter's outline: a checkbox that includes each row, and a button that goes to it.
 import { ask, enterSlide } from "./clicker.js";
 import { all, button, find, onAction, part, say, setPressed, setText, show, stage } from "./dom.js";
+import { redlockSteps } from "./guide.js";
 import { choice, choose, currentSlide, isChosen, isDefault, lesson, rows } from "./outline.js";
 import { act, onChange, state } from "./state.js";
 
@@ -52,6 +53,7 @@ function presses({ dataset: { kind, index } }) {
   if (kind === "predict" || kind === "quiz") return pressesPerPoll;
   if (kind !== "figure") return Number(kind !== "demo");
   const scene = /** @type {HTMLTemplateElement | null} */ (find(`template[data-scene="${index}"]`))?.content;
+  if (scene?.querySelector("[data-detail=steps]")) return redlockSteps + 1;
   const stops = scene?.querySelector("[data-waypoints]")?.getAttribute("data-waypoints")?.trim().split(" ").length ?? 1;
   return stops + Number(Boolean(scene?.querySelector(".control-switch")));
 }

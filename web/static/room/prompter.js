@@ -29,7 +29,7 @@ function draw() {
 
 if (part("prompter")) {
   onChange(draw);
-  new MutationObserver(draw).observe(stage, { attributeFilter: ["data-mode", "data-caption-time", "data-variant", "data-last-beat", "data-behind", "data-live-mode"] });
+  new MutationObserver(draw).observe(stage, { attributeFilter: ["data-mode", "data-caption-time", "data-variant", "data-last-beat", "data-step", "data-behind", "data-live-mode"] });
   setInterval(drawTimer, 1_000);
   onAction("timer", () => {
     remember("started", "");
