@@ -7,10 +7,11 @@ import (
 	"io"
 	"strconv"
 
+	"lockstep/internal/faultanswer"
 	"lockstep/server/demo"
+	"lockstep/server/internal/livepage"
 	"lockstep/sim/trace"
 	"lockstep/web/phrase"
-	"lockstep/web/verdict"
 )
 
 // demoCommand groups the demos that run real Redis processes.
@@ -18,6 +19,8 @@ type demoCommand struct {
 	List     demoListCommand `cmd:"" default:"withargs" hidden:"" help:"List the demos."`
 	Failover failoverCommand `cmd:"" help:"Lose a lock in a real Sentinel failover. Starts redis-server or valkey-server locally."`
 	Redlock  redlockCommand  `cmd:"" help:"Reject a stale write with a fencing token, using Redlock on five local Redis processes."`
+
+	RedlockCrash redlockCrashCommand `cmd:"" help:"Keep a lock through a crash, using Redlock on five local Redis processes."`
 }
 
 type demoListCommand struct {
@@ -34,7 +37,9 @@ func (c *demoListCommand) Run(env *environment) error {
 	}
 	d := demoNarrator{phrases: phrases, names: failoverNames}
 	fmt.Fprintf(env.stdout, "failover\n    %s\n    %s\n", d.say("failover.title"), d.say("failover.summary"))
-	fmt.Fprintf(env.stdout, "redlock\n    %s\n    %s\n", escape(phrases.Say("livepage.title.redlock")), escape(phrases.Say("livepage.intro.redlock")))
+	for _, name := range []string{"redlock", "redlock-crash"} {
+		fmt.Fprintf(env.stdout, "%s\n    %s\n    %s\n", name, escape(phrases.Say("livepage.title."+name)), escape(phrases.Say("livepage.intro."+name)))
+	}
 	return nil
 }
 
@@ -44,10 +49,11 @@ type failoverCommand struct {
 	Format string `placeholder:"text|json" default:"text" help:"Print a transcript, or one JSON event per line with progress on stderr."`
 	Lang   string `placeholder:"en|ms|zh" default:"en" help:"Language of the transcript."`
 
-	Fencing bool `help:"With --web, check fencing tokens, so the stale write is rejected."`
+	Fencing bool `help:"With --web or --brief, check fencing tokens, so the stale write is rejected."`
 
-	webFlags `embed:""`
-	dataFlag `embed:""`
+	briefFlag `embed:""`
+	webFlags  `embed:""`
+	dataFlag  `embed:""`
 }
 
 // presenterTTL is a lock TTL that leaves a presenter time to talk between steps.
@@ -55,8 +61,8 @@ const presenterTTL = 10 * trace.Minute
 
 // Run runs the failover demo in the terminal or on a page.
 func (c *failoverCommand) Run(env *environment) error {
-	if c.Format != "text" && c.Format != "json" {
-		return usagef("--format: unknown format %q; use text or json", c.Format)
+	if err := c.checkOutput(c.Format, c.wantsPage()); err != nil {
+		return err
 	}
 	phrases, err := c.phrases(env.stderr, c.Lang)
 	if err != nil {
@@ -67,17 +73,17 @@ func (c *failoverCommand) Run(env *environment) error {
 		return err
 	}
 	config := demo.Config{Library: library, Linked: c.Linked}
-	if c.Pause || c.wantsPage() {
+	if c.Pause || c.wantsPage() || c.Brief {
 		config.Lease = presenterTTL
 	}
-	if c.wantsPage() {
-		return runLab(env, c.webFlags, c.dataFlag, c.Format, demoNarrator{phrases: phrases, lang: c.Lang}, "failover",
-			func(ctx context.Context, onEvent func(*trace.Event)) (*demo.Lab, error) {
-				return config.FailoverLab(ctx, c.Fencing, onEvent)
-			})
+	if c.wantsPage() || c.Brief {
+		run := labRun{name: "failover", web: c.webFlags, data: c.dataFlag, format: c.Format, brief: c.Brief, pause: c.Pause && c.Brief}
+		return run.perform(env, demoNarrator{phrases: phrases, lang: c.Lang}, func(ctx context.Context, onEvent func(*trace.Event)) (*demo.Lab, error) {
+			return config.FailoverLab(ctx, c.Fencing, onEvent)
+		})
 	}
 	if c.Fencing {
-		return usagef("--fencing needs --web; for a transcript of a rejected write, use lockstep demo redlock")
+		return usagef("--fencing needs --web or --brief; for a transcript of a rejected write, use lockstep demo redlock")
 	}
 
 	// The demo must stop its processes however it ends, so a second Ctrl-C is ignored and
@@ -157,7 +163,18 @@ func (d *demoNarrator) printResult(out io.Writer, e *demo.Result, link string) {
 	}
 	fmt.Fprintln(out, d.say(same, "run", "/"+d.lang+"/run/"+link))
 	fmt.Fprintln(out, d.say("gone"))
-	fmt.Fprintf(out, "\n%s\nverdict %s\n", escape(verdict.Headline(d.phrases, e.Events)), e.Verdict)
+	// The End event says that the run was stopped, but that is only how the script ends A's work.
+	c := livepage.Conclude(d.phrases, e.Events[:len(e.Events)-1], e.Verdict)
+	fmt.Fprintf(out, "\n%s%s\nverdict %s\n", d.answerLine(c), escape(c.Headline), e.Verdict)
+}
+
+// answerLine returns the line that precedes the verdict in a transcript, or "" if it would only
+// repeat it.
+func (d *demoNarrator) answerLine(c *livepage.Conclusion) string {
+	if c.Answer.Class == "" {
+		return ""
+	}
+	return escape(faultanswer.Text(d.phrases, c.Answer)) + "\n"
 }
 
 // formatTime formats a time in seconds, to the millisecond.

@@ -6,7 +6,9 @@ import (
 	"fmt"
 
 	"lockstep/server/demo"
+	"lockstep/server/internal/livepage"
 	"lockstep/sim/trace"
+	"lockstep/web/phrase"
 )
 
 type redlockCommand struct {
@@ -15,8 +17,9 @@ type redlockCommand struct {
 	Format    string `placeholder:"text|json" default:"text" help:"Print a transcript, or one JSON event per line with progress on stderr."`
 	Lang      string `placeholder:"en|ms|zh" default:"en" help:"Language of the transcript and the page."`
 
-	webFlags `embed:""`
-	dataFlag `embed:""`
+	briefFlag `embed:""`
+	webFlags  `embed:""`
+	dataFlag  `embed:""`
 }
 
 // redlockPageTTL is the default TTL of the Redlock demo on a page.
@@ -24,8 +27,8 @@ const redlockPageTTL = 8 * trace.Second
 
 // Run starts the Redlock demo.
 func (c *redlockCommand) Run(env *environment) error {
-	if c.Format != "text" && c.Format != "json" {
-		return usagef("--format: unknown format %q; use text or json", c.Format)
+	if err := c.checkOutput(c.Format, c.wantsPage()); err != nil {
+		return err
 	}
 	phrases, err := c.phrases(env.stderr, c.Lang)
 	if err != nil {
@@ -44,20 +47,56 @@ func (c *redlockCommand) Run(env *environment) error {
 	if err != nil {
 		return err
 	}
-	return runLab(env, c.webFlags, c.dataFlag, c.Format, demoNarrator{phrases: phrases, lang: c.Lang}, "redlock",
-		func(ctx context.Context, onEvent func(*trace.Event)) (*demo.Lab, error) {
-			return demo.RedlockLab(ctx, library, ttl, !c.NoFencing, onEvent)
-		})
+	run := labRun{name: "redlock", web: c.webFlags, data: c.dataFlag, format: c.Format, brief: c.Brief}
+	return run.perform(env, demoNarrator{phrases: phrases, lang: c.Lang}, func(ctx context.Context, onEvent func(*trace.Event)) (*demo.Lab, error) {
+		return demo.RedlockLab(ctx, library, ttl, !c.NoFencing, onEvent)
+	})
+}
+
+type redlockCrashCommand struct {
+	Format string `placeholder:"text|json" default:"text" help:"Print a transcript, or one JSON event per line with progress on stderr."`
+	Lang   string `placeholder:"en|ms|zh" default:"en" help:"Language of the transcript and the page."`
+
+	briefFlag `embed:""`
+	webFlags  `embed:""`
+	dataFlag  `embed:""`
+}
+
+// Run starts the demo in which Redlock survives a crash.
+func (c *redlockCrashCommand) Run(env *environment) error {
+	if err := c.checkOutput(c.Format, c.wantsPage()); err != nil {
+		return err
+	}
+	phrases, err := c.phrases(env.stderr, c.Lang)
+	if err != nil {
+		return err
+	}
+	library, _, err := c.scenarios(env.stderr)
+	if err != nil {
+		return err
+	}
+	run := labRun{name: "redlock-crash", web: c.webFlags, data: c.dataFlag, format: c.Format, brief: c.Brief}
+	return run.perform(env, demoNarrator{phrases: phrases, lang: c.Lang}, func(ctx context.Context, onEvent func(*trace.Event)) (*demo.Lab, error) {
+		return demo.CrashLab(ctx, library, presenterTTL, onEvent)
+	})
 }
 
 type labStarter func(context.Context, func(*trace.Event)) (*demo.Lab, error)
 
-// runLab serves a demo's interactive page until it is interrupted. Without a page, it runs the
+// labRun is how a command shows its lab.
+type labRun struct {
+	name, format string
+	web          webFlags
+	data         dataFlag
+	brief, pause bool
+}
+
+// perform serves a demo's interactive page until it is interrupted. Without a page, it runs the
 // demo's script instead.
-func runLab(env *environment, flags webFlags, data dataFlag, format string, d demoNarrator, name string, start labStarter) (err error) {
+func (r labRun) perform(env *environment, d demoNarrator, start labStarter) (err error) {
 	var page *pageServer
-	if flags.wantsPage() {
-		if page, err = flags.listen(env, d.lang, data); err != nil {
+	if r.web.wantsPage() {
+		if page, err = r.web.listen(env, d.lang, r.data); err != nil {
 			return err
 		}
 		defer page.close()
@@ -67,41 +106,62 @@ func runLab(env *environment, flags webFlags, data dataFlag, format string, d de
 	ctx, fail := context.WithCancelCause(ctx)
 	defer fail(nil)
 
-	out := newDemoPrinter(env, &failoverCommand{Format: format}, d, fail)
-	note := func(text string) { out.lines <- func() { fmt.Fprintln(out.notes, text) } }
-	note(d.phrases.Say("livepage.title." + name))
-	lab, err := start(ctx, out.hooks().Tell)
-	if err == nil {
-		source := lab.Source()
-		for _, s := range source.Servers {
-			note("    " + s.ID + "  " + s.Addr)
-		}
-		if page != nil {
-			var links string
-			if links, err = page.open(source); err == nil {
-				note(links)
-				<-ctx.Done()
-			}
-		} else {
-			err = lab.Play(func(step string) { note("» " + d.phrases.Say("livepage.step."+step)) })
-		}
-		conclusion := source.Feed.Conclude(d.phrases, source.Outcome())
-		verdict := lab.Close()
-		note("\n" + d.say("gone"))
-		if err == nil && conclusion != nil {
-			note(escape(d.phrases.Say("sentence.and", "sentence", conclusion.Headline, "more", conclusion.Why)))
-		}
-		if err == nil {
-			note("verdict " + verdict)
-		}
+	out := newDemoPrinter(env, &failoverCommand{Format: r.format, Pause: r.pause}, d, fail)
+	out.note(d.phrases.Say("livepage.title." + r.name))
+	if r.brief {
+		err = playBriefly(ctx, out, start)
+	} else {
+		err = showLab(ctx, out, page, start)
 	}
 	switch writeErr := out.close(); {
 	case writeErr != nil:
 		return fmt.Errorf("cannot write: %w", writeErr)
 	case err != nil && ctx.Err() != nil:
-		return errors.New("demo " + name + ": interrupted; all servers were stopped")
+		return errors.New("demo " + r.name + ": interrupted; all servers were stopped")
 	case err != nil:
-		return fmt.Errorf("demo %s: %w", name, err)
+		return fmt.Errorf("demo %s: %w", r.name, err)
 	}
 	return nil
+}
+
+// showLab prints every event of a lab, which a presenter controls unless page is nil.
+func showLab(ctx context.Context, out *demoPrinter, page *pageServer, start labStarter) error {
+	runner := &labRunner{open: func() (*demo.Lab, error) {
+		lab, err := start(ctx, out.event)
+		if err == nil {
+			for _, s := range lab.Source().Servers {
+				out.note("    " + s.ID + "  " + s.Addr)
+			}
+		}
+		return lab, err
+	}}
+	source, err := runner.start()
+	if err != nil {
+		return err
+	}
+	var links string
+	if page == nil {
+		err = runner.last().Play(func(step string) { out.note("» " + out.phrases.Say("livepage.step."+step)) })
+	} else if links, err = page.open(source); err == nil {
+		out.note(links)
+		<-ctx.Done()
+	}
+	lab := runner.last()
+	conclusion := conclusionOf(out.phrases, lab)
+	verdict := lab.Close()
+	out.note("\n" + out.say("gone"))
+	if err != nil {
+		return err
+	}
+	if conclusion != nil {
+		out.note(out.answerLine(conclusion) + escape(out.phrases.Say("sentence.and", "sentence", conclusion.Headline, "more", conclusion.Why)))
+	}
+	out.note("verdict " + verdict)
+	return nil
+}
+
+// conclusionOf returns the conclusion of a lab that has an outcome, or nil.
+func conclusionOf(say phrase.Catalog, lab *demo.Lab) *livepage.Conclusion {
+	source := lab.Source()
+	return source.Feed.Conclude(say, source.Outcome())
 }

@@ -22,22 +22,27 @@ func (demoLauncher) Available(d livedemo.Demo) bool {
 }
 
 func (demoLauncher) Launch(ctx context.Context, library *scenario.Library, d livedemo.Demo) (source livepage.Source, stop func(), err error) {
-	var lab *demo.Lab
-	ignore := func(*trace.Event) {}
-	switch d.Name {
-	case livedemo.Failover:
-		lab, err = demo.Config{Library: library, Lease: presenterTTL}.FailoverLab(ctx, false, ignore)
-	case livedemo.Redlock, livedemo.RedlockNoFencing:
-		lab, err = demo.RedlockLab(ctx, library, presenterTTL, d.Name == livedemo.Redlock, ignore)
-	case livedemo.Sandbox:
+	if d.Name == livedemo.Sandbox {
 		return launchSandbox(ctx, library)
-	default:
-		err = fmt.Errorf("unknown demo %q", d.Name)
 	}
-	if err != nil {
+	runner := &labRunner{open: func() (*demo.Lab, error) { return openLab(ctx, library, d.Name) }}
+	if source, err = runner.start(); err != nil {
 		return source, nil, err
 	}
-	return lab.Source(), func() { lab.Close() }, nil
+	return source, func() { runner.last().Close() }, nil
+}
+
+func openLab(ctx context.Context, library *scenario.Library, name string) (*demo.Lab, error) {
+	ignore := func(*trace.Event) {}
+	switch name {
+	case livedemo.Failover:
+		return demo.Config{Library: library, Lease: presenterTTL}.FailoverLab(ctx, false, ignore)
+	case livedemo.RedlockCrash:
+		return demo.CrashLab(ctx, library, presenterTTL, ignore)
+	case livedemo.Redlock, livedemo.RedlockNoFencing:
+		return demo.RedlockLab(ctx, library, presenterTTL, name == livedemo.Redlock, ignore)
+	}
+	return nil, fmt.Errorf("unknown demo %q", name)
 }
 
 // launchSandbox starts five nodes on the sandbox's usual ports, or on free ones if those are taken.

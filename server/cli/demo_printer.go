@@ -22,6 +22,7 @@ type demoPrinter struct {
 
 	stdout, notes io.Writer // narration is written to notes
 	line          lineWriter
+	state         trace.State // of the transcript
 	lines         chan func()
 	written       chan struct{} // closed when all lines are written
 	err           error         // the first write error; read it only after written is closed
@@ -32,9 +33,10 @@ type demoPrinter struct {
 func newDemoPrinter(env *environment, c *failoverCommand, d demoNarrator, fail context.CancelCauseFunc) *demoPrinter {
 	p := &demoPrinter{
 		demoNarrator: d, linked: c.Linked, pause: c.Pause,
-		stdout: env.stdout, notes: env.stdout, line: textLines(d.phrases, &trace.State{}),
+		stdout: env.stdout, notes: env.stdout,
 		lines: make(chan func(), maxQueuedLines), written: make(chan struct{}), fail: fail,
 	}
+	p.line = textLines(d.phrases, &p.state)
 	if c.Format == "json" {
 		p.notes, p.line = env.stderr, jsonLines()
 	}
@@ -104,7 +106,17 @@ func (p *demoPrinter) hooks() demo.Hooks {
 	return demo.Hooks{
 		Started: func(list []demo.Process) { p.lines <- func() { p.printProcesses(p.notes, list) } },
 		Step:    p.step,
-		Tell:    func(e *trace.Event) { p.lines <- func() { p.line(p.stdout, e) } },
+		Tell:    p.event,
+	}
+}
+
+// event queues an event's line.
+func (p *demoPrinter) event(e *trace.Event) {
+	p.lines <- func() {
+		if e.Kind == trace.Start { // a presenter can start again
+			p.state = trace.State{}
+		}
+		p.line(p.stdout, e)
 	}
 }
 
@@ -119,7 +131,14 @@ func (p *demoPrinter) step(ctx context.Context, step string) error {
 	if !p.pause || step == demo.StepElect || step == demo.StepAgain { // the election cannot be paused
 		return ctx.Err()
 	}
-	p.lines <- func() { fmt.Fprintf(p.notes, "  %s\n", p.say("enter")) }
+	return p.awaitEnter(ctx)
+}
+
+// note queues a line of narration.
+func (p *demoPrinter) note(text string) { p.lines <- func() { fmt.Fprintln(p.notes, text) } }
+
+func (p *demoPrinter) awaitEnter(ctx context.Context) error {
+	p.note("  " + p.say("enter"))
 	select {
 	case <-p.enter:
 	case <-ctx.Done():

@@ -84,7 +84,7 @@ func TestDemoFailoverJSON(t *testing.T) {
 	if last := &events[len(events)-1]; events[0].Kind != trace.Start || last.Kind != trace.End || last.Verdict != trace.VerdictOK {
 		t.Errorf("first event %v, last event %+v", events[0].Kind, last)
 	}
-	for _, want := range []string{"Failover Sentinel pada Redis sebenar\n", "\nverdict ok\n", "» Proses n1 dimatikan.\n"} {
+	for _, want := range []string{"Failover Sentinel pada Redis sebenar\n", "B ditolak.", "\nverdict ok\n", "» Proses n1 dimatikan.\n"} {
 		if !strings.Contains(p.stderr.String(), want) {
 			t.Errorf("stderr lacks %q:\n%s", want, &p.stderr)
 		}
@@ -127,5 +127,25 @@ func TestDemoWithClosedStdout(t *testing.T) {
 	p.wantExit(exitFailed)
 	if !strings.Contains(p.stderr.String(), "lockstep: cannot write: ") {
 		t.Errorf("stderr = %q", &p.stderr)
+	}
+}
+
+func TestBriefDemosFitOneScreen(t *testing.T) {
+	for command, want := range map[string]string{
+		"failover --linked": `(?s)SIGKILL → pid \d+.*\+switch-master.*B→n2 +SET .*\(nil\).*B was refused\. n2 took over with A’s key`,
+		"redlock-crash":     `(?s)A→n1–n5 +SET .*n1–n5: OK.*n2–n5: \(nil\).*No damage\.\nB was refused\. 4 of 5 nodes`,
+	} {
+		t.Run(command, func(t *testing.T) {
+			t.Parallel()
+			p := startLockstep(t, strings.Fields("demo "+command+" --brief")...)
+			p.readUntil("")
+			p.wantExit(exitOK)
+			got := p.output.String()
+			// Elections and unanswered reads add lines on a busy machine.
+			steady := regexp.MustCompile(`(?m)^[sn]\d .*\n`).ReplaceAllString(got, "")
+			if !regexp.MustCompile(want).MatchString(got) || strings.Count(steady, "\n") > 15 {
+				t.Errorf("want one screen that matches %s:\n%s", want, got)
+			}
+		})
 	}
 }

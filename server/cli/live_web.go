@@ -29,7 +29,7 @@ func (c *liveCommand) openPage(env *environment, config *live.Config) (*livePage
 	if c.Format == "json" {
 		p.out = env.stderr
 	}
-	p.feed.InferExpiry = true
+	p.feed.Real = true
 	config.Tell = func(e *trace.Event) {
 		p.feed.Append(e)
 		next(e)
@@ -43,7 +43,7 @@ func (p *livePage) awaitStart(ctx context.Context, s *live.Session, signals <-ch
 	waiting, start := context.WithCancel(ctx)
 	defer start()
 	control := livepage.Control{Verb: "start"}
-	source := livepage.Source{Feed: p.feed, Kind: livepage.Live}
+	source := livepage.Source{Feed: p.feed, Kind: livepage.Live, Version: s.Version()}
 	source.Next = func() (string, *livepage.Control) {
 		if waiting.Err() != nil {
 			return "running", nil

@@ -9,8 +9,6 @@ import (
 	"github.com/redis/go-redis/v9"
 	"github.com/redis/go-redis/v9/logging"
 	"github.com/redis/go-redis/v9/maintnotifications"
-
-	"lockstep/sim/trace"
 )
 
 // conn is the demo's own connection to a server or sentinel. Its predicates return false
@@ -23,7 +21,7 @@ type conn struct {
 func dial(addr string) *conn {
 	logging.Disable() // connection errors are expected here
 	o := &redis.Options{
-		Addr: addr, Protocol: 2, DisableIdentity: true, MaxRetries: -1,
+		Addr: addr, Protocol: 2, DisableIdentity: true, MaxRetries: -1, DialerRetries: 1,
 		DialTimeout: time.Second, ReadTimeout: time.Second,
 		MaintNotificationsConfig: &maintnotifications.Config{Mode: maintnotifications.ModeDisabled},
 	}
@@ -65,14 +63,4 @@ func (c *conn) hasDiscovered(ctx context.Context, replica string, others int) bo
 func (c *conn) reportsPrimary(ctx context.Context, primary string) bool {
 	addr, err := c.sentinel.GetMasterAddrByName(ctx, masterName).Result()
 	return err == nil && len(addr) == 2 && net.JoinHostPort(addr[0], addr[1]) == primary
-}
-
-// readKey returns a key with its TTL. ok is false if it is missing or has no TTL.
-func (c *conn) readKey(ctx context.Context, name string) (k trace.Key, ok bool) {
-	value, err := c.Get(ctx, name).Result()
-	if err != nil {
-		return trace.Key{}, false
-	}
-	ttl, err := c.PTTL(ctx, name).Result()
-	return trace.Key{Name: name, Value: value, PTTL: trace.Duration(ttl.Microseconds())}, err == nil && ttl > 0
 }

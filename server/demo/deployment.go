@@ -158,7 +158,7 @@ func (d *deployment) dial(p *real.Process) *conn {
 const waitTimeout = 30 * time.Second
 
 // await polls until a condition holds. It fails after waitTimeout, or if a process exits
-// unexpectedly.
+// unexpectedly. The presenter may kill the primary from a terminal.
 func (d *deployment) await(ctx context.Context, what string, holds func(context.Context) bool) error {
 	ctx, cancel := context.WithTimeoutCause(ctx, waitTimeout, fmt.Errorf("timed out after %v waiting for %s", waitTimeout, what))
 	defer cancel()
@@ -169,7 +169,7 @@ func (d *deployment) await(ctx context.Context, what string, holds func(context.
 			return nil
 		}
 		for _, p := range d.processes() {
-			if err := p.Err(); err != nil {
+			if err := p.Err(); err != nil && p != d.primary {
 				return err
 			}
 		}

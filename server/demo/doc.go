@@ -4,7 +4,9 @@
 //
 // A [Lab] is a set of processes and clients with a script, which a presenter controls from
 // a web page or [Lab.Play] performs. [RedlockLab] shows a stale write.
-// [Config.FailoverLab] shows a lock lost in a Sentinel failover.
+// [Config.FailoverLab] shows a lock lost in a Sentinel failover, and [CrashLab] shows Redlock
+// surviving the same crash. A lab watches its processes and reads their roles and keys, so its
+// trace also has the changes that were made from outside.
 //
 // [Config.Failover] runs the failover lab from start to finish and compares its trace with
 // the simulator's:

@@ -118,8 +118,7 @@ func (r *failoverRun) perform() error {
 	if err := r.start(); err != nil {
 		return err
 	}
-	// The second client writes on the scenario's schedule.
-	l.script = slices.DeleteFunc(l.script, func(s labStep) bool { return s.name == secondWritesStep })
+	l.script = r.script()
 	if r.cfg.Linked {
 		if err := r.hooks.step(l.ctx, StepLink); err != nil {
 			return err
@@ -167,10 +166,12 @@ func (r *failoverRun) prepare(step string, ready func(context.Context) bool) (er
 // awaitReplication looks for the key on the replica only after the holder has started
 // working, which puts the Replicate event where the simulator has it.
 func (r *failoverRun) awaitReplication(holder string, ready func(context.Context) bool) error {
-	replica, working := r.deployment.dial(r.deployment.replica), r.lab.can(verbWrite, holder)
+	replica, working := r.lab.server(firstReplica), r.lab.can(verbWrite, holder)
 	return r.deployment.await(r.lab.ctx, "the key to reach the replica", func(ctx context.Context) bool {
 		if working() {
-			r.observe(replica, firstReplica, firstPrimary)
+			r.lab.operating.Lock()
+			r.lab.refresh(replica)
+			r.lab.operating.Unlock()
 		}
 		return ready(ctx)
 	})

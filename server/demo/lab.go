@@ -2,6 +2,7 @@ package demo
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"slices"
 	"sync"
@@ -14,17 +15,19 @@ import (
 
 // The actions (verbs) that a lab's controls can perform.
 const (
-	verbKill       = "kill"
+	verbKill       = livepage.VerbKill
 	verbPause      = "pause"
 	verbResume     = "resume"
-	verbRestart    = "restart"
-	verbBlock      = "block"
-	verbUnblock    = "unblock"
+	verbRestart    = livepage.VerbRestart
+	verbBlock      = livepage.VerbBlock
+	verbUnblock    = livepage.VerbUnblock
 	verbAcquire    = "acquire"
 	verbWrite      = "write"
 	verbPauseWrite = "pause-write"
 	verbSkip       = "skip" // has no target
 )
+
+var errUnavailable = errors.New("not available")
 
 // nodeTimeout replaces the scenario's node timeout, which is too short for a busy machine.
 const nodeTimeout = trace.Second
@@ -39,24 +42,28 @@ type Lab struct {
 	session *live.Session
 	servers []*labServer
 	clients []labClient
+	key     string // the lock
+	polling sync.WaitGroup
 	pair    *replicaPair // nil for independent nodes
 
 	prediction prediction
 	guide      func(situation) labStep // the step to suggest to a presenter
+	script     []labStep               // the steps that remain of a run without a presenter; if nil, it follows the guide
 
 	// A short TTL leaves no time to talk while a client holds the lock. If autoDelay is set,
 	// the steps that need the lock run automatically after that delay.
 	autoDelay time.Duration
 
-	operating sync.Mutex // serializes Do and Close
+	operating sync.Mutex // serializes controls, the recording of observations, and Close
 
 	mu        sync.Mutex // guards the fields below; never held while calling the session
 	state     trace.State
 	paused    map[string]bool
-	script    []labStep // the steps that remain of a run without a presenter
-	holder    string    // the client that acquired the lock last
-	offScript bool      // the prediction's premise did not hold
-	answer    int       // the correct option of the prediction; -1 until it is known
+	revisions map[string]int // by server, the number of events that make an earlier reading outdated
+	settled   bool           // two clients have held the lock, or a key from outside has kept one out
+	holder    string         // the client that acquired the lock last
+	offScript bool           // the prediction's premise did not hold
+	answer    int            // the correct option of the prediction; -1 until it is known
 }
 
 // labClient is a client that a lab can instruct.
@@ -77,8 +84,8 @@ type labStep struct {
 func (s labStep) control() livepage.Control { return livepage.Control{Verb: s.verb, Target: s.target} }
 
 func newLab(ctx context.Context, kind livepage.Kind) *Lab {
-	l := &Lab{kind: kind, feed: livepage.NewFeed(), paused: make(map[string]bool), answer: -1}
-	l.feed.InferExpiry = true
+	l := &Lab{kind: kind, feed: livepage.NewFeed(), paused: make(map[string]bool), revisions: make(map[string]int), answer: -1}
+	l.feed.Real = true
 	l.ctx, l.cancel = context.WithCancel(ctx)
 	return l
 }
@@ -94,36 +101,9 @@ func (l *Lab) connect(config live.Config, onEvent func(*trace.Event)) (err error
 	for i := range config.Clients {
 		config.Clients[i].Lock.NodeTimeout = nodeTimeout
 	}
+	l.key = config.Clients[0].Lock.Key
 	l.session, err = live.Open(l.ctx, config)
 	return err
-}
-
-func (l *Lab) record(e *trace.Event) {
-	l.feed.Append(e)
-	l.mu.Lock()
-	defer l.mu.Unlock()
-	l.state.Apply(e)
-	if e.Kind == trace.Hold {
-		l.holder = e.Who
-	}
-	if l.answer < 0 {
-		if l.pair != nil && e.Kind == trace.Hold && l.state.Node(firstReplica).Promoted == 0 {
-			l.offScript = l.state.Link(firstPrimary, firstReplica).Cut == l.pair.linked
-		}
-		l.answer = l.prediction.answer(&l.state, e)
-	}
-	if e.Kind == trace.Fault || e.Kind == trace.Heal {
-		l.paused[e.Who] = e.Kind == trace.Fault && e.What == trace.WhatPause
-	}
-}
-
-// node returns a copy of what the events say about a node.
-func (l *Lab) node(id string) trace.NodeState {
-	l.mu.Lock()
-	defer l.mu.Unlock()
-	n := *l.state.Node(trace.NodeID(id))
-	n.Keys = slices.Clone(n.Keys)
-	return n
 }
 
 // Source returns the lab's events and controls for a live room.
@@ -137,18 +117,22 @@ func (l *Lab) Source() livepage.Source {
 		}
 		return l.answer
 	}}
+	source.Version = l.session.Version()
+	source.PID = func(id string) int { return l.server(id).process.Load().PID() }
 	for _, s := range l.servers {
 		source.Servers = append(source.Servers, livepage.Server{ID: s.id, Addr: s.addr})
 	}
 	return source
 }
 
-// outcome returns the verdict while the demo is finished and the clients are idle.
+// outcome returns the verdict while the demo is finished, or cannot go on because too many servers
+// have stopped.
 func (l *Lab) outcome() string {
-	if step, _ := l.suggest(); step != "done" || !l.idle() {
-		return ""
+	step, _ := l.suggest()
+	if step == doneStep && l.idle() || l.unavailable(step) {
+		return l.session.Outcome()
 	}
-	return l.session.Outcome()
+	return ""
 }
 
 func (l *Lab) idle() bool {
@@ -190,18 +174,6 @@ func (l *Lab) controls() []livepage.Control {
 	return controls
 }
 
-// next returns the name of the script's current step, and the control that performs it, or nil
-// if that control is not available yet.
-func (l *Lab) next() (string, *livepage.Control) {
-	l.mu.Lock()
-	script := l.script
-	l.mu.Unlock()
-	if len(script) == 0 {
-		return "done", nil
-	}
-	return l.offer(script[0])
-}
-
 // offer returns a step's name and, if the step is possible now, its control.
 func (l *Lab) offer(step labStep) (string, *livepage.Control) {
 	control := step.control()
@@ -214,7 +186,10 @@ func (l *Lab) offer(step labStep) (string, *livepage.Control) {
 func (l *Lab) do(c livepage.Control) error {
 	l.operating.Lock()
 	defer l.operating.Unlock()
-	unavailable := fmt.Errorf("%q is not available for %q now", c.Verb, c.Target)
+	for _, s := range l.servers {
+		l.refresh(s)
+	}
+	unavailable := fmt.Errorf("%q is %w for %q now", c.Verb, errUnavailable, c.Target)
 	if l.ctx.Err() != nil || !slices.Contains(l.controls(), c) {
 		return unavailable
 	}
@@ -248,56 +223,18 @@ func (l *Lab) can(verb, target string) func() bool {
 	return func() bool { return slices.Contains(l.controls(), livepage.Control{Verb: verb, Target: target}) }
 }
 
-// Play performs the rest of the script without a presenter and waits for the clients to
-// finish. It calls announce with the name of each step.
-func (l *Lab) Play(announce func(step string)) error {
-	l.autoDelay = 0
-	var waiter deployment
-	err := l.play(func(step string, ready func(context.Context) bool) error {
-		err := waiter.await(l.ctx, "step "+step, ready)
-		if err == nil {
-			announce(step)
-		}
-		return err
-	})
-	if err != nil {
-		return err
-	}
-	return waiter.await(l.ctx, "the clients to finish", func(context.Context) bool { return l.idle() })
-}
-
-// play performs the rest of the script. Before each step it calls prepare, which must
-// either poll ready until it returns true or return an error.
-func (l *Lab) play(prepare func(step string, ready func(context.Context) bool) error) error {
-	for step, _ := l.next(); step != "done"; step, _ = l.next() {
-		var control *livepage.Control
-		err := prepare(step, func(context.Context) bool {
-			_, control = l.next()
-			return control != nil
-		})
-		if err != nil {
-			return err
-		}
-		if err := l.do(*control); err != nil {
-			return err
-		}
-		l.mu.Lock()
-		l.script = l.script[1:]
-		l.mu.Unlock()
-	}
-	return nil
-}
-
 // Close kills every process that the lab started and returns the verdict.
 func (l *Lab) Close() (verdict string) {
 	l.cancel()
 	l.operating.Lock()
-	defer l.operating.Unlock()
+	for _, s := range l.servers {
+		s.process.Load().Kill()
+		s.conn.Close()
+	}
+	l.operating.Unlock()
+	l.polling.Wait()
 	if l.pair != nil {
 		l.pair.close()
-	}
-	for _, s := range l.servers {
-		s.process.Kill()
 	}
 	if l.session == nil {
 		return ""

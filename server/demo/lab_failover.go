@@ -2,15 +2,10 @@ package demo
 
 import (
 	"context"
-	"errors"
 	"slices"
 	"strconv"
-	"strings"
-	"sync"
 	"sync/atomic"
 	"time"
-
-	"github.com/redis/go-redis/v9"
 
 	"lockstep/server/internal/livepage"
 	"lockstep/server/live"
@@ -24,7 +19,6 @@ import (
 const (
 	firstPrimary = "n1"
 	firstReplica = "n2"
-	pollInterval = 100 * time.Millisecond
 )
 
 // replicaPair is the part of a lab that deals with replication and sentinels.
@@ -34,7 +28,6 @@ type replicaPair struct {
 	scenario   *world.Config
 	linked     bool // see [Config.Linked]
 	watcher    *sentinelWatcher
-	polling    sync.WaitGroup
 
 	blocked  bool        // guarded by Lab.operating
 	direct   atomic.Bool // the relay has been removed
@@ -78,9 +71,7 @@ func (cfg Config) FailoverLab(ctx context.Context, fencing bool, onEvent func(*t
 		l.Close()
 		return nil, err
 	}
-	primary, replica := p.deployment.dial(p.deployment.primary), p.deployment.dial(p.deployment.replica)
-	p.poll(func() { p.observe(primary, firstPrimary, firstReplica) })
-	p.poll(func() { p.observe(replica, firstReplica, firstPrimary) })
+	l.watch()
 	return l, nil
 }
 
@@ -99,7 +90,7 @@ func (cfg Config) deployLab(ctx context.Context, compiled *world.Config) (*Lab, 
 	if cfg.Linked {
 		question = "failover-linked"
 	}
-	l.prediction = secondHolder(question, compiled.Clients[0].ID, compiled.Clients[1].ID)
+	l.prediction = secondHolder(question, compiled.Clients[0].ID, compiled.Clients[1].ID, cfg.Linked)
 	return l, nil
 }
 
@@ -120,10 +111,10 @@ func (p *replicaPair) sessionConfig(lease trace.Duration) live.Config {
 	return config
 }
 
-// start subscribes to the sentinels, and gives the lab its servers and its script.
+// start subscribes to the sentinels, and gives the lab its servers.
 func (p *replicaPair) start() (err error) {
 	l, d := p.lab, p.deployment
-	if p.watcher, err = watchSentinels(l.ctx, l.session, d); err != nil {
+	if p.watcher, err = watchSentinels(l.ctx, l, d); err != nil {
 		return err
 	}
 	p.addNode(firstPrimary, d.primary, d.replica)
@@ -131,9 +122,8 @@ func (p *replicaPair) start() (err error) {
 	for i, sentinel := range p.watcher.sentinels {
 		p.addSentinel(sentinel, d.sentinels[i])
 	}
-	reportsOldPrimary := func(s *watchedSentinel) bool { return s.reportsPrimary(l.ctx, d.primary.Addr()) }
-	p.poll(func() { p.switched.Store(!slices.ContainsFunc(p.watcher.sentinels, reportsOldPrimary)) })
-	l.script = p.script()
+	p.watcher.listen(l.ctx)
+	l.poll(p.followSentinels)
 	return nil
 }
 
@@ -141,6 +131,7 @@ func (p *replicaPair) clientIDs() (first, second string) {
 	return string(p.scenario.Clients[0].ID), string(p.scenario.Clients[1].ID)
 }
 
+// script returns the steps of [Config.Failover], whose second client writes on the scenario's schedule.
 func (p *replicaPair) script() []labStep {
 	l, linked := p.lab, p.linked
 	first, second := p.clientIDs()
@@ -151,9 +142,8 @@ func (p *replicaPair) script() []labStep {
 		{firstStep, verbAcquire, first, nil},
 		{killPrimaryStep, verbKill, firstPrimary, held},
 		{promotionStep, verbAcquire, second, promoted},
-		{secondWritesStep, verbWrite, second, nil},
 		{firstWritesStep, verbWrite, first, l.can(verbAcquire, second)},
-	}, func(s labStep) bool { return linked && (s.name == blockStep || s.name == secondWritesStep) })
+	}, func(s labStep) bool { return linked && s.name == blockStep })
 }
 
 // addNode adds a node that restarts in the role it last had.
@@ -188,42 +178,18 @@ func (p *replicaPair) addSentinel(s *watchedSentinel, process *real.Process) {
 	})
 }
 
-func (p *replicaPair) poll(check func()) {
-	p.polling.Go(func() {
-		for {
-			select {
-			case <-p.lab.ctx.Done():
-				return
-			case <-time.After(pollInterval):
-				check()
-			}
-		}
-	})
-}
-
-// observe records what the clients cannot see: a node becoming a replica, and the lock
-// key arriving on a replica or leaving it.
-func (p *replicaPair) observe(c *conn, id, peerID string) {
-	l, name := p.lab, p.scenario.Clients[0].Lock.Key
-	known := l.node(id)
-	if known.Down || !strings.Contains(c.Info(l.ctx, "replication").Val(), "role:slave") {
-		return
+// followSentinels notes whether the sentinels have switched, and removes the relay once they
+// start a failover that no crash has announced.
+func (p *replicaPair) followSentinels() {
+	l := p.lab
+	if l.node(firstPrimary).Agreed || l.node(firstReplica).By != "" {
+		p.removeRelay()
 	}
-	if known.Role != trace.RoleReplica {
-		l.session.Emit(trace.Event{Kind: trace.Demote, Node: known.ID, From: peerID})
+	reportsOldPrimary := func(s *watchedSentinel) bool {
+		id := string(s.name)
+		return !l.node(id).Down && !l.isPaused(id) && s.reportsPrimary(l.ctx, p.deployment.primary.Addr())
 	}
-	old := known.Key(name)
-	key, exists := c.readKey(l.ctx, name)
-	switch {
-	case exists && (old == nil || old.Value != key.Value):
-	case !exists && old != nil && errors.Is(c.Get(l.ctx, name).Err(), redis.Nil):
-		key = trace.Key{Name: name, PTTL: trace.Gone}
-	default:
-		return
-	}
-	if !l.node(id).Down {
-		l.session.Emit(trace.Event{Kind: trace.Replicate, Node: known.ID, From: peerID, Keys: []trace.Key{key}})
-	}
+	p.switched.Store(l.node(firstReplica).By == trace.Operator || !slices.ContainsFunc(p.watcher.sentinels, reportsOldPrimary))
 }
 
 // block stops or restores replication through the relay.
@@ -245,16 +211,19 @@ func (p *replicaPair) block(blocked bool) {
 // removeRelay discards the writes that the relay was holding, and lets the sentinels
 // retry a split election and connect the two nodes directly (see [real.Watch]).
 func (p *replicaPair) removeRelay() {
-	p.direct.Store(true)
+	if p.direct.Swap(true) {
+		return
+	}
 	p.deployment.relay.Close()
 	for _, s := range p.watcher.sentinels {
 		// A sentinel that is down gets this timeout when it restarts.
-		s.sentinel.Set(p.lab.ctx, masterName, "failover-timeout", strconv.FormatInt(splitVoteTimeout.Milliseconds(), 10))
+		p.lab.polling.Go(func() {
+			s.sentinel.Set(p.lab.ctx, masterName, "failover-timeout", strconv.FormatInt(splitVoteTimeout.Milliseconds(), 10))
+		})
 	}
 }
 
 func (p *replicaPair) close() {
-	p.polling.Wait()
 	if p.watcher != nil {
 		p.watcher.close()
 	}

@@ -7,12 +7,33 @@ import (
 	"lockstep/sim/trace"
 )
 
+// The steps at which a demo can have an outcome.
+const (
+	doneStep        = "done"
+	noQuorumStep    = "no-quorum"
+	noSentinelsStep = "no-sentinels"
+	reviveStep      = "revive"
+)
+
+// unavailable reports whether the guide suggests a step because no server can grant the lock.
+func (l *Lab) unavailable(step string) bool {
+	if l.pair == nil {
+		return step == noQuorumStep
+	}
+	primary := firstPrimary
+	if l.node(firstReplica).Promoted > l.node(firstPrimary).Promoted {
+		primary = firstReplica
+	}
+	return (step == noSentinelsStep || step == reviveStep) && !l.can(verbPause, primary)()
+}
+
 // situation is what a guide knows. It holds no position in a script, so the advice stays true
 // whatever the presenter has done.
 type situation struct {
 	controls []livepage.Control
 	holder   string // the client that acquired the lock last
 	answered bool   // the event that the demo is about has happened
+	written  bool   // a client has changed the resource
 	expired  bool   // no node has a key
 	longWait bool   // a key is far from expiring
 }
@@ -22,7 +43,10 @@ func (l *Lab) situation() situation {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	left := l.untilExpiry()
-	return situation{controls: controls, holder: l.holder, answered: l.answer >= 0, expired: left == 0, longWait: left > minManualTTL}
+	return situation{
+		controls: controls, holder: l.holder, answered: l.answer >= 0 || l.settled, written: l.state.Resources[0].Version > 0,
+		expired: left == 0, longWait: left > minManualTTL,
+	}
 }
 
 func (s situation) can(verb, target string) bool {
@@ -58,7 +82,7 @@ func (l *Lab) suggest() (string, *livepage.Control) {
 }
 
 func redlockGuide(s situation) labStep {
-	stopped := s.stopped("n1", "n2", "n3", "n4", "n5")
+	stopped := s.stopped(redlockNodes...)
 	paused := slices.IndexFunc(stopped, s.paused)
 	switch {
 	case s.paused("B"):
@@ -67,14 +91,18 @@ func redlockGuide(s situation) labStep {
 		return labStep{secondWritesStep, verbWrite, "B", nil}
 	case s.paused("A") && s.holder == "B":
 		return labStep{"resume", verbResume, "A", nil}
+	case s.answered && s.paused("A"):
+		return labStep{"resume-client", verbResume, "A", nil}
+	case s.answered && s.works("A"):
+		return labStep{"holder-writes", verbWrite, "A", nil}
 	case s.works("A"):
 		return labStep{"pause", verbPauseWrite, "A", nil}
-	case s.answered && !s.paused("A"):
-		return labStep{name: "done"}
+	case s.answered:
+		return labStep{name: doneStep}
 	case len(stopped) > 2:
-		return s.revive("no-quorum", stopped[0])
+		return s.revive(noQuorumStep, stopped[0])
 	case s.longWait && paused >= 0:
-		return s.revive("revive", stopped[paused])
+		return s.revive(reviveStep, stopped[paused])
 	case s.longWait:
 		return labStep{name: "skip", verb: verbSkip}
 	case s.paused("A") && s.expired:
@@ -97,6 +125,7 @@ func (p *replicaPair) guide(s situation) labStep {
 	}
 	replica, silent := p.lab.node(firstReplica), s.stopped(sentinels...)
 	promoted, primaryStopped := replica.Role == trace.RolePrimary, !s.can(verbPause, firstPrimary)
+	ownedByFirst := func(k trace.HeldKey) bool { return k.Owner == first }
 	switch {
 	case s.paused(second):
 		return labStep{"resume-client", verbResume, second, nil}
@@ -104,18 +133,22 @@ func (p *replicaPair) guide(s situation) labStep {
 		return labStep{secondWritesStep, verbWrite, second, nil}
 	case s.answered && s.paused(first):
 		return labStep{"resume-client", verbResume, first, nil}
+	case s.answered && s.works(first) && !promoted:
+		return labStep{"holder-writes", verbWrite, first, nil}
 	case s.answered && s.works(first):
 		return labStep{firstWritesStep, verbWrite, first, nil}
 	case s.answered, promoted && s.can(verbAcquire, first):
-		return labStep{name: "done"}
+		return labStep{name: doneStep}
 	case !promoted && primaryStopped && replica.Down: // an empty replica has to sync before it can be promoted
-		return s.revive("revive", firstPrimary)
+		return s.revive(reviveStep, firstPrimary)
 	case !s.can(verbPause, firstReplica):
-		return s.revive("revive", firstReplica)
-	case 2*len(silent) >= len(sentinels):
-		return s.revive("no-sentinels", silent[0])
+		return s.revive(reviveStep, firstReplica)
+	case 2*len(silent) >= len(sentinels) && !promoted, len(silent) == len(sentinels):
+		return s.revive(noSentinelsStep, silent[0])
 	case promoted || primaryStopped:
 		return labStep{promotionStep, verbAcquire, second, func() bool { return promoted && p.switched.Load() }}
+	case !s.can(verbAcquire, first) && !slices.ContainsFunc(p.lab.node(firstPrimary).Keys, ownedByFirst):
+		return labStep{"expired", verbAcquire, second, nil}
 	case !s.can(verbAcquire, first):
 		return labStep{killPrimaryStep, verbKill, firstPrimary, func() bool { return !p.linked || len(replica.Keys) > 0 }}
 	case !p.linked && s.can(verbBlock, firstReplica):

@@ -3,7 +3,6 @@ package demo
 import (
 	"context"
 	"errors"
-	"strconv"
 	"time"
 
 	"lockstep/server/internal/livepage"
@@ -18,13 +17,11 @@ import (
 // it.
 const minManualTTL = 20 * trace.Second
 
+var redlockNodes = []string{"n1", "n2", "n3", "n4", "n5"}
+
 // RedlockLab starts five independent servers. In its script, A pauses past its TTL, B
 // takes over, and A sends a stale write. It passes every event to onEvent.
 func RedlockLab(ctx context.Context, library *scenario.Library, ttl trace.Duration, fencing bool, onEvent func(*trace.Event)) (*Lab, error) {
-	base, ok := library.Get("paused-redlock")
-	if !ok {
-		return nil, errors.New("required scenario paused-redlock not found")
-	}
 	params := []run.Param{
 		{Name: "lock.ttl", Value: ttl.String()},
 		{Name: "lock.retries", Value: "2"},
@@ -34,37 +31,12 @@ func RedlockLab(ctx context.Context, library *scenario.Library, ttl trace.Durati
 	if fencing {
 		params = append(params, run.Param{Name: "resources.report.guard", Value: "fencing"}, run.Param{Name: "lock.fence", Value: "resource"})
 	}
-	compiled, err := base.Compile(params)
-	if err != nil {
-		return nil, err
-	}
-	if _, err := real.Program(); err != nil {
-		return nil, err
-	}
-
 	l := newLab(ctx, livepage.Redlock)
 	if l.prediction = staleWrite("redlock"); fencing {
 		l.prediction.id = "redlock-fenced"
 	}
 	if ttl < minManualTTL {
 		l.autoDelay = min(2*time.Second, time.Duration(ttl/3)*time.Microsecond)
-	}
-	config := live.Config{Resource: compiled.Resources[0]}
-	for _, c := range compiled.Clients {
-		c.Lock.Nodes = nil // nil selects all of the session's nodes
-		config.Clients = append(config.Clients, live.Client{ID: c.ID, Lock: c.Lock, Job: c.Job})
-	}
-	processes, err := real.Cluster(l.ctx, 5, real.Settings{})
-	for i, p := range processes {
-		config.Redis = append(config.Redis, p.Addr())
-		l.addServer("n"+strconv.Itoa(i+1), p, func(s real.Settings) (*real.Process, error) { return real.Server(l.ctx, s) })
-	}
-	if err == nil {
-		err = l.connectManual(config, onEvent)
-	}
-	if err != nil {
-		l.Close()
-		return nil, err
 	}
 	l.guide = redlockGuide
 	expired := func() bool { return l.situation().expired }
@@ -76,5 +48,43 @@ func RedlockLab(ctx context.Context, library *scenario.Library, ttl trace.Durati
 		{"second-writes", verbWrite, "B", nil},
 		{"resume", verbResume, "A", l.can(verbAcquire, "B")},
 	}
+	return l.startRedlock(library, onEvent, params)
+}
+
+// startRedlock starts the nodes and clients of a new lab, and closes it if that fails.
+func (l *Lab) startRedlock(library *scenario.Library, onEvent func(*trace.Event), params []run.Param) (_ *Lab, err error) {
+	defer func() {
+		if err != nil {
+			l.Close()
+		}
+	}()
+	base, ok := library.Get("paused-redlock")
+	if !ok {
+		return nil, errors.New("required scenario paused-redlock not found")
+	}
+	compiled, err := base.Compile(params)
+	if err != nil {
+		return nil, err
+	}
+	if _, err := real.Program(); err != nil {
+		return nil, err
+	}
+	config := live.Config{Resource: compiled.Resources[0]}
+	for _, c := range compiled.Clients {
+		c.Lock.Nodes = nil // nil selects all of the session's nodes
+		config.Clients = append(config.Clients, live.Client{ID: c.ID, Lock: c.Lock, Job: c.Job})
+	}
+	processes, err := real.Cluster(l.ctx, len(redlockNodes), real.Settings{})
+	if err != nil {
+		return nil, err
+	}
+	for i, p := range processes {
+		config.Redis = append(config.Redis, p.Addr())
+		l.addServer(redlockNodes[i], p, func(s real.Settings) (*real.Process, error) { return real.Server(l.ctx, s) })
+	}
+	if err := l.connectManual(config, onEvent); err != nil {
+		return nil, err
+	}
+	l.watch()
 	return l, nil
 }

@@ -3,12 +3,15 @@ package demo
 import (
 	"fmt"
 	"slices"
+	"strconv"
 
+	"lockstep/server/internal/livepage/redislog"
 	"lockstep/sim/trace"
 )
 
-// shortenTTL subtracts ARGV[1] milliseconds from the TTL of a key, if it exists.
-const shortenTTL = `return redis.call("pexpire", KEYS[1], redis.call("pttl", KEYS[1]) - ARGV[1])`
+// shortenTTL subtracts ARGV[1] milliseconds from the TTL of a key, if it has one.
+const shortenTTL = `local ttl = redis.call("pttl", KEYS[1])
+return ttl < 0 and 0 or redis.call("pexpire", KEYS[1], ttl - ARGV[1])`
 
 // untilExpiry returns the time until the last key expires. The caller holds l.mu.
 func (l *Lab) untilExpiry() (left trace.Duration) {
@@ -33,20 +36,28 @@ func (l *Lab) canSkip() bool {
 // that it adds to the clocks, so the trace is that of a full wait. Redis still expires the keys.
 func (l *Lab) skip() error {
 	l.mu.Lock()
-	by, key := (l.untilExpiry()/trace.Second-1)*trace.Second, l.state.Clients[0].Key
+	by := (l.untilExpiry()/trace.Second - 1) * trace.Second
 	l.mu.Unlock()
+	millis := strconv.FormatInt(int64(by/trace.Millisecond), 10)
+	entry := redislog.Entry{Kind: redislog.Reading, Words: []string{"EVAL", shortenTTL, "1", l.key, millis}}
 	for _, s := range l.servers {
 		if l.node(s.id).Down {
 			continue
 		}
-		c := dial(s.addr)
-		err := c.Eval(l.ctx, shortenTTL, []string{key}, int64(by/trace.Millisecond)).Err()
-		c.Close()
+		reply, err := s.conn.Eval(l.ctx, shortenTTL, []string{l.key}, millis).Int()
 		if err != nil {
 			return fmt.Errorf("shorten the TTL on %s: %w", s.id, err)
 		}
+		entry.Servers = append(entry.Servers, s.id)
+		entry.Replies = append(entry.Replies, redislog.Reply{Server: s.id, Text: "(integer) " + strconv.Itoa(reply)})
 	}
+	l.feed.Note(entry)
 	l.session.Skip(by)
 	l.feed.Skip(by)
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	for _, s := range l.servers {
+		l.revisions[s.id]++
+	}
 	return nil
 }

@@ -25,7 +25,7 @@ func openLab(t *testing.T, open func(*scenario.Library) (*Lab, error)) *Lab {
 		l.Close()
 		for _, s := range l.servers {
 			select {
-			case <-s.process.Done():
+			case <-s.process.Load().Done():
 			default:
 				t.Errorf("%s is still running", s.id)
 			}

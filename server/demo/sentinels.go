@@ -19,13 +19,16 @@ import (
 // publishes on channels such as +sdown, and each payload starts with the affected instance
 // ("High availability with Redis Sentinel", section "Pub/Sub messages").
 type sentinelWatcher struct {
+	lab       *Lab
 	session   *live.Session
 	sentinels []*watchedSentinel
 	running   sync.WaitGroup
 
 	mu       sync.Mutex
-	promoted trace.NodeID // the replica that became the primary
-	aborted  error        // why the last failover attempt was aborted
+	promoted trace.NodeID              // the replica that became the primary
+	aborted  error                     // why the last failover attempt was aborted
+	selected *trace.Event              // the Promote event of the failover in progress, or nil
+	quoted   map[string][]trace.NodeID // by message, the sentinels that have published it since it was logged
 }
 
 // watchedSentinel is a subscription to one sentinel.
@@ -42,8 +45,8 @@ type watchedSentinel struct {
 
 // watchSentinels subscribes to the sentinels, named s1, s2 and so on, until close is
 // called.
-func watchSentinels(ctx context.Context, session *live.Session, d *deployment) (_ *sentinelWatcher, err error) {
-	w := &sentinelWatcher{session: session}
+func watchSentinels(ctx context.Context, l *Lab, d *deployment) (_ *sentinelWatcher, err error) {
+	w := &sentinelWatcher{lab: l, session: l.session, quoted: make(map[string][]trace.NodeID)}
 	defer func() {
 		if err != nil {
 			w.close()
@@ -63,13 +66,20 @@ func watchSentinels(ctx context.Context, session *live.Session, d *deployment) (
 		if _, err := s.sub.Receive(ctx); err != nil { // wait for the subscription to be confirmed
 			return nil, fmt.Errorf("subscribe to sentinel %s: %w", s.name, err)
 		}
+	}
+	return w, nil
+}
+
+// listen starts handling the messages.
+func (w *sentinelWatcher) listen(ctx context.Context) {
+	for _, s := range w.sentinels {
 		w.running.Go(func() {
 			for m := range s.sub.Channel() {
 				s.handleMessage(ctx, m.Channel, strings.Fields(m.Payload))
+				s.quote(m.Channel, strings.Fields(m.Payload))
 			}
 		})
 	}
-	return w, nil
 }
 
 func (w *sentinelWatcher) close() {
@@ -98,8 +108,10 @@ func (s *watchedSentinel) handleMessage(ctx context.Context, channel string, pay
 		s.w.session.Emit(trace.Event{Kind: trace.ODown, Who: string(s.name), Node: node, Votes: agreed})
 	case "+elected-leader":
 		s.votes = s.agreeing(ctx, func(other map[string]string) bool { return other["voted-leader"] == s.id })
+	case "+selected-slave":
+		s.recordSelection(node, payload)
 	case "+promoted-slave":
-		s.recordPromotion(node, payload)
+		s.w.recordPromotion(node)
 	default:
 		if strings.HasPrefix(channel, "-failover-abort-") {
 			s.w.recordAbort(fmt.Errorf("sentinel %s aborted the failover: %s", s.name, channel))
@@ -149,17 +161,29 @@ func (w *sentinelWatcher) completeVotes(agreed []string, counted int, node trace
 	return agreed
 }
 
-// recordPromotion handles +promoted-slave, whose payload ends with "@ NAME IP PORT" of the
+// recordSelection handles +selected-slave, whose payload ends with "@ NAME IP PORT" of the
 // old primary.
-func (s *watchedSentinel) recordPromotion(node trace.NodeID, payload []string) {
+func (s *watchedSentinel) recordSelection(node trace.NodeID, payload []string) {
 	e := trace.Event{Kind: trace.Promote, Who: string(s.name), Node: node, Votes: s.votes}
 	if n := len(payload); n > 3 {
 		e.From = string(s.w.session.NodeAt(net.JoinHostPort(payload[n-2], payload[n-1])))
 	}
-	s.w.session.Emit(e)
 	s.w.mu.Lock()
 	defer s.w.mu.Unlock()
-	s.w.promoted = node
+	s.w.selected = &e
+}
+
+// recordPromotion records that the selected replica has become the primary, which the node shows
+// up to a second before its sentinel says so. It reports false if the node is not selected.
+func (w *sentinelWatcher) recordPromotion(node trace.NodeID) bool {
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	if w.selected == nil || w.selected.Node != node {
+		return false
+	}
+	w.session.Emit(*w.selected)
+	w.promoted, w.selected = node, nil
+	return true
 }
 
 // parseNode returns the Redis node in a payload that starts with "ROLE NAME IP PORT".
@@ -188,6 +212,7 @@ func (s *watchedSentinel) agreeing(ctx context.Context, matches func(other map[s
 func (w *sentinelWatcher) recordAbort(err error) {
 	w.mu.Lock()
 	defer w.mu.Unlock()
+	w.selected = nil
 	if w.promoted == "" {
 		w.aborted = err
 	}

@@ -2,6 +2,7 @@ package live
 
 import (
 	"context"
+	"slices"
 	"strings"
 
 	"github.com/redis/go-redis/v9"
@@ -34,4 +35,19 @@ func parseInfo(text string) map[string]string {
 		}
 	}
 	return info
+}
+
+// Version names the software that the servers reported at startup, such as "Redis 7.0.15". It is
+// empty if none of them allowed INFO.
+func (s *Session) Version() string {
+	var versions []string
+	for _, n := range s.nodes.all() {
+		if v := n.info["valkey_version"]; v != "" { // Valkey also reports a fixed redis_version
+			versions = append(versions, "Valkey "+sanitize(v))
+		} else if v := n.info["redis_version"]; v != "" {
+			versions = append(versions, "Redis "+sanitize(v))
+		}
+	}
+	slices.Sort(versions)
+	return strings.Join(slices.Compact(versions), ", ")
 }

@@ -3,6 +3,7 @@ package site
 import (
 	"html/template"
 
+	"lockstep/server/internal/livepage"
 	"lockstep/server/room"
 	"lockstep/sim/trace"
 )
@@ -73,3 +74,6 @@ type qrView struct {
 	Size int
 	Path string
 }
+
+// OnRealRedis reports whether the room's live system runs on real servers, unlike a sandbox.
+func (r *roomView) OnRealRedis() bool { return livepage.Kind(r.Live.Kind).IsReal() }

@@ -26,6 +26,7 @@ type liveScene struct {
 	figure   *figure
 	follower livefollow.Follower
 	timer    timer
+	position int // the last value of data-position
 
 	headline, events, decisive, conflict, clock element
 	shown                                       map[element]string
@@ -60,6 +61,8 @@ func (l *liveScene) handle(_ int, message any) bool {
 			l.follower.Receive(frame, l.now())
 		}
 	case widthMsg:
+		o, taps := &f.topology.options, data(f.root, "taps")
+		o.Hands, o.Playback.Taps, o.Playback.LiveTaps = taps != "", taps != "", taps
 		f.topology.fit(f.page.window, f.container)
 		f.controller.Redraw()
 	case reducedMotionMsg:
@@ -100,6 +103,10 @@ func (l *liveScene) Framed() {
 		l.setHTML(l.decisive, "")
 	}
 	f.page.changes.flag(f.parts[viewer.Root], "data-behind", live.Behind())
+	if l.position != live.State.Seq {
+		l.position = live.State.Seq
+		f.page.changes.attr(f.parts[viewer.Root], "data-position", strconv.Itoa(l.position))
+	}
 }
 
 // setHTML writes only changes, so that a screen reader announces them once.

@@ -95,13 +95,19 @@ func TestLiveSessionOnOwnServer(t *testing.T) {
 	t.Parallel()
 	server := realtest.Server(t, real.Settings{})
 	presenter, viewer := openLiveRoom(t, "live", "--web", "--redis", server.Addr(), "--clients", "1", "--work", "10ms", "--set", "lock.node_timeout=5s")
-	if presenter.exists("#live-machines button") {
+	if presenter.exists("#live-machines button, #live-picture [data-thing]") {
 		t.Error("the page offers control of a server that it did not start")
 	}
 	presenter.pressButton("#live-guide", "Start the clients")
 	viewer.waitForText("#live-status", "Finished")
 	viewer.waitForText("#live-events [data-kind=write]", "stock-7")
 	viewer.waitForText("#live-conclusion [data-outcome=ok]", "stock-7")
+	viewer.waitForText("#live-log > :not([hidden])", "SET lock:")
+	presenter.waitForText("#live-servers", server.Addr())
+	if viewer.exists("[data-server]") {
+		t.Error("a viewer sees the server's address")
+	}
+	presenter.enterOn("#live-details")
 	presenter.enterOn("#live-back")
 	viewer.waitForText("#live-status", "Rewound")
 }
@@ -130,4 +136,33 @@ func TestLiveClickerOnTheProjector(t *testing.T) {
 	viewer.wait(`scrollY === 0`) // the page scrolls back to the picture, where the demo continues
 	projector.clickRoomAction("poll-end")
 	viewer.wait(`!document.querySelector("[data-room-part=asked]").textContent`)
+}
+
+func TestLiveDemoAnswersClicks(t *testing.T) {
+	t.Parallel()
+	_, err := real.Program()
+	realtest.Must(t, err)
+	presenter, viewer := openLiveRoom(t, "demo", "redlock-crash", "--web")
+	activate := func(selector string) {
+		presenter.wait(fmt.Sprintf("!!document.querySelector(%q)", selector))
+		presenter.enterOn(selector)
+	}
+	const shownLog = "#live-log > :not([hidden])"
+	activate(`[data-thing="client:A"]`)
+	presenter.pressButton("#live-dialog", "Acquire the lock")
+	viewer.waitForText(shownLog, "n1–n5: OK")
+	activate(`[aria-label="Crash n3"]`)
+	viewer.waitForText(shownLog, "SIGKILL")
+	if viewer.exists("#live-picture [data-thing]") || presenter.exists("#live-machines button") {
+		t.Error("a viewer can click the picture, or the presenter has a table of buttons")
+	}
+	presenter.pressButton("#live-guide", "B: Acquire the lock")
+	presenter.pressButton("#live-guide", "A: Write and release")
+	viewer.waitForText("#live-conclusion", "4 of 5 nodes")
+	activate(`[aria-label="Restart n3"]`)
+	viewer.waitForText(shownLog, "-server → pid")
+
+	presenter.pressButton("#live-guide", "Start again")
+	presenter.waitForText("#live-next", "A: Acquire the lock")
+	viewer.wait(`!document.querySelector("#live-conclusion p, #live-log [data-kind=command]")`)
 }

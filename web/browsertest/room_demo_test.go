@@ -93,7 +93,7 @@ func TestLessonThenFailoverThenExercise(t *testing.T) {
 	presenter.pressButton("#live-guide", "B: Write and release")
 	presenter.pressButton("#live-guide", "A: Write and release")
 	viewer.waitForText("#live-picture", "sold 2 of 1")
-	viewer.waitForText("#live-conclusion [data-outcome=broken]", "stock-7")
+	viewer.waitForText("#live-conclusion [data-outcome=broken]", "sold twice")
 	viewer.waitForText("#live-decisive [data-kind=violation]", "stock-7")
 	viewer.checkWidth(phone)
 	if found := presenter.axeViolations(needAxe(t)); len(found) > 0 {
@@ -101,7 +101,7 @@ func TestLessonThenFailoverThenExercise(t *testing.T) {
 	}
 
 	// The clicker returns to the lesson, and goes on to its summary instead of a second demo.
-	presenter.waitForText("#live-conclusion", "stock-7")
+	presenter.waitForText("#live-conclusion", "sold twice")
 	presenter.press(kb.PageDown)
 	for _, b := range []*tab{presenter, viewer} {
 		b.waitAcrossReloads(fmt.Sprintf(`!document.querySelector("[data-live]") && document.body.dataset.scene === %q && %s`, lastScene, followingJS))

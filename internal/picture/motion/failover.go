@@ -18,9 +18,12 @@ func (f *Frame) sentinel(n *trace.NodeState) {
 	b, name, icon, tone := f.boxes[id], labels.Say("motion.sentinel", "node", id), labels.IconEye, "edge"
 	f.part("node", id, "sentinel")
 	defer f.End()
-	if n.Down {
+	if n.Down || f.read.Silent(n) {
+		if icon = labels.IconBolt; !n.Down {
+			icon = labels.IconPause
+		}
 		f.rect("card crashed", b, b.h/2)
-		f.sign("amber", labels.IconBolt, point{b.x + 16, b.midY()}, 10)
+		f.sign("amber", icon, point{b.x + 16, b.midY()}, 10)
 		f.say("muted", b.x+33, b.midY(), b.w-38, name)
 		return
 	}

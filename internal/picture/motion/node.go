@@ -24,7 +24,7 @@ func (f *Frame) node(j int) {
 	f.rect("card", b, corner)
 	if k := f.keyOf(n, f.keys[0]); n.Down {
 		f.card("card crashed", b, faulted.over(500))
-	} else if f.stale(n) {
+	} else if f.stale(n) || f.read.Silent(n) {
 		f.card("card outdated", b, 1)
 	} else if k != nil && len(f.keys) == 1 && f.sharer(k.Name) == nil {
 		f.card("tinted "+f.who(k.Owner).Class, b, f.stored(n, k).over(300))

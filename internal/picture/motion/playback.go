@@ -14,6 +14,10 @@ type Playback struct {
 	Taps      bool // a tap on a target injects or ends a fault
 
 	Rules *tap.Rules // the taps that a challenge offers; nil elsewhere
+
+	// LiveTaps lists the objects that answer a tap in a live demo, separated by spaces. Its clients
+	// open their menus, and nothing else can be selected.
+	LiveTaps string
 }
 
 // Normalized returns a value that stays the same for as long as nothing moves. A page compares it

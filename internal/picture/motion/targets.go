@@ -3,6 +3,7 @@ package motion
 import (
 	"math"
 	"slices"
+	"strings"
 
 	"lockstep/internal/picture/pacing"
 	"lockstep/sim/trace"
@@ -43,6 +44,12 @@ func (f *Frame) Targets() []Target {
 	}
 	if !f.o.Detailed && f.o.Rules != nil { // a challenge shows only what it offers
 		targets = slices.DeleteFunc(targets, func(t Target) bool { return f.tapOn(t).Kind == "" })
+	}
+	if f.o.LiveTaps != "" {
+		offered := strings.Fields(f.o.LiveTaps)
+		targets = slices.DeleteFunc(targets, func(t Target) bool {
+			return t.Thing.Kind != thing.Client && !slices.Contains(offered, t.Thing.String())
+		})
 	}
 	return targets
 }

@@ -41,16 +41,14 @@ type guide struct {
 	Text    string
 	Example string // a shell command
 	Next    button
+	Again   button
 }
 
 func (r *roomSession) guide(say phrase.Catalog, s *trace.State, owner bool) guide {
-	if r.source.Next == nil {
+	if r.source().Next == nil {
 		return r.sandboxGuide(say, s, owner)
 	}
-	step, next := r.source.Next()
-	if step == "done" && !owner {
-		return guide{}
-	}
+	step, next := r.source().Next()
 	g := guide{Text: say.Say("livepage.step." + step)}
 	if next != nil {
 		label := say.Say("livepage.do." + next.Verb)
@@ -68,9 +66,9 @@ func (r *roomSession) sandboxGuide(say phrase.Catalog, s *trace.State, owner boo
 		g.Text = say.Say("livepage.network-fault")
 		g.Next = command{Action: &run.Action{Verb: run.Heal, Heal: run.HealAll}}.button(say.Say("hands.heal.all"))
 	case len(s.Clients) > 0:
-	case owner && len(r.source.Servers) > 0:
+	case owner && len(r.source().Servers) > 0:
 		g.Text = say.Say("livepage.no-clients")
-		if _, port, err := net.SplitHostPort(r.source.Servers[0].Addr); err == nil {
+		if _, port, err := net.SplitHostPort(r.source().Servers[0].Addr); err == nil {
 			g.Example = "redis-cli -p " + port + " SET lock:invoice-42 my-token NX PX 30000"
 		}
 	default:
@@ -80,24 +78,16 @@ func (r *roomSession) sandboxGuide(say phrase.Catalog, s *trace.State, owner boo
 }
 
 func (r *roomSession) machines(say phrase.Catalog, s *trace.State, owner bool) []machine {
-	var controls []Control
-	if r.source.Controls != nil {
-		controls = r.source.Controls()
-	}
 	var rows []machine
 	add := func(th thing.Thing, shortcuts ...button) {
 		row := machine{ID: th.Name, Name: faultmenu.Label(say, s, th)}
-		if i := slices.IndexFunc(r.source.Servers, func(s Server) bool { return s.ID == th.Name }); i >= 0 && owner {
-			row.Addr = r.source.Servers[i].Addr
+		if i := slices.IndexFunc(r.source().Servers, func(s Server) bool { return s.ID == th.Name }); i >= 0 && owner {
+			row.Addr = r.source().Servers[i].Addr
 		}
-		if r.source.Inject != nil {
+		if r.source().Inject != nil {
 			row.Buttons = append(shortcuts, button{Label: say.Say("livepage.inject"), Menu: th.String()})
 		}
-		for _, c := range controls {
-			if c.Target == th.Name {
-				row.Buttons = append(row.Buttons, command{Control: &c}.button(say.Say("livepage.do."+c.Verb)))
-			}
-		}
+		row.Buttons = append(row.Buttons, r.source().buttons(say, th.Name)...)
 		rows = append(rows, row)
 	}
 	for i := range s.Nodes {
@@ -111,7 +101,7 @@ func (r *roomSession) machines(say phrase.Catalog, s *trace.State, owner bool) [
 		}
 		add(thing.Thing{Kind: thing.Node, Name: action.Target}, command{Action: &action}.button(say.Say("hands."+action.Verb.String())))
 	}
-	if r.source.Inject != nil || r.source.Controls != nil {
+	if r.source().Inject != nil || r.source().Controls != nil {
 		for i := range s.Clients {
 			add(thing.Thing{Kind: thing.Client, Name: string(s.Clients[i].ID)})
 		}
@@ -175,7 +165,10 @@ func (r *roomSession) serveMenu(c call) error {
 	if !ok {
 		return errors.New("expected a machine, such as of=node:n1")
 	}
-	v := r.source.Feed.view(latest)
+	v := r.source().Feed.view(latest)
+	if r.source().Feed.Real {
+		return c.writeHTML("menu", menuItem{Label: faultmenu.Label(c.say, v.state, th), Items: r.source().processMenu(c.say, th)})
+	}
 	offers := faultmenu.Offers(c.say, v.state, v.Now, th)
 	if th.Kind == thing.Node {
 		coverLaterClients(offers)
@@ -188,17 +181,19 @@ func (r *roomSession) serveCommand(c call) error {
 	if err := json.NewDecoder(http.MaxBytesReader(c.w, c.Body, maxCommandBytes)).Decode(&cmd); err != nil {
 		return err
 	}
-	defer r.source.Feed.notify()
+	defer r.source().Feed.notify()
 	switch {
 	case r.mode(r.playhead.Load()) != modeLive:
 		return errors.New(c.say.Say("livepage.read-only"))
-	case cmd.Control != nil && r.source.Do != nil:
-		return r.source.Do(*cmd.Control)
-	case cmd.Action != nil && r.source.Inject != nil:
+	case cmd.Control != nil && *cmd.Control == again && r.source().Again != nil:
+		return r.startAgain(c.say)
+	case cmd.Control != nil && r.source().Do != nil:
+		return r.source().Do(*cmd.Control)
+	case cmd.Action != nil && r.source().Inject != nil:
 		if err := cmd.Action.Check(); err != nil {
 			return err
 		}
-		return r.source.Inject(*cmd.Action)
+		return r.source().Inject(*cmd.Action)
 	}
 	return errors.New("this session does not support that command")
 }

@@ -7,6 +7,7 @@ import (
 
 	"lockstep/internal/picture/liveview"
 	"lockstep/server/internal/checking/lockwatch"
+	"lockstep/server/internal/livepage/redislog"
 	"lockstep/sim/trace"
 )
 
@@ -23,9 +24,9 @@ var handshake = []string{"hello", "auth", "client", "command", "info", "select",
 // Feed holds the events of a session in a form that can be rewound. It is safe for
 // concurrent use.
 type Feed struct {
-	// InferExpiry adds an Expire event when a key's TTL has elapsed, for sources that
-	// cannot observe expiry. Set it before the first event.
-	InferExpiry bool
+	// Real means that the events come from real servers. The feed then keeps a log of their words,
+	// and adds an Expire event when a key's TTL has elapsed. Set it before the first event.
+	Real bool
 
 	changed chan struct{} // signals new events
 
@@ -36,6 +37,7 @@ type Feed struct {
 	segments []segment
 	encoder  trace.Encoder
 	watcher  lockwatch.Watcher
+	log      redislog.Log
 	steps    int
 	size     int
 	maxSize  int
@@ -106,6 +108,9 @@ func (f *Feed) add(e trace.Event) {
 	}
 	shown := shorten(e)
 	f.state.Apply(shown)
+	if f.Real {
+		f.log.Add(&f.state, shown)
+	}
 	if liveview.IsStep(shown) {
 		f.steps++
 	}
@@ -148,7 +153,7 @@ func shorten(e trace.Event) *trace.Event {
 
 // expire removes the keys whose TTL has elapsed by now, earliest first.
 func (f *Feed) expire(now trace.Time) {
-	if !f.InferExpiry {
+	if !f.Real {
 		return
 	}
 	var due []trace.Event

@@ -96,7 +96,7 @@ func TestNinetyMinutesFit(t *testing.T) {
 
 func TestInferredExpiry(t *testing.T) {
 	f := NewFeed()
-	f.InferExpiry = true
+	f.Real = true
 	set(started(f), 10, "k", "v", 100)
 	set(f, 500, "other", "v", trace.NoExpiry)
 	if s := f.view(3); s.Now != 110 || len(s.state.Node("n1").Keys) != 0 {

@@ -18,7 +18,7 @@ func TestFindingsAreShownOnceAsText(t *testing.T) {
 			{Kind: trace.Exec, Cmd: []string{"DEL", key}, Purpose: trace.ToRelease, Keys: []trace.Key{{Name: key, PTTL: trace.Gone}}},
 		} {
 			e.T, e.Who, e.Node, e.OK = 1, "A", "n1", true
-			p.source.Feed.Append(&e)
+			p.source().Feed.Append(&e)
 		}
 	}
 	findings := func(lang string) string {
@@ -31,7 +31,7 @@ func TestFindingsAreShownOnceAsText(t *testing.T) {
 			t.Errorf("%s: %s", lang, html)
 		}
 	}
-	if p.show(p.source.Feed, 1); findings("en") != "" {
+	if p.show(p.source().Feed, 1); findings("en") != "" {
 		t.Error("a finding is shown before it happened")
 	}
 }

@@ -102,8 +102,8 @@ func (h *Host) Start(request Request) error {
 	if err != nil {
 		return err
 	}
-	d := &hostedDemo{&roomSession{source: source, rooms: h.rooms, code: request.Room, catalogs: request.Catalogs}, make(chan struct{})}
-	if err := d.start(h.ctx, room.Demo{Name: request.Demo.Name}, request.Saved); err != nil {
+	d := &hostedDemo{&roomSession{rooms: h.rooms, code: request.Room, catalogs: request.Catalogs}, make(chan struct{})}
+	if err := d.start(h.ctx, source, room.Demo{Name: request.Demo.Name}, request.Saved); err != nil {
 		stop()
 		return err
 	}

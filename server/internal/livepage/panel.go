@@ -13,7 +13,6 @@ import (
 	"lockstep/sim/trace"
 	"lockstep/web/phrase"
 	"lockstep/web/scene"
-	"lockstep/web/verdict"
 	"lockstep/web/wire"
 	"lockstep/web/words"
 )
@@ -25,11 +24,12 @@ var templates = sync.OnceValue(func() *template.Template { return template.Must(
 
 // panel holds the texts and controls around the picture.
 type panel struct {
-	Parts    map[string]string `json:"parts"` // HTML by element ID, without the "live-" prefix
-	Mode     string            `json:"mode"`
-	Status   string            `json:"status"`
-	Full     bool              `json:"full"`
-	Outdated bool              `json:"outdated"`
+	Parts    map[string]string  `json:"parts"` // HTML by element ID, without the "live-" prefix
+	Taps     map[string]command `json:"taps,omitempty"`
+	Mode     string             `json:"mode"`
+	Status   string             `json:"status"`
+	Full     bool               `json:"full"`
+	Outdated bool               `json:"outdated"`
 }
 
 func (p *panel) render(name string, data any) {
@@ -55,51 +55,40 @@ func (r *roomSession) sendPanels(at *playhead, v *view) {
 // hides them from the others, and the server checks each command.
 func (r *roomSession) panel(at *playhead, v *view, lang string, owner bool) *panel {
 	say, mode := r.catalogs[lang], r.mode(at)
-	p := &panel{Parts: map[string]string{"guide": "", "machines": "", "findings": "", "conclusion": ""}, Full: v.full, Outdated: v.outdated}
-	if r.source.Kind == Check {
-		p.render("findings", describeFindings(say, r.source.Findings))
-	} else if r.source.Kind == Sandbox || r.source.Kind == Recording {
+	p := &panel{Parts: map[string]string{"machines": "", "findings": "", "conclusion": "", "verdict": ""}, Full: v.full, Outdated: v.outdated}
+	if r.source().Kind == Check {
+		p.render("findings", describeFindings(say, r.source().Findings))
+	} else if r.source().Kind == Sandbox || r.source().Kind == Recording {
 		p.render("findings", describeFindings(say, at.feed.findings(v.Now)))
 	} else if mode == modeLive {
-		p.render("conclusion", r.conclusion(v, lang))
+		c := r.conclusion(v, lang)
+		p.render("conclusion", c)
+		p.render("verdict", c)
 	}
 	if mode == modeLive && v.state.Stopped != nil {
 		mode = modeEnded
 	}
+	var g guide
 	if mode == modeLive {
-		p.render("guide", r.guide(say, v.state, owner))
+		g, p.Taps = r.guide(say, v.state, owner), r.source().taps(v.state)
+	}
+	if r.source().Again != nil && (p.Parts["conclusion"] != "" || mode == modeEnded) {
+		g.Again = again.button(say)
+	}
+	p.render("guide", g)
+	if mode == modeLive && !at.feed.Real {
 		p.render("machines", r.machines(say, v.state, owner))
+	}
+	if at.feed.Real {
+		p.render("version", r.source().Version)
+		p.render("servers", r.source().shownServers(owner))
+		p.render("log", logLines(say, at.feed, v.state))
 	}
 	p.Mode, p.Status = mode, say.Say("livepage.mode."+mode)
 	if v.skipped > 0 && mode == modeLive {
 		p.Status = say.Say("livepage.skipped", "time", words.Span(say, v.skipped))
 	}
 	return p
-}
-
-// conclusion is the verdict on the first seq events.
-type conclusion struct {
-	seq     int
-	verdict *verdict.Verdict
-}
-
-// conclusion returns the verdict of a demo that has finished, or nil.
-func (r *roomSession) conclusion(v *view, lang string) *verdict.Verdict {
-	outcome := ""
-	if v.state.Stopped != nil {
-		outcome = v.state.Stopped.Verdict
-	} else if r.source.Outcome != nil {
-		outcome = r.source.Outcome()
-	}
-	if outcome == "" {
-		return nil
-	}
-	r.mu.Lock()
-	defer r.mu.Unlock()
-	if r.conclusions[lang].seq != v.state.Seq {
-		r.conclusions[lang] = conclusion{v.state.Seq, r.source.Feed.Conclude(r.catalogs[lang], outcome)}
-	}
-	return r.conclusions[lang].verdict
 }
 
 // serveFrame renders the playhead on the server, for scripts. The room's pages do not use it.
@@ -109,6 +98,8 @@ func (r *roomSession) serveFrame(c call) error {
 	p, n := r.panel(at, v, c.lang, c.role == owner), liveview.Narrator{Say: c.say, State: v.Base}
 	if c.role < driver {
 		p.Parts["machines"] = ""
+	} else if p.Mode == modeLive { // a script cannot click the picture
+		p.render("machines", r.machines(c.say, v.state, c.role == owner))
 	}
 	n.Add(v.Events)
 	p.render("events", n.Lines)

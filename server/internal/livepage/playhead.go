@@ -41,7 +41,7 @@ type playhead struct {
 
 func (r *roomSession) mode(at *playhead) string {
 	switch {
-	case at.feed != r.source.Feed || r.source.Kind.isRecorded():
+	case at.feed != r.source().Feed || r.source().Kind.isRecorded():
 		return modeRecording
 	case at.step != latest:
 		return modeRewound
@@ -84,7 +84,7 @@ func (r *roomSession) broadcast(ctx context.Context) {
 			return
 		case <-r.stream.Done():
 			return
-		case <-r.source.Feed.changed:
+		case <-r.source().Feed.changed:
 			time.Sleep(burstInterval)
 		case <-time.After(idleInterval):
 		}
@@ -92,7 +92,7 @@ func (r *roomSession) broadcast(ctx context.Context) {
 }
 
 func (r *roomSession) gradePrediction(ctx context.Context) {
-	if p := r.source.Prediction; p != nil && !r.graded {
+	if p := r.source().Prediction; p != nil && !r.graded {
 		if right := p.Answer(); right >= 0 {
 			err := r.stream.Grade(ctx, p.ID, right)
 			r.graded = err == nil || errors.Is(err, room.RoomEnded)
@@ -102,14 +102,14 @@ func (r *roomSession) gradePrediction(ctx context.Context) {
 
 func (r *roomSession) show(feed *Feed, step int) {
 	r.playhead.Store(&playhead{feed, step})
-	r.source.Feed.notify()
+	r.source().Feed.notify()
 }
 
 func (r *roomSession) showSource() {
-	if r.source.Kind.isRecorded() {
-		r.show(r.source.Feed, lastStep)
+	if r.source().Kind.isRecorded() {
+		r.show(r.source().Feed, lastStep)
 	} else {
-		r.show(r.source.Feed, latest)
+		r.show(r.source().Feed, latest)
 	}
 }
 
@@ -129,7 +129,7 @@ func (r *roomSession) serveSeek(c call) error {
 
 func (r *roomSession) serveSave(c call) error {
 	var file bytes.Buffer // so that a slow download cannot block the source
-	if err := r.source.Save(&file); err != nil {
+	if err := r.source().Save(&file); err != nil {
 		return err
 	}
 	c.w.Header().Set("Content-Type", "application/octet-stream")
@@ -141,7 +141,7 @@ func (r *roomSession) serveSave(c call) error {
 func (r *roomSession) serveOpen(c call) error {
 	http.NewResponseController(c.w).SetReadDeadline(time.Now().Add(uploadTimeout)) // the source replays while it reads
 	feed := NewFeed()
-	if err := r.source.Open(http.MaxBytesReader(c.w, c.Body, maxUploadBytes), feed); err != nil {
+	if err := r.source().Open(http.MaxBytesReader(c.w, c.Body, maxUploadBytes), feed); err != nil {
 		return errors.New(c.say.Say("livepage.open.failed", "error", err.Error()))
 	}
 	r.show(feed, lastStep)

@@ -50,8 +50,8 @@ func Open(ctx context.Context, source Source, o Options) (*Room, error) {
 	if err != nil {
 		return nil, err
 	}
-	r := &Room{http.NewServeMux(), &roomSession{source: source, rooms: o.Rooms, code: opened.Code(), catalogs: o.Catalogs}, o, key}
-	if err := r.start(ctx, room.Demo{Pinned: true, Private: o.RoomOrigin == ""}, nil); err != nil {
+	r := &Room{http.NewServeMux(), &roomSession{rooms: o.Rooms, code: opened.Code(), catalogs: o.Catalogs}, o, key}
+	if err := r.start(ctx, source, room.Demo{Pinned: true, Private: o.RoomOrigin == ""}, nil); err != nil {
 		return nil, err
 	}
 	r.Handle("/", o.Site)

@@ -132,8 +132,8 @@ func TestBadInputChangesNothing(t *testing.T) {
 
 func TestFullRecordingKeepsDrawingAndEscapesKeys(t *testing.T) {
 	p := newTestPage(t, "http://room.test")
-	p.source.Feed.MarkFull()
-	set(p.source.Feed, 1, "<i>", "<i>", trace.NoExpiry)
+	p.source().Feed.MarkFull()
+	set(p.source().Feed, 1, "<i>", "<i>", trace.NoExpiry)
 	f := p.viewerFrame()
 	if !f.Full {
 		t.Error("the frame does not say that the recording is full")
@@ -147,7 +147,7 @@ func TestFullRecordingKeepsDrawingAndEscapesKeys(t *testing.T) {
 
 func TestClientMenuOffersOnlyNetworkFaults(t *testing.T) {
 	p := newTestPage(t, "")
-	p.source.Feed.SetClients([]trace.ClientInfo{{ID: "A"}})
+	p.source().Feed.SetClients([]trace.ClientInfo{{ID: "A"}})
 	html := p.expect(http.StatusOK, p.token, "GET menu?of=client:A", "")
 	if !strings.Contains(html, "Isolate A") || strings.Contains(html, "Pause") || strings.Contains(html, "Crash") {
 		t.Error(html)
@@ -166,7 +166,7 @@ func TestOnlyThePresenterIsToldToConnect(t *testing.T) {
 
 func TestOnlyNodeIsolationCoversLaterClients(t *testing.T) {
 	p := newTestPage(t, "")
-	p.source.Feed.SetClients([]trace.ClientInfo{{ID: "A"}})
+	p.source().Feed.SetClients([]trace.ClientInfo{{ID: "A"}})
 	for of, want := range map[string]int{"node:n1": 1, "client:A": 0} {
 		if got := strings.Count(p.expect(http.StatusOK, p.token, "GET menu?of="+of, ""), "&#34;others&#34;"); got != want {
 			t.Errorf("%s: %d faults cover later clients, want %d", of, got, want)

@@ -22,24 +22,29 @@ const (
 
 // roomSession streams a source to a room, and serves the source's controls.
 type roomSession struct {
-	source   Source
 	rooms    *rooms.Rooms
 	code     room.Code
 	catalogs map[string]phrase.Catalog
+
+	current    atomic.Pointer[Source]
+	restarting sync.Mutex
 
 	stream   *rooms.Stream
 	playhead atomic.Pointer[playhead]
 	graded   bool // used only by the broadcast goroutine
 
 	mu          sync.Mutex
-	conclusions map[string]conclusion // by language
+	conclusions map[string]cachedConclusion // by language
 }
+
+func (r *roomSession) source() *Source { return r.current.Load() }
 
 // start shows the source in the room until ctx or the stream ends. The source's feed must have
 // its Start event. Votes on its prediction are recorded as saved says, if that is not nil.
-func (r *roomSession) start(ctx context.Context, demo room.Demo, saved *room.SavedAnswer) (err error) {
-	demo.Kind = string(r.source.Kind)
-	if p := r.source.Prediction; p != nil {
+func (r *roomSession) start(ctx context.Context, source Source, demo room.Demo, saved *room.SavedAnswer) (err error) {
+	r.current.Store(&source)
+	demo.Kind = string(r.source().Kind)
+	if p := r.source().Prediction; p != nil {
 		question, options := livedemo.Ask(p.ID)
 		demo.Question = &room.Question{ID: p.ID, Predict: true, Ask: r.translate(question), Right: -1, Saved: saved}
 		for _, key := range options {
@@ -49,7 +54,7 @@ func (r *roomSession) start(ctx context.Context, demo room.Demo, saved *room.Sav
 	if r.stream, err = r.rooms.ShowDemo(ctx, r.code, demo); err != nil {
 		return err
 	}
-	r.conclusions = make(map[string]conclusion)
+	r.conclusions = make(map[string]cachedConclusion)
 	r.showSource()
 	go r.broadcast(ctx)
 	return nil
@@ -96,10 +101,10 @@ func (r *roomSession) actions() map[[2]string]action {
 		{"POST", "command"}: {driver, r.serveCommand},
 		{"POST", "seek"}:    {driver, r.serveSeek},
 	}
-	if r.source.Save != nil {
+	if r.source().Save != nil {
 		all[[2]string{"GET", "recording"}] = action{owner, r.serveSave}
 	}
-	if r.source.Open != nil {
+	if r.source().Open != nil {
 		all[[2]string{"POST", "recording"}] = action{owner, r.serveOpen}
 	}
 	return all

@@ -18,15 +18,19 @@ type Kind string
 
 // The kinds of source.
 const (
-	Sandbox   Kind = "sandbox"
-	Recording Kind = "recording"
-	Check     Kind = "check" // the recording of a probe of a lock check
-	Failover  Kind = "failover"
-	Redlock   Kind = "redlock"
-	Live      Kind = "live"
+	Sandbox      Kind = "sandbox"
+	Recording    Kind = "recording"
+	Check        Kind = "check" // the recording of a probe of a lock check
+	Failover     Kind = "failover"
+	Redlock      Kind = "redlock"
+	RedlockCrash Kind = "redlock-crash"
+	Live         Kind = "live"
 )
 
 func (k Kind) isRecorded() bool { return k == Recording || k == Check }
+
+// IsReal reports whether sources of this kind run on real servers.
+func (k Kind) IsReal() bool { return k != Sandbox && !k.isRecorded() }
 
 // Source is what the page shows. The page omits the controls of any nil function.
 // The functions may be called concurrently.
@@ -34,6 +38,10 @@ type Source struct {
 	Feed    *Feed
 	Kind    Kind
 	Servers []Server
+	Version string // of real servers, such as "Redis 7.0.15"
+
+	PID   func(server string) int // set only if the source started its servers
+	Again func() (Source, error)  // stops the source, and starts the same demo anew
 
 	Inject func(run.Action) error       // applies a simulated fault now
 	Save   func(io.Writer) error        // writes the recording
@@ -46,7 +54,7 @@ type Source struct {
 	Findings []lockcheck.Finding // for a Check: what the probe found
 
 	Prediction *Prediction
-	Outcome    func() string // the verdict while the script is finished and the clients are idle, or ""
+	Outcome    func() string // the verdict while the script is finished or no client can acquire the lock, or ""
 }
 
 // Prediction is a question for the class. livedemo.Ask gives the phrases for its ID.
@@ -55,8 +63,16 @@ type Prediction struct {
 	Answer func() int // the option that the events have shown to be right, or -1 until then
 }
 
-// Server is the address of a node or sentinel. Only the presenter sees it.
+// Server is the address of a node or sentinel.
 type Server struct{ ID, Addr string }
 
 // Control is an operation on a named process. Its label is the phrase livepage.do.VERB.
 type Control struct{ Verb, Target string }
+
+// The verbs of the controls that a click in the picture performs.
+const (
+	VerbKill    = "kill"
+	VerbRestart = "restart"
+	VerbBlock   = "block" // its target is the replica
+	VerbUnblock = "unblock"
+)

@@ -89,14 +89,14 @@ func TestMembersFollowThePlayhead(t *testing.T) {
 	p := newTestPage(t, "http://room.test")
 	early := p.join(rooms.NewPersonCookie(false))
 	for i := range 3 {
-		set(p.source.Feed, 1, "k", strconv.Itoa(i), trace.NoExpiry)
+		set(p.source().Feed, 1, "k", strconv.Itoa(i), trace.NoExpiry)
 		early.awaitValue(strconv.Itoa(i))
 	}
 	if early.keys != 1 {
 		t.Errorf("a member in step received %d keyframes", early.keys)
 	}
 	for i := 3; i < 2000; i++ {
-		set(p.source.Feed, 1, "k", strconv.Itoa(i), trace.NoExpiry)
+		set(p.source().Feed, 1, "k", strconv.Itoa(i), trace.NoExpiry)
 	}
 	late := p.join(rooms.NewPersonCookie(false))
 	for _, to := range [][2]string{{"live", "1999"}, {"700", "698"}, {"701", "699"}, {"2", "0"}, {"live", "1999"}} {
@@ -113,10 +113,10 @@ func TestMembersFollowThePlayhead(t *testing.T) {
 func TestSeekingToThePlayheadSendsAKeyframe(t *testing.T) {
 	p := newTestPage(t, "http://room.test")
 	viewer := p.join(rooms.NewPersonCookie(false))
-	set(p.source.Feed, 1, "k", "before", trace.NoExpiry)
+	set(p.source().Feed, 1, "k", "before", trace.NoExpiry)
 	viewer.awaitValue("before")
 	p.expect(http.StatusOK, p.token, "POST seek?to=live", "")
-	set(p.source.Feed, 1, "k", "after", trace.NoExpiry)
+	set(p.source().Feed, 1, "k", "after", trace.NoExpiry)
 	viewer.awaitValue("after")
 	if viewer.keys != 2 {
 		t.Errorf("the viewer received %d keyframes, want one for joining and one for the seek", viewer.keys)

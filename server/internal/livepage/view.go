@@ -7,17 +7,11 @@ import (
 
 	"lockstep/internal/picture/liveview"
 	"lockstep/sim/trace"
-	"lockstep/web/phrase"
-	"lockstep/web/verdict"
 	"lockstep/web/wire"
-	"lockstep/web/words"
 )
 
-const (
-	latest = 0 // the playhead that follows new events; steps count from 1
-
-	maxJudgedEvents = 20_000 // a longer session gets no conclusion
-)
+// latest is the playhead that follows new events. Steps count from 1.
+const latest = 0
 
 // view is a feed at one step: a keyframe with the steps of the event list, and the state
 // after them.
@@ -94,31 +88,4 @@ func events(segments []segment) func(yield func(trace.Event) bool) {
 			}
 		}
 	}
-}
-
-// Conclude explains the events so far as if the session ended with an outcome. It returns
-// nil without an outcome, or if there are too many.
-func (f *Feed) Conclude(say phrase.Catalog, outcome string) *verdict.Verdict {
-	f.mu.Lock()
-	segments, count := slices.Clone(f.segments), f.state.Seq
-	f.mu.Unlock()
-	if outcome == "" || count > maxJudgedEvents || segments[0].base.Seq > 0 {
-		return nil
-	}
-	var all []*trace.Event
-	pauses := make(map[string]*trace.Event) // a pause's length is known only once it ends
-	for e := range events(segments) {
-		if e.What == trace.WhatPause && e.Kind == trace.Fault {
-			pauses[e.Who] = &e
-		} else if pause := pauses[e.Who]; pause != nil && e.What == trace.WhatPause {
-			pause.Lasts = e.T.Sub(pause.T)
-		}
-		all = append(all, &e)
-	}
-	if last := all[count-1]; last.Kind != trace.End {
-		all = append(all, &trace.Event{Kind: trace.End, Seq: count, T: last.T, Why: trace.EndNothingLeft, Verdict: outcome})
-	}
-	// Use the event list's times. Rounded to minutes, those of a long session would all be equal.
-	v := verdict.JudgeWithClock(say, all, words.Tenths)
-	return &v
 }

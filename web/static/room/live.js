@@ -3,13 +3,15 @@
 import { advancePoll, ask, hideResults, setClicker, undoPoll } from "./clicker.js";
 import { asksPrediction, inDemo, stopDemo } from "./demo.js";
 import { find, say, setText, show, stage } from "./dom.js";
+import { revealLog } from "./redis-log.js";
 import { onBinary, roomURL } from "./socket.js";
-import { changed, resync, state } from "./state.js";
+import { changed, onChange, resync, state } from "./state.js";
 
 /**
  * @typedef {object} Panel
  * @property {Record<string, string>} parts HTML by element name
  * @property {"live" | "ended" | "rewound" | "recording"} mode
+ * @property {Record<string, object>} [taps] the command that a click sends, by object of the picture
  * @property {string} status
  * @property {boolean} full
  * @property {boolean} outdated
@@ -50,11 +52,27 @@ let conclusion = "";
 /** The conclusion waits for the animation, so that it does not give the ending away. */
 const drawConclusion = () => conclusion && "behind" in stage.dataset || setPart("conclusion", conclusion);
 
+/** @type {Record<string, object>} */
+let taps = {};
+
+const refit = () => lockstepViewer.send("width", stage, element("picture").clientWidth);
+
+/** Tells the viewer which objects answer a click. None does for someone without control. */
+function offerTaps() {
+  const offered = state.you.driver ? Object.keys(taps).join(" ") : "";
+  if (stage.dataset.taps === offered) return;
+  stage.dataset.taps = offered;
+  refit();
+}
+
 /** @param {Panel} panel */
-function drawPanel({ parts: { conclusion: latest, ...parts }, mode, status, full, outdated }) {
+function drawPanel({ parts: { conclusion: latest, ...parts }, taps: commands = {}, mode, status, full, outdated }) {
   const past = mode === "rewound" || mode === "recording";
   stage.dataset.liveMode = mode;
   for (const [name, html] of Object.entries(parts)) setPart(name, html);
+  revealLog();
+  taps = commands;
+  offerTaps();
   conclusion = latest;
   requestAnimationFrame(drawConclusion); // after the viewer has seen the events
   setText(element("status"), status);
@@ -122,7 +140,7 @@ function next() {
   if ("behind" in stage.dataset) return { label: say("room.next.skip"), run: () => seek(liveMode === "live" ? "live" : timeline.value) };
   if (poll?.graded) return advancePoll(poll);
   if (liveMode !== "live") return { label, run: () => element(timeline.value === timeline.max ? "return" : "forward").click() };
-  if (inDemo && shown.get("conclusion")) return { label: say("room.resume"), run: stopDemo };
+  if (inDemo && shown.get("conclusion") && !element("next")) return { label: say("room.resume"), run: stopDemo };
   if (prediction && state.room.here && !poll && asksPrediction() && !state.own?.asked?.includes(prediction)) return ask(prediction);
   if (poll?.shown) return hideResults;
   return { label: find("#live-next")?.textContent ?? "", run: () => find("#live-next")?.click() };
@@ -151,25 +169,40 @@ function on(target, type, handler) {
   });
 }
 
+/** @param {string} thing */
+async function openMenu(thing) {
+  setPart("dialog-body", await (await request(`menu?of=${encodeURIComponent(thing)}`)).text());
+  if (!dialog.open) dialog.showModal();
+}
+
+/** @param {string} command as JSON */
+function send(command) {
+  dialog.close();
+  stepped = Boolean(state.room.poll);
+  return request("command", { method: "POST", body: command });
+}
+
 if (stage.dataset.live) {
   onBinary(receive);
+  onChange(offerTaps);
   lockstepViewer.onStart(() => {
     resync(); // frames that arrived while the viewer was loading are stale or incomplete
-    new ResizeObserver(() => lockstepViewer.send("width", stage, element("picture").clientWidth)).observe(element("picture"));
+    new ResizeObserver(refit).observe(element("picture"));
   });
   new MutationObserver(drawConclusion).observe(stage, { attributeFilter: ["data-behind"] });
   setClicker({ ready: () => true, next, previous });
 
   on(stage, "click", async ({ target }) => {
     const data = /** @type {Element} */ (target).closest("button")?.dataset;
-    if (data?.menu) {
-      setPart("dialog-body", await (await request(`menu?of=${encodeURIComponent(data.menu)}`)).text());
-      dialog.showModal();
-    } else if (data?.command) {
-      dialog.close();
-      stepped = Boolean(state.room.poll);
-      await request("command", { method: "POST", body: data.command });
-    }
+    if (data?.menu) await openMenu(data.menu);
+    else if (data?.command) await send(data.command);
+  });
+  on(stage, "picture-input", (event) => { // from stage/65-taps.js
+    const { command, thing } = /** @type {CustomEvent<{command: string, thing: string}>} */ (event).detail;
+    return command === "tap" && taps[thing] ? send(JSON.stringify(taps[thing])) : openMenu(thing);
+  });
+  on(element("details"), "click", () => {
+    element("details").setAttribute("aria-expanded", String(element("details").getAttribute("aria-expanded") !== "true"));
   });
   on(timeline, "input", () => seek(timeline.value));
   on(timeline, "pointerdown", () => (dragging = true));

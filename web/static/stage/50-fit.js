@@ -4,7 +4,7 @@
   "use strict";
 
   const stage = document.getElementById("stage");
-  if (!stage) return;
+  if (!stage || stage.dataset.live) return;
 
   // Does it once now, and whenever the size or what is in it changes.
   const keep = (el, does) => {

@@ -4,7 +4,8 @@
   "use strict";
 
   const stage = document.getElementById("stage");
-  if (!stage?.querySelector(".lab, .tap-hint")) return;
+  if (!stage || !(stage.dataset.live || stage.querySelector(".lab, .tap-hint"))) return;
+  const { live } = stage.dataset; // then the server performs the taps and makes the menus
 
   const longPressMillis = 500;
   let pressTimer = 0;
@@ -18,7 +19,7 @@
     if (!(target instanceof SVGElement)) return null;
     const { labelFor } = target.dataset;
     if (labelFor) return stage.querySelector(`[data-tap] > [data-thing="${CSS.escape(labelFor)}"]`);
-    return target.matches("[data-tap] > [data-thing]") ? target : null;
+    return target.matches(live ? "[data-thing]" : "[data-tap] > [data-thing]") ? target : null;
   };
 
   /**
@@ -27,7 +28,9 @@
    */
   const send = (command, target) => {
     target.focus({ preventScroll: true });
-    lockstepViewer.send("do", stage, command, target.dataset.thing ?? "");
+    const { thing = "" } = target.dataset;
+    if (live) stage.dispatchEvent(new CustomEvent("picture-input", { detail: { command, thing } }));
+    else lockstepViewer.send("do", stage, command, thing);
   };
 
   stage.addEventListener("click", (event) => {

@@ -25,6 +25,7 @@ type Demo struct {
 // All lists the demos in the order of the presenter's menu.
 var All = []Demo{
 	{Name: Failover, NeedsRedis: true, Prediction: "failover", Right: 0},
+	{Name: RedlockCrash, NeedsRedis: true, Prediction: "redlock-crash", Right: 1},
 	{Name: RedlockNoFencing, NeedsRedis: true, Prediction: "redlock", Right: 0},
 	{Name: Redlock, NeedsRedis: true, Prediction: "redlock-fenced", Right: 1},
 	{Name: Sandbox},

@@ -1,0 +1,46 @@
+package cli
+
+import (
+	"context"
+	"sync"
+
+	"lockstep/server/demo"
+	"lockstep/server/internal/livepage"
+)
+
+// labRunner runs one lab at a time, and replaces it when the presenter starts again.
+type labRunner struct {
+	open func() (*demo.Lab, error)
+
+	mu     sync.Mutex
+	lab    *demo.Lab
+	closed bool
+}
+
+// start stops the current lab, if any, and starts a new one.
+func (r *labRunner) start() (livepage.Source, error) {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	if r.closed {
+		return livepage.Source{}, context.Canceled
+	}
+	if r.lab != nil {
+		r.lab.Close()
+	}
+	lab, err := r.open()
+	if err != nil {
+		return livepage.Source{}, err
+	}
+	r.lab = lab
+	source := lab.Source()
+	source.Again = r.start
+	return source, nil
+}
+
+// last returns the current lab, which the caller must close. No other can start afterwards.
+func (r *labRunner) last() *demo.Lab {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	r.closed = true
+	return r.lab
+}

@@ -1,0 +1,98 @@
+package livepage
+
+import (
+	"slices"
+
+	"lockstep/internal/faultanswer"
+	"lockstep/sim/trace"
+	"lockstep/web/phrase"
+	"lockstep/web/verdict"
+	"lockstep/web/wire"
+	"lockstep/web/words"
+)
+
+// maxJudgedEvents is the length of the longest session that gets a conclusion.
+const maxJudgedEvents = 20_000
+
+// Conclusion is how a session has turned out.
+type Conclusion struct {
+	verdict.Verdict
+	Answer wire.Explanation // to its faults; without a class, it repeats the verdict's headline and first cause
+}
+
+// Conclude explains the events so far as if the session ended with an outcome. It returns
+// nil without an outcome, or if there are too many.
+func (f *Feed) Conclude(say phrase.Catalog, outcome string) *Conclusion {
+	f.mu.Lock()
+	segments, count := slices.Clone(f.segments), f.state.Seq
+	f.mu.Unlock()
+	if outcome == "" || count > maxJudgedEvents || segments[0].base.Seq > 0 {
+		return nil
+	}
+	return Conclude(say, slices.Collect(events(segments)), outcome)
+}
+
+// Conclude explains a session's events. Unless the last is an End event, it treats them as a
+// complete run with the given outcome.
+func Conclude(say phrase.Catalog, session []trace.Event, outcome string) *Conclusion {
+	var all []*trace.Event
+	pauses := make(map[string]*trace.Event) // a pause's length is known only once it ends
+	for _, e := range session {
+		if e.What == trace.WhatPause && e.Kind == trace.Fault {
+			pauses[e.Who] = &e
+		} else if pause := pauses[e.Who]; pause != nil && e.What == trace.WhatPause {
+			pause.Lasts = e.T.Sub(pause.T)
+		}
+		all = append(all, &e)
+	}
+	if last := all[len(all)-1]; last.Kind != trace.End {
+		all = append(all, &trace.Event{Kind: trace.End, Seq: len(all), T: last.T, Why: trace.EndNothingLeft, Verdict: outcome})
+	}
+	// Use the event list's times. Rounded to minutes, those of a long session would all be equal.
+	c := &Conclusion{Verdict: verdict.JudgeWithClock(say, all, words.Tenths)}
+	c.Answer = faultanswer.OrVerdict(say, all, c.Verdict)
+	if who := refusedLast(all); who != "" && (c.Answer.Class == faultanswer.Protected || c.Answer.Class == faultanswer.Lucky) {
+		c.Answer.Reason = verdict.Join(say, say.Say("livepage.refused", "who", who), c.Answer.Reason)
+	}
+	return c
+}
+
+// refusedLast returns the client of the last attempt on the lock, if every node that replied had
+// the key already. That is what a demo's prediction asks about.
+func refusedLast(events []*trace.Event) (who string) {
+	for _, e := range events {
+		switch {
+		case e.Kind == trace.Exec && e.Purpose == trace.ToAcquire && e.Reply == "(nil)":
+			who = e.Who
+		case e.Kind == trace.Decide && len(e.Acks) > 0, e.Kind == trace.Hold, e.Kind == trace.Fault:
+			who = ""
+		}
+	}
+	return who
+}
+
+// cachedConclusion is the conclusion on the first seq events of a feed.
+type cachedConclusion struct {
+	*Conclusion
+	feed *Feed
+	seq  int
+}
+
+// conclusion returns the conclusion of a demo that has an outcome, or nil.
+func (r *roomSession) conclusion(v *view, lang string) *Conclusion {
+	source, outcome := r.source(), ""
+	if v.state.Stopped != nil && source.Outcome == nil {
+		outcome = v.state.Stopped.Verdict
+	} else if v.state.Stopped == nil && source.Outcome != nil { // a demo is stopped only to start again or to exit
+		outcome = source.Outcome()
+	}
+	if outcome == "" {
+		return nil
+	}
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	if known := r.conclusions[lang]; known.feed != source.Feed || known.seq != v.state.Seq {
+		r.conclusions[lang] = cachedConclusion{source.Feed.Conclude(r.catalogs[lang], outcome), source.Feed, v.state.Seq}
+	}
+	return r.conclusions[lang].Conclusion
+}

@@ -1,0 +1,61 @@
+package livepage
+
+import (
+	"net"
+	"slices"
+
+	"lockstep/server/internal/livepage/redislog"
+	"lockstep/sim/trace"
+	"lockstep/web/draw"
+	"lockstep/web/phrase"
+)
+
+// panelEntries is how many entries a page receives. It shows the last few that its picture has
+// reached, and the picture can be behind.
+const panelEntries = 24
+
+// Note adds an entry to the log of a [Feed.Real] feed, after the events so far.
+func (f *Feed) Note(entry redislog.Entry) {
+	f.mu.Lock()
+	defer f.mu.Unlock()
+	f.log.Note(f.state.Seq, entry)
+	f.notify()
+}
+
+// Entries returns the last n entries of the log at a position; see [redislog.Log.Until].
+func (f *Feed) Entries(position, n int) []redislog.Entry {
+	f.mu.Lock()
+	defer f.mu.Unlock()
+	return f.log.Until(position, n)
+}
+
+// logLine is an entry as a page shows it.
+type logLine struct {
+	redislog.Entry
+	Class, Reply string
+}
+
+func logLines(say phrase.Catalog, f *Feed, s *trace.State) (lines []logLine) {
+	for _, entry := range f.Entries(s.Seq, panelEntries) {
+		line := logLine{Entry: entry, Reply: entry.ReplyText(say)}
+		if i := slices.IndexFunc(s.Clients, func(c trace.ClientState) bool { return string(c.ID) == entry.From }); i >= 0 {
+			line.Class = draw.Identify(i, entry.From).Class
+		}
+		lines = append(lines, line)
+	}
+	return lines
+}
+
+// shownServers shows everyone the ports of the processes that the source started. The addresses
+// of other servers are for the owner alone.
+func (s *Source) shownServers(owner bool) (servers []Server) {
+	for _, server := range s.Servers {
+		if s.PID != nil {
+			_, port, _ := net.SplitHostPort(server.Addr)
+			servers = append(servers, Server{server.ID, ":" + port})
+		} else if owner {
+			servers = append(servers, server)
+		}
+	}
+	return servers
+}

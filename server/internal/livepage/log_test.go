@@ -1,0 +1,64 @@
+package livepage
+
+import (
+	"net/http"
+	"strings"
+	"testing"
+
+	"lockstep/server/internal/livepage/redislog"
+	"lockstep/sim/trace"
+)
+
+func realSource(kind Kind) Source {
+	feed := NewFeed()
+	feed.Real = true
+	return Source{Feed: started(feed), Kind: kind, Version: "Redis <7>", Servers: []Server{{"n1", "node-address:7001"}}}
+}
+
+func (p *testPage) use(source Source) {
+	p.current.Store(&source)
+	p.showSource()
+}
+
+func TestViewersSeeOnlyThePortsOfStartedProcesses(t *testing.T) {
+	p, source := newTestPage(t, "http://room.test"), realSource(Live)
+	p.use(source)
+	if frame := p.expect(http.StatusOK, p.code, "GET frame", ""); strings.Contains(frame, "7001") || strings.Contains(frame, "node-address") {
+		t.Errorf("a viewer sees the user's server: %s", frame)
+	}
+	if menu := p.expect(http.StatusOK, p.token, "GET menu?of=node:n1", ""); strings.Contains(menu, "data-command") || strings.Contains(menu, "7001") {
+		t.Errorf("the menu of the user's server is %s", menu)
+	}
+	source.PID = func(string) int { return 42 }
+	p.use(source)
+	if parts := p.viewerFrame().Parts; !strings.Contains(parts["servers"], "n1 :7001") || parts["version"] != "Redis &lt;7&gt;" {
+		t.Errorf("a demo shows %s and %s", parts["version"], parts["servers"])
+	}
+}
+
+func TestLogIsTextAndFollowsThePlayhead(t *testing.T) {
+	p, source := newTestPage(t, "http://room.test"), realSource(Failover)
+	p.use(source)
+	set(source.Feed, 1, "k", "<i>", trace.NoExpiry)
+	source.Feed.Note(redislog.Entry{Servers: []string{"n1"}, Words: []string{"GET", "<i>"}, Replies: []redislog.Reply{{Server: "n1", Text: "<i>"}}})
+	if log := p.viewerFrame().Parts["log"]; strings.Count(log, "&lt;i&gt;") != 2 {
+		t.Errorf("the log is %s", log)
+	}
+	p.expect(http.StatusOK, p.token, "POST seek?to=1", "")
+	if log := p.viewerFrame().Parts["log"]; log != "" {
+		t.Errorf("at the start, the log is %s", log)
+	}
+}
+
+func TestOnlyThePresenterStartsAgain(t *testing.T) {
+	p, source := newTestPage(t, "http://room.test"), realSource(Failover)
+	body := command{Control: &again}.button("").Command
+	p.expect(http.StatusBadRequest, p.token, "POST command", body) // a sandbox cannot
+	source.Again = func() (Source, error) { return realSource(Failover), nil }
+	p.use(source)
+	p.expect(http.StatusForbidden, p.code, "POST command", body)
+	p.expect(http.StatusOK, p.token, "POST command", body)
+	if p.playhead.Load().feed == source.Feed || p.viewerFrame().Mode != modeLive {
+		t.Error("the room does not show the new demo")
+	}
+}

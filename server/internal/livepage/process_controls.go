@@ -1,0 +1,82 @@
+package livepage
+
+import (
+	"errors"
+	"strconv"
+
+	"lockstep/sim/trace"
+	"lockstep/web/phrase"
+	"lockstep/web/thing"
+)
+
+// again is the control that replaces a demo with a new one.
+var again = Control{Verb: "again"}
+
+func (c Control) button(say phrase.Catalog) button {
+	return command{Control: &c}.button(say.Say("livepage.do." + c.Verb))
+}
+
+// buttons returns a button for each available control of a target.
+func (s *Source) buttons(say phrase.Catalog, target string) (buttons []button) {
+	if s.Controls == nil {
+		return nil
+	}
+	for _, c := range s.Controls() {
+		if c.Target == target {
+			buttons = append(buttons, c.button(say))
+		}
+	}
+	return buttons
+}
+
+// taps returns the command that a click sends, by the name of the object in the picture. A click
+// on any other object opens its menu.
+func (s *Source) taps(state *trace.State) map[string]command {
+	if s.Controls == nil {
+		return nil
+	}
+	taps := make(map[string]command)
+	for _, c := range s.Controls() {
+		target := thing.Thing{Kind: thing.Node, Name: c.Target}
+		switch n := state.Node(trace.NodeID(c.Target)); {
+		case n == nil:
+		case c.Verb == VerbKill || c.Verb == VerbRestart:
+			taps[target.String()] = command{Control: &c}
+		case c.Verb == VerbBlock || c.Verb == VerbUnblock:
+			taps[thing.Thing{Kind: thing.Link, Name: string(n.Follows), To: c.Target}.String()] = command{Control: &c}
+		}
+	}
+	return taps
+}
+
+// processMenu returns the controls of a machine, after its address and process ID if it has any.
+func (s *Source) processMenu(say phrase.Catalog, th thing.Thing) []menuItem {
+	var item menuItem
+	if th.Kind != thing.Link {
+		item.Buttons = s.buttons(say, th.Name)
+	}
+	if len(item.Buttons) == 0 {
+		return []menuItem{{Label: say.Say("livepage.no-controls")}}
+	}
+	for _, server := range s.Servers {
+		if server.ID == th.Name && s.PID != nil {
+			item.Label = server.Addr + " · pid " + strconv.Itoa(s.PID(server.ID))
+		}
+	}
+	return []menuItem{item}
+}
+
+// startAgain replaces the source with a new one of the same demo.
+func (r *roomSession) startAgain(say phrase.Catalog) error {
+	if !r.restarting.TryLock() {
+		return errors.New(say.Say("room.demo.starting"))
+	}
+	defer r.restarting.Unlock()
+	source, err := r.source().Again()
+	if err != nil {
+		return err
+	}
+	r.current.Store(&source)
+	r.showSource()
+	return nil
+}
