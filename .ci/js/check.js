@@ -1,11 +1,13 @@
 // Runs ESLint and the TypeScript checker on every JavaScript file that Git does not
 // ignore, except those in exempt.txt. Tests and fixtures are linted but not type-checked.
+// Runs stylelint on the stylesheets that are named after a component, and not numbered.
 // It also checks that the oldest supported browsers can run the site; see compat.js.
 import { execFileSync } from "node:child_process";
 import { existsSync, readFileSync } from "node:fs";
 import path from "node:path";
 import { fileURLToPath } from "node:url";
 import { ESLint } from "eslint";
+import stylelint from "stylelint";
 import ts from "typescript";
 import { checkCompatibility } from "./compat.js";
 
@@ -34,6 +36,15 @@ async function lint(files) {
 }
 
 /**
+ * @param {string[]} files
+ * @returns {Promise<string>} The problems found, or "".
+ */
+async function lintStyles(files) {
+  const { report } = await stylelint.lint({ files, configFile: path.join(configDir, "stylelint.config.js"), formatter: "unix" });
+  return report;
+}
+
+/**
  * Uses the compiler API because the tsc command would also report errors in exempt
  * files that a checked file imports.
  * @param {string[]} files
@@ -51,6 +62,7 @@ const exempt = new Set(readFileSync(path.join(configDir, "exempt.txt"), "utf8").
 const scripts = listFiles("*.js", "*.mjs", "*.cjs").filter((file) => !exempt.has(file));
 const sources = [...scripts, ...listFiles("*.d.ts")].filter((file) => !testFile.test(file));
 const site = listFiles("web/static", "web/editor", "web/style", "web/templates", ".ci/js/globals.d.ts").filter((file) => /\.(js|ts|css|html)$/.test(file) && !testFile.test(file));
-const problems = (await lint(scripts)) + checkTypes(sources) + checkCompatibility(site, options);
-console.log(problems || `ESLint: ${scripts.length} files pass; tsc: ${sources.length} files pass; browser support: ${site.length} files pass`);
+const styles = listFiles("web/style/[!0-9]*.css");
+const problems = (await lint(scripts)) + (await lintStyles(styles)) + checkTypes(sources) + checkCompatibility(site, options);
+console.log(problems || `ESLint: ${scripts.length} files pass; stylelint: ${styles.length} files pass; tsc: ${sources.length} files pass; browser support: ${site.length} files pass`);
 process.exitCode = problems ? 1 : 0;
