@@ -17,7 +17,7 @@ func (g stage) waitOnScreen(selector string) {
 	g.wait(fmt.Sprintf(`(el => {
 		if (!el?.checkVisibility()) return false;
 		const box = el.getBoundingClientRect(), controls = document.querySelector("#stage .controls");
-		return box.top >= -1 && box.bottom <= 1 + (controls.contains(el) ? innerHeight : controls.getBoundingClientRect().top);
+		return box.top >= -1 && box.bottom <= 1 + (controls.contains(el) || box.right <= controls.getBoundingClientRect().left ? innerHeight : controls.getBoundingClientRect().top);
 	})(document.querySelector(%q))`, selector))
 }
 

@@ -39,7 +39,9 @@ func (g figure) element(selector string) string {
 	return fmt.Sprintf("document.querySelector(%q)", "#"+g.id+" "+selector)
 }
 
-func (g figure) part(name string) string { return g.element("[data-part=" + name + "]") }
+func (g figure) part(name string) string {
+	return g.element("[data-part=" + name + "]:not(.spacetime *)")
+}
 
 // text returns the text of the element with the given data-part.
 func (g figure) text(part string) string {

@@ -35,7 +35,7 @@ func TestPlaygroundFirstVisit(t *testing.T) {
 			g.enterOn("button.details")
 			g.wait(`!document.querySelector(".host .scene-simple")`)
 
-			g.enterOn(".pick")
+			g.enterOn(".stage-links .pick")
 			g.wait(`document.activeElement.type === "search"`)
 			g.typeLine("xyzzy")
 			if !g.visible(".no-match") {

@@ -192,7 +192,7 @@ func TestStageUnderAPathPrefix(t *testing.T) {
 	t.Parallel()
 	f := serveWithPrefix(t, "/tools/lockstep/")
 	b := open(t, f.address+"en/play", desktop)
-	b.clickOn(".pick")
+	b.clickOn(".stage-links .pick")
 	b.follow(`main a[href$="play/failover"]`)
 	g := waitStage(b)
 	g.injectFault(keyboard, "node:n2", "Crash", "Stay down")
