@@ -94,7 +94,7 @@ func TestServeDemos(t *testing.T) {
 	t.Run("real processes end with the server", func(t *testing.T) {
 		_, err := real.Program()
 		realtest.Must(t, err)
-		if !strings.Contains(s.expect(t, 200, "/zh/room/"+code+"/drive", host, ""), `data-demo-offered="redlock-no-fencing"`) {
+		if !strings.Contains(s.expect(t, 200, "/zh/room/"+code+"/drive", host, ""), `data-demo-offered="redlock-crash redlock-no-fencing"`) {
 			t.Error("the translated lesson does not offer its demo")
 		}
 		address := start(t, "redlock-no-fencing")
