@@ -66,7 +66,7 @@ func (f *Frame) TapName(t Target) string {
 }
 
 func (f *Frame) tapOn(t Target) tap.Tap {
-	if !f.tappable() {
+	if !f.tappable() || f.o.LiveTaps != "" && t.Thing.Kind == thing.Client {
 		return tap.Tap{}
 	}
 	if f.o.Rules != nil {
