@@ -130,4 +130,6 @@ func printedVerdict(t *testing.T, lang, args, outcome string) string {
 func TestJobsNestedInAnOuterHoldAreNotStuck(t *testing.T) {
 	t.Chdir("testdata/cases/evidence")
 	printedVerdict(t, "en", "outer-hold.mjs --world leftover-count.yaml --set faults=[]", "ok")
+	printedVerdict(t, "en", "outer-hold.mjs --world leftover-count.yaml --set faults=[] --until 12.7s", "ok")
+	printedVerdict(t, "en", "leftover-count.mjs --world leftover-count.yaml --until 12.7s", "stuck")
 }

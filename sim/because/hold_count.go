@@ -19,10 +19,12 @@ type leak struct {
 //
 // After a missed release, each later job raises the count and lowers it again, which keeps the key
 // alive. That looks the same as jobs nested in an outer acquisition, so the time between the jobs
-// counts as idle only if the hold ends without a release.
+// counts as idle only if the hold ends without a release. A hold that outlasts the run may yet be
+// released, so it must also have had a command fail.
 type holdCount struct {
 	values map[nodeKey][2]string // the last two values of each key of the lock, the latest first
 	counts bool                  // a value has changed and changed back
+	failed bool                  // a command on the lock has got an error reply
 
 	spans    map[string]span // by client
 	ifLeaked waits
@@ -41,6 +43,9 @@ type span struct {
 
 // observeCount records the values that one of the program's commands has left.
 func (h *holding) observeCount(e *trace.Event) {
+	if ErrorReply(e) != "" && slices.ContainsFunc(h.keys, func(key string) bool { return slices.Contains(e.Cmd, key) }) {
+		h.count.failed = true
+	}
 	held := slices.ContainsFunc(e.Keys, func(k trace.Key) bool { return slices.Contains(h.keys, k.Name) })
 	if granted := e.Purpose == trace.ToAcquire && e.OK; !held && !granted {
 		return

@@ -152,7 +152,7 @@ func (w *Waiting) finishHolders(t trace.Time) {
 		busy := end != trace.Forever && c.clocks.Steady.At(t) < end
 		w.endActivePeriod(c, t, busy)
 		if keys := c.holding.keys; len(keys) > 0 {
-			w.settleCount(c, keys[0], busy)
+			w.settleCount(c, keys[0], busy || !c.holding.count.failed)
 		}
 	}
 }
