@@ -39,7 +39,7 @@ func findSamples(t *testing.T) (samples []sample) {
 	limits := map[string][]string{} // by file
 	names, err := fs.Glob(lessons.FS, "*.en.md")
 	must(t, err)
-	for _, name := range names {
+	for _, name := range append(names, "pages/libraries.en.md") {
 		text, err := lessons.FS.ReadFile(name)
 		must(t, err)
 		for _, match := range codeBlock.FindAllSubmatch(text, -1) {

@@ -130,6 +130,7 @@ site.libraries.actual.rueidislock.cleanup: "nodes that replied OK or returned an
 site.libraries.actual.rueidislock.watchdog: "every {time}, separately for each key"
 site.libraries.actual.rueidislock.stop_at_validity: "Cancels the lock’s context when renewal fails, not when the lock expires."
 
+site.libraries.workarounds: "Workarounds"
 site.libraries.habits: "Common pitfalls"
 site.libraries.habits.about: "Each pitfall has a minimal run that reproduces it and a second run with the fix. The runs simulate the first library listed."
 site.libraries.habits.amiss: "The pitfalls could not be loaded:"

@@ -130,6 +130,7 @@ site.libraries.actual.rueidislock.cleanup: "nod yang membalas OK atau ralat"
 site.libraries.actual.rueidislock.watchdog: "setiap {time}, setiap key secara berasingan"
 site.libraries.actual.rueidislock.stop_at_validity: "Context kunci dibatalkan apabila pembaharuan gagal, bukan apabila kunci luput."
 
+site.libraries.workarounds: "Cara mengatasi"
 site.libraries.habits: "Perangkap lazim"
 site.libraries.habits.about: "Setiap perangkap disertai larian minimum yang menghasilkannya dan larian kedua dengan pembetulan. Pustaka pertama dalam senarai disimulasikan."
 site.libraries.habits.amiss: "Senarai perangkap tidak dapat dimuatkan:"

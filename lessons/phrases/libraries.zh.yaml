@@ -130,6 +130,7 @@ site.libraries.actual.rueidislock.cleanup: "返回 OK 或出错的节点"
 site.libraries.actual.rueidislock.watchdog: "每 {time}一次，各个键各自续期"
 site.libraries.actual.rueidislock.stop_at_validity: "锁的 context 在续期失败时取消，而不是在锁过期时。"
 
+site.libraries.workarounds: "规避写法"
 site.libraries.habits: "常见陷阱"
 site.libraries.habits.about: "每个陷阱都附有最小复现和修复后的对照运行，模拟的是列出的第一个库。"
 site.libraries.habits.amiss: "无法加载陷阱列表："

@@ -117,6 +117,8 @@ one-node-is-not-enough#asynchronous:
   - "is Redis replication synchronous"
   - "does OK mean that the replica has the key"
   - "how does Sentinel decide that the master is down"
+one-node-is-not-enough#down-after:
+  - "what is the default of down-after-milliseconds"
 one-node-is-not-enough#wait:
   - "how do I wait until the replica has the lock"
 one-node-is-not-enough#two-replicas:
@@ -161,7 +163,7 @@ using-a-library#signal:
   - "how do I know that I lost the lock in the middle of the work"
 using-a-library#check-first:
   - "is it enough to check that I still hold the lock before writing"
-using-a-library#safe-using:
+libraries#safe-using:
   - "redlock.using throws although my work succeeded"
 when-redlock-breaks:
   - "is Redlock safe"

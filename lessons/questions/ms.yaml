@@ -111,6 +111,8 @@ one-node-is-not-enough:
 one-node-is-not-enough#asynchronous:
   - "replikasi Redis segerak atau tak segerak"
   - "macam mana Sentinel tahu master dah down"
+one-node-is-not-enough#down-after:
+  - "berapa nilai lalai down-after-milliseconds"
 one-node-is-not-enough#wait:
   - "macam mana nak pastikan replika dah terima kunci"
 one-node-is-not-enough#two-replicas:
@@ -150,7 +152,7 @@ using-a-library#signal:
   - "macam mana nak tahu kunci dah hilang masa tengah buat kerja"
 using-a-library#check-first:
   - "cukup ke semak kunci sebelum tulis"
-using-a-library#safe-using:
+libraries#safe-using:
   - "redlock.using lontar error walaupun kerja berjaya"
 when-redlock-breaks:
   - "Redlock selamat ke"

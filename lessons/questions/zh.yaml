@@ -112,6 +112,8 @@ one-node-is-not-enough#asynchronous:
   - "主从复制是异步的吗"
   - "返回 OK 时从节点有数据吗"
   - "哨兵如何判断主节点下线"
+one-node-is-not-enough#down-after:
+  - "down-after-milliseconds 默认是多少"
 one-node-is-not-enough#wait:
   - "怎么等锁同步到从节点"
 one-node-is-not-enough#two-replicas:
@@ -152,7 +154,7 @@ using-a-library#signal:
   - "执行到一半怎么知道锁已经丢了"
 using-a-library#check-first:
   - "写入前检查一下是否还持有锁够不够"
-using-a-library#safe-using:
+libraries#safe-using:
   - "业务成功了 redlock.using 却抛异常"
 when-redlock-breaks:
   - "红锁安全吗"

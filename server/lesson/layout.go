@@ -39,7 +39,7 @@ func (c *compiler) layOut(doc *ast.Document) {
 	for i, nodes := range splitChapters(children(doc)) {
 		ch := &chapter{continued: i > 0 && !startsSection(nodes[0])}
 		doc.AppendChild(doc, ch)
-		text := &prose{lead: true, titled: i == 0}
+		text := &prose{lead: true, titled: i == 0 && c.lesson.Page() != librariesPage}
 		ch.AppendChild(ch, text)
 		for _, n := range nodes {
 			if f, ok := n.(*figure); ok {

@@ -14,10 +14,13 @@ const (
 	// shipPage is the address of "Before you ship", which has the limits that the samples share.
 	shipPage = "before-you-ship"
 
+	// librariesPage is the address of the library comparison. Its Markdown is one section of that page.
+	librariesPage = "libraries"
+
 	referencePrefix = "pages-" // of a reference page's slug
 )
 
-var referencePages = []string{CheatSheetPage, shipPage}
+var referencePages = []string{CheatSheetPage, shipPage, librariesPage}
 
 // IsReference reports whether l is a reference page, such as pages/cheat-sheet.LANG.md, which is
 // written and checked like a lesson but is not listed as one.
@@ -35,6 +38,14 @@ func (l *Lesson) Page() string {
 		return strings.TrimPrefix(l.Slug, referencePrefix)
 	}
 	return "lesson/" + l.Slug
+}
+
+// root returns the relative address of /LANG/ on the lesson's page.
+func (l *Lesson) root() string {
+	if l.IsReference() {
+		return ""
+	}
+	return "../"
 }
 
 // CheatSheet returns the cheat sheet in lang or a fallback language, or nil if there is none.

@@ -164,6 +164,7 @@ func (s *Sample) setFile(name string) error {
 var codeHTML = template.Must(template.New("code").Funcs(template.FuncMap{
 	"isExcerpt":     func(x *Code) bool { return x.isExcerpt },
 	"shipPage":      func(x *Code) string { return x.shipPage },
+	"root":          func(x *Code) string { return x.lesson.root() },
 	"limitsComment": (*Code).limitsComment,
 	"wrappable":     wrappable,
 }).Parse(`<section class="block sample panel" id="{{.ID}}" data-block="code" aria-labelledby="{{.ID}}-title">
@@ -186,7 +187,7 @@ var codeHTML = template.Must(template.New("code").Funcs(template.FuncMap{
 <div class="code" data-lang="{{.Lang}}">{{template "file" .}}
 {{- end}}
 {{- if and $.Program (eq .Lang "js")}}
-<p class="sample-run"><a class="btn btn-main" href="../code?sample={{.File}}#run">{{$.Say "editor.run"}}</a><a class="btn btn-line" href="../code?sample={{.File}}#edit">{{$.Say "editor.edit"}}</a></p>
+<p class="sample-run"><a class="btn btn-main" href="{{root $}}code?sample={{.File}}#run">{{$.Say "editor.run"}}</a><a class="btn btn-line" href="{{root $}}code?sample={{.File}}#edit">{{$.Say "editor.edit"}}</a></p>
 {{- end}}
 {{- if isExcerpt $}}
 <details class="complete"><summary>{{$.Say "lesson.code.complete"}}</summary>
@@ -210,5 +211,5 @@ var codeHTML = template.Must(template.New("code").Funcs(template.FuncMap{
 <p class="install"><code>{{.}}</code></p>{{end}}{{end -}}
 {{define "lines"}}<pre tabindex="0" aria-label="{{.Name}}"><code>{{range .Lines}}{{wrappable .}}
 {{end}}</code></pre>{{end -}}
-{{define "ship"}}{{with shipPage .}}<a href="../{{.}}">{{$.Say "lesson.code.ship"}}</a>{{end}}{{end -}}
+{{define "ship"}}{{with shipPage .}}<a href="{{root $}}{{.}}">{{$.Say "lesson.code.ship"}}</a>{{end}}{{end -}}
 `))

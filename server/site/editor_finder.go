@@ -36,7 +36,7 @@ func (f *editorFinder) find(lang string, query url.Values) *editorView {
 	if exercise == "" && sample == "" {
 		return f.ownProgram(lang, cmp.Or(query.Get("world"), editorWorlds[0]))
 	}
-	for _, l := range f.course.Lessons(lang) {
+	for _, l := range f.course.Pages(lang) {
 		for _, b := range l.Blocks {
 			x := editorView{Lesson: l, Anchor: b.ID}
 			if e, ok := b.Part.(*lesson.Exercise); ok && e.Name() == exercise {

@@ -53,6 +53,9 @@ func (p *librariesPage) render() (translatedPages, error) {
 		v.Libraries = b.build(tables, all)
 		v.Libraries.Problem = publicError(p.pitfallsErr, habits.Folder)
 		v.Libraries.Profiles = profilesByLanguage()
+		if l := p.course.Reference(v.Lang, "libraries"); l != nil {
+			v.Libraries.Workarounds = played(p.log, l)
+		}
 		for _, r := range results {
 			v.Libraries.Packages = append(v.Libraries.Packages, b.checkedPackage(r, p.course))
 		}
@@ -68,6 +71,8 @@ type librariesView struct {
 	Packages []packageView
 	Recorded []packageView // libraries in other languages
 	Profiles []languageView
+
+	Workarounds *lesson.Lesson // nil if the course has no pages/libraries.LANG.md
 
 	Counts  []string // arguments of the lede: the numbers of libraries and pitfalls
 	Columns []string // column headings

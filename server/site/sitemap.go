@@ -61,7 +61,7 @@ func (s *sitemap) paths() (paths []string, err error) {
 	for _, lang := range phrase.Languages {
 		pages := []string{"", "play", "matrix", "libraries", "glossary"}
 		for _, l := range s.course.Pages(lang) {
-			if l.Lang == lang { // otherwise the page shows another language's text
+			if l.Lang == lang && !slices.Contains(pages, l.Page()) { // an untranslated page shows another language's text
 				pages = append(pages, l.Page())
 			}
 		}

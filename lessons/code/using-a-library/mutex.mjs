@@ -5,15 +5,17 @@ import { connect } from "../shared/ioredis.mjs";
 
 export const redis = connect();
 
-// The library does not catch a Redis error during a renewal, which
-// would end the process. Report it as a lost lock instead.
+// part mutex
+
+/**
+ * The library does not catch a Redis error during a renewal, which
+ * would end the process. Report it as a lost lock instead.
+ */
 class GuardedMutex extends Mutex {
   _refresh() {
     return super._refresh().catch(() => false);
   }
 }
-
-// part mutex
 
 /**
  * Throws, without running task, if it gets no lock in 2 to 4 s.

@@ -20,6 +20,9 @@ const (
 func (x *Index) Answer(r Request, c *Context) Answer {
 	found := x.Search(c.Lang, r)
 	say := x.phrases[c.Lang]
+	if note := explainControl(say, r.Question); note != "" {
+		return Answer{Title: say.Say("legend"), Note: note}
+	}
 	if note := explainPicture(say, r.Question); note != "" {
 		answer := Answer{Title: say.Say("legend"), Note: note}
 		if !found.Nearest && len(found.Hits) > 0 {

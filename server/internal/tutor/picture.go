@@ -20,6 +20,32 @@ var pictureTopics = []struct {
 	{regexp.MustCompile(`\b(?:(?:inject|add|simulat)\w* (?:an? )?(?:fault|failure|crash|pause|partition)|fault injection|(?:how to|(?:do|can) i) (?:crash|pause|partition|cut) |(?:suntik|menyuntik)\w* kegagalan|ranapkan|meranapkan)|(?:注入|模拟|制造).{0,4}(?:故障|宕机|崩溃|分区)|故障注入`), []string{"ask.picture.inject"}},
 }
 
+// controls pairs the phrase on each of a figure's buttons with the phrase that explains it.
+var controls = [][2]string{
+	{"motion.lanes", "ask.control.lanes"},
+	{"guide.details.show", "ask.control.details"},
+	{"guide.details.hide", "ask.control.details"},
+	{"guide.continue", "ask.control.continue"},
+	{"guide.back", "ask.control.back"},
+	{"guide.replay", "ask.control.replay"},
+}
+
+// controlWords can surround the name of a button in a question about it.
+var controlWords = regexp.MustCompile(`\b(?:button|view|shows?|works?|butang|fungsi|buat)\b|按钮|作用|[干做]什么`)
+
+// explainControl explains the button that is a question's only subject, or returns "". Most of the
+// names are ordinary words, which mean something else in a longer question.
+func explainControl(say phrase.Catalog, question string) string {
+	for _, control := range controls {
+		name := say.Say(control[0])
+		before, after, found := strings.Cut(strings.ToLower(question), strings.ToLower(name))
+		if found && len(keywords(controlWords.ReplaceAllString(before+" "+after, " "), func(string) bool { return false })) == 0 {
+			return say.Say(control[1], "button", name)
+		}
+	}
+	return ""
+}
+
 // explainPicture explains the parts of a picture that a question names. It returns "" if there are none.
 func explainPicture(say phrase.Catalog, question string) string {
 	var sentences []string

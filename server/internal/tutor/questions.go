@@ -24,7 +24,7 @@ func builtInQuestions(lang string) map[string][]string {
 	}
 	questions := make(map[string][]string, len(listed))
 	for section, texts := range listed {
-		if !strings.HasPrefix(section, lesson.CheatSheetPage) {
+		if !strings.HasPrefix(section, lesson.CheatSheetPage) && !strings.HasPrefix(section, "libraries#") {
 			section = "lesson/" + section
 		}
 		questions[section] = texts

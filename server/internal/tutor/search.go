@@ -22,6 +22,11 @@ const (
 	currentLessonGain  = 1.75 // scales the scores in the lesson that the learner is reading
 	currentSectionGain = 1.2  // and again in the section on screen
 
+	// A word that is far rarer than the rest, such as a product's name, has most of the question's
+	// weight. The score of a document that lacks it is scaled down.
+	decisiveShare       = 0.6
+	withoutDecisiveWord = 0.5
+
 	minSimilarity = 0.2 // from which n-grams alone make a document one of the nearest
 
 	// A result must match this share of the question's weight. The bar is lower if the
@@ -103,9 +108,13 @@ func (x *Index) score(lang string, r Request, query []keyword) (scores, coverage
 			scores[url] += spellingBonus * similarity * similarity * min(d.weight*d.weight, 1)
 		}
 	}
+	decisive := rarest.weight > decisiveShare*total
 	shares, current := resemblance(query), x.currentSection(lang, r)
 	for url := range scores {
 		scores[url] += questionBonus * shares[url] * shares[url]
+		if decisive && rarest.matches[url] == 0 {
+			scores[url] *= withoutDecisiveWord
+		}
 		if page, _, _ := strings.Cut(url, "#"); page == "lesson/"+r.Lesson && rarest.matches[url] > 0 {
 			scores[url] *= currentLessonGain
 			if url == current && r.Section != "" {

@@ -80,7 +80,7 @@ func testLessons(t *testing.T, part testenv.Part) {
 	c := loadCourse(t)
 	library, play, grader, phrases, course := c.library, c.play, c.grader, c.phrases, c.course
 	tested := map[string]bool{}
-	for _, l := range course.Lessons("en") {
+	for _, l := range append(course.Lessons("en"), course.Reference("en", "libraries")) {
 		for _, b := range l.Blocks {
 			switch part := b.Part.(type) {
 			case *lesson.Exercise:
