@@ -6,6 +6,7 @@ import (
 	"net/url"
 	"path"
 	"regexp"
+	"slices"
 	"strings"
 
 	"github.com/yuin/goldmark/ast"
@@ -56,6 +57,7 @@ func (c *compiler) resolveLink(address string, line int) string {
 	page, fragment, _ := strings.Cut(address, "#")
 	switch target := c.targets[file]; {
 	case externalURL.MatchString(address):
+	case l.IsReference() && slices.Contains(referencePages, page): // a page's address, although a file has that name too
 	case page == "":
 		// GitHub matches heading ids without regard to case.
 		id := strings.ReplaceAll(unescapePath(fragment), "\uFE0F", "")

@@ -86,6 +86,10 @@ func TestPredictionHaltsThePlayer(t *testing.T) {
 		if !b.exists(`:focus[aria-description*="` + []string{"✓", "✗"}[i] + `"]`) {
 			t.Error("screen readers are not told the mark")
 		}
+		b.wait(`document.querySelector("#own-mutex [data-part=clock]").offsetWidth > 0`)
+		if i == 1 { // a wrong answer stays beside the right one
+			b.waitInViewport(".marked .option-believed", ".marked .option-true")
+		}
 		colors[eval[string](b, `getComputedStyle(document.querySelector(".marked .reply")).borderLeftColor`)] = true
 		b.press(kb.Enter) // Continue has the focus
 		b.waitInViewport("#own-mutex .stage", "#own-mutex .scene-control", "#own-mutex [data-do=continue]:focus")
