@@ -37,6 +37,14 @@ func TestLibraries(t *testing.T) {
 	}
 	runParallel(t, "a phone lists libraries first", func(t *testing.T) { testLibrariesStartCollapsed(t, f) })
 	runParallel(t, "a pitfall opens its run", func(t *testing.T) { testPitfallOpensItsRun(t, f) })
+	runParallel(t, "a workaround's sample can be copied and edited", func(t *testing.T) {
+		b := open(t, f.address+"en/libraries", screen{width: 1240, height: 800, reducedMotion: true})
+		b.wait(`document.querySelector("#code-1 [data-lang=go]").hidden`)
+		eval[bool](b, `document.querySelector("#code-1 [data-do=copy]").click(), true`)
+		b.wait(`document.querySelector("#code-1 [data-part=status]").textContent !== ""`)
+		b.navigate(eval[string](b, `document.querySelector("#code-1 a[href$='#edit']").href`))
+		b.wait(`document.querySelector(".crumb a").href.endsWith("/en/libraries#code-1")`)
+	})
 }
 
 // On a phone the libraries start collapsed. A click or a link from a pitfall expands one.
