@@ -17,8 +17,8 @@ func TestLiveDemoIsANameOrAList(t *testing.T) {
 		if err := d.readFrontMatter(); err != nil {
 			t.Fatal(err)
 		}
-		if got := strings.Join(d.lesson.LiveDemos, " "); got != want || (len(d.lesson.Warnings) > 0) != strings.Contains(matter, "unknown") {
-			t.Errorf("%q: got %q with the warnings %v, want %q", matter, got, d.lesson.Warnings, want)
+		if got := strings.Join(d.lesson.LiveDemos, " "); got != want || (len(d.lesson.warnings) > 0) != strings.Contains(matter, "unknown") {
+			t.Errorf("%q: got %q with the warnings %v, want %q", matter, got, d.lesson.warnings, want)
 		}
 	}
 }

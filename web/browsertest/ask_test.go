@@ -45,7 +45,7 @@ func TestAskExplainsALessonScene(t *testing.T) {
 	b.waitPaint()
 	b.waitForText("#too-short .guide-step", "2/5") // asking does not move the playhead
 	if text := b.texts(".ask-panel")[0]; strings.Contains(text, "charge") || strings.Contains(text, "expires") {
-		t.Errorf("the answer reveals the prediction: %s", text)
+		t.Errorf("the answer reveals what comes next: %s", text)
 	}
 
 	b.answerPredictions()

@@ -110,7 +110,7 @@ func TestRoomViewerCanExplore(t *testing.T) {
 // stay hidden until the presenter shows them.
 func TestRoomPollSurvivesReloads(t *testing.T) {
 	t.Parallel()
-	c := openRoom(t, serve(t), "en/lesson/how-long")
+	c := openRoom(t, serve(t), "en/lesson/using-a-library")
 	viewer := c.join(t, "zh", phone)
 	reload := func() {
 		t.Helper()
@@ -200,7 +200,7 @@ func TestRoomPresenterLink(t *testing.T) {
 // Room pages fit their screens in every role.
 func TestRoomPagesFit(t *testing.T) {
 	t.Parallel()
-	c := openRoom(t, serve(t), "en/lesson/how-long")
+	c := openRoom(t, serve(t), "en/lesson/using-a-library")
 	c.presenter.clickRoomButton("predict")
 	c.presenter.clickRoomButton("code")
 	for _, lang := range []string{"en", "ms", "zh"} {

@@ -95,16 +95,17 @@ func TestRoomClickerFollowsStops(t *testing.T) {
 
 	toNextScene := func() { c.pressNextUntil(`document.body.dataset.scene !== "0"`) }
 	changeScene("3", toNextScene, &c.presenter, &projector, &viewer) // scenes 1 and 2 are in "Going deeper"
+	c.pressNextUntil(`document.body.hasAttribute("data-poll")`)
+	for _, g := range []stage{c.presenter, projector, viewer} {
+		g.wait(`document.querySelector(".poll").innerText.includes("down-after-milliseconds defaults")`)
+		g.wait(`document.querySelectorAll(".poll-premise:not([hidden])").length === 1`)
+	}
+
+	changeScene("4", func() { c.pressNextUntil(`document.body.dataset.scene !== "3"`) }, &c.presenter, &projector, &viewer)
 	if got := c.presenter.texts(".notes li .num"); len(got) != 6 || slices.Contains(got, "3.010 s") {
 		t.Errorf("the scene with WAIT has notes at %q", got)
 	}
 	viewer.wait(`document.title.includes("WAIT") && document.querySelector('.code-panel [data-source$="confirm.go"]')`)
-
-	c.pressNextUntil(`document.body.hasAttribute("data-poll")`)
-	for _, g := range []stage{c.presenter, projector, viewer} {
-		g.wait(`document.querySelector(".poll").innerText.includes("replica-priority is 50")`)
-		g.wait(`document.querySelectorAll(".poll-premise:not([hidden])").length === 1`)
-	}
 
 	c.pressNextUntil(`document.querySelector(".poll-explanation")?.textContent.includes("Replication happens later")`)
 	projector.waitRoomText("poll-bars", "correct answer")
@@ -116,17 +117,17 @@ func TestRoomClickerFollowsStops(t *testing.T) {
 		g.wait(summary + ` && !document.getElementById("stage").checkVisibility()`)
 		g.waitForText(".slide[data-kind=summary]", "Only independent nodes")
 	}
-	if ask := c.presenter.texts("#poll-ask")[0]; !strings.Contains(ask, "from the primary guarantee") || c.presenter.scene() != "4" {
+	if ask := c.presenter.texts("#poll-ask")[0]; !strings.Contains(ask, "from the primary guarantee") || c.presenter.scene() != "5" {
 		t.Errorf("the lesson ended in scene %s, after %q", c.presenter.scene(), ask)
 	}
 	c.presenter.press(kb.PageUp)
 	viewer.wait(`!` + summary + ` && document.querySelector(".slide:not([hidden]), .host > .scene-simple").checkVisibility()`)
 
 	c.toggleRow("forgets")
-	c.selectScene("4")()
-	c.presenter.wait(`document.querySelector("[data-room-do=scene][aria-pressed=true]")`)
-	c.pressNextUntil(`document.body.dataset.scene === "5"`)
 	c.selectScene("5")()
+	c.presenter.wait(`document.querySelector("[data-room-do=scene][aria-pressed=true]")`)
+	c.pressNextUntil(`document.body.dataset.scene === "6"`)
+	c.selectScene("6")()
 	c.waitInSync(viewer)
 }
 

@@ -38,7 +38,7 @@ func TestRoomsResumeAfterRedisOutage(t *testing.T) {
 	needBrowser(t)
 	settings := real.Settings{Config: []string{"dir", t.TempDir(), "appendonly", "yes", "appendfsync", "always"}}
 	redis := realtest.Server(t, settings)
-	c := openRoom(t, serveRoundRobin(t, "--redis", "redis://"+redis.Addr()), "en/lesson/how-long")
+	c := openRoom(t, serveRoundRobin(t, "--redis", "redis://"+redis.Addr()), "en/lesson/using-a-library")
 	viewer := c.join(t, "en", phone)
 	vote := func(choice int) {
 		t.Helper()

@@ -24,7 +24,7 @@ func TestRoomVotesSurviveARollback(t *testing.T) {
 	target, stop, err := startServer("--redis", "redis://"+db.Addr())
 	realtest.Must(t, err)
 	t.Cleanup(func() { realtest.Must(t, stop()) })
-	c := openRoom(t, newFrontend(t, target, "/"), "en/lesson/how-long")
+	c := openRoom(t, newFrontend(t, target, "/"), "en/lesson/using-a-library")
 	viewer := c.join(t, "en", phone)
 	for _, page := range []stage{c.presenter, viewer} {
 		page.allowErrors("WebSocket", "ERR_", "Failed to load resource", "connection")
