@@ -125,14 +125,14 @@ func (r *run) decide() finding {
 	if stop := r.stop(); stop.reason != "" && (stop.at.Kind == trace.Decide || best.kind < noRival) {
 		return stop
 	}
-	if r.end.Verdict == trace.VerdictIncomplete || best.kind < noRival && r.first(r.tap, r.end, failsOtherwise) != nil {
+	if r.end.Verdict == trace.VerdictIncomplete || best.kind <= noRival && r.first(r.tap, r.end, r.failsOtherwise) != nil {
 		return finding{}
 	}
 	return best
 }
 
 // furthest returns the harmless finding that gets furthest along the chain. Among equals, it
-// prefers the first turn and the last change.
+// prefers the first turn, the tap and the last change, in that order.
 func (r *run) furthest() (best finding) {
 	consider := func(f finding) {
 		if f.at != nil && f.at.Seq >= r.tap.Seq && (best.at == nil || f.kind > best.kind) {
@@ -147,6 +147,9 @@ func (r *run) furthest() (best finding) {
 		case !r.spoiled(t):
 			consider(r.afterLoss(t))
 		}
+	}
+	if r.tap != r.start {
+		consider(r.beforeLoss(r.tap))
 	}
 	for _, change := range slices.Backward(r.changes) {
 		consider(r.beforeLoss(change))

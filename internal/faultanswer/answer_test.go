@@ -26,19 +26,20 @@ func TestAnswers(t *testing.T) {
 		at             trace.Kind
 		hint, want     string
 	}{
-		{"single", "client:B@1s", trace.Fault, "pause", lucky + "B held no lock when it paused."},
-		{"sentinel", "node:s1@1s node:s2@2s", trace.Fault, "pause", safe + "s2 is a sentinel, which stores no locks, and n1 still grants the lock. No failover can happen now."},
-		{"sentinel", "link:n1>n2@1s", trace.Fault, "pause", safe + "The replica only keeps a copy, and n1 still grants the lock. No replica gets copies now."},
-		{"redlock", "node:n1@1s", trace.Decide, "pause", safe + "4 of 5 nodes still have A’s key, and 3 are a majority."},
-		{"single; watchdog", "resource:stock@1s", trace.Decide, "pause", safe + "A’s work outlasts the TTL, but its watchdog keeps renewing the lock."},
-		{"single; watchdog", "resource:stock@1s client:A@3.5s client:A@4s", trace.Write, "pause", lucky + "A’s watchdog was interrupted, but its renewals lasted long enough."},
-		{"single; faults=[{at: 1s, crash: {client: A}}]", "", trace.Hold, "pause", safe + "A crashed before it wrote. The TTL freed its lock, so B could acquire it."},
+		{"single", "client:B@1s", trace.Fault, "harmless", lucky + "B held no lock when it paused."},
+		{"sentinel", "node:s1@1s node:s2@2s", trace.Fault, "harmless", safe + "s2 is a sentinel, which stores no locks, and n1 still grants the lock. No failover can happen now."},
+		{"sentinel", "link:n1>n2@1s", trace.Fault, "harmless", safe + "The replica only keeps a copy, and n1 still grants the lock. No replica gets copies now."},
+		{"redlock", "node:n1@1s", trace.Decide, "harmless", safe + "4 of 5 nodes still have A’s key, and 3 are a majority."},
+		{"single; watchdog", "resource:stock@1s", trace.Decide, "harmless", safe + "A’s work outlasts the TTL, but its watchdog keeps renewing the lock."},
+		{"single; watchdog", "resource:stock@1s client:A@3.5s client:A@4s", trace.Write, "harmless", lucky + "A’s watchdog was interrupted, but its renewals lasted long enough."},
+		{"single; faults=[{at: 1s, crash: {client: A}}]", "", trace.Hold, "harmless", safe + "A crashed before it wrote. The TTL freed its lock, so B could acquire it."},
 		{"single", "link:A>*@1s", trace.Write, "reconnect A", lucky + "A finished before its lock expired. A cannot acquire the lock now."},
-		{"sentinel", "node:n1@2.7s", trace.Promote, "pause", lucky + "n2 took over with A’s key, which had been copied in time. No failover can happen now."},
+		{"sentinel", "node:n1@2.7s", trace.Promote, "harmless", lucky + "n2 took over with A’s key, which had been copied in time. No failover can happen now."},
 		{"single", "link:B>*@1s client:A@2s", trace.Write, "reconnect B", lucky + paused + "but B was cut off from Redis."},
 		{"single; lock.stop_at_validity=true", "client:A@1s", trace.Leave, "tap.hint", lucky + paused + "so B acquired the lock too, but A checked its lock and stopped."},
 		{"single; fencing", "client:A@1s", trace.Write, "fenced", safe + paused + "so B acquired the lock too, but fencing rejected A’s old token."},
 		{"single; fencing", "resource:stock@1.7s client:B@7s resource:stock@13.1s", trace.Write, "fenced", safe + "B’s lock expired during its pause, so A acquired the lock too, but fencing rejected B’s old token."},
+		{"fast-clocks", "client:A@50ms", trace.Leave, "", lucky + paused + "so B acquired the lock too, but A checked its lock and stopped."},
 		{"scenario redlock", "client:A@100ms", trace.Leave, "", lucky + paused + "but B had given up, and A checked its lock and stopped."},
 
 		{"sentinel", "node:n1@1s", trace.Violation, "fence", oversold + "n2 took over before A’s key was copied, " + both},
@@ -53,8 +54,8 @@ func TestAnswers(t *testing.T) {
 		{"sentinel; cluster={replicated: {replicas: 1, sentinels: 0}}", "node:n1@3s", trace.Decide, "restart", stopped + "n1 is down, and without sentinels nothing promotes a replica."},
 		{"sentinel", "node:n1@3s node:n2@13s", trace.Decide, "restart", stopped + "n2 is down, and no replica is up to take over."},
 		{"redlock", "node:n1@1s node:n2@2s node:n3@3s", trace.Decide, "restart", stopped + "3 of 5 nodes are down, and the lock needs 3 that are up."},
-		{"single", "link:A>*@1s link:B>*@2s", trace.Decide, "reconnect A", stopped + "A and B are cut off from Redis."},
-		{"single", "node:n1@1s node:n1@9s", trace.Heal, "pause", "lucky: The lock works again. Nobody was working under the lock when Redis came back."},
+		{"single", "link:A>*@1s link:B>*@2s", trace.Decide, "heal", stopped + "A and B are cut off from Redis."},
+		{"single", "node:n1@1s node:n1@9s", trace.Heal, "harmless", "lucky: The lock works again. Nobody was working under the lock when Redis came back."},
 	} {
 		v := v.open(c.settings).taps(c.taps)
 		x, _ := v.answer()
@@ -72,6 +73,8 @@ func TestTheVerdictExplainsWhatTheRuleDoesNotCover(t *testing.T) {
 	v, en := newVisit(t), coursetest.Phrases(t, "en")
 	for settings, hasCause := range map[string]bool{
 		"consensus": false, "row-lock-paused": false, "reentrant": false, "stampede": true, "cluster-failover": true, "own-mutex": true,
+		"commit-after-release; faults=[{at: 50ms, pause: {client: A, for: 60s}}]": true,
+		"redlock-in-turn; faults=[{at: 300ms, crash: {node: n1}}]":                true,
 		"single": false,
 		"single; faults=[{at: 1s, slow: {link: [A, n1], by: 1ms}}]":                                  false,
 		"sentinel; cluster.replicated.min_replicas_to_write=1; faults=[{at: 1s, crash: {node: n2}}]": true,

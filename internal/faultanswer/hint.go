@@ -17,9 +17,11 @@ func (r *run) hint(f finding) (key, who string) {
 	switch {
 	case f.kind == stopped && cut < 0:
 		return "shop.hint.restart", ""
+	case f.kind == stopped:
+		return "shop.hint.heal", ""
 	case f.kind == damaged && r.lackedWatchdog(r.writer(f.at)):
 		return "shop.hint.watchdog", ""
-	case f.kind != stopped && r.harms != nil:
+	case r.harms != nil:
 		return "shop.hint.fence", ""
 	case f.kind == guarded:
 		return "shop.hint.fenced", ""
@@ -28,7 +30,7 @@ func (r *run) hint(f finding) (key, who string) {
 	case f.kind >= noRival && r.tap.What == trace.WhatPause: // that has just been tried
 		return "tap.hint", ""
 	}
-	return "shop.hint.pause", ""
+	return "shop.hint.harmless", ""
 }
 
 // lackedWatchdog reports whether a turn's lock expired although its client could have renewed it.

@@ -49,6 +49,9 @@ func (r *run) howLost(t *turn, shown *trace.Event) string {
 	case because.DataLost, because.Flushed, because.Evicted, because.Resynced:
 		return say("dropped", cause.Nodes...)
 	case because.NodeClock, because.NodeRate:
+		if p := s.Fault(trace.WhatPause, t.who); p != nil && p.Lasts >= because.Client(r.start, t.who).TTL {
+			return say("paused") // it would have expired by any clock
+		}
 		return say("clock", cause.Nodes...)
 	case because.ForeignDelete:
 		return say("deleted")

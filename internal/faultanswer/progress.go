@@ -143,7 +143,10 @@ func (r *run) noFailover(s *availability.State) string {
 }
 
 // failsOtherwise reports whether e fails an attempt for a reason that is no [obstacle], such as WAIT.
-func failsOtherwise(e *trace.Event) bool {
+func (r *run) failsOtherwise(e *trace.Event) bool {
+	if isFailedAttempt(e) && e.Why == trace.WhyTooLate { // slow nodes are to blame, unless the client was suspended
+		return !slices.ContainsFunc(r.states, func(s *availability.State) bool { return s.Since.Who == e.Who })
+	}
 	if e.Kind == trace.Exec && e.Purpose == trace.ToAcquire {
 		reply := because.ErrorReply(e)
 		return reply != "" && !strings.HasPrefix(reply, "READONLY") // which only sends the client to the new primary

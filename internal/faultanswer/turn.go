@@ -19,7 +19,7 @@ type turn struct {
 	leases    []*history.Lease // the copies of its key
 }
 
-// readTurns finds the turns, and reports whether each has a key that identifies it.
+// readTurns finds the turns, and reports whether each has its own key and includes its write.
 func (r *run) readTurns(h *history.History) bool {
 	leases := make(map[string][]*history.Lease)
 	for _, l := range h.Leases {
@@ -37,7 +37,18 @@ func (r *run) readTurns(h *history.History) bool {
 		r.findLoss(t)
 		r.turns = append(r.turns, t)
 	}
-	return true
+	return !slices.ContainsFunc(r.turns, r.commitsLater)
+}
+
+// commitsLater reports whether a client sends its write only after its turn has ended.
+func (r *run) commitsLater(t *turn) bool {
+	if t.sent != nil {
+		return false
+	}
+	next := r.first(t.end, r.end, func(e *trace.Event) bool {
+		return e.Who == t.who && (e.Kind == trace.Write || e.Kind == trace.Hold)
+	})
+	return next != nil && next.Kind == trace.Write && !t.wrote()
 }
 
 func (r *run) findEnd(t *turn) {

@@ -75,7 +75,7 @@ func (s *shopPanel) drawHint() {
 			h.write(`<span class="for-%">%</span>`, device, s.phrases.Say(s.hint.Key, "who", s.hint.Who, "tap", s.phrases.Say("tap.with."+device)))
 		}
 	}
-	s.view.SetAttr(Whole, "data-hint", s.hint.Key)
+	s.view.SetAttr(Whole, "data-shop-hint", s.hint.Key)
 	s.view.SetHTML(labpart.Hint, h)
 }
 

@@ -55,6 +55,7 @@ func TestLectureUnderOneCode(t *testing.T) {
 		c.presenter.press(kb.PageDown)
 		projector.waitForText(".captions > .now", beat)
 	}
+	projector.waitForText("[data-answer] .answer", "3 of 5 nodes still have A’s key")
 	c.presenter.press(kb.Escape)
 	projector.wait(`(e => e.checkVisibility() && e.innerText.includes("five votes"))(document.querySelector(".room-caption"))`)
 

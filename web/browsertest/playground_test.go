@@ -17,7 +17,7 @@ func TestPlaygroundFirstVisit(t *testing.T) {
 			g.waitOnScreen(".host .damaged")
 			g.pressAction(keyboard, "fencing")
 			g.waitOnScreen(".host [data-part^=bounce]")
-			g.wait(`document.querySelector(".verdict").checkVisibility()`)
+			g.waitOnScreen("[data-answer=protected] .answer")
 			if n := eval[int](g.tab, `[...document.querySelectorAll("#stage :is(a, button, input, select, summary):not(.own-faults *)")].filter(el => el.checkVisibility()).length`); n > 12 {
 				t.Errorf("the playground shows %d controls, want at most 12", n)
 			}

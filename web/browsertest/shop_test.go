@@ -30,8 +30,10 @@ func TestShopOversellsUntilItIsFenced(t *testing.T) {
 	}
 	g.speedUp()
 	g.waitForText(".host .damaged", "= 21, not 20")
+	g.waitForText("[data-mode=paused][data-answer=damaged] .answer", "n2 took over before A’s key was copied")
 	g.clickOn("[data-do=fencing]")
 	g.waitForText(".shop-story", "Rejected")
+	g.waitOnScreen("[data-mode=paused][data-answer=protected] .hint-lesson")
 	if g.count(".host .damaged") > 0 {
 		t.Error("the fenced stock is damaged")
 	}
