@@ -420,16 +420,18 @@ func maxLengthTrace(events []trace.Event, delay trace.Time) runs.Trace {
 // The readers of earlier releases reject a verdict that has an answer.
 func TestOnlyARequestThatAsksGetsTheAnswer(t *testing.T) {
 	c := playRealRuns(t)
-	p := c.serve(t, DefaultLimits()).connect()
-	for i, want := range []string{"", "客户被扣款两次。", ""} {
-		p.requestRun(wire.Ask{ID: uint64(i + 1), Run: c.violated, Until: 1 << 60, Lang: "zh", Explain: want != ""})
-		var v *wire.Verdict
-		for v == nil {
-			v, _ = p.read().(*wire.Verdict)
+	synctest.Test(t, func(t *testing.T) {
+		p := c.serve(t, DefaultLimits()).connect()
+		for i, want := range []string{"", "客户被扣款两次。", ""} {
+			p.requestRun(wire.Ask{ID: uint64(i + 1), Run: c.violated, Until: 1 << 60, Lang: "zh", Explain: want != ""})
+			var v *wire.Verdict
+			for v == nil {
+				v, _ = p.read().(*wire.Verdict)
+			}
+			x := v.Explanation
+			if x.Headline != want || want != "" && !(x.Class == "damaged" && x.Rests && because.IsDamage(&c.traces[c.violated].Events[x.Seq])) {
+				t.Errorf("request %d gets %+v", i+1, x)
+			}
 		}
-		x := v.Explanation
-		if x.Headline != want || want != "" && !(x.Class == "damaged" && x.Rests && because.IsDamage(&c.traces[c.violated].Events[x.Seq])) {
-			t.Errorf("request %d gets %+v", i+1, x)
-		}
-	}
+	})
 }

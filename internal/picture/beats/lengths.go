@@ -42,6 +42,8 @@ var lengths = map[string]int{
 	"finds.sold-out":              6,
 	"freed":                       5,
 	"gets":                        3,
+	"gets.issued":                 8,
+	"gets.issued.too":             9,
 	"gets.token":                  6,
 	"gets.token.too":              11,
 	"gets.too":                    8,

@@ -156,6 +156,8 @@ func (f *Frame) carried(c *trace.ClientState) {
 		f.hangBelow(c, tick, class, 1)
 	} else if f.st.HasTraffic() {
 		f.hangBelow(c, f.rowRead(c), "plain", 1)
+	} else if read := f.conflictingRead(string(c.ID)); read.Key != "" {
+		f.hangBelow(c, read, "plain", 1)
 	} else {
 		f.carriedByHolder(c)
 	}
@@ -221,19 +223,19 @@ func (f *Frame) lastAccess(c *trace.ClientState) *trace.Event {
 }
 
 // twoHolders raises the alarm between two clients in the critical section. If a guard stands between
-// them and the data, they only duplicate work, and a fence shows that with their tokens.
+// them and the data, the mark is only a warning.
 func (f *Frame) twoHolders() {
+	evidence := f.conflict().overlap
 	for i := len(f.st.Broken) - 1; i >= 0; i-- {
 		e := &f.st.Broken[i]
-		if e.Rule != trace.RuleMutualExclusion || !f.working(e.Who) || !f.working(e.With) {
+		if e.Rule != trace.RuleMutualExclusion || e != evidence && !(f.working(e.Who) && f.working(e.With)) {
 			continue
 		}
 		tone, key := "harm", "scene.two-believe"
 		if r := f.st.Resource(e.Resource); r != nil && checks(r) {
-			if r.Guard == "fencing" {
-				return
+			if tone = "warning"; r.Guard != "fencing" {
+				key = "motion.same-work"
 			}
-			tone, key = "warning", "motion.same-work"
 		}
 		a, b := f.boxes[e.With], f.boxes[e.Who]
 		if a.x > b.x {

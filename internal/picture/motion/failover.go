@@ -149,7 +149,7 @@ func (f *Frame) missed(x *pacing.Flight) bool {
 		return false
 	}
 	if c := f.st.Client(trace.ClientID(x.Owner)); shop.In(f.st) && c != nil { // until that order is over
-		return c.Belief != nil && c.Belief.Since.Sub(x.T) <= concurrent
+		return c.Belief != nil && c.Belief.Since.Sub(x.T) <= concurrent || f.conflictsSince(x.Owner, x.T)
 	}
 	arrived := slices.ContainsFunc(f.st.Node(trace.NodeID(x.To)).Keys, func(k trace.HeldKey) bool { return k.Owner == x.Owner && k.Set > x.T })
 	return f.st.Node(trace.NodeID(x.From)).Role == trace.RolePrimary && !arrived

@@ -1,0 +1,52 @@
+package motion
+
+import (
+	"slices"
+	"strings"
+	"testing"
+
+	"lockstep/internal/picture/beats"
+	"lockstep/internal/picture/pacing"
+	"lockstep/internal/testing/coursetest"
+	"lockstep/sim/run"
+	"lockstep/sim/trace"
+	"lockstep/sim/world"
+	"lockstep/web/player"
+)
+
+func TestDamageAndRejectionKeepTheirEvidence(t *testing.T) {
+	const crash, pause = "[{at: 1s, crash: {node: n1}}]", "[{at: 1s, pause: {client: A, for: 8.5s}}]"
+	engine := world.NewEngine()
+	defer engine.Close()
+	for _, c := range []struct {
+		faults, fencing string
+		want            map[string]int
+	}{
+		{crash, "off", map[string]int{"copy lost": 1, "two holders": 1, "read: 20 left": 2}},
+		{pause, "off", map[string]int{"two holders": 1, "read: 20 left": 2}},
+		{crash, "on", map[string]int{"copy lost": 1, "two holders": 1}},
+		{pause, "on", map[string]int{"two holders": 1}},
+	} {
+		r := &run.Run{Scenario: "shop", Params: []run.Param{{Name: "faults", Value: c.faults}, {Name: "fencing", Value: c.fencing}}}
+		events, err := coursetest.Library(t).Play(engine, r, trace.Time(20*trace.Second))
+		if err != nil {
+			t.Fatal(err)
+		}
+		p := player.New(0, 0)
+		p.Add(events, true)
+		p.SetTelling(pacing.ByBeats)
+		picture := func() string {
+			return string(drawState(p.State(), p.Time(), Options{Words: coursetest.Phrases(t, "en"), Playback: Playback{Moment: p.Moment()}}).SVG())
+		}
+		told := p.Moment().Script.Captions
+		p.StopAtBeat(told[slices.IndexFunc(told, func(c pacing.Caption) bool { return c.Kind == beats.Damage || c.Kind == beats.Rejected })].Rest)
+		for label, want := range c.want {
+			if got := strings.Count(picture(), ">"+label+"<"); got != want {
+				t.Errorf("%s, fencing %s: %q is drawn %d times, want %d", c.faults, c.fencing, label, got, want)
+			}
+		}
+		if p.End(); strings.Contains(picture(), "two holders") {
+			t.Errorf("%s, fencing %s: the mark stays in later orders", c.faults, c.fencing)
+		}
+	}
+}
