@@ -60,4 +60,4 @@ beat.shop.closes: "The shop closes."
 beat.shop.sum: "{sold} sold + {left} left = {sum}."
 beat.shop.sum.wrong: "{sold} sold + {left} left = {sum}, not {initial}."
 
-site.home.shop: "Break a lock yourself"
+site.home.shop: "Break a lock"

@@ -60,4 +60,4 @@ beat.shop.closes: "Kedai ditutup."
 beat.shop.sum: "{sold} dijual + {left} baki = {sum}."
 beat.shop.sum.wrong: "{sold} dijual + {left} baki = {sum}, bukan {initial}."
 
-site.home.shop: "Gagalkan kunci sendiri"
+site.home.shop: "Gagalkan kunci"

@@ -12,6 +12,7 @@ import (
 	"lockstep/server/internal/classroom/gradebook"
 	"lockstep/server/internal/course/handover"
 	"lockstep/server/internal/course/overview"
+	"lockstep/server/internal/course/rounds"
 	"lockstep/server/lesson"
 	"lockstep/sim/run"
 	"lockstep/sim/scenario"
@@ -38,6 +39,9 @@ func (o *outliner) outline(lang string, answered ...string) *gradebook.Outline {
 	outline := gradebook.NewOutline(lessons).AddDemos(o.phrases[lang])
 	if l, ok := o.course.Lesson(lang, overview.Slug); ok && slices.Contains(answered, l.Slug) {
 		outline.AddOverview(played(o.log, l))
+	}
+	if game := rounds.Front(o.course, lang); game != nil {
+		outline.AddRounds(game.Lesson)
 	}
 	return outline
 }

@@ -185,9 +185,16 @@ type menuEntry struct {
 // menu lists the course's exercises and challenges by lesson, the room's lesson first.
 func (a *roomTaskAPI) menu(v *roomRequest) []taskMenu {
 	outline, menu := a.outliner.outline(v.lang), []taskMenu{}
-	for _, l := range outline.Lessons {
-		group := taskMenu{Label: strconv.Itoa(l.Number) + ". " + l.Title}
-		for _, task := range outline.Tasks {
+	lessons, tasks := outline.Lessons, slices.Concat(outline.Tasks, outline.Rounds)
+	if len(outline.Rounds) > 0 {
+		lessons = append(slices.Clip(lessons), outline.Rounds[0].Lesson)
+	}
+	for _, l := range lessons {
+		group := taskMenu{Label: l.Title}
+		if !l.IsRounds {
+			group.Label = strconv.Itoa(l.Number) + ". " + l.Title
+		}
+		for _, task := range tasks {
 			if task.Lesson == l {
 				group.Tasks = append(group.Tasks, menuEntry{task.Name(), describeTask(a.phrases[v.lang], task, gradebook.Tally{}).Title})
 			}

@@ -51,6 +51,7 @@ func (h *homePage) render(lang string) (translatedPages, error) {
 	v.Description = v.Say("site.course.lede")
 	v.Main, v.Course = "course", lessonEntries(h.course, v.phrases, lang, "")
 	v.Overview, _ = h.course.Lesson(lang, overview.Slug)
+	v.Rounds = newRoundsEntry(h.course, lang)
 	v.Canonical, v.Translations = lang+"/", v.Languages
 	if runs != nil {
 		v.Home, v.Viewer = newHomeSceneView(v.Lang, v.phrases, runs), h.layout.viewerIn(lang)

@@ -8,6 +8,7 @@ import (
 	"slices"
 	"sync"
 
+	"lockstep/server/internal/course/rounds"
 	"lockstep/server/lesson"
 	"lockstep/web/phrase"
 )
@@ -38,6 +39,10 @@ func (lp *lessonPages) register(mux *http.ServeMux) error {
 			}
 		}
 		mux.Handle("GET /"+lang+"/lesson/{slug}", withLesson(func(w http.ResponseWriter, r *http.Request, l *lesson.Lesson) {
+			if game := rounds.Of(l); game != nil {
+				redirect(w, r, url.PathEscape(l.Slug)+"/"+game.Challenges()[0].ID, http.StatusFound)
+				return
+			}
 			p, _ := pages.LoadOrStore(l.Slug, lp.page(t, lang, l))
 			p.(*lazyPage).ServeHTTP(w, r)
 		}))

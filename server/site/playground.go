@@ -65,7 +65,9 @@ func (pp *playgroundPages) serveFront(w http.ResponseWriter, r *http.Request, li
 // addPicker adds the scenario list to a playground page.
 func (pp *playgroundPages) addPicker(v *view, spec *stageSpec) {
 	v.Playground = newPlaygroundView(v.Lang, v.phrases, pp.groups, pp.groupsErr)
+	v.Playground.addChallenges(pp.course, v.Lang, v.phrases, v.Root+v.Lang+"/lesson/")
 	if spec.front {
+		v.Rounds = newRoundsEntry(pp.course, v.Lang)
 		v.Title, v.Description = v.Say("play.title")+" · Lockstep", v.Say("play.lede")
 	} else if !spec.simple {
 		v.Languages = slices.Clone(v.Languages)

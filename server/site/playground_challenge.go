@@ -1,32 +1,27 @@
 package site
 
 import (
+	"context"
 	"html/template"
 	"net/http"
 	"slices"
-	"strconv"
-	"strings"
 
+	"lockstep/server/internal/course/overview"
+	"lockstep/server/internal/course/rounds"
 	"lockstep/server/lesson"
-	"lockstep/sim/run"
-	"lockstep/web/phrase"
+	"lockstep/server/playground"
 )
 
 // challengeView is the data for challenge.html. Text from the lesson is in the lesson's
 // language, which may differ from the page's.
 type challengeView struct {
-	*lesson.Challenge
-	Lesson        *lesson.Lesson
-	Back          string // relative URL of the challenge's block in the lesson
-	Attempt       string // the grade of the initial run, as a sentence
-	Lang          string // the lesson's language, if it differs from the page's
-	NumberedHints []hint
-}
+	*puzzleView               // the challenge that the page opens with
+	Puzzles     []*puzzleView // all that it can show without loading another page
+	Game        *rounds.Game  // nil outside the rounds
+	Lesson      *lesson.Lesson
+	Lang        string // the lesson's language, if it differs from the page's
 
-// hint is a hint with a label such as "Hint 1 of 3".
-type hint struct {
-	Label string
-	Text  template.HTML
+	lessons string // relative URL of the folder of lessons
 }
 
 func (pp *playgroundPages) serveChallenge(w http.ResponseWriter, r *http.Request) {
@@ -50,11 +45,53 @@ func (pp *playgroundPages) serveChallenge(w http.ResponseWriter, r *http.Request
 	pp.serveStage(w, r, lang, stageSpec{scenario: definition, run: x.Run, lesson: l, challenge: x})
 }
 
-// addChallenge turns a stage page into a challenge page. grade describes the initial run's
-// progress toward the goal.
-func (v *view) addChallenge(spec *stageSpec, grade string) {
+// challengeView describes the challenge of page v, whose editable parameters are knobs.
+func (b *stageBuilder) challengeView(ctx context.Context, v *view, spec *stageSpec, knobs []playground.Knob) (*challengeView, error) {
+	x := &challengeView{Lesson: spec.lesson, Game: rounds.Of(spec.lesson), lessons: "../"}
+	if spec.start != nil { // a room's pages are elsewhere
+		x.lessons = v.Root + v.Lang + "/lesson/"
+	}
+	if spec.lesson.Lang != v.Lang {
+		x.Lang = spec.lesson.Lang
+	}
+	all, onPage := challengesOf(spec.lesson), []*lesson.Challenge{spec.challenge}
+	if x.Game != nil {
+		onPage = x.Game.PageOf(spec.challenge)
+	}
+	for i, challenge := range onPage {
+		p, err := b.puzzleView(ctx, v.phrases, challenge, knobs)
+		if err != nil {
+			return nil, err
+		}
+		if next := slices.Index(all, challenge) + 1; next < len(all) {
+			p.Next, p.NextOnPage = all[next], i+1 < len(onPage)
+		}
+		if p.Hidden = challenge != spec.challenge; !p.Hidden {
+			x.puzzleView = p
+		}
+		if x.Game != nil {
+			p.Round = x.Game.Label(v.phrases, challenge)
+		}
+		if i > 0 && onPage[i-1].Kind == lesson.ChallengeBreak && len(p.Cards) > 0 {
+			x.Puzzles[i-1].Repair = p
+		}
+		x.Puzzles = append(x.Puzzles, p)
+	}
+	return x, nil
+}
+
+func challengesOf(l *lesson.Lesson) (all []*lesson.Challenge) {
+	for _, b := range l.Blocks {
+		if x, ok := b.Part.(*lesson.Challenge); ok {
+			all = append(all, x)
+		}
+	}
+	return all
+}
+
+// describeChallenge gives a stage page the title and the parameters of its challenge.
+func (v *view) describeChallenge(spec *stageSpec) {
 	x := v.Stage
-	x.Challenge = newChallengeView(v.Lang, v.phrases, spec, grade)
 	x.Title, x.Summary = v.Say("lesson.challenge."+spec.challenge.Kind), ""
 	for _, set := range x.Fieldsets {
 		for i := range set.Fields {
@@ -66,55 +103,37 @@ func (v *view) addChallenge(spec *stageSpec, grade string) {
 		}
 	}
 	v.Title = x.Title + " · " + spec.lesson.Title + " · Lockstep"
+	if x.Challenge.Game != nil {
+		x.Title, v.Title = x.Challenge.Round, spec.lesson.Title+" · Lockstep"
+	}
 	v.Description = spec.lesson.Summary
 	v.Canonical = spec.lesson.Lang + "/" + spec.path()
 	v.Translations = v.translationsOf(spec.lesson)
 }
 
-func newChallengeView(lang string, say phrase.Catalog, spec *stageSpec, grade string) *challengeView {
-	x := &challengeView{Challenge: spec.challenge, Lesson: spec.lesson, Back: "../" + spec.lesson.Slug + "#" + spec.challenge.ID, Attempt: grade}
-	if spec.lesson.Lang != lang {
-		x.Lang = spec.lesson.Lang
-	}
-	for i, text := range spec.challenge.Hints {
-		x.NumberedHints = append(x.NumberedHints, hint{say.Say("lesson.hint", "n", strconv.Itoa(i+1), "of", strconv.Itoa(len(spec.challenge.Hints))), text})
-	}
-	return x
-}
-
 // Rebased returns text from the lesson with links that work on the challenge's page.
 func (x *challengeView) Rebased(text template.HTML) template.HTML {
-	return rebaseLinks(text, "../", x.Slug)
+	return rebaseLinks(text, x.lessons, x.Slug)
 }
 
-// Name returns the challenge's identifier, SLUG/ID.
-func (x *challengeView) Name() string { return x.Slug + "/" + x.ID }
+// Back returns the relative URL of the challenge's block in the lesson.
+func (x *challengeView) Back() string { return x.lessons + x.Slug + "#" + x.ID }
 
-// Verbs returns the allowed fault verbs, separated by spaces.
-func (x *challengeView) Verbs() string {
-	var names []string
-	for v := run.Crash; v.Valid(); v++ {
-		if x.AllowsAllActions() || slices.Contains(x.Allow, v) {
-			names = append(names, v.String())
-		}
-	}
-	return strings.Join(names, " ")
+// Course returns the relative URL of the course's first page.
+func (x *challengeView) Course() string { return x.lessons + overview.Slug }
+
+// AllowsActions reports whether any of the page's challenges allows an action.
+func (x *challengeView) AllowsActions() bool {
+	return slices.ContainsFunc(x.Puzzles, func(p *puzzleView) bool { return len(p.taps.Allow) > 0 })
 }
 
-// Solution returns the link of a run that meets the goal. Like the learner's attempts, it uses
-// the current engine.
-func (x *challengeView) Solution() string { return x.Link }
-
-// Next returns the relative address of the lesson's next challenge, or "" after the last.
-func (x *challengeView) Next() string {
-	passed := false
-	for _, b := range x.Lesson.Blocks {
-		if c, ok := b.Part.(*lesson.Challenge); ok {
-			if passed {
-				return c.ID
-			}
-			passed = c.ID == x.ID
-		}
+// Offers names the tallest controls of the page's challenges.
+func (x *challengeView) Offers() string {
+	switch {
+	case len(x.Sliders) > 0:
+		return "sliders"
+	case slices.ContainsFunc(x.Puzzles, func(p *puzzleView) bool { return len(p.Cards) > 0 }):
+		return "cards"
 	}
-	return ""
+	return "buttons"
 }

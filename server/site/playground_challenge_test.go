@@ -1,7 +1,7 @@
 package site
 
 import (
-	"html"
+	"maps"
 	"slices"
 	"strings"
 	"testing"
@@ -40,10 +40,15 @@ after: It lived long enough.
 // newChallengeSite returns a site with one English lesson that has a challenge.
 func newChallengeSite(t *testing.T) *testSite {
 	t.Helper()
+	return newSiteWithLessons(t, fstest.MapFS{"breaking.en.md": {Data: []byte(challengeLesson)}})
+}
+
+func newSiteWithLessons(t *testing.T, files fstest.MapFS) *testSite {
+	t.Helper()
 	s, _ := newSite(t)
 	engine := world.NewEngine()
 	defer engine.Close()
-	course, err := lesson.Load(fstest.MapFS{"breaking.en.md": {Data: []byte(challengeLesson)}}, lesson.Options{
+	course, err := lesson.Load(files, lesson.Options{
 		Phrases: s.config.Phrases, Source: lock.Source, Play: lesson.Playing(s.config.Library, engine), Link: s.config.Library.Link,
 	})
 	if err != nil {
@@ -54,7 +59,7 @@ func newChallengeSite(t *testing.T) *testSite {
 	return buildSite(t, c)
 }
 
-// A challenge page shows the task, the goal and the initial grade in the page's language, and
+// A challenge page shows the failure to repair in the page's language, and
 // the lesson's text in the lesson's language.
 func TestChallengePage(t *testing.T) {
 	s := newChallengeSite(t)
@@ -66,6 +71,8 @@ func TestChallengePage(t *testing.T) {
 		body := w.Body.String()
 		list := parseHTML(t, body)
 		figure, _ := find(list, "figure", "id", "stage")
+		goal, _ := find(list, "div", "class", "goal")
+		maps.Copy(figure.attr, goal.attr)
 		for name, value := range map[string]string{
 			"data-run": s.currentLink(want.Link()), "data-seed": "4", "data-challenge": "breaking/apart", "data-allow": "", "data-most": "2",
 			"data-solution": s.currentLink(solved.Link()), "data-lang": lang,
@@ -74,9 +81,8 @@ func TestChallengePage(t *testing.T) {
 				t.Errorf("%s: the figure's %s is %q, want %q", lang, name, figure.attr[name], value)
 			}
 		}
-		say := s.config.Phrases[lang]
 		for _, text := range []string{
-			"Keep <em>A</em> and B apart.", html.EscapeString(say.Say("goal.violated.mutual-exclusion.not")),
+			"Keep <em>A</em> and B apart.", `class="repair-card" type="button" data-do="params"`,
 			"Look at the TTL.", "Make it longer.", "It lived long enough.", `href="../breaking#apart"`, `name="lock.ttl"`,
 			`name="clients.A.work.takes" data-default="15s"`, `value="14s"`,
 			`<input type="hidden" name="seed" value="4">`, `href="../../run/` + s.config.Library.Link(&want) + `"`,
@@ -91,10 +97,10 @@ func TestChallengePage(t *testing.T) {
 			}
 		}
 		said, _ := find(list, "span", "data-part", "attempt-said")
-		if begin, _, _ := strings.Cut(say["challenge.unmet"], "{"); said.text == "" || !strings.HasPrefix(said.text, begin) {
-			t.Errorf("%s: the initial grade is %q", lang, said.text)
+		if said.text == "" {
+			t.Errorf("%s: the page does not say why the run fails", lang)
 		}
-		if foreign := strings.Contains(body, `id="challenge-ask" lang="en"`); foreign != (lang != "en") {
+		if foreign := strings.Contains(body, `<h2 lang="en">Keep`); foreign != (lang != "en") {
 			t.Errorf("%s: the lesson's text is marked as English: %t", lang, foreign)
 		}
 	}
@@ -102,5 +108,68 @@ func TestChallengePage(t *testing.T) {
 		if w := get(s, path); w.Code != 404 {
 			t.Errorf("%s: %d", path, w.Code)
 		}
+	}
+}
+
+func TestShortMenusBecomeCards(t *testing.T) {
+	text := strings.Replace(challengeLesson, "knobs: [lock.ttl, clients.A.work.takes]", "knobs: [lock.ttl]\nchoices: {lock.ttl: [12s, 30s]}", 1)
+	body := get(newSiteWithLessons(t, fstest.MapFS{"breaking.en.md": {Data: []byte(text)}}), "/en/lesson/breaking/apart").Body.String()
+	if n := strings.Count(body, "data-card="); n != 2 {
+		t.Errorf("the page has %d cards, want 2", n)
+	}
+}
+
+const ownRounds = "# Our game\n\n## Crash it\n\n```challenge" + `
+id: crash-it
+kind: break
+scenario: failover
+params: {faults: "[]"}
+detail: keys
+ask: Oversell.
+goal: violated(oversold)
+allow: [crash]
+moments: [{at: 50ms, name: Only n1 has the key}]
+hints: [Look at n1.]
+solution: {do: [{at: 50ms, crash: {node: n1}}]}
+after: The key was lost.
+` + "```\n\n```challenge" + `
+id: guard-it
+kind: repair
+scenario: failover
+detail: keys
+ask: Protect the stock.
+goal: never(oversold)
+allow: []
+cards: [{name: Guard, set: {resources.stock-7.guard: compare-and-set}}]
+hints: [Ask the stock.]
+solution: {set: {resources.stock-7.guard: compare-and-set}}
+after: It was rejected.
+` + "```\n\n## Well played\n\nThat is all.\n"
+
+func TestAnAuthorsRounds(t *testing.T) {
+	s := newSiteWithLessons(t, fstest.MapFS{
+		"breaking.en.md": {Data: []byte(challengeLesson)}, "game.en.md": {Data: []byte(ownRounds)},
+		"playground.yaml": {Data: []byte("rounds: game\ngroups: []\n")},
+	})
+	if n := len(s.config.Course.Lessons("en")); n != 1 {
+		t.Errorf("the course has %d lessons, want only the one that is not the rounds", n)
+	}
+	for path, texts := range map[string][]string{
+		"/en/":                     {`href="lesson/game/crash-it"`},
+		"/en/play":                 {`content="game/crash-it game/guard-it"`, `data-solves="game/crash-it game/guard-it"`, `data-solves="breaking/apart"`},
+		"/en/lesson/game/crash-it": {"Round 1 of 1", "Oversell.", `aria-label="Crash n1"`, `data-of="game/guard-it"`, "That is all."},
+	} {
+		body := get(s, path).Body.String()
+		for _, text := range texts {
+			if !strings.Contains(body, text) {
+				t.Errorf("%s lacks %s", path, text)
+			}
+		}
+	}
+	if to := get(s, "/en/lesson/game").Header().Get("Location"); to != "game/crash-it" {
+		t.Errorf("the lesson's address leads to %q", to)
+	}
+	if strings.Contains(get(s, "/en/play/shop").Body.String()+get(newChallengeSite(t), "/en/play").Body.String(), "lockstep-rounds") {
+		t.Error("a scenario's page, or a playground without rounds, leads to the rounds")
 	}
 }

@@ -11,6 +11,8 @@ import (
 type playgroundView struct {
 	Groups  []scenarioGroup
 	Problem string // set if the list's file is invalid
+
+	Rounds, Challenges challengeGroup
 }
 
 type scenarioGroup struct {

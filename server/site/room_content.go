@@ -4,6 +4,7 @@ import (
 	"log/slog"
 
 	"lockstep/server/internal/course/deck"
+	"lockstep/server/internal/course/rounds"
 	"lockstep/server/lesson"
 	"lockstep/server/room"
 	"lockstep/sim/run"
@@ -27,6 +28,9 @@ func (c *roomContent) topic(lang, scene, fragment, slug string) (_ room.Topic, o
 		l, ok := c.course.Lesson(lang, slug)
 		if !ok {
 			return room.Topic{}, false
+		}
+		if game := rounds.Of(l); game != nil {
+			return c.roundsTopic(game), true
 		}
 		l = played(c.log, l)
 		var scenes []room.Scene
@@ -81,6 +85,9 @@ func (c *roomContent) sceneTitle(lang string, x *room.Scene) string {
 	if l, scene := c.sceneIn(lang, x); scene != nil {
 		return scene.Title
 	} else if l != nil && x.Of == backdropID {
+		return l.Title
+	}
+	if l, _ := c.challengeIn(lang, x); l != nil {
 		return l.Title
 	}
 	if definition, ok := c.library.Get(x.Slug); ok {

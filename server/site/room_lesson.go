@@ -20,7 +20,7 @@ type roomLesson struct {
 // room that presents it.
 func (c *roomContent) addLesson(v *roomRequest, page *view) {
 	l, ok := c.course.Lesson(v.lang, v.lesson())
-	if !ok {
+	if !ok || l.IsRounds {
 		return
 	}
 	l = played(c.log, l)

@@ -41,7 +41,7 @@ const (
 // deckOf returns the slides of the room's lesson. The room's language decides which slides there are.
 func (c *roomContent) deckOf(v *roomRequest) []deck.Slide {
 	original, ok := c.course.Lesson(v.roomLang, v.lesson())
-	if !ok {
+	if !ok || original.IsRounds {
 		return nil
 	}
 	translated, _ := c.course.Lesson(v.lang, v.lesson())

@@ -6,6 +6,7 @@ import (
 	"strconv"
 
 	"lockstep/server/internal/course/overview"
+	"lockstep/server/internal/course/rounds"
 	"lockstep/server/lesson"
 	"lockstep/server/room"
 )
@@ -20,6 +21,9 @@ func presentableLessons(course *lesson.Course, lang string) (list []topicChoice)
 	}
 	for i, l := range course.Lessons(lang) {
 		list = append(list, topicChoice{l.Slug, strconv.Itoa(i+1) + ". " + l.Title})
+	}
+	if game := rounds.Front(course, lang); game != nil {
+		list = append(list, topicChoice{game.Lesson.Slug, game.Lesson.Title})
 	}
 	return list
 }

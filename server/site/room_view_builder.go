@@ -74,6 +74,9 @@ func (b *roomViewBuilder) buildScene(ctx context.Context, v *roomRequest, role s
 	}
 	spec := stageSpec{scenario: definition, run: *sceneRun, start: &v.scene().Start}
 	spec.lab = v.lesson() == "" && v.scene().Slug == shop.Scenario
+	if v.demo == nil {
+		spec.lesson, spec.challenge = b.content.challengeIn(v.lang, v.scene())
+	}
 	page, err := b.stage.build(ctx, v.lang, spec, rest)
 	if err != nil {
 		return nil, err

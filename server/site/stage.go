@@ -7,7 +7,7 @@ import (
 	"strings"
 
 	"lockstep/internal/picture/depiction"
-	"lockstep/server/attempt"
+	"lockstep/internal/picture/motion"
 	"lockstep/server/internal/evidence"
 	"lockstep/server/lesson"
 	"lockstep/sim/because"
@@ -69,9 +69,14 @@ func (b *stageBuilder) build(ctx context.Context, lang string, spec stageSpec, r
 		return nil, err
 	}
 	v := b.layout.view(lang, rest)
-	if x := spec.challenge; x == nil || x.Kind == lesson.ChallengeRepair {
+	var challenge *challengeView
+	if spec.challenge == nil {
 		shown.Start = keyMoment(played.Events)
-	} // other challenges start at 0, since nothing has failed yet
+	} else if challenge, err = b.challengeView(ctx, v, &spec, knobs); err != nil {
+		return nil, err
+	} else {
+		shown.Start = challenge.Start
+	}
 	if spec.start != nil {
 		shown.Start = *spec.start
 	}
@@ -79,7 +84,7 @@ func (b *stageBuilder) build(ctx context.Context, lang string, spec stageSpec, r
 		shown.Start = 0
 	}
 	x := &stageView{
-		Scenario: definition.ID, Title: shown.Title, Summary: definition.Summary(lang),
+		Scenario: definition.ID, Title: shown.Title, Summary: definition.Summary(lang), Challenge: challenge,
 		Link: shown.Link, Run: strings.Repeat("../", strings.Count(rest, "/")) + runPath(b.library, &spec.run), Start: int64(shown.Start), Seed: strconv.FormatUint(spec.run.Seed, 10), view: v,
 	}
 	if spec.challenge != nil {
@@ -111,12 +116,16 @@ func (b *stageBuilder) build(ctx context.Context, lang string, spec stageSpec, r
 	v.Description = x.Summary
 	v.Main, v.Canonical, v.Translations = "play", lang+"/"+spec.path(), v.Languages
 	if spec.challenge != nil {
-		v.addChallenge(&spec, attempt.Judge(v.phrases, spec.challenge, &spec.run, played.Events).Judge)
+		v.describeChallenge(&spec)
+		x.drawTappable(shown, played.Events, motion.Playback{Taps: challenge.Tapped(), Rules: &challenge.taps})
 	} else {
 		x.Fieldsets = append(x.Fieldsets, seedFieldset(v.phrases))
 	}
 	if spec.lab {
 		x.addLab(played.Events)
+	}
+	if x.Shop != "" && x.Simple {
+		x.drawTappable(shown, played.Events, motion.Playback{Taps: true})
 	}
 	v.Viewer = b.layout.viewerIn(lang)
 	return v, nil

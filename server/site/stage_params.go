@@ -11,7 +11,6 @@ import (
 	"lockstep/server/lesson"
 	"lockstep/server/playground"
 	"lockstep/sim/profile"
-	"lockstep/sim/run"
 	"lockstep/sim/scenario"
 	"lockstep/web/phrase"
 	"lockstep/web/words"
@@ -46,12 +45,8 @@ func challengeKnobs(s *scenario.Scenario, x *lesson.Challenge) ([]playground.Kno
 			continue
 		}
 		k.Form, k.Options = playground.Choice, values
-		own := []string{k.Default}
-		if j := slices.IndexFunc(x.Run.Params, func(p run.Param) bool { return p.Name == k.Path }); j >= 0 {
-			own[0] = x.Run.Params[j].Value
-		}
-		if !slices.Contains(values, own[0]) {
-			k.Options = append(own, values...)
+		if own := startValue(x, *k); !slices.Contains(values, own) {
+			k.Options = append([]string{own}, values...)
 		}
 	}
 	return knobs, err

@@ -152,7 +152,7 @@ type shortcut struct {
 func (x *stageView) Keys() []shortcut {
 	say := x.view.Say
 	onTarget := []shortcut{{[]string{say("stage.key.enter")}, say("stage.legend.menu")}}
-	if x.Lab != nil {
+	if x.Lab != nil || x.Challenge != nil {
 		onTarget = []shortcut{{[]string{say("stage.key.enter")}, say("tap.legend")}, {[]string{"Shift+F10"}, say("stage.legend.menu")}}
 	}
 	return slices.Concat([]shortcut{
@@ -177,7 +177,7 @@ func (x *stageView) Keys() []shortcut {
 // The page's scripts keep that up to date.
 func (v *view) Detailed() bool {
 	if v.Room != nil {
-		return v.Room.Role == "drive" && v.Room.Guide == nil && v.Stage.Shop == ""
+		return v.Room.Role == "drive" && v.Room.Guide == nil && v.Stage.Shop == "" && v.Stage.Challenge == nil
 	}
 	return v.Editor != nil || !v.Stage.Simple
 }

@@ -45,6 +45,7 @@ type view struct {
 
 	Home            *homeSceneView
 	Overview        *lesson.Lesson // on the home page; nil if the course has none
+	Rounds          *roundsEntry   // on the home page and the playground's front page; nil without rounds
 	Model           *model.Tutor   // nil if no language model is configured
 	PublicURL       string         // the server's root without a trailing slash, if known
 	HasCheatSheet   bool

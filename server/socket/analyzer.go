@@ -10,6 +10,7 @@ import (
 
 	"lockstep/internal/faultanswer"
 	"lockstep/server/attempt"
+	"lockstep/server/internal/course/goalanswer"
 	"lockstep/server/internal/course/handover"
 	"lockstep/server/internal/evidence"
 	"lockstep/server/lesson"
@@ -32,7 +33,7 @@ type analyzer struct {
 	course      *lesson.Course
 	queue       *turns.Queue
 	verdicts    *lru.Cache[verdictKey, judgment]
-	attempts    *lru.Cache[attemptKey, wire.Attempt]
+	attempts    *lru.Cache[attemptKey, grade]
 	comparisons *lru.Cache[[sha256.Size]byte, wire.Comparison] // see comparisonKey
 }
 
@@ -48,6 +49,12 @@ type attemptKey struct {
 	challenge string
 }
 
+// A grade is an attempt's result, with the answer that its challenge gives to it.
+type grade struct {
+	wire.Attempt
+	answer wire.Explanation
+}
+
 func newAnalyzer(phrases map[string]phrase.Catalog, limits Limits) *analyzer {
 	verdicts, err := lru.New[verdictKey, judgment](limits.Outcomes)
 	if err != nil {
@@ -57,7 +64,7 @@ func newAnalyzer(phrases map[string]phrase.Catalog, limits Limits) *analyzer {
 	if err != nil {
 		panic(err)
 	}
-	attempts, err := lru.New[attemptKey, wire.Attempt](limits.Outcomes)
+	attempts, err := lru.New[attemptKey, grade](limits.Outcomes)
 	if err != nil {
 		panic(err)
 	}
@@ -128,15 +135,16 @@ func (an *analyzer) attemptKey(q *wire.Ask) attemptKey {
 
 // gradeAttempt grades a run against a challenge. If the grade depends on a second run, it also
 // returns that run. The caller must hold a slot.
-func gradeAttempt(c phrase.Catalog, challenge *lesson.Challenge, link string, t runs.Trace) (a wire.Attempt, rerun *run.Run) {
+func gradeAttempt(c phrase.Catalog, challenge *lesson.Challenge, link string, t runs.Trace, general wire.Explanation) (g grade, rerun *run.Run) {
 	r, err := run.Parse(link)
 	if err != nil {
 		panic(err) // cannot happen: the link was already parsed to play the run
 	}
-	if a = attempt.Judge(c, challenge, r, t.Events); a.Met {
+	if g.Attempt = attempt.Judge(c, challenge, r, t.Events); g.Met {
 		rerun = handover.Rerun(r, t.Events, challenge.NextHolder)
 	}
-	return a, rerun
+	g.answer = goalanswer.Of(c, challenge, r, t.Events, g.Attempt, general)
+	return g, rerun
 }
 
 // comparisonKey hashes a request without its ID.
@@ -183,26 +191,29 @@ func (c *conn) sendVerdict(ctx context.Context, q *wire.Ask) {
 	an := c.hub.analyzer.Load()
 	v, ok := an.cachedVerdict(q.Run, q.Lang)
 	_, phrases := an.catalog(q.Lang)
-	var graded wire.Attempt
+	var graded grade
 	challenge, isChallenge := attempt.Find(an.course, q.Lang, q.Challenge)
 	if isChallenge {
 		cached := false
 		graded, cached = an.attempts.Get(an.attemptKey(q))
 		ok = ok && cached
 	} else if q.Challenge != "" {
-		graded = attempt.Gone(phrases)
+		graded.Attempt = attempt.Gone(phrases)
+		graded.answer = goalanswer.Refused(phrases, graded.Attempt, 0)
 	}
 	if !ok {
 		var rerun *run.Run
 		analyze := func(t ...runs.Trace) error {
 			v = an.verdict(q.Run, q.Lang, t[0])
 			if isChallenge {
-				graded, rerun = gradeAttempt(phrases, challenge, q.Run, t[0])
+				graded, rerun = gradeAttempt(phrases, challenge, q.Run, t[0], v.answer)
 			}
 			return nil
 		}
 		regrade := func(t ...runs.Trace) error {
-			graded = handover.Grade(phrases, t[0].Events, challenge.NextHolder)
+			if graded.Attempt = handover.Grade(phrases, t[0].Events, challenge.NextHolder); !graded.Met {
+				graded.answer = goalanswer.Refused(phrases, graded.Attempt, graded.answer.Seq)
+			}
 			return nil
 		}
 		err := c.hub.withTraces(ctx, an.withSlot, analyze, q.Run)
@@ -217,8 +228,10 @@ func (c *conn) sendVerdict(ctx context.Context, q *wire.Ask) {
 			an.attempts.Add(an.attemptKey(q), graded)
 		}
 	}
-	reply := wire.Verdict{ID: q.ID, Outcome: v.outcome(), Attempt: graded}
-	if q.Explain {
+	reply := wire.Verdict{ID: q.ID, Outcome: v.outcome(), Attempt: graded.Attempt}
+	if q.Explain && q.Challenge != "" {
+		reply.Explanation = graded.answer
+	} else if q.Explain {
 		reply.Explanation = v.answer
 	}
 	c.send(ctx, wire.AppendVerdict(nil, reply))

@@ -3,6 +3,7 @@
 package dom
 
 import (
+	"lockstep/sim/trace"
 	"lockstep/wasm/stage"
 	"lockstep/wasm/viewer"
 	"lockstep/web/phrase"
@@ -47,16 +48,24 @@ func (f *figure) attach(phrases phrase.Catalog) {
 	f.chooseTelling()
 }
 
-// challenge reads the stage's challenge from its data attributes.
-func (f *figure) challenge() stage.Challenge {
-	data := f.root.Get("dataset")
-	if data.Get("challenge").IsUndefined() {
-		return stage.Challenge{}
+// challenge reads the stage's challenges from their goals, and returns the one that is shown.
+func (f *figure) challenge() (shown stage.Challenge) {
+	var others *stage.Challenge
+	goals := f.root.Call("querySelectorAll", ".goal[data-for]")
+	for i := range goals.Length() {
+		goal := goals.Index(i)
+		c := stage.Challenge{
+			Name: data(goal, "for"), Allow: data(goal, "allow"), Most: parseCount(data(goal, "most")), Solution: data(goal, "solution"),
+			Run: data(goal, "run"), Start: trace.Time(parseCount(data(goal, "start"))), Moments: data(goal, "moments"), Other: others,
+		}
+		if c.Name == data(f.root, "challenge") {
+			shown = c
+		} else {
+			others = &c
+		}
 	}
-	return stage.Challenge{
-		Name: data.Get("challenge").String(), Allow: data.Get("allow").String(), Most: number(data.Get("most")), Solution: data.Get("solution").String(),
-		NoCode: !data.Get("noCode").IsUndefined(),
-	}
+	shown.Other, shown.NoCode = others, !f.root.Get("dataset").Get("noCode").IsUndefined()
+	return shown
 }
 
 // room returns the code of the page's room, or "".

@@ -5,6 +5,7 @@ package dom
 import (
 	"syscall/js"
 
+	"lockstep/internal/playground/tap"
 	"lockstep/sim/trace"
 	"lockstep/wasm/internal/labpart"
 	"lockstep/wasm/stage"
@@ -91,8 +92,8 @@ var stageSelectors = [...]string{
 	stage.FencingSwitch:    `[data-do="fencing"]`,
 	stage.TimeValue:        `[data-form="time"] [name="time"]`,
 	stage.TimeProblem:      "time-problem",
-	stage.ActionsUsed:      "actions-used",
 
+	labpart.Headline:   "attempt-headline",
 	labpart.Hint:       "tap-hint",
 	labpart.Faults:     "faults",
 	labpart.Story:      "shop-story",
@@ -117,8 +118,7 @@ func newStageView(f *figure, phrases phrase.Catalog) *stageView {
 	b.parts[stage.Whole], b.elements[stage.Whole] = f.parts[0], f.root
 	b.buttons, b.buttonCount = f.page.host.all(f.root, "button[data-do]")
 	b.measure()
-	c := f.challenge()
-	f.topology.options.Hands = c.Name == "" || c.Allow != ""
+	f.topology.options.Hands = true
 	f.topology.fit(f.page.window, f.container)
 	b.other.el, b.other.options = b.parts[stage.Other], f.topology.options
 	b.other.options.ID += "-other"
@@ -231,3 +231,9 @@ func (b *stageView) DrawSpace(story *spacetime.Story, happened int, t trace.Time
 }
 
 func (b *stageView) SpaceWidth() int { return b.diagram.width }
+
+// OfferTaps makes the picture follow a challenge's rules. on says whether it marks their taps.
+func (b *stageView) OfferTaps(rules *tap.Rules, on bool) {
+	o := &b.figure.topology.options
+	o.Hands, o.Playback.Rules, o.Playback.Taps = len(rules.Allow) > 0, rules, on
+}

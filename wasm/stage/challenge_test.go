@@ -7,7 +7,6 @@ import (
 
 	"lockstep/sim/run"
 	"lockstep/sim/trace"
-	"lockstep/wasm/viewer"
 )
 
 // hasCrash is the test challenge's goal.
@@ -33,29 +32,30 @@ func newChallengeHarness(t *testing.T, allow string) *harness {
 
 func (r *harness) wantAttempt(want string, met bool) {
 	r.Helper()
-	if got := r.view.text[AttemptSaid]; got != want || r.view.has(Attempt, "data-met") != met {
-		r.Errorf("attempt = %q, met %t; want %q, %t", got, r.view.has(Attempt, "data-met"), want, met)
+	if got := r.view.attr[Whole]["data-phase"]; got != want || r.view.has(Attempt, "data-met") != met {
+		r.Errorf("phase = %q, met %t; want %q, %t", got, r.view.has(Attempt, "data-met"), want, met)
 	}
 }
 
 // The grade follows the shown branch, and a success is saved.
 func TestAttemptIsGraded(t *testing.T) {
 	r := newChallengeHarness(t, "crash pause")
-	r.wantAttempt("", false) // server-rendered text is not rewritten or announced
+	r.wantAttempt(phaseBrowsing, false)
 	r.seek(faultTime)
 	r.s.faults.inject(run.Action{Verb: run.Crash, Target: "n1"})
 	r.settle()
-	r.wantAttempt("Met.", true)
+	r.wantAttempt(phaseSolved, true)
 	if !slices.Equal(r.page.stored, []string{solvedRecord}) {
 		t.Errorf("local storage = %q", r.page.stored)
 	}
 	r.do("undo", "")
-	r.wantAttempt("Not met.", false)
+	r.wantAttempt(phaseBrowsing, false)
 	r.s.faults.inject(run.Action{Verb: run.Pause, Of: run.OfClient, Target: "A", For: trace.Second})
 	r.settle()
-	r.wantAttempt("Not met.", false)
+	r.wantAttempt(phaseMissed, false)
+	r.s.Leave()
 	r.open(clockJump, fragmentOf(r.page.address))
-	r.wantAttempt("Not met.", false)
+	r.wantAttempt(phaseMissed, false)
 }
 
 func TestAttemptIsPendingUntilGraded(t *testing.T) {
@@ -64,7 +64,7 @@ func TestAttemptIsPendingUntilGraded(t *testing.T) {
 	r.noVerdicts = true
 	r.s.faults.inject(run.Action{Verb: run.Crash, Target: "n1"})
 	r.settle()
-	r.wantAttempt(r.v.Phrases().Say("viewer.challenge.pending"), false)
+	r.wantAttempt(phasePlaying, false)
 	if len(r.page.stored) > 0 {
 		t.Errorf("local storage = %q", r.page.stored)
 	}
@@ -122,9 +122,8 @@ func TestWatchingSolutionDoesNotSolve(t *testing.T) {
 	if !r.f.Player().Playing() || r.f.Player().Time() > 300_000 {
 		t.Errorf("not playing from the solution's action: time = %d", r.f.Player().Time())
 	}
-	r.f.Do(viewer.Toggle)
 	r.settle()
-	r.wantAttempt(r.v.Phrases().Say("viewer.challenge.watched"), true)
+	r.wantAttempt(phaseWatched, true)
 	if len(r.page.stored) > 0 {
 		t.Errorf("watching was saved as a success: %q", r.page.stored)
 	}
@@ -139,9 +138,10 @@ func TestWatchingSolutionKeepsEarlierSuccess(t *testing.T) {
 	r.seek(199_999)
 	r.s.faults.inject(run.Action{Verb: run.Crash, Target: "n3"})
 	r.settle()
-	r.wantAttempt("Met.", true)
+	r.wantAttempt(phaseSolved, true)
 	r.watchSolution()
-	r.wantAttempt("Met.", true)
+	r.settle()
+	r.wantAttempt(phaseSolved, true)
 	if len(r.s.history.tree.Branches()) != 2 || len(r.page.stored) == 0 {
 		t.Errorf("%d branches; local storage = %q", len(r.s.history.tree.Branches()), r.page.stored)
 	}

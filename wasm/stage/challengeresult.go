@@ -5,69 +5,131 @@ import (
 
 	"lockstep/sim/trace"
 	"lockstep/wasm/course"
-	"lockstep/web/phrase"
+	"lockstep/wasm/viewer"
 )
 
-// challengeResult shows whether the learner's run solves the challenge, and saves a success.
+// challengeResult plays an attempt up to its answer, publishes its grade, and saves a success.
 // Outside a challenge, it does nothing.
 type challengeResult struct {
-	view      View
-	page      Page
-	phrases   phrase.Catalog
-	challenge *Challenge
-	history   *history
-	replay    *replay
+	view     View
+	page     Page
+	figure   *viewer.Figure
+	playback *playback
+	history  *history
+	dialogs  *dialogs
+	rules    *challengeRules
+	inRoom   bool
 
+	own        bool // a move has been made on this page, which therefore does not just follow a room
 	reproduced bool // the learner has made the same changes as the sample solution
+
+	// The attempt to play once it is graded.
+	link   string
+	from   trace.Time
+	always bool // if false, it plays only if it wins
+
+	approaching *loadedRun // the run that was playing toward its answer in the last frame
 }
 
-// recordAttempt records that the learner changed the challenge's run. The run is replayed from
-// the given time if the change solves the challenge or is the last one allowed.
-func (r *challengeResult) recordAttempt(from trace.Time) {
-	c, b := r.challenge, r.history.current()
-	if c.Name == "" {
-		return
+// recordAttempt records that the learner changed the challenge's run. The run plays from the
+// given time if it wins, has no action left, or always is set.
+func (r *challengeResult) recordAttempt(from trace.Time, always bool) {
+	if p, b := r.rules.current(), r.history.current(); p != nil {
+		r.reproduced = r.reproduced || b.Link == p.Solution
+		r.playWhenGraded(from, always || p.exhausted(b.Run))
 	}
-	r.reproduced = r.reproduced || b.Link == c.Solution
-	r.replay.request(b.Link, from, c.exhausted(b.Run))
 }
 
-// draw shows the result of run l. changed is false for the run that the challenge starts with.
-func (r *challengeResult) draw(l *loadedRun, changed bool) {
-	c := r.challenge
-	if c.Name == "" {
+func (r *challengeResult) playWhenGraded(from trace.Time, always bool) {
+	r.own, r.link, r.from, r.always = true, r.history.current().Link, from, always
+}
+
+// cancel forgets the attempt that waits for its grade.
+func (r *challengeResult) cancel() { r.link = "" }
+
+// attempted reports whether the learner has finished moving in a challenge's run.
+func (l *loadedRun) attempted() bool { return l.attempt.Met || l.puzzle.attemptedIn(l.run) }
+
+// update starts an attempt that has been graded, and stops one that reaches its answer.
+func (r *challengeResult) update() {
+	l := r.playback.shown
+	if r.playback.incoming != nil || l.verdict == nil {
 		return
 	}
-	graded, watched := l.verdict != nil, r.onlyWatched(l.link)
-	status := r.phrases.Say("viewer.challenge.pending")
-	if graded {
-		status = l.attempt.Judge
+	if r.link != "" && (l.attempt.Met || r.dialogs.current == Whole) { // after a miss, the console stays open
+		if r.link == l.link && (r.always || l.attempt.Met) {
+			r.dialogs.close()
+			r.play(r.from)
+		}
+		r.cancel()
 	}
-	setFlag(r.view, Attempt, "data-missed", graded && changed && !l.attempt.Met && c.exhausted(l.run))
-	if graded && changed && !watched {
-		r.view.SetAttr(Attempt, "data-graded", l.link)
+	hasAnswer := l.attempted() || len(l.puzzle.taps.Solution) == 0 // a repair's own run shows its fault
+	if !l.player.Playing() || !hasAnswer || r.inRoom && !r.own {
+		r.approaching = nil
+	} else if l.player.Position() < l.answerPosition() {
+		r.approaching = l
+	} else if r.approaching == l {
+		r.skip()
 	}
+}
+
+// play plays the shown run from a time. With reduced motion, it shows only the next beat.
+func (r *challengeResult) play(from trace.Time) {
+	l := r.playback.shown
+	if l.player.SeekTo(from, -1); from == 0 {
+		l.player.Home()
+	}
+	if !r.playback.playUnlessStill() {
+		l.player.NextBeat()
+		r.figure.Refresh("")
+	}
+	r.approaching = l
+	r.view.SetAttr(Whole, "data-replay", "") // the page scrolls to the picture
+	r.figure.Update()
+}
+
+// skip moves the playhead to the answer.
+func (r *challengeResult) skip() {
+	if l := r.playback.shown; l.verdict != nil {
+		r.cancel()
+		l.player.StopAtBeat(l.answerPosition())
+		r.figure.Update()
+	}
+}
+
+// draw publishes the grade of run l.
+func (r *challengeResult) draw(l *loadedRun) {
+	p := l.puzzle
+	if p == nil {
+		return
+	}
+	graded, watched := l.verdict != nil && (len(l.run.Actions) > 0 || !p.startsLike(l.run)), r.onlyWatched(l)
+	setFlag(r.view, Attempt, "data-missed", graded && !l.attempt.Met && p.exhausted(l.run))
 	switch {
 	case !l.attempt.Met:
 		r.view.DropAttr(Attempt, "data-met")
 	case watched:
 		r.view.SetAttr(Attempt, "data-met", "watched")
-		status = r.phrases.Say("viewer.challenge.watched")
 	default:
 		r.view.SetAttr(Attempt, "data-met", "")
-		slug, id, _ := strings.Cut(c.Name, "/")
+	}
+	if !graded || watched || r.inRoom { // a room's run is nobody's own work
+		return
+	}
+	r.view.SetAttr(Attempt, "data-graded", l.link)
+	if l.attempt.Met {
+		slug, id, _ := strings.Cut(p.Name, "/")
 		course.MarkSolved(r.page, slug, id)
 	}
-	r.view.SetText(AttemptSaid, status)
 }
 
-// onlyWatched reports whether link is the sample solution, which the learner opened instead of
+// onlyWatched reports whether l is the sample solution, which the learner opened instead of
 // finding. That does not count as solving the challenge. An opened branch has no parent.
-func (r *challengeResult) onlyWatched(link string) bool {
-	if link != r.challenge.Solution || r.reproduced {
+func (r *challengeResult) onlyWatched(l *loadedRun) bool {
+	if l.link != l.puzzle.Solution || r.reproduced {
 		return false
 	}
 	t := r.history.tree
-	i := t.IndexOf(link)
+	i := t.IndexOf(l.link)
 	return i >= 0 && t.Branches()[i].Parent < 0
 }

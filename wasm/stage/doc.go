@@ -22,4 +22,7 @@
 // have arrived, switcher makes it the shown run in playback, and addressBar writes it to the
 // URL. The views read the shown run from playback in the next frame. A tap (taps.go) takes
 // the same way, except that playback goes on meanwhile.
+//
+// In a challenge, challengeMoves makes the edits, challengeResult plays them up to their answer,
+// and challengePanel publishes the phase. The server has rendered the words of every phase.
 package stage

@@ -38,7 +38,7 @@ func (e *editor) showNewBranch(to *transition) {
 	before := e.playback.shown
 	to.push = true
 	e.history.lastEdit().newBranch = true
-	e.result.recordAttempt(to.at)
+	e.result.recordAttempt(to.at, false)
 	e.showEdit(to)
 	e.outcome.before = before
 }

@@ -142,7 +142,7 @@ func (e *experiments) changeAndPlay(from trace.Time, change func(*run.Run)) {
 		return
 	}
 	e.editor.showNewBranch(&transition{at: from, happened: -1})
-	e.replay.request(e.history.current().Link, from, true)
+	e.replay.request(e.history.current().Link, from)
 }
 
 // showFailure adds the result of a failure search as a branch. arg holds the time of the
@@ -167,4 +167,16 @@ func (e *experiments) showFailure(arg string) {
 		return
 	}
 	e.editor.showNewBranch(&transition{at: trace.Time(at), happened: -1, announcement: e.names.announcement()})
+}
+
+// startOver returns to the page's original run. Other branches are kept.
+func (e *experiments) startOver() {
+	if err := e.history.open(e.history.defaultRun, ""); err != nil {
+		e.editor.showError(err)
+		return
+	}
+	start := e.playback.figure.Scene().Start
+	e.replay.cancel()
+	e.playback.pauseAt(start)
+	e.editor.showEdit(&transition{at: start, happened: -1, push: true})
 }

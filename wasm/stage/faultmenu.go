@@ -23,30 +23,15 @@ type faultMenu struct {
 	rules    *challengeRules
 	console  *console
 
-	target     thing.Thing
-	verbFilter run.Verb // if valid, the menus offer only this action
-	offers     []hands.Offer
-	path       []int        // indexes of the open submenus, outermost first
-	amount     *hands.Offer // the offer whose duration is being entered
+	target thing.Thing
+	offers []hands.Offer
+	path   []int        // indexes of the open submenus, outermost first
+	amount *hands.Offer // the offer whose duration is being entered
 }
 
 func (m *faultMenu) dialogClosed() {
-	m.target, m.verbFilter, m.offers, m.path, m.amount = thing.Thing{}, 0, nil, nil, nil
+	m.target, m.offers, m.path, m.amount = thing.Thing{}, nil, nil, nil
 	m.view.Hold(m.target)
-}
-
-// openForVerb lists the targets of one kind of fault, or opens the target if there is only one.
-func (m *faultMenu) openForVerb(name string) {
-	verb, ok := run.VerbNamed(name)
-	if !ok || m.playback.deferUntilShown(m.openForVerb, name) || !m.playback.shown.player.Ready() {
-		return
-	}
-	m.verbFilter = verb
-	if groups := m.targets(); len(groups) == 1 && len(groups[0].Things) == 1 {
-		m.openTarget(groups[0].Things[0].Thing.String())
-	} else {
-		m.openTargetList("")
-	}
 }
 
 // targets returns the objects that a fault can target, without empty groups.
@@ -86,11 +71,7 @@ func (m *faultMenu) openTargetList(arg string) {
 	} else if len(h) == 0 {
 		h.write(`<p>%</p>`, m.phrases.Say("card.no-target"))
 	}
-	title := "viewer.hands"
-	if m.verbFilter.Valid() {
-		title = "card.do." + m.verbFilter.String()
-	}
-	m.dialogs.fillMenu(m.phrases.Say(title), h)
+	m.dialogs.fillMenu(m.phrases.Say("viewer.hands"), h)
 }
 
 // openTarget shows the actions available for the named object.
@@ -103,10 +84,6 @@ func (m *faultMenu) openTarget(name string) {
 		t = thing.Thing{Kind: thing.Client, Name: t.Name}
 	}
 	m.view.Hold(t)
-	if m.verbFilter == run.Command {
-		m.console.open(t.Name)
-		return
-	}
 	m.dialogs.open(Menu)
 	m.target, m.offers, m.path = t, m.offersFor(t), nil
 	m.draw()

@@ -13,12 +13,7 @@ func (m *faultMenu) offersFor(t thing.Thing) []hands.Offer {
 	if !m.rules.active() {
 		return offers
 	}
-	offers = m.allowedOffers(offers)
-	// The items of a crash, such as "Stay down", are unclear without their menu's name.
-	for m.verbFilter.Valid() && m.verbFilter != run.Crash && len(offers) == 1 && len(offers[0].More) > 0 && offers[0].Blocked == "" {
-		offers = offers[0].More
-	}
-	return m.inlineSubmenus(offers)
+	return m.inlineSubmenus(m.allowedOffers(offers))
 }
 
 // maxInlineOffers is the length of a menu that fits a phone without scrolling.
@@ -54,7 +49,7 @@ func (m *faultMenu) allowedOffers(offers []hands.Offer) []hands.Offer {
 			if o.More = m.allowedOffers(o.More); len(o.More) == 0 {
 				continue
 			}
-		} else if !verb.Valid() || !m.rules.allows(verb) || m.verbFilter.Valid() && verb != m.verbFilter {
+		} else if !verb.Valid() || !m.rules.allows(verb) {
 			continue
 		}
 		if m.rules.atLimit() && !o.Console { // the console still takes read-only commands

@@ -29,8 +29,8 @@ func (s *Stage) Framed() {
 	s.timeline.drawPins(s.playback.shown, s.compare.divergence())
 	switch {
 	case s.rules.active():
-		s.verdict.drawDecided()
-		s.card.draw()
+		s.result.update()
+		s.panel.draw()
 	case showsShop(s.view, &s.playback): // its sum replaces the verdict
 		if !s.reporter.inRoom { // a viewer who restarted it would stop following
 			s.shop.open()
@@ -44,6 +44,7 @@ func (s *Stage) Framed() {
 		s.experiments.draw()
 		s.faultList.draw()
 	}
+	s.playEarlyMove()
 	s.outcome.request()
 	s.address.scheduleWrite()
 	s.reporter.reportChanges()
@@ -57,7 +58,7 @@ const manyMessages = 60
 // picture keeps up with the pointer. Both are updated when scrubbing stops.
 func (s *Stage) syncViews() {
 	onlyPicture := s.playback.shown.player.Moment().Telling == pacing.ByBeats && s.tabs.index == 0
-	if onlyPicture && showsShop(s.view, &s.playback) { // narrating its retries would slow every tap
+	if onlyPicture && (s.rules.active() || showsShop(s.view, &s.playback)) { // narrating the shop's retries would slow every tap
 		return
 	}
 	if s.playback.shown.player.Hurried() {

@@ -187,6 +187,8 @@ func (r *harness) respond(q wire.Question) {
 // attempt grades a run against the page's challenge.
 func (r *harness) attempt(challenge string, events []trace.Event) wire.Attempt {
 	switch {
+	case r.challenge.Other != nil && challenge == r.challenge.Other.Name: // it repairs what the first one breaks
+		return wire.Attempt{Met: !r.goal(events)}
 	case challenge != r.challenge.Name:
 		r.Errorf("request names challenge %q, want %q", challenge, r.challenge.Name)
 	case challenge == "":

@@ -47,9 +47,6 @@ var commands = [...]struct {
 	{"tab-step", func(s *Stage, arg string) { s.tabs.step(arg); s.address.write(false) }},
 	{"keys", func(s *Stage, _ string) { s.openKeys() }},
 	{"failure", func(s *Stage, arg string) { s.experiments.showFailure(arg) }},
-	{"solution", func(s *Stage, arg string) { s.card.watchSolution(arg) }},
-	{"moment", func(s *Stage, arg string) { s.card.goToMoment(arg) }},
-	{"fault", func(s *Stage, arg string) { s.faults.openForVerb(arg) }},
 	{"start-over", func(s *Stage, _ string) { s.startOver() }},
 	{"experiment", func(s *Stage, arg string) { s.experiments.start(arg) }},
 	{"fencing", (*Stage).toggleFencing},
@@ -64,7 +61,8 @@ func (s *Stage) startOver() {
 	if showsShop(s.view, &s.playback) {
 		s.shop.reopen()
 	} else {
-		s.card.startOver()
+		s.console.clearLog()
+		s.experiments.startOver()
 	}
 }
 
@@ -78,6 +76,11 @@ func (s *Stage) toggleFencing(original string) {
 
 // Do runs a button's command and reports whether the stage knows it.
 func (s *Stage) Do(name, arg string) bool {
+	if s.keepIfEarly(name, arg) || s.rules.active() && s.moves.do(name, arg) {
+		s.Retry()
+		s.figure.Update()
+		return true
+	}
 	for i := range commands {
 		if commands[i].name == name {
 			s.Retry()
@@ -109,7 +112,7 @@ func (s *Stage) Submit(name string, fields []Field) {
 	case "name":
 		s.branches.rename(fieldValue(fields, "name"))
 	case "time":
-		s.card.submitTime(fieldValue(fields, "time"))
+		s.moves.submitTime(fieldValue(fields, "time"))
 	case "params":
 		s.params.submit(fields)
 	}

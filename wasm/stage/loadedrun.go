@@ -18,6 +18,7 @@ import (
 type loadedRun struct {
 	run      *run.Run
 	link     string
+	puzzle   *puzzle // the challenge that the server grades it against, or nil
 	events   []*trace.Event
 	complete bool // whether all events have arrived
 	player   *player.Player

@@ -15,8 +15,7 @@ const seedField = "seed"
 // maxRandomSeed keeps random seeds short enough to read aloud.
 const maxRandomSeed = 10_000
 
-// paramsForm restarts the run with another seed or other parameters. It is a dialog, except in
-// a challenge, where it is part of the card.
+// paramsForm is the dialog that restarts the run with another seed or other parameters.
 type paramsForm struct {
 	view        View
 	page        Page
@@ -62,10 +61,13 @@ func (p *paramsForm) submit(fields []Field) {
 		p.view.FocusField(ParamsForm, name)
 		return
 	}
-	if p.dialogs.current == Params || p.inChallenge {
+	if p.dialogs.current == Params {
 		p.dialogs.showFormError = func(problem string) { p.showError(fields, problem) }
 	}
 	p.restart(func(r *run.Run) {
+		if p.inChallenge { // a card may have set parameters that have no field
+			r.Params = p.history.defaultRun.Params
+		}
 		r.Seed = seed
 		r.Params = mergeParams(r.Params, keepExplicit(p.history.defaultRun.Params, fields))
 	})

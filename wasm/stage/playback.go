@@ -54,6 +54,17 @@ func (p *playback) deferUntilShown(do func(arg string), arg string) bool {
 	return true
 }
 
+// queueUntilShown is like deferUntilShown, but keeps the calls that are already scheduled.
+func (p *playback) queueUntilShown(do func()) bool {
+	earlier := p.transition.onShown
+	return p.deferUntilShown(func(string) {
+		if earlier != nil {
+			earlier()
+		}
+		do()
+	}, "")
+}
+
 // resume starts playback unless the playhead is at the end.
 func (p *playback) resume() {
 	if playhead := p.shown.player; !playhead.AtEnd() {

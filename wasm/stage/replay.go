@@ -13,15 +13,12 @@ type replay struct {
 	playback *playback
 	dialogs  *dialogs
 
-	link   string // the run to play, or "" if no replay is requested
-	from   trace.Time
-	always bool // if false, play only if the run solves the challenge
+	link string // the run to play, or "" if no replay is requested
+	from trace.Time
 }
 
 // request schedules a replay, replacing any earlier request.
-func (r *replay) request(link string, from trace.Time, always bool) {
-	r.link, r.from, r.always = link, from, always
-}
+func (r *replay) request(link string, from trace.Time) { r.link, r.from = link, from }
 
 func (r *replay) cancel() { r.link = "" }
 
@@ -32,10 +29,9 @@ func (r *replay) startIfReady() {
 		return
 	}
 	r.cancel()
-	if link != l.link || !l.attempt.Met && (!r.always || r.dialogs.current != Whole) {
+	if link != l.link || r.dialogs.current != Whole {
 		return
 	}
-	r.dialogs.close() // the console would hide the successful result
 	l.player.SeekTo(r.from, -1)
 	l.player.PlayTo(max(lastDecisiveTime(l.events), r.from), l.player.Moment().StepLimit())
 	r.view.SetAttr(Whole, "data-replay", "") // the page scrolls to the picture

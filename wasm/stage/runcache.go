@@ -15,11 +15,11 @@ const maxCachedRuns = 4
 
 // runCache requests runs from the server and keeps the most recently used ones.
 type runCache struct {
-	link      *link.Link
-	figure    *viewer.Figure
-	playback  *playback
-	challenge string                                                  // the challenge that the server grades each run against, or ""
-	onEvents  func(l *loadedRun, events []trace.Event, complete bool) // adds a batch to l
+	link     *link.Link
+	figure   *viewer.Figure
+	playback *playback
+	rules    *challengeRules
+	onEvents func(l *loadedRun, events []trace.Event, complete bool) // adds a batch to l
 
 	runs     []*loadedRun
 	pinned   *loadedRun // a run to keep in addition to the shown and incoming ones, or nil
@@ -30,21 +30,25 @@ type runCache struct {
 // nil, the server skips the events that both runs start with, and base's are reused.
 func (c *runCache) load(b *tree.Branch, base *loadedRun) *loadedRun {
 	c.useCount++
+	puzzle := c.rules.current()
 	for _, l := range c.runs {
-		if l.link == b.Link {
+		if l.link == b.Link && l.puzzle == puzzle {
 			l.lastUsed = c.useCount
 			return l
 		}
 	}
-	l := &loadedRun{run: b.Run, link: b.Link, player: player.New(0, 0), lastUsed: c.useCount}
+	l := &loadedRun{run: b.Run, link: b.Link, puzzle: puzzle, player: player.New(0, 0), lastUsed: c.useCount}
 	onEvents := func(events []trace.Event, complete bool) {
 		c.onEvents(l, events, complete)
 		c.figure.Update()
 	}
-	judged := link.Judged{Lang: c.figure.Scene().Lang, Challenge: c.challenge, Explain: true, Tell: func(v *wire.Verdict) {
+	judged := link.Judged{Lang: c.figure.Scene().Lang, Explain: true, Tell: func(v *wire.Verdict) {
 		l.verdict, l.attempt, l.answer = &v.Outcome, v.Attempt, v.Explanation
 		c.figure.Update()
 	}}
+	if puzzle != nil {
+		judged.Challenge = puzzle.Name
+	}
 	if base == nil {
 		l.feed = c.link.FollowWithVerdict(b.Link, judged, onEvents)
 	} else {

@@ -25,7 +25,7 @@ type shopControls struct {
 
 // showsShop reports whether the page has the shop's controls, and its run is a shop.
 func showsShop(v View, p *playback) bool {
-	return v.Has(labpart.Story) && len(p.shown.events) > 0 && shop.Is(p.shown.events[0])
+	return v.Has(labpart.Story) && p.shown.puzzle == nil && len(p.shown.events) > 0 && shop.Is(p.shown.events[0])
 }
 
 // chooseSetup replays the shop in the named setup, with the faults that still apply.

@@ -12,6 +12,7 @@ type Stage struct {
 	view    View
 	figure  *viewer.Figure
 	enabled bool // whether View.Enable has been called
+	early   earlyMove
 
 	// Each feature may use only the features above it. The callbacks runCache.onEvents and
 	// dialogs.onClose are the only way that a feature notifies a later one.
@@ -19,6 +20,7 @@ type Stage struct {
 	// The runs and the branches.
 	playback playback
 	history  history
+	rules    challengeRules
 	cache    runCache
 	names    branchNames
 
@@ -36,7 +38,6 @@ type Stage struct {
 	redirect  redirect
 
 	// The verdict and the challenge.
-	rules   challengeRules
 	replay  replay
 	result  challengeResult
 	verdict verdictPanel
@@ -54,7 +55,8 @@ type Stage struct {
 	console     console
 	faults      faultMenu
 	params      paramsForm
-	card        challengeCard
+	moves       challengeMoves
+	panel       challengePanel
 	experiments experiments
 	faultList   faultList
 	taps        taps
@@ -89,7 +91,7 @@ func New(v *viewer.Viewer, figure viewer.View, view View, page Page, scene viewe
 		history:  history{defaultRun: defaultRun},
 		cache: runCache{
 			link: link, figure: f,
-			playback: &s.playback, challenge: challenge.Name, onEvents: s.addEvents,
+			playback: &s.playback, rules: &s.rules, onEvents: s.addEvents,
 		},
 		names: branchNames{phrases: phrases, figure: f, history: &s.history},
 
@@ -104,9 +106,12 @@ func New(v *viewer.Viewer, figure viewer.View, view View, page Page, scene viewe
 		fragments: fragmentParser{page: page, phrases: phrases, figure: f, history: &s.history, challenge: challenge.Name, room: room},
 		redirect:  redirect{page: page, phrases: phrases, figure: f, link: link},
 
-		rules:   challengeRules{challenge: &challenge, playback: &s.playback, history: &s.history},
-		replay:  replay{view: view, figure: f, playback: &s.playback, dialogs: &s.dialogs},
-		result:  challengeResult{view: view, page: page, phrases: phrases, challenge: &challenge, history: &s.history, replay: &s.replay},
+		rules:  challengeRules{puzzles: parsePuzzles(&challenge, defaultRun), playback: &s.playback, history: &s.history},
+		replay: replay{view: view, figure: f, playback: &s.playback, dialogs: &s.dialogs},
+		result: challengeResult{
+			view: view, page: page, figure: f,
+			playback: &s.playback, history: &s.history, dialogs: &s.dialogs, rules: &s.rules, inRoom: inRoom,
+		},
 		verdict: verdictPanel{view: view, phrases: phrases, figure: f, playback: &s.playback, result: &s.result},
 		answer:  answerPanel{view: view, figure: f, playback: &s.playback, verdict: &s.verdict},
 
@@ -151,11 +156,12 @@ func New(v *viewer.Viewer, figure viewer.View, view View, page Page, scene viewe
 			playback: &s.playback, history: &s.history, dialogs: &s.dialogs, editor: &s.editor,
 			inChallenge: inChallenge,
 		},
-		card: challengeCard{
-			view: view, phrases: phrases, figure: f,
-			playback: &s.playback, history: &s.history, names: &s.names, editor: &s.editor, replay: &s.replay,
-			params: &s.params, console: &s.console, solution: challenge.Solution,
+		moves: challengeMoves{
+			view: view, phrases: phrases,
+			playback: &s.playback, history: &s.history, rules: &s.rules, result: &s.result, editor: &s.editor,
+			console: &s.console,
 		},
+		panel: challengePanel{view: view, figure: f, playback: &s.playback, history: &s.history, result: &s.result},
 		experiments: experiments{
 			view: view, phrases: phrases,
 			playback: &s.playback, history: &s.history, names: &s.names, editor: &s.editor, replay: &s.replay,
@@ -179,6 +185,9 @@ func New(v *viewer.Viewer, figure viewer.View, view View, page Page, scene viewe
 	}
 	s.dialogs.onClose = []func(){s.branches.dialogClosed, s.faults.dialogClosed}
 	s.navigation.start()
+	if inChallenge {
+		s.panel.open()
+	}
 	return s, f
 }
 

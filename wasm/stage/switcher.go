@@ -42,7 +42,8 @@ func (s *switcher) showFirst(v *tree.View) {
 
 // upToDate reports whether the picture shows the current branch, with no other run loading.
 func (s *switcher) upToDate() bool {
-	return s.playback.incoming == nil && s.playback.shown.link == s.history.current().Link
+	l := s.playback.shown
+	return s.playback.incoming == nil && l.link == s.history.current().Link && l.puzzle == s.cache.rules.current()
 }
 
 // show starts a transition to the current branch.

@@ -47,7 +47,7 @@ func (v *verdictPanel) draw() {
 	}
 	setFlag(v.view, Whole, "data-branched", branched) // the page marks text that describes only the default run
 	if !serverRendered {
-		v.result.draw(l, branched)
+		v.result.draw(l)
 	}
 	if o == nil {
 		o = &wire.Outcome{Headline: v.phrases.Say("viewer.pending"), Seq: -1}

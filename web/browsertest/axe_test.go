@@ -77,12 +77,12 @@ func TestAccessibility(t *testing.T) {
 	t.Parallel()
 	source := needAxe(t)
 	f := serve(t)
-	pages := []string{"", "lesson/redlock-in-five-steps", "matrix", "libraries", "glossary", "play", "run/" + (&run.Run{Scenario: "S5.G"}).Link(), "cheat-sheet"}
+	pages := []string{"", "lesson/redlock-in-five-steps", "matrix", "libraries", "glossary", "play?free", "lesson/break-the-shop/keep-the-lock", "run/" + (&run.Run{Scenario: "S5.G"}).Link(), "cheat-sheet"}
 	for i, page := range pages {
 		lang := phrase.Languages[i%len(phrase.Languages)] // the languages share their markup
 		runParallel(t, lang+"/"+page, func(t *testing.T) {
 			s := desktop
-			s.reducedMotion = page == "" || page == "play" // these pages would otherwise animate during the check
+			s.reducedMotion = page == "" || page == "play?free" // these pages would otherwise animate during the check
 			b := open(t, f.address+lang+"/"+page, s)
 			if strings.HasPrefix(page, "lesson") || strings.HasPrefix(page, "run") {
 				figure{b, "scene-1"}.waitMode("paused")

@@ -21,16 +21,39 @@ const (
 	challengeStorageKey = "lockstep.lesson.releasing-safely.challenge.sell-twice"
 )
 
-// openChallenge opens the challenge at 2 s and waits until it can be played.
+// openChallenge opens the challenge and waits until it can be played.
 func openChallenge(t *testing.T, f *frontend, lang string, s screen) stage {
 	t.Helper()
-	g := waitStage(open(t, f.address+lang+"/"+challengePath+"#t=2000000", s))
+	g := waitStage(open(t, f.address+lang+"/"+challengePath, s))
 	g.setSpeed("10") // the result waits for a replay, which tells every beat
 	return g
 }
 
 // solvedJS is true when the page shows the challenge as solved.
 const solvedJS = `document.querySelector("[data-part=attempt]").hasAttribute("data-met")`
+
+// offeredTap selects the target of a tap.
+func offeredTap(name string) string {
+	return fmt.Sprintf(`.host > svg [data-tap] > [data-thing=%q]`, name)
+}
+
+func (b *tab) waitPhase(phase string) {
+	b.t.Helper()
+	b.wait(`document.querySelector("#stage")?.dataset.phase === "` + phase + `"`)
+}
+
+// skipTo presses Result until an attempt has reached its answer, which must be in the given phase.
+func (b *tab) skipTo(phase string) {
+	b.t.Helper()
+	b.wait(skipJS(`document.querySelector("#stage")`, phase))
+}
+
+func skipJS(stage, phase string) string {
+	return fmt.Sprintf(`(stage => {
+		if (stage.dataset.phase === "playing") stage.querySelector("[data-do=result]").click();
+		return stage.dataset.phase === %q && !stage.querySelector(".chosen");
+	})(%s)`, phase, stage)
+}
 
 // savedChallenge returns the challenge's entry in localStorage.
 func (g stage) savedChallenge() string {
@@ -39,7 +62,7 @@ func (g stage) savedChallenge() string {
 }
 
 // A challenge can be solved by mouse, touch and keyboard. The result is saved and shown in
-// the lesson. Menus offer only the allowed faults.
+// the lesson.
 func TestChallenge(t *testing.T) {
 	t.Parallel()
 	// Storage is per origin, so each subtest has its own frontend.
@@ -56,20 +79,15 @@ func TestChallenge(t *testing.T) {
 
 func testSolveChallenge(t *testing.T, f *frontend, device inputDevice, s screen) {
 	g := openChallenge(t, f, "en", s)
-	status := g.text("attempt-said")
-	if status != "Not solved yet. Goal: the item is oversold." || eval[bool](g.tab, solvedJS) {
-		t.Fatalf("initial status = %q, want unsolved", status)
+	if eval[bool](g.tab, solvedJS) {
+		t.Fatal("the challenge is solved before any move")
 	}
-	g.openMenu(device, "client:A")
-	if len(g.menuItems()) != 1 {
-		t.Errorf("the menu offers disallowed faults: %q", g.menuItems())
+	g.changeRun(func() { device.activate(g.tab, offeredTap("client:A")) })
+	g.waitPhase("solved")
+	if got := g.text("attempt-headline"); got != "You broke it." {
+		t.Errorf("headline = %q", got)
 	}
-	g.changeRun(func() { g.chooseItem(device, "Pause the whole process for", "10 s") })
-	g.wait(solvedJS)
-	if got := g.text("attempt-said"); got != "Solved." {
-		t.Errorf("status = %q, want Solved.", got)
-	}
-	g.waitOnScreen(".won a") // after the replay
+	g.waitOnScreen(".moves a.btn-main")
 	if g.savedChallenge() == "" {
 		t.Error("the result is not saved")
 	}
@@ -92,13 +110,14 @@ func testSolveChallenge(t *testing.T, f *frontend, device inputDevice, s screen)
 // Watching the sample solution reaches the goal, but is not saved as the learner's result.
 func testWatchSolution(t *testing.T, f *frontend, device inputDevice) {
 	g := openChallenge(t, f, "en", desktop)
-	g.changeRun(func() { g.pressAction(device, "solution") })
-	g.wait(solvedJS)
+	device.activate(g.tab, "#stage .more")
+	g.changeRun(func() { device.activate(g.tab, "#tools [data-do=solution]") })
+	g.waitPhase("watched")
 	if got := g.branches(); len(got) != 2 || got[1] != "Solution" || g.selectedBranch() != 1 {
 		t.Errorf("branches = %q, selected = %d; want Solution selected", got, g.selectedBranch())
 	}
-	if got := g.text("attempt-said"); !strings.HasPrefix(got, "This is a sample solution") || g.savedChallenge() != "" {
-		t.Errorf("status = %q, saved = %q; want the sample solution and nothing saved", got, g.savedChallenge())
+	if got := g.savedChallenge(); got != "" {
+		t.Errorf("saved = %q, want nothing", got)
 	}
 }
 
@@ -155,10 +174,10 @@ func (b *tab) requestVerdict(request wire.Ask) *wire.Verdict {
 	return v
 }
 
-// The challenge card fits on screen with the rest of the stage, and is accessible.
+// The challenge fits on screen, and is accessible.
 func testChallengeLayout(t *testing.T, f *frontend, lang string, s screen) {
 	g := openChallenge(t, f, lang, s)
-	if got := g.texts(".challenge [data-do=solution]"); !slices.Equal(got, []string{phrases(t, lang).Say("challenge.watch")}) {
+	if got := g.texts("#tools [data-do=solution]"); !slices.Equal(got, []string{phrases(t, lang).Say("challenge.watch")}) {
 		t.Errorf("solution button label = %q", got)
 	}
 	g.checkWidth(s)
@@ -167,12 +186,12 @@ func testChallengeLayout(t *testing.T, f *frontend, lang string, s screen) {
 			t.Errorf("the page is %d px high in a %d px viewport", got, s.height)
 		}
 	}
-	if n := g.count(".challenge .hint-asked[open]"); n != 0 {
+	if n := g.count(".hint-asked[open]"); n != 0 {
 		t.Errorf("%d hints are open initially, want 0", n)
 	}
-	for i := range 3 { // opening a hint reveals the next one's summary
-		g.dispatchClick(".challenge " + strings.Repeat(".hint-asked ", i+1) + "> summary")
-		if n := g.count(".challenge .hint-asked[open]"); n != i+1 {
+	for i := range 3 {
+		g.clickOn(".moves [data-hint-button]")
+		if n := g.count(".hint-asked[open]"); n != i+1 {
 			t.Errorf("after %d clicks, %d hints are open", i+1, n)
 		}
 	}

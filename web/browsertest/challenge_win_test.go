@@ -6,9 +6,11 @@ import (
 	"fmt"
 	"strings"
 	"testing"
+
+	"github.com/chromedp/chromedp/kb"
 )
 
-// smallScreens are a phone and a laptop. Reduced motion makes a replay jump to its end.
+// smallScreens are a phone and a laptop.
 var smallScreens = []screen{{width: 390, height: 700, touch: true, reducedMotion: true}, {width: 1366, height: 650, reducedMotion: true}}
 
 // waitOnScreen waits until an element is inside the viewport and clear of the sticky controls.
@@ -28,47 +30,57 @@ func (g stage) submitField(selector, text string) {
 	g.typeLine(text)
 }
 
-// Each kind of challenge can be solved from its card, and the result stays on screen.
+// Each kind of challenge can be solved with its moves, and the result stays on screen.
 func TestChallengeWinIsVisible(t *testing.T) {
 	t.Parallel()
-	fault := func(g stage, verb, target string) {
-		g.clickOn(".challenge [data-do=fault][data-arg=" + verb + "]")
-		g.waitOpen("menu")
-		g.chooseItem(mouse, target)
+	later := func(g stage) {
+		g.clickOn("[data-do=moment][data-arg=on]")
+		g.wait(`document.querySelector("#stage").dataset.moment === "1"`)
 	}
 	cases := []struct {
 		path, consequence string
 		solve             func(g stage)
 	}{
 		{"why-a-distributed-lock/no-luck", ".damaged", func(g stage) {
-			g.clickOn(".moment")
-			fault(g, "pause", "Client A")
-			g.chooseItem(mouse, "Pause", "10 s")
+			later(g)
+			g.clickOn(offeredTap("client:A"))
 		}},
 		{"locks-and-idempotency/charge-twice", ".damaged", func(g stage) {
-			g.submitField("[name=time]", "2.004")
-			g.clickOn(".challenge [data-do=fault][data-arg=delay]")
-			g.waitOpen("menu") // only one message is in flight
-			g.chooseItem(mouse, "Delay", "30 s")
+			later(g)
+			g.clickOn(offeredTap("msg:A/1/write>invoice-42"))
+		}},
+		{"releasing-safely/sell-twice", ".damaged", func(g stage) { // with the tools
+			g.clickOn("#stage .more")
+			g.submitField("[name=time]", "2.1")
+			g.clickOn("#tools [data-do=hands]")
+			g.waitOpen("menu")
+			g.chooseItem(mouse, "Client A")
+			g.chooseItem(mouse, "Pause", "10 s")
 		}},
 		{"redlock-in-five-steps/nobody-gets-in", "[data-part^=node].off", func(g stage) {
 			for _, node := range []string{"n1", "n2", "n3"} {
-				fault(g, "crash", "Node "+node)
-				g.changeRun(func() { g.chooseItem(mouse, "Crash: Stay down") })
+				g.changeRun(func() { g.clickOn(offeredTap("node:" + node)) })
 			}
 		}},
 		{"the-first-lock/free-it", ".holder.who-b", func(g stage) {
-			g.clickOn(".moment:last-child")
-			g.clickOn(".challenge [data-do=fault][data-arg=command]")
-			g.waitOpen("console") // there is only one node
+			g.clickOn(offeredTap("node:n1"))
+			g.waitOpen("console")
 			g.typeLine("DEL lock:invoice-42")
 		}},
 		{"redlock-in-five-steps/in-time-after-all", ".holder.who-a", func(g stage) {
-			g.submitField(`.challenge [name="lock.ttl"]`, "60000")
+			eval[bool](g.tab, `document.querySelector(".repair-sliders input").focus(), true`)
+			g.press(kb.End)
+			g.wait(`/^(60.s|1.min)$/.test(document.querySelector(".repair-sliders b").textContent)`)
+			g.clickOn(".repair-sliders button")
+		}},
+		{"using-a-library/more-patience", ".holder.who-b", func(g stage) { // with the fields
+			g.clickOn("#stage .more")
+			g.clickOn("#tools [data-do=params]")
+			g.waitOpen("params")
+			g.submitField(`[name="lock.retries"]`, "20")
 		}},
 		{"fencing/who-looks", "[data-part^=bounce]", func(g stage) {
-			eval[string](g.tab, `document.querySelector(".challenge select").value = "fencing"`)
-			g.clickOn(".challenge [type=submit]")
+			g.clickOn(".repair-card:last-child")
 		}},
 	}
 	for _, s := range smallScreens {
@@ -78,18 +90,18 @@ func TestChallengeWinIsVisible(t *testing.T) {
 				t.Log(c.path)
 				b.navigate(f.address + "en/lesson/" + c.path)
 				g := waitStage(b)
-				g.waitOnScreen(".challenge .btn-main")
-				if g.visible(".won") {
+				g.waitOnScreen(".goal")
+				if g.visible(".challenge-after") {
 					t.Fatal("the win is shown before any attempt")
 				}
 				c.solve(g)
-				g.wait(solvedJS)
+				g.skipTo("solved")
 				g.waitClosed()
 				g.waitOnScreen(".host " + c.consequence)
 				for _, y := range []int{0, 10_000} {
 					eval[bool](b, fmt.Sprintf("scrollTo(0, %d), true", y))
-					g.waitOnScreen(".won strong.if-solved")
-					g.waitOnScreen(`.won a[href="../` + strings.Replace(c.path, "/", "#", 1) + `"]`)
+					g.waitOnScreen("[data-part=attempt-headline]")
+					g.waitOnScreen(`.moves a[href="../` + strings.Replace(c.path, "/", "#", 1) + `"]`)
 				}
 			}
 		})

@@ -55,7 +55,7 @@ func TestMenusWithoutNativePopovers(t *testing.T) {
 	t.Parallel()
 	f := serve(t)
 	b := oldSafariTab(t, f, screen{width: 390, height: 844, reducedMotion: true})
-	b.navigate(f.address + "en/play")
+	b.navigate(f.address + "en/play?free")
 	g := waitStage(b)
 	waitOpen := func(id string) {
 		t.Helper()

@@ -65,11 +65,11 @@ func TestChallengeAnnouncements(t *testing.T) {
 	eval[string](g.tab, "location.hash = 't=2000000'")
 	g.wait(g.part("clock") + ".textContent.startsWith('2.000')")
 	eval[bool](g.tab, "(said.length = 0, true)")
-	g.injectFault(keyboard, "client:A", "Pause the whole process for: 10s")
-	g.wait(solvedJS)
+	g.enterOn(offeredTap("client:A"))
+	g.waitPhase("solved")
 	g.waitPaint()
 	announcements := eval[[]string](g.tab, "said")
-	goal := slices.DeleteFunc(slices.Clone(announcements), func(text string) bool { return !strings.Contains(text, "Solved.") })
+	goal := slices.DeleteFunc(slices.Clone(announcements), func(text string) bool { return !strings.Contains(text, "You broke it.") })
 	if len(goal) != 1 {
 		t.Errorf("success was announced %d times, want once: %q", len(goal), announcements)
 	}

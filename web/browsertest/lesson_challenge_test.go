@@ -17,7 +17,7 @@ func inFrame(selector string) string {
 func (b *tab) pressInFrame(selector string) {
 	b.t.Helper()
 	b.waitInFrame(selector + ":not(:disabled)")
-	eval[bool](b, inFrame(selector)+".click(), true")
+	eval[bool](b, inFrame(selector)+`.dispatchEvent(new MouseEvent("click", {bubbles: true, cancelable: true})), true`)
 	b.waitPaint()
 }
 
@@ -40,9 +40,8 @@ func TestChallengesArePlayedInTheLesson(t *testing.T) {
 			eval[bool](b, `window.attempts = [], addEventListener("lockstep-attempt", e => attempts.push(e.detail.challenge + " " + e.detail.met)), `+openFolds)
 			b.clickOn("#free-it [data-part=try]")
 			b.wait(inFrame("#stage[data-mode=paused], #stage[data-mode=ended]"))
-			b.waitInFrame(`.host [data-thing="client:B"]`)
-			b.pressInFrame(".moment:last-child")
-			b.pressInFrame("[data-do=fault][data-arg=command]")
+			b.pressInFrame("[data-do=moment][data-arg=on]")
+			b.pressInFrame(offeredTap("node:n1"))
 			for i, line := range []string{"ttl lock:invoice-42", "GET lock:invoice-42", "DEL lock:invoice-42"} {
 				b.waitInFrame("[name=line]")
 				eval[bool](b, fmt.Sprintf(`(el => (el.value = %q, el.form.requestSubmit(), true))(%s)`, line, inFrame("[name=line]")))
@@ -57,24 +56,23 @@ func TestChallengesArePlayedInTheLesson(t *testing.T) {
 			if got := strings.Join(eval[[]string](b, "attempts"), ","); strings.ReplaceAll(got, "the-first-lock/free-it ", "") != "false,false,true" {
 				t.Errorf("graded attempts: %s", got)
 			}
-			b.waitInFrame(`.host [data-thing="client:B"]`)
-			b.pressInFrame(".won a.btn-main")
+			b.wait(skipJS(inFrame("#stage"), "solved"))
+			b.pressInFrame(".moves a.btn-main")
 			b.wait(`!document.querySelector("iframe") && document.querySelector("#free-it .reply").textContent.includes("Challenge solved.")`)
 			b.clickOn("#free-it [data-part=try]")
-			b.wait(inFrame(".challenge[data-met]")) // the attempt was saved
+			b.wait(inFrame("[data-met]")) // the attempt was saved
 
 			b.navigate(f.address + "en/lesson/one-node-is-not-enough")
 			eval[bool](b, openFolds)
 			b.clickOn("#sell-once [data-part=try]")
 			b.wait(inFrame("#stage[data-mode=paused], #stage[data-mode=ended]"))
-			b.waitInFrame(`[name="lock.wait"]`)
-			eval[int](b, "("+inFrame(`[name="lock.wait"]`)+").selectedIndex = 1")
-			b.pressInFrame("[data-form=params] [type=submit]")
-			b.waitInFrame(".won a.btn-main")
+			b.pressInFrame(".repair-card:last-child")
+			b.wait(skipJS(inFrame("#stage"), "solved"))
+			b.waitInFrame(".moves a.btn-main")
 
 			// A link in the lesson's text leads to the other lesson, outside the frame.
 			b.navigate(f.address + "en/lesson/stuck-locks/on-call?inline")
-			b.wait(`(a => a?.target === "_top" && a.pathname === "/en/lesson/the-watchdog")(document.querySelector(".won p a"))`)
+			b.wait(`(a => a?.target === "_top" && a.pathname === "/en/lesson/the-watchdog")(document.querySelector(".challenge-after a"))`)
 		})
 	}
 }
@@ -84,10 +82,10 @@ func TestChallengeDialogScrollsIntoView(t *testing.T) {
 	b := open(t, serve(t).address+"en/lesson/stuck-locks", smallScreens[0])
 	b.clickOn("#on-call [data-part=try]")
 	b.wait(inFrame("#stage[data-mode=paused], #stage[data-mode=ended]"))
-	const crash = "[data-do=fault][data-arg=crash]:not(:disabled)"
-	b.waitInFrame(".moment")
-	b.wait(inFrame(crash))
-	eval[bool](b, `scrollBy({top: -250, behavior: "instant"}), `+inFrame(crash)+".click(), true")
+	const faults = "[data-do=hands]:not(:disabled)"
+	b.waitInFrame(".moments")
+	b.wait(inFrame(faults))
+	eval[bool](b, `scrollBy({top: -250, behavior: "instant"}), `+inFrame(faults)+".click(), true")
 	b.waitInFrame("dialog:modal")
 }
 
@@ -97,7 +95,7 @@ func TestConsoleSaysThatTheChallengeIsNotSolved(t *testing.T) {
 	b := open(t, serve(t).address+"en/lesson/stuck-locks", smallScreens[0])
 	b.clickOn("#on-call [data-part=try]")
 	b.wait(inFrame("#stage[data-mode=paused], #stage[data-mode=ended]"))
-	b.pressInFrame("[data-do=fault][data-arg=command]")
+	b.pressInFrame(offeredTap("node:n1"))
 	eval[bool](b, `window.attempts = 0, addEventListener("lockstep-attempt", () => attempts++), true`)
 	// The mistyped command does not use up one of the two actions.
 	for i, line := range []string{"DELEX lock:invoice-42 token", "DEL other", "DEL lock:invoice-42"} {

@@ -31,17 +31,15 @@ func TestChallengeStateIsRestored(t *testing.T) {
 
 	b.navigate(f.address + "en/lesson/releasing-safely/sell-twice")
 	g := waitStage(b)
-	openHints := func() int { t.Helper(); return g.count(".challenge .hint-asked[open]") }
+	openHints := func() int { t.Helper(); return g.count(".hint-asked[open]") }
 	if got := openHints(); got != 2 {
 		t.Errorf("on the challenge page %d hints are open, want 2", got)
 	}
-	g.dispatchClick(".challenge .hint-asked .hint-asked .hint-asked > summary")
+	g.dispatchClick(".hint-asked .hint-asked .hint-asked > summary")
 	g.wait("localStorage.getItem('lockstep.lesson.releasing-safely.hints.sell-twice') === '3'")
 	g.speedUp()
-	eval[string](b, "location.hash = 't=2000000'")
-	g.wait(g.part("clock") + ".textContent.startsWith('2.000')")
-	g.injectFault(mouse, "client:A", "Pause the whole process for: 10s")
-	g.wait(solvedJS)
+	g.clickOn(offeredTap("client:A"))
+	g.skipTo("solved")
 	g.waitURLSynced() // an attempt plays until its result is visible
 	before := g.snapshot()
 	g.reload()
@@ -52,7 +50,7 @@ func TestChallengeStateIsRestored(t *testing.T) {
 	g.wait(solvedJS)
 
 	// Leave, and return by a URL that does not contain the attempt.
-	g.follow(".result.won a.btn-main")
+	g.follow(".moves a.btn-main")
 	if got := hints(); got != 3 {
 		t.Errorf("back in the lesson %d hints are open, want 3", got)
 	}
@@ -67,7 +65,7 @@ func TestChallengeStateIsRestored(t *testing.T) {
 	}
 
 	// An attempt that was saved for a different starting run is ignored.
-	g.follow(".result.won a.btn-main")
+	g.follow(".moves a.btn-main")
 	eval[bool](b, `(name => {
 		const [of, fragment] = localStorage.getItem(name).split(" ");
 		localStorage.setItem(name, of.toLowerCase() + " " + fragment);
@@ -78,7 +76,7 @@ func TestChallengeStateIsRestored(t *testing.T) {
 	if got, r := g.branches(), g.run(); len(got) != 1 || len(r.Actions) > 0 {
 		t.Errorf("another run's attempt was restored: branches %q, actions %+v", got, r.Actions)
 	}
-	g.dispatchClick(".challenge .hint-asked > summary") // closing the first hint hides the others
+	g.dispatchClick(".hint-asked > summary") // closing the first hint hides the others
 	g.wait("localStorage.getItem('lockstep.lesson.releasing-safely.hints.sell-twice') === '0'")
 }
 

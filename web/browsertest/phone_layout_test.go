@@ -4,13 +4,13 @@ package browsertest
 
 import "testing"
 
-// challengeLayoutProblems lists the parts of a challenge's card that need scrolling.
-const challengeLayoutProblems = `(card => [...card.querySelectorAll(".ask, .attempt, .moment, .fieldsets .field, .btn-main")].filter(e => {
-	const box = e.getBoundingClientRect(), room = card.getBoundingClientRect();
-	return e.checkVisibility() && (box.bottom > Math.min(room.bottom, innerHeight) || box.right > room.right);
-}).map(e => e.textContent.trim().slice(0, 40)))(document.querySelector("#stage .challenge"))`
+// challengeLayoutProblems lists the parts of a challenge that need scrolling.
+const challengeLayoutProblems = `[...document.querySelectorAll(".goal, .moment-name, .moves :is(button, label)")].filter(e => {
+	const box = e.getBoundingClientRect();
+	return e.checkVisibility() && (box.bottom > innerHeight || box.right > innerWidth);
+}).map(e => e.textContent.trim().slice(0, 40))`
 
-// A challenge's task and fields fit a phone, below a legible picture. These are the fullest cards,
+// A challenge's task and moves fit a phone, below a legible picture. These are the fullest ones,
 // in the language with the longest texts. The layout comes from the server, so the viewer is held
 // back.
 func TestChallengesFitAPhone(t *testing.T) {
@@ -21,16 +21,10 @@ func TestChallengesFitAPhone(t *testing.T) {
 	for _, path := range []string{"check-up/three-in-a-shop", "how-long/weather-the-storm", "stuck-locks/on-call", "the-first-lock/free-it"} {
 		b.navigate(root + path)
 		if hidden := eval[[]string](b, challengeLayoutProblems); len(hidden) > 0 {
-			t.Errorf("%s: the card hides %q", path, hidden)
+			t.Errorf("%s: the screen hides %q", path, hidden)
 		}
 		if scale := eval[float64](b, `[...document.querySelectorAll(".stage-main .scene")].find(e => e.checkVisibility()).getScreenCTM().a`); scale < minScale {
 			t.Errorf("%s: the picture is drawn at %.2f of its size, want at least %v", path, scale, minScale)
-		}
-		if eval[bool](b, `!!document.querySelector("#stage .challenge .fieldsets .field")`) {
-			eval[string](b, `document.querySelector("#stage").dataset.mode = "playing"`)
-			if hidden := eval[[]string](b, challengeLayoutProblems); len(hidden) > 0 {
-				t.Errorf("%s: while the run plays, the form hides %q", path, hidden)
-			}
 		}
 	}
 }

@@ -68,7 +68,7 @@ func TestWatch(t *testing.T) {
 	// file changes.
 	b.navigate(root + "en/play/mine?view=full")
 	link := eval[string](b, `document.querySelector("[data-run]").dataset.run`)
-	b.navigate(root + "en/play")
+	b.navigate(root + "en/play?free")
 	b.navigate(root + "en/play/mine?view=full#r=" + link + "&t=500000")
 	save("scenarios/mine.yaml", strings.Replace(scenario, "Before", "After", 1))
 	b.waitAcrossReloads(`!location.hash.includes("` + link + `") && location.hash.includes("t=500000") && document.querySelector("main").textContent.includes("After enters")`)

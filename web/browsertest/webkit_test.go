@@ -16,7 +16,7 @@ func TestWebKitJourney(t *testing.T) {
 	w.wait(`(document.getElementById("slow-work").scrollIntoView({block: "center"}), true)`)
 	w.wait(`parseInt(document.querySelector("#slow-work .guide-step").textContent) > 1`) // it plays by itself
 
-	w.open(f.address + "en/play")
+	w.open(f.address + "en/play?free")
 	w.wait(startedJS + " && " + shopWaits)
 	w.click(`[aria-label="Crash n1"]`)
 	w.waitForText(".shop-story", "n1 crashes")

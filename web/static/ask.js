@@ -97,14 +97,14 @@ function currentTask() {
 function describeTask() {
   const task = currentTask();
   if (!task?.matches("[data-part=attempt]:not([data-met])")) return query(task, "lockstep-code", {});
-  const [name, actual] = ["#challenge-ask", "[data-part=attempt-said]"].map((selector) => task.querySelector(selector)?.textContent ?? "");
+  const [name, actual] = [".goal:not([hidden]) h2", "[data-part=attempt-said]"].map((selector) => task.ownerDocument.querySelector(selector)?.textContent ?? "");
   const check = { name, actual };
   return task.ownerDocument === document ? { check } : { check, run: "" }; // the lesson's scenes show other runs
 }
 
 const failureHeadline = () => describeTask().check?.actual ?? (runFailed() ? verdict?.querySelector("strong")?.textContent ?? "" : "");
 
-const nextHint = () => currentTask()?.querySelector("details:is([data-hint], .hint-asked, .hints, .hints *):not([open])");
+const nextHint = () => currentTask()?.querySelector("details:is([data-hint], .hint-asked, .hints, .hints *):not([open], [data-for][hidden] *)");
 
 function answeredQuestions() {
   try {

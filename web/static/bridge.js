@@ -95,6 +95,16 @@
  */
 
 /**
+ * What a challenge adds to FigureState. wasm/stage/challengepanel.go describes the phases.
+ * @typedef {object} ChallengeState
+ * @property {string} challenge the one that is being played, as SLUG/ID
+ * @property {"waiting" | "browsing" | "playing" | "missed" | "solved" | "watched" | "finished"} phase
+ * @property {string} attempt the run that the phase describes
+ * @property {string} moves the number of its actions
+ * @property {string} moment the index of the moment at the playhead, or -1
+ */
+
+/**
  * The services that the scripts in boot/, stage/ and question/ add to the global lockstep.
  * The viewer deletes the global when it starts. Elements are identified by consecutive handles.
  * @typedef {object} Host

@@ -9,5 +9,6 @@ const (
 	Story                // the shop's beats since the last fault
 	Answer               // the answer to the last fault
 	Watchdog             // the shop's switch
+	Headline             // of a challenge's answer
 	Setups               // the first of the shop's three setup buttons
 )

@@ -46,7 +46,10 @@
   const stage = document.getElementById("stage");
   const { challenge, run } = stage?.dataset ?? {};
   if (!stage || !challenge) return;
-  keepHints(challenge, stage.querySelectorAll(".hint-asked"));
+  for (const text of stage.querySelectorAll(".challenge-text > [data-for]")) {
+    keepHints(text.getAttribute("data-for") ?? "", text.querySelectorAll(".hint-asked"));
+  }
+  if ("rounds" in stage.dataset) return; // a round always opens at its start
 
   // The URL's fragment is the attempt. It is dropped if the challenge's run has changed.
   const key = `lockstep.lesson.${challenge.replace("/", ".attempt.")}`;

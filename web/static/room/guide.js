@@ -25,6 +25,8 @@ const timeOf = (element) => Number(element.dataset.at);
 
 export const inShop = () => "shop" in stage.dataset && document.body.dataset.scene === find("main.room")?.dataset.topic;
 
+export const inRounds = () => "rounds" in stage.dataset;
+
 /** The predictions that belong to the current waypoint. */
 export function currentPredictions() {
   const waypoint = waypoints().findLast((t) => t <= captionTime());
@@ -58,8 +60,8 @@ function draw() {
 
   const fullView = state.exploring || state.room.screen?.details;
   const authored = (time >= 0 || isVariant()) && !fullView;
-  find("main.room")?.classList.toggle("room-simple", Boolean(guide() ?? (inShop() || (showsText() && !stage.dataset.live))) && !fullView);
-  const needsTools = (role === "drive" || (role === "view" && state.you.driver)) && !(guide() ?? inShop());
+  find("main.room")?.classList.toggle("room-simple", Boolean(guide() ?? (inShop() || inRounds() || (showsText() && !stage.dataset.live))) && !fullView);
+  const needsTools = (role === "drive" || (role === "view" && state.you.driver)) && !(guide() ?? (inShop() || inRounds()));
   const showsProgram = !guide() && role === "screen" && stage.querySelector("[data-source='program.js']");
   if (!stage.dataset.live) stage.classList.toggle("detailed", Boolean(fullView || needsTools || showsProgram));
   const detail = fullView ? "" : guide()?.dataset.detail ?? "keys";

@@ -68,7 +68,7 @@ let switchedBeforeStart = false;
  */
 export function enterRoomScene(retry) {
   if (inRoomScene()) return true;
-  if (!inRoomTopic()) {
+  if (!inRoomTopic() || "rounds" in stage.dataset || sceneTemplate()?.hasAttribute("data-rounds")) { // the rounds have their own stage
     reload();
     return false;
   }

@@ -4,7 +4,7 @@
 
   const stage = document.getElementById("stage");
   const editor = document.getElementById("program");
-  const card = editor ?? stage?.querySelector(".lab, .challenge");
+  const card = editor ?? stage?.querySelector(".lab, .goals");
   if (!stage || !card) return;
 
   /**
@@ -41,15 +41,14 @@
     }).observe(failure, { attributeFilter: ["hidden"], attributeOldValue: true });
   }
 
-  // The tabs disappear when the simple picture returns, and a solved challenge's form when its result
-  // appears. The focus must not be lost with them.
+  // The tabs disappear when the simple picture returns. The focus must not be lost with them.
   let focused = document.activeElement; // the browser may have taken the focus from it already
   document.addEventListener("focusin", () => { focused = document.activeElement; });
   new MutationObserver(() => {
-    if (!focused?.closest(".views, .challenge") || focused.checkVisibility()) return;
-    const next = [...stage.querySelectorAll(".won .btn-main, [data-do=play]")].find((button) => button.checkVisibility());
+    if (!focused?.closest(".views") || focused.checkVisibility()) return;
+    const next = [...stage.querySelectorAll(".moves .btn, .repair-card, [data-do=play]")].find((button) => button.checkVisibility());
     if (next instanceof HTMLElement) next.focus({ preventScroll: true });
-  }).observe(stage, { subtree: true, attributeFilter: ["data-tab", "data-met", "data-deciding"] });
+  }).observe(stage, { subtree: true, attributeFilter: ["data-tab"] });
 
   watch(stage, "data-replay", () => {
     const view = stage.querySelector(".stage-main")?.getBoundingClientRect();
@@ -58,15 +57,9 @@
     else if (view && controls) scrollBy(0, Math.min(view.top, Math.max(0, view.bottom - controls.top)));
   });
 
-  watch(card, "data-time", () => {
-    for (const moment of card.querySelectorAll(".moment")) {
-      moment.setAttribute("aria-current", String(moment.getAttribute("data-arg") === card.getAttribute("data-time")));
-    }
-  });
-
   for (const button of stage.querySelectorAll("[data-do=start-over]")) {
     button.addEventListener("click", () => {
-      const first = card.querySelector(".moment, .field :is(input, select), .experiments button, .setups button");
+      const first = card.querySelector(".field :is(input, select), .experiments button, .setups button");
       if (first instanceof HTMLElement) first.focus({ preventScroll: true });
       scrollTo(0, 0);
     });

@@ -1,10 +1,10 @@
-// Input on the picture of the playground or of a presenter. A click or Enter taps a target. A right
-// click, a long press or Shift+F10 opens its full menu.
+// Input on the picture of the playground, a challenge or a presenter. A click or Enter taps a target.
+// Outside the rounds, a right click, a long press or Shift+F10 opens its full menu.
 (() => {
   "use strict";
 
   const stage = document.getElementById("stage");
-  if (!stage || !(stage.dataset.live || stage.querySelector(".lab, .tap-hint"))) return;
+  if (!stage || !(stage.dataset.live || stage.querySelector(".lab, .tap-hint, .goals"))) return;
   const { live } = stage.dataset; // then the server performs the taps and makes the menus
 
   const longPressMillis = 500;
@@ -19,7 +19,8 @@
     if (!(target instanceof SVGElement)) return null;
     const { labelFor } = target.dataset;
     if (labelFor) return stage.querySelector(`[data-tap] > [data-thing="${CSS.escape(labelFor)}"]`);
-    return target.matches(live ? "[data-thing]" : "[data-tap] > [data-thing]") ? target : null;
+    if (live) return target.matches("[data-thing]") ? target : null;
+    return target.closest("[data-tap]")?.querySelector(/** @type {"rect"} */ ("[data-thing]")) ?? null; // its sign is part of it
   };
 
   /**
@@ -29,8 +30,12 @@
   const send = (command, target) => {
     target.focus({ preventScroll: true });
     const { thing = "" } = target.dataset;
+    if (command === "tap" && (target.closest(".still") || "challenge" in stage.dataset)) { // nothing else shows it yet
+      stage.querySelector(".hit.chosen")?.classList.remove("chosen");
+      target.classList.add("chosen");
+    }
     if (live) stage.dispatchEvent(new CustomEvent("picture-input", { detail: { command, thing } }));
-    else lockstepViewer.send("do", stage, command, thing);
+    else lockstepViewer.sendLatest(stage, "do", stage, "rounds" in stage.dataset ? "tap" : command, thing);
   };
 
   stage.addEventListener("click", (event) => {

@@ -31,9 +31,16 @@
   });
 
   // A link to a group, such as /play#redlock, opens the picker there.
-  const linked = document.getElementById(location.hash.slice(1));
-  if (linked && picker.contains(linked)) {
+  /** @param {string} hash */
+  const openAt = (hash) => {
+    const linked = document.getElementById(hash.slice(1));
+    if (!linked || !picker.contains(linked)) return false;
     picker.showPopover();
     linked.scrollIntoView();
+    return true;
+  };
+  openAt(location.hash);
+  for (const link of document.querySelectorAll(/** @type {"a"} */ (".site-nav a"))) {
+    link.addEventListener("click", (event) => openAt(link.hash) && event.preventDefault());
   }
 })();

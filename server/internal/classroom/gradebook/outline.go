@@ -19,6 +19,7 @@ type Outline struct {
 	Lessons   []*Lesson
 	Questions []*Question
 	Tasks     []*Task // without the exercises, if the server runs no programs
+	Rounds    []*Task // see [Outline.AddRounds]
 
 	allTasks []*Task
 	retired  []*Question // these have no text to show
@@ -98,7 +99,7 @@ func (o *Outline) TasksFor(records ...*Record) []*Task {
 
 // Task returns the task with a name, or nil. It may be disabled.
 func (o *Outline) Task(name string) *Task {
-	for _, t := range o.allTasks {
+	for _, t := range slices.Concat(o.allTasks, o.Rounds) {
 		if t.Name() == name {
 			return t
 		}

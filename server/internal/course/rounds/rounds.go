@@ -4,9 +4,12 @@ package rounds
 
 import (
 	"html/template"
+	"slices"
+	"strconv"
 	"strings"
 
 	"lockstep/server/lesson"
+	"lockstep/web/phrase"
 )
 
 // A Game is a lesson whose challenges are played one after another.
@@ -71,4 +74,29 @@ func (g *Game) Challenges() (all []*lesson.Challenge) {
 		all = append(all, round.Challenges...)
 	}
 	return all
+}
+
+// Label names the round that has challenge x, such as "Round 1 of 4".
+func (g *Game) Label(say phrase.Catalog, x *lesson.Challenge) string {
+	i := slices.IndexFunc(g.Rounds, func(r Round) bool { return slices.Contains(r.Challenges, x) })
+	return say.Say("challenge.rounds.round", "n", strconv.Itoa(i+1), "of", strconv.Itoa(len(g.Rounds)))
+}
+
+// Pages groups the consecutive challenges that one page can play. A page has one scenario, one
+// level of detail, and the form fields of at most one challenge.
+func (g *Game) Pages() (pages [][]*lesson.Challenge) {
+	var last *lesson.Challenge
+	for _, x := range g.Challenges() {
+		if last == nil || x.Run.Scenario != last.Run.Scenario || x.Detail != last.Detail || len(x.Knobs)+len(last.Knobs) > 0 {
+			pages = append(pages, nil)
+		}
+		pages[len(pages)-1], last = append(pages[len(pages)-1], x), x
+	}
+	return pages
+}
+
+// PageOf returns the challenges that share a page with x, including x.
+func (g *Game) PageOf(x *lesson.Challenge) []*lesson.Challenge {
+	pages := g.Pages()
+	return pages[slices.IndexFunc(pages, func(page []*lesson.Challenge) bool { return slices.Contains(page, x) })]
 }

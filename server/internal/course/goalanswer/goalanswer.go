@@ -1,0 +1,91 @@
+// Package goalanswer fits the answer to a run to a challenge: its headline says whether the goal is
+// met, and it is due as soon as that is decided.
+package goalanswer
+
+import (
+	"slices"
+	"sort"
+	"strings"
+
+	"lockstep/internal/faultanswer"
+	"lockstep/server/internal/course/goaltext"
+	"lockstep/server/lesson"
+	"lockstep/sim/goal"
+	"lockstep/sim/run"
+	"lockstep/sim/trace"
+	"lockstep/web/phrase"
+	"lockstep/web/verdict"
+	"lockstep/web/wire"
+	"lockstep/web/words"
+)
+
+// Of returns the answer to run r as an attempt at x. general is the answer that the playground
+// gives to the same run.
+func Of(c phrase.Catalog, x *lesson.Challenge, r *run.Run, events []trace.Event, grade wire.Attempt, general wire.Explanation) wire.Explanation {
+	a := wire.Explanation{Class: general.Class, Headline: general.Headline, Reason: general.Reason, Rests: true}
+	met := x.Goal.Met(events)
+	decided := decidedAt(x.Goal, events, met)
+	a.Seq = max(general.Seq, decided)
+	harmed := general.Class == faultanswer.Damaged || general.Class == faultanswer.Stopped
+	if grade.Met {
+		if !harmed || x.Kind == lesson.ChallengeRepair {
+			a.Headline = ""
+		}
+		if decided >= 0 && a.Headline == "" { // a rejected write is worth waiting for
+			a.Seq = max(decided, slices.IndexFunc(events, isRejectedWrite))
+		}
+		a.Headline, a.Reason = verdict.Join(c, c.Say("challenge.won."+x.Kind), a.Headline), "" // the author gives the reason
+		return unbroken(a)
+	}
+	if met || x.Breach(r) != nil {
+		return Refused(c, grade, a.Seq)
+	}
+	// The general reason explains a miss if it is about what went wrong in a repair, or about
+	// why a fault did no damage. Otherwise the learner needs to know what the goal still lacks.
+	explains := harmed || decided >= 0
+	if x.Kind == lesson.ChallengeBreak {
+		explains = general.Class != "" && general.Class != faultanswer.Damaged
+	}
+	if !explains || a.Reason == "" {
+		a.Reason = c.Say("challenge.needed", "missing", firstUnmet(c, x.Goal, events))
+	}
+	if len(r.Actions) > 0 || !slices.Equal(r.Params, x.Run.Params) {
+		a.Headline = verdict.Join(c, c.Say("challenge.lost"), a.Headline)
+	}
+	return unbroken(a)
+}
+
+// firstUnmet describes the first condition that a run lacks. The goal must not be met.
+func firstUnmet(c phrase.Catalog, g *goal.Goal, events []trace.Event) string {
+	parts := g.Parts()
+	return parts[slices.IndexFunc(parts, func(p goal.Part) bool { return !p.Met(events) })].Describe(goaltext.Words(c))
+}
+
+// Refused returns an answer that only gives the reason for a failing grade, at event seq.
+func Refused(c phrase.Catalog, grade wire.Attempt, seq int) wire.Explanation {
+	reason := strings.TrimSpace(strings.TrimPrefix(grade.Judge, c.Say("card.missed"))) // the headline says that
+	return wire.Explanation{Headline: c.Say("challenge.lost"), Reason: reason, Seq: seq, Rests: true}
+}
+
+func unbroken(a wire.Explanation) wire.Explanation {
+	a.Headline, a.Reason = words.Unbroken(a.Headline), words.Unbroken(a.Reason)
+	return a
+}
+
+func isRejectedWrite(e trace.Event) bool { return e.Kind == trace.Write && !e.OK }
+
+// decidedAt returns the event that completes a goal that is met, or that rules out one that is
+// not. It returns -1 if only the end of the run shows the result.
+func decidedAt(g *goal.Goal, events []trace.Event, met bool) int {
+	decided := -1
+	for _, part := range g.Parts() {
+		if part.Met(events) != met || part.Met(events[:1]) == met {
+			continue
+		}
+		seq := sort.Search(len(events), func(i int) bool { return part.Met(events[:i+1]) == met })
+		if seq < len(events)-1 && (decided < 0 || met == (seq > decided)) {
+			decided = seq
+		}
+	}
+	return decided
+}

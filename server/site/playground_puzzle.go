@@ -1,0 +1,167 @@
+package site
+
+import (
+	"context"
+	"html/template"
+	"slices"
+	"strconv"
+	"strings"
+
+	"lockstep/internal/faultanswer"
+	"lockstep/internal/playground/tap"
+	"lockstep/server/attempt"
+	"lockstep/server/internal/course/goalanswer"
+	"lockstep/server/internal/course/repairs"
+	"lockstep/server/lesson"
+	"lockstep/server/playground"
+	"lockstep/sim/because"
+	"lockstep/sim/run"
+	"lockstep/sim/trace"
+	"lockstep/web/phrase"
+	"lockstep/web/verdict"
+	"lockstep/web/wire"
+	"lockstep/web/words"
+)
+
+// puzzleView is one challenge with the moves that its page offers.
+type puzzleView struct {
+	*lesson.Challenge
+	Link          string           // of the run to change
+	Start         trace.Time       // where that run opens: at its first moment, or on the failure to repair
+	Answer        wire.Explanation // to that run
+	Cards         []repairs.Card
+	Sliders       []sliderView
+	NumberedHints []hint
+
+	Hidden     bool              // the page opens with another challenge
+	Round      string            // such as "Round 1 of 4"; empty outside the rounds
+	Next       *lesson.Challenge // nil after the lesson's last
+	NextOnPage bool
+	Repair     *puzzleView // the next challenge, if its cards appear as soon as this one is solved
+
+	taps tap.Rules
+}
+
+// hint is a hint with a label such as "Hint 1 of 3".
+type hint struct {
+	Label string
+	Text  template.HTML
+}
+
+// sliderView is a slider whose position is an index into Options.
+type sliderView struct {
+	Name, Label string
+	Options     []selectOption
+	Index       int
+}
+
+func (b *stageBuilder) puzzleView(ctx context.Context, say phrase.Catalog, x *lesson.Challenge, knobs []playground.Knob) (*puzzleView, error) {
+	p := &puzzleView{Challenge: x, Link: b.library.Link(&x.Run), Cards: x.Cards, taps: tap.Rules{Solution: x.Solved.Actions}}
+	for v := run.Crash; v.Valid(); v++ {
+		if x.AllowsAllActions() || slices.Contains(x.Allow, v) {
+			p.taps.Allow = append(p.taps.Allow, v)
+		}
+	}
+	for i, text := range x.Hints {
+		p.NumberedHints = append(p.NumberedHints, hint{say.Say("lesson.hint", "n", strconv.Itoa(i+1), "of", strconv.Itoa(len(x.Hints))), text})
+	}
+	for _, s := range x.Sliders {
+		p.Sliders = append(p.Sliders, newSliderView(say, x, s, knobs[slices.Index(x.Knobs, s.Path)]))
+	}
+	if len(x.Cards)+len(x.Sliders) == 0 {
+		p.Cards = b.menuCards(say, x, knobs)
+	}
+	played, err := b.runs.Trace(ctx, p.Link)
+	if err != nil {
+		return nil, err
+	}
+	events := because.Pointers(played.Events)
+	general := faultanswer.OrVerdict(say, events, verdict.Judge(say, events))
+	p.Answer = goalanswer.Of(say, x, &x.Run, played.Events, attempt.Judge(say, x, &x.Run, played.Events), general)
+	if !p.Tapped() {
+		p.Start = events[p.Answer.Seq].T
+	} else if len(x.Moments) > 0 {
+		p.Start = x.Moments[0].At
+	}
+	return p, nil
+}
+
+// menuCards turns the other values of a challenge's menus into cards. It returns nil if they are
+// too many, or if none is the solution.
+func (b *stageBuilder) menuCards(say phrase.Catalog, x *lesson.Challenge, knobs []playground.Knob) (cards []repairs.Card) {
+	solves := false
+	for _, k := range knobs {
+		if k.Form != playground.Choice {
+			return nil
+		}
+		for _, value := range k.Options {
+			if value == startValue(x, k) {
+				continue
+			}
+			r, set := x.Run, run.Param{Name: k.Path, Value: value}
+			r.Params = slices.Clone(r.Params)
+			if i := slices.IndexFunc(r.Params, func(p run.Param) bool { return p.Name == k.Path }); i >= 0 {
+				r.Params[i] = set
+			} else {
+				r.Params = append(r.Params, set)
+			}
+			solves = solves || r.Link() == x.Solved.Link()
+			cards = append(cards, repairs.Card{Name: valueLabel(say, k, value), Text: say.Say("play.param." + k.Topic), Run: r, Link: b.library.Link(&r)})
+		}
+	}
+	if !solves || len(cards) > repairs.MaxCards {
+		return nil
+	}
+	return cards
+}
+
+func newSliderView(say phrase.Catalog, x *lesson.Challenge, s repairs.Slider, k playground.Knob) sliderView {
+	view := sliderView{Name: s.Path, Label: say.Say("play.param." + k.Topic), Index: max(slices.Index(s.Values, startValue(x, k)), 0)}
+	for _, value := range s.Values {
+		view.Options = append(view.Options, selectOption{value, valueLabel(say, k, value)})
+	}
+	return view
+}
+
+// startValue returns a parameter's value in a challenge's run.
+func startValue(x *lesson.Challenge, k playground.Knob) string {
+	if i := slices.IndexFunc(x.Run.Params, func(p run.Param) bool { return p.Name == k.Path }); i >= 0 {
+		return x.Run.Params[i].Value
+	}
+	return k.Default
+}
+
+// valueLabel names a parameter's value, with its unit.
+func valueLabel(say phrase.Catalog, k playground.Knob, value string) string {
+	if d, err := trace.ParseDuration(value); err == nil && d > 0 {
+		return words.Span(say, d)
+	}
+	if value == "none" && k.Form == playground.Count {
+		return say.Say("challenge.no-limit")
+	}
+	return optionLabel(say, k.Topic, value)
+}
+
+// Name returns the challenge's identifier, SLUG/ID.
+func (p *puzzleView) Name() string { return p.Slug + "/" + p.ID }
+
+// Solution returns the link of a run that meets the goal.
+func (p *puzzleView) Solution() string { return p.Challenge.Link }
+
+// Verbs returns the allowed fault verbs, separated by spaces.
+func (p *puzzleView) Verbs() string {
+	var names []string
+	for _, v := range p.taps.Allow {
+		names = append(names, v.String())
+	}
+	return strings.Join(names, " ")
+}
+
+// Tapped reports whether the challenge is played by tapping the picture.
+func (p *puzzleView) Tapped() bool { return len(p.taps.Solution) > 0 }
+
+// NeedsMenu reports whether the solution has a fault that no tap injects.
+func (p *puzzleView) NeedsMenu() bool { return !p.taps.CoverSolution() }
+
+// NeedsFields reports whether the solution changes a parameter.
+func (p *puzzleView) NeedsFields() bool { return !slices.Equal(p.Solved.Params, p.Run.Params) }

@@ -1,0 +1,68 @@
+package site
+
+import (
+	"strings"
+
+	"lockstep/server/internal/course/rounds"
+	"lockstep/server/lesson"
+	"lockstep/web/phrase"
+)
+
+// roundsEntry lets a page lead to the first unsolved challenge of the rounds.
+type roundsEntry struct {
+	First string // SLUG/ID
+	All   string // the same for every challenge, separated by spaces
+}
+
+// newRoundsEntry returns nil if the playground has no rounds.
+func newRoundsEntry(course *lesson.Course, lang string) *roundsEntry {
+	game := rounds.Front(course, lang)
+	if game == nil {
+		return nil
+	}
+	names := challengeNames(game.Challenges())
+	return &roundsEntry{names[0], strings.Join(names, " ")}
+}
+
+func challengeNames(challenges []*lesson.Challenge) (names []string) {
+	for _, x := range challenges {
+		names = append(names, x.Slug+"/"+x.ID)
+	}
+	return names
+}
+
+// challengeGroup is a section of the scenario list that holds rounds or challenges.
+type challengeGroup struct {
+	ID, Title, About, Solved string
+	Lessons                  string // relative URL of the folder of lessons
+	Entries                  []challengeEntry
+}
+
+type challengeEntry struct {
+	roundsEntry
+	Title, Summary, Lang string
+}
+
+func (g *challengeGroup) add(title string, challenges ...*lesson.Challenge) {
+	names, first := challengeNames(challenges), challenges[0]
+	g.Entries = append(g.Entries, challengeEntry{roundsEntry{names[0], strings.Join(names, " ")}, title, stripTags(string(first.Ask)), first.Lang})
+}
+
+// addChallenges lists the rounds and the lessons' challenges.
+func (x *playgroundView) addChallenges(course *lesson.Course, lang string, say phrase.Catalog, lessons string) {
+	group := func(id, title, about string) challengeGroup {
+		return challengeGroup{ID: id, Title: title, About: about, Solved: say.Say("challenge.kind.solved"), Lessons: lessons}
+	}
+	if game := rounds.Front(course, lang); game != nil {
+		x.Rounds = group("all-rounds", game.Lesson.Title, game.Lesson.Summary)
+		for _, round := range game.Rounds {
+			x.Rounds.add(game.Label(say, round.Challenges[0])+" · "+round.Title, round.Challenges...)
+		}
+	}
+	x.Challenges = group("all-challenges", say.Say("site.nav.challenges"), say.Say("challenge.list.about"))
+	for _, l := range course.Lessons(lang) {
+		for _, challenge := range challengesOf(l) {
+			x.Challenges.add(say.Say("challenge.kind."+challenge.Kind)+" · "+l.Title, challenge)
+		}
+	}
+}

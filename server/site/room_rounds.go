@@ -1,0 +1,32 @@
+package site
+
+import (
+	"lockstep/server/internal/course/rounds"
+	"lockstep/server/lesson"
+	"lockstep/server/room"
+)
+
+// roundsTopic presents a game. Challenges that share a page also share a scene, because the room's
+// run says which of them is being played.
+func (c *roomContent) roundsTopic(game *rounds.Game) (topic room.Topic) {
+	for _, page := range game.Pages() {
+		x := page[0]
+		scene := room.Scene{Slug: x.Run.Scenario, Lesson: x.Slug, Of: x.ID, Run: c.library.Link(&x.Run)}
+		if len(x.Moments) > 0 {
+			scene.Start = x.Moments[0].At
+		}
+		topic.Scenes = append(topic.Scenes, scene)
+	}
+	return topic
+}
+
+// challengeIn returns the rounds and the challenge that a room's scene opens with. Both are nil
+// for any other scene, and if the challenge has changed since the room was opened.
+func (c *roomContent) challengeIn(lang string, scene *room.Scene) (*lesson.Lesson, *lesson.Challenge) {
+	if l, ok := c.course.Lesson(lang, scene.Lesson); ok && l.IsRounds {
+		if x, ok := l.Challenge(scene.Of); ok && sameRun(c.library.Link(&x.Run), scene.Run) {
+			return l, x
+		}
+	}
+	return nil, nil
+}

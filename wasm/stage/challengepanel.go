@@ -1,0 +1,99 @@
+package stage
+
+import (
+	"strconv"
+
+	"lockstep/internal/playground/tap"
+	"lockstep/wasm/internal/labpart"
+	"lockstep/wasm/viewer"
+)
+
+// Values of data-phase. The page has the words and the buttons of each.
+const (
+	phaseWaiting  = "waiting"  // for a move
+	phaseBrowsing = "browsing" // the same, but the playhead is not at a moment
+	phasePlaying  = "playing"  // an attempt is on the way to its answer
+	phaseMissed   = "missed"
+	phaseSolved   = "solved"
+	phaseWatched  = "watched"  // the sample solution has reached its answer
+	phaseFinished = "finished" // the rounds are over
+)
+
+// tapView is a View whose picture can mark the taps of a challenge.
+type tapView interface {
+	OfferTaps(rules *tap.Rules, on bool)
+}
+
+// challengePanel tells the page how far a challenge has got.
+type challengePanel struct {
+	view     View
+	figure   *viewer.Figure
+	playback *playback
+	history  *history
+	result   *challengeResult
+
+	shown panelState
+}
+
+type panelState struct {
+	run    *loadedRun
+	graded bool
+	phase  string
+	moment int
+}
+
+// open prepares the first frame, which must look like the server's still.
+func (c *challengePanel) open() {
+	if l := c.playback.shown; !l.player.Moved() {
+		l.player.SeekTo(l.puzzle.Start, -1)
+	}
+	c.offerTaps()
+}
+
+func (c *challengePanel) phase() string {
+	l := c.playback.shown
+	rests := !l.player.Playing() && l.player.Happened() > l.answer.Seq
+	switch {
+	case !l.attempted() && (c.playback.moment() >= 0 || len(l.puzzle.taps.Solution) == 0 && rests):
+		return phaseWaiting
+	case !l.attempted():
+		return phaseBrowsing
+	case l.verdict == nil || !rests || c.result.link == l.link:
+		return phasePlaying
+	case !l.attempt.Met:
+		return phaseMissed
+	case c.result.onlyWatched(l):
+		return phaseWatched
+	case c.history.current().Name == finishedName:
+		return phaseFinished
+	}
+	return phaseSolved
+}
+
+func (c *challengePanel) draw() {
+	l := c.playback.shown
+	now := panelState{l, l.verdict != nil, c.phase(), c.playback.moment()}
+	if now == c.shown || c.playback.incoming != nil {
+		return
+	}
+	c.shown = now
+	if now.graded {
+		c.view.SetText(labpart.Headline, l.answer.Headline)
+		c.view.SetText(AttemptSaid, l.answer.Reason)
+	}
+	c.view.SetAttr(Whole, "data-challenge", l.puzzle.Name)
+	c.view.SetAttr(Whole, "data-attempt", l.link)
+	c.view.SetAttr(Whole, "data-moment", strconv.Itoa(now.moment))
+	c.view.SetAttr(Whole, "data-moves", strconv.Itoa(l.run.Interventions()))
+	c.view.SetAttr(Whole, "data-phase", now.phase)
+	c.offerTaps()
+}
+
+// offerTaps marks the targets for as long as the learner has a tap left.
+func (c *challengePanel) offerTaps() {
+	l := c.playback.shown
+	if v, ok := c.view.(tapView); ok {
+		v.OfferTaps(&l.puzzle.taps, len(l.puzzle.taps.Solution) > 0 && !l.attempted())
+		c.figure.Redraw()
+	}
+}
