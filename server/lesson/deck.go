@@ -98,7 +98,7 @@ func (b *deckBuilder) addPart(s *slideSection, n *blockNode) {
 	case *Code:
 		b.addCode(s, deck.Sample, part.Samples[0].Lines)
 	case *Note:
-		s.prose = append(s.prose, passage{kind: deck.Quote, html: b.html(n)})
+		s.prose = append(s.prose, passage{kind: deck.Alert, html: b.html(n)})
 	case *Decision:
 		b.omit(n)
 	case *Quiz:
@@ -136,16 +136,15 @@ func (b *deckBuilder) addText(s *slideSection, n ast.Node) {
 	}
 }
 
-var (
-	quoteStart = regexp.MustCompile(`^<div class="note|<blockquote`)
-	listStart  = regexp.MustCompile(`<(table|ul|ol|dl|pre)\b`)
-)
+var listStart = regexp.MustCompile(`<(table|ul|ol|dl|pre)\b`)
 
 func (b *deckBuilder) passageOf(n ast.Node) passage {
 	m, isMarkup := n.(*markup)
 	p := passage{html: b.html(n), line: b.at(n).line, raw: isMarkup && m.authored}
 	switch text := string(p.html); {
-	case quoteStart.MatchString(text):
+	case strings.HasPrefix(text, `<div class="note`):
+		p.kind = deck.Alert
+	case strings.Contains(text, "<blockquote"):
 		p.kind = deck.Quote
 	case strings.Contains(text, "<img "):
 		p.kind = deck.Image
@@ -185,12 +184,17 @@ func (b *deckBuilder) addMain(s *slideSection, slide deck.Slide) {
 	b.add(s, slide, paragraphs)
 }
 
-// addPassages gives each pending image and quotation a slide, and returns the paragraphs after the last.
+// addPassages gives each pending image, quotation and alert a slide, and returns the paragraphs after the last.
 func (b *deckBuilder) addPassages(s *slideSection) (paragraphs []passage) {
 	for _, p := range s.prose {
-		if p.kind == deck.Text {
+		switch p.kind {
+		case deck.Text:
 			paragraphs = append(paragraphs, p)
-		} else if p.kind != "" {
+		case deck.Alert: // an aside does not state the section's point
+			b.addParagraphs(s, paragraphs)
+			b.add(s, deck.Slide{Kind: p.kind, Whole: p.html}, nil)
+			paragraphs = nil
+		case deck.Image, deck.Quote, deck.List:
 			b.add(s, deck.Slide{Kind: p.kind, Whole: p.html}, paragraphs)
 			paragraphs = nil
 		}
@@ -229,13 +233,17 @@ func (b *deckBuilder) add(s *slideSection, slide deck.Slide, before []passage) {
 	b.slides = append(b.slides, slide)
 }
 
-// flush places the prose at the end of a section. Its last paragraphs are notes, unless the section
-// has no other slide.
+// flush places the prose at the end of a section.
 func (b *deckBuilder) flush(s *slideSection) {
 	if !s.counted && slices.ContainsFunc(s.prose, func(p passage) bool { return !p.raw }) {
 		s.id, s.counted = b.nextID(mainSeries), true
 	}
-	switch paragraphs := b.addPassages(s); {
+	b.addParagraphs(s, b.addPassages(s))
+}
+
+// addParagraphs places paragraphs that introduce nothing. They are notes, unless the section has no slide yet.
+func (b *deckBuilder) addParagraphs(s *slideSection, paragraphs []passage) {
+	switch {
 	case s.latest > 0:
 		b.addNotes(&b.slides[s.latest], paragraphs)
 	case len(paragraphs) > 0:

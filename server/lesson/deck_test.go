@@ -115,7 +115,7 @@ func TestPassagesBecomeSlidesOutsideTheStoredNumbering(t *testing.T) {
 	l, _ := load(t, map[string]string{"x.en.md": text, "shop.svg": "<svg></svg>"}).Lesson("en", "x")
 	want := [][2]string{
 		{"+1 image", `Our shop.</p>` + "\n" + `<p><img src="../../media/`}, {"~1 quote", "A lease ends."},
-		{"~2 image", `alt="Raw"`}, {"+2 list", "wait"}, {"~3 quote", "It can pause."},
+		{"~2 image", `alt="Raw"`}, {"+2 list", "wait"}, {"~3 alert", "It can pause."},
 		{"+3 text", "Always."}, {"+4 text", "The point."},
 	}
 	if len(l.Slides.Deck) != 1+len(want) {

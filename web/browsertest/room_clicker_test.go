@@ -157,6 +157,7 @@ func TestRoomDetailsAndBranches(t *testing.T) {
 	c.presenter.clickRoomButton("details")
 	c.presenter.wait(`document.querySelector("[data-room-do=details][aria-pressed=false]")`)
 	expect(true, false)
+	c.pressBefore("next step", kb.PageDown)
 	viewer.wait(`document.querySelector("#stage[data-telling=beats]") && document.querySelector(".captions > .now").offsetHeight > 20`)
 	eval[bool](c.presenter.tab, `(document.querySelector("[data-do=undo]").click(), true)`)
 	expect(true, true)

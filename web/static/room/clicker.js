@@ -75,7 +75,7 @@ export function enterSlide(slide) {
  * @returns {Move}
  */
 export const ask = (question) => ({
-  label: rows.find(({ dataset }) => dataset.key === question)?.dataset.label ?? say("room.poll.predict"),
+  label: rows.find(({ dataset }) => dataset.key === question && dataset.kind !== "figure")?.dataset.label ?? say("room.poll.predict"),
   run: () => step({ do: "poll-ask", predict: question }),
 });
 

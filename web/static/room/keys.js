@@ -27,7 +27,7 @@ function actionFor({ key, shiftKey }, target) {
   if (key === "Escape" && state.you.driver && inWhatIf() && !target.closest("[popover], [popovertarget]")) return "resume";
   if (!state.you.owner) return undefined;
   if (clickerKeys[key]) return clickerKeys[key];
-  if (!find(role === "view" ? ".room-simple" : ".room-simple, [data-covered], main[data-demo]")) return undefined;
+  if (!find(role === "view" ? ".room-simple" : ".room-simple, [data-covered], main[data-demo] #live-details:not([aria-expanded=true])")) return undefined;
   if (arrowKeys[key]) return target.matches("input") ? undefined : arrowKeys[key];
   if (role === "view" || target.closest(key === " " ? pressable : navigable)) return undefined;
   return key === " " && shiftKey ? "previous" : presenterKeys[key];

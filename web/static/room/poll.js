@@ -133,6 +133,7 @@ function drawResults(poll) {
     row.classList.toggle("right", includes(poll, right, i));
     if (includes(poll, recorded, i)) row.append(create("span", { className: "tag mine", textContent: say("room.poll.mine") }));
     if (includes(poll, right, i)) row.append(create("span", { className: "tag", textContent: say(predict ? "room.poll.run" : "room.poll.correct") }));
+    if (poll.multiple && poll.feedback?.[i]) row.append(localized("p", poll.feedback[i]));
     rounds.forEach((counts, round) => {
       const bar = create("i", { className: `bar ${counts[i] ? roundClass(round) : "zero"}` });
       bar.style.inlineSize = `${(100 * counts[i]) / largest}%`;
@@ -152,21 +153,18 @@ function drawResults(poll) {
 
 /**
  * After the reveal: why the correct answer is correct, and why this viewer's was not. If
- * the author explained only the wrong options, everyone sees those explanations. A poll with
- * several correct options explains each option.
+ * the author explained only the wrong options, everyone sees those explanations.
  * @param {Poll} poll
  */
 function drawExplanation(poll) {
-  const { right = -1, explanation = {}, feedback = [] } = poll;
+  const { right = -1, explanation = {}, feedback = [] } = poll.multiple ? {} : poll; // those have a reason below each option
   /** @param {Text | undefined} text */
   const written = (text) => Object.values(text ?? {}).some(Boolean);
-  const reasons = poll.multiple ? [] : [feedback[right], explanation].filter(written);
-  /** @param {number} n */
-  const label = (n) => (poll.multiple ? String(n) : say("room.poll.why-not", { n }));
-  const others = [...feedback.keys()].filter((i) => (poll.multiple || i !== right) && written(feedback[i]) && (i === recordedChoice(poll) || !reasons.length));
-  render(part("poll-explanation"), [poll.id, reasons, others], () => [
+  const reasons = [feedback[right], explanation].filter(written);
+  const wrong = [...feedback.keys()].filter((i) => i !== right && written(feedback[i]) && (i === recordedChoice(poll) || !reasons.length));
+  render(part("poll-explanation"), [poll.id, reasons, wrong], () => [
     ...reasons.map((text) => localized("p", text)),
-    ...others.map((i) => create("p", {}, create("b", { textContent: label(i + 1) }), " ", localized("span", feedback[i]))),
+    ...wrong.map((i) => create("p", {}, create("b", { textContent: say("room.poll.why-not", { n: i + 1 }) }), " ", localized("span", feedback[i]))),
   ]);
 }
 
@@ -175,8 +173,10 @@ let announced = "";
 /** An open poll stays in view until the user takes over, because the stage above it can still grow. */
 let keepInView = false;
 
+const isBesideStage = () => (find(".room-side")?.offsetLeft ?? 0) > 0;
+
 function revealPoll() {
-  if (keepInView && state.room.poll?.phase === "open" && !state.exploring) part("poll")?.scrollIntoView({ block: "nearest" });
+  if (keepInView && state.room.poll?.phase === "open" && !state.exploring) part("poll")?.scrollIntoView({ block: role === "drive" && isBesideStage() ? "start" : "nearest" });
 }
 
 new ResizeObserver(revealPoll).observe(find(".room-stage") ?? stage, { box: "border-box" });

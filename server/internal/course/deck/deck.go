@@ -17,7 +17,8 @@ const (
 	Sample  Kind = "sample" // an excerpt from a file, in the programming language that the lesson shows first
 	List    Kind = "list"   // a list or a table
 	Image   Kind = "image"
-	Quote   Kind = "quote" // a quotation, an alert or a note
+	Quote   Kind = "quote"
+	Alert   Kind = "alert" // an alert or a note block
 	Text    Kind = "text"  // the start of a section that has only paragraphs
 	Summary Kind = "summary"
 )
