@@ -52,7 +52,7 @@ func TestServeDemos(t *testing.T) {
 	t.Run("without Redis, only the sandbox starts", func(t *testing.T) {
 		t.Setenv("PATH", t.TempDir())
 		refused(t, 503, host, "do=start&name=failover", "demo-no-redis")
-		if page := s.expect(t, 200, at+"/drive", host, ""); !strings.Contains(page, "need redis-server") || !strings.Contains(page, `data-demo-offered=""`) {
+		if page := s.expect(t, 200, at+"/drive", host, ""); !strings.Contains(page, "need redis-server") || strings.Contains(page, `"demo:redlock`) {
 			t.Error("the presenter's page does not say that Redis is missing")
 		}
 		address := start(t, "sandbox")
@@ -94,8 +94,8 @@ func TestServeDemos(t *testing.T) {
 	t.Run("real processes end with the server", func(t *testing.T) {
 		_, err := real.Program()
 		realtest.Must(t, err)
-		if !strings.Contains(s.expect(t, 200, "/zh/room/"+code+"/drive", host, ""), `data-demo-offered="redlock-crash redlock-no-fencing"`) {
-			t.Error("the translated lesson does not offer its demo")
+		if !regexp.MustCompile(`(?s)"demo:redlock-crash".*"demo:redlock-no-fencing"`).MatchString(s.expect(t, 200, "/zh/room/"+code+"/drive", host, "")) {
+			t.Error("the translated lesson does not offer its demos in order")
 		}
 		address := start(t, "redlock-no-fencing")
 		other, otherOwner := s.openLessonRoom(t, "redlock-in-five-steps")
