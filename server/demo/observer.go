@@ -15,7 +15,7 @@ const (
 
 	// A server is silent once two reads in a row have taken readTimeout. One proves nothing, because
 	// this process may have been the one that stalled.
-	readTimeout = 300 * time.Millisecond
+	readTimeout = 250 * time.Millisecond
 
 	// silentTimeout applies to a silent server, in whose backlog every new connection would stay.
 	silentTimeout = time.Minute

@@ -50,7 +50,7 @@ function setPart(name, html) {
 let conclusion = "";
 
 /** The conclusion waits for the animation, so that it does not give the ending away. */
-const drawConclusion = () => conclusion && "behind" in stage.dataset || setPart("conclusion", conclusion);
+const drawConclusion = () => setPart("conclusion", "behind" in stage.dataset && shown.get("conclusion") !== conclusion ? "" : conclusion);
 
 /** @type {Record<string, object>} */
 let taps = {};
