@@ -265,7 +265,11 @@ func (f *figure) markProgress() {
 	}
 	if step != f.step {
 		f.step = step
-		f.page.changes.attr(f.parts[viewer.Root], "data-step", step)
+		if step == "" {
+			f.DropAttr(viewer.Root, "data-step")
+		} else {
+			f.SetAttr(viewer.Root, "data-step", step)
+		}
 	}
 	to, stepping := p.Destination()
 	if underway := stepping && step == "" && !p.Moment().Arriving(to); underway != f.underway {

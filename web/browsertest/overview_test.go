@@ -4,6 +4,8 @@ package browsertest
 
 import (
 	"fmt"
+	"net/http"
+	"strings"
 	"testing"
 
 	"github.com/chromedp/chromedp/kb"
@@ -78,6 +80,22 @@ func TestAFigureThatTheReaderLeavesShowsItsOutcome(t *testing.T) {
 	scrollToFigure(b, "lost-key")
 	b.dispatchClick("#lost-key [data-do=continue]")
 	b.wait(`document.querySelector("#lost-key[data-auto][data-stop='2']")`)
+}
+
+func TestAnEmbeddedFigureThatFillsTheWindowStarts(t *testing.T) {
+	t.Parallel()
+	f := serve(t)
+	course := startHTTPServer(t, http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) {
+		w.Header().Set("Content-Type", "text/html")
+		fmt.Fprintf(w, `<!doctype html><title>A course</title><iframe width="800" height="720" src="%sen/lesson/locks-in-ten-minutes"></iframe>`, f.address)
+	}))
+	host := blankTab(t, screen{width: 844, height: 340})
+	host.navigate(course.String())
+	b := host.iframe(strings.TrimSuffix(f.address, "/"))
+	b.wait(`document.querySelector("#two-servers[data-mode]")`)
+	scrollToFigure(b, "two-servers")
+	eval[bool](host, `document.querySelector("iframe").scrollIntoView({block: "center"}), true`)
+	b.wait(`document.querySelector("#two-servers").dataset.stop > 1`)
 }
 
 func TestOverviewOnAPhoneWithReducedMotion(t *testing.T) {

@@ -90,7 +90,7 @@
  * @property {string} [stop] the number of the stop at which a guided scene is, or to which it is playing
  * @property {""} [lastStop] present if that is its last one
  * @property {string} [rest] for how many milliseconds automatic playback stays there
- * @property {string} [step] from 0 to 5 while the picture lists Redlock's steps, and otherwise empty
+ * @property {string} [step] from 0 to 5 while the picture lists Redlock's steps
  * @property {string} [asking] the id of the open prediction
  */
 

@@ -307,9 +307,11 @@
         captions.append(item);
       }
       if (this.inRoom) this.figure.querySelector(".captions")?.append(this.outcome);
+      const stepwise = !this.inRoom && this.figure.dataset.detail === "steps"; // its captions describe any run
+      if (stepwise) this.figure.querySelector("[data-part=now]")?.after(this.outcome);
       this.outcome.hidden = !varied;
       const reset = this.part("reset");
-      reset.hidden = Boolean(captions); // such a scene has Back
+      reset.hidden = Boolean(captions) || stepwise; // Back, or the inputs themselves, undo the change
       reset.style.visibility = varied ? "" : "hidden"; // keeps its space, or the track would move
       this.label.dataset.tone = position?.tone ?? "";
       this.label.textContent = position?.label ?? "";

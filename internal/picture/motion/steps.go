@@ -105,7 +105,7 @@ func (f *Frame) stepResult(c *trace.ClientState, n, granted int) labels.Text {
 	case n == workOrRelease:
 		return labels.Say("motion.step.releases")
 	case decision.OK:
-		return labels.Say("motion.step.valid")
+		return labels.Say("motion.majority")
 	case len(decision.Acks) < decision.Need:
 		return labels.Say("motion.no-majority")
 	}

@@ -108,7 +108,7 @@ func TestOverviewGetsToThePoint(t *testing.T) {
 			times = append(times, took)
 		}
 		slices.Sort(times)
-		if median := times[len(times)/2]; median > 15*wall.Second {
+		if median := (times[(len(times)-1)/2] + times[len(times)/2]) / 2; median > 15*wall.Second {
 			t.Errorf("%s: the median is %d ms", lang, median.Milliseconds())
 		}
 	}

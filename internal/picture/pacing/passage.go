@@ -27,20 +27,22 @@ func (s *Script) Passage(from, to wall.Span) *Passage {
 			continue
 		}
 		until := flights[i+1].Start
-		if s.troubleBetween(f.End, until) {
-			until = min(until, f.End+restLanding)
+		if trouble := s.troubleAfter(f.End); trouble < until { // the wait for it keeps its pace
+			until = min(trouble, f.End+longestRest)
 		}
 		p.quick = append(p.quick, span{f.Start, until})
 	}
 	return p
 }
 
-// troubleBetween reports whether anything but routine appears between two positions.
-func (s *Script) troubleBetween(from, to wall.Span) bool {
-	return slices.ContainsFunc(s.Captions, func(c Caption) bool {
-		at := s.Cues[c.Event].Position
-		return !c.Kind.Routine() && c.Kind != beats.Step && from <= at && at < to
-	})
+// troubleAfter returns the position of the next beat that is not routine.
+func (s *Script) troubleAfter(from wall.Span) wall.Span {
+	for _, c := range s.Captions {
+		if at := s.Cues[c.Event].Position; at >= from && !c.Kind.Routine() && c.Kind != beats.Step {
+			return at
+		}
+	}
+	return Never
 }
 
 // toldFrom returns where the last exchange among flights begins, or the last acquisition if only

@@ -4,8 +4,8 @@
 (() => {
   "use strict";
 
-  /** The share of a figure that must be in view for it to start, and to go on. */
-  const [startShare, keepShare] = [0.8, 0.5];
+  /** The share of a figure that must be in view for it to start, and to go on. Below leaveShare, it is being left. */
+  const [startShare, leaveShare, keepShare] = [0.9, 0.8, 0.5];
   const reducedMotion = matchMedia("(prefers-reduced-motion: reduce)");
 
   /** How many times faster than usual the rests pass. A test sets data-reading-rate on the root. */
@@ -119,8 +119,8 @@
     scrolled(entry) {
       const before = this.share;
       this.share = shareOf(entry);
-      const leaving = this.share > 0 && this.share < Math.min(before, startShare) && entry.intersectionRect.top > entry.boundingClientRect.top + 1;
-      if (leaving && this.enabled && this.loaded && !this.figure.dataset.asking) {
+      const leaving = this.share > 0 && this.share < Math.min(before, leaveShare) && entry.intersectionRect.top > entry.boundingClientRect.top + 1;
+      if (leaving && this.button && this.enabled && this.loaded && !this.figure.dataset.asking) {
         this.held = false;
         this.send("conclude");
         this.enable(false);
