@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 
+	"lockstep/internal/analysis/history"
 	"lockstep/sim/because"
 	"lockstep/sim/trace"
 )
@@ -20,6 +21,8 @@ func (r *run) howLost(t *turn, shown *trace.Event) string {
 		return say("restarted", r.restarted(free, t)...)
 	case t.sent != nil && t.sent.Seq < t.loss.Seq:
 		return say("in-flight")
+	case t.loss.Kind == trace.Exec && t.loss.Who == trace.Operator: // after a failover, a verdict names the replica's copy
+		return say("command")
 	}
 	cause := r.causeOfLoss(t, shown)
 	renews := because.Client(r.start, t.who).Watchdog > 0
@@ -200,10 +203,16 @@ func (r *run) quit(t *turn) string {
 func (r *run) absence(t *turn) string {
 	who, s := r.other(t.who), r.states.At(t.end)
 	refused := func(e *trace.Event) bool { return isFailedAttempt(e) && e.Who == who && e.Why == trace.WhyRefused }
+	refusedByTyped := func(e *trace.Event) bool {
+		blocks := func(l *history.Lease) bool { return l.Covers(e) && slices.Contains(r.voters(r.states.At(e)), l.Node) }
+		return refused(e) && slices.ContainsFunc(r.typed, blocks)
+	}
 	key := "late"
 	switch phase := r.phase(who, t.end); {
 	case who == "":
 		key = "alone"
+	case r.first(t.loss, t.end, refusedByTyped) != nil:
+		key = "typed"
 	case phase == trace.PhaseGaveUp:
 		key = "gave-up"
 	case r.obstacle(s, who) != "":

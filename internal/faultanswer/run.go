@@ -27,6 +27,7 @@ type run struct {
 	changes []*trace.Event // the faults, repairs and console commands from tap on
 	harms   []*trace.Event // the violations that damaged the resource
 	turns   []*turn
+	typed   []*history.Lease // of the values that console commands gave the lock's key
 }
 
 // read returns the facts of a run, or nil if the rule does not cover it.

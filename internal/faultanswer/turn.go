@@ -25,6 +25,9 @@ func (r *run) readTurns(h *history.History) bool {
 	for _, l := range h.Leases {
 		if l.Key == r.start.Clients[0].Key {
 			leases[l.Start.After.Value] = append(leases[l.Start.After.Value], l)
+			if l.Owner == trace.Operator {
+				r.typed = append(r.typed, l)
+			}
 		}
 	}
 	for _, hold := range h.Holds {

@@ -73,8 +73,7 @@ func wantConclusion(t *testing.T, l *Lab, outcome, reason string) {
 	t.Helper()
 	realtest.Must(t, l.Play(func(string) {}))
 	c := l.feed.Conclude(english(t), l.outcome())
-	t.Logf("%s %s", c.Answer.Headline, c.Answer.Reason)
-	if c.Outcome != outcome || !strings.Contains(c.Answer.Reason, reason) || strings.Contains(c.Why, "partition") {
+	if c.Outcome != outcome || !strings.Contains(c.Answer.Headline+c.Answer.Reason, reason) || strings.Contains(c.Why, "partition") {
 		t.Errorf("the conclusion is %s: %s %s; want %s with %q", c.Outcome, c.Answer.Headline, c.Answer.Reason, outcome, reason)
 	}
 }
@@ -118,7 +117,7 @@ func TestOutsideInterventions(t *testing.T) {
 				return k.Value == "<b>\x1b" && k.Stays && k.Owner == trace.Operator
 			},
 			[]string{`n1 GET lock:stock-7 "<b>\x1b"`, "B→n1 SET", "(nil)"},
-			trace.VerdictOK, "command",
+			trace.VerdictOK, "set by hand kept B out",
 		},
 		"SENTINEL FAILOVER": {
 			func(t *testing.T, l *Lab) {
@@ -213,6 +212,12 @@ func TestImprovisedFailoversConclude(t *testing.T) {
 		l := openFailover(t)
 		perform(t, l, "n1", verbKill)
 		wantConclusion(t, l, trace.VerdictOK, "Nobody was working")
+	})
+	t.Run("another client has the key", func(t *testing.T) {
+		t.Parallel()
+		l := openFailover(t)
+		realtest.Must(t, outside(t, l, "n1", "SET", l.key, "mine"))
+		wantConclusion(t, l, trace.VerdictOK, "No work was done")
 	})
 	t.Run("a restart has lost the key", func(t *testing.T) {
 		t.Parallel()

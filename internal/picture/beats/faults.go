@@ -25,6 +25,8 @@ func (s *story) fault(e *trace.Event) {
 		s.forgot[e.Who] = s.ownerOfRemoved(trace.NodeID(e.Who), e.Keys)
 		if c := s.st.Client(trace.ClientID(e.Who)); c != nil && c.Belief == nil && s.client(e.Who).open && truth.Count(s.st, c) > 0 {
 			text.key += ".early"
+		} else if e.What == trace.WhatPause && s.st.Node(trace.NodeID(e.Who)) != nil { // a real process, for whatever reason
+			text = say("fault.silent")
 		}
 	}
 	// A drop is told when the message is lost, and a command when it runs.

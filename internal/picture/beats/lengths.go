@@ -33,6 +33,7 @@ var lengths = map[string]int{
 	"fault.partition.from":        7,
 	"fault.pause":                 2,
 	"fault.pause.early":           6,
+	"fault.silent":                3,
 	"fault.slow":                  4,
 	"fault.stall":                 4,
 	"fault.terminate":             6,
