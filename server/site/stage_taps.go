@@ -11,6 +11,10 @@ import (
 	"lockstep/web/scene"
 )
 
+// phonePictureHeight is about the height in pixels that a phone leaves for the picture. The viewer
+// measures it, and the targets should barely move when it does.
+const phonePictureHeight = 360
+
 // drawTappable draws the stage's stills again with their targets, so that a tap need not wait for
 // the viewer.
 func (x *stageView) drawTappable(shown *lesson.Scene, events []trace.Event, playback motion.Playback) {
@@ -25,5 +29,7 @@ func (x *stageView) drawTappable(shown *lesson.Scene, events []trace.Event, play
 		o.Layout, o.ID = layout, id
 		return template.HTML(scene.Draw(p.State(), p.Time(), o).SVG())
 	}
-	x.Wide.SVG, x.Narrow.SVG = draw(scene.Stage, shown.ID), draw(scene.Narrow, shown.ID+"-narrow")
+	x.Wide.SVG = draw(scene.Stage, shown.ID)
+	o.Playback.MaxHeight = phonePictureHeight
+	x.Narrow.SVG = draw(scene.Narrow, shown.ID+"-narrow")
 }

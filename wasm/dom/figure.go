@@ -35,6 +35,7 @@ type figure struct {
 	height       int       // last height set on the page
 	labels       [2]string // the labels of the two compared runs; empty without a comparison
 	beatItem     element   // repeats the narration among the author's captions
+	sliderEnd    int       // see stageView.EndTimelineAt
 	speeds       []int
 	sources      []sourcePanel
 	followedLine element // the line that the followed client is executing
@@ -236,6 +237,9 @@ func (f *figure) SetAttr(p viewer.Part, name, value string) {
 func (f *figure) DropAttr(p viewer.Part, name string) { f.page.changes.removeAttr(f.parts[p], name) }
 
 func (f *figure) SetSlider(value, limit int) {
+	if f.sliderEnd > 0 && f.topology.options.Detail.Simple() {
+		limit = max(f.sliderEnd, value)
+	}
 	f.page.changes.slider(f.parts[viewer.Scrubber], value, limit)
 	f.page.changes.fraction(f.parts[viewer.ScrubTime], value, limit)
 }

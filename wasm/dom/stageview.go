@@ -14,6 +14,7 @@ import (
 	"lockstep/web/scene"
 	"lockstep/web/spacetime"
 	"lockstep/web/thing"
+	"lockstep/web/wall"
 )
 
 // stageView holds the controls and panels around a stage's figure. It implements stage.View.
@@ -237,3 +238,6 @@ func (b *stageView) OfferTaps(rules *tap.Rules, on bool) {
 	o := &b.figure.topology.options
 	o.Hands, o.Playback.Rules, o.Playback.Taps = len(rules.Allow) > 0, rules, on
 }
+
+// EndTimelineAt shortens the simple picture's scrubber to a position. 0 restores its full length.
+func (b *stageView) EndTimelineAt(position wall.Span) { b.figure.sliderEnd = position.Milliseconds() }

@@ -6,6 +6,7 @@ import (
 	"lockstep/internal/playground/tap"
 	"lockstep/wasm/internal/labpart"
 	"lockstep/wasm/viewer"
+	"lockstep/web/wall"
 )
 
 // Values of data-phase. The page has the words and the buttons of each.
@@ -19,9 +20,10 @@ const (
 	phaseFinished = "finished" // the rounds are over
 )
 
-// tapView is a View whose picture can mark the taps of a challenge.
-type tapView interface {
+// challengeView is a View that can adapt its figure to a challenge.
+type challengeView interface {
 	OfferTaps(rules *tap.Rules, on bool)
+	EndTimelineAt(position wall.Span)
 }
 
 // challengePanel tells the page how far a challenge has got.
@@ -47,7 +49,7 @@ func (c *challengePanel) open() {
 	if l := c.playback.shown; !l.player.Moved() {
 		l.player.SeekTo(l.puzzle.Start, -1)
 	}
-	c.offerTaps()
+	c.adaptFigure()
 }
 
 func (c *challengePanel) phase() string {
@@ -82,18 +84,24 @@ func (c *challengePanel) draw() {
 		c.view.SetText(AttemptSaid, l.answer.Reason)
 	}
 	c.view.SetAttr(Whole, "data-challenge", l.puzzle.Name)
-	c.view.SetAttr(Whole, "data-attempt", l.link)
 	c.view.SetAttr(Whole, "data-moment", strconv.Itoa(now.moment))
 	c.view.SetAttr(Whole, "data-moves", strconv.Itoa(l.run.Interventions()))
 	c.view.SetAttr(Whole, "data-phase", now.phase)
-	c.offerTaps()
+	c.adaptFigure()
 }
 
-// offerTaps marks the targets for as long as the learner has a tap left.
-func (c *challengePanel) offerTaps() {
-	l := c.playback.shown
-	if v, ok := c.view.(tapView); ok {
-		v.OfferTaps(&l.puzzle.taps, len(l.puzzle.taps.Solution) > 0 && !l.attempted())
-		c.figure.Redraw()
+// adaptFigure marks the targets for as long as the learner has a tap left. After that, the timeline
+// leads to the answer, because the run may go on for minutes.
+func (c *challengePanel) adaptFigure() {
+	v, ok := c.view.(challengeView)
+	if !ok {
+		return
 	}
+	l, end := c.playback.shown, wall.Span(0)
+	if l.attempted() && l.verdict != nil {
+		end = l.answerPosition()
+	}
+	v.OfferTaps(&l.puzzle.taps, len(l.puzzle.taps.Solution) > 0 && !l.attempted())
+	v.EndTimelineAt(end)
+	c.figure.Redraw()
 }

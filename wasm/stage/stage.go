@@ -116,7 +116,7 @@ func New(v *viewer.Viewer, figure viewer.View, view View, page Page, scene viewe
 		answer:  answerPanel{view: view, figure: f, playback: &s.playback, verdict: &s.verdict},
 
 		switcher: switcher{
-			view: view, phrases: phrases, figure: f,
+			phrases: phrases, figure: f,
 			playback: &s.playback, history: &s.history, cache: &s.cache, dialogs: &s.dialogs,
 			address: &s.address, diagram: &s.diagram, outcome: &s.outcome,
 		},

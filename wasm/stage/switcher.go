@@ -13,7 +13,6 @@ import (
 // switcher puts the tree's current branch in the picture. The old picture stays, paused, until
 // enough events have arrived. If the server rejects the run, the switcher rolls the tree back.
 type switcher struct {
-	view     View
 	phrases  phrase.Catalog
 	figure   *viewer.Figure
 	playback *playback
@@ -112,7 +111,6 @@ func (s *switcher) replaceShown(l *loadedRun) {
 	old.Pause()
 	s.playback.shown = l
 	s.playback.switches++
-	s.view.SetAttr(Whole, "data-shown-run", l.link)
 	s.outcome.cancel()
 	s.figure.Show(l.player, l.feed, seedOf(l.run))
 }

@@ -31,7 +31,7 @@ func TestRounds(t *testing.T) {
 	tap := func(target, phase string) {
 		t.Helper()
 		b.waitInViewport(offeredTap(target))
-		b.tapOn(offeredTap(target))
+		b.tapOn(offeredTap(target) + " + .tap-offer")
 		b.skipTo(phase)
 	}
 	press := func(do, phase string) {

@@ -15,7 +15,7 @@ const shopWaits = `!!document.querySelector("#stage[data-mode=paused] [data-labe
 func TestShopOversellsUntilItIsFenced(t *testing.T) {
 	t.Parallel()
 	s := screen{width: 1366, height: 768}
-	g := stage{figure{open(t, serve(t).address+"en/play", s), "stage"}}
+	g := stage{figure{open(t, serve(t).address+"en/play?free", s), "stage"}}
 	g.wait(shopWaits)
 	responded := eval[bool](g.tab, `(async () => {
 		const frame = () => new Promise(requestAnimationFrame);
@@ -45,7 +45,7 @@ func TestShopOversellsUntilItIsFenced(t *testing.T) {
 func TestShopByKeyboardWithReducedMotion(t *testing.T) {
 	t.Parallel()
 	s := screen{width: 390, height: 844, reducedMotion: true}
-	g := waitStage(open(t, serve(t).address+"en/play", s))
+	g := waitStage(open(t, serve(t).address+"en/play?free", s))
 	g.wait(shopWaits)
 	g.waitForText(".now", "A holds the lock")
 	g.enterOn(`[aria-label="Pause A"]`)
@@ -66,11 +66,11 @@ func TestShopByKeyboardWithReducedMotion(t *testing.T) {
 // Replacing the picture would drop a click whose button is still down.
 func TestShopKeepsItsPictureWhileCaptionsChange(t *testing.T) {
 	t.Parallel()
-	g := waitStage(open(t, serve(t).address+"en/play", screen{width: 1366, height: 768, reducedMotion: true}))
+	g := waitStage(open(t, serve(t).address+"en/play?free", screen{width: 1366, height: 768, reducedMotion: true}))
 	g.wait(shopWaits)
 	g.waitForText(".now", "A holds the lock")
 	g.enterOn(`[aria-label="Crash n1"]`)
-	g.wait(`!!document.getElementById("stage").dataset.shownRun`)
+	g.wait(`(({shown, run}) => shown !== run)(document.getElementById("stage").dataset)`)
 	eval[bool](g.tab, `window.picture = document.querySelector(".host svg"), true`)
 	for _, result := range []string{"No reply comes", "n2 takes over"} {
 		g.press(kb.ArrowRight)
@@ -89,9 +89,9 @@ func TestShopKeepsItsPictureWhileCaptionsChange(t *testing.T) {
 const tapJS = `(async stage => {
 	const frame = () => new Promise(requestAnimationFrame), scrubber = stage.querySelector("[data-part=scrubber]");
 	const change = async act => {
-		const before = stage.dataset.shownRun, start = performance.now();
+		const before = stage.dataset.shown, start = performance.now();
 		act();
-		while (stage.dataset.shownRun === before) await frame();
+		while (stage.dataset.shown === before) await frame();
 		return performance.now() - start;
 	};
 	scrubber.value = scrubber.max * (.8 + Math.random() / 20);
@@ -107,7 +107,7 @@ const tapJS = `(async stage => {
 
 // BenchmarkTap measures the time from a tap to its new run, late in a Redlock shop that is playing.
 func BenchmarkTap(b *testing.B) {
-	g := open(b, serve(b).address+"en/play", screen{width: 1366, height: 768})
+	g := open(b, serve(b).address+"en/play?free", screen{width: 1366, height: 768})
 	g.wait(shopWaits)
 	g.clickOn("[data-do=setup][data-arg=redlock]")
 	g.wait(`document.getElementById("stage").dataset.shop === "redlock" && document.querySelector("[data-part=verdict]").dataset.outcome === "ok"`)

@@ -99,8 +99,7 @@
  * @typedef {object} ChallengeState
  * @property {string} challenge the one that is being played, as SLUG/ID
  * @property {"waiting" | "browsing" | "playing" | "missed" | "solved" | "watched" | "finished"} phase
- * @property {string} attempt the run that the phase describes
- * @property {string} moves the number of its actions
+ * @property {string} moves the number of actions in the shown run
  * @property {string} moment the index of the moment at the playhead, or -1
  */
 

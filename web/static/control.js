@@ -141,7 +141,7 @@
       this.part("reset").addEventListener("click", () => this.reset());
       this.part("retry").addEventListener("click", () => this.load());
       this.changes.observe(figure, {
-        attributeFilter: ["data-mode", "data-unanswered", "data-caption-time", this.inRoom ? "data-shown-run" : "data-variant"],
+        attributeFilter: ["data-mode", "data-unanswered", "data-caption-time", this.inRoom ? "data-shown" : "data-variant"],
       });
       this.resizes.observe(root);
       const nearby = new IntersectionObserver((entries) => {
@@ -228,7 +228,7 @@
       if (this.inRoom && !root.isConnected) return; // the results arrived after a scene change
       const data = figure.dataset;
       const playable = Boolean(data.mode) && data.mode !== "loading";
-      const link = (this.inRoom ? data.shownRun : data.variant) ?? "";
+      const link = (this.inRoom ? data.shown : data.variant) ?? "";
       if (positions.length > 0 && link !== this.shown) this.arrive(link);
       // An answer given before the viewer has loaded counts too, or the buttons would jump when it loads.
       if (root.dataset.after && (playable || !this.inRoom && figure.querySelector(".predict[data-answered]"))) {

@@ -25,8 +25,10 @@ func (f *Frame) offer(t Target) {
 	switch {
 	case t.Thing.Kind == thing.Msg:
 		at = point{b.midX(), b.y - offerHeight}
-	case w > b.w || b.h < 1.5*offerHeight:
+	case b.h < 1.5*offerHeight: // a link or a sentinel
 		verb, w = "", offerHeight
+	case w > b.w: // it must not reach into the next box's target
+		verb, w, at = "", offerHeight, point{b.right() - offerHeight/2, b.y - 4}
 	default:
 		at = point{b.right() + 2 - w/2, b.y - 4}
 	}

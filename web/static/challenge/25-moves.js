@@ -64,7 +64,7 @@
   };
 
   const showAnswer = () => {
-    const { phase, attempt } = stage.dataset;
+    const { phase, shown: attempt } = stage.dataset;
     if (phase === "missed" && !misses.has(attempt)) {
       misses.add(attempt);
       if (misses.size >= missesBeforeHint) showHint(Math.min(shownHint + 1, current(".hint-asked").length - 1));
@@ -83,7 +83,7 @@
 
   /** Moves the focus to the next move if its element has gone with the last phase. */
   const keepFocus = () => {
-    if (!focused || focused.getClientRects().length > 0) return;
+    if (!focused || (focused.getClientRects().length > 0 && !focused.matches("svg.scene"))) return; // a removed target leaves it there
     const candidates = [".rounds-ending", "[data-tap] > .hit", ".repair-card:not(.failed)", ".repair-sliders input", ".moves .btn-main", "[data-do=step]", "[data-do=play]"];
     candidates.flatMap((selector) => all(selector)).find((element) => element.getClientRects().length > 0)?.focus({ preventScroll: true });
   };
@@ -98,12 +98,15 @@
   const unmark = () => all(".chosen").forEach((move) => move.classList.remove("chosen"));
   stage.addEventListener("close", unmark, true); // the tap only opened the console
 
-  const stateOf = () => ["challenge", "phase", "moment", "attempt"].map((name) => stage.dataset[name]).join(" ");
-  let shown = stateOf();
+  const stateOf = () => {
+    const { phase, moment, run, shown = run } = stage.dataset;
+    return [stage.dataset.challenge, phase, moment, shown].join(" ");
+  };
+  let lastState = stateOf();
   new MutationObserver(() => {
-    const changed = shown !== stateOf();
+    const changed = lastState !== stateOf();
     if (changed) unmark();
-    shown = stateOf();
+    lastState = stateOf();
     showChallenge();
     showMoment();
     showAnswer();
@@ -115,7 +118,8 @@
       showMoment();
       keepFocus();
     });
-  }).observe(stage, { attributeFilter: ["data-phase", "data-mode"] });
+  }).observe(stage, { attributeFilter: ["data-phase"] });
+  new MutationObserver(showMoment).observe(stage, { attributeFilter: ["data-mode"] }); // a message may have arrived
 
   for (const button of all("[data-hint-button]")) {
     button.addEventListener("click", () => {

@@ -1,7 +1,7 @@
 // Next and Previous, which follow the chosen rows of the outline, and each figure's stops and switch.
 import { isDemoStarting, startOfferedDemo, wasTried } from "./demo.js";
 import { all, find, onAction, say, stage } from "./dom.js";
-import { captionTime, currentPredictions, inShop, isVariant, redlockStep, redlockSteps, waypoints } from "./guide.js";
+import { captionTime, currentPredictions, inRounds, inShop, isVariant, redlockStep, redlockSteps, waypoints } from "./guide.js";
 import { addressOf, currentSlide, isChosen, rows, showsText, slides } from "./outline.js";
 import { inRoomScene, onScene, sceneTemplate } from "./scene.js";
 import { act, changed, onChange, state } from "./state.js";
@@ -160,10 +160,21 @@ function playOn() {
   return { label, run: () => lockstepViewer.send("present", stage, stop, true) };
 }
 
+/**
+ * Presses the button that leads on in the rounds. Taps and cards are the class's choice.
+ * @returns {Move}
+ */
+function playRounds() {
+  const move = all(".moves :is(.btn-main, .after-timeline, .repair-card)").find((element) => element.checkVisibility());
+  if (move?.matches(".btn")) return { label: move.firstChild?.textContent ?? "", run: () => move.click() };
+  return move || stage.dataset.phase === "waiting" ? { label: "", run: () => {} } : leave(currentSlide());
+}
+
 /** @returns {Move} */
 function forward() {
   const prediction = currentPredictions().find(isUnasked);
   if (showsText()) return leave(currentSlide());
+  if (inRounds()) return playRounds();
   if (inShop()) return { label: say("room.next.play"), run: () => find(".stage [data-do=play]")?.click() };
   if (inWhatIf() && (atSceneEnd() || stage.dataset.lastBeat === "true")) return { label: say("room.resume"), run: () => step({ do: "resume" }) };
   if (approachesStop()) return playOn();

@@ -35,7 +35,7 @@
       if (!failure.hasAttribute("hidden") && stage.dataset.mode !== "playing") stage.dataset.lanes = "whole";
       else if (stage.dataset.lanes === "whole") delete stage.dataset.lanes;
     };
-    watch(stage, "data-shown-run", chooseView);
+    watch(stage, "data-shown", chooseView);
     new MutationObserver((changes) => {
       if (changes.some((change) => change.oldValue !== failure.getAttribute("hidden"))) chooseView();
     }).observe(failure, { attributeFilter: ["hidden"], attributeOldValue: true });
