@@ -202,7 +202,7 @@ verdict.open.deadlock: "{lock} can deadlock if its key is left without a TTL."
 
 verdict.lock.setnx: "SETNX"
 verdict.lock.setnx-expire: "SETNX with EXPIRE"
-verdict.lock.setpx: "SET NX PX with DEL"
+verdict.lock.setpx: "A SET NX PX lock"
 verdict.lock.token: "A token-checked lock"
 verdict.lock.watchdog: "A watchdog lock"
 verdict.lock.reentrant: "A reentrant lock"

@@ -202,7 +202,7 @@ verdict.open.deadlock: "{lock} boleh menyebabkan deadlock jika kunci tertinggal 
 
 verdict.lock.setnx: "SETNX"
 verdict.lock.setnx-expire: "SETNX dengan EXPIRE"
-verdict.lock.setpx: "SET NX PX dengan DEL"
+verdict.lock.setpx: "Kunci SET NX PX"
 verdict.lock.token: "Kunci bertoken"
 verdict.lock.watchdog: "Kunci dengan pengawas"
 verdict.lock.reentrant: "Kunci reentrant"

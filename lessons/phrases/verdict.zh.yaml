@@ -202,7 +202,7 @@ verdict.open.deadlock: "{lock}一旦留下没有过期时间的键，就可能�
 
 verdict.lock.setnx: "SETNX 锁"
 verdict.lock.setnx-expire: "SETNX + EXPIRE 锁"
-verdict.lock.setpx: "SET NX PX + DEL 锁"
+verdict.lock.setpx: "SET NX PX 锁"
 verdict.lock.token: "校验持有者的锁"
 verdict.lock.watchdog: "看门狗锁"
 verdict.lock.reentrant: "可重入锁"

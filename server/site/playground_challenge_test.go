@@ -122,28 +122,28 @@ func TestShortMenusBecomeCards(t *testing.T) {
 const ownRounds = "# Our game\n\n## Crash it\n\n```challenge" + `
 id: crash-it
 kind: break
-scenario: failover
-params: {faults: "[]"}
+scenario: S1.D
+params: {lock.ttl: 30s}
 detail: keys
-ask: Oversell.
-goal: violated(oversold)
+ask: Stop A.
+goal: not finishes(A)
 allow: [crash]
-moments: [{at: 50ms, name: Only n1 has the key}]
-hints: [Look at n1.]
-solution: {do: [{at: 50ms, crash: {node: n1}}]}
-after: The key was lost.
+moments: [{at: 50ms, name: A is working}]
+hints: [Look at A.]
+solution: {do: [{at: 50ms, crash: {client: A}}]}
+after: It never finished.
 ` + "```\n\n```challenge" + `
 id: guard-it
 kind: repair
-scenario: failover
+scenario: S1.D
 detail: keys
-ask: Protect the stock.
-goal: never(oversold)
+ask: Keep them apart.
+goal: never(mutual-exclusion)
 allow: []
-cards: [{name: Guard, set: {resources.stock-7.guard: compare-and-set}}]
-hints: [Ask the stock.]
-solution: {set: {resources.stock-7.guard: compare-and-set}}
-after: It was rejected.
+cards: [{name: Longer TTL, set: {lock.ttl: 30s}}]
+hints: [Look at the TTL.]
+solution: {set: {lock.ttl: 30s}}
+after: It lived long enough.
 ` + "```\n\n## Well played\n\nThat is all.\n"
 
 func TestAnAuthorsRounds(t *testing.T) {
@@ -157,7 +157,7 @@ func TestAnAuthorsRounds(t *testing.T) {
 	for path, texts := range map[string][]string{
 		"/en/":                     {`href="lesson/game/crash-it"`},
 		"/en/play":                 {`content="game/crash-it game/guard-it"`, `data-solves="game/crash-it game/guard-it"`, `data-solves="breaking/apart"`},
-		"/en/lesson/game/crash-it": {"Round 1 of 1", "Oversell.", `aria-label="Crash n1"`, `data-of="game/guard-it"`, "That is all."},
+		"/en/lesson/game/crash-it": {"Round 1 of 1", "Stop A.", `aria-label="Crash A"`, `data-of="game/guard-it"`, "That is all."},
 	} {
 		body := get(s, path).Body.String()
 		for _, text := range texts {

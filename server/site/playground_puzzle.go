@@ -165,3 +165,6 @@ func (p *puzzleView) NeedsMenu() bool { return !p.taps.CoverSolution() }
 
 // NeedsFields reports whether the solution changes a parameter.
 func (p *puzzleView) NeedsFields() bool { return !slices.Equal(p.Solved.Params, p.Run.Params) }
+
+// Unbroken keeps the numbers in an author's plain text with their units.
+func (*puzzleView) Unbroken(text string) string { return words.Unbroken(text) }

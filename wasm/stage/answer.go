@@ -19,7 +19,6 @@ type answerPanel struct {
 
 	shown  *loadedRun // the run whose answer is on the page, or nil
 	goesOn bool       // a later beat is told beside it
-	rested bool       // playback has come to rest in this frame
 
 	// The run that was on its way to the answer in the last frame, and its player's moves.
 	approaching *loadedRun
@@ -46,7 +45,7 @@ func (l *loadedRun) answerPosition() wall.Span {
 func (a *answerPanel) draw() {
 	l := a.playback.shown
 	approached := a.approaching == l && a.moves == l.player.Moves()
-	a.approaching, a.rested = nil, false
+	a.approaching, a.playback.rested = nil, false
 	m := l.player.Moment()
 	if !l.hasAnswer() || a.playback.incoming != nil || a.verdict.asked && a.verdict.decided || m.Telling != pacing.ByBeats {
 		a.show(nil, false)
@@ -65,7 +64,7 @@ func (a *answerPanel) draw() {
 	}
 	if approached && l.answer.Rests && p.Playing() && !stepping {
 		p.StopAtBeat(due)
-		a.rested = true
+		a.playback.rested = true
 		a.figure.Update()
 	}
 	if beat := m.Caption(); beat.Kind == beats.Closed {

@@ -134,16 +134,17 @@ func (m *challengeMoves) adjust(arg string) {
 	m.repair(p, &r)
 }
 
-// repair replays p's fault in run r. It skips the first acquisition if that has not changed.
+// repair replays p's fault in run r. It skips the first acquisition if the shown run has one with
+// the same kind of lock.
 func (m *challengeMoves) repair(p *puzzle, r *run.Run) {
-	seen := firstAcquisition(m.playback.shown)
+	seen := m.playback.shown
 	if !m.replaceAttempt(p, r) {
 		return
 	}
 	m.result.recordAttempt(0, true)
-	m.editor.showEdit(&transition{at: seen, happened: -1, onShown: func() {
-		if firstAcquisition(m.playback.shown) == seen {
-			m.result.from = seen
+	m.editor.showEdit(&transition{order: 1, happened: -1, onShown: func() {
+		if l := m.playback.shown; firstAcquisition(seen) > 0 && l.events[0].Clients[0].Lock == seen.events[0].Clients[0].Lock {
+			m.result.from = firstAcquisition(l)
 		}
 		m.playback.pauseAt(m.result.from)
 	}})

@@ -20,7 +20,6 @@ type challengeResult struct {
 	rules    *challengeRules
 	inRoom   bool
 
-	own        bool // a move has been made on this page, which therefore does not just follow a room
 	reproduced bool // the learner has made the same changes as the sample solution
 
 	// The attempt to play once it is graded.
@@ -41,7 +40,7 @@ func (r *challengeResult) recordAttempt(from trace.Time, always bool) {
 }
 
 func (r *challengeResult) playWhenGraded(from trace.Time, always bool) {
-	r.own, r.link, r.from, r.always = true, r.history.current().Link, from, always
+	r.link, r.from, r.always = r.history.current().Link, from, always
 }
 
 // cancel forgets the attempt that waits for its grade.
@@ -52,6 +51,7 @@ func (l *loadedRun) attempted() bool { return l.attempt.Met || l.puzzle.attempte
 
 // update starts an attempt that has been graded, and stops one that reaches its answer.
 func (r *challengeResult) update() {
+	r.playback.rested = false
 	l := r.playback.shown
 	if r.playback.incoming != nil || l.verdict == nil {
 		return
@@ -64,12 +64,13 @@ func (r *challengeResult) update() {
 		r.cancel()
 	}
 	hasAnswer := l.attempted() || len(l.puzzle.taps.Solution) == 0 // a repair's own run shows its fault
-	if !l.player.Playing() || !hasAnswer || r.inRoom && !r.own {
+	if !l.player.Playing() || !hasAnswer {
 		r.approaching = nil
 	} else if l.player.Position() < l.answerPosition() {
 		r.approaching = l
 	} else if r.approaching == l {
 		r.skip()
+		r.playback.rested = true
 	}
 }
 

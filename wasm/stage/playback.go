@@ -16,6 +16,7 @@ type playback struct {
 	incoming   *loadedRun // the run to show once it has loaded, or nil
 	transition transition // how to show the incoming run
 	switches   int        // how many times the shown run has been replaced
+	rested     bool       // playback has stopped on an answer in this frame
 }
 
 // transition describes where to put the playhead, and what else to do, when the incoming run

@@ -108,7 +108,7 @@ func (r *roomReporter) reportChanges() {
 	}
 	stopped := prev
 	stopped.playing, stopped.destination = false, 0
-	byUser := (*now != stopped || !p.AtEnd()) && !r.whatIf.answer.rested // playback stops by itself only at the end or on an answer
+	byUser := (*now != stopped || !p.AtEnd()) && !r.playback.rested // playback stops by itself only at the end or on an answer
 	stopped.moves = now.moves
 	if (prev.destination > 0 || prev.beat > 0) && *now == stopped && p.Reached() == prev.destination {
 		return // an animation has reached the destination that the room already knows

@@ -74,7 +74,7 @@ func TestRounds(t *testing.T) {
 	b.waitInViewport(".rounds-ending h2", ".ending-moves")
 
 	b.navigate(f.address + "en/play")
-	b.wait(`document.querySelector("#stage[data-shop]") && document.querySelectorAll("#scenarios [data-solved]").length === 4`)
+	b.wait(`document.querySelector("#stage[data-shop]") && [...document.querySelectorAll(".solved-mark")].filter(e => getComputedStyle(e).display !== "none").length === 4`)
 }
 
 func TestFreePlayIsRemembered(t *testing.T) {

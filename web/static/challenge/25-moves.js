@@ -41,7 +41,7 @@
       goal.classList.toggle("met", solved && !leadsOn);
     }
     const { round } = all(".goal:not([hidden])")[0].dataset;
-    if (round) for (const title of document.querySelectorAll("#play-title, .scene-heading h2")) title.textContent = round;
+    if (round) document.getElementById("play-title")?.replaceChildren(round);
     if (challenge === stage.dataset.challenge) return;
     challenge = stage.dataset.challenge;
     misses.clear();
