@@ -73,7 +73,7 @@ func TestMenusWithoutNativePopovers(t *testing.T) {
 	b.clickOn(".site-menu")
 	waitOpen("")
 	b.clickOn(".site-menu")
-	b.clickOn(".now")
+	b.clickOn(".frame-text")
 	waitOpen("")
 
 	g.enterOn(".more")

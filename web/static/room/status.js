@@ -16,6 +16,7 @@ function drawStatus() {
   const { status, exploring, you, room, refusal } = state;
   document.body.dataset.status = exploring && status === "open" ? "wandering" : status;
   document.body.toggleAttribute("data-driver", Boolean(you.driver));
+  document.body.toggleAttribute("data-following", status === "open" && !(exploring || you.driver || room.wheel?.away || room.wheel?.to || hasEnded()));
   document.body.toggleAttribute("data-dark", Boolean(room.screen?.black));
   setText(part("standing"), statusText());
   setText(part("notice"), refusal && say(`room.refused.${refusal}`));
