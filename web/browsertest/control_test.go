@@ -148,7 +148,7 @@ func (c control) checkFits(s screen) {
 	for problem, expression := range map[string]string{
 		"an authored caption is visible":         `[...figure.querySelectorAll(".stops [data-at]")].some((li) => li.checkVisibility({visibilityProperty: true}))`,
 		"the picture and the control do not fit": `root.getBoundingClientRect().bottom - figure.querySelector(".stage").getBoundingClientRect().top > innerHeight`,
-		"the outcome overflows the caption":      `(li => li.scrollHeight > li.clientHeight + 1)(figure.querySelector(".control-caption"))`,
+		"the outcome overflows the caption":      `(li => li.scrollHeight > li.clientHeight + 1)(figure.querySelector(".control-outcome").parentElement)`,
 	} {
 		if eval[bool](c.tab, c.script(expression)) {
 			c.t.Errorf("%s at %d px: %s", c.figure, s.width, problem)

@@ -27,7 +27,9 @@ func lessonSlugs(t *testing.T) (slugs []string) {
 		t.Fatalf("no lessons: %v", err)
 	}
 	for _, file := range files {
-		slugs = append(slugs, strings.TrimSuffix(file, ".en.md"))
+		if file != "break-the-shop.en.md" { // the rounds are played on the stage
+			slugs = append(slugs, strings.TrimSuffix(file, ".en.md"))
+		}
 	}
 	return slugs
 }

@@ -92,6 +92,13 @@
  * @property {string} [rest] for how many milliseconds automatic playback stays there
  * @property {string} [step] from 0 to 5 while the picture lists Redlock's steps
  * @property {string} [asking] the id of the open prediction
+ * @property {""} [underway] present while a step plays whose caption is not due yet
+ * @property {""} [decided] present once playback has reached the outcome
+ * @property {string} [captionTime] in a room, the time that the caption describes; -1 if the run is not the lesson's
+ * @property {"true" | "false"} [lastBeat] in a room, whether the last beat has been told
+ * @property {string} [change] in a room, the faults of a "what if", in words
+ * @property {""} [behind] present while a live picture has yet to show the latest event
+ * @property {"events" | "author" | "steps" | "beats"} [telling] the kind of caption; a room's script sets it
  */
 
 /**

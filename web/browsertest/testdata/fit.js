@@ -12,7 +12,7 @@
     if (box.height > innerHeight || figure.scrollHeight > figure.clientHeight + 1) report(`${figure.scrollHeight} px high`);
     const details = figure.querySelector(".autoplay") ? [] : ["[data-do=details]"];
     const buttons = figure.querySelector(".marked") ? [".marked [data-do=watch]"] : ["[data-do=previous]", "[data-do=continue]", ...details];
-    for (const selector of [".panel-title", ".stage > svg", ".stops", ...buttons]) {
+    for (const selector of [".panel-title", ".stage > svg", figure.dataset.stops ? ".stops" : "p.now", ...buttons]) {
       const part = figure.querySelector(selector)?.getBoundingClientRect();
       if (!part?.height || part.left < 0 || part.right > Math.min(box.right, innerWidth)) report(`${selector} is missing or cut off`);
     }

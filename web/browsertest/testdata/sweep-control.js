@@ -45,7 +45,7 @@ async (figure) => {
         }
       }
     });
-    const caption = figure.querySelector(".control-caption");
+    const caption = figure.querySelector(".control-outcome").parentElement;
     if (caption.scrollHeight > caption.clientHeight + 1) problems.add(`"${caption.innerText}" overflows the caption`);
   };
 
