@@ -30,7 +30,7 @@ func (f *Frame) aftermath() {
 			f.tag("waited", id, "amber", labels.Say("motion.waited", "time", words.Rounded(f.words, wait)), above)
 		}
 		if text := f.lapse(c); text.Key != "" {
-			f.tag("cause", id, "amber", text, below)
+			f.tag("cause", id, "amber", text, below, point{below.x, below.y + pillHeight + 1}, above)
 		}
 	}
 }

@@ -25,10 +25,10 @@ func (f *Frame) causes() {
 }
 
 // tag draws a pill as a part of its own, at the nearest free place.
-func (f *Frame) tag(kind, id, class string, t labels.Text, at point) {
+func (f *Frame) tag(kind, id, class string, t labels.Text, wanted ...point) {
 	text := f.fit("strong", f.width/2, t)
 	f.part(kind, id, f.who(id).Class)
-	f.float(class, text, at)
+	f.float(class, text, wanted...)
 	f.End()
 }
 

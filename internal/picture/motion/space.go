@@ -14,7 +14,7 @@ type space struct {
 
 const (
 	pillHeight = 23
-	maxShift   = 72 // how far a label may be from its place
+	maxShift   = 100 // how far a label may be from its place
 )
 
 func centered(at point, w, h float64) box { return box{at.x - w/2, at.y - h/2, w, h} }
