@@ -141,6 +141,9 @@ func (r *run) onQuorum(change *trace.Event) finding {
 	if t != nil && t.loss == nil {
 		at = r.nextRefusal(t, change)
 		key, who, lacking = "majority.keys", t.who, len(r.withoutKey(t, at))
+		if r.start.Engine == "" && !t.open { // a live session shows its answer at the end, after the release
+			key = "majority.kept"
+		}
 	}
 	n := len(r.states.At(at).Up(r.nodes)) - lacking
 	args := []string{"who", who, "n", strconv.Itoa(n), "total", strconv.Itoa(len(r.nodes)), "need", strconv.Itoa(r.need)}

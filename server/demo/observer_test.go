@@ -189,7 +189,7 @@ func TestOwnCommandsAreNotTakenForOutsideChanges(t *testing.T) {
 func TestRedlockSurvivesACrash(t *testing.T) {
 	t.Parallel()
 	l := openCrash(t)
-	wantConclusion(t, l, trace.VerdictOK, "4 of 5")
+	wantConclusion(t, l, trace.VerdictOK, "4 of 5 nodes still had")
 	wantLog(t, l, "A→n1–n5 SET", "n1–n5: OK", "n1 SIGKILL → pid "+l.server("n1").pid(), "B→n1–n5 SET", "n1: no reply; n2–n5: (nil)")
 	listed, _ := livedemo.Find(livedemo.RedlockCrash)
 	if p := l.Source().Prediction; p.ID != listed.Prediction || p.Answer() != listed.Right {
