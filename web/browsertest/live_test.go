@@ -102,7 +102,7 @@ func TestLiveSessionOnOwnServer(t *testing.T) {
 	viewer.waitForText("#live-status", "Finished")
 	viewer.waitForText("#live-events [data-kind=write]", "stock-7")
 	viewer.waitForText("#live-conclusion [data-outcome=ok]", "stock-7")
-	viewer.waitForText("#live-log > :not([hidden])", "SET lock:")
+	viewer.waitForText("#live-log > :not([hidden])", " NX PX ")
 	presenter.waitForText("#live-servers", server.Addr())
 	if viewer.exists("[data-server]") {
 		t.Error("a viewer sees the server's address")
