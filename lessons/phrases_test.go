@@ -17,7 +17,7 @@ func TestPhrasesAgreeAcrossLanguages(t *testing.T) {
 
 func TestDisagreementsOfPhrases(t *testing.T) {
 	got := Disagreements(mapFS(map[string]string{
-		"phrases/a.en.yaml": "one: One\ntwo: \"{n} of {m}\"\nthree: Three\n",
+		"phrases/a.en.yaml": "one: One\ntwo: \"{n} of {m}\"\nthree: Three\nroom.summary: Retired\n",
 		"phrases/a.ms.yaml": "one: Satu\nfour: Empat\ntwo: \"{n} daripada {k}\"\nthree: Tiga\n",
 		"phrases/a.zh.yaml": "one: 一\ntwo: \"{m} 之 {n}\"\n",
 	}))

@@ -10,6 +10,11 @@ import (
 	"lockstep/web/phrase"
 )
 
+// retiredKeys were in a release, so an author's catalog may still override them in one language.
+var retiredKeys = []string{"room.demo.offered", "room.desk.ask.at", "room.desk.ask.quiz", "room.desk.deeper", "room.summary"}
+
+func isRetired(key, _ string) bool { return slices.Contains(retiredKeys, key) }
+
 // Disagreements reports the phrase keys that are missing from a language or whose placeholders
 // differ from English. It joins one error per key, with file and line, or returns nil.
 func Disagreements(tree fs.FS) error {
@@ -17,12 +22,14 @@ func Disagreements(tree fs.FS) error {
 	if err != nil {
 		return err
 	}
+	maps.DeleteFunc(english, isRetired)
 	var list []error
 	for _, lang := range phrase.Languages[1:] {
 		c, positions, err := readCatalog(tree, lang)
 		if err != nil {
 			return err
 		}
+		maps.DeleteFunc(c, isRetired)
 		for _, key := range slices.Sorted(maps.Keys(c)) {
 			got, want := phrase.Placeholders(c[key]), phrase.Placeholders(english[key])
 			switch {

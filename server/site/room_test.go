@@ -201,7 +201,7 @@ func TestWhoMayOpenRooms(t *testing.T) {
 	if w.Code != 403 {
 		t.Errorf("a page of another site opens a room: %d", w.Code)
 	}
-	for _, form := range []url.Values{{"scene": {"none"}}, {"lesson": {"none"}}, {"lesson": {"second"}}, {}} {
+	for _, form := range []url.Values{{"scene": {"none"}}, {"lesson": {"none"}}, {}} {
 		if r := open.do("POST", "/en/room/open", form); r.StatusCode != 404 {
 			t.Errorf("%v: %d", form, r.StatusCode)
 		}

@@ -82,6 +82,7 @@ func TestExerciseInARoom(t *testing.T) {
 	presenter.wait(`document.querySelector(".code-panel").textContent.includes("// offered")`)
 	viewer.wait(`!document.querySelector(".task-workspace").open && document.getElementById("stage").checkVisibility()`)
 	for _, p := range []*tab{presenter.tab, viewer.tab} {
+		p.waitPaint() // text that scrolls becomes focusable in the frame after the stage appears
 		if found := p.axeViolations(needAxe(t)); len(found) > 0 {
 			t.Errorf("accessibility: %v", found)
 		}

@@ -57,7 +57,7 @@ func TestRoomViewerFollowsPresenter(t *testing.T) {
 	c.presenter.wait(c.presenter.part("hash") + `.dataset.hash`)
 	viewer.wait(viewer.part("hash") + `?.dataset.hash`)
 	c.waitInSync(viewer)
-	viewer.wait(verdictVisible)
+	viewer.wait(viewer.part("answer") + `.checkVisibility()`) // the answer to a fault takes the verdict's place
 	eval[bool](c.presenter.tab, `(document.querySelector("[data-do=share]").click(), true)`)
 	c.presenter.wait(c.presenter.part("share-address") + `.value`)
 	shared := eval[string](c.presenter.tab, c.presenter.part("share-address")+`.value`)

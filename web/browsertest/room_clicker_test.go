@@ -162,9 +162,12 @@ func TestRoomDetailsAndBranches(t *testing.T) {
 	eval[bool](c.presenter.tab, `(document.querySelector("[data-do=undo]").click(), true)`)
 	expect(true, true)
 
+	c.presenter.clickRoomButton("details") // otherwise Share is in the menu
+	expect(false, true)
 	c.presenter.resize(screen{width: 1366, height: 768})
 	for _, lang := range []string{"en", "ms"} {
 		c.presenter.navigate(c.frontend.address + lang + "/room/" + c.code + "/drive")
+		c.presenter.wait(`document.querySelector("#stage.detailed .branches button")`)
 		if !eval[bool](c.presenter.tab, `document.querySelector("[data-do=share]").getBoundingClientRect().top < document.querySelector(".branches").getBoundingClientRect().bottom`) {
 			t.Errorf("%s: Share wraps onto its own row", lang)
 		}
