@@ -11,9 +11,11 @@ import (
 // that expired before its work was done, and the first program that did not follow a failover.
 func NearMisses(events []*trace.Event) []Cause {
 	s := newSearch(events)
-	for _, f := range s.history().Effects {
-		if len(s.found) == 0 && f.Kind == trace.Expire && f.Prior != nil {
-			s.findWorkAfterExpiry(f.Prior)
+	if first(events, func(e *trace.Event) bool { return e.Kind == trace.Expire }) != nil { // a long run's history is costly
+		for _, f := range s.history().Effects {
+			if len(s.found) == 0 && f.Kind == trace.Expire && f.Prior != nil {
+				s.findWorkAfterExpiry(f.Prior)
+			}
 		}
 	}
 	known := len(s.found)

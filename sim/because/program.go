@@ -53,7 +53,7 @@ func (s *search) findSameValue(a, b *trace.ClientInfo) {
 // UnlockedEntries returns the Enter events of programs that held no lock key at the time, and no
 // permit or marker in its place.
 func UnlockedEntries(events []*trace.Event) (entries []*trace.Event) {
-	for _, s := range history.Read(events).Sections {
+	for _, s := range history.ReadWork(events).Sections {
 		if IsProgram(events[0], s.Enter.Who) && len(s.Holds) == 0 && s.Enter.Key == "" {
 			entries = append(entries, s.Enter)
 		}

@@ -62,7 +62,7 @@ func Of(events []*trace.Event) Why {
 	if events[0].HasTraffic() {
 		return Why{Events: FirstViolations(events)}
 	}
-	w := Why{Stays: sectionVisits(history.Read(events))}
+	w := Why{Stays: sectionVisits(history.ReadWork(events))}
 	switch events[len(events)-1].Verdict {
 	case trace.VerdictBroken:
 		w.add(firstViolation(events, trace.RuleMutualExclusion, trace.RuleReaderWrites))
@@ -92,7 +92,7 @@ func OfWait(events []*trace.Event) (Why, bool) {
 	if !waits.TooLong() && firstViolation(events, trace.RuleDeadlock) == nil && diagnosis.WaitedForOwnKey(events) == nil {
 		return Why{}, false
 	}
-	w := Why{Stays: sectionVisits(history.Read(events))}
+	w := Why{Stays: sectionVisits(history.ReadWork(events))}
 	w.explainWait(events, waits)
 	return w, true
 }

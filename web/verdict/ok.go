@@ -68,7 +68,7 @@ func (x *explainer) explainOK() {
 // overlappingHolds returns the first Hold events of two clients that overlap, if one client is a
 // program. The two-believers rule covers only built-in locks.
 func (x *explainer) overlappingHolds() (earlier, later *trace.Event) {
-	start, holds := x.events[0], history.Read(x.events).Holds
+	start, holds := x.events[0], history.ReadWork(x.events).Holds
 	for i, b := range holds {
 		for _, a := range holds[:i] {
 			overlap := a.Start.Who != b.Start.Who && (a.End == nil || a.End.Seq > b.Start.Seq)

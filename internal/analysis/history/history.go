@@ -45,6 +45,15 @@ func Read(events []*trace.Event) *History {
 	return h
 }
 
+// ReadWork returns a history that has only Holds and Sections. It costs a small fraction of [Read].
+func ReadWork(events []*trace.Event) *History {
+	h := New()
+	for _, e := range events {
+		h.addWork(e)
+	}
+	return h
+}
+
 // Add extends the history by the next event, and returns that event's effects on keys.
 func (h *History) Add(e *trace.Event) []*Effect {
 	var command *Command
@@ -62,18 +71,24 @@ func (h *History) Add(e *trace.Event) []*Effect {
 		command = h.exec(e)
 	case trace.Promote:
 		h.promote(e)
+	case trace.Request, trace.Answer, trace.Query, trace.Result:
+		h.traffic(e)
+	}
+	h.addWork(e)
+	h.keys.Apply(e, func(c *Change, lease **Lease) { *lease = h.addEffect(e, command, c, *lease) })
+	return h.Effects[earlier:]
+}
+
+func (h *History) addWork(e *trace.Event) {
+	switch e.Kind {
 	case trace.Hold, trace.Release, trace.Lost:
 		h.hold(e)
 	case trace.Fault:
 		if e.What == trace.WhatCrash && e.Why == "" {
 			h.endHolds(e, func(*trace.Event) bool { return true })
 		}
-	case trace.Request, trace.Answer, trace.Query, trace.Result:
-		h.traffic(e)
 	}
 	h.occupy(e)
-	h.keys.Apply(e, func(c *Change, lease **Lease) { *lease = h.addEffect(e, command, c, *lease) })
-	return h.Effects[earlier:]
 }
 
 func (h *History) node(name string) *trace.NodeInfo {
