@@ -1,12 +1,8 @@
 package runs
 
 import (
-	"math"
-	"sync"
-	"unsafe"
-
-	"github.com/hashicorp/golang-lru/v2/simplelru"
-
+	"lockstep/server/internal/packedtrace"
+	"lockstep/server/internal/sizedlru"
 	"lockstep/sim/trace"
 )
 
@@ -24,100 +20,16 @@ func newTrace(events []trace.Event) Trace {
 	return t
 }
 
-// cache is an LRU cache of traces, keyed by run link and bounded in bytes.
+// Weight estimates an event's size in memory, in bytes. It is an upper bound, because strings
+// that events share are counted each time.
+func Weight(e *trace.Event) int { return packedtrace.Weight(e) }
+
+// cache holds traces by their runs' links.
 type cache struct {
-	mu       sync.Mutex
-	lru      *simplelru.LRU[string, Trace]
-	bytes    int // total size of the cached traces
+	*sizedlru.Cache[Trace]
 	maxBytes int
 }
 
 func newCache(maxBytes int) *cache {
-	c := &cache{maxBytes: maxBytes}
-	// The number of entries is unlimited; put evicts by size.
-	c.lru, _ = simplelru.NewLRU(math.MaxInt, func(link string, t Trace) {
-		c.bytes -= entryWeight(link, t)
-	})
-	return c
-}
-
-func (c *cache) get(link string) (Trace, bool) {
-	c.mu.Lock()
-	defer c.mu.Unlock()
-	return c.lru.Get(link)
-}
-
-// put adds a trace, unless it is larger than the whole cache.
-func (c *cache) put(link string, t Trace) {
-	weight := entryWeight(link, t)
-	c.mu.Lock()
-	defer c.mu.Unlock()
-	if weight > c.maxBytes || c.lru.Contains(link) {
-		return
-	}
-	c.lru.Add(link, t)
-	for c.bytes += weight; c.bytes > c.maxBytes; {
-		c.lru.RemoveOldest()
-	}
-}
-
-func entryWeight(link string, t Trace) int { return len(link) + t.Bytes }
-
-// Weight estimates an event's size in memory, in bytes. It is an upper bound, because strings
-// that events share are counted each time.
-func Weight(e *trace.Event) int {
-	n := int(unsafe.Sizeof(*e)) + stringBytes(
-		e.Who, e.Activity, e.Phase, e.File, e.Msg, e.From, e.To, e.Reply, string(e.Purpose), string(e.Node), e.Key, e.Why, e.Token,
-		e.Resource, e.Op, e.Value, e.What, e.By, e.Data, e.Rule, e.Detail, e.With, e.Run, e.Engine, e.Verdict, e.Hash,
-	)
-	n += sliceBytes(e.Cmd) + sliceBytes(e.Votes) + sliceBytes(e.Links) + sliceBytes(e.Acks)
-	for _, k := range e.Keys {
-		n += int(unsafe.Sizeof(k)) + stringBytes(k.Name, k.Value)
-	}
-	for _, i := range e.Nodes {
-		n += int(unsafe.Sizeof(i)) + stringBytes(string(i.ID), i.Role, string(i.Follows), i.Fsync)
-	}
-	for _, i := range e.Clients {
-		n += int(unsafe.Sizeof(i)) + stringBytes(string(i.ID), i.Lock, i.Profile, i.Claims, i.Key, i.Fence, i.Resource) + sliceBytes(i.Nodes)
-	}
-	for _, i := range e.Resources {
-		n += int(unsafe.Sizeof(i)) + stringBytes(i.ID, i.Kind, i.Guard, i.Value)
-	}
-	for _, table := range e.Tables {
-		n += int(unsafe.Sizeof(table)) + len(table.ID)
-		for _, row := range table.Rows {
-			n += int(unsafe.Sizeof(row)) + stringBytes(row.Key, row.Value)
-		}
-	}
-	for _, rule := range e.Rules {
-		n += int(unsafe.Sizeof(rule)) + len(rule.Rule)
-	}
-	for _, p := range e.Priorities {
-		n += int(unsafe.Sizeof(p)) + len(p.Node)
-	}
-	for _, c := range e.Capacities {
-		n += int(unsafe.Sizeof(c)) + len(c.Resource)
-	}
-	for _, set := range e.LockSets {
-		n += int(unsafe.Sizeof(set)) + len(set.Client) + sliceBytes(set.Resources) + sliceBytes(set.Keys)
-	}
-	return n
-}
-
-// stringBytes returns the total length of the strings, without their headers.
-func stringBytes(values ...string) int {
-	n := 0
-	for _, s := range values {
-		n += len(s)
-	}
-	return n
-}
-
-// sliceBytes returns the size of a slice's strings, including their headers.
-func sliceBytes[T ~string](values []T) int {
-	n := 0
-	for _, s := range values {
-		n += len(s) + int(unsafe.Sizeof(s))
-	}
-	return n
+	return &cache{sizedlru.New(maxBytes, func(t Trace) int { return t.Bytes }), maxBytes}
 }

@@ -40,3 +40,6 @@ func (m metrics) observe(start time.Time, err error) {
 func (p *Pool) Collectors() []prometheus.Collector {
 	return []prometheus.Collector{p.metrics.runs, p.metrics.cacheHits, p.metrics.duration}
 }
+
+// CountCacheHit records that a caller has served a run from its own copy of the trace.
+func (p *Pool) CountCacheHit() { p.metrics.cacheHits.Inc() }

@@ -65,50 +65,70 @@ func NewPool(size, memory int, open func() World) *Pool {
 // Trace returns the trace of the run that link encodes. It queues for a world under the
 // context's client (see [turns.WithClient]). Canceling ctx ends the wait, but a run that has
 // started is finished and cached.
-func (p *Pool) Trace(ctx context.Context, link string) (Trace, error) {
+func (p *Pool) Trace(ctx context.Context, link string) (t Trace, err error) {
+	err = p.use(ctx, link, true, func(played Trace) { t = played })
+	return t, err
+}
+
+// Lend is like [Pool.Trace] for a run that is read only once. It neither copies nor caches a world's
+// events, so they are valid only during the call of read, which occupies that world.
+func (p *Pool) Lend(ctx context.Context, link string, read func([]trace.Event)) error {
+	return p.use(ctx, link, false, func(t Trace) { read(t.Events) })
+}
+
+func (p *Pool) use(ctx context.Context, link string, keep bool, read func(Trace)) error {
 	g := p.current.Load()
-	if t, ok := g.cache.get(link); ok {
+	if t, ok := g.cache.Get(link); ok {
 		p.metrics.cacheHits.Inc()
-		return t, nil
+		read(t)
+		return nil
 	}
 	r, err := run.Parse(link)
 	if err != nil {
-		return Trace{}, err
+		return err
 	}
 	if queue := p.programQueue(g, r); queue != nil {
-		return p.traceProgram(ctx, g, queue, link, r)
+		t, err := p.traceProgram(ctx, g, queue, link, r)
+		if err == nil {
+			read(t)
+		}
+		return err
 	}
-	return p.traceOnWorld(ctx, g, link, r)
-}
-
-func (p *Pool) traceOnWorld(ctx context.Context, g *generation, link string, r *run.Run) (Trace, error) {
 	w, done, err := p.acquireWorld(ctx)
 	if err != nil {
-		return Trace{}, err
+		return err
 	}
 	defer done()
+	defer func() { p.free <- w }()
 	// Another request may have played this run in the meantime, as when a class opens a lesson
 	// together.
-	if t, ok := g.cache.get(link); ok {
+	t, ok := g.cache.Get(link)
+	if ok {
 		p.metrics.cacheHits.Inc()
-		p.free <- w
-		return t, nil
+		read(t)
+		return nil
 	}
 	w = g.world(w)
 	start := time.Now()
-	events, err := play(w, r)
+	if own, ok := w.(generationWorld).World.(libraryWorld); ok && !keep {
+		own.engine.Lend(func() { t.Events, err = play(w, r) })
+	} else {
+		t.Events, err = play(w, r)
+	}
 	p.metrics.observe(start, err)
 	p.idleTimer.Reset(idleDelay)
 	if errors.Is(err, ErrFault) {
 		w = nil // discard the world, whose state is unknown
 	}
-	p.free <- w
 	if err != nil {
-		return Trace{}, err
+		return err
 	}
-	t := newTrace(events)
-	g.cache.put(link, t)
-	return t, nil
+	if keep {
+		t = newTrace(t.Events)
+		g.cache.Put(link, t)
+	}
+	read(t)
+	return nil
 }
 
 // acquireWorld waits for a world. The caller must return it to p.free and then call done.

@@ -9,6 +9,7 @@ import (
 	"pgregory.net/rapid"
 
 	"lockstep/lessons"
+	"lockstep/server/internal/packedtrace"
 	"lockstep/sim/run"
 	"lockstep/sim/scenario"
 	"lockstep/sim/trace"
@@ -75,6 +76,10 @@ func TestCommonPrefixEndsAtTheFirstDifference(t *testing.T) {
 		got, want := commonPrefix(t, changed, old, limit), naiveCommonPrefix(changed.Events, old.Events, limit)
 		if got != want {
 			t.Fatalf("the first %d events are the same, want %d of at most %d", got, want, limit)
+		}
+		packed := packedtrace.Pack(changed.Events)
+		if n := packed.Reader().SkipShared(packedtrace.Pack(old.Events), limit); n != want {
+			t.Fatalf("the first %d packed events are the same, want %d", n, want)
 		}
 		seen := 0
 		for seen < len(old.Events) && old.Events[seen].T <= now && !recordedAtEnd(&old.Events[seen]) {

@@ -53,7 +53,7 @@ func (p *Pool) traceProgram(ctx context.Context, g *generation, queue *turns.Que
 		return Trace{}, err
 	}
 	defer done()
-	if t, ok := g.cache.get(link); ok {
+	if t, ok := g.cache.Get(link); ok {
 		p.metrics.cacheHits.Inc()
 		return t, nil
 	}
@@ -65,6 +65,6 @@ func (p *Pool) traceProgram(ctx context.Context, g *generation, queue *turns.Que
 		return Trace{}, err
 	}
 	t := newTrace(events)
-	g.cache.put(link, t)
+	g.cache.Put(link, t)
 	return t, nil
 }

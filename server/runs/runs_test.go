@@ -263,31 +263,6 @@ func TestErrorsAreNotCached(t *testing.T) {
 	}
 }
 
-func TestTheCacheIsBoundedByBytes(t *testing.T) {
-	one := newTrace(make([]trace.Event, 10))
-	entrySize := entryWeight("a", one)
-	c := newCache(3 * entrySize)
-	for _, name := range []string{"a", "b", "c"} {
-		c.put(name, one)
-	}
-	c.get("a") // makes b the least recently used
-	c.put("d", one)
-	c.put("d", one) // counts once
-	for name, want := range map[string]bool{"a": true, "b": false, "c": true, "d": true} {
-		if _, ok := c.get(name); ok != want {
-			t.Errorf("%s cached: %v, want %v", name, ok, want)
-		}
-	}
-	c.put("e", newTrace(make([]trace.Event, 50))) // larger than the cache
-	if _, ok := c.get("e"); ok || c.bytes != 3*entrySize || c.lru.Len() != 3 {
-		t.Errorf("e cached: %v; %d bytes in %d traces, want %d in 3", ok, c.bytes, c.lru.Len(), 3*entrySize)
-	}
-	c.put("f", newTrace(make([]trace.Event, 25)))
-	if _, ok := c.get("f"); !ok || c.bytes > c.maxBytes {
-		t.Errorf("f cached: %v; %d bytes of at most %d", ok, c.bytes, c.maxBytes)
-	}
-}
-
 // Reflection finds the fields, so this test fails if one is added to Event but not to Weight.
 func TestWeightCountsEveryStringField(t *testing.T) {
 	var empty trace.Event

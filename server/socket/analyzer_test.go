@@ -94,6 +94,8 @@ func TestTheVerdictFollowsTheLastBatch(t *testing.T) {
 				limits := DefaultLimits()
 				limits.BatchBytes = 1 // one event per batch
 				p := c.serve(t, limits).connect()
+				p.requestRun(wire.Ask{ID: 6, Run: c.safe, From: len(c.traces[c.safe].Events)}) // the base
+				p.readBatch()
 				tt.ask.ID, tt.ask.Run = 7, c.violated
 				p.requestRun(tt.ask)
 				for next, first := tt.from, true; first || next < tt.to; first = false {

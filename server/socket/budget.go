@@ -4,7 +4,6 @@ import (
 	"sync"
 
 	"lockstep/server/runs"
-	"lockstep/sim/trace"
 )
 
 // memoryBudget limits the memory of the traces being sent or analyzed. A trace in use by
@@ -13,41 +12,49 @@ type memoryBudget struct {
 	mu          sync.Mutex
 	exemptBytes int // traces up to this size are not counted
 	available   int
-	refs        map[*trace.Event]int // reference counts, keyed by a trace's first event
+	refs        map[any]int // reference counts, keyed by a packed trace or by a trace's first event
 }
 
 func newMemoryBudget(bytes, exemptBytes int) memoryBudget {
-	return memoryBudget{exemptBytes: exemptBytes, available: bytes, refs: make(map[*trace.Event]int)}
+	return memoryBudget{exemptBytes: exemptBytes, available: bytes, refs: make(map[any]int)}
 }
 
 // reserve reserves memory for t and reports whether there was enough. It does not wait,
 // because a waiting caller would keep the trace in memory anyway.
 func (b *memoryBudget) reserve(t runs.Trace) bool {
-	if t.Bytes <= b.exemptBytes {
+	return len(t.Events) == 0 || b.reserveBytes(&t.Events[0], t.Bytes)
+}
+
+func (b *memoryBudget) reserveBytes(key any, size int) bool {
+	if size <= b.exemptBytes {
 		return true
 	}
 	b.mu.Lock()
 	defer b.mu.Unlock()
-	first := &t.Events[0]
-	if b.refs[first] == 0 {
-		if t.Bytes > b.available {
+	if b.refs[key] == 0 {
+		if size > b.available {
 			return false
 		}
-		b.available -= t.Bytes
+		b.available -= size
 	}
-	b.refs[first]++
+	b.refs[key]++
 	return true
 }
 
 func (b *memoryBudget) release(t runs.Trace) {
-	if t.Bytes <= b.exemptBytes {
+	if len(t.Events) > 0 {
+		b.releaseBytes(&t.Events[0], t.Bytes)
+	}
+}
+
+func (b *memoryBudget) releaseBytes(key any, size int) {
+	if size <= b.exemptBytes {
 		return
 	}
 	b.mu.Lock()
 	defer b.mu.Unlock()
-	first := &t.Events[0]
-	if b.refs[first]--; b.refs[first] == 0 {
-		delete(b.refs, first)
-		b.available += t.Bytes
+	if b.refs[key]--; b.refs[key] == 0 {
+		delete(b.refs, key)
+		b.available += size
 	}
 }

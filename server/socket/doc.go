@@ -11,7 +11,7 @@
 //
 // One client cannot delay another. Reads are rate-limited. A client is dropped when a write
 // blocks for [Limits.WriteWait], and resumes from its last event when it reconnects. An idle
-// connection costs only pings. A slow reader keeps its trace in memory, so large traces share
+// connection costs only pings. A slow reader keeps its packed trace in memory, so large traces share
 // a budget of [Limits.AnswerBytes]; a request that does not fit is refused rather than queued.
 // Simulation and analysis are queued fairly by address and, within an address, by session
 // cookie (see package turns). A request that waits for analysis holds neither traces nor a

@@ -13,7 +13,7 @@ import (
 )
 
 var (
-	// errBusy means that a trace does not fit in the memory budget.
+	// errBusy means that a trace does not fit in the memory budget, or that a tap has waited too long.
 	errBusy = errors.New("socket: too much data in flight")
 
 	// errVerdict means that computing a verdict or comparison panicked.

@@ -239,7 +239,7 @@ func (f *fakeTraces) Trace(ctx context.Context, link string) (runs.Trace, error)
 		e := &t.Events[i]
 		*e = trace.Event{Kind: trace.Phase, Seq: i, T: trace.Time(i) * 1000, Who: "A", Phase: "work"}
 		if r.Scenario == "heavy" {
-			e.Phase = strings.Repeat("x", 64<<10)
+			e.Phase = strings.Repeat(string(rune('0'+i)), 64<<10) // equal strings would be packed as one
 		}
 		t.Bytes += runs.Weight(e)
 	}

@@ -10,6 +10,7 @@ import (
 
 	"github.com/gorilla/websocket"
 
+	"lockstep/server/internal/packedtrace"
 	"lockstep/server/lesson"
 	"lockstep/server/remote"
 	"lockstep/server/runs"
@@ -34,7 +35,8 @@ type Hub struct {
 	memory       memoryBudget
 	analyzer     atomic.Pointer[analyzer]
 	compareQueue *turns.Queue // limits comparisons, including their simulations
-	prefixQueue  *turns.Queue // limits searches for the prefix that a run shares with its base
+	tapQueue     *turns.Queue // limits the simulations and verdicts of taps
+	packed       atomic.Pointer[packedtrace.Cache]
 
 	mu            sync.Mutex
 	stopping      bool
@@ -60,7 +62,7 @@ func NewHub(traces Traces, phrases map[string]phrase.Catalog, course *lesson.Cou
 		sessions:      newSessionSigner(),
 		memory:        newMemoryBudget(limits.AnswerBytes, limits.LightBytes),
 		compareQueue:  turns.New(limits.Judges),
-		prefixQueue:   turns.New(limits.Bases),
+		tapQueue:      turns.New(limits.Bases),
 		conns:         make(map[*conn]struct{}),
 		connsByClient: make(map[string]int),
 	}
@@ -68,8 +70,8 @@ func NewHub(traces Traces, phrases map[string]phrase.Catalog, course *lesson.Cou
 	return h
 }
 
-// Reload replaces the phrases and the course, and discards cached verdicts. Connections stay
-// open.
+// Reload replaces the phrases and the course, and discards cached traces and verdicts. Reload the
+// hub's [Traces] first. Connections stay open.
 func (h *Hub) Reload(phrases map[string]phrase.Catalog, course *lesson.Course) {
 	next := newAnalyzer(phrases, h.limits)
 	next.course = course
@@ -77,6 +79,7 @@ func (h *Hub) Reload(phrases map[string]phrase.Catalog, course *lesson.Course) {
 		next.queue = previous.queue // one concurrency limit across reloads
 	}
 	h.analyzer.Store(next)
+	h.packed.Store(packedtrace.NewCache(packedCacheBytes))
 }
 
 // ServeHTTP serves one connection until it closes. Requests refused before the handshake get

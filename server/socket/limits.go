@@ -24,7 +24,7 @@ type Limits struct {
 	LightBytes  int // traces up to this size do not count against AnswerBytes
 	AnswerBytes int // memory budget of the traces being sent or analyzed
 
-	Bases       int // concurrent searches for the prefix that a run shares with its base
+	Bases       int // taps, which derive a run from a base, that are played at once
 	Judges      int // concurrent verdict computations and comparisons
 	Outcomes    int // size of the verdict cache, in entries
 	Comparisons int // size of the comparison cache, in entries

@@ -3,9 +3,9 @@ package socket
 import (
 	"context"
 
+	"lockstep/server/internal/packedtrace"
 	"lockstep/server/runs"
 	"lockstep/sim/run"
-	"lockstep/sim/trace"
 	"lockstep/web/wire"
 )
 
@@ -13,44 +13,28 @@ import (
 // It omits the events shared with base, which the clients must have; an empty or unplayable
 // base omits none. It returns no frames if they would exceed limit bytes.
 func (h *Hub) Pushed(ctx context.Context, link, base string, limit int) ([][]byte, error) {
-	t, err := h.traces.Trace(ctx, link)
+	t, err := h.packedTrace(ctx, &wire.Ask{Run: link})
 	if err != nil {
-		return nil, simulationError(err)
+		return nil, err
 	}
-	if !h.memory.reserve(t) {
-		return nil, errBusy
+	var baseTrace *packedtrace.Trace
+	if base != "" { // for a whole room, playing it again costs less than sending the prefix
+		baseTrace, _ = h.packedTrace(ctx, &wire.Ask{Run: base})
 	}
-	defer h.memory.release(t)
-	same := 0
-	if base != "" {
-		if baseTrace, err := h.traces.Trace(ctx, base); err == nil {
-			if same, err = t.CommonPrefix(ctx, baseTrace, len(t.Events)-1); err != nil {
-				return nil, err
-			}
-		}
+	b, envelope := newBatcher(&wire.Ask{Until: t.End(), Have: t.Len()}, t, baseTrace), wire.Pushed{Run: link}
+	if b.same > 0 {
+		envelope.Base = base
 	}
-	if same == 0 {
-		base = ""
-	}
-	return pushFrames(wire.Pushed{Run: link, Base: base}, t.Events[same:], same, h.limits.BatchBytes, limit), nil
-}
-
-// pushFrames encodes the events that follow a shared prefix. The argument same is the prefix's
-// length.
-func pushFrames(envelope wire.Pushed, remaining []trace.Event, same, batchBytes, limit int) (frames [][]byte) {
-	for size := 0; ; {
-		n := batchSize(remaining, batchBytes)
-		envelope.Answer = wire.AppendBatch(nil, wire.Batch{Events: remaining[:n], More: n < len(remaining), Same: same})
+	var frames [][]byte
+	for more := true; more; more = b.more() {
+		envelope.Answer = b.next(h.limits.BatchBytes)
 		frame := wire.AppendPushed(nil, envelope)
-		if size += len(frame); size > limit {
-			return nil
+		if limit -= len(frame); limit < 0 {
+			return nil, nil
 		}
 		frames = append(frames, frame)
-		remaining, same = remaining[n:], 0
-		if len(remaining) == 0 {
-			return frames
-		}
 	}
+	return frames, b.reader.Err()
 }
 
 // PushedVerdict returns the frame that carries a run's verdict in a language. For a run with

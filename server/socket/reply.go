@@ -5,8 +5,7 @@ import (
 	"fmt"
 	"runtime/debug"
 
-	"lockstep/server/runs"
-	"lockstep/sim/trace"
+	"lockstep/server/internal/packedtrace"
 	"lockstep/web/wire"
 )
 
@@ -44,64 +43,49 @@ func (c *conn) reportPanic(ctx context.Context, id uint64, lang string) {
 	}
 }
 
-// sendRun sends a run's events. The verdict follows if the request names a language and the
-// last event was sent.
+// sendRun sends a run's events. If the request names a language, the verdict follows the last
+// event of the run or of a part.
 func (c *conn) sendRun(ctx context.Context, q *wire.Ask) {
-	t, err := c.hub.traces.Trace(ctx, q.Run)
+	t, err := c.hub.packedTrace(ctx, q)
 	if err != nil {
-		c.sendError(ctx, q.ID, q.Lang, simulationError(err))
+		c.sendError(ctx, q.ID, q.Lang, err)
 		return
 	}
-	if q.From > len(t.Events) {
+	if q.From > t.Len() {
 		c.sendProblem(ctx, wire.Problem{ID: q.ID, Reason: wire.ReasonBeyond, Text: fmt.Sprintf(
-			"This run has %d events, but the page requested those after %d. Reload the page.", len(t.Events), q.From)})
+			"This run has %d events, but the page requested those after %d. Reload the page.", t.Len(), q.From)})
 		return
 	}
-	if !c.hub.memory.reserve(t) {
-		c.sendError(ctx, q.ID, q.Lang, errBusy)
-		return
-	}
-	if c.sendEvents(ctx, q, t) && q.Lang != "" {
+	complete, err := c.sendEvents(ctx, q, t)
+	if err != nil {
+		c.sendError(ctx, q.ID, q.Lang, err)
+	} else if (complete || q.Part) && q.Lang != "" {
 		c.sendVerdict(ctx, q)
 	}
 }
 
 // sendEvents sends batches up to the requested time and reports whether it reached the end of
-// the run. It releases the memory reserved for t.
-func (c *conn) sendEvents(ctx context.Context, q *wire.Ask, t runs.Trace) (complete bool) {
-	defer c.hub.memory.release(t)
-	same := c.sharedPrefix(ctx, q, t)
-	remaining := t.Events[q.From+same:] // a request has From or a base, never both
-	for {
-		n := batchSize(remaining, c.hub.limits.BatchBytes)
-		batch := wire.Batch{ID: q.ID, Events: remaining[:n], More: n < len(remaining), Same: same}
-		remaining, same = remaining[n:], 0
-		if !c.send(ctx, wire.AppendBatch(nil, batch)) {
-			return false
-		}
-		if len(remaining) == 0 || remaining[0].T > q.Until {
-			return len(remaining) == 0
+// the run.
+func (c *conn) sendEvents(ctx context.Context, q *wire.Ask, t *packedtrace.Trace) (complete bool, err error) {
+	if !c.hub.memory.reserveBytes(t, t.Bytes()) {
+		return false, errBusy
+	}
+	defer c.hub.memory.releaseBytes(t, t.Bytes())
+	cache := c.hub.packed.Load()
+	b := newBatcher(q, t, cache.Get(q.Base))
+	for more := true; more; more = b.more() {
+		if !c.send(ctx, b.next(c.hub.limits.BatchBytes)) {
+			return false, ctx.Err()
 		}
 	}
-}
-
-// sharedPrefix returns how many of t's events the client already has from its base run. The
-// last event is never included, so the reply is not empty. If the base cannot be played, the
-// result is 0 and the request still succeeds.
-func (c *conn) sharedPrefix(ctx context.Context, q *wire.Ask, t runs.Trace) int {
-	limit := min(q.Have, len(t.Events)-1)
-	switch q.Base {
-	case "":
-		return 0
-	case q.Run:
-		return limit
+	if q.From == 0 {
+		cache.Switch(q.Base, q.Run)
 	}
-	same := 0
-	c.hub.withTraces(ctx, c.hub.prefixQueue.Do, func(base ...runs.Trace) (err error) {
-		same, err = t.CommonPrefix(ctx, base[0], limit)
-		return err
-	}, q.Base)
-	return same
+	next := b.reader.Peek()
+	if next != nil && q.Part {
+		c.send(ctx, wire.AppendPartEnd(nil, wire.PartEnd{ID: q.ID, Next: next.Seq, RunEnd: t.End()}))
+	}
+	return next == nil, b.reader.Err()
 }
 
 func (c *conn) sendProblem(ctx context.Context, p wire.Problem) {
@@ -120,16 +104,4 @@ func (c *conn) send(ctx context.Context, b []byte) bool {
 	case <-ctx.Done():
 		return false
 	}
-}
-
-// batchSize returns how many events fit in a batch of limit bytes. A single larger event gets
-// a batch of its own.
-func batchSize(events []trace.Event, limit int) int {
-	weight := 0
-	for i := range min(len(events), wire.MaxBatch) {
-		if weight += runs.Weight(&events[i]); weight > limit && i > 0 {
-			return i
-		}
-	}
-	return min(len(events), wire.MaxBatch)
 }

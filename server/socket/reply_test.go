@@ -80,6 +80,8 @@ func TestPrefixSharedWithTheBaseIsSkipped(t *testing.T) {
 		t.Run(tt.name, func(t *testing.T) {
 			synctest.Test(t, func(t *testing.T) {
 				p := newTestServer(t, DefaultLimits()).connect()
+				p.requestRun(wire.Ask{ID: 6, Run: tt.base})
+				p.readBatch()
 				p.requestRun(wire.Ask{ID: 7, Run: linkOf("light", 700), Until: 10e6, Base: tt.base, Have: tt.have})
 				next, same := tt.want, tt.want
 				for next < 700 {
@@ -109,16 +111,9 @@ func TestRequestsQueueByAddress(t *testing.T) {
 	})
 }
 
-func TestRunThatIsItsOwnBaseSkipsThePrefixQueue(t *testing.T) {
+func TestRunThatIsItsOwnBase(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		limits := DefaultLimits()
-		limits.Bases = 1
-		s := newTestServer(t, limits)
-		done, err := s.hub.prefixQueue.Take(t.Context())
-		if err != nil {
-			t.Fatal(err)
-		}
-		defer done()
+		s := newTestServer(t, DefaultLimits())
 		p, link := s.connect(), linkOf("light", 700)
 		p.requestRun(wire.Ask{ID: 1, Run: link, Base: link, Have: 700})
 		if b, _ := p.readBatch(); b == nil || b.Same != 699 || len(b.Events) != 1 {
@@ -130,47 +125,13 @@ func TestRunThatIsItsOwnBaseSkipsThePrefixQueue(t *testing.T) {
 	})
 }
 
-// A request that waits for prefix comparison has not loaded its base yet, and a newer request
-// can cancel it.
-func TestCancelWhileInThePrefixQueue(t *testing.T) {
-	synctest.Test(t, func(t *testing.T) {
-		limits := DefaultLimits()
-		limits.LightBytes, limits.Bases = 0, 1
-		s := newTestServer(t, limits)
-		done, err := s.hub.prefixQueue.Take(t.Context()) // occupies the only slot
-		if err != nil {
-			t.Fatal(err)
-		}
-		p, run := s.connect(), linkOf("light", 700)
-		p.requestRun(wire.Ask{ID: 1, Run: run, Base: linkOf("light", 900), Have: 600})
-		synctest.Wait()
-		if held := limits.AnswerBytes - s.hub.memory.available; held != s.traces.played[run].Bytes {
-			t.Errorf("%d bytes reserved, want only the run's %d", held, s.traces.played[run].Bytes)
-		}
-		p.requestRun(wire.Ask{ID: 2, Run: linkOf("light", 2)})
-		if b, _ := p.readBatch(); b == nil || b.ID != 2 {
-			t.Errorf("got %+v, want the reply to request 2", b)
-		}
-		p.requestRun(wire.Ask{ID: 3, Run: run, Base: linkOf("light", 900), Have: 600})
-		synctest.Wait()
-		done()
-		if b, _ := p.readBatch(); b == nil || b.ID != 3 || b.Same != 600 {
-			t.Errorf("got %+v, want what follows 600 events", b)
-		}
-	})
-}
-
-func TestCancelWhileTheBaseIsPlayed(t *testing.T) {
+func TestBaseIsNeverPlayed(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		s := newTestServer(t, DefaultLimits())
-		base := linkOf("light", 7)
-		s.traces.block(base)
 		p := s.connect()
-		p.requestRun(wire.Ask{ID: 1, Run: linkOf("light", 9), Base: base, Have: 3})
-		synctest.Wait()
-		p.requestRun(wire.Ask{ID: 2, Run: linkOf("light", 2)})
-		if b, _ := p.readBatch(); b == nil || b.ID != 2 || s.traces.canceled != 1 {
-			t.Errorf("got %+v and %d cancellations; want only the reply to request 2", b, s.traces.canceled)
+		p.requestRun(wire.Ask{ID: 1, Run: linkOf("light", 9), Base: linkOf("light", 7), Have: 3})
+		if b, _ := p.readBatch(); b == nil || b.Same != 0 || len(b.Events) != 9 || len(s.traces.requested) != 1 {
+			t.Errorf("got %+v after %d runs; want all events after one", b, len(s.traces.requested))
 		}
 	})
 }

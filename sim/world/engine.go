@@ -20,7 +20,8 @@ type Engine struct {
 
 	// events is the trace buffer. Run returns an exactly sized copy, because events are large
 	// and runs vary widely in length.
-	events []trace.Event
+	events  []trace.Event
+	lending bool // see Lend
 
 	messages []message // backs the first messages of each run; see newMessage
 }
@@ -41,8 +42,19 @@ func (e *Engine) Close() {
 // be built.
 func (e *Engine) Run(c *Config, choose choice.Chooser, actions []run.Action, until trace.Time) ([]trace.Event, error) {
 	events, err := e.run(c, choose, actions, until, false)
+	if e.lending {
+		return events, err
+	}
 	defer clear(events) // so that the buffer retains no memory
 	return slices.Clone(events), err
+}
+
+// Lend calls do, during which [Engine.Run] does not copy its trace. Such a trace is valid only until the
+// engine's next run.
+func (e *Engine) Lend(do func()) {
+	e.lending = true
+	defer func() { e.lending = false }()
+	do()
 }
 
 // Probe is a cheaper [Engine.Run] for searches. Its trace has no hash and no source

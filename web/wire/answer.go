@@ -6,7 +6,7 @@ import (
 	"lockstep/sim/trace"
 )
 
-// Answer is a reply: a *[Batch], a *[Verdict], a *[Comparison] or a *[Problem].
+// Answer is a reply: a *[Batch], a *[PartEnd], a *[Verdict], a *[Comparison] or a *[Problem].
 type Answer interface {
 	// To returns the ID of the request.
 	To() uint64
@@ -20,7 +20,7 @@ type Batch struct {
 
 	// Same is set in the first batch of a reply. It is the number of leading events that the
 	// run shares with the base run, and Events continues from there. It is at most [Ask.Have],
-	// and never includes the End event. The comparison ignores the engine, source positions
+	// and never includes the End event. The comparison ignores the engine
 	// and the link in the Start event.
 	Same int
 }
@@ -42,7 +42,7 @@ const (
 	ReasonScenario Reason = "scenario" // unknown scenario; Text lists the known ones
 	ReasonInput    Reason = "input"    // the run refers to something that does not exist; Text names it
 	ReasonBeyond   Reason = "beyond"   // the request starts after the end of the run
-	ReasonBusy     Reason = "busy"     // too many large runs are in progress; retry
+	ReasonBusy     Reason = "busy"     // too many runs are in progress; retry
 	ReasonStopping Reason = "stopping" // the server is shutting down
 	ReasonFault    Reason = "fault"    // internal error
 )
@@ -86,6 +86,8 @@ func ReadAnswer(b []byte) (Answer, error) {
 			return readVerdict(b)
 		case tagComparison:
 			return readComparison(b)
+		case tagPart:
+			return readPartEnd(b)
 		case tagProblem:
 			return readProblem(b)
 		}

@@ -1,6 +1,7 @@
 package wire
 
 import (
+	"bytes"
 	"encoding/binary"
 	"unicode/utf8"
 
@@ -38,6 +39,11 @@ type Ask struct {
 	// Explain requests an [Explanation] with the verdict. It is optional because the readers of
 	// earlier releases reject a verdict that has one. It requires Lang.
 	Explain bool
+
+	// Part marks a request for which playback is waiting. Its events stop just after Until, and if
+	// the run has more, a [PartEnd] follows them. The verdict, which is of the whole run, is sent
+	// in either case. A server that cannot start the run within seconds replies with [ReasonBusy].
+	Part bool
 }
 
 // Number returns the request's ID.
@@ -63,6 +69,9 @@ func AppendAsk(b []byte, a Ask) []byte {
 	b = appendTexts(b, a.Lang, a.Challenge, a.Base, a.Run)
 	if a.Explain {
 		b = append(b, tagExplain)
+	}
+	if a.Part {
+		b = append(b, tagPart)
 	}
 	return b
 }
@@ -106,6 +115,7 @@ func readAsk(b []byte) (Question, error) {
 	}
 	a := &Ask{ID: uint64(n[0]), From: n[1], Until: trace.Time(n[2]), Have: n[3]}
 	b, err = readTexts(b, &a.Lang, &a.Challenge, &a.Base, &a.Run)
+	b, a.Part = bytes.CutSuffix(b, []byte{tagPart})
 	a.Explain = len(b) == 1 && b[0] == tagExplain && a.Lang != ""
 	switch {
 	case err != nil, len(b) > 0 && !a.Explain, (a.Have > 0) != (a.Base != ""), a.Have > 0 && a.From > 0,

@@ -11,7 +11,10 @@
 // which only the server grades. A [Compare] request gets a [Comparison].
 //
 // A request can name a base: another run of which the page has events. The server then omits
-// the prefix that the two share. Later requests for the same run refer only to its own events.
+// the prefix that the two share, if it still has the base. Later requests for the same run refer
+// only to its own events.
+//
+// A tap in a long run requests only its next seconds: see [Ask.Part].
 //
 // In a room, the server sends [Pushed] replies to all pages without waiting for requests.
 package wire
@@ -42,7 +45,8 @@ const (
 	tagBatch      = 'b'
 	tagCompare    = 'c'
 	tagComparison = 'd'
-	tagExplain    = 'e' // the optional last byte of an Ask
+	tagExplain    = 'e' // an optional byte at the end of an Ask
+	tagPart       = 'n' // the same, after tagExplain; also a PartEnd
 	tagProblem    = 'p'
 	tagPushed     = 'r'
 	tagVerdict    = 'v'

@@ -1,0 +1,73 @@
+package packedtrace
+
+import (
+	"sync"
+
+	"lockstep/server/internal/sizedlru"
+)
+
+// Cache holds traces by their runs' links. It is safe for concurrent use.
+//
+// Every tap leaves a run behind. In one LRU list, those runs would soon push out the run of a player
+// who is only watching. They therefore move to a small list of their own.
+type Cache struct {
+	mu                sync.Mutex
+	current, replaced *sizedlru.Cache[*entry]
+}
+
+type entry struct {
+	trace *Trace
+	pages int // that have opened the run, and have not replaced it
+}
+
+// NewCache returns a cache of about maxBytes.
+func NewCache(maxBytes int) *Cache {
+	size := func(e *entry) int { return e.trace.Bytes() }
+	return &Cache{current: sizedlru.New(maxBytes-maxBytes/8, size), replaced: sizedlru.New(maxBytes/8, size)}
+}
+
+// Get returns the trace of a run, or nil.
+func (c *Cache) Get(link string) *Trace {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	if e := c.find(link); e != nil {
+		return e.trace
+	}
+	return nil
+}
+
+func (c *Cache) find(link string) *entry {
+	e, ok := c.current.Get(link)
+	if !ok {
+		e, _ = c.replaced.Get(link)
+	}
+	return e
+}
+
+// Put adds the trace of a run and returns it, or else returns the one that the cache already has.
+func (c *Cache) Put(link string, t *Trace) *Trace {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	if e := c.find(link); e != nil {
+		return e.trace
+	}
+	c.current.Put(link, &entry{trace: t})
+	return t
+}
+
+// Switch records that a page has gone from one run, which may be "", to another.
+func (c *Cache) Switch(from, to string) {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	if e := c.find(to); e != nil {
+		e.pages++
+		c.replaced.Remove(to)
+		c.current.Put(to, e)
+	}
+	if e, ok := c.current.Get(from); ok && e.pages > 0 {
+		if e.pages--; e.pages == 0 {
+			c.current.Remove(from)
+			c.replaced.Put(from, e)
+		}
+	}
+}

@@ -1,0 +1,101 @@
+// Package packedtrace keeps traces in their binary encoding, which takes about a fortieth of the
+// memory of their events. A server can therefore remember the current run of every player.
+//
+// The encoding has only the fields that pages receive, so a run is judged before it is packed.
+package packedtrace
+
+import (
+	"bytes"
+	"sync"
+
+	"lockstep/sim/trace"
+)
+
+// Trace is an encoded trace. It is immutable.
+type Trace struct {
+	// The first event names the run, so it is kept apart. In the rest, equal events then have equal bytes.
+	first trace.Event
+	rest  []byte
+
+	count int
+	end   trace.Time
+}
+
+type packer struct {
+	trace.Encoder
+	buf []byte
+}
+
+var packers = sync.Pool{New: func() any { return new(packer) }}
+
+// Pack encodes events.
+func Pack(events []trace.Event) *Trace {
+	if len(events) == 0 {
+		return new(Trace)
+	}
+	p := packers.Get().(*packer)
+	defer packers.Put(p)
+	defer p.Reset()
+	p.buf = p.buf[:0]
+	for i := 1; i < len(events); i++ {
+		p.buf = p.Append(p.buf, &events[i])
+	}
+	return &Trace{first: events[0], rest: bytes.Clone(p.buf), count: len(events), end: events[len(events)-1].T}
+}
+
+// Len returns the number of events.
+func (t *Trace) Len() int { return t.count }
+
+// End returns the time of the last event.
+func (t *Trace) End() trace.Time { return t.end }
+
+// Bytes returns the approximate size in memory.
+func (t *Trace) Bytes() int { return Weight(&t.first) + len(t.rest) }
+
+// Reader decodes a trace one event at a time.
+type Reader struct {
+	trace   *Trace
+	decoder trace.Decoder
+	event   trace.Event
+	index   int    // of that event
+	unread  []byte // what follows it
+	err     error
+}
+
+// Reader returns a reader at the first event.
+func (t *Trace) Reader() *Reader { return &Reader{trace: t, event: t.first, unread: t.rest} }
+
+// Peek returns the current event, which is valid until Next. It returns nil at the end, or after an error.
+func (r *Reader) Peek() *trace.Event {
+	if r.index >= r.trace.count || r.err != nil {
+		return nil
+	}
+	return &r.event
+}
+
+// Next moves to the next event.
+func (r *Reader) Next() {
+	if r.index++; r.index < r.trace.count && r.err == nil {
+		r.unread, r.err = r.decoder.Next(r.unread, &r.event)
+	}
+}
+
+// Err returns the error that stopped the reader, if any.
+func (r *Reader) Err() error { return r.err }
+
+// SkipShared moves a new reader past the leading events that base also has, up to limit, and returns
+// their number. It ignores the link and the engine in the Start event.
+func (r *Reader) SkipShared(base *Trace, limit int) int {
+	t := r.trace
+	if trace.Same([]*trace.Event{&t.first}, []*trace.Event{&base.first}) == 0 {
+		return 0
+	}
+	shared := 0
+	for shared < min(len(t.rest), len(base.rest)) && t.rest[shared] == base.rest[shared] {
+		shared++
+	}
+	for r.index < limit && r.Peek() != nil && len(t.rest)-len(r.unread) <= shared {
+		r.Next()
+	}
+	return r.index
+}
