@@ -15,6 +15,7 @@ problem.engine: "This run was created with a different version of the simulator 
 problem.link: "This link is not a valid run link."
 problem.scenario: "Scenario not found."
 problem.busy: "The server is busy. Press any control to retry."
+tap.busy: "The server is busy. Try again in a moment."
 problem.stopping: "The server is restarting."
 problem.fault: "Lockstep encountered an internal error."
 

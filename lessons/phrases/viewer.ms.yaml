@@ -15,6 +15,7 @@ problem.engine: "Larian ini dicipta dengan versi simulator atau senario yang lai
 problem.link: "Pautan larian ini tidak sah."
 problem.scenario: "Senario tidak ditemui."
 problem.busy: "Pelayan sedang sibuk. Tekan mana-mana butang kawalan untuk meminta sekali lagi."
+tap.busy: "Pelayan sedang sibuk. Cuba lagi sebentar nanti."
 problem.stopping: "Pelayan sedang dimulakan semula."
 problem.fault: "Lockstep mengalami ralat dalaman."
 

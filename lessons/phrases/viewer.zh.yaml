@@ -15,6 +15,7 @@ problem.engine: "这次运行所用的模拟引擎或场景与本服务器上的
 problem.link: "此链接不是有效的运行链接。"
 problem.scenario: "场景不存在。"
 problem.busy: "服务器正忙。按任意一个控制按钮即可重新请求。"
+tap.busy: "服务器正忙，请稍后再试。"
 problem.stopping: "服务器正在重启。"
 problem.fault: "Lockstep 发生内部错误。"
 

@@ -29,6 +29,11 @@ func (h *stagePage) Alone() string {
 	return js.Global().Get("URL").New(own, h.Address()).Get("href").String()
 }
 
+// DrivesRoom reports whether the page has control of its room.
+func (h *stagePage) DrivesRoom() bool {
+	return h.page.document.Get("body").Call("hasAttribute", "data-driver").Bool()
+}
+
 func (h *stagePage) SetAddress(fragment string, push bool) bool {
 	if h.page.room() != "" {
 		return true // the room holds the state, and the URL names the room

@@ -17,7 +17,7 @@ func TestFollowFromOvertakesQueue(t *testing.T) {
 	l.Received(batch(p.lastAsk().ID, events[:6], true))
 	stale := p.lastAsk().ID
 	same := -1
-	l.FollowFrom("new", Base{"old", 6, func(n int) { same, fresh.events = n, old.events[:n:n] }}, Judged{}, fresh.deliver)
+	l.FollowFrom("new", Base{Run: "old", Have: 6, Adopt: func(n int) { same, fresh.events = n, old.events[:n:n] }}, Judged{}, fresh.deliver)
 	if ask := p.lastAsk(); len(p.asks) != 2 || ask.Run != "new" || ask.Base != "old" || ask.Have != 6 || ask.From != 0 {
 		t.Fatalf("asked %+v", p.asks)
 	}
@@ -62,7 +62,7 @@ func TestOversizedSharedPrefixIsIgnored(t *testing.T) {
 	l, p := start(t)
 	l.Opened()
 	var f collector
-	l.FollowFrom("new", Base{"old", 2, func(int) { t.Error("adopted") }}, Judged{}, f.deliver)
+	l.FollowFrom("new", Base{Run: "old", Have: 2, Adopt: func(int) { t.Error("adopted") }}, Judged{}, f.deliver)
 	l.Received(wire.AppendBatch(nil, wire.Batch{ID: p.lastAsk().ID, Same: 5, Events: sampleRun(9)[5:]}))
 	f.check(t, 0)
 	l.TimerFired() // reply timeout
@@ -132,7 +132,7 @@ func TestLaterBatchDoesNotResolveBase(t *testing.T) {
 	l, p := start(t)
 	l.Opened()
 	var f collector
-	l.FollowFrom("new", Base{"old", 6, func(int) { t.Error("adopted") }}, Judged{}, f.deliver)
+	l.FollowFrom("new", Base{Run: "old", Have: 6, Adopt: func(int) { t.Error("adopted") }}, Judged{}, f.deliver)
 	l.Received(wire.AppendBatch(nil, wire.Batch{ID: p.lastAsk().ID, Same: 4, Events: sampleRun(9)[6:]}))
 	f.check(t, 0)
 }

@@ -8,15 +8,16 @@ import (
 // endOfTime is later than any event.
 const endOfTime = trace.Time(1) << 60
 
-// Feed is a request for all events of one run.
+// Feed is a request for the events of one run.
 type Feed struct {
 	requestState
 	run      string
 	base     *Base // nil once the shared prefix is known
 	verdict  Judged
 	deliver  func(events []trace.Event, complete bool)
-	received int  // number of events received
-	complete bool // the End event has arrived
+	received int    // number of events received
+	complete bool   // the End event has arrived
+	parts    *parts // nil if the whole run is requested at once
 }
 
 // Base is a run that shares a prefix with the requested one, so the server can omit it.
@@ -27,6 +28,11 @@ type Base struct {
 	// Adopt is called once, before any events are delivered, with the length of the shared
 	// prefix. Delivery starts after that prefix.
 	Adopt func(same int)
+
+	// EndPart, if it is not nil, makes the run arrive in parts: first up to the time Until, and then
+	// as [Feed.Want] asks. It is called after each part but the last, with the time of the run's end.
+	EndPart func(runEnd trace.Time)
+	Until   trace.Time
 }
 
 // Judged holds the options with which a page requests a run's verdict along with its events. The zero
@@ -36,17 +42,28 @@ type Judged struct {
 	Challenge string // the challenge that the run attempts, or ""
 	Explain   bool   // also request the answer to the last fault
 
-	// Tell is called once with the verdict, after all events are delivered.
+	// Tell is called once with the verdict, after all events or the first part are delivered.
 	Tell func(*wire.Verdict)
 }
 
 // Run returns the link of the run.
 func (f *Feed) Run() string { return f.run }
 
-func (f *Feed) pending() bool { return !f.complete || f.verdict.Tell != nil }
+func (f *Feed) pending() bool {
+	if p := f.parts; p != nil {
+		return p.wanted > 0 && (!f.complete && p.loaded < p.wanted || f.verdict.Tell != nil)
+	}
+	return !f.complete || f.verdict.Tell != nil
+}
 
 func (f *Feed) encode(id uint64) []byte {
 	a := wire.Ask{ID: id, Run: f.run, From: f.received, Until: endOfTime, Lang: f.verdict.Lang, Challenge: f.verdict.Challenge}
+	if p := f.parts; p != nil {
+		a.Part, a.Until, p.asked = true, p.wanted, p.wanted
+		if f.verdict.Tell == nil {
+			a.Lang, a.Challenge = "", ""
+		}
+	}
 	a.Explain = f.verdict.Explain && a.Lang != ""
 	if f.base != nil && f.base.Have > 0 {
 		a.Base, a.Have = f.base.Run, f.base.Have
@@ -58,8 +75,10 @@ func (f *Feed) receive(a wire.Answer) (progress, gap bool) {
 	switch a := a.(type) {
 	case *wire.Batch:
 		return f.add(a)
+	case *wire.PartEnd:
+		return f.endPart(a), f.verdict.Tell == nil // the reply has ended, and more may be wanted by now
 	case *wire.Verdict:
-		return f.deliverVerdict(a), false
+		return f.deliverVerdict(a), true
 	}
 	return false, false
 }
@@ -89,11 +108,11 @@ func (f *Feed) add(b *wire.Batch) (progress, gap bool) {
 	return true, gap
 }
 
-// deliverVerdict ignores a verdict that arrives before the last event, which means that events
-// were lost.
+// deliverVerdict ignores a verdict that arrives before the end of the run or of a part, which
+// means that events were lost.
 func (f *Feed) deliverVerdict(v *wire.Verdict) (progress bool) {
 	callback := f.verdict.Tell
-	if callback == nil || !f.complete {
+	if callback == nil || !f.complete && (f.parts == nil || f.parts.loaded == 0) {
 		return false
 	}
 	f.verdict.Tell = nil

@@ -97,6 +97,9 @@ func (l *Link) FollowWithVerdict(run string, judged Judged, deliver func(events 
 // flight.
 func (l *Link) FollowFrom(run string, base Base, judged Judged, deliver func(events []trace.Event, complete bool)) *Feed {
 	f := &Feed{requestState: requestState{link: l}, run: run, base: &base, verdict: judged, deliver: deliver}
+	if base.EndPart != nil {
+		f.parts = &parts{wanted: base.Until, onEnd: base.EndPart}
+	}
 	l.inFlight = nil
 	l.queue = append([]request{f}, l.queue...)
 	l.sendNext()

@@ -36,7 +36,7 @@ func (n *network) follow(name string) {
 
 // verdictRequest checks that the run's own verdict arrives once, after its last event.
 func (n *network) verdictRequest(name string, f *collector) Judged {
-	return Judged{"zh", "", func(o *wire.Verdict) {
+	return Judged{Lang: "zh", Tell: func(o *wire.Verdict) {
 		if f.verdict != "" || !f.complete || o.Headline != name {
 			n.t.Fatalf("got the verdict of %s for %s, which had %q; complete: %t", o.Headline, name, f.verdict, f.complete)
 		}
@@ -65,7 +65,7 @@ func (n *network) followFrom(name, base string) {
 		adopted, f.events = true, prefix[:same:same]
 	}
 	n.feeds[name] = f
-	n.link.FollowFrom(name, Base{base, len(prefix), adopt}, n.verdictRequest(name, f), func(events []trace.Event, complete bool) {
+	n.link.FollowFrom(name, Base{Run: base, Have: len(prefix), Adopt: adopt}, n.verdictRequest(name, f), func(events []trace.Event, complete bool) {
 		if !adopted {
 			n.t.Fatal("events were delivered before Adopt")
 		}

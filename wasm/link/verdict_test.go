@@ -15,7 +15,7 @@ func TestVerdictIsRequestedAfterReconnection(t *testing.T) {
 	l, p := start(t)
 	var a, b collector
 	delivered := ""
-	l.FollowWithVerdict("run-a", Judged{"ms", "", func(o *wire.Verdict) { delivered += o.Headline }}, a.deliver)
+	l.FollowWithVerdict("run-a", Judged{Lang: "ms", Tell: func(o *wire.Verdict) { delivered += o.Headline }}, a.deliver)
 	l.Follow("run-b", b.deliver)
 	l.Opened()
 	if p.lastAsk().Lang != "ms" {
@@ -45,7 +45,7 @@ func TestAVerdictComesAfterTheEvents(t *testing.T) {
 	l, p := start(t)
 	var a collector
 	delivered := ""
-	l.FollowWithVerdict("run-a", Judged{"en", "", func(o *wire.Verdict) { delivered += o.Headline }}, a.deliver)
+	l.FollowWithVerdict("run-a", Judged{Lang: "en", Tell: func(o *wire.Verdict) { delivered += o.Headline }}, a.deliver)
 	l.Opened()
 	events := sampleRun(10)
 	l.Received(batch(p.lastAsk().ID, events[:4], true))

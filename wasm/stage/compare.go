@@ -149,7 +149,7 @@ func (c *comparison) draw() {
 		return
 	}
 	if b := &t.Branches()[i]; c.other == nil || c.other.link != b.Link {
-		c.other = c.cache.load(b, shown)
+		c.other = c.cache.load(b, shown, wholeRun)
 		c.cache.pinned = c.other
 	}
 	if inputs := (comparisonInputs{c.other, shown, c.history.branchesID()}); c.inputs != inputs && c.playback.incoming == nil {

@@ -21,6 +21,7 @@ func (s *Stage) Framed() {
 	if !s.enabled {
 		return
 	}
+	s.prefetch.update()
 	s.syncViews()
 	s.compare.draw()
 	s.console.update()

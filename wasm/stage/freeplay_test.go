@@ -67,6 +67,8 @@ func TestAnUntouchedShopWaitsWhereItsHintApplies(t *testing.T) {
 		r.playFor(5 * wall.Second)
 		r.s.Do("tap", "node:n1")
 		r.playFor(wall.Second)
+		r.s.playback.shown.want(wholeRun)
+		r.answer()
 		if r.f.Player().Playing() == reducedMotion || r.s.playback.lastStaleWrite() == nil {
 			t.Errorf("reduced motion: %t; after a late tap, playing: %t, and the actions are %+v", reducedMotion, r.f.Player().Playing(), r.currentRun().Actions)
 		}

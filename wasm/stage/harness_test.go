@@ -169,11 +169,23 @@ func (r *harness) respond(q wire.Question) {
 		b.Same = commonPrefix(r.trace(a.Base)[:a.Have], events)
 		from = b.Same
 	}
-	for from < len(events) {
-		to := min(from+wire.MaxBatch, len(events))
+	end := len(events)
+	if a.Part { // up to the first event of the second instant after Until
+		end = from
+		for latest, instants := a.Until, 0; end < len(events) && instants < 2; end++ {
+			if events[end].T > latest {
+				latest, instants = events[end].T, instants+1
+			}
+		}
+	}
+	for from < end {
+		to := min(from+wire.MaxBatch, end)
 		b.Events, b.More = events[from:to], to < len(events)
 		r.v.Link().Received(wire.AppendBatch(nil, b))
 		from, b.Same = to, 0
+	}
+	if end < len(events) {
+		r.v.Link().Received(wire.AppendPartEnd(nil, wire.PartEnd{ID: a.ID, Next: end, RunEnd: events[len(events)-1].T}))
 	}
 	if a.Lang != "" && !r.noVerdicts {
 		v := verdict.Judge(r.serverPhrases, pointers(events))

@@ -20,7 +20,8 @@ type loadedRun struct {
 	link     string
 	puzzle   *puzzle // the challenge that the server grades it against, or nil
 	events   []*trace.Event
-	complete bool // whether all events have arrived
+	complete bool       // whether all events have arrived
+	wanted   trace.Time // the time up to which they have been requested; 0 while another run has priority
 	player   *player.Player
 	feed     *link.Feed
 	lastUsed int // runCache.useCount at the last use

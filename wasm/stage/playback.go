@@ -17,6 +17,8 @@ type playback struct {
 	transition transition // how to show the incoming run
 	switches   int        // how many times the shown run has been replaced
 	rested     bool       // playback has stopped on an answer in this frame
+
+	whenComplete []func() // see deferUntilComplete
 }
 
 // transition describes where to put the playhead, and what else to do, when the incoming run

@@ -25,7 +25,7 @@ func (r *replay) cancel() { r.link = "" }
 // startIfReady starts the requested replay if its verdict has arrived.
 func (r *replay) startIfReady() {
 	link, l := r.link, r.playback.shown
-	if link == "" || r.playback.incoming != nil || l.verdict == nil {
+	if link == "" || r.playback.incoming != nil || l.verdict == nil || !l.complete {
 		return
 	}
 	r.cancel()

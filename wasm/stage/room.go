@@ -73,6 +73,7 @@ func (f *roomFollower) pausedIn(l *loadedRun) bool {
 // seeks nor repeats the screen reader announcement.
 func (f *roomFollower) catchUp() {
 	p, to := f.playback.shown.player, f.target
+	f.playback.shown.want(wholeRun)
 	p.SetSpeed(to.Speed)
 	destination, animating := p.Destination()
 	script := p.Moment().Script

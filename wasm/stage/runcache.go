@@ -27,17 +27,19 @@ type runCache struct {
 }
 
 // load returns the run of branch b, and starts streaming it unless it is cached. If base is not
-// nil, the server skips the events that both runs start with, and base's are reused.
-func (c *runCache) load(b *tree.Branch, base *loadedRun) *loadedRun {
+// nil, the server skips the events that both runs start with, and base's are reused. The run is
+// loaded up to a time, which must be wholeRun if there is no base.
+func (c *runCache) load(b *tree.Branch, base *loadedRun, until trace.Time) *loadedRun {
 	c.useCount++
 	puzzle := c.rules.current()
 	for _, l := range c.runs {
 		if l.link == b.Link && l.puzzle == puzzle {
 			l.lastUsed = c.useCount
+			l.want(until)
 			return l
 		}
 	}
-	l := &loadedRun{run: b.Run, link: b.Link, puzzle: puzzle, player: player.New(0, 0), lastUsed: c.useCount}
+	l := &loadedRun{run: b.Run, link: b.Link, puzzle: puzzle, wanted: until, player: player.New(0, 0), lastUsed: c.useCount}
 	onEvents := func(events []trace.Event, complete bool) {
 		c.onEvents(l, events, complete)
 		c.figure.Update()
@@ -53,10 +55,17 @@ func (c *runCache) load(b *tree.Branch, base *loadedRun) *loadedRun {
 		l.feed = c.link.FollowWithVerdict(b.Link, judged, onEvents)
 	} else {
 		have := base.events
-		l.feed = c.link.FollowFrom(b.Link, link.Base{Run: base.link, Have: len(have), Adopt: func(same int) {
+		from := link.Base{Run: base.link, Have: len(have), Adopt: func(same int) {
 			l.events = have[:same:same]
 			l.player = player.Adopt(base.player, same)
-		}}, judged, onEvents)
+		}}
+		if until != wholeRun {
+			from.Until, from.EndPart = until, func(runEnd trace.Time) {
+				l.player.EndPart(runEnd)
+				onEvents(nil, false)
+			}
+		}
+		l.feed = c.link.FollowFrom(b.Link, from, judged, onEvents)
 	}
 	c.runs = append(c.runs, l)
 	c.evict()

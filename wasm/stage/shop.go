@@ -52,6 +52,10 @@ func (c *shopControls) toggle(name string) {
 	if c.playback.deferUntilShown(c.toggle, name) {
 		return
 	}
+	l := c.playback.shown
+	if hasStaleWrite := l.hasAnswer() && l.answer.Rests; !hasStaleWrite && c.playback.deferUntilComplete(func() { c.toggle(name) }) {
+		return
+	}
 	which, on := shop.Fencing, c.experiments.fenced()
 	if name == "watchdog" {
 		which, on = shop.Watchdog, c.playback.shown.events[0].Clients[0].Watchdog > 0

@@ -147,6 +147,7 @@ func TestOnlyAnUntouchedShopReopensByItself(t *testing.T) {
 		r := openShop(t, 3*wall.Second)
 		if touched {
 			r.s.Do("tap", "node:s1")
+			r.s.playback.incoming.want(wholeRun)
 			r.answer()
 		}
 		r.f.Player().SetPosition(r.f.Player().Length()-wall.Second, 0)

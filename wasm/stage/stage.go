@@ -29,6 +29,7 @@ type Stage struct {
 	diagram  diagram
 	timeline timeline
 	tabs     tabs
+	prefetch prefetch
 	outcome  outcomeChange
 	dialogs  dialogs
 
@@ -99,6 +100,7 @@ func New(v *viewer.Viewer, figure viewer.View, view View, page Page, scene viewe
 		diagram:  diagram{view: view, playback: &s.playback},
 		timeline: timeline{view: view},
 		tabs:     tabs{view: view, names: tabList},
+		prefetch: prefetch{view: view, page: page, playback: &s.playback, history: &s.history, tabs: &s.tabs, inRoom: inRoom},
 		outcome:  outcomeChange{view: view, phrases: phrases, figure: f, link: link, playback: &s.playback},
 		dialogs:  dialogs{view: view, figure: f, playback: &s.playback},
 
@@ -118,7 +120,7 @@ func New(v *viewer.Viewer, figure viewer.View, view View, page Page, scene viewe
 		switcher: switcher{
 			phrases: phrases, figure: f,
 			playback: &s.playback, history: &s.history, cache: &s.cache, dialogs: &s.dialogs,
-			address: &s.address, diagram: &s.diagram, outcome: &s.outcome,
+			address: &s.address, diagram: &s.diagram, outcome: &s.outcome, prefetch: &s.prefetch,
 		},
 		editor: editor{
 			phrases: phrases, figure: f,

@@ -18,6 +18,7 @@ type switcher struct {
 	playback *playback
 	history  *history
 	cache    *runCache
+	prefetch *prefetch
 	dialogs  *dialogs
 	address  *addressBar
 	diagram  *diagram
@@ -28,7 +29,7 @@ type switcher struct {
 func (s *switcher) showFirst(v *tree.View) {
 	scene := s.figure.Scene()
 	s.history.commit()
-	l := s.cache.load(s.history.current(), nil)
+	l := s.cache.load(s.history.current(), nil, wholeRun)
 	s.playback.shown = l
 	if v.Happened >= 0 || l.link != scene.Run || v.At != scene.Start {
 		l.player.SeekTo(v.At, v.Happened)
@@ -56,7 +57,10 @@ func (s *switcher) show(to *transition) {
 	}
 	p.transition = *to
 	p.transition.play = to.play || p.shown.player.Playing()
-	p.incoming = s.cache.load(s.history.current(), p.shown)
+	if to.seamless {
+		p.shown.want(0) // a new part would replace the script that draws the taps
+	}
+	p.incoming = s.cache.load(s.history.current(), p.shown, s.prefetch.firstPart(to))
 	s.figure.Hold(!to.seamless)
 	s.finishIfLoaded(p.incoming)
 }
@@ -64,10 +68,16 @@ func (s *switcher) show(to *transition) {
 // finishIfLoaded shows l if it is the incoming run and its events have reached the target time.
 func (s *switcher) finishIfLoaded(l *loadedRun) {
 	to := s.playback.transition
-	if l != s.playback.incoming || !l.player.Ready() || !l.player.LoadedThrough(to.at) {
+	if l != s.playback.incoming {
 		return
 	}
-	if !l.complete && (to.seamless || to.order > 0) {
+	if l.player.Steps() > 0 && !(l.player.Ready() && l.player.LoadedThrough(s.playback.now())) {
+		l.want(wholeRun) // the playhead has left its part
+	}
+	if !l.player.Ready() || !l.player.LoadedThrough(to.at) {
+		return
+	}
+	if !l.player.LoadedThrough(l.wanted) && (to.seamless || to.order > 0) {
 		return
 	}
 	s.playback.incoming = nil

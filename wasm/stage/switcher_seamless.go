@@ -17,6 +17,7 @@ func (p *playback) forgetTaps() {
 // continueIn shows l from the frame that is on screen.
 func (s *switcher) continueIn(l *loadedRun) {
 	old := s.playback.shown.player
+	defer old.PendingMove()(l.player)
 	from, playing, now := old.Moment(), old.Playing(), old.Time()
 	for _, e := range from.Script.Expected() {
 		now = e.T

@@ -11,6 +11,7 @@ import (
 	"lockstep/web/thing"
 	"lockstep/web/tree"
 	"lockstep/web/wall"
+	"lockstep/web/wire"
 )
 
 // tapTimeout is how long playback waits for a tap's run.
@@ -118,7 +119,9 @@ func (t *taps) undoIfFailed() {
 	feed, m := t.playback.incoming.feed, t.playback.shown.player.Moment()
 	problem := t.phrases.Say("tap.unreachable")
 	reachable := t.link.Status() == link.Open || t.link.Status() == link.Connecting // a room connects on demand
-	if feed.Problem() != "" {
+	if feed.Reason() == wire.ReasonBusy {                                           // the usual text offers to retry the request
+		problem = t.phrases.Say("tap.busy")
+	} else if feed.Problem() != "" {
 		problem = viewer.Problem(t.phrases, feed)
 	} else if reachable && m.Overrun < tapTimeout {
 		return

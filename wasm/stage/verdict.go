@@ -83,12 +83,12 @@ func (v *verdictPanel) drawDecided() {
 // seek moves the playhead to the event that decides the outcome, and reveals the verdict.
 func (v *verdictPanel) seek() {
 	switch o := v.playback.shown.verdict; {
-	case o == nil:
+	case o == nil, v.playback.deferUntilComplete(v.seek):
 		return
 	case o.Seq >= 0:
 		v.playback.pauseAtEvent(o.Seq)
 	default:
-		v.playback.pauseAt(v.decidedAt)
+		v.playback.pauseAt(lastDecisiveTime(v.playback.shown.events))
 	}
 	v.asked = true
 }

@@ -208,7 +208,7 @@ func (f *Figure) Scrub(value int) {
 	p := f.player
 	p.Seek(to)
 	// Of the steps that share a value, show the last. The left end stays the start of the run.
-	for next := p.Shown() + 1; value > 0 && next < p.Steps() && p.StepPosition(next).Milliseconds() <= value; next++ {
+	for next := p.Shown() + 1; value > 0 && !p.Waiting() && next < p.Steps() && p.StepPosition(next).Milliseconds() <= value; next++ {
 		p.SeekStep(next)
 	}
 	f.scrub.move()

@@ -53,6 +53,11 @@ func (p *Player) NextBeat() {
 		p.StopAtBeat(to)
 	}
 	m := p.captionMoment()
+	// Where a beat rests depends on the beat after it.
+	if all := p.script.Captions; p.lacksParts() && (len(all) < 2 || m.Landed(&all[len(all)-2])) {
+		p.whenLoaded((*Player).NextBeat)
+		return
+	}
 	if n, ok := m.Step(); ok && n < pacing.LastStep {
 		p.PlayToBeat(p.script.Steps[n+1].Rest)
 		return

@@ -123,7 +123,14 @@ func (p *Player) End() {
 }
 
 // Seek moves to the step nearest to position w. No Seek method starts or pauses playback.
-func (p *Player) Seek(w wall.Span) { p.moveToStep(p.nearest(w)) }
+func (p *Player) Seek(w wall.Span) {
+	if !p.lacksParts() || w <= p.maxPosition() {
+		p.moveToStep(p.nearest(w))
+		return
+	}
+	share := float64(w) / float64(p.Length()) // the length is only an estimate so far
+	p.whenLoaded(func(p *Player) { p.Seek(wall.Span(share * float64(p.Length()))) })
+}
 
 // SeekStep moves to a step, clamped to the loaded ones.
 func (p *Player) SeekStep(step int) { p.moveToStep(max(min(step, p.last()), 0)) }

@@ -22,16 +22,21 @@ func (p *Player) Moment() pacing.Moment {
 // one waits until it has doubled or is complete.
 const shortRun = 1000
 
-// pace computes the positions and marks of all steps. New events can move earlier ones, for example
-// by showing that a retry fails, so the playhead keeps its step and not its position.
+// pace lays out the steps again if enough events have arrived.
 func (p *Player) pace() {
-	if p.paceOnce && !p.loaded {
+	if paced := len(p.script.Cues); p.loaded || !p.paceOnce && (paced <= shortRun || len(p.events) >= 2*paced) {
+		p.layOut()
+	}
+}
+
+// layOut computes the positions and marks of all steps. New events can move earlier ones, for example
+// by showing that a retry fails, so the playhead keeps its step and not its position.
+func (p *Player) layOut() {
+	steps := p.steps.steps
+	if len(steps) == len(p.positions) {
 		return
 	}
-	steps, paced := p.steps.steps, len(p.script.Cues)
-	if len(steps) == len(p.positions) || !p.loaded && paced > shortRun && len(p.events) < 2*paced {
-		return
-	}
+	shown := p.Moment()
 	step, before, old := p.Shown(), p.at, p.positions
 	p.script, p.positions, p.marks = pacing.New(p.checkpoints.origin, p.events), make([]wall.Span, len(steps)), [Lanes][]Mark{}
 	for i, s := range steps {
@@ -45,6 +50,9 @@ func (p *Player) pace() {
 		p.exact.at = p.at
 	default:
 		p.at = min(p.positions[step]+before-old[step], p.positions[step+1]-1)
+	}
+	if p.runEnd > 0 && p.ready {
+		shown.ContinueIn(p.script) // a tap that is drawn ahead of the playhead stays
 	}
 	if p.halts.startedAt == before {
 		p.halts.startedAt = p.at

@@ -20,8 +20,9 @@ const maxTick = 100 * wall.Millisecond
 // Player is a playhead over one run. Create it with [New].
 type Player struct {
 	events    []*trace.Event
-	loaded    bool // all events have been added
-	paceOnce  bool // nothing is shown until then, because the run is long and a tap waits for all of it
+	loaded    bool       // all events have been added
+	paceOnce  bool       // the run is long, so it is paced only then and at the end of a part
+	runEnd    trace.Time // the time of its last event if it arrives in parts, or else 0
 	steps     stepper
 	script    *pacing.Script
 	positions []wall.Span // each step's wall time from the start, at normal speed
@@ -177,8 +178,9 @@ func (p *Player) Position() wall.Span {
 	return p.at
 }
 
-// Length returns the maximum of Position among the loaded steps.
-func (p *Player) Length() wall.Span { return p.maxPosition() }
+// Length returns the maximum of Position among the loaded steps. After [Player.EndPart], it adds an
+// estimate for the rest of the run.
+func (p *Player) Length() wall.Span { return p.maxPosition() + p.missingLength() }
 
 // Time returns the simulated time on display.
 func (p *Player) Time() trace.Time { return p.exactTimeAt(p.Position()) }

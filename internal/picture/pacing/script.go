@@ -91,6 +91,7 @@ func New(origin *trace.State, events []*trace.Event) *Script {
 	showSteps(told, items)
 	if shop.In(start) {
 		hurryRoutine(told, items)
+		items = closePart(items)
 	}
 	if origin == nil { // a live session shows only what was observed
 		items = derive(start, items)

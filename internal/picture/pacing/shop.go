@@ -41,6 +41,16 @@ func hurryRoutine(told []beats.Beat, items []*item) {
 	}
 }
 
+// closePart gives an unfinished shop an end. Otherwise, the retries after its last news would take no
+// time, whereas in the whole run they pass in real time.
+func closePart(items []*item) []*item {
+	if len(items) == 0 || items[len(items)-1].Kind == trace.End {
+		return items
+	}
+	end := &trace.Event{Kind: trace.End, T: items[len(items)-1].T}
+	return append(items, &item{Event: end, shown: true, quick: true, derived: true})
+}
+
 func (x *exchange) setQuick(quick bool) {
 	for _, c := range x.calls {
 		for _, f := range [...]*Flight{c.request, c.reply} {
