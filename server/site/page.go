@@ -26,29 +26,28 @@ type page struct {
 	last        atomic.Pointer[pageBody] // the body for the latest origin only, because clients choose the Host header
 }
 
-// pageBody is a page as served at one origin.
+// pageBody is a page as served at one origin. It keeps only the compressed form, which browsers request.
 type pageBody struct {
 	origin string
-	html   []byte
 	gzip   func() []byte
 	etag   string // without quotes
 }
 
-func newPage(html []byte, lang string) *page { return &page{lang: lang, html: html} }
+// newPage copies html, because a buffer has up to twice the capacity that it needs.
+func newPage(html []byte, lang string) *page { return &page{lang: lang, html: bytes.Clone(html)} }
 
 func (p *page) bodyAt(origin string) *pageBody {
 	if body := p.last.Load(); body != nil && body.origin == origin {
 		return body
 	}
-	html := withOrigin(p.html, origin)
-	sum := sha256.Sum256(html)
-	body := &pageBody{origin: origin, html: html, etag: hex.EncodeToString(sum[:12])}
+	sum := sha256.Sum256(withOrigin(p.html, origin))
+	body := &pageBody{origin: origin, etag: hex.EncodeToString(sum[:12])}
 	body.gzip = sync.OnceValue(func() []byte {
 		var b bytes.Buffer
 		z := gzip.NewWriter(&b)
-		z.Write(html) // writing to a buffer cannot fail
+		z.Write(withOrigin(p.html, origin)) // writing to a buffer cannot fail
 		z.Close()
-		return b.Bytes()
+		return bytes.Clone(b.Bytes())
 	})
 	p.last.Store(body)
 	return body
@@ -63,10 +62,13 @@ func (p *page) serve(w http.ResponseWriter, r *http.Request) {
 	h.Set("Cache-Control", "no-cache") // browsers may store it, but must revalidate
 	h.Set("Vary", "Accept-Encoding")
 	served := p.bodyAt(remote.Origin(r))
-	body, etag := served.html, served.etag
+	var body []byte
+	etag := served.etag
 	if acceptsGzip(r) {
 		h.Set("Content-Encoding", "gzip")
 		body, etag = served.gzip(), etag+"-gzip"
+	} else {
+		body = withOrigin(p.html, served.origin)
 	}
 	h.Set("ETag", `"`+etag+`"`)
 	http.ServeContent(w, r, "", time.Time{}, bytes.NewReader(body))

@@ -34,16 +34,18 @@ func init() { scenario.RegisterFileRunner(NewPool(runs.ProgramSlots())) }
 type Pool struct {
 	slots      chan struct{}
 	timeout    time.Duration
+	maxIdle    time.Duration
 	background bool
 
-	mu   sync.Mutex
-	idle []*subprocess // in the order in which they became idle
+	mu      sync.Mutex
+	idle    []*subprocess // in the order in which they became idle
+	reaping bool          // a call of reap is scheduled
 }
 
 // NewPool returns a pool of at most size workers, which start on demand. They exit when
-// this process does.
+// they have been idle for a while, or when this process does.
 func NewPool(size int) *Pool {
-	return &Pool{slots: make(chan struct{}, size), timeout: workerTimeout}
+	return &Pool{slots: make(chan struct{}, size), timeout: workerTimeout, maxIdle: maxIdle}
 }
 
 // NewBackgroundPool is like [NewPool], but its workers have a lower priority than this process.
@@ -91,9 +93,7 @@ func (p *Pool) do(r *request) (*response, error) {
 	if err != nil || timedOut || result.Spent {
 		w.stop()
 	} else {
-		p.mu.Lock()
-		p.idle = append(p.idle, w)
-		p.mu.Unlock()
+		p.putIdle(w)
 	}
 	switch {
 	case timedOut:
@@ -170,6 +170,7 @@ type subprocess struct {
 	responses *gob.Decoder
 	stderr    prefixWriter
 	entry     string // the entry file of its last run
+	idleSince time.Time
 }
 
 func startSubprocess() (*subprocess, error) {
