@@ -14,7 +14,7 @@
 //	/{lang}/room[/{code}]       rooms, in which a presenter leads an audience
 //	/{lang}/class[/{code}]      classes, which collect learners' results
 //	/docs/                      the manual
-//	/sitemap.xml                the public pages, for search engines
+//	/sitemap.xml, /robots.txt   the public pages, for search engines
 //	/static/                    assets, from package web
 //	/ws                         the WebSocket, from package socket
 //	/healthz, /readyz           liveness and readiness

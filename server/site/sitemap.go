@@ -52,6 +52,11 @@ func (s *sitemap) register(mux *http.ServeMux) error {
 		io.WriteString(w, xml.Header)
 		xml.NewEncoder(w).Encode(set) // fails only if the client has disconnected
 	})
+	mux.HandleFunc("GET /robots.txt", func(w http.ResponseWriter, r *http.Request) {
+		w.Header().Set("Content-Type", "text/plain; charset=utf-8")
+		w.Header().Set("Cache-Control", "no-cache")
+		io.WriteString(w, "User-agent: *\nDisallow:\n\nSitemap: "+s.layout.rootURL(r)+"sitemap.xml\n")
+	})
 	return nil
 }
 

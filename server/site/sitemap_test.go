@@ -26,6 +26,9 @@ func TestSitemapListsCanonicalPages(t *testing.T) {
 	const origin = "http://one.test"
 	s, _ := newSite(t)
 	listed := readSitemap(t, s, origin)
+	if robots := get(s, origin+"/robots.txt").Body.String(); !strings.Contains(robots, "\nSitemap: "+origin+"/sitemap.xml\n") {
+		t.Errorf("robots.txt is %q", robots)
+	}
 	for _, path := range []string{"/en/", "/ms/glossary", "/zh/lesson/first", "/en/lesson/second", "/ms/play/redlock", "/docs/", "/docs/check"} {
 		if !slices.Contains(listed, origin+path) {
 			t.Errorf("%s is missing from %q", path, listed)

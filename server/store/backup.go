@@ -36,7 +36,10 @@ func Backup(ctx context.Context, dir, file string) error {
 	}
 	defer db.Close()
 	var id int
-	if err := db.QueryRowContext(ctx, "PRAGMA application_id").Scan(&id); err != nil {
+	if err := db.QueryRowContext(ctx, "PRAGMA application_id").Scan(&id); isReadOnly(err) {
+		// SQLite's immutable mode could read it, but would miss the write-ahead log.
+		return fmt.Errorf("cannot open %s: %w. A backup needs write access to the folder and its files. Run it as their owner, or stop the server, copy the whole folder to a writable place and back up the copy", path, err)
+	} else if err != nil {
 		return explain(path, err)
 	}
 	if id != applicationID {

@@ -196,8 +196,18 @@ func explain(path string, err error) error {
 		return fmt.Errorf("%s is in use by another Lockstep server. Stop it, or choose another folder", path)
 	case IsDiskFull(err):
 		return fmt.Errorf("%s cannot be written: %w. Is the disk full?", path, err)
-	case code == sqlite3.SQLITE_READONLY, code == sqlite3.SQLITE_CANTOPEN, code == sqlite3.SQLITE_PERM:
+	case isReadOnly(err):
 		return fmt.Errorf("%s cannot be written: %w. Check the owner and permissions of the folder and its files", path, err)
 	}
 	return fmt.Errorf("%s: %w", path, err)
+}
+
+// isReadOnly reports whether SQLite lacks write access to the database or its folder.
+func isReadOnly(err error) bool {
+	sqliteErr, ok := errors.AsType[*sqlite.Error](err)
+	if !ok {
+		return false
+	}
+	code := sqliteErr.Code() & 0xff
+	return code == sqlite3.SQLITE_READONLY || code == sqlite3.SQLITE_CANTOPEN || code == sqlite3.SQLITE_PERM
 }

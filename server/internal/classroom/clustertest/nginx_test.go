@@ -90,6 +90,9 @@ func TestNginxAvoidsFrozenServer(t *testing.T) {
 		}
 	}
 	journey()
+	if status, _ := get(c.url, nil); status != http.StatusOK && status != http.StatusMovedPermanently {
+		t.Errorf("without the last slash, the status is %d", status)
+	}
 	expect("/metrics", http.StatusNotFound)
 	expect("/en/lesson/fencing?long="+strings.Repeat("x", 64<<10), http.StatusOK)
 
