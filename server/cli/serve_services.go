@@ -2,11 +2,15 @@ package cli
 
 import (
 	"context"
+	"crypto/sha256"
+	"encoding/hex"
 	"errors"
 	"fmt"
 	"log/slog"
+	"maps"
 	"os"
 	"runtime"
+	"slices"
 
 	"github.com/prometheus/client_golang/prometheus"
 	"github.com/prometheus/client_golang/prometheus/collectors"
@@ -25,8 +29,9 @@ import (
 	"lockstep/web"
 )
 
-// traceMemory is the size of the trace cache in bytes.
-const traceMemory = 64 << 20
+// traceMemory is the size of the pool's trace cache in bytes. It has room for the longest run. The
+// socket serves most requests from its own cache of packed traces.
+const traceMemory = 24 << 20
 
 // services are the parts of a server that outlive a content reload: connections, rate
 // limits and metrics.
@@ -35,6 +40,7 @@ type services struct {
 	storage  *storage
 	log      *slog.Logger
 	assets   site.Assets
+	build    string // see buildID
 	metrics  *prometheus.Registry
 	pool     *runs.Pool
 	hub      *socket.Hub
@@ -49,9 +55,11 @@ type services struct {
 
 func (c *serveCommand) startServices(options serveOptions, storage *storage, content *content, log *slog.Logger) (s *services, err error) {
 	s = &services{options: options, storage: storage, log: log, metrics: prometheus.NewRegistry()}
-	if s.assets, err = c.loadAssets(); err != nil {
+	assets, err := c.loadAssets()
+	if err != nil {
 		return nil, err
 	}
+	s.assets, s.build = assets, buildID(assets)
 	s.pool = runs.NewLibraryPool(runtime.GOMAXPROCS(0), traceMemory, content.library)
 	s.hub = socket.NewHub(s.pool, content.phrases, content.course, log, socket.DefaultLimits())
 	s.metrics.MustRegister(collectors.NewGoCollector(), collectors.NewProcessCollector(collectors.ProcessCollectorOpts{}))
@@ -72,6 +80,12 @@ func (c *serveCommand) startServices(options serveOptions, storage *storage, con
 		s.demos = livepage.NewHost(s.rooms, demoLauncher{})
 	}
 	return s, nil
+}
+
+// buildID identifies the version and its assets. It is the same on every platform.
+func buildID(assets *web.Assets) string {
+	sum := sha256.Sum256(fmt.Append(nil, versionLine(buildCommit, ""), slices.Sorted(maps.Keys(assets.Files()))))
+	return hex.EncodeToString(sum[:6])
 }
 
 // loadAssets reads the folder of --assets, or else the embedded assets.

@@ -22,7 +22,7 @@ func (c *serveCommand) buildSite(ctx context.Context, s *services, content *cont
 		Habits: content.pitfalls, Groups: content.groups, WatchVersion: content.watchVersion,
 
 		Assets: s.assets, Runs: s.pool, Socket: s.hub, Log: s.log, Model: s.model, AskLimiter: s.ask,
-		Rooms: s.rooms, Token: c.InstructorToken, TokenGate: s.tokens, RoomKeep: c.RoomKeep, Demos: s.demos,
+		Rooms: s.rooms, Build: s.build, Token: c.InstructorToken, TokenGate: s.tokens, RoomKeep: c.RoomKeep, Demos: s.demos,
 		Ready: s.storage.ready, InMemory: s.storage.inMemory, Progress: s.progress, Classes: s.classes,
 		Metrics: promhttp.HandlerFor(s.metrics, promhttp.HandlerOpts{}), FrameAncestors: s.options.frameAncestors,
 	}

@@ -24,6 +24,8 @@ type textFrame struct {
 	You *room.MemberView `json:"you,omitempty"`
 	Own *ownerView       `json:"own,omitempty"`
 
+	Build string `json:"build,omitempty"`
+
 	Ack     *int         `json:"ack,omitempty"`
 	Receipt string       `json:"receipt,omitempty"` // set when a vote is acknowledged
 	No      *int         `json:"no,omitempty"`

@@ -65,7 +65,7 @@ func (m *member) serve(request joinRequest) {
 		}
 		m.room.do(context.Background(), func(time.Time) { m.room.removeMember(m) })
 	}
-	m.ws.Serve(read, func() { m.room.safely(func() { m.write(request.keepalive) }) })
+	m.ws.Serve(read, func() { m.room.safely(func() { m.write(request) }) })
 }
 
 // join joins the room, or closes the connection and returns false.

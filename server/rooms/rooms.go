@@ -49,6 +49,9 @@ type Config struct {
 	Redis *redisconn.Client
 
 	Classes classCodes // nil if there are no classes
+
+	// Build identifies the pages that this server serves. A page of another build reloads.
+	Build string
 }
 
 // classCodes is an interface, and not a function, so that [Config] stays comparable.
@@ -64,6 +67,7 @@ type Rooms struct {
 	journal    roomLog
 	shared     bool   // other servers use the journal too
 	server     string // identifies this process in leases
+	build      string
 	limits     Limits
 	log        *slog.Logger
 	metrics    *metrics
@@ -90,7 +94,7 @@ type Rooms struct {
 
 func newRooms(config Config) *Rooms {
 	return &Rooms{
-		limits: config.Limits, log: config.Log, classes: config.Classes,
+		limits: config.Limits, log: config.Log, classes: config.Classes, build: config.Build,
 		metrics: newMetrics(config.Metrics), pusher: newPusher(config.Pushes, config.Limits),
 		wrongCodes: ratelimit.New(config.Redis, "room-codes", config.Limits.WrongCodes),
 		newRooms:   ratelimit.New(config.Redis, "new-rooms", config.Limits.NewRooms),

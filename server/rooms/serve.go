@@ -67,14 +67,15 @@ type joinRequest struct {
 	epoch string
 	seq   int
 
-	keepalive bool // the client wants keepalive frames
+	keepalive bool   // the client wants keepalive frames
+	build     string // that served the page, or "" if it does not say
 }
 
 // parseJoinRequest reads a handshake's cookies and query. found is nil if there is no such
 // room.
 func parseJoinRequest(r *http.Request, found *Room) joinRequest {
 	query := r.URL.Query()
-	request := joinRequest{cookie: PersonID(r), epoch: query.Get("epoch"), keepalive: query.Has("keepalive")}
+	request := joinRequest{cookie: PersonID(r), epoch: query.Get("epoch"), keepalive: query.Has("keepalive"), build: query.Get("build")}
 	request.seq, _ = strconv.Atoi(query.Get("seq")) // 0 if missing or invalid
 	if found != nil {
 		request.key = keyOf(r, found.code)

@@ -13,9 +13,12 @@ import (
 const keepaliveInterval = 3 * time.Second
 
 // write sends queued frames until the connection closes.
-func (m *member) write(keepalive bool) {
+func (m *member) write(request joinRequest) {
+	if request.build != "" && request.build != m.rooms.build {
+		m.writeMessage(personalMessage(textFrame{Build: m.rooms.build})) // after an error, the next write fails too
+	}
 	var heartbeat func() error
-	if keepalive {
+	if request.keepalive {
 		heartbeat = func() error { return m.writeMessage(message{kind: websocket.TextMessage, bytes: []byte("{}")}) }
 	}
 	send := func(struct{}) error { return m.drainQueue() }

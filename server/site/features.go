@@ -112,7 +112,7 @@ func roomFeatures(c *Config, layout *pageLayout, errors *errorPages, csrf *http.
 	content := &roomContent{course: c.Course, library: c.Library, phrases: c.Phrases, log: c.Log}
 	classRooms := &classRooms{classes: c.Classes, rooms: c.Rooms}
 	pages := &roomPages{
-		classes: classRooms, loader: loader, views: &roomViewBuilder{content: content, stage: stage, library: c.Library, runs: c.Runs},
+		classes: classRooms, loader: loader, views: &roomViewBuilder{content: content, stage: stage, library: c.Library, runs: c.Runs, buildID: c.Build},
 		forms: forms, keep: c.RoomKeep, inMemory: c.InMemory, cache: cache, layout: layout, errors: errors, log: c.Log,
 	}
 	features := []feature{

@@ -16,6 +16,7 @@ type roomView struct {
 	Owner   bool       // the page is for the person who opened the room
 	Scene   int        // index of the scene shown
 	Socket  string     // relative URL of the room's WebSocket
+	Build   string     // see Config.Build
 	Phrases string     // for the page's scripts; see phrase.Catalog.Lines
 	Own     string     // relative URL of the scene in the playground
 	Notice  string     // set if the scene is from an earlier engine or scenario version

@@ -19,6 +19,7 @@ type roomViewBuilder struct {
 	stage   *stageBuilder
 	library *scenario.Library
 	runs    Runs
+	buildID string
 }
 
 // build returns the public part of a room page: the current scene, and a template for
@@ -87,7 +88,7 @@ func (b *roomViewBuilder) buildScene(ctx context.Context, v *roomRequest, role s
 	page.Stage.Detail, page.Stage.Simple, page.Stage.Autoplay = "", false, false // the presenter decides these
 	up := strings.Repeat("../", strings.Count(rest, "/"))
 	page.Room = &roomView{
-		Code: string(v.code), Shown: v.code.Shown(), Role: role, Scene: v.index,
+		Code: string(v.code), Shown: v.code.Shown(), Role: role, Scene: v.index, Build: b.buildID,
 		Extra:  v.scene().Offered,
 		Socket: up + "../room/" + string(v.code) + "/ws", Own: up + playgroundPath(b.library, v.scene()), Notice: upgradeNotice(b.library, page.phrases, sceneRun),
 	}

@@ -67,6 +67,8 @@ type Config struct {
 	RoomKeep       time.Duration // retention after a room ends; 0 hides the deletion date
 	WatchVersion   string        // makes pages poll /watch and reload when it changes; empty for none
 	InMemory       bool          // rooms and synced progress are lost when the server stops
+
+	Build string // the same as in [rooms.Config]
 }
 
 // Rooms opens and finds rooms. Package rooms implements it.

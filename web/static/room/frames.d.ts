@@ -108,6 +108,8 @@ export interface Frame {
   head?: Head;
   you?: You;
   own?: Own;
+  /** The server's build, if it is not the page's. */
+  build?: string;
   ack?: number;
   /** With Redis, proof of the acknowledged vote. */
   receipt?: string;

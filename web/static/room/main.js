@@ -23,6 +23,7 @@ import "./playhead.js";
 import "./status.js";
 import "./poll.js";
 import "./receipts.js";
+import "./upgrade.js";
 import "./desk.js";
 import "./custom-question.js";
 import "./demo.js";

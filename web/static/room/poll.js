@@ -48,6 +48,14 @@ const optionRow = (option, index) => create("li", {}, create("b", { textContent:
 let drawnChoice;
 let submitting = false;
 
+/** Reports whether the viewer has chosen an answer that the room has not recorded. */
+export function hasUnsentVote() {
+  const { poll } = state.room;
+  const form = find(".poll-form");
+  if (poll?.phase !== "open" || !(form instanceof HTMLFormElement)) return false;
+  return submitting || selectedChoice(poll, form) !== (recordedChoice(poll) ?? -1);
+}
+
 /** @param {Poll} poll */
 function createForm(poll) {
   drawnChoice = undefined;

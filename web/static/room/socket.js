@@ -91,6 +91,7 @@ export function connect() {
   const url = new URL(document.body.dataset.socket ?? "", location.href);
   url.protocol = url.protocol.replace("http", "ws");
   url.search = String(new URLSearchParams({ lang: document.documentElement.lang, role, keepalive: "1", seq: String(cursor.seq), epoch: cursor.epoch }));
+  url.searchParams.set("build", document.body.dataset.build ?? "");
   if (missing) url.searchParams.set("rejoin", "1"); // so that retries do not count as guessed codes
   const ws = socket = new WebSocket(url);
   dispatchEvent(new CustomEvent("lockstep-socket", { detail: ws })); // for ../proxy.js
@@ -107,13 +108,15 @@ function receive(data) {
   silent = 0;
   if (data === "{}") return; // a keepalive
   lastFrameAt = performance.now();
-  failures = 0;
-  missing = false;
   if (typeof data !== "string") {
     for (const listener of binaryListeners) listener(new Uint8Array(data));
     return;
   }
   const frame = JSON.parse(data);
+  if (!frame.build) { // a full room sends that too
+    failures = 0;
+    missing = false;
+  }
   settle(frame);
   for (const listener of frameListeners) listener(frame);
 }
