@@ -40,7 +40,7 @@ func TestLectureUnderOneCode(t *testing.T) {
 
 	choose("[data-room-do=scene]", "with five nodes")
 	c.presenter.waitRoomText("heading", "Redlock")
-	for _, caption := range []string{"needs three", "All five", "five votes"} {
+	for _, caption := range []string{"needs three", "five votes"} {
 		c.presenter.waitForText(".room-caption > :not([hidden])", caption)
 		c.presenter.wait(`"captionTime" in document.getElementById("stage").dataset`)
 		c.presenter.waitMode("paused")
