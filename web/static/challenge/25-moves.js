@@ -112,7 +112,7 @@
     showAnswer();
     if (changed) {
       text.classList.remove("asked");
-      announce();
+      if (stage.dataset.phase !== "browsing") announce(); // the player tells its own steps
     }
     requestAnimationFrame(() => { // the picture has its targets by then
       showMoment();
