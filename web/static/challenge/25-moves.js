@@ -86,6 +86,7 @@
     if (!focused || (focused.getClientRects().length > 0 && !focused.matches("svg.scene"))) return; // a removed target leaves it there
     const candidates = [".rounds-ending", "[data-tap] > .hit", ".repair-card:not(.failed)", ".repair-sliders input", ".moves .btn-main", "[data-do=step]", "[data-do=play]"];
     candidates.flatMap((selector) => all(selector)).find((element) => element.getClientRects().length > 0)?.focus({ preventScroll: true });
+    stage.querySelector(".host > svg:not(:focus)")?.removeAttribute("tabindex"); // or a tap beside a target would outline it
   };
 
   let announcedGoal = all(".goal:not([hidden]) h2")[0];
