@@ -56,7 +56,7 @@ func (l *load) holdVotes(voters int) {
 			})
 		}
 		voting.Wait()
-		l.command(presenter, `"do":"poll-close"`)
+		l.command(presenter, `"do":"poll-end"`)
 	})
 	text, _ := l.fetch("en/"+path+"/answers.csv", cookie, "")
 	rows, err := csv.NewReader(bytes.NewReader(text)).ReadAll()
