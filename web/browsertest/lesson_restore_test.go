@@ -64,6 +64,17 @@ func TestChallengeStateIsRestored(t *testing.T) {
 		t.Errorf("restored branches = %q, want two", got)
 	}
 
+	// So is one that an earlier engine saved.
+	old := *g.run()
+	old.Engine = "8"
+	start := old
+	start.Actions = nil
+	g.follow(".moves a.btn-main")
+	eval[bool](b, `localStorage.setItem("lockstep.lesson.releasing-safely.attempt.sell-twice", "`+start.Link()+` #r=`+old.Link()+`&t=60s"), true`)
+	b.navigate(f.address + "en/lesson/releasing-safely/sell-twice")
+	g = waitStage(b)
+	g.wait(solvedJS)
+
 	// An attempt that was saved for a different starting run is ignored.
 	g.follow(".moves a.btn-main")
 	eval[bool](b, `(name => {

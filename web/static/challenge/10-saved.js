@@ -51,9 +51,24 @@
   }
   if ("rounds" in stage.dataset) return; // a round always opens at its start
 
+  /**
+   * Returns a link's bytes without its engine version, which an upgrade changes. That follows the
+   * link's form and, after form 2, four bytes for the edition.
+   * @param {string} link
+   */
+  function withoutEngine(link = "") {
+    try {
+      const bytes = atob(link.replaceAll("-", "+").replaceAll("_", "/"));
+      const at = bytes.charCodeAt(0) > 2 ? 5 : 1;
+      return bytes.slice(0, at) + bytes.slice(at + 1 + bytes.charCodeAt(at));
+    } catch { // damaged storage
+      return "";
+    }
+  }
+
   // The URL's fragment is the attempt. It is dropped if the challenge's run has changed.
   const key = `lockstep.lesson.${challenge.replace("/", ".attempt.")}`;
   const [savedRun, fragment] = load(key).split(" ");
-  if (!location.hash && savedRun === run) history.replaceState(null, "", fragment);
+  if (!location.hash && withoutEngine(savedRun) === withoutEngine(run)) history.replaceState(null, "", fragment);
   addEventListener("lockstep-leaving", () => save(key, `${run} ${location.hash}`));
 })();
