@@ -20,6 +20,7 @@ const (
 	removesField
 	counts
 	expires
+	persists
 	deletes
 )
 
@@ -40,6 +41,7 @@ var syntaxes = map[string]syntax{
 	"WATCH": {verb: watches, stride: 1},
 
 	"SET": {verb: sets, minArgs: 2}, "SETNX": {verb: sets, minArgs: 2}, "MSETNX": {verb: sets, minArgs: 2, stride: 2},
+	"GETSET": {verb: sets, minArgs: 2}, "PERSIST": {verb: persists},
 	"SETEX": {verb: sets, minArgs: 3, ttl: "EX"}, "PSETEX": {verb: sets, minArgs: 3, ttl: "PX"},
 
 	"HSET": {verb: setsField, minArgs: 3}, "HMSET": {verb: setsField, minArgs: 3},
@@ -103,6 +105,8 @@ func (a *access) setOptions(options []string) (ok bool) {
 			a.ifPresent = true
 		case "KEEPTTL":
 			a.keepsTTL = true
+		case "PERSIST":
+			a.verb = persists
 		case "IFDEQ":
 			a.compares = true
 		case "IFEQ":

@@ -8,13 +8,15 @@ import (
 // A script is the latest command of a client, with the "lua" lines that have followed it.
 type script struct {
 	line     int
+	head     string
 	args     []string
+	watched  int  // the line of its WATCH, if a filter may have removed its MULTI
 	unit     int  // the first line of what runs atomically: this command, or its transaction
 	read     bool // it has read a value, so it may have compared a token
 	releases bool // it has removed something, so a key that it then sets only records that
 
-	overrun    *finding // reported at its end, unless it goes on to change overrunKey
-	overrunKey *key
+	pending    *finding // reported at its end, unless it goes on to change pendingKey
+	pendingKey *key
 }
 
 // A client is the state of a connection's transactions.
@@ -32,7 +34,7 @@ type watch struct {
 // begin notes a command that a client sent.
 func (c *checker) begin(cmd *command) {
 	c.endScript()
-	c.script = script{line: cmd.line, args: cmd.args, unit: cmd.line}
+	c.script = script{line: cmd.line, head: cmd.head, args: cmd.args, unit: cmd.line}
 	state, _ := c.clients.Get(cmd.client)
 	if state.open > 0 {
 		c.script.unit = state.multi
@@ -58,8 +60,8 @@ func (c *checker) begin(cmd *command) {
 }
 
 func (c *checker) endScript() {
-	if c.script.overrun != nil {
-		c.add(*c.script.overrun)
+	if c.script.pending != nil {
+		c.add(*c.script.pending)
 	}
 }
 
@@ -71,7 +73,7 @@ func (c *checker) atomicSince(line int, k *key, a *access) bool {
 	}
 	state, _ := c.clients.Peek(a.client)
 	watched, _ := c.watches.Peek(watch{a.client, k.id})
-	return state.open > 0 && watched > state.unwatched && line > watched
+	return state.open > 0 && watched > state.unwatched && line > watched || c.script.watched > 0 && line > c.script.watched
 }
 
 // watch notes a WATCH. Repeating one that is in force changes nothing.

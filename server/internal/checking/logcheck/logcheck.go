@@ -32,6 +32,9 @@ type checker struct {
 	watches  *simplelru.LRU[watch, int] // the line of each WATCH
 	script   script
 
+	unfiltered bool // the log has had a line that a search for a key would remove
+	lastChange change
+
 	flushed    map[uint16]int // the line of each database's last FLUSHDB
 	flushedAll int
 
@@ -39,6 +42,9 @@ type checker struct {
 	candidates            candidates
 	acquisitions          int
 	skipped, firstSkipped int
+	unreadable            string // the first line that is not a command
+	unjudged              commandNames
+	firstUnjudged         int
 	hasCommands           bool
 	released              bool
 	dropped               bool // a key was evicted before its release
@@ -78,12 +84,16 @@ func newTable[K comparable, V any](evicted func(K, V)) *simplelru.LRU[K, V] {
 func (c *checker) readLine(number int, text string, whole bool) {
 	cmd, ok := parse(text)
 	if !ok {
-		if text != "" && text != "OK" && text != "+OK" {
+		if text == "OK" || text == "+OK" {
+			c.unfiltered = true
+		} else if text != "" {
+			c.unreadable = cmp.Or(c.unreadable, text)
 			c.skip(number)
 		}
 		return
 	}
 	cmd.line, c.hasCommands = number, true
+	c.unfiltered = c.unfiltered || len(cmd.args) == 0
 	if !cmd.inScript() {
 		c.begin(&cmd)
 	}
@@ -95,6 +105,7 @@ func (c *checker) readLine(number int, text string, whole bool) {
 	case cmd.name == "FLUSHDB":
 		c.flushed[cmd.db] = number
 	case !known:
+		c.readUnknown(&cmd)
 	case cmd.cut || !whole && hasOptions || len(cmd.args) == 0:
 		c.skip(number)
 	default:
@@ -111,11 +122,17 @@ func (c *checker) skip(line int) {
 func (c *checker) execute(cmd *command, s syntax) {
 	for words := range slices.Chunk(cmd.args, cmp.Or(s.stride, len(cmd.args))) {
 		a, ok := newAccess(cmd, s, words)
+		id := keyID{cmd.db, unescape(words[0])}
+		followed := c.follows(id.name, cmd)
 		if !ok {
+			if followed {
+				c.leaveUnjudged(cmd)
+			}
 			return
 		}
-		if name := unescape(words[0]); c.follows(name) {
-			c.apply(c.track(keyID{cmd.db, name}), &a)
+		// Deleting an untracked key shows nothing, so it must not evict a lock.
+		if followed && (a.verb != deletes || c.keys.Contains(id)) {
+			c.apply(c.track(id), &a)
 		}
 		if cmd.inScript() {
 			c.script.read = c.script.read || a.verb == reads || a.verb == removesField
@@ -124,9 +141,16 @@ func (c *checker) execute(cmd *command, s syntax) {
 	}
 }
 
-func (c *checker) follows(name string) bool {
-	matches := func(p *pattern) bool { return p.matcher.MatchString(name) }
-	return len(name) <= maxNameBytes && (c.patterns == nil || slices.ContainsFunc(c.patterns, matches))
+// follows shows a command's key to every pattern, and reports whether that key is judged.
+func (c *checker) follows(name string, cmd *command) bool {
+	if len(name) > maxNameBytes {
+		return false
+	}
+	followed := c.patterns == nil
+	for _, p := range c.patterns {
+		followed = p.observe(name, cmd) || followed
+	}
+	return followed
 }
 
 // track returns a key's state. A new key may evict the one that has been unused for longest.

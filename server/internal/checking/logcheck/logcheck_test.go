@@ -14,6 +14,7 @@ import (
 
 	"lockstep/lessons"
 	"lockstep/server/internal/checking/lockcheck"
+	"lockstep/sim/redis"
 )
 
 // verdict lists the findings as "SEVERITY ID:LINE", or returns "refused".
@@ -139,7 +140,7 @@ const (
 var ruleCases = []struct{ name, steps, want string }{
 	{"lone SETNX", "A SETNX k token-of-A", "error crash-recovery:1"},
 	{"no TTL", "A set k token-of-A nx; A del k", "error crash-recovery:1"},
-	{"three mistakes", "A SETNX k 1; A EXPIRE k 9; A DEL secret k", "error crash-recovery:2, error owner-only-release:3, warning unique-token:1"},
+	{"three mistakes", "A SETNX k 1; 1ms; A EXPIRE k 9; A DEL secret k", "error crash-recovery:2, error owner-only-release:3, warning unique-token:1"},
 	{"no TTL in a script", scriptedSet + releaseA, "error crash-recovery:2"},
 	{"TTL in a transaction", "A MULTI; A SETNX k token-of-A; A EXPIRE k 9 NX; A EXEC;" + releaseA, ""},
 	{"renewal drops the TTL", acquireA + checkA + "lua SET k token-of-A;" + releaseA, "error crash-recovery:4"},
@@ -168,6 +169,26 @@ var ruleCases = []struct{ name, steps, want string }{
 	{"GETEX", acquireA + "A GETEX k EX 10", "error owner-only-renewal:2"},
 	{"a refused client sets the TTL", acquireA + "B MULTI; B SETNX k token-of-B; B EXPIRE k 10; B EXEC", "error owner-only-renewal:4"},
 	{"a result replaces the lock", acquireA + "A SET k done EX 60; B DEL k", "warning owner-only-renewal:2"},
+
+	{"PERSIST", acquireA + "A PERSIST k;" + releaseA, "error crash-recovery:2"},
+	{"GETEX PERSIST", acquireA + "A GETEX k PERSIST;" + releaseA, "error crash-recovery:2"},
+	{"GETSET", acquireA + checkA + "lua GETSET k token-of-A;" + releaseA, "error crash-recovery:4"},
+	{"TTL restored in one script", acquireA + checkA + "lua PERSIST k; lua EXPIRE k 9;" + releaseA, ""},
+
+	{"filtered release", acquireA + "A WATCH k; A GET k; A DEL k", "warning owner-only-release:4"},
+	{"filtered renewal", acquireA + "A WATCH k; A GET k; A EXPIRE k 20;" + releaseA, "warning owner-only-renewal:4"},
+	{"filtered acquisition", "A WATCH k; A GET k; A SET k token-of-A; A EXPIRE k 9; 1s; A DEL k", "warning mutual-exclusion:3, error owner-only-release:5"},
+	{"filtered TTL", "A SETNX k token-of-A; A EXPIRE k 9;" + releaseA, "warning crash-recovery:2"},
+	{"filtered script", acquireA + "A EVAL s 2 k owner token-of-A; lua DEL k", "warning owner-only-release:3"},
+	{"WATCH without MULTI", "A PING;" + acquireA + "A WATCH k; A GET k; A DEL k", "error owner-only-release:5"},
+	{"pipelined TTL", "A PING; A SETNX k token-of-A; A EXPIRE k 9", "error crash-recovery:3"},
+
+	{"quoted token", `A SET k \"token-of-A\" NX EX 9;` + checkA, "warning release-after-work:2"},
+	{"decoded token", `A SET k \"token-of-A\" NX EX 9;` + releaseA, ""},
+	{"a loser releases", "B SET k token-of-B NX EX 9;" + acquireA + checkA, ""},
+	{"shared token", acquireA + "B SET k token-of-A NX EX 9", "warning unique-token:2"},
+	{"token used again", acquireA + releaseA + "B SET k token-of-A NX EX 9", ""},
+	{"a waiter reads", acquireA + "B GET k; A DEL k", "error owner-only-release:3"},
 
 	{"overrun with a successor", acquireA + "11s; B SET k token-of-B NX EX 10;" + checkA, "warning ttl-covers-work:4"},
 	{"first attempt was refused", acquireA + "5s;" + acquireA + "7s;" + releaseA, ""},
@@ -203,6 +224,43 @@ func TestFindingsAreWorded(t *testing.T) {
 	}
 }
 
+func TestMessagesSayWhatWasSeen(t *testing.T) {
+	english, err := lessons.Phrases(lessons.FS, "en")
+	if err != nil {
+		t.Fatal(err)
+	}
+	wants := map[string]string{
+		"\x1f\x8b\x08":                                                   "gzip",
+		"NOAUTH Authentication required.":                                "NOAUTH",
+		logOf("A SET shop_k token-of-A NX EX 9"):                         `"shop_k"`,
+		logOf("A EVAL s 1 k; lua ZADD k 0 a; A ZREM k a"):                ": ZADD, ZREM.",
+		logOf("A INCR k; A EXPIRE k 9; A DEL k"):                         "INCR, EXPIRE, DEL",
+		logOf("A MSETEX 1 k token-of-A NX EX 9; A DEL k"):                "MSETEX",
+		logOf(acquireA + "A PUBLISH k 1; A RPUSH queue k; A RENAME j k"): ": RENAME.",
+		logOf(acquireA + "B GET k; A DEL k"):                             "does not check the owner atomically",
+	}
+	for _, info := range redis.Commands() {
+		name := strings.ToUpper(info.Name)
+		if _, judged := syntaxes[name]; !judged && info.FirstKey > 0 {
+			wants[logOf(acquireA+"A "+name+" k k k k")] = name
+		}
+	}
+	for log, want := range wants {
+		var texts []lockcheck.Text
+		report, err := Check(strings.NewReader(log), []string{"k"})
+		if refusal, ok := errors.AsType[*Refusal](err); ok {
+			texts = refusal.Reasons
+		} else if len(report.Findings) > 0 {
+			texts = append(texts, report.Findings[0].Headline)
+		} else if len(report.Notes) > 0 {
+			texts = append(texts, report.Notes[0].Text)
+		}
+		if !slices.ContainsFunc(texts, func(text lockcheck.Text) bool { return strings.Contains(text.In(english), want) }) {
+			t.Errorf("got %v, want %q for:\n%s", texts, want, log)
+		}
+	}
+}
+
 func TestSuggestions(t *testing.T) {
 	if got := suggestions(t, recorded(t, "not-locks")); !slices.Equal(got, []string{"event:8"}) {
 		t.Errorf("suggested %q, want neither the cache nor the counter", got)
@@ -212,7 +270,7 @@ func TestSuggestions(t *testing.T) {
 		steps += "A SET " + key + " token-of-A NX EX 9; A DEL " + key + ";"
 	}
 	log := logOf("A SET seen 1 NX EX 9;" + steps + acquireA + releaseA)
-	want := []string{"k", "order:*:lock", "锁", "*t*job", `a/[b]\"`, "seen"}
+	want := []string{"order:*:lock", "k", "锁", "*t*job", `a/[b]\"`, "seen"}
 	if got := suggestions(t, log); !slices.Equal(got, want) {
 		t.Errorf("suggested %q, want %q", got, want)
 	}
@@ -233,6 +291,15 @@ func TestLimits(t *testing.T) {
 	report, err := Check(strings.NewReader(logOf(acquireA+"A DEL k;"+steps.String())), []string{"k*"})
 	if err != nil || !report.HasErrors() || len(report.Notes) != 1 {
 		t.Errorf("got %+v, %v; want an evicted key's error, and a note about the limit", report, err)
+	}
+	for release, want := range map[string]string{"B DEL k%d;": "error owner-only-release:10003", "B GET k%d; B DEL k%[1]d;": "refused"} {
+		var releases strings.Builder
+		for i := range maxKeys + 1 {
+			fmt.Fprintf(&releases, release, i)
+		}
+		if got := verdict(t, logOf(steps.String()+releases.String()), "k*"); got != want {
+			t.Errorf("too many keys, then %s got %q, want %q", release, got, want)
+		}
 	}
 	if _, err := Check(iotest.ErrReader(os.ErrClosed), nil); !errors.Is(err, os.ErrClosed) {
 		t.Errorf("a read error became %v", err)

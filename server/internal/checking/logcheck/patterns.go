@@ -7,12 +7,18 @@ import (
 	"slices"
 	"strings"
 	"unicode"
+
+	"lockstep/server/internal/program/vocabulary"
 )
 
 // A pattern is a name for a lock's keys, and what the log has shown of them.
 type pattern struct {
 	text    string
 	matcher *regexp.Regexp
+	partial *regexp.Regexp // matches any part of a key
+
+	example  string       // the first key that matches, or else the first that does so in part
+	commands commandNames // those on the keys that match
 
 	acquired    bool // atomically
 	readThenSet *finding
@@ -23,8 +29,25 @@ type pattern struct {
 var wildcards = strings.NewReplacer(`\\`, `\\`, `\*`, ".*", `\?`, ".")
 
 func newPattern(text string) (*pattern, error) {
-	matcher, err := regexp.Compile("(?s)^" + wildcards.Replace(regexp.QuoteMeta(text)) + "$")
-	return &pattern{text: text, matcher: matcher}, err
+	expression := "(?s)" + wildcards.Replace(regexp.QuoteMeta(text))
+	matcher, err := regexp.Compile("^" + expression + "$")
+	if err != nil {
+		return nil, err
+	}
+	partial, err := regexp.Compile(expression)
+	return &pattern{text: text, matcher: matcher, partial: partial}, err
+}
+
+// observe reports whether a command's key matches, and remembers what a refusal would say about it.
+func (p *pattern) observe(name string, cmd *command) bool {
+	matches := p.matcher.MatchString(name)
+	if p.commands == nil && (matches || p.example == "" && p.partial.MatchString(name)) {
+		p.example = excerpt(name)
+	}
+	if matches {
+		p.commands.add(cmd.name)
+	}
+	return matches
 }
 
 // count records a key that was used like a lock, if it matches.
@@ -51,6 +74,7 @@ type candidates map[string]*candidate
 type candidate struct {
 	pattern  string
 	line     int
+	named    int // 1 if it is named like a lock
 	evidence int // 1 if it was released, and 2 if that checked its owner
 }
 
@@ -73,6 +97,9 @@ func (all candidates) add(k *key) {
 			return
 		}
 		all[shape] = &candidate{pattern: name, line: k.acquired}
+		if vocabulary.LockKey.Matches(name) {
+			all[shape].named = 1
+		}
 	}
 	c := all[shape]
 	if c.pattern != name {
@@ -88,7 +115,7 @@ func (all candidates) add(k *key) {
 // patterns lists the likeliest lock first.
 func (all candidates) patterns() (patterns []string) {
 	order := func(a, b *candidate) int {
-		return cmp.Or(b.evidence-a.evidence, a.line-b.line, cmp.Compare(a.pattern, b.pattern))
+		return cmp.Or(b.named-a.named, b.evidence-a.evidence, a.line-b.line, cmp.Compare(a.pattern, b.pattern))
 	}
 	for _, c := range slices.SortedFunc(maps.Values(all), order) {
 		patterns = append(patterns, c.pattern)

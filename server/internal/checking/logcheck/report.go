@@ -3,6 +3,7 @@ package logcheck
 import (
 	"fmt"
 	"strconv"
+	"strings"
 
 	"lockstep/server/internal/checking/lockcheck"
 )
@@ -58,8 +59,11 @@ func (f finding) worded() lockcheck.Finding {
 		Headline: say(f.kind+".headline", "span", f.span), Story: say(f.kind+".story", "span", f.span),
 		Fix: lockcheck.Phrase(string(f.id) + ".fix"),
 	}
-	if f.id == lockcheck.TTLCoversWork { // real work can outlast a TTL that has the right unit
-		worded.Fix = say("overrun.fix")
+	switch f.kind {
+	case "overrun", "filtered": // the requirement's usual advice would not help
+		worded.Fix = say(f.kind + ".fix")
+	case "misquoted":
+		worded.Fix = lockcheck.Phrase("release-after-work.ineffective.fix")
 	}
 	width := len(strconv.Itoa(f.line()))
 	for _, q := range f.quotes {
@@ -71,6 +75,10 @@ func (f finding) worded() lockcheck.Finding {
 // refusal returns the reason why a log that has been read cannot be judged, or nil.
 func (c *checker) refusal() *Refusal {
 	switch {
+	case !c.hasCommands && strings.HasPrefix(c.unreadable, "\x1f\x8b"):
+		return refuse(say("gzip"))
+	case !c.hasCommands && c.unreadable != "":
+		return refuse(say("unreadable", "number", c.firstSkipped, "text", excerpt(c.unreadable)), say("empty"))
 	case !c.hasCommands:
 		return refuse(say("empty"))
 	case c.patterns == nil && len(c.candidates) == 0:
@@ -79,9 +87,18 @@ func (c *checker) refusal() *Refusal {
 		return &Refusal{[]lockcheck.Text{say("no-key"), say("candidates")}, c.candidates.patterns()}
 	}
 	for _, p := range c.patterns {
-		if !p.acquired && p.readThenSet == nil {
+		switch {
+		case p.acquired || p.readThenSet != nil:
+		case p.commands != nil:
+			return refuse(say("no-acquisition", "key", p.example, "commands", p.commands), say("forms"))
+		case p.example != "":
+			return refuse(say("no-match", "pattern", p.text), say("partial-match", "key", p.example))
+		default:
 			return refuse(say("no-match", "pattern", p.text), say("omit-key"))
 		}
+	}
+	if c.dropped && !c.released && len(c.findings) == 0 {
+		return refuse(say("note.dropped", "max", maxKeys))
 	}
 	return nil
 }
@@ -105,6 +122,9 @@ func (c *checker) report() *Report {
 	}
 	if c.skipped > 0 {
 		r.Notes = append(r.Notes, lockcheck.Note{Position: lockcheck.Position{Line: c.firstSkipped}, Text: say("note.unreadable", "n", c.skipped)})
+	}
+	if c.unjudged != nil {
+		r.Notes = append(r.Notes, lockcheck.Note{Position: lockcheck.Position{Line: c.firstUnjudged}, Text: say("note.unjudged", "commands", c.unjudged)})
 	}
 	if c.dropped {
 		r.Notes = append(r.Notes, lockcheck.Note{Text: say("note.dropped", "max", maxKeys)})

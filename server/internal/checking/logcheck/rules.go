@@ -21,10 +21,11 @@ type keyID struct {
 // A key is what the log has shown of one key so far.
 type key struct {
 	id      keyID
-	hold    *hold // the latest, until it is released
-	expired *hold // the one that it replaced
-	read    quote // the latest read of the value
-	looked  quote // the latest read of any kind
+	hold    *hold  // the latest, until it is released
+	expired *hold  // the one that it replaced
+	read    quote  // the latest read of the value
+	reader  string // the connection that sent it
+	looked  quote  // the latest read of any kind
 
 	acquired       int // the line of the first atomic acquisition
 	released       bool
@@ -41,6 +42,7 @@ type key struct {
 type hold struct {
 	start, lease quote // the commands that created it, and that last set its TTL
 	unit         int
+	client       string // the connection that acquired it, or "" for a script
 	token        string
 	ttl, end     trace.Duration // 0 without a TTL
 
@@ -64,10 +66,12 @@ func (h *hold) setTTL(a *access) {
 
 // apply judges an access, and updates its key.
 func (c *checker) apply(k *key, a *access) {
+	c.allowForFilter(k, a)
 	if a.verb == reads || a.compares {
+		c.noteMisquoted(k, a)
 		c.noteOverrun(k, a)
-	} else if a.verb != inspects && c.script.overrunKey == k {
-		c.script.overrun = nil // the script found its key after all, or acquires it anew
+	} else if a.verb != inspects && c.script.pendingKey == k {
+		c.script.pending = nil // the script found its key after all, or acquires it anew
 	}
 	if a.expected != "" && k.hold != nil && clip(a.expected) != k.hold.token {
 		return
@@ -79,7 +83,7 @@ func (c *checker) apply(k *key, a *access) {
 		}
 		k.looked = a.quote()
 		if a.verb == reads {
-			k.read = k.looked
+			k.read, k.reader = k.looked, strings.Clone(a.client)
 		}
 	case watches:
 		c.watch(k, a)
@@ -87,6 +91,12 @@ func (c *checker) apply(k *key, a *access) {
 		c.write(k, a)
 	case counts:
 		k.data = true
+		c.leaveUnjudged(a.command)
+	case persists:
+		if h := k.hold; h.live(a.at) && h.end != 0 {
+			h.unit, h.doubtful = c.script.unit, false
+			h.setTTL(a)
+		}
 	case removesField:
 		if a.name == "HDEL" && k.hold != nil && slices.Contains(a.words[1:], k.hold.token) {
 			c.release(k, a, true)
@@ -106,7 +116,8 @@ func (c *checker) write(k *key, a *access) {
 	h, checked := k.hold, c.atomicSince(k.looked.line, k, a)
 	acquires := a.ifAbsent || checked && !a.ifPresent && !c.script.releases
 	switch {
-	case a.verb == setsField && !a.inScript() && !checked:
+	case a.verb == setsField && !a.inScript() && !checked, a.name == "GETSET" && h == nil && !acquires:
+		c.leaveUnjudged(a.command)
 	case acquires && (!h.live(a.at) || h.doubtful && h.end == 0 && h.unit != c.script.unit):
 		c.acquire(k, a)
 	case h == nil:
@@ -114,6 +125,10 @@ func (c *checker) write(k *key, a *access) {
 			k.readThenSet = new(newError(lockcheck.MutualExclusion, "read-then-set", k.looked, a.quote()))
 		}
 	case a.ifAbsent || a.verb == setsField: // a refusal or a reentry
+		rival := h.client != "" && !a.inScript() && a.client != h.client
+		if rival && !h.hash && !h.retried && clip(a.value) == h.token {
+			c.add(newWarning(lockcheck.UniqueToken, "shared-token", h.start, a.quote()))
+		}
 		h.retried = h.retried || clip(a.value) == h.token
 		if a.inScript() || checked { // it sees the reply, so it may rightly set the TTL next
 			h.unit = c.script.unit
@@ -125,6 +140,9 @@ func (c *checker) write(k *key, a *access) {
 
 func (c *checker) acquire(k *key, a *access) {
 	h := &hold{start: a.quote(), unit: c.script.unit, token: strings.Clone(clip(a.value)), hash: a.verb == setsField}
+	if !a.inScript() {
+		h.client = strings.Clone(a.client)
+	}
 	h.lease = h.start
 	h.setTTL(a)
 	h.storesTime = a.ttl == 0 && slices.ContainsFunc(a.words[1:], func(word string) bool { return containsTime(word, a.at) })
@@ -200,6 +218,8 @@ func (c *checker) release(k *key, a *access, guarded bool) {
 	case guarded:
 		k.guardedRelease = true
 	case !canChangeHands || k.blindDelete != nil:
+	case k.read.line > h.start.line && k.reader != a.client: // a waiter's read, or the holder's through a pool
+		k.blindDelete = new(newError(lockcheck.OwnerOnlyRelease, "unguarded-delete", h.start, a.quote()))
 	case k.read.line > h.start.line:
 		k.blindDelete = new(newError(lockcheck.OwnerOnlyRelease, "read-then-delete", h.start, k.read, a.quote()))
 	default:
@@ -234,9 +254,23 @@ func (c *checker) noteOverrun(k *key, a *access) {
 	for _, h := range []*hold{k.hold, k.expired} {
 		if h != nil && c.presents(a, h) {
 			if !h.live(a.at) {
-				c.script.overrun, c.script.overrunKey = new(overrun(h, a)), k
+				c.script.pending, c.script.pendingKey = new(overrun(h, a)), k
 			}
 			return
+		}
+	}
+}
+
+// noteMisquoted notices a token that differs from the stored one only by the quotes of a serializer.
+func (c *checker) noteMisquoted(k *key, a *access) {
+	h := k.hold
+	if !h.live(a.at) || len(h.token) < minTokenBytes || !a.inScript() && !a.compares || c.presents(a, h) {
+		return
+	}
+	for _, arg := range c.script.args {
+		if len(arg) <= maxNameBytes && strings.Trim(arg, `\"`) == strings.Trim(h.token, `\"`) {
+			sent := quote{c.script.line, c.script.head + ` … "` + a.words[0] + `" … "` + arg + `"`}
+			c.script.pending, c.script.pendingKey = new(newWarning(lockcheck.ReleaseAfterWork, "misquoted", h.start, sent)), k
 		}
 	}
 }
