@@ -158,6 +158,9 @@ check.renewal-stops.restarts.story: "The work ended while a renewal was waiting 
 check.renewal-stops.restarts.fix: "Set a flag when releasing, and check it before scheduling the next renewal."
 check.renewal-stops.after-error.headline: "The watchdog keeps running after the work throws"
 check.renewal-stops.after-error.story: "The work threw an exception and the lock was released. {what} still ran {after} later."
+check.renewal-stops.abandoned.headline: "The watchdog renews a lock that arrived after its caller gave up"
+check.renewal-stops.abandoned.story: "{command} acquired the lock, but its reply took {late}. The work never began, and {what} kept renewing the key, which blocks every other client."
+check.renewal-stops.abandoned.fix: "A timeout does not cancel the attempt. If the attempt succeeds later, stop the watchdog and release the lock."
 check.renewal-stops.failed-release.headline: "The watchdog keeps the lock after a failed release"
 check.renewal-stops.failed-release.story: "{command} failed once, and the renewals went on. No other client can acquire the lock while this process runs."
 

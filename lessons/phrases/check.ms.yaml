@@ -158,6 +158,9 @@ check.renewal-stops.restarts.story: "Kerja selesai semasa pembaharuan menunggu b
 check.renewal-stops.restarts.fix: "Tetapkan bendera semasa melepaskan kunci, dan semaknya sebelum menjadualkan pembaharuan seterusnya."
 check.renewal-stops.after-error.headline: "Pengawas (watchdog) terus berjalan selepas kerja melontar ralat"
 check.renewal-stops.after-error.story: "Kerja melontar ralat dan kunci dilepaskan. {what} masih berjalan {after} kemudian."
+check.renewal-stops.abandoned.headline: "Pengawas memperbaharui kunci yang tiba selepas pemanggil berhenti menunggu"
+check.renewal-stops.abandoned.story: "{command} memperoleh kunci, tetapi balasannya mengambil masa {late}. Kerja tidak pernah bermula, dan {what} terus memperbaharui key itu, lalu menghalang semua klien lain."
+check.renewal-stops.abandoned.fix: "Tamat masa tidak membatalkan cubaan. Jika cubaan itu berjaya kemudian, hentikan pengawas dan lepaskan kunci."
 check.renewal-stops.failed-release.headline: "Pengawas mengekalkan kunci yang gagal dilepaskan"
 check.renewal-stops.failed-release.story: "{command} gagal sekali, dan kunci terus diperbaharui. Klien lain tidak dapat memperoleh kunci selagi proses ini berjalan."
 

@@ -158,6 +158,9 @@ check.renewal-stops.restarts.story: "业务结束时，一次续期正在等待�
 check.renewal-stops.restarts.fix: "解锁时设置一个标志，安排下一次续期前先检查它。"
 check.renewal-stops.after-error.headline: "业务抛出异常后看门狗仍在运行"
 check.renewal-stops.after-error.story: "业务抛出异常，锁已释放。{after}后，{what}仍在执行。"
+check.renewal-stops.abandoned.headline: "调用方已放弃等待，看门狗却在给迟到的锁续期"
+check.renewal-stops.abandoned.story: "{command} 加锁成功，但响应过了 {late}才到。业务逻辑始终没有开始，{what} 却一直在续期，挡住了其他所有客户端。"
+check.renewal-stops.abandoned.fix: "超时不会取消加锁请求。如果它后来成功了，要停止看门狗并释放锁。"
 check.renewal-stops.failed-release.headline: "解锁失败后，看门狗一直占着锁"
 check.renewal-stops.failed-release.story: "{command} 失败一次后，续期仍在继续。只要这个进程还在运行，其他客户端就无法获取锁。"
 

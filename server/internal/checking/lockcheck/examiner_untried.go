@@ -14,6 +14,7 @@ const (
 	ProbeTwoCalls        ProbeID = "two-calls"
 	ProbeQuorum          ProbeID = "quorum"
 	ProbeLateGrants      ProbeID = "late-grants"
+	ProbeAbandonedGrant  ProbeID = "abandoned-grant"
 	ProbeFailedNodes     ProbeID = "failed-nodes"
 	ProbeSlowNode        ProbeID = "slow-node"
 	ProbeCrash           ProbeID = "crash"

@@ -41,3 +41,29 @@ func (c *checker) playLateGrants(grants []*command) []result {
 	}
 	return nil
 }
+
+// probeAbandonedGrant delays the replies that grant the lock for as long as the first renewal still
+// finds the key. If A has stopped waiting by then, nothing may go on renewing it.
+func (c *checker) probeAbandonedGrant() []result {
+	grant := c.section.grant
+	if !c.hasWatchdog() || !c.renews || grant == nil || c.ttl > maxLease/3 || releaseOf(c.solo, c.section) == nil {
+		return nil
+	}
+	renewal := first(c.long.commandsDuring(c.long.section(c.subject)), renewed)
+	late := c.ttl - renewal.ran.at.Sub(grant.ran.at) - margin
+	if late <= 0 {
+		return nil
+	}
+	var delays []run.Action
+	for _, cmd := range grantsOf(c.solo, c.section) {
+		if cmd.sent.at == grant.sent.at {
+			delays = append(delays, delayReply(cmd, late))
+		}
+	}
+	h := c.playLingering(late, "", delays...)
+	kept := first(h.commands, func(cmd *command) bool { return renewed(cmd) && cmd.ran.at > grant.ran.at.Add(late+c.ttl) })
+	if held, _, _ := h.holding(c.subject); held == 0 || kept == nil || h.section(c.subject) != nil {
+		return nil
+	}
+	return []result{fail(RenewalStops, "abandoned", kept.pos, h.replay(kept.ran), "command", grant.ref(), "late", late, "what", kept.ref())}
+}

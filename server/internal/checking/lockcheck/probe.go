@@ -40,6 +40,7 @@ var (
 	halfOfNodes       = forEveryRole(ProbeQuorum, (*checker).probeQuorum)
 	mixedQuorum       = forEveryRole(ProbeQuorum, (*checker).probeMixedQuorum)
 	lateGrants        = forEveryRole(ProbeLateGrants, (*checker).probeLateGrants)
+	abandonedGrant    = &probe{id: ProbeAbandonedGrant, holder: (*checker).probeAbandonedGrant}
 	failedNodes       = forEveryRole(ProbeFailedNodes, (*checker).probeFailedNodes)
 	disconnected      = forEveryRole(ProbeFailedNodes, (*checker).probeDisconnected)
 	slowAcquisition   = forEveryRole(ProbeSlowNode, (*checker).probeValidity)

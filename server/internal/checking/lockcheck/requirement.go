@@ -88,7 +88,7 @@ var table = []requirement{
 	},
 	{
 		id: RenewalStops, severity: Error, lesson: "the-watchdog", needsRelease: true,
-		probes: []*probe{longWork, failedRelease, renewalInFlight, endOfWork},
+		probes: []*probe{longWork, failedRelease, renewalInFlight, endOfWork, abandonedGrant},
 	},
 	{
 		id: ReleaseAfterWork, severity: Error, lesson: "releasing-safely", needsRelease: true,

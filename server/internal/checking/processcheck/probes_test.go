@@ -142,7 +142,7 @@ func testProbes(t *testing.T, part testenv.Part) {
 			t.Error("no note says that the test failed")
 		}
 		untried := map[string][]lockcheck.ProbeID{
-			"correct": {lockcheck.ProbeTwoCalls}, "watchdog": {lockcheck.ProbeTwoCalls, lockcheck.ProbeFailedRenewal},
+			"correct": {lockcheck.ProbeTwoCalls}, "watchdog": {lockcheck.ProbeTwoCalls, lockcheck.ProbeFailedRenewal, lockcheck.ProbeAbandonedGrant},
 		}[name]
 		asExpected := slices.EqualFunc(report.Untried, untried, func(u lockcheck.Untried, p lockcheck.ProbeID) bool { return u.Probe == p })
 		if untried != nil && (!asExpected || report.Notes != nil) {
