@@ -34,6 +34,16 @@ func TestCheckDoesNotRestOnGuesses(t *testing.T) {
 		{"flag/maintenance.js --acquire setLock", 1, []string{":5: error"}},
 		{"flag/with-ttl.js flag/with-result.js", 1, []string{"with-ttl.js:4: error", "with-result.js:4: error", "Errors: 2,"}},
 
+		{"receipts.js --max-warnings 1", 0, []string{":7: warning", "--acquire claimReceipt"}},
+		{"receipts.js --acquire claimReceipt", 1, []string{":7: error"}},
+		{"votes.js --max-warnings 1", 0, []string{":8: warning", "--acquire claimBallot"}},
+
+		{"numeric-owner.ts", 1, []string{":10: error", "(owner-only-release)", "1 failed, 0 not checked"}},
+		{"numeric-owner-correct.ts" + clean, 0, nil},
+		{"release-by-call.js" + clean, 0, nil},
+
+		{"notice-is-not-work.js --max-warnings 0 --verbose", 0, []string{"inline.workAt(23)"}},
+		{"notice-and-missing-await.js", 1, []string{"the work on line 23", "(hold-until-done)"}},
 		{"log-is-not-work.js" + clean, 0, nil},
 		{"sibling-task" + clean, 0, nil},
 		{"sibling-task/checkout.js sibling-task/in-turn.js" + clean, 0, nil},

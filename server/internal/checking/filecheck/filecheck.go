@@ -178,6 +178,7 @@ type checker struct {
 	job          Job
 	player       Player
 	runs, budget int
+	asked        []*driver.Text // the guesses about markers that have had their warning
 }
 
 // checkPaths judges each path and merges the reports. It fails if no path can be checked, or if
@@ -210,7 +211,7 @@ func (c *checker) checkPaths(paths []*Path) (*lockcheck.Report, error) {
 			doubt = cmp.Or(doubt, d.refusal)
 			withdrawFinding(p.Report, d.finding, lockcheck.NewText("skip.guess", "question", d.question))
 		}
-		allowForMarker(p)
+		c.allowForMarker(p)
 		if err := c.checkNestedCall(p); err != nil {
 			return nil, err
 		}

@@ -1,6 +1,8 @@
 package filecheck
 
 import (
+	"cmp"
+	"reflect"
 	"slices"
 
 	"lockstep/server/internal/checking/lockcheck"
@@ -44,16 +46,23 @@ func (c *checker) tryLongerTTL(p *Path) error {
 	return err
 }
 
-// allowForMarker turns the errors of a key that may be a marker into warnings. A marker must still
-// admit only one client, but a flag need not.
-func allowForMarker(p *Path) {
-	for i, f := range p.Report.Findings {
+// allowForMarker reduces the findings about a key that may be a marker to one warning, and leaves the
+// other requirements unchecked. A marker must still admit only one client, but a flag need not.
+func (c *checker) allowForMarker(p *Path) {
+	question := cmp.Or(p.Flag, p.Marker)
+	if question == nil {
+		return
+	}
+	findings := slices.Clone(p.Report.Findings)
+	slices.SortStableFunc(findings, func(a, b lockcheck.Finding) int { return cmp.Compare(a.Severity, b.Severity) }) // errors first
+	for _, f := range findings {
 		switch {
-		case f.Severity != lockcheck.Error:
-		case p.Flag != nil:
-			soften(&p.Report.Findings[i], *p.Flag)
-		case p.Marker != nil && f.ID != lockcheck.MutualExclusion:
-			soften(&p.Report.Findings[i], *p.Marker)
+		case p.Flag == nil && f.ID == lockcheck.MutualExclusion && f.Severity == lockcheck.Error:
+		case slices.ContainsFunc(c.asked, func(asked *driver.Text) bool { return reflect.DeepEqual(asked, question) }):
+			withdrawFinding(p.Report, f, lockcheck.NewText("skip.guess", "question", *question))
+		default:
+			c.asked = append(c.asked, question)
+			soften(&p.Report.Findings[slices.IndexFunc(p.Report.Findings, f.SameAs)], *question)
 		}
 	}
 }

@@ -132,6 +132,9 @@ func builtinValue(v *outline.Value) string {
 }
 
 func (w *writer) fill(v *outline.Value, name string, r role) string {
+	if v.Type == outline.NumberType {
+		w.numeric = append(w.numeric, name)
+	}
 	switch r {
 	case functionRole:
 		if v.Arguments > 0 && !callbackName.Matches(name) && !slices.Contains(w.outline.Discarded, v.Name) {
@@ -164,7 +167,8 @@ func (w *writer) fill(v *outline.Value, name string, r role) string {
 	case tokenRole:
 		variable := w.argumentVariable(name)
 		w.tokens = append(w.tokens, name)
-		w.perCall = append(w.perCall, "const "+variable+" = "+quote(name+"-")+" + require('crypto').randomUUID();")
+		token, _ := w.randomToken(name)
+		w.perCall = append(w.perCall, "const "+variable+" = "+token+";")
 		return variable
 	case ttlRole:
 		if w.ampleTTL {
@@ -186,14 +190,15 @@ func (w *writer) fill(v *outline.Value, name string, r role) string {
 	case omittedRole:
 		return ""
 	}
-	constant := quote(lockKey)
+	var constant string
 	if w.hasKey || prefixName.Matches(name) {
-		constant, w.constants = quote(name+"-1"), append(w.constants, name)
+		constant, w.constants = w.constantText(name), append(w.constants, name)
 	} else {
 		w.hasKey, w.keyParam = true, name
+		constant = w.keyText()
 	}
-	if w.numericIDs && v.Type == outline.NumberType {
-		return "42"
+	if v.Type != outline.NumberType {
+		constant = quote(constant)
 	}
 	if isArray(v) != w.lists {
 		return "[" + constant + "]"

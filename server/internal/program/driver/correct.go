@@ -47,16 +47,16 @@ func (c *candidate) correction() func(*guess) {
 		return ""
 	}
 	// A random value in the key's name, or a constant as its value, would be the driver's bug.
-	inKey := unassigned(c.tokens, func(name string) bool { return strings.Contains(c.key, name+"-") })
-	if name := cmp.Or(inKey, unassigned(c.tokens, func(name string) bool { return !strings.Contains(c.value, name+"-") && !c.semaphore })); name != "" && c.keysDiffer {
+	inKey := unassigned(c.tokens, func(name string) bool { return strings.Contains(c.key, c.prefix(name)) })
+	if name := cmp.Or(inKey, unassigned(c.tokens, func(name string) bool { return !strings.Contains(c.value, c.prefix(name)) && !c.semaphore })); name != "" && c.keysDiffer {
 		return withRole(name, otherRole)
 	}
 	if name := unassigned(c.constants, func(name string) bool {
-		return strings.Contains(c.value+c.entries, name+"-1") && !strings.Contains(c.key, name+"-1")
+		return strings.Contains(c.value+c.entries, c.constantText(name)) && !strings.Contains(c.key, c.constantText(name))
 	}); name != "" {
 		return withRole(name, tokenRole)
 	}
-	if name := unassigned([]string{c.keyParam}, func(name string) bool { return !keyName.Matches(name) }); name != "" && strings.Contains(c.value, lockKey) && !strings.Contains(c.key, lockKey) {
+	if name := unassigned([]string{c.keyParam}, func(name string) bool { return !keyName.Matches(name) }); name != "" && strings.Contains(c.value, c.keyText()) && !strings.Contains(c.key, c.keyText()) {
 		return withRole(name, tokenRole)
 	}
 	for _, n := range c.numbers {

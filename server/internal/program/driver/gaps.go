@@ -64,15 +64,15 @@ func (c *candidate) gaps() []Gap {
 		gaps = append(gaps, Gap{Decides: Token, Reason: "unknown-token", Subject: c.invented})
 	}
 	for _, name := range c.constants {
-		if callerName.Matches(name) && strings.Contains(c.key, name+"-1") {
+		if callerName.Matches(name) && strings.Contains(c.key, c.constantText(name)) {
 			gaps = append(gaps, Gap{Decides: Key, Reason: "owner-in-key", Subject: name})
 		}
 	}
 	var given []string
 	for _, name := range c.tokens {
-		const uuidLength = 36
-		if before, after, found := strings.Cut(rest, name+"-"); found && len(after) >= uuidLength {
-			given, rest = append(given, name), before+" "+after[uuidLength:]
+		_, length := c.randomToken(name)
+		if before, after, found := strings.Cut(rest, c.prefix(name)); found && len(after) >= length {
+			given, rest = append(given, name), before+" "+after[length:]
 		}
 	}
 	if len(given) == 0 || ownEntropy.MatchString(rest) {

@@ -16,8 +16,7 @@ const maxOutcomeTrials = 3
 // drivers would delete the key after every success, which the real caller never does.
 //
 // Without such a caller, an outcome function only suggests a marker. The pair is still checked if the
-// user chose the file and it has no other lock. Its errors stand, because its key is a lease until the
-// outcome replaces it. Any other pair that may be a marker gets [Result.Marker].
+// user chose the file and it has no other lock. Every pair that may be a marker gets [Result.Marker].
 func (s *inlineSearch) dropMarkers() error {
 	var uncertain []*Result
 	for i, c := range slices.Backward(s.paths) { // they are the first paths of the plan
@@ -39,6 +38,9 @@ func (s *inlineSearch) dropMarkers() error {
 					s.plan.Paths[i].Marker = s.markerQuestion(c.target, c.key, identifiesOwner(c.value, c.tokens))
 				}
 				continue
+			}
+			if s.options.Acquire == "" && s.options.Permits == 0 {
+				s.plan.Paths[i].Marker = new(text("question.marker", "function", c.acquire.Name))
 			}
 			uncertain = slices.Insert(uncertain, 0, s.plan.Paths[i])
 			s.remarks = slices.Insert(s.remarks, 0, c.refuse(NoLock, c.acquired, "outcome", "name", name))

@@ -139,11 +139,11 @@ func (g *generator) learnRelease(c *candidate) (*candidate, error) {
 				return nil, err
 			}
 			touched = touched || tried.touched
-			takesOnlyKey := !c.passesToken(call.code) && (c.key == lockKey || strings.Contains(call.code, quote(c.key)))
+			takesOnlyKey := !c.passesToken(call.code) && (c.key == c.keyText() || strings.Contains(call.code, quote(c.key)))
 			// A plain del(key) beside the lock is not its release function.
 			generic := !named && vocabulary.Storage.Matches(f.function.Name) && takesOnlyKey && !vocabulary.Lock.Matches(c.group.Path)
 			if tried.released && !generic {
-				if tried.releaseDoubt = c.key != lockKey && strings.Contains(call.code, quote(c.key)); tried.releaseDoubt {
+				if tried.releaseDoubt = c.key != c.keyText() && strings.Contains(call.code, quote(c.key)); tried.releaseDoubt {
 					if first == nil { // the function takes a key that the acquire function does not
 						tried.releaseDoubt = false
 						return tried, nil

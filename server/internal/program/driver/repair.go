@@ -168,7 +168,6 @@ func (g *generator) repairs(c *candidate) (changes []func(*guess)) {
 	add(c.rejected != nil && slices.Contains(c.rejected, lockKey) && c.keyParam != "", withRole(c.keyParam, ttlRole))
 	mayInherit := c.group.Make == outline.Construct && len(c.group.Params) == 0 && slices.ContainsFunc(c.group.Injected, isClient)
 	add(failed && silent && mayInherit, func(g *guess) { g.inherited = true })
-	add(failed && silent, func(g *guess) { g.numericIDs = true })
 	add(c.usesClient, func(g *guess) { g.addresses = true })
 	add(silent && c.setupMethod(c.group) != nil, func(g *guess) { g.connect, g.skipSetup = true, true })
 	add(silent && c.hasInjections(), func(g *guess) { g.container = true })

@@ -40,7 +40,7 @@ func nameOf(v *outline.Value) string {
 
 // isClient reports whether the code sends Redis commands to a value.
 func isClient(v *outline.Value) bool {
-	commands := false
+	commands := v.Commanded
 	for _, m := range v.Members {
 		if strings.EqualFold(m.Name, "setnx") && m.Arguments > 2 {
 			return false // a wrapper around the client, with unknown semantics

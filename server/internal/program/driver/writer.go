@@ -48,7 +48,6 @@ type guess struct {
 	longTTL     bool              // the code rejects the usual TTL as too short
 	ampleTTL    bool              // the TTL outlasts any usual interval of a watchdog
 	lists       bool              // the key is a list if it does not look like one, and the reverse
-	numericIDs  bool              // an identifier whose type is number gets one
 	addresses   bool              // a list of nodes holds addresses if it looks like clients, and the reverse
 	patient     bool              // the trial lasts until a slow rival has given up
 	lingers     bool              // a subscription keeps a refused client alive, which would look like waiting
@@ -122,6 +121,7 @@ type supplied struct {
 	given                        map[string]string
 	keyParam                     string // the one that was taken for the key
 	tokens, constants, durations []string
+	numeric                      []string // those whose type is number
 	numbers, switches            []option
 	services                     []string // the project's own
 
@@ -380,6 +380,9 @@ func (w *writer) setupArguments(f *outline.Function) string {
 	defer func() { w.hasKey, w.tokens, w.perCall = had, tokens, perCall }()
 	return arguments(f.Params, func(v *outline.Value) string {
 		if w.roleOf(v) == tokenRole {
+			if v.Type == outline.NumberType {
+				return "require('crypto').randomInt(1e9)"
+			}
 			return "require('crypto').randomUUID()"
 		}
 		return w.argument(v)

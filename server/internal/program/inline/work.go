@@ -69,6 +69,17 @@ func (s *section) partOfLock(a *span) bool {
 	})
 }
 
+// startedByAcquirer reports whether an await belongs to a call that the acquiring function made after
+// the grant and left running, such as a notification.
+func (s *section) startedByAcquirer(a *span) bool {
+	acquirer := first(s.spans, func(outer *span) bool {
+		return !outer.Plain && outer.during(s.acquire.sent) && s.release != nil && outer.settled < s.release.sent
+	})
+	return acquirer != nil && slices.ContainsFunc(s.spans, func(b *span) bool {
+		return b.File == a.File && b.Function == a.Function && b.began > s.acquire.ran && acquirer.during(b.began)
+	})
+}
+
 // inRelease reports whether an await happens in a function that releases the lock and did not
 // acquire it.
 func (s *section) inRelease(a *span) bool {
@@ -185,6 +196,10 @@ func (s *section) candidates() (best []*span, kind likeness) {
 		if likeness[a] != notWork && !slices.ContainsFunc(s.spans, func(b *span) bool { return b.label == a.label && s.keyAt(b.began) == "" }) {
 			eligible = append(eligible, a)
 		}
+	}
+	others := filter(eligible, func(a *span) bool { return !s.startedByAcquirer(a) })
+	if slices.ContainsFunc(others, func(a *span) bool { return likeness[a] > trivial && !s.inRelease(a) }) {
+		eligible = others
 	}
 	// A function that sets a timer may be a watchdog, which must run around the work.
 	all := eligible

@@ -131,6 +131,7 @@ type Value struct {
 	Awaited     bool `json:",omitempty"` // a call of it is awaited
 	Arguments   int  `json:",omitempty"` // the most arguments that a call passes
 	Assigned    bool `json:",omitempty"` // the result of a call of it is stored without being awaited
+	Commanded   bool `json:",omitempty"` // it receives a Redis command by name, as in redis.call("SET")
 	Constructed bool `json:",omitempty"`
 	Switch      bool `json:",omitempty"` // the code branches on whether it is truthy or defined
 	Number      bool `json:",omitempty"` // it takes part in arithmetic, or is given as a TTL

@@ -12,6 +12,7 @@ import (
 	"lockstep/server/internal/program/astwalk"
 	"lockstep/server/internal/program/jsscan"
 	"lockstep/server/internal/program/syntax"
+	"lockstep/server/internal/program/vocabulary"
 )
 
 const (
@@ -298,6 +299,8 @@ func (u *usage) call(n *ast.CallExpression) {
 	if object, name := syntax.Member(syntax.Unwrap(n.Callee)); name == "call" || name == "apply" {
 		if v := u.value(object); v != nil && len(n.ArgumentList) > 0 && keyName(n.ArgumentList[0]) == "" { // unlike redis.call("SET")
 			v.Called = true
+		} else if v != nil && len(n.ArgumentList) > 0 && vocabulary.Command(keyName(n.ArgumentList[0])).Writes() {
+			v.Commanded = true
 		}
 	}
 	u.follow(n)
