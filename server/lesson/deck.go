@@ -79,6 +79,9 @@ func (b *deckBuilder) addBlocks(parent ast.Node, s slideSection) {
 		case *ast.Heading:
 			b.flush(&s)
 			s = slideSection{heading: strings.TrimSpace(b.textOf(n)), folded: s.folded}
+			if next := n.NextSibling(); next == nil || next.Kind() == ast.KindHeading || next.Kind() == extast.KindFootnoteList {
+				b.omitted.Headings = append(b.omitted.Headings, b.at(n).line)
+			}
 		case *fold:
 			b.flush(&s)
 			b.addBlocks(n, slideSection{heading: cmp.Or(n.title, s.heading), folded: true})

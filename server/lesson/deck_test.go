@@ -130,3 +130,10 @@ func TestPassagesBecomeSlidesOutsideTheStoredNumbering(t *testing.T) {
 		t.Errorf("omitted: %+v", got)
 	}
 }
+
+func TestHeadingsWithoutASlideAreListed(t *testing.T) {
+	l, _ := load(t, map[string]string{"x.en.md": "# Title\n\n## Part two\n\n### Rule\n\nFinish in time.\n\n## Questions?\n"}).Lesson("en", "x")
+	if got := l.Slides.Omitted.Headings; !slices.Equal(got, []int{3, 9}) {
+		t.Errorf("omitted headings at lines %v, want 3 and 9", got)
+	}
+}

@@ -29,6 +29,9 @@ func (c *checker) adviseOnSlides(l *lesson.Lesson) {
 	if lines := l.Slides.Omitted.InNotes; len(lines) > 0 {
 		c.advise(Problem{File: l.File, Text: "in a room, only the presenter's notes show the text at " + lineList(lines) + "; to put it on a slide, make it a list, a quotation or a section"})
 	}
+	if lines := l.Slides.Omitted.Headings; len(lines) > 0 {
+		c.advise(Problem{File: l.File, Text: "no slide shows the heading at " + lineList(lines) + "; to give it one, add a sentence below it"})
+	}
 	if lines := l.Slides.Omitted.Missing; len(lines) > 0 {
 		c.advise(Problem{File: l.File, Text: "a room cannot show the block or footnote at " + lineList(lines)})
 	}

@@ -49,8 +49,9 @@ type Slide struct {
 
 // Omissions lists the lines at which a lesson has something that no slide shows.
 type Omissions struct {
-	InNotes []int // paragraphs that only the presenter sees
-	Missing []int // blocks that a room cannot show
+	InNotes  []int // paragraphs that only the presenter sees
+	Missing  []int // blocks that a room cannot show
+	Headings []int // headings with no content of their own
 }
 
 // Translate returns the slides with the texts of their counterparts in another language. A slide

@@ -42,7 +42,8 @@ func pagesLike(text, original template.HTML) (pages []template.HTML) {
 	return pages
 }
 
-// pageItems returns how many of the items the first page takes.
+// pageItems returns how many of the items the first page takes. A single last row, such as a
+// quotation's source, gets no page of its own.
 func pageItems(items []item) int {
 	total := 0
 	for _, it := range items[:min(len(items), 10*maxRows)] {
@@ -50,7 +51,7 @@ func pageItems(items []item) int {
 	}
 	pages, rows := (total+maxRows-1)/maxRows, 0
 	for n, it := range items {
-		if n > 0 && (rows*pages >= total || rows+it.rows > maxRows) {
+		if n > 0 && total-rows > 1 && (rows*pages >= total || rows+it.rows > maxRows) {
 			return n
 		}
 		rows += it.rows

@@ -37,3 +37,9 @@ func TestTranslationIsSplitWhereTheOriginalIs(t *testing.T) {
 		t.Errorf("pages = %q", pages)
 	}
 }
+
+func TestLongQuotationKeepsItsSource(t *testing.T) {
+	if pages := TextPages(repeated("<blockquote><p>", "word ", "</p><p>The source</p></blockquote>", 170)); len(pages) != 1 {
+		t.Errorf("pages = %q, want one", pages)
+	}
+}
