@@ -105,3 +105,10 @@ func TestCureSlideEndsOnTheCure(t *testing.T) {
 	c.presenter.wait(`document.querySelector(".control-switch").ariaChecked === "true"`)
 	c.presenter.waitRoomText("upcoming", "Code")
 }
+
+func TestPresenterSeesTheNotesOnATablet(t *testing.T) {
+	t.Parallel()
+	p := openRoom(t, serve(t), "en/lesson/one-node-is-not-enough").presenter
+	p.resize(screen{width: 1024, height: 768})
+	p.wait(`(r => r.height > 0 && r.bottom <= innerHeight && r.left >= document.querySelector(".room-stage").getBoundingClientRect().right)(document.querySelector(".prompter").getBoundingClientRect())`)
+}
