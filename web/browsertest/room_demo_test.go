@@ -49,7 +49,14 @@ func TestLessonThenFailoverThenExercise(t *testing.T) {
 	presenter.allowErrors("status of 403")
 	presenter.clickRoomAction("demo-start")
 	presenter.waitForText("[data-room-part=notice]", "demo key")
+	c.goToRow("~title")
+	presenter.clickRoomAction("outline-none")
+	c.toggleRow("demo:failover")
+	presenter.wait(`document.querySelectorAll(".lecture-outline :checked").length === 1`)
+	c.presenter.waitRoomText("upcoming", "End of the lesson")
 	editorPage{presenter}.fill(".desk-demos input", printed[1])
+	c.presenter.waitRoomText("upcoming", "Live demo")
+	presenter.clickRoomAction("outline-reset")
 	presenter.wait(`!document.querySelector(".desk-demos form").checkVisibility()`)
 	lastScene := eval[string](presenter, `(b => (b.click(), b.dataset.index))([...document.querySelectorAll("[data-room-do=scene]:not(:has(i))")].at(-1))`)
 	presenter.wait(fmt.Sprintf(`document.body.dataset.scene === %q`, lastScene))
@@ -100,13 +107,15 @@ func TestLessonThenFailoverThenExercise(t *testing.T) {
 		t.Errorf("accessibility: %v", found)
 	}
 
-	// The clicker returns to the lesson, and goes on to its summary instead of a second demo.
-	presenter.waitForText("#live-conclusion", "sold twice")
+	// One press makes up for a Page Up, and the next goes on to the lesson's summary.
+	c.pressBefore("Summary", kb.PageUp)
+	presenter.waitForText("#live-status", "Rewound")
+	presenter.wait(`!("behind" in document.getElementById("stage").dataset)`)
 	presenter.press(kb.PageDown)
+	c.pressBefore("Summary", kb.PageDown)
 	for _, b := range []*tab{presenter, viewer} {
-		b.waitAcrossReloads(fmt.Sprintf(`!document.querySelector("[data-live]") && document.body.dataset.scene === %q && %s`, lastScene, followingJS))
+		b.waitAcrossReloads(`!document.querySelector("[data-live]") && document.querySelector(".slide[data-kind=summary]")?.checkVisibility() && ` + followingJS)
 	}
-	c.pressNextUntil(`document.querySelector(".slide[data-kind=summary]").checkVisibility()`)
 
 	assignTask(presenter, classExercise)
 	checkInRoom(viewer, ownSolutionJS)

@@ -1,5 +1,5 @@
 // Next and Previous, which follow the chosen rows of the outline, and each figure's stops and switch.
-import { isDemoStarting, startOfferedDemo, wasTried } from "./demo.js";
+import { isDemoStarting, needsDemoKey, offeredRow, startOfferedDemo, stopDemo, wasTried } from "./demo.js";
 import { all, find, onAction, say, stage } from "./dom.js";
 import { captionTime, currentPredictions, inRounds, inShop, isVariant, redlockStep, redlockSteps, waypoints } from "./guide.js";
 import { addressOf, currentSlide, isChosen, rows, showsText, slides } from "./outline.js";
@@ -88,6 +88,9 @@ function isDue(row) {
   return isChosen(row) && kind !== "predict" && (kind !== "quiz" || isUnasked(row)) && (kind !== "demo" || !wasTried(name));
 }
 
+/** @param {HTMLElement} row */
+const dueAfter = (row) => rows.slice(rows.indexOf(row) + 1).find(isDue);
+
 /**
  * Returns the move to the next slide, quiz or demo.
  * @param {HTMLElement | undefined} from
@@ -95,12 +98,23 @@ function isDue(row) {
  */
 function leave(from) {
   if (!from) return { label: say("room.resume"), run: leaveExtraScene };
-  const row = rows.slice(rows.indexOf(from) + 1).find(isDue);
+  const row = dueAfter(from);
   if (!row) return { label: say("room.next.end"), run: offerTopics };
   const { kind, key, name = "", label = "" } = row.dataset;
   if (kind === "quiz") return ask(key);
-  if (kind === "demo") return { label, run: async () => await startOfferedDemo(name) || leave(row).run() };
+  if (kind === "demo") return { label: needsDemoKey() ? leave(row).label : label, run: async () => await startOfferedDemo(name) || leave(row).run() };
   return { label, run: () => enterSlide(row) };
+}
+
+/**
+ * Returns the move from a demo's conclusion. The outline's next slide replaces it. After a
+ * demo that was started from the panel, the lesson continues where it was.
+ * @returns {Move}
+ */
+export function leaveDemo() {
+  const row = offeredRow();
+  const next = row && dueAfter(row);
+  return next && slides.includes(next) ? leave(row) : { label: say("room.resume"), run: stopDemo };
 }
 
 async function previousSlide() {

@@ -3,7 +3,7 @@
 import { all, find, onAction, part, setPressed, show, stage } from "./dom.js";
 import { isChosen, rows } from "./outline.js";
 import { post } from "./socket.js";
-import { hasEnded, onChange, onUpdate, reload, report, state } from "./state.js";
+import { changed, hasEnded, onChange, onUpdate, reload, report, state } from "./state.js";
 import { recall, remember } from "./tab-memory.js";
 
 const { demo: shown = "", demoName = "" } = find("main.room")?.dataset ?? {};
@@ -16,6 +16,9 @@ const markTried = (name) => remember(`demo.${name}`, "yes");
 
 /** @param {string} name */
 export const wasTried = (name) => recall(`demo.${name}`) !== "";
+
+/** Returns the outline's row for the demo that the page shows, if the clicker started it. */
+export const offeredRow = () => rows.find(({ dataset }) => dataset.kind === "demo" && dataset.name === demoName && recall("offered") === demoName);
 
 /** The clicker asks a demo's prediction, unless the outline leaves it out. */
 export const asksPrediction = () => rows.filter(({ dataset }) => dataset.kind === "predict" && inDemo && dataset.name === demoName).every(isChosen);
@@ -43,6 +46,7 @@ export const stopDemo = async () => report(await post("demo", { do: "stop" }));
  * @returns {Promise<boolean>} whether that used up the press
  */
 export async function startOfferedDemo(name) {
+  remember("offered", name);
   const refusal = await start(name);
   if (refusal === "demo-key") return false;
   markTried(name);
@@ -51,16 +55,21 @@ export async function startOfferedDemo(name) {
 }
 
 const keyForm = /** @type {HTMLFormElement | null} */ (part("demo-key"));
+
+export const needsDemoKey = () => keyForm?.hidden === false;
+
 keyForm?.addEventListener("submit", async (event) => {
   event.preventDefault();
   const refusal = await post("demo", { do: "key", key: String(new FormData(keyForm).get("key")) });
   show(keyForm, refusal);
+  changed();
   report(refusal);
   if (!refusal) find(".desk-demos [data-room-do=demo-start]:enabled")?.focus();
 });
 
 onAction("demo-stop", stopDemo);
 onAction("demo-start", async ({ name = "" }) => {
+  remember("offered", "");
   const refusal = await start(name);
   report(refusal);
   if (refusal !== "demo-key") return;

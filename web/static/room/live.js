@@ -1,7 +1,7 @@
 // The controls of a live room: a sandbox, a demo or a live session. The WebAssembly viewer
 // draws the picture and the events; this module draws the panel and the timeline.
-import { advancePoll, ask, hideResults, setClicker, undoPoll } from "./clicker.js";
-import { asksPrediction, inDemo, stopDemo } from "./demo.js";
+import { advancePoll, ask, hideResults, leaveDemo, setClicker, undoPoll } from "./clicker.js";
+import { asksPrediction, inDemo } from "./demo.js";
 import { find, say, setText, show, stage } from "./dom.js";
 import { revealLog } from "./redis-log.js";
 import { onBinary, roomURL } from "./socket.js";
@@ -88,6 +88,9 @@ function drawPanel({ parts: { conclusion: latest, ...parts }, taps: commands = {
 let wanted;
 let dragging = false;
 
+/** The step from which the room began to look back. Next is live again there, even if the timeline has grown since. */
+let leftLiveAt = Infinity;
+
 /**
  * Reads the frames of web/wire/live.go. The second byte is the tag.
  * @param {Uint8Array} bytes
@@ -105,6 +108,7 @@ function receive(bytes) {
  * @param {string} to
  */
 async function seek(to) {
+  if (stage.dataset.liveMode === "live") leftLiveAt = Number(timeline.max);
   const busy = wanted !== undefined;
   wanted = to;
   if (busy) return;
@@ -139,8 +143,11 @@ function next() {
   if (poll && (poll.phase === "open" || !poll.predict)) return advancePoll(poll);
   if ("behind" in stage.dataset) return { label: say("room.next.skip"), run: () => seek(liveMode === "live" ? "live" : timeline.value) };
   if (poll?.graded) return advancePoll(poll);
-  if (liveMode !== "live") return { label, run: () => element(timeline.value === timeline.max ? "return" : "forward").click() };
-  if (inDemo && shown.get("conclusion") && !element("next")) return { label: say("room.resume"), run: stopDemo };
+  if (liveMode !== "live") {
+    const catchesUp = timeline.value === timeline.max || (liveMode === "rewound" && timeline.valueAsNumber + 1 === leftLiveAt);
+    return { label, run: () => element(catchesUp ? "return" : "forward").click() };
+  }
+  if (inDemo && shown.get("conclusion") && !element("next")) return leaveDemo();
   if (prediction && state.room.here && !poll && asksPrediction() && !state.own?.asked?.includes(prediction)) return ask(prediction);
   if (poll?.shown) return hideResults;
   return { label: find("#live-next")?.textContent ?? "", run: () => find("#live-next")?.click() };
