@@ -184,6 +184,32 @@ faults: [{at: 208500us, delay: {msg: "A/1/del>n1", by: 5500ms}}]
 	}
 }
 
+func TestAKeyThatLostItsTTLSaysSo(t *testing.T) {
+	files := fstest.MapFS{
+		"code/renew.mjs": {Data: []byte(`
+import { createClient } from "redis";
+import { work } from "lockstep";
+const redis = await createClient().connect();
+await redis.set("lock", "a", { NX: true, PX: 3000 });
+setTimeout(() => redis.set("lock", "a", { condition: "IFEQ", matchValue: "a" }), 700);
+await work();
+`)},
+		"scenarios/renew.yaml": {Data: []byte(`
+id: renew
+title: {en: A renewal without a TTL}
+cluster: {single: {}}
+program_file: renew.mjs
+clients: [{id: A, work: {on: report, takes: 5s}}]
+resources: {report: {kind: file}}
+`)},
+	}
+	events := because.Pointers(must(must(scenario.Open(files)).Play(nil, &run.Run{Scenario: "renew"}, 0)))
+	got := picture(&timechart.View{Chart: timechart.New(events, english(), timechart.Frame{})}, end)
+	if !strings.Contains(got, "no TTL") || strings.Contains(got, "3 s TTL") || strings.Contains(got, "renewed") {
+		t.Errorf("want a key without a TTL, got %s", got)
+	}
+}
+
 func TestThePlayheadPassesBehindLabels(t *testing.T) {
 	events := play("window-boundary", "traffic.requests", "[{at: 900ms, count: 20, every: 10ms, op: call, key: mei}]")
 	v := &timechart.View{Chart: timechart.New(events, english(), timechart.Frame{Pile: true})}

@@ -222,6 +222,9 @@ func (l *lockLanes) readLease(lease *history.Lease) {
 		})) {
 			l.addNote(row, crash, fault, l.say("crash.before-ttl")).below = true
 		}
+	case len(lease.TTLs) > 1 && lease.TTLs[len(lease.TTLs)-1].After.Persistent(): // a later command removed the TTL
+		b.texts = []string{l.words.Say("scene.slot.no-ttl"), l.words.Say("scene.no-ttl")}
+		b.known = max(b.known, lease.TTLs[len(lease.TTLs)-1].T)
 	default:
 		b.texts = []string{l.say("ttl", "time", l.span(ttl.TTL())), l.span(ttl.TTL())}
 		b.repeated = lease != l.leases[0]
