@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"lockstep/server/internal/classroom/gradebook"
+	"lockstep/web/phrase"
 )
 
 // A class marks every answer to a released question as that release did, even if the question is retired.
@@ -45,6 +46,28 @@ func TestReleasedAnswersKeepTheirMarks(t *testing.T) {
 	for _, l := range outline.Lessons {
 		if got := new(gradebook.Record).Lesson(l).Questions; got != len(l.Questions) {
 			t.Errorf("%s: a new learner is marked out of %d, want %d", l.Slug, got, len(l.Questions))
+		}
+	}
+}
+
+// A link to a released heading, figure, question or sample still has a target.
+func TestReleasedAnchorsExist(t *testing.T) {
+	text, err := os.ReadFile("testdata/released-anchors.tsv")
+	if err != nil {
+		t.Fatal(err)
+	}
+	for _, line := range strings.Split(strings.TrimSpace(string(text)), "\n")[1:] {
+		slug, anchors, _ := strings.Cut(line, "\t")
+		for _, lang := range phrase.Languages {
+			l, ok := builtInCourse(t).Lesson(lang, slug)
+			if !ok {
+				t.Fatalf("%s/lesson/%s is gone", lang, slug)
+			}
+			for id := range strings.FieldsSeq(anchors) {
+				if !strings.Contains(string(l.Body), ` id="`+id+`"`) {
+					t.Errorf("%s/lesson/%s#%s is gone", lang, slug, id)
+				}
+			}
 		}
 	}
 }

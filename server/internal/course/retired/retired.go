@@ -1,6 +1,7 @@
 // Package retired keeps the right answers of the questions that the built-in lessons no longer ask.
 // Marks are computed from saved answers, so a learner who answered such a question would otherwise
-// lose its mark. When you remove a released question, add it to questions.tsv.
+// lose its mark. When you remove a released question, add it to questions.tsv, and keep its id in
+// the lesson as an anchor.
 package retired
 
 import (
