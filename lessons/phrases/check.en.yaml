@@ -72,7 +72,7 @@ check.hold-until-done.own-key.story: "{command} asked for a lock that A already 
 check.hold-until-done.own-key.fix: "This lock is not reentrant. Acquire it only in the outer function, or use a reentrant lock."
 
 check.crash-recovery.title: "Others get the lock after its holder crashes"
-check.crash-recovery.fix: "Set the TTL in the command that writes the key: SET key token NX PX ttl."
+check.crash-recovery.fix: "Set the TTL in every command that writes the key: use SET with PX, and keep the condition (NX or IFEQ)."
 check.crash-recovery.window.headline: "A crash can leave the lock without a TTL"
 check.crash-recovery.window.story: "{command} left the key without a TTL, and A crashed before setting one. B still could not acquire the lock 25 hours later."
 check.crash-recovery.no-ttl.headline: "The lock never expires"

@@ -72,7 +72,7 @@ check.hold-until-done.own-key.story: "{command} meminta kunci yang sudah dipegan
 check.hold-until-done.own-key.fix: "Kunci ini bukan kunci reentrant. Peroleh kunci dalam fungsi luar sahaja, atau gunakan kunci reentrant."
 
 check.crash-recovery.title: "Klien lain memperoleh kunci selepas pemegangnya ranap"
-check.crash-recovery.fix: "Tetapkan TTL dalam perintah yang menulis key: SET key token NX PX ttl."
+check.crash-recovery.fix: "Tetapkan TTL dalam setiap perintah yang menulis key: gunakan SET dengan PX, dan kekalkan syaratnya (NX atau IFEQ)."
 check.crash-recovery.window.headline: "Ranap boleh meninggalkan kunci tanpa TTL"
 check.crash-recovery.window.story: "{command} meninggalkan key tanpa TTL, dan A ranap sebelum menetapkannya. B masih tidak dapat memperoleh kunci 25 jam kemudian."
 check.crash-recovery.no-ttl.headline: "Kunci tidak pernah luput"

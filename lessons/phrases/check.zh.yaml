@@ -72,7 +72,7 @@ check.hold-until-done.own-key.story: "{command} 请求的锁已由 A 自己持�
 check.hold-until-done.own-key.fix: "这把锁不可重入。只在外层函数加锁，或改用可重入锁。"
 
 check.crash-recovery.title: "持有者崩溃后，其他客户端能拿到锁"
-check.crash-recovery.fix: "在写入键的同一条命令里设置过期时间：SET key token NX PX ttl。"
+check.crash-recovery.fix: "每条写入键的命令都要设置过期时间：用 SET 加 PX，并保留原有条件（NX 或 IFEQ）。"
 check.crash-recovery.window.headline: "崩溃会留下没有过期时间的锁"
 check.crash-recovery.window.story: "{command} 写入的键没有过期时间，A 还没来得及设置就崩溃了。25 小时后 B 仍拿不到锁。"
 check.crash-recovery.no-ttl.headline: "锁永不过期"
