@@ -159,6 +159,11 @@ func (c control) checkFits(s screen) {
 // reset presses Back, and waits until the scene shows its own run again.
 func (c control) reset() {
 	c.t.Helper()
+	if eval[bool](c.tab, c.script(`figure.dataset.detail === "steps"`)) { // there, Back steps within the variant
+		c.set(0)
+		c.waitVariant(0)
+		return
+	}
 	c.run(`figure.querySelector("[data-do=previous]").click()`)
 	c.waitFor(`!("variant" in figure.dataset) && figure.querySelector(".control-outcome").hidden && (!slider || slider.value === slider.defaultValue)`)
 }
