@@ -16,7 +16,7 @@ func TestAnswers(t *testing.T) {
 		safe     = "protected: No damage. "
 		lucky    = "lucky: No damage this time. "
 		stopped  = "stopped: Nobody can acquire the lock. "
-		oversold = "damaged: One item is sold twice. "
+		oversold = "damaged: An item is sold twice. "
 		paused   = "A’s lock expired during its pause, "
 		both     = "so B acquired the lock too, and both wrote."
 	)
@@ -28,13 +28,14 @@ func TestAnswers(t *testing.T) {
 	}{
 		{"single", "client:B@1s", trace.Fault, "harmless", lucky + "B held no lock when it paused."},
 		{"sentinel", "node:s1@1s node:s2@2s", trace.Fault, "harmless", safe + "s2 is a sentinel, which stores no locks, and n1 still grants the lock. No failover can happen now."},
+		{"sentinel", "node:s1@1s node:s2@2s node:s3@3s", trace.Fault, "harmless", safe + "Every sentinel is down, but connected clients keep using n1. No failover can happen now."},
 		{"sentinel", "link:n1>n2@1s", trace.Fault, "harmless", safe + "The replica only keeps a copy, and n1 still grants the lock. No replica gets copies now."},
 		{"redlock", "node:n1@1s", trace.Decide, "harmless", safe + "4 of 5 nodes still have A’s key, and 3 are a majority."},
 		{"single; watchdog", "resource:stock@1s", trace.Decide, "harmless", safe + "A’s work outlasts the TTL, but its watchdog keeps renewing the lock."},
 		{"single; watchdog", "resource:stock@1s client:A@3.5s client:A@4s", trace.Write, "harmless", lucky + "A’s watchdog was interrupted, but its renewals lasted long enough."},
 		{"single; faults=[{at: 1s, crash: {client: A}}]", "", trace.Hold, "harmless", safe + "A crashed before it wrote. The TTL freed its lock, so B could acquire it."},
 		{"single", "link:A>*@1s", trace.Write, "reconnect A", lucky + "A finished before its lock expired. A cannot acquire the lock now."},
-		{"sentinel", "node:n1@2.7s", trace.Promote, "harmless", lucky + "n2 took over with A’s key, which had been copied in time. No failover can happen now."},
+		{"sentinel", "node:n1@2.7s", trace.Promote, "harmless", lucky + "n2 took over with A’s key, which had been copied in time. No further failover is possible."},
 		{"single", "link:B>*@1s client:A@2s", trace.Write, "reconnect B", lucky + paused + "but B was cut off from Redis."},
 		{"single; lock.stop_at_validity=true", "client:A@1s", trace.Leave, "tap.hint", lucky + paused + "so B acquired the lock too, but A checked its lock and stopped."},
 		{"single; fencing", "client:A@1s", trace.Write, "fenced", safe + paused + "so B acquired the lock too, but fencing rejected A’s old token."},
@@ -47,7 +48,7 @@ func TestAnswers(t *testing.T) {
 		{"single", "resource:stock@1s", trace.Violation, "watchdog", oversold + "A’s work outlasted the TTL, " + both},
 		{"single", "node:n1@1s node:n1@2s", trace.Violation, "fence", oversold + "Redis restarted without A’s key, " + both},
 		{"single; watchdog", "link:A>*@1s client:A@3.5s", trace.Violation, "fence", oversold + "A’s lock expired because its renewals did not reach Redis, " + both},
-		{"sentinel", "node:n1@1s node:s1@15s", trace.Fault, "fence", "protected: The earlier damage remains. s1 is a sentinel, which stores no locks, and n2 still grants the lock. No failover can happen now."},
+		{"sentinel", "node:n1@1s node:s1@15s", trace.Fault, "fence", "protected: The earlier damage remains. s1 is a sentinel, which stores no locks, and n2 still grants the lock. No further failover is possible."},
 
 		{"sentinel", "node:s1@1s node:s2@2s node:n1@3s", trace.Decide, "restart", stopped + "n1 is down, and a failover needs 2 of the 3 sentinels, but 2 are down."},
 		{"sentinel; cluster.replicated.quorum=3", "node:s1@1s node:n1@3s", trace.Decide, "restart", stopped + "n1 is down, and the remaining sentinels cannot reach their quorum."},

@@ -43,6 +43,8 @@ func (r *run) beforeLoss(change *trace.Event) finding {
 		return stillGrants("former")
 	case !onSentinel:
 		return stillGrants("replica")
+	case len(s.Up(s.Sentinels)) == 0:
+		return stillGrants("all-sentinels")
 	case change.Who != "":
 		return stillGrants("sentinel")
 	}

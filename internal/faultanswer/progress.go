@@ -162,6 +162,8 @@ func (r *run) margin(s *availability.State) string {
 		}
 	}
 	switch {
+	case s.Election != nil && s.Blocker() != "":
+		return r.say("margin.no-further-failover")
 	case len(s.Sentinels) > 0 && s.Blocker() != "":
 		return r.say("margin.no-failover")
 	case len(s.Replicas()) > 0 && len(s.Reachable(string(s.Primary), s.Replicas())) == 0:
