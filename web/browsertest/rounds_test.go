@@ -46,6 +46,7 @@ func TestRounds(t *testing.T) {
 	b.skipTo("missed")
 	b.waitForText("[data-part=attempt-said]", "B held no lock")
 	press("try-again", "waiting")
+	b.waitForText("#challenge-status", "Tap one of the yellow signs")
 	tap("node:n1", "missed")
 	press("try-again", "waiting")
 	b.waitInViewport(".hint-asked.shown > p")

@@ -60,6 +60,9 @@
     for (const button of current("[data-do=moment]")) {
       button.setAttribute("aria-disabled", String(index === (button.dataset.arg === "back" ? 0 : names.length - 1)));
     }
+  };
+
+  const showTargets = () => {
     text.classList.toggle("no-targets", stage.dataset.phase === "waiting" && !stage.querySelector("[data-tap]"));
   };
 
@@ -111,16 +114,14 @@
     showChallenge();
     showMoment();
     showAnswer();
-    if (changed) {
-      text.classList.remove("asked");
-      if (stage.dataset.phase !== "browsing") announce(); // the player tells its own steps
-    }
+    if (changed) text.classList.remove("asked");
     requestAnimationFrame(() => { // the picture has its targets by then
-      showMoment();
+      showTargets();
+      if (changed && stage.dataset.phase !== "browsing") announce(); // the player tells its own steps
       keepFocus();
     });
   }).observe(stage, { attributeFilter: ["data-phase"] });
-  new MutationObserver(showMoment).observe(stage, { attributeFilter: ["data-mode"] }); // a message may have arrived
+  new MutationObserver(showTargets).observe(stage, { attributeFilter: ["data-mode"] }); // a message may have arrived
 
   for (const button of all("[data-hint-button]")) {
     button.addEventListener("click", () => {
