@@ -61,6 +61,16 @@ func (p *puzzle) startsLike(r *run.Run) bool {
 	return r.Seed == p.run.Seed && slices.Equal(r.Params, p.run.Params)
 }
 
+// isSolution reports whether r is the sample solution, even if an earlier engine saved it.
+func (p *puzzle) isSolution(r *run.Run) bool {
+	solution, err := run.Parse(p.Solution)
+	if err != nil {
+		return false
+	}
+	solution.Engine = r.Engine
+	return solution.UncompressedLink() == r.UncompressedLink()
+}
+
 // attemptedIn reports whether r has as many moves as the solution, and so deserves an answer.
 func (p *puzzle) attemptedIn(r *run.Run) bool {
 	needed := (&run.Run{Actions: p.taps.Solution}).Interventions()

@@ -176,7 +176,7 @@ func (m *challengeMoves) replaceAttempt(p *puzzle, r *run.Run) bool {
 	err := m.history.edit(func(t *tree.Tree) error {
 		if b := currentBranch(t); switching {
 			*t = *tree.New(p.run)
-		} else if b.Link == p.Solution && b.Parent < 0 {
+		} else if p.isSolution(b.Run) && b.Parent < 0 {
 			t.Delete(t.Current())
 		}
 		return t.Revise(func(old *run.Run) { *old = *r })

@@ -48,6 +48,16 @@ func TestRepeatingTheSolutionCounts(t *testing.T) {
 	r.wantAttempt(phaseSolved, true)
 }
 
+func TestASolutionWatchedWithAnEarlierEngineDoesNotCount(t *testing.T) {
+	r := newChallengeHarness(t, "crash")
+	r.do("solution", "")
+	saved := *r.currentRun()
+	saved.Engine = "8"
+	r.open(saved.Scenario, "r="+saved.Link())
+	r.do("result", "")
+	r.wantAttempt(phaseWatched, true)
+}
+
 func TestTapOpensTheConsole(t *testing.T) {
 	r := newHarness(t, "late-charge", "")
 	solution := run.Run{Scenario: "late-charge", Actions: []run.Action{{Verb: run.Command, Target: "n1", Args: []string{"DEL", "key"}}}}

@@ -34,7 +34,7 @@ type challengeResult struct {
 // given time if it wins, has no action left, or always is set.
 func (r *challengeResult) recordAttempt(from trace.Time, always bool) {
 	if p, b := r.rules.current(), r.history.current(); p != nil {
-		r.reproduced = r.reproduced || b.Link == p.Solution
+		r.reproduced = r.reproduced || p.isSolution(b.Run)
 		r.playWhenGraded(from, always || p.exhausted(b.Run))
 	}
 }
@@ -127,7 +127,7 @@ func (r *challengeResult) draw(l *loadedRun) {
 // onlyWatched reports whether l is the sample solution, which the learner opened instead of
 // finding. That does not count as solving the challenge. An opened branch has no parent.
 func (r *challengeResult) onlyWatched(l *loadedRun) bool {
-	if l.link != l.puzzle.Solution || r.reproduced {
+	if r.reproduced || !l.puzzle.isSolution(l.run) {
 		return false
 	}
 	t := r.history.tree

@@ -118,7 +118,7 @@ func New(v *viewer.Viewer, figure viewer.View, view View, page Page, scene viewe
 		answer:  answerPanel{view: view, figure: f, playback: &s.playback, verdict: &s.verdict},
 
 		switcher: switcher{
-			phrases: phrases, figure: f,
+			view: view, phrases: phrases, figure: f,
 			playback: &s.playback, history: &s.history, cache: &s.cache, dialogs: &s.dialogs,
 			address: &s.address, diagram: &s.diagram, outcome: &s.outcome, prefetch: &s.prefetch,
 		},

@@ -13,6 +13,7 @@ import (
 // switcher puts the tree's current branch in the picture. The old picture stays, paused, until
 // enough events have arrived. If the server rejects the run, the switcher rolls the tree back.
 type switcher struct {
+	view     View
 	phrases  phrase.Catalog
 	figure   *viewer.Figure
 	playback *playback
@@ -128,7 +129,9 @@ func (s *switcher) replaceShown(l *loadedRun) {
 // showStatus puts problem in the status line. If that is empty, it shows the notice for a run
 // that was saved with an earlier engine or scenario edition, or clears the line.
 func (s *switcher) showStatus(problem string) {
-	if key := tree.UpgradeNotice(s.history.current().Run, s.history.defaultRun); problem == "" && key != "" {
+	key := tree.UpgradeNotice(s.history.current().Run, s.history.defaultRun)
+	setFlag(s.view, Whole, "data-upgraded", key != "")
+	if problem == "" && key != "" {
 		problem = s.phrases.Say(key)
 	}
 	s.figure.SetError(problem)

@@ -107,6 +107,32 @@ func testSolveChallenge(t *testing.T, f *frontend, device inputDevice, s screen)
 	g.wait(`document.querySelector("#sell-twice [data-part=reply]").textContent !== ""`)
 }
 
+func TestUpgradeNoticeInAChallenge(t *testing.T) {
+	t.Parallel()
+	f := serve(t)
+	small := screen{width: 375, height: 553, touch: true, reducedMotion: true}
+	g := waitStage(open(t, f.address+"en/"+challengePath, small))
+	saved := *g.run()
+	saved.Engine = "8"
+	key, start := strings.Replace(challengeStorageKey, ".challenge.", ".attempt.", 1), saved.Link()
+	reopen := func() {
+		b := blankTab(t, small)
+		b.injectScript(fmt.Sprintf("localStorage.setItem(%q, %q)", key, start+" #r="+saved.Link()+"&t=0&h=1"))
+		b.navigate(f.address + "en/" + challengePath)
+		g = waitStage(b)
+	}
+	if reopen(); g.run().Engine == saved.Engine {
+		t.Error("a challenge without a move was restored")
+	}
+	saved.Actions = []run.Action{{Verb: run.Pause, Of: run.OfClient, Target: "B", At: 1, For: trace.Second}}
+	if reopen(); len(g.run().Actions) != 1 {
+		t.Fatalf("the attempt was not restored: %s", g.fragment())
+	}
+	g.waitForText("#stage .status", "has been updated")
+	g.wait(`document.querySelector("#stage .status").getBoundingClientRect().top >= document.querySelector(".frame-text").getBoundingClientRect().bottom`)
+	g.waitInViewport(".frame-title", ".frame-controls")
+}
+
 // Watching the sample solution reaches the goal, but is not saved as the learner's result.
 func testWatchSolution(t *testing.T, f *frontend, device inputDevice) {
 	g := openChallenge(t, f, "en", desktop)

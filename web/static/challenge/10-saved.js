@@ -69,6 +69,8 @@
   // The URL's fragment is the attempt. It is dropped if the challenge's run has changed.
   const key = `lockstep.lesson.${challenge.replace("/", ".attempt.")}`;
   const [savedRun, fragment] = load(key).split(" ");
-  if (!location.hash && withoutEngine(savedRun) === withoutEngine(run)) history.replaceState(null, "", fragment);
+  // Without a move, an earlier release has saved only its own starting time.
+  const onlyOpened = savedRun !== run && fragment?.replace(/&[th]=[^&]*/g, "") === `#r=${savedRun}`;
+  if (!location.hash && !onlyOpened && withoutEngine(savedRun) === withoutEngine(run)) history.replaceState(null, "", fragment);
   addEventListener("lockstep-leaving", () => save(key, `${run} ${location.hash}`));
 })();
