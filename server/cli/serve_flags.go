@@ -30,7 +30,7 @@ type serveCommand struct {
 	NoPrograms      bool          `env:"LOCKSTEP_NO_PROGRAMS" help:"Do not run learners' JavaScript."`
 	Demos           bool          `env:"LOCKSTEP_DEMOS" help:"Let a presenter who has the printed key start live demos in a room. They run real processes on this machine."`
 
-	Assets string `hidden:"" placeholder:"DIR" help:"For make dev: serve the browser client from this folder, which web/build writes."`
+	Assets string `hidden:"" env:"LOCKSTEP_ASSETS" placeholder:"DIR" help:"For make dev: serve the browser client from this folder, which web/build writes."`
 
 	redisFlags `embed:""`
 	tutorFlags `embed:""`
