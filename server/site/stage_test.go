@@ -138,10 +138,12 @@ func TestStageHasItsParts(t *testing.T) {
 			space events branches lanes scrubber clock speed now status hash seed
 			menu menu-title menu-list amount amount-title amount-label amount-hint console console-title console-log
 			share share-address share-copied name params params-problem keys`) {
-			// The player takes the first match, and SVG elements also have data-part.
-			i := slices.IndexFunc(list, func(e element) bool { return e.attr["data-part"] == part })
-			if i < 0 || slices.Contains([]string{"g", "path", "desc"}, list[i].name) {
-				t.Errorf("%s: there is no part %s, or a picture has it first", path, part)
+			// SVG elements also have data-part, but the player skips them.
+			isPart := func(e element) bool {
+				return e.attr["data-part"] == part && !slices.Contains([]string{"g", "path", "desc"}, e.name)
+			}
+			if !slices.ContainsFunc(list, isPart) {
+				t.Errorf("%s: there is no part %s outside a picture", path, part)
 			}
 		}
 		does := make(map[string]bool)

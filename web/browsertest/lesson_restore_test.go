@@ -70,7 +70,7 @@ func TestChallengeStateIsRestored(t *testing.T) {
 	start := old
 	start.Actions = nil
 	g.follow(".moves a.btn-main")
-	eval[bool](b, `localStorage.setItem("lockstep.lesson.releasing-safely.attempt.sell-twice", "`+start.Link()+` #r=`+old.Link()+`&t=60s"), true`)
+	eval[bool](b, `localStorage.setItem("lockstep.lesson.releasing-safely.attempt.sell-twice", "`+start.Link()+` #r=`+old.Link()+`&t=60000000"), true`)
 	b.navigate(f.address + "en/lesson/releasing-safely/sell-twice")
 	g = waitStage(b)
 	g.wait(solvedJS)

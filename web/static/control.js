@@ -308,7 +308,7 @@
       }
       if (this.inRoom) this.figure.querySelector(".captions")?.append(this.outcome);
       const stepwise = !this.inRoom && this.figure.dataset.detail === "steps"; // its captions describe any run
-      if (stepwise) this.figure.querySelector("[data-part=now]")?.after(this.outcome);
+      if (stepwise) this.figure.querySelector("[data-part=now]:not(svg *)")?.after(this.outcome);
       this.outcome.hidden = !varied;
       const reset = this.part("reset");
       reset.hidden = Boolean(captions) || stepwise; // Back, or the inputs themselves, undo the change

@@ -77,7 +77,7 @@
       const caption = captions.findLast((li) => Number(li.dataset.at) <= timeOf(i));
       for (const li of captions) li.classList.toggle("shown", li === caption);
       figure.querySelector("[data-part=clock]")?.replaceChildren(clock);
-      if (stepwise) part("[data-part=now]").textContent = waypoints[i].step ?? "";
+      if (stepwise) part("[data-part=now]:not(svg *)").textContent = waypoints[i].step ?? "";
       figure.dataset.stop = String(stepwise ? i : i + 1);
       figure.toggleAttribute("data-last-stop", last);
       part(".guide-step").textContent = `${figure.dataset.stop}/${waypoints.length - Number(stepwise)}`;
