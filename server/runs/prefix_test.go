@@ -54,9 +54,14 @@ func TestCommonPrefixEndsAtTheFirstDifference(t *testing.T) {
 		}
 		return newTrace(events)
 	}
+	bases := make(map[string]Trace)
 	rapid.Check(t, func(t *rapid.T) {
 		base := run.Run{Scenario: rapid.SampledFrom(library.Names()).Draw(t, "scenario"), Seed: 1}
-		old := play(t, &base)
+		old, ok := bases[base.Scenario]
+		if !ok {
+			old = play(t, &base)
+			bases[base.Scenario] = old
+		}
 		if got := commonPrefix(t, old, old, len(old.Events)); got != len(old.Events) {
 			t.Fatalf("a trace of %d events has %d of them in common with itself", len(old.Events), got)
 		}
@@ -76,6 +81,12 @@ func TestCommonPrefixEndsAtTheFirstDifference(t *testing.T) {
 		got, want := commonPrefix(t, changed, old, limit), naiveCommonPrefix(changed.Events, old.Events, limit)
 		if got != want {
 			t.Fatalf("the first %d events are the same, want %d of at most %d", got, want, limit)
+		}
+		for i := range want { // packed events also differ by source position and hash
+			if a, b := &changed.Events[i], &old.Events[i]; a.File != b.File || a.Line != b.Line || a.Hash != b.Hash {
+				want = i
+				break
+			}
 		}
 		packed := packedtrace.Pack(changed.Events)
 		if n := packed.Reader().SkipShared(packedtrace.Pack(old.Events), limit); n != want {
