@@ -8,6 +8,7 @@ import (
 	"log/slog"
 	"os"
 	"os/signal"
+	"runtime/debug"
 	"strings"
 	"syscall"
 
@@ -37,6 +38,9 @@ func (c *serveCommand) Run(env *environment) (err error) {
 		return err
 	}
 	defer listener.Close()
+	if os.Getenv("GOGC") == "" {
+		defer debug.SetGCPercent(debug.SetGCPercent(serveGCPercent))
+	}
 	defer programWorkers.Close()
 	defer visitorWorkers.Close()
 

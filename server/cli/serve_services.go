@@ -33,6 +33,10 @@ import (
 // socket serves most requests from its own cache of packed traces.
 const traceMemory = 24 << 20
 
+// serveGCPercent keeps a server within a small machine. Most of its heap is cached pages and packed
+// traces, which have no pointers and so cost a collection little.
+const serveGCPercent = 50
+
 // services are the parts of a server that outlive a content reload: connections, rate
 // limits and metrics.
 type services struct {
