@@ -84,7 +84,9 @@ func TestAccessibility(t *testing.T) {
 			s := desktop
 			s.reducedMotion = page == "" || page == "play?free" // these pages would otherwise animate during the check
 			b := open(t, f.address+lang+"/"+page, s)
-			if strings.HasPrefix(page, "lesson") || strings.HasPrefix(page, "run") {
+			if strings.Contains(page, "break-the-shop") {
+				waitStage(b)
+			} else if strings.HasPrefix(page, "lesson") || strings.HasPrefix(page, "run") {
 				figure{b, "scene-1"}.waitMode("paused")
 			}
 			for _, found := range b.axeViolations(source) {

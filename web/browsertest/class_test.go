@@ -84,6 +84,8 @@ func TestClassAcrossWeeks(t *testing.T) {
 	other.activate("#adopt-dialog [value=yes]")
 	other.waitText("#class-summary", "passed: 1 /")
 
+	learner.allowErrors("410") // both pages poll for the class's room while the learner leaves
+	other.allowErrors("410")
 	learner.activate("#class-leave")
 	learner.activate("#leave-dialog [value=yes]")
 	learner.waitText("#class-result", "your row is erased")

@@ -190,7 +190,7 @@ func testPlaybackStops(t *testing.T, f *frontend) {
 		b.wait("document.querySelector('#two [data-part=said]').textContent.startsWith('A has asked.')")
 		g.click("continue")
 		g.waitMode("paused")
-		b.wait("document.querySelector('#two > #who').checkVisibility()")
+		b.wait("document.querySelector('#two #who').checkVisibility()")
 		b.clickOn("#who [value='1']")
 		b.waitFeedback("who", "✗ Not quite.It has three.")
 		if got := b.texts("#who .option"); !strings.Contains(got[0], "✓ actual result") || !strings.Contains(got[1], "✗ your prediction") {

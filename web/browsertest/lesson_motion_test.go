@@ -187,7 +187,7 @@ func TestASceneWithoutDetailOrStopsIsToldInBeats(t *testing.T) {
 	g.click("step")
 	g.press(kb.Home)
 	g.press(kb.ArrowRight)
-	g.waitForText("#scene-3 > .now", "Step 1: A reads the clock.")
+	g.waitForText("#scene-3 .frame-text .now", "Step 1: A reads the clock.")
 }
 
 func TestKeysPlayOneBeatEach(t *testing.T) {
@@ -198,6 +198,6 @@ func TestKeysPlayOneBeatEach(t *testing.T) {
 		{kb.ArrowRight, "A gets it."}, {kb.PageDown, "n1 crashes."}, {kb.ArrowRight, "n2 takes over"}, {kb.ArrowLeft, "n1 crashes."},
 	} {
 		g.press(step[0])
-		g.waitForText("#stage[data-mode=paused] > .now", step[1])
+		g.waitForText("#stage[data-mode=paused] .frame-text .now", step[1])
 	}
 }

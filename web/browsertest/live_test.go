@@ -134,6 +134,8 @@ func TestLiveClickerOnTheProjector(t *testing.T) {
 	}
 	projector.clickRoomAction("poll-close")
 	viewer.wait(`scrollY === 0`) // the page scrolls back to the picture, where the demo continues
+	projector.wait(`!document.getElementById("poll-ask").checkVisibility()`)
+	projector.press(kb.PageUp) // reopens the poll
 	projector.clickRoomAction("poll-end")
 	viewer.wait(`!document.querySelector("[data-room-part=asked]").textContent`)
 }
