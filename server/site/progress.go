@@ -8,6 +8,7 @@ import (
 	"slices"
 	"strings"
 
+	"lockstep/server/internal/course/retired"
 	"lockstep/server/internal/progress"
 	"lockstep/server/lesson"
 	"lockstep/web/phrase"
@@ -36,9 +37,10 @@ type progressView struct {
 // lessonProgress lists a lesson's browser storage keys, one per line.
 type lessonProgress struct {
 	*lesson.Lesson
-	Number     int
-	AnswerKeys string
-	TaskKeys   string // challenges and exercises
+	Number      int
+	AnswerKeys  string
+	RetiredKeys string // questions that count only if they were answered
+	TaskKeys    string // challenges and exercises
 }
 
 func (pp *progressPages) register(mux *http.ServeMux) error {
@@ -86,6 +88,9 @@ func (pp *progressPages) view(lang string, say phrase.Catalog) *progressView {
 			case *lesson.Challenge, *lesson.Exercise:
 				row.TaskKeys += prefix + ".challenge." + b.ID + "\n"
 			}
+		}
+		for _, b := range retired.Blocks(l) {
+			row.RetiredKeys += prefix + ".answer." + b.ID + "\n"
 		}
 		v.Lessons = append(v.Lessons, row)
 	}

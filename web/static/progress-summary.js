@@ -7,11 +7,13 @@ const summary = /** @type {HTMLElement} */ (document.getElementById("summary"));
 const all = (selector) => /** @type {HTMLElement[]} */ ([...document.querySelectorAll(selector)]);
 
 /**
- * Counts the storage keys that the elements list, and how many of them are set.
+ * Counts the storage keys that the elements list, and how many of them are set. A retired question
+ * counts only if it was answered.
  * @param {HTMLElement[]} elements
  */
 function count(elements) {
   const keys = elements.flatMap(({ dataset }) => dataset.keys?.split("\n") ?? []).filter(Boolean);
+  keys.push(...elements.flatMap(({ dataset }) => dataset.retired?.split("\n") ?? []).filter((key) => local.get(key)));
   return { done: keys.filter((key) => local.get(key)).length, total: keys.length };
 }
 
