@@ -6,7 +6,7 @@ import (
 	"lockstep/sim/trace"
 )
 
-// A Blocker is what prevents a failover. Its value ends the keys of its phrases.
+// A Blocker prevents a failover. Its value ends the keys of its phrases.
 type Blocker string
 
 // The blockers, in the order in which [State.Blocker] looks for them.
