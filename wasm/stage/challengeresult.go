@@ -23,9 +23,10 @@ type challengeResult struct {
 	reproduced bool // the learner has made the same changes as the sample solution
 
 	// The attempt to play once it is graded.
-	link   string
-	from   trace.Time
-	always bool // if false, it plays only if it wins
+	link    string
+	from    trace.Time
+	always  bool // if false, it plays only if it wins
+	skipped bool // it opens at its answer instead of playing
 
 	approaching *loadedRun // the run that was playing toward its answer in the last frame
 }
@@ -40,7 +41,7 @@ func (r *challengeResult) recordAttempt(from trace.Time, always bool) {
 }
 
 func (r *challengeResult) playWhenGraded(from trace.Time, always bool) {
-	r.link, r.from, r.always = r.history.current().Link, from, always
+	r.link, r.from, r.always, r.skipped = r.history.current().Link, from, always, false
 }
 
 // cancel forgets the attempt that waits for its grade.
@@ -61,6 +62,9 @@ func (r *challengeResult) update() {
 			r.dialogs.close()
 			r.play(r.from)
 		}
+		if r.link == l.link && r.skipped {
+			r.showAnswer()
+		}
 		r.cancel()
 	}
 	hasAnswer := l.attempted() || len(l.puzzle.taps.Solution) == 0 // a repair's own run shows its fault
@@ -69,7 +73,7 @@ func (r *challengeResult) update() {
 	} else if l.player.Position() < l.answerPosition() {
 		r.approaching = l
 	} else if r.approaching == l {
-		r.skip()
+		r.showAnswer()
 		r.playback.rested = true
 	}
 }
@@ -89,13 +93,19 @@ func (r *challengeResult) play(from trace.Time) {
 	r.figure.Update()
 }
 
-// skip moves the playhead to the answer.
+// skip moves the playhead to the answer. For an attempt that has not started, update does so.
 func (r *challengeResult) skip() {
-	if l := r.playback.shown; l.verdict != nil {
-		r.cancel()
-		l.player.StopAtBeat(l.answerPosition())
-		r.figure.Update()
+	if r.link != "" {
+		r.skipped = true
+	} else if r.playback.shown.verdict != nil {
+		r.showAnswer()
 	}
+}
+
+func (r *challengeResult) showAnswer() {
+	l := r.playback.shown
+	l.player.StopAtBeat(l.answerPosition())
+	r.figure.Update()
 }
 
 // draw publishes the grade of run l.

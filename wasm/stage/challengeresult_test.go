@@ -1,0 +1,62 @@
+package stage
+
+import (
+	"fmt"
+	"testing"
+
+	"lockstep/sim/trace"
+)
+
+// advance answers one request or, if there is none, draws one frame.
+func (r *harness) advance() {
+	if len(r.page.requests) == 0 {
+		r.frame()
+		return
+	}
+	q := r.page.requests[0]
+	r.page.requests = r.page.requests[1:]
+	r.respond(q)
+}
+
+// Skip may be pressed before the run arrives, between its grade and the next frame, or later.
+func TestSkipReachesTheAnswerAtAnyTime(t *testing.T) {
+	moves := map[string]func(t *testing.T) *harness{
+		"console": func(t *testing.T) *harness {
+			r := newChallengeHarness(t, "command")
+			r.goal = func([]trace.Event) bool { return len(r.currentRun().Actions) > 0 }
+			r.seek(faultTime)
+			r.s.console.open("n1")
+			r.s.Submit("console", []Field{{Name: "line", Value: "FLUSHALL"}})
+			return r
+		},
+		"tap": func(t *testing.T) *harness {
+			r := newRoundsHarness(t, "")
+			r.do("moment", "on")
+			r.s.Do("tap", "node:n1")
+			return r
+		},
+		"card": func(t *testing.T) *harness {
+			r := newRoundsHarness(t, "")
+			r.s.Do("card", fencingCard+" rounds/repair")
+			return r
+		},
+	}
+	for name, move := range moves {
+		for steps := range 4 {
+			t.Run(fmt.Sprint(name, "/", steps), func(t *testing.T) {
+				r := move(t)
+				for range steps {
+					r.advance()
+				}
+				r.s.Do("result", "")
+				for range 4 { // too few to play to the answer
+					r.advance()
+				}
+				r.wantAttempt(phaseSolved, true)
+				if r.s.dialogs.current != Whole {
+					t.Errorf("dialog %d covers the answer", r.s.dialogs.current)
+				}
+			})
+		}
+	}
+}
