@@ -27,7 +27,7 @@ const (
 	electionGrace = 500 * trace.Millisecond
 )
 
-// watch keeps the trace in line with the servers until the lab closes, whoever changes them.
+// watch records changes to the servers, including outside ones, until the lab closes.
 func (l *Lab) watch() {
 	for _, s := range l.servers {
 		l.poll(func() { l.observe(s) })

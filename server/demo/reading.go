@@ -16,7 +16,7 @@ import (
 // maxValueBytes limits the part of a value that a lab keeps. Anyone on the machine can set one.
 const maxValueBytes = 1 << 10
 
-// reading is what a server said about itself at one instant.
+// reading is the state that a server reported in one poll.
 type reading struct {
 	err      error
 	sent     trace.Time

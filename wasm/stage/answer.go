@@ -18,7 +18,7 @@ type answerPanel struct {
 	verdict  *verdictPanel
 
 	shown  *loadedRun // the run whose answer is on the page, or nil
-	goesOn bool       // a later beat is told beside it
+	goesOn bool       // a later caption is shown beside the answer
 
 	// The run that was on its way to the answer in the last frame, and its player's moves.
 	approaching *loadedRun

@@ -58,7 +58,7 @@ func Conclude(say phrase.Catalog, session []trace.Event, outcome string) *Conclu
 }
 
 // refusedLast returns the client of the last attempt on the lock, if every node that replied had
-// the key already. That is what a demo's prediction asks about.
+// the key already. A demo's prediction asks about that attempt.
 func refusedLast(events []*trace.Event) (who string) {
 	for _, e := range events {
 		switch {
