@@ -55,6 +55,7 @@ func TestClassAcrossWeeks(t *testing.T) {
 		q.querySelector('input[value="' + q.querySelector(".answers [data-of]:not([data-right])").dataset.of + '"]').click();
 		return true;
 	})(`+question+`)`)
+	learner.wait(`"lockstep.lesson.releasing-safely.answer." + ` + question + `.id in localStorage`) // the viewer saves it once it has loaded
 	ask := eval[string](learner.tab, question+`.querySelector("h3").textContent`)
 
 	learner.joinClass(invitation, "<i>Mei</i>")
@@ -84,8 +85,7 @@ func TestClassAcrossWeeks(t *testing.T) {
 	other.activate("#adopt-dialog [value=yes]")
 	other.waitText("#class-summary", "passed: 1 /")
 
-	learner.allowErrors("410") // both pages poll for the class's room while the learner leaves
-	other.allowErrors("410")
+	other.navigate("about:blank") // its next poll would rightly be refused once the learner has left
 	learner.activate("#class-leave")
 	learner.activate("#leave-dialog [value=yes]")
 	learner.waitText("#class-result", "your row is erased")

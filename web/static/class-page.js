@@ -59,7 +59,7 @@ function startJoin() {
   /** Offers the room that the instructor has opened for the class. */
   async function showRoom() {
     const member = stored();
-    if (!member || member.gone || document.hidden) return;
+    if (!member || member.gone || busy || document.hidden) return;
     const reply = await classes.post("room", { token: member.token, receipt: member.receipt }).catch(() => undefined);
     if (!reply) return;
     byId("class-live").hidden = !reply.room;
