@@ -7,17 +7,6 @@ import (
 	"lockstep/sim/trace"
 )
 
-// advance answers one request or, if there is none, draws one frame.
-func (r *harness) advance() {
-	if len(r.page.requests) == 0 {
-		r.frame()
-		return
-	}
-	q := r.page.requests[0]
-	r.page.requests = r.page.requests[1:]
-	r.respond(q)
-}
-
 // Skip may be pressed before the run arrives, between its grade and the next frame, or later.
 func TestSkipReachesTheAnswerAtAnyTime(t *testing.T) {
 	moves := map[string]func(t *testing.T) *harness{
@@ -46,11 +35,11 @@ func TestSkipReachesTheAnswerAtAnyTime(t *testing.T) {
 			t.Run(fmt.Sprint(name, "/", steps), func(t *testing.T) {
 				r := move(t)
 				for range steps {
-					r.advance()
+					r.step()
 				}
 				r.s.Do("result", "")
 				for range 4 { // too few to play to the answer
-					r.advance()
+					r.step()
 				}
 				r.wantAttempt(phaseSolved, true)
 				if r.s.dialogs.current != Whole {
