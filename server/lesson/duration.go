@@ -23,10 +23,10 @@ const (
 // Minutes is the lesson's Duration in whole minutes, at least 1.
 func (l *Lesson) Minutes() int { return max(1, int(l.Duration.Round(time.Minute).Minutes())) }
 
-// exerciseMinutes estimates the time for a lesson's code exercises, including those in folds.
+// exerciseMinutes estimates the time for a lesson's code exercises, skipping those in folds.
 func exerciseMinutes(blocks []Block) (minutes int) {
 	for _, b := range blocks {
-		if _, ok := b.Part.(*Exercise); ok {
+		if _, ok := b.Part.(*Exercise); ok && !b.Folded {
 			minutes += int(perExercise.Minutes())
 		}
 	}

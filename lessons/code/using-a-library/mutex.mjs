@@ -8,16 +8,6 @@ export const redis = connect();
 // part mutex
 
 /**
- * The library does not catch a Redis error during a renewal, which
- * would end the process. Report it as a lost lock instead.
- */
-class GuardedMutex extends Mutex {
-  _refresh() {
-    return super._refresh().catch(() => false);
-  }
-}
-
-/**
  * Throws, without running task, if it gets no lock in about 2 s.
  * @template T
  * @param {string} name The key is mutex:NAME.
@@ -31,8 +21,7 @@ export async function withLock(name, task) {
     acquireTimeout: 2000,
     acquireAttemptsLimit: 20,
     retryInterval: 100 + Math.random() * 100,
-    // The default throws in a timer, which ends the process.
-    onLockLost: (err) => lost.abort(err),
+    onLockLost: (err) => lost.abort(err), // the default throws
   });
   await mutex.acquire();
   try {
@@ -40,6 +29,13 @@ export async function withLock(name, task) {
   } finally {
     lost.abort();
     await mutex.release().catch(console.warn);
+  }
+}
+
+// Treats a Redis error during a renewal as a lost lock.
+class GuardedMutex extends Mutex {
+  _refresh() {
+    return super._refresh().catch(() => false);
   }
 }
 
