@@ -3,6 +3,7 @@ package site
 import (
 	"errors"
 	"net/http"
+	"slices"
 
 	"lockstep/server/internal/classroom/classes"
 	"lockstep/server/internal/classroom/gradebook"
@@ -114,7 +115,7 @@ func (a *learnerAPI) update(w http.ResponseWriter, r *http.Request, request clas
 func (a *learnerAPI) describe(lang string, outline *gradebook.Outline, member *classes.Member) membership {
 	record := member.Record
 	m := membership{Credential: member.Credential, Code: string(member.Class.Code), Title: member.Class.Title, Nickname: record.Nickname, Ungraded: []string{}}
-	for _, task := range outline.Tasks {
+	for _, task := range slices.Concat(outline.Tasks, outline.Rounds) {
 		if record.Status(task.Name()) == gradebook.SelfReported {
 			m.Ungraded = append(m.Ungraded, task.Name())
 		}

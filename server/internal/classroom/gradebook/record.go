@@ -77,7 +77,7 @@ func (r *Record) Report(o *Outline, saved map[string]string) {
 			set(&r.Completed, l.Slug, true)
 		}
 	}
-	for _, t := range o.allTasks {
+	for _, t := range slices.Concat(o.allTasks, o.Rounds) {
 		if get(t.Lesson, ".challenge."+t.ID) != "" {
 			set(&r.Claimed, t.Name(), true)
 		}

@@ -6,8 +6,8 @@ import (
 	"lockstep/server/lesson"
 )
 
-// AddRounds adds the challenges of the playground's rounds. A room can set them as tasks, but they
-// are not among the course's.
+// AddRounds adds the challenges of the playground's rounds. They are reported and graded like
+// any task, but do not count towards the course's totals.
 func (o *Outline) AddRounds(source *lesson.Lesson) {
 	game := NewOutline([]*lesson.Lesson{source})
 	game.Lessons[0].Number, o.Rounds = 0, game.Tasks
