@@ -207,3 +207,55 @@ func TestReleasedEa6330bCommands(t *testing.T) {
 		}
 	}
 }
+
+func TestReleased2414938Data(t *testing.T) {
+	t.Parallel()
+	held := releasedJSON[seventhReleaseData](t, seventhRelease+"held.json")
+	dir := renewedData(t, seventhRelease, "profile", "roster")
+	s := serveWithoutExpiry(t, dir)
+	checkReleasedRoutes(t, s, seventhRelease)
+	runs := releasedJSON[[]releasedRun](t, seventhRelease+"runs.json")
+	for i := range runs {
+		runs[i].Outcome, _ = runs[i].End["verdict"].(string)
+	}
+	checkReleasedLinks(t, s, runs)
+	held.checkLecture(t, s)
+	held.checkLearner(t, s)
+	for path, parts := range map[string][]string{
+		"en/play":                            {"kiosk-rounds/pause-it"},
+		"en/lesson/kiosk":                    {"&#34;roll&#34;"},
+		"en/lesson/kiosk-rounds/pick-a-card": {"Patience", "Renewal", "The lock still expired."},
+		"en/lesson/kiosk-rounds/slide-it":    {`type="range"`, `name="lock.ttl"`},
+	} {
+		page := s.get(t, path)
+		for _, part := range parts {
+			if !strings.Contains(page, part) {
+				t.Errorf("%s lacks %s", path, part)
+			}
+		}
+	}
+
+	// The quiz, once open again, stays open across a restart.
+	quiz := held.Withdrawn["sqlite"]
+	quiz.askAgain(t, s)
+	s.stop()
+	s = serveWithoutExpiry(t, dir)
+	quiz.expectOpen(t, s)
+	quiz.command(t, s, `{"n":1,"do":"poll-show","on":true}`)
+}
+
+func TestReleased2414938Commands(t *testing.T) {
+	t.Parallel()
+	dir := releasedCopy(t, seventhRelease)
+	mustRun(t, "lint", filepath.Join(dir, "data"))
+	corrected := correctedLinks(t)
+	for _, want := range releasedJSON[[]releasedRun](t, seventhRelease+"runs.json") {
+		if want.Args == nil || corrected[want.Link] {
+			continue
+		}
+		args := slices.DeleteFunc(want.Args, func(arg string) bool { return arg == "--data" || arg == "DATA" })
+		if _, end := releasedOutput(t, dir, "run", args, want.Exit); !keepsShape(want.End, end) {
+			t.Errorf("run %q ends with %v, want %v", args, end, want.End)
+		}
+	}
+}

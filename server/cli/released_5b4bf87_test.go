@@ -1,0 +1,184 @@
+package cli
+
+import (
+	"encoding/csv"
+	"fmt"
+	"html"
+	"maps"
+	"path/filepath"
+	"regexp"
+	"slices"
+	"strconv"
+	"strings"
+	"testing"
+
+	"lockstep/web/phrase"
+)
+
+type eighthReleaseData struct {
+	Talk, Ballot map[string]votingRoom // by store
+	Class        struct {
+		Code, Cookie string
+		Saved        fields
+		CSV          []map[string]string
+	}
+	Replies map[string]int // the number of taps whose reply has these words
+	Cells   []any
+}
+
+// votingRoom is a room with an open vote: a talk of several lessons, or the rounds.
+type votingRoom struct {
+	Code, Cookie, Voter string
+	Frame, You          fields
+	Votes               []map[string]string
+	Slides              map[string]map[string]string // words on each slide, by lesson and name
+	Left                string                       // the slide at which the first lesson was left
+	Moves               []string
+	Other               string // another stored vote on a move
+}
+
+func (r votingRoom) command(t *testing.T, s *testServer, cookie, command string) {
+	t.Helper()
+	withdrawnQuiz{Code: r.Code, Cookie: cookie}.command(t, s, command)
+}
+
+// checkVotes compares the presenter's state, which it returns, and the votes.
+func (r votingRoom) checkVotes(t *testing.T, s *testServer) fields {
+	state := s.presenterState(t, r.Code, r.Cookie)
+	if !keepsShape(r.Frame, state) {
+		t.Errorf("the presenter gets %v, want %v", state, r.Frame)
+	}
+	if got := s.roomState(t, "room/"+r.Code+"/ws?lang=en", r.Voter, "you")["you"]; !keepsShape(r.You, got) {
+		t.Errorf("the voter gets %v, want %v", got, r.You)
+	}
+	rows, err := csv.NewReader(strings.NewReader(strings.TrimPrefix(s.expect(t, 200, "/en/room/"+r.Code+"/answers.csv", r.Cookie, ""), "\ufeff"))).ReadAll()
+	mustSucceed(t, err)
+	var votes, want []string
+	for _, vote := range r.Votes {
+		want = append(want, fmt.Sprint(vote))
+	}
+	for _, row := range rows[1:] {
+		cell := func(name string) string { return row[slices.Index(rows[0], name)] }
+		votes = append(votes, fmt.Sprint(map[string]string{"poll": cell("poll"), "first": cell("first"), "right": cell("right")}))
+	}
+	slices.Sort(want)
+	if slices.Sort(votes); !slices.Equal(votes, want) {
+		t.Errorf("the votes are %v, want %v", votes, want)
+	}
+	return state
+}
+
+func (r votingRoom) checkTalk(t *testing.T, s *testServer) {
+	r.checkVotes(t, s)
+	path := "/en/room/" + r.Code
+	outline := func(lesson string) string {
+		return html.UnescapeString(s.expect(t, 200, path+"/outline?lesson="+lesson, r.Cookie, ""))
+	}
+	for lesson, slides := range r.Slides {
+		page := outline(lesson)
+		for name, words := range slides {
+			_, mark, _ := strings.Cut(name, "@")
+			row := regexp.MustCompile(`<li data-key="([^"]+)" data-mark="` + mark + `"[^>]*>`).FindStringSubmatch(page)
+			if row == nil {
+				t.Errorf("%s finds no slide", name)
+				continue
+			}
+			slide := regexp.MustCompile(`(?s)<section[^>]* data-name="` + regexp.QuoteMeta(row[1]) + `".*?</section>`).FindString(page)
+			wantContains(t, row[0]+slide, words)
+		}
+	}
+	wantContains(t, outline("ferry-rounds"), "ferry-rounds/pause-it")
+
+	r.command(t, s, r.Cookie, `{"n":1,"do":"poll-end"}`)
+	s.expect(t, 204, path+"/move", r.Cookie, "lesson=ferry")
+	if got := s.presenterState(t, r.Code, r.Cookie)["room"]; !keepsShape(fields{"screen": fields{"slide": r.Left}}, got) {
+		t.Errorf("the room is %v, want it to continue at %s", got, r.Left)
+	}
+}
+
+func (r votingRoom) checkBallot(t *testing.T, s *testServer) {
+	poll := r.checkVotes(t, s)["room"].(fields)["poll"].(fields)
+	var moves []string
+	for _, option := range poll["options"].([]any) {
+		if m := regexp.MustCompile(`data-move='([^']*)'`).FindStringSubmatch(option.(fields)["en"].(string)); m != nil {
+			moves = append(moves, m[1])
+		}
+	}
+	if !slices.Equal(moves, r.Moves) {
+		t.Errorf("the moves are %q, want %q", moves, r.Moves)
+	}
+	vote := fmt.Sprintf(`{"n":1,"do":"vote","poll":%q,"round":1,"choice":0}`, poll["id"])
+	if frames := s.roomCommand(t, r.Code, "lockstep-person="+strings.Repeat("a", 32), vote); frames["no"] != nil {
+		t.Errorf("a late vote is refused: %v", frames)
+	}
+	r.command(t, s, r.Cookie, `{"n":1,"do":"poll-end"}`)
+	r.command(t, s, r.Cookie, fmt.Sprintf(`{"n":1,"do":"poll-ask","predict":%q}`, r.Other))
+}
+
+// checkClass also has a late learner report a round that was solved before joining.
+func (held eighthReleaseData) checkClass(t *testing.T, s *testServer) {
+	const round = "ferry-rounds/pick-a-card"
+	class := held.Class
+	token := classwork(t, s, 200, "join", fields{"code": class.Code, "nickname": "Late"}).Token
+	if reply := classwork(t, s, 200, "report", fields{"token": token, "saved": class.Saved}); !slices.Contains(reply.Ungraded, round) {
+		t.Errorf("the browser is asked to prove %q, but not the round", reply.Ungraded)
+	}
+	rows := make(map[string]map[string]string)
+	for _, row := range class.CSV {
+		rows[row["nickname"]] = maps.Clone(row)
+	}
+	rows["Late"]["round "+round] = "self-reported"
+	_, key, _ := strings.Cut(class.Cookie, "=")
+	releasedClass{Code: class.Code, Key: key, CSV: rows}.expectRows(t, s, rows)
+}
+
+func TestReleased5b4bf87Data(t *testing.T) {
+	t.Parallel()
+	held := releasedJSON[eighthReleaseData](t, eighthRelease+"held.json")
+	s := serveReleasedSQLite(t, eighthRelease, "roster")
+	for _, row := range releasedTable(t, eighthRelease+"routes.tsv")[1:] {
+		status, err := strconv.Atoi(row[1])
+		mustSucceed(t, err)
+		for _, lang := range phrase.Languages {
+			wantContains(t, s.expect(t, status, strings.ReplaceAll(row[0], "{lang}", lang), "", ""), row[2:]...)
+		}
+	}
+	runs := releasedJSON[[]releasedRun](t, eighthRelease+"runs.json")
+	for i := range runs {
+		runs[i].Outcome, _ = runs[i].End["verdict"].(string)
+	}
+	checkReleasedLinks(t, s, runs)
+	held.Talk["sqlite"].checkTalk(t, s)
+	held.Ballot["sqlite"].checkBallot(t, s)
+	held.checkClass(t, s)
+
+	replies := regexp.MustCompile(`(?s)<p[^>]* data-reply-to=.*?</p>`).FindAllString(s.get(t, "en/lesson/ferry-rounds/pause-it"), -1)
+	for words, want := range held.Replies {
+		if got := strings.Count(strings.Join(replies, "\n"), words); got != want {
+			t.Errorf("%d taps get the reply %q, want %d", got, words, want)
+		}
+	}
+	wantContains(t, s.get(t, "en/rounds/ferry-rounds"), "The ferry has left.")
+	wantContains(t, s.expect(t, 302, "/zh/rounds", "", ""), "lesson/ferry-rounds")
+	wantContains(t, s.get(t, "en/play?free"), "clock-jump")
+}
+
+func TestReleased5b4bf87Commands(t *testing.T) {
+	t.Parallel()
+	dir := releasedCopy(t, eighthRelease)
+	mustRun(t, "lint", filepath.Join(dir, "data"))
+	corrected := correctedLinks(t)
+	for _, want := range releasedJSON[[]releasedRun](t, eighthRelease+"runs.json") {
+		if corrected[want.Link] {
+			continue
+		}
+		args := slices.DeleteFunc(want.Args, func(arg string) bool { return arg == "--data" || arg == "@own" })
+		if _, end := releasedOutput(t, dir, "run", args, want.Exit); !keepsShape(want.End, end) {
+			t.Errorf("run %q ends with %v, want %v", args, end, want.End)
+		}
+	}
+	want := releasedJSON[eighthReleaseData](t, eighthRelease+"held.json").Cells
+	if got := releasedCommand(t, dir, []string{"matrix", "--format", "json", "--data", filepath.Join(dir, "columns")}, 0); !keepsShape([]any{want}, got) {
+		t.Errorf("an author's matrix is %v, want the cells %v", got, want)
+	}
+}
